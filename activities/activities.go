@@ -1,5 +1,5 @@
-// Package activities holds the Temporal activities, through which workflows do all I/O: reading the calendar and the posts, recording
-// events, sending notifications. It declares the interfaces it needs; the store implements them.
+// Package activities holds the Temporal activities, through which workflows do all I/O: reading the calendar and the
+// posts, recording events, sending notifications. It declares the interfaces it needs; the store implements them.
 package activities
 
 import (
@@ -58,9 +58,12 @@ type Activities struct {
 	Connections Connections
 }
 
-// Record appends events to a case's event log, idempotently by case and sequence number. If the log lacks earlier events, Record
-// fails, unless reserve says that the caller still has those events and can resend them: then it returns missing = true.
-func (a *Activities) Record(ctx context.Context, number string, events []procedure.Event, reserve bool) (missing bool, err error) {
+// Record appends events to a case's event log, idempotently by case and sequence number. If the log lacks earlier
+// events, Record fails, unless reserve says that the caller still has those events and can resend them: then it
+// returns missing = true.
+func (a *Activities) Record(
+	ctx context.Context, number string, events []procedure.Event, reserve bool,
+) (missing bool, err error) {
 	_, err = a.Recorder.Append(ctx, number, events)
 	if refusal, is := errors.AsType[*procedure.Error](err); is && reserve && refusal.Code == record.CodeGap {
 		return true, nil

@@ -18,13 +18,15 @@ func (r refusing) Append(context.Context, string, []procedure.Event) (int64, err
 	return 0, procedure.Errorf(procedure.Invalid, string(r), "不能记录")
 }
 
-// Only a gap is an answer, and only for a case that can fill it. What an earlier release has scheduled says nothing of a reserve.
+// Only a gap is an answer, and only for a case that can fill it. What an earlier release has scheduled says
+// nothing of a reserve.
 func TestRecordTellsOfAGap(t *testing.T) {
 	t.Parallel()
 	run := func(code string, reserve ...any) (missing bool, err error) {
 		env := new(testsuite.WorkflowTestSuite).NewTestActivityEnvironment()
 		env.RegisterActivity(&Activities{Recorder: refusing(code)})
-		result, err := env.ExecuteActivity("Record", append([]any{"XW-ZR-2026-001", []procedure.Event{}}, reserve...)...)
+		result, err := env.ExecuteActivity("Record",
+			append([]any{"XW-ZR-2026-001", []procedure.Event{}}, reserve...)...)
 		if err == nil {
 			err = result.Get(&missing)
 		}

@@ -19,7 +19,9 @@ func (formOpener) OpenCase(ctx context.Context, o procedure.Opening) (procedure.
 func TestOpenCase_ReadsTheFormOfTheCommandThatCausedIt(t *testing.T) {
 	t.Parallel()
 	child, err := (&Family{Opener: formOpener{}}).OpenCase(t.Context(), procedure.Opening{
-		Parent: procedure.Parent{Case: "XW-XJ-2026-001"}, AsOf: procedure.AsOf{Case: "XW-XJ-2026-001", Command: "answer"}})
+		Parent: procedure.Parent{Case: "XW-XJ-2026-001"},
+		AsOf:   procedure.AsOf{Case: "XW-XJ-2026-001", Command: "answer"},
+	})
 	require.NoError(t, err)
 	require.Equal(t, "answer", child.Name)
 }

@@ -8,8 +8,9 @@ import (
 	"go.temporal.io/sdk/activity"
 )
 
-// BatchRunner applies a batch to its next n cases at most. It calls beat before each case and stops if beat returns false, leaving
-// the rest to another worker. more reports that cases remain; after is an optional delay before the next call.
+// BatchRunner applies a batch to its next n cases at most. It calls beat before each case and stops if beat
+// returns false, leaving the rest to another worker. more reports that cases remain; after is an optional delay
+// before the next call.
 type BatchRunner interface {
 	RunItems(ctx context.Context, id string, n int, beat func() bool) (more bool, after time.Duration, err error)
 }
@@ -31,7 +32,8 @@ type Batches struct {
 	Starter BatchStarter
 }
 
-// Size and timeouts of one RunBatch call. One case may take some seconds; a worker that sends no heartbeat for longer counts as dead.
+// Size and timeouts of one RunBatch call. One case may take some seconds; a worker that sends no heartbeat for
+// longer counts as dead.
 const (
 	BatchSlice     = 20
 	BatchLimit     = 5 * time.Minute
@@ -44,7 +46,8 @@ type BatchRun struct {
 	After time.Duration `json:"after,omitempty"` // the delay before the next call of RunBatch
 }
 
-// RunBatch applies a batch's remedy to at most BatchSlice further cases. Progress is in the database, so it is safe to retry.
+// RunBatch applies a batch's remedy to at most BatchSlice further cases. Progress is in the database, so it
+// is safe to retry.
 func (b *Batches) RunBatch(ctx context.Context, id string) (BatchRun, error) {
 	stopping := activity.GetWorkerStopChannel(ctx)
 	beat := func() bool {

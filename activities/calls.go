@@ -13,8 +13,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Caller makes one attempt to deliver a call to another system. A *record.CallFailure says why the call has not arrived; any
-// other error is internal.
+// Caller makes one attempt to deliver a call to another system. A *record.CallFailure says why the call has not
+// arrived; any other error is internal.
 type Caller interface {
 	Call(ctx context.Context, c procedure.SystemCall, at time.Time) error
 }

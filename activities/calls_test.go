@@ -47,8 +47,12 @@ func TestACallIsRetriedBeforeAPostIsTold(t *testing.T) {
 		env.SetTestTimeout(time.Minute)
 		env.RegisterActivity(&Calls{Caller: receiver})
 		env.ExecuteWorkflow(func(ctx workflow.Context) (result string, err error) {
-			ctx = workflow.WithActivityOptions(ctx, workflow.ActivityOptions{StartToCloseTimeout: time.Minute, RetryPolicy: &temporal.RetryPolicy{MaximumAttempts: 20}})
-			err = workflow.ExecuteActivity(ctx, "CallSystem", procedure.SystemCall{Persistent: c.persistent}).Get(ctx, &result)
+			ctx = workflow.WithActivityOptions(ctx, workflow.ActivityOptions{
+				StartToCloseTimeout: time.Minute,
+				RetryPolicy:         &temporal.RetryPolicy{MaximumAttempts: 20},
+			})
+			err = workflow.ExecuteActivity(ctx, "CallSystem", procedure.SystemCall{Persistent: c.persistent}).
+				Get(ctx, &result)
 			return result, err
 		})
 		var result string

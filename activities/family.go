@@ -6,8 +6,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// CaseOpener files a child case on behalf of a person, with the same checks as if that person filed it. It is idempotent. If the
-// filing is refused, the returned Child has no case number.
+// CaseOpener files a child case on behalf of a person, with the same checks as if that person filed it. It is
+// idempotent. If the filing is refused, the returned Child has no case number.
 type CaseOpener interface {
 	OpenCase(ctx context.Context, o procedure.Opening) (procedure.Child, error)
 	// RepeatAnswer submits a parent case's answer to a child case too. It returns why the child refused it, or "".
@@ -31,7 +31,8 @@ func (f *Family) OpenCase(ctx context.Context, o procedure.Opening) (procedure.C
 	return f.Opener.OpenCase(o.AsOf.Context(ctx), o)
 }
 
-// RepeatAnswer submits a parent case's answer to a child case too. It returns why the child refused it, or "". It is idempotent.
+// RepeatAnswer submits a parent case's answer to a child case too. It returns why the child refused it, or "".
+// It is idempotent.
 func (f *Family) RepeatAnswer(ctx context.Context, r procedure.Repetition) (refused string, err error) {
 	return f.Opener.RepeatAnswer(r.AsOf.Context(ctx), r)
 }

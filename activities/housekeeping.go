@@ -37,7 +37,8 @@ func (r *Housekeeping) ClearLeftovers(ctx context.Context) error {
 	return r.Leftovers.ClearLeftovers(ctx)
 }
 
-// Commands younger than relayGrace are left to the request that stored them. One call resends at most relayBatch commands.
+// Commands younger than relayGrace are left to the request that stored them. One call resends at most
+// relayBatch commands.
 const (
 	relayGrace = 5 * time.Second
 	relayBatch = 500
@@ -50,7 +51,8 @@ type Swept struct {
 	Unknown int `json:"unknown"` // commands without an outcome, which the next call resends
 }
 
-// RelayCommands resends up to relayBatch pending commands older than relayGrace, once each, and stores and counts the outcomes.
+// RelayCommands resends up to relayBatch pending commands older than relayGrace, once each, and stores and
+// counts the outcomes.
 func (r *Housekeeping) RelayCommands(ctx context.Context) (Swept, error) {
 	var s Swept
 	pending, err := r.Commands.PendingCommands(ctx, r.Now().Add(-relayGrace), relayBatch)
@@ -68,8 +70,8 @@ func (r *Housekeeping) RelayCommands(ctx context.Context) (Swept, error) {
 	return s, nil
 }
 
-// resendCommand sends one stored command again and counts the outcome in s. It marks the command as done or refused; a command
-// with an unknown outcome stays pending. Only errors of the store are returned.
+// resendCommand sends one stored command again and counts the outcome in s. It marks the command as done or refused; a
+// command with an unknown outcome stays pending. Only errors of the store are returned.
 func (r *Housekeeping) resendCommand(ctx context.Context, c record.Command, s *Swept) error {
 	if err := r.Commands.TouchCommand(ctx, c.ID); err != nil {
 		return err
@@ -94,9 +96,11 @@ func (r *Housekeeping) resendCommand(ctx context.Context, c record.Command, s *S
 	return nil
 }
 
-// saveDraftOnRefusal saves the user's input in c as a draft if c was refused for a conflict and is not a filing, as the HTTP request
-// would have done. For every refusal it returns the command's final state, which the caller stores.
-func (r *Housekeeping) saveDraftOnRefusal(ctx context.Context, c record.Command, refusal *procedure.Error) (record.CommandEnd, error) {
+// saveDraftOnRefusal saves the user's input in c as a draft if c was refused for a conflict and is not a filing, as the
+// HTTP request would have done. For every refusal it returns the command's final state, which the caller stores.
+func (r *Housekeeping) saveDraftOnRefusal(
+	ctx context.Context, c record.Command, refusal *procedure.Error,
+) (record.CommandEnd, error) {
 	end := record.Refused(refusal)
 	if refusal.Kind != procedure.Conflict || c.Action == procedure.ActStart || !c.HasUserInput() {
 		return end, nil
@@ -122,7 +126,8 @@ func (r *Housekeeping) RemindTerms(ctx context.Context) error { return runIfSet(
 // RemindContracts does nothing, because contracts are reminded of as duties. Recorded histories call it.
 func (r *Housekeeping) RemindContracts(context.Context) error { return nil }
 
-// RemindPolls tells the organisers of polls the turnout, announces the time for late entries, and updates the tasks of second entries.
+// RemindPolls tells the organisers of polls the turnout, announces the time for late entries, and updates the tasks
+// of second entries.
 func (r *Housekeeping) RemindPolls(ctx context.Context) error { return runIfSet(ctx, r.PollReminders) }
 
 func runIfSet(ctx context.Context, run func(context.Context) error) error {

@@ -22,29 +22,44 @@ type relayed struct {
 func (r *relayed) PendingCommands(context.Context, time.Time, int) ([]record.Command, error) {
 	return r.pending, nil
 }
+
 func (r *relayed) TouchCommand(context.Context, string) error { return nil }
+
 func (r *relayed) SettleCommand(_ context.Context, id string, end record.CommandEnd) error {
 	r.ends[id] = end
 	return nil
 }
+
 func (r *relayed) Send(context.Context, record.Command) (procedure.Receipt, error) {
 	return procedure.Receipt{}, r.refusal
 }
+
 func (r *relayed) KeepOpinion(_ context.Context, c record.Command) error {
 	r.kept = append(r.kept, c)
 	return nil
 }
 
-// TestRelayKeepsTheOpinion: whoever was answered 202 and is refused later finds his words as a draft, as he would have at once.
+// TestRelayKeepsTheOpinion: whoever was answered 202 and is refused later finds his words as a draft, as he
+// would have at once.
 func TestRelayKeepsTheOpinion(t *testing.T) {
 	t.Parallel()
-	written := record.Command{Command: procedure.Command{ID: "c1", Case: "XW-ZR-2026-014", Action: procedure.ActAnswer}, Opinion: "经费未落实"}
+	written := record.Command{
+		Command: procedure.Command{ID: "c1", Case: "XW-ZR-2026-014", Action: procedure.ActAnswer},
+		Opinion: "经费未落实",
+	}
 	silent, start := written, written
 	silent.ID, silent.Opinion = "c2", "  "
 	start.ID, start.Action = "c3", procedure.ActStart
-	for kind, want := range map[procedure.Refusal]int{procedure.Conflict: 1, procedure.Forbidden: 0, procedure.Invalid: 0} {
-		r := &relayed{pending: []record.Command{written, silent, start}, ends: map[string]record.CommandEnd{},
-			refusal: procedure.Errorf(kind, "task.closed", "这件待办已经办结。")}
+	for kind, want := range map[procedure.Refusal]int{
+		procedure.Conflict:  1,
+		procedure.Forbidden: 0,
+		procedure.Invalid:   0,
+	} {
+		r := &relayed{
+			pending: []record.Command{written, silent, start},
+			ends:    map[string]record.CommandEnd{},
+			refusal: procedure.Errorf(kind, "task.closed", "这件待办已经办结。"),
+		}
 		h := Housekeeping{Commands: r, Engine: r, Opinions: r, Now: time.Now}
 		swept, err := h.RelayCommands(t.Context())
 		require.NoError(t, err)

@@ -21,7 +21,8 @@ type ListNumber struct {
 	Version string   `json:"version"`
 	Base    string   `json:"base"`
 	Gone    []string `json:"gone,omitempty"` // the numbers in ListRequest.Changed whose items have left the list
-	// District is the list's owner if that is not the case's district: a stand-alone street has joined this district since.
+	// District is the list's owner if that is not the case's district: a stand-alone street has joined
+	// this district since.
 	District string `json:"district,omitempty"`
 }
 
@@ -58,8 +59,8 @@ type ItemRequest struct {
 	Conditional bool `json:",omitempty"` // only those that have conditions
 }
 
-// FindItems returns the items that a case has put on the current task list (清单), so that it can remove them again. It clears
-// their free text and communities, to keep them out of the workflow history.
+// FindItems returns the items that a case has put on the current task list (清单), so that it can remove them again. It
+// clears their free text and communities, to keep them out of the workflow history.
 func (a *Activities) FindItems(ctx context.Context, r ItemRequest) ([]procedure.ListItem, error) {
 	owner, err := a.Lists.ListOwner(ctx, r.District)
 	if err != nil {

@@ -24,7 +24,8 @@ type Outbox interface {
 	Robots
 }
 
-// Notifier holds the dependencies of the notification activities. It has no loop of its own: a Temporal schedule runs them.
+// Notifier holds the dependencies of the notification activities. It has no loop of its own: a Temporal
+// schedule runs them.
 type Notifier struct {
 	Outbox   Outbox
 	Senders  map[notify.Channel]notify.Sender // one for each configured channel
@@ -40,7 +41,8 @@ const (
 	deliveryBatch = 500
 	// DeliveryLimit is the timeout of one batch. The claim on deliveries that are not settled expires shortly after it.
 	DeliveryLimit = 3 * time.Minute
-	// destinationLimit is the timeout for one destination. Twice of it, the length of a claim, must exceed DeliveryLimit.
+	// destinationLimit is the timeout for one destination. Twice of it, the length of a claim, must
+	// exceed DeliveryLimit.
 	destinationLimit = 2 * time.Minute
 )
 
@@ -65,8 +67,8 @@ type Posted struct {
 	More   bool `json:"more"` // more deliveries may be due: send the next batch now
 }
 
-// SendDeliveries claims at most 500 due deliveries, sends them and stores their outcomes. Destinations are served concurrently,
-// so one that does not respond delays no other.
+// SendDeliveries claims at most 500 due deliveries, sends them and stores their outcomes. Destinations are served
+// concurrently, so one that does not respond delays no other.
 func (p *Notifier) SendDeliveries(ctx context.Context) (Posted, error) {
 	ctx, cancel := untilWorkerStops(ctx)
 	defer cancel()
@@ -106,8 +108,8 @@ func countOutcomes(outcomes []retry.Outcome) Posted {
 	return total
 }
 
-// untilWorkerStops returns a context that ends as soon as the worker begins to stop. That leaves the rest of its grace period for recording
-// what has been sent, which would otherwise be sent again.
+// untilWorkerStops returns a context that ends as soon as the worker begins to stop. That leaves the rest of its grace
+// period for recording what has been sent, which would otherwise be sent again.
 func untilWorkerStops(ctx context.Context) (context.Context, context.CancelFunc) {
 	var stopping <-chan struct{}
 	if activity.IsActivity(ctx) {
@@ -124,7 +126,8 @@ func untilWorkerStops(ctx context.Context) (context.Context, context.CancelFunc)
 	return ctx, cancel
 }
 
-// whyUnsendable returns a reason if the delivery's channel or address was removed after it was queued, and "" if it can be sent.
+// whyUnsendable returns a reason if the delivery's channel or address was removed after it was queued, and ""
+// if it can be sent.
 func (p *Notifier) whyUnsendable(d notify.Delivery) string {
 	switch {
 	case p.senderOf(d) == nil:
@@ -135,7 +138,8 @@ func (p *Notifier) whyUnsendable(d notify.Delivery) string {
 	return ""
 }
 
-// destination returns the key that groups deliveries by server or chat robot. For an unsendable delivery the key is the reason.
+// destination returns the key that groups deliveries by server or chat robot. For an unsendable delivery the
+// key is the reason.
 func (p *Notifier) destination(d notify.Delivery) string {
 	if why := p.whyUnsendable(d); why != "" {
 		return why
@@ -152,15 +156,26 @@ func (p *Notifier) senderOf(d notify.Delivery) notify.Sender {
 
 // newParcel converts a delivery into the input of a notify.Sender. A message to a resident gets no link.
 func (p *Notifier) newParcel(d notify.Delivery) notify.Parcel {
-	parcel := notify.Parcel{ID: d.ID, Letter: d.Letter, Person: d.Person, Kind: d.Kind, Case: d.Case, Task: d.Task, At: d.At,
-		Link: p.linkOf(d), Choice: d.Choice, External: d.Message.External}
+	parcel := notify.Parcel{
+		ID:       d.ID,
+		Letter:   d.Letter,
+		Person:   d.Person,
+		Kind:     d.Kind,
+		Case:     d.Case,
+		Task:     d.Task,
+		At:       d.At,
+		Link:     p.linkOf(d),
+		Choice:   d.Choice,
+		External: d.Message.External,
+	}
 	if d.Kind.ForResident() {
 		parcel.Link, parcel.Result = "", d.Message.Remark
 	}
 	return parcel
 }
 
-// linkOf returns the URL of the page that a message is about (by default its case, else the desk), or "" without a PublicURL.
+// linkOf returns the URL of the page that a message is about (by default its case, else the desk), or ""
+// without a PublicURL.
 func (p *Notifier) linkOf(d notify.Delivery) string {
 	switch {
 	case p.PublicURL == "":
@@ -187,8 +202,8 @@ func (p *Notifier) linkOf(d notify.Delivery) string {
 	return p.PublicURL + "/cases/" + url.PathEscape(d.Case)
 }
 
-// send sends one destination's deliveries and returns an error or nil for each. For mail and chat robots, which have rate limits,
-// it first sorts list in place, urgent deliveries first; the results follow that order.
+// send sends one destination's deliveries and returns an error or nil for each. For mail and chat robots, which have
+// rate limits, it first sorts list in place, urgent deliveries first; the results follow that order.
 func (p *Notifier) send(ctx context.Context, list []notify.Delivery) []error {
 	if why := p.whyUnsendable(list[0]); why != "" {
 		return slices.Repeat([]error{&retry.PermanentError{Reason: why}}, len(list))

@@ -24,7 +24,9 @@ type drawer struct {
 	said    map[string]string // by robots
 }
 
-func (d *drawer) ReserveRobot(_ context.Context, address string, wanted, perMinute int, now time.Time) (int, time.Time, error) {
+func (d *drawer) ReserveRobot(
+	_ context.Context, address string, wanted, perMinute int, now time.Time,
+) (int, time.Time, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.taken == nil {
@@ -99,14 +101,28 @@ func (b *bag) Send(ctx context.Context, parcels []notify.Parcel) []error {
 var monday = time.Date(2026, 9, 7, 9, 0, 0, 0, time.UTC)
 
 func notifier(d *drawer, senders map[notify.Channel]notify.Sender) *Notifier {
-	return &Notifier{Outbox: d, Senders: senders, Now: func() time.Time { return monday }, Clock: procedure.RealClock, PublicURL: "https://gongzhi.example"}
+	return &Notifier{
+		Outbox:    d,
+		Senders:   senders,
+		Now:       func() time.Time { return monday },
+		Clock:     procedure.RealClock,
+		PublicURL: "https://gongzhi.example",
+	}
 }
 
 func delivery(id, user string, c notify.Channel, choice notify.Choice) notify.Delivery {
 	return notify.Delivery{
-		ID: id, Channel: c, Person: notify.Person{User: user, Name: "示例-" + user}, Kind: notify.Early, Case: "XW-ZR-2026-014", Claim: "claim",
-		Attempts: 1, Began: &monday, Letter: notify.Letter{Subject: "单条", Text: "单条"}, Choice: choice,
-		Message: notify.Message{Case: "XW-ZR-2026-" + id, Title: "统计表", TaskTitle: "会审", Day: "2026-09-09"},
+		ID:       id,
+		Channel:  c,
+		Person:   notify.Person{User: user, Name: "示例-" + user},
+		Kind:     notify.Early,
+		Case:     "XW-ZR-2026-014",
+		Claim:    "claim",
+		Attempts: 1,
+		Began:    &monday,
+		Letter:   notify.Letter{Subject: "单条", Text: "单条"},
+		Choice:   choice,
+		Message:  notify.Message{Case: "XW-ZR-2026-" + id, Title: "统计表", TaskTitle: "会审", Day: "2026-09-09"},
 	}
 }
 
@@ -117,7 +133,12 @@ func TestTextsToResidents(t *testing.T) {
 	t.Parallel()
 	d := &drawer{results: map[string]notify.Result{}}
 	for _, phone := range []string{"", "13800000001"} {
-		one := notify.ResidentDelivery(notify.Message{Source: phone, Kind: notify.Progress, Case: "XW-BS-2026-001", Remark: "不予受理"}, 0, notify.Tick{Case: monday})
+		one := notify.ResidentDelivery(notify.Message{
+			Source: phone,
+			Kind:   notify.Progress,
+			Case:   "XW-BS-2026-001",
+			Remark: "不予受理",
+		}, 0, notify.Tick{Case: monday})
 		one.Claim, one.Choice.Phone = "claim", phone
 		d.waiting = append(d.waiting, one)
 	}
@@ -135,7 +156,10 @@ func TestLinks(t *testing.T) {
 	t.Parallel()
 	digest := delivery("1", "li", notify.Mail, mailed)
 	digest.Message.Page = "/desk"
-	d := &drawer{results: map[string]notify.Result{}, waiting: []notify.Delivery{digest, delivery("2", "li", notify.Mail, mailed)}}
+	d := &drawer{
+		results: map[string]notify.Result{},
+		waiting: []notify.Delivery{digest, delivery("2", "li", notify.Mail, mailed)},
+	}
 	mail := &bag{}
 	_, err := notifier(d, map[notify.Channel]notify.Sender{notify.Mail: mail}).SendDeliveries(t.Context())
 	require.NoError(t, err)
@@ -146,17 +170,21 @@ func TestLinks(t *testing.T) {
 // TestStations: a robot that hangs holds up neither another robot nor the mail, and what cannot be sent says why.
 func TestStations(t *testing.T) {
 	t.Parallel()
-	d := &drawer{results: map[string]notify.Result{}, waiting: []notify.Delivery{
-		delivery("a", "li", notify.Webhook, notify.Choice{URL: "https://stuck"}),
-		delivery("b", "li", notify.Webhook, notify.Choice{URL: "https://good"}),
-		delivery("c", "li", notify.Mail, mailed),
-		delivery("d", "li", notify.SMS, notify.Choice{}),
-	}}
+	d := &drawer{
+		results: map[string]notify.Result{},
+		waiting: []notify.Delivery{
+			delivery("a", "li", notify.Webhook, notify.Choice{URL: "https://stuck"}),
+			delivery("b", "li", notify.Webhook, notify.Choice{URL: "https://good"}),
+			delivery("c", "li", notify.Mail, mailed),
+			delivery("d", "li", notify.SMS, notify.Choice{}),
+		},
+	}
 	robots, mail := &bag{stuck: "https://stuck"}, &bag{}
 	ctx, cancel := context.WithCancel(t.Context())
 	done := make(chan Posted, 1)
 	go func() {
-		posted, _ := notifier(d, map[notify.Channel]notify.Sender{notify.Webhook: robots, notify.Mail: mail}).SendDeliveries(ctx)
+		posted, _ := notifier(d, map[notify.Channel]notify.Sender{notify.Webhook: robots, notify.Mail: mail}).
+			SendDeliveries(ctx)
 		done <- posted
 	}()
 	require.Eventually(t, func() bool {
@@ -182,14 +210,16 @@ func TestMore(t *testing.T) {
 		for i := range deliveryBatch + 1 {
 			d.waiting = append(d.waiting, delivery(fmt.Sprint(i), "li", notify.Mail, mailed))
 		}
-		posted, err := notifier(d, map[notify.Channel]notify.Sender{notify.Mail: &bag{fail: fail}}).SendDeliveries(t.Context())
+		posted, err := notifier(d, map[notify.Channel]notify.Sender{notify.Mail: &bag{fail: fail}}).
+			SendDeliveries(t.Context())
 		require.NoError(t, err)
 		require.Equal(t, more, posted.More)
 		require.Len(t, d.results, deliveryBatch)
 	}
 }
 
-// TestRobotPace: of what was held over night a robot gets 18 messages a minute, what is urgent first; other robots wait for nothing.
+// TestRobotPace: of what was held over night a robot gets 18 messages a minute, what is urgent first; other robots
+// wait for nothing.
 func TestRobotPace(t *testing.T) {
 	t.Parallel()
 	d := &drawer{results: map[string]notify.Result{}}
@@ -201,12 +231,17 @@ func TestRobotPace(t *testing.T) {
 	red.Kind = notify.Red
 	d.waiting = append(d.waiting, red)
 	for i := range deliveryBatch - 61 {
-		d.waiting = append(d.waiting, delivery(fmt.Sprint("plain", i), "wang", notify.Webhook, notify.Choice{URL: "https://own", Form: notify.Plain}))
+		d.waiting = append(d.waiting, delivery(fmt.Sprint("plain", i), "wang", notify.Webhook,
+			notify.Choice{URL: "https://own", Form: notify.Plain}))
 	}
 	robots := &bag{}
 	posted, err := notifier(d, map[notify.Channel]notify.Sender{notify.Webhook: robots}).SendDeliveries(t.Context())
 	require.NoError(t, err)
-	require.Equal(t, Posted{Sent: 18 + deliveryBatch - 61, Again: 43, More: true}, posted, "nobody else waits for this robot")
+	require.Equal(t, Posted{
+		Sent:  18 + deliveryBatch - 61,
+		Again: 43,
+		More:  true,
+	}, posted, "nobody else waits for this robot")
 	require.Equal(t, notify.Sent, d.results["red"].State)
 	require.Equal(t, notify.Sent, d.results["held16"].State)
 	for id, minutes := range map[string]time.Duration{"held17": 1, "held34": 1, "held35": 2, "held59": 3} {
@@ -225,12 +260,15 @@ func TestRobotRefuses(t *testing.T) {
 	d := &drawer{results: map[string]notify.Result{}}
 	choice := notify.Choice{URL: "https://dingtalk", Form: notify.DingTalk}
 	d.waiting = []notify.Delivery{delivery("a", "li", notify.Webhook, choice)}
-	_, err := notifier(d, map[notify.Channel]notify.Sender{notify.Webhook: &bag{fail: &retry.PermanentError{Reason: "关键词不符"}}}).SendDeliveries(t.Context())
+	_, err := notifier(d, map[notify.Channel]notify.Sender{
+		notify.Webhook: &bag{fail: &retry.PermanentError{Reason: "关键词不符"}},
+	}).SendDeliveries(t.Context())
 	require.NoError(t, err)
 	require.Equal(t, "关键词不符", d.said["https://dingtalk"])
 	require.Equal(t, notify.Failed, d.results["a"].State)
 	d.waiting = []notify.Delivery{delivery("b", "li", notify.Webhook, choice)}
-	_, err = notifier(d, map[notify.Channel]notify.Sender{notify.Webhook: &bag{fail: errors.New("没有回答")}}).SendDeliveries(t.Context())
+	_, err = notifier(d, map[notify.Channel]notify.Sender{notify.Webhook: &bag{fail: errors.New("没有回答")}}).
+		SendDeliveries(t.Context())
 	require.NoError(t, err)
 	require.Equal(t, "关键词不符", d.said["https://dingtalk"], "no answer says nothing about the robot")
 }

@@ -67,8 +67,8 @@ type DeadlineInput struct {
 	OnWorkday bool `json:",omitempty"`
 }
 
-// Plan is who must act on a stage and by when. It is stored in the workflow history, so loading a new holiday table does not by itself change a
-// running stage.
+// Plan is who must act on a stage and by when. It is stored in the workflow history, so loading a new holiday table
+// does not by itself change a running stage.
 type Plan struct {
 	Holders  []procedure.Holder  `json:"holders,omitempty"`
 	Unmanned []int               `json:"unmanned,omitempty"` // indexes into Holders
@@ -78,7 +78,8 @@ type Plan struct {
 	Superiors map[string]procedure.Holder `json:"superiors,omitempty"`
 	Deadline  *calendar.Deadline          `json:"deadline,omitempty"` // without its ledger
 	Alarms    []procedure.Alarm           `json:"alarms,omitempty"`
-	// Merged is set if the round must not open: its community has merged with another of the case, whose round serves both.
+	// Merged is set if the round must not open: its community has merged with another of the case, whose
+	// round serves both.
 	Merged bool `json:"merged,omitempty"`
 }
 
@@ -251,7 +252,9 @@ func (a *Activities) planSuperiors(ctx context.Context, req PlanRequest, plan *P
 }
 
 // findBeside returns the post of a role in the filing unit, if the role is set and somebody holds the post.
-func (a *Activities) findBeside(ctx context.Context, query record.HolderQuery, role procedure.Role) ([]procedure.Holder, error) {
+func (a *Activities) findBeside(
+	ctx context.Context, query record.HolderQuery, role procedure.Role,
+) ([]procedure.Holder, error) {
 	if role == "" {
 		return nil, nil
 	}
@@ -267,8 +270,11 @@ func (a *Activities) findBeside(ctx context.Context, query record.HolderQuery, r
 	return holders[:1], nil
 }
 
-// findStreetSuperiors maps the code of each community among holders to the holder of query.Seat in that community's street.
-func (a *Activities) findStreetSuperiors(ctx context.Context, query record.HolderQuery, holders []procedure.Holder) (map[string]procedure.Holder, error) {
+// findStreetSuperiors maps the code of each community among holders to the holder of query.Seat in that
+// community's street.
+func (a *Activities) findStreetSuperiors(
+	ctx context.Context, query record.HolderQuery, holders []procedure.Holder,
+) (map[string]procedure.Holder, error) {
 	streets := map[string]procedure.Holder{}
 	for _, h := range holders {
 		if !slices.Contains(query.Communities, h.Unit) {
@@ -293,10 +299,13 @@ const (
 	afternoon = 14 * time.Hour
 )
 
-// Ladder returns a deadline's alarms: an early reminder remindDays working days ahead, the yellow card, the due day, the red card
-// and, if superior is set, the escalation. It returns nil for a paused deadline. Past alarms are dropped, except the latest card
-// and the escalation, which are moved to now. number is the case's number, from which Spread derives a small delay.
-func Ladder(cal *calendar.Calendar, d calendar.Deadline, remindDays int, superior bool, number string, now time.Time) []procedure.Alarm {
+// Ladder returns a deadline's alarms: an early reminder remindDays working days ahead, the yellow card, the due day,
+// the red card and, if superior is set, the escalation. It returns nil for a paused deadline. Past alarms are dropped,
+// except the latest card and the escalation, which are moved to now. number is the case's number, from which Spread
+// derives a small delay.
+func Ladder(
+	cal *calendar.Calendar, d calendar.Deadline, remindDays int, superior bool, number string, now time.Time,
+) []procedure.Alarm {
 	if d.Open {
 		return nil
 	}
@@ -374,8 +383,8 @@ func remindersOfHours(d calendar.Deadline) (yellow, due time.Time) {
 	return yellow, due
 }
 
-// isShortPeriod reports whether a period has no working day between its first day and its last, and so no earlier day for a reminder.
-// Pauses are ignored.
+// isShortPeriod reports whether a period has no working day between its first day and its last, and so no earlier day
+// for a reminder. Pauses are ignored.
 func isShortPeriod(cal *calendar.Calendar, d calendar.Deadline) bool {
 	last := d.Day
 	if len(d.Pauses) > 0 {
@@ -405,8 +414,9 @@ func isReminderHour(t time.Time) bool {
 	return since == morning || since == afternoon
 }
 
-// Spread delays the reminders at 9:00 and 14:00 by up to a minute, derived from the case's number, so that users do not wait behind
-// thousands of cases that are due at once. It changes ladder in place and returns it. It keeps the order and moves no red card.
+// Spread delays the reminders at 9:00 and 14:00 by up to a minute, derived from the case's number, so that users do not
+// wait behind thousands of cases that are due at once. It changes ladder in place and returns it. It keeps the order
+// and moves no red card.
 func Spread(ladder []procedure.Alarm, number string) []procedure.Alarm {
 	hash := fnv.New32a()
 	_, _ = hash.Write([]byte(number)) // it cannot fail

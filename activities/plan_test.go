@@ -30,14 +30,54 @@ func TestLadder(t *testing.T) {
 		superior bool
 		want     string
 	}{
-		"all of it":              {now: "09-07 10:00", remind: 5, superior: true, want: "early 09-20 09:00, yellow 09-24 09:00, due 09-28 09:00, red 09-29 00:00, escalate 09-29 09:00"},
-		"no early reminder":      {now: "09-07 10:00", remind: 0, superior: true, want: "yellow 09-24 09:00, due 09-28 09:00, red 09-29 00:00, escalate 09-29 09:00"},
-		"nobody above":           {now: "09-07 10:00", remind: 0, superior: false, want: "yellow 09-24 09:00, due 09-28 09:00, red 09-29 00:00"},
-		"entered late":           {now: "09-26 12:00", remind: 5, superior: true, want: "yellow 09-26 12:00, due 09-28 09:00, red 09-29 00:00, escalate 09-29 09:00"},
-		"on the due day":         {now: "09-28 11:00", remind: 5, superior: true, want: "yellow 09-28 11:00, red 09-29 00:00, escalate 09-29 09:00"},
-		"past it":                {now: "09-29 01:00", remind: 5, superior: true, want: "red 09-29 01:00, escalate 09-29 09:00"},
-		"past the report of it":  {now: "10-09 10:00", remind: 5, superior: true, want: "red 10-09 10:00, escalate 10-09 10:00"},
-		"a moment before yellow": {now: "09-24 08:59", remind: 5, superior: false, want: "yellow 09-24 09:00, due 09-28 09:00, red 09-29 00:00"},
+		"all of it": {
+			now:      "09-07 10:00",
+			remind:   5,
+			superior: true,
+			want:     "early 09-20 09:00, yellow 09-24 09:00, due 09-28 09:00, red 09-29 00:00, escalate 09-29 09:00",
+		},
+		"no early reminder": {
+			now:      "09-07 10:00",
+			remind:   0,
+			superior: true,
+			want:     "yellow 09-24 09:00, due 09-28 09:00, red 09-29 00:00, escalate 09-29 09:00",
+		},
+		"nobody above": {
+			now:      "09-07 10:00",
+			remind:   0,
+			superior: false,
+			want:     "yellow 09-24 09:00, due 09-28 09:00, red 09-29 00:00",
+		},
+		"entered late": {
+			now:      "09-26 12:00",
+			remind:   5,
+			superior: true,
+			want:     "yellow 09-26 12:00, due 09-28 09:00, red 09-29 00:00, escalate 09-29 09:00",
+		},
+		"on the due day": {
+			now:      "09-28 11:00",
+			remind:   5,
+			superior: true,
+			want:     "yellow 09-28 11:00, red 09-29 00:00, escalate 09-29 09:00",
+		},
+		"past it": {
+			now:      "09-29 01:00",
+			remind:   5,
+			superior: true,
+			want:     "red 09-29 01:00, escalate 09-29 09:00",
+		},
+		"past the report of it": {
+			now:      "10-09 10:00",
+			remind:   5,
+			superior: true,
+			want:     "red 10-09 10:00, escalate 10-09 10:00",
+		},
+		"a moment before yellow": {
+			now:      "09-24 08:59",
+			remind:   5,
+			superior: false,
+			want:     "yellow 09-24 09:00, due 09-28 09:00, red 09-29 00:00",
+		},
 	} {
 		var got []string
 		for _, a := range Ladder(cal, d, c.remind, c.superior, "", at(c.now)) {
@@ -71,15 +111,51 @@ func TestLadder_ShortPeriods(t *testing.T) {
 		period calendar.Period
 		want   string
 	}{
-		"two hours":                    {from: "09-07 10:00", period: calendar.Hours(2), want: "yellow 09-07 11:00, due 09-07 11:30, red 09-07 12:00, escalate 09-08 09:00"},
-		"a day in hours":               {from: "09-07 10:00", period: calendar.Hours(24), want: "yellow 09-07 22:00, due 09-08 04:00, red 09-08 10:00, escalate 09-09 09:00"},
-		"that ends in the night":       {from: "09-07 02:00", period: calendar.Hours(24), want: "yellow 09-07 14:00, due 09-08 00:00, red 09-08 02:00, escalate 09-09 09:00"},
-		"hours over the weekend":       {from: "09-11 17:00", period: calendar.Hours(48), want: "yellow 09-12 17:00, due 09-13 05:00, red 09-13 17:00, escalate 09-14 09:00"},
-		"one working day":              {from: "09-07 10:00", period: calendar.Workdays(1), want: "yellow 09-08 09:00, due 09-08 14:00, red 09-09 00:00, escalate 09-09 09:00"},
-		"begun before work":            {from: "09-07 08:00", period: calendar.Workdays(1), want: "yellow 09-08 09:00, due 09-08 14:00, red 09-09 00:00, escalate 09-09 09:00"},
-		"one day over the weekend":     {from: "09-11 10:00", period: calendar.Workdays(1), want: "yellow 09-14 09:00, due 09-14 14:00, red 09-15 00:00, escalate 09-15 09:00"},
-		"two days over the weekend":    {from: "09-11 10:00", period: calendar.Days(2), want: "yellow 09-14 09:00, due 09-14 14:00, red 09-15 00:00, escalate 09-15 09:00"},
-		"two working days have notice": {from: "09-07 10:00", period: calendar.Workdays(2), want: "yellow 09-08 09:00, due 09-09 09:00, red 09-10 00:00, escalate 09-10 09:00"},
+		"two hours": {
+			from:   "09-07 10:00",
+			period: calendar.Hours(2),
+			want:   "yellow 09-07 11:00, due 09-07 11:30, red 09-07 12:00, escalate 09-08 09:00",
+		},
+		"a day in hours": {
+			from:   "09-07 10:00",
+			period: calendar.Hours(24),
+			want:   "yellow 09-07 22:00, due 09-08 04:00, red 09-08 10:00, escalate 09-09 09:00",
+		},
+		"that ends in the night": {
+			from:   "09-07 02:00",
+			period: calendar.Hours(24),
+			want:   "yellow 09-07 14:00, due 09-08 00:00, red 09-08 02:00, escalate 09-09 09:00",
+		},
+		"hours over the weekend": {
+			from:   "09-11 17:00",
+			period: calendar.Hours(48),
+			want:   "yellow 09-12 17:00, due 09-13 05:00, red 09-13 17:00, escalate 09-14 09:00",
+		},
+		"one working day": {
+			from:   "09-07 10:00",
+			period: calendar.Workdays(1),
+			want:   "yellow 09-08 09:00, due 09-08 14:00, red 09-09 00:00, escalate 09-09 09:00",
+		},
+		"begun before work": {
+			from:   "09-07 08:00",
+			period: calendar.Workdays(1),
+			want:   "yellow 09-08 09:00, due 09-08 14:00, red 09-09 00:00, escalate 09-09 09:00",
+		},
+		"one day over the weekend": {
+			from:   "09-11 10:00",
+			period: calendar.Workdays(1),
+			want:   "yellow 09-14 09:00, due 09-14 14:00, red 09-15 00:00, escalate 09-15 09:00",
+		},
+		"two days over the weekend": {
+			from:   "09-11 10:00",
+			period: calendar.Days(2),
+			want:   "yellow 09-14 09:00, due 09-14 14:00, red 09-15 00:00, escalate 09-15 09:00",
+		},
+		"two working days have notice": {
+			from:   "09-07 10:00",
+			period: calendar.Workdays(2),
+			want:   "yellow 09-08 09:00, due 09-09 09:00, red 09-10 00:00, escalate 09-10 09:00",
+		},
 	} {
 		d, err := cal.Deadline(at(c.from), calendar.Within(c.period), nil)
 		require.NoError(t, err)
@@ -90,19 +166,26 @@ func TestLadder_ShortPeriods(t *testing.T) {
 	named := calendar.Deadline{Anchor: at("09-07 10:00"), Day: today, Due: today.End()}
 	require.Equal(t, "due 09-07 14:00, red 09-08 00:00, escalate 09-08 09:00", rungs(named, 0, named.Anchor))
 	named.Day, named.Due = today.AddDays(-1), today.Start()
-	require.Equal(t, "red 09-07 10:00, escalate 09-07 10:00", rungs(named, 0, named.Anchor), "it was over before anybody was asked")
+	require.Equal(t, "red 09-07 10:00, escalate 09-07 10:00", rungs(named, 0, named.Anchor),
+		"it was over before anybody was asked")
 
 	// A pause does not make a long period short: the card that he had before comes back at once.
 	resumed := at("09-17 10:00")
-	d, err := cal.Deadline(at("09-07 10:00"), calendar.Within(calendar.Workdays(5)), []calendar.Pause{{From: at("09-11 10:00"), To: &resumed}})
+	d, err := cal.Deadline(at("09-07 10:00"), calendar.Within(calendar.Workdays(5)), []calendar.Pause{
+		{From: at("09-11 10:00"), To: &resumed},
+	})
 	require.NoError(t, err)
 	require.Equal(t, "yellow 09-17 10:00, due 09-18 09:00, red 09-19 00:00, escalate 09-20 09:00", rungs(d, 0, resumed))
-	d, err = cal.Deadline(at("09-07 10:00"), calendar.Within(calendar.Hours(2)), []calendar.Pause{{From: at("09-07 11:30"), To: &resumed}})
+	d, err = cal.Deadline(at("09-07 10:00"), calendar.Within(calendar.Hours(2)), []calendar.Pause{
+		{From: at("09-07 11:30"), To: &resumed},
+	})
 	require.NoError(t, err)
-	require.Equal(t, "yellow 09-17 10:00, red 09-17 10:30, escalate 09-18 09:00", rungs(d, 0, resumed), "half an hour is left")
+	require.Equal(t, "yellow 09-17 10:00, red 09-17 10:30, escalate 09-18 09:00", rungs(d, 0, resumed),
+		"half an hour is left")
 }
 
-// Reminders of one morning lie apart, so that thousands of them do not come at once; the deadline itself stays where it is.
+// Reminders of one morning lie apart, so that thousands of them do not come at once; the deadline itself
+// stays where it is.
 func TestSpread(t *testing.T) {
 	t.Parallel()
 	cal := calendar.Official()
@@ -142,6 +225,9 @@ func TestSpread(t *testing.T) {
 	require.Contains(t, Ladder(cal, d, 0, false, "XW-ZR-2026-7", due.At.Add(-time.Second)), due)
 	require.NotContains(t, Ladder(cal, d, 0, false, "XW-ZR-2026-7", due.At), due)
 
-	tight := []procedure.Alarm{{At: d.Day.Start().Add(morning), Rung: procedure.RungDue}, {At: d.Day.Start().Add(morning), Rung: procedure.RungRed}}
+	tight := []procedure.Alarm{
+		{At: d.Day.Start().Add(morning), Rung: procedure.RungDue},
+		{At: d.Day.Start().Add(morning), Rung: procedure.RungRed},
+	}
 	require.Equal(t, slices.Clone(tight), Spread(slices.Clone(tight), "XW-ZR-2026-7"), "no rung passes the next")
 }

@@ -13,13 +13,17 @@ import (
 
 // Robots stores the rate limit and the last error of each chat robot (机器人).
 type Robots interface {
-	ReserveRobot(ctx context.Context, address string, wanted, perMinute int, now time.Time) (granted int, free time.Time, err error)
+	ReserveRobot(
+		ctx context.Context, address string, wanted, perMinute int, now time.Time,
+	) (granted int, free time.Time, err error)
 	NoteRobot(ctx context.Context, address, refusal string, now time.Time) error
 }
 
-// SendToRobot sends parcels to one chat robot within its rate limit, and returns an error or nil for each; the excess gets a
-// retry.Postponed. It stores the robot's last refusal for its owner to see, or clears it after a success.
-func SendToRobot(ctx context.Context, robots Robots, sender notify.Sender, parcels []notify.Parcel, now func() time.Time) []error {
+// SendToRobot sends parcels to one chat robot within its rate limit, and returns an error or nil for each; the excess
+// gets a retry.Postponed. It stores the robot's last refusal for its owner to see, or clears it after a success.
+func SendToRobot(
+	ctx context.Context, robots Robots, sender notify.Sender, parcels []notify.Parcel, now func() time.Time,
+) []error {
 	choice := parcels[0].Choice
 	limit := rateLimit{title: "机器人", address: choice.URL, perMinute: choice.Form.PerMinute()}
 	errs := limit.send(ctx, robots, sender, parcels, now())
@@ -36,8 +40,11 @@ type rateLimit struct {
 	perMinute      int
 }
 
-// send sends as many parcels as the limit allows and returns a result for each parcel: a retry.Postponed for those over the limit.
-func (p rateLimit) send(ctx context.Context, robots Robots, sender notify.Sender, parcels []notify.Parcel, now time.Time) []error {
+// send sends as many parcels as the limit allows and returns a result for each parcel: a retry.Postponed for
+// those over the limit.
+func (p rateLimit) send(
+	ctx context.Context, robots Robots, sender notify.Sender, parcels []notify.Parcel, now time.Time,
+) []error {
 	if p.perMinute == 0 || p.address == "" {
 		return sender.Send(ctx, parcels)
 	}
@@ -51,14 +58,15 @@ func (p rateLimit) send(ctx context.Context, robots Robots, sender notify.Sender
 	}
 	for i := range parcels[granted:] {
 		errs = append(errs, &retry.Postponed{
-			Reason: fmt.Sprintf("%s每分钟至多收 %d 条，按次序发出", p.title, p.perMinute), Until: free.Add(time.Duration(i/p.perMinute) * time.Minute),
+			Reason: fmt.Sprintf("%s每分钟至多收 %d 条，按次序发出", p.title, p.perMinute),
+			Until:  free.Add(time.Duration(i/p.perMinute) * time.Minute),
 		})
 	}
 	return errs
 }
 
-// lastRobotResponse returns a chat robot's last final response among the results of sending: why it refused the message, or "" if
-// it accepted it. known is false if every result is a temporary error.
+// lastRobotResponse returns a chat robot's last final response among the results of sending: why it refused the
+// message, or "" if it accepted it. known is false if every result is a temporary error.
 func lastRobotResponse(errs []error) (refusal string, known bool) {
 	for _, err := range errs {
 		if err == nil {

@@ -23,10 +23,12 @@ type Watch struct {
 	Seater  Seater // optional
 }
 
-// maxReseat is how long a sweep reassigns tasks before the detectors run. Reseat ends earlier if a case does not answer.
+// maxReseat is how long a sweep reassigns tasks before the detectors run. Reseat ends earlier if a
+// case does not answer.
 const maxReseat = 20 * time.Second
 
-// SweepIncidents reassigns open tasks to their posts' current holders (a failure is only logged), and then runs every detector.
+// SweepIncidents reassigns open tasks to their posts' current holders (a failure is only logged), and then
+// runs every detector.
 func (w *Watch) SweepIncidents(ctx context.Context) error {
 	if w.Seater != nil {
 		seating, cancel := context.WithTimeout(ctx, maxReseat)

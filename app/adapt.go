@@ -16,7 +16,8 @@ type storeReader struct {
 	clock *clock
 }
 
-// NextDue returns the earliest time after the current case time at which an open task or wait is due, and false if there is none.
+// NextDue returns the earliest time after the current case time at which an open task or wait is due, and false
+// if there is none.
 func (r storeReader) NextDue(ctx context.Context) (time.Time, bool, error) {
 	return r.Reader.NextDue(ctx, r.clock.Now())
 }
@@ -28,11 +29,16 @@ type storeWriter struct {
 	kinds procedureSet
 }
 
-// StartCase gives a filing its case number, stores it and returns its command. The bool is false if the filing was already stored.
+// StartCase gives a filing its case number, stores it and returns its command. The bool is false if the filing
+// was already stored.
 func (p storeWriter) StartCase(ctx context.Context, f cases.Filed) (record.Command, bool, error) {
 	c := p.kinds.find(f.Command.Filing.Kind)
 	return p.Store.StartCase(ctx, record.StartCase{
-		Command: f.Command, Prefix: c.Prefix, Form: f.Form, Title: f.Title, Files: f.Files,
+		Command: f.Command,
+		Prefix:  c.Prefix,
+		Form:    f.Form,
+		Title:   f.Title,
+		Files:   f.Files,
 	})
 }
 

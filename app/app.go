@@ -1,5 +1,5 @@
-// Package app wires the packages into a program: it reads the settings, opens the database and the engine, and builds the modules listed
-// in modules.go. Commands and tests both start it with New.
+// Package app wires the packages into a program: it reads the settings, opens the database and the engine, and builds
+// the modules listed in modules.go. Commands and tests both start it with New.
 package app
 
 import (
@@ -44,12 +44,13 @@ type Parts struct {
 	Traces trace.TracerProvider
 	// Procedures are added to those of the catalogue.
 	Procedures []Procedure
-	// CheckEngine is optional. The start calls it when the engine answers too late, and stops waiting if it returns an error.
+	// CheckEngine is optional. The start calls it when the engine answers too late, and stops waiting if it
+	// returns an error.
 	CheckEngine func() error
 }
 
-// Demo gives a program virtual time. A production program refuses its database. The demonstration also has a district with known
-// passwords; a training district sets only Now and Speed.
+// Demo gives a program virtual time. A production program refuses its database. The demonstration also has a district
+// with known passwords; a training district sets only Now and Speed.
 type Demo struct {
 	Now      time.Time // where virtual time begins
 	Speed    int64
@@ -66,7 +67,8 @@ type App struct {
 	Base    string // the base path of the site, or ""
 	Metrics string // the address of the metrics listener, or ""
 	Store   *stores.Store
-	// Founding is the text to print while there is no administrator: it has the one-time address at which the first is created.
+	// Founding is the text to print while there is no administrator: it has the one-time address at which the
+	// first is created.
 	Founding string
 
 	kinds       procedureSet
@@ -103,7 +105,8 @@ func New(ctx context.Context, cfg config.Config, p Parts) (*App, error) {
 	return a, nil
 }
 
-// start opens the database and the engine and builds the modules. It then starts the workers, jobs and listeners that p selects.
+// start opens the database and the engine and builds the modules. It then starts the workers, jobs and
+// listeners that p selects.
 func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 	if err := a.setUpTelemetry(ctx, cfg, p); err != nil {
 		return err
@@ -118,7 +121,12 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 	if err := keyring.Check(ctx, cfg.Keys(), s, false); err != nil { // before the fingerprint of either key is stored
 		return err
 	}
-	a.startJobs(jobs.Job{Name: "definitions", Title: "读取新发布的事项", Every: reloadDefinitionsEvery, Run: s.ReloadPublished})
+	a.startJobs(jobs.Job{
+		Name:  "definitions",
+		Title: "读取新发布的事项",
+		Every: reloadDefinitionsEvery,
+		Run:   s.ReloadPublished,
+	})
 
 	cases, machine, err := a.connect(ctx, cfg)
 	if err != nil {
@@ -140,7 +148,8 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 		return err
 	}
 	if p.Server {
-		if err := signalCalendarChange(ctx, s, caseClock.signal); err != nil { // retried at the next start, or when a year is loaded
+		// retried at the next start, or when a year is loaded
+		if err := signalCalendarChange(ctx, s, caseClock.signal); err != nil {
 			a.log.WarnContext(ctx, "cases do not know the calendar yet", "error", err)
 		}
 	}
@@ -168,7 +177,13 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 		if err := a.addServerDeps(ctx, built); err != nil {
 			return err
 		}
-		built.vitals = vitals{store: s, clock: caseClock, cases: repairer.Inspector, sweeps: engine.NewInspector(sweeps, config.SweepsNamespace(cfg.TemporalNamespace)), writes: &a.writes}
+		built.vitals = vitals{
+			store:  s,
+			clock:  caseClock,
+			cases:  repairer.Inspector,
+			sweeps: engine.NewInspector(sweeps, config.SweepsNamespace(cfg.TemporalNamespace)),
+			writes: &a.writes,
+		}
 		fallback = a.setUpFallbackSweep(built, sweeps)
 		built.sweeper = fallback
 		if p.Console != nil {
@@ -195,7 +210,9 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 func setUpDemoOrRefuseIt(ctx context.Context, demo *Demo, s *stores.Store, caseClock *clock) error {
 	if demo == nil {
 		if _, known, err := s.Setting(ctx, config.DemoClockSetting); err != nil || known {
-			return errors.Join(err, errors.New("这个数据库属于演示（虚拟时间），正式环境拒绝使用。要接着演示或者培训，请用 gongzhi up --demo"))
+			return errors.Join(err, errors.New(
+				"这个数据库属于演示（虚拟时间），正式环境拒绝使用。要接着演示或者培训，请用 gongzhi up --demo",
+			))
 		}
 		return nil
 	}
@@ -212,9 +229,23 @@ func setUpDemoOrRefuseIt(ctx context.Context, demo *Demo, s *stores.Store, caseC
 }
 
 // startServer starts the server's jobs, and then its API.
-func (a *App) startServer(ctx context.Context, cfg config.Config, s *stores.Store, built *services, fallback *fallbackSweep) error {
-	a.startJobs(fallback.job(), jobs.Job{Name: "retention", Title: "删除到期的个人信息", Every: eraseExpiredEvery, AtStart: true, Run: built.eraseExpired})
-	a.startJobs(jobs.Job{Name: "feed", Title: "给新的事件编号", Every: updateFeedEvery, AtStart: true, Run: s.UpdateFeed})
+func (a *App) startServer(
+	ctx context.Context, cfg config.Config, s *stores.Store, built *services, fallback *fallbackSweep,
+) error {
+	a.startJobs(fallback.job(), jobs.Job{
+		Name:    "retention",
+		Title:   "删除到期的个人信息",
+		Every:   eraseExpiredEvery,
+		AtStart: true,
+		Run:     built.eraseExpired,
+	})
+	a.startJobs(jobs.Job{
+		Name:    "feed",
+		Title:   "给新的事件编号",
+		Every:   updateFeedEvery,
+		AtStart: true,
+		Run:     s.UpdateFeed,
+	})
 	a.startJobs(a.latenessJob(s))
 	a.startJobs(storageJob(built.storage, s, serverName(cfg)))
 	for _, module := range built.modules {
@@ -236,12 +267,19 @@ func (a *App) startServer(ctx context.Context, cfg config.Config, s *stores.Stor
 	return nil
 }
 
-// openStore opens the database and sets a.Store. It stores the released calendars, loads the definitions that districts have
-// published, and brings the index of forms, the registers and the lateness of open cases up to date.
+// openStore opens the database and sets a.Store. It stores the released calendars, loads the definitions that districts
+// have published, and brings the index of forms, the registers and the lateness of open cases up to date.
 func (a *App) openStore(ctx context.Context, cfg config.Config) (*stores.Store, error) {
 	names := slicex.Index(a.kinds.all(), func(c procedure.Procedure) (procedure.Kind, string) { return c.Kind, c.Name })
-	s, err := stores.Open(ctx, store.Options{URL: cfg.DatabaseURL, Now: time.Now, Kinds: names, Intakes: a.kinds.intakes(nil), Traces: a.instruments.traces,
-		Catalog: a.kinds.all(), KeepAudit: cfg.AuditRetention()})
+	s, err := stores.Open(ctx, store.Options{
+		URL:       cfg.DatabaseURL,
+		Now:       time.Now,
+		Kinds:     names,
+		Intakes:   a.kinds.intakes(nil),
+		Traces:    a.instruments.traces,
+		Catalog:   a.kinds.all(),
+		KeepAudit: cfg.AuditRetention(),
+	})
 	_, worded := errors.AsType[*procedure.Error](err)
 	if err != nil && !worded && strings.HasPrefix(cfg.DatabaseURL, "postgres") {
 		return nil, fmt.Errorf("数据库：%w", doctor.ExplainAddress(cfg, err, "GONGZHI_DATABASE_URL", cfg.DatabaseURL))
@@ -262,8 +300,13 @@ func (a *App) serveAPI(cfg config.Config, api *server.Server) error {
 		return err
 	}
 	a.Addr = listener.Addr().String()
-	srv := &http.Server{Handler: api.Handler(), ReadHeaderTimeout: 10 * time.Second, IdleTimeout: 2 * time.Minute, MaxHeaderBytes: 64 << 10,
-		ErrorLog: slog.NewLogLogger(a.log.Handler(), slog.LevelWarn)}
+	srv := &http.Server{
+		Handler:           api.Handler(),
+		ReadHeaderTimeout: 10 * time.Second,
+		IdleTimeout:       2 * time.Minute,
+		MaxHeaderBytes:    64 << 10,
+		ErrorLog:          slog.NewLogLogger(a.log.Handler(), slog.LevelWarn),
+	}
 	a.onClose("http", srv.Shutdown)
 	a.onClose("live streams", func(context.Context) error { api.Close(); return nil })
 	go func() {

@@ -10,8 +10,9 @@ import (
 	"gongzhi/store/stores"
 )
 
-// signalCalendarChange signals each case with a provisional deadline that the current calendar moves, so that it recomputes it.
-// It is safe to repeat: it runs after a year was loaded, and at each start, because a release may bring a new year.
+// signalCalendarChange signals each case with a provisional deadline that the current calendar moves, so that it
+// recomputes it. It is safe to repeat: it runs after a year was loaded, and at each start, because a release may
+// bring a new year.
 func signalCalendarChange(ctx context.Context, s *stores.Store, tell signalFunc) error {
 	cal, err := s.Calendar(ctx, "")
 	if err != nil {
@@ -23,7 +24,8 @@ func signalCalendarChange(ctx context.Context, s *stores.Store, tell signalFunc)
 	}
 	var numbers []string
 	for _, d := range running {
-		if !d.Deadline.Deadline.Provisional || slices.Contains(numbers[max(0, len(numbers)-1):], d.Case) { // the list is grouped by case
+		// the list is grouped by case
+		if !d.Deadline.Deadline.Provisional || slices.Contains(numbers[max(0, len(numbers)-1):], d.Case) {
 			continue
 		}
 		if _, moves, err := d.Recompute(cal); err != nil {

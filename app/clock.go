@@ -44,7 +44,8 @@ func (k *clock) Mapping() procedure.Clock {
 // Now returns the current case time.
 func (k *clock) Now() time.Time { return k.Mapping().Case(k.engineNow()) }
 
-// engineNow returns the current engine time, which sessions, caches and retries use: the machine's time, except in a simulation.
+// engineNow returns the current engine time, which sessions, caches and retries use: the machine's time,
+// except in a simulation.
 func (k *clock) engineNow() time.Time {
 	if k.skipped != nil {
 		return k.skipped.EngineNow()
@@ -52,8 +53,8 @@ func (k *clock) engineNow() time.Time {
 	return time.Now()
 }
 
-// loadOrCreateDemoClock puts a demo's stored clock in force at the given speed; without one, it creates a clock whose case time
-// is start. If the clock is new or its speed has changed, it stores the clock and signals every open case.
+// loadOrCreateDemoClock puts a demo's stored clock in force at the given speed; without one, it creates a clock whose
+// case time is start. If the clock is new or its speed has changed, it stores the clock and signals every open case.
 func (k *clock) loadOrCreateDemoClock(ctx context.Context, start time.Time, speed int64) error {
 	old, known, err := loadClock(ctx, k.store)
 	if err != nil {
@@ -72,7 +73,8 @@ func (k *clock) loadOrCreateDemoClock(ctx context.Context, start time.Time, spee
 	return k.saveAndSignal(ctx, procedure.Clock{Since: now, At: old.Case(now), Speed: speed})
 }
 
-// loadClock reads a demo's stored clock. For a production database, which has none, it returns the real clock and known = false.
+// loadClock reads a demo's stored clock. For a production database, which has none, it returns the real clock
+// and known = false.
 func loadClock(ctx context.Context, s clockStore) (clock procedure.Clock, known bool, err error) {
 	text, known, err := s.Setting(ctx, config.DemoClockSetting)
 	if err != nil || !known {
@@ -84,13 +86,15 @@ func loadClock(ctx context.Context, s clockStore) (clock procedure.Clock, known 
 	return clock, true, nil
 }
 
-// CaseTime returns a database's current case time, which is virtual in a demo. Command-line tools date what they store by it.
+// CaseTime returns a database's current case time, which is virtual in a demo. Command-line tools date what
+// they store by it.
 func CaseTime(ctx context.Context, s *stores.Store) (time.Time, error) {
 	clock, _, err := loadClock(ctx, s)
 	return clock.Case(time.Now()), err
 }
 
-// Jump sets and stores the demo's time, signals every open case and returns the new mapping. It does not check that to is later.
+// Jump sets and stores the demo's time, signals every open case and returns the new mapping. It does not check
+// that to is later.
 func (k *clock) Jump(ctx context.Context, to time.Time) (procedure.Clock, error) {
 	k.mu.Lock()
 	next := procedure.Clock{Since: time.Now(), At: to, Speed: k.mapping.Speed}
@@ -111,7 +115,12 @@ func (k *clock) saveAndSignal(ctx context.Context, next procedure.Clock) error {
 	k.mapping = next
 	k.mu.Unlock()
 	open, err := record.ReadAll(func(after string) (record.Page[record.Case], error) {
-		return k.store.Cases(ctx, record.Scope{{Everything: true}}, record.CaseFilter{Open: new(true), Sort: "started", After: after, Limit: 200})
+		return k.store.Cases(ctx, record.Scope{{Everything: true}}, record.CaseFilter{
+			Open:  new(true),
+			Sort:  "started",
+			After: after,
+			Limit: 200,
+		})
 	})
 	if err != nil {
 		return err
@@ -120,7 +129,8 @@ func (k *clock) saveAndSignal(ctx context.Context, next procedure.Clock) error {
 	return k.signal(ctx, numbers, procedure.ClockSignal, next)
 }
 
-// fromDatabase converts a time of the database's clock to case time. In a simulation it ignores t and returns the current time.
+// fromDatabase converts a time of the database's clock to case time. In a simulation it ignores t and returns
+// the current time.
 func (k *clock) fromDatabase(t time.Time) time.Time {
 	if k.skipped != nil { // the database's clock does not skip
 		return k.Now()
@@ -128,11 +138,12 @@ func (k *clock) fromDatabase(t time.Time) time.Time {
 	return k.Mapping().Case(t)
 }
 
-// demoClock is the clock as the API moves it. With each jump it does the periodic work that would have run in the skipped time.
+// demoClock is the clock as the API moves it. With each jump it does the periodic work that would have run in
+// the skipped time.
 type demoClock struct{ *services }
 
-// Jump moves the demo's time forward. It first delivers the waiting reminders, which the jump would make outdated. Afterwards it
-// erases expired personal data and schedules a run of the detectors.
+// Jump moves the demo's time forward. It first delivers the waiting reminders, which the jump would make outdated.
+// Afterwards it erases expired personal data and schedules a run of the detectors.
 func (c demoClock) Jump(ctx context.Context, to time.Time) (procedure.Clock, error) {
 	if c.notifier != nil {
 		c.runSkippedJob(ctx, c.queueReminders)
@@ -150,7 +161,8 @@ func (c demoClock) Jump(ctx context.Context, to time.Time) (procedure.Clock, err
 // fromEngine converts engine time to case time.
 func (k *clock) fromEngine(t time.Time) time.Time { return k.Mapping().Case(t) }
 
-// runSkippedJob runs a periodic job that a jump of the clock skips. An error is only logged: the job's next run retries the work.
+// runSkippedJob runs a periodic job that a jump of the clock skips. An error is only logged: the job's next run
+// retries the work.
 func (c demoClock) runSkippedJob(ctx context.Context, run func(context.Context) error) {
 	if err := run(ctx); err != nil {
 		c.log.WarnContext(ctx, "a job failed in a jump of the clock", "error", err)

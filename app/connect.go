@@ -17,7 +17,8 @@ import (
 	"gongzhi/store/stores"
 )
 
-// newEngine returns the client that sends commands to workflows. It enables Temporal's search attributes if cfg asks for them.
+// newEngine returns the client that sends commands to workflows. It enables Temporal's search attributes if
+// cfg asks for them.
 func newEngine(ctx context.Context, cfg config.Config, cases client.Client, s *stores.Store) (*engine.Engine, error) {
 	eng := engine.New(cases, s)
 	if cfg.TemporalSearch != "yes" {
@@ -26,8 +27,8 @@ func newEngine(ctx context.Context, cfg config.Config, cases client.Client, s *s
 	return eng, eng.EnableSearch(ctx, cfg.TemporalNamespace)
 }
 
-// connect dials the namespace of the cases and returns its client and an inspector. It returns an error if the namespace is
-// missing, or if the payload key cannot decrypt the cases.
+// connect dials the namespace of the cases and returns its client and an inspector. It returns an error if the
+// namespace is missing, or if the payload key cannot decrypt the cases.
 func (a *App) connect(ctx context.Context, cfg config.Config) (client.Client, *engine.Inspector, error) {
 	cases, err := a.dial(ctx, cfg, cfg.TemporalNamespace)
 	if err != nil {
@@ -49,7 +50,9 @@ func (a *App) connect(ctx context.Context, cfg config.Config) (client.Client, *e
 	if bound { // every key that has written since has left its fingerprint
 		sample = func(context.Context) (*commonpb.Payload, error) { return nil, nil }
 	}
-	return cases, machine, a.waitForEngine(ctx, func() error { return keyring.CheckPayloadKey(ctx, cfg.PayloadKey, a.Store, sample) })
+	return cases, machine, a.waitForEngine(ctx, func() error {
+		return keyring.CheckPayloadKey(ctx, cfg.PayloadKey, a.Store, sample)
+	})
 }
 
 // dial connects to a namespace of Temporal. The connection is closed with the program.
@@ -68,15 +71,21 @@ func (a *App) dial(ctx context.Context, cfg config.Config, namespace string) (cl
 
 const engineCheckEvery = 10 * time.Second
 
-// watchEngine starts a job that stops the program if its engine was replaced, or its database has moved to another engine.
-// Two engines must not run one case.
+// watchEngine starts a job that stops the program if its engine was replaced, or its database has moved to another
+// engine. Two engines must not run one case.
 func (a *App) watchEngine(cfg config.Config, s *stores.Store, insp *engine.Inspector) {
-	a.startJobs(jobs.Job{Name: "engine-identity", Title: "核对流程引擎", Every: engineCheckEvery, Run: func(ctx context.Context) error {
-		ctx, cancel := context.WithTimeout(ctx, engineCheckEvery)
-		defer cancel()
-		if _, err := binding.Check(ctx, cfg, s, insp); errors.Is(err, binding.ErrWrongEngine) { // 系统健康 reports an unreachable engine
-			a.fail(err)
-		}
-		return nil
-	}})
+	a.startJobs(jobs.Job{
+		Name:  "engine-identity",
+		Title: "核对流程引擎",
+		Every: engineCheckEvery,
+		Run: func(ctx context.Context) error {
+			ctx, cancel := context.WithTimeout(ctx, engineCheckEvery)
+			defer cancel()
+			// 系统健康 reports an unreachable engine
+			if _, err := binding.Check(ctx, cfg, s, insp); errors.Is(err, binding.ErrWrongEngine) {
+				a.fail(err)
+			}
+			return nil
+		},
+	})
 }

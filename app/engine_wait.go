@@ -17,9 +17,9 @@ const (
 	engineRetryEvery = 200 * time.Millisecond
 )
 
-// waitForEngine runs an idempotent step of the start, and repeats it while it fails because a call to the engine has timed out.
-// Temporal's client allows a call at most ten seconds and does not repeat it then, which is too little on a busy machine.
-// Any other error ends the wait, and so does one from Parts.CheckEngine.
+// waitForEngine runs an idempotent step of the start, and repeats it while it fails because a call to the engine has
+// timed out. Temporal's client allows a call at most ten seconds and does not repeat it then, which is too little on a
+// busy machine. Any other error ends the wait, and so does one from Parts.CheckEngine.
 func (a *App) waitForEngine(ctx context.Context, step func() error) (err error) {
 	waiting, cancel := context.WithTimeout(ctx, engineWaitLimit)
 	defer cancel()

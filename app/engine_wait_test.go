@@ -26,7 +26,8 @@ import (
 	"gongzhi/store/storetest"
 )
 
-// slowEngine imitates an empty engine on a busy machine. Of the first twelve calls of each method, every second one times out.
+// slowEngine imitates an empty engine on a busy machine. Of the first twelve calls of each method, every
+// second one times out.
 type slowEngine struct {
 	mu    sync.Mutex
 	calls map[string]int
@@ -48,7 +49,9 @@ func (e *slowEngine) serve(_ any, stream grpc.ServerStream) error {
 	case e.isLate(method):
 		return status.Error(codes.DeadlineExceeded, method+" is late")
 	case method == "DescribeNamespace":
-		return stream.SendMsg(&workflowservice.DescribeNamespaceResponse{NamespaceInfo: &namespacepb.NamespaceInfo{Id: "slow"}})
+		return stream.SendMsg(&workflowservice.DescribeNamespaceResponse{
+			NamespaceInfo: &namespacepb.NamespaceInfo{Id: "slow"},
+		})
 	}
 	return stream.SendMsg(&emptypb.Empty{})
 }
@@ -62,8 +65,12 @@ func TestTheStartWaitsForASlowEngine(t *testing.T) {
 	go func() { _ = engine.Serve(listener) }()
 	defer engine.Stop()
 
-	cfg := config.Config{DatabaseURL: storetest.SQLite(t), TemporalAddress: listener.Addr().String(), TemporalNamespace: "gongzhi",
-		BallotKey: strings.Repeat("0a", 32)}
+	cfg := config.Config{
+		DatabaseURL:       storetest.SQLite(t),
+		TemporalAddress:   listener.Addr().String(),
+		TemporalNamespace: "gongzhi",
+		BallotKey:         strings.Repeat("0a", 32),
+	}
 	require.NoError(t, store.Migrate(t.Context(), cfg.DatabaseURL))
 	a, err := New(t.Context(), cfg, Parts{Worker: true, Logger: slog.New(slog.DiscardHandler)})
 	require.NoError(t, err)

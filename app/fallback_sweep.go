@@ -14,9 +14,9 @@ import (
 	"gongzhi/server/opsapi"
 )
 
-// fallbackSweep runs the detectors in a server when no worker does. Workers run the scheduled sweeps, so otherwise the absence of all
-// workers would go undetected. Several servers and a worker may sweep at once: the findings of one kind are stored one after the
-// other, and those of a sweep that began before the stored one are dropped.
+// fallbackSweep runs the detectors in a server when no worker does. Workers run the scheduled sweeps, so otherwise the
+// absence of all workers would go undetected. Several servers and a worker may sweep at once: the findings of one kind
+// are stored one after the other, and those of a sweep that began before the stored one are dropped.
 type fallbackSweep struct {
 	engine opsapi.Sweeper // asks a worker to sweep
 	run    func(ctx context.Context) error
@@ -33,9 +33,9 @@ type fallbackSweep struct {
 	jumps atomic.Int64 // counts the jumps of the demo's clock
 }
 
-// A server sweeps after fallbackAfter without a sweep, and then every fallbackEvery until another process does. fallbackAfter exceeds
-// the schedule's interval plus the longest sweep, so that a healthy system is left to its workers, and is less than the 90 seconds
-// within which an incident must be listed.
+// A server sweeps after fallbackAfter without a sweep, and then every fallbackEvery until another process does.
+// fallbackAfter exceeds the schedule's interval plus the longest sweep, so that a healthy system is left to its
+// workers, and is less than the 90 seconds within which an incident must be listed.
 const (
 	fallbackAfter      = 75 * time.Second
 	fallbackEvery      = time.Minute
@@ -43,9 +43,13 @@ const (
 	workerSweepTimeout = 5 * time.Second // for a sweep on demand; then the server sweeps itself
 )
 
-// newFallbackSweep returns a fallbackSweep: engine asks a worker to sweep, run sweeps locally, runs loads the detectors' last runs.
+// newFallbackSweep returns a fallbackSweep: engine asks a worker to sweep, run sweeps locally, runs loads the
+// detectors' last runs.
 func newFallbackSweep(
-	engine opsapi.Sweeper, run func(context.Context) error, runs func(context.Context) ([]ops.Run, error), log *slog.Logger,
+	engine opsapi.Sweeper,
+	run func(context.Context) error,
+	runs func(context.Context) ([]ops.Run, error),
+	log *slog.Logger,
 ) *fallbackSweep {
 	l := &fallbackSweep{engine: engine, run: run, runs: runs, log: log}
 	l.ctx, l.stop = context.WithCancel(context.Background())
@@ -73,7 +77,8 @@ func (l *fallbackSweep) sweepIfNeeded(ctx context.Context, w *sweepTimer) error 
 	return errors.Join(failure, err)
 }
 
-// pingEngineForChange pings the engine, updates l.down and reports whether the engine went down or came back since the last ping.
+// pingEngineForChange pings the engine, updates l.down and reports whether the engine went down or came back
+// since the last ping.
 func (l *fallbackSweep) pingEngineForChange(running context.Context) bool {
 	ctx, cancel := context.WithTimeout(running, watchEvery/2)
 	defer cancel()
@@ -146,15 +151,16 @@ func (l *fallbackSweep) cancelAndWait() {
 	l.wait.Wait()
 }
 
-// sweepTimer remembers the last recorded sweep and since when it has been the last, by this machine's clock: case time may jump,
-// and the clocks of machines differ.
+// sweepTimer remembers the last recorded sweep and since when it has been the last, by this machine's clock: case time
+// may jump, and the clocks of machines differ.
 type sweepTimer struct {
 	last  time.Time
 	since time.Time
 	limit time.Duration
 }
 
-// isDue reports whether last, the time of the latest sweep, has not changed for w.limit. If it has changed, isDue restarts w.
+// isDue reports whether last, the time of the latest sweep, has not changed for w.limit. If it has changed,
+// isDue restarts w.
 func (w *sweepTimer) isDue(last, now time.Time) bool {
 	if !last.Equal(w.last) {
 		w.last = last
@@ -165,7 +171,8 @@ func (w *sweepTimer) isDue(last, now time.Time) bool {
 	return now.Sub(w.since) >= w.limit
 }
 
-// noteOwnSweep records that this server has swept at the case time last, and restarts w at now with the shorter limit fallbackEvery.
+// noteOwnSweep records that this server has swept at the case time last, and restarts w at now with the shorter
+// limit fallbackEvery.
 func (w *sweepTimer) noteOwnSweep(last, now time.Time) {
 	w.last = last
 	w.since = now

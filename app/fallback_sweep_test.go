@@ -47,8 +47,8 @@ func (k *looks) fallbackSweep(engine sweeps) *fallbackSweep {
 	return newFallbackSweep(engine, run, runs, slog.New(slog.DiscardHandler))
 }
 
-// As long as workers look once a minute, however late, the server never does; 90 seconds after the last look it has looked, then it
-// looks each minute, and stops when a worker is back.
+// As long as workers look once a minute, however late, the server never does; 90 seconds after the last look it has
+// looked, then it looks each minute, and stops when a worker is back.
 func TestLookout(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
@@ -96,7 +96,9 @@ func TestLookout_OnDemand(t *testing.T) {
 		engine sweeps
 		own    int64
 	}{
-		"a worker": {sweeps{worker: true}, 0}, "no worker": {sweeps{}, 1}, "no engine": {sweeps{fails: errors.New("gone")}, 1},
+		"a worker":  {sweeps{worker: true}, 0},
+		"no worker": {sweeps{}, 1},
+		"no engine": {sweeps{fails: errors.New("gone")}, 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

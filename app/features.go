@@ -18,8 +18,8 @@ import (
 	"gongzhi/server/module"
 )
 
-// addFeatures builds the listed features' modules and connects them to the case service and the intakes. For a feature that is not
-// listed, it blocks all answers in its cases and makes all reads of its data fail.
+// addFeatures builds the listed features' modules and connects them to the case service and the intakes. For a feature
+// that is not listed, it blocks all answers in its cases and makes all reads of its data fail.
 func (c *services) addFeatures(list []feature) error {
 	c.intakeReads.Votes = missingFeature{}
 	c.intakeReads.Electorates = missingFeature{}
@@ -40,7 +40,10 @@ func (c *services) addFeatures(list []feature) error {
 		}
 	}
 	// Open cases of a missing feature wait for its return: without its checks, an answer could be unlawful.
-	waiting := cases.Extension{Serves: func(p procedure.Procedure) bool { return c.missing[p.Kind] }, Blockers: blockAllAnswers}
+	waiting := cases.Extension{
+		Serves:   func(p procedure.Procedure) bool { return c.missing[p.Kind] },
+		Blockers: blockAllAnswers,
+	}
 	c.cases.Extensions = append(module.Extensions(c.features), waiting)
 	c.repairer.Features = c.features
 	return nil
@@ -51,7 +54,8 @@ func (c *services) feature(name string) module.Module {
 	return slicex.First(c.features, func(m module.Module) bool { return m.Name == name })
 }
 
-// catalog returns the procedures. Those of a missing feature are retired: their cases can be read, and no new one is filed.
+// catalog returns the procedures. Those of a missing feature are retired: their cases can be read, and no
+// new one is filed.
 func (c *services) catalog() []procedure.Procedure {
 	all := c.kinds.all()
 	if len(c.missing) == 0 {
@@ -64,8 +68,8 @@ func (c *services) catalog() []procedure.Procedure {
 	return all
 }
 
-// startModules assembles the modules, unlocks the database with the installation's secret, encrypts what is still in plain text,
-// and starts the modules. The order matters: the stores of the features declare what has to be encrypted.
+// startModules assembles the modules, unlocks the database with the installation's secret, encrypts what is still in
+// plain text, and starts the modules. The order matters: the stores of the features declare what has to be encrypted.
 func (a *App) startModules(ctx context.Context, c *services, list []feature) error {
 	if err := c.assemble(list); err != nil {
 		return err
@@ -94,11 +98,14 @@ func (a *App) startModules(ctx context.Context, c *services, list []feature) err
 }
 
 func errMissingFeature() *procedure.Error {
-	return procedure.Errorf(procedure.Conflict, "feature.missing", "本系统没有安装办理这类事项所需的功能，请联系系统管理员")
+	return procedure.Errorf(procedure.Conflict, "feature.missing",
+		"本系统没有安装办理这类事项所需的功能，请联系系统管理员")
 }
 
 // blockAllAnswers blocks every answer of a task with the error that its feature is missing.
-func blockAllAnswers(_ context.Context, _ procedure.Procedure, t record.Task) (map[procedure.Answer]cases.Blocker, error) {
+func blockAllAnswers(
+	_ context.Context, _ procedure.Procedure, t record.Task,
+) (map[procedure.Answer]cases.Blocker, error) {
 	all := map[procedure.Answer]cases.Blocker{}
 	for _, o := range t.Options {
 		all[o.Answer] = cases.Blocker{Why: errMissingFeature()}
@@ -106,7 +113,8 @@ func blockAllAnswers(_ context.Context, _ procedure.Procedure, t record.Task) (m
 	return all, nil
 }
 
-// missingFeature returns an error for every read of a feature that the program lacks. An empty result would be taken for a fact.
+// missingFeature returns an error for every read of a feature that the program lacks. An empty result would be
+// taken for a fact.
 type missingFeature struct{}
 
 func (missingFeature) FailedVotes(context.Context, string) ([]polling.FailedVote, error) {

@@ -14,13 +14,16 @@ import (
 	"gongzhi/store/storetest"
 )
 
-// TestCasesOfAMissingFeatureWait: without its module, no task of a poll can be answered, and no intake takes missing data for none.
+// TestCasesOfAMissingFeatureWait: without its module, no task of a poll can be answered, and no intake takes
+// missing data for none.
 func TestCasesOfAMissingFeatureWait(t *testing.T) {
 	t.Parallel()
 	serving := func(list []feature) (*services, []cases.Extension) {
 		c := &services{store: storetest.Open(t), intakeReads: &intakeReader{}}
 		require.NoError(t, c.assemble(list))
-		return c, slices.DeleteFunc(c.cases.Extensions, func(e cases.Extension) bool { return !e.Serves(consent.Procedure()) })
+		return c, slices.DeleteFunc(c.cases.Extensions, func(e cases.Extension) bool {
+			return !e.Serves(consent.Procedure())
+		})
 	}
 	c, extensions := serving(features)
 	require.Empty(t, c.missing)
@@ -28,9 +31,13 @@ func TestCasesOfAMissingFeatureWait(t *testing.T) {
 	_, err := c.intakeReads.FailedVotes(t.Context(), "0101")
 	require.NoError(t, err)
 
-	c, extensions = serving(slices.DeleteFunc(slices.Clone(features), func(f feature) bool { return f.name == catalog.Polls }))
+	c, extensions = serving(slices.DeleteFunc(slices.Clone(features), func(f feature) bool {
+		return f.name == catalog.Polls
+	}))
 	require.Len(t, extensions, 1)
-	blocked, err := extensions[0].Blockers(t.Context(), consent.Procedure(), record.Task{Options: []procedure.Option{{Answer: "agree"}}})
+	blocked, err := extensions[0].Blockers(t.Context(), consent.Procedure(), record.Task{
+		Options: []procedure.Option{{Answer: "agree"}},
+	})
 	require.NoError(t, err)
 	storetest.Refused(t, blocked["agree"].Why, "feature.missing")
 	_, err = c.intakeReads.FailedVotes(t.Context(), "0101")

@@ -30,8 +30,11 @@ func (a *App) newForecaster(s *stores.Store, k *clock) forecaster {
 	return forecaster{store: s.Reader(), clock: k, kinds: a.kinds, turn: semaphore.NewWeighted(1)}
 }
 
-// Forecast simulates the rest of a case from its filing and its recorded events, with the assumed answers. It stores nothing.
-func (f forecaster) Forecast(ctx context.Context, filing procedure.Filing, form json.RawMessage, assumed []procedure.Assumption) (out procedure.Forecast, err error) {
+// Forecast simulates the rest of a case from its filing and its recorded events, with the assumed answers.
+// It stores nothing.
+func (f forecaster) Forecast(
+	ctx context.Context, filing procedure.Filing, form json.RawMessage, assumed []procedure.Assumption,
+) (out procedure.Forecast, err error) {
 	if err := f.turn.Acquire(ctx, 1); err != nil {
 		return out, err
 	}
@@ -44,7 +47,9 @@ func (f forecaster) Forecast(ctx context.Context, filing procedure.Filing, form 
 }
 
 // Effects simulates the commands of a correction in a running case. It stores nothing.
-func (f forecaster) Effects(ctx context.Context, filing procedure.Filing, form json.RawMessage, commands []procedure.Command) (out procedure.Effects, err error) {
+func (f forecaster) Effects(
+	ctx context.Context, filing procedure.Filing, form json.RawMessage, commands []procedure.Command,
+) (out procedure.Effects, err error) {
 	if err := f.turn.Acquire(ctx, 1); err != nil {
 		return out, err
 	}
@@ -57,13 +62,20 @@ func (f forecaster) Effects(ctx context.Context, filing procedure.Filing, form j
 }
 
 // loadCase reads what the simulation of a case needs.
-func (f forecaster) loadCase(ctx context.Context, filing procedure.Filing, form json.RawMessage) (c forecast.Case, err error) {
-	c = forecast.Case{Procedure: f.kinds.find(filing.Kind), Workflow: f.kinds.workflow(filing), Filing: filing, Form: form,
-		Plan: (&activities.Activities{Directory: f.store, Calendars: f.store, Connections: f.store}).Plan,
+func (f forecaster) loadCase(
+	ctx context.Context, filing procedure.Filing, form json.RawMessage,
+) (c forecast.Case, err error) {
+	c = forecast.Case{
+		Procedure: f.kinds.find(filing.Kind),
+		Workflow:  f.kinds.workflow(filing),
+		Filing:    filing,
+		Form:      form,
+		Plan:      (&activities.Activities{Directory: f.store, Calendars: f.store, Connections: f.store}).Plan,
 		Command: func(ctx context.Context, id string) (procedure.Command, error) {
 			stored, err := f.store.Command(ctx, id)
 			return stored.Command, err
-		}}
+		},
+	}
 	c.Suppose = f.kinds.intakes(nil)[filing.Kind].Suppose
 	if filing.Definition != "" {
 		p, err := f.store.Published(ctx, filing.Kind, filing.Version)
@@ -81,7 +93,8 @@ func (f forecaster) loadCase(ctx context.Context, filing procedure.Filing, form 
 	if c.Events, err = f.store.Events(ctx, filing.Case, 0, 0); err != nil {
 		return c, err
 	}
-	if version := procedure.CaseVersion(filing.Version, c.Events...); version != filing.Version { // the case was migrated
+	// the case was migrated
+	if version := procedure.CaseVersion(filing.Version, c.Events...); version != filing.Version {
 		p, err := f.store.Published(ctx, filing.Kind, version)
 		if p == nil {
 			return c, cmp.Or[error](err, forecast.ErrDiffers)
@@ -99,14 +112,20 @@ func (f forecaster) loadCase(ctx context.Context, filing procedure.Filing, form 
 	return c, nil
 }
 
-// Rehearse simulates a case of definition d that is filed at from and takes the path way. It returns the events as readable lines.
-func (f forecaster) Rehearse(ctx context.Context, district string, d *flow.Definition, way flow.Way, from time.Time) (_ []procedure.DiaryLine, err error) {
+// Rehearse simulates a case of definition d that is filed at from and takes the path way. It returns the events
+// as readable lines.
+func (f forecaster) Rehearse(
+	ctx context.Context, district string, d *flow.Definition, way flow.Way, from time.Time,
+) (_ []procedure.DiaryLine, err error) {
 	if err := f.turn.Acquire(ctx, 1); err != nil {
 		return nil, err
 	}
 	defer f.turn.Release(1)
-	c := forecast.Case{Workflow: interpreter.Flow, Filing: procedure.Filing{District: district},
-		Plan: (&activities.Activities{Directory: f.store, Calendars: f.store, Connections: f.store}).Plan}
+	c := forecast.Case{
+		Workflow: interpreter.Flow,
+		Filing:   procedure.Filing{District: district},
+		Plan:     (&activities.Activities{Directory: f.store, Calendars: f.store, Connections: f.store}).Plan,
+	}
 	if c.Calendar, err = f.store.Calendar(ctx, ""); err != nil {
 		return nil, err
 	}

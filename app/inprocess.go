@@ -29,8 +29,8 @@ type SkippedTime interface {
 	EngineNow() time.Time
 }
 
-// InProcess is the program without listener, workers and background work. The caller, such as the simulator, sends requests, runs workflows
-// and activities, and advances time.
+// InProcess is the program without listener, workers and background work. The caller, such as the simulator, sends
+// requests, runs workflows and activities, and advances time.
 type InProcess struct {
 	*App
 	Handler http.Handler
@@ -42,7 +42,8 @@ type InProcess struct {
 	Detectors []ops.Detector
 	// Duties returns the duties that a sweep watches.
 	Duties func(context.Context) (awaited.DutyBatch, error)
-	// Remind is what a worker does every few seconds: it queues digests and news of incidents, and delivers all messages in-app.
+	// Remind is what a worker does every few seconds: it queues digests and news of incidents, and delivers
+	// all messages in-app.
 	Remind func(context.Context) error
 	// Jobs are the periodic work of the modules.
 	Jobs []jobs.Job
@@ -50,8 +51,11 @@ type InProcess struct {
 	Recovery *recovery.Service
 }
 
-// NewInProcess wires the same packages as New, on the caller's Temporal client and clock. It leaves out the features named in without.
-func NewInProcess(ctx context.Context, cfg config.Config, c client.Client, t SkippedTime, log *slog.Logger, without ...string) (_ *InProcess, err error) {
+// NewInProcess wires the same packages as New, on the caller's Temporal client and clock. It leaves out the features
+// named in without.
+func NewInProcess(
+	ctx context.Context, cfg config.Config, c client.Client, t SkippedTime, log *slog.Logger, without ...string,
+) (_ *InProcess, err error) {
 	a := &App{log: log}
 	defer func() {
 		if err != nil {
@@ -72,7 +76,13 @@ func NewInProcess(ctx context.Context, cfg config.Config, c client.Client, t Ski
 	if err := a.addServerDeps(ctx, built); err != nil {
 		return nil, err
 	}
-	built.sweeper, built.vitals = engine.NewSweeper(c, "", ""), vitals{store: s, clock: k, cases: m.Inspector, sweeps: m.Inspector, writes: &a.writes}
+	built.sweeper, built.vitals = engine.NewSweeper(c, "", ""), vitals{
+		store:  s,
+		clock:  k,
+		cases:  m.Inspector,
+		sweeps: m.Inspector,
+		writes: &a.writes,
+	}
 	built.cheapHashes = true
 	list := slices.DeleteFunc(slices.Clone(features), func(f feature) bool { return slices.Contains(without, f.name) })
 	if err := a.startModules(ctx, built, list); err != nil {
@@ -84,7 +94,15 @@ func NewInProcess(ctx context.Context, cfg config.Config, c client.Client, t Ski
 	}
 	a.onClose("live streams", func(context.Context) error { api.Close(); return nil })
 	acts := append(a.caseActivities(built), built.housekeepingActivities(eng), built.batchActivities())
-	return &InProcess{App: a, Handler: api.Handler(), Reseat: built.cases.Reseat, Activities: acts, Detectors: a.newSweep(built).Detectors,
-		Duties: built.cases.NextDuties, Remind: built.remindInApp, Recovery: built.repairer.Recovery,
-		Jobs: slicex.FlatMap(built.modules, func(m module.Module) []jobs.Job { return m.Jobs })}, nil
+	return &InProcess{
+		App:        a,
+		Handler:    api.Handler(),
+		Reseat:     built.cases.Reseat,
+		Activities: acts,
+		Detectors:  a.newSweep(built).Detectors,
+		Duties:     built.cases.NextDuties,
+		Remind:     built.remindInApp,
+		Recovery:   built.repairer.Recovery,
+		Jobs:       slicex.FlatMap(built.modules, func(m module.Module) []jobs.Job { return m.Jobs }),
+	}, nil
 }

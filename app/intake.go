@@ -32,7 +32,8 @@ func newIntakeReader(cfg config.Config, r *stores.Reader) *intakeReader {
 	return &intakeReader{Reader: r, numbers: numbers}
 }
 
-// NoticeNumbers returns the serial numbers that this locality prints on its election notices, as the settings give them.
+// NoticeNumbers returns the serial numbers that this locality prints on its election notices, as the
+// settings give them.
 func (r *intakeReader) NoticeNumbers() map[string]string { return r.numbers }
 
 // UnitsAt returns the codes of a district's enabled units of one level.
@@ -41,8 +42,8 @@ func (r *intakeReader) UnitsAt(ctx context.Context, district string, level proce
 	return unitsAt(all, district, level), err
 }
 
-// unitsAt returns the codes of a district's enabled units of one level. If district is the code of a formerly stand-alone street,
-// it uses the district that this street has joined.
+// unitsAt returns the codes of a district's enabled units of one level. If district is the code of a formerly
+// stand-alone street, it uses the district that this street has joined.
 func unitsAt(all []record.Unit, district string, level procedure.Level) []string {
 	if i := slices.IndexFunc(all, func(u record.Unit) bool { return u.Code == district && u.Joined }); i >= 0 {
 		district = all[i].District // a street filed the case while it was its own district
@@ -73,7 +74,9 @@ func communitiesOf(all []record.Unit, street string) []string {
 // MergedInto returns the codes of the units that were merged into unit.
 func (r *intakeReader) MergedInto(ctx context.Context, unit string) ([]string, error) {
 	all, err := r.Units(ctx)
-	codes := slicex.FilterMap(all, func(u record.Unit) (string, bool) { return u.Code, unit != "" && u.MergedInto == unit })
+	codes := slicex.FilterMap(all, func(u record.Unit) (string, bool) {
+		return u.Code, unit != "" && u.MergedInto == unit
+	})
 	return codes, err
 }
 
@@ -108,7 +111,8 @@ func (r *intakeReader) CurrentList(ctx context.Context, district string) (proced
 	return procedure.List{Brought: v.HasImportedItems(), Items: v.Items}, err
 }
 
-// Filed returns the state, form and number of reapplications of a case, or nil if there is no such case. It checks no permission.
+// Filed returns the state, form and number of reapplications of a case, or nil if there is no such case. It
+// checks no permission.
 func (r *intakeReader) Filed(ctx context.Context, number string) (*procedure.Filed, error) {
 	c, err := r.Case(ctx, record.Scope{{Everything: true}}, number)
 	if procedure.IsNotFound(err) {
@@ -121,7 +125,14 @@ func (r *intakeReader) Filed(ctx context.Context, number string) (*procedure.Fil
 	if err != nil {
 		return nil, err
 	}
-	f := &procedure.Filed{Number: c.Number, Kind: c.Kind, District: unit.District, Unit: c.Unit, UnitName: c.UnitName, State: c.State}
+	f := &procedure.Filed{
+		Number:   c.Number,
+		Kind:     c.Kind,
+		District: unit.District,
+		Unit:     c.Unit,
+		UnitName: c.UnitName,
+		State:    c.State,
+	}
 	if f.Followers, err = r.CountReapplications(ctx, number); err != nil {
 		return nil, err
 	}

@@ -9,7 +9,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// TestNewApplicationsFindUnitsInUse: what is applied for may name units of its district and level that are in use, and no other.
+// TestNewApplicationsFindUnitsInUse: what is applied for may name units of its district and level that are in
+// use, and no other.
 func TestNewApplicationsFindUnitsInUse(t *testing.T) {
 	t.Parallel()
 	units := []record.Unit{

@@ -23,13 +23,15 @@ type Procedure struct {
 	Intake procedure.Intake
 }
 
-// procedureSet holds a program's procedures: the catalogue, Parts.Procedures, and once the store is open, published definitions.
+// procedureSet holds a program's procedures: the catalogue, Parts.Procedures, and once the store is open,
+// published definitions.
 type procedureSet struct {
 	own   []Procedure
 	store *stores.Reader
 }
 
-// all returns the built-in procedures, those of Parts.Procedures and, once the store is open, the published definitions.
+// all returns the built-in procedures, those of Parts.Procedures and, once the store is open, the
+// published definitions.
 func (k procedureSet) all() []procedure.Procedure {
 	if k.store != nil {
 		return k.store.Catalog()
@@ -50,7 +52,8 @@ func (k procedureSet) find(kind procedure.Kind) procedure.Procedure {
 	return slicex.First(k.all(), func(p procedure.Procedure) bool { return p.Kind == kind })
 }
 
-// intakes returns the intake of each built-in and added procedure by kind. The built-in intakes read their data through r.
+// intakes returns the intake of each built-in and added procedure by kind. The built-in intakes read
+// their data through r.
 func (k procedureSet) intakes(r catalog.Reads) map[procedure.Kind]procedure.Intake {
 	judges := catalog.Intakes(r)
 	for _, own := range k.own {
@@ -72,9 +75,12 @@ func (k procedureSet) workflow(f procedure.Filing) caserun.Func {
 	return workflows.Catalog()[f.Kind]
 }
 
-// registerWorkflows registers with w the workflows of Parts.Procedures, and the workflow that continues a recovered case.
+// registerWorkflows registers with w the workflows of Parts.Procedures, and the workflow that continues
+// a recovered case.
 func (k procedureSet) registerWorkflows(w sdkworker.Worker) {
-	w.RegisterWorkflowWithOptions(caserun.Recovered(k.workflow), workflow.RegisterOptions{Name: record.RecoveredWorkflow})
+	w.RegisterWorkflowWithOptions(caserun.Recovered(k.workflow), workflow.RegisterOptions{
+		Name: record.RecoveredWorkflow,
+	})
 	for _, own := range k.own {
 		w.RegisterWorkflowWithOptions(caserun.Journalled(own.Carry), workflow.RegisterOptions{Name: string(own.Kind)})
 	}

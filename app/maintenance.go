@@ -25,7 +25,8 @@ import (
 
 // This file gives the commands of app/maintenance the parts of the program that they need, and runs the periodic ones.
 
-// Recover rebuilds open cases in the engine from their records. It calls repair.Recover with the program's workflows and features.
+// Recover rebuilds open cases in the engine from their records. It calls repair.Recover with the program's
+// workflows and features.
 func Recover(ctx context.Context, cfg config.Config, out io.Writer, o repair.RecoverOptions) error {
 	return repair.Recover(ctx, cfg, withRepairer, out, o)
 }
@@ -35,8 +36,8 @@ func Move(ctx context.Context, cfg config.Config, out io.Writer, o move.Options)
 	return move.Run(ctx, cfg, move.Deps{OpenStore: openWithFeatures, Repairer: withRepairer}, out, o)
 }
 
-// RetireKeys registers the features on s and calls keys.Retire, which re-encrypts stored data and retires the former keys. name
-// is the kind of key, ballot or payload; a dry run changes nothing.
+// RetireKeys registers the features on s and calls keys.Retire, which re-encrypts stored data and retires the former
+// keys. name is the kind of key, ballot or payload; a dry run changes nothing.
 func RetireKeys(ctx context.Context, out io.Writer, cfg config.Config, s *stores.Store, name string, dry bool) error {
 	if err := registerFeatures(s); err != nil {
 		return err
@@ -44,9 +45,13 @@ func RetireKeys(ctx context.Context, out io.Writer, cfg config.Config, s *stores
 	return keys.Retire(ctx, out, cfg, s, withRepairer, name, dry)
 }
 
-// VerifyResults reports the cases whose results break a rule. It calls integrity.VerifyResults with read access to contracts.
+// VerifyResults reports the cases whose results break a rule. It calls integrity.VerifyResults with read
+// access to contracts.
 func VerifyResults(ctx context.Context, out io.Writer, s *stores.Store, cfg config.Config) error {
-	return integrity.VerifyResults(ctx, out, s, cfg.Keys(), &intakeReader{Reader: s.Reader(), Books: purchases.Books(s.Reader())})
+	return integrity.VerifyResults(ctx, out, s, cfg.Keys(), &intakeReader{
+		Reader: s.Reader(),
+		Books:  purchases.Books(s.Reader()),
+	})
 }
 
 // registerFeatures builds the modules on a store, so that the features' stores declare what they encrypt.
@@ -54,7 +59,8 @@ func registerFeatures(s *stores.Store) error {
 	return (&services{store: s, intakeReads: &intakeReader{}}).assemble(features)
 }
 
-// openWithFeatures opens and updates a database as App.openStore does, and registers the features. The caller closes it.
+// openWithFeatures opens and updates a database as App.openStore does, and registers the features. The
+// caller closes it.
 func openWithFeatures(ctx context.Context, cfg config.Config) (*stores.Store, error) {
 	a := &App{log: slog.New(slog.DiscardHandler)}
 	s, err := a.openStore(ctx, cfg)
@@ -67,8 +73,8 @@ func openWithFeatures(ctx context.Context, cfg config.Config) (*stores.Store, er
 	return s, nil
 }
 
-// withRepairer implements repair.Opener. It opens the database and the engine, starts the modules (see startModules) but no worker,
-// calls use with a Repairer and closes everything again.
+// withRepairer implements repair.Opener. It opens the database and the engine, starts the modules (see startModules)
+// but no worker, calls use with a Repairer and closes everything again.
 func withRepairer(ctx context.Context, cfg config.Config, use func(repair.Repairer) error) (err error) {
 	a := &App{log: slog.New(slog.DiscardHandler)}
 	defer func() { err = errors.Join(err, a.Close()) }()
@@ -88,7 +94,8 @@ func withRepairer(ctx context.Context, cfg config.Config, use func(repair.Repair
 		return err
 	}
 	k := &clock{mapping: procedure.RealClock(), store: s, signal: eng.Tell}
-	if text, demo, err := s.Setting(ctx, config.DemoClockSetting); err != nil || (demo && json.Unmarshal([]byte(text), &k.mapping) != nil) {
+	if text, demo, err := s.Setting(ctx, config.DemoClockSetting); err != nil ||
+		(demo && json.Unmarshal([]byte(text), &k.mapping) != nil) {
 		return errors.Join(err, fmt.Errorf("setting %s cannot be read", config.DemoClockSetting))
 	}
 	c, err := a.newServices(cfg, nil, eng, cases, k, repair.Repairer{Inspector: machine, Store: s, Tell: eng.Tell})
@@ -103,26 +110,34 @@ func withRepairer(ctx context.Context, cfg config.Config, use func(repair.Repair
 
 const restoreCheckEvery = 10 * time.Second
 
-// watchRestores checks at once, and then periodically, whether the database was restored with PostgreSQL's own tools. If so, it
-// skips case numbers that may have been issued since the backup. The first check ends before the program allocates any number.
+// watchRestores checks at once, and then periodically, whether the database was restored with PostgreSQL's own tools.
+// If so, it skips case numbers that may have been issued since the backup. The first check ends before the program
+// allocates any number.
 func (a *App) watchRestores(ctx context.Context, s *stores.Store) {
 	check := func(ctx context.Context) error {
 		restore, err := s.DetectRestore(ctx, time.Now())
 		if restore != nil {
-			a.log.WarnContext(ctx, "database was restored: numbers are skipped", "skipped", restore.Skipped, "kept_until", restore.KeptUntil)
+			a.log.WarnContext(ctx, "database was restored: numbers are skipped", "skipped", restore.Skipped,
+				"kept_until", restore.KeptUntil)
 		}
 		return err
 	}
 	if err := check(ctx); err != nil { // a hosted PostgreSQL may withhold the functions that identify it
 		a.log.WarnContext(ctx, "a restore with PostgreSQL's own tools may go unnoticed", "error", err)
 	}
-	a.startJobs(jobs.Job{Name: "restores", Title: "检查数据库是否恢复过", Every: restoreCheckEvery, Run: func(ctx context.Context) error {
-		_ = check(ctx) // with such a PostgreSQL it always fails; 系统健康 reports a database that is away
-		return nil
-	}})
+	a.startJobs(jobs.Job{
+		Name:  "restores",
+		Title: "检查数据库是否恢复过",
+		Every: restoreCheckEvery,
+		Run: func(ctx context.Context) error {
+			_ = check(ctx) // with such a PostgreSQL it always fails; 系统健康 reports a database that is away
+			return nil
+		},
+	})
 }
 
-// BackUpDaily starts a job that backs up a data folder daily, if the settings ask for it. It stores a failure for the health page.
+// BackUpDaily starts a job that backs up a data folder daily, if the settings ask for it. It stores a failure
+// for the health page.
 func (a *App) BackUpDaily(f backup.Folder) {
 	s, err := f.Config.Backup.Schedule()
 	if err != nil || s.Dir == "" { // New has refused wrong settings
@@ -142,5 +157,12 @@ func (a *App) BackUpDaily(f backup.Folder) {
 		a.log.ErrorContext(ctx, "backup failed", "error", err)
 		return a.Store.SaveSetting(ctx, backupfile.FailedSetting, time.Now().Format(time.RFC3339Nano))
 	}
-	a.startJobs(jobs.Job{Name: "backup", Title: "定时备份", Every: 20 * time.Second, AtStart: true, StalledAfter: 12 * time.Hour, Run: run})
+	a.startJobs(jobs.Job{
+		Name:         "backup",
+		Title:        "定时备份",
+		Every:        20 * time.Second,
+		AtStart:      true,
+		StalledAfter: 12 * time.Hour,
+		Run:          run,
+	})
 }

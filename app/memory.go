@@ -13,23 +13,26 @@ import (
 	"gongzhi/internal/jobs"
 )
 
-// SoftMemory is the soft memory limit of the Go runtime. Freezing a roll of a million lines makes much garbage; near the limit it is collected
-// at once instead of when the heap has doubled. Live data may exceed the limit.
+// SoftMemory is the soft memory limit of the Go runtime. Freezing a roll of a million lines makes much garbage; near
+// the limit it is collected at once instead of when the heap has doubled. Live data may exceed the limit.
 const SoftMemory = 768 << 20
 
-// MaxMemory is how far the soft limit may be raised under load. It leaves 256 MiB of 2 GiB for the program's file and for SQLite.
+// MaxMemory is how far the soft limit may be raised under load. It leaves 256 MiB of 2 GiB for the program's
+// file and for SQLite.
 const MaxMemory = 1792 << 20
 
-// MaxCachedCases is how many cases a worker of a cluster keeps in memory if GOMEMLIMIT leaves room: the default of the SDK. A case
-// that is not cached is replayed when it moves.
+// MaxCachedCases is how many cases a worker of a cluster keeps in memory if GOMEMLIMIT leaves room: the default of the
+// SDK. A case that is not cached is replayed when it moves.
 const MaxCachedCases = 10_000
 
-// cachedCaseSize is the heap and the stacks of an ordinary cached case. Such cases take at most a third of the memory limit.
+// cachedCaseSize is the heap and the stacks of an ordinary cached case. Such cases take at most a third of
+// the memory limit.
 const cachedCaseSize = 128 << 10
 
-// LimitMemory sets the process's soft memory limit, and limits the workflow cache to cachedCases, or fewer if memory is short. Until
-// ctx ends, a goroutine raises the memory limit under heavy garbage collection (unless GOMEMLIMIT is set) and releases memory when
-// the program is idle. Call it before any worker is created, also the embedded engine's: the first worker fixes the cache's size.
+// LimitMemory sets the process's soft memory limit, and limits the workflow cache to cachedCases, or fewer if memory is
+// short. Until ctx ends, a goroutine raises the memory limit under heavy garbage collection (unless GOMEMLIMIT is set)
+// and releases memory when the program is idle. Call it before any worker is created, also the embedded engine's: the
+// first worker fixes the cache's size.
 func LimitMemory(ctx context.Context, cachedCases int) {
 	l := memoryLimit{least: SoftMemory, most: MaxMemory}
 	if os.Getenv("GOMEMLIMIT") != "" {
@@ -52,8 +55,9 @@ const (
 	minHeadroom   = 64 << 20 // garbage between two collections
 )
 
-// paceGC sets the GC percentage so that a small heap may grow by minHeadroom between collections, unless GOGC is set. The default
-// cost a fifth of all work; much more headroom would stay resident after the work, because live data is spread over all its pages.
+// paceGC sets the GC percentage so that a small heap may grow by minHeadroom between collections, unless GOGC is set.
+// The default cost a fifth of all work; much more headroom would stay resident after the work, because live data is
+// spread over all its pages.
 func paceGC() {
 	if os.Getenv("GOGC") != "" {
 		return
@@ -73,7 +77,8 @@ const (
 	tableEvery   = 20 * time.Millisecond
 )
 
-// paceGCForTable lowers the GC percentage as far as is needed to stay within tableHeap, until restore is called. Calls must not overlap.
+// paceGCForTable lowers the GC percentage as far as is needed to stay within tableHeap, until restore is called. Calls
+// must not overlap.
 func paceGCForTable() (restore func()) {
 	before := readHeapStats()
 	ctx, stop := context.WithCancel(context.Background())
@@ -100,8 +105,9 @@ func gcPercentWithin(most, live uint64) uint64 {
 	return max(100*room/max(live, 1), lowGCPercent)
 }
 
-// adjustPeriodically runs until ctx ends. It calls paceGC, raises the soft limit while garbage collection dominates, and lowers it and
-// releases memory when the program is idle. The runtime would collect only after two idle minutes, and release memory slowly.
+// adjustPeriodically runs until ctx ends. It calls paceGC, raises the soft limit while garbage collection dominates,
+// and lowers it and releases memory when the program is idle. The runtime would collect only after two idle minutes,
+// and release memory slowly.
 func (l memoryLimit) adjustPeriodically(ctx context.Context) {
 	last := readHeapStats()
 	before := last
@@ -132,11 +138,12 @@ func (l memoryLimit) adjustPeriodically(ctx context.Context) {
 	})
 }
 
-// raisedLimit returns 1.5 times the current limit, which is passed in bytes, but at most l.most and never less than the current limit.
+// raisedLimit returns 1.5 times the current limit, which is passed in bytes, but at most l.most and never less than
+// the current limit.
 func (l memoryLimit) raisedLimit(is int64) int64 { return max(is, min(is+is/2, l.most)) }
 
-// idleLimit returns the soft limit for an idle program: twice the live bytes, within l's range. With less, a worker with thousands
-// of cached cases would begin the morning's reminders by collecting all the time.
+// idleLimit returns the soft limit for an idle program: twice the live bytes, within l's range. With less, a worker
+// with thousands of cached cases would begin the morning's reminders by collecting all the time.
 func (l memoryLimit) idleLimit(live uint64) int64 { return min(max(l.least, 2*int64(live)), l.most) }
 
 // heapStats holds the runtime's memory figures in bytes, and its CPU times in seconds.
@@ -151,10 +158,15 @@ type heapStats struct {
 
 func readHeapStats() heapStats {
 	s := []metrics.Sample{
-		{Name: "/gc/heap/allocs:bytes"}, {Name: "/gc/heap/live:bytes"},
-		{Name: "/memory/classes/heap/objects:bytes"}, {Name: "/memory/classes/heap/free:bytes"},
-		{Name: "/cpu/classes/gc/total:cpu-seconds"}, {Name: "/cpu/classes/gc/mark/idle:cpu-seconds"}, {Name: "/cpu/classes/user:cpu-seconds"},
-		{Name: "/memory/classes/heap/stacks:bytes"}, {Name: "/gc/gogc:percent"},
+		{Name: "/gc/heap/allocs:bytes"},
+		{Name: "/gc/heap/live:bytes"},
+		{Name: "/memory/classes/heap/objects:bytes"},
+		{Name: "/memory/classes/heap/free:bytes"},
+		{Name: "/cpu/classes/gc/total:cpu-seconds"},
+		{Name: "/cpu/classes/gc/mark/idle:cpu-seconds"},
+		{Name: "/cpu/classes/user:cpu-seconds"},
+		{Name: "/memory/classes/heap/stacks:bytes"},
+		{Name: "/gc/gogc:percent"},
 	}
 	metrics.Read(s)
 	held := s[2].Value.Uint64() + s[3].Value.Uint64()

@@ -30,8 +30,9 @@ import (
 	"gongzhi/store/stores"
 )
 
-// features is the one list of the program's features. Server and worker both build it, so that a worker judges a request exactly as the
-// server does. Without an entry, the feature's procedures are not offered and all others keep working.
+// features is the one list of the program's features. Server and worker both build it, so that a worker judges
+// a request exactly as the server does. Without an entry, the feature's procedures are not offered and all
+// others keep working.
 var features = []feature{
 	{catalog.Polls, (*services).buildPolls},
 	{catalog.Elections, (*services).buildElections},
@@ -46,9 +47,20 @@ type feature struct {
 
 // buildPolls builds the module of polls, and makes its data readable by intakes.
 func (c *services) buildPolls() (module.Module, error) {
-	d := polls.Deps{Store: c.store, Access: c.access, Cases: c.cases, Proxies: c.proxies, Clock: c.clock, CaseTime: c.caseClock.fromDatabase, Logger: c.log,
-		Periods: c.periods, PublicURL: c.cfg.PublicURL, Signal: c.signal, CheckpointDirs: c.cfg.CheckpointDirs(),
-		Hooks: catalog.PollHooks(c.intakeReads)}
+	d := polls.Deps{
+		Store:          c.store,
+		Access:         c.access,
+		Cases:          c.cases,
+		Proxies:        c.proxies,
+		Clock:          c.clock,
+		CaseTime:       c.caseClock.fromDatabase,
+		Logger:         c.log,
+		Periods:        c.periods,
+		PublicURL:      c.cfg.PublicURL,
+		Signal:         c.signal,
+		CheckpointDirs: c.cfg.CheckpointDirs(),
+		Hooks:          catalog.PollHooks(c.intakeReads),
+	}
 	var err error
 	if c.blobs != nil { // only a server sends checkpoints
 		d.Witnesses, err = c.newWitnesses()
@@ -60,33 +72,83 @@ func (c *services) buildPolls() (module.Module, error) {
 
 // buildElections builds the module of elections, and makes its data readable by intakes.
 func (c *services) buildElections() (module.Module, error) {
-	m, reads := elections.New(elections.Deps{Store: c.store, Access: c.access, Cases: c.cases, Filed: c.intakeReads, Proxies: c.proxies,
-		Clock: c.clock, Logger: c.log, Hooks: catalog.ElectionHooks(c.intakeReads)})
+	m, reads := elections.New(elections.Deps{
+		Store:   c.store,
+		Access:  c.access,
+		Cases:   c.cases,
+		Filed:   c.intakeReads,
+		Proxies: c.proxies,
+		Clock:   c.clock,
+		Logger:  c.log,
+		Hooks:   catalog.ElectionHooks(c.intakeReads),
+	})
 	c.intakeReads.Electorates = reads
 	return m, nil
 }
 
 // buildPurchases builds the module of purchases, and makes its data readable by intakes.
 func (c *services) buildPurchases() (module.Module, error) {
-	m, reads := purchases.New(purchases.Deps{Store: c.store, PublicURL: c.cfg.PublicURL, Access: c.access, Cases: c.cases, Auth: c.auth, Blobs: c.blobs,
-		Channels: c.notifying.PostChannels, Post: c.notifying.Post, Clock: c.clock, CaseTime: c.caseClock.fromDatabase, Logger: c.log,
-		Hooks: catalog.PurchaseHooks(c.intakeReads)})
+	m, reads := purchases.New(purchases.Deps{
+		Store:     c.store,
+		PublicURL: c.cfg.PublicURL,
+		Access:    c.access,
+		Cases:     c.cases,
+		Auth:      c.auth,
+		Blobs:     c.blobs,
+		Channels:  c.notifying.PostChannels,
+		Post:      c.notifying.Post,
+		Clock:     c.clock,
+		CaseTime:  c.caseClock.fromDatabase,
+		Logger:    c.log,
+		Hooks:     catalog.PurchaseHooks(c.intakeReads),
+	})
 	c.intakeReads.Books, c.intakeReads.Offers = reads, reads
 	return m, nil
 }
 
-// assemble builds c's shared services, the core's modules and those of the features in list. It does no I/O, so c's clients may be nil.
+// assemble builds c's shared services, the core's modules and those of the features in list. It does no I/O, so c's
+// clients may be nil.
 func (c *services) assemble(list []feature) error {
 	s := c.store
 	c.access = &access.Directory{Reader: c.reader, Controls: c.store, Catalog: c.catalog, Clock: c.clock, Logger: c.log}
 	c.cases = &cases.Service{
-		Access: c.access, Reader: c.reader, People: c.reader, Lists: c.reader, Templates: c.reader, Serials: c.store, Reseating: s.Reader(), Settings: s,
-		Commands: c.writer, Drafts: s, Files: s, Blobs: c.blobs, Inbox: s, Engine: c.engine, Simulator: c.forecaster,
-		Catalog: c.catalog, Intakes: c.intakes, Groups: catalog.Groups(), Definitions: s, FormReads: c.intakeReads, Clock: c.clock, Logger: c.log,
+		Access:      c.access,
+		Reader:      c.reader,
+		People:      c.reader,
+		Lists:       c.reader,
+		Templates:   c.reader,
+		Serials:     c.store,
+		Reseating:   s.Reader(),
+		Settings:    s,
+		Commands:    c.writer,
+		Drafts:      s,
+		Files:       s,
+		Blobs:       c.blobs,
+		Inbox:       s,
+		Engine:      c.engine,
+		Simulator:   c.forecaster,
+		Catalog:     c.catalog,
+		Intakes:     c.intakes,
+		Groups:      catalog.Groups(),
+		Definitions: s,
+		FormReads:   c.intakeReads,
+		Clock:       c.clock,
+		Logger:      c.log,
 	}
 	signIn := auth.Deps{
-		Access: c.access, Cases: c.cases, Reader: c.reader, People: s, Logins: s, Sessions: c.sessions, Audit: s, SSO: c.sso,
-		Clock: c.clock, Proxies: c.proxies, Site: c.site, Logger: c.log, PlainHTTP: c.cfg.PlainHTTP == "yes",
+		Access:    c.access,
+		Cases:     c.cases,
+		Reader:    c.reader,
+		People:    s,
+		Logins:    s,
+		Sessions:  c.sessions,
+		Audit:     s,
+		SSO:       c.sso,
+		Clock:     c.clock,
+		Proxies:   c.proxies,
+		Site:      c.site,
+		Logger:    c.log,
+		PlainHTTP: c.cfg.PlainHTTP == "yes",
 	}
 	if c.workplace != nil {
 		signIn.Workplace, signIn.WorkplaceAccounts = c.workplace, s
@@ -106,31 +168,108 @@ func (c *services) assemble(list []feature) error {
 	}
 
 	messages := notifyapi.New(notifyapi.Deps{Access: c.access, Notifying: c.notifying, Clock: c.clock}).Module()
-	office := workplaceapi.New(workplaceapi.Deps{Link: c.workplace, Verification: c.cfg.Workplace.Verification, Reader: c.reader, Audit: s,
-		Clock: c.clock}).Module()
+	office := workplaceapi.New(workplaceapi.Deps{
+		Link:         c.workplace,
+		Verification: c.cfg.Workplace.Verification,
+		Reader:       c.reader,
+		Audit:        s,
+		Clock:        c.clock,
+	}).Module()
 	checks := module.Checks(append([]module.Module{messages, office}, c.features...))
 	checks = append(checks, module.Check{What: "后台任务的情况", Run: c.checkJobs})
 	c.ops = opsapi.New(opsapi.Deps{
-		Access: c.access, Cases: c.cases, Auth: c.auth, Reader: c.reader, Incidents: s, Views: s, Proposals: s, Batches: s, Deliveries: s,
-		Sweeper: c.sweeper, Inspector: c.repairer, Starter: c.starter, Vitals: c.vitals, Storage: c.storage, Console: c.temporalConsole, Version: config.Version(),
-		Checks: checks, UnnamedProxy: &c.unnamedProxy, Clock: c.clock, Logger: c.log,
+		Access:       c.access,
+		Cases:        c.cases,
+		Auth:         c.auth,
+		Reader:       c.reader,
+		Incidents:    s,
+		Views:        s,
+		Proposals:    s,
+		Batches:      s,
+		Deliveries:   s,
+		Sweeper:      c.sweeper,
+		Inspector:    c.repairer,
+		Starter:      c.starter,
+		Vitals:       c.vitals,
+		Storage:      c.storage,
+		Console:      c.temporalConsole,
+		Version:      config.Version(),
+		Checks:       checks,
+		UnnamedProxy: &c.unnamedProxy,
+		Clock:        c.clock,
+		Logger:       c.log,
 	})
 	c.modules = append([]module.Module{
 		c.auth.Module(c.features),
 		caseapi.New(caseapi.Deps{
-			Access: c.access, Cases: c.cases, Auth: c.auth, Reader: c.reader, Audit: s, Retention: s, Periods: c.periods, ArchiveKeys: c.archiveKeys,
-			Lists: s, Templates: s, Forecaster: c.forecaster, PublicURL: c.cfg.PublicURL, Proxies: c.proxies, Clock: c.clock, Logger: c.log,
+			Access:      c.access,
+			Cases:       c.cases,
+			Auth:        c.auth,
+			Reader:      c.reader,
+			Audit:       s,
+			Retention:   s,
+			Periods:     c.periods,
+			ArchiveKeys: c.archiveKeys,
+			Lists:       s,
+			Templates:   s,
+			Forecaster:  c.forecaster,
+			PublicURL:   c.cfg.PublicURL,
+			Proxies:     c.proxies,
+			Clock:       c.clock,
+			Logger:      c.log,
 		}).Module(),
-		definitions.New(definitions.Deps{Access: c.access, Cases: c.cases, Reader: c.reader, Definitions: s, Rehearser: c.forecaster, Clock: c.clock}).Module(),
+		definitions.New(definitions.Deps{
+			Access:      c.access,
+			Cases:       c.cases,
+			Reader:      c.reader,
+			Definitions: s,
+			Rehearser:   c.forecaster,
+			Clock:       c.clock,
+		}).Module(),
 		connections.New(connections.Deps{Store: s, Caller: c.caller}).Module(),
-		systems.New(systems.Deps{Access: c.access, Cases: c.cases, Auth: c.auth, Store: s, Hosts: c.allowed, Clock: c.clock, Logger: c.log}).Module(),
-		residents.New(residents.Deps{Access: c.access, Cases: c.cases, Auth: c.auth, Residents: s, Periods: c.periods,
-			SMS: slices.Contains(c.notifying.Channels, notify.SMS), Clock: c.clock, Logger: c.log}).Module(),
-		reporting.New(reporting.Deps{Access: c.access, Cases: c.cases, Reader: c.reader, Registers: s, Indicators: s, Clock: c.clock,
-			Topics: topicsOf(c.features)}).Module(),
+		systems.New(systems.Deps{
+			Access: c.access,
+			Cases:  c.cases,
+			Auth:   c.auth,
+			Store:  s,
+			Hosts:  c.allowed,
+			Clock:  c.clock,
+			Logger: c.log,
+		}).Module(),
+		residents.New(residents.Deps{
+			Access:    c.access,
+			Cases:     c.cases,
+			Auth:      c.auth,
+			Residents: s,
+			Periods:   c.periods,
+			SMS:       slices.Contains(c.notifying.Channels, notify.SMS),
+			Clock:     c.clock,
+			Logger:    c.log,
+		}).Module(),
+		reporting.New(reporting.Deps{
+			Access:     c.access,
+			Cases:      c.cases,
+			Reader:     c.reader,
+			Registers:  s,
+			Indicators: s,
+			Clock:      c.clock,
+			Topics:     topicsOf(c.features),
+		}).Module(),
 		admin.New(admin.Deps{
-			Access: c.access, Cases: c.cases, Auth: c.auth, Reader: c.reader, People: c.writer, Audit: s, Proposals: s, Rules: s, Clock: c.clock, Logger: c.log,
-			Outbox: s, Tables: s, Channels: c.notifying.Channels, PublicURL: c.cfg.PublicURL,
+			Access:    c.access,
+			Cases:     c.cases,
+			Auth:      c.auth,
+			Reader:    c.reader,
+			People:    c.writer,
+			Audit:     s,
+			Proposals: s,
+			Rules:     s,
+			Clock:     c.clock,
+			Logger:    c.log,
+			Outbox:    s,
+			Tables:    s,
+			Channels:  c.notifying.Channels,
+			PublicURL: c.cfg.PublicURL,
 		}).Module(),
 		feedback.New(feedback.Deps{Access: c.access, Store: s, KeepDays: c.periods.Private, Clock: c.clock}).Module(),
 		messages,

@@ -15,15 +15,17 @@ import (
 )
 
 const (
-	// sweepsRetention is how long a finished sweep stays readable: the shortest time that Temporal allows for every kind of namespace.
+	// sweepsRetention is how long a finished sweep stays readable: the shortest time that Temporal allows for every
+	// kind of namespace.
 	sweepsRetention = 24 * time.Hour
-	// namespaceLimit bounds the wait for a new namespace. Temporal's servers read their list of namespaces every few seconds.
+	// namespaceLimit bounds the wait for a new namespace. Temporal's servers read their list of namespaces
+	// every few seconds.
 	namespaceLimit     = 30 * time.Second
 	namespacePollEvery = 200 * time.Millisecond
 )
 
-// ensureNamespace creates the Temporal namespace of the housekeeping if it is missing, and waits until the engine serves it. The
-// operator creates the namespace of the cases, and decides how long its histories are kept.
+// ensureNamespace creates the Temporal namespace of the housekeeping if it is missing, and waits until the engine
+// serves it. The operator creates the namespace of the cases, and decides how long its histories are kept.
 func ensureNamespace(ctx context.Context, c client.Client, name string) error {
 	ctx, cancel := context.WithTimeout(ctx, namespaceLimit)
 	defer cancel()
@@ -34,7 +36,9 @@ func ensureNamespace(ctx context.Context, c client.Client, name string) error {
 		return err
 	}
 	_, err = service.RegisterNamespace(ctx, &workflowservice.RegisterNamespaceRequest{
-		Namespace: name, Description: "gongzhi: scheduled sweeps", WorkflowExecutionRetentionPeriod: durationpb.New(sweepsRetention),
+		Namespace:                        name,
+		Description:                      "gongzhi: scheduled sweeps",
+		WorkflowExecutionRetentionPeriod: durationpb.New(sweepsRetention),
 	})
 	var exists *serviceerror.NamespaceAlreadyExists // another worker was faster
 	if err != nil && !errors.As(err, &exists) {

@@ -33,7 +33,12 @@ func (a *App) newNotifier(cfg config.Config, s *stores.Store, k *clock) (*activi
 		a.faults.Senders(senders)
 	}
 	return &activities.Notifier{
-		Outbox: s, Senders: senders, Now: time.Now, Clock: k.Mapping, PublicURL: strings.TrimSuffix(cfg.PublicURL, "/"), MailsPerMinute: cfg.MailsPerMinute(),
+		Outbox:         s,
+		Senders:        senders,
+		Now:            time.Now,
+		Clock:          k.Mapping,
+		PublicURL:      strings.TrimSuffix(cfg.PublicURL, "/"),
+		MailsPerMinute: cfg.MailsPerMinute(),
 	}, nil
 }
 
@@ -46,8 +51,8 @@ func (c *services) sendExternal(ctx context.Context, p notify.Parcel) error {
 	return send(ctx, p)
 }
 
-// newNotifying returns what the notification API needs: the message store, the configured channels, the check of webhook addresses,
-// and the functions Robot and Post, which send one message at once, without the outbox.
+// newNotifying returns what the notification API needs: the message store, the configured channels, the check of
+// webhook addresses, and the functions Robot and Post, which send one message at once, without the outbox.
 func newNotifying(cfg config.Config, s *stores.Store, log *slog.Logger) (notifyapi.Notifying, error) {
 	senders, allowed, err := cfg.Senders(log)
 	n := notifyapi.Notifying{Messages: s, Webhook: allowed.Check}
@@ -55,7 +60,8 @@ func newNotifying(cfg config.Config, s *stores.Store, log *slog.Logger) (notifya
 	if robots := senders[notify.Webhook]; robots != nil {
 		n.Robot = func(ctx context.Context, p notify.Parcel) error {
 			err := activities.SendToRobot(ctx, s, robots, []notify.Parcel{p}, time.Now)[0]
-			if _, postponed := errors.AsType[*retry.Postponed](err); postponed { // a message of this kind is not queued for a retry
+			// a message of this kind is not queued for a retry
+			if _, postponed := errors.AsType[*retry.Postponed](err); postponed {
 				return errors.New("机器人这一分钟收到的消息已经够多，请过一分钟再试")
 			}
 			return err
@@ -90,25 +96,35 @@ type failedDeliveries struct{ *stores.Reader }
 // maxFailures limits the deliveries that one sweep reads. They have few causes, such as an address or a server.
 const maxFailures = 5000
 
-// FailedDeliveries returns at most maxFailures deliveries that were given up. It omits those to residents unless the whole
-// channel has failed.
+// FailedDeliveries returns at most maxFailures deliveries that were given up. It omits those to residents unless the
+// whole channel has failed.
 func (f failedDeliveries) FailedDeliveries(ctx context.Context) ([]ops.FailedDelivery, error) {
 	lost, err := f.Undelivered(ctx, maxFailures)
 	list := make([]ops.FailedDelivery, 0, len(lost))
 	for _, d := range lost {
 		to, fault := d.Message.To, d.ChannelFault()
-		if d.Kind.ForResident() && fault == "" { // no operator can correct a resident's number; the case's deliveries show it
+		// no operator can correct a resident's number; the case's deliveries show it
+		if d.Kind.ForResident() && fault == "" {
 			continue
 		}
 		list = append(list, ops.FailedDelivery{
-			ID: d.ID, Case: d.Case, Title: d.Message.Title, Person: d.Person.Name + "（" + d.Person.User + "）", Unit: to.Unit, UnitName: to.UnitName,
-			Channel: d.Channel.Title(), Why: cmp.Or(fault, d.Reason), Shared: fault != "", At: d.At,
+			ID:       d.ID,
+			Case:     d.Case,
+			Title:    d.Message.Title,
+			Person:   d.Person.Name + "（" + d.Person.User + "）",
+			Unit:     to.Unit,
+			UnitName: to.UnitName,
+			Channel:  d.Channel.Title(),
+			Why:      cmp.Or(fault, d.Reason),
+			Shared:   fault != "",
+			At:       d.At,
 		})
 	}
 	return list, err
 }
 
-// linkWorkplace sets c.workplace to the configured app in 企业微信 or 钉钉, if any, and adds its channel to c.notifying.Channels.
+// linkWorkplace sets c.workplace to the configured app in 企业微信 or 钉钉, if any, and adds its channel to
+// c.notifying.Channels.
 func (c *services) linkWorkplace() (err error) {
 	if !c.cfg.Workplace.On() {
 		return nil
@@ -116,6 +132,7 @@ func (c *services) linkWorkplace() (err error) {
 	c.notifying.Channels = slices.DeleteFunc(notify.ExternalChannels(), func(ch notify.Channel) bool {
 		return ch != notify.Workplace && !slices.Contains(c.notifying.Channels, ch)
 	})
-	c.workplace, err = workplace.Open(c.cfg.Workplace, c.cfg.Proxy, c.store, strings.TrimSuffix(c.cfg.PublicURL, "/"), time.Now, c.log)
+	c.workplace, err = workplace.Open(c.cfg.Workplace, c.cfg.Proxy, c.store, strings.TrimSuffix(c.cfg.PublicURL, "/"),
+		time.Now, c.log)
 	return err
 }

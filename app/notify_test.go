@@ -19,7 +19,11 @@ func TestSenders(t *testing.T) {
 	require.Error(t, none.Webhook("https://robot.example/"))
 
 	all := config.Config{
-		SMTPAddress: "mail.example.cn:587", SMTPFrom: "共治 <gongzhi@example.cn>", SMTPTLS: "starttls", WebhookHosts: "robot.example", SMSFile: "/tmp/sms",
+		SMTPAddress:  "mail.example.cn:587",
+		SMTPFrom:     "共治 <gongzhi@example.cn>",
+		SMTPTLS:      "starttls",
+		WebhookHosts: "robot.example",
+		SMSFile:      "/tmp/sms",
 	}
 	n, err := newNotifying(all, nil, nil)
 	require.NoError(t, err)
@@ -44,8 +48,17 @@ func TestSenders(t *testing.T) {
 
 func TestAProviderTakesNoFreeText(t *testing.T) {
 	t.Parallel()
-	c := config.Config{WebhookHosts: "127.0.0.0/8",
-		SMS: channel.CloudSMSConfig{Provider: "mas", URL: "http://127.0.0.1/sms/submit", Account: "a", Secret: "the-secret", Sign: "s", Company: "c"}}
+	c := config.Config{
+		WebhookHosts: "127.0.0.0/8",
+		SMS: channel.CloudSMSConfig{
+			Provider: "mas",
+			URL:      "http://127.0.0.1/sms/submit",
+			Account:  "a",
+			Secret:   "the-secret",
+			Sign:     "s",
+			Company:  "c",
+		},
+	}
 	n, err := newNotifying(c, nil, nil)
 	require.NoError(t, err)
 	require.Contains(t, n.Channels, notify.SMS)

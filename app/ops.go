@@ -32,14 +32,19 @@ func (a *App) newSweep(c *services) *ops.Sweep {
 		all = a.faults.Detectors(all)
 	}
 	return &ops.Sweep{
-		Detectors: all, Store: s, Now: func(context.Context) (time.Time, error) { return k.Now(), nil }, Watch: time.Now, Logger: a.log,
-		Duties: c.cases.NextDuties,
+		Detectors: all,
+		Store:     s,
+		Now:       func(context.Context) (time.Time, error) { return k.Now(), nil },
+		Watch:     time.Now,
+		Logger:    a.log,
+		Duties:    c.cases.NextDuties,
 	}
 }
 
 // setUpFallbackSweep builds the server's fallbackSweep, which is closed with the program. The caller starts its job.
 func (a *App) setUpFallbackSweep(c *services, sweeps client.Client) *fallbackSweep {
-	sweep := sync.OnceValue(func() *ops.Sweep { return a.newSweep(c) }) // the modules, which add detectors, are built later
+	// the modules, which add detectors, are built later
+	sweep := sync.OnceValue(func() *ops.Sweep { return a.newSweep(c) })
 	run := func(ctx context.Context) error { return sweep().Run(ctx) }
 	l := newFallbackSweep(engine.NewSweeper(sweeps, worker.Sweeps, worker.Sweep), run, c.store.Runs, a.log)
 	l.ping = c.repairer.Ping
@@ -58,8 +63,18 @@ func coreDetectors(s *stores.Store, k *clock, m repair.Repairer, shown ops.Displ
 		ops.StorageDetector{Settings: s, Engine: time.Now},
 		ops.Failing{Inspector: m, Titles: r},
 		ops.Deserted{Queues: queues, Engine: time.Now},
-		ops.Differing{Inspector: m, Record: r, Titles: r, Case: k.fromEngine, Unconfirmed: unconfirmedFilings(r), Awaited: r.IsFilingPending,
-			Compare: m.Recovery.Compare, Examine: m.Recovery.Examine, LastChanged: r.LastChanged, Unfinished: new(atomic.Pointer[ops.Comparison])},
+		ops.Differing{
+			Inspector:   m,
+			Record:      r,
+			Titles:      r,
+			Case:        k.fromEngine,
+			Unconfirmed: unconfirmedFilings(r),
+			Awaited:     r.IsFilingPending,
+			Compare:     m.Recovery.Compare,
+			Examine:     m.Recovery.Examine,
+			LastChanged: r.LastChanged,
+			Unfinished:  new(atomic.Pointer[ops.Comparison]),
+		},
 		ops.Repeating{Faults: s, Inspector: m, Titles: r, Engine: time.Now, Case: k.fromEngine},
 		ops.OversizedDetector{Inspector: m, Record: r, Titles: r, Next: new(atomic.Pointer[string])},
 		ops.UnmannedDetector{Tasks: r},
@@ -72,8 +87,8 @@ func coreDetectors(s *stores.Store, k *clock, m repair.Repairer, shown ops.Displ
 	}
 }
 
-// unconfirmedFilings returns a function that lists the filings which the engine has not confirmed within sweepEvery. That function
-// looks only at the oldest maxUnconfirmed pending commands.
+// unconfirmedFilings returns a function that lists the filings which the engine has not confirmed within sweepEvery.
+// That function looks only at the oldest maxUnconfirmed pending commands.
 func unconfirmedFilings(r *stores.Reader) func(context.Context) ([]record.Opened, error) {
 	return func(ctx context.Context) ([]record.Opened, error) {
 		pending, err := r.PendingCommands(ctx, time.Now().Add(-sweepEvery), maxUnconfirmed)

@@ -12,7 +12,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// digestDay is the last day whose digests this process has queued. The database prevents duplicates from several processes.
+// digestDay is the last day whose digests this process has queued. The database prevents duplicates from
+// several processes.
 type digestDay struct {
 	sync.Mutex
 	day calendar.Date
@@ -21,7 +22,8 @@ type digestDay struct {
 // digestLimit bounds one run of the digests. Its cost follows the number of cases that are due or late.
 const digestLimit = 10 * time.Minute
 
-// queueDigests queues today's summaries (每日汇总). It does nothing before notify.DigestTime, or if this process has already done so.
+// queueDigests queues today's summaries (每日汇总). It does nothing before notify.DigestTime, or if this process
+// has already done so.
 func (c *services) queueDigests(ctx context.Context) error {
 	return c.queueDigestsWith(ctx, c.listDuties)
 }
@@ -77,11 +79,14 @@ func (c *services) queueDutyMessages(ctx context.Context, duties []awaited.Duty)
 		return err
 	}
 	now := c.caseClock.Now()
-	messages := slicex.FlatMap(duties, func(d awaited.Duty) []notify.Message { return notify.DutyMessages(d, cal, now) })
+	messages := slicex.FlatMap(duties, func(d awaited.Duty) []notify.Message {
+		return notify.DutyMessages(d, cal, now)
+	})
 	return c.store.QueueMessages(ctx, messages)
 }
 
-// fanOut queues messages about incidents (a failure is only logged), and then creates the deliveries of a batch of pending messages.
+// fanOut queues messages about incidents (a failure is only logged), and then creates the deliveries of a batch of
+// pending messages.
 func (c *services) fanOut(ctx context.Context) (notify.Fanned, error) {
 	if err := c.store.QueueIncidents(ctx, c.caseClock.Now()); err != nil && ctx.Err() == nil {
 		c.log.WarnContext(ctx, "news of incidents were not queued", "error", err)
@@ -89,7 +94,8 @@ func (c *services) fanOut(ctx context.Context) (notify.Fanned, error) {
 	return c.notifier.FanOutMessages(ctx)
 }
 
-// remindInApp queues reminders, digests and news of incidents, and delivers all waiting messages in-app only. It serves a program without a worker.
+// remindInApp queues reminders, digests and news of incidents, and delivers all waiting messages in-app only. It serves
+// a program without a worker.
 func (c *services) remindInApp(ctx context.Context) error {
 	err := errors.Join(c.store.QueueIncidents(ctx, c.caseClock.Now()), c.queueReminders(ctx))
 	for f := (notify.Fanned{More: true}); f.More && err == nil; {

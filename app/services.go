@@ -93,15 +93,30 @@ type blobStore interface {
 	Delete(ctx context.Context, key string) error
 }
 
-// newServices builds the dependencies that server and worker share, but no modules. sweeps is the client of the housekeeping namespace.
-func (a *App) newServices(cfg config.Config, demo *Demo, eng *engine.Engine, sweeps client.Client, k *clock, m repair.Repairer) (_ *services, err error) {
+// newServices builds the dependencies that server and worker share, but no modules. sweeps is the client of the
+// housekeeping namespace.
+func (a *App) newServices(
+	cfg config.Config, demo *Demo, eng *engine.Engine, sweeps client.Client, k *clock, m repair.Repairer,
+) (_ *services, err error) {
 	s := a.Store
 	c := &services{
-		cfg: cfg, demo: demo, log: telemetry.RequestLogger(a.log), jobs: &a.jobs,
-		clock: platformclock.Clock{Engine: k.engineNow, Mapping: k.Mapping, Wall: time.Now},
-		store: s, reader: storeReader{s.Reader(), k}, writer: storeWriter{Store: s, clock: k, kinds: a.kinds}, sessions: s.Sessions(), caseClock: k, engine: eng, signal: eng.Tell,
-		kinds: a.kinds, intakeReads: newIntakeReader(cfg, s.Reader()), forecaster: a.newForecaster(s, k), repairer: m,
-		starter: engine.NewBatches(sweeps, worker.Sweeps, background.BatchWorkflow, background.BatchGo),
+		cfg:         cfg,
+		demo:        demo,
+		log:         telemetry.RequestLogger(a.log),
+		jobs:        &a.jobs,
+		clock:       platformclock.Clock{Engine: k.engineNow, Mapping: k.Mapping, Wall: time.Now},
+		store:       s,
+		reader:      storeReader{s.Reader(), k},
+		writer:      storeWriter{Store: s, clock: k, kinds: a.kinds},
+		sessions:    s.Sessions(),
+		caseClock:   k,
+		engine:      eng,
+		signal:      eng.Tell,
+		kinds:       a.kinds,
+		intakeReads: newIntakeReader(cfg, s.Reader()),
+		forecaster:  a.newForecaster(s, k),
+		repairer:    m,
+		starter:     engine.NewBatches(sweeps, worker.Sweeps, background.BatchWorkflow, background.BatchGo),
 	}
 	if c.notifying, err = newNotifying(cfg, s, a.log); err != nil {
 		return nil, err
@@ -121,8 +136,9 @@ func (a *App) newServices(cfg config.Config, demo *Demo, eng *engine.Engine, swe
 	return c, nil
 }
 
-// addServerDeps sets in c what only a server needs: the file store and its monitoring, the trusted proxies, the site (also a.Base),
-// the identity provider and the address of Temporal's console. A file store that fails its probe is only logged.
+// addServerDeps sets in c what only a server needs: the file store and its monitoring, the trusted proxies, the
+// site (also a.Base), the identity provider and the address of Temporal's console. A file store that fails its
+// probe is only logged.
 func (a *App) addServerDeps(ctx context.Context, c *services) error {
 	bucket, err := filestore.Open(ctx, c.cfg.BlobURL, c.cfg.Proxy)
 	if err != nil {
@@ -157,9 +173,24 @@ func (a *App) addServerDeps(ctx context.Context, c *services) error {
 
 func (a *App) newAPIServer(c *services) (*server.Server, error) {
 	o := server.Options{
-		Modules: c.modules, Access: c.access, Auth: c.auth, Cases: c.cases, Reader: c.reader, News: c.store, Audit: c.store, Idempotency: c.store,
-		Clock: c.clock, Proxies: c.proxies, UnnamedProxy: &c.unnamedProxy, Site: c.site, Console: c.console, Logger: c.log,
-		Traces: a.instruments.traces, Measure: a.instruments.requestObserver(), SaveMemory: paceGCForTable, IsReadOnly: a.writes.isReadOnly,
+		Modules:      c.modules,
+		Access:       c.access,
+		Auth:         c.auth,
+		Cases:        c.cases,
+		Reader:       c.reader,
+		News:         c.store,
+		Audit:        c.store,
+		Idempotency:  c.store,
+		Clock:        c.clock,
+		Proxies:      c.proxies,
+		UnnamedProxy: &c.unnamedProxy,
+		Site:         c.site,
+		Console:      c.console,
+		Logger:       c.log,
+		Traces:       a.instruments.traces,
+		Measure:      a.instruments.requestObserver(),
+		SaveMemory:   paceGCForTable,
+		IsReadOnly:   a.writes.isReadOnly,
 	}
 	if c.demo != nil {
 		o.DemoClock, o.DemoFaults = demoClock{c}, a.faults

@@ -30,7 +30,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// probeValidFor is how long a successful probe of the file store is reused. A bucket with versioning stores every probe for good.
+// probeValidFor is how long a successful probe of the file store is reused. A bucket with versioning stores
+// every probe for good.
 const probeValidFor = 30 * time.Second
 
 // storage implements opsapi.Storage, and gives the same figures as metrics.
@@ -46,9 +47,11 @@ type storage struct {
 	probe  opsapi.FilesFigures
 }
 
-// newStorage returns the monitor of files, disks and backups. Except in a demo, it stores the time of the installation's first
-// start, from which a backup counts as overdue until there is one.
-func newStorage(ctx context.Context, cfg config.Config, bucket *blob.Bucket, settings keyring.Settings, demo bool) (*storage, error) {
+// newStorage returns the monitor of files, disks and backups. Except in a demo, it stores the time of the
+// installation's first start, from which a backup counts as overdue until there is one.
+func newStorage(
+	ctx context.Context, cfg config.Config, bucket *blob.Bucket, settings keyring.Settings, demo bool,
+) (*storage, error) {
 	s := &storage{cfg: cfg, bucket: bucket, settings: settings, now: time.Now}
 	if demo {
 		return s, nil
@@ -61,9 +64,11 @@ func newStorage(ctx context.Context, cfg config.Config, bucket *blob.Bucket, set
 	return s, err
 }
 
-// callShared returns the result of ask, which concurrent callers with the same name share. If ctx ends first, it returns ctx's
-// error and leaves ask running: a call to a network folder that hangs ignores contexts.
-func callShared[T any](ctx context.Context, calls *singleflight.Group, name string, ask func() (T, error)) (none T, _ error) {
+// callShared returns the result of ask, which concurrent callers with the same name share. If ctx ends first, it
+// returns ctx's error and leaves ask running: a call to a network folder that hangs ignores contexts.
+func callShared[T any](
+	ctx context.Context, calls *singleflight.Group, name string, ask func() (T, error),
+) (none T, _ error) {
 	select {
 	case r := <-calls.DoChan(name, func() (any, error) { return ask() }):
 		return r.Val.(T), r.Err
@@ -72,7 +77,8 @@ func callShared[T any](ctx context.Context, calls *singleflight.Group, name stri
 	}
 }
 
-// Files writes, reads and deletes a small file in the file store, and returns how long that took. It reuses a success for probeValidFor.
+// Files writes, reads and deletes a small file in the file store, and returns how long that took. It reuses a success
+// for probeValidFor.
 func (s *storage) Files(ctx context.Context) (opsapi.FilesFigures, error) {
 	return callShared(ctx, &s.calls, "files", func() (opsapi.FilesFigures, error) {
 		began := s.now()
@@ -100,14 +106,18 @@ func (s *storage) filesDir() string {
 	return ""
 }
 
-// Disks returns the free and total space under the folders of data, attachments and backups. It omits a missing folder, which the
-// probe or the backup that needs it reports. With an error it still returns the disks that have answered.
+// Disks returns the free and total space under the folders of data, attachments and backups. It omits a missing folder,
+// which the probe or the backup that needs it reports. With an error it still returns the disks that have answered.
 func (s *storage) Disks(ctx context.Context) ([]opsapi.Disk, error) {
 	var dataDir string
 	if file, isSQLite := strings.CutPrefix(s.cfg.DatabaseURL, "sqlite:"); isSQLite {
 		dataDir = filepath.Dir(file)
 	}
-	folders := []watchedFolder{{place: "data", title: "数据目录", dir: dataDir}, {place: "files", title: "附件目录", dir: s.filesDir()}, {place: "backup", title: "备份目录", dir: s.cfg.Backup.Dir}}
+	folders := []watchedFolder{
+		{place: "data", title: "数据目录", dir: dataDir},
+		{place: "files", title: "附件目录", dir: s.filesDir()},
+		{place: "backup", title: "备份目录", dir: s.cfg.Backup.Dir},
+	}
 	disks := make([]opsapi.Disk, len(folders))
 	errs := make([]error, len(folders))
 	var asking sync.WaitGroup
@@ -143,47 +153,79 @@ func (f watchedFolder) disk() (opsapi.Disk, error) {
 func (s *storage) Backup(ctx context.Context) (opsapi.BackupFigures, error) {
 	h, err := backupfile.ReadHistory(ctx, s.settings.Setting)
 	now := s.now()
-	f := opsapi.BackupFigures{Overdue: h.IsOverdue(now, s.maxAge), Failed: s.cfg.ReportsFailedBackups() && h.HasFailedSince()}
+	f := opsapi.BackupFigures{
+		Overdue: h.IsOverdue(now, s.maxAge),
+		Failed:  s.cfg.ReportsFailedBackups() && h.HasFailedSince(),
+	}
 	if !h.Good.IsZero() {
 		f.Age = new(int64(secondsSince(now, h.Good)))
 	}
 	return f, err
 }
 
-// metricSources returns the metrics of the file store, the disks and the backups. A failed probe shows in gongzhi_source_up.
+// metricSources returns the metrics of the file store, the disks and the backups. A failed probe shows in
+// gongzhi_source_up.
 func (s *storage) metricSources() []telemetry.Source {
 	return []telemetry.Source{
-		{Name: "files", Gauges: []telemetry.Gauge{
-			{Name: "gongzhi_files_probe_seconds", Help: "Time to write, read and delete a small file in the file store."},
-		}, Read: func(ctx context.Context, say setGauge) error {
-			f, err := s.Files(ctx)
-			say("gongzhi_files_probe_seconds", "", float64(f.TookMS)/1000)
-			return err
-		}},
-		{Name: "disks", Gauges: []telemetry.Gauge{
-			{Name: "gongzhi_disk_free_bytes", Help: "Free space under a folder of this program: data, files, backup.", Label: "place"},
-			{Name: "gongzhi_disk_size_bytes", Help: "Size of that file system.", Label: "place"},
-		}, Read: func(ctx context.Context, say setGauge) error {
-			disks, err := s.Disks(ctx)
-			for _, d := range disks {
-				say("gongzhi_disk_free_bytes", d.Place, float64(d.Free))
-				say("gongzhi_disk_size_bytes", d.Place, float64(d.Size))
-			}
-			return err
-		}},
-		{Name: "backups", Gauges: []telemetry.Gauge{
-			{Name: "gongzhi_backup_age_seconds", Help: "Time since a backup last passed its check; absent if never."},
-			{Name: "gongzhi_backup_overdue", Help: "1 if there has been no good backup for GONGZHI_BACKUP_ALERT_HOURS."},
-			{Name: "gongzhi_backup_failed", Help: "1 if the daily backup, or a cluster's backup command, has failed since the last good one."},
-		}, Read: func(ctx context.Context, say setGauge) error {
-			f, err := s.Backup(ctx)
-			if f.Age != nil {
-				say("gongzhi_backup_age_seconds", "", float64(*f.Age))
-			}
-			say("gongzhi_backup_overdue", "", boolGauge(f.Overdue))
-			say("gongzhi_backup_failed", "", boolGauge(f.Failed))
-			return err
-		}},
+		{
+			Name: "files",
+			Gauges: []telemetry.Gauge{
+				{
+					Name: "gongzhi_files_probe_seconds",
+					Help: "Time to write, read and delete a small file in the file store.",
+				},
+			},
+			Read: func(ctx context.Context, say setGauge) error {
+				f, err := s.Files(ctx)
+				say("gongzhi_files_probe_seconds", "", float64(f.TookMS)/1000)
+				return err
+			},
+		},
+		{
+			Name: "disks",
+			Gauges: []telemetry.Gauge{
+				{
+					Name:  "gongzhi_disk_free_bytes",
+					Help:  "Free space under a folder of this program: data, files, backup.",
+					Label: "place",
+				},
+				{Name: "gongzhi_disk_size_bytes", Help: "Size of that file system.", Label: "place"},
+			},
+			Read: func(ctx context.Context, say setGauge) error {
+				disks, err := s.Disks(ctx)
+				for _, d := range disks {
+					say("gongzhi_disk_free_bytes", d.Place, float64(d.Free))
+					say("gongzhi_disk_size_bytes", d.Place, float64(d.Size))
+				}
+				return err
+			},
+		},
+		{
+			Name: "backups",
+			Gauges: []telemetry.Gauge{
+				{
+					Name: "gongzhi_backup_age_seconds",
+					Help: "Time since a backup last passed its check; absent if never.",
+				},
+				{
+					Name: "gongzhi_backup_overdue",
+					Help: "1 if there has been no good backup for GONGZHI_BACKUP_ALERT_HOURS.",
+				},
+				{
+					Name: "gongzhi_backup_failed",
+					Help: "1 if the daily backup, or a cluster's backup command, has failed since the last good one.",
+				},
+			},
+			Read: func(ctx context.Context, say setGauge) error {
+				f, err := s.Backup(ctx)
+				if f.Age != nil {
+					say("gongzhi_backup_age_seconds", "", float64(*f.Age))
+				}
+				say("gongzhi_backup_overdue", "", boolGauge(f.Overdue))
+				say("gongzhi_backup_failed", "", boolGauge(f.Failed))
+				return err
+			},
+		},
 	}
 }
 
@@ -195,7 +237,8 @@ func (a *App) watchStorage(ctx context.Context, c *services, bucket *blob.Bucket
 	}
 	c.storage = s
 	if c.cfg.Backup.Dir != "" && c.cfg.BallotKeyFile == "" {
-		a.log.WarnContext(ctx, "only gongzhi up takes a daily backup into GONGZHI_BACKUP_DIR; for a cluster, schedule gongzhi-server backup")
+		a.log.WarnContext(ctx,
+			"only gongzhi up takes a daily backup into GONGZHI_BACKUP_DIR; for a cluster, schedule gongzhi-server backup")
 	}
 	if m := a.instruments.measures; m != nil {
 		for _, source := range s.metricSources() {

@@ -33,13 +33,27 @@ func TestAgeOfTheLastGoodBackup(t *testing.T) {
 		kept keptSettings
 		want opsapi.BackupFigures
 	}{
-		"new":          {keptSettings{backupfile.FirstStartSetting: ago(48)}, opsapi.BackupFigures{}},
-		"never":        {keptSettings{backupfile.FirstStartSetting: ago(49)}, opsapi.BackupFigures{Overdue: true}},
-		"old":          {keptSettings{backupfile.GoodSetting: ago(50)}, opsapi.BackupFigures{Age: new(int64(180000)), Overdue: true}},
-		"failed since": {keptSettings{backupfile.GoodSetting: ago(2), backupfile.FailedSetting: ago(1)}, opsapi.BackupFigures{Age: new(int64(7200)), Failed: true}},
-		"good again":   {keptSettings{backupfile.GoodSetting: ago(1), backupfile.FailedSetting: ago(2)}, opsapi.BackupFigures{Age: new(int64(3600))}},
+		"new":   {keptSettings{backupfile.FirstStartSetting: ago(48)}, opsapi.BackupFigures{}},
+		"never": {keptSettings{backupfile.FirstStartSetting: ago(49)}, opsapi.BackupFigures{Overdue: true}},
+		"old": {
+			keptSettings{backupfile.GoodSetting: ago(50)},
+			opsapi.BackupFigures{Age: new(int64(180000)), Overdue: true},
+		},
+		"failed since": {
+			keptSettings{backupfile.GoodSetting: ago(2), backupfile.FailedSetting: ago(1)},
+			opsapi.BackupFigures{Age: new(int64(7200)), Failed: true},
+		},
+		"good again": {
+			keptSettings{backupfile.GoodSetting: ago(1), backupfile.FailedSetting: ago(2)},
+			opsapi.BackupFigures{Age: new(int64(3600))},
+		},
 	} {
-		s := &storage{cfg: config.Config{Backup: config.BackupSettings{Dir: "/backup"}}, settings: c.kept, maxAge: 48 * time.Hour, now: func() time.Time { return now }}
+		s := &storage{
+			cfg:      config.Config{Backup: config.BackupSettings{Dir: "/backup"}},
+			settings: c.kept,
+			maxAge:   48 * time.Hour,
+			now:      func() time.Time { return now },
+		}
 		got, err := s.Backup(t.Context())
 		require.NoError(t, err)
 		require.Equal(t, c.want, got, name)
@@ -68,7 +82,9 @@ func TestProbeFindsAVanishedFolder(t *testing.T) {
 func TestAHungBackupFolderHidesNoOtherDisk(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		s := &storage{cfg: config.Config{BlobURL: "file://" + t.TempDir(), Backup: config.BackupSettings{Dir: t.TempDir()}}}
+		s := &storage{
+			cfg: config.Config{BlobURL: "file://" + t.TempDir(), Backup: config.BackupSettings{Dir: t.TempDir()}},
+		}
 		s.calls.DoChan("disk.backup", func() (any, error) {
 			<-t.Context().Done()
 			return opsapi.Disk{}, nil
@@ -112,12 +128,19 @@ func TestADiskThatDoesNotAnswerKeepsItsIncident(t *testing.T) {
 }
 
 func TestAFailingStoreIsNotTakenForTheDatabase(t *testing.T) {
-	for name, value := range map[string]string{"AWS_ACCESS_KEY_ID": "id", "AWS_SECRET_ACCESS_KEY": "secret", "AWS_EC2_METADATA_DISABLED": "true"} {
+	for name, value := range map[string]string{
+		"AWS_ACCESS_KEY_ID":         "id",
+		"AWS_SECRET_ACCESS_KEY":     "secret",
+		"AWS_EC2_METADATA_DISABLED": "true",
+	} {
 		t.Setenv(name, value)
 	}
-	s3 := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusForbidden) }))
+	s3 := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		w.WriteHeader(http.StatusForbidden)
+	}))
 	defer s3.Close()
-	bucket, err := filestore.Open(t.Context(), "s3://files?region=here&use_path_style=true&endpoint="+s3.URL, outbound.Proxy{})
+	bucket, err := filestore.Open(t.Context(), "s3://files?region=here&use_path_style=true&endpoint="+s3.URL,
+		outbound.Proxy{})
 	require.NoError(t, err)
 	defer bucket.Close()
 	var log strings.Builder
@@ -128,7 +151,8 @@ func TestAFailingStoreIsNotTakenForTheDatabase(t *testing.T) {
 	require.Equal(t, "files.unavailable", explain(served.Put(t.Context(), "a", []byte("text"), "")))
 	_, err = served.Open(t.Context(), "a")
 	require.Equal(t, "files.unavailable", explain(err))
-	stopped := &net.OpError{Op: "dial", Err: syscall.ECONNREFUSED} // a stopped store, which its library would try for seconds
+	// a stopped store, which its library would try for seconds
+	stopped := &net.OpError{Op: "dial", Err: syscall.ECONNREFUSED}
 	require.Equal(t, "files.unavailable", explain(wrapFileStoreError(stopped)))
 	require.NotContains(t, log.String(), "database")
 	require.Equal(t, "server.unavailable", explain(stopped), "the control")

@@ -36,7 +36,14 @@ func (v vitals) QueueStats(ctx context.Context, queue string) ([]opsapi.Lane, er
 	known, err := insp.QueueStats(ctx, queue)
 	lanes := make([]opsapi.Lane, len(known))
 	for i, l := range known {
-		lanes[i] = opsapi.Lane{Kind: l.Kind, Backlog: l.Backlog, Oldest: l.Oldest, Added: float64(l.Added), Taken: float64(l.Taken), Versions: l.Versions}
+		lanes[i] = opsapi.Lane{
+			Kind:     l.Kind,
+			Backlog:  l.Backlog,
+			Oldest:   l.Oldest,
+			Added:    float64(l.Added),
+			Taken:    float64(l.Taken),
+			Versions: l.Versions,
+		}
 		for _, p := range l.Pollers {
 			lanes[i].Pollers = append(lanes[i].Pollers, opsapi.Poller(p))
 		}
@@ -80,8 +87,8 @@ func (v vitals) Database(ctx context.Context) (opsapi.DatabaseFigures, error) {
 	return f, err
 }
 
-// engineTimeSince returns the engine time that has passed since at, a moment of case time. In a demonstration it is at most the time
-// since the last jump, because what fell due in the skipped days is dated on those days.
+// engineTimeSince returns the engine time that has passed since at, a moment of case time. In a demonstration it is at
+// most the time since the last jump, because what fell due in the skipped days is dated on those days.
 func engineTimeSince(clock procedure.Clock, now, at time.Time) time.Duration {
 	span := clock.Sleep(max(0, clock.Case(now).Sub(at)))
 	if clock.Since.IsZero() {

@@ -57,7 +57,10 @@ func TestVitals_Lag(t *testing.T) {
 	t.Parallel()
 	url := storetest.SQLite(t)
 	require.NoError(t, store.Migrate(t.Context(), url))
-	s, err := stores.Open(t.Context(), store.Options{URL: url, Now: func() time.Time { return time.Now().Add(-90 * time.Second) }})
+	s, err := stores.Open(t.Context(), store.Options{
+		URL: url,
+		Now: func() time.Time { return time.Now().Add(-90 * time.Second) },
+	})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, s.Close()) })
 	v := vitals{store: s, writes: &writeProbe{}, clock: &clock{mapping: procedure.RealClock()}}
@@ -89,5 +92,6 @@ func TestWaited(t *testing.T) {
 	require.Zero(t, engineTimeSince(procedure.RealClock(), now, now.Add(time.Second)), "clocks of machines differ")
 	fast := procedure.Clock{Since: now.Add(-time.Hour), At: now.AddDate(0, 1, 0), Speed: 60}
 	require.Equal(t, 5*time.Minute, engineTimeSince(fast, now, fast.Case(now).Add(-5*time.Hour)))
-	require.Equal(t, time.Hour, engineTimeSince(fast, now, fast.At.AddDate(0, 0, -9)), "due before the jump, recorded after it")
+	require.Equal(t, time.Hour, engineTimeSince(fast, now, fast.At.AddDate(0, 0, -9)),
+		"due before the jump, recorded after it")
 }

@@ -39,10 +39,12 @@ type oneCase struct{ storeReader }
 func (oneCase) Case(context.Context, record.Scope, string) (record.Case, error) {
 	return record.Case{Number: votesCase, Kind: "consent", Unit: "0101"}, nil
 }
+
 func (c oneCase) CaseDesk(ctx context.Context, scope record.Scope, number string) (record.Desk, error) {
 	kase, err := c.Case(ctx, scope, number)
 	return record.Desk{Case: kase}, err
 }
+
 func (oneCase) CaseTasks(context.Context, string) ([]record.Task, error) { return nil, nil }
 
 type noEngine struct{}
@@ -86,7 +88,11 @@ func newVoting(t *testing.T) (http.Handler, *votes, string) {
 	ctx, database := t.Context(), filepath.Join(t.TempDir(), "gongzhi.db")
 	url := "sqlite:" + database
 	require.NoError(t, store.Migrate(ctx, url))
-	s, err := stores.Open(ctx, store.Options{URL: url, Now: time.Now, Kinds: map[procedure.Kind]string{"consent": "表决"}})
+	s, err := stores.Open(ctx, store.Options{
+		URL:   url,
+		Now:   time.Now,
+		Kinds: map[procedure.Kind]string{"consent": "表决"},
+	})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, s.Close()) })
 	require.NoError(t, demo.Seed(ctx, s, auth.HashPublished))
@@ -98,7 +104,8 @@ func newVoting(t *testing.T) (http.Handler, *votes, string) {
 	return api.Handler(), v, database
 }
 
-// TestAVoteOverHTTP carries a small vote from the roll to the checked receipt, through the real roll reader, store, box and ledger.
+// TestAVoteOverHTTP carries a small vote from the roll to the checked receipt, through the real roll reader,
+// store, box and ledger.
 func TestAVoteOverHTTP(t *testing.T) {
 	t.Parallel()
 	handler, v, database := newVoting(t)
@@ -106,8 +113,18 @@ func TestAVoteOverHTTP(t *testing.T) {
 	api := "/polls/" + number
 	rule, err := rules.FindConsentRule("seed75.of_all")
 	require.NoError(t, err)
-	require.NoError(t, acts.PreparePoll(ctx, ballot.Terms{Number: number, District: "XW", Unit: "0101", LegalKind: ballot.Resident, Title: "楼道照明更新", Question: "是否同意更新楼道照明？",
-		Estate: "槐荫社区", Rule: rule, Options: rules.RollOptions{Counting: rules.ByHousehold}, Revisable: true}))
+	require.NoError(t, acts.PreparePoll(ctx, ballot.Terms{
+		Number:    number,
+		District:  "XW",
+		Unit:      "0101",
+		LegalKind: ballot.Resident,
+		Title:     "楼道照明更新",
+		Question:  "是否同意更新楼道照明？",
+		Estate:    "槐荫社区",
+		Rule:      rule,
+		Options:   rules.RollOptions{Counting: rules.ByHousehold},
+		Revisable: true,
+	}))
 
 	anybody := servertest.NewClient(t, handler)
 	director := servertest.NewClient(t, handler)
@@ -119,9 +136,11 @@ func TestAVoteOverHTTP(t *testing.T) {
 	}
 	roll := []byte(download(director, "/polls/roll-template?counting=household&format=csv"))
 	for i := range 12 {
-		roll = fmt.Appendf(roll, "1-1-%d01,1,1,%d,%d01,示例-住户%d,3301**********%04d,1990000%04d\r\n", i+1, i+1, i+1, i+1, i, i)
+		roll = fmt.Appendf(roll, "1-1-%d01,1,1,%d,%d01,示例-住户%d,3301**********%04d,1990000%04d\r\n",
+			i+1, i+1, i+1, i+1, i, i)
 	}
-	version := servertest.ReadOK[ballot.RollVersion](t, director.Roll(api+"/roll", "清册.csv", roll, map[string]string{"accept": "true"}))
+	version := servertest.ReadOK[ballot.RollVersion](t,
+		director.Roll(api+"/roll", "清册.csv", roll, map[string]string{"accept": "true"}))
 	require.Equal(t, 12, version.Voters)
 
 	objection := map[string]any{"about": "roll", "who": "示例-住户3", "text": "电话应为 19900000003"}
@@ -132,22 +151,33 @@ func TestAVoteOverHTTP(t *testing.T) {
 	require.NoError(t, err)
 	require.Empty(t, frozen.Why)
 	closes := time.Now().Add(time.Hour)
-	require.NoError(t, acts.OpenPoll(ctx, ballot.Window{Number: number, Opens: time.Now().Add(-time.Hour), Closes: closes}))
+	require.NoError(t, acts.OpenPoll(ctx, ballot.Window{
+		Number: number,
+		Opens:  time.Now().Add(-time.Hour),
+		Closes: closes,
+	}))
 
-	letters := servertest.ReadOK[pollapi.Letters](t, director.Do(http.MethodPost, api+"/letters", map[string]any{"limit": 200}))
+	letters := servertest.ReadOK[pollapi.Letters](t,
+		director.Do(http.MethodPost, api+"/letters", map[string]any{"limit": 200}))
 	require.Len(t, letters.Items, 12)
 	var receipt pollapi.ReceiptView
 	for _, l := range letters.Items[:9] {
-		opened := servertest.ReadOK[pollapi.OpenedVote](t, anybody.Do(http.MethodPost, "/vote/open", map[string]any{"code": l.Code}))
+		opened := servertest.ReadOK[pollapi.OpenedVote](t,
+			anybody.Do(http.MethodPost, "/vote/open", map[string]any{"code": l.Code}))
 		require.Empty(t, opened.Ballots)
-		receipt = servertest.ReadOK[pollapi.ReceiptView](t, anybody.Do(http.MethodPost, "/vote/cast", map[string]any{"code": l.Code, "choice": "yes"}))
+		receipt = servertest.ReadOK[pollapi.ReceiptView](t,
+			anybody.Do(http.MethodPost, "/vote/cast", map[string]any{"code": l.Code, "choice": "yes"}))
 	}
-	servertest.Expect(t, http.StatusNotFound, anybody.Do(http.MethodPost, "/vote/open", map[string]any{"code": "0000-0000-0000-0000"}))
+	servertest.Expect(t, http.StatusNotFound,
+		anybody.Do(http.MethodPost, "/vote/open", map[string]any{"code": "0000-0000-0000-0000"}))
 
-	sheet := servertest.ReadOK[pollapi.SheetResult](t, director.Do(http.MethodPost, api+"/sheets", map[string]any{"voter": "0010", "choice": "no"}))
+	sheet := servertest.ReadOK[pollapi.SheetResult](t,
+		director.Do(http.MethodPost, api+"/sheets", map[string]any{"voter": "0010", "choice": "no"}))
 	require.Nil(t, sheet.Receipt)
-	servertest.Expect(t, http.StatusConflict, director.Do(http.MethodPost, api+"/sheets", map[string]any{"voter": "0010", "choice": "no"}))
-	sheet = servertest.ReadOK[pollapi.SheetResult](t, street.Do(http.MethodPost, api+"/sheets", map[string]any{"voter": "0010", "choice": "no"}))
+	servertest.Expect(t, http.StatusConflict,
+		director.Do(http.MethodPost, api+"/sheets", map[string]any{"voter": "0010", "choice": "no"}))
+	sheet = servertest.ReadOK[pollapi.SheetResult](t,
+		street.Do(http.MethodPost, api+"/sheets", map[string]any{"voter": "0010", "choice": "no"}))
 	require.NotNil(t, sheet.Receipt)
 
 	board := servertest.ReadOK[pollapi.Board](t, director.Do(http.MethodGet, api, nil))
@@ -155,7 +185,8 @@ func TestAVoteOverHTTP(t *testing.T) {
 	require.Equal(t, rules.WillPass, board.Forecast.Prospect)
 	require.False(t, board.Forecast.Certain)
 
-	proof := servertest.ReadOK[ballot.Proof](t, anybody.Do(http.MethodGet, "/public/polls/"+number+"/receipts/"+receipt.Tracker, nil))
+	proof := servertest.ReadOK[ballot.Proof](t,
+		anybody.Do(http.MethodGet, "/public/polls/"+number+"/receipts/"+receipt.Tracker, nil))
 	public := servertest.ReadOK[pollapi.PublicPoll](t, anybody.Do(http.MethodGet, "/public/polls/"+number, nil))
 	require.NoError(t, ballot.VerifyProof(proof, public.Verifier))
 	require.Equal(t, receipt.Leaf, proof.Leaf)
@@ -165,7 +196,10 @@ func TestAVoteOverHTTP(t *testing.T) {
 	later := func(t time.Time) time.Time { return t.Add(2 * time.Hour) }
 	_, err = v.store.ClosePoll(ctx, number, later)
 	require.NoError(t, err)
-	servertest.Expect(t, http.StatusConflict, anybody.Do(http.MethodPost, "/vote/cast", map[string]any{"code": letters.Items[11].Code, "choice": "yes"}))
+	servertest.Expect(t, http.StatusConflict, anybody.Do(http.MethodPost, "/vote/cast", map[string]any{
+		"code":   letters.Items[11].Code,
+		"choice": "yes",
+	}))
 	require.NoError(t, acts.Checkpoint(ctx, number))
 	tally, err := acts.CountPoll(ctx, number)
 	require.NoError(t, err)
@@ -177,7 +211,8 @@ func TestAVoteOverHTTP(t *testing.T) {
 	require.Contains(t, page, "75.00%（9/12）")
 	require.Contains(t, page, "choice yes")
 
-	// Whoever has a copy of the database learns that there was a vote, and of no voter the name or the telephone number.
+	// Whoever has a copy of the database learns that there was a vote, and of no voter the name or the
+	// telephone number.
 	require.Contains(t, letters.Items[2].Names, "示例-住户3")
 	var copied []byte
 	for _, suffix := range []string{"", "-wal"} {
@@ -192,7 +227,8 @@ func TestAVoteOverHTTP(t *testing.T) {
 	}
 }
 
-// TestOlderCopy: whoever opens an older copy of the data is told what is missing, and nobody votes until an administrator has decided.
+// TestOlderCopy: whoever opens an older copy of the data is told what is missing, and nobody votes until an
+// administrator has decided.
 func TestOlderCopy(t *testing.T) {
 	t.Parallel()
 	ctx, folder := t.Context(), t.TempDir()
@@ -208,17 +244,27 @@ func TestOlderCopy(t *testing.T) {
 	now := open("now.db")
 	options := rules.RollOptions{Counting: rules.ByHousehold}
 	require.NoError(t, now.store.PreparePoll(ctx, ballot.Terms{Number: votesCase, Options: options, Sealed: true}))
-	lines := []ballot.Line{{Code: "1-1-101", Building: "1"}, {Code: "1-1-102", Building: "1"}, {Code: "1-1-103", Building: "1"}}
+	lines := []ballot.Line{
+		{Code: "1-1-101", Building: "1"},
+		{Code: "1-1-102", Building: "1"},
+		{Code: "1-1-103", Building: "1"},
+	}
 	count, err := ballot.CountVoters(lines, options)
 	require.NoError(t, err)
-	_, err = now.store.AddRoll(ctx, votesCase, lines, ballot.RollVersion{Fingerprint: "f", Voters: 3, Total: count.Total})
+	_, err = now.store.AddRoll(ctx, votesCase, lines, ballot.RollVersion{
+		Fingerprint: "f",
+		Voters:      3,
+		Total:       count.Total,
+	})
 	require.NoError(t, err)
 	frozen, err := now.acts.FreezeRoll(ctx, votesCase)
 	require.NoError(t, err)
 	require.Empty(t, frozen.Why)
 	require.NoError(t, now.store.OpenPoll(ctx, votesCase, time.Now().Add(-time.Hour), time.Now().Add(time.Hour)))
 	cast := func(v *votes, no string) error {
-		return v.store.Cast(ctx, []ballot.Cast{{Number: votesCase, Voter: no, Choice: ballot.Yes, Channel: ballot.Web, Request: no}}, v.acts.Clock)[0].Err
+		return v.store.Cast(ctx, []ballot.Cast{
+			{Number: votesCase, Voter: no, Choice: ballot.Yes, Channel: ballot.Web, Request: no},
+		}, v.acts.Clock)[0].Err
 	}
 	require.NoError(t, cast(now, "0001"))
 	pools, err := now.core.Pools()

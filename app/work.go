@@ -26,13 +26,16 @@ import (
 // clients are the connections to the two namespaces.
 type clients struct{ cases, sweeps client.Client }
 
-// startWorkers creates the namespace of the housekeeping if it is missing, sets built.notifier, and starts the workers and their
-// jobs in pool. It then activates this worker version and creates the schedules of messages, housekeeping and sweeps.
+// startWorkers creates the namespace of the housekeeping if it is missing, sets built.notifier, and starts the
+// workers and their jobs in pool. It then activates this worker version and creates the schedules of messages,
+// housekeeping and sweeps.
 func (a *App) startWorkers(ctx context.Context, built *services, c clients, pool *workers, eng *engine.Engine) error {
 	cfg := built.cfg
 	s := built.store
 	k := built.caseClock
-	if err := a.waitForEngine(ctx, func() error { return ensureNamespace(ctx, c.cases, config.SweepsNamespace(cfg.TemporalNamespace)) }); err != nil {
+	if err := a.waitForEngine(ctx, func() error {
+		return ensureNamespace(ctx, c.cases, config.SweepsNamespace(cfg.TemporalNamespace))
+	}); err != nil {
 		return err
 	}
 	chores := built.housekeepingActivities(eng)
@@ -51,9 +54,14 @@ func (a *App) startWorkers(ctx context.Context, built *services, c clients, pool
 	}
 	notifier.External = notify.SenderFunc(built.sendExternal)
 	built.notifier = notifier
-	sdkworker.SetBinaryChecksum(config.Version()) // histories name the release; the SDK would read the whole program for a digest at each start
+	// histories name the release; the SDK would read the whole program for a digest at each start
+	sdkworker.SetBinaryChecksum(config.Version())
 	pool.create = func() []runner {
-		o := sdkworker.Options{WorkerStopTimeout: stopLimit / 2, OnFatalError: a.fail, DeploymentOptions: worker.Versioned(cfg.WorkerVersion())}
+		o := sdkworker.Options{
+			WorkerStopTimeout: stopLimit / 2,
+			OnFatalError:      a.fail,
+			DeploymentOptions: worker.Versioned(cfg.WorkerVersion()),
+		}
 		h := worker.Housekeeping(c.sweeps, o, chores, watch, batches, notifier)
 		o.Interceptors, o.MaxConcurrentWorkflowTaskPollers = around, Pollers
 		w := worker.Cases(c.cases, engine.TaskQueue, o, acts...)
@@ -67,7 +75,11 @@ func (a *App) startWorkers(ctx context.Context, built *services, c clients, pool
 	if err := a.activateWorkerVersion(ctx, cfg, c); err != nil {
 		return err
 	}
-	for name, every := range map[string]time.Duration{background.MessagesWorkflow: promptedScheduleEvery, worker.Chores: promptedScheduleEvery, worker.Sweep: sweepEvery} {
+	for name, every := range map[string]time.Duration{
+		background.MessagesWorkflow: promptedScheduleEvery,
+		worker.Chores:               promptedScheduleEvery,
+		worker.Sweep:                sweepEvery,
+	} {
 		err := a.waitForEngine(ctx, func() error { return worker.Schedule(ctx, c.sweeps, name, every, time.Now()) })
 		if err != nil {
 			return err
@@ -76,9 +88,15 @@ func (a *App) startWorkers(ctx context.Context, built *services, c clients, pool
 	return nil
 }
 
-// workerJobs returns the periodic jobs that run beside the workers: they send messages, queue digests and trigger housekeeping.
+// workerJobs returns the periodic jobs that run beside the workers: they send messages, queue digests and
+// trigger housekeeping.
 func (c *services) workerJobs(sweeps client.Client) []jobs.Job {
-	messages := &worker.Prompter{Client: sweeps, Name: background.MessagesWorkflow, Former: notifyEvery, Rarely: promptedScheduleEvery}
+	messages := &worker.Prompter{
+		Client: sweeps,
+		Name:   background.MessagesWorkflow,
+		Former: notifyEvery,
+		Rarely: promptedScheduleEvery,
+	}
 	messages.Due = func(ctx context.Context) (bool, error) {
 		f, err := c.fanOut(ctx)
 		return f.More || f.Due, err
@@ -87,10 +105,17 @@ func (c *services) workerJobs(sweeps client.Client) []jobs.Job {
 		_, err := c.notifier.SendDeliveries(ctx)
 		return err
 	}
-	chores := &worker.Prompter{Client: sweeps, Name: worker.Chores, Former: sweepEvery, Rarely: promptedScheduleEvery, Due: newHousekeepingCheck(c.store, c.caseClock)}
+	chores := &worker.Prompter{
+		Client: sweeps,
+		Name:   worker.Chores,
+		Former: sweepEvery,
+		Rarely: promptedScheduleEvery,
+		Due:    newHousekeepingCheck(c.store, c.caseClock),
+	}
 	return []jobs.Job{
 		{Name: "messages", Title: "发送提醒", Every: notifyEvery, Run: messages.Prompt},
-		{Name: "digests", Title: "每日、每周汇总", Every: notifyEvery, Run: c.queueDigests}, // apart, so that a long run delays no other message
+		// apart, so that a long run delays no other message
+		{Name: "digests", Title: "每日、每周汇总", Every: notifyEvery, Run: c.queueDigests},
 		{Name: "duties", Title: "提醒待办以外的事", Every: time.Minute, Run: c.remindOfDuties},
 		{Name: "housekeeping", Title: "例行事务", Every: notifyEvery, Run: chores.Prompt},
 	}
@@ -99,8 +124,11 @@ func (c *services) workerJobs(sweeps client.Client) []jobs.Job {
 // caseActivities returns the values whose methods are the activities of cases: the core's, and those of the modules.
 func (a *App) caseActivities(c *services) []any {
 	s := c.store
-	all := []any{&activities.Activities{Recorder: s, Directory: s, Calendars: s, Lists: s, Parties: c.cases, Connections: s},
-		&activities.Family{Opener: c.cases, Winners: c.cases.Winners}, &activities.Calls{Caller: c.caller}}
+	all := []any{
+		&activities.Activities{Recorder: s, Directory: s, Calendars: s, Lists: s, Parties: c.cases, Connections: s},
+		&activities.Family{Opener: c.cases, Winners: c.cases.Winners},
+		&activities.Calls{Caller: c.caller},
+	}
 	for _, m := range c.modules {
 		all = append(all, m.Activities...)
 	}
@@ -109,14 +137,21 @@ func (a *App) caseActivities(c *services) []any {
 
 func (c *services) housekeepingActivities(eng *engine.Engine) *activities.Housekeeping {
 	s, k := c.store, c.caseClock
-	return &activities.Housekeeping{Commands: s, Engine: eng, Leftovers: s, Opinions: s, Now: k.engineNow,
+	return &activities.Housekeeping{
+		Commands:      s,
+		Engine:        eng,
+		Leftovers:     s,
+		Opinions:      s,
+		Now:           k.engineNow,
 		Scheduled:     cases.Scheduler{Cases: c.cases, Store: s}.Run,
 		TermReminders: c.feature(catalog.Elections).Remind,
-		PollReminders: c.feature(catalog.Polls).Remind}
+		PollReminders: c.feature(catalog.Polls).Remind,
+	}
 }
 
-// Pollers is how many workflow tasks of cases a worker polls for at once. With few, thousands of deadlines on one morning build a backlog: a
-// task not taken within five seconds is replayed on another worker, and users' actions wait behind it. With enough, timers wait instead.
+// Pollers is how many workflow tasks of cases a worker polls for at once. With few, thousands of deadlines on one
+// morning build a backlog: a task not taken within five seconds is replayed on another worker, and users' actions wait
+// behind it. With enough, timers wait instead.
 const Pollers = 32
 
 // promptedScheduleEvery is the interval of the schedules that a worker.Prompter triggers when they have work.
@@ -139,21 +174,25 @@ func newHousekeepingCheck(s *stores.Store, k *clock) func(context.Context) (bool
 	}
 }
 
-// activateWorkerVersion routes the work of both Temporal namespaces to this program version if the version is new to the engine.
-// If the work stays with another version, it logs a warning. It does nothing without worker versioning.
+// activateWorkerVersion routes the work of both Temporal namespaces to this program version if the version is new to
+// the engine. If the work stays with another version, it logs a warning. It does nothing without worker versioning.
 func (a *App) activateWorkerVersion(ctx context.Context, cfg config.Config, c clients) error {
 	if cfg.WorkerVersion() == "" {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, 2*namespaceLimit)
 	defer cancel()
-	for namespace, c := range map[string]client.Client{cfg.TemporalNamespace: c.cases, config.SweepsNamespace(cfg.TemporalNamespace): c.sweeps} {
+	for namespace, c := range map[string]client.Client{
+		cfg.TemporalNamespace:                         c.cases,
+		config.SweepsNamespace(cfg.TemporalNamespace): c.sweeps,
+	} {
 		current, err := worker.ActivateIfNew(ctx, c, namespace, config.Version())
 		if err != nil {
 			return fmt.Errorf("GONGZHI_WORKER_VERSIONS：%w", err)
 		}
 		if !current {
-			a.log.WarnContext(ctx, "another version has the work; gongzhi-worker take-over gives it to this one", "version", config.Version())
+			a.log.WarnContext(ctx, "another version has the work; gongzhi-worker take-over gives it to this one",
+				"version", config.Version())
 		}
 	}
 	return nil

@@ -31,8 +31,8 @@ func (g *jobGroup) Start() error {
 
 func (g *jobGroup) Stop() { g.stop() }
 
-// workers starts and stops the workers of a program. A stopped worker cannot be restarted, so each start creates new ones. Only a
-// demonstration stops them before the program ends.
+// workers starts and stops the workers of a program. A stopped worker cannot be restarted, so each start creates new
+// ones. Only a demonstration stops them before the program ends.
 type workers struct {
 	create func() []runner // the last one is stopped first
 

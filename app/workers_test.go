@@ -23,10 +23,12 @@ func TestCrew(t *testing.T) {
 	var said []string
 	hired := 0
 	var fails error
-	c := &workers{create: func() []runner {
-		hired++
-		return []runner{hand{name: "cases", said: &said}, hand{name: "sweeps", said: &said, fails: fails}}
-	}}
+	c := &workers{
+		create: func() []runner {
+			hired++
+			return []runner{hand{name: "cases", said: &said}, hand{name: "sweeps", said: &said, fails: fails}}
+		},
+	}
 	require.NoError(t, c.Start())
 	require.NoError(t, c.Start(), "they work already")
 	c.Stop()

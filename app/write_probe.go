@@ -17,8 +17,8 @@ const (
 	writeProbeWithin  = time.Minute // SQLite has one writer, so the probe may have to wait for a large import
 )
 
-// writeProbe knows whether the database can be written. It tries in the background, so that /readyz and the health page neither
-// write nor wait.
+// writeProbe knows whether the database can be written. It tries in the background, so that /readyz and the health page
+// neither write nor wait.
 type writeProbe struct {
 	reason     atomic.Value
 	lastFailed bool // only the job accesses it
@@ -36,7 +36,8 @@ func (p *writeProbe) job(s *stores.Store) jobs.Job {
 	return jobs.Job{Name: "write-probe", Title: "试写数据库", Every: writeProbeEvery, Run: run}
 }
 
-// note takes the result of a probe. A failure that may pass by itself, such as a lost connection, counts from the second in a row.
+// note takes the result of a probe. A failure that may pass by itself, such as a lost connection, counts from
+// the second in a row.
 func (p *writeProbe) note(err error) {
 	if err == nil || p.lastFailed || dberror.IsUnwritable(err) {
 		p.reason.Store(describeWriteFailure(err))

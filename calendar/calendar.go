@@ -31,8 +31,11 @@ var fixedStatutoryDays = [...]struct {
 	name  string
 }{
 	{month: time.January, day: 1, name: "元旦"},
-	{month: time.May, day: 1, name: "劳动节"}, {month: time.May, day: 2, name: "劳动节"},
-	{month: time.October, day: 1, name: "国庆节"}, {month: time.October, day: 2, name: "国庆节"}, {month: time.October, day: 3, name: "国庆节"},
+	{month: time.May, day: 1, name: "劳动节"},
+	{month: time.May, day: 2, name: "劳动节"},
+	{month: time.October, day: 1, name: "国庆节"},
+	{month: time.October, day: 2, name: "国庆节"},
+	{month: time.October, day: 3, name: "国庆节"},
 }
 
 // New returns a Calendar of the given tables. It refuses an invalid table and a year given twice. Without any table
@@ -101,7 +104,8 @@ func (c *Calendar) Loaded(year int) bool {
 	return ok
 }
 
-// Version identifies the loaded tables by their own versions and a digest of their contents. It is the same on every machine.
+// Version identifies the loaded tables by their own versions and a digest of their contents. It is the same
+// on every machine.
 func (c *Calendar) Version() string { return c.version }
 
 func (c *Calendar) computeVersion() (string, error) {
@@ -118,7 +122,8 @@ func (c *Calendar) computeVersion() (string, error) {
 	return strings.Join(names, "+") + "@" + hex.EncodeToString(sum[:6]), nil
 }
 
-// IsWorkday reports whether d is a working day (工作日), which includes weekend days that are worked to make up for a holiday.
+// IsWorkday reports whether d is a working day (工作日), which includes weekend days that are worked to
+// make up for a holiday.
 func (c *Calendar) IsWorkday(d Date) bool {
 	if _, off := c.off[d]; off {
 		return false
@@ -137,7 +142,8 @@ func (c *Calendar) DayOff(d Date) string {
 	return c.describeDay(d)
 }
 
-// describeDay returns the ledger's Chinese note on d: day off, make-up working day, or year not loaded. It is "" for a normal weekday.
+// describeDay returns the ledger's Chinese note on d: day off, make-up working day, or year not loaded. It is ""
+// for a normal weekday.
 func (c *Calendar) describeDay(d Date) string {
 	if label, off := c.off[d]; off {
 		return label
@@ -206,8 +212,8 @@ func (c *Calendar) AddWorkdays(d Date, n int) (day Date, provisional bool) {
 	return d, provisional
 }
 
-// WorkdaysBetween returns the number of working days later than after, up to and including through. It is 0 when through is not
-// later, or when a day is outside the years 1 to 9999.
+// WorkdaysBetween returns the number of working days later than after, up to and including through. It is 0 when
+// through is not later, or when a day is outside the years 1 to 9999.
 func (c *Calendar) WorkdaysBetween(after, through Date) int {
 	if !after.Valid() || !through.Valid() {
 		return 0

@@ -24,7 +24,8 @@ const (
 func (c *Calendar) Deadline(anchor time.Time, r Rule, pauses []Pause) (Deadline, error) {
 	anchor = anchor.In(Zone)
 	if y := anchor.Year(); y < minAnchorYear || y > maxAnchorYear {
-		return Deadline{}, newError(CodeAnchor, "起算时间的年份 %d 无效：应在 %d 至 %d 之间", y, minAnchorYear, maxAnchorYear)
+		return Deadline{}, newError(CodeAnchor, "起算时间的年份 %d 无效：应在 %d 至 %d 之间",
+			y, minAnchorYear, maxAnchorYear)
 	}
 	if err := r.Validate(); err != nil {
 		return Deadline{}, err
@@ -48,8 +49,8 @@ func (c *Calendar) Deadline(anchor time.Time, r Rule, pauses []Pause) (Deadline,
 	return d, nil
 }
 
-// checkPauses refuses pauses far from the anchor's year, so that every count ends and no span is longer than a time.Duration
-// holds (292 years). It also refuses a pause that ends before it begins.
+// checkPauses refuses pauses far from the anchor's year, so that every count ends and no span is longer than a
+// time.Duration holds (292 years). It also refuses a pause that ends before it begins.
 func checkPauses(year int, pauses []Pause) error {
 	for _, p := range pauses {
 		for _, t := range []*time.Time{&p.From, p.To} {
@@ -57,7 +58,8 @@ func checkPauses(year int, pauses []Pause) error {
 				continue
 			}
 			if y := t.In(Zone).Year(); y < year-maxPauseYears || y > year+maxPauseYears {
-				return newError(CodePause, "暂停时间的年份 %d 无效：与起算年份 %d 相差不得超过 %d 年", y, year, maxPauseYears)
+				return newError(CodePause, "暂停时间的年份 %d 无效：与起算年份 %d 相差不得超过 %d 年",
+					y, year, maxPauseYears)
 			}
 		}
 		if p.To != nil && p.To.Before(p.From) {
@@ -80,8 +82,8 @@ func clonePauses(pauses []Pause) []Pause {
 	return out
 }
 
-// findPause returns a pause that excludes day d from the count, preferring one without an end. A pause excludes the days from the
-// day after Pause.From up to and including the day of Pause.To.
+// findPause returns a pause that excludes day d from the count, preferring one without an end. A pause excludes the
+// days from the day after Pause.From up to and including the day of Pause.To.
 func findPause(d Date, pauses []Pause) (p Pause, ok bool) {
 	for _, q := range pauses {
 		if !d.After(DateOf(q.From)) || (q.To != nil && d.After(DateOf(*q.To))) {
@@ -110,8 +112,9 @@ func pauseReason(p Pause) string {
 	return cmp.Or(p.Ground, "未注明事由")
 }
 
-// dayCount returns the period's length in days or working days, counted from start forward (sign 1) or backward (-1). Months and
-// years become the calendar days up to the matching day, so that a pause moves their end by the days paused (民法典, art. 202).
+// dayCount returns the period's length in days or working days, counted from start forward (sign 1) or backward (-1).
+// Months and years become the calendar days up to the matching day, so that a pause moves their end by the days paused
+// (民法典, art. 202).
 func (p Period) dayCount(start Date, sign int) int {
 	switch p.Unit {
 	case Month:
@@ -123,7 +126,8 @@ func (p Period) dayCount(start Date, sign int) int {
 	}
 }
 
-// countDaysForward sets Day, Due, Provisional and the ledger of a forward deadline not in hours. An unended pause makes it Open.
+// countDaysForward sets Day, Due, Provisional and the ledger of a forward deadline not in hours. An unended
+// pause makes it Open.
 func (c *Calendar) countDaysForward(d *Deadline) {
 	start := DateOf(d.Anchor)
 	working := d.Rule.Period.Unit == Workday
@@ -160,8 +164,9 @@ func (c *Calendar) countDaysForward(d *Deadline) {
 	d.Due = day.End()
 }
 
-// recordIfPaused reports whether a pause covers day, and if so adds day to d's ledger as paused. need is the period's length in
-// days, and count the days counted so far. If the pause has no end, it sets d.Open, and d.Remaining to need minus count.
+// recordIfPaused reports whether a pause covers day, and if so adds day to d's ledger as paused. need is the
+// period's length in days, and count the days counted so far. If the pause has no end, it sets d.Open, and
+// d.Remaining to need minus count.
 func (d *Deadline) recordIfPaused(day Date, need, count int) bool {
 	p, ok := findPause(day, d.Pauses)
 	if !ok {
@@ -179,8 +184,9 @@ func (d *Deadline) recordIfPaused(day Date, need, count int) bool {
 	return true
 }
 
-// rollForward returns day if it is a working day, else the next unpaused working day (民法典, art. 203). It adds the days passed to
-// d's ledger with the unchanged total count, and updates d.Provisional. At a pause without an end it stops and sets d.Open.
+// rollForward returns day if it is a working day, else the next unpaused working day (民法典, art. 203). It adds the
+// days passed to d's ledger with the unchanged total count, and updates d.Provisional. At a pause without an end it
+// stops and sets d.Open.
 func (c *Calendar) rollForward(d *Deadline, day Date, count int) Date {
 	d.Provisional = d.Provisional || !c.Loaded(day.Year)
 	if c.IsWorkday(day) {
@@ -205,7 +211,8 @@ func (c *Calendar) rollForward(d *Deadline, day Date, count int) Date {
 	}
 }
 
-// countDaysBackward sets Day, Due, Provisional and the ledger, which runs backward, of a backward deadline that is not in hours.
+// countDaysBackward sets Day, Due, Provisional and the ledger, which runs backward, of a backward deadline
+// that is not in hours.
 func (c *Calendar) countDaysBackward(d *Deadline) {
 	start := DateOf(d.Anchor)
 	working := d.Rule.Period.Unit == Workday
@@ -241,7 +248,8 @@ func (c *Calendar) countDaysBackward(d *Deadline) {
 	d.Due = day.End()
 }
 
-// rollBackward returns day, or for a day off the previous working day. It updates d's ledger and Provisional as rollForward does.
+// rollBackward returns day, or for a day off the previous working day. It updates d's ledger and Provisional as
+// rollForward does.
 func (c *Calendar) rollBackward(d *Deadline, day Date, count int) Date {
 	d.Provisional = d.Provisional || !c.Loaded(day.Year)
 	if c.IsWorkday(day) {

@@ -12,7 +12,8 @@ var Zone = time.FixedZone("Asia/Shanghai", 8*60*60)
 
 const layout = "2006-01-02"
 
-// Date is a civil day (日) without a time or a zone. It can be compared with == and used as a map key. The zero Date means "no day".
+// Date is a civil day (日) without a time or a zone. It can be compared with == and used as a map key. The zero
+// Date means "no day".
 type Date struct {
 	Year  int
 	Month time.Month
@@ -54,7 +55,8 @@ func (d Date) String() string {
 	return fmt.Sprintf("%04d-%02d-%02d", d.Year, int(d.Month), d.Day)
 }
 
-// MarshalText returns the day as 2006-01-02, or nothing for the zero Date. It fails with CodeDate on a day that does not exist.
+// MarshalText returns the day as 2006-01-02, or nothing for the zero Date. It fails with CodeDate on a day
+// that does not exist.
 func (d Date) MarshalText() ([]byte, error) {
 	if !d.IsZero() && !d.Valid() {
 		return nil, newError(CodeDate, "日期 %s 不存在", d)
@@ -82,8 +84,8 @@ func (d Date) Weekday() time.Weekday { return d.utc().Weekday() }
 // AddDays returns the day n calendar days later, or earlier when n is negative.
 func (d Date) AddDays(n int) Date { return dateInOwnZone(d.utc().AddDate(0, 0, n)) }
 
-// AddMonths returns the matching day n months later (earlier when n is negative), or the last day of that month when there is no
-// matching day (Civil Code, 民法典, art. 202).
+// AddMonths returns the matching day n months later (earlier when n is negative), or the last day of that month when
+// there is no matching day (Civil Code, 民法典, art. 202).
 func (d Date) AddMonths(n int) Date {
 	first := time.Date(d.Year, d.Month+time.Month(n), 1, 0, 0, 0, 0, time.UTC)
 	last := dateInOwnZone(first.AddDate(0, 1, -1))
@@ -120,7 +122,8 @@ func Later(a, b Date) Date {
 // Start returns 00:00 of the day in Zone.
 func (d Date) Start() time.Time { return time.Date(d.Year, d.Month, d.Day, 0, 0, 0, 0, Zone) }
 
-// End returns 24:00 of the day in Zone, which is 00:00 of the next day. 9999-12-31 ends a second earlier: RFC 3339 has no later year.
+// End returns 24:00 of the day in Zone, which is 00:00 of the next day. 9999-12-31 ends a second earlier: RFC 3339
+// has no later year.
 func (d Date) End() time.Time {
 	end := time.Date(d.Year, d.Month, d.Day+1, 0, 0, 0, 0, Zone)
 	if d.Year == 9999 && end.Year() > 9999 {
@@ -139,7 +142,8 @@ func (d Date) Short() string {
 	return fmt.Sprintf("%d月%d日（%s）", int(d.Month), d.Day, weekdays[d.Weekday()])
 }
 
-// Seen formats the day for a screen: with Short in the year of now, and with Long otherwise. Printed and sent texts always use Long.
+// Seen formats the day for a screen: with Short in the year of now, and with Long otherwise. Printed and sent
+// texts always use Long.
 func (d Date) Seen(now time.Time) string {
 	if d.Year != DateOf(now).Year {
 		return d.Long()

@@ -39,7 +39,8 @@ func (e *Error) Error() string { return e.Text }
 // ErrorCode returns the stable code, for callers that know only the interface.
 func (e *Error) ErrorCode() string { return e.Code }
 
-// Is reports whether target is an *Error with the same code, for errors.Is(err, &calendar.Error{Code: calendar.CodePause}).
+// Is reports whether target is an *Error with the same code, for errors.Is(err, &calendar.Error{Code:
+// calendar.CodePause}).
 func (e *Error) Is(target error) bool {
 	t, ok := target.(*Error)
 	return ok && t.Code == e.Code

@@ -6,11 +6,12 @@ import (
 	"time"
 )
 
-// festivals are the days, as month and day, of 春节 (first day of the first lunar month), 清明节 (the sun at 15°), 端午节 (fifth of
-// the fifth month) and 中秋节 (fifteenth of the eighth). They were computed from the moments of new moon and of the solar terms in
-// Chinese time (GB/T 33661-2017; Meeus, Astronomical Algorithms, chapters 25 and 49) and are the same as in the conversion table of
-// the Hong Kong Observatory. No moment that they depend on lies closer to midnight than the computation's margin of error: the
-// closest is the new moon of 6 February 2027, 23:56. The notices of 2008 to 2027 agree with them.
+// festivals are the days, as month and day, of 春节 (first day of the first lunar month), 清明节 (the sun at 15°),
+// 端午节 (fifth of the fifth month) and 中秋节 (fifteenth of the eighth). They were computed from the moments of new
+// moon and of the solar terms in Chinese time (GB/T 33661-2017; Meeus, Astronomical Algorithms, chapters 25 and 49) and
+// are the same as in the conversion table of the Hong Kong Observatory. No moment that they depend on lies closer to
+// midnight than the computation's margin of error: the closest is the new moon of 6 February 2027, 23:56. The notices
+// of 2008 to 2027 agree with them.
 var festivals = map[int][4]int{
 	2008: {207, 404, 608, 914}, 2009: {126, 404, 528, 1003}, 2010: {214, 405, 616, 922},
 	2011: {203, 405, 606, 912}, 2012: {123, 404, 623, 930}, 2013: {210, 404, 612, 919},
@@ -44,7 +45,8 @@ type statutoryDay struct {
 	name string
 }
 
-// statutoryDaysOf lists the statutory days of a year by the measure in force then (全国年节及纪念日放假办法, revisions of 2007, 2013 and 2024).
+// statutoryDaysOf lists the statutory days of a year by the measure in force then (全国年节及纪念日放假办法, revisions
+// of 2007, 2013 and 2024).
 func statutoryDaysOf(year int) []statutoryDay {
 	var days []statutoryDay
 	add := func(name string, first Date, n int) {
@@ -77,14 +79,16 @@ func statutoryDaysOf(year int) []statutoryDay {
 	return days
 }
 
-// checkFestivals refuses t if a statutory day off is a working day, given t's days off and make-up working days. It accepts every
-// year before 2008, and refuses every year after 2060, whose festivals are unknown.
+// checkFestivals refuses t if a statutory day off is a working day, given t's days off and make-up working days. It
+// accepts every year before 2008, and refuses every year after 2060, whose festivals are unknown.
 func (t YearTable) checkFestivals(off, work map[Date]bool) error {
 	if t.Year < firstFestivals {
 		return nil
 	}
 	if t.Year > lastFestivals {
-		return newError(CodeTableYear, "%d 年的春节、清明节、端午节和中秋节无法核对：程序里的节日表到 %d 年为止，请先升级程序", t.Year, lastFestivals)
+		return newError(CodeTableYear,
+			"%d 年的春节、清明节、端午节和中秋节无法核对：程序里的节日表到 %d 年为止，请先升级程序",
+			t.Year, lastFestivals)
 	}
 	var names []string
 	missing := map[string][]string{}

@@ -8,7 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// The festivals are computed again from the sky: 春节, 端午节 and 中秋节 count from a new moon, in the month of the sun's own sign.
+// The festivals are computed again from the sky: 春节, 端午节 and 中秋节 count from a new moon, in the month of
+// the sun's own sign.
 func TestFestivals_FollowFromTheSky(t *testing.T) {
 	t.Parallel()
 	require.Len(t, festivals, lastFestivals-firstFestivals+1)
@@ -23,8 +24,8 @@ func TestFestivals_FollowFromTheSky(t *testing.T) {
 			moon, next := newMoonNear(first), newMoonNear(first.AddDays(30))
 			require.Equal(t, first, DateOf(moon), "%d: the month begins on the day of a new moon: %s", year, moon)
 			term := DateOf(sunReaches(month.longitude, first.AddDays(-20)))
-			// In some years the sign falls to the day beside the month (the winter of 2033): the new moon alone fixes the day, the
-			// sign says which month it is.
+			// In some years the sign falls to the day beside the month (the winter of 2033): the new moon alone fixes
+			// the day, the sign says which month it is.
 			require.False(t, term.Before(first.AddDays(-1)), "%d: %s", year, term)
 			require.False(t, term.After(DateOf(next)), "%d: %s", year, term)
 		}
@@ -79,7 +80,9 @@ func TestReleased(t *testing.T) {
 	c, ok = Released(Official().Version())
 	require.True(t, ok)
 	require.Equal(t, Official().Version(), c.Version())
-	for _, other := range []string{"", "2026", "@", "2025-1+2026-1@195b2d988e99", "2025-1+2025-1@195b2d988e98", "x@195b2d988e98"} {
+	for _, other := range []string{
+		"", "2026", "@", "2025-1+2026-1@195b2d988e99", "2025-1+2025-1@195b2d988e98", "x@195b2d988e98",
+	} {
 		_, ok = Released(other)
 		require.False(t, ok, other)
 	}
@@ -95,14 +98,27 @@ func newMoonNear(day Date) time.Time {
 	node := 160.7108 + 390.67050284*k - 0.0016118*c*c - 0.00000227*c*c*c
 	at := 2451550.09766 + 29.530588861*k + 0.00015437*c*c - 0.00000015*c*c*c
 	for _, w := range [][5]float64{ // weight, power of e, and multiples of sun, moon, node
-		{-0.40720, 0, 0, 1, 0}, {0.17241, 1, 1, 0, 0}, {0.01608, 0, 0, 2, 0}, {0.01039, 0, 0, 0, 2}, {0.00739, 1, -1, 1, 0},
-		{-0.00514, 1, 1, 1, 0}, {0.00208, 2, 2, 0, 0}, {-0.00111, 0, 0, 1, -2}, {-0.00057, 0, 0, 1, 2}, {0.00056, 1, 1, 2, 0},
-		{-0.00042, 0, 0, 3, 0}, {0.00042, 1, 1, 0, 2}, {0.00038, 1, 1, 0, -2}, {-0.00024, 1, -1, 2, 0}, {-0.00007, 0, 2, 1, 0},
+		{-0.40720, 0, 0, 1, 0},
+		{0.17241, 1, 1, 0, 0},
+		{0.01608, 0, 0, 2, 0},
+		{0.01039, 0, 0, 0, 2},
+		{0.00739, 1, -1, 1, 0},
+		{-0.00514, 1, 1, 1, 0},
+		{0.00208, 2, 2, 0, 0},
+		{-0.00111, 0, 0, 1, -2},
+		{-0.00057, 0, 0, 1, 2},
+		{0.00056, 1, 1, 2, 0},
+		{-0.00042, 0, 0, 3, 0},
+		{0.00042, 1, 1, 0, 2},
+		{0.00038, 1, 1, 0, -2},
+		{-0.00024, 1, -1, 2, 0},
+		{-0.00007, 0, 2, 1, 0},
 	} {
 		at += w[0] * math.Pow(e, w[1]) * sine(w[2]*sun+w[3]*moon+w[4]*node)
 	}
-	at += -0.00017*sine(124.7746-1.56375588*k) + 0.000325*sine(299.77+0.107408*k-0.009173*c*c) + 0.000165*sine(251.88+0.016321*k) +
-		0.000164*sine(251.83+26.651886*k) + 0.000126*sine(349.42+36.412478*k) + 0.00011*sine(84.66+18.206239*k)
+	at += -0.00017*sine(124.7746-1.56375588*k) + 0.000325*sine(299.77+0.107408*k-0.009173*c*c) +
+		0.000165*sine(251.88+0.016321*k) + 0.000164*sine(251.83+26.651886*k) + 0.000126*sine(349.42+36.412478*k) +
+		0.00011*sine(84.66+18.206239*k)
 	return civilTime(at)
 }
 
@@ -124,7 +140,8 @@ func sunReaches(longitude float64, from Date) time.Time {
 func sunAt(day float64) float64 {
 	c := (day - 2451545) / 36525
 	m := 357.52911 + 35999.05029*c
-	return 280.46646 + 36000.76983*c + 0.0003032*c*c + (1.914602-0.004817*c)*sine(m) + (0.019993-0.000101*c)*sine(2*m) + 0.000289*sine(3*m) -
+	return 280.46646 + 36000.76983*c + 0.0003032*c*c + (1.914602-0.004817*c)*sine(m) + (0.019993-0.000101*c)*sine(2*m) +
+		0.000289*sine(3*m) -
 		0.00569 - 0.00478*sine(125.04-1934.136*c)
 }
 

@@ -26,8 +26,21 @@ func TestParseDate(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, ok, d.String())
 	}
-	for _, bad := range []string{"", "2026-02-29", "2026-13-01", "2026-00-10", "2026-9-20", "2026-09-20 ", "2026/09/20",
-		"0000-01-01", "02026-09-20", "2026-09-20T00:00:00Z", "２０２６-09-20", "-026-09-20", strings.Repeat("9", 1<<16)} {
+	for _, bad := range []string{
+		"",
+		"2026-02-29",
+		"2026-13-01",
+		"2026-00-10",
+		"2026-9-20",
+		"2026-09-20 ",
+		"2026/09/20",
+		"0000-01-01",
+		"02026-09-20",
+		"2026-09-20T00:00:00Z",
+		"２０２６-09-20",
+		"-026-09-20",
+		strings.Repeat("9", 1<<16),
+	} {
 		_, err := ParseDate(bad)
 		requireCode(t, err, CodeDate)
 	}
@@ -91,8 +104,15 @@ func TestDeadlineRefusesAbsurdInput(t *testing.T) {
 // permitted input gives a result.
 func TestLimitsAreReached(t *testing.T) {
 	t.Parallel()
-	for _, r := range []Rule{Within(Hours(36_500)), Within(Days(36_500)), Within(Workdays(36_500)), Within(Months(1_200)), Within(Years(100)),
-		AtLeastBefore(Workdays(36_500)).OnWorkday(), {Period: Days(3), Direction: Before, Roll: PreviousWorkday, ClearDays: true}} {
+	for _, r := range []Rule{
+		Within(Hours(36_500)),
+		Within(Days(36_500)),
+		Within(Workdays(36_500)),
+		Within(Months(1_200)),
+		Within(Years(100)),
+		AtLeastBefore(Workdays(36_500)).OnWorkday(),
+		{Period: Days(3), Direction: Before, Roll: PreviousWorkday, ClearDays: true},
+	} {
 		for _, anchor := range []string{"1900-01-01", "2200-12-31"} {
 			d, err := Official().Deadline(at(t, anchor), r, nil)
 			require.NoError(t, err, "%s %s", anchor, r)
@@ -100,7 +120,8 @@ func TestLimitsAreReached(t *testing.T) {
 		}
 	}
 	end := time.Date(2300, 12, 31, 0, 0, 0, 0, Zone)
-	d, err := Official().Deadline(at(t, "2200-01-01"), Within(Hours(24)), []Pause{{From: at(t, "2200-01-01"), To: &end}})
+	d, err := Official().Deadline(at(t, "2200-01-01"), Within(Hours(24)),
+		[]Pause{{From: at(t, "2200-01-01"), To: &end}})
 	require.NoError(t, err)
 	require.True(t, d.Due.Equal(end.Add(24*time.Hour)), d.Due)
 

@@ -44,8 +44,9 @@ func mergePauses(anchor time.Time, pauses []Pause) []pauseSpan {
 	return merged
 }
 
-// countHoursForward sets Due, Day and the ledger of a forward deadline in hours; an unended pause makes it Open. Hours run from the
-// stated moment and through days off (Civil Code, 民法典, art. 201); the exact spans of the pauses do not count.
+// countHoursForward sets Due, Day and the ledger of a forward deadline in hours; an unended pause makes it Open.
+// Hours run from the stated moment and through days off (Civil Code, 民法典, art. 201); the exact spans of the
+// pauses do not count.
 func (c *Calendar) countHoursForward(d *Deadline) {
 	need := time.Duration(d.Rule.Period.N) * time.Hour
 	out := mergePauses(d.Anchor, d.Pauses)
@@ -81,8 +82,8 @@ func (c *Calendar) countHoursBackward(d *Deadline) {
 	last.Note = joinNotes(last.Note, "至 "+formatMinute(d.Due))
 }
 
-// writeHourLedger adds a ledger line for each day from d.Anchor to end: the due time, or the start of the open pause if d.Open.
-// need is the length of the period, and out holds the merged pauses.
+// writeHourLedger adds a ledger line for each day from d.Anchor to end: the due time, or the start of the open pause if
+// d.Open. need is the length of the period, and out holds the merged pauses.
 func (d *Deadline) writeHourLedger(end time.Time, need time.Duration, out []pauseSpan) {
 	d.addLedgerDay(DateOf(d.Anchor), StatusStart, 0, "自 "+formatMinute(d.Anchor)+" 起算")
 	for day := DateOf(d.Anchor); !day.After(DateOf(end)); day = day.AddDays(1) {

@@ -73,19 +73,79 @@ func TestPauses(t *testing.T) {
 		left   int
 	}{
 		{name: "none", rule: Within(Workdays(15)), day: "2026-09-28"},
-		{name: "three working days", rule: Within(Workdays(15)), pauses: []Pause{span("2026-09-09", "2026-09-14")}, day: "2026-10-08"},
-		{name: "the same day", rule: Within(Workdays(15)), pauses: []Pause{span("2026-09-09 09:00", "2026-09-09 17:00")}, day: "2026-09-28"},
-		{name: "overlap counts once", rule: Within(Workdays(15)), pauses: []Pause{span("2026-09-10", "2026-09-14"), span("2026-09-09", "2026-09-11")}, day: "2026-10-08"},
-		{name: "over before the anchor", rule: Within(Workdays(15)), pauses: []Pause{span("2026-09-01", "2026-09-05")}, day: "2026-09-28"},
-		{name: "after the last day", rule: Within(Workdays(15)), pauses: []Pause{span("2026-09-28 10:00", "")}, day: "2026-09-28"},
+		{
+			name:   "three working days",
+			rule:   Within(Workdays(15)),
+			pauses: []Pause{span("2026-09-09", "2026-09-14")},
+			day:    "2026-10-08",
+		},
+		{
+			name:   "the same day",
+			rule:   Within(Workdays(15)),
+			pauses: []Pause{span("2026-09-09 09:00", "2026-09-09 17:00")},
+			day:    "2026-09-28",
+		},
+		{
+			name:   "overlap counts once",
+			rule:   Within(Workdays(15)),
+			pauses: []Pause{span("2026-09-10", "2026-09-14"), span("2026-09-09", "2026-09-11")},
+			day:    "2026-10-08",
+		},
+		{
+			name:   "over before the anchor",
+			rule:   Within(Workdays(15)),
+			pauses: []Pause{span("2026-09-01", "2026-09-05")},
+			day:    "2026-09-28",
+		},
+		{
+			name:   "after the last day",
+			rule:   Within(Workdays(15)),
+			pauses: []Pause{span("2026-09-28 10:00", "")},
+			day:    "2026-09-28",
+		},
 		{name: "open", rule: Within(Workdays(15)), pauses: []Pause{span("2026-09-09", "")}, left: 13},
-		{name: "open inside a closed one", rule: Within(Workdays(15)), pauses: []Pause{span("2026-09-09", "2026-09-30"), span("2026-09-15", "")}, left: 13},
-		{name: "open from the anchor", rule: Within(Workdays(15)), pauses: []Pause{span("2026-09-07 10:00", "")}, left: 15},
-		{name: "calendar days", rule: Within(Days(10)), pauses: []Pause{span("2026-09-09", "2026-09-14")}, day: "2026-09-22"},
-		{name: "a month keeps its days", rule: Within(Months(1)), pauses: []Pause{span("2026-09-09", "2026-09-14")}, day: "2026-10-12"},
-		{name: "no last day while paused", rule: Within(Days(5)), pauses: []Pause{span("2026-09-11", "2026-09-13")}, day: "2026-09-14"},
-		{name: "rolls past the pause", rule: Within(Days(5)), pauses: []Pause{span("2026-09-12", "2026-09-16")}, day: "2026-09-17"},
-		{name: "rolling day is paused", rule: Within(Days(6)), pauses: []Pause{span("2026-09-13", "2026-09-15")}, day: "2026-09-16"},
+		{
+			name:   "open inside a closed one",
+			rule:   Within(Workdays(15)),
+			pauses: []Pause{span("2026-09-09", "2026-09-30"), span("2026-09-15", "")},
+			left:   13,
+		},
+		{
+			name:   "open from the anchor",
+			rule:   Within(Workdays(15)),
+			pauses: []Pause{span("2026-09-07 10:00", "")},
+			left:   15,
+		},
+		{
+			name:   "calendar days",
+			rule:   Within(Days(10)),
+			pauses: []Pause{span("2026-09-09", "2026-09-14")},
+			day:    "2026-09-22",
+		},
+		{
+			name:   "a month keeps its days",
+			rule:   Within(Months(1)),
+			pauses: []Pause{span("2026-09-09", "2026-09-14")},
+			day:    "2026-10-12",
+		},
+		{
+			name:   "no last day while paused",
+			rule:   Within(Days(5)),
+			pauses: []Pause{span("2026-09-11", "2026-09-13")},
+			day:    "2026-09-14",
+		},
+		{
+			name:   "rolls past the pause",
+			rule:   Within(Days(5)),
+			pauses: []Pause{span("2026-09-12", "2026-09-16")},
+			day:    "2026-09-17",
+		},
+		{
+			name:   "rolling day is paused",
+			rule:   Within(Days(6)),
+			pauses: []Pause{span("2026-09-13", "2026-09-15")},
+			day:    "2026-09-16",
+		},
 		{name: "rolling day is paused, open", rule: Within(Days(6)), pauses: []Pause{span("2026-09-13", "")}},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
@@ -147,7 +207,8 @@ func TestNotBefore(t *testing.T) {
 // latest day before it.
 func TestBackwardIgnoresPauses(t *testing.T) {
 	t.Parallel()
-	d := mustDeadline(t, Official(), "2026-11-22", AtLeastBefore(Days(20)), Pause{From: at(t, "2026-11-10"), Ground: "补正"})
+	d := mustDeadline(t, Official(), "2026-11-22", AtLeastBefore(Days(20)),
+		Pause{From: at(t, "2026-11-10"), Ground: "补正"})
 	require.Equal(t, "2026-11-02", d.Day.String())
 	require.Empty(t, d.Pauses)
 	require.False(t, d.Open)
@@ -157,8 +218,14 @@ func TestDeadlineJSON(t *testing.T) {
 	t.Parallel()
 	end := at(t, "2026-09-22 16:00")
 	for _, d := range []Deadline{
-		mustDeadline(t, Official(), "2026-09-17 09:00", Within(Workdays(5)), Pause{From: at(t, "2026-09-18"), To: &end, Ground: "补正", Evidence: "补正通知书"}),
-		mustDeadline(t, Official(), "2026-09-17 09:00", Within(Workdays(5)), Pause{From: at(t, "2026-09-18"), Ground: "补正"}),
+		mustDeadline(t, Official(), "2026-09-17 09:00", Within(Workdays(5)), Pause{
+			From:     at(t, "2026-09-18"),
+			To:       &end,
+			Ground:   "补正",
+			Evidence: "补正通知书",
+		}),
+		mustDeadline(t, Official(), "2026-09-17 09:00", Within(Workdays(5)),
+			Pause{From: at(t, "2026-09-18"), Ground: "补正"}),
 	} {
 		raw, err := json.Marshal(d)
 		require.NoError(t, err)
@@ -190,7 +257,8 @@ func TestLeftAndText(t *testing.T) {
 	days := mustDeadline(t, Official(), "2026-09-22", Within(Days(10)))
 	hours := mustDeadline(t, Official(), "2026-11-21 10:20", Within(Hours(24)))
 	posted := mustDeadline(t, Official(), "2026-09-22", Publicity(Days(5)))
-	open := mustDeadline(t, Official(), "2026-09-17", Within(Workdays(5)), Pause{From: at(t, "2026-09-18"), Ground: "补正"})
+	open := mustDeadline(t, Official(), "2026-09-17", Within(Workdays(5)),
+		Pause{From: at(t, "2026-09-18"), Ground: "补正"})
 	forecast := mustDeadline(t, until2026(t), "2026-12-31", Within(Workdays(1)))
 	for _, tc := range []struct {
 		d         Deadline
@@ -221,7 +289,8 @@ func TestLeftAndText(t *testing.T) {
 		require.Equal(t, tc.late, l.Late, tc.now)
 	}
 	friday := mustDeadline(t, Official(), "2026-11-18", Within(Workdays(2)))
-	require.Equal(t, "已超期", friday.Left(Official(), at(t, "2026-11-21 09:00")).String(), "late on the weekend after, by no working day")
+	require.Equal(t, "已超期", friday.Left(Official(), at(t, "2026-11-21 09:00")).String(),
+		"late on the weekend after, by no working day")
 
 	now := at(t, "2026-09-20")
 	require.Equal(t, "9月23日（周三）", wd.Text(now))

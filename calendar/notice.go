@@ -9,7 +9,8 @@ import (
 	"time"
 )
 
-// The notice names a holiday, and says of days whether they are off or worked: 「二、春节：2月5日（农历除夕、周五）至13日（农历正月初八、周六）
+// The notice names a holiday, and says of days whether they are off or worked:
+// 「二、春节：2月5日（农历除夕、周五）至13日（农历正月初八、周六）
 // 放假调休，共9天。1月31日（周日）、2月14日（周日）上班。」
 var (
 	noticeYear    = regexp.MustCompile(`(\d{4})年(?:部分节假日安排|元旦、)`)
@@ -18,17 +19,20 @@ var (
 	noticeWeekday = regexp.MustCompile(`(?:周|星期)([一二三四五六日天])`)
 )
 
-// noticeExtension matches a whole sentence that extends a holiday: year and name in either of two orders, the new last day, and the day
-// on which work resumes.
-var noticeExtension = regexp.MustCompile(`^(?:.*(?:如下|通知):?)?` + numbering + `?(?:经[^,]*(?:批准|同意),)?(?:决定|现)?将?` +
-	`(?:延长(?:(\d{4})年)?(\p{Han}+?)假期|(?:(\d{4})年)?(\p{Han}+?)假期延长)[至到](` + dayPattern + `)(?:,(` + dayPattern + `)起?(?:正常|恢复)?上班)?$`)
+// noticeExtension matches a whole sentence that extends a holiday: year and name in either of two orders, the new last
+// day, and the day on which work resumes.
+var noticeExtension = regexp.MustCompile(`^(?:.*(?:如下|通知):?)?` + numbering +
+	`?(?:经[^,]*(?:批准|同意),)?(?:决定|现)?将?` +
+	`(?:延长(?:(\d{4})年)?(\p{Han}+?)假期|(?:(\d{4})年)?(\p{Han}+?)假期延长)[至到](` + dayPattern + `)(?:,(` +
+	dayPattern + `)起?(?:正常|恢复)?上班)?$`)
 
 // transcribeNotice builds a year's table from the text of the State Council's holiday notice.
 func transcribeNotice(text string) (Transcript, error) {
 	text = joinLines(text)
 	year := noticeYear.FindStringSubmatch(text)
 	if year == nil {
-		return Transcript{}, newError(CodeNotice, "没有读出是哪一年：请连同标题「国务院办公厅关于……年部分节假日安排的通知」一起粘贴")
+		return Transcript{}, newError(CodeNotice,
+			"没有读出是哪一年：请连同标题「国务院办公厅关于……年部分节假日安排的通知」一起粘贴")
 	}
 	a := noticeParser{}
 	a.year, _ = strconv.Atoi(year[1]) // four digits
@@ -44,7 +48,8 @@ func transcribeNotice(text string) (Transcript, error) {
 		}
 	}
 	if len(a.sections) == 0 {
-		return Transcript{}, newError(CodeNotice, "没有读出放假安排：请粘贴通知全文，包括「一、元旦：」到「国庆节：」各条")
+		return Transcript{}, newError(CodeNotice,
+			"没有读出放假安排：请粘贴通知全文，包括「一、元旦：」到「国庆节：」各条")
 	}
 	for _, s := range a.sections {
 		if s.regional { // days that it shares with a national holiday belong to that one
@@ -77,11 +82,13 @@ const (
 	maxHolidayDays = 366 // of one holiday
 )
 
-// readPassage parses a passage as one holiday, adds it to a.sections, and adds notes about the dates that it leaves out. It passes
-// the passage to readOtherSentences instead if it names no holiday of this year, or is tentative and repeats a holiday. An
-// unreadable passage is an error, unless it is tentative or is a regional one that grants no day off.
+// readPassage parses a passage as one holiday, adds it to a.sections, and adds notes about the dates that it
+// leaves out. It passes the passage to readOtherSentences instead if it names no holiday of this year, or is
+// tentative and repeats a holiday. An unreadable passage is an error, unless it is tentative or is a regional
+// one that grants no day off.
 func (a *noticeParser) readPassage(p passage) error {
-	if p.name == "" || (p.year != "" && p.year != strconv.Itoa(a.year)) || (p.tentative && a.findHoliday(p.name) != nil) {
+	if p.name == "" || (p.year != "" && p.year != strconv.Itoa(a.year)) ||
+		(p.tentative && a.findHoliday(p.name) != nil) {
 		a.readOtherSentences(p.sentences)
 		return nil
 	}
@@ -99,14 +106,17 @@ func (a *noticeParser) readPassage(p passage) error {
 	}
 	a.sections = append(a.sections, s)
 	if s.regional {
-		a.notes = append(a.notes, fmt.Sprintf("「%s」含有全国统一节日以外的假期，已记为放假：请核对本地是否适用，并在来源里补上本地的通知。", s.name))
+		a.notes = append(a.notes, fmt.Sprintf(
+			"「%s」含有全国统一节日以外的假期，已记为放假：请核对本地是否适用，并在来源里补上本地的通知。", s.name,
+		))
 	}
 	a.notes = append(a.notes, asides.notes...)
 	a.readOtherSentences(rest)
 	return nil
 }
 
-// readOtherSentences applies each sentence that extends a holiday, and warns in a.notes of every other one that contains a date.
+// readOtherSentences applies each sentence that extends a holiday, and warns in a.notes of every other one
+// that contains a date.
 func (a *noticeParser) readOtherSentences(sentences []string) {
 	for _, sentence := range sentences {
 		if a.applyExtension(sentence) {
@@ -120,7 +130,8 @@ func (a *noticeParser) readOtherSentences(sentences []string) {
 	}
 }
 
-// findHoliday returns the holiday already read that has that name, also within a joint name such as 国庆节、中秋节, or nil.
+// findHoliday returns the holiday already read that has that name, also within a joint name such as
+// 国庆节、中秋节, or nil.
 func (a *noticeParser) findHoliday(name string) *section {
 	for _, s := range a.sections {
 		if s.name == name || slices.Contains(strings.Split(s.name, "、"), name) {
@@ -130,8 +141,8 @@ func (a *noticeParser) findHoliday(name string) *section {
 	return nil
 }
 
-// applyExtension applies a sentence that moves the last day of a holiday already read. It returns false and changes nothing
-// unless the sentence is unambiguously such an extension.
+// applyExtension applies a sentence that moves the last day of a holiday already read. It returns false and changes
+// nothing unless the sentence is unambiguously such an extension.
 func (a *noticeParser) applyExtension(sentence string) bool {
 	m := noticeExtension.FindStringSubmatch(sentence)
 	if m == nil {
@@ -144,7 +155,8 @@ func (a *noticeParser) applyExtension(sentence string) bool {
 	}
 	last, end := slices.MaxFunc(s.off, Date.Compare), days.pendingDays[0]
 	n := last.DaysUntil(end)
-	if n < 1 || n > maxBreakDays || end.Year != a.year || (len(days.pendingDays) > 1 && days.pendingDays[1] != end.AddDays(1)) {
+	if n < 1 || n > maxBreakDays || end.Year != a.year ||
+		(len(days.pendingDays) > 1 && days.pendingDays[1] != end.AddDays(1)) {
 		return false
 	}
 	var added []Date
@@ -189,14 +201,16 @@ type section struct {
 }
 
 func (s *section) errorf(format string, args ...any) error {
-	return newError(CodeNotice, "「%s」一条看不懂：%s。请核对通知原文，或在年历上直接点选", s.name, fmt.Sprintf(format, args...))
+	return newError(CodeNotice, "「%s」一条看不懂：%s。请核对通知原文，或在年历上直接点选",
+		s.name, fmt.Sprintf(format, args...))
 }
 
 // maxHolidayGap is how many days a further day off may lie from the holiday's others.
 const maxHolidayGap = 7
 
-// readSentences parses this holiday's days into s, and returns the rest from the first unrelated sentence on. It reports skipped text
-// in asides.notes. It refuses a holiday without days off, a day neither off nor worked, and a day off that is far from the others.
+// readSentences parses this holiday's days into s, and returns the rest from the first unrelated sentence on. It
+// reports skipped text in asides.notes. It refuses a holiday without days off, a day neither off nor worked, and a day
+// off that is far from the others.
 func (s *section) readSentences(sentences []string, asides *arrangement) (rest []string, err error) {
 	s.joined = strings.Contains(strings.Join(sentences, ""), "连休")
 	for i, sentence := range sentences {
@@ -208,7 +222,8 @@ func (s *section) readSentences(sentences []string, asides *arrangement) (rest [
 		for _, text := range advised {
 			asides.noteUnreadText(noteAdvice, text)
 		}
-		if (notForAll.MatchString(order) && (s.regional || len(s.off) > 0)) || (s.regional && notForAll.MatchString(s.name)) {
+		if (notForAll.MatchString(order) && (s.regional || len(s.off) > 0)) ||
+			(s.regional && notForAll.MatchString(s.name)) {
 			asides.noteUnreadText(noteUnread, order)
 			continue
 		}
@@ -242,7 +257,8 @@ func (s *section) readSentences(sentences []string, asides *arrangement) (rest [
 	return rest, nil
 }
 
-// isUnrelated reports whether a sentence is about something else: another matter, or days off that are not this holiday's.
+// isUnrelated reports whether a sentence is about something else: another matter, or days off that are
+// not this holiday's.
 func (s *section) isUnrelated(sentence string) bool {
 	if otherMatter.MatchString(sentence) && noticeDay.MatchString(sentence) {
 		return true
@@ -255,16 +271,19 @@ func (s *section) isUnrelated(sentence string) bool {
 	return otherFestival.MatchString(strings.ReplaceAll(name, s.name, "")) || s.isDistant(next.off[0], s.off)
 }
 
-// isDistant reports whether day is more than maxHolidayGap days from all of others. It is false if s.name joins several holidays.
+// isDistant reports whether day is more than maxHolidayGap days from all of others. It is false if s.name joins
+// several holidays.
 func (s *section) isDistant(day Date, others []Date) bool {
 	return !strings.ContainsAny(s.name, "、和及与") &&
-		!slices.ContainsFunc(others, func(d Date) bool { return max(d.DaysUntil(day), day.DaysUntil(d)) <= maxHolidayGap })
+		!slices.ContainsFunc(others, func(d Date) bool {
+			return max(d.DaysUntil(day), day.DaysUntil(d)) <= maxHolidayGap
+		})
 }
 
 var otherFestival = regexp.MustCompile(`\p{Han}` + festivalEnd + `(?:$|[^假日])`)
 
-// readDays adds a sentence's dates to s.off or s.work as the words after them say; undecided dates stay in s.pendingDays. It
-// refuses invalid dates, a stated total that does not match, and negations such as 不放假.
+// readDays adds a sentence's dates to s.off or s.work as the words after them say; undecided dates stay in
+// s.pendingDays. It refuses invalid dates, a stated total that does not match, and negations such as 不放假.
 func (s *section) readDays(body string) error {
 	body = offFirst.ReplaceAllString(body, "${1}放假$2")
 	for _, m := range noticeWord.FindAllStringSubmatch(body, -1) {
@@ -300,7 +319,8 @@ func (s *section) readDays(body string) error {
 	return nil
 }
 
-// takePendingDays returns days with s.pendingDays appended. It clears s.pendingDays, and saves a non-zero count in s.lastGroupSize.
+// takePendingDays returns days with s.pendingDays appended. It clears s.pendingDays, and saves a non-zero count
+// in s.lastGroupSize.
 func (s *section) takePendingDays(days []Date) []Date {
 	if len(s.pendingDays) > 0 {
 		s.lastGroupSize = len(s.pendingDays)
@@ -315,8 +335,9 @@ func (s *section) takePendingDays(days []Date) []Date {
 // maxBreakDays is more days than a holiday ever had: a longer span is a mistake.
 const maxBreakDays = 31
 
-// addDay appends the date in m, a match of noticeWord, to s.pendingDays; if s.inRange, it appends every day up to that date. Year and
-// month default to those of the last pending day. It refuses an invalid date, a wrong weekday, and a reversed or overlong range.
+// addDay appends the date in m, a match of noticeWord, to s.pendingDays; if s.inRange, it appends every day up to that
+// date. Year and month default to those of the last pending day. It refuses an invalid date, a wrong weekday, and a
+// reversed or overlong range.
 func (s *section) addDay(m []string) error {
 	d := Date{Year: s.year}
 	if n := len(s.pendingDays); n > 0 {

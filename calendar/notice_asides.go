@@ -24,14 +24,19 @@ var (
 	adviceInside   = regexp.MustCompile(`\((?:[^()]|\([^()]*\))*(?:` + adviceWords + `)(?:[^()]|\([^()]*\))+\)`)
 	orderPrefix    = regexp.MustCompile(`^.*(?:放假|[调补连]休|[上补]班|\d天)[,并]`)
 	workAtEnd      = regexp.MustCompile(`(?:,` + daysPattern + `[上补]班|,共\d+天)+$`)
-	notForAll      = regexp.MustCompile(`半天|[上下]午|妇女|青年|儿童|军人|学生|师生|学校|院校|小学|幼儿园|其他群众|族(?:干部|职工|群众|公民)`)
-	otherMatter    = regexp.MustCompile(`作息|起[实执施]行|延长`)
-	festivalDay    = regexp.MustCompile(`^(?:其中)?(` + daysPattern + `)(?:过节|[是为系].*(?:` + festivalEnd + `|假日|除夕).*)$`)
-	backAtWork     = regexp.MustCompile(`^[自从]?(` + dayPattern + `)(?:起|起?(?:正常|照常|恢复|开始))上班$`)
-	offFirst       = regexp.MustCompile(`放假(?:(?:时间|日期)[为是]?:?|:)(` + daysPattern + `)(,共|$)`)
+	notForAll      = regexp.MustCompile(
+		`半天|[上下]午|妇女|青年|儿童|军人|学生|师生|学校|院校|小学|幼儿园|其他群众|族(?:干部|职工|群众|公民)`,
+	)
+	otherMatter = regexp.MustCompile(`作息|起[实执施]行|延长`)
+	festivalDay = regexp.MustCompile(
+		`^(?:其中)?(` + daysPattern + `)(?:过节|[是为系].*(?:` + festivalEnd + `|假日|除夕).*)$`,
+	)
+	backAtWork = regexp.MustCompile(`^[自从]?(` + dayPattern + `)(?:起|起?(?:正常|照常|恢复|开始))上班$`)
+	offFirst   = regexp.MustCompile(`放假(?:(?:时间|日期)[为是]?:?|:)(` + daysPattern + `)(,共|$)`)
 )
 
-// cutAdvice splits a sentence of a holiday notice into its binding part (order) and the parts that are only recommendations.
+// cutAdvice splits a sentence of a holiday notice into its binding part (order) and the parts that are
+// only recommendations.
 func cutAdvice(sentence string) (order string, advised []string) {
 	advised = adviceInside.FindAllString(sentence, -1)
 	sentence = adviceInside.ReplaceAllString(sentence, "")
@@ -47,8 +52,8 @@ func cutAdvice(sentence string) (order string, advised []string) {
 	return order, append(advised, rest)
 }
 
-// cutMentions returns the sentence without the clauses that name a day but make it neither off nor worked: the festival's own day,
-// and the weekday on which work resumes. It adds those clauses to s.mentions.
+// cutMentions returns the sentence without the clauses that name a day but make it neither off nor worked: the
+// festival's own day, and the weekday on which work resumes. It adds those clauses to s.mentions.
 func (s *section) cutMentions(sentence string) (string, error) {
 	clauses := splitClauses(sentence)
 	var kept []string
@@ -58,7 +63,8 @@ func (s *section) cutMentions(sentence string) (string, error) {
 			m, resumes = backAtWork.FindStringSubmatch(clause), true
 		}
 		// In 「3月20日是肉孜节，放假1天」 the next clause is about the same day.
-		nextGrantsDayOff := i+1 < len(clauses) && !noticeDay.MatchString(clauses[i+1]) && strings.Contains(clauses[i+1], "放假")
+		nextGrantsDayOff := i+1 < len(clauses) && !noticeDay.MatchString(clauses[i+1]) &&
+			strings.Contains(clauses[i+1], "放假")
 		if m == nil || (!resumes && (grantsDayOff(clause) || nextGrantsDayOff)) {
 			kept = append(kept, clause)
 			continue
@@ -120,7 +126,8 @@ const (
 	notePartly = "「%s」里有日期没有读入，请对照年历核对。"
 )
 
-// noteUnreadText appends a warning to a.notes if text contains a date. note is the warning's format; its %s gets an excerpt of text.
+// noteUnreadText appends a warning to a.notes if text contains a date. note is the warning's format; its %s
+// gets an excerpt of text.
 func (a *arrangement) noteUnreadText(note, text string) {
 	at := anyDate.FindStringIndex(text)
 	if at == nil {
@@ -142,7 +149,8 @@ var fullWidth = strings.NewReplacer(",", "，", ":", "：", "(", "（", ")", "�
 // maxNotes is how many notes a notice gets; the rest are counted.
 const maxNotes = 30
 
-// limitNotes drops repeated notes in place, and replaces those beyond maxNotes with one note that says how many are omitted.
+// limitNotes drops repeated notes in place, and replaces those beyond maxNotes with one note that says how
+// many are omitted.
 func limitNotes(notes []string) []string {
 	seen := map[string]bool{}
 	notes = slices.DeleteFunc(notes, func(n string) bool {

@@ -22,15 +22,23 @@ var (
 	numberedItem    = regexp.MustCompile(`^` + numbering)
 	lineHeading     = regexp.MustCompile(`^(?:[一二三四五六七八九十]+、|[\p{Han}、()` + quotes + `]{2,30}:)`)
 	sentenceEnd     = regexp.MustCompile(`[。;!?]`)
-	signature       = regexp.MustCompile(`(办公厅|办公室|政府|国务院|委员会)\d{4}年\d{1,2}月\d{1,2}日($|[^(至到放补上起是为休调不全、,:~—–-])`)
-	afterName       = regexp.MustCompile(`(?:\([^()]*\))?(?:期间|假期)?的?(?:放假)?(?:调休)?(?:时间|日期)?(?:安排)?(?:如下|为)?$`)
-	beforeName      = regexp.MustCompile(`^.*(?:上班|补班|放假|[调补连]休|通知|安排|如下|\d[天日号年]|(?:^|[^月])[一二三四五六七八九十]、|\d、|[^\p{Han}、·` + quotes + `])`)
-	connective      = regexp.MustCompile(`^(?:即|其中|另外?|此外|具体|备?注|附|共计?|全体.*)$|说明|提[醒示]|注意|补充`)
-	inlineHeading   = regexp.MustCompile(`^(.*如下:)?(?:` + numbering + `|另外?,|此外,)?(?:(\d{4})年)?([\p{Han}、` + quotes + `]{0,16}?` + festivalEnd + `[` + quotes +
+	signature       = regexp.MustCompile(
+		`(办公厅|办公室|政府|国务院|委员会)\d{4}年\d{1,2}月\d{1,2}日($|[^(至到放补上起是为休调不全、,:~—–-])`,
+	)
+	afterName = regexp.MustCompile(
+		`(?:\([^()]*\))?(?:期间|假期)?的?(?:放假)?(?:调休)?(?:时间|日期)?(?:安排)?(?:如下|为)?$`,
+	)
+	beforeName = regexp.MustCompile(`^.*(?:上班|补班|放假|[调补连]休|通知|安排|如下|\d[天日号年]|(?:^|[^月])[一二三四五六七八九十]、|\d、|[^\p{Han}、·` +
+		quotes + `])`)
+	connective    = regexp.MustCompile(`^(?:即|其中|另外?|此外|具体|备?注|附|共计?|全体.*)$|说明|提[醒示]|注意|补充`)
+	inlineHeading = regexp.MustCompile(`^(.*如下:)?(?:` + numbering + `|另外?,|此外,)?(?:(\d{4})年)?([\p{Han}、` +
+		quotes + `]{0,16}?` + festivalEnd + `[` + quotes +
 		`]?)(?:期间|假期)?,?((?:放假(?:时间|日期)?)?(?:\d+天,即?)?[为是于从自]?\d+[年月].*|放假\d+天$)`)
 	yearBeforeName = regexp.MustCompile(`(\d{4})年$`)
-	nextInSentence = regexp.MustCompile(`(放假|[调补连]休|[上补]班|\d天),?([\p{Han}` + quotes + `]{1,8}?` + festivalEnd + `[` + quotes + `]?\d+[年月])`)
-	withoutQuotes  = strings.NewReplacer("“", "", "”", "", `"`, "", "「", "", "」", "")
+	nextInSentence = regexp.MustCompile(
+		`(放假|[调补连]休|[上补]班|\d天),?([\p{Han}` + quotes + `]{1,8}?` + festivalEnd + `[` + quotes + `]?\d+[年月])`,
+	)
+	withoutQuotes = strings.NewReplacer("“", "", "”", "", `"`, "", "「", "", "」", "")
 )
 
 // afterHolidays begins the rest of the notice, which is about other things.
@@ -38,9 +46,10 @@ const afterHolidays = "节假日期间"
 
 // passage is a run of sentences about one holiday, or about none if it has no name.
 type passage struct {
-	name      string
-	year      string // where the heading has one
-	tentative bool   // not an entry of the notice's list: if it cannot be read, it is reported and the notice is not refused
+	name string
+	year string // where the heading has one
+	// not an entry of the notice's list: if it cannot be read, it is reported and the notice is not refused
+	tentative bool
 	sentences []string
 }
 
@@ -62,7 +71,8 @@ func normalizeText(text string) string {
 	}, text)
 }
 
-// joinLines normalizes a text into one line. Copied text breaks lines anywhere, so a break ends a sentence only before a heading.
+// joinLines normalizes a text into one line. Copied text breaks lines anywhere, so a break ends a sentence only
+// before a heading.
 func joinLines(text string) string {
 	var b strings.Builder
 	last := ""
@@ -79,15 +89,16 @@ func joinLines(text string) string {
 	return b.String()
 }
 
-// continuesLine reports whether line only looks like a heading, and in fact continues a holiday's name or a date from the line before.
+// continuesLine reports whether line only looks like a heading, and in fact continues a holiday's name or a date
+// from the line before.
 func continuesLine(last, line string) bool {
 	label, _, _ := strings.Cut(line, ":")
 	return strings.HasSuffix(last, "、") || len(nationalTail.FindString(last+label)) > len(label) ||
 		(!numberedItem.MatchString(line) && (strings.HasSuffix(last, "日") || strings.HasSuffix(last, ")")))
 }
 
-// splitPassages divides a normalized text into passages. The closing paragraph and a signature end the list of holidays; the
-// signature's date is dropped.
+// splitPassages divides a normalized text into passages. The closing paragraph and a signature end the list of
+// holidays; the signature's date is dropped.
 func splitPassages(text string) []passage {
 	text = signature.ReplaceAllString(text, "$1\n$2")
 	text = strings.ReplaceAll(text, afterHolidays, "\n"+afterHolidays)
@@ -131,8 +142,8 @@ func splitPassages(text string) []passage {
 	return all
 }
 
-// headingInSentence finds a holiday's name in a sentence such as 「肉孜节3月20日放假」. It returns a tentative passage for the holiday,
-// and the text before and after the name. If it finds no name, all results are empty.
+// headingInSentence finds a holiday's name in a sentence such as 「肉孜节3月20日放假」. It returns a tentative passage
+// for the holiday, and the text before and after the name. If it finds no name, all results are empty.
 func headingInSentence(sentence string) (before string, p passage, body string) {
 	m := inlineHeading.FindStringSubmatch(sentence)
 	if m == nil || !strings.Contains(m[4], "放假") || advicePattern.MatchString(m[1]+m[3]) {
@@ -141,9 +152,9 @@ func headingInSentence(sentence string) (before string, p passage, body string) 
 	return m[1], passage{name: withoutQuotes.Replace(m[3]), year: m[2], tentative: true}, m[4]
 }
 
-// parseHeading parses label, the text before a colon, as a holiday's heading; body is the text after the colon. It returns the text
-// before the holiday's name and a new passage, which has no name if label is no heading. closed means that the notice's list of
-// holidays has ended, so that most further headings are only tentative.
+// parseHeading parses label, the text before a colon, as a holiday's heading; body is the text after the colon. It
+// returns the text before the holiday's name and a new passage, which has no name if label is no heading. closed means
+// that the notice's list of holidays has ended, so that most further headings are only tentative.
 func parseHeading(label, body string, closed bool) (before string, p passage) {
 	label = label[:afterName.FindStringIndex(label)[0]]
 	before = beforeName.FindString(label)

@@ -15,7 +15,8 @@ const (
 	afterAll    = "2026年11月5日"
 )
 
-// noticeVariants add text to notice2027. changes are the holidays and worked days that differ from it, and note is part of a note.
+// noticeVariants add text to notice2027. changes are the holidays and worked days that differ from it, and note
+// is part of a note.
 var noticeVariants = []struct{ after, add, changes, note string }{
 	{afterSpring, "鼓励各单位统筹年休假，让职工在小年（1月30日）休息。", "", "「鼓励各单位统筹年休假，让职工在小年（1月30日）休息」只是提倡"},
 	{afterSpring, "提倡2月4日放假，1月30日上班。", "", "只是提倡"},
@@ -65,7 +66,8 @@ var noticeVariants = []struct{ after, add, changes, note string }{
 
 func tableLines(t YearTable) (lines []string) {
 	for _, h := range t.Holidays {
-		lines = append(lines, fmt.Sprintf("%s %d-%d %d-%d", h.Name, h.From.Month, h.From.Day, h.Through.Month, h.Through.Day))
+		lines = append(lines,
+			fmt.Sprintf("%s %d-%d %d-%d", h.Name, h.From.Month, h.From.Day, h.Through.Month, h.Through.Day))
 	}
 	for _, d := range t.Work {
 		lines = append(lines, fmt.Sprintf("上班 %d-%d", d.Month, d.Day))

@@ -43,8 +43,8 @@ var official = sync.OnceValues(func() (*Calendar, error) {
 	return New(tables...)
 })
 
-// Official returns the Calendar of the years published by the State Council that are part of the program: 2025 to 2027. It panics
-// when the embedded data are damaged, which the tests of this package exclude.
+// Official returns the Calendar of the years published by the State Council that are part of the program: 2025 to 2027.
+// It panics when the embedded data are damaged, which the tests of this package exclude.
 func Official() *Calendar {
 	c, err := official()
 	if err != nil {

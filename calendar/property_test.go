@@ -53,7 +53,11 @@ func TestMonotone(t *testing.T) {
 		c, anchor := drawCalendar(t), drawDay(t, "anchor")
 		u := rapid.SampledFrom(units).Draw(t, "unit")
 		n := rapid.IntRange(0, 40).Draw(t, "n")
-		for _, rule := range []func(Period) Rule{Within, AtLeastBefore, func(p Period) Rule { return AtLeastBefore(p).OnWorkday() }} {
+		for _, rule := range []func(Period) Rule{
+			Within,
+			AtLeastBefore,
+			func(p Period) Rule { return AtLeastBefore(p).OnWorkday() },
+		} {
 			r, more := rule(Period{n, u}), rule(Period{n + 1, u})
 			if r.Validate() != nil { // hours never roll
 				continue
@@ -123,12 +127,17 @@ func TestPausingMovesByThePause(t *testing.T) {
 func TestHourPausesMoveExactly(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
-		anchor := drawDay(t, "anchor").Start().Add(time.Duration(rapid.IntRange(0, 1439).Draw(t, "minute")) * time.Minute)
+		anchor := drawDay(t, "anchor").Start().Add(
+			time.Duration(rapid.IntRange(0, 1439).Draw(t, "minute")) * time.Minute,
+		)
 		n := rapid.IntRange(1, 200).Draw(t, "n")
 		stop := anchor.Add(time.Duration(rapid.IntRange(0, n*60-1).Draw(t, "stop")) * time.Minute)
 		length := time.Duration(rapid.IntRange(0, 20_000).Draw(t, "length")) * time.Minute
 		resume := stop.Add(length)
-		d, err := Official().Deadline(anchor, Within(Hours(n)), []Pause{{From: stop, To: &resume}, {From: stop, To: &resume}})
+		d, err := Official().Deadline(anchor, Within(Hours(n)), []Pause{
+			{From: stop, To: &resume},
+			{From: stop, To: &resume},
+		})
 		require.NoError(t, err)
 		require.True(t, d.Due.Equal(anchor.Add(time.Duration(n)*time.Hour+length)), d.Due)
 		last := d.Ledger[len(d.Ledger)-1]
@@ -228,7 +237,10 @@ func FuzzParseYear(f *testing.F) {
 		require.NoError(f, err)
 		f.Add(raw)
 	}
-	for _, s := range []string{"", "{}", "[]", "null", `{"year":2027}`, `{"off":["2027-01-01"],"off":[]}`, `}`, `{"year":1e400}`, `"x"`, `{"a":{"b":[[]]}}`} {
+	for _, s := range []string{
+		"", "{}", "[]", "null", `{"year":2027}`, `{"off":["2027-01-01"],"off":[]}`, `}`, `{"year":1e400}`, `"x"`,
+		`{"a":{"b":[[]]}}`,
+	} {
 		f.Add([]byte(s))
 	}
 	f.Fuzz(func(t *testing.T, raw []byte) {

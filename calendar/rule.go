@@ -115,8 +115,8 @@ type Rule struct {
 	ClearDays bool `json:"clear_days,omitempty"`
 }
 
-// Within returns the rule "within p after the event" (n 日内). For days, months and years, a last day that is a day off moves to
-// the next working day. Working days end on a working day anyway, and hours run through days off.
+// Within returns the rule "within p after the event" (n 日内). For days, months and years, a last day that is a day off
+// moves to the next working day. Working days end on a working day anyway, and hours run through days off.
 func Within(p Period) Rule {
 	r := Rule{Period: p, Direction: After, Kind: Due, Roll: None}
 	if p.Unit == Day || p.Unit == Month || p.Unit == Year {
@@ -136,7 +136,8 @@ func Publicity(p Period) Rule {
 	return Rule{Period: p, Direction: After, Kind: MinPublicity, Roll: None}
 }
 
-// OnWorkday returns r changed so that a last day on a day off moves to the next working day, or the previous one if r runs backward.
+// OnWorkday returns r changed so that a last day on a day off moves to the next working day, or the previous
+// one if r runs backward.
 func (r Rule) OnWorkday() Rule {
 	r.Roll = NextWorkday
 	if r.Direction == Before {
@@ -152,8 +153,8 @@ func (r Rule) withDefaults() Rule {
 	return r
 }
 
-// Validate refuses an invalid period (CodePeriod), and with CodeRule an unknown Direction, Kind or Roll, a Roll against the
-// Direction or for hours, ClearDays in a forward rule or for hours, and a backward MinPublicity.
+// Validate refuses an invalid period (CodePeriod), and with CodeRule an unknown Direction, Kind or Roll, a Roll against
+// the Direction or for hours, ClearDays in a forward rule or for hours, and a backward MinPublicity.
 func (r Rule) Validate() error {
 	if err := r.Period.Validate(); err != nil {
 		return err

@@ -49,7 +49,8 @@ const (
 	minWorkdays = 200
 )
 
-// ParseYear decodes and validates a YearTable. It refuses JSON with trailing text, or with an unknown, repeated or wrongly cased key.
+// ParseYear decodes and validates a YearTable. It refuses JSON with trailing text, or with an unknown, repeated or
+// wrongly cased key.
 func ParseYear(data []byte) (YearTable, error) {
 	t, err := decodeTable(data)
 	if err != nil {
@@ -75,7 +76,8 @@ func decodeTable(data []byte) (YearTable, error) {
 		case errors.As(err, &own):
 			return YearTable{}, own
 		case strings.HasPrefix(err.Error(), "json: unknown field"):
-			return YearTable{}, newError(CodeTableUnknown, "节假日数据含有位置不对的字段：%s", strings.TrimPrefix(err.Error(), "json: unknown field "))
+			return YearTable{}, newError(CodeTableUnknown, "节假日数据含有位置不对的字段：%s",
+				strings.TrimPrefix(err.Error(), "json: unknown field "))
 		}
 		return YearTable{}, newError(CodeTableSyntax, "节假日数据不是有效的 JSON:%v", err)
 	}
@@ -85,10 +87,12 @@ func decodeTable(data []byte) (YearTable, error) {
 	return t, nil
 }
 
-var tableFields = []string{"year", "source", "version", "off", "work", "holidays", "name", "from", "through", "adjusted"}
+var tableFields = []string{
+	"year", "source", "version", "off", "work", "holidays", "name", "from", "through", "adjusted",
+}
 
-// checkFields refuses invalid JSON, an unknown key, and what the decoder would accept: a repeated key, and a key in another letter
-// case (Off for off).
+// checkFields refuses invalid JSON, an unknown key, and what the decoder would accept: a repeated key, and a key in
+// another letter case (Off for off).
 func checkFields(data []byte) error {
 	type frame struct {
 		object bool
@@ -138,9 +142,9 @@ func checkFields(data []byte) error {
 	}
 }
 
-// Validate refuses a table without source or version, a day given twice, a day of another year, a day both off and worked, a worked
-// day (补班) that is an ordinary weekday, a statutory day that is missing (春节 and the other lunar and solar festivals included, for
-// the years 2008 to 2060), a year after those, and a year with too few working days.
+// Validate refuses a table without source or version, a day given twice, a day of another year, a day both off and
+// worked, a worked day (补班) that is an ordinary weekday, a statutory day that is missing (春节 and the other lunar
+// and solar festivals included, for the years 2008 to 2060), a year after those, and a year with too few working days.
 func (t YearTable) Validate() error { return t.validateWith(t.checkFestivals) }
 
 // validateWith validates the table as Validate describes, but checks the statutory days with the given function.
@@ -178,7 +182,8 @@ func (t YearTable) validateWith(statutory func(off, work map[Date]bool) error) e
 	return t.checkHolidays(off)
 }
 
-// daySet returns the days as a set. It refuses a day that is invalid, of another year or repeated; field names the list in errors.
+// daySet returns the days as a set. It refuses a day that is invalid, of another year or repeated; field names
+// the list in errors.
 func (t YearTable) daySet(field string, days []Date) (map[Date]bool, error) {
 	set := make(map[Date]bool, len(days))
 	for _, d := range days {
@@ -195,8 +200,9 @@ func (t YearTable) daySet(field string, days []Date) (map[Date]bool, error) {
 	return set, nil
 }
 
-// checkFixedDays refuses t if a statutory day of fixed date, such as 1 May, is a working day, given t's days off and make-up
-// working days. It accepts every year before 2025, because 2 May is a statutory day only since the revision of 2024.
+// checkFixedDays refuses t if a statutory day of fixed date, such as 1 May, is a working day, given t's days off
+// and make-up working days. It accepts every year before 2025, because 2 May is a statutory day only since the
+// revision of 2024.
 func (t YearTable) checkFixedDays(off, work map[Date]bool) error {
 	if t.Year < 2025 {
 		return nil

@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// Left returns the time remaining or overdue at now, in working days, calendar days (also for months and years) or hours. For a
-// paused (Open) deadline it returns what remained when the pause began.
+// Left returns the time remaining or overdue at now, in working days, calendar days (also for months and years) or
+// hours. For a paused (Open) deadline it returns what remained when the pause began.
 func (d Deadline) Left(c *Calendar, now time.Time) Left {
 	l := Left{Unit: d.leftUnit(), Open: d.Open, Provisional: d.Provisional, Kind: d.Rule.Kind}
 	if d.Open {
@@ -56,8 +56,9 @@ func (l Left) String() string {
 	return text
 }
 
-// Text formats the deadline's last day in Chinese: 9月23日（周三）. It adds the year if that is not now's, the time for a period in
-// hours, and 暂定 if the deadline is provisional. For a paused (Open) deadline it says how much time will remain after the pause.
+// Text formats the deadline's last day in Chinese: 9月23日（周三）. It adds the year if that is not now's, the time for
+// a period in hours, and 暂定 if the deadline is provisional. For a paused (Open) deadline it says how much time will
+// remain after the pause.
 func (d Deadline) Text(now time.Time) string {
 	if d.Open {
 		return "暂停计时，恢复后还剩 " + formatAmount(d.Remaining, d.leftUnit())

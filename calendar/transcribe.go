@@ -8,25 +8,27 @@ import (
 	"unicode/utf8"
 )
 
-// Transcript is a year's holiday arrangement parsed from a text. It is not checked for completeness (use YearTable.Validate); source and
-// version may still be missing.
+// Transcript is a year's holiday arrangement parsed from a text. It is not checked for completeness (use
+// YearTable.Validate); source and version may still be missing.
 type Transcript struct {
 	Table YearTable `json:"table"`
 	Notes []string  `json:"notes"` // in Chinese: what the text says and the table cannot hold, or does not say
 }
 
-// Transcribe parses a year's holidays from the text of the State Council's notice, from the common open-data format (a JSON object
-// whose days have isOffDay), or from the format of ParseYear. It refuses, with CodeNotice or a code of ParseYear, a wrong weekday, a
-// wrong number of days, and a day that is declared neither off nor worked. It includes regional holidays under their own names, and
-// applies an extension of a holiday that follows the notice. It quotes any other text with a date, such as a recommendation, in the
-// notes and does not apply it. It ignores the date under a signature.
+// Transcribe parses a year's holidays from the text of the State Council's notice, from the common open-data format
+// (a JSON object whose days have isOffDay), or from the format of ParseYear. It refuses, with CodeNotice or a code
+// of ParseYear, a wrong weekday, a wrong number of days, and a day that is declared neither off nor worked. It
+// includes regional holidays under their own names, and applies an extension of a holiday that follows the notice.
+// It quotes any other text with a date, such as a recommendation, in the notes and does not apply it. It ignores
+// the date under a signature.
 func Transcribe(text []byte) (Transcript, error) {
 	text = bytes.TrimSpace(bytes.TrimPrefix(bytes.TrimSpace(text), []byte("\ufeff")))
 	switch {
 	case len(text) == 0:
 		return Transcript{}, newError(CodeNotice, "没有内容：请粘贴通知全文")
 	case len(text) > maxTableBytes:
-		return Transcript{}, newError(CodeNotice, "内容过长：%d 字节，至多 %d 字节，请只粘贴通知正文", len(text), maxTableBytes)
+		return Transcript{}, newError(CodeNotice, "内容过长：%d 字节，至多 %d 字节，请只粘贴通知正文",
+			len(text), maxTableBytes)
 	case !utf8.Valid(text):
 		return Transcript{}, newError(CodeNotice, "文件不是 UTF-8 编码的文字：请打开文件，复制内容，粘贴进来")
 	case text[0] != '{':
@@ -47,7 +49,8 @@ func Transcribe(text []byte) (Transcript, error) {
 	return Transcript{Table: t, Notes: []string{}}, t.checkDays()
 }
 
-// checkDays refuses a year outside 1900 to 2300, and days that do not exist, belong to another year or come twice in one list.
+// checkDays refuses a year outside 1900 to 2300, and days that do not exist, belong to another year or come
+// twice in one list.
 func (t YearTable) checkDays() error {
 	if t.Year < firstYear || t.Year > lastYear {
 		return newError(CodeTableYear, "年份 %d 无效：应在 %d 至 %d 之间", t.Year, firstYear, lastYear)
@@ -66,7 +69,8 @@ type listedDay struct {
 	Off  *bool  `json:"isOffDay"`
 }
 
-// transcribeList builds a year's table from the open-data format. papers are the addresses of the notices that the data cites.
+// transcribeList builds a year's table from the open-data format. papers are the addresses of the notices
+// that the data cites.
 func transcribeList(year int, papers []string, days []listedDay) (Transcript, error) {
 	a := arrangement{year: year}
 	var names []string
@@ -91,7 +95,8 @@ func transcribeList(year int, papers []string, days []listedDay) (Transcript, er
 	if len(papers) > 0 {
 		source = fmt.Sprintf("国务院办公厅关于%d年部分节假日安排的通知（%s）", year, papers[len(papers)-1])
 	} else {
-		a.notes = append(a.notes, "这份数据没有写明出自哪份通知，可能只是预测：请对照国务院办公厅的通知核对每一天，再填写来源。")
+		a.notes = append(a.notes,
+			"这份数据没有写明出自哪份通知，可能只是预测：请对照国务院办公厅的通知核对每一天，再填写来源。")
 	}
 	return a.toTranscript(source)
 }
@@ -104,13 +109,15 @@ type arrangement struct {
 	notes     []string
 }
 
-// addHoliday adds the days off and the make-up working days of one holiday. A day of another year is left out, with a note.
+// addHoliday adds the days off and the make-up working days of one holiday. A day of another year is left
+// out, with a note.
 func (a *arrangement) addHoliday(name string, off, work []Date) {
 	own := func(days []Date, what string) []Date {
 		days = slices.SortedFunc(slices.Values(days), Date.Compare)
 		return slices.DeleteFunc(days, func(d Date) bool {
 			if d.Year != a.year {
-				a.notes = append(a.notes, fmt.Sprintf("%s%s，不属于 %d 年：请核对 %d 年的数据，需要时另行修改。", d.Long(), what, a.year, d.Year))
+				a.notes = append(a.notes, fmt.Sprintf("%s%s，不属于 %d 年：请核对 %d 年的数据，需要时另行修改。",
+					d.Long(), what, a.year, d.Year))
 			}
 			return d.Year != a.year
 		})
@@ -125,7 +132,8 @@ func (a *arrangement) addHoliday(name string, off, work []Date) {
 	}
 }
 
-// toTranscript returns the gathered days as a sorted table with that source, and the notes. It refuses what checkDays refuses.
+// toTranscript returns the gathered days as a sorted table with that source, and the notes. It refuses what
+// checkDays refuses.
 func (a *arrangement) toTranscript(source string) (Transcript, error) {
 	t := YearTable{Year: a.year, Source: source, Off: a.off, Work: a.work, Holidays: a.holidays}
 	if err := t.checkDays(); err != nil {

@@ -32,8 +32,11 @@ func TestTranscribe_ANotice(t *testing.T) {
 	want := Official().Years()[2]
 	half := strings.NewReplacer("（", "(", "）", ")", "：", ":", "，", ",", "至", " - ", "周", "星期")
 	for name, text := range map[string]string{
-		"as copied": notice2027, "half width": half.Replace(notice2027), "with a mark in front": "\ufeff" + notice2027,
-		"months repeated": strings.Replace(notice2027, "至13日", "到2月13日", 1), "zero width": strings.ReplaceAll(notice2027, "月", "\u200b月"),
+		"as copied":            notice2027,
+		"half width":           half.Replace(notice2027),
+		"with a mark in front": "\ufeff" + notice2027,
+		"months repeated":      strings.Replace(notice2027, "至13日", "到2月13日", 1),
+		"zero width":           strings.ReplaceAll(notice2027, "月", "\u200b月"),
 	} {
 		got, err := Transcribe([]byte(text))
 		require.NoError(t, err, name)
@@ -101,7 +104,9 @@ func TestTranscribe_ThePublicForm(t *testing.T) {
 	got, err := Transcribe(public([]string{"https://www.gov.cn/x.htm"}))
 	require.NoError(t, err)
 	require.Empty(t, got.Notes)
-	require.Equal(t, []any{want.Off, want.Work, want.Holidays}, []any{got.Table.Off, got.Table.Work, got.Table.Holidays})
+	require.Equal(t, []any{want.Off, want.Work, want.Holidays}, []any{
+		got.Table.Off, got.Table.Work, got.Table.Holidays,
+	})
 	require.Contains(t, got.Table.Source, "https://www.gov.cn/x.htm")
 
 	got, err = Transcribe(public([]string{}, entry{"name": "元旦", "date": "2026-12-31", "isOffDay": true}))

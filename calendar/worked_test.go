@@ -171,8 +171,14 @@ func TestYearEndIsReckonedAgain(t *testing.T) {
 }
 
 func invented2027() YearTable {
-	return YearTable{Year: 2027, Source: "测试数据，非官方", Version: "test", Off: []Date{
-		{2027, 1, 1}, {2027, 1, 4}, {2027, 10, 1}, {2027, 5, 1}, {2027, 5, 2}, {2027, 10, 2}, {2027, 10, 3}}}
+	return YearTable{
+		Year:    2027,
+		Source:  "测试数据，非官方",
+		Version: "test",
+		Off: []Date{
+			{2027, 1, 1}, {2027, 1, 4}, {2027, 10, 1}, {2027, 5, 1}, {2027, 5, 2}, {2027, 10, 2}, {2027, 10, 3},
+		},
+	}
 }
 
 func ledgerOf(d Deadline, date string) LedgerDay {

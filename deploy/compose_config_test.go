@@ -20,8 +20,8 @@ type renderedService struct {
 	Build      *struct{ Args map[string]string }
 }
 
-// render follows the handbook in an empty folder: it runs new-secrets, adds lines to .env, and has Compose's own program read the main
-// file and the given ones. Compose must not warn. It starts no container.
+// render follows the handbook in an empty folder: it runs new-secrets, adds lines to .env, and has Compose's own
+// program read the main file and the given ones. Compose must not warn. It starts no container.
 func render(t *testing.T, lines []string, overrides ...string) map[string]renderedService {
 	t.Helper()
 	program, err := exec.Command("../tools/scripts/need-compose", "--no-install").CombinedOutput()
@@ -41,7 +41,8 @@ func render(t *testing.T, lines []string, overrides ...string) map[string]render
 		args = append(args, "--file", file)
 	}
 	var warnings strings.Builder
-	config := exec.CommandContext(t.Context(), strings.TrimSpace(string(program)), append(args, "config", "--format", "json")...)
+	config := exec.CommandContext(t.Context(), strings.TrimSpace(string(program)),
+		append(args, "config", "--format", "json")...)
 	config.Env = []string{"HOME=" + dir} // A mirror in the developer's environment would come before that of .env.
 	config.Stderr = &warnings
 	out, err := config.Output()

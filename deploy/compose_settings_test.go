@@ -16,7 +16,8 @@ import (
 	"gongzhi/app/installation/config"
 )
 
-// loadWithDotEnv loads docker-compose.yml and overrides in a folder whose .env has the lines of new-secrets and then the given ones.
+// loadWithDotEnv loads docker-compose.yml and overrides in a folder whose .env has the lines of new-secrets and
+// then the given ones.
 func loadWithDotEnv(t *testing.T, lines []string, overrides ...string) *types.Project {
 	t.Helper()
 	dir := t.TempDir()
@@ -51,10 +52,13 @@ func settingsOf(t *testing.T, project *types.Project, name string) config.Config
 
 func TestEverySettingOfDotEnvReachesTheServer(t *testing.T) {
 	t.Parallel()
-	fixed := []string{"GONGZHI_DATABASE_URL", "GONGZHI_PAYLOAD_KEY", "GONGZHI_BALLOT_KEY", "GONGZHI_LISTEN", "GONGZHI_METRICS_LISTEN",
-		"GONGZHI_TEMPORAL_ADDRESS", "GONGZHI_TEMPORAL_NAMESPACE", "GONGZHI_TEMPORAL_DATABASE_URL", "GONGZHI_TEMPORAL_VISIBILITY_URL",
-		"GONGZHI_CHECKPOINT_DIR", "GONGZHI_BACKUP_PASSPHRASE"}
-	names := append(config.Variables(), "HTTPS_PROXY", "NO_PROXY", "SSL_CERT_FILE", "AWS_ACCESS_KEY_ID", "OTEL_EXPORTER_OTLP_ENDPOINT")
+	fixed := []string{
+		"GONGZHI_DATABASE_URL", "GONGZHI_PAYLOAD_KEY", "GONGZHI_BALLOT_KEY", "GONGZHI_LISTEN", "GONGZHI_METRICS_LISTEN",
+		"GONGZHI_TEMPORAL_ADDRESS", "GONGZHI_TEMPORAL_NAMESPACE", "GONGZHI_TEMPORAL_DATABASE_URL",
+		"GONGZHI_TEMPORAL_VISIBILITY_URL", "GONGZHI_CHECKPOINT_DIR", "GONGZHI_BACKUP_PASSPHRASE",
+	}
+	names := append(config.Variables(), "HTTPS_PROXY", "NO_PROXY", "SSL_CERT_FILE", "AWS_ACCESS_KEY_ID",
+		"OTEL_EXPORTER_OTLP_ENDPOINT")
 	var lines []string
 	for _, name := range names {
 		lines = append(lines, name+"=given")
@@ -65,25 +69,47 @@ func TestEverySettingOfDotEnvReachesTheServer(t *testing.T) {
 	}
 }
 
-// everyChannel are the lines of a district that uses mail, text messages, a workplace app, single sign-on and an object store.
+// everyChannel are the lines of a district that uses mail, text messages, a workplace app, single sign-on
+// and an object store.
 var everyChannel = []string{
-	"GONGZHI_PUBLIC_URL=https://gongzhi.example.cn", "GONGZHI_PLAIN_HTTP=no", "GONGZHI_TRUSTED_PROXIES=172.16.0.0/12",
-	"GONGZHI_SMTP_ADDRESS=mail.example.cn:587", "GONGZHI_SMTP_FROM=共治 <a@example.cn>", "GONGZHI_SMTP_USER=a", "GONGZHI_SMTP_PASSWORD=secret-mail",
-	"GONGZHI_SMS_PROVIDER=mas", "GONGZHI_SMS_URL=https://mas.example.cn/sms/submit", "GONGZHI_SMS_COMPANY=c", "GONGZHI_SMS_ACCOUNT=a",
-	"GONGZHI_SMS_SIGN=s", "GONGZHI_SMS_SECRET=secret-sms",
-	"GONGZHI_WORKPLACE=wecom", "GONGZHI_WORKPLACE_CORP_ID=c", "GONGZHI_WORKPLACE_AGENT_ID=1", "GONGZHI_WORKPLACE_SECRET=secret-app",
-	"GONGZHI_OIDC_ISSUER=https://sso.example.cn", "GONGZHI_OIDC_CLIENT_ID=g", "GONGZHI_OIDC_CLIENT_SECRET=secret-sso",
-	"GONGZHI_BLOB_URL=s3://files", "AWS_SECRET_ACCESS_KEY=secret-s3", "GONGZHI_BACKUP_PASSPHRASE=secret-of-the-backups",
+	"GONGZHI_PUBLIC_URL=https://gongzhi.example.cn",
+	"GONGZHI_PLAIN_HTTP=no",
+	"GONGZHI_TRUSTED_PROXIES=172.16.0.0/12",
+	"GONGZHI_SMTP_ADDRESS=mail.example.cn:587",
+	"GONGZHI_SMTP_FROM=共治 <a@example.cn>",
+	"GONGZHI_SMTP_USER=a",
+	"GONGZHI_SMTP_PASSWORD=secret-mail",
+	"GONGZHI_SMS_PROVIDER=mas",
+	"GONGZHI_SMS_URL=https://mas.example.cn/sms/submit",
+	"GONGZHI_SMS_COMPANY=c",
+	"GONGZHI_SMS_ACCOUNT=a",
+	"GONGZHI_SMS_SIGN=s",
+	"GONGZHI_SMS_SECRET=secret-sms",
+	"GONGZHI_WORKPLACE=wecom",
+	"GONGZHI_WORKPLACE_CORP_ID=c",
+	"GONGZHI_WORKPLACE_AGENT_ID=1",
+	"GONGZHI_WORKPLACE_SECRET=secret-app",
+	"GONGZHI_OIDC_ISSUER=https://sso.example.cn",
+	"GONGZHI_OIDC_CLIENT_ID=g",
+	"GONGZHI_OIDC_CLIENT_SECRET=secret-sso",
+	"GONGZHI_BLOB_URL=s3://files",
+	"AWS_SECRET_ACCESS_KEY=secret-s3",
+	"GONGZHI_BACKUP_PASSPHRASE=secret-of-the-backups",
 }
 
 func TestProgramsAcceptTheirSettingsWithAndWithoutOverrides(t *testing.T) {
 	t.Parallel()
-	for _, overrides := range [][]string{nil, {notifyFile, "compose.sms.yml", "compose.sso.yml", "compose.workplace.yml", observeFile, consoleFile}} {
+	for _, overrides := range [][]string{
+		nil,
+		{notifyFile, "compose.sms.yml", "compose.sso.yml", "compose.workplace.yml", observeFile, consoleFile},
+	} {
 		project := loadWithDotEnv(t, everyChannel, overrides...)
 		for _, name := range []string{"server", "worker"} {
 			cfg := settingsOf(t, project, name)
 			require.NoError(t, cfg.Check(name == "server", name == "worker"))
-			require.Equal(t, []string{"secret-mail", "secret-sms", "secret-app"}, []string{cfg.SMTPPassword, cfg.SMS.Secret, cfg.Workplace.Secret})
+			require.Equal(t, []string{"secret-mail", "secret-sms", "secret-app"}, []string{
+				cfg.SMTPPassword, cfg.SMS.Secret, cfg.Workplace.Secret,
+			})
 			require.Contains(t, project.Services[name].Networks, "front", "or nothing can be sent")
 		}
 		server := settingsOf(t, project, "server")
@@ -98,7 +124,10 @@ func TestProgramsAcceptTheirSettingsWithAndWithoutOverrides(t *testing.T) {
 func TestAServiceGetsOnlyTheSecretsThatItNeeds(t *testing.T) {
 	t.Parallel()
 	want := map[string][]string{
-		"server": {"AWS_SECRET_ACCESS_KEY", "GONGZHI_OIDC_CLIENT_SECRET", "GONGZHI_SMS_SECRET", "GONGZHI_SMTP_PASSWORD", "GONGZHI_WORKPLACE_SECRET"},
+		"server": {
+			"AWS_SECRET_ACCESS_KEY", "GONGZHI_OIDC_CLIENT_SECRET", "GONGZHI_SMS_SECRET", "GONGZHI_SMTP_PASSWORD",
+			"GONGZHI_WORKPLACE_SECRET",
+		},
 		"worker": {"GONGZHI_SMS_SECRET", "GONGZHI_SMTP_PASSWORD", "GONGZHI_WORKPLACE_SECRET"},
 		"backup": {"AWS_SECRET_ACCESS_KEY", "GONGZHI_BACKUP_PASSPHRASE"},
 	}
@@ -143,7 +172,8 @@ func TestDotEnvNamesImagesPortsAndVolumes(t *testing.T) {
 		require.Regexp(t, `:1\.2$`, project.Services[name].Image)
 	}
 	require.Equal(t, "8080-8081", project.Services["server"].Ports[0].Published)
-	require.Equal(t, "gongzhi2_postgres", project.Volumes["postgres"].Name, "a restore under another project name has volumes of its own")
+	require.Equal(t, "gongzhi2_postgres", project.Volumes["postgres"].Name,
+		"a restore under another project name has volumes of its own")
 }
 
 // The handbook's restore copies the checkpoints from the former project's volume to where the server reads them.
@@ -151,7 +181,8 @@ func TestRestoreKeepsTheCheckpoints(t *testing.T) {
 	t.Parallel()
 	page, err := os.ReadFile("../docs/handbook/compose.md")
 	require.NoError(t, err)
-	m := regexp.MustCompile(`run --rm --no-deps -v (\S+):/former:ro (\S+) cp -a /former/\. (\S+)/\n`).FindStringSubmatch(string(page))
+	m := regexp.MustCompile(`run --rm --no-deps -v (\S+):/former:ro (\S+) cp -a /former/\. (\S+)/\n`).
+		FindStringSubmatch(string(page))
 	require.NotNil(t, m)
 	project := load(t, composeFile)
 	require.Equal(t, project.Volumes["checkpoints"].Name, m[1])

@@ -29,7 +29,8 @@ var oneShots = []string{"migrate", "temporal-namespace", "temporal-schema"}
 // load reads Compose files without the .env that a developer may have.
 func load(t *testing.T, files ...string) *types.Project {
 	t.Helper()
-	options, err := cli.NewProjectOptions(files, cli.WithWorkingDirectory(".."), cli.WithEnv(nil), cli.WithoutEnvironmentResolution)
+	options, err := cli.NewProjectOptions(files, cli.WithWorkingDirectory(".."), cli.WithEnv(nil),
+		cli.WithoutEnvironmentResolution)
 	require.NoError(t, err)
 	project, err := options.LoadProject(context.Background())
 	require.NoError(t, err)
@@ -52,8 +53,10 @@ func TestServices(t *testing.T) {
 	require.Empty(t, problems(project))
 	looking := load(t, composeFile, consoleFile)
 	require.Empty(t, problems(looking))
-	require.Equal(t, "http://127.0.0.1:8233", deref(looking.Services["server"].Environment["GONGZHI_TEMPORAL_UI_URL"]), "operators find the console")
-	require.NotContains(t, project.Services["server"].Environment, "GONGZHI_TEMPORAL_UI_URL", "where the console is closed there is no link")
+	require.Equal(t, "http://127.0.0.1:8233", deref(looking.Services["server"].Environment["GONGZHI_TEMPORAL_UI_URL"]),
+		"operators find the console")
+	require.NotContains(t, project.Services["server"].Environment, "GONGZHI_TEMPORAL_UI_URL",
+		"where the console is closed there is no link")
 
 	require.Empty(t, problems(load(t, composeFile, "compose.sso.yml")))
 	require.Empty(t, problems(load(t, composeFile, notifyFile, "compose.sms.yml")))
@@ -64,7 +67,8 @@ func TestServices(t *testing.T) {
 	require.Empty(t, problems(saving))
 	dockerfile, err := os.ReadFile("Dockerfile")
 	require.NoError(t, err)
-	require.Contains(t, string(dockerfile), "/library/}"+project.Services["postgres"].Image+" AS "+saving.Services["backup"].Build.Target)
+	require.Contains(t, string(dockerfile),
+		"/library/}"+project.Services["postgres"].Image+" AS "+saving.Services["backup"].Build.Target)
 
 	watched := load(t, composeFile, observeFile)
 	require.Empty(t, problems(watched))
@@ -103,7 +107,11 @@ func TestOrder(t *testing.T) {
 		"server":             {"migrate", "temporal-namespace"},
 		"worker":             {"migrate", "temporal-namespace"},
 	} {
-		require.Equal(t, want, slices.AppendSeq([]string{}, slices.Values(slices.Sorted(maps.Keys(project.Services[name].DependsOn)))), name)
+		require.Equal(t,
+			want,
+			slices.AppendSeq([]string{}, slices.Values(slices.Sorted(maps.Keys(project.Services[name].DependsOn)))),
+			name,
+		)
 	}
 }
 
@@ -134,7 +142,9 @@ func problems(project *types.Project) []string {
 			complain(name, "asks a registry for our own image")
 		}
 		for on, dependency := range service.DependsOn {
-			checkDependency(project.Services[on], on, dependency, func(format string, args ...any) { complain(name, format, args...) })
+			checkDependency(project.Services[on], on, dependency, func(format string, args ...any) {
+				complain(name, format, args...)
+			})
 		}
 		for key, value := range service.Environment {
 			if value != nil && *value == "" { // withholds a line of .env
@@ -146,14 +156,16 @@ func problems(project *types.Project) []string {
 			if value != nil && literalPassword.MatchString(*value) {
 				complain(name, "%s holds a password", key)
 			}
-			if strings.HasPrefix(key, "GONGZHI_") && !slices.Contains(settings, key) && !slices.Contains(settings, strings.TrimSuffix(key, "_FILE")) {
+			if strings.HasPrefix(key, "GONGZHI_") && !slices.Contains(settings, key) &&
+				!slices.Contains(settings, strings.TrimSuffix(key, "_FILE")) {
 				complain(name, "no program reads %s", key)
 			}
 			if file, ok := strings.CutPrefix(deref(value), "/run/secrets/"); ok && !grants(service, file) {
 				complain(name, "%s names a secret that is not granted", key)
 			}
 		}
-		if strings.HasPrefix(service.Image, "temporalio/server:") && !mounted(service, deref(service.Environment["DYNAMIC_CONFIG_FILE_PATH"])) {
+		if strings.HasPrefix(service.Image, "temporalio/server:") &&
+			!mounted(service, deref(service.Environment["DYNAMIC_CONFIG_FILE_PATH"])) {
 			complain(name, "does not start: its image holds no dynamic configuration, and none is mounted")
 		}
 		if service.Environment["SQL_HOST"] != nil && deref(service.Environment["SQL_PORT"]) != "5432" {
@@ -194,7 +206,9 @@ func builders(project *types.Project, image string) int {
 	return count
 }
 
-func checkDependency(service types.ServiceConfig, on string, dependency types.ServiceDependency, complain func(string, ...any)) {
+func checkDependency(
+	service types.ServiceConfig, on string, dependency types.ServiceDependency, complain func(string, ...any),
+) {
 	switch dependency.Condition {
 	case types.ServiceConditionHealthy:
 		if service.HealthCheck == nil || service.HealthCheck.Disable || len(service.HealthCheck.Test) == 0 {
@@ -235,26 +249,78 @@ func TestGuards(t *testing.T) {
 	original, err := os.ReadFile(composeFile)
 	require.NoError(t, err)
 	for name, c := range map[string]struct{ old, new, want string }{
-		"open port":        {old: "- 127.0.0.1:${GONGZHI_PORT:-8080}:8080", new: "- 8080:8080", want: "published beyond loopback"},
-		"database port":    {old: "command: [postgres,", new: "ports: [127.0.0.1:5432:5432]\n    command: [postgres,", want: "publishes port"},
-		"password file":    {old: "POSTGRES_PASSWORD_FILE: /run/secrets/postgres_password", new: "POSTGRES_PASSWORD: example", want: "given as text"},
-		"password in url":  {old: "GONGZHI_TEMPORAL_ADDRESS: temporal:7233", new: "GONGZHI_TEMPORAL_ADDRESS: http://a:b@temporal", want: "holds a password"},
-		"unknown setting":  {old: "GONGZHI_LISTEN:", new: "GONGZHI_LISTENS:", want: "no program reads GONGZHI_LISTENS"},
-		"secret withheld":  {old: "secrets: [gongzhi_database_url]", new: "secrets: []", want: "not granted"},
-		"endless":          {old: "temporal-namespace: { condition: service_completed_successfully }", new: "temporal-ui: { condition: service_completed_successfully }", want: "never ends"},
-		"without health":   {old: "temporal-namespace: { condition: service_completed_successfully }", new: "temporal-ui: { condition: service_healthy }", want: "has no check"},
-		"impatient":        {old: "postgres: { condition: service_healthy }", new: "postgres: { condition: service_started }", want: "does not wait until postgres is ready"},
+		"open port": {
+			old:  "- 127.0.0.1:${GONGZHI_PORT:-8080}:8080",
+			new:  "- 8080:8080",
+			want: "published beyond loopback",
+		},
+		"database port": {
+			old:  "command: [postgres,",
+			new:  "ports: [127.0.0.1:5432:5432]\n    command: [postgres,",
+			want: "publishes port",
+		},
+		"password file": {
+			old:  "POSTGRES_PASSWORD_FILE: /run/secrets/postgres_password",
+			new:  "POSTGRES_PASSWORD: example",
+			want: "given as text",
+		},
+		"password in url": {
+			old:  "GONGZHI_TEMPORAL_ADDRESS: temporal:7233",
+			new:  "GONGZHI_TEMPORAL_ADDRESS: http://a:b@temporal",
+			want: "holds a password",
+		},
+		"unknown setting": {old: "GONGZHI_LISTEN:", new: "GONGZHI_LISTENS:", want: "no program reads GONGZHI_LISTENS"},
+		"secret withheld": {old: "secrets: [gongzhi_database_url]", new: "secrets: []", want: "not granted"},
+		"endless": {
+			old:  "temporal-namespace: { condition: service_completed_successfully }",
+			new:  "temporal-ui: { condition: service_completed_successfully }",
+			want: "never ends",
+		},
+		"without health": {
+			old:  "temporal-namespace: { condition: service_completed_successfully }",
+			new:  "temporal-ui: { condition: service_healthy }",
+			want: "has no check",
+		},
+		"impatient": {
+			old:  "postgres: { condition: service_healthy }",
+			new:  "postgres: { condition: service_started }",
+			want: "does not wait until postgres is ready",
+		},
 		"floating version": {old: "temporalio/ui:2.54.1", new: "temporalio/ui:latest", want: "not pinned"},
-		"two builds":       {old: "command: [gongzhi-worker]", new: "build: *build\n    command: [gongzhi-worker]", want: "built more than once"},
-		"pulled":           {old: "pull_policy: never", new: "pull_policy: missing", want: "asks a registry"},
-		"secret in a file": {old: "environment: POSTGRES_PASSWORD\n", new: "file: ./password\n", want: "must come from the environment"},
-		"measures":         {old: "front]\n    healthcheck", new: "front]\n    ports: [127.0.0.1:9464:9464]\n    healthcheck", want: "publishes port"},
-		"unnamed config":   {old: "DYNAMIC_CONFIG_FILE_PATH: /deploy/dynamicconfig.yaml", new: "DYNAMIC_CONFIG_FILE_PATH: /deploy/dynamic.yaml", want: "does not start"},
-		"unmounted config": {old: "- ./deploy/temporal:/deploy:ro\n    networks: [data, engine]", new: "- ./deploy/postgres:/deploy:ro\n    networks: [data, engine]", want: "does not start"},
-		"default port":     {old: `SQL_PORT: "5432"`, new: "", want: "does not dial PostgreSQL's port"},
-		"default log":      {old: "logging: *logging", new: "", want: "log has no limit"},
-		"endless log":      {old: "max-size: 100m,", new: "", want: "log has no limit"},
-		"privileged":       {old: "command: [gongzhi-worker]", new: "privileged: true\n    command: [gongzhi-worker]", want: "escapes"},
+		"two builds": {
+			old:  "command: [gongzhi-worker]",
+			new:  "build: *build\n    command: [gongzhi-worker]",
+			want: "built more than once",
+		},
+		"pulled": {old: "pull_policy: never", new: "pull_policy: missing", want: "asks a registry"},
+		"secret in a file": {
+			old:  "environment: POSTGRES_PASSWORD\n",
+			new:  "file: ./password\n",
+			want: "must come from the environment",
+		},
+		"measures": {
+			old:  "front]\n    healthcheck",
+			new:  "front]\n    ports: [127.0.0.1:9464:9464]\n    healthcheck",
+			want: "publishes port",
+		},
+		"unnamed config": {
+			old:  "DYNAMIC_CONFIG_FILE_PATH: /deploy/dynamicconfig.yaml",
+			new:  "DYNAMIC_CONFIG_FILE_PATH: /deploy/dynamic.yaml",
+			want: "does not start",
+		},
+		"unmounted config": {
+			old:  "- ./deploy/temporal:/deploy:ro\n    networks: [data, engine]",
+			new:  "- ./deploy/postgres:/deploy:ro\n    networks: [data, engine]",
+			want: "does not start",
+		},
+		"default port": {old: `SQL_PORT: "5432"`, new: "", want: "does not dial PostgreSQL's port"},
+		"default log":  {old: "logging: *logging", new: "", want: "log has no limit"},
+		"endless log":  {old: "max-size: 100m,", new: "", want: "log has no limit"},
+		"privileged": {
+			old:  "command: [gongzhi-worker]",
+			new:  "privileged: true\n    command: [gongzhi-worker]",
+			want: "escapes",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -302,7 +368,8 @@ func TestSecretsAreWrittenOnce(t *testing.T) {
 func TestSecretsScriptOpensTheMountedFolders(t *testing.T) {
 	t.Parallel()
 	checkout := t.TempDir()
-	out, err := exec.Command("sh", "-ec", `umask 077; cp -R . "$0/deploy"; "$0/deploy/new-secrets"`, checkout).CombinedOutput()
+	out, err := exec.Command("sh", "-ec", `umask 077; cp -R . "$0/deploy"; "$0/deploy/new-secrets"`, checkout).
+		CombinedOutput()
 	require.NoError(t, err, "%s", out)
 	overrides, err := filepath.Glob("compose.*.yml")
 	require.NoError(t, err)
@@ -315,7 +382,8 @@ func TestSecretsScriptOpensTheMountedFolders(t *testing.T) {
 		}
 	}
 	require.NotEmpty(t, folders)
-	closed, err := exec.Command("find", append(folders, "!", "-perm", "-o=r", "-o", "-perm", "-u=x", "!", "-perm", "-o=x")...).Output()
+	closed, err := exec.Command("find",
+		append(folders, "!", "-perm", "-o=r", "-o", "-perm", "-u=x", "!", "-perm", "-o=x")...).Output()
 	require.NoError(t, err)
 	require.Empty(t, string(closed))
 }

@@ -46,7 +46,8 @@ func instructions(t *testing.T) []instruction {
 // files maps the absolute paths in a build context or a stage to the files on this machine.
 type files map[string]string
 
-// buildContext returns the files of the checkout that Dockerfile.dockerignore lets through. The last matching pattern decides.
+// buildContext returns the files of the checkout that Dockerfile.dockerignore lets through. The last
+// matching pattern decides.
 func buildContext(t *testing.T) files {
 	t.Helper()
 	text, err := os.ReadFile("Dockerfile.dockerignore")
@@ -188,7 +189,8 @@ func TestTheConsoleStageHasWhatItImportsFromOutsideWeb(t *testing.T) {
 	require.NotZero(t, checked, "the console imports the handbook")
 }
 
-// A build argument reaches only the later lines of the stage that declares it, and a FROM only if it is declared before all stages.
+// A build argument reaches only the later lines of the stage that declares it, and a FROM only if it is declared
+// before all stages.
 func TestEveryDownloadOfTheBuildCanUseAMirror(t *testing.T) {
 	t.Parallel()
 	declared := map[string][]string{}

@@ -12,9 +12,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestDrillDockerfile runs the Dockerfile without a container. Each stage is an empty folder that gets exactly the files of its COPY
-// lines, and this machine's Node and Go stand in for the base images. The two last stages only get their files: their commands create
-// an account and its folders, which would change this machine.
+// TestDrillDockerfile runs the Dockerfile without a container. Each stage is an empty folder that gets exactly the
+// files of its COPY lines, and this machine's Node and Go stand in for the base images. The two last stages only get
+// their files: their commands create an account and its folders, which would change this machine.
 func TestDrillDockerfile(t *testing.T) {
 	const version = "1.2-drill"
 	checkout := buildContext(t)
@@ -53,8 +53,13 @@ func TestDrillDockerfile(t *testing.T) {
 		}
 	}
 	require.FileExists(t, filepath.Join(roots["build"], "src/web/dist/index.html"))
-	for _, program := range [][2]string{{"final", "gongzhi-server"}, {"final", "gongzhi-worker"}, {"backup", "gongzhi-server"}} {
-		out, err := exec.CommandContext(t.Context(), filepath.Join(roots[program[0]], "usr/local/bin", program[1]), "version").CombinedOutput()
+	for _, program := range [][2]string{
+		{"final", "gongzhi-server"},
+		{"final", "gongzhi-worker"},
+		{"backup", "gongzhi-server"},
+	} {
+		out, err := exec.CommandContext(t.Context(),
+			filepath.Join(roots[program[0]], "usr/local/bin", program[1]), "version").CombinedOutput()
 		require.NoError(t, err, "%s", out)
 		require.Contains(t, string(out), version)
 	}

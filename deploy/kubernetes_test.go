@@ -83,7 +83,8 @@ func TestManifestsAgreeWithCompose(t *testing.T) {
 	for name, kind := range map[string]string{"server": "Deployment", "worker": "Deployment", "migrate": "Job"} {
 		pod, service := at(all[kind+"/gongzhi-"+name], "spec.template"), services[name]
 		container := at(pod, "spec.containers")
-		require.Equal(t, fmt.Sprint(service.Image, service.Command), fmt.Sprint(at(container, "image"), at(container, "command")))
+		require.Equal(t, fmt.Sprint(service.Image, service.Command),
+			fmt.Sprint(at(container, "image"), at(container, "command")))
 		for key, value := range service.Environment {
 			if deref(value) != "" && key != "GONGZHI_PLAIN_HTTP" && key != "SSL_CERT_DIR" { // both concern only Compose
 				require.Equal(t, *value, at(env, key), key)
@@ -94,11 +95,17 @@ func TestManifestsAgreeWithCompose(t *testing.T) {
 			continue
 		}
 		require.Equal(t, at(container, "ports.name"), at(container, "readinessProbe.httpGet.port"))
-		require.Regexp(t, fmt.Sprint("/", at(container, "ports.containerPort"), " .*GET ", at(container, "readinessProbe.httpGet.path")), service.HealthCheck.Test)
-		require.Equal(t, "/healthz", at(container, "livenessProbe.httpGet.path"), "a database that is away restarts nobody")
+		require.Regexp(t,
+			fmt.Sprint("/", at(container, "ports.containerPort"), " .*GET ",
+				at(container, "readinessProbe.httpGet.path")),
+			service.HealthCheck.Test,
+		)
+		require.Equal(t, "/healthz", at(container, "livenessProbe.httpGet.path"),
+			"a database that is away restarts nobody")
 		for _, of := range []string{kind, "PodDisruptionBudget"} {
 			require.Equal(t, at(pod, "metadata.labels"), at(all[of+"/gongzhi-"+name], "spec.selector.matchLabels"))
 		}
 	}
-	require.Equal(t, at(all["Deployment/gongzhi-server"], "spec.template.metadata.labels"), at(all["Service/gongzhi"], "spec.selector"))
+	require.Equal(t, at(all["Deployment/gongzhi-server"], "spec.template.metadata.labels"),
+		at(all["Service/gongzhi"], "spec.selector"))
 }

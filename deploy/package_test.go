@@ -12,7 +12,8 @@ import (
 	"gongzhi/test/need"
 )
 
-// TestPackages: whatever a unit names is where its package puts it. Small files stand for the programs; make try-package runs the real ones.
+// TestPackages: whatever a unit names is where its package puts it. Small files stand for the programs; make
+// try-package runs the real ones.
 func TestPackages(t *testing.T) {
 	t.Parallel()
 	need.Program(t, "dpkg-deb", "apt-get install dpkg")

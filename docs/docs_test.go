@@ -1,5 +1,5 @@
-// Package docs_test checks the docs against the source: what they name must exist, what they quote must match, and the README's Go program
-// must run.
+// Package docs_test checks the docs against the source: what they name must exist, what they quote must match, and the
+// README's Go program must run.
 package docs_test
 
 import (
@@ -16,7 +16,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// project is what the docs may name: files and folders by their path from the root, with the text of sources, and the routes of the API.
+// project is what the docs may name: files and folders by their path from the root, with the text of sources, and the
+// routes of the API.
 type project struct {
 	files  map[string]string
 	names  map[string]bool // from goNames; set by the tests that check pages
@@ -33,7 +34,10 @@ func read(t *testing.T) project {
 			return fs.SkipDir
 		}
 		p.files[name] = ""
-		if err == nil && !d.IsDir() && slices.Contains([]string{"", ".go", ".md", ".yml", ".yaml", ".json", ".ts", ".tsx", ".html", ".mk"}, path.Ext(name)) {
+		if err == nil && !d.IsDir() &&
+			slices.Contains([]string{
+				"", ".go", ".md", ".yml", ".yaml", ".json", ".ts", ".tsx", ".html", ".mk",
+			}, path.Ext(name)) {
 			var text []byte
 			text, err = fs.ReadFile(root, name)
 			p.files[name] = string(text)
@@ -115,9 +119,10 @@ func (p project) leads(page, to string) bool {
 		file = path.Base(page)
 	}
 	text, there := p.files[path.Join(path.Dir(page), file)]
-	return there && (anchor == "" || slices.ContainsFunc(heading.FindAllStringSubmatch(text, -1), func(m []string) bool {
-		return strings.ReplaceAll(mark.ReplaceAllString(strings.ToLower(m[1]), ""), " ", "-") == anchor
-	}))
+	return there &&
+		(anchor == "" || slices.ContainsFunc(heading.FindAllStringSubmatch(text, -1), func(m []string) bool {
+			return strings.ReplaceAll(mark.ReplaceAllString(strings.ToLower(m[1]), ""), " ", "-") == anchor
+		}))
 }
 
 var (
@@ -174,16 +179,21 @@ var setting = regexp.MustCompile(`GONGZHI_[A-Z_]*[A-Z]`)
 
 // sets tells whether the programs, or Compose, know the settings of a line. Each may also be given as NAME_FILE.
 func (p project) sets(line string) bool {
-	known := setting.FindAllString(p.files["app/installation/config/config.go"]+p.files["cmd/internal/program/settings.go"]+p.files["docker-compose.yml"]+
-		p.files["cmd/internal/caseclient/client.go"], -1)
+	known := setting.FindAllString(
+		p.files["app/installation/config/config.go"]+p.files["cmd/internal/program/settings.go"]+
+			p.files["docker-compose.yml"]+p.files["cmd/internal/caseclient/client.go"],
+		-1,
+	)
 	return !slices.ContainsFunc(setting.FindAllString(line, -1), func(s string) bool {
 		return !slices.Contains(known, s) && !slices.Contains(known, strings.TrimSuffix(s, "_FILE"))
 	})
 }
 
 var (
-	running = regexp.MustCompile(`(?:^|=|&& |-- |exec (?:-T )?server )(?:[\w./]*/)?(?:gongzhi|gongzhi-server)((?: [^\s<|&]+)+)`)
-	lower   = regexp.MustCompile(`^[a-z]+(-[a-z]+)*$`)
+	running = regexp.MustCompile(
+		`(?:^|=|&& |-- |exec (?:-T )?server )(?:[\w./]*/)?(?:gongzhi|gongzhi-server)((?: [^\s<|&]+)+)`,
+	)
+	lower = regexp.MustCompile(`^[a-z]+(-[a-z]+)*$`)
 )
 
 var (
@@ -191,8 +201,8 @@ var (
 	callsFlags   = regexp.MustCompile(`\.add\w+Flags\(`)
 )
 
-// runs tells whether our programs have the commands of a line, and the last of them its flags. A command and its flags are made in one
-// function; flags that several commands share, in one called add…Flags.
+// runs tells whether our programs have the commands of a line, and the last of them its flags. A command and its flags
+// are made in one function; flags that several commands share, in one called add…Flags.
 func (p project) runs(line string) bool {
 	m := running.FindStringSubmatch(line)
 	if m == nil {
@@ -201,7 +211,9 @@ func (p project) runs(line string) bool {
 	makers := strings.Split(p.sources("cmd/"), "\nfunc ")
 	of := func(commands ...string) []string {
 		return slices.DeleteFunc(slices.Clone(makers), func(f string) bool {
-			return slices.ContainsFunc(commands, func(c string) bool { return !regexp.MustCompile(`Use: +"` + c + `\b`).MatchString(f) })
+			return slices.ContainsFunc(commands, func(c string) bool {
+				return !regexp.MustCompile(`Use: +"` + c + `\b`).MatchString(f)
+			})
 		})
 	}
 	last, above := []string{""}, ""
@@ -220,7 +232,9 @@ func (p project) runs(line string) bool {
 			return false
 		}
 	}
-	shared := strings.Join(slices.DeleteFunc(slices.Clone(makers), func(f string) bool { return !definesFlags.MatchString(f) }), "")
+	shared := strings.Join(slices.DeleteFunc(slices.Clone(makers), func(f string) bool {
+		return !definesFlags.MatchString(f)
+	}), "")
 	return slices.ContainsFunc(last, func(f string) bool {
 		if callsFlags.MatchString(f) {
 			f += shared
@@ -266,7 +280,9 @@ func (p project) serves(line string) bool {
 	return !slices.ContainsFunc(calls, func(call []string) bool {
 		given := strings.Split(call[1]+" "+bare(call[2]), "/")
 		return !slices.ContainsFunc(p.routes, func(route string) bool {
-			return slices.EqualFunc(strings.Split(route, "/"), given, func(a, b string) bool { return a == b || a == "{}" })
+			return slices.EqualFunc(strings.Split(route, "/"), given, func(a, b string) bool {
+				return a == b || a == "{}"
+			})
 		})
 	})
 }
@@ -343,7 +359,8 @@ func TestFalseNamesAreFound(t *testing.T) {
 func TestEverySettingIsInTheHandbook(t *testing.T) {
 	t.Parallel()
 	p := read(t)
-	settings := regexp.MustCompile(`\{"(GONGZHI_[A-Z_]+)"`).FindAllStringSubmatch(p.files["app/installation/config/config.go"], -1)
+	settings := regexp.MustCompile(`\{"(GONGZHI_[A-Z_]+)"`).
+		FindAllStringSubmatch(p.files["app/installation/config/config.go"], -1)
 	require.NotEmpty(t, settings)
 	for _, s := range settings {
 		require.Contains(t, p.files["docs/handbook/settings.md"], "`"+s[1]+"`")
@@ -371,7 +388,8 @@ var (
 	space = regexp.MustCompile(`\s+`)
 )
 
-// TestTheHandbookNamesWhatIsOnTheScreen looks for every 「label」 of the handbook in what people see; … stands for what differs.
+// TestTheHandbookNamesWhatIsOnTheScreen looks for every 「label」 of the handbook in what people see; … stands
+// for what differs.
 func TestTheHandbookNamesWhatIsOnTheScreen(t *testing.T) {
 	t.Parallel()
 	p := read(t)

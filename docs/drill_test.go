@@ -20,8 +20,8 @@ const copyCheckout = `git -c safe.directory='*' ls-files -z | xargs -0 cp -P -p 
 cp -al web/node_modules "$1/web" 2>/dev/null || cp -a web/node_modules "$1/web"
 rm -rf "$1/web/node_modules/.cache"`
 
-// TestDrillWorkedChanges makes each change of first-changes.md in a copy of its own, and runs the page's commands there.
-// With -trimpath, which the Makefile sets, the copies share the build cache.
+// TestDrillWorkedChanges makes each change of first-changes.md in a copy of its own, and runs the page's commands
+// there. With -trimpath, which the Makefile sets, the copies share the build cache.
 func TestDrillWorkedChanges(t *testing.T) {
 	for _, c := range readWorkedChanges(t) {
 		t.Run(c.title, func(t *testing.T) {

@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// goNames indexes the declarations of all Go files in each form that a page may use: Name, pkg.Name, Type.Member and pkg.Type.Member.
-// A package is indexed as "pkg.".
+// goNames indexes the declarations of all Go files in each form that a page may use: Name, pkg.Name, Type.Member and
+// pkg.Type.Member. A package is indexed as "pkg.".
 func goNames(t *testing.T, files map[string]string) map[string]bool {
 	t.Helper()
 	names := map[string]bool{}
@@ -101,8 +101,8 @@ func (p project) declares(word string) bool {
 
 var excerpt = regexp.MustCompile("(?ms)^```(?:go|tsx?)\n// (\\S+)\n(.*?)^```$")
 
-// misquoted lists the code blocks that start with a file's path in a comment and are not a passage of that file. White space may differ,
-// and a line "// ..." stands for omitted lines.
+// misquoted lists the code blocks that start with a file's path in a comment and are not a passage of that file. White
+// space may differ, and a line "// ..." stands for omitted lines.
 func (p project) misquoted(text string) (wrong []string) {
 	for _, m := range excerpt.FindAllStringSubmatch(text, -1) {
 		rest := space.ReplaceAllString(p.files[m[1]], "")

@@ -18,8 +18,8 @@ import (
 
 var outsideModule = regexp.MustCompile("(?s)```go\n(package main\n.*?)```\n\n```sh\n(.*?)```")
 
-// TestOutsideModule follows the README: it runs the program with the commands given there, beside a checkout and without network. The
-// comment after the last command is the expected output.
+// TestOutsideModule follows the README: it runs the program with the commands given there, beside a checkout and
+// without network. The comment after the last command is the expected output.
 func TestOutsideModule(t *testing.T) {
 	t.Parallel()
 	readme, err := os.ReadFile("../README.md")

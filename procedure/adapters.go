@@ -7,7 +7,9 @@ import (
 )
 
 // CheckParsed returns an Intake.Check that decodes the form with parse, and passes it to check.
-func CheckParsed[F any](parse func([]byte) (F, error), check func(context.Context, F, Filer, time.Time) (Check, error)) CheckFunc {
+func CheckParsed[F any](
+	parse func([]byte) (F, error), check func(context.Context, F, Filer, time.Time) (Check, error),
+) CheckFunc {
 	return func(ctx context.Context, raw []byte, who Filer, now time.Time) (Check, error) {
 		form, err := parse(raw)
 		if err != nil {
@@ -18,7 +20,9 @@ func CheckParsed[F any](parse func([]byte) (F, error), check func(context.Contex
 }
 
 // FileParsed returns an Intake.File that decodes the form with parse, and passes it to file.
-func FileParsed[F any](parse func([]byte) (F, error), file func(context.Context, F, Filer, time.Time) (Filing, string, error)) FileFunc {
+func FileParsed[F any](
+	parse func([]byte) (F, error), file func(context.Context, F, Filer, time.Time) (Filing, string, error),
+) FileFunc {
 	return func(ctx context.Context, raw []byte, who Filer, now time.Time) (Filing, string, error) {
 		form, err := parse(raw)
 		if err != nil {

@@ -15,8 +15,8 @@ type Addressee struct {
 	Least  int     `json:"least,omitempty" doc:"the fewest people who may be chosen"`
 }
 
-// CheckAssignee returns nil if the case may be assigned to h, whose unit is at level, and the refusal otherwise. h needs a.Role and one of
-// a.Levels, if there are any, and must be a named person if a.People is set.
+// CheckAssignee returns nil if the case may be assigned to h, whose unit is at level, and the refusal otherwise. h
+// needs a.Role and one of a.Levels, if there are any, and must be a named person if a.People is set.
 func (a Addressee) CheckAssignee(h *Holder, level Level) *Error {
 	switch {
 	case h == nil && a.People > 0:
@@ -29,7 +29,8 @@ func (a Addressee) CheckAssignee(h *Holder, level Level) *Error {
 		return Errorf(Invalid, "target.post", "只能交给%s，%s不是。", a.Role.Title(), h.Title())
 	case len(a.Levels) > 0 && !slices.Contains(a.Levels, level):
 		titles := slicex.Map(a.Levels, Level.Title)
-		return Errorf(Invalid, "target.level", "只能交给%s，%s是%s。", strings.Join(titles, "、"), h.UnitName, level.Title())
+		return Errorf(Invalid, "target.level", "只能交给%s，%s是%s。",
+			strings.Join(titles, "、"), h.UnitName, level.Title())
 	}
 	return nil
 }

@@ -9,7 +9,8 @@ import (
 	"gongzhi/rules"
 )
 
-// AdmittedCommunities returns the codes of the communities that an admission's form names. Its list item binds only these.
+// AdmittedCommunities returns the codes of the communities that an admission's form names. Its list item
+// binds only these.
 func AdmittedCommunities(form []byte) []string {
 	var f struct{ Communities []string }
 	_ = json.Unmarshal(form, &f) // a form of another shape names none
@@ -22,10 +23,12 @@ type Admissions interface {
 	Merges
 }
 
-// UnboundCommunities finds the admitted list items that text matches on a day. It returns, by item number, those of the given
-// communities for which the item was not admitted. An item that was admitted for all of them is absent. An admission for a
-// merged community applies to its successor.
-func (l List) UnboundCommunities(ctx context.Context, r Admissions, day calendar.Date, text string, communities []string) (map[string][]string, error) {
+// UnboundCommunities finds the admitted list items that text matches on a day. It returns, by item number, those of the
+// given communities for which the item was not admitted. An item that was admitted for all of them is absent. An
+// admission for a merged community applies to its successor.
+func (l List) UnboundCommunities(
+	ctx context.Context, r Admissions, day calendar.Date, text string, communities []string,
+) (map[string][]string, error) {
 	uncovered := map[string][]string{}
 	for _, hit := range rules.Match(l.ItemsOn(day), text) {
 		item := l.Items[slices.IndexFunc(l.Items, func(it ListItem) bool { return it.No == hit.Item.No })]
@@ -43,7 +46,9 @@ func (l List) UnboundCommunities(ctx context.Context, r Admissions, day calendar
 		if err != nil {
 			return nil, err
 		}
-		others := slices.DeleteFunc(slices.Clone(communities), func(code string) bool { return slices.Contains(bound, code) })
+		others := slices.DeleteFunc(slices.Clone(communities), func(code string) bool {
+			return slices.Contains(bound, code)
+		})
 		if len(bound) > 0 && len(others) > 0 {
 			uncovered[item.No] = others
 		}

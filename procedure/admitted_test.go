@@ -20,7 +20,10 @@ import (
 type admitted struct{ procedure.Reads }
 
 func (admitted) CurrentList(stdcontext.Context, string) (procedure.List, error) {
-	return procedure.List{Brought: true, Items: []procedure.ListItem{{No: "2026.2-1", Title: sample().Title, Kind: "assist", Case: "XW-ZR-2026-001"}}}, nil
+	return procedure.List{
+		Brought: true,
+		Items:   []procedure.ListItem{{No: "2026.2-1", Title: sample().Title, Kind: "assist", Case: "XW-ZR-2026-001"}},
+	}, nil
 }
 
 func (admitted) Filed(stdcontext.Context, string) (*procedure.Filed, error) {
@@ -50,16 +53,23 @@ func TestAnAdmittedItemBindsItsOwnCommunitiesOnly(t *testing.T) {
 		who := procedure.Filer{Actor: procedure.Actor{Unit: community}}
 		check, err := refusal.Intake(admitted{}).Check(t.Context(), form, who, c.Today.Start())
 		require.NoError(t, err)
-		require.Equal(t, []bool{bound, !bound}, []bool{has(check.Findings, "refusal.listed"), has(check.Findings, "refusal.other_communities")}, community)
+		require.Equal(t, []bool{bound, !bound}, []bool{
+			has(check.Findings, "refusal.listed"),
+			has(check.Findings, "refusal.other_communities"),
+		}, community)
 		filing, _, err := refusal.Intake(admitted{}).File(t.Context(), form, who, c.Today.Start())
 		require.NoError(t, err)
 		require.Equal(t, !bound, strings.Contains(string(filing.Facts), "对本社区未经准入"), community)
 
 		c.Items = list.ItemsOn(c.Today)
-		c.Uncovered, err = list.UnboundCommunities(t.Context(), admitted{}, c.Today, sample().Text(), []string{community})
+		c.Uncovered, err = list.UnboundCommunities(t.Context(), admitted{}, c.Today, sample().Text(),
+			[]string{community})
 		require.NoError(t, err)
 		found := admission.Check(sample(), c)
-		require.Equal(t, []bool{bound, !bound}, []bool{has(found, "admission.on_list"), has(found, "admission.other_communities")}, community)
+		require.Equal(t, []bool{bound, !bound}, []bool{
+			has(found, "admission.on_list"),
+			has(found, "admission.other_communities"),
+		}, community)
 	}
 }
 
@@ -67,19 +77,28 @@ func TestAnAdmittedItemBindsOnItsOwnDaysOnly(t *testing.T) {
 	t.Parallel()
 	c, f := context(), sample()
 	with := func(start, end string) []rules.Item {
-		return procedure.List{Items: []procedure.ListItem{{No: "2026.2-1", Title: f.Title, Kind: "assist", Start: start, ValidUntil: end}}}.ItemsOn(c.Today)
+		return procedure.List{
+			Items: []procedure.ListItem{
+				{No: "2026.2-1", Title: f.Title, Kind: "assist", Start: start, ValidUntil: end},
+			},
+		}.ItemsOn(c.Today)
 	}
-	for days, want := range map[[2]string]string{{"2026-10-26", "2026-12-20"}: "无须申请准入", {"2026-10-26", "2026-12-19"}: "此后的工作须申请准入",
-		{"2026-10-27", ""}: "此前的工作须申请准入"} {
+	for days, want := range map[[2]string]string{
+		{"2026-10-26", "2026-12-20"}: "无须申请准入",
+		{"2026-10-26", "2026-12-19"}: "此后的工作须申请准入",
+		{"2026-10-27", ""}:           "此前的工作须申请准入",
+	} {
 		c.Items = with(days[0], days[1])
 		require.Contains(t, fmt.Sprint(admission.Check(f, c)), want, days)
 	}
 
 	form := refusal.Form{Matter: f.Title, Department: "XW-TJJ", Reason: refusal.OffList}
-	require.Contains(t, fmt.Sprint(refusal.Check(form, c.Today, []string{"XW-TJJ"}, with(c.Today.String(), ""))), "refusal.listed")
+	require.Contains(t, fmt.Sprint(refusal.Check(form, c.Today, []string{"XW-TJJ"}, with(c.Today.String(), ""))),
+		"refusal.listed")
 	later := with(c.Today.AddDays(1).String(), "")
 	found := refusal.Check(form, c.Today, []string{"XW-TJJ"}, later)
 	require.Len(t, found, 1)
 	require.Equal(t, "refusal.not_begun", found[0].Code)
-	require.Contains(t, refusal.Receipt(form.Normalized(later, c.Today), later, "槐荫社区", "区统计局", c.Today), c.Today.AddDays(1).Long()+"起才开始")
+	require.Contains(t, refusal.Receipt(form.Normalized(later, c.Today), later, "槐荫社区", "区统计局", c.Today),
+		c.Today.AddDays(1).Long()+"起才开始")
 }

@@ -6,8 +6,9 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// Amendment says when a stage that changes an established fact (变更) can be opened, and by whom. The stage's Writes and Asks are
-// the fields that it changes. Such a stage has EditsForm, Optional and Binding set, and offers AmendmentOptions.
+// Amendment says when a stage that changes an established fact (变更) can be opened, and by whom. The stage's Writes
+// and Asks are the fields that it changes. Such a stage has EditsForm, Optional and Binding set, and offers
+// AmendmentOptions.
 type Amendment struct {
 	// During names the stages and the waits (Waiting.What) of which one must be open. List them in their order: the
 	// last stage of an amendment that moves the form's day is the one that waits for that day.
@@ -20,19 +21,21 @@ type Amendment struct {
 	Unless []string
 	// Closed is the error message at any other time. It names what to do instead.
 	Closed string
-	// Figure names the figure of the rule pack whose value picks the decider among Deciders. Without one, and in a case that was filed
-	// before the pack had it, the stage's Seat decides.
+	// Figure names the figure of the rule pack whose value picks the decider among Deciders. Without one, and in a case
+	// that was filed before the pack had it, the stage's Seat decides.
 	Figure   string
 	Deciders map[int64]Seat
 	// Also are further seats that may make it, each with another role.
 	Also []Seat
 	// ByAgent lets a PurchaseAgent open the amendment too, while the agent holds a task of a stage in During.
 	ByAgent bool
-	// Replaced: a correction (更正) does the same. The console does not offer the amendment, and the API still takes it.
+	// Replaced: a correction (更正) does the same. The console does not offer the amendment, and the
+	// API still takes it.
 	Replaced bool
 }
 
-// AmendmentOptions returns an amendment's two answers: make the change with a reason (its button says label), or abandon it.
+// AmendmentOptions returns an amendment's two answers: make the change with a reason (its button says
+// label), or abandon it.
 func AmendmentOptions(label string) []Option {
 	return []Option{
 		{Answer: Submit, Label: label, Said: "已变更", Effect: Forward, Opinion: true, After: "变更立即生效，记入经过"},
@@ -46,12 +49,14 @@ type Amending struct {
 	Title string `json:"title"`
 }
 
-// Amendments returns the procedure's amendment stages (变更), which are opened on demand and not in the order of stages.
+// Amendments returns the procedure's amendment stages (变更), which are opened on demand and not in
+// the order of stages.
 func (p Procedure) Amendments() []Stage {
 	return slices.DeleteFunc(slices.Clone(p.Stages), func(s Stage) bool { return s.Amends == nil })
 }
 
-// Decider returns the seat that decides the amendment s in a case with these figures of the rule pack. s.Amends must be set.
+// Decider returns the seat that decides the amendment s in a case with these figures of the rule pack.
+// s.Amends must be set.
 func (s Stage) Decider(figures map[string]int64) Seat {
 	if value, pinned := figures[s.Amends.Figure]; pinned {
 		if seat, known := s.Amends.Deciders[value]; known {
@@ -61,8 +66,8 @@ func (s Stage) Decider(figures map[string]int64) Seat {
 	return s.Seat
 }
 
-// DeciderFor is Decider for a user in a role: the seat has that role if it is the stage's Fallback, or that of one of Amendment.Also.
-// A unit's head without a seat of his own gets that of an office.
+// DeciderFor is Decider for a user in a role: the seat has that role if it is the stage's Fallback, or that of one of
+// Amendment.Also. A unit's head without a seat of his own gets that of an office.
 func (s Stage) DeciderFor(figures map[string]int64, role Role) Seat {
 	if i := slices.IndexFunc(s.Amends.Also, func(seat Seat) bool { return seat.Role == role }); i >= 0 {
 		return s.Amends.Also[i]
@@ -80,10 +85,12 @@ func (s Stage) DeciderFor(figures map[string]int64, role Role) Seat {
 	return seat
 }
 
-// IsPossible reports whether the amendment can be made in a case with this state. open names the case's open stages and waits.
+// IsPossible reports whether the amendment can be made in a case with this state. open names the case's open
+// stages and waits.
 func (a Amendment) IsPossible(state CaseState, open []string) bool {
 	isOpen := func(name string) bool { return slices.Contains(open, name) }
-	during := slices.ContainsFunc(a.During, isOpen) || (state != Executing && slices.ContainsFunc(a.BeforeExecution, isOpen))
+	during := slices.ContainsFunc(a.During, isOpen) ||
+		(state != Executing && slices.ContainsFunc(a.BeforeExecution, isOpen))
 	during = during || (a.Executing && state == Executing)
 	return during && !slices.ContainsFunc(a.Unless, isOpen)
 }
@@ -112,7 +119,8 @@ func NotDecider(s Stage, seat Seat) *Error {
 	return Errorf(Forbidden, "amend.not_decider", "「%s」由本办件的%s决定。", s.Title, posts)
 }
 
-// checkAmend refuses to open an amendment that is unknown, already open, not possible now, or not for the actor to decide.
+// checkAmend refuses to open an amendment that is unknown, already open, not possible now, or not for
+// the actor to decide.
 func (d Snapshot) checkAmend(c Command) *Error {
 	s, _ := d.Procedure.Stage(c.Stage)
 	if s.Amends == nil {
@@ -130,8 +138,8 @@ func (d Snapshot) checkAmend(c Command) *Error {
 	return nil
 }
 
-// holdsSeat reports whether by has the seat's role in an allowed unit. A seat at the initiator allows only the initiator's unit, and one
-// at the district any unit. Other seats allow d.Units, or any unit if that is nil.
+// holdsSeat reports whether by has the seat's role in an allowed unit. A seat at the initiator allows only the
+// initiator's unit, and one at the district any unit. Other seats allow d.Units, or any unit if that is nil.
 func (d Snapshot) holdsSeat(by Actor, seat Seat) bool {
 	switch {
 	case seat.Where == AtFiler && d.Initiator.IsStaff():
@@ -144,20 +152,23 @@ func (d Snapshot) holdsSeat(by Actor, seat Seat) bool {
 	return d.Units == nil || seat.Where == AtDistrict || slices.Contains(d.Units, by.Unit)
 }
 
-// isDecidersAgent reports whether a.ByAgent is set and by is a purchase agent who holds an open task of a stage in a.During.
+// isDecidersAgent reports whether a.ByAgent is set and by is a purchase agent who holds an open task of a
+// stage in a.During.
 func (d Snapshot) isDecidersAgent(by Actor, a Amendment) bool {
 	return a.ByAgent && by.Role == PurchaseAgent && slices.ContainsFunc(d.Tasks, func(t TaskSnapshot) bool {
 		return t.Live && t.Added == "" && t.Holder.IsHeldBy(by) && slices.Contains(a.During, t.Stage.Name)
 	})
 }
 
-// NoSignerAfter returns the refusal to add a signer after the holder (后加签) at a stage whose answer takes effect at once.
+// NoSignerAfter returns the refusal to add a signer after the holder (后加签) at a stage whose answer
+// takes effect at once.
 func NoSignerAfter(s Stage) *Error {
-	return Errorf(Conflict, "amend.add_after", "「%s」一经提交即生效，不能后加签。需要他人把关的，请用前加签。", s.Title)
+	return Errorf(Conflict, "amend.add_after", "「%s」一经提交即生效，不能后加签。需要他人把关的，请用前加签。",
+		s.Title)
 }
 
-// checkAmendmentTask refuses two commands on an amendment's task: adding a signer after the holder (后加签), and the answer that makes the
-// change if the amendment is no longer possible. It returns nil for any other task.
+// checkAmendmentTask refuses two commands on an amendment's task: adding a signer after the holder (后加签), and the
+// answer that makes the change if the amendment is no longer possible. It returns nil for any other task.
 func (d Snapshot) checkAmendmentTask(c Command) *Error {
 	t := d.findTask(c.Task)
 	if t == nil || t.Stage.Amends == nil {

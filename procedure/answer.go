@@ -34,9 +34,23 @@ const (
 
 // answerLabels are the default labels of answers in the event log's summaries: 「同意 4，附条件同意 1」.
 var answerLabels = map[Answer]string{
-	Accept: "受理", Agree: "同意", AgreeIf: "附条件同意", Object: "不同意", Supplement: "要求补正", Refuse: "不予受理", Submit: "已提交", Abandon: "放弃",
-	Publish: "已公布", Report: "已报送", Keep: "继续执行", Satisfied: "满意", Fair: "基本满意", Dissatisfied: "不满意",
-	Known: "已阅", Return: "退回", Silent: "逾期未反馈",
+	Accept:       "受理",
+	Agree:        "同意",
+	AgreeIf:      "附条件同意",
+	Object:       "不同意",
+	Supplement:   "要求补正",
+	Refuse:       "不予受理",
+	Submit:       "已提交",
+	Abandon:      "放弃",
+	Publish:      "已公布",
+	Report:       "已报送",
+	Keep:         "继续执行",
+	Satisfied:    "满意",
+	Fair:         "基本满意",
+	Dissatisfied: "不满意",
+	Known:        "已阅",
+	Return:       "退回",
+	Silent:       "逾期未反馈",
 }
 
 // Word returns the answer's short label for summaries in the event log.

@@ -1,7 +1,7 @@
 package procedure
 
-// FilesPersonally reports whether a case that a files is his own, and not that of his post. That is so in a confined case, and in one
-// filed as Member, a role that unrelated posts of a unit share.
+// FilesPersonally reports whether a case that a files is his own, and not that of his post. That is so in a confined
+// case, and in one filed as Member, a role that unrelated posts of a unit share.
 func (a Actor) FilesPersonally(confined bool) bool {
 	return (confined || a.Role == Member) && a.IsStaff()
 }

@@ -2,9 +2,9 @@ package procedure
 
 import "context"
 
-// AsOf identifies a version of a case's form by the command that submitted it. A command's events are recorded by its sender after the
-// reply, so an activity that the command triggers would otherwise read the previous form. The command itself is stored before it is
-// sent.
+// AsOf identifies a version of a case's form by the command that submitted it. A command's events are recorded by its
+// sender after the reply, so an activity that the command triggers would otherwise read the previous form. The command
+// itself is stored before it is sent.
 //
 // The request of an activity that reads a form has an AsOf, and the activity reads within AsOf.Context.
 type AsOf struct {
@@ -22,7 +22,8 @@ func (a AsOf) Context(ctx context.Context) context.Context {
 	return context.WithValue(ctx, asOfKey{}, a)
 }
 
-// FormCommand returns the id of the command whose form AsOf.Context has selected for a case, or "" to read the recorded form.
+// FormCommand returns the id of the command whose form AsOf.Context has selected for a case, or "" to read
+// the recorded form.
 func FormCommand(ctx context.Context, number string) string {
 	if a, ok := ctx.Value(asOfKey{}).(AsOf); ok && a.Case == number {
 		return a.Command

@@ -16,9 +16,9 @@ import (
 // CodeChoice is the code of a finding about a text that is none of its field's choices.
 const CodeChoice = "form.unknown_choice"
 
-// findOutOfBounds returns the dates, amounts and choices in one field of a form that are outside the allowed values. A date has
-// the schema format "date", and an amount the widget "money". It also applies the limits of a built-in form's schema; the intake
-// of a definition applies its own. Values that the field already held are not checked again.
+// findOutOfBounds returns the dates, amounts and choices in one field of a form that are outside the allowed values. A
+// date has the schema format "date", and an amount the widget "money". It also applies the limits of a built-in form's
+// schema; the intake of a definition applies its own. Values that the field already held are not checked again.
 func (p Procedure) findOutOfBounds(schema formSchema, field string, was, sent json.RawMessage) []Finding {
 	var ui struct{ Widgets map[string]string }
 	_ = json.Unmarshal(p.UI, &ui) // an unreadable layout has no widgets
@@ -38,14 +38,16 @@ type violation struct {
 	value any // a text or a number; nil for a list
 }
 
-// findViolations returns the parts of a value that break the bounds of its field f, recursively. path is the value's path in the
-// form (parts.0.day), and name its key in the layout's widgets (parts.day).
+// findViolations returns the parts of a value that break the bounds of its field f, recursively. path is the value's
+// path in the form (parts.0.day), and name its key in the layout's widgets (parts.day).
 func findViolations(f formField, widgets map[string]string, path, name string, value any) (found []violation) {
 	refuse := func(code string, why error) {
 		if why == nil || len(found) > 0 { // report only the first error of a value
 			return
 		}
-		v := violation{Finding: Finding{Level: Block, Code: code, Field: path, Message: fmt.Sprintf("「%s」：%s。", f.Title, why)}}
+		v := violation{
+			Finding: Finding{Level: Block, Code: code, Field: path, Message: fmt.Sprintf("「%s」：%s。", f.Title, why)},
+		}
 		if _, list := value.([]any); !list {
 			v.value = value
 		}
@@ -54,7 +56,8 @@ func findViolations(f formField, widgets map[string]string, path, name string, v
 	switch v := value.(type) {
 	case map[string]any:
 		for _, inner := range slices.Sorted(maps.Keys(v)) {
-			found = append(found, findViolations(f.Properties[inner], widgets, path+"."+inner, name+"."+inner, v[inner])...)
+			found = append(found,
+				findViolations(f.Properties[inner], widgets, path+"."+inner, name+"."+inner, v[inner])...)
 		}
 	case []any:
 		refuse(CodeLimit, f.checkItems(v))

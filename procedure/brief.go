@@ -9,8 +9,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Brief is what the holder of a task needs for the decision: the result so far, findings, and the fields that the step is about. The
-// console, the task page and the approval form (审批表) all render it.
+// Brief is what the holder of a task needs for the decision: the result so far, findings, and the fields that the step
+// is about. The console, the task page and the approval form (审批表) all render it.
 type Brief struct {
 	Headline string       `json:"headline,omitempty" doc:"the result in one line: 选举有效，5 个名额已选满"`
 	Note     string       `json:"note,omitempty" doc:"one line below the headline"`
@@ -61,8 +61,8 @@ type Briefing struct {
 	Number string
 	// Stage is the stage of the task. It is empty for the approval form, which shows the result of the whole case.
 	Stage string
-	// Form is the form in force, without the fields that the reader may not read. Events are complete, so a brief must not quote a
-	// private field from them.
+	// Form is the form in force, without the fields that the reader may not read. Events are complete, so a brief must
+	// not quote a private field from them.
 	Form   json.RawMessage
 	Events []Event
 }
@@ -103,7 +103,8 @@ func NewTestTable() BriefTable {
 	return BriefTable{Columns: []BriefColumn{{Title: "计得", Main: true}, {Title: "须达到"}, {Title: "结论"}}}
 }
 
-// AddTest appends a row to a table from NewTestTable: a fraction in words, the least that meets the threshold, and whether it is met.
+// AddTest appends a row to a table from NewTestTable: a fraction in words, the least that meets the threshold, and
+// whether it is met.
 func (t *BriefTable) AddTest(bar BriefBar, fraction, least string) {
 	verdict := "未达到"
 	if bar.Value >= bar.Need {
@@ -130,7 +131,8 @@ func MeetingBrief(m rules.Meeting, held calendar.Date) (b Brief) {
 	table := NewTestTable()
 	add := func(what string, part, whole int64, ratio rules.Ratio) {
 		bar := BriefBar{Value: part, Need: ratio.Least(whole), Total: whole}
-		table.AddTest(bar, fmt.Sprintf("%s %s/%s 人", what, rules.Thousands(part), rules.Thousands(whole)), rules.Thousands(bar.Need)+" 人")
+		table.AddTest(bar, fmt.Sprintf("%s %s/%s 人", what, rules.Thousands(part), rules.Thousands(whole)),
+			rules.Thousands(bar.Need)+" 人")
 	}
 	add("到会", m.Present, m.Eligible, m.Quorum())
 	add("同意", m.Yes, m.Present, rules.MoreThanHalf)

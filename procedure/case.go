@@ -9,7 +9,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Filing is a case workflow's input: ids and the few facts that it decides on. Texts, forms and files stay in the database.
+// Filing is a case workflow's input: ids and the few facts that it decides on. Texts, forms and files
+// stay in the database.
 type Filing struct {
 	Case       string           `json:"case"` // the number: XW-ZR-2026-014
 	Kind       Kind             `json:"kind"`
@@ -20,26 +21,27 @@ type Filing struct {
 	PackDigest string           `json:"pack_digest"`
 	Figures    map[string]int64 `json:"figures"`           // pinned: a change of law never changes a running case
 	Sources    rules.Sources    `json:"sources,omitempty"` // pinned too: the provincial and district rules among them
-	Facts      json.RawMessage  `json:"facts"`             // what the workflow needs of the form, in a type of the procedure
-	Clock      Clock            `json:"clock"`
-	Command    string           `json:"command"`          // id of the command that started it
-	Parent     *Parent          `json:"parent,omitempty"` // the case that opened it
-	Resume     *Resume          `json:"resume,omitempty"`
+	// what the workflow needs of the form, in a type of the procedure
+	Facts   json.RawMessage `json:"facts"`
+	Clock   Clock           `json:"clock"`
+	Command string          `json:"command"`          // id of the command that started it
+	Parent  *Parent         `json:"parent,omitempty"` // the case that opened it
+	Resume  *Resume         `json:"resume,omitempty"`
 	// Follows is the earlier case that this one reapplies for (再次申请). At most Most cases may follow one case.
 	Follows string `json:"follows,omitempty"`
 	Most    int64  `json:"most,omitempty"`
-	// KeptFrom is the community that the case complains about. Its staff see the case only once it is assigned to them, even if one
-	// of them entered it or is a deputy of a user who sees it.
+	// KeptFrom is the community that the case complains about. Its staff see the case only once it is assigned to them,
+	// even if one of them entered it or is a deputy of a user who sees it.
 	KeptFrom string `json:"kept_from,omitempty"`
-	// Confined keeps the case to its participants: the person who filed it and those who get a task or a copy. Of all others only
-	// auditors, supervisors and operators see it.
+	// Confined keeps the case to its participants: the person who filed it and those who get a task or a copy. Of all
+	// others only auditors, supervisors and operators see it.
 	Confined bool `json:"confined,omitempty"`
 	// Urgency is set by a defined procedure. Filings of earlier releases have none.
 	Urgency Urgency `json:"urgency,omitempty"`
 	// Reference is the number that the case has in the system that filed it.
 	Reference string `json:"reference,omitempty"`
-	// Definition is the digest of a procedure defined as data. Its Text is added when the filing is sent to Temporal, so that replay needs
-	// no database and the event log stores only the digest.
+	// Definition is the digest of a procedure defined as data. Its Text is added when the filing is sent to Temporal,
+	// so that replay needs no database and the event log stores only the digest.
 	Definition string          `json:"definition,omitempty"`
 	Text       json.RawMessage `json:"text,omitempty"`
 }
@@ -57,19 +59,23 @@ func (f Filing) WorkflowType() Kind {
 
 // Resume is the state that a case passes to its next run when its history has grown long (continue-as-new).
 type Resume struct {
-	Seq         int64              `json:"seq"` // last event recorded
-	Rounds      map[string]int     `json:"rounds"`
-	Seen        map[string]Receipt `json:"seen"` // recently applied commands: Temporal deduplicates update ids only within a run
-	Copies      []UnreadCopy       `json:"copies,omitempty"`
-	Executing   []string           `json:"executing"` // the units that carry out the work
-	Complaints  []string           `json:"complaints,omitempty"`
-	Suspended   *time.Time         `json:"suspended,omitempty"`   // when an operator suspended the case, if it is suspended
-	Period      int                `json:"period"`                // the next period of the execution, from 1
-	Published   int                `json:"published"`             // how many list versions the case has published
-	Corrections int                `json:"corrections,omitempty"` // how often its form has changed
-	Children    []Child            `json:"children,omitempty"`    // cases that it has opened
-	Open        json.RawMessage    `json:"open,omitempty"`        // the rounds that are open, in the format of package workflows
-	// Flow is the whole state of a procedure defined as data, compressed, in the format of package workflows. Only Seq is set with it.
+	Seq    int64          `json:"seq"` // last event recorded
+	Rounds map[string]int `json:"rounds"`
+	// recently applied commands: Temporal deduplicates update ids only within a run
+	Seen       map[string]Receipt `json:"seen"`
+	Copies     []UnreadCopy       `json:"copies,omitempty"`
+	Executing  []string           `json:"executing"` // the units that carry out the work
+	Complaints []string           `json:"complaints,omitempty"`
+	// when an operator suspended the case, if it is suspended
+	Suspended   *time.Time `json:"suspended,omitempty"`
+	Period      int        `json:"period"`                // the next period of the execution, from 1
+	Published   int        `json:"published"`             // how many list versions the case has published
+	Corrections int        `json:"corrections,omitempty"` // how often its form has changed
+	Children    []Child    `json:"children,omitempty"`    // cases that it has opened
+	// the rounds that are open, in the format of package workflows
+	Open json.RawMessage `json:"open,omitempty"`
+	// Flow is the whole state of a procedure defined as data, compressed, in the format of package workflows. Only
+	// Seq is set with it.
 	Flow []byte `json:"flow,omitempty"`
 }
 
@@ -82,8 +88,9 @@ type UnreadCopy struct {
 	To Holder `json:"to"`
 }
 
-// Clock maps engine time to case time: T = At + Speed × (engine time − Since). In production Speed is 1 and both moments are equal; a demo
-// runs faster and jumps. Temporal's own time skipping would affect workflows only, and their activities would see a different time.
+// Clock maps engine time to case time: T = At + Speed × (engine time − Since). In production Speed is 1 and both
+// moments are equal; a demo runs faster and jumps. Temporal's own time skipping would affect workflows only, and their
+// activities would see a different time.
 type Clock struct {
 	Since time.Time `json:"since"`
 	At    time.Time `json:"at"`
@@ -107,8 +114,8 @@ func (clock Clock) Sleep(d time.Duration) time.Duration {
 	return (min(d, math.MaxInt64-s) + s - 1) / s // a wait of centuries is the longest Duration
 }
 
-// Actor is who did something: a person in a post, a delegate (B 代 A), or a part of the system. An automatic action is never attributed to
-// a person.
+// Actor is who did something: a person in a post, a delegate (B 代 A), or a part of the system. An automatic action is
+// never attributed to a person.
 type Actor struct {
 	User    string `json:"user,omitempty"` // login id; empty for the system
 	Name    string `json:"name"`           // 示例-孙一, or 系统·超时
@@ -134,8 +141,8 @@ var (
 	SystemEngine   = Actor{Name: "系统·流程"}
 )
 
-// ResidentOf returns the actor for a resident without an account, who has the tracking code of a case filed in unit. No login can
-// equal its User.
+// ResidentOf returns the actor for a resident without an account, who has the tracking code of a case filed in unit. No
+// login can equal its User.
 func ResidentOf(unit string) Actor {
 	return Actor{User: "@resident", Name: "居民", Unit: unit, Role: Resident}
 }
@@ -161,7 +168,8 @@ func (a Actor) Title() string {
 	return name
 }
 
-// withRemark adds a remark in brackets to a name. If the name ends in brackets, the remark joins them, unless they have it already.
+// withRemark adds a remark in brackets to a name. If the name ends in brackets, the remark joins them, unless
+// they have it already.
 func withRemark(name, remark string) string {
 	open, bracketed := strings.CutSuffix(name, "）")
 	switch {
@@ -191,8 +199,8 @@ func (h Holder) Title() string {
 	return h.UnitName
 }
 
-// EscalationTitle returns the display name of the holder as the target of an escalation. It names a department's head as such, because
-// 「已上报区统计局」 says nothing about a task of 区统计局.
+// EscalationTitle returns the display name of the holder as the target of an escalation. It names a department's head
+// as such, because 「已上报区统计局」 says nothing about a task of 区统计局.
 func (h Holder) EscalationTitle() string {
 	if h.User == "" && h.Role == DepartmentHead {
 		return h.UnitName + "负责人"
@@ -200,10 +208,12 @@ func (h Holder) EscalationTitle() string {
 	return h.Title()
 }
 
-// IsHeldBy reports whether the actor has the holder's post, or is or represents its named person. A buyer may act for its agent.
+// IsHeldBy reports whether the actor has the holder's post, or is or represents its named person. A buyer may
+// act for its agent.
 func (h Holder) IsHeldBy(a Actor) bool {
 	if h.User != "" {
-		buyer := h.Role == PurchaseAgent && a.Unit == h.Unit && a.Role == StreetOffice // the buyer may do its agent's tasks
+		// the buyer may do its agent's tasks
+		buyer := h.Role == PurchaseAgent && a.Unit == h.Unit && a.Role == StreetOffice
 		return a.User == h.User || a.For == h.User || buyer
 	}
 	return a.Unit == h.Unit && a.Role == h.Role
@@ -233,7 +243,8 @@ func (s CaseState) Open() bool { return s == Running || s == Executing }
 type Outcome struct {
 	State  CaseState `json:"state"`
 	Result string    `json:"result"` // one Chinese sentence
-	// Asks is what this case demands of its parent, such as 重新采购, as an answer of the parent's procedure; empty: nothing.
+	// Asks is what this case demands of its parent, such as 重新采购, as an answer of the parent's
+	// procedure; empty: nothing.
 	Asks Answer `json:"asks,omitempty"`
 	// Vote is the result of a vote or an election, for the parent case if that is defined as data.
 	Vote *VoteResult `json:"vote,omitempty"`

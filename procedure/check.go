@@ -56,8 +56,8 @@ func (f *Findings) Warn(code, field, format string, args ...any) {
 	f.Add(Warn, code, field, format, args...)
 }
 
-// Doubt adds a warning, unless f has it already, about something that may be lawful and cannot be verified here. The event log stores it
-// unencrypted and shows it to the next holder, so its message must quote no private field.
+// Doubt adds a warning, unless f has it already, about something that may be lawful and cannot be verified here. The
+// event log stores it unencrypted and shows it to the next holder, so its message must quote no private field.
 func (f *Findings) Doubt(code, field, format string, args ...any) {
 	doubt := Finding{Level: Warn, Doubt: true, Code: code, Field: field, Message: fmt.Sprintf(format, args...)}
 	if !slices.Contains(*f, doubt) {

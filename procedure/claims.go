@@ -5,12 +5,13 @@ import (
 	"slices"
 )
 
-// A rule across cases, such as one election at a time, reads other cases before its request is stored. It declares a claim first.
-// The transaction that stores the request locks the claim, and fails if another request has been stored under it since the declaration.
-// The request is then checked again, with the same result as if the two had run one after the other.
+// A rule across cases, such as one election at a time, reads other cases before its request is stored. It declares
+// a claim first. The transaction that stores the request locks the claim, and fails if another request has been
+// stored under it since the declaration. The request is then checked again, with the same result as if the two had
+// run one after the other.
 //
-// A claim only orders requests. Whether a case stands in the way is read from the case, so a claim never has to be released.
-// Only the claim of a draft is also read for its command, to find the case that the draft has become.
+// A claim only orders requests. Whether a case stands in the way is read from the case, so a claim never has to be
+// released. Only the claim of a draft is also read for its command, to find the case that the draft has become.
 
 // Claim is the subject of a rule across cases, with its state at one moment.
 type Claim struct {
@@ -46,8 +47,8 @@ type declaredClaims struct {
 	taken  bool
 }
 
-// WithClaims runs attempt, which checks a request and stores it, with a context that collects the claims it declares. It repeats
-// attempt while that fails with CodeConcurrent, at most maxAttempts times.
+// WithClaims runs attempt, which checks a request and stores it, with a context that collects the claims it declares.
+// It repeats attempt while that fails with CodeConcurrent, at most maxAttempts times.
 func WithClaims[T any](ctx context.Context, r ClaimReader, attempt func(context.Context) (T, error)) (T, error) {
 	for n := 1; ; n++ {
 		result, err := attempt(context.WithValue(ctx, claimsKey{}, &declaredClaims{reader: r}))
@@ -57,12 +58,13 @@ func WithClaims[T any](ctx context.Context, r ClaimReader, attempt func(context.
 	}
 }
 
-// DeclareClaim notes the current version of a claim, so that storing the request fails with CodeConcurrent if another request is
-// stored under the same subject first. Call it before reading the cases that a rule depends on. Outside WithClaims, where nothing
-// is going to be stored, it does nothing.
+// DeclareClaim notes the current version of a claim, so that storing the request fails with CodeConcurrent if another
+// request is stored under the same subject first. Call it before reading the cases that a rule depends on. Outside
+// WithClaims, where nothing is going to be stored, it does nothing.
 func DeclareClaim(ctx context.Context, subject string) error {
 	declared, _ := ctx.Value(claimsKey{}).(*declaredClaims)
-	if declared == nil || declared.taken || slices.ContainsFunc(declared.claims, func(c Claim) bool { return c.Subject == subject }) {
+	if declared == nil || declared.taken ||
+		slices.ContainsFunc(declared.claims, func(c Claim) bool { return c.Subject == subject }) {
 		return nil
 	}
 	claim, err := declared.reader.Claim(ctx, subject)
@@ -73,7 +75,8 @@ func DeclareClaim(ctx context.Context, subject string) error {
 	return nil
 }
 
-// TakeClaims returns the claims declared in ctx for the transaction that stores the request. It then returns nil until the next attempt.
+// TakeClaims returns the claims declared in ctx for the transaction that stores the request. It then returns nil until
+// the next attempt.
 func TakeClaims(ctx context.Context) []Claim {
 	declared, _ := ctx.Value(claimsKey{}).(*declaredClaims)
 	if declared == nil || declared.taken {
@@ -83,7 +86,8 @@ func TakeClaims(ctx context.Context) []Claim {
 	return declared.claims
 }
 
-// ClaimUnit calls DeclareClaim for the cases of one kind that concern a unit, so that concurrent filings of them are ordered.
+// ClaimUnit calls DeclareClaim for the cases of one kind that concern a unit, so that concurrent filings of
+// them are ordered.
 func ClaimUnit(ctx context.Context, kind Kind, unit string) error {
 	return DeclareClaim(ctx, string(kind)+"/"+unit)
 }

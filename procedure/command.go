@@ -39,7 +39,8 @@ const (
 	ActContinue  Action = "continue"  // 解除挂起
 	ActRepublish Action = "republish" // 补公示
 	ActRedate    Action = "redate"    // 重算期限: by the working calendar in force
-	// ActPlace (登记发布情况) logs that a notice was placed in an outside medium. The feature that keeps such records authorises and sends it.
+	// ActPlace (登记发布情况) logs that a notice was placed in an outside medium. The feature that keeps such records
+	// authorises and sends it.
 	ActPlace Action = "place"
 
 	ActAmend Action = "amend" // 提出变更: opens the task of a named amendment
@@ -60,8 +61,8 @@ const (
 	Straight ReturnMode = "straight" // 直达: straight back to the returner
 )
 
-// Command is an official's action as it is sent to the workflow. What the person wrote (opinion, fields, files) stays in the database under the
-// same id and is added to the event when that is recorded: it never passes through Temporal.
+// Command is an official's action as it is sent to the workflow. What the person wrote (opinion, fields, files) stays
+// in the database under the same id and is added to the event when that is recorded: it never passes through Temporal.
 type Command struct {
 	ID       string     `json:"id"` // the request's idempotency key, and the update id
 	Case     string     `json:"case"`
@@ -72,16 +73,20 @@ type Command struct {
 	Answer   Answer     `json:"answer,omitempty"`
 	ReturnTo string     `json:"return_to,omitempty"` // stage name
 	Mode     ReturnMode `json:"mode,omitempty"`
-	Target   *Holder    `json:"target,omitempty"`  // who receives the task, the request to help or sign, the copy, or the assigned case
-	Level    Level      `json:"level,omitempty"`   // the level of Target's unit, if an answer assigns the case to it
-	Removed  string     `json:"removed,omitempty"` // task id of the signer to remove
-	Leaver   string     `json:"leaver,omitempty"`  // the departed user whose task an administrator transfers (交接)
-	Days     int        `json:"days,omitempty"`    // ActExtend: the extension, in the clock's unit. ActRepublish: the days of display
-	Ground   string     `json:"ground,omitempty"`  // short code of the ground of a pause: review, inspection, hearing, mediation
-	Notice   *Posted    `json:"notice,omitempty"`  // the notice to publish again or object to; its text is public
-	Amended  *Amended   `json:"amended,omitempty"` // set if the answer corrects the application
-	At       time.Time  `json:"at"`                // case time at which the API accepted it
-	Head     int64      `json:"head,omitempty"`    // last recorded event when the API accepted it: the reply need not repeat it
+	// who receives the task, the request to help or sign, the copy, or the assigned case
+	Target  *Holder `json:"target,omitempty"`
+	Level   Level   `json:"level,omitempty"`   // the level of Target's unit, if an answer assigns the case to it
+	Removed string  `json:"removed,omitempty"` // task id of the signer to remove
+	Leaver  string  `json:"leaver,omitempty"`  // the departed user whose task an administrator transfers (交接)
+	// ActExtend: the extension, in the clock's unit. ActRepublish: the days of display
+	Days int `json:"days,omitempty"`
+	// short code of the ground of a pause: review, inspection, hearing, mediation
+	Ground  string    `json:"ground,omitempty"`
+	Notice  *Posted   `json:"notice,omitempty"`  // the notice to publish again or object to; its text is public
+	Amended *Amended  `json:"amended,omitempty"` // set if the answer corrects the application
+	At      time.Time `json:"at"`                // case time at which the API accepted it
+	// last recorded event when the API accepted it: the reply need not repeat it
+	Head int64 `json:"head,omitempty"`
 
 	Objections []int `json:"objections,omitempty"` // the numbers of the objections that ActReply answers
 	// Covers are the keys of the records of a module that an answer takes into the case. Its note only words them.
@@ -89,15 +94,17 @@ type Command struct {
 	// Public marks the opinion and the files of an answer as public: see Option.Publishes.
 	Public bool `json:"public,omitempty"`
 
-	AlsoTo []Holder     `json:"also_to,omitempty"` // further assignees beside Target, if an answer names several people
-	Others []string     `json:"others,omitempty"`  // further tasks whose holders ActUrge reminds
-	Join   string       `json:"join,omitempty"`    // the number of the case to which an answer joins this one
-	Seats  []Assignment `json:"seats,omitempty"`   // with ActReseat: who can act on the task now, or the units that now have its missing post
+	AlsoTo []Holder `json:"also_to,omitempty"` // further assignees beside Target, if an answer names several people
+	Others []string `json:"others,omitempty"`  // further tasks whose holders ActUrge reminds
+	Join   string   `json:"join,omitempty"`    // the number of the case to which an answer joins this one
+	// with ActReseat: who can act on the task now, or the units that now have its missing post
+	Seats []Assignment `json:"seats,omitempty"`
 
 	Gone *Gone `json:"gone,omitempty"` // with ActReseat, in place of a task
 
 	Happened *Happened `json:"happened,omitempty"` // of an answer whose step was taken on an earlier day
-	// HeldFacts come with the confirmation of an earlier day, and replace the facts of the answer that has waited for it.
+	// HeldFacts come with the confirmation of an earlier day, and replace the facts of the answer that
+	// has waited for it.
 	HeldFacts json.RawMessage `json:"held_facts,omitempty"`
 	Confirmer *Confirmer      `json:"confirmer,omitempty"` // who must confirm that day before the answer takes effect
 
@@ -105,12 +112,13 @@ type Command struct {
 	Correction *Correction `json:"correction,omitempty"` // with ActCorrect, and with an answer that confirms it
 }
 
-// Amended is what the workflow needs of a supplemented application (补正). The form itself stays in the database, as the fields of the event that
-// records the answer.
+// Amended is what the workflow needs of a supplemented application (补正). The form itself stays in the database, as
+// the fields of the event that records the answer.
 type Amended struct {
 	Title string          `json:"title"`
 	Facts json.RawMessage `json:"facts"` // see Filing.Facts
-	// Base is the last event that was on record when the form was read. The case refuses a form that would undo a change made since.
+	// Base is the last event that was on record when the form was read. The case refuses a form that would undo a
+	// change made since.
 	Base int64 `json:"base,omitempty"`
 	// Filled is set if the answer only filled in the fields that its stage asks for, which is not a correction.
 	Filled bool `json:"filled,omitempty"`
@@ -131,8 +139,8 @@ type Receipt struct {
 	At      time.Time `json:"at"`
 }
 
-// Reply is the result of a command's update: the receipt, and the events that the sender must record before it shows the receipt to anybody. It
-// may begin with events of other commands that are not yet known to be recorded.
+// Reply is the result of a command's update: the receipt, and the events that the sender must record before it shows
+// the receipt to anybody. It may begin with events of other commands that are not yet known to be recorded.
 type Reply struct {
 	Receipt Receipt `json:"receipt"`
 	Events  []Event `json:"events,omitempty"`
@@ -142,15 +150,19 @@ type Reply struct {
 const (
 	ActUpdate   = "act"   // an Update carrying a Command
 	ClockSignal = "clock" // a Signal carrying a Clock: the demo's time has jumped
-	// CalendarSignal announces that a year's days off were loaded, so that provisional deadlines are recomputed. Its payload is CalendarNews.
+	// CalendarSignal announces that a year's days off were loaded, so that provisional deadlines are recomputed. Its
+	// payload is CalendarNews.
 	CalendarSignal = "calendar"
-	// RollSignal tells a vote that a new version of its roll was imported. If the roll is on display, the display restarts.
+	// RollSignal tells a vote that a new version of its roll was imported. If the roll is on display, the
+	// display restarts.
 	RollSignal = "roll"
-	// SheetSignal tells a vote who is to make the second entry of its paper ballots. It carries a Holder, which is zero if none waits.
+	// SheetSignal tells a vote who is to make the second entry of its paper ballots. It carries a Holder, which is
+	// zero if none waits.
 	SheetSignal = "sheets"
 )
 
-// CalendarNews is the payload of CalendarSignal. Earlier releases sent only the year, as a number; Version is empty then.
+// CalendarNews is the payload of CalendarSignal. Earlier releases sent only the year, as a number;
+// Version is empty then.
 type CalendarNews struct {
 	Version string `json:"version"` // of the calendar in force
 }
@@ -166,14 +178,15 @@ func (n *CalendarNews) UnmarshalJSON(raw []byte) error {
 	return json.Unmarshal(raw, (*plain)(n))
 }
 
-// IsAnnouncedClock reports whether clock is the name of a publicly announced period, such as a display (公示) or the window of a vote. Its
-// last day is not recomputed for a new calendar, and users cannot pause or extend it. Only the workflow itself may extend it.
+// IsAnnouncedClock reports whether clock is the name of a publicly announced period, such as a display (公示) or the
+// window of a vote. Its last day is not recomputed for a new calendar, and users cannot pause or extend it. Only the
+// workflow itself may extend it.
 func IsAnnouncedClock(clock string) bool {
 	return IsReservedClock(clock) || clock == "need" || clock == "single" || clock == "list" || clock == "candidates"
 }
 
-// IsReservedClock reports whether a clock's name is reserved for announced clocks, so that definitions may not use it. The set
-// never grows: stored definitions must stay valid.
+// IsReservedClock reports whether a clock's name is reserved for announced clocks, so that definitions may not use it.
+// The set never grows: stored definitions must stay valid.
 func IsReservedClock(clock string) bool {
 	switch clock {
 	case "display", "roll", "notice", "opinions", "voting":

@@ -11,11 +11,12 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// A correction (更正) replaces values that a filing or an answer has entered by mistake. The server assesses what follows from it, and
-// sends that with the command. The workflow asks those who must confirm, records it, and goes back if the path changes.
+// A correction (更正) replaces values that a filing or an answer has entered by mistake. The server assesses what
+// follows from it, and sends that with the command. The workflow asks those who must confirm, records it, and goes back
+// if the path changes.
 
-// Correction is the server's assessment of a correction. It comes with ActCorrect, and again with each answer that confirms it.
-// If the command can make it take effect, Command.Amended has the new title and facts.
+// Correction is the server's assessment of a correction. It comes with ActCorrect, and again with each answer that
+// confirms it. If the command can make it take effect, Command.Amended has the new title and facts.
 type Correction struct {
 	CorrectedFields
 	// Base is the last event that the assessment has seen. The case refuses it if it has moved on since.
@@ -41,9 +42,11 @@ type Correction struct {
 	Erratum string `json:"erratum,omitempty"`
 }
 
-// EmitPapers calls emit for each event that follows CaseCorrected: opinions, notices, the receipt, register entries, letters and copies.
-// nextSeq returns the position of the next event in the case with that number.
-func (c Correction) EmitPapers(number string, now time.Time, nextSeq func() int64, emit func(kind EventType, payload any)) {
+// EmitPapers calls emit for each event that follows CaseCorrected: opinions, notices, the receipt, register entries,
+// letters and copies. nextSeq returns the position of the next event in the case with that number.
+func (c Correction) EmitPapers(
+	number string, now time.Time, nextSeq func() int64, emit func(kind EventType, payload any),
+) {
 	for _, opinion := range c.Opinions {
 		emit(OpinionCorrected, opinion)
 	}
@@ -79,21 +82,23 @@ type CorrectedFields struct {
 	Monetary bool `json:"monetary,omitempty"`
 }
 
-// CorrectedOpinion names an answer whose opinion, files or earlier day are corrected. It is the payload of OpinionCorrected,
-// whose Note is the right text.
+// CorrectedOpinion names an answer whose opinion, files or earlier day are corrected. It is the payload of
+// OpinionCorrected, whose Note is the right text.
 type CorrectedOpinion struct {
 	Task   string `json:"task"`
 	Stage  string `json:"stage"`
 	Title  string `json:"title"`  // of the task
 	Answer int64  `json:"answer"` // the TaskAnswered event
-	// WrongFiles are the answer's attachments that were uploaded by mistake. The right ones are attached to the correction.
+	// WrongFiles are the answer's attachments that were uploaded by mistake. The right ones are
+	// attached to the correction.
 	WrongFiles []string      `json:"wrong_files,omitempty"`
 	Day        *CorrectedDay `json:"day,omitempty"` // nil: the day stands
 }
 
 // AsCorrectedOpinion returns the payload of an OpinionCorrected event, and whether e is one.
 func (e Event) AsCorrectedOpinion() (opinion CorrectedOpinion, is bool) {
-	is = e.Type == OpinionCorrected && json.Unmarshal(e.Data, &opinion) == nil // the store refuses an unreadable payload
+	// the store refuses an unreadable payload
+	is = e.Type == OpinionCorrected && json.Unmarshal(e.Data, &opinion) == nil
 	return opinion, is
 }
 
@@ -107,7 +112,8 @@ type Confirmer struct {
 	People []string `json:"people,omitempty" doc:"the names of those in the post who can confirm"`
 }
 
-// Rework says what is done again when a case goes back. All other answers and notices stand, if the new path still has them.
+// Rework says what is done again when a case goes back. All other answers and notices stand, if the new
+// path still has them.
 type Rework struct {
 	Stages  []string `json:"stages,omitempty"`  // are asked again
 	Notices []string `json:"notices,omitempty"` // by Posted.What: are published and displayed again
@@ -119,7 +125,8 @@ type Rework struct {
 type Proposal struct {
 	CorrectedFields
 	Holds bool `json:"holds,omitempty"` // the case will go back, so its other tasks wait
-	// Task and Happened are set if what waits is the answer to that task, with an earlier day. The event has the answer's input.
+	// Task and Happened are set if what waits is the answer to that task, with an earlier day. The event has
+	// the answer's input.
 	Task     string    `json:"task,omitempty"`
 	Happened *Happened `json:"happened,omitempty"`
 }
@@ -137,8 +144,8 @@ type PendingCorrection struct {
 	HappenedOn calendar.Date `json:"happened_on,omitzero"`
 }
 
-// IsHolding reports whether the tasks of a stage wait for the correction: it will send the case back, or their answer would
-// make final what it changes. p may be nil.
+// IsHolding reports whether the tasks of a stage wait for the correction: it will send the case back, or their answer
+// would make final what it changes. p may be nil.
 func (p *PendingCorrection) IsHolding(s Stage) bool {
 	return p != nil && s.Name != ConfirmationStage && (p.Holds || s.AwaitsCorrection || (p.Monetary && s.CanPay()))
 }
@@ -148,7 +155,8 @@ func (p *PendingCorrection) HasAnswerTo(task string) bool {
 	return p != nil && p.Task != "" && p.Task == task
 }
 
-// Corrected is the payload of CaseCorrected. The event's Fields are the corrected form, which is the current one from then on.
+// Corrected is the payload of CaseCorrected. The event's Fields are the corrected form, which is the current
+// one from then on.
 type Corrected struct {
 	CorrectedFields
 	Amends        Amends `json:"amends"`
@@ -175,15 +183,15 @@ type Abandoned struct {
 	Outdated bool   `json:"outdated,omitempty"`
 }
 
-// ConfirmationStage is the name of the stage in which a correction is confirmed, and NoticeOfCorrection the code of a correction notice.
-// No name in a procedure has a capital letter.
+// ConfirmationStage is the name of the stage in which a correction is confirmed, and NoticeOfCorrection the code of a
+// correction notice. No name in a procedure has a capital letter.
 const (
 	ConfirmationStage  = "Correction"
 	NoticeOfCorrection = "Correction"
 )
 
-// RoundNote returns what follows the title of a stage from its second round on. The rounds of ConfirmationStage repeat nothing: each
-// asks another post, or about another correction.
+// RoundNote returns what follows the title of a stage from its second round on. The rounds of ConfirmationStage repeat
+// nothing: each asks another post, or about another correction.
 func RoundNote(stage string, round int) string {
 	if round < 2 || stage == ConfirmationStage {
 		return ""
@@ -194,19 +202,42 @@ func RoundNote(stage string, round int) string {
 // Reconsider is the answer of a reviewer who accepts a correction, and wants to decide again in the light of it.
 const Reconsider Answer = "reconsider"
 
-// confirmation returns the stage in which a correction is confirmed. Every procedure has it without declaring it. Whoever is recused
-// from any stage as a party is recused from this one.
+// confirmation returns the stage in which a correction is confirmed. Every procedure has it without declaring it.
+// Whoever is recused from any stage as a party is recused from this one.
 func (p Procedure) confirmation() Stage {
 	stage := Stage{
-		Name: ConfirmationStage, Title: "确认更正", Does: "核对并确认更正", Binding: true, Undated: "没有法定期限，请尽快办理",
+		Name:       ConfirmationStage,
+		Title:      "确认更正",
+		Does:       "核对并确认更正",
+		Binding:    true,
+		Undated:    "没有法定期限，请尽快办理",
 		Basis:      Basis{Text: "本平台设定：别人已经用过或者已经公开的内容，更正须经第二个人确认", Tag: "D"},
 		Seat:       Seat{Where: AtTarget},
 		EscalateTo: Seat{Role: GovernmentOffice, Where: AtDistrict},
 		Editing:    Editing{Irrevocable: true},
 		Options: []Option{
-			{Answer: Agree, Label: "同意更正", Said: "同意更正", Effect: Forward, After: "该确认的都同意以后，更正生效"},
-			{Answer: Reconsider, Label: "同意更正，我要重新决定", Said: "同意更正，重新决定", Effect: Forward, After: "更正生效以后，办件回到您办过的环节"},
-			{Answer: Object, Label: "不予更正", Said: "不予更正", Effect: Stop, Opinion: true, After: "内容不改，办件照原样办理"},
+			{
+				Answer: Agree,
+				Label:  "同意更正",
+				Said:   "同意更正",
+				Effect: Forward,
+				After:  "该确认的都同意以后，更正生效",
+			},
+			{
+				Answer: Reconsider,
+				Label:  "同意更正，我要重新决定",
+				Said:   "同意更正，重新决定",
+				Effect: Forward,
+				After:  "更正生效以后，办件回到您办过的环节",
+			},
+			{
+				Answer:  Object,
+				Label:   "不予更正",
+				Said:    "不予更正",
+				Effect:  Stop,
+				Opinion: true,
+				After:   "内容不改，办件照原样办理",
+			},
 		},
 	}
 	stage.Excludes = slicex.FlatMap(p.Stages, func(s Stage) []PartyKind { return s.Excludes })
@@ -215,8 +246,9 @@ func (p Procedure) confirmation() Stage {
 	return stage
 }
 
-// checkCorrect refuses a correction while another one waits for its confirmation, unless it takes effect at once and repeats nothing.
-// a is nil before the assessment. An answer that waits has the whole form, and would undo any correction.
+// checkCorrect refuses a correction while another one waits for its confirmation, unless it takes effect at
+// once and repeats nothing. a is nil before the assessment. An answer that waits has the whole form, and would
+// undo any correction.
 func (d Snapshot) checkCorrect(a *Correction) *Error {
 	isImmediate := d.State.Open() && (a == nil || (len(a.Confirmers) == 0 && a.Rework == nil))
 	if p := d.Correction; p == nil || (isImmediate && p.Task == "") {
@@ -225,7 +257,8 @@ func (d Snapshot) checkCorrect(a *Correction) *Error {
 	return d.errCorrectionPending()
 }
 
-// errCorrectionPending returns the refusal of whatever needs a confirmation while a correction waits for one. It names who is awaited.
+// errCorrectionPending returns the refusal of whatever needs a confirmation while a correction waits for one. It
+// names who is awaited.
 func (d Snapshot) errCorrectionPending() *Error {
 	var awaited []string
 	for _, t := range d.Tasks {
@@ -234,12 +267,13 @@ func (d Snapshot) errCorrectionPending() *Error {
 		}
 	}
 	p := d.Correction
-	return Conflictf("correction.pending", "%s提出的更正（%s）还在等%s确认。须经确认的更正一次只能办一项：请等它有了结果，或者先撤回它。",
+	return Conflictf("correction.pending",
+		"%s提出的更正（%s）还在等%s确认。须经确认的更正一次只能办一项：请等它有了结果，或者先撤回它。",
 		p.By.Name, QuoteTitles(p.Titles), strings.Join(awaited, "、"))
 }
 
-// checkDropCorrection refuses to withdraw a correction unless one is pending, and by has the post that proposed it. The server
-// sends the command only in that post; recorded cases also have withdrawals by the proposer in another.
+// checkDropCorrection refuses to withdraw a correction unless one is pending, and by has the post that proposed it. The
+// server sends the command only in that post; recorded cases also have withdrawals by the proposer in another.
 func (d Snapshot) checkDropCorrection(by Actor) *Error {
 	p := d.Correction
 	switch {
@@ -256,14 +290,15 @@ func (p *PendingCorrection) ErrNotYours() *Error {
 	return Errorf(Forbidden, "correction.not_yours", "这次更正是%s提出的，只能由现在在这个岗位上的人撤回。", p.By.Name)
 }
 
-// checkNotHeld refuses to answer t while a correction waits that will send the case back or that the answer might overtake, or
-// while t's own answer waits.
+// checkNotHeld refuses to answer t while a correction waits that will send the case back or that the answer might
+// overtake, or while t's own answer waits.
 func (d Snapshot) checkNotHeld(t TaskSnapshot) *Error {
 	if p := d.Correction; p.HasAnswerTo(t.Task) {
 		return Conflictf("correction.holds", "%s已经提交，正在等上级确认办理日期。要改的，请先撤回。", p.By.Name)
 	}
 	if p := d.Correction; p.IsHolding(t.Stage) {
-		return Conflictf("correction.holds", "%s正在更正%s，会影响这一步。请等更正有了结果再办理。", p.By.Name, QuoteTitles(p.Titles))
+		return Conflictf("correction.holds", "%s正在更正%s，会影响这一步。请等更正有了结果再办理。",
+			p.By.Name, QuoteTitles(p.Titles))
 	}
 	return nil
 }
@@ -271,12 +306,14 @@ func (d Snapshot) checkNotHeld(t TaskSnapshot) *Error {
 // WhyNotConfirmed is the reason with which the open confirmations of a refused or withdrawn correction are closed.
 const WhyNotConfirmed = "这次更正不再办理"
 
-// AssessmentOutdated returns the refusal of a correction, or of its confirmation, if the case has moved on since it was assessed.
+// AssessmentOutdated returns the refusal of a correction, or of its confirmation, if the case has moved on
+// since it was assessed.
 func AssessmentOutdated() *Error {
 	return Conflictf("form.stale", "办件刚刚有了变化，请核对后再提交一次。")
 }
 
-// CannotGoBack returns the refusal of a correction that changes a part of the path which cannot be repeated. instead names the remedy.
+// CannotGoBack returns the refusal of a correction that changes a part of the path which cannot be repeated. instead
+// names the remedy.
 func CannotGoBack(instead string) *Error {
 	if instead == "" {
 		instead = "请撤销这件办件（不能撤销的，请运行监控终止），按正确的内容重新发起"
@@ -289,7 +326,8 @@ func QuoteTitles(titles []string) string { return "「" + strings.Join(titles, "
 
 func describeProposal(e Event, p Proposal) string {
 	if p.Happened != nil {
-		return actorPrefix(e) + "请上级确认" + QuoteTitles(p.Titles) + p.Happened.remark() + "。确认以后这一步才算办完。"
+		return actorPrefix(e) + "请上级确认" + QuoteTitles(p.Titles) + p.Happened.remark() +
+			"。确认以后这一步才算办完。"
 	}
 	text := actorPrefix(e) + "提出更正" + QuoteTitles(p.Titles) + "，等待确认。"
 	if p.Holds {
@@ -318,7 +356,8 @@ func describeCorrection(e Event, p Corrected) string {
 func describeCorrectedOpinion(_ Event, p CorrectedOpinion) string {
 	var parts []string
 	if p.Day != nil {
-		parts = append(parts, "的实际办理日期由"+WithoutWeekdays(p.Day.Was.Long())+"更正为"+WithoutWeekdays(p.Day.Is.Long()))
+		parts = append(parts,
+			"的实际办理日期由"+WithoutWeekdays(p.Day.Was.Long())+"更正为"+WithoutWeekdays(p.Day.Is.Long()))
 	}
 	switch {
 	case len(p.WrongFiles) > 0:

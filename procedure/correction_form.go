@@ -10,8 +10,9 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// WithValues returns the form with some fields replaced by values, a JSON object in which null clears a field. A Table keeps the
-// rows that values omits. It also returns the findings about values that are out of bounds. It refuses an unknown field.
+// WithValues returns the form with some fields replaced by values, a JSON object in which null clears a field. A
+// Table keeps the rows that values omits. It also returns the findings about values that are out of bounds. It
+// refuses an unknown field.
 func (p Procedure) WithValues(form, values json.RawMessage) (json.RawMessage, []Finding, error) {
 	given := decodeObject(p.Normalized(values))
 	if given == nil {
@@ -35,8 +36,9 @@ func (p Procedure) WithValues(form, values json.RawMessage) (json.RawMessage, []
 	return encodeTree(edited), found, nil
 }
 
-// SpreadNames returns the form after, in which each name that was corrected in one of r.Names is corrected in the others too. That
-// includes a name that lists it, as in 联合体（甲、乙）. A name that only changes places, as when two rows are swapped, is not corrected.
+// SpreadNames returns the form after, in which each name that was corrected in one of r.Names is corrected in the
+// others too. That includes a name that lists it, as in 联合体（甲、乙）. A name that only changes places, as when two
+// rows are swapped, is not corrected.
 func (r CorrectionRules) SpreadNames(before, after json.RawMessage) json.RawMessage {
 	patch := NewPatch(before, after)
 	renamed := map[string]string{}
@@ -47,9 +49,11 @@ func (r CorrectionRules) SpreadNames(before, after json.RawMessage) json.RawMess
 		if !slices.Contains(r.Names, schemaPath(e.Path)) || was == "" || is == "" {
 			continue
 		}
-		if !slices.Contains(r.listNames(patch.before), is) && !slices.Contains(r.listNames(map[string]any{e.Field(): asObject(patch.after)[e.Field()]}), was) {
+		if !slices.Contains(r.listNames(patch.before), is) &&
+			!slices.Contains(r.listNames(map[string]any{e.Field(): asObject(patch.after)[e.Field()]}), was) {
 			renamed[was] = is
-			inLists = append(inLists, strings.NewReplacer("（"+was+"、", "（"+is+"、", "、"+was+"、", "、"+is+"、", "、"+was+"）", "、"+is+"）"))
+			inLists = append(inLists, strings.NewReplacer("（"+was+"、", "（"+is+"、", "、"+was+"、", "、"+is+"、",
+				"、"+was+"）", "、"+is+"）"))
 		}
 	}
 	if len(renamed) == 0 {
@@ -83,7 +87,8 @@ func (r CorrectionRules) listNames(form any) (names []string) {
 	return names
 }
 
-// mapNames returns a copy of tree, the part of a form at path, in which the texts at r.Names have passed through change.
+// mapNames returns a copy of tree, the part of a form at path, in which the texts at r.Names have
+// passed through change.
 func (r CorrectionRules) mapNames(tree any, path string, change func(string) string) any {
 	switch v := tree.(type) {
 	case string:
@@ -102,9 +107,11 @@ func (r CorrectionRules) mapNames(tree any, path string, change func(string) str
 	return tree
 }
 
-// WithFocusedValues returns a stored form with some fields taken from focused, which is that form as a stage sees it for one unit and
-// period: see Focus. A field of a table goes to that row.
-func (p Procedure) WithFocusedValues(stage string, set Set, stored, focused json.RawMessage, fields []string) json.RawMessage {
+// WithFocusedValues returns a stored form with some fields taken from focused, which is that form as a stage sees it
+// for one unit and period: see Focus. A field of a table goes to that row.
+func (p Procedure) WithFocusedValues(
+	stage string, set Set, stored, focused json.RawMessage, fields []string,
+) json.RawMessage {
 	at, _ := p.Stage(stage)
 	from := decodeObject(focused)
 	put := func(into jsonObject, field string) {

@@ -8,15 +8,16 @@ import (
 	"gongzhi/calendar"
 )
 
-// CorrectionRules is what a procedure declares about corrections. With the zero value every entered field can be corrected, and no
-// correction changes the path.
+// CorrectionRules is what a procedure declares about corrections. With the zero value every entered field can be
+// corrected, and no correction changes the path.
 type CorrectionRules struct {
 	// Clerical are the fields that nobody reviews, such as a contact.
 	Clerical []string
-	// Names are the dotted paths, without row numbers, that hold the same names: people, votes.name. A name that is corrected in
-	// one of them is corrected in all.
+	// Names are the dotted paths, without row numbers, that hold the same names: people, votes.name. A name that is
+	// corrected in one of them is corrected in all.
 	Names []string
-	// Enclosures has, by the code of a notice, the text field that is displayed with it. A correction notice quotes it too.
+	// Enclosures has, by the code of a notice, the text field that is displayed with it. A correction
+	// notice quotes it too.
 	Enclosures map[string]string
 	// Sections has the stages of each part of the workflow that can be run again (caserun.Case.Repeatable).
 	Sections     [][]string
@@ -26,14 +27,17 @@ type CorrectionRules struct {
 	FindConsequences func(ctx context.Context, number string) ([]Consequence, error)
 	// FindFinals returns further points of no return of a case, which depend on data outside its record. It may be nil.
 	FindFinals func(ctx context.Context, number string) ([]Final, error)
-	// Retracted returns the notices that cease to stand if the case goes back now, such as a result that is decided again. They keep
-	// what they have stated, and their correction notice says that they are void. It may be nil.
+	// Retracted returns the notices that cease to stand if the case goes back now, such as a result that is decided
+	// again. They keep what they have stated, and their correction notice says that they are void. It may be nil.
 	Retracted func(Progress) []PostedNotice
-	// Superseded returns the ids of the notices that the case itself has replaced or withdrawn. They are not corrected. It may be nil.
+	// Superseded returns the ids of the notices that the case itself has replaced or withdrawn. They are not
+	// corrected. It may be nil.
 	Superseded func(Progress) []string
-	// Refuse returns the refusal of a correction whose values must be compared with data outside the record. It may be nil.
+	// Refuse returns the refusal of a correction whose values must be compared with data outside the
+	// record. It may be nil.
 	Refuse func(ctx context.Context, number string, p Progress) error
-	// Instead is the remedy for a correction that would have to go back outside a section. Empty: end the case and file it anew.
+	// Instead is the remedy for a correction that would have to go back outside a section. Empty: end the case
+	// and file it anew.
 	Instead string
 	// Trace is set for a definition, which declares no sections, consequences or finals.
 	Trace Tracer
@@ -52,7 +56,8 @@ const CodeNotUndone = "correction.not_undone"
 // Consequence is what follows from a correction beyond the general rules.
 type Consequence struct {
 	Trigger
-	// Rework makes the case go back. It may be empty: the stages and holders that are new on the path are asked in any case.
+	// Rework makes the case go back. It may be empty: the stages and holders that are new on the path are
+	// asked in any case.
 	Rework *Rework
 	// Steps says in Chinese which steps an empty Rework adds or drops.
 	Steps string
@@ -117,10 +122,12 @@ func shareElement(a, b []string) bool {
 
 // AreClerical reports whether there are fields, and nobody reviews any of them.
 func (r CorrectionRules) AreClerical(fields []string) bool {
-	return len(fields) > 0 && !slices.ContainsFunc(fields, func(field string) bool { return !slices.Contains(r.Clerical, field) })
+	return len(fields) > 0 &&
+		!slices.ContainsFunc(fields, func(field string) bool { return !slices.Contains(r.Clerical, field) })
 }
 
-// FindFinal returns the refusal of a correction that changes these fields and facts after their point of no return, or nil.
+// FindFinal returns the refusal of a correction that changes these fields and facts after their point
+// of no return, or nil.
 func (r CorrectionRules) FindFinal(fields, facts []string, now Progress) *Error {
 	for _, f := range r.Finals {
 		if f.Matches(fields, facts, now) {
@@ -152,8 +159,8 @@ func (r CorrectionRules) OpenSection(p Procedure, h History) []string {
 	return nil
 }
 
-// IsReviewOf reports whether an answer to the stage approves a field that was entered before. By default a stage that can refuse or
-// return the case reviews every field, unless it only collects opinions.
+// IsReviewOf reports whether an answer to the stage approves a field that was entered before. By default a stage that
+// can refuse or return the case reviews every field, unless it only collects opinions.
 func (s Stage) IsReviewOf(field string) bool {
 	if s.Reviews != nil {
 		return slices.Contains(s.Reviews, field)
@@ -161,7 +168,8 @@ func (s Stage) IsReviewOf(field string) bool {
 	return s.Sign != Collect && s.Amends == nil && slices.ContainsFunc(s.Options, Option.IsRefusal)
 }
 
-// IsRefusal reports whether the answer refuses or returns what others have submitted. Giving up one's own matter does not.
+// IsRefusal reports whether the answer refuses or returns what others have submitted. Giving up one's
+// own matter does not.
 func (o Option) IsRefusal() bool {
 	return o.Answer != Abandon && (o.Effect != Forward || o.Answer == Object || o.Answer == Supplement)
 }

@@ -42,7 +42,8 @@ func TestWithValues(t *testing.T) {
 func TestSpreadNames(t *testing.T) {
 	t.Parallel()
 	rules := CorrectionRules{Names: []string{"people", "votes.name", "chair"}}
-	const votes, before = `"votes":[{"name":"甲"},{"name":"乙"}]`, `{"people":["甲","乙"],"votes":[{"name":"甲"},{"name":"乙"}],"chair":"甲","note":"甲"}`
+	const votes, before = `"votes":[{"name":"甲"},{"name":"乙"}]`,
+		`{"people":["甲","乙"],"votes":[{"name":"甲"},{"name":"乙"}],"chair":"甲","note":"甲"}`
 	for name, c := range map[string]struct{ after, want string }{
 		"a misspelt name": {
 			`{"people":["申","乙"],` + votes + `,"chair":"甲","note":"甲"}`,
@@ -61,7 +62,13 @@ func TestSpreadNames(t *testing.T) {
 
 func TestWithFocusedValuesTakesOnlyTheNamedFields(t *testing.T) {
 	t.Parallel()
-	got := correctableProcedure().WithFocusedValues("", Set{}, []byte(`{"fen":7,"note":"甲","day":"x"}`), []byte(`{"fen":70,"day":"y"}`), []string{"fen", "note"})
+	got := correctableProcedure().WithFocusedValues(
+		"",
+		Set{},
+		[]byte(`{"fen":7,"note":"甲","day":"x"}`),
+		[]byte(`{"fen":70,"day":"y"}`),
+		[]string{"fen", "note"},
+	)
 	require.JSONEq(t, `{"fen":70,"day":"x"}`, string(got))
 }
 
@@ -69,7 +76,9 @@ func TestDescribeChanges(t *testing.T) {
 	t.Parallel()
 	changes := correctableProcedure().DescribeChanges(
 		[]byte(`{"fen":700,"day":"2026-11-02","where":"a","votes":[{"name":"甲","for":7}]}`),
-		[]byte(`{"fen":700000,"day":"2026-11-20","where":"b","votes":[{"name":"甲","for":70}],"urgent":true,"mode":"paper"}`), strings.ToUpper)
+		[]byte(`{"fen":700000,"day":"2026-11-20","where":"b","votes":[{"name":"甲","for":70}],"urgent":true,"mode":"paper"}`),
+		strings.ToUpper,
+	)
 	require.Equal(t, []string{
 		"日期：2026年11月2日 → 2026年11月20日", "金额：7.00 元 → 7,000.00 元", "方式：（没有填） → 纸质", "紧急：（没有填） → 是",
 		"得票 · 甲 · 票数：7 → 70", "社区：A → B",
@@ -104,9 +113,22 @@ func FuzzListDifferences(f *testing.F) {
 func TestCorrectionNoticeHasTheReadersOfItsNoticeAndNoPeriod(t *testing.T) {
 	t.Parallel()
 	from := time.Date(2026, 11, 2, 9, 0, 0, 0, calendar.Zone)
-	got := CorrectionNotice(Posted{Notice: "N.n3", Title: "名单", From: from, Local: true, Signed: "街道", Until: "2026-11-09", Objections: "2026-11-09"})
+	got := CorrectionNotice(Posted{
+		Notice:     "N.n3",
+		Title:      "名单",
+		From:       from,
+		Local:      true,
+		Signed:     "街道",
+		Until:      "2026-11-09",
+		Objections: "2026-11-09",
+	})
 	require.Equal(t, Posted{
-		What: NoticeOfCorrection, Corrects: "N.n3", Title: "更正公告：名单", Text: "2026年11月2日发布的《名单》有误，现更正如下。", Local: true, Signed: "街道",
+		What:     NoticeOfCorrection,
+		Corrects: "N.n3",
+		Title:    "更正公告：名单",
+		Text:     "2026年11月2日发布的《名单》有误，现更正如下。",
+		Local:    true,
+		Signed:   "街道",
 	}, got)
 }
 

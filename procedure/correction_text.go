@@ -45,7 +45,10 @@ func (p Procedure) DescribeChanges(before, after json.RawMessage, unitName func(
 		}
 		path := schemaPath(e.Path)
 		changes = append(changes, ChangedValue{
-			Field: e.Field(), Title: strings.Join(titles, " · "), Was: w.text(field, path, e.before), Now: w.text(field, path, e.after),
+			Field: e.Field(),
+			Title: strings.Join(titles, " · "),
+			Was:   w.text(field, path, e.before),
+			Now:   w.text(field, path, e.after),
 		})
 	}
 	return changes
@@ -60,7 +63,8 @@ type valueWriter struct {
 	unitName func(code string) string
 }
 
-// rowTitle names the row with the index i by its name, unit, first short texts or number. f is its schema, at a schemaPath.
+// rowTitle names the row with the index i by its name, unit, first short texts or number. f is its
+// schema, at a schemaPath.
 func (w valueWriter) rowTitle(f formField, path string, row any, i int) string {
 	const mostTexts, longestText = 2, 40
 	name, _ := asObject(row)["name"].(string)
@@ -70,7 +74,8 @@ func (w valueWriter) rowTitle(f formField, path string, row any, i int) string {
 	var texts []string
 	for _, column := range f.Required { // unlike the properties, these are in order
 		text, _ := asObject(row)[column].(string)
-		isPlain := w.Widgets[path+"."+column] == "" && f.Properties[column].Format == "" && len(f.Properties[column].OneOf) == 0
+		isPlain := w.Widgets[path+"."+column] == "" && f.Properties[column].Format == "" &&
+			len(f.Properties[column].OneOf) == 0
 		if isPlain && text != "" && utf8.RuneCountInString(text) <= longestText && len(texts) < mostTexts {
 			texts = append(texts, text)
 		}
@@ -106,7 +111,8 @@ func (w valueWriter) text(f formField, path string, value any) string {
 		}
 		return cmp.Or(v, notFilled)
 	case []any:
-		return cmp.Or(strings.Join(slicex.Map(v, func(row any) string { return w.text(f.item(), path, row) }), "、"), notFilled)
+		return cmp.Or(strings.Join(slicex.Map(v, func(row any) string { return w.text(f.item(), path, row) }), "、"),
+			notFilled)
 	case map[string]any:
 		var parts []string
 		for _, name := range slices.Sorted(maps.Keys(v)) {
@@ -122,12 +128,18 @@ func (w valueWriter) text(f formField, path string, value any) string {
 
 const notFilled = "（没有填）"
 
-// CorrectionNotice returns the notice that corrects the notice, for the same readers. The recorder adds its ListDifferences.
+// CorrectionNotice returns the notice that corrects the notice, for the same readers. The recorder adds
+// its ListDifferences.
 func CorrectionNotice(notice Posted) Posted {
 	day := WithoutWeekdays(calendar.DateOf(notice.From).Long())
 	return Posted{
-		What: NoticeOfCorrection, Corrects: notice.Notice, Title: "更正公告：" + notice.Title, Text: day + "发布的《" + notice.Title + "》有误，现更正如下。",
-		Signed: notice.Signed, Local: notice.Local, District: notice.District,
+		What:     NoticeOfCorrection,
+		Corrects: notice.Notice,
+		Title:    "更正公告：" + notice.Title,
+		Text:     day + "发布的《" + notice.Title + "》有误，现更正如下。",
+		Signed:   notice.Signed,
+		Local:    notice.Local,
+		District: notice.District,
 	}
 }
 
@@ -139,7 +151,8 @@ func ListDifferences(before, after string) (body blocks.Body) {
 	}
 	for i := range was {
 		if was[i] != is[i] {
-			body = blocks.Join(body, blocks.Pair("原为", cmp.Or(was[i], "（没有这一项）")), blocks.Pair("现为", cmp.Or(is[i], "（删去）")))
+			body = blocks.Join(body, blocks.Pair("原为", cmp.Or(was[i], "（没有这一项）")),
+				blocks.Pair("现为", cmp.Or(is[i], "（删去）")))
 		}
 	}
 	return blocks.Join(body, blocks.Text("其余内容不变。"))

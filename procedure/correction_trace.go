@@ -27,7 +27,8 @@ type Sequel struct {
 	Lanes   []LaneFacts
 	// Risk says in Chinese how the correction may end the case. A second person must then confirm it.
 	Risk string
-	// Retracted are the notices, and Withdrawn the register entries, of the lines that the corrected path does not have.
+	// Retracted are the notices, and Withdrawn the register entries, of the lines that the corrected
+	// path does not have.
 	Retracted []PostedNotice
 	Withdrawn []Registered
 }

@@ -13,8 +13,8 @@ type DayPlan struct {
 	Steps []DayStep `json:"steps"`
 	// Findings are what the law forbids (Block) and what is lawful but risky (Warn). Field is the Key of the step.
 	Findings []Finding `json:"findings"`
-	// RollHolds is the last election day for which the published roll of voters is valid. If the election is postponed beyond it, the
-	// roll is verified and published again.
+	// RollHolds is the last election day for which the published roll of voters is valid. If the election is postponed
+	// beyond it, the roll is verified and published again.
 	RollHolds calendar.Date `json:"roll_holds"`
 	Calendar  string        `json:"calendar"` // version
 }
@@ -25,7 +25,8 @@ type DayStep struct {
 	Title string        `json:"title"`
 	Stage string        `json:"stage,omitempty"` // the stage that ends with this step; empty: none
 	Day   calendar.Date `json:"day"`
-	// Chosen is true if people chose the day, or the step was taken on it; otherwise it is the proposed one, or the last one of a period.
+	// Chosen is true if people chose the day, or the step was taken on it; otherwise it is the proposed one, or the
+	// last one of a period.
 	Chosen bool `json:"chosen,omitempty"`
 	// Done says whether the step is complete, if its stage is answered more than once; nil: when the stage is finished.
 	Done *bool `json:"-"`
@@ -34,7 +35,8 @@ type DayStep struct {
 	Latest   calendar.Date `json:"latest,omitzero"`
 	// Counted is the computed day, where Day differs because that is a day off or too close to the next step.
 	Counted calendar.Date `json:"counted,omitzero"`
-	// Safe is the last working day before a period whose end has moved over days off: finishing by then is in time under every interpretation.
+	// Safe is the last working day before a period whose end has moved over days off: finishing by then is in time
+	// under every interpretation.
 	Safe calendar.Date `json:"safe,omitzero"`
 	// Off says why Day is a day off, in Chinese. People can register and vote on one.
 	Off string `json:"off,omitempty"`

@@ -11,7 +11,8 @@ import (
 	"gongzhi/calendar"
 )
 
-// Decode decodes a form strictly. It refuses unknown fields, keys in the wrong letter case, wrong types, bad dates and trailing content.
+// Decode decodes a form strictly. It refuses unknown fields, keys in the wrong letter case, wrong types, bad dates and
+// trailing content.
 func Decode[T any](raw []byte) (T, error) {
 	var form T
 	d := json.NewDecoder(bytes.NewReader(raw))
@@ -34,8 +35,8 @@ func Decode[T any](raw []byte) (T, error) {
 
 var errMalformed = Errorf(Invalid, "form.malformed", "表格格式不对：有不认识的栏目，或内容类型不符")
 
-// hasExactNames reports whether every key in v is spelt with the letter case that type t declares. encoding/json accepts Title
-// for title.
+// hasExactNames reports whether every key in v is spelt with the letter case that type t declares. encoding/json
+// accepts Title for title.
 func hasExactNames(v any, t reflect.Type) bool {
 	for t.Kind() == reflect.Pointer {
 		t = t.Elem()

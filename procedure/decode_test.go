@@ -45,7 +45,11 @@ func TestDecode_Embedded(t *testing.T) {
 		Title string `json:"title"`
 		part
 	}
-	for raw, ok := range map[string]bool{`{"title":"a","present":3}`: true, `{"title":"a","Present":3}`: false, `{"title":"a","part":{"present":3}}`: false} {
+	for raw, ok := range map[string]bool{
+		`{"title":"a","present":3}`:          true,
+		`{"title":"a","Present":3}`:          false,
+		`{"title":"a","part":{"present":3}}`: false,
+	} {
 		if _, err := procedure.Decode[form]([]byte(raw)); (err == nil) != ok {
 			t.Errorf("%s: %v", raw, err)
 		}

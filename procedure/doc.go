@@ -1,5 +1,5 @@
-// Package procedure defines procedures (事项) as data, and the commands, events, permission checks and display texts of a case (办件). It is pure:
-// no Temporal, no database, no clock of its own.
+// Package procedure defines procedures (事项) as data, and the commands, events, permission checks and display texts of
+// a case (办件). It is pure: no Temporal, no database, no clock of its own.
 //
 // # Files
 //

@@ -6,7 +6,8 @@ import (
 	"gongzhi/rules"
 )
 
-// What the core needs to know of elections (选举). The interfaces that only the elections feature uses are in procedure/election/electing.
+// What the core needs to know of elections (选举). The interfaces that only the elections feature uses are in
+// procedure/election/electing.
 
 // Elections is the board of a procedure that elects people: see Procedure.Board.
 const Elections = "elections"
@@ -30,7 +31,8 @@ type Counted struct {
 
 // Text describes the result of a ballot in one sentence without a full stop.
 func (c Counted) Text() string {
-	text := fmt.Sprintf("第 %d 次投票计票完成：%d 人有选举权，发出选票 %d 张，收回 %d 张", c.Ballot, c.Voters, c.Issued, c.Returned)
+	text := fmt.Sprintf("第 %d 次投票计票完成：%d 人有选举权，发出选票 %d 张，收回 %d 张",
+		c.Ballot, c.Voters, c.Issued, c.Returned)
 	switch c.State {
 	case rules.ElectionVoid:
 		return text + "，收回多于发出，投票无效"
@@ -39,7 +41,8 @@ func (c Counted) Text() string {
 			return text + "，参加投票的人数没有达到规定，罢免没有通过"
 		}
 		if c.Sitting > 0 {
-			return text + fmt.Sprintf("，参加投票的人数没有达到规定，这次另行选举不成立；已有的 %d 名成员不受影响", c.Sitting)
+			return text +
+				fmt.Sprintf("，参加投票的人数没有达到规定，这次另行选举不成立；已有的 %d 名成员不受影响", c.Sitting)
 		}
 		return text + "，参加投票的人数没有达到规定，选举不成立"
 	}

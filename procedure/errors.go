@@ -35,8 +35,8 @@ const (
 
 func (e *Error) Error() string { return e.Code + ": " + e.Message }
 
-// FullStop returns text with a Chinese full stop appended, unless it is empty or ends as a sentence already. Texts that are also
-// items of a list or parts of a sentence are written without one.
+// FullStop returns text with a Chinese full stop appended, unless it is empty or ends as a sentence already. Texts that
+// are also items of a list or parts of a sentence are written without one.
 func FullStop(text string) string {
 	if text == "" || strings.HasSuffix(text, "。") || strings.HasSuffix(text, "？") || strings.HasSuffix(text, "！") {
 		return text
@@ -77,8 +77,8 @@ func IsNotFound(err error) bool {
 	return refusal != nil && refusal.Kind == NotFound
 }
 
-// BlockReason is why something cannot be done yet; empty means that it can. Activities return it instead of an error, which Temporal would
-// retry for ever although a person must act first.
+// BlockReason is why something cannot be done yet; empty means that it can. Activities return it instead of an error,
+// which Temporal would retry for ever although a person must act first.
 type BlockReason struct {
 	Code string `json:"code,omitempty"`
 	Why  string `json:"why,omitempty"`

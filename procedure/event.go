@@ -59,7 +59,8 @@ const (
 	LetterIssued    EventType = "letter.issued"    // 出具文书
 	CaseJoined      EventType = "case.joined"      // 并案, and its undoing
 	CaseMigrated    EventType = "case.migrated"    // 改按新版办理
-	CallEnded       EventType = "call.ended"       // a call to another system has arrived, or its first attempts have failed
+	// a call to another system has arrived, or its first attempts have failed
+	CallEnded EventType = "call.ended"
 
 	CorrectionProposed EventType = "correction.proposed" // it waits for its confirmation
 	CorrectionDropped  EventType = "correction.dropped"  // it was refused or withdrawn, or the case has ended early
@@ -85,13 +86,16 @@ type Event struct {
 	Files  []string        `json:"files,omitempty"` // attachment ids (content hashes are in the attachment)
 	Prev   string          `json:"prev"`            // hash of the previous event; empty for the first
 	Hash   string          `json:"hash"`
-	// Inputs travel with an event from the workflow to the store, which keeps them apart from the log. An event that is read has none.
+	// Inputs travel with an event from the workflow to the store, which keeps them apart from the log. An event
+	// that is read has none.
 	Inputs *Inputs `json:"inputs,omitempty"`
 }
 
-// Inputs are what a workflow has received since its previous event. Replaying all inputs of a case rebuilds its workflow.
+// Inputs are what a workflow has received since its previous event. Replaying all inputs of a case
+// rebuilds its workflow.
 type Inputs struct {
-	// Checkpoint is the filing, with the saved state, from which these and later inputs are replayed. Earlier ones are not needed any more.
+	// Checkpoint is the filing, with the saved state, from which these and later inputs are replayed. Earlier ones are
+	// not needed any more.
 	Checkpoint *Filing `json:"checkpoint,omitempty"`
 	// Moves are the inputs in their order: a JSON list of caserun.Move.
 	Moves json.RawMessage `json:"moves"`
@@ -199,10 +203,11 @@ type Left struct {
 
 // Clocked is the payload of the clock events.
 type Clocked struct {
-	Clock    string            `json:"clock"` // name within the case; a task's own clock has the task's step name
-	Title    string            `json:"title"` // 审批时限
-	Basis    Basis             `json:"basis"`
-	Deadline calendar.Deadline `json:"deadline"` // without its ledger, which the reader computes from the same calendar version
+	Clock string `json:"clock"` // name within the case; a task's own clock has the task's step name
+	Title string `json:"title"` // 审批时限
+	Basis Basis  `json:"basis"`
+	// without its ledger, which the reader computes from the same calendar version
+	Deadline calendar.Deadline `json:"deadline"`
 	Ground   string            `json:"ground,omitempty"`
 	Wait     string            `json:"wait,omitempty"` // whom the case waits for, while paused
 	Was      string            `json:"was,omitempty"`  // the due day before it was recomputed
@@ -227,12 +232,14 @@ type Opened struct {
 	Subject     string     `json:"subject,omitempty"` // «2026年10月» for a monthly report
 	Ordinal     int        `json:"ordinal,omitempty"` // the place or the part that Subject names, from 1
 	Set         Set        `json:"set,omitzero"`      // the unit and period whose fields it reads and fills in
-	Returns     []string   `json:"returns,omitzero"`  // stages to which the case can be returned from here; nil: not recorded
-	Lane        string     `json:"lane,omitempty"`    // its lane, as an outline number: 1, and below it 1.1; empty: not recorded
-	Seat        *Holder    `json:"seat,omitempty"`    // the post that the task belongs to, if it differs from Holder
-	Recused     *Recused   `json:"recused,omitempty"` // the recused post that Holder replaces
-	Basis       Basis      `json:"basis,omitzero"`    // set if a local rule replaces the stage's basis
-	Overdue     *Overdue   `json:"overdue,omitempty"`
+	// stages to which the case can be returned from here; nil: not recorded
+	Returns []string `json:"returns,omitzero"`
+	// its lane, as an outline number: 1, and below it 1.1; empty: not recorded
+	Lane    string   `json:"lane,omitempty"`
+	Seat    *Holder  `json:"seat,omitempty"`    // the post that the task belongs to, if it differs from Holder
+	Recused *Recused `json:"recused,omitempty"` // the recused post that Holder replaces
+	Basis   Basis    `json:"basis,omitzero"`    // set if a local rule replaces the stage's basis
+	Overdue *Overdue `json:"overdue,omitempty"`
 	// Reached is the day of the previous step, if that happened before it was typed.
 	Reached calendar.Date `json:"reached,omitzero"`
 }
@@ -247,8 +254,9 @@ type Tasked struct {
 // Rung is a level of reminder or escalation.
 type Rung string
 
-// The levels. Those of 09:00 fire within that minute, each case at its own second. A period with no day before its last one gets its
-// warnings on that day, at 09:00 and 14:00; a period in hours gets them after half and after three quarters.
+// The levels. Those of 09:00 fire within that minute, each case at its own second. A period with no day before
+// its last one gets its warnings on that day, at 09:00 and 14:00; a period in hours gets them after half and
+// after three quarters.
 const (
 	RungEarly    Rung = "early"    // 提前提醒: RemindDays working days before
 	RungYellow   Rung = "yellow"   // 黄牌: 09:00 one working day before the due day
@@ -279,15 +287,17 @@ type Urged struct {
 
 // Moved is the payload of TaskMoved.
 type Moved struct {
-	Task     string   `json:"task"`
-	How      Action   `json:"how"` // transfer, or delegate (to the helper), answer (back from the helper), or reseat
-	Holder   Holder   `json:"holder"`
-	Seat     *Holder  `json:"seat,omitempty"`     // the post that the task belongs to, if it differs from Holder
-	Recused  *Recused `json:"recused,omitempty"`  // with a reseat: the recusal that moved the task; nil: the post can act now
+	Task   string  `json:"task"`
+	How    Action  `json:"how"` // transfer, or delegate (to the helper), answer (back from the helper), or reseat
+	Holder Holder  `json:"holder"`
+	Seat   *Holder `json:"seat,omitempty"` // the post that the task belongs to, if it differs from Holder
+	// with a reseat: the recusal that moved the task; nil: the post can act now
+	Recused  *Recused `json:"recused,omitempty"`
 	Deadline *Redated `json:"deadline,omitempty"` // the new holder's own deadline, if the stage's has passed
 	Late     bool     `json:"late,omitempty"`     // the former holder was late
 
-	EmptyOffice Role `json:"empty_office,omitempty"` // the office that had the task, if it moves because nobody is left there
+	// the office that had the task, if it moves because nobody is left there
+	EmptyOffice Role `json:"empty_office,omitempty"`
 }
 
 // Redated is the payload of TaskRedated.
@@ -354,16 +364,18 @@ type DropCause string
 // The causes.
 const (
 	DropSilent DropCause = "silent" // its holder did not answer in time, where silence is noted
-	// DropTakenBack: its answer was taken back after its round had ended. The stage's next round asks again, and the other holders'
-	// answers remain valid in it.
+	// DropTakenBack: its answer was taken back after its round had ended. The stage's next round asks again, and the
+	// other holders' answers remain valid in it.
 	DropTakenBack DropCause = "taken_back"
-	DropSeated    DropCause = "seated"     // it was the task of a missing post, whose new holders get tasks of their own
+	// it was the task of a missing post, whose new holders get tasks of their own
+	DropSeated    DropCause = "seated"
 	DropMoot      DropCause = "moot"       // the task is no longer relevant, as for a withdrawal that never came
 	DropCaseEnded DropCause = "case_ended" // its case has ended, or has lapsed and only settles what it owes
 	DropUnneeded  DropCause = "unneeded"   // any other: the stage goes on or ends without it
 )
 
-// Reason returns the code of why the task was closed: Cause, or for events of earlier releases the code that Why stands for.
+// Reason returns the code of why the task was closed: Cause, or for events of earlier releases the code
+// that Why stands for.
 func (d Dropped) Reason() DropCause {
 	if d.Cause == "" && d.Why != "" {
 		return formerDropCause(d.Why)
@@ -411,36 +423,39 @@ const Time = "时间"
 
 // Posted is the payload of NoticePosted. Days are civil days, inclusive.
 type Posted struct {
-	Notice     string    `json:"notice"` // id
-	Title      string    `json:"title"`
-	Text       string    `json:"text"`
-	From       time.Time `json:"from"`
-	Signed     string    `json:"signed,omitempty"`     // who publishes it; empty: the district
-	Version    string    `json:"version,omitempty"`    // the version of the district's list that it announces
-	District   string    `json:"district,omitempty"`   // whose list that is; empty: the district in which the case was filed
-	Until      string    `json:"until,omitempty"`      // last day of the display (公示); empty: it stays
-	Objections string    `json:"objections,omitempty"` // last day on which one may object; empty: nobody is asked to
-	What       string    `json:"what,omitempty"`       // code of the kind of notice within its procedure
-	Corrects   string    `json:"corrects,omitempty"`   // of a correction notice: the id of the notice that it corrects
-	Retracts   bool      `json:"retracts,omitempty"`   // of a correction notice: the notice that it corrects no longer stands
-	// A notice of a numbered set has a printed heading: whose notices they are, its number (16, 2-1) and its subject. Title contains all
-	// three.
+	Notice  string    `json:"notice"` // id
+	Title   string    `json:"title"`
+	Text    string    `json:"text"`
+	From    time.Time `json:"from"`
+	Signed  string    `json:"signed,omitempty"`  // who publishes it; empty: the district
+	Version string    `json:"version,omitempty"` // the version of the district's list that it announces
+	// whose list that is; empty: the district in which the case was filed
+	District   string `json:"district,omitempty"`
+	Until      string `json:"until,omitempty"`      // last day of the display (公示); empty: it stays
+	Objections string `json:"objections,omitempty"` // last day on which one may object; empty: nobody is asked to
+	What       string `json:"what,omitempty"`       // code of the kind of notice within its procedure
+	Corrects   string `json:"corrects,omitempty"`   // of a correction notice: the id of the notice that it corrects
+	// of a correction notice: the notice that it corrects no longer stands
+	Retracts bool `json:"retracts,omitempty"`
+	// A notice of a numbered set has a printed heading: whose notices they are, its number (16, 2-1) and its subject.
+	// Title contains all three.
 	Series  string `json:"series,omitempty"`
 	No      string `json:"no,omitempty"`
 	Subject string `json:"subject,omitempty"`
-	// Local is set if the notice names residents who hold no office. The notice board shows their names, the public page only their
-	// surnames.
+	// Local is set if the notice names residents who hold no office. The notice board shows their names, the public
+	// page only their surnames.
 	Local bool `json:"local,omitempty"`
 	// Missing are the variables of its text that had no value: see Fill.
 	Missing []string `json:"missing,omitempty"`
-	// Least is the minimum display period under Basis, so that displays can be monitored without knowing the procedure. nil: no rule sets
-	// one.
+	// Least is the minimum display period under Basis, so that displays can be monitored without knowing the procedure.
+	// nil: no rule sets one.
 	Least *calendar.Period `json:"least,omitempty"`
 	Basis Basis            `json:"basis,omitzero"`
-	// Body is the notice as blocks. A workflow sets it only where its text is more than paragraphs: see WithBody. Recorded returns the
-	// whole body, with what the recorder has added. Events of earlier releases have none.
+	// Body is the notice as blocks. A workflow sets it only where its text is more than paragraphs: see WithBody.
+	// Recorded returns the whole body, with what the recorder has added. Events of earlier releases have none.
 	Body blocks.Body `json:"body,omitempty"`
-	// Facts are what the notice states, in a type of its procedure: see NoticeFacts. A workflow sets them only if they name nobody.
+	// Facts are what the notice states, in a type of its procedure: see NoticeFacts. A workflow sets them only if
+	// they name nobody.
 	Facts json.RawMessage `json:"stated,omitempty"`
 }
 
@@ -477,7 +492,8 @@ type ListItem struct {
 	Keywords   []string `json:"keywords,omitempty"`
 	ValidUntil string   `json:"valid_until,omitempty"` // civil day
 	Case       string   `json:"case,omitempty"`        // the case that admitted it
-	// An admitted item also has the civil day on which the work starts, its conditions, and the names of its communities.
+	// An admitted item also has the civil day on which the work starts, its conditions, and the names
+	// of its communities.
 	Start       string   `json:"start,omitempty"`
 	Conditions  string   `json:"conditions,omitempty"`
 	Communities []string `json:"communities,omitempty"`
@@ -489,7 +505,8 @@ type Issued struct {
 	Text    string `json:"text"`
 }
 
-// NewEvent builds an event with a JSON payload; command is the id of the command that caused it. It panics if encoding fails.
+// NewEvent builds an event with a JSON payload; command is the id of the command that caused it. It panics
+// if encoding fails.
 func NewEvent(kind EventType, at time.Time, by Actor, command string, payload any) Event {
 	b, err := json.Marshal(payload)
 	if err != nil {

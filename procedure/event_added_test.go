@@ -11,7 +11,10 @@ func TestWithoutAdditionsHidesEveryDeclaredMember(t *testing.T) {
 	t.Parallel()
 	for kind, members := range addedMembers {
 		for _, member := range members {
-			emitted := Event{Type: kind, Data: json.RawMessage(`{"amends":{"version":2},"happened":{"day":"2026-09-10"}}`)}
+			emitted := Event{
+				Type: kind,
+				Data: json.RawMessage(`{"amends":{"version":2},"happened":{"day":"2026-09-10"}}`),
+			}
 			stored := emitted
 			stored.Note = "同意。"
 			stored.Fields = json.RawMessage(`{}`)

@@ -15,7 +15,12 @@ const Reassign = "改派"
 
 // groundTitles are the grounds on which a clock may be paused (中止计时的事由).
 var groundTitles = map[string]string{
-	"supplement": "补正材料", "review": "专家评审", "inspection": "勘验检查", "hearing": "听证", "mediation": "调解", "remedy": "处理质疑、投诉",
+	"supplement": "补正材料",
+	"review":     "专家评审",
+	"inspection": "勘验检查",
+	"hearing":    "听证",
+	"mediation":  "调解",
+	"remedy":     "处理质疑、投诉",
 }
 
 // GroundTitle returns the Chinese title of a ground for a pause, or the ground itself if it has none.
@@ -25,24 +30,52 @@ func GroundTitle(ground string) string { return cmp.Or(groundTitles[ground], gro
 func PauseGrounds() []string { return []string{"review", "inspection", "hearing", "mediation"} }
 
 var rungTexts = map[Rung]string{
-	RungEarly: "提醒办理人：即将到期", RungYellow: "亮黄牌：临近到期，还没有办理", RungDue: "提醒办理人：今天到期", RungRed: "亮红牌：已过期限，还没有办理",
+	RungEarly:  "提醒办理人：即将到期",
+	RungYellow: "亮黄牌：临近到期，还没有办理",
+	RungDue:    "提醒办理人：今天到期",
+	RungRed:    "亮红牌：已过期限，还没有办理",
 }
 
 var actionTitles = map[Action]string{
-	ActAnswer: "办理", ActTransfer: "转办", ActDelegate: "委派", ActAddBefore: "前加签", ActAddAfter: "后加签",
-	ActRemoveSigner: "减签", ActTakeBack: "撤回", ActUrge: "催办", ActRead: "已阅", ActEscalate: "上报上级", ActExtend: "延期", ActSendBack: "退回到环节",
-	ActStart: "发起", ActWithdraw: "撤销",
-	ActTerminate: "终止", ActCopy: "抄送", ActPause: "暂停计时", ActResume: "恢复计时", ActComplain: "反映加码",
-	ActSuspend: "挂起", ActContinue: "解除挂起", ActRepublish: "补公示", ActRedate: "重算期限", ActAmend: "提出变更", ActReseat: "调整办理人",
-	ActCorrect: "更正", ActDropCorrection: "撤回更正",
-	ActPlace: "登记发布情况", ActSeparate: "撤销并案", ActMigrate: "改按新版办理", ActObject: "提出异议", ActReply: "答复异议",
+	ActAnswer:         "办理",
+	ActTransfer:       "转办",
+	ActDelegate:       "委派",
+	ActAddBefore:      "前加签",
+	ActAddAfter:       "后加签",
+	ActRemoveSigner:   "减签",
+	ActTakeBack:       "撤回",
+	ActUrge:           "催办",
+	ActRead:           "已阅",
+	ActEscalate:       "上报上级",
+	ActExtend:         "延期",
+	ActSendBack:       "退回到环节",
+	ActStart:          "发起",
+	ActWithdraw:       "撤销",
+	ActTerminate:      "终止",
+	ActCopy:           "抄送",
+	ActPause:          "暂停计时",
+	ActResume:         "恢复计时",
+	ActComplain:       "反映加码",
+	ActSuspend:        "挂起",
+	ActContinue:       "解除挂起",
+	ActRepublish:      "补公示",
+	ActRedate:         "重算期限",
+	ActAmend:          "提出变更",
+	ActReseat:         "调整办理人",
+	ActCorrect:        "更正",
+	ActDropCorrection: "撤回更正",
+	ActPlace:          "登记发布情况",
+	ActSeparate:       "撤销并案",
+	ActMigrate:        "改按新版办理",
+	ActObject:         "提出异议",
+	ActReply:          "答复异议",
 }
 
 // Title returns the action's Chinese label.
 func (a Action) Title() string { return cmp.Or(actionTitles[a], string(a)) }
 
-// Text returns a one-sentence description of the event and the name of its icon. If the payload cannot be decoded it returns the
-// event's type, since an event log must be readable whatever release wrote it.
+// Text returns a one-sentence description of the event and the name of its icon. If the payload cannot be decoded it
+// returns the event's type, since an event log must be readable whatever release wrote it.
 func (e Event) Text() (text, icon string) {
 	tell, known := describers[e.Type]
 	if !known {
@@ -91,8 +124,10 @@ var describers = map[EventType]describer{
 	ObjectionRaised:   newDescriber("complain", describeObjection),
 	ObjectionAnswered: newDescriber("notice", describeReply),
 
-	CaseStarted: newDescriber("start", func(e Event, p Started) string { return actorPrefix(e) + "发起「" + p.Title + "」。" }),
-	CasePhased:  newDescriber("phase", func(_ Event, p Phased) string { return FullStop(p.Text) }),
+	CaseStarted: newDescriber("start", func(e Event, p Started) string {
+		return actorPrefix(e) + "发起「" + p.Title + "」。"
+	}),
+	CasePhased: newDescriber("phase", func(_ Event, p Phased) string { return FullStop(p.Text) }),
 	CaseClosed: newDescriber("end", func(e Event, p Closed) string {
 		if isAutomatic(e) {
 			return FullStop("办件结束：" + p.Outcome.Result)
@@ -106,11 +141,17 @@ var describers = map[EventType]describer{
 		}
 		return FullStop(text)
 	}),
-	CaseMigrated:   newDescriber("phase", describeMigration),
-	CaseJoined:     newDescriber("phase", describeJoin),
-	CaseComplained: newDescriber("complain", func(e Event, _ Complained) string { return actorPrefix(e) + "反映这项工作被加码。" }),
-	NoticePlaced:   newDescriber("notice", func(e Event, _ struct{}) string { return actorPrefix(e) + "登记公告的发布情况。" }),
-	CaseSuspended:  newDescriber("pause", func(e Event, _ Suspended) string { return actorPrefix(e) + "挂起办件，解除前不能办理。" }),
+	CaseMigrated: newDescriber("phase", describeMigration),
+	CaseJoined:   newDescriber("phase", describeJoin),
+	CaseComplained: newDescriber("complain", func(e Event, _ Complained) string {
+		return actorPrefix(e) + "反映这项工作被加码。"
+	}),
+	NoticePlaced: newDescriber("notice", func(e Event, _ struct{}) string {
+		return actorPrefix(e) + "登记公告的发布情况。"
+	}),
+	CaseSuspended: newDescriber("pause", func(e Event, _ Suspended) string {
+		return actorPrefix(e) + "挂起办件，解除前不能办理。"
+	}),
 	CaseContinued: newDescriber("resume", func(e Event, p Suspended) string {
 		return actorPrefix(e) + "解除挂起，恢复办理。办件自" + formatDay(p.Since, e.At) + "起挂起。"
 	}),
@@ -188,8 +229,10 @@ var describers = map[EventType]describer{
 		}
 		return text + p.Overdue.remark() + "。" + remark
 	}),
-	TaskUnmanned: newDescriber("alert", func(_ Event, p Tasked) string { return FullStop(cmp.Or(p.Text, "无人可办：岗位空缺")) }),
-	TaskRead:     newDescriber("read", func(e Event, _ Tasked) string { return actorPrefix(e) + "已阅。" }),
+	TaskUnmanned: newDescriber("alert", func(_ Event, p Tasked) string {
+		return FullStop(cmp.Or(p.Text, "无人可办：岗位空缺"))
+	}),
+	TaskRead: newDescriber("read", func(e Event, _ Tasked) string { return actorPrefix(e) + "已阅。" }),
 	TaskReminded: newDescriber("remind", func(e Event, p Reminded) string {
 		text := cmp.Or(rungTexts[p.Rung], string(p.Rung))
 		if p.Rung == RungEscalate {
@@ -206,8 +249,10 @@ var describers = map[EventType]describer{
 	TaskUrged: newDescriber("urge", func(e Event, p Urged) string {
 		return fmt.Sprintf("%s催办（今日第 %d 次）。", actorPrefix(e), p.Nth)
 	}),
-	TaskMoved:     newDescriber("move", describeTaskMove),
-	TaskBlocked:   newDescriber("pause", func(_ Event, p Tasked) string { return cmp.Or(p.Text, "等加签或受委派人先办。") }),
+	TaskMoved: newDescriber("move", describeTaskMove),
+	TaskBlocked: newDescriber("pause", func(_ Event, p Tasked) string {
+		return cmp.Or(p.Text, "等加签或受委派人先办。")
+	}),
 	TaskUnblocked: newDescriber("resume", func(_ Event, p Tasked) string { return cmp.Or(p.Text, "可以继续办理。") }),
 	TaskRedated: newDescriber("clock", func(e Event, p Redated) string {
 		if p.Due == nil {
@@ -216,7 +261,8 @@ var describers = map[EventType]describer{
 		return "办理期限改为 " + formatDay(p.Due.Add(-time.Nanosecond), e.At) + p.Overdue.remark() + "。"
 	}),
 	TaskAnswered: newDescriber("answer", func(e Event, p Answered) string {
-		text := withRemark(strings.TrimSpace(actorPrefix(e)), p.Holder.UnitName) + "办理「" + p.Title + "」：" + p.Words()
+		text := withRemark(strings.TrimSpace(actorPrefix(e)), p.Holder.UnitName) + "办理「" + p.Title + "」：" +
+			p.Words()
 		switch p.Mode {
 		case Rerun:
 			text += "（重走）"
@@ -232,7 +278,9 @@ var describers = map[EventType]describer{
 		}
 		return text + "。"
 	}),
-	TaskReopened: newDescriber("undo", func(e Event, p Tasked) string { return cmp.Or(p.Text, actorPrefix(e)+"撤回了自己的决定。") }),
+	TaskReopened: newDescriber("undo", func(e Event, p Tasked) string {
+		return cmp.Or(p.Text, actorPrefix(e)+"撤回了自己的决定。")
+	}),
 	TaskClosed: newDescriber("end", func(e Event, p Dropped) string {
 		if e.Actor.User != "" {
 			return actorPrefix(e) + strings.TrimSuffix(p.Why, "。") + "，待办关闭。"
@@ -260,16 +308,22 @@ var describers = map[EventType]describer{
 		}
 		return text + "。"
 	}),
-	ListPublished: newDescriber("list", func(_ Event, p Published) string { return FullStop("公布清单 " + p.Version + " 版：" + p.Why) }),
+	ListPublished: newDescriber("list", func(_ Event, p Published) string {
+		return FullStop("公布清单 " + p.Version + " 版：" + p.Why)
+	}),
 	BallotCounted: newDescriber("ballot", func(_ Event, p Counted) string { return p.Text() + "。" }),
 	ReceiptIssued: newDescriber("receipt", func(_ Event, p Issued) string {
 		return "出具回执 " + p.Receipt + "：" + strings.TrimSuffix(p.Text, "。") + "。"
 	}),
-	AmendmentOpened: newDescriber("task", func(e Event, p Amending) string { return actorPrefix(e) + "提出「" + p.Title + "」。" }),
+	AmendmentOpened: newDescriber("task", func(e Event, p Amending) string {
+		return actorPrefix(e) + "提出「" + p.Title + "」。"
+	}),
 	LetterIssued:    newDescriber("receipt", describeLetter),
 	CallEnded:       newDescriber("notice", describeCall),
 	RegisterEntered: newDescriber("list", describeRegisterEntry),
-	ChildOpened:     newDescriber("link", func(e Event, p Child) string { return actorPrefix(e) + "发起子办件：" + p.Title() + "。" }),
+	ChildOpened: newDescriber("link", func(e Event, p Child) string {
+		return actorPrefix(e) + "发起子办件：" + p.Title() + "。"
+	}),
 	ChildRefused: newDescriber("alert", func(e Event, p Child) string {
 		return FullStop(actorPrefix(e) + "未能发起子办件「" + p.Name + "」：" + p.Refused)
 	}),

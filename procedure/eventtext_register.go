@@ -2,8 +2,8 @@ package procedure
 
 import "encoding/json"
 
-// describeRegisterEntry returns the log's sentence for a register row that a case has written, named by its first column in e.Fields. If
-// that column was not filled in, the sentence says that no row was written.
+// describeRegisterEntry returns the log's sentence for a register row that a case has written, named by its first
+// column in e.Fields. If that column was not filled in, the sentence says that no row was written.
 func describeRegisterEntry(e Event, p Registered) string {
 	if p.Withdrawn {
 		return "撤回此前记入台账「" + p.Register + "」的一笔：按更正后的内容不应记入。"

@@ -2,7 +2,8 @@ package procedure
 
 import "encoding/json"
 
-// Linked cases (关联办件): a case, the parent (主办件), opens others, its children (子办件), and waits for their outcomes.
+// Linked cases (关联办件): a case, the parent (主办件), opens others, its children (子办件), and waits
+// for their outcomes.
 
 // Parent is the case that opened another.
 type Parent struct {
@@ -10,11 +11,13 @@ type Parent struct {
 	Key  string `json:"key"`  // what the child is called in the parent's procedure
 	// After is the number of a sibling that precedes this case. This case is notified of that sibling's outcome.
 	After string `json:"after,omitempty"`
-	// Kinds are the kinds of all ancestors, the topmost first. Only definitions set them, since only they can form a cycle.
+	// Kinds are the kinds of all ancestors, the topmost first. Only definitions set them, since only they
+	// can form a cycle.
 	Kinds []Kind `json:"kinds,omitempty"`
 }
 
-// ChildFailedSuffix is the suffix of a stage that opens because a child could not be filed, or ended without a decision.
+// ChildFailedSuffix is the suffix of a stage that opens because a child could not be filed, or ended
+// without a decision.
 const ChildFailedSuffix = "-child-failed"
 
 // Opening is a request to open a child case. It is idempotent by parent and key.
@@ -22,8 +25,8 @@ type Opening struct {
 	Parent
 	Kind Kind  `json:"kind"`
 	By   Actor `json:"by"` // the applicant, who must be allowed to start such a case by hand
-	// Form holds the ids and figures of the child's form that the parent's workflow knows. Take names the fields that are copied from the
-	// parent's form, so that what people wrote does not pass through Temporal.
+	// Form holds the ids and figures of the child's form that the parent's workflow knows. Take names the fields that
+	// are copied from the parent's form, so that what people wrote does not pass through Temporal.
 	Form json.RawMessage   `json:"form"`
 	Take map[string]string `json:"take,omitempty"`
 	AsOf AsOf              `json:"as_of,omitzero"`
@@ -54,8 +57,8 @@ const (
 	WaitRemedy = "remedy" // while a 质疑 or a 投诉 holds the case
 )
 
-// FamilySignal tells a case that a child or the preceding case has ended, or that its parent has ended early and it must end too. It also
-// tells a parent of a child that was filed by hand. Its payload is FamilyNews.
+// FamilySignal tells a case that a child or the preceding case has ended, or that its parent has ended early and it
+// must end too. It also tells a parent of a child that was filed by hand. Its payload is FamilyNews.
 const FamilySignal = "family"
 
 // FamilyNews is the payload of FamilySignal: how a linked case has ended, or that it joins this one.
@@ -65,8 +68,8 @@ type FamilyNews struct {
 	Joins   *Joining `json:"joins,omitempty"`
 }
 
-// Joining links a case that was filed about another case, such as a 质疑, to that case as its child. It is sent when the child
-// starts, and again when the parent no longer has to wait for it.
+// Joining links a case that was filed about another case, such as a 质疑, to that case as its child. It is sent when
+// the child starts, and again when the parent no longer has to wait for it.
 type Joining struct {
 	Child
 	By Actor `json:"by"`
@@ -74,10 +77,14 @@ type Joining struct {
 
 // TerminationOutcome returns the outcome of a case whose parent has ended early.
 func (n FamilyNews) TerminationOutcome() Outcome {
-	return Outcome{State: Terminated, Result: "主办件 " + n.Case + " 提前结束（" + n.Outcome.Ending() + "），本件随之终止"}
+	return Outcome{
+		State:  Terminated,
+		Result: "主办件 " + n.Case + " 提前结束（" + n.Outcome.Ending() + "），本件随之终止",
+	}
 }
 
-// Repetition is a request to submit a parent case's answer to one of its children too, with the same opinion and attachments.
+// Repetition is a request to submit a parent case's answer to one of its children too, with the same
+// opinion and attachments.
 type Repetition struct {
 	ID    string `json:"id"`    // the id of the command that is sent to the child
 	Child string `json:"child"` // its number

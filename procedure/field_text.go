@@ -10,7 +10,8 @@ import (
 	"gongzhi/rules"
 )
 
-// NumberText formats a fixed-point number that has the given decimal places, with its unit: 8650, 2, 平方米 → 86.50 平方米.
+// NumberText formats a fixed-point number that has the given decimal places, with its unit: 8650, 2,
+// 平方米 → 86.50 平方米.
 func NumberText(n int64, places int, unit string) string {
 	digits, negative := strings.CutPrefix(strconv.FormatInt(n, 10), "-")
 	if places > 0 {
@@ -23,8 +24,8 @@ func NumberText(n int64, places int, unit string) string {
 	return strings.TrimSpace(digits + " " + unit)
 }
 
-// Text formats a value of the column for display; rows take a line each. A value that is not of the column's type is shown as
-// stored.
+// Text formats a value of the column for display; rows take a line each. A value that is not of the column's type
+// is shown as stored.
 func (c Column) Text(value json.RawMessage) string {
 	var (
 		text   string

@@ -13,10 +13,12 @@ var (
 	clausePattern = regexp.MustCompile(`[^，；。\n]*(?:[，；。\n]|$)`)
 )
 
-// Fill returns the notice with each {variable} in its title and text replaced by value(name). Values are not scanned for more variables.
+// Fill returns the notice with each {variable} in its title and text replaced by value(name). Values are not scanned
+// for more variables.
 //
-// A variable whose value is "" is listed in Missing. That is a bug of the procedure, which the event log reports and its tests refuse.
-// The case must go on all the same, so Fill drops the variable from the title, and its whole clause from the text.
+// A variable whose value is "" is listed in Missing. That is a bug of the procedure, which the event log reports
+// and its tests refuse. The case must go on all the same, so Fill drops the variable from the title, and its whole
+// clause from the text.
 func (notice Posted) Fill(value func(name string) string) Posted {
 	fill := func(text string) (filled string, whole bool) {
 		whole = true

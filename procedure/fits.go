@@ -2,7 +2,8 @@ package procedure
 
 import "slices"
 
-// CheckArguments validates the stage, assignee, days and other arguments of a command that May allowed, and refuses a stale form.
+// CheckArguments validates the stage, assignee, days and other arguments of a command that May allowed, and
+// refuses a stale form.
 func (d Snapshot) CheckArguments(c Command) *Error {
 	t := d.findTask(c.Task)
 	if t == nil {

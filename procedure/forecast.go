@@ -8,7 +8,8 @@ import (
 	"gongzhi/calendar"
 )
 
-// Forecast is the projected course of a case if everybody agrees, each on the last day of their period or on an assumed day (试算).
+// Forecast is the projected course of a case if everybody agrees, each on the last day of their period or on an
+// assumed day (试算).
 type Forecast struct {
 	Steps    []ForecastStep `json:"steps" doc:"what is open or still to come, in the order in which it begins"`
 	End      string         `json:"end,omitempty" doc:"civil day; absent: it cannot be known yet"`
@@ -31,7 +32,8 @@ type ForecastStep struct {
 	Silent    bool           `json:"silent,omitempty" doc:"it ends with its period although somebody has not answered"`
 }
 
-// PlaceOn sets GraphStep in the forecast's steps, whose ids are a stage or "wait:" with a code, and then "#" with the round.
+// PlaceOn sets GraphStep in the forecast's steps, whose ids are a stage or "wait:" with a code, and then
+// "#" with the round.
 func (f Forecast) PlaceOn(g *Graph) {
 	for i, s := range f.Steps {
 		name, _, _ := strings.Cut(s.Step, "#")

@@ -2,7 +2,8 @@ package procedure
 
 import "strings"
 
-// formerDropCause converts the Chinese reason for closing a task, which is all that earlier releases recorded, to its DropCause.
+// formerDropCause converts the Chinese reason for closing a task, which is all that earlier releases recorded,
+// to its DropCause.
 func formerDropCause(why string) DropCause {
 	switch {
 	case why == "逾期未反馈":

@@ -7,13 +7,14 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// Graph is the flowchart of a procedure (流程图). It only describes the order, which the workflow defines; the simulator checks that
-// the two agree. Package graph builds it.
+// Graph is the flowchart of a procedure (流程图). It only describes the order, which the workflow defines; the
+// simulator checks that the two agree. Package graph builds it.
 type Graph struct {
 	Phases []GraphPhase `json:"phases" doc:"the columns, in order"`
 	Steps  []GraphStep  `json:"steps" doc:"in reading order"`
 	Edges  []GraphEdge  `json:"edges" doc:"at most one from a step to another"`
-	// Background are the codes of the waits that are no step, because the case goes on beside them or they last only seconds.
+	// Background are the codes of the waits that are no step, because the case goes on beside them or they
+	// last only seconds.
 	Background []string `json:"-"`
 }
 
@@ -142,8 +143,8 @@ func (g *Graph) findStep(is func(GraphStep) bool) *GraphStep {
 	return nil
 }
 
-// StepsOfWait returns the steps that stand for the wait with a code. There are several if a definition opens linked cases in several
-// lines. Of the patterns that match, only the longest counts.
+// StepsOfWait returns the steps that stand for the wait with a code. There are several if a definition opens linked
+// cases in several lines. Of the patterns that match, only the longest counts.
 func (g *Graph) StepsOfWait(what string) (steps []*GraphStep) {
 	longest := 0
 	for i, s := range g.Steps {
@@ -166,8 +167,8 @@ func (g *Graph) PhaseNames() []string {
 	return slicex.Map(g.Phases, func(p GraphPhase) string { return p.Name })
 }
 
-// Following returns the steps to which an answer to a stage usually leads. A step that some cases skip is followed by the steps
-// that come after it. g may be nil.
+// Following returns the steps to which an answer to a stage usually leads. A step that some cases skip is followed by
+// the steps that come after it. g may be nil.
 func (g *Graph) Following(stage string, answer Answer) (steps []GraphStep) {
 	from := g.StepOfStage(stage)
 	if from == nil {

@@ -71,8 +71,9 @@ func DecidedAtMeeting(options ...Option) []Option {
 	})
 }
 
-// AllowsEarlierDay reports whether an answer records something that was done outside the platform, and so may have happened before
-// it is typed. Decisions, opinions, revised applications and notices that exist only here are done by typing them.
+// AllowsEarlierDay reports whether an answer records something that was done outside the platform, and so may
+// have happened before it is typed. Decisions, opinions, revised applications and notices that exist only here
+// are done by typing them.
 func (p Procedure) AllowsEarlierDay(s Stage, o Option) bool {
 	onPaper := p.Board == Elections // its notices hang on the community's board
 	declared, _ := s.Option(o.Answer)
@@ -93,9 +94,9 @@ func (p Procedure) AllowsEarlierDay(s Stage, o Option) bool {
 	return slices.Contains([]Answer{Submit, CarriedOut, Paid, Received}, o.Answer)
 }
 
-// HearsOthers reports whether the stage's period is one in which others may speak. It runs from the day on which they are asked, and
-// neither an earlier day of the previous step nor a correction shortens it. Work for a resident that moves on when its holder
-// is silent is no such period.
+// HearsOthers reports whether the stage's period is one in which others may speak. It runs from the day on which they
+// are asked, and neither an earlier day of the previous step nor a correction shortens it. Work for a resident that
+// moves on when its holder is silent is no such period.
 func (s Stage) HearsOthers() bool {
 	asksResident := slices.ContainsFunc(s.Options, func(o Option) bool { return o.Resident != "" })
 	isWork := slices.ContainsFunc(s.Options, func(o Option) bool { return o.Told && o.OffPlatform })
@@ -117,8 +118,21 @@ func happenedOf(payload any) *Happened {
 func (s Stage) AsConfirmationOfDay() Stage {
 	s.Title, s.Does = "确认办理日期", "核实并确认实际办理的日期"
 	s.Options = []Option{
-		{Answer: Agree, Label: "情况属实", Said: "日期属实", Effect: Forward, After: "这一步按实际办理的日期登记，办件接着办理"},
-		{Answer: Object, Label: "不予确认", Said: "不予确认", Effect: Stop, Opinion: true, After: "这一步不登记，待办仍由原办理人办理"},
+		{
+			Answer: Agree,
+			Label:  "情况属实",
+			Said:   "日期属实",
+			Effect: Forward,
+			After:  "这一步按实际办理的日期登记，办件接着办理",
+		},
+		{
+			Answer:  Object,
+			Label:   "不予确认",
+			Said:    "不予确认",
+			Effect:  Stop,
+			Opinion: true,
+			After:   "这一步不登记，待办仍由原办理人办理",
+		},
 	}
 	return s
 }

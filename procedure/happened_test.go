@@ -17,14 +17,21 @@ func TestOnlyWhatIsDoneOutsideThePlatformHasAnEarlierDay(t *testing.T) {
 		answer  Answer
 		allowed bool
 	}{
-		"work that is reported":  {answer: Submit, allowed: true},
-		"a payment":              {answer: Paid, allowed: true},
-		"a notice on paper":      {of: election, answer: Publish, allowed: true},
-		"a notice here":          {answer: Publish},
-		"an approval":            {of: election, answer: Agree},
-		"a meeting's decision":   {stage: Stage{Options: DecidedAtMeeting(Option{Answer: Agree})}, answer: Agree, allowed: true},
-		"an opinion":             {stage: Stage{Sign: Collect}, answer: Submit},
-		"a revised application":  {stage: Stage{Editing: Editing{Asks: []string{"body"}, Writes: []string{Application}}}, answer: Submit},
+		"work that is reported": {answer: Submit, allowed: true},
+		"a payment":             {answer: Paid, allowed: true},
+		"a notice on paper":     {of: election, answer: Publish, allowed: true},
+		"a notice here":         {answer: Publish},
+		"an approval":           {of: election, answer: Agree},
+		"a meeting's decision": {
+			stage:   Stage{Options: DecidedAtMeeting(Option{Answer: Agree})},
+			answer:  Agree,
+			allowed: true,
+		},
+		"an opinion": {stage: Stage{Sign: Collect}, answer: Submit},
+		"a revised application": {
+			stage:  Stage{Editing: Editing{Asks: []string{"body"}, Writes: []string{Application}}},
+			answer: Submit,
+		},
 		"an amendment":           {of: election, stage: Stage{Amends: &Amendment{}}, answer: Submit},
 		"the day of a next vote": {of: election, stage: Stage{NoEarlierDay: true}, answer: Submit},
 	} {
@@ -35,8 +42,14 @@ func TestOnlyWhatIsDoneOutsideThePlatformHasAnEarlierDay(t *testing.T) {
 func TestAPeriodInWhichOthersSpeakNeverStartsEarlier(t *testing.T) {
 	t.Parallel()
 	require.False(t, Stage{Sign: All}.HearsOthers())
-	require.False(t, Stage{Silence: Noted, Options: []Option{{Told: true, OffPlatform: true}}}.HearsOthers(), "work for a resident")
-	for _, s := range []Stage{{Silence: Noted}, {Sign: Collect}, {Sign: ByQuorum}, {Options: []Option{{Resident: "满意"}}}} {
+	require.False(t, Stage{Silence: Noted, Options: []Option{{Told: true, OffPlatform: true}}}.HearsOthers(),
+		"work for a resident")
+	for _, s := range []Stage{
+		{Silence: Noted},
+		{Sign: Collect},
+		{Sign: ByQuorum},
+		{Options: []Option{{Resident: "满意"}}},
+	} {
 		require.True(t, s.HearsOthers(), "%+v", s)
 	}
 }

@@ -8,11 +8,12 @@ import (
 	"time"
 )
 
-// History is the part of a case's state that every procedure computes from events in the same way. A procedure's State embeds it.
-// All lists are in the order of the event log, and hold only what the given events show: Intake.WriteNotice gets only some types
-// of events.
+// History is the part of a case's state that every procedure computes from events in the same way. A procedure's State
+// embeds it. All lists are in the order of the event log, and hold only what the given events show: Intake.WriteNotice
+// gets only some types of events.
 type History struct {
-	// Pinned is the filing, which has the rules that the case runs on. It is zero if the first event is not among the events.
+	// Pinned is the filing, which has the rules that the case runs on. It is zero if the first event is not
+	// among the events.
 	Pinned Filing
 	// Last is the latest event. Its Form is the form in force.
 	Last     Moment
@@ -28,8 +29,8 @@ type History struct {
 	open map[string]bool // by stage
 }
 
-// Moment is an event with its position in the log and the form at that point. The At of an answer, and of the end of its stage, is
-// when the step happened, which may be before it was typed.
+// Moment is an event with its position in the log and the form at that point. The At of an answer, and of the end of
+// its stage, is when the step happened, which may be before it was typed.
 type Moment struct {
 	Event
 	// Typed is when the event was recorded.
@@ -84,9 +85,9 @@ type Closing struct {
 	Closed
 }
 
-// Fold adds the restated events (see Restate) to the history. After each one it calls apply, which may be nil, with the event's payload: a Started, Phased, Closed,
-// Entered, Left, Opened, Answered, Waiting, Clocked, Posted, Child or Counted, and nil for other events. An event that cannot be decoded
-// is an error.
+// Fold adds the restated events (see Restate) to the history. After each one it calls apply, which may be nil, with the
+// event's payload: a Started, Phased, Closed, Entered, Left, Opened, Answered, Waiting, Clocked, Posted, Child or
+// Counted, and nil for other events. An event that cannot be decoded is an error.
 func (h *History) Fold(events []Event, apply func(m Moment, payload any) error) error {
 	for i, e := range Restate(events) {
 		payload, err := decodePayload(e)
@@ -148,7 +149,8 @@ func (e Event) IsOfCorrection() bool {
 	return isOfCorrection(payload)
 }
 
-// isOfCorrection reports whether a payload is that of a correction's confirmation or notice, which are no steps of the procedure.
+// isOfCorrection reports whether a payload is that of a correction's confirmation or notice, which are no steps
+// of the procedure.
 func isOfCorrection(payload any) bool {
 	switch p := payload.(type) {
 	case Entered:
@@ -170,7 +172,8 @@ func decodeAs[P any](e Event) (payload P, err error) {
 	return payload, err
 }
 
-// add appends the event m to the list of h for its payload's type, if any. It updates the open stages, Pinned, Closing, the form and Last.
+// add appends the event m to the list of h for its payload's type, if any. It updates the open stages, Pinned, Closing,
+// the form and Last.
 func (h *History) add(m Moment, payload any) {
 	if h.open == nil {
 		h.open = map[string]bool{}
@@ -210,7 +213,8 @@ func (h *History) add(m Moment, payload any) {
 // IsStageOpen reports whether the case is currently at the stage.
 func (h History) IsStageOpen(stage string) bool { return h.Closing == nil && h.open[stage] }
 
-// IsUnfinished reports whether the case has entered a stage and not left it. A case that ends early does not leave its open stages.
+// IsUnfinished reports whether the case has entered a stage and not left it. A case that ends early does not
+// leave its open stages.
 func (h History) IsUnfinished(stage string) bool { return h.open[stage] }
 
 // HasEntered reports whether the case has ever come to a stage.
@@ -218,7 +222,8 @@ func (h History) HasEntered(stage string) bool {
 	return slices.ContainsFunc(h.Entries, func(e StageEntry) bool { return e.Stage == stage })
 }
 
-// HasPassed reports whether the case has ever left a stage with an answer other than Abandon. A refusal or a return counts too.
+// HasPassed reports whether the case has ever left a stage with an answer other than Abandon. A refusal or a
+// return counts too.
 func (h History) HasPassed(stage string) bool {
 	return slices.ContainsFunc(h.Exits, func(e StageExit) bool { return e.Stage == stage && e.Answer != Abandon })
 }
@@ -233,8 +238,8 @@ func (h History) LastAnswer(stage string) (TaskAnswer, bool) {
 	return TaskAnswer{}, false
 }
 
-// LastOwnAnswer returns the last answer to a stage, or the zero value. It skips answers that the stage does not offer, such as the
-// advice of added signers.
+// LastOwnAnswer returns the last answer to a stage, or the zero value. It skips answers that the stage does not offer,
+// such as the advice of added signers.
 func (h History) LastOwnAnswer(stage Stage) TaskAnswer {
 	for _, a := range slices.Backward(h.Answers) {
 		if _, own := stage.Option(a.Answer); own && a.Stage == stage.Name {
@@ -253,7 +258,9 @@ type EventReader interface {
 }
 
 // ReadState reads the events of a case and folds them with its procedure's Fold.
-func ReadState[S any](ctx context.Context, r EventReader, number string, fold func([]Event) (S, error)) (state S, err error) {
+func ReadState[S any](
+	ctx context.Context, r EventReader, number string, fold func([]Event) (S, error),
+) (state S, err error) {
 	events, err := r.Events(ctx, number, 0, 0)
 	if err != nil {
 		return state, err

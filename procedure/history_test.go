@@ -51,7 +51,12 @@ func TestLastOpinionPassesOverAdvice(t *testing.T) {
 		return e
 	}
 	s := Stage{Name: "notice", Options: []Option{{Answer: Publish}}}
-	events := []Event{answer("notice", Publish, "first"), answer("notice", Publish, "second"), answer("notice", Agree, "advice"), answer("other", Publish, "other")}
+	events := []Event{
+		answer("notice", Publish, "first"),
+		answer("notice", Publish, "second"),
+		answer("notice", Agree, "advice"),
+		answer("other", Publish, "other"),
+	}
 	var all, advice History
 	require.NoError(t, all.Fold(events, nil))
 	require.Equal(t, "second", all.LastOpinion(s))

@@ -9,8 +9,9 @@ import (
 	"gongzhi/rules"
 )
 
-// Intake is all that the core asks of a procedure outside of its workflow. Check and File are required. Any other function is nil if
-// the procedure has no such thing, so the zero value stands for a procedure without an intake. None of them writes or checks access.
+// Intake is all that the core asks of a procedure outside of its workflow. Check and File are required. Any other
+// function is nil if the procedure has no such thing, so the zero value stands for a procedure without an intake. None
+// of them writes or checks access.
 type Intake struct {
 	// Applications.
 
@@ -18,7 +19,8 @@ type Intake struct {
 	Check func(ctx context.Context, form []byte, who Filer, now time.Time) (Check, error)
 	// File converts a form that Check passed into a Filing, without a case number, and its title.
 	File func(ctx context.Context, form []byte, who Filer, now time.Time) (Filing, string, error)
-	// Inherit completes an application that Check has passed with fields of an earlier case that it names. The result is what is stored.
+	// Inherit completes an application that Check has passed with fields of an earlier case that it names. The result
+	// is what is stored.
 	Inherit func(ctx context.Context, form []byte) ([]byte, error)
 	// Parties returns the parties that a form names. Stage.Excludes says from which stages they recuse themselves.
 	Parties func(ctx context.Context, form []byte) ([]Party, error)
@@ -33,8 +35,8 @@ type Intake struct {
 	// Tiers returns the tiers of approval that come before a paying stage and apply to a form. It may be nil.
 	Tiers func(payment string, form map[string]json.RawMessage) []Tier
 
-	// NameChoices reads from a case's current facts, by field, the name of the body for which a choice of the form stands. The approval
-	// form prints it in place of the choice's label.
+	// NameChoices reads from a case's current facts, by field, the name of the body for which a choice of the form
+	// stands. The approval form prints it in place of the choice's label.
 	NameChoices func(Filing) (map[string]string, error)
 
 	// Corrections says what follows when a value is corrected, and from when on it cannot be.
@@ -42,47 +44,52 @@ type Intake struct {
 	// StepRules are the rules of Check that a later answer need not meet.
 	StepRules StepRules
 
-	// FindDebt returns what a case that was withdrawn or terminated still owes, or nil. The result may depend on that case alone.
+	// FindDebt returns what a case that was withdrawn or terminated still owes, or nil. The result may depend
+	// on that case alone.
 	FindDebt func(ctx context.Context, end Interruption) (*Debt, error)
 
 	// Open tasks.
 
-	// Shows names, by stage, the fields of the form that its task shows. The empty stage is the approval form (审批表), which has all
-	// fields unless it is listed. If Shows is nil, a task shows the application and what was entered since its holder last answered.
+	// Shows names, by stage, the fields of the form that its task shows. The empty stage is the approval form (审批表),
+	// which has all fields unless it is listed. If Shows is nil, a task shows the application and what was entered
+	// since its holder last answered.
 	Shows map[string][]string
-	// WarnsOnly names, by code, the only stages whose tasks show a warning on the application. One with no stages is for the applicant.
+	// WarnsOnly names, by code, the only stages whose tasks show a warning on the application. One with no stages is
+	// for the applicant.
 	WarnsOnly map[string][]string
 	// Brief returns the result so far and the findings that the decision of a stage needs.
 	Brief func(ctx context.Context, in Briefing) (Brief, error)
-	// BriefEndsAt is a phase whose steps do not change the brief, and which may last for years. Of the events after its start,
-	// Brief gets only the corrections. If it is empty, Brief gets all events.
+	// BriefEndsAt is a phase whose steps do not change the brief, and which may last for years. Of the events after its
+	// start, Brief gets only the corrections. If it is empty, Brief gets all events.
 	BriefEndsAt CaseState
-	// RefusedAnswers returns the answers of an open stage that records outside the case forbid now, such as another case or a supplier's
-	// letter. Each has the reason and what to do instead.
+	// RefusedAnswers returns the answers of an open stage that records outside the case forbid now, such as another
+	// case or a supplier's letter. Each has the reason and what to do instead.
 	RefusedAnswers func(ctx context.Context, number, stage string, now time.Time) (map[Answer]*Error, error)
-	// Recheck returns, for an open stage, what has changed outside the case since its application was checked. A blocking finding
-	// refuses the answer Agree.
+	// Recheck returns, for an open stage, what has changed outside the case since its application was checked. A
+	// blocking finding refuses the answer Agree.
 	Recheck func(ctx context.Context, number, stage string) (Findings, error)
 	// FindGone returns what an open case has not yet learnt about the loss of its subject, or nil.
 	FindGone func(ctx context.Context, number string) (*Gone, error)
-	// LockedFields returns the fields that a stage may write in general but not in this case. Check must refuse a change of one, and derive
-	// its value when an answer leaves it out.
+	// LockedFields returns the fields that a stage may write in general but not in this case. Check must refuse a
+	// change of one, and derive its value when an answer leaves it out.
 	LockedFields func(ctx context.Context, number, stage string) ([]string, error)
-	// NameSubject returns the name of the person whom an open task is about, since the workflow has no names; empty: none.
+	// NameSubject returns the name of the person whom an open task is about, since the workflow has no
+	// names; empty: none.
 	NameSubject func(ctx context.Context, number, stage, subject string) (string, error)
 
 	// Notices.
 
-	// Announce returns a preview of the notices that an answer to a stage publishes, in order and in the workflow's words. facts
-	// are the case's facts after that answer.
+	// Announce returns a preview of the notices that an answer to a stage publishes, in order and in the workflow's
+	// words. facts are the case's facts after that answer.
 	Announce func(facts []byte, stage string, answer Answer, on NoticeInputs) ([]Posted, error)
-	// WriteNotice returns the part of a notice that names people, and its facts. The recorder adds them to the event. before are the
-	// earlier events in their order: the filing, answers, ends of stages and of children, counts and notices, and the end of the case if it
-	// follows at once.
+	// WriteNotice returns the part of a notice that names people, and its facts. The recorder adds them to the event.
+	// before are the earlier events in their order: the filing, answers, ends of stages and of children, counts and
+	// notices, and the end of the case if it follows at once.
 	WriteNotice func(notice Posted, form []byte, before []Event) (Content, error)
-	// DraftNotice returns the part of the published notice that the workflow words, as it would read with these facts. A correction
-	// compares two drafts, so whatever does not come from the facts may be left out. It is nil if no notice quotes a fact.
-	// For a case that has issued a receipt, it is also asked for that text, under the code NoticeReceipt.
+	// DraftNotice returns the part of the published notice that the workflow words, as it would read with these
+	// facts. A correction compares two drafts, so whatever does not come from the facts may be left out. It is nil
+	// if no notice quotes a fact. For a case that has issued a receipt, it is also asked for that text, under the
+	// code NoticeReceipt.
 	DraftNotice func(facts []byte, notice Posted) (Posted, error)
 	// ReadFormerNotice upgrades a notice whose event, from an early release, does not say what kind of notice it is.
 	ReadFormerNotice func(f Filing, notice Posted) (Posted, error)
@@ -91,16 +98,17 @@ type Intake struct {
 
 	// Publishes returns a preview of how a case will change the list.
 	Publishes func(ctx context.Context, number string) (ListPreview, error)
-	// ListEntry returns the entry with which a case puts its own matter on the list, from its form and its answers; nil if there is nothing
-	// to add to the workflow's. names resolves unit codes.
+	// ListEntry returns the entry with which a case puts its own matter on the list, from its form and its answers; nil
+	// if there is nothing to add to the workflow's. names resolves unit codes.
 	ListEntry func(form []byte, answers []Event, names func(codes []string) ([]string, error)) (*Work, error)
 
 	// Linked cases.
 
-	// ChildForm derives the form of a child that continues a parent of its own kind from a later step, and returns the rules that both run
-	// on. Nobody types that form, so it does not pass Check.
+	// ChildForm derives the form of a child that continues a parent of its own kind from a later step, and returns the
+	// rules that both run on. Nobody types that form, so it does not pass Check.
 	ChildForm func(ctx context.Context, parent Parent) (json.RawMessage, Rules, error)
-	// RepeatedForm returns the form with which such a child repeats an answer of its parent; nil: the answer does not concern that child.
+	// RepeatedForm returns the form with which such a child repeats an answer of its parent; nil: the answer does not
+	// concern that child.
 	RepeatedForm func(ctx context.Context, r Repetition) (json.RawMessage, error)
 	// Winners returns the people whom a case has elected, with their offices, as a text for its parent.
 	Winners func(ctx context.Context, number string) (string, error)
@@ -109,7 +117,8 @@ type Intake struct {
 
 	// PlanDays computes the schedule of a case whose dates all follow from one day.
 	PlanDays func(Planning) (DayPlan, error)
-	// Suppose returns the facts that a forecast assumes for a stage when all goes well, where the workflow branches on them.
+	// Suppose returns the facts that a forecast assumes for a stage when all goes well, where the workflow
+	// branches on them.
 	Suppose func(Supposing) (Supposed, error)
 }
 
@@ -117,10 +126,11 @@ type Intake struct {
 type Filer struct {
 	Actor    Actor
 	District string // unit code
-	// Rules are the district's rules for a new application, and the case's own for a correction; nil: the embedded packs.
+	// Rules are the district's rules for a new application, and the case's own for a correction; nil:
+	// the embedded packs.
 	Rules Rules
-	// For an application that is being supplemented (补正): its case, and when it was filed. Its own case does not count as a conflicting one,
-	// and its lead time counts from the filing day.
+	// For an application that is being supplemented (补正): its case, and when it was filed. Its own case does not
+	// count as a conflicting one, and its lead time counts from the filing day.
 	Case  string
 	Filed time.Time
 	Stage string // the stage at which the application is supplemented
@@ -148,8 +158,8 @@ type Check struct {
 	Next string `json:"next,omitempty" doc:"with ok: what follows the main answer with these values, if they decide it"`
 	// Given are the fields of a child case's form that its parent determines.
 	Given []GivenField `json:"given,omitempty"`
-	// Derived are values that the intake has computed for an answer's form, by field. They are stored with it; nil removes a field.
-	// A filing takes only those of Procedure.Computed and Procedure.Fixed.
+	// Derived are values that the intake has computed for an answer's form, by field. They are stored with it; nil
+	// removes a field. A filing takes only those of Procedure.Computed and Procedure.Fixed.
 	Derived map[string]any `json:"-"`
 	// Persons are the identity numbers in the form of a definition.
 	Persons []PersonSeen `json:"-"`
@@ -185,7 +195,8 @@ type ItemChange struct {
 	New *ListItem `json:"new,omitempty" doc:"as it is; absent when removed"`
 }
 
-// AlikeCase is all that is disclosed about another application for the same work. Those who may see that case find the rest there.
+// AlikeCase is all that is disclosed about another application for the same work. Those who may see that case
+// find the rest there.
 type AlikeCase struct {
 	Number   string    `json:"number"`
 	UnitName string    `json:"unit_name"`
@@ -193,7 +204,8 @@ type AlikeCase struct {
 	Visible  bool      `json:"visible" doc:"the caller may open it"`
 }
 
-// LoadLaw returns what every application is validated against: the rule pack of its procedure and the current working calendar.
+// LoadLaw returns what every application is validated against: the rule pack of its procedure and the current
+// working calendar.
 func LoadLaw(ctx context.Context, c Calendars, r Rules, pack string) (rules.Pack, *calendar.Calendar, error) {
 	figures, err := r.Load(pack)
 	if err != nil {
@@ -203,7 +215,8 @@ func LoadLaw(ctx context.Context, c Calendars, r Rules, pack string) (rules.Pack
 	return figures, cal, err
 }
 
-// File builds a Filing and pins the figures and local sources of the filer's rule pack in it, so that a change of law never changes a running case.
+// File builds a Filing and pins the figures and local sources of the filer's rule pack in it, so that a change of law
+// never changes a running case.
 func (p Procedure) File(who Filer, facts any) (Filing, error) {
 	pack, err := who.Load(p.Pack)
 	if err != nil {
@@ -213,12 +226,21 @@ func (p Procedure) File(who Filer, facts any) (Filing, error) {
 	if err != nil {
 		return Filing{}, err
 	}
-	return Filing{Kind: p.Kind, Version: p.Version, District: who.District, Initiator: who.Actor,
-		Pack: pack.ID, PackDigest: pack.Digest(), Figures: pack.Values(), Sources: pack.Local, Facts: raw}, nil
+	return Filing{
+		Kind:       p.Kind,
+		Version:    p.Version,
+		District:   who.District,
+		Initiator:  who.Actor,
+		Pack:       pack.ID,
+		PackDigest: pack.Digest(),
+		Figures:    pack.Values(),
+		Sources:    pack.Local,
+		Facts:      raw,
+	}, nil
 }
 
-// Period returns the length of a stage's time limit (span), from p.Figures or else from the embedded rule pack. known is false if
-// the pack has no such figure, or the length depends on the case.
+// Period returns the length of a stage's time limit (span), from p.Figures or else from the embedded rule pack. known
+// is false if the pack has no such figure, or the length depends on the case.
 func (p Procedure) Period(span Span) (period calendar.Period, known bool) {
 	n, applied := p.Figures[span.Figure]
 	if !applied && p.Pack != "" {
@@ -228,9 +250,14 @@ func (p Procedure) Period(span Span) (period calendar.Period, known bool) {
 	return calendar.Period{N: int(n), Unit: span.Unit}, n > 0
 }
 
-// PreviewList returns a ListPreview with the notice of a new list version and no Changes. why is the reason, more an optional last line.
+// PreviewList returns a ListPreview with the notice of a new list version and no Changes. why is the reason, more an
+// optional last line.
 func PreviewList(why, more string) ListPreview {
-	view := ListPreview{Changes: []ItemChange{}, Title: "社区工作清单变更公告", Text: "清单新版自公布之日起施行。" + why + "。"}
+	view := ListPreview{
+		Changes: []ItemChange{},
+		Title:   "社区工作清单变更公告",
+		Text:    "清单新版自公布之日起施行。" + why + "。",
+	}
 	if more != "" {
 		view.Text += "\n" + more
 	}

@@ -2,7 +2,8 @@ package procedure
 
 import "slices"
 
-// Joined cases (并案): a case about the same thing as an earlier one, the lead case, has no tasks of its own and ends with that one.
+// Joined cases (并案): a case about the same thing as an earlier one, the lead case, has no tasks of its own and
+// ends with that one.
 
 // Joined is the payload of CaseJoined. The joined case records Into, and the lead case records Case.
 type Joined struct {
@@ -49,7 +50,8 @@ func describeJoin(e Event, p Joined) string {
 	return "本件并入 " + p.Into + "，一并办理。"
 }
 
-// Revises reports whether the stage has an answer that revises the form (更正). Its other answers come without the form.
+// Revises reports whether the stage has an answer that revises the form (更正). Its other answers come
+// without the form.
 func (s Stage) Revises() bool {
 	return slices.ContainsFunc(s.Options, func(o Option) bool { return o.Revises })
 }

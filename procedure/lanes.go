@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// Stages in parallel lanes answer at the same time, so each answer changes only a Part of the form. A stage that is done for each unit
-// or period has one Set of its fields for each; the form keeps them as the rows of a Table.
+// Stages in parallel lanes answer at the same time, so each answer changes only a Part of the form. A stage that is
+// done for each unit or period has one Set of its fields for each; the form keeps them as the rows of a Table.
 
 // The columns of a Table that say whose row it is. No field can have these names.
 const (
@@ -33,12 +33,12 @@ func (s Set) Covers(o Set) bool {
 	return (s.Unit == "" || s.Unit == o.Unit) && (s.Period == "" || s.Period == o.Period)
 }
 
-// Scope names the enclosing lines of a definition that repeat a stage's fields: the `each` line that gives it one set of fields
-// for each unit, and the `every` line that gives it one for each period. The zero value has neither.
+// Scope names the enclosing lines of a definition that repeat a stage's fields: the `each` line that gives it one set
+// of fields for each unit, and the `every` line that gives it one for each period. The zero value has neither.
 type Scope struct{ Units, Periods string }
 
-// SharedSet returns the part of set that applies in both s and other. It keeps the unit only if both lie in the same per-unit loop
-// (`each`) of a definition, and the period only if both lie in the same per-period loop (`every`).
+// SharedSet returns the part of set that applies in both s and other. It keeps the unit only if both lie in the same
+// per-unit loop (`each`) of a definition, and the period only if both lie in the same per-period loop (`every`).
 func (s Scope) SharedSet(other Scope, set Set) (shared Set) {
 	if s.Units != "" && s.Units == other.Units {
 		shared.Unit = set.Unit
@@ -49,7 +49,8 @@ func (s Scope) SharedSet(other Scope, set Set) (shared Set) {
 	return shared
 }
 
-// IsWithin reports whether s lies inside every loop (`each`, `every`) of other, so that a Set of s selects one row of other.
+// IsWithin reports whether s lies inside every loop (`each`, `every`) of other, so that a Set of s selects
+// one row of other.
 func (s Scope) IsWithin(other Scope) bool {
 	return cmp.Or(other.Units, s.Units) == s.Units && cmp.Or(other.Periods, s.Periods) == s.Periods
 }
@@ -95,8 +96,8 @@ func selectRows(table json.RawMessage, keep func(Set) bool) (rows []jsonObject) 
 	return slices.DeleteFunc(rows, func(row jsonObject) bool { return !keep(setOf(row)) })
 }
 
-// putRows stores rows as a table of form, or removes the table if there are none. It sorts them by unit and period, so that the
-// result does not depend on the order of the answers.
+// putRows stores rows as a table of form, or removes the table if there are none. It sorts them by unit and period, so
+// that the result does not depend on the order of the answers.
 func putRows(form jsonObject, table string, rows []jsonObject) {
 	slices.SortFunc(rows, func(a, b jsonObject) int {
 		x, y := setOf(a), setOf(b)
@@ -157,7 +158,8 @@ func (p Part) Apply(current, submitted json.RawMessage) json.RawMessage {
 	})
 }
 
-// Cell returns a field's value in the first row of form that r selects, or nil. With total it returns the sum over all such rows.
+// Cell returns a field's value in the first row of form that r selects, or nil. With total it returns the sum
+// over all such rows.
 func (r Rows) Cell(form map[string]json.RawMessage, field string, total bool) json.RawMessage {
 	var sum int64
 	for _, row := range selectRows(form[r.Table], r.Covers) {
@@ -180,8 +182,8 @@ func (p Procedure) findTable(name string) *Table {
 	return nil
 }
 
-// OwnValues returns, by field, the values in a stored form's tables that a stage sees for one unit and period (set): its own
-// fields, and those of earlier stages in the same or an enclosing loop.
+// OwnValues returns, by field, the values in a stored form's tables that a stage sees for one unit and period (set):
+// its own fields, and those of earlier stages in the same or an enclosing loop.
 func (p Procedure) OwnValues(stage string, set Set, stored json.RawMessage) map[string]json.RawMessage {
 	at, _ := p.Stage(stage)
 	form, own := decodeObject(stored), jsonObject{}
@@ -206,9 +208,9 @@ func (p Procedure) comesAfter(stage, other string) bool {
 	return place(stage) > place(other) && !slices.Contains(at.Lane.Beside, stage)
 }
 
-// Focus returns the stored form (current) and the submitted form (own) as a stage sees them, without tables. current gets the tables'
-// values for the stage's unit and period (set) as plain fields. own loses the fields of parallel lanes and of other repeated stages,
-// because the page may be older than their answers.
+// Focus returns the stored form (current) and the submitted form (own) as a stage sees them, without tables. current
+// gets the tables' values for the stage's unit and period (set) as plain fields. own loses the fields of parallel lanes
+// and of other repeated stages, because the page may be older than their answers.
 func (p Procedure) Focus(stage string, set Set, stored, sent json.RawMessage) (current, own json.RawMessage) {
 	at, _ := p.Stage(stage)
 	if len(p.Tables)+len(at.Lane.Beside) == 0 {
@@ -230,9 +232,9 @@ func (p Procedure) Focus(stage string, set Set, stored, sent json.RawMessage) (c
 	})
 }
 
-// Unfocus reverses Focus: it returns the form to store after an answer, with the stage's fields moved back into their tables. It
-// drops the rows that later stages have filled in for the same set, and the rows of units that the form no longer lists. The Part
-// says what the answer has changed; it is nil for a stage that answers with the whole form.
+// Unfocus reverses Focus: it returns the form to store after an answer, with the stage's fields moved back into their
+// tables. It drops the rows that later stages have filled in for the same set, and the rows of units that the form no
+// longer lists. The Part says what the answer has changed; it is nil for a stage that answers with the whole form.
 func (p Procedure) Unfocus(stage string, set Set, stored, answered json.RawMessage) (json.RawMessage, *Part) {
 	at, _ := p.Stage(stage)
 	if len(p.Tables) == 0 && !at.Lane.Own {
@@ -275,7 +277,8 @@ func (p Procedure) Unfocus(stage string, set Set, stored, answered json.RawMessa
 	return whole, part
 }
 
-// isIdentical reports whether two JSON values of the field are equal by isSameValue, and are both present or both absent.
+// isIdentical reports whether two JSON values of the field are equal by isSameValue, and are both
+// present or both absent.
 func (f formField) isIdentical(a, b json.RawMessage) bool {
 	return f.isSameValue(a, b) && (a == nil) == (b == nil)
 }
@@ -293,8 +296,8 @@ type Source struct {
 	Total bool `json:"total,omitempty"`
 }
 
-// Resolve adds plain fields to form, in place: the values that the register entry takes from the form's tables, and the entry's
-// unit and period.
+// Resolve adds plain fields to form, in place: the values that the register entry takes from the form's tables, and the
+// entry's unit and period.
 func (r Registered) Resolve(form map[string]json.RawMessage) {
 	for _, s := range r.Sources {
 		if value := s.Cell(form, s.Field, s.Total); value != nil {

@@ -7,7 +7,8 @@ import (
 	"slices"
 )
 
-// Application is a wildcard in Stage.Writes for all fields of the filing: those that no stage asks for, except the procedure's Fixed ones.
+// Application is a wildcard in Stage.Writes for all fields of the filing: those that no stage asks for, except the
+// procedure's Fixed ones.
 const Application = "*"
 
 // WidgetHidden marks a field that nobody types or reads.
@@ -20,9 +21,9 @@ type fieldAccess struct {
 	readOnly []string // earlier or parallel stages have set these
 }
 
-// classifyFields sorts the form's fields into writable, later and read-only for a stage; the empty stage is the filing.
-// Amendments are outside the order of stages: their fields count as later only at the filing, and no field is later at an
-// amendment.
+// classifyFields sorts the form's fields into writable, later and read-only for a stage; the empty stage is the
+// filing. Amendments are outside the order of stages: their fields count as later only at the filing, and no field
+// is later at an amendment.
 func (p Procedure) classifyFields(schema formSchema, stage string) (a fieldAccess) {
 	here := slices.IndexFunc(p.Stages, func(s Stage) bool { return s.Name == stage })
 	var at Stage
@@ -32,11 +33,14 @@ func (p Procedure) classifyFields(schema formSchema, stage string) (a fieldAcces
 	for _, field := range slices.Sorted(maps.Keys(schema.Properties)) {
 		first := p.firstAskingStage(field)
 		computed := slices.Contains(p.Computed, field) && p.Definition == "" // for definitions, see ignoredFields
-		filed := first < 0 && !computed && (here < 0 || (slices.Contains(at.Writes, Application) && !slices.Contains(p.Fixed, field)))
+		filed := first < 0 && !computed &&
+			(here < 0 || (slices.Contains(at.Writes, Application) && !slices.Contains(p.Fixed, field)))
 		switch {
 		case filed, slices.Contains(at.Asks, field), slices.Contains(at.Writes, field):
 			a.writable = append(a.writable, field)
-		case here < 0, first > here && !slices.Contains(at.Lane.Beside, p.Stages[first].Name) && at.Amends == nil && p.Stages[first].Amends == nil:
+		case here < 0,
+			first > here && !slices.Contains(at.Lane.Beside, p.Stages[first].Name) && at.Amends == nil &&
+				p.Stages[first].Amends == nil:
 			a.later = append(a.later, field)
 		default:
 			a.readOnly = append(a.readOnly, field)
@@ -45,8 +49,8 @@ func (p Procedure) classifyFields(schema formSchema, stage string) (a fieldAcces
 	return a
 }
 
-// firstAskingStage returns the index of the first stage that asks for a field, an amendment only if no other stage does. It
-// returns -1 for a field of the filing.
+// firstAskingStage returns the index of the first stage that asks for a field, an amendment only if no other stage
+// does. It returns -1 for a field of the filing.
 func (p Procedure) firstAskingStage(field string) int {
 	if t := p.findTable(field); t != nil {
 		return slices.IndexFunc(p.Stages, func(s Stage) bool { return s.Name == t.Stage })
@@ -72,8 +76,8 @@ func (p Procedure) Writable(stage string) []string {
 	return p.classifyFields(p.schema(), stage).writable
 }
 
-// ForClients returns the procedure as the API shows it: each stage that takes the form lists its writable and its read-only fields,
-// and each answer says whether it consents.
+// ForClients returns the procedure as the API shows it: each stage that takes the form lists its writable and its
+// read-only fields, and each answer says whether it consents.
 func (p Procedure) ForClients() Procedure {
 	schema, stages := p.schema(), slices.Clone(p.Stages)
 	for i, s := range stages {
@@ -91,8 +95,9 @@ func (p Procedure) ForClients() Procedure {
 	return p
 }
 
-// Layout returns the form's UI hints at a stage; the empty stage is the filing. To the procedure's hints it adds the fields that
-// only later stages ask for, and the fields that are read-only at this stage. alsoSettled are further read-only fields of one case.
+// Layout returns the form's UI hints at a stage; the empty stage is the filing. To the procedure's hints it adds the
+// fields that only later stages ask for, and the fields that are read-only at this stage. alsoSettled are further
+// read-only fields of one case.
 func (p Procedure) Layout(stage string, alsoSettled ...string) (json.RawMessage, error) {
 	a := p.classifyFields(p.schema(), stage)
 	a.readOnly = append(a.readOnly, alsoSettled...)
@@ -116,5 +121,7 @@ func (p Procedure) Fields() (titles map[string]string, required []string) {
 	for name, field := range schema.Properties {
 		titles[name] = field.Title
 	}
-	return titles, slices.DeleteFunc(slices.Clone(schema.Required), func(field string) bool { return p.firstAskingStage(field) >= 0 })
+	return titles, slices.DeleteFunc(slices.Clone(schema.Required), func(field string) bool {
+		return p.firstAskingStage(field) >= 0
+	})
 }

@@ -8,16 +8,23 @@ import (
 
 // meetingProcedure has a stage of each kind: one that corrects the application, two that ask, and an amendment.
 func meetingProcedure() Procedure {
-	return Procedure{UI: []byte(`{"widgets":{"held":"date"}}`), FieldRules: FieldRules{Fixed: []string{"urgent"}},
+	return Procedure{
+		UI:         []byte(`{"widgets":{"held":"date"}}`),
+		FieldRules: FieldRules{Fixed: []string{"urgent"}},
 		Schema: []byte(`{"properties":{"text":{"title":"全文"},"day":{"title":"日期"},"urgent":{"title":"紧急"},"mode":{"title":"方式","default":"paper"},
 			"who":{"title":"名单"},"held":{"title":"会议日期"},"ground":{"title":"事由"}}}`),
 		Stages: []Stage{
-			{Name: "move", Title: "改期", Editing: Editing{EditsForm: true, Asks: []string{"ground"}, Writes: []string{"day"}},
-				Amends: &Amendment{}},
+			{
+				Name:    "move",
+				Title:   "改期",
+				Editing: Editing{EditsForm: true, Asks: []string{"ground"}, Writes: []string{"day"}},
+				Amends:  &Amendment{},
+			},
 			{Name: "correction", Editing: Editing{EditsForm: true, Writes: []string{Application}}},
 			{Name: "list", Title: "提名", Editing: Editing{EditsForm: true, Asks: []string{"who"}}},
 			{Name: "assembly", Title: "会议", Editing: Editing{EditsForm: true, Asks: []string{"held"}, Anew: true}},
-		}}
+		},
+	}
 }
 
 func TestLayout(t *testing.T) {

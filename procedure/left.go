@@ -6,13 +6,15 @@ import (
 	"gongzhi/calendar"
 )
 
-// TimeLeft is the remaining time of a deadline as every row, list and tab shows it. It is computed only here, so that they all agree.
+// TimeLeft is the remaining time of a deadline as every row, list and tab shows it. It is computed only here, so
+// that they all agree.
 type TimeLeft struct {
 	Text string `json:"text"`
 	Tone Tone   `json:"tone"`
 }
 
-// FormatTimeLeft returns the text and colour of the time left or overdue: 还剩 3 个工作日. card is CardYellow, CardRed or "".
+// FormatTimeLeft returns the text and colour of the time left or overdue: 还剩 3 个工作日. card is
+// CardYellow, CardRed or "".
 func FormatTimeLeft(l calendar.Left, card string) TimeLeft {
 	said := TimeLeft{Text: "还剩 " + formatPeriod(l.N, l.Unit), Tone: ToneNormal}
 	switch {
@@ -34,8 +36,13 @@ func FormatTimeLeft(l calendar.Left, card string) TimeLeft {
 	return said
 }
 
-// DaysLeft formats the calendar days from now until end, the midnight that ends the last day. Displays and votes are counted that way.
+// DaysLeft formats the calendar days from now until end, the midnight that ends the last day. Displays and votes are
+// counted that way.
 func DaysLeft(end, now time.Time) *TimeLeft {
-	d := calendar.Deadline{Day: calendar.DateOf(end.Add(-1)), Due: end, Rule: calendar.Rule{Period: calendar.Period{Unit: calendar.Day}}}
+	d := calendar.Deadline{
+		Day:  calendar.DateOf(end.Add(-1)),
+		Due:  end,
+		Rule: calendar.Rule{Period: calendar.Period{Unit: calendar.Day}},
+	}
 	return new(FormatTimeLeft(d.Left(nil, now), ""))
 }

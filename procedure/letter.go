@@ -5,24 +5,27 @@ import (
 	"strings"
 )
 
-// IssuedLetter is the payload of LetterIssued: a letter that a definition has issued, such as a 决定书. It lacks the values that
-// never reach the workflow. A reader takes those from the event log as it stood at the event.
+// IssuedLetter is the payload of LetterIssued: a letter that a definition has issued, such as a 决定书. It lacks the
+// values that never reach the workflow. A reader takes those from the event log as it stood at the event.
 type IssuedLetter struct {
-	Line    string `json:"line"`
-	Subject string `json:"subject,omitempty"` // the unit and the period; a later letter of the same line and subject replaces this one
+	Line string `json:"line"`
+	// the unit and the period; a later letter of the same line and subject replaces this one
+	Subject string `json:"subject,omitempty"`
 	Title   string `json:"title"`
 	// To, Text and Signed have their {variables}.
 	To        string `json:"to,omitempty"`
 	Text      string `json:"text"`
 	Signed    string `json:"signed"`
 	Applicant bool   `json:"applicant,omitempty"` // the resident who filed the case can open it with the tracking code
-	// Values has the words for each variable. For a private field, rows, a part of an answer and LetterFiled, these are its name in brackets.
+	// Values has the words for each variable. For a private field, rows, a part of an answer and LetterFiled, these are
+	// its name in brackets.
 	Values  map[string]string `json:"values,omitempty"`
 	Private []string          `json:"private,omitempty"`
 	Tables  []string          `json:"tables,omitempty"` // the fields of rows that are not private
 	// Encloses are the fields whose files go with the letter, as they were at the event.
 	Encloses []string `json:"encloses,omitempty"`
-	// First is the event of the letter that a correction issues again. The answers that it quotes are those before that event.
+	// First is the event of the letter that a correction issues again. The answers that it quotes are those
+	// before that event.
 	First int64 `json:"first,omitempty"`
 	// Withdraws is set if it only says that the letter which it replaces is withdrawn.
 	Withdraws bool `json:"withdraws,omitempty"`
@@ -48,7 +51,8 @@ func (l IssuedLetter) Fill(text string) string {
 
 var weekdayOfDate = regexp.MustCompile(`(\d+年\d+月\d+日)（周.）`)
 
-// WithoutWeekdays removes the weekday after each date in text, as official documents do: 2026年9月7日（周一） becomes 2026年9月7日.
+// WithoutWeekdays removes the weekday after each date in text, as official documents do: 2026年9月7日（周一）
+// becomes 2026年9月7日.
 func WithoutWeekdays(text string) string { return weekdayOfDate.ReplaceAllString(text, "$1") }
 
 // Salutation returns the line that addresses the letter, or "".

@@ -12,8 +12,8 @@ import (
 // CodeLimit is the code of a finding about a value beyond a limit of its form's schema.
 const CodeLimit = "form.limit"
 
-// fieldLimits are the limits that a schema can state. An empty text, an empty list and 0 count as not given and meet them all: whether a
-// field must be given depends on the stage, and the intake decides it.
+// fieldLimits are the limits that a schema can state. An empty text, an empty list and 0 count as not given and meet
+// them all: whether a field must be given depends on the stage, and the intake decides it.
 type fieldLimits struct {
 	MaxLength, MaxItems int // 0: none
 	Minimum, Maximum    *int64

@@ -5,7 +5,8 @@ import "encoding/json"
 // ChildStartSuffix is the suffix of a stage at which a post files a child case.
 const ChildStartSuffix = "-child-start"
 
-// Prefill is the part of a child case's form that the parent supplies when a post files the child. For Form and Take see Opening.
+// Prefill is the part of a child case's form that the parent supplies when a post files the child. For Form and
+// Take see Opening.
 type Prefill struct {
 	Kind Kind              `json:"kind"`
 	Form json.RawMessage   `json:"form,omitempty"`
@@ -20,8 +21,8 @@ type GivenField struct {
 	Text  string          `json:"text,omitempty" doc:"the value as people read it"`
 }
 
-// VoteResult is the result that a vote or an election passes to the definition that opened it. The numbers count voters and
-// ballots, as they were published.
+// VoteResult is the result that a vote or an election passes to the definition that opened it. The numbers count voters
+// and ballots, as they were published.
 type VoteResult struct {
 	// Void is set if no vote was held, or it was annulled. The case has then decided nothing, whatever its state.
 	Void   bool   `json:"void,omitempty"`

@@ -27,7 +27,8 @@ type MatterFact struct {
 	Fields []string `json:"fields,omitempty" doc:"the fields of the form that it shows in full"`
 }
 
-// NewMatter returns a matter with the line and the first MaxMatterFacts facts that have a text. A long line is cut short.
+// NewMatter returns a matter with the line and the first MaxMatterFacts facts that have a text. A long
+// line is cut short.
 func NewMatter(line MatterFact, facts ...MatterFact) Matter {
 	const longestLine = 110
 	m := Matter{Line: strings.Join(strings.Fields(line.Text), " "), Facts: []MatterFact{}}
@@ -43,7 +44,8 @@ func NewMatter(line MatterFact, facts ...MatterFact) Matter {
 	return m
 }
 
-// MatterSource is the input of Intake.Matter. Its methods return a fact without a text for a field that is empty or hidden from the reader.
+// MatterSource is the input of Intake.Matter. Its methods return a fact without a text for a field that is empty or
+// hidden from the reader.
 type MatterSource struct {
 	Case      string // the number
 	Applicant string // the name of the unit that filed the case
@@ -55,7 +57,8 @@ type MatterSource struct {
 	writer valueWriter
 }
 
-// ReadMatterSource decodes a form, which must be without the fields that the reader may not read. unitName returns the name of a unit.
+// ReadMatterSource decodes a form, which must be without the fields that the reader may not read. unitName returns
+// the name of a unit.
 func (p Procedure) ReadMatterSource(form json.RawMessage, unitName func(code string) string) (MatterSource, error) {
 	s := MatterSource{fields: p.schema().Properties, writer: valueWriter{unitName: unitName}}
 	_ = json.Unmarshal(p.UI, &s.writer) // an unreadable layout has no widgets
@@ -99,7 +102,8 @@ func (s MatterSource) Field(title, field string) MatterFact {
 	return fact
 }
 
-// describeList completes the fact of a field whose value is a list. The fact keeps its field only if it shows the whole value.
+// describeList completes the fact of a field whose value is a list. The fact keeps its field only if it
+// shows the whole value.
 func (s MatterSource) describeList(fact MatterFact, rows []any) MatterFact {
 	const named = 3
 	field := fact.Fields[0]

@@ -22,15 +22,27 @@ func TestAMatterHasTheFirstFiveFactsThatAreFilledIn(t *testing.T) {
 	t.Parallel()
 	in := readSampleMatter(t, `{"need": "供应午餐", "budget": 96000000, "way": "talks", "from": "2027-01-01", "until": "2027-12-31",
 		"units": ["甲", "乙", "丙", "丁"], "people": [{"name": "王芳", "no": "17"}]}`)
-	m := NewMatter(in.Field("", "need"), in.Field("空的", "missing"), in.Field("预算", "budget"), in.Field("方式", "way"),
-		in.Period("期限", "from", "until"), in.Field("社区", "units"), in.Field("成员", "people"), in.Count("第六个", "units", "个"))
-	require.Equal(t, Matter{Line: "供应午餐", LineField: "need", Facts: []MatterFact{
-		{"预算", "96 万元", []string{"budget"}},
-		{"方式", "竞争性磋商", []string{"way"}},
-		{"期限", "2027年1月1日至12月31日", []string{"from", "until"}},
-		{"社区", "甲社区等 4 个", nil},
-		{"成员", "王芳", nil},
-	}}, m)
+	m := NewMatter(
+		in.Field("", "need"),
+		in.Field("空的", "missing"),
+		in.Field("预算", "budget"),
+		in.Field("方式", "way"),
+		in.Period("期限", "from", "until"),
+		in.Field("社区", "units"),
+		in.Field("成员", "people"),
+		in.Count("第六个", "units", "个"),
+	)
+	require.Equal(t, Matter{
+		Line:      "供应午餐",
+		LineField: "need",
+		Facts: []MatterFact{
+			{"预算", "96 万元", []string{"budget"}},
+			{"方式", "竞争性磋商", []string{"way"}},
+			{"期限", "2027年1月1日至12月31日", []string{"from", "until"}},
+			{"社区", "甲社区等 4 个", nil},
+			{"成员", "王芳", nil},
+		},
+	}, m)
 }
 
 func TestALineThatIsCutShortLeavesItsFieldToTheDetails(t *testing.T) {

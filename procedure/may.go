@@ -5,14 +5,15 @@ import (
 	"slices"
 )
 
-// The permission check: who may do what now, and the refusal otherwise. The server calls it before it shows a button and before it
-// stores a command, and the workflow when the command arrives, so that a refusal has one rule, one code and one message.
+// The permission check: who may do what now, and the refusal otherwise. The server calls it before it shows a
+// button and before it stores a command, and the workflow when the command arrives, so that a refusal has one rule,
+// one code and one message.
 //
-// A workflow calls it again on replay and must get the same result. Messages and codes may change here; what is allowed and refused
-// may not, unless the workflow tells old histories apart with a gate.
+// A workflow calls it again on replay and must get the same result. Messages and codes may change here; what is allowed
+// and refused may not, unless the workflow tells old histories apart with a gate.
 
-// May returns nil if the actor may perform the command now, and the refusal otherwise. It looks at the action, the task, the answer
-// and the actor; CheckArguments validates the other arguments.
+// May returns nil if the actor may perform the command now, and the refusal otherwise. It looks at the action, the
+// task, the answer and the actor; CheckArguments validates the other arguments.
 func (d Snapshot) May(c Command) *Error {
 	if err := d.checkCaseActive(c); err != nil {
 		return err
@@ -23,7 +24,9 @@ func (d Snapshot) May(c Command) *Error {
 	return d.checkCaseAction(c)
 }
 
-var allowedWhileSuspended = []Action{ActContinue, ActTerminate, ActWithdraw, ActCopy, ActRead, ActRepublish, ActRedate, ActPlace, ActObject}
+var allowedWhileSuspended = []Action{
+	ActContinue, ActTerminate, ActWithdraw, ActCopy, ActRead, ActRepublish, ActRedate, ActPlace, ActObject,
+}
 
 // checkCaseActive refuses a command if the case has ended, or is suspended and the action is not allowed then.
 func (d Snapshot) checkCaseActive(c Command) *Error {
@@ -43,7 +46,8 @@ var allowedAfterEnd = []Action{ActAnswer, ActTransfer, ActUrge, ActRead, ActEsca
 func (d Snapshot) checkEndedCase(c Command) *Error {
 	t := d.findTask(c.Task)
 	switch {
-	case t != nil && !t.Live && c.Action != ActTakeBack: // why the task was closed is more useful than that the case has ended
+	case t != nil && !t.Live && c.Action != ActTakeBack:
+		// why the task was closed is more useful than that the case has ended
 		return t.errClosed(c.Actor)
 	case !d.EndRecorded:
 	case c.Action == ActCorrect, c.Action == ActDropCorrection:
@@ -54,7 +58,8 @@ func (d Snapshot) checkEndedCase(c Command) *Error {
 	return CaseOver()
 }
 
-// Posts returns the roles that may perform an action without holding the task; nil if it needs no role. A role "" means that nobody may.
+// Posts returns the roles that may perform an action without holding the task; nil if it needs no role. A role ""
+// means that nobody may.
 func (p Procedure) Posts(a Action) []Role {
 	switch a {
 	case ActTransfer, ActEscalate, ActExtend, ActSendBack, ActTerminate, ActSuspend, ActContinue, ActRepublish:
@@ -71,7 +76,8 @@ func (p Procedure) Posts(a Action) []Role {
 	return nil
 }
 
-// bearerRole returns the role of the post that accepts the work and may later complain of extra demands (Procedure.Bears), or "".
+// bearerRole returns the role of the post that accepts the work and may later complain of extra demands
+// (Procedure.Bears), or "".
 func (p Procedure) bearerRole() Role {
 	if p.Bears == nil {
 		return ""
@@ -92,7 +98,8 @@ func (d Snapshot) checkPost(c Command) *Error {
 	return NotInPost(c.Action, posts[0], c.Actor.Role)
 }
 
-// checkCaseAction is the part of May for a command on the case as a whole: it checks the actor's post and the case's state.
+// checkCaseAction is the part of May for a command on the case as a whole: it checks the actor's post and
+// the case's state.
 func (d Snapshot) checkCaseAction(c Command) *Error {
 	if err := d.checkPost(c); err != nil {
 		return err
@@ -127,9 +134,11 @@ func (d Snapshot) checkCaseAction(c Command) *Error {
 		switch {
 		case slices.Contains(d.Bearers, c.Actor.Unit):
 		case d.State != Executing:
-			return Errorf(Conflict, "complain.early", "确认经费到位以后才能反映加码。在这以前多出来的要求，请在「清单」里点「拒绝这项工作并出具回执」，准入办和督查都会收到。")
+			return Errorf(Conflict, "complain.early",
+				"确认经费到位以后才能反映加码。在这以前多出来的要求，请在「清单」里点「拒绝这项工作并出具回执」，准入办和督查都会收到。")
 		default:
-			return Errorf(Forbidden, "complain.not_concerned", "您的社区没有接收这件事项，不能反映加码；没有接收的工作可以拒绝。")
+			return Errorf(Forbidden, "complain.not_concerned",
+				"您的社区没有接收这件事项，不能反映加码；没有接收的工作可以拒绝。")
 		}
 	default:
 		return errUnknownAction(c.Action)
@@ -137,10 +146,10 @@ func (d Snapshot) checkCaseAction(c Command) *Error {
 	return nil
 }
 
-// checkWithdraw returns why by may not withdraw the case, or nil. Nobody may withdraw an irrevocable or scheduled case, and only a resident
-// a resident's case. Otherwise the filer, the filer's deputy and the post in which it was filed may; for a case of a service account, any
-// post of its unit that could have filed it may. Any resident passes while the case is Running: the server decides which residents may
-// withdraw, and refuses a user who has left the post.
+// checkWithdraw returns why by may not withdraw the case, or nil. Nobody may withdraw an irrevocable or scheduled case,
+// and only a resident a resident's case. Otherwise the filer, the filer's deputy and the post in which it was filed
+// may; for a case of a service account, any post of its unit that could have filed it may. Any resident passes while
+// the case is Running: the server decides which residents may withdraw, and refuses a user who has left the post.
 func (d Snapshot) checkWithdraw(by Actor) *Error {
 	i := d.Initiator
 	if i.IsSystem() && i.Name == SystemSchedule.Name {
@@ -159,7 +168,8 @@ func (d Snapshot) checkWithdraw(by Actor) *Error {
 	case !person && !post && by.Role != Resident:
 		return NotInitiator(d.Applicant, i.FilesPersonally(d.Procedure.Confined))
 	case d.Sealed || d.Procedure.Bound:
-		return Errorf(Conflict, "case.sealed", "%s", cmp.Or(d.Procedure.SealedWhy, "这件办件已不能撤销，只能由有权的机关终止。"))
+		return Errorf(Conflict, "case.sealed", "%s",
+			cmp.Or(d.Procedure.SealedWhy, "这件办件已不能撤销，只能由有权的机关终止。"))
 	}
 	return nil
 }
@@ -177,8 +187,8 @@ func (d Snapshot) checkPause() *Error {
 	return Errorf(Conflict, "clock.none", "没有正在计算的期限。")
 }
 
-// CheckUseful returns why an allowed action would be pointless, such as urging oneself, or nil. The workflow would accept the
-// action; its button shows the reason beforehand.
+// CheckUseful returns why an allowed action would be pointless, such as urging oneself, or nil. The workflow would
+// accept the action; its button shows the reason beforehand.
 func (d Snapshot) CheckUseful(c Command) *Error {
 	if c.Action == ActRepublish && !d.Displayed {
 		return Errorf(Conflict, "notice.none", "这件办件没有公示过的公告，不能补公示。")
@@ -189,7 +199,8 @@ func (d Snapshot) CheckUseful(c Command) *Error {
 	case c.Action == ActUrge && t.Holder.IsHeldBy(c.Actor):
 		return Errorf(Conflict, "urge.self", "这件待办就在您手上，不必催办。")
 	case c.Action == ActUrge && t.Holder.Role == Service:
-		return Errorf(Conflict, "urge.system", "「%s」是对接系统，收不到催办。请催办跟进这一步的岗位。", t.Holder.UserName)
+		return Errorf(Conflict, "urge.system", "「%s」是对接系统，收不到催办。请催办跟进这一步的岗位。",
+			t.Holder.UserName)
 	case c.Action == ActUrge && t.Unmanned:
 		return Errorf(Conflict, "urge.unmanned", "岗位空缺，无人可催。请先补岗或改派。")
 	case c.Action == ActRead && !t.Holder.IsHeldBy(c.Actor): // the task is delegated, so the helper reads it

@@ -9,7 +9,8 @@ import (
 
 // What may be done to a task now.
 
-// checkTaskAction is the part of May for a command on a task: it checks the task's state, the actor and the action's own rules.
+// checkTaskAction is the part of May for a command on a task: it checks the task's state, the actor and the
+// action's own rules.
 func (d Snapshot) checkTaskAction(c Command) *Error {
 	t := d.findTask(c.Task)
 	if t == nil {
@@ -20,7 +21,8 @@ func (d Snapshot) checkTaskAction(c Command) *Error {
 		return d.checkTakeBack(*t, c.Actor)
 	case ActRemoveSigner: // also after one's own decision, while the signer after it has not acted
 		return d.checkRemoveSigner(*t, c.Actor)
-	case ActAnswer, ActTransfer, ActDelegate, ActAddBefore, ActAddAfter, ActUrge, ActRead, ActEscalate, ActExtend, ActSendBack, ActReply:
+	case ActAnswer, ActTransfer, ActDelegate, ActAddBefore, ActAddAfter, ActUrge, ActRead, ActEscalate, ActExtend,
+		ActSendBack, ActReply:
 	default:
 		return errUnknownAction(c.Action)
 	}
@@ -48,14 +50,17 @@ func (d Snapshot) checkTaskAction(c Command) *Error {
 		if (t.Owner != nil && c.Actor.Role != Operator) || (t.Parent != "" && c.Action != ActTransfer) {
 			return Errorf(Conflict, "task.added", "加签或协办的待办不能再%s。", c.Action.Title())
 		}
-		if c.Action == ActAddAfter && t.Stage.Name == ConfirmationStage { // the assessment would be outdated when the signer answers
-			return Errorf(Conflict, "correction.add_after", "更正按确认时的情况生效，不能后加签。要先听别人的意见，请用「前加签」。")
+		// the assessment would be outdated when the signer answers
+		if c.Action == ActAddAfter && t.Stage.Name == ConfirmationStage {
+			return Errorf(Conflict, "correction.add_after",
+				"更正按确认时的情况生效，不能后加签。要先听别人的意见，请用「前加签」。")
 		}
 	}
 	return nil
 }
 
-// CheckHolder returns nil if the actor may work on a task, and the refusal otherwise. It ignores whether the case is suspended.
+// CheckHolder returns nil if the actor may work on a task, and the refusal otherwise. It ignores whether the
+// case is suspended.
 func (d Snapshot) CheckHolder(task string, by Actor) *Error {
 	c := Command{Action: ActAnswer, Task: task, Actor: by}
 	d.Suspended = nil
@@ -72,9 +77,10 @@ func (d Snapshot) CheckHolder(task string, by Actor) *Error {
 	return d.checkActsForHolder(*t, c)
 }
 
-// checkActsForHolder refuses c unless its actor holds the task or is the holder's deputy. It makes five exceptions: an operator may
-// transfer any task (改派), an administrator may transfer the tasks of a departed user (交接), the owner of a delegated task may read it,
-// a resident may give the answers that are open to residents, and the system that of a stage with EndsWhenReady.
+// checkActsForHolder refuses c unless its actor holds the task or is the holder's deputy. It makes five exceptions: an
+// operator may transfer any task (改派), an administrator may transfer the tasks of a departed user (交接), the owner
+// of a delegated task may read it, a resident may give the answers that are open to residents, and the system that of a
+// stage with EndsWhenReady.
 func (d Snapshot) checkActsForHolder(t TaskSnapshot, c Command) *Error {
 	switch {
 	case t.Holder.IsHeldBy(c.Actor),
@@ -98,8 +104,8 @@ func (t TaskSnapshot) errClosed(listener Actor) *Error {
 	return TaskClosedUnanswered(t.Shut)
 }
 
-// checkAnswer refuses an answer that the task does not offer or cannot take now: the task is blocked, objections are unanswered,
-// the actor has already co-signed this round, or there is no stage to return to.
+// checkAnswer refuses an answer that the task does not offer or cannot take now: the task is blocked, objections are
+// unanswered, the actor has already co-signed this round, or there is no stage to return to.
 func (d Snapshot) checkAnswer(t TaskSnapshot, c Command) *Error {
 	if t.Blocked {
 		return TaskWaits()
@@ -124,7 +130,9 @@ func (d Snapshot) checkAnswer(t TaskSnapshot, c Command) *Error {
 			return o.Task != t.Task && o.Round == t.Round && o.Done && o.isSignedBy(c.Actor)
 		}
 		if i := slices.IndexFunc(d.Tasks, same); i >= 0 {
-			return Errorf(Forbidden, "answer.same_person", "会签须由不同的人办理，您已代表%s签过。请由这个岗位的其他人办理，或者转办给还没有签过的人。", d.Tasks[i].Holder.UnitName)
+			return Errorf(Forbidden, "answer.same_person",
+				"会签须由不同的人办理，您已代表%s签过。请由这个岗位的其他人办理，或者转办给还没有签过的人。",
+				d.Tasks[i].Holder.UnitName)
 		}
 	}
 	if c.Answer == Return {
@@ -133,8 +141,8 @@ func (d Snapshot) checkAnswer(t TaskSnapshot, c Command) *Error {
 	return nil
 }
 
-// isSignedBy reports whether the answered task t counts as the actor's signature in its round. With a quorum, an added signer's
-// advice is no vote, and a deputy's vote also counts for the person represented.
+// isSignedBy reports whether the answered task t counts as the actor's signature in its round. With a quorum, an added
+// signer's advice is no vote, and a deputy's vote also counts for the person represented.
 func (t TaskSnapshot) isSignedBy(a Actor) bool {
 	if t.Stage.Sign != ByQuorum {
 		return t.User == a.User
@@ -168,8 +176,8 @@ func (t TaskSnapshot) checkUrge(now time.Time) *Error {
 	return nil
 }
 
-// checkOperatorAction refuses an operator's return, escalation or extension that the task does not allow now. None of them moves
-// the case forward, because an operator may not take a legally required step for its holder.
+// checkOperatorAction refuses an operator's return, escalation or extension that the task does not allow now. None of
+// them moves the case forward, because an operator may not take a legally required step for its holder.
 func (d Snapshot) checkOperatorAction(t TaskSnapshot, c Command) *Error {
 	switch c.Action {
 	case ActSendBack:
@@ -183,8 +191,8 @@ func (d Snapshot) checkOperatorAction(t TaskSnapshot, c Command) *Error {
 		}
 		return nil
 	}
-	// A deadline is extended once, by at most its period. Both are product defaults [D]; the operator's reason must say whether
-	// the law allows it. A fixed day and a paused clock cannot be extended.
+	// A deadline is extended once, by at most its period. Both are product defaults [D]; the operator's reason must say
+	// whether the law allows it. A fixed day and a paused clock cannot be extended.
 	switch k := t.Clock; {
 	case k == nil || k.Fixed:
 		return Errorf(Conflict, "extend.none", "这件待办没有可以延长的期限。")
@@ -196,7 +204,8 @@ func (d Snapshot) checkOperatorAction(t TaskSnapshot, c Command) *Error {
 	return nil
 }
 
-// checkRemoveSigner refuses to remove a signer (减签) unless by holds t, t is open or answered, t.Late is unset, and a signer is pending.
+// checkRemoveSigner refuses to remove a signer (减签) unless by holds t, t is open or answered, t.Late is unset, and a
+// signer is pending.
 func (d Snapshot) checkRemoveSigner(t TaskSnapshot, by Actor) *Error {
 	switch {
 	case !t.Live && !t.Done:
@@ -211,9 +220,10 @@ func (d Snapshot) checkRemoveSigner(t TaskSnapshot, by Actor) *Error {
 	return nil
 }
 
-// checkTakeBack returns why by cannot take back t's answer (撤回), or nil. Only its author or the user represented can, and not if it is
-// binding or an added signer's, or a later holder has acted; co-signers, earlier signers and parallel lanes are not later. Once the round
-// has ended, the stage also needs CanTakeBack, and the case must not have moved on (d.Passed).
+// checkTakeBack returns why by cannot take back t's answer (撤回), or nil. Only its author or the user represented
+// can, and not if it is binding or an added signer's, or a later holder has acted; co-signers, earlier signers and
+// parallel lanes are not later. Once the round has ended, the stage also needs CanTakeBack, and the case must not
+// have moved on (d.Passed).
 func (d Snapshot) checkTakeBack(t TaskSnapshot, by Actor) *Error {
 	given := by.User != "" && (by.User == t.User || by.User == t.For)
 	switch {
@@ -230,7 +240,8 @@ func (d Snapshot) checkTakeBack(t TaskSnapshot, by Actor) *Error {
 	}
 	running, mine := false, slices.IndexFunc(d.Tasks, func(o TaskSnapshot) bool { return o.Task == t.Task })
 	for i, o := range d.Tasks {
-		follows := (t.Stage.Sign == InTurn && i > mine && o.Parent != t.Task) || (o.Parent == t.Task && o.Added == "after")
+		follows := (t.Stage.Sign == InTurn && i > mine && o.Parent != t.Task) ||
+			(o.Parent == t.Task && o.Added == "after")
 		if o.Round == t.Round && o.Done && follows {
 			return errLaterHolderActed(o)
 		}
@@ -239,13 +250,16 @@ func (d Snapshot) checkTakeBack(t TaskSnapshot, by Actor) *Error {
 	if running {
 		return nil
 	}
-	i := slices.IndexFunc(d.Tasks, func(o TaskSnapshot) bool { return o.Round > t.Round && o.Done && !o.IsParallelTo(t) })
+	i := slices.IndexFunc(d.Tasks, func(o TaskSnapshot) bool {
+		return o.Round > t.Round && o.Done && !o.IsParallelTo(t)
+	})
 	if i >= 0 {
 		return errLaterHolderActed(d.Tasks[i])
 	}
 	switch {
 	case !t.Stage.CanTakeBack:
-		return Errorf(Conflict, "take_back.binding", "「%s」已经结束，答复已经生效，不能撤回。要重办的，请现在的办理人退回，或者联系运行监控。", t.Stage.Title)
+		return Errorf(Conflict, "take_back.binding",
+			"「%s」已经结束，答复已经生效，不能撤回。要重办的，请现在的办理人退回，或者联系运行监控。", t.Stage.Title)
 	case d.Passed(t):
 		return Errorf(Conflict, "take_back.late", "办件已经走到后面的环节，不能撤回。")
 	}
@@ -256,7 +270,8 @@ func errLaterHolderActed(o TaskSnapshot) *Error {
 	return Errorf(Conflict, "take_back.late", "后面的%s已经办理，不能撤回。", o.Name)
 }
 
-// MayRead checks a command c on a copy (抄送) whose recipient is to. It refuses c unless it is that recipient's ActRead in an open case.
+// MayRead checks a command c on a copy (抄送) whose recipient is to. It refuses c unless it is that recipient's
+// ActRead in an open case.
 func (d Snapshot) MayRead(to Holder, c Command) *Error {
 	switch {
 	case !d.State.Open():

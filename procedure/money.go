@@ -30,5 +30,8 @@ func (r FieldRules) TypedMoney() []string {
 
 // IsApprovalOf reports whether the stage reviews a field and can consent to it.
 func (s Stage) IsApprovalOf(field string) bool {
-	return s.Name != ConfirmationStage && s.Sign != Collect && s.IsReviewOf(field) && (s.CanConsent() || s.Reviews != nil)
+	return s.Name != ConfirmationStage &&
+		s.Sign != Collect &&
+		s.IsReviewOf(field) &&
+		(s.CanConsent() || s.Reviews != nil)
 }

@@ -12,8 +12,8 @@ import (
 // WidgetTable marks rows in the layout of a defined procedure. Their columns are named with a dot: members.income.
 const WidgetTable = "table"
 
-// Normalized returns a defined procedure's form as it is stored and compared: identity numbers in their standard spelling, and tables
-// without empty rows at the end. What cannot be read stays as it is, for the intake to refuse.
+// Normalized returns a defined procedure's form as it is stored and compared: identity numbers in their standard
+// spelling, and tables without empty rows at the end. What cannot be read stays as it is, for the intake to refuse.
 func (p Procedure) Normalized(form json.RawMessage) json.RawMessage {
 	var ui struct{ Widgets map[string]string }
 	if p.Definition == "" || json.Unmarshal(p.UI, &ui) != nil || !json.Valid(form) {
@@ -33,8 +33,8 @@ func (p Procedure) Normalized(form json.RawMessage) json.RawMessage {
 	return out
 }
 
-// normalizeValue standardises the identity numbers in a decoded value and drops the empty rows at the end of its tables. It may
-// change value in place. path is the value's key in the layout's widgets: members.card.
+// normalizeValue standardises the identity numbers in a decoded value and drops the empty rows at the end of its
+// tables. It may change value in place. path is the value's key in the layout's widgets: members.card.
 func normalizeValue(value any, path string, widgets map[string]string) any {
 	switch v := value.(type) {
 	case map[string]any:

@@ -11,11 +11,13 @@ import (
 // NoticeReceipt is the code under which Intake.DraftNotice is asked for the text of a case's receipt.
 const NoticeReceipt = "receipt"
 
-// Content is what Intake.WriteNotice adds to a notice when it is recorded. It may name people, so it does not pass through the workflow.
+// Content is what Intake.WriteNotice adds to a notice when it is recorded. It may name people, so it does not pass
+// through the workflow.
 type Content struct {
 	Body blocks.Body // follows the workflow's text
-	// Facts are the data that the notice states, such as a winner and a price, in a type that the procedure defines. Later steps read
-	// them, never the text. Everybody who may read the case can read them, so they hold only what the notice publishes. nil: none.
+	// Facts are the data that the notice states, such as a winner and a price, in a type that the procedure defines.
+	// Later steps read them, never the text. Everybody who may read the case can read them, so they hold only what the
+	// notice publishes. nil: none.
 	Facts any
 }
 
@@ -26,8 +28,8 @@ type NoticeRecord struct {
 	Facts json.RawMessage `json:"facts,omitempty"`
 }
 
-// Renaming holds the texts of a notice in which the recorder has replaced the names of renamed units. The workflow knows only the
-// names of the filing day. An empty text is unchanged.
+// Renaming holds the texts of a notice in which the recorder has replaced the names of renamed units. The workflow
+// knows only the names of the filing day. An empty text is unchanged.
 type Renaming struct {
 	Title   string `json:"title,omitempty"`
 	Text    string `json:"text,omitempty"`
@@ -43,8 +45,8 @@ func (p Posted) WithBody(parts ...blocks.Body) Posted {
 	return p
 }
 
-// WithFacts returns the notice with facts encoded into Facts. They pass through the workflow, so they must name no person. It
-// panics if they cannot be encoded, which is a programming error.
+// WithFacts returns the notice with facts encoded into Facts. They pass through the workflow, so they must name no
+// person. It panics if they cannot be encoded, which is a programming error.
 func (p Posted) WithFacts(facts any) Posted {
 	encoded, err := json.Marshal(facts)
 	if err != nil {
@@ -57,8 +59,9 @@ func (p Posted) WithFacts(facts any) Posted {
 // Blocks returns the body of a notice that is being published: its blocks, or else its text as paragraphs.
 func (p Posted) Blocks() blocks.Body { return p.Body.Or(p.Text) }
 
-// Recorded returns p with the full body, facts and unit names stored in its event e, or p itself if an operator only displayed it again.
-// Text holds only what the workflow wrote: the plain text of what Intake.WriteNotice added is in e.Note.
+// Recorded returns p with the full body, facts and unit names stored in its event e, or p itself if an operator
+// only displayed it again. Text holds only what the workflow wrote: the plain text of what Intake.WriteNotice
+// added is in e.Note.
 func (p Posted) Recorded(e Event) Posted {
 	var r NoticeRecord
 	if !e.Actor.IsSystem() || json.Unmarshal(e.Fields, &r) != nil {
@@ -79,8 +82,8 @@ func (p Posted) Renamed(r Renaming) Posted {
 	return p
 }
 
-// NoticeFacts returns the facts that were recorded with the notice of event e. It returns nil if there are none: the notice states no
-// facts, an operator has only displayed it again, or an earlier release recorded it.
+// NoticeFacts returns the facts that were recorded with the notice of event e. It returns nil if there are none: the
+// notice states no facts, an operator has only displayed it again, or an earlier release recorded it.
 func NoticeFacts[F any](e Event) (*F, error) {
 	if !e.Actor.IsSystem() || len(e.Fields) == 0 {
 		return nil, nil
@@ -92,8 +95,8 @@ func NoticeFacts[F any](e Event) (*F, error) {
 	return r.Facts, nil
 }
 
-// UnitNames holds the present names of the renamed units that an escalation concerns, by their codes. The recorder stores it in the event's
-// Fields.
+// UnitNames holds the present names of the renamed units that an escalation concerns, by their codes. The recorder
+// stores it in the event's Fields.
 type UnitNames struct {
 	Units map[string]string `json:"units"`
 }

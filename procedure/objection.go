@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// Objections to a notice on display (公示异议). The record has their numbers and results. Who objected, and what was written, stays
-// encrypted in the stored command.
+// Objections to a notice on display (公示异议). The record has their numbers and results. Who objected, and what was
+// written, stays encrypted in the stored command.
 
 // The actions. The server decides who may object; the holder of the stage that investigates replies.
 const (
@@ -28,7 +28,8 @@ const (
 // ObjectionField is the private member of a command's fields that holds an objection or its reply.
 const ObjectionField = "$objection"
 
-// A case takes at most so many objections online, and more at the counter, so that a flood shuts nobody out. They are product defaults [D].
+// A case takes at most so many objections online, and more at the counter, so that a flood shuts nobody out. They are
+// product defaults [D].
 const (
 	MaxObjectionsOnline = 200
 	MaxObjections       = 500
@@ -57,7 +58,8 @@ type Objections struct {
 
 // ObjectionsClosed returns the refusal for an objection after the display has ended. It says what to do instead.
 func ObjectionsClosed() *Error {
-	return Errorf(Conflict, "objection.closed", "公示已经结束，这里不再收异议。还有情况要反映，请直接找发布公示的单位或者街道，也可以拨 12345。")
+	return Errorf(Conflict, "objection.closed",
+		"公示已经结束，这里不再收异议。还有情况要反映，请直接找发布公示的单位或者街道，也可以拨 12345。")
 }
 
 // ObjectionsUnanswered returns the refusal to leave a stage while n objections await their reply.
@@ -65,8 +67,8 @@ func ObjectionsUnanswered(n int) *Error {
 	return Errorf(Conflict, "objection.unanswered", "还有 %d 条异议没有答复。请先在办件的「异议」里逐条答复。", n)
 }
 
-// awaitsReplies reports whether an answer must wait until all objections have their replies. An amendment need not if it is
-// abandoned, or comes before the execution, when it can only withdraw the application.
+// awaitsReplies reports whether an answer must wait until all objections have their replies. An amendment need not if
+// it is abandoned, or comes before the execution, when it can only withdraw the application.
 func (d Snapshot) awaitsReplies(stage Stage, answer Answer) bool {
 	if stage.Amends != nil {
 		return d.State == Executing && answer != Abandon
@@ -80,16 +82,19 @@ func (o Objections) checkRaise(c Command) *Error {
 	case o.Notice == "" || c.Notice == nil || c.Notice.Notice != o.Notice || !c.At.Before(o.Until):
 		return ObjectionsClosed()
 	case o.Raised >= MaxObjections:
-		return Errorf(Conflict, "objection.many", "这件事已经收到 %d 条异议，不能再登记。请写成书面材料，交给发布公示的单位。", o.Raised)
+		return Errorf(Conflict, "objection.many",
+			"这件事已经收到 %d 条异议，不能再登记。请写成书面材料，交给发布公示的单位。", o.Raised)
 	case o.Raised >= MaxObjectionsOnline && c.Actor.Role == Resident:
-		return Errorf(Conflict, "objection.many", "网上收到的异议太多了。请在公示期内到社区或者街道当面提出，由工作人员登记。")
+		return Errorf(Conflict, "objection.many",
+			"网上收到的异议太多了。请在公示期内到社区或者街道当面提出，由工作人员登记。")
 	}
 	return nil
 }
 
 // checkReply refuses a reply unless it names at least one objection, and only unanswered ones.
 func (o Objections) checkReply(c Command) *Error {
-	if len(c.Objections) == 0 || slices.ContainsFunc(c.Objections, func(no int) bool { return !slices.Contains(o.Unanswered, no) }) {
+	if len(c.Objections) == 0 ||
+		slices.ContainsFunc(c.Objections, func(no int) bool { return !slices.Contains(o.Unanswered, no) }) {
 		return Errorf(Conflict, "objection.answered", "所选的异议已经答复过，或者不存在。请刷新再看。")
 	}
 	return nil
@@ -103,7 +108,8 @@ func describeObjection(e Event, p Objected) string {
 }
 
 func describeReply(e Event, p Replied) string {
-	return actorPrefix(e) + "答复第 " + strings.Join(slicex.Map(p.Nos, strconv.Itoa), "、") + " 条异议：" + p.Result() + "。"
+	return actorPrefix(e) + "答复第 " + strings.Join(slicex.Map(p.Nos, strconv.Itoa), "、") + " 条异议：" + p.Result() +
+		"。"
 }
 
 // Result returns in Chinese whether the objections were upheld.

@@ -6,9 +6,9 @@ import (
 	"gongzhi/calendar"
 )
 
-// Overdue records that a stage's period had already run out when a task reached its holder. The holder is late only from the end of
-// that day: the day on which a period begins does not count (民法典第二百零一条). The earlier delay is attributed to whoever had the
-// case then.
+// Overdue records that a stage's period had already run out when a task reached its holder. The holder is late only
+// from the end of that day: the day on which a period begins does not count (民法典第二百零一条). The earlier delay is
+// attributed to whoever had the case then.
 type Overdue struct {
 	Due time.Time `json:"due"` // of the stage
 	Day string    `json:"day"`
@@ -50,17 +50,26 @@ func (p Pending) describeUnmanned(w sentenceBuilder) sentenceBuilder {
 	role := "「" + p.Holder.PostTitle() + "」"
 	switch {
 	case p.Recused:
-		return w.addStrong(p.Holder.Post()).addPlain(" 应当回避，上级也没有人能接办，请系统管理员为这个岗位另任一人，或由运行监控改派")
+		return w.addStrong(p.Holder.Post()).addPlain(
+			" 应当回避，上级也没有人能接办，请系统管理员为这个岗位另任一人，或由运行监控改派",
+		)
 	case p.Holder.IsMissing():
-		return w.addPlain("还没有任何单位设有").addStrong(role).addPlain("岗位，请系统管理员任命，任命后待办自动送达每个任职的单位")
+		return w.addPlain("还没有任何单位设有").addStrong(role).
+			addPlain("岗位，请系统管理员任命，任命后待办自动送达每个任职的单位")
 	case p.Holder.Role == Service:
 		return w.addStrong(p.Holder.Title()).addPlain(" 已停用或者没有答复的权限，请跟进的岗位代为登记")
 	case p.Holder.User != "" && p.Disabled:
 		return w.addStrong(p.Holder.Title()).addPlain(" 的账号已停用，请系统管理员办理交接，或由运行监控改派")
 	case p.Holder.User != "":
-		return w.addStrong(p.Holder.Title()).addPlain(" 已不在原岗位，请运行监控改派；他已没有任何岗位的，也可由系统管理员办理交接")
+		return w.addStrong(p.Holder.Title()).addPlain(
+			" 已不在原岗位，请运行监控改派；他已没有任何岗位的，也可由系统管理员办理交接",
+		)
 	case p.Disabled:
-		return w.addStrong(p.Holder.Title()).addPlain(" 的" + role + "账号已停用，请系统管理员恢复账号或另行任命；也可由运行监控改派")
+		return w.addStrong(p.Holder.Title()).addPlain(
+			" 的" + role + "账号已停用，请系统管理员恢复账号或另行任命；也可由运行监控改派",
+		)
 	}
-	return w.addStrong(p.Holder.Title()).addPlain(" 的" + role + "岗位空缺，请系统管理员任命，任命后即可办理；也可由运行监控改派")
+	return w.addStrong(p.Holder.Title()).addPlain(
+		" 的" + role + "岗位空缺，请系统管理员任命，任命后即可办理；也可由运行监控改派",
+	)
 }

@@ -6,8 +6,9 @@ import (
 	"strings"
 )
 
-// A post that a district defines with a level has a role of its own: "own.street.出纳". The code has the level and the first title, so that
-// a definition can be read without the database and moved to a district that has a post of that name. Renaming the post does not change it.
+// A post that a district defines with a level has a role of its own: "own.street.出纳". The code has the level and the
+// first title, so that a definition can be read without the database and moved to a district that has a post of that
+// name. Renaming the post does not change it.
 
 // AnyOwnRole is the prefix of these roles. In a query for roles it stands for all of them.
 const AnyOwnRole Role = "own."
@@ -25,8 +26,8 @@ func FinanceRoles() []Role { return []Role{StreetFinance, StreetAccountant, Stre
 // OwnLevels returns the levels that a district can give to a post.
 func OwnLevels() []Level { return []Level{Community, Street, Department} }
 
-// OwnRole returns the role code for a new post that a district defines: own.street.出纳. If taken has that code, it adds a number,
-// since a renamed post keeps the code of its first title.
+// OwnRole returns the role code for a new post that a district defines: own.street.出纳. If taken has that code, it
+// adds a number, since a renamed post keeps the code of its first title.
 func OwnRole(level Level, title string, taken []Role) Role {
 	role := Role(fmt.Sprintf("%s%s.%s", AnyOwnRole, level, title))
 	for n := 2; slices.Contains(taken, role); n++ {
@@ -41,7 +42,8 @@ func (r Role) Own() bool {
 	return own
 }
 
-// parseCustom returns the level and the first title in the code of a role that a district has defined. own is false for any other.
+// parseCustom returns the level and the first title in the code of a role that a district has defined. own is
+// false for any other.
 func (r Role) parseCustom() (level Level, title string, own bool) {
 	rest, own := strings.CutPrefix(string(r), string(AnyOwnRole))
 	if !own {
@@ -52,8 +54,8 @@ func (r Role) parseCustom() (level Level, title string, own bool) {
 	return Level(head), title, title != "" && slices.Contains(OwnLevels(), Level(head))
 }
 
-// PostTitle returns the name of the holder's post. For a post that a district has defined, that is its current name, which may
-// differ from the title in its role code.
+// PostTitle returns the name of the holder's post. For a post that a district has defined, that is its current name,
+// which may differ from the title in its role code.
 func (h Holder) PostTitle() string {
 	if h.Role.Own() && h.RoleName != "" {
 		return h.RoleName

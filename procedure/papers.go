@@ -12,7 +12,8 @@ type Paper struct {
 	ID    string `json:"id"`
 }
 
-// Attachments returns the files named in the form of a definition, by field. Built-in procedures and unreadable forms have none.
+// Attachments returns the files named in the form of a definition, by field. Built-in procedures and
+// unreadable forms have none.
 func (p Procedure) Attachments(form json.RawMessage) (papers []Paper) {
 	var ui struct{ Widgets map[string]string }
 	var fields map[string]json.RawMessage

@@ -7,8 +7,8 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// Recusal (回避) is checked for the acting user, however the task was assigned. The server refuses; a workflow never does, so that
-// recorded histories replay.
+// Recusal (回避) is checked for the acting user, however the task was assigned. The server refuses; a workflow never
+// does, so that recorded histories replay.
 
 // PartyKind says why a person or unit is a party to a case: "candidate", "accused".
 type PartyKind string
@@ -29,7 +29,8 @@ type Person struct {
 	Since      string // from Staffing.Incumbents: the civil day on which the person got the post
 }
 
-// includes reports whether a person is this party: by account, by name within the party's unit, or as any member of that unit.
+// includes reports whether a person is this party: by account, by name within the party's unit, or as any
+// member of that unit.
 func (p Party) includes(who Person) bool {
 	if p.User != "" {
 		return p.User == who.User
@@ -37,11 +38,12 @@ func (p Party) includes(who Person) bool {
 	return slices.Contains(who.Units, p.Unit) && (p.Name == "" || identity.SameName(p.Name, who.Name))
 }
 
-// ExcludesApplicant reports whether an applicant who filed in the post filedAs is recused from s. Residents and p.ExOfficio never are,
-// and nobody is from a stage AtFiler or from entering a change during the execution.
-// Others are, unless s is their own work: its post could have filed the case at the same level, s.Judges is unset, and s.Screens is unset
-// or the post is filedAs. A director who is also the Party secretary (一肩挑) files as a duty, and so may act in the secretary's stages
-// without Judges, if voters decide the matter or a secretary could have filed the case.
+// ExcludesApplicant reports whether an applicant who filed in the post filedAs is recused from s. Residents and
+// p.ExOfficio never are, and nobody is from a stage AtFiler or from entering a change during the execution.
+// Others are, unless s is their own work: its post could have filed the case at the same level, s.Judges is unset,
+// and s.Screens is unset or the post is filedAs. A director who is also the Party secretary (一肩挑) files as a
+// duty, and so may act in the secretary's stages without Judges, if voters decide the matter or a secretary could
+// have filed the case.
 func (p Procedure) ExcludesApplicant(s Stage, filedAs Role) bool {
 	if filedAs == Resident || s.Name == ConfirmationStage || slices.Contains(p.ExOfficio, filedAs) {
 		return false
@@ -56,7 +58,9 @@ func (p Procedure) ExcludesApplicant(s Stage, filedAs Role) bool {
 	if director && s.Seat.Role == PartySecretary && (p.Voters != "" || p.CanBeOpenedFor(PartySecretary)) {
 		return s.Judges
 	}
-	own := p.CanBeOpenedFor(s.Seat.Role) && (filedAs == "" || filedAs == Service || s.Seat.Role.Level() == filedAs.Level()) // the oldest rows do not name the post
+	// the oldest rows do not name the post
+	own := p.CanBeOpenedFor(s.Seat.Role) &&
+		(filedAs == "" || filedAs == Service || s.Seat.Role.Level() == filedAs.Level())
 	return s.Judges || !own || (s.Screens && filedAs != "" && !filedAs.Includes(s.Seat.Role))
 }
 
@@ -67,8 +71,9 @@ type Corrector struct {
 	Fields []string `json:"fields"`
 }
 
-// ExcludesCorrector reports whether a corrector is recused from s, as an applicant would be, because s approves one of his
-// values. He is not if his post enters that value in the course of its own stages, and s is not there to approve it.
+// ExcludesCorrector reports whether a corrector is recused from s, as an applicant would be, because s approves
+// one of his values. He is not if his post enters that value in the course of its own stages, and s is not
+// there to approve it.
 func (p Procedure) ExcludesCorrector(s Stage, c Corrector) bool {
 	approves := func(field string) bool {
 		enters := func(stage string) bool { return p.IsEnteredAt(stage, field) }
@@ -103,8 +108,8 @@ func NewRecusal(filer Actor, judges bool, kinds []PartyKind, parties []Party) Re
 // IsEmpty reports whether nobody is excluded.
 func (r Recusal) IsEmpty() bool { return r.Applicant == nil && len(r.Parties) == 0 }
 
-// Reason returns why a person may not act on a task whose post is in postUnit, or "" if they may. The applicant's colleagues may act
-// where the post is in their own unit, as when a head approves what a clerk has filed.
+// Reason returns why a person may not act on a task whose post is in postUnit, or "" if they may. The applicant's
+// colleagues may act where the post is in their own unit, as when a head approves what a clerk has filed.
 func (r Recusal) Reason(who Person, postUnit string) string {
 	for _, p := range r.Parties {
 		if p.includes(who) {
@@ -125,23 +130,27 @@ func (r Recusal) Reason(who Person, postUnit string) string {
 	return ""
 }
 
-// MustRecuse returns the refusal for a party who acts. subject is 您 or the person represented, why is from Recusal.Reason.
+// MustRecuse returns the refusal for a party who acts. subject is 您 or the person represented, why is
+// from Recusal.Reason.
 func MustRecuse(subject, why, stage string) *Error {
-	return Errorf(Forbidden, "task.recused", "%s%s，应当回避，不能办理「%s」。请由这个岗位的其他人办理；没有其他人的，待办自动改交上一级。", subject, why, stage)
+	return Errorf(Forbidden, "task.recused",
+		"%s%s，应当回避，不能办理「%s」。请由这个岗位的其他人办理；没有其他人的，待办自动改交上一级。",
+		subject, why, stage)
 }
 
 // TargetRecused returns the refusal to assign a task to a party.
 func TargetRecused(h Holder, why, stage string) *Error {
-	return Errorf(Invalid, "target.recused", "%s%s，应当回避，不能办理「%s」。请另选一位与本件无关的人；需要听取对方说明的，可以把说明作为附件上传。",
+	return Errorf(Invalid, "target.recused",
+		"%s%s，应当回避，不能办理「%s」。请另选一位与本件无关的人；需要听取对方说明的，可以把说明作为附件上传。",
 		h.Post(), why, stage)
 }
 
-// Electing is the kind of party of everybody with a post in a community whose election the street has opened. They are recused from the
-// stages that judge the election, as they would be if the community had filed it.
+// Electing is the kind of party of everybody with a post in a community whose election the street has opened. They are
+// recused from the stages that judge the election, as they would be if the community had filed it.
 const Electing PartyKind = "electing"
 
-// ElectingIn returns one Party, of kind Electing, for all staff of the community that holds an election. It returns nil for an empty
-// code, which callers pass if the community itself is the applicant.
+// ElectingIn returns one Party, of kind Electing, for all staff of the community that holds an election. It returns nil
+// for an empty code, which callers pass if the community itself is the applicant.
 func ElectingIn(community string) []Party {
 	if community == "" {
 		return nil

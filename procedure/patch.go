@@ -11,8 +11,8 @@ import (
 	"gongzhi/calendar"
 )
 
-// Patch is the difference between two JSON objects, such as a form before and after a correction. Absent, false, zero and empty
-// values count as equal.
+// Patch is the difference between two JSON objects, such as a form before and after a correction. Absent, false, zero
+// and empty values count as equal.
 type Patch struct{ before, after any }
 
 // NewPatch returns the patch that turns before into after.
@@ -33,8 +33,8 @@ func encodeTree(tree any) json.RawMessage {
 	return raw
 }
 
-// isSameTree reports whether two values are equal after pruneEmpty. It prunes only the parts that differ, because every read of a
-// corrected case compares all versions of its form.
+// isSameTree reports whether two values are equal after pruneEmpty. It prunes only the parts that differ, because every
+// read of a corrected case compares all versions of its form.
 func isSameTree(a, b any) bool {
 	switch one := a.(type) {
 	case map[string]any:
@@ -83,10 +83,13 @@ func asObject(tree any) map[string]any {
 func changedMembers(before, after map[string]any) []string {
 	names := slices.AppendSeq(slices.Collect(maps.Keys(before)), maps.Keys(after))
 	slices.Sort(names)
-	return slices.DeleteFunc(slices.Compact(names), func(name string) bool { return isSameTree(before[name], after[name]) })
+	return slices.DeleteFunc(slices.Compact(names), func(name string) bool {
+		return isSameTree(before[name], after[name])
+	})
 }
 
-// Merge applies the patch to another version of the object. A value that is not the one which the patch replaces stays as it is.
+// Merge applies the patch to another version of the object. A value that is not the one which the patch
+// replaces stays as it is.
 func (p Patch) Merge(version json.RawMessage) json.RawMessage {
 	return encodeTree(mergeTrees(DecodeTree(version), p.before, p.after, false))
 }
@@ -96,7 +99,8 @@ func (p Patch) Overwrite(version json.RawMessage) json.RawMessage {
 	return encodeTree(mergeTrees(DecodeTree(version), p.before, p.after, true))
 }
 
-// mergeTrees is a three-way merge. force decides a conflict for after, and otherwise for version. It changes none of its arguments.
+// mergeTrees is a three-way merge. force decides a conflict for after, and otherwise for version. It changes none
+// of its arguments.
 func mergeTrees(version, before, after any, force bool) any {
 	switch {
 	case isSameTree(before, after), isSameTree(version, after):
@@ -145,7 +149,9 @@ func findRow(rows, others []any, i int) int {
 		if !hasKey {
 			return isSameTree(row, others[i])
 		}
-		return !slices.ContainsFunc(rowKeys, func(key string) bool { return !isSameTree(asObject(row)[key], wanted[key]) })
+		return !slices.ContainsFunc(rowKeys, func(key string) bool {
+			return !isSameTree(asObject(row)[key], wanted[key])
+		})
 	}
 	if i < len(rows) && (isSame(rows[i]) || (wanted != nil && !hasKey && len(rows) == len(others))) {
 		return i

@@ -7,8 +7,8 @@ import (
 	"slices"
 )
 
-// Private returns the form's restricted fields, each with the stages whose holders may read it («only» in the form's ui.json). For example, a
-// complainant's contact must not reach the unit complained about.
+// Private returns the form's restricted fields, each with the stages whose holders may read it («only» in the form's
+// ui.json). For example, a complainant's contact must not reach the unit complained about.
 func (p Procedure) Private() (map[string][]string, error) {
 	if len(p.UI) == 0 { // the procedure has left the catalogue, and its cases stay readable
 		return nil, nil
@@ -25,7 +25,8 @@ func (p Procedure) Private() (map[string][]string, error) {
 	return ui.Only, nil
 }
 
-// Hidden returns the private fields that a user who holds only the given stages may not read. A stage may read the fields that it writes.
+// Hidden returns the private fields that a user who holds only the given stages may not read. A stage may read the
+// fields that it writes.
 func (p Procedure) Hidden(stages []string) ([]string, error) {
 	private, err := p.Private()
 	if err != nil || len(private) == 0 {
@@ -39,15 +40,16 @@ func (p Procedure) Hidden(stages []string) ([]string, error) {
 	}
 	var hidden []string
 	for _, field := range slices.Sorted(maps.Keys(private)) {
-		if !slices.Contains(written, field) && !slices.ContainsFunc(stages, func(name string) bool { return slices.Contains(private[field], name) }) {
+		if !slices.Contains(written, field) &&
+			!slices.ContainsFunc(stages, func(name string) bool { return slices.Contains(private[field], name) }) {
 			hidden = append(hidden, field)
 		}
 	}
 	return hidden, nil
 }
 
-// Unshared returns those of the hidden fields that the applicant has not shared with all who handle the case. «shared» in the form's ui.json names
-// the checkbox that shares each.
+// Unshared returns those of the hidden fields that the applicant has not shared with all who handle the case. «shared»
+// in the form's ui.json names the checkbox that shares each.
 func (p Procedure) Unshared(hidden []string, form json.RawMessage) []string {
 	var ui struct{ Shared map[string]string }
 	var filled map[string]any

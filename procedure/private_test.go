@@ -11,9 +11,16 @@ func TestHidden(t *testing.T) {
 	p := Procedure{
 		Schema: []byte(`{"properties":{"name":{},"phone":{},"result":{}}}`),
 		UI:     []byte(`{"only":{"phone":["dispatch","callback"],"name":["callback"]}}`),
-		Stages: []Stage{{Name: "dispatch"}, {Name: "handle"}, {Name: "callback"}, {Name: "correct",
-			Editing: Editing{EditsForm: true, Writes: []string{Application}}},
-			{Name: "enter", Editing: Editing{EditsForm: true, Asks: []string{"result"}, Writes: []string{"result"}}}},
+		Stages: []Stage{
+			{Name: "dispatch"},
+			{Name: "handle"},
+			{Name: "callback"},
+			{
+				Name:    "correct",
+				Editing: Editing{EditsForm: true, Writes: []string{Application}},
+			},
+			{Name: "enter", Editing: Editing{EditsForm: true, Asks: []string{"result"}, Writes: []string{"result"}}},
+		},
 	}
 	for name, c := range map[string]struct{ stages, want []string }{
 		"nothing to do with it":    {nil, []string{"name", "phone"}},

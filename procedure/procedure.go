@@ -26,7 +26,13 @@ const (
 	Community  Level = "community"  // 社区
 )
 
-var levelTitles = map[Level]string{City: "市", District: "区", Department: "区级部门", Street: "街道", Community: "社区"}
+var levelTitles = map[Level]string{
+	City:       "市",
+	District:   "区",
+	Department: "区级部门",
+	Street:     "街道",
+	Community:  "社区",
+}
 
 // Title returns the level's Chinese name.
 func (l Level) Title() string { return levelTitles[l] }
@@ -35,11 +41,13 @@ func (l Level) Title() string { return levelTitles[l] }
 type Basis struct {
 	Text string `json:"text"` // the article of law, or the source
 	Tag  string `json:"tag"`  // D where the district or the product has chosen it
-	// Figure is the key of the figure or provision that the basis states, unless that is the period it is given for: see Under.
+	// Figure is the key of the figure or provision that the basis states, unless that is the period it is
+	// given for: see Under.
 	Figure string `json:"-"`
 }
 
-// Procedure is one 事项: its stages, form and figures. The order of the stages is defined by the workflow of the same kind.
+// Procedure is one 事项: its stages, form and figures. The order of the stages is defined by the workflow
+// of the same kind.
 type Procedure struct {
 	Kind    Kind `json:"kind"`
 	Version int  `json:"version"`
@@ -66,8 +74,8 @@ type Procedure struct {
 	Initiator Role `json:"initiator"` // the post that may start it
 	// Also are further posts that may start it: a vote of owners is proposed by their committee or by the community.
 	Also []Role `json:"also,omitempty"`
-	// Requesters are further posts that may file it, and leave the work to the posts of its stages: see Stage.ForRequester. An entry
-	// that ends in a dot stands for all posts that a district has defined at one level.
+	// Requesters are further posts that may file it, and leave the work to the posts of its stages: see
+	// Stage.ForRequester. An entry that ends in a dot stands for all posts that a district has defined at one level.
 	Requesters []Role `json:"-"`
 	// Readers are posts that a district has defined, and that see all its cases in their unit and below.
 	Readers []Role `json:"-"`
@@ -98,12 +106,13 @@ type Procedure struct {
 	Displays []Display `json:"displays,omitempty"`
 	// Investigations are the stages that reply to objections to its notices.
 	Investigations []string `json:"-"`
-	// Children are the procedures of the cases that it opens for each community. Its check of vacant posts includes theirs.
+	// Children are the procedures of the cases that it opens for each community. Its check of vacant
+	// posts includes theirs.
 	Children []Kind `json:"-"`
 	// Pauses is the post that may pause the clocks of a case (中止计时); empty: none.
 	Pauses Role `json:"pauses,omitempty"`
-	// Bears is the answer with which a unit accepts the work. During execution that unit may report that more is demanded than was agreed
-	// (反映加码).
+	// Bears is the answer with which a unit accepts the work. During execution that unit may report that more is
+	// demanded than was agreed (反映加码).
 	Bears *Bears `json:"bears,omitempty"`
 	// Ends overrides the labels of final states where the default ones say too little: 准入后撤销.
 	Ends map[CaseState]string `json:"ends,omitempty"`
@@ -140,7 +149,8 @@ type FieldRules struct {
 	Amounts []string `json:"-"`
 	// Payees are the fields that say to whom, or to which account, they are paid.
 	Payees []string `json:"-"`
-	// MoneyInputs are further typed fields that decide an amount or a payee, such as a budget. Their authors do not approve them.
+	// MoneyInputs are further typed fields that decide an amount or a payee, such as a budget. Their authors do
+	// not approve them.
 	MoneyInputs []string `json:"-"`
 	// AmountSources has, for each computed amount, the typed fields from which it follows.
 	AmountSources map[string][]string `json:"-"`
@@ -157,8 +167,8 @@ type Withdrawal struct {
 	Sealed string `json:"sealed,omitempty"`
 	// SealedToo names a later stage that does the same, for cases that skip Sealed.
 	SealedToo string `json:"-"`
-	// Unsealed names the stages that open only while no answer to Sealed stands. From then on the case can be withdrawn again,
-	// so its workflow must call AllowWithdrawal before them.
+	// Unsealed names the stages that open only while no answer to Sealed stands. From then on the case can be withdrawn
+	// again, so its workflow must call AllowWithdrawal before them.
 	Unsealed []string `json:"-"`
 	// Bound makes a case irrevocable from its filing, because a third party has requested it.
 	Bound bool `json:"bound,omitempty"`
@@ -175,12 +185,13 @@ func (w Withdrawal) IsSealedBy(stage string) bool {
 
 // Voting describes a procedure whose matter people decide by vote.
 type Voting struct {
-	// Voters decide the matter together; empty: posts do. If it is set, the Party secretary only advises: see ExcludesApplicant.
+	// Voters decide the matter together; empty: posts do. If it is set, the Party secretary only advises: see
+	// ExcludesApplicant.
 	Voters string `json:"voters,omitempty"`
 	// Board is the additional page that each of its cases has, such as Polls; empty: none.
 	Board string `json:"board,omitempty"`
-	// Organisers are the posts that organise its votes: those of the unit that holds one, and a street for the communities below it.
-	// Witnesses may also enter what came in on paper or at the door: each sheet needs two people.
+	// Organisers are the posts that organise its votes: those of the unit that holds one, and a street for the
+	// communities below it. Witnesses may also enter what came in on paper or at the door: each sheet needs two people.
 	Organisers []Role `json:"organisers,omitempty"`
 	Witnesses  []Role `json:"witnesses,omitempty"`
 }
@@ -226,7 +237,8 @@ func (p Procedure) CanBeStartedBy(r Role) bool {
 }
 
 func (p Procedure) namesStarter(r Role) bool {
-	return p.Initiator.Includes(r) || slices.ContainsFunc(p.Also, func(starter Role) bool { return starter.Includes(r) })
+	return p.Initiator.Includes(r) ||
+		slices.ContainsFunc(p.Also, func(starter Role) bool { return starter.Includes(r) })
 }
 
 func (p Procedure) isRequester(r Role) bool {
@@ -271,7 +283,8 @@ func (p Procedure) Segments() (names []string) {
 	return names
 }
 
-// Display is a notice that must have been published before the matter goes on. The notice itself has the display period.
+// Display is a notice that must have been published before the matter goes on. The notice itself has
+// the display period.
 type Display struct {
 	What   string   `json:"what"`  // code of the notice
 	Title  string   `json:"title"` // 清册公示

@@ -7,7 +7,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Quorum is how many of those who are asked must agree at a stage with the Sign ByQuorum. It has one of Count and Share.
+// Quorum is how many of those who are asked must agree at a stage with the Sign ByQuorum. It has
+// one of Count and Share.
 type Quorum struct {
 	Count int64        `json:"count,omitempty" doc:"at least so many"`
 	Share *rules.Ratio `json:"share,omitempty" doc:"of all who are asked"`
@@ -44,5 +45,6 @@ func ListUnits(codes ...string) UnitList { return UnitList(strings.Join(codes, "
 // Codes returns the codes in their order.
 func (l UnitList) Codes() []string { return strings.Fields(string(l)) }
 
-// CanGrow reports whether a later appointment can add holders: the seat asks all units of a district, or everyone in a post.
+// CanGrow reports whether a later appointment can add holders: the seat asks all units of a district, or
+// everyone in a post.
 func (s Seat) CanGrow() bool { return s.Where == AtDistrict || s.Everyone }

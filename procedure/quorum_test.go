@@ -11,7 +11,10 @@ import (
 func TestQuorumIsExact(t *testing.T) {
 	t.Parallel()
 	for ratio, needed := range map[rules.Ratio][]int64{ // of 3, 4 and 6
-		rules.MoreThanHalf: {2, 3, 4}, rules.AtLeastHalf: {2, 2, 3}, rules.AtLeast2of3: {2, 3, 4}, rules.MoreThan2of3: {3, 3, 5},
+		rules.MoreThanHalf: {2, 3, 4},
+		rules.AtLeastHalf:  {2, 2, 3},
+		rules.AtLeast2of3:  {2, 3, 4},
+		rules.MoreThan2of3: {3, 3, 5},
 	} {
 		q := Quorum{Share: &ratio}
 		require.Equal(t, needed, []int64{q.Needed(3), q.Needed(4), q.Needed(6)}, q.String())

@@ -65,22 +65,32 @@ type Lists interface {
 	CurrentList(ctx context.Context, district string) (List, error)
 }
 
-// List is the list (清单) of a district. Brought reports whether one was ever imported; if not, the absence of an item means
-// nothing.
+// List is the list (清单) of a district. Brought reports whether one was ever imported; if not, the absence of an
+// item means nothing.
 type List struct {
 	Brought bool
 	Items   []ListItem
 }
 
-// ItemsOn returns the items that have not expired by day, including those that start later, in the form that rules.Match takes.
+// ItemsOn returns the items that have not expired by day, including those that start later, in the form that
+// rules.Match takes.
 func (l List) ItemsOn(day calendar.Date) []rules.Item {
 	items := make([]rules.Item, 0, len(l.Items))
 	for _, item := range l.Items {
 		if item.ValidUntil != "" && item.ValidUntil < day.String() {
 			continue
 		}
-		items = append(items, rules.Item{No: item.No, Title: item.Title, Kind: rules.ItemKind(item.Kind), Department: item.Department,
-			Part: item.Part, Frequency: item.Frequency, Basis: item.Basis, Keywords: item.Keywords, Start: item.Start})
+		items = append(items, rules.Item{
+			No:         item.No,
+			Title:      item.Title,
+			Kind:       rules.ItemKind(item.Kind),
+			Department: item.Department,
+			Part:       item.Part,
+			Frequency:  item.Frequency,
+			Basis:      item.Basis,
+			Keywords:   item.Keywords,
+			Start:      item.Start,
+		})
 		if item.ValidUntil != "" {
 			items[len(items)-1].ValidUntil = &item.ValidUntil
 		}
@@ -93,15 +103,28 @@ func Hits(items []rules.Item, text string) []ListHit {
 	hits := rules.Lookup(items, text)
 	out := make([]ListHit, len(hits))
 	for i, h := range hits {
-		out[i] = ListHit{Words: h.Words, Why: h.Why, Near: h.Near, Kind: string(h.Item.Kind), Item: ListItem{
-			No: h.Item.No, Title: h.Item.Title, Kind: string(h.Item.Kind), Department: h.Item.Department, Part: h.Item.Part,
-			Frequency: h.Item.Frequency, Basis: h.Item.Basis}}
+		out[i] = ListHit{
+			Words: h.Words,
+			Why:   h.Why,
+			Near:  h.Near,
+			Kind:  string(h.Item.Kind),
+			Item: ListItem{
+				No:         h.Item.No,
+				Title:      h.Item.Title,
+				Kind:       string(h.Item.Kind),
+				Department: h.Item.Department,
+				Part:       h.Item.Part,
+				Frequency:  h.Item.Frequency,
+				Basis:      h.Item.Basis,
+			},
+		}
 	}
 	return out
 }
 
-// Cases reads other cases without an access check, so an intake must disclose no more of them than necessary. The lists count what is
-// stored but not yet applied: such a filing is a running case without events, and such a correction is in force.
+// Cases reads other cases without an access check, so an intake must disclose no more of them than necessary. The
+// lists count what is stored but not yet applied: such a filing is a running case without events, and such a
+// correction is in force.
 type Cases interface {
 	// Filed finds a case by its number; nil: there is none.
 	Filed(ctx context.Context, number string) (*Filed, error)
@@ -109,18 +132,23 @@ type Cases interface {
 	Running(ctx context.Context, district string, kind Kind) ([]Filed, error)
 	// Concerning returns the cases of some kinds in which a unit has had a part, ended ones too, the oldest first.
 	Concerning(ctx context.Context, unit string, kinds ...Kind) ([]Filed, error)
-	// Mentioning returns the cases of some kinds that a unit, one that is or was above it or a 区政府办 has filed with the unit's code in the
-	// application, ended ones too, the oldest first. The unit need not have had a task in them.
+	// Mentioning returns the cases of some kinds that a unit, one that is or was above it or a 区政府办 has filed with
+	// the unit's code in the application, ended ones too, the oldest first. The unit need not have had a task in them.
 	Mentioning(ctx context.Context, unit string, kinds ...Kind) ([]Filed, error)
 	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]Event, error)
 }
 
 // TitledCases finds cases by title, without an access check.
 type TitledCases interface {
-	// RunningTitled yields those of Cases.Running whose title matches, by number. It reads only as far as the caller goes.
-	RunningTitled(ctx context.Context, district string, kind Kind, match func(title string) bool) iter.Seq2[Filed, error]
+	// RunningTitled yields those of Cases.Running whose title matches, by number. It reads only as far
+	// as the caller goes.
+	RunningTitled(
+		ctx context.Context, district string, kind Kind, match func(title string) bool,
+	) iter.Seq2[Filed, error]
 	// RejectedTitled does the same for a district's last few hundred rejected cases of a kind, newest first.
-	RejectedTitled(ctx context.Context, district string, kind Kind, match func(title string) bool) iter.Seq2[Filed, error]
+	RejectedTitled(
+		ctx context.Context, district string, kind Kind, match func(title string) bool,
+	) iter.Seq2[Filed, error]
 }
 
 // Filed is the view of a case that intakes validate other applications against.

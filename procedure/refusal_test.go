@@ -39,14 +39,19 @@ func TestAReceiptSaysWhatIsSo(t *testing.T) {
 			}
 		}
 		text := refusal.Receipt(f.Normalized(c.items, today), c.items, "槐荫社区", "区商务局", today)
-		if !strings.Contains(text, c.says) || strings.Contains(text, "可以申请社区工作准入") != c.admits || !strings.Contains(text, "2026年9月7日") {
+		if !strings.Contains(text, c.says) || strings.Contains(text, "可以申请社区工作准入") != c.admits ||
+			!strings.Contains(text, "2026年9月7日") {
 			t.Errorf("%s (%s): %s", c.matter, c.reason, text)
 		}
 	}
 	if found := refusal.SuggestReason(list, "疫苗接种通知"); found != "" {
 		t.Errorf("work that communities do is refused for %q without a person's word", found)
 	}
-	unlisted := refusal.Check(refusal.Form{Matter: "x", Department: "XW-SWJ", Reason: refusal.Negative}, today, []string{"XW-SWJ"}, nil)
+	unlisted := refusal.Check(refusal.Form{
+		Matter:     "x",
+		Department: "XW-SWJ",
+		Reason:     refusal.Negative,
+	}, today, []string{"XW-SWJ"}, nil)
 	if unlisted[0].Code != "refusal.no_list" {
 		t.Errorf("a list that is not there forbids something: %v", unlisted)
 	}
@@ -67,7 +72,11 @@ func TestTheListOverrulesAReason(t *testing.T) {
 		{title, refusal.Negative, "refusal.not_found", procedure.Block},
 		{"抄写水表", refusal.Negative, "refusal.not_found", procedure.Warn},
 	} {
-		found := refusal.Check(refusal.Form{Matter: c.matter, Department: "XW-SWJ", Reason: c.reason}, today, []string{"XW-SWJ"}, list)
+		found := refusal.Check(refusal.Form{
+			Matter:     c.matter,
+			Department: "XW-SWJ",
+			Reason:     c.reason,
+		}, today, []string{"XW-SWJ"}, list)
 		i := slices.IndexFunc(found, func(f procedure.Finding) bool { return f.Code == c.code })
 		if i < 0 || found[i].Level != c.level {
 			t.Errorf("%s (%s): %v", c.matter, c.reason, found)
@@ -79,7 +88,9 @@ func TestWithoutAListNothingIsClean(t *testing.T) {
 	t.Parallel()
 	c := context()
 	c.Items, c.NoList = nil, true
-	c.Running = []admission.Running{{Number: "XW-ZR-2026-001", Department: "区商务局", State: procedure.Running, Form: sample()}}
+	c.Running = []admission.Running{
+		{Number: "XW-ZR-2026-001", Department: "区商务局", State: procedure.Running, Form: sample()},
+	}
 	said := ""
 	for _, f := range admission.Check(sample(), c) {
 		said += f.Code + " " + f.Message + "\n"
@@ -95,11 +106,13 @@ func TestWithoutAListNothingIsClean(t *testing.T) {
 func TestChangesGetTheirKeywords(t *testing.T) {
 	t.Parallel()
 	list := []procedure.ListItem{{No: "20", Title: "重复报表", Kind: "negative", Keywords: []string{"填报系统"}}}
-	f := revision.Form{Changes: []procedure.ListChange{
-		{Op: "add", Item: procedure.ListItem{Title: "下载率指标", Kind: "negative"}},
-		{Op: "change", Item: procedure.ListItem{No: "20", Title: "重复报表", Kind: "negative", Part: "拒绝"}},
-		{Op: "add", Item: procedure.ListItem{Title: "拆违", Kind: "negative", Keywords: []string{"强拆"}}},
-	}}.WithKeywords(list)
+	f := revision.Form{
+		Changes: []procedure.ListChange{
+			{Op: "add", Item: procedure.ListItem{Title: "下载率指标", Kind: "negative"}},
+			{Op: "change", Item: procedure.ListItem{No: "20", Title: "重复报表", Kind: "negative", Part: "拒绝"}},
+			{Op: "add", Item: procedure.ListItem{Title: "拆违", Kind: "negative", Keywords: []string{"强拆"}}},
+		},
+	}.WithKeywords(list)
 	for i, want := range []string{"下载率", "填报系统", "强拆"} {
 		if got := strings.Join(f.Changes[i].Item.Keywords, "、"); got != want {
 			t.Errorf("change %d: %s, want %s", i, got, want)

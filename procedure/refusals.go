@@ -4,13 +4,14 @@ import "cmp"
 
 // Constructors of the refusals that the permission check returns.
 
-// AnsweredBefore returns the refusal for a task that is already answered. user, name and label say who gave which answer; listener
-// is the actor who is refused, possibly the same user in another window.
+// AnsweredBefore returns the refusal for a task that is already answered. user, name and label say who gave which
+// answer; listener is the actor who is refused, possibly the same user in another window.
 func AnsweredBefore(user, name, label string, listener Actor) *Error {
 	if user != "" && user == listener.User {
 		return Errorf(Conflict, "task.closed", "您已办理这件待办：「%s」。", label)
 	}
-	return Errorf(Conflict, "task.closed", "两位同事同时处理了这件待办，%s已先一步「%s」。", cmp.Or(name, "同事"), label)
+	return Errorf(Conflict, "task.closed", "两位同事同时处理了这件待办，%s已先一步「%s」。",
+		cmp.Or(name, "同事"), label)
 }
 
 // TaskClosedUnanswered is the refusal for a task that was closed without an answer.
@@ -23,7 +24,8 @@ func CaseOver() *Error {
 	return Errorf(Conflict, "case.closed", "办件已结束，不能再操作。")
 }
 
-// CaseIsSuspended is the refusal for a suspended case. by names who suspended it; if by is empty, the message names an operator.
+// CaseIsSuspended is the refusal for a suspended case. by names who suspended it; if by is empty, the message
+// names an operator.
 func CaseIsSuspended(by string) *Error {
 	return Errorf(Conflict, "case.suspended", "办件已由%s挂起，解除后才能办理。", cmp.Or(by, Operator.Title()+"人员"))
 }
@@ -44,10 +46,12 @@ func TaskWaits() *Error {
 
 // NotInPost is the refusal for an action that requires the role needs, from a user who acts in the role has.
 func NotInPost(a Action, needs, has Role) *Error {
-	return Errorf(Forbidden, "auth.forbidden", "「%s」只能由%s操作，您当前的岗位是%s。", a.Title(), needs.Title(), has.TitleAsPost())
+	return Errorf(Forbidden, "auth.forbidden", "「%s」只能由%s操作，您当前的岗位是%s。",
+		a.Title(), needs.Title(), has.TitleAsPost())
 }
 
-// TitleAsPost returns what a refusal calls the post of somebody in the role. 代拟 is what an assistant may do, and is nobody's post.
+// TitleAsPost returns what a refusal calls the post of somebody in the role. 代拟 is what an assistant may do, and
+// is nobody's post.
 func (r Role) TitleAsPost() string {
 	if r == Assistant {
 		return Member.Title()

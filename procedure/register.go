@@ -6,10 +6,11 @@ import (
 	"time"
 )
 
-// A register (台账) is a table that cases fill: the units of an area, resources, projects. It exists because a case has written into it,
-// and has the columns that cases have brought.
+// A register (台账) is a table that cases fill: the units of an area, resources, projects. It exists because a case has
+// written into it, and has the columns that cases have brought.
 
-// Registered is the payload of RegisterEntered. The recorder adds the values, from the form in force, as the event's Fields.
+// Registered is the payload of RegisterEntered. The recorder adds the values, from the form in force, as
+// the event's Fields.
 type Registered struct {
 	Register string `json:"register"` // its title: 驻区单位
 	// Columns are what is written. The first names the row.
@@ -20,7 +21,8 @@ type Registered struct {
 	Posts    []Role          `json:"posts,omitempty"` // with ReadersPosts
 	Key      RegisterKey     `json:"key,omitempty"`
 	KeyField string          `json:"key_field,omitempty"` // with KeyField
-	// Set is the unit or period that has a row of its own. Sources are the columns whose values lie in tables of the form.
+	// Set is the unit or period that has a row of its own. Sources are the columns whose values lie in
+	// tables of the form.
 	Set     Set      `json:"set,omitzero"`
 	Sources []Source `json:"sources,omitempty"`
 	// Replaces is the event of an earlier entry that a correction writes again, and EnteredAt the time of that entry.
@@ -67,8 +69,9 @@ const (
 
 // Registers reads the rows that earlier cases have written, so that forms can be prefilled.
 type Registers interface {
-	// Registered returns the row with a name: that of the filer's unit, or else the newest in its district; nil if there is none. It reads
-	// the entries that are merged by name, and either open to the district or from the filer's own cases.
+	// Registered returns the row with a name: that of the filer's unit, or else the newest in its district; nil if
+	// there is none. It reads the entries that are merged by name, and either open to the district or from the
+	// filer's own cases.
 	Registered(ctx context.Context, district string, by Actor, register, name string) (*KnownRow, error)
 }
 

@@ -11,14 +11,15 @@ import (
 // candidateNames is the path at which the form of a paper ballot has the names of its candidates.
 const candidateNames = "people.name"
 
-// Respellings returns the right spelling of each candidate's name that the patch corrects, by the wrong one. If both names are in
-// the form before and after, they are two people, and one has taken the other's place.
+// Respellings returns the right spelling of each candidate's name that the patch corrects, by the wrong one. If both
+// names are in the form before and after, they are two people, and one has taken the other's place.
 func (p Patch) Respellings() map[string]string {
 	names := map[string]string{}
 	for _, e := range p.Edits() {
 		was, _ := e.before.(string)
 		is, _ := e.after.(string)
-		if schemaPath(e.Path) == candidateNames && was != "" && is != "" && !(hasText(p.before, is) && hasText(p.after, was)) {
+		if schemaPath(e.Path) == candidateNames && was != "" && is != "" &&
+			!(hasText(p.before, is) && hasText(p.after, was)) {
 			names[was] = is
 		}
 	}

@@ -6,8 +6,9 @@ import (
 	"slices"
 )
 
-// The event log keeps every wrong value. Whatever computes a result from it reads the restated log, in which the forms and the facts
-// of notices are as they should have been. The timeline, the archive and the hashes use the log as it is stored.
+// The event log keeps every wrong value. Whatever computes a result from it reads the restated log, in which
+// the forms and the facts of notices are as they should have been. The timeline, the archive and the hashes use
+// the log as it is stored.
 
 // CarriedForm returns the form that is in force from the event on, or nil if the event does not change it.
 func (e Event) CarriedForm() json.RawMessage {
@@ -15,14 +16,15 @@ func (e Event) CarriedForm() json.RawMessage {
 		return e.Fields
 	}
 	var p struct{ Amends *struct{} }
-	if (e.Type != TaskAnswered && e.Type != CaseCorrected) || json.Unmarshal(e.Data, &p) != nil || p.Amends == nil || len(e.Fields) == 0 {
+	if (e.Type != TaskAnswered && e.Type != CaseCorrected) || json.Unmarshal(e.Data, &p) != nil || p.Amends == nil ||
+		len(e.Fields) == 0 {
 		return nil
 	}
 	return e.Fields
 }
 
-// Restate returns the events with every correction applied to the earlier forms, opinions and notices. It does not change its
-// argument. If the first event's Fields are the filed form (WithFiledForm), that is restated too.
+// Restate returns the events with every correction applied to the earlier forms, opinions and notices. It does not
+// change its argument. If the first event's Fields are the filed form (WithFiledForm), that is restated too.
 func Restate(events []Event) []Event {
 	if !slices.ContainsFunc(events, func(e Event) bool { return e.Type == CaseCorrected }) {
 		return events
@@ -47,7 +49,8 @@ func Restate(events []Event) []Event {
 	return events
 }
 
-// WithFiledForm returns a case's events with the filed form, which is stored apart from them, as the Fields of the first.
+// WithFiledForm returns a case's events with the filed form, which is stored apart from them, as the
+// Fields of the first.
 func WithFiledForm(events []Event, filed json.RawMessage) []Event {
 	events = slices.Clone(events)
 	if len(events) > 0 && events[0].Type == CaseStarted {
@@ -83,8 +86,8 @@ func restateForms(forms, counts []*Event, correction Event) {
 	}
 }
 
-// restateOpinion gives the answer that e names its corrected opinion and day, and removes its wrong files. It changes earlier in
-// place.
+// restateOpinion gives the answer that e names its corrected opinion and day, and removes its wrong files. It changes
+// earlier in place.
 func restateOpinion(earlier []Event, e Event) {
 	opinion, _ := e.AsCorrectedOpinion()
 	for i := range earlier {
@@ -92,7 +95,9 @@ func restateOpinion(earlier []Event, e Event) {
 	}
 	if i := slices.IndexFunc(earlier, func(o Event) bool { return o.Seq == opinion.Answer }); i >= 0 {
 		earlier[i].Note = e.Note
-		earlier[i].Files = slices.DeleteFunc(slices.Clone(earlier[i].Files), func(id string) bool { return slices.Contains(opinion.WrongFiles, id) })
+		earlier[i].Files = slices.DeleteFunc(slices.Clone(earlier[i].Files), func(id string) bool {
+			return slices.Contains(opinion.WrongFiles, id)
+		})
 	}
 }
 
@@ -122,8 +127,8 @@ func (e Event) WithNoticeFacts(facts json.RawMessage) Event {
 	return e
 }
 
-// Past is a case as it stood before one of its events, or as it would have stood without a mistake. A correction checks the earlier
-// answers against it. Without events it is the time before the filing, and the case is in no list.
+// Past is a case as it stood before one of its events, or as it would have stood without a mistake. A correction checks
+// the earlier answers against it. Without events it is the time before the filing, and the case is in no list.
 type Past struct {
 	Case   string
 	Events []Event
@@ -146,7 +151,8 @@ func PastOf(ctx context.Context, number string) (Past, bool) {
 	return p, ok && p.Case == number
 }
 
-// EntriesInForce returns the register entries of some events that have not been withdrawn, each as the entry that would replace it.
+// EntriesInForce returns the register entries of some events that have not been withdrawn, each as the entry that
+// would replace it.
 func EntriesInForce(events []Event) (rows []Registered) {
 	for _, e := range events {
 		var row Registered

@@ -36,7 +36,10 @@ func fieldsOf(events []Event) []string {
 
 func TestRestate_CorrectsTheFormsSinceTheSlip(t *testing.T) {
 	t.Parallel()
-	stored := filedLog(`{"a":7}`).answer(`{"a":1}`).answer(`{"a":7}`).answer(`{"a":7,"b":2}`).correct(3, `{"a":70,"b":2}`)
+	stored := filedLog(`{"a":7}`).answer(`{"a":1}`).
+		answer(`{"a":7}`).
+		answer(`{"a":7,"b":2}`).
+		correct(3, `{"a":70,"b":2}`)
 	before := fieldsOf(stored)
 	restated := Restate(stored)
 	require.Equal(t, []string{`{"a":7}`, `{"a":1}`, `{"a":70}`, `{"a":70,"b":2}`, `{"a":70,"b":2}`}, fieldsOf(restated))
@@ -54,7 +57,8 @@ func TestRestate_AppliesACorrectionOfACorrection(t *testing.T) {
 
 func TestRestate_IgnoresTheFormsOfProposalsAndConfirmations(t *testing.T) {
 	t.Parallel()
-	stored := filedLog(`{"a":7}`).add(CorrectionProposed, Proposal{}, `{"a":8}`).add(TaskAnswered, Answered{Stage: ConfirmationStage}, `{"a":8}`)
+	stored := filedLog(`{"a":7}`).add(CorrectionProposed, Proposal{}, `{"a":8}`).
+		add(TaskAnswered, Answered{Stage: ConfirmationStage}, `{"a":8}`)
 	require.Equal(t, `{"a":7}`, string(FormBefore(stored, 9)))
 	require.True(t, stored[2].IsOfCorrection())
 	require.Equal(t, `{"a":8}`, string(Restate(stored.correct(1, `{"a":8}`))[0].Fields))
@@ -62,8 +66,11 @@ func TestRestate_IgnoresTheFormsOfProposalsAndConfirmations(t *testing.T) {
 
 func TestRestate_GivesANoticeItsCorrectedFacts(t *testing.T) {
 	t.Parallel()
-	stored := filedLog(`{"a":7}`).add(NoticePosted, Posted{}, `{"facts":{"winner":"甲"}}`).add(NoticePosted, Posted{}, `{"facts":{"n":1}}`).
-		correct(1, `{"a":8}`).add(NoticePosted, Posted{Corrects: NoticeID("N", 2)}, `{"facts":{"winner":"乙"}}`)
+	stored := filedLog(`{"a":7}`).
+		add(NoticePosted, Posted{}, `{"facts":{"winner":"甲"}}`).
+		add(NoticePosted, Posted{}, `{"facts":{"n":1}}`).
+		correct(1, `{"a":8}`).
+		add(NoticePosted, Posted{Corrects: NoticeID("N", 2)}, `{"facts":{"winner":"乙"}}`)
 	restated := Restate(stored)
 	require.Contains(t, string(restated[1].Fields), `"facts":{"winner":"乙"}`)
 	require.Equal(t, stored[2], restated[2])

@@ -10,8 +10,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Rules provides rule packs as they apply to one case. A rules.District provides those in force for a new filing, and a Filing those that
-// a running case has pinned.
+// Rules provides rule packs as they apply to one case. A rules.District provides those in force for a new filing, and a
+// Filing those that a running case has pinned.
 type Rules interface {
 	Load(id string) (rules.Pack, error)
 }
@@ -24,8 +24,8 @@ func (who Filer) Load(id string) (rules.Pack, error) {
 	return who.Rules.Load(id)
 }
 
-// Load returns a rule pack with the figures and sources that the case pinned when it was filed; a figure that a later release
-// added has its default. Any other pack than the case's own is returned as embedded. It implements Rules.
+// Load returns a rule pack with the figures and sources that the case pinned when it was filed; a figure that a later
+// release added has its default. Any other pack than the case's own is returned as embedded. It implements Rules.
 func (f Filing) Load(id string) (rules.Pack, error) {
 	pack, err := rules.Load(id)
 	if err != nil || cmp.Or(f.Pack, id) != id {
@@ -63,19 +63,22 @@ func FilingOf(events []Event) (Filing, error) {
 	return started.Filing, nil
 }
 
-// DefaultBasis returns the basis of a rule that the platform sets unless a province or a district does. key names its figure or provision.
+// DefaultBasis returns the basis of a rule that the platform sets unless a province or a district does. key names its
+// figure or provision.
 func DefaultBasis(key, text string) Basis {
 	return Basis{Text: rules.PlatformDefault + "：" + text, Tag: string(rules.Default), Figure: key}
 }
 
-// WithFigure returns b linked to the key of a figure in the rule pack, so that Under can cite a local rule that sets it.
+// WithFigure returns b linked to the key of a figure in the rule pack, so that Under can cite a local
+// rule that sets it.
 func (b Basis) WithFigure(figure string) Basis {
 	b.Figure = figure
 	return b
 }
 
-// Under returns the legal basis under local rules. If one of them sets the basis's figure, its citation replaces the clauses that
-// state the platform's default; the other clauses, which cite national law, stay. span is the period that b is given for, or nil.
+// Under returns the legal basis under local rules. If one of them sets the basis's figure, its citation replaces the
+// clauses that state the platform's default; the other clauses, which cite national law, stay. span is the period that
+// b is given for, or nil.
 func (b Basis) Under(local rules.Sources, span *Span) Basis {
 	key := b.Figure
 	if key == "" && span != nil {
@@ -98,7 +101,8 @@ func (s Stage) Under(local rules.Sources) Stage {
 	return s
 }
 
-// Under returns p with its figures, legal bases and help texts adapted to r, such as a district's rules, or unchanged if p has no Pack.
+// Under returns p with its figures, legal bases and help texts adapted to r, such as a district's rules, or unchanged
+// if p has no Pack.
 func (p Procedure) Under(r Rules) (Procedure, error) {
 	if p.Pack == "" {
 		return p, nil

@@ -33,7 +33,8 @@ var schemas struct {
 // maxSchemas bounds the cache, which is emptied when it is full.
 const maxSchemas = 256
 
-// schema returns the parsed JSON Schema of the form, or an empty one if it is invalid. It is cached: callers must not change it.
+// schema returns the parsed JSON Schema of the form, or an empty one if it is invalid. It is cached: callers
+// must not change it.
 func (p Procedure) schema() formSchema {
 	schemas.Lock()
 	defer schemas.Unlock()

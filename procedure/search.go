@@ -2,7 +2,8 @@ package procedure
 
 // The search attributes by which Temporal's own console finds cases. They are not encrypted, so none names a person.
 const (
-	SearchUnit    = "GongzhiUnit"    // code of the unit that filed it; a case that was started with it keeps the others up to date
+	// code of the unit that filed it; a case that was started with it keeps the others up to date
+	SearchUnit    = "GongzhiUnit"
 	SearchHolders = "GongzhiHolders" // codes of the units that have open tasks
 	SearchStages  = "GongzhiStages"  // titles of their stages
 	SearchDue     = "GongzhiDue"     // the first of their last days: 2026-09-10

@@ -9,7 +9,8 @@ import (
 // Staffing looks up who holds a seat, and which people can act for a holder.
 type Staffing interface {
 	Seats
-	// Incumbents returns the people with active accounts who hold a post on a civil day, or the person whom a holder names.
+	// Incumbents returns the people with active accounts who hold a post on a civil day, or the person
+	// whom a holder names.
 	Incumbents(ctx context.Context, h Holder, day string) ([]Person, error)
 }
 
@@ -19,7 +20,8 @@ type Assignment struct {
 	Vacant   bool     `json:"vacant,omitempty"`
 	Recused  *Recused `json:"recused,omitempty"`
 	Newcomer bool     `json:"newcomer,omitempty"` // nobody who holds the post now held it on the last day of the task
-	Restored *Holder  `json:"restored,omitempty"` // the post in whose place Holder acts, if it can act again; or the head, for an empty office
+	// the post in whose place Holder acts, if it can act again; or the head, for an empty office
+	Restored *Holder `json:"restored,omitempty"`
 }
 
 // Recused records that all users who could act for a holder must recuse themselves, and who acts instead.
@@ -79,8 +81,9 @@ type Seating struct {
 	OtherLeader bool // the stage's OtherLeader
 }
 
-// Check reports whether nobody holds h's post. why is the reason for recusal if h's unit or all its users are recused, or else "".
-// postUnit is the unit of the post for which the task was opened; it can differ from h.Unit if h is a substitute.
+// Check reports whether nobody holds h's post. why is the reason for recusal if h's unit or all its users are
+// recused, or else "". postUnit is the unit of the post for which the task was opened; it can differ from h.Unit if
+// h is a substitute.
 func (s Seating) Check(ctx context.Context, h Holder, postUnit string) (vacant bool, why string, err error) {
 	if h.User == "" { // the unit itself may be the party, whoever works there
 		if why = s.Recusal.Reason(Person{Units: []string{h.Unit}}, postUnit); why != "" {
@@ -99,8 +102,8 @@ func (s Seating) Check(ctx context.Context, h Holder, postUnit string) (vacant b
 	return len(people) == 0, why, nil
 }
 
-// Assign returns an Assignment for each holder of a stage: whether it is vacant or recused, and the substitute of a recused one.
-// taken are the holders that the round already has. It stores nothing.
+// Assign returns an Assignment for each holder of a stage: whether it is vacant or recused, and the substitute of a
+// recused one. taken are the holders that the round already has. It stores nothing.
 func (s Seating) Assign(ctx context.Context, holders, taken []Holder) ([]Assignment, error) {
 	taken = slices.Concat(taken, holders)
 	list := make([]Assignment, len(holders))
@@ -125,9 +128,10 @@ func (s Seating) Assign(ctx context.Context, holders, taken []Holder) ([]Assignm
 	return list, nil
 }
 
-// FindSubstitute returns the nearest post above a recused post that is neither vacant nor recused, or nil. It begins with the
-// unit's other leader, where otherLeaders allows that, and then the stage's own superior. In a co-signed stage it skips the
-// posts in taken, so that no post signs twice. For an office, the unit's head comes before the stage's superior.
+// FindSubstitute returns the nearest post above a recused post that is neither vacant nor recused, or nil. It
+// begins with the unit's other leader, where otherLeaders allows that, and then the stage's own superior. In a
+// co-signed stage it skips the posts in taken, so that no post signs twice. For an office, the unit's head comes
+// before the stage's superior.
 func (s Seating) FindSubstitute(ctx context.Context, post Holder, taken []Holder) (*Holder, error) {
 	above := []Seat{s.Above}
 	if post.Role.IsOffice() {
@@ -140,7 +144,10 @@ func (s Seating) FindSubstitute(ctx context.Context, post Holder, taken []Holder
 		above = append(above, Seat{Role: StreetHead, Where: AtStreets})
 	}
 	queries := s.otherLeaders(post)
-	for _, seat := range append(above, Seat{Role: GovernmentOffice, Where: AtDistrict}, Seat{Role: Supervision, Where: AtDistrict}) {
+	for _, seat := range append(above, Seat{
+		Role:  GovernmentOffice,
+		Where: AtDistrict,
+	}, Seat{Role: Supervision, Where: AtDistrict}) {
 		queries = append(queries, s.query(seat, post))
 	}
 	for _, query := range queries {
@@ -170,15 +177,22 @@ func (s Seating) FindSubstitute(ctx context.Context, post Holder, taken []Holder
 
 // query returns the query for the holders of a seat who may stand in for a post.
 func (s Seating) query(seat Seat, post Holder) HolderQuery {
-	q := HolderQuery{District: s.District, InitiatorUnit: s.Initiator, Communities: []string{post.Unit}, Seat: seat, Target: post.Unit, Day: s.Day}
+	q := HolderQuery{
+		District:      s.District,
+		InitiatorUnit: s.Initiator,
+		Communities:   []string{post.Unit},
+		Seat:          seat,
+		Target:        post.Unit,
+		Day:           s.Day,
+	}
 	if a := s.Recusal.Applicant; s.OtherLeader && a != nil && post.Unit == s.Initiator {
 		q.Filer = a.Principal()
 	}
 	return q
 }
 
-// otherLeaders returns the queries for those who lead the unit of a post beside an author of the money, or beside the applicant if
-// the stage allows that.
+// otherLeaders returns the queries for those who lead the unit of a post beside an author of the money, or beside the
+// applicant if the stage allows that.
 func (s Seating) otherLeaders(post Holder) (queries []HolderQuery) {
 	q := s.query(Seat{Role: post.Role, Where: AtInitiator, Leader: OtherLeader}, post)
 	if q.Filer != "" {
@@ -198,5 +212,6 @@ func (h Holder) IsSame(o Holder) bool {
 	return h.Unit == o.Unit && h.Role == o.Role && h.User == o.User
 }
 
-// IsCosigned reports whether several holders must agree (All, InTurn or ByQuorum), so that one person may not sign for two.
+// IsCosigned reports whether several holders must agree (All, InTurn or ByQuorum), so that one person may
+// not sign for two.
 func (s Sign) IsCosigned() bool { return s == All || s == InTurn || s == ByQuorum }

@@ -10,7 +10,13 @@ import (
 // office is a district with one unit for each kind of post.
 type office map[Role][]Person
 
-var unitOf = map[Role]string{ElectionCommittee: "0101", StreetOffice: "01", StreetHead: "01", GovernmentOffice: "ZFB", Supervision: "DC"}
+var unitOf = map[Role]string{
+	ElectionCommittee: "0101",
+	StreetOffice:      "01",
+	StreetHead:        "01",
+	GovernmentOffice:  "ZFB",
+	Supervision:       "DC",
+}
 
 func (office) Holders(_ context.Context, q HolderQuery) ([]Holder, error) {
 	return []Holder{{Unit: unitOf[q.Seat.Role], Role: q.Seat.Role}}, nil
@@ -35,16 +41,63 @@ func TestAssign_GoesUpToTheNearestPostWithoutAParty(t *testing.T) {
 		recused bool
 		to      Role
 	}{
-		"a colleague stays":                {staff: office{ElectionCommittee: {chair, other}}, party: candidate, sign: Single},
-		"a party of another kind stays":    {staff: office{ElectionCommittee: {chair}}, party: Party{Kind: "accused", User: "chi"}, sign: Single},
-		"the only holder, spelt otherwise": {staff: office{ElectionCommittee: {chair}, StreetOffice: {clerk}}, party: candidate, sign: Single, recused: true, to: StreetOffice},
-		"a namesake elsewhere is no party": {staff: office{ElectionCommittee: {chair}, StreetOffice: {namesake}}, party: candidate, sign: Single, recused: true, to: StreetOffice},
-		"he holds the post above too":      {staff: office{ElectionCommittee: {chair}, StreetOffice: {chair}, StreetHead: {clerk}}, party: candidate, sign: Single, recused: true, to: StreetHead},
-		"a whole unit":                     {staff: office{ElectionCommittee: {other}, Supervision: {clerk}}, party: unit, sign: Single, recused: true, to: Supervision},
-		"nobody signs twice":               {staff: office{ElectionCommittee: {chair}, StreetOffice: {clerk}, GovernmentOffice: {namesake}}, party: candidate, sign: All, recused: true, to: GovernmentOffice},
-		"nobody above":                     {staff: office{ElectionCommittee: {chair}}, party: candidate, sign: Single, recused: true},
+		"a colleague stays": {
+			staff: office{ElectionCommittee: {chair, other}},
+			party: candidate,
+			sign:  Single,
+		},
+		"a party of another kind stays": {
+			staff: office{ElectionCommittee: {chair}},
+			party: Party{Kind: "accused", User: "chi"},
+			sign:  Single,
+		},
+		"the only holder, spelt otherwise": {
+			staff:   office{ElectionCommittee: {chair}, StreetOffice: {clerk}},
+			party:   candidate,
+			sign:    Single,
+			recused: true,
+			to:      StreetOffice,
+		},
+		"a namesake elsewhere is no party": {
+			staff:   office{ElectionCommittee: {chair}, StreetOffice: {namesake}},
+			party:   candidate,
+			sign:    Single,
+			recused: true,
+			to:      StreetOffice,
+		},
+		"he holds the post above too": {
+			staff:   office{ElectionCommittee: {chair}, StreetOffice: {chair}, StreetHead: {clerk}},
+			party:   candidate,
+			sign:    Single,
+			recused: true,
+			to:      StreetHead,
+		},
+		"a whole unit": {
+			staff:   office{ElectionCommittee: {other}, Supervision: {clerk}},
+			party:   unit,
+			sign:    Single,
+			recused: true,
+			to:      Supervision,
+		},
+		"nobody signs twice": {
+			staff:   office{ElectionCommittee: {chair}, StreetOffice: {clerk}, GovernmentOffice: {namesake}},
+			party:   candidate,
+			sign:    All,
+			recused: true,
+			to:      GovernmentOffice,
+		},
+		"nobody above": {
+			staff:   office{ElectionCommittee: {chair}},
+			party:   candidate,
+			sign:    Single,
+			recused: true,
+		},
 	} {
-		s := Seating{Staffing: row.staff, Sign: row.sign, Recusal: NewRecusal(Actor{Unit: "0101"}, false, []PartyKind{"candidate"}, []Party{row.party})}
+		s := Seating{
+			Staffing: row.staff,
+			Sign:     row.sign,
+			Recusal:  NewRecusal(Actor{Unit: "0101"}, false, []PartyKind{"candidate"}, []Party{row.party}),
+		}
 		got, err := s.Assign(t.Context(), []Holder{committee}, []Holder{{Unit: "01", Role: StreetOffice}})
 		require.NoError(t, err)
 		r := got[0].Recused

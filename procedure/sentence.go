@@ -64,7 +64,8 @@ type Suspension struct {
 }
 
 func (s *Suspension) describe(now time.Time) Sentence {
-	w := sentenceBuilder{}.addPlain("已挂起：").addStrong(s.By).addPlain(" 自" + formatDay(s.Since, now) + "起暂停办理，解除以后才能办理")
+	w := sentenceBuilder{}.addPlain("已挂起：").addStrong(s.By).
+		addPlain(" 自" + formatDay(s.Since, now) + "起暂停办理，解除以后才能办理")
 	if s.Why != "" {
 		w = w.addPlain("。理由：" + strings.TrimSuffix(s.Why, "。"))
 	}
@@ -94,7 +95,8 @@ type Pending struct {
 	Suspended   *Suspension // set if the whole case is suspended
 }
 
-// Applicant is the event log's placeholder for the unit that filed the case, where a clock waits for it. Readers are shown the unit's name.
+// Applicant is the event log's placeholder for the unit that filed the case, where a clock waits for it. Readers are
+// shown the unit's name.
 const Applicant = "申请单位"
 
 // Standing is a paused clock.
@@ -128,7 +130,8 @@ func (s Situation) Say() Sentence {
 // Say describes who must act on one task, and by when.
 func (p Pending) Say(now time.Time) Sentence {
 	if p.Optional && p.Suspended == nil {
-		return sentenceBuilder{}.addStrong(p.Holder.Title()).addPlain(" 需要时可以办理「" + p.Title + "」，不办不影响办件。").build(ToneNormal)
+		return sentenceBuilder{}.addStrong(p.Holder.Title()).
+			addPlain(" 需要时可以办理「" + p.Title + "」，不办不影响办件。").build(ToneNormal)
 	}
 	said := Situation{Now: now, State: Running, Open: []Pending{p}, Pause: p.Pause, Suspended: p.Suspended}.Say()
 	if said.Tone == ToneRed && !p.Unmanned && !p.isLate() { // the stage is late, but not this holder
@@ -166,7 +169,8 @@ func (p Procedure) StateName(s CaseState) string {
 	return p.Ending(s)
 }
 
-// describeEnded returns the status of an ended case: the label of its final state, the day on which it ended, its result and the reason.
+// describeEnded returns the status of an ended case: the label of its final state, the day on which it ended, its
+// result and the reason.
 func (s Situation) describeEnded() Sentence {
 	w := sentenceBuilder{}.addStrong(cmp.Or(s.Ending, endings[s.State]))
 	if s.Closed != nil {
@@ -181,12 +185,14 @@ func (s Situation) describeEnded() Sentence {
 	return w.addPlain("。").build(ToneDone)
 }
 
-// describePause returns the status of a paused clock: whom or what the case waits for, until and since when, and the time left afterwards.
+// describePause returns the status of a paused clock: whom or what the case waits for, until and since when, and the
+// time left afterwards.
 func (s Situation) describePause() Sentence {
 	p, now := s.Pause, s.Now
 	w := sentenceBuilder{}.addPlain("已暂停计时：")
 	switch {
-	case p.Who != "" && slices.ContainsFunc(PauseGrounds(), func(g string) bool { return GroundTitle(g) == p.For }): // Who paused it
+	case p.Who != "" && slices.ContainsFunc(PauseGrounds(), func(g string) bool { return GroundTitle(g) == p.For }):
+		// Who paused it
 		w = w.addPlain("等" + p.For + "的结果，由 ").addStrong(p.Who).addPlain(" 登记")
 	case p.Who != "" && p.For != "":
 		w = w.addPlain("等 ").addStrong(p.Who).addPlain(" " + p.For)
@@ -206,7 +212,8 @@ func (s Situation) describePause() Sentence {
 	return w.addPlain("。" + citeBasis(Basis{Text: p.Basis})).build(TonePaused)
 }
 
-// describeInForce returns the status of a case that took effect when it was filed, and names who has not yet acknowledged it.
+// describeInForce returns the status of a case that took effect when it was filed, and names who has not
+// yet acknowledged it.
 func (s Situation) describeInForce() Sentence {
 	w := sentenceBuilder{}.addStrong("已生效")
 	if len(s.Open) > 0 {
@@ -218,7 +225,8 @@ func (s Situation) describeInForce() Sentence {
 	return w.addPlain("。").build(ToneDone)
 }
 
-// describeOpenTasks returns the status of a case with open tasks: the most urgent task in full, and a count of the others.
+// describeOpenTasks returns the status of a case with open tasks: the most urgent task in full, and a
+// count of the others.
 func (s Situation) describeOpenTasks() Sentence {
 	first := s.Open[0]
 	// Prefer a task that is not blocked by a signer or a helper.
@@ -227,7 +235,8 @@ func (s Situation) describeOpenTasks() Sentence {
 	}
 	var same, rest []Pending
 	for _, p := range s.Open {
-		if p.Stage == first.Stage && p.Unmanned == first.Unmanned && p.Blocked == first.Blocked && (p.Card == CardRed) == (first.Card == CardRed) {
+		if p.Stage == first.Stage && p.Unmanned == first.Unmanned && p.Blocked == first.Blocked &&
+			(p.Card == CardRed) == (first.Card == CardRed) {
 			same = append(same, p)
 		} else {
 			rest = append(rest, p)
@@ -256,8 +265,8 @@ func (s Situation) describeOpenTasks() Sentence {
 	return w.addPlain("。").build(tone)
 }
 
-// describeOtherTasks returns a clause that counts rest, the open tasks not yet mentioned, or "" if there are none. The clause
-// names their stage if they all belong to one stage other than first's, each in a different unit.
+// describeOtherTasks returns a clause that counts rest, the open tasks not yet mentioned, or "" if there are none. The
+// clause names their stage if they all belong to one stage other than first's, each in a different unit.
 func describeOtherTasks(first Pending, rest []Pending) string {
 	units := map[string]bool{}
 	for _, p := range rest {
@@ -274,7 +283,8 @@ func describeOtherTasks(first Pending, rest []Pending) string {
 	return fmt.Sprintf("；另有 %d 项待办", len(rest))
 }
 
-// describeLate starts a sentence saying that the holders of the tasks in all are late, with the delay and escalation of task first.
+// describeLate starts a sentence saying that the holders of the tasks in all are late, with the delay and
+// escalation of task first.
 func (s Situation) describeLate(first Pending, all []Pending) sentenceBuilder {
 	w := sentenceBuilder{}.addPlain("已超期：")
 	if first.Card == CardRed {
@@ -289,7 +299,9 @@ func (s Situation) describeLate(first Pending, all []Pending) sentenceBuilder {
 	}
 	w = w.addPlain("，已上报 ").addStrong(first.Escalated)
 	if first.EscalatedAt != nil {
-		w = w.addPlain("，上报时间 " + formatDay(*first.EscalatedAt, s.Now) + first.EscalatedAt.In(calendar.Zone).Format("15:04"))
+		w = w.addPlain(
+			"，上报时间 " + formatDay(*first.EscalatedAt, s.Now) + first.EscalatedAt.In(calendar.Zone).Format("15:04"),
+		)
 	}
 	return w
 }
@@ -323,7 +335,8 @@ func (s Situation) describeDue(w sentenceBuilder, first Pending, all []Pending) 
 // namesParty reports whether the wait is for somebody, and not for time alone.
 func (x Waiting) namesParty() bool { return x.Court != "" && x.Court != Time }
 
-// addWait appends for whom or what x waits and, if x.Until is set, the day on which the awaited thing begins, or its end and the days left.
+// addWait appends for whom or what x waits and, if x.Until is set, the day on which the awaited thing begins, or its
+// end and the days left.
 func (w sentenceBuilder) addWait(x Waiting, now time.Time) sentenceBuilder {
 	if x.namesParty() {
 		w = w.addStrong(x.Court).addPlain(" " + WaitSubject(x.For))
@@ -352,10 +365,12 @@ func (w sentenceBuilder) addWait(x Waiting, now time.Time) sentenceBuilder {
 	return w
 }
 
-// WaitSubject removes a leading 等待 or 等候, which immutable old events contain, from what a wait is for, so that it can follow 「等」.
+// WaitSubject removes a leading 等待 or 等候, which immutable old events contain, from what a wait is for, so that it
+// can follow 「等」.
 func WaitSubject(what string) string {
 	for _, verb := range []string{"等待", "等候"} {
-		if rest, found := strings.CutPrefix(what, verb); found && rest != "" && !strings.HasPrefix(rest, "期") { // 等待期 is a noun
+		// 等待期 is a noun
+		if rest, found := strings.CutPrefix(what, verb); found && rest != "" && !strings.HasPrefix(rest, "期") {
 			return strings.TrimSpace(rest)
 		}
 	}
@@ -374,6 +389,7 @@ func waitLabel(what string) string {
 type sentenceBuilder []Phrase
 
 func (w sentenceBuilder) addPlain(text string) sentenceBuilder { return append(w, Phrase{Text: text}) }
+
 func (w sentenceBuilder) addStrong(text string) sentenceBuilder {
 	return append(w, Phrase{Text: text, Strong: true})
 }
@@ -428,7 +444,8 @@ func (p Pending) holderName() string {
 	return withRemark(p.Holder.Title(), p.Post)
 }
 
-// withoutRepeatedUnits returns the tasks without those that would name a unit again, because it has several posts or tasks.
+// withoutRepeatedUnits returns the tasks without those that would name a unit again, because it has
+// several posts or tasks.
 func withoutRepeatedUnits(all []Pending) (distinct []Pending) {
 	for _, p := range all {
 		isSame := func(o Pending) bool { return o.Holder.User == p.Holder.User && o.holderName() == p.holderName() }

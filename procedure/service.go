@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// Service is the role of a service account (对接系统): another system that calls the API with a token. It holds no post, and no person can
-// be given the role.
+// Service is the role of a service account (对接系统): another system that calls the API with a token. It holds no
+// post, and no person can be given the role.
 const Service Role = "service"
 
 // servicePrefix cannot occur in a login.
@@ -28,8 +28,9 @@ func ServiceSeat(code string) Seat {
 	return Seat{Role: Service, Where: AtDistrict, User: ServiceUser(code)}
 }
 
-// AllowsServiceAccounts reports whether a service account may be authorised to start the procedure. It must be defined as data or
-// be filed by a department's clerk, and not be a child procedure. Only people may start an election, a vote or a purchase.
+// AllowsServiceAccounts reports whether a service account may be authorised to start the procedure. It must be
+// defined as data or be filed by a department's clerk, and not be a child procedure. Only people may start an
+// election, a vote or a purchase.
 func (p Procedure) AllowsServiceAccounts() bool {
 	return !p.Child && (p.Definition != "" || p.Initiator == DepartmentClerk)
 }

@@ -6,9 +6,9 @@ import (
 	"time"
 )
 
-// Snapshot is the state of a case that decides who may do what now. The rules in may.go use nothing else. The workflow builds it from
-// its own state and the server from the projections, so that buttons and workflow agree. What the projections lack is left out there and
-// refuses nobody; the workflow has the final say.
+// Snapshot is the state of a case that decides who may do what now. The rules in may.go use nothing else. The workflow
+// builds it from its own state and the server from the projections, so that buttons and workflow agree. What the
+// projections lack is left out there and refuses nobody; the workflow has the final say.
 type Snapshot struct {
 	Procedure Procedure
 	Now       time.Time // case time
@@ -93,7 +93,8 @@ func (t TaskSnapshot) Answers() []Option {
 	return t.Options
 }
 
-// IsParallelTo reports whether t's lane is neither o's lane nor nested in it. It is false if either lane was not recorded.
+// IsParallelTo reports whether t's lane is neither o's lane nor nested in it. It is false if either lane
+// was not recorded.
 func (t TaskSnapshot) IsParallelTo(o TaskSnapshot) bool {
 	return t.Lane != "" && o.Lane != "" && t.Lane != o.Lane && !strings.HasPrefix(t.Lane, o.Lane+".")
 }

@@ -25,8 +25,8 @@ func (r Role) IsAllStaff() bool {
 	return r == StreetStaff || r == CommunityStaff || r == DepartmentStaff
 }
 
-// Includes reports whether r is post, or stands for a staff to which post can belong. Member can belong to each, since only its unit
-// has a level. The separated roles, readers, assistants and outsiders belong to none.
+// Includes reports whether r is post, or stands for a staff to which post can belong. Member can belong to each, since
+// only its unit has a level. The separated roles, readers, assistants and outsiders belong to none.
 func (r Role) Includes(post Role) bool {
 	if r == post || !r.IsAllStaff() {
 		return r == post

@@ -45,7 +45,8 @@ const (
 	AtCommunities Where = "communities" // the communities concerned
 	AtTarget      Where = "target"      // the one unit the step was opened for
 	AtNamed       Where = "named"       // the units that the seat names, or those into which they have been merged
-	AtFiler       Where = "case.filer"  // the person who filed the case; if no member of staff did, the same as AtInitiator
+	// the person who filed the case; if no member of staff did, the same as AtInitiator
+	AtFiler Where = "case.filer"
 )
 
 // Seat is who must act: a kind of post and where to look for it.
@@ -88,41 +89,46 @@ func (s Span) Period(figures map[string]int64) (calendar.Period, error) {
 
 // Stage is one 环节: what one body, or several side by side, must do.
 type Stage struct {
-	Name    string `json:"name"`           // stable: recorded in histories
-	Title   string `json:"title"`          // 形式审查
-	Segment string `json:"segment"`        // the part of the stage bar it belongs to
-	Does    string `json:"does"`           // 填报意见: completes the sentence «现在等 … »; advice to the holder may follow a ；
-	Next    string `json:"next,omitempty"` // the label of a button that leads to the stage: 冻结清册; empty: Does
-	Basis   Basis  `json:"basis"`
+	Name    string `json:"name"`    // stable: recorded in histories
+	Title   string `json:"title"`   // 形式审查
+	Segment string `json:"segment"` // the part of the stage bar it belongs to
+	// 填报意见: completes the sentence «现在等 … »; advice to the holder may follow a ；
+	Does  string `json:"does"`
+	Next  string `json:"next,omitempty"` // the label of a button that leads to the stage: 冻结清册; empty: Does
+	Basis Basis  `json:"basis"`
 
 	// Who answers, and how.
 
 	Seat Seat `json:"seat"`
-	// Fallback is the role that is asked in the seat's unit if nobody holds the seat when the stage opens. Both may open an amendment.
+	// Fallback is the role that is asked in the seat's unit if nobody holds the seat when the stage opens. Both may
+	// open an amendment.
 	Fallback Role `json:"-"`
 	// ForRequester gives the stage to the post that has filed the case, if that is one of Procedure.Requesters.
 	ForRequester bool `json:"-"`
-	// NotForPayer leaves such a stage at its own seat if a finance post has filed the case: who pays does not accept as well.
+	// NotForPayer leaves such a stage at its own seat if a finance post has filed the case: who pays does
+	// not accept as well.
 	NotForPayer bool `json:"-"`
-	// System names the connection whose service account answers the stage. The seat is asked too, and may answer in its place.
+	// System names the connection whose service account answers the stage. The seat is asked too, and may
+	// answer in its place.
 	System  string   `json:"system,omitempty"`
 	Sign    Sign     `json:"sign,omitempty"`
 	Quorum  *Quorum  `json:"quorum,omitempty"`
 	Lane    Lane     `json:"-"`
 	Options []Option `json:"options"`
-	// Many allows an answer that moves forward and needs no input to be given to several cases at once. It is set on stages that check or consult,
-	// not on those that weigh a case.
+	// Many allows an answer that moves forward and needs no input to be given to several cases at once. It is set on
+	// stages that check or consult, not on those that weigh a case.
 	Many bool `json:"many,omitempty"`
-	// Binding: the answer takes effect at once and cannot be taken back (撤回). The workflow asks such a stage outside of a Chain.
+	// Binding: the answer takes effect at once and cannot be taken back (撤回). The workflow asks such a stage
+	// outside of a Chain.
 	Binding bool `json:"binding,omitempty"`
-	// CanTakeBack: an answer can be taken back also when its round has ended, while nobody of the next step has acted. The workflow asks
-	// such a stage as a step of its own in a Chain, and not as the last one.
+	// CanTakeBack: an answer can be taken back also when its round has ended, while nobody of the next step has acted.
+	// The workflow asks such a stage as a step of its own in a Chain, and not as the last one.
 	CanTakeBack bool `json:"recall,omitempty"`
-	// EndsWhenReady: its answers decide nothing, and say that some work is done. In the system's name, the server gives the first
-	// that nothing blocks and that needs no reason, also if the work was done before the task opened.
+	// EndsWhenReady: its answers decide nothing, and say that some work is done. In the system's name, the server gives
+	// the first that nothing blocks and that needs no reason, also if the work was done before the task opened.
 	EndsWhenReady bool `json:"-"`
-	// EndsOnlyIfPrompted limits EndsWhenReady to the requests in which a feature asks for it, and to answers without the form.
-	// At other times the clients of the stage's version expect to answer.
+	// EndsOnlyIfPrompted limits EndsWhenReady to the requests in which a feature asks for it, and to answers without
+	// the form. At other times the clients of the stage's version expect to answer.
 	EndsOnlyIfPrompted bool `json:"-"`
 
 	// Whether the case waits for it.
@@ -131,13 +137,17 @@ type Stage struct {
 	Optional bool `json:"optional,omitempty"`
 	// OptionalDuring names a wait (Waiting.What). While that lasts, the case waits for it and not for the stage.
 	OptionalDuring string `json:"-"`
-	// Reviews are the fields that the stage approves, where the default of IsReviewOf is wrong. An empty list means none.
+	// Reviews are the fields that the stage approves, where the default of IsReviewOf is wrong. An
+	// empty list means none.
 	Reviews []string `json:"-"`
-	// AwaitsCorrection: the answer makes values final, so it cannot be given while a correction waits for its confirmation.
+	// AwaitsCorrection: the answer makes values final, so it cannot be given while a correction waits for
+	// its confirmation.
 	AwaitsCorrection bool `json:"-"`
-	// Interrupts: the server opens it when the case's subject has gone (see Gone), and the other stages wait for its answer.
+	// Interrupts: the server opens it when the case's subject has gone (see Gone), and the other stages
+	// wait for its answer.
 	Interrupts bool `json:"-"`
-	// Amends makes the stage a named amendment: its holder opens it on demand, to change a fact that an earlier stage established.
+	// Amends makes the stage a named amendment: its holder opens it on demand, to change a fact that an earlier
+	// stage established.
 	Amends *Amendment `json:"-"`
 
 	// Its deadline.
@@ -149,15 +159,18 @@ type Stage struct {
 	Halts string `json:"halts,omitempty"`
 	// Undated explains why the stage has no period of its own: the case gives its date, or there is none.
 	Undated string `json:"undated,omitempty"`
-	// DayTag is the Basis.Tag of the due day, if that has another source than the step. The law may demand a payment and set no day.
+	// DayTag is the Basis.Tag of the due day, if that has another source than the step. The law may demand a
+	// payment and set no day.
 	DayTag string `json:"-"`
-	// Lengthy: a task without a deadline takes months by nature, as building works do, and is expected later than others.
+	// Lengthy: a task without a deadline takes months by nature, as building works do, and is expected
+	// later than others.
 	Lengthy bool `json:"-"`
-	// NoLaterThan names an earlier stage. A task without a deadline has time until the due day of that stage, and is expected then.
+	// NoLaterThan names an earlier stage. A task without a deadline has time until the due day of that stage, and
+	// is expected then.
 	NoLaterThan string `json:"-"`
 	RemindDays  int    `json:"remind_days,omitempty"` // working days before the due day; 0 means no early reminder
-	// NoEarlierDay: the step counts from its answer, although Procedure.AllowsEarlierDay would derive otherwise. It is done on the
-	// platform, or sets a day on which others vote.
+	// NoEarlierDay: the step counts from its answer, although Procedure.AllowsEarlierDay would derive otherwise. It is
+	// done on the platform, or sets a day on which others vote.
 	NoEarlierDay bool `json:"-"`
 	// EscalateTo is told of a late task. A stage with OptionalDuring and without it has no reminders: see HasReminders.
 	EscalateTo Seat    `json:"escalate_to"`
@@ -166,7 +179,8 @@ type Stage struct {
 	Editing
 	RecusalRule
 
-	// FollowsUp: the stage of a definition belongs to a change or a periodic check. If it ends the case, the approvers are told.
+	// FollowsUp: the stage of a definition belongs to a change or a periodic check. If it ends the case, the
+	// approvers are told.
 	FollowsUp bool `json:"-"`
 }
 
@@ -179,17 +193,20 @@ type Editing struct {
 	Asks []string `json:"asks,omitempty"`
 	// Anew: the fields in Asks start empty in each round, since another meeting has another result.
 	Anew bool `json:"anew,omitempty"`
-	// Writes are the fields beside Asks that an answer may change. Every other field is read-only at this stage. See Application.
+	// Writes are the fields beside Asks that an answer may change. Every other field is read-only at this
+	// stage. See Application.
 	Writes []string `json:"writes,omitempty"`
 	// Settled are the read-only fields of a stage with EditsForm. Procedure.ForClients computes them.
 	Settled []string `json:"settled,omitempty"`
-	// FormOptional: an answer may come without the form although the stage Asks or Recomputes, as clients sent it before the stage had fields.
+	// FormOptional: an answer may come without the form although the stage Asks or Recomputes, as clients sent it
+	// before the stage had fields.
 	FormOptional bool `json:"-"`
 	// Decides: the stage judges the application. It may change the fields in Writes, but is not there to correct them.
 	Decides bool `json:"-"`
 	// Recomputes: the intake derives values anew with each answer, so the form counts even if nothing was entered.
 	Recomputes bool `json:"-"`
-	// Irrevocable: no later answer can undo what the stage's form has recorded, so no signer can be added after its holder (后加签).
+	// Irrevocable: no later answer can undo what the stage's form has recorded, so no signer can be added after
+	// its holder (后加签).
 	Irrevocable bool `json:"-"`
 }
 
@@ -199,11 +216,13 @@ type RecusalRule struct {
 	Excludes []PartyKind `json:"-"`
 	// Confirms names the stages whose work this one confirms. The user who last answered one of them is recused.
 	Confirms []string `json:"-"`
-	// Approves: the stage approves the money, or what was requested in the stages of Confirms. Like joint signing, it is open to new accounts.
+	// Approves: the stage approves the money, or what was requested in the stages of Confirms. Like joint signing, it
+	// is open to new accounts.
 	Approves bool `json:"-"`
 	// Judges recuses the applicant from the stage although it is held by the post that files the case.
 	Judges bool `json:"-"`
-	// Screens marks a first check by one of the posts that file the case. An applicant who filed in another post is recused.
+	// Screens marks a first check by one of the posts that file the case. An applicant who filed in
+	// another post is recused.
 	Screens bool `json:"-"`
 	// OtherLeader keeps the request of a unit's leader in that unit: its other leader is the first to stand in for him.
 	OtherLeader bool `json:"-"`
@@ -217,7 +236,9 @@ func (s Stage) CanConsent() bool { return slices.ContainsFunc(s.Options, Option.
 
 // CanReject reports whether one of the stage's answers turns the application down, and does not only return it.
 func (s Stage) CanReject() bool {
-	return slices.ContainsFunc(s.Options, func(o Option) bool { return o.IsRefusal() && (o.Effect == Stop || o.Answer == Object) })
+	return slices.ContainsFunc(s.Options, func(o Option) bool {
+		return o.IsRefusal() && (o.Effect == Stop || o.Answer == Object)
+	})
 }
 
 // CanPay reports whether one of the stage's answers is a payment.
@@ -250,10 +271,11 @@ type Option struct {
 	After string `json:"after,omitempty"`
 	// Told: the opinion is shown to the resident who filed the case.
 	Told bool `json:"told,omitempty"`
-	// Publishes words what a notice encloses of the answer if its request marks it as public: 说明和附件. Like Consents, it is not
-	// stored with a task.
+	// Publishes words what a notice encloses of the answer if its request marks it as public: 说明和附件. Like
+	// Consents, it is not stored with a task.
 	Publishes string `json:"-"`
-	// Resident is the label with which that resident may give the answer in place of the holder (回访); empty: they may not.
+	// Resident is the label with which that resident may give the answer in place of the holder (回访);
+	// empty: they may not.
 	Resident string `json:"resident,omitempty"`
 	// Applicant: with Resident, the answer belongs to the applicant's own supplement (补正) and is no call back.
 	Applicant bool `json:"applicant,omitempty"`
@@ -263,15 +285,18 @@ type Option struct {
 	Revises bool `json:"revises,omitempty"`
 	// Joins is set if the answer names an earlier case about the same thing (并案).
 	Joins bool `json:"joins,omitempty"`
-	// Pays: money has been paid. The case can no longer be withdrawn, and counts as one of the person's however it ends.
+	// Pays: money has been paid. The case can no longer be withdrawn, and counts as one of the
+	// person's however it ends.
 	Pays bool `json:"pays,omitempty"`
-	// Consents: the answer of a definition means consent, whatever its code. Like OffPlatform and Replaced, it is not stored with
-	// a task: read it from the declared stage.
+	// Consents: the answer of a definition means consent, whatever its code. Like OffPlatform and Replaced, it is not
+	// stored with a task: read it from the declared stage.
 	Consents bool `json:"-"`
-	// Returns: the answer sends the case back to be corrected, so the task that it leads to starts from what was
-	// entered, even in a stage that is Anew. An answer with the effect Back need not say so. Read it from the declared stage.
+	// Returns: the answer sends the case back to be corrected, so the task that it leads to starts from what
+	// was entered, even in a stage that is Anew. An answer with the effect Back need not say so. Read it from
+	// the declared stage.
 	Returns bool `json:"-"`
-	// ShowsConsent tells clients that the answer means consent. Only Procedure.ForClients sets it, so it is in no task or event.
+	// ShowsConsent tells clients that the answer means consent. Only Procedure.ForClients sets it, so it is in
+	// no task or event.
 	ShowsConsent bool `json:"consents,omitempty" doc:"it means consent, whatever its label; sent with a procedure's stages, not with a task"`
 	// OffPlatform: the answer records a meeting's decision or work that was done, and so may name an earlier day.
 	OffPlatform bool `json:"-"`
@@ -279,7 +304,8 @@ type Option struct {
 	Opens *Prefill `json:"opens,omitempty"`
 	// Gained: the stage got this answer in a later release, so a task that was open before offers it too.
 	Gained bool `json:"-"`
-	// Replaced: a correction (更正) or a newer answer is the remedy. The console does not offer the answer, and the API still takes it.
+	// Replaced: a correction (更正) or a newer answer is the remedy. The console does not offer the answer, and the
+	// API still takes it.
 	Replaced bool `json:"-"`
 }
 
@@ -297,13 +323,15 @@ func (o Option) IsPayment() bool { return o.Pays || o.Answer == Paid }
 // TakesForm reports whether the user sends the case's form with this answer, provided that the stage edits the form.
 func (o Option) TakesForm() bool { return o.Effect == Forward && !o.SkipsForm }
 
-// IsPlainForward reports whether the answer moves the case forward, is not marked Danger, and needs no input and no precondition.
+// IsPlainForward reports whether the answer moves the case forward, is not marked Danger, and needs no input
+// and no precondition.
 func (o Option) IsPlainForward() bool {
 	needsInput := o.Opinion || o.Attachment || o.To != nil || o.Opens != nil
 	return o.Effect == Forward && !o.Danger && !needsInput && o.Requires == ""
 }
 
-// UnitUntil returns the unit in which to show the time until due: hours if due is not at midnight, and otherwise s.Unit().
+// UnitUntil returns the unit in which to show the time until due: hours if due is not at midnight, and
+// otherwise s.Unit().
 func (s Stage) UnitUntil(due *time.Time) calendar.Unit {
 	if due != nil && !due.Equal(calendar.DateOf(*due).Start()) {
 		return calendar.Hour
@@ -311,7 +339,8 @@ func (s Stage) UnitUntil(due *time.Time) calendar.Unit {
 	return s.Unit()
 }
 
-// Unit returns the time unit in which the stage's deadline counts. It is working days if the stage has no period of its own.
+// Unit returns the time unit in which the stage's deadline counts. It is working days if the stage has no
+// period of its own.
 func (s Stage) Unit() calendar.Unit {
 	if s.Within == nil {
 		return calendar.Workday
@@ -322,7 +351,8 @@ func (s Stage) Unit() calendar.Unit {
 // AsksOpinion is the task text of an added signer or a helper, in every stage.
 const AsksOpinion = "提出意见"
 
-// HelperOptions returns the answers of somebody to whom a task was delegated (委派): the helper advises, the owner decides.
+// HelperOptions returns the answers of somebody to whom a task was delegated (委派): the helper advises,
+// the owner decides.
 func HelperOptions() []Option {
 	return []Option{{Answer: Known, Label: "回复意见，交回决定", Effect: Forward, Opinion: true}}
 }
@@ -351,7 +381,8 @@ func (s Stage) Option(a Answer) (Option, bool) {
 	return slicex.Find(s.Options, func(o Option) bool { return o.Answer == a })
 }
 
-// HasLegalDay reports whether the deadline of a task with this basis has another source than the platform's own default.
+// HasLegalDay reports whether the deadline of a task with this basis has another source than the
+// platform's own default.
 func (s Stage) HasLegalDay(task Basis) bool {
 	return cmp.Or(s.DayTag, task.Tag, s.Basis.Tag) != string(rules.Default)
 }

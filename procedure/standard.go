@@ -13,7 +13,8 @@ import (
 // StandardStep is the title of the step at which a post confirms the new standard of a benefit.
 const StandardStep = "确认新标准"
 
-// Standard is what the new standard of a benefit does to one case. It comes with a migration, whose event carries the new form.
+// Standard is what the new standard of a benefit does to one case. It comes with a migration, whose event
+// carries the new form.
 type Standard struct {
 	From       calendar.Date  `json:"from"`
 	Approver   Actor          `json:"approver"`
@@ -33,11 +34,13 @@ type AmountChange struct {
 // Arrear is a payment that was made by the old standard when the new one already applied.
 type Arrear struct {
 	AmountChange
-	// Payment is the event that has recorded it. It is 0 if the definition records no payments: the arrear then stands for each one since Day.
+	// Payment is the event that has recorded it. It is 0 if the definition records no payments: the arrear then stands
+	// for each one since Day.
 	Payment int64         `json:"payment,omitempty"`
 	Day     calendar.Date `json:"day"`
-	Until   calendar.Date `json:"until,omitzero"` // without Payment: the first day that it no longer covers, if there is one
-	Payer   Holder        `json:"payer"`
+	// without Payment: the first day that it no longer covers, if there is one
+	Until calendar.Date `json:"until,omitzero"`
+	Payer Holder        `json:"payer"`
 }
 
 // IsOfSamePayment reports whether two arrears of a case concern the same amount of the same payment.
@@ -52,7 +55,8 @@ func (a Arrear) Describe() string {
 		payment = WithoutWeekdays(a.Day.Long()) + "起已按原标准发放的，每一期"
 	}
 	if !a.Until.IsZero() {
-		payment = WithoutWeekdays(a.Day.Long()) + "至" + WithoutWeekdays(a.Until.AddDays(-1).Long()) + "发放的，每一期还"
+		payment = WithoutWeekdays(a.Day.Long()) + "至" + WithoutWeekdays(a.Until.AddDays(-1).Long()) +
+			"发放的，每一期还"
 	}
 	if a.Is < a.Was {
 		return payment + "多发了 " + rules.Yuan(a.Was-a.Is) + " 元"

@@ -2,19 +2,21 @@ package procedure
 
 import "slices"
 
-// StepRules names the rules of a procedure that hold only for the step at which they are checked. Every other rule is about a fact:
-// it is checked again whenever a later answer changes a field. Three kinds need not be named, because they are always about a step:
-// the rules of an amendment, those of a stage that starts empty in each round (Editing.Anew), and those that the values meet either on
-// the day of their step or today.
+// StepRules names the rules of a procedure that hold only for the step at which they are checked. Every other rule is
+// about a fact: it is checked again whenever a later answer changes a field. Three kinds need not be named, because
+// they are always about a step: the rules of an amendment, those of a stage that starts empty in each round
+// (Editing.Anew), and those that the values meet either on the day of their step or today.
 type StepRules struct {
-	// Fields follow the course of the case, as a list of candidates does. Each stage that changes one has all rules for that change.
+	// Fields follow the course of the case, as a list of candidates does. Each stage that changes one has all
+	// rules for that change.
 	Fields []string
 	// Codes are the codes of single findings.
 	Codes []string
 }
 
-// ChangedFacts returns the fields that an answer to a stage changes and that earlier entries have settled, also by leaving them empty.
-// before and after are the forms around the answer. A stage that rewrites or judges the whole application has all its rules itself.
+// ChangedFacts returns the fields that an answer to a stage changes and that earlier entries have settled, also by
+// leaving them empty. before and after are the forms around the answer. A stage that rewrites or judges the whole
+// application has all its rules itself.
 func (r StepRules) ChangedFacts(p Procedure, stage Stage, before, after []byte) []string {
 	if stage.Decides || (slices.Contains(stage.Writes, Application) && !stage.Revises()) {
 		return nil

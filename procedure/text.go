@@ -6,8 +6,9 @@ import (
 	"unicode/utf8"
 )
 
-// NormalizeText cleans incoming text, but must not get passwords or tokens. It converts line ends to LF and removes the invisible marks of
-// pasted text. A blank text with invisible characters becomes ""; one of only ordinary white space stays, for the checks that trim it.
+// NormalizeText cleans incoming text, but must not get passwords or tokens. It converts line ends to LF and removes the
+// invisible marks of pasted text. A blank text with invisible characters becomes ""; one of only ordinary white space
+// stays, for the checks that trim it.
 func NormalizeText(text string) string {
 	if IsBlank(text) && strings.TrimSpace(text) != "" {
 		return ""
@@ -18,8 +19,8 @@ func NormalizeText(text string) string {
 	return NormalizeLines(text)
 }
 
-// normalizeRune maps rare line separators to LF, and returns -1 (drop) for soft hyphens, zero-width spaces, the BOM and bidi
-// controls. It keeps joiners and variation selectors, which emoji and some scripts need.
+// normalizeRune maps rare line separators to LF, and returns -1 (drop) for soft hyphens, zero-width spaces, the BOM and
+// bidi controls. It keeps joiners and variation selectors, which emoji and some scripts need.
 func normalizeRune(r rune) rune {
 	switch r {
 	case '\v', '\f', '\u0085', '\u2028', '\u2029':
@@ -45,10 +46,12 @@ func IsBlank(text string) bool {
 	return !strings.ContainsFunc(text, func(r rune) bool { return !unicode.IsSpace(r) && !IsInvisible(r) })
 }
 
-// IsInvisible reports whether a character that is no white space shows nothing, such as a zero-width space or a Hangul filler.
+// IsInvisible reports whether a character that is no white space shows nothing, such as a zero-width space
+// or a Hangul filler.
 func IsInvisible(r rune) bool {
 	const brailleBlank = '\u2800'
-	return r == brailleBlank || unicode.In(r, unicode.Cf, unicode.Variation_Selector, unicode.Other_Default_Ignorable_Code_Point)
+	return r == brailleBlank ||
+		unicode.In(r, unicode.Cf, unicode.Variation_Selector, unicode.Other_Default_Ignorable_Code_Point)
 }
 
 // Excerpt returns text, or its first most characters and an ellipsis if it is longer.

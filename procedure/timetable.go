@@ -35,21 +35,33 @@ type Timetable struct {
 	Err         error // the first error; once it is set, no further step is planned
 }
 
-// Stage appends to t.Plan a stage that begins at from, with its holders and last day. It returns when the next step begins: 09:00
-// on that last day, or from if the stage has no period. An error is stored in t.Err, after which nothing is appended.
+// Stage appends to t.Plan a stage that begins at from, with its holders and last day. It returns when the next step
+// begins: 09:00 on that last day, or from if the stage has no period. An error is stored in t.Err, after which
+// nothing is appended.
 func (t *Timetable) Stage(ctx context.Context, s Stage, from time.Time) time.Time {
-	step := PlanStep{Stage: s.Name, Title: s.Title, From: calendar.DateOf(from).String(), Basis: s.Under(t.Sources).Basis}
+	step := PlanStep{
+		Stage: s.Name,
+		Title: s.Title,
+		From:  calendar.DateOf(from).String(),
+		Basis: s.Under(t.Sources).Basis,
+	}
 	end := from
 	if s.Within != nil {
 		d := t.deadline(*s.Within, from)
 		step.DueDay, end = d.Day.String(), d.Day.Start().Add(9*time.Hour)
-		step.Provisional = d.Provisional || !t.Calendar.Loaded(calendar.DateOf(from).Year) // what it begins with may be provisional itself
+		// what it begins with may be provisional itself
+		step.Provisional = d.Provisional || !t.Calendar.Loaded(calendar.DateOf(from).Year)
 	}
 	if t.Err != nil {
 		return from
 	}
-	holders, err := t.Seats.Holders(ctx, HolderQuery{District: t.Who.District, InitiatorUnit: t.Who.Actor.Unit,
-		Communities: t.Communities, Seat: s.Seat, Day: calendar.DateOf(from).String()})
+	holders, err := t.Seats.Holders(ctx, HolderQuery{
+		District:      t.Who.District,
+		InitiatorUnit: t.Who.Actor.Unit,
+		Communities:   t.Communities,
+		Seat:          s.Seat,
+		Day:           calendar.DateOf(from).String(),
+	})
 	if err != nil {
 		t.Err = err
 		return from
@@ -59,13 +71,20 @@ func (t *Timetable) Stage(ctx context.Context, s Stage, from time.Time) time.Tim
 	return end
 }
 
-// Period appends to t.Plan a period without a task, such as a display, and returns its end. by is the text shown as the step's Who.
+// Period appends to t.Plan a period without a task, such as a display, and returns its end. by is the text
+// shown as the step's Who.
 func (t *Timetable) Period(title, by string, span Span, basis Basis, from time.Time) time.Time {
 	d := t.deadline(span, from)
 	if t.Err != nil {
 		return from
 	}
-	t.Plan = append(t.Plan, PlanStep{Title: title, Who: []string{by}, From: calendar.DateOf(from).String(), DueDay: d.Day.String(), Basis: basis.Under(t.Sources, &span)})
+	t.Plan = append(t.Plan, PlanStep{
+		Title:  title,
+		Who:    []string{by},
+		From:   calendar.DateOf(from).String(),
+		DueDay: d.Day.String(),
+		Basis:  basis.Under(t.Sources, &span),
+	})
 	return d.Due
 }
 

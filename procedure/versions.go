@@ -93,8 +93,8 @@ func (p Procedure) InVersion(version StepsVersion) Procedure {
 // ForFiling returns the procedure with the steps that a filing has asked for.
 func (p Procedure) ForFiling(f Filing) Procedure { return p.InVersion(f.StepsVersion()) }
 
-// EditStage changes the declaration of a stage if the version has the difference d. It is for the function that declares
-// an earlier version.
+// EditStage changes the declaration of a stage if the version has the difference d. It is for the function that
+// declares an earlier version.
 func (p *Procedure) EditStage(d Difference, stage Stage, edit func(*Stage)) {
 	if !p.Differences.Has(d) {
 		return
@@ -118,7 +118,8 @@ func (f Filing) StepsVersion() StepsVersion {
 func (p Procedure) CheckVersionNamed(form json.RawMessage) (found Findings) {
 	if len(p.Versions()) > 0 && (Filing{Facts: form}).StepsVersion() == 0 {
 		found.Fine("form.version_missing", VersionField,
-			"没有填写 version，按第 1 版的步骤办理。要按现在的步骤办理，请在 form 里填 \"version\": %d", p.Versions().Latest())
+			"没有填写 version，按第 1 版的步骤办理。要按现在的步骤办理，请在 form 里填 \"version\": %d",
+			p.Versions().Latest())
 	}
 	return found
 }

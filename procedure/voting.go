@@ -19,13 +19,15 @@ const VotingClock = "voting"
 // SecondEntryStage is the stage in which a second person enters the paper ballots that were entered once.
 const SecondEntryStage = "second-entry"
 
-// Precondition is something that must exist before an answer can be given. The feature that owns it checks it, as ballot.Ready does.
+// Precondition is something that must exist before an answer can be given. The feature that owns it checks it, as
+// ballot.Ready does.
 type Precondition string
 
 // The preconditions of a vote.
 const (
-	OnRoll       Precondition = "roll"       // a roll (清册)
-	OnShownRoll  Precondition = "shown-roll" // the newest roll has been on display for its days, and every objection to it is answered
+	OnRoll Precondition = "roll" // a roll (清册)
+	// the newest roll has been on display for its days, and every objection to it is answered
+	OnShownRoll  Precondition = "shown-roll"
 	OnResult     Precondition = "result"     // the result of an official platform, entered by two people
 	OnObjections Precondition = "objections" // every objection to the result is answered, and none is upheld
 	OnSheets     Precondition = "sheets"     // no paper ballot waits for its second entry
@@ -52,13 +54,15 @@ type VotingDays struct {
 	Last  calendar.Date `json:"last"`
 }
 
-// Dates are the days that the notice of a vote names. They are fixed when it is published: letters and ballot sheets repeat them.
+// Dates are the days that the notice of a vote names. They are fixed when it is published: letters and ballot
+// sheets repeat them.
 type Dates struct {
 	Notice calendar.Deadline  `json:"notice"`           // at its end the vote opens
 	Voting *calendar.Deadline `json:"voting,omitempty"` // nil where the vote is held on an official platform
 }
 
-// From returns the end of the notice period and the end of voting, for a vote whose notice is published at the given moment.
+// From returns the end of the notice period and the end of voting, for a vote whose notice is published at
+// the given moment.
 func (s Schedule) From(cal *calendar.Calendar, published time.Time) (Dates, error) {
 	notice, err := cal.Deadline(published, calendar.Within(s.Notice), nil)
 	if err != nil {
@@ -81,8 +85,9 @@ func (s Schedule) From(cal *calendar.Calendar, published time.Time) (Dates, erro
 	return d, nil
 }
 
-// datesAfter returns the dates of a vote on the chosen days; notice is the end of the notice's minimum period. The notice stays
-// up until voting begins. If voting would begin within that period, its first and last day are postponed by the same amount.
+// datesAfter returns the dates of a vote on the chosen days; notice is the end of the notice's minimum period. The
+// notice stays up until voting begins. If voting would begin within that period, its first and last day are postponed
+// by the same amount.
 func (v VotingDays) datesAfter(notice calendar.Deadline) Dates {
 	endOf := func(anchor time.Time, day calendar.Date) calendar.Deadline {
 		return calendar.Deadline{Anchor: anchor, Day: day, Due: day.End(), CalendarVersion: notice.CalendarVersion}
@@ -94,12 +99,14 @@ func (v VotingDays) datesAfter(notice calendar.Deadline) Dates {
 	return Dates{Notice: notice, Voting: new(endOf(notice.Due, v.Last.AddDays(max(delay, 0))))}
 }
 
-// ExtendedDeadline returns the new deadline of a vote that was to end at closes, extended by days calendar days after its last day.
+// ExtendedDeadline returns the new deadline of a vote that was to end at closes, extended by days calendar days
+// after its last day.
 func ExtendedDeadline(cal *calendar.Calendar, closes time.Time, days int) (calendar.Deadline, error) {
 	return cal.Deadline(LastMoment(closes), calendar.Within(calendar.Period{N: days, Unit: calendar.Day}), nil)
 }
 
-// LastMoment returns the last instant within a window. A window closes at 24:00 of its last day, which is 00:00 of the next.
+// LastMoment returns the last instant within a window. A window closes at 24:00 of its last day, which is
+// 00:00 of the next.
 func LastMoment(closes time.Time) time.Time { return closes.Add(-time.Microsecond) }
 
 // NoticeInputs holds the inputs of a notice that are not in the filing.

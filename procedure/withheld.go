@@ -2,8 +2,8 @@ package procedure
 
 import "slices"
 
-// Withheld is what a case stores in plain text and yet shows only to some of its readers. Unlike a private field it is no field of
-// its own, so it applies to every version of the steps, and to the cases of earlier releases.
+// Withheld is what a case stores in plain text and yet shows only to some of its readers. Unlike a private field it is
+// no field of its own, so it applies to every version of the steps, and to the cases of earlier releases.
 type Withheld struct {
 	Names    []RollNames
 	Opinions []PrivateOpinion
@@ -21,8 +21,8 @@ type RollNames struct {
 // Path returns the column's dotted path in the form.
 func (n RollNames) Path() string { return n.Table + "." + n.Column }
 
-// PrivateOpinion says that the opinion and the files of an answer concern a person's record or health. They are read by the posts of
-// its own stage and of Readers, by the applicant, and by auditors and supervisors.
+// PrivateOpinion says that the opinion and the files of an answer concern a person's record or health. They are read by
+// the posts of its own stage and of Readers, by the applicant, and by auditors and supervisors.
 type PrivateOpinion struct {
 	Stage   string // empty: the files of the filing
 	Answer  Answer // NoAnswer: every answer

@@ -9,8 +9,8 @@ import (
 	"gongzhi/procedure/blocks"
 )
 
-// Work is what an admitted matter commits a department to towards the communities: the work, its conditions, the communities by
-// name, and the period.
+// Work is what an admitted matter commits a department to towards the communities: the work, its conditions, the
+// communities by name, and the period.
 type Work struct {
 	Title       string   `json:"-"` // the record has it with the list's item
 	Content     string   `json:"content"`
@@ -21,7 +21,8 @@ type Work struct {
 	Until       string   `json:"until,omitempty"` // civil day; none for what goes on
 }
 
-// ApplyTo returns item with the work's content, first day, conditions and communities, and with its department if that is set.
+// ApplyTo returns item with the work's content, first day, conditions and communities, and with its
+// department if that is set.
 func (w Work) ApplyTo(item ListItem) ListItem {
 	item.Part = w.Content
 	item.Start = w.From
@@ -68,7 +69,8 @@ func FormatLongDay(day string) string {
 // withStreet matches the name of a community that begins with that of its street, as the name of a namesake does.
 var withStreet = regexp.MustCompile(`.(街道|镇|乡).+(社区|村)$`)
 
-// joinCommunities lists communities. Those named with their street come last, so that it does not seem to cover the others.
+// joinCommunities lists communities. Those named with their street come last, so that it does not seem to
+// cover the others.
 func joinCommunities(names []string) string {
 	var plain, qualified []string
 	for _, name := range names {

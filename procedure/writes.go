@@ -16,10 +16,10 @@ type Written struct {
 	Refused []Finding // values out of bounds, and forbidden changes, which Form does not contain
 }
 
-// Write merges sent, the form that comes with an answer to a stage, into old, the current form. It stores nothing. A field that
-// the stage may edit takes the sent value, or is cleared if none was sent. Other fields keep their values, and attempts to change
-// them are listed in Refused; but an omitted field of a later stage is cleared if that stage is Anew or p is defined as data.
-// An unknown field with a new value is an error.
+// Write merges sent, the form that comes with an answer to a stage, into old, the current form. It stores nothing. A
+// field that the stage may edit takes the sent value, or is cleared if none was sent. Other fields keep their values,
+// and attempts to change them are listed in Refused; but an omitted field of a later stage is cleared if that stage is
+// Anew or p is defined as data. An unknown field with a new value is an error.
 func (p Procedure) Write(stage string, old, sent json.RawMessage) (Written, error) {
 	var was, form map[string]json.RawMessage
 	if err := json.Unmarshal(old, &was); err != nil {
@@ -40,7 +40,8 @@ func (p Procedure) Write(stage string, old, sent json.RawMessage) (Written, erro
 	for _, field := range slices.Concat(a.readOnly, a.later) {
 		value, given := form[field]
 		later := slices.Contains(a.later, field)
-		if later && decodeForComparison(value) == nil && (p.Definition != "" || p.Stages[p.firstAskingStage(field)].Anew) {
+		if later && decodeForComparison(value) == nil &&
+			(p.Definition != "" || p.Stages[p.firstAskingStage(field)].Anew) {
 			delete(form, field)
 			continue
 		}
@@ -57,7 +58,8 @@ func (p Procedure) Write(stage string, old, sent json.RawMessage) (Written, erro
 		_, known := schema.Properties[field]
 		if !known && decodeForComparison(value) != nil && !(formField{}).isSameValue(was[field], value) {
 			return Written{}, errMalformed
-		} else if !known && p.Definition != "" && was[field] != nil { // an empty field of the version before a migration
+		} else if !known && p.Definition != "" && was[field] != nil {
+			// an empty field of the version before a migration
 			delete(form, field)
 		}
 	}
@@ -80,7 +82,8 @@ func (p Procedure) Write(stage string, old, sent json.RawMessage) (Written, erro
 	return w, err
 }
 
-// CheckFiledForm returns the findings that block any filing: a field that only a later stage fills in, and a value out of bounds.
+// CheckFiledForm returns the findings that block any filing: a field that only a later stage fills in, and a
+// value out of bounds.
 func (p Procedure) CheckFiledForm(filed json.RawMessage) (found []Finding) {
 	var form map[string]json.RawMessage
 	_ = json.Unmarshal(filed, &form) // the intake refuses one that cannot be read
@@ -90,7 +93,8 @@ func (p Procedure) CheckFiledForm(filed json.RawMessage) (found []Finding) {
 		delete(form, field)
 	}
 	for _, field := range slices.Sorted(maps.Keys(form)) {
-		if slices.Contains(later, field) && !slices.Contains(p.Early, field) && !schema.Properties[field].isSameValue(nil, form[field]) {
+		if slices.Contains(later, field) && !slices.Contains(p.Early, field) &&
+			!schema.Properties[field].isSameValue(nil, form[field]) {
 			found = append(found, p.readOnlyFinding(schema, field, true))
 		} else {
 			found = append(found, p.findOutOfBounds(schema, field, nil, form[field])...)
@@ -99,7 +103,8 @@ func (p Procedure) CheckFiledForm(filed json.RawMessage) (found []Finding) {
 	return found
 }
 
-// ignoredFields returns the fields whose submitted values are dropped, not refused: the computed fields of a definition.
+// ignoredFields returns the fields whose submitted values are dropped, not refused: the computed
+// fields of a definition.
 func (p Procedure) ignoredFields() []string {
 	if p.Definition == "" {
 		return nil
@@ -107,18 +112,22 @@ func (p Procedure) ignoredFields() []string {
 	return p.Computed
 }
 
-// readOnlyFinding returns the finding that refuses a change to field, and says why. later means that a later stage fills it in.
+// readOnlyFinding returns the finding that refuses a change to field, and says why. later means that a later
+// stage fills it in.
 func (p Procedure) readOnlyFinding(schema formSchema, field string, later bool) Finding {
 	title := schema.Properties[field].Title
 	f := Finding{Level: Block, Code: "form.fixed", Field: field}
 	amendments := p.Amendments()
-	i := slices.IndexFunc(amendments, func(s Stage) bool { return slices.Contains(p.classifyFields(schema, s.Name).writable, field) })
+	i := slices.IndexFunc(amendments, func(s Stage) bool {
+		return slices.Contains(p.classifyFields(schema, s.Name).writable, field)
+	})
 	switch {
 	case slices.Contains(p.Computed, field):
 		f.Message = fmt.Sprintf("「%s」由系统记录，不能填写或者更改。", title)
 	case later:
 		f.Code = "form.later"
-		f.Message = fmt.Sprintf("「%s」到「%s」环节才填写，这里请留空。", title, p.Stages[p.firstAskingStage(field)].Title)
+		f.Message = fmt.Sprintf("「%s」到「%s」环节才填写，这里请留空。",
+			title, p.Stages[p.firstAskingStage(field)].Title)
 	case i >= 0:
 		f.Message = fmt.Sprintf("「%s」已经确定，这里不能更改。需要更改的，请办理「%s」。", title, amendments[i].Title)
 	case slices.Contains(p.Fixed, field):
@@ -129,18 +138,21 @@ func (p Procedure) readOnlyFinding(schema formSchema, field string, later bool) 
 	return f
 }
 
-// isSameValue reports whether sent equals the stored value, was. If was is empty, the field's default counts as equal too.
+// isSameValue reports whether sent equals the stored value, was. If was is empty, the field's default
+// counts as equal too.
 func (f formField) isSameValue(was, sent json.RawMessage) bool {
 	old, value := decodeForComparison(was), decodeForComparison(sent)
 	return reflect.DeepEqual(old, value) || (old == nil && reflect.DeepEqual(decodeForComparison(f.Default), value))
 }
 
-// decodeForComparison decodes JSON with normalised texts. Absent, null, false, zero and empty values become nil, at any depth.
+// decodeForComparison decodes JSON with normalised texts. Absent, null, false, zero and empty values become
+// nil, at any depth.
 func decodeForComparison(raw json.RawMessage) any {
 	return pruneEmpty(DecodeTree(raw))
 }
 
-// pruneEmpty returns decoded JSON with normalised texts, and nil for false, zero and empty values. Objects lose their nil members.
+// pruneEmpty returns decoded JSON with normalised texts, and nil for false, zero and empty values. Objects lose
+// their nil members.
 func pruneEmpty(v any) any {
 	switch v := v.(type) {
 	case map[string]any:
@@ -165,7 +177,8 @@ func pruneEmpty(v any) any {
 		}
 		return items
 	case string:
-		if text := NormalizeText(v); text != "" { // a stored text may have marks that are removed from it when it is sent back
+		// a stored text may have marks that are removed from it when it is sent back
+		if text := NormalizeText(v); text != "" {
 			return text
 		}
 		return nil

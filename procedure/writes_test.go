@@ -13,21 +13,88 @@ func TestWrite(t *testing.T) {
 		stage, old, sent, want, refusal string
 		same                            bool
 	}{
-		"the whole form":           {stage: "list", old: filed, sent: filed + `,"who":["乙"]`, want: filed + `,"who":["乙"]`},
-		"only what it writes":      {stage: "list", old: filed, sent: `"who":["乙"]`, want: filed + `,"who":["乙"]`},
-		"empty, zero and default":  {stage: "list", old: filed, sent: filed + `,"urgent":false,"held":"","ground":{"a":0,"b":[]},"mode":"paper"`, want: filed, same: true},
-		"rows with zero cells":     {stage: "assembly", old: `"who":[{"name":"乙"}]`, sent: `"who":[{"name":"乙","woman":false}]`, want: `"who":[{"name":"乙"}]`, same: true},
-		"its own field left out":   {stage: "correction", old: filed, sent: `"text":"乙"`, want: `"text":"乙"`},
-		"a repeated stage":         {stage: "correction", old: filed + `,"who":["乙"],"held":"2026-10-01"`, sent: filed, want: filed + `,"who":["乙"]`},
-		"a repeated stage, whole":  {stage: "correction", old: `"held":"2026-10-01"`, sent: `"held":"2026-10-01"`, want: `"held":"2026-10-01"`, same: true},
-		"an amendment clears none": {stage: "move", old: filed + `,"held":"2026-10-01"`, sent: `"day":"2026-12-06"`, want: `"text":"甲","day":"2026-12-06","held":"2026-10-01"`},
+		"the whole form": {
+			stage: "list",
+			old:   filed,
+			sent:  filed + `,"who":["乙"]`,
+			want:  filed + `,"who":["乙"]`,
+		},
+		"only what it writes": {stage: "list", old: filed, sent: `"who":["乙"]`, want: filed + `,"who":["乙"]`},
+		"empty, zero and default": {
+			stage: "list",
+			old:   filed,
+			sent:  filed + `,"urgent":false,"held":"","ground":{"a":0,"b":[]},"mode":"paper"`,
+			want:  filed,
+			same:  true,
+		},
+		"rows with zero cells": {
+			stage: "assembly",
+			old:   `"who":[{"name":"乙"}]`,
+			sent:  `"who":[{"name":"乙","woman":false}]`,
+			want:  `"who":[{"name":"乙"}]`,
+			same:  true,
+		},
+		"its own field left out": {stage: "correction", old: filed, sent: `"text":"乙"`, want: `"text":"乙"`},
+		"a repeated stage": {
+			stage: "correction",
+			old:   filed + `,"who":["乙"],"held":"2026-10-01"`,
+			sent:  filed,
+			want:  filed + `,"who":["乙"]`,
+		},
+		"a repeated stage, whole": {
+			stage: "correction",
+			old:   `"held":"2026-10-01"`,
+			sent:  `"held":"2026-10-01"`,
+			want:  `"held":"2026-10-01"`,
+			same:  true,
+		},
+		"an amendment clears none": {
+			stage: "move",
+			old:   filed + `,"held":"2026-10-01"`,
+			sent:  `"day":"2026-12-06"`,
+			want:  `"text":"甲","day":"2026-12-06","held":"2026-10-01"`,
+		},
 
-		"a settled field":       {stage: "list", old: filed, sent: `"text":"乙"`, want: filed, same: true, refusal: "「全文」在前面的环节已经确定，这里不能更改。"},
-		"a settled one emptied": {stage: "list", old: filed, sent: `"text":""`, want: filed, same: true, refusal: "「全文」在前面的环节已经确定，这里不能更改。"},
-		"an amendable field":    {stage: "list", old: filed, sent: `"day":"2026-11-15"`, want: filed, same: true, refusal: "「日期」已经确定，这里不能更改。需要更改的，请办理「改期」。"},
-		"a later field":         {stage: "list", old: filed, sent: `"held":"2026-10-01"`, want: filed, same: true, refusal: "「会议日期」到「会议」环节才填写，这里请留空。"},
-		"a fixed field": {stage: "correction", old: filed, sent: filed + `,"urgent":true`, want: filed, same: true,
-			refusal: "「紧急」从申请时起已经生效，补正不能更改。填错了的，请在办件页点「更正」。"},
+		"a settled field": {
+			stage:   "list",
+			old:     filed,
+			sent:    `"text":"乙"`,
+			want:    filed,
+			same:    true,
+			refusal: "「全文」在前面的环节已经确定，这里不能更改。",
+		},
+		"a settled one emptied": {
+			stage:   "list",
+			old:     filed,
+			sent:    `"text":""`,
+			want:    filed,
+			same:    true,
+			refusal: "「全文」在前面的环节已经确定，这里不能更改。",
+		},
+		"an amendable field": {
+			stage:   "list",
+			old:     filed,
+			sent:    `"day":"2026-11-15"`,
+			want:    filed,
+			same:    true,
+			refusal: "「日期」已经确定，这里不能更改。需要更改的，请办理「改期」。",
+		},
+		"a later field": {
+			stage:   "list",
+			old:     filed,
+			sent:    `"held":"2026-10-01"`,
+			want:    filed,
+			same:    true,
+			refusal: "「会议日期」到「会议」环节才填写，这里请留空。",
+		},
+		"a fixed field": {
+			stage:   "correction",
+			old:     filed,
+			sent:    filed + `,"urgent":true`,
+			want:    filed,
+			same:    true,
+			refusal: "「紧急」从申请时起已经生效，补正不能更改。填错了的，请在办件页点「更正」。",
+		},
 	} {
 		w, err := meetingProcedure().Write(c.stage, []byte("{"+c.old+"}"), []byte("{"+c.sent+"}"))
 		require.NoError(t, err, name)
@@ -66,17 +133,24 @@ func TestWrite_AFirstFillingIsNoCorrection(t *testing.T) {
 func TestScreen(t *testing.T) {
 	t.Parallel()
 	p, form := meetingProcedure(), []byte(`{"text":"甲","who":["乙"],"held":""}`)
-	require.Equal(t, []Finding{{Level: Block, Code: "form.later", Field: "who", Message: "「名单」到「提名」环节才填写，这里请留空。"}}, p.CheckFiledForm(form))
+	require.Equal(t, []Finding{
+		{Level: Block, Code: "form.later", Field: "who", Message: "「名单」到「提名」环节才填写，这里请留空。"},
+	}, p.CheckFiledForm(form))
 	p.Early = []string{"who"}
 	require.Empty(t, p.CheckFiledForm(form))
 }
 
 func TestBounds(t *testing.T) {
 	t.Parallel()
-	p := Procedure{UI: []byte(`{"widgets":{"parts.price":"money"}}`), Stages: []Stage{{Name: "correction",
-		Editing: Editing{EditsForm: true, Writes: []string{Application}}}},
+	p := Procedure{
+		UI: []byte(`{"widgets":{"parts.price":"money"}}`),
+		Stages: []Stage{{
+			Name:    "correction",
+			Editing: Editing{EditsForm: true, Writes: []string{Application}},
+		}},
 		Schema: []byte(`{"properties":{"text":{},"last":{"title":"截止日期","format":"date"},
-			"parts":{"items":{"properties":{"day":{"format":"date"},"price":{},"count":{},"duty":{"oneOf":[{"const":"caller","title":"唱票人"}]}}}}}}`)}
+			"parts":{"items":{"properties":{"day":{"format":"date"},"price":{},"count":{},"duty":{"oneOf":[{"const":"caller","title":"唱票人"}]}}}}}}`),
+	}
 	for form, want := range map[string]string{
 		`{"text":"9999-12-31","last":"2099-12-31","parts":[{"day":"1900-01-01","price":100000000000,"count":-1},{"price":0}]}`: "",
 		`{"parts":[{"duty":"caller"},{"duty":""},{"duty":"唱票人"}]}`:                                                             "parts.2.duty",

@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// ParseArea parses an area in m² (80, 80.5, 5440.00) exactly into units of 0.01 m². For invalid text it returns 0 and the reason in
-// Chinese. most is the largest area accepted, in 0.01 m².
+// ParseArea parses an area in m² (80, 80.5, 5440.00) exactly into units of 0.01 m². For invalid text it returns 0 and
+// the reason in Chinese. most is the largest area accepted, in 0.01 m².
 func ParseArea(text string, most int64) (area int64, why string) {
 	if strings.HasPrefix(text, "-") {
 		return 0, "面积须大于零"

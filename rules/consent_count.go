@@ -98,9 +98,10 @@ type Roll struct {
 	Total    Weight      `json:"total"`
 }
 
-// CountRoll validates the units, in any order, and groups them into voters (heads). By owner, each unit is one head with its area,
-// but all units of the developer are one head, and so are all units of one buyer (最高法建筑物区分所有权解释 arts 8 and 9); o may
-// exclude parking. By household or resident, each unit is one head without area. A roll with nothing to count is an error.
+// CountRoll validates the units, in any order, and groups them into voters (heads). By owner, each unit is one head
+// with its area, but all units of the developer are one head, and so are all units of one buyer
+// (最高法建筑物区分所有权解释 arts 8 and 9); o may exclude parking. By household or resident, each unit is one head
+// without area. A roll with nothing to count is an error.
 func CountRoll(units []RollUnit, o RollOptions) (Roll, error) {
 	if o.Counting.Label() == "" {
 		return Roll{}, newError(CodeRollOptions, "计票单位 %.60q 无效", o.Counting)
@@ -130,7 +131,8 @@ func CountRoll(units []RollUnit, o RollOptions) (Roll, error) {
 	return roll, nil
 }
 
-// normalizeUnits returns the units sorted by place and code, with their owners as sorted sets, or the first validation error.
+// normalizeUnits returns the units sorted by place and code, with their owners as sorted sets, or the first
+// validation error.
 func normalizeUnits(units []RollUnit, c Counting) ([]RollUnit, error) {
 	sorted := slices.Clone(units)
 	slices.SortFunc(sorted, func(a, b RollUnit) int { return strings.Compare(a.Code, b.Code) })
@@ -185,7 +187,8 @@ func (u RollUnit) check(c Counting) error {
 	return nil
 }
 
-// addEntries groups the sorted units into r.Entries, one for each voter, and adds up r.Total. It refuses a total area that overflows.
+// addEntries groups the sorted units into r.Entries, one for each voter, and adds up r.Total. It refuses a total
+// area that overflows.
 func (r *Roll) addEntries(units []RollUnit, o RollOptions) error {
 	first := firstOfBuyer(units, o)
 	at := make([]int, len(units)) // by the index of an entry's first unit: the index of the entry
@@ -220,8 +223,8 @@ func (r *Roll) addEntries(units []RollUnit, o RollOptions) error {
 	return nil
 }
 
-// firstOfBuyer returns, for each unit, the index of the first unit that belongs to the same voter. Units belong to one voter if they
-// share one of their buyerKeys, directly or through other units.
+// firstOfBuyer returns, for each unit, the index of the first unit that belongs to the same voter. Units belong to one
+// voter if they share one of their buyerKeys, directly or through other units.
 func firstOfBuyer(units []RollUnit, o RollOptions) []int {
 	first := make([]int, len(units))
 	find := func(i int) int {
@@ -250,8 +253,8 @@ func firstOfBuyer(units []RollUnit, o RollOptions) []int {
 	return first
 }
 
-// buyerKeys returns the keys by which a unit is grouped with others. The developer's key is empty, and that of joint owners
-// begins with a space, as no owner's id can.
+// buyerKeys returns the keys by which a unit is grouped with others. The developer's key is empty, and that of joint
+// owners begins with a space, as no owner's id can.
 func (u RollUnit) buyerKeys(o RollOptions) []string {
 	switch {
 	case o.Counting != ByOwner:

@@ -49,8 +49,18 @@ func TestCountListeningRain(t *testing.T) {
 	require.True(t, developer.Developer)
 	require.Equal(t, Weight{Heads: 1, Area: 80_000}, developer.Weight)
 	require.Len(t, developer.Units, 10)
-	require.Equal(t, RollEntry{Key: "010", Units: []string{"010", "011", "012", "013", "014"}, Owners: []string{"K003"}, Weight: Weight{1, 40_000}}, buyer)
-	require.Equal(t, RollEntry{Key: "020", Units: []string{"020"}, Owners: []string{"K020", "K120"}, Weight: Weight{1, 8000}}, spouses)
+	require.Equal(t, RollEntry{
+		Key:    "010",
+		Units:  []string{"010", "011", "012", "013", "014"},
+		Owners: []string{"K003"},
+		Weight: Weight{1, 40_000},
+	}, buyer)
+	require.Equal(t, RollEntry{
+		Key:    "020",
+		Units:  []string{"020"},
+		Owners: []string{"K020", "K120"},
+		Weight: Weight{1, 8000},
+	}, spouses)
 }
 
 func TestCountKeys(t *testing.T) {
@@ -73,13 +83,20 @@ func TestCountKeys(t *testing.T) {
 		area  int64
 	}{
 		"a alone and a with b are two buyers": {
-			o: byOwner, heads: [][]string{{"1"}, {"2", "3"}, {"4"}, {"5", "P1"}, {"D1", "D2"}, {"S1"}}, area: 24_700},
+			o:     byOwner,
+			heads: [][]string{{"1"}, {"2", "3"}, {"4"}, {"5", "P1"}, {"D1", "D2"}, {"S1"}},
+			area:  24_700,
+		},
 		"one owner in common joins a chain, but not the developer": {
 			o:     RollOptions{Counting: ByOwner, BuyerKey: AnySharedOwner},
-			heads: [][]string{{"1", "2", "3", "4"}, {"5", "P1"}, {"D1", "D2"}, {"S1"}}, area: 24_700},
+			heads: [][]string{{"1", "2", "3", "4"}, {"5", "P1"}, {"D1", "D2"}, {"S1"}},
+			area:  24_700,
+		},
 		"parking excluded": {
 			o:     RollOptions{Counting: ByOwner, BuyerKey: ExactSet, ExcludeParking: true},
-			heads: [][]string{{"1"}, {"2", "3"}, {"4"}, {"5"}, {"D1", "D2"}, {"S1"}}, area: 23_500},
+			heads: [][]string{{"1"}, {"2", "3"}, {"4"}, {"5"}, {"D1", "D2"}, {"S1"}},
+			area:  23_500,
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -95,7 +112,11 @@ func TestCountKeys(t *testing.T) {
 		})
 	}
 	// Ids that would run together when joined by a separator stay apart.
-	roll, err := CountRoll([]RollUnit{dwelling("1", 1, "a b"), dwelling("2", 1, "a", "b"), dwelling("3", 1, `a" "b`)}, byOwner)
+	roll, err := CountRoll([]RollUnit{
+		dwelling("1", 1, "a b"),
+		dwelling("2", 1, "a", "b"),
+		dwelling("3", 1, `a" "b`),
+	}, byOwner)
 	require.NoError(t, err)
 	require.Equal(t, int64(3), roll.Total.Heads)
 }
@@ -104,7 +125,11 @@ func TestCountKeys(t *testing.T) {
 func TestCountTellsAnOwnerFromASet(t *testing.T) {
 	t.Parallel()
 	roll, err := CountRoll([]RollUnit{
-		dwelling("1", 1, "A", "B"), dwelling("2", 1, `["A" "B"]`), dwelling("3", 1, "B", "A"), dwelling("4", 1, "A", "A"), dwelling("5", 1, "A"),
+		dwelling("1", 1, "A", "B"),
+		dwelling("2", 1, `["A" "B"]`),
+		dwelling("3", 1, "B", "A"),
+		dwelling("4", 1, "A", "A"),
+		dwelling("5", 1, "A"),
 	}, byOwner)
 	require.NoError(t, err)
 	var units [][]string
@@ -117,7 +142,11 @@ func TestCountTellsAnOwnerFromASet(t *testing.T) {
 func TestCountHouseholdsAndResidents(t *testing.T) {
 	t.Parallel()
 	for _, c := range []Counting{ByHousehold, ByResident} {
-		roll, err := CountRoll([]RollUnit{{Code: "2", Area: 8000}, {Code: "1", Owners: []string{"x"}}, {Code: "3", Owners: []string{"x"}}}, RollOptions{Counting: c})
+		roll, err := CountRoll([]RollUnit{
+			{Code: "2", Area: 8000},
+			{Code: "1", Owners: []string{"x"}},
+			{Code: "3", Owners: []string{"x"}},
+		}, RollOptions{Counting: c})
 		require.NoError(t, err)
 		require.Equal(t, Weight{Heads: 3}, roll.Total, "every line is one head without area")
 		require.Equal(t, "1", roll.Entries[0].Key)
@@ -137,25 +166,57 @@ func TestCountRefuses(t *testing.T) {
 		o     RollOptions
 		code  string
 	}{
-		"no area":                {units: with(func(u *RollUnit) { u.Area = 0 }), o: byOwner, code: CodeUnitArea},
-		"negative area":          {units: with(func(u *RollUnit) { u.Area = -1 }), o: byOwner, code: CodeUnitArea},
-		"negative household":     {units: with(func(u *RollUnit) { u.Area = -1 }), o: household, code: CodeUnitArea},
-		"duplicate":              {units: with(func(u *RollUnit) { u.Code = "1" }), o: byOwner, code: CodeUnitTwice},
-		"duplicate household":    {units: with(func(u *RollUnit) { u.Code = "1" }), o: household, code: CodeUnitTwice},
-		"no code":                {units: with(func(u *RollUnit) { u.Code = "" }), o: byOwner, code: CodeUnitCode},
-		"code with a space":      {units: with(func(u *RollUnit) { u.Code = "1 " }), o: byOwner, code: CodeUnitCode},
-		"no owner":               {units: with(func(u *RollUnit) { u.Owners = nil }), o: byOwner, code: CodeUnitOwner},
-		"no owner, developer":    {units: with(func(u *RollUnit) { u.Owners, u.Developer = nil, true }), o: byOwner, code: CodeUnitOwner},
-		"empty owner":            {units: with(func(u *RollUnit) { u.Owners = []string{"b", ""} }), o: byOwner, code: CodeUnitOwner},
-		"owner with a space":     {units: with(func(u *RollUnit) { u.Owners = []string{" b"} }), o: byOwner, code: CodeUnitOwner},
+		"no area":             {units: with(func(u *RollUnit) { u.Area = 0 }), o: byOwner, code: CodeUnitArea},
+		"negative area":       {units: with(func(u *RollUnit) { u.Area = -1 }), o: byOwner, code: CodeUnitArea},
+		"negative household":  {units: with(func(u *RollUnit) { u.Area = -1 }), o: household, code: CodeUnitArea},
+		"duplicate":           {units: with(func(u *RollUnit) { u.Code = "1" }), o: byOwner, code: CodeUnitTwice},
+		"duplicate household": {units: with(func(u *RollUnit) { u.Code = "1" }), o: household, code: CodeUnitTwice},
+		"no code":             {units: with(func(u *RollUnit) { u.Code = "" }), o: byOwner, code: CodeUnitCode},
+		"code with a space":   {units: with(func(u *RollUnit) { u.Code = "1 " }), o: byOwner, code: CodeUnitCode},
+		"no owner":            {units: with(func(u *RollUnit) { u.Owners = nil }), o: byOwner, code: CodeUnitOwner},
+		"no owner, developer": {
+			units: with(func(u *RollUnit) { u.Owners, u.Developer = nil, true }),
+			o:     byOwner,
+			code:  CodeUnitOwner,
+		},
+		"empty owner": {
+			units: with(func(u *RollUnit) { u.Owners = []string{"b", ""} }),
+			o:     byOwner,
+			code:  CodeUnitOwner,
+		},
+		"owner with a space": {
+			units: with(func(u *RollUnit) { u.Owners = []string{" b"} }),
+			o:     byOwner,
+			code:  CodeUnitOwner,
+		},
 		"unknown use":            {units: with(func(u *RollUnit) { u.Use = "garden" }), o: byOwner, code: CodeUnitUse},
 		"parking as a household": {units: with(func(u *RollUnit) { u.Use = Parking }), o: household, code: CodeUnitUse},
-		"developer as resident":  {units: with(func(u *RollUnit) { u.Developer = true }), o: RollOptions{Counting: ByResident}, code: CodeUnitUse},
-		"overflow":               {units: with(func(u *RollUnit) { u.Area = math.MaxInt64 - 99 }), o: byOwner, code: CodeAreaOverflow},
-		"nothing":                {units: nil, o: byOwner, code: CodeRollEmpty},
-		"nothing but parking":    {units: with(func(u *RollUnit) { u.Use = Parking })[1:], o: RollOptions{Counting: ByOwner, BuyerKey: ExactSet, ExcludeParking: true}, code: CodeRollEmpty},
-		"unknown counting":       {units: with(func(*RollUnit) {}), o: RollOptions{Counting: "voter"}, code: CodeRollOptions},
-		"unknown key":            {units: with(func(*RollUnit) {}), o: RollOptions{Counting: ByOwner}, code: CodeRollOptions},
+		"developer as resident": {
+			units: with(func(u *RollUnit) { u.Developer = true }),
+			o:     RollOptions{Counting: ByResident},
+			code:  CodeUnitUse,
+		},
+		"overflow": {
+			units: with(func(u *RollUnit) { u.Area = math.MaxInt64 - 99 }),
+			o:     byOwner,
+			code:  CodeAreaOverflow,
+		},
+		"nothing": {units: nil, o: byOwner, code: CodeRollEmpty},
+		"nothing but parking": {
+			units: with(func(u *RollUnit) { u.Use = Parking })[1:],
+			o:     RollOptions{Counting: ByOwner, BuyerKey: ExactSet, ExcludeParking: true},
+			code:  CodeRollEmpty,
+		},
+		"unknown counting": {
+			units: with(func(*RollUnit) {}),
+			o:     RollOptions{Counting: "voter"},
+			code:  CodeRollOptions,
+		},
+		"unknown key": {
+			units: with(func(*RollUnit) {}),
+			o:     RollOptions{Counting: ByOwner},
+			code:  CodeRollOptions,
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -229,7 +290,11 @@ func TestCountProperties(t *testing.T) {
 
 func TestARollIsInTheOrderOfItsPlacesAndThenOfItsCodes(t *testing.T) {
 	t.Parallel()
-	roll, err := CountRoll([]RollUnit{{Code: "10", Place: 2}, {Code: "9", Place: 1}, {Code: "8", Place: 1}}, RollOptions{Counting: ByHousehold})
+	roll, err := CountRoll([]RollUnit{
+		{Code: "10", Place: 2},
+		{Code: "9", Place: 1},
+		{Code: "8", Place: 1},
+	}, RollOptions{Counting: ByHousehold})
 	require.NoError(t, err)
 	require.Equal(t, []string{"8", "9", "10"}, []string{roll.Entries[0].Key, roll.Entries[1].Key, roll.Entries[2].Key})
 }

@@ -49,8 +49,8 @@ type Need struct {
 // Predict computes whether the vote under r is decided by the ballots cast so far. Pass final when a ballot that is
 // cast can no longer be changed.
 //
-// The forecast is exact for all ConsentRules and every way of counting non-voters (Silent), although each open entry, a voter without
-// a ballot, brings its head and its area together:
+// The forecast is exact for all ConsentRules and every way of counting non-voters (Silent), although each open entry, a
+// voter without a ballot, brings its head and its area together:
 //
 //   - The vote surely fails when it fails with every open entry voting yes. That is the best
 //     ending for every test at once: a further yes raises participation, and raises a
@@ -60,7 +60,8 @@ type Need struct {
 //     nobody else votes, consent when every open entry votes no: then the moving
 //     denominator, those who take part, has become the whole roll.
 //
-// For a custom rule Predict is never wrong, but if silent votes follow the majority it may report a decided vote as Open.
+// For a custom rule Predict is never wrong, but if silent votes follow the majority it may report a
+// decided vote as Open.
 func Predict(r ConsentRule, t Totals, final bool) (Forecast, error) {
 	if err := r.checkTotals(t); err != nil {
 		return Forecast{}, err
@@ -71,7 +72,8 @@ func Predict(r ConsentRule, t Totals, final bool) (Forecast, error) {
 	return f, nil
 }
 
-// prospect returns WillPass or WillFail if no way of casting the remaining ballots can change the outcome, and otherwise Open.
+// prospect returns WillPass or WillFail if no way of casting the remaining ballots can change the outcome,
+// and otherwise Open.
 func (r ConsentRule) prospect(t Totals) Prospect {
 	best := t
 	best.Yes, best.Signed = t.Yes.plus(t.uncastWeight()), Weight{}
@@ -91,8 +93,8 @@ func (r ConsentRule) prospect(t Totals) Prospect {
 	return WillPass
 }
 
-// minParticipants returns the lowest participation with which the vote can end. Where silent votes follow the majority, that is
-// everybody once yes holds more than half of the roll.
+// minParticipants returns the lowest participation with which the vote can end. Where silent votes follow the majority,
+// that is everybody once yes holds more than half of the roll.
 func (r ConsentRule) minParticipants(t Totals) Weight {
 	if r.Silent == SilentFollows {
 		if t.leads(t.Yes, t.All.minus(t.Yes)) {
@@ -103,7 +105,8 @@ func (r ConsentRule) minParticipants(t Totals) Weight {
 	return t.groups(r.Silent)[Participants]
 }
 
-// computeNeeds returns, for each measure that the rule tests, the participation and the yes votes that are still missing.
+// computeNeeds returns, for each measure that the rule tests, the participation and the yes votes that
+// are still missing.
 func (r ConsentRule) computeNeeds(t Totals) []Need {
 	takesPart := t.castWeight()
 	if r.Silent == SilentAbstains {
@@ -148,8 +151,8 @@ func shortfall(least, have int64) int64 {
 	return max(0, least-have)
 }
 
-// minAddedToPass returns the smallest k for which (part+k)/(whole+k) meets the ratio, or Unreachable if there is none. For that,
-// k×(Den−Num) must reach Num×whole − Den×part.
+// minAddedToPass returns the smallest k for which (part+k)/(whole+k) meets the ratio, or Unreachable if there is none.
+// For that, k×(Den−Num) must reach Num×whole − Den×part.
 func (r Ratio) minAddedToPass(part, whole int64) int64 {
 	if r.OK(part, whole) {
 		return 0
@@ -174,7 +177,8 @@ func (r Ratio) minAddedToPass(part, whole int64) int64 {
 
 func product(a, b int64) *big.Int { return new(big.Int).Mul(big.NewInt(a), big.NewInt(b)) }
 
-// describe states the prospect in Chinese. If the prospect is not Open and final is false, it adds that ballots can still be changed.
+// describe states the prospect in Chinese. If the prospect is not Open and final is false, it adds that ballots can
+// still be changed.
 func (f Forecast) describe(final bool) string {
 	text := map[Prospect]string{
 		WillPass: "按已投的票，无论其余如何表决，票数都将达到规定比例。",

@@ -26,7 +26,13 @@ func TestForecastOfListeningRain(t *testing.T) {
 	f := predict(t, "cc278.special", ballots(estate, Weight{}, Weight{}), true)
 	require.Equal(t, Open, f.Prospect)
 	require.Equal(t, Need{Measure: Heads, Left: 87, Participants: 58, Yes: 58, YesForCertainty: 66}, heads(f))
-	require.Equal(t, Need{Measure: Area, Left: 800_000, Participants: 533_334, Yes: 533_334, YesForCertainty: 600_000}, area(f))
+	require.Equal(t, Need{
+		Measure:         Area,
+		Left:            800_000,
+		Participants:    533_334,
+		Yes:             533_334,
+		YesForCertainty: 600_000,
+	}, area(f))
 
 	// Case 2: the area of consent is short. (360,000 + k)/(544,000 + k) reaches 3/4 at 192,000.
 	f = predict(t, "cc278.special", ballots(estate, Weight{59, 544_000}, Weight{45, 360_000}), true)
@@ -47,7 +53,8 @@ func TestForecastOfListeningRain(t *testing.T) {
 	require.Equal(t, WillPass, f.Prospect)
 	require.False(t, f.Certain, "nothing is certain while ballots can be changed")
 	require.Contains(t, f.Text, "不是定论")
-	require.Equal(t, Open, predict(t, "cc278.special", ballots(estate, Weight{66, 599_999}, Weight{66, 599_999}), true).Prospect)
+	require.Equal(t, Open,
+		predict(t, "cc278.special", ballots(estate, Weight{66, 599_999}, Weight{66, 599_999}), true).Prospect)
 
 	lost := ballots(estate, Weight{22, 150_000}, Weight{})
 	f = predict(t, "cc278.special", lost, true)
@@ -83,7 +90,8 @@ func TestForecastOfPolls(t *testing.T) {
 		f := predict(t, tc.rule, polled(1640, tc.participants, tc.yes), true)
 		require.Equal(t, tc.want, f.Prospect, "%+v", tc)
 		require.Len(t, f.Needs, 1, "a poll counts heads only")
-		require.Equal(t, []int64{tc.needYes, tc.certain}, []int64{f.Needs[0].Yes, f.Needs[0].YesForCertainty}, "%+v", tc)
+		require.Equal(t, []int64{tc.needYes, tc.certain}, []int64{f.Needs[0].Yes, f.Needs[0].YesForCertainty}, "%+v",
+			tc)
 	}
 }
 
@@ -150,9 +158,11 @@ func TestNeedsAgainstEveryChoiceOfVoters(t *testing.T) {
 						met := outcomeOf(alone, after) == Passed
 						checks[met]++
 						if mode != SilentFollows || k >= need.Yes {
-							require.Equal(t, k >= need.Yes, met, "%s %s %v %v %s", r.ID, mode, status, voted, need.Measure)
+							require.Equal(t, k >= need.Yes, met, "%s %s %v %v %s",
+								r.ID, mode, status, voted, need.Measure)
 						}
-						require.Equal(t, k >= need.YesForCertainty, certain(alone, after), "%s %s %v %v %s", r.ID, mode, status, voted, need.Measure)
+						require.Equal(t, k >= need.YesForCertainty, certain(alone, after), "%s %s %v %v %s",
+							r.ID, mode, status, voted, need.Measure)
 						if quorums := narrowed(r, need.Measure, true); mode != SilentFollows && len(quorums.Tests) > 0 {
 							require.Equal(t, k >= need.Participants, outcomeOf(quorums, after) != Invalid)
 						}
@@ -222,5 +232,6 @@ func TestAnUnreachableThresholdStaysUnreachable(t *testing.T) {
 
 func TestTheVotesStillNeededAreRoundedUp(t *testing.T) {
 	t.Parallel()
-	require.Equal(t, int64(2), Ratio{Num: 1, Den: 3}.minAddedToPass(0, 3), "1 of 4 is less than a third, and 2 of 5 are more")
+	require.Equal(t, int64(2), Ratio{Num: 1, Den: 3}.minAddedToPass(0, 3),
+		"1 of 4 is less than a third, and 2 of 5 are more")
 }

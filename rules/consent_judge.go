@@ -28,7 +28,8 @@ type TestResult struct {
 	Left  int64  `json:"left"`
 	Right int64  `json:"right"`
 	Met   bool   `json:"met"`
-	// Decides is false if Met has no effect on the outcome: Right is 0, or the test is one of consent and the quorum is not met.
+	// Decides is false if Met has no effect on the outcome: Right is 0, or the test is one of consent and the
+	// quorum is not met.
 	Decides bool `json:"decides"`
 	// Shown is for people: the percentage rounded down, with the exact fraction.
 	Shown string `json:"shown"`
@@ -70,7 +71,8 @@ func (t TestResult) Fraction(c Counting) string {
 	return who + " " + part + "/" + t.Measure.formatAmount(t.Right, c)
 }
 
-// Needed formats the fewest heads or the least area that would have met t: 45 人. It is empty if no amount would have been enough.
+// Needed formats the fewest heads or the least area that would have met t: 45 人. It is empty if no amount would
+// have been enough.
 func (t TestResult) Needed(c Counting) string {
 	least := t.Ratio.Least(t.Right)
 	if least == Unreachable {
@@ -98,12 +100,19 @@ func Judge(r ConsentRule, t Totals) (Verdict, error) {
 		results[i].Shown = formatShare(results[i].Measure, results[i].Left, results[i].Right)
 	}
 	return Verdict{
-		Rule: r.ID, Silent: r.Silent, Totals: t, Tests: results, Outcome: outcome,
-		Conditions: r.Conditions, Warning: r.Silent.Warning(), Art278: r.compareWithArt278(t),
+		Rule:       r.ID,
+		Silent:     r.Silent,
+		Totals:     t,
+		Tests:      results,
+		Outcome:    outcome,
+		Conditions: r.Conditions,
+		Warning:    r.Silent.Warning(),
+		Art278:     r.compareWithArt278(t),
 	}, nil
 }
 
-// checkTotals returns an error if r does not allow t's unit of counting, r's mode of silent votes is unknown, or t is inconsistent.
+// checkTotals returns an error if r does not allow t's unit of counting, r's mode of silent votes is unknown,
+// or t is inconsistent.
 func (r ConsentRule) checkTotals(t Totals) error {
 	if !r.Admits(t.Counting) {
 		return newError(CodeConsentCounting, "规则“%s”不能按“%.60s”计票", r.Title, t.Counting)
@@ -141,22 +150,29 @@ func (r ConsentRule) evaluateTests(t Totals) ([]TestResult, Outcome) {
 	return results, Passed
 }
 
-// compareWithArt278 says whether the totals also satisfy art. 278, because a poll that passes by its own rule can still fall
-// short of the law. It returns nil if r is that article. The clause that adds silent owners to the majority is ignored: its
-// validity for art. 278 is doubtful.
+// compareWithArt278 says whether the totals also satisfy art. 278, because a poll that passes by its own rule can still
+// fall short of the law. It returns nil if r is that article. The clause that adds silent owners to the majority is
+// ignored: its validity for art. 278 is doubtful.
 func (r ConsentRule) compareWithArt278(t Totals) *Art278 {
 	if r.Art278 {
 		return nil
 	}
 	if t.Counting != ByOwner {
-		return &Art278{Text: fmt.Sprintf("本次按%s计票，没有专有部分面积，无法判断是否满足《民法典》第二百七十八条：该条须按业主人数和专有部分面积分别计算。", t.Counting.Label())}
+		return &Art278{
+			Text: fmt.Sprintf("本次按%s计票，没有专有部分面积，无法判断是否满足《民法典》第二百七十八条：该条须按业主人数和专有部分面积分别计算。",
+				t.Counting.Label()),
+		}
 	}
 	law := ConsentRule{Tests: art278Tests(AtLeast3of4), Silent: r.Silent}
 	if law.Silent == SilentFollows {
 		law.Silent = SilentAbsent
 	}
 	if _, outcome := law.evaluateTests(t); outcome == Passed {
-		return &Art278{Known: true, Satisfied: true, Text: "本次表决的人数和面积同时满足《民法典》第二百七十八条对第六项至第八项事项的要求。"}
+		return &Art278{
+			Known:     true,
+			Satisfied: true,
+			Text:      "本次表决的人数和面积同时满足《民法典》第二百七十八条对第六项至第八项事项的要求。",
+		}
 	}
 	return &Art278{Known: true, Text: "本次表决的人数和面积不满足《民法典》第二百七十八条对第六项至第八项事项的要求。"}
 }

@@ -15,7 +15,12 @@ func ballots(all, participants, yes Weight) Totals {
 }
 
 func polled(all, participants, yes int64) Totals {
-	return Totals{Counting: ByHousehold, All: Weight{Heads: all}, Yes: Weight{Heads: yes}, No: Weight{Heads: participants - yes}}
+	return Totals{
+		Counting: ByHousehold,
+		All:      Weight{Heads: all},
+		Yes:      Weight{Heads: yes},
+		No:       Weight{Heads: participants - yes},
+	}
 }
 
 func metOf(v Verdict) map[string]bool {
@@ -44,29 +49,90 @@ func TestArt278Cases(t *testing.T) {
 		met     map[string]bool
 		outcome Outcome
 	}{
-		{name: "1: heads exactly 2/3, all agree, area short", rule: "cc278.special", totals: ballots(estate, Weight{58, 464_000}, Weight{58, 464_000}),
-			met: map[string]bool{qh: true, qa: false}, outcome: Invalid},
-		{name: "2: area of consent short", rule: "cc278.special", totals: ballots(estate, Weight{59, 544_000}, Weight{45, 360_000}),
-			met: map[string]bool{qh: true, qa: true, ch: true, ca: false}, outcome: Rejected},
-		{name: "3: passed", rule: "cc278.special", totals: ballots(estate, Weight{59, 544_000}, Weight{45, 432_000}),
-			met: map[string]bool{qh: true, qa: true, ch: true, ca: true}, outcome: Passed},
-		{name: "4: heads of consent short", rule: "cc278.special", totals: ballots(estate, Weight{59, 544_000}, Weight{44, 424_000}),
-			met: map[string]bool{qh: true, qa: true, ch: false, ca: true}, outcome: Rejected},
-		{name: "5: ordinary matter", rule: "cc278.ordinary", totals: ballots(estate, Weight{59, 544_000}, Weight{30, 312_000}),
-			met: map[string]bool{qh: true, qa: true, ch: true, ca: true}, outcome: Passed},
-		{name: "6: ordinary, heads short", rule: "cc278.ordinary", totals: ballots(estate, Weight{59, 544_000}, Weight{29, 304_000}),
-			met: map[string]bool{qh: true, qa: true, ch: false, ca: true}, outcome: Rejected},
-		{name: "7: 8 flats, exactly 3/4 of both", rule: "cc278.special", totals: ballots(Weight{8, 75_212}, Weight{8, 75_212}, Weight{6, 56_409}),
-			met: map[string]bool{qh: true, qa: true, ch: true, ca: true}, outcome: Passed},
-		{name: "7: one hundredth of a square metre short", rule: "cc278.special", totals: ballots(Weight{8, 75_212}, Weight{8, 75_212}, Weight{6, 56_408}),
-			met: map[string]bool{qh: true, qa: true, ch: true, ca: false}, outcome: Rejected},
-		{name: "quorum, 57 heads", rule: "cc278.special", totals: ballots(estate, Weight{57, 533_334}, Weight{57, 533_334}),
-			met: map[string]bool{qh: false, qa: true}, outcome: Invalid},
-		{name: "quorum, 58 heads and 5,333.34 m²", rule: "cc278.special", totals: ballots(estate, Weight{58, 533_334}, Weight{58, 533_334}),
-			met: map[string]bool{qh: true, qa: true, ch: true, ca: true}, outcome: Passed},
-		{name: "quorum, 5,333.33 m²", rule: "cc278.special", totals: ballots(estate, Weight{58, 533_333}, Weight{58, 533_333}),
-			met: map[string]bool{qh: true, qa: false}, outcome: Invalid},
-		{name: "nobody took part", rule: "cc278.special", totals: ballots(estate, Weight{}, Weight{}), met: map[string]bool{qh: false, qa: false}, outcome: Invalid},
+		{
+			name:    "1: heads exactly 2/3, all agree, area short",
+			rule:    "cc278.special",
+			totals:  ballots(estate, Weight{58, 464_000}, Weight{58, 464_000}),
+			met:     map[string]bool{qh: true, qa: false},
+			outcome: Invalid,
+		},
+		{
+			name:    "2: area of consent short",
+			rule:    "cc278.special",
+			totals:  ballots(estate, Weight{59, 544_000}, Weight{45, 360_000}),
+			met:     map[string]bool{qh: true, qa: true, ch: true, ca: false},
+			outcome: Rejected,
+		},
+		{
+			name:    "3: passed",
+			rule:    "cc278.special",
+			totals:  ballots(estate, Weight{59, 544_000}, Weight{45, 432_000}),
+			met:     map[string]bool{qh: true, qa: true, ch: true, ca: true},
+			outcome: Passed,
+		},
+		{
+			name:    "4: heads of consent short",
+			rule:    "cc278.special",
+			totals:  ballots(estate, Weight{59, 544_000}, Weight{44, 424_000}),
+			met:     map[string]bool{qh: true, qa: true, ch: false, ca: true},
+			outcome: Rejected,
+		},
+		{
+			name:    "5: ordinary matter",
+			rule:    "cc278.ordinary",
+			totals:  ballots(estate, Weight{59, 544_000}, Weight{30, 312_000}),
+			met:     map[string]bool{qh: true, qa: true, ch: true, ca: true},
+			outcome: Passed,
+		},
+		{
+			name:    "6: ordinary, heads short",
+			rule:    "cc278.ordinary",
+			totals:  ballots(estate, Weight{59, 544_000}, Weight{29, 304_000}),
+			met:     map[string]bool{qh: true, qa: true, ch: false, ca: true},
+			outcome: Rejected,
+		},
+		{
+			name:    "7: 8 flats, exactly 3/4 of both",
+			rule:    "cc278.special",
+			totals:  ballots(Weight{8, 75_212}, Weight{8, 75_212}, Weight{6, 56_409}),
+			met:     map[string]bool{qh: true, qa: true, ch: true, ca: true},
+			outcome: Passed,
+		},
+		{
+			name:    "7: one hundredth of a square metre short",
+			rule:    "cc278.special",
+			totals:  ballots(Weight{8, 75_212}, Weight{8, 75_212}, Weight{6, 56_408}),
+			met:     map[string]bool{qh: true, qa: true, ch: true, ca: false},
+			outcome: Rejected,
+		},
+		{
+			name:    "quorum, 57 heads",
+			rule:    "cc278.special",
+			totals:  ballots(estate, Weight{57, 533_334}, Weight{57, 533_334}),
+			met:     map[string]bool{qh: false, qa: true},
+			outcome: Invalid,
+		},
+		{
+			name:    "quorum, 58 heads and 5,333.34 m²",
+			rule:    "cc278.special",
+			totals:  ballots(estate, Weight{58, 533_334}, Weight{58, 533_334}),
+			met:     map[string]bool{qh: true, qa: true, ch: true, ca: true},
+			outcome: Passed,
+		},
+		{
+			name:    "quorum, 5,333.33 m²",
+			rule:    "cc278.special",
+			totals:  ballots(estate, Weight{58, 533_333}, Weight{58, 533_333}),
+			met:     map[string]bool{qh: true, qa: false},
+			outcome: Invalid,
+		},
+		{
+			name:    "nobody took part",
+			rule:    "cc278.special",
+			totals:  ballots(estate, Weight{}, Weight{}),
+			met:     map[string]bool{qh: false, qa: false},
+			outcome: Invalid,
+		},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			t.Parallel()
@@ -191,16 +257,31 @@ func TestJudgeShowsIntegers(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, Rejected, v.Outcome)
 	require.Equal(t, TestResult{
-		ConsentTest: ConsentTest{Key: "consent.heads", Measure: Heads, Part: Agreeing, Whole: Everybody, Ratio: AtLeast3of4},
-		Title:       "同意的户数／全体户数", Left: 5_249_999, Right: 7_000_000, Decides: true,
-		Shown: "74.99%（5,249,999/7,000,000）",
+		ConsentTest: ConsentTest{
+			Key:     "consent.heads",
+			Measure: Heads,
+			Part:    Agreeing,
+			Whole:   Everybody,
+			Ratio:   AtLeast3of4,
+		},
+		Title:   "同意的户数／全体户数",
+		Left:    5_249_999,
+		Right:   7_000_000,
+		Decides: true,
+		Shown:   "74.99%（5,249,999/7,000,000）",
 	}, v.Tests[0])
 
 	v, err = Judge(named(t, "cc278.special"), ballots(Weight{87, 800_000}, Weight{59, 544_000}, Weight{45, 360_000}))
 	require.NoError(t, err)
 	require.Equal(t, "68.00%（5,440.00/8,000.00 平方米）", v.Tests[1].Shown)
 	require.Equal(t, "66.17%（3,600.00/5,440.00 平方米）", v.Tests[3].Shown)
-	for n, want := range map[int64]string{0: "0", 999: "999", 1000: "1,000", 1_000_000: "1,000,000", math.MaxInt64: "9,223,372,036,854,775,807"} {
+	for n, want := range map[int64]string{
+		0:             "0",
+		999:           "999",
+		1000:          "1,000",
+		1_000_000:     "1,000,000",
+		math.MaxInt64: "9,223,372,036,854,775,807",
+	} {
 		require.Equal(t, want, Thousands(n))
 	}
 	require.Equal(t, "0.05", formatArea(5))
@@ -254,17 +335,57 @@ func TestJudgeRefuses(t *testing.T) {
 		edit func(*Totals)
 		code string
 	}{
-		"households under art. 278": {r: named(t, "cc278.special"), edit: func(x *Totals) { x.Counting = ByHousehold }, code: CodeConsentCounting},
-		"unknown silent mode":       {r: unknown, edit: func(*Totals) {}, code: CodeConsentSilent},
-		"more yes than all":         {r: named(t, "cc278.special"), edit: func(x *Totals) { x.Yes.Heads = 13 }, code: CodeConsentImpossible},
-		"sum above all":             {r: named(t, "cc278.special"), edit: func(x *Totals) { x.Abstain = Weight{4, 100} }, code: CodeConsentImpossible},
-		"area above all":            {r: named(t, "cc278.special"), edit: func(x *Totals) { x.Signed = Weight{1, 301} }, code: CodeConsentImpossible},
-		"negative":                  {r: named(t, "cc278.special"), edit: func(x *Totals) { x.No.Heads = -1 }, code: CodeConsentImpossible},
-		"area without a head":       {r: named(t, "cc278.special"), edit: func(x *Totals) { x.Abstain = Weight{0, 100} }, code: CodeConsentImpossible},
-		"head without area":         {r: named(t, "cc278.special"), edit: func(x *Totals) { x.Abstain = Weight{1, 0} }, code: CodeConsentImpossible},
-		"rest without area":         {r: named(t, "cc278.special"), edit: func(x *Totals) { x.Abstain = Weight{1, 300} }, code: CodeConsentImpossible},
-		"household with area":       {r: named(t, "seed75.of_all"), edit: func(x *Totals) { x.Counting = ByHousehold }, code: CodeConsentImpossible},
-		"overflow":                  {r: named(t, "cc278.special"), edit: func(x *Totals) { x.No, x.Abstain = Weight{1, math.MaxInt64}, Weight{1, math.MaxInt64} }, code: CodeConsentImpossible},
+		"households under art. 278": {
+			r:    named(t, "cc278.special"),
+			edit: func(x *Totals) { x.Counting = ByHousehold },
+			code: CodeConsentCounting,
+		},
+		"unknown silent mode": {r: unknown, edit: func(*Totals) {}, code: CodeConsentSilent},
+		"more yes than all": {
+			r:    named(t, "cc278.special"),
+			edit: func(x *Totals) { x.Yes.Heads = 13 },
+			code: CodeConsentImpossible,
+		},
+		"sum above all": {
+			r:    named(t, "cc278.special"),
+			edit: func(x *Totals) { x.Abstain = Weight{4, 100} },
+			code: CodeConsentImpossible,
+		},
+		"area above all": {
+			r:    named(t, "cc278.special"),
+			edit: func(x *Totals) { x.Signed = Weight{1, 301} },
+			code: CodeConsentImpossible,
+		},
+		"negative": {
+			r:    named(t, "cc278.special"),
+			edit: func(x *Totals) { x.No.Heads = -1 },
+			code: CodeConsentImpossible,
+		},
+		"area without a head": {
+			r:    named(t, "cc278.special"),
+			edit: func(x *Totals) { x.Abstain = Weight{0, 100} },
+			code: CodeConsentImpossible,
+		},
+		"head without area": {
+			r:    named(t, "cc278.special"),
+			edit: func(x *Totals) { x.Abstain = Weight{1, 0} },
+			code: CodeConsentImpossible,
+		},
+		"rest without area": {
+			r:    named(t, "cc278.special"),
+			edit: func(x *Totals) { x.Abstain = Weight{1, 300} },
+			code: CodeConsentImpossible,
+		},
+		"household with area": {
+			r:    named(t, "seed75.of_all"),
+			edit: func(x *Totals) { x.Counting = ByHousehold },
+			code: CodeConsentImpossible,
+		},
+		"overflow": {
+			r:    named(t, "cc278.special"),
+			edit: func(x *Totals) { x.No, x.Abstain = Weight{1, math.MaxInt64}, Weight{1, math.MaxInt64} },
+			code: CodeConsentImpossible,
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -296,7 +417,13 @@ func TestYesNeverHurts(t *testing.T) {
 			return Weight{heads, rapid.Int64Range(heads, heads*300).Draw(t, name+" area")}
 		}
 		one := group("one", 1)
-		totals := Totals{Counting: counting, Yes: group("yes", 60), No: group("no", 15), Abstain: group("abstain", 10), Signed: group("signed", 10)}
+		totals := Totals{
+			Counting: counting,
+			Yes:      group("yes", 60),
+			No:       group("no", 15),
+			Abstain:  group("abstain", 10),
+			Signed:   group("signed", 10),
+		}
 		totals.All = totals.castWeight().plus(totals.Signed).plus(group("rest", 15)).plus(one)
 		with := totals
 		with.Yes = totals.Yes.plus(one)
@@ -329,8 +456,11 @@ func TestAResultSaysWhatWouldHaveBeenEnough(t *testing.T) {
 		return out
 	}
 	estate := Weight{60, 600_000}
-	require.Equal(t, []string{"40 人", "4,000.00 平方米", "45 人", "4,425.00 平方米"}, needed(ballots(estate, Weight{59, 590_000}, Weight{44, 440_000})))
-	require.Equal(t, []string{"40 人", "4,000.00 平方米", "", ""}, needed(ballots(estate, Weight{}, Weight{})), "nobody took part")
+	require.Equal(t, []string{
+		"40 人", "4,000.00 平方米", "45 人", "4,425.00 平方米",
+	}, needed(ballots(estate, Weight{59, 590_000}, Weight{44, 440_000})))
+	require.Equal(t, []string{"40 人", "4,000.00 平方米", "", ""}, needed(ballots(estate, Weight{}, Weight{})),
+		"nobody took part")
 }
 
 func TestConsentDecidesNothingWithoutTheQuorumOrWithoutVoters(t *testing.T) {

@@ -253,11 +253,18 @@ func TestPredictAgainstEveryCompletion(t *testing.T) {
 					t.Parallel()
 					changed, err := r.WithSilent(mode)
 					require.NoError(t, err)
-					x := trial{rule: changed, referee: referees[id], counting: counting, signs: mode == SilentAbstains, predict: prospectOf}
+					x := trial{
+						rule:     changed,
+						referee:  referees[id],
+						counting: counting,
+						signs:    mode == SilentAbstains,
+						predict:  prospectOf,
+					}
 					// Once every order of areas is tried too.
 					ordered := id == "cc278.special" && mode == SilentAbsent
 					got := x.over(5, ordered)
-					t.Logf("%d states, %d unsound, %d not sharp, %d misjudged", got.states, got.unsound, got.blunt, got.misjudged)
+					t.Logf("%d states, %d unsound, %d not sharp, %d misjudged",
+						got.states, got.unsound, got.blunt, got.misjudged)
 					require.Equal(t, report{states: got.states}, got)
 					if ordered {
 						require.Equal(t, 12+144+1728+20_736+248_832, got.states)
@@ -280,42 +287,69 @@ func TestOracleCatchesWrongFormulas(t *testing.T) {
 		misjudged      bool
 	}{
 		"as it is": {rule: "cc278.special", edit: func(*trial) {}},
-		"certain to pass on those who voted": {rule: "cc278.special", edit: func(x *trial) {
-			x.predict = func(r ConsentRule, t Totals) Prospect {
-				if _, outcome := r.evaluateTests(t); outcome == Passed {
-					return WillPass
+		"certain to pass on those who voted": {
+			rule: "cc278.special",
+			edit: func(x *trial) {
+				x.predict = func(r ConsentRule, t Totals) Prospect {
+					if _, outcome := r.evaluateTests(t); outcome == Passed {
+						return WillPass
+					}
+					return prospectOf(r, t)
 				}
-				return prospectOf(r, t)
-			}
-		}, unsound: true},
-		"certain to fail when the majority of now is lost": {rule: "cc278.special", edit: func(x *trial) {
-			x.predict = func(r ConsentRule, t Totals) Prospect {
-				if t.castWeight().Heads > 0 && !AtLeast3of4.OK(t.Yes.Heads, t.castWeight().Heads) {
-					return WillFail
+			},
+			unsound: true,
+		},
+		"certain to fail when the majority of now is lost": {
+			rule: "cc278.special",
+			edit: func(x *trial) {
+				x.predict = func(r ConsentRule, t Totals) Prospect {
+					if t.castWeight().Heads > 0 && !AtLeast3of4.OK(t.Yes.Heads, t.castWeight().Heads) {
+						return WillFail
+					}
+					return prospectOf(r, t)
 				}
-				return prospectOf(r, t)
-			}
-		}, unsound: true},
-		"heads only": {rule: "lift.jinan2019", edit: func(x *trial) {
-			x.predict = func(r ConsentRule, t Totals) Prospect {
-				r.Tests = r.Tests[:1]
-				return r.prospect(t)
-			}
-		}, unsound: true, blunt: true},
-		"never certain": {rule: "lift.jinan2019", edit: func(x *trial) {
-			x.predict = func(ConsentRule, Totals) Prospect { return Open }
-		}, blunt: true},
-		"certain only when all have voted": {rule: "cc278.ordinary", edit: func(x *trial) {
-			x.predict = func(r ConsentRule, t Totals) Prospect {
-				if p := prospectOf(r, t); p != WillPass || t.castWeight() == t.All {
-					return p
+			},
+			unsound: true,
+		},
+		"heads only": {
+			rule: "lift.jinan2019",
+			edit: func(x *trial) {
+				x.predict = func(r ConsentRule, t Totals) Prospect {
+					r.Tests = r.Tests[:1]
+					return r.prospect(t)
 				}
-				return Open
-			}
-		}, blunt: true},
-		"at least instead of more than half": {rule: "cc278.ordinary", edit: func(x *trial) {
-			x.rule.Tests = art278Tests(Ratio{Num: 1, Den: 2})
-		}, unsound: true, blunt: true, misjudged: true},
+			},
+			unsound: true,
+			blunt:   true,
+		},
+		"never certain": {
+			rule: "lift.jinan2019",
+			edit: func(x *trial) {
+				x.predict = func(ConsentRule, Totals) Prospect { return Open }
+			},
+			blunt: true,
+		},
+		"certain only when all have voted": {
+			rule: "cc278.ordinary",
+			edit: func(x *trial) {
+				x.predict = func(r ConsentRule, t Totals) Prospect {
+					if p := prospectOf(r, t); p != WillPass || t.castWeight() == t.All {
+						return p
+					}
+					return Open
+				}
+			},
+			blunt: true,
+		},
+		"at least instead of more than half": {
+			rule: "cc278.ordinary",
+			edit: func(x *trial) {
+				x.rule.Tests = art278Tests(Ratio{Num: 1, Den: 2})
+			},
+			unsound:   true,
+			blunt:     true,
+			misjudged: true,
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -337,21 +371,32 @@ func TestPredictIsSoundForOtherRules(t *testing.T) {
 		tests   []ConsentTest
 		referee func(tally) bool
 	}{
-		"a third of participants": {art278Tests(AtLeast1of3), func(c tally) bool {
-			return 3*c.np >= 2*c.n && 3*c.ap >= 2*c.a && 3*c.ny >= c.np && 3*c.ay >= c.ap
-		}},
+		"a third of participants": {
+			art278Tests(AtLeast1of3),
+			func(c tally) bool {
+				return 3*c.np >= 2*c.n && 3*c.ap >= 2*c.a && 3*c.ny >= c.np && 3*c.ay >= c.ap
+			},
+		},
 		"a third of all, with a quorum": {
 			[]ConsentTest{quorumTest(Heads, MoreThanHalf), consentTest(Heads, Everybody, AtLeast1of3)},
-			func(c tally) bool { return 2*c.np > c.n && 3*c.ny >= c.n }},
+			func(c tally) bool { return 2*c.np > c.n && 3*c.ny >= c.n },
+		},
 		"nobody against": {
 			[]ConsentTest{quorumTest(Area, AtLeast1of3), consentTest(Heads, Participants, Ratio{Num: 1, Den: 1})},
-			func(c tally) bool { return 3*c.ap >= c.a && c.np > 0 && c.ny == c.np }},
+			func(c tally) bool { return 3*c.ap >= c.a && c.np > 0 && c.ny == c.np },
+		},
 	} {
 		for _, mode := range []Silent{SilentAbsent, SilentAbstains, SilentFollows} {
 			t.Run(name+"/"+string(mode), func(t *testing.T) {
 				t.Parallel()
 				r := ConsentRule{Counting: []Counting{ByOwner}, Tests: tc.tests, Silent: mode}
-				x := trial{rule: r, referee: tc.referee, counting: ByOwner, signs: mode == SilentAbstains, predict: prospectOf}
+				x := trial{
+					rule:     r,
+					referee:  tc.referee,
+					counting: ByOwner,
+					signs:    mode == SilentAbstains,
+					predict:  prospectOf,
+				}
 				got := x.over(4, false)
 				require.Zero(t, got.unsound+got.misjudged, "%+v", got)
 			})

@@ -1,7 +1,7 @@
 package rules
 
-// Plain returns one Chinese sentence for each test of r, with the absolute numbers that it requires of a roll whose total weight is
-// all: 同意至少 45 户（全体 59 户）。 It returns nil for an empty roll.
+// Plain returns one Chinese sentence for each test of r, with the absolute numbers that it requires of a roll whose
+// total weight is all: 同意至少 45 户（全体 59 户）。 It returns nil for an empty roll.
 func (r ConsentRule) Plain(c Counting, all Weight) []string {
 	if all.Heads <= 0 {
 		return nil

@@ -27,7 +27,18 @@ func TestExtendable(t *testing.T) {
 		{rule: special, totals: at(0, 12), extendable: false},
 		{rule: with(t, special, SilentFollows), totals: at(7, 5), extendable: true}, // told of nobody's majority
 		{rule: with(t, named(t, "lift.two_thirds_heads"), SilentFollows), totals: at(0, 0), extendable: false},
-		{rule: ConsentRule{ID: "x", Counting: []Counting{ByOwner}, Silent: SilentAbsent, Tests: []ConsentTest{{Key: "k", Measure: Heads, Part: Agreeing, Whole: Everybody, Ratio: AtLeast3of4}}}, totals: at(0, 0), extendable: false},
+		{
+			rule: ConsentRule{
+				ID:       "x",
+				Counting: []Counting{ByOwner},
+				Silent:   SilentAbsent,
+				Tests: []ConsentTest{
+					{Key: "k", Measure: Heads, Part: Agreeing, Whole: Everybody, Ratio: AtLeast3of4},
+				},
+			},
+			totals:     at(0, 0),
+			extendable: false,
+		},
 	} {
 		got, err := c.rule.Extendable(c.totals)
 		require.NoError(t, err)
@@ -52,7 +63,12 @@ func TestQuorumStays(t *testing.T) {
 		require.NoError(rt, err)
 		yes, no := rapid.Int64Range(0, 12).Draw(rt, "yes"), int64(0)
 		no = rapid.Int64Range(0, 12-yes).Draw(rt, "no")
-		totals := Totals{Counting: ByOwner, All: Weight{12, 96_000}, Yes: Weight{yes, yes * 8_000}, No: Weight{no, no * 8_000}}
+		totals := Totals{
+			Counting: ByOwner,
+			All:      Weight{12, 96_000},
+			Yes:      Weight{yes, yes * 8_000},
+			No:       Weight{no, no * 8_000},
+		}
 		before, err := r.Quorate(totals)
 		require.NoError(rt, err)
 		taken := rapid.Int64Range(0, yes).Draw(rt, "change their minds")

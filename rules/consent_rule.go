@@ -58,7 +58,8 @@ func (t ConsentTest) describe(c Counting) string {
 	if t.Ratio.Strict {
 		ratio = "超过"
 	}
-	return fmt.Sprintf("%s须%s%s的%d/%d。", t.groupName(t.Part, c), ratio, t.groupName(t.Whole, c), t.Ratio.Num, t.Ratio.Den)
+	return fmt.Sprintf("%s须%s%s的%d/%d。",
+		t.groupName(t.Part, c), ratio, t.groupName(t.Whole, c), t.Ratio.Num, t.Ratio.Den)
 }
 
 // groupName names a numerator or denominator of the test in Chinese: 参与表决的业主人数.
@@ -140,8 +141,8 @@ func (r ConsentRule) WithoutQuorum() (ConsentRule, error) {
 	return r, nil
 }
 
-// Notice returns the text for a poll's notice: the rule, the unit of counting, every test and further condition, and how
-// non-voters count. It refuses a unit c that r does not allow.
+// Notice returns the text for a poll's notice: the rule, the unit of counting, every test and further condition, and
+// how non-voters count. It refuses a unit c that r does not allow.
 func (r ConsentRule) Notice(c Counting) (string, error) {
 	if !r.Admits(c) {
 		return "", newError(CodeConsentCounting, "规则“%s”不能按“%.60s”计票", r.Title, c)

@@ -22,12 +22,37 @@ func TestNamedRules(t *testing.T) {
 		counting []Counting
 		notice   string // the tests as the notice words them
 	}{
-		{id: "cc278.special", tag: TextRead, counting: owner, notice: "参与表决的业主人数须不少于全体业主人数的2/3。参与表决的专有部分面积须不少于全体专有部分面积的2/3。同意的业主人数须不少于参与表决的业主人数的3/4。同意的专有部分面积须不少于参与表决的专有部分面积的3/4。"},
-		{id: "cc278.ordinary", tag: TextRead, counting: owner, notice: "参与表决的业主人数须不少于全体业主人数的2/3。参与表决的专有部分面积须不少于全体专有部分面积的2/3。同意的业主人数须超过参与表决的业主人数的1/2。同意的专有部分面积须超过参与表决的专有部分面积的1/2。"},
+		{
+			id:       "cc278.special",
+			tag:      TextRead,
+			counting: owner,
+			notice:   "参与表决的业主人数须不少于全体业主人数的2/3。参与表决的专有部分面积须不少于全体专有部分面积的2/3。同意的业主人数须不少于参与表决的业主人数的3/4。同意的专有部分面积须不少于参与表决的专有部分面积的3/4。",
+		},
+		{
+			id:       "cc278.ordinary",
+			tag:      TextRead,
+			counting: owner,
+			notice:   "参与表决的业主人数须不少于全体业主人数的2/3。参与表决的专有部分面积须不少于全体专有部分面积的2/3。同意的业主人数须超过参与表决的业主人数的1/2。同意的专有部分面积须超过参与表决的专有部分面积的1/2。",
+		},
 		{id: "seed75.of_all", tag: Default, counting: every, notice: "同意的居民人数须不少于全体居民人数的3/4。"},
-		{id: "seed75.of_participating", tag: Default, counting: every, notice: "参与表决的居民人数须超过全体居民人数的1/2。同意的居民人数须不少于参与表决的居民人数的3/4。"},
-		{id: "lift.cc278", tag: TextRead, counting: owner, notice: "参与表决的业主人数须不少于全体业主人数的2/3。参与表决的专有部分面积须不少于全体专有部分面积的2/3。同意的业主人数须不少于参与表决的业主人数的3/4。同意的专有部分面积须不少于参与表决的专有部分面积的3/4。"},
-		{id: "lift.jinan2019", tag: TextRead, counting: owner, notice: "同意的业主人数须不少于全体业主人数的2/3。同意的专有部分面积须不少于全体专有部分面积的2/3。另须：专有部分被占用的业主同意。另须：方案公示15日。另须：公示期满，同幢或者受影响的其他业主没有未解决的书面异议。"},
+		{
+			id:       "seed75.of_participating",
+			tag:      Default,
+			counting: every,
+			notice:   "参与表决的居民人数须超过全体居民人数的1/2。同意的居民人数须不少于参与表决的居民人数的3/4。",
+		},
+		{
+			id:       "lift.cc278",
+			tag:      TextRead,
+			counting: owner,
+			notice:   "参与表决的业主人数须不少于全体业主人数的2/3。参与表决的专有部分面积须不少于全体专有部分面积的2/3。同意的业主人数须不少于参与表决的业主人数的3/4。同意的专有部分面积须不少于参与表决的专有部分面积的3/4。",
+		},
+		{
+			id:       "lift.jinan2019",
+			tag:      TextRead,
+			counting: owner,
+			notice:   "同意的业主人数须不少于全体业主人数的2/3。同意的专有部分面积须不少于全体专有部分面积的2/3。另须：专有部分被占用的业主同意。另须：方案公示15日。另须：公示期满，同幢或者受影响的其他业主没有未解决的书面异议。",
+		},
 		{id: "lift.two_thirds_heads", tag: TextRead, counting: owner, notice: "同意的业主人数须不少于全体业主人数的2/3。"},
 	}
 	require.Len(t, ConsentRules(), len(want))

@@ -16,7 +16,8 @@ func (t Totals) castWeight() Weight { return t.Yes.plus(t.No).plus(t.Abstain) }
 
 func (t Totals) uncastWeight() Weight { return t.All.minus(t.castWeight()) }
 
-// check refuses totals whose parts exceed the whole roll, or in which a part or the remainder is an impossible weight (see isPossible).
+// check refuses totals whose parts exceed the whole roll, or in which a part or the remainder is an impossible weight
+// (see isPossible).
 func (t Totals) check() error {
 	rest := t.All
 	for _, part := range []Weight{t.Yes, t.No, t.Abstain, t.Signed} {
@@ -31,8 +32,8 @@ func (t Totals) check() error {
 	return nil
 }
 
-// isPossible reports whether some voters of a roll could together have weight w. No number may be negative; when counting by
-// owner, each head needs at least 0.01 m² and area needs a head; otherwise the area must be 0.
+// isPossible reports whether some voters of a roll could together have weight w. No number may be negative; when
+// counting by owner, each head needs at least 0.01 m² and area needs a head; otherwise the area must be 0.
 func (w Weight) isPossible(c Counting) bool {
 	if w.Heads < 0 || w.Area < 0 {
 		return false
@@ -57,8 +58,9 @@ func (t Totals) groups(s Silent) map[Group]Weight {
 	return map[Group]Weight{Everybody: t.All, Participants: participants, Agreeing: yes}
 }
 
-// leads reports whether option exceeds each of others in heads and, when counting by owner, also in area. Under SilentFollows
-// non-voters join such an option. No rule says what holds when heads and area disagree, so then no option leads.
+// leads reports whether option exceeds each of others in heads and, when counting by owner, also in area.
+// Under SilentFollows non-voters join such an option. No rule says what holds when heads and area disagree,
+// so then no option leads.
 func (t Totals) leads(option Weight, others ...Weight) bool {
 	for _, o := range others {
 		if option.Heads <= o.Heads || (t.Counting == ByOwner && option.Area <= o.Area) {

@@ -13,8 +13,14 @@ func TestWhichWeightsVotersCanHave(t *testing.T) {
 		weight     Weight
 		isPossible bool
 	}{
-		{counting: ByOwner, weight: Weight{0, 0}, isPossible: true}, {counting: ByOwner, weight: Weight{2, 2}, isPossible: true}, {counting: ByOwner, weight: Weight{2, 1}, isPossible: false}, {counting: ByOwner, weight: Weight{0, 1}, isPossible: false},
-		{counting: ByOwner, weight: Weight{-1, 0}, isPossible: false}, {counting: ByHousehold, weight: Weight{2, 0}, isPossible: true}, {counting: ByHousehold, weight: Weight{2, 1}, isPossible: false}, {counting: ByHousehold, weight: Weight{-1, 0}, isPossible: false},
+		{counting: ByOwner, weight: Weight{0, 0}, isPossible: true},
+		{counting: ByOwner, weight: Weight{2, 2}, isPossible: true},
+		{counting: ByOwner, weight: Weight{2, 1}, isPossible: false},
+		{counting: ByOwner, weight: Weight{0, 1}, isPossible: false},
+		{counting: ByOwner, weight: Weight{-1, 0}, isPossible: false},
+		{counting: ByHousehold, weight: Weight{2, 0}, isPossible: true},
+		{counting: ByHousehold, weight: Weight{2, 1}, isPossible: false},
+		{counting: ByHousehold, weight: Weight{-1, 0}, isPossible: false},
 	} {
 		require.Equal(t, c.isPossible, c.weight.isPossible(c.counting), "%+v", c)
 	}

@@ -8,7 +8,8 @@ import (
 // The laws that elections are counted by, as refusals and tests name them.
 const (
 	lawCommittee = "城市居民委员会组织法（2025年修订）"
-	// countingRules is cited for the checks of a count that national law does not spell out. They are the same in every province.
+	// countingRules is cited for the checks of a count that national law does not spell out. They are the same
+	// in every province.
 	countingRules = "计票规则"
 )
 
@@ -24,14 +25,18 @@ const (
 
 // Label returns who votes, in Chinese; it is empty for an unknown mode.
 func (m ElectionMode) Label() string {
-	return map[ElectionMode]string{AllVoters: "全体有选举权的居民", HouseholdReps: "每户派代表", ResidentReps: "居民代表"}[m]
+	return map[ElectionMode]string{
+		AllVoters:     "全体有选举权的居民",
+		HouseholdReps: "每户派代表",
+		ResidentReps:  "居民代表",
+	}[m]
 }
 
 // Office is a position that a person is elected to (职务).
 type Office string
 
-// The offices, from the highest down. WomanMember is a seat among the members that only a woman can have: a second ballot is held for
-// it when no woman was elected, and some places put it on the first ballot.
+// The offices, from the highest down. WomanMember is a seat among the members that only a woman can have: a second
+// ballot is held for it when no woman was elected, and some places put it on the first ballot.
 const (
 	Chair       Office = "chair"
 	ViceChair   Office = "vice_chair"
@@ -50,7 +55,8 @@ func (o Office) Label() string {
 	}[o]
 }
 
-// Contest is the election to one office: its seats (应选名额), and the candidates on the ballot. Voters may name others (另选他人).
+// Contest is the election to one office: its seats (应选名额), and the candidates on the ballot. Voters may name
+// others (另选他人).
 type Contest struct {
 	Office     Office   `json:"office"`
 	Seats      int64    `json:"seats"`
@@ -65,12 +71,13 @@ type Seated struct {
 	Sitting bool `json:"sitting,omitempty"`
 }
 
-// Election is one ballot of the election of a residents' committee, with all that decides its result beside the votes. A by-election
-// (补选) has the contests of the vacant seats, and the other members as Seated. People are told apart by name: two of the same name need
-// an addition, as on the ballot.
+// Election is one ballot of the election of a residents' committee, with all that decides its result beside the votes.
+// A by-election (补选) has the contests of the vacant seats, and the other members as Seated. People are told apart by
+// name: two of the same name need an addition, as on the ballot.
 type Election struct {
-	Mode     ElectionMode `json:"mode"`
-	Voters   int64        `json:"voters"` // on the roll of the mode, as corrected: voters, household representatives or residents' representatives
+	Mode ElectionMode `json:"mode"`
+	// on the roll of the mode, as corrected: voters, household representatives or residents' representatives
+	Voters   int64        `json:"voters"`
 	Rule     ElectionRule `json:"rule"`
 	Contests []Contest    `json:"contests"`
 	// Women are the women among all whom a ballot names: one belongs on the committee (art. 8).
@@ -78,15 +85,18 @@ type Election struct {
 	// Relatives are pairs of close relatives: only one of a pair can sit (art. 8).
 	Relatives [][2]string `json:"relatives,omitempty"`
 	Seated    []Seated    `json:"seated,omitempty"`
-	// Barred are people whose election is void: a write-in who did not pass the review (资格复核), or an election by illegal means (art. 22).
+	// Barred are people whose election is void: a write-in who did not pass the review (资格复核), or an election by
+	// illegal means (art. 22).
 	Barred []string `json:"barred,omitempty"`
-	// BarredBefore are those of Barred who were known to be so before this ballot. Votes for them keep nobody else from a seat.
+	// BarredBefore are those of Barred who were known to be so before this ballot. Votes for them keep nobody
+	// else from a seat.
 	BarredBefore []string `json:"-"`
 	// Announced are those whom an earlier count of this ballot has elected. Nobody displaces them when others leave.
 	Announced []Seated `json:"-"`
 	// Withdrawn are candidates who have withdrawn or died: see Refill.
 	Withdrawn []string `json:"withdrawn,omitempty"`
-	// Retired are people who have died, or have withdrawn once the poll had begun. Their votes are counted, and they take no seat.
+	// Retired are people who have died, or have withdrawn once the poll had begun. Their votes are counted, and
+	// they take no seat.
 	Retired []string `json:"retired,omitempty"`
 	// Runners are those from whom the candidates of a second ballot are taken: see Refill.
 	Runners []Runners `json:"runners,omitempty"`
@@ -103,13 +113,16 @@ func (e Election) findContest(o Office) (Contest, bool) {
 }
 
 func (e Election) areRelatives(a, b string) bool {
-	return slices.ContainsFunc(e.Relatives, func(p [2]string) bool { return p == [2]string{a, b} || p == [2]string{b, a} })
+	return slices.ContainsFunc(e.Relatives, func(p [2]string) bool {
+		return p == [2]string{a, b} || p == [2]string{b, a}
+	})
 }
 
 func (e Election) isWoman(v Votes) bool        { return slices.Contains(e.Women, v.Name) }
 func (e Election) isSeatedWoman(s Seated) bool { return slices.Contains(e.Women, s.Name) }
 
-// validate refuses an unknown mode or office, a repeated office, no contests, and voters or seats out of range. Faults checks the law.
+// validate refuses an unknown mode or office, a repeated office, no contests, and voters or seats out of range.
+// Faults checks the law.
 func (e Election) validate() error {
 	if e.Mode.Label() == "" {
 		return newError(CodeElection, "选举方式 %.60q 无效", e.Mode)
@@ -131,7 +144,8 @@ func (e Election) validate() error {
 	return nil
 }
 
-// Faults returns the violations of the law in an election's offices and candidates. Call it before the ballots are printed.
+// Faults returns the violations of the law in an election's offices and candidates. Call it before the
+// ballots are printed.
 func (e Election) Faults() []Fault {
 	if err := e.validate(); err != nil {
 		return []Fault{toFault(err)}
@@ -143,7 +157,8 @@ func (e Election) Faults() []Fault {
 		more, label := int64(len(c.Candidates))-c.Seats, c.Office.Label()
 		most := e.Rule.maxExtraCandidates(c.Office)
 		if more < 1 {
-			f.add(CodeElection, c.Office, "", "%s应选 %d 人，候选人只有 %d 人：候选人须多于应选名额（%s第十八条）", label, c.Seats, len(c.Candidates), lawCommittee)
+			f.add(CodeElection, c.Office, "", "%s应选 %d 人，候选人只有 %d 人：候选人须多于应选名额（%s第十八条）",
+				label, c.Seats, len(c.Candidates), lawCommittee)
 		} else if more > most && !e.Second {
 			f.add(CodeElection, c.Office, "", "%s候选人比应选名额多 %d 人，最多可以多 %d 人：先预选", label, more, most)
 		}
@@ -157,7 +172,8 @@ func (e Election) Faults() []Fault {
 		}
 	}
 	if total < e.Rule.Least || total > e.Rule.Most {
-		f.add(CodeElection, "", "", "居民委员会共 %d 人：应为 %d 至 %d 人（%s第八条）", total, e.Rule.Least, e.Rule.Most, lawCommittee)
+		f.add(CodeElection, "", "", "居民委员会共 %d 人：应为 %d 至 %d 人（%s第八条）",
+			total, e.Rule.Least, e.Rule.Most, lawCommittee)
 	}
 	return f
 }

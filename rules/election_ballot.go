@@ -5,7 +5,8 @@ import "slices"
 // Ballot is one ballot paper: the names marked for each office.
 type Ballot map[Office][]string
 
-// Tally counts ballot papers into a count sheet. The names on a void ballot get no votes. The caller adds Issued and SignedIn.
+// Tally counts ballot papers into a count sheet. The names on a void ballot get no votes. The caller adds
+// Issued and SignedIn.
 func (e Election) Tally(ballots []Ballot) CountSheet {
 	s := CountSheet{Returned: int64(len(ballots)), Offices: make([]OfficeCount, len(e.Contests))}
 	for i, c := range e.Contests {
@@ -23,8 +24,8 @@ func (e Election) Tally(ballots []Ballot) CountSheet {
 	return s
 }
 
-// addMarks adds one ballot paper to the office's count: as void if void is set or it marks too many names, as blank if it marks
-// none, and otherwise as one vote for each name.
+// addMarks adds one ballot paper to the office's count: as void if void is set or it marks too many names, as blank if
+// it marks none, and otherwise as one vote for each name.
 func (o *OfficeCount) addMarks(names []string, seats int64, void bool) {
 	switch {
 	case void || int64(len(names)) > seats:
@@ -39,8 +40,8 @@ func (o *OfficeCount) addMarks(names []string, seats int64, void bool) {
 	}
 }
 
-// isWhollyVoid reports whether the local rule voids the whole ballot paper, because it marks too many names for one office or the
-// same name for two.
+// isWhollyVoid reports whether the local rule voids the whole ballot paper, because it marks too many names for one
+// office or the same name for two.
 func (e Election) isWhollyVoid(b Ballot) bool {
 	for i, c := range e.Contests {
 		if e.Rule.OvermarkVoidsAll && int64(len(uniqueNames(b[c.Office]))) > c.Seats {

@@ -22,10 +22,12 @@ const (
 	NextSecond    ElectionNext = "second"    // a second ballot (另行选举) for the open seats
 	NextMayRest   ElectionNext = "may_rest"  // the open seats may stay vacant: the committee has its minimum size
 	NextCompleted ElectionNext = "completed" // every seat is filled
-	NextSuperior  ElectionNext = "superior"  // the superior Party committee decides whether those in Confirm are elected
+	// the superior Party committee decides whether those in Confirm are elected
+	NextSuperior ElectionNext = "superior"
 )
 
-// Revote is a vote among people with equal votes (重新投票): of them, those with more votes go first. It asks for no majority.
+// Revote is a vote among people with equal votes (重新投票): of them, those with more votes go first. It
+// asks for no majority.
 type Revote struct {
 	Office Office   `json:"office"`
 	Seats  int64    `json:"seats"`
@@ -41,12 +43,14 @@ type ElectionResult struct {
 	Revote *Revote `json:"revote,omitempty"`
 	// Seated is the committee after this ballot, from the highest office down; nobody while a re-vote is due.
 	Seated []Seated `json:"seated,omitempty"`
-	// Left lists the members in Election.Seated who lose their seat because they, or a close relative, were elected to a higher office.
+	// Left lists the members in Election.Seated who lose their seat because they, or a close relative, were elected
+	// to a higher office.
 	Left []Seated     `json:"left,omitempty"`
 	Next ElectionNext `json:"next"`
 }
 
-// Turnout returns the test of how many of the voters took part. There is none if the ballot is void, or needs no quorum.
+// Turnout returns the test of how many of the voters took part. There is none if the ballot is
+// void, or needs no quorum.
 func (r ElectionResult) Turnout() (ElectionTest, bool) {
 	for _, t := range r.Tests {
 		if t.Rule == thresholdVoters.rule || t.Rule == thresholdReps.rule {
@@ -81,18 +85,20 @@ type OfficeResult struct {
 	Settled bool `json:"settled"`
 }
 
-// Count computes the result of a ballot from its count sheet. revotes are the sheets of the tie-breaks held so far, in order. While the
-// result has a Revote, the caller holds it and counts again with its sheet added. Count refuses an impossible sheet, with the code of
-// Check, and a re-vote that is not due (CodeRevote). A recall (see Recall.Ballot) is counted by its own rules, and revotes is ignored.
+// Count computes the result of a ballot from its count sheet. revotes are the sheets of the tie-breaks held so far, in
+// order. While the result has a Revote, the caller holds it and counts again with its sheet added. Count refuses an
+// impossible sheet, with the code of Check, and a re-vote that is not due (CodeRevote). A recall (see Recall.Ballot) is
+// counted by its own rules, and revotes is ignored.
 //
 // Offices are settled from the highest down, because a lower one depends on who has a higher one:
 //
-//   - A person is elected with the votes of more than half of those who take part (art. 19), void and blank ballots included; on a second ballot a third of
-//     the ballots cast is enough. With more such people than seats, those with more votes go first.
-//   - A woman belongs on the committee (art. 8). With none in a higher office, the woman with the most votes comes first among the
-//     members; with none elected, one seat is kept for a second ballot among women (四川 art. 32).
-//   - Of close relatives one can sit: who has the higher office, then who has more votes (art. 8, 四川 art. 33). The seat of the other goes
-//     to the second ballot and not to the next in order.
+//   - A person is elected with the votes of more than half of those who take part (art. 19), void and blank ballots
+//     included; on a second ballot a third of the ballots cast is enough. With more such people than seats, those with
+//     more votes go first.
+//   - A woman belongs on the committee (art. 8). With none in a higher office, the woman with the most votes comes
+//     first among the members; with none elected, one seat is kept for a second ballot among women (四川 art. 32).
+//   - Of close relatives one can sit: who has the higher office, then who has more votes (art. 8, 四川 art. 33). The
+//     seat of the other goes to the second ballot and not to the next in order.
 func (e Election) Count(s CountSheet, revotes ...CountSheet) (ElectionResult, error) {
 	if r, ok := e.asRecall(); ok {
 		return r.countAsElection(s)
@@ -140,8 +146,8 @@ func (e Election) countByThreshold(elects threshold, s CountSheet, revotes []Cou
 	return r, nil
 }
 
-// Quorate reports whether the number of returned ballots meets the quorum of a first ballot or a pre-selection (预选). It also returns
-// the smallest number that does.
+// Quorate reports whether the number of returned ballots meets the quorum of a first ballot or a pre-selection (预选).
+// It also returns the smallest number that does.
 func (e Election) Quorate(returned int64) (enough bool, least int64) {
 	ratio := e.Mode.quorum().ratio
 	return ratio.OK(returned, e.Voters), ratio.Least(e.Voters)
@@ -167,8 +173,8 @@ func (e Election) checkTurnout(s CountSheet) (ElectionState, []ElectionTest) {
 	return ElectionValid, tests
 }
 
-// nextStep returns what follows the valid ballot r: a re-vote, nothing if all seats are filled, or else a second ballot. After a
-// second ballot, seats may stay vacant (NextMayRest) if the committee has its minimum size and a woman.
+// nextStep returns what follows the valid ballot r: a re-vote, nothing if all seats are filled, or else a second
+// ballot. After a second ballot, seats may stay vacant (NextMayRest) if the committee has its minimum size and a woman.
 func (e Election) nextStep(r ElectionResult) ElectionNext {
 	open := int64(0)
 	for _, o := range r.Offices {

@@ -74,7 +74,8 @@ func TestTurnout(t *testing.T) {
 		require.Equal(t, tc.state, r.State, "%s %d of %d", tc.mode, tc.returned, tc.voters)
 		last := r.Tests[len(r.Tests)-1]
 		require.Equal(t, tc.state == ElectionValid, last.Pass)
-		require.Equal(t, []int64{tc.returned, tc.voters}, []int64{last.Part, last.Whole}, "both sides of the fraction are kept")
+		require.Equal(t, []int64{tc.returned, tc.voters}, []int64{last.Part, last.Whole},
+			"both sides of the fraction are kept")
 		if tc.state != ElectionValid {
 			require.Empty(t, r.Offices, "nobody is elected")
 			require.Equal(t, NextAnew, r.Next)
@@ -82,10 +83,16 @@ func TestTurnout(t *testing.T) {
 	}
 }
 
-// TestTurnoutBasis: the same sheet by the three numbers that can stand for who takes part. They are the base of the majority too.
+// TestTurnoutBasis: the same sheet by the three numbers that can stand for who takes part. They are the base of
+// the majority too.
 func TestTurnoutBasis(t *testing.T) {
 	t.Parallel()
-	s := CountSheet{SignedIn: 1250, Issued: 1210, Returned: 1190, Offices: []OfficeCount{office(Member, "甲", 600, "乙", 610, "丙", 626)}}
+	s := CountSheet{
+		SignedIn: 1250,
+		Issued:   1210,
+		Returned: 1190,
+		Offices:  []OfficeCount{office(Member, "甲", 600, "乙", 610, "丙", 626)},
+	}
 	for basis, want := range map[TurnoutBasis]struct {
 		state   ElectionState
 		elected []string
@@ -104,12 +111,19 @@ func TestTurnoutBasis(t *testing.T) {
 	}
 }
 
-// TestCountSheets holds worked count sheets: the least number of votes that elects a member, who is elected, and what follows.
+// TestCountSheets holds worked count sheets: the least number of votes that elects a member, who is elected,
+// and what follows.
 func TestCountSheets(t *testing.T) {
 	t.Parallel()
 	three := map[Office]int64{Chair: 1, ViceChair: 1, Member: 3}
 	full := func(member ...any) CountSheet { // of 1,500 ballots; the chair is 甲
-		return sheet(1510, 1500, office(Chair, "甲", 1000, "乙", 400), office(ViceChair, "丙", 1000, "丁", 400), office(Member, member...))
+		return sheet(
+			1510,
+			1500,
+			office(Chair, "甲", 1000, "乙", 400),
+			office(ViceChair, "丙", 1000, "丁", 400),
+			office(Member, member...),
+		)
 	}
 	for name, tc := range map[string]struct {
 		mode      ElectionMode // all voters
@@ -128,52 +142,124 @@ func TestCountSheets(t *testing.T) {
 		stand     []string // in the second ballot for members
 	}{
 		"three with more than half": {
-			seats: three, sheet: full("A", 1100, "B", 900, "C", 751, "D", 750), women: []string{"甲"},
-			need: 751, members: []string{"A", "B", "C"}, next: NextCompleted,
+			seats:   three,
+			sheet:   full("A", 1100, "B", 900, "C", 751, "D", 750),
+			women:   []string{"甲"},
+			need:    751,
+			members: []string{"A", "B", "C"},
+			next:    NextCompleted,
 		},
 		"exactly half is not elected": {
-			seats: three, sheet: full("A", 1100, "B", 900, "C", 750, "D", 740), women: []string{"甲"},
-			need: 751, members: []string{"A", "B"}, open: 1, next: NextSecond, stand: []string{"C", "D"},
+			seats:   three,
+			sheet:   full("A", 1100, "B", 900, "C", 750, "D", 740),
+			women:   []string{"甲"},
+			need:    751,
+			members: []string{"A", "B"},
+			open:    1,
+			next:    NextSecond,
+			stand:   []string{"C", "D"},
 		},
 		"a tie for the last seat": {
-			seats: three, sheet: full("A", 1000, "B", 900, "C", 880, "D", 880), women: []string{"甲"},
-			need: 751, members: []string{"A", "B"}, open: 1, revote: []string{"C", "D"}, next: NextRevote,
+			seats:   three,
+			sheet:   full("A", 1000, "B", 900, "C", 880, "D", 880),
+			women:   []string{"甲"},
+			need:    751,
+			members: []string{"A", "B"},
+			open:    1,
+			revote:  []string{"C", "D"},
+			next:    NextRevote,
 		},
 		"a harmless tie": {
-			seats: three, sheet: full("A", 1000, "B", 880, "C", 880, "D", 700), women: []string{"甲"},
-			need: 751, members: []string{"A", "B", "C"}, next: NextCompleted,
+			seats:   three,
+			sheet:   full("A", 1000, "B", 880, "C", 880, "D", 700),
+			women:   []string{"甲"},
+			need:    751,
+			members: []string{"A", "B", "C"},
+			next:    NextCompleted,
 		},
 		"the only woman with a majority comes first": {
-			seats: three, sheet: full("A", 1000, "B", 900, "C", 880, "D", 860, "E", 760), women: []string{"E"},
-			need: 751, members: []string{"E", "A", "B"}, next: NextCompleted,
+			seats:   three,
+			sheet:   full("A", 1000, "B", 900, "C", 880, "D", 860, "E", 760),
+			women:   []string{"E"},
+			need:    751,
+			members: []string{"E", "A", "B"},
+			next:    NextCompleted,
 		},
 		"the best woman has exactly half": {
-			seats: three, sheet: full("A", 1000, "B", 900, "C", 880, "E", 750), women: []string{"E"},
-			need: 751, members: []string{"A", "B"}, open: 1, forWomen: 1, next: NextSecond,
+			seats:    three,
+			sheet:    full("A", 1000, "B", 900, "C", 880, "E", 750),
+			women:    []string{"E"},
+			need:     751,
+			members:  []string{"A", "B"},
+			open:     1,
+			forWomen: 1,
+			next:     NextSecond,
 		},
 		"an odd base": {
-			seats: map[Office]int64{Member: 2}, sheet: sheet(1510, 1499, office(Member, "A", 750, "B", 749)), women: []string{"A"},
-			need: 750, members: []string{"A"}, open: 1, next: NextSecond, stand: []string{"B"},
+			seats:   map[Office]int64{Member: 2},
+			sheet:   sheet(1510, 1499, office(Member, "A", 750, "B", 749)),
+			women:   []string{"A"},
+			need:    750,
+			members: []string{"A"},
+			open:    1,
+			next:    NextSecond,
+			stand:   []string{"B"},
 		},
 		"one member exactly below half": {
-			voters: 2401, seats: three, women: []string{"C"},
-			sheet: sheet(1230, 1201, office(Chair, "A", 700, "B", 480), office(ViceChair, "C", 601, "D", 590), office(Member, "E", 900, "F", 601, "G", 600, "H", 580)),
-			need:  601, members: []string{"E", "F"}, open: 1, next: NextSecond, stand: []string{"G", "H"},
+			voters: 2401,
+			seats:  three,
+			women:  []string{"C"},
+			sheet: sheet(
+				1230,
+				1201,
+				office(Chair, "A", 700, "B", 480),
+				office(ViceChair, "C", 601, "D", 590),
+				office(Member, "E", 900, "F", 601, "G", 600, "H", 580),
+			),
+			need:    601,
+			members: []string{"E", "F"},
+			open:    1,
+			next:    NextSecond,
+			stand:   []string{"G", "H"},
 		},
 		"void ballots stay in the base": {
-			mode: HouseholdReps, voters: 1280, seats: map[Office]int64{Member: 3}, women: []string{"A"},
-			sheet: sheet(700, 641, OfficeCount{Office: Member, Void: 25, Votes: votes("A", 400, "B", 350, "C", 320, "D", 300)}),
-			need:  321, members: []string{"A", "B"}, open: 1, next: NextSecond, stand: []string{"C", "D"},
+			mode:   HouseholdReps,
+			voters: 1280,
+			seats:  map[Office]int64{Member: 3},
+			women:  []string{"A"},
+			sheet: sheet(700, 641, OfficeCount{
+				Office: Member,
+				Void:   25,
+				Votes:  votes("A", 400, "B", 350, "C", 320, "D", 300),
+			}),
+			need:    321,
+			members: []string{"A", "B"},
+			open:    1,
+			next:    NextSecond,
+			stand:   []string{"C", "D"},
 		},
 		"a tie among representatives": {
-			mode: ResidentReps, voters: 61, seats: map[Office]int64{Member: 4}, women: []string{"A"},
-			sheet: sheet(41, 41, office(Member, "A", 35, "B", 30, "C", 28, "D", 22, "E", 22)),
-			need:  21, members: []string{"A", "B", "C"}, open: 1, revote: []string{"D", "E"}, next: NextRevote,
+			mode:    ResidentReps,
+			voters:  61,
+			seats:   map[Office]int64{Member: 4},
+			women:   []string{"A"},
+			sheet:   sheet(41, 41, office(Member, "A", 35, "B", 30, "C", 28, "D", 22, "E", 22)),
+			need:    21,
+			members: []string{"A", "B", "C"},
+			open:    1,
+			revote:  []string{"D", "E"},
+			next:    NextRevote,
 		},
 		"of relatives the higher office stays": {
-			seats: map[Office]int64{Chair: 1, Member: 3}, women: []string{"P"}, relatives: [][2]string{{"P", "Q"}},
-			sheet: sheet(1510, 1500, office(Chair, "P", 1100), office(Member, "Q", 1200, "R", 900, "S", 800)),
-			need:  751, members: []string{"R", "S"}, open: 1, gaveWay: []string{"Q"}, next: NextSecond,
+			seats:     map[Office]int64{Chair: 1, Member: 3},
+			women:     []string{"P"},
+			relatives: [][2]string{{"P", "Q"}},
+			sheet:     sheet(1510, 1500, office(Chair, "P", 1100), office(Member, "Q", 1200, "R", 900, "S", 800)),
+			need:      751,
+			members:   []string{"R", "S"},
+			open:      1,
+			gaveWay:   []string{"Q"},
+			next:      NextSecond,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -191,7 +277,8 @@ func TestCountSheets(t *testing.T) {
 			require.Equal(t, tc.gaveWay, members.GaveWay)
 			require.Equal(t, tc.next, r.Next)
 			second, ok := e.SecondBallot(r)
-			require.Equal(t, tc.next == NextSecond, ok, "nothing follows before a re-vote, nor when every seat is filled")
+			require.Equal(t, tc.next == NextSecond, ok,
+				"nothing follows before a re-vote, nor when every seat is filled")
 			if tc.stand != nil {
 				require.Equal(t, []Contest{{Office: Member, Seats: tc.open, Candidates: tc.stand}}, second.Contests)
 			}
@@ -227,7 +314,9 @@ func TestMoreReturnedThanIssued(t *testing.T) {
 	require.NoError(t, err, "the numbers are possible; the vote is void")
 	require.Equal(t, ElectionVoid, r.State)
 	require.Equal(t, NextAnew, r.Next)
-	require.Equal(t, []ElectionTest{{Rule: "sc2025.returned", Article: countingRules, Part: 1510, Whole: 1511, Ratio: Ratio{Num: 1, Den: 1}}}, r.Tests)
+	require.Equal(t, []ElectionTest{
+		{Rule: "sc2025.returned", Article: countingRules, Part: 1510, Whole: 1511, Ratio: Ratio{Num: 1, Den: 1}},
+	}, r.Tests)
 	require.Empty(t, r.Offices)
 	s.Returned = 1510
 	r, err = e.Count(s)
@@ -235,7 +324,8 @@ func TestMoreReturnedThanIssued(t *testing.T) {
 	require.Equal(t, ElectionValid, r.State, "as many as were issued")
 }
 
-// TestRevote: more votes win without a majority, a second tie is voted on again, and only those who are tied may be on the ballot.
+// TestRevote: more votes win without a majority, a second tie is voted on again, and only those who are tied
+// may be on the ballot.
 func TestRevote(t *testing.T) {
 	t.Parallel()
 	s := sheet(41, 41, office(Member, "A", 35, "B", 30, "C", 28, "D", 22, "E", 22))
@@ -259,9 +349,12 @@ func TestRevote(t *testing.T) {
 	require.Equal(t, []string{"A", "B", "C", "E"}, r.Offices[0].Elected)
 
 	for name, revotes := range map[string][]CountSheet{
-		"somebody else":   {sheet(41, 41, office(Member, "D", 21, "C", 19))},
-		"one of them":     {sheet(41, 41, office(Member, "D", 21))},
-		"one vote beyond": {sheet(41, 41, office(Member, "D", 21, "E", 19)), sheet(41, 41, office(Member, "D", 21, "E", 19))},
+		"somebody else": {sheet(41, 41, office(Member, "D", 21, "C", 19))},
+		"one of them":   {sheet(41, 41, office(Member, "D", 21))},
+		"one vote beyond": {
+			sheet(41, 41, office(Member, "D", 21, "E", 19)),
+			sheet(41, 41, office(Member, "D", 21, "E", 19)),
+		},
 	} {
 		_, err = e.Count(s, revotes...)
 		require.ErrorIs(t, err, &Error{Code: CodeRevote}, name)

@@ -2,8 +2,8 @@ package rules
 
 import "fmt"
 
-// ElectionTest is one threshold comparison of a count. It keeps both operands, so that a stored result can be rechecked. It passes when Part
-// reaches the ratio of Whole.
+// ElectionTest is one threshold comparison of a count. It keeps both operands, so that a stored result can be
+// rechecked. It passes when Part reaches the ratio of Whole.
 type ElectionTest struct {
 	Rule    string `json:"rule"`            // stable, such as rcl2025.elected
 	Article string `json:"article"`         // where it comes from, in Chinese
@@ -29,22 +29,48 @@ type threshold struct {
 	ratio         Ratio
 }
 
-// evaluate tests whether part of whole reaches the threshold. about names the person whose votes are part; it is empty for turnout.
+// evaluate tests whether part of whole reaches the threshold. about names the person whose votes are part; it is
+// empty for turnout.
 func (n threshold) evaluate(about string, part, whole int64) ElectionTest {
-	return ElectionTest{Rule: n.rule, Article: n.article, About: about, Part: part, Whole: whole, Ratio: n.ratio, Pass: n.ratio.OK(part, whole)}
+	return ElectionTest{
+		Rule:    n.rule,
+		Article: n.article,
+		About:   about,
+		Part:    part,
+		Whole:   whole,
+		Ratio:   n.ratio,
+		Pass:    n.ratio.OK(part, whole),
+	}
 }
 
-// The comparisons of the election of a residents' committee. For its representatives the law says 超过三分之二 here and 三分之二以上 of
-// their ordinary meetings: exactly two thirds are not enough for an election.
+// The comparisons of the election of a residents' committee. For its representatives the law says 超过三分之二 here and
+// 三分之二以上 of their ordinary meetings: exactly two thirds are not enough for an election.
 var (
-	thresholdReturned     = threshold{rule: "sc2025.returned", article: countingRules, ratio: Ratio{Num: 1, Den: 1}} // as many issued as returned, or more
-	thresholdVoters       = threshold{rule: "rcl2025.turnout", article: lawCommittee + "第十九条", ratio: MoreThanHalf}
-	thresholdReps         = threshold{rule: "rcl2025.turnout_reps", article: lawCommittee + "第十九条", ratio: MoreThan2of3}
-	thresholdElected      = threshold{rule: "rcl2025.elected", article: lawCommittee + "第十九条", ratio: MoreThanHalf}
-	thresholdSecond       = threshold{rule: "rcl2025.second_ballot", article: lawCommittee + "第十九条", ratio: AtLeast1of3}
-	thresholdRecalled     = threshold{rule: "rcl2025.recalled", article: lawCommittee + "第二十条", ratio: MoreThanHalf}
-	thresholdPetition     = threshold{rule: "rcl2025.recall_petition", article: lawCommittee + "第二十条", ratio: AtLeast1of10}
-	thresholdPetitionReps = threshold{rule: "rcl2025.recall_petition_reps", article: lawCommittee + "第二十条", ratio: AtLeast1of3}
+	// as many issued as returned, or more
+	thresholdReturned = threshold{rule: "sc2025.returned", article: countingRules, ratio: Ratio{Num: 1, Den: 1}}
+	thresholdVoters   = threshold{rule: "rcl2025.turnout", article: lawCommittee + "第十九条", ratio: MoreThanHalf}
+	thresholdReps     = threshold{
+		rule:    "rcl2025.turnout_reps",
+		article: lawCommittee + "第十九条",
+		ratio:   MoreThan2of3,
+	}
+	thresholdElected = threshold{rule: "rcl2025.elected", article: lawCommittee + "第十九条", ratio: MoreThanHalf}
+	thresholdSecond  = threshold{
+		rule:    "rcl2025.second_ballot",
+		article: lawCommittee + "第十九条",
+		ratio:   AtLeast1of3,
+	}
+	thresholdRecalled = threshold{rule: "rcl2025.recalled", article: lawCommittee + "第二十条", ratio: MoreThanHalf}
+	thresholdPetition = threshold{
+		rule:    "rcl2025.recall_petition",
+		article: lawCommittee + "第二十条",
+		ratio:   AtLeast1of10,
+	}
+	thresholdPetitionReps = threshold{
+		rule:    "rcl2025.recall_petition_reps",
+		article: lawCommittee + "第二十条",
+		ratio:   AtLeast1of3,
+	}
 )
 
 // quorum returns the share that must take part in an election or a recall held in mode m.

@@ -9,8 +9,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// The referee elects by trying every set of people and keeping the one that fits the sentences of the law. It knows who goes first of any
-// two with equal votes, so that it never asks for a re-vote. It shares no code with the package: people are bits.
+// The referee elects by trying every set of people and keeping the one that fits the sentences of the law. It knows
+// who goes first of any two with equal votes, so that it never asks for a re-vote. It shares no code with the
+// package: people are bits.
 
 // people is a set of at most eight.
 type people uint8
@@ -166,7 +167,8 @@ func (p poll) votes(o int) [8]int {
 	return votes
 }
 
-// drawPapers fills in random papers for the offices that have seats. Most voters follow a common list, so that people pass and tie.
+// drawPapers fills in random papers for the offices that have seats. Most voters follow a common list, so that
+// people pass and tie.
 func (p *poll) drawPapers(r *rand.Rand) {
 	common := [officeCount]people{}
 	for o := range common {
@@ -189,7 +191,12 @@ func (p *poll) drawPapers(r *rand.Rand) {
 
 // drawPoll is the first ballot of a random election.
 func drawPoll(r *rand.Rand) poll {
-	p := poll{reps: r.IntN(3) == 0, voidAll: r.IntN(4) == 0, dual: r.IntN(4) == 0, women: people(r.Uint32() & r.Uint32())}
+	p := poll{
+		reps:    r.IntN(3) == 0,
+		voidAll: r.IntN(4) == 0,
+		dual:    r.IntN(4) == 0,
+		women:   people(r.Uint32() & r.Uint32()),
+	}
 	p.seats = [officeCount]int{r.IntN(2), r.IntN(3), r.IntN(6) / 5, 1 + r.IntN(4)}
 	for range r.IntN(4) {
 		if i, j := r.IntN(8), r.IntN(8); i != j {
@@ -229,7 +236,13 @@ func (p poll) election() (Election, CountSheet) {
 	if p.reps {
 		e.Mode = ResidentReps
 	}
-	e.Rule = ElectionRule{Basis: ByReturned, OvermarkVoidsAll: p.voidAll, DualVoidsAll: p.dual, SecondQuorum: true, Least: 5}
+	e.Rule = ElectionRule{
+		Basis:            ByReturned,
+		OvermarkVoidsAll: p.voidAll,
+		DualVoidsAll:     p.dual,
+		SecondQuorum:     true,
+		Least:            5,
+	}
 	for i := range 8 {
 		for j := range i {
 			if p.kin[i].has(j) {
@@ -353,14 +366,24 @@ func TestCountAgainstTheReferee(t *testing.T) {
 func TestTheRefereeNotices(t *testing.T) {
 	t.Parallel()
 	for name, wrong := range map[string]mistake{
-		"half is enough":                       func(_ *Election, _ *CountSheet, elects *threshold) { elects.ratio.Strict = false },
-		"void ballots are left out":            func(_ *Election, s *CountSheet, _ *threshold) { s.Returned -= s.Offices[0].Void },
-		"representatives by half":              func(e *Election, _ *CountSheet, _ *threshold) { e.Mode = AllVoters },
-		"relatives sit together":               func(e *Election, _ *CountSheet, _ *threshold) { e.Relatives = nil },
-		"nobody looks for a woman":             func(e *Election, _ *CountSheet, _ *threshold) { e.Women = someNames[:] },
-		"a second ballot asks for a majority":  func(_ *Election, _ *CountSheet, elects *threshold) { *elects = thresholdElected },
-		"the first ballot is forgotten":        func(e *Election, _ *CountSheet, _ *threshold) { e.Seated = nil },
-		"more ballots than issued are counted": func(_ *Election, s *CountSheet, _ *threshold) { s.Issued = max(s.Issued, s.Returned) },
+		"half is enough": func(_ *Election, _ *CountSheet, elects *threshold) {
+			elects.ratio.Strict = false
+		},
+		"void ballots are left out": func(_ *Election, s *CountSheet, _ *threshold) {
+			s.Returned -= s.Offices[0].Void
+		},
+		"representatives by half": func(e *Election, _ *CountSheet, _ *threshold) { e.Mode = AllVoters },
+		"relatives sit together":  func(e *Election, _ *CountSheet, _ *threshold) { e.Relatives = nil },
+		"nobody looks for a woman": func(e *Election, _ *CountSheet, _ *threshold) {
+			e.Women = someNames[:]
+		},
+		"a second ballot asks for a majority": func(_ *Election, _ *CountSheet, elects *threshold) {
+			*elects = thresholdElected
+		},
+		"the first ballot is forgotten": func(e *Election, _ *CountSheet, _ *threshold) { e.Seated = nil },
+		"more ballots than issued are counted": func(_ *Election, s *CountSheet, _ *threshold) {
+			s.Issued = max(s.Issued, s.Returned)
+		},
 	} {
 		var n seen
 		for seed := uint64(0); seed < 5000 && n.wrong == 0; seed++ {

@@ -9,15 +9,22 @@ import (
 // Short reports whether a contest has too few candidates: the candidates must outnumber the seats (art. 18).
 func (c Contest) Short() bool { return int64(len(c.Candidates)) <= c.Seats }
 
-// Refill returns a copy of the second or repeated ballot e, updated from list, the election with its current candidates. It adds
-// list's women and relatives, and replaces withdrawn candidates by the runners-up with the most votes. A contest that still has
-// too few candidates gets all of list's candidates for its office who can still be elected.
+// Refill returns a copy of the second or repeated ballot e, updated from list, the election with its current
+// candidates. It adds list's women and relatives, and replaces withdrawn candidates by the runners-up with the
+// most votes. A contest that still has too few candidates gets all of list's candidates for its office who can
+// still be elected.
 func (e Election) Refill(list Election) Election {
-	e.Women = slices.Concat(e.Women, slices.DeleteFunc(slices.Clone(list.Women), func(name string) bool { return slices.Contains(e.Women, name) }))
-	e.Relatives = slices.Concat(e.Relatives, slices.DeleteFunc(slices.Clone(list.Relatives), func(p [2]string) bool { return e.areRelatives(p[0], p[1]) }))
+	e.Women = slices.Concat(e.Women, slices.DeleteFunc(slices.Clone(list.Women), func(name string) bool {
+		return slices.Contains(e.Women, name)
+	}))
+	e.Relatives = slices.Concat(e.Relatives, slices.DeleteFunc(slices.Clone(list.Relatives), func(p [2]string) bool {
+		return e.areRelatives(p[0], p[1])
+	}))
 	e.Contests = slices.Clone(e.Contests)
 	for i, c := range e.Contests {
-		e.Contests[i].Candidates = slices.DeleteFunc(slices.Clone(c.Candidates), func(name string) bool { return hasName(list.Withdrawn, name) })
+		e.Contests[i].Candidates = slices.DeleteFunc(slices.Clone(c.Candidates), func(name string) bool {
+			return hasName(list.Withdrawn, name)
+		})
 	}
 	for _, r := range e.Runners {
 		at := slices.IndexFunc(e.Contests, func(c Contest) bool { return c.Office == r.Office })
@@ -50,11 +57,13 @@ func (e Election) isCandidate(name string) bool {
 	return slices.ContainsFunc(e.Contests, func(c Contest) bool { return hasName(c.Candidates, name) })
 }
 
-// isEligible reports whether a second ballot can elect a person to o: they are not seated, barred, or excluded by kinship or sex.
+// isEligible reports whether a second ballot can elect a person to o: they are not seated, barred, or excluded
+// by kinship or sex.
 func (e Election) isEligible(name string, o Office) bool {
 	seated := slices.ContainsFunc(e.Seated, func(s Seated) bool {
 		// Of two relatives the one in the higher office stays, so a candidate for a lower office cannot win.
-		return identity.SameName(s.Name, name) || (e.areRelatives(s.Name, name) && (s.Sitting || officeRank(s.Office) <= officeRank(o)))
+		return identity.SameName(s.Name, name) ||
+			(e.areRelatives(s.Name, name) && (s.Sitting || officeRank(s.Office) <= officeRank(o)))
 	})
 	return !seated && !hasName(e.Barred, name) && (o != WomanMember || slices.Contains(e.Women, name))
 }

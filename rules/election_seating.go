@@ -15,8 +15,9 @@ type seating struct {
 	err     error
 }
 
-// seatIncumbents adds to c.seated those who held office o before this ballot. A holder goes to c.left instead if now elected to a higher
-// office, or if now barred (see isBarred) and not a member from before a by-election (Seated.Sitting).
+// seatIncumbents adds to c.seated those who held office o before this ballot. A holder goes to c.left instead if now
+// elected to a higher office, or if now barred (see isBarred) and not a member from before a by-election
+// (Seated.Sitting).
 func (c *seating) seatIncumbents(o Office) {
 	for _, s := range c.e.Seated {
 		switch {
@@ -33,8 +34,8 @@ func (c *seating) isSeated(name string) bool {
 	return slices.ContainsFunc(c.seated, func(s Seated) bool { return s.Name == name })
 }
 
-// isBarred reports whether a person cannot take a seat: their election is void, they have retired, or a close relative is seated.
-// A member from before a by-election keeps the seat, whatever office a relative would be elected to.
+// isBarred reports whether a person cannot take a seat: their election is void, they have retired, or a close relative
+// is seated. A member from before a by-election keeps the seat, whatever office a relative would be elected to.
 func (c *seating) isBarred(name string) bool {
 	related := func(s Seated) bool { return c.e.areRelatives(name, s.Name) }
 	return slices.Contains(c.e.Barred, name) || hasName(c.e.Retired, name) || slices.ContainsFunc(c.seated, related) ||
@@ -43,13 +44,15 @@ func (c *seating) isBarred(name string) bool {
 
 // wasIneligible reports whether a person was known before this ballot to be unable to sit, and so is not ranked.
 func (c *seating) wasIneligible(name string) bool {
-	return slices.Contains(c.e.BarredBefore, name) || (c.e.Second && slices.ContainsFunc(c.e.Seated, func(s Seated) bool {
-		return c.e.areRelatives(name, s.Name) && (s.Sitting || slices.Contains(c.seated, s))
-	}))
+	return slices.Contains(c.e.BarredBefore, name) ||
+		(c.e.Second && slices.ContainsFunc(c.e.Seated, func(s Seated) bool {
+			return c.e.areRelatives(name, s.Name) && (s.Sitting || slices.Contains(c.seated, s))
+		}))
 }
 
-// isPassedOver reports whether v has withdrawn or died and is therefore left out when passed, the people with enough votes, are ranked.
-// Under RetiredKeepPlace such a person is left out only if tied for the last seats, to avoid a re-vote.
+// isPassedOver reports whether v has withdrawn or died and is therefore left out when passed, the people with
+// enough votes, are ranked. Under RetiredKeepPlace such a person is left out only if tied for the last seats,
+// to avoid a re-vote.
 func (c *seating) isPassedOver(v Votes, passed []Votes, seats int64) bool {
 	if !hasName(c.e.Retired, v.Name) {
 		return false
@@ -62,14 +65,21 @@ func (c *seating) isPassedOver(v Votes, passed []Votes, seats int64) bool {
 
 // hasWoman reports whether a woman has been seated so far, or sits on the committee from before a by-election.
 func (c *seating) hasWoman() bool {
-	return slices.ContainsFunc(c.seated, c.e.isSeatedWoman) || slices.ContainsFunc(c.e.Seated, func(s Seated) bool { return s.Sitting && c.e.isSeatedWoman(s) })
+	return slices.ContainsFunc(c.seated, c.e.isSeatedWoman) ||
+		slices.ContainsFunc(c.e.Seated, func(s Seated) bool { return s.Sitting && c.e.isSeatedWoman(s) })
 }
 
-// decideContest seats the winners of one office and returns its result. While a re-vote is due, the result is not Settled and names
-// only those who are elected for certain.
+// decideContest seats the winners of one office and returns its result. While a re-vote is due, the result is not
+// Settled and names only those who are elected for certain.
 func (c *seating) decideContest(contest Contest, votes []Votes) OfficeResult {
 	o := contest.Office
-	r := OfficeResult{Office: o, Seats: contest.Seats, Need: c.elects.ratio.Least(c.cast), Tests: make([]ElectionTest, len(votes)), Elected: []string{}}
+	r := OfficeResult{
+		Office:  o,
+		Seats:   contest.Seats,
+		Need:    c.elects.ratio.Least(c.cast),
+		Tests:   make([]ElectionTest, len(votes)),
+		Elected: []string{},
+	}
 	var passed []Votes
 	for i, v := range votes {
 		r.Tests[i] = c.elects.evaluate(v.Name, v.For, c.cast)
@@ -77,7 +87,9 @@ func (c *seating) decideContest(contest Contest, votes []Votes) OfficeResult {
 			passed = append(passed, v)
 		}
 	}
-	unranked := filterVotes(passed, func(v Votes) bool { return c.wasIneligible(v.Name) || c.isPassedOver(v, passed, contest.Seats) })
+	unranked := filterVotes(passed, func(v Votes) bool {
+		return c.wasIneligible(v.Name) || c.isPassedOver(v, passed, contest.Seats)
+	})
 	passed = filterVotes(passed, func(v Votes) bool { return !slices.Contains(unranked, v) })
 	_, apart := c.e.findContest(WomanMember)
 	if c.revote == nil && c.err == nil {
@@ -90,7 +102,9 @@ func (c *seating) decideContest(contest Contest, votes []Votes) OfficeResult {
 		}
 		r.Elected = append(r.Elected, namesOf(filterVotes(in, func(v Votes) bool { return c.isSeated(v.Name) }))...)
 		if r.Settled {
-			r.GaveWay = namesOf(filterVotes(slices.Concat(in, unranked), func(v Votes) bool { return !c.isSeated(v.Name) }))
+			r.GaveWay = namesOf(filterVotes(slices.Concat(in, unranked), func(v Votes) bool {
+				return !c.isSeated(v.Name)
+			}))
 			for _, name := range r.GaveWay {
 				switch {
 				case slices.Contains(c.e.Barred, name):
@@ -117,7 +131,8 @@ func (c *seating) decideContest(contest Contest, votes []Votes) OfficeResult {
 	return r
 }
 
-// keepAnnounced returns those of passed who were announced as elected, followed by whom pickWinners gives the other seats.
+// keepAnnounced returns those of passed who were announced as elected, followed by whom pickWinners
+// gives the other seats.
 func (c *seating) keepAnnounced(o Office, passed []Votes, seats int64, needsWoman bool) (in []Votes, ok bool) {
 	var kept []Votes
 	for _, s := range c.e.Announced {
@@ -134,8 +149,9 @@ func (c *seating) keepAnnounced(o Office, passed []Votes, seats int64, needsWoma
 	return slices.Concat(kept, in), ok
 }
 
-// pickWinners returns the winners among passed, the sorted people with enough votes. needsWoman gives one seat to the best-placed
-// woman, or leaves it open if none passed. If a re-vote is due, ok is false and in holds only those who win whatever its result.
+// pickWinners returns the winners among passed, the sorted people with enough votes. needsWoman gives one seat to the
+// best-placed woman, or leaves it open if none passed. If a re-vote is due, ok is false and in holds only those who win
+// whatever its result.
 func (c *seating) pickWinners(o Office, passed []Votes, seats int64, needsWoman bool) (in []Votes, ok bool) {
 	sure, tied := splitAtSeats(passed, seats)
 	women := filterVotes(passed, c.e.isWoman)
@@ -157,8 +173,8 @@ func (c *seating) pickWinners(o Office, passed []Votes, seats int64, needsWoman 
 	return c.breakTies(o, slices.Concat(first, sure), tied, seats)
 }
 
-// breakTies returns sure plus those of tied who won the remaining seats, consuming the sheets of re-votes. ok is false if a re-vote is
-// still due.
+// breakTies returns sure plus those of tied who won the remaining seats, consuming the sheets of re-votes. ok is false
+// if a re-vote is still due.
 func (c *seating) breakTies(o Office, sure, tied []Votes, seats int64) (in []Votes, ok bool) {
 	in = slices.Clone(sure)
 	for len(tied) > 0 {
@@ -174,8 +190,9 @@ func (c *seating) breakTies(o Office, sure, tied []Votes, seats int64) (in []Vot
 	return in, true
 }
 
-// seatWinners adds the winners (in) to c.seated in order of votes, and skips anyone barred (see isBarred). Close relatives with equal
-// votes need a re-vote, whose sheet it consumes. It returns false if that sheet is missing or invalid.
+// seatWinners adds the winners (in) to c.seated in order of votes, and skips anyone barred (see isBarred).
+// Close relatives with equal votes need a re-vote, whose sheet it consumes. It returns false if that sheet is
+// missing or invalid.
 func (c *seating) seatWinners(o Office, in []Votes) bool {
 	in = slices.Clone(in)
 	sortByVotes(in)
@@ -208,8 +225,8 @@ func (c *seating) familyOfFirst(people []Votes) []Votes {
 	return family
 }
 
-// seatCertain adds to c.seated those winners (in) whose seat no re-vote can affect: they are not barred, and have no close relative
-// among passed, the people with enough votes.
+// seatCertain adds to c.seated those winners (in) whose seat no re-vote can affect: they are not barred, and have no
+// close relative among passed, the people with enough votes.
 func (c *seating) seatCertain(o Office, in, passed []Votes) {
 	for _, v := range in {
 		related := func(w Votes) bool { return c.e.areRelatives(v.Name, w.Name) }
@@ -219,8 +236,9 @@ func (c *seating) seatCertain(o Office, in, passed []Votes) {
 	}
 }
 
-// takeRevote consumes the next re-vote's sheet, which must list exactly these people, and returns its sorted votes. held is false
-// if no sheet is left, which records the re-vote as due in c.revote, or if a sheet is invalid, which sets c.err.
+// takeRevote consumes the next re-vote's sheet, which must list exactly these people, and returns its sorted
+// votes. held is false if no sheet is left, which records the re-vote as due in c.revote, or if a sheet is
+// invalid, which sets c.err.
 func (c *seating) takeRevote(o Office, people []Votes, seats int64) (votes []Votes, held bool) {
 	due := Revote{Office: o, Seats: seats, Names: namesOf(people)}
 	if c.revote != nil || c.err != nil {
@@ -251,7 +269,8 @@ func (r Revote) readSheet(k sheetCheck, s CountSheet) ([]Votes, error) {
 	}
 	votes := slices.Clone(s.Offices[0].Votes)
 	if !namesExactly(votes, r.Names) {
-		return nil, newError(CodeRevote, "%s得票相同的是%s，重新投票只在他们当中进行", r.Office.Label(), joinNames(r.Names))
+		return nil, newError(CodeRevote, "%s得票相同的是%s，重新投票只在他们当中进行",
+			r.Office.Label(), joinNames(r.Names))
 	}
 	sortByVotes(votes)
 	return votes, nil

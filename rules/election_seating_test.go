@@ -40,9 +40,19 @@ func TestWomensSecondBallot(t *testing.T) {
 	}, second.Contests)
 	require.Equal(t, []Seated{{Name: "P", Office: Chair}, {Name: "A", Office: Member}}, second.Seated)
 
-	s2 := sheet(1400, 1400, office(ViceChair, "R", 466, "T", 400), office(WomanMember, "E", 600, "F", 500, "B", 10), office(Member, "B", 700, "C", 500))
+	s2 := sheet(
+		1400,
+		1400,
+		office(ViceChair, "R", 466, "T", 400),
+		office(WomanMember, "E", 600, "F", 500, "B", 10),
+		office(Member, "B", 700, "C", 500),
+	)
 	r = count(t, second, s2)
-	require.Equal(t, map[Office][]string{ViceChair: {}, WomanMember: {"E"}, Member: {"B"}}, elected(r), "466 of 1,400 are less than a third")
+	require.Equal(t, map[Office][]string{
+		ViceChair:   {},
+		WomanMember: {"E"},
+		Member:      {"B"},
+	}, elected(r), "466 of 1,400 are less than a third")
 	require.Equal(t, NextSecond, r.Next, "four members are too few")
 	require.Len(t, r.Seated, 4)
 
@@ -62,12 +72,42 @@ func TestWomanFirst(t *testing.T) {
 		elected []string
 		revote  []string
 	}{
-		"she has as many votes as a man at the cut": {members: []any{"A", 1000, "B", 900, "C", 800, "E", 800}, women: []string{"E"}, elected: []string{"E", "A", "B"}, revote: nil},
-		"two women compete for her seat":            {members: []any{"A", 1000, "B", 950, "C", 900, "E", 760, "F", 760}, women: []string{"E", "F"}, elected: []string{"A", "B"}, revote: []string{"E", "F"}},
-		"two women and no men at the cut":           {members: []any{"A", 1000, "B", 950, "E", 760, "F", 760}, women: []string{"E", "F"}, elected: []string{"A", "B"}, revote: []string{"E", "F"}},
-		"two women and a man for two seats":         {members: []any{"A", 1000, "B", 760, "E", 760, "F", 760}, women: []string{"E", "F"}, elected: []string{"A"}, revote: []string{"B", "E", "F"}},
-		"the seats that are left are tied":          {members: []any{"A", 1000, "B", 900, "C", 900, "E", 760}, women: []string{"E"}, elected: []string{"E", "A"}, revote: []string{"B", "C"}},
-		"both women get in anyway":                  {members: []any{"A", 900, "E", 800, "F", 800, "B", 700}, women: []string{"E", "F"}, elected: []string{"A", "E", "F"}, revote: nil},
+		"she has as many votes as a man at the cut": {
+			members: []any{"A", 1000, "B", 900, "C", 800, "E", 800},
+			women:   []string{"E"},
+			elected: []string{"E", "A", "B"},
+			revote:  nil,
+		},
+		"two women compete for her seat": {
+			members: []any{"A", 1000, "B", 950, "C", 900, "E", 760, "F", 760},
+			women:   []string{"E", "F"},
+			elected: []string{"A", "B"},
+			revote:  []string{"E", "F"},
+		},
+		"two women and no men at the cut": {
+			members: []any{"A", 1000, "B", 950, "E", 760, "F", 760},
+			women:   []string{"E", "F"},
+			elected: []string{"A", "B"},
+			revote:  []string{"E", "F"},
+		},
+		"two women and a man for two seats": {
+			members: []any{"A", 1000, "B", 760, "E", 760, "F", 760},
+			women:   []string{"E", "F"},
+			elected: []string{"A"},
+			revote:  []string{"B", "E", "F"},
+		},
+		"the seats that are left are tied": {
+			members: []any{"A", 1000, "B", 900, "C", 900, "E", 760},
+			women:   []string{"E"},
+			elected: []string{"E", "A"},
+			revote:  []string{"B", "C"},
+		},
+		"both women get in anyway": {
+			members: []any{"A", 900, "E", 800, "F", 800, "B", 700},
+			women:   []string{"E", "F"},
+			elected: []string{"A", "E", "F"},
+			revote:  nil,
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -88,7 +128,13 @@ func TestWomanFirst(t *testing.T) {
 // TestRelatives: the higher office stays, then more votes; with equal votes they vote again.
 func TestRelatives(t *testing.T) {
 	t.Parallel()
-	s := sheet(1510, 1500, office(Chair, "P", 1000), office(ViceChair, "R", 900), office(Member, "A", 1000, "B", 900, "C", 900, "D", 800))
+	s := sheet(
+		1510,
+		1500,
+		office(Chair, "P", 1000),
+		office(ViceChair, "R", 900),
+		office(Member, "A", 1000, "B", 900, "C", 900, "D", 800),
+	)
 	e := committee(t, s)
 	e.Women = []string{"P"}
 
@@ -108,7 +154,11 @@ func TestRelatives(t *testing.T) {
 
 	e.Relatives = [][2]string{{"P", "R"}, {"R", "A"}}
 	r = count(t, e, s)
-	require.Equal(t, map[Office][]string{Chair: {"P"}, ViceChair: {}, Member: {"A", "B", "C"}}, elected(r), "who gave way is in nobody's way")
+	require.Equal(t, map[Office][]string{
+		Chair:     {"P"},
+		ViceChair: {},
+		Member:    {"A", "B", "C"},
+	}, elected(r), "who gave way is in nobody's way")
 }
 
 // TestHigherOfficeFirst: while the chair is tied, no lower office is settled; who wins it leaves the lower ones.
@@ -157,7 +207,11 @@ func TestWriteIns(t *testing.T) {
 // TestByElection fills vacancies beside members who sit already.
 func TestByElection(t *testing.T) {
 	t.Parallel()
-	sitting := []Seated{{Name: "V", Office: ViceChair, Sitting: true}, {Name: "M", Office: Member, Sitting: true}, {Name: "N", Office: Member, Sitting: true}}
+	sitting := []Seated{
+		{Name: "V", Office: ViceChair, Sitting: true},
+		{Name: "M", Office: Member, Sitting: true},
+		{Name: "N", Office: Member, Sitting: true},
+	}
 	s := sheet(1300, 1300, office(Chair, "M", 700, "W", 500), office(Member, "X", 800, "Y", 700, "Z", 660))
 	e := ballot(t, AllVoters, 2400, map[Office]int64{Chair: 1, Member: 2}, s)
 	e.Seated = sitting
@@ -169,20 +223,28 @@ func TestByElection(t *testing.T) {
 	require.Equal(t, NextCompleted, r.Next)
 
 	e.Women = []string{"Z"}
-	require.Equal(t, []string{"Z", "X"}, elected(count(t, e, s))[Member], "no woman sits: one of the vacant seats is hers")
+	require.Equal(t, []string{"Z", "X"}, elected(count(t, e, s))[Member],
+		"no woman sits: one of the vacant seats is hers")
 
 	e.Women, e.Relatives = []string{"N"}, [][2]string{{"M", "N"}, {"X", "V"}}
 	r = count(t, e, s)
-	require.Equal(t, map[Office][]string{Chair: {}, Member: {"Y"}}, elected(r), "no relative takes the seat of a sitting member")
+	require.Equal(t, map[Office][]string{Chair: {}, Member: {"Y"}}, elected(r),
+		"no relative takes the seat of a sitting member")
 }
 
-// TestSecondBallotCanTakeASeat: a relative elected to a higher office on the second ballot displaces a member of the first.
+// TestSecondBallotCanTakeASeat: a relative elected to a higher office on the second ballot displaces a
+// member of the first.
 func TestSecondBallotCanTakeASeat(t *testing.T) {
 	t.Parallel()
 	s := sheet(1300, 1300, office(Chair, "P", 700, "Q", 500))
 	e := ballot(t, AllVoters, 2400, map[Office]int64{Chair: 1}, s)
 	e.Second, e.Relatives, e.Women = true, [][2]string{{"P", "A"}}, []string{"B"}
-	e.Seated = []Seated{{Name: "V", Office: ViceChair}, {Name: "A", Office: Member}, {Name: "B", Office: Member}, {Name: "C", Office: Member}}
+	e.Seated = []Seated{
+		{Name: "V", Office: ViceChair},
+		{Name: "A", Office: Member},
+		{Name: "B", Office: Member},
+		{Name: "C", Office: Member},
+	}
 	r := count(t, e, s)
 	require.Equal(t, []string{"P"}, elected(r)[Chair])
 	require.Equal(t, []Seated{{Name: "A", Office: Member}}, r.Left)
@@ -214,7 +276,8 @@ func TestResultText(t *testing.T) {
 	for _, name := range []string{"A", "B", "C", "D", "E"} {
 		e.Seated = append(e.Seated, Seated{Name: name, Office: Member})
 	}
-	require.Equal(t, "主任应选 1 人：没有人当选，缺 1 人。当选人数已够组成居民委员会，缺额可以暂缺。主任、副主任暂缺，由居民代表会议从当选的委员中推选一人主持工作。", count(t, e, last).String())
+	require.Equal(t, "主任应选 1 人：没有人当选，缺 1 人。当选人数已够组成居民委员会，缺额可以暂缺。主任、副主任暂缺，由居民代表会议从当选的委员中推选一人主持工作。",
+		count(t, e, last).String())
 	e.Seated[0].Office = ViceChair
 	require.Contains(t, count(t, e, last).String(), "由副主任主持工作")
 	e.Women = nil
@@ -235,7 +298,8 @@ func TestKnownIneligibleTakesNoRank(t *testing.T) {
 
 func TestASeparateSeatForAWomanTakesNoManAndNoOtherSeat(t *testing.T) {
 	t.Parallel()
-	s := sheet(1500, 1500, office(WomanMember, "X", 800, "E", 400, "F", 300), office(Member, "A", 1000, "B", 900, "C", 800))
+	s := sheet(1500, 1500, office(WomanMember, "X", 800, "E", 400, "F", 300),
+		office(Member, "A", 1000, "B", 900, "C", 800))
 	e := committee(t, s)
 	e.Women = []string{"E", "F"}
 	require.Equal(t, map[Office][]string{WomanMember: {}, Member: {"A", "B", "C"}}, elected(count(t, e, s)))

@@ -9,8 +9,8 @@ import (
 
 // CountSheet holds the counts of one ballot (计票单), for one polling station or for all.
 type CountSheet struct {
-	// SignedIn is the number who signed for a ballot, counting an agent once for each principal; 0 where signatures are not counted. At a Party
-	// meeting it is the number present who may vote (实到会).
+	// SignedIn is the number who signed for a ballot, counting an agent once for each principal; 0 where signatures are
+	// not counted. At a Party meeting it is the number present who may vote (实到会).
 	SignedIn int64         `json:"signed_in,omitempty"`
 	Issued   int64         `json:"issued"`
 	Returned int64         `json:"returned"` // out of the boxes, void ones included
@@ -57,7 +57,8 @@ func toFault(err error) Fault {
 	return Fault{Code: CodeElection, Text: err.Error()}
 }
 
-// firstError returns the first fault as an *Error, or nil. It skips faults marked Voids, whose numbers may be correctly recorded.
+// firstError returns the first fault as an *Error, or nil. It skips faults marked Voids, whose numbers may be
+// correctly recorded.
 func (f faults) firstError() error {
 	for _, fault := range f {
 		if !fault.Voids {
@@ -70,7 +71,8 @@ func (f faults) firstError() error {
 // maxCount is more than any community has voters. Below it no sum or product of counts overflows.
 const maxCount = 1_000_000_000
 
-// Check validates a count sheet against this ballot, and returns a Fault for each number that is impossible or voids the vote.
+// Check validates a count sheet against this ballot, and returns a Fault for each number that is impossible
+// or voids the vote.
 func (e Election) Check(s CountSheet) []Fault {
 	if r, ok := e.asRecall(); ok {
 		return r.checkSheet(s)
@@ -83,13 +85,17 @@ func (e Election) Check(s CountSheet) []Fault {
 
 func (e Election) newSheetCheck() sheetCheck {
 	return sheetCheck{
-		contests: e.Contests, voters: e.Voters, who: "选民名单上", roll: lawCommittee + "第十七条",
-		turnout: lawCommittee + "第十九条", marks: countingRules,
+		contests: e.Contests,
+		voters:   e.Voters,
+		who:      "选民名单上",
+		roll:     lawCommittee + "第十七条",
+		turnout:  lawCommittee + "第十九条",
+		marks:    countingRules,
 	}
 }
 
-// sheetCheck validates a count sheet against its ballot. roll, turnout and marks are the articles to cite on who may vote, who
-// takes part, and how many names a ballot paper may mark.
+// sheetCheck validates a count sheet against its ballot. roll, turnout and marks are the articles to cite on who may
+// vote, who takes part, and how many names a ballot paper may mark.
 type sheetCheck struct {
 	contests             []Contest
 	voters               int64
@@ -105,16 +111,20 @@ func (k sheetCheck) findFaults(s CountSheet) faults {
 		return f // nothing can be compared with such numbers
 	}
 	if s.Issued > k.voters {
-		f.add(CodeSheetIssued, "", "", "发出选票 %s 张，%s只有 %s 人：每人一张（%s）", Thousands(s.Issued), k.who, Thousands(k.voters), k.roll)
+		f.add(CodeSheetIssued, "", "", "发出选票 %s 张，%s只有 %s 人：每人一张（%s）",
+			Thousands(s.Issued), k.who, Thousands(k.voters), k.roll)
 	}
 	if s.SignedIn > k.voters {
-		f.add(CodeSheetIssued, "", "", "签到 %s 人，%s只有 %s 人（%s）", Thousands(s.SignedIn), k.who, Thousands(k.voters), k.roll)
+		f.add(CodeSheetIssued, "", "", "签到 %s 人，%s只有 %s 人（%s）",
+			Thousands(s.SignedIn), k.who, Thousands(k.voters), k.roll)
 	}
 	if s.SignedIn > 0 && s.Issued > s.SignedIn {
-		f.add(CodeSheetIssued, "", "", "发出选票 %s 张，签到只有 %s 人：签到后领票，每人一张（%s）", Thousands(s.Issued), Thousands(s.SignedIn), k.turnout)
+		f.add(CodeSheetIssued, "", "", "发出选票 %s 张，签到只有 %s 人：签到后领票，每人一张（%s）",
+			Thousands(s.Issued), Thousands(s.SignedIn), k.turnout)
 	}
 	if s.Returned > s.Issued {
-		f.add(CodeSheetReturned, "", "", "收回选票 %s 张，多于发出的 %s 张：数字无误的，投票无效，须重新投票（%s）", Thousands(s.Returned), Thousands(s.Issued), k.marks)
+		f.add(CodeSheetReturned, "", "", "收回选票 %s 张，多于发出的 %s 张：数字无误的，投票无效，须重新投票（%s）",
+			Thousands(s.Returned), Thousands(s.Issued), k.marks)
 		f[len(f)-1].Voids = true
 	}
 	for _, c := range k.contests {
@@ -137,20 +147,25 @@ func (k sheetCheck) checkOffice(f *faults, c Contest, o OfficeCount, returned in
 	valid := returned - o.Void // blank ones included
 	named := valid - o.Blank
 	if named < 0 {
-		f.add(CodeSheetParts, c.Office, "", "%s：无效票 %s 张、弃权票 %s 张，合计多于收回的 %s 张（%s）", label, Thousands(o.Void), Thousands(o.Blank), Thousands(returned), k.marks)
+		f.add(CodeSheetParts, c.Office, "", "%s：无效票 %s 张、弃权票 %s 张，合计多于收回的 %s 张（%s）",
+			label, Thousands(o.Void), Thousands(o.Blank), Thousands(returned), k.marks)
 		return
 	}
 	marks := int64(0)
 	for i, v := range o.Votes {
 		marks += v.For
-		if strings.TrimSpace(v.Name) == "" || slices.ContainsFunc(o.Votes[:i], func(w Votes) bool { return w.Name == v.Name }) {
-			f.add(CodeSheetNames, c.Office, v.Name, "%s：姓名“%.60s”空白或者写了两次，同名的须加以区别（%s）", label, v.Name, k.turnout)
+		if strings.TrimSpace(v.Name) == "" ||
+			slices.ContainsFunc(o.Votes[:i], func(w Votes) bool { return w.Name == v.Name }) {
+			f.add(CodeSheetNames, c.Office, v.Name, "%s：姓名“%.60s”空白或者写了两次，同名的须加以区别（%s）",
+				label, v.Name, k.turnout)
 		}
 		if v.For > named {
-			f.add(CodeSheetVotes, c.Office, v.Name, "%s：%s得 %s 票，选了人的有效票只有 %s 张，一张只能给一人计一票（%s）",
+			f.add(CodeSheetVotes, c.Office, v.Name,
+				"%s：%s得 %s 票，选了人的有效票只有 %s 张，一张只能给一人计一票（%s）",
 				label, v.Name, Thousands(v.For), Thousands(named), k.turnout)
 		} else if all := v.For + v.Against + v.Abstain; all > valid {
-			f.add(CodeSheetVotes, c.Office, v.Name, "%s：%s的赞成、反对、弃权共 %s 票，有效票只有 %s 张，一张只能计一次（%s）",
+			f.add(CodeSheetVotes, c.Office, v.Name,
+				"%s：%s的赞成、反对、弃权共 %s 票，有效票只有 %s 张，一张只能计一次（%s）",
 				label, v.Name, Thousands(all), Thousands(valid), k.turnout)
 		}
 	}
@@ -172,12 +187,13 @@ func (s CountSheet) hasCountsInRange() bool {
 	return slices.Min(counts) >= 0 && slices.Max(counts) <= maxCount
 }
 
-// CheckMobileBox returns a fault if a mobile ballot box (流动票箱) holds more ballots than voters were announced for it. The box is
-// then void: leave its sheet out of the sum.
+// CheckMobileBox returns a fault if a mobile ballot box (流动票箱) holds more ballots than voters were announced for
+// it. The box is then void: leave its sheet out of the sum.
 func CheckMobileBox(s CountSheet, voters int64) []Fault {
 	var f faults
 	if s.Returned > voters {
-		f.add(CodeSheetReturned, "", "", "流动票箱收回选票 %s 张，公布的流动投票人只有 %s 人：这个票箱的选票无效（海南的村民委员会选举规则第二十九条）",
+		f.add(CodeSheetReturned, "", "",
+			"流动票箱收回选票 %s 张，公布的流动投票人只有 %s 人：这个票箱的选票无效（海南的村民委员会选举规则第二十九条）",
 			Thousands(s.Returned), Thousands(voters))
 		f[0].Voids = true
 	}
@@ -186,7 +202,11 @@ func CheckMobileBox(s CountSheet, voters int64) []Fault {
 
 // Plus adds the count of another polling station: every number, office by office and name by name.
 func (s CountSheet) Plus(other CountSheet) CountSheet {
-	sum := CountSheet{SignedIn: s.SignedIn + other.SignedIn, Issued: s.Issued + other.Issued, Returned: s.Returned + other.Returned}
+	sum := CountSheet{
+		SignedIn: s.SignedIn + other.SignedIn,
+		Issued:   s.Issued + other.Issued,
+		Returned: s.Returned + other.Returned,
+	}
 	for _, o := range slices.Concat(s.Offices, other.Offices) {
 		i := slices.IndexFunc(sum.Offices, func(p OfficeCount) bool { return p.Office == o.Office })
 		if i < 0 {

@@ -61,7 +61,8 @@ func (r ElectionResult) String() string {
 		return voidText + r.describeEarlierWinners()
 	case ElectionTooFew:
 		if stays := r.describeEarlierWinners(); stays != "" {
-			return "参加投票的人数没有达到规定，这次另行选举不成立，缺额须再次投票（" + lawCommittee + "第十九条）。" + stays
+			return "参加投票的人数没有达到规定，这次另行选举不成立，缺额须再次投票（" + lawCommittee + "第十九条）。" +
+				stays
 		}
 		return "参加投票的人数没有达到规定，选举不成立，须另定选举日（" + lawCommittee + "第十九条）。"
 	}
@@ -94,7 +95,8 @@ func (r ElectionResult) describeEarlierWinners() string {
 	return "已经当选的" + joinNames(elected) + "不受影响。"
 }
 
-// describeActingChair says in Chinese who leads a committee without a chair (四川 art. 36). It returns "" if a chair is seated.
+// describeActingChair says in Chinese who leads a committee without a chair (四川 art. 36). It returns ""
+// if a chair is seated.
 func (r ElectionResult) describeActingChair() string {
 	has := func(o Office) bool {
 		return slices.ContainsFunc(r.Seated, func(s Seated) bool { return s.Office == o })

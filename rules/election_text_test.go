@@ -49,7 +49,11 @@ func TestElectionResult_SaysWhoStaysAndWhoLeads(t *testing.T) {
 
 func TestQuorum_IsRequiredOfASecondBallotOnlyByTheLocalRule(t *testing.T) {
 	t.Parallel()
-	for _, tc := range []struct{ second, rule, required bool }{{second: false, rule: false, required: true}, {second: true, rule: false, required: false}, {second: true, rule: true, required: true}} {
+	for _, tc := range []struct{ second, rule, required bool }{
+		{second: false, rule: false, required: true},
+		{second: true, rule: false, required: false},
+		{second: true, rule: true, required: true},
+	} {
 		e := Election{Mode: AllVoters, Voters: 1000, Second: tc.second, Rule: ElectionRule{SecondQuorum: tc.rule}}
 		for returned, passes := range map[int64]bool{500: false, 501: true} {
 			test, required := e.Quorum(CountSheet{Returned: returned})

@@ -17,7 +17,9 @@ func splitAtSeats(ranked []Votes, seats int64) (sure, tied []Votes) {
 	if ranked[seats].For < last {
 		return ranked[:seats], nil
 	}
-	return filterVotes(ranked, func(v Votes) bool { return v.For > last }), filterVotes(ranked, func(v Votes) bool { return v.For == last })
+	return filterVotes(ranked, func(v Votes) bool { return v.For > last }), filterVotes(ranked, func(v Votes) bool {
+		return v.For == last
+	})
 }
 
 // sortByVotes sorts by descending votes; ties keep their order on the ballot paper.
@@ -45,7 +47,8 @@ func namesOf(votes []Votes) []string {
 
 // namesExactly reports whether the votes are for these people and no others.
 func namesExactly(votes []Votes, names []string) bool {
-	return len(votes) == len(names) && !slices.ContainsFunc(votes, func(v Votes) bool { return !slices.Contains(names, v.Name) })
+	return len(votes) == len(names) &&
+		!slices.ContainsFunc(votes, func(v Votes) bool { return !slices.Contains(names, v.Name) })
 }
 
 // selectByName returns those of people whose names are in others, in the order of others.

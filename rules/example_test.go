@@ -17,21 +17,35 @@ func ExampleElection_Count() {
 		panic(err)
 	}
 	election := rules.Election{
-		Mode: rules.ResidentReps, Voters: 61, Rule: rule, Women: []string{"甲"},
+		Mode:     rules.ResidentReps,
+		Voters:   61,
+		Rule:     rule,
+		Women:    []string{"甲"},
 		Contests: []rules.Contest{{Office: rules.Member, Seats: 2, Candidates: []string{"甲", "乙", "丙"}}},
 	}
-	sheet := rules.CountSheet{Issued: 41, Returned: 41, Offices: []rules.OfficeCount{
-		{Office: rules.Member, Votes: []rules.Votes{{Name: "甲", For: 35}, {Name: "乙", For: 22}, {Name: "丙", For: 22}}},
-	}}
+	sheet := rules.CountSheet{
+		Issued:   41,
+		Returned: 41,
+		Offices: []rules.OfficeCount{
+			{
+				Office: rules.Member,
+				Votes:  []rules.Votes{{Name: "甲", For: 35}, {Name: "乙", For: 22}, {Name: "丙", For: 22}},
+			},
+		},
+	}
 	result, err := election.Count(sheet)
 	if err != nil {
 		panic(err)
 	}
 	fmt.Println(result)
 
-	again := rules.CountSheet{Issued: 41, Returned: 40, Offices: []rules.OfficeCount{
-		{Office: rules.Member, Votes: []rules.Votes{{Name: "乙", For: 18}, {Name: "丙", For: 21}}},
-	}}
+	again := rules.CountSheet{
+		Issued:   41,
+		Returned: 40,
+		Offices: []rules.OfficeCount{
+			{Office: rules.Member, Votes: []rules.Votes{{Name: "乙", For: 18}, {Name: "丙", For: 21}}},
+		},
+	}
 	result, err = election.Count(sheet, again)
 	if err != nil {
 		panic(err)
@@ -68,7 +82,8 @@ func ExampleLoad() {
 	// 城市居民委员会组织法（2025年修订）第二十六条
 }
 
-// Article 278 of the Civil Code counts both owners and floor area. Here enough owners agree, but they hold too little of the area.
+// Article 278 of the Civil Code counts both owners and floor area. Here enough owners agree, but they hold too
+// little of the area.
 func ExampleJudge() {
 	rule, err := rules.FindConsentRule("cc278.special")
 	if err != nil {

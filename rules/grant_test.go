@@ -48,7 +48,8 @@ func TestReaches_Exactly(t *testing.T) {
 	require.False(t, Scored{}.Reaches(0), "nobody has scored it")
 }
 
-// No law says how a grant is scored: its table makes 100 points, and what is wrong with a sheet is said without an article.
+// No law says how a grant is scored: its table makes 100 points, and what is wrong with a sheet is said
+// without an article.
 func TestGrantScoring(t *testing.T) {
 	t.Parallel()
 	s := Scoring{Channel: Grant, Criteria: []Criterion{{Name: "需求", Most: 60_00}, {Name: "方案", Most: 40_00}}}
@@ -58,7 +59,9 @@ func TestGrantScoring(t *testing.T) {
 	s.Criteria[1] = s.Criteria[0]
 	requireCode(t, s.CheckTable(), CodeScoring)
 	s.Criteria = s.Criteria[:1]
-	faults := s.CheckSheets([]string{"甲"}, []string{"乙"}, []ScoreSheet{{Expert: "甲", Bidder: "乙", Marks: []int64{10_00}, Total: 11_00}})
+	faults := s.CheckSheets([]string{"甲"}, []string{"乙"}, []ScoreSheet{
+		{Expert: "甲", Bidder: "乙", Marks: []int64{10_00}, Total: 11_00},
+	})
 	require.Len(t, faults, 1)
 	require.Equal(t, "甲给乙的各项相加是 10.00 分，合计写的是 11.00 分", faults[0].Text)
 }

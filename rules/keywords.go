@@ -10,29 +10,32 @@ import (
 // These are the filler words before and after the subject of a list item: 协助…工作, 不得要求社区参与…, …指标.
 var (
 	leadingWords = []string{
-		"不得", "禁止", "严禁", "不再", "要求", "安排", "布置", "下达", "组织", "参与", "参加", "承担", "配合", "协助", "协同", "从事", "开展", "进行",
-		"负责", "做好", "完成", "代替", "代为", "代办", "对", "向", "将", "让", "由", "各类", "各种", "有关", "相关",
+		"不得", "禁止", "严禁", "不再", "要求", "安排", "布置", "下达", "组织", "参与", "参加", "承担", "配合", "协助",
+		"协同", "从事", "开展", "进行", "负责", "做好", "完成", "代替", "代为", "代办", "对", "向", "将", "让", "由",
+		"各类", "各种", "有关", "相关",
 	}
-	addresseeWords = []string{"社区", "居委会", "居民委员会", "居民", "辖区"} // removed only before 3 characters: 居民协商 stays whole
+	// removed only before 3 characters: 居民协商 stays whole
+	addresseeWords = []string{"社区", "居委会", "居民委员会", "居民", "辖区"}
 	trailingWords  = []string{"工作", "任务", "指标", "事项", "要求", "情况", "活动", "协助", "之类", "等", "类", "的"}
 )
 
 // commonWords occur in most descriptions of work. None of them alone identifies a matter.
 var commonWords = []string{
-	"宣传", "登记", "走访", "统计", "报表", "报送", "上报", "填报", "检查", "巡查", "排查", "调查", "服务", "会议", "管理", "信息", "台账", "材料", "资料",
-	"通知", "商户", "企业", "群众", "人员", "入户", "考核", "评比", "评估", "监督", "下载", "关注", "注册", "安装", "使用", "证明", "盖章", "培训", "陪同",
-	"整治", "治理", "执行", "建设", "活动", "任务", "指标", "工作", "事项", "数据", "平台", "系统", "公众号", "小程序", "其他", "收集", "清理", "劝导",
+	"宣传", "登记", "走访", "统计", "报表", "报送", "上报", "填报", "检查", "巡查", "排查", "调查", "服务", "会议",
+	"管理", "信息", "台账", "材料", "资料", "通知", "商户", "企业", "群众", "人员", "入户", "考核", "评比", "评估",
+	"监督", "下载", "关注", "注册", "安装", "使用", "证明", "盖章", "培训", "陪同", "整治", "治理", "执行", "建设",
+	"活动", "任务", "指标", "工作", "事项", "数据", "平台", "系统", "公众号", "小程序", "其他", "收集", "清理", "劝导",
 	"引导", "动员", "征收", "收费", "创建", "迎检", "值守", "报告", "公开", "公示", "会签", "签字",
 }
 
-// Keywords derives from an item's title the keywords by which matters are matched to it: 下载率 for 「下载率指标」, 城管执法 for
-// 「不得要求社区参与城管执法」. It returns none for a title made only of common words.
+// Keywords derives from an item's title the keywords by which matters are matched to it: 下载率 for 「下载率指标」,
+// 城管执法 for 「不得要求社区参与城管执法」. It returns none for a title made only of common words.
 func Keywords(title string) []string {
 	var out []string
 	for _, piece := range splitTitle(title) {
 		word := trimFillerWords(piece)
-		if utf8.RuneCountInString(word) < 2 || slices.Contains(commonWords, word) || slices.Contains(generalWords, word) || !hasHan(word) ||
-			slices.Contains(out, word) {
+		if utf8.RuneCountInString(word) < 2 || slices.Contains(commonWords, word) ||
+			slices.Contains(generalWords, word) || !hasHan(word) || slices.Contains(out, word) {
 			continue
 		}
 		out = append(out, word)
@@ -40,7 +43,8 @@ func Keywords(title string) []string {
 	return out
 }
 
-// splitTitle drops a title's text in brackets, and splits the rest at punctuation, spaces, 以及 and 或者 into lower-case pieces.
+// splitTitle drops a title's text in brackets, and splits the rest at punctuation, spaces, 以及 and 或者 into
+// lower-case pieces.
 func splitTitle(title string) []string {
 	var b strings.Builder
 	depth := 0
@@ -91,11 +95,12 @@ func hasHan(word string) bool {
 	return strings.ContainsFunc(word, func(r rune) bool { return unicode.Is(unicode.Han, r) })
 }
 
-// measureEnds are the last characters of a measure: a word for which a target is set, such as 下载率, 关注数, 注册量. Lists forbid a
-// measure under one name, and departments ask for it under another.
+// measureEnds are the last characters of a measure: a word for which a target is set, such as 下载率, 关注数, 注册量.
+// Lists forbid a measure under one name, and departments ask for it under another.
 const measureEnds = "率量数"
 
-// nonMeasureFollowers are the characters after which a measure's ending begins another word: 关注数据安全, 登记率先完成.
+// nonMeasureFollowers are the characters after which a measure's ending begins another word:
+// 关注数据安全, 登记率先完成.
 var nonMeasureFollowers = map[rune]string{'数': "据字码学", '率': "先领", '量': "化刑"}
 
 // targetVerbs introduce a number that is demanded.
@@ -109,7 +114,10 @@ func findMeasures(word string) []string {
 	var out []string
 	runes := []rune(word)
 	for i, r := range runes {
-		if i >= 2 && strings.ContainsRune(measureEnds, r) && unicode.Is(unicode.Han, runes[i-1]) && unicode.Is(unicode.Han, runes[i-2]) &&
+		if i >= 2 &&
+			strings.ContainsRune(measureEnds, r) &&
+			unicode.Is(unicode.Han, runes[i-1]) &&
+			unicode.Is(unicode.Han, runes[i-2]) &&
 			(i+1 == len(runes) || !strings.ContainsRune(nonMeasureFollowers[r], runes[i+1])) {
 			out = append(out, string(runes[i-2:i+1]))
 		}
@@ -123,12 +131,13 @@ func isMeasure(word string) bool {
 	return utf8.RuneCountInString(word) >= 3 && strings.ContainsRune(measureEnds, last)
 }
 
-// setsTarget reports whether a text, given as its runs of letters and digits (parts), sets a target for the metric measure,
-// possibly under another name: 下载量不低于 500 and 下载 APP 达到 80% both do for 下载率.
+// setsTarget reports whether a text, given as its runs of letters and digits (parts), sets a target for the metric
+// measure, possibly under another name: 下载量不低于 500 and 下载 APP 达到 80% both do for 下载率.
 func setsTarget(parts []string, measure string) bool {
 	_, size := utf8.DecodeLastRuneInString(measure)
 	return containsFollowedBy(parts, measure[:len(measure)-size], func(rest string) bool {
-		rest = strings.TrimLeftFunc(rest, func(r rune) bool { return r < utf8.RuneSelf && unicode.IsLetter(r) }) // 下载 APP 达到
+		// 下载 APP 达到
+		rest = strings.TrimLeftFunc(rest, func(r rune) bool { return r < utf8.RuneSelf && unicode.IsLetter(r) })
 		for _, end := range []string{"人数", "数量", "率", "量", "数"} {
 			if of, ok := strings.CutPrefix(rest, end); ok {
 				_, ok = cutAnyPrefix(of, targetMarkers)
@@ -155,8 +164,8 @@ func startsWithNumber(text string) bool {
 	return len(rest) < len(text) && !strings.HasPrefix(rest, "岁") && !strings.HasPrefix(rest, "周岁")
 }
 
-// Likeness returns the similarity of two titles from 0 to 100: the Dice coefficient of their character bigrams. Common bigrams and
-// numbers such as a year are ignored.
+// Likeness returns the similarity of two titles from 0 to 100: the Dice coefficient of their character bigrams. Common
+// bigrams and numbers such as a year are ignored.
 func Likeness(a, b string) int {
 	own, other := distinctiveBigrams(a), distinctiveBigrams(b)
 	if len(own)+len(other) == 0 {

@@ -79,7 +79,8 @@ func FuzzKeywords(f *testing.F) {
 	f.Fuzz(func(t *testing.T, title string) {
 		for _, w := range Keywords(title) {
 			require.NotEmpty(t, w)
-			require.NotEmpty(t, Match([]Item{{No: "1", Kind: Negative, Title: title, Keywords: []string{w}}}, w), "a word finds itself")
+			require.NotEmpty(t, Match([]Item{{No: "1", Kind: Negative, Title: title, Keywords: []string{w}}}, w),
+				"a word finds itself")
 		}
 	})
 }

@@ -55,7 +55,8 @@ func LoadList(id string) (List, error) {
 	return l, l.Validate()
 }
 
-// Validate refuses a list without id or version, a repeated item number, and an item that lacks a number, a title or a known kind.
+// Validate refuses a list without id or version, a repeated item number, and an item that lacks a number, a
+// title or a known kind.
 func (l List) Validate() error {
 	if l.ID == "" || l.Version == "" {
 		return newError(CodeListInvalid, "清单缺少编号或版本")
@@ -75,8 +76,8 @@ func (l List) Validate() error {
 	return nil
 }
 
-// Active returns the items that have not expired on day (2006-01-02): ValidUntil is unset or not before day. It ignores Start,
-// so items whose work begins later are included.
+// Active returns the items that have not expired on day (2006-01-02): ValidUntil is unset or not before day. It ignores
+// Start, so items whose work begins later are included.
 func Active(items []Item, day string) []Item {
 	return slices.DeleteFunc(slices.Clone(items), func(i Item) bool {
 		return i.ValidUntil != nil && *i.ValidUntil < day

@@ -39,18 +39,20 @@ var generalWords = []string{"协助", "社区", "居民", "工作", "开展", "�
 // written.
 var negations = []string{"不含", "不包含", "不包括", "不涉及", "不要求", "不设"}
 
-// Match compares text, which describes a piece of work, with the items of a task list. It returns the hits, the best first; equal
-// ones keep the order of items. An item is hit when text contains one of its keywords, or at least two and 60 % of its title's
-// character bigrams. Width, case, spaces and punctuation make no difference, and a word directly after a negation (不含) does not
-// count. A Negative item without keywords gets them from its title (see Keywords). A Negative item is also hit by a target for
-// a metric that it forbids, whatever the metric is called.
+// Match compares text, which describes a piece of work, with the items of a task list. It returns the hits, the best
+// first; equal ones keep the order of items. An item is hit when text contains one of its keywords, or at least two and
+// 60 % of its title's character bigrams. Width, case, spaces and punctuation make no difference, and a word directly
+// after a negation (不含) does not count. A Negative item without keywords gets them from its title (see Keywords). A
+// Negative item is also hit by a target for a metric that it forbids, whatever the metric is called.
 //
-// The result depends on the arguments alone. A hit on a Negative item blocks the work; a hit on another item says that the work
-// may already be on the list, and a person decides.
+// The result depends on the arguments alone. A hit on a Negative item blocks the work; a hit on another item says that
+// the work may already be on the list, and a person decides.
 func Match(items []Item, text string) []Hit {
 	parts := splitIntoRuns(text)
 	groups := bigramSet(parts)
-	negated := slices.ContainsFunc(negations, func(n string) bool { return strings.Contains(strings.Join(parts, " "), n) })
+	negated := slices.ContainsFunc(negations, func(n string) bool {
+		return strings.Contains(strings.Join(parts, " "), n)
+	})
 	var hits []Hit
 	for _, item := range items {
 		parts, groups := parts, groups
@@ -74,8 +76,8 @@ func bigramSet(parts []string) map[string]bool {
 	return groups
 }
 
-// removeNegatedWords removes an item's title and keywords where a negation stands directly before them. Otherwise 不涉及招商引资 would still
-// resemble the title 招商引资, and contain the shorter keyword 引资.
+// removeNegatedWords removes an item's title and keywords where a negation stands directly before them. Otherwise
+// 不涉及招商引资 would still resemble the title 招商引资, and contain the shorter keyword 引资.
 func removeNegatedWords(parts []string, item Item) []string {
 	words := append([]string{item.Title}, decisiveWords(item)...)
 	slices.SortStableFunc(words, func(a, b string) int { return len(b) - len(a) })
@@ -97,7 +99,8 @@ func Of(hits []Hit, kind ItemKind) []Hit {
 	return slices.DeleteFunc(slices.Clone(hits), func(h Hit) bool { return h.Item.Kind != kind })
 }
 
-// matchItem compares one item with a text, given as its runs (parts) and its bigrams (groups), and reports whether it is a hit.
+// matchItem compares one item with a text, given as its runs (parts) and its bigrams (groups), and reports
+// whether it is a hit.
 func matchItem(item Item, parts []string, groups map[string]bool) (Hit, bool) {
 	h := Hit{Item: item}
 	for _, word := range decisiveWords(item) {
@@ -136,8 +139,8 @@ func matchItem(item Item, parts []string, groups map[string]bool) (Hit, bool) {
 	return h, keywords > 0 || similar
 }
 
-// decisiveWords returns the words that alone make a hit: the item's keywords or, for a Negative item without any, those derived
-// from its title.
+// decisiveWords returns the words that alone make a hit: the item's keywords or, for a Negative item without any, those
+// derived from its title.
 func decisiveWords(item Item) []string {
 	if item.Kind != Negative || len(item.Keywords) > 0 {
 		return item.Keywords
@@ -153,8 +156,8 @@ func decisiveWords(item Item) []string {
 	return words
 }
 
-// containsAffirmed reports whether the joined runs of a text contain key without a negation directly before it. A metric's name
-// does not count where its last character begins another word: 关注数 in 关注数据安全.
+// containsAffirmed reports whether the joined runs of a text contain key without a negation directly before it. A
+// metric's name does not count where its last character begins another word: 关注数 in 关注数据安全.
 func containsAffirmed(parts []string, key string) bool {
 	last, _ := utf8.DecodeLastRuneInString(key)
 	return containsFollowedBy(parts, key, func(after string) bool {
@@ -163,8 +166,9 @@ func containsAffirmed(parts []string, key string) bool {
 	})
 }
 
-// containsFollowedBy reports whether the joined runs contain key without a negation directly before it, followed by text that
-// wanted accepts. A negation at the end of another run does not count: otherwise "费用不含。" would hide the next sentence.
+// containsFollowedBy reports whether the joined runs contain key without a negation directly before it, followed by
+// text that wanted accepts. A negation at the end of another run does not count: otherwise "费用不含。" would hide
+// the next sentence.
 func containsFollowedBy(parts []string, key string, wanted func(after string) bool) bool {
 	if key == "" {
 		return false
@@ -182,15 +186,16 @@ func containsFollowedBy(parts []string, key string, wanted func(after string) bo
 			run++
 		}
 		before := whole[start:at]
-		if !slices.ContainsFunc(negations, func(n string) bool { return strings.HasSuffix(before, n) }) && wanted(whole[at+len(key):]) {
+		if !slices.ContainsFunc(negations, func(n string) bool { return strings.HasSuffix(before, n) }) &&
+			wanted(whole[at+len(key):]) {
 			return true
 		}
 		from = at + len(key)
 	}
 }
 
-// splitIntoRuns splits a text into runs of letters and digits, half-width and in lower case. Separators are dropped, so that a
-// word broken up by spaces or punctuation is found when the runs are joined.
+// splitIntoRuns splits a text into runs of letters and digits, half-width and in lower case. Separators are dropped, so
+// that a word broken up by spaces or punctuation is found when the runs are joined.
 func splitIntoRuns(text string) []string {
 	return strings.FieldsFunc(strings.Map(func(r rune) rune {
 		if r >= 0xFF01 && r <= 0xFF5E { // full-width ASCII

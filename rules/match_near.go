@@ -10,9 +10,10 @@ import (
 // maxNear is how many near items Lookup returns for a text that describes work.
 const maxNear = 5
 
-// Lookup searches items for text. It returns the hits of Match, then the items that contain every word of text, then those whose
-// title or keywords share a distinctive phrase or a synonym with it, the closest first. The last group has at most maxNear items
-// besides Negative ones. Hits of the last two groups are marked Near: they decide nothing, and are shown for a person to judge.
+// Lookup searches items for text. It returns the hits of Match, then the items that contain every word of text, then
+// those whose title or keywords share a distinctive phrase or a synonym with it, the closest first. The last group has
+// at most maxNear items besides Negative ones. Hits of the last two groups are marked Near: they decide nothing, and
+// are shown for a person to judge.
 func Lookup(items []Item, text string) []Hit {
 	hits := Match(items, text)
 	matched := map[string]bool{}
@@ -21,7 +22,8 @@ func Lookup(items []Item, text string) []Hit {
 	}
 	terms := splitIntoRuns(text)
 	given := tokenize(withoutNegated(terms))
-	terms = slices.DeleteFunc(terms, func(t string) bool { return vocabulary[t] }) // stop words are in nearly every item
+	// stop words are in nearly every item
+	terms = slices.DeleteFunc(terms, func(t string) bool { return vocabulary[t] })
 	var found, near []Hit
 	for _, item := range items {
 		if matched[item.No] {
@@ -46,14 +48,16 @@ func Lookup(items []Item, text string) []Hit {
 	return slices.Concat(hits, found, near)
 }
 
-// containsAllTerms reports whether each term is in the item's number, title, department, part, basis or keywords; false without terms.
+// containsAllTerms reports whether each term is in the item's number, title, department, part, basis or keywords;
+// false without terms.
 func containsAllTerms(item Item, terms []string) bool {
 	fields := append([]string{item.No, item.Title, item.Department, item.Part, item.Basis}, item.Keywords...)
 	text := strings.Join(splitIntoRuns(strings.Join(fields, " ")), " ")
 	return len(terms) > 0 && !slices.ContainsFunc(terms, func(t string) bool { return !strings.Contains(text, t) })
 }
 
-// nearHit returns a Hit marked Near if the item's title or keywords share a distinctive phrase or a synonym with the tokens given.
+// nearHit returns a Hit marked Near if the item's title or keywords share a distinctive phrase or a synonym with
+// the tokens given.
 func nearHit(item Item, given []string) (Hit, bool) {
 	own := tokenize(splitIntoRuns(item.Title + " " + strings.Join(item.Keywords, " ")))
 	h := Hit{Item: item, Near: true}
@@ -62,7 +66,8 @@ func nearHit(item Item, given []string) (Hit, bool) {
 	for _, group := range synonyms {
 		in := func(token string) bool { return slices.Contains(group, token) }
 		mine, theirs := slices.IndexFunc(own, in), slices.IndexFunc(given, in)
-		if mine < 0 || theirs < 0 || slices.ContainsFunc(own, func(t string) bool { return in(t) && slices.Contains(given, t) }) {
+		if mine < 0 || theirs < 0 ||
+			slices.ContainsFunc(own, func(t string) bool { return in(t) && slices.Contains(given, t) }) {
 			continue
 		}
 		word := strings.ToUpper(own[mine])
@@ -81,15 +86,16 @@ func nearHit(item Item, given []string) (Hit, bool) {
 	return h, true
 }
 
-// isDistinctive reports whether a phrase is specific enough that sharing it makes two texts similar: it is neither common nor vague,
-// or it has synonyms.
+// isDistinctive reports whether a phrase is specific enough that sharing it makes two texts similar: it is neither
+// common nor vague, or it has synonyms.
 func isDistinctive(phrase string) bool {
 	phrase = strings.ToLower(phrase)
 	return (!slices.Contains(commonWords, phrase) && !slices.Contains(vagueWords, phrase)) ||
 		slices.ContainsFunc(synonyms, func(group []string) bool { return slices.Contains(group, phrase) })
 }
 
-// withoutNegated returns a copy of parts, the runs of a text, each without its first negation (不含) and everything after it.
+// withoutNegated returns a copy of parts, the runs of a text, each without its first negation (不含) and
+// everything after it.
 func withoutNegated(parts []string) []string {
 	out := slices.Clone(parts)
 	for i := range out {
@@ -100,8 +106,8 @@ func withoutNegated(parts []string) []string {
 	return out
 }
 
-// tokenize splits runs into known words (longest match first), Latin words and single Chinese characters. An empty token marks a
-// boundary that no phrase crosses: the end of a run, a number, a stop word.
+// tokenize splits runs into known words (longest match first), Latin words and single Chinese characters. An empty
+// token marks a boundary that no phrase crosses: the end of a run, a number, a stop word.
 func tokenize(parts []string) []string {
 	var out []string
 	for _, rest := range parts {
@@ -138,8 +144,8 @@ func nextToken(text string) string {
 	return token
 }
 
-// sharedPhrases returns the longest token sequences that own and given have in common, joined into phrases. It leaves out single
-// characters, and phrases that another one contains.
+// sharedPhrases returns the longest token sequences that own and given have in common, joined into phrases. It leaves
+// out single characters, and phrases that another one contains.
 func sharedPhrases(own, given []string) []string {
 	var out []string
 	for i := 0; i < len(own); {
@@ -159,7 +165,8 @@ func sharedPhrases(own, given []string) []string {
 	return out
 }
 
-// addMaximalPhrase appends phrase to list and deletes the entries that phrase contains. If an entry contains phrase, it does nothing.
+// addMaximalPhrase appends phrase to list and deletes the entries that phrase contains. If an entry contains
+// phrase, it does nothing.
 func addMaximalPhrase(list []string, phrase string) []string {
 	if slices.ContainsFunc(list, func(p string) bool { return strings.Contains(p, phrase) }) {
 		return list

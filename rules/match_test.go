@@ -33,7 +33,8 @@ func numbers(hits []Hit) []string {
 func TestSampleApplicationIsOnNoList(t *testing.T) {
 	t.Parallel()
 	require.Empty(t, Match(items(t), sample))
-	require.Empty(t, Match(items(t), sample+"。依据:年度统计调查项目(文号示例),不含执法。"), "the basis named in the form does not match either")
+	require.Empty(t, Match(items(t), sample+"。依据:年度统计调查项目(文号示例),不含执法。"),
+		"the basis named in the form does not match either")
 }
 
 func TestCounterExampleIsBlocked(t *testing.T) {
@@ -205,7 +206,11 @@ func TestActive(t *testing.T) {
 func TestListRefuses(t *testing.T) {
 	t.Parallel()
 	good := func() List {
-		return List{ID: "a", Version: "1", Items: []Item{{No: "1", Title: "t", Kind: Duty}, {No: "2", Title: "t", Kind: Negative}}}
+		return List{
+			ID:      "a",
+			Version: "1",
+			Items:   []Item{{No: "1", Title: "t", Kind: Duty}, {No: "2", Title: "t", Kind: Negative}},
+		}
 	}
 	require.NoError(t, good().Validate())
 	for name, edit := range map[string]func(*List){

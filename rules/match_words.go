@@ -6,7 +6,8 @@ import (
 	"unicode/utf8"
 )
 
-// synonyms are groups of words by which offices name the same kind of work. They only make an item near; they never block a matter.
+// synonyms are groups of words by which offices name the same kind of work. They only make an item near; they
+// never block a matter.
 var synonyms = wordGroups(
 	"app 小程序 客户端 应用程序 手机软件 手机应用",
 	"公众号 微信号 视频号 抖音号 微博 点赞 涨粉 吸粉",
@@ -47,7 +48,8 @@ var vagueWords = strings.Fields("出具 开具 推广 办理 申领 申请 帮�
 // stopWords say nothing about a matter, like generalWords, addresseeWords and leadingWords.
 var stopWords = strings.Fields("本社区 和 及 与 或 的 等 以及 或者")
 
-// vocabulary holds the words that tokenize keeps whole; the value is true for a stop word. longestWord is in characters.
+// vocabulary holds the words that tokenize keeps whole; the value is true for a stop word. longestWord
+// is in characters.
 var vocabulary, longestWord = func() (map[string]bool, int) {
 	words, longest := map[string]bool{}, 0
 	for _, w := range slices.Concat(commonWords, vagueWords, slices.Concat(synonyms...)) {

@@ -5,8 +5,8 @@ import "fmt"
 // Body is the body that decides for a community's residents between two elections.
 type Body string
 
-// The assembly of residents (居民会议) is everybody of 18 years or more, or one of each household (arts. 26, 27). It may leave a matter to the
-// residents' representatives (art. 30).
+// The assembly of residents (居民会议) is everybody of 18 years or more, or one of each household (arts. 26, 27). It
+// may leave a matter to the residents' representatives (art. 30).
 const (
 	Residents       Body = "residents"
 	Households      Body = "households"
@@ -46,7 +46,8 @@ func (m Meeting) Valid() bool { return m.Quorum().OK(m.Present, m.Eligible) }
 // Adopted reports whether the quorum was met and more than half of those present voted yes.
 func (m Meeting) Adopted() bool { return m.Valid() && MoreThanHalf.OK(m.Yes, m.Present) }
 
-// Result formats the numbers of eligible, present and agreeing people in Chinese: 应到 1640 人，到会 902 人，同意 655 人.
+// Result formats the numbers of eligible, present and agreeing people in Chinese: 应到 1640 人，到会
+// 902 人，同意 655 人.
 func (m Meeting) Result() string {
 	return fmt.Sprintf("应到 %d 人，到会 %d 人，同意 %d 人", m.Eligible, m.Present, m.Yes)
 }

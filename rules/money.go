@@ -20,8 +20,9 @@ var (
 // fenPlaces is how many decimals make a fen, by the unit.
 var fenPlaces = map[string]int{"": 2, "万": 6, "亿": 10}
 
-// ReadYuan parses an amount in yuan as people type it and returns fen: 960,000.50, ９６００元, 12万, 1.5万元. It refuses with
-// CodeMoney fractions of a fen, more than 1 billion yuan, and an ambiguous amount (1200,50), whose readings the message names. Zero is valid.
+// ReadYuan parses an amount in yuan as people type it and returns fen: 960,000.50, ９６００元, 12万, 1.5万元. It
+// refuses with CodeMoney fractions of a fen, more than 1 billion yuan, and an ambiguous amount (1200,50), whose
+// readings the message names. Zero is valid.
 //
 // The console has the same parser; both are tested with testdata/money.json.
 func ReadYuan(typed string) (fen int64, err error) {
@@ -44,10 +45,12 @@ func ReadYuan(typed string) (fen int64, err error) {
 	case 1:
 		asked[0] += "吗"
 	}
-	return 0, newError(CodeMoney, "“%.40s”是 %s？请重新填写，小数点用“.”，最多两位小数", text, strings.Join(asked, "，还是 "))
+	return 0, newError(CodeMoney, "“%.40s”是 %s？请重新填写，小数点用“.”，最多两位小数",
+		text, strings.Join(asked, "，还是 "))
 }
 
-// YuanReadings returns, in ascending order, the amounts in fen that a text refused by ReadYuan may mean: 1200,50 is 1,200.50 or 120,050.00.
+// YuanReadings returns, in ascending order, the amounts in fen that a text refused by ReadYuan may mean: 1200,50 is
+// 1,200.50 or 120,050.00.
 func YuanReadings(typed string) (all []int64) {
 	add := func(whole, decimals, unit string) {
 		if fen, ok := toFen(whole, strings.TrimRight(decimals, "0"), unit); ok {
@@ -65,7 +68,8 @@ func YuanReadings(typed string) (all []int64) {
 			return nil
 		}
 		add(number[:last], number[last+1:], unit)
-		if number[last] != '.' || (len(number)-last == 4 && !strings.Contains(number, ",") && number[0] != '0') { // a point may group thousands
+		// a point may group thousands
+		if number[last] != '.' || (len(number)-last == 4 && !strings.Contains(number, ",") && number[0] != '0') {
 			add(number, "", unit)
 		}
 	}
@@ -73,8 +77,8 @@ func YuanReadings(typed string) (all []int64) {
 	return slices.Compact(all)
 }
 
-// toFen converts an amount to fen, given its digits before and after the decimal point and its unit ("", 万 or 亿). ok is false for a
-// fraction of a fen and above maxFen.
+// toFen converts an amount to fen, given its digits before and after the decimal point and its unit ("", 万 or 亿). ok
+// is false for a fraction of a fen and above maxFen.
 func toFen(whole, decimals, unit string) (fen int64, ok bool) {
 	missing := fenPlaces[unit] - len(decimals)
 	if missing < 0 {

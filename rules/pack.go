@@ -27,7 +27,8 @@ const (
 	Default     Confidence = "D" // a product default, not a legal rule
 )
 
-// NeedsConfirmation reports whether an administrator must confirm a figure with this tag locally: it is FromMemory or Default.
+// NeedsConfirmation reports whether an administrator must confirm a figure with this tag locally: it is
+// FromMemory or Default.
 func (c Confidence) NeedsConfirmation() bool { return c == FromMemory || c == Default }
 
 // Source says where a figure comes from.
@@ -60,7 +61,8 @@ type Figure struct {
 	Source Source `json:"source"`
 	Fixed  bool   `json:"fixed"` // set by law: no locality may change it
 	Title  string `json:"title"` // in Chinese, for screens
-	// Choices are the options of a UnitChoice figure, in Chinese. Cases store the index, so new options must be appended.
+	// Choices are the options of a UnitChoice figure, in Chinese. Cases store the index, so new options
+	// must be appended.
 	Choices []string `json:"choices,omitempty"`
 	// Least and Most bound what a locality may set; nil: only the unit does.
 	Least *int64 `json:"least,omitempty"`
@@ -80,7 +82,8 @@ type Override struct {
 	At     time.Time `json:"at"`
 }
 
-// Pack is a rule pack (规则包): the figures of one procedure in one locality. A pack is a value; Override returns a changed copy.
+// Pack is a rule pack (规则包): the figures of one procedure in one locality. A pack is a value; Override
+// returns a changed copy.
 type Pack struct {
 	ID      string            `json:"id"`
 	Base    string            `json:"base,omitempty"` // the pack whose figures are included
@@ -204,7 +207,8 @@ func decodeStrict(raw []byte, into any) error {
 
 const maxFigureValue = 36_500
 
-// validate refuses a figure without title or source, with an unknown tag or unit, or with choices or a value that do not fit its unit.
+// validate refuses a figure without title or source, with an unknown tag or unit, or with choices or a value that do
+// not fit its unit.
 func (f Figure) validate() error {
 	if f.Title == "" || f.Source.Article == "" || f.Source.Text == "" {
 		return newError(CodePackInvalid, "数值 %q 缺少名称或来源", f.Key)
@@ -218,8 +222,8 @@ func (f Figure) validate() error {
 	return f.checkValue(f.Value)
 }
 
-// unitRange returns the smallest and largest value of the figure's unit; known is false for an unknown unit. For a unit of time the
-// smallest is 1, or 0 (meaning no period) if f.Least is 0.
+// unitRange returns the smallest and largest value of the figure's unit; known is false for an unknown unit. For a unit
+// of time the smallest is 1, or 0 (meaning no period) if f.Least is 0.
 func (f Figure) unitRange() (low, high int64, known bool) {
 	high = maxFigureValue
 	switch f.Unit {
@@ -244,7 +248,8 @@ func (f Figure) unitRange() (low, high int64, known bool) {
 	return low, high, true
 }
 
-// checkValue refuses a value outside f.unitRange, and an unknown unit. It does not enforce the local bounds f.Least and f.Most.
+// checkValue refuses a value outside f.unitRange, and an unknown unit. It does not enforce the local bounds
+// f.Least and f.Most.
 func (f Figure) checkValue(value int64) error {
 	low, high, known := f.unitRange()
 	if !known {
@@ -256,7 +261,8 @@ func (f Figure) checkValue(value int64) error {
 	return nil
 }
 
-// mergeOnto returns p with the figures of base that p does not redefine. It refuses if p redefines a figure that the law fixes.
+// mergeOnto returns p with the figures of base that p does not redefine. It refuses if p redefines a figure
+// that the law fixes.
 func (p Pack) mergeOnto(base Pack) (Pack, error) {
 	figures := maps.Clone(base.Figures)
 	for key, f := range p.Figures {
@@ -296,7 +302,8 @@ func (p Pack) Values() map[string]int64 {
 	return values
 }
 
-// WithValues returns a copy of p with the values stored with a case. Sources and titles are those of p; unknown keys are ignored.
+// WithValues returns a copy of p with the values stored with a case. Sources and titles are those of p; unknown
+// keys are ignored.
 func (p Pack) WithValues(values map[string]int64) Pack {
 	p.Figures = maps.Clone(p.Figures)
 	for key, f := range p.Figures {
@@ -308,8 +315,8 @@ func (p Pack) WithValues(values map[string]int64) Pack {
 	return p
 }
 
-// Override returns a copy of p with one figure changed and the change appended to Overrides. It refuses a figure fixed by law
-// (CodeFigureFixed), an unknown figure, a value that checkValue refuses, and a change without author or reason.
+// Override returns a copy of p with one figure changed and the change appended to Overrides. It refuses a figure fixed
+// by law (CodeFigureFixed), an unknown figure, a value that checkValue refuses, and a change without author or reason.
 func (p Pack) Override(c Change) (Pack, error) {
 	f, err := p.Figure(c.Key)
 	if err != nil {

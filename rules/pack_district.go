@@ -7,8 +7,9 @@ import (
 	"strings"
 )
 
-// District holds a district's choices: its province, its budget level, and the figures that it sets itself. Over the embedded packs they
-// form three layers (nation, province, district), of which the nearest applies. The zero value changes nothing.
+// District holds a district's choices: its province, its budget level, and the figures that it sets itself. Over
+// the embedded packs they form three layers (nation, province, district), of which the nearest applies. The zero
+// value changes nothing.
 type District struct {
 	Province string    `json:"province,omitempty"` // one of Provinces; empty: national rules only
 	Level    Level     `json:"level,omitempty"`    // of the buyers' budget, for the purchase limits; empty: CountyLevel
@@ -24,14 +25,17 @@ type Setting struct {
 	Number   string `json:"number"`   // 文号
 }
 
-// DistrictPacks returns the ids of the packs that procedures use and districts can change, in display order. The other embedded packs
-// are their bases.
+// DistrictPacks returns the ids of the packs that procedures use and districts can change, in display order. The other
+// embedded packs are their bases.
 func DistrictPacks() []string {
-	return []string{"local.xw.admission", "local.xw.consent", "cn.rcl2025.convention", "local.xw.election", "local.xw.party", "purchase", "grant",
-		"general"}
+	return []string{
+		"local.xw.admission", "local.xw.consent", "cn.rcl2025.convention", "local.xw.election", "local.xw.party",
+		"purchase", "grant", "general",
+	}
 }
 
-// Inherited returns the embedded pack id with the rules of d's province and the purchase limits of d's level, but without d.Settings.
+// Inherited returns the embedded pack id with the rules of d's province and the purchase limits of d's level, but
+// without d.Settings.
 func (d District) Inherited(id string) (Pack, error) {
 	p, err := Load(id)
 	if err != nil {
@@ -40,8 +44,8 @@ func (d District) Inherited(id string) (Pack, error) {
 	return p.applyProvince(d.Province, cmp.Or(d.Level, CountyLevel))
 }
 
-// Load returns a pack as it applies in the district. A setting that the law no longer allows, because a later release has fixed or bounded
-// its figure, is ignored; Check reports it.
+// Load returns a pack as it applies in the district. A setting that the law no longer allows, because a later release
+// has fixed or bounded its figure, is ignored; Check reports it.
 func (d District) Load(id string) (Pack, error) {
 	p, err := d.Inherited(id)
 	if err != nil {
@@ -50,7 +54,11 @@ func (d District) Load(id string) (Pack, error) {
 	for _, s := range d.Settings {
 		if f, known := p.Figures[s.Key]; s.Pack == id && known && d.checkSetting(f, s) == nil {
 			f.Value = s.Value
-			f.Source = Source{Article: s.Document + "（" + s.Number + "）", Text: f.Title + "：" + f.Text(), Tag: TextRead}
+			f.Source = Source{
+				Article: s.Document + "（" + s.Number + "）",
+				Text:    f.Title + "：" + f.Text(),
+				Tag:     TextRead,
+			}
 			p.Figures[s.Key], p.Local[s.Key] = f, f.Source
 		}
 	}
@@ -66,7 +74,9 @@ func (d District) Normalized() District {
 	for i, s := range d.Settings {
 		d.Settings[i].Document, d.Settings[i].Number = strings.TrimSpace(s.Document), strings.TrimSpace(s.Number)
 	}
-	slices.SortStableFunc(d.Settings, func(a, b Setting) int { return cmp.Or(cmp.Compare(a.Pack, b.Pack), cmp.Compare(a.Key, b.Key)) })
+	slices.SortStableFunc(d.Settings, func(a, b Setting) int {
+		return cmp.Or(cmp.Compare(a.Pack, b.Pack), cmp.Compare(a.Key, b.Key))
+	})
 	return d
 }
 
@@ -74,7 +84,14 @@ func (d District) Normalized() District {
 func (f Figure) Editable() bool { return !f.Fixed && !f.Informative && f.Unit != UnitStated }
 
 // maxSettingByUnit is the largest value of each unit that a district may set. Deadlines beyond it cannot be planned.
-var maxSettingByUnit = map[string]int64{UnitHour: 720, UnitDay: 1825, UnitWorkday: 500, UnitMonth: 60, UnitYear: 5, UnitCount: 1000}
+var maxSettingByUnit = map[string]int64{
+	UnitHour:    720,
+	UnitDay:     1825,
+	UnitWorkday: 500,
+	UnitMonth:   60,
+	UnitYear:    5,
+	UnitCount:   1000,
+}
 
 // Range returns the smallest and the largest value that a district may set.
 func (f Figure) Range() (least, most int64) {
@@ -94,22 +111,27 @@ func (d District) checkSetting(f Figure, s Setting) error {
 	least, most := f.Range()
 	switch {
 	case f.Fixed && f.Value == 0 && len(f.Choices) == 0:
-		return newError(CodeFigureFixed, "%s规定：%s。本区不能另加“%s”：请取消这一项设定", f.Source.Article, f.Source.Text, f.Title)
+		return newError(CodeFigureFixed, "%s规定：%s。本区不能另加“%s”：请取消这一项设定",
+			f.Source.Article, f.Source.Text, f.Title)
 	case f.Fixed:
-		return newError(CodeFigureFixed, "“%s”由%s规定为%s，本区不得另定：请取消这一项设定", f.Title, f.Source.Article, prefixSpaceIfDigit(f.Text()))
+		return newError(CodeFigureFixed, "“%s”由%s规定为%s，本区不得另定：请取消这一项设定",
+			f.Title, f.Source.Article, prefixSpaceIfDigit(f.Text()))
 	case !f.Editable():
 		return newError(CodeFigureFixed, "“%s”仅供查阅，办件不按它计算，不能设定", f.Title)
 	case len(f.Choices) > 0 || f.Unit == UnitFlag:
 		return f.checkValue(s.Value)
 	case s.Value < least:
-		return newError(CodeFigureValue, "“%s”不得少于%s%s，现在填的是 %d", f.Title, f.boundText(least), d.boundSource(f, s, true), s.Value)
+		return newError(CodeFigureValue, "“%s”不得少于%s%s，现在填的是 %d",
+			f.Title, f.boundText(least), d.boundSource(f, s, true), s.Value)
 	case s.Value > most:
-		return newError(CodeFigureValue, "“%s”不得超过%s%s，现在填的是 %d", f.Title, f.boundText(most), d.boundSource(f, s, false), s.Value)
+		return newError(CodeFigureValue, "“%s”不得超过%s%s，现在填的是 %d",
+			f.Title, f.boundText(most), d.boundSource(f, s, false), s.Value)
 	}
 	return nil
 }
 
-// boundText formats a lower or upper bound with the figure's unit, and with a space before a leading digit. 0 has no unit.
+// boundText formats a lower or upper bound with the figure's unit, and with a space before a leading
+// digit. 0 has no unit.
 func (f Figure) boundText(bound int64) string {
 	if bound == 0 {
 		return " 0"
@@ -124,8 +146,9 @@ func prefixSpaceIfDigit(text string) string {
 	return text
 }
 
-// boundSource cites, in brackets, the law that sets f's upper bound, or its lower bound if lower is set: the province's law if the bound
-// differs from the national one. s supplies the pack and the key. The result is empty if no law sets the bound.
+// boundSource cites, in brackets, the law that sets f's upper bound, or its lower bound if lower is set: the
+// province's law if the bound differs from the national one. s supplies the pack and the key. The result is empty
+// if no law sets the bound.
 func (d District) boundSource(f Figure, s Setting, lower bool) string {
 	pack, _ := Load(s.Pack) // f is from this pack
 	national := pack.Figures[s.Key]
@@ -143,25 +166,34 @@ func (d District) boundSource(f Figure, s Setting, lower bool) string {
 	return ""
 }
 
-// Objection is a validation error in a district's choices. Pack and Key name the figure; they are empty for an error in the province
-// or the level.
+// Objection is a validation error in a district's choices. Pack and Key name the figure; they are empty for an error in
+// the province or the level.
 type Objection struct {
 	Pack, Key  string
 	Code, Text string
 }
 
-// Check validates the district's choices and returns all violations: a setting that the law fixes or bounds, a setting without its
-// document, and figures that contradict each other.
+// Check validates the district's choices and returns all violations: a setting that the law fixes or bounds, a setting
+// without its document, and figures that contradict each other.
 func (d District) Check() ([]Objection, error) {
 	provinces, err := Provinces()
 	if err != nil {
 		return nil, err
 	}
 	if d.Province != "" && !slices.ContainsFunc(provinces, func(p Province) bool { return p.Name == d.Province }) {
-		return []Objection{newObjection("", "", newError(CodePackUnknown, "没有收录“%.20s”的规定：请不选省份，把本省的数值作为本区设定填写", d.Province))}, nil
+		return []Objection{
+			newObjection(
+				"",
+				"",
+				newError(CodePackUnknown, "没有收录“%.20s”的规定：请不选省份，把本省的数值作为本区设定填写",
+					d.Province),
+			),
+		}, nil
 	}
 	if !slices.Contains([]Level{"", CountyLevel, CityLevel, ProvinceLevel}, d.Level) {
-		return []Objection{newObjection("", "", newError(CodePackInvalid, "预算级次 %.20q 无效：只能是区县级、市级或者省级", d.Level))}, nil
+		return []Objection{
+			newObjection("", "", newError(CodePackInvalid, "预算级次 %.20q 无效：只能是区县级、市级或者省级", d.Level)),
+		}, nil
 	}
 	inherited := map[string]Pack{}
 	for _, id := range DistrictPacks() {
@@ -207,16 +239,20 @@ func newObjection(pack, key string, err error) Objection {
 
 const maxDocumentLength, maxNumberLength = 100, 40 // characters
 
-// checkDocument refuses a setting whose source document or document number (文号) is missing or malformed. title names the figure.
+// checkDocument refuses a setting whose source document or document number (文号) is missing or malformed. title
+// names the figure.
 func (s Setting) checkDocument(title string) error {
 	document, number := strings.TrimSpace(s.Document), strings.TrimSpace(s.Number)
 	switch {
 	case document == "" || number == "":
 		return newError(CodeOverrideReason, "请写明“%s”依据的本地文件和文号", title)
-	case len([]rune(document)) > maxDocumentLength || len([]rune(number)) > maxNumberLength || strings.ContainsFunc(document+number, isInvisible):
-		return newError(CodeOverrideReason, "“%s”的文件名称至多 %d 个字，文号至多 %d 个字，各写成一行", title, maxDocumentLength, maxNumberLength)
+	case len([]rune(document)) > maxDocumentLength || len([]rune(number)) > maxNumberLength ||
+		strings.ContainsFunc(document+number, isInvisible):
+		return newError(CodeOverrideReason, "“%s”的文件名称至多 %d 个字，文号至多 %d 个字，各写成一行",
+			title, maxDocumentLength, maxNumberLength)
 	case !strings.ContainsAny(number, "0123456789０１２３４５６７８９一二三四五六七八九十"):
-		return newError(CodeOverrideReason, "“%s”的文号“%s”里没有编号：请照文件填写，如“某政办〔2026〕3号”", title, number)
+		return newError(CodeOverrideReason, "“%s”的文号“%s”里没有编号：请照文件填写，如“某政办〔2026〕3号”",
+			title, number)
 	}
 	return nil
 }
@@ -230,7 +266,9 @@ func (p Pack) Keys() []string {
 			continue
 		}
 		at := func(key string) int { return strings.Index(string(raw), `"`+key+`": {`) }
-		own := slices.DeleteFunc(slices.Collect(maps.Keys(p.Figures)), func(key string) bool { return at(key) < 0 || slices.Contains(keys, key) })
+		own := slices.DeleteFunc(slices.Collect(maps.Keys(p.Figures)), func(key string) bool {
+			return at(key) < 0 || slices.Contains(keys, key)
+		})
 		slices.SortFunc(own, func(a, b string) int { return at(a) - at(b) })
 		keys = append(keys, own...)
 	}

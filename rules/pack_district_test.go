@@ -36,7 +36,11 @@ func TestTheNearestLayerApplies(t *testing.T) {
 	require.Equal(t, int64(6), p.Figures["final_notice"].Value)
 	require.Equal(t, "临河区实施办法（临政办〔2026〕3号）", p.Local.Cite("final_notice"))
 	require.Equal(t, int64(20), p.Figures["roll_notice"].Value, "a stored setting never overrides the law")
-	require.Equal(t, p.Digest(), load(t, electionPack).WithValues(p.Values()).WithSources(p.Local).withBoundsOf(p).Digest(), "values and sources restore it")
+	require.Equal(t,
+		p.Digest(),
+		load(t, electionPack).WithValues(p.Values()).WithSources(p.Local).withBoundsOf(p).Digest(),
+		"values and sources restore it",
+	)
 }
 
 // withBoundsOf copies what a case does not pin.
@@ -58,7 +62,11 @@ func TestPurchaseLimitsFollowProvinceAndLevel(t *testing.T) {
 		{d: District{Province: "福建"}, limit: 300_000, tender: 2_000_000},
 		{d: District{Province: "福建", Level: ProvinceLevel}, limit: 1_000_000, tender: 4_000_000},
 		{d: District{Province: "黑龙江", Level: ProvinceLevel}, limit: 600_000, tender: 4_000_000},
-		{d: District{Province: "黑龙江", Settings: []Setting{setting("purchase", PurchaseLimit, 500_000)}}, limit: 500_000, tender: 2_000_000},
+		{
+			d:      District{Province: "黑龙江", Settings: []Setting{setting("purchase", PurchaseLimit, 500_000)}},
+			limit:  500_000,
+			tender: 2_000_000,
+		},
 	} {
 		l := loadIn(t, c.d, "purchase").Limits()
 		require.Equal(t, [2]int64{c.limit, c.tender}, [2]int64{l.Limit, l.Tender}, "%+v", c.d)
@@ -77,7 +85,8 @@ func TestEveryProvinceIsConsistent(t *testing.T) {
 		}
 		for id, figures := range l.Figures {
 			for key := range figures {
-				require.True(t, load(t, id).Figures[key].Editable() && load(t, id).Figures[key].Title != "", "%s sets %s", l.Name, key)
+				require.True(t, load(t, id).Figures[key].Editable() && load(t, id).Figures[key].Title != "",
+					"%s sets %s", l.Name, key)
 			}
 		}
 	}
@@ -102,43 +111,105 @@ func TestDistrictCheck(t *testing.T) {
 		return District{Province: province, Settings: []Setting{setting(pack, key, value)}}
 	}
 	paper := func(document, number string) District {
-		return District{Settings: []Setting{{Pack: "grant", Key: "window", Value: 20, Document: document, Number: number}}}
+		return District{
+			Settings: []Setting{{Pack: "grant", Key: "window", Value: 20, Document: document, Number: number}},
+		}
 	}
 	for name, c := range map[string]struct {
 		d          District
 		code, says string
 	}{
-		"at the legal minimum":    {d: one("", "purchase", "talks_window", 10)},
-		"below the legal minimum": {d: one("", "purchase", "talks_window", 9), code: CodeFigureValue, says: "不得少于 10 日（政府采购竞争性磋商"},
-		"above the legal maximum": {d: one("", "purchase", "term", 13), code: CodeFigureValue, says: "不得超过 12 个月（政府购买服务管理办法"},
-		"limit below the guide":   {d: one("福建", "purchase", PurchaseLimit, 299_999), code: CodeFigureValue, says: "财库〔2019〕69号"},
-		"free elsewhere":          {d: one("", electionPack, "final_notice", 3)},
-		"bounded by the province": {d: one("四川", electionPack, "final_notice", 3), code: CodeFigureValue, says: "不得少于 5 日（四川省"},
-		"fixed by the province":   {d: one("甘肃", electionPack, "residence_months", 3), code: CodeFigureFixed, says: "甘肃省"},
-		"fixed by the nation":     {d: one("", electionPack, "roll_notice", 25), code: CodeFigureFixed, says: "第十七条"},
-		"for reference only":      {d: one("", "local.xw.admission", "list_revision", 2), code: CodeFigureFixed, says: "仅供查阅"},
-		"no time at all":          {d: one("", "grant", "review", 0), code: CodeFigureValue, says: "不得少于 1 个工作日"},
-		"too long to plan":        {d: one("", "grant", "review", 501), code: CodeFigureValue, says: "不得超过 500"},
-		"no such choice":          {d: one("", electionPack, "day_decider", 2), code: CodeFigureValue, says: "0 至 1"},
-		"no such figure":          {d: one("", "grant", "x", 1), code: CodeFigureUnknown, says: "没有数值"},
-		"steps out of order":      {d: one("", electionPack, "final_notice", 7), code: CodeFigureConflict, says: "公布正式候选人"},
-		"limit at the threshold":  {d: one("", "purchase", PurchaseLimit, 2_000_000), code: CodeFigureConflict, says: "公开招标数额"},
-		"weight beyond the law":   {d: one("", "purchase", "price_weight", 31), code: CodeFigureConflict, says: "第二十四条"},
-		"weight below the law":    {d: one("", "purchase", "price_weight", 0), code: CodeFigureConflict, says: "价格分”不得少于 10%（"},
-		"none in the province":    {d: one("四川", electionPack, "residence_months", 12), code: CodeFigureFixed, says: "不要求住满多久。本区不能另加"},
-		"tiers out of order":      {d: one("", "purchase", "tier2_from", 30_000), code: CodeFigureConflict, says: "须少于“小额采购第三档的起点”"},
-		"a tier at the limit":     {d: one("", "purchase", "tier3_from", 300_000), code: CodeFigureConflict, says: "须少于“服务的采购限额"},
-		"fewer quotes for more":   {d: one("", "purchase", "tier3_quotes", 2), code: CodeFigureConflict, says: "不得多于"},
-		"a lower approver":        {d: one("", "purchase", "tier3_approver", 0), code: CodeFigureConflict, says: "不得严于"},
-		"shares above the whole":  {d: one("", "grant", "first_share", 71), code: CodeFigureConflict, says: "101"},
-		"scores below the whole":  {d: one("", "grant", "score_need", 20), code: CodeFigureConflict, says: "95"},
-		"unknown province":        {d: District{Province: "江南"}, code: CodePackUnknown, says: "江南"},
-		"unknown level":           {d: District{Level: "town"}, code: CodePackInvalid, says: "town"},
-		"set twice":               {d: District{Settings: []Setting{setting("grant", "window", 20), setting("grant", "window", 20)}}, code: CodePackInvalid, says: "两次"},
-		"with its document":       {d: paper("办法", "第十二号")},
-		"without a document":      {d: paper(" ", "3号"), code: CodeOverrideReason, says: "本地文件和文号"},
-		"number that is none":     {d: paper("办法", "无"), code: CodeOverrideReason, says: "没有编号"},
-		"document of two lines":   {d: paper("办\n法", "3号"), code: CodeOverrideReason, says: "一行"},
+		"at the legal minimum": {d: one("", "purchase", "talks_window", 10)},
+		"below the legal minimum": {
+			d:    one("", "purchase", "talks_window", 9),
+			code: CodeFigureValue,
+			says: "不得少于 10 日（政府采购竞争性磋商",
+		},
+		"above the legal maximum": {
+			d:    one("", "purchase", "term", 13),
+			code: CodeFigureValue,
+			says: "不得超过 12 个月（政府购买服务管理办法",
+		},
+		"limit below the guide": {
+			d:    one("福建", "purchase", PurchaseLimit, 299_999),
+			code: CodeFigureValue,
+			says: "财库〔2019〕69号",
+		},
+		"free elsewhere": {d: one("", electionPack, "final_notice", 3)},
+		"bounded by the province": {
+			d:    one("四川", electionPack, "final_notice", 3),
+			code: CodeFigureValue,
+			says: "不得少于 5 日（四川省",
+		},
+		"fixed by the province": {
+			d:    one("甘肃", electionPack, "residence_months", 3),
+			code: CodeFigureFixed,
+			says: "甘肃省",
+		},
+		"fixed by the nation": {d: one("", electionPack, "roll_notice", 25), code: CodeFigureFixed, says: "第十七条"},
+		"for reference only": {
+			d:    one("", "local.xw.admission", "list_revision", 2),
+			code: CodeFigureFixed,
+			says: "仅供查阅",
+		},
+		"no time at all":   {d: one("", "grant", "review", 0), code: CodeFigureValue, says: "不得少于 1 个工作日"},
+		"too long to plan": {d: one("", "grant", "review", 501), code: CodeFigureValue, says: "不得超过 500"},
+		"no such choice":   {d: one("", electionPack, "day_decider", 2), code: CodeFigureValue, says: "0 至 1"},
+		"no such figure":   {d: one("", "grant", "x", 1), code: CodeFigureUnknown, says: "没有数值"},
+		"steps out of order": {
+			d:    one("", electionPack, "final_notice", 7),
+			code: CodeFigureConflict,
+			says: "公布正式候选人",
+		},
+		"limit at the threshold": {
+			d:    one("", "purchase", PurchaseLimit, 2_000_000),
+			code: CodeFigureConflict,
+			says: "公开招标数额",
+		},
+		"weight beyond the law": {
+			d:    one("", "purchase", "price_weight", 31),
+			code: CodeFigureConflict,
+			says: "第二十四条",
+		},
+		"weight below the law": {
+			d:    one("", "purchase", "price_weight", 0),
+			code: CodeFigureConflict,
+			says: "价格分”不得少于 10%（",
+		},
+		"none in the province": {
+			d:    one("四川", electionPack, "residence_months", 12),
+			code: CodeFigureFixed,
+			says: "不要求住满多久。本区不能另加",
+		},
+		"tiers out of order": {
+			d:    one("", "purchase", "tier2_from", 30_000),
+			code: CodeFigureConflict,
+			says: "须少于“小额采购第三档的起点”",
+		},
+		"a tier at the limit": {
+			d:    one("", "purchase", "tier3_from", 300_000),
+			code: CodeFigureConflict,
+			says: "须少于“服务的采购限额",
+		},
+		"fewer quotes for more": {d: one("", "purchase", "tier3_quotes", 2), code: CodeFigureConflict, says: "不得多于"},
+		"a lower approver": {
+			d:    one("", "purchase", "tier3_approver", 0),
+			code: CodeFigureConflict,
+			says: "不得严于",
+		},
+		"shares above the whole": {d: one("", "grant", "first_share", 71), code: CodeFigureConflict, says: "101"},
+		"scores below the whole": {d: one("", "grant", "score_need", 20), code: CodeFigureConflict, says: "95"},
+		"unknown province":       {d: District{Province: "江南"}, code: CodePackUnknown, says: "江南"},
+		"unknown level":          {d: District{Level: "town"}, code: CodePackInvalid, says: "town"},
+		"set twice": {
+			d:    District{Settings: []Setting{setting("grant", "window", 20), setting("grant", "window", 20)}},
+			code: CodePackInvalid,
+			says: "两次",
+		},
+		"with its document":     {d: paper("办法", "第十二号")},
+		"without a document":    {d: paper(" ", "3号"), code: CodeOverrideReason, says: "本地文件和文号"},
+		"number that is none":   {d: paper("办法", "无"), code: CodeOverrideReason, says: "没有编号"},
+		"document of two lines": {d: paper("办\n法", "3号"), code: CodeOverrideReason, says: "一行"},
 	} {
 		found, err := c.d.Check()
 		require.NoError(t, err, name)

@@ -31,9 +31,10 @@ func (d District) File() ([]byte, error) {
 	return append(raw, '\n'), err
 }
 
-// Import returns d as changed by the JSON file raw. A file written by District.File replaces d. A pack file changes only its own figures:
-// a value that differs from the embedded pack's becomes a setting whose document is still to be entered; an equal value removes a setting
-// that differs. Import refuses a file for another version of a pack; the result must still pass Check.
+// Import returns d as changed by the JSON file raw. A file written by District.File replaces d. A pack file changes
+// only its own figures: a value that differs from the embedded pack's becomes a setting whose document is still to be
+// entered; an equal value removes a setting that differs. Import refuses a file for another version of a pack; the
+// result must still pass Check.
 func (d District) Import(raw []byte) (District, error) {
 	raw = bytes.TrimPrefix(raw, []byte("\ufeff"))
 	var head struct{ Format, ID string }
@@ -44,7 +45,8 @@ func (d District) Import(raw []byte) (District, error) {
 		return d.importPack(raw)
 	}
 	if head.Format != districtFormat {
-		return d, newError(CodePackVersion, "文件的格式是 %.40q，本程序只能读 %s：请用同一版本的程序导出", head.Format, districtFormat)
+		return d, newError(CodePackVersion, "文件的格式是 %.40q，本程序只能读 %s：请用同一版本的程序导出",
+			head.Format, districtFormat)
 	}
 	var file districtFile
 	if err := decodeStrict(raw, &file); err != nil {
@@ -62,12 +64,15 @@ func (d District) Import(raw []byte) (District, error) {
 func loadVersion(id, version string) (Pack, error) {
 	p, err := Load(id)
 	if err == nil && p.Version != version {
-		err = newError(CodePackVersion, "文件是为“%s”的 %.20q 版写的，本程序的是 %q 版：请用同一版本的程序导出，或者在页面上逐项修改", p.Name, version, p.Version)
+		err = newError(CodePackVersion,
+			"文件是为“%s”的 %.20q 版写的，本程序的是 %q 版：请用同一版本的程序导出，或者在页面上逐项修改",
+			p.Name, version, p.Version)
 	}
 	return p, err
 }
 
-// importPack returns d with the values of a pack file: each value that differs from the embedded pack's becomes a setting.
+// importPack returns d with the values of a pack file: each value that differs from the embedded pack's
+// becomes a setting.
 func (d District) importPack(raw []byte) (District, error) {
 	file, err := parsePack(raw)
 	if err != nil {
@@ -91,10 +96,14 @@ func (d District) importPack(raw []byte) (District, error) {
 		}
 		f := file.Figures[key]
 		if f.Unit != own.Unit {
-			return d, newError(CodePackInvalid, "“%s”的单位是 %s，文件里写的是 %s：单位不能改变", own.Title, own.Unit, f.Unit)
+			return d, newError(CodePackInvalid, "“%s”的单位是 %s，文件里写的是 %s：单位不能改变",
+				own.Title, own.Unit, f.Unit)
 		}
-		next.Settings = slices.DeleteFunc(next.Settings, func(s Setting) bool { return s.Pack == id && s.Key == key && s.Value != f.Value })
-		if f.Value != own.Value && !slices.ContainsFunc(next.Settings, func(s Setting) bool { return s.Pack == id && s.Key == key }) {
+		next.Settings = slices.DeleteFunc(next.Settings, func(s Setting) bool {
+			return s.Pack == id && s.Key == key && s.Value != f.Value
+		})
+		if f.Value != own.Value &&
+			!slices.ContainsFunc(next.Settings, func(s Setting) bool { return s.Pack == id && s.Key == key }) {
 			next.Settings = append(next.Settings, Setting{Pack: id, Key: key, Value: f.Value})
 		}
 	}

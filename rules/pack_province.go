@@ -17,7 +17,8 @@ type Province struct {
 type provinceLayer struct {
 	Province
 	Figures map[string]map[string]provinceFigure `json:"figures"`
-	// Provisions are rules without a number. The product applies them everywhere, and cites the province only in that province.
+	// Provisions are rules without a number. The product applies them everywhere, and cites the province only
+	// in that province.
 	Provisions map[string]Sources `json:"provisions"`
 }
 
@@ -58,14 +59,16 @@ const (
 	TenderThreshold = "tender_threshold"
 )
 
-// Limits returns the purchase limit and the tender threshold for services in yuan. They are 0 if p is not the purchase pack.
+// Limits returns the purchase limit and the tender threshold for services in yuan. They are 0 if p is not
+// the purchase pack.
 func (p Pack) Limits() Limits {
 	limit := p.Figures[PurchaseLimit]
 	return Limits{Kind: Services, Limit: limit.Value, Tender: p.Figures[TenderThreshold].Value, Source: limit.Source}
 }
 
-// applyProvince overwrites p's figures, in place, with the named province's rules and its newest purchase limits for a budget level.
-// It returns p with their sources in Local. An empty or unknown name applies only the national purchase limits.
+// applyProvince overwrites p's figures, in place, with the named province's rules and its newest purchase
+// limits for a budget level. It returns p with their sources in Local. An empty or unknown name applies only
+// the national purchase limits.
 func (p Pack) applyProvince(name string, level Level) (Pack, error) {
 	layers, err := provinceLayers()
 	if err != nil {

@@ -12,8 +12,8 @@ import (
 // PlatformDefault is cited for a rule that neither national law nor a local document sets.
 const PlatformDefault = "本平台设定"
 
-// Sources are the provincial and district rules in force, by the key of a figure or of a provision. A key that is absent follows the
-// embedded pack.
+// Sources are the provincial and district rules in force, by the key of a figure or of a provision. A key that is
+// absent follows the embedded pack.
 type Sources map[string]Source
 
 // Cite returns the local document that sets a figure or a provision, or PlatformDefault if there is none.
@@ -24,7 +24,8 @@ func (s Sources) Cite(key string) string {
 	return PlatformDefault
 }
 
-// Note returns "（本地依据：…）" with the local documents that set the figures with these keys, or "" if there are none.
+// Note returns "（本地依据：…）" with the local documents that set the figures with these keys, or ""
+// if there are none.
 func (s Sources) Note(keys ...string) string {
 	var articles []string
 	for _, key := range keys {
@@ -38,8 +39,8 @@ func (s Sources) Note(keys ...string) string {
 	return "（本地依据：" + strings.Join(articles, "；") + "）"
 }
 
-// Annotate appends to the text of an *Error the local documents that set the figures with these keys. Other errors are returned as
-// they are.
+// Annotate appends to the text of an *Error the local documents that set the figures with these keys. Other errors are
+// returned as they are.
 func (s Sources) Annotate(err error, keys ...string) error {
 	var own *Error
 	if note := s.Note(keys...); note != "" && errors.As(err, &own) {

@@ -103,7 +103,9 @@ func TestOverride(t *testing.T) {
 	f, err := changed.Figure("decision")
 	require.NoError(t, err)
 	require.Equal(t, int64(10), f.Value)
-	require.Equal(t, []Override{{Pack: "local.xw.admission", Key: "decision", From: 15, To: 10, By: "示例-孙一", Reason: "区政府决定提速", At: at}}, changed.Overrides)
+	require.Equal(t, []Override{
+		{Pack: "local.xw.admission", Key: "decision", From: 15, To: 10, By: "示例-孙一", Reason: "区政府决定提速", At: at},
+	}, changed.Overrides)
 	require.NotEqual(t, digest, changed.Digest())
 	require.Equal(t, digest, p.Digest(), "the pack itself stays as it was")
 	require.Empty(t, p.Overrides)
@@ -121,22 +123,32 @@ func TestOverride(t *testing.T) {
 	require.NoError(t, err)
 	_, err = left.Override(Change{Key: "decision", Value: 6, By: "乙", Reason: "另改", At: at})
 	require.NoError(t, err)
-	require.Equal(t, []string{"甲", "乙", "甲"}, []string{left.Overrides[2].By, right.Overrides[2].By, third.Overrides[3].By}, "copies share no record")
+	require.Equal(t, []string{"甲", "乙", "甲"}, []string{
+		left.Overrides[2].By,
+		right.Overrides[2].By,
+		third.Overrides[3].By,
+	}, "copies share no record")
 
 	with := func(edit func(*Change)) Change { c := change; edit(&c); return c }
 	for name, tc := range map[string]struct {
 		c    Change
 		code string
 	}{
-		"fixed by law":            {with(func(c *Change) { c.Key, c.Value = "cost_borne_by_department", 0 }), CodeFigureFixed},
-		"fixed by law, unchanged": {with(func(c *Change) { c.Key, c.Value = "cost_borne_by_department", 1 }), CodeFigureFixed},
-		"unknown":                 {with(func(c *Change) { c.Key = "x" }), CodeFigureUnknown},
-		"no reason":               {with(func(c *Change) { c.Reason = " " }), CodeOverrideReason},
-		"nobody":                  {with(func(c *Change) { c.By = "" }), CodeOverrideReason},
-		"no time at all":          {with(func(c *Change) { c.Value = 0 }), CodeFigureValue},
-		"negative":                {with(func(c *Change) { c.Value = -5 }), CodeFigureValue},
-		"absurd":                  {with(func(c *Change) { c.Value = 36_501 }), CodeFigureValue},
-		"flag beyond yes":         {with(func(c *Change) { c.Key, c.Value = "refusal_right", 2 }), CodeFigureValue},
+		"fixed by law": {
+			with(func(c *Change) { c.Key, c.Value = "cost_borne_by_department", 0 }),
+			CodeFigureFixed,
+		},
+		"fixed by law, unchanged": {
+			with(func(c *Change) { c.Key, c.Value = "cost_borne_by_department", 1 }),
+			CodeFigureFixed,
+		},
+		"unknown":         {with(func(c *Change) { c.Key = "x" }), CodeFigureUnknown},
+		"no reason":       {with(func(c *Change) { c.Reason = " " }), CodeOverrideReason},
+		"nobody":          {with(func(c *Change) { c.By = "" }), CodeOverrideReason},
+		"no time at all":  {with(func(c *Change) { c.Value = 0 }), CodeFigureValue},
+		"negative":        {with(func(c *Change) { c.Value = -5 }), CodeFigureValue},
+		"absurd":          {with(func(c *Change) { c.Value = 36_501 }), CodeFigureValue},
+		"flag beyond yes": {with(func(c *Change) { c.Key, c.Value = "refusal_right", 2 }), CodeFigureValue},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -164,8 +176,19 @@ func TestPlaceMayNotRedefineTheLaw(t *testing.T) {
 func TestParsePackRefuses(t *testing.T) {
 	t.Parallel()
 	good := func() map[string]any {
-		return map[string]any{"id": "a", "version": "1", "name": "n", "figures": map[string]any{
-			"k": map[string]any{"title": "t", "value": 1, "unit": "day", "source": map[string]any{"article": "a", "text": "t", "tag": "T"}}}}
+		return map[string]any{
+			"id":      "a",
+			"version": "1",
+			"name":    "n",
+			"figures": map[string]any{
+				"k": map[string]any{
+					"title":  "t",
+					"value":  1,
+					"unit":   "day",
+					"source": map[string]any{"article": "a", "text": "t", "tag": "T"},
+				},
+			},
+		}
 	}
 	parse := func(m map[string]any) error {
 		raw, err := json.Marshal(m)
@@ -179,11 +202,14 @@ func TestParsePackRefuses(t *testing.T) {
 		edit func(map[string]any)
 		code string
 	}{
-		"unknown field":  {func(m map[string]any) { m["x"] = 1 }, CodePackInvalid},
-		"no id":          {func(m map[string]any) { delete(m, "id") }, CodePackInvalid},
-		"no figures":     {func(m map[string]any) { delete(m, "figures") }, CodePackInvalid},
-		"no source":      {func(m map[string]any) { delete(figure(m), "source") }, CodePackInvalid},
-		"unknown tag":    {func(m map[string]any) { figure(m)["source"].(map[string]any)["tag"] = "Z" }, CodePackInvalid},
+		"unknown field": {func(m map[string]any) { m["x"] = 1 }, CodePackInvalid},
+		"no id":         {func(m map[string]any) { delete(m, "id") }, CodePackInvalid},
+		"no figures":    {func(m map[string]any) { delete(m, "figures") }, CodePackInvalid},
+		"no source":     {func(m map[string]any) { delete(figure(m), "source") }, CodePackInvalid},
+		"unknown tag": {
+			func(m map[string]any) { figure(m)["source"].(map[string]any)["tag"] = "Z" },
+			CodePackInvalid,
+		},
 		"unknown unit":   {func(m map[string]any) { figure(m)["unit"] = "week" }, CodePackInvalid},
 		"fraction":       {func(m map[string]any) { figure(m)["value"] = 1.5 }, CodePackInvalid},
 		"no choices":     {func(m map[string]any) { figure(m)["unit"] = "choice" }, CodePackInvalid},

@@ -11,14 +11,14 @@ const (
 // PartyMember is a seat on the committee of a Party organisation.
 const PartyMember Office = "party_member"
 
-// MajorityBase selects the number of which a winner needs more than half. Secondary sources of the regulation disagree, so each locality chooses
-// once.
+// MajorityBase selects the number of which a winner needs more than half. Secondary sources of the regulation disagree,
+// so each locality chooses once.
 type MajorityBase string
 
 // The bases, in the order of the choices of the figure majority_base.
 const (
-	// MajorityBoth elects who has more than half of those who should attend, as that passes by both readings. Who has only more than half
-	// of those present is not announced: the superior Party committee decides.
+	// MajorityBoth elects who has more than half of those who should attend, as that passes by both readings. Who has
+	// only more than half of those present is not announced: the superior Party committee decides.
 	MajorityBoth    MajorityBase = "both"
 	MajorityDue     MajorityBase = "due"     // 应到会
 	MajorityPresent MajorityBase = "present" // 实到会
@@ -41,14 +41,16 @@ func NewPartyRule(figures map[string]int64) (PartyRule, error) {
 	return r, f.err
 }
 
-// PartyElection is the election of a Party committee by a meeting of members (党员大会). On its count sheet SignedIn is who came and may vote
-// (实到会), and PartyMember the only office.
+// PartyElection is the election of a Party committee by a meeting of members (党员大会). On its count sheet SignedIn is
+// who came and may vote (实到会), and PartyMember the only office.
 type PartyElection struct {
-	Due        int64     `json:"due"` // number of members who may vote and should attend (应到会), less those whom the meeting has left out
+	// number of members who may vote and should attend (应到会), less those whom the meeting has left out
+	Due        int64     `json:"due"`
 	Seats      int64     `json:"seats"`
 	Candidates []string  `json:"candidates,omitempty"`
 	Rule       PartyRule `json:"rule"`
-	// Leaders marks the election of secretary and deputies by the new committee, with as many candidates as seats (等额).
+	// Leaders marks the election of secretary and deputies by the new committee, with as many
+	// candidates as seats (等额).
 	Leaders bool `json:"leaders,omitempty"`
 }
 
@@ -60,9 +62,9 @@ type PartyResult struct {
 	Tests []ElectionTest `json:"tests"` // the turnout tests, then the majority tests of each person on the sheet
 	// Elected have a seat, by more than half of the base.
 	Elected []string `json:"elected"`
-	// Confirm lists those with the votes of more than half of those present, but not of those who should attend. They are not announced:
-	// the superior Party committee says which base counts, and the votes are counted again by it. If there are more names than open
-	// seats, the last ones have equal votes.
+	// Confirm lists those with the votes of more than half of those present, but not of those who should attend. They
+	// are not announced: the superior Party committee says which base counts, and the votes are counted again by it. If
+	// there are more names than open seats, the last ones have equal votes.
 	Confirm []string     `json:"confirm,omitempty"`
 	Open    int64        `json:"open"` // seats without anybody elected
 	Revote  *Revote      `json:"revote,omitempty"`
@@ -91,7 +93,8 @@ func (e PartyElection) validate() error {
 	return nil
 }
 
-// PartyCandidates returns the fewest candidates allowed: seats plus a fifth, rounded up (差额不少于应选人数的 20%); Unreachable if seats < 1.
+// PartyCandidates returns the fewest candidates allowed: seats plus a fifth, rounded up (差额不少于应选人数的 20%);
+// Unreachable if seats < 1.
 func PartyCandidates(seats int64) int64 {
 	more := AtLeast1of5.Least(seats)
 	if more == Unreachable {
@@ -109,16 +112,23 @@ func (e PartyElection) Faults() []Fault {
 	n := int64(len(e.Candidates))
 	switch {
 	case e.Leaders && n != e.Seats:
-		f.add(CodeElection, PartyMember, "", "书记、副书记等额选举：应选 %d 人，候选人 %d 人（%s）", e.Seats, n, lawParty)
+		f.add(CodeElection, PartyMember, "", "书记、副书记等额选举：应选 %d 人，候选人 %d 人（%s）",
+			e.Seats, n, lawParty)
 	case !e.Leaders && !partyMargin.ratio.OK(n-e.Seats, e.Seats):
-		f.add(CodeElection, PartyMember, "", "应选 %d 人，候选人 %d 人：差额不少于应选人数的 20%%，至少 %d 人（%s）", e.Seats, n, PartyCandidates(e.Seats), lawParty)
+		f.add(CodeElection, PartyMember, "", "应选 %d 人，候选人 %d 人：差额不少于应选人数的 20%%，至少 %d 人（%s）",
+			e.Seats, n, PartyCandidates(e.Seats), lawParty)
 	}
 	return f
 }
 
 func (e PartyElection) newSheetCheck() sheetCheck {
 	return sheetCheck{
-		contests: []Contest{{Office: PartyMember, Seats: e.Seats}}, voters: e.Due, who: "应到会", roll: lawParty, turnout: lawParty, marks: lawParty,
+		contests: []Contest{{Office: PartyMember, Seats: e.Seats}},
+		voters:   e.Due,
+		who:      "应到会",
+		roll:     lawParty,
+		turnout:  lawParty,
+		marks:    lawParty,
 	}
 }
 
@@ -130,8 +140,8 @@ func (e PartyElection) Check(s CountSheet) []Fault {
 	return e.newSheetCheck().findFaults(s)
 }
 
-// Count computes the result of the election from its count sheet. revotes are the sheets of the re-votes held so far, in order. It
-// refuses an impossible sheet, and a re-vote that is not due.
+// Count computes the result of the election from its count sheet. revotes are the sheets of the re-votes held so far,
+// in order. It refuses an impossible sheet, and a re-vote that is not due.
 func (e PartyElection) Count(s CountSheet, revotes ...CountSheet) (PartyResult, error) {
 	if err := e.validate(); err != nil {
 		return PartyResult{}, err
@@ -177,7 +187,8 @@ func (e PartyElection) checkTurnout(s CountSheet, r *PartyResult) ElectionState 
 	quorum.ratio.Strict = e.Rule.QuorumExceeds
 	t := quorum.evaluate("", s.SignedIn, e.Due)
 	r.Tests = append(r.Tests, t)
-	r.Exact = e.Due > 0 && AtLeast4of5.OK(s.SignedIn, e.Due) && !Ratio{Num: 4, Den: 5, Strict: true}.OK(s.SignedIn, e.Due)
+	r.Exact = e.Due > 0 && AtLeast4of5.OK(s.SignedIn, e.Due) &&
+		!Ratio{Num: 4, Den: 5, Strict: true}.OK(s.SignedIn, e.Due)
 	if !t.Pass {
 		return ElectionTooFew
 	}
@@ -191,8 +202,9 @@ func (e PartyElection) checkTurnout(s CountSheet, r *PartyResult) ElectionState 
 	return ElectionValid
 }
 
-// findMajorities returns as elected those with the majority that Rule.Base requires. Under MajorityBoth, confirm holds those with
-// a majority only of the members present, not of all who should attend. Both are sorted by votes. It adds the comparisons to r.
+// findMajorities returns as elected those with the majority that Rule.Base requires. Under MajorityBoth, confirm holds
+// those with a majority only of the members present, not of all who should attend. Both are sorted by votes. It adds
+// the comparisons to r.
 func (e PartyElection) findMajorities(s CountSheet, r *PartyResult) (elected, confirm []Votes) {
 	for _, v := range s.Offices[0].Votes {
 		due := partyMajorityOfDue.evaluate(v.Name, v.For, e.Due)
@@ -219,14 +231,15 @@ func (e PartyElection) findMajorities(s CountSheet, r *PartyResult) (elected, co
 	return elected, confirm
 }
 
-// FewerSeats tests whether enough electors agree to elect fewer people than planned, after too few candidates won a majority. Half of
-// the electors are enough (半数以上).
+// FewerSeats tests whether enough electors agree to elect fewer people than planned, after too few candidates won a
+// majority. Half of the electors are enough (半数以上).
 func FewerSeats(agree, electors int64) ElectionTest {
 	return partyFewerSeats.evaluate("", agree, electors)
 }
 
-// BranchDecision returns the two tests of an ordinary decision of a Party branch. due is the number of members who should attend
-// (应到会): at least half of them must be present, and more than half of them, not only of those present, must agree.
+// BranchDecision returns the two tests of an ordinary decision of a Party branch. due is the number of members who
+// should attend (应到会): at least half of them must be present, and more than half of them, not only of those
+// present, must agree.
 func BranchDecision(due, present, agree int64) (attendance, decision ElectionTest) {
 	return branchAttendance.evaluate("", present, due), branchMajority.evaluate("", agree, due)
 }

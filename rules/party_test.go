@@ -26,7 +26,12 @@ func TestPartyPack(t *testing.T) {
 }
 
 func meeting(present, returned int64, v ...any) CountSheet {
-	return CountSheet{SignedIn: present, Issued: present, Returned: returned, Offices: []OfficeCount{office(PartyMember, v...)}}
+	return CountSheet{
+		SignedIn: present,
+		Issued:   present,
+		Returned: returned,
+		Offices:  []OfficeCount{office(PartyMember, v...)},
+	}
 }
 
 // TestPartyQuorum: exactly four fifths are enough and are flagged; the rules of 1990 asked for more.
@@ -64,10 +69,15 @@ func TestPartyMajority(t *testing.T) {
 		{46, 37, 24, 19}, {46, 40, 24, 21}, {46, 41, 24, 21}, {50, 40, 26, 21}, {50, 50, 26, 26},
 	} {
 		for v := range tc.present + 1 {
-			r, err := PartyElection{Due: tc.due, Seats: 1, Rule: partyRule(t)}.Count(meeting(tc.present, tc.present, "甲", int(v)))
+			r, err := PartyElection{
+				Due:   tc.due,
+				Seats: 1,
+				Rule:  partyRule(t),
+			}.Count(meeting(tc.present, tc.present, "甲", int(v)))
 			require.NoError(t, err)
 			require.Equal(t, v >= tc.elected, len(r.Elected) == 1, "%d votes of %d, %d present", v, tc.due, tc.present)
-			require.Equal(t, v >= tc.confirm && v < tc.elected, len(r.Confirm) == 1, "%d votes of %d, %d present", v, tc.due, tc.present)
+			require.Equal(t, v >= tc.confirm && v < tc.elected, len(r.Confirm) == 1, "%d votes of %d, %d present",
+				v, tc.due, tc.present)
 		}
 	}
 }
@@ -87,22 +97,79 @@ func TestPartySheets(t *testing.T) {
 		confirm       []string
 		next          ElectionNext
 	}{
-		"exactly four fifths": {due: 50, seats: 5, sheet: meeting(40, 40, "A", 38, "B", 36, "C", 35, "D", 30, "E", 26, "F", 20), state: ElectionValid,
-			due2: result{[]string{"A", "B", "C", "D", "E"}, nil}, present: result{[]string{"A", "B", "C", "D", "E"}, nil}, next: NextCompleted},
-		"one short of four fifths": {due: 50, seats: 5, sheet: meeting(39, 39), state: ElectionTooFew, due2: result{[]string{}, nil}, present: result{[]string{}, nil}, next: NextAnew},
-		"more ballots than voters": {due: 50, seats: 5, sheet: meeting(42, 43), state: ElectionVoid, due2: result{[]string{}, nil}, present: result{[]string{}, nil}, next: NextAnew},
-		"the two bases differ": {due: 46, seats: 5, sheet: meeting(40, 39, "A", 37, "B", 35, "C", 33, "D", 24, "E", 22, "F", 15), state: ElectionValid,
-			due2: result{[]string{"A", "B", "C", "D"}, nil}, present: result{[]string{"A", "B", "C", "D", "E"}, nil}, confirm: []string{"E"}, next: NextSuperior},
-		"a tie for the last seat": {due: 30, seats: 3, sheet: meeting(28, 28, "A", 27, "B", 24, "C", 16, "D", 16), state: ElectionValid,
-			due2: result{[]string{"A", "B"}, []string{"C", "D"}}, present: result{[]string{"A", "B"}, []string{"C", "D"}}, next: NextRevote},
-		"a shortage": {due: 40, seats: 5, sheet: meeting(35, 35, "A", 34, "B", 33, "C", 30, "D", 17, "E", 16, "F", 15), state: ElectionValid,
-			due2: result{[]string{"A", "B", "C"}, nil}, present: result{[]string{"A", "B", "C"}, nil}, next: NextSecond},
-		"a tie among those to confirm": {due: 46, seats: 3, sheet: meeting(40, 40, "A", 37, "B", 35, "C", 22, "D", 22), state: ElectionValid,
-			due2: result{[]string{"A", "B"}, nil}, present: result{[]string{"A", "B"}, []string{"C", "D"}}, confirm: []string{"C", "D"}, next: NextSuperior},
+		"exactly four fifths": {
+			due:     50,
+			seats:   5,
+			sheet:   meeting(40, 40, "A", 38, "B", 36, "C", 35, "D", 30, "E", 26, "F", 20),
+			state:   ElectionValid,
+			due2:    result{[]string{"A", "B", "C", "D", "E"}, nil},
+			present: result{[]string{"A", "B", "C", "D", "E"}, nil},
+			next:    NextCompleted,
+		},
+		"one short of four fifths": {
+			due:     50,
+			seats:   5,
+			sheet:   meeting(39, 39),
+			state:   ElectionTooFew,
+			due2:    result{[]string{}, nil},
+			present: result{[]string{}, nil},
+			next:    NextAnew,
+		},
+		"more ballots than voters": {
+			due:     50,
+			seats:   5,
+			sheet:   meeting(42, 43),
+			state:   ElectionVoid,
+			due2:    result{[]string{}, nil},
+			present: result{[]string{}, nil},
+			next:    NextAnew,
+		},
+		"the two bases differ": {
+			due:     46,
+			seats:   5,
+			sheet:   meeting(40, 39, "A", 37, "B", 35, "C", 33, "D", 24, "E", 22, "F", 15),
+			state:   ElectionValid,
+			due2:    result{[]string{"A", "B", "C", "D"}, nil},
+			present: result{[]string{"A", "B", "C", "D", "E"}, nil},
+			confirm: []string{"E"},
+			next:    NextSuperior,
+		},
+		"a tie for the last seat": {
+			due:     30,
+			seats:   3,
+			sheet:   meeting(28, 28, "A", 27, "B", 24, "C", 16, "D", 16),
+			state:   ElectionValid,
+			due2:    result{[]string{"A", "B"}, []string{"C", "D"}},
+			present: result{[]string{"A", "B"}, []string{"C", "D"}},
+			next:    NextRevote,
+		},
+		"a shortage": {
+			due:     40,
+			seats:   5,
+			sheet:   meeting(35, 35, "A", 34, "B", 33, "C", 30, "D", 17, "E", 16, "F", 15),
+			state:   ElectionValid,
+			due2:    result{[]string{"A", "B", "C"}, nil},
+			present: result{[]string{"A", "B", "C"}, nil},
+			next:    NextSecond,
+		},
+		"a tie among those to confirm": {
+			due:     46,
+			seats:   3,
+			sheet:   meeting(40, 40, "A", 37, "B", 35, "C", 22, "D", 22),
+			state:   ElectionValid,
+			due2:    result{[]string{"A", "B"}, nil},
+			present: result{[]string{"A", "B"}, []string{"C", "D"}},
+			confirm: []string{"C", "D"},
+			next:    NextSuperior,
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			for base, want := range map[MajorityBase]result{MajorityBoth: tc.due2, MajorityDue: tc.due2, MajorityPresent: tc.present} {
+			for base, want := range map[MajorityBase]result{
+				MajorityBoth:    tc.due2,
+				MajorityDue:     tc.due2,
+				MajorityPresent: tc.present,
+			} {
 				r, err := PartyElection{Due: tc.due, Seats: tc.seats, Rule: PartyRule{Base: base}}.Count(tc.sheet)
 				require.NoError(t, err)
 				require.Equal(t, tc.state, r.State)
@@ -153,8 +220,8 @@ func TestPartyCandidates(t *testing.T) {
 	require.Equal(t, []string{CodeElection}, codes(leaders.Faults()))
 }
 
-// TestPartyHalves: half is enough to elect fewer people than planned, and to open an ordinary meeting; its decisions need more than half
-// of all members.
+// TestPartyHalves: half is enough to elect fewer people than planned, and to open an ordinary meeting; its decisions
+// need more than half of all members.
 func TestPartyHalves(t *testing.T) {
 	t.Parallel()
 	for _, tc := range []struct {
@@ -187,7 +254,11 @@ func TestPartySheetFaults(t *testing.T) {
 		require.Contains(t, found[0].Text, "中国共产党基层组织选举工作条例")
 	}
 	require.Empty(t, e.Check(meeting(28, 28, "A", 28, "B", 28, "C", 28)))
-	for _, bad := range []PartyElection{{Due: 30, Rule: partyRule(t)}, {Due: 30, Seats: 1}, {Due: -1, Seats: 1, Rule: partyRule(t)}} {
+	for _, bad := range []PartyElection{
+		{Due: 30, Rule: partyRule(t)},
+		{Due: 30, Seats: 1},
+		{Due: -1, Seats: 1, Rule: partyRule(t)},
+	} {
 		_, err := bad.Count(meeting(1, 1))
 		requireCode(t, err, CodeElection)
 		require.Equal(t, []string{CodeElection}, codes(bad.Faults()))
@@ -195,7 +266,8 @@ func TestPartySheetFaults(t *testing.T) {
 	}
 }
 
-// TestPartyAgainstPlainSentences compares random meetings with the sentences of the regulation, asked one by one of everybody.
+// TestPartyAgainstPlainSentences compares random meetings with the sentences of the regulation, asked one by
+// one of everybody.
 func TestPartyAgainstPlainSentences(t *testing.T) {
 	t.Parallel()
 	r := rand.New(rand.NewPCG(1, 2020))

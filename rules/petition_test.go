@@ -20,12 +20,41 @@ func TestPetition(t *testing.T) {
 		both, one         bool
 		says, neverSaying string
 	}{
-		{name: "exactly a fifth of both", signed: Weight{18, 144_000}, heads: true, area: true, both: true, one: true,
-			says: "联名 18 人，占 90 人的 20.00%（18/90），达到 20%；联名面积 1,440.00 平方米，占 7,200.00 平方米的 20.00%（1,440.00/7,200.00 平方米），达到 20%。人数和面积都须达到 20%。", neverSaying: "不足"},
-		{name: "one owner short", signed: Weight{17, 144_000}, area: true, one: true, says: "联名 17 人，占 90 人的 18.88%（17/90），不足 20%"},
-		{name: "a hundredth of a square metre short", signed: Weight{18, 143_999}, heads: true, one: true, says: "1,439.99 平方米，占 7,200.00 平方米的 19.99%"},
+		{
+			name:        "exactly a fifth of both",
+			signed:      Weight{18, 144_000},
+			heads:       true,
+			area:        true,
+			both:        true,
+			one:         true,
+			says:        "联名 18 人，占 90 人的 20.00%（18/90），达到 20%；联名面积 1,440.00 平方米，占 7,200.00 平方米的 20.00%（1,440.00/7,200.00 平方米），达到 20%。人数和面积都须达到 20%。",
+			neverSaying: "不足",
+		},
+		{
+			name:   "one owner short",
+			signed: Weight{17, 144_000},
+			area:   true,
+			one:    true,
+			says:   "联名 17 人，占 90 人的 18.88%（17/90），不足 20%",
+		},
+		{
+			name:   "a hundredth of a square metre short",
+			signed: Weight{18, 143_999},
+			heads:  true,
+			one:    true,
+			says:   "1,439.99 平方米，占 7,200.00 平方米的 19.99%",
+		},
 		{name: "both short", signed: Weight{17, 143_999}, says: "不足 20%", neverSaying: "达到 20%；"},
-		{name: "everybody", signed: all, heads: true, area: true, both: true, one: true, says: "100.00%（90/90）", neverSaying: "不足"},
+		{
+			name:        "everybody",
+			signed:      all,
+			heads:       true,
+			area:        true,
+			both:        true,
+			one:         true,
+			says:        "100.00%（90/90）",
+			neverSaying: "不足",
+		},
 		{name: "nobody", signed: Weight{}, says: "占 90 人的 0.00%（0/90），不足 20%"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
@@ -81,7 +110,10 @@ func TestPetition_NoNumberIsTooLarge(t *testing.T) {
 		return five.Cmp(big.NewInt(whole)) >= 0
 	}
 	rapid.Check(t, func(t *rapid.T) {
-		all := Weight{rapid.Int64Range(1, math.MaxInt64).Draw(t, "heads"), rapid.Int64Range(1, math.MaxInt64).Draw(t, "area")}
+		all := Weight{
+			rapid.Int64Range(1, math.MaxInt64).Draw(t, "heads"),
+			rapid.Int64Range(1, math.MaxInt64).Draw(t, "area"),
+		}
 		near := func(whole int64) int64 {
 			n := rapid.Int64Range(max(0, whole/5-2), min(whole, whole/5+2)).Draw(t, "signed")
 			return n

@@ -32,7 +32,14 @@ const (
 
 // Label returns the Chinese name of the channel.
 func (c Channel) Label() string {
-	return map[Channel]string{Tender: "公开招标", Talks: "竞争性磋商", Negotiation: "竞争性谈判", SoleSource: "单一来源", BelowLimit: "限额以下自行采购", Grant: "公益创投"}[c]
+	return map[Channel]string{
+		Tender:      "公开招标",
+		Talks:       "竞争性磋商",
+		Negotiation: "竞争性谈判",
+		SoleSource:  "单一来源",
+		BelowLimit:  "限额以下自行采购",
+		Grant:       "公益创投",
+	}[c]
 }
 
 // The instruments that refusals cite.
@@ -51,7 +58,8 @@ const (
 // maxFen is 1 billion yuan, more than any community service costs. Below it no sum or product of amounts overflows.
 const maxFen = 1_000_000_000_00
 
-// CheckMoney refuses an amount in fen that is zero, negative or above 1 billion yuan. what is its Chinese name in the message.
+// CheckMoney refuses an amount in fen that is zero, negative or above 1 billion yuan. what is its Chinese
+// name in the message.
 func CheckMoney(what string, fen int64) error {
 	if fen <= 0 || fen > maxFen {
 		return newError(CodeMoney, "%s须大于 0，且不超过 %s 元", what, Yuan(maxFen))
@@ -80,38 +88,62 @@ type PurchaseRule struct {
 	SmallLeast, SmallMost                      int64 // deduction from offers of small firms, in percent
 	Rounded                                    bool  // totals are rounded to two decimals before they are compared
 
-	// A consortium whose small firms hold ConsortiumShare percent has a deduction between these. Figures stored without them leave all three 0.
+	// A consortium whose small firms hold ConsortiumShare percent has a deduction between these. Figures stored without
+	// them leave all three 0.
 	ConsortiumShare, ConsortiumLeast, ConsortiumMost int64
 
-	LowAverage, LowNext, LowCeiling, LowRaisedMost int64 // the default LowRates, and the most to which they may be raised, in percent
+	// the default LowRates, and the most to which they may be raised, in percent
+	LowAverage, LowNext, LowCeiling, LowRaisedMost int64
 
 	Committee, CommitteeLarge, Group, GroupTender int64 // minimum numbers of evaluators: see CommitteeSize
-	CommitteeLargeFrom                            int64 // the budget in fen from which a tender needs CommitteeLarge evaluators
+	// the budget in fen from which a tender needs CommitteeLarge evaluators
+	CommitteeLargeFrom int64
 
 	Suppliers, SuppliersTalks int64 // minimum numbers of qualified suppliers: in general, and for Talks
 
 	BidBond, PerformanceBond, Supplement int64 // percent at most
 	Term, TermLong                       int64 // months at most
 
-	ReserveAllTo               int64 // the budget in fen up to which a whole purchase is reserved for small and medium firms
-	ReserveShare, ReserveSmall int64 // the percent of a larger budget that is reserved, and the percent of that for small and micro firms
+	// the budget in fen up to which a whole purchase is reserved for small and medium firms
+	ReserveAllTo int64
+	// the percent of a larger budget that is reserved, and the percent of that for small and micro firms
+	ReserveShare, ReserveSmall int64
 }
 
-// NewPurchaseRule builds the rule from the figures of the pack "purchase", as returned by Pack.Values or stored with a case. It refuses a
-// missing figure (CodeFigureUnknown) and a choice that does not exist (CodeFigureValue), but missing consortium figures count as 0.
+// NewPurchaseRule builds the rule from the figures of the pack "purchase", as returned by Pack.Values or stored with a
+// case. It refuses a missing figure (CodeFigureUnknown) and a choice that does not exist (CodeFigureValue), but missing
+// consortium figures count as 0.
 func NewPurchaseRule(figures map[string]int64) (PurchaseRule, error) {
 	f := figureReader{figures: figures}
 	r := PurchaseRule{
-		TenderWeight: f.value("tender_price_weight"), TalksWeight: f.value("talks_price_weight"), TalksWeightMost: f.value("talks_price_weight_most"),
-		SmallLeast: f.value("small_deduction"), SmallMost: f.value("small_deduction_most"), Rounded: readOption(&f, "score_rounding", false, true),
-		ConsortiumShare: figures["consortium_share"], ConsortiumLeast: figures["consortium_deduction"], ConsortiumMost: figures["consortium_deduction_most"],
-		LowAverage: f.value("low_average"), LowNext: f.value("low_next"), LowCeiling: f.value("low_ceiling"), LowRaisedMost: f.value("low_raised_most"),
-		Committee: f.value("committee"), CommitteeLarge: f.value("committee_large"), CommitteeLargeFrom: 100 * f.value("committee_large_from"),
-		Group: f.value("group"), GroupTender: f.value("group_tender"),
-		Suppliers: f.value("suppliers"), SuppliersTalks: f.value("suppliers_talks"),
-		BidBond: f.value("bid_bond"), PerformanceBond: f.value("performance_bond"), Supplement: f.value("supplement"),
-		Term: f.value("term"), TermLong: f.value("term_long"),
-		ReserveAllTo: 100 * f.value("reserve_all_to"), ReserveShare: f.value("reserve_share"), ReserveSmall: f.value("reserve_small"),
+		TenderWeight:       f.value("tender_price_weight"),
+		TalksWeight:        f.value("talks_price_weight"),
+		TalksWeightMost:    f.value("talks_price_weight_most"),
+		SmallLeast:         f.value("small_deduction"),
+		SmallMost:          f.value("small_deduction_most"),
+		Rounded:            readOption(&f, "score_rounding", false, true),
+		ConsortiumShare:    figures["consortium_share"],
+		ConsortiumLeast:    figures["consortium_deduction"],
+		ConsortiumMost:     figures["consortium_deduction_most"],
+		LowAverage:         f.value("low_average"),
+		LowNext:            f.value("low_next"),
+		LowCeiling:         f.value("low_ceiling"),
+		LowRaisedMost:      f.value("low_raised_most"),
+		Committee:          f.value("committee"),
+		CommitteeLarge:     f.value("committee_large"),
+		CommitteeLargeFrom: 100 * f.value("committee_large_from"),
+		Group:              f.value("group"),
+		GroupTender:        f.value("group_tender"),
+		Suppliers:          f.value("suppliers"),
+		SuppliersTalks:     f.value("suppliers_talks"),
+		BidBond:            f.value("bid_bond"),
+		PerformanceBond:    f.value("performance_bond"),
+		Supplement:         f.value("supplement"),
+		Term:               f.value("term"),
+		TermLong:           f.value("term_long"),
+		ReserveAllTo:       100 * f.value("reserve_all_to"),
+		ReserveShare:       f.value("reserve_share"),
+		ReserveSmall:       f.value("reserve_small"),
 	}
 	return r, f.err
 }

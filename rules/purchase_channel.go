@@ -51,8 +51,9 @@ type ChannelChoice struct {
 	Article string    `json:"article"`
 }
 
-// ChooseChannel validates p and returns the procurement methods that the limits l allow for it. To prevent splitting (化整为零), it
-// adds to p's budget the earlier purchases that countsWith accepts. A total that equals a limit counts as reaching it.
+// ChooseChannel validates p and returns the procurement methods that the limits l allow for it. To prevent
+// splitting (化整为零), it adds to p's budget the earlier purchases that countsWith accepts. A total that equals a
+// limit counts as reaching it.
 func ChooseChannel(p Purchase, earlier []Bought, l Limits) (ChannelChoice, error) {
 	if err := p.check(); err != nil {
 		return ChannelChoice{}, err
@@ -80,7 +81,10 @@ func ChooseChannel(p Purchase, earlier []Bought, l Limits) (ChannelChoice, error
 	case c.Total >= l.Tender*100 && !p.Approved:
 		c.Open = []Channel{Tender}
 		c.Article = lawProcurement + "第二十七条、" + lawProcureRule + "第二十三条、第二十八条"
-		c.Text = fmt.Sprintf("%s，达到公开招标数额标准 %s 元：须公开招标。采用其他方式的，须在采购开始前经设区的市以上财政部门批准", sum, tender)
+		c.Text = fmt.Sprintf(
+			"%s，达到公开招标数额标准 %s 元：须公开招标。采用其他方式的，须在采购开始前经设区的市以上财政部门批准",
+			sum, tender,
+		)
 	case c.Total >= l.Tender*100:
 		c.Open = []Channel{Talks, Negotiation, SoleSource, Tender}
 		c.Article = lawProcurement + "第二十七条、" + lawProcureRule + "第二十三条"
@@ -88,7 +92,8 @@ func ChooseChannel(p Purchase, earlier []Bought, l Limits) (ChannelChoice, error
 	case c.Total >= l.Limit*100 || p.InCatalogue:
 		c.Open = []Channel{Talks, Negotiation, SoleSource, Tender}
 		c.Article = lawOtherways + "第三条、" + lawTalks
-		c.Text = fmt.Sprintf("%s，达到采购限额 %s 元，低于公开招标数额标准 %s 元：可以竞争性磋商、竞争性谈判；符合条件的，可以单一来源采购", sum, limit, tender)
+		c.Text = fmt.Sprintf("%s，达到采购限额 %s 元，低于公开招标数额标准 %s 元：可以竞争性磋商、竞争性谈判；符合条件的，可以单一来源采购",
+			sum, limit, tender)
 		if c.Total < l.Limit*100 {
 			c.Text = sum + "，品目列入集中采购目录，不论金额都是政府采购"
 		}
@@ -105,7 +110,8 @@ func ChooseChannel(p Purchase, earlier []Bought, l Limits) (ChannelChoice, error
 	return c, nil
 }
 
-// Check refuses a channel that is not allowed. The code is CodePurchaseSplit if earlier purchases were added to the budget.
+// Check refuses a channel that is not allowed. The code is CodePurchaseSplit if earlier purchases were
+// added to the budget.
 func (c ChannelChoice) Check(wanted Channel) error {
 	switch {
 	case wanted.Label() == "":
@@ -118,13 +124,17 @@ func (c ChannelChoice) Check(wanted Channel) error {
 	return newError(CodePurchaseChannel, "不能采用%s：%s", wanted.Label(), c.Text)
 }
 
-// NamesApproval reports whether a text can be the document number of the finance department's approval: it contains a digit.
+// NamesApproval reports whether a text can be the document number of the finance department's approval: it
+// contains a digit.
 func NamesApproval(number string) bool { return strings.ContainsFunc(number, unicode.IsDigit) }
 
-// CheckApproval refuses a text, such as 无, that is neither empty nor the document number of the finance department's approval.
+// CheckApproval refuses a text, such as 无, that is neither empty nor the document number of the finance
+// department's approval.
 func CheckApproval(number string) error {
 	if strings.TrimSpace(number) != "" && !NamesApproval(number) {
-		return newError(CodePurchaseChannel, "“%.40s”不是批准文号：请照财政部门的批准文件填写，如“财采〔2026〕3号”；没有批准的请留空（%s第二十七条）", number, lawProcurement)
+		return newError(CodePurchaseChannel,
+			"“%.40s”不是批准文号：请照财政部门的批准文件填写，如“财采〔2026〕3号”；没有批准的请留空（%s第二十七条）",
+			number, lawProcurement)
 	}
 	return nil
 }
@@ -132,10 +142,12 @@ func CheckApproval(number string) error {
 // check refuses a purchase that is not of services, or whose item, day or budget is missing or invalid.
 func (p Purchase) check() error {
 	if p.Kind != Services {
-		return newError(CodePurchaseKind, "政府购买服务只能购买服务，不能购买货物、工程，也不能把工程和服务打包（%s第十条）", lawServices)
+		return newError(CodePurchaseKind,
+			"政府购买服务只能购买服务，不能购买货物、工程，也不能把工程和服务打包（%s第十条）", lawServices)
 	}
 	if strings.TrimSpace(p.Item) == "" {
-		return newError(CodePurchaseItem, "请写明采购品目：同一品目在一个财政年度内合并计算（%s第二十八条）", lawProcureRule)
+		return newError(CodePurchaseItem, "请写明采购品目：同一品目在一个财政年度内合并计算（%s第二十八条）",
+			lawProcureRule)
 	}
 	if _, err := fiscalYear(p.Day); err != nil {
 		return err
@@ -143,12 +155,16 @@ func (p Purchase) check() error {
 	return CheckMoney("采购预算", p.Budget)
 }
 
-// countsWith reports whether the earlier purchase b is added to p under the rule against splitting: it has the same item and fiscal
-// year, and was neither tendered nor approved by the finance department.
+// countsWith reports whether the earlier purchase b is added to p under the rule against splitting: it has the same
+// item and fiscal year, and was neither tendered nor approved by the finance department.
 func (b Bought) countsWith(p Purchase) bool {
 	year, err := fiscalYear(b.Day)
 	now, _ := fiscalYear(p.Day)
-	return err == nil && max(year, b.BudgetYear) == max(now, p.BudgetYear) && identity.SameItem(b.Item, p.Item) && b.Channel != Tender && !b.Approved
+	return err == nil &&
+		max(year, b.BudgetYear) == max(now, p.BudgetYear) &&
+		identity.SameItem(b.Item, p.Item) &&
+		b.Channel != Tender &&
+		!b.Approved
 }
 
 // Reserve is the part of a purchase set aside for small and medium firms (预留份额), in fen.
@@ -158,7 +174,8 @@ type Reserve struct {
 	Small int64 `json:"small"` // of it for small and micro firms
 }
 
-// Reserve returns the part of budget (fen) to set aside for small and medium firms if the service suits them; nothing below l.Limit.
+// Reserve returns the part of budget (fen) to set aside for small and medium firms if the service suits them;
+// nothing below l.Limit.
 func (r PurchaseRule) Reserve(budget int64, l Limits) Reserve {
 	switch {
 	case budget < l.Limit*100:
@@ -170,9 +187,9 @@ func (r PurchaseRule) Reserve(budget int64, l Limits) Reserve {
 	return Reserve{Least: least, Small: atLeastPercent(r.ReserveSmall).Least(least)}
 }
 
-// CheckReserve refuses a purchase that sets aside less than Reserve requires. kept is the amount in fen for small and medium
-// firms, and small the part of it for small and micro firms. Any reason in why exempts the purchase, such as a policy that
-// favours social organisations (政府采购促进中小企业发展管理办法 art. 6).
+// CheckReserve refuses a purchase that sets aside less than Reserve requires. kept is the amount in fen for small and
+// medium firms, and small the part of it for small and micro firms. Any reason in why exempts the purchase, such as a
+// policy that favours social organisations (政府采购促进中小企业发展管理办法 art. 6).
 func (r PurchaseRule) CheckReserve(budget, kept, small int64, why string, l Limits) error {
 	want := r.Reserve(budget, l)
 	if kept < 0 || small < 0 || small > kept || kept > budget {
@@ -182,21 +199,29 @@ func (r PurchaseRule) CheckReserve(budget, kept, small int64, why string, l Limi
 		return nil
 	}
 	if want.All {
-		return newError(CodeReserve, "预算 %s 元的服务适宜由中小企业提供的，须全部预留；不预留的，请写明理由（%s第六条、第七条）", Yuan(budget), lawSmall)
+		return newError(CodeReserve,
+			"预算 %s 元的服务适宜由中小企业提供的，须全部预留；不预留的，请写明理由（%s第六条、第七条）",
+			Yuan(budget), lawSmall)
 	}
-	return newError(CodeReserve, "至少预留 %s 元给中小企业，其中 %s 元给小微企业；不预留的，请写明理由（%s第六条、第八条）", Yuan(want.Least), Yuan(want.Small), lawSmall)
+	return newError(CodeReserve,
+		"至少预留 %s 元给中小企业，其中 %s 元给小微企业；不预留的，请写明理由（%s第六条、第八条）",
+		Yuan(want.Least), Yuan(want.Small), lawSmall)
 }
 
-// CheckReserved refuses a purchase reserved for small and medium firms (专门面向中小企业) if n, the number that qualify, is below three.
+// CheckReserved refuses a purchase reserved for small and medium firms (专门面向中小企业) if n, the number that
+// qualify, is below three.
 func (r PurchaseRule) CheckReserved(n int64) error {
 	if n < r.Suppliers {
-		return newError(CodeSuppliers, "专门面向中小企业的采购，符合要求的只有 %d 家，不足 %d 家：终止采购，不再预留，重新开始（%s第十条）", n, r.Suppliers, lawSmall)
+		return newError(CodeSuppliers,
+			"专门面向中小企业的采购，符合要求的只有 %d 家，不足 %d 家：终止采购，不再预留，重新开始（%s第十条）",
+			n, r.Suppliers, lawSmall)
 	}
 	return nil
 }
 
-// CheckSuppliers refuses n qualified suppliers if they are too few for method c; SoleSource and BelowLimit have no minimum. Two
-// are enough for Talks about a public service, and for a Negotiation approved after a tender with two bidders (leftOver).
+// CheckSuppliers refuses n qualified suppliers if they are too few for method c; SoleSource and BelowLimit have no
+// minimum. Two are enough for Talks about a public service, and for a Negotiation approved after a tender with two
+// bidders (leftOver).
 func (r PurchaseRule) CheckSuppliers(c Channel, n int64, leftOver bool) error {
 	least, article := r.Suppliers, lawProcurement+"第三十六条、"+lawTenders+"第四十三条"
 	switch c {
@@ -211,7 +236,8 @@ func (r PurchaseRule) CheckSuppliers(c Channel, n int64, leftOver bool) error {
 		}
 	}
 	if n < least {
-		return newError(CodeSuppliers, "%s至少要有 %d 家符合要求的供应商，现在只有 %d 家：终止采购，重新开始（%s）", c.Label(), least, n, article)
+		return newError(CodeSuppliers, "%s至少要有 %d 家符合要求的供应商，现在只有 %d 家：终止采购，重新开始（%s）",
+			c.Label(), least, n, article)
 	}
 	return nil
 }

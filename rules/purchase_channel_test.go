@@ -68,24 +68,95 @@ func TestChooseChannel(t *testing.T) {
 		refused string // of a small purchase by talks, or below the limit
 		wanted  Channel
 	}{
-		"between the limits":          {p: care, usual: Talks, wanted: Talks},
-		"not below the limit":         {p: care, usual: Talks, refused: CodePurchaseChannel, wanted: BelowLimit},
-		"the limit itself":            {p: with(func(p *Purchase) { p.Budget = 300_000_00 }), usual: Talks, refused: CodePurchaseChannel, wanted: BelowLimit},
-		"one fen less":                {p: with(func(p *Purchase) { p.Budget = 299_999_99 }), usual: BelowLimit, wanted: BelowLimit},
-		"in the catalogue":            {p: with(func(p *Purchase) { p.Budget, p.InCatalogue = 100_00, true }), usual: Talks, refused: CodePurchaseChannel, wanted: BelowLimit},
-		"the figure for tenders":      {p: with(func(p *Purchase) { p.Budget = 2_000_000_00 }), usual: Tender, refused: CodePurchaseChannel, wanted: Talks},
-		"one fen less than a tender":  {p: with(func(p *Purchase) { p.Budget = 1_999_999_99 }), usual: Talks, wanted: Negotiation},
-		"admitted by finance":         {p: with(func(p *Purchase) { p.Budget, p.Approved = 2_600_000_00, true }), usual: Talks, wanted: SoleSource},
-		"split below a tender":        {p: care, earlier: []Bought{same(1_040_000)}, usual: Tender, refused: CodePurchaseSplit, wanted: Talks},
-		"one yuan below a tender":     {p: care, earlier: []Bought{same(1_039_999)}, usual: Talks, wanted: Talks},
-		"split below the limit":       {p: with(func(p *Purchase) { p.Budget = 200_000_00 }), earlier: []Bought{same(100_000)}, usual: Talks, refused: CodePurchaseSplit, wanted: BelowLimit},
-		"another year":                {p: care, earlier: []Bought{same(1_040_000, func(b *Bought) { b.Day = "2025-12-31" })}, usual: Talks, wanted: Talks},
-		"another item":                {p: care, earlier: []Bought{same(1_040_000, func(b *Bought) { b.Item = "社区矫正" })}, usual: Talks, wanted: Talks},
-		"the other one was tendered":  {p: care, earlier: []Bought{same(1_040_000, func(b *Bought) { b.Channel = Tender })}, usual: Talks, wanted: Talks},
-		"the other one was admitted":  {p: care, earlier: []Bought{same(1_040_000, func(b *Bought) { b.Approved = true })}, usual: Talks, wanted: Talks},
-		"no such channel":             {p: care, usual: Talks, refused: CodePurchaseChannel, wanted: "lottery"},
-		"three that make one tender":  {p: care, earlier: []Bought{same(600_000), same(600_000)}, usual: Tender, refused: CodePurchaseSplit, wanted: Talks},
-		"the same item, in any space": {p: care, earlier: []Bought{same(1_040_000, func(b *Bought) { b.Item = " 居家养老服务 " })}, usual: Tender, refused: CodePurchaseSplit, wanted: Talks},
+		"between the limits":  {p: care, usual: Talks, wanted: Talks},
+		"not below the limit": {p: care, usual: Talks, refused: CodePurchaseChannel, wanted: BelowLimit},
+		"the limit itself": {
+			p:       with(func(p *Purchase) { p.Budget = 300_000_00 }),
+			usual:   Talks,
+			refused: CodePurchaseChannel,
+			wanted:  BelowLimit,
+		},
+		"one fen less": {
+			p:      with(func(p *Purchase) { p.Budget = 299_999_99 }),
+			usual:  BelowLimit,
+			wanted: BelowLimit,
+		},
+		"in the catalogue": {
+			p:       with(func(p *Purchase) { p.Budget, p.InCatalogue = 100_00, true }),
+			usual:   Talks,
+			refused: CodePurchaseChannel,
+			wanted:  BelowLimit,
+		},
+		"the figure for tenders": {
+			p:       with(func(p *Purchase) { p.Budget = 2_000_000_00 }),
+			usual:   Tender,
+			refused: CodePurchaseChannel,
+			wanted:  Talks,
+		},
+		"one fen less than a tender": {
+			p:      with(func(p *Purchase) { p.Budget = 1_999_999_99 }),
+			usual:  Talks,
+			wanted: Negotiation,
+		},
+		"admitted by finance": {
+			p:      with(func(p *Purchase) { p.Budget, p.Approved = 2_600_000_00, true }),
+			usual:  Talks,
+			wanted: SoleSource,
+		},
+		"split below a tender": {
+			p:       care,
+			earlier: []Bought{same(1_040_000)},
+			usual:   Tender,
+			refused: CodePurchaseSplit,
+			wanted:  Talks,
+		},
+		"one yuan below a tender": {p: care, earlier: []Bought{same(1_039_999)}, usual: Talks, wanted: Talks},
+		"split below the limit": {
+			p:       with(func(p *Purchase) { p.Budget = 200_000_00 }),
+			earlier: []Bought{same(100_000)},
+			usual:   Talks,
+			refused: CodePurchaseSplit,
+			wanted:  BelowLimit,
+		},
+		"another year": {
+			p:       care,
+			earlier: []Bought{same(1_040_000, func(b *Bought) { b.Day = "2025-12-31" })},
+			usual:   Talks,
+			wanted:  Talks,
+		},
+		"another item": {
+			p:       care,
+			earlier: []Bought{same(1_040_000, func(b *Bought) { b.Item = "社区矫正" })},
+			usual:   Talks,
+			wanted:  Talks,
+		},
+		"the other one was tendered": {
+			p:       care,
+			earlier: []Bought{same(1_040_000, func(b *Bought) { b.Channel = Tender })},
+			usual:   Talks,
+			wanted:  Talks,
+		},
+		"the other one was admitted": {
+			p:       care,
+			earlier: []Bought{same(1_040_000, func(b *Bought) { b.Approved = true })},
+			usual:   Talks,
+			wanted:  Talks,
+		},
+		"no such channel": {p: care, usual: Talks, refused: CodePurchaseChannel, wanted: "lottery"},
+		"three that make one tender": {
+			p:       care,
+			earlier: []Bought{same(600_000), same(600_000)},
+			usual:   Tender,
+			refused: CodePurchaseSplit,
+			wanted:  Talks,
+		},
+		"the same item, in any space": {
+			p:       care,
+			earlier: []Bought{same(1_040_000, func(b *Bought) { b.Item = " 居家养老服务 " })},
+			usual:   Tender,
+			refused: CodePurchaseSplit,
+			wanted:  Talks,
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -152,7 +223,11 @@ func TestReserve(t *testing.T) {
 	require.NoError(t, rule.CheckReserve(960_000_00, 0, 0, "按政策优先由社会组织承接", l))
 	require.NoError(t, rule.CheckReserve(960_000_00, 960_000_00, 0, "", l))
 	requireCode(t, rule.CheckReserve(100, 50, -1, "理由", l), CodeReserve)
-	for _, bad := range [][3]int64{{960_000_00, 959_999_99, 0}, {2_600_000_00, 779_999_99, 468_000_00}, {2_600_000_00, 780_000_00, 467_999_99}} {
+	for _, bad := range [][3]int64{
+		{960_000_00, 959_999_99, 0},
+		{2_600_000_00, 779_999_99, 468_000_00},
+		{2_600_000_00, 780_000_00, 467_999_99},
+	} {
 		requireCode(t, rule.CheckReserve(bad[0], bad[1], bad[2], "", l), CodeReserve)
 	}
 	for _, bad := range [][3]int64{{100, -1, -1}, {100, 101, 0}, {100, 50, 51}} {
@@ -169,8 +244,16 @@ func TestSuppliers(t *testing.T) {
 		leftOver bool
 		ok       bool
 	}{
-		{c: Tender, n: 3, leftOver: false, ok: true}, {c: Tender, n: 2, leftOver: false, ok: false}, {c: Tender, n: 2, leftOver: true, ok: false}, {c: Talks, n: 2, leftOver: false, ok: true}, {c: Talks, n: 1, leftOver: false, ok: false},
-		{c: Negotiation, n: 3, leftOver: false, ok: true}, {c: Negotiation, n: 2, leftOver: false, ok: false}, {c: Negotiation, n: 2, leftOver: true, ok: true}, {c: Negotiation, n: 1, leftOver: true, ok: false}, {c: SoleSource, n: 1, leftOver: false, ok: true},
+		{c: Tender, n: 3, leftOver: false, ok: true},
+		{c: Tender, n: 2, leftOver: false, ok: false},
+		{c: Tender, n: 2, leftOver: true, ok: false},
+		{c: Talks, n: 2, leftOver: false, ok: true},
+		{c: Talks, n: 1, leftOver: false, ok: false},
+		{c: Negotiation, n: 3, leftOver: false, ok: true},
+		{c: Negotiation, n: 2, leftOver: false, ok: false},
+		{c: Negotiation, n: 2, leftOver: true, ok: true},
+		{c: Negotiation, n: 1, leftOver: true, ok: false},
+		{c: SoleSource, n: 1, leftOver: false, ok: true},
 	} {
 		err := rule.CheckSuppliers(tc.c, tc.n, tc.leftOver)
 		if tc.ok {
@@ -215,7 +298,14 @@ func TestTheChoiceOfAChannelGivesItsFigures(t *testing.T) {
 func TestTheNewestLimitsOfAProvincePrevailOverTheNationalGuide(t *testing.T) {
 	t.Parallel()
 	since := func(province, day string) Limits {
-		return Limits{Province: province, Level: CountyLevel, Kind: Services, ValidFrom: day, Limit: 300_000, Tender: 2_000_000}
+		return Limits{
+			Province:  province,
+			Level:     CountyLevel,
+			Kind:      Services,
+			ValidFrom: day,
+			Limit:     300_000,
+			Tender:    2_000_000,
+		}
 	}
 	own := since("福建", "2025-01-01")
 	for _, other := range []Limits{since("福建", "2024-01-01"), since("", "2026-01-01")} {

@@ -13,7 +13,8 @@ type Assessor struct {
 	Expert bool   `json:"expert"` // drawn as an expert; the others speak for the buyer
 	// Advised: helped to write the need or the plan.
 	Advised bool `json:"advised,omitempty"`
-	// Ties are the suppliers that the member works for, worked for in the last three years, owns part of, or has a close relative in.
+	// Ties are the suppliers that the member works for, worked for in the last three years, owns part of, or has a
+	// close relative in.
 	Ties []string `json:"ties,omitempty"`
 }
 
@@ -28,7 +29,8 @@ type Committee struct {
 	Members []Assessor `json:"members"`
 }
 
-// CommitteeSize returns the minimum number of evaluators and the article that requires it. It is 0 where no committee is required.
+// CommitteeSize returns the minimum number of evaluators and the article that requires it. It is 0 where no
+// committee is required.
 func (r PurchaseRule) CommitteeSize(c Committee) (least int64, article string) {
 	switch {
 	case c.Channel == Tender && (c.Weighty || c.Budget >= r.CommitteeLargeFrom):
@@ -43,27 +45,35 @@ func (r PurchaseRule) CommitteeSize(c Committee) (least int64, article string) {
 	return r.Group, lawOtherways + "第七条"
 }
 
-// CheckCommittee returns the faults of c's members: too few, an even number, under two thirds experts, a blank or repeated name, or a
-// conflict of interest. A conflict exists if a member helped to plan the purchase, or has Ties that equal or resemble a supplier's name.
+// CheckCommittee returns the faults of c's members: too few, an even number, under two thirds experts, a blank or
+// repeated name, or a conflict of interest. A conflict exists if a member helped to plan the purchase, or has Ties that
+// equal or resemble a supplier's name.
 func (r PurchaseRule) CheckCommittee(c Committee, suppliers []string) []Fault {
 	var f faults
 	least, article := r.CommitteeSize(c)
 	n, experts := int64(len(c.Members)), int64(0)
 	for i, m := range c.Members {
-		if strings.TrimSpace(m.Name) == "" || slices.ContainsFunc(c.Members[:i], func(o Assessor) bool { return identity.SameName(o.Name, m.Name) }) {
-			f.add(CodeCommittee, "", m.Name, "评审人员“%.60s”没有姓名或者写了两次；同名的两个人，请在姓名后面注明单位", m.Name)
+		if strings.TrimSpace(m.Name) == "" ||
+			slices.ContainsFunc(c.Members[:i], func(o Assessor) bool { return identity.SameName(o.Name, m.Name) }) {
+			f.add(CodeCommittee, "", m.Name, "评审人员“%.60s”没有姓名或者写了两次；同名的两个人，请在姓名后面注明单位",
+				m.Name)
 		}
 		if m.Expert {
 			experts++
 		}
 		if m.Advised {
-			f.add(CodeConflict, "", m.Name, "%s参与过需求或者实施计划的编制，不得评审（%s第三十二条）", m.Name, lawNeeds)
+			f.add(CodeConflict, "", m.Name, "%s参与过需求或者实施计划的编制，不得评审（%s第三十二条）",
+				m.Name, lawNeeds)
 		}
 		for _, tie := range m.Ties {
 			if slices.ContainsFunc(suppliers, func(s string) bool { return identity.SameName(s, tie) }) {
-				f.add(CodeConflict, "", m.Name, "%s与%s有利害关系，须回避并更换（%s第九条）", m.Name, tie, lawProcureRule)
-			} else if at := slices.IndexFunc(suppliers, func(s string) bool { return identity.SimilarFirm(s, tie) }); at >= 0 {
-				f.add(CodeConflict, "", m.Name, "%s与“%s”有利害关系。如果就是参加本次采购的%s，须回避并更换（%s第九条）；是另一家的，请改填那一家的统一社会信用代码",
+				f.add(CodeConflict, "", m.Name, "%s与%s有利害关系，须回避并更换（%s第九条）",
+					m.Name, tie, lawProcureRule)
+			} else if at := slices.IndexFunc(suppliers, func(s string) bool {
+				return identity.SimilarFirm(s, tie)
+			}); at >= 0 {
+				f.add(CodeConflict, "", m.Name,
+					"%s与“%s”有利害关系。如果就是参加本次采购的%s，须回避并更换（%s第九条）；是另一家的，请改填那一家的统一社会信用代码",
 					m.Name, tie, suppliers[at], lawProcureRule)
 			}
 		}

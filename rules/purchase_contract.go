@@ -7,24 +7,28 @@ func (r PurchaseRule) CheckBidBond(bond, budget int64) error {
 	return checkBond(r.BidBond, bond, budget, "投标保证金", "采购预算", lawProcureRule+"第三十三条")
 }
 
-// CheckPerformanceBond refuses a deposit with the contract (履约保证金) of more than 10 % of its price. No deposit is fine.
+// CheckPerformanceBond refuses a deposit with the contract (履约保证金) of more than 10 % of its price.
+// No deposit is fine.
 func (r PurchaseRule) CheckPerformanceBond(bond, price int64) error {
 	return checkBond(r.PerformanceBond, bond, price, "履约保证金", "合同金额", lawProcureRule+"第四十八条")
 }
 
-// checkBond refuses a bond that is negative or above most percent of whole. "name" and "of" label bond and whole in the message.
+// checkBond refuses a bond that is negative or above most percent of whole. "name" and "of" label bond and
+// whole in the message.
 func checkBond(most, bond, whole int64, name, of, article string) error {
 	if err := CheckMoney(of, whole); err != nil {
 		return err
 	}
 	if bond < 0 || exceedsPercent(most, bond, whole) {
-		return newError(CodeBond, "%s %s 元无效：不得超过%s %s 元的 %d%%（%s）", name, Yuan(bond), of, Yuan(whole), most, article)
+		return newError(CodeBond, "%s %s 元无效：不得超过%s %s 元的 %d%%（%s）",
+			name, Yuan(bond), of, Yuan(whole), most, article)
 	}
 	return nil
 }
 
-// CheckSupplement refuses a supplementary contract (补充合同) if more, its amount, plus earlier, the sum of earlier supplements, exceeds
-// r.Supplement percent (nationally 10) of price, the original contract's price. It also refuses invalid amounts. All are in fen.
+// CheckSupplement refuses a supplementary contract (补充合同) if more, its amount, plus earlier, the sum of earlier
+// supplements, exceeds r.Supplement percent (nationally 10) of price, the original contract's price. It also refuses
+// invalid amounts. All are in fen.
 func (r PurchaseRule) CheckSupplement(price, earlier, more int64) error {
 	if err := CheckMoney("原合同金额", price); err != nil {
 		return err
@@ -36,7 +40,8 @@ func (r PurchaseRule) CheckSupplement(price, earlier, more int64) error {
 		return newError(CodeMoney, "已有补充合同的金额无效")
 	}
 	if exceedsPercent(r.Supplement, earlier+more, price) {
-		return newError(CodeSupplement, "补充合同合计 %s 元，超过原合同 %s 元的 %d%%（%s第四十九条）", Yuan(earlier+more), Yuan(price), r.Supplement, lawProcurement)
+		return newError(CodeSupplement, "补充合同合计 %s 元，超过原合同 %s 元的 %d%%（%s第四十九条）",
+			Yuan(earlier+more), Yuan(price), r.Supplement, lawProcurement)
 	}
 	return nil
 }
@@ -52,8 +57,8 @@ type Term struct {
 	Stable     bool `json:"stable"`     // 价格变化幅度小
 }
 
-// CheckTerm refuses invalid dates and a contract longer than r.Term months (nationally 12). If t is Fixed, Continuous, Funded
-// and Stable, the limit is r.TermLong (nationally 36).
+// CheckTerm refuses invalid dates and a contract longer than r.Term months (nationally 12). If t is Fixed, Continuous,
+// Funded and Stable, the limit is r.TermLong (nationally 36).
 func (r PurchaseRule) CheckTerm(t Term) error {
 	from, err := time.Parse(time.DateOnly, t.From)
 	until, err2 := time.Parse(time.DateOnly, t.Until)
@@ -75,5 +80,6 @@ func (r PurchaseRule) CheckTerm(t Term) error {
 	case t.Fixed && t.Continuous && t.Funded && t.Stable:
 		return nil
 	}
-	return newError(CodeTerm, "合同期限超过 %d 个月的，须内容相对固定、连续性强、经费来源稳定、价格变化幅度小%s", r.Term, cite(r.Term, 12))
+	return newError(CodeTerm, "合同期限超过 %d 个月的，须内容相对固定、连续性强、经费来源稳定、价格变化幅度小%s",
+		r.Term, cite(r.Term, 12))
 }

@@ -109,19 +109,51 @@ func TestCommittee(t *testing.T) {
 		ok   bool
 	}{
 		{name: "tender", c: Committee{Channel: Tender, Budget: 2_600_000_00, Members: people(4, 1)}, ok: true},
-		{name: "three experts of five", c: Committee{Channel: Tender, Budget: 2_600_000_00, Members: people(3, 2)}, ok: false},
+		{
+			name: "three experts of five",
+			c:    Committee{Channel: Tender, Budget: 2_600_000_00, Members: people(3, 2)},
+			ok:   false,
+		},
 		{name: "six", c: Committee{Channel: Tender, Budget: 2_600_000_00, Members: people(5, 1)}, ok: false},
-		{name: "three for a tender", c: Committee{Channel: Tender, Budget: 2_600_000_00, Members: people(2, 1)}, ok: false},
+		{
+			name: "three for a tender",
+			c:    Committee{Channel: Tender, Budget: 2_600_000_00, Members: people(2, 1)},
+			ok:   false,
+		},
 		{name: "ten million", c: Committee{Channel: Tender, Budget: 10_000_000_00, Members: people(4, 1)}, ok: false},
 		{name: "a fen less", c: Committee{Channel: Tender, Budget: 9_999_999_99, Members: people(4, 1)}, ok: true},
 		{name: "seven", c: Committee{Channel: Tender, Budget: 10_000_000_00, Members: people(5, 2)}, ok: true},
-		{name: "of high impact", c: Committee{Channel: Tender, Budget: 2_600_000_00, Weighty: true, Members: people(4, 1)}, ok: false},
+		{
+			name: "of high impact",
+			c:    Committee{Channel: Tender, Budget: 2_600_000_00, Weighty: true, Members: people(4, 1)},
+			ok:   false,
+		},
 		{name: "talks", c: Committee{Channel: Talks, Budget: 960_000_00, Members: people(2, 1)}, ok: true},
-		{name: "talks of a tender's size", c: Committee{Channel: Talks, Budget: 2_600_000_00, AtTender: true, Members: people(2, 1)}, ok: false},
-		{name: "the same with five", c: Committee{Channel: Negotiation, Budget: 2_600_000_00, AtTender: true, Members: people(4, 1)}, ok: true},
-		{name: "talks of high impact", c: Committee{Channel: Talks, Budget: 960_000_00, Weighty: true, Members: people(2, 1)}, ok: true},
-		{name: "one negotiator", c: Committee{Channel: Negotiation, Budget: 960_000_00, Members: people(1, 0)}, ok: false},
-		{name: "a member without a name", c: Committee{Channel: Talks, Budget: 960_000_00, Members: append(people(2, 0), Assessor{Name: " "})}, ok: false},
+		{
+			name: "talks of a tender's size",
+			c:    Committee{Channel: Talks, Budget: 2_600_000_00, AtTender: true, Members: people(2, 1)},
+			ok:   false,
+		},
+		{
+			name: "the same with five",
+			c:    Committee{Channel: Negotiation, Budget: 2_600_000_00, AtTender: true, Members: people(4, 1)},
+			ok:   true,
+		},
+		{
+			name: "talks of high impact",
+			c:    Committee{Channel: Talks, Budget: 960_000_00, Weighty: true, Members: people(2, 1)},
+			ok:   true,
+		},
+		{
+			name: "one negotiator",
+			c:    Committee{Channel: Negotiation, Budget: 960_000_00, Members: people(1, 0)},
+			ok:   false,
+		},
+		{
+			name: "a member without a name",
+			c:    Committee{Channel: Talks, Budget: 960_000_00, Members: append(people(2, 0), Assessor{Name: " "})},
+			ok:   false,
+		},
 		{name: "nobody", c: Committee{Channel: Talks, Budget: 960_000_00}, ok: false},
 		{name: "below the limit", c: Committee{Channel: BelowLimit, Budget: 100_00}, ok: true},
 	} {
@@ -160,5 +192,6 @@ func TestALongTermNeedsAllFourConditions(t *testing.T) {
 	}
 	require.NoError(t, rule.CheckTerm(Term{From: "2026-12-01", Until: "2026-12-01"}))
 	rule.Term = 6
-	require.NotContains(t, rule.CheckTerm(Term{From: "2026-12-01", Until: "2027-06-01"}).Error(), "第二十四条", "the district has set it")
+	require.NotContains(t, rule.CheckTerm(Term{From: "2026-12-01", Until: "2027-06-01"}).Error(), "第二十四条",
+		"the district has set it")
 }

@@ -39,8 +39,8 @@ func PurchaseLimits() ([]Limits, error) {
 	return all, nil
 }
 
-// FindLimits returns the limits of a province, a level and a kind that are in force on a day (2006-01-02): the province's own, else the
-// national guide. It refuses when there are none.
+// FindLimits returns the limits of a province, a level and a kind that are in force on a day (2006-01-02): the
+// province's own, else the national guide. It refuses when there are none.
 func FindLimits(all []Limits, province string, level Level, kind PurchaseKind, day string) (Limits, error) {
 	if _, err := fiscalYear(day); err != nil {
 		return Limits{}, err
@@ -56,7 +56,9 @@ func FindLimits(all []Limits, province string, level Level, kind PurchaseKind, d
 		}
 	}
 	if found.Tender == 0 {
-		return Limits{}, newError(CodePurchaseLimits, "没有%s%s在 %s 适用的采购限额标准，请先录入本省公布的数额（%s第七条、第八条）", province, kind.Label(), day, lawProcurement)
+		return Limits{}, newError(CodePurchaseLimits,
+			"没有%s%s在 %s 适用的采购限额标准，请先录入本省公布的数额（%s第七条、第八条）",
+			province, kind.Label(), day, lawProcurement)
 	}
 	return found, nil
 }

@@ -13,23 +13,29 @@ type LowRates struct {
 	Ceiling int64 `json:"ceiling"` // of the ceiling; without one, of the budget
 }
 
-// LowRates returns the default thresholds for abnormally low offers, which apply unless the purchase document raises them.
+// LowRates returns the default thresholds for abnormally low offers, which apply unless the purchase
+// document raises them.
 func (r PurchaseRule) LowRates() LowRates {
 	return LowRates{Average: r.LowAverage, Next: r.LowNext, Ceiling: r.LowCeiling}
 }
 
 // CheckLowRates refuses a threshold for abnormally low offers that is below its default or above LowRaisedMost.
 func (r PurchaseRule) CheckLowRates(l LowRates) error {
-	for _, rate := range []struct{ is, least int64 }{{l.Average, r.LowAverage}, {l.Next, r.LowNext}, {l.Ceiling, r.LowCeiling}} {
+	for _, rate := range []struct{ is, least int64 }{
+		{l.Average, r.LowAverage},
+		{l.Next, r.LowNext},
+		{l.Ceiling, r.LowCeiling},
+	} {
 		if rate.is < rate.least || rate.is > r.LowRaisedMost {
-			return newError(CodeScoring, "异常低价审查的比例须在 %d%% 至 %d%% 之间（%s）", rate.least, r.LowRaisedMost, lawLow)
+			return newError(CodeScoring, "异常低价审查的比例须在 %d%% 至 %d%% 之间（%s）",
+				rate.least, r.LowRaisedMost, lawLow)
 		}
 	}
 	return nil
 }
 
-// LowOffer is an abnormally low offer, which the bidder must explain; it is not rejected yet. Average, Next and Ceiling say which of
-// the LowRates it falls below.
+// LowOffer is an abnormally low offer, which the bidder must explain; it is not rejected yet. Average, Next and Ceiling
+// say which of the LowRates it falls below.
 type LowOffer struct {
 	Bidder  string `json:"bidder"`
 	Average bool   `json:"average"`
@@ -39,9 +45,10 @@ type LowOffer struct {
 	Text    string `json:"text"`            // what it asks of the bidder, in Chinese
 }
 
-// Review returns the abnormally low offers, which must be explained before scoring: those below (低于) one of l's thresholds before any
-// deduction, and those that the committee doubts. doubts maps a bidder to the committee's reason. ceiling is the highest valid price,
-// or the budget, in fen. Review refuses invalid offers, an offer above the ceiling, and a doubt about an unknown bidder.
+// Review returns the abnormally low offers, which must be explained before scoring: those below (低于) one of l's
+// thresholds before any deduction, and those that the committee doubts. doubts maps a bidder to the committee's reason.
+// ceiling is the highest valid price, or the budget, in fen. Review refuses invalid offers, an offer above the ceiling,
+// and a doubt about an unknown bidder.
 func (l LowRates) Review(offers []Offer, ceiling int64, doubts map[string]string) ([]LowOffer, error) {
 	if err := checkOffers(offers); err != nil {
 		return nil, err
@@ -57,7 +64,8 @@ func (l LowRates) Review(offers []Offer, ceiling int64, doubts map[string]string
 	sum := int64(0)
 	for _, o := range offers {
 		if o.Fen > ceiling {
-			return nil, newError(CodeOffer, "%s的报价 %s 元高于最高限价 %s 元，不能通过符合性审查", o.Bidder, Yuan(o.Fen), Yuan(ceiling))
+			return nil, newError(CodeOffer, "%s的报价 %s 元高于最高限价 %s 元，不能通过符合性审查",
+				o.Bidder, Yuan(o.Fen), Yuan(ceiling))
 		}
 		sum += o.Fen
 	}
@@ -70,8 +78,13 @@ func (l LowRates) Review(offers []Offer, ceiling int64, doubts map[string]string
 				next = other.Fen
 			}
 		}
-		f := LowOffer{Bidder: o.Bidder, Doubt: strings.TrimSpace(doubts[o.Bidder]),
-			Average: below(l.Average, o.Fen*int64(len(offers)), sum), Next: below(l.Next, o.Fen, next), Ceiling: below(l.Ceiling, o.Fen, ceiling)}
+		f := LowOffer{
+			Bidder:  o.Bidder,
+			Doubt:   strings.TrimSpace(doubts[o.Bidder]),
+			Average: below(l.Average, o.Fen*int64(len(offers)), sum),
+			Next:    below(l.Next, o.Fen, next),
+			Ceiling: below(l.Ceiling, o.Fen, ceiling),
+		}
 		var why []string
 		for _, hit := range []struct {
 			is   bool
@@ -87,7 +100,8 @@ func (l LowRates) Review(offers []Offer, ceiling int64, doubts map[string]string
 			}
 		}
 		if len(why) > 0 {
-			f.Text = fmt.Sprintf("%s报价 %s 元，%s。请在评审现场书面说明并提交证明材料；说明之前不得否决（%s）。", o.Bidder, Yuan(o.Fen), strings.Join(why, "，"), lawLow)
+			f.Text = fmt.Sprintf("%s报价 %s 元，%s。请在评审现场书面说明并提交证明材料；说明之前不得否决（%s）。",
+				o.Bidder, Yuan(o.Fen), strings.Join(why, "，"), lawLow)
 			found = append(found, f)
 		}
 	}
@@ -101,8 +115,8 @@ type LowAnswer struct {
 	Reason string `json:"reason"` // of the committee; compulsory
 }
 
-// CloseReview returns the offers without the low ones whose price was not justified. It refuses if an offer in found has no answer,
-// and if an answer lacks a reason or concerns an offer that was not under review.
+// CloseReview returns the offers without the low ones whose price was not justified. It refuses if an offer in found
+// has no answer, and if an answer lacks a reason or concerns an offer that was not under review.
 func CloseReview(offers []Offer, found []LowOffer, answers []LowAnswer) ([]Offer, error) {
 	invalid := map[string]bool{}
 	for i, a := range answers {

@@ -73,7 +73,10 @@ func TestLowOfferIsHeard(t *testing.T) {
 	requireCode(t, err, CodeLowReview)
 	_, err = CloseReview(offers, found, []LowAnswer{{Bidder: "A", Proven: true, Reason: " "}})
 	requireCode(t, err, CodeLowReview)
-	rest, err := CloseReview(offers, found, []LowAnswer{{Bidder: "A", Proven: true, Reason: "志愿者承担"}, {Bidder: "C", Reason: "没有提交证明"}})
+	rest, err := CloseReview(offers, found, []LowAnswer{
+		{Bidder: "A", Proven: true, Reason: "志愿者承担"},
+		{Bidder: "C", Reason: "没有提交证明"},
+	})
 	require.NoError(t, err)
 	require.Equal(t, offers[:2], rest)
 	require.Len(t, offers, 3)

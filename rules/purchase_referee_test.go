@@ -8,7 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// rival is a bidder as the referee sees him: whole numbers only. His total is weight×lowest/evaluated + sum/(100×experts) points.
+// rival is a bidder as the referee sees him: whole numbers only. His total is weight×lowest/evaluated +
+// sum/(100×experts) points.
 type rival struct {
 	fen, evaluated int64 // evaluated is in hundredths of a fen
 	sum            int64 // of all experts, in hundredths of a point
@@ -23,10 +24,12 @@ func (a rival) points(weight, lowest int64, experts int) (num, den *big.Int) {
 		}
 		return p
 	}
-	return n(weight, lowest, 100, int64(experts)).Add(n(weight, lowest, 100, int64(experts)), n(a.sum, a.evaluated)), n(a.evaluated, 100, int64(experts))
+	return n(weight, lowest, 100, int64(experts)).Add(n(weight, lowest, 100, int64(experts)),
+		n(a.sum, a.evaluated)), n(a.evaluated, 100, int64(experts))
 }
 
-// beats compares two bidders by the sentences of the law, without a fraction: by cross multiplication, or by counted hundredths of a point.
+// beats compares two bidders by the sentences of the law, without a fraction: by cross multiplication, or by counted
+// hundredths of a point.
 func (a rival) beats(b rival, weight, lowest int64, experts int, rounded bool) bool {
 	an, ad := a.points(weight, lowest, experts)
 	bn, bd := b.points(weight, lowest, experts)
@@ -43,14 +46,20 @@ func hundredths(num, den *big.Int) *big.Int {
 	return twice.Add(twice, den).Div(twice, new(big.Int).Mul(den, big.NewInt(2)))
 }
 
-// TestRankAgainstReferee scores many random purchases in both ways. Amounts and marks are drawn from few values, so that many are equal.
+// TestRankAgainstReferee scores many random purchases in both ways. Amounts and marks are drawn from few values, so
+// that many are equal.
 func TestRankAgainstReferee(t *testing.T) {
 	t.Parallel()
 	r := rand.New(rand.NewPCG(14, 2026))
 	ties, turned := 0, 0
 	for range 4000 {
 		weight, deduction, experts := int64(10+r.IntN(21)), int64(10+r.IntN(11)), 3+2*r.IntN(3)
-		s := Scoring{Channel: Talks, Price: weight * 100, Deduction: deduction, Criteria: []Criterion{{Name: "方案", Most: (100 - weight) * 100}}}
+		s := Scoring{
+			Channel:   Talks,
+			Price:     weight * 100,
+			Deduction: deduction,
+			Criteria:  []Criterion{{Name: "方案", Most: (100 - weight) * 100}},
+		}
 		var names, judges []string
 		var sheets []ScoreSheet
 		var offers []Offer

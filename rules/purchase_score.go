@@ -13,11 +13,13 @@ type Offer struct {
 	Fen    int64  `json:"fen"`
 	// Small: a small or micro firm by its own declaration.
 	Small bool `json:"small,omitempty"`
-	// Mixed: a consortium that is not small itself, but whose small and micro firms hold PurchaseRule.ConsortiumShare of the contract.
+	// Mixed: a consortium that is not small itself, but whose small and micro firms hold
+	// PurchaseRule.ConsortiumShare of the contract.
 	Mixed bool `json:"mixed,omitempty"`
 }
 
-// Scored is the result of one bidder. Exact numbers are fractions such as 432/25; shown ones are rounded half up to two decimals.
+// Scored is the result of one bidder. Exact numbers are fractions such as 432/25; shown ones are rounded half
+// up to two decimals.
 type Scored struct {
 	Offer
 	Rank       int    `json:"rank"`      // tied bidders have the same rank
@@ -30,14 +32,16 @@ type Scored struct {
 	TotalShown string `json:"total_shown"`
 }
 
-// Rank scores the offers and sorts them by descending total, then by ascending price; offers equal in both share a rank (令87 art. 57).
-// other holds each bidder's non-price points, as returned by Average. The lowest price after deductions gets full marks for price; no
-// offer is left out to find it. Rank refuses invalid offers, an invalid price weight or deduction, and missing or impossible points.
+// Rank scores the offers and sorts them by descending total, then by ascending price; offers equal in both share a rank
+// (令87 art. 57). other holds each bidder's non-price points, as returned by Average. The lowest price after deductions
+// gets full marks for price; no offer is left out to find it. Rank refuses invalid offers, an invalid price weight or
+// deduction, and missing or impossible points.
 func (s Scoring) Rank(offers []Offer, other map[string]*big.Rat) ([]Scored, error) {
 	if err := checkOffers(offers); err != nil {
 		return nil, err
 	}
-	if s.Price < 0 || s.Price > fullMarks || s.Deduction < 0 || s.Deduction >= 100 || s.ConsortiumDeduction < 0 || s.ConsortiumDeduction >= 100 {
+	if s.Price < 0 || s.Price > fullMarks || s.Deduction < 0 || s.Deduction >= 100 || s.ConsortiumDeduction < 0 ||
+		s.ConsortiumDeduction >= 100 {
 		return nil, newError(CodeScoring, "价格分或者价格扣除无效")
 	}
 	type entry struct {
@@ -90,8 +94,8 @@ func (s Scoring) Rank(offers []Offer, other map[string]*big.Rat) ([]Scored, erro
 // formatExactAndRounded formats r as an exact fraction, and with two decimals.
 func formatExactAndRounded(r *big.Rat) (exact, shown string) { return r.RatString(), r.FloatString(2) }
 
-// Tied returns the groups of bidders that share a rank. The purchase document says how to order them; if it does not, lots are drawn
-// (令87 art. 68).
+// Tied returns the groups of bidders that share a rank. The purchase document says how to order them; if it does not,
+// lots are drawn (令87 art. 68).
 func Tied(ranked []Scored) [][]string {
 	var all [][]string
 	for i := 0; i < len(ranked); {
@@ -107,8 +111,8 @@ func Tied(ranked []Scored) [][]string {
 	return all
 }
 
-// Settle breaks a tie: it returns a copy of ranked in which the tied bidders have consecutive ranks in the given order. It refuses an
-// order that does not name exactly the bidders of one rank.
+// Settle breaks a tie: it returns a copy of ranked in which the tied bidders have consecutive ranks in the given order.
+// It refuses an order that does not name exactly the bidders of one rank.
 func Settle(ranked []Scored, order []string) ([]Scored, error) {
 	for _, tied := range Tied(ranked) {
 		if !slices.Equal(slices.Sorted(slices.Values(tied)), slices.Sorted(slices.Values(order))) {
@@ -123,7 +127,8 @@ func Settle(ranked []Scored, order []string) ([]Scored, error) {
 		}
 		return settled, nil
 	}
-	return nil, newError(CodeOffer, "没有排名相同的供应商可以这样排序：%.200s（%s第六十八条）", joinNames(order), lawTenders)
+	return nil, newError(CodeOffer, "没有排名相同的供应商可以这样排序：%.200s（%s第六十八条）",
+		joinNames(order), lawTenders)
 }
 
 // checkOffers refuses an empty list of offers, a blank or repeated bidder, and a price that CheckMoney refuses.
@@ -132,7 +137,8 @@ func checkOffers(offers []Offer) error {
 		return newError(CodeOffer, "没有可以比较的报价")
 	}
 	for i, o := range offers {
-		if strings.TrimSpace(o.Bidder) == "" || slices.ContainsFunc(offers[:i], func(p Offer) bool { return p.Bidder == o.Bidder }) {
+		if strings.TrimSpace(o.Bidder) == "" ||
+			slices.ContainsFunc(offers[:i], func(p Offer) bool { return p.Bidder == o.Bidder }) {
 			return newError(CodeOffer, "供应商“%.60s”没有名称或者报了两次价", o.Bidder)
 		}
 		if err := CheckMoney(o.Bidder+"的报价", o.Fen); err != nil {

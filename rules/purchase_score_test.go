@@ -21,8 +21,8 @@ func rat(t *testing.T, text string) *big.Rat {
 	return r
 }
 
-// TestPriceScores are worked examples: a street buys home care for 960,000 yuan, tenders services for 2,600,000, and a case in which the rule of
-// rounding decides who is first.
+// TestPriceScores are worked examples: a street buys home care for 960,000 yuan, tenders services for 2,600,000, and a
+// case in which the rule of rounding decides who is first.
 func TestPriceScores(t *testing.T) {
 	t.Parallel()
 	type bidder struct {
@@ -37,20 +37,38 @@ func TestPriceScores(t *testing.T) {
 		bidders       []bidder
 		exact, twoDec []string
 	}{
-		{name: "竞争性磋商", weight: 20, bidders: []bidder{
-			{"甲", 900_000, false, "381/5", "90000000", "432/25", "17.28", "2337/25", "93.48"},
-			{"乙", 864_000, true, "147/2", "77760000", "20", "20.00", "187/2", "93.50"},
-			{"丙", 912_000, true, "373/5", "82080000", "360/19", "18.95", "8887/95", "93.55"},
-		}, exact: []string{"丙", "乙", "甲"}, twoDec: []string{"丙", "乙", "甲"}},
-		{name: "公开招标", weight: 15, bidders: []bidder{
-			{"甲", 2_480_000, false, "801/10", "248000000", "432/31", "13.94", "29151/310", "94.04"},
-			{"乙", 2_390_000, false, "398/5", "239000000", "3456/239", "14.46", "112402/1195", "94.06"},
-			{"丙", 2_560_000, true, "799/10", "230400000", "15", "15.00", "949/10", "94.90"},
-		}, exact: []string{"丙", "乙", "甲"}, twoDec: []string{"丙", "乙", "甲"}},
-		{name: "rounding decides", weight: 20, bidders: []bidder{
-			{"甲", 913_000, false, "14057/200", "91300000", "18000/913", "19.72", "16434041/182600", "90.00"},
-			{"乙", 900_000, false, "70", "90000000", "20", "20.00", "90", "90.00"},
-		}, exact: []string{"甲", "乙"}, twoDec: []string{"乙", "甲"}},
+		{
+			name:   "竞争性磋商",
+			weight: 20,
+			bidders: []bidder{
+				{"甲", 900_000, false, "381/5", "90000000", "432/25", "17.28", "2337/25", "93.48"},
+				{"乙", 864_000, true, "147/2", "77760000", "20", "20.00", "187/2", "93.50"},
+				{"丙", 912_000, true, "373/5", "82080000", "360/19", "18.95", "8887/95", "93.55"},
+			},
+			exact:  []string{"丙", "乙", "甲"},
+			twoDec: []string{"丙", "乙", "甲"},
+		},
+		{
+			name:   "公开招标",
+			weight: 15,
+			bidders: []bidder{
+				{"甲", 2_480_000, false, "801/10", "248000000", "432/31", "13.94", "29151/310", "94.04"},
+				{"乙", 2_390_000, false, "398/5", "239000000", "3456/239", "14.46", "112402/1195", "94.06"},
+				{"丙", 2_560_000, true, "799/10", "230400000", "15", "15.00", "949/10", "94.90"},
+			},
+			exact:  []string{"丙", "乙", "甲"},
+			twoDec: []string{"丙", "乙", "甲"},
+		},
+		{
+			name:   "rounding decides",
+			weight: 20,
+			bidders: []bidder{
+				{"甲", 913_000, false, "14057/200", "91300000", "18000/913", "19.72", "16434041/182600", "90.00"},
+				{"乙", 900_000, false, "70", "90000000", "20", "20.00", "90", "90.00"},
+			},
+			exact:  []string{"甲", "乙"},
+			twoDec: []string{"乙", "甲"},
+		},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			t.Parallel()
@@ -66,7 +84,9 @@ func TestPriceScores(t *testing.T) {
 					require.Equal(t, order[i], got.Bidder)
 					require.Equal(t, i+1, got.Rank)
 					w := want[got.Bidder]
-					require.Equal(t, []string{w.evaluated, w.price, w.shown, w.total, w.s}, []string{got.Evaluated, got.Price, got.PriceShown, got.Total, got.TotalShown}, got.Bidder)
+					require.Equal(t, []string{w.evaluated, w.price, w.shown, w.total, w.s}, []string{
+						got.Evaluated, got.Price, got.PriceShown, got.Total, got.TotalShown,
+					}, got.Bidder)
 				}
 			}
 		})
@@ -77,7 +97,12 @@ func TestTies(t *testing.T) {
 	t.Parallel()
 	s := Scoring{Price: 10_00, Deduction: 10}
 	other := map[string]*big.Rat{"甲": rat(t, "80"), "乙": rat(t, "80"), "丙": rat(t, "85"), "丁": rat(t, "1")}
-	ranked, err := s.Rank([]Offer{{Bidder: "丁", Fen: 100}, {Bidder: "甲", Fen: 100}, {Bidder: "乙", Fen: 100}, {Bidder: "丙", Fen: 200}}, other)
+	ranked, err := s.Rank([]Offer{
+		{Bidder: "丁", Fen: 100},
+		{Bidder: "甲", Fen: 100},
+		{Bidder: "乙", Fen: 100},
+		{Bidder: "丙", Fen: 200},
+	}, other)
 	require.NoError(t, err)
 	places := func(all []Scored) (out []string) {
 		for _, r := range all {
@@ -85,7 +110,8 @@ func TestTies(t *testing.T) {
 		}
 		return out
 	}
-	require.Equal(t, []string{"甲1", "乙1", "丙3", "丁4"}, places(ranked), "丙 has 90 points as well, and asks for more money")
+	require.Equal(t, []string{"甲1", "乙1", "丙3", "丁4"}, places(ranked),
+		"丙 has 90 points as well, and asks for more money")
 	require.Equal(t, [][]string{{"甲", "乙"}}, Tied(ranked))
 	settled, err := Settle(ranked, []string{"乙", "甲"})
 	require.NoError(t, err)
@@ -136,7 +162,10 @@ func TestScoringDocument(t *testing.T) {
 		return s
 	}
 	for _, good := range []Scoring{
-		make(Talks, 10, 10, false, 60, 30), make(Talks, 30, 20, false, 70), make(Tender, 10, 10, false, 90), make(Tender, 60, 0, true, 40),
+		make(Talks, 10, 10, false, 60, 30),
+		make(Talks, 30, 20, false, 70),
+		make(Tender, 10, 10, false, 90),
+		make(Tender, 60, 0, true, 40),
 	} {
 		require.NoError(t, rule.CheckScoring(good))
 	}
@@ -151,8 +180,18 @@ func TestScoringDocument(t *testing.T) {
 		"nobody scores a negotiation":        make(Negotiation, 20, 10, false, 80),
 		"a negative weight":                  make(Talks, 20, 10, false, 90, -10),
 		"a weight of zero":                   make(Talks, 20, 10, false, 80, 0),
-		"no name":                            {Channel: Talks, Price: 20_00, Deduction: 10, Criteria: []Criterion{{Name: " ", Most: 80_00}}},
-		"a name twice":                       {Channel: Talks, Price: 20_00, Deduction: 10, Criteria: []Criterion{{Name: "A", Most: 40_00}, {Name: "A", Most: 40_00}}},
+		"no name": {
+			Channel:   Talks,
+			Price:     20_00,
+			Deduction: 10,
+			Criteria:  []Criterion{{Name: " ", Most: 80_00}},
+		},
+		"a name twice": {
+			Channel:   Talks,
+			Price:     20_00,
+			Deduction: 10,
+			Criteria:  []Criterion{{Name: "A", Most: 40_00}, {Name: "A", Most: 40_00}},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -163,12 +202,20 @@ func TestScoringDocument(t *testing.T) {
 
 func TestSheets(t *testing.T) {
 	t.Parallel()
-	s := Scoring{Channel: Talks, Price: 20_00, Criteria: []Criterion{{Name: "方案", Most: 50_00}, {Name: "业绩", Most: 30_00, Objective: true}}}
+	s := Scoring{
+		Channel:  Talks,
+		Price:    20_00,
+		Criteria: []Criterion{{Name: "方案", Most: 50_00}, {Name: "业绩", Most: 30_00, Objective: true}},
+	}
 	experts, bidders := []string{"一", "二", "三"}, []string{"甲", "乙"}
 	good := func() []ScoreSheet {
 		return []ScoreSheet{
-			{Expert: "一", Bidder: "甲", Marks: []int64{40_00, 20_00}, Total: 60_00}, {Expert: "二", Bidder: "甲", Marks: []int64{41_00, 20_00}, Total: 61_00}, {Expert: "三", Bidder: "甲", Marks: []int64{40_50, 20_00}, Total: 60_50},
-			{Expert: "一", Bidder: "乙", Marks: []int64{50_00, 30_00}, Total: 80_00}, {Expert: "二", Bidder: "乙", Marks: []int64{0, 30_00}, Total: 30_00}, {Expert: "三", Bidder: "乙", Marks: []int64{10_00, 30_00}, Total: 40_00},
+			{Expert: "一", Bidder: "甲", Marks: []int64{40_00, 20_00}, Total: 60_00},
+			{Expert: "二", Bidder: "甲", Marks: []int64{41_00, 20_00}, Total: 61_00},
+			{Expert: "三", Bidder: "甲", Marks: []int64{40_50, 20_00}, Total: 60_50},
+			{Expert: "一", Bidder: "乙", Marks: []int64{50_00, 30_00}, Total: 80_00},
+			{Expert: "二", Bidder: "乙", Marks: []int64{0, 30_00}, Total: 30_00},
+			{Expert: "三", Bidder: "乙", Marks: []int64{10_00, 30_00}, Total: 40_00},
 		}
 	}
 	mean, err := s.Average(experts, bidders, good())
@@ -176,17 +223,30 @@ func TestSheets(t *testing.T) {
 	require.Equal(t, "121/2", mean["甲"].RatString())
 	require.Equal(t, "50", mean["乙"].RatString())
 	for name, spoil := range map[string]func(all []ScoreSheet) []ScoreSheet{
-		"a wrong sum":             func(all []ScoreSheet) []ScoreSheet { all[0].Total++; return all },
-		"more than the table":     func(all []ScoreSheet) []ScoreSheet { all[0].Marks[0], all[0].Total = 50_01, 70_01; return all },
-		"negative":                func(all []ScoreSheet) []ScoreSheet { all[0].Marks[0], all[0].Total = -1, 19_99; return all },
-		"objective marks differ":  func(all []ScoreSheet) []ScoreSheet { all[0].Marks[1], all[0].Total = 21_00, 61_00; return all },
+		"a wrong sum": func(all []ScoreSheet) []ScoreSheet { all[0].Total++; return all },
+		"more than the table": func(all []ScoreSheet) []ScoreSheet {
+			all[0].Marks[0], all[0].Total = 50_01, 70_01
+			return all
+		},
+		"negative": func(all []ScoreSheet) []ScoreSheet {
+			all[0].Marks[0], all[0].Total = -1, 19_99
+			return all
+		},
+		"objective marks differ": func(all []ScoreSheet) []ScoreSheet {
+			all[0].Marks[1], all[0].Total = 21_00, 61_00
+			return all
+		},
 		"a line is missing":       func(all []ScoreSheet) []ScoreSheet { all[0].Marks = all[0].Marks[:1]; return all },
 		"a sheet is missing":      func(all []ScoreSheet) []ScoreSheet { return all[1:] },
 		"a sheet twice":           func(all []ScoreSheet) []ScoreSheet { return append(all, all[0]) },
 		"an expert nobody knows":  func(all []ScoreSheet) []ScoreSheet { all[0].Expert = "四"; return all },
 		"a bidder nobody invited": func(all []ScoreSheet) []ScoreSheet { all[0].Bidder = "丙"; return all },
-		"one expert too many":     func(all []ScoreSheet) []ScoreSheet { return append(all, ScoreSheet{"四", "甲", all[0].Marks, 60_00}) },
-		"one bidder too many":     func(all []ScoreSheet) []ScoreSheet { return append(all, ScoreSheet{"一", "丙", all[0].Marks, 60_00}) },
+		"one expert too many": func(all []ScoreSheet) []ScoreSheet {
+			return append(all, ScoreSheet{"四", "甲", all[0].Marks, 60_00})
+		},
+		"one bidder too many": func(all []ScoreSheet) []ScoreSheet {
+			return append(all, ScoreSheet{"一", "丙", all[0].Marks, 60_00})
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -208,7 +268,13 @@ func TestARankingNeedsWeightsDeductionsAndPointsInRange(t *testing.T) {
 	}
 	require.NoError(t, rank(Scoring{}, "100"))
 	requireCode(t, rank(Scoring{}, "-0.01"), CodeScoreSheet)
-	for _, bad := range []Scoring{{Price: -1}, {Price: 100_01}, {Deduction: -1}, {ConsortiumDeduction: -1}, {ConsortiumDeduction: 100}} {
+	for _, bad := range []Scoring{
+		{Price: -1},
+		{Price: 100_01},
+		{Deduction: -1},
+		{ConsortiumDeduction: -1},
+		{ConsortiumDeduction: 100},
+	} {
 		requireCode(t, rank(bad, "0"), CodeScoring)
 	}
 }

@@ -22,7 +22,8 @@ type Scoring struct {
 	Channel  Channel     `json:"channel"`
 	Price    int64       `json:"price"` // weight of the price, in hundredths of a point
 	Criteria []Criterion `json:"criteria"`
-	// Reserved purchases are for small and medium firms alone; in all others small and micro firms are scored with Deduction percent less.
+	// Reserved purchases are for small and medium firms alone; in all others small and micro firms are scored with
+	// Deduction percent less.
 	Reserved  bool  `json:"reserved,omitempty"`
 	Deduction int64 `json:"deduction,omitempty"`
 	// ConsortiumDeduction is the percent taken off an Offer that is Mixed.
@@ -31,8 +32,9 @@ type Scoring struct {
 	Rounded bool `json:"rounded,omitempty"`
 }
 
-// CheckScoring refuses a scoring method whose weights do not add up to 100 points, or whose price weight or deduction is unlawful.
-// It also refuses an invalid criterion, and any procurement method but Tender and Talks, since only these are scored.
+// CheckScoring refuses a scoring method whose weights do not add up to 100 points, or whose price weight or
+// deduction is unlawful. It also refuses an invalid criterion, and any procurement method but Tender and Talks,
+// since only these are scored.
 func (r PurchaseRule) CheckScoring(s Scoring) error {
 	sum, err := s.sumWeights("（" + lawTenders + "第五十五条）")
 	if err != nil {
@@ -52,23 +54,27 @@ func (r PurchaseRule) CheckScoring(s Scoring) error {
 	}
 	switch {
 	case s.Price < least*100 || s.Price > most*100:
-		return newError(CodeScoring, "%s服务项目的价格分须在 %d 至 %d 分之间（%s）", s.Channel.Label(), least, most, article)
+		return newError(CodeScoring, "%s服务项目的价格分须在 %d 至 %d 分之间（%s）",
+			s.Channel.Label(), least, most, article)
 	case sum != fullMarks:
 		return newError(CodeScoring, "价格分和各项分值合计 %s 分，须为 100 分（%s）", formatPoints(sum), article)
 	}
 	return r.CheckDeduction(s)
 }
 
-// CheckDeduction refuses an unlawful price deduction for small and micro firms or consortia. It also applies to procurement methods
-// without scoring.
+// CheckDeduction refuses an unlawful price deduction for small and micro firms or consortia. It also applies to
+// procurement methods without scoring.
 func (r PurchaseRule) CheckDeduction(s Scoring) error {
 	switch {
 	case s.Reserved && (s.Deduction != 0 || s.ConsortiumDeduction != 0):
 		return newError(CodeScoring, "已经给中小企业预留份额的采购，不再给小微企业价格扣除（%s第九条）", lawSmall)
 	case !s.Reserved && (s.Deduction < r.SmallLeast || s.Deduction > r.SmallMost):
-		return newError(CodeScoring, "没有预留份额的，小微企业的价格扣除须在 %d%% 至 %d%% 之间（%s第九条）", r.SmallLeast, r.SmallMost, lawSmall)
-	case s.ConsortiumDeduction != 0 && (s.ConsortiumDeduction < r.ConsortiumLeast || s.ConsortiumDeduction > r.ConsortiumMost):
-		return newError(CodeScoring, "联合体的价格扣除须在 %d%% 至 %d%% 之间（%s第九条）", r.ConsortiumLeast, r.ConsortiumMost, lawSmall)
+		return newError(CodeScoring, "没有预留份额的，小微企业的价格扣除须在 %d%% 至 %d%% 之间（%s第九条）",
+			r.SmallLeast, r.SmallMost, lawSmall)
+	case s.ConsortiumDeduction != 0 &&
+		(s.ConsortiumDeduction < r.ConsortiumLeast || s.ConsortiumDeduction > r.ConsortiumMost):
+		return newError(CodeScoring, "联合体的价格扣除须在 %d%% 至 %d%% 之间（%s第九条）",
+			r.ConsortiumLeast, r.ConsortiumMost, lawSmall)
 	}
 	return nil
 }
@@ -82,12 +88,13 @@ func (s Scoring) CheckTable() error {
 	return err
 }
 
-// sumWeights returns the sum of the weights of price and criteria, in hundredths of a point. It refuses a criterion whose weight
-// is not positive or is above 100 points, and, citing article, one that is unnamed or repeated.
+// sumWeights returns the sum of the weights of price and criteria, in hundredths of a point. It refuses a criterion
+// whose weight is not positive or is above 100 points, and, citing article, one that is unnamed or repeated.
 func (s Scoring) sumWeights(article string) (int64, error) {
 	sum := s.Price
 	for i, c := range s.Criteria {
-		if strings.TrimSpace(c.Name) == "" || slices.ContainsFunc(s.Criteria[:i], func(d Criterion) bool { return d.Name == c.Name }) {
+		if strings.TrimSpace(c.Name) == "" ||
+			slices.ContainsFunc(s.Criteria[:i], func(d Criterion) bool { return d.Name == c.Name }) {
 			return 0, newError(CodeScoring, "评审因素“%.60s”没有名称或者写了两次%s", c.Name, article)
 		}
 		if c.Most <= 0 || c.Most > fullMarks {
@@ -106,8 +113,9 @@ type ScoreSheet struct {
 	Total  int64   `json:"total"` // as the expert has added them up
 }
 
-// CheckSheets returns the faults in a committee's score sheets. Each expert must score each bidder once on every criterion, with
-// marks in range, a correct total, and the same objective marks as the others (令87 art. 64, 财库〔2014〕214号 art. 32).
+// CheckSheets returns the faults in a committee's score sheets. Each expert must score each bidder once on every
+// criterion, with marks in range, a correct total, and the same objective marks as the others (令87 art. 64,
+// 财库〔2014〕214号 art. 32).
 func (s Scoring) CheckSheets(experts, bidders []string, sheets []ScoreSheet) []Fault {
 	var f faults
 	again := "（" + lawTenders + "第六十四条）"
@@ -122,13 +130,16 @@ func (s Scoring) CheckSheets(experts, bidders []string, sheets []ScoreSheet) []F
 		who := [2]string{sheet.Expert, sheet.Bidder}
 		switch {
 		case !slices.Contains(experts, sheet.Expert) || !slices.Contains(bidders, sheet.Bidder):
-			f.add(CodeScoreSheet, "", sheet.Bidder, "%.60s给%.60s的评分表无效：不是本次的评委或者供应商。更换了评委的，请把这张表改为新评委的姓名和打分；多余的请移除", sheet.Expert, sheet.Bidder)
+			f.add(CodeScoreSheet, "", sheet.Bidder,
+				"%.60s给%.60s的评分表无效：不是本次的评委或者供应商。更换了评委的，请把这张表改为新评委的姓名和打分；多余的请移除",
+				sheet.Expert, sheet.Bidder)
 			continue
 		case seen[who]:
 			f.add(CodeScoreSheet, "", sheet.Bidder, "%s给%s打了两次分", sheet.Expert, sheet.Bidder)
 			continue
 		case len(sheet.Marks) != len(s.Criteria):
-			f.add(CodeScoreSheet, "", sheet.Bidder, "%s给%s打了 %d 项分，评审办法有 %d 项%s", sheet.Expert, sheet.Bidder, len(sheet.Marks), len(s.Criteria), again)
+			f.add(CodeScoreSheet, "", sheet.Bidder, "%s给%s打了 %d 项分，评审办法有 %d 项%s",
+				sheet.Expert, sheet.Bidder, len(sheet.Marks), len(s.Criteria), again)
 			continue
 		}
 		seen[who] = true
@@ -147,37 +158,44 @@ func (s Scoring) CheckSheets(experts, bidders []string, sheets []ScoreSheet) []F
 	return f
 }
 
-// checkMarks adds a fault to f if a mark on the sheet is out of range or its total is wrong. again is the article to cite.
+// checkMarks adds a fault to f if a mark on the sheet is out of range or its total is wrong. again is
+// the article to cite.
 func (s Scoring) checkMarks(f *faults, sheet ScoreSheet, again string) {
 	sum := int64(0)
 	for i, mark := range sheet.Marks {
 		c := s.Criteria[i]
 		if mark < 0 || mark > c.Most {
-			f.add(CodeScoreSheet, "", sheet.Bidder, "%s给%s的“%s”打了 %s 分，须在 0 至 %s 分之间%s", sheet.Expert, sheet.Bidder, c.Name, formatPoints(mark), formatPoints(c.Most), again)
+			f.add(CodeScoreSheet, "", sheet.Bidder, "%s给%s的“%s”打了 %s 分，须在 0 至 %s 分之间%s",
+				sheet.Expert, sheet.Bidder, c.Name, formatPoints(mark), formatPoints(c.Most), again)
 			return
 		}
 		sum += mark
 	}
 	if sum != sheet.Total {
-		f.add(CodeScoreSheet, "", sheet.Bidder, "%s给%s的各项相加是 %s 分，合计写的是 %s 分%s", sheet.Expert, sheet.Bidder, formatPoints(sum), formatPoints(sheet.Total), again)
+		f.add(CodeScoreSheet, "", sheet.Bidder, "%s给%s的各项相加是 %s 分，合计写的是 %s 分%s",
+			sheet.Expert, sheet.Bidder, formatPoints(sum), formatPoints(sheet.Total), again)
 	}
 }
 
-// checkObjectiveMarks adds a fault to f where experts gave a bidder different marks for an objective criterion. again is the law to cite.
+// checkObjectiveMarks adds a fault to f where experts gave a bidder different marks for an objective criterion. again
+// is the law to cite.
 func (s Scoring) checkObjectiveMarks(f *faults, sheets []ScoreSheet, again string) {
 	for i, c := range s.Criteria {
 		given := map[string]int64{}
 		for _, sheet := range sheets {
 			mark, ok := given[sheet.Bidder]
 			if c.Objective && ok && mark != sheet.Marks[i] {
-				f.add(CodeScoreSheet, "", sheet.Bidder, "“%s”是客观评审因素，评委给%s的分须一致：有 %s 分，也有 %s 分%s", c.Name, sheet.Bidder, formatPoints(mark), formatPoints(sheet.Marks[i]), again)
+				f.add(CodeScoreSheet, "", sheet.Bidder,
+					"“%s”是客观评审因素，评委给%s的分须一致：有 %s 分，也有 %s 分%s",
+					c.Name, sheet.Bidder, formatPoints(mark), formatPoints(sheet.Marks[i]), again)
 			}
 			given[sheet.Bidder] = sheet.Marks[i]
 		}
 	}
 }
 
-// Average returns each bidder's non-price score: the mean of the experts' totals, as an exact fraction of points. It refuses sheets with a fault.
+// Average returns each bidder's non-price score: the mean of the experts' totals, as an exact fraction of points. It
+// refuses sheets with a fault.
 func (s Scoring) Average(experts, bidders []string, sheets []ScoreSheet) (map[string]*big.Rat, error) {
 	if len(experts) == 0 || len(bidders) == 0 {
 		return nil, newError(CodeScoreSheet, "没有评委或者没有供应商，不能评分")

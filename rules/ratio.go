@@ -37,8 +37,9 @@ const Unreachable = math.MaxInt64
 // Valid reports whether r is a share: a denominator above 0, a numerator not below 0.
 func (r Ratio) Valid() bool { return r.Den > 0 && r.Num >= 0 }
 
-// OK reports whether part/whole reaches the ratio, or exceeds it if r.Strict, by comparing part×Den with whole×Num in 128 bits. It is
-// false if whole is 0 (a vote of nobody decides nothing), for negative numbers and for an invalid ratio.
+// OK reports whether part/whole reaches the ratio, or exceeds it if r.Strict, by comparing part×Den with
+// whole×Num in 128 bits. It is false if whole is 0 (a vote of nobody decides nothing), for negative numbers and
+// for an invalid ratio.
 func (r Ratio) OK(part, whole int64) bool {
 	if !r.Valid() || part < 0 || whole <= 0 {
 		return false
@@ -54,8 +55,8 @@ func (r Ratio) OK(part, whole int64) bool {
 	return leftLow >= rightLow
 }
 
-// Least returns the smallest part for which part/whole reaches the ratio. It returns Unreachable if whole is not positive, the
-// ratio is invalid, or the result exceeds int64.
+// Least returns the smallest part for which part/whole reaches the ratio. It returns Unreachable if whole is not
+// positive, the ratio is invalid, or the result exceeds int64.
 func (r Ratio) Least(whole int64) int64 {
 	if !r.Valid() || whole <= 0 {
 		return Unreachable
@@ -78,8 +79,8 @@ func (r Ratio) String() string {
 	return fmt.Sprintf("%d/%d 以上", r.Num, r.Den)
 }
 
-// PercentFloor formats part/whole as a percentage with two decimals, rounded down: 66.66%. It returns a dash if part is negative or whole
-// is not positive. It is only for display beside the exact fraction; no decision may depend on it.
+// PercentFloor formats part/whole as a percentage with two decimals, rounded down: 66.66%. It returns a dash if part is
+// negative or whole is not positive. It is only for display beside the exact fraction; no decision may depend on it.
 func PercentFloor(part, whole int64) string {
 	if part < 0 || whole <= 0 {
 		return "—"

@@ -65,8 +65,15 @@ func TestRatioText(t *testing.T) {
 	require.Equal(t, "2/3 以上", AtLeast2of3.String())
 	require.Equal(t, "超过 1/2", MoreThanHalf.String())
 	for want, of := range map[string][2]int64{
-		"66.66%": {2, 3}, "75.00%": {1230, 1640}, "74.93%": {1229, 1640}, "99.99%": {99_999, 100_000},
-		"100.00%": {5, 5}, "0.00%": {0, 7}, "0.05%": {1, 2000}, "—": {1, 0}, "200.00%": {math.MaxInt64 - 1, math.MaxInt64 / 2},
+		"66.66%":  {2, 3},
+		"75.00%":  {1230, 1640},
+		"74.93%":  {1229, 1640},
+		"99.99%":  {99_999, 100_000},
+		"100.00%": {5, 5},
+		"0.00%":   {0, 7},
+		"0.05%":   {1, 2000},
+		"—":       {1, 0},
+		"200.00%": {math.MaxInt64 - 1, math.MaxInt64 / 2},
 	} {
 		require.Equal(t, want, PercentFloor(of[0], of[1]))
 	}
@@ -96,7 +103,8 @@ func TestRatioAgainstRationals(t *testing.T) {
 		}
 		for _, part := range parts {
 			order := big.NewRat(part, whole).Cmp(big.NewRat(r.Num, r.Den))
-			require.Equal(t, order > 0 || (order == 0 && !r.Strict), r.OK(part, whole), "%d/%d against %s", part, whole, r)
+			require.Equal(t, order > 0 || (order == 0 && !r.Strict), r.OK(part, whole), "%d/%d against %s",
+				part, whole, r)
 		}
 	})
 }

@@ -1,9 +1,11 @@
 package rules
 
-// Recalled takes the place of an office on the count sheet of a recall (罢免): a vote for a person is a vote to recall them.
+// Recalled takes the place of an office on the count sheet of a recall (罢免): a vote for a person is a
+// vote to recall them.
 const Recalled Office = "recalled"
 
-// Recall is the vote on the recall of members of a residents' committee. It is held in the mode in which they were elected (art. 20).
+// Recall is the vote on the recall of members of a residents' committee. It is held in the mode in which they were
+// elected (art. 20).
 type Recall struct {
 	Mode    ElectionMode `json:"mode"`
 	Voters  int64        `json:"voters"`
@@ -19,10 +21,15 @@ type RecallResult struct {
 	Recalled []string `json:"recalled"`
 }
 
-// Ballot returns the recall as an Election whose candidates are the members to be recalled, so that it can use the same count sheets.
-// Election.Check and Election.Count recognise such a ballot.
+// Ballot returns the recall as an Election whose candidates are the members to be recalled, so that it can use the same
+// count sheets. Election.Check and Election.Count recognise such a ballot.
 func (r Recall) Ballot() Election {
-	return Election{Mode: r.Mode, Voters: r.Voters, Rule: r.Rule, Contests: []Contest{{Office: Recalled, Seats: int64(len(r.Members)), Candidates: r.Members}}}
+	return Election{
+		Mode:     r.Mode,
+		Voters:   r.Voters,
+		Rule:     r.Rule,
+		Contests: []Contest{{Office: Recalled, Seats: int64(len(r.Members)), Candidates: r.Members}},
+	}
 }
 
 // asRecall returns the recall that the ballot represents; ok is false for an ordinary election.
@@ -33,7 +40,8 @@ func (e Election) asRecall() (r Recall, ok bool) {
 	return Recall{Mode: e.Mode, Voters: e.Voters, Rule: e.Rule, Members: e.Contests[0].Candidates}, true
 }
 
-// checkSheet returns the faults of a recall's count sheet: impossible or voiding numbers, wrong names, or no mode or members in r.
+// checkSheet returns the faults of a recall's count sheet: impossible or voiding numbers, wrong names, or no
+// mode or members in r.
 func (r Recall) checkSheet(s CountSheet) faults {
 	if r.Mode.Label() == "" || len(r.Members) == 0 {
 		return faults{{Code: CodeElection, Text: "罢免须写明投票方式和被罢免的人"}}
@@ -69,8 +77,8 @@ func (r Recall) Count(s CountSheet) (RecallResult, error) {
 	return result, nil
 }
 
-// countAsElection returns the recall's result as an ElectionResult whose Elected are those recalled. If too few took part, nobody
-// is recalled and no further vote follows.
+// countAsElection returns the recall's result as an ElectionResult whose Elected are those recalled. If too few took
+// part, nobody is recalled and no further vote follows.
 func (r Recall) countAsElection(s CountSheet) (ElectionResult, error) {
 	got, err := r.Count(s)
 	if err != nil {
@@ -80,7 +88,13 @@ func (r Recall) countAsElection(s CountSheet) (ElectionResult, error) {
 	if got.State == ElectionVoid {
 		all.Next = NextAnew
 	}
-	members := OfficeResult{Office: Recalled, Seats: int64(len(r.Members)), Need: thresholdRecalled.ratio.Least(r.Rule.Basis.turnoutOf(s)), Elected: got.Recalled, Settled: true}
+	members := OfficeResult{
+		Office:  Recalled,
+		Seats:   int64(len(r.Members)),
+		Need:    thresholdRecalled.ratio.Least(r.Rule.Basis.turnoutOf(s)),
+		Elected: got.Recalled,
+		Settled: true,
+	}
 	for _, t := range got.Tests {
 		if t.About == "" {
 			all.Tests = append(all.Tests, t)
@@ -110,8 +124,8 @@ func (r ElectionResult) describeRecall() string {
 	return text
 }
 
-// RecallPetition tests whether enough people ask for a recall: a tenth of the voters or of the representatives of households, or a third of the
-// residents' representatives (art. 20). It refuses impossible numbers with CodePetition.
+// RecallPetition tests whether enough people ask for a recall: a tenth of the voters or of the representatives of
+// households, or a third of the residents' representatives (art. 20). It refuses impossible numbers with CodePetition.
 func RecallPetition(by ElectionMode, signed, all int64) (ElectionTest, error) {
 	if by.Label() == "" || all < 1 || signed < 0 || signed > all {
 		return ElectionTest{}, newError(CodePetition, "联名人数 %d 或者全体人数 %d 无效", signed, all)

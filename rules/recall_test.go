@@ -50,8 +50,14 @@ func TestRecallPetition(t *testing.T) {
 		signed, all int64
 		enough      bool
 	}{
-		{by: AllVoters, signed: 240, all: 2400, enough: true}, {by: AllVoters, signed: 239, all: 2400, enough: false}, {by: AllVoters, signed: 240, all: 2401, enough: false}, {by: HouseholdReps, signed: 128, all: 1280, enough: true},
-		{by: ResidentReps, signed: 20, all: 60, enough: true}, {by: ResidentReps, signed: 19, all: 60, enough: false}, {by: ResidentReps, signed: 20, all: 61, enough: false}, {by: ResidentReps, signed: 21, all: 61, enough: true},
+		{by: AllVoters, signed: 240, all: 2400, enough: true},
+		{by: AllVoters, signed: 239, all: 2400, enough: false},
+		{by: AllVoters, signed: 240, all: 2401, enough: false},
+		{by: HouseholdReps, signed: 128, all: 1280, enough: true},
+		{by: ResidentReps, signed: 20, all: 60, enough: true},
+		{by: ResidentReps, signed: 19, all: 60, enough: false},
+		{by: ResidentReps, signed: 20, all: 61, enough: false},
+		{by: ResidentReps, signed: 21, all: 61, enough: true},
 	} {
 		test, err := RecallPetition(tc.by, tc.signed, tc.all)
 		require.NoError(t, err)

@@ -15,7 +15,8 @@ func (s *Server) getClock(ctx context.Context, _ *rest.None) (*rest.Reply[ClockV
 	return s.clockView(ctx, s.Clock.Mapping())
 }
 
-// clockView returns the current case time, converted from engine time by clock. In a demo it adds the next due time and the case due first.
+// clockView returns the current case time, converted from engine time by clock. In a demo it adds the next due time and
+// the case due first.
 func (s *Server) clockView(ctx context.Context, clock procedure.Clock) (*rest.Reply[ClockView], error) {
 	view := ClockView{Now: clock.Case(s.Clock.Engine()), Speed: max(clock.Speed, 1), Virtual: s.DemoClock != nil}
 	if !view.Virtual {
@@ -41,8 +42,8 @@ func (s *Server) clockView(ctx context.Context, clock procedure.Clock) (*rest.Re
 // longestJump limits a jump, so that a typing error cannot run the demo to its end.
 const longestJump = 400 * 24 * time.Hour
 
-// jumpClock advances the demo's clock, by at most longestJump, to a given time or to the next due time, and notifies the live
-// streams. In production it returns not found.
+// jumpClock advances the demo's clock, by at most longestJump, to a given time or to the next due time, and notifies
+// the live streams. In production it returns not found.
 func (s *Server) jumpClock(ctx context.Context, in *rest.Body[JumpInput]) (*rest.Reply[ClockView], error) {
 	if s.DemoClock == nil {
 		return nil, procedure.ErrNotFound

@@ -30,7 +30,8 @@ func (s *Server) listFaults(context.Context, *rest.None) (*rest.Reply[[]Fault], 
 	return rest.Answer(append([]Fault{}, s.DemoFaults.Faults()...)), nil
 }
 
-// setFault injects or clears a simulated failure in the demo, and returns the active ones. In production it returns not found.
+// setFault injects or clears a simulated failure in the demo, and returns the active ones. In production it
+// returns not found.
 func (s *Server) setFault(ctx context.Context, in *faultInput) (*rest.Reply[[]Fault], error) {
 	if s.DemoFaults == nil {
 		return nil, procedure.ErrNotFound

@@ -38,7 +38,8 @@ func TestTheTaskChoosesThePost(t *testing.T) {
 	rows := servertest.Read[record.Page[cases.TaskRow]](t, c.Do(http.MethodGet, "/tasks", nil)).Items
 	require.Len(t, rows, 1)
 	require.True(t, rows[0].Task.My)
-	servertest.RefusedWith(t, c.Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", `{"action":"urge"}`), 409, "urge.self")
+	servertest.RefusedWith(t, c.Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", `{"action":"urge"}`),
+		409, "urge.self")
 
 	status, body := w.Answer(c, servertest.NewKey(), map[string]any{"answer": "agree"})
 	require.Equal(t, http.StatusOK, status, body)
@@ -88,8 +89,10 @@ func TestThePolicyChoosesThePost(t *testing.T) {
 	require.Contains(t, me.Menu, "admin")
 	require.True(t, me.May.KeepList, "a right of the other post")
 	servertest.Expect(t, http.StatusOK, c.Do(http.MethodPost, "/units", unit))
-	require.Contains(t, w.As("auditor").Do(http.MethodGet, "/deeds?thing=0102", nil).Body.String(), "星梧区·"+procedure.Admin.Title())
-	require.Equal(t, http.StatusNotFound, c.Do(http.MethodPut, "/units/HC", `{"name":"改名"}`).Code, "the district of the other post")
+	require.Contains(t, w.As("auditor").Do(http.MethodGet, "/deeds?thing=0102", nil).Body.String(),
+		"星梧区·"+procedure.Admin.Title())
+	require.Equal(t, http.StatusNotFound, c.Do(http.MethodPut, "/units/HC", `{"name":"改名"}`).Code,
+		"the district of the other post")
 }
 
 // The member sees the case through his task. A second post gives its rights in the case only if it sees the case too.
@@ -114,7 +117,8 @@ func TestARightStaysInTheAreaOfItsPost(t *testing.T) {
 			require.Equal(t, has, strings.Contains(r.Body.String(), phone), district)
 
 			w, operator := as(procedure.Operator)
-			require.Equal(t, has, operator.Do(http.MethodGet, sampleCase+"/inside", nil).Code == http.StatusOK, district)
+			require.Equal(t, has,
+				operator.Do(http.MethodGet, sampleCase+"/inside", nil).Code == http.StatusOK, district)
 			r = operator.Do(http.MethodPost, sampleCase+"/actions", `{"action":"suspend","opinion":"待核实"}`)
 			if !has {
 				servertest.RefusedWith(t, r, 403, "auth.forbidden")
@@ -129,19 +133,28 @@ func TestARightStaysInTheAreaOfItsPost(t *testing.T) {
 func TestWhatIsKeptFromACommunityIsKeptFromItsStaffInEveryPost(t *testing.T) {
 	t.Parallel()
 	v := votetest.New(t)
-	require.NoError(t, v.SaveUnit(t.Context(), record.Unit{Code: "0102", Name: "银杏社区", Level: procedure.Community, Parent: "XW-01",
-		Path: "/YT/XW/XW-01/0102/", District: "XW"}))
+	require.NoError(t, v.SaveUnit(t.Context(), record.Unit{
+		Code:     "0102",
+		Name:     "银杏社区",
+		Level:    procedure.Community,
+		Parent:   "XW-01",
+		Path:     "/YT/XW/XW-01/0102/",
+		District: "XW",
+	}))
 	v.Hires("colleague2", "示例-林杏", "XW-01", procedure.StreetOffice)
 	v.AlsoHolds("street", "0102", procedure.CommunityDirector)
 	sees := func(login string) bool {
 		c := v.In(login, "p-"+login)
 		listed := strings.Contains(c.Do(http.MethodGet, "/cases", nil).Body.String(), servertest.PollNumber)
-		require.Equal(t, listed, c.Do(http.MethodGet, "/cases/"+servertest.PollNumber+"/events", nil).Code == http.StatusOK)
+		require.Equal(t, listed,
+			c.Do(http.MethodGet, "/cases/"+servertest.PollNumber+"/events", nil).Code == http.StatusOK)
 		return listed
 	}
 	told := func(source string) (users []string) {
 		v.Tells(procedure.Holder{Unit: "XW-01", Role: procedure.StreetOffice}, servertest.PollNumber, source)
-		return strings.Fields(servertest.Ask[string](v, "SELECT group_concat(user_id, ' ') FROM deliveries WHERE source = '"+source+"'"))
+		return strings.Fields(
+			servertest.Ask[string](v, "SELECT group_concat(user_id, ' ') FROM deliveries WHERE source = '"+source+"'"),
+		)
 	}
 	require.True(t, sees("street"))
 	require.ElementsMatch(t, []string{"street", "colleague2"}, told("before"))
@@ -174,11 +187,13 @@ func TestTheSecondPersonIsAnotherPerson(t *testing.T) {
 	w := servertest.New(t)
 	const yes = `{"reason":"已核对任职文件"}`
 	proposer := w.In("admin", w.AlsoHolds("admin", "XW", procedure.Supervision))
-	post := servertest.Read[record.Post](t, proposer.Do(http.MethodPost, "/posts", `{"user":"street2","unit":"XW","role":"auditor","from":"2026-09-21"}`))
+	post := servertest.Read[record.Post](t,
+		proposer.Do(http.MethodPost, "/posts", `{"user":"street2","unit":"XW","role":"auditor","from":"2026-09-21"}`))
 	require.True(t, post.Waits)
 	servertest.RefusedWith(t, proposer.Do(http.MethodPost, "/remedies/"+post.ID+"/confirm", yes), 403, "auth.forbidden")
 
 	second := w.In("auditor", w.AlsoHolds("auditor", "XW", procedure.Supervision))
 	servertest.Expect(t, http.StatusOK, second.Do(http.MethodPost, "/remedies/"+post.ID+"/confirm", yes))
-	require.NotContains(t, second.Do(http.MethodGet, "/deeds?thing=street2", nil).Body.String(), "·"+procedure.Supervision.Title())
+	require.NotContains(t, second.Do(http.MethodGet, "/deeds?thing=street2", nil).Body.String(),
+		"·"+procedure.Supervision.Title())
 }

@@ -25,7 +25,10 @@ import (
 
 // newSchemaRegistry returns the registry of OpenAPI schemas, with the names and aliases that the modules declare.
 func newSchemaRegistry(modules []module.Module) huma.Registry {
-	prefixes := map[string]string{rest.PackageOf[procedure.Procedure](): "Procedure", rest.PackageOf[calendar.Calendar](): "Calendar"}
+	prefixes := map[string]string{
+		rest.PackageOf[procedure.Procedure](): "Procedure",
+		rest.PackageOf[calendar.Calendar]():   "Calendar",
+	}
 	names := map[reflect.Type]string{}
 	registry := huma.NewMapRegistry("#/components/schemas/", func(t reflect.Type, hint string) string {
 		return cmp.Or(names[t], schemaName(prefixes, t, hint))
@@ -44,7 +47,11 @@ func newSchemaRegistry(modules []module.Module) huma.Registry {
 func apiConfig(registry huma.Registry) huma.Config {
 	doc := &huma.OpenAPI{
 		OpenAPI: "3.1.0",
-		Info:    &huma.Info{Title: "共治 Gongzhi", Version: "1", Description: "长周期基层治理事项的办理接口。所有写操作都要带 Idempotency-Key。"},
+		Info: &huma.Info{
+			Title:       "共治 Gongzhi",
+			Version:     "1",
+			Description: "长周期基层治理事项的办理接口。所有写操作都要带 Idempotency-Key。",
+		},
 		Components: &huma.Components{
 			Schemas: registry,
 			SecuritySchemes: map[string]*huma.SecurityScheme{
@@ -56,19 +63,32 @@ func apiConfig(registry huma.Registry) huma.Config {
 	return rest.Config(doc)
 }
 
-// pinnedNames are the schemas whose names do not follow from their Go types. Clients are generated from these names: a type that is renamed
-// gets a line here.
+// pinnedNames are the schemas whose names do not follow from their Go types. Clients are generated from these names: a
+// type that is renamed gets a line here.
 var pinnedNames = map[string]string{
-	"ProcedureSentence": "Sentence", "ProcedurePhrase": "Phrase", "ProcedureCheck": "Check", "ProcedureFinding": "Finding",
-	"ProcedureListHit": "ListHit", "ProcedurePlanStep": "PlanStep", "ProcedureMoney": "Money", "ProcedureListPreview": "ListPreview",
-	"ProcedureItemChange": "ItemChange", "ProcedureAlikeCase": "AlikeCase",
-	"ActionView": "ActionOffer", "ArchiveFile": "ArchivePaper", "AuditEntry": "Deed", "AuditChange": "DeedChange", "PageAuditEntry": "PageDeed",
-	"ProcedureSuspension": "ProcedureStillness", "RemedyAction": "RemedyOffer",
-	"ResidentSupplement": "ResidentCorrection", "EarlierSheet": "FormerSheet",
+	"ProcedureSentence":    "Sentence",
+	"ProcedurePhrase":      "Phrase",
+	"ProcedureCheck":       "Check",
+	"ProcedureFinding":     "Finding",
+	"ProcedureListHit":     "ListHit",
+	"ProcedurePlanStep":    "PlanStep",
+	"ProcedureMoney":       "Money",
+	"ProcedureListPreview": "ListPreview",
+	"ProcedureItemChange":  "ItemChange",
+	"ProcedureAlikeCase":   "AlikeCase",
+	"ActionView":           "ActionOffer",
+	"ArchiveFile":          "ArchivePaper",
+	"AuditEntry":           "Deed",
+	"AuditChange":          "DeedChange",
+	"PageAuditEntry":       "PageDeed",
+	"ProcedureSuspension":  "ProcedureStillness",
+	"RemedyAction":         "RemedyOffer",
+	"ResidentSupplement":   "ResidentCorrection",
+	"EarlierSheet":         "FormerSheet",
 }
 
-// schemaName returns the OpenAPI name of a type: its Go name after the prefix that prefixes has for its package (procedure.Stage is
-// ProcedureStage), unless pinnedNames replaces that name. hint names an anonymous type.
+// schemaName returns the OpenAPI name of a type: its Go name after the prefix that prefixes has for its package
+// (procedure.Stage is ProcedureStage), unless pinnedNames replaces that name. hint names an anonymous type.
 func schemaName(prefixes map[string]string, t reflect.Type, hint string) string {
 	name := huma.DefaultSchemaNamer(t, hint)
 	for t.Kind() == reflect.Pointer {
@@ -83,14 +103,20 @@ func schemaName(prefixes map[string]string, t reflect.Type, hint string) string 
 // operation returns the OpenAPI operation of a route, with the guard as its middleware.
 func (s *Server) operation(doc *huma.OpenAPI, r rest.Route) huma.Operation {
 	op := huma.Operation{
-		OperationID: r.ID, Method: r.Method, Path: urlpath.API + r.Path, Summary: r.Summary, Description: r.Description, DefaultStatus: r.Status,
-		Tags: []string{strings.SplitN(strings.TrimPrefix(r.Path, "/"), "/", 2)[0]},
-		// The guard limits size and time before huma reads. huma's own timeout would close the connection of a request that
-		// waits that long for the engine, and so fail the next request on it.
-		MaxBodyBytes: -1, BodyReadTimeout: -1,
-		Middlewares: huma.Middlewares{s.guard(r)},
-		Responses:   map[string]*huma.Response{"default": rest.ProblemResponse(doc)},
-		Extensions:  map[string]any{"x-policy": r.Policy.Who},
+		OperationID:   r.ID,
+		Method:        r.Method,
+		Path:          urlpath.API + r.Path,
+		Summary:       r.Summary,
+		Description:   r.Description,
+		DefaultStatus: r.Status,
+		Tags:          []string{strings.SplitN(strings.TrimPrefix(r.Path, "/"), "/", 2)[0]},
+		// The guard limits size and time before huma reads. huma's own timeout would close the connection of a request
+		// that waits that long for the engine, and so fail the next request on it.
+		MaxBodyBytes:    -1,
+		BodyReadTimeout: -1,
+		Middlewares:     huma.Middlewares{s.guard(r)},
+		Responses:       map[string]*huma.Response{"default": rest.ProblemResponse(doc)},
+		Extensions:      map[string]any{"x-policy": r.Policy.Who},
 	}
 	if r.Policy.Object != policy.NoObject {
 		op.Extensions["x-object"] = r.Policy.Object
@@ -110,8 +136,8 @@ func (s *Server) operation(doc *huma.OpenAPI, r rest.Route) huma.Operation {
 	return op
 }
 
-// serveRoute routes the requests of r. It is bound at its first request, so a start does not build every schema; names that
-// clash show only when the document is built, which the tests do.
+// serveRoute routes the requests of r. It is bound at its first request, so a start does not build every schema; names
+// that clash show only when the document is built, which the tests do.
 func (s *Server) serveRoute(r rest.Route) {
 	handler := sync.OnceValue(func() gin.HandlerFunc {
 		alone := rest.NewGin(s.Proxies)
@@ -139,7 +165,8 @@ func (s *Server) bind(router *gin.Engine, schemas huma.Registry, routes ...rest.
 	return doc
 }
 
-// Document returns the OpenAPI document of a server with these modules. Their handlers are registered and never called, so they need no database.
+// Document returns the OpenAPI document of a server with these modules. Their handlers are registered and never called,
+// so they need no database.
 func Document(modules []module.Module) ([]byte, error) { return documentAt(rest.Site{}, modules) }
 
 // documentAt returns the OpenAPI document for a site, which may have a base path.

@@ -20,14 +20,16 @@ import (
 	"gongzhi/server/rest"
 )
 
-// guard returns the middleware of route r. It runs admit, and either responds with admit's error or calls the handler with the caller and
-// the idempotency key in the context. It audits any 403 response, and deletes the request's upload after the handler.
+// guard returns the middleware of route r. It runs admit, and either responds with admit's error or calls the handler
+// with the caller and the idempotency key in the context. It audits any 403 response, and deletes the request's upload
+// after the handler.
 func (s *Server) guard(r rest.Route) func(huma.Context, func(huma.Context)) {
 	return func(hc huma.Context, next func(huma.Context)) {
 		g := humagin.Unwrap(hc)
 		noteRoute(g, r)
 		who, c, err := s.admit(g, hc.Operation(), r)
-		ctx := record.WithAuditActor(access.NewContext(hc.Context(), who), s.Access.AuditActor(s.Proxies.Client(g.Request), who))
+		ctx := record.WithAuditActor(access.NewContext(hc.Context(), who),
+			s.Access.AuditActor(s.Proxies.Client(g.Request), who))
 		if err != nil {
 			p := rest.Explain(ctx, s.Logger, err)
 			s.auditRefusal(ctx, r, p.Status)
@@ -45,19 +47,25 @@ func (s *Server) guard(r rest.Route) func(huma.Context, func(huma.Context)) {
 	}
 }
 
-// auditRefusal writes an audit entry if status is 403 and the caller is authenticated. A failure to write is only logged.
+// auditRefusal writes an audit entry if status is 403 and the caller is authenticated. A failure to
+// write is only logged.
 func (s *Server) auditRefusal(ctx context.Context, r rest.Route, status int) {
 	if status != http.StatusForbidden || access.From(ctx) == nil {
 		return
 	}
-	err := s.Audit.WriteAudit(context.WithoutCancel(ctx), record.AuditEntry{Kind: record.AuditRefusal, What: "被拒绝：" + r.Summary, Thing: r.ID})
+	err := s.Audit.WriteAudit(context.WithoutCancel(ctx), record.AuditEntry{
+		Kind:  record.AuditRefusal,
+		What:  "被拒绝：" + r.Summary,
+		Thing: r.ID,
+	})
 	if err != nil {
 		s.Logger.ErrorContext(ctx, "a refusal is not on record", "error", err)
 	}
 }
 
-// authenticate returns the principal of a request's bearer token or session, or nil; it refuses a token on an insecure connection.
-// Public routes ignore tokens. A token without access.TokenPrefix may be a gateway's own, so a session takes precedence over it.
+// authenticate returns the principal of a request's bearer token or session, or nil; it refuses a token on an insecure
+// connection. Public routes ignore tokens. A token without access.TokenPrefix may be a gateway's own, so a session
+// takes precedence over it.
 func (s *Server) authenticate(r *http.Request, p policy.Policy) (*access.Principal, error) {
 	token, sent := bearerToken(r)
 	sent = sent && p.Who != policy.Public
@@ -67,11 +75,13 @@ func (s *Server) authenticate(r *http.Request, p policy.Policy) (*access.Princip
 		}
 	}
 	if s.Auth.MayHaveSession(r) != nil {
-		return nil, rest.NewProblem(http.StatusForbidden, "auth.insecure", "当前连接未加密，不能使用令牌。请改用 https:// 开头的地址，并更换这个令牌。")
+		return nil, rest.NewProblem(http.StatusForbidden, "auth.insecure",
+			"当前连接未加密，不能使用令牌。请改用 https:// 开头的地址，并更换这个令牌。")
 	}
 	who, err := s.Access.PrincipalByToken(r.Context(), token, s.Proxies.Client(r))
 	if limited, ok := errors.AsType[access.RateLimitError](err); ok {
-		return nil, rest.NewProblem(http.StatusTooManyRequests, "service.rate_limited", limited.Error()).RetryIn(limited.Seconds)
+		return nil, rest.NewProblem(http.StatusTooManyRequests, "service.rate_limited", limited.Error()).
+			RetryIn(limited.Seconds)
 	}
 	if refusal := procedure.AsError(err); refusal != nil && refusal.Kind == procedure.Unauthenticated {
 		return nil, rest.Explain(r.Context(), s.Logger, err).Challenging(`Bearer error="invalid_token"`)
@@ -79,9 +89,11 @@ func (s *Server) authenticate(r *http.Request, p policy.Policy) (*access.Princip
 	return who, err
 }
 
-// admit authenticates a request, and checks the route's policy, the idempotency key and the body. It returns the caller, acting
-// in the post that is chosen for this route, and the request's idempotency key and digest.
-func (s *Server) admit(g *gin.Context, op *huma.Operation, r rest.Route) (who *access.Principal, c idempotency.Call, err error) {
+// admit authenticates a request, and checks the route's policy, the idempotency key and the body. It returns the
+// caller, acting in the post that is chosen for this route, and the request's idempotency key and digest.
+func (s *Server) admit(
+	g *gin.Context, op *huma.Operation, r rest.Route,
+) (who *access.Principal, c idempotency.Call, err error) {
 	if who, err = s.authenticate(g.Request, r.Policy); err != nil {
 		return who, c, err
 	}
@@ -116,8 +128,8 @@ func (s *Server) admit(g *gin.Context, op *huma.Operation, r rest.Route) (who *a
 	return who, c, nil
 }
 
-// findFormProcedure returns the procedure of the kind in the request's body, which it consumes, or else of the case in the path.
-// The result is empty if the caller may not see that procedure.
+// findFormProcedure returns the procedure of the kind in the request's body, which it consumes, or else of the case in
+// the path. The result is empty if the caller may not see that procedure.
 func (s *Server) findFormProcedure(g *gin.Context, who *access.Principal) procedure.Procedure {
 	if who == nil {
 		return procedure.Procedure{}
@@ -126,7 +138,8 @@ func (s *Server) findFormProcedure(g *gin.Context, who *access.Principal) proced
 		Kind procedure.Kind `json:"kind"`
 	}
 	_ = json.NewDecoder(g.Request.Body).Decode(&body) // without a kind, the path names the case
-	return s.Cases.FindProcedure(access.NewContext(g.Request.Context(), who), body.Kind, cmp.Or(g.Param("number"), g.Param("id")))
+	return s.Cases.FindProcedure(access.NewContext(g.Request.Context(), who), body.Kind,
+		cmp.Or(g.Param("number"), g.Param("id")))
 }
 
 func bearerToken(r *http.Request) (token string, ok bool) {

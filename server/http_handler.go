@@ -16,8 +16,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// buildHandler returns the handler of the whole site: it logs requests, refuses cross-origin ones, and dispatches to the health
-// probes, server-rendered pages, API or console. It also registers the 404 and 405 handlers with Gin.
+// buildHandler returns the handler of the whole site: it logs requests, refuses cross-origin ones, and dispatches to
+// the health probes, server-rendered pages, API or console. It also registers the 404 and 405 handlers with Gin.
 func (s *Server) buildHandler() http.Handler {
 	s.gin.NoRoute(s.serveConsoleOr404)
 	s.gin.NoMethod(func(g *gin.Context) {
@@ -25,9 +25,11 @@ func (s *Server) buildHandler() http.Handler {
 	})
 	csrf := http.NewCrossOriginProtection()
 	csrf.SetDenyHandler(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-		rest.NewProblem(http.StatusForbidden, "csrf.refused", "请求来自其他网站，已拒绝。请在本系统页面中操作。").Write(w)
+		rest.NewProblem(http.StatusForbidden, "csrf.refused", "请求来自其他网站，已拒绝。请在本系统页面中操作。").
+			Write(w)
 	}))
-	if s.Site.Base != "" { // a gateway may replace Host, with which Origin is compared where the browser sends no Sec-Fetch-Site
+	// a gateway may replace Host, with which Origin is compared where the browser sends no Sec-Fetch-Site
+	if s.Site.Base != "" {
 		_ = csrf.AddTrustedOrigin(s.Site.Origin) // it is parsed already
 	}
 	api := rest.NoStore(s.Auth.WithSession(auth.SecureCookie, auth.PlainCookie, withTimeout(s.gin)))
@@ -61,7 +63,8 @@ func withMethodOverride(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		query := r.URL.Query()
 		method := strings.ToUpper(cmp.Or(query.Get(rest.MethodParameter), r.Header.Get(rest.MethodOverride)))
-		if r.Method == http.MethodPost && (method == http.MethodPut || method == http.MethodDelete) && strings.HasPrefix(r.URL.Path, "/api/") {
+		if r.Method == http.MethodPost && (method == http.MethodPut || method == http.MethodDelete) &&
+			strings.HasPrefix(r.URL.Path, "/api/") {
 			r = r.Clone(r.Context())
 			r.Method = method
 			query.Del(rest.MethodParameter) // routes refuse parameters that they do not know
@@ -71,7 +74,8 @@ func withMethodOverride(next http.Handler) http.Handler {
 	})
 }
 
-// findPageHandler returns the handler of the server-rendered page for a request, or nil. A page whose Claims accepts the request is preferred.
+// findPageHandler returns the handler of the server-rendered page for a request, or nil. A page whose Claims accepts
+// the request is preferred.
 func (s *Server) findPageHandler(r *http.Request) (handler http.Handler) {
 	for _, p := range s.pages {
 		switch {
@@ -85,8 +89,9 @@ func (s *Server) findPageHandler(r *http.Request) (handler http.Handler) {
 	return handler
 }
 
-// withTimeout is middleware that gives each request but the live stream a timeout; exports, documents and uploads get a longer one. It
-// also marks the live stream, and a GET with the header auth.Unattended, as not counting as session activity.
+// withTimeout is middleware that gives each request but the live stream a timeout; exports, documents and uploads
+// get a longer one. It also marks the live stream, and a GET with the header auth.Unattended, as not counting as
+// session activity.
 func withTimeout(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path == urlpath.API+streamRoute {
@@ -95,10 +100,12 @@ func withTimeout(next http.Handler) http.Handler {
 		}
 		within := rest.RequestTimeout
 		export := strings.HasPrefix(r.URL.Path, urlpath.API+"/public/") && strings.HasSuffix(r.URL.Path, "/export")
-		if export || strings.HasPrefix(r.URL.Path, urlpath.API+"/documents/") { // a document may have thousands of pages
+		// a document may have thousands of pages
+		if export || strings.HasPrefix(r.URL.Path, urlpath.API+"/documents/") {
 			within = rest.ExportTimeout
 		}
-		if strings.HasPrefix(r.Header.Get("Content-Type"), "multipart/form-data") { // the work begins when the files have arrived
+		// the work begins when the files have arrived
+		if strings.HasPrefix(r.Header.Get("Content-Type"), "multipart/form-data") {
 			within += rest.FileWithin
 		}
 		ctx, cancel := context.WithTimeout(r.Context(), within)
@@ -110,13 +117,15 @@ func withTimeout(next http.Handler) http.Handler {
 	})
 }
 
-// withObservation is middleware that sets the security and request-id headers, recovers panics, and logs, measures and traces a request.
+// withObservation is middleware that sets the security and request-id headers, recovers panics, and logs, measures and
+// traces a request.
 func (s *Server) withObservation(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		start := s.Clock.Engine()
 		setSecurityHeaders(w.Header(), s.Site, s.Proxies.OverTLS(r))
 		if from, is := s.Proxies.UntrustedLocalProxy(r); is && s.UnnamedProxy.Note(from.String()) {
-			s.Logger.Warn("a proxy is not in GONGZHI_TRUSTED_PROXIES: everybody counts as coming from its address", "proxy", from)
+			s.Logger.Warn("a proxy is not in GONGZHI_TRUSTED_PROXIES: everybody counts as coming from its address",
+				"proxy", from)
 		}
 		ctx, known, span := s.startObservation(r)
 		w.Header().Set("X-Request-Id", telemetry.ObservationOf(ctx).Reference)
@@ -131,8 +140,8 @@ func (s *Server) withObservation(next http.Handler) http.Handler {
 	})
 }
 
-// handlePanic logs the panic value v, and responds with 500 unless the response has begun. If v is http.ErrAbortHandler, it only
-// panics again.
+// handlePanic logs the panic value v, and responds with 500 unless the response has begun. If v is
+// http.ErrAbortHandler, it only panics again.
 func (s *Server) handlePanic(ctx context.Context, c *recordingWriter, v any) {
 	if v == http.ErrAbortHandler {
 		panic(v)
@@ -149,8 +158,12 @@ func setSecurityHeaders(h http.Header, site rest.Site, tls bool) {
 		ancestors = "'none'"
 		h.Set("X-Frame-Options", "DENY") // it cannot list origins
 	}
-	h.Set("Content-Security-Policy", "default-src 'self'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data: blob:; "+
-		"font-src 'self' data:; connect-src 'self'; object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors "+ancestors)
+	h.Set(
+		"Content-Security-Policy",
+		"default-src 'self'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data: blob:; "+
+			"font-src 'self' data:; connect-src 'self'; object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors "+
+			ancestors,
+	)
 	h.Set("X-Content-Type-Options", "nosniff")
 	h.Set("Referrer-Policy", "same-origin")
 	h.Set("Cross-Origin-Opener-Policy", "same-origin")
@@ -188,7 +201,8 @@ func (c *recordingWriter) Flush() {
 	_ = http.NewResponseController(c.ResponseWriter).Flush() // nothing to do when it cannot
 }
 
-// serveConsoleOr404 serves the console for a path without a route. It responds with 404 below /api/, or if there is no console.
+// serveConsoleOr404 serves the console for a path without a route. It responds with 404 below /api/, or if
+// there is no console.
 func (s *Server) serveConsoleOr404(g *gin.Context) {
 	if s.Console == nil || strings.HasPrefix(g.Request.URL.Path, "/api/") {
 		rest.NewProblem(http.StatusNotFound, "route.not_found", "没有这个地址。").Write(g.Writer)

@@ -26,7 +26,9 @@ import (
 func TestHeaders(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t, func(o *servertest.Config) {
-		o.Console = http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "<html>") })
+		o.Console = http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+			_, _ = io.WriteString(w, "<html>")
+		})
 	})
 	for _, path := range []string{"/", "/cases/1", "/healthz", "/api/v1/session", "/api/nothing"} {
 		h := w.Get(path).Header()
@@ -35,7 +37,8 @@ func TestHeaders(t *testing.T) {
 		require.Contains(t, csp, "frame-ancestors 'none'", path)
 		require.NotContains(t, csp, "unsafe-eval", path)
 		require.Equal(t, "nosniff", h.Get("X-Content-Type-Options"), path)
-		require.Equal(t, strings.HasPrefix(path, "/api/") || path == "/healthz", h.Get("Cache-Control") == "no-store", path)
+		require.Equal(t, strings.HasPrefix(path, "/api/") || path == "/healthz",
+			h.Get("Cache-Control") == "no-store", path)
 		require.Empty(t, h.Get("Access-Control-Allow-Origin"))
 		require.Empty(t, h.Get("Server"))
 	}
@@ -74,7 +77,12 @@ func TestFaultsAreHidden(t *testing.T) {
 
 	w.Broken = context.DeadlineExceeded
 	servertest.RefusedWith(t, c.Do(http.MethodGet, "/cases/XW-ZR-2026-014", nil), 503, "server.timeout")
-	for _, gone := range []error{ended{}, &net.OpError{Op: "dial", Err: errors.New("10.0.0.7: refused")}, io.ErrUnexpectedEOF, driver.ErrBadConn} {
+	for _, gone := range []error{
+		ended{},
+		&net.OpError{Op: "dial", Err: errors.New("10.0.0.7: refused")},
+		io.ErrUnexpectedEOF,
+		driver.ErrBadConn,
+	} {
 		w.Broken = fmt.Errorf("read the case: %w", gone)
 		p := servertest.RefusedWith(t, c.Do(http.MethodGet, "/cases/XW-ZR-2026-014", nil), 503, "server.unavailable")
 		require.NotContains(t, p.Detail, "10.0.0.7")
@@ -145,15 +153,42 @@ func TestPeople(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	administrator, member := w.As("admin"), w.As("member")
-	servertest.RefusedWith(t, administrator.Do(http.MethodPost, "/units", `{"code":"XW","name":"x","level":"district"}`), 409, "unit.exists")
-	servertest.RefusedWith(t, administrator.Do(http.MethodPost, "/units", `{"code":"N1","name":"x","level":"community","parent":"ZZ"}`), 422, "unit.parent")
-	require.Equal(t, 200, administrator.Do(http.MethodPost, "/units", `{"code":"0102","name":"石榴巷社区","level":"community","parent":"XW-01"}`).Code)
+	servertest.RefusedWith(t,
+		administrator.Do(http.MethodPost, "/units", `{"code":"XW","name":"x","level":"district"}`), 409, "unit.exists")
+	servertest.RefusedWith(t,
+		administrator.Do(http.MethodPost, "/units", `{"code":"N1","name":"x","level":"community","parent":"ZZ"}`),
+		422,
+		"unit.parent",
+	)
+	require.Equal(t,
+		200,
+		administrator.Do(http.MethodPost, "/units",
+			`{"code":"0102","name":"石榴巷社区","level":"community","parent":"XW-01"}`).Code,
+	)
 	require.Equal(t, "/YT/XW/XW-01/0102/", servertest.Ask[string](w, "SELECT path FROM units WHERE code = '0102'"))
-	servertest.RefusedWith(t, administrator.Do(http.MethodPost, "/posts", `{"user":"clerk","unit":"XW","role":"king","from":"2026-09-01"}`), 422, "post.role")
-	servertest.RefusedWith(t, administrator.Do(http.MethodPost, "/posts", `{"user":"clerk","unit":"XW","role":"admin","from":"2026-09-02","to":"2026-09-01"}`), 422, "post.term")
+	servertest.RefusedWith(t,
+		administrator.Do(http.MethodPost, "/posts", `{"user":"clerk","unit":"XW","role":"king","from":"2026-09-01"}`),
+		422,
+		"post.role",
+	)
+	servertest.RefusedWith(t,
+		administrator.Do(http.MethodPost, "/posts",
+			`{"user":"clerk","unit":"XW","role":"admin","from":"2026-09-02","to":"2026-09-01"}`),
+		422,
+		"post.term",
+	)
 	servertest.RefusedWith(t, administrator.Do(http.MethodPut, "/users/admin", `{"disabled":true}`), 422, "user.self")
-	servertest.RefusedWith(t, administrator.Do(http.MethodPost, "/users", `{"id":"clerk","name":"x","password":"Lingqi-2026-ab"}`), 409, "user.exists")
-	servertest.RefusedWithin(t, administrator.Do(http.MethodPost, "/users", `{"id":"newbie","name":"x","password":"Lingqi-2026-ab","disabled":false}`), 422, "input.unknown")
+	servertest.RefusedWith(t,
+		administrator.Do(http.MethodPost, "/users", `{"id":"clerk","name":"x","password":"Lingqi-2026-ab"}`),
+		409,
+		"user.exists",
+	)
+	servertest.RefusedWithin(t,
+		administrator.Do(http.MethodPost, "/users",
+			`{"id":"newbie","name":"x","password":"Lingqi-2026-ab","disabled":false}`),
+		422,
+		"input.unknown",
+	)
 
 	for body, code := range map[string]string{
 		`{"to":"member","begin":"2026-09-21","end":"2026-09-30"}`: "delegation.self",
@@ -170,12 +205,16 @@ func TestPeople(t *testing.T) {
 	require.Len(t, people, 2)
 	require.Equal(t, "colleague", people[0].User)
 	w.AddSampleLists()
-	changes := servertest.Read[caseapi.ListDiff](t, member.Do(http.MethodGet, "/lists/XW/diff?from=2026.2", nil)).Changes
+	changes := servertest.Read[caseapi.ListDiff](t,
+		member.Do(http.MethodGet, "/lists/XW/diff?from=2026.2", nil)).Changes
 	old, now := w.ListOf("2026.2").Items, w.ListOf("2026.3").Items
 	require.Equal(t, []caseapi.ItemChange{
-		{Op: "change", No: "20", Old: &old[0], New: &now[0]}, {Op: "add", No: "21", New: &now[1]}, {Op: "remove", No: "3", Old: &old[1]},
+		{Op: "change", No: "20", Old: &old[0], New: &now[0]},
+		{Op: "add", No: "21", New: &now[1]},
+		{Op: "remove", No: "3", Old: &old[1]},
 	}, changes)
-	hits := servertest.Read[[]procedure.ListHit](t, member.Do(http.MethodGet, "/lists/XW/search?q=%E5%95%86%E6%88%B7%E6%89%AB%E7%A0%81%E7%8E%8795%25", nil))
+	hits := servertest.Read[[]procedure.ListHit](t,
+		member.Do(http.MethodGet, "/lists/XW/search?q=%E5%95%86%E6%88%B7%E6%89%AB%E7%A0%81%E7%8E%8795%25", nil))
 	require.Len(t, hits, 1)
 	require.Equal(t, []string{"扫码率"}, hits[0].Words)
 }

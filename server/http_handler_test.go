@@ -33,7 +33,8 @@ func TestTheTimeOfAnUploadIsNotThatOfTheWork(t *testing.T) {
 		r := httptest.NewRequest(http.MethodPost, "/api/v1/public/cases", nil)
 		r.Header.Set("Content-Type", kind)
 		var end time.Time
-		withTimeout(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { end, _ = r.Context().Deadline() })).ServeHTTP(httptest.NewRecorder(), r)
+		withTimeout(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { end, _ = r.Context().Deadline() })).
+			ServeHTTP(httptest.NewRecorder(), r)
 		require.Equal(t, longer, time.Until(end) > rest.RequestTimeout, kind)
 	}
 }
@@ -43,11 +44,18 @@ func TestUndeclaredPolicy(t *testing.T) {
 	t.Parallel()
 	register := func(p policy.Policy) error {
 		done := func(context.Context, *rest.None) (*rest.Done, error) { return &rest.Done{}, nil }
-		_, err := Document([]module.Module{{Routes: []rest.Route{rest.Get("/secret", "secret", p, "秘密", rest.Bind(done))}}})
+		_, err := Document([]module.Module{
+			{Routes: []rest.Route{rest.Get("/secret", "secret", p, "秘密", rest.Bind(done))}},
+		})
 		return err
 	}
 	require.NoError(t, register(access.SignedIn))
-	for _, p := range []policy.Policy{{}, {Who: policy.InRole}, {Who: "anyone"}, {Who: policy.SignedIn, Roles: []procedure.Role{procedure.Admin}}} {
+	for _, p := range []policy.Policy{
+		{},
+		{Who: policy.InRole},
+		{Who: "anyone"},
+		{Who: policy.SignedIn, Roles: []procedure.Role{procedure.Admin}},
+	} {
 		require.ErrorContains(t, register(p), "has no policy")
 	}
 }

@@ -13,7 +13,8 @@ import (
 // largeTable is the size in bytes from which an uploaded table waits for its turn: about 5,000 short rows.
 const largeTable = 128 << 10
 
-// isLargeTable reports whether form brings a large table to op. Every import of a table, and no other upload, takes answers.
+// isLargeTable reports whether form brings a large table to op. Every import of a table, and no other
+// upload, takes answers.
 func isLargeTable(op *huma.Operation, form *multipart.Form) bool {
 	if form == nil || op.RequestBody.Content["multipart/form-data"].Schema.Properties["answers"] == nil {
 		return false
@@ -22,8 +23,8 @@ func isLargeTable(op *huma.Operation, form *multipart.Form) bool {
 	return len(files) > 0 && files[0].Size >= largeTable
 }
 
-// inTurn calls read when no other large table is being read, because each may need hundreds of megabytes. If ctx ends first, it
-// returns its error.
+// inTurn calls read when no other large table is being read, because each may need hundreds of megabytes. If ctx ends
+// first, it returns its error.
 func (s *Server) inTurn(ctx context.Context, w http.ResponseWriter, read func()) error {
 	select {
 	case s.tableTurn <- struct{}{}:
@@ -32,7 +33,8 @@ func (s *Server) inTurn(ctx context.Context, w http.ResponseWriter, read func())
 	}
 	defer func() { <-s.tableTurn }()
 	if end, limited := ctx.Deadline(); limited { // a client that does not take its response must not keep the turn
-		_ = http.NewResponseController(w).SetWriteDeadline(end.Add(rest.RequestTimeout)) // fails only without a connection
+		// fails only without a connection
+		_ = http.NewResponseController(w).SetWriteDeadline(end.Add(rest.RequestTimeout))
 	}
 	if s.SaveMemory != nil {
 		restore := s.SaveMemory()

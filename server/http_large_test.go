@@ -15,9 +15,13 @@ func TestALargeTableWaitsForItsTurnUntilItsRequestEnds(t *testing.T) {
 	cancel()
 	require.NoError(t, s.inTurn(t.Context(), httptest.NewRecorder(), func() {
 		for range 20 { // select chooses at random if the turn is free
-			require.ErrorIs(t, s.inTurn(ended, httptest.NewRecorder(), func() { t.Error("two tables are read at once") }), context.Canceled)
+			require.ErrorIs(t, s.inTurn(ended, httptest.NewRecorder(), func() {
+				t.Error("two tables are read at once")
+			}), context.Canceled)
 		}
 	}))
-	require.Panics(t, func() { _ = s.inTurn(t.Context(), httptest.NewRecorder(), func() { panic("a fault of the reader") }) })
+	require.Panics(t, func() {
+		_ = s.inTurn(t.Context(), httptest.NewRecorder(), func() { panic("a fault of the reader") })
+	})
 	require.Empty(t, s.tableTurn, "the next table has its turn")
 }

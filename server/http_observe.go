@@ -28,7 +28,8 @@ type Answered struct {
 
 const streamRoute = "/stream"
 
-// coarseRoute returns a path's log label before routing: a probe's path, a page's name, "unknown" for the API, or "console".
+// coarseRoute returns a path's log label before routing: a probe's path, a page's name, "unknown" for the
+// API, or "console".
 func (s *Server) coarseRoute(path string) string {
 	switch page := slices.IndexFunc(s.pages, func(p rest.Page) bool { return p.Covers(path) }); {
 	case path == "/healthz" || path == "/readyz":
@@ -41,8 +42,8 @@ func (s *Server) coarseRoute(path string) string {
 	return "console"
 }
 
-// startObservation starts the request's observation and, if tracing is on, its span. An incoming trace context is not trusted:
-// anybody may call.
+// startObservation starts the request's observation and, if tracing is on, its span. An incoming trace context is not
+// trusted: anybody may call.
 func (s *Server) startObservation(r *http.Request) (context.Context, *telemetry.Observation, trace.Span) {
 	ctx, k := telemetry.Observe(r.Context(), s.coarseRoute(r.URL.Path))
 	if s.tracer == nil || r.URL.Path == urlpath.API+streamRoute { // a stream would be a trace of hours
@@ -56,18 +57,36 @@ func (s *Server) startObservation(r *http.Request) (context.Context, *telemetry.
 }
 
 // finishObservation writes the access log line, records the metrics and ends the span.
-func (s *Server) finishObservation(ctx context.Context, c *recordingWriter, r *http.Request, k *telemetry.Observation, span trace.Span, took time.Duration) {
+func (s *Server) finishObservation(
+	ctx context.Context,
+	c *recordingWriter,
+	r *http.Request,
+	k *telemetry.Observation,
+	span trace.Span,
+	took time.Duration,
+) {
 	log := s.Logger
 	if k.Case != "" {
 		log = log.With("case", k.Case)
 	}
-	log.InfoContext(ctx, "request", "method", r.Method, "route", k.Route, "status", c.status, "bytes", c.bytes, "took", took.String())
+	log.InfoContext(ctx, "request", "method", r.Method, "route", k.Route, "status", c.status, "bytes", c.bytes, "took",
+		took.String())
 	if s.Measure != nil {
-		s.Measure(Answered{Method: r.Method, Route: k.Route, Status: c.status, Took: took, Stream: k.Route == streamRoute})
+		s.Measure(Answered{
+			Method: r.Method,
+			Route:  k.Route,
+			Status: c.status,
+			Took:   took,
+			Stream: k.Route == streamRoute,
+		})
 	}
 	span.SetName(r.Method + " " + k.Route)
-	span.SetAttributes(attribute.String("http.request.method", r.Method), attribute.String("http.route", k.Route),
-		attribute.Int("http.response.status_code", c.status), attribute.String("gongzhi.request", telemetry.ObservationOf(ctx).Reference))
+	span.SetAttributes(
+		attribute.String("http.request.method", r.Method),
+		attribute.String("http.route", k.Route),
+		attribute.Int("http.response.status_code", c.status),
+		attribute.String("gongzhi.request", telemetry.ObservationOf(ctx).Reference),
+	)
 	if c.status >= http.StatusInternalServerError {
 		span.SetStatus(codes.Error, "")
 	}
@@ -77,8 +96,8 @@ func (s *Server) finishObservation(ctx context.Context, c *recordingWriter, r *h
 // caseNumber matches the case number at the start of the id of a task, a copy or a notice.
 var caseNumber = regexp.MustCompile(`^([A-Z0-9]{1,12}-[A-Z0-9]{1,12}-[0-9]{4}-[0-9]{3,9})(?:\.|$)`)
 
-// noteRoute stores a request's route, and the case number in its path, in the request's observation for the access log. A path value
-// that does not look like a case number is arbitrary user input, and is not logged.
+// noteRoute stores a request's route, and the case number in its path, in the request's observation for the access log.
+// A path value that does not look like a case number is arbitrary user input, and is not logged.
 func noteRoute(g *gin.Context, r rest.Route) {
 	k := telemetry.ObservationOf(g.Request.Context())
 	k.Route = r.Path

@@ -22,7 +22,9 @@ func TestStreamsHaveNoTrace(t *testing.T) {
 		require.Equal(t, traced, span.IsRecording(), path)
 	}
 	var got []Answered
-	s = &Server{Options: Options{Logger: slog.New(slog.DiscardHandler), Measure: func(a Answered) { got = append(got, a) }}}
+	s = &Server{
+		Options: Options{Logger: slog.New(slog.DiscardHandler), Measure: func(a Answered) { got = append(got, a) }},
+	}
 	r, err := http.NewRequestWithContext(t.Context(), http.MethodGet, urlpath.API+streamRoute, nil)
 	require.NoError(t, err)
 	ctx, k, span := s.startObservation(r)

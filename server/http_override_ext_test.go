@@ -15,14 +15,16 @@ func TestAPostStandsForAPutOrADelete(t *testing.T) {
 	w := servertest.New(t)
 	admin, key, disable := w.As("admin"), servertest.NewKey(), servertest.Object{"disabled": true}
 	w.Log.Reset()
-	first := servertest.Expect(t, 200, admin.Keyed(key, http.MethodPost, "/users/clerk", disable, rest.MethodOverride, "PUT"))
+	first := servertest.Expect(t, 200,
+		admin.Keyed(key, http.MethodPost, "/users/clerk", disable, rest.MethodOverride, "PUT"))
 	line := logLines(w, t, "request")[0]
 	require.Equal(t, []any{"PUT", "/users/{id}"}, []any{line["method"], line["route"]})
 	again := servertest.Expect(t, 200, admin.Keyed(key, http.MethodPut, "/users/clerk", disable))
 	require.Equal(t, first.Body.String(), again.Body.String(), "both are one request to the idempotency key")
 
 	servertest.Expect(t, 200, admin.Do(http.MethodGet, "/session", nil, rest.MethodOverride, "DELETE"))
-	servertest.RefusedWith(t, admin.Do(http.MethodPost, "/tasks/counts", nil, rest.MethodOverride, "GET"), 405, "route.method")
+	servertest.RefusedWith(t, admin.Do(http.MethodPost, "/tasks/counts", nil, rest.MethodOverride, "GET"), 405,
+		"route.method")
 	foreign := admin.Do(http.MethodPost, "/session", nil, rest.MethodOverride, "DELETE", "Sec-Fetch-Site", "cross-site")
 	servertest.RefusedWith(t, foreign, 403, "csrf.refused")
 	servertest.Expect(t, 200, admin.Do(http.MethodGet, "/session", nil))

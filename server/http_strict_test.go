@@ -22,30 +22,115 @@ func TestStrictInput(t *testing.T) {
 		status           int
 	}{
 		{name: "control: a good one", body: `{"kind":"admission","title":"x","form":{"a":1}}`, code: "", status: 200},
-		{name: "another writing of a name", body: `{"kind":"admission","Title":"x","form":{}}`, code: "input.unknown", status: 422},
-		{name: "the name twice", body: `{"kind":"admission","title":"x","title":"y","form":{}}`, code: "input.duplicate", status: 400},
-		{name: "twice, once escaped", body: `{"kind":"admission","title":"x","t\u0069tle":"y","form":{}}`, code: "input.duplicate", status: 400},
-		{name: "twice in free JSON", body: `{"kind":"admission","title":"x","form":{"a":1,"a":2}}`, code: "input.duplicate", status: 400},
-		{name: "an unknown name", body: `{"kind":"admission","title":"x","form":{},"user":"admin"}`, code: "input.unknown", status: 422},
-		{name: "a second value", body: `{"kind":"admission","title":"x","form":{}}{}`, code: "input.trailing", status: 400},
-		{name: "text after the value", body: `{"kind":"admission","title":"x","form":{}} x`, code: "input.trailing", status: 400},
-		{name: "broken UTF-8", body: "{\"kind\":\"admission\",\"title\":\"\xff\",\"form\":{}}", code: "input.encoding", status: 400},
-		{name: "half a surrogate", body: `{"kind":"admission","title":"\ud800","form":{}}`, code: "input.control", status: 400},
+		{
+			name:   "another writing of a name",
+			body:   `{"kind":"admission","Title":"x","form":{}}`,
+			code:   "input.unknown",
+			status: 422,
+		},
+		{
+			name:   "the name twice",
+			body:   `{"kind":"admission","title":"x","title":"y","form":{}}`,
+			code:   "input.duplicate",
+			status: 400,
+		},
+		{
+			name:   "twice, once escaped",
+			body:   `{"kind":"admission","title":"x","t\u0069tle":"y","form":{}}`,
+			code:   "input.duplicate",
+			status: 400,
+		},
+		{
+			name:   "twice in free JSON",
+			body:   `{"kind":"admission","title":"x","form":{"a":1,"a":2}}`,
+			code:   "input.duplicate",
+			status: 400,
+		},
+		{
+			name:   "an unknown name",
+			body:   `{"kind":"admission","title":"x","form":{},"user":"admin"}`,
+			code:   "input.unknown",
+			status: 422,
+		},
+		{
+			name:   "a second value",
+			body:   `{"kind":"admission","title":"x","form":{}}{}`,
+			code:   "input.trailing",
+			status: 400,
+		},
+		{
+			name:   "text after the value",
+			body:   `{"kind":"admission","title":"x","form":{}} x`,
+			code:   "input.trailing",
+			status: 400,
+		},
+		{
+			name:   "broken UTF-8",
+			body:   "{\"kind\":\"admission\",\"title\":\"\xff\",\"form\":{}}",
+			code:   "input.encoding",
+			status: 400,
+		},
+		{
+			name:   "half a surrogate",
+			body:   `{"kind":"admission","title":"\ud800","form":{}}`,
+			code:   "input.control",
+			status: 400,
+		},
 		{name: "NUL", body: `{"kind":"admission","title":"a\u0000b","form":{}}`, code: "input.control", status: 400},
-		{name: "line break in a title", body: `{"kind":"admission","title":"a\nb","form":{}}`, code: "input.control", status: 422},
-		{name: "carriage return in a title", body: `{"kind":"admission","title":"a\rb","form":{}}`, code: "input.control", status: 422},
-		{name: "line separator", body: `{"kind":"admission","title":"a\u2028b","form":{}}`, code: "input.control", status: 422},
+		{
+			name:   "line break in a title",
+			body:   `{"kind":"admission","title":"a\nb","form":{}}`,
+			code:   "input.control",
+			status: 422,
+		},
+		{
+			name:   "carriage return in a title",
+			body:   `{"kind":"admission","title":"a\rb","form":{}}`,
+			code:   "input.control",
+			status: 422,
+		},
+		{
+			name:   "line separator",
+			body:   `{"kind":"admission","title":"a\u2028b","form":{}}`,
+			code:   "input.control",
+			status: 422,
+		},
 		{name: "direction override", body: `{"kind":"admission","title":"a\u202eb","form":{}}`, code: "", status: 200},
-		{name: "control character in a name", body: `{"kind":"admission","title":"a","form":{"a\u0007":1}}`, code: "input.control", status: 400},
-		{name: "too deep", body: `{"kind":"admission","title":"a","form":` + deep + `}`, code: "input.depth", status: 400},
+		{
+			name:   "control character in a name",
+			body:   `{"kind":"admission","title":"a","form":{"a\u0007":1}}`,
+			code:   "input.control",
+			status: 400,
+		},
+		{
+			name:   "too deep",
+			body:   `{"kind":"admission","title":"a","form":` + deep + `}`,
+			code:   "input.depth",
+			status: 400,
+		},
 		{name: "not JSON", body: `kind=admission`, code: "input.malformed", status: 400},
 		{name: "half", body: `{"kind":"admission"`, code: "input.malformed", status: 400},
 		{name: "empty", body: ``, code: "input.malformed", status: 400},
 		{name: "missing", body: `{"kind":"admission","form":{}}`, code: "input.required", status: 422},
 		{name: "wrong type", body: `{"kind":"admission","title":7,"form":{}}`, code: "input.type", status: 422},
-		{name: "too long", body: `{"kind":"admission","title":"` + strings.Repeat("字", 201) + `","form":{}}`, code: "input.long", status: 422},
-		{name: "too big", body: `{"kind":"admission","title":"a","form":"` + strings.Repeat("x", rest.MaxBody) + `"}`, code: "input.too_large", status: 413},
-		{name: "null for a list", body: `{"kind":"admission","title":"a","form":{},"files":null}`, code: "", status: 200},
+		{
+			name:   "too long",
+			body:   `{"kind":"admission","title":"` + strings.Repeat("字", 201) + `","form":{}}`,
+			code:   "input.long",
+			status: 422,
+		},
+		{
+			name:   "too big",
+			body:   `{"kind":"admission","title":"a","form":"` + strings.Repeat("x", rest.MaxBody) + `"}`,
+			code:   "input.too_large",
+			status: 413,
+		},
+		{
+			name:   "null for a list",
+			body:   `{"kind":"admission","title":"a","form":{},"files":null}`,
+			code:   "",
+			status: 200,
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
@@ -67,7 +152,11 @@ func TestStrictInput(t *testing.T) {
 func TestOpinionMayHaveLines(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	r := w.As("member").Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", map[string]any{"action": "answer", "answer": "object", "opinion": "一、依据不足\n\t二、经费未落实"})
+	r := w.As("member").Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", map[string]any{
+		"action":  "answer",
+		"answer":  "object",
+		"opinion": "一、依据不足\n\t二、经费未落实",
+	})
 	require.Equal(t, 200, r.Code, r.Body.String())
 	require.Equal(t, "一、依据不足\n\t二、经费未落实", w.Sent[0].Opinion)
 }
@@ -83,18 +172,27 @@ func TestLineEndsAreNormalised(t *testing.T) {
 	}
 	require.Equal(t, "一\n二\n三", w.Sent[0].Opinion)
 
-	r := w.As("clerk").Do(http.MethodPost, "/drafts", `{"kind":"admission","title":"a","form":{"need":"一\r\n二","exit":"\u200b"}}`)
+	r := w.As("clerk").Do(http.MethodPost, "/drafts",
+		`{"kind":"admission","title":"a","form":{"need":"一\r\n二","exit":"\u200b"}}`)
 	require.Contains(t, r.Body.String(), `{"exit":"","need":"一\n二"}`)
 }
 
 func TestPastedMarksAreRemovedExceptFromPasswords(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	r := w.As("clerk").Do(http.MethodPost, "/drafts", `{"kind":"admission","title":"a","form":{"need":"一\u000b二","new":"\u202d138\u200b0\u202c"}}`)
+	r := w.As("clerk").Do(http.MethodPost, "/drafts",
+		`{"kind":"admission","title":"a","form":{"need":"一\u000b二","new":"\u202d138\u200b0\u202c"}}`)
 	require.Contains(t, r.Body.String(), `{"need":"一\n二","new":"1380"}`)
 
 	const password = "Nine-Rivers\u00ad-2026"
-	servertest.Expect(t, 200, w.As("admin").Do(http.MethodPost, "/users", map[string]any{"id": "pasted", "name": "示例-甲", "password": password}))
+	servertest.Expect(t,
+		200,
+		w.As("admin").Do(http.MethodPost, "/users", map[string]any{
+			"id":       "pasted",
+			"name":     "示例-甲",
+			"password": password,
+		}),
+	)
 	signIn := func(typed string) int {
 		return w.Client().Do(http.MethodPost, "/session", map[string]any{"login": "pasted", "password": typed}).Code
 	}
@@ -120,14 +218,19 @@ func TestARefusedCharacterNamesTheFormsField(t *testing.T) {
 func TestTheNoticePreviewTakesAnOpinionOfSeveralLines(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	r := w.As("member").Do(http.MethodPost, w.TaskPath(w.TaskID)+"/notices", map[string]any{"answer": "object", "opinion": "一\r\n二"})
+	r := w.As("member").Do(http.MethodPost, w.TaskPath(w.TaskID)+"/notices",
+		map[string]any{"answer": "object", "opinion": "一\r\n二"})
 	require.Equal(t, 200, r.Code, r.Body.String())
 }
 
 func TestAnInvisibleOpinionIsNone(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	r := w.As("member").Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", map[string]any{"action": "answer", "answer": "object", "opinion": "\u200b "})
+	r := w.As("member").Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", map[string]any{
+		"action":  "answer",
+		"answer":  "object",
+		"opinion": "\u200b ",
+	})
 	servertest.RefusedWith(t, r, 422, "opinion.required")
 }
 
@@ -135,17 +238,55 @@ func TestRefusalsNameFieldsInChinese(t *testing.T) {
 	t.Parallel()
 	clerk := servertest.New(t).As("clerk")
 	for _, c := range []struct{ method, path, body, detail, field string }{
-		{method: "GET", path: "/tasks?text=" + strings.Repeat("a", 300), detail: "「查找的内容」至多 100 个字。", field: "query.text"},
-		{method: "POST", path: "/tasks/x.1/actions", body: `{"action":"extend","days":400}`, detail: "「天数」不得大于 366。", field: "days"},
-		{method: "POST", path: "/tasks/x.1/actions", body: `{"action":"transfer","target":{}}`, detail: "「交给谁」的「单位」没有填写。", field: "target.unit"},
-		{method: "POST", path: "/drafts", body: `{"kind":"\u200b","form":{}}`, detail: "「标题」没有填写；「事项」不能是空的。", field: "title"},
-		{method: "POST", path: "/drafts", body: `{"kind":"admission","title":"a\nb","form":{}}`, detail: "「标题」只能写一行，请删去换行。", field: "title"},
-		{method: "POST", path: "/drafts", body: `{"kind":"admission","title":"a","form":{"other":"a\u0007"}}`, detail: "「表格」含有不可见的控制字符，请删除后重试。", field: "form.other"},
+		{
+			method: "GET",
+			path:   "/tasks?text=" + strings.Repeat("a", 300),
+			detail: "「查找的内容」至多 100 个字。",
+			field:  "query.text",
+		},
+		{
+			method: "POST",
+			path:   "/tasks/x.1/actions",
+			body:   `{"action":"extend","days":400}`,
+			detail: "「天数」不得大于 366。",
+			field:  "days",
+		},
+		{
+			method: "POST",
+			path:   "/tasks/x.1/actions",
+			body:   `{"action":"transfer","target":{}}`,
+			detail: "「交给谁」的「单位」没有填写。",
+			field:  "target.unit",
+		},
+		{
+			method: "POST",
+			path:   "/drafts",
+			body:   `{"kind":"\u200b","form":{}}`,
+			detail: "「标题」没有填写；「事项」不能是空的。",
+			field:  "title",
+		},
+		{
+			method: "POST",
+			path:   "/drafts",
+			body:   `{"kind":"admission","title":"a\nb","form":{}}`,
+			detail: "「标题」只能写一行，请删去换行。",
+			field:  "title",
+		},
+		{
+			method: "POST",
+			path:   "/drafts",
+			body:   `{"kind":"admission","title":"a","form":{"other":"a\u0007"}}`,
+			detail: "「表格」含有不可见的控制字符，请删除后重试。",
+			field:  "form.other",
+		},
 	} {
 		var p rest.Problem
 		require.NoError(t, json.Unmarshal(clerk.Do(c.method, c.path, c.body).Body.Bytes(), &p))
-		require.ElementsMatch(t, strings.Split(strings.TrimSuffix(c.detail, "。"), "；"), strings.Split(strings.TrimSuffix(p.Detail, "。"), "；"))
-		require.True(t, slices.ContainsFunc(p.Errors, func(e rest.ProblemError) bool { return e.Path == c.field }), p.Errors)
+		require.ElementsMatch(t, strings.Split(strings.TrimSuffix(c.detail, "。"), "；"),
+			strings.Split(strings.TrimSuffix(p.Detail, "。"), "；"))
+		require.True(t, slices.ContainsFunc(p.Errors, func(e rest.ProblemError) bool {
+			return e.Path == c.field
+		}), p.Errors)
 	}
 }
 
@@ -153,7 +294,9 @@ func TestMediaTypes(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	c := w.As("clerk")
-	for _, kind := range []string{"text/plain", "application/x-www-form-urlencoded", "application/cbor", "multipart/form-data; boundary=x"} {
+	for _, kind := range []string{
+		"text/plain", "application/x-www-form-urlencoded", "application/cbor", "multipart/form-data; boundary=x",
+	} {
 		servertest.RefusedWith(t, c.Do(http.MethodPost, "/drafts", `{}`, "Content-Type", kind), 415, "input.media_type")
 	}
 	servertest.RefusedWith(t, c.Do(http.MethodPost, "/attachments", `{}`), 415, "input.media_type")

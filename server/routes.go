@@ -8,7 +8,8 @@ import (
 
 var demoOperate = policy.Policy{Who: policy.InRole, Roles: access.Operators, Object: policy.DemoOnly}
 
-// routes returns the server's own routes, which belong to no module: demo faults, clock, live stream and OpenAPI document.
+// routes returns the server's own routes, which belong to no module: demo faults, clock, live stream and
+// OpenAPI document.
 func (s *Server) routes() []rest.Route {
 	return []rest.Route{
 		rest.Get("/demo/faults", "demoFaults", demoOperate, "演示故障", rest.Bind(s.listFaults)),
@@ -16,7 +17,10 @@ func (s *Server) routes() []rest.Route {
 			Described("各种故障见 docs/handbook/demo.md。重新启动后都没有了。"),
 
 		rest.Get("/clock", "clock", access.SignedIn, "平台时间", rest.Bind(s.getClock)),
-		rest.Post("/clock/jump", "jump", policy.Policy{Who: policy.SignedIn, Object: policy.DemoOnly}, "快进（演示）", rest.Once(s.jumpClock)),
+		rest.Post("/clock/jump", "jump", policy.Policy{
+			Who:    policy.SignedIn,
+			Object: policy.DemoOnly,
+		}, "快进（演示）", rest.Once(s.jumpClock)),
 		rest.Get("/stream", "stream", access.Sees, "实时更新", rest.Bind(s.stream)).
 			Described("见 docs/api.md。"),
 		rest.Get("/openapi.json", "openapi", access.Public, "接口文档", rest.Bind(s.getOpenAPIDocument)),

@@ -14,12 +14,14 @@ import (
 
 const gatewayHost, portal = "https://zw.example.cn", "https://portal.example.com"
 
-// behindGateway returns a browser whose requests arrive over TLS through a gateway that replaces Host, and puts a prefix before each path.
+// behindGateway returns a browser whose requests arrive over TLS through a gateway that replaces Host, and puts a
+// prefix before each path.
 func behindGateway(t *testing.T, public, frames, prefix string) *servertest.Client {
 	t.Helper()
 	site, err := rest.ReadSite(public, frames)
 	require.NoError(t, err)
-	c := servertest.New(t, func(c *servertest.Config) { c.Site, c.TrustedProxies = site, []string{"10.0.0.1"} }).Client()
+	c := servertest.New(t, func(c *servertest.Config) { c.Site, c.TrustedProxies = site, []string{"10.0.0.1"} }).
+		Client()
 	c.Addr = "10.0.0.1:1"
 	c.Head.Set("X-Forwarded-Proto", "https")
 	inner := c.H
@@ -43,34 +45,46 @@ func TestBasePathPassedOnOrRemoved(t *testing.T) {
 		c := behindGateway(t, gatewayHost+"/apps/gz", "", prefix)
 		c.Head.Set("Origin", gatewayHost)
 		r, cookie := signedIn(t, c)
-		require.Equal(t, []any{"__Secure-gongzhi", "/apps/gz/", http.SameSiteLaxMode}, []any{cookie.Name, cookie.Path, cookie.SameSite})
+		require.Equal(t, []any{
+			"__Secure-gongzhi", "/apps/gz/", http.SameSiteLaxMode,
+		}, []any{cookie.Name, cookie.Path, cookie.SameSite})
 		require.Empty(t, r.Header().Get("Strict-Transport-Security"))
 		require.Equal(t, "DENY", r.Header().Get("X-Frame-Options"))
-		require.Equal(t, gatewayHost+"/apps/gz/login/sso", servertest.Read[auth.SSOWay](t, c.Do(http.MethodPost, "/sso/attempts", nil)).URL)
-		servertest.RefusedWith(t, c.Do(http.MethodPost, "/sso/attempts", nil, "Origin", portal), http.StatusForbidden, "csrf.refused")
+		require.Equal(t, gatewayHost+"/apps/gz/login/sso",
+			servertest.Read[auth.SSOWay](t, c.Do(http.MethodPost, "/sso/attempts", nil)).URL)
+		servertest.RefusedWith(t, c.Do(http.MethodPost, "/sso/attempts", nil, "Origin", portal), http.StatusForbidden,
+			"csrf.refused")
 	}
 	c := behindGateway(t, gatewayHost+"/apps/gz", "", "/apps/gz")
 	doc := servertest.Read[struct{ Servers []struct{ URL string } }](t, c.Do(http.MethodGet, "/openapi.json", nil))
 	require.Equal(t, "/apps/gz", doc.Servers[0].URL)
-	require.Equal(t, http.StatusNotFound, behindGateway(t, gatewayHost+"/apps/gz", "", "/apps/gzx").Do(http.MethodGet, "/sso", nil).Code)
+	require.Equal(t, http.StatusNotFound,
+		behindGateway(t, gatewayHost+"/apps/gz", "", "/apps/gzx").Do(http.MethodGet, "/sso", nil).Code)
 }
 
 func TestFramesOfListedOrigins(t *testing.T) {
 	t.Parallel()
 	r, cookie := signedIn(t, behindGateway(t, gatewayHost, "", ""))
-	require.Equal(t, []any{auth.SecureCookie, "/", http.SameSiteLaxMode}, []any{cookie.Name, cookie.Path, cookie.SameSite}, "without the settings")
+	require.Equal(t, []any{auth.SecureCookie, "/", http.SameSiteLaxMode},
+		[]any{cookie.Name, cookie.Path, cookie.SameSite}, "without the settings")
 	require.Contains(t, r.Header().Get("Content-Security-Policy"), "frame-ancestors 'none'")
 	require.NotEmpty(t, r.Header().Get("Strict-Transport-Security"))
 
 	c := behindGateway(t, "", portal, "")
 	r, cookie = signedIn(t, c)
-	require.Equal(t, []any{auth.SecureCookie, http.SameSiteNoneMode, true}, []any{cookie.Name, cookie.SameSite, cookie.Secure})
+	require.Equal(t, []any{auth.SecureCookie, http.SameSiteNoneMode, true},
+		[]any{cookie.Name, cookie.SameSite, cookie.Secure})
 	require.Regexp(t, "frame-ancestors "+portal+"$", r.Header().Get("Content-Security-Policy"))
 	require.Empty(t, r.Header().Get("X-Frame-Options"))
 	read := func(site, mode string) int {
 		return c.Do(http.MethodGet, "/session", nil, "Sec-Fetch-Site", site, "Sec-Fetch-Mode", mode).Code
 	}
-	require.Equal(t, []int{200, 200, 401}, []int{read("same-origin", "cors"), read("cross-site", "navigate"), read("cross-site", "no-cors")})
-	write := c.Do(http.MethodDelete, "/session", nil, "Origin", portal, "Sec-Fetch-Site", "cross-site", "Sec-Fetch-Mode", "navigate")
+	require.Equal(t, []int{200, 200, 401}, []int{
+		read("same-origin", "cors"),
+		read("cross-site", "navigate"),
+		read("cross-site", "no-cors"),
+	})
+	write := c.Do(http.MethodDelete, "/session", nil, "Origin", portal, "Sec-Fetch-Site", "cross-site",
+		"Sec-Fetch-Mode", "navigate")
 	servertest.RefusedWith(t, write, http.StatusForbidden, "csrf.refused")
 }

@@ -87,18 +87,24 @@ func (s *Server) stream(ctx context.Context, in *streamInput) (*rest.Stream, err
 	if err != nil {
 		return nil, err
 	}
-	return &rest.Stream{Body: func(hc huma.Context) {
-		defer s.hub.unsubscribe(sub)
-		conn := http.NewResponseController(humagin.Unwrap(hc).Writer)
-		defer func() { _ = conn.SetWriteDeadline(time.Time{}) }() // the connection may serve other requests
-		hc.SetHeader("Content-Type", "text/event-stream")
-		hc.SetHeader("X-Accel-Buffering", "no") // nginx would hold events back
-		hc.SetStatus(http.StatusOK)
-		l := &liveStream{s: s, who: access.From(ctx), out: eventWriter{w: hc.BodyWriter(), c: conn, now: s.Clock.Wall}}
-		if err := l.run(ctx, sub, from); err != nil && !errors.Is(err, context.Canceled) {
-			s.Logger.InfoContext(ctx, "stream ended", "error", err)
-		}
-	}}, nil
+	return &rest.Stream{
+		Body: func(hc huma.Context) {
+			defer s.hub.unsubscribe(sub)
+			conn := http.NewResponseController(humagin.Unwrap(hc).Writer)
+			defer func() { _ = conn.SetWriteDeadline(time.Time{}) }() // the connection may serve other requests
+			hc.SetHeader("Content-Type", "text/event-stream")
+			hc.SetHeader("X-Accel-Buffering", "no") // nginx would hold events back
+			hc.SetStatus(http.StatusOK)
+			l := &liveStream{
+				s:   s,
+				who: access.From(ctx),
+				out: eventWriter{w: hc.BodyWriter(), c: conn, now: s.Clock.Wall},
+			}
+			if err := l.run(ctx, sub, from); err != nil && !errors.Is(err, context.Canceled) {
+				s.Logger.InfoContext(ctx, "stream ended", "error", err)
+			}
+		},
+	}, nil
 }
 
 // liveStream is the state of one client's stream.
@@ -111,8 +117,9 @@ type liveStream struct {
 	countsStale bool
 }
 
-// run serves one stream. Unless from is negative, it first replays up to maxReplayed changes after that id, preceded by a "resync" event
-// at that limit or after a database restore. It then sends updates, counters and heartbeats until sub, the session or ctx ends.
+// run serves one stream. Unless from is negative, it first replays up to maxReplayed changes after that id, preceded by
+// a "resync" event at that limit or after a database restore. It then sends updates, counters and heartbeats until sub,
+// the session or ctx ends.
 func (l *liveStream) run(ctx context.Context, sub *subscription, from int64) error {
 	if err := l.out.writeComment("ok"); err != nil {
 		return err
@@ -170,8 +177,9 @@ func (l *liveStream) run(ctx context.Context, sub *subscription, from int64) err
 	}
 }
 
-// sendChanges sends an event for each changed case that the user may see, and one for a changed incident list if the user may read it. A
-// sent case marks the counters as stale. audience (nil if unknown) is who may see any of the cases; for others the query is skipped.
+// sendChanges sends an event for each changed case that the user may see, and one for a changed incident list if the
+// user may read it. A sent case marks the counters as stale. audience (nil if unknown) is who may see any of the cases;
+// for others the query is skipped.
 func (l *liveStream) sendChanges(ctx context.Context, changes []record.Change, audience *record.Audience) error {
 	changes, incidents := splitIncidents(changes)
 	if incidents > 0 && l.who.Has(access.Watchers...) {
@@ -211,8 +219,8 @@ func (l *liveStream) sendCounts(ctx context.Context) error {
 	return l.out.writeEvent(0, "counts", counts)
 }
 
-// splitIncidents returns the changes without those of the incident list, which belong to no case. incidents is the highest id among the
-// changes left out, or 0 if there are none.
+// splitIncidents returns the changes without those of the incident list, which belong to no case. incidents is the
+// highest id among the changes left out, or 0 if there are none.
 func splitIncidents(changes []record.Change) (rest []record.Change, incidents int64) {
 	for _, c := range changes {
 		if c.Type == ops.ChangeType {
@@ -222,7 +230,9 @@ func splitIncidents(changes []record.Change) (rest []record.Change, incidents in
 	if incidents == 0 { // every stream asks, and mostly there are none
 		return changes, 0
 	}
-	return slices.DeleteFunc(slices.Clone(changes), func(c record.Change) bool { return c.Type == ops.ChangeType }), incidents
+	return slices.DeleteFunc(slices.Clone(changes), func(c record.Change) bool {
+		return c.Type == ops.ChangeType
+	}), incidents
 }
 
 // eventWriter writes server-sent events, each within a time limit.

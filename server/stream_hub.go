@@ -49,10 +49,11 @@ type subscription struct {
 	ch   chan update
 }
 
-var errTooManyStreams = rest.NewProblem(http.StatusTooManyRequests, "stream.too_many", "打开的页面过多，实时更新已停止。请关闭一些页面。")
+var errTooManyStreams = rest.NewProblem(http.StatusTooManyRequests, "stream.too_many",
+	"打开的页面过多，实时更新已停止。请关闭一些页面。")
 
-// subscribe adds a stream for a user, which receives everything recorded afterwards, and starts the poller if it is the first.
-// It refuses when the hub is closed, or when maxStreams or maxStreamsPerUser is reached.
+// subscribe adds a stream for a user, which receives everything recorded afterwards, and starts the poller if it is the
+// first. It refuses when the hub is closed, or when maxStreams or maxStreamsPerUser is reached.
 func (h *hub) subscribe(ctx context.Context, user string) (*subscription, error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -116,7 +117,8 @@ func (h *hub) poll(ctx context.Context, f *feed) {
 		var n update
 		var changesErr, audienceErr, toldErr error
 		if n.changes, changesErr = f.nextChanges(ctx); len(n.changes) > 0 {
-			n.audience, audienceErr = h.reader.Audience(ctx, caseNumbers(groupByCase(n.changes))) // without it each stream asks for itself
+			// without it each stream asks for itself
+			n.audience, audienceErr = h.reader.Audience(ctx, caseNumbers(groupByCase(n.changes)))
 		}
 		n.notified, toldErr = f.nextNotifiedUsers(ctx)
 		if ctx.Err() != nil {
@@ -147,7 +149,11 @@ func (h *hub) broadcast(n update) {
 
 func newHub(r Reader, news News, every time.Duration, log *slog.Logger) *hub {
 	return &hub{
-		reader: r, news: news, interval: every, streams: map[*subscription]struct{}{}, streamsByUser: map[string]int{},
-		logError: func(err error) { log.Warn("changes cannot be read", "error", err) },
+		reader:        r,
+		news:          news,
+		interval:      every,
+		streams:       map[*subscription]struct{}{},
+		streamsByUser: map[string]int{},
+		logError:      func(err error) { log.Warn("changes cannot be read", "error", err) },
 	}
 }

@@ -17,6 +17,7 @@ type silent struct{ Reader }
 func (silent) LastChange(context.Context) (int64, error)                    { return 0, nil }
 func (silent) LastMessage(context.Context) (int64, error)                   { return 0, nil }
 func (silent) Changes(context.Context, int64, int) ([]record.Change, error) { return nil, nil }
+
 func (silent) MessagesAfter(context.Context, int64) (map[string]bool, int64, error) {
 	return nil, 0, nil
 }

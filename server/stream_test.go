@@ -34,10 +34,16 @@ func TestStream(t *testing.T) {
 	require.Equal(t, fmt.Sprint(id), m.Id)
 	var c server.StreamChange
 	require.NoError(t, json.Unmarshal([]byte(m.Data), &c))
-	require.Equal(t, server.StreamChange{ID: id, Case: "XW-ZR-2026-014", Seq: 8, Types: []procedure.EventType{procedure.CaseComplained}}, c)
+	require.Equal(t, server.StreamChange{
+		ID:    id,
+		Case:  "XW-ZR-2026-014",
+		Seq:   8,
+		Types: []procedure.EventType{procedure.CaseComplained},
+	}, c)
 	m = l.Next()
 	require.Equal(t, "counts", m.Event)
-	require.JSONEq(t, `{"todo":1,"today":0,"yellow":0,"red":0,"done":0,"started":0,"copied":0,"overdue":0,"messages":0}`, m.Data)
+	require.JSONEq(t,
+		`{"todo":1,"today":0,"yellow":0,"red":0,"done":0,"started":0,"copied":0,"overdue":0,"messages":0}`, m.Data)
 }
 
 func TestStreamResumes(t *testing.T) {
@@ -47,7 +53,8 @@ func TestStreamResumes(t *testing.T) {
 	m := l.Next()
 	require.Equal(t, "7", m.Id)
 	require.Contains(t, m.Data, `"seq":7`)
-	servertest.RefusedWith(t, w.As("member").Do(http.MethodGet, "/stream", nil, "Last-Event-ID", "x"), 422, "stream.last")
+	servertest.RefusedWith(t, w.As("member").Do(http.MethodGet, "/stream", nil, "Last-Event-ID", "x"), 422,
+		"stream.last")
 }
 
 func TestStreamThatMissedTooMuch(t *testing.T) {
@@ -95,11 +102,13 @@ func TestStreamTellsAJump(t *testing.T) {
 	w := servertest.New(t)
 	l := w.Listen("member", "")
 	require.Equal(t, ": ok", l.First())
-	view := servertest.Read[server.ClockView](t, w.As("stranger").Do(http.MethodPost, "/clock/jump", `{"to":"2026-09-28T09:00:00+08:00"}`))
+	view := servertest.Read[server.ClockView](t,
+		w.As("stranger").Do(http.MethodPost, "/clock/jump", `{"to":"2026-09-28T09:00:00+08:00"}`))
 	m := l.Next()
 	require.Equal(t, servertest.Message{Event: "clock", Data: `{"now":"2026-09-28T09:00:00+08:00","speed":1}`}, m)
 	require.True(t, view.Now.Equal(time.Date(2026, 9, 28, 1, 0, 0, 0, time.UTC)))
-	servertest.RefusedWith(t, w.As("stranger").Do(http.MethodPost, "/clock/jump", `{"to":"2026-09-28T08:00:00+08:00"}`), 422, "clock.past")
+	servertest.RefusedWith(t, w.As("stranger").Do(http.MethodPost, "/clock/jump", `{"to":"2026-09-28T08:00:00+08:00"}`),
+		422, "clock.past")
 	w.Touch(servertest.SampleNumber)
 	require.Equal(t, "change", l.Next().Event, "a jump that is refused is no news")
 }

@@ -10,7 +10,8 @@ import (
 	"gongzhi/store/visibility"
 )
 
-// alterationsMatching returns the table and the WHERE clause of the rows that f selects. They have the column case_number.
+// alterationsMatching returns the table and the WHERE clause of the rows that f selects. They have the
+// column case_number.
 func alterationsMatching(f record.AlterationFilter) db.Condition {
 	if f.How == record.AlteredPayment {
 		return db.Where("warned_payments WHERE case_number <> ''").And(daysMatching(f))
@@ -42,7 +43,8 @@ func (r *Reader) CountAlteredCases(ctx context.Context, s record.Scope, f record
 	var n int64
 	err := r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
 		matching := r.filterCases(db.Fresh(tx).Where(c.SQL(), c.Args()...), s, f)
-		return r.joinByLookup(matching, alteredCases(f.Altered), "case_number", casesTable, "number").Select("count(*)").Scan(&n).Error
+		return r.joinByLookup(matching, alteredCases(f.Altered), "case_number", casesTable, "number").
+			Select("count(*)").Scan(&n).Error
 	})
 	return int(n), db.Wrap(err, "count the altered cases")
 }
@@ -61,7 +63,8 @@ func saveAlterations(tx *gorm.DB, rows []alterationRow) error {
 		return err
 	}
 	for _, row := range retracted {
-		err := tx.Exec("DELETE FROM alterations WHERE case_number = ? AND seq = ? AND how = ?", row.CaseNumber, row.Seq, row.How).Error
+		err := tx.Exec("DELETE FROM alterations WHERE case_number = ? AND seq = ? AND how = ?",
+			row.CaseNumber, row.Seq, row.How).Error
 		if err != nil {
 			return err
 		}

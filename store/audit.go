@@ -39,9 +39,18 @@ func (auditRow) TableName() string { return "deeds" }
 func (r auditRow) entry() (record.AuditEntry, error) {
 	changes, err := db.Decode[[]record.AuditChange](r.Changes)
 	return record.AuditEntry{
-		Seq: r.Seq, At: db.Moment(r.At), Kind: record.AuditKind(r.Kind), Post: r.Post, Address: r.Address, What: r.What, Thing: r.Thing, Name: r.Name,
-		By:   procedure.Actor{User: r.ByUser, Name: r.ByName, Unit: r.Unit, Role: procedure.Role(r.Role)},
-		Area: r.Area, Changes: changes, Hash: r.Hash,
+		Seq:     r.Seq,
+		At:      db.Moment(r.At),
+		Kind:    record.AuditKind(r.Kind),
+		Post:    r.Post,
+		Address: r.Address,
+		What:    r.What,
+		Thing:   r.Thing,
+		Name:    r.Name,
+		By:      procedure.Actor{User: r.ByUser, Name: r.ByName, Unit: r.Unit, Role: procedure.Role(r.Role)},
+		Area:    r.Area,
+		Changes: changes,
+		Hash:    r.Hash,
 	}, err
 }
 
@@ -49,12 +58,18 @@ func (r auditRow) entry() (record.AuditEntry, error) {
 func (r auditRow) event() (procedure.Event, error) {
 	data, err := db.Encode([]string{r.Post, r.Address, r.What, r.Thing, r.Name, r.Area, r.Changes})
 	return procedure.Event{
-		Seq: r.Seq, Type: procedure.EventType(r.Kind), At: db.Moment(r.At), Data: []byte(data), Prev: r.Prev, Hash: r.Hash,
+		Seq:   r.Seq,
+		Type:  procedure.EventType(r.Kind),
+		At:    db.Moment(r.At),
+		Data:  []byte(data),
+		Prev:  r.Prev,
+		Hash:  r.Hash,
 		Actor: procedure.Actor{User: r.ByUser, Name: r.ByName, Unit: r.Unit, Role: procedure.Role(r.Role)},
 	}, err
 }
 
-// auditChainRow has the head of the audit log and its start: the first Gone entries were removed, and Anchor is the hash of the last.
+// auditChainRow has the head of the audit log and its start: the first Gone entries were removed, and Anchor is the
+// hash of the last.
 type auditChainRow struct {
 	ID     int64 `gorm:"primaryKey;autoIncrement:false"`
 	Head   int64
@@ -70,7 +85,8 @@ func (s *Store) WriteAudit(ctx context.Context, d record.AuditEntry) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return Audit(tx, d) })
 }
 
-// WriteDailyAudit appends an audit entry unless the same user did the same to the same object on that day, or ctx has no actor.
+// WriteDailyAudit appends an audit entry unless the same user did the same to the same object on that day, or
+// ctx has no actor.
 func (s *Store) WriteDailyAudit(ctx context.Context, d record.AuditEntry) error {
 	auditActor, known := record.AuditActorOf(ctx)
 	if !known {
@@ -102,8 +118,8 @@ func lockAuditLog(tx *gorm.DB, chain *auditChainRow) error {
 	return db.ErrorOf(db.ForUpdate(tx).Take(chain), "lock the record of deeds")
 }
 
-// Audit appends d to the audit log in tx, with the time, actor and default area of tx's context. If that context has no actor,
-// Audit does nothing. It locks the log, so call it last.
+// Audit appends d to the audit log in tx, with the time, actor and default area of tx's context. If that context has no
+// actor, Audit does nothing. It locks the log, so call it last.
 func Audit(tx *gorm.DB, d record.AuditEntry) error {
 	auditActor, known := record.AuditActorOf(tx.Statement.Context)
 	if !known {
@@ -117,7 +133,8 @@ func Audit(tx *gorm.DB, d record.AuditEntry) error {
 	return AppendAuditEntry(tx, d)
 }
 
-// AppendAuditEntry locks the audit log and appends d to its hash chain. Unlike Audit, it takes the actor, time and area from d.
+// AppendAuditEntry locks the audit log and appends d to its hash chain. Unlike Audit, it takes the actor,
+// time and area from d.
 func AppendAuditEntry(tx *gorm.DB, d record.AuditEntry) error {
 	changes, err := db.Encode(append([]record.AuditChange{}, d.Changes...))
 	if err != nil {
@@ -128,8 +145,20 @@ func AppendAuditEntry(tx *gorm.DB, d record.AuditEntry) error {
 		return err
 	}
 	row := auditRow{
-		Seq: chain.Head + 1, At: db.Micros(d.At), Kind: string(d.Kind), ByUser: d.By.User, ByName: d.By.Name, Unit: d.By.Unit, Role: string(d.By.Role),
-		Post: d.Post, Address: d.Address, What: d.What, Thing: d.Thing, Name: d.Name, Area: d.Area, Changes: changes,
+		Seq:     chain.Head + 1,
+		At:      db.Micros(d.At),
+		Kind:    string(d.Kind),
+		ByUser:  d.By.User,
+		ByName:  d.By.Name,
+		Unit:    d.By.Unit,
+		Role:    string(d.By.Role),
+		Post:    d.Post,
+		Address: d.Address,
+		What:    d.What,
+		Thing:   d.Thing,
+		Name:    d.Name,
+		Area:    d.Area,
+		Changes: changes,
 	}
 	e, err := row.event()
 	if err != nil {
@@ -167,14 +196,18 @@ func AreaOfUnit(tx *gorm.DB, unit string) (string, error) {
 	return row.Path, err
 }
 
-// ClearOldAuditEntries deletes the whole months of the audit log that precede its newest entry by more than Options.KeepAudit (0 keeps
-// all), and audits the deletion. The remaining entries verify from the hash of the last deleted one.
+// ClearOldAuditEntries deletes the whole months of the audit log that precede its newest entry by more than
+// Options.KeepAudit (0 keeps all), and audits the deletion. The remaining entries verify from the hash of the
+// last deleted one.
 func (s *Store) ClearOldAuditEntries(ctx context.Context) error {
 	if s.keepAudit == 0 {
 		return nil
 	}
 	var ends []auditRow // the first and the last entry, read without a lock because there is usually nothing to delete
-	err := s.db.Read(ctx).Where("seq IN (SELECT MIN(seq) FROM deeds UNION SELECT MAX(seq) FROM deeds)").Order("seq").Find(&ends).Error
+	err := s.db.Read(ctx).
+		Where("seq IN (SELECT MIN(seq) FROM deeds UNION SELECT MAX(seq) FROM deeds)").
+		Order("seq").
+		Find(&ends).Error
 	if err != nil {
 		return fmt.Errorf("read the record of deeds: %w", err)
 	}
@@ -189,13 +222,21 @@ func (s *Store) ClearOldAuditEntries(ctx context.Context) error {
 	}
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		var last auditRow
-		err := tx.Where("seq < (SELECT MIN(seq) FROM deeds WHERE at >= ?)", db.Micros(from)).Order("seq DESC").Limit(1).Find(&last).Error
+		err := tx.Where("seq < (SELECT MIN(seq) FROM deeds WHERE at >= ?)", db.Micros(from)).
+			Order("seq DESC").
+			Limit(1).
+			Find(&last).Error
 		if err != nil || last.Seq == 0 {
 			return err
 		}
 		d := record.AuditEntry{
-			At: now, By: procedure.SystemSchedule, Kind: record.AuditLog, What: "删除期满的管理记录", Area: record.Everywhere,
-			Name: fmt.Sprintf("%s以前的，至第 %d 条", calendar.DateOf(from), last.Seq), Changes: AppendChange(nil, "末条的摘要", last.Hash, ""),
+			At:      now,
+			By:      procedure.SystemSchedule,
+			Kind:    record.AuditLog,
+			What:    "删除期满的管理记录",
+			Area:    record.Everywhere,
+			Name:    fmt.Sprintf("%s以前的，至第 %d 条", calendar.DateOf(from), last.Seq),
+			Changes: AppendChange(nil, "末条的摘要", last.Hash, ""),
 		}
 		if err := AppendAuditEntry(tx, d); err != nil {
 			return err

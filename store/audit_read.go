@@ -21,7 +21,8 @@ func (r *Reader) AuditEntries(ctx context.Context, f record.AuditFilter) (record
 		if err != nil {
 			return page, err
 		}
-		q = q.Where("(area IN ? OR area >= ? AND area < ?)", append(former, record.Everywhere), f.Area, f.Area+string(db.MaxRune))
+		q = q.Where("(area IN ? OR area >= ? AND area < ?)",
+			append(former, record.Everywhere), f.Area, f.Area+string(db.MaxRune))
 	}
 	if f.Of != "" {
 		q = q.Where("thing = ?", f.Of)
@@ -36,10 +37,14 @@ func (r *Reader) AuditEntries(ctx context.Context, f record.AuditFilter) (record
 		q = q.Where("at < ?", db.Micros(f.Until))
 	}
 	if f.Person != "" {
-		q = q.Where(Containing(db.Fresh(q), "lower(by_user)", f.Person).Or(Containing(db.Fresh(q), "lower(by_name)", f.Person)))
+		q = q.Where(
+			Containing(db.Fresh(q), "lower(by_user)", f.Person).Or(Containing(db.Fresh(q), "lower(by_name)", f.Person)),
+		)
 	}
 	if f.Thing != "" {
-		q = q.Where(Containing(db.Fresh(q), "lower(thing)", f.Thing).Or(Containing(db.Fresh(q), "lower(name)", f.Thing)))
+		q = q.Where(
+			Containing(db.Fresh(q), "lower(thing)", f.Thing).Or(Containing(db.Fresh(q), "lower(name)", f.Thing)),
+		)
 	}
 	if f.Before > 0 {
 		q = q.Where("seq < ?", f.Before)

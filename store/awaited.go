@@ -18,8 +18,9 @@ import (
 
 // What open cases wait for. The cost of each query follows what is open, never what is closed.
 
-// AwaitedBy returns the items that open cases wait for and that are due or expected on or before day, the earliest first. A task
-// can appear twice: once because several of its rounds ended unanswered, and once for its deadline. A receipt appears only on its day.
+// AwaitedBy returns the items that open cases wait for and that are due or expected on or before day, the earliest
+// first. A task can appear twice: once because several of its rounds ended unanswered, and once for its deadline. A
+// receipt appears only on its day.
 func (r *Reader) AwaitedBy(ctx context.Context, day calendar.Date) ([]awaited.Item, error) {
 	items, err := r.listPastExpected(ctx, day.End())
 	if err != nil {
@@ -30,8 +31,8 @@ func (r *Reader) AwaitedBy(ctx context.Context, day calendar.Date) ([]awaited.It
 	return sortItemsByDue(append(items, due...)), err
 }
 
-// OverdueAt returns an item for each required open task whose deadline has passed at the moment by. The query lists all card
-// colours so that it can scan one range of the index of open tasks for each. It implements ops.AwaitedItems.
+// OverdueAt returns an item for each required open task whose deadline has passed at the moment by. The query lists all
+// card colours so that it can scan one range of the index of open tasks for each. It implements ops.AwaitedItems.
 func (r *Reader) OverdueAt(ctx context.Context, by time.Time) ([]awaited.Item, error) {
 	tasks, err := db.Gather(r.db.Read(ctx), "due tasks", scanTaskWithFilingUnit, selectFiledTasks+`
 		WHERE open = TRUE AND card IN ('', 'yellow', 'red') AND due <= ? AND state = 'open'`, db.Micros(by))
@@ -48,8 +49,8 @@ func (r *Reader) OverdueAt(ctx context.Context, by time.Time) ([]awaited.Item, e
 	return list.finish(ctx)
 }
 
-// PastExpectedAt returns the items whose expected day has passed at by: tasks without a deadline or after lapsed rounds, waits,
-// paused clocks and suspended cases. Receipts are left out. It implements ops.AwaitedItems.
+// PastExpectedAt returns the items whose expected day has passed at by: tasks without a deadline or after lapsed
+// rounds, waits, paused clocks and suspended cases. Receipts are left out. It implements ops.AwaitedItems.
 func (r *Reader) PastExpectedAt(ctx context.Context, by time.Time) ([]awaited.Item, error) {
 	items, err := r.listPastExpected(ctx, by)
 	return slices.DeleteFunc(items, func(i awaited.Item) bool { return i.Receipt }), err
@@ -57,11 +58,16 @@ func (r *Reader) PastExpectedAt(ctx context.Context, by time.Time) ([]awaited.It
 
 // listPastExpected is PastExpectedAt with the receipts.
 func (r *Reader) listPastExpected(ctx context.Context, by time.Time) ([]awaited.Item, error) {
-	// Task.Lapsed has no column. It is left out of the body when it is zero, so LIKE finds the tasks that follow a lapsed round.
-	// The number is db.Never, written out as in the index.
-	tasks, err := db.Gather(r.db.Read(ctx), "tasks without a deadline", scanTaskWithFilingUnit, selectFiledTasks+r.indexedBy("tasks_undated")+`
+	// Task.Lapsed has no column. It is left out of the body when it is zero, so LIKE finds the tasks that follow a
+	// lapsed round. The number is db.Never, written out as in the index.
+	tasks, err := db.Gather(
+		r.db.Read(ctx),
+		"tasks without a deadline",
+		scanTaskWithFilingUnit,
+		selectFiledTasks+r.indexedBy("tasks_undated")+`
 		WHERE open = TRUE AND state = 'open' AND NOT paused AND opened_at <= ? AND (due = 9223372036854775807 OR body LIKE '%"lapsed":%')`,
-		db.Micros(by))
+		db.Micros(by),
+	)
 	if err != nil {
 		return nil, err
 	}
@@ -69,7 +75,8 @@ func (r *Reader) listPastExpected(ctx context.Context, by time.Time) ([]awaited.
 	if err != nil {
 		return nil, err
 	}
-	err = errors.Join(list.addExpectedTasks(ctx, tasks), list.addWaits(ctx), list.addPauses(ctx), list.addSuspensions(ctx))
+	err = errors.Join(list.addExpectedTasks(ctx, tasks), list.addWaits(ctx), list.addPauses(ctx),
+		list.addSuspensions(ctx))
 	if err != nil {
 		return nil, err
 	}
@@ -82,7 +89,8 @@ type filedTask struct {
 	filer string
 }
 
-const selectFiledTasks = `SELECT body, ` + holderName + `, (SELECT unit FROM cases WHERE number = tasks.case_number) FROM tasks`
+const selectFiledTasks = `SELECT body, ` + holderName +
+	`, (SELECT unit FROM cases WHERE number = tasks.case_number) FROM tasks`
 
 func scanTaskWithFilingUnit(rows *sql.Rows) (t filedTask, err error) {
 	var body, name string
@@ -120,14 +128,16 @@ type itemList struct {
 	items []awaited.Item
 }
 
-// newItemList returns an empty list for the items that are late at the moment by, and loads the posts that are held then.
+// newItemList returns an empty list for the items that are late at the moment by, and loads the posts
+// that are held then.
 func (r *Reader) newItemList(ctx context.Context, by time.Time) (*itemList, error) {
 	posts, err := r.readHeldPosts(ctx, calendar.DateOf(by.Add(-time.Nanosecond)).String())
 	return &itemList{expectations: r.newExpectations(), by: by, posts: posts}, err
 }
 
-// addIfLate appends item if it is late at l.by, and sets its Superior. The superior follows from post, which is responsible for
-// the item, from escalateTo, the seat that the stage escalates to, and from filer, the unit that filed the case.
+// addIfLate appends item if it is late at l.by, and sets its Superior. The superior follows from post, which is
+// responsible for the item, from escalateTo, the seat that the stage escalates to, and from filer, the unit
+// that filed the case.
 func (l *itemList) addIfLate(item awaited.Item, post procedure.Holder, escalateTo procedure.Seat, filer string) {
 	if item.Late(l.by) {
 		item.Superior = l.posts.Superior(post, escalateTo, filer)
@@ -135,7 +145,8 @@ func (l *itemList) addIfLate(item awaited.Item, post procedure.Holder, escalateT
 	}
 }
 
-// addWithFollower appends a late item that has no task. Its holder becomes the post that follows c up: see awaited.Posts.Follower.
+// addWithFollower appends a late item that has no task. Its holder becomes the post that follows c up: see
+// awaited.Posts.Follower.
 func (l *itemList) addWithFollower(item awaited.Item, c record.Case, duty procedure.Role) {
 	item.Holder = l.posts.Follower(c, duty)
 	l.addIfLate(item, item.Holder, procedure.Seat{}, c.Unit)
@@ -148,7 +159,8 @@ type stagedTask struct {
 	isReceipt bool
 }
 
-// requiredTasks returns the tasks that block their cases, with their stages. It leaves out optional ones and those of service accounts.
+// requiredTasks returns the tasks that block their cases, with their stages. It leaves out optional ones and those of
+// service accounts.
 func (l *itemList) requiredTasks(ctx context.Context, filed []filedTask) ([]stagedTask, error) {
 	tasks := db.Map(filed, func(t filedTask) record.Task { return t.Task })
 	if err := l.readCasesOf(ctx, tasks); err != nil {
@@ -190,7 +202,8 @@ func (l *itemList) addDeadlines(ctx context.Context, filed []filedTask) error {
 	return err
 }
 
-// addExpectedTasks adds the late required tasks that have no deadline, or that follow awaited.MinLapses or more unanswered rounds.
+// addExpectedTasks adds the late required tasks that have no deadline, or that follow awaited.MinLapses or more
+// unanswered rounds.
 func (l *itemList) addExpectedTasks(ctx context.Context, filed []filedTask) error {
 	tasks, err := l.requiredTasks(ctx, filed)
 	if err != nil {
@@ -211,7 +224,8 @@ func (l *itemList) addExpectedTasks(ctx context.Context, filed []filedTask) erro
 	return nil
 }
 
-// addWaits adds the open waits that are past their expected day, except those marked Outside, such as waits for time to pass.
+// addWaits adds the open waits that are past their expected day, except those marked Outside, such as waits
+// for time to pass.
 func (l *itemList) addWaits(ctx context.Context) error {
 	// Most waits are for time itself: those that say so are left out before they are decoded.
 	waits, err := db.Gather(l.reader.db.Read(ctx), "waits", scanWithCase[record.Wait], `SELECT waits.body, cases.body FROM waits
@@ -282,8 +296,8 @@ func (l *itemList) addSuspensions(ctx context.Context) error {
 	return nil
 }
 
-// finish returns the items sorted by due time. It sets their Obstacle if a live incident reports a technical fault or a vacant post,
-// or if a pending correction holds their task.
+// finish returns the items sorted by due time. It sets their Obstacle if a live incident reports a technical fault or a
+// vacant post, or if a pending correction holds their task.
 func (l *itemList) finish(ctx context.Context) ([]awaited.Item, error) {
 	if len(l.items) == 0 {
 		return nil, nil
@@ -334,7 +348,9 @@ func (l *itemList) finish(ctx context.Context) ([]awaited.Item, error) {
 }
 
 func sortItemsByDue(items []awaited.Item) []awaited.Item {
-	slices.SortFunc(items, func(a, b awaited.Item) int { return cmp.Or(a.Due.Compare(b.Due), cmp.Compare(a.Cause, b.Cause)) })
+	slices.SortFunc(items, func(a, b awaited.Item) int {
+		return cmp.Or(a.Due.Compare(b.Due), cmp.Compare(a.Cause, b.Cause))
+	})
 	return items
 }
 
@@ -354,8 +370,11 @@ func (r *Reader) readHeldPosts(ctx context.Context, day string) (awaited.Posts, 
 	return awaited.NewPosts(units, held), err
 }
 
-// Superiors returns, by task id, the post to which each unfinished task is escalated, given the posts that are held on day.
-func (r *Reader) Superiors(ctx context.Context, p procedure.Procedure, desk record.Desk, day string) (map[string]procedure.Holder, error) {
+// Superiors returns, by task id, the post to which each unfinished task is escalated, given the posts
+// that are held on day.
+func (r *Reader) Superiors(
+	ctx context.Context, p procedure.Procedure, desk record.Desk, day string,
+) (map[string]procedure.Holder, error) {
 	posts, err := r.readHeldPosts(ctx, day)
 	if err != nil {
 		return nil, err

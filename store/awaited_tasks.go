@@ -12,7 +12,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// FillExpected sets Optional on the unfinished tasks, and Expected on those of them that are required, not paused and have no deadline.
+// FillExpected sets Optional on the unfinished tasks, and Expected on those of them that are required, not paused and
+// have no deadline.
 func (r *Reader) FillExpected(ctx context.Context, tasks []record.Task) error {
 	e := r.newExpectations()
 	if err := e.readCasesOf(ctx, tasks); err != nil {
@@ -41,8 +42,8 @@ func (r *Reader) FillExpected(ctx context.Context, tasks []record.Task) error {
 	return nil
 }
 
-// excludeOptionalTasks recomputes the task summary of listed cases without their optional tasks. The projection counts those, because
-// events do not say which tasks are optional.
+// excludeOptionalTasks recomputes the task summary of listed cases without their optional tasks. The projection counts
+// those, because events do not say which tasks are optional.
 func (r *Reader) excludeOptionalTasks(ctx context.Context, cases []record.Case) error {
 	e := r.newExpectations()
 	procedures := map[string]procedure.Procedure{}
@@ -65,7 +66,9 @@ func (r *Reader) excludeOptionalTasks(ctx context.Context, cases []record.Case) 
 	}
 	for i, c := range cases {
 		open := e.open[c.Number]
-		required := slices.DeleteFunc(slices.Clone(open.Tasks), func(t record.Task) bool { return open.Optional(procedures[c.Number], t) })
+		required := slices.DeleteFunc(slices.Clone(open.Tasks), func(t record.Task) bool {
+			return open.Optional(procedures[c.Number], t)
+		})
 		if len(required) < len(open.Tasks) {
 			summarizeTasks(&cases[i], required)
 		}
@@ -82,9 +85,15 @@ type expectations struct {
 	planners  map[string]awaited.Planner // by district
 }
 
-// newExpectations returns an empty cache of the data that decides whether tasks are optional, and on which day they are expected.
+// newExpectations returns an empty cache of the data that decides whether tasks are optional, and on which day
+// they are expected.
 func (r *Reader) newExpectations() *expectations {
-	return &expectations{reader: r, open: map[string]awaited.Open{}, districts: map[string]string{}, planners: map[string]awaited.Planner{}}
+	return &expectations{
+		reader:    r,
+		open:      map[string]awaited.Open{},
+		districts: map[string]string{},
+		planners:  map[string]awaited.Planner{},
+	}
 }
 
 // procedureOf returns a version of a procedure, or the zero value if it is unknown.
@@ -149,7 +158,8 @@ func (e *expectations) undatedItem(ctx context.Context, t record.Task, stage pro
 	return item.NotBefore(form.Day, stage), err
 }
 
-// readCasesOf caches in e.open the cases of the unfinished tasks that may be optional, or whose expected day depends on another stage.
+// readCasesOf caches in e.open the cases of the unfinished tasks that may be optional, or whose expected day
+// depends on another stage.
 func (e *expectations) readCasesOf(ctx context.Context, tasks []record.Task) error {
 	var numbers, stages []string
 	for _, t := range tasks {
@@ -174,7 +184,8 @@ func (e *expectations) readCasesOf(ctx context.Context, tasks []record.Task) err
 // casesPerQuery bounds the parameters of one statement.
 const casesPerQuery = 500
 
-// readCases caches in e.open the open tasks and waits of the cases, and their ended tasks of stages. It skips cases already cached.
+// readCases caches in e.open the open tasks and waits of the cases, and their ended tasks of stages. It skips
+// cases already cached.
 func (e *expectations) readCases(ctx context.Context, numbers, stages []string) error {
 	wanted := db.Where(stillOpen)
 	if len(stages) > 0 {
@@ -185,7 +196,9 @@ func (e *expectations) readCases(ctx context.Context, numbers, stages []string) 
 		return read
 	})
 	for some := range slices.Chunk(numbers, casesPerQuery) {
-		q := e.reader.db.Read(ctx).Model(&taskRow{}).Where("case_number IN ?", some).Where(wanted.SQL(), wanted.Args()...)
+		q := e.reader.db.Read(ctx).Model(&taskRow{}).
+			Where("case_number IN ?", some).
+			Where(wanted.SQL(), wanted.Args()...)
 		tasks, err := db.Bodies[record.Task](q.Order("case_number, opened_seq"), "the tasks of the cases")
 		if err != nil {
 			return err

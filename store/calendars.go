@@ -35,16 +35,20 @@ func (r calendarRow) calendar() (*calendar.Calendar, error) {
 	return c, nil
 }
 
-// SaveCalendarYear stores and returns a new calendar version with the days off and make-up days (放假调休) of one year, in place of
-// an earlier table of that year. Calendars are never changed: the new one is current, the old ones stay under their versions.
+// SaveCalendarYear stores and returns a new calendar version with the days off and make-up days (放假调休) of one year,
+// in place of an earlier table of that year. Calendars are never changed: the new one is current, the old ones stay
+// under their versions.
 func (s *Store) SaveCalendarYear(ctx context.Context, table calendar.YearTable) (*calendar.Calendar, error) {
 	if err := table.Validate(); err != nil {
 		return nil, err
 	}
-	return s.saveCalendar(ctx, strconv.Itoa(table.Year), func(current *calendar.Calendar) (*calendar.Calendar, error) { return current.With(table) })
+	return s.saveCalendar(ctx, strconv.Itoa(table.Year), func(current *calendar.Calendar) (*calendar.Calendar, error) {
+		return current.With(table)
+	})
 }
 
-// AddReleasedYears adds to a saved calendar the years that newer releases bring. Years that an administrator loaded stay unchanged.
+// AddReleasedYears adds to a saved calendar the years that newer releases bring. Years that an administrator
+// loaded stay unchanged.
 func (s *Store) AddReleasedYears(ctx context.Context) error {
 	_, err := s.saveCalendar(ctx, "", func(current *calendar.Calendar) (*calendar.Calendar, error) {
 		for _, table := range calendar.Official().Years() {
@@ -61,8 +65,11 @@ func (s *Store) AddReleasedYears(ctx context.Context) error {
 	return err
 }
 
-// saveCalendar returns change(current calendar), and stores and audits it if it differs. what is the year for the audit entry, or "".
-func (s *Store) saveCalendar(ctx context.Context, what string, change func(*calendar.Calendar) (*calendar.Calendar, error)) (*calendar.Calendar, error) {
+// saveCalendar returns change(current calendar), and stores and audits it if it differs. what is the year for the
+// audit entry, or "".
+func (s *Store) saveCalendar(
+	ctx context.Context, what string, change func(*calendar.Calendar) (*calendar.Calendar, error),
+) (*calendar.Calendar, error) {
 	var saved *calendar.Calendar
 	err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		current, n, err := readNewestCalendar(tx)
@@ -83,8 +90,14 @@ func (s *Store) saveCalendar(ctx context.Context, what string, change func(*cale
 		if err := tx.Create(&row).Error; err != nil {
 			return fmt.Errorf("save the calendar: %w", err)
 		}
-		return Audit(tx, record.AuditEntry{Kind: record.AuditCalendar, What: "载入工作日历", Thing: what, Name: what + " 年", Area: record.Everywhere,
-			Changes: AppendChange(nil, "日历版本", current.Version(), saved.Version())})
+		return Audit(tx, record.AuditEntry{
+			Kind:    record.AuditCalendar,
+			What:    "载入工作日历",
+			Thing:   what,
+			Name:    what + " 年",
+			Area:    record.Everywhere,
+			Changes: AppendChange(nil, "日历版本", current.Version(), saved.Version()),
+		})
 	})
 	return saved, err
 }
@@ -103,13 +116,15 @@ func readNewestCalendar(tx *gorm.DB) (*calendar.Calendar, int64, error) {
 	return c, row.N, err
 }
 
-// Calendar returns a version of the working-day calendar, or the current one for "". It returns CodeCalendar for an unknown version.
+// Calendar returns a version of the working-day calendar, or the current one for "". It returns CodeCalendar
+// for an unknown version.
 func (r *Reader) Calendar(ctx context.Context, version string) (*calendar.Calendar, error) {
 	if version == "" {
 		c, _, err := readNewestCalendar(r.db.Read(ctx))
 		return c, err
 	}
-	row, found, err := db.Optional[calendarRow](r.db.Read(ctx).Where("version = ?", version).Order("n DESC"), "the calendar")
+	row, found, err := db.Optional[calendarRow](r.db.Read(ctx).Where("version = ?", version).Order("n DESC"),
+		"the calendar")
 	if err != nil {
 		return nil, err
 	}
@@ -122,8 +137,8 @@ func (r *Reader) Calendar(ctx context.Context, version string) (*calendar.Calend
 	return nil, db.NotFound(CodeCalendar, "没有版本为 %.40q 的工作日历", version)
 }
 
-// RunningDeadlines lists the running deadlines of the open cases of a scope, by case. Paused clocks are left out: they are recomputed when
-// they resume.
+// RunningDeadlines lists the running deadlines of the open cases of a scope, by case. Paused clocks are left out: they
+// are recomputed when they resume.
 func (r *Reader) RunningDeadlines(ctx context.Context, s record.Scope) ([]record.RunningDeadline, error) {
 	c := visibility.To(s, casesTable, "number")
 	var list []record.RunningDeadline

@@ -41,8 +41,8 @@ func errNoCase(number string) error {
 	return db.NotFound(CodeCase, "没有编号为 %.40s 的办件，或您无权查看", number)
 }
 
-// CaseDesk reads one snapshot of a case with its tasks and stages, each in the order in which they began. It returns CodeCase
-// if the case is unknown or the scope does not see it.
+// CaseDesk reads one snapshot of a case with its tasks and stages, each in the order in which they began. It returns
+// CodeCase if the case is unknown or the scope does not see it.
 func (r *Reader) CaseDesk(ctx context.Context, s record.Scope, number string) (record.Desk, error) {
 	return r.readDesk(ctx, s, number, "")
 }
@@ -52,8 +52,8 @@ func (r *Reader) CurrentDesk(ctx context.Context, s record.Scope, number string)
 	return r.readDesk(ctx, s, number, " AND superseded = FALSE")
 }
 
-// HasSupersededTasks reports whether CurrentDesk leaves out at least n tasks of a case. It asks for the nth in the order
-// of the index: for EXISTS or a count, PostgreSQL scans the table if the case has a large share of its rows.
+// HasSupersededTasks reports whether CurrentDesk leaves out at least n tasks of a case. It asks for the nth in the
+// order of the index: for EXISTS or a count, PostgreSQL scans the table if the case has a large share of its rows.
 func (r *Reader) HasSupersededTasks(ctx context.Context, number string, n int) (bool, error) {
 	var nth []int64
 	err := r.db.Read(ctx).Raw(`SELECT opened_seq FROM tasks WHERE case_number = ? AND superseded = TRUE
@@ -61,7 +61,8 @@ func (r *Reader) HasSupersededTasks(ctx context.Context, number string, n int) (
 	return len(nth) > 0, db.Wrap(err, "look for superseded tasks")
 }
 
-// readDesk reads a case with its tasks and stages in one query. ofTasks is SQL that is appended to the condition on tasks.
+// readDesk reads a case with its tasks and stages in one query. ofTasks is SQL that is appended to the
+// condition on tasks.
 func (r *Reader) readDesk(ctx context.Context, s record.Scope, number, ofTasks string) (record.Desk, error) {
 	desk := record.Desk{Tasks: []record.Task{}, Stages: []record.Stage{}}
 	c := visibility.To(s, casesTable, "number")
@@ -114,14 +115,17 @@ func (r *Reader) readDesk(ctx context.Context, s record.Scope, number, ofTasks s
 	return desk, nil
 }
 
-// decodeCases decodes cases for display: it fills in the names of procedures and units, and leaves optional tasks out of the summaries.
+// decodeCases decodes cases for display: it fills in the names of procedures and units, and leaves optional tasks out
+// of the summaries.
 func (r *Reader) decodeCases(ctx context.Context, rows []caseRow) ([]record.Case, error) {
 	units := db.Map(rows, func(row caseRow) string { return row.Unit })
 	names, err := UnitsByCode(r.db.Read(ctx), units)
 	if err != nil {
 		return nil, err
 	}
-	list, err := db.Convert(rows, func(row caseRow) (record.Case, error) { return r.decodeCase(row.Body, names[row.Unit]) })
+	list, err := db.Convert(rows, func(row caseRow) (record.Case, error) {
+		return r.decodeCase(row.Body, names[row.Unit])
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -131,7 +135,8 @@ func (r *Reader) decodeCases(ctx context.Context, rows []caseRow) ([]record.Case
 	return list, r.renameNextHolders(ctx, list)
 }
 
-// decodeCase decodes a case and fills in the names of its procedure and unit, and of an end for which its procedure has own words.
+// decodeCase decodes a case and fills in the names of its procedure and unit, and of an end for which its
+// procedure has own words.
 func (r *Reader) decodeCase(body string, unit UnitRow) (record.Case, error) {
 	c, err := db.Decode[record.Case](body)
 	if err != nil {
@@ -157,7 +162,8 @@ func (r *Reader) CurrentDeadlines(ctx context.Context, number string, clocks []s
 		) AS clocks ORDER BY seq, id`, number, clocks, number)
 }
 
-// ClockDeadlines returns the case's clock with the name clock as a list of one, or an empty list if the case has no such clock.
+// ClockDeadlines returns the case's clock with the name clock as a list of one, or an empty list if the case
+// has no such clock.
 func (r *Reader) ClockDeadlines(ctx context.Context, number, clock string) ([]record.Deadline, error) {
 	return readCaseBodies[record.Deadline](r.db.Read(ctx).Where("id = ?", clock), deadlinesTable, number)
 }
@@ -218,29 +224,42 @@ func (r *Reader) Events(ctx context.Context, number string, afterSeq int64, limi
 }
 
 // EventsOfTypes is Events for the events of some types up to a sequence number.
-func (r *Reader) EventsOfTypes(ctx context.Context, number string, upTo int64, types []procedure.EventType) ([]procedure.Event, error) {
+func (r *Reader) EventsOfTypes(
+	ctx context.Context, number string, upTo int64, types []procedure.EventType,
+) ([]procedure.Event, error) {
 	if past, is := procedure.PastOf(ctx, number); is {
-		return slicex.Filter(past.Events, func(e procedure.Event) bool { return e.Seq <= upTo && slices.Contains(types, e.Type) }), nil
+		return slicex.Filter(past.Events, func(e procedure.Event) bool {
+			return e.Seq <= upTo && slices.Contains(types, e.Type)
+		}), nil
 	}
 	return r.readEvents(ctx, number, "seq <= ? AND type IN ? ORDER BY seq", upTo, types)
 }
 
-// RareEvents returns the stored events of a case that open a child case, begin a phase, or correct the case or an opinion, in order.
-// Unlike Events, it ignores procedure.PastOf. Its condition must be that of the index events_rare, so that a long log does not slow it down.
+// RareEvents returns the stored events of a case that open a child case, begin a phase, or correct the case or an
+// opinion, in order. Unlike Events, it ignores procedure.PastOf. Its condition must be that of the index events_rare,
+// so that a long log does not slow it down.
 func (r *Reader) RareEvents(ctx context.Context, number string) ([]procedure.Event, error) {
-	return r.readEvents(ctx, number, "type IN ('child.opened', 'opinion.corrected', 'case.corrected', 'case.phased') ORDER BY seq")
+	return r.readEvents(ctx, number,
+		"type IN ('child.opened', 'opinion.corrected', 'case.corrected', 'case.phased') ORDER BY seq")
 }
 
-// readEvents reads and decrypts events of a case. which is SQL that continues the condition, and args fill its placeholders.
+// readEvents reads and decrypts events of a case. which is SQL that continues the condition, and args fill
+// its placeholders.
 func (r *Reader) readEvents(ctx context.Context, number, which string, args ...any) ([]procedure.Event, error) {
 	var rows []eventRow
-	err := db.Each(r.db.Read(ctx), func(from *sql.Rows) error {
-		e := eventRow{CaseNumber: number}
-		err := from.Scan(&e.Seq, &e.Type, &e.At, &e.Actor, &e.Command, &e.Data, &e.Note, &e.Fields, &e.Files, &e.Prev, &e.Hash)
-		rows = append(rows, e)
-		return err
-	}, "SELECT seq, type, at, actor, command, data, note, fields, files, prev, hash FROM events WHERE case_number = ? AND "+which,
-		append([]any{number}, args...))
+	err := db.Each(
+		r.db.Read(ctx),
+		func(from *sql.Rows) error {
+			e := eventRow{CaseNumber: number}
+			err := from.Scan(&e.Seq, &e.Type, &e.At, &e.Actor, &e.Command, &e.Data, &e.Note, &e.Fields, &e.Files,
+				&e.Prev, &e.Hash)
+			rows = append(rows, e)
+			return err
+		},
+		"SELECT seq, type, at, actor, command, data, note, fields, files, prev, hash FROM events WHERE case_number = ? AND "+
+			which,
+		append([]any{number}, args...),
+	)
 	if err != nil {
 		return nil, fmt.Errorf("read the record: %w", err)
 	}
@@ -258,12 +277,16 @@ func (r *Reader) Visible(ctx context.Context, s record.Scope, numbers []string) 
 	}
 	var found []string
 	c := visibility.To(s, casesTable, "number")
-	err := r.db.Read(ctx).Table(casesTable).Where("number IN ?", numbers).Where(c.SQL(), c.Args()...).Pluck("number", &found).Error
+	err := r.db.Read(ctx).Table(casesTable).
+		Where("number IN ?", numbers).
+		Where(c.SQL(), c.Args()...).
+		Pluck("number", &found).Error
 	if err != nil {
 		return nil, fmt.Errorf("read visible cases: %w", err)
 	}
 	return slicex.Index(found, func(number string) (string, bool) { return number, true }), nil
 }
 
-// stillOpen is «open = TRUE» in a form that no index serves. Given a list of keys and that comparison, SQLite reads all open rows.
+// stillOpen is «open = TRUE» in a form that no index serves. Given a list of keys and that comparison, SQLite
+// reads all open rows.
 const stillOpen = "open <> FALSE"

@@ -36,12 +36,14 @@ func pathPrefixes(path string) []string {
 
 // inAreaOf is the condition that a row of case_areas lies in a unit's subtree, whether or not its case is confined.
 func inAreaOf(unit string) db.Condition {
-	return db.Where("path IN ((SELECT path FROM units WHERE code = ?), (SELECT CAST(? AS TEXT) || path FROM units WHERE code = ?))",
-		unit, record.ConfinedArea(""), unit)
+	return db.Where(
+		"path IN ((SELECT path FROM units WHERE code = ?), (SELECT CAST(? AS TEXT) || path FROM units WHERE code = ?))",
+		unit, record.ConfinedArea(""), unit,
+	)
 }
 
-// saveAreas links each holder's case to the path of the holder's unit, and to the paths above it. A case that holders marks as
-// confined is linked to the confined areas instead.
+// saveAreas links each holder's case to the path of the holder's unit, and to the paths above it. A case that holders
+// marks as confined is linked to the confined areas instead.
 func saveAreas(tx *gorm.DB, holders []holderRow) error {
 	if len(holders) == 0 {
 		return nil
@@ -73,7 +75,8 @@ func saveAreas(tx *gorm.DB, holders []holderRow) error {
 	return db.ErrorOf(db.Once(tx, "path", "case_number").CreateInBatches(rows, 500), "write the places of cases")
 }
 
-// recomputeAreas rewrites the areaRows of every case that one of the units has ever held. Call it when units are created or moved.
+// recomputeAreas rewrites the areaRows of every case that one of the units has ever held. Call it when units are
+// created or moved.
 func recomputeAreas(tx *gorm.DB, units ...string) error {
 	if len(units) == 0 {
 		return nil
@@ -100,7 +103,10 @@ func recomputeAreas(tx *gorm.DB, units ...string) error {
 
 // isValidPath reports whether a path has the form «/T/XW/»: unit codes between single slashes.
 func isValidPath(path string) bool {
-	return len(path) > 2 && strings.HasPrefix(path, "/") && strings.HasSuffix(path, "/") && !strings.Contains(path, "//")
+	return len(path) > 2 &&
+		strings.HasPrefix(path, "/") &&
+		strings.HasSuffix(path, "/") &&
+		!strings.Contains(path, "//")
 }
 
 // Audience returns the unit paths and holders through which a user may see at least one of the cases.

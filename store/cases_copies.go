@@ -11,7 +11,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// copyReadRow records that a copy (抄送) was read after its case had closed. Until then reading is an event; a closed log takes no more.
+// copyReadRow records that a copy (抄送) was read after its case had closed. Until then reading is an event; a closed
+// log takes no more.
 type copyReadRow struct {
 	CaseNumber string `gorm:"primaryKey"`
 	Copy       string `gorm:"primaryKey"`
@@ -24,9 +25,9 @@ const copyReadsTable = "copy_reads"
 
 func (copyReadRow) TableName() string { return copyReadsTable }
 
-// MarkCopyRead stores the command that marks a copy of a closed case as read (已阅), together with its effect. The same id with
-// the same request returns what is stored and fresh=false. It returns CodeCaseOpen for an open case, whose workflow records
-// the reading, and CodeCopyRead if the copy was read before.
+// MarkCopyRead stores the command that marks a copy of a closed case as read (已阅), together with its effect. The same
+// id with the same request returns what is stored and fresh=false. It returns CodeCaseOpen for an open case, whose
+// workflow records the reading, and CodeCopyRead if the copy was read before.
 func (s *Store) MarkCopyRead(ctx context.Context, c record.Command) (stored record.Command, fresh bool, err error) {
 	if err := checkCommand(c); err != nil {
 		return record.Command{}, false, err
@@ -50,23 +51,27 @@ func (s *Store) MarkCopyRead(ctx context.Context, c record.Command) (stored reco
 			return fmt.Errorf("settle the command: %w", err)
 		}
 		// This is no event of the log, but the pages that show the copy must refresh.
-		return AppendToFeed(out, []procedure.Event{{Case: c.Case, Seq: chain.Head, Type: procedure.TaskRead, At: stored.At}})
+		return AppendToFeed(out, []procedure.Event{
+			{Case: c.Case, Seq: chain.Head, Type: procedure.TaskRead, At: stored.At},
+		})
 	})
 	return stored, fresh, err
 }
 
-// markRead stores that the copy c.Task of a closed case was read, and lowers its holder's unread count. It refuses an open case
-// and a copy that was read before.
+// markRead stores that the copy c.Task of a closed case was read, and lowers its holder's unread count. It refuses an
+// open case and a copy that was read before.
 func markRead(out *db.Script, c record.Command) error {
 	tx := out.TX
-	kase, err := db.One[caseRow](tx.Where("number = ?", c.Case), "the case", db.NotFound(CodeCase, "没有编号为 %.40s 的办件", c.Case))
+	kase, err := db.One[caseRow](tx.Where("number = ?", c.Case), "the case",
+		db.NotFound(CodeCase, "没有编号为 %.40s 的办件", c.Case))
 	if err != nil {
 		return err
 	}
 	if kase.Open {
 		return db.Conflict(CodeCaseOpen, "办件 %s 尚未办结，已阅由流程记入经过", c.Case)
 	}
-	copied, err := db.One[copyRow](tx.Where("case_number = ? AND id = ?", c.Case, c.Task), "the copy", db.NotFound(CodeCopy, "没有这份抄送"))
+	copied, err := db.One[copyRow](tx.Where("case_number = ? AND id = ?", c.Case, c.Task), "the copy",
+		db.NotFound(CodeCopy, "没有这份抄送"))
 	if err != nil {
 		return err
 	}
@@ -81,13 +86,23 @@ func markRead(out *db.Script, c record.Command) error {
 	if err := applyLaterReads(tx, db.Where("case_number = ?", c.Case)); err != nil {
 		return err
 	}
-	holder := countKey{holderUnit: copied.HolderUnit, holderRole: copied.HolderRole, holderUser: copied.HolderUser, kind: procedure.Kind(kase.Kind)}
+	holder := countKey{
+		holderUnit: copied.HolderUnit,
+		holderRole: copied.HolderRole,
+		holderUser: copied.HolderUser,
+		kind:       procedure.Kind(kase.Kind),
+	}
 	return countDeltas{holder: -1}.write(out)
 }
 
-// applyLaterReads clears the unread flag of the copies that were read after their cases had closed. of selects rows of copy_reads.
+// applyLaterReads clears the unread flag of the copies that were read after their cases had closed. of selects
+// rows of copy_reads.
 func applyLaterReads(tx *gorm.DB, of db.Condition) error {
-	result := tx.Exec("UPDATE copies SET unread = FALSE WHERE (case_number, id) IN (SELECT case_number, copy FROM copy_reads WHERE "+of.SQL()+")", of.Args()...)
+	result := tx.Exec(
+		"UPDATE copies SET unread = FALSE WHERE (case_number, id) IN (SELECT case_number, copy FROM copy_reads WHERE "+
+			of.SQL()+")",
+		of.Args()...,
+	)
 	return db.ErrorOf(result, "mark copies as read")
 }
 

@@ -13,8 +13,8 @@ import (
 	"gongzhi/store/visibility"
 )
 
-// Answered tasks and unread copies pile up over the years, so their numbers are kept in desk_counts. All other numbers of the
-// desk are counted from open cases.
+// Answered tasks and unread copies pile up over the years, so their numbers are kept in desk_counts. All other numbers
+// of the desk are counted from open cases.
 
 // countKey is a row of desk_counts: the answered tasks of an actor, or the unread copies of a holder.
 type countKey struct {
@@ -59,10 +59,13 @@ func (d countDeltas) addFold(f *fold) {
 const addCounts = `INSERT INTO desk_counts (holder_unit, holder_role, holder_user, actor_user, actor_for, kind, n) VALUES ?
 	ON CONFLICT (holder_unit, holder_role, holder_user, actor_user, actor_for, kind) DO UPDATE SET n = desk_counts.n + excluded.n`
 
-// write adds the deltas to desk_counts. It locks the rows in the order of their keys, so that two transactions cannot deadlock.
+// write adds the deltas to desk_counts. It locks the rows in the order of their keys, so that two
+// transactions cannot deadlock.
 func (d countDeltas) write(script *db.Script) error {
 	maps.DeleteFunc(d, func(_ countKey, n int) bool { return n == 0 })
-	keys := slices.SortedFunc(maps.Keys(d), func(a, b countKey) int { return slices.Compare(a.columnValues(), b.columnValues()) })
+	keys := slices.SortedFunc(maps.Keys(d), func(a, b countKey) int {
+		return slices.Compare(a.columnValues(), b.columnValues())
+	})
 	err := db.Insert(script, addCounts, keys, func(k countKey) []any {
 		return []any{k.holderUnit, k.holderRole, k.holderUser, k.actorUser, k.actorFor, string(k.kind), d[k]}
 	})
@@ -79,7 +82,8 @@ func recomputeDeskCounts(tx *gorm.DB) error {
 	return db.ErrorOf(result, "recompute the desk's counts")
 }
 
-// Counts returns the totals on a scope's task list (工作台): open, due, late and answered tasks, filed cases and unread copies.
+// Counts returns the totals on a scope's task list (工作台): open, due, late and answered tasks, filed cases
+// and unread copies.
 func (r *Reader) Counts(ctx context.Context, s record.Scope, today string) (record.Counts, error) {
 	var c record.Counts
 	count := func(rows db.Condition) db.Condition {
@@ -91,13 +95,20 @@ func (r *Reader) Counts(ctx context.Context, s record.Scope, today string) (reco
 	}
 	todo := db.UnionOfRows("id, day, card", tasksTable, mine)
 	columns := db.JoinSQL(", ", []db.Condition{
-		db.Where("count(*), count(CASE WHEN day = ? THEN 1 END), count(CASE WHEN card = 'yellow' THEN 1 END), count(CASE WHEN card = 'red' THEN 1 END)", today),
+		db.Where("count(*), count(CASE WHEN day = ? THEN 1 END), count(CASE WHEN card = 'yellow' THEN 1 END), count(CASE WHEN card = 'red' THEN 1 END)",
+			today),
 		count(db.UnionOfRows("id", tasksTable, []db.Condition{overdueCondition(s)})),
-		count(db.UnionOfRows("number", casesTable, visibility.OwnerConditions(visibility.FilersOf(s), casesTable, db.Where("open = TRUE"), visibility.To(s, casesTable, "number")))),
+		count(db.UnionOfRows(
+			"number",
+			casesTable,
+			visibility.OwnerConditions(visibility.FilersOf(s), casesTable, db.Where("open = TRUE"),
+				visibility.To(s, casesTable, "number")),
+		)),
 		storedCount(visibility.ActorsOf(s), tasksTable, db.Where("state = 'done'")),
 		storedCount(visibility.HoldersOf(s, visibility.AnyRole), copiesTable, db.Where("unread = TRUE")),
 	})
-	err = r.db.Read(ctx).Raw("SELECT "+columns.SQL()+" FROM "+todo.SQL(), append(columns.Args(), todo.Args()...)...).Row().
+	err = r.db.Read(ctx).Raw("SELECT "+columns.SQL()+" FROM "+todo.SQL(), append(columns.Args(), todo.Args()...)...).
+		Row().
 		Scan(&c.Todo, &c.Today, &c.Yellow, &c.Red, &c.Overdue, &c.Started, &c.Done, &c.Copied)
 	return c, db.Wrap(err, "count for the desk")
 }
@@ -118,7 +129,8 @@ func (r *Reader) CountOptionalTasks(ctx context.Context, s record.Scope) (int, e
 	}
 	todo := db.UnionOfRows("id", tasksTable, mine)
 	q := r.db.Read(ctx).Model(&taskRow{}).Where("id IN (SELECT id FROM "+todo.SQL()+")", todo.Args()...)
-	tasks, err := db.Bodies[record.Task](q.Where("? IN ?", r.bodyMember("stage"), stages), "the tasks that may be optional")
+	tasks, err := db.Bodies[record.Task](q.Where("? IN ?", r.bodyMember("stage"), stages),
+		"the tasks that may be optional")
 	if err != nil {
 		return 0, err
 	}
@@ -126,8 +138,8 @@ func (r *Reader) CountOptionalTasks(ctx context.Context, s record.Scope) (int, e
 	return len(slices.DeleteFunc(tasks, func(t record.Task) bool { return !t.Optional })), err
 }
 
-// storedCount returns SQL that reads from desk_counts how many answered tasks or unread copies belong to owners. It subtracts
-// those of the few cases that are hidden from a grant, which it finds as the rows of table that meet counted.
+// storedCount returns SQL that reads from desk_counts how many answered tasks or unread copies belong to owners. It
+// subtracts those of the few cases that are hidden from a grant, which it finds as the rows of table that meet counted.
 func storedCount(owners []visibility.Owner, table string, counted db.Condition) db.Condition {
 	var all []visibility.Owner
 	var kept []string
@@ -143,9 +155,12 @@ func storedCount(owners []visibility.Owner, table string, counted db.Condition) 
 		return sum
 	}
 	with, without := visibility.AnyOwner(all, table, counted), visibility.AnyOwner(owners, table, counted)
-	return db.JoinSQL(" - ", []db.Condition{sum, db.Where(
-		"(SELECT count(CASE WHEN "+with.SQL()+" AND NOT "+without.SQL()+" THEN 1 END) FROM "+table+
-			" WHERE case_number IN (SELECT case_number FROM case_holders WHERE unit = '' AND role IN ?))",
-		slices.Concat(with.Args(), without.Args(), []any{slices.Compact(slices.Sorted(slices.Values(kept)))})...,
-	)})
+	return db.JoinSQL(" - ", []db.Condition{
+		sum,
+		db.Where(
+			"(SELECT count(CASE WHEN "+with.SQL()+" AND NOT "+without.SQL()+" THEN 1 END) FROM "+table+
+				" WHERE case_number IN (SELECT case_number FROM case_holders WHERE unit = '' AND role IN ?))",
+			slices.Concat(with.Args(), without.Args(), []any{slices.Compact(slices.Sorted(slices.Values(kept)))})...,
+		),
+	})
 }

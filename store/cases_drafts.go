@@ -25,8 +25,8 @@ type draftRow struct {
 
 func (draftRow) TableName() string { return "drafts" }
 
-// SaveDraft stores an unsent form and returns it with its new version. Version 0 creates a draft. Any other must be the version last
-// saved, or the result is CodeStale.
+// SaveDraft stores an unsent form and returns it with its new version. Version 0 creates a draft. Any other must be the
+// version last saved, or the result is CodeStale.
 func (s *Store) SaveDraft(ctx context.Context, d record.Draft) (record.Draft, error) {
 	if err := db.CheckText(d.ID, d.Title, string(d.Form)); err != nil {
 		return record.Draft{}, err
@@ -47,8 +47,15 @@ func (s *Store) SaveDraft(ctx context.Context, d record.Draft) (record.Draft, er
 	}
 	d.Version, d.Saved = old+1, db.Clean(d.Saved)
 	row := draftRow{
-		UserID: d.User, ID: d.ID, Unit: d.Unit, Kind: string(d.Kind), Title: d.Title, Form: string(d.Form), Files: files,
-		Saved: db.Micros(d.Saved), Version: d.Version,
+		UserID:  d.User,
+		ID:      d.ID,
+		Unit:    d.Unit,
+		Kind:    string(d.Kind),
+		Title:   d.Title,
+		Form:    string(d.Form),
+		Files:   files,
+		Saved:   db.Micros(d.Saved),
+		Version: d.Version,
 	}
 	if row, err = s.vault.encryptDraft(row); err != nil {
 		return record.Draft{}, err
@@ -76,8 +83,15 @@ func (s *Store) DeleteDraft(ctx context.Context, user, id string) error {
 func (r draftRow) draft() (record.Draft, error) {
 	files, err := db.Decode[[]string](r.Files)
 	return record.Draft{
-		ID: r.ID, User: r.UserID, Unit: r.Unit, Kind: procedure.Kind(r.Kind), Title: r.Title,
-		Form: json.RawMessage(r.Form), Files: files, Saved: db.Moment(r.Saved), Version: r.Version,
+		ID:      r.ID,
+		User:    r.UserID,
+		Unit:    r.Unit,
+		Kind:    procedure.Kind(r.Kind),
+		Title:   r.Title,
+		Form:    json.RawMessage(r.Form),
+		Files:   files,
+		Saved:   db.Moment(r.Saved),
+		Version: r.Version,
 	}, err
 }
 
@@ -88,10 +102,12 @@ func (r *Reader) Drafts(ctx context.Context, user string) ([]record.Draft, error
 
 // Draft finds a user's draft; CodeDraft when there is none.
 func (r *Reader) Draft(ctx context.Context, user, id string) (record.Draft, error) {
-	return db.Get(r.db.Read(ctx).Where("user_id = ? AND id = ?", user, id), "the draft", db.NotFound(CodeDraft, "草稿不存在"), r.vault.decryptDraft)
+	return db.Get(r.db.Read(ctx).Where("user_id = ? AND id = ?", user, id), "the draft",
+		db.NotFound(CodeDraft, "草稿不存在"), r.vault.decryptDraft)
 }
 
-// KeepOpinion saves the opinion of the refused command c as its user's draft, replacing an earlier such draft for the same task.
+// KeepOpinion saves the opinion of the refused command c as its user's draft, replacing an earlier such draft
+// for the same task.
 func (s *Store) KeepOpinion(ctx context.Context, c record.Command) error {
 	all := record.Scope{{Everything: true}}
 	kase, err := s.Case(ctx, all, c.Case)

@@ -14,19 +14,26 @@ import (
 
 // The lists of procedure.Cases: the projection, together with the filings and corrections that it does not have yet.
 
-// Running returns the open cases and pending filings of a kind in a district, including those filed by a unit before it joined.
+// Running returns the open cases and pending filings of a kind in a district, including those filed by a unit
+// before it joined.
 func (r *Reader) Running(ctx context.Context, district string, kind procedure.Kind) ([]procedure.Filed, error) {
-	return r.listFiled(ctx, []procedure.Kind{kind}, runningInDistrict(district, kind), func(f procedure.Filed) bool { return f.District == district })
+	return r.listFiled(ctx, []procedure.Kind{kind}, runningInDistrict(district, kind), func(f procedure.Filed) bool {
+		return f.District == district
+	})
 }
 
-// Concerning returns the cases of some kinds that a unit has filed or held a task or a copy in, ended ones too, oldest first.
+// Concerning returns the cases of some kinds that a unit has filed or held a task or a copy in, ended ones
+// too, oldest first.
 func (r *Reader) Concerning(ctx context.Context, unit string, kinds ...procedure.Kind) ([]procedure.Filed, error) {
-	held := ofKinds(kinds).And(db.Where("EXISTS (SELECT 1 FROM case_holders AS h WHERE h.case_number = cases.number AND h.unit = ?)", unit))
+	held := ofKinds(kinds).And(
+		db.Where("EXISTS (SELECT 1 FROM case_holders AS h WHERE h.case_number = cases.number AND h.unit = ?)", unit),
+	)
 	return r.listFiled(ctx, kinds, held, func(f procedure.Filed) bool { return f.Unit == unit })
 }
 
-// Mentioning returns the cases of kinds whose filed form contains the code unit, oldest first, and then such pending filings. A case
-// counts only if it was filed by that unit, by its present or a former parent, or by a district government office (区政府办).
+// Mentioning returns the cases of kinds whose filed form contains the code unit, oldest first, and then such pending
+// filings. A case counts only if it was filed by that unit, by its present or a former parent, or by a district
+// government office (区政府办).
 func (r *Reader) Mentioning(ctx context.Context, unit string, kinds ...procedure.Kind) ([]procedure.Filed, error) {
 	u, err := r.Unit(ctx, unit)
 	if err != nil && procedure.AsError(err) == nil { // an unknown unit has no parent
@@ -35,17 +42,22 @@ func (r *Reader) Mentioning(ctx context.Context, unit string, kinds ...procedure
 	quoted := `"` + unit + `"`
 	named := db.Where("(cases.unit IN ? OR cases.unit IN (SELECT posts.unit FROM posts WHERE posts.role = ?)) AND filings.form LIKE ?",
 		append(u.Parents(), unit), string(procedure.GovernmentOffice), "%"+quoted+"%")
-	return r.listFiled(ctx, kinds, ofKinds(kinds).And(named), func(f procedure.Filed) bool { return bytes.Contains(f.Form, []byte(quoted)) })
+	return r.listFiled(ctx, kinds, ofKinds(kinds).And(named), func(f procedure.Filed) bool {
+		return bytes.Contains(f.Form, []byte(quoted))
+	})
 }
 
-// ofKinds selects the cases of some kinds. It names the open and the closed ones, because each have their own index by kind.
+// ofKinds selects the cases of some kinds. It names the open and the closed ones, because each have their
+// own index by kind.
 func ofKinds(kinds []procedure.Kind) db.Condition {
 	return db.Where("(cases.kind IN ? AND cases.open = TRUE OR cases.kind IN ? AND cases.open = FALSE)", kinds, kinds)
 }
 
-// listFiled returns the cases that meet the condition projected, with their pending corrections applied, followed by the filings
-// of some kinds that have no case yet and satisfy match.
-func (r *Reader) listFiled(ctx context.Context, kinds []procedure.Kind, projected db.Condition, match func(procedure.Filed) bool) ([]procedure.Filed, error) {
+// listFiled returns the cases that meet the condition projected, with their pending corrections applied, followed by
+// the filings of some kinds that have no case yet and satisfy match.
+func (r *Reader) listFiled(
+	ctx context.Context, kinds []procedure.Kind, projected db.Condition, match func(procedure.Filed) bool,
+) ([]procedure.Filed, error) {
 	// The commands are read first: one that is applied between the two reads is then seen twice, and not missed.
 	pending, err := r.pendingCommandsOfKinds(ctx, kinds)
 	if err != nil {
@@ -66,7 +78,8 @@ func (r *Reader) listFiled(ctx context.Context, kinds []procedure.Kind, projecte
 			if match(filed) {
 				list = append(list, filed)
 			}
-		case i >= 0 && c.Amended != nil && procedure.FormCommand(ctx, c.Case) == "": // an activity reads its own case as of its command
+		case i >= 0 && c.Amended != nil && procedure.FormCommand(ctx, c.Case) == "":
+			// an activity reads its own case as of its command
 			corrected := procedure.AsOf{Case: c.Case, Command: c.ID}
 			if list[i].Form, err = r.CaseForm(corrected.Context(ctx), c.Case); err != nil {
 				return nil, err
@@ -76,12 +89,13 @@ func (r *Reader) listFiled(ctx context.Context, kinds []procedure.Kind, projecte
 	return list, nil
 }
 
-// pendingCommandsOfKinds returns the pending corrections of the cases of some kinds, and the filings that have no case yet, oldest first.
-// It may return other commands too.
+// pendingCommandsOfKinds returns the pending corrections of the cases of some kinds, and the filings that have no case
+// yet, oldest first. It may return other commands too.
 func (r *Reader) pendingCommandsOfKinds(ctx context.Context, kinds []procedure.Kind) ([]record.Command, error) {
 	ofKind := []db.Condition{db.Where("(cases.kind IN ? AND commands.body LIKE ?)", kinds, `%"amended":%`)}
 	for _, kind := range kinds {
-		ofKind = append(ofKind, db.Where("(cases.number IS NULL AND commands.body LIKE ?)", `%"kind":"`+string(kind)+`"%`))
+		ofKind = append(ofKind,
+			db.Where("(cases.number IS NULL AND commands.body LIKE ?)", `%"kind":"`+string(kind)+`"%`))
 	}
 	c := db.Where("commands.state = 'pending'").And(db.Either(ofKind))
 	var bodies []string
@@ -93,7 +107,8 @@ func (r *Reader) pendingCommandsOfKinds(ctx context.Context, kinds []procedure.K
 	return db.Convert(bodies, db.Decode[record.Command])
 }
 
-// readPendingFiling describes the filing command c, whose workflow has not started yet, as a running case with its form.
+// readPendingFiling describes the filing command c, whose workflow has not started yet, as a running
+// case with its form.
 func (r *Reader) readPendingFiling(ctx context.Context, c record.Command) (procedure.Filed, error) {
 	unit, err := r.Unit(ctx, c.Filing.Initiator.Unit)
 	if err != nil && !procedure.IsNotFound(err) {
@@ -101,7 +116,13 @@ func (r *Reader) readPendingFiling(ctx context.Context, c record.Command) (proce
 	}
 	form, err := r.CaseForm(ctx, c.Case)
 	return procedure.Filed{
-		Number: c.Case, Kind: c.Filing.Kind, District: unit.District, Unit: unit.Code, UnitName: unit.Name, State: procedure.Running, Form: form,
+		Number:   c.Case,
+		Kind:     c.Filing.Kind,
+		District: unit.District,
+		Unit:     unit.Code,
+		UnitName: unit.Name,
+		State:    procedure.Running,
+		Form:     form,
 	}, err
 }
 
@@ -117,8 +138,15 @@ func (r *Reader) listProjected(ctx context.Context, which db.Condition) ([]proce
 	}
 	list := make([]procedure.Filed, len(rows))
 	for i, row := range rows {
-		list[i] = procedure.Filed{Number: row.Number, Kind: procedure.Kind(row.Kind), District: row.District, Unit: row.Unit, UnitName: row.UnitName,
-			State: procedure.CaseState(row.State), Form: json.RawMessage(row.Form)}
+		list[i] = procedure.Filed{
+			Number:   row.Number,
+			Kind:     procedure.Kind(row.Kind),
+			District: row.District,
+			Unit:     row.Unit,
+			UnitName: row.UnitName,
+			State:    procedure.CaseState(row.State),
+			Form:     json.RawMessage(row.Form),
+		}
 		c, err := db.Decode[struct{ Amended []int64 }](row.Body) // of a caseDoc, which takes much longer to decode
 		if err != nil {
 			return nil, err

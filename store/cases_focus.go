@@ -16,19 +16,25 @@ import (
 
 // stuckKinds are the kinds of incident behind each cause.
 var stuckKinds = map[record.Focus][]ops.Kind{
-	record.FocusUnmanned: {ops.Unmanned}, record.FocusFault: {ops.Code, ops.Retrying, ops.Disagree}, record.FocusChildFailed: {ops.ChildFailed},
-	record.FocusClock: {ops.Clock}, record.FocusLost: {ops.Lost}, record.FocusSilent: {ops.Silent}, record.FocusCircling: {ops.Circling},
+	record.FocusUnmanned:    {ops.Unmanned},
+	record.FocusFault:       {ops.Code, ops.Retrying, ops.Disagree},
+	record.FocusChildFailed: {ops.ChildFailed},
+	record.FocusClock:       {ops.Clock},
+	record.FocusLost:        {ops.Lost},
+	record.FocusSilent:      {ops.Silent},
+	record.FocusCircling:    {ops.Circling},
 }
 
-// focusCondition returns the SQL condition for a preset filter of the case list, such as late or stuck; ok is false for an
-// unknown one. The empty focus selects all cases.
+// focusCondition returns the SQL condition for a preset filter of the case list, such as late or stuck; ok is false for
+// an unknown one. The empty focus selects all cases.
 func focusCondition(f record.Focus, now time.Time) (c db.Condition, ok bool) {
 	open := db.Where("cases.open = TRUE")
 	switch f {
 	case "":
 		return db.Where("1 = 1"), true
 	case record.FocusEnded:
-		return db.Where("cases.open = FALSE AND cases.changed_at >= ?", db.Micros(calendar.Date{Year: calendar.DateOf(now).Year, Month: 1, Day: 1}.Start())), true
+		return db.Where("cases.open = FALSE AND cases.changed_at >= ?",
+			db.Micros(calendar.Date{Year: calendar.DateOf(now).Year, Month: 1, Day: 1}.Start())), true
 	case record.FocusLate: // by the date too: a case whose workflow is stuck gets no card
 		return open.And(db.Where("(cases.next_due <= ? OR cases.card = 'red')", db.Micros(now))), true
 	case record.FocusSoon:
@@ -86,7 +92,8 @@ func (r *Reader) HaltedSince(ctx context.Context, number string) (*time.Time, er
 	return since, err
 }
 
-// StuckCauses returns, by case number, the causes of the live incidents that hold the cases, in the order of record.StuckCauses.
+// StuckCauses returns, by case number, the causes of the live incidents that hold the cases, in the order of
+// record.StuckCauses.
 func (r *Reader) StuckCauses(ctx context.Context, numbers []string) (map[string][]record.Focus, error) {
 	if len(numbers) == 0 {
 		return nil, nil
@@ -100,7 +107,8 @@ func (r *Reader) StuckCauses(ctx context.Context, numbers []string) (map[string]
 	causes := map[string][]record.Focus{}
 	for _, cause := range record.StuckCauses() {
 		for _, row := range rows {
-			if slices.Contains(stuckKinds[cause], ops.Kind(row.Kind)) && !slices.Contains(causes[row.CaseNumber], cause) {
+			if slices.Contains(stuckKinds[cause], ops.Kind(row.Kind)) &&
+				!slices.Contains(causes[row.CaseNumber], cause) {
 				causes[row.CaseNumber] = append(causes[row.CaseNumber], cause)
 			}
 		}

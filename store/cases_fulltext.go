@@ -15,16 +15,17 @@ import (
 	"gongzhi/store/db"
 )
 
-// The full-text index (FTS5 in SQLite, GIN in PostgreSQL) narrows a search down to few closed cases. Chinese has no spaces between
-// words, so its terms are n-grams. It only proposes candidates, whose texts are then compared: it may name too many cases, never too few.
-// Open cases change, and are always candidates.
+// The full-text index (FTS5 in SQLite, GIN in PostgreSQL) narrows a search down to few closed cases. Chinese has no
+// spaces between words, so its terms are n-grams. It only proposes candidates, whose texts are then compared: it may
+// name too many cases, never too few. Open cases change, and are always candidates.
 
 const (
 	maxTerms = 50_000 // of one case; a tsvector holds 1 MB
 	anyText  = "any0" // the only term of a case that has more; no n-gram has this length
 )
 
-// gramLength returns the length of the n-gram that begins with first: 3 for ASCII, as pairs of digits occur everywhere, otherwise 2.
+// gramLength returns the length of the n-gram that begins with first: 3 for ASCII, as pairs of digits occur
+// everywhere, otherwise 2.
 func gramLength(first rune) int {
 	if first < utf8.RuneSelf {
 		return 3
@@ -32,7 +33,8 @@ func gramLength(first rune) int {
 	return 2
 }
 
-// encodeTerm encodes each character of gram as three base-36 digits, which no tokenizer or query syntax interprets. Codes may collide.
+// encodeTerm encodes each character of gram as three base-36 digits, which no tokenizer or query syntax interprets.
+// Codes may collide.
 func encodeTerm(gram []rune) string {
 	const base = 36 * 36 * 36
 	var text []byte
@@ -56,7 +58,8 @@ func indexTerms(text string) []string {
 	return slices.Collect(maps.Keys(terms))
 }
 
-// queryTerms returns the encoded n-grams of words. A word shorter than an n-gram ends in prefixMark, the engine's prefix-match operator.
+// queryTerms returns the encoded n-grams of words. A word shorter than an n-gram ends in prefixMark, the engine's
+// prefix-match operator.
 func queryTerms(words []string, prefixMark string) (terms []string) {
 	for word := range strings.FieldsSeq(record.NormalizeForSearch(strings.Join(words, " "))) {
 		letters := []rune(word)
@@ -73,18 +76,23 @@ func queryTerms(words []string, prefixMark string) (terms []string) {
 	return slices.Compact(terms)
 }
 
-// fullTextCandidates selects the cases whose text, form or tasks may contain all of some words. At least one word must not be blank.
+// fullTextCandidates selects the cases whose text, form or tasks may contain all of some words. At least one word
+// must not be blank.
 func (r *Reader) fullTextCandidates(words ...string) db.Condition {
-	closed := db.Where("SELECT case_number FROM fts_terms CROSS JOIN fts_cases ON id = fts_terms.rowid WHERE fts_terms MATCH ?",
-		strings.Join(queryTerms(words, "*"), " AND ")+" OR "+anyText)
+	closed := db.Where(
+		"SELECT case_number FROM fts_terms CROSS JOIN fts_cases ON id = fts_terms.rowid WHERE fts_terms MATCH ?",
+		strings.Join(queryTerms(words, "*"), " AND ")+" OR "+anyText,
+	)
 	if r.db.Postgres() {
-		closed = db.Where("SELECT case_number FROM fts_cases WHERE terms @@ CAST(? AS tsquery)", strings.Join(queryTerms(words, ":*"), " & ")+" | "+anyText)
+		closed = db.Where("SELECT case_number FROM fts_cases WHERE terms @@ CAST(? AS tsquery)",
+			strings.Join(queryTerms(words, ":*"), " & ")+" | "+anyText)
 	}
 	return db.UnionAll(casesWhere(db.Where("open = TRUE")), closed)
 }
 
-// searchCandidates returns queries for sets of cases, each of which contains all that searchCases finds for words. Unit names change
-// and are not indexed, so a word that occurs in a unit's name gets its own set, which includes the cases that name such a unit.
+// searchCandidates returns queries for sets of cases, each of which contains all that searchCases finds for words. Unit
+// names change and are not indexed, so a word that occurs in a unit's name gets its own set, which includes the cases
+// that name such a unit.
 func (r *Reader) searchCandidates(tx *gorm.DB, words []string) (sets []db.Condition, err error) {
 	var plain []string
 	for _, word := range words {
@@ -96,8 +104,11 @@ func (r *Reader) searchCandidates(tx *gorm.DB, words []string) (sets []db.Condit
 			plain = append(plain, word)
 			continue
 		}
-		sets = append(sets, db.UnionAll(r.fullTextCandidates(word), casesWhere(db.Where("unit IN (?)", unitsNamed(tx, word))),
-			db.Where("SELECT case_number FROM case_form_units WHERE unit IN (?)", unitsNamed(tx, word))))
+		sets = append(sets, db.UnionAll(
+			r.fullTextCandidates(word),
+			casesWhere(db.Where("unit IN (?)", unitsNamed(tx, word))),
+			db.Where("SELECT case_number FROM case_form_units WHERE unit IN (?)", unitsNamed(tx, word)),
+		))
 	}
 	if len(plain) > 0 {
 		sets = slices.Insert(sets, 0, r.fullTextCandidates(plain...))

@@ -31,7 +31,8 @@ func (r *Reader) fillGists(ctx context.Context, tasks []record.Task) error {
 	return err
 }
 
-// readGists returns the gists of some cases by their numbers. kinds has the procedure of each case; a built-in one has no gist.
+// readGists returns the gists of some cases by their numbers. kinds has the procedure of each case; a
+// built-in one has no gist.
 func (r *Reader) readGists(tx *gorm.DB, kinds map[string]procedure.Kind) (map[string]string, error) {
 	var numbers []string
 	for number, kind := range kinds {
@@ -71,7 +72,9 @@ func readStoredForms(tx *gorm.DB, list []caseDoc) (map[string]json.RawMessage, e
 	if err != nil {
 		return nil, fmt.Errorf("read the filed forms: %w", err)
 	}
-	forms := slicex.Index(filings, func(row filingRow) (string, json.RawMessage) { return row.CaseNumber, json.RawMessage(row.Form) })
+	forms := slicex.Index(filings, func(row filingRow) (string, json.RawMessage) {
+		return row.CaseNumber, json.RawMessage(row.Form)
+	})
 	for _, c := range list {
 		corrected, err := readCorrectedForm(db.Fresh(tx), c)
 		if err != nil {
@@ -84,7 +87,8 @@ func readStoredForms(tx *gorm.DB, list []caseDoc) (map[string]json.RawMessage, e
 	return forms, nil
 }
 
-// addGist adds the gist of the case c to those of its messages that show one. events have caused them, and may not be stored yet.
+// addGist adds the gist of the case c to those of its messages that show one. events have caused them, and may
+// not be stored yet.
 func (o *outbox) addGist(messages []notify.Message, c caseDoc, events []procedure.Event) error {
 	if o.reader.isBuiltIn(c.Kind) || !slices.ContainsFunc(messages, notify.Message.ShowsGist) {
 		return nil

@@ -27,9 +27,24 @@ type caseOrder struct {
 }
 
 var caseOrders = map[string]caseOrder{
-	"due":     {Order: db.Ascending("cases.due", "next_due", "number"), column: "next_due", key: func(c caseRow) int64 { return c.NextDue }, keyOrder: db.Ascending("", "sort_key", "candidate")},
-	"started": {Order: db.Descending("cases.started", "started_at", "number"), column: "started_at", key: func(c caseRow) int64 { return c.StartedAt }, keyOrder: db.Descending("", "sort_key", "candidate")},
-	"changed": {Order: db.Descending("cases.changed", "changed_at", "number"), column: "changed_at", key: func(c caseRow) int64 { return c.ChangedAt }, keyOrder: db.Descending("", "sort_key", "candidate")},
+	"due": {
+		Order:    db.Ascending("cases.due", "next_due", "number"),
+		column:   "next_due",
+		key:      func(c caseRow) int64 { return c.NextDue },
+		keyOrder: db.Ascending("", "sort_key", "candidate"),
+	},
+	"started": {
+		Order:    db.Descending("cases.started", "started_at", "number"),
+		column:   "started_at",
+		key:      func(c caseRow) int64 { return c.StartedAt },
+		keyOrder: db.Descending("", "sort_key", "candidate"),
+	},
+	"changed": {
+		Order:    db.Descending("cases.changed", "changed_at", "number"),
+		column:   "changed_at",
+		key:      func(c caseRow) int64 { return c.ChangedAt },
+		keyOrder: db.Descending("", "sort_key", "candidate"),
+	},
 }
 
 // Cases lists the cases that the scope sees and the filter chooses, a page at a time.
@@ -50,12 +65,17 @@ func (r *Reader) Cases(ctx context.Context, s record.Scope, f record.CaseFilter)
 	c := visibility.To(s, casesTable, "number").And(concerningUnit(f.Area)).And(focus)
 	var rows []caseRow
 	err = r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
-		keys, err := o.After(db.Fresh(tx).Table(casesTable).Select("number AS candidate, ? AS sort_key", clause.Column{Name: o.column}), f.After)
+		keys, err := o.After(
+			db.Fresh(tx).Table(casesTable).Select("number AS candidate, ? AS sort_key", clause.Column{Name: o.column}),
+			f.After,
+		)
 		if err != nil {
 			return err
 		}
 		matching := o.keyOrder.Sorted(r.filterCases(db.Fresh(tx).Where(c.SQL(), c.Args()...), s, f))
-		rows, err = r.findFirstCases(matching, keys, limit+1, func() ([]db.Condition, error) { return r.candidateSets(tx, s, f) })
+		rows, err = r.findFirstCases(matching, keys, limit+1, func() ([]db.Condition, error) {
+			return r.candidateSets(tx, s, f)
+		})
 		return err
 	})
 	if err != nil {
@@ -66,14 +86,18 @@ func (r *Reader) Cases(ctx context.Context, s record.Scope, f record.CaseFilter)
 	return page, err
 }
 
-// findFirstCases returns the first n cases that the query matching accepts, in the order of keys, a sorted query for all case
-// numbers. candidates returns queries for supersets of the matches, in the column case_number. A scan in order is fast if many
-// cases match, and sorting a superset is fast if it is small, but the databases cannot tell which holds. So findFirstCases scans
-// growing windows of keys, until it has n cases or a superset is small compared with the next window.
-func (r *Reader) findFirstCases(matching, keys *gorm.DB, n int, candidates func() ([]db.Condition, error)) ([]caseRow, error) {
+// findFirstCases returns the first n cases that the query matching accepts, in the order of keys, a sorted query
+// for all case numbers. candidates returns queries for supersets of the matches, in the column case_number. A scan
+// in order is fast if many cases match, and sorting a superset is fast if it is small, but the databases cannot
+// tell which holds. So findFirstCases scans growing windows of keys, until it has n cases or a superset is small
+// compared with the next window.
+func (r *Reader) findFirstCases(
+	matching, keys *gorm.DB, n int, candidates func() ([]db.Condition, error),
+) ([]caseRow, error) {
 	matching, keys = matching.Limit(n).Session(&gorm.Session{}), keys.Session(&gorm.Session{})
 	walk := func(keys *gorm.DB, window int) (rows []caseRow, err error) {
-		result := r.joinByLookup(matching, db.Where("?", keys.Limit(window)), "candidate", casesTable, "number").Find(&rows)
+		result := r.joinByLookup(matching, db.Where("?", keys.Limit(window)), "candidate", casesTable, "number").
+			Find(&rows)
 		return rows, db.ErrorOf(result, "read cases")
 	}
 	var sets []db.Condition
@@ -104,33 +128,42 @@ func (r *Reader) findFirstCases(matching, keys *gorm.DB, n int, candidates func(
 	}
 }
 
-// intersectSmall returns a query that intersects those sets whose row count does not exceed most. found is false if no set is so small.
+// intersectSmall returns a query that intersects those sets whose row count does not exceed most. found is false if
+// no set is so small.
 func intersectSmall(tx *gorm.DB, sets []db.Condition, most int) (_ db.Condition, found bool, err error) {
 	var small []db.Condition
 	for _, set := range sets {
 		var n int
-		err := db.Fresh(tx).Raw("SELECT count(*) FROM (SELECT 1 FROM ("+set.SQL()+") AS candidates LIMIT ?) AS some_of_them",
-			append(slices.Clip(set.Args()), most+1)...).Row().Scan(&n)
+		err := db.Fresh(tx).
+			Raw("SELECT count(*) FROM (SELECT 1 FROM ("+set.SQL()+") AS candidates LIMIT ?) AS some_of_them",
+				append(slices.Clip(set.Args()), most+1)...).Row().Scan(&n)
 		if err != nil {
 			return db.Condition{}, false, fmt.Errorf("count the candidates of a list: %w", err)
 		}
 		if n <= most {
-			small = append(small, db.Where("SELECT DISTINCT case_number FROM ("+set.SQL()+") AS candidates", set.Args()...))
+			small = append(small,
+				db.Where("SELECT DISTINCT case_number FROM ("+set.SQL()+") AS candidates", set.Args()...))
 		}
 	}
 	return db.JoinSQL(" INTERSECT ", small), len(small) > 0, nil
 }
 
-// joinByLookup makes q join the subquery from to table on table.column = from.key, by one lookup for each row, in the order of from.
+// joinByLookup makes q join the subquery from to table on table.column = from.key, by one lookup for each row, in
+// the order of from.
 func (r *Reader) joinByLookup(q *gorm.DB, from db.Condition, key, table, column string) *gorm.DB {
 	if r.db.Postgres() { // OFFSET keeps it from joining in another way
-		return q.Table("("+from.SQL()+") sought CROSS JOIN LATERAL (SELECT * FROM "+table+" WHERE "+column+" = sought."+key+" OFFSET 0) "+table, from.Args()...)
+		return q.Table(
+			"("+from.SQL()+") sought CROSS JOIN LATERAL (SELECT * FROM "+table+" WHERE "+column+
+				" = sought."+key+" OFFSET 0) "+table,
+			from.Args()...,
+		)
 	}
 	// SQLite keeps the order of a cross join.
 	return q.Table("("+from.SQL()+") sought CROSS JOIN "+table+" ON "+table+"."+column+" = sought."+key, from.Args()...)
 }
 
-// candidateSets returns queries for supersets of the cases that s sees and f matches: one for s, and one for each indexed filter.
+// candidateSets returns queries for supersets of the cases that s sees and f matches: one for s, and one for
+// each indexed filter.
 func (r *Reader) candidateSets(tx *gorm.DB, s record.Scope, f record.CaseFilter) ([]db.Condition, error) {
 	var sets []db.Condition
 	add := func(c db.Condition) { sets = append(sets, casesWhere(c)) }
@@ -182,20 +215,23 @@ func casesWhere(c db.Condition) db.Condition {
 	return db.Where("SELECT number AS case_number FROM cases WHERE "+c.SQL(), c.Args()...)
 }
 
-// casesOfKinds returns a query for the numbers of the cases of kinds that are open or meet closed, a condition for closed cases.
+// casesOfKinds returns a query for the numbers of the cases of kinds that are open or meet closed, a condition
+// for closed cases.
 func (r *Reader) casesOfKinds(kinds []procedure.Kind, closed db.Condition) db.Condition {
 	of := db.Where("kind IN ?", kinds)
 	closed = of.And(closed)
-	return db.UnionAll(casesWhere(of.And(db.Where("open = TRUE"))), db.Where("SELECT number AS case_number FROM "+r.closedCasesTable()+" WHERE "+closed.SQL(), closed.Args()...))
+	return db.UnionAll(casesWhere(of.And(db.Where("open = TRUE"))),
+		db.Where("SELECT number AS case_number FROM "+r.closedCasesTable()+" WHERE "+closed.SQL(), closed.Args()...))
 }
 
-// closedCasesTable returns the table expression for a query of the closed cases of some procedures. It names the index for SQLite,
-// which would otherwise read all closed cases when given eight or more procedures.
+// closedCasesTable returns the table expression for a query of the closed cases of some procedures. It names the index
+// for SQLite, which would otherwise read all closed cases when given eight or more procedures.
 func (r *Reader) closedCasesTable() string {
 	return casesTable + r.indexedBy("cases_closed_kind")
 }
 
-// filterCases adds the conditions of f to a query of cases, except Area and Focus. It checks no visibility: s only serves f.Mine.
+// filterCases adds the conditions of f to a query of cases, except Area and Focus. It checks no visibility: s
+// only serves f.Mine.
 func (r *Reader) filterCases(q *gorm.DB, s record.Scope, f record.CaseFilter) *gorm.DB {
 	if f.Kind != "" {
 		q = q.Where("kind = ?", string(f.Kind))
@@ -239,7 +275,9 @@ func (r *Reader) filterCases(q *gorm.DB, s record.Scope, f record.CaseFilter) *g
 // UnitsBelow returns a subquery for the codes of a unit and of all units below it.
 func UnitsBelow(q *gorm.DB, unit string) *gorm.DB {
 	root := db.Fresh(q).Table("units AS root").Select("root.path").Where("root.code = ?", unit)
-	return db.Fresh(q).Table("units").Select("code").Where("path >= (?) AND path < (?) || ?", root, root, string(db.MaxRune))
+	return db.Fresh(q).Table("units").
+		Select("code").
+		Where("path >= (?) AND path < (?) || ?", root, root, string(db.MaxRune))
 }
 
 // unitsNamed returns a subquery for the codes of the units whose present or former names contain a text.

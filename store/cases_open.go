@@ -39,7 +39,8 @@ func (r *Reader) EachOpenCase(ctx context.Context, f func(record.Opened)) error 
 // LastChanged returns the open cases that changed last, the latest first.
 func (r *Reader) LastChanged(ctx context.Context, limit int) ([]record.Opened, error) {
 	return db.Gather(r.db.Read(ctx), "the cases that changed last", scanOpened,
-		"SELECT number, changed_at FROM cases WHERE open = ? ORDER BY changed_at DESC, number DESC LIMIT ?", true, limit)
+		"SELECT number, changed_at FROM cases WHERE open = ? ORDER BY changed_at DESC, number DESC LIMIT ?",
+		true, limit)
 }
 
 func scanOpened(rows *sql.Rows) (o record.Opened, err error) {
@@ -49,7 +50,8 @@ func scanOpened(rows *sql.Rows) (o record.Opened, err error) {
 	return o, err
 }
 
-// CaseSizes returns the open cases with at least leastEvents events, each with its last change and its number of rows in case_inputs.
+// CaseSizes returns the open cases with at least leastEvents events, each with its last change and its number of
+// rows in case_inputs.
 func (r *Reader) CaseSizes(ctx context.Context, leastEvents int64) ([]record.CaseSize, error) {
 	scan := func(rows *sql.Rows) (size record.CaseSize, err error) {
 		var changed int64
@@ -64,7 +66,8 @@ func (r *Reader) CaseSizes(ctx context.Context, leastEvents int64) ([]record.Cas
 
 // CaseState returns the recorded state of a case, or "".
 func (r *Reader) CaseState(ctx context.Context, number string) (procedure.CaseState, error) {
-	states, err := db.Column[string](r.db.Read(ctx).Model(&caseRow{}).Where("number = ?", number), "state", "the state of "+number)
+	states, err := db.Column[string](r.db.Read(ctx).Model(&caseRow{}).Where("number = ?", number), "state",
+		"the state of "+number)
 	if err != nil || len(states) == 0 {
 		return "", err
 	}

@@ -9,8 +9,8 @@ import (
 	"gongzhi/store/visibility"
 )
 
-// todoConditions returns the condition for the open tasks of each holder of a scope, without those that an applicant must leave to
-// his colleagues.
+// todoConditions returns the condition for the open tasks of each holder of a scope, without those that an applicant
+// must leave to his colleagues.
 func (r *Reader) todoConditions(ctx context.Context, s record.Scope) ([]db.Condition, error) {
 	var list []db.Condition
 	for _, g := range s {
@@ -29,21 +29,24 @@ func (r *Reader) todoConditions(ctx context.Context, s record.Scope) ([]db.Condi
 }
 
 func openTaskConditions(g record.Grant) []db.Condition {
-	return visibility.OwnerConditions(visibility.HoldersOf(record.Scope{g}, visibility.IsWritingRole), tasksTable, db.Where("open = TRUE"))
+	return visibility.OwnerConditions(visibility.HoldersOf(record.Scope{g}, visibility.IsWritingRole), tasksTable,
+		db.Where("open = TRUE"))
 }
 
-// findRecusedTasks returns the ids of a grant's open tasks from which its user is recused as the applicant. A grant that a deputy
-// shares with another user has none, because it does not say whose post a task has.
+// findRecusedTasks returns the ids of a grant's open tasks from which its user is recused as the applicant. A grant
+// that a deputy shares with another user has none, because it does not say whose post a task has.
 func (r *Reader) findRecusedTasks(ctx context.Context, g record.Grant) ([]string, error) {
 	users := slices.Compact(visibility.GrantUsers(g))
 	if len(users) != 1 {
 		return nil, nil
 	}
 	isOwn := db.Where("open = TRUE AND initiator = ?", users[0])
-	filed := db.UnionOfRows("number", casesTable, visibility.OwnerConditions(visibility.FilersOf(record.Scope{g}), casesTable, isOwn))
+	filed := db.UnionOfRows("number", casesTable,
+		visibility.OwnerConditions(visibility.FilersOf(record.Scope{g}), casesTable, isOwn))
 	held := db.Either(openTaskConditions(g))
+	// CASE keeps the indexes of holders out of the plan
 	q := r.db.Read(ctx).Model(&taskRow{}).Where("case_number IN (SELECT number FROM "+filed.SQL()+")", filed.Args()...).
-		Where("superseded = FALSE AND CASE WHEN "+held.SQL()+" THEN TRUE END", held.Args()...) // CASE keeps the indexes of holders out of the plan
+		Where("superseded = FALSE AND CASE WHEN "+held.SQL()+" THEN TRUE END", held.Args()...)
 	tasks, err := db.Bodies[record.Task](q, "the tasks in the user's own cases")
 	if err != nil || len(tasks) == 0 {
 		return nil, err

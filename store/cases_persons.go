@@ -14,7 +14,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// casePersonRow records that a command's form contained an identity number. It is erased with the private fields of its case.
+// casePersonRow records that a command's form contained an identity number. It is erased with the private
+// fields of its case.
 type casePersonRow struct {
 	Person     string `gorm:"primaryKey"`
 	N          int64  `gorm:"primaryKey;autoIncrement:false"`
@@ -26,8 +27,8 @@ func (casePersonRow) TableName() string { return "case_persons" }
 
 var _ procedure.Persons = (*Reader)(nil)
 
-// personDigest returns the keyed digest of an identity number within one procedure. The key is the installation's first secret, which
-// survives rotation.
+// personDigest returns the keyed digest of an identity number within one procedure. The key is the installation's first
+// secret, which survives rotation.
 func (r *Reader) personDigest(tx *gorm.DB, kind procedure.Kind, number string) (string, error) {
 	secret, err := r.safe.Secret(tx, "")
 	if err != nil {
@@ -36,15 +37,20 @@ func (r *Reader) personDigest(tx *gorm.DB, kind procedure.Kind, number string) (
 	return hex.EncodeToString(secret.For("gongzhi case person 1").Digest(string(kind) + "\x00" + number)), nil
 }
 
-// indexPersons stores the digests of the identity numbers in c. It returns procedure.CodeConcurrent if another form with one of
-// these numbers was stored after c had been checked.
+// indexPersons stores the digests of the identity numbers in c. It returns procedure.CodeConcurrent if another form
+// with one of these numbers was stored after c had been checked.
 func (s *Store) indexPersons(tx *gorm.DB, c record.Command) error {
 	for _, p := range c.Persons {
 		person, err := s.personDigest(tx, p.Kind, p.Number)
 		if err != nil {
 			return err
 		}
-		created := db.Once(tx, "person", "n").Create(&casePersonRow{Person: person, N: p.Seen + 1, CaseNumber: c.Case, Command: c.ID})
+		created := db.Once(tx, "person", "n").Create(&casePersonRow{
+			Person:     person,
+			N:          p.Seen + 1,
+			CaseNumber: c.Case,
+			Command:    c.ID,
+		})
 		if err := db.RequireChange(created, "index the identity number", errConcurrent()); err != nil {
 			return err
 		}
@@ -52,10 +58,12 @@ func (s *Store) indexPersons(tx *gorm.DB, c record.Command) error {
 	return nil
 }
 
-// CasesOfPerson returns the open, completed or paid cases of a kind whose forms contain the identity number given as number.
-// A filing that has not started yet counts as running. seen is the person's last index row, by which indexPersons detects a
-// concurrent filing. It implements procedure.Persons.
-func (r *Reader) CasesOfPerson(ctx context.Context, kind procedure.Kind, number string) (cases []procedure.PersonCase, seen int64, err error) {
+// CasesOfPerson returns the open, completed or paid cases of a kind whose forms contain the identity number given as
+// number. A filing that has not started yet counts as running. seen is the person's last index row, by which
+// indexPersons detects a concurrent filing. It implements procedure.Persons.
+func (r *Reader) CasesOfPerson(
+	ctx context.Context, kind procedure.Kind, number string,
+) (cases []procedure.PersonCase, seen int64, err error) {
 	tx := r.db.Read(ctx)
 	person, err := r.personDigest(tx, kind, number)
 	if err != nil {
@@ -91,7 +99,12 @@ func (r *Reader) CasesOfPerson(ctx context.Context, kind procedure.Kind, number 
 				return nil, 0, err
 			}
 			i = len(cases)
-			cases = append(cases, procedure.PersonCase{Number: row.CaseNumber, Filed: db.Moment(row.At), State: state, Forms: []json.RawMessage{form}})
+			cases = append(cases, procedure.PersonCase{
+				Number: row.CaseNumber,
+				Filed:  db.Moment(row.At),
+				State:  state,
+				Forms:  []json.RawMessage{form},
+			})
 		}
 		if row.Outcome == string(record.CommandPending) {
 			form, err := r.readCommandForm(r.db.Read(ctx), row.Command)
@@ -108,11 +121,13 @@ func (r *Reader) CasesOfPerson(ctx context.Context, kind procedure.Kind, number 
 
 // hasPaid reports whether an answer in a case says that money has been paid.
 func (r *Reader) hasPaid(ctx context.Context, number string) (bool, error) {
-	tasks, err := db.Bodies[record.Task](r.db.Read(ctx).Model(&taskRow{}).Where("case_number = ?", number), "the tasks of a person's case")
+	tasks, err := db.Bodies[record.Task](r.db.Read(ctx).Model(&taskRow{}).Where("case_number = ?", number),
+		"the tasks of a person's case")
 	return slices.ContainsFunc(tasks, record.Task.Paid), err
 }
 
-// readCommandForm returns the decrypted form fields that were sent with the command id. The result is empty for a filing command.
+// readCommandForm returns the decrypted form fields that were sent with the command id. The result is empty for
+// a filing command.
 func (r *Reader) readCommandForm(tx *gorm.DB, id string) (json.RawMessage, error) {
 	row, err := findCommand(tx, id)
 	if err != nil {

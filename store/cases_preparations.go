@@ -27,8 +27,8 @@ type preparationRow struct {
 
 func (preparationRow) TableName() string { return "preparations" }
 
-// SavePreparation stores a filing that is drafted for another user to sign (代拟稿), notifies its signer or author, and returns it
-// with its new version. Version 0 adds one; any other must be the version last saved.
+// SavePreparation stores a filing that is drafted for another user to sign (代拟稿), notifies its signer or author, and
+// returns it with its new version. Version 0 adds one; any other must be the version last saved.
 func (s *Store) SavePreparation(ctx context.Context, p record.Preparation) (record.Preparation, error) {
 	read := p.Version
 	p.Version, p.At = read+1, db.Clean(p.At)
@@ -39,15 +39,26 @@ func (s *Store) SavePreparation(ctx context.Context, p record.Preparation) (reco
 	if body, err = s.vault.Seal(body, preparationAssociatedData(p.ID)); err != nil {
 		return p, err
 	}
-	row := preparationRow{ID: p.ID, Unit: p.Unit, Version: p.Version, At: db.Micros(p.At), State: string(p.State), Body: body}
+	row := preparationRow{
+		ID:      p.ID,
+		Unit:    p.Unit,
+		Version: p.Version,
+		At:      db.Micros(p.At),
+		State:   string(p.State),
+		Body:    body,
+	}
 	return p, s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		var result *gorm.DB
 		if read == 0 {
 			result = db.Once(tx, "id").Create(&row)
 		} else {
-			result = tx.Model(&preparationRow{}).Where("id = ? AND version = ?", p.ID, read).Select("version", "at", "state", "body").Updates(row)
+			result = tx.Model(&preparationRow{}).
+				Where("id = ? AND version = ?", p.ID, read).
+				Select("version", "at", "state", "body").
+				Updates(row)
 		}
-		err := db.RequireChange(result, "save the preparation", db.Conflict(CodePreparationStale, "这份代拟稿刚被别人处理过，请刷新页面"))
+		err := db.RequireChange(result, "save the preparation",
+			db.Conflict(CodePreparationStale, "这份代拟稿刚被别人处理过，请刷新页面"))
 		if err != nil {
 			return err
 		}
@@ -62,15 +73,21 @@ func (s *Store) DeletePreparation(ctx context.Context, id string) error {
 
 // Preparations returns the preparations of some units, newest first. Those submitted before since are left out.
 func (r *Reader) Preparations(ctx context.Context, units []string, since time.Time) ([]record.Preparation, error) {
-	q := r.db.Read(ctx).Where("unit IN ? AND (state <> ? OR at >= ?)", units, string(record.PreparationSubmitted), db.Micros(since)).
+	q := r.db.Read(ctx).
+		Where("unit IN ? AND (state <> ? OR at >= ?)", units, string(record.PreparationSubmitted), db.Micros(since)).
 		Order("at DESC, id")
 	return db.List(q, "preparations", r.vault.decryptPreparation)
 }
 
-// notifyOfPreparation queues a message to the signer of a waiting preparation (代拟稿), or to the author of a returned one. The
-// message omits the filing's title, which belongs to no case yet and could not be erased with one.
+// notifyOfPreparation queues a message to the signer of a waiting preparation (代拟稿), or to the author of a returned
+// one. The message omits the filing's title, which belongs to no case yet and could not be erased with one.
 func notifyOfPreparation(tx *gorm.DB, p record.Preparation) error {
-	m := notify.Message{Source: fmt.Sprintf("preparation.%s.%d", p.ID, p.Version), At: p.At, Case: p.Case, Procedure: p.Kind}
+	m := notify.Message{
+		Source:    fmt.Sprintf("preparation.%s.%d", p.ID, p.Version),
+		At:        p.At,
+		Case:      p.Case,
+		Procedure: p.Kind,
+	}
 	switch p.State {
 	case record.PreparationWaiting:
 		m.Kind = notify.Prepared

@@ -14,7 +14,8 @@ import (
 
 // A task records the name that its unit had when it was opened. While it is open, readers are shown the present name.
 
-// holderName selects the present name of a task's unit, with its successor if it was merged; it is empty if the unit has never changed.
+// holderName selects the present name of a task's unit, with its successor if it was merged; it is empty if the unit
+// has never changed.
 const holderName = `coalesce((SELECT coalesce(successor.name || '（原' || own.name || '）', own.name) FROM units AS own
 	LEFT JOIN units AS successor ON successor.code = own.merged_into WHERE own.code = tasks.holder_unit AND own.former <> ''), '')`
 
@@ -32,8 +33,8 @@ func setNameAtClosing(t *record.Task, unit UnitRow) error {
 	return err
 }
 
-// withUnitName returns h with UnitName set to name. It changes nothing if name is empty, or if h stands for a post that no unit
-// has, because such a holder is recognised by its UnitName.
+// withUnitName returns h with UnitName set to name. It changes nothing if name is empty, or if h stands for a post that
+// no unit has, because such a holder is recognised by its UnitName.
 func withUnitName(h procedure.Holder, name string) procedure.Holder {
 	if name != "" && !h.IsMissing() {
 		h.UnitName = name
@@ -41,14 +42,16 @@ func withUnitName(h procedure.Holder, name string) procedure.Holder {
 	return h
 }
 
-// renameNextHolder replaces the unit name in c.NextWho, the title of the holder who acts next, by name if that holder is h.
+// renameNextHolder replaces the unit name in c.NextWho, the title of the holder who acts next, by name if
+// that holder is h.
 func renameNextHolder(c *record.Case, h procedure.Holder, name string) {
 	if rest, is := strings.CutPrefix(c.NextWho, h.Title()); is && (rest == "" || rest == lateOnArrival) {
 		c.NextWho = withUnitName(h, name).Title() + rest
 	}
 }
 
-// showPresentHolderNames sets Holder.UnitName of the unfinished tasks to the unit's present name. It writes nothing to the database.
+// showPresentHolderNames sets Holder.UnitName of the unfinished tasks to the unit's present name. It writes
+// nothing to the database.
 func (r *Reader) showPresentHolderNames(ctx context.Context, tasks []record.Task) error {
 	open := map[string]*record.Task{}
 	for i, t := range tasks {
@@ -60,7 +63,10 @@ func (r *Reader) showPresentHolderNames(ctx context.Context, tasks []record.Task
 		return nil
 	}
 	var rows []struct{ ID, Name string }
-	err := r.db.Read(ctx).Table(tasksTable).Select("id, "+holderName+" AS name").Where("id IN ?", slices.Collect(maps.Keys(open))).Scan(&rows).Error
+	err := r.db.Read(ctx).Table(tasksTable).
+		Select("id, "+holderName+" AS name").
+		Where("id IN ?", slices.Collect(maps.Keys(open))).
+		Scan(&rows).Error
 	if err != nil {
 		return fmt.Errorf("read the names of the holders: %w", err)
 	}
@@ -70,7 +76,8 @@ func (r *Reader) showPresentHolderNames(ctx context.Context, tasks []record.Task
 	return nil
 }
 
-// renameNextHolders updates each case's NextWho (who acts next) to the unit's present name. It writes nothing to the database.
+// renameNextHolders updates each case's NextWho (who acts next) to the unit's present name. It writes
+// nothing to the database.
 func (r *Reader) renameNextHolders(ctx context.Context, cases []record.Case) error {
 	var numbers []string
 	waiting := map[string]*record.Case{}
@@ -84,12 +91,16 @@ func (r *Reader) renameNextHolders(ctx context.Context, cases []record.Case) err
 		return nil
 	}
 	var changed []string
-	if err := r.db.Read(ctx).Model(&UnitRow{}).Where("former <> ''").Pluck("code", &changed).Error; err != nil || len(changed) == 0 {
+	if err := r.db.Read(ctx).Model(&UnitRow{}).
+		Where("former <> ''").
+		Pluck("code", &changed).Error; err != nil || len(changed) == 0 {
 		return err
 	}
 	var rows []struct{ CaseNumber, Holder, Name string }
-	err := r.db.Read(ctx).Table(tasksTable).Select("case_number, ? AS holder, "+holderName+" AS name", r.bodyMember("holder")).
-		Where("case_number IN ? AND "+stillOpen+" AND "+holderName+" <> ''", numbers).Scan(&rows).Error
+	err := r.db.Read(ctx).Table(tasksTable).
+		Select("case_number, ? AS holder, "+holderName+" AS name", r.bodyMember("holder")).
+		Where("case_number IN ? AND "+stillOpen+" AND "+holderName+" <> ''", numbers).
+		Scan(&rows).Error
 	if err != nil {
 		return fmt.Errorf("read the renamed holders: %w", err)
 	}

@@ -13,7 +13,8 @@ import (
 
 // The lists of cases.Reseating. Each has up to limit case numbers above after, in order.
 
-// CasesWithOpenTasks lists the cases with an open task. A closed case has one while a correction waits for its confirmation.
+// CasesWithOpenTasks lists the cases with an open task. A closed case has one while a correction waits for
+// its confirmation.
 func (r *Reader) CasesWithOpenTasks(ctx context.Context, after string, limit int) ([]string, error) {
 	return db.Gather(r.db.Read(ctx), "the cases with open tasks", db.ScanText, `SELECT DISTINCT case_number
 		FROM tasks`+r.indexedBy("tasks_open_case")+` WHERE open = TRUE AND case_number > ? ORDER BY case_number LIMIT ?`, after, limit)
@@ -28,7 +29,9 @@ func (r *Reader) CasesChangedSince(ctx context.Context, since time.Time, after s
 }
 
 // OpenCasesOfKinds lists the open cases of some procedures.
-func (r *Reader) OpenCasesOfKinds(ctx context.Context, kinds []procedure.Kind, after string, limit int) ([]string, error) {
+func (r *Reader) OpenCasesOfKinds(
+	ctx context.Context, kinds []procedure.Kind, after string, limit int,
+) ([]string, error) {
 	if len(kinds) == 0 {
 		return nil, nil
 	}
@@ -45,9 +48,12 @@ func (r *Reader) CasesWithStandIns(ctx context.Context, after string, limit int)
 		) SELECT case_number FROM found WHERE case_number > ? ORDER BY case_number LIMIT ?`, after, limit)
 }
 
-// CasesOfChangedStaff lists the cases with a task at any post of a user who has changed: the audit log has an entry about his posts or
-// his account since a moment, or one of his terms has begun or ended between then and day. A head may hold the tasks of his office.
-func (r *Reader) CasesOfChangedStaff(ctx context.Context, since time.Time, day, after string, limit int) ([]string, error) {
+// CasesOfChangedStaff lists the cases with a task at any post of a user who has changed: the audit log has an entry
+// about his posts or his account since a moment, or one of his terms has begun or ended between then and day. A head
+// may hold the tasks of his office.
+func (r *Reader) CasesOfChangedStaff(
+	ctx context.Context, since time.Time, day, after string, limit int,
+) ([]string, error) {
 	kinds := []record.AuditKind{record.AuditPost, record.AuditAccount}
 	heads := db.Map(procedure.OwnLevels(), procedure.HeadAt)
 	first := calendar.DateOf(since).String()
@@ -64,8 +70,8 @@ func (r *Reader) CasesOfChangedStaff(ctx context.Context, since time.Time, day, 
 		kinds, db.Micros(since), first, day, first, day, heads, after, limit)
 }
 
-// OpenDesks returns some cases in the given order, each with its open tasks and with all tasks that were assigned to the district itself
-// because no unit had the post.
+// OpenDesks returns some cases in the given order, each with its open tasks and with all tasks that were assigned to
+// the district itself because no unit had the post.
 func (r *Reader) OpenDesks(ctx context.Context, numbers []string) ([]record.Desk, error) {
 	cases, err := ReadCases(r.db.Read(ctx), numbers)
 	if err != nil || len(cases) == 0 {
@@ -86,8 +92,8 @@ func (r *Reader) OpenDesks(ctx context.Context, numbers []string) ([]record.Desk
 	}), nil
 }
 
-// indexedBy returns the clause that follows a table's name and tells SQLite, which has no statistics, its index. It is not in package
-// db, because the check for constant SQL follows only unexported functions.
+// indexedBy returns the clause that follows a table's name and tells SQLite, which has no statistics, its index. It is
+// not in package db, because the check for constant SQL follows only unexported functions.
 func (r *Reader) indexedBy(index string) string {
 	if r.db.Postgres() {
 		return ""

@@ -22,8 +22,8 @@ var (
 	_ ops.Displays       = (*Reader)(nil)
 )
 
-// Circles finds the open cases that were returned from one stage to another `least` or more times, and returns an entry for each such
-// pair of stages. It fails if least is below minIndexedReturns. It implements ops.Circles.
+// Circles finds the open cases that were returned from one stage to another `least` or more times, and returns an entry
+// for each such pair of stages. It fails if least is below minIndexedReturns. It implements ops.Circles.
 func (r *Reader) Circles(ctx context.Context, least int) ([]ops.Circle, error) {
 	scan := func(rows *sql.Rows) ([]ops.Circle, error) {
 		var body, unit, unitName string
@@ -38,8 +38,16 @@ func (r *Reader) Circles(ctx context.Context, least int) ([]ops.Circle, error) {
 		for _, back := range c.Returns {
 			if back.N >= least {
 				list = append(list, ops.Circle{
-					Case: c.Number, Title: c.Title, Kind: c.Kind, Unit: unit, UnitName: unitName, Who: c.NextWho, From: back.From, To: back.To,
-					Times: back.N, Since: back.Since,
+					Case:     c.Number,
+					Title:    c.Title,
+					Kind:     c.Kind,
+					Unit:     unit,
+					UnitName: unitName,
+					Who:      c.NextWho,
+					From:     back.From,
+					To:       back.To,
+					Times:    back.N,
+					Since:    back.Since,
 				})
 			}
 		}
@@ -63,7 +71,8 @@ type caseHeading struct {
 	Title  string `json:"title"`
 }
 
-// OpenDisplays returns the notices of open cases that have a last day of display, oldest first. It implements ops.Displays.
+// OpenDisplays returns the notices of open cases that have a last day of display, oldest first. It
+// implements ops.Displays.
 func (r *Reader) OpenDisplays(ctx context.Context) ([]ops.Shown, error) {
 	scan := func(rows *sql.Rows) (s ops.Shown, err error) {
 		var body, kase string
@@ -92,8 +101,8 @@ func (r *Reader) OpenDisplays(ctx context.Context) ([]ops.Shown, error) {
 	return list, r.completeLegacyNotices(ctx, notices)
 }
 
-// Begun returns, for the open cases of a kind, the named stages that they have entered and the named clocks that they have
-// started, each with the time at which it first began. It implements ops.Displays.
+// Begun returns, for the open cases of a kind, the named stages that they have entered and the named clocks that they
+// have started, each with the time at which it first began. It implements ops.Displays.
 func (r *Reader) Begun(ctx context.Context, kind procedure.Kind, names []string) ([]ops.Begun, error) {
 	scan := func(rows *sql.Rows) (b ops.Begun, err error) {
 		var body, kase string
@@ -124,10 +133,12 @@ func (r *Reader) Begun(ctx context.Context, kind procedure.Kind, names []string)
 		string(kind), first, string(kind), names)
 }
 
-// FailedChildTasks returns the open tasks that ask what to do about a failed child case, sorted by id. It implements ops.FailedChildren.
+// FailedChildTasks returns the open tasks that ask what to do about a failed child case, sorted by id. It implements
+// ops.FailedChildren.
 func (r *Reader) FailedChildTasks(ctx context.Context) ([]record.Task, error) {
-	tasks, err := db.Gather(r.db.Read(ctx), "tasks of failed children", db.ScanBody[record.Task], `SELECT body FROM tasks`+
-		r.indexedBy("tasks_failed_child")+` WHERE open = TRUE AND body LIKE '%`+procedure.ChildFailedSuffix+`"%'`)
+	tasks, err := db.Gather(r.db.Read(ctx), "tasks of failed children", db.ScanBody[record.Task],
+		`SELECT body FROM tasks`+
+			r.indexedBy("tasks_failed_child")+` WHERE open = TRUE AND body LIKE '%`+procedure.ChildFailedSuffix+`"%'`)
 	tasks = slices.DeleteFunc(tasks, func(t record.Task) bool {
 		return !strings.HasSuffix(t.Stage, procedure.ChildFailedSuffix) || t.Parent != ""
 	})

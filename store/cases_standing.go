@@ -27,21 +27,30 @@ func (r *Reader) bodyMember(name string) clause.Expr {
 // Standings counts by segment the open cases of a procedure that the scope sees, in no order.
 func (r *Reader) Standings(ctx context.Context, s record.Scope, kind procedure.Kind) ([]record.Standing, error) {
 	var all []record.Standing
-	result := visibility.LimitToScope(r.db.Read(ctx).Table(casesTable), s, casesTable, "number").Where("open = ? AND kind = ?", true, string(kind)).
-		Select("? AS segment, count(*) AS cases, count(CASE WHEN card = 'yellow' THEN 1 END) AS yellow, count(CASE WHEN card = 'red' THEN 1 END) AS red", r.segmentExpr()).
-		Group("segment").Scan(&all)
+	result := visibility.LimitToScope(r.db.Read(ctx).Table(casesTable), s, casesTable, "number").
+		Where("open = ? AND kind = ?", true, string(kind)).
+		Select("? AS segment, count(*) AS cases, count(CASE WHEN card = 'yellow' THEN 1 END) AS yellow, count(CASE WHEN card = 'red' THEN 1 END) AS red",
+			r.segmentExpr()).
+		Group("segment").
+		Scan(&all)
 	return all, db.ErrorOf(result, "count where cases stand")
 }
 
-// Positions lists the open tasks and waits of the open cases of a procedure that the scope sees, in no order. A task is late if it
-// has a red card, or was due before now.
-func (r *Reader) Positions(ctx context.Context, s record.Scope, kind procedure.Kind, now time.Time) ([]record.Position, error) {
+// Positions lists the open tasks and waits of the open cases of a procedure that the scope sees, in no order. A task is
+// late if it has a red card, or was due before now.
+func (r *Reader) Positions(
+	ctx context.Context, s record.Scope, kind procedure.Kind, now time.Time,
+) ([]record.Position, error) {
 	open := func() *gorm.DB {
-		return visibility.LimitToScope(r.db.Read(ctx).Table(casesTable), s, casesTable, "number").Where("open = ? AND kind = ?", true, string(kind)).Select("number")
+		return visibility.LimitToScope(r.db.Read(ctx).Table(casesTable), s, casesTable, "number").
+			Where("open = ? AND kind = ?", true, string(kind)).Select("number")
 	}
 	var tasks, waits []record.Position
-	result := r.db.Read(ctx).Table("tasks").Where("open = TRUE AND case_number IN (?)", open()).
-		Select("case_number AS number, ? AS stage, (card = 'red' OR due <= ?) AS late", r.bodyMember("stage"), db.Micros(now)).Scan(&tasks)
+	result := r.db.Read(ctx).Table("tasks").
+		Where("open = TRUE AND case_number IN (?)", open()).
+		Select("case_number AS number, ? AS stage, (card = 'red' OR due <= ?) AS late",
+			r.bodyMember("stage"), db.Micros(now)).
+		Scan(&tasks)
 	if err := db.ErrorOf(result, "read the stages at which cases stand"); err != nil {
 		return nil, err
 	}

@@ -18,7 +18,8 @@ import (
 // Task returns a task of a case that the scope sees. It returns CodeTask both for an invisible and for an unknown one.
 func (r *Reader) Task(ctx context.Context, s record.Scope, id string) (record.Task, error) {
 	c := visibility.To(s, tasksTable, "case_number")
-	return db.Get(r.db.Read(ctx).Where("id = ?", id).Where(c.SQL(), c.Args()...), "the task", db.NotFound(CodeTask, "没有这项待办，或您无权查看"), r.decodeTaskRow)
+	return db.Get(r.db.Read(ctx).Where("id = ?", id).Where(c.SQL(), c.Args()...), "the task",
+		db.NotFound(CodeTask, "没有这项待办，或您无权查看"), r.decodeTaskRow)
 }
 
 // decodeTask decodes a task and fills in the present name of its procedure.
@@ -51,7 +52,8 @@ type taskOrder struct {
 
 func dueSortKey(t taskRow) int64 { return t.Due }
 
-// taskOrderOf returns the sort order that f asks for; answered tasks ignore f.Sort. It refuses an unknown f.Box or f.Sort.
+// taskOrderOf returns the sort order that f asks for; answered tasks ignore f.Sort. It refuses an
+// unknown f.Box or f.Sort.
 func taskOrderOf(f record.TaskFilter) (taskOrder, error) {
 	o, ok := taskOrders[f.Box]
 	switch {
@@ -60,13 +62,17 @@ func taskOrderOf(f record.TaskFilter) (taskOrder, error) {
 	case f.Sort == "" || f.Sort == "due" || f.Box == record.BoxDone:
 		return o, nil
 	case f.Sort == "opened":
-		return taskOrder{db.Descending("tasks."+string(f.Box)+".opened", "opened_at", "id"), func(t taskRow) int64 { return t.OpenedAt }}, nil
+		return taskOrder{
+			db.Descending("tasks."+string(f.Box)+".opened", "opened_at", "id"),
+			func(t taskRow) int64 { return t.OpenedAt },
+		}, nil
 	}
 	return o, db.Invalid(CodeFilter, "排序方式 %.40q 无效：应为 due 或 opened", f.Sort)
 }
 
-// Tasks returns a page of the tasks in f.Box: the open tasks assigned to the scope (待办), those that its users answered (已办), or
-// those with a red card in all cases that it sees (超期). The empty box has all tasks of the cases that the scope sees.
+// Tasks returns a page of the tasks in f.Box: the open tasks assigned to the scope (待办), those that its users
+// answered (已办), or those with a red card in all cases that it sees (超期). The empty box has all tasks of the cases
+// that the scope sees.
 func (r *Reader) Tasks(ctx context.Context, s record.Scope, f record.TaskFilter) (record.Page[record.Task], error) {
 	var page record.Page[record.Task]
 	o, err := taskOrderOf(f)
@@ -105,7 +111,11 @@ func (r *Reader) Tasks(ctx context.Context, s record.Scope, f record.TaskFilter)
 	if page.Items, err = db.Convert(rows, r.decodeTaskRow); err != nil {
 		return page, err
 	}
-	return page, errors.Join(r.fillApplicants(ctx, page.Items), r.fillGists(ctx, page.Items), r.showPresentHolderNames(ctx, page.Items))
+	return page, errors.Join(
+		r.fillApplicants(ctx, page.Items),
+		r.fillGists(ctx, page.Items),
+		r.showPresentHolderNames(ctx, page.Items),
+	)
 }
 
 // fillApplicants sets Task.Applicant to the name of the unit that filed each task's case.
@@ -116,8 +126,11 @@ func (r *Reader) fillApplicants(ctx context.Context, tasks []record.Task) error 
 		Open                 bool
 		ChangedAt            int64
 	}
-	err := r.db.Read(ctx).Table(casesTable).Select("cases.number, cases.open, cases.changed_at, units.name, units.former").
-		Joins("JOIN units ON units.code = cases.unit").Where("cases.number IN ?", numbers).Scan(&rows).Error
+	err := r.db.Read(ctx).Table(casesTable).
+		Select("cases.number, cases.open, cases.changed_at, units.name, units.former").
+		Joins("JOIN units ON units.code = cases.unit").
+		Where("cases.number IN ?", numbers).
+		Scan(&rows).Error
 	if err != nil {
 		return fmt.Errorf("read who filed the cases: %w", err)
 	}
@@ -142,11 +155,15 @@ func overdueCondition(s record.Scope) db.Condition {
 	return db.Where("open = TRUE AND card = 'red'").And(visibility.To(s, tasksTable, "case_number"))
 }
 
-// maxTaskCases is the number of cases up to which a filter of 已办 reads the tasks of these cases, rather than those of the scope's people.
+// maxTaskCases is the number of cases up to which a filter of 已办 reads the tasks of these cases, rather than those of
+// the scope's people.
 const maxTaskCases = 2500
 
-// limitToAnswered limits the query page, which has order o and size limit, to the tasks answered by or for the users of a scope.
-func (r *Reader) limitToAnswered(page *gorm.DB, s record.Scope, f record.TaskFilter, o taskOrder, limit int) (*gorm.DB, error) {
+// limitToAnswered limits the query page, which has order o and size limit, to the tasks answered by or for the
+// users of a scope.
+func (r *Reader) limitToAnswered(
+	page *gorm.DB, s record.Scope, f record.TaskFilter, o taskOrder, limit int,
+) (*gorm.DB, error) {
 	var sets []db.Condition
 	if f.Case != "" {
 		sets = append(sets, casesWhere(db.Where("number = ?", f.Case)))
@@ -165,12 +182,14 @@ func (r *Reader) limitToAnswered(page *gorm.DB, s record.Scope, f record.TaskFil
 	if few { // CASE keeps the indexes of actors out of the plan
 		c := db.Either(mine)
 		candidates := db.Where("SELECT case_number AS candidate FROM ("+set.SQL()+") AS candidates", set.Args()...)
-		return r.joinByLookup(page, candidates, "candidate", tasksTable, "case_number").Where("CASE WHEN "+c.SQL()+" THEN TRUE END", c.Args()...), nil
+		return r.joinByLookup(page, candidates, "candidate", tasksTable, "case_number").
+			Where("CASE WHEN "+c.SQL()+" THEN TRUE END", c.Args()...), nil
 	}
 	return o.Sorted(db.UnionOfPages(page, mine)).Limit(limit + 1), nil
 }
 
-// filterTasks adds f's case, text, kind and due conditions to q. It refuses an unknown f.Due, and "today" without f.Today.
+// filterTasks adds f's case, text, kind and due conditions to q. It refuses an unknown f.Due, and
+// "today" without f.Today.
 func filterTasks(q *gorm.DB, f record.TaskFilter) (*gorm.DB, error) {
 	if f.Case != "" {
 		q = q.Where("case_number = ?", f.Case)
@@ -200,9 +219,11 @@ func (r *Reader) Copies(
 ) (record.Page[record.Copy], error) {
 	var page record.Page[record.Copy]
 	o := db.Descending("copies", "at", "id")
-	mine := visibility.OwnerConditions(visibility.HoldersOf(s, visibility.AnyRole), copiesTable, db.Where("unread = TRUE"))
+	mine := visibility.OwnerConditions(visibility.HoldersOf(s, visibility.AnyRole), copiesTable,
+		db.Where("unread = TRUE"))
 	if !unreadOnly {
-		mine = append(mine, visibility.OwnerConditions(visibility.HoldersOf(s, visibility.AnyRole), copiesTable, db.Where("unread = FALSE"))...)
+		mine = append(mine, visibility.OwnerConditions(visibility.HoldersOf(s, visibility.AnyRole), copiesTable,
+			db.Where("unread = FALSE"))...)
 	}
 	q, limit, err := o.Page(r.db.Read(ctx).Model(&copyRow{}), after, limit)
 	if err != nil {
@@ -244,10 +265,13 @@ func (r *Reader) readKinds(ctx context.Context, numbers []string) (map[string]pr
 	if err != nil {
 		return nil, fmt.Errorf("read kinds: %w", err)
 	}
-	return slicex.Index(rows, func(row caseRow) (string, procedure.Kind) { return row.Number, procedure.Kind(row.Kind) }), nil
+	return slicex.Index(rows, func(row caseRow) (string, procedure.Kind) {
+		return row.Number, procedure.Kind(row.Kind)
+	}), nil
 }
 
-// NextDue returns the earliest deadline of an open task, or end of an open wait, after a moment of case time; false if there is none.
+// NextDue returns the earliest deadline of an open task, or end of an open wait, after a moment of case time; false
+// if there is none.
 func (r *Reader) NextDue(ctx context.Context, after time.Time) (time.Time, bool, error) {
 	next := db.Never
 	for table, column := range map[string]string{tasksTable: "due", waitsTable: "until"} {

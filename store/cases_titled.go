@@ -13,12 +13,14 @@ func runningInDistrict(district string, kind procedure.Kind) db.Condition {
 	return db.Where("cases.open = TRUE AND cases.kind = ?", string(kind)).And(filedIn(district))
 }
 
-// filedIn selects the cases that were filed in a district, or by a unit that is in it now. The query must join the filing units.
+// filedIn selects the cases that were filed in a district, or by a unit that is in it now. The query must join
+// the filing units.
 func filedIn(district string) db.Condition {
 	return db.Either([]db.Condition{inDistrict("cases.district", district), db.Where("units.district = ?", district)})
 }
 
-// titleBatch is how many titles RunningTitled reads with one query, and rejectedTitles how many RejectedTitled reads in all.
+// titleBatch is how many titles RunningTitled reads with one query, and rejectedTitles how many
+// RejectedTitled reads in all.
 const (
 	titleBatch     = 100
 	rejectedTitles = 500
@@ -26,11 +28,15 @@ const (
 
 type titleRow struct{ Number, Title string }
 
-// RunningTitled yields a district's open cases of a kind whose title satisfies match, by number. It implements procedure.TitledCases.
-func (r *Reader) RunningTitled(ctx context.Context, district string, kind procedure.Kind, match func(string) bool) iter.Seq2[procedure.Filed, error] {
+// RunningTitled yields a district's open cases of a kind whose title satisfies match, by number. It implements
+// procedure.TitledCases.
+func (r *Reader) RunningTitled(
+	ctx context.Context, district string, kind procedure.Kind, match func(string) bool,
+) iter.Seq2[procedure.Filed, error] {
 	return func(yield func(procedure.Filed, error) bool) {
 		for after := ""; ; {
-			rows, err := r.readTitles(ctx, runningInDistrict(district, kind).And(db.Where("cases.number > ?", after)), "cases.number", titleBatch)
+			rows, err := r.readTitles(ctx, runningInDistrict(district, kind).And(db.Where("cases.number > ?", after)),
+				"cases.number", titleBatch)
 			if err != nil {
 				yield(procedure.Filed{}, err)
 				return
@@ -43,12 +49,16 @@ func (r *Reader) RunningTitled(ctx context.Context, district string, kind proced
 	}
 }
 
-// RejectedTitled yields a district's rejected cases of a kind whose title satisfies match, newest first. It looks at the last
-// rejectedTitles only. It implements procedure.TitledCases.
-func (r *Reader) RejectedTitled(ctx context.Context, district string, kind procedure.Kind, match func(string) bool) iter.Seq2[procedure.Filed, error] {
+// RejectedTitled yields a district's rejected cases of a kind whose title satisfies match, newest first. It looks at
+// the last rejectedTitles only. It implements procedure.TitledCases.
+func (r *Reader) RejectedTitled(
+	ctx context.Context, district string, kind procedure.Kind, match func(string) bool,
+) iter.Seq2[procedure.Filed, error] {
 	return func(yield func(procedure.Filed, error) bool) {
-		rejected := db.Where("cases.open = FALSE AND cases.kind = ? AND cases.state = ?", string(kind), string(procedure.Rejected))
-		rows, err := r.readTitles(ctx, rejected.And(filedIn(district)), "cases.changed_at DESC, cases.number DESC", rejectedTitles)
+		rejected := db.Where("cases.open = FALSE AND cases.kind = ? AND cases.state = ?",
+			string(kind), string(procedure.Rejected))
+		rows, err := r.readTitles(ctx, rejected.And(filedIn(district)), "cases.changed_at DESC, cases.number DESC",
+			rejectedTitles)
 		if err != nil {
 			yield(procedure.Filed{}, err)
 			return
@@ -57,14 +67,23 @@ func (r *Reader) RejectedTitled(ctx context.Context, district string, kind proce
 	}
 }
 
-func (r *Reader) readTitles(ctx context.Context, which db.Condition, order string, limit int) (rows []titleRow, err error) {
-	result := r.db.Read(ctx).Table(casesTable).Select("cases.number, ? AS title", r.bodyMember("title")).Joins("JOIN units ON units.code = cases.unit").
-		Where(which.SQL(), which.Args()...).Order(order).Limit(limit).Scan(&rows)
+func (r *Reader) readTitles(
+	ctx context.Context, which db.Condition, order string, limit int,
+) (rows []titleRow, err error) {
+	result := r.db.Read(ctx).Table(casesTable).
+		Select("cases.number, ? AS title", r.bodyMember("title")).
+		Joins("JOIN units ON units.code = cases.unit").
+		Where(which.SQL(), which.Args()...).
+		Order(order).
+		Limit(limit).
+		Scan(&rows)
 	return rows, db.ErrorOf(result, "read the titles of cases")
 }
 
 // yieldTitled yields the cases whose title matches, and reports whether the caller wants more.
-func (r *Reader) yieldTitled(ctx context.Context, rows []titleRow, match func(string) bool, yield func(procedure.Filed, error) bool) bool {
+func (r *Reader) yieldTitled(
+	ctx context.Context, rows []titleRow, match func(string) bool, yield func(procedure.Filed, error) bool,
+) bool {
 	for _, row := range rows {
 		if !match(row.Title) {
 			continue

@@ -31,7 +31,8 @@ type formUnitRow struct {
 
 func (formUnitRow) TableName() string { return formUnitsTable }
 
-// searchWords returns a search text's distinct words, sorted. It splits at spaces and, if any word remains, at list marks and quotes.
+// searchWords returns a search text's distinct words, sorted. It splits at spaces and, if any word remains, at list
+// marks and quotes.
 func searchWords(text string) []string {
 	words := strings.FieldsFunc(text, func(r rune) bool {
 		return unicode.IsSpace(r) || strings.ContainsRune(`,，、;；"“”「」『』`, r)
@@ -43,12 +44,15 @@ func searchWords(text string) []string {
 	return slices.Compact(words)
 }
 
-// searchCases limits a query of cases to those that contain every word of a text: in their number, title, applicant, unit, procedure or form.
+// searchCases limits a query of cases to those that contain every word of a text: in their number, title, applicant,
+// unit, procedure or form.
 func searchCases(q *gorm.DB, text string) *gorm.DB {
 	for _, word := range searchWords(text) {
-		inForm := Containing(db.Fresh(q).Table(wordsTable).Select("1").Where("case_number = cases.number"), "words", word)
+		inForm := Containing(db.Fresh(q).Table(wordsTable).Select("1").Where("case_number = cases.number"),
+			"words", word)
 		named := unitsNamed(q, word)
-		// CASE keeps it a filter, for which the units are read once. As a join, PostgreSQL reads all units for each case.
+		// CASE keeps it a filter, for which the units are read once. As a join, PostgreSQL reads all
+		// units for each case.
 		naming := db.Fresh(q).Table(formUnitsTable).Select("1").
 			Where("case_number = cases.number AND CASE WHEN case_form_units.unit IN (?) THEN TRUE END", named)
 		q = q.Where(Containing(db.Fresh(q), "search", word).Or("unit IN (?)", named).Or("EXISTS (?)", inForm).
@@ -63,7 +67,8 @@ type searchForm struct {
 	corrected json.RawMessage // nil: the form as filed
 }
 
-// formToIndex returns the form to index, and true if the new events in list file or correct case c. c must already include them.
+// formToIndex returns the form to index, and true if the new events in list file or correct case c. c must
+// already include them.
 func formToIndex(c caseDoc, list []procedure.Event) (searchForm, bool) {
 	if n := len(c.Amended); n > 0 && c.Amended[n-1] >= list[0].Seq {
 		return searchForm{c, list[c.Amended[n-1]-list[0].Seq].Fields}, true
@@ -71,12 +76,13 @@ func formToIndex(c caseDoc, list []procedure.Event) (searchForm, bool) {
 	return searchForm{kase: c}, list[0].Seq == 1
 }
 
-// IndexForms adds to the search indexes the cases that are missing there: those that an earlier release recorded, or that were
-// moved from another database. It is safe to repeat, and to run from several processes at once.
+// IndexForms adds to the search indexes the cases that are missing there: those that an earlier release recorded, or
+// that were moved from another database. It is safe to repeat, and to run from several processes at once.
 func (s *Store) IndexForms(ctx context.Context) error {
 	return s.indexMissing(s.db.Read(ctx), func(numbers []string, index func(*gorm.DB, []string) error) error {
 		return s.db.Transaction(ctx, func(tx *gorm.DB) error {
-			if _, err := s.lockChains(tx, numbers); err != nil { // or a correction could be overwritten by the form before it
+			// or a correction could be overwritten by the form before it
+			if _, err := s.lockChains(tx, numbers); err != nil {
 				return err
 			}
 			return index(tx, numbers)
@@ -87,9 +93,11 @@ func (s *Store) IndexForms(ctx context.Context) error {
 // indexBatch is how many stored cases are indexed in one transaction.
 const indexBatch = 256
 
-// indexMissing finds the cases whose forms are not indexed, and then the closed ones that the full-text index lacks. It hands them to
-// write in batches, with the function that indexes them.
-func (r *Reader) indexMissing(tx *gorm.DB, write func(numbers []string, index func(*gorm.DB, []string) error) error) error {
+// indexMissing finds the cases whose forms are not indexed, and then the closed ones that the full-text index lacks. It
+// hands them to write in batches, with the function that indexes them.
+func (r *Reader) indexMissing(
+	tx *gorm.DB, write func(numbers []string, index func(*gorm.DB, []string) error) error,
+) error {
 	pass := func(missing string, index func(*gorm.DB, []string) error) error {
 		var numbers []string
 		err := db.Fresh(tx).Table(casesTable).Where(missing).Order("number").Pluck("number", &numbers).Error
@@ -109,7 +117,8 @@ func (r *Reader) indexMissing(tx *gorm.DB, write func(numbers []string, index fu
 	return pass("open = FALSE AND NOT EXISTS (SELECT 1 FROM fts_cases WHERE case_number = number)", r.indexClosed)
 }
 
-// indexStored adds the current forms of some cases to the search tables, and the closed ones among them to the full-text index.
+// indexStored adds the current forms of some cases to the search tables, and the closed ones among them to
+// the full-text index.
 func (r *Reader) indexStored(tx *gorm.DB, numbers []string) error {
 	var rows []caseRow
 	if err := tx.Select("body").Where("number IN ?", numbers).Find(&rows).Error; err != nil {
@@ -145,7 +154,8 @@ func readCorrectedForm(tx *gorm.DB, c caseDoc) (json.RawMessage, error) {
 	return list[0].Fields, nil
 }
 
-// saveFormWords indexes the words and units in forms for searching. It skips an unknown procedure, whose private fields are unknown too.
+// saveFormWords indexes the words and units in forms for searching. It skips an unknown procedure, whose private
+// fields are unknown too.
 func (r *Reader) saveFormWords(tx *gorm.DB, forms []searchForm) error {
 	if len(forms) == 0 {
 		return nil
@@ -175,7 +185,10 @@ func (r *Reader) saveFormWords(tx *gorm.DB, forms []searchForm) error {
 			named = append(named, formUnitRow{f.kase.Number, strings.ReplaceAll(code, "\x00", "")})
 		}
 		// PostgreSQL refuses NUL in a text, which JSON can carry.
-		rows = append(rows, wordsRow{f.kase.Number, strings.ReplaceAll(SearchText(append(found.texts, p.Name)...), "\x00", "")})
+		rows = append(rows, wordsRow{
+			f.kase.Number,
+			strings.ReplaceAll(SearchText(append(found.texts, p.Name)...), "\x00", ""),
+		})
 	}
 	if err := db.Upsert(tx, rows, "case_number"); err != nil {
 		return fmt.Errorf("index the forms: %w", err)

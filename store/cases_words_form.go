@@ -21,8 +21,9 @@ type formTerms struct {
 	units    []string // codes
 }
 
-// searchTerms returns the values of a form that everybody who sees the case may read, as the screen shows them. Private fields are
-// left out for all readers, because a search hit would reveal them. A form, schema or layout that cannot be read has no terms.
+// searchTerms returns the values of a form that everybody who sees the case may read, as the screen shows them. Private
+// fields are left out for all readers, because a search hit would reveal them. A form, schema or layout that cannot be
+// read has no terms.
 func searchTerms(p procedure.Procedure, form json.RawMessage) formTerms {
 	private, err := p.Private()
 	var schema searchField
@@ -30,7 +31,8 @@ func searchTerms(p procedure.Procedure, form json.RawMessage) formTerms {
 	var filled map[string]any
 	decoder := json.NewDecoder(bytes.NewReader(form))
 	decoder.UseNumber()
-	if err != nil || json.Unmarshal(p.Schema, &schema) != nil || decoder.Decode(&filled) != nil || (len(p.UI) > 0 && json.Unmarshal(p.UI, &ui) != nil) {
+	if err != nil || json.Unmarshal(p.Schema, &schema) != nil || decoder.Decode(&filled) != nil ||
+		(len(p.UI) > 0 && json.Unmarshal(p.UI, &ui) != nil) {
 		return formTerms{}
 	}
 	for field := range private {
@@ -52,7 +54,8 @@ type searchField struct {
 	}
 }
 
-// add collects the texts and unit codes in value, the form field with schema f at a dotted path. It skips members not in f.
+// add collects the texts and unit codes in value, the form field with schema f at a dotted path. It skips
+// members not in f.
 func (t *formTerms) add(f searchField, path string, value any) {
 	if slices.Contains(t.withheld, path) {
 		return
@@ -83,7 +86,8 @@ func (t *formTerms) add(f searchField, path string, value any) {
 	}
 }
 
-// displayText returns the title of the choice value, or a date as both «2026-01-02» and «2026年1月2日», or else value unchanged.
+// displayText returns the title of the choice value, or a date as both «2026-01-02» and «2026年1月2日», or
+// else value unchanged.
 func (f searchField) displayText(value string) string {
 	for _, choice := range f.OneOf {
 		if choice.Const == any(value) {

@@ -14,24 +14,27 @@ import (
 	"gongzhi/store/db"
 )
 
-// Claim returns the current version of the optimistic lock on a subject, and the command that last raised it. The version is 0
-// if none has. It only reads: see LockClaims. It implements procedure.ClaimReader.
+// Claim returns the current version of the optimistic lock on a subject, and the command that last raised it. The
+// version is 0 if none has. It only reads: see LockClaims. It implements procedure.ClaimReader.
 func (r *Reader) Claim(ctx context.Context, subject string) (procedure.Claim, error) {
 	claim := procedure.Claim{Subject: subject}
 	if db.CheckText(subject) != nil { // it comes from a form that its check is going to refuse
 		return claim, nil
 	}
-	err := r.db.Read(ctx).Raw("SELECT version, command FROM claims WHERE subject = ?", subject).Row().Scan(&claim.Version, &claim.Command)
+	err := r.db.Read(ctx).Raw("SELECT version, command FROM claims WHERE subject = ?", subject).
+		Row().Scan(&claim.Version, &claim.Command)
 	if err != nil && !errors.Is(err, sql.ErrNoRows) {
 		return claim, fmt.Errorf("read the claim: %w", err)
 	}
 	return claim, nil
 }
 
-// LockClaims raises the versions of claims (optimistic locks) and holds their rows until the transaction ends. It returns
-// procedure.CodeConcurrent if a version has changed since it was read. command is the id of the command being stored, or "".
+// LockClaims raises the versions of claims (optimistic locks) and holds their rows until the transaction ends. It
+// returns procedure.CodeConcurrent if a version has changed since it was read. command is the id of the command
+// being stored, or "".
 func LockClaims(tx *gorm.DB, claims []procedure.Claim, command string) error {
-	bySubject := func(a, b procedure.Claim) int { return strings.Compare(a.Subject, b.Subject) } // one order prevents deadlocks
+	// one order prevents deadlocks
+	bySubject := func(a, b procedure.Claim) int { return strings.Compare(a.Subject, b.Subject) }
 	for _, claim := range slices.SortedFunc(slices.Values(claims), bySubject) {
 		result := tx.Exec(`INSERT INTO claims (subject, version, command) VALUES (?, ?, ?)
 			ON CONFLICT (subject) DO UPDATE SET version = excluded.version, command = excluded.command WHERE claims.version = ?`,

@@ -23,13 +23,16 @@ func CopyFile(ctx context.Context, from, to string) error {
 	return Migrate(ctx, "sqlite:"+to)
 }
 
-// Sums returns the row count and digest of every table of a SQLite database. It fails on a value that Copy would refuse.
+// Sums returns the row count and digest of every table of a SQLite database. It fails on a value that
+// Copy would refuse.
 func Sums(ctx context.Context, url string) ([]TableSum, error) { return db.Sums(ctx, url) }
 
-// CheckEmpty returns CodeNotEmpty if the PostgreSQL database at url has data, and so cannot be Copy's target. It writes nothing.
+// CheckEmpty returns CodeNotEmpty if the PostgreSQL database at url has data, and so cannot be Copy's target.
+// It writes nothing.
 func CheckEmpty(ctx context.Context, url string) error { return db.CheckEmpty(ctx, url, Schema()) }
 
-// Copy copies all tables of the SQLite database from into the empty PostgreSQL database to, in one transaction, and verifies the copy.
+// Copy copies all tables of the SQLite database from into the empty PostgreSQL database to, in one transaction, and
+// verifies the copy.
 func Copy(ctx context.Context, from, to string, hooks CopyHooks) error {
 	return db.Copy(ctx, from, to, Schema(), hooks)
 }

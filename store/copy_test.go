@@ -15,16 +15,21 @@ import (
 	"gongzhi/test/pgtest"
 )
 
-// smallSchema has every type, a seeded row, a table whose name sorts before its parent's, and a reference within a table.
+// smallSchema has every type, a seeded row, a table whose name sorts before its parent's, and a
+// reference within a table.
 func smallSchema() fstest.MapFS {
 	return fstest.MapFS{
-		"0001_a.sql": {Data: []byte(`-- +goose Up
+		"0001_a.sql": {
+			Data: []byte(`-- +goose Up
 CREATE TABLE parents (id TEXT PRIMARY KEY, above TEXT REFERENCES parents (id));
 INSERT INTO parents (id) VALUES ('seeded');
-`)},
-		"0002_b.sql": {Data: []byte(`-- +goose Up
+`),
+		},
+		"0002_b.sql": {
+			Data: []byte(`-- +goose Up
 CREATE TABLE children (parent TEXT NOT NULL REFERENCES parents (id), "order" BIGINT NOT NULL, flag BOOLEAN, body BYTEA, note TEXT);
-`)},
+`),
+		},
 	}
 }
 
@@ -48,8 +53,10 @@ func smallSource(t *testing.T, more ...string) string {
 	t.Helper()
 	url := storetest.SQLite(t)
 	require.NoError(t, db.Migrate(t.Context(), url, smallSchema()))
-	plainSQL(t, url, append([]string{`INSERT INTO parents VALUES ('a', 'b'), ('b', NULL)`,
-		`INSERT INTO children VALUES ('a', 9223372036854775807, 1, x'', ''), ('a', -1, 0, x'00ff', '𠮷 \N'), ('b', 0, NULL, NULL, NULL), ('b', 1, 1, 'text', x'61')`}, more...)...)
+	plainSQL(t, url, append([]string{
+		`INSERT INTO parents VALUES ('a', 'b'), ('b', NULL)`,
+		`INSERT INTO children VALUES ('a', 9223372036854775807, 1, x'', ''), ('a', -1, 0, x'00ff', '𠮷 \N'), ('b', 0, NULL, NULL, NULL), ('b', 1, 1, 'text', x'61')`,
+	}, more...)...)
 	return url
 }
 
@@ -60,7 +67,8 @@ func quietly() db.CopyHooks {
 func TestCopyKeepsEveryValue(t *testing.T) {
 	t.Parallel()
 	from, to := smallSource(t), pgtest.Schema(t)
-	require.NoError(t, db.Migrate(t.Context(), to, fstest.MapFS{"0001_a.sql": smallSchema()["0001_a.sql"]}), "as an interrupted migration leaves it")
+	require.NoError(t, db.Migrate(t.Context(), to, fstest.MapFS{"0001_a.sql": smallSchema()["0001_a.sql"]}),
+		"as an interrupted migration leaves it")
 	hooks, stopped := quietly(), errors.New("stopped")
 	hooks.BeforeCommit = func() error { return stopped }
 	require.ErrorIs(t, db.Copy(t.Context(), from, to, smallSchema(), hooks), stopped)
@@ -73,8 +81,10 @@ func TestCopyKeepsEveryValue(t *testing.T) {
 	require.NoError(t, err)
 	require.ElementsMatch(t, sums, copied)
 	var got string
-	require.NoError(t, plainSQL(t, to).QueryRow(`SELECT string_agg(c::text, ' ' ORDER BY "order") FROM children c`).Scan(&got))
-	require.Equal(t, `(a,-1,f,"\\x00ff","𠮷 \\N") (b,0,,,) (b,1,t,"\\x74657874",a) (a,9223372036854775807,t,"\\x","")`, got)
+	require.NoError(t,
+		plainSQL(t, to).QueryRow(`SELECT string_agg(c::text, ' ' ORDER BY "order") FROM children c`).Scan(&got))
+	require.Equal(t,
+		`(a,-1,f,"\\x00ff","𠮷 \\N") (b,0,,,) (b,1,t,"\\x74657874",a) (a,9223372036854775807,t,"\\x","")`, got)
 	storetest.Refused(t, db.Copy(t.Context(), from, to, smallSchema(), quietly()), db.CodeNotEmpty)
 }
 
@@ -95,7 +105,10 @@ func TestCopyRefuses(t *testing.T) {
 	} {
 		storetest.Refused(t, db.Copy(t.Context(), smallSource(t, change), to, smallSchema(), quietly()), code)
 	}
-	require.ErrorContains(t, db.Copy(t.Context(), smallSource(t, `UPDATE children SET parent = 'none'`), to, smallSchema(), quietly()), "foreign key")
+	require.ErrorContains(t,
+		db.Copy(t.Context(), smallSource(t, `UPDATE children SET parent = 'none'`), to, smallSchema(), quietly()),
+		"foreign key",
+	)
 
 	for _, change := range []string{
 		`CREATE FUNCTION spoil() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.note := ''x''; RETURN NEW; END';

@@ -40,8 +40,16 @@ func (definitionVersionRow) TableName() string { return "definition_versions" }
 func (r *Reader) Definitions(ctx context.Context, district string) ([]record.Definition, error) {
 	q := r.db.Read(ctx).Where("district = ?", district).Order("kind")
 	return db.List(q, "the definitions", func(row definitionRow) (record.Definition, error) {
-		d := record.Definition{Kind: procedure.Kind(row.Kind), District: row.District, Revision: row.Revision, Version: row.Version,
-			Retired: row.Retired, Proposer: row.Proposer, ProposerName: row.ProposerName, Declined: row.Declined}
+		d := record.Definition{
+			Kind:         procedure.Kind(row.Kind),
+			District:     row.District,
+			Revision:     row.Revision,
+			Version:      row.Version,
+			Retired:      row.Retired,
+			Proposer:     row.Proposer,
+			ProposerName: row.ProposerName,
+			Declined:     row.Declined,
+		}
 		if row.Draft != "" {
 			d.Draft = []byte(row.Draft)
 		}
@@ -49,7 +57,8 @@ func (r *Reader) Definitions(ctx context.Context, district string) ([]record.Def
 	})
 }
 
-// DefinitionVersions returns all published versions of a kind, oldest first. It loads the open cases to count them by version.
+// DefinitionVersions returns all published versions of a kind, oldest first. It loads the open cases to
+// count them by version.
 func (r *Reader) DefinitionVersions(ctx context.Context, kind procedure.Kind) ([]record.DefinitionVersion, error) {
 	var rows []definitionVersionRow
 	if err := r.db.Read(ctx).Where("kind = ?", string(kind)).Order("version").Find(&rows).Error; err != nil {
@@ -65,21 +74,38 @@ func (r *Reader) DefinitionVersions(ctx context.Context, kind procedure.Kind) ([
 	}
 	all := make([]record.DefinitionVersion, len(rows))
 	for i, row := range rows {
-		all[i] = record.DefinitionVersion{Version: row.Version, By: row.ByName, Confirmed: row.Confirmed, At: db.Moment(row.At),
-			Running: running[row.Version], Text: []byte(row.Body)}
+		all[i] = record.DefinitionVersion{
+			Version:   row.Version,
+			By:        row.ByName,
+			Confirmed: row.Confirmed,
+			At:        db.Moment(row.At),
+			Running:   running[row.Version],
+			Text:      []byte(row.Body),
+		}
 	}
 	return all, nil
 }
 
-// SaveDefinition stores the next revision of a definition, and reloads the catalogue. It refuses if d.Revision is not the stored one;
-// 0 creates the definition. The same transaction stores a published version and an audit entry, if given. A definition with
-// neither draft nor version is deleted.
-func (s *Store) SaveDefinition(ctx context.Context, d record.Definition, v *record.DefinitionVersion, entry record.AuditEntry) error {
+// SaveDefinition stores the next revision of a definition, and reloads the catalogue. It refuses if d.Revision is not
+// the stored one; 0 creates the definition. The same transaction stores a published version and an audit entry, if
+// given. A definition with neither draft nor version is deleted.
+func (s *Store) SaveDefinition(
+	ctx context.Context, d record.Definition, v *record.DefinitionVersion, entry record.AuditEntry,
+) error {
 	if err := db.CheckText(string(d.Draft), d.Declined); err != nil {
 		return err
 	}
-	row := definitionRow{Kind: string(d.Kind), District: d.District, Revision: d.Revision + 1, Draft: string(d.Draft), Version: d.Version,
-		Retired: d.Retired, Proposer: d.Proposer, ProposerName: d.ProposerName, Declined: d.Declined}
+	row := definitionRow{
+		Kind:         string(d.Kind),
+		District:     d.District,
+		Revision:     d.Revision + 1,
+		Draft:        string(d.Draft),
+		Version:      d.Version,
+		Retired:      d.Retired,
+		Proposer:     d.Proposer,
+		ProposerName: d.ProposerName,
+		Declined:     d.Declined,
+	}
 	err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		var written *gorm.DB
 		switch {
@@ -94,7 +120,14 @@ func (s *Store) SaveDefinition(ctx context.Context, d record.Definition, v *reco
 			return err
 		}
 		if v != nil {
-			version := definitionVersionRow{Kind: row.Kind, Version: d.Version, Body: string(v.Text), ByName: v.By, Confirmed: v.Confirmed, At: db.Micros(v.At)}
+			version := definitionVersionRow{
+				Kind:      row.Kind,
+				Version:   d.Version,
+				Body:      string(v.Text),
+				ByName:    v.By,
+				Confirmed: v.Confirmed,
+				At:        db.Micros(v.At),
+			}
 			if err := tx.Create(&version).Error; err != nil {
 				return fmt.Errorf("publish the definition: %w", err)
 			}

@@ -25,7 +25,8 @@ func (r *Reader) RunningCases(ctx context.Context, kind procedure.Kind) ([]recor
 	return db.Bodies[record.Case](q, "the open cases of "+string(kind))
 }
 
-// Migration returns the latest order to migrate a kind's running cases to another version of their definition, or the zero value.
+// Migration returns the latest order to migrate a kind's running cases to another version of their definition,
+// or the zero value.
 func (r *Reader) Migration(ctx context.Context, kind procedure.Kind) (record.Migration, error) {
 	var rows []definitionMigrationRow
 	if err := r.db.Read(ctx).Where("kind = ?", string(kind)).Find(&rows).Error; err != nil || len(rows) == 0 {
@@ -34,8 +35,8 @@ func (r *Reader) Migration(ctx context.Context, kind procedure.Kind) (record.Mig
 	return db.Decode[record.Migration](rows[0].Body)
 }
 
-// SaveMigration stores the next revision of the order that migrates running cases to another version of their definition, with an
-// audit entry if one is given. It returns definition.stale if m.Revision is not the stored one.
+// SaveMigration stores the next revision of the order that migrates running cases to another version of their
+// definition, with an audit entry if one is given. It returns definition.stale if m.Revision is not the stored one.
 func (s *Store) SaveMigration(ctx context.Context, m record.Migration, entry record.AuditEntry) error {
 	if err := db.CheckText(m.Reason, m.Declined); err != nil {
 		return err
@@ -61,7 +62,8 @@ func (s *Store) SaveMigration(ctx context.Context, m record.Migration, entry rec
 	})
 }
 
-// ExtendPrivateFields adds the private fields of a version of c's definition to those that c's key encrypts. It creates a missing key.
+// ExtendPrivateFields adds the private fields of a version of c's definition to those that c's key encrypts. It
+// creates a missing key.
 func (s *Store) ExtendPrivateFields(ctx context.Context, c record.Case, version int) error {
 	filing := procedure.Filing{Kind: c.Kind, Version: version, District: c.District}
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {

@@ -11,7 +11,8 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// publishedCache holds every version of every definition: each request needs the catalogue, and a version never changes.
+// publishedCache holds every version of every definition: each request needs the catalogue, and a
+// version never changes.
 type publishedCache struct {
 	compiled []procedure.Procedure // those that are written in Go
 	reading  sync.Mutex
@@ -30,7 +31,8 @@ func newPublishedCache(compiled []procedure.Procedure) *publishedCache {
 	return p
 }
 
-// Catalog returns the built-in procedures, followed by the newest version of each definition that a district has published.
+// Catalog returns the built-in procedures, followed by the newest version of each definition that a
+// district has published.
 func (r *Reader) Catalog() []procedure.Procedure { return r.published.last.Load().catalogue }
 
 // ReloadPublished reloads the definitions that any process has published or retired since the last call.
@@ -38,7 +40,11 @@ func (r *Reader) ReloadPublished(ctx context.Context) error {
 	r.published.reading.Lock()
 	defer r.published.reading.Unlock()
 	var heads []definitionRow
-	err := r.db.Read(ctx).Select("kind", "district", "version", "retired").Where("version > 0").Order("kind").Find(&heads).Error
+	err := r.db.Read(ctx).
+		Select("kind", "district", "version", "retired").
+		Where("version > 0").
+		Order("kind").
+		Find(&heads).Error
 	if err != nil {
 		return fmt.Errorf("read what is published: %w", err)
 	}
@@ -52,7 +58,10 @@ func (r *Reader) ReloadPublished(ctx context.Context) error {
 		}
 		if len(versions) < head.Version {
 			var rows []definitionVersionRow
-			err := r.db.Read(ctx).Where("kind = ? AND version > ?", head.Kind, len(versions)).Order("version").Find(&rows).Error
+			err := r.db.Read(ctx).
+				Where("kind = ? AND version > ?", head.Kind, len(versions)).
+				Order("version").
+				Find(&rows).Error
 			if err != nil {
 				return fmt.Errorf("read the versions of %s: %w", kind, err)
 			}
@@ -72,7 +81,8 @@ func (r *Reader) ReloadPublished(ctx context.Context) error {
 	return nil
 }
 
-// Published returns one published version of a definition, or nil. It reloads the catalogue if that version is not cached.
+// Published returns one published version of a definition, or nil. It reloads the catalogue if that
+// version is not cached.
 func (r *Reader) Published(ctx context.Context, kind procedure.Kind, version int) (*flow.Published, error) {
 	known := func() *flow.Published {
 		if versions := r.published.last.Load().versions[kind]; version >= 1 && version <= len(versions) {
@@ -87,7 +97,8 @@ func (r *Reader) Published(ctx context.Context, kind procedure.Kind, version int
 	return known(), err
 }
 
-// WithDefinitionText returns f with the Text of its definition, if any. It fails unless the published version matches f.Definition.
+// WithDefinitionText returns f with the Text of its definition, if any. It fails unless the published version
+// matches f.Definition.
 func (r *Reader) WithDefinitionText(ctx context.Context, f procedure.Filing) (procedure.Filing, error) {
 	if f.Definition == "" {
 		return f, nil

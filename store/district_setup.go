@@ -21,7 +21,9 @@ func (r *Reader) DistrictSetup(ctx context.Context, district string) (record.Dis
 }
 
 // SaveDistrictSetup stores a district's choices. It also appends entry to the audit log, if that lists any change.
-func (s *Store) SaveDistrictSetup(ctx context.Context, district string, setup record.DistrictSetup, entry record.AuditEntry) error {
+func (s *Store) SaveDistrictSetup(
+	ctx context.Context, district string, setup record.DistrictSetup, entry record.AuditEntry,
+) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if err := PutDistrictSetup(tx, district, setup); err != nil || len(entry.Changes) == 0 {
 			return err
@@ -36,5 +38,6 @@ func PutDistrictSetup(tx *gorm.DB, district string, setup record.DistrictSetup) 
 	if err != nil {
 		return err
 	}
-	return db.ErrorOf(db.Replace(tx, "id").Create(&settingRow{ID: districtSetupSetting(district), Value: text}), "save the district's setup")
+	return db.ErrorOf(db.Replace(tx, "id").Create(&settingRow{ID: districtSetupSetting(district), Value: text}),
+		"save the district's setup")
 }

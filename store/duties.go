@@ -11,7 +11,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// PlanDuties sets the superior of each duty by the posts that are held on day, and the expected day of those that have no day.
+// PlanDuties sets the superior of each duty by the posts that are held on day, and the expected day of those
+// that have no day.
 func (r *Reader) PlanDuties(ctx context.Context, duties []awaited.Duty, day string) error {
 	if len(duties) == 0 {
 		return nil
@@ -38,9 +39,11 @@ func (r *Reader) PlanDuties(ctx context.Context, duties []awaited.Duty, day stri
 	return nil
 }
 
-// RecentCases returns the cases of some kinds that are open or have changed since a moment, the one that has changed last first.
-// units are those that have filed them; nil means all.
-func (r *Reader) RecentCases(ctx context.Context, kinds []procedure.Kind, units []string, since time.Time) ([]record.Case, error) {
+// RecentCases returns the cases of some kinds that are open or have changed since a moment, the one that has changed
+// last first. units are those that have filed them; nil means all.
+func (r *Reader) RecentCases(
+	ctx context.Context, kinds []procedure.Kind, units []string, since time.Time,
+) ([]record.Case, error) {
 	if len(kinds) == 0 {
 		return nil, nil
 	}
@@ -61,7 +64,8 @@ func (r *Reader) WaitingPreparations(ctx context.Context, units []string) ([]rec
 	return db.List(q, "the waiting preparations", r.vault.decryptPreparation)
 }
 
-// ProposedDefinitions returns the drafts that wait for their review. Each was proposed at its proposer's last audit entry about it.
+// ProposedDefinitions returns the drafts that wait for their review. Each was proposed at its proposer's last
+// audit entry about it.
 func (r *Reader) ProposedDefinitions(ctx context.Context) ([]record.ProposedDefinition, error) {
 	scan := func(rows *sql.Rows) (p record.ProposedDefinition, err error) {
 		var at int64
@@ -75,11 +79,12 @@ func (r *Reader) ProposedDefinitions(ctx context.Context) ([]record.ProposedDefi
 		WHERE d.proposer <> '' ORDER BY d.kind`)
 }
 
-// UnfinishedMigrations returns the orders to migrate cases that wait for their review, have not been carried out to their end,
-// or have left arrears or deferred cases.
+// UnfinishedMigrations returns the orders to migrate cases that wait for their review, have not been carried out to
+// their end, or have left arrears or deferred cases.
 func (r *Reader) UnfinishedMigrations(ctx context.Context) ([]record.Migration, error) {
 	states := []record.MigrationState{record.MigrationProposed, record.MigrationRunning}
 	q := r.db.Read(ctx).Model(&definitionMigrationRow{}).
-		Where("? IN ? OR ? IS NOT NULL OR ? IS NOT NULL", r.bodyMember("state"), states, r.bodyMember("arrears"), r.bodyMember("retries"))
+		Where("? IN ? OR ? IS NOT NULL OR ? IS NOT NULL",
+			r.bodyMember("state"), states, r.bodyMember("arrears"), r.bodyMember("retries"))
 	return db.Bodies[record.Migration](q.Order("kind"), "the unfinished migrations")
 }

@@ -30,15 +30,16 @@ func (r *Reader) Rolls() *rolls.Safe { return r.safe }
 // EngineTime returns the machine's time, as opposed to case time.
 func (s *Store) EngineTime() time.Time { return s.now() }
 
-// FilterCases limits q to the rows of table whose cases a scope sees; table needs the columns "number" and "unit". A unit, if
-// given, selects that unit and those below it. A text, if given, is searched as by searchCases.
+// FilterCases limits q to the rows of table whose cases a scope sees; table needs the columns "number" and "unit". A
+// unit, if given, selects that unit and those below it. A text, if given, is searched as by searchCases.
 func FilterCases(q *gorm.DB, s record.Scope, table, unit, text string) *gorm.DB {
 	q = visibility.LimitToScope(q, s, table, "number")
 	if unit != "" {
 		q = q.Where("unit IN (?)", UnitsBelow(q, unit))
 	}
 	if text != "" {
-		q = q.Where("EXISTS (?)", searchCases(db.Fresh(q).Table(casesTable).Select("1").Where("cases.number = "+table+".number"), text))
+		q = q.Where("EXISTS (?)",
+			searchCases(db.Fresh(q).Table(casesTable).Select("1").Where("cases.number = "+table+".number"), text))
 	}
 	return q
 }
@@ -69,7 +70,8 @@ func VisibleCases(s record.Scope, table, column string) clause.Expr {
 func ReadCases(tx *gorm.DB, numbers []string) (map[string]record.Case, error) {
 	all := make(map[string]record.Case, len(numbers))
 	for part := range slices.Chunk(numbers, 512) {
-		cases, err := db.Gather(db.Fresh(tx), "cases", db.ScanBody[record.Case], "SELECT body FROM cases WHERE number IN ?", db.Padded(part))
+		cases, err := db.Gather(db.Fresh(tx), "cases", db.ScanBody[record.Case],
+			"SELECT body FROM cases WHERE number IN ?", db.Padded(part))
 		if err != nil {
 			return nil, err
 		}
@@ -80,7 +82,8 @@ func ReadCases(tx *gorm.DB, numbers []string) (map[string]record.Case, error) {
 	return all, nil
 }
 
-// UnitsUnderPath returns a subquery for the codes of the units whose path begins with prefix, as an indexed range without wildcards.
+// UnitsUnderPath returns a subquery for the codes of the units whose path begins with prefix, as an indexed range
+// without wildcards.
 func UnitsUnderPath(tx *gorm.DB, prefix string) *gorm.DB {
 	return db.Fresh(tx).Table("units").Select("code").Where("path >= ? AND path < ?", prefix, prefix+string(db.MaxRune))
 }
@@ -93,8 +96,8 @@ func Containing(q *gorm.DB, column, text string) *gorm.DB {
 	return q
 }
 
-// ContainingPhrase limits a query to rows whose search column contains a text, normalised or as typed: names, and rows of earlier
-// releases, are stored in the character width in which they were written.
+// ContainingPhrase limits a query to rows whose search column contains a text, normalised or as typed: names, and rows
+// of earlier releases, are stored in the character width in which they were written.
 func ContainingPhrase(q *gorm.DB, column, text string) *gorm.DB {
 	return db.Containing(q, column, record.NormalizeForSearch(text), text)
 }

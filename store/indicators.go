@@ -38,19 +38,23 @@ func (r *Reader) indicatorQuery(s record.Scope, src indicators.Source, q indicat
 	kind := string(src.Kind)
 	switch src.Way {
 	case indicators.Cases: // the last change of a closed case is its end
-		c := db.Where("kind = ? AND NOT open AND changed_at >= ? AND changed_at < ?", kind, from, until).And(r.workedOnBy(s, q.Unit))
+		c := db.Where("kind = ? AND NOT open AND changed_at >= ? AND changed_at < ?", kind, from, until).
+			And(r.workedOnBy(s, q.Unit))
 		return db.Where(`SELECT number AS id, number, unit, changed_at AS at, CASE WHEN state = 'completed' THEN 1 ELSE 0 END AS counts,
 			'' AS note FROM cases WHERE `+c.SQL(), c.Args()...), nil
 	case indicators.Timely: // unanswered tasks count too, or a unit that answers nothing would look punctual
-		ended := db.Where("p.what = 'task' AND p.dated AND p.kind = ? AND p.closed >= ? AND p.closed <= ?", kind, dayNumber(first), dayNumber(last)).
+		ended := db.Where("p.what = 'task' AND p.dated AND p.kind = ? AND p.closed >= ? AND p.closed <= ?",
+			kind, dayNumber(first), dayNumber(last)).
 			And(inOverseenSubtree(s, "p.unit", q.Unit))
 		return db.UnionAll(db.Where(`SELECT t.id, t.case_number AS number, p.unit, t.closed_at AS at, CASE WHEN p.late THEN 0 ELSE 1 END AS counts, '' AS note
 			FROM spells p JOIN tasks t ON t.id = p.id WHERE `+ended.SQL(), ended.Args()...), r.unansweredLateTasks(s, src.Kind, q)), nil
 	case indicators.Answers:
 		// A matter that is done again is judged by its last round. Extra signers advise, and do not decide.
 		body := r.asJSON("t.body")
-		c := db.Where("p.what = 'task' AND NOT p.silent AND p.kind = ? AND p.stage = ? AND p.closed >= ? AND p.closed <= ?",
-			kind, src.Stage, dayNumber(first), dayNumber(last)).And(r.workedOnBy(s, q.Unit))
+		c := db.Where(
+			"p.what = 'task' AND NOT p.silent AND p.kind = ? AND p.stage = ? AND p.closed >= ? AND p.closed <= ?",
+			kind, src.Stage, dayNumber(first), dayNumber(last),
+		).And(r.workedOnBy(s, q.Unit))
 		except := db.Where("1 = 1")
 		if len(src.Except) > 0 {
 			except = db.Where("(note <> '' OR answer NOT IN ?)", src.Except)
@@ -62,7 +66,8 @@ func (r *Reader) indicatorQuery(s record.Scope, src indicators.Source, q indicat
 			WHERE `+body+` ->> 'added' IS NULL AND `+c.SQL()+`) answered WHERE back = 1`, append([]any{src.Answers}, c.Args()...)...).And(except)
 		return db.UnionAll(answered, r.overdueWithoutAnswer(s, src, q)), nil
 	case indicators.Rows, indicators.States:
-		rows := registerRowsBefore(record.AllEntries, q.District, src.Register, until, inOverseenSubtree(s, "unit", q.Unit))
+		rows := registerRowsBefore(record.AllEntries, q.District, src.Register, until,
+			inOverseenSubtree(s, "unit", q.Unit))
 		return db.Where(`SELECT row_id AS id, '' AS number, unit, at, CASE WHEN ? IN ('', state) THEN 1 ELSE 0 END AS counts, state AS note
 			FROM (`+rows.SQL()+`) stood`, append([]any{src.State}, rows.Args()...)...), nil
 	}
@@ -77,34 +82,40 @@ func (r *Reader) asJSON(column string) string {
 	return column
 }
 
-// workedOnBy selects the cases that a unit has filed, or in which it has held a task to its end: a case that a street accepts and a
-// community settles is the work of both. Copies and misrouted tasks do not count.
+// workedOnBy selects the cases that a unit has filed, or in which it has held a task to its end: a case that a street
+// accepts and a community settles is the work of both. Copies and misrouted tasks do not count.
 func (r *Reader) workedOnBy(s record.Scope, unit string) db.Condition {
 	worked := inOverseenSubtree(s, "w.unit", unit)
 	return db.Either([]db.Condition{
 		inOverseenSubtree(s, "cases.unit", unit),
-		db.Where("EXISTS (SELECT 1 FROM spells w WHERE w.case_number = cases.number AND w.what = 'task' AND w.closed <> ? AND "+worked.SQL()+
-			" AND NOT EXISTS (SELECT 1 FROM tasks m WHERE m.id = w.id AND "+r.asJSON("m.body")+" ->> 'misrouted' IS NOT NULL))",
-			append([]any{db.Never}, worked.Args()...)...),
+		db.Where(
+			"EXISTS (SELECT 1 FROM spells w WHERE w.case_number = cases.number AND w.what = 'task' AND w.closed <> ? AND "+
+				worked.SQL()+" AND NOT EXISTS (SELECT 1 FROM tasks m WHERE m.id = w.id AND "+r.asJSON("m.body")+
+				" ->> 'misrouted' IS NOT NULL))",
+			append([]any{db.Never}, worked.Args()...)...,
+		),
 	})
 }
 
-// IndicatorTally returns an indicator's denominator (all items of a source) and numerator (those that count), for a unit and those
-// below it, as far as the scope oversees them.
-func (r *Reader) IndicatorTally(ctx context.Context, s record.Scope, src indicators.Source, q indicators.Question) (indicators.Tally, error) {
+// IndicatorTally returns an indicator's denominator (all items of a source) and numerator (those that count), for a
+// unit and those below it, as far as the scope oversees them.
+func (r *Reader) IndicatorTally(
+	ctx context.Context, s record.Scope, src indicators.Source, q indicators.Question,
+) (indicators.Tally, error) {
 	var t indicators.Tally
 	c, err := r.indicatorQuery(s, src, q)
 	if err != nil {
 		return t, err
 	}
 	err = r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
-		return fromSubquery(tx, c).Select("count(*) AS whole, count(CASE WHEN counts = 1 THEN 1 END) AS part").Scan(&t).Error
+		return fromSubquery(tx, c).Select("count(*) AS whole, count(CASE WHEN counts = 1 THEN 1 END) AS part").
+			Scan(&t).Error
 	})
 	return t, db.Wrap(err, "count an indicator")
 }
 
-// IndicatorItems lists what IndicatorTally counts, the latest first, a page at a time. A scope that oversees a unit sees all cases that
-// the unit worked on, so it can open every listed case.
+// IndicatorItems lists what IndicatorTally counts, the latest first, a page at a time. A scope that oversees a unit
+// sees all cases that the unit worked on, so it can open every listed case.
 func (r *Reader) IndicatorItems(
 	ctx context.Context, s record.Scope, src indicators.Source, q indicators.Question, l indicators.Listing,
 ) (record.Page[indicators.Item], error) {
@@ -134,8 +145,11 @@ func (r *Reader) IndicatorItems(
 	return page, err
 }
 
-// describeIndicatorRows returns an item for each row, with a title and a note on its outcome. It hides register titles that s may not read.
-func (r *Reader) describeIndicatorRows(tx *gorm.DB, s record.Scope, way indicators.Way, found []indicatorRow) ([]indicators.Item, error) {
+// describeIndicatorRows returns an item for each row, with a title and a note on its outcome. It hides register titles
+// that s may not read.
+func (r *Reader) describeIndicatorRows(
+	tx *gorm.DB, s record.Scope, way indicators.Way, found []indicatorRow,
+) ([]indicators.Item, error) {
 	if len(found) == 0 {
 		return nil, nil
 	}
@@ -146,7 +160,12 @@ func (r *Reader) describeIndicatorRows(tx *gorm.DB, s record.Scope, way indicato
 			ids[i] = strings.TrimSuffix(one.ID, "/"+one.Unit)
 		}
 		items[i] = indicators.Item{
-			ID: one.ID, Counts: one.Counts == 1, Case: one.Number, Unit: one.Unit, Day: calendar.DateOf(db.Moment(one.At)).String(), Note: one.Note,
+			ID:     one.ID,
+			Counts: one.Counts == 1,
+			Case:   one.Number,
+			Unit:   one.Unit,
+			Day:    calendar.DateOf(db.Moment(one.At)).String(),
+			Note:   one.Note,
 		}
 	}
 	switch {
@@ -192,7 +211,11 @@ const titleOutOfScope = "（不在您的查看范围内）"
 func hideConfinedTitles(tx *gorm.DB, s record.Scope, items []indicators.Item) error {
 	away := visibility.IsConfinedAway(s, casesTable, "number")
 	numbers := db.Map(items, func(item indicators.Item) string { return item.Case })
-	hidden, err := db.Column[string](db.Fresh(tx).Table(casesTable).Where("number IN ?", numbers).Where(away.SQL(), away.Args()...), "number", "confined cases")
+	hidden, err := db.Column[string](
+		db.Fresh(tx).Table(casesTable).Where("number IN ?", numbers).Where(away.SQL(), away.Args()...),
+		"number",
+		"confined cases",
+	)
 	for i := range items {
 		if slices.Contains(hidden, items[i].Case) {
 			items[i].Title = titleOutOfScope
@@ -201,7 +224,8 @@ func hideConfinedTitles(tx *gorm.DB, s record.Scope, items []indicators.Item) er
 	return err
 }
 
-// describePunctuality returns a Chinese note on whether t was answered in time, late or never. An open t is taken to be overdue.
+// describePunctuality returns a Chinese note on whether t was answered in time, late or never. An open t is
+// taken to be overdue.
 func describePunctuality(t record.Task) string {
 	switch {
 	case t.Unfinished():

@@ -32,9 +32,11 @@ func (r *Reader) IndicatorSheet(ctx context.Context, district string) (indicator
 	return indicators.Sheet{Version: row.Version, Systems: systems}, err
 }
 
-// SaveIndicatorSheet stores the next version of a district's indicators and audits the changes. It returns indicators.CodeMoved if
-// sheet.Version is not the stored one.
-func (s *Store) SaveIndicatorSheet(ctx context.Context, district record.Unit, sheet indicators.Sheet, changes []record.AuditChange) error {
+// SaveIndicatorSheet stores the next version of a district's indicators and audits the changes. It returns
+// indicators.CodeMoved if sheet.Version is not the stored one.
+func (s *Store) SaveIndicatorSheet(
+	ctx context.Context, district record.Unit, sheet indicators.Sheet, changes []record.AuditChange,
+) error {
 	body, err := db.Encode(sheet.Systems)
 	if err != nil {
 		return err
@@ -45,15 +47,22 @@ func (s *Store) SaveIndicatorSheet(ctx context.Context, district record.Unit, sh
 		if sheet.Version == 0 {
 			written = db.Once(tx, "district").Create(&row)
 		} else {
-			written = tx.Model(&indicatorSheetRow{}).Where("district = ? AND version = ?", district.Code, sheet.Version).
+			written = tx.Model(&indicatorSheetRow{}).
+				Where("district = ? AND version = ?", district.Code, sheet.Version).
 				Updates(map[string]any{"version": row.Version, "body": body})
 		}
-		err := db.RequireChange(written, "save the indicator sheet", db.Conflict(indicators.CodeMoved, "别人刚刚改过指标，您的修改没有保存。请刷新页面，在最新的指标上再改。"))
+		err := db.RequireChange(written, "save the indicator sheet",
+			db.Conflict(indicators.CodeMoved, "别人刚刚改过指标，您的修改没有保存。请刷新页面，在最新的指标上再改。"))
 		if err != nil {
 			return err
 		}
 		return Audit(tx, record.AuditEntry{
-			Kind: record.AuditIndicators, What: "修改指标", Thing: district.Code, Name: district.Name, Area: district.Path, Changes: changes,
+			Kind:    record.AuditIndicators,
+			What:    "修改指标",
+			Thing:   district.Code,
+			Name:    district.Name,
+			Area:    district.Path,
+			Changes: changes,
 		})
 	})
 }

@@ -15,21 +15,28 @@ import (
 	"gongzhi/store/visibility"
 )
 
-// intervention is a command for which record.IsIntervention holds, or an official's withdrawal, and the event with which it has
-// taken effect. A withdrawal is reported only if the case is a complaint, which may concern the official who has entered it.
+// intervention is a command for which record.IsIntervention holds, or an official's withdrawal, and the event with
+// which it has taken effect. A withdrawal is reported only if the case is a complaint, which may concern the official
+// who has entered it.
 type intervention struct {
 	command record.Command
 	event   *procedure.Event
 }
 
-// AppendAbandonment appends the events with which an operator ends a case without its workflow, and reports the last of them like
-// any other termination. As with Append, a retry is harmless.
-func (s *Store) AppendAbandonment(ctx context.Context, number string, list []procedure.Event, by record.RepairRequest) error {
+// AppendAbandonment appends the events with which an operator ends a case without its workflow, and reports the last of
+// them like any other termination. As with Append, a retry is harmless.
+func (s *Store) AppendAbandonment(
+	ctx context.Context, number string, list []procedure.Event, by record.RepairRequest,
+) error {
 	list, err := prepareEvents(number, list)
 	if err != nil {
 		return err
 	}
-	command := record.Command{Command: procedure.Command{ID: by.ID, Action: procedure.ActTerminate}, Opinion: by.Reason, SecondPerson: by.SecondPerson}
+	command := record.Command{
+		Command:      procedure.Command{ID: by.ID, Action: procedure.ActTerminate},
+		Opinion:      by.Reason,
+		SecondPerson: by.SecondPerson,
+	}
 	return s.db.SerialScript(ctx, func(script *db.Script) error {
 		chains, err := s.lockChains(script.TX, []string{number})
 		if err != nil {
@@ -46,8 +53,9 @@ func (s *Store) AppendAbandonment(ctx context.Context, number string, list []pro
 	})
 }
 
-// reportInterventions tells the supervisors of each intervention, and writes it to the audit log. It runs in the transaction that
-// stores the events, so it does not matter which route has sent the command. It locks the audit log, so call it last.
+// reportInterventions tells the supervisors of each intervention, and writes it to the audit log. It runs in the
+// transaction that stores the events, so it does not matter which route has sent the command. It locks the audit
+// log, so call it last.
 func (s *Store) reportInterventions(script *db.Script, list []intervention) error {
 	if len(list) == 0 {
 		return nil
@@ -86,8 +94,14 @@ func (s *Store) reportIntervention(tx *gorm.DB, i intervention) error {
 		return err
 	}
 	entry := record.AuditEntry{
-		At: i.event.At, By: by, Post: units[by.Unit].Name + "·" + by.Role.Title(), Kind: record.AuditIntervention,
-		What: i.title(), Thing: kase.Number, Name: notify.TitleOf(kase), Area: cmp.Or(units[kase.Unit].Path, units[by.Unit].Path),
+		At:    i.event.At,
+		By:    by,
+		Post:  units[by.Unit].Name + "·" + by.Role.Title(),
+		Kind:  record.AuditIntervention,
+		What:  i.title(),
+		Thing: kase.Number,
+		Name:  notify.TitleOf(kase),
+		Area:  cmp.Or(units[kase.Unit].Path, units[by.Unit].Path),
 		Changes: []record.AuditChange{
 			{Name: "理由", After: i.command.Opinion},
 			{Name: "复核人", After: cmp.Or(i.command.SecondPerson, "没有经过复核")},
@@ -111,7 +125,9 @@ func (s *Store) reportIntervention(tx *gorm.DB, i intervention) error {
 // isComplaint reports whether a case complains about a community: see procedure.Filing.KeptFrom.
 func isComplaint(tx *gorm.DB, number string) (bool, error) {
 	var rows int64
-	err := db.Fresh(tx).Table(holdersTable).Where("case_number = ? AND unit = '' AND role LIKE ?", number, visibility.HiddenFromRole("%")).Count(&rows).Error
+	err := db.Fresh(tx).Table(holdersTable).
+		Where("case_number = ? AND unit = '' AND role LIKE ?", number, visibility.HiddenFromRole("%")).
+		Count(&rows).Error
 	return rows > 0, err
 }
 
@@ -136,8 +152,15 @@ func (i intervention) message(kase record.Case, to procedure.Holder) notify.Mess
 		deed = i.event.Actor.Name + "撤销了这件替居民登记的投诉"
 	}
 	return notify.Message{
-		Source: "intervention." + i.command.ID, Kind: notify.Update, To: to, At: i.event.At,
-		Case: kase.Number, Seq: i.event.Seq, Title: notify.TitleOf(kase), Procedure: kase.Kind, Subject: cmp.Or(kase.UnitName, "本区"),
-		Remark: deed + "。理由见办件的经过",
+		Source:    "intervention." + i.command.ID,
+		Kind:      notify.Update,
+		To:        to,
+		At:        i.event.At,
+		Case:      kase.Number,
+		Seq:       i.event.Seq,
+		Title:     notify.TitleOf(kase),
+		Procedure: kase.Kind,
+		Subject:   cmp.Or(kase.UnitName, "本区"),
+		Remark:    deed + "。理由见办件的经过",
 	}
 }

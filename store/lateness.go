@@ -15,8 +15,9 @@ const latenessNotDerived = `body NOT LIKE '%"lateness_derived":true%'`
 // latenessBatch is how many cases are folded in one transaction. On SQLite all other writes wait for it.
 const latenessBatch = 32
 
-// DeriveLateness derives the missed deadlines, alterations and correctors of the cases that an earlier release has written, also
-// while it ran beside this one. It is safe to repeat, to interrupt, and to run from several processes at once.
+// DeriveLateness derives the missed deadlines, alterations and correctors of the cases that an earlier release
+// has written, also while it ran beside this one. It is safe to repeat, to interrupt, and to run from several
+// processes at once.
 func (s *Store) DeriveLateness(ctx context.Context, log *slog.Logger) error {
 	return s.deriveLatenessWhere(ctx, log, latenessNotDerived)
 }
@@ -60,7 +61,8 @@ func (s *Store) rewriteLateness(ctx context.Context, script *db.Script, log *slo
 		return err
 	}
 	var left []string // another process may have been first
-	err := script.TX.Raw("SELECT number FROM cases WHERE number IN ? AND "+latenessNotDerived, numbers).Scan(&left).Error
+	err := script.TX.Raw("SELECT number FROM cases WHERE number IN ? AND "+latenessNotDerived, numbers).
+		Scan(&left).Error
 	if err != nil {
 		return fmt.Errorf("look for cases of earlier releases: %w", err)
 	}

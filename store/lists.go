@@ -74,20 +74,33 @@ func newListRow(v record.ListVersion, changes []procedure.ListChange) (listRow, 
 	}
 	body, err := db.Encode(append([]procedure.ListChange{}, changes...))
 	return listRow{
-		District: v.District, Year: year, N: n, Version: v.Version, Base: v.Base, Why: v.Why, CaseNumber: v.Case,
-		BroughtBy: v.By, Published: db.Micros(v.Published), Changes: body,
+		District:   v.District,
+		Year:       year,
+		N:          n,
+		Version:    v.Version,
+		Base:       v.Base,
+		Why:        v.Why,
+		CaseNumber: v.Case,
+		BroughtBy:  v.By,
+		Published:  db.Micros(v.Published),
+		Changes:    body,
 	}, err
 }
 
 func (r listRow) toListVersion() (record.ListVersion, error) {
 	return record.ListVersion{
-		District: r.District, Version: r.Version, Base: r.Base, Why: r.Why, Case: r.CaseNumber,
-		By: r.BroughtBy, Published: db.Moment(r.Published),
+		District:  r.District,
+		Version:   r.Version,
+		Base:      r.Base,
+		Why:       r.Why,
+		Case:      r.CaseNumber,
+		By:        r.BroughtBy,
+		Published: db.Moment(r.Published),
 	}, nil
 }
 
-// numberAddedItems returns the changes with numbers for the added items: 2026.3-1 is the first that version 2026.3 added. A number
-// depends on the event alone, not on other publications, and is never used twice.
+// numberAddedItems returns the changes with numbers for the added items: 2026.3-1 is the first that version 2026.3
+// added. A number depends on the event alone, not on other publications, and is never used twice.
 func numberAddedItems(version string, changes []procedure.ListChange) []procedure.ListChange {
 	changes = slices.Clone(changes)
 	n := 0
@@ -105,8 +118,8 @@ func itemNumber(version string, n int) string { return fmt.Sprintf("%s-%d", vers
 // listCounter is the prefix under which the table counters numbers the versions of a district's list.
 const listCounter = "list"
 
-// AllocateListVersion reserves the next version of a district's list, such as 2026.3, and returns it with base, the version before
-// it. A repeated call with the same key (case and step) returns the same result.
+// AllocateListVersion reserves the next version of a district's list, such as 2026.3, and returns it with base, the
+// version before it. A repeated call with the same key (case and step) returns the same result.
 func (s *Store) AllocateListVersion(
 	ctx context.Context, district string, year int, key string,
 ) (version, base string, err error) {
@@ -158,16 +171,19 @@ func newestVersion(tx *gorm.DB, district string, year, n int) (string, error) {
 	return newest.Version, nil
 }
 
-// ListOwner returns the district whose list is in force for the cases of a district: itself, or the one that a street has joined.
+// ListOwner returns the district whose list is in force for the cases of a district: itself, or the one that a
+// street has joined.
 func (r *Reader) ListOwner(ctx context.Context, district string) (string, error) {
-	u, _, err := db.Optional[UnitRow](r.db.Read(ctx).Where("code = ? AND joined = ?", district, true), "the district of the list")
+	u, _, err := db.Optional[UnitRow](r.db.Read(ctx).Where("code = ? AND joined = ?", district, true),
+		"the district of the list")
 	if err != nil {
 		return "", err
 	}
 	return cmp.Or(u.District, district), nil
 }
 
-// Lists returns the versions of a district's list without their items, newest first. The district "" means all districts.
+// Lists returns the versions of a district's list without their items, newest first. The district ""
+// means all districts.
 func (r *Reader) Lists(ctx context.Context, district string) ([]record.ListVersion, error) {
 	q := r.db.Read(ctx).Order("year DESC, n DESC, district")
 	if district != "" {
@@ -176,7 +192,8 @@ func (r *Reader) Lists(ctx context.Context, district string) ([]record.ListVersi
 	return db.List(q, "lists", listRow.toListVersion)
 }
 
-// List returns a version of a district's list with its items, or the newest version for "". It returns CodeList if there is none.
+// List returns a version of a district's list with its items, or the newest version for "". It returns CodeList
+// if there is none.
 func (r *Reader) List(ctx context.Context, district, version string) (record.ListVersion, error) {
 	var rows []listRow
 	err := r.db.Read(ctx).Where("district = ?", district).Order("year, n").Find(&rows).Error
@@ -198,8 +215,9 @@ func (r *Reader) List(ctx context.Context, district, version string) (record.Lis
 	return v, err
 }
 
-// computeListItems returns the items of the newest version in rows, which are oldest first: it applies the later changes to the last
-// import. It also applies the changes published between the import's base and the import, which the importing user had not seen.
+// computeListItems returns the items of the newest version in rows, which are oldest first: it applies the later
+// changes to the last import. It also applies the changes published between the import's base and the import, which the
+// importing user had not seen.
 func computeListItems(tx *gorm.DB, rows []listRow) ([]procedure.ListItem, error) {
 	from := len(rows) - 1
 	for from > 0 && rows[from].CaseNumber != "" {
@@ -225,7 +243,8 @@ func computeListItems(tx *gorm.DB, rows []listRow) ([]procedure.ListItem, error)
 	return items, nil
 }
 
-// applyChange removes or replaces in place the item with c's number, and returns the list. An item that is new to the list is appended.
+// applyChange removes or replaces in place the item with c's number, and returns the list. An item that is new to the
+// list is appended.
 func applyChange(items []procedure.ListItem, c procedure.ListChange) []procedure.ListItem {
 	i := slices.IndexFunc(items, func(it procedure.ListItem) bool { return it.No == c.Item.No })
 	switch {

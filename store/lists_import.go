@@ -11,13 +11,15 @@ import (
 	"gongzhi/store/db"
 )
 
-// ImportList stores the list version v, such as a district's first, with its items and a public notice. It refuses an existing version.
+// ImportList stores the list version v, such as a district's first, with its items and a public notice. It refuses an
+// existing version.
 func (s *Store) ImportList(ctx context.Context, v record.ListVersion) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return importList(tx, v) })
 }
 
-// ImportNextList is ImportList that also gives v the next version of the year of v.Published, audits the import and returns v. It returns
-// CodeListMoved if the list in force is no longer v.Base (empty for none), or belongs to a later year.
+// ImportNextList is ImportList that also gives v the next version of the year of v.Published, audits the
+// import and returns v. It returns CodeListMoved if the list in force is no longer v.Base (empty for none),
+// or belongs to a later year.
 func (s *Store) ImportNextList(ctx context.Context, v record.ListVersion) (record.ListVersion, error) {
 	err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		year := calendar.DateOf(v.Published).Year
@@ -40,13 +42,19 @@ func (s *Store) ImportNextList(ctx context.Context, v record.ListVersion) (recor
 		if err := importList(tx, v); err != nil {
 			return err
 		}
-		return AuditInUnit(tx, v.District, record.AuditEntry{Kind: record.AuditList, What: "导入清单", Thing: v.District, Name: v.Why,
-			Changes: AppendChange(nil, "清单版本", v.Base, v.Version)})
+		return AuditInUnit(tx, v.District, record.AuditEntry{
+			Kind:    record.AuditList,
+			What:    "导入清单",
+			Thing:   v.District,
+			Name:    v.Why,
+			Changes: AppendChange(nil, "清单版本", v.Base, v.Version),
+		})
 	})
 	return v, err
 }
 
-// importList stores a list version with its items and its notice, and raises the version counter to it. It refuses an existing version.
+// importList stores a list version with its items and its notice, and raises the version counter to it. It refuses an
+// existing version.
 func importList(tx *gorm.DB, v record.ListVersion) error {
 	v.Case = ""
 	row, err := newListRow(v, nil)
@@ -66,7 +74,8 @@ func importList(tx *gorm.DB, v record.ListVersion) error {
 		items[i] = listItemRow{District: row.District, Year: row.Year, N: row.N, Position: i, Body: body}
 	}
 	result := db.Once(tx, "district", "year", "n").Create(&row)
-	err = db.RequireChange(result, "import the list", db.Conflict(CodeListExists, "%s 的清单 %s 已存在", v.District, v.Version))
+	err = db.RequireChange(result, "import the list",
+		db.Conflict(CodeListExists, "%s 的清单 %s 已存在", v.District, v.Version))
 	if err != nil {
 		return err
 	}

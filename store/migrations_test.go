@@ -18,17 +18,22 @@ import (
 	"gongzhi/test/pgtest"
 )
 
-// released are digests of what migrations have made in the databases of others. They never change: add the ones of a release.
+// released are digests of what migrations have made in the databases of others. They never change: add the
+// ones of a release.
 var released = map[string]map[string]string{ // by the last migration, and by database
 	"0011": {"sqlite": "76192335ec702927", "postgres": "8e5b5d06aa9ed786"},
 	"0015": {"sqlite": "65d603fc717ec5af", "postgres": "88fc7e906c96a5f5"},
 }
 
-// TestMigrationsMakeWhatTheyMade: there is one text for both databases, and it makes in each what it made when it was released.
+// TestMigrationsMakeWhatTheyMade: there is one text for both databases, and it makes in each what it made
+// when it was released.
 func TestMigrationsMakeWhatTheyMade(t *testing.T) {
 	t.Parallel()
 	for last, want := range released {
-		for name, url := range map[string]func(testing.TB) string{"sqlite": storetest.SQLite, "postgres": pgtest.Schema} {
+		for name, url := range map[string]func(testing.TB) string{
+			"sqlite":   storetest.SQLite,
+			"postgres": pgtest.Schema,
+		} {
 			t.Run(last+"/"+name, func(t *testing.T) {
 				t.Parallel()
 				url := url(t)
@@ -94,7 +99,8 @@ func schemaOf(t *testing.T, url string) string {
 	return fmt.Sprintln(strings.Join(lines, "\n"))
 }
 
-// TestTheSchemaOnlyGrows: the oldest programs that the database says it serves find every column, and can leave out every new one.
+// TestTheSchemaOnlyGrows: the oldest programs that the database says it serves find every column, and can leave
+// out every new one.
 func TestTheSchemaOnlyGrows(t *testing.T) {
 	t.Parallel()
 	old, now := pgtest.Schema(t), pgtest.Schema(t)
@@ -105,7 +111,10 @@ func TestTheSchemaOnlyGrows(t *testing.T) {
 	before, after := schemaOf(t, old), schemaOf(t, now)
 	var breaks []string
 	for _, c := range column.FindAllStringSubmatch(before+after, -1) {
-		needed := strings.Contains(before, "column "+c[2]+".") && !strings.Contains(before, c[1]) && c[4] == "true" && c[5] == ""
+		needed := strings.Contains(before, "column "+c[2]+".") &&
+			!strings.Contains(before, c[1]) &&
+			c[4] == "true" &&
+			c[5] == ""
 		if needed || !strings.Contains(after, c[1]) {
 			breaks = append(breaks, c[2]+"."+c[3])
 		}
@@ -120,7 +129,11 @@ func TestOlderProgramsAreRefused(t *testing.T) {
 	storetest.OpenURL(t, url)
 	_, err := db.Open(t.Context(), db.Options{URL: url, Migrations: storetest.Through(t, "0076")})
 	storetest.Refused(t, err, db.CodeNewer)
-	served, err := db.Open(t.Context(), db.Options{URL: url, Migrations: storetest.Through(t, "0077"), AllowUnsafe: true})
+	served, err := db.Open(t.Context(), db.Options{
+		URL:         url,
+		Migrations:  storetest.Through(t, "0077"),
+		AllowUnsafe: true,
+	})
 	require.NoError(t, err)
 	require.NoError(t, served.Close())
 }

@@ -11,8 +11,8 @@ import (
 	"gongzhi/store/visibility"
 )
 
-// noticeRow is the notice of a case, or of an imported list, which has no case. Every official may read it while it is public, even
-// without access to the case: see readableNotices.
+// noticeRow is the notice of a case, or of an imported list, which has no case. Every official may read it while it is
+// public, even without access to the case: see readableNotices.
 type noticeRow struct {
 	CaseNumber    string `gorm:"primaryKey"`
 	ID            string `gorm:"primaryKey"`
@@ -32,16 +32,30 @@ func newNoticeRow(number, id string, seq int64, n record.Notice) (noticeRow, err
 	body, err := db.Encode(n)
 	shown := n.Masked()
 	return noticeRow{
-		CaseNumber: number, ID: id, Seq: seq, District: n.District, Version: n.Version, Published: db.Micros(n.From),
-		UntilDay: n.Until, ObjectionsDay: n.Objections, Search: SearchText(shown.Title, shown.Text), Body: body,
+		CaseNumber:    number,
+		ID:            id,
+		Seq:           seq,
+		District:      n.District,
+		Version:       n.Version,
+		Published:     db.Micros(n.From),
+		UntilDay:      n.Until,
+		ObjectionsDay: n.Objections,
+		Search:        SearchText(shown.Title, shown.Text),
+		Body:          body,
 	}, err
 }
 
-// newImportNoticeRow returns the row of the public notice that announces an imported list version. The notice has no case.
+// newImportNoticeRow returns the row of the public notice that announces an imported list version. The
+// notice has no case.
 func newImportNoticeRow(v record.ListVersion) (noticeRow, error) {
 	n := record.Notice{
-		ID: v.District + "." + v.Version, District: v.District, Title: "社区工作清单（" + v.Version + "）", Text: v.Why, Body: blocks.Text(v.Why),
-		From: db.Clean(v.Published), Version: v.Version,
+		ID:       v.District + "." + v.Version,
+		District: v.District,
+		Title:    "社区工作清单（" + v.Version + "）",
+		Text:     v.Why,
+		Body:     blocks.Text(v.Why),
+		From:     db.Clean(v.Published),
+		Version:  v.Version,
 	}
 	return newNoticeRow("", n.ID, 0, n)
 }
@@ -51,9 +65,10 @@ const inForce = `(version = '' OR (district, version) IN (SELECT own.district, o
 	WHERE NOT EXISTS (SELECT 1 FROM list_versions AS later
 		WHERE later.district = own.district AND (later.year, later.n) > (own.year, own.n))))`
 
-// readableNotices selects the notices that a scope may read today. Most are public. A definition's notice that takes objections or whose
-// case has private fields names people: after its periods, or if it takes objections and the case has closed, the scope must see the case.
-// A correction notice quotes the notice that lists it, and is readable as long as that is.
+// readableNotices selects the notices that a scope may read today. Most are public. A definition's notice that
+// takes objections or whose case has private fields names people: after its periods, or if it takes objections and
+// the case has closed, the scope must see the case. A correction notice quotes the notice that lists it, and is
+// readable as long as that is.
 func readableNotices(s record.Scope, today string) db.Condition {
 	return db.Either([]db.Condition{
 		db.Where(`until_day = '' AND objections_day = '' AND notices.body NOT LIKE '%"corrects":%'`),
@@ -93,7 +108,8 @@ func (r *Reader) Notices(ctx context.Context, f record.NoticeFilter) (record.Pag
 	}
 	if f.District != "" {
 		c := inDistrict("district", f.District)
-		q = q.Where("(district = ? OR version = '' AND "+c.SQL()+")", append([]any{f.District}, c.Args()...)...) // of lists only its own
+		// of lists only its own
+		q = q.Where("(district = ? OR version = '' AND "+c.SQL()+")", append([]any{f.District}, c.Args()...)...)
 	}
 	q = Containing(q, "search", f.Text)
 	if f.Open && f.Today == "" {
@@ -102,7 +118,9 @@ func (r *Reader) Notices(ctx context.Context, f record.NoticeFilter) (record.Pag
 	if f.Open { // as record.Notice.Open
 		q = q.Where("("+inForce+" AND (until_day = '' OR until_day >= ?) OR objections_day >= ?)", f.Today, f.Today)
 	}
-	rows, next, err := db.ReadPage(noticeOrder, q, f.After, f.Limit, func(n noticeRow) (int64, string) { return n.Published, n.ID })
+	rows, next, err := db.ReadPage(noticeOrder, q, f.After, f.Limit, func(n noticeRow) (int64, string) {
+		return n.Published, n.ID
+	})
 	if err != nil {
 		return page, err
 	}
@@ -113,7 +131,8 @@ func (r *Reader) Notices(ctx context.Context, f record.NoticeFilter) (record.Pag
 
 // Notice finds a notice by its id; CodeNotice when there is none.
 func (r *Reader) Notice(ctx context.Context, id string) (record.Notice, error) {
-	row, err := db.One[noticeRow](r.db.Read(ctx).Where("id = ?", id), "the notice", db.NotFound(CodeNotice, "没有这份公告"))
+	row, err := db.One[noticeRow](r.db.Read(ctx).Where("id = ?", id), "the notice",
+		db.NotFound(CodeNotice, "没有这份公告"))
 	if err != nil {
 		return record.Notice{}, err
 	}
@@ -133,8 +152,9 @@ func (r *Reader) CaseNotices(ctx context.Context, number string) ([]record.Notic
 	return r.decodeNotices(ctx, rows)
 }
 
-// decodeNotices decodes rows, and fills in each notice's Kind, ReplacedBy (the next version of its list) and what early releases omitted.
-// It masks identity numbers. That is done on reading, so it also holds for the notices of earlier releases.
+// decodeNotices decodes rows, and fills in each notice's Kind, ReplacedBy (the next version of its list) and what
+// early releases omitted. It masks identity numbers. That is done on reading, so it also holds for the notices of
+// earlier releases.
 func (r *Reader) decodeNotices(ctx context.Context, rows []noticeRow) ([]record.Notice, error) {
 	var districts, numbers []string
 	for _, row := range rows {

@@ -15,8 +15,8 @@ import (
 	"gongzhi/test/pgtest"
 )
 
-// TestTenThousandReminders: reminders of the same minute are fanned out and claimed 500 at a time, each with a number of statements
-// that does not grow with theirs.
+// TestTenThousandReminders: reminders of the same minute are fanned out and claimed 500 at a time, each with a number
+// of statements that does not grow with theirs.
 func TestTenThousandReminders(t *testing.T) {
 	t.Parallel()
 	const reminders, offices = 10_000, 50
@@ -29,16 +29,33 @@ func TestTenThousandReminders(t *testing.T) {
 			mailing.Channels, mailing.Address = []notify.Channel{notify.Mail}, "li@example.cn"
 			for i := range offices {
 				unit, user := fmt.Sprintf("U%02d", i), fmt.Sprintf("u%02d", i)
-				require.NoError(t, s.SaveUnit(ctx, record.Unit{Code: unit, Name: unit, Level: procedure.Department, Path: "/" + unit + "/"}))
+				require.NoError(t, s.SaveUnit(ctx, record.Unit{
+					Code:  unit,
+					Name:  unit,
+					Level: procedure.Department,
+					Path:  "/" + unit + "/",
+				}))
 				require.NoError(t, s.CreateUser(ctx, record.User{ID: user, Name: user}, "x"))
-				require.NoError(t, s.SavePost(ctx, record.Post{User: user, Unit: unit, Role: "office", RoleName: "岗位", From: "2026-01-01"}))
+				require.NoError(t, s.SavePost(ctx, record.Post{
+					User:     user,
+					Unit:     unit,
+					Role:     "office",
+					RoleName: "岗位",
+					From:     "2026-01-01",
+				}))
 				require.NoError(t, s.SaveNotifyChoice(ctx, user, mailing))
 			}
 			list := make([]notify.Message, reminders)
 			for i := range list {
 				list[i] = notify.Message{
-					Source: fmt.Sprintf("XW-ZR-2026-%05d.9", i), Kind: notify.Due, At: storetest.Now, Case: fmt.Sprintf("XW-ZR-2026-%05d", i), Title: "统计表",
-					TaskTitle: "会审", Day: "2026-09-01", To: procedure.Holder{Unit: fmt.Sprintf("U%02d", i%offices), Role: "office"},
+					Source:    fmt.Sprintf("XW-ZR-2026-%05d.9", i),
+					Kind:      notify.Due,
+					At:        storetest.Now,
+					Case:      fmt.Sprintf("XW-ZR-2026-%05d", i),
+					Title:     "统计表",
+					TaskTitle: "会审",
+					Day:       "2026-09-01",
+					To:        procedure.Holder{Unit: fmt.Sprintf("U%02d", i%offices), Role: "office"},
 				}
 			}
 			require.NoError(t, s.QueueMessages(ctx, list))
@@ -70,7 +87,8 @@ func TestTenThousandReminders(t *testing.T) {
 				for _, d := range claimed {
 					require.False(t, sent[d.ID])
 					sent[d.ID] = true
-					results = append(results, notify.Settle(d, notify.Retries.Judge(d.History(), nil, storetest.Now), storetest.Now))
+					results = append(results,
+						notify.Settle(d, notify.Retries.Judge(d.History(), nil, storetest.Now), storetest.Now))
 				}
 				if more {
 					require.NoError(t, s.SettleDeliveries(ctx, claimed[0].Claim, results))
@@ -78,7 +96,8 @@ func TestTenThousandReminders(t *testing.T) {
 			}
 			require.Len(t, sent, reminders)
 			require.LessOrEqual(t, statements.Load(), int64(runs*10), "statements of a claim and its settlement")
-			t.Logf("%d reminders: fanned out in %v, claimed and settled in %v", reminders, fanned.Round(time.Millisecond), time.Since(began).Round(time.Millisecond))
+			t.Logf("%d reminders: fanned out in %v, claimed and settled in %v",
+				reminders, fanned.Round(time.Millisecond), time.Since(began).Round(time.Millisecond))
 		})
 	}
 }

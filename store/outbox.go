@@ -43,13 +43,19 @@ func (r outboxRow) values() []any {
 func newOutboxRow(m notify.Message) (outboxRow, error) {
 	body, err := db.Encode(m)
 	return outboxRow{
-		Source: m.Source, Unit: m.To.Unit, Role: string(m.To.Role), UserID: m.To.User, CaseNumber: m.Case, At: db.Micros(m.At),
-		Fanned: db.Never, Body: body,
+		Source:     m.Source,
+		Unit:       m.To.Unit,
+		Role:       string(m.To.Role),
+		UserID:     m.To.User,
+		CaseNumber: m.Case,
+		At:         db.Micros(m.At),
+		Fanned:     db.Never,
+		Body:       body,
 	}, err
 }
 
-// outbox collects the messages of events while they are folded, so that each describes the state after its event. A rebuild has no
-// outbox and sends nothing again.
+// outbox collects the messages of events while they are folded, so that each describes the state after its event. A
+// rebuild has no outbox and sends nothing again.
 type outbox struct {
 	messages []notify.Message
 	folded   []procedure.Event // the events so far, which may not be stored yet
@@ -64,10 +70,12 @@ func (o *outbox) isProcedureOpenToResidents(c caseDoc) (bool, error) {
 }
 
 func readCaseDocs(tx *gorm.DB, numbers []string) ([]caseDoc, error) {
-	return db.Bodies[caseDoc](db.Fresh(tx).Table(casesTable).Where("number IN ?", numbers).Order("number"), "the cases of messages")
+	return db.Bodies[caseDoc](db.Fresh(tx).Table(casesTable).Where("number IN ?", numbers).Order("number"),
+		"the cases of messages")
 }
 
-// caseState returns f's case, procedure and tasks after e. The tasks are the loaded ones, or all where the news sum up the whole case.
+// caseState returns f's case, procedure and tasks after e. The tasks are the loaded ones, or all where the news sum
+// up the whole case.
 func (r *Reader) caseState(tx *gorm.DB, f *fold, e procedure.Event) (notify.CaseState, error) {
 	state := notify.CaseState{Case: f.c.Case, Settled: f.proposed}
 	p, err := r.procedureOf(tx, f.c)
@@ -196,7 +204,8 @@ func (o *outbox) includeFolded(state *notify.CaseState, e procedure.Event) {
 	}
 }
 
-// addForJoinedCases repeats a resident's message for the cases that are joined to its case (并案), directly or indirectly.
+// addForJoinedCases repeats a resident's message for the cases that are joined to its case (并案),
+// directly or indirectly.
 func (o *outbox) addForJoinedCases(m notify.Message, numbers []string) error {
 	for seen := []string{m.Case}; len(numbers) > 0; {
 		joined, err := readCaseDocs(o.tx, numbers)
@@ -233,7 +242,8 @@ func (s *Store) QueueMessages(ctx context.Context, list []notify.Message) error 
 	return s.db.Script(ctx, func(script *db.Script) error { return Enqueue(script, list) })
 }
 
-// Enqueue writes messages to the outbox in the caller's transaction. It skips those whose source and holder are there already.
+// Enqueue writes messages to the outbox in the caller's transaction. It skips those whose source and holder
+// are there already.
 func Enqueue(script *db.Script, list []notify.Message) error {
 	rows, err := db.Convert(list, newOutboxRow)
 	if err != nil {
@@ -259,7 +269,8 @@ func EnqueueInTx(tx *gorm.DB, list ...notify.Message) error {
 // OutboxBacklog counts the messages that await their fan-out. oldest is the case time of the first, or nil.
 func (r *Reader) OutboxBacklog(ctx context.Context) (n int, oldest *time.Time, err error) {
 	var first sql.NullInt64
-	err = r.db.Read(ctx).Raw("SELECT count(*), min(at) FROM outbox WHERE fanned = 9223372036854775807").Row().Scan(&n, &first)
+	err = r.db.Read(ctx).Raw("SELECT count(*), min(at) FROM outbox WHERE fanned = 9223372036854775807").
+		Row().Scan(&n, &first)
 	if err != nil {
 		return 0, nil, fmt.Errorf("count what is not handed out: %w", err)
 	}
@@ -269,13 +280,14 @@ func (r *Reader) OutboxBacklog(ctx context.Context) (n int, oldest *time.Time, e
 	return n, oldest, nil
 }
 
-// markObsolete marks as obsolete the unread in-app messages about the tasks of the closed cases among numbers, so that counting need
-// not look at them again. The mark changes no result, so a row that another transaction holds is skipped.
+// markObsolete marks as obsolete the unread in-app messages about the tasks of the closed cases among numbers, so that
+// counting need not look at them again. The mark changes no result, so a row that another transaction holds is skipped.
 func (s *Store) markObsolete(script *db.Script, numbers []string) error {
 	rows := `SELECT deliveries.id FROM cases CROSS JOIN deliveries CROSS JOIN tasks WHERE number IN ? AND NOT cases.open
 		AND deliveries.case_number = number AND channel = 'inapp' AND deliveries.state = 'sent' AND NOT obsolete AND tasks.id = task AND NOT tasks.open`
 	if s.db.Postgres() {
 		rows += " FOR UPDATE OF deliveries SKIP LOCKED"
 	}
-	return db.Wrap(script.Add("UPDATE deliveries SET obsolete = TRUE WHERE id IN ("+rows+")", db.Padded(numbers)), "mark obsolete messages")
+	return db.Wrap(script.Add("UPDATE deliveries SET obsolete = TRUE WHERE id IN ("+rows+")", db.Padded(numbers)),
+		"mark obsolete messages")
 }

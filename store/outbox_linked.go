@@ -10,13 +10,14 @@ import (
 	"gongzhi/store/db"
 )
 
-// isOpenedByAnswer reports whether the initiator of a linked vote has filed it himself, by answering a task of its parent.
-// That answer may be stored after the first events of the vote, so the task alone counts.
+// isOpenedByAnswer reports whether the initiator of a linked vote has filed it himself, by answering a task of its
+// parent. That answer may be stored after the first events of the vote, so the task alone counts.
 func isOpenedByAnswer(tx *gorm.DB, c record.Case, p procedure.Procedure) (bool, error) {
 	if c.Parent == "" || p.Board != procedure.Polls {
 		return false, nil
 	}
-	tasks, err := db.Bodies[record.Task](db.Fresh(tx).Table(tasksTable).Where("case_number = ?", c.Parent), "the tasks of a parent")
+	tasks, err := db.Bodies[record.Task](db.Fresh(tx).Table(tasksTable).Where("case_number = ?", c.Parent),
+		"the tasks of a parent")
 	opensIt := func(o procedure.Option) bool { return o.Opens != nil && o.Opens.Kind == c.Kind }
 	return slices.ContainsFunc(tasks, func(t record.Task) bool {
 		return slices.ContainsFunc(t.Options, opensIt)

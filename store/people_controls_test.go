@@ -26,9 +26,17 @@ func TestControlsAreMigratedAndCleared(t *testing.T) {
 			for i, d := range []struct {
 				days           int
 				by, what, user string
-			}{{days: -40, by: "admin", what: "新建账号", user: "old"}, {days: -9, by: "admin", what: "重置密码", user: "li"}, {days: -8, by: "li", what: "修改自己的密码", user: "li"}, {days: -2, by: "", what: "新建账号", user: "cli"}, {days: 0, by: "admin", what: "新建账号", user: "sun"}} {
-				_, err := raw.ExecContext(t.Context(), fmt.Sprintf("INSERT INTO deeds VALUES (%d, %d, 'account', '%s', '', '', '', '', '', '%s', '%s', '', '/', '[]', '', '')",
-					i+100, now.AddDate(0, 0, d.days).UnixMicro(), d.by, d.what, d.user))
+			}{
+				{days: -40, by: "admin", what: "新建账号", user: "old"},
+				{days: -9, by: "admin", what: "重置密码", user: "li"},
+				{days: -8, by: "li", what: "修改自己的密码", user: "li"},
+				{days: -2, by: "", what: "新建账号", user: "cli"},
+				{days: 0, by: "admin", what: "新建账号", user: "sun"},
+			} {
+				_, err := raw.ExecContext(t.Context(), fmt.Sprintf(
+					"INSERT INTO deeds VALUES (%d, %d, 'account', '%s', '', '', '', '', '', '%s', '%s', '', '/', '[]', '', '')",
+					i+100, now.AddDate(0, 0, d.days).UnixMicro(), d.by, d.what, d.user,
+				))
 				require.NoError(t, err)
 			}
 			s := storetest.OpenURL(t, url)
@@ -52,7 +60,8 @@ func TestControlsAreMigratedAndCleared(t *testing.T) {
 			storetest.Refused(t, s.ClearControls(auditor, controls, "电话"), "account.unclaimed")
 			require.Len(t, open(), 2)
 
-			require.NoError(t, s.BindIdentity(record.WithAuditActor(t.Context(), as("sun")), "city", "1", record.User{ID: "sun"}, false))
+			require.NoError(t, s.BindIdentity(record.WithAuditActor(t.Context(), as("sun")), "city", "1",
+				record.User{ID: "sun"}, false))
 			_, hash, err := s.UserByLogin(t.Context(), "sun")
 			require.NoError(t, err)
 			require.Empty(t, hash, "the administrator's password is gone")
@@ -60,7 +69,9 @@ func TestControlsAreMigratedAndCleared(t *testing.T) {
 			require.Empty(t, open())
 
 			for range 2 {
-				require.NoError(t, s.MarkControls(t.Context(), "XW-1", []record.ControlMark{{Step: "监票", Control: controls[0]}}))
+				require.NoError(t, s.MarkControls(t.Context(), "XW-1", []record.ControlMark{
+					{Step: "监票", Control: controls[0]},
+				}))
 			}
 			marks, err := s.ControlMarks(t.Context(), "XW-1")
 			require.NoError(t, err)

@@ -14,14 +14,21 @@ import (
 func TestTrustInFirstOfficersFollowsTheirArea(t *testing.T) {
 	t.Parallel()
 	s, ctx := storetest.Open(t), t.Context()
-	for _, u := range []record.Unit{{Code: "C", Level: procedure.City}, {Code: "D", Level: procedure.District}, {Code: "S", Level: procedure.Street}} {
+	for _, u := range []record.Unit{
+		{Code: "C", Level: procedure.City},
+		{Code: "D", Level: procedure.District},
+		{Code: "S", Level: procedure.Street},
+	} {
 		u.Name = u.Code
 		require.NoError(t, s.AddUnit(ctx, u.PlacedUnder(record.Unit{})))
 	}
 	require.NoError(t, s.CreateUser(ctx, record.User{ID: "admin", Name: "admin"}, "hash"))
 	admin := record.WithAuditActor(ctx, record.AuditActor{By: procedure.Actor{User: "admin"}, At: storetest.Now})
-	for _, p := range []record.Post{{User: "stays", Unit: "S", Role: procedure.Auditor}, {User: "replaced", Unit: "S", Role: procedure.Operator},
-		{User: "own", Unit: "D", Role: procedure.Operator}} {
+	for _, p := range []record.Post{
+		{User: "stays", Unit: "S", Role: procedure.Auditor},
+		{User: "replaced", Unit: "S", Role: procedure.Operator},
+		{User: "own", Unit: "D", Role: procedure.Operator},
+	} {
 		p.ID, p.From = p.User, "2020-01-01"
 		require.NoError(t, s.CreateUser(admin, record.User{ID: p.User, Name: p.User}, "hash"))
 		require.NoError(t, s.AppointFirstOfficer(admin, p, "/"+p.Unit+"/"))

@@ -15,8 +15,9 @@ import (
 	"gongzhi/store/rolls"
 )
 
-// Personal is how the core encrypts and erases the personal data in a feature's tables. Its functions run in the caller's transaction.
-// Rolls that no registered feature owns are left alone: they are marked neither encrypted nor erased.
+// Personal is how the core encrypts and erases the personal data in a feature's tables. Its functions run in
+// the caller's transaction. Rolls that no registered feature owns are left alone: they are marked neither
+// encrypted nor erased.
 type Personal struct {
 	// Rolls is a query for the names of the feature's rolls: case numbers, or a fixed name.
 	Rolls clause.Expr
@@ -26,7 +27,8 @@ type Personal struct {
 	SealPlain func(ctx context.Context) error
 	// Sealed are the columns that are encrypted again when a key is retired.
 	Sealed []rolls.Column
-	// Erase deletes a part of a case's roll when its retention period is over. It has an entry for each part that the rolls have.
+	// Erase deletes a part of a case's roll when its retention period is over. It has an entry for each part
+	// that the rolls have.
 	Erase map[personal.Part]func(tx *gorm.DB, number string) error
 }
 

@@ -13,15 +13,21 @@ import (
 	"gongzhi/store/storetest"
 )
 
-// SQLite has no statistics here, so its plans do not depend on the number of rows. Those of pages that every open console reloads must
-// not read what grows with the district or with the years.
+// SQLite has no statistics here, so its plans do not depend on the number of rows. Those of pages that every open
+// console reloads must not read what grows with the district or with the years.
 func TestPlansOfTheDesk(t *testing.T) {
 	t.Parallel()
 	ctx, s := t.Context(), storetest.Open(t)
 	r := s.Reader()
-	deputy := record.Scope{{Users: []string{"a", "b"}, Paths: []string{"/YT/XW/"},
-		Holders: []procedure.Holder{{Unit: "XW", Role: procedure.AdmissionOffice}, {Unit: "XW", Role: procedure.Supervision},
-			{Unit: "XW", Role: procedure.AdmissionOffice, User: "a"}}}}
+	deputy := record.Scope{{
+		Users: []string{"a", "b"},
+		Paths: []string{"/YT/XW/"},
+		Holders: []procedure.Holder{
+			{Unit: "XW", Role: procedure.AdmissionOffice},
+			{Unit: "XW", Role: procedure.Supervision},
+			{Unit: "XW", Role: procedure.AdmissionOffice, User: "a"},
+		},
+	}}
 	tasks := func(box record.TaskBox) func() error {
 		return func() error { _, err := r.Tasks(ctx, deputy, record.TaskFilter{Box: box}); return err }
 	}
@@ -30,42 +36,120 @@ func TestPlansOfTheDesk(t *testing.T) {
 		read            func() error
 		want, forbidden string
 	}{
-		"counts": {read: func() error { _, err := r.Counts(ctx, deputy, "2026-09-21"); return err },
-			want: "COVERING INDEX tasks_post", forbidden: unbounded + "|USING INDEX tasks_"},
-		"filed": {read: func() error { _, err := r.Counts(ctx, deputy, "2026-09-21"); return err },
-			want: `INDEX cases_filing_post \(initiator_role=\? AND unit=\? AND open=\?\)`, forbidden: unbounded},
-		"own cases": {read: func() error {
-			_, err := r.Counts(ctx, record.Scope{{Users: []string{"a"}, Holders: deputy[0].Holders}}, "2026-09-21")
-			return err
-		}, want: `INDEX tasks_case \(case_number=\?`, forbidden: unbounded},
-		"todo":                 {read: tasks(record.BoxTodo), want: "^SCAN part$", forbidden: unbounded}, // each holder's first rows, not all of them
-		"done":                 {read: tasks(record.BoxDone), want: "INDEX tasks_actor ", forbidden: unbounded},
-		"copies":               {read: func() error { _, err := r.Copies(ctx, deputy, false, "", 0); return err }, want: "INDEX copies_post", forbidden: unbounded},
-		"unread":               {read: func() error { _, err := r.UnreadMessages(ctx, "a"); return err }, want: "COVERING INDEX deliveries_unread", forbidden: unbounded},
-		"waits":                {read: func() error { _, err := r.OpenWaits(ctx, []string{"1", "2", "3"}); return err }, want: `\(case_number=\?`, forbidden: unbounded},
-		"open waits of a case": {read: func() error { _, err := r.OpenWaits(ctx, []string{"1"}); return err }, want: "INDEX waits_open", forbidden: unbounded},
-		"superseded": {read: func() error { _, err := r.HasSupersededTasks(ctx, "1", 100); return err },
-			want: `INDEX tasks_case \(case_number=\? AND superseded=\?\)`, forbidden: unbounded},
-		"rare events":     {read: func() error { _, err := r.RareEvents(ctx, "1"); return err }, want: "INDEX events_rare", forbidden: unbounded},
-		"files":           {read: func() error { _, err := r.EventsWithFiles(ctx, "1", []string{"a", "b"}); return err }, want: "INDEX events_with_files", forbidden: unbounded},
-		"additions":       {read: func() error { _, err := r.ServiceCopies(ctx, "1"); return err }, want: "INDEX events_of_services", forbidden: unbounded},
-		"doubts":          {read: func() error { _, err := r.DoubtedAnswers(ctx, "1"); return err }, want: "INDEX commands_doubted", forbidden: `^SCAN|events_1 \(case_number=\?\)`},
-		"cases of a kind": {read: func() error { _, err := r.Concerning(ctx, "XW-01", "party"); return err }, want: "INDEX cases_closed_kind|INDEX case_holders_unit", forbidden: unbounded},
-		"current clocks": {read: func() error { _, err := r.CurrentDeadlines(ctx, "1", slices.Repeat([]string{"a"}, 500)); return err },
-			want: "INDEX deadlines_unstopped", forbidden: `^SCAN deadlines|autoindex_deadlines_1 \(case_number=\?\)`},
-		"recent cases": {read: func() error {
-			_, err := r.RecentCases(ctx, []procedure.Kind{"purchase", "election"}, []string{"XW-01"}, storetest.Now)
-			return err
-		}, want: `INDEX cases_closed_kind \(kind=\? AND changed_at>\?\)`, forbidden: `^SCAN cases\b|cases_unit`},
-		"unsettled cases": {read: func() error {
-			_, err := r.UnsettledCases(ctx, []procedure.Kind{"purchase", "admission"}, []string{"XW-01"}, storetest.Now)
-			return err
-		}, want: `INDEX cases_interrupted \(kind=\? AND changed_at>\?\)`, forbidden: `^SCAN`},
-		"preparations": {read: func() error { _, err := r.WaitingPreparations(ctx, []string{"XW"}); return err }, want: "INDEX preparations_waiting", forbidden: unbounded},
-		"overview": {read: func() error {
-			_, err := r.Overview(ctx, deputy, record.OverviewFilter{Now: storetest.Now, Lines: 3, Parts: []string{"XW-01"}, Ended: []procedure.Kind{"consent"}})
-			return err
-		}, want: `INDEX cases_closed_kind \(kind=\? AND changed_at>\?\)`, forbidden: `^SCAN (cases|tasks|waits|case_areas|case_holders)\b`},
+		"counts": {
+			read:      func() error { _, err := r.Counts(ctx, deputy, "2026-09-21"); return err },
+			want:      "COVERING INDEX tasks_post",
+			forbidden: unbounded + "|USING INDEX tasks_",
+		},
+		"filed": {
+			read:      func() error { _, err := r.Counts(ctx, deputy, "2026-09-21"); return err },
+			want:      `INDEX cases_filing_post \(initiator_role=\? AND unit=\? AND open=\?\)`,
+			forbidden: unbounded,
+		},
+		"own cases": {
+			read: func() error {
+				_, err := r.Counts(ctx, record.Scope{{Users: []string{"a"}, Holders: deputy[0].Holders}}, "2026-09-21")
+				return err
+			},
+			want:      `INDEX tasks_case \(case_number=\?`,
+			forbidden: unbounded,
+		},
+		// each holder's first rows, not all of them
+		"todo": {read: tasks(record.BoxTodo), want: "^SCAN part$", forbidden: unbounded},
+		"done": {read: tasks(record.BoxDone), want: "INDEX tasks_actor ", forbidden: unbounded},
+		"copies": {
+			read:      func() error { _, err := r.Copies(ctx, deputy, false, "", 0); return err },
+			want:      "INDEX copies_post",
+			forbidden: unbounded,
+		},
+		"unread": {
+			read:      func() error { _, err := r.UnreadMessages(ctx, "a"); return err },
+			want:      "COVERING INDEX deliveries_unread",
+			forbidden: unbounded,
+		},
+		"waits": {
+			read:      func() error { _, err := r.OpenWaits(ctx, []string{"1", "2", "3"}); return err },
+			want:      `\(case_number=\?`,
+			forbidden: unbounded,
+		},
+		"open waits of a case": {
+			read:      func() error { _, err := r.OpenWaits(ctx, []string{"1"}); return err },
+			want:      "INDEX waits_open",
+			forbidden: unbounded,
+		},
+		"superseded": {
+			read:      func() error { _, err := r.HasSupersededTasks(ctx, "1", 100); return err },
+			want:      `INDEX tasks_case \(case_number=\? AND superseded=\?\)`,
+			forbidden: unbounded,
+		},
+		"rare events": {
+			read:      func() error { _, err := r.RareEvents(ctx, "1"); return err },
+			want:      "INDEX events_rare",
+			forbidden: unbounded,
+		},
+		"files": {
+			read:      func() error { _, err := r.EventsWithFiles(ctx, "1", []string{"a", "b"}); return err },
+			want:      "INDEX events_with_files",
+			forbidden: unbounded,
+		},
+		"additions": {
+			read:      func() error { _, err := r.ServiceCopies(ctx, "1"); return err },
+			want:      "INDEX events_of_services",
+			forbidden: unbounded,
+		},
+		"doubts": {
+			read:      func() error { _, err := r.DoubtedAnswers(ctx, "1"); return err },
+			want:      "INDEX commands_doubted",
+			forbidden: `^SCAN|events_1 \(case_number=\?\)`,
+		},
+		"cases of a kind": {
+			read:      func() error { _, err := r.Concerning(ctx, "XW-01", "party"); return err },
+			want:      "INDEX cases_closed_kind|INDEX case_holders_unit",
+			forbidden: unbounded,
+		},
+		"current clocks": {
+			read: func() error {
+				_, err := r.CurrentDeadlines(ctx, "1", slices.Repeat([]string{"a"}, 500))
+				return err
+			},
+			want:      "INDEX deadlines_unstopped",
+			forbidden: `^SCAN deadlines|autoindex_deadlines_1 \(case_number=\?\)`,
+		},
+		"recent cases": {
+			read: func() error {
+				_, err := r.RecentCases(ctx, []procedure.Kind{"purchase", "election"}, []string{"XW-01"}, storetest.Now)
+				return err
+			},
+			want:      `INDEX cases_closed_kind \(kind=\? AND changed_at>\?\)`,
+			forbidden: `^SCAN cases\b|cases_unit`,
+		},
+		"unsettled cases": {
+			read: func() error {
+				_, err := r.UnsettledCases(ctx, []procedure.Kind{"purchase", "admission"}, []string{"XW-01"},
+					storetest.Now)
+				return err
+			},
+			want:      `INDEX cases_interrupted \(kind=\? AND changed_at>\?\)`,
+			forbidden: `^SCAN`,
+		},
+		"preparations": {
+			read:      func() error { _, err := r.WaitingPreparations(ctx, []string{"XW"}); return err },
+			want:      "INDEX preparations_waiting",
+			forbidden: unbounded,
+		},
+		"overview": {
+			read: func() error {
+				_, err := r.Overview(ctx, deputy, record.OverviewFilter{
+					Now:   storetest.Now,
+					Lines: 3,
+					Parts: []string{"XW-01"},
+					Ended: []procedure.Kind{"consent"},
+				})
+				return err
+			},
+			want:      `INDEX cases_closed_kind \(kind=\? AND changed_at>\?\)`,
+			forbidden: `^SCAN (cases|tasks|waits|case_areas|case_holders)\b`,
+		},
 	} {
 		steps := store.QueryPlans(t, s.Core, func() { require.NoError(t, c.read(), name) })
 		wanted := false

@@ -19,9 +19,10 @@ import (
 	"gongzhi/store/db"
 )
 
-// The private fields of a form (procedure.Private) are encrypted when the form enters the store, and decrypted when it leaves. Each case has
-// a random key, which the installation's key ring encrypts. Hashes cover the ciphertext: they verify without any key, and cannot be used
-// to test a guess. Erasure deletes the key and changes no other row of the record.
+// The private fields of a form (procedure.Private) are encrypted when the form enters the store, and decrypted
+// when it leaves. Each case has a random key, which the installation's key ring encrypts. Hashes cover the
+// ciphertext: they verify without any key, and cannot be used to test a guess. Erasure deletes the key and
+// changes no other row of the record.
 
 // encryptedMember is the member of a stored form that holds its private fields, encrypted.
 const encryptedMember = "$private"
@@ -38,7 +39,8 @@ type privateKeyRow struct {
 
 func (privateKeyRow) TableName() string { return "private_keys" }
 
-// privateKey encrypts and decrypts the private fields of one case. A nil key is that of a case without any: it changes nothing.
+// privateKey encrypts and decrypts the private fields of one case. A nil key is that of a case without any:
+// it changes nothing.
 type privateKey struct {
 	row    privateKeyRow
 	fields []string
@@ -48,8 +50,8 @@ type privateKey struct {
 // privateOwner returns the associated data that ties an encrypted key to its case.
 func privateOwner(number string) string { return "private fields " + number }
 
-// privateFields returns the private fields of a filing's procedure, with procedure.ObjectionField if it has investigations.
-// retained says that the law requires keeping them («retained» in its ui.json).
+// privateFields returns the private fields of a filing's procedure, with procedure.ObjectionField if it has
+// investigations. retained says that the law requires keeping them («retained» in its ui.json).
 func (r *Reader) privateFields(tx *gorm.DB, f procedure.Filing) (fields []string, retained bool, err error) {
 	var c caseDoc
 	c.Kind = f.Kind
@@ -72,7 +74,8 @@ func (r *Reader) privateFields(tx *gorm.DB, f procedure.Filing) (fields []string
 	return fields, ui.Retained != "", err
 }
 
-// createPrivateKey generates and stores the key of a case. It returns nil if the form has no private fields, or the case has a key.
+// createPrivateKey generates and stores the key of a case. It returns nil if the form has no private fields, or
+// the case has a key.
 func (s *Store) createPrivateKey(tx *gorm.DB, number string, f procedure.Filing) (*privateKey, error) {
 	fields, retained, err := s.privateFields(tx, f)
 	if err != nil || len(fields) == 0 {
@@ -104,7 +107,8 @@ func findPrivateKey(tx *gorm.DB, number string) (*privateKeyRow, error) {
 	return &row, nil
 }
 
-// loadPrivateKey returns a case's decrypted key, or nil if it has none. An erased key has a nil lock. It may return ErrPrivateLocked.
+// loadPrivateKey returns a case's decrypted key, or nil if it has none. An erased key has a nil lock. It may return
+// ErrPrivateLocked.
 func (r *Reader) loadPrivateKey(tx *gorm.DB, number string) (*privateKey, error) {
 	row, err := findPrivateKey(tx, number)
 	if err != nil || row == nil {
@@ -125,8 +129,8 @@ func (r *Reader) loadPrivateKey(tx *gorm.DB, number string) (*privateKey, error)
 // ErrPrivateLocked says that the store has not been given the key that decrypts a case's private fields.
 var ErrPrivateLocked = errors.New("保密栏目打不开：没有这个数据库的密钥（ballot.key 或 GONGZHI_BALLOT_KEY）")
 
-// encryptForm returns form with its private fields moved into the encrypted member "$private", and sets the column filled of the
-// key's row. If the key was erased, it drops those fields. A nil key returns form unchanged.
+// encryptForm returns form with its private fields moved into the encrypted member "$private", and sets the column
+// filled of the key's row. If the key was erased, it drops those fields. A nil key returns form unchanged.
 func (k *privateKey) encryptForm(tx *gorm.DB, form []byte) ([]byte, error) {
 	var members map[string]json.RawMessage
 	if k == nil || json.Unmarshal(form, &members) != nil {
@@ -164,7 +168,8 @@ func (k *privateKey) encryptForm(tx *gorm.DB, form []byte) ([]byte, error) {
 func (k *privateKey) decryptForm(form []byte) ([]byte, error) {
 	var members map[string]json.RawMessage
 	var sealed string
-	if k == nil || !hasEncryptedFields(form) || jsonv1.Unmarshal(form, &members) != nil || jsonv1.Unmarshal(members[encryptedMember], &sealed) != nil {
+	if k == nil || !hasEncryptedFields(form) || jsonv1.Unmarshal(form, &members) != nil ||
+		jsonv1.Unmarshal(members[encryptedMember], &sealed) != nil {
 		return form, nil
 	}
 	delete(members, encryptedMember)
@@ -177,7 +182,8 @@ func (k *privateKey) decryptForm(form []byte) ([]byte, error) {
 	return json.Marshal(members)
 }
 
-// hasEncryptedFields reports whether a stored form has encrypted private fields. It is cheap, and saves the query for a key.
+// hasEncryptedFields reports whether a stored form has encrypted private fields. It is cheap, and saves
+// the query for a key.
 func hasEncryptedFields(form []byte) bool {
 	return bytes.Contains(form, []byte(`"`+encryptedMember+`":`))
 }
@@ -206,7 +212,8 @@ func (r *Reader) decryptEvents(tx *gorm.DB, list []procedure.Event) error {
 	return err
 }
 
-// encryptedRequestPrefix is the prefix of an encrypted request digest. The digest covers the form, so a guess could be tested against it.
+// encryptedRequestPrefix is the prefix of an encrypted request digest. The digest covers the form, so a guess could be
+// tested against it.
 const encryptedRequestPrefix = "private:"
 
 // encryptCommand returns the row of a command, with its private fields and its digest encrypted.
@@ -247,7 +254,8 @@ func preparationAssociatedData(id string) string { return "preparation " + id }
 // encryptedPrefix begins every text that the vault has encrypted, and no JSON.
 const encryptedPrefix = "v1."
 
-// decryptOrPlain decrypts stored with the associated data owner, or returns it unchanged if an earlier release wrote it in plain text.
+// decryptOrPlain decrypts stored with the associated data owner, or returns it unchanged if an earlier release
+// wrote it in plain text.
 func (v *Vault) decryptOrPlain(stored, owner string) (string, error) {
 	if !strings.HasPrefix(stored, encryptedPrefix) {
 		return stored, nil

@@ -10,7 +10,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// privateRetention returns the hooks that erase the private fields of cases after their retention period, unless the law keeps them.
+// privateRetention returns the hooks that erase the private fields of cases after their retention period, unless
+// the law keeps them.
 func (s *Store) privateRetention() Personal {
 	return Personal{
 		Rolls:      gorm.Expr("SELECT case_number FROM private_keys WHERE filled AND NOT retained"),
@@ -19,8 +20,8 @@ func (s *Store) privateRetention() Personal {
 	}
 }
 
-// erasePrivate deletes the key of a case's private fields, their attachments, the digests of its identity numbers, and the drafts
-// and preparations of answers to its tasks, which may repeat those fields.
+// erasePrivate deletes the key of a case's private fields, their attachments, the digests of its identity numbers, and
+// the drafts and preparations of answers to its tasks, which may repeat those fields.
 func (s *Store) erasePrivate(tx *gorm.DB, number string) error {
 	if err := tx.Model(&privateKeyRow{CaseNumber: number}).Update("secret", "").Error; err != nil {
 		return fmt.Errorf("delete the key of the private fields: %w", err)
@@ -32,7 +33,8 @@ func (s *Store) erasePrivate(tx *gorm.DB, number string) error {
 		return fmt.Errorf("delete the digests of identity numbers: %w", err)
 	}
 	var drafts []draftRow
-	err := tx.Where("id LIKE 'opinion-%' AND kind = (SELECT kind FROM cases WHERE number = ?)", number).Find(&drafts).Error
+	err := tx.Where("id LIKE 'opinion-%' AND kind = (SELECT kind FROM cases WHERE number = ?)", number).
+		Find(&drafts).Error
 	if err != nil {
 		return fmt.Errorf("read the kept answers: %w", err)
 	}

@@ -14,14 +14,16 @@ import (
 	"gongzhi/store/rolls"
 )
 
-// Earlier releases stored private fields in plain text, and their hashes cover the plain text. Those hashes stay. A row is checked against
-// its hash when it is encrypted, and the hash of the encrypted row is kept with the case's key, for when the row cannot be decrypted.
+// Earlier releases stored private fields in plain text, and their hashes cover the plain text. Those hashes stay. A row
+// is checked against its hash when it is encrypted, and the hash of the encrypted row is kept with the case's key, for
+// when the row cannot be decrypted.
 
 // legacyHashes are the hashes of encrypted rows by sequence number; 0 is the filing's form.
 type legacyHashes map[int64]string
 
-// encryptLegacyPrivateFields encrypts the private fields, drafts and preparations that an earlier release stored in plain text.
-// Each case has its own transaction, so an interrupted run continues at the next start. Several programs may run it at once.
+// encryptLegacyPrivateFields encrypts the private fields, drafts and preparations that an earlier release stored in
+// plain text. Each case has its own transaction, so an interrupted run continues at the next start. Several programs
+// may run it at once.
 func (s *Store) encryptLegacyPrivateFields(ctx context.Context) error {
 	if err := s.ReloadPublished(ctx); err != nil {
 		return err
@@ -54,8 +56,8 @@ func (s *Store) encryptLegacyPrivateFields(ctx context.Context) error {
 	return db.Wrap(s.db.Transaction(ctx, s.encryptLegacyDrafts), "encrypt drafts and preparations")
 }
 
-// encryptLegacyCase creates the key of a case, encrypts the private fields of its filing, events and commands, and stores the
-// hashes of the encrypted rows. It does nothing if the case has a key already, or no private fields.
+// encryptLegacyCase creates the key of a case, encrypts the private fields of its filing, events and commands, and
+// stores the hashes of the encrypted rows. It does nothing if the case has a key already, or no private fields.
 func (s *Store) encryptLegacyCase(tx *gorm.DB, number string) error {
 	var filing filingRow
 	if err := tx.Where("case_number = ?", number).Take(&filing).Error; err != nil {
@@ -105,10 +107,12 @@ func (s *Store) encryptLegacyCase(tx *gorm.DB, number string) error {
 // legacyHashesOwner returns the associated data that ties encrypted legacyHashes to their case.
 func legacyHashesOwner(number string) string { return "former hashes " + number }
 
-// encryptLegacyEvents encrypts the private fields in the stored answers of k's case, and adds the new hashes of intact answers to former.
+// encryptLegacyEvents encrypts the private fields in the stored answers of k's case, and adds the new hashes of intact
+// answers to former.
 func (k *privateKey) encryptLegacyEvents(tx *gorm.DB, former legacyHashes) error {
 	var rows []eventRow
-	err := tx.Where("case_number = ? AND type = ? AND fields <> ''", k.row.CaseNumber, procedure.TaskAnswered).Find(&rows).Error
+	err := tx.Where("case_number = ? AND type = ? AND fields <> ''", k.row.CaseNumber, procedure.TaskAnswered).
+		Find(&rows).Error
 	if err != nil {
 		return err
 	}
@@ -134,7 +138,8 @@ func (k *privateKey) encryptLegacyEvents(tx *gorm.DB, former legacyHashes) error
 	return nil
 }
 
-// encryptLegacyCommands encrypts the private fields and request digests in the stored commands of k's case. start is its filing.
+// encryptLegacyCommands encrypts the private fields and request digests in the stored commands of k's case.
+// start is its filing.
 func (k *privateKey) encryptLegacyCommands(tx *gorm.DB, start commandRow) error {
 	var rows []commandRow
 	if err := tx.Where("case_number = ? AND id <> ?", k.row.CaseNumber, start.ID).Find(&rows).Error; err != nil {
@@ -156,11 +161,13 @@ func (k *privateKey) encryptLegacyCommands(tx *gorm.DB, start commandRow) error 
 	return nil
 }
 
-// encryptLegacyDrafts encrypts plain-text drafts and preparations, except those that another program has saved in the meantime.
+// encryptLegacyDrafts encrypts plain-text drafts and preparations, except those that another program has
+// saved in the meantime.
 func (s *Store) encryptLegacyDrafts(tx *gorm.DB) error {
 	var drafts []draftRow
 	var preparations []preparationRow
-	err := errors.Join(tx.Where("form NOT LIKE ?", encryptedPrefix+"%").Find(&drafts).Error, tx.Where("body NOT LIKE ?", encryptedPrefix+"%").Find(&preparations).Error)
+	err := errors.Join(tx.Where("form NOT LIKE ?", encryptedPrefix+"%").Find(&drafts).Error,
+		tx.Where("body NOT LIKE ?", encryptedPrefix+"%").Find(&preparations).Error)
 	if err != nil || len(drafts)+len(preparations) == 0 {
 		return err
 	}
@@ -185,14 +192,16 @@ func (s *Store) encryptLegacyDrafts(tx *gorm.DB) error {
 	return rolls.WipeLater(tx)
 }
 
-// legacyVerifier verifies the rows of a case that were encrypted after they had been hashed. The zero value accepts none.
+// legacyVerifier verifies the rows of a case that were encrypted after they had been hashed. The zero
+// value accepts none.
 type legacyVerifier struct {
 	hashes legacyHashes
 	key    *privateKey // nil: erased, or the store has no key ring
 }
 
-// loadLegacyVerifier returns the verifier for those rows of a case that were encrypted after hashing. The verifier accepts nothing if
-// the case has no such rows, or if the key ring shows that the stored list of their hashes was altered.
+// loadLegacyVerifier returns the verifier for those rows of a case that were encrypted after hashing. The
+// verifier accepts nothing if the case has no such rows, or if the key ring shows that the stored list of their
+// hashes was altered.
 func (r *Reader) loadLegacyVerifier(tx *gorm.DB, number string) (c legacyVerifier, _ error) {
 	row, err := findPrivateKey(tx, number)
 	if err != nil || row == nil || row.Former == "" {
@@ -212,7 +221,8 @@ func (r *Reader) loadLegacyVerifier(tx *gorm.DB, number string) (c legacyVerifie
 	return c, err
 }
 
-// acceptsLegacyEvent reports whether e matches the hash noted when it was encrypted and, if c has the key, e.Hash after decryption.
+// acceptsLegacyEvent reports whether e matches the hash noted when it was encrypted and, if c has the key, e.Hash
+// after decryption.
 func (c legacyVerifier) acceptsLegacyEvent(e procedure.Event) bool {
 	if !hasEncryptedFields(e.Fields) || c.hashes[e.Seq] != e.Sum() {
 		return false
@@ -222,7 +232,8 @@ func (c legacyVerifier) acceptsLegacyEvent(e procedure.Event) bool {
 	return c.key == nil || (err == nil && e.Sum() == e.Hash)
 }
 
-// acceptsLegacyForm reports whether f.Form matches the hash noted when it was encrypted and, if c has the key, f.FormHash after decryption.
+// acceptsLegacyForm reports whether f.Form matches the hash noted when it was encrypted and, if c has the key,
+// f.FormHash after decryption.
 func (c legacyVerifier) acceptsLegacyForm(f filingRow) bool {
 	if c.hashes[0] != db.Hash([]byte(f.Form)) {
 		return false

@@ -124,7 +124,8 @@ func (s *Store) appendBatch(ctx context.Context, batch []*pendingAppend) error {
 	})
 }
 
-// prepareEvents validates events as far as it can without the database, and returns copies without the fields that the store sets.
+// prepareEvents validates events as far as it can without the database, and returns copies without the fields
+// that the store sets.
 func prepareEvents(number string, list []procedure.Event) ([]procedure.Event, error) {
 	if number == "" {
 		return nil, db.Invalid(CodeEvent, "缺少办件编号")

@@ -101,7 +101,8 @@ func settledValues(effects map[string]*commandEffect) db.Tuples {
 	return values
 }
 
-// settleCommands marks commands as done and returns them. Both databases call the columns of VALUES column1, column2 and so on.
+// settleCommands marks commands as done and returns them. Both databases call the columns of VALUES column1,
+// column2 and so on.
 const settleCommands = `UPDATE commands SET state = 'done', refusal = '', code = '', reason = '', kept = '',
 	seq = CAST(v.column2 AS BIGINT), joined_seq = CASE WHEN joined_seq = 0 THEN CAST(v.column3 AS BIGINT) ELSE joined_seq END
 	FROM (VALUES ?) v WHERE id = v.column1

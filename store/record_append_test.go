@@ -35,7 +35,8 @@ func (w *written) write(_ context.Context, batch []*pendingAppend) error {
 	return nil
 }
 
-// together adds one append after the other while the first transaction is held, then lets it go, and returns how each ended.
+// together adds one append after the other while the first transaction is held, then lets it go, and
+// returns how each ended.
 func together(t *testing.T, w *written, numbers ...string) []error {
 	t.Helper()
 	ends := make([]error, len(numbers))

@@ -12,8 +12,9 @@ import (
 // maxClosedAttempts bounds how often a command to a closed case is overtaken by others before it is left to the relay.
 const maxClosedAttempts = 20
 
-// ApplyToClosedCase applies a stored command to a case that has ended, and appends its events. It is idempotent. If another command
-// takes the same sequence numbers first, this one is checked again. An error that is no *procedure.Error leaves the result unknown.
+// ApplyToClosedCase applies a stored command to a case that has ended, and appends its events. It is idempotent. If
+// another command takes the same sequence numbers first, this one is checked again. An error that is no
+// *procedure.Error leaves the result unknown.
 func (s *Store) ApplyToClosedCase(ctx context.Context, c record.Command) (procedure.Receipt, error) {
 	for range maxClosedAttempts {
 		state, err := s.readClosedCase(ctx, c.Case)
@@ -46,7 +47,8 @@ func (s *Store) ApplyToClosedCase(ctx context.Context, c record.Command) (proced
 	return procedure.Receipt{}, fmt.Errorf("the record of %s stays ahead of its projections", c.Case)
 }
 
-// readClosedCase reads what a closed case decides commands by. For any other case it returns procedure.CaseOver, the workflow's refusal.
+// readClosedCase reads what a closed case decides commands by. For any other case it returns procedure.CaseOver, the
+// workflow's refusal.
 func (r *Reader) readClosedCase(ctx context.Context, number string) (closedcase.State, error) {
 	desk, err := r.CurrentDesk(ctx, record.Scope{{Everything: true}}, number)
 	if procedure.IsNotFound(err) || (err == nil && desk.Case.State.Open()) {

@@ -38,12 +38,13 @@ const insertCommand = `INSERT INTO commands (id, case_number, request, body, sta
 
 func (r commandRow) values() []any {
 	return []any{
-		r.ID, r.CaseNumber, r.Request, r.Body, r.State, r.JoinedSeq, r.Seq, r.Code, r.Reason, r.Refusal, r.Kept, r.Stored, r.Attempts,
+		r.ID, r.CaseNumber, r.Request, r.Body, r.State, r.JoinedSeq, r.Seq, r.Code, r.Reason, r.Refusal, r.Kept,
+		r.Stored, r.Attempts,
 	}
 }
 
-// SubmitCommand stores a command as pending, attaches its files, indexes its identity numbers and locks the claims in ctx. For a
-// known id it returns the stored command and fresh=false, or CodeIdempotent if the request differs.
+// SubmitCommand stores a command as pending, attaches its files, indexes its identity numbers and locks the claims in
+// ctx. For a known id it returns the stored command and fresh=false, or CodeIdempotent if the request differs.
 func (s *Store) SubmitCommand(ctx context.Context, c record.Command) (stored record.Command, fresh bool, err error) {
 	if err := checkCommand(c); err != nil {
 		return record.Command{}, false, err
@@ -67,7 +68,8 @@ func (s *Store) SubmitCommand(ctx context.Context, c record.Command) (stored rec
 	return stored, fresh, err
 }
 
-// checkCommand refuses a command without an id or request digest, with invalid JSON fields, or with text that cannot be stored.
+// checkCommand refuses a command without an id or request digest, with invalid JSON fields, or with text that
+// cannot be stored.
 func checkCommand(c record.Command) error {
 	if c.ID == "" || c.Request == "" {
 		return db.Invalid(db.CodeText, "缺少请求编号（Idempotency-Key）")
@@ -78,7 +80,8 @@ func checkCommand(c record.Command) error {
 	return db.CheckText(c.ID, c.Case, c.Opinion, string(c.Fields), c.Actor.Name)
 }
 
-// insertOrLoadCommand inserts a pending command and returns true, or returns the stored one with that id. CodeIdempotent if they differ.
+// insertOrLoadCommand inserts a pending command and returns true, or returns the stored one with that id.
+// CodeIdempotent if they differ.
 func (s *Store) insertOrLoadCommand(tx *gorm.DB, c record.Command) (record.Command, bool, error) {
 	c.State = record.CommandPending
 	c.Stored = db.Clean(s.now())
@@ -109,12 +112,14 @@ func (s *Store) insertOrLoadCommand(tx *gorm.DB, c record.Command) (record.Comma
 		return c, false, err
 	}
 	if stored.Request != c.Request {
-		return record.Command{}, false, db.Conflict(CodeIdempotent, "同一请求编号（Idempotency-Key）已用于另一请求，请换用新的编号")
+		return record.Command{}, false, db.Conflict(CodeIdempotent,
+			"同一请求编号（Idempotency-Key）已用于另一请求，请换用新的编号")
 	}
 	return stored, false, nil
 }
 
-// newEncryptedCommandRow returns c's row with its private fields encrypted. It omits a new filing's digest, which StartCase writes.
+// newEncryptedCommandRow returns c's row with its private fields encrypted. It omits a new filing's digest, which
+// StartCase writes.
 func (s *Store) newEncryptedCommandRow(tx *gorm.DB, c record.Command) (commandRow, error) {
 	if c.Case == "" && c.Filing != nil {
 		c.Request = ""
@@ -132,7 +137,12 @@ func (s *Store) newEncryptedCommandRow(tx *gorm.DB, c record.Command) (commandRo
 func newCommandRow(c record.Command) (commandRow, error) {
 	body, err := db.Encode(c)
 	return commandRow{
-		ID: c.ID, CaseNumber: c.Case, Request: c.Request, Body: body, State: string(c.State), Stored: db.Micros(c.Stored),
+		ID:         c.ID,
+		CaseNumber: c.Case,
+		Request:    c.Request,
+		Body:       body,
+		State:      string(c.State),
+		Stored:     db.Micros(c.Stored),
 	}, err
 }
 
@@ -149,15 +159,19 @@ func (r commandRow) command() (record.Command, error) {
 	return c, err
 }
 
-// SettleCommand sets a pending command to end: done although it caused no event, or refused with a reason for its sender. It does
-// nothing if the command is unknown or no longer pending, so the first outcome is final.
+// SettleCommand sets a pending command to end: done although it caused no event, or refused with a reason for its
+// sender. It does nothing if the command is unknown or no longer pending, so the first outcome is final.
 func (s *Store) SettleCommand(ctx context.Context, id string, end record.CommandEnd) error {
 	if end.State != record.CommandDone && end.State != record.CommandRefused {
 		return db.Invalid(CodeFilter, "操作的结果 %.40q 无效", end.State)
 	}
 	result := s.db.Write(ctx).Model(&commandRow{}).Where("id = ? AND state = ?", id, record.CommandPending).
 		Select("state", "refusal", "code", "reason", "kept").Updates(commandRow{
-		State: string(end.State), Refusal: string(end.Refusal), Code: end.Code, Reason: end.Reason, Kept: end.Kept,
+		State:   string(end.State),
+		Refusal: string(end.Refusal),
+		Code:    end.Code,
+		Reason:  end.Reason,
+		Kept:    end.Kept,
 	})
 	return db.ErrorOf(result, "settle the command")
 }
@@ -173,7 +187,9 @@ func (s *Store) TouchCommand(ctx context.Context, id string) error {
 func (r *Reader) PendingCommands(ctx context.Context, olderThan time.Time, limit int) ([]record.Command, error) {
 	q := r.db.Read(ctx).Where("state = ? AND stored < ?", record.CommandPending, db.Micros(olderThan)).
 		Order("stored, id").Limit(limit)
-	return db.List(q, "pending commands", func(row commandRow) (record.Command, error) { return r.decryptCommand(r.db.Read(ctx), row) })
+	return db.List(q, "pending commands", func(row commandRow) (record.Command, error) {
+		return r.decryptCommand(r.db.Read(ctx), row)
+	})
 }
 
 // Command finds a command by its id; CodeCommand when there is none.
@@ -196,10 +212,12 @@ func findCommand(tx *gorm.DB, id string) (commandRow, error) {
 	return r, err
 }
 
-// CommandBacklog counts the pending commands. oldest is the engine time at which the first was stored, or zero if there is none.
+// CommandBacklog counts the pending commands. oldest is the engine time at which the first was stored, or zero
+// if there is none.
 func (r *Reader) CommandBacklog(ctx context.Context) (n int64, oldest time.Time, err error) {
 	var first sql.NullInt64
-	err = r.db.Read(ctx).Raw("SELECT count(*), min(stored) FROM commands WHERE state = 'pending'").Row().Scan(&n, &first)
+	err = r.db.Read(ctx).Raw("SELECT count(*), min(stored) FROM commands WHERE state = 'pending'").
+		Row().Scan(&n, &first)
 	if err != nil {
 		return 0, time.Time{}, fmt.Errorf("count pending commands: %w", err)
 	}

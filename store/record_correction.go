@@ -25,7 +25,8 @@ func commandOf(tx *gorm.DB, e procedure.Event) (record.Command, error) {
 	return row.command()
 }
 
-// completeCorrection copies the corrected form and title from the command that made the correction take effect into its event.
+// completeCorrection copies the corrected form and title from the command that made the correction take
+// effect into its event.
 func completeCorrection(tx *gorm.DB, e *procedure.Event) error {
 	if _, isReadable := e.AsCorrected(); !isReadable { // the fold refuses it
 		return nil
@@ -46,7 +47,8 @@ func completeCorrectedOpinion(tx *gorm.DB, e *procedure.Event) error {
 	return err
 }
 
-// completeCorrectionNotice copies the text of the correction notice, which may name people, from its command into its event.
+// completeCorrectionNotice copies the text of the correction notice, which may name people, from its
+// command into its event.
 func completeCorrectionNotice(tx *gorm.DB, e *procedure.Event, notice procedure.Posted) error {
 	c, err := commandOf(tx, *e)
 	if err != nil {
@@ -59,9 +61,12 @@ func completeCorrectionNotice(tx *gorm.DB, e *procedure.Event, notice procedure.
 	return err
 }
 
-// formOfEntry returns the decrypted form from which a register entry takes its values: the current one or, if it replaces an earlier
-// entry, the restated form of that time. before holds the events that precede the entry in the same append.
-func (s *Store) formOfEntry(tx *gorm.DB, number string, p procedure.Registered, before []procedure.Event) ([]byte, error) {
+// formOfEntry returns the decrypted form from which a register entry takes its values: the current one or, if
+// it replaces an earlier entry, the restated form of that time. before holds the events that precede the entry
+// in the same append.
+func (s *Store) formOfEntry(
+	tx *gorm.DB, number string, p procedure.Registered, before []procedure.Event,
+) ([]byte, error) {
 	if p.Replaces == 0 {
 		return s.formBefore(tx, number, before)
 	}
@@ -69,7 +74,8 @@ func (s *Store) formOfEntry(tx *gorm.DB, number string, p procedure.Registered, 
 	if !found {
 		return nil, err
 	}
-	events, err := readEarlierEvents(tx, number, before, procedure.CaseStarted, procedure.TaskAnswered, procedure.CaseCorrected, procedure.CaseMigrated)
+	events, err := readEarlierEvents(tx, number, before, procedure.CaseStarted, procedure.TaskAnswered,
+		procedure.CaseCorrected, procedure.CaseMigrated)
 	if err != nil {
 		return nil, err
 	}
@@ -80,9 +86,11 @@ func (s *Store) formOfEntry(tx *gorm.DB, number string, p procedure.Registered, 
 	return procedure.FormBefore(procedure.Restate(events), p.Replaces), nil
 }
 
-// keepErasedKey copies the digest of the key field into values from the entry that p replaces, if that field has been erased since.
-// Without it the entry would leave its row.
-func (s *Store) keepErasedKey(tx *gorm.DB, number string, p procedure.Registered, values map[string]json.RawMessage) error {
+// keepErasedKey copies the digest of the key field into values from the entry that p replaces, if that field has been
+// erased since. Without it the entry would leave its row.
+func (s *Store) keepErasedKey(
+	tx *gorm.DB, number string, p procedure.Registered, values map[string]json.RawMessage,
+) error {
 	if p.Replaces == 0 || p.KeyField == "" {
 		return nil
 	}
@@ -108,7 +116,8 @@ func authorOfForm(tx *gorm.DB, e procedure.Event) (procedure.Actor, error) {
 	if p.Proposal == 0 {
 		return e.Actor, nil
 	}
-	proposals, err := db.List(tx.Where("case_number = ? AND seq = ?", e.Case, p.Proposal), "the proposal", eventRow.event)
+	proposals, err := db.List(tx.Where("case_number = ? AND seq = ?", e.Case, p.Proposal), "the proposal",
+		eventRow.event)
 	if len(proposals) == 0 {
 		return e.Actor, err
 	}
@@ -116,7 +125,14 @@ func authorOfForm(tx *gorm.DB, e procedure.Event) (procedure.Actor, error) {
 }
 
 func foldCorrectionProposed(f *fold, e procedure.Event, p procedure.Proposal) error {
-	f.c.Correction = &procedure.PendingCorrection{Seq: e.Seq, By: e.Actor, Titles: p.Titles, Holds: p.Holds, Monetary: p.Monetary, Task: p.Task}
+	f.c.Correction = &procedure.PendingCorrection{
+		Seq:      e.Seq,
+		By:       e.Actor,
+		Titles:   p.Titles,
+		Holds:    p.Holds,
+		Monetary: p.Monetary,
+		Task:     p.Task,
+	}
 	if p.Happened != nil {
 		f.c.Correction.HappenedOn = p.Happened.Day
 	}
@@ -138,7 +154,11 @@ func foldCaseCorrected(f *fold, e procedure.Event, p procedure.Corrected) error 
 	}
 	for _, user := range []string{by.User, by.For} {
 		if user != "" && len(p.Fields) > 0 && f.c.State.Open() {
-			f.c.Correctors = append(slices.Clip(f.c.Correctors), procedure.Corrector{User: user, Role: by.Role, Fields: p.Fields})
+			f.c.Correctors = append(slices.Clip(f.c.Correctors), procedure.Corrector{
+				User:   user,
+				Role:   by.Role,
+				Fields: p.Fields,
+			})
 		}
 	}
 	if !f.c.State.Open() {

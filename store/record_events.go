@@ -49,7 +49,9 @@ const insertEvents = `INSERT INTO events (case_number, seq, type, at, actor, com
 	hash) VALUES ?`
 
 func (r eventRow) values() []any {
-	return []any{r.CaseNumber, r.Seq, r.Type, r.At, r.Actor, r.Command, r.Data, r.Note, r.Fields, r.Files, r.Prev, r.Hash}
+	return []any{
+		r.CaseNumber, r.Seq, r.Type, r.At, r.Actor, r.Command, r.Data, r.Note, r.Fields, r.Files, r.Prev, r.Hash,
+	}
 }
 
 func newEventRow(e procedure.Event) (eventRow, error) {
@@ -64,15 +66,32 @@ func newEventRow(e procedure.Event) (eventRow, error) {
 		}
 	}
 	return eventRow{
-		CaseNumber: e.Case, Seq: e.Seq, Type: string(e.Type), At: db.Micros(e.At), Actor: actor, Command: e.Command,
-		Data: string(e.Data), Note: e.Note, Fields: string(e.Fields), Files: files, Prev: e.Prev, Hash: e.Hash,
+		CaseNumber: e.Case,
+		Seq:        e.Seq,
+		Type:       string(e.Type),
+		At:         db.Micros(e.At),
+		Actor:      actor,
+		Command:    e.Command,
+		Data:       string(e.Data),
+		Note:       e.Note,
+		Fields:     string(e.Fields),
+		Files:      files,
+		Prev:       e.Prev,
+		Hash:       e.Hash,
 	}, nil
 }
 
 func (r eventRow) event() (procedure.Event, error) {
 	e := procedure.Event{
-		Case: r.CaseNumber, Seq: r.Seq, Type: procedure.EventType(r.Type), At: db.Moment(r.At), Command: r.Command,
-		Data: json.RawMessage(r.Data), Note: r.Note, Prev: r.Prev, Hash: r.Hash,
+		Case:    r.CaseNumber,
+		Seq:     r.Seq,
+		Type:    procedure.EventType(r.Type),
+		At:      db.Moment(r.At),
+		Command: r.Command,
+		Data:    json.RawMessage(r.Data),
+		Note:    r.Note,
+		Prev:    r.Prev,
+		Hash:    r.Hash,
 	}
 	if r.Fields != "" {
 		e.Fields = json.RawMessage(r.Fields)

@@ -23,7 +23,8 @@ func foldChildOpened(f *fold, _ procedure.Event, p procedure.Child) error {
 	return nil
 }
 
-// Family returns those of a case's parent, children, siblings and reapplications that the scope sees, or nil if it has no links.
+// Family returns those of a case's parent, children, siblings and reapplications that the scope sees, or
+// nil if it has no links.
 func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*record.Family, error) {
 	of, err := r.readCaseDoc(ctx, number)
 	if err != nil {
@@ -75,13 +76,19 @@ func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*re
 	return f, nil
 }
 
-// readReapplications returns the filings that reapply for the closed case number (再次申请, 重办), also withdrawn and refused ones.
+// readReapplications returns the filings that reapply for the closed case number (再次申请, 重办), also withdrawn
+// and refused ones.
 func (r *Reader) readReapplications(ctx context.Context, number string) ([]childCase, error) {
-	numbers, err := db.Column[string](r.db.Read(ctx).Model(&filingRow{}).Where("reapplies = ?", number).Order("case_number"), "case_number", "the later cases")
+	numbers, err := db.Column[string](
+		r.db.Read(ctx).Model(&filingRow{}).Where("reapplies = ?", number).Order("case_number"),
+		"case_number",
+		"the later cases",
+	)
 	return db.Map(numbers, func(n string) childCase { return childCase{Number: n} }), err
 }
 
-// ChildrenEndingWith returns the numbers of a case's children, open or closed, that are marked to end if their parent ends early.
+// ChildrenEndingWith returns the numbers of a case's children, open or closed, that are marked to end if their
+// parent ends early.
 func (r *Reader) ChildrenEndingWith(ctx context.Context, number string) ([]string, error) {
 	of, err := r.readCaseDoc(ctx, number)
 	var numbers []string

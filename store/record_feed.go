@@ -26,15 +26,23 @@ type changeRow struct {
 func (changeRow) TableName() string { return "changes" }
 
 func (r changeRow) change() (record.Change, error) {
-	return record.Change{ID: r.ID, Case: r.CaseNumber, Seq: r.Seq, Type: procedure.EventType(r.Type), At: db.Moment(r.At), Tag: r.Tag}, nil
+	return record.Change{
+		ID:   r.ID,
+		Case: r.CaseNumber,
+		Seq:  r.Seq,
+		Type: procedure.EventType(r.Type),
+		At:   db.Moment(r.At),
+		Tag:  r.Tag,
+	}, nil
 }
 
-// tagLength gives a tag 50 random bits. The changes of one transaction share a tag, which tells them apart from those of any other, even
-// with the same case number and sequence number.
+// tagLength gives a tag 50 random bits. The changes of one transaction share a tag, which tells them apart from those
+// of any other, even with the same case number and sequence number.
 const tagLength = 10
 
-// AppendToFeed stores a change for each event. On PostgreSQL the changes wait in new_changes until the feed is read, so that commits of
-// different cases share no lock. SQLite has one writer anyway: numbering them at once spares its readers a commit.
+// AppendToFeed stores a change for each event. On PostgreSQL the changes wait in new_changes until the feed is read, so
+// that commits of different cases share no lock. SQLite has one writer anyway: numbering them at once spares its
+// readers a commit.
 func AppendToFeed(script *db.Script, list []procedure.Event) error {
 	tag := rand.Text()[:tagLength]
 	values := func(e procedure.Event) []any { return []any{e.Case, e.Seq, string(e.Type), db.Micros(e.At), tag} }
@@ -48,8 +56,9 @@ func AppendToFeed(script *db.Script, list []procedure.Event) error {
 	return numberChanges(script)
 }
 
-// numberChanges moves the committed rows of new_changes to the end of the feed. The row of feed stays locked until the commit, so
-// positions have no gaps and become visible in order. Rows that are committed meanwhile stay for the next call.
+// numberChanges moves the committed rows of new_changes to the end of the feed. The row of feed stays locked
+// until the commit, so positions have no gaps and become visible in order. Rows that are committed meanwhile
+// stay for the next call.
 func numberChanges(script *db.Script) error {
 	for _, statement := range []string{
 		`UPDATE feed SET last = last WHERE id = 1`,
@@ -77,8 +86,8 @@ func (s *Store) UpdateFeed(ctx context.Context) error {
 	return s.db.Script(ctx, numberChanges)
 }
 
-// updateFeedIfWritable is UpdateFeed for a reader. While the database cannot be written, the reader gets the changes that have a
-// position, and the others follow later.
+// updateFeedIfWritable is UpdateFeed for a reader. While the database cannot be written, the reader gets the changes
+// that have a position, and the others follow later.
 func (s *Store) updateFeedIfWritable(ctx context.Context) error {
 	err := s.UpdateFeed(ctx)
 	if dberror.IsUnwritable(err) {
@@ -95,7 +104,8 @@ func (s *Store) Changes(ctx context.Context, after int64, limit int) ([]record.C
 	return db.List(s.db.Read(ctx).Where("id > ?", after).Order("id").Limit(limit), "the feed", changeRow.change)
 }
 
-// LastChange numbers the pending changes, and returns the position of the newest change, where a new reader begins; 0 for an empty feed.
+// LastChange numbers the pending changes, and returns the position of the newest change, where a new reader begins; 0
+// for an empty feed.
 func (s *Store) LastChange(ctx context.Context) (int64, error) {
 	if err := s.updateFeedIfWritable(ctx); err != nil {
 		return 0, err
@@ -105,12 +115,15 @@ func (s *Store) LastChange(ctx context.Context) (int64, error) {
 	return last, db.Wrap(err, "read the feed")
 }
 
-// VisibleChanges returns up to limit changes of the given types that the scope sees, with ids in (after, upTo], oldest first.
-// If number is not empty, it returns only that case's changes. Unlike Store.Changes, it does not number pending changes first.
-func (r *Reader) VisibleChanges(ctx context.Context, scope record.Scope, types []procedure.EventType, number string, after, upTo int64, limit int,
+// VisibleChanges returns up to limit changes of the given types that the scope sees, with ids in (after, upTo],
+// oldest first. If number is not empty, it returns only that case's changes. Unlike Store.Changes, it does not
+// number pending changes first.
+func (r *Reader) VisibleChanges(
+	ctx context.Context, scope record.Scope, types []procedure.EventType, number string, after, upTo int64, limit int,
 ) ([]record.Change, error) {
 	visible := visibility.To(scope, "changes", "case_number")
-	q := r.db.Read(ctx).Where("id > ? AND id <= ? AND type IN ?", after, upTo, types).Where(visible.SQL(), visible.Args()...)
+	q := r.db.Read(ctx).Where("id > ? AND id <= ? AND type IN ?", after, upTo, types).
+		Where(visible.SQL(), visible.Args()...)
 	if number != "" {
 		q = q.Where("case_number = ?", number)
 	}

@@ -59,7 +59,8 @@ func TestUpdateFeedLeavesNoChangeWaiting(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, b.UpdateFeed(t.Context()))
 	var waiting, numbered int
-	require.NoError(t, b.Raw(t).QueryRow("SELECT (SELECT count(*) FROM new_changes), (SELECT count(*) FROM changes)").Scan(&waiting, &numbered))
+	require.NoError(t, b.Raw(t).QueryRow("SELECT (SELECT count(*) FROM new_changes), (SELECT count(*) FROM changes)").
+		Scan(&waiting, &numbered))
 	require.Zero(t, waiting)
 	require.Equal(t, events, numbered)
 }
@@ -70,7 +71,9 @@ func TestALateCommitComesLaterInTheFeed(t *testing.T) {
 	b := openPostgres(t)
 	late, err := b.Raw(t).BeginTx(t.Context(), nil)
 	require.NoError(t, err)
-	_, err = late.Exec("INSERT INTO new_changes (case_number, seq, type, at, tag) VALUES ('late', 1, 'case.started', 0, 'a')")
+	_, err = late.Exec(
+		"INSERT INTO new_changes (case_number, seq, type, at, tag) VALUES ('late', 1, 'case.started', 0, 'a')",
+	)
 	require.NoError(t, err)
 	_, err = appendCase(t, b, 1)
 	require.NoError(t, err)

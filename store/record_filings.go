@@ -32,8 +32,8 @@ func findFiling(tx *gorm.DB, number string) (_ filingRow, found bool, _ error) {
 	return db.Optional[filingRow](tx.Where("case_number = ?", number), "the filing")
 }
 
-// CaseUID returns the random id that a case got when it was stored. Unlike its number, no other case has it after any restore. It is empty
-// for a case that an earlier release stored, and for an unknown number.
+// CaseUID returns the random id that a case got when it was stored. Unlike its number, no other case has it after any
+// restore. It is empty for a case that an earlier release stored, and for an unknown number.
 func (r *Reader) CaseUID(ctx context.Context, number string) (string, error) {
 	uids, err := ReadCaseUIDs(r.db.Read(ctx), []string{number})
 	return uids[number], err
@@ -48,8 +48,8 @@ func ReadCaseUIDs(tx *gorm.DB, numbers []string) (map[string]string, error) {
 	return slicex.Index(rows, func(row filingRow) (string, string) { return row.CaseNumber, row.UID }), nil
 }
 
-// CaseFiling returns the current form of a case, with all its versions if it was corrected (补正). The first version is stored as it was
-// filed, and each correction in the fields of its event: the hashes of the log cover both.
+// CaseFiling returns the current form of a case, with all its versions if it was corrected (补正). The first version is
+// stored as it was filed, and each correction in the fields of its event: the hashes of the log cover both.
 func (r *Reader) CaseFiling(ctx context.Context, number string) (record.Filing, error) {
 	filing, err := r.readFiling(ctx, number, true)
 	if err != nil {
@@ -60,7 +60,8 @@ func (r *Reader) CaseFiling(ctx context.Context, number string) (record.Filing, 
 	return filing, err
 }
 
-// CaseForm returns a case's current form, decrypted (see readFiling). Unlike CaseFiling it skips earlier corrections, which may be dozens.
+// CaseForm returns a case's current form, decrypted (see readFiling). Unlike CaseFiling it skips earlier corrections,
+// which may be dozens.
 func (r *Reader) CaseForm(ctx context.Context, number string) (json.RawMessage, error) {
 	if past, is := procedure.PastOf(ctx, number); is && past.Form != nil {
 		return past.Form, nil
@@ -69,10 +70,11 @@ func (r *Reader) CaseForm(ctx context.Context, number string) (json.RawMessage, 
 	return filing.Form, err
 }
 
-// readFiling returns a case's filing with its current form, decrypted, or with the form of the command that ctx names (procedure.AsOf).
-// Without allVersions it reads only the last correction. It returns CodeCase for an unknown case.
+// readFiling returns a case's filing with its current form, decrypted, or with the form of the command that ctx names
+// (procedure.AsOf). Without allVersions it reads only the last correction. It returns CodeCase for an unknown case.
 func (r *Reader) readFiling(ctx context.Context, number string, allVersions bool) (record.Filing, error) {
-	row, err := db.One[filingRow](r.db.Read(ctx).Where("case_number = ?", number), "the filing", db.NotFound(CodeCase, "没有编号为 %s 的办件", number))
+	row, err := db.One[filingRow](r.db.Read(ctx).Where("case_number = ?", number), "the filing",
+		db.NotFound(CodeCase, "没有编号为 %s 的办件", number))
 	if err != nil {
 		return record.Filing{}, err
 	}
@@ -85,7 +87,12 @@ func (r *Reader) readFiling(ctx context.Context, number string, allVersions bool
 		return record.Filing{}, err
 	}
 	filing := record.Filing{
-		Case: row.CaseNumber, Form: form, FormHash: row.FormHash, Attachments: files, At: db.Moment(row.At), Command: row.Command,
+		Case:        row.CaseNumber,
+		Form:        form,
+		FormHash:    row.FormHash,
+		Attachments: files,
+		At:          db.Moment(row.At),
+		Command:     row.Command,
 	}
 	if err := r.applyCorrections(ctx, &filing, allVersions); err != nil {
 		return filing, err
@@ -93,8 +100,8 @@ func (r *Reader) readFiling(ctx context.Context, number string, allVersions bool
 	return filing, r.applyCommandForm(ctx, &filing)
 }
 
-// applyCommandForm replaces the form by that of the command which the context names (procedure.AsOf), even if it has no event yet. The
-// commands of a forecast are not stored, and leave the form unchanged.
+// applyCommandForm replaces the form by that of the command which the context names (procedure.AsOf), even if it has no
+// event yet. The commands of a forecast are not stored, and leave the form unchanged.
 func (r *Reader) applyCommandForm(ctx context.Context, f *record.Filing) error {
 	id := procedure.FormCommand(ctx, f.Case)
 	if id == "" {
@@ -117,7 +124,8 @@ func (r *Reader) applyCommandForm(ctx context.Context, f *record.Filing) error {
 	return nil
 }
 
-// applyCorrections applies the corrections of a case to its filing and lists them in Versions: all in order, or only the last.
+// applyCorrections applies the corrections of a case to its filing and lists them in Versions: all in
+// order, or only the last.
 func (r *Reader) applyCorrections(ctx context.Context, f *record.Filing, all bool) error {
 	c, err := r.readCaseDoc(ctx, f.Case)
 	if err != nil || len(c.Amended) == 0 {
@@ -151,7 +159,14 @@ func (r *Reader) applyCorrections(ctx context.Context, f *record.Filing, all boo
 		f.Form, f.FormHash = form, db.Hash(form)
 		f.Attachments = append(f.Attachments, e.Files...)
 		f.Versions = append(f.Versions, record.FormVersion{
-			Version: i + 2, Form: form, FormHash: f.FormHash, At: e.At, By: by.Title(), Seq: e.Seq, Stage: answer.Stage, Command: e.Command,
+			Version:    i + 2,
+			Form:       form,
+			FormHash:   f.FormHash,
+			At:         e.At,
+			By:         by.Title(),
+			Seq:        e.Seq,
+			Stage:      answer.Stage,
+			Command:    e.Command,
 			Correction: e.Type == procedure.CaseCorrected,
 		})
 	}

@@ -13,8 +13,8 @@ import (
 	"gongzhi/store/visibility"
 )
 
-// fold computes the projections of one case. It uses only the events and the projections themselves: no clock and no other table. So
-// folding a case from its first event gives the same rows as folding it append by append.
+// fold computes the projections of one case. It uses only the events and the projections themselves: no clock and no
+// other table. So folding a case from its first event gives the same rows as folding it append by append.
 type fold struct {
 	number    string
 	c         caseDoc
@@ -69,7 +69,8 @@ func withPayload[P any](do func(f *fold, e procedure.Event, p P) error) handler 
 	}
 }
 
-// checkOnly does nothing. With withPayload it handles the events that change no projection, but whose payload must still decode.
+// checkOnly does nothing. With withPayload it handles the events that change no projection, but whose payload
+// must still decode.
 func checkOnly[P any](*fold, procedure.Event, P) error { return nil }
 
 // handlers has one function per kind of event. It is never changed.
@@ -128,7 +129,8 @@ var handlers = map[procedure.EventType]handler{
 	procedure.ObjectionAnswered: func(*fold, procedure.Event) error { return nil },
 }
 
-// apply folds events into the case's projections in order, and collects their messages. It refuses an unknown type of event.
+// apply folds events into the case's projections in order, and collects their messages. It refuses an
+// unknown type of event.
 func (f *fold) apply(events []procedure.Event) error {
 	for _, e := range events {
 		h, ok := handlers[e.Type]
@@ -160,8 +162,9 @@ func (f *fold) apply(events []procedure.Event) error {
 	return nil
 }
 
-// summarize recomputes the case's task count, next deadline, card and flags from its open tasks (see summarizeTasks). It also marks the
-// case as paused if it has open tasks, none of them has a deadline, and a clock of the case is paused (补正).
+// summarize recomputes the case's task count, next deadline, card and flags from its open tasks (see
+// summarizeTasks). It also marks the case as paused if it has open tasks, none of them has a deadline, and a clock
+// of the case is paused (补正).
 func (f *fold) summarize() error {
 	c := &f.c
 	tasks, err := f.tasks.currentItems()
@@ -170,7 +173,8 @@ func (f *fold) summarize() error {
 	}
 	var open []*item[taskDoc]
 	for _, it := range tasks {
-		afterEnd := c.ClosedAt != nil && it.value.Stage == procedure.ConfirmationStage // lists show such a case as closed
+		// lists show such a case as closed
+		afterEnd := c.ClosedAt != nil && it.value.Stage == procedure.ConfirmationStage
 		if it.value.Unfinished() && !afterEnd {
 			open = append(open, it)
 		}
@@ -186,7 +190,8 @@ func (f *fold) summarize() error {
 	return err
 }
 
-// summarizeTasks sets c's task count, next deadline, worst card, Unmanned and Paused from its open tasks, given oldest first.
+// summarizeTasks sets c's task count, next deadline, worst card, Unmanned and Paused from its open tasks,
+// given oldest first.
 func summarizeTasks(c *record.Case, open []record.Task) {
 	c.NextDue = nil
 	c.NextDay = ""
@@ -274,7 +279,9 @@ func (f *fold) collectRows(w *rowset) error {
 }
 
 // appendDirtyRows converts the changed items of a shelf to rows, in the order of their keys, and appends them.
-func appendDirtyRows[V, R any](to *[]R, s *shelf[V], number string, newRow func(number, key string, seq int64, v V) (R, error)) error {
+func appendDirtyRows[V, R any](
+	to *[]R, s *shelf[V], number string, newRow func(number, key string, seq int64, v V) (R, error),
+) error {
 	for _, key := range slices.Sorted(maps.Keys(s.items)) {
 		if it := s.items[key]; it.dirty {
 			row, err := newRow(number, key, it.seq, it.value)

@@ -31,12 +31,22 @@ func (f *fold) examine(e procedure.Event) error {
 }
 
 func (f *fold) noteAlteration(e procedure.Event, how record.Alteration) {
-	f.alterations = append(f.alterations, alterationRow{CaseNumber: f.number, Seq: e.Seq, How: string(how), Day: dayNumberOf(e.At)})
+	f.alterations = append(f.alterations, alterationRow{
+		CaseNumber: f.number,
+		Seq:        e.Seq,
+		How:        string(how),
+		Day:        dayNumberOf(e.At),
+	})
 }
 
 // retractAlteration takes back what noteAlteration has noted for the event seq.
 func (f *fold) retractAlteration(seq int64, how record.Alteration) {
-	f.alterations = append(f.alterations, alterationRow{CaseNumber: f.number, Seq: seq, How: string(how), isRetracted: true})
+	f.alterations = append(f.alterations, alterationRow{
+		CaseNumber:  f.number,
+		Seq:         seq,
+		How:         string(how),
+		isRetracted: true,
+	})
 }
 
 // examineAnswer notes an earlier day.

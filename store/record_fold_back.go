@@ -9,8 +9,9 @@ import (
 
 // Which answers send a case back, and how often: a case that goes in circles is reported as stuck.
 
-// returnTarget returns the stage to which answer p of task t sends the case back, or "". For a return (退回) that is p.ReturnTo. Otherwise
-// it is a stage to which the answer leads, if the case first entered it earlier than the answering stage (补正、费未到、重新计票).
+// returnTarget returns the stage to which answer p of task t sends the case back, or "". For a return (退回) that is
+// p.ReturnTo. Otherwise it is a stage to which the answer leads, if the case first entered it earlier than the
+// answering stage (补正、费未到、重新计票).
 func (f *fold) returnTarget(t *taskDoc, p procedure.Answered) (string, error) {
 	if p.Answer == procedure.Return {
 		return p.ReturnTo, nil
@@ -44,7 +45,8 @@ func (c *caseDoc) findReturns(from, to string) *returnCount {
 	return &c.Returns[i]
 }
 
-// countReturn counts a return of the case from one stage to another, unless it has counted one for this round of the stage from.
+// countReturn counts a return of the case from one stage to another, unless it has counted one for this round
+// of the stage from.
 func (c *caseDoc) countReturn(from, to string, round int, at time.Time) {
 	r := c.findReturns(from, to)
 	switch {

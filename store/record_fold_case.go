@@ -22,10 +22,22 @@ func foldCaseStarted(f *fold, e procedure.Event, p procedure.Started) error {
 	}
 	by := p.Filing.Initiator
 	f.c.Case = record.Case{
-		Number: f.number, Kind: p.Filing.Kind, Version: p.Filing.Version, Title: p.Title, State: procedure.Running,
-		District: p.Filing.District, Unit: by.Unit, Initiator: by.User, InitiatorName: by.Name, InitiatorRole: by.Role, StartedAt: db.Clean(e.At),
-		Reference: p.Filing.Reference, Responsible: by.Responsible, Issuer: by.Issuer, Urgency: p.Filing.Urgency,
-		Confined: p.Filing.Confined,
+		Number:        f.number,
+		Kind:          p.Filing.Kind,
+		Version:       p.Filing.Version,
+		Title:         p.Title,
+		State:         procedure.Running,
+		District:      p.Filing.District,
+		Unit:          by.Unit,
+		Initiator:     by.User,
+		InitiatorName: by.Name,
+		InitiatorRole: by.Role,
+		StartedAt:     db.Clean(e.At),
+		Reference:     p.Filing.Reference,
+		Responsible:   by.Responsible,
+		Issuer:        by.Issuer,
+		Urgency:       p.Filing.Urgency,
+		Confined:      p.Filing.Confined,
 	}
 	if p.Filing.Parent != nil {
 		f.c.Parent = p.Filing.Parent.Case
@@ -67,7 +79,13 @@ func foldCaseClosed(f *fold, e procedure.Event, p procedure.Closed) error {
 func foldCaseCopied(f *fold, e procedure.Event, p procedure.Copied) error {
 	f.addHolder(p.To)
 	return f.copies.put(p.Copy, e.Seq, record.Copy{
-		ID: p.Copy, Case: f.number, CaseTitle: f.c.Title, To: p.To, Why: p.Remark(), From: e.Actor.Title(), At: db.Clean(e.At),
+		ID:        p.Copy,
+		Case:      f.number,
+		CaseTitle: f.c.Title,
+		To:        p.To,
+		Why:       p.Remark(),
+		From:      e.Actor.Title(),
+		At:        db.Clean(e.At),
 	})
 }
 
@@ -96,7 +114,11 @@ func stageKey(stage string, round int) string { return fmt.Sprintf("%s/%d", stag
 func foldStageEntered(f *fold, e procedure.Event, p procedure.Entered) error {
 	f.c.Segment = p.Segment
 	return f.stages.put(stageKey(p.Stage, p.Round), e.Seq, record.Stage{
-		Stage: p.Stage, Title: p.Title, Segment: p.Segment, Round: p.Round, Entered: db.Clean(e.At),
+		Stage:   p.Stage,
+		Title:   p.Title,
+		Segment: p.Segment,
+		Round:   p.Round,
+		Entered: db.Clean(e.At),
 	})
 }
 
@@ -114,7 +136,12 @@ func foldStageLeft(f *fold, e procedure.Event, p procedure.Left) error {
 
 func foldClockStarted(f *fold, e procedure.Event, p procedure.Clocked) error {
 	return f.deadlines.put(p.Clock, e.Seq, record.Deadline{
-		Case: f.number, Clock: p.Clock, Title: p.Title, Basis: p.Basis, State: "running", Deadline: p.Deadline,
+		Case:     f.number,
+		Clock:    p.Clock,
+		Title:    p.Title,
+		Basis:    p.Basis,
+		State:    "running",
+		Deadline: p.Deadline,
 	})
 }
 
@@ -147,7 +174,8 @@ func foldClockState(state string) func(f *fold, e procedure.Event, p procedure.C
 	}
 }
 
-// openPause adds a pause that begins at from to d, unless d has an open one. A pausing event carries the deadline from before the pause.
+// openPause adds a pause that begins at from to d, unless d has an open one. A pausing event carries the deadline from
+// before the pause.
 func openPause(d *calendar.Deadline, from time.Time, ground string) {
 	if n := len(d.Pauses); n > 0 && d.Pauses[n-1].To == nil {
 		return
@@ -172,8 +200,15 @@ func foldClockRedated(f *fold, e procedure.Event, p procedure.Clocked) error {
 func foldWaitOpened(f *fold, e procedure.Event, p procedure.Waiting) error {
 	f.c.Segment = cmp.Or(p.Segment, f.c.Segment)
 	return f.waits.put(fmt.Sprintf("%s/%d", p.Wait, e.Seq), e.Seq, record.Wait{
-		Case: f.number, Wait: p.Wait, What: p.What, For: p.For, Court: p.Court, Outside: p.Outside, Basis: p.Basis, Since: db.Clean(e.At),
-		Until: db.CleanPtr(p.Until),
+		Case:    f.number,
+		Wait:    p.Wait,
+		What:    p.What,
+		For:     p.For,
+		Court:   p.Court,
+		Outside: p.Outside,
+		Basis:   p.Basis,
+		Since:   db.Clean(e.At),
+		Until:   db.CleanPtr(p.Until),
 	})
 }
 
@@ -209,9 +244,25 @@ func foldNoticePosted(f *fold, e procedure.Event, p procedure.Posted) error {
 		return err
 	}
 	return f.notices.put(p.Notice, e.Seq, record.Notice{
-		ID: p.Notice, Case: f.number, District: cmp.Or(p.District, f.c.District), Title: p.Title, Text: text, From: db.Clean(p.From),
-		Signed: p.Signed, Version: p.Version, Until: p.Until, Objections: p.Objections, What: p.What, Least: p.Least, Basis: p.Basis,
-		Series: p.Series, No: p.No, Subject: p.Subject, Local: p.Local, Body: p.Body, Corrects: p.Corrects,
+		ID:         p.Notice,
+		Case:       f.number,
+		District:   cmp.Or(p.District, f.c.District),
+		Title:      p.Title,
+		Text:       text,
+		From:       db.Clean(p.From),
+		Signed:     p.Signed,
+		Version:    p.Version,
+		Until:      p.Until,
+		Objections: p.Objections,
+		What:       p.What,
+		Least:      p.Least,
+		Basis:      p.Basis,
+		Series:     p.Series,
+		No:         p.No,
+		Subject:    p.Subject,
+		Local:      p.Local,
+		Body:       p.Body,
+		Corrects:   p.Corrects,
 	})
 }
 
@@ -229,7 +280,12 @@ func foldListPublished(f *fold, e procedure.Event, p procedure.Published) error 
 		}
 	}
 	row, err := newListRow(record.ListVersion{
-		District: p.District, Version: p.Version, Base: p.Base, Why: p.Why, Case: f.number, Published: db.Clean(e.At),
+		District:  p.District,
+		Version:   p.Version,
+		Base:      p.Base,
+		Why:       p.Why,
+		Case:      f.number,
+		Published: db.Clean(e.At),
 	}, changes)
 	if err != nil {
 		return err
@@ -238,7 +294,8 @@ func foldListPublished(f *fold, e procedure.Event, p procedure.Published) error 
 	return nil
 }
 
-// errUnknownReference refuses an event that names something that its case does not have. Only a bug in a workflow causes that.
+// errUnknownReference refuses an event that names something that its case does not have. Only a bug in a
+// workflow causes that.
 func errUnknownReference(e procedure.Event, what, name string) error {
 	return db.Invalid(CodeReference, "记录第 %d 项（%s）所指的%s %.80q 不存在", e.Seq, e.Type, what, name)
 }

@@ -9,12 +9,14 @@ import (
 	"gongzhi/store/db"
 )
 
-// Lateness is derived here. An event is judged by its effect: a task or clock whose deadline had passed before the event keeps that
-// deadline as missed. The action that has caused the event does not matter, except for the few that followExcuse names.
+// Lateness is derived here. An event is judged by its effect: a task or clock whose deadline had passed before the
+// event keeps that deadline as missed. The action that has caused the event does not matter, except for the few that
+// followExcuse names.
 
 // caseLateness is what a case's row keeps for deriving lateness.
 type caseLateness struct {
-	// IsDerived says that every event has been judged. Earlier releases drop it when they write the row: see DeriveLateness.
+	// IsDerived says that every event has been judged. Earlier releases drop it when they write the row:
+	// see DeriveLateness.
 	IsDerived bool `json:"lateness_derived,omitempty"`
 	// Reconsidered is the last proposed correction that goes back only because a confirmer wants to decide again.
 	Reconsidered int64 `json:"reconsidered,omitempty"`
@@ -41,16 +43,19 @@ func (f *fold) foldWithLateness(e procedure.Event, h handler) error {
 		f.c.IsDerived = true
 	case procedure.CaseJoined:
 		f.followJoin(e)
-	case procedure.ClockStarted, procedure.ClockPaused, procedure.ClockResumed, procedure.ClockRedated, procedure.ClockStopped:
+	case procedure.ClockStarted, procedure.ClockPaused, procedure.ClockResumed, procedure.ClockRedated,
+		procedure.ClockStopped:
 		return f.judgeClock(e, h)
-	case procedure.TaskOpened, procedure.TaskUnmanned, procedure.TaskBlocked, procedure.TaskMoved, procedure.TaskRedated,
-		procedure.TaskAnswered, procedure.TaskReopened, procedure.TaskClosed, procedure.OpinionCorrected:
+	case procedure.TaskOpened, procedure.TaskUnmanned, procedure.TaskBlocked, procedure.TaskMoved,
+		procedure.TaskRedated, procedure.TaskAnswered, procedure.TaskReopened, procedure.TaskClosed,
+		procedure.OpinionCorrected:
 		return f.judgeTask(e, h)
 	}
 	return h(f, e)
 }
 
-// followExcuse sets ExcusedAt at an act that may move passed deadlines, and clears it when the consequences of that act are over.
+// followExcuse sets ExcusedAt at an act that may move passed deadlines, and clears it when the consequences of
+// that act are over.
 func (f *fold) followExcuse(e procedure.Event) {
 	switch since := f.c.ExcusedAt; {
 	case f.isExcuse(e):
@@ -63,8 +68,9 @@ func (f *fold) followExcuse(e procedure.Event) {
 	}
 }
 
-// isExcuse reports whether e is a confirmed correction, an operator's extension, a new calendar or the move of an election day. The
-// confirmers of a correction include the superior whenever it moves a passed deadline, unless one of them sends the case back.
+// isExcuse reports whether e is a confirmed correction, an operator's extension, a new calendar or the move of an
+// election day. The confirmers of a correction include the superior whenever it moves a passed deadline, unless one of
+// them sends the case back.
 func (f *fold) isExcuse(e procedure.Event) bool {
 	switch e.Type {
 	case procedure.CaseCorrected:

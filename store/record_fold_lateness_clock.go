@@ -10,7 +10,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// judgeClock folds an event of a clock, and notes the clock as missed if it had run out and is now paused, moved or stopped.
+// judgeClock folds an event of a clock, and notes the clock as missed if it had run out and is now paused,
+// moved or stopped.
 func (f *fold) judgeClock(e procedure.Event, h handler) error {
 	it, err := f.deadlines.get(payloadOf[struct{ Clock string }](e).Clock)
 	if err != nil {
@@ -56,8 +57,8 @@ func (f *fold) judgeClock(e procedure.Event, h handler) error {
 	return nil
 }
 
-// hadRunOut reports whether the period of the clock was had passed when it got the deadline next. One that was paused in time has not.
-// A clock that has stopped and starts again is a new period, unless it counts from before its stop.
+// hadRunOut reports whether the period of the clock was had passed when it got the deadline next. One that was paused
+// in time has not. A clock that has stopped and starts again is a new period, unless it counts from before its stop.
 func hadRunOut(was record.Deadline, next calendar.Deadline, at time.Time) bool {
 	if was.Stopped != nil {
 		if !next.Anchor.Before(*was.Stopped) {
@@ -87,7 +88,8 @@ func (f *fold) isOwed(d record.Deadline) (bool, error) {
 	return true, err
 }
 
-// isMetByAnswer reports whether a task that ends the clock d counts as timely although its answer was recorded after the deadline.
+// isMetByAnswer reports whether a task that ends the clock d counts as timely although its answer was recorded
+// after the deadline.
 func (f *fold) isMetByAnswer(d record.Deadline) (bool, error) {
 	tasks, err := f.tasks.currentItems()
 	for _, it := range tasks {
@@ -103,7 +105,8 @@ func (f *fold) isMetByAnswer(d record.Deadline) (bool, error) {
 	return false, err
 }
 
-// missClock notes in d that it has missed the deadline of was. The clock of one round counts for the case through its tasks.
+// missClock notes in d that it has missed the deadline of was. The clock of one round counts for the case
+// through its tasks.
 func (f *fold) missClock(d *record.Deadline, was record.Deadline) {
 	if d.Missed == nil && !d.IsOfOneRound() {
 		f.countMissed(1)
@@ -113,7 +116,8 @@ func (f *fold) missClock(d *record.Deadline, was record.Deadline) {
 	}
 }
 
-// excuseStoppedPeriods takes back the delay of the periods that the task t has stopped, if its corrected day is within them.
+// excuseStoppedPeriods takes back the delay of the periods that the task t has stopped, if its corrected
+// day is within them.
 func (f *fold) excuseStoppedPeriods(t record.Task) error {
 	clocks, err := f.deadlines.allItems()
 	if err != nil {

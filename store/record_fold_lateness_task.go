@@ -16,7 +16,8 @@ type taskChange struct {
 	task  *taskDoc
 }
 
-// judgeTask folds an event of a task, notes whether the task has missed its deadline, and counts that against whoever held it.
+// judgeTask folds an event of a task, notes whether the task has missed its deadline, and counts that
+// against whoever held it.
 func (f *fold) judgeTask(e procedure.Event, h handler) error {
 	id := payloadOf[struct{ Task string }](e).Task
 	c := taskChange{fold: f, event: e}
@@ -67,7 +68,8 @@ func (c taskChange) judge() error {
 	return nil
 }
 
-// wasOverdue reports whether an answer was owed before the event, and its deadline had passed. A blocked task waits for another one.
+// wasOverdue reports whether an answer was owed before the event, and its deadline had passed. A blocked task
+// waits for another one.
 func (c taskChange) wasOverdue() bool {
 	return c.was.State == record.TaskOpen && c.was.Due != nil && !c.was.Due.After(c.event.At)
 }
@@ -94,13 +96,16 @@ func (c taskChange) judgeRepetition() error {
 
 // repeats reports whether t is the next round of the same work.
 func (t *taskDoc) repeats(earlier *taskDoc) bool {
-	return earlier.Stage == t.Stage && earlier.Round == t.Round-1 && earlier.Set == t.Set && earlier.Subject == t.Subject
+	return earlier.Stage == t.Stage &&
+		earlier.Round == t.Round-1 &&
+		earlier.Set == t.Set &&
+		earlier.Subject == t.Subject
 }
 
 func givesMoreTime(due *time.Time, than time.Time) bool { return due == nil || due.After(than) }
 
-// judgeAnswer judges an answer, or the correction of its day. The event says whether it has met the task's last deadline, because only
-// the workflow knows how long an answer has waited for the engine.
+// judgeAnswer judges an answer, or the correction of its day. The event says whether it has met the task's last
+// deadline, because only the workflow knows how long an answer has waited for the engine.
 func (c taskChange) judgeAnswer() error {
 	t := c.task
 	if t.Late {
@@ -111,7 +116,8 @@ func (c taskChange) judgeAnswer() error {
 	if due == nil || t.HappenedOn == c.was.HappenedOn || !(procedure.Happened{Day: t.HappenedOn}).Time().Before(*due) {
 		return nil
 	}
-	isConfirmed := c.proposed.HasAnswerTo(t.ID) || c.was.Late // the superior confirms a corrected day that makes an answer timely
+	// the superior confirms a corrected day that makes an answer timely
+	isConfirmed := c.proposed.HasAnswerTo(t.ID) || c.was.Late
 	if (isConfirmed && t.Missed != nil) || c.wasOverdue() {
 		c.list()
 	}
@@ -125,7 +131,8 @@ func (c taskChange) judgeAnswer() error {
 	return c.excuse(*due)
 }
 
-// judgeNewDeadline judges a pause or another deadline. A holder's own deadline only follows a time in which he could not act.
+// judgeNewDeadline judges a pause or another deadline. A holder's own deadline only follows a time in which
+// he could not act.
 func (c taskChange) judgeNewDeadline() error {
 	t := c.task
 	if c.was.Due == nil || t.Overdue != nil || !givesMoreTime(t.Due, *c.was.Due) {
@@ -174,7 +181,8 @@ func (c taskChange) wasOwed() bool {
 	return true
 }
 
-// isAnsweredByColleague reports whether any one of several could answer, and another has. That answer is then judged for all.
+// isAnsweredByColleague reports whether any one of several could answer, and another has. That answer is
+// then judged for all.
 func (c taskChange) isAnsweredByColleague() (bool, error) {
 	t := c.task
 	if t.Sign != procedure.Any || t.Added != "" {
@@ -191,7 +199,8 @@ func (c taskChange) isAnsweredByColleague() (bool, error) {
 	return false, err
 }
 
-// miss notes that the task has missed the deadline that it had before the event. isHeld is false if nobody could answer it.
+// miss notes that the task has missed the deadline that it had before the event. isHeld is false if
+// nobody could answer it.
 func (c taskChange) miss(isHeld bool) {
 	t, holder := c.task, c.was.Holder
 	if t.State == record.TaskDone {
@@ -210,7 +219,8 @@ func (c taskChange) miss(isHeld bool) {
 	c.countMissed(1)
 }
 
-// excuse takes back that the task and its clock have missed the deadline due. An earlier one that they have missed stays.
+// excuse takes back that the task and its clock have missed the deadline due. An earlier one that they
+// have missed stays.
 func (c taskChange) excuse(due time.Time) error {
 	if missed := c.task.Missed; missed != nil && missed.Due.Equal(due) {
 		c.forget()
@@ -227,7 +237,8 @@ func (c taskChange) forget() {
 	c.task.LateHolders = nil
 }
 
-// chargeHolders counts the delay of each late holder in the reports, as soon as the task has ended or has left him for good.
+// chargeHolders counts the delay of each late holder in the reports, as soon as the task has ended or has
+// left him for good.
 func (c taskChange) chargeHolders() {
 	t := c.task
 	beginsAfresh := t.Since != nil && t.Since != c.was.Since

@@ -2,7 +2,8 @@ package store
 
 import "gongzhi/procedure"
 
-// foldCaseMigrated gives a case and its open tasks another version of their definition. Tasks that have ended keep theirs.
+// foldCaseMigrated gives a case and its open tasks another version of their definition. Tasks that have
+// ended keep theirs.
 func foldCaseMigrated(f *fold, e procedure.Event, p procedure.Migrated) error {
 	f.c.Version = p.To
 	if e.CarriedForm() != nil {

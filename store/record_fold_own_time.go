@@ -31,11 +31,13 @@ const leastGain = 10 * time.Minute
 
 func isLater(due, than time.Time) bool { return due.Sub(than) > leastGain }
 
-// followAct notes an act of a person, and forgets it when its consequences are over. A confirmed correction is not one person's.
+// followAct notes an act of a person, and forgets it when its consequences are over. A confirmed correction is
+// not one person's.
 func (f *fold) followAct(e procedure.Event) {
 	isOver := f.c.Act != nil && e.At.Sub(f.c.Act.At) > oneStep
 	switch {
-	case e.Type == procedure.CaseCorrected && payloadOf[procedure.Corrected](e).Proposal != 0, e.Actor == procedure.SystemSchedule:
+	case e.Type == procedure.CaseCorrected && payloadOf[procedure.Corrected](e).Proposal != 0,
+		e.Actor == procedure.SystemSchedule:
 		f.c.Act = nil
 	case e.Type == procedure.TaskRead: // it has no consequences
 	case e.Actor.IsStaff():
@@ -45,8 +47,9 @@ func (f *fold) followAct(e procedure.Event) {
 	}
 }
 
-// followJoin treats the return of a joined case (并案) as a consequence of the act that has joined it, unless an official separates it.
-// The record of this case does not say who has ended or revised the other one, and it may be the same person.
+// followJoin treats the return of a joined case (并案) as a consequence of the act that has joined it, unless
+// an official separates it. The record of this case does not say who has ended or revised the other one, and it
+// may be the same person.
 func (f *fold) followJoin(e procedure.Event) {
 	joined := payloadOf[procedure.Joined](e)
 	if joined.Into == "" { // this is the lead case
@@ -65,7 +68,8 @@ func (f *fold) followJoin(e procedure.Event) {
 	f.c.JoiningAct = nil
 }
 
-// judgeOwnPeriod notes that the current act pauses or extends a running period of the whole case, and lists it if its person holds a task.
+// judgeOwnPeriod notes that the current act pauses or extends a running period of the whole case, and lists it if its
+// person holds a task.
 func (f *fold) judgeOwnPeriod(e procedure.Event, was, is record.Deadline) error {
 	isPaused := e.Type == procedure.ClockPaused
 	if e.Type == procedure.ClockResumed && !is.Deadline.Open {
@@ -116,8 +120,9 @@ func (c taskChange) judgeOwnTask() error {
 	return err
 }
 
-// restartsAlone reports whether the new task is due later than the last round of its stage, and nobody but the acting person has
-// answered a step between them. How the stage has come back does not matter. A round that has lapsed or become moot was not owed.
+// restartsAlone reports whether the new task is due later than the last round of its stage, and nobody but the acting
+// person has answered a step between them. How the stage has come back does not matter. A round that has lapsed or
+// become moot was not owed.
 func (c taskChange) restartsAlone(tasks map[string]*item[taskDoc]) bool {
 	t := c.task
 	var lastRound, lastOfOthers int64 // the events that have opened them
@@ -135,7 +140,8 @@ func (c taskChange) restartsAlone(tasks map[string]*item[taskDoc]) bool {
 	return lastRound > lastOfOthers
 }
 
-// beginOwnPause notes that e is listed for pausing the task or clock id. A pause is listed at once, because it may never end.
+// beginOwnPause notes that e is listed for pausing the task or clock id. A pause is listed at once, because
+// it may never end.
 func (f *fold) beginOwnPause(e procedure.Event, id string, due time.Time) {
 	if f.c.OwnPauses == nil {
 		f.c.OwnPauses = map[string]ownPause{}
@@ -151,7 +157,8 @@ func (f *fold) endOwnPause(id string, due time.Time) {
 	delete(f.c.OwnPauses, id)
 }
 
-// isOwnPost reports whether the acting person is the holder h, or has acted in that post: now, in filing the case, or on one of tasks.
+// isOwnPost reports whether the acting person is the holder h, or has acted in that post: now, in filing the case,
+// or on one of tasks.
 func (f *fold) isOwnPost(h procedure.Holder, tasks map[string]*item[taskDoc]) bool {
 	act := f.c.Act
 	if h.User != "" {

@@ -14,8 +14,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// How a case writes into a register (台账). Like all projections, an entry belongs to one case: cases that write the same row do not
-// wait for each other, and one can be refolded without the others.
+// How a case writes into a register (台账). Like all projections, an entry belongs to one case: cases that write the
+// same row do not wait for each other, and one can be refolded without the others.
 
 // registerEntryRow is one event, or one imported row, that wrote into a register.
 type registerEntryRow struct {
@@ -47,8 +47,8 @@ type storedCell struct {
 
 func (registerEntryRow) TableName() string { return entriesTable }
 
-// completeRegisterEntry sets e.Fields to the current form's values for the register's columns, without the private ones, and a
-// digest of the key field. before holds the events that precede e in the same append.
+// completeRegisterEntry sets e.Fields to the current form's values for the register's columns, without the private
+// ones, and a digest of the key field. before holds the events that precede e in the same append.
 func (s *Store) completeRegisterEntry(tx *gorm.DB, e *procedure.Event, before []procedure.Event) error {
 	var p procedure.Registered
 	if json.Unmarshal(e.Data, &p) != nil { // the fold refuses it
@@ -85,18 +85,24 @@ func (s *Store) completeRegisterEntry(tx *gorm.DB, e *procedure.Event, before []
 	return err
 }
 
-// addPeople adds to form the values of the columns that name people: case.filer, and a+b.approver for the stages a and b.
-func addPeople(tx *gorm.DB, number string, p procedure.Registered, before []procedure.Event, form map[string]json.RawMessage) error {
+// addPeople adds to form the values of the columns that name people: case.filer, and a+b.approver for
+// the stages a and b.
+func addPeople(
+	tx *gorm.DB, number string, p procedure.Registered, before []procedure.Event, form map[string]json.RawMessage,
+) error {
 	for _, c := range p.Columns {
 		stages, role, isPerson := strings.Cut(c.Field, ".")
 		if !isPerson {
 			continue
 		}
-		events, err := readEarlierEvents(tx, number, before, procedure.CaseStarted, procedure.TaskAnswered, procedure.TaskReopened, procedure.StageLeft)
+		events, err := readEarlierEvents(tx, number, before, procedure.CaseStarted, procedure.TaskAnswered,
+			procedure.TaskReopened, procedure.StageLeft)
 		if err != nil {
 			return err
 		}
-		events = slices.DeleteFunc(events, func(e procedure.Event) bool { return p.Replaces != 0 && e.Seq > p.Replaces })
+		events = slices.DeleteFunc(events, func(e procedure.Event) bool {
+			return p.Replaces != 0 && e.Seq > p.Replaces
+		})
 		var names []string
 		for stage := range strings.SplitSeq(stages, "+") {
 			for _, a := range record.DecisiveAnswers(events, stage, nil) {
@@ -113,20 +119,23 @@ func addPeople(tx *gorm.DB, number string, p procedure.Registered, before []proc
 	return nil
 }
 
-// normalValue returns a form value as the text that is compared and searched. It is empty for a field that was not filled in.
+// normalValue returns a form value as the text that is compared and searched. It is empty for a field that
+// was not filled in.
 func normalValue(value json.RawMessage) string {
 	var text string
 	if json.Unmarshal(value, &text) != nil {
 		text = string(value)
 	}
-	text = record.NormalizeName(strings.ReplaceAll(text, "\x00", "")) // PostgreSQL would refuse it, and the record of the case with it
+	// PostgreSQL would refuse it, and the record of the case with it
+	text = record.NormalizeName(strings.ReplaceAll(text, "\x00", ""))
 	if text == "[]" {
 		return ""
 	}
 	return text
 }
 
-// foldRegisterEntered adds an entry to a register, unless e's actor is a person or the first column, which names the row, is empty.
+// foldRegisterEntered adds an entry to a register, unless e's actor is a person or the first column, which names
+// the row, is empty.
 func foldRegisterEntered(f *fold, e procedure.Event, p procedure.Registered) error {
 	if len(e.Fields) == 0 || len(p.Columns) == 0 || !e.Actor.IsSystem() {
 		return nil
@@ -142,7 +151,13 @@ func foldRegisterEntered(f *fold, e procedure.Event, p procedure.Registered) err
 	if p.Readers == "" && f.c.InitiatorRole == procedure.Resident && p.Register != procedure.ProjectList {
 		p.Readers = procedure.ReadersCase
 	}
-	row := registerEntryRow{CaseNumber: f.number, Seq: e.Seq, District: f.c.District, Unit: f.c.Unit, At: db.Micros(e.At)}
+	row := registerEntryRow{
+		CaseNumber: f.number,
+		Seq:        e.Seq,
+		District:   f.c.District,
+		Unit:       f.c.Unit,
+		At:         db.Micros(e.At),
+	}
 	if p.Replaces != 0 {
 		row.Seq, row.At, row.withdrawn = p.Replaces, db.Micros(p.EnteredAt), p.Withdrawn
 		f.entries = slices.DeleteFunc(f.entries, func(o registerEntryRow) bool { return o.Seq == row.Seq })
@@ -152,7 +167,8 @@ func foldRegisterEntered(f *fold, e procedure.Event, p procedure.Registered) err
 	return err
 }
 
-// fill sets the entry's register, name, keys, readers, cells and search text from values. The caller sets its other fields first.
+// fill sets the entry's register, name, keys, readers, cells and search text from values. The caller sets its
+// other fields first.
 func (e *registerEntryRow) fill(p procedure.Registered, values map[string]json.RawMessage) (err error) {
 	source, label := e.CaseNumber, e.CaseNumber
 	if e.ImportedBy != "" {
@@ -162,7 +178,14 @@ func (e *registerEntryRow) fill(p procedure.Registered, values map[string]json.R
 	var cells []storedCell
 	var words []string
 	for _, c := range p.Columns {
-		head := record.RegisterColumn{Title: c.Title, Type: c.Type, Private: c.Private, Places: c.Places, Unit: c.Unit, Columns: c.Columns}
+		head := record.RegisterColumn{
+			Title:   c.Title,
+			Type:    c.Type,
+			Private: c.Private,
+			Places:  c.Places,
+			Unit:    c.Unit,
+			Columns: c.Columns,
+		}
 		heads = append(heads, head)
 		if c.Private {
 			if e.ImportedBy == "" { // an import has no case that keeps the value
@@ -195,8 +218,8 @@ func (e registerEntryRow) rowID() string {
 	return db.KeyOf(e.District, e.Register, e.Unit, cmp.Or(e.RowKey, e.Name))
 }
 
-// saveEntries upserts register entries, and deletes the withdrawn ones. It first moves them, in place, to their unit's present district
-// and a merged unit's successor.
+// saveEntries upserts register entries, and deletes the withdrawn ones. It first moves them, in place, to their unit's
+// present district and a merged unit's successor.
 func saveEntries(tx *gorm.DB, entries []registerEntryRow) error {
 	codes := db.Map(entries, func(e registerEntryRow) string { return e.Unit })
 	units, err := UnitsByCode(tx, codes)
@@ -226,4 +249,6 @@ func saveEntries(tx *gorm.DB, entries []registerEntryRow) error {
 }
 
 // unsearchableTypes are stored in another form than they are shown, so a search would find what is not on the screen.
-var unsearchableTypes = []procedure.FieldType{procedure.FieldMoney, procedure.FieldYes, procedure.FieldUnit, procedure.FieldUnits}
+var unsearchableTypes = []procedure.FieldType{
+	procedure.FieldMoney, procedure.FieldYes, procedure.FieldUnit, procedure.FieldUnits,
+}

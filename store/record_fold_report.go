@@ -13,7 +13,8 @@ import (
 
 // How joining (并案) and revisions change what people see.
 
-// foldCaseJoined records or undoes a joinder (并案): p.Case was joined to this case, or else this case was joined to p.Into.
+// foldCaseJoined records or undoes a joinder (并案): p.Case was joined to this case, or else this case was
+// joined to p.Into.
 func foldCaseJoined(f *fold, e procedure.Event, p procedure.Joined) error {
 	switch {
 	case p.Case != "" && p.Undone:
@@ -28,8 +29,9 @@ func foldCaseJoined(f *fold, e procedure.Event, p procedure.Joined) error {
 	return nil
 }
 
-// reroute applies a correction that names another community, which then sees the case, or that makes the case a complaint, which is then
-// hidden from a.KeptFrom. It marks all tasks as misrouted, and moves a resident's case (not a clerk's) to that community or the district.
+// reroute applies a correction that names another community, which then sees the case, or that makes the case a
+// complaint, which is then hidden from a.KeptFrom. It marks all tasks as misrouted, and moves a resident's case (not a
+// clerk's) to that community or the district.
 func (f *fold) reroute(a procedure.Amends) error {
 	unit := a.Community
 	switch {
@@ -51,8 +53,9 @@ func (f *fold) reroute(a procedure.Amends) error {
 	return err
 }
 
-// hideFromUnit hides a complaint case from unit, and removes all its holders but the user who filed it and that user's role. A role
-// of a street or community, a resident and the service role are moved to the district, so that the user's own unit loses access.
+// hideFromUnit hides a complaint case from unit, and removes all its holders but the user who filed it and that user's
+// role. A role of a street or community, a resident and the service role are moved to the district, so that the user's
+// own unit loses access.
 func (f *fold) hideFromUnit(unit string) {
 	f.holders, f.holdersReset = nil, true
 	f.addHolder(procedure.Holder{Role: procedure.Role(visibility.HiddenFromRole(unit))})

@@ -24,8 +24,8 @@ type rowset struct {
 	holdersReset []string // cases whose stored holders are deleted first
 }
 
-// write writes the rows and empties the set. The rows of frequent tables are queued on script, and may be unsent when it returns; those of rare
-// tables are written directly, after the rows that they refer to.
+// write writes the rows and empties the set. The rows of frequent tables are queued on script, and may be unsent when
+// it returns; those of rare tables are written directly, after the rows that they refer to.
 func (w *rowset) write(script *db.Script) error {
 	for _, write := range []func() error{
 		func() error { return clearHolders(script.TX, w.holdersReset) },

@@ -11,8 +11,9 @@ import (
 	"gongzhi/store/db"
 )
 
-// longRecord is the number of events above which a case is long. An append reads all rows of a short case in one statement. Of a long
-// one it reads the current rows, and others when an event names them, so that its cost does not grow with the case's past.
+// longRecord is the number of events above which a case is long. An append reads all rows of a short case in one
+// statement. Of a long one it reads the current rows, and others when an event names them, so that its cost does not
+// grow with the case's past.
 const longRecord = 2000
 
 // storedRow is a row of any projection, as a fold needs it.
@@ -44,7 +45,8 @@ const (
 		UNION ALL SELECT 'deadlines', case_number, id, seq, body FROM deadlines WHERE case_number IN ? AND paused`
 )
 
-// readProjections reads the projections of the cases in parts. Of a long case (longRecord) it reads only what selectCurrentRows selects.
+// readProjections reads the projections of the cases in parts. Of a long case (longRecord) it reads only what
+// selectCurrentRows selects.
 func readProjections(tx *gorm.DB, parts []newEvents) (projections, error) {
 	from := projections{rows: map[[2]string][]storedRow{}, tx: tx}
 	var short []string
@@ -88,7 +90,9 @@ func readRows(tx *gorm.DB, table, number, key string) ([]storedRow, error) {
 	if key != "" {
 		q = q.Where("id = ?", key)
 	}
-	return db.List(q, table+" of "+number, func(row bodyRow) (storedRow, error) { return storedRow{key: row.ID, seq: row.Seq, body: row.Body}, nil })
+	return db.List(q, table+" of "+number, func(row bodyRow) (storedRow, error) {
+		return storedRow{key: row.ID, seq: row.Seq, body: row.Body}, nil
+	})
 }
 
 // shelf caches one case's rows of one projection table during a fold, and tracks which have changed.
@@ -110,11 +114,14 @@ type item[V any] struct {
 	stored *V
 }
 
-// newShelf returns the cache of one case's rows in a projection table. isCurrent selects what currentItems returns; pass nil if unused.
+// newShelf returns the cache of one case's rows in a projection table. isCurrent selects what currentItems returns;
+// pass nil if unused.
 func newShelf[V any](from projections, table, number string, isCurrent func(V) bool) *shelf[V] {
 	s := &shelf[V]{
-		items: map[string]*item[V]{}, undecoded: from.rows[[2]string{table, number}],
-		isCurrent: isCurrent, candidates: map[string]*item[V]{},
+		items:      map[string]*item[V]{},
+		undecoded:  from.rows[[2]string{table, number}],
+		isCurrent:  isCurrent,
+		candidates: map[string]*item[V]{},
 	}
 	if slices.Contains(from.long, number) {
 		s.readMore = func(key string) ([]storedRow, error) { return readRows(from.tx, table, number, key) }
@@ -122,7 +129,8 @@ func newShelf[V any](from projections, table, number string, isCurrent func(V) b
 	return s
 }
 
-// loadedItems decodes the rows read so far, and returns them with the items that were put. It does not query the database.
+// loadedItems decodes the rows read so far, and returns them with the items that were put. It does not
+// query the database.
 func (s *shelf[V]) loadedItems() (map[string]*item[V], error) {
 	for _, row := range s.undecoded {
 		if s.items[row.key] != nil {
@@ -149,7 +157,8 @@ func (s *shelf[V]) currentItems() (map[string]*item[V], error) {
 	return s.candidates, nil
 }
 
-// allItems returns every item. For a long case (longRecord) the first call reads all its rows from the database, which is slow.
+// allItems returns every item. For a long case (longRecord) the first call reads all its rows from the
+// database, which is slow.
 func (s *shelf[V]) allItems() (map[string]*item[V], error) {
 	if s.readMore != nil {
 		rows, err := s.readMore("")
@@ -175,7 +184,8 @@ func (s *shelf[V]) get(key string) (*item[V], error) {
 	return items[key], err
 }
 
-// put adds or replaces the value of a key, and marks it as changed. seq is the sequence number of the event that made the value.
+// put adds or replaces the value of a key, and marks it as changed. seq is the sequence number of the event
+// that made the value.
 func (s *shelf[V]) put(key string, seq int64, value V) error {
 	items, err := s.loadedItems()
 	if err != nil {

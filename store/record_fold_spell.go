@@ -13,8 +13,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// How long things took (效能报表): a spell is made when a task is answered, or ends unanswered and late, and when a wait for somebody
-// outside ends. It follows from the events alone; the reader counts the working days.
+// How long things took (效能报表): a spell is made when a task is answered, or ends unanswered and late, and when a
+// wait for somebody outside ends. It follows from the events alone; the reader counts the working days.
 
 // durationRow is one spell: the days on which a task or a wait began and ended. It names no person.
 type durationRow struct {
@@ -42,8 +42,8 @@ const upsertSpells = `INSERT INTO spells (case_number, id, what, kind, stage, un
 
 func (r durationRow) values() []any {
 	return []any{
-		r.CaseNumber, r.ID, r.What, r.Kind, r.Stage, r.Unit, r.Court, r.Opened, r.Closed, r.Dated, r.Late, r.Silent, r.Returned,
-		r.Card, r.Stood,
+		r.CaseNumber, r.ID, r.What, r.Kind, r.Stage, r.Unit, r.Court, r.Opened, r.Closed, r.Dated, r.Late, r.Silent,
+		r.Returned, r.Card, r.Stood,
 	}
 }
 
@@ -61,7 +61,8 @@ type pauseSpan struct {
 	To   *time.Time `json:"to,omitempty"`
 }
 
-// trackPause records that the task's clock is paused (stands is true) or running from at on. An unchanged state adds nothing.
+// trackPause records that the task's clock is paused (stands is true) or running from at on. An unchanged
+// state adds nothing.
 func (t *taskDoc) trackPause(stands bool, at time.Time) {
 	n := len(t.Stood)
 	open := n > 0 && t.Stood[n-1].To == nil
@@ -86,7 +87,8 @@ func formatPauses(list []pauseSpan, end time.Time) string {
 	return strings.Join(days, " ")
 }
 
-// putSpell collects a spell for writing. It replaces one with the same id, because PostgreSQL can write a row only once in a statement.
+// putSpell collects a spell for writing. It replaces one with the same id, because PostgreSQL can write a row only
+// once in a statement.
 func (f *fold) putSpell(row durationRow) {
 	if f.spells == nil {
 		f.spells = map[string]durationRow{}
@@ -95,15 +97,22 @@ func (f *fold) putSpell(row durationRow) {
 	f.spells[row.ID] = row
 }
 
-// putTaskSpell collects the duration row of a task that has ended. A reopened task's row gets no end, so that reports skip it.
-// The confirmation of a correction gets no row: it is no step of the procedure, and must not change the reports on a closed case.
+// putTaskSpell collects the duration row of a task that has ended. A reopened task's row gets no end, so that reports
+// skip it. The confirmation of a correction gets no row: it is no step of the procedure, and must not change the
+// reports on a closed case.
 func (f *fold) putTaskSpell(t *taskDoc) {
 	if t.Stage == procedure.ConfirmationStage {
 		return
 	}
 	row := durationRow{
-		ID: t.ID, What: record.SpellTask, Stage: t.Stage, Unit: t.Holder.Unit, Opened: dayNumberOf(*cmp.Or(t.Since, &t.OpenedAt)), Closed: db.Never,
-		Dated: t.Clock != "" || t.Due != nil, Card: t.Worst,
+		ID:     t.ID,
+		What:   record.SpellTask,
+		Stage:  t.Stage,
+		Unit:   t.Holder.Unit,
+		Opened: dayNumberOf(*cmp.Or(t.Since, &t.OpenedAt)),
+		Closed: db.Never,
+		Dated:  t.Clock != "" || t.Due != nil,
+		Card:   t.Worst,
 	}
 	if t.ClosedAt != nil {
 		row.Closed, row.Silent = dayNumberOf(*t.ClosedAt), t.State == record.TaskClosed
@@ -116,7 +125,8 @@ func (f *fold) putTaskSpell(t *taskDoc) {
 	f.putSpell(row)
 }
 
-// putLateHolderSpell stores a spell for a holder who was late when a task moved on, so that the delay stays with that holder's unit.
+// putLateHolderSpell stores a spell for a holder who was late when a task moved on, so that the delay stays with
+// that holder's unit.
 func (f *fold) putLateHolderSpell(t taskDoc, holder procedure.Holder, e procedure.Event) {
 	t.ID += "/" + holder.Unit
 	t.Holder = holder
@@ -126,10 +136,18 @@ func (f *fold) putLateHolderSpell(t taskDoc, holder procedure.Holder, e procedur
 
 // putWaitSpell stores the spell of a wait that has ended. court names the party that was waited for.
 func (f *fold) putWaitSpell(id, court string, from, to time.Time) {
-	f.putSpell(durationRow{ID: id, What: record.SpellWait, Unit: f.c.Unit, Court: cmp.Or(court, "外部单位"), Opened: dayNumberOf(from), Closed: dayNumberOf(to)})
+	f.putSpell(durationRow{
+		ID:     id,
+		What:   record.SpellWait,
+		Unit:   f.c.Unit,
+		Court:  cmp.Or(court, "外部单位"),
+		Opened: dayNumberOf(from),
+		Closed: dayNumberOf(to),
+	})
 }
 
-// putPauseSpell collects a wait spell for the open pause of clock d, if it has one. e resumes or stops the clock, and so ends the spell.
+// putPauseSpell collects a wait spell for the open pause of clock d, if it has one. e resumes or stops the clock, and
+// so ends the spell.
 func (f *fold) putPauseSpell(e procedure.Event, d record.Deadline) {
 	for _, p := range d.Deadline.Pauses {
 		if p.To != nil {

@@ -22,17 +22,47 @@ func foldTaskOpened(f *fold, e procedure.Event, p procedure.Opened) error {
 	if err != nil {
 		return err
 	}
-	return f.tasks.put(p.Task, e.Seq, taskDoc{Task: record.Task{
-		ID: p.Task, Case: f.number, CaseTitle: f.c.Title, Kind: f.c.Kind, Version: version, Stage: p.Stage, Title: p.Title, Does: p.Does,
-		Round: p.Round, Subject: p.Subject, Set: p.Set, State: record.TaskOpen, Holder: p.Holder, Sign: p.Sign, Added: p.Added,
-		Parent: p.Parent, Options: p.Options, Clock: p.Clock, Due: db.CleanPtr(p.Due), Day: p.Day,
-		Provisional: p.Provisional, Lane: p.Lane, Returns: p.Returns, Suspended: f.c.Suspended, OpenedAt: db.Clean(e.At), Seq: e.Seq,
-		Handed: handoverNote(e, procedure.Action("add_"+p.Added)), Seat: p.Seat, Recused: p.Recused, Overdue: p.Overdue, Basis: p.Basis,
-		Lapsed: lapsed, Reached: p.Reached,
-	}})
+	return f.tasks.put(p.Task, e.Seq, taskDoc{
+		Task: record.Task{
+			ID:          p.Task,
+			Case:        f.number,
+			CaseTitle:   f.c.Title,
+			Kind:        f.c.Kind,
+			Version:     version,
+			Stage:       p.Stage,
+			Title:       p.Title,
+			Does:        p.Does,
+			Round:       p.Round,
+			Subject:     p.Subject,
+			Set:         p.Set,
+			State:       record.TaskOpen,
+			Holder:      p.Holder,
+			Sign:        p.Sign,
+			Added:       p.Added,
+			Parent:      p.Parent,
+			Options:     p.Options,
+			Clock:       p.Clock,
+			Due:         db.CleanPtr(p.Due),
+			Day:         p.Day,
+			Provisional: p.Provisional,
+			Lane:        p.Lane,
+			Returns:     p.Returns,
+			Suspended:   f.c.Suspended,
+			OpenedAt:    db.Clean(e.At),
+			Seq:         e.Seq,
+			Handed:      handoverNote(e, procedure.Action("add_"+p.Added)),
+			Seat:        p.Seat,
+			Recused:     p.Recused,
+			Overdue:     p.Overdue,
+			Basis:       p.Basis,
+			Lapsed:      lapsed,
+			Reached:     p.Reached,
+		},
+	})
 }
 
-// countLapses returns how many consecutive rounds of the stage, just before the new task p, ended without an answer from its post.
+// countLapses returns how many consecutive rounds of the stage, just before the new task p, ended without an
+// answer from its post.
 func (f *fold) countLapses(p procedure.Opened) (int, error) {
 	if p.Round < 2 || p.Added != "" {
 		return 0, nil
@@ -42,14 +72,16 @@ func (f *fold) countLapses(p procedure.Opened) (int, error) {
 	lapsed := 0
 	for _, it := range tasks {
 		t := &it.value
-		if t.ClosedFor() == procedure.DropSilent && t.Stage == p.Stage && t.Round == p.Round-1 && t.Post().IsSame(post) {
+		if t.ClosedFor() == procedure.DropSilent && t.Stage == p.Stage && t.Round == p.Round-1 &&
+			t.Post().IsSame(post) {
 			lapsed = max(lapsed, t.Lapsed+1)
 		}
 	}
 	return lapsed, err
 }
 
-// handoverNote returns the note that e's actor wrote when passing a task on by the action how; nil without one, or for the system.
+// handoverNote returns the note that e's actor wrote when passing a task on by the action how; nil without one,
+// or for the system.
 func handoverNote(e procedure.Event, how procedure.Action) *record.Handed {
 	if e.Note == "" || e.Actor.IsSystem() {
 		return nil
@@ -57,7 +89,8 @@ func handoverNote(e procedure.Event, how procedure.Action) *record.Handed {
 	return &record.Handed{By: e.Actor.Title(), How: how, Text: e.Note}
 }
 
-// editTask returns the task id for e to change, marks it as changed and sets its Seq to e's. It refuses if the case has no such task.
+// editTask returns the task id for e to change, marks it as changed and sets its Seq to e's. It refuses if the case
+// has no such task.
 func (f *fold) editTask(e procedure.Event, id string) (*taskDoc, error) {
 	t, err := f.tasks.edit(id)
 	if err != nil {
@@ -83,8 +116,8 @@ func foldTaskUnmanned(f *fold, e procedure.Event, p procedure.Tasked) error {
 	return nil
 }
 
-// foldTaskRead records when and by whom a task or a copy was first opened (已阅). A user who opens a task can act on it, so its post is
-// no longer vacant.
+// foldTaskRead records when and by whom a task or a copy was first opened (已阅). A user who opens a task can act on
+// it, so its post is no longer vacant.
 func foldTaskRead(f *fold, e procedure.Event, p procedure.Tasked) error {
 	c, err := f.copies.edit(p.Task)
 	if err != nil {
@@ -132,8 +165,8 @@ func foldTaskReminded(f *fold, e procedure.Event, p procedure.Reminded) error {
 	return nil
 }
 
-// isReportToSelf reports whether e is the clock's report of a holder's delay to that same holder. That happens when the superior of a
-// stage has taken its task over. The digests report the delay to the next post above.
+// isReportToSelf reports whether e is the clock's report of a holder's delay to that same holder. That happens when the
+// superior of a stage has taken its task over. The digests report the delay to the next post above.
 func isReportToSelf(e procedure.Event, holder procedure.Holder) bool {
 	if e.Type != procedure.TaskReminded || !e.Actor.IsSystem() {
 		return false
@@ -152,8 +185,8 @@ func foldTaskUrged(f *fold, e procedure.Event, p procedure.Urged) error {
 	return nil
 }
 
-// foldTaskMoved changes a task's holder and, if p has one, its deadline, and marks the task as unread. A delegation (委派) remembers
-// the owner. A reseat to the same post clears Unmanned and keeps the holder.
+// foldTaskMoved changes a task's holder and, if p has one, its deadline, and marks the task as unread. A delegation
+// (委派) remembers the owner. A reseat to the same post clears Unmanned and keeps the holder.
 func foldTaskMoved(f *fold, e procedure.Event, p procedure.Moved) error {
 	t, err := f.editTask(e, p.Task)
 	if err != nil {
@@ -207,8 +240,9 @@ func foldTaskRedated(f *fold, e procedure.Event, p procedure.Redated) error {
 	return nil
 }
 
-// redate sets a task's deadline, or pauses the task if p has none. It clears card and escalation unless the deadline has passed.
-// With p.Overdue it restarts the task's measured duration or, if the deadline has passed, sets the red card.
+// redate sets a task's deadline, or pauses the task if p has none. It clears card and escalation unless the
+// deadline has passed. With p.Overdue it restarts the task's measured duration or, if the deadline has passed,
+// sets the red card.
 func (t *taskDoc) redate(e procedure.Event, p procedure.Redated) {
 	t.Due, t.Day, t.Paused, t.Overdue = db.CleanPtr(p.Due), p.Day, p.Due == nil, p.Overdue
 	t.trackPause(t.Paused, db.Clean(e.At))
@@ -289,8 +323,9 @@ func (f *fold) applyNewForm(e procedure.Event, a procedure.Amends) error {
 	return f.reroute(a)
 }
 
-// supersede marks as superseded the earlier tasks that latest repeats (isRepeatOf), if the case is long (longRecord), so that appends need
-// not read them. Permissions, recusals and messages only ask who has held or answered a stage, which latest tells as well.
+// supersede marks as superseded the earlier tasks that latest repeats (isRepeatOf), if the case is long (longRecord),
+// so that appends need not read them. Permissions, recusals and messages only ask who has held or answered a stage,
+// which latest tells as well.
 func (f *fold) supersede(e procedure.Event, latest *taskDoc) error {
 	if e.Seq <= longRecord {
 		return nil
@@ -304,7 +339,8 @@ func (f *fold) supersede(e procedure.Event, latest *taskDoc) error {
 	}
 	for _, it := range tasks {
 		t := &it.value.Task
-		// Some procedures open new lanes in each period. A lane that is only slow has an open task, and its answers may still be taken back.
+		// Some procedures open new lanes in each period. A lane that is only slow has an open task, and its answers may
+		// still be taken back.
 		laneEnded := t.Round+1 < latest.Round && !busy[t.Lane]
 		if (t.Lane == latest.Lane || laneEnded) && isRepeatOf(&latest.Task, t) {
 			it.markDirty().Superseded = true
@@ -320,7 +356,10 @@ func isRepeatOf(later, earlier *record.Task) bool {
 	}
 	samePeople := later.Holder.IsSame(earlier.Holder) && later.Post().IsSame(earlier.Post()) &&
 		later.ActorUser == earlier.ActorUser && later.ActorFor == earlier.ActorFor
-	return samePeople && later.State == earlier.State && later.Answer == earlier.Answer && later.WhyClosed == earlier.WhyClosed
+	return samePeople &&
+		later.State == earlier.State &&
+		later.Answer == earlier.Answer &&
+		later.WhyClosed == earlier.WhyClosed
 }
 
 // disputedFields returns the fields of the form that an answer names as wrong.
@@ -334,7 +373,8 @@ func disputedFields(fields json.RawMessage) []string {
 	return said.Disputed
 }
 
-// noteCorrection adds the event number seq to the case's corrections, and sets title on the case, its tasks and its copies.
+// noteCorrection adds the event number seq to the case's corrections, and sets title on the case, its
+// tasks and its copies.
 func (f *fold) noteCorrection(seq int64, title string) error {
 	f.c.Amended = append(f.c.Amended, seq)
 	if title == f.c.Title {

@@ -10,9 +10,11 @@ import (
 	"gongzhi/store/db"
 )
 
-// The first releases recorded notices and waits without a type. Only this file infers one from a title or a party, for those events.
+// The first releases recorded notices and waits without a type. Only this file infers one from a title or a party,
+// for those events.
 
-// completeLegacyNotices fills in the type, minimum display period and legal basis of notices that were recorded without them.
+// completeLegacyNotices fills in the type, minimum display period and legal basis of notices that were
+// recorded without them.
 func (r *Reader) completeLegacyNotices(ctx context.Context, notices []*record.Notice) error {
 	former := func(n *record.Notice) bool { return n.What == "" && n.Until != "" && n.Case != "" }
 	var numbers []string
@@ -57,7 +59,8 @@ func (r *Reader) completeLegacyNotices(ctx context.Context, notices []*record.No
 // legacyOutsideCourts are the parties that early releases named in waits that are nobody's delay.
 var legacyOutsideCourts = []string{procedure.Time, "业主、居民"}
 
-// completeLegacyWait returns w, with Outside set (it is nobody's delay) if an early release recorded it as a wait for time or residents.
+// completeLegacyWait returns w, with Outside set (it is nobody's delay) if an early release recorded it as a wait for
+// time or residents.
 func completeLegacyWait(w record.Wait) record.Wait {
 	w.Outside = w.Outside || (w.What == "" && slices.Contains(legacyOutsideCourts, w.Court))
 	return w

@@ -20,7 +20,8 @@ func (inputsRow) TableName() string { return "case_inputs" }
 
 func (r inputsRow) values() []any { return []any{r.CaseNumber, r.Seq, r.Body} }
 
-// storeInputs moves the workflow inputs (Event.Inputs) from new events into case_inputs, and deletes the rows before a new checkpoint.
+// storeInputs moves the workflow inputs (Event.Inputs) from new events into case_inputs, and deletes the rows
+// before a new checkpoint.
 func storeInputs(script *db.Script, parts []newEvents) error {
 	var rows, checkpoints []inputsRow
 	for _, p := range parts {
@@ -54,17 +55,21 @@ func storeInputs(script *db.Script, parts []newEvents) error {
 	return nil
 }
 
-// inputsDays is how long the inputs of a closed case are kept. A recovery replays them to find the signals that the case has sent.
+// inputsDays is how long the inputs of a closed case are kept. A recovery replays them to find the signals that
+// the case has sent.
 const inputsDays = 365
 
 // eraseInputs deletes the workflow inputs of closed cases that have not changed for inputsDays.
 func (s *Store) eraseInputs(ctx context.Context, now time.Time) error {
-	result := s.db.Write(ctx).Exec("DELETE FROM case_inputs WHERE case_number IN (SELECT number FROM cases WHERE NOT open AND changed_at < ?)",
-		db.Micros(now.AddDate(0, 0, -inputsDays)))
+	result := s.db.Write(ctx).Exec(
+		"DELETE FROM case_inputs WHERE case_number IN (SELECT number FROM cases WHERE NOT open AND changed_at < ?)",
+		db.Micros(now.AddDate(0, 0, -inputsDays)),
+	)
 	return db.ErrorOf(result, "erase the inputs of closed cases")
 }
 
-// Inputs returns what a case's workflow has received since its last checkpoint, in order. Cases of earlier releases may have none.
+// Inputs returns what a case's workflow has received since its last checkpoint, in order. Cases of earlier
+// releases may have none.
 func (r *Reader) Inputs(ctx context.Context, number string) ([]record.RecordedInputs, error) {
 	q := r.db.Read(ctx).Where("case_number = ?", number).Order("seq")
 	return db.List(q, "the inputs of "+number, func(row inputsRow) (record.RecordedInputs, error) {

@@ -12,7 +12,8 @@ import (
 
 // LastEvent returns the last event of a case, or the zero event if it has none. Its private fields stay encrypted.
 func (r *Reader) LastEvent(ctx context.Context, number string) (procedure.Event, error) {
-	row, found, err := db.Optional[eventRow](r.db.Read(ctx).Where("case_number = ?", number).Order("seq DESC"), "the last event of "+number)
+	row, found, err := db.Optional[eventRow](r.db.Read(ctx).Where("case_number = ?", number).Order("seq DESC"),
+		"the last event of "+number)
 	if !found {
 		return procedure.Event{}, err
 	}

@@ -10,8 +10,9 @@ import (
 	"gongzhi/procedure/blocks"
 )
 
-// completeNotice sets e.Fields to the notice's procedure.NoticeRecord: its facts, and its body with current unit names, extended by the
-// intake's text, which may name people. It also puts that text into e.Note. before and after are the events around e in the same append.
+// completeNotice sets e.Fields to the notice's procedure.NoticeRecord: its facts, and its body with current unit names,
+// extended by the intake's text, which may name people. It also puts that text into e.Note. before and after are the
+// events around e in the same append.
 func (s *Store) completeNotice(tx *gorm.DB, e *procedure.Event, before, after []procedure.Event) error {
 	var notice procedure.Posted
 	if json.Unmarshal(e.Data, &notice) != nil {
@@ -45,9 +46,12 @@ func (s *Store) completeNotice(tx *gorm.DB, e *procedure.Event, before, after []
 	return err
 }
 
-// composeNoticePart returns the text and facts that the case's Intake.WriteNotice adds to notice, if any. WriteNotice gets the
-// decrypted form and earlier events, and also after[0] if that event closes the case, because it has the reason.
-func (s *Store) composeNoticePart(tx *gorm.DB, number string, notice procedure.Posted, before, after []procedure.Event) (procedure.Content, error) {
+// composeNoticePart returns the text and facts that the case's Intake.WriteNotice adds to notice, if any.
+// WriteNotice gets the decrypted form and earlier events, and also after[0] if that event closes the case, because
+// it has the reason.
+func (s *Store) composeNoticePart(
+	tx *gorm.DB, number string, notice procedure.Posted, before, after []procedure.Event,
+) (procedure.Content, error) {
 	var none procedure.Content
 	intake, err := s.intakeOf(tx, number, before)
 	if intake.WriteNotice == nil || err != nil {
@@ -57,9 +61,9 @@ func (s *Store) composeNoticePart(tx *gorm.DB, number string, notice procedure.P
 	if !found {
 		return none, err
 	}
-	past, err := readEarlierEvents(tx, number, before, procedure.CaseStarted, procedure.TaskAnswered, procedure.StageLeft,
-		procedure.BallotCounted, procedure.NoticePosted, procedure.ChildEnded, procedure.CorrectionProposed, procedure.CaseCorrected,
-		procedure.OpinionCorrected)
+	past, err := readEarlierEvents(tx, number, before, procedure.CaseStarted, procedure.TaskAnswered,
+		procedure.StageLeft, procedure.BallotCounted, procedure.NoticePosted, procedure.ChildEnded,
+		procedure.CorrectionProposed, procedure.CaseCorrected, procedure.OpinionCorrected)
 	if err != nil {
 		return none, err
 	}
@@ -76,7 +80,8 @@ func (s *Store) composeNoticePart(tx *gorm.DB, number string, notice procedure.P
 	return intake.WriteNotice(notice, form, past)
 }
 
-// completeBallotCount sets e.Fields to the stored result of the ballot that e counts. The result has names, which the workflow lacks.
+// completeBallotCount sets e.Fields to the stored result of the ballot that e counts. The result has names, which
+// the workflow lacks.
 func completeBallotCount(tx *gorm.DB, e *procedure.Event) error {
 	var p procedure.Counted
 	if json.Unmarshal(e.Data, &p) != nil {

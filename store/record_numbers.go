@@ -18,8 +18,9 @@ func caseNumber(district, prefix string, year int, n int64) string {
 	return fmt.Sprintf("%s-%s-%d-%03d", district, prefix, year, n)
 }
 
-// NextCounterValue increments a counter without gaps: its row stays locked until the transaction ends, and is rolled back with it. A new
-// counter begins after the numbers that restores have skipped, because the lost data may have used them.
+// NextCounterValue increments a counter without gaps: its row stays locked until the transaction ends, and is
+// rolled back with it. A new counter begins after the numbers that restores have skipped, because the lost data
+// may have used them.
 func NextCounterValue(tx *gorm.DB, district, prefix string, year int) (int64, error) {
 	return advanceCounter(tx, district, prefix, year, 1)
 }
@@ -34,13 +35,15 @@ func advanceCounter(tx *gorm.DB, district, prefix string, year int, step int64) 
 	return n, db.ErrorOf(result, "count")
 }
 
-// SetCounter makes n the last allocated serial of a district, prefix and year, to continue an old numbering. It refuses a lower n.
+// SetCounter makes n the last allocated serial of a district, prefix and year, to continue an old numbering. It
+// refuses a lower n.
 func (s *Store) SetCounter(ctx context.Context, district, prefix string, year int, n int64) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		result := tx.Exec(`INSERT INTO counters (district, prefix, year, n) VALUES (?, ?, ?, ?)
 			ON CONFLICT (district, prefix, year) DO UPDATE SET n = excluded.n WHERE counters.n <= excluded.n`,
 			district, prefix, year, n)
-		return db.RequireChange(result, "set the counter", db.Conflict(CodeCounter, "编号只能向前：%s-%s-%d 已编至 %d 之后", district, prefix, year, n))
+		return db.RequireChange(result, "set the counter",
+			db.Conflict(CodeCounter, "编号只能向前：%s-%s-%d 已编至 %d 之后", district, prefix, year, n))
 	})
 }
 
@@ -56,7 +59,8 @@ func (s caseSeries) number(serial int64) string {
 	return caseNumber(s.district, s.prefix, s.year, serial)
 }
 
-// parseCaseNumber splits a case number. It returns zero values for a text that is not a number as the store allocates them.
+// parseCaseNumber splits a case number. It returns zero values for a text that is not a number as the
+// store allocates them.
 func parseCaseNumber(number string) (_ caseSeries, serial int64, ok bool) {
 	part := numberParts.FindStringSubmatch(number)
 	if part == nil {
@@ -67,7 +71,8 @@ func parseCaseNumber(number string) (_ caseSeries, serial int64, ok bool) {
 	return caseSeries{district: part[1], prefix: part[2], year: year}, serial, true
 }
 
-// SkipCaseNumber raises the counter to a case number that a restore has lost, so that it is not reused. It ignores a malformed number.
+// SkipCaseNumber raises the counter to a case number that a restore has lost, so that it is not reused. It ignores a
+// malformed number.
 func (s *Store) SkipCaseNumber(ctx context.Context, number string) error {
 	series, serial, ok := parseCaseNumber(number)
 	if !ok {

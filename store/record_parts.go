@@ -10,7 +10,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// formBefore returns a case's decrypted form after its stored events and the unstored ones in before, or nil without a filing.
+// formBefore returns a case's decrypted form after its stored events and the unstored ones in before, or nil
+// without a filing.
 func (s *Store) formBefore(tx *gorm.DB, number string, before []procedure.Event) ([]byte, error) {
 	filing, found, err := findFiling(tx, number)
 	if !found {
@@ -29,11 +30,13 @@ func lastAmendment(tx *gorm.DB, number string) ([]procedure.Event, error) {
 	if err != nil || len(cases) == 0 || len(cases[0].Amended) == 0 {
 		return nil, err
 	}
-	return db.List(tx.Where("case_number = ? AND seq = ?", number, slices.Max(cases[0].Amended)), "the last amendment", eventRow.event)
+	return db.List(tx.Where("case_number = ? AND seq = ?", number, slices.Max(cases[0].Amended)), "the last amendment",
+		eventRow.event)
 }
 
-// completeLaneAnswer sets e.Fields to the current form with the corrected part applied, if e is an answer that corrects only a part of the
-// form. Its command was built on a form that other lanes may have changed since. before holds the earlier events of the same append.
+// completeLaneAnswer sets e.Fields to the current form with the corrected part applied, if e is an answer that corrects
+// only a part of the form. Its command was built on a form that other lanes may have changed since. before holds the
+// earlier events of the same append.
 func (s *Store) completeLaneAnswer(tx *gorm.DB, e *procedure.Event, before []procedure.Event) error {
 	var a procedure.Answered
 	if len(e.Fields) == 0 || json.Unmarshal(e.Data, &a) != nil || a.Amends == nil || a.Amends.Part == nil {

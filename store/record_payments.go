@@ -13,7 +13,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// This file stores the warned payments among new events, and collects their messages. A rebuild leaves them as they are.
+// This file stores the warned payments among new events, and collects their messages. A rebuild leaves
+// them as they are.
 
 // noteWarnedPayments examines the events that f has just folded.
 func (o *outbox) noteWarnedPayments(f *fold, events []procedure.Event) (err error) {
@@ -52,7 +53,8 @@ func (o *outbox) noteWarnedAnswer(f *fold, e procedure.Event) error {
 	return o.addWarnedPayment(f, e, task.value.Task, reason, "疑点见办件的经过", command.ToldOfPayment)
 }
 
-// noteUnapprovedAdvance notes a case that has paid before its approval, and ends without it. The head of the paying unit is told.
+// noteUnapprovedAdvance notes a case that has paid before its approval, and ends without it. The head of the
+// paying unit is told.
 func (o *outbox) noteUnapprovedAdvance(f *fold, e procedure.Event, appended []procedure.Event) error {
 	p, err := o.reader.procedureOf(o.tx, f.c)
 	if p == nil || p.Definition == "" || f.c.State == procedure.Completed { // only a definition can pay first
@@ -84,7 +86,9 @@ func (o *outbox) noteUnapprovedAdvance(f *fold, e procedure.Event, appended []pr
 }
 
 // readMoneyTrail follows the money through the earlier events of a case and those that are being appended.
-func (o *outbox) readMoneyTrail(p procedure.Procedure, number string, appended []procedure.Event) (*money.Trail, error) {
+func (o *outbox) readMoneyTrail(
+	p procedure.Procedure, number string, appended []procedure.Event,
+) (*money.Trail, error) {
 	filing, _, err := findFiling(o.tx, number)
 	if err != nil {
 		return nil, err
@@ -94,40 +98,55 @@ func (o *outbox) readMoneyTrail(p procedure.Procedure, number string, appended [
 		return nil, err
 	}
 	events = procedure.WithFiledForm(events, json.RawMessage(filing.Form))
-	if err := o.reader.decryptEvents(o.tx, events); err != nil && !errors.Is(err, ErrPrivateLocked) { // a case can end without its key
+	// a case can end without its key
+	if err := o.reader.decryptEvents(o.tx, events); err != nil && !errors.Is(err, ErrPrivateLocked) {
 		return nil, err
 	}
 	return money.Read(p, nil, events), nil
 }
 
-// findUnapprovedAdvance returns the task that has paid in advance in a case that was not completed, if the approval that should
-// follow is missing.
-func findUnapprovedAdvance(p procedure.Procedure, end procedure.CaseState, tasks []record.Task, trail *money.Trail) *record.Task {
+// findUnapprovedAdvance returns the task that has paid in advance in a case that was not completed, if the approval
+// that should follow is missing.
+func findUnapprovedAdvance(
+	p procedure.Procedure, end procedure.CaseState, tasks []record.Task, trail *money.Trail,
+) *record.Task {
 	awaitedConsent := func(t record.Task) bool {
 		stage, _ := p.Stage(t.Stage)
 		return t.ClosedFor() == procedure.DropCaseEnded && t.Stage != procedure.ConfirmationStage && stage.CanConsent()
 	}
-	first := slices.IndexFunc(tasks, func(t record.Task) bool { return trail.Advance != nil && t.ID == trail.Advance.Task })
+	first := slices.IndexFunc(tasks, func(t record.Task) bool {
+		return trail.Advance != nil && t.ID == trail.Advance.Task
+	})
 	if first < 0 {
 		return nil
 	}
 	place := slices.IndexFunc(p.Stages, func(s procedure.Stage) bool { return s.Name == tasks[first].Stage })
 	needsApproval := slices.ContainsFunc(p.Stages[place+1:], procedure.Stage.CanConsent)
 	isRefused := end == procedure.Rejected || end == procedure.Refused
-	isApproved := !isRefused && money.HasOtherThan(trail.Approvers(), trail.Advance.Actor) && !slices.ContainsFunc(tasks, awaitedConsent)
+	isApproved := !isRefused && money.HasOtherThan(trail.Approvers(), trail.Advance.Actor) &&
+		!slices.ContainsFunc(tasks, awaitedConsent)
 	if isApproved || !needsApproval {
 		return nil
 	}
 	return &tasks[first]
 }
 
-func (o *outbox) addWarnedPayment(f *fold, e procedure.Event, paid record.Task, reason, remark string, told []procedure.Holder) error {
+func (o *outbox) addWarnedPayment(
+	f *fold, e procedure.Event, paid record.Task, reason, remark string, told []procedure.Holder,
+) error {
 	state, err := o.reader.caseState(o.tx, f, e)
 	if err != nil {
 		return err
 	}
-	payment := record.WarnedPayment{Source: fmt.Sprintf("%s.%d", e.Case, e.Seq), Case: e.Case, Title: notify.TitleOf(state.Case),
-		Unit: paid.Holder.Unit, Payer: paid.ActorName, At: e.At, Reason: reason}
+	payment := record.WarnedPayment{
+		Source: fmt.Sprintf("%s.%d", e.Case, e.Seq),
+		Case:   e.Case,
+		Title:  notify.TitleOf(state.Case),
+		Unit:   paid.Holder.Unit,
+		Payer:  paid.ActorName,
+		At:     e.At,
+		Reason: reason,
+	}
 	o.messages = append(o.messages, notify.ReportPayment(payment, f.c.Kind, remark, told)...)
 	return SaveWarnedPayment(o.tx, payment)
 }

@@ -10,7 +10,8 @@ import (
 	"gongzhi/store/visibility"
 )
 
-// The rows folded from events. Body is the JSON that a reader gets; the other columns are what lists filter and sort by.
+// The rows folded from events. Body is the JSON that a reader gets; the other columns are what lists
+// filter and sort by.
 
 type caseRow struct {
 	Number        string `gorm:"primaryKey"`
@@ -41,8 +42,8 @@ const upsertCases = `INSERT INTO cases (number, kind, state, open, district, uni
 
 func (r caseRow) values() []any {
 	return []any{
-		r.Number, r.Kind, r.State, r.Open, r.District, r.Unit, r.Initiator, r.InitiatorRole, r.Card, r.StartedAt, r.ChangedAt, r.NextDue,
-		r.Returned, r.Search, r.Body,
+		r.Number, r.Kind, r.State, r.Open, r.District, r.Unit, r.Initiator, r.InitiatorRole, r.Card, r.StartedAt,
+		r.ChangedAt, r.NextDue, r.Returned, r.Search, r.Body,
 	}
 }
 
@@ -95,8 +96,8 @@ const upsertTasks = `INSERT INTO tasks (id, case_number, opened_seq, state, open
 
 func (r taskRow) values() []any {
 	return []any{
-		r.ID, r.CaseNumber, r.OpenedSeq, r.State, r.Open, r.HolderUnit, r.HolderRole, r.HolderUser, r.Due, r.Day, r.Card, r.Paused,
-		r.ClosedAt, r.ActorUser, r.ActorFor, r.Search, r.Body, r.OpenedAt, r.Superseded,
+		r.ID, r.CaseNumber, r.OpenedSeq, r.State, r.Open, r.HolderUnit, r.HolderRole, r.HolderUser, r.Due, r.Day,
+		r.Card, r.Paused, r.ClosedAt, r.ActorUser, r.ActorFor, r.Search, r.Body, r.OpenedAt, r.Superseded,
 	}
 }
 
@@ -181,8 +182,8 @@ type caseDoc struct {
 	Children []childCase   `json:"children,omitempty"` // cases that it has opened, in order
 }
 
-// returnCount is how often a case was sent back from one stage to another, by rounds of the stage that sent it back: communities that are
-// asked side by side in one round count once.
+// returnCount is how often a case was sent back from one stage to another, by rounds of the stage that sent it back:
+// communities that are asked side by side in one round count once.
 type returnCount struct {
 	From  string    `json:"from"`
 	To    string    `json:"to"`
@@ -198,10 +199,21 @@ func newCaseRow(c caseDoc) (caseRow, error) {
 		words = append(words, c.Reference)
 	}
 	return caseRow{
-		Number: c.Number, Kind: string(c.Kind), State: string(c.State), Open: c.State.Open(),
-		District: c.District, Unit: c.Unit, Initiator: c.Initiator, InitiatorRole: string(c.InitiatorRole), Card: c.Card,
-		StartedAt: db.Micros(c.StartedAt), ChangedAt: db.Micros(c.ChangedAt), NextDue: db.MicrosOr(c.NextDue, db.Never),
-		Returned: c.maxReturns(), Search: SearchText(words...), Body: body,
+		Number:        c.Number,
+		Kind:          string(c.Kind),
+		State:         string(c.State),
+		Open:          c.State.Open(),
+		District:      c.District,
+		Unit:          c.Unit,
+		Initiator:     c.Initiator,
+		InitiatorRole: string(c.InitiatorRole),
+		Card:          c.Card,
+		StartedAt:     db.Micros(c.StartedAt),
+		ChangedAt:     db.Micros(c.ChangedAt),
+		NextDue:       db.MicrosOr(c.NextDue, db.Never),
+		Returned:      c.maxReturns(),
+		Search:        SearchText(words...),
+		Body:          body,
 	}, err
 }
 
@@ -218,7 +230,8 @@ type taskDoc struct {
 	WasHeldBack bool `json:"held_back,omitempty"`
 	// IsDayConfirmed says that the superior has confirmed HappenedOn.
 	IsDayConfirmed bool `json:"day_confirmed,omitempty"`
-	// Misrouted: a later revision has shown that the case belongs elsewhere. The task does not make the case the work of its unit.
+	// Misrouted: a later revision has shown that the case belongs elsewhere. The task does not make the case the
+	// work of its unit.
 	Misrouted bool `json:"misrouted,omitempty"`
 	// Superseded: a later task repeats it. See fold.supersede.
 	Superseded bool `json:"superseded,omitempty"`
@@ -227,27 +240,52 @@ type taskDoc struct {
 func newTaskRow(number, id string, seq int64, t taskDoc) (taskRow, error) {
 	body, err := db.Encode(t)
 	return taskRow{
-		ID: id, CaseNumber: number, OpenedSeq: seq, State: string(t.State), Open: t.Unfinished(),
-		HolderUnit: t.Holder.Unit, HolderRole: string(t.Holder.Role), HolderUser: t.Holder.User,
-		Due: db.MicrosOr(t.Due, db.Never), Day: t.Day, Card: t.Card, Paused: t.Paused, ClosedAt: db.MicrosOr(t.ClosedAt, db.Never),
-		ActorUser: t.ActorUser, ActorFor: t.ActorFor,
-		Search: SearchText(t.Case, t.CaseTitle, t.Title, t.Subject), Body: body, OpenedAt: db.Micros(t.OpenedAt), Superseded: t.Superseded,
+		ID:         id,
+		CaseNumber: number,
+		OpenedSeq:  seq,
+		State:      string(t.State),
+		Open:       t.Unfinished(),
+		HolderUnit: t.Holder.Unit,
+		HolderRole: string(t.Holder.Role),
+		HolderUser: t.Holder.User,
+		Due:        db.MicrosOr(t.Due, db.Never),
+		Day:        t.Day,
+		Card:       t.Card,
+		Paused:     t.Paused,
+		ClosedAt:   db.MicrosOr(t.ClosedAt, db.Never),
+		ActorUser:  t.ActorUser,
+		ActorFor:   t.ActorFor,
+		Search:     SearchText(t.Case, t.CaseTitle, t.Title, t.Subject),
+		Body:       body,
+		OpenedAt:   db.Micros(t.OpenedAt),
+		Superseded: t.Superseded,
 	}, err
 }
 
 func newCopyRow(number, id string, seq int64, c record.Copy) (copyRow, error) {
 	body, err := db.Encode(c)
 	return copyRow{
-		CaseNumber: number, ID: id, Seq: seq,
-		HolderUnit: c.To.Unit, HolderRole: string(c.To.Role), HolderUser: c.To.User,
-		Unread: c.ReadAt == nil, At: db.Micros(c.At), Body: body,
+		CaseNumber: number,
+		ID:         id,
+		Seq:        seq,
+		HolderUnit: c.To.Unit,
+		HolderRole: string(c.To.Role),
+		HolderUser: c.To.User,
+		Unread:     c.ReadAt == nil,
+		At:         db.Micros(c.At),
+		Body:       body,
 	}, err
 }
 
 func newWaitRow(number, id string, seq int64, w record.Wait) (waitRow, error) {
 	body, err := db.Encode(w)
 	return waitRow{
-		CaseNumber: number, ID: id, Seq: seq, Open: w.Closed == nil, Until: db.MicrosOr(w.Until, db.Never), Body: body,
+		CaseNumber: number,
+		ID:         id,
+		Seq:        seq,
+		Open:       w.Closed == nil,
+		Until:      db.MicrosOr(w.Until, db.Never),
+		Body:       body,
 	}, err
 }
 

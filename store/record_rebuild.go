@@ -11,8 +11,9 @@ import (
 	"gongzhi/store/db"
 )
 
-// Rebuild recomputes all projections and search indexes from the events in one transaction. It blocks all appends meanwhile; readers see
-// the old rows until the new ones are complete. The rows come out the same unless a projection was wrong.
+// Rebuild recomputes all projections and search indexes from the events in one transaction. It blocks all appends
+// meanwhile; readers see the old rows until the new ones are complete. The rows come out the same unless a
+// projection was wrong.
 func (s *Store) Rebuild(ctx context.Context) (record.Rebuilt, error) {
 	began := s.now()
 	var report record.Rebuilt
@@ -51,24 +52,36 @@ func (s *Store) Rebuild(ctx context.Context) (record.Rebuilt, error) {
 		if err := recomputeDeskCounts(tx); err != nil {
 			return err
 		}
-		return s.indexMissing(tx, func(numbers []string, index func(*gorm.DB, []string) error) error { return index(tx, numbers) })
+		return s.indexMissing(tx, func(numbers []string, index func(*gorm.DB, []string) error) error {
+			return index(tx, numbers)
+		})
 	})
 	report.Took = s.now().Sub(began)
 	return report, err
 }
 
-// Refold recomputes the projections of one case, and refuses with CodeCase if it has no events. It does not change desk_counts,
-// which is counted from the events and not from the damaged rows.
+// Refold recomputes the projections of one case, and refuses with CodeCase if it has no events. It does not change
+// desk_counts, which is counted from the events and not from the damaged rows.
 func (s *Store) Refold(ctx context.Context, number string) error {
 	return s.db.Script(ctx, func(script *db.Script) error {
-		_, err := db.One[chainRow](script.TX.Where("case_number = ? AND head > 0", number), "the record", errNoCase(number))
+		_, err := db.One[chainRow](script.TX.Where("case_number = ? AND head > 0", number), "the record",
+			errNoCase(number))
 		if err != nil {
 			return err
 		}
 		if _, err := s.lockChains(script.TX, []string{number}); err != nil {
 			return err
 		}
-		for _, row := range []any{&holderRow{}, &taskRow{}, &copyRow{}, &waitRow{}, &noticeRow{}, &listRow{}, &registerEntryRow{}, &formUnitRow{}} {
+		for _, row := range []any{
+			&holderRow{},
+			&taskRow{},
+			&copyRow{},
+			&waitRow{},
+			&noticeRow{},
+			&listRow{},
+			&registerEntryRow{},
+			&formUnitRow{},
+		} {
 			if err := script.TX.Where("case_number = ?", number).Delete(row).Error; err != nil {
 				return fmt.Errorf("drop what the case shows: %w", err)
 			}
@@ -100,7 +113,8 @@ func (s *Store) Refold(ctx context.Context, number string) error {
 	})
 }
 
-// stopAppends makes other transactions wait to append events until tx ends. It does nothing on SQLite, which has one writer.
+// stopAppends makes other transactions wait to append events until tx ends. It does nothing on SQLite,
+// which has one writer.
 func (s *Store) stopAppends(tx *gorm.DB) error {
 	if !s.db.Postgres() {
 		return nil
@@ -111,8 +125,8 @@ func (s *Store) stopAppends(tx *gorm.DB) error {
 // dropProjections deletes the rows of all projections, except imported register entries, lists and notices.
 func (s *Store) dropProjections(tx *gorm.DB) error {
 	for _, table := range []string{
-		casesTable, holdersTable, areasTable, tasksTable, copiesTable, stagesTable, deadlinesTable, waitsTable, spellsTable,
-		wordsTable, formUnitsTable, countsTable, alterationsTable,
+		casesTable, holdersTable, areasTable, tasksTable, copiesTable, stagesTable, deadlinesTable, waitsTable,
+		spellsTable, wordsTable, formUnitsTable, countsTable, alterationsTable,
 	} {
 		if err := tx.Exec("DELETE FROM " + table).Error; err != nil {
 			return fmt.Errorf("drop %s: %w", table, err)

@@ -14,15 +14,22 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// noticeWithCurrentUnitNames returns notice's body and facts for storing, with the present names of units renamed or merged since the case
-// began. The result's Renaming holds notice's title, text, series, subject and signature with the new names, each only if it changes.
-func (s *Store) noticeWithCurrentUnitNames(tx *gorm.DB, number string, notice procedure.Posted, before []procedure.Event) (procedure.NoticeRecord, error) {
+// noticeWithCurrentUnitNames returns notice's body and facts for storing, with the present names of units renamed or
+// merged since the case began. The result's Renaming holds notice's title, text, series, subject and signature with the
+// new names, each only if it changes.
+func (s *Store) noticeWithCurrentUnitNames(
+	tx *gorm.DB, number string, notice procedure.Posted, before []procedure.Event,
+) (procedure.NoticeRecord, error) {
 	r := procedure.NoticeRecord{Body: notice.Blocks(), Facts: notice.Facts}
-	units, err := readUnits(tx.Where("district = (SELECT units.district FROM cases JOIN units ON units.code = cases.unit WHERE cases.number = ?)", number))
+	units, err := readUnits(tx.Where(
+		"district = (SELECT units.district FROM cases JOIN units ON units.code = cases.unit WHERE cases.number = ?)",
+		number,
+	))
 	if err != nil || !slices.ContainsFunc(units, func(u record.Unit) bool { return len(u.Former) > 0 }) {
 		return r, err
 	}
-	past, err := readEarlierEvents(tx, number, before, procedure.CaseStarted, procedure.TaskAnswered, procedure.CaseCorrected)
+	past, err := readEarlierEvents(tx, number, before, procedure.CaseStarted, procedure.TaskAnswered,
+		procedure.CaseCorrected)
 	if err != nil || len(past) == 0 {
 		return r, err
 	}
@@ -44,20 +51,28 @@ func (s *Store) noticeWithCurrentUnitNames(tx *gorm.DB, number string, notice pr
 		return now
 	}
 	anew := func(text string) string { return changed(text, rename.Replace(text)) }
-	r.Renaming = procedure.Renaming{Title: anew(notice.Title), Text: anew(notice.Text), Series: anew(notice.Series), Subject: anew(notice.Subject),
-		Signed: changed(notice.Signed, record.SignedBySuccessor(rename.Replace(notice.Signed), units))}
+	r.Renaming = procedure.Renaming{
+		Title:   anew(notice.Title),
+		Text:    anew(notice.Text),
+		Series:  anew(notice.Series),
+		Subject: anew(notice.Subject),
+		Signed:  changed(notice.Signed, record.SignedBySuccessor(rename.Replace(notice.Signed), units)),
+	}
 	r.Body = r.Body.Map(rename.Replace)
 	return r, nil
 }
 
-// addUnitNamesToEscalation sets the Fields of an escalation e to the present names (procedure.UnitNames) of the superior's and the holder's
-// units, each only if it was ever renamed. The workflow knows only the names of the day on which the stage opened.
+// addUnitNamesToEscalation sets the Fields of an escalation e to the present names (procedure.UnitNames) of the
+// superior's and the holder's units, each only if it was ever renamed. The workflow knows only the names of the day on
+// which the stage opened.
 func addUnitNamesToEscalation(tx *gorm.DB, e *procedure.Event) error {
 	var p procedure.Reminded
 	if json.Unmarshal(e.Data, &p) != nil || p.To == nil {
 		return nil
 	}
-	units, err := readUnits(tx.Where("former <> '' AND code IN (?, (SELECT holder_unit FROM tasks WHERE id = ?))", p.To.Unit, p.Task))
+	units, err := readUnits(
+		tx.Where("former <> '' AND code IN (?, (SELECT holder_unit FROM tasks WHERE id = ?))", p.To.Unit, p.Task),
+	)
 	if err != nil || len(units) == 0 {
 		return err
 	}
@@ -71,7 +86,8 @@ func addUnitNamesToEscalation(tx *gorm.DB, e *procedure.Event) error {
 	return nil
 }
 
-// collectStrings returns the strings of a decoded JSON value, without surrounding space and a final full stop, which notices may drop.
+// collectStrings returns the strings of a decoded JSON value, without surrounding space and a final full stop, which
+// notices may drop.
 func collectStrings(v any) []string {
 	switch v := v.(type) {
 	case string:

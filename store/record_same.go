@@ -7,20 +7,24 @@ import (
 	"gongzhi/procedure"
 )
 
-// isSameEvent reports whether a and b are equal in the parts that come from the workflow, apart from wordingKeys and laterKeys. After an
-// upgrade, a workflow may send stored events again in the wording of the new release; the log keeps the original.
+// isSameEvent reports whether a and b are equal in the parts that come from the workflow, apart from wordingKeys
+// and laterKeys. After an upgrade, a workflow may send stored events again in the wording of the new release; the
+// log keeps the original.
 func isSameEvent(a, b procedure.Event) bool {
 	return withoutWording(a.WithoutAdditions()).Sum() == withoutWording(b.WithoutAdditions()).Sum()
 }
 
 // wordingKeys are the parts of a payload that hold the program's own words.
 var wordingKeys = []string{
-	"basis", "title", "segment", "does", "options", "label", "subject", "text", "why", "for", "court", "result", "part", "body",
-	"stated", "brief",
+	"basis", "title", "segment", "does", "options", "label", "subject", "text", "why", "for", "court", "result", "part",
+	"body", "stated", "brief",
 }
 
-// laterKeys are the parts of a payload that the first releases did not write. They follow from what those wrote, or from the case alone.
-var laterKeys = []string{"lane", "returns", "what", "least", "outside", "seat", "cause", "mandates", "ordinal", "covers"}
+// laterKeys are the parts of a payload that the first releases did not write. They follow from what those wrote, or
+// from the case alone.
+var laterKeys = []string{
+	"lane", "returns", "what", "least", "outside", "seat", "cause", "mandates", "ordinal", "covers",
+}
 
 // withoutWording returns what identifies an event, and its payload without wordingKeys and laterKeys at any depth.
 func withoutWording(e procedure.Event) procedure.Event {
@@ -31,7 +35,8 @@ func withoutWording(e procedure.Event) procedure.Event {
 	return bare
 }
 
-// deleteWordingKeys deletes wordingKeys and laterKeys from the decoded JSON value v, in place and at any depth, and returns v.
+// deleteWordingKeys deletes wordingKeys and laterKeys from the decoded JSON value v, in place and at any
+// depth, and returns v.
 func deleteWordingKeys(v any) any {
 	switch v := v.(type) {
 	case map[string]any:

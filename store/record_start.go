@@ -14,9 +14,10 @@ import (
 	"gongzhi/store/db"
 )
 
-// StartCase allocates the next case number of the district, procedure and year of Command.At, and stores the form and the command
-// that starts the workflow. A repeat with the same command id and request returns the stored command with fresh false. It refuses
-// if a claim declared in ctx has changed (see LockClaims), or if the filing exceeds the limit of reapplications.
+// StartCase allocates the next case number of the district, procedure and year of Command.At, and stores the form and
+// the command that starts the workflow. A repeat with the same command id and request returns the stored command with
+// fresh false. It refuses if a claim declared in ctx has changed (see LockClaims), or if the filing exceeds the limit
+// of reapplications.
 func (s *Store) StartCase(ctx context.Context, in record.StartCase) (stored record.Command, fresh bool, err error) {
 	if err := checkStart(in); err != nil {
 		return record.Command{}, false, err
@@ -60,7 +61,8 @@ func (s *Store) StartCase(ctx context.Context, in record.StartCase) (stored reco
 	return stored, fresh, err
 }
 
-// checkStart refuses a request without a valid start command, filing, district or number prefix, or with unstorable text.
+// checkStart refuses a request without a valid start command, filing, district or number prefix, or
+// with unstorable text.
 func checkStart(in record.StartCase) error {
 	f := in.Command.Filing
 	switch {
@@ -88,8 +90,8 @@ func numberCase(tx *gorm.DB, c *record.Command, prefix string) error {
 	return nil
 }
 
-// encryptFiling creates the key of a numbered case's private fields, writes the number and digest into the row of its command, and
-// returns the form with those fields encrypted.
+// encryptFiling creates the key of a numbered case's private fields, writes the number and digest into the row of its
+// command, and returns the form with those fields encrypted.
 func (s *Store) encryptFiling(tx *gorm.DB, c record.Command, form []byte) ([]byte, error) {
 	key, err := s.createPrivateKey(tx, c.Case, *c.Filing)
 	if err != nil {
@@ -108,12 +110,20 @@ func (s *Store) encryptFiling(tx *gorm.DB, c record.Command, form []byte) ([]byt
 func newFilingRow(c record.Command, title string, form []byte) (filingRow, error) {
 	files, err := db.Encode(append([]string{}, c.Files...))
 	return filingRow{
-		CaseNumber: c.Case, Command: c.ID, Title: title, Form: string(form), FormHash: db.Hash(form),
-		Reapplies: c.Filing.Follows, Files: files, At: db.Micros(c.At), UID: rand.Text(),
+		CaseNumber: c.Case,
+		Command:    c.ID,
+		Title:      title,
+		Form:       string(form),
+		FormHash:   db.Hash(form),
+		Reapplies:  c.Filing.Follows,
+		Files:      files,
+		At:         db.Micros(c.At),
+		UID:        rand.Text(),
 	}, err
 }
 
-// canonicalForm returns a form with sorted keys and no white space, so that its hash does not depend on how it was typed.
+// canonicalForm returns a form with sorted keys and no white space, so that its hash does not depend on
+// how it was typed.
 func canonicalForm(form json.RawMessage) ([]byte, error) {
 	if len(form) == 0 {
 		return []byte("{}"), nil
@@ -125,7 +135,8 @@ func canonicalForm(form json.RawMessage) ([]byte, error) {
 	return json.Marshal(v)
 }
 
-// CountReapplications counts the reapplications (再次申请) of the case number, except withdrawn ones and those the engine refused.
+// CountReapplications counts the reapplications (再次申请) of the case number, except withdrawn ones and those
+// the engine refused.
 func (r *Reader) CountReapplications(ctx context.Context, number string) (int, error) {
 	n, err := countReapplications(r.db.Read(ctx), number)
 	return int(n), err
@@ -142,13 +153,14 @@ func countReapplications(tx *gorm.DB, number string) (n int64, err error) {
 	return n, db.ErrorOf(result, "count reapplications")
 }
 
-// checkReapplicationLimit refuses f if the case f.Follows is unknown, or has f.Most reapplications already. That case's filing stays
-// locked until the transaction ends, so that the second of two concurrent filings counts the first.
+// checkReapplicationLimit refuses f if the case f.Follows is unknown, or has f.Most reapplications already. That case's
+// filing stays locked until the transaction ends, so that the second of two concurrent filings counts the first.
 func checkReapplicationLimit(tx *gorm.DB, f procedure.Filing) error {
 	if f.Follows == "" {
 		return nil
 	}
-	_, err := db.One[filingRow](db.ForUpdate(tx).Where("case_number = ?", f.Follows), "the filing", db.NotFound(CodeCase, "没有编号为 %.40s 的办件", f.Follows))
+	_, err := db.One[filingRow](db.ForUpdate(tx).Where("case_number = ?", f.Follows), "the filing",
+		db.NotFound(CodeCase, "没有编号为 %.40s 的办件", f.Follows))
 	if err != nil {
 		return err
 	}

@@ -29,7 +29,8 @@ func copyInput(e *procedure.Event, c record.Command) error {
 	e.Fields = c.Fields
 	e.Files = c.Files
 	var p procedure.Answered
-	if c.Amended == nil || e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &p) != nil || p.Amends == nil || p.Amends.Title != "" {
+	if c.Amended == nil || e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &p) != nil || p.Amends == nil ||
+		p.Amends.Title != "" {
 		return nil
 	}
 	return e.AddToPayload("amends.title", c.Amended.Title)

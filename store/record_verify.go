@@ -10,15 +10,18 @@ import (
 	"gongzhi/store/db"
 )
 
-// VerifyCase checks a case's hash chain, its stored head and the form's hash. It refuses with CodeCase if the case has no chain.
+// VerifyCase checks a case's hash chain, its stored head and the form's hash. It refuses with CodeCase if the
+// case has no chain.
 func (r *Reader) VerifyCase(ctx context.Context, number string) (record.Verification, error) {
 	v := record.Verification{Case: number, Broken: []record.Break{}}
 	err := r.db.Read(ctx).Transaction(func(tx *gorm.DB) error { // one snapshot: the log may grow meanwhile
-		chain, err := db.One[chainRow](tx.Where("case_number = ?", number), "the chain", db.NotFound(CodeCase, "没有编号为 %.40s 的办件", number))
+		chain, err := db.One[chainRow](tx.Where("case_number = ?", number), "the chain",
+			db.NotFound(CodeCase, "没有编号为 %.40s 的办件", number))
 		if err != nil {
 			return err
 		}
-		list, err := db.List(tx.Where("case_number = ? AND seq <= ?", number, chain.Head).Order("seq"), "the record", eventRow.event)
+		list, err := db.List(tx.Where("case_number = ? AND seq <= ?", number, chain.Head).Order("seq"), "the record",
+			eventRow.event)
 		if err != nil {
 			return err
 		}
@@ -48,7 +51,8 @@ func (w *chainVerifier) addBreak(seq int64, why string) {
 	w.found = append(w.found, record.Break{Seq: seq, Why: why})
 }
 
-// checkNext adds a break for each way in which e does not continue the chain: its number, its previous hash, its own hash.
+// checkNext adds a break for each way in which e does not continue the chain: its number, its previous
+// hash, its own hash.
 func (w *chainVerifier) checkNext(e procedure.Event) {
 	if e.Seq != w.last.Head+1 {
 		w.addBreak(e.Seq, "序号不连续，中间有记录缺失")
@@ -84,14 +88,19 @@ func verifyForm(tx *gorm.DB, v *record.Verification, former legacyVerifier) erro
 
 // RecordedCases returns the numbers of all cases that have events or a projection.
 func (r *Reader) RecordedCases(ctx context.Context) (numbers []string, err error) {
-	err = r.db.Read(ctx).Raw("SELECT case_number FROM events UNION SELECT number FROM cases ORDER BY 1").Scan(&numbers).Error
+	err = r.db.Read(ctx).Raw("SELECT case_number FROM events UNION SELECT number FROM cases ORDER BY 1").
+		Scan(&numbers).Error
 	return numbers, err
 }
 
 // CaseFiles returns the case number, name and hash of the attached files of all cases.
 func (r *Reader) CaseFiles(ctx context.Context) (files []record.Attachment, _ error) {
 	var rows []attachmentRow
-	err := r.db.Read(ctx).Select("case_number", "name", "sha256").Where("case_number <> ''").Order("case_number, id").Find(&rows).Error
+	err := r.db.Read(ctx).
+		Select("case_number", "name", "sha256").
+		Where("case_number <> ''").
+		Order("case_number, id").
+		Find(&rows).Error
 	for _, row := range rows {
 		files = append(files, record.Attachment{Case: row.CaseNumber, Name: row.Name, SHA256: row.SHA256})
 	}

@@ -13,8 +13,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// completeEvents adds to new events, before they are hashed, the data that does not pass through the workflow: merged forms, list entries,
-// names in notices and escalations, results of ballots and values for registers.
+// completeEvents adds to new events, before they are hashed, the data that does not pass through the workflow: merged
+// forms, list entries, names in notices and escalations, results of ballots and values for registers.
 func (s *Store) completeEvents(tx *gorm.DB, parts []newEvents) error {
 	for _, p := range parts {
 		for i := range p.list {
@@ -58,7 +58,8 @@ func writesOwnItem(c procedure.ListChange, number string) bool {
 	return c.Op != "remove" && c.Item.Case == number
 }
 
-// intakeOf returns the intake of a case's built-in procedure. It is zero for a definition, or if no event (stored or in before) starts it.
+// intakeOf returns the intake of a case's built-in procedure. It is zero for a definition, or if no event (stored or in
+// before) starts it.
 func (s *Store) intakeOf(tx *gorm.DB, number string, before []procedure.Event) (procedure.Intake, error) {
 	begun, err := readEarlierEvents(tx, number, before, procedure.CaseStarted)
 	if err != nil || len(begun) == 0 {
@@ -71,7 +72,8 @@ func (s *Store) intakeOf(tx *gorm.DB, number string, before []procedure.Event) (
 	return s.intakes[p.Filing.Kind], nil
 }
 
-// completeListEntry sets e.Fields to the case's procedure.Work (Intake.ListEntry) if e publishes a task list that writes that work.
+// completeListEntry sets e.Fields to the case's procedure.Work (Intake.ListEntry) if e publishes a task list that
+// writes that work.
 func (s *Store) completeListEntry(tx *gorm.DB, e *procedure.Event, before []procedure.Event) error {
 	var p procedure.Published
 	isOwn := func(c procedure.ListChange) bool { return writesOwnItem(c, e.Case) }
@@ -86,7 +88,8 @@ func (s *Store) completeListEntry(tx *gorm.DB, e *procedure.Event, before []proc
 	if !found {
 		return err
 	}
-	answers, err := readEarlierEvents(tx, e.Case, before, procedure.TaskAnswered, procedure.CaseCorrected, procedure.OpinionCorrected)
+	answers, err := readEarlierEvents(tx, e.Case, before, procedure.TaskAnswered, procedure.CaseCorrected,
+		procedure.OpinionCorrected)
 	if err != nil {
 		return err
 	}
@@ -95,9 +98,12 @@ func (s *Store) completeListEntry(tx *gorm.DB, e *procedure.Event, before []proc
 	if work == nil || err != nil {
 		return err
 	}
-	err = tx.Table(casesTable).Select("coalesce(successor.name, units.name)").Joins("JOIN units ON units.code = cases.unit").
+	err = tx.Table(casesTable).
+		Select("coalesce(successor.name, units.name)").
+		Joins("JOIN units ON units.code = cases.unit").
 		Joins("LEFT JOIN units AS successor ON successor.code = units.merged_into").
-		Where("number = ? AND units.former <> ''", e.Case).Scan(&work.Department).Error
+		Where("number = ? AND units.former <> ''", e.Case).
+		Scan(&work.Department).Error
 	if err != nil {
 		return fmt.Errorf("read the applicant: %w", err)
 	}
@@ -132,9 +138,13 @@ func describeListedWork(tx *gorm.DB, number, version string, before []procedure.
 	return nil, nil
 }
 
-// readEarlierEvents returns a case's events of some types in order: the stored ones, and then those in about, which are being appended.
-func readEarlierEvents(tx *gorm.DB, number string, about []procedure.Event, kinds ...procedure.EventType) ([]procedure.Event, error) {
-	list, err := db.List(tx.Where("case_number = ? AND type IN ?", number, kinds).Order("seq"), "the record", eventRow.event)
+// readEarlierEvents returns a case's events of some types in order: the stored ones, and then those in about, which
+// are being appended.
+func readEarlierEvents(
+	tx *gorm.DB, number string, about []procedure.Event, kinds ...procedure.EventType,
+) ([]procedure.Event, error) {
+	list, err := db.List(tx.Where("case_number = ? AND type IN ?", number, kinds).Order("seq"), "the record",
+		eventRow.event)
 	for _, e := range about {
 		if slices.Contains(kinds, e.Type) {
 			list = append(list, e)
@@ -143,11 +153,15 @@ func readEarlierEvents(tx *gorm.DB, number string, about []procedure.Event, kind
 	return list, err
 }
 
-// unitNames returns the distinct names of units in the order of codes. A merged unit has its successor's name, an unknown one its code.
+// unitNames returns the distinct names of units in the order of codes. A merged unit has its successor's name, an
+// unknown one its code.
 func unitNames(tx *gorm.DB, codes []string) ([]string, error) {
 	var rows []struct{ Code, Name string }
-	err := tx.Table("units").Select("units.code, coalesce(successor.name, units.name) AS name").
-		Joins("LEFT JOIN units AS successor ON successor.code = units.merged_into").Where("units.code IN ?", codes).Scan(&rows).Error
+	err := tx.Table("units").
+		Select("units.code, coalesce(successor.name, units.name) AS name").
+		Joins("LEFT JOIN units AS successor ON successor.code = units.merged_into").
+		Where("units.code IN ?", codes).
+		Scan(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the units: %w", err)
 	}

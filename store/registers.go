@@ -23,9 +23,11 @@ var _ procedure.Registers = (*Reader)(nil)
 // entryOrder is the order in which entries take effect. It is total, so that a rebuild does not change it.
 const entryOrder = "at, case_number, seq"
 
-// registerRowsBefore is the query for a register's rows as of a moment: row_id, unit, at (of the last entry) and state. units is a
-// condition on «unit». Only the entries that the reader may read count.
-func registerRowsBefore(reader record.RegisterReader, district, register string, moment int64, units db.Condition) db.Condition {
+// registerRowsBefore is the query for a register's rows as of a moment: row_id, unit, at (of the last entry) and state.
+// units is a condition on «unit». Only the entries that the reader may read count.
+func registerRowsBefore(
+	reader record.RegisterReader, district, register string, moment int64, units db.Condition,
+) db.Condition {
 	stated, chosen := readableEntries(reader, "s"), units.And(readableEntries(reader, "e"))
 	return db.Where(`SELECT row_id, unit, max(at) AS at, COALESCE((SELECT s.state FROM register_entries s
 			WHERE s.row_id = e.row_id AND s.at < ? AND s.state <> '' AND `+stated.SQL()+`
@@ -39,15 +41,21 @@ func fromSubquery(tx *gorm.DB, c db.Condition) *gorm.DB {
 	return tx.Table("(?) AS found", gorm.Expr(c.SQL(), c.Args()...))
 }
 
-// Registers returns the registers in which a district has entries that reader may read, oldest first, with columns, states and row count.
-func (r *Reader) Registers(ctx context.Context, reader record.RegisterReader, district string) ([]record.Register, error) {
+// Registers returns the registers in which a district has entries that reader may read, oldest first, with columns,
+// states and row count.
+func (r *Reader) Registers(
+	ctx context.Context, reader record.RegisterReader, district string,
+) ([]record.Register, error) {
 	var shapes []struct{ Register, Heads, State string }
 	var counts []struct {
 		Register string
 		N        int
 	}
 	entries := func() *gorm.DB { return queryReadableEntries(r.db.Read(ctx), reader).Where("district = ?", district) }
-	err := entries().Select("register, heads, state").Group("register, heads, state").Order("min(at), register, heads, state").Scan(&shapes).Error
+	err := entries().Select("register, heads, state").
+		Group("register, heads, state").
+		Order("min(at), register, heads, state").
+		Scan(&shapes).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the registers: %w", err)
 	}
@@ -68,7 +76,11 @@ func (r *Reader) Registers(ctx context.Context, reader record.RegisterReader, di
 		i := slices.IndexFunc(list, func(known record.Register) bool { return known.Title == shape.Register })
 		if i < 0 {
 			i = len(list)
-			list = append(list, record.Register{Title: shape.Register, Columns: []record.RegisterColumn{heads[0]}, Rows: rows[shape.Register]})
+			list = append(list, record.Register{
+				Title:   shape.Register,
+				Columns: []record.RegisterColumn{heads[0]},
+				Rows:    rows[shape.Register],
+			})
 		}
 		one := &list[i]
 		for _, head := range heads[1:] { // the first names the row, whatever this procedure calls it
@@ -94,14 +106,15 @@ func filterRegisterRows(tx *gorm.DB, f record.RegisterFilter) (*gorm.DB, error) 
 		q = q.Where("state = ?", f.State)
 	}
 	if text := record.NormalizeName(f.Text); text != "" {
-		having := queryReadableEntries(tx, f.Reader).Select("row_id").Where("district = ? AND register = ?", f.District, f.Register)
+		having := queryReadableEntries(tx, f.Reader).Select("row_id").
+			Where("district = ? AND register = ?", f.District, f.Register)
 		q = q.Where("row_id IN (?)", db.Containing(having, "search", text))
 	}
 	return q, db.CheckText(f.Register, f.Unit, f.State, f.Text, f.ID)
 }
 
-// WholeRegister returns all rows that match a filter, in the order of RegisterRows, without case titles. It selects the row ids in
-// one query, because paging would miss rows written meanwhile.
+// WholeRegister returns all rows that match a filter, in the order of RegisterRows, without case titles. It selects the
+// row ids in one query, because paging would miss rows written meanwhile.
 func (r *Reader) WholeRegister(ctx context.Context, f record.RegisterFilter) ([]record.RegisterRow, error) {
 	tx := r.db.Read(ctx)
 	q, err := filterRegisterRows(tx, f)
@@ -123,9 +136,11 @@ func (r *Reader) WholeRegister(ctx context.Context, f record.RegisterFilter) ([]
 	return all, nil
 }
 
-// RegisterRows lists rows, the last written first, a page at a time. The filter's reader limits the rows; the scope decides which cases
-// are shown with their title.
-func (r *Reader) RegisterRows(ctx context.Context, s record.Scope, f record.RegisterFilter) (record.Page[record.RegisterRow], error) {
+// RegisterRows lists rows, the last written first, a page at a time. The filter's reader limits the rows; the scope
+// decides which cases are shown with their title.
+func (r *Reader) RegisterRows(
+	ctx context.Context, s record.Scope, f record.RegisterFilter,
+) (record.Page[record.RegisterRow], error) {
 	var page record.Page[record.RegisterRow]
 	tx := r.db.Read(ctx)
 	q, err := filterRegisterRows(tx, f)
@@ -149,7 +164,8 @@ func (r *Reader) RegisterRows(ctx context.Context, s record.Scope, f record.Regi
 	return page, fillCaseTitles(tx, s, ids, page.Items)
 }
 
-// assembleRegisterRows builds the rows with some ids, in that order, from the entries of a query. A row without entries is zero.
+// assembleRegisterRows builds the rows with some ids, in that order, from the entries of a query. A row
+// without entries is zero.
 func assembleRegisterRows(q *gorm.DB, ids []string) ([]record.RegisterRow, error) {
 	if len(ids) == 0 {
 		return nil, nil
@@ -175,7 +191,8 @@ func (e registerEntryRow) source() string {
 	return e.CaseNumber
 }
 
-// applyTo merges the entry into a row. Cells that the entry lacks stay as they were: not every procedure asks for every column.
+// applyTo merges the entry into a row. Cells that the entry lacks stay as they were: not every procedure asks
+// for every column.
 func (e registerEntryRow) applyTo(row *record.RegisterRow) error {
 	cells, err := db.Decode[[]storedCell](e.Body)
 	if err != nil {
@@ -188,7 +205,11 @@ func (e registerEntryRow) applyTo(row *record.RegisterRow) error {
 	for _, stored := range cells[1:] {
 		cell := stored.RegisterCell
 		if cell.Private {
-			row.Private = append(row.Private, record.PrivateCell{RegisterColumn: cell.RegisterColumn, Case: e.CaseNumber, Field: stored.Field})
+			row.Private = append(row.Private, record.PrivateCell{
+				RegisterColumn: cell.RegisterColumn,
+				Case:           e.CaseNumber,
+				Field:          stored.Field,
+			})
 			row.Cells = slices.DeleteFunc(row.Cells, func(c record.RegisterCell) bool { return c.Title == cell.Title })
 			continue
 		}
@@ -212,7 +233,8 @@ func fillCaseTitles(tx *gorm.DB, s record.Scope, ids []string, rows []record.Reg
 	if len(ids) == 0 {
 		return nil
 	}
-	q := db.Fresh(tx).Table(casesTable).Where("number IN (SELECT case_number FROM register_entries WHERE row_id IN ?)", db.Padded(ids))
+	q := db.Fresh(tx).Table(casesTable).
+		Where("number IN (SELECT case_number FROM register_entries WHERE row_id IN ?)", db.Padded(ids))
 	cases, err := readCaseMap(visibility.LimitToScope(q, s, casesTable, "number"))
 	if err != nil {
 		return err
@@ -235,8 +257,11 @@ func readCaseMap(q *gorm.DB) (map[string]record.Case, error) {
 
 const maxSuggestedNames = 10
 
-// RegisterNames suggests up to maxSuggestedNames names that contain text, from rows grouped by name: those of unit first, then the newest.
-func (r *Reader) RegisterNames(ctx context.Context, reader record.RegisterReader, district, unit, register, text string) ([]string, error) {
+// RegisterNames suggests up to maxSuggestedNames names that contain text, from rows grouped by name: those of unit
+// first, then the newest.
+func (r *Reader) RegisterNames(
+	ctx context.Context, reader record.RegisterReader, district, unit, register, text string,
+) ([]string, error) {
 	if err := db.CheckText(register, text); err != nil {
 		return nil, err
 	}
@@ -244,7 +269,11 @@ func (r *Reader) RegisterNames(ctx context.Context, reader record.RegisterReader
 	var found []registerEntryRow
 	q := namedEntries(tx, reader).Select("name_id, max(CASE WHEN unit = ? THEN 1 ELSE 0 END) AS own", unit).
 		Where("district = ? AND register = ?", district, register)
-	err := db.Containing(q, "name", record.NormalizeName(text)).Group("name_id").Order("own DESC, max(at) DESC, name_id").Limit(maxSuggestedNames).Scan(&found).Error
+	err := db.Containing(q, "name", record.NormalizeName(text)).
+		Group("name_id").
+		Order("own DESC, max(at) DESC, name_id").
+		Limit(maxSuggestedNames).
+		Scan(&found).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the names of a register: %w", err)
 	}
@@ -256,14 +285,16 @@ func (r *Reader) RegisterNames(ctx context.Context, reader record.RegisterReader
 		}
 		var row record.RegisterRow
 		var name string
-		if e.RowID != "" && e.applyTo(&row) == nil && json.Unmarshal(row.Name.Value, &name) == nil { // numeric names are not suggested
+		// numeric names are not suggested
+		if e.RowID != "" && e.applyTo(&row) == nil && json.Unmarshal(row.Name.Value, &name) == nil {
 			names = append(names, name)
 		}
 	}
 	return names, nil
 }
 
-// namedEntries starts a query of the readable entries that are grouped into rows by their name, and not by a key (see rowKey).
+// namedEntries starts a query of the readable entries that are grouped into rows by their name, and not by a
+// key (see rowKey).
 func namedEntries(tx *gorm.DB, reader record.RegisterReader) *gorm.DB {
 	return queryReadableEntries(tx, reader).Where("row_key = ''")
 }
@@ -271,15 +302,24 @@ func namedEntries(tx *gorm.DB, reader record.RegisterReader) *gorm.DB {
 // newestEntry returns unit's newest readable entry with nameID, or else the district's newest, or else the zero value.
 func newestEntry(tx *gorm.DB, reader record.RegisterReader, district, unit, nameID string) (registerEntryRow, error) {
 	var e registerEntryRow
-	result := namedEntries(tx, reader).Select("*, CASE WHEN unit = ? THEN 1 ELSE 0 END AS own", unit).Where("name_id = ? AND district = ?", nameID, district).
-		Order("own DESC, at DESC, case_number DESC, seq DESC").Limit(1).Scan(&e)
+	result := namedEntries(tx, reader).
+		Select("*, CASE WHEN unit = ? THEN 1 ELSE 0 END AS own", unit).
+		Where("name_id = ? AND district = ?", nameID, district).
+		Order("own DESC, at DESC, case_number DESC, seq DESC").
+		Limit(1).
+		Scan(&e)
 	return e, db.ErrorOf(result, "look for a name in a register")
 }
 
-// Registered returns the values of the row with a name in a register, as far as the actor may read it, or nil. A row of the actor's
-// own unit is preferred. The values are as the forms had them, also those of other procedures. It implements procedure.Registers.
-func (r *Reader) Registered(ctx context.Context, district string, by procedure.Actor, register, name string) (*procedure.KnownRow, error) {
-	reader := record.RegisterReader{Scope: record.Scope{{Holders: []procedure.Holder{{Unit: by.Unit, Role: by.Role, User: by.User}}}}}
+// Registered returns the values of the row with a name in a register, as far as the actor may read it, or nil. A row of
+// the actor's own unit is preferred. The values are as the forms had them, also those of other procedures. It
+// implements procedure.Registers.
+func (r *Reader) Registered(
+	ctx context.Context, district string, by procedure.Actor, register, name string,
+) (*procedure.KnownRow, error) {
+	reader := record.RegisterReader{
+		Scope: record.Scope{{Holders: []procedure.Holder{{Unit: by.Unit, Role: by.Role, User: by.User}}}},
+	}
 	tx := r.db.Read(ctx)
 	e, err := newestEntry(tx, reader, district, by.Unit, db.KeyOf(register, record.NormalizeName(name)))
 	if err != nil || e.RowID == "" {

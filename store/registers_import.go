@@ -15,7 +15,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// An imported row is an entry whose case number is the ID of its import. It comes from no event, so a rebuild leaves it alone.
+// An imported row is an entry whose case number is the ID of its import. It comes from no event, so a
+// rebuild leaves it alone.
 
 // importedLabel is shown in place of the case number of an imported entry.
 const importedLabel = "导入"
@@ -37,7 +38,14 @@ func (registerImportRow) TableName() string { return "register_imports" }
 
 func (r registerImportRow) record() record.RegisterImport {
 	i := record.RegisterImport{
-		ID: r.ID, Register: r.Register, Kind: procedure.Kind(r.Kind), Unit: r.Unit, File: r.File, Rows: r.Entries, By: r.ByName, At: db.Moment(r.At),
+		ID:          r.ID,
+		Register:    r.Register,
+		Kind:        procedure.Kind(r.Kind),
+		Unit:        r.Unit,
+		File:        r.File,
+		Rows:        r.Entries,
+		By:          r.ByName,
+		At:          db.Moment(r.At),
 		WithdrawnBy: r.WithdrawnBy,
 	}
 	if r.WithdrawnAt != 0 {
@@ -46,7 +54,8 @@ func (r registerImportRow) record() record.RegisterImport {
 	return i
 }
 
-// readableImports returns the condition that an entry in table is imported and belongs to a unit whose cases the scope sees.
+// readableImports returns the condition that an entry in table is imported and belongs to a unit whose
+// cases the scope sees.
 func readableImports(s record.Scope, table string) db.Condition {
 	var list []db.Condition
 	for _, g := range s {
@@ -55,7 +64,8 @@ func readableImports(s record.Scope, table string) db.Condition {
 			areas = append(areas, db.Where("1 = 1"))
 		}
 		for _, path := range g.Paths {
-			areas = append(areas, db.Where(table+".unit IN (SELECT code FROM units WHERE path >= ? AND path < ?)", path, path+string(db.MaxRune)))
+			areas = append(areas, db.Where(table+".unit IN (SELECT code FROM units WHERE path >= ? AND path < ?)", path,
+				path+string(db.MaxRune)))
 		}
 		c := db.Either(areas)
 		if len(g.Kinds) > 0 {
@@ -66,8 +76,11 @@ func readableImports(s record.Scope, table string) db.Condition {
 	return db.Where(table + ".imported_by <> ''").And(db.Either(list))
 }
 
-// newKeyAdder returns a function that copies an imported row's values and adds, under keyMember, the digest of its valid document number.
-func (s *Store) newKeyAdder(tx *gorm.DB, p procedure.Registered) (func(record.ImportedRow) map[string]json.RawMessage, error) {
+// newKeyAdder returns a function that copies an imported row's values and adds, under keyMember, the digest of its
+// valid document number.
+func (s *Store) newKeyAdder(
+	tx *gorm.DB, p procedure.Registered,
+) (func(record.ImportedRow) map[string]json.RawMessage, error) {
 	digest, err := s.keyDigester(tx, p.Register)
 	return func(row record.ImportedRow) map[string]json.RawMessage {
 		values := maps.Clone(row.Values)
@@ -78,8 +91,11 @@ func (s *Store) newKeyAdder(tx *gorm.DB, p procedure.Registered) (func(record.Im
 	}, err
 }
 
-// RowIdentifier returns a function that gives the id of the register row to which an imported row belongs, or "" if it lacks a needed key.
-func (s *Store) RowIdentifier(ctx context.Context, district string, p procedure.Registered) (identify record.RowIdentifier, err error) {
+// RowIdentifier returns a function that gives the id of the register row to which an imported row belongs, or "" if it
+// lacks a needed key.
+func (s *Store) RowIdentifier(
+	ctx context.Context, district string, p procedure.Registered,
+) (identify record.RowIdentifier, err error) {
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		keyed, err := s.newKeyAdder(tx, p)
 		identify = func(row record.ImportedRow) string {
@@ -88,7 +104,11 @@ func (s *Store) RowIdentifier(ctx context.Context, district string, p procedure.
 				return ""
 			}
 			return registerEntryRow{
-				District: district, Register: p.Register, Unit: row.Unit, RowKey: rowKey(p, "", values), Name: normalValue(values[p.Columns[0].Field]),
+				District: district,
+				Register: p.Register,
+				Unit:     row.Unit,
+				RowKey:   rowKey(p, "", values),
+				Name:     normalValue(values[p.Columns[0].Field]),
 			}.rowID()
 		}
 		return err
@@ -97,25 +117,46 @@ func (s *Store) RowIdentifier(ctx context.Context, district string, p procedure.
 }
 
 // RegisterImports lists the imports of some units into a register, the newest first.
-func (r *Reader) RegisterImports(ctx context.Context, register string, units []string) ([]record.RegisterImport, error) {
+func (r *Reader) RegisterImports(
+	ctx context.Context, register string, units []string,
+) ([]record.RegisterImport, error) {
 	if err := db.CheckText(register); err != nil {
 		return nil, err
 	}
 	q := r.db.Read(ctx).Where("register = ? AND unit IN ?", register, units).Order("at DESC, id DESC")
-	return db.List(q, "the imports of a register", func(row registerImportRow) (record.RegisterImport, error) { return row.record(), nil })
+	return db.List(q, "the imports of a register", func(row registerImportRow) (record.RegisterImport, error) {
+		return row.record(), nil
+	})
 }
 
-// ImportRegister stores rows as entries of p's register, and stores, audits and returns the import i. earlier is the unit's count
-// of imports into it when the rows were previewed: if another has been made since, it refuses with register.moved.
-func (s *Store) ImportRegister(ctx context.Context, district string, p procedure.Registered, i record.RegisterImport, earlier int,
-	rows []record.ImportedRow) (record.RegisterImport, error) {
+// ImportRegister stores rows as entries of p's register, and stores, audits and returns the import i. earlier
+// is the unit's count of imports into it when the rows were previewed: if another has been made since, it
+// refuses with register.moved.
+func (s *Store) ImportRegister(
+	ctx context.Context,
+	district string,
+	p procedure.Registered,
+	i record.RegisterImport,
+	earlier int,
+	rows []record.ImportedRow,
+) (record.RegisterImport, error) {
 	head := registerImportRow{
-		ID: fmt.Sprintf("import-%s-%05d", db.KeyOf(i.Unit, p.Register)[:16], earlier+1), Register: p.Register, Kind: string(i.Kind), Unit: i.Unit,
-		File: i.File, Entries: len(rows), ByName: i.By, At: db.Micros(i.At),
+		ID:       fmt.Sprintf("import-%s-%05d", db.KeyOf(i.Unit, p.Register)[:16], earlier+1),
+		Register: p.Register,
+		Kind:     string(i.Kind),
+		Unit:     i.Unit,
+		File:     i.File,
+		Entries:  len(rows),
+		ByName:   i.By,
+		At:       db.Micros(i.At),
 	}
 	return head.record(), s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		written := db.Once(tx, "id").Create(&head)
-		if err := db.RequireChange(written, "save the import", db.Conflict("register.moved", "本单位刚刚向这本台账导入过，这一次没有导入。请重新核对文件。")); err != nil {
+		if err := db.RequireChange(
+			written,
+			"save the import",
+			db.Conflict("register.moved", "本单位刚刚向这本台账导入过，这一次没有导入。请重新核对文件。"),
+		); err != nil {
 			return err
 		}
 		keyed, err := s.newKeyAdder(tx, p)
@@ -124,7 +165,14 @@ func (s *Store) ImportRegister(ctx context.Context, district string, p procedure
 		}
 		entries := make([]registerEntryRow, len(rows))
 		for n, row := range rows {
-			entries[n] = registerEntryRow{CaseNumber: head.ID, Seq: int64(n + 1), District: district, Unit: row.Unit, At: head.At, ImportedBy: i.By}
+			entries[n] = registerEntryRow{
+				CaseNumber: head.ID,
+				Seq:        int64(n + 1),
+				District:   district,
+				Unit:       row.Unit,
+				At:         head.At,
+				ImportedBy: i.By,
+			}
 			p.State = row.State
 			if err := entries[n].fill(p, keyed(row)); err != nil {
 				return err
@@ -137,10 +185,12 @@ func (s *Store) ImportRegister(ctx context.Context, district string, p procedure
 	})
 }
 
-// WithdrawRegisterImport deletes the entries of an import and audits it. It does nothing if the import is withdrawn already.
+// WithdrawRegisterImport deletes the entries of an import and audits it. It does nothing if the import is
+// withdrawn already.
 func (s *Store) WithdrawRegisterImport(ctx context.Context, id, by string, at time.Time) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		marked := tx.Model(&registerImportRow{}).Where("id = ? AND withdrawn_at = 0", id).Updates(map[string]any{"withdrawn_by": by, "withdrawn_at": db.Micros(at)})
+		marked := tx.Model(&registerImportRow{}).Where("id = ? AND withdrawn_at = 0", id).
+			Updates(map[string]any{"withdrawn_by": by, "withdrawn_at": db.Micros(at)})
 		if marked.Error != nil || marked.RowsAffected == 0 {
 			return marked.Error
 		}
@@ -156,5 +206,11 @@ func (s *Store) WithdrawRegisterImport(ctx context.Context, id, by string, at ti
 }
 
 func (r registerImportRow) audit(tx *gorm.DB, what string, changes []record.AuditChange) error {
-	return AuditInUnit(tx, r.Unit, record.AuditEntry{Kind: record.AuditRegister, What: what, Thing: r.ID, Name: r.Register, Changes: changes})
+	return AuditInUnit(tx, r.Unit, record.AuditEntry{
+		Kind:    record.AuditRegister,
+		What:    what,
+		Thing:   r.ID,
+		Name:    r.Register,
+		Changes: changes,
+	})
 }

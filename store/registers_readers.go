@@ -16,20 +16,23 @@ import (
 	"gongzhi/store/visibility"
 )
 
-// Each entry of a register has its own readers and key, from the definition under which its case was filed. A reader's row is made of
-// the entries that the reader may read.
+// Each entry of a register has its own readers and key, from the definition under which its case was filed. A reader's
+// row is made of the entries that the reader may read.
 
 // readableEntries selects the entries that a reader may read. table is the name or alias of register_entries.
 func readableEntries(r record.RegisterReader, table string) db.Condition {
 	list := []db.Condition{db.Where(table+".readers = ?", string(procedure.ReadersDistrict))}
 	if len(r.Scope) > 0 {
 		c := visibility.To(r.Scope, casesTable, "number")
-		list = append(list, db.Where("EXISTS (SELECT 1 FROM cases WHERE cases.number = "+table+".case_number AND "+c.SQL()+")", c.Args()...))
+		list = append(list, db.Where(
+			"EXISTS (SELECT 1 FROM cases WHERE cases.number = "+table+".case_number AND "+c.SQL()+")", c.Args()...,
+		))
 		list = append(list, readableImports(r.Scope, table))
 	}
 	for _, p := range r.Posts {
 		named := db.Where("replace("+table+".readers, ?, '') <> "+table+".readers", ","+string(p.Role)+",")
-		list = append(list, named.And(db.Where(table+".unit IN (SELECT code FROM units WHERE path >= ? AND path < ?)", p.Path, p.Path+string(db.MaxRune))))
+		list = append(list, named.And(db.Where(table+".unit IN (SELECT code FROM units WHERE path >= ? AND path < ?)",
+			p.Path, p.Path+string(db.MaxRune))))
 	}
 	return db.Either(list)
 }
@@ -39,7 +42,8 @@ func queryReadableEntries(tx *gorm.DB, r record.RegisterReader) *gorm.DB {
 	return db.Fresh(tx).Table(entriesTable).Where(c.SQL(), c.Args()...)
 }
 
-// readersColumn returns the value of the column readers: «district», «case», or the roles of the named posts, each between commas.
+// readersColumn returns the value of the column readers: «district», «case», or the roles of the named posts,
+// each between commas.
 func readersColumn(p procedure.Registered) string {
 	if p.Readers != procedure.ReadersPosts {
 		return string(p.Readers)
@@ -54,8 +58,8 @@ func readersColumn(p procedure.Registered) string {
 // keyMember holds the digest of the key among the fields of an event. No field can have this name.
 const keyMember = "#key"
 
-// documentNumber normalises an identity number, a credit code or the number of another document. It is empty for a text that does not
-// identify anybody for certain, such as a masked number or 无.
+// documentNumber normalises an identity number, a credit code or the number of another document. It is empty for a text
+// that does not identify anybody for certain, such as a masked number or 无.
 func documentNumber(value json.RawMessage) string {
 	var text string
 	if json.Unmarshal(value, &text) != nil {
@@ -64,7 +68,8 @@ func documentNumber(value json.RawMessage) string {
 	return normalizeDocumentNumber(text)
 }
 
-// normalizeDocumentNumber returns a credit code or a document number in the form in which it is compared, or "" if it is neither.
+// normalizeDocumentNumber returns a credit code or a document number in the form in which it is compared, or ""
+// if it is neither.
 func normalizeDocumentNumber(text string) string {
 	if code, valid := identity.CreditCode(text); valid {
 		return code
@@ -76,8 +81,8 @@ func normalizeDocumentNumber(text string) string {
 	return n.Hidden()
 }
 
-// keyDigester returns a function that digests a document number for one register. It uses the installation's first secret, so a
-// rotation does not split rows.
+// keyDigester returns a function that digests a document number for one register. It uses the installation's first
+// secret, so a rotation does not split rows.
 func (s *Store) keyDigester(tx *gorm.DB, register string) (func(number string) json.RawMessage, error) {
 	secret, err := s.safe.Secret(tx, "")
 	if err != nil {
@@ -89,8 +94,8 @@ func (s *Store) keyDigester(tx *gorm.DB, register string) (func(number string) j
 	}, nil
 }
 
-// rowKey returns the key that groups entries into a register row: "" if the register groups by name, else the digest of the key
-// field or, without one, a key made from the case number, which gives the entry a row of its own.
+// rowKey returns the key that groups entries into a register row: "" if the register groups by name, else the digest of
+// the key field or, without one, a key made from the case number, which gives the entry a row of its own.
 func rowKey(p procedure.Registered, number string, values map[string]json.RawMessage) string {
 	switch {
 	case p.Key == procedure.KeyName:
@@ -101,11 +106,14 @@ func rowKey(p procedure.Registered, number string, values map[string]json.RawMes
 	return strings.TrimSpace(strings.Join([]string{"case", number, p.Columns[0].Field, p.Set.Unit, p.Set.Period}, " "))
 }
 
-// UpgradeRegisters recomputes the register entries of earlier releases to give them readers and keys. Until then only users who
-// see an entry's case can read the entry. It is safe to repeat, and to run from several processes at once.
+// UpgradeRegisters recomputes the register entries of earlier releases to give them readers and keys. Until then only
+// users who see an entry's case can read the entry. It is safe to repeat, and to run from several processes at once.
 func (s *Store) UpgradeRegisters(ctx context.Context) error {
 	var numbers []string
-	err := s.db.Read(ctx).Table(entriesTable).Where("readers = ''").Distinct().Order("case_number").Pluck("case_number", &numbers).Error
+	err := s.db.Read(ctx).Table(entriesTable).
+		Where("readers = ''").
+		Distinct().Order("case_number").
+		Pluck("case_number", &numbers).Error
 	if err != nil {
 		return fmt.Errorf("look for register entries without readers: %w", err)
 	}

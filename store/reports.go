@@ -15,17 +15,18 @@ import (
 	"gongzhi/store/db"
 )
 
-// 效能报表: what ended in a period, added up by how many working days it took. The sums are few however many tasks there were, and
-// any quantile follows from them exactly, on both databases alike.
+// 效能报表: what ended in a period, added up by how many working days it took. The sums are few however many tasks
+// there were, and any quantile follows from them exactly, on both databases alike.
 
-// numberedDaysBack is how many days before a period the working days are numbered for the database. Older spells are rare, and are
-// counted one by one in Go.
+// numberedDaysBack is how many days before a period the working days are numbered for the database. Older spells are
+// rare, and are counted one by one in Go.
 const numberedDaysBack = 400
 
 const maxReportDays = 366
 
-// SpellSums counts the tasks and waits that ended in f's period (at most maxReportDays) at the scope's units, grouped by procedure,
-// stage, unit, awaited party and duration, in no order. Durations are working days, without the first day and paused days.
+// SpellSums counts the tasks and waits that ended in f's period (at most maxReportDays) at the scope's units,
+// grouped by procedure, stage, unit, awaited party and duration, in no order. Durations are working days, without
+// the first day and paused days.
 func (r *Reader) SpellSums(
 	ctx context.Context, s record.Scope, cal *calendar.Calendar, f record.SpellFilter,
 ) ([]record.SpellSum, error) {
@@ -54,7 +55,8 @@ func (r *Reader) SpellSums(
 	return sums, db.Wrap(err, "read how long things took")
 }
 
-// SpellCases counts, by procedure, the cases with a task that was answered or ended by silence in f's period at the scope's units.
+// SpellCases counts, by procedure, the cases with a task that was answered or ended by silence in f's period at
+// the scope's units.
 func (r *Reader) SpellCases(ctx context.Context, s record.Scope, f record.SpellFilter) (map[procedure.Kind]int, error) {
 	c := inOverseenSubtree(s, "unit", f.Unit)
 	if f.Kind != "" {
@@ -62,14 +64,19 @@ func (r *Reader) SpellCases(ctx context.Context, s record.Scope, f record.SpellF
 	}
 	counts := map[procedure.Kind]int{}
 	err := r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
-		return db.Each(tx, func(rows *sql.Rows) error {
-			var kind string
-			var n int
-			err := rows.Scan(&kind, &n)
-			counts[procedure.Kind(kind)] = n
-			return err
-		}, "SELECT kind, count(DISTINCT case_number) FROM spells WHERE what = 'task' AND closed >= ? AND closed <= ? AND "+c.SQL()+" GROUP BY kind",
-			append([]any{dayNumber(f.From), dayNumber(f.To)}, c.Args()...))
+		return db.Each(
+			tx,
+			func(rows *sql.Rows) error {
+				var kind string
+				var n int
+				err := rows.Scan(&kind, &n)
+				counts[procedure.Kind(kind)] = n
+				return err
+			},
+			"SELECT kind, count(DISTINCT case_number) FROM spells WHERE what = 'task' AND closed >= ? AND closed <= ? AND "+
+				c.SQL()+" GROUP BY kind",
+			append([]any{dayNumber(f.From), dayNumber(f.To)}, c.Args()...),
+		)
 	})
 	return counts, db.Wrap(err, "count the cases of a period")
 }
@@ -82,7 +89,8 @@ const (
 	spellsPostgres = `WITH days AS MATERIALIZED (SELECT CAST(? AS BIGINT[]) AS n), counted AS (` + spellColumns + `
 		(SELECT n FROM days)[closed - ?] - (SELECT n FROM days)[opened - ?] AS days FROM spells WHERE closed >= ? AND closed <= ? AND `
 
-	// SQLite has no arrays: a number is cut out of a list of equally long ones. Joining them as rows takes many times as long here, too.
+	// SQLite has no arrays: a number is cut out of a list of equally long ones. Joining them as rows takes many times
+	// as long here, too.
 	spellsSQLite = `WITH counted AS (` + spellColumns + `
 		CASE WHEN opened >= ? THEN CAST(CAST(substr(CAST(? AS BLOB), (closed - ?) * 4 + 1, 4) AS TEXT) AS INTEGER)
 			- CAST(CAST(substr(CAST(? AS BLOB), (opened - ?) * 4 + 1, 4) AS TEXT) AS INTEGER) END AS days
@@ -120,7 +128,8 @@ func (w workdays) postgresArray() string {
 	return "{" + strings.Join(texts, ",") + "}"
 }
 
-// fixedWidthText concatenates the running counts of working days, each padded to four characters, because SQLite has no arrays.
+// fixedWidthText concatenates the running counts of working days, each padded to four characters, because
+// SQLite has no arrays.
 func (w workdays) fixedWidthText() string {
 	var b strings.Builder
 	for _, n := range w.n {
@@ -134,7 +143,8 @@ func (w workdays) scan(rows *sql.Rows) (record.SpellSum, error) {
 	s := record.SpellSum{What: record.SpellTask}
 	var kind, odd string
 	var days *int
-	err := rows.Scan(&kind, &s.Stage, &s.Unit, &s.Court, &days, &odd, &s.Count, &s.Dated, &s.Late, &s.Silent, &s.Returned, &s.Yellow, &s.Red)
+	err := rows.Scan(&kind, &s.Stage, &s.Unit, &s.Court, &days, &odd, &s.Count, &s.Dated, &s.Late, &s.Silent,
+		&s.Returned, &s.Yellow, &s.Red)
 	if err != nil {
 		return s, err
 	}
@@ -150,8 +160,9 @@ func (w workdays) scan(rows *sql.Rows) (record.SpellSum, error) {
 	return s, err
 }
 
-// countUnpausedDays counts the working days of the first range in a text, «20700-20730», less those of the pauses that follow it. The day
-// on which a clock is paused still counts, and the day on which it resumes does not (see calendar.Pause).
+// countUnpausedDays counts the working days of the first range in a text, «20700-20730», less those of the
+// pauses that follow it. The day on which a clock is paused still counts, and the day on which it resumes does
+// not (see calendar.Pause).
 func (w workdays) countUnpausedDays(odd string) (int, error) {
 	n := 0
 	for i, part := range strings.Fields(odd) {

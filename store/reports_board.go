@@ -12,10 +12,11 @@ import (
 	"gongzhi/store/visibility"
 )
 
-// 期限看板: open tasks by the unit that holds them and by when they fall due. An index of the open tasks holds all that is
-// counted, so what is closed costs nothing.
+// 期限看板: open tasks by the unit that holds them and by when they fall due. An index of the open tasks holds all that
+// is counted, so what is closed costs nothing.
 
-// inOverseenUnits returns the condition that column names a unit in the scope's subtrees. It ignores grants limited to procedures.
+// inOverseenUnits returns the condition that column names a unit in the scope's subtrees. It ignores grants
+// limited to procedures.
 func inOverseenUnits(s record.Scope, column string) db.Condition {
 	var list []db.Condition
 	for _, g := range s {
@@ -25,7 +26,8 @@ func inOverseenUnits(s record.Scope, column string) db.Condition {
 			return db.Where("1 = 1")
 		default:
 			for _, path := range g.Paths {
-				list = append(list, db.Where(column+" IN (SELECT code FROM units WHERE path >= ? AND path < ?)", path, path+string(db.MaxRune)))
+				list = append(list, db.Where(column+" IN (SELECT code FROM units WHERE path >= ? AND path < ?)", path,
+					path+string(db.MaxRune)))
 			}
 		}
 	}
@@ -37,22 +39,27 @@ func inSubtree(column, unit string) db.Condition {
 	if unit == "" {
 		return db.Where("1 = 1")
 	}
-	return db.Where(column+` IN (SELECT u.code FROM units u
+	return db.Where(
+		column+` IN (SELECT u.code FROM units u
 		JOIN units root ON root.code = ? AND u.path >= root.path AND u.path < root.path || ?)`,
-		unit, string(db.MaxRune))
+		unit,
+		string(db.MaxRune),
+	)
 }
 
 func inOverseenSubtree(s record.Scope, column, unit string) db.Condition {
 	return inOverseenUnits(s, column).And(inSubtree(column, unit))
 }
 
-// onBoardOf selects the tasks that a scope's deadline board has for a unit: those of its units, except in cases that are confined to others.
+// onBoardOf selects the tasks that a scope's deadline board has for a unit: those of its units, except in cases that
+// are confined to others.
 func onBoardOf(s record.Scope, unit string) db.Condition {
 	away := visibility.IsConfinedAway(s, tasksTable, "case_number")
 	return inOverseenSubtree(s, "holder_unit", unit).And(db.Where("NOT ("+away.SQL()+")", away.Args()...))
 }
 
-// DueBoard counts the open tasks of the scope's units, by unit and deadline board column: a day, overdue, later, undated or paused.
+// DueBoard counts the open tasks of the scope's units, by unit and deadline board column: a day, overdue, later,
+// undated or paused.
 func (r *Reader) DueBoard(ctx context.Context, s record.Scope, f record.DueFilter) ([]record.DueCell, error) {
 	c := onBoardOf(s, f.Unit)
 	var cells []record.DueCell
@@ -81,7 +88,8 @@ func (r *Reader) DueTasks(ctx context.Context, s record.Scope, f record.DueFilte
 	o := db.Ascending("board."+f.Column, "due", "id")
 	var rows []taskRow
 	err = r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
-		rows, page.Next, err = db.ReadPage(o, tx.Where("open").Where(c.SQL(), c.Args()...), f.After, f.Limit, func(t taskRow) (int64, string) { return t.Due, t.ID })
+		rows, page.Next, err = db.ReadPage(o, tx.Where("open").Where(c.SQL(), c.Args()...), f.After, f.Limit,
+			func(t taskRow) (int64, string) { return t.Due, t.ID })
 		return err
 	})
 	if err != nil {
@@ -113,6 +121,6 @@ func inBoardColumn(f record.DueFilter) (db.Condition, error) {
 		return db.Condition{}, db.Invalid(CodeFilter, "期限看板的列 %.40q 无效", f.Column)
 	}
 	// The bounds on due let the index be used: a deadline lies on its day, or is that day's end.
-	return db.Where("NOT paused AND due > ? AND due >= ? AND due <= ? AND day = ? AND day <= ?", now, db.Micros(day.Start()), db.Micros(day.End()),
-		f.Column, f.Last), nil
+	return db.Where("NOT paused AND due > ? AND due >= ? AND due <= ? AND day = ? AND day <= ?",
+		now, db.Micros(day.Start()), db.Micros(day.End()), f.Column, f.Last), nil
 }

@@ -24,15 +24,19 @@ func (s *Store) SaveResidentCode(ctx context.Context, digest, command string, no
 	return db.ErrorOf(result, "keep the code of a resident")
 }
 
-// ReplaceResidentCode is SaveResidentCode that also revokes the command's other codes and audits entry. A repeat does nothing.
-func (s *Store) ReplaceResidentCode(ctx context.Context, digest, command string, notice int, entry record.AuditEntry) error {
+// ReplaceResidentCode is SaveResidentCode that also revokes the command's other codes and audits entry. A
+// repeat does nothing.
+func (s *Store) ReplaceResidentCode(
+	ctx context.Context, digest, command string, notice int, entry record.AuditEntry,
+) error {
 	err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		kept := db.Once(tx).Create(&residentCodeRow{Digest: digest, Command: command, Notice: notice})
 		if kept.Error != nil || kept.RowsAffected == 0 {
 			return kept.Error
 		}
 		// A replaced code stays without its filing, so that a late repeat of its request does not bring it back.
-		err := tx.Model(&residentCodeRow{}).Where("command = ? AND digest <> ?", command, digest).Update("command", "").Error
+		err := tx.Model(&residentCodeRow{}).Where("command = ? AND digest <> ?", command, digest).
+			Update("command", "").Error
 		if err != nil {
 			return err
 		}
@@ -41,7 +45,8 @@ func (s *Store) ReplaceResidentCode(ctx context.Context, digest, command string,
 	return db.Wrap(err, "replace the code of a resident")
 }
 
-// ResidentCommand returns the id of the command that a tracking code's digest belongs to, or "" for an unknown or revoked code.
+// ResidentCommand returns the id of the command that a tracking code's digest belongs to, or "" for an
+// unknown or revoked code.
 func (r *Reader) ResidentCommand(ctx context.Context, digest string) (string, error) {
 	row, _, err := db.Optional[residentCodeRow](r.db.Read(ctx).Where("digest = ?", digest), "the code of a resident")
 	return row.Command, err

@@ -12,8 +12,9 @@ import (
 	"gongzhi/store/db"
 )
 
-// A backup cannot know which numbers were allocated after it, so a restore skips more than can have been. The amount grows with real
-// time, so a second restore of the same backup also skips the numbers that were allocated after the first.
+// A backup cannot know which numbers were allocated after it, so a restore skips more than can have been. The
+// amount grows with real time, so a second restore of the same backup also skips the numbers that were
+// allocated after the first.
 const (
 	minSkippedNumbers       = 1000
 	skippedNumbersPerSecond = 10
@@ -38,11 +39,13 @@ func (r restoreRow) restore() *record.Restore {
 	return restore
 }
 
-// RecordRestore prepares a restored database for use: it advances all counters and the feed beyond what may have been given out since the
-// backup, and marks the restore in the feed. backedUp, the time of the backup or zero if unknown, and now are engine time.
+// RecordRestore prepares a restored database for use: it advances all counters and the feed beyond what may have been
+// given out since the backup, and marks the restore in the feed. backedUp, the time of the backup or zero if unknown,
+// and now are engine time.
 func (s *Store) RecordRestore(ctx context.Context, backedUp, now time.Time) (restore *record.Restore, err error) {
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		if err := tx.Delete(&settingRow{ID: instanceSetting}).Error; err != nil { // or the next start would record it again
+		// or the next start would record it again
+		if err := tx.Delete(&settingRow{ID: instanceSetting}).Error; err != nil {
 			return fmt.Errorf("forget the database instance: %w", err)
 		}
 		restore, err = advanceCountersAndMarkRestore(tx, backedUp, now)
@@ -71,8 +74,10 @@ func advanceCountersAndMarkRestore(tx *gorm.DB, backedUp, now time.Time) (*recor
 	if err := tx.Raw(lastEvent).Scan(&row.KeptUntil).Error; err != nil {
 		return nil, fmt.Errorf("read the last event: %w", err)
 	}
-	row.LastYear = calendar.DateOf(db.Moment(max(row.At, row.KeptUntil))).Year // a demonstration's cases may be ahead of real time
-	// The feed grows by less than one position in a microsecond, so the time is beyond every cursor, also those of an earlier restore.
+	// a demonstration's cases may be ahead of real time
+	row.LastYear = calendar.DateOf(db.Moment(max(row.At, row.KeptUntil))).Year
+	// The feed grows by less than one position in a microsecond, so the time is beyond every cursor, also those of
+	// an earlier restore.
 	row.Place = max(row.At, row.KeptPlace+1)
 	if err := tx.Exec("UPDATE feed SET last = ? WHERE id = 1", row.Place).Error; err != nil {
 		return nil, fmt.Errorf("advance the feed: %w", err)
@@ -86,7 +91,8 @@ func advanceCountersAndMarkRestore(tx *gorm.DB, backedUp, now time.Time) (*recor
 	return row.restore(), nil
 }
 
-// readLastActivity returns when the last command was stored, or else the last audit entry, or else now. It estimates a backup's time.
+// readLastActivity returns when the last command was stored, or else the last audit entry, or else now. It
+// estimates a backup's time.
 func readLastActivity(tx *gorm.DB, now time.Time) (time.Time, error) {
 	var last int64
 	err := tx.Raw("SELECT COALESCE((SELECT max(stored) FROM commands), (SELECT max(at) FROM deeds WHERE at < ?), ?)",
@@ -94,8 +100,8 @@ func readLastActivity(tx *gorm.DB, now time.Time) (time.Time, error) {
 	return db.Moment(last), db.Wrap(err, "read the time of the last activity")
 }
 
-// countSkippedNumbers returns how far a restore advances the counters, which grows with the backup's age. The age counts from the
-// full hour, so that backups of the same hour can be restored in any order.
+// countSkippedNumbers returns how far a restore advances the counters, which grows with the backup's age. The age
+// counts from the full hour, so that backups of the same hour can be restored in any order.
 func countSkippedNumbers(backedUp, now time.Time) int64 {
 	elapsed := max(0, now.Sub(backedUp.Truncate(time.Hour)))
 	return minSkippedNumbers + int64(elapsed/(time.Second/skippedNumbersPerSecond))
@@ -103,7 +109,8 @@ func countSkippedNumbers(backedUp, now time.Time) int64 {
 
 // NextRestore returns the first restore after a position of the feed, or nil.
 func (r *Reader) NextRestore(ctx context.Context, after int64) (*record.Restore, error) {
-	row, found, err := db.Optional[restoreRow](r.db.Read(ctx).Where("place > ?", after).Order("place"), "the next restore")
+	row, found, err := db.Optional[restoreRow](r.db.Read(ctx).Where("place > ?", after).Order("place"),
+		"the next restore")
 	if !found {
 		return nil, err
 	}

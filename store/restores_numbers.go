@@ -15,8 +15,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// An operator who knows the last case numbers that were given out before a restore may state them. The numbering then goes on from
-// there, and not after the numbers that the restore has skipped.
+// An operator who knows the last case numbers that were given out before a restore may state them. The numbering then
+// goes on from there, and not after the numbers that the restore has skipped.
 
 // Numbering says where a series of case numbers stands after a restore.
 type Numbering struct {
@@ -37,7 +37,8 @@ func (s seriesState) numbering() Numbering {
 	return Numbering{Prefix: s.prefix, Known: s.number(s.known), Next: s.number(s.counter + 1)}
 }
 
-// NumberingsAfterRestore returns the series in which the last restore may have lost numbers. prefixes are those of all procedures.
+// NumberingsAfterRestore returns the series in which the last restore may have lost numbers. prefixes are those
+// of all procedures.
 func (r *Reader) NumberingsAfterRestore(ctx context.Context, prefixes []string) ([]Numbering, error) {
 	tx := r.db.Read(ctx)
 	restore, all, err := readRestoredSeries(tx, prefixes)
@@ -50,8 +51,8 @@ func (r *Reader) NumberingsAfterRestore(ctx context.Context, prefixes []string) 
 	})
 }
 
-// StateLastNumbers makes each of numbers the last one of its series, and audits the changes. It changes nothing if one of them is
-// below a number that the data knows, or belongs to no series of NumberingsAfterRestore.
+// StateLastNumbers makes each of numbers the last one of its series, and audits the changes. It changes nothing if one
+// of them is below a number that the data knows, or belongs to no series of NumberingsAfterRestore.
 func (s *Store) StateLastNumbers(ctx context.Context, prefixes, numbers []string) (stated []Numbering, err error) {
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		restore, unstated, err := readRestoredSeries(tx, prefixes)
@@ -63,7 +64,9 @@ func (s *Store) StateLastNumbers(ctx context.Context, prefixes, numbers []string
 			series, serial, _ := parseCaseNumber(number)
 			i := slices.Index(unstated, series)
 			if i < 0 {
-				return db.Invalid(CodeCounter, "「%s」不是这次恢复涉及的办件编号，或者同一类写了两个。不带编号执行这条命令，可以看到有哪些", number)
+				return db.Invalid(CodeCounter,
+					"「%s」不是这次恢复涉及的办件编号，或者同一类写了两个。不带编号执行这条命令，可以看到有哪些",
+					number)
 			}
 			unstated = slices.Delete(unstated, i, i+1)
 			before, err := stateLastSerial(tx, restore, series, serial)
@@ -79,7 +82,10 @@ func (s *Store) StateLastNumbers(ctx context.Context, prefixes, numbers []string
 			return nil
 		}
 		return Audit(tx, record.AuditEntry{
-			Kind: record.AuditOperation, What: "恢复以后声明最后发出的编号", Name: strings.Join(numbers, "、"), Changes: changes,
+			Kind:    record.AuditOperation,
+			What:    "恢复以后声明最后发出的编号",
+			Name:    strings.Join(numbers, "、"),
+			Changes: changes,
 		})
 	})
 	return stated, err
@@ -96,17 +102,20 @@ func stateLastSerial(tx *gorm.DB, restore restoreRow, series caseSeries, serial 
 		return Numbering{}, err
 	}
 	if serial < state.known {
-		return Numbering{}, db.Conflict(CodeCounter, "数据里已经编到 %s，最后发出的编号不能是更小的 %s", series.number(state.known), series.number(serial))
+		return Numbering{}, db.Conflict(CodeCounter, "数据里已经编到 %s，最后发出的编号不能是更小的 %s",
+			series.number(state.known), series.number(serial))
 	}
 	err = db.Once(tx, "id").Create(&settingRow{ID: state.setting, Value: strconv.FormatInt(state.known, 10)}).Error
 	if err != nil {
 		return Numbering{}, fmt.Errorf("keep the restored number: %w", err)
 	}
-	result := tx.Exec("UPDATE counters SET n = ? WHERE district = ? AND prefix = ? AND year = ?", serial, series.district, series.prefix, series.year)
+	result := tx.Exec("UPDATE counters SET n = ? WHERE district = ? AND prefix = ? AND year = ?",
+		serial, series.district, series.prefix, series.year)
 	return state.numbering(), db.ErrorOf(result, "set the counter")
 }
 
-// readRestoredSeries returns the last restore, and the series of every district and prefix in the years from its backup to itself.
+// readRestoredSeries returns the last restore, and the series of every district and prefix in the years from its
+// backup to itself.
 func readRestoredSeries(tx *gorm.DB, prefixes []string) (restoreRow, []caseSeries, error) {
 	never := db.Conflict(CodeCounter, "这份数据没有从备份恢复过，没有跳过的编号")
 	restore, err := db.One[restoreRow](tx.Order("place DESC"), "the last restore", never)
@@ -133,7 +142,8 @@ func readRestoredSeries(tx *gorm.DB, prefixes []string) (restoreRow, []caseSerie
 	return restore, all, nil
 }
 
-// selectSeriesState reads how many numbers the restores have skipped, the counter, the kept setting and the highest filed number.
+// selectSeriesState reads how many numbers the restores have skipped, the counter, the kept setting and the
+// highest filed number.
 const selectSeriesState = `SELECT (SELECT CAST(sum(skipped) AS BIGINT) FROM restores WHERE last_year >= @year),
 	(SELECT n FROM counters WHERE district = @district AND prefix = @prefix AND year = @year),
 	(SELECT CAST(value AS BIGINT) FROM settings WHERE id = @setting),
@@ -142,7 +152,8 @@ const selectSeriesState = `SELECT (SELECT CAST(sum(skipped) AS BIGINT) FROM rest
 // highestSerial sorts after every other serial, also as text.
 const highestSerial = 999_999_999_999_999_999
 
-// readSeriesState reads the state of a series. The data knows the numbers of its filings, and those that the backup had counted.
+// readSeriesState reads the state of a series. The data knows the numbers of its filings, and those that the
+// backup had counted.
 func readSeriesState(tx *gorm.DB, restore restoreRow, series caseSeries) (seriesState, error) {
 	state := seriesState{caseSeries: series, setting: fmt.Sprintf("restore.%d.%s", restore.Place, series.number(0))}
 	var skipped int64

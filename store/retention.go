@@ -11,7 +11,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// erasureRow records when the erasure of one part of a case's personal data was announced and done. Roll is the case number.
+// erasureRow records when the erasure of one part of a case's personal data was announced and done.
+// Roll is the case number.
 type erasureRow struct {
 	Roll      string        `gorm:"primaryKey"`
 	Part      personal.Part `gorm:"primaryKey"`
@@ -39,15 +40,17 @@ type rollPart struct {
 	ChangedAt, Announced, Erased int64
 }
 
-// queryRollParts starts a query for the retention state (rollPart) of one part of personal data, in each case that has that part.
+// queryRollParts starts a query for the retention state (rollPart) of one part of personal data, in each case
+// that has that part.
 func (r *Reader) queryRollParts(tx *gorm.DB, part personal.Part) *gorm.DB {
-	return tx.Table("cases").Select("number, open, changed_at, COALESCE(announced, 0) AS announced, COALESCE(erased, 0) AS erased").
+	return tx.Table("cases").
+		Select("number, open, changed_at, COALESCE(announced, 0) AS announced, COALESCE(erased, 0) AS erased").
 		Joins("LEFT JOIN roll_erasures ON roll = number AND part = ?", part).
 		Where("number IN (?)", rollsOf(r.personal.withPart(part)))
 }
 
-// Erasures returns, for each part of a case's personal data, when the case ended and when erasure was announced and done. It also
-// returns the hold that suspends erasure, or nil. It implements personal.Store.
+// Erasures returns, for each part of a case's personal data, when the case ended and when erasure was announced and
+// done. It also returns the hold that suspends erasure, or nil. It implements personal.Store.
 func (r *Reader) Erasures(ctx context.Context, number string) ([]personal.Erasure, *personal.Hold, error) {
 	var all []personal.Erasure
 	for _, part := range rollParts {
@@ -76,8 +79,9 @@ func (r *Reader) Erasures(ctx context.Context, number string) ([]personal.Erasur
 	return all, &personal.Hold{By: hold.ByName, Why: hold.Why, At: db.Moment(hold.At)}, nil
 }
 
-// HoldRoll suspends the erasure of a case's roll and private fields or, if held is false, lifts that hold. Either cancels pending
-// announcements of erasure, and is audited. It refuses if nothing is left to erase. It implements personal.Store.
+// HoldRoll suspends the erasure of a case's roll and private fields or, if held is false, lifts that hold.
+// Either cancels pending announcements of erasure, and is audited. It refuses if nothing is left to erase. It
+// implements personal.Store.
 func (s *Store) HoldRoll(ctx context.Context, number string, held bool, h personal.Hold) error {
 	if err := db.CheckText(h.By, h.Why); err != nil {
 		return err
@@ -122,7 +126,8 @@ func (s *Store) HoldRoll(ctx context.Context, number string, held bool, h person
 	})
 }
 
-// lockRoll locks a case against concurrent holds and erasures of its roll, and returns an audit entry for the caller to complete.
+// lockRoll locks a case against concurrent holds and erasures of its roll, and returns an audit entry for the
+// caller to complete.
 func lockRoll(tx *gorm.DB, number string) (record.AuditEntry, error) {
 	var row caseRow
 	if err := db.ForUpdate(tx).Where("number = ?", number).Take(&row).Error; err != nil {

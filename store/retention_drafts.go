@@ -16,8 +16,9 @@ import (
 	"gongzhi/store/db"
 )
 
-// eraseOldDrafts deletes the drafts, preparations, their unattached files and the claims of filed drafts once older than periods.Private
-// days plus the grace period. A period of 0 keeps all. It skips drafts and preparations about a case, which go with its private fields.
+// eraseOldDrafts deletes the drafts, preparations, their unattached files and the claims of filed drafts once older
+// than periods.Private days plus the grace period. A period of 0 keeps all. It skips drafts and preparations about a
+// case, which go with its private fields.
 func (s *Store) eraseOldDrafts(ctx context.Context, periods personal.Periods, now time.Time) error {
 	if periods.Private == 0 {
 		return nil
@@ -32,8 +33,10 @@ func (s *Store) eraseOldDrafts(ctx context.Context, periods personal.Periods, no
 	if err != nil {
 		return fmt.Errorf("look for old drafts: %w", err)
 	}
-	err = s.db.Write(ctx).Exec("DELETE FROM claims WHERE subject LIKE ? AND (SELECT stored FROM commands WHERE id = claims.command) < ?",
-		record.DraftClaimPrefix+"%", before).Error
+	err = s.db.Write(ctx).Exec(
+		"DELETE FROM claims WHERE subject LIKE ? AND (SELECT stored FROM commands WHERE id = claims.command) < ?",
+		record.DraftClaimPrefix+"%", before,
+	).Error
 	for _, row := range drafts {
 		err = errors.Join(err, s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.eraseDraft(tx, row) }))
 	}
@@ -53,10 +56,13 @@ func (s *Store) eraseDraft(tx *gorm.DB, row draftRow) error {
 	if deleted.Error != nil || deleted.RowsAffected == 0 {
 		return deleted.Error
 	}
-	return eraseUnsentFiles(tx, d.User, func(id string) bool { return slices.Contains(d.Files, id) || strings.Contains(string(d.Form), id) })
+	return eraseUnsentFiles(tx, d.User, func(id string) bool {
+		return slices.Contains(d.Files, id) || strings.Contains(string(d.Form), id)
+	})
 }
 
-// erasePreparation deletes a preparation and its files, unless it belongs to a case or has been saved since row was read.
+// erasePreparation deletes a preparation and its files, unless it belongs to a case or has been saved
+// since row was read.
 func (s *Store) erasePreparation(tx *gorm.DB, row preparationRow) error {
 	p, err := s.vault.decryptPreparation(row)
 	if err != nil {
@@ -73,7 +79,8 @@ func (s *Store) erasePreparation(tx *gorm.DB, row preparationRow) error {
 	return eraseUnsentFiles(tx, p.By, func(id string) bool { return slices.Contains(files, id) })
 }
 
-// eraseUnsentFiles deletes the matching uploads of a user that neither a case nor another draft has. RemoveErasedFiles deletes their contents.
+// eraseUnsentFiles deletes the matching uploads of a user that neither a case nor another draft has. RemoveErasedFiles
+// deletes their contents.
 func eraseUnsentFiles(tx *gorm.DB, user string, match func(id string) bool) error {
 	var ids []string
 	err := tx.Model(&attachmentRow{}).Where("case_number = '' AND by_user = ?", user).
@@ -87,7 +94,8 @@ func eraseUnsentFiles(tx *gorm.DB, user string, match func(id string) bool) erro
 		return nil
 	}
 	return errors.Join(
-		tx.Exec("INSERT INTO erased_files (sha256) SELECT DISTINCT sha256 FROM attachments WHERE id IN ? ON CONFLICT DO NOTHING", ids).Error,
+		tx.Exec("INSERT INTO erased_files (sha256) SELECT DISTINCT sha256 FROM attachments WHERE id IN ? ON CONFLICT DO NOTHING",
+			ids).Error,
 		tx.Exec("DELETE FROM attachments WHERE id IN ? AND case_number = ''", ids).Error,
 	)
 }

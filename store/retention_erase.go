@@ -14,8 +14,9 @@ import (
 	"gongzhi/store/db"
 )
 
-// EraseExpired announces the erasure of personal data past its retention period, and erases it after the grace period, both audited.
-// It also cancels premature announcements, and erases old drafts and workflow inputs. now is case time. It may run concurrently.
+// EraseExpired announces the erasure of personal data past its retention period, and erases it after the grace period,
+// both audited. It also cancels premature announcements, and erases old drafts and workflow inputs. now is case time.
+// It may run concurrently.
 func (s *Store) EraseExpired(ctx context.Context, periods personal.Periods, now time.Time) error {
 	today := calendar.DateOf(now)
 	errs := []error{s.eraseOldDrafts(ctx, periods, now), s.eraseInputs(ctx, now)}
@@ -31,15 +32,19 @@ func (s *Store) EraseExpired(ctx context.Context, periods personal.Periods, now 
 			return fmt.Errorf("take announcements back: %w", err)
 		}
 		due := func(tx *gorm.DB) *gorm.DB {
-			return s.queryRollParts(tx, part).Where("NOT open AND changed_at < ? AND number NOT IN (SELECT roll FROM roll_holds)", ended).
-				Where("COALESCE(erased, 0) = 0 AND COALESCE(announced, 0) < ?", db.Micros(today.AddDays(-personal.Grace).Start()))
+			return s.queryRollParts(tx, part).
+				Where("NOT open AND changed_at < ? AND number NOT IN (SELECT roll FROM roll_holds)", ended).
+				Where("COALESCE(erased, 0) = 0 AND COALESCE(announced, 0) < ?",
+					db.Micros(today.AddDays(-personal.Grace).Start()))
 		}
 		var rolls []rollPart
 		if err := due(s.db.Read(ctx)).Order("number").Scan(&rolls).Error; err != nil {
 			return fmt.Errorf("look for rolls whose period is over: %w", err)
 		}
 		for _, roll := range rolls {
-			err := s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.announceOrErase(tx, due, roll.Number, part, now) })
+			err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
+				return s.announceOrErase(tx, due, roll.Number, part, now)
+			})
 			if err != nil { // a roll that cannot be decrypted must not block the others
 				errs = append(errs, fmt.Errorf("%s of %s: %w", part, roll.Number, err))
 			}
@@ -48,9 +53,11 @@ func (s *Store) EraseExpired(ctx context.Context, periods personal.Periods, now 
 	return errors.Join(errs...)
 }
 
-// announceOrErase announces the erasure of a part of a case's personal data, or erases it if already announced, and audits that.
-// It does nothing if the query due no longer selects the case once that is locked.
-func (s *Store) announceOrErase(tx *gorm.DB, due func(*gorm.DB) *gorm.DB, number string, part personal.Part, now time.Time) error {
+// announceOrErase announces the erasure of a part of a case's personal data, or erases it if already announced, and
+// audits that. It does nothing if the query due no longer selects the case once that is locked.
+func (s *Store) announceOrErase(
+	tx *gorm.DB, due func(*gorm.DB) *gorm.DB, number string, part personal.Part, now time.Time,
+) error {
 	entry, err := lockRoll(tx, number)
 	if err != nil {
 		return err
@@ -61,7 +68,8 @@ func (s *Store) announceOrErase(tx *gorm.DB, due func(*gorm.DB) *gorm.DB, number
 	}
 	row := erasureRow{Roll: number, Part: part, Announced: still[0].Announced}
 	if row.Announced == 0 {
-		row.Announced, entry.What = db.Micros(now), fmt.Sprintf("%s保存期满，%d 天以后删除", part.Title(), personal.Grace)
+		row.Announced, entry.What = db.Micros(now), fmt.Sprintf("%s保存期满，%d 天以后删除",
+			part.Title(), personal.Grace)
 	} else {
 		row.Erased, entry.What = db.Micros(now), "删除期满的"+part.Title()
 		if err := s.eraseRollPart(tx, number, part); err != nil {
@@ -75,23 +83,27 @@ func (s *Store) announceOrErase(tx *gorm.DB, due func(*gorm.DB) *gorm.DB, number
 	return AppendAuditEntry(tx, entry)
 }
 
-// eraseRollPart erases one part of a case's personal data. For personal.Names it also deletes the attachments that show a voter's choice.
+// eraseRollPart erases one part of a case's personal data. For personal.Names it also deletes the attachments that show
+// a voter's choice.
 func (s *Store) eraseRollPart(tx *gorm.DB, number string, part personal.Part) error {
 	if err := s.personal.erase(tx, number, part); err != nil || part != personal.Names {
 		return err
 	}
 	return errors.Join(
-		tx.Exec("INSERT INTO erased_files (sha256) SELECT DISTINCT sha256 FROM attachments WHERE case_number = ? AND ballot ON CONFLICT DO NOTHING", number).Error,
+		tx.Exec("INSERT INTO erased_files (sha256) SELECT DISTINCT sha256 FROM attachments WHERE case_number = ? AND ballot ON CONFLICT DO NOTHING",
+			number).Error,
 		tx.Exec("DELETE FROM attachments WHERE case_number = ? AND ballot", number).Error,
 	)
 }
 
-// RemoveErasedFiles calls remove to delete the content of each erased attachment, unless a remaining attachment has the same content.
+// RemoveErasedFiles calls remove to delete the content of each erased attachment, unless a remaining attachment has
+// the same content.
 func (s *Store) RemoveErasedFiles(ctx context.Context, remove func(ctx context.Context, sha256 string) error) error {
 	var keys []string
 	err := errors.Join(
 		s.db.Write(ctx).Exec("DELETE FROM erased_files WHERE EXISTS (SELECT 1 FROM erased_files) AND sha256 IN (SELECT sha256 FROM attachments)").Error,
-		s.db.Read(ctx).Raw("SELECT sha256 FROM erased_files WHERE sha256 NOT IN (SELECT sha256 FROM attachments)").Scan(&keys).Error,
+		s.db.Read(ctx).Raw("SELECT sha256 FROM erased_files WHERE sha256 NOT IN (SELECT sha256 FROM attachments)").
+			Scan(&keys).Error,
 	)
 	if err != nil {
 		return fmt.Errorf("look for erased files: %w", err)

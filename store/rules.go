@@ -28,7 +28,15 @@ func (ruleVersionRow) TableName() string { return "rule_versions" }
 
 func (r ruleVersionRow) version() (record.RuleVersion, error) {
 	own, err := db.Decode[rules.District](r.Body)
-	return record.RuleVersion{District: r.District, Version: r.Version, Rules: own, Reason: r.Reason, By: r.ByName, Confirmed: r.Confirmed, At: db.Moment(r.At)}, err
+	return record.RuleVersion{
+		District:  r.District,
+		Version:   r.Version,
+		Rules:     own,
+		Reason:    r.Reason,
+		By:        r.ByName,
+		Confirmed: r.Confirmed,
+		At:        db.Moment(r.At),
+	}, err
 }
 
 // RuleVersions returns at most limit versions of a district's rules, newest first.
@@ -46,13 +54,22 @@ func (r *Reader) DistrictRules(ctx context.Context, district string) (rules.Dist
 	return newest[0].Rules, nil
 }
 
-// AddRuleVersion stores v with the reason, names and time of the confirmed proposal p. It returns CodeRulesStale if v.Version exists.
+// AddRuleVersion stores v with the reason, names and time of the confirmed proposal p. It returns CodeRulesStale if
+// v.Version exists.
 func AddRuleVersion(tx *gorm.DB, v record.RuleVersion, p ops.Proposal) error {
 	body, err := db.Encode(v.Rules)
 	if err != nil {
 		return err
 	}
-	row := ruleVersionRow{District: v.District, Version: v.Version, Body: body, Reason: p.Reason, ByName: p.ByName, Confirmed: p.Named, At: db.Micros(*p.Decided)}
+	row := ruleVersionRow{
+		District:  v.District,
+		Version:   v.Version,
+		Body:      body,
+		Reason:    p.Reason,
+		ByName:    p.ByName,
+		Confirmed: p.Named,
+		At:        db.Micros(*p.Decided),
+	}
 	made := db.Once(tx).Create(&row)
 	return db.RequireChange(made, "store the rules of "+v.District,
 		db.Conflict(CodeRulesStale, "提出以后，本区的规则已经改过：请选择不同意，由系统管理员在现行版本上重新提出"))

@@ -36,26 +36,30 @@ func (v *Vault) Open(sealed, owner string) (text string, ok bool) {
 	return v.lock.OpenText(owner, sealed)
 }
 
-// Renew re-encrypts a result of Seal with the newest key. The seal.Age says whether its key was the newest, an older or an unknown one.
+// Renew re-encrypts a result of Seal with the newest key. The seal.Age says whether its key was the newest, an
+// older or an unknown one.
 func (v *Vault) Renew(owner, sealed string) (string, seal.Age) { return v.lock.Renew(owner, sealed) }
 
-// Digests returns a keyed digest of a text for each key, the newest first. Without the key, a guess cannot be tested against one.
+// Digests returns a keyed digest of a text for each key, the newest first. Without the key, a guess cannot be
+// tested against one.
 func (v *Vault) Digests(text string) [][]byte {
 	return slicex.Map(v.keys, func(k seal.Key) []byte { return k.Digest("digest " + text) })
 }
 
-// EncryptWith sets the installation's secret, from which the keys for personal data are derived, and encrypts rows that are still in plain text.
-// Call it before any other use, and after the stores of the features are built.
+// EncryptWith sets the installation's secret, from which the keys for personal data are derived, and encrypts rows that
+// are still in plain text. Call it before any other use, and after the stores of the features are built.
 func (s *Store) EncryptWith(ctx context.Context, secret [32]byte) error {
 	return s.EncryptWithRing(ctx, seal.SingleKeyRing(secret))
 }
 
-// CaseSecret returns the installation secret under which a case was filed, or the first secret if number is empty or unknown.
+// CaseSecret returns the installation secret under which a case was filed, or the first secret if number is
+// empty or unknown.
 func (s *Store) CaseSecret(ctx context.Context, number string) (seal.Key, error) {
 	return s.safe.Secret(s.db.Read(ctx), number)
 }
 
-// CaseKey derives a case's key for its codes, checkpoints and offers. The optional scope gives a separate key within the case.
+// CaseKey derives a case's key for its codes, checkpoints and offers. The optional scope gives a separate
+// key within the case.
 func (s *Store) CaseKey(ctx context.Context, number, scope string) (seal.Key, error) {
 	return s.safe.CaseKey(s.db.Read(ctx), number, scope)
 }
@@ -87,5 +91,6 @@ func (s *Store) EncryptWithRing(ctx context.Context, ring seal.Ring) error {
 	return nil
 }
 
-// WipePlainText removes from the database's files the plain text that EncryptWith has replaced. If it fails, the next start tries again.
+// WipePlainText removes from the database's files the plain text that EncryptWith has replaced. If it fails, the next
+// start tries again.
 func (s *Store) WipePlainText(ctx context.Context) error { return rolls.Wipe(ctx, s.db) }

@@ -10,7 +10,8 @@ import (
 	"gongzhi/store/rolls"
 )
 
-// EncryptedColumns returns the columns of the core and of the registered features that a key rotation re-encrypts. Use them after Unlock.
+// EncryptedColumns returns the columns of the core and of the registered features that a key rotation re-encrypts. Use
+// them after Unlock.
 func (s *Store) EncryptedColumns() []rolls.Column {
 	all := []rolls.Column{
 		s.EncryptedColumn("保密栏目的密钥", "private_keys", "secret", ByKey(privateOwner), "case_number"),
@@ -26,12 +27,20 @@ func (s *Store) EncryptedColumns() []rolls.Column {
 	return all
 }
 
-// EncryptedColumn describes the encrypted column name of table, for key rotation; title is shown to the operator. key names the
-// table's key columns, and owner turns their values into the owner argument of Vault.Seal.
-func (s *Store) EncryptedColumn(title, table, name string, owner func(key []string) string, key ...string) rolls.Column {
-	return rolls.Column{Title: title, Table: table, Name: name, Key: key, Renew: func(row []string, value string) (string, seal.Age) {
-		return s.vault.Renew(owner(row), value)
-	}}
+// EncryptedColumn describes the encrypted column name of table, for key rotation; title is shown to the operator. key
+// names the table's key columns, and owner turns their values into the owner argument of Vault.Seal.
+func (s *Store) EncryptedColumn(
+	title, table, name string, owner func(key []string) string, key ...string,
+) rolls.Column {
+	return rolls.Column{
+		Title: title,
+		Table: table,
+		Name:  name,
+		Key:   key,
+		Renew: func(row []string, value string) (string, seal.Age) {
+			return s.vault.Renew(owner(row), value)
+		},
+	}
 }
 
 // ByKey adapts the owner function of a table with one key column for EncryptedColumn.
@@ -44,8 +53,8 @@ func ByTwoKeys(owner func(string, string) string) func([]string) string {
 	return func(key []string) string { return owner(key[0], key[1]) }
 }
 
-// ScheduleWipe makes the next start rewrite an SQLite file, whose unused pages keep replaced values. On PostgreSQL that would lock the
-// tables against the running programs, so it is left to the operator.
+// ScheduleWipe makes the next start rewrite an SQLite file, whose unused pages keep replaced values. On PostgreSQL that
+// would lock the tables against the running programs, so it is left to the operator.
 func (s *Store) ScheduleWipe(ctx context.Context) error {
 	if s.db.Postgres() {
 		return nil

@@ -22,7 +22,8 @@ func (s *Store) SaveSetting(ctx context.Context, name, value string) error {
 	return db.ErrorOf(db.Replace(s.db.Write(ctx), "id").Create(&settingRow{ID: name, Value: value}), "save the setting")
 }
 
-// InitSetting stores a value unless there is one, and returns the stored value: of several processes that start together, the first wins.
+// InitSetting stores a value unless there is one, and returns the stored value: of several processes that start
+// together, the first wins.
 func (s *Store) InitSetting(ctx context.Context, name, value string) (string, error) {
 	if err := db.Once(s.db.Write(ctx), "id").Create(&settingRow{ID: name, Value: value}).Error; err != nil {
 		return "", fmt.Errorf("keep the setting: %w", err)
@@ -51,7 +52,8 @@ func (r *Reader) ListSettings(ctx context.Context, prefix string) (map[string]st
 	return values, nil
 }
 
-// TakeSetting deletes a setting in tx, and returns refusal if there is none. Of concurrent transactions, only one succeeds.
+// TakeSetting deletes a setting in tx, and returns refusal if there is none. Of concurrent transactions,
+// only one succeeds.
 func TakeSetting(tx *gorm.DB, name string, refusal error) error {
 	return db.RequireChange(tx.Where("id = ?", name).Delete(&settingRow{}), "delete the setting", refusal)
 }

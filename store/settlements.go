@@ -18,15 +18,18 @@ type settlementRow struct {
 
 func (settlementRow) TableName() string { return "settlements" }
 
-// UnsettledCases returns the withdrawn and terminated cases of some kinds that have changed since a moment and have no settlement.
-// units are those that have filed them; nil means all.
-func (r *Reader) UnsettledCases(ctx context.Context, kinds []procedure.Kind, units []string, since time.Time) ([]record.Case, error) {
+// UnsettledCases returns the withdrawn and terminated cases of some kinds that have changed since a moment and have no
+// settlement. units are those that have filed them; nil means all.
+func (r *Reader) UnsettledCases(
+	ctx context.Context, kinds []procedure.Kind, units []string, since time.Time,
+) ([]record.Case, error) {
 	if len(kinds) == 0 {
 		return nil, nil
 	}
 	table := casesTable + r.indexedBy("cases_interrupted") // SQLite would read all cases of the units
 	q := r.db.Read(ctx).Table(table).
-		Where("state IN ('withdrawn', 'cancelled', 'terminated') AND kind IN ? AND changed_at >= ?", kinds, db.Micros(since)).
+		Where("state IN ('withdrawn', 'cancelled', 'terminated') AND kind IN ? AND changed_at >= ?",
+			kinds, db.Micros(since)).
 		Where("NOT EXISTS (SELECT 1 FROM settlements WHERE settlements.case_number = cases.number)")
 	if units != nil {
 		q = q.Where("unit IN ?", units)
@@ -60,7 +63,12 @@ func (s *Store) AddSettlement(ctx context.Context, number string, settled record
 		if added.RowsAffected == 0 {
 			return db.Conflict("settlement.exists", "同事已经登记过了，请刷新")
 		}
-		return Audit(tx, record.AuditEntry{Kind: record.AuditOperation, What: "登记" + settled.Title, Thing: number, Name: number,
-			Changes: AppendChange(nil, "办理情况", "", settled.Note)})
+		return Audit(tx, record.AuditEntry{
+			Kind:    record.AuditOperation,
+			What:    "登记" + settled.Title,
+			Thing:   number,
+			Name:    number,
+			Changes: AppendChange(nil, "办理情况", "", settled.Note),
+		})
 	})
 }

@@ -10,15 +10,21 @@ import (
 )
 
 // RunningOnVersions returns the numbers of the open cases of a kind that have one of the versions.
-func (r *Reader) RunningOnVersions(ctx context.Context, kind procedure.Kind, versions []int) (numbers []string, err error) {
-	err = r.db.Read(ctx).Table(casesTable).Where("open = TRUE AND kind = ?", string(kind)).
-		Where("CAST(? AS INTEGER) IN ?", r.bodyMember("version"), versions).Order("number").Pluck("number", &numbers).Error
+func (r *Reader) RunningOnVersions(
+	ctx context.Context, kind procedure.Kind, versions []int,
+) (numbers []string, err error) {
+	err = r.db.Read(ctx).Table(casesTable).
+		Where("open = TRUE AND kind = ?", string(kind)).
+		Where("CAST(? AS INTEGER) IN ?", r.bodyMember("version"), versions).
+		Order("number").
+		Pluck("number", &numbers).Error
 	return numbers, err
 }
 
 // CasesEndedSince returns the closed cases of a kind that have ended or changed since a moment.
 func (r *Reader) CasesEndedSince(ctx context.Context, kind procedure.Kind, since time.Time) ([]record.Case, error) {
-	q := r.db.Read(ctx).Table(casesTable).Where("open = FALSE AND kind = ? AND changed_at >= ?", string(kind), db.Micros(since))
+	q := r.db.Read(ctx).Table(casesTable).
+		Where("open = FALSE AND kind = ? AND changed_at >= ?", string(kind), db.Micros(since))
 	return db.Bodies[record.Case](q.Order("changed_at, number"), "the ended cases of "+string(kind))
 }
 

@@ -62,7 +62,8 @@ type Reader struct {
 // reads names the embedded Reader, because Store has a method called Reader.
 type reads = Reader
 
-// Number 0009 is missing, and stays so: goose refuses a number that turns up below one that a database has been through.
+// Number 0009 is missing, and stays so: goose refuses a number that turns up below one that a database
+// has been through.
 //
 //go:embed migrations
 var migrations embed.FS
@@ -76,11 +77,12 @@ func Schema() fs.FS {
 	return files
 }
 
-// Migrate brings the database at url to the schema of this program. It is safe to repeat, and to run from several processes at once.
+// Migrate brings the database at url to the schema of this program. It is safe to repeat, and to run from several
+// processes at once.
 func Migrate(ctx context.Context, url string) error { return db.Migrate(ctx, url, Schema()) }
 
-// Open opens a migrated database. It refuses a missing, older or incompatible newer schema, and, without o.AllowUnsafe, a
-// PostgreSQL whose settings may lose confirmed commits.
+// Open opens a migrated database. It refuses a missing, older or incompatible newer schema, and, without o.AllowUnsafe,
+// a PostgreSQL whose settings may lose confirmed commits.
 func Open(ctx context.Context, o Options) (*Store, error) {
 	from := db.Options{URL: o.URL, Migrations: Schema(), AllowUnsafe: o.AllowUnsafe, Inspect: o.Inspect}
 	if o.Traces != nil {
@@ -101,8 +103,16 @@ func Unopened() *Store { return newStore(&db.DB{}, Options{}) }
 
 func newStore(d *db.DB, o Options) *Store {
 	s := &Store{
-		reads: &Reader{db: d.Reader, safe: &rolls.Safe{}, kinds: o.Kinds, intakes: o.Intakes, published: newPublishedCache(o.Catalog)},
-		db:    d, now: o.Now, keepAudit: o.KeepAudit,
+		reads: &Reader{
+			db:        d.Reader,
+			safe:      &rolls.Safe{},
+			kinds:     o.Kinds,
+			intakes:   o.Intakes,
+			published: newPublishedCache(o.Catalog),
+		},
+		db:        d,
+		now:       o.Now,
+		keepAudit: o.KeepAudit,
 	}
 	s.appends = newAppendWriter(s.appendTracedBatch)
 	s.RegisterPersonal("private fields", s.privateRetention())

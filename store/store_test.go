@@ -47,7 +47,10 @@ func TestOpenRefusesPostgresThatMayLose(t *testing.T) {
 	require.NoError(t, store.Migrate(t.Context(), dsn))
 	_, err := stores.Open(t.Context(), store.Options{URL: storetest.With(t, dsn, "synchronous_commit", "off")})
 	storetest.Refused(t, err, db.CodeUnsafe)
-	s, err := stores.Open(t.Context(), store.Options{URL: storetest.With(t, dsn, "synchronous_commit", "off"), AllowUnsafe: true})
+	s, err := stores.Open(t.Context(), store.Options{
+		URL:         storetest.With(t, dsn, "synchronous_commit", "off"),
+		AllowUnsafe: true,
+	})
 	require.NoError(t, err)
 	require.NoError(t, s.Close())
 	for _, value := range []string{"local", "remote_write", "on", "remote_apply"} {
@@ -94,7 +97,8 @@ func TestSQLiteFilesAreTheOwners(t *testing.T) {
 	}
 }
 
-// TestSQLiteConfirmsWhatIsOnDisk: a commit waits for the disk, so that a ballot or a decision that was confirmed outlives a power cut.
+// TestSQLiteConfirmsWhatIsOnDisk: a commit waits for the disk, so that a ballot or a decision that was confirmed
+// outlives a power cut.
 func TestSQLiteConfirmsWhatIsOnDisk(t *testing.T) {
 	t.Parallel()
 	pools, err := storetest.Open(t).Pools()
@@ -111,8 +115,8 @@ func TestReaderOfSQLiteCannotWrite(t *testing.T) {
 	require.NoError(t, s.SaveSetting(t.Context(), "x", "y"))
 }
 
-// TestEveryEventIsFolded: each kind of event that procedure declares has a function that folds it, and the case that the
-// rebuild is tested with has each of them.
+// TestEveryEventIsFolded: each kind of event that procedure declares has a function that folds it, and the case that
+// the rebuild is tested with has each of them.
 func TestEveryEventIsFolded(t *testing.T) {
 	t.Parallel()
 	handled, used := store.Handled(), map[procedure.EventType]bool{}

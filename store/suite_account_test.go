@@ -33,7 +33,13 @@ func testUnitOnce(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	errs := storetest.Race(6, func(n int) error {
 		name := "示例局" + strconv.Itoa(n)
-		return b.AddUnit(ctx, record.Unit{Code: "XW-SL", Name: name, Level: procedure.Department, Parent: "XW", Path: "/T/XW/XW-SL/"})
+		return b.AddUnit(ctx, record.Unit{
+			Code:   "XW-SL",
+			Name:   name,
+			Level:  procedure.Department,
+			Parent: "XW",
+			Path:   "/T/XW/XW-SL/",
+		})
 	})
 	u, err := b.Unit(ctx, "XW-SL")
 	require.NoError(t, err)

@@ -35,7 +35,12 @@ func beginDueCase(s *storetest.Script) dueCase {
 	c.clock(procedure.ClockStarted, 1, 1, 10)
 	c.task = s.Number + ".4"
 	c.on(1, procedure.TaskOpened, procedure.Opened{
-		Task: c.task, Stage: "pay", Round: 1, Holder: storetest.StreetA, Clock: "pay", Due: new(inSeptember(10).End()),
+		Task:    c.task,
+		Stage:   "pay",
+		Round:   1,
+		Holder:  storetest.StreetA,
+		Clock:   "pay",
+		Due:     new(inSeptember(10).End()),
 		Options: []procedure.Option{{Answer: procedure.Paid, Effect: procedure.Forward}},
 	})
 	return c
@@ -47,11 +52,21 @@ func (c dueCase) on(day int, kind procedure.EventType, payload any) {
 
 // clock records on a day that the clock runs from one day to another.
 func (c dueCase) clock(kind procedure.EventType, day, from, to int) {
-	c.on(day, kind, procedure.Clocked{Clock: "pay", Deadline: calendar.Deadline{Anchor: inSeptember(from).Start(), Due: inSeptember(to).End()}})
+	c.on(day, kind, procedure.Clocked{
+		Clock:    "pay",
+		Deadline: calendar.Deadline{Anchor: inSeptember(from).Start(), Due: inSeptember(to).End()},
+	})
 }
 
 func (c dueCase) answer(day int, late bool, happened *procedure.Happened) {
-	c.on(day, procedure.TaskAnswered, procedure.Answered{Task: c.task, Stage: "pay", Round: 1, Late: late, Answer: procedure.Paid, Happened: happened})
+	c.on(day, procedure.TaskAnswered, procedure.Answered{
+		Task:     c.task,
+		Stage:    "pay",
+		Round:    1,
+		Late:     late,
+		Answer:   procedure.Paid,
+		Happened: happened,
+	})
 }
 
 func (c dueCase) callOff(day int, cause procedure.DropCause) {
@@ -67,7 +82,8 @@ func (c dueCase) submitFor(t *testing.T, b storetest.Bundle) {
 	c.Events[len(c.Events)-1].Command = command.ID
 }
 
-// testAlterations: each route leaves the case in the right lists, also after a rebuild and if an earlier release has recorded it.
+// testAlterations: each route leaves the case in the right lists, also after a rebuild and if an earlier
+// release has recorded it.
 func testAlterations(t *testing.T, b storetest.Bundle) {
 	const corrected, earlier, moved = record.AlteredByCorrection, record.AlteredByEarlierDay, record.AlteredDeadline
 	storetest.SaveTree(t, b)
@@ -101,7 +117,11 @@ func testAlterations(t *testing.T, b storetest.Bundle) {
 	holder := procedure.Actor{User: "holder", Unit: storetest.StreetA.Unit, Role: storetest.StreetA.Role}
 	askAgain := func(c dueCase, day, due int) {
 		c.on(day, procedure.TaskOpened, procedure.Opened{
-			Task: c.Number + ".again", Stage: "pay", Round: 2, Holder: storetest.StreetA, Due: new(inSeptember(due).End()),
+			Task:   c.Number + ".again",
+			Stage:  "pay",
+			Round:  2,
+			Holder: storetest.StreetA,
+			Due:    new(inSeptember(due).End()),
 		})
 	}
 	// detour has the holder send the case on, and people answer further steps, until his stage is asked again.
@@ -112,7 +132,12 @@ func testAlterations(t *testing.T, b storetest.Bundle) {
 			for _, user := range people {
 				task, post := c.Number+"."+user, procedure.Holder{Unit: "XW-02", Role: procedure.StreetOffice}
 				c.on(9, procedure.TaskOpened, procedure.Opened{Task: task, Stage: user, Round: 1, Holder: post})
-				c.on(9, procedure.TaskAnswered, procedure.Answered{Task: task, Stage: user, Round: 1, Answer: procedure.Submit})
+				c.on(9, procedure.TaskAnswered, procedure.Answered{
+					Task:   task,
+					Stage:  user,
+					Round:  1,
+					Answer: procedure.Submit,
+				})
 				c.Events[len(c.Events)-1].Actor = procedure.Actor{User: user, Unit: post.Unit, Role: post.Role}
 			}
 			askAgain(c, 9, due)
@@ -146,7 +171,12 @@ func testAlterations(t *testing.T, b storetest.Bundle) {
 		proposal := c.Events[len(c.Events)-1].Seq
 		task, stage := c.Number+".confirm", procedure.ConfirmationStage
 		c.on(6, procedure.TaskOpened, procedure.Opened{Task: task, Stage: stage, Round: 1, Holder: storetest.StreetA})
-		c.on(6, procedure.TaskAnswered, procedure.Answered{Task: task, Stage: stage, Round: 1, Answer: procedure.Reconsider})
+		c.on(6, procedure.TaskAnswered, procedure.Answered{
+			Task:   task,
+			Stage:  stage,
+			Round:  1,
+			Answer: procedure.Reconsider,
+		})
 		c.Events[len(c.Events)-1].Actor = holder
 		c.on(6, procedure.CaseCorrected, procedure.Corrected{Amends: procedure.Amends{Version: 2}, Proposal: proposal})
 		c.submitFor(t, b)
@@ -158,48 +188,120 @@ func testAlterations(t *testing.T, b storetest.Bundle) {
 		want   []record.Alteration
 	}{
 		{name: "a late answer", script: func(c dueCase) { c.answer(14, true, nil) }, want: nil},
-		{name: "an answer that has waited for the engine", script: func(c dueCase) { c.answer(14, false, nil) }, want: nil},
-		{name: "a correction after the end", script: func(c dueCase) {
-			c.Ends(procedure.Completed)
-			c.on(14, procedure.CaseCorrected, procedure.Corrected{Amends: procedure.Amends{Version: 2}})
-			c.submitFor(t, b)
-		}, want: []record.Alteration{corrected}},
-		{name: "a proposal", script: func(c dueCase) { c.on(14, procedure.CorrectionProposed, procedure.Proposal{}) }, want: nil},
+		{
+			name:   "an answer that has waited for the engine",
+			script: func(c dueCase) { c.answer(14, false, nil) },
+			want:   nil,
+		},
+		{
+			name: "a correction after the end",
+			script: func(c dueCase) {
+				c.Ends(procedure.Completed)
+				c.on(14, procedure.CaseCorrected, procedure.Corrected{Amends: procedure.Amends{Version: 2}})
+				c.submitFor(t, b)
+			},
+			want: []record.Alteration{corrected},
+		},
+		{
+			name:   "a proposal",
+			script: func(c dueCase) { c.on(14, procedure.CorrectionProposed, procedure.Proposal{}) },
+			want:   nil,
+		},
 		{name: "an earlier day typed in time", script: earlierDay(9, 8), want: []record.Alteration{earlier}},
 		{name: "an earlier day that is late too", script: earlierDay(14, 12), want: []record.Alteration{earlier}},
-		{name: "an earlier day that makes it timely", script: earlierDay(14, 9), want: []record.Alteration{earlier, moved}},
+		{
+			name:   "an earlier day that makes it timely",
+			script: earlierDay(14, 9),
+			want:   []record.Alteration{earlier, moved},
+		},
 		{name: "a corrected day that stays late", script: correctDay(11), want: []record.Alteration{earlier}},
-		{name: "a corrected day that makes it timely", script: correctDay(9), want: []record.Alteration{earlier, moved}},
-		{name: "an extension in time", script: func(c dueCase) { c.clock(procedure.ClockRedated, 10, 1, 20) }, want: nil},
-		{name: "an extension by an operator who holds the task", script: func(c dueCase) {
-			c.on(2, procedure.TaskMoved, procedure.Moved{Task: c.task, How: procedure.ActTransfer, Holder: procedure.Holder{Unit: "XW-01", User: "ops"}})
-			c.extend(procedure.Actor{User: "ops", Unit: "XW-GV", Role: procedure.Operator}, 9, 20)
-		}, want: []record.Alteration{record.AlteredOwnDeadline}},
-		{name: "a supplement that the holder supplies himself", script: detour(12, holder.User), want: []record.Alteration{record.AlteredOwnDeadline}},
+		{
+			name:   "a corrected day that makes it timely",
+			script: correctDay(9),
+			want:   []record.Alteration{earlier, moved},
+		},
+		{
+			name:   "an extension in time",
+			script: func(c dueCase) { c.clock(procedure.ClockRedated, 10, 1, 20) },
+			want:   nil,
+		},
+		{
+			name: "an extension by an operator who holds the task",
+			script: func(c dueCase) {
+				c.on(2, procedure.TaskMoved, procedure.Moved{
+					Task:   c.task,
+					How:    procedure.ActTransfer,
+					Holder: procedure.Holder{Unit: "XW-01", User: "ops"},
+				})
+				c.extend(procedure.Actor{User: "ops", Unit: "XW-GV", Role: procedure.Operator}, 9, 20)
+			},
+			want: []record.Alteration{record.AlteredOwnDeadline},
+		},
+		{
+			name:   "a supplement that the holder supplies himself",
+			script: detour(12, holder.User),
+			want:   []record.Alteration{record.AlteredOwnDeadline},
+		},
 		{name: "the same without a later day", script: detour(10, holder.User), want: nil},
 		{name: "a supplement by another", script: detour(12, "applicant"), want: nil},
 		{name: "a repetition after another's work", script: detour(12, "applicant", holder.User), want: nil},
-		{name: "a join that the other case undoes", script: join(procedure.SystemEngine, 15), want: []record.Alteration{record.AlteredOwnDeadline}},
+		{
+			name:   "a join that the other case undoes",
+			script: join(procedure.SystemEngine, 15),
+			want:   []record.Alteration{record.AlteredOwnDeadline},
+		},
 		{name: "an undone join that leaves the day", script: join(procedure.SystemEngine, 10), want: nil},
-		{name: "a join that an operator undoes", script: join(procedure.Actor{User: "ops", Unit: "XW-GV", Role: procedure.Operator}, 15), want: nil},
+		{
+			name:   "a join that an operator undoes",
+			script: join(procedure.Actor{User: "ops", Unit: "XW-GV", Role: procedure.Operator}, 15),
+			want:   nil,
+		},
 		{name: "a new decision on another's correction", script: reconsider, want: []record.Alteration{corrected}},
-		{name: "an own pause that moves the day", script: ownPause(11), want: []record.Alteration{record.AlteredOwnDeadline}},
+		{
+			name:   "an own pause that moves the day",
+			script: ownPause(11),
+			want:   []record.Alteration{record.AlteredOwnDeadline},
+		},
 		{name: "an own pause that leaves the day", script: ownPause(10), want: nil},
-		{name: "an extension afterwards", script: func(c dueCase) { c.clock(procedure.ClockRedated, 11, 1, 20) }, want: []record.Alteration{moved}},
-		{name: "a shorter period afterwards", script: func(c dueCase) { c.clock(procedure.ClockRedated, 14, 1, 8) }, want: nil},
+		{
+			name:   "an extension afterwards",
+			script: func(c dueCase) { c.clock(procedure.ClockRedated, 11, 1, 20) },
+			want:   []record.Alteration{moved},
+		},
+		{
+			name:   "a shorter period afterwards",
+			script: func(c dueCase) { c.clock(procedure.ClockRedated, 14, 1, 8) },
+			want:   nil,
+		},
 		{name: "a pause in time", script: pause(9), want: nil},
 		{name: "a pause afterwards", script: pause(12), want: []record.Alteration{moved}},
-		{name: "an answer in a pause after the red card", script: func(c dueCase) {
-			c.on(11, procedure.TaskReminded, procedure.Reminded{Task: c.task, Rung: procedure.RungRed})
-			c.clock(procedure.ClockPaused, 12, 1, 10)
-			c.on(12, procedure.TaskRedated, procedure.Redated{Task: c.task})
-			c.answer(14, false, nil)
-		}, want: []record.Alteration{moved}},
+		{
+			name: "an answer in a pause after the red card",
+			script: func(c dueCase) {
+				c.on(11, procedure.TaskReminded, procedure.Reminded{Task: c.task, Rung: procedure.RungRed})
+				c.clock(procedure.ClockPaused, 12, 1, 10)
+				c.on(12, procedure.TaskRedated, procedure.Redated{Task: c.task})
+				c.answer(14, false, nil)
+			},
+			want: []record.Alteration{moved},
+		},
 		{name: "the next period", script: restart(15), want: nil},
 		{name: "the same period from another day", script: restart(12), want: []record.Alteration{moved}},
-		{name: "a round called off in time", script: func(c dueCase) { c.callOff(9, procedure.DropUnneeded) }, want: nil},
-		{name: "a round called off afterwards", script: func(c dueCase) { c.callOff(14, procedure.DropUnneeded) }, want: []record.Alteration{moved}},
-		{name: "an offer that has become moot", script: func(c dueCase) { c.callOff(14, procedure.DropMoot) }, want: nil},
+		{
+			name:   "a round called off in time",
+			script: func(c dueCase) { c.callOff(9, procedure.DropUnneeded) },
+			want:   nil,
+		},
+		{
+			name:   "a round called off afterwards",
+			script: func(c dueCase) { c.callOff(14, procedure.DropUnneeded) },
+			want:   []record.Alteration{moved},
+		},
+		{
+			name:   "an offer that has become moot",
+			script: func(c dueCase) { c.callOff(14, procedure.DropMoot) },
+			want:   nil,
+		},
 	}
 	names, want := map[string]string{}, map[record.Alteration][]string{}
 	for i, route := range routes {
@@ -223,12 +325,17 @@ func testAlterations(t *testing.T, b storetest.Bundle) {
 		return slicex.Map(found, func(c record.Case) string { return names[c.Number] })
 	}
 	for how, routes := range want {
-		require.ElementsMatch(t, routes, list(storetest.Everything, record.CaseFilter{Altered: record.AlterationFilter{How: how}}), how)
+		require.ElementsMatch(t, routes, list(storetest.Everything, record.CaseFilter{
+			Altered: record.AlterationFilter{How: how},
+		}), how)
 	}
 
 	onThe11th := record.AlterationFilter{How: moved, From: inSeptember(11), To: inSeptember(11)}
-	require.Equal(t, []string{"an extension afterwards"}, list(storetest.Everything, record.CaseFilter{Altered: onThe11th, Area: "XW-01"}))
-	require.Empty(t, list(storetest.Everything, record.CaseFilter{Altered: record.AlterationFilter{How: moved, From: inSeptember(16)}}))
+	require.Equal(t, []string{"an extension afterwards"},
+		list(storetest.Everything, record.CaseFilter{Altered: onThe11th, Area: "XW-01"}))
+	require.Empty(t, list(storetest.Everything, record.CaseFilter{
+		Altered: record.AlterationFilter{How: moved, From: inSeptember(16)},
+	}))
 	require.Empty(t, list(storetest.Everything, record.CaseFilter{Altered: onThe11th, Area: "XW-02"}))
 	require.Empty(t, list(storetest.Everything, record.CaseFilter{Altered: onThe11th, Kind: "consent"}))
 	require.Empty(t, list(storetest.Scopes()["other street"].Scope, record.CaseFilter{Altered: onThe11th}))
@@ -236,7 +343,8 @@ func testAlterations(t *testing.T, b storetest.Bundle) {
 	requireRebuildKeeps(t, b, "alterations")
 	recorded := storetest.Dump(t, b, "alterations")
 	storetest.Exec(t, b, "DELETE FROM alterations")
-	storetest.Exec(t, b, "INSERT INTO alterations VALUES ('XW-ZR-2026-001', 2, '', 0)") // as release 5 marks an examined event
+	// as release 5 marks an examined event
+	storetest.Exec(t, b, "INSERT INTO alterations VALUES ('XW-ZR-2026-001', 2, '', 0)")
 	storetest.Exec(t, b, `UPDATE cases SET body = replace(body, '"lateness_derived"', '"a"')`)
 	log := slog.New(slog.DiscardHandler)
 	require.NoError(t, b.DeriveOpenLateness(t.Context(), log))

@@ -21,7 +21,14 @@ import (
 func testAppendRetry(t *testing.T, b storetest.Bundle) {
 	s := storetest.Full("XW-ZR-2026-001")
 	half := len(s.Events) / 2
-	for _, part := range [][]procedure.Event{s.Events[:half], s.Events[:half], s.Events[half-3:], s.Events, nil, s.Events[4:9]} {
+	for _, part := range [][]procedure.Event{
+		s.Events[:half],
+		s.Events[:half],
+		s.Events[half-3:],
+		s.Events,
+		nil,
+		s.Events[4:9],
+	} {
 		_, err := b.Append(t.Context(), s.Number, part)
 		require.NoError(t, err)
 	}
@@ -77,7 +84,8 @@ func testAppendRefusals(t *testing.T, b storetest.Bundle) {
 	_, err = b.Append(t.Context(), s.Number, again)
 	require.NoError(t, err)
 
-	// A release that says the same in other words, or says more of it, goes on with a running case; the record keeps the first words.
+	// A release that says the same in other words, or says more of it, goes on with a running case; the record
+	// keeps the first words.
 	reword := func(data json.RawMessage) json.RawMessage {
 		more := strings.Replace(string(data), `{"task":`, `{"lane":"1","returns":["accept"],"task":`, 1)
 		return json.RawMessage(strings.ReplaceAll(more, `"title":"`, `"title":"新说法：`))
@@ -190,7 +198,8 @@ func testAppendTitle(t *testing.T, b storetest.Bundle) {
 	c, _, err := b.StartCase(t.Context(), storetest.Filing("cmd-1"))
 	require.NoError(t, err)
 	s := storetest.NewScript(c.Case)
-	s.Events[0] = procedure.NewEvent(procedure.CaseStarted, storetest.Now, storetest.Initiator, c.ID, procedure.Started{Filing: *c.Filing})
+	s.Events[0] = procedure.NewEvent(procedure.CaseStarted, storetest.Now, storetest.Initiator, c.ID,
+		procedure.Started{Filing: *c.Filing})
 	s.Events[0].Seq = 1
 	storetest.AppendAll(t, b, s)
 	storetest.AppendAll(t, b, s)
@@ -217,7 +226,9 @@ func testTampering(t *testing.T, b storetest.Bundle) {
 		"UPDATE events SET seq = seq + 1000 WHERE case_number = 'N' AND seq > 5",
 	} {
 		s := storetest.Full(fmt.Sprintf("XX-ZR-2026-%03d", i+1))
-		s.Events = slices.DeleteFunc(s.Events, func(e procedure.Event) bool { return e.Type == procedure.ListPublished })
+		s.Events = slices.DeleteFunc(s.Events, func(e procedure.Event) bool {
+			return e.Type == procedure.ListPublished
+		})
 		for i := range s.Events {
 			s.Events[i].Seq = int64(i + 1)
 		}
@@ -282,7 +293,9 @@ func testFeed(t *testing.T, b storetest.Bundle) {
 	newest, err := b.LastChange(t.Context())
 	require.NoError(t, err)
 	require.EqualValues(t, 20, newest)
-	visible, err := b.Visible(t.Context(), record.Scope{{Holders: []procedure.Holder{storetest.Office}}}, []string{"XW-ZR-2026-001", "nothing"})
+	visible, err := b.Visible(t.Context(), record.Scope{
+		{Holders: []procedure.Holder{storetest.Office}},
+	}, []string{"XW-ZR-2026-001", "nothing"})
 	require.NoError(t, err)
 	require.Equal(t, map[string]bool{"XW-ZR-2026-001": true}, visible)
 }

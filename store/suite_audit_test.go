@@ -20,24 +20,48 @@ import (
 	"gongzhi/store/storetest"
 )
 
-// testAuditLog: whatever an administrator does leaves a line with what was before, in the same transaction, and what is refused leaves none.
+// testAuditLog: whatever an administrator does leaves a line with what was before, in the same transaction, and what is
+// refused leaves none.
 func testAuditLog(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	storetest.SaveUsers(t, b, "li") // by the program itself
 	ctx := storetest.Administers(t, storetest.Now)
 	require.NoError(t, b.CreateUser(ctx, record.User{ID: "sun", Name: "孙某"}, "secret hash"))
 	storetest.Refused(t, b.CreateUser(ctx, record.User{ID: "sun", Name: "别人"}, "secret hash"), "user.exists")
-	require.NoError(t, b.SavePost(ctx, record.Post{ID: "p", User: "sun", Unit: "XW-01", Role: procedure.StreetOffice, From: "2026-01-01"}))
-	require.NoError(t, b.ChangeUser(ctx, "sun", record.UserChange{Name: new("孙改"), PasswordHash: new("other secret hash")}))
+	require.NoError(t, b.SavePost(ctx, record.Post{
+		ID:   "p",
+		User: "sun",
+		Unit: "XW-01",
+		Role: procedure.StreetOffice,
+		From: "2026-01-01",
+	}))
+	require.NoError(t, b.ChangeUser(ctx, "sun", record.UserChange{
+		Name:         new("孙改"),
+		PasswordHash: new("other secret hash"),
+	}))
 	require.NoError(t, b.ChangeUser(ctx, "sun", record.UserChange{Name: new("孙改")}), "nothing is otherwise")
 	require.NoError(t, b.ChangeUser(ctx, "sun", record.UserChange{Disabled: new(true)}))
 	require.NoError(t, b.EndPost(ctx, "p", "2026-08-31"))
 	require.NoError(t, b.ChangeUnit(ctx, "0101", record.UnitChange{Name: new("新名社区")}))
-	require.NoError(t, b.SaveDelegation(ctx, record.Delegation{ID: "d", From: "li", To: "sun", Begin: "2026-09-01", End: "2026-09-30"}))
+	require.NoError(t, b.SaveDelegation(ctx, record.Delegation{
+		ID:    "d",
+		From:  "li",
+		To:    "sun",
+		Begin: "2026-09-01",
+		End:   "2026-09-30",
+	}))
 	require.NoError(t, b.RevokeDelegation(ctx, "d", storetest.Now))
 	own := notify.Default(notify.Kinds()[0])
-	require.NoError(t, b.SaveNotifyTemplate(ctx, notify.Template{Kind: own.Kind, Subject: "新标题", Text: own.Text}, "admin", storetest.Now))
-	require.NoError(t, b.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditExport, What: "导出档案", Thing: "XW-ZR-2026-001"}))
+	require.NoError(t, b.SaveNotifyTemplate(ctx, notify.Template{
+		Kind:    own.Kind,
+		Subject: "新标题",
+		Text:    own.Text,
+	}, "admin", storetest.Now))
+	require.NoError(t, b.WriteAudit(ctx, record.AuditEntry{
+		Kind:  record.AuditExport,
+		What:  "导出档案",
+		Thing: "XW-ZR-2026-001",
+	}))
 	lines := storetest.AuditLines(t, b, record.AuditFilter{})
 	require.Equal(t, []string{
 		"新建账号 sun 姓名:→孙某",
@@ -63,12 +87,17 @@ func testAuditLog(t *testing.T, b storetest.Bundle) {
 	require.Len(t, storetest.AuditLines(t, b, record.AuditFilter{Before: 8}), 7)
 
 	for want, f := range map[int]record.AuditFilter{
-		0: {Person: "别人"}, 10: {Person: "ADMIN"}, 7: {Thing: "sun"}, 2: {Kind: record.AuditPost}, 1: {Area: "/T/LH/"}, // the words of messages are everybody's
+		// the words of messages are everybody's
+		0: {Person: "别人"}, 10: {Person: "ADMIN"}, 7: {Thing: "sun"}, 2: {Kind: record.AuditPost}, 1: {Area: "/T/LH/"},
 	} {
 		require.Len(t, storetest.AuditLines(t, b, f), want, "%+v", f)
 	}
 	require.Empty(t, storetest.AuditLines(t, b, record.AuditFilter{Until: storetest.Now}))
-	require.Len(t, storetest.AuditLines(t, b, record.AuditFilter{From: storetest.Now, Until: storetest.Now.Add(time.Second), Of: "0101"}), 1)
+	require.Len(t, storetest.AuditLines(t, b, record.AuditFilter{
+		From:  storetest.Now,
+		Until: storetest.Now.Add(time.Second),
+		Of:    "0101",
+	}), 1)
 
 	seen := record.AuditEntry{Kind: record.AuditRoll, What: "查看名单", Thing: "V-1"}
 	storetest.RunConcurrently(t, 5, func(int) error { return b.WriteDailyAudit(ctx, seen) })
@@ -78,7 +107,8 @@ func testAuditLog(t *testing.T, b storetest.Bundle) {
 	require.Len(t, storetest.AuditLines(t, b, record.AuditFilter{Of: "V-1"}), 2, "another day")
 }
 
-// testAuditChain: the record verifies, also while many write at once and after its oldest months have gone, and every change of it is seen.
+// testAuditChain: the record verifies, also while many write at once and after its oldest months have gone, and every
+// change of it is seen.
 func testAuditChain(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	whole := func() int64 {
@@ -104,8 +134,11 @@ func testAuditChain(t *testing.T, b storetest.Bundle) {
 		storetest.Exec(t, b, undo)
 		whole()
 	}
-	for _, column := range []string{"by_user", "by_name", "unit", "role", "post", "address", "what", "thing", "name", "area", "changes", "kind"} {
-		tamper("UPDATE deeds SET "+column+" = "+column+" || ' ' WHERE seq = 7", "UPDATE deeds SET "+column+" = substr("+column+", 1, length("+column+") - 1) WHERE seq = 7")
+	for _, column := range []string{
+		"by_user", "by_name", "unit", "role", "post", "address", "what", "thing", "name", "area", "changes", "kind",
+	} {
+		tamper("UPDATE deeds SET "+column+" = "+column+" || ' ' WHERE seq = 7",
+			"UPDATE deeds SET "+column+" = substr("+column+", 1, length("+column+") - 1) WHERE seq = 7")
 	}
 	tamper("UPDATE deeds SET at = at + 1 WHERE seq = 20", "UPDATE deeds SET at = at - 1 WHERE seq = 20")
 	tamper("UPDATE deeds SET seq = 99 WHERE seq = 20", "UPDATE deeds SET seq = 20 WHERE seq = 99")
@@ -135,8 +168,8 @@ func testOldAuditEntries(t *testing.T, b storetest.Bundle) {
 	require.False(t, v.IsIntact(), "one more is missing than was removed")
 }
 
-// testWatched: what an administrator asks for about an officer is done when another person confirms it, and in that moment only. Nothing of a
-// password stays with the proposal.
+// testWatched: what an administrator asks for about an officer is done when another person confirms it, and in that
+// moment only. Nothing of a password stays with the proposal.
 func testWatched(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	storetest.SaveUsers(t, b, "li")
@@ -146,7 +179,15 @@ func testWatched(t *testing.T, b storetest.Bundle) {
 		order, err := json.Marshal(w)
 		require.NoError(t, err)
 		id := rand.Text()
-		require.NoError(t, b.Propose(ctx, ops.Proposal{ID: id, Area: "/T/XW/", Cases: []ops.Affected{}, Order: order, By: "admin", At: storetest.Now, State: ops.Pending}))
+		require.NoError(t, b.Propose(ctx, ops.Proposal{
+			ID:    id,
+			Area:  "/T/XW/",
+			Cases: []ops.Affected{},
+			Order: order,
+			By:    "admin",
+			At:    storetest.Now,
+			State: ops.Pending,
+		}))
 		return id
 	}
 	decide := func(id, by string, state ops.ProposalState) error {
@@ -181,14 +222,26 @@ func testWatched(t *testing.T, b storetest.Bundle) {
 	require.False(t, f.On())
 }
 
-// testLastAdmin: of two administrators who end each other's posts, or shut each other's accounts, in the same moment one stays.
+// testLastAdmin: of two administrators who end each other's posts, or shut each other's accounts, in the same
+// moment one stays.
 func testLastAdmin(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	storetest.SaveUsers(t, b, "a", "b", "c")
 	for _, user := range []string{"a", "b"} {
-		require.NoError(t, b.SavePost(t.Context(), record.Post{ID: user, User: user, Unit: "XW-BG", Role: procedure.Admin, From: "2026-01-01"}))
+		require.NoError(t, b.SavePost(t.Context(), record.Post{
+			ID:   user,
+			User: user,
+			Unit: "XW-BG",
+			Role: procedure.Admin,
+			From: "2026-01-01",
+		}))
 	}
-	require.NoError(t, b.SavePost(t.Context(), record.Post{User: "c", Unit: "LH", Role: procedure.Admin, From: "2026-01-01"}), "of another district")
+	require.NoError(t, b.SavePost(t.Context(), record.Post{
+		User: "c",
+		Unit: "LH",
+		Role: procedure.Admin,
+		From: "2026-01-01",
+	}), "of another district")
 	both := func(act func(user string) error) {
 		t.Helper()
 		errs := storetest.Race(2, func(i int) error { return act([]string{"a", "b"}[i]) })

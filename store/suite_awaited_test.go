@@ -19,16 +19,35 @@ import (
 
 var director = procedure.Holder{Unit: "0101", UnitName: "槐荫社区", Role: procedure.CommunityDirector}
 
-// openAwaited returns a reader that knows the stages of these tests. The street and the admission office have a person each.
+// openAwaited returns a reader that knows the stages of these tests. The street and the admission office
+// have a person each.
 func openAwaited(t *testing.T, b storetest.Bundle) *stores.Reader {
 	t.Helper()
 	storetest.SaveTree(t, b)
 	storetest.SaveUsers(t, b, "li", "zhao")
-	require.NoError(t, b.SavePost(t.Context(), record.Post{ID: "1", User: "li", Unit: "XW-01", Role: procedure.StreetOffice, From: "2026-01-01"}))
-	require.NoError(t, b.SavePost(t.Context(), record.Post{ID: "2", User: "zhao", Unit: "XW-BG", Role: procedure.Operator, From: "2026-01-01"}))
-	p := procedure.Procedure{Kind: storetest.Kind, Stages: []procedure.Stage{
-		{Name: "review"}, {Name: "plain"}, {Name: "handover", NoLaterThan: "review"}, {Name: "change", OptionalDuring: "offers"},
-	}}
+	require.NoError(t, b.SavePost(t.Context(), record.Post{
+		ID:   "1",
+		User: "li",
+		Unit: "XW-01",
+		Role: procedure.StreetOffice,
+		From: "2026-01-01",
+	}))
+	require.NoError(t, b.SavePost(t.Context(), record.Post{
+		ID:   "2",
+		User: "zhao",
+		Unit: "XW-BG",
+		Role: procedure.Operator,
+		From: "2026-01-01",
+	}))
+	p := procedure.Procedure{
+		Kind: storetest.Kind,
+		Stages: []procedure.Stage{
+			{Name: "review"},
+			{Name: "plain"},
+			{Name: "handover", NoLaterThan: "review"},
+			{Name: "change", OptionalDuring: "offers"},
+		},
+	}
 	s, err := stores.Open(t.Context(), store.Options{URL: b.URL, Catalog: []procedure.Procedure{p}})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, s.Close()) })
@@ -77,7 +96,12 @@ func testAwaitedUndated(t *testing.T, b storetest.Bundle) {
 	tasks, err := r.CaseTasks(t.Context(), s.Number)
 	require.NoError(t, err)
 	require.NoError(t, r.FillExpected(t.Context(), tasks))
-	require.Equal(t, []string{"", "2026-09-04", "2026-09-15", ""}, []string{tasks[0].Expected, tasks[1].Expected, tasks[2].Expected, tasks[3].Expected})
+	require.Equal(t, []string{"", "2026-09-04", "2026-09-15", ""}, []string{
+		tasks[0].Expected,
+		tasks[1].Expected,
+		tasks[2].Expected,
+		tasks[3].Expected,
+	})
 
 	detectors := []ops.Detector{ops.OverdueDetector{Items: r, Stages: stage}, ops.SilentDetector{Items: r}}
 	storetest.Sweep(t, b, september(4).End().Add(-time.Minute), detectors...)
@@ -117,7 +141,14 @@ func testAwaitedTransferred(t *testing.T, b storetest.Bundle) {
 func testAwaitedOptional(t *testing.T, b storetest.Bundle) {
 	r := openAwaited(t, b)
 	s := storetest.NewScript(storetest.CaseOwn)
-	offers := procedure.Waiting{Wait: "w", What: "offers", For: "响应截止", Court: procedure.Time, Outside: true, Until: new(september(30).End())}
+	offers := procedure.Waiting{
+		Wait:    "w",
+		What:    "offers",
+		For:     "响应截止",
+		Court:   procedure.Time,
+		Outside: true,
+		Until:   new(september(30).End()),
+	}
 	s.Add(procedure.WaitOpened, procedure.SystemEngine, "", offers)
 	openTask(s, "change", 1, new(september(10).End()))
 	look := func() (optional bool, nextWho string, items int) {
@@ -144,7 +175,12 @@ func testAwaitedOptional(t *testing.T, b storetest.Bundle) {
 func testAwaitedStopped(t *testing.T, b storetest.Bundle) {
 	r := openAwaited(t, b)
 	s := storetest.NewScript(storetest.CaseOwn)
-	clock := procedure.Clocked{Clock: "acceptance", Title: "受理时限", Deadline: calendar.Deadline{Anchor: storetest.Now}, Ground: "supplement"}
+	clock := procedure.Clocked{
+		Clock:    "acceptance",
+		Title:    "受理时限",
+		Deadline: calendar.Deadline{Anchor: storetest.Now},
+		Ground:   "supplement",
+	}
 	s.Add(procedure.ClockStarted, procedure.SystemEngine, "", clock)
 	s.Add(procedure.ClockPaused, procedure.SystemEngine, "", clock)
 	correction := openTask(s, "plain", 1, nil)
@@ -176,14 +212,23 @@ func testAwaitedLapses(t *testing.T, b storetest.Bundle) {
 	for round := 1; round <= 2; round++ {
 		task, items := open(round)
 		require.Empty(t, items)
-		s.Add(procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{Task: task, Cause: procedure.DropSilent, Why: procedure.WhySilent})
+		s.Add(procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{
+			Task:  task,
+			Cause: procedure.DropSilent,
+			Why:   procedure.WhySilent,
+		})
 	}
 	third, items := open(3)
 	require.Len(t, items, 1)
-	require.Equal(t, []any{awaited.Lapses, third, "XW-01"}, []any{items[0].Reason, items[0].Task, items[0].Superior.Unit})
+	require.Equal(t, []any{awaited.Lapses, third, "XW-01"}, []any{
+		items[0].Reason,
+		items[0].Task,
+		items[0].Superior.Unit,
+	})
 	items = awaitedBy(t, r, september(30))
 	require.Len(t, items, 2)
-	require.Equal(t, []any{awaited.Task, third}, []any{items[1].Reason, items[1].Task}, "on its last day it is due like any other")
+	require.Equal(t, []any{awaited.Task, third}, []any{items[1].Reason, items[1].Task},
+		"on its last day it is due like any other")
 	storetest.Sweep(t, b, september(2).Start(), ops.SilentDetector{Items: r})
 	require.Equal(t, "槐荫社区（社区主任）的「plain」已连续 2 次逾期未反馈，这一次也还没有办。", one(t, b).Sentence.Text)
 

@@ -17,13 +17,33 @@ import (
 func saveBatch(t *testing.T, b storetest.Bundle, id, area string, at time.Time, planned int) ops.Batch {
 	t.Helper()
 	batch := ops.Batch{
-		ID: id, Remedy: ops.Urge, Label: "催办", Chosen: "未办结的办件", Reason: "来电", State: ops.BatchDraft, Version: 1, By: "bai", ByName: "示例-白",
-		At: at, Area: area, Order: []byte(`{"remedy":"urge"}`), History: []ops.Entry{{At: at, By: "bai", What: ops.BatchMade}},
+		ID:      id,
+		Remedy:  ops.Urge,
+		Label:   "催办",
+		Chosen:  "未办结的办件",
+		Reason:  "来电",
+		State:   ops.BatchDraft,
+		Version: 1,
+		By:      "bai",
+		ByName:  "示例-白",
+		At:      at,
+		Area:    area,
+		Order:   []byte(`{"remedy":"urge"}`),
+		History: []ops.Entry{{At: at, By: "bai", What: ops.BatchMade}},
 	}
 	items := []ops.BatchItem{{N: 1, Number: "X-1", State: ops.ItemSkipped, Plan: "没有待办。", At: at}}
 	for n := range planned {
 		number := fmt.Sprintf("X-%d", n+2)
-		items = append(items, ops.BatchItem{N: int64(n + 2), Number: number, Title: "第 1 件", Task: number + ".2", Place: "p", State: ops.ItemPlanned, Plan: "催办。", At: at})
+		items = append(items, ops.BatchItem{
+			N:      int64(n + 2),
+			Number: number,
+			Title:  "第 1 件",
+			Task:   number + ".2",
+			Place:  "p",
+			State:  ops.ItemPlanned,
+			Plan:   "催办。",
+			At:     at,
+		})
 	}
 	require.NoError(t, b.SaveBatch(t.Context(), batch, items))
 	require.NoError(t, b.SaveBatch(t.Context(), batch, items), "the same again is the same")
@@ -97,7 +117,14 @@ func testBatchActs(t *testing.T, b storetest.Bundle) {
 	saveBatch(t, b, "b1", "/T/XW/", storetest.Now, 2)
 	errs := storetest.Race(6, func(n int) error {
 		by := fmt.Sprint("op", n)
-		_, err := b.ActOnBatch(ctx, "/T/XW/", "b1", ops.BatchAct{What: ops.BatchRun, Version: 1, By: by, ByName: by, Post: "post-" + by, At: storetest.Now})
+		_, err := b.ActOnBatch(ctx, "/T/XW/", "b1", ops.BatchAct{
+			What:    ops.BatchRun,
+			Version: 1,
+			By:      by,
+			ByName:  by,
+			Post:    "post-" + by,
+			At:      storetest.Now,
+		})
 		return err
 	})
 	require.Len(t, storetest.Winners(t, errs, ops.CodeBatchStale), 1)
@@ -109,7 +136,12 @@ func testBatchActs(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, ops.BatchRunning, got.State)
 	require.Equal(t, "post-"+got.Runner, got.Post)
 	require.Len(t, got.History, 2)
-	_, err = b.ActOnBatch(ctx, "/T/LH/", "b1", ops.BatchAct{What: ops.BatchStop, Version: 2, By: "x", At: storetest.Now})
+	_, err = b.ActOnBatch(ctx, "/T/LH/", "b1", ops.BatchAct{
+		What:    ops.BatchStop,
+		Version: 2,
+		By:      "x",
+		At:      storetest.Now,
+	})
 	storetest.Refused(t, err, opsstore.CodeBatch)
 	got, err = b.ActOnBatch(ctx, "", "b1", ops.BatchAct{What: ops.BatchStop, Text: "执行人已不在原岗位。", At: storetest.Now})
 	require.NoError(t, err)

@@ -13,7 +13,8 @@ import (
 	"gongzhi/store/storetest"
 )
 
-// A calendar that an administrator of an earlier release saved opens, whatever it lacks, and gets the years that the program has learnt.
+// A calendar that an administrator of an earlier release saved opens, whatever it lacks, and gets the years that the
+// program has learnt.
 func testCalendarUpgrade(t *testing.T, b storetest.Bundle) {
 	ctx := t.Context()
 	const released = "2025-1+2026-1@195b2d988e98" // stands in the records of cases
@@ -24,12 +25,25 @@ func testCalendarUpgrade(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, old.Years(), before.Years())
 
 	// Such a table was accepted then: 春节 is missing.
-	old, err = old.With(calendar.YearTable{Year: 2028, Source: "测试", Version: "x", Off: []calendar.Date{
-		{Year: 2028, Month: 5, Day: 1}, {Year: 2028, Month: 5, Day: 2}, {Year: 2028, Month: 10, Day: 2}, {Year: 2028, Month: 10, Day: 3}}})
+	old, err = old.With(calendar.YearTable{
+		Year:    2028,
+		Source:  "测试",
+		Version: "x",
+		Off: []calendar.Date{
+			{Year: 2028, Month: 5, Day: 1},
+			{Year: 2028, Month: 5, Day: 2},
+			{Year: 2028, Month: 10, Day: 2},
+			{Year: 2028, Month: 10, Day: 3},
+		},
+	})
 	require.NoError(t, err)
 	tables, err := json.Marshal(old.Years())
 	require.NoError(t, err)
-	storetest.Exec(t, b, fmt.Sprintf("INSERT INTO calendars (n, version, tables, saved) VALUES (1, '%s', '%s', 0)", old.Version(), tables))
+	storetest.Exec(t,
+		b,
+		fmt.Sprintf("INSERT INTO calendars (n, version, tables, saved) VALUES (1, '%s', '%s', 0)",
+			old.Version(), tables),
+	)
 
 	for range 2 { // each start asks for it
 		require.NoError(t, b.AddReleasedYears(ctx))
@@ -57,7 +71,16 @@ func testRunningDeadlines(t *testing.T, b storetest.Bundle) {
 	clock := func(name, day string) procedure.Clocked {
 		d, err := calendar.ParseDate(day)
 		require.NoError(t, err)
-		return procedure.Clocked{Clock: name, Title: name, Deadline: calendar.Deadline{Anchor: storetest.Now, Rule: calendar.Within(calendar.Workdays(5)), Day: d, Due: d.End()}}
+		return procedure.Clocked{
+			Clock: name,
+			Title: name,
+			Deadline: calendar.Deadline{
+				Anchor: storetest.Now,
+				Rule:   calendar.Within(calendar.Workdays(5)),
+				Day:    d,
+				Due:    d.End(),
+			},
+		}
 	}
 	open, closed := storetest.NewScript("XW-ZR-2026-001"), storetest.NewScript("XW-ZR-2026-002")
 	for _, s := range []*storetest.Script{open, closed} {

@@ -14,7 +14,8 @@ import (
 	"gongzhi/store/storetest"
 )
 
-// testStartClaims: a request that another one overtakes between its check and its storing is checked again, and leaves nothing behind.
+// testStartClaims: a request that another one overtakes between its check and its storing is checked again, and
+// leaves nothing behind.
 func testStartClaims(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	// fileAlone files a case unless one is running. between runs after the check.
@@ -84,7 +85,8 @@ func testStartClaims(t *testing.T, b storetest.Bundle) {
 	require.True(t, isKept("alone", 400))
 }
 
-// testPendingCounts: the lists of intakes have a filing and a correction from the moment they are stored until they are refused.
+// testPendingCounts: the lists of intakes have a filing and a correction from the moment they are stored until
+// they are refused.
 func testPendingCounts(t *testing.T, b storetest.Bundle) {
 	ctx := t.Context()
 	storetest.SaveTree(t, b)

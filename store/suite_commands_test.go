@@ -97,10 +97,17 @@ func testCommandSettle(t *testing.T, b storetest.Bundle) {
 	end := record.Refused(procedure.Errorf(procedure.Forbidden, "task.holder", "待办由他人办理"))
 	end.Kept = "意见已存为草稿"
 	require.NoError(t, b.SettleCommand(ctx, "c0", end))
-	require.NoError(t, b.SettleCommand(ctx, "c0", record.CommandEnd{State: record.CommandDone}), "settling twice is harmless")
+	require.NoError(t, b.SettleCommand(ctx, "c0", record.CommandEnd{State: record.CommandDone}),
+		"settling twice is harmless")
 	c, err := b.Command(ctx, "c0")
 	require.NoError(t, err)
-	require.Equal(t, end, record.CommandEnd{State: c.State, Refusal: c.Refusal, Code: c.Code, Reason: c.Reason, Kept: c.Kept})
+	require.Equal(t, end, record.CommandEnd{
+		State:   c.State,
+		Refusal: c.Refusal,
+		Code:    c.Code,
+		Reason:  c.Reason,
+		Kept:    c.Kept,
+	})
 	require.Equal(t, 2, c.Attempts)
 	again, fresh, err := b.SubmitCommand(ctx, Command("c0"))
 	require.NoError(t, err)
@@ -115,7 +122,13 @@ func testCommandSettle(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, b.SettleCommand(ctx, "c0", end))
 	c, err = b.Command(ctx, "c0")
 	require.NoError(t, err)
-	require.Equal(t, record.CommandEnd{State: record.CommandDone}, record.CommandEnd{State: c.State, Refusal: c.Refusal, Code: c.Code, Reason: c.Reason, Kept: c.Kept})
+	require.Equal(t, record.CommandEnd{State: record.CommandDone}, record.CommandEnd{
+		State:   c.State,
+		Refusal: c.Refusal,
+		Code:    c.Code,
+		Reason:  c.Reason,
+		Kept:    c.Kept,
+	})
 	require.EqualValues(t, 3, c.Seq)
 	pending, err = b.PendingCommands(ctx, storetest.Now.Add(time.Second), 10)
 	require.NoError(t, err)
@@ -137,7 +150,8 @@ func testKeepOpinion(t *testing.T, b storetest.Bundle) {
 	drafts, err := b.Drafts(ctx, storetest.Officer.User)
 	require.NoError(t, err)
 	require.Len(t, drafts, 1)
-	require.JSONEq(t, `{"case":"XW-ZR-2026-001","task":"`+task+`","opinion":"经费未落实","fields":{"a":1}}`, string(drafts[0].Form))
+	require.JSONEq(t, `{"case":"XW-ZR-2026-001","task":"`+task+`","opinion":"经费未落实","fields":{"a":1}}`,
+		string(drafts[0].Form))
 	require.Contains(t, drafts[0].Title, " · ")
 	require.Equal(t, storetest.Kind, drafts[0].Kind)
 	again := c
@@ -238,7 +252,8 @@ func testStartReapply(t *testing.T, b storetest.Bundle) {
 	for number, most := range map[string]int64{"XW-ZR-2026-001": 1, "XW-ZR-2026-002": 2, "XW-ZR-2026-003": 0} {
 		errs := storetest.Race(10, func(i int) error {
 			in := again(fmt.Sprint(number, i), number, most)
-			in.Command.At = in.Command.At.AddDate(i%2, 0, 0) // of two years: the counter of numbers does not line them up
+			// of two years: the counter of numbers does not line them up
+			in.Command.At = in.Command.At.AddDate(i%2, 0, 0)
 			_, _, err := b.StartCase(ctx, in)
 			return err
 		})

@@ -12,7 +12,8 @@ import (
 	"gongzhi/store/storetest"
 )
 
-// testReadAfterTheEnd: a copy of a closed case can be read, once, beside a record that stays as it was; and a rebuild keeps it.
+// testReadAfterTheEnd: a copy of a closed case can be read, once, beside a record that stays as it was; and a
+// rebuild keeps it.
 func testReadAfterTheEnd(t *testing.T, b storetest.Bundle) {
 	ctx := t.Context()
 	const number = "XW-ZR-2026-001"
@@ -31,7 +32,9 @@ func testReadAfterTheEnd(t *testing.T, b storetest.Bundle) {
 	}
 	_, _, err := b.MarkCopyRead(ctx, read("early"))
 	storetest.Refused(t, err, store.CodeCaseOpen)
-	s.Add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{Outcome: procedure.Outcome{State: procedure.Completed, Result: "办结"}})
+	s.Add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{
+		Outcome: procedure.Outcome{State: procedure.Completed, Result: "办结"},
+	})
 	storetest.AppendAll(t, b, s)
 
 	bureau := record.Scope{{Holders: []procedure.Holder{storetest.Bureau}}}

@@ -10,8 +10,8 @@ import (
 	"gongzhi/store/storetest"
 )
 
-// testFoldCorrected: a corrected application (补正) is the one in force, under its new name, everywhere; the first stays as it was filed,
-// and a rebuild finds the same.
+// testFoldCorrected: a corrected application (补正) is the one in force, under its new name, everywhere; the first
+// stays as it was filed, and a rebuild finds the same.
 func testFoldCorrected(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	ctx := t.Context()

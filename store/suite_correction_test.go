@@ -32,9 +32,11 @@ type closedCase struct {
 
 func newClosedCase(t *testing.T, b storetest.Bundle) closedCase {
 	storetest.SaveTree(t, b)
-	s := storetest.File(t, b.Store, storetest.Kind, "XW", "0101", storetest.Now, `{"name":"示例医院","contact":"示例-王芬"}`).Enters("结对中")
+	s := storetest.File(t, b.Store, storetest.Kind, "XW", "0101", storetest.Now, `{"name":"示例医院","contact":"示例-王芬"}`).
+		Enters("结对中")
 	notice := procedure.Posted{Notice: procedure.NoticeID(s.Number, 3), Title: "结对公告", Text: "联系人：示例-王芬", From: s.Next}
-	storetest.AppendAll(t, b, s.Add(procedure.NoticePosted, procedure.SystemEngine, "", notice).Ends(procedure.Completed))
+	storetest.AppendAll(t, b,
+		s.Add(procedure.NoticePosted, procedure.SystemEngine, "", notice).Ends(procedure.Completed))
 	return closedCase{b, s, t, notice}
 }
 
@@ -45,7 +47,9 @@ func (c closedCase) desk() record.Desk {
 }
 
 // store stores a command that carries the assessment of the right contact, a year after the case has closed.
-func (c closedCase) store(id string, action procedure.Action, by procedure.Actor, change func(*record.Command)) record.Command {
+func (c closedCase) store(
+	id string, action procedure.Action, by procedure.Actor, change func(*record.Command),
+) record.Command {
 	entry := storetest.PartnersRow("结对中")
 	entry.Replaces, entry.EnteredAt = 2, c.Script.Events[1].At
 	cmd := newAnswer(id, c.Number, by, "")
@@ -54,8 +58,10 @@ func (c closedCase) store(id string, action procedure.Action, by procedure.Actor
 	cmd.NoticeTexts = map[string]procedure.NoticeRecord{c.notice.Notice: {Body: blocks.Pair("现为", "示例-欧阳芳")}}
 	cmd.Correction = &procedure.Correction{
 		CorrectedFields: procedure.CorrectedFields{Fields: []string{"contact"}, Titles: []string{"联系人"}, Since: 1},
-		Base:            c.desk().Case.Seq, Confirmers: []procedure.Confirmer{{Holder: storetest.Office}},
-		Notices: []procedure.Posted{procedure.CorrectionNotice(c.notice)}, Entries: []procedure.Registered{entry},
+		Base:            c.desk().Case.Seq,
+		Confirmers:      []procedure.Confirmer{{Holder: storetest.Office}},
+		Notices:         []procedure.Posted{procedure.CorrectionNotice(c.notice)},
+		Entries:         []procedure.Registered{entry},
 	}
 	if change != nil {
 		change(&cmd)
@@ -69,7 +75,8 @@ func (c closedCase) apply(cmd record.Command) error {
 	return err
 }
 
-// storeAnswer stores the Officer's answer to the case's last task. Its assessment also corrects the opinion of the first task.
+// storeAnswer stores the Officer's answer to the case's last task. Its assessment also corrects the opinion
+// of the first task.
 func (c closedCase) storeAnswer(id string, answer procedure.Answer) record.Command {
 	tasks := c.desk().Tasks
 	return c.store(id, procedure.ActAnswer, storetest.Officer, func(cmd *record.Command) {
@@ -79,12 +86,14 @@ func (c closedCase) storeAnswer(id string, answer procedure.Answer) record.Comma
 	})
 }
 
-// A closed case takes a correction with a second person, and stays closed on its day. A rebuild gives the same projections.
+// A closed case takes a correction with a second person, and stays closed on its day. A rebuild gives the
+// same projections.
 func testClosedCaseCorrected(t *testing.T, b storetest.Bundle) {
 	b = b.Reopen(t, storetest.WithCatalog(admission.Procedure())) // for the index of the form
 	ctx, c := t.Context(), newClosedCase(t, b)
 	before := c.desk().Case
-	storetest.Refused(t, c.apply(c.store("copy", procedure.ActCopy, storetest.Initiator, nil)), procedure.CaseOver().Code)
+	storetest.Refused(t, c.apply(c.store("copy", procedure.ActCopy, storetest.Initiator, nil)),
+		procedure.CaseOver().Code)
 	for id, outdate := range map[string]func(*record.Command){
 		"assessed before the end": func(cmd *record.Command) { cmd.Correction.Base-- },
 		"without a confirmer":     func(cmd *record.Command) { cmd.Correction.Confirmers = nil },
@@ -99,7 +108,8 @@ func testClosedCaseCorrected(t *testing.T, b storetest.Bundle) {
 	waiting, err := b.CasesWithOpenTasks(ctx, "", 10)
 	require.NoError(t, err)
 	require.Len(t, waiting, 1, "the confirmation follows changes of staff")
-	require.Equal(t, []string{`0101 "示例医院" 结对中 联系人="示例-王芬"`}, rowsOf(t, b, record.RegisterFilter{Reader: record.AllEntries}))
+	require.Equal(t, []string{`0101 "示例医院" 结对中 联系人="示例-王芬"`},
+		rowsOf(t, b, record.RegisterFilter{Reader: record.AllEntries}))
 
 	yes := c.storeAnswer("yes", procedure.Agree)
 	require.NoError(t, c.apply(yes))
@@ -112,7 +122,8 @@ func testClosedCaseCorrected(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, before, c.desk().Case, "state, result and the last change stay")
 	require.Equal(t, "联系人没有错。", c.desk().Tasks[0].Opinion)
 
-	require.Equal(t, []string{`0101 "示例医院" 结对中 联系人="示例-欧阳芳"`}, rowsOf(t, b, record.RegisterFilter{Reader: record.AllEntries}))
+	require.Equal(t, []string{`0101 "示例医院" 结对中 联系人="示例-欧阳芳"`},
+		rowsOf(t, b, record.RegisterFilter{Reader: record.AllEntries}))
 	filing, err := b.CaseFiling(ctx, c.Number)
 	require.NoError(t, err)
 	require.Contains(t, string(filing.Versions[0].Form), "示例-王芬")
@@ -136,7 +147,9 @@ func testClosedCaseCorrected(t *testing.T, b storetest.Bundle) {
 
 	events, err := b.Store.Events(ctx, c.Number, 0, 0)
 	require.NoError(t, err)
-	require.Subset(t, slicex.Map(events, func(e procedure.Event) procedure.EventType { return e.Type }), correctionEvents)
+	require.Subset(t, slicex.Map(events, func(e procedure.Event) procedure.EventType {
+		return e.Type
+	}), correctionEvents)
 	rows := storetest.Dump(t, b, everyTable...)
 	_, err = b.Rebuild(ctx)
 	require.NoError(t, err)
@@ -169,7 +182,9 @@ func testCorrectionHoldsTasks(t *testing.T, b storetest.Bundle) {
 		storetest.AppendAll(t, b, s)
 		items, err := b.PastExpectedAt(t.Context(), storetest.Now.AddDate(0, 3, 0))
 		require.NoError(t, err)
-		require.True(t, slices.ContainsFunc(items, func(i awaited.Item) bool { return i.Stage == procedure.ConfirmationStage }))
+		require.True(t, slices.ContainsFunc(items, func(i awaited.Item) bool {
+			return i.Stage == procedure.ConfirmationStage
+		}))
 		for _, item := range items {
 			if item.Obstacle == awaited.Correction {
 				stages = append(stages, item.Stage)
@@ -178,7 +193,11 @@ func testCorrectionHoldsTasks(t *testing.T, b storetest.Bundle) {
 		return stages
 	}
 	require.Empty(t, heldStages())
-	s.Add(procedure.TaskAnswered, storetest.Officer, "", procedure.Answered{Task: first, Stage: procedure.ConfirmationStage, Answer: procedure.Reconsider})
+	s.Add(procedure.TaskAnswered, storetest.Officer, "", procedure.Answered{
+		Task:   first,
+		Stage:  procedure.ConfirmationStage,
+		Answer: procedure.Reconsider,
+	})
 	require.Equal(t, []string{"review"}, heldStages())
 }
 
@@ -190,13 +209,17 @@ func testCorrectionNoticeIsRestrictedLikeItsNotice(t *testing.T, b storetest.Bun
 	notices, err := b.CaseNotices(t.Context(), c.Number)
 	require.NoError(t, err)
 	isPublic := func() bool {
-		readable, err := b.MayReadNotice(t.Context(), record.Scope{{Users: []string{"stranger"}}}, notices[1].ID, "2027-09-01")
+		readable, err := b.MayReadNotice(t.Context(), record.Scope{{Users: []string{"stranger"}}}, notices[1].ID,
+			"2027-09-01")
 		require.NoError(t, err)
 		return readable
 	}
 	require.True(t, isPublic())
-	storetest.Exec(t, b, "INSERT INTO definitions (kind, district, revision, draft, version, retired, proposer, proposer_name, declined)"+
-		" VALUES ('"+string(storetest.Kind)+"', 'XW', 1, '', 0, FALSE, '', '', '')")
+	storetest.Exec(t,
+		b,
+		"INSERT INTO definitions (kind, district, revision, draft, version, retired, proposer, proposer_name, declined)"+
+			" VALUES ('"+string(storetest.Kind)+"', 'XW', 1, '', 0, FALSE, '', '', '')",
+	)
 	storetest.Exec(t, b, "UPDATE notices SET objections_day = '2026-09-08' WHERE id = '"+notices[0].ID+"'")
 	require.False(t, isPublic())
 }

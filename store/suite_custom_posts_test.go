@@ -15,14 +15,22 @@ import (
 // testCustomPosts: the rows of an appointment follow the duties of its post, and end together.
 func testCustomPosts(t *testing.T, b storetest.Bundle) {
 	ctx, today := storetest.Administers(t, storetest.Now), "2026-09-21"
-	c := record.CustomPost{ID: "c1", Owner: "XW", Title: "副主任", Duties: []procedure.Role{procedure.GridWorker, procedure.Hotline}, Version: 1}
+	c := record.CustomPost{
+		ID:      "c1",
+		Owner:   "XW",
+		Title:   "副主任",
+		Duties:  []procedure.Role{procedure.GridWorker, procedure.Hotline},
+		Version: 1,
+	}
 	term := record.Post{User: "lin", Unit: "NEW", From: "2026-09-01"}
 	require.NoError(t, b.ApplyStaffing(ctx, record.Staffing{
 		Units: []record.Unit{
 			{Code: "XW", Name: "星梧区", Level: procedure.District, Path: "/T/XW/"},
 			{Code: "NEW", Name: "银杏社区", Level: procedure.Community, Path: "/T/XW/NEW/"},
 		},
-		Users: []record.User{{ID: "lin", Name: "示例-林杏"}}, Custom: []record.CustomPost{c}, Posts: c.Appoint(term),
+		Users:  []record.User{{ID: "lin", Name: "示例-林杏"}},
+		Custom: []record.CustomPost{c},
+		Posts:  c.Appoint(term),
 	}))
 	held := func() (posts []record.Post, said []string) {
 		posts, err := b.PostsOf(ctx, "lin", today)
@@ -33,12 +41,19 @@ func testCustomPosts(t *testing.T, b storetest.Bundle) {
 		return posts, said
 	}
 	asked := func() []procedure.Holder {
-		holders, err := b.Holders(ctx, record.HolderQuery{District: "XW", Seat: procedure.Seat{Role: procedure.Hotline, Where: procedure.AtDistrict}})
+		holders, err := b.Holders(ctx, record.HolderQuery{
+			District: "XW",
+			Seat:     procedure.Seat{Role: procedure.Hotline, Where: procedure.AtDistrict},
+		})
 		require.NoError(t, err)
 		return holders
 	}
-	require.Equal(t, []procedure.Holder{{Unit: "NEW", UnitName: "银杏社区", Role: procedure.Hotline, RoleName: "区城运中心"}}, asked())
-	require.ErrorContains(t, b.ApplyStaffing(ctx, record.Staffing{Custom: []record.CustomPost{{Owner: "XW", Title: "副主任"}}}), "已经有")
+	require.Equal(t, []procedure.Holder{
+		{Unit: "NEW", UnitName: "银杏社区", Role: procedure.Hotline, RoleName: "区城运中心"},
+	}, asked())
+	require.ErrorContains(t, b.ApplyStaffing(ctx, record.Staffing{
+		Custom: []record.CustomPost{{Owner: "XW", Title: "副主任"}},
+	}), "已经有")
 
 	old := c
 	c.Title, c.Duties = "社区副主任", []procedure.Role{procedure.GridWorker}
@@ -68,10 +83,18 @@ func testCustomPosts(t *testing.T, b storetest.Bundle) {
 	require.Empty(t, left)
 }
 
-// testPreparations: of two changes to one version the second is refused, and submitted preparations drop out of the list.
+// testPreparations: of two changes to one version the second is refused, and submitted preparations
+// drop out of the list.
 func testPreparations(t *testing.T, b storetest.Bundle) {
 	ctx := t.Context()
-	first, err := b.SavePreparation(ctx, record.Preparation{ID: "p1", Unit: "0101", Role: "signer", By: "author", State: record.PreparationWaiting, At: storetest.Now})
+	first, err := b.SavePreparation(ctx, record.Preparation{
+		ID:    "p1",
+		Unit:  "0101",
+		Role:  "signer",
+		By:    "author",
+		State: record.PreparationWaiting,
+		At:    storetest.Now,
+	})
 	require.NoError(t, err)
 	first.State = record.PreparationReturned
 	first, err = b.SavePreparation(ctx, first)

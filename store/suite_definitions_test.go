@@ -63,7 +63,10 @@ func testResidentCodes(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, b.SaveResidentCode(t.Context(), "digest", "first", 1))
 	require.NoError(t, b.SaveResidentCode(t.Context(), "digest", "second", 1))
 	for _, slip := range []string{"lost", "new", "lost"} {
-		require.NoError(t, b.ReplaceResidentCode(t.Context(), slip, "counter", 1, record.AuditEntry{Kind: record.AuditExport, What: "打印居民查询单"}))
+		require.NoError(t, b.ReplaceResidentCode(t.Context(), slip, "counter", 1, record.AuditEntry{
+			Kind: record.AuditExport,
+			What: "打印居民查询单",
+		}))
 	}
 	for digest, want := range map[string]string{"digest": "first", "other": "", "lost": "", "new": "counter"} {
 		command, err := b.ResidentCommand(t.Context(), digest)

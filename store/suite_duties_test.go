@@ -20,7 +20,15 @@ func testDutiesInDigests(t *testing.T, b storetest.Bundle) {
 	holders := []procedure.Holder{firstDirector}
 	duties := []awaited.Duty{
 		{Key: "a", Title: "复核", Matter: "甲", Holders: holders, Except: []string{"yin"}, Since: september(1).Start()},
-		{Key: "b", Title: "复核", Matter: "乙", Holders: holders, Except: []string{"yin"}, Day: september(15), Unreported: true},
+		{
+			Key:        "b",
+			Title:      "复核",
+			Matter:     "乙",
+			Holders:    holders,
+			Except:     []string{"yin"},
+			Day:        september(15),
+			Unreported: true,
+		},
 	}
 	require.NoError(t, b.Reader().PlanDuties(t.Context(), duties, "2026-09-01"))
 	recused := func(_ context.Context, numbers []string) (map[string][]string, error) {
@@ -48,7 +56,12 @@ func testSourcesOfDuties(t *testing.T, b storetest.Bundle) {
 	storetest.AppendAll(t, b, s)
 	c, err := r.Case(ctx, record.Scope{{Everything: true}}, s.Number)
 	require.NoError(t, err)
-	_, err = b.SavePreparation(ctx, record.Preparation{ID: "p", Unit: c.Unit, State: record.PreparationWaiting, At: storetest.Now})
+	_, err = b.SavePreparation(ctx, record.Preparation{
+		ID:    "p",
+		Unit:  c.Unit,
+		State: record.PreparationWaiting,
+		At:    storetest.Now,
+	})
 	require.NoError(t, err)
 	for unit, want := range map[string]int{c.Unit: 1, "elsewhere": 0} {
 		recent, err := r.RecentCases(ctx, []procedure.Kind{c.Kind}, []string{unit}, september(30).End())
@@ -72,7 +85,11 @@ func testSourcesOfDuties(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	require.Len(t, proposed, 1)
 	for revision, state := range []record.MigrationState{record.MigrationProposed, record.MigrationDeclined} {
-		require.NoError(t, b.SaveMigration(ctx, record.Migration{Kind: draft.Kind, Revision: int64(revision), State: state}, record.AuditEntry{}))
+		require.NoError(t, b.SaveMigration(ctx, record.Migration{
+			Kind:     draft.Kind,
+			Revision: int64(revision),
+			State:    state,
+		}, record.AuditEntry{}))
 		unfinished, err := r.UnfinishedMigrations(ctx)
 		require.NoError(t, err)
 		require.Len(t, unfinished, 1-revision)

@@ -28,12 +28,19 @@ func testFamily(t *testing.T, b storetest.Bundle) {
 	parent.Add(procedure.ChildOpened, storetest.Officer, "", procedure.Child{Key: "a", Case: "XW-1"})
 	second.Task(storetest.StreetB, 3)
 	second.Add(procedure.ChildOpened, storetest.Officer, "", procedure.Child{Key: "d", Case: "XW-3"})
-	for _, s := range []*storetest.Script{parent, second, open("XW-1", "XW-P"), open("XW-3", "XW-2"), open("XW-0", "")} {
+	for _, s := range []*storetest.Script{
+		parent,
+		second,
+		open("XW-1", "XW-P"),
+		open("XW-3", "XW-2"),
+		open("XW-0", ""),
+	} {
 		storetest.AppendAll(t, b, s)
 	}
 	rare, err := b.RareEvents(ctx, "XW-P")
 	require.NoError(t, err)
-	require.Equal(t, []int64{2, 4}, slicex.Map(rare, func(e procedure.Event) int64 { return e.Seq }), "the two openings")
+	require.Equal(t, []int64{2, 4}, slicex.Map(rare, func(e procedure.Event) int64 { return e.Seq }),
+		"the two openings")
 	early, err := b.EventsOfTypes(ctx, "XW-P", 3, []procedure.EventType{procedure.ChildOpened, procedure.CaseCorrected})
 	require.NoError(t, err)
 	require.Equal(t, rare[:1], early)
@@ -66,7 +73,11 @@ func testFamily(t *testing.T, b storetest.Bundle) {
 		street := record.Scope{{Holders: []procedure.Holder{storetest.StreetB}}}
 		f, err = b.Family(ctx, street, "XW-2")
 		require.NoError(t, err)
-		require.Equal(t, &record.Family{Children: []record.Case{}, Siblings: []record.Case{}, Later: []record.Case{}}, f, "what is out of sight is not there")
+		require.Equal(t, &record.Family{
+			Children: []record.Case{},
+			Siblings: []record.Case{},
+			Later:    []record.Case{},
+		}, f, "what is out of sight is not there")
 
 		ending, err := b.ChildrenEndingWith(ctx, "XW-P")
 		require.NoError(t, err)

@@ -24,17 +24,34 @@ func (s periodicScript) open(lane string, round int) string {
 	s.Add(procedure.StageEntered, procedure.SystemEngine, "", procedure.Entered{Stage: "review", Round: round})
 	s.Add(procedure.ClockStarted, procedure.SystemEngine, "", clock)
 	id := fmt.Sprintf("%s.%d", s.Number, len(s.Events)+1)
-	s.Add(procedure.TaskOpened, procedure.SystemEngine, "",
-		procedure.Opened{Task: id, Stage: "review", Round: round, Lane: lane, Holder: storetest.Office, Clock: clock.Clock})
+	s.Add(procedure.TaskOpened, procedure.SystemEngine, "", procedure.Opened{
+		Task:   id,
+		Stage:  "review",
+		Round:  round,
+		Lane:   lane,
+		Holder: storetest.Office,
+		Clock:  clock.Clock,
+	})
 	return id
 }
 
 // report is open with the task's answer.
 func (s periodicScript) report(lane string, round int, by procedure.Actor) string {
 	id := s.open(lane, round)
-	s.Add(procedure.TaskAnswered, by, "", procedure.Answered{Task: id, Stage: "review", Round: round, Answer: procedure.Agree})
-	s.Add(procedure.ClockStopped, procedure.SystemEngine, "", procedure.Clocked{Clock: fmt.Sprintf("%s#%d", lane, round)})
-	s.Add(procedure.StageLeft, procedure.SystemEngine, "", procedure.Left{Stage: "review", Round: round, Answer: procedure.Agree})
+	s.Add(procedure.TaskAnswered, by, "", procedure.Answered{
+		Task:   id,
+		Stage:  "review",
+		Round:  round,
+		Answer: procedure.Agree,
+	})
+	s.Add(procedure.ClockStopped, procedure.SystemEngine, "", procedure.Clocked{
+		Clock: fmt.Sprintf("%s#%d", lane, round),
+	})
+	s.Add(procedure.StageLeft, procedure.SystemEngine, "", procedure.Left{
+		Stage:  "review",
+		Round:  round,
+		Answer: procedure.Agree,
+	})
 	return id
 }
 
@@ -85,7 +102,9 @@ func testFoldLong(t *testing.T, b storetest.Bundle) {
 	}
 	appendNew(1)
 	last := len(newLanes) - 1
-	require.Equal(t, []string{byColleague, slowAnswered, slowOpen, newLanes[last-1], sameLane, newLanes[last]}, currentTasks())
+	require.Equal(t, []string{
+		byColleague, slowAnswered, slowOpen, newLanes[last-1], sameLane, newLanes[last],
+	}, currentTasks())
 	whole, err := b.CaseDesk(t.Context(), storetest.Everything, s.Number)
 	require.NoError(t, err)
 	require.Len(t, whole.Tasks, 5+2*(rounds-3))
@@ -103,7 +122,9 @@ func testFoldLong(t *testing.T, b storetest.Bundle) {
 
 	sizes, err := b.CaseSizes(t.Context(), int64(stored))
 	require.NoError(t, err)
-	require.Equal(t, []record.CaseSize{{Opened: record.Opened{Case: s.Number, Since: s.Events[stored-1].At.UTC()}}}, sizes)
+	require.Equal(t, []record.CaseSize{
+		{Opened: record.Opened{Case: s.Number, Since: s.Events[stored-1].At.UTC()}},
+	}, sizes)
 	sizes, err = b.CaseSizes(t.Context(), int64(stored+1))
 	require.NoError(t, err)
 	require.Empty(t, sizes)
@@ -123,8 +144,13 @@ func testFoldLong(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, "paused", clocks[0].State)
 	require.Equal(t, []string{"1.2#2"}, currentClocks(), "a paused clock has not stopped")
 
-	s.Add(procedure.TaskAnswered, storetest.Officer, "",
-		procedure.Answered{Task: slowOpen, Stage: "review", Round: 2, Answer: procedure.Agree, Amends: &procedure.Amends{Title: "改了名称"}})
+	s.Add(procedure.TaskAnswered, storetest.Officer, "", procedure.Answered{
+		Task:   slowOpen,
+		Stage:  "review",
+		Round:  2,
+		Answer: procedure.Agree,
+		Amends: &procedure.Amends{Title: "改了名称"},
+	})
 	appendNew(1)
 	tasks, err := b.CaseTasks(t.Context(), s.Number)
 	require.NoError(t, err)

@@ -15,10 +15,12 @@ import (
 
 var (
 	projections = []string{
-		"cases", "case_holders", "case_areas", "tasks", "copies", "stages", "deadlines", "waits", "spells", "notices", "list_versions", "list_items",
-		"register_entries", "case_words", "case_form_units", "alterations",
+		"cases", "case_holders", "case_areas", "tasks", "copies", "stages", "deadlines", "waits", "spells", "notices",
+		"list_versions", "list_items", "register_entries", "case_words", "case_form_units", "alterations",
 	}
-	everyTable = append([]string{"chains", "events", "changes", "new_changes", "feed", "commands", "filings", "copy_reads", "counters", "outbox"}, projections...)
+	everyTable = append([]string{
+		"chains", "events", "changes", "new_changes", "feed", "commands", "filings", "copy_reads", "counters", "outbox",
+	}, projections...)
 )
 
 func testFold(t *testing.T, b storetest.Bundle) {
@@ -31,11 +33,29 @@ func testFold(t *testing.T, b storetest.Bundle) {
 	closed := s.Events[len(s.Events)-1].At
 	due := s.Events[23].At.AddDate(0, 0, 3)
 	require.Equal(t, record.Case{
-		Number: s.Number, Kind: storetest.Kind, KindName: "社区工作准入", Version: 1, Title: "养老服务\t统计表进社区 𠮷",
-		State: procedure.Completed, Result: "执行期满，办结。", District: "XW", Unit: "XW-CZ", UnitName: "示例区财政局",
-		Initiator: "sun", InitiatorName: "示例-孙一", InitiatorRole: "department.officer", Segment: "执行", StartedAt: storetest.Now.UTC(), ClosedAt: &closed,
-		ChangedAt: closed, Seq: int64(len(s.Events)), NextDue: &due, NextDay: "2026-09-05", NextTitle: "形式审查",
-		NextWho: "石板桥街道办事处", OpenTasks: 1,
+		Number:        s.Number,
+		Kind:          storetest.Kind,
+		KindName:      "社区工作准入",
+		Version:       1,
+		Title:         "养老服务\t统计表进社区 𠮷",
+		State:         procedure.Completed,
+		Result:        "执行期满，办结。",
+		District:      "XW",
+		Unit:          "XW-CZ",
+		UnitName:      "示例区财政局",
+		Initiator:     "sun",
+		InitiatorName: "示例-孙一",
+		InitiatorRole: "department.officer",
+		Segment:       "执行",
+		StartedAt:     storetest.Now.UTC(),
+		ClosedAt:      &closed,
+		ChangedAt:     closed,
+		Seq:           int64(len(s.Events)),
+		NextDue:       &due,
+		NextDay:       "2026-09-05",
+		NextTitle:     "形式审查",
+		NextWho:       "石板桥街道办事处",
+		OpenTasks:     1,
 	}, desk.Case)
 	c, err := b.Case(ctx, storetest.Everything, s.Number)
 	require.NoError(t, err)
@@ -89,7 +109,10 @@ func testFold(t *testing.T, b storetest.Bundle) {
 
 func testRebuild(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, b.ImportList(t.Context(), record.ListVersion{
-		District: "XW", Version: "2026.1", Published: storetest.Now, Items: []procedure.ListItem{{No: "A-1", Title: "一"}},
+		District:  "XW",
+		Version:   "2026.1",
+		Published: storetest.Now,
+		Items:     []procedure.ListItem{{No: "A-1", Title: "一"}},
 	}))
 	c := newAnswer("cmd-1", "XW-ZR-2026-002", storetest.Officer, "同意")
 	storetest.Submit(t, b, c)
@@ -98,7 +121,9 @@ func testRebuild(t *testing.T, b storetest.Bundle) {
 	storetest.AppendAll(t, b, storetest.Full("XW-ZR-2026-001"))
 	storetest.AppendAll(t, b, second)
 	before := storetest.Dump(t, b, everyTable...)
-	require.True(t, slices.ContainsFunc(before, func(row string) bool { return strings.Contains(row, `"opinion":"同意"`) }))
+	require.True(t, slices.ContainsFunc(before, func(row string) bool {
+		return strings.Contains(row, `"opinion":"同意"`)
+	}))
 	report, err := b.Rebuild(t.Context())
 	require.NoError(t, err)
 	require.EqualValues(t, 2, report.Cases)
@@ -137,20 +162,32 @@ func testFoldDelegate(t *testing.T, b storetest.Bundle) {
 	s := storetest.NewScript("XW-ZR-2026-001")
 	id := s.Task(storetest.Office, 3)
 	s.Add(procedure.TaskRead, storetest.Officer, "", procedure.Tasked{Task: id})
-	s.Add(procedure.TaskMoved, storetest.Officer, "", procedure.Moved{Task: id, How: procedure.ActDelegate, Holder: storetest.Helper})
+	s.Add(procedure.TaskMoved, storetest.Officer, "", procedure.Moved{
+		Task:   id,
+		How:    procedure.ActDelegate,
+		Holder: storetest.Helper,
+	})
 	storetest.AppendAll(t, b, s)
 	task, err := b.Task(t.Context(), storetest.Everything, id)
 	require.NoError(t, err)
 	require.Equal(t, storetest.Helper, task.Holder)
 	require.Equal(t, &storetest.Office, task.Owner)
 	require.Nil(t, task.ReadAt, "the helper has not read it")
-	s.Add(procedure.TaskMoved, storetest.Officer, "", procedure.Moved{Task: id, How: procedure.ActAnswer, Holder: storetest.Office})
+	s.Add(procedure.TaskMoved, storetest.Officer, "", procedure.Moved{
+		Task:   id,
+		How:    procedure.ActAnswer,
+		Holder: storetest.Office,
+	})
 	storetest.AppendAll(t, b, s)
 	task, err = b.Task(t.Context(), storetest.Everything, id)
 	require.NoError(t, err)
 	require.Equal(t, storetest.Office, task.Holder)
 	require.Nil(t, task.Owner)
-	s.Add(procedure.TaskMoved, storetest.Officer, "", procedure.Moved{Task: id, How: procedure.ActTransfer, Holder: storetest.StreetA})
+	s.Add(procedure.TaskMoved, storetest.Officer, "", procedure.Moved{
+		Task:   id,
+		How:    procedure.ActTransfer,
+		Holder: storetest.StreetA,
+	})
 	storetest.AppendAll(t, b, s)
 	task, err = b.Task(t.Context(), storetest.Everything, id)
 	require.NoError(t, err)
@@ -158,7 +195,8 @@ func testFoldDelegate(t *testing.T, b storetest.Bundle) {
 	require.Nil(t, task.Owner, "the giver of a 转办 is out")
 }
 
-// A case that is being completed (补正) has an open task without a date while its clock stands: it is paused, not without a date.
+// A case that is being completed (补正) has an open task without a date while its clock stands: it is paused,
+// not without a date.
 func testFoldCompletion(t *testing.T, b storetest.Bundle) {
 	s := storetest.NewScript("XW-ZR-2026-001")
 	clock := procedure.Clocked{Clock: "acceptance", Title: "受理"}
@@ -172,7 +210,12 @@ func testFoldCompletion(t *testing.T, b storetest.Bundle) {
 		require.NoError(t, err)
 		return c
 	}
-	s.Add(procedure.TaskOpened, procedure.SystemEngine, "", procedure.Opened{Task: s.Number + ".5", Stage: "correction", Title: "补正", Holder: storetest.Bureau})
+	s.Add(procedure.TaskOpened, procedure.SystemEngine, "", procedure.Opened{
+		Task:   s.Number + ".5",
+		Stage:  "correction",
+		Title:  "补正",
+		Holder: storetest.Bureau,
+	})
 	require.False(t, look().Paused, "the clock runs")
 	s.Add(procedure.ClockPaused, procedure.SystemEngine, "", clock)
 	require.True(t, look().Paused)
@@ -211,7 +254,11 @@ func testFoldCards(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, "yellow", c.Card)
 	require.Equal(t, storetest.Office.Title(), c.NextWho, "a clock that stands is due last")
 	late := s.Next.Add(-time.Hour * 48)
-	s.Add(procedure.TaskRedated, procedure.SystemEngine, "", procedure.Redated{Task: second, Due: &late, Day: "2026-08-30"})
+	s.Add(procedure.TaskRedated, procedure.SystemEngine, "", procedure.Redated{
+		Task: second,
+		Due:  &late,
+		Day:  "2026-08-30",
+	})
 	require.False(t, look().Paused)
 	s.Add(procedure.TaskUnmanned, procedure.SystemEngine, "", procedure.Tasked{Task: second})
 	require.True(t, look().Unmanned)
@@ -242,14 +289,19 @@ func requireRebuildKeeps(t *testing.T, b storetest.Bundle, tables ...string) {
 	storetest.SameDump(t, before, storetest.Dump(t, b, tables...))
 }
 
-// testNobodyToAsk covers a post that is vacant until its task lapses, and a late holder who is the stage's own superior.
+// testNobodyToAsk covers a post that is vacant until its task lapses, and a late holder who is the
+// stage's own superior.
 func testNobodyToAsk(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	s := storetest.NewScript("XW-ZR-2026-001")
 	vacant, late := s.Task(storetest.Office, 1), s.Task(storetest.Bureau, 1)
 	s.Add(procedure.TaskUnmanned, procedure.SystemEngine, "", procedure.Tasked{Task: vacant})
 	s.Add(procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{Task: vacant, Cause: procedure.DropSilent})
-	s.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{Task: late, Rung: procedure.RungEscalate, To: &storetest.Bureau})
+	s.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{
+		Task: late,
+		Rung: procedure.RungEscalate,
+		To:   &storetest.Bureau,
+	})
 	storetest.AppendAll(t, b, s)
 	tasks, err := b.CaseTasks(t.Context(), s.Number)
 	require.NoError(t, err)

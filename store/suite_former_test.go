@@ -18,7 +18,8 @@ import (
 	"gongzhi/store/storetest"
 )
 
-// formerEvents are from the record of a vote as the first release wrote it: notices and waits that do not say what they are.
+// formerEvents are from the record of a vote as the first release wrote it: notices and waits that do not
+// say what they are.
 //
 //go:embed testdata/former.jsonl
 var formerEvents []byte
@@ -55,8 +56,10 @@ func testOpsFormer(t *testing.T, b storetest.Bundle) {
 	for _, w := range waits {
 		require.True(t, w.Outside, w.Court)
 	}
-	require.Empty(t, days(t, b, storetest.Everything, record.SpellFilter{From: calendar.Date{Year: 2026, Month: 9, Day: 1}, To: calendar.Date{Year: 2026, Month: 12, Day: 1}}),
-		"nobody was slow")
+	require.Empty(t, days(t, b, storetest.Everything, record.SpellFilter{
+		From: calendar.Date{Year: 2026, Month: 9, Day: 1},
+		To:   calendar.Date{Year: 2026, Month: 12, Day: 1},
+	}), "nobody was slow")
 
 	look := func() []ops.Finding {
 		found, err := ops.ClockDetector{Displays: b.Reader(), Procedures: onlyVotes}.Detect(t.Context(), s.Next)
@@ -66,10 +69,18 @@ func testOpsFormer(t *testing.T, b storetest.Bundle) {
 	silent, err := ops.SilentDetector{Items: b.Reader()}.Detect(t.Context(), s.Next.AddDate(1, 0, 0))
 	require.NoError(t, err)
 	require.Empty(t, silent)
-	s.Add(procedure.StageEntered, procedure.SystemEngine, "", procedure.Entered{Stage: consent.Scheme.Name, Title: "方案", Round: 1})
+	s.Add(procedure.StageEntered, procedure.SystemEngine, "", procedure.Entered{
+		Stage: consent.Scheme.Name,
+		Title: "方案",
+		Round: 1,
+	})
 	storetest.AppendAll(t, b, s)
 	require.Empty(t, look(), "the roll was shown, for long enough")
-	s.Add(procedure.ClockStarted, procedure.SystemEngine, "", procedure.Clocked{Clock: procedure.VotingClock, Title: "表决期", Deadline: calendar.Deadline{Anchor: s.Next}})
+	s.Add(procedure.ClockStarted, procedure.SystemEngine, "", procedure.Clocked{
+		Clock:    procedure.VotingClock,
+		Title:    "表决期",
+		Deadline: calendar.Deadline{Anchor: s.Next},
+	})
 	storetest.AppendAll(t, b, s)
 	list := look()
 	require.Len(t, list, 1)

@@ -14,10 +14,17 @@ import (
 func founding(i int) record.Founding {
 	code, login := fmt.Sprint("D", i), fmt.Sprint("first", i)
 	return record.Founding{
-		District: &record.Unit{Code: code, Name: "青岚区", Level: procedure.District, Path: "/" + code + "/", District: code},
-		Setup:    record.DistrictSetup{Unused: []string{"polls"}},
-		User:     record.User{ID: login, Name: "示例-首任"}, PasswordHash: "hash",
-		Post: record.Post{ID: login, User: login, Unit: code, Role: procedure.Admin, From: "2026-01-01"},
+		District: &record.Unit{
+			Code:     code,
+			Name:     "青岚区",
+			Level:    procedure.District,
+			Path:     "/" + code + "/",
+			District: code,
+		},
+		Setup:        record.DistrictSetup{Unused: []string{"polls"}},
+		User:         record.User{ID: login, Name: "示例-首任"},
+		PasswordHash: "hash",
+		Post:         record.Post{ID: login, User: login, Unit: code, Role: procedure.Admin, From: "2026-01-01"},
 	}
 }
 
@@ -34,7 +41,8 @@ func testFoundingOnce(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	require.Equal(t, secret, again)
 
-	winners := storetest.Winners(t, storetest.Race(4, func(i int) error { return b.Found(ctx, founding(i)) }), "founding.done")
+	winners := storetest.Winners(t, storetest.Race(4, func(i int) error { return b.Found(ctx, founding(i)) }),
+		"founding.done")
 	require.Len(t, winners, 1)
 	units, err := b.Units(ctx)
 	require.NoError(t, err)
@@ -78,8 +86,10 @@ func testReissueFirstPasswords(t *testing.T, b storetest.Bundle) {
 		require.NoError(t, err)
 		return hash
 	}
-	storetest.Refused(t, b.ReissueFirstPasswords(ctx, creator, map[string]string{"jia": "second", "yi": "second"}), "password.claimed")
-	storetest.Refused(t, b.ReissueFirstPasswords(ctx, "another", map[string]string{"jia": "second"}), "password.claimed")
+	storetest.Refused(t, b.ReissueFirstPasswords(ctx, creator, map[string]string{"jia": "second", "yi": "second"}),
+		"password.claimed")
+	storetest.Refused(t, b.ReissueFirstPasswords(ctx, "another", map[string]string{"jia": "second"}),
+		"password.claimed")
 	require.Equal(t, "first", hashOfJia())
 	require.NoError(t, b.ReissueFirstPasswords(ctx, creator, map[string]string{"jia": "second"}))
 	require.Equal(t, "second", hashOfJia())

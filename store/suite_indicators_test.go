@@ -17,12 +17,15 @@ import (
 // inMonth asks about a unit in one month of 2026, on the 20th of September.
 func inMonth(unit string, month time.Month) indicators.Question {
 	return indicators.Question{
-		District: "XW", Unit: unit, Now: storetest.Now.AddDate(0, 0, 19),
-		Period: indicators.Period{First: calendar.Date{Year: 2026, Month: month, Day: 1}, Months: 1},
+		District: "XW",
+		Unit:     unit,
+		Now:      storetest.Now.AddDate(0, 0, 19),
+		Period:   indicators.Period{First: calendar.Date{Year: 2026, Month: month, Day: 1}, Months: 1},
 	}
 }
 
-// behind says in a line each what a source looks at, and proves that its tally, and its two lists, are of exactly these.
+// behind says in a line each what a source looks at, and proves that its tally, and its two lists, are
+// of exactly these.
 func behind(t *testing.T, b storetest.Bundle, s record.Scope, src indicators.Source, q indicators.Question) []string {
 	t.Helper()
 	list := func(counts *bool) (lines []string) {
@@ -69,7 +72,10 @@ func testIndicatorCases(t *testing.T, b storetest.Bundle) {
 	for range 2 {
 		shared.AnswerTask(shared.OpenTask("do", osmanthus, nil), "do", osmanthus, false)
 	}
-	shared.Add(procedure.CaseCopied, storetest.Officer, "", procedure.Copied{Copy: "c", To: procedure.Holder{Unit: "0201", Role: procedure.CommunityDirector}})
+	shared.Add(procedure.CaseCopied, storetest.Officer, "", procedure.Copied{
+		Copy: "c",
+		To:   procedure.Holder{Unit: "0201", Role: procedure.CommunityDirector},
+	})
 	storetest.AppendAll(t, b, shared.Ends(procedure.Completed))
 
 	src := indicators.Source{Way: indicators.Cases, Kind: storetest.Kind}
@@ -79,7 +85,8 @@ func testIndicatorCases(t *testing.T, b storetest.Bundle) {
 	}
 	require.Empty(t, behind(t, b, storetest.Everything, src, inMonth("0201", time.September)))
 	require.Empty(t, behind(t, b, otherStreet, src, inMonth("XW", time.September)))
-	require.Equal(t, want, behind(t, b, record.Scope{{Paths: []string{"/T/XW/XW-01/0101/"}}}, src, inMonth("XW", time.September)))
+	require.Equal(t, want,
+		behind(t, b, record.Scope{{Paths: []string{"/T/XW/XW-01/0101/"}}}, src, inMonth("XW", time.September)))
 }
 
 func testIndicatorTimely(t *testing.T, b storetest.Bundle) {
@@ -91,18 +98,30 @@ func testIndicatorTimely(t *testing.T, b storetest.Bundle) {
 	s.AnswerTask(open(1, osmanthus, endOf(time.September, 2)), "办理", osmanthus, false)
 	late := open(2, osmanthus, endOf(time.September, 2))
 	s.SetDay(time.September, 4, 9).AnswerTask(late, "办理", osmanthus, true)
-	s.Add(procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{Task: open(5, osmanthus, endOf(time.September, 5)), Cause: procedure.DropSilent, Why: procedure.WhySilent})
+	s.Add(procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{
+		Task:  open(5, osmanthus, endOf(time.September, 5)),
+		Cause: procedure.DropSilent,
+		Why:   procedure.WhySilent,
+	})
 	paused := open(6, osmanthus, endOf(time.September, 7))
 	s.AnswerTask(open(7, storetest.StreetB, endOf(time.September, 9)), "办理", storetest.StreetB, false)
 	// Not looked at: what is not due yet, what has no deadline, and what was dropped in time.
 	open(8, osmanthus, endOf(time.September, 25))
 	s.AnswerTask(open(9, osmanthus, nil), "办理", osmanthus, false)
-	s.Add(procedure.TaskClosed, procedure.SystemEngine, "", procedure.Dropped{Task: open(10, osmanthus, endOf(time.September, 11)), Why: "办件已撤销"})
+	s.Add(procedure.TaskClosed, procedure.SystemEngine, "", procedure.Dropped{
+		Task: open(10, osmanthus, endOf(time.September, 11)),
+		Why:  "办件已撤销",
+	})
 	// No way out of being late: the next month, a pause, handing the task on, or withdrawing the case.
 	open(11, osmanthus, endOf(time.August, 31))
 	s.Add(procedure.TaskRedated, procedure.SystemEngine, "", procedure.Redated{Task: paused})
 	handed, dropped := open(12, osmanthus, endOf(time.September, 12)), open(13, osmanthus, endOf(time.September, 13))
-	s.SetDay(time.September, 14, 9).Add(procedure.TaskMoved, storetest.Officer, "", procedure.Moved{Task: handed, How: procedure.ActTransfer, Holder: storetest.StreetB, Late: true})
+	s.SetDay(time.September, 14, 9).Add(procedure.TaskMoved, storetest.Officer, "", procedure.Moved{
+		Task:   handed,
+		How:    procedure.ActTransfer,
+		Holder: storetest.StreetB,
+		Late:   true,
+	})
 	s.SetDay(time.September, 15, 9).AnswerTask(handed, "办理", storetest.StreetB, false)
 	s.Add(procedure.TaskClosed, procedure.SystemEngine, "", procedure.Dropped{Task: dropped, Why: "办件已撤销"})
 	storetest.AppendAll(t, b, s)
@@ -113,8 +132,12 @@ func testIndicatorTimely(t *testing.T, b storetest.Bundle) {
 		"09-07 0101 办理：超期未办 false", "09-05 0101 办理：逾期未反馈 false", "09-04 0101 办理：超期办理 false", "09-01 0101 办理：按期办理 true",
 		"08-31 0101 办理：超期未办 false",
 	}, behind(t, b, storetest.Everything, src, inMonth("XW-01", time.September)))
-	require.Equal(t, []string{"08-31 0101 办理：超期未办 false"}, behind(t, b, storetest.Everything, src, inMonth("XW", time.August)))
-	require.Equal(t, []string{"09-15 XW-02 办理：按期办理 true", "09-07 XW-02 办理：按期办理 true"}, behind(t, b, otherStreet, src, inMonth("XW", time.September)))
+	require.Equal(t, []string{"08-31 0101 办理：超期未办 false"},
+		behind(t, b, storetest.Everything, src, inMonth("XW", time.August)))
+	require.Equal(t, []string{
+		"09-15 XW-02 办理：按期办理 true",
+		"09-07 XW-02 办理：按期办理 true",
+	}, behind(t, b, otherStreet, src, inMonth("XW", time.September)))
 	src.Kind = otherKind
 	require.Empty(t, behind(t, b, storetest.Everything, src, inMonth("XW", time.September)))
 }
@@ -132,21 +155,39 @@ func testIndicatorAnswers(t *testing.T, b storetest.Bundle) {
 	advised.Says("other", 2, storetest.StreetA, "", "satisfied")
 	several.Says("callback", 1, storetest.StreetA, "", "explained")
 	several.Says("callback", 1, storetest.Office, "", "satisfied")
-	back.Add(procedure.TaskReopened, storetest.Officer, "", procedure.Tasked{Task: back.Says("callback", 1, storetest.StreetA, "", "satisfied")})
+	back.Add(procedure.TaskReopened, storetest.Officer, "", procedure.Tasked{
+		Task: back.Says("callback", 1, storetest.StreetA, "", "satisfied"),
+	})
 	for _, s := range []*storetest.Script{again, advised, several, back} {
 		storetest.AppendAll(t, b, s)
 	}
-	src := indicators.Source{Way: indicators.Answers, Kind: storetest.Kind, Stage: "callback", Answers: []procedure.Answer{"satisfied", "explained"}}
-	require.Equal(t, []string{
-		"09-03 0101 回访：satisfied true", "09-03 0101 回访：explained true", "09-02 0101 回访：unsolved false", "09-01 0101 回访：satisfied true",
-	}, behind(t, b, storetest.Everything, src, inMonth("0101", time.September)), "of the community, although the street has asked")
+	src := indicators.Source{
+		Way:     indicators.Answers,
+		Kind:    storetest.Kind,
+		Stage:   "callback",
+		Answers: []procedure.Answer{"satisfied", "explained"},
+	}
+	require.Equal(t,
+		[]string{
+			"09-03 0101 回访：satisfied true",
+			"09-03 0101 回访：explained true",
+			"09-02 0101 回访：unsolved false",
+			"09-01 0101 回访：satisfied true",
+		},
+		behind(t, b, storetest.Everything, src, inMonth("0101", time.September)),
+		"of the community, although the street has asked",
+	)
 	require.Empty(t, behind(t, b, storetest.Everything, src, inMonth("0101", time.October)))
 	require.Empty(t, behind(t, b, otherStreet, src, inMonth("XW", time.September)))
 	src.Answers, src.Except = []procedure.Answer{"explained"}, []procedure.Answer{"satisfied"}
-	require.Equal(t, []string{"09-03 0101 回访：explained true", "09-02 0101 回访：unsolved false"},
-		behind(t, b, storetest.Everything, src, inMonth("0101", time.September)), "no earlier round stands in for an answer that is left out")
+	require.Equal(t,
+		[]string{"09-03 0101 回访：explained true", "09-02 0101 回访：unsolved false"},
+		behind(t, b, storetest.Everything, src, inMonth("0101", time.September)),
+		"no earlier round stands in for an answer that is left out",
+	)
 
-	// An overdue case that owes the answer is in the whole, once. One that is within its time, or has its answer, is not added.
+	// An overdue case that owes the answer is in the whole, once. One that is within its time, or has its
+	// answer, is not added.
 	overdue, waiting, settled := file(6), file(7), file(8)
 	overdue.SetDay(time.September, 9, 9).OpenTask("办理", osmanthus, endOf(time.September, 10))
 	overdue.SetDay(time.September, 9, 10).OpenTask("办理", osmanthus, endOf(time.September, 11))
@@ -157,7 +198,8 @@ func testIndicatorAnswers(t *testing.T, b storetest.Bundle) {
 		storetest.AppendAll(t, b, s)
 	}
 	const owed = "09-10 0101 办理：超期未办 false"
-	require.Equal(t, []string{owed, "09-03 0101 回访：explained true", "09-02 0101 回访：unsolved false"}, behind(t, b, storetest.Everything, src, inMonth("0101", time.September)))
+	require.Equal(t, []string{owed, "09-03 0101 回访：explained true", "09-02 0101 回访：unsolved false"},
+		behind(t, b, storetest.Everything, src, inMonth("0101", time.September)))
 	october := inMonth("0101", time.October)
 	require.Empty(t, behind(t, b, storetest.Everything, src, october), "it has not begun")
 	october.Now = october.Now.AddDate(0, 1, 0)
@@ -169,33 +211,60 @@ func testIndicatorAnswers(t *testing.T, b storetest.Bundle) {
 	elsewhere.SetDay(time.September, 9, 9).OpenTask("派单", storetest.Office, endOf(time.September, 10))
 	total.SetDay(time.September, 9, 9).OpenTask("派单", storetest.Office, endOf(time.October, 25))
 	for s, clock := range map[*storetest.Script]string{elsewhere: "派单#1", total: "total"} {
-		s.Add(procedure.ClockStarted, procedure.SystemEngine, "", procedure.Clocked{Clock: clock, Deadline: calendar.Deadline{Anchor: storetest.Now, Due: *endOf(time.September, 11)}})
+		s.Add(procedure.ClockStarted, procedure.SystemEngine, "", procedure.Clocked{
+			Clock:    clock,
+			Deadline: calendar.Deadline{Anchor: storetest.Now, Due: *endOf(time.September, 11)},
+		})
 		storetest.AppendAll(t, b, s)
 	}
 	october.Now = storetest.Now.AddDate(0, 1, 9)
-	require.Equal(t, []string{"09-11 0101 派单：超过全程时限，还没有办完 false", owed}, behind(t, b, storetest.Everything, src, october))
+	require.Equal(t, []string{"09-11 0101 派单：超过全程时限，还没有办完 false", owed},
+		behind(t, b, storetest.Everything, src, october))
 	anew := calendar.Deadline{Anchor: *endOf(time.September, 14), Due: *endOf(time.December, 25)}
-	total.SetDay(time.September, 15, 9).Add(procedure.ClockStarted, procedure.SystemEngine, "", procedure.Clocked{Clock: "total", Deadline: anew})
+	total.SetDay(time.September, 15, 9).Add(procedure.ClockStarted, procedure.SystemEngine, "",
+		procedure.Clocked{Clock: "total", Deadline: anew})
 	storetest.AppendAll(t, b, total)
-	require.Equal(t, []string{owed}, behind(t, b, storetest.Everything, src, october), "a period that has started anew is in time")
+	require.Equal(t, []string{owed}, behind(t, b, storetest.Everything, src, october),
+		"a period that has started anew is in time")
 
 	// A report that was filed in the wrong community counts for the right one.
 	moved := storetest.File(t, b.Store, storetest.Kind, "XW", "XW", storetest.Now, `{}`)
-	moved.Add(procedure.TaskAnswered, storetest.Officer, "", procedure.Answered{Task: moved.OpenTask("更正", osmanthus, nil), Stage: "更正", Round: 1, Holder: osmanthus,
-		Amends: &procedure.Amends{Version: 2, Title: "路灯", Community: "0201"}})
+	moved.Add(procedure.TaskAnswered, storetest.Officer, "", procedure.Answered{
+		Task:   moved.OpenTask("更正", osmanthus, nil),
+		Stage:  "更正",
+		Round:  1,
+		Holder: osmanthus,
+		Amends: &procedure.Amends{Version: 2, Title: "路灯", Community: "0201"},
+	})
 	moved.AnswerTask(moved.OpenTask("办理", storetest.StreetB, nil), "办理", storetest.StreetB, false)
 	moved.Says("again", 1, storetest.Office, "", "explained")
 	storetest.AppendAll(t, b, moved)
 	src.Stage, src.Kind = "again", storetest.Kind
-	require.NotContains(t, behind(t, b, storetest.Everything, src, inMonth("0101", time.September)), "09-01 XW 回访：explained true")
-	require.Contains(t, behind(t, b, storetest.Everything, src, inMonth("XW-02", time.September)), "09-01 XW 回访：explained true")
+	require.NotContains(t, behind(t, b, storetest.Everything, src, inMonth("0101", time.September)),
+		"09-01 XW 回访：explained true")
+	require.Contains(t, behind(t, b, storetest.Everything, src, inMonth("XW-02", time.September)),
+		"09-01 XW 回访：explained true")
 
 	// A call back does not count once the resident has reopened the case.
 	for day, answer := range map[int]procedure.Answer{12: "explained", 13: "satisfied"} {
 		s := file(day)
-		task := procedure.Opened{Task: s.Number + ".2", Stage: "ask", Title: "回访", Round: 1, Holder: storetest.StreetA, Options: []procedure.Option{{Resident: "满意"}}}
+		task := procedure.Opened{
+			Task:    s.Number + ".2",
+			Stage:   "ask",
+			Title:   "回访",
+			Round:   1,
+			Holder:  storetest.StreetA,
+			Options: []procedure.Option{{Resident: "满意"}},
+		}
 		s.Add(procedure.TaskOpened, procedure.SystemEngine, "", task)
-		s.Add(procedure.TaskAnswered, storetest.Officer, "", procedure.Answered{Task: task.Task, Stage: "ask", Round: 1, Holder: storetest.StreetA, Answer: answer, Label: string(answer)})
+		s.Add(procedure.TaskAnswered, storetest.Officer, "", procedure.Answered{
+			Task:   task.Task,
+			Stage:  "ask",
+			Round:  1,
+			Holder: storetest.StreetA,
+			Answer: answer,
+			Label:  string(answer),
+		})
 		storetest.AppendAll(t, b, s)
 		src.Stage = "ask"
 		reopened := fmt.Sprintf("09-%d 0101 回访：办结后居民要求重办 false", day)
@@ -218,8 +287,10 @@ func testIndicatorRows(t *testing.T, b storetest.Bundle) {
 	enter(t, b, "XW", "0201", 3, "", `{"name":"银行"}`)
 	src := indicators.Source{Way: indicators.Rows, Register: storetest.Partners, State: "结对中"}
 	require.Empty(t, behind(t, b, storetest.Everything, src, inMonth("XW", time.August)))
-	require.Equal(t, []string{"09-03 0201  false", "09-02 0101 结对中 true"}, behind(t, b, storetest.Everything, src, inMonth("XW", time.September)))
-	require.Equal(t, []string{"10-06 0101 结对中 true", "10-05 0101 已解除 false"}, behind(t, b, storetest.Everything, src, inMonth("XW-01", time.October)))
+	require.Equal(t, []string{"09-03 0201  false", "09-02 0101 结对中 true"},
+		behind(t, b, storetest.Everything, src, inMonth("XW", time.September)))
+	require.Equal(t, []string{"10-06 0101 结对中 true", "10-05 0101 已解除 false"},
+		behind(t, b, storetest.Everything, src, inMonth("XW-01", time.October)))
 	src.State = ""
 	require.Equal(t, []string{"09-03 0201  true"}, behind(t, b, otherStreet, src, inMonth("XW", time.October)))
 }

@@ -12,8 +12,8 @@ import (
 	"gongzhi/store/storetest"
 )
 
-// testInputs: inputs are stored with their events, once and outside the log, a checkpoint replaces the earlier ones, and the
-// rest go a year after the case has closed.
+// testInputs: inputs are stored with their events, once and outside the log, a checkpoint replaces the earlier ones,
+// and the rest go a year after the case has closed.
 func testInputs(t *testing.T, b storetest.Bundle) {
 	ctx := t.Context()
 	const number = "XW-ZR-2026-001"
@@ -51,7 +51,9 @@ func testInputs(t *testing.T, b storetest.Bundle) {
 		return len(stored)
 	}
 	require.Equal(t, 1, left(400), "the case is open")
-	s.Add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{Outcome: procedure.Outcome{State: procedure.Completed}})
+	s.Add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{
+		Outcome: procedure.Outcome{State: procedure.Completed},
+	})
 	storetest.AppendAll(t, b, s)
 	require.Equal(t, 1, left(364))
 	require.Zero(t, left(366))

@@ -24,7 +24,15 @@ import (
 
 func testDrafts(t *testing.T, b storetest.Bundle) {
 	ctx := t.Context()
-	d := record.Draft{ID: "d1", User: "sun", Unit: "XW-CZ", Kind: storetest.Kind, Title: "草稿", Form: json.RawMessage(`{"a":"𠮷"}`), Files: []string{}}
+	d := record.Draft{
+		ID:    "d1",
+		User:  "sun",
+		Unit:  "XW-CZ",
+		Kind:  storetest.Kind,
+		Title: "草稿",
+		Form:  json.RawMessage(`{"a":"𠮷"}`),
+		Files: []string{},
+	}
 	first, err := b.SaveDraft(ctx, d)
 	require.NoError(t, err)
 	require.EqualValues(t, 1, first.Version)
@@ -65,8 +73,15 @@ func testAttachments(t *testing.T, b storetest.Bundle) {
 	ctx := t.Context()
 	for _, id := range []string{"f1", "f2"} {
 		require.NoError(t, b.SaveAttachment(ctx, record.Attachment{
-			ID: id, Name: "拨付凭证.pdf", Type: "application/pdf", Size: 3, SHA256: "abc", By: "li", ByName: "示例-李四",
-			Unit: "XW-BG", At: storetest.Now.UTC(),
+			ID:     id,
+			Name:   "拨付凭证.pdf",
+			Type:   "application/pdf",
+			Size:   3,
+			SHA256: "abc",
+			By:     "li",
+			ByName: "示例-李四",
+			Unit:   "XW-BG",
+			At:     storetest.Now.UTC(),
 		}))
 	}
 	c := Command("c1")
@@ -137,7 +152,8 @@ func testSessions(t *testing.T, b storetest.Bundle) {
 	require.False(t, found)
 }
 
-// testOwnSessions: everybody finds his own sessions and ends them, and a request that was under way does not bring one back.
+// testOwnSessions: everybody finds his own sessions and ends them, and a request that was under way does
+// not bring one back.
 func testOwnSessions(t *testing.T, b storetest.Bundle) {
 	ctx, x := t.Context(), b.Sessions()
 	for token, user := range map[string]string{"token-1": "li", "token-2": "li", "token-3": "sun", "token-4": ""} {
@@ -348,7 +364,10 @@ func testReaderMethods(t *testing.T, b storetest.Bundle) {
 	reader := reflect.TypeOf(b.Reader())
 	for i := range reader.NumMethod() {
 		name := reader.Method(i).Name
-		for _, verb := range []string{"Save", "Append", "Submit", "Settle", "Touch", "Start", "Set", "Create", "Delete", "Import", "Rebuild", "Allocate", "End", "Revoke", "Add", "Once", "Clear", "Disable", "Enable", "Close"} {
+		for _, verb := range []string{
+			"Save", "Append", "Submit", "Settle", "Touch", "Start", "Set", "Create", "Delete", "Import", "Rebuild",
+			"Allocate", "End", "Revoke", "Add", "Once", "Clear", "Disable", "Enable", "Close",
+		} {
 			require.False(t, strings.HasPrefix(name, verb) && name != "Setting", name)
 		}
 	}

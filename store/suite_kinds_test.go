@@ -14,8 +14,8 @@ import (
 // otherKind is a second procedure.
 const otherKind procedure.Kind = "revision"
 
-// scriptOf begins the record of a case of a procedure, with a task at the office, one that the officer has answered, a red one
-// at a street, and a copy to the bureau.
+// scriptOf begins the record of a case of a procedure, with a task at the office, one that the officer has answered, a
+// red one at a street, and a copy to the bureau.
 func scriptOf(t *testing.T, number string, kind procedure.Kind) *storetest.Script {
 	t.Helper()
 	s := storetest.NewScript(number)
@@ -29,11 +29,15 @@ func scriptOf(t *testing.T, number string, kind procedure.Kind) *storetest.Scrip
 	s.Add(procedure.TaskAnswered, storetest.Officer, "", storetest.Answered(s.Task(storetest.Office, 5))) // /3
 	red := procedure.Reminded{Task: s.Task(storetest.StreetA, 1), Rung: procedure.RungRed}                // /5
 	s.Add(procedure.TaskReminded, procedure.SystemClock, "", red)
-	return s.Add(procedure.CaseCopied, storetest.Officer, "", procedure.Copied{Copy: number + "/c", To: storetest.Bureau, Why: "知悉"})
+	return s.Add(procedure.CaseCopied, storetest.Officer, "", procedure.Copied{
+		Copy: number + "/c",
+		To:   storetest.Bureau,
+		Why:  "知悉",
+	})
 }
 
-// testScopeKinds: what was delegated for one procedure is seen for that procedure only: in lists, boxes, counts, copies and the
-// feed. Each way in which a grant lets one see is tried alone.
+// testScopeKinds: what was delegated for one procedure is seen for that procedure only: in lists, boxes, counts, copies
+// and the feed. Each way in which a grant lets one see is tried alone.
 func testScopeKinds(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	ctx := t.Context()
@@ -56,7 +60,10 @@ func testScopeKinds(t *testing.T, b storetest.Bundle) {
 			}
 		}
 		for where, f := range map[string]record.TaskFilter{
-			"tasks": {}, "todo": {Box: record.BoxTodo}, "done": {Box: record.BoxDone}, "overdue": {Box: record.BoxOverdue},
+			"tasks":   {},
+			"todo":    {Box: record.BoxTodo},
+			"done":    {Box: record.BoxDone},
+			"overdue": {Box: record.BoxOverdue},
 		} {
 			page, err := b.Tasks(ctx, s, f)
 			require.NoError(t, err)
@@ -87,8 +94,14 @@ func testScopeKinds(t *testing.T, b storetest.Bundle) {
 		counts, err := b.Counts(ctx, s, day)
 		require.NoError(t, err)
 		require.Equal(t, record.Counts{
-			Todo: len(got["todo"]), Red: counts.Red, Yellow: counts.Yellow, Today: counts.Today, Done: len(got["done"]), Started: len(got["mine"]),
-			Copied: len(got["unread"]), Overdue: len(got["overdue"]),
+			Todo:    len(got["todo"]),
+			Red:     counts.Red,
+			Yellow:  counts.Yellow,
+			Today:   counts.Today,
+			Done:    len(got["done"]),
+			Started: len(got["mine"]),
+			Copied:  len(got["unread"]),
+			Overdue: len(got["overdue"]),
 		}, counts, "counts are those of the lists")
 		return got
 	}
@@ -99,10 +112,19 @@ func testScopeKinds(t *testing.T, b storetest.Bundle) {
 	}{
 		"everything": {record.Grant{Everything: true}, append([]string{"tasks", "overdue"}, open...)},
 		"subtree":    {record.Grant{Paths: []string{"/T/XW/"}}, append([]string{"tasks", "overdue"}, open...)},
-		"post":       {record.Grant{Holders: []procedure.Holder{storetest.Office}}, append([]string{"tasks", "overdue", "todo"}, open...)},
-		"copied":     {record.Grant{Holders: []procedure.Holder{storetest.Bureau}}, append([]string{"tasks", "overdue", "copies", "unread"}, open...)},
-		"initiator":  {record.Grant{Users: []string{"sun"}, Holders: []procedure.Holder{{User: "sun"}}}, append([]string{"tasks", "overdue", "mine"}, open...)},
-		"decided":    {record.Grant{Users: []string{"li"}}, []string{"done"}},
+		"post": {
+			record.Grant{Holders: []procedure.Holder{storetest.Office}},
+			append([]string{"tasks", "overdue", "todo"}, open...),
+		},
+		"copied": {
+			record.Grant{Holders: []procedure.Holder{storetest.Bureau}},
+			append([]string{"tasks", "overdue", "copies", "unread"}, open...),
+		},
+		"initiator": {
+			record.Grant{Users: []string{"sun"}, Holders: []procedure.Holder{{User: "sun"}}},
+			append([]string{"tasks", "overdue", "mine"}, open...),
+		},
+		"decided": {record.Grant{Users: []string{"li"}}, []string{"done"}},
 	} {
 		all := see(record.Scope{c.grant})
 		limited := c.grant
@@ -119,7 +141,16 @@ func testScopeKinds(t *testing.T, b storetest.Bundle) {
 		require.Len(t, all, len(c.where), name)
 		// One's own grant and a delegated one beside it: each shows its own.
 		own := record.Grant{Kinds: []procedure.Kind{storetest.Kind}, Holders: []procedure.Holder{storetest.StreetA}}
-		both := see(record.Scope{own, {Kinds: []procedure.Kind{otherKind}, Paths: c.grant.Paths, Holders: c.grant.Holders, Users: c.grant.Users, Everything: c.grant.Everything}})
+		both := see(record.Scope{
+			own,
+			{
+				Kinds:      []procedure.Kind{otherKind},
+				Paths:      c.grant.Paths,
+				Holders:    c.grant.Holders,
+				Users:      c.grant.Users,
+				Everything: c.grant.Everything,
+			},
+		})
 		require.Contains(t, both["todo"], first, name)
 		for _, where := range c.where {
 			require.Contains(t, both[where], second, "%s: %s", name, where)

@@ -18,7 +18,14 @@ func testListsBrought(t *testing.T, b storetest.Bundle) {
 	ctx := t.Context()
 	item := func(no string) procedure.ListItem { return procedure.ListItem{No: no, Title: "第" + no, Kind: "duty"} }
 	bring := func(base string, items ...procedure.ListItem) (record.ListVersion, error) {
-		return b.ImportNextList(ctx, record.ListVersion{District: "XW", Base: base, Why: "更新", By: "示例-李四", Published: storetest.Now.UTC(), Items: items})
+		return b.ImportNextList(ctx, record.ListVersion{
+			District:  "XW",
+			Base:      base,
+			Why:       "更新",
+			By:        "示例-李四",
+			Published: storetest.Now.UTC(),
+			Items:     items,
+		})
 	}
 	first, err := bring("", item("1"), item("2"))
 	require.NoError(t, err)
@@ -26,15 +33,19 @@ func testListsBrought(t *testing.T, b storetest.Bundle) {
 	_, err = bring("", item("9"))
 	storetest.Refused(t, err, store.CodeListMoved)
 
-	// A case has been given a number, and publishes only after the next list was brought: nobody saw its item, and it is not lost.
+	// A case has been given a number, and publishes only after the next list was brought: nobody saw its item,
+	// and it is not lost.
 	version, _, err := b.AllocateListVersion(ctx, "XW", 2026, "XW-ZR-2026-002#1")
 	require.NoError(t, err)
 	second, err := bring("2026.1", item("1"), item("3"))
 	require.NoError(t, err)
 	require.Equal(t, []string{"2026.2", "2026.3"}, []string{version, second.Version})
 	s := storetest.NewScript("XW-ZR-2026-002")
-	s.Add(procedure.ListPublished, procedure.SystemEngine, "", procedure.Published{District: "XW", Version: version,
-		Changes: []procedure.ListChange{{Op: "add", Item: procedure.ListItem{Title: "摸底", Kind: "assist"}}}})
+	s.Add(procedure.ListPublished, procedure.SystemEngine, "", procedure.Published{
+		District: "XW",
+		Version:  version,
+		Changes:  []procedure.ListChange{{Op: "add", Item: procedure.ListItem{Title: "摸底", Kind: "assist"}}},
+	})
 	storetest.AppendAll(t, b, s)
 	now, err := b.List(ctx, "XW", "")
 	require.NoError(t, err)
@@ -47,10 +58,16 @@ func testListsBrought(t *testing.T, b storetest.Bundle) {
 	require.ElementsMatch(t, []string{"第1", "第3", "摸底"}, titles)
 }
 
-// testListsAdmitted: the entry of an admitted matter and its notice say the work and the conditions, which never went through the engine.
+// testListsAdmitted: the entry of an admitted matter and its notice say the work and the conditions, which never went
+// through the engine.
 func testListsAdmitted(t *testing.T, b storetest.Bundle) {
 	ctx := t.Context()
-	require.NoError(t, b.SaveUnit(ctx, record.Unit{Code: "0101", Name: "槐荫社区", Level: procedure.Community, Path: "/0101/"}))
+	require.NoError(t, b.SaveUnit(ctx, record.Unit{
+		Code:  "0101",
+		Name:  "槐荫社区",
+		Level: procedure.Community,
+		Path:  "/0101/",
+	}))
 	start := storetest.Filing("start")
 	start.Form = json.RawMessage(`{"title":"摸底","content":"引导调查员入户","start":"2026-10-26","end":"2026-12-20","communities":["0101"],"person_days":5}`)
 	c, _, err := b.StartCase(ctx, start)
@@ -60,10 +77,25 @@ func testListsAdmitted(t *testing.T, b storetest.Bundle) {
 	storetest.Submit(t, b, decide)
 	s := storetest.NewScript(c.Case)
 	task := s.Task(storetest.Office, 3)
-	s.Add(procedure.TaskAnswered, storetest.Officer, "decide", procedure.Answered{Task: task, Stage: admission.Decision.Name, Round: 1, Answer: procedure.AgreeIf})
-	s.Add(procedure.ListPublished, procedure.SystemEngine, "", procedure.Published{District: "XW", Version: "2026.1",
-		Changes: []procedure.ListChange{{Op: "add", Item: procedure.ListItem{Title: "摸底", Kind: "assist", Part: "按准入决定协助", Case: c.Case}}}})
-	s.Add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{Notice: c.Case + ".n5", Title: "变更公告", Text: "清单 2026.1 版施行。", Version: "2026.1"})
+	s.Add(procedure.TaskAnswered, storetest.Officer, "decide", procedure.Answered{
+		Task:   task,
+		Stage:  admission.Decision.Name,
+		Round:  1,
+		Answer: procedure.AgreeIf,
+	})
+	s.Add(procedure.ListPublished, procedure.SystemEngine, "", procedure.Published{
+		District: "XW",
+		Version:  "2026.1",
+		Changes: []procedure.ListChange{
+			{Op: "add", Item: procedure.ListItem{Title: "摸底", Kind: "assist", Part: "按准入决定协助", Case: c.Case}},
+		},
+	})
+	s.Add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{
+		Notice:  c.Case + ".n5",
+		Title:   "变更公告",
+		Text:    "清单 2026.1 版施行。",
+		Version: "2026.1",
+	})
 	storetest.AppendAll(t, b, s)
 	storetest.AppendAll(t, b, s) // a repetition, as after a lost reply, is the same
 	list, err := b.List(ctx, "XW", "")
@@ -82,7 +114,12 @@ func testListsAdmitted(t *testing.T, b storetest.Bundle) {
 	running, err := b.Running(ctx, "XW", storetest.Kind)
 	require.NoError(t, err)
 	require.Len(t, running, 0, "the applicant's unit is not known here")
-	require.NoError(t, b.SaveUnit(ctx, record.Unit{Code: storetest.Initiator.Unit, Name: "区财政局", Level: procedure.Department, Path: "/x/"}))
+	require.NoError(t, b.SaveUnit(ctx, record.Unit{
+		Code:  storetest.Initiator.Unit,
+		Name:  "区财政局",
+		Level: procedure.Department,
+		Path:  "/x/",
+	}))
 	running, err = b.Running(ctx, "XW", storetest.Kind)
 	require.NoError(t, err)
 	require.Equal(t, c.Case, running[0].Number)
@@ -112,7 +149,13 @@ func testListsAdmitted(t *testing.T, b storetest.Bundle) {
 		code, parent string
 		n            int
 	}{{"0101", "elsewhere", 0}, {"0101", storetest.Initiator.Unit, 1}, {"0102", storetest.Initiator.Unit, 0}} {
-		require.NoError(t, b.SaveUnit(ctx, record.Unit{Code: u.code, Name: u.code, Level: procedure.Community, Parent: u.parent, Path: "/x/" + u.code + "/"}))
+		require.NoError(t, b.SaveUnit(ctx, record.Unit{
+			Code:   u.code,
+			Name:   u.code,
+			Level:  procedure.Community,
+			Parent: u.parent,
+			Path:   "/x/" + u.code + "/",
+		}))
 		of, err = b.Mentioning(ctx, u.code, storetest.Kind)
 		require.NoError(t, err)
 		require.Len(t, of, u.n, u)

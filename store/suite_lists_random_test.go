@@ -19,7 +19,8 @@ import (
 
 func oneOf[T any](r *rand.Rand, from ...T) T { return from[r.IntN(len(from))] }
 
-// saveRandomCases writes cases of two procedures with random titles, tasks and copies. Most are closed, and some are kept from 0101.
+// saveRandomCases writes cases of two procedures with random titles, tasks and copies. Most are closed, and some
+// are kept from 0101.
 func saveRandomCases(t *testing.T, b storetest.Bundle, r *rand.Rand, n int) {
 	t.Helper()
 	storetest.SaveTree(t, b)
@@ -31,13 +32,21 @@ func saveRandomCases(t *testing.T, b storetest.Bundle, r *rand.Rand, n int) {
 		for range 2 + r.IntN(5) {
 			title += oneOf(r, "防", "汛", "物资", "𠮷", "a", "B", "７", "-", " ", "%", `"`, "é")
 		}
-		filing := procedure.Filing{Case: number, Kind: oneOf(r, storetest.Kind, storetest.Kind, storetest.Kind, "other"), Version: 1, District: "XW", Initiator: by, Clock: procedure.RealClock(),
-			KeptFrom: oneOf(r, "", "", "", "0101")}
+		filing := procedure.Filing{
+			Case:      number,
+			Kind:      oneOf(r, storetest.Kind, storetest.Kind, storetest.Kind, "other"),
+			Version:   1,
+			District:  "XW",
+			Initiator: by,
+			Clock:     procedure.RealClock(),
+			KeptFrom:  oneOf(r, "", "", "", "0101"),
+		}
 		s := (&storetest.Script{Number: number, Next: storetest.Now.Add(time.Duration(r.IntN(20)) * time.Hour)}).
 			Add(procedure.CaseStarted, by, "", procedure.Started{Filing: filing, Title: title})
 		closes := r.IntN(4) > 0
 		for range 1 + r.IntN(2) {
-			holder := oneOf(r, storetest.Office, storetest.Office, storetest.Office, storetest.StreetA, storetest.StreetA, storetest.StreetB, storetest.Helper)
+			holder := oneOf(r, storetest.Office, storetest.Office, storetest.Office, storetest.StreetA,
+				storetest.StreetA, storetest.StreetB, storetest.Helper)
 			answer := storetest.Answered(s.Task(holder, r.IntN(4)))
 			answer.Holder = holder
 			if closes || r.IntN(2) == 0 {
@@ -45,10 +54,14 @@ func saveRandomCases(t *testing.T, b storetest.Bundle, r *rand.Rand, n int) {
 			}
 			storetest.AppendAll(t, b, s)
 			if r.IntN(4) == 0 {
-				s.Add(procedure.TaskReopened, storetest.Officer, "", procedure.Tasked{Task: answer.Task}).Add(procedure.TaskAnswered, oneOf(r, storetest.Officer, storetest.Delegate), "", answer)
+				s.Add(procedure.TaskReopened, storetest.Officer, "", procedure.Tasked{Task: answer.Task}).
+					Add(procedure.TaskAnswered, oneOf(r, storetest.Officer, storetest.Delegate), "", answer)
 			}
 		}
-		s.Add(procedure.CaseCopied, storetest.Officer, "", procedure.Copied{Copy: number + "/c", To: oneOf(r, storetest.Office, storetest.StreetA, storetest.Helper)})
+		s.Add(procedure.CaseCopied, storetest.Officer, "", procedure.Copied{
+			Copy: number + "/c",
+			To:   oneOf(r, storetest.Office, storetest.StreetA, storetest.Helper),
+		})
 		storetest.AppendAll(t, b, s)
 		if r.IntN(3) == 0 {
 			s.Add(procedure.TaskRead, storetest.Officer, "", procedure.Tasked{Task: number + "/c"})
@@ -62,15 +75,32 @@ func saveRandomCases(t *testing.T, b storetest.Bundle, r *rand.Rand, n int) {
 }
 
 func randomScopes() []record.Scope {
-	own := record.Grant{Users: []string{"wang"}, Holders: []procedure.Holder{storetest.StreetA}, Paths: []string{"/T/XW/XW-01/"}}
-	deputy := record.Grant{Users: []string{"li", "zhao"}, Holders: []procedure.Holder{storetest.Office, storetest.Helper}}
+	own := record.Grant{
+		Users:   []string{"wang"},
+		Holders: []procedure.Holder{storetest.StreetA},
+		Paths:   []string{"/T/XW/XW-01/"},
+	}
+	deputy := record.Grant{
+		Users:   []string{"li", "zhao"},
+		Holders: []procedure.Holder{storetest.Office, storetest.Helper},
+	}
 	limited, kept := deputy, deputy
 	limited.Kinds, kept.KeptFrom = []procedure.Kind{"other"}, []record.Exclusion{{Unit: "0101"}}
 	many := record.Grant{Holders: []procedure.Holder{storetest.StreetA}}
 	for i := range 300 {
 		many.Holders = append(many.Holders, procedure.Holder{Unit: fmt.Sprint("C", i), Role: procedure.GridWorker})
 	}
-	return []record.Scope{storetest.Everything, {own}, {deputy}, {limited}, {kept}, {own, kept}, {kept, limited}, {{Holders: []procedure.Holder{{Unit: "0101", Role: procedure.CommunityDirector, User: "tao"}}}}, {many}}
+	return []record.Scope{
+		storetest.Everything,
+		{own},
+		{deputy},
+		{limited},
+		{kept},
+		{own, kept},
+		{kept, limited},
+		{{Holders: []procedure.Holder{{Unit: "0101", Role: procedure.CommunityDirector, User: "tao"}}}},
+		{many},
+	}
 }
 
 // part returns a random piece of a text.
@@ -80,7 +110,8 @@ func part(r *rand.Rand, text string) string {
 	return string(letters[from:min(len(letters), from+1+r.IntN(5))])
 }
 
-// Whichever way the store finds a page, the list is what checking every case by itself gives. Pages are short, so that windows are too.
+// Whichever way the store finds a page, the list is what checking every case by itself gives. Pages are short, so
+// that windows are too.
 func testRandomLists(t *testing.T, b storetest.Bundle) {
 	ctx, r := t.Context(), rand.New(rand.NewPCG(41, 1))
 	saveRandomCases(t, b, r, 70)
@@ -91,16 +122,27 @@ func testRandomLists(t *testing.T, b storetest.Bundle) {
 	found := 0
 	for range 80 {
 		scope := oneOf(r, randomScopes()...)
-		f := record.CaseFilter{Sort: oneOf(r, "due", "started", "changed"), Limit: oneOf(r, 1, 3, 8), Kind: oneOf(r, "", "", "", storetest.Kind, "other"),
-			State: oneOf(r, "", "", "", procedure.Withdrawn), Unit: oneOf(r, "", "", "", "XW-01"), Open: oneOf(r, nil, nil, nil, new(true), new(false))}
+		f := record.CaseFilter{
+			Sort:  oneOf(r, "due", "started", "changed"),
+			Limit: oneOf(r, 1, 3, 8),
+			Kind:  oneOf(r, "", "", "", storetest.Kind, "other"),
+			State: oneOf(r, "", "", "", procedure.Withdrawn),
+			Unit:  oneOf(r, "", "", "", "XW-01"),
+			Open:  oneOf(r, nil, nil, nil, new(true), new(false)),
+		}
 		if r.IntN(2) == 0 {
 			c := oneOf(r, all...)
 			f.Phrase = part(r, oneOf(r, c.Title, c.Title, c.Number[6:]))
 		}
 		want := slices.DeleteFunc(slices.Clone(all), func(c record.Case) bool {
-			text := record.NormalizeForSearch(strings.Join([]string{c.Number, c.Title, c.Initiator, c.InitiatorName}, "\n"))
-			if (f.Kind != "" && c.Kind != f.Kind) || (f.State != "" && c.State != f.State) || (f.Unit != "" && c.Unit != "0101") ||
-				(f.Open != nil && c.State.Open() != *f.Open) || (strings.TrimSpace(f.Phrase) != "" && !strings.Contains(text, record.NormalizeForSearch(f.Phrase))) {
+			text := record.NormalizeForSearch(
+				strings.Join([]string{c.Number, c.Title, c.Initiator, c.InitiatorName}, "\n"),
+			)
+			if (f.Kind != "" && c.Kind != f.Kind) ||
+				(f.State != "" && c.State != f.State) ||
+				(f.Unit != "" && c.Unit != "0101") ||
+				(f.Open != nil && c.State.Open() != *f.Open) ||
+				(strings.TrimSpace(f.Phrase) != "" && !strings.Contains(text, record.NormalizeForSearch(f.Phrase))) {
 				return true
 			}
 			_, hidden := b.Case(ctx, scope, c.Number)
@@ -114,7 +156,10 @@ func testRandomLists(t *testing.T, b storetest.Bundle) {
 				return cmp.Or(y.ChangedAt.Compare(x.ChangedAt), strings.Compare(y.Number, x.Number))
 			})
 		}
-		got := storetest.AllPages(t, func(after string) (record.Page[record.Case], error) { f.After = after; return b.Cases(ctx, scope, f) })
+		got := storetest.AllPages(t, func(after string) (record.Page[record.Case], error) {
+			f.After = after
+			return b.Cases(ctx, scope, f)
+		})
 		require.Equal(t, numbersOf(want), numbersOf(got), "%+v in %+v", f, scope)
 		found += len(got)
 	}
@@ -141,10 +186,20 @@ func testRandomCounts(t *testing.T, b storetest.Bundle) {
 				})
 			}
 			tasks := answered(record.TaskFilter{})
-			require.True(t, slices.IsSortedFunc(tasks, func(x, y record.Task) int { return y.ClosedAt.Compare(*x.ClosedAt) }))
-			copies := storetest.AllPages(t, func(after string) (record.Page[record.Copy], error) { return b.Copies(ctx, scope, true, after, 7) })
-			all := storetest.AllPages(t, func(after string) (record.Page[record.Copy], error) { return b.Copies(ctx, scope, false, after, 20) })
-			require.Equal(t, copies, append([]record.Copy(nil), slices.DeleteFunc(all, func(c record.Copy) bool { return c.ReadAt != nil })...))
+			require.True(t, slices.IsSortedFunc(tasks, func(x, y record.Task) int {
+				return y.ClosedAt.Compare(*x.ClosedAt)
+			}))
+			copies := storetest.AllPages(t, func(after string) (record.Page[record.Copy], error) {
+				return b.Copies(ctx, scope, true, after, 7)
+			})
+			all := storetest.AllPages(t, func(after string) (record.Page[record.Copy], error) {
+				return b.Copies(ctx, scope, false, after, 20)
+			})
+			require.Equal(t,
+				copies,
+				append([]record.Copy(nil),
+					slices.DeleteFunc(all, func(c record.Copy) bool { return c.ReadAt != nil })...),
+			)
 			counts, err := b.Counts(ctx, scope, "2026-09-01")
 			require.NoError(t, err)
 			require.Equal(t, []int{len(tasks), len(copies)}, []int{counts.Done, counts.Copied}, "%+v", scope)
@@ -177,7 +232,8 @@ func testFullTextIndex(t *testing.T, b storetest.Bundle) {
 		s.Ends(procedure.Completed)
 		storetest.AppendAll(t, b, s)
 	}
-	storetest.Exec(t, b, "INSERT INTO case_words VALUES ('XW-ZR-2026-001', '防汛物资'), ('XW-ZR-2026-002', '"+long.String()+"防汛')")
+	storetest.Exec(t, b,
+		"INSERT INTO case_words VALUES ('XW-ZR-2026-001', '防汛物资'), ('XW-ZR-2026-002', '"+long.String()+"防汛')")
 	storetest.Exec(t, b, "DELETE FROM fts_cases")
 	f := record.CaseFilter{Text: "防汛", Sort: "started", Limit: 2}
 	require.Empty(t, listed(t, b, storetest.Everything, f), "the search goes through the index")
@@ -190,7 +246,13 @@ func testObsoleteMessages(t *testing.T, b storetest.Bundle) {
 	ctx := t.Context()
 	storetest.SaveTree(t, b)
 	require.NoError(t, b.CreateUser(ctx, record.User{ID: "li", Name: "示例-李四"}, "hash"))
-	require.NoError(t, b.SavePost(ctx, record.Post{ID: "li", User: "li", Unit: storetest.Office.Unit, Role: storetest.Office.Role, From: "2026-01-01"}))
+	require.NoError(t, b.SavePost(ctx, record.Post{
+		ID:   "li",
+		User: "li",
+		Unit: storetest.Office.Unit,
+		Role: storetest.Office.Role,
+		From: "2026-01-01",
+	}))
 	now := notify.Tick{Engine: storetest.Now, Case: storetest.Now}
 	for i, fannedEarly := range []bool{true, false, true} {
 		s := storetest.NewScript(fmt.Sprintf("XW-ZR-2026-%03d", i+1))
@@ -210,7 +272,8 @@ func testObsoleteMessages(t *testing.T, b storetest.Bundle) {
 		if !fannedEarly {
 			fanOut(t, b, now)
 		}
-		require.Len(t, storetest.QueryRows(t, b.Raw(t), "SELECT id FROM deliveries WHERE obsolete"), 1, "a task that closed first has no message")
+		require.Len(t, storetest.QueryRows(t, b.Raw(t), "SELECT id FROM deliveries WHERE obsolete"), 1,
+			"a task that closed first has no message")
 	}
 	require.Equal(t, 1, countUnread(t, b, "li"))
 }

@@ -20,8 +20,11 @@ func testLists(t *testing.T, b storetest.Bundle) {
 		return procedure.ListItem{No: no, Title: title, Kind: "duty"}
 	}
 	first := record.ListVersion{
-		District: "XW", Version: "2026.1", Why: "初始清单", Published: storetest.Now.UTC(),
-		Items: []procedure.ListItem{item("A-1", "一"), item("A-2", "二")},
+		District:  "XW",
+		Version:   "2026.1",
+		Why:       "初始清单",
+		Published: storetest.Now.UTC(),
+		Items:     []procedure.ListItem{item("A-1", "一"), item("A-2", "二")},
 	}
 	require.NoError(t, b.ImportList(ctx, first))
 	storetest.Refused(t, b.ImportList(ctx, first), store.CodeListExists)
@@ -51,7 +54,9 @@ func testLists(t *testing.T, b storetest.Bundle) {
 	publish := func(number, version string, changes ...procedure.ListChange) {
 		s := storetest.NewScript(number)
 		s.Add(procedure.ListPublished, procedure.SystemEngine, "", procedure.Published{
-			District: "XW", Version: version, Changes: changes,
+			District: "XW",
+			Version:  version,
+			Changes:  changes,
 		})
 		storetest.AppendAll(t, b, s)
 	}
@@ -73,12 +78,15 @@ func testLists(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, "一 三", titles("2026.2"))
 	require.Equal(t, "一 二", titles("2026.1"))
 	// What is added gets a number of its own: nothing takes its place, and it leaves alone.
-	publish("XW-ZR-2026-003", "2026.3", procedure.ListChange{Op: "add", Item: item("", "四")}, procedure.ListChange{Op: "add", Item: item("", "五")})
+	publish("XW-ZR-2026-003", "2026.3", procedure.ListChange{Op: "add", Item: item("", "四")},
+		procedure.ListChange{Op: "add", Item: item("", "五")})
 	publish("XW-ZR-2026-004", "2026.4", procedure.ListChange{Op: "add", Item: item("", "六")})
 	require.Equal(t, "一 三 四 五 六", titles("2026.4"))
 	four, err := b.List(ctx, "XW", "2026.4")
 	require.NoError(t, err)
-	require.Equal(t, []string{"2026.3-1", "2026.3-2", "2026.4-1"}, []string{four.Items[2].No, four.Items[3].No, four.Items[4].No})
+	require.Equal(t, []string{"2026.3-1", "2026.3-2", "2026.4-1"}, []string{
+		four.Items[2].No, four.Items[3].No, four.Items[4].No,
+	})
 	publish("XW-ZR-2026-005", "2026.5", procedure.ListChange{Op: "remove", Item: four.Items[3]})
 	require.Equal(t, "壹 三 四 六", titles(""))
 

@@ -13,21 +13,46 @@ import (
 	"gongzhi/store/storetest"
 )
 
-// testNamedSeats: named units and people, and a post of the district's own, through a departure, a merge and a new title.
+// testNamedSeats: named units and people, and a post of the district's own, through a departure, a
+// merge and a new title.
 func testNamedSeats(t *testing.T, b storetest.Bundle) {
 	ctx, today := adminOn(t, 0), calendar.DateOf(storetest.Now)
 	addBelow(t, b, "", "LH", "临河区", procedure.District)
 	addBelow(t, b, "LH", "LH-A", "甲局", procedure.Department)
 	addBelow(t, b, "LH", "LH-B", "乙局", procedure.Department)
-	c := record.CustomPost{ID: "cashier", Owner: "LH", Title: "出纳", Level: procedure.Department, Role: procedure.OwnRole(procedure.Department, "出纳", nil), Version: 1}
-	staffing := record.Staffing{Users: []record.User{{ID: "an", Name: "示例-安"}, {ID: "bo", Name: "示例-柏"}}, Custom: []record.CustomPost{c}}
+	c := record.CustomPost{
+		ID:      "cashier",
+		Owner:   "LH",
+		Title:   "出纳",
+		Level:   procedure.Department,
+		Role:    procedure.OwnRole(procedure.Department, "出纳", nil),
+		Version: 1,
+	}
+	staffing := record.Staffing{
+		Users:  []record.User{{ID: "an", Name: "示例-安"}, {ID: "bo", Name: "示例-柏"}},
+		Custom: []record.CustomPost{c},
+	}
 	for _, p := range [][2]string{{"an", "LH-A"}, {"an", "LH-B"}, {"bo", "LH-B"}} {
-		staffing.Posts = append(staffing.Posts, c.Appoint(record.Post{ID: p[0] + p[1], User: p[0], Unit: p[1], From: "2026-01-01"})...)
+		staffing.Posts = append(staffing.Posts, c.Appoint(record.Post{
+			ID:   p[0] + p[1],
+			User: p[0],
+			Unit: p[1],
+			From: "2026-01-01",
+		})...)
 	}
 	require.NoError(t, b.ApplyStaffing(ctx, staffing))
 	asked := func(user string, everyone bool, units ...string) (names []string) {
-		holders, err := b.Holders(ctx, record.HolderQuery{District: "LH", Day: today.String(),
-			Seat: procedure.Seat{Role: c.Role, Where: procedure.AtNamed, Units: procedure.ListUnits(units...), User: user, Everyone: everyone}})
+		holders, err := b.Holders(ctx, record.HolderQuery{
+			District: "LH",
+			Day:      today.String(),
+			Seat: procedure.Seat{
+				Role:     c.Role,
+				Where:    procedure.AtNamed,
+				Units:    procedure.ListUnits(units...),
+				User:     user,
+				Everyone: everyone,
+			},
+		})
 		require.NoError(t, err)
 		for _, h := range holders {
 			names = append(names, h.Post())
@@ -52,14 +77,18 @@ func testNamedSeats(t *testing.T, b storetest.Bundle) {
 	d := flow.Template("simple")
 	d.Stage("review").Who = flow.Who{Role: c.Role, At: "district"}
 	stored := record.Definition{Kind: "lh-simple", District: "LH", Version: 1}
-	require.NoError(t, b.SaveDefinition(ctx, stored, &record.DefinitionVersion{At: storetest.Now, Text: d.Text()}, record.AuditEntry{}))
+	require.NoError(t, b.SaveDefinition(ctx, stored, &record.DefinitionVersion{
+		At:   storetest.Now,
+		Text: d.Text(),
+	}, record.AuditEntry{}))
 	require.ErrorContains(t, b.DeleteCustomPost(ctx, c.ID, today), "事项「一般申请」用到「财务」")
 	stored.Retired, stored.Revision = true, 1
 	require.NoError(t, b.SaveDefinition(ctx, stored, nil, record.AuditEntry{}))
 	require.NoError(t, b.DeleteCustomPost(ctx, c.ID, today))
 }
 
-// testNamesakesInSentences: two people of one name differ as the holders of tasks, and in the warnings about their accounts.
+// testNamesakesInSentences: two people of one name differ as the holders of tasks, and in the warnings
+// about their accounts.
 func testNamesakesInSentences(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	hire := func(ctx context.Context, login, name, unit string) {
@@ -67,13 +96,24 @@ func testNamesakesInSentences(t *testing.T, b storetest.Bundle) {
 		require.NoError(t, b.CreateAccount(ctx, record.User{ID: login, Name: name}, "", post))
 	}
 	hire(t.Context(), "maker", "张伟", "0201")
-	byMaker := record.WithAuditActor(t.Context(), record.AuditActor{By: procedure.Actor{User: "maker", Unit: "0201"}, At: storetest.Now})
+	byMaker := record.WithAuditActor(t.Context(), record.AuditActor{
+		By: procedure.Actor{User: "maker", Unit: "0201"},
+		At: storetest.Now,
+	})
 	hire(byMaker, "zw1", "张伟", "0101")
 	hire(byMaker, "zw2", "张伟", "0101")
 	hire(byMaker, "zz", "李娜", "0101")
 
-	holders, err := b.Holders(t.Context(), record.HolderQuery{District: "XW", Day: calendar.DateOf(storetest.Now).String(),
-		Seat: procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtNamed, Units: procedure.ListUnits("0101"), Everyone: true}})
+	holders, err := b.Holders(t.Context(), record.HolderQuery{
+		District: "XW",
+		Day:      calendar.DateOf(storetest.Now).String(),
+		Seat: procedure.Seat{
+			Role:     procedure.CommunityDirector,
+			Where:    procedure.AtNamed,
+			Units:    procedure.ListUnits("0101"),
+			Everyone: true,
+		},
+	})
 	require.NoError(t, err)
 	var awaited, warned []string
 	for _, h := range holders {

@@ -13,27 +13,43 @@ import (
 	"gongzhi/store/storetest"
 )
 
-// saveNotices publishes, an hour apart: a list with its notice, a notice with windows, and another list with its notice. A list
-// of each district was imported.
+// saveNotices publishes, an hour apart: a list with its notice, a notice with windows, and another list with its
+// notice. A list of each district was imported.
 func saveNotices(t *testing.T, b storetest.Bundle) {
 	t.Helper()
 	storetest.SaveTree(t, b)
 	for i, district := range []string{"XW", "LH"} {
 		require.NoError(t, b.ImportList(t.Context(), record.ListVersion{
-			District: district, Version: "2026.1", Why: "首版 A 类", Published: storetest.Now.AddDate(0, 0, i-9).UTC(),
+			District:  district,
+			Version:   "2026.1",
+			Why:       "首版 A 类",
+			Published: storetest.Now.AddDate(0, 0, i-9).UTC(),
 		}))
 	}
 	first, second := storetest.NewScript("XW-ZR-2026-001"), storetest.NewScript("XW-ZR-2026-002")
 	for i, s := range []*storetest.Script{first, second} {
 		version := []string{"2026.2", "2026.10"}[i] // the tenth comes after the second
-		s.Add(procedure.ListPublished, procedure.SystemEngine, "", procedure.Published{District: "XW", Version: version, Why: "准入"})
+		s.Add(procedure.ListPublished, procedure.SystemEngine, "", procedure.Published{
+			District: "XW",
+			Version:  version,
+			Why:      "准入",
+		})
 		s.Next = s.Next.AddDate(0, 0, i)
 		s.Add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{
-			Notice: s.Number + ".n3", Title: "清单变更公告", Text: "甲 100% 乙", From: s.Next, Version: version,
+			Notice:  s.Number + ".n3",
+			Title:   "清单变更公告",
+			Text:    "甲 100% 乙",
+			From:    s.Next,
+			Version: version,
 		})
 	}
 	first.Add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{
-		Notice: first.Number + ".n4", Title: "方案公示", Text: "可以提出异议", From: first.Next, Until: "2026-09-16", Objections: "2026-09-20",
+		Notice:     first.Number + ".n4",
+		Title:      "方案公示",
+		Text:       "可以提出异议",
+		From:       first.Next,
+		Until:      "2026-09-16",
+		Objections: "2026-09-20",
 	})
 	storetest.AppendAll(t, b, first)
 	storetest.AppendAll(t, b, second)
@@ -52,7 +68,8 @@ func testNotices(t *testing.T, b storetest.Bundle) {
 		}
 		return got
 	}
-	const own, shown, newest, first, other = "XW-ZR-2026-001.n3", "XW-ZR-2026-001.n4", "XW-ZR-2026-002.n3", "XW.2026.1", "LH.2026.1"
+	const own, shown, newest, first, other = "XW-ZR-2026-001.n3", "XW-ZR-2026-001.n4", "XW-ZR-2026-002.n3", "XW.2026.1",
+		"LH.2026.1"
 	require.Equal(t, []string{newest, shown, own, other, first}, ids(record.NoticeFilter{}), "newest first")
 	require.Equal(t, []string{shown}, ids(record.NoticeFilter{Kind: record.NoticeCase}))
 	require.Equal(t, []string{newest, own, other, first}, ids(record.NoticeFilter{Kind: record.NoticeList}))
@@ -102,8 +119,16 @@ func testNotices(t *testing.T, b storetest.Bundle) {
 	n, err := b.Notice(ctx, shown)
 	require.NoError(t, err)
 	require.Equal(t, record.Notice{
-		ID: shown, Case: "XW-ZR-2026-001", Kind: "admission", District: "XW", Title: "方案公示", Text: "可以提出异议", From: n.From,
-		Until: "2026-09-16", Objections: "2026-09-20", Body: blocks.Text("可以提出异议"),
+		ID:         shown,
+		Case:       "XW-ZR-2026-001",
+		Kind:       "admission",
+		District:   "XW",
+		Title:      "方案公示",
+		Text:       "可以提出异议",
+		From:       n.From,
+		Until:      "2026-09-16",
+		Objections: "2026-09-20",
+		Body:       blocks.Text("可以提出异议"),
 	}, n)
 	require.False(t, n.From.IsZero())
 	for id, by := range map[string]string{own: "2026.10", first: "2026.2", newest: "", other: ""} {
@@ -112,8 +137,13 @@ func testNotices(t *testing.T, b storetest.Bundle) {
 		require.Equal(t, by, n.ReplacedBy, id)
 	}
 	require.Equal(t, record.Notice{
-		ID: other, District: "LH", Title: "社区工作清单（2026.1）", Text: "首版 A 类", From: storetest.Now.AddDate(0, 0, -8).UTC(), Version: "2026.1",
-		Body: blocks.Text("首版 A 类"),
+		ID:       other,
+		District: "LH",
+		Title:    "社区工作清单（2026.1）",
+		Text:     "首版 A 类",
+		From:     storetest.Now.AddDate(0, 0, -8).UTC(),
+		Version:  "2026.1",
+		Body:     blocks.Text("首版 A 类"),
 	}, func() record.Notice { n, err = b.Notice(ctx, other); return n }())
 	require.NoError(t, err)
 	_, err = b.Notice(ctx, "XW-ZR-2026-001")
@@ -131,7 +161,14 @@ func testNoticesMaskIdentityNumbers(t *testing.T, b storetest.Bundle) {
 	const card, masked = "11010519491231002X", "110105********002X"
 	storetest.SaveTree(t, b)
 	s := storetest.NewScript("XW-ZR-2026-001")
-	posted := procedure.Posted{Notice: s.Number + ".n2", Title: card, Subject: card, Series: card, Signed: card, From: s.Next}
+	posted := procedure.Posted{
+		Notice:  s.Number + ".n2",
+		Title:   card,
+		Subject: card,
+		Series:  card,
+		Signed:  card,
+		From:    s.Next,
+	}
 	s.Add(procedure.NoticePosted, procedure.SystemEngine, "", posted.WithBody(blocks.Pair("丁一", card)))
 	storetest.AppendAll(t, b, s)
 

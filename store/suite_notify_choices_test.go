@@ -42,7 +42,9 @@ func testTemplates(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, b.SaveNotifyTemplate(ctx, notify.Default(notify.Opened), "admin", storetest.Now.Add(time.Hour)))
 	list, err = b.NotifyTemplates(ctx)
 	require.NoError(t, err)
-	require.Equal(t, []notify.Edit{{Template: notify.Template{Kind: notify.Opened}, By: "admin", At: storetest.Now.Add(time.Hour).UTC()}}, list)
+	require.Equal(t, []notify.Edit{
+		{Template: notify.Template{Kind: notify.Opened}, By: "admin", At: storetest.Now.Add(time.Hour).UTC()},
+	}, list)
 	require.Contains(t, subjectOf("XW-ZR-2026-003"), "新待办")
 }
 

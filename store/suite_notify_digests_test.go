@@ -41,7 +41,13 @@ func newMornings(t *testing.T, b storetest.Bundle) *mornings {
 }
 
 func (m *mornings) appoint(user string, h procedure.Holder) {
-	require.NoError(m.t, m.SavePost(m.t.Context(), record.Post{ID: user + h.Unit, User: user, Unit: h.Unit, Role: h.Role, From: "2026-01-01"}))
+	require.NoError(m.t, m.SavePost(m.t.Context(), record.Post{
+		ID:   user + h.Unit,
+		User: user,
+		Unit: h.Unit,
+		Role: h.Role,
+		From: "2026-01-01",
+	}))
 }
 
 func septemberTick(day, hour int) notify.Tick {
@@ -55,7 +61,9 @@ func (m *mornings) run(at notify.Tick) {
 		if err := m.QueueIncidents(m.t.Context(), at.Case); err != nil {
 			return err
 		}
-		return m.QueueDigests(m.t.Context(), at.Case, func(context.Context, []string) (map[string][]string, error) { return m.recused, nil })
+		return m.QueueDigests(m.t.Context(), at.Case, func(context.Context, []string) (map[string][]string, error) {
+			return m.recused, nil
+		})
 	})
 	fanOut(m.t, m.Bundle, at)
 }
@@ -85,7 +93,14 @@ func (m *mornings) days(user string, k notify.Kind) []int {
 
 // dueOn opens a task that is due at the end of a day; 0: it has no deadline.
 func dueOn(s *storetest.Script, h procedure.Holder, day int) string {
-	p := procedure.Opened{Task: fmt.Sprintf("%s.%d", s.Number, len(s.Events)+1), Stage: "confirm", Title: "确认", Does: "确认经费", Round: 1, Holder: h}
+	p := procedure.Opened{
+		Task:   fmt.Sprintf("%s.%d", s.Number, len(s.Events)+1),
+		Stage:  "confirm",
+		Title:  "确认",
+		Does:   "确认经费",
+		Round:  1,
+		Holder: h,
+	}
 	if day > 0 {
 		last := calendar.Date{Year: 2026, Month: 9, Day: day}
 		p.Due, p.Day = new(last.End()), last.String()
@@ -97,7 +112,13 @@ func dueOn(s *storetest.Script, h procedure.Holder, day int) string {
 func testDailyDigest(t *testing.T, b storetest.Bundle) {
 	m := newMornings(t, b)
 	m.appoint("gui", storetest.StreetB)
-	require.NoError(t, b.SaveDelegation(t.Context(), record.Delegation{ID: "d", From: "yin", To: "gui", Begin: "2026-09-01", End: "2026-09-30"}))
+	require.NoError(t, b.SaveDelegation(t.Context(), record.Delegation{
+		ID:    "d",
+		From:  "yin",
+		To:    "gui",
+		Begin: "2026-09-01",
+		End:   "2026-09-30",
+	}))
 	s := storetest.NewScript("XW-ZR-2026-001")
 	tasks := []string{dueOn(s, firstDirector, 2), dueOn(s, storetest.StreetB, 4), dueOn(s, secondDirector, 4)}
 	storetest.AppendAll(t, b, s)
@@ -165,14 +186,16 @@ func testSilentHolders(t *testing.T, b storetest.Bundle) {
 	require.Empty(t, m.days("ops", notify.Weekly))
 
 	m.runDays(23, 30)
-	require.Equal(t, []int{15, 16, 17, 18, 20, 21, 28}, m.days("gui", notify.Daily), "after a week, on the first working day of each")
+	require.Equal(t, []int{15, 16, 17, 18, 20, 21, 28}, m.days("gui", notify.Daily),
+		"after a week, on the first working day of each")
 
 	m.runDays(30+14, 30+27)
 	require.Equal(t, []int{16, 16}, m.days("zhou", notify.Weekly), "again on 16 October")
 	require.Equal(t, []int{16}, m.days("sun", notify.Weekly), "a delay that has lasted a month")
 }
 
-// testWeeklyAfterReport: a superior's digest follows a report (上报) after a month. Without another person above, operators get it.
+// testWeeklyAfterReport: a superior's digest follows a report (上报) after a month. Without another person above,
+// operators get it.
 func testWeeklyAfterReport(t *testing.T, b storetest.Bundle) {
 	m := newMornings(t, b)
 	m.appoint("zhou", secondDirector)
@@ -196,7 +219,10 @@ func testWeeklyAfterReport(t *testing.T, b storetest.Bundle) {
 
 // testLapsingNotLate: after a stop, a hearing that is about to be closed as unanswered is not called late.
 func testLapsingNotLate(t *testing.T, b storetest.Bundle) {
-	hearing := procedure.Procedure{Kind: storetest.Kind, Stages: []procedure.Stage{{Name: "confirm", Silence: procedure.Noted}}}
+	hearing := procedure.Procedure{
+		Kind:   storetest.Kind,
+		Stages: []procedure.Stage{{Name: "confirm", Silence: procedure.Noted}},
+	}
 	m := newMornings(t, b.Reopen(t, storetest.WithCatalog(hearing)))
 	s := storetest.NewScript("XW-ZR-2026-001")
 	dueOn(s, firstDirector, 2)
@@ -206,13 +232,18 @@ func testLapsingNotLate(t *testing.T, b storetest.Bundle) {
 	require.Empty(t, m.days("sun", notify.Delayed))
 }
 
-// testDutyOfLapsingStage: a task that is still open after its red card is late, also where its stage usually ends by silence.
+// testDutyOfLapsingStage: a task that is still open after its red card is late, also where its stage
+// usually ends by silence.
 func testDutyOfLapsingStage(t *testing.T, b storetest.Bundle) {
-	hearing := procedure.Procedure{Kind: storetest.Kind, Stages: []procedure.Stage{{Name: "confirm", Silence: procedure.Noted}}}
+	hearing := procedure.Procedure{
+		Kind:   storetest.Kind,
+		Stages: []procedure.Stage{{Name: "confirm", Silence: procedure.Noted}},
+	}
 	m := newMornings(t, b.Reopen(t, storetest.WithCatalog(hearing)))
 	s := storetest.NewScript("XW-ZR-2026-001")
 	task := dueOn(s, firstDirector, 2)
-	s.SetDay(9, 3, 0).Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{Task: task, Rung: procedure.RungRed})
+	s.SetDay(9, 3, 0).Add(procedure.TaskReminded, procedure.SystemClock, "",
+		procedure.Reminded{Task: task, Rung: procedure.RungRed})
 	storetest.AppendAll(t, m.Bundle, s)
 	m.runDays(1, 4)
 	require.Equal(t, []int{4}, m.days("gui", notify.Daily))
@@ -220,9 +251,20 @@ func testDutyOfLapsingStage(t *testing.T, b storetest.Bundle) {
 
 func testDigestLeavesOut(t *testing.T, b storetest.Bundle) {
 	m := newMornings(t, b)
-	require.NoError(t, b.SaveDelegation(t.Context(), record.Delegation{ID: "d", From: "li", To: "zhao", Begin: "2026-09-01", End: "2026-09-30"}))
+	require.NoError(t, b.SaveDelegation(t.Context(), record.Delegation{
+		ID:    "d",
+		From:  "li",
+		To:    "zhao",
+		Begin: "2026-09-01",
+		End:   "2026-09-30",
+	}))
 	m.appoint("gui", storetest.Office)
-	filing := procedure.Filing{Kind: storetest.Kind, District: "XW", Initiator: storetest.Initiator, KeptFrom: firstDirector.Unit}
+	filing := procedure.Filing{
+		Kind:      storetest.Kind,
+		District:  "XW",
+		Initiator: storetest.Initiator,
+		KeptFrom:  firstDirector.Unit,
+	}
 	s := storetest.Begin("XW-ZR-2026-001", storetest.Initiator, procedure.Started{Filing: filing, Title: "投诉"})
 	m.recused = map[string][]string{dueOn(s, storetest.Office, 2): {"li"}}
 	storetest.AppendAll(t, b, s)
@@ -232,7 +274,12 @@ func testDigestLeavesOut(t *testing.T, b storetest.Bundle) {
 	storetest.AppendAll(t, b, suspended)
 	m.runDays(4, 4)
 	require.Len(t, m.days("wang", notify.Daily), 1)
-	for user, why := range map[string]string{"li": "recused", "zhao": "his deputy", "gui": "kept from his community", "yin": "suspended"} {
+	for user, why := range map[string]string{
+		"li":   "recused",
+		"zhao": "his deputy",
+		"gui":  "kept from his community",
+		"yin":  "suspended",
+	} {
 		require.Empty(t, m.days(user, notify.Daily), why)
 	}
 	require.Empty(t, m.days("zhou", notify.Weekly))
@@ -249,7 +296,8 @@ func (m *mornings) claimMail(at notify.Tick) (list []notify.Delivery) {
 	return list
 }
 
-// testHeldDigest: a digest that waits for the end of quiet hours loses the tasks that close meanwhile, and expires with its day.
+// testHeldDigest: a digest that waits for the end of quiet hours loses the tasks that close meanwhile, and
+// expires with its day.
 func testHeldDigest(t *testing.T, b storetest.Bundle) {
 	m := newMornings(t, b)
 	choice := mailing()
@@ -268,7 +316,8 @@ func testHeldDigest(t *testing.T, b storetest.Bundle) {
 	m.runDays(10, 10)
 	storetest.AppendAll(t, b, s.Add(procedure.TaskAnswered, storetest.Officer, "", storetest.Answered(second)))
 	require.Empty(t, m.claimMail(septemberTick(10, 11)))
-	require.Len(t, storetest.QueryRows(t, b.Raw(t), "SELECT id FROM deliveries WHERE kind = 'daily' AND state = 'dropped'"), 2)
+	require.Len(t,
+		storetest.QueryRows(t, b.Raw(t), "SELECT id FROM deliveries WHERE kind = 'daily' AND state = 'dropped'"), 2)
 }
 
 // testHeldDigestWithRest: a digest is sent although all that it lists has ended, if it has counted more.
@@ -317,8 +366,8 @@ func testEarlyInDigest(t *testing.T, b storetest.Bundle) {
 	require.Len(t, m.days("li", notify.Early), 1)
 }
 
-// testEarlyIsNotLost: a kept reminder outlasts a morning without a run and a digest that is full. A stored template of the kind digest
-// does not word the daily one.
+// testEarlyIsNotLost: a kept reminder outlasts a morning without a run and a digest that is full. A stored template of
+// the kind digest does not word the daily one.
 func testEarlyIsNotLost(t *testing.T, b storetest.Bundle) {
 	m := newMornings(t, b)
 	edited := notify.Default(notify.Digest)
@@ -348,10 +397,20 @@ func testDigestAfterLapses(t *testing.T, b storetest.Bundle) {
 	for round := 1; round <= 3; round++ {
 		task := fmt.Sprintf("%s.%d", s.Number, len(s.Events)+1)
 		s.Add(procedure.TaskOpened, procedure.SystemEngine, "", procedure.Opened{
-			Task: task, Stage: "confirm", Title: "确认", Round: round, Holder: firstDirector, Due: new(last.End()), Day: last.String(),
+			Task:   task,
+			Stage:  "confirm",
+			Title:  "确认",
+			Round:  round,
+			Holder: firstDirector,
+			Due:    new(last.End()),
+			Day:    last.String(),
 		})
 		if round < 3 {
-			s.Add(procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{Task: task, Cause: procedure.DropSilent, Why: procedure.WhySilent})
+			s.Add(procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{
+				Task:  task,
+				Cause: procedure.DropSilent,
+				Why:   procedure.WhySilent,
+			})
 		}
 	}
 	dueOn(s, firstDirector, 2)
@@ -402,7 +461,13 @@ func testIncidentMessages(t *testing.T, b storetest.Bundle) {
 	found := func(kind ops.Kind, unit, text string) fixedDetector {
 		return fixedDetector{kind, []ops.Finding{{Cause: "c", Unit: unit, Sentence: procedure.Sentence{Text: text}}}}
 	}
-	storetest.Sweep(t, b, storetest.Now, found(ops.Unmanned, "0201", "岗位空缺。"), found(ops.Code, "", "程序出错。"), found(ops.Overdue, "0101", "超期。"))
+	storetest.Sweep(t,
+		b,
+		storetest.Now,
+		found(ops.Unmanned, "0201", "岗位空缺。"),
+		found(ops.Code, "", "程序出错。"),
+		found(ops.Overdue, "0101", "超期。"),
+	)
 	m.runDays(1, 2)
 	for user, want := range map[string][]int{"ops": {1, 1}, "root": {1}, "far": {1}, "zhou": nil} {
 		require.Equal(t, want, m.days(user, notify.Incident), user)
@@ -423,7 +488,8 @@ func testIncidentMessages(t *testing.T, b storetest.Bundle) {
 	require.Empty(t, m.days("ops", notify.Daily))
 }
 
-// testStorageMessages: what a server reports of its disks reaches operator and administrator once, however the figure changes.
+// testStorageMessages: what a server reports of its disks reaches operator and administrator once, however
+// the figure changes.
 func testStorageMessages(t *testing.T, b storetest.Bundle) {
 	m := newMornings(t, b)
 	now := storetest.Now
@@ -459,10 +525,20 @@ func testStorageMessages(t *testing.T, b storetest.Bundle) {
 func testAcknowledgedVacancy(t *testing.T, b storetest.Bundle) {
 	m := newMornings(t, b)
 	storetest.AppendAll(t, b, storetest.NewScript("XW-ZR-2026-001"))
-	finding := ops.Finding{Cause: "c", Unit: "0101", Sentence: procedure.Sentence{Text: "岗位空缺。"}, Cases: []ops.Affected{{Number: "XW-ZR-2026-001"}}}
+	finding := ops.Finding{
+		Cause:    "c",
+		Unit:     "0101",
+		Sentence: procedure.Sentence{Text: "岗位空缺。"},
+		Cases:    []ops.Affected{{Number: "XW-ZR-2026-001"}},
+	}
 	storetest.Sweep(t, b, storetest.Now, fixedDetector{ops.Unmanned, []ops.Finding{finding}})
 	i := one(t, b)
-	_, err := b.ActOnIncident(t.Context(), district, i.ID, ops.Act{What: ops.Acknowledge, Version: i.Version, By: "ops", At: storetest.Now})
+	_, err := b.ActOnIncident(t.Context(), district, i.ID, ops.Act{
+		What:    ops.Acknowledge,
+		Version: i.Version,
+		By:      "ops",
+		At:      storetest.Now,
+	})
 	require.NoError(t, err)
 	m.runDays(7, 7)
 	require.Empty(t, m.days("ops", notify.Weekly))
@@ -492,7 +568,11 @@ func testIncidentDistrict(t *testing.T, b storetest.Bundle) {
 	storetest.SaveUsers(t, b, "far")
 	m.appoint("far", procedure.Holder{Unit: "LH-CZ", Role: procedure.Operator})
 	storetest.AppendAll(t, b, storetest.NewScript("XW-ZR-2026-001"))
-	finding := ops.Finding{Cause: "c", Sentence: procedure.Sentence{Text: "程序出错。"}, Cases: []ops.Affected{{Number: "XW-ZR-2026-001"}}}
+	finding := ops.Finding{
+		Cause:    "c",
+		Sentence: procedure.Sentence{Text: "程序出错。"},
+		Cases:    []ops.Affected{{Number: "XW-ZR-2026-001"}},
+	}
 	storetest.Sweep(t, b, storetest.Now, fixedDetector{ops.Code, []ops.Finding{finding}})
 	m.runDays(1, 7)
 	told, _ := m.received("ops", notify.Incident)
@@ -504,7 +584,12 @@ func testIncidentDistrict(t *testing.T, b storetest.Bundle) {
 
 func testAdviceForATaskByName(t *testing.T, b storetest.Bundle) {
 	m := newMornings(t, b)
-	left := ops.Finding{Cause: "user/sun", Unit: "0201", Facts: map[string]string{"user": "sun"}, Sentence: procedure.Sentence{Text: "已不在原岗位。"}}
+	left := ops.Finding{
+		Cause:    "user/sun",
+		Unit:     "0201",
+		Facts:    map[string]string{"user": "sun"},
+		Sentence: procedure.Sentence{Text: "已不在原岗位。"},
+	}
 	storetest.Sweep(t, b, storetest.Now, fixedDetector{ops.Unmanned, []ops.Finding{left}})
 	m.runDays(1, 1)
 	told, _ := m.received("root", notify.Incident)

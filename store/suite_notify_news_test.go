@@ -18,7 +18,11 @@ func testLapsedTask(t *testing.T, b storetest.Bundle) {
 	storetest.AppendAll(t, b, s)
 	fanOut(t, b, tick())
 	s.Remind(task, procedure.RungRed)
-	s.Add(procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{Task: task, Cause: procedure.DropSilent, Why: procedure.WhySilent})
+	s.Add(procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{
+		Task:  task,
+		Cause: procedure.DropSilent,
+		Why:   procedure.WhySilent,
+	})
 	storetest.AppendAll(t, b, s)
 	require.Zero(t, fanOut(t, b, tick()).Nobody)
 	require.Equal(t, []string{"lapsed", "opened"}, messagesOf(t, b, "zhou"))
@@ -28,7 +32,13 @@ func testLapsedTask(t *testing.T, b storetest.Bundle) {
 // testOwnAct: a message to a post skips the colleague whose act it reports.
 func testOwnAct(t *testing.T, b storetest.Bundle) {
 	staff(t, b)
-	m := notify.Message{Source: "1", Kind: notify.Decided, At: storetest.Now, To: storetest.Office, Except: []string{"li"}}
+	m := notify.Message{
+		Source: "1",
+		Kind:   notify.Decided,
+		At:     storetest.Now,
+		To:     storetest.Office,
+		Except: []string{"li"},
+	}
 	require.NoError(t, b.QueueMessages(t.Context(), []notify.Message{m}))
 	fanOut(t, b, tick())
 	require.Empty(t, messagesOf(t, b, "li"))
@@ -43,16 +53,29 @@ func testComplaintAnswered(t *testing.T, b storetest.Bundle) {
 	complainant := procedure.Actor{User: "zhou", Unit: storetest.StreetA.Unit, Role: storetest.StreetA.Role}
 	s.Add(procedure.CaseComplained, complainant, "", procedure.Complained{Unit: complainant.Unit})
 	s.Add(procedure.StageEntered, procedure.SystemEngine, "", procedure.Entered{Stage: "inquiry", Round: 1})
-	options := []procedure.Option{{Answer: procedure.Keep, Effect: procedure.Forward}, {Answer: procedure.Revoke, Effect: procedure.Stop}}
+	options := []procedure.Option{
+		{Answer: procedure.Keep, Effect: procedure.Forward},
+		{Answer: procedure.Revoke, Effect: procedure.Stop},
+	}
 	s.Add(procedure.TaskOpened, procedure.SystemEngine, "",
 		procedure.Opened{Task: "inquiry", Stage: "inquiry", Round: 1, Holder: storetest.Office, Options: options})
 	storetest.AppendAll(t, b, s)
-	s.Add(procedure.TaskAnswered, storetest.Officer, "", procedure.Answered{Task: "inquiry", Stage: "inquiry", Round: 1, Answer: procedure.Keep})
-	s.Add(procedure.StageLeft, procedure.SystemEngine, "", procedure.Left{Stage: "inquiry", Round: 1, Answer: procedure.Keep})
+	s.Add(procedure.TaskAnswered, storetest.Officer, "", procedure.Answered{
+		Task:   "inquiry",
+		Stage:  "inquiry",
+		Round:  1,
+		Answer: procedure.Keep,
+	})
+	s.Add(procedure.StageLeft, procedure.SystemEngine, "", procedure.Left{
+		Stage:  "inquiry",
+		Round:  1,
+		Answer: procedure.Keep,
+	})
 	storetest.AppendAll(t, b, s)
 	fanOut(t, b, tick())
 	require.Equal(t, []string{"decided"}, messagesOf(t, b, "zhou"))
-	require.Equal(t, []string{"decided", "update", "decided"}, messagesOf(t, b, "sun"), "the execution, the complaint and its result")
+	require.Equal(t, []string{"decided", "update", "decided"}, messagesOf(t, b, "sun"),
+		"the execution, the complaint and its result")
 }
 
 // testSharedMessage: two tasks that share a message give one mail, also if the first is closed before that is sent.
@@ -63,7 +86,14 @@ func testSharedMessage(t *testing.T, b storetest.Bundle) {
 		s := storetest.NewScript(number)
 		first, second := s.Task(storetest.Bureau, 3), s.Task(storetest.Bureau, 3)
 		storetest.AppendAll(t, b, s)
-		m := notify.Message{Source: first, Task: first, Case: number, Kind: notify.Opened, At: storetest.Now, To: storetest.Office}
+		m := notify.Message{
+			Source: first,
+			Task:   first,
+			Case:   number,
+			Kind:   notify.Opened,
+			At:     storetest.Now,
+			To:     storetest.Office,
+		}
 		shared := m
 		shared.Source, shared.Shares, shared.Task = first+"+2", first, second
 		require.NoError(t, b.QueueMessages(t.Context(), []notify.Message{m, shared}))

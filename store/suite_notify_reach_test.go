@@ -34,22 +34,32 @@ func testDistrictChannels(t *testing.T, b storetest.Bundle) {
 	ctx, sent := t.Context(), 0
 	urge := func(ready ...notify.Channel) (to []string) {
 		sent++
-		require.NoError(t, b.QueueMessages(ctx, []notify.Message{{Source: fmt.Sprint(sent), Kind: notify.Urged, At: storetest.Now, To: storetest.Office}}))
+		require.NoError(t, b.QueueMessages(ctx, []notify.Message{
+			{Source: fmt.Sprint(sent), Kind: notify.Urged, At: storetest.Now, To: storetest.Office},
+		}))
 		for _, d := range claimedAt(t, b, storetest.Now, ready...) {
-			to = append(to, map[notify.Channel]string{notify.Workplace: d.Choice.Workplace, notify.Mail: d.Choice.Address, notify.SMS: d.Choice.Phone}[d.Channel])
+			to = append(to, map[notify.Channel]string{
+				notify.Workplace: d.Choice.Workplace,
+				notify.Mail:      d.Choice.Address,
+				notify.SMS:       d.Choice.Phone,
+			}[d.Channel])
 		}
 		return to
 	}
 	require.Empty(t, urge(notify.ExternalChannels()...))
-	require.NoError(t, b.ApplyStaffing(ctx, record.Staffing{Contacts: map[string]record.Contact{
-		"li": {Phone: "13800000001", Mail: "li@example.cn", Workplace: "LiSi"}, "wang": {Phone: "13800000002"},
-	}}))
+	require.NoError(t, b.ApplyStaffing(ctx, record.Staffing{
+		Contacts: map[string]record.Contact{
+			"li": {Phone: "13800000001", Mail: "li@example.cn", Workplace: "LiSi"}, "wang": {Phone: "13800000002"},
+		},
+	}))
 	require.NotContains(t, fmt.Sprint(storetest.Dump(t, b, "contacts")), "1380000000")
-	storetest.Refused(t, b.ChangeContact(ctx, "wang", record.ContactChange{Workplace: new("lisi")}), peoplestore.CodeWorkplaceTaken)
+	storetest.Refused(t, b.ChangeContact(ctx, "wang", record.ContactChange{Workplace: new("lisi")}),
+		peoplestore.CodeWorkplaceTaken)
 	require.Equal(t, []string{"LiSi", "li@example.cn", "13800000002"}, urge(notify.ExternalChannels()...))
 	require.Equal(t, []string{"li@example.cn"}, urge(notify.Mail))
 	require.NoError(t, b.NoteWorkplaceMember(ctx, "li", false))
-	require.Equal(t, []string{"LiSi", "13800000001", "13800000002"}, urge(notify.Workplace, notify.SMS), "SMS stands in for a refused account")
+	require.Equal(t, []string{"LiSi", "13800000001", "13800000002"}, urge(notify.Workplace, notify.SMS),
+		"SMS stands in for a refused account")
 	choices, err := b.Recipients(ctx, []string{"li"})
 	require.NoError(t, err)
 	require.Contains(t, choices["li"].UnreachableReason(nil, []notify.Channel{notify.Workplace}), "没有账号 LiSi")
@@ -75,14 +85,25 @@ func testDistrictChannels(t *testing.T, b storetest.Bundle) {
 func testStandby(t *testing.T, b storetest.Bundle) {
 	staff(t, b)
 	ctx := t.Context()
-	require.NoError(t, b.ApplyStaffing(ctx, record.Staffing{Contacts: map[string]record.Contact{
-		"li": {Phone: "13800000001", Workplace: "Li"}, "wang": {Phone: "13800000002", Workplace: "Wang"},
-	}}))
-	require.NoError(t, b.QueueMessages(ctx, []notify.Message{{Source: "1", Kind: notify.Urged, At: storetest.Now, To: storetest.Office, Case: "XW-ZR-2026-001"}}))
+	require.NoError(t, b.ApplyStaffing(ctx, record.Staffing{
+		Contacts: map[string]record.Contact{
+			"li": {Phone: "13800000001", Workplace: "Li"}, "wang": {Phone: "13800000002", Workplace: "Wang"},
+		},
+	}))
+	require.NoError(t, b.QueueMessages(ctx, []notify.Message{
+		{Source: "1", Kind: notify.Urged, At: storetest.Now, To: storetest.Office, Case: "XW-ZR-2026-001"},
+	}))
 	cards := claimedAt(t, b, storetest.Now, notify.Workplace, notify.SMS)
 	require.Len(t, cards, 2)
-	require.NoError(t, b.SettleDeliveries(ctx, cards[0].Claim, []notify.Result{notify.Settle(cards[0], notify.Retries.Judge(cards[0].History(), nil, storetest.Now), storetest.Now),
-		notify.Settle(cards[1], notify.Retries.Judge(cards[1].History(), &retry.PermanentError{Reason: "用量用完", Channel: true}, storetest.Now), storetest.Now)}))
+	require.NoError(t, b.SettleDeliveries(ctx, cards[0].Claim, []notify.Result{
+		notify.Settle(cards[0], notify.Retries.Judge(cards[0].History(), nil, storetest.Now), storetest.Now),
+		notify.Settle(
+			cards[1],
+			notify.Retries.Judge(cards[1].History(), &retry.PermanentError{Reason: "用量用完", Channel: true},
+				storetest.Now),
+			storetest.Now,
+		),
+	}))
 	require.Empty(t, claimedAt(t, b, storetest.Now.Add(2*time.Minute), notify.Workplace, notify.SMS))
 	texts := claimedAt(t, b, storetest.Now.Add(3*time.Minute), notify.Workplace, notify.SMS)
 	require.Len(t, texts, 1)
@@ -93,7 +114,9 @@ func testStandby(t *testing.T, b storetest.Bundle) {
 func testDeparted(t *testing.T, b storetest.Bundle) {
 	staff(t, b)
 	ctx, night := t.Context(), calendar.DateOf(storetest.Now).Start().Add(23*time.Hour)
-	require.NoError(t, b.ApplyStaffing(ctx, record.Staffing{Contacts: map[string]record.Contact{"li": {Workplace: "Li"}, "wang": {Workplace: "Wang"}}}))
+	require.NoError(t, b.ApplyStaffing(ctx, record.Staffing{
+		Contacts: map[string]record.Contact{"li": {Workplace: "Li"}, "wang": {Workplace: "Wang"}},
+	}))
 	appendOpenCase(t, b, "XW-ZR-2026-001")
 	require.Empty(t, claimedAt(t, b, night, notify.Workplace))
 	posts, err := b.PostsOf(ctx, "li", calendar.DateOf(storetest.Now).String())
@@ -115,16 +138,23 @@ func testResidentTexts(t *testing.T, b storetest.Bundle) {
 	d := record.Definition{Kind: "xw-report", District: "XW", Draft: text}
 	require.NoError(t, b.SaveDefinition(ctx, d, nil, record.AuditEntry{}))
 	d.Revision, d.Version, d.Draft = 1, 1, nil
-	require.NoError(t, b.SaveDefinition(ctx, d, &record.DefinitionVersion{By: "甲", At: storetest.Now, Text: text}, record.AuditEntry{}))
+	require.NoError(t, b.SaveDefinition(ctx, d, &record.DefinitionVersion{
+		By:   "甲",
+		At:   storetest.Now,
+		Text: text,
+	}, record.AuditEntry{}))
 	filed := 0
 	file := func(phone string) *storetest.Script {
 		filed++
-		s := storetest.File(t, b.Store, d.Kind, "XW", "0101", storetest.Now.Add(time.Duration(filed)*time.Second), `{"what":"不亮","phone":"`+phone+`"}`)
+		s := storetest.File(t, b.Store, d.Kind, "XW", "0101", storetest.Now.Add(time.Duration(filed)*time.Second),
+			`{"what":"不亮","phone":"`+phone+`"}`)
 		storetest.AppendAll(t, b, s)
 		return s
 	}
 	texts := func(hour int, ready ...notify.Channel) (all []string) {
-		for _, d := range claimedAt(t, b, calendar.DateOf(storetest.Now).Start().Add(time.Duration(hour)*time.Hour), ready...) {
+		for _, d := range claimedAt(
+			t, b, calendar.DateOf(storetest.Now).Start().Add(time.Duration(hour)*time.Hour), ready...,
+		) {
 			all = append(all, d.Choice.Phone+" "+d.Text)
 		}
 		return all
@@ -144,12 +174,19 @@ func testResidentTexts(t *testing.T, b storetest.Bundle) {
 	joined := file("13900003333")
 	unsent := claimedAt(t, b, calendar.DateOf(storetest.Now).Start().Add(12*time.Hour), notify.SMS)[0]
 	settle := func(d notify.Delivery, err error) {
-		require.NoError(t, b.SettleDeliveries(ctx, d.Claim, []notify.Result{notify.Settle(d, notify.Retries.Judge(d.History(), err, storetest.Now), storetest.Now)}))
+		require.NoError(t, b.SettleDeliveries(ctx, d.Claim, []notify.Result{
+			notify.Settle(d, notify.Retries.Judge(d.History(), err, storetest.Now), storetest.Now),
+		}))
 	}
 	settle(unsent, &retry.PermanentError{Reason: "没有回答"})
 	s.Add(procedure.CaseJoined, storetest.Officer, "", procedure.Joined{Case: joined.Number, Into: s.Number})
-	s.Add(procedure.TaskOpened, procedure.SystemEngine, "", procedure.Opened{Task: s.Number + "/2", Stage: "callback", Round: 1, Holder: storetest.Office,
-		Options: []procedure.Option{{Answer: procedure.Agree, Resident: "满意"}}})
+	s.Add(procedure.TaskOpened, procedure.SystemEngine, "", procedure.Opened{
+		Task:    s.Number + "/2",
+		Stage:   "callback",
+		Round:   1,
+		Holder:  storetest.Office,
+		Options: []procedure.Option{{Answer: procedure.Agree, Resident: "满意"}},
+	})
 	storetest.AppendAll(t, b, s)
 	require.Empty(t, texts(23, notify.SMS))
 	answers := claimedAt(t, b, calendar.DateOf(storetest.Now).Start().Add((24+8)*time.Hour), notify.SMS)
@@ -165,7 +202,11 @@ func testResidentTexts(t *testing.T, b storetest.Bundle) {
 	s.Add(procedure.TaskAnswered, storetest.Officer, "", storetest.Answered(s.Number+"/2"))
 	s.Ends(procedure.Completed)
 	storetest.AppendAll(t, b, s)
-	later := notify.Tick{Engine: storetest.Now.AddDate(0, 0, 2), Case: storetest.Now.AddDate(0, 0, 2), Channels: []notify.Channel{notify.SMS}}
+	later := notify.Tick{
+		Engine:   storetest.Now.AddDate(0, 0, 2),
+		Case:     storetest.Now.AddDate(0, 0, 2),
+		Channels: []notify.Channel{notify.SMS},
+	}
 	fanOut(t, b, later)
 	last := claimedAt(t, b, later.Case, notify.SMS)
 	require.Len(t, last, 1)

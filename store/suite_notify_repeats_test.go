@@ -23,7 +23,11 @@ func testOneWarning(t *testing.T, b storetest.Bundle) {
 
 	m.appoint("zhao", firstDirector)
 	later := calendar.Date{Year: 2026, Month: 9, Day: 14}
-	s.Add(procedure.TaskRedated, storetest.Officer, "", procedure.Redated{Task: moved, Due: new(later.End()), Day: later.String()})
+	s.Add(procedure.TaskRedated, storetest.Officer, "", procedure.Redated{
+		Task: moved,
+		Due:  new(later.End()),
+		Day:  later.String(),
+	})
 	s.Remind(same, procedure.RungYellow)
 	s.Remind(moved, procedure.RungYellow)
 	s.Remind(same, procedure.RungDue)
@@ -39,7 +43,10 @@ func testOneWarning(t *testing.T, b storetest.Bundle) {
 // testShortNotice: a request that leaves seven working days is the warning of those who have got it.
 func testShortNotice(t *testing.T, b storetest.Bundle) {
 	byDefault := procedure.Stage{Name: "confirm", Basis: procedure.Basis{Tag: "D"}}
-	b = b.Reopen(t, storetest.WithCatalog(procedure.Procedure{Kind: storetest.Kind, Stages: []procedure.Stage{byDefault}}))
+	b = b.Reopen(t, storetest.WithCatalog(procedure.Procedure{
+		Kind:   storetest.Kind,
+		Stages: []procedure.Stage{byDefault},
+	}))
 	m := newMornings(t, b)
 	s := storetest.NewScript("XW-ZR-2026-001")
 	task := dueOn(s, firstDirector, 10)
@@ -72,13 +79,17 @@ func testPaymentReminders(t *testing.T, b storetest.Bundle) {
 	} {
 		stage.Name = "confirm"
 		stage.Options = []procedure.Option{{Answer: procedure.Paid}}
-		m.Bundle = b.Reopen(t, storetest.WithCatalog(procedure.Procedure{Kind: storetest.Kind, Stages: []procedure.Stage{stage}}))
+		m.Bundle = b.Reopen(t, storetest.WithCatalog(procedure.Procedure{
+			Kind:   storetest.Kind,
+			Stages: []procedure.Stage{stage},
+		}))
 		m.runDays(day, day)
 	}
 	require.ElementsMatch(t, []int{17, 18}, m.days("gui", notify.Daily))
 }
 
-// testChangedDelayIsReported: a superior hears again when another holder has the task, and a new superior hears of it too.
+// testChangedDelayIsReported: a superior hears again when another holder has the task, and a new
+// superior hears of it too.
 func testChangedDelayIsReported(t *testing.T, b storetest.Bundle) {
 	m := newMornings(t, b)
 	s := storetest.NewScript("XW-ZR-2026-001")
@@ -89,7 +100,11 @@ func testChangedDelayIsReported(t *testing.T, b storetest.Bundle) {
 	m.runDays(8, 8)
 	require.Equal(t, []int{8}, m.days("zhao", notify.Weekly))
 
-	s.Add(procedure.TaskMoved, storetest.Officer, "", procedure.Moved{Task: task, How: procedure.ActTransfer, Holder: secondDirector})
+	s.Add(procedure.TaskMoved, storetest.Officer, "", procedure.Moved{
+		Task:   task,
+		How:    procedure.ActTransfer,
+		Holder: secondDirector,
+	})
 	storetest.AppendAll(t, b, s)
 	m.runDays(9, 14)
 	require.Equal(t, []int{3, 9}, m.days("zhou", notify.Weekly))

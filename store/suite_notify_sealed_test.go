@@ -22,7 +22,8 @@ func robot() notify.Choice {
 func choiceColumn(t *testing.T, b storetest.Bundle, user string) string {
 	t.Helper()
 	var body string
-	require.NoError(t, b.Raw(t).QueryRowContext(t.Context(), "SELECT body FROM notify_choices WHERE user_id = '"+user+"'").Scan(&body))
+	require.NoError(t,
+		b.Raw(t).QueryRowContext(t.Context(), "SELECT body FROM notify_choices WHERE user_id = '"+user+"'").Scan(&body))
 	return body
 }
 

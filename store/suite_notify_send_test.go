@@ -88,7 +88,15 @@ func testClaimLost(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, 2, second[0].Attempts)
 	require.Equal(t, storetest.Now.UTC(), *second[0].Began, "since the first attempt")
 
-	late := notify.Result{ID: first[0].ID, State: notify.Failed, Attempts: 1, Next: storetest.Now, Held: storetest.Now, Reason: "迟到", At: storetest.Now}
+	late := notify.Result{
+		ID:       first[0].ID,
+		State:    notify.Failed,
+		Attempts: 1,
+		Next:     storetest.Now,
+		Held:     storetest.Now,
+		Reason:   "迟到",
+		At:       storetest.Now,
+	}
 	require.NoError(t, b.SettleDeliveries(t.Context(), first[0].Claim, []notify.Result{late}))
 	require.Equal(t, notify.Sending, stateOf(t, b, first[0].ID).State)
 	late.State = notify.Sent
@@ -158,7 +166,13 @@ func testSettle(t *testing.T, b storetest.Bundle) {
 	d := list[0]
 	at := storetest.Now.Add(time.Second)
 	require.NoError(t, b.SettleDeliveries(t.Context(), d.Claim, []notify.Result{{
-		ID: d.ID, State: notify.Queued, Attempts: 1, Next: storetest.Now.Add(10 * time.Second), Held: storetest.Now, Reason: "邮件服务器连接不上", At: at,
+		ID:       d.ID,
+		State:    notify.Queued,
+		Attempts: 1,
+		Next:     storetest.Now.Add(10 * time.Second),
+		Held:     storetest.Now,
+		Reason:   "邮件服务器连接不上",
+		At:       at,
 	}}))
 	got := stateOf(t, b, d.ID)
 	require.Equal(t, notify.Queued, got.State)
@@ -175,7 +189,12 @@ func testSettle(t *testing.T, b storetest.Bundle) {
 	list = claim(t, b, later)
 	require.Len(t, list, 1)
 	require.NoError(t, b.SettleDeliveries(t.Context(), list[0].Claim, []notify.Result{{
-		ID: d.ID, State: notify.Sent, Attempts: 2, Next: at, Held: storetest.Now, At: at,
+		ID:       d.ID,
+		State:    notify.Sent,
+		Attempts: 2,
+		Next:     at,
+		Held:     storetest.Now,
+		At:       at,
 	}}))
 	got = stateOf(t, b, d.ID)
 	require.Equal(t, notify.Sent, got.State)
@@ -191,7 +210,15 @@ func testUndelivered(t *testing.T, b storetest.Bundle) {
 	list := claim(t, b, tick())
 	var results []notify.Result
 	for _, d := range list {
-		results = append(results, notify.Result{ID: d.ID, State: notify.Failed, Attempts: 1, Next: storetest.Now, Held: storetest.Now, Reason: "邮件服务器拒收（550）", At: storetest.Now})
+		results = append(results, notify.Result{
+			ID:       d.ID,
+			State:    notify.Failed,
+			Attempts: 1,
+			Next:     storetest.Now,
+			Held:     storetest.Now,
+			Reason:   "邮件服务器拒收（550）",
+			At:       storetest.Now,
+		})
 	}
 	require.NoError(t, b.SettleDeliveries(ctx, list[0].Claim, results))
 	cases := func() (numbers []string) {
@@ -205,7 +232,8 @@ func testUndelivered(t *testing.T, b storetest.Bundle) {
 		return numbers
 	}
 	require.Equal(t, []string{"XW-ZR-2026-001", "XW-ZR-2026-002", "XW-ZR-2026-003"}, cases())
-	require.NoError(t, b.MarkMessageRead(ctx, "li", notify.DeliveryID("XW-ZR-2026-001.2", "li", notify.InApp), storetest.Now))
+	require.NoError(t,
+		b.MarkMessageRead(ctx, "li", notify.DeliveryID("XW-ZR-2026-001.2", "li", notify.InApp), storetest.Now))
 	require.Equal(t, []string{"XW-ZR-2026-002", "XW-ZR-2026-003"}, cases(), "who has read it in the platform knows")
 	s := storetest.NewScript("XW-ZR-2026-002")
 	s.Add(procedure.TaskAnswered, storetest.Officer, "", storetest.Answered(s.Task(storetest.Office, 3)))
@@ -222,7 +250,8 @@ func testUndelivered(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, 1, again[0].Attempts, "it begins anew")
 }
 
-// testUndeliveredOtherWay: who got the message over another channel has been told; a case that is over matters to nobody.
+// testUndeliveredOtherWay: who got the message over another channel has been told; a case that is over
+// matters to nobody.
 func testUndeliveredOtherWay(t *testing.T, b storetest.Bundle) {
 	staff(t, b)
 	ctx := t.Context()
@@ -237,7 +266,14 @@ func testUndeliveredOtherWay(t *testing.T, b storetest.Bundle) {
 	require.Len(t, list, 4)
 	var results []notify.Result
 	for _, d := range list {
-		r := notify.Result{ID: d.ID, State: notify.Failed, Attempts: 1, Next: storetest.Now, Held: storetest.Now, At: storetest.Now}
+		r := notify.Result{
+			ID:       d.ID,
+			State:    notify.Failed,
+			Attempts: 1,
+			Next:     storetest.Now,
+			Held:     storetest.Now,
+			At:       storetest.Now,
+		}
 		if d.Channel == notify.SMS && d.Case == "XW-ZR-2026-001" {
 			r.State = notify.Sent
 		}

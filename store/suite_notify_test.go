@@ -42,15 +42,19 @@ func countUnread(t *testing.T, b storetest.Bundle, user string) int {
 	return n
 }
 
-// staff gives the office li and wang, the street A zhou, and the bureau nobody; sun has filed the cases and holds a post.
+// staff gives the office li and wang, the street A zhou, and the bureau nobody; sun has filed the cases
+// and holds a post.
 func staff(t *testing.T, b storetest.Bundle) {
 	t.Helper()
 	storetest.SaveTree(t, b)
 	storetest.SaveUsers(t, b, "li", "wang", "zhou", "sun", "zhao", "past", "off")
 	for i, p := range []record.Post{
-		{User: "li", Unit: "XW-BG", Role: "admission.office"}, {User: "wang", Unit: "XW-BG", Role: "admission.office"},
-		{User: "zhou", Unit: "XW-01", Role: "street.office"}, {User: "sun", Unit: "XW-CZ", Role: "department.officer"},
-		{User: "zhao", Unit: "XW-BG", Role: "clerk"}, {User: "past", Unit: "XW-BG", Role: "admission.office", To: "2026-08-31"},
+		{User: "li", Unit: "XW-BG", Role: "admission.office"},
+		{User: "wang", Unit: "XW-BG", Role: "admission.office"},
+		{User: "zhou", Unit: "XW-01", Role: "street.office"},
+		{User: "sun", Unit: "XW-CZ", Role: "department.officer"},
+		{User: "zhao", Unit: "XW-BG", Role: "clerk"},
+		{User: "past", Unit: "XW-BG", Role: "admission.office", To: "2026-08-31"},
 		{User: "off", Unit: "XW-BG", Role: "admission.office"},
 	} {
 		p.ID, p.From, p.RoleName = fmt.Sprint("p", i), "2026-01-01", "岗位"
@@ -63,10 +67,21 @@ func testOutbox(t *testing.T, b storetest.Bundle) {
 	s := storetest.Full("XW-ZR-2026-001")
 	storetest.AppendAll(t, b, s)
 	want := []string{
-		"opened XW-BG admission.office", "yellow XW-BG admission.office", "escalated XW-GV district.leader", "urged XW-BG admission.office",
-		"moved XW-BG admission.office zhao", "moved XW-BG admission.office", "delayed XW-CZ  sun", "reopened XW-BG admission.office",
-		"opened XW-01 street.office", "opened XW-02 street.office", "copied XW-GV district.leader",
-		"update XW-CZ  sun", "delayed XW-CZ  sun", "decided XW-CZ  sun", "closed XW-CZ  sun",
+		"opened XW-BG admission.office",
+		"yellow XW-BG admission.office",
+		"escalated XW-GV district.leader",
+		"urged XW-BG admission.office",
+		"moved XW-BG admission.office zhao",
+		"moved XW-BG admission.office",
+		"delayed XW-CZ  sun",
+		"reopened XW-BG admission.office",
+		"opened XW-01 street.office",
+		"opened XW-02 street.office",
+		"copied XW-GV district.leader",
+		"update XW-CZ  sun",
+		"delayed XW-CZ  sun",
+		"decided XW-CZ  sun",
+		"closed XW-CZ  sun",
 	}
 	require.Equal(t, want, storetest.OutboxOf(t, b))
 	for _, e := range s.Events { // what was recorded is not told again
@@ -123,9 +138,21 @@ func testFanOut(t *testing.T, b storetest.Bundle) {
 	staff(t, b)
 	s := storetest.NewScript("XW-ZR-2026-001")
 	task := s.Task(storetest.Office, 3)
-	s.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{Task: task, Rung: procedure.RungEscalate, To: &storetest.Bureau})
-	s.Add(procedure.TaskMoved, storetest.Officer, "", procedure.Moved{Task: task, How: procedure.ActDelegate, Holder: procedure.Holder{Unit: "XW-BG", User: "zhao"}})
-	s.Add(procedure.TaskMoved, storetest.Officer, "", procedure.Moved{Task: task, How: procedure.ActAnswer, Holder: procedure.Holder{Unit: "XW-BG", Role: "admission.office", User: "off"}})
+	s.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{
+		Task: task,
+		Rung: procedure.RungEscalate,
+		To:   &storetest.Bureau,
+	})
+	s.Add(procedure.TaskMoved, storetest.Officer, "", procedure.Moved{
+		Task:   task,
+		How:    procedure.ActDelegate,
+		Holder: procedure.Holder{Unit: "XW-BG", User: "zhao"},
+	})
+	s.Add(procedure.TaskMoved, storetest.Officer, "", procedure.Moved{
+		Task:   task,
+		How:    procedure.ActAnswer,
+		Holder: procedure.Holder{Unit: "XW-BG", Role: "admission.office", User: "off"},
+	})
 	storetest.AppendAll(t, b, s)
 	f := fanOut(t, b, tick())
 	require.Equal(t, notify.Fanned{Messages: 4, Deliveries: 3, Nobody: 2}, f)
@@ -233,7 +260,11 @@ func testFanOutChannels(t *testing.T, b storetest.Bundle) {
 	task := s.Task(storetest.Office, 3)
 	s.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{Task: task, Rung: procedure.RungRed})
 	storetest.AppendAll(t, b, s)
-	night := notify.Tick{Engine: storetest.Now, Case: time.Date(2026, 9, 1, 23, 0, 0, 0, storetest.Now.Location()), Channels: []notify.Channel{notify.Mail}}
+	night := notify.Tick{
+		Engine:   storetest.Now,
+		Case:     time.Date(2026, 9, 1, 23, 0, 0, 0, storetest.Now.Location()),
+		Channels: []notify.Channel{notify.Mail},
+	}
 	f := fanOut(t, b, night)
 	require.Equal(t, 8, f.Deliveries)
 	require.True(t, f.Due, "the red card does not wait")
@@ -241,11 +272,18 @@ func testFanOutChannels(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	var seen []string
 	for _, d := range all.Items {
-		seen = append(seen, fmt.Sprintf("%s %s %s %s %s", d.Person.User, d.Kind, d.Channel, d.State, d.Held.In(storetest.Now.Location()).Format("02 15:04")))
+		seen = append(seen, fmt.Sprintf("%s %s %s %s %s",
+			d.Person.User, d.Kind, d.Channel, d.State, d.Held.In(storetest.Now.Location()).Format("02 15:04")))
 	}
 	require.Equal(t, []string{
-		"li opened inapp sent 01 23:00", "li opened mail queued 02 08:00", "wang opened inapp sent 01 23:00", "wang opened sms failed 02 08:00",
-		"li red inapp sent 01 23:00", "li red mail queued 01 23:00", "wang red inapp sent 01 23:00", "wang red sms failed 01 23:00",
+		"li opened inapp sent 01 23:00",
+		"li opened mail queued 02 08:00",
+		"wang opened inapp sent 01 23:00",
+		"wang opened sms failed 02 08:00",
+		"li red inapp sent 01 23:00",
+		"li red mail queued 01 23:00",
+		"wang red inapp sent 01 23:00",
+		"wang red sms failed 01 23:00",
 	}, seen)
 	require.Equal(t, "短信渠道未配置", all.Items[3].Reason)
 
@@ -284,7 +322,8 @@ func testReadMessages(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, b.MarkMessageRead(ctx, "li", first.Items[0].ID, at))
 	require.NoError(t, b.MarkMessageRead(ctx, "li", first.Items[0].ID, at.Add(time.Hour)), "again")
 	storetest.Refused(t, b.MarkMessageRead(ctx, "wang", first.Items[1].ID, at), notifystore.CodeMessage)
-	storetest.Refused(t, b.MarkMessageRead(ctx, "li", notify.DeliveryID("XW-ZR-2026-001.2", "li", notify.Mail), at), notifystore.CodeMessage)
+	storetest.Refused(t, b.MarkMessageRead(ctx, "li", notify.DeliveryID("XW-ZR-2026-001.2", "li", notify.Mail), at),
+		notifystore.CodeMessage)
 	all, err := b.Messages(ctx, "li", false, "", 0)
 	require.NoError(t, err)
 	require.Equal(t, notify.Read, all.Items[0].State)

@@ -28,7 +28,14 @@ func testOffices(t *testing.T, b storetest.Bundle) {
 		{"民政办", "民政办", procedure.UnitReader, false},
 		{"民政办", "民政办", procedure.Admin, false},
 	} {
-		post := record.Post{ID: "1", User: "li", Unit: street, Role: c.role, From: "2026-01-01", Placement: record.Placement{Office: c.written}}
+		post := record.Post{
+			ID:        "1",
+			User:      "li",
+			Unit:      street,
+			Role:      c.role,
+			From:      "2026-01-01",
+			Placement: record.Placement{Office: c.written},
+		}
 		require.NoError(t, b.SavePost(t.Context(), post))
 		office := procedure.OfficeRole(procedure.Street, c.asked)
 		require.Equal(t, c.isMember, post.Carries(office), c)

@@ -26,7 +26,14 @@ func testOpsActs(t *testing.T, b storetest.Bundle) {
 	i := one(t, b)
 	act := func(what string, version int64, by string) (ops.Incident, error) {
 		return b.ActOnIncident(ctx, district, i.ID, ops.Act{
-			What: what, Version: version, By: by, ByName: "示例-" + by, To: "bai", ToName: "示例-白", Text: "已联系", At: storetest.Now.Add(time.Hour),
+			What:    what,
+			Version: version,
+			By:      by,
+			ByName:  "示例-" + by,
+			To:      "bai",
+			ToName:  "示例-白",
+			Text:    "已联系",
+			At:      storetest.Now.Add(time.Hour),
 		})
 	}
 	known, err := act(ops.Acknowledge, i.Version, "bai")
@@ -66,7 +73,12 @@ func testOpsActs(t *testing.T, b storetest.Bundle) {
 	storetest.Sweep(t, b, storetest.Now.Add(3*time.Hour), seen)
 	require.NotEqual(t, i.ID, one(t, b).ID)
 
-	foreign, err := b.ActOnIncident(ctx, "/T/LH/", one(t, b).ID, ops.Act{What: ops.Comment, Version: 1, Text: "x", At: storetest.Now})
+	foreign, err := b.ActOnIncident(ctx, "/T/LH/", one(t, b).ID, ops.Act{
+		What:    ops.Comment,
+		Version: 1,
+		Text:    "x",
+		At:      storetest.Now,
+	})
 	storetest.Refused(t, err, store.CodeIncident)
 	require.Empty(t, foreign.ID)
 }
@@ -79,13 +91,21 @@ func testOpsFeed(t *testing.T, b storetest.Bundle) {
 		require.NoError(t, err)
 		return list
 	}
-	seen := fixed{kind: ops.Overdue, found: []ops.Finding{finding("a", "XW-BG", storetest.Now), finding("b", "XW-BG", storetest.Now)}}
+	seen := fixed{
+		kind:  ops.Overdue,
+		found: []ops.Finding{finding("a", "XW-BG", storetest.Now), finding("b", "XW-BG", storetest.Now)},
+	}
 	storetest.Sweep(t, b, storetest.Now, seen)
 	require.Len(t, feed(), 1)
 	require.Equal(t, record.Change{ID: 1, Type: ops.ChangeType, At: storetest.Now.UTC(), Tag: feed()[0].Tag}, feed()[0])
 	storetest.Sweep(t, b, storetest.Now.Add(time.Minute), seen)
 	require.Len(t, feed(), 1)
-	_, err := b.ActOnIncident(t.Context(), district, storetest.Live(t, b)[0].ID, ops.Act{What: ops.Comment, Version: 1, Text: "x", At: storetest.Now})
+	_, err := b.ActOnIncident(t.Context(), district, storetest.Live(t, b)[0].ID, ops.Act{
+		What:    ops.Comment,
+		Version: 1,
+		Text:    "x",
+		At:      storetest.Now,
+	})
 	require.NoError(t, err)
 	require.Len(t, feed(), 2)
 	storetest.AppendAll(t, b, storetest.NewScript(storetest.CaseOwn))
@@ -94,7 +114,15 @@ func testOpsFeed(t *testing.T, b storetest.Bundle) {
 
 func testOpsViews(t *testing.T, b storetest.Bundle) {
 	ctx := t.Context()
-	v := ops.View{ID: "view-1", User: "bai", UserName: "示例-白", Page: "ops", Name: "超期", Query: "kind=overdue", Saved: storetest.Now.UTC()}
+	v := ops.View{
+		ID:       "view-1",
+		User:     "bai",
+		UserName: "示例-白",
+		Page:     "ops",
+		Name:     "超期",
+		Query:    "kind=overdue",
+		Saved:    storetest.Now.UTC(),
+	}
 	saved, err := b.SaveView(ctx, v)
 	require.NoError(t, err)
 	require.Equal(t, v, saved)

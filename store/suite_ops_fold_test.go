@@ -35,12 +35,19 @@ type fixed struct {
 }
 
 func (f fixed) Kind() ops.Kind { return f.kind }
+
 func (f fixed) Detect(context.Context, time.Time) ([]ops.Finding, error) {
 	return f.found, f.err
 }
 
 func finding(cause, unit string, since time.Time, cases ...string) ops.Finding {
-	f := ops.Finding{Cause: cause, Unit: unit, Since: since, Court: "示例", Sentence: procedure.Sentence{Text: "卡住：" + cause + "。"}}
+	f := ops.Finding{
+		Cause:    cause,
+		Unit:     unit,
+		Since:    since,
+		Court:    "示例",
+		Sentence: procedure.Sentence{Text: "卡住：" + cause + "。"},
+	}
 	for _, number := range cases {
 		f.Cases = append(f.Cases, ops.Affected{Number: number, Task: number + "/2"})
 	}
@@ -125,7 +132,8 @@ func testOpsConcurrent(t *testing.T, b storetest.Bundle) {
 		for c := range 150 {
 			found = append(found, finding(fmt.Sprint(c), "XW-01", storetest.Now))
 		}
-		return storetest.RunDetectors(t, b, storetest.Now.Add(time.Duration(n)*time.Second), fixed{kind: ops.Unmanned, found: found})
+		return storetest.RunDetectors(t, b, storetest.Now.Add(time.Duration(n)*time.Second),
+			fixed{kind: ops.Unmanned, found: found})
 	})
 	counts, err := b.IncidentCounts(t.Context(), district, calendar.DateOf(storetest.Now))
 	require.NoError(t, err)
@@ -147,8 +155,8 @@ func testOpsConcurrent(t *testing.T, b storetest.Bundle) {
 	require.Error(t, err, "the database itself keeps a cause from having two")
 }
 
-// testOpsStanding: a cause that somebody closed while it stood is followed until it has gone. A case whose row is lost has nothing to
-// show.
+// testOpsStanding: a cause that somebody closed while it stood is followed until it has gone. A case whose row is lost
+// has nothing to show.
 func testOpsStanding(t *testing.T, b storetest.Bundle) {
 	storetest.SaveCases(t, b)
 	ctx := t.Context()
@@ -157,7 +165,10 @@ func testOpsStanding(t *testing.T, b storetest.Bundle) {
 		require.NoError(t, err)
 		return causes
 	}
-	lost := fixed{kind: ops.Disagree, found: []ops.Finding{finding("lost", "", storetest.Now.Add(-time.Hour), "XW-ZR-2026-404", storetest.CaseOwn)}}
+	lost := fixed{
+		kind:  ops.Disagree,
+		found: []ops.Finding{finding("lost", "", storetest.Now.Add(-time.Hour), "XW-ZR-2026-404", storetest.CaseOwn)},
+	}
 	storetest.Sweep(t, b, storetest.Now, lost)
 	i := one(t, b)
 	require.Equal(t, []string{"lost"}, standing())
@@ -169,7 +180,13 @@ func testOpsStanding(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	require.Equal(t, page.Items, first[i.ID])
 
-	_, err = b.ActOnIncident(ctx, district, i.ID, ops.Act{What: ops.Ended, Version: i.Version, By: "bai", Text: "已知", At: storetest.Now})
+	_, err = b.ActOnIncident(ctx, district, i.ID, ops.Act{
+		What:    ops.Ended,
+		Version: i.Version,
+		By:      "bai",
+		Text:    "已知",
+		At:      storetest.Now,
+	})
 	require.NoError(t, err)
 	require.Empty(t, storetest.Live(t, b))
 	require.Equal(t, []string{"lost"}, standing(), "closed, and it still stands")
@@ -181,19 +198,34 @@ func testOpsLists(t *testing.T, b storetest.Bundle) {
 	storetest.SaveCases(t, b)
 	ctx := t.Context()
 	day := 24 * time.Hour
-	storetest.Sweep(t, b, storetest.Now,
-		fixed{kind: ops.Overdue, found: []ops.Finding{
-			finding("young", "0101", storetest.Now.Add(-day), storetest.CaseOwn), finding("old", "XW-CZ", storetest.Now.Add(-2*day)), finding("far", "LH-CZ", storetest.Now.Add(-3*day), storetest.CaseLH),
-		}},
-		fixed{kind: ops.Code, found: []ops.Finding{finding("machine", "", storetest.Now.Add(-time.Hour), storetest.CaseLH, storetest.CaseOwn)}})
+	storetest.Sweep(t,
+		b,
+		storetest.Now,
+		fixed{
+			kind: ops.Overdue,
+			found: []ops.Finding{
+				finding("young", "0101", storetest.Now.Add(-day), storetest.CaseOwn),
+				finding("old", "XW-CZ", storetest.Now.Add(-2*day)),
+				finding("far", "LH-CZ", storetest.Now.Add(-3*day), storetest.CaseLH),
+			},
+		},
+		fixed{
+			kind: ops.Code,
+			found: []ops.Finding{
+				finding("machine", "", storetest.Now.Add(-time.Hour), storetest.CaseLH, storetest.CaseOwn),
+			},
+		},
+	)
 	causes := func(list []ops.Incident) (c []string) {
 		for _, i := range list {
 			c = append(c, i.Cause)
 		}
 		return c
 	}
-	require.Equal(t, []string{"machine", "old", "young"}, causes(storetest.Live(t, b)), "by harm, then by age; not those of another district")
-	require.Equal(t, []string{"young"}, causes(storetest.Incidents(t, b, ops.Filter{Unit: "XW-01"})), "of the units below")
+	require.Equal(t, []string{"machine", "old", "young"}, causes(storetest.Live(t, b)),
+		"by harm, then by age; not those of another district")
+	require.Equal(t, []string{"young"}, causes(storetest.Incidents(t, b, ops.Filter{Unit: "XW-01"})),
+		"of the units below")
 	require.Equal(t, []string{"old", "young"}, causes(storetest.Incidents(t, b, ops.Filter{Kind: ops.Overdue})))
 	require.Equal(t, []string{"old"}, causes(storetest.Incidents(t, b, ops.Filter{Text: "OLD"})))
 	require.Empty(t, storetest.Incidents(t, b, ops.Filter{Text: "%"}), "a wildcard is a character")
@@ -219,8 +251,20 @@ func testOpsLists(t *testing.T, b storetest.Bundle) {
 	_, err = b.Incident(ctx, district, far.Items[0].ID)
 	storetest.Refused(t, err, store.CodeIncident)
 
-	storetest.Sweep(t, b, storetest.Now.Add(day), fixed{kind: ops.Overdue, found: []ops.Finding{finding("young", "0101", storetest.Now.Add(-day), storetest.CaseOwn)}},
-		fixed{kind: ops.Code, found: []ops.Finding{finding("machine", "", storetest.Now.Add(-time.Hour), storetest.CaseLH, storetest.CaseOwn)}})
+	storetest.Sweep(t,
+		b,
+		storetest.Now.Add(day),
+		fixed{
+			kind:  ops.Overdue,
+			found: []ops.Finding{finding("young", "0101", storetest.Now.Add(-day), storetest.CaseOwn)},
+		},
+		fixed{
+			kind: ops.Code,
+			found: []ops.Finding{
+				finding("machine", "", storetest.Now.Add(-time.Hour), storetest.CaseLH, storetest.CaseOwn),
+			},
+		},
+	)
 	require.Equal(t, []string{"old"}, causes(storetest.Incidents(t, b, ops.Filter{State: ops.Resolved})))
 	require.Equal(t, []string{"machine", "old", "young"}, causes(storetest.Incidents(t, b, ops.Filter{State: ops.All})))
 	c, err := b.IncidentCounts(ctx, district, calendar.DateOf(storetest.Now).AddDays(1))
@@ -239,9 +283,15 @@ func testOpsLists(t *testing.T, b storetest.Bundle) {
 		f.Facts = map[string]string{ops.FactRow: row}
 		return f
 	}
-	storetest.Sweep(t, b, storetest.Now.Add(2*day), fixed{kind: ops.Overdue, found: []ops.Finding{
-		late("a", "0101", "1/consult"), late("b", "0101", "1/consult"), late("c", "XW", "1/consult"), late("d", "0101", "1/review"),
-	}})
+	storetest.Sweep(t, b, storetest.Now.Add(2*day), fixed{
+		kind: ops.Overdue,
+		found: []ops.Finding{
+			late("a", "0101", "1/consult"),
+			late("b", "0101", "1/consult"),
+			late("c", "XW", "1/consult"),
+			late("d", "0101", "1/review"),
+		},
+	})
 	c, err = b.IncidentCounts(ctx, district, calendar.DateOf(storetest.Now))
 	require.NoError(t, err)
 	require.Equal(t, []int{5, 3}, []int{c.Total, c.Rows}, "the holders of one stage share a row")

@@ -19,7 +19,14 @@ func testFaults(t *testing.T, b storetest.Bundle) {
 	note := func(number string, attempt int32, at time.Time) {
 		t.Helper()
 		require.NoError(t, b.NoteFault(ctx, record.Fault{
-			Case: number, Run: "r", Activity: "5", Type: "Record", Attempt: attempt, Error: "disk full", First: at, Last: at,
+			Case:     number,
+			Run:      "r",
+			Activity: "5",
+			Type:     "Record",
+			Attempt:  attempt,
+			Error:    "disk full",
+			First:    at,
+			Last:     at,
 		}))
 	}
 	note("a", 2, storetest.Now)
@@ -52,10 +59,22 @@ func testFaults(t *testing.T, b storetest.Bundle) {
 func testProposals(t *testing.T, b storetest.Bundle) {
 	storetest.SaveCases(t, b)
 	ctx := t.Context()
-	storetest.Sweep(t, b, storetest.Now, fixed{kind: ops.Code, found: []ops.Finding{finding("a", "XW-BG", storetest.Now, storetest.CaseOwn)}})
+	storetest.Sweep(t, b, storetest.Now, fixed{
+		kind:  ops.Code,
+		found: []ops.Finding{finding("a", "XW-BG", storetest.Now, storetest.CaseOwn)},
+	})
 	p := ops.Proposal{
-		ID: "p1", Incident: one(t, b).ID, Remedy: ops.Rewind, Label: "修复后重试", Reason: "已修复", Order: []byte(`{"remedy":"rewind"}`),
-		By: "bai", ByName: "示例-白", Post: "post-1", At: storetest.Now, State: ops.Pending,
+		ID:       "p1",
+		Incident: one(t, b).ID,
+		Remedy:   ops.Rewind,
+		Label:    "修复后重试",
+		Reason:   "已修复",
+		Order:    []byte(`{"remedy":"rewind"}`),
+		By:       "bai",
+		ByName:   "示例-白",
+		Post:     "post-1",
+		At:       storetest.Now,
+		State:    ops.Pending,
 	}
 	require.NoError(t, b.Propose(ctx, p))
 	require.NoError(t, b.Propose(ctx, p), "the same again is the same")
@@ -84,7 +103,8 @@ func testProposals(t *testing.T, b storetest.Bundle) {
 	storetest.Refused(t, err, opsstore.CodeProposal)
 
 	errs := storetest.Race(6, func(n int) error {
-		_, err := b.DecideProposal(ctx, district, "p1", ops.Confirmed, "dc"+string(rune('0'+n)), "示例-华", "", storetest.Now)
+		_, err := b.DecideProposal(ctx, district, "p1", ops.Confirmed, "dc"+string(rune('0'+n)), "示例-华", "",
+			storetest.Now)
 		return err
 	})
 	require.Len(t, storetest.Winners(t, errs, opsstore.CodeDecided), 1)
@@ -99,7 +119,8 @@ func testProposals(t *testing.T, b storetest.Bundle) {
 	require.Empty(t, list)
 }
 
-// testProposalPages: who waits longest is asked for first, and none is out of reach. What was decided meanwhile breaks no page off.
+// testProposalPages: who waits longest is asked for first, and none is out of reach. What was decided meanwhile
+// breaks no page off.
 func testProposalPages(t *testing.T, b storetest.Bundle, p ops.Proposal) {
 	ctx := t.Context()
 	ids := []string{"p1"}
@@ -136,7 +157,8 @@ func testProposalPages(t *testing.T, b storetest.Bundle, p ops.Proposal) {
 	storetest.Refused(t, err, opsstore.CodeProposal)
 }
 
-// testRefold: what one case shows is as a rebuild of all makes it, whatever was lost or wrong before; others stay as they are.
+// testRefold: what one case shows is as a rebuild of all makes it, whatever was lost or wrong before; others
+// stay as they are.
 func testRefold(t *testing.T, b storetest.Bundle) {
 	const number, other = "XW-ZR-2026-001", "XW-ZR-2026-002"
 	storetest.AppendAll(t, b, scriptOf(t, number, storetest.Kind))

@@ -20,11 +20,37 @@ func testOpsSilent(t *testing.T, b storetest.Bundle) {
 	basis := procedure.Basis{Text: "准入办法第九条", Tag: "X"}
 	engine := procedure.SystemEngine
 	s := storetest.NewScript(storetest.CaseOwn)
-	s.Add(procedure.WaitOpened, engine, "", procedure.Waiting{Wait: "time", What: "term", For: "执行期届满", Court: procedure.Time, Outside: true, Basis: basis})
-	s.Add(procedure.WaitOpened, engine, "", procedure.Waiting{Wait: "votes", What: "voting", For: "投票", Court: "居民代表", Outside: true, Basis: basis})
-	s.Add(procedure.WaitOpened, engine, "", procedure.Waiting{Wait: "expert", What: "opinion", For: "鉴定意见", Court: "区鉴定机构", Basis: basis})
+	s.Add(procedure.WaitOpened, engine, "", procedure.Waiting{
+		Wait:    "time",
+		What:    "term",
+		For:     "执行期届满",
+		Court:   procedure.Time,
+		Outside: true,
+		Basis:   basis,
+	})
+	s.Add(procedure.WaitOpened, engine, "", procedure.Waiting{
+		Wait:    "votes",
+		What:    "voting",
+		For:     "投票",
+		Court:   "居民代表",
+		Outside: true,
+		Basis:   basis,
+	})
+	s.Add(procedure.WaitOpened, engine, "", procedure.Waiting{
+		Wait:  "expert",
+		What:  "opinion",
+		For:   "鉴定意见",
+		Court: "区鉴定机构",
+		Basis: basis,
+	})
 	until := storetest.Now.AddDate(0, 1, 0)
-	s.Add(procedure.WaitOpened, engine, "", procedure.Waiting{Wait: "term", For: "批复", Court: "省民政厅", Basis: basis, Until: &until})
+	s.Add(procedure.WaitOpened, engine, "", procedure.Waiting{
+		Wait:  "term",
+		For:   "批复",
+		Court: "省民政厅",
+		Basis: basis,
+		Until: &until,
+	})
 	storetest.AppendAll(t, b, s)
 	tenth := time.Date(2026, 9, 16, 0, 0, 0, 0, calendar.Zone) // the end of the tenth working day after 1 September
 
@@ -46,7 +72,12 @@ func testOpsSilent(t *testing.T, b storetest.Bundle) {
 	require.Empty(t, storetest.Live(t, b))
 
 	s = storetest.NewScript(storetest.CaseOther)
-	clock := procedure.Clocked{Clock: "approval", Title: "审批时限", Basis: basis, Deadline: calendar.Deadline{Anchor: storetest.Now}}
+	clock := procedure.Clocked{
+		Clock:    "approval",
+		Title:    "审批时限",
+		Basis:    basis,
+		Deadline: calendar.Deadline{Anchor: storetest.Now},
+	}
 	s.Add(procedure.ClockStarted, engine, "", clock)
 	paused := clock
 	paused.Ground, paused.Wait = "review", "示例-李四"
@@ -82,11 +113,17 @@ func testOpsSilent(t *testing.T, b storetest.Bundle) {
 func testOpsClock(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	basis := procedure.Basis{Text: "居务公开办法第三条", Tag: "T"}
-	shows := procedure.Procedure{Kind: storetest.Kind, Displays: []procedure.Display{
-		{What: "scheme", Title: "方案公示", Basis: basis, Before: []string{"review", "voting"}},
-		{What: "result", Title: "结果公示", Basis: basis, Before: []string{"permit"}},
-	}}
-	detector := ops.ClockDetector{Displays: b.Reader(), Procedures: func() []procedure.Procedure { return []procedure.Procedure{shows} }}
+	shows := procedure.Procedure{
+		Kind: storetest.Kind,
+		Displays: []procedure.Display{
+			{What: "scheme", Title: "方案公示", Basis: basis, Before: []string{"review", "voting"}},
+			{What: "result", Title: "结果公示", Basis: basis, Before: []string{"permit"}},
+		},
+	}
+	detector := ops.ClockDetector{
+		Displays:   b.Reader(),
+		Procedures: func() []procedure.Procedure { return []procedure.Procedure{shows} },
+	}
 	s := storetest.NewScript(storetest.CaseOwn)
 	storetest.AppendAll(t, b, s)
 	minute := 0
@@ -99,12 +136,23 @@ func testOpsClock(t *testing.T, b storetest.Bundle) {
 	post := func(what, title string, days int, least calendar.Period) {
 		until := calendar.DateOf(s.Next).AddDays(days).String()
 		s.Add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{
-			Notice: fmt.Sprint(s.Number, ".n", len(s.Events)+1), What: what, Title: title, Text: "正文", From: s.Next, Until: until, Least: &least, Basis: basis,
+			Notice: fmt.Sprint(s.Number, ".n", len(s.Events)+1),
+			What:   what,
+			Title:  title,
+			Text:   "正文",
+			From:   s.Next,
+			Until:  until,
+			Least:  &least,
+			Basis:  basis,
 		})
 	}
 	require.Empty(t, look())
 	s.Add(procedure.StageEntered, procedure.SystemEngine, "", procedure.Entered{Stage: "review", Title: "会审", Round: 1})
-	s.Add(procedure.ClockStarted, procedure.SystemEngine, "", procedure.Clocked{Clock: "voting", Title: "表决期", Deadline: calendar.Deadline{Anchor: storetest.Now}})
+	s.Add(procedure.ClockStarted, procedure.SystemEngine, "", procedure.Clocked{
+		Clock:    "voting",
+		Title:    "表决期",
+		Deadline: calendar.Deadline{Anchor: storetest.Now},
+	})
 	list := look()
 	require.Len(t, list, 1, "one notice is missing, whatever has begun without it")
 	require.Equal(t, "「养老服务\t统计表进社区 𠮷」的方案公示未按时公布，「会审」已经开始（依据：居务公开办法第三条）。", list[0].Sentence.Text)
@@ -122,7 +170,13 @@ func testOpsClock(t *testing.T, b storetest.Bundle) {
 	require.Empty(t, look(), "published again for long enough, under another title")
 
 	post("list", "名单公示", 6, calendar.Workdays(5)) // Tuesday, 1 September, to Monday
-	s.Add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{Notice: "plain", Title: "方案公示", Text: "正文", From: s.Next, Until: "2026-09-02"})
+	s.Add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{
+		Notice: "plain",
+		Title:  "方案公示",
+		Text:   "正文",
+		From:   s.Next,
+		Until:  "2026-09-02",
+	})
 	list = look()
 	require.Len(t, list, 1, "no rule says how long the plain one must hang")
 	require.Equal(t, "「名单公示」公示仅 4 个工作日，少于 5 个工作日（依据：居务公开办法第三条）。", list[0].Sentence.Text)

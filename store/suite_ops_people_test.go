@@ -17,11 +17,18 @@ func stage(kind procedure.Kind, name string) (procedure.Stage, bool) {
 	if kind != storetest.Kind {
 		return procedure.Stage{}, false
 	}
-	titles := map[string]string{"review": "形式审查", "correction": "补正材料", "handover": "经费到位确认", "funding": "拨付经费", "decision": "审定"}
+	titles := map[string]string{
+		"review":     "形式审查",
+		"correction": "补正材料",
+		"handover":   "经费到位确认",
+		"funding":    "拨付经费",
+		"decision":   "审定",
+	}
 	return procedure.Stage{Title: titles[name], Basis: procedure.Basis{Text: "准入办法第八条", Tag: "T"}}, titles[name] != ""
 }
 
-// Nobody is blamed for a delay that a failure or a vacancy explains. Whoever was late before the vacancy stays on the list.
+// Nobody is blamed for a delay that a failure or a vacancy explains. Whoever was late before the vacancy
+// stays on the list.
 func testOpsOverdueExplained(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	s := storetest.NewScript(storetest.CaseOwn)
@@ -76,7 +83,9 @@ func testOpsOverdue(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, "XW-BG", i.Unit)
 	require.Equal(t, procedure.Basis{Text: "准入办法第八条", Tag: "T"}, i.Basis)
 	require.Equal(t, task, i.Facts["task"])
-	require.Equal(t, []ops.Affected{{Number: storetest.CaseOwn, Title: "养老服务\t统计表进社区 𠮷", Task: task}}, firstOf(t, b, i.ID))
+	require.Equal(t, []ops.Affected{
+		{Number: storetest.CaseOwn, Title: "养老服务\t统计表进社区 𠮷", Task: task},
+	}, firstOf(t, b, i.ID))
 	storetest.Sweep(t, b, due.AddDate(0, 0, 3), detector) // Sunday: no further working day
 	require.Contains(t, one(t, b).Sentence.Text, "超期 1 个工作日")
 
@@ -100,13 +109,21 @@ func firstOf(t *testing.T, b storetest.Bundle, id string) []ops.Affected {
 	return first[id]
 }
 
-// A post that nobody holds today is one line with all that waits for it; an appointment mends it at once, whatever the record says.
+// A post that nobody holds today is one line with all that waits for it; an appointment mends it at once,
+// whatever the record says.
 func testOpsUnmanned(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	storetest.SaveUsers(t, b, "li", "zhao")
 	ctx := t.Context()
 	detector := ops.UnmannedDetector{Tasks: b.Reader()}
-	post := record.Post{ID: "1", User: "li", Unit: "XW-BG", Role: "admission.office", RoleName: "准入办", From: "2026-01-01"}
+	post := record.Post{
+		ID:       "1",
+		User:     "li",
+		Unit:     "XW-BG",
+		Role:     "admission.office",
+		RoleName: "准入办",
+		From:     "2026-01-01",
+	}
 	require.NoError(t, b.SavePost(ctx, post))
 	s, other := storetest.NewScript(storetest.CaseOwn), storetest.NewScript(storetest.CaseOther)
 	first := s.Task(storetest.Office, 5)
@@ -143,15 +160,40 @@ func testOpsUnmanned(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, storetest.Now.Add(time.Hour).UTC(), one(t, b).Since, "the record knows it from the opening")
 
 	// Handed to somebody by name who does not hold the post: another line, until he does.
-	require.NoError(t, b.SavePost(ctx, record.Post{ID: "2", User: "li", Unit: "XW-BG", Role: "admission.office", RoleName: "准入办", From: "2026-09-01"}))
-	s.Add(procedure.TaskMoved, storetest.Officer, "", procedure.Moved{Task: first, How: procedure.ActTransfer, Holder: storetest.Helper})
+	require.NoError(t, b.SavePost(ctx, record.Post{
+		ID:       "2",
+		User:     "li",
+		Unit:     "XW-BG",
+		Role:     "admission.office",
+		RoleName: "准入办",
+		From:     "2026-09-01",
+	}))
+	s.Add(procedure.TaskMoved, storetest.Officer, "", procedure.Moved{
+		Task:   first,
+		How:    procedure.ActTransfer,
+		Holder: storetest.Helper,
+	})
 	storetest.AppendAll(t, b, s)
 	storetest.Sweep(t, b, storetest.Now.AddDate(0, 0, 2), detector)
 	require.Equal(t, "「形式审查」无人可办：示例-赵六（示例区准入办）已不在原岗位。", one(t, b).Sentence.Text)
-	require.NoError(t, b.SavePost(ctx, record.Post{ID: "3", User: "zhao", Unit: "XW-GV", Role: "supervision", RoleName: "督查", From: "2026-09-01"}))
+	require.NoError(t, b.SavePost(ctx, record.Post{
+		ID:       "3",
+		User:     "zhao",
+		Unit:     "XW-GV",
+		Role:     "supervision",
+		RoleName: "督查",
+		From:     "2026-09-01",
+	}))
 	storetest.Sweep(t, b, storetest.Now.AddDate(0, 0, 2).Add(time.Second), detector)
 	require.Len(t, storetest.Live(t, b), 1, "a post elsewhere does not help")
-	require.NoError(t, b.SavePost(ctx, record.Post{ID: "3", User: "zhao", Unit: "XW-BG", Role: "admission.office", RoleName: "准入办", From: "2026-09-01"}))
+	require.NoError(t, b.SavePost(ctx, record.Post{
+		ID:       "3",
+		User:     "zhao",
+		Unit:     "XW-BG",
+		Role:     "admission.office",
+		RoleName: "准入办",
+		From:     "2026-09-01",
+	}))
 	storetest.Sweep(t, b, storetest.Now.AddDate(0, 0, 2).Add(time.Minute), detector)
 	require.Empty(t, storetest.Live(t, b))
 
@@ -172,26 +214,47 @@ func testOpsUnmanned(t *testing.T, b storetest.Bundle) {
 	}
 }
 
-// A case that is sent back three times between the same two stages goes in circles; what is taken back does not count, and
-// communities asked side by side count once.
+// A case that is sent back three times between the same two stages goes in circles; what is taken back does not count,
+// and communities asked side by side count once.
 func testOpsCircling(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	detector := ops.CirclingDetector{Cases: b.Reader(), Stages: stage}
 	s := storetest.NewScript(storetest.CaseOwn)
 	enter := func(s *storetest.Script, stage string, round int) {
-		s.Add(procedure.StageEntered, procedure.SystemEngine, "", procedure.Entered{Stage: stage, Title: stage, Segment: "受理", Round: round})
+		s.Add(procedure.StageEntered, procedure.SystemEngine, "", procedure.Entered{
+			Stage:   stage,
+			Title:   stage,
+			Segment: "受理",
+			Round:   round,
+		})
 	}
 	// opens a task of a stage in a round, whose answer leads to another stage.
 	task := func(s *storetest.Script, stage string, round int, h procedure.Holder, next string) string {
 		id := s.Number + "/" + stage + time.Duration(len(s.Events)).String()
 		s.Add(procedure.TaskOpened, procedure.SystemEngine, "", procedure.Opened{
-			Task: id, Stage: stage, Title: stage, Round: round, Holder: h,
-			Options: []procedure.Option{{Answer: procedure.Submit, Label: "提交", Then: []string{next}}, {Answer: procedure.Return, Label: "退回"}},
+			Task:   id,
+			Stage:  stage,
+			Title:  stage,
+			Round:  round,
+			Holder: h,
+			Options: []procedure.Option{
+				{Answer: procedure.Submit, Label: "提交", Then: []string{next}},
+				{Answer: procedure.Return, Label: "退回"},
+			},
 		})
 		return id
 	}
-	answer := func(s *storetest.Script, id, stage string, round int, h procedure.Holder, a procedure.Answer, to string) {
-		s.Add(procedure.TaskAnswered, storetest.Officer, "", procedure.Answered{Task: id, Stage: stage, Round: round, Holder: h, Answer: a, ReturnTo: to})
+	answer := func(
+		s *storetest.Script, id, stage string, round int, h procedure.Holder, a procedure.Answer, to string,
+	) {
+		s.Add(procedure.TaskAnswered, storetest.Officer, "", procedure.Answered{
+			Task:     id,
+			Stage:    stage,
+			Round:    round,
+			Holder:   h,
+			Answer:   a,
+			ReturnTo: to,
+		})
 	}
 	minute := 0
 	look := func() []ops.Incident {
@@ -237,12 +300,14 @@ func testOpsCircling(t *testing.T, b storetest.Bundle) {
 	enter(s, "funding", 1)
 	enter(s, "handover", 1)
 	for range 4 {
-		answer(s, task(s, "handover", 1, storetest.StreetB, "funding"), "handover", 1, storetest.StreetB, procedure.Submit, "")
+		answer(s, task(s, "handover", 1, storetest.StreetB, "funding"), "handover", 1, storetest.StreetB,
+			procedure.Submit, "")
 	}
 	storetest.AppendAll(t, b, s)
 	require.Empty(t, look(), "side by side is one round")
 	for round := 1; round <= 3; round++ {
-		answer(s, task(s, "decision", round, storetest.Office, ""), "decision", round, storetest.Office, procedure.Return, "review")
+		answer(s, task(s, "decision", round, storetest.Office, ""), "decision", round, storetest.Office,
+			procedure.Return, "review")
 	}
 	storetest.AppendAll(t, b, s)
 	require.Equal(t, "在「形式审查」与「审定」之间退回 3 次。", look()[0].Sentence.Text)

@@ -21,6 +21,7 @@ type fixedFindings struct {
 }
 
 func (d fixedFindings) Kind() ops.Kind { return d.kind }
+
 func (d fixedFindings) Detect(context.Context, time.Time) ([]ops.Finding, error) {
 	return d.found, nil
 }
@@ -30,7 +31,11 @@ func testOverview(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	ctx, now, engine := t.Context(), storetest.Now.AddDate(0, 0, 3), procedure.SystemEngine
 	file := func(number string, story func(*storetest.Script)) {
-		s := storetest.NewScript(number).Add(procedure.StageEntered, engine, "", procedure.Entered{Stage: "review", Segment: "审查", Round: 1})
+		s := storetest.NewScript(number).Add(procedure.StageEntered, engine, "", procedure.Entered{
+			Stage:   "review",
+			Segment: "审查",
+			Round:   1,
+		})
 		story(s)
 		storetest.AppendAll(t, b, s)
 	}
@@ -48,17 +53,33 @@ func testOverview(t *testing.T, b storetest.Bundle) {
 		s.Add(procedure.CaseSuspended, storetest.Officer, "", procedure.Suspended{Since: storetest.Now})
 	})
 	file("ended", func(s *storetest.Script) { s.Ends(procedure.Completed) })
-	crash := fixedFindings{ops.Code, []ops.Finding{{Cause: "panic", Cases: []ops.Affected{{Number: "crashed"}, {Number: "ended"}}}}}
-	storetest.Sweep(t, b, now, crash, fixedFindings{ops.Overdue, []ops.Finding{{Cause: "late", Cases: []ops.Affected{{Number: "late"}}}}})
+	crash := fixedFindings{
+		ops.Code,
+		[]ops.Finding{{Cause: "panic", Cases: []ops.Affected{{Number: "crashed"}, {Number: "ended"}}}},
+	}
+	storetest.Sweep(t, b, now, crash, fixedFindings{
+		ops.Overdue,
+		[]ops.Finding{{Cause: "late", Cases: []ops.Affected{{Number: "late"}}}},
+	})
 
 	for focus, want := range map[record.Focus][]string{
-		record.FocusLate: {"late"}, record.FocusSoon: {"soon", "wait"}, record.FocusStuck: {"crashed", "suspended"}, record.FocusFault: {"crashed"},
-		record.FocusSuspended: {"suspended"}, record.FocusEnded: {"ended"}, record.FocusUnmanned: nil,
+		record.FocusLate:      {"late"},
+		record.FocusSoon:      {"soon", "wait"},
+		record.FocusStuck:     {"crashed", "suspended"},
+		record.FocusFault:     {"crashed"},
+		record.FocusSuspended: {"suspended"},
+		record.FocusEnded:     {"ended"},
+		record.FocusUnmanned:  nil,
 	} {
-		require.ElementsMatch(t, want, listed(t, b, storetest.Everything, record.CaseFilter{Focus: focus, Now: now}), focus)
+		require.ElementsMatch(t, want,
+			listed(t, b, storetest.Everything, record.CaseFilter{Focus: focus, Now: now}), focus)
 	}
-	require.Empty(t, listed(t, b, storetest.Everything, record.CaseFilter{Focus: record.FocusEnded, Now: now.AddDate(1, 0, 0)}))
-	require.ElementsMatch(t, []string{"late", "crashed"}, listed(t, b, storetest.Everything, record.CaseFilter{Area: "XW-01"}))
+	require.Empty(t, listed(t, b, storetest.Everything, record.CaseFilter{
+		Focus: record.FocusEnded,
+		Now:   now.AddDate(1, 0, 0),
+	}))
+	require.ElementsMatch(t, []string{"late", "crashed"},
+		listed(t, b, storetest.Everything, record.CaseFilter{Area: "XW-01"}))
 	_, err := b.Cases(ctx, storetest.Everything, record.CaseFilter{Focus: "odd"})
 	require.Error(t, err)
 
@@ -71,7 +92,13 @@ func testOverview(t *testing.T, b storetest.Bundle) {
 		{storetest.Everything, "XW-02", []string{"soon 形式审查"}},
 		{record.Scope{{Paths: []string{"/T/XW/XW-01/"}}}, "", nil},
 	} {
-		o, err := b.Overview(ctx, view.scope, record.OverviewFilter{Now: now, Area: view.area, Parts: []string{"XW-01", "XW-02"}, Ended: []procedure.Kind{storetest.Kind}, Lines: 5})
+		o, err := b.Overview(ctx, view.scope, record.OverviewFilter{
+			Now:   now,
+			Area:  view.area,
+			Parts: []string{"XW-01", "XW-02"},
+			Ended: []procedure.Kind{storetest.Kind},
+			Lines: 5,
+		})
 		require.NoError(t, err)
 		agree := func(n record.CaseCount, f record.CaseFilter, focuses ...record.Focus) {
 			f.Now, f.Open = now, new(true)
@@ -81,10 +108,18 @@ func testOverview(t *testing.T, b storetest.Bundle) {
 			}
 		}
 		require.Len(t, o.Segments, 1)
-		agree(o.Segments[0].CaseCount, record.CaseFilter{Area: view.area, Kind: o.Segments[0].Kind, Segment: o.Segments[0].Segment}, record.StuckCauses()...)
+		agree(o.Segments[0].CaseCount, record.CaseFilter{
+			Area:    view.area,
+			Kind:    o.Segments[0].Kind,
+			Segment: o.Segments[0].Segment,
+		}, record.StuckCauses()...)
 		agree(o.Parts["XW-01"], record.CaseFilter{Area: "XW-01"})
 		agree(o.Parts["XW-02"], record.CaseFilter{Area: "XW-02"})
-		require.Len(t, listed(t, b, view.scope, record.CaseFilter{Area: view.area, Focus: record.FocusEnded, Now: now}), o.Ended[storetest.Kind])
+		require.Len(t, listed(t, b, view.scope, record.CaseFilter{
+			Area:  view.area,
+			Focus: record.FocusEnded,
+			Now:   now,
+		}), o.Ended[storetest.Kind])
 		var agenda []string
 		for _, line := range o.Agenda {
 			require.Contains(t, line.Title, "养老服务")
@@ -103,13 +138,21 @@ func testOverview(t *testing.T, b storetest.Bundle) {
 	require.False(t, halted("crashed"), "as soon as a sweep does not see it")
 }
 
-// One post that is vacant in 26 communities is one incident. It is found under each of them, and not in another district.
+// One post that is vacant in 26 communities is one incident. It is found under each of them, and not in
+// another district.
 func testOpsVacancies(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	ctx, detector := t.Context(), ops.UnmannedDetector{Tasks: b.Reader()}
 	for n := range 26 {
 		code := fmt.Sprintf("C%02d", n)
-		u := record.Unit{Code: code, Name: fmt.Sprintf("第%d社区", n+1), Level: procedure.Community, Parent: "XW-01", Path: "/T/XW/XW-01/" + code + "/", District: "XW"}
+		u := record.Unit{
+			Code:     code,
+			Name:     fmt.Sprintf("第%d社区", n+1),
+			Level:    procedure.Community,
+			Parent:   "XW-01",
+			Path:     "/T/XW/XW-01/" + code + "/",
+			District: "XW",
+		}
 		require.NoError(t, b.SaveUnit(ctx, u))
 		s := storetest.NewScript("XW-" + code)
 		s.Task(procedure.Holder{Unit: code, UnitName: u.Name, Role: procedure.ElectionCommittee}, 5)
@@ -128,7 +171,13 @@ func testOpsVacancies(t *testing.T, b storetest.Bundle) {
 	require.Empty(t, foreign.Items)
 
 	storetest.SaveUsers(t, b, "li")
-	require.NoError(t, b.SavePost(ctx, record.Post{ID: "1", User: "li", Unit: "C00", Role: procedure.ElectionCommittee, From: "2026-01-01"}))
+	require.NoError(t, b.SavePost(ctx, record.Post{
+		ID:   "1",
+		User: "li",
+		Unit: "C00",
+		Role: procedure.ElectionCommittee,
+		From: "2026-01-01",
+	}))
 	storetest.Sweep(t, b, storetest.Now.Add(time.Minute), detector)
 	require.Equal(t, []any{i.ID, 25}, []any{one(t, b).ID, one(t, b).Count})
 }

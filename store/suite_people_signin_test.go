@@ -61,7 +61,8 @@ func testFactors(t *testing.T, b storetest.Bundle) {
 		require.NotContains(t, rows, secret)
 	}
 	require.NoError(t, b.PrepareFactor(ctx, "sun", "ANOTHER"))
-	storetest.Exec(t, b, "UPDATE factors SET secret = (SELECT secret FROM factors WHERE user_id = 'li') WHERE user_id = 'sun'")
+	storetest.Exec(t, b,
+		"UPDATE factors SET secret = (SELECT secret FROM factors WHERE user_id = 'li') WHERE user_id = 'sun'")
 	f, err = b.Factor(ctx, "sun")
 	require.NoError(t, err)
 	require.True(t, f.Lost && f.On() && f.Secret == "", "moved here, it opens nothing and lets nobody in without")
@@ -70,7 +71,8 @@ func testFactors(t *testing.T, b storetest.Bundle) {
 	f, err = b.Factor(ctx, "li")
 	require.NoError(t, err)
 	require.Equal(t, record.Factor{}, f)
-	require.Equal(t, []string{"启用动态口令 li", "重新生成恢复码 li", "清除动态口令 li"}, storetest.AuditLines(t, b, record.AuditFilter{Thing: "li"}))
+	require.Equal(t, []string{"启用动态口令 li", "重新生成恢复码 li", "清除动态口令 li"},
+		storetest.AuditLines(t, b, record.AuditFilter{Thing: "li"}))
 }
 
 func testPasswords(t *testing.T, b storetest.Bundle) {

@@ -44,7 +44,8 @@ func testHolders(t *testing.T, b storetest.Bundle) {
 		}
 		return list
 	}
-	require.Equal(t, []string{"XW-01", "XW-02", "XW-GV"}, units(procedure.AtDistrict), "manned or not, but not of another district")
+	require.Equal(t, []string{"XW-01", "XW-02", "XW-GV"}, units(procedure.AtDistrict),
+		"manned or not, but not of another district")
 	street, err := b.Unit(ctx, "XW-02")
 	require.NoError(t, err)
 	street.Name, street.Disabled = "改名街道", true
@@ -60,7 +61,8 @@ func testHolders(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, []string{"0101"}, units(procedure.AtCommunities, "0101"))
 	require.Equal(t, []string{"XW-CZ"}, units(procedure.AtInitiator))
 	require.Equal(t, []string{"0201"}, units(procedure.AtTarget))
-	require.Empty(t, holderUnits(t, b, "XW", procedure.StreetHead, procedure.AtDistrict), "no street has ever had the post")
+	require.Empty(t, holderUnits(t, b, "XW", procedure.StreetHead, procedure.AtDistrict),
+		"no street has ever had the post")
 	everyStreet := procedure.Seat{Role: procedure.StreetHead, Where: procedure.AtDistrict, EveryUnit: true}
 	heads, err := b.Holders(ctx, record.HolderQuery{District: "XW", Seat: everyStreet, Day: q.Day})
 	require.NoError(t, err)
@@ -84,7 +86,9 @@ func testHolders(t *testing.T, b storetest.Bundle) {
 	}
 	people, err := b.Incumbents(ctx, storetest.Office, "2026-09-01")
 	require.NoError(t, err)
-	require.Equal(t, []procedure.Person{{User: "li", Name: "示例-li", Units: []string{"LH-CZ", "XW-BG"}, Since: "2026-01-01"}}, people)
+	require.Equal(t, []procedure.Person{
+		{User: "li", Name: "示例-li", Units: []string{"LH-CZ", "XW-BG"}, Since: "2026-01-01"},
+	}, people)
 	manned(true, storetest.Office, "2026-09-01")
 	manned(false, storetest.Office, "2025-12-31")
 	manned(false, storetest.StreetA, "2026-09-01") // the account is disabled
@@ -147,7 +151,8 @@ func testAccounts(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	require.True(t, u.Disabled)
 	require.Equal(t, "改名", u.Name)
-	require.NoError(t, b.ChangeUser(ctx, "sun", record.UserChange{Name: new("再改名")}), "by another administrator, who has not seen that it is shut")
+	require.NoError(t, b.ChangeUser(ctx, "sun", record.UserChange{Name: new("再改名")}),
+		"by another administrator, who has not seen that it is shut")
 	require.True(t, userOf(t, b, "sun").Disabled)
 	require.NoError(t, b.ChangeUnit(ctx, "0101", record.UnitChange{Disabled: new(true)}))
 	require.NoError(t, b.ChangeUnit(ctx, "0101", record.UnitChange{Name: new("新名社区")}))
@@ -177,7 +182,12 @@ func testManyAccounts(t *testing.T, b storetest.Bundle) {
 	}
 	storetest.SaveUsers(t, b, logins...)
 	last := logins[len(logins)-1]
-	require.NoError(t, b.SavePost(ctx, record.Post{User: last, Unit: "XW-BG", Role: "admission.office", From: "2026-01-01"}))
+	require.NoError(t, b.SavePost(ctx, record.Post{
+		User: last,
+		Unit: "XW-BG",
+		Role: "admission.office",
+		From: "2026-01-01",
+	}))
 	for _, f := range []record.UserFilter{{Unit: "XW-BG"}, {Text: "示例区准入办"}, {Text: last}} {
 		users, err := b.Users(ctx, f)
 		require.NoError(t, err)
@@ -203,8 +213,8 @@ func testManyAccounts(t *testing.T, b storetest.Bundle) {
 	require.Empty(t, users)
 }
 
-// testFoundPeople: people are found by name, unit or post, those who can take something on only, colleagues first; and it is said how many more
-// there are.
+// testFoundPeople: people are found by name, unit or post, those who can take something on only, colleagues first; and
+// it is said how many more there are.
 func testFoundPeople(t *testing.T, b storetest.Bundle) {
 	ctx := t.Context()
 	storetest.SaveTree(t, b)
@@ -247,7 +257,10 @@ func testFoundPeople(t *testing.T, b storetest.Bundle) {
 		{record.PeopleFilter{Text: "主任 桂花"}, []string{"wang"}},
 		{record.PeopleFilter{Text: "%"}, nil},
 		{record.PeopleFilter{Role: "street.office"}, []string{"sun"}},
-		{record.PeopleFilter{Levels: []procedure.Level{procedure.Community, procedure.Department}}, []string{"wang", "li"}},
+		{
+			record.PeopleFilter{Levels: []procedure.Level{procedure.Community, procedure.Department}},
+			[]string{"wang", "li"},
+		},
 	} {
 		got, more := find(c.f)
 		require.Equal(t, c.want, got, "%+v", c.f)
@@ -256,7 +269,12 @@ func testFoundPeople(t *testing.T, b storetest.Bundle) {
 	first, more := find(record.PeopleFilter{Limit: 2})
 	require.Equal(t, []string{"li", "sun"}, first)
 	require.Equal(t, 1, more)
-	found, _, err := b.FindPeople(ctx, record.PeopleFilter{Text: "li", Levels: []procedure.Level{procedure.Street}, Day: "2026-09-21", Limit: 1})
+	found, _, err := b.FindPeople(ctx, record.PeopleFilter{
+		Text:   "li",
+		Levels: []procedure.Level{procedure.Street},
+		Day:    "2026-09-21",
+		Limit:  1,
+	})
 	require.NoError(t, err)
 	require.Len(t, found[0].Posts, 1, "only the posts that count")
 	require.Equal(t, "梧桐里街道办事处", found[0].Posts[0].UnitName)
@@ -268,7 +286,14 @@ func testFoundPeople(t *testing.T, b storetest.Bundle) {
 func testDelegations(t *testing.T, b storetest.Bundle) {
 	ctx := t.Context()
 	storetest.SaveUsers(t, b, "li", "wang", "sun")
-	d := record.Delegation{ID: "d1", From: "li", To: "wang", Kinds: []procedure.Kind{storetest.Kind}, Begin: "2026-09-01", End: "2026-09-30"}
+	d := record.Delegation{
+		ID:    "d1",
+		From:  "li",
+		To:    "wang",
+		Kinds: []procedure.Kind{storetest.Kind},
+		Begin: "2026-09-01",
+		End:   "2026-09-30",
+	}
 	require.NoError(t, b.SaveDelegation(ctx, d))
 	d.FromName, d.ToName = "示例-li", "示例-wang"
 	for day, want := range map[string]int{"2026-08-31": 0, "2026-09-01": 1, "2026-09-30": 1, "2026-10-01": 0} {

@@ -16,17 +16,33 @@ func testRegisterImports(t *testing.T, b storetest.Bundle) {
 	ctx, p := t.Context(), storetest.PartnersRow("").WithDefaults()
 	enter(t, b, "XW", "0101", 1, "结对中", `{"name":"示例医院","contact":"示例-甲"}`)
 	row := func(name, contact string) record.ImportedRow {
-		return record.ImportedRow{Unit: "0101", Values: map[string]json.RawMessage{"name": json.RawMessage(`"` + name + `"`), "contact": json.RawMessage(`"` + contact + `"`)}}
+		return record.ImportedRow{
+			Unit: "0101",
+			Values: map[string]json.RawMessage{
+				"name":    json.RawMessage(`"` + name + `"`),
+				"contact": json.RawMessage(`"` + contact + `"`),
+			},
+		}
 	}
 	contacts := func() (all []string) {
-		rows, err := b.Store.WholeRegister(ctx, record.RegisterFilter{Reader: record.AllEntries, District: "XW", Register: storetest.Partners})
+		rows, err := b.Store.WholeRegister(ctx, record.RegisterFilter{
+			Reader:   record.AllEntries,
+			District: "XW",
+			Register: storetest.Partners,
+		})
 		require.NoError(t, err)
 		for _, r := range rows {
 			all = append(all, string(r.Cells[0].Value))
 		}
 		return all
 	}
-	head := record.RegisterImport{Kind: storetest.Kind, Unit: "0101", File: "a.xlsx", By: "示例-经办", At: storetest.Now.AddDate(0, 0, 5)}
+	head := record.RegisterImport{
+		Kind: storetest.Kind,
+		Unit: "0101",
+		File: "a.xlsx",
+		By:   "示例-经办",
+		At:   storetest.Now.AddDate(0, 0, 5),
+	}
 	rows := []record.ImportedRow{row("示例医院", "示例-乙"), row("示例学校", "示例-丙")}
 	done, err := b.Store.ImportRegister(ctx, "XW", p, head, 0, rows)
 	require.NoError(t, err)

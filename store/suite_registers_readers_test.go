@@ -16,18 +16,24 @@ func testRegisterReaders(t *testing.T, b storetest.Bundle) {
 	enter(t, b, "XW", "0101", 1, "结对中", `{"name":"示例医院","contact":"示例-王"}`)
 	restricted := storetest.PartnersRow("已解除")
 	restricted.Readers, restricted.Posts = procedure.ReadersPosts, []procedure.Role{procedure.StreetHead}
-	s := storetest.File(t, b.Store, storetest.Kind, "XW", "0101", storetest.Now.AddDate(0, 0, 2), `{"name":"示例医院","contact":"示例-李"}`)
+	s := storetest.File(t, b.Store, storetest.Kind, "XW", "0101", storetest.Now.AddDate(0, 0, 2),
+		`{"name":"示例医院","contact":"示例-李"}`)
 	storetest.AppendAll(t, b, s.Add(procedure.RegisterEntered, procedure.SystemEngine, "", restricted))
 	post := func(role procedure.Role, path string) record.RegisterReader {
 		return record.RegisterReader{Posts: []record.ReadingPost{{Role: role, Path: path}}}
 	}
 	look := func() {
-		for _, r := range []record.RegisterReader{{Scope: record.Scope{{Paths: []string{"/T/XW/XW-01/"}}}}, post(procedure.StreetHead, "/T/XW/XW-01/")} {
+		for _, r := range []record.RegisterReader{
+			{Scope: record.Scope{{Paths: []string{"/T/XW/XW-01/"}}}},
+			post(procedure.StreetHead, "/T/XW/XW-01/"),
+		} {
 			f := record.RegisterFilter{Reader: r, Text: "李", State: "已解除"}
 			require.Equal(t, []string{`0101 "示例医院" 已解除 联系人="示例-李"`}, rowsOf(t, b, f))
 		}
 		for _, r := range []record.RegisterReader{
-			{Scope: record.Scope{{Paths: []string{"/T/XW/XW-02/"}}}}, post(procedure.StreetHead, "/T/XW/XW-02/"), post(procedure.StreetOffice, "/T/XW/"),
+			{Scope: record.Scope{{Paths: []string{"/T/XW/XW-02/"}}}},
+			post(procedure.StreetHead, "/T/XW/XW-02/"),
+			post(procedure.StreetOffice, "/T/XW/"),
 		} {
 			require.Equal(t, []string{`0101 "示例医院" 结对中 联系人="示例-王"`}, rowsOf(t, b, record.RegisterFilter{Reader: r}))
 			require.Empty(t, rowsOf(t, b, record.RegisterFilter{Reader: r, Text: "李"}))

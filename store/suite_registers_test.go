@@ -16,7 +16,8 @@ import (
 // enter records a case that writes one row on a day of September.
 func enter(t *testing.T, b storetest.Bundle, district, unit string, day int, state, form string) *storetest.Script {
 	t.Helper()
-	s := storetest.File(t, b.Store, storetest.Kind, district, unit, storetest.Now.AddDate(0, 0, day-1), form).Enters(state)
+	s := storetest.File(t, b.Store, storetest.Kind, district, unit, storetest.Now.AddDate(0, 0, day-1), form).
+		Enters(state)
 	storetest.AppendAll(t, b, s)
 	return s
 }
@@ -47,7 +48,8 @@ func rowsOf(t *testing.T, b storetest.Bundle, f record.RegisterFilter) []string 
 	}
 }
 
-// A unit has one row of a name, however it is typed. Later cases bring it up to date and leave alone what they do not say.
+// A unit has one row of a name, however it is typed. Later cases bring it up to date and leave alone
+// what they do not say.
 func testRegisterRows(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	ctx := t.Context()
@@ -63,9 +65,15 @@ func testRegisterRows(t *testing.T, b storetest.Bundle) {
 	look := func() {
 		require.Equal(t, []string{school, hospital, other}, rowsOf(t, b, record.RegisterFilter{}))
 		require.Equal(t, []string{school, hospital}, rowsOf(t, b, record.RegisterFilter{Unit: "XW-01"}))
-		require.Equal(t, []string{hospital, other}, rowsOf(t, b, record.RegisterFilter{State: "结对中"}), "the state of now")
+		require.Equal(t, []string{hospital, other}, rowsOf(t, b, record.RegisterFilter{State: "结对中"}),
+			"the state of now")
 		for text, want := range map[string][]string{
-			"a Ｂ": {hospital, other}, "示例-王": {hospital}, "%": {school}, first.Number: {hospital}, "50000": nil, "外区": nil,
+			"a Ｂ":        {hospital, other},
+			"示例-王":       {hospital},
+			"%":          {school},
+			first.Number: {hospital},
+			"50000":      nil,
+			"外区":         nil,
 		} {
 			require.Equal(t, want, rowsOf(t, b, record.RegisterFilter{Text: text}), text)
 		}
@@ -87,30 +95,51 @@ func testRegisterRows(t *testing.T, b storetest.Bundle) {
 		require.NoError(t, err)
 		entries := page.Items[0].Entries
 		require.Len(t, entries, 2)
-		require.Equal(t, record.RegisterEntry{Case: first.Number, CaseTitle: title, Visible: title != "", At: first.Events[1].At, State: "结对中"}, entries[0])
+		require.Equal(t, record.RegisterEntry{
+			Case:      first.Number,
+			CaseTitle: title,
+			Visible:   title != "",
+			At:        first.Events[1].At,
+			State:     "结对中",
+		}, entries[0])
 		require.Equal(t, second.Number, entries[1].Case)
 		require.Len(t, entries[1].Replaced, 1)
 		require.Equal(t, []string{hospital}, rowsOf(t, b, record.RegisterFilter{ID: page.Items[0].ID}))
 	}
 
 	// Another procedure brings another column, and has its own word for the name.
-	more := storetest.File(t, b.Store, otherKind, "XW", "0101", storetest.Now.AddDate(0, 0, 9), `{"who":"示例ab医院","beds":0}`)
-	storetest.AppendAll(t, b, more.Add(procedure.RegisterEntered, procedure.SystemEngine, "", procedure.Registered{Register: storetest.Partners, Columns: []procedure.Column{
-		{Title: "结对单位", Field: "who", Type: procedure.FieldText}, {Title: "床位", Field: "beds", Type: procedure.FieldNumber},
-	}}))
+	more := storetest.File(t, b.Store, otherKind, "XW", "0101", storetest.Now.AddDate(0, 0, 9),
+		`{"who":"示例ab医院","beds":0}`)
+	storetest.AppendAll(t, b, more.Add(procedure.RegisterEntered, procedure.SystemEngine, "", procedure.Registered{
+		Register: storetest.Partners,
+		Columns: []procedure.Column{
+			{Title: "结对单位", Field: "who", Type: procedure.FieldText},
+			{Title: "床位", Field: "beds", Type: procedure.FieldNumber},
+		},
+	}))
 	list, err := b.Registers(ctx, record.RegisterReader{}, "XW")
 	require.NoError(t, err)
-	require.Equal(t, []record.Register{{Title: storetest.Partners, Rows: 3, States: []string{"结对中", "已解除"}, Columns: []record.RegisterColumn{
-		{Title: "单位名称", Type: "text"}, {Title: "联系人", Type: "text"}, {Title: "经费", Type: "money"}, {Title: "床位", Type: "number"},
-	}}}, list)
-	require.Equal(t, []string{`0101 "示例ab医院" 结对中 联系人="示例-李" 经费=50000 床位=0`}, rowsOf(t, b, record.RegisterFilter{Unit: "0101"}))
+	require.Equal(t, []record.Register{{
+		Title:  storetest.Partners,
+		Rows:   3,
+		States: []string{"结对中", "已解除"},
+		Columns: []record.RegisterColumn{
+			{Title: "单位名称", Type: "text"},
+			{Title: "联系人", Type: "text"},
+			{Title: "经费", Type: "money"},
+			{Title: "床位", Type: "number"},
+		},
+	}}, list)
+	require.Equal(t, []string{`0101 "示例ab医院" 结对中 联系人="示例-李" 经费=50000 床位=0`},
+		rowsOf(t, b, record.RegisterFilter{Unit: "0101"}))
 }
 
 // The event takes the values of its columns, and no others, from the form as it is at that moment; it is recorded once.
 func testRegisterRecorded(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	ctx := t.Context()
-	s := storetest.File(t, b.Store, storetest.Kind, "XW", "0101", storetest.Now, `{"name":"示例医院","contact":"示例-王","secret":"不记入"}`).Enters("结对中")
+	s := storetest.File(t, b.Store, storetest.Kind, "XW", "0101", storetest.Now,
+		`{"name":"示例医院","contact":"示例-王","secret":"不记入"}`).Enters("结对中")
 	c := record.Command{Request: "again", Fields: json.RawMessage(`{"name":"示例医院","contact":"示例-李","secret":"不记入"}`)}
 	c.ID, c.Case, c.Action, c.Actor = "again", s.Number, procedure.ActAnswer, storetest.Initiator
 	storetest.Submit(t, b, c)
@@ -147,7 +176,8 @@ func testRegisterRecorded(t *testing.T, b storetest.Bundle) {
 	require.Len(t, rowsOf(t, b, record.RegisterFilter{}), 2)
 }
 
-// Nobody is asked twice: a form finds the row of its own unit, or else the newest of its district, and never one of another district.
+// Nobody is asked twice: a form finds the row of its own unit, or else the newest of its district, and never one of
+// another district.
 func testRegisterKnown(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	ctx := t.Context()
@@ -159,13 +189,21 @@ func testRegisterKnown(t *testing.T, b storetest.Bundle) {
 
 	row, err := b.Registered(ctx, "XW", procedure.Actor{Unit: "0101"}, storetest.Partners, " 示例 (东区) 医院")
 	require.NoError(t, err)
-	require.Equal(t, &procedure.KnownRow{Case: own.Number, Values: map[string]json.RawMessage{
-		"单位名称": json.RawMessage(`"示例（东区）医院"`), "联系人": json.RawMessage(`"示例-李"`), "经费": json.RawMessage(`100`),
-	}}, row)
+	require.Equal(t, &procedure.KnownRow{
+		Case: own.Number,
+		Values: map[string]json.RawMessage{
+			"单位名称": json.RawMessage(`"示例（东区）医院"`), "联系人": json.RawMessage(`"示例-李"`), "经费": json.RawMessage(`100`),
+		},
+	}, row)
 	row, err = b.Registered(ctx, "XW", procedure.Actor{Unit: "0102"}, storetest.Partners, "示例（东区）医院")
 	require.NoError(t, err)
 	require.Equal(t, newest.Number, row.Case)
-	for _, none := range [][3]string{{"XW", storetest.Partners, "示例"}, {"XW", storetest.Partners, ""}, {"XW", "资源清单", "示例小学"}, {"LH", storetest.Partners, "示例小学"}} {
+	for _, none := range [][3]string{
+		{"XW", storetest.Partners, "示例"},
+		{"XW", storetest.Partners, ""},
+		{"XW", "资源清单", "示例小学"},
+		{"LH", storetest.Partners, "示例小学"},
+	} {
 		row, err = b.Registered(ctx, none[0], procedure.Actor{Unit: "0101"}, none[1], none[2])
 		require.NoError(t, err)
 		require.Nil(t, row, none)

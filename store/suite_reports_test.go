@@ -32,12 +32,13 @@ func days(t *testing.T, b storetest.Bundle, s record.Scope, f record.SpellFilter
 
 func sept(from, to int) record.SpellFilter {
 	return record.SpellFilter{
-		From: calendar.Date{Year: 2026, Month: time.September, Day: from}, To: calendar.Date{Year: 2026, Month: time.September, Day: to},
+		From: calendar.Date{Year: 2026, Month: time.September, Day: from},
+		To:   calendar.Date{Year: 2026, Month: time.September, Day: to},
 	}
 }
 
-// What took how long, worked out by hand with the calendar of 2026: 19 and 20 September are a weekend but the 20th is worked, and
-// 25 to 27 are the 中秋 break.
+// What took how long, worked out by hand with the calendar of 2026: 19 and 20 September are a weekend but the 20th is
+// worked, and 25 to 27 are the 中秋 break.
 func testSpells(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	review, hearing := "review", "hearing"
@@ -56,15 +57,23 @@ func testSpells(t *testing.T, b storetest.Bundle) {
 	// Nobody answered: closed by the clock. 22 and 23 and 24: 3 working days.
 	silent := s.SetDay(time.September, 21, 9).OpenTask(hearing, storetest.StreetB, endOf(time.September, 24))
 	s.SetDay(time.September, 25, 0).Remind(silent, procedure.RungRed)
-	s.Add(procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{Task: silent, Cause: procedure.DropSilent, Why: procedure.WhySilent})
+	s.Add(procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{
+		Task:  silent,
+		Cause: procedure.DropSilent,
+		Why:   procedure.WhySilent,
+	})
 	// Withdrawn without an answer: no figure.
 	gone := s.SetDay(time.September, 21, 9).OpenTask(hearing, storetest.StreetB, nil)
 	s.Add(procedure.TaskClosed, procedure.SystemEngine, "", procedure.Dropped{Task: gone, Why: "办件已撤销"})
-	// The clock stood from Tuesday the 8th to Thursday the 10th: of 8 to 11 only the 8th and the 11th count, beside the 7th.
+	// The clock stood from Tuesday the 8th to Thursday the 10th: of 8 to 11 only the 8th and the 11th
+	// count, beside the 7th.
 	paused := s.SetDay(time.September, 6, 9).OpenTask(review, storetest.Office, endOf(time.September, 14))
-	s.SetDay(time.September, 8, 9).Add(procedure.TaskRedated, procedure.SystemEngine, "", procedure.Redated{Task: paused})
+	s.SetDay(time.September, 8, 9).Add(procedure.TaskRedated, procedure.SystemEngine, "",
+		procedure.Redated{Task: paused})
 	s.SetDay(time.September, 10, 9).Add(procedure.TaskRedated, procedure.SystemEngine, "", procedure.Redated{
-		Task: paused, Due: endOf(time.September, 16), Day: "2026-09-16",
+		Task: paused,
+		Due:  endOf(time.September, 16),
+		Day:  "2026-09-16",
 	})
 	s.SetDay(time.September, 11, 9).AnswerTask(paused, review, storetest.Office, false)
 	// Taken back: it has not ended after all, until it is answered again, 5 working days after it was opened.
@@ -73,13 +82,25 @@ func testSpells(t *testing.T, b storetest.Bundle) {
 	s.SetDay(time.September, 3, 9).Add(procedure.TaskReopened, storetest.Officer, "", procedure.Tasked{Task: back})
 	storetest.AppendAll(t, b, s)
 	task := func(stage, unit string, days, count, dated int) record.SpellSum {
-		return record.SpellSum{What: record.SpellTask, Kind: storetest.Kind, Stage: stage, Unit: unit, Days: days, Count: count, Dated: dated}
+		return record.SpellSum{
+			What:  record.SpellTask,
+			Kind:  storetest.Kind,
+			Stage: stage,
+			Unit:  unit,
+			Days:  days,
+			Count: count,
+			Dated: dated,
+		}
 	}
 	lateOne, silentOne := task(hearing, "XW-01", 7, 1, 1), task(hearing, "XW-02", 3, 1, 1)
 	lateOne.Late, lateOne.Red = 1, 1
 	silentOne.Late, silentOne.Silent, silentOne.Red = 1, 1, 1
 	want := []record.SpellSum{
-		lateOne, silentOne, task(review, "XW-BG", 0, 1, 1), task(review, "XW-BG", 3, 1, 1), task(review, "XW-BG", 3, 1, 1),
+		lateOne,
+		silentOne,
+		task(review, "XW-BG", 0, 1, 1),
+		task(review, "XW-BG", 3, 1, 1),
+		task(review, "XW-BG", 3, 1, 1),
 	}
 	require.Equal(t, want, days(t, b, storetest.Everything, sept(1, 30)), "what was taken back is not among them")
 
@@ -117,7 +138,8 @@ func testSpells(t *testing.T, b storetest.Bundle) {
 	}
 }
 
-// What began more than a year before the period is counted as exactly as the rest: the database has no numbers for its days.
+// What began more than a year before the period is counted as exactly as the rest: the database has no
+// numbers for its days.
 func testSpellsOld(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	s := storetest.NewScript(storetest.CaseOwn)
@@ -133,7 +155,8 @@ func testSpellsOld(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, want, sums[0].Days)
 }
 
-// Time spent waiting for somebody outside: for a body, and while a clock stood. Waiting for time itself is nobody's delay.
+// Time spent waiting for somebody outside: for a body, and while a clock stood. Waiting for time itself
+// is nobody's delay.
 func testSpellsWaits(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	s := storetest.NewScript(storetest.CaseOwn)
@@ -148,9 +171,16 @@ func testSpellsWaits(t *testing.T, b storetest.Bundle) {
 		s.Add(procedure.WaitOpened, procedure.SystemEngine, "", inside)
 		s.Add(procedure.WaitClosed, procedure.SystemEngine, "", inside)
 	}
-	clock := procedure.Clocked{Clock: "approval", Title: "审批时限", Deadline: calendar.Deadline{
-		Anchor: storetest.Now, Rule: calendar.Within(calendar.Workdays(15)), Due: *endOf(time.September, 22), CalendarVersion: "2026",
-	}}
+	clock := procedure.Clocked{
+		Clock: "approval",
+		Title: "审批时限",
+		Deadline: calendar.Deadline{
+			Anchor:          storetest.Now,
+			Rule:            calendar.Within(calendar.Workdays(15)),
+			Due:             *endOf(time.September, 22),
+			CalendarVersion: "2026",
+		},
+	}
 	s.SetDay(time.September, 1, 9).Add(procedure.ClockStarted, procedure.SystemEngine, "", clock)
 	for _, pause := range []struct {
 		ground, waits string
@@ -164,7 +194,14 @@ func testSpellsWaits(t *testing.T, b storetest.Bundle) {
 	s.Add(procedure.ClockStopped, procedure.SystemEngine, "", clock)
 	storetest.AppendAll(t, b, s)
 	of := func(court string, days int) record.SpellSum {
-		return record.SpellSum{What: record.SpellWait, Kind: storetest.Kind, Unit: "XW-CZ", Court: court, Days: days, Count: 1}
+		return record.SpellSum{
+			What:  record.SpellWait,
+			Kind:  storetest.Kind,
+			Unit:  "XW-CZ",
+			Court: court,
+			Days:  days,
+			Count: 1,
+		}
 	}
 	require.ElementsMatch(t, []record.SpellSum{
 		of("专家评审", 2), of("示例鉴定机构", 1), of("示例鉴定机构", 5), of("申请单位（补正材料）", 3),
@@ -189,15 +226,22 @@ func testBoard(t *testing.T, b storetest.Bundle) {
 	s.AnswerTask(done, "i", storetest.StreetB, false)
 	s.Add(procedure.TaskRedated, procedure.SystemEngine, "", procedure.Redated{Task: paused})
 	s.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{Task: overdue, Rung: procedure.RungRed})
-	s.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{Task: second, Rung: procedure.RungYellow})
+	s.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{
+		Task: second,
+		Rung: procedure.RungYellow,
+	})
 	storetest.AppendAll(t, b, s)
 	f := record.DueFilter{Now: time.Date(2026, time.September, 7, 9, 0, 0, 0, calendar.Zone), Last: "2026-09-09"}
 	cells, err := b.DueBoard(ctx, storetest.Everything, f)
 	require.NoError(t, err)
 	want := []record.DueCell{
-		{Unit: "XW-01", Column: "2026-09-07", Count: 1}, {Unit: "XW-01", Column: "2026-09-08", Count: 1},
-		{Unit: "XW-02", Column: "later", Count: 1}, {Unit: "XW-02", Column: "paused", Count: 1}, {Unit: "XW-02", Column: "undated", Count: 1},
-		{Unit: "XW-BG", Column: "2026-09-07", Count: 2, Yellow: 1}, {Unit: "XW-BG", Column: "overdue", Count: 1, Red: 1},
+		{Unit: "XW-01", Column: "2026-09-07", Count: 1},
+		{Unit: "XW-01", Column: "2026-09-08", Count: 1},
+		{Unit: "XW-02", Column: "later", Count: 1},
+		{Unit: "XW-02", Column: "paused", Count: 1},
+		{Unit: "XW-02", Column: "undated", Count: 1},
+		{Unit: "XW-BG", Column: "2026-09-07", Count: 2, Yellow: 1},
+		{Unit: "XW-BG", Column: "overdue", Count: 1, Red: 1},
 	}
 	require.Equal(t, want, cells)
 	ids := func(s record.Scope, f record.DueFilter) []string {
@@ -210,8 +254,14 @@ func testBoard(t *testing.T, b storetest.Bundle) {
 		return list
 	}
 	for column, tasks := range map[string][]string{
-		"overdue": {overdue}, "2026-09-07": {other, today, second}, "2026-09-08": {next}, "2026-09-09": nil, "later": {later}, "paused": {paused},
-		"undated": {undated}, "2026-09-10": nil, // beyond the last day: it is in «later»
+		"overdue":    {overdue},
+		"2026-09-07": {other, today, second},
+		"2026-09-08": {next},
+		"2026-09-09": nil,
+		"later":      {later},
+		"paused":     {paused},
+		"undated":    {undated},
+		"2026-09-10": nil, // beyond the last day: it is in «later»
 	} {
 		f.Column = column
 		require.Equal(t, tasks, ids(storetest.Everything, f), column)
@@ -235,7 +285,10 @@ func testBoard(t *testing.T, b storetest.Bundle) {
 	f = record.DueFilter{Now: hour, Last: "2026-09-09", Unit: "XW-01"}
 	cells, err = b.DueBoard(ctx, storetest.Everything, f)
 	require.NoError(t, err)
-	require.Equal(t, []record.DueCell{{Unit: "XW-01", Column: "2026-09-08", Count: 1}, {Unit: "XW-01", Column: "overdue", Count: 1}}, cells)
+	require.Equal(t, []record.DueCell{
+		{Unit: "XW-01", Column: "2026-09-08", Count: 1},
+		{Unit: "XW-01", Column: "overdue", Count: 1},
+	}, cells)
 
 	// A street oversees itself only.
 	street := record.Scope{{Paths: []string{"/T/XW/XW-02/"}}}
@@ -257,9 +310,16 @@ func testBoard(t *testing.T, b storetest.Bundle) {
 // testStandings: open cases are counted, and found, by the part of the stage bar in which they are.
 func testStandings(t *testing.T, b storetest.Bundle) {
 	for number, segment := range map[string]string{"A": "审查", "B": "审查", "C": "公布"} {
-		s := storetest.NewScript(number).Add(procedure.StageEntered, procedure.SystemEngine, "", procedure.Entered{Stage: "review", Segment: segment, Round: 1})
+		s := storetest.NewScript(number).Add(procedure.StageEntered, procedure.SystemEngine, "", procedure.Entered{
+			Stage:   "review",
+			Segment: segment,
+			Round:   1,
+		})
 		if number == "A" {
-			s.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{Task: s.Task(storetest.Office, 0), Rung: procedure.RungRed})
+			s.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{
+				Task: s.Task(storetest.Office, 0),
+				Rung: procedure.RungRed,
+			})
 		}
 		_, err := b.Append(t.Context(), number, s.Events)
 		require.NoError(t, err)
@@ -273,7 +333,8 @@ func testStandings(t *testing.T, b storetest.Bundle) {
 	require.Len(t, page.Items, 2)
 }
 
-// testPositions: the open tasks and waits of open cases are listed within the scope, and cases are found by their numbers.
+// testPositions: the open tasks and waits of open cases are listed within the scope, and cases are
+// found by their numbers.
 func testPositions(t *testing.T, b storetest.Bundle) {
 	now := time.Date(2026, time.September, 10, 0, 0, 0, 0, time.UTC)
 	late, waiting, closed := storetest.NewScript("A"), storetest.NewScript("B"), storetest.NewScript("C")
@@ -281,7 +342,8 @@ func testPositions(t *testing.T, b storetest.Bundle) {
 	late.OpenTask("hearing", storetest.Office, nil)
 	waiting.AnswerTask(waiting.OpenTask("review", storetest.Office, nil), "review", storetest.Office, false)
 	waiting.Add(procedure.WaitOpened, procedure.SystemEngine, "", procedure.Waiting{Wait: "w", What: "display"})
-	closed.Add(procedure.WaitOpened, procedure.SystemEngine, "", procedure.Waiting{Wait: "w", What: "display"}).Ends(procedure.Completed)
+	closed.Add(procedure.WaitOpened, procedure.SystemEngine, "", procedure.Waiting{Wait: "w", What: "display"}).
+		Ends(procedure.Completed)
 	for number, s := range map[string]*storetest.Script{"A": late, "B": waiting, "C": closed} {
 		_, err := b.Append(t.Context(), number, s.Events)
 		require.NoError(t, err)
@@ -289,8 +351,11 @@ func testPositions(t *testing.T, b storetest.Bundle) {
 	all := record.Scope{{Everything: true}}
 	found, err := b.Positions(t.Context(), all, storetest.Kind, now)
 	require.NoError(t, err)
-	require.ElementsMatch(t, []record.Position{{Number: "A", Stage: "review", Late: true}, {Number: "A", Stage: "hearing"},
-		{Number: "B", Wait: "display"}}, found)
+	require.ElementsMatch(t, []record.Position{
+		{Number: "A", Stage: "review", Late: true},
+		{Number: "A", Stage: "hearing"},
+		{Number: "B", Wait: "display"},
+	}, found)
 	found, err = b.Positions(t.Context(), record.Scope{{Users: []string{"nobody"}}}, storetest.Kind, now)
 	require.NoError(t, err)
 	require.Empty(t, found)

@@ -16,15 +16,22 @@ func testReseatingLists(t *testing.T, b storetest.Bundle) {
 	storetest.SaveUsers(t, b, "li")
 	ctx := t.Context()
 	const day = "2026-09-01"
-	const marked, unmarked, recused, missing, ofHead = "XW-ZR-2026-011", "XW-ZR-2026-012", "XW-ZR-2026-013", "XW-ZR-2026-014", "XW-ZR-2026-015"
+	const marked, unmarked, recused, missing, ofHead = "XW-ZR-2026-011", "XW-ZR-2026-012", "XW-ZR-2026-013",
+		"XW-ZR-2026-014", "XW-ZR-2026-015"
 	for number, holder := range map[string]procedure.Holder{
-		marked: storetest.Office, unmarked: storetest.Office, recused: storetest.Office,
-		missing: procedure.NoPost("XW", procedure.AdmissionOffice), ofHead: {Unit: "XW-BG", Role: procedure.DepartmentHead},
+		marked:   storetest.Office,
+		unmarked: storetest.Office,
+		recused:  storetest.Office,
+		missing:  procedure.NoPost("XW", procedure.AdmissionOffice),
+		ofHead:   {Unit: "XW-BG", Role: procedure.DepartmentHead},
 	} {
 		s := storetest.NewScript(number)
 		task := s.Task(holder, 5)
 		if number != unmarked {
-			s.Add(procedure.TaskUnmanned, procedure.SystemEngine, "", procedure.Tasked{Task: task, Recused: number == recused})
+			s.Add(procedure.TaskUnmanned, procedure.SystemEngine, "", procedure.Tasked{
+				Task:    task,
+				Recused: number == recused,
+			})
 		}
 		storetest.AppendAll(t, b, s)
 	}
@@ -37,7 +44,13 @@ func testReseatingLists(t *testing.T, b storetest.Bundle) {
 	require.Empty(t, list(b.CasesOfVacatedPosts(ctx, day, unmarked, 9)))
 	require.Equal(t, []string{recused, missing}, list(b.CasesWithStandIns(ctx, "", 9)))
 
-	require.NoError(t, b.SavePost(ctx, record.Post{ID: "1", User: "li", Unit: "XW-BG", Role: procedure.AdmissionOffice, From: day}))
+	require.NoError(t, b.SavePost(ctx, record.Post{
+		ID:   "1",
+		User: "li",
+		Unit: "XW-BG",
+		Role: procedure.AdmissionOffice,
+		From: day,
+	}))
 	storetest.Exec(t, b, "UPDATE posts SET office = '综合科'")
 	require.Equal(t, []string{marked, missing}, list(b.CasesOfFilledPosts(ctx, day, "", 9)))
 	require.Equal(t, []string{missing}, list(b.CasesOfFilledPosts(ctx, day, marked, 9)))
@@ -46,12 +59,14 @@ func testReseatingLists(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, []string{missing}, list(b.CasesWithStandIns(ctx, recused, 9)))
 
 	eve := time.Date(2026, 8, 31, 12, 0, 0, 0, time.UTC)
-	require.Equal(t, []string{marked, unmarked, recused, ofHead}, list(b.CasesOfChangedStaff(ctx, eve, day, "", 9)), "a term has begun")
+	require.Equal(t, []string{marked, unmarked, recused, ofHead}, list(b.CasesOfChangedStaff(ctx, eve, day, "", 9)),
+		"a term has begun")
 	later := eve.AddDate(0, 0, 10)
 	require.Empty(t, list(b.CasesOfChangedStaff(ctx, later, "2026-09-10", "", 9)))
 	elsewhere := record.Post{ID: "2", User: "li", Unit: "XW", Role: procedure.DepartmentClerk, From: day}
 	require.NoError(t, b.SavePost(storetest.Administers(t, later), elsewhere))
-	require.Equal(t, []string{unmarked}, list(b.CasesOfChangedStaff(ctx, later, "2026-09-10", marked, 1)), "a second post may recuse him")
+	require.Equal(t, []string{unmarked}, list(b.CasesOfChangedStaff(ctx, later, "2026-09-10", marked, 1)),
+		"a second post may recuse him")
 	require.Empty(t, list(b.CasesOfChangedStaff(ctx, later.Add(time.Second), "2026-09-10", "", 9)))
 
 	page := []string{unmarked, recused}

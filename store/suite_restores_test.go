@@ -65,18 +65,27 @@ func testStatedNumbers(t *testing.T, b storetest.Bundle) {
 	_, err := b.RecordRestore(ctx, storetest.Now, storetest.Now)
 	require.NoError(t, err)
 
-	for _, wrong := range []string{"XW-ZR-2026-000", "XW-GY-2026-012", "XW-BJ-2026-009", "XW-XX-2026-005", "WX-ZR-2026-005", "XW-ZR-2027-005", "61"} {
+	for _, wrong := range []string{
+		"XW-ZR-2026-000", "XW-GY-2026-012", "XW-BJ-2026-009", "XW-XX-2026-005", "WX-ZR-2026-005", "XW-ZR-2027-005",
+		"61",
+	} {
 		storetest.Refused(t, state("XW-BJ-2026-002", wrong), store.CodeCounter)
 	}
 	all, err := b.NumberingsAfterRestore(ctx, prefixes)
 	require.NoError(t, err)
-	require.Contains(t, all, store.Numbering{Prefix: "BJ", Known: "XW-BJ-2026-000", Next: "XW-BJ-2026-1001"}, "a refusal changes nothing")
+	require.Contains(t, all, store.Numbering{
+		Prefix: "BJ",
+		Known:  "XW-BJ-2026-000",
+		Next:   "XW-BJ-2026-1001",
+	}, "a refusal changes nothing")
 
 	for range 2 {
 		require.NoError(t, state("XW-ZR-2026-5000", "XW-BJ-2026-000"))
 	}
-	require.Equal(t, []string{"恢复以后声明最后发出的编号  下一个编号:XW-ZR-2026-1002→XW-ZR-2026-5001 下一个编号:XW-BJ-2026-1001→XW-BJ-2026-001"},
-		storetest.AuditLines(t, b, record.AuditFilter{Kind: record.AuditOperation}))
+	require.Equal(t,
+		[]string{"恢复以后声明最后发出的编号  下一个编号:XW-ZR-2026-1002→XW-ZR-2026-5001 下一个编号:XW-BJ-2026-1001→XW-BJ-2026-001"},
+		storetest.AuditLines(t, b, record.AuditFilter{Kind: record.AuditOperation}),
+	)
 	require.NoError(t, state("XW-ZR-2026-005", "XW-GY-2026-013"), "a slip can be put right")
 	require.ErrorContains(t, state("XW-GY-2026-012"), "已经编到 XW-GY-2026-013")
 
@@ -88,7 +97,8 @@ func testStatedNumbers(t *testing.T, b storetest.Bundle) {
 
 	_, err = b.RecordRestore(ctx, storetest.Now, storetest.Now)
 	require.NoError(t, err)
-	require.ErrorContains(t, state("XW-GY-2026-012"), "已经编到 XW-GY-2026-013", "a stated number outlasts the next restore")
+	require.ErrorContains(t, state("XW-GY-2026-012"), "已经编到 XW-GY-2026-013",
+		"a stated number outlasts the next restore")
 	require.NoError(t, state("XW-GY-2026-013"))
 	require.Equal(t, "XW-ZR-2026-1007", fileWithPrefix(t, b.Store, "after another restore", "ZR", 2026))
 }
@@ -103,7 +113,12 @@ func testCaseKeys(t *testing.T, b storetest.Bundle) {
 	storetest.Exec(t, b, "UPDATE filings SET uid = ''")
 	require.Equal(t, seal.Key(storetest.SealKey), keyOf(former, "roll"), "a case of an earlier release keeps its codes")
 	first, second := fileWithPrefix(t, b.Store, "first", "BJ", 2026), fileWithPrefix(t, b.Store, "second", "BJ", 2026)
-	distinct := map[seal.Key]bool{storetest.SealKey: true, keyOf(first, ""): true, keyOf(first, "roll"): true, keyOf(second, ""): true}
+	distinct := map[seal.Key]bool{
+		storetest.SealKey:    true,
+		keyOf(first, ""):     true,
+		keyOf(first, "roll"): true,
+		keyOf(second, ""):    true,
+	}
 	require.Len(t, distinct, 4)
 }
 
@@ -121,7 +136,13 @@ func TestMessageIDsAreNotRepeatedAfterARestore(t *testing.T) {
 		b := storetest.Bundle{Store: storetest.OpenURL(t, url), URL: url}
 		prepare(b)
 		storetest.SaveUsers(t, b, "li")
-		message := notify.Message{Source: "XW-ZR-2026-001.2", Case: "XW-ZR-2026-001", Kind: notify.Incident, At: storetest.Now, To: procedure.Holder{User: "li"}}
+		message := notify.Message{
+			Source: "XW-ZR-2026-001.2",
+			Case:   "XW-ZR-2026-001",
+			Kind:   notify.Incident,
+			At:     storetest.Now,
+			To:     procedure.Holder{User: "li"},
+		}
 		require.NoError(t, b.QueueMessages(t.Context(), []notify.Message{message}))
 		_, err := b.FanOut(t.Context(), notify.Tick{Case: storetest.Now, Engine: storetest.Now})
 		require.NoError(t, err)
@@ -165,7 +186,8 @@ func TestARestoreWithPostgresToolsIsDetected(t *testing.T) {
 
 	const replace = "UPDATE settings SET value = 'another' WHERE id = 'database.instance'"
 	storetest.Exec(t, restored, replace)
-	require.True(t, detects(restored.Store), "a standby takes over, which has all that the last check saw and may lack the rest")
+	require.True(t, detects(restored.Store),
+		"a standby takes over, which has all that the last check saw and may lack the rest")
 	require.False(t, detects(restored.Store), "the next check")
 
 	storetest.Exec(t, restored, replace)

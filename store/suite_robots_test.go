@@ -55,5 +55,6 @@ func testRobots(t *testing.T, b storetest.Bundle) {
 	says("关键词不符")
 	require.NoError(t, b.NoteRobot(ctx, address, "", storetest.Now))
 	says("")
-	require.NotContains(t, strings.Join(storetest.Dump(t, b, "robots"), "\n"), "robot.example", "the address opens the robot")
+	require.NotContains(t, strings.Join(storetest.Dump(t, b, "robots"), "\n"), "robot.example",
+		"the address opens the robot")
 }

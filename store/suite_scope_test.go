@@ -46,7 +46,11 @@ func testScopeCases(t *testing.T, b storetest.Bundle) {
 	storetest.Refused(t, err, store.CodeCase)
 
 	// A task that moved away leaves the case visible to the unit that had it, and makes it visible to the new one.
-	own.Add(procedure.TaskMoved, storetest.Officer, "", procedure.Moved{Task: own.Number + "/3", How: procedure.ActTransfer, Holder: storetest.StreetB})
+	own.Add(procedure.TaskMoved, storetest.Officer, "", procedure.Moved{
+		Task:   own.Number + "/3",
+		How:    procedure.ActTransfer,
+		Holder: storetest.StreetB,
+	})
 	storetest.AppendAll(t, b, own)
 	for _, path := range []string{"/T/XW/XW-01/", "/T/XW/XW-02/"} {
 		_, err := b.Case(t.Context(), record.Scope{{Paths: []string{path}}}, own.Number)
@@ -57,7 +61,9 @@ func testScopeCases(t *testing.T, b storetest.Bundle) {
 func testScopeBoxes(t *testing.T, b storetest.Bundle) {
 	own, _ := storetest.SaveCases(t, b)
 	ctx := t.Context()
-	office := record.Scope{{Holders: []procedure.Holder{{Unit: "XW-BG", Role: "admission.office"}}, Users: []string{"li"}}}
+	office := record.Scope{
+		{Holders: []procedure.Holder{{Unit: "XW-BG", Role: "admission.office"}}, Users: []string{"li"}},
+	}
 	ids := func(s record.Scope, f record.TaskFilter) []string {
 		t.Helper()
 		page, err := b.Tasks(ctx, s, f)
@@ -69,35 +75,67 @@ func testScopeBoxes(t *testing.T, b storetest.Bundle) {
 		return list
 	}
 	todo := record.TaskFilter{Box: record.BoxTodo}
-	require.Equal(t, []string{storetest.CaseOwn + "/2"}, ids(office, todo), "not the task handed to a colleague by name")
-	require.Equal(t, []string{storetest.CaseOwn + "/4"}, ids(record.Scope{{Holders: []procedure.Holder{storetest.Helper}}}, todo))
-	both := record.Scope{{Holders: []procedure.Holder{storetest.Office, storetest.StreetA, storetest.Helper}, Users: []string{"li", "zhao"}}}
-	require.Equal(t, []string{storetest.CaseOwn + "/3", storetest.CaseOwn + "/2", storetest.CaseOwn + "/4"}, ids(both, todo), "nearest deadline first")
+	require.Equal(t, []string{storetest.CaseOwn + "/2"}, ids(office, todo),
+		"not the task handed to a colleague by name")
+	require.Equal(t, []string{storetest.CaseOwn + "/4"},
+		ids(record.Scope{{Holders: []procedure.Holder{storetest.Helper}}}, todo))
+	both := record.Scope{{
+		Holders: []procedure.Holder{storetest.Office, storetest.StreetA, storetest.Helper},
+		Users:   []string{"li", "zhao"},
+	}}
+	require.Equal(t, []string{
+		storetest.CaseOwn + "/3",
+		storetest.CaseOwn + "/2",
+		storetest.CaseOwn + "/4",
+	}, ids(both, todo), "nearest deadline first")
 	require.Empty(t, ids(record.Scope{{Paths: []string{"/T/"}}}, todo), "to see is not to have to do")
 	require.Empty(t, ids(storetest.Everything, todo))
 	require.Len(t, ids(storetest.Everything, record.TaskFilter{Case: storetest.CaseOwn}), 3)
 	require.Empty(t, ids(record.Scope{{Paths: []string{"/U/"}}}, record.TaskFilter{Case: storetest.CaseOwn}))
 	day := calendar.DateOf(own.Events[2].At.AddDate(0, 0, 2)).String()
-	require.Equal(t, []string{storetest.CaseOwn + "/3"}, ids(both, record.TaskFilter{Box: record.BoxTodo, Due: "today", Today: day}))
-	require.Equal(t, []string{storetest.CaseOwn + "/2"}, ids(office, record.TaskFilter{Box: record.BoxTodo, Text: "zr-2026-001"}))
+	require.Equal(t, []string{storetest.CaseOwn + "/3"}, ids(both, record.TaskFilter{
+		Box:   record.BoxTodo,
+		Due:   "today",
+		Today: day,
+	}))
+	require.Equal(t, []string{storetest.CaseOwn + "/2"}, ids(office, record.TaskFilter{
+		Box:  record.BoxTodo,
+		Text: "zr-2026-001",
+	}))
 	require.Empty(t, ids(office, record.TaskFilter{Box: record.BoxTodo, Text: "%"}))
-	require.Equal(t, []string{storetest.CaseOwn + "/4", storetest.CaseOwn + "/3", storetest.CaseOwn + "/2"}, ids(both, record.TaskFilter{Box: record.BoxTodo, Sort: "opened"}), "the newest first")
+	require.Equal(t, []string{
+		storetest.CaseOwn + "/4",
+		storetest.CaseOwn + "/3",
+		storetest.CaseOwn + "/2",
+	}, ids(both, record.TaskFilter{Box: record.BoxTodo, Sort: "opened"}), "the newest first")
 	require.Len(t, ids(both, record.TaskFilter{Box: record.BoxTodo, Kind: "admission"}), 3)
 	require.Empty(t, ids(both, record.TaskFilter{Box: record.BoxTodo, Kind: "consent"}))
 	first, err := b.Tasks(ctx, both, record.TaskFilter{Box: record.BoxTodo, Sort: "opened", Limit: 2})
 	require.NoError(t, err)
 	require.Equal(t, "示例区财政局", first.Items[0].Applicant)
-	require.Equal(t, []string{storetest.CaseOwn + "/2"}, ids(both, record.TaskFilter{Box: record.BoxTodo, Sort: "opened", After: first.Next}))
+	require.Equal(t, []string{storetest.CaseOwn + "/2"}, ids(both, record.TaskFilter{
+		Box:   record.BoxTodo,
+		Sort:  "opened",
+		After: first.Next,
+	}))
 
-	own.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{Task: storetest.CaseOwn + "/3", Rung: procedure.RungRed})
-	own.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{Task: storetest.CaseOwn + "/4", Rung: procedure.RungYellow})
+	own.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{
+		Task: storetest.CaseOwn + "/3",
+		Rung: procedure.RungRed,
+	})
+	own.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{
+		Task: storetest.CaseOwn + "/4",
+		Rung: procedure.RungYellow,
+	})
 	own.Add(procedure.TaskAnswered, storetest.Delegate, "", storetest.Answered(storetest.CaseOwn+"/2"))
 	storetest.AppendAll(t, b, own)
-	require.Equal(t, []string{storetest.CaseOwn + "/3"}, ids(record.Scope{{Paths: []string{"/T/XW/"}}}, record.TaskFilter{Box: record.BoxOverdue}))
+	require.Equal(t, []string{storetest.CaseOwn + "/3"},
+		ids(record.Scope{{Paths: []string{"/T/XW/"}}}, record.TaskFilter{Box: record.BoxOverdue}))
 	require.Empty(t, ids(record.Scope{{Paths: []string{"/T/XW/XW-02/"}}}, record.TaskFilter{Box: record.BoxOverdue}))
 	require.Equal(t, []string{storetest.CaseOwn + "/3"}, ids(both, record.TaskFilter{Box: record.BoxTodo, Due: "red"}))
 	for _, user := range []string{"li", "wang"} { // both the delegate and the person represented did it
-		require.Equal(t, []string{storetest.CaseOwn + "/2"}, ids(record.Scope{{Users: []string{user}}}, record.TaskFilter{Box: record.BoxDone}))
+		require.Equal(t, []string{storetest.CaseOwn + "/2"},
+			ids(record.Scope{{Users: []string{user}}}, record.TaskFilter{Box: record.BoxDone}))
 	}
 	require.Empty(t, ids(storetest.Everything, record.TaskFilter{Box: record.BoxDone}))
 	require.Empty(t, ids(record.Scope{{Users: []string{""}}}, record.TaskFilter{Box: record.BoxDone}))
@@ -106,7 +144,16 @@ func testScopeBoxes(t *testing.T, b storetest.Bundle) {
 	both[0].Users = append(both[0].Users, "sun")
 	counts, err := b.Counts(ctx, both, day)
 	require.NoError(t, err)
-	require.Equal(t, record.Counts{Todo: 2, Today: 1, Yellow: 1, Red: 1, Done: 1, Started: 2, Copied: 1, Overdue: 1}, counts)
+	require.Equal(t, record.Counts{
+		Todo:    2,
+		Today:   1,
+		Yellow:  1,
+		Red:     1,
+		Done:    1,
+		Started: 2,
+		Copied:  1,
+		Overdue: 1,
+	}, counts)
 	counts, err = b.Counts(ctx, record.Scope{}, day)
 	require.NoError(t, err)
 	require.Equal(t, record.Counts{}, counts)
@@ -149,11 +196,20 @@ func testScopePrefix(t *testing.T, b storetest.Bundle) {
 	storetest.Refused(t, b.SaveUnit(t.Context(), record.Unit{Code: "X", Path: "/T/X"}), store.CodeUnit)
 }
 
-// testScopeConfined: a confined case is seen by its filer, its holders and those who oversee confined cases, also after a rebuild.
+// testScopeConfined: a confined case is seen by its filer, its holders and those who oversee confined cases,
+// also after a rebuild.
 func testScopeConfined(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	by := storetest.Officer
-	filing := procedure.Filing{Case: "QJ-1", Kind: storetest.Kind, Version: 1, District: "XW", Initiator: by, Clock: procedure.RealClock(), Confined: true}
+	filing := procedure.Filing{
+		Case:      "QJ-1",
+		Kind:      storetest.Kind,
+		Version:   1,
+		District:  "XW",
+		Initiator: by,
+		Clock:     procedure.RealClock(),
+		Confined:  true,
+	}
 	leave := storetest.Begin(filing.Case, by, procedure.Started{Filing: filing, Title: "请假"})
 	storetest.AppendAll(t, b, leave)
 	leave.Task(storetest.StreetA, 1)
@@ -161,7 +217,9 @@ func testScopeConfined(t *testing.T, b storetest.Bundle) {
 	requireRebuildKeeps(t, b, "case_areas")
 	district := []string{"/T/XW/"}
 	inFilersPost := func(user string) record.Grant {
-		return record.Grant{Holders: []procedure.Holder{{Unit: by.Unit, Role: by.Role}, {Unit: by.Unit, Role: by.Role, User: user}}}
+		return record.Grant{
+			Holders: []procedure.Holder{{Unit: by.Unit, Role: by.Role}, {Unit: by.Unit, Role: by.Role, User: user}},
+		}
 	}
 	for name, c := range map[string]struct {
 		grant record.Grant
@@ -169,10 +227,13 @@ func testScopeConfined(t *testing.T, b storetest.Bundle) {
 	}{
 		"the filer":     {inFilersPost(by.User), true},
 		"his colleague": {inFilersPost("other"), false},
-		"his next post": {record.Grant{Holders: []procedure.Holder{{Unit: by.Unit, Role: procedure.Member, User: by.User}}}, true},
-		"a holder":      {record.Grant{Paths: district, Holders: []procedure.Holder{storetest.StreetA}}, true},
-		"a superior":    {record.Grant{Paths: district}, false},
-		"an auditor":    {record.Grant{Paths: district, Confined: district}, true},
+		"his next post": {
+			record.Grant{Holders: []procedure.Holder{{Unit: by.Unit, Role: procedure.Member, User: by.User}}},
+			true,
+		},
+		"a holder":   {record.Grant{Paths: district, Holders: []procedure.Holder{storetest.StreetA}}, true},
+		"a superior": {record.Grant{Paths: district}, false},
+		"an auditor": {record.Grant{Paths: district, Confined: district}, true},
 	} {
 		page, err := b.Cases(t.Context(), record.Scope{c.grant}, record.CaseFilter{})
 		require.NoError(t, err, name)
@@ -181,9 +242,16 @@ func testScopeConfined(t *testing.T, b storetest.Bundle) {
 
 		page, err = b.Cases(t.Context(), record.Scope{c.grant}, record.CaseFilter{Area: "XW-01"})
 		require.NoError(t, err, name)
-		overview, err := b.Overview(t.Context(), record.Scope{c.grant}, record.OverviewFilter{Now: storetest.Now, Area: "XW", Parts: []string{"XW-01"}})
+		overview, err := b.Overview(t.Context(), record.Scope{c.grant}, record.OverviewFilter{
+			Now:   storetest.Now,
+			Area:  "XW",
+			Parts: []string{"XW-01"},
+		})
 		require.NoError(t, err, name)
-		require.Equal(t, []bool{c.sees, c.sees}, []bool{len(page.Items) == 1, overview.Parts["XW-01"].Open == 1}, "%s, by unit", name)
+		require.Equal(t, []bool{c.sees, c.sees}, []bool{
+			len(page.Items) == 1,
+			overview.Parts["XW-01"].Open == 1,
+		}, "%s, by unit", name)
 	}
 }
 
@@ -308,7 +376,10 @@ func testPageCursor(t *testing.T, b storetest.Bundle) {
 
 func testPageFilter(t *testing.T, b storetest.Bundle) {
 	own, _ := storetest.SaveCases(t, b)
-	own.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{Task: storetest.CaseOwn + "/3", Rung: procedure.RungRed})
+	own.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{
+		Task: storetest.CaseOwn + "/3",
+		Rung: procedure.RungRed,
+	})
 	own.Add(procedure.CasePhased, procedure.SystemEngine, "", procedure.Phased{State: procedure.Executing})
 	storetest.AppendAll(t, b, own)
 	yes, no := true, false

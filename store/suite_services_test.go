@@ -20,7 +20,14 @@ func saveHotline(t *testing.T, b storetest.Bundle) record.ServiceAccount {
 	t.Helper()
 	storetest.SaveTree(t, b)
 	storetest.SaveUsers(t, b, "sun")
-	a := record.ServiceAccount{Code: "hotline", Name: "热线", Unit: "XW-CZ", Responsible: "sun", Scopes: []string{record.ScopeRead}, PerMinute: 60}
+	a := record.ServiceAccount{
+		Code:        "hotline",
+		Name:        "热线",
+		Unit:        "XW-CZ",
+		Responsible: "sun",
+		Scopes:      []string{record.ScopeRead},
+		PerMinute:   60,
+	}
 	require.NoError(t, b.CreateServiceAccount(storetest.Administers(t, storetest.Now), a))
 	a, err := b.ServiceAccount(t.Context(), a.Code)
 	require.NoError(t, err)
@@ -41,7 +48,13 @@ func testServiceAccounts(t *testing.T, b storetest.Bundle) {
 	storetest.Refused(t, b.ChangeServiceAccount(ctx, a), "service.stale")
 
 	add := func(id string, at time.Time) error {
-		return b.AddServiceToken(ctx, record.ServiceToken{ID: id, Account: a.Code, Digest: "d" + id, Issued: at, Expires: at.Add(time.Hour)})
+		return b.AddServiceToken(ctx, record.ServiceToken{
+			ID:      id,
+			Account: a.Code,
+			Digest:  "d" + id,
+			Issued:  at,
+			Expires: at.Add(time.Hour),
+		})
 	}
 	refusals := storetest.Race(5, func(i int) error { return add(fmt.Sprint(i), storetest.Now) })
 	require.Equal(t, len(refusals)-record.MaxTokens, strings.Count(fmt.Sprint(refusals), "同时至多"), refusals)
@@ -64,10 +77,18 @@ func testServiceAccounts(t *testing.T, b storetest.Bundle) {
 // A server that lacks the newest key must leave the target as it is for those that have it.
 func testUnreadableSubscription(t *testing.T, b storetest.Bundle) {
 	a, ctx := saveHotline(t, b), storetest.Administers(t, storetest.Now)
-	sub := record.Subscription{ID: "s", Account: a.Code, URL: "https://in.example.cn/", Secret: "whsec_AAAA", State: record.SubscriptionActive}
+	sub := record.Subscription{
+		ID:      "s",
+		Account: a.Code,
+		URL:     "https://in.example.cn/",
+		Secret:  "whsec_AAAA",
+		State:   record.SubscriptionActive,
+	}
 	require.NoError(t, b.CreateSubscription(ctx, sub))
 	pause := func() error {
-		return b.ChangeSubscription(ctx, a.Code, sub.ID, "修改事件订阅", func(s *record.Subscription) { s.State = record.SubscriptionPaused })
+		return b.ChangeSubscription(ctx, a.Code, sub.ID, "修改事件订阅", func(s *record.Subscription) {
+			s.State = record.SubscriptionPaused
+		})
 	}
 	require.NoError(t, pause())
 	_, err := b.Raw(t).ExecContext(ctx, "UPDATE subscriptions SET target = 'under another key', state = 'active'")
@@ -84,7 +105,13 @@ func testUnreadableSubscription(t *testing.T, b storetest.Bundle) {
 
 func testPushes(t *testing.T, b storetest.Bundle) {
 	a, ctx := saveHotline(t, b), storetest.Administers(t, storetest.Now)
-	sub := record.Subscription{ID: "s", Account: a.Code, URL: "https://in.example.cn/hook?key=hush", Secret: "whsec_AAAA", State: record.SubscriptionActive}
+	sub := record.Subscription{
+		ID:      "s",
+		Account: a.Code,
+		URL:     "https://in.example.cn/hook?key=hush",
+		Secret:  "whsec_AAAA",
+		State:   record.SubscriptionActive,
+	}
 	require.NoError(t, b.CreateSubscription(ctx, sub))
 	var target string
 	require.NoError(t, b.Raw(t).QueryRowContext(ctx, "SELECT target FROM subscriptions").Scan(&target))
@@ -95,7 +122,8 @@ func testPushes(t *testing.T, b storetest.Bundle) {
 		return record.Push{ID: id, Position: position, Case: storetest.CaseOwn, Type: procedure.CaseClosed, Body: "{}"}
 	}
 	require.NoError(t, b.QueuePushes(ctx, sub, 2, []record.Push{push("a", 1), push("b", 2)}, storetest.Now))
-	require.NoError(t, b.QueuePushes(ctx, sub, 3, []record.Push{push("late", 3)}, storetest.Now), "another server has moved it first")
+	require.NoError(t, b.QueuePushes(ctx, sub, 3, []record.Push{push("late", 3)}, storetest.Now),
+		"another server has moved it first")
 	log := func() (all string) {
 		read := func(after string) (record.Page[record.Push], error) { return b.Pushes(ctx, sub.ID, "", after, 1) }
 		for _, p := range storetest.AllPages(t, read) {
@@ -121,7 +149,8 @@ func testPushes(t *testing.T, b storetest.Bundle) {
 	require.EqualValues(t, 2, claims.Load(), "each push has one sender")
 
 	claim := func(minutes time.Duration) record.Push {
-		p, err := b.ClaimPush(ctx, sub.ID, storetest.Now.Add(minutes*time.Minute), storetest.Now.Add((minutes+1)*time.Minute))
+		p, err := b.ClaimPush(ctx, sub.ID, storetest.Now.Add(minutes*time.Minute),
+			storetest.Now.Add((minutes+1)*time.Minute))
 		require.NoError(t, err)
 		require.NotNil(t, p)
 		return *p
@@ -154,7 +183,8 @@ func testVisibleChanges(t *testing.T, b storetest.Bundle) {
 	head, err := b.LastChange(t.Context())
 	require.NoError(t, err)
 	for name, v := range storetest.Scopes() {
-		changes, err := b.VisibleChanges(t.Context(), v.Scope, []procedure.EventType{procedure.CaseStarted}, "", 0, head, 100)
+		changes, err := b.VisibleChanges(t.Context(), v.Scope, []procedure.EventType{procedure.CaseStarted}, "", 0,
+			head, 100)
 		require.NoError(t, err)
 		var seen []string
 		for _, c := range changes {

@@ -14,10 +14,11 @@ import (
 func testStaffing(t *testing.T, b storetest.Bundle) {
 	ctx, tables := storetest.Administers(t, storetest.Now), []string{"units", "users", "posts", "deeds"}
 	c := record.Staffing{
-		Units: []record.Unit{{Code: "NEW", Name: "银杏社区", Level: procedure.Community, Path: "/T/XW/NEW/"}},
-		Users: []record.User{{ID: "lin", Name: "示例-林杏"}}, Hashes: map[string]string{"lin": "hash"},
-		Posts: []record.Post{{User: "lin", Unit: "NEW", Role: procedure.CommunityDirector, From: "2026-09-01"}},
-		Ends:  map[string]string{"none": "2026-09-01"},
+		Units:  []record.Unit{{Code: "NEW", Name: "银杏社区", Level: procedure.Community, Path: "/T/XW/NEW/"}},
+		Users:  []record.User{{ID: "lin", Name: "示例-林杏"}},
+		Hashes: map[string]string{"lin": "hash"},
+		Posts:  []record.Post{{User: "lin", Unit: "NEW", Role: procedure.CommunityDirector, From: "2026-09-01"}},
+		Ends:   map[string]string{"none": "2026-09-01"},
 	}
 	before := storetest.Dump(t, b, tables...)
 	require.Error(t, b.ApplyStaffing(ctx, c))

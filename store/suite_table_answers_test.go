@@ -13,8 +13,10 @@ import (
 func testTableAnswers(t *testing.T, b storetest.Bundle) {
 	ctx := t.Context()
 	require.NoError(t, b.SaveTableAnswers(ctx, "XW-01", nil, "示例-白", storetest.Now))
-	require.NoError(t, b.SaveTableAnswers(ctx, "XW-01", map[string]string{"q1": "all:住宅", "q2": "yes"}, "示例-白", storetest.Now))
-	require.NoError(t, b.SaveTableAnswers(ctx, "XW-01", map[string]string{"q1": "all:车位"}, "示例-林", storetest.Now.Add(time.Hour)))
+	require.NoError(t,
+		b.SaveTableAnswers(ctx, "XW-01", map[string]string{"q1": "all:住宅", "q2": "yes"}, "示例-白", storetest.Now))
+	require.NoError(t,
+		b.SaveTableAnswers(ctx, "XW-01", map[string]string{"q1": "all:车位"}, "示例-林", storetest.Now.Add(time.Hour)))
 	require.NoError(t, b.SaveTableAnswers(ctx, "XW-02", map[string]string{"q1": "no"}, "示例-白", storetest.Now))
 	answers, err := b.TableAnswers(ctx, "XW-01")
 	require.NoError(t, err)

@@ -35,14 +35,30 @@ func scopeOf(t *testing.T, b storetest.Bundle, user string) record.Scope {
 // appoint gives a user a post whose id is «user/unit».
 func appoint(t *testing.T, b storetest.Bundle, user, unit string, role procedure.Role) {
 	t.Helper()
-	require.NoError(t, b.SavePost(t.Context(), record.Post{ID: user + "/" + unit, User: user, Unit: unit, Role: role, From: "2026-01-01"}))
+	require.NoError(t, b.SavePost(t.Context(), record.Post{
+		ID:   user + "/" + unit,
+		User: user,
+		Unit: unit,
+		Role: role,
+		From: "2026-01-01",
+	}))
 }
 
 // fileComplaint records a complaint about a community, with a task of the street.
 func fileComplaint(t *testing.T, b storetest.Bundle, by procedure.Actor, community string) *storetest.Script {
 	t.Helper()
-	filing := procedure.Filing{Case: storetest.CaseOwn, Kind: storetest.Kind, Version: 1, District: "XW", Initiator: by, KeptFrom: community}
-	s := (&storetest.Script{Number: storetest.CaseOwn, Next: storetest.Now}).Add(procedure.CaseStarted, by, "", procedure.Started{Filing: filing})
+	filing := procedure.Filing{
+		Case:      storetest.CaseOwn,
+		Kind:      storetest.Kind,
+		Version:   1,
+		District:  "XW",
+		Initiator: by,
+		KeptFrom:  community,
+	}
+	s := (&storetest.Script{
+		Number: storetest.CaseOwn,
+		Next:   storetest.Now,
+	}).Add(procedure.CaseStarted, by, "", procedure.Started{Filing: filing})
 	s.Task(storetest.StreetA, 2)
 	storetest.AppendAll(t, b, s)
 	return s
@@ -97,7 +113,11 @@ func testExclusionsLast(t *testing.T, b storetest.Bundle) {
 			require.NoError(t, err)
 			require.Equal(t, sees, counts.Todo == 1, "%s after the %s", user, after)
 		}
-		require.ElementsMatch(t, others, usersTold(t, b, notify.Message{Source: after, Kind: notify.Copied, To: storetest.StreetA}), after)
+		require.ElementsMatch(t, others, usersTold(t, b, notify.Message{
+			Source: after,
+			Kind:   notify.Copied,
+			To:     storetest.StreetA,
+		}), after)
 	}
 	check("filing")
 	require.NoError(t, b.EndPost(ctx, "leaves/0101", "2026-08-31")) // as a dismissal on the day of the filing
@@ -119,7 +139,12 @@ func testWhoEnteredAComplaint(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, b.EndPost(t.Context(), "entered/0101", "2026-08-31"))
 	appoint(t, b, "entered", "0201", procedure.GridWorker)
 	require.False(t, seesCase(t, b, "entered"))
-	closed := notify.Message{Source: "end", Kind: notify.Closed, To: procedure.Holder{Unit: "0101", User: "entered"}, FiledAs: procedure.GridWorker}
+	closed := notify.Message{
+		Source:  "end",
+		Kind:    notify.Closed,
+		To:      procedure.Holder{Unit: "0101", User: "entered"},
+		FiledAs: procedure.GridWorker,
+	}
 	require.Empty(t, usersTold(t, b, closed))
 }
 
@@ -131,7 +156,12 @@ func testMessagesFollowThePost(t *testing.T, b storetest.Bundle) {
 	sun := procedure.Holder{Unit: "XW-CZ", User: "sun"}
 	told := func(when string) [][]string {
 		return [][]string{
-			usersTold(t, b, notify.Message{Source: "end " + when, Kind: notify.Closed, To: sun, FiledAs: procedure.DepartmentClerk}),
+			usersTold(t, b, notify.Message{
+				Source:  "end " + when,
+				Kind:    notify.Closed,
+				To:      sun,
+				FiledAs: procedure.DepartmentClerk,
+			}),
 			usersTold(t, b, notify.Message{Source: "copy " + when, Kind: notify.Copied, To: sun}),
 		}
 	}
@@ -153,7 +183,14 @@ func testManyPosts(t *testing.T, b storetest.Bundle) {
 	argumentsWith := func(n int) int64 {
 		for ; posts < n; posts++ {
 			code := fmt.Sprint("C", posts)
-			unit := record.Unit{Code: code, Name: code, Level: procedure.Community, Parent: "XW-02", Path: "/T/XW/XW-02/" + code + "/", District: "XW"}
+			unit := record.Unit{
+				Code:     code,
+				Name:     code,
+				Level:    procedure.Community,
+				Parent:   "XW-02",
+				Path:     "/T/XW/XW-02/" + code + "/",
+				District: "XW",
+			}
 			require.NoError(t, b.SaveUnit(ctx, unit))
 			appoint(t, b, "many", code, procedure.CommunityDirector)
 		}
@@ -190,17 +227,36 @@ func testOldDraftsAreErased(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	storetest.SaveUsers(t, b, "sun")
 	for _, id := range []string{"listed", "in-form", "prepared", "shared", "other"} {
-		require.NoError(t, b.SaveAttachment(ctx, record.Attachment{ID: id, Name: id, SHA256: id, By: "sun", At: storetest.Now}))
+		require.NoError(t, b.SaveAttachment(ctx, record.Attachment{
+			ID:     id,
+			Name:   id,
+			SHA256: id,
+			By:     "sun",
+			At:     storetest.Now,
+		}))
 	}
 	for _, d := range []record.Draft{
-		{ID: "old", User: "sun", Saved: storetest.Now, Files: []string{"listed", "shared"}, Form: json.RawMessage(`{"paper":["in-form"]}`)},
+		{
+			ID:    "old",
+			User:  "sun",
+			Saved: storetest.Now,
+			Files: []string{"listed", "shared"},
+			Form:  json.RawMessage(`{"paper":["in-form"]}`),
+		},
 		{ID: "newer", User: "sun", Saved: storetest.Now.AddDate(0, 0, 1), Files: []string{"shared"}},
 	} {
 		_, err := b.SaveDraft(ctx, d)
 		require.NoError(t, err)
 	}
-	_, err := b.SavePreparation(ctx, record.Preparation{ID: "p", Unit: "0101", Role: procedure.CommunityDirector, By: "sun", At: storetest.Now,
-		State: record.PreparationWaiting, Content: record.PreparedContent{Papers: []string{"prepared"}}})
+	_, err := b.SavePreparation(ctx, record.Preparation{
+		ID:      "p",
+		Unit:    "0101",
+		Role:    procedure.CommunityDirector,
+		By:      "sun",
+		At:      storetest.Now,
+		State:   record.PreparationWaiting,
+		Content: record.PreparedContent{Papers: []string{"prepared"}},
+	})
 	require.NoError(t, err)
 	leftAfter := func(period, days int) []int {
 		require.NoError(t, b.EraseExpired(ctx, personal.Periods{Private: period}, storetest.Now.AddDate(0, 0, days)))
@@ -234,7 +290,13 @@ func testFilingsFollowThePost(t *testing.T, b storetest.Bundle) {
 	require.True(t, lists("former"))
 
 	require.NoError(t, b.EndPost(ctx, "former/0101", "2026-08-31"))
-	require.NoError(t, b.SavePost(ctx, record.Post{ID: "next", User: "former", Unit: "0101", Role: procedure.GridWorker, From: "2026-01-01"}))
+	require.NoError(t, b.SavePost(ctx, record.Post{
+		ID:   "next",
+		User: "former",
+		Unit: "0101",
+		Role: procedure.GridWorker,
+		From: "2026-01-01",
+	}))
 	appoint(t, b, "successor", "0101", procedure.CommunityDirector)
 	require.True(t, seesCase(t, b, "former"))
 	require.False(t, lists("former"))

@@ -13,7 +13,10 @@ import (
 
 // runSuite runs the suite of the core store; url gives each test a migrated database of its own.
 func runSuite(t *testing.T, url func(testing.TB) string) {
-	intakes := map[procedure.Kind]procedure.Intake{admission.Kind: admission.Intake(nil), consent.Kind: consent.Intake(nil)}
+	intakes := map[procedure.Kind]procedure.Intake{
+		admission.Kind: admission.Intake(nil),
+		consent.Kind:   consent.Intake(nil),
+	}
 	storetest.Suite(t, url, map[string]func(*testing.T, storetest.Bundle){
 		"Definitions":                 testDefinitions,
 		"Founding/Once":               testFoundingOnce,

@@ -14,9 +14,16 @@ import (
 // testRejectedTitled: only rejected cases are found, the newest first, and a withdrawn follower is not counted.
 func testRejectedTitled(t *testing.T, b storetest.Bundle) {
 	ctx := t.Context()
-	require.NoError(t, b.SaveUnit(ctx, record.Unit{Code: storetest.Initiator.Unit, Name: "区财政局", Level: procedure.Department, Path: "/x/"}))
+	require.NoError(t, b.SaveUnit(ctx, record.Unit{
+		Code:  storetest.Initiator.Unit,
+		Name:  "区财政局",
+		Level: procedure.Department,
+		Path:  "/x/",
+	}))
 	var numbers []string
-	for i, state := range []procedure.CaseState{procedure.Rejected, procedure.Withdrawn, procedure.Rejected, procedure.Completed} {
+	for i, state := range []procedure.CaseState{
+		procedure.Rejected, procedure.Withdrawn, procedure.Rejected, procedure.Completed,
+	} {
 		in := storetest.Filing(fmt.Sprint("c", i))
 		if i == 1 || i == 2 {
 			in.Command.Filing.Follows, in.Command.Filing.Most = numbers[0], 1

@@ -13,7 +13,8 @@ import (
 	"gongzhi/store/storetest"
 )
 
-// testRenameWhileRunning: what a case publishes or awaits after a renaming or a merge has the new name; earlier notices keep theirs.
+// testRenameWhileRunning: what a case publishes or awaits after a renaming or a merge has the new name; earlier
+// notices keep theirs.
 func testRenameWhileRunning(t *testing.T, b storetest.Bundle) {
 	b = b.Reopen(t, storetest.WithCatalog(convention.Procedure()))
 	storetest.SaveTree(t, b)
@@ -21,7 +22,11 @@ func testRenameWhileRunning(t *testing.T, b storetest.Bundle) {
 	kase := storetest.File(t, b.Store, "convention", "XW", "0101", storetest.Now, `{}`)
 	kase.Task(procedure.Holder{Unit: "0101", UnitName: old, Role: procedure.CommunityDirector}, 30)
 	post := func(body string) {
-		kase.Add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{Notice: "n" + strconv.Itoa(len(kase.Events)), From: kase.Next, Signed: old + body})
+		kase.Add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{
+			Notice: "n" + strconv.Itoa(len(kase.Events)),
+			From:   kase.Next,
+			Signed: old + body,
+		})
 		storetest.AppendAll(t, b, kase)
 	}
 	post("居民委员会")
@@ -33,7 +38,12 @@ func testRenameWhileRunning(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	tasks, err := b.Tasks(t.Context(), record.Scope{{Everything: true}}, record.TaskFilter{})
 	require.NoError(t, err)
-	for i, name := range []string{desk.Tasks[0].Holder.UnitName, desk.Case.NextWho, cases.Items[0].NextWho, tasks.Items[0].Holder.UnitName} {
+	for i, name := range []string{
+		desk.Tasks[0].Holder.UnitName,
+		desk.Case.NextWho,
+		cases.Items[0].NextWho,
+		tasks.Items[0].Holder.UnitName,
+	} {
 		require.Equal(t, "东城社区", name, i)
 	}
 
@@ -46,7 +56,11 @@ func testRenameWhileRunning(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	require.Equal(t, "东城社区", desk.Tasks[0].Holder.UnitName)
 
-	require.Contains(t, reorganise(t, b, record.Reorganisation{Unit: "0101", To: "0201", Merge: true}), "还有在办的："+kase.Number)
+	require.Contains(t, reorganise(t, b, record.Reorganisation{
+		Unit:  "0101",
+		To:    "0201",
+		Merge: true,
+	}), "还有在办的："+kase.Number)
 	desk, err = b.CaseDesk(t.Context(), record.Scope{{Everything: true}}, kase.Number)
 	require.NoError(t, err)
 	require.Equal(t, "石榴社区（原东城社区）", desk.Case.NextWho)
@@ -61,7 +75,8 @@ func testRenameWhileRunning(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, []string{old + "居民委员会", "东城社区居民委员会", "石榴社区居民委员会", "东城社区居民选举委员会"}, signed)
 }
 
-// testRenameInNotices: a notice has the names of its day. Typed texts and the names of other units stay, and so does a missing post.
+// testRenameInNotices: a notice has the names of its day. Typed texts and the names of other units stay, and so
+// does a missing post.
 func testRenameInNotices(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	addBelow(t, b, "XW-02", "0202", "小桂花社区", procedure.Community)
@@ -69,8 +84,14 @@ func testRenameInNotices(t *testing.T, b storetest.Bundle) {
 	kase.Task(procedure.NoPost("0101", procedure.Witness), 30)
 	const text = "梧桐里街道桂花社区在桂花社区服务站投票，小桂花社区另定。"
 	post := func() {
-		kase.Add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{Notice: "n" + strconv.Itoa(len(kase.Events)), From: kase.Next,
-			Title: "桂花社区公告", Series: "桂花社区选举", Subject: "桂花社区名单", Text: text})
+		kase.Add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{
+			Notice:  "n" + strconv.Itoa(len(kase.Events)),
+			From:    kase.Next,
+			Title:   "桂花社区公告",
+			Series:  "桂花社区选举",
+			Subject: "桂花社区名单",
+			Text:    text,
+		})
 		storetest.AppendAll(t, b, kase)
 	}
 	post()
@@ -105,23 +126,35 @@ func testMergedAskedOnce(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, []string{"0101"}, asked("0101", "0102"))
 }
 
-// testJoinList: what a street has admitted, and admits later, is on the list of the district that it joins, under a number of its own.
+// testJoinList: what a street has admitted, and admits later, is on the list of the district that it joins, under a
+// number of its own.
 func testJoinList(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	admit := func(kase *storetest.Script, street, title string) {
 		owner, err := b.ListOwner(t.Context(), street)
 		require.NoError(t, err)
-		p := procedure.Published{District: owner, Changes: []procedure.ListChange{{Op: "add", Item: procedure.ListItem{Title: title, Case: kase.Number}}}}
+		p := procedure.Published{
+			District: owner,
+			Changes:  []procedure.ListChange{{Op: "add", Item: procedure.ListItem{Title: title, Case: kase.Number}}},
+		}
 		p.Version, p.Base, err = b.AllocateListVersion(t.Context(), owner, 2026, title)
 		require.NoError(t, err)
 		kase.Add(procedure.ListPublished, procedure.SystemEngine, "", p)
-		storetest.AppendAll(t, b, kase.Add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{Notice: title, Version: p.Version, District: owner}))
+		storetest.AppendAll(t, b, kase.Add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{
+			Notice:   title,
+			Version:  p.Version,
+			District: owner,
+		}))
 	}
 	// The first street brings its list to a district without one, the second finds that list there.
 	for _, street := range []string{"DG", "XG"} {
 		addBelow(t, b, "", street, street+"街道", procedure.Street)
-		require.NoError(t, b.ImportList(t.Context(), record.ListVersion{District: street, Version: "2026.1", Published: storetest.Now,
-			Items: []procedure.ListItem{{No: "1", Title: street + "职责"}}}))
+		require.NoError(t, b.ImportList(t.Context(), record.ListVersion{
+			District:  street,
+			Version:   "2026.1",
+			Published: storetest.Now,
+			Items:     []procedure.ListItem{{No: "1", Title: street + "职责"}},
+		}))
 		kase := storetest.File(t, b.Store, "convention", street, street, storetest.Now, `{}`)
 		admit(kase, street, street+"以前")
 		revision := storetest.File(t, b.Store, "revision", street, street, storetest.Now, `{}`)
@@ -149,14 +182,23 @@ func testJoinList(t *testing.T, b storetest.Bundle) {
 // testEntryAfterMerge: an entry that is published after a merge names the successors.
 func testEntryAfterMerge(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
-	kase := storetest.File(t, b.Store, storetest.Kind, "XW", "XW-CZ", storetest.Now, `{"title":"摸底","start":"2026-10-26","communities":["0101","0102","0201"]}`)
+	kase := storetest.File(t, b.Store, storetest.Kind, "XW", "XW-CZ", storetest.Now,
+		`{"title":"摸底","start":"2026-10-26","communities":["0101","0102","0201"]}`)
 	storetest.AppendAll(t, b, kase)
-	for _, r := range []record.Reorganisation{{Unit: "0101", To: "0201", Merge: true}, {Unit: "XW-CZ", To: "XW-GV", Merge: true}} {
+	for _, r := range []record.Reorganisation{
+		{Unit: "0101", To: "0201", Merge: true},
+		{Unit: "XW-CZ", To: "XW-GV", Merge: true},
+	} {
 		_, err := b.Reorganise(adminOn(t, 10), r)
 		require.NoError(t, err)
 	}
-	storetest.AppendAll(t, b, kase.Add(procedure.ListPublished, procedure.SystemEngine, "", procedure.Published{District: "XW", Version: "2026.1",
-		Changes: []procedure.ListChange{{Op: "add", Item: procedure.ListItem{Title: "摸底", Department: "示例区财政局", Case: kase.Number}}}}))
+	storetest.AppendAll(t, b, kase.Add(procedure.ListPublished, procedure.SystemEngine, "", procedure.Published{
+		District: "XW",
+		Version:  "2026.1",
+		Changes: []procedure.ListChange{
+			{Op: "add", Item: procedure.ListItem{Title: "摸底", Department: "示例区财政局", Case: kase.Number}},
+		},
+	}))
 	list, err := b.List(t.Context(), "XW", "")
 	require.NoError(t, err)
 	require.Equal(t, []string{"石榴社区", "银杏社区", "示例区政府"}, append(list.Items[0].Communities, list.Items[0].Department))
@@ -170,8 +212,11 @@ func testRenameInEscalations(t *testing.T, b storetest.Bundle) {
 	storetest.AppendAll(t, b, kase)
 	require.NoError(t, b.ChangeUnit(adminOn(t, 10), "0101", record.UnitChange{Name: new("东城社区")}))
 	require.NoError(t, b.ChangeUnit(adminOn(t, 10), "XW-01", record.UnitChange{Name: new("西苑街道")}))
-	storetest.AppendAll(t, b, kase.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{Task: task, Rung: procedure.RungEscalate,
-		To: &procedure.Holder{Unit: "XW-01", UnitName: "梧桐里街道办事处", Role: procedure.StreetOffice}}))
+	storetest.AppendAll(t, b, kase.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{
+		Task: task,
+		Rung: procedure.RungEscalate,
+		To:   &procedure.Holder{Unit: "XW-01", UnitName: "梧桐里街道办事处", Role: procedure.StreetOffice},
+	}))
 	tasks, err := b.CaseTasks(t.Context(), kase.Number)
 	require.NoError(t, err)
 	require.Equal(t, "西苑街道", tasks[0].Escalated)

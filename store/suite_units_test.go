@@ -16,7 +16,10 @@ import (
 
 // adminOn returns the context of an administrator's request some days after Now.
 func adminOn(t *testing.T, days int) context.Context {
-	return record.WithAuditActor(t.Context(), record.AuditActor{By: procedure.Actor{User: "admin", Name: "示例-管理"}, At: storetest.Now.AddDate(0, 0, days)})
+	return record.WithAuditActor(t.Context(), record.AuditActor{
+		By: procedure.Actor{User: "admin", Name: "示例-管理"},
+		At: storetest.Now.AddDate(0, 0, days),
+	})
 }
 
 func unitOf(t *testing.T, b storetest.Bundle, code string) record.Unit {
@@ -65,10 +68,21 @@ func seenFrom(t *testing.T, b storetest.Bundle, unit, number string) bool {
 	return err == nil
 }
 
-func holderUnits(t *testing.T, b storetest.Bundle, district string, role procedure.Role, where procedure.Where, communities ...string) (codes []string) {
+func holderUnits(
+	t *testing.T,
+	b storetest.Bundle,
+	district string,
+	role procedure.Role,
+	where procedure.Where,
+	communities ...string,
+) (codes []string) {
 	t.Helper()
-	holders, err := b.Holders(t.Context(), record.HolderQuery{District: district, Seat: procedure.Seat{Role: role, Where: where},
-		Communities: communities, Day: "2026-10-01"})
+	holders, err := b.Holders(t.Context(), record.HolderQuery{
+		District:    district,
+		Seat:        procedure.Seat{Role: role, Where: where},
+		Communities: communities,
+		Day:         "2026-10-01",
+	})
 	require.NoError(t, err)
 	for _, h := range holders {
 		codes = append(codes, h.Unit)
@@ -90,7 +104,10 @@ func testUnitNames(t *testing.T, b storetest.Bundle) {
 	addBelow(t, b, "XW-02", "0202", "桂花社区", procedure.Community)
 	require.Equal(t, "梧桐里街道桂花社区", unitOf(t, b, "0101").Name)
 	require.Equal(t, "桂花社区", unitOf(t, b, "0101").Plain().Name)
-	holders, err := b.Holders(t.Context(), record.HolderQuery{Communities: []string{"0102", "0202"}, Seat: procedure.Seat{Where: procedure.AtCommunities}})
+	holders, err := b.Holders(t.Context(), record.HolderQuery{
+		Communities: []string{"0102", "0202"},
+		Seat:        procedure.Seat{Where: procedure.AtCommunities},
+	})
 	require.NoError(t, err)
 	require.Equal(t, []string{"银杏社区", "石板桥街道桂花社区"}, []string{holders[0].UnitName, holders[1].UnitName})
 	addBelow(t, b, "XW-01", "0103", "银杏社区", procedure.Community)
@@ -121,7 +138,11 @@ func testUnitNames(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, "梧桐里街道桂花社区", tasks.Items[0].Applicant)
 
 	title := func(login, name, unit string) func() string {
-		require.NoError(t, b.CreateAccount(t.Context(), record.User{ID: login, Name: name}, "", record.Post{User: login, Unit: unit, From: "2026-01-01"}))
+		require.NoError(t, b.CreateAccount(t.Context(), record.User{ID: login, Name: name}, "", record.Post{
+			User: login,
+			Unit: unit,
+			From: "2026-01-01",
+		}))
 		return func() string {
 			return userOf(t, b, login).Title()
 		}
@@ -133,7 +154,13 @@ func testUnitNames(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, "张伟（丹桂社区）", first())
 	title("zw4", "张伟", "0101")
 	require.Equal(t, "张伟（zw1）", first())
-	director := record.Post{ID: "zw1-director", User: "zw1", Unit: "0101", Role: procedure.CommunityDirector, From: "2026-01-01"}
+	director := record.Post{
+		ID:   "zw1-director",
+		User: "zw1",
+		Unit: "0101",
+		Role: procedure.CommunityDirector,
+		From: "2026-01-01",
+	}
 	require.NoError(t, b.SavePost(t.Context(), director))
 	require.Equal(t, "张伟（"+director.Title()+"）", first())
 }
@@ -172,19 +199,24 @@ func testUnitMove(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, []string{"XW-02"}, holderUnits(t, b, "XW", procedure.StreetOffice, procedure.AtStreets, "0101"))
 
 	require.Contains(t, reorganise(t, b, record.Reorganisation{Unit: "XW-02", To: "LH", Area: "/T/"}), "2 个下级单位")
-	require.Equal(t, []string{"/T/LH/XW-02/0101/", "LH"}, []string{unitOf(t, b, "0101").Path, unitOf(t, b, "0101").District})
+	require.Equal(t, []string{"/T/LH/XW-02/0101/", "LH"}, []string{
+		unitOf(t, b, "0101").Path,
+		unitOf(t, b, "0101").District,
+	})
 	running, err := b.Running(t.Context(), "LH", storetest.Kind)
 	require.NoError(t, err)
 	require.Len(t, running, 1, "the new district's checks see it")
 }
 
-// What a street has filed about a community, such as its election, stays in the community's record when it gets another street.
+// What a street has filed about a community, such as its election, stays in the community's record when it
+// gets another street.
 func testMentioningAfterMove(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	addBelow(t, b, "XW", "XW-09", "新设街道", procedure.Street)
 	kase := storetest.File(t, b.Store, storetest.Kind, "XW", "XW-01", storetest.Now, `{"community":"0101"}`)
 	storetest.AppendAll(t, b, kase)
-	storetest.AppendAll(t, b, storetest.File(t, b.Store, storetest.Kind, "XW", "XW-CZ", storetest.Now, `{"community":"0101"}`))
+	storetest.AppendAll(t, b,
+		storetest.File(t, b.Store, storetest.Kind, "XW", "XW-CZ", storetest.Now, `{"community":"0101"}`))
 	for _, r := range []record.Reorganisation{{Unit: "0101", To: "XW-02"}, {Unit: "XW-02", To: "XW-09", Merge: true}} {
 		reorganise(t, b, r)
 		found, err := b.Mentioning(t.Context(), "0101", storetest.Kind)
@@ -216,13 +248,23 @@ func testUnitMerge(t *testing.T, b storetest.Bundle) {
 	}
 	hire(t, b, "old", "0101", procedure.CommunityDirector)
 	hire(t, b, "next", "0201", procedure.CommunityDirector)
-	require.NoError(t, b.SavePost(t.Context(), record.Post{User: "next", Unit: "0101", Role: procedure.CommunityDirector, From: "2026-01-01"}))
+	require.NoError(t, b.SavePost(t.Context(), record.Post{
+		User: "next",
+		Unit: "0101",
+		Role: procedure.CommunityDirector,
+		From: "2026-01-01",
+	}))
 	kase := storetest.File(t, b.Store, storetest.Kind, "XW", "0101", storetest.Now, `{"name":"区医院"}`).Enters("结对中")
 	kase.Task(director, 30)
 	storetest.AppendAll(t, b, kase)
-	closeCase(t, b, storetest.File(t, b.Store, storetest.Kind, "XW", "0201", storetest.Now, `{"name":"区医院"}`).Enters("结对中"))
+	closeCase(t, b,
+		storetest.File(t, b.Store, storetest.Kind, "XW", "0201", storetest.Now, `{"name":"区医院"}`).Enters("结对中"))
 
-	require.Contains(t, reorganise(t, b, record.Reorganisation{Unit: "0101", To: "0201", Merge: true}), "1 个岗位转到「石榴社区」：示例-old（社区主任）")
+	require.Contains(t, reorganise(t, b, record.Reorganisation{
+		Unit:  "0101",
+		To:    "0201",
+		Merge: true,
+	}), "1 个岗位转到「石榴社区」：示例-old（社区主任）")
 	require.True(t, seenFrom(t, b, "0201", kase.Number))
 	require.Equal(t, []string{"0201", "0101"}, unitsOf("old"))
 	require.Equal(t, []string{"0201", "0101"}, unitsOf("next"))
@@ -245,8 +287,12 @@ func testUnitMerge(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, "0102", unitOf(t, b, "0101").MergedInto)
 	require.Equal(t, []string{"0102", "0101"}, unitsOf("later"), "0201 has no running case")
 	reorganise(t, b, record.Reorganisation{Unit: "XW-01", To: "XW-02", Merge: true})
-	require.Equal(t, []string{"/T/XW/XW-02/0102/0101/", "XW-02"}, []string{unitOf(t, b, "0101").Path, unitOf(t, b, "0101").Parent})
-	require.Equal(t, []string{"XW-01"}, holderUnits(t, b, "XW", procedure.StreetOffice, procedure.AtStreets, "XW-01"), "asked once")
+	require.Equal(t, []string{"/T/XW/XW-02/0102/0101/", "XW-02"}, []string{
+		unitOf(t, b, "0101").Path,
+		unitOf(t, b, "0101").Parent,
+	})
+	require.Equal(t, []string{"XW-01"}, holderUnits(t, b, "XW", procedure.StreetOffice, procedure.AtStreets, "XW-01"),
+		"asked once")
 	closeCase(t, b, kase)
 	require.Equal(t, []string{"0102"}, unitsOf("later"))
 }
@@ -261,12 +307,27 @@ func testUnitJoin(t *testing.T, b storetest.Bundle) {
 	hire(t, b, "dg.line", "DG", procedure.Hotline)
 	hire(t, b, "admin", "XW", procedure.Admin)
 	hire(t, b, "office", "XW-BG", procedure.AdmissionOffice)
-	for _, d := range [][3]string{{"dg-simple", "DG", "simple"}, {"dg-report", "DG", "report"}, {"xw-simple", "XW", "simple"}} {
-		require.NoError(t, b.SaveDefinition(t.Context(), record.Definition{Kind: procedure.Kind(d[0]), District: d[1], Version: 1},
-			&record.DefinitionVersion{At: storetest.Now, Text: flow.Template(d[2]).Text()}, record.AuditEntry{}))
+	for _, d := range [][3]string{
+		{"dg-simple", "DG", "simple"},
+		{"dg-report", "DG", "report"},
+		{"xw-simple", "XW", "simple"},
+	} {
+		require.NoError(t, b.SaveDefinition(
+			t.Context(),
+			record.Definition{Kind: procedure.Kind(d[0]), District: d[1], Version: 1},
+			&record.DefinitionVersion{At: storetest.Now, Text: flow.Template(d[2]).Text()},
+			record.AuditEntry{},
+		))
 	}
-	require.NoError(t, b.ImportList(t.Context(), record.ListVersion{District: "DG", Version: "2026.1", Published: storetest.Now, Items: []procedure.ListItem{{No: "1", Title: "人民调解"}}}))
-	require.NoError(t, b.ApplyStaffing(t.Context(), record.Staffing{Custom: []record.CustomPost{{Owner: "DG", Title: "出纳"}, {Owner: "XW", Title: "出纳"}}}))
+	require.NoError(t, b.ImportList(t.Context(), record.ListVersion{
+		District:  "DG",
+		Version:   "2026.1",
+		Published: storetest.Now,
+		Items:     []procedure.ListItem{{No: "1", Title: "人民调解"}},
+	}))
+	require.NoError(t, b.ApplyStaffing(t.Context(), record.Staffing{
+		Custom: []record.CustomPost{{Owner: "DG", Title: "出纳"}, {Owner: "XW", Title: "出纳"}},
+	}))
 	kase := enter(t, b, "DG", "DG01", 1, "结对中", `{"name":"区医院"}`)
 
 	_, err := b.Reorganise(t.Context(), record.Reorganisation{Unit: "DG", To: "XW", Area: "/DG/"})
@@ -303,7 +364,8 @@ func testUnitJoin(t *testing.T, b storetest.Bundle) {
 
 	require.Equal(t, []string{"DG"}, holderUnits(t, b, "DG", procedure.AdmissionOffice, procedure.AtDistrict))
 	require.Equal(t, []string{"XW-BG"}, holderUnits(t, b, "XW", procedure.AdmissionOffice, procedure.AtDistrict))
-	require.Equal(t, []string{"DG"}, holderUnits(t, b, "XW", procedure.Hotline, procedure.AtDistrict), "the district has none")
+	require.Equal(t, []string{"DG"}, holderUnits(t, b, "XW", procedure.Hotline, procedure.AtDistrict),
+		"the district has none")
 	require.NoError(t, b.EndPost(t.Context(), "dg.office", "2026-09-25"))
 	require.Equal(t, []string{"XW-BG"}, holderUnits(t, b, "DG", procedure.AdmissionOffice, procedure.AtDistrict))
 }

@@ -20,9 +20,19 @@ func testWarnedPayments(t *testing.T, b storetest.Bundle) {
 		s, task := storetest.NewScript(number).SetDay(time.September, 11, 12), number+".pay"
 		command := newAnswer("of-"+number, number, storetest.Officer, "")
 		command.Warnings = []procedure.Finding{{Level: procedure.Warn, Doubt: number == warned, Message: "收款人不同"}}
-		s.Add(procedure.TaskOpened, procedure.SystemEngine, "", procedure.Opened{Task: task, Stage: "pay", Round: 1, Holder: storetest.StreetA,
-			Options: []procedure.Option{{Answer: procedure.Paid}}})
-		s.Add(procedure.TaskAnswered, storetest.Officer, command.ID, procedure.Answered{Task: task, Stage: "pay", Round: 1, Answer: procedure.Paid})
+		s.Add(procedure.TaskOpened, procedure.SystemEngine, "", procedure.Opened{
+			Task:    task,
+			Stage:   "pay",
+			Round:   1,
+			Holder:  storetest.StreetA,
+			Options: []procedure.Option{{Answer: procedure.Paid}},
+		})
+		s.Add(procedure.TaskAnswered, storetest.Officer, command.ID, procedure.Answered{
+			Task:   task,
+			Stage:  "pay",
+			Round:  1,
+			Answer: procedure.Paid,
+		})
 		storetest.Submit(t, b, command)
 		for range 2 {
 			_, err := b.Append(t.Context(), number, s.Events)
@@ -46,7 +56,11 @@ func testWarnedPayments(t *testing.T, b storetest.Bundle) {
 	}
 	require.Equal(t, []string{warned + "收款人不同"}, list(storetest.Everything, record.CaseFilter{Area: "XW-01"}))
 	require.Empty(t, list(storetest.Scopes()["other street"].Scope, record.CaseFilter{}))
-	for _, f := range []record.CaseFilter{{Area: "XW-02"}, {Kind: "consent"}, {Altered: record.AlterationFilter{From: inSeptember(12)}}} {
+	for _, f := range []record.CaseFilter{
+		{Area: "XW-02"},
+		{Kind: "consent"},
+		{Altered: record.AlterationFilter{From: inSeptember(12)}},
+	} {
 		require.Empty(t, list(storetest.Everything, f))
 	}
 	byCase, err := b.Reader().WarnedPaymentsOf(t.Context(), []string{warned, sound})

@@ -21,14 +21,19 @@ func listed(t *testing.T, b storetest.Bundle, s record.Scope, f record.CaseFilte
 	return numbersOf(page.Items)
 }
 
-// The private fields of a district's own procedure are those of the version under which the case was filed, whoever published it.
+// The private fields of a district's own procedure are those of the version under which the case was filed,
+// whoever published it.
 func testSearchDefined(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	other, text := b.Reopen(t, storetest.WithCatalog(admission.Procedure())), flow.Template("report")
 	d := record.Definition{Kind: "xw-report", District: "XW", Draft: text.Text()}
 	require.NoError(t, b.SaveDefinition(t.Context(), d, nil, record.AuditEntry{}))
 	d.Revision, d.Version, d.Draft = 1, 1, nil
-	require.NoError(t, b.SaveDefinition(t.Context(), d, &record.DefinitionVersion{By: "甲", At: storetest.Now, Text: text.Text()}, record.AuditEntry{}))
+	require.NoError(t, b.SaveDefinition(t.Context(), d, &record.DefinitionVersion{
+		By:   "甲",
+		At:   storetest.Now,
+		Text: text.Text(),
+	}, record.AuditEntry{}))
 	form := map[string]string{}
 	for _, f := range text.Form {
 		form[f.Name] = "路灯不亮"
@@ -40,7 +45,8 @@ func testSearchDefined(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	require.Contains(t, string(raw), "13900001111")
 	storetest.AppendAll(t, b, storetest.File(t, b.Store, d.Kind, "XW", "0101", storetest.Now, string(raw)))
-	storetest.AppendAll(t, other, storetest.File(t, b.Store, d.Kind, "XW", "0101", storetest.Now.Add(time.Minute), string(raw)))
+	storetest.AppendAll(t, other,
+		storetest.File(t, b.Store, d.Kind, "XW", "0101", storetest.Now.Add(time.Minute), string(raw)))
 	require.Len(t, listed(t, b, storetest.Everything, record.CaseFilter{Text: "不亮 路灯"}), 2)
 	require.Empty(t, listed(t, b, storetest.Everything, record.CaseFilter{Text: "13900001111"}))
 }

@@ -26,18 +26,28 @@ func (tableAnswerRow) TableName() string { return "table_answers" }
 // maxAnswers is how many of a unit's newest answers are read: a few for each kind of file.
 const maxAnswers = 1000
 
-// SaveTableAnswers remembers a unit's answers to questions about the column headings of an imported table, by question id.
-func (s *Store) SaveTableAnswers(ctx context.Context, unit string, answers map[string]string, by string, at time.Time) error {
+// SaveTableAnswers remembers a unit's answers to questions about the column headings of an imported
+// table, by question id.
+func (s *Store) SaveTableAnswers(
+	ctx context.Context, unit string, answers map[string]string, by string, at time.Time,
+) error {
 	if len(answers) == 0 {
 		return nil
 	}
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		rows := make([]tableAnswerRow, 0, len(answers))
-		for _, question := range slices.Sorted(maps.Keys(answers)) { // in one order, so that two at a time do not wait for each other
+		// in one order, so that two at a time do not wait for each other
+		for _, question := range slices.Sorted(maps.Keys(answers)) {
 			if err := db.CheckText(question, answers[question]); err != nil {
 				return err
 			}
-			rows = append(rows, tableAnswerRow{Unit: unit, Question: question, Answer: answers[question], ByWhom: by, Saved: db.Micros(at)})
+			rows = append(rows, tableAnswerRow{
+				Unit:     unit,
+				Question: question,
+				Answer:   answers[question],
+				ByWhom:   by,
+				Saved:    db.Micros(at),
+			})
 		}
 		return db.ErrorOf(db.Replace(tx, "unit", "question").Create(&rows), "keep the answers")
 	})

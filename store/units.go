@@ -16,7 +16,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// UnitRow is a record.Unit. Name is qualified where the district has a namesake, so every query that reads it tells them apart.
+// UnitRow is a record.Unit. Name is qualified where the district has a namesake, so every query that reads it
+// tells them apart.
 type UnitRow struct {
 	Code       string `gorm:"primaryKey"`
 	Name       string
@@ -34,8 +35,18 @@ type UnitRow struct {
 func (UnitRow) TableName() string { return "units" }
 
 func newUnitRow(u record.Unit) (row UnitRow, err error) {
-	row = UnitRow{Code: u.Code, Name: u.Name, OwnName: u.OwnName, Level: string(u.Level), Parent: u.Parent, Path: u.Path, District: u.District,
-		Disabled: u.Disabled, MergedInto: u.MergedInto, Joined: u.Joined}
+	row = UnitRow{
+		Code:       u.Code,
+		Name:       u.Name,
+		OwnName:    u.OwnName,
+		Level:      string(u.Level),
+		Parent:     u.Parent,
+		Path:       u.Path,
+		District:   u.District,
+		Disabled:   u.Disabled,
+		MergedInto: u.MergedInto,
+		Joined:     u.Joined,
+	}
 	if len(u.Former) > 0 {
 		row.Former, err = db.Encode(u.Former)
 	}
@@ -43,8 +54,18 @@ func newUnitRow(u record.Unit) (row UnitRow, err error) {
 }
 
 func (r UnitRow) unit() (u record.Unit, err error) {
-	u = record.Unit{Code: r.Code, Name: r.Name, OwnName: r.OwnName, Level: procedure.Level(r.Level), Parent: r.Parent, Path: r.Path,
-		District: r.District, Disabled: r.Disabled, MergedInto: r.MergedInto, Joined: r.Joined}
+	u = record.Unit{
+		Code:       r.Code,
+		Name:       r.Name,
+		OwnName:    r.OwnName,
+		Level:      procedure.Level(r.Level),
+		Parent:     r.Parent,
+		Path:       r.Path,
+		District:   r.District,
+		Disabled:   r.Disabled,
+		MergedInto: r.MergedInto,
+		Joined:     r.Joined,
+	}
 	if r.Former != "" {
 		u.Former, err = db.Decode[[]record.FormerUnit](r.Former)
 	}
@@ -73,9 +94,9 @@ func (s *Store) AddUnit(ctx context.Context, u record.Unit) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.PutUnit(tx, u, true) })
 }
 
-// PutUnit stores and audits u in tx, and qualifies its namesakes' names. It ignores u.Former, u.MergedInto and u.Joined. A new path blocks
-// event appends until tx ends, and recomputes the areas of the unit's cases. If once is set, it only inserts: a taken code is refused
-// with CodeUnitExists.
+// PutUnit stores and audits u in tx, and qualifies its namesakes' names. It ignores u.Former, u.MergedInto and
+// u.Joined. A new path blocks event appends until tx ends, and recomputes the areas of the unit's cases. If once is
+// set, it only inserts: a taken code is refused with CodeUnitExists.
 func (s *Store) PutUnit(tx *gorm.DB, u record.Unit, once bool) error {
 	if u.Code == "" || !isValidPath(u.Path) {
 		return db.Invalid(CodeUnit, "单位 %.40q 的编码或路径无效：路径形如 /市/区/单位/", u.Code)
@@ -113,7 +134,9 @@ func (s *Store) PutUnit(tx *gorm.DB, u record.Unit, once bool) error {
 		}
 	}
 	var namesakes int64
-	err = tx.Model(&UnitRow{}).Where("district = ? AND (name = ? OR own_name = ?)", row.District, row.plainName(), row.plainName()).Count(&namesakes).Error
+	err = tx.Model(&UnitRow{}).
+		Where("district = ? AND (name = ? OR own_name = ?)", row.District, row.plainName(), row.plainName()).
+		Count(&namesakes).Error
 	if err != nil {
 		return fmt.Errorf("look for namesakes: %w", err)
 	}
@@ -125,8 +148,8 @@ func (s *Store) PutUnit(tx *gorm.DB, u record.Unit, once bool) error {
 	return auditUnitRows(tx, old, row)
 }
 
-// ChangeUnit renames, disables or enables a unit, audits that, and requalifies its namesakes. It refuses an unknown or merged unit.
-// No event can be appended meanwhile.
+// ChangeUnit renames, disables or enables a unit, audits that, and requalifies its namesakes. It refuses an unknown or
+// merged unit. No event can be appended meanwhile.
 func (s *Store) ChangeUnit(ctx context.Context, code string, c record.UnitChange) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		before, after, err := s.editTree(tx, func(t record.Tree) error {
@@ -166,8 +189,8 @@ func auditUnitChange(tx *gorm.DB, before, after record.Unit) error {
 	return auditUnitRows(tx, old, now)
 }
 
-// editTree applies edit to the unit tree, adds qualifiers to equal names and stores the changed units. It keeps old names and paths
-// in Former, and recomputes the areas of moved units' cases. No event can be appended until tx ends.
+// editTree applies edit to the unit tree, adds qualifiers to equal names and stores the changed units. It keeps old
+// names and paths in Former, and recomputes the areas of moved units' cases. No event can be appended until tx ends.
 func (s *Store) editTree(tx *gorm.DB, edit func(record.Tree) error) (before, after record.Tree, err error) {
 	if err := s.stopAppends(tx); err != nil {
 		return nil, nil, err
@@ -186,7 +209,11 @@ func (s *Store) editTree(tx *gorm.DB, edit func(record.Tree) error) (before, aft
 	for _, old := range units {
 		u := after[old.Code]
 		if u.Name != old.Name || u.Path != old.Path {
-			u.Former = append(slices.Clip(u.Former), record.FormerUnit{Name: old.Name, Path: old.Path, Until: db.Clean(s.CaseTime(tx))})
+			u.Former = append(slices.Clip(u.Former), record.FormerUnit{
+				Name:  old.Name,
+				Path:  old.Path,
+				Until: db.Clean(s.CaseTime(tx)),
+			})
 		}
 		if u.Path != old.Path {
 			moved = append(moved, u.Code)
@@ -206,7 +233,8 @@ func (s *Store) editTree(tx *gorm.DB, edit func(record.Tree) error) (before, aft
 	return before, after, recomputeAreas(tx, moved...)
 }
 
-// CaseTime returns the case time of the request that a transaction serves, or the engine time if its context has no audit actor.
+// CaseTime returns the case time of the request that a transaction serves, or the engine time if its context
+// has no audit actor.
 func (s *Store) CaseTime(tx *gorm.DB) time.Time {
 	if by, known := record.AuditActorOf(tx.Statement.Context); known {
 		return by.At
@@ -223,7 +251,8 @@ func readUnits(q *gorm.DB) ([]record.Unit, error) {
 
 // Unit returns the unit with a code, and refuses with CodeUnit if there is none.
 func (r *Reader) Unit(ctx context.Context, code string) (record.Unit, error) {
-	return db.Get(r.db.Read(ctx).Where("code = ?", code), "the unit", db.NotFound(CodeUnit, "单位 %.40q 不存在", code), UnitRow.unit)
+	return db.Get(r.db.Read(ctx).Where("code = ?", code), "the unit", db.NotFound(CodeUnit, "单位 %.40q 不存在", code),
+		UnitRow.unit)
 }
 
 // UnitsByCode reads some units; unknown ones are left out.
@@ -241,14 +270,20 @@ func UnitsByCode(tx *gorm.DB, codes []string) (map[string]UnitRow, error) {
 	return units, nil
 }
 
-// inDistrict selects the rows whose column names a district, or a street that was its own district and has joined that one.
-// The district may be given by the code of such a street.
+// inDistrict selects the rows whose column names a district, or a street that was its own district and has joined that
+// one. The district may be given by the code of such a street.
 func inDistrict(column, district string) db.Condition {
-	return db.Where("("+column+" = ? OR "+column+" IN (SELECT part.code FROM units AS part JOIN units AS given ON given.district = part.district"+
-		" WHERE given.code = ? AND (part.joined OR part.code = part.district)))", district, district)
+	return db.Where(
+		"("+column+" = ? OR "+column+
+			" IN (SELECT part.code FROM units AS part JOIN units AS given ON given.district = part.district"+
+			" WHERE given.code = ? AND (part.joined OR part.code = part.district)))",
+		district,
+		district,
+	)
 }
 
-// auditUnitRows audits a new unit, or a change of its name, level, parent or state. It writes nothing if none of these has changed.
+// auditUnitRows audits a new unit, or a change of its name, level, parent or state. It writes nothing if none of
+// these has changed.
 func auditUnitRows(tx *gorm.DB, old, now UnitRow) error {
 	d := record.AuditEntry{Kind: record.AuditUnit, What: "修改单位", Thing: now.Code, Name: now.Name, Area: now.Path}
 	if old.Code == "" {
@@ -272,7 +307,8 @@ func EnabledLabel(disabled bool) string {
 	return "在用"
 }
 
-// formerPaths returns the paths that the units under area had before each move or renaming, so it may include present paths.
+// formerPaths returns the paths that the units under area had before each move or renaming, so it may
+// include present paths.
 func formerPaths(tx *gorm.DB, area string) (paths []string, err error) {
 	units, err := readUnits(db.Fresh(tx).Where("former <> '' AND code IN (?)", UnitsUnderPath(tx, area)))
 	for _, u := range units {

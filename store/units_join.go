@@ -9,9 +9,11 @@ import (
 	"gongzhi/store/db"
 )
 
-// A street that was its own district joins a real one. What the district has applies; what it lacks is taken over from the street.
+// A street that was its own district joins a real one. What the district has applies; what it lacks is taken
+// over from the street.
 
-// DescribeDepartments adds an effect that names the joining street's enabled departments, which a person must match with the district's.
+// DescribeDepartments adds an effect that names the joining street's enabled departments, which a person must match
+// with the district's.
 func DescribeDepartments(o *Reorganiser) error {
 	var names []string
 	for _, code := range o.Moved {
@@ -20,19 +22,24 @@ func DescribeDepartments(o *Reorganiser) error {
 		}
 	}
 	if len(names) > 0 {
-		o.AddEffect("街道下面的部门仍在街道下面：%s。区里也有的，请随后合并；没有的，请划转到区。", strings.Join(names, "、"))
+		o.AddEffect("街道下面的部门仍在街道下面：%s。区里也有的，请随后合并；没有的，请划转到区。",
+			strings.Join(names, "、"))
 	}
 	return nil
 }
 
-// JoinDefinitions moves the joining street's definitions to the district, and retires each whose name the district already has in force.
+// JoinDefinitions moves the joining street's definitions to the district, and retires each whose name the district
+// already has in force.
 func JoinDefinitions(o *Reorganiser) error {
 	var rows []struct {
 		Kind, District, Body string
 	}
-	err := o.TX.Table("definitions").Select("definitions.kind, definitions.district, definition_versions.body").
+	err := o.TX.Table("definitions").
+		Select("definitions.kind, definitions.district, definition_versions.body").
 		Joins("JOIN definition_versions ON definition_versions.kind = definitions.kind AND definition_versions.version = definitions.version").
-		Where("definitions.district IN ? AND definitions.retired = ?", []string{o.Unit, o.To}, false).Order("definitions.kind").Scan(&rows).Error
+		Where("definitions.district IN ? AND definitions.retired = ?", []string{o.Unit, o.To}, false).
+		Order("definitions.kind").
+		Scan(&rows).Error
 	if err != nil {
 		return fmt.Errorf("read the definitions: %w", err)
 	}
@@ -60,7 +67,8 @@ func JoinDefinitions(o *Reorganiser) error {
 			o.AddEffect("事项「%s」成为全区的事项，各个版本都保留。", names[i])
 		}
 	}
-	err = o.TX.Exec("UPDATE definitions SET district = ?, revision = revision + 1 WHERE district = ?", o.To, o.Unit).Error
+	err = o.TX.Exec("UPDATE definitions SET district = ?, revision = revision + 1 WHERE district = ?",
+		o.To, o.Unit).Error
 	if err != nil {
 		return fmt.Errorf("move the definitions: %w", err)
 	}
@@ -84,8 +92,9 @@ func JoinIndicators(o *Reorganiser) error {
 	return result.Error
 }
 
-// JoinRules copies the joining street's rules to the district as version 1, if the district has neither rules nor another street. Otherwise
-// it only adds an effect saying that the district's rules apply: other streets must not get rules that nobody has confirmed for them.
+// JoinRules copies the joining street's rules to the district as version 1, if the district has neither rules nor
+// another street. Otherwise it only adds an effect saying that the district's rules apply: other streets must not get
+// rules that nobody has confirmed for them.
 func JoinRules(o *Reorganiser) error {
 	var own, theirs []ruleVersionRow
 	if err := o.TX.Where("district = ?", o.Unit).Order("version DESC").Limit(1).Find(&own).Error; err != nil {

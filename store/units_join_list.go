@@ -11,8 +11,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// JoinList gives a joining street's task list to a district without one, or else adds the street's admitted work to the district's.
-// The street's running cases then publish there (see ListOwner). It may refuse: see requireNoRevision.
+// JoinList gives a joining street's task list to a district without one, or else adds the street's admitted work to the
+// district's. The street's running cases then publish there (see ListOwner). It may refuse: see requireNoRevision.
 func JoinList(o *Reorganiser) error {
 	var own, theirs []listRow
 	if err := o.TX.Where("district = ?", o.Unit).Order("year, n").Find(&own).Error; err != nil {
@@ -42,22 +42,27 @@ func JoinList(o *Reorganiser) error {
 	return err
 }
 
-// requireNoRevision refuses the join while the street revises its list. A revision names items by their numbers, which mean other items
-// in the district's list.
+// requireNoRevision refuses the join while the street revises its list. A revision names items by their numbers, which
+// mean other items in the district's list.
 func (o *Reorganiser) requireNoRevision() error {
 	var numbers []string
-	err := o.TX.Table(casesTable).Where("open = ? AND kind = ? AND unit IN ?", true, "revision", o.Moved).Order("number").Pluck("number", &numbers).Error
+	err := o.TX.Table(casesTable).
+		Where("open = ? AND kind = ? AND unit IN ?", true, "revision", o.Moved).
+		Order("number").
+		Pluck("number", &numbers).Error
 	if err != nil {
 		return fmt.Errorf("read the revisions of the list: %w", err)
 	}
 	if len(numbers) > 0 {
-		return db.Conflict("unit.revising", "街道的清单调整 %s 还在办理，加入以后要改用区里的清单。请先办完或者撤销它，再划转", strings.Join(numbers, "、"))
+		return db.Conflict("unit.revising",
+			"街道的清单调整 %s 还在办理，加入以后要改用区里的清单。请先办完或者撤销它，再划转",
+			strings.Join(numbers, "、"))
 	}
 	return nil
 }
 
-// adoptList continues the street's list as the district's. Items keep their numbers, and versions count on from the street's newest, so
-// that no later item gets one of those numbers.
+// adoptList continues the street's list as the district's. Items keep their numbers, and versions count on from the
+// street's newest, so that no later item gets one of those numbers.
 func (o *Reorganiser) adoptList(newest listRow, items []procedure.ListItem) error {
 	v, err := o.allocateListVersion(newest, "沿用"+o.Before[o.Unit].Name+"的清单")
 	if err != nil {
@@ -68,8 +73,9 @@ func (o *Reorganiser) adoptList(newest listRow, items []procedure.ListItem) erro
 	return importList(o.TX, v)
 }
 
-// addAdmittedWork publishes a new version of the district's list, with the unexpired admitted work among the street's items added under
-// new numbers. theirs are the district's versions, oldest first. It publishes nothing if there is no such work.
+// addAdmittedWork publishes a new version of the district's list, with the unexpired admitted work among the
+// street's items added under new numbers. theirs are the district's versions, oldest first. It publishes nothing if
+// there is no such work.
 func (o *Reorganiser) addAdmittedWork(theirs []listRow, items []procedure.ListItem) error {
 	o.AddEffect("以后用区里的清单。")
 	items = slices.DeleteFunc(items, func(it procedure.ListItem) bool {
@@ -96,7 +102,8 @@ func (o *Reorganiser) addAdmittedWork(theirs []listRow, items []procedure.ListIt
 	return importList(o.TX, v)
 }
 
-// allocateListVersion allocates and returns a new version of the district's list, without items, numbered higher than after.
+// allocateListVersion allocates and returns a new version of the district's list, without items, numbered
+// higher than after.
 func (o *Reorganiser) allocateListVersion(after listRow, why string) (record.ListVersion, error) {
 	now := o.store.CaseTime(o.TX)
 	year := max(calendar.DateOf(now).Year, after.Year)
@@ -105,5 +112,11 @@ func (o *Reorganiser) allocateListVersion(after listRow, why string) (record.Lis
 		n = max(n, int64(after.N)+1) // importList advances the counter
 	}
 	by, _ := record.AuditActorOf(o.TX.Statement.Context)
-	return record.ListVersion{District: o.To, Version: formatListVersion(year, int(n)), Why: why, By: by.By.Name, Published: now}, err
+	return record.ListVersion{
+		District:  o.To,
+		Version:   formatListVersion(year, int(n)),
+		Why:       why,
+		By:        by.By.Name,
+		Published: now,
+	}, err
 }

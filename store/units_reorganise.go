@@ -31,7 +31,8 @@ func (o *Reorganiser) AddEffect(format string, args ...any) {
 	o.Out.Changes = append(o.Out.Changes, fmt.Sprintf(format, args...))
 }
 
-// BeginReorganisation changes the tree of units in the caller's transaction. The caller then runs the steps that follow from it.
+// BeginReorganisation changes the tree of units in the caller's transaction. The caller then runs the steps
+// that follow from it.
 func (s *Store) BeginReorganisation(tx *gorm.DB, r record.Reorganisation) (_ *Reorganiser, err error) {
 	o := &Reorganiser{Reorganisation: r, store: s, TX: tx, Day: calendar.DateOf(s.CaseTime(tx))}
 	o.Before, o.After, err = s.editTree(tx, func(t record.Tree) error {
@@ -49,8 +50,9 @@ func (s *Store) BeginReorganisation(tx *gorm.DB, r record.Reorganisation) (_ *Re
 	return o, nil
 }
 
-// requireOwnArea refuses if the unit or its destination is outside the caller's area. As an exception, a standalone street's administrator
-// may move the street into a district in which nobody has ever held a post, because nobody else could.
+// requireOwnArea refuses if the unit or its destination is outside the caller's area. As an exception, a
+// standalone street's administrator may move the street into a district in which nobody has ever held a post,
+// because nobody else could.
 func (o *Reorganiser) requireOwnArea(t record.Tree) error {
 	u, to := t[o.Unit], t[o.To]
 	switch {
@@ -69,22 +71,27 @@ func (o *Reorganiser) requireOwnArea(t record.Tree) error {
 		return nil
 	}
 	return procedure.Errorf(procedure.Forbidden, "unit.outside",
-		"「%s」不在您的管辖范围内。请由两边都管的市级系统管理员办理，或者请运维人员在服务器上运行 gongzhi unit move %s %s。", to.Name, u.Code, to.Code)
+		"「%s」不在您的管辖范围内。请由两边都管的市级系统管理员办理，或者请运维人员在服务器上运行 gongzhi unit move %s %s。",
+		to.Name, u.Code, to.Code)
 }
 
-// DescribeUnits sets the summary of a reorganisation, and adds to its effects what becomes of the units and their names.
+// DescribeUnits sets the summary of a reorganisation, and adds to its effects what becomes of the
+// units and their names.
 func DescribeUnits(o *Reorganiser) error {
 	u, to := o.Before[o.Unit], o.Before[o.To]
 	switch {
 	case o.Merge:
 		o.Out.Summary = fmt.Sprintf("「%s」并入「%s」", u.Name, to.Name)
-		o.AddEffect("「%s」停用，不能恢复。它的办件、合同、表决和选举的名单都保留，「%s」和它的上级看得到。", u.Name, to.Name)
+		o.AddEffect("「%s」停用，不能恢复。它的办件、合同、表决和选举的名单都保留，「%s」和它的上级看得到。",
+			u.Name, to.Name)
 	case u.Parent == "":
 		o.Out.Summary = fmt.Sprintf("「%s」划到「%s」", u.Name, to.Name)
 	default:
 		o.Out.Summary = fmt.Sprintf("「%s」从「%s」划到「%s」", u.Name, o.Before[u.Parent].Name, to.Name)
 	}
-	below := slices.DeleteFunc(slices.Clone(o.Moved), func(code string) bool { return code == o.Unit || o.After[code].MergedInto != "" })
+	below := slices.DeleteFunc(slices.Clone(o.Moved), func(code string) bool {
+		return code == o.Unit || o.After[code].MergedInto != ""
+	})
 	if len(below) > 0 {
 		o.AddEffect("%d 个下级单位一并划到「%s」。", len(below), to.Name)
 	}
@@ -93,23 +100,29 @@ func DescribeUnits(o *Reorganiser) error {
 	}
 	for _, code := range slices.Sorted(maps.Keys(o.After)) {
 		if was, is := o.Before[code].Name, o.After[code].Name; was != is {
-			o.AddEffect("「%s」以后写作「%s」：本区有同名单位的加上级的名称，上级也相同的加编码。可以随后改名。", was, is)
+			o.AddEffect("「%s」以后写作「%s」：本区有同名单位的加上级的名称，上级也相同的加编码。可以随后改名。",
+				was, is)
 		}
 	}
 	return nil
 }
 
-// DescribeNewDistrict adds the effect that a moved unit's new cases use the new district's rules, and its running ones the old.
+// DescribeNewDistrict adds the effect that a moved unit's new cases use the new district's rules, and its
+// running ones the old.
 func DescribeNewDistrict(o *Reorganiser) error {
-	o.AddEffect("以后发起的办件用「%s」的编号、清单、规则包和事项；在办的仍按原来的规则办完，区里的环节仍由「%s」办理。",
-		o.After[o.After[o.Unit].District].Name, o.Before[o.Before[o.Unit].District].Name)
+	o.AddEffect(
+		"以后发起的办件用「%s」的编号、清单、规则包和事项；在办的仍按原来的规则办完，区里的环节仍由「%s」办理。",
+		o.After[o.After[o.Unit].District].Name, o.Before[o.Before[o.Unit].District].Name,
+	)
 	return nil
 }
 
 // DescribeCases adds to a reorganisation's effects what becomes of the running cases and open tasks.
 func DescribeCases(o *Reorganiser) error {
 	var running, tasks int64
-	err := o.TX.Table(casesTable).Where("open = ? AND number IN (SELECT case_number FROM case_holders WHERE unit IN ?)", true, o.Moved).Count(&running).Error
+	err := o.TX.Table(casesTable).
+		Where("open = ? AND number IN (SELECT case_number FROM case_holders WHERE unit IN ?)", true, o.Moved).
+		Count(&running).Error
 	if err != nil {
 		return fmt.Errorf("count the work of the unit: %w", err)
 	}
@@ -124,7 +137,8 @@ func DescribeCases(o *Reorganiser) error {
 	case o.Merge && tasks == 0:
 		o.AddEffect("%d 件在办的办件照常办理。以后的环节由「%s」同一岗位的人接着办。", running, to)
 	case o.Merge:
-		o.AddEffect("%d 件在办的办件照常办理。它手上的 %d 件待办和以后的环节，由「%s」同一岗位的人接着办。", running, tasks, to)
+		o.AddEffect("%d 件在办的办件照常办理。它手上的 %d 件待办和以后的环节，由「%s」同一岗位的人接着办。",
+			running, tasks, to)
 	default:
 		o.AddEffect("%d 件在办的办件照常办理，编号不变，「%s」看得到。已经发出的待办不换人。", running, to)
 	}
@@ -136,7 +150,8 @@ func DescribeCases(o *Reorganiser) error {
 	return nil
 }
 
-// MoveRegisters saves the moved units' register entries again, so that each is filed under its unit's present district and successor.
+// MoveRegisters saves the moved units' register entries again, so that each is filed under its unit's present
+// district and successor.
 func MoveRegisters(o *Reorganiser) error {
 	var entries []registerEntryRow
 	if err := o.TX.Where("unit IN ?", o.Moved).Find(&entries).Error; err != nil {
@@ -149,7 +164,8 @@ func MoveRegisters(o *Reorganiser) error {
 	return saveEntries(o.TX, entries)
 }
 
-// AuditReorganisation writes the audit entry of a move or merge, and a second one in the district that the unit leaves, if any.
+// AuditReorganisation writes the audit entry of a move or merge, and a second one in the district that the
+// unit leaves, if any.
 func AuditReorganisation(o *Reorganiser) error {
 	old, now := o.Before[o.Unit], o.After[o.Unit]
 	d := record.AuditEntry{Kind: record.AuditUnit, What: "划转单位", Thing: now.Code, Name: old.Name, Area: now.Path}
@@ -164,15 +180,19 @@ func AuditReorganisation(o *Reorganiser) error {
 	return Audit(o.TX, d)
 }
 
-// DescribeOwnCases adds an effect that lists a merged community's running elections and votes, which go on though its committee is gone.
+// DescribeOwnCases adds an effect that lists a merged community's running elections and votes, which go on though its
+// committee is gone.
 func DescribeOwnCases(o *Reorganiser) error {
 	kinds := slicex.FilterMap(o.store.Reader().Catalog(), func(p procedure.Procedure) (procedure.Kind, bool) {
 		return p.Kind, p.Voters != ""
 	})
 	var numbers []string
-	err := o.TX.Table(casesTable).Joins("JOIN filings ON filings.case_number = cases.number").
+	err := o.TX.Table(casesTable).
+		Joins("JOIN filings ON filings.case_number = cases.number").
 		Where("cases.open = ? AND cases.kind IN ?", true, kinds).
-		Where("(cases.unit = ? OR filings.form LIKE ?)", o.Unit, `%"`+o.Unit+`"%`).Order("cases.number").Pluck("cases.number", &numbers).Error
+		Where("(cases.unit = ? OR filings.form LIKE ?)", o.Unit, `%"`+o.Unit+`"%`).
+		Order("cases.number").
+		Pluck("cases.number", &numbers).Error
 	if err != nil {
 		return fmt.Errorf("read the elections and votes of the unit: %w", err)
 	}

@@ -33,8 +33,9 @@ func TestUpgradeOfUnits(t *testing.T) {
 			for _, u := range units {
 				got = append(got, u.District+" "+u.Name)
 			}
-			require.Equal(t, []string{"DG 东关街道", "DG 新华社区", " 示例市", "XW 甲街道办事处", "XW 甲街道新华社区", "XW 乙街道",
-				"XW 新华社区（B1）", "XW 新华社区（B2）"}, got)
+			require.Equal(t, []string{
+				"DG 东关街道", "DG 新华社区", " 示例市", "XW 甲街道办事处", "XW 甲街道新华社区", "XW 乙街道", "XW 新华社区（B1）", "XW 新华社区（B2）",
+			}, got)
 		})
 	}
 }

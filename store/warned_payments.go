@@ -48,10 +48,13 @@ func (r *Reader) WarnedPaymentsOf(ctx context.Context, numbers []string) (map[st
 	return byCase, nil
 }
 
-// WarnedPayments returns the warned payments of the period f.Altered, oldest first: those of the cases that s and f select, and
-// those of all contracts without a case. The caller decides who sees the latter.
-func (r *Reader) WarnedPayments(ctx context.Context, s record.Scope, f record.CaseFilter) ([]record.WarnedPayment, error) {
-	ofCase := db.Where("cases WHERE cases.number = warned_payments.case_number").And(visibility.To(s, casesTable, "number")).And(concerningUnit(f.Area))
+// WarnedPayments returns the warned payments of the period f.Altered, oldest first: those of the cases that s and f
+// select, and those of all contracts without a case. The caller decides who sees the latter.
+func (r *Reader) WarnedPayments(
+	ctx context.Context, s record.Scope, f record.CaseFilter,
+) ([]record.WarnedPayment, error) {
+	ofCase := db.Where("cases WHERE cases.number = warned_payments.case_number").
+		And(visibility.To(s, casesTable, "number")).And(concerningUnit(f.Area))
 	if f.Kind != "" {
 		ofCase = ofCase.And(db.Where("cases.kind = ?", string(f.Kind)))
 	}
@@ -60,7 +63,8 @@ func (r *Reader) WarnedPayments(ctx context.Context, s record.Scope, f record.Ca
 }
 
 func readWarnedPayments(q *gorm.DB) ([]record.WarnedPayment, error) {
-	list, err := db.Bodies[record.WarnedPayment](q.Table(warnedPaymentsTable).Order("day, source"), "the warned payments")
+	list, err := db.Bodies[record.WarnedPayment](q.Table(warnedPaymentsTable).Order("day, source"),
+		"the warned payments")
 	slices.SortStableFunc(list, func(a, b record.WarnedPayment) int { return a.At.Compare(b.At) })
 	return list, err
 }

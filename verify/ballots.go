@@ -60,7 +60,8 @@ func (v *recount) addLeaf(l leafLine) {
 	v.times = append(v.times, at.UnixMicro())
 }
 
-// addBallot checks the ballot at index of the ledger and, if its voter is on the roll, stores it in place of the voter's earlier one.
+// addBallot checks the ballot at index of the ledger and, if its voter is on the roll, stores it in place of the
+// voter's earlier one.
 func (v *recount) addBallot(index int64, b ballotLeaf) {
 	if b.rule != v.head.Rule.ID {
 		v.fail(ballotRule, "第 %d 号按规则 %q", index, b.rule)
@@ -89,7 +90,8 @@ func (v *recount) addBallot(index int64, b ballotLeaf) {
 		v.fail(ballotRevision, "第 %d 号是 %s 的第 %d 版", index, b.voter, b.n)
 	}
 	if (Weight{b.heads, b.area}) != who.Weight {
-		v.fail(ballotWeight, "第 %d 号：%d 人、%s 平方米；清册：%d 人、%s 平方米", index, b.heads, formatArea(b.area), who.Heads, formatArea(who.Area))
+		v.fail(ballotWeight, "第 %d 号：%d 人、%s 平方米；清册：%d 人、%s 平方米",
+			index, b.heads, formatArea(b.area), who.Heads, formatArea(who.Area))
 	}
 	if who.paper || (who.door && !(b.channel == "web" && v.head.Format == formatOverruled)) {
 		v.fail(ballotPaper, "第 %d 号替换了 %s 的纸质或入户票", index, b.voter)
@@ -100,7 +102,8 @@ func (v *recount) addBallot(index int64, b ballotLeaf) {
 	who.door = b.channel == "door"
 }
 
-// addClosingLeaf stores the ledger's closing leaf. It adds a finding for a second one, or if the leaf's count of ballots is wrong.
+// addClosingLeaf stores the ledger's closing leaf. It adds a finding for a second one, or if the leaf's count of
+// ballots is wrong.
 func (v *recount) addClosingLeaf(index int64, c closeLeaf) {
 	if v.closing != nil {
 		v.fail(closeOnce, "第 %d 号又是截止记录", index)
@@ -113,7 +116,8 @@ func (v *recount) addClosingLeaf(index int64, c closeLeaf) {
 	}
 }
 
-// sumBallots adds each voter's weight on the roll to the total of the voter's last choice, or to Signed if the voter only signed.
+// sumBallots adds each voter's weight on the roll to the total of the voter's last choice, or to Signed if the
+// voter only signed.
 func (v *recount) sumBallots() {
 	for _, who := range v.roll {
 		switch {
@@ -143,8 +147,9 @@ func (v *recount) checkRoll() {
 	}
 }
 
-// checkClosingLeaf checks the ledger's size, and compares the closing leaf's time and totals with the header and the recount. If
-// the export does not list who signed without voting, it copies that total from the closing leaf into the recount.
+// checkClosingLeaf checks the ledger's size, and compares the closing leaf's time and totals with the header and
+// the recount. If the export does not list who signed without voting, it copies that total from the closing leaf
+// into the recount.
 func (v *recount) checkClosingLeaf() {
 	v.begin(closeOnce, ledgerSize)
 	if size := int64(len(v.leaves)); size != v.head.Leaves {
@@ -166,14 +171,17 @@ func (v *recount) checkClosingLeaf() {
 		name        string
 		told, found Weight
 	}{
-		{name: "清册", told: c.totals.All, found: v.totals.All}, {name: "同意", told: c.totals.Yes, found: counted.Yes},
-		{name: "不同意", told: c.totals.No, found: counted.No}, {name: "弃权", told: c.totals.Abstain, found: counted.Abstain},
+		{name: "清册", told: c.totals.All, found: v.totals.All},
+		{name: "同意", told: c.totals.Yes, found: counted.Yes},
+		{name: "不同意", told: c.totals.No, found: counted.No},
+		{name: "弃权", told: c.totals.Abstain, found: counted.Abstain},
 	} {
 		if part.told != part.found {
 			v.fail(closeTotals, "%s：截止记录 %s，重新计票 %s", part.name, part.told, part.found)
 		}
 	}
-	// The export lists who signed only if the rule counts them. Otherwise their weight is only bounded by that of the non-voters.
+	// The export lists who signed only if the rule counts them. Otherwise their weight is only bounded by that
+	// of the non-voters.
 	if v.head.Rule.Silent == "abstainIfSigned" {
 		if c.totals.Signed != v.totals.Signed {
 			v.fail(closeSigned, "截止记录 %s，重新计算 %s", c.totals.Signed, v.totals.Signed)
@@ -186,12 +194,14 @@ func (v *recount) checkClosingLeaf() {
 	v.totals.Signed = c.totals.Signed
 }
 
-// checkResult applies the rule to the recounted totals, stores the test results and outcome, and compares all with the header's.
+// checkResult applies the rule to the recounted totals, stores the test results and outcome, and compares all
+// with the header's.
 func (v *recount) checkResult() {
 	v.begin(resultTotals, resultTests, resultOutcome, resultArticle278)
 	h := v.head
 	if told := h.Result.Totals.Totals; told != v.totals {
-		v.fail(resultTotals, "公布：同意 %s，不同意 %s，弃权 %s，清册 %s；重新计票：同意 %s，不同意 %s，弃权 %s，清册 %s",
+		v.fail(resultTotals,
+			"公布：同意 %s，不同意 %s，弃权 %s，清册 %s；重新计票：同意 %s，不同意 %s，弃权 %s，清册 %s",
 			told.Yes, told.No, told.Abstain, told.All, v.totals.Yes, v.totals.No, v.totals.Abstain, v.totals.All)
 	}
 	if v.at[ruleTests].State != Passed {
@@ -230,7 +240,9 @@ func (v *recount) checkResult() {
 
 // OutcomeName returns the Chinese name of an outcome.
 func OutcomeName(o string) string {
-	return cmp.Or(map[string]string{"passed": "通过", "rejected": "未通过", "invalid": "参与未达规定比例，表决不成立"}[o], o)
+	return cmp.Or(
+		map[string]string{"passed": "通过", "rejected": "未通过", "invalid": "参与未达规定比例，表决不成立"}[o], o,
+	)
 }
 
 func (o testResult) String() string { return fmt.Sprintf("%d/%d%s", o.Left, o.Right, formatMet(o.Met)) }

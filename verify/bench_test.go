@@ -52,7 +52,17 @@ func writeLarge(b *testing.B, path string, n int) {
 	w := &world{key: verifyKey, secret: signKey, head: header278()}
 	at := func(i int) time.Time { return opens.Add(time.Duration(i) * time.Millisecond) }
 	text := func(i int) string {
-		return ballotLeaf{poll: number, voter: id(i), n: 1, choice: "yes", heads: 1, area: 8000, channel: "web", at: at(i), rule: "cc278.special"}.String()
+		return ballotLeaf{
+			poll:    number,
+			voter:   id(i),
+			n:       1,
+			choice:  "yes",
+			heads:   1,
+			area:    8000,
+			channel: "web",
+			at:      at(i),
+			rule:    "cc278.special",
+		}.String()
 	}
 	all := Weight{int64(n), int64(n) * 8000}
 	closing := closeLeaf{poll: number, at: closes, ballots: int64(n), totals: Totals{All: all, Yes: all}}.String()
@@ -78,8 +88,13 @@ func writeLarge(b *testing.B, path string, n int) {
 		}
 		tests = append(tests, testResult{Key: key, Left: whole, Right: whole, Met: true, Decides: true})
 	}
-	w.head["result"] = map[string]any{"tests": tests, "outcome": "passed", "leaves": n + 1, "root": hex.EncodeToString(root[:]),
-		"totals": map[string]any{"counting": "owner", "all": all, "yes": all}}
+	w.head["result"] = map[string]any{
+		"tests":   tests,
+		"outcome": "passed",
+		"leaves":  n + 1,
+		"root":    hex.EncodeToString(root[:]),
+		"totals":  map[string]any{"counting": "owner", "all": all, "yes": all},
+	}
 	line(w.head)
 	mask := sha256.New()
 	for i := range n {

@@ -39,7 +39,8 @@ func parseCheckpoint(text string) (checkpoint, bool) {
 	return p, f.isComplete() && err == nil
 }
 
-// openNote returns the text of a signed note, even if its signature is invalid, and whether the signature is valid for v's key.
+// openNote returns the text of a signed note, even if its signature is invalid, and whether the signature is
+// valid for v's key.
 func (v *recount) openNote(signed string) (string, bool) {
 	if v.verifier != nil {
 		if n, err := note.Open([]byte(signed), note.VerifierList(v.verifier)); err == nil {
@@ -56,7 +57,8 @@ type namedCheckpoint struct {
 	code, name string
 }
 
-// checkCheckpoints checks every checkpoint, and that each, including those published elsewhere, is a prefix of this ledger.
+// checkCheckpoints checks every checkpoint, and that each, including those published elsewhere, is a
+// prefix of this ledger.
 func (v *recount) checkCheckpoints() {
 	v.begin(pointCount, pointForm, pointSignature, pointGrowth, pointRoot, pointFinal, pointPace)
 	var all []namedCheckpoint
@@ -92,7 +94,8 @@ func (v *recount) checkCheckpoints() {
 	v.checkRoots(all)
 }
 
-// readKnownCheckpoints returns the valid ones of the checkpoints that the user obtained elsewhere, and adds a finding for each other.
+// readKnownCheckpoints returns the valid ones of the checkpoints that the user obtained elsewhere, and adds a
+// finding for each other.
 func (v *recount) readKnownCheckpoints() []namedCheckpoint {
 	if len(v.known.Checkpoints) == 0 {
 		v.setSkipReason(pointPublished, "没有给出公示过的检查点：签发者若重做全部账本，只有对照公示过的检查点才能发现")
@@ -113,7 +116,8 @@ func (v *recount) readKnownCheckpoints() []namedCheckpoint {
 	return all
 }
 
-// warnIfSignedLate warns if the leaf at index from, the first that checkpoint p newly covers, waited over maxCheckpointDelay.
+// warnIfSignedLate warns if the leaf at index from, the first that checkpoint p newly covers, waited over
+// maxCheckpointDelay.
 func (v *recount) warnIfSignedLate(from int64, p checkpoint, name string) {
 	if from >= int64(len(v.times)) || from >= p.size {
 		return
@@ -123,7 +127,8 @@ func (v *recount) warnIfSignedLate(from int64, p checkpoint, name string) {
 	}
 }
 
-// checkRoots sorts all by size, and compares each checkpoint's Merkle root, and that of the published result, with the ledger's.
+// checkRoots sorts all by size, and compares each checkpoint's Merkle root, and that of the published result,
+// with the ledger's.
 func (v *recount) checkRoots(all []namedCheckpoint) {
 	slices.SortStableFunc(all, func(a, b namedCheckpoint) int { return cmp.Compare(a.size, b.size) })
 	var tree frontier
@@ -178,8 +183,9 @@ func (f *frontier) root() tlog.Hash {
 	return root
 }
 
-// checkSeal checks, by the signed digest in the last line (the seal), that the file is unchanged since its export; another encoding or
-// other line ends only cause a warning. No digest covers the seal's own line, so that line must be in its canonical form.
+// checkSeal checks, by the signed digest in the last line (the seal), that the file is unchanged since its export;
+// another encoding or other line ends only cause a warning. No digest covers the seal's own line, so that line must be
+// in its canonical form.
 func (v *recount) checkSeal() {
 	v.begin(formatSeal)
 	if v.seal == nil {
@@ -208,7 +214,8 @@ func (v *recount) checkSeal() {
 func isCanonicalSeal(line []byte, signed string) bool {
 	end := strings.LastIndex(signed, " ")
 	signature, err := base64.StdEncoding.Strict().DecodeString(strings.TrimSuffix(signed[end+1:], "\n"))
-	if err != nil || strings.Count(signed, "\n") != 5 || signed[end+1:] != base64.StdEncoding.EncodeToString(signature)+"\n" {
+	if err != nil || strings.Count(signed, "\n") != 5 ||
+		signed[end+1:] != base64.StdEncoding.EncodeToString(signature)+"\n" {
 		return false
 	}
 	var exact bytes.Buffer
@@ -236,16 +243,43 @@ func (v *recount) runFinalChecks() {
 
 func (v *recount) buildReport() Report {
 	h := v.head
-	r := Report{Number: h.Number, Title: h.Title, Question: h.Question, Rule: h.Rule.Title, Counting: countingName(h.Options.Counting), Key: v.key,
-		Checks: v.applicableTo(h), Voters: int64(len(v.roll)), Ballots: v.ballots, Totals: v.totals, Outcome: v.outcome, Print: h.Roll.Fingerprint, Tests: []Result{},
-		AreasWithheld: h.AreasWithheld, SetAside: h.SetAside, Void: h.Void}
+	r := Report{
+		Number:        h.Number,
+		Title:         h.Title,
+		Question:      h.Question,
+		Rule:          h.Rule.Title,
+		Counting:      countingName(h.Options.Counting),
+		Key:           v.key,
+		Checks:        v.applicableTo(h),
+		Voters:        int64(len(v.roll)),
+		Ballots:       v.ballots,
+		Totals:        v.totals,
+		Outcome:       v.outcome,
+		Print:         h.Roll.Fingerprint,
+		Tests:         []Result{},
+		AreasWithheld: h.AreasWithheld,
+		SetAside:      h.SetAside,
+		Void:          h.Void,
+	}
 	if h.Late != nil {
 		r.Late = h.Late.Ballots
 	}
 	for i, o := range v.tests {
 		t := h.Rule.Tests[i]
-		r.Tests = append(r.Tests, Result{Key: o.Key, Measure: t.Measure, Part: t.Part, Whole: t.Whole, Num: t.Ratio.Num, Den: t.Ratio.Den,
-			Strict: t.Ratio.Strict, Left: o.Left, Right: o.Right, Met: o.Met, Decides: o.Decides, Withheld: h.isWithheld(t)})
+		r.Tests = append(r.Tests, Result{
+			Key:      o.Key,
+			Measure:  t.Measure,
+			Part:     t.Part,
+			Whole:    t.Whole,
+			Num:      t.Ratio.Num,
+			Den:      t.Ratio.Den,
+			Strict:   t.Ratio.Strict,
+			Left:     o.Left,
+			Right:    o.Right,
+			Met:      o.Met,
+			Decides:  o.Decides,
+			Withheld: h.isWithheld(t),
+		})
 	}
 	return r
 }

@@ -146,14 +146,18 @@ type checks struct {
 	at   map[string]*Check
 }
 
-// The checks that apply to one kind of export only: readable ballots are recounted, while for sealed ones the sums are proven.
+// The checks that apply to one kind of export only: readable ballots are recounted, while for sealed ones
+// the sums are proven.
 var (
 	onlySealed = []string{listOrder, listCount, listClosed, sealedProof, sealedHeads, sealedArea, ownBallot}
-	onlyOpen   = []string{rollUnique, rollMasked, ledgerOrder, ballotRule, ballotVoter, ballotVersion, ballotRevision, ballotPaper, ballotWeight,
-		ballotChannel, ballotWindow, pointPace}
+	onlyOpen   = []string{
+		rollUnique, rollMasked, ledgerOrder, ballotRule, ballotVoter, ballotVersion, ballotRevision, ballotPaper,
+		ballotWeight, ballotChannel, ballotWindow, pointPace,
+	}
 )
 
-// applicableTo returns the checks that apply to the export with header h. It filters c.list in place, so c is unusable afterwards.
+// applicableTo returns the checks that apply to the export with header h. It filters c.list in place, so c is
+// unusable afterwards.
 func (c *checks) applicableTo(h header) []Check {
 	others := onlySealed
 	if isSealed(h.Format) {
@@ -186,7 +190,8 @@ func (c *checks) begin(codes ...string) {
 	}
 }
 
-// setSkipReason sets a check's detail to why, the reason that the check is not run. It does not change the check's state.
+// setSkipReason sets a check's detail to why, the reason that the check is not run. It does not change
+// the check's state.
 func (c *checks) setSkipReason(code, why string) { c.at[code].Detail = why }
 
 func (c *checks) fail(code, format string, args ...any) { c.addFinding(code, Failed, format, args) }

@@ -34,8 +34,9 @@ const (
 	pointKeptOwn = "checkpoint.kept"
 )
 
-// CompareCheckpoints compares the checkpoint `later` with each one in kept, to find a fork or a rollback. It returns ErrCheckpoint if
-// key or `later` is invalid. It cannot tell whether a shorter ledger is a prefix of a longer one; Known.Verify can, with the export.
+// CompareCheckpoints compares the checkpoint `later` with each one in kept, to find a fork or a rollback. It returns
+// ErrCheckpoint if key or `later` is invalid. It cannot tell whether a shorter ledger is a prefix of a longer one;
+// Known.Verify can, with the export.
 func CompareCheckpoints(later string, kept []string, key string) (Comparison, error) {
 	verifier, err := note.NewVerifier(key)
 	if err != nil {
@@ -80,12 +81,20 @@ func CompareCheckpoints(later string, kept []string, key string) (Comparison, er
 		case first.size == second.size && first.root != second.root:
 			c.fail(pointFork, "%s也签到第 %d 条，内容却不同", name, first.size)
 		case second.size < first.size:
-			c.fail(pointBack, "%s 已经签到第 %d 条，%s 却只有 %d 条", formatTime(first.at), first.size, formatTime(second.at), second.size)
+			c.fail(pointBack, "%s 已经签到第 %d 条，%s 却只有 %d 条",
+				formatTime(first.at), first.size, formatTime(second.at), second.size)
 		case second.size > first.size:
-			c.setSkipReason(pointLonger, "只凭检查点看不出来：计票以后用 verify vote 核对导出的文件，--checkpoint 给出留存的检查点")
+			c.setSkipReason(pointLonger,
+				"只凭检查点看不出来：计票以后用 verify vote 核对导出的文件，--checkpoint 给出留存的检查点")
 		}
 	}
-	return Comparison{Number: strings.TrimPrefix(now.origin, "gongzhi/"), Size: now.size, Root: hex.EncodeToString(now.root[:]), At: now.at, Checks: c.list}, nil
+	return Comparison{
+		Number: strings.TrimPrefix(now.origin, "gongzhi/"),
+		Size:   now.size,
+		Root:   hex.EncodeToString(now.root[:]),
+		At:     now.at,
+		Checks: c.list,
+	}, nil
 }
 
 // noteText is a checkpoint within other text, as in a mail.

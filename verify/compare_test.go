@@ -21,14 +21,22 @@ func TestCheckpointsAlone(t *testing.T) {
 		later, kept string
 		want        []string
 	}{
-		"the same":               {later: early.Note, kept: early.Note, want: []string{}},
-		"longer":                 {later: late.Note, kept: early.Note, want: []string{}},
-		"in the other order":     {later: early.Note, kept: late.Note, want: []string{}},
-		"copied through a mail":  {later: late.Note, kept: "您好：\r\n\r\n" + strings.ReplaceAll(early.Note, "\n", "\r\n") + "\r\n-- \r\n街道办", want: []string{}},
+		"the same":           {later: early.Note, kept: early.Note, want: []string{}},
+		"longer":             {later: late.Note, kept: early.Note, want: []string{}},
+		"in the other order": {later: early.Note, kept: late.Note, want: []string{}},
+		"copied through a mail": {
+			later: late.Note,
+			kept:  "您好：\r\n\r\n" + strings.ReplaceAll(early.Note, "\n", "\r\n") + "\r\n-- \r\n街道办",
+			want:  []string{},
+		},
 		"another ledger":         {later: otherRoot.Note, kept: early.Note, want: []string{pointFork}},
 		"an older copy":          {later: older.Note, kept: early.Note, want: []string{pointBack}},
 		"of somebody else's key": {later: late.Note, kept: foreign.Note, want: []string{pointKeptOwn}},
-		"damaged":                {later: late.Note, kept: strings.Replace(early.Note, "at 2026", "at 2025", 1), want: []string{pointKeptOwn}},
+		"damaged": {
+			later: late.Note,
+			kept:  strings.Replace(early.Note, "at 2026", "at 2025", 1),
+			want:  []string{pointKeptOwn},
+		},
 	} {
 		r, err := CompareCheckpoints(c.later, []string{c.kept}, w.key)
 		require.NoError(t, err, name)

@@ -12,8 +12,9 @@ import (
 	"golang.org/x/text/encoding/unicode"
 )
 
-// An editor that saves a file often changes its line ends and encoding. Both are restored before the file is read. This weakens no
-// check: seal, signatures and digests are verified on the restored text, and only the exported text satisfies them.
+// An editor that saves a file often changes its line ends and encoding. Both are restored before the file is
+// read. This weakens no check: seal, signatures and digests are verified on the restored text, and only the
+// exported text satisfies them.
 
 // sniffBytes is how much of a file is read to detect its encoding: an export has Chinese text early in its first line.
 const sniffBytes = 4 << 10

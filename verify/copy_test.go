@@ -42,8 +42,8 @@ var copies = map[string]func(*testing.T, []byte) []byte{
 	},
 }
 
-// TestSavedCopies: what was only opened and saved is recounted, and the reader is told that the content is as it was. An alteration
-// in such a copy is found as in any other.
+// TestSavedCopies: what was only opened and saved is recounted, and the reader is told that the content is as it was.
+// An alteration in such a copy is found as in any other.
 func TestSavedCopies(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t, tamper{})
@@ -67,7 +67,8 @@ func TestSavedCopies(t *testing.T) {
 
 			r, err = Known{Key: w.key}.Verify(bytes.NewReader(save(t, altered)))
 			require.NoError(t, err)
-			require.Equal(t, []string{formatSeal, pointRoot, resultLedger}, intersect(ended(r, Failed), formatSeal, pointRoot, resultLedger))
+			require.Equal(t, []string{formatSeal, pointRoot, resultLedger},
+				intersect(ended(r, Failed), formatSeal, pointRoot, resultLedger))
 		})
 	}
 }
@@ -85,14 +86,20 @@ func intersect(codes []string, wanted ...string) []string {
 	return kept
 }
 
-// TestSavedReceiptsAndCheckpoints: what a voter keeps stays good when it has been opened and saved, or copied from a page.
+// TestSavedReceiptsAndCheckpoints: what a voter keeps stays good when it has been opened and saved, or
+// copied from a page.
 func TestSavedReceiptsAndCheckpoints(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t, tamper{})
 	p := w.prove(t, 5, w.points[len(w.points)-1])
 	plain, err := checkProof(t, p, w.key)
 	require.NoError(t, err)
-	page, err := json.MarshalIndent(map[string]any{"receipt": map[string]any{"choice": "no"}, "proof": p, "verifier": w.key, "note": "是否同意改造"}, "", "  ")
+	page, err := json.MarshalIndent(map[string]any{
+		"receipt":  map[string]any{"choice": "no"},
+		"proof":    p,
+		"verifier": w.key,
+		"note":     "是否同意改造",
+	}, "", "  ")
 	require.NoError(t, err)
 	for name, save := range copies {
 		r, err := VerifyReceipt(bytes.NewReader(save(t, page)), w.key)
@@ -101,16 +108,24 @@ func TestSavedReceiptsAndCheckpoints(t *testing.T) {
 	}
 
 	copied := "\uFEFF" + strings.ReplaceAll(strings.TrimSpace(w.points[1].Note), "\n", "\r\n")
-	require.Empty(t, ended(check(t, w, Known{Key: w.key, Checkpoints: []string{copied, w.points[0].Note + "\n"}}), Failed))
+	require.Empty(t,
+		ended(check(t, w, Known{Key: w.key, Checkpoints: []string{copied, w.points[0].Note + "\n"}}), Failed))
 	moved := strings.Replace(copied, "\r\n20\r\n", "\r\n21\r\n", 1)
 	require.NotEqual(t, copied, moved)
-	require.Equal(t, []string{pointPublished}, ended(check(t, w, Known{Key: w.key, Checkpoints: []string{moved}}), Failed))
+	require.Equal(t, []string{pointPublished},
+		ended(check(t, w, Known{Key: w.key, Checkpoints: []string{moved}}), Failed))
 }
 
 // FuzzVerify: no file, in whatever form, breaks the recount, and only the exported text passes.
 func FuzzVerify(f *testing.F) {
 	w := newWorld(f, tamper{})
-	for _, seed := range [][]byte{w.sealed, bytes.ReplaceAll(w.sealed, []byte("\n"), []byte("\r\n")), append([]byte{0xFF, 0xFE}, "{\x00"...), {0xFE, 0xFF, '{'}, []byte("\r\r\n{}")} {
+	for _, seed := range [][]byte{
+		w.sealed,
+		bytes.ReplaceAll(w.sealed, []byte("\n"), []byte("\r\n")),
+		append([]byte{0xFF, 0xFE}, "{\x00"...),
+		{0xFE, 0xFF, '{'},
+		[]byte("\r\r\n{}"),
+	} {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, file []byte) {

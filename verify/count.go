@@ -25,8 +25,9 @@ func saturatingAdd(a, b int64) int64 {
 
 func (t Totals) totalCast() Weight { return t.Yes.plus(t.No).plus(t.Abstain) }
 
-// groups returns the weights of "all", "participants" and "yes". silent says how non-voters count: "none", not at all; "abstainIfSigned",
-// as participants if they signed; "followMajority", for the choice that leads in heads and, if area is set, also in area.
+// groups returns the weights of "all", "participants" and "yes". silent says how non-voters count: "none", not at all;
+// "abstainIfSigned", as participants if they signed; "followMajority", for the choice that leads in heads and, if area
+// is set, also in area.
 func (t Totals) groups(silent string, area bool) map[string]Weight {
 	agree, part := t.Yes, t.totalCast()
 	switch silent {
@@ -46,7 +47,8 @@ func (t Totals) groups(silent string, area bool) map[string]Weight {
 	return map[string]Weight{"all": t.All, "participants": part, "yes": agree}
 }
 
-// reachesRatio reports whether part/whole is at least num/den, or above it if strict. It is exact, and false for an empty whole.
+// reachesRatio reports whether part/whole is at least num/den, or above it if strict. It is exact, and false
+// for an empty whole.
 func reachesRatio(part, whole, num, den int64, strict bool) bool {
 	if whole <= 0 {
 		return false
@@ -78,7 +80,8 @@ func evaluateTests(tests []test, groups map[string]Weight) []testResult {
 	return results
 }
 
-// decideOutcome returns "passed", "rejected" or, if a quorum test fails, "invalid". For "invalid" it clears Decides in non-quorum results.
+// decideOutcome returns "passed", "rejected" or, if a quorum test fails, "invalid". For "invalid" it clears Decides in
+// non-quorum results.
 func decideOutcome(tests []test, results []testResult) string {
 	valid, agreed := true, true
 	for i, t := range tests {
@@ -100,9 +103,9 @@ func decideOutcome(tests []test, results []testResult) string {
 	return "passed"
 }
 
-// checkArticle278 returns whether the vote also satisfies art. 278 of the Civil Code for matters that need three quarters: two
-// thirds take part, and three quarters of those agree, in heads and in area. Known is set only in a count by owners. The clause that
-// adds silent votes to the majority is ignored.
+// checkArticle278 returns whether the vote also satisfies art. 278 of the Civil Code for matters that need three
+// quarters: two thirds take part, and three quarters of those agree, in heads and in area. Known is set only in a count
+// by owners. The clause that adds silent votes to the majority is ignored.
 func checkArticle278(t Totals, silent, counting string) law278 {
 	if counting != "owner" {
 		return law278{}
@@ -114,8 +117,11 @@ func checkArticle278(t Totals, silent, counting string) law278 {
 	all := g["all"]
 	part := g["participants"]
 	yes := g["yes"]
-	return law278{Known: true, Satisfied: reachesRatio(part.Heads, all.Heads, 2, 3, false) && reachesRatio(part.Area, all.Area, 2, 3, false) &&
-		reachesRatio(yes.Heads, part.Heads, 3, 4, false) && reachesRatio(yes.Area, part.Area, 3, 4, false)}
+	return law278{
+		Known: true,
+		Satisfied: reachesRatio(part.Heads, all.Heads, 2, 3, false) && reachesRatio(part.Area, all.Area, 2, 3, false) &&
+			reachesRatio(yes.Heads, part.Heads, 3, 4, false) && reachesRatio(yes.Area, part.Area, 3, 4, false),
+	}
 }
 
 // whyInvalid returns what is wrong with a test of the rule, or "".

@@ -9,9 +9,9 @@ import (
 	"time"
 )
 
-// The formats of an export. In formatOverruled a voter may replace a ballot taken at the door by one cast with their own code, if
-// ballots may be changed. In formatSealed no ballot is readable: see sealed.go. formatWithheld is sealed too, and may lack the area
-// of each choice: see withheld.go.
+// The formats of an export. In formatOverruled a voter may replace a ballot taken at the door by one cast with their
+// own code, if ballots may be changed. In formatSealed no ballot is readable: see sealed.go. formatWithheld is sealed
+// too, and may lack the area of each choice: see withheld.go.
 const (
 	formatPlain     = "gongzhi.vote/1"
 	formatOverruled = "gongzhi.vote/2"
@@ -178,12 +178,18 @@ type line struct {
 	Lists  *listsLine    `json:"lists"`
 }
 
-// section returns the section of the file that the line belongs to. ok is false unless the line has exactly one field, of a kind
-// that the format allows.
+// section returns the section of the file that the line belongs to. ok is false unless the line has exactly one field,
+// of a kind that the format allows.
 func (l line) section(format string) (section int, ok bool) {
 	kinds := 0
-	for i, present := range []bool{l.Voter != nil || l.Listed != nil, l.Ballot != nil, l.Masked != nil || l.Lists != nil, l.Leaf != nil,
-		l.Checkpoint != nil, l.Seal != nil} {
+	for i, present := range []bool{
+		l.Voter != nil || l.Listed != nil,
+		l.Ballot != nil,
+		l.Masked != nil || l.Lists != nil,
+		l.Leaf != nil,
+		l.Checkpoint != nil,
+		l.Seal != nil,
+	} {
 		if present {
 			section, kinds = i+1, kinds+1
 		}
@@ -221,7 +227,8 @@ func newLineReader(r io.Reader) *lineReader {
 	return &lineReader{in: bufio.NewReaderSize(ends, maxLineBytes), ends: ends, altered: saved}
 }
 
-// next returns the next non-empty line with its newline, or io.EOF or errTooLong. The bytes are valid until the next call.
+// next returns the next non-empty line with its newline, or io.EOF or errTooLong. The bytes are valid
+// until the next call.
 func (l *lineReader) next() ([]byte, error) {
 	for {
 		text, err := l.in.ReadSlice('\n')

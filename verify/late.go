@@ -2,13 +2,15 @@ package verify
 
 import "time"
 
-// Paper and door ballots that were received in time may be entered after the close. The ledger is in the order of entry, so they are its
-// last ballots; the header gives the index of the first and their number. No file can prove when a ballot paper came in: the marks tell the
-// reader how many ballots rest on the word of those who entered and witnessed them.
+// Paper and door ballots that were received in time may be entered after the close. The ledger is in the order
+// of entry, so they are its last ballots; the header gives the index of the first and their number. No file can
+// prove when a ballot paper came in: the marks tell the reader how many ballots rest on the word of those who
+// entered and witnessed them.
 
 func (h header) isMarkedLate(index int64) bool { return h.Late != nil && index >= h.Late.From }
 
-// inWindow reports whether a ballot was cast within the voting window or, if it is marked as late, was entered offline after the close.
+// inWindow reports whether a ballot was cast within the voting window or, if it is marked as late, was entered
+// offline after the close.
 func (h header) inWindow(index int64, at time.Time, channel string) bool {
 	if h.isMarkedLate(index) {
 		return channel != "web" && !at.Before(h.Closes)
@@ -28,7 +30,8 @@ func (v *recount) checkLateMarks() {
 	}
 }
 
-// checkLateAgainstCheckpoint adds a finding if checkpoint p was signed before voting closed but covers a ballot marked as late.
+// checkLateAgainstCheckpoint adds a finding if checkpoint p was signed before voting closed but covers a
+// ballot marked as late.
 func (v *recount) checkLateAgainstCheckpoint(p checkpoint, name string) {
 	if v.head.isMarkedLate(p.size-1) && p.at.Before(v.head.Closes) {
 		v.fail(ballotLate, "%s在截止以前已经签到第 %d 条", name, p.size)

@@ -73,15 +73,24 @@ func (f *fieldReader) readWeight(name string) Weight {
 // isComplete reports whether every field was valid and no text remains.
 func (f *fieldReader) isComplete() bool { return !f.bad && f.rest == "" }
 
-// parseLeaf parses a leaf as a ballot or a closing leaf; both results are nil if it is neither. The leaves of a sealed vote have
-// one more line.
+// parseLeaf parses a leaf as a ballot or a closing leaf; both results are nil if it is neither. The leaves of a sealed
+// vote have one more line.
 func parseLeaf(text string) (*ballotLeaf, *closeLeaf) {
 	kind, rest, _ := strings.Cut(text, "\n")
 	f := fieldReader{rest: rest}
 	switch kind {
 	case "gongzhi ballot 1", "gongzhi ballot 2":
-		b := ballotLeaf{poll: f.readText("poll"), voter: f.readText("voter"), n: f.readNumber("n"), choice: f.readText("choice"),
-			heads: f.readNumber("heads"), area: f.readNumber("area"), channel: f.readText("channel"), at: f.readTime("at"), rule: f.readText("rule")}
+		b := ballotLeaf{
+			poll:    f.readText("poll"),
+			voter:   f.readText("voter"),
+			n:       f.readNumber("n"),
+			choice:  f.readText("choice"),
+			heads:   f.readNumber("heads"),
+			area:    f.readNumber("area"),
+			channel: f.readText("channel"),
+			at:      f.readTime("at"),
+			rule:    f.readText("rule"),
+		}
 		if kind == "gongzhi ballot 2" {
 			b.salt = f.readText("salt")
 		}
@@ -89,8 +98,18 @@ func parseLeaf(text string) (*ballotLeaf, *closeLeaf) {
 			return &b, nil
 		}
 	case "gongzhi close 1", "gongzhi close 2":
-		c := closeLeaf{poll: f.readText("poll"), at: f.readTime("at"), ballots: f.readNumber("ballots"), totals: Totals{
-			All: f.readWeight("all"), Yes: f.readWeight("yes"), No: f.readWeight("no"), Abstain: f.readWeight("abstain"), Signed: f.readWeight("signed")}}
+		c := closeLeaf{
+			poll:    f.readText("poll"),
+			at:      f.readTime("at"),
+			ballots: f.readNumber("ballots"),
+			totals: Totals{
+				All:     f.readWeight("all"),
+				Yes:     f.readWeight("yes"),
+				No:      f.readWeight("no"),
+				Abstain: f.readWeight("abstain"),
+				Signed:  f.readWeight("signed"),
+			},
+		}
 		if kind == "gongzhi close 2" {
 			c.lists = f.readText("lists")
 		}
@@ -99,9 +118,20 @@ func parseLeaf(text string) (*ballotLeaf, *closeLeaf) {
 		}
 	case "gongzhi close 3":
 		heads := func(name string) Weight { return Weight{Heads: f.readNumber(name)} }
-		c := closeLeaf{poll: f.readText("poll"), at: f.readTime("at"), ballots: f.readNumber("ballots"), totals: Totals{
-			All: f.readWeight("all"), Yes: heads("yes"), No: heads("no"), Abstain: heads("abstain"), Signed: f.readWeight("signed")},
-			lists: f.readText("lists"), noAreas: true}
+		c := closeLeaf{
+			poll:    f.readText("poll"),
+			at:      f.readTime("at"),
+			ballots: f.readNumber("ballots"),
+			totals: Totals{
+				All:     f.readWeight("all"),
+				Yes:     heads("yes"),
+				No:      heads("no"),
+				Abstain: heads("abstain"),
+				Signed:  f.readWeight("signed"),
+			},
+			lists:   f.readText("lists"),
+			noAreas: true,
+		}
 		if f.isComplete() {
 			return nil, &c
 		}

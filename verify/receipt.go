@@ -38,7 +38,8 @@ type Receipt struct {
 	salt string
 }
 
-// receiptFile is a voter's receipt: either the proof as the server returns it, or the voting page's file that contains it.
+// receiptFile is a voter's receipt: either the proof as the server returns it, or the voting page's file
+// that contains it.
 type receiptFile struct {
 	proof
 	Saved *proof `json:"proof"`
@@ -51,8 +52,8 @@ type proof struct {
 	Hashes     []string `json:"hashes"`
 }
 
-// VerifyReceipt checks a receipt with the public key alone. It proves that the ballot was in the ledger when the checkpoint was signed.
-// Whether and how it was counted is shown by the recount of the export.
+// VerifyReceipt checks a receipt with the public key alone. It proves that the ballot was in the ledger when the
+// checkpoint was signed. Whether and how it was counted is shown by the recount of the export.
 func VerifyReceipt(r io.Reader, key string) (Receipt, error) {
 	text, _ := toUTF8(io.LimitReader(r, maxLineBytes))
 	var file receiptFile
@@ -97,9 +98,21 @@ func VerifyReceipt(r io.Reader, key string) (Receipt, error) {
 	if tlog.CheckRecord(path, point.size, point.root, p.Index, leaf) != nil {
 		return Receipt{}, invalidReceipt("这张票不在检查点所签的账本里")
 	}
-	receipt := Receipt{Number: ballot.poll, Tracker: shortCode(leaf), Index: p.Index, Voter: ballot.voter, N: ballot.n, Choice: ballot.choice,
-		Weight: Weight{ballot.heads, ballot.area}, Channel: ballot.channel, At: ballot.at, Size: point.size, Signed: point.at,
-		leaf: leaf, salt: ballot.salt}
+	receipt := Receipt{
+		Number:  ballot.poll,
+		Tracker: shortCode(leaf),
+		Index:   p.Index,
+		Voter:   ballot.voter,
+		N:       ballot.n,
+		Choice:  ballot.choice,
+		Weight:  Weight{ballot.heads, ballot.area},
+		Channel: ballot.channel,
+		At:      ballot.at,
+		Size:    point.size,
+		Signed:  point.at,
+		leaf:    leaf,
+		salt:    ballot.salt,
+	}
 	if ballot.salt != "" { // its hash is public, and must not lead to the receipt
 		receipt.Tracker = shortCode(sha256.Sum256([]byte("gongzhi tracker 2\n" + p.Leaf)))
 		receipt.Listed = shortCode(sha256.Sum256([]byte("gongzhi list number 1\n" + ballot.salt)))[:12]
@@ -112,8 +125,9 @@ func shortCode(digest [32]byte) string {
 	return base32.NewEncoding("0123456789ABCDEFGHJKMNPQRSTVWXYZ").EncodeToString(digest[:10])
 }
 
-// checkReceipts checks that the ballot of each receipt in v.known is in the ledger, on the voter list and on the ballot list, with the
-// same choice, and notes the ballots' list numbers in the check's detail. Only a receipt shows that a sealed choice is the voter's.
+// checkReceipts checks that the ballot of each receipt in v.known is in the ledger, on the voter list and on the ballot
+// list, with the same choice, and notes the ballots' list numbers in the check's detail. Only a receipt shows that a
+// sealed choice is the voter's.
 func (v *recount) checkReceipts() {
 	if len(v.known.Receipts) == 0 {
 		v.setSkipReason(ownBallot, "没有给出回执：封票里装的是不是本人的选择，只有本人能用回执核对")
@@ -140,7 +154,8 @@ func (v *recount) checkReceipts() {
 		case !listed:
 			v.fail(ownBallot, "%s：名单上没有这张票。后来改过票的，请用最后一张回执", name)
 		case v.sealed.areas[place] != r.Weight.Area:
-			v.fail(ownBallot, "%s：名单上是 %s 平方米，回执是 %s 平方米", name, formatArea(v.sealed.areas[place]), formatArea(r.Weight.Area))
+			v.fail(ownBallot, "%s：名单上是 %s 平方米，回执是 %s 平方米",
+				name, formatArea(v.sealed.areas[place]), formatArea(r.Weight.Area))
 		case v.sealed.ballots[r.Listed] != r.Choice:
 			v.fail(ownBallot, "%s：票表里编号 %s 不是您的选择", name, r.Listed)
 		default:

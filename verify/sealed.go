@@ -12,14 +12,15 @@ import (
 	"filippo.io/edwards25519"
 )
 
-// A sealed export contains no readable ballot. It has two lists: who could vote, each who did with a sealed choice, and the choices, each under a
-// number that only its voter knows. A sealed choice is a Pedersen commitment, so the choices can be added up without being opened:
+// A sealed export contains no readable ballot. It has two lists: who could vote, each who did with a sealed choice, and
+// the choices, each under a number that only its voter knows. A sealed choice is a Pedersen commitment, so the choices
+// can be added up without being opened:
 //
 //	C = value·J + salt·B      value: yes 1, no 2^80, abstain 2^160
 //
-// on the curve edwards25519, with its base point B. The sum of all C, each times the area of its voter, is therefore (area of yes + 2^80 area of no +
-// 2^160 area of abstain)·J + (sum of the salts, each times the area)·B, and the export states both sums. Each C comes with a zero-knowledge proof
-// that its value is one of the three.
+// on the curve edwards25519, with its base point B. The sum of all C, each times the area of its voter, is therefore
+// (area of yes + 2^80 area of no + 2^160 area of abstain)·J + (sum of the salts, each times the area)·B, and the export
+// states both sums. Each C comes with a zero-knowledge proof that its value is one of the three.
 
 // sealedText is the domain separator that prefixes everything hashed.
 const sealedText = "gongzhi commitment 1\n"
@@ -60,8 +61,9 @@ func parseCommitment(text []byte) *edwards25519.Point {
 	return p
 }
 
-// verifyProof reports whether the proof in sealed shows that its commitment holds yes, no or abstain. number is the poll's number.
-// The prover can choose two of the three challenges; the sum of all three must be the digest, which the prover cannot choose.
+// verifyProof reports whether the proof in sealed shows that its commitment holds yes, no or abstain. number is the
+// poll's number. The prover can choose two of the three challenges; the sum of all three must be the digest, which the
+// prover cannot choose.
 func (c curve) verifyProof(number string, sealed []byte) bool {
 	point := parseCommitment(sealed[:32])
 	if point == nil {
@@ -144,10 +146,12 @@ type sealedVote struct {
 	lists   *listsLine
 }
 
-// addListedVoter adds one line of a sealed export's voter list to the roll. It adds a finding for a malformed or duplicate commitment.
+// addListedVoter adds one line of a sealed export's voter list to the roll. It adds a finding for a malformed or
+// duplicate commitment.
 func (v *recount) addListedVoter(l listedLine) {
 	s := &v.sealed
-	fmt.Fprintf(v.listsHash, "voter\t%s\t%s\t%d\t%d\t%t\t%s\n", l.Masked, l.Building, l.Heads, l.Area, l.Signed, l.Sealed)
+	fmt.Fprintf(v.listsHash, "voter\t%s\t%s\t%d\t%d\t%t\t%s\n",
+		l.Masked, l.Building, l.Heads, l.Area, l.Signed, l.Sealed)
 	v.addVoterWeight(l.Masked, Weight{l.Heads, l.Area})
 	v.roll = append(v.roll, voter{Weight: Weight{l.Heads, l.Area}, signed: l.Signed})
 	if l.Sealed == "" {
@@ -171,7 +175,8 @@ func (v *recount) addListedVoter(l listedLine) {
 	s.choices, s.areas = append(s.choices, sealed), append(s.areas, l.Area)
 }
 
-// addListedBallot counts one line of a sealed export's ballot list. It adds a finding for a number out of order or an invalid choice.
+// addListedBallot counts one line of a sealed export's ballot list. It adds a finding for a number out of order or
+// an invalid choice.
 func (v *recount) addListedBallot(l listedBallot) {
 	s := &v.sealed
 	fmt.Fprintf(v.listsHash, "ballot\t%s\t%s\n", l.Number, l.Choice)
@@ -198,8 +203,9 @@ func (v *recount) addListedBallot(l listedBallot) {
 // commitmentBatch is how many commitments are multiplied and added at a time, which is faster than one by one.
 const commitmentBatch = 256
 
-// checkSealedSums verifies a sealed vote's proofs, and that its commitments add up to the heads on the list of ballots and to the
-// areas in the closing leaf (or the header, if the leaf has none). It stores those heads and areas as the recount's totals.
+// checkSealedSums verifies a sealed vote's proofs, and that its commitments add up to the heads on the list of ballots
+// and to the areas in the closing leaf (or the header, if the leaf has none). It stores those heads and areas as the
+// recount's totals.
 func (v *recount) checkSealedSums() {
 	v.begin(sealedProof, sealedHeads, listCount)
 	if v.head.AreasWithheld {
@@ -252,7 +258,8 @@ func (v *recount) checkSealedSums() {
 		v.fail(sealedHeads, "封票加起来不是同意 %d、不同意 %d、弃权 %d", t.Yes.Heads, t.No.Heads, t.Abstain.Heads)
 	}
 	if !v.head.AreasWithheld && !curve.opensTo(area, s.lists.Area, t.Yes.Area, t.No.Area, t.Abstain.Area) {
-		v.fail(sealedArea, "封票加起来不是同意 %s、不同意 %s、弃权 %s 平方米", formatArea(t.Yes.Area), formatArea(t.No.Area), formatArea(t.Abstain.Area))
+		v.fail(sealedArea, "封票加起来不是同意 %s、不同意 %s、弃权 %s 平方米",
+			formatArea(t.Yes.Area), formatArea(t.No.Area), formatArea(t.Abstain.Area))
 	}
 }
 
@@ -281,7 +288,8 @@ func (c curve) findInvalidProof(number string, choices [][]byte) int {
 	return first
 }
 
-// checkLists compares the voter list and the ballot list with their published totals and with the fingerprint in the closing leaf.
+// checkLists compares the voter list and the ballot list with their published totals and with the fingerprint in
+// the closing leaf.
 func (v *recount) checkLists() {
 	v.begin(rollTotal, listClosed, listOrder)
 	if published := v.head.Roll; published.All != v.totals.All || published.Voters != int64(len(v.roll)) {

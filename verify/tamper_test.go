@@ -36,7 +36,8 @@ func TestOutsiderTampers(t *testing.T) {
 	}
 }
 
-// TestOrganiserTampers does the same with one line of the roll, the ledger or the checkpoints, and the key to seal the file again.
+// TestOrganiserTampers does the same with one line of the roll, the ledger or the checkpoints, and the key to
+// seal the file again.
 func TestOrganiserTampers(t *testing.T) {
 	t.Parallel()
 	random := rand.New(rand.NewPCG(seed, 2))
@@ -75,7 +76,8 @@ func mixUp(lines [][]byte, random *rand.Rand, from int) ([][]byte, string) {
 	return lines, fmt.Sprintf("lines %d and %d swapped", at, to)
 }
 
-// editWord changes one letter or digit to another one within a value: keys of the JSON stay, so that nothing but the value differs.
+// editWord changes one letter or digit to another one within a value: keys of the JSON stay, so that nothing but
+// the value differs.
 func editWord(line []byte, random *rand.Rand) ([]byte, string) {
 	line = bytes.Clone(line)
 	start := bytes.IndexByte(line[2:], ':') + 3 // behind the kind of line

@@ -1,5 +1,6 @@
-// Package verify recounts a vote from its public export alone. It shares no code with the platform: parsing, counting and applying the rule are
-// implemented a second time here, so that one bug cannot hide in both. Every check has a stable code and a Chinese title.
+// Package verify recounts a vote from its public export alone. It shares no code with the platform: parsing, counting
+// and applying the rule are implemented a second time here, so that one bug cannot hide in both. Every check has a
+// stable code and a Chinese title.
 package verify
 
 import (
@@ -19,8 +20,8 @@ import (
 	"golang.org/x/mod/sumdb/tlog"
 )
 
-// Known holds what the reader obtained independently of the export. Without it an export can be shown to be consistent, but not to be the one that
-// was published.
+// Known holds what the reader obtained independently of the export. Without it an export can be shown to be consistent,
+// but not to be the one that was published.
 type Known struct {
 	Key         string   // public key text, from the notice
 	Checkpoints []string // signed notes, from the notice or a witness
@@ -41,15 +42,18 @@ type Report struct {
 	Totals   Totals   `json:"totals"`  // recounted
 	Tests    []Result `json:"tests"`
 	Outcome  string   `json:"outcome,omitempty"` // passed, rejected, invalid; empty when it could not be judged
-	// Print is the fingerprint of the full roll, to be compared with the notice: it cannot be computed from a masked roll.
+	// Print is the fingerprint of the full roll, to be compared with the notice: it cannot be computed
+	// from a masked roll.
 	Print string `json:"fingerprint"`
-	// AreasWithheld means that the export lacks the area of each choice: they are 0 in Totals, and Outcome rests on the tests marked Withheld.
+	// AreasWithheld means that the export lacks the area of each choice: they are 0 in Totals, and Outcome rests on the
+	// tests marked Withheld.
 	AreasWithheld bool `json:"areas_withheld,omitempty"`
-	// Late is how many ballots the export marks as received in time and entered after the close. SetAside is how many paper ballots
-	// it says were not counted; they are not in the ledger.
+	// Late is how many ballots the export marks as received in time and entered after the close. SetAside is how many
+	// paper ballots it says were not counted; they are not in the ledger.
 	Late     int64 `json:"late,omitempty"`
 	SetAside int64 `json:"set_aside,omitempty"`
-	// Void means that the export marks the vote as voided after its count. Outcome is then that of the ballots, and decides nothing.
+	// Void means that the export marks the vote as voided after its count. Outcome is then that of the ballots,
+	// and decides nothing.
 	Void bool `json:"void,omitempty"`
 }
 
@@ -70,8 +74,8 @@ type Result struct {
 	Withheld bool `json:"withheld,omitempty"`
 }
 
-// OK reports whether every check that could be made passed. Warnings do not count; a check that a broken file made impossible
-// always comes with one that failed.
+// OK reports whether every check that could be made passed. Warnings do not count; a check that a broken file made
+// impossible always comes with one that failed.
 func (r Report) OK() bool {
 	return !slices.ContainsFunc(r.Checks, func(c Check) bool { return c.State == Failed })
 }
@@ -79,9 +83,16 @@ func (r Report) OK() bool {
 // Verify recounts an export. An error means that reading failed; problems with the export itself are in the report.
 func Verify(r io.Reader) (Report, error) { return Known{}.Verify(r) }
 
-// Verify recounts an export, and also checks it against k's key and checkpoints and, only if the export is sealed, k's receipts.
+// Verify recounts an export, and also checks it against k's key and checkpoints and, only if the export is
+// sealed, k's receipts.
 func (k Known) Verify(r io.Reader) (Report, error) {
-	v := recount{checks: newChecks(), known: k, voters: map[[10]byte]int32{}, sum: sha256.New(), listsHash: sha256.New()}
+	v := recount{
+		checks:    newChecks(),
+		known:     k,
+		voters:    map[[10]byte]int32{},
+		sum:       sha256.New(),
+		listsHash: sha256.New(),
+	}
 	if err := v.readExport(r); err != nil {
 		return Report{}, err
 	}
@@ -91,7 +102,8 @@ func (k Known) Verify(r io.Reader) (Report, error) {
 	return v.buildReport(), nil
 }
 
-// recount is the state of one recount. For a million voters and ballots it holds some 150 MB: the voters, the leaf hashes and times.
+// recount is the state of one recount. For a million voters and ballots it holds some 150 MB: the voters, the leaf
+// hashes and times.
 type recount struct {
 	*checks
 	known     Known
@@ -134,7 +146,8 @@ type voter struct {
 	signed bool
 }
 
-// readExport reads all lines of the export into the recount. Malformed lines become findings; only a failed read is an error.
+// readExport reads all lines of the export into the recount. Malformed lines become findings; only a failed
+// read is an error.
 func (v *recount) readExport(r io.Reader) error {
 	in := newLineReader(r)
 	v.file = in
@@ -203,10 +216,12 @@ func (v *recount) addLine(l line) {
 	}
 }
 
-// readHeader parses the first line and runs the checks that need only the header. It returns false if the line is no header.
+// readHeader parses the first line and runs the checks that need only the header. It returns false if the
+// line is no header.
 func (v *recount) readHeader(text []byte) bool {
 	h := &v.head
-	if json.Unmarshal(text, h) != nil || (h.Format != formatPlain && h.Format != formatOverruled && !isSealed(h.Format)) ||
+	if json.Unmarshal(text, h) != nil ||
+		(h.Format != formatPlain && h.Format != formatOverruled && !isSealed(h.Format)) ||
 		(h.AreasWithheld && h.Format != formatWithheld) {
 		return false
 	}
@@ -215,8 +230,13 @@ func (v *recount) readHeader(text []byte) bool {
 		name    string
 		missing bool
 	}{
-		{"表决编号", h.Number == ""}, {"标题", h.Title == ""}, {"表决事项", h.Question == ""}, {"规则", h.Rule.ID == ""},
-		{"清册核对码", h.Roll.Fingerprint == ""}, {"清册总数", h.Roll.All.Heads <= 0}, {"账本条数", h.Leaves <= 0},
+		{"表决编号", h.Number == ""},
+		{"标题", h.Title == ""},
+		{"表决事项", h.Question == ""},
+		{"规则", h.Rule.ID == ""},
+		{"清册核对码", h.Roll.Fingerprint == ""},
+		{"清册总数", h.Roll.All.Heads <= 0},
+		{"账本条数", h.Leaves <= 0},
 		{"结果", h.Result.Outcome == "" || h.Result.Root == ""},
 	} {
 		if part.missing {
@@ -227,7 +247,8 @@ func (v *recount) readHeader(text []byte) bool {
 	v.checkRule()
 	v.begin(windowSane, rollWeight, ledgerIndex, ledgerSyntax, ledgerPoll, ballotChoice, closeLast)
 	if !isSealed(h.Format) {
-		v.begin(rollUnique, ledgerOrder, ballotRule, ballotVoter, ballotVersion, ballotRevision, ballotPaper, ballotWeight, ballotChannel, ballotWindow)
+		v.begin(rollUnique, ledgerOrder, ballotRule, ballotVoter, ballotVersion, ballotRevision, ballotPaper,
+			ballotWeight, ballotChannel, ballotWindow)
 	}
 	if h.Opens.IsZero() || !h.Opens.Before(h.Closes) {
 		v.fail(windowSane, "开始 %s，截止 %s", formatTime(h.Opens), formatTime(h.Closes))
@@ -235,7 +256,8 @@ func (v *recount) readHeader(text []byte) bool {
 	return true
 }
 
-// chooseKey sets v.key and v.verifier to the user's public key, or else the export's. Differing or foreign keys cause a finding.
+// chooseKey sets v.key and v.verifier to the user's public key, or else the export's. Differing or foreign
+// keys cause a finding.
 func (v *recount) chooseKey() {
 	v.begin(keyOrigin)
 	h := v.head
@@ -286,12 +308,15 @@ func (v *recount) checkRule() {
 		v.fail(ruleTests, "未表决票的计算方式 %q 无效", rule.Silent)
 	}
 	counting := v.head.Options.Counting
-	if countingName(counting) == "" || !slices.Contains(rule.Counting, counting) || v.head.Result.Totals.Counting != counting {
-		v.fail(ruleCounting, "计票单位 %q，规则许可 %q，结果 %q", counting, rule.Counting, v.head.Result.Totals.Counting)
+	if countingName(counting) == "" || !slices.Contains(rule.Counting, counting) ||
+		v.head.Result.Totals.Counting != counting {
+		v.fail(ruleCounting, "计票单位 %q，规则许可 %q，结果 %q",
+			counting, rule.Counting, v.head.Result.Totals.Counting)
 	}
 }
 
-// countingName returns the Chinese name of a unit of counting (owner, household or adult resident), or "" for an unknown one.
+// countingName returns the Chinese name of a unit of counting (owner, household or adult resident), or ""
+// for an unknown one.
 func countingName(counting string) string {
 	return map[string]string{"owner": "业主", "household": "户", "resident18": "年满十八周岁的居民"}[counting]
 }
@@ -311,8 +336,8 @@ func (v *recount) addVoter(l voterLine) {
 	v.roll = append(v.roll, voter{Weight: Weight{l.Heads, l.Area}, signed: l.Signed})
 }
 
-// addVoterWeight adds w to the roll's total. It adds a finding, which names the voter by the masked name, unless w is one head with
-// an area that is positive in a count by owners and 0 otherwise.
+// addVoterWeight adds w to the roll's total. It adds a finding, which names the voter by the masked name, unless w is
+// one head with an area that is positive in a count by owners and 0 otherwise.
 func (v *recount) addVoterWeight(masked string, w Weight) {
 	if w.Heads != 1 || w.Area < 0 || (w.Area > 0) != (v.head.Options.Counting == "owner") {
 		v.fail(rollWeight, "%s：%d 人，%s 平方米", masked, w.Heads, formatArea(w.Area))

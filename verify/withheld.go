@@ -2,9 +2,9 @@ package verify
 
 import "slices"
 
-// A vote in the format gongzhi.vote/4 keeps the area of each choice out of its ledger. Its full export states the areas in the header and is
-// checked like a sealed one. Its public export has neither the areas nor the sum of salts that opens them: it states only whether each test of
-// the agreeing area was met.
+// A vote in the format gongzhi.vote/4 keeps the area of each choice out of its ledger. Its full export states the areas
+// in the header and is checked like a sealed one. Its public export has neither the areas nor the sum of salts that
+// opens them: it states only whether each test of the agreeing area was met.
 
 const notPublic = "各选项的面积不公开，这一项只有凭完整的表决数据才能核验（组织单位、街道、监票人和审计可以下载）"
 
@@ -13,8 +13,9 @@ func (h header) isWithheld(t test) bool {
 	return h.AreasWithheld && t.Measure == "area" && t.Part == "yes"
 }
 
-// judgeWithheld returns the test results and the outcome of a vote whose export lacks the area of each choice. A test of the agreeing
-// area takes the published result, unless that is impossible with the number of yes votes. All other tests are recomputed.
+// judgeWithheld returns the test results and the outcome of a vote whose export lacks the area of each choice. A test
+// of the agreeing area takes the published result, unless that is impossible with the number of yes votes. All other
+// tests are recomputed.
 func (v *recount) judgeWithheld() ([]testResult, string) {
 	h := v.head
 	areas := slices.Sorted(slices.Values(v.sealed.areas))

@@ -67,7 +67,13 @@ func id(i int) string { return fmt.Sprintf("%020x", i+1) }
 func newWorld(tb testing.TB, c tamper) *world {
 	w := &world{key: verifyKey, secret: signKey}
 	for i := range 40 {
-		w.voters = append(w.voters, voterLine{Pseudonym: id(i), Masked: fmt.Sprintf("1-%d** 张*", i), Building: "1", Heads: 1, Area: 8000 + int64(i)})
+		w.voters = append(w.voters, voterLine{
+			Pseudonym: id(i),
+			Masked:    fmt.Sprintf("1-%d** 张*", i),
+			Building:  "1",
+			Heads:     1,
+			Area:      8000 + int64(i),
+		})
 	}
 	at := opens
 	for n := int64(1); n <= 2; n++ {
@@ -80,8 +86,17 @@ func newWorld(tb testing.TB, c tamper) *world {
 				choice = "no"
 			}
 			at = at.Add(time.Second)
-			w.ballots = append(w.ballots, ballotLeaf{poll: number, voter: id(i), choice: choice, channel: []string{"web", "paper", "door"}[i%3],
-				rule: "cc278.special", n: n, heads: 1, area: 8000 + int64(i), at: at})
+			w.ballots = append(w.ballots, ballotLeaf{
+				poll:    number,
+				voter:   id(i),
+				choice:  choice,
+				channel: []string{"web", "paper", "door"}[i%3],
+				rule:    "cc278.special",
+				n:       n,
+				heads:   1,
+				area:    8000 + int64(i),
+				at:      at,
+			})
 		}
 	}
 	w.head = header278()
@@ -103,15 +118,39 @@ func newWorld(tb testing.TB, c tamper) *world {
 
 func header278() map[string]any {
 	rule := func(key, measure, part, whole string, num, den int) map[string]any {
-		return map[string]any{"key": key, "measure": measure, "part": part, "whole": whole, "ratio": map[string]any{"num": num, "den": den, "strict": false}}
+		return map[string]any{
+			"key":     key,
+			"measure": measure,
+			"part":    part,
+			"whole":   whole,
+			"ratio":   map[string]any{"num": num, "den": den, "strict": false},
+		}
 	}
 	return map[string]any{
-		"format": formatPlain, "number": number, "animal": "OWNER_278", "title": "听雨花园外墙改造", "question": "是否同意改造", "estate": "听雨花园",
-		"rule": map[string]any{"id": "cc278.special", "title": "业主共同决定（特别事项）", "counting": []string{"owner"}, "silent": "none", "art278": true,
-			"tests": []any{rule("quorum.heads", "heads", "participants", "all", 2, 3), rule("quorum.area", "area", "participants", "all", 2, 3),
-				rule("consent.heads", "heads", "yes", "participants", 3, 4), rule("consent.area", "area", "yes", "participants", 3, 4)}},
-		"options": map[string]any{"counting": "owner"}, "revisable": true, "origin": "gongzhi/" + number,
-		"opens": opens.Format(timeLayout), "closes": closes.Format(timeLayout),
+		"format":   formatPlain,
+		"number":   number,
+		"animal":   "OWNER_278",
+		"title":    "听雨花园外墙改造",
+		"question": "是否同意改造",
+		"estate":   "听雨花园",
+		"rule": map[string]any{
+			"id":       "cc278.special",
+			"title":    "业主共同决定（特别事项）",
+			"counting": []string{"owner"},
+			"silent":   "none",
+			"art278":   true,
+			"tests": []any{
+				rule("quorum.heads", "heads", "participants", "all", 2, 3),
+				rule("quorum.area", "area", "participants", "all", 2, 3),
+				rule("consent.heads", "heads", "yes", "participants", 3, 4),
+				rule("consent.area", "area", "yes", "participants", 3, 4),
+			},
+		},
+		"options":   map[string]any{"counting": "owner"},
+		"revisable": true,
+		"origin":    "gongzhi/" + number,
+		"opens":     opens.Format(timeLayout),
+		"closes":    closes.Format(timeLayout),
 	}
 }
 
@@ -144,12 +183,19 @@ func (w *world) totals() Totals {
 }
 
 func (w *world) deriveClosing() {
-	w.closing = &closeLeaf{poll: number, at: closes.Add(time.Second), ballots: int64(len(w.ballots)), totals: w.totals()}
+	w.closing = &closeLeaf{
+		poll:    number,
+		at:      closes.Add(time.Second),
+		ballots: int64(len(w.ballots)),
+		totals:  w.totals(),
+	}
 }
 
 func (b ballotLeaf) String() string {
-	return fmt.Sprintf("gongzhi ballot 1\npoll %s\nvoter %s\nn %d\nchoice %s\nheads %d\narea %d\nchannel %s\nat %s\nrule %s\n",
-		b.poll, b.voter, b.n, b.choice, b.heads, b.area, b.channel, b.at.Format(timeLayout), b.rule)
+	return fmt.Sprintf(
+		"gongzhi ballot 1\npoll %s\nvoter %s\nn %d\nchoice %s\nheads %d\narea %d\nchannel %s\nat %s\nrule %s\n",
+		b.poll, b.voter, b.n, b.choice, b.heads, b.area, b.channel, b.at.Format(timeLayout), b.rule,
+	)
 }
 
 func (c closeLeaf) String() string {
@@ -227,8 +273,20 @@ func (w *world) deriveHeader(tb testing.TB) {
 	root := w.root(tb, int64(len(w.leaves)))
 	w.head["leaves"], w.head["verifier"], w.head["checkpoints"] = len(w.leaves), w.key, len(w.points)
 	w.head["roll"] = map[string]any{"version": 2, "fingerprint": "ab12", "voters": len(w.voters), "all": totals.All}
-	result := map[string]any{"tests": results, "outcome": verdict, "leaves": len(w.leaves), "root": hex.EncodeToString(root[:]),
-		"totals": map[string]any{"counting": "owner", "all": totals.All, "yes": totals.Yes, "no": totals.No, "abstain": totals.Abstain, "signed": totals.Signed}}
+	result := map[string]any{
+		"tests":   results,
+		"outcome": verdict,
+		"leaves":  len(w.leaves),
+		"root":    hex.EncodeToString(root[:]),
+		"totals": map[string]any{
+			"counting": "owner",
+			"all":      totals.All,
+			"yes":      totals.Yes,
+			"no":       totals.No,
+			"abstain":  totals.Abstain,
+			"signed":   totals.Signed,
+		},
+	}
 	if w.rule()["art278"] != true {
 		result["law278"] = checkArticle278(totals, silent, "owner")
 	}

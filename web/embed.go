@@ -54,7 +54,8 @@ func newHandler(files fs.FS, rebase func([]byte) []byte) http.Handler {
 		if name != "" && name != placeholder && !isCompressedCopy(name) && serve(name) {
 			return
 		}
-		// The residents' pages (居民表决, 我要报事) are programs of their own, so that a phone does not load the console.
+		// The residents' pages (居民表决, 我要报事) are programs of their own, so that a phone does not
+		// load the console.
 		if (name == "v" || name == "bs") && serve(name+".html") {
 			return
 		}
@@ -71,8 +72,8 @@ func newHandler(files fs.FS, rebase func([]byte) []byte) http.Handler {
 	})
 }
 
-// isPage reports whether a path may be a page of the console: it is outside the API, assets and probes, and is no top-level file
-// name. Below the top level a dot is part of an id: /notices/XW-ZR-2026-014.n66.
+// isPage reports whether a path may be a page of the console: it is outside the API, assets and probes, and is no
+// top-level file name. Below the top level a dot is part of an id: /notices/XW-ZR-2026-014.n66.
 func isPage(name string) bool {
 	switch top, _, _ := strings.Cut(name, "/"); top {
 	case "api", "assets", "healthz", "readyz", "metrics":
@@ -81,15 +82,16 @@ func isPage(name string) bool {
 	return path.Ext(name) == "" || strings.Contains(name, "/")
 }
 
-// opensTask reports whether an address is a message's link to a task, or the page to which 企业微信 or the identity provider redirects
-// after a sign-in. These get the light task page, which reloads with the parameter "console" if it needs the full console.
+// opensTask reports whether an address is a message's link to a task, or the page to which 企业微信 or the identity
+// provider redirects after a sign-in. These get the light task page, which reloads with the parameter "console" if it
+// needs the full console.
 func opensTask(name string, query url.Values) bool {
 	task := path.Dir(name) == "cases" && query.Has("act")
 	return (task || name == "login/workplace" || name == "login/sso") && !query.Has("console")
 }
 
-// preloadCase adds Link headers to h, so that the browser fetches the session and the case of a case's page while it loads the
-// scripts. The addresses are relative, so they hold below a base path.
+// preloadCase adds Link headers to h, so that the browser fetches the session and the case of a case's page while it
+// loads the scripts. The addresses are relative, so they hold below a base path.
 func preloadCase(h http.Header, page string) {
 	if number, ok := strings.CutPrefix(page, "cases/"); ok {
 		for _, address := range []string{"session", "cases/" + url.PathEscape(number)} {
@@ -98,7 +100,8 @@ func preloadCase(h http.Header, page string) {
 	}
 }
 
-// serveFile sends one file with its caching headers, precompressed if the client accepts that. It returns false if there is no such file.
+// serveFile sends one file with its caching headers, precompressed if the client accepts that. It returns false if
+// there is no such file.
 func serveFile(w http.ResponseWriter, r *http.Request, files fs.FS, name string, rebase func([]byte) []byte) bool {
 	info, err := fs.Stat(files, name)
 	if err != nil || info.IsDir() {
@@ -131,7 +134,8 @@ func serveFile(w http.ResponseWriter, r *http.Request, files fs.FS, name string,
 	if strings.HasPrefix(name, hashedDir) {
 		h.Set("Cache-Control", "public, max-age=31536000, immutable")
 	} else {
-		// The entry page names the hashed files, so it must be revalidated after every upgrade. The ETag makes that cheap.
+		// The entry page names the hashed files, so it must be revalidated after every upgrade. The ETag
+		// makes that cheap.
 		h.Set("Cache-Control", "no-cache")
 		h.Set("ETag", fmt.Sprintf(`"%x"`, sha256.Sum256(content)))
 	}

@@ -38,21 +38,125 @@ func TestHandler(t *testing.T) {
 	}{
 		{name: "root", method: "GET", path: "/", status: 200, body: "entry", typ: html, cache: ask},
 		{name: "page", method: "GET", path: "/desk", status: 200, body: "entry", typ: html, cache: ask},
-		{name: "case page", method: "GET", path: "/cases/XW-ZR-2026-014", status: 200, body: "entry", typ: html, cache: ask},
-		{name: "link to a task", method: "GET", path: "/cases/XW-ZR-2026-014?act=XW-ZR-2026-014.3", status: 200, body: "task", typ: html, cache: ask},
-		{name: "task that needs the console", method: "GET", path: "/cases/XW-ZR-2026-014?act=XW-ZR-2026-014.3&console=1", status: 200, body: "entry", typ: html, cache: ask},
-		{name: "return from the workplace app", method: "GET", path: "/login/workplace?code=1&state=2", status: 200, body: "task", typ: html, cache: ask},
-		{name: "other page with a task", method: "GET", path: "/cases/XW-ZR-2026-014/print?act=1", status: 200, body: "entry", typ: html, cache: ask},
-		{name: "deep page", method: "GET", path: "/cases/XW-ZR-2026-014/print", status: 200, body: "entry", typ: html, cache: ask},
-		{name: "page of an id with a dot", method: "GET", path: "/notices/XW-ZR-2026-014.n66", status: 200, body: "entry", typ: html, cache: ask},
+		{
+			name:   "case page",
+			method: "GET",
+			path:   "/cases/XW-ZR-2026-014",
+			status: 200,
+			body:   "entry",
+			typ:    html,
+			cache:  ask,
+		},
+		{
+			name:   "link to a task",
+			method: "GET",
+			path:   "/cases/XW-ZR-2026-014?act=XW-ZR-2026-014.3",
+			status: 200,
+			body:   "task",
+			typ:    html,
+			cache:  ask,
+		},
+		{
+			name:   "task that needs the console",
+			method: "GET",
+			path:   "/cases/XW-ZR-2026-014?act=XW-ZR-2026-014.3&console=1",
+			status: 200,
+			body:   "entry",
+			typ:    html,
+			cache:  ask,
+		},
+		{
+			name:   "return from the workplace app",
+			method: "GET",
+			path:   "/login/workplace?code=1&state=2",
+			status: 200,
+			body:   "task",
+			typ:    html,
+			cache:  ask,
+		},
+		{
+			name:   "other page with a task",
+			method: "GET",
+			path:   "/cases/XW-ZR-2026-014/print?act=1",
+			status: 200,
+			body:   "entry",
+			typ:    html,
+			cache:  ask,
+		},
+		{
+			name:   "deep page",
+			method: "GET",
+			path:   "/cases/XW-ZR-2026-014/print",
+			status: 200,
+			body:   "entry",
+			typ:    html,
+			cache:  ask,
+		},
+		{
+			name:   "page of an id with a dot",
+			method: "GET",
+			path:   "/notices/XW-ZR-2026-014.n66",
+			status: 200,
+			body:   "entry",
+			typ:    html,
+			cache:  ask,
+		},
 		{name: "residents' page", method: "GET", path: "/v", status: 200, body: "resident", typ: html, cache: ask},
-		{name: "below the residents' page", method: "GET", path: "/v/any", status: 200, body: "entry", typ: html, cache: ask},
-		{name: "page for reports, as a notice board names it", method: "GET", path: "/bs?kind=xw-report&community=0101", status: 200, body: "report", typ: html, cache: ask},
+		{
+			name:   "below the residents' page",
+			method: "GET",
+			path:   "/v/any",
+			status: 200,
+			body:   "entry",
+			typ:    html,
+			cache:  ask,
+		},
+		{
+			name:   "page for reports, as a notice board names it",
+			method: "GET",
+			path:   "/bs?kind=xw-report&community=0101",
+			status: 200,
+			body:   "report",
+			typ:    html,
+			cache:  ask,
+		},
 		{name: "entry by name", method: "GET", path: "/index.html", status: 200, body: "entry", typ: html, cache: ask},
-		{name: "script", method: "GET", path: "/assets/index-B1x2.js", status: 200, body: "code", typ: "text/javascript; charset=utf-8", cache: forever},
-		{name: "style", method: "GET", path: "/assets/index-B1x2.css", status: 200, body: "style", typ: "text/css; charset=utf-8", cache: forever},
-		{name: "font", method: "GET", path: "/assets/deep/font.woff2", status: 200, body: "font", typ: "font/woff2", cache: forever},
-		{name: "icon", method: "GET", path: "/favicon.svg", status: 200, body: "<svg/>", typ: "image/svg+xml", cache: ask},
+		{
+			name:   "script",
+			method: "GET",
+			path:   "/assets/index-B1x2.js",
+			status: 200,
+			body:   "code",
+			typ:    "text/javascript; charset=utf-8",
+			cache:  forever,
+		},
+		{
+			name:   "style",
+			method: "GET",
+			path:   "/assets/index-B1x2.css",
+			status: 200,
+			body:   "style",
+			typ:    "text/css; charset=utf-8",
+			cache:  forever,
+		},
+		{
+			name:   "font",
+			method: "GET",
+			path:   "/assets/deep/font.woff2",
+			status: 200,
+			body:   "font",
+			typ:    "font/woff2",
+			cache:  forever,
+		},
+		{
+			name:   "icon",
+			method: "GET",
+			path:   "/favicon.svg",
+			status: 200,
+			body:   "<svg/>",
+			typ:    "image/svg+xml",
+			cache:  ask,
+		},
 		{name: "head", method: "HEAD", path: "/desk", status: 200, typ: html, cache: ask},
 		{name: "script of an older build", method: "GET", path: "/assets/index-Old.js", status: 404},
 		{name: "folder", method: "GET", path: "/assets", status: 404},
@@ -121,7 +225,8 @@ func TestCompressed(t *testing.T) {
 	} {
 		rec := ask(tt.path, tt.accept, "")
 		if rec.Code != 200 || rec.Body.String() != tt.body || rec.Header().Get("Content-Encoding") != tt.encoding {
-			t.Errorf("%s for %q: %d %q in %q", tt.path, tt.accept, rec.Code, rec.Body, rec.Header().Get("Content-Encoding"))
+			t.Errorf("%s for %q: %d %q in %q",
+				tt.path, tt.accept, rec.Code, rec.Body, rec.Header().Get("Content-Encoding"))
 		}
 		if strings.HasSuffix(rec.Header().Get("Content-Type"), "gzip") {
 			t.Errorf("%s is said to be an archive", tt.path)
@@ -140,7 +245,8 @@ func TestCompressed(t *testing.T) {
 	}
 }
 
-// TestRebasedEntryPage checks that an entry page with a base path is not replaced by the compressed copy from the build.
+// TestRebasedEntryPage checks that an entry page with a base path is not replaced by the compressed
+// copy from the build.
 func TestRebasedEntryPage(t *testing.T) {
 	t.Parallel()
 	files := built()

@@ -35,8 +35,12 @@ func TestAResultThatCannotBeEncodedIsAFault(t *testing.T) {
 	var log faultLog
 	env := new(testsuite.WorkflowTestSuite).NewTestWorkflowEnvironment()
 	env.SetStartWorkflowOptions(client.StartWorkflowOptions{ID: "case:XW-1"})
-	env.SetWorkerOptions(sdkworker.Options{DeadlockDetectionTimeout: time.Minute,
-		Interceptors: []interceptor.WorkerInterceptor{NewFaultRecorder(&log, time.Now, slog.New(slog.DiscardHandler))}})
+	env.SetWorkerOptions(sdkworker.Options{
+		DeadlockDetectionTimeout: time.Minute,
+		Interceptors: []interceptor.WorkerInterceptor{
+			NewFaultRecorder(&log, time.Now, slog.New(slog.DiscardHandler)),
+		},
+	})
 	years := []int{10000, 10000, 9999}
 	due := func(context.Context) (time.Time, error) {
 		year := years[0]
@@ -45,7 +49,10 @@ func TestAResultThatCannotBeEncodedIsAFault(t *testing.T) {
 	}
 	env.RegisterActivity(due)
 	env.ExecuteWorkflow(func(ctx workflow.Context) error {
-		ctx = workflow.WithActivityOptions(ctx, workflow.ActivityOptions{StartToCloseTimeout: time.Minute, RetryPolicy: &temporal.RetryPolicy{MaximumAttempts: 3}})
+		ctx = workflow.WithActivityOptions(ctx, workflow.ActivityOptions{
+			StartToCloseTimeout: time.Minute,
+			RetryPolicy:         &temporal.RetryPolicy{MaximumAttempts: 3},
+		})
 		return workflow.ExecuteActivity(ctx, due).Get(ctx, nil)
 	})
 	require.NoError(t, env.GetWorkflowError())

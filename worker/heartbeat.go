@@ -9,8 +9,9 @@ import (
 	"gongzhi/internal/jobs"
 )
 
-// NewHeartbeatSender returns an interceptor that sends heartbeats while an activity with a heartbeat timeout runs. Progress is in the database, so
-// the heartbeats carry no details. They let Temporal detect a killed process before the activity's full timeout.
+// NewHeartbeatSender returns an interceptor that sends heartbeats while an activity with a heartbeat timeout runs.
+// Progress is in the database, so the heartbeats carry no details. They let Temporal detect a killed process before the
+// activity's full timeout.
 func NewHeartbeatSender() interceptor.WorkerInterceptor { return &heartbeats{} }
 
 type heartbeats struct {
@@ -18,7 +19,9 @@ type heartbeats struct {
 }
 
 // InterceptActivity wraps each activity in a heartbeatInbound.
-func (*heartbeats) InterceptActivity(_ context.Context, next interceptor.ActivityInboundInterceptor) interceptor.ActivityInboundInterceptor {
+func (*heartbeats) InterceptActivity(
+	_ context.Context, next interceptor.ActivityInboundInterceptor,
+) interceptor.ActivityInboundInterceptor {
 	return &heartbeatInbound{interceptor.ActivityInboundInterceptorBase{Next: next}}
 }
 

@@ -18,15 +18,18 @@ import (
 	"gongzhi/internal/embedded"
 )
 
-// TestBeating: an activity that takes longer than its heartbeat is let alone as long as it lives. Without the interceptor it is given
-// up: so is the one of a program that was killed.
+// TestBeating: an activity that takes longer than its heartbeat is let alone as long as it lives. Without the
+// interceptor it is given up: so is the one of a program that was killed.
 func TestBeating(t *testing.T) {
 	t.Parallel()
 	eng, err := embedded.Start(t.Context(), embedded.Options{Dir: t.TempDir(), Logger: slog.New(slog.DiscardHandler)})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, eng.Stop()) })
-	c, err := client.Dial(client.Options{HostPort: eng.HostPort(), Namespace: eng.Namespace(),
-		ConnectionOptions: client.ConnectionOptions{TLS: eng.TLS()}})
+	c, err := client.Dial(client.Options{
+		HostPort:          eng.HostPort(),
+		Namespace:         eng.Namespace(),
+		ConnectionOptions: client.ConnectionOptions{TLS: eng.TLS()},
+	})
 	require.NoError(t, err)
 	t.Cleanup(c.Close)
 	const heartbeat = time.Second
@@ -40,8 +43,10 @@ func TestBeating(t *testing.T) {
 	}
 	run := func(ctx workflow.Context, takes time.Duration, attempts int32) error {
 		return workflow.ExecuteActivity(workflow.WithActivityOptions(ctx, workflow.ActivityOptions{
-			StartToCloseTimeout: time.Minute, HeartbeatTimeout: heartbeat,
-			RetryPolicy: &temporal.RetryPolicy{MaximumAttempts: attempts, BackoffCoefficient: 1}}), "slow", takes).Get(ctx, nil)
+			StartToCloseTimeout: time.Minute,
+			HeartbeatTimeout:    heartbeat,
+			RetryPolicy:         &temporal.RetryPolicy{MaximumAttempts: attempts, BackoffCoefficient: 1},
+		}), "slow", takes).Get(ctx, nil)
 	}
 	outcome := func(queue string, takes time.Duration, attempts int32, around ...interceptor.WorkerInterceptor) error {
 		w := sdkworker.New(c, queue, sdkworker.Options{Interceptors: around})
@@ -49,7 +54,10 @@ func TestBeating(t *testing.T) {
 		w.RegisterActivityWithOptions(slow, activity.RegisterOptions{Name: "slow"})
 		require.NoError(t, w.Start())
 		t.Cleanup(w.Stop)
-		r, err := c.ExecuteWorkflow(t.Context(), client.StartWorkflowOptions{ID: queue, TaskQueue: queue}, "run", takes, attempts)
+		r, err := c.ExecuteWorkflow(t.Context(), client.StartWorkflowOptions{
+			ID:        queue,
+			TaskQueue: queue,
+		}, "run", takes, attempts)
 		require.NoError(t, err)
 		return r.Get(t.Context(), nil)
 	}

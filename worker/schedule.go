@@ -11,15 +11,21 @@ import (
 	"go.temporal.io/sdk/temporal"
 )
 
-// Schedule creates the Temporal schedule that runs the workflow name at the interval every. An existing schedule keeps its interval,
-// even if deleteIfBehind has it created anew. Schedule then triggers one run, so that work left from the last shutdown does not wait.
+// Schedule creates the Temporal schedule that runs the workflow name at the interval every. An existing schedule keeps
+// its interval, even if deleteIfBehind has it created anew. Schedule then triggers one run, so that work left from the
+// last shutdown does not wait.
 func Schedule(ctx context.Context, c client.Client, name string, every time.Duration, now time.Time) error {
 	spec := &client.ScheduleSpec{Intervals: []client.ScheduleIntervalSpec{{Every: every}}}
 	former := deleteIfBehind(ctx, c, name, now)
 	_, err := c.ScheduleClient().Create(ctx, client.ScheduleOptions{
-		ID:            name,
-		Spec:          *cmp.Or(former, spec),
-		Action:        &client.ScheduleWorkflowAction{ID: name, Workflow: name, TaskQueue: Sweeps, WorkflowExecutionTimeout: 10 * time.Minute},
+		ID:   name,
+		Spec: *cmp.Or(former, spec),
+		Action: &client.ScheduleWorkflowAction{
+			ID:                       name,
+			Workflow:                 name,
+			TaskQueue:                Sweeps,
+			WorkflowExecutionTimeout: 10 * time.Minute,
+		},
 		Overlap:       enumspb.SCHEDULE_OVERLAP_POLICY_SKIP,
 		CatchupWindow: time.Minute,
 	})
@@ -32,9 +38,9 @@ func Schedule(ctx context.Context, c client.Client, name string, every time.Dura
 // longestDelay is how far a schedule may be behind at a start before it is created anew.
 const longestDelay = time.Hour
 
-// deleteIfBehind deletes an unpaused schedule that is over longestDelay behind, and returns its spec; otherwise, or if listing
-// fails, it returns nil. Temporal visits every missed run in one workflow task, which times out and is retried if there are many.
-// The list of schedules is read because describing one waits for that task.
+// deleteIfBehind deletes an unpaused schedule that is over longestDelay behind, and returns its spec; otherwise, or if
+// listing fails, it returns nil. Temporal visits every missed run in one workflow task, which times out and is retried
+// if there are many. The list of schedules is read because describing one waits for that task.
 func deleteIfBehind(ctx context.Context, c client.Client, name string, now time.Time) *client.ScheduleSpec {
 	list, err := c.ScheduleClient().List(ctx, client.ScheduleListOptions{})
 	if err != nil {
@@ -55,7 +61,9 @@ func deleteIfBehind(ctx context.Context, c client.Client, name string, now time.
 
 // trigger starts a run of a schedule now, unless one is in progress.
 func trigger(ctx context.Context, c client.Client, name string) error {
-	return c.ScheduleClient().GetHandle(ctx, name).Trigger(ctx, client.ScheduleTriggerOptions{Overlap: enumspb.SCHEDULE_OVERLAP_POLICY_SKIP})
+	return c.ScheduleClient().GetHandle(ctx, name).Trigger(ctx, client.ScheduleTriggerOptions{
+		Overlap: enumspb.SCHEDULE_OVERLAP_POLICY_SKIP,
+	})
 }
 
 // UpdateDefaultInterval sets a schedule's interval to every if it still equals former, an earlier release's default.
@@ -68,10 +76,12 @@ func UpdateDefaultInterval(ctx context.Context, c client.Client, name string, fo
 			}
 			s.Spec.Intervals[0].Every = every
 			return &client.ScheduleUpdate{Schedule: s}, nil
-		}})
+		},
+	})
 }
 
-// Prompter triggers a schedule as soon as it has work. Temporal stores every run, even an empty one, so the schedule's own interval is long.
+// Prompter triggers a schedule as soon as it has work. Temporal stores every run, even an empty one, so the schedule's
+// own interval is long.
 type Prompter struct {
 	Client client.Client
 	Name   string
@@ -84,8 +94,9 @@ type Prompter struct {
 	retimed bool
 }
 
-// Prompt triggers the schedule if work is due and the schedule is not paused, or runs Fallback if Temporal does not respond. The
-// first time that nothing is due, it changes the schedule's interval from Former to Rarely. A background job calls it repeatedly.
+// Prompt triggers the schedule if work is due and the schedule is not paused, or runs Fallback if Temporal does not
+// respond. The first time that nothing is due, it changes the schedule's interval from Former to Rarely. A background
+// job calls it repeatedly.
 func (p *Prompter) Prompt(running context.Context) error {
 	ctx, cancel := context.WithTimeout(running, 30*time.Second)
 	defer cancel()

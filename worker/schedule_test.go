@@ -34,15 +34,18 @@ func (l *looks) Run(context.Context) error {
 	return nil
 }
 
-// TestSchedule: in the real engine, a schedule runs at once, goes on after runs that failed, and stays the one it is when every worker
-// asks for it again.
+// TestSchedule: in the real engine, a schedule runs at once, goes on after runs that failed, and stays the one it is
+// when every worker asks for it again.
 func TestSchedule(t *testing.T) {
 	t.Parallel()
 	eng, err := embedded.Start(t.Context(), embedded.Options{Dir: t.TempDir(), Logger: slog.New(slog.DiscardHandler)})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, eng.Stop()) })
-	c, err := client.Dial(client.Options{HostPort: eng.HostPort(), Namespace: eng.Namespace(),
-		ConnectionOptions: client.ConnectionOptions{TLS: eng.TLS()}})
+	c, err := client.Dial(client.Options{
+		HostPort:          eng.HostPort(),
+		Namespace:         eng.Namespace(),
+		ConnectionOptions: client.ConnectionOptions{TLS: eng.TLS()},
+	})
 	require.NoError(t, err)
 	t.Cleanup(c.Close)
 	l := &looks{fail: 3}
@@ -51,14 +54,18 @@ func TestSchedule(t *testing.T) {
 	t.Cleanup(w.Stop)
 
 	require.NoError(t, Schedule(t.Context(), c, Sweep, time.Hour, time.Now()))
-	require.Eventually(t, func() bool { return l.count.Load() == 1 }, time.Minute, 10*time.Millisecond, "not only in an hour")
+	require.Eventually(t, func() bool { return l.count.Load() == 1 }, time.Minute, 10*time.Millisecond,
+		"not only in an hour")
 	handle := c.ScheduleClient().GetHandle(t.Context(), Sweep)
 	often := func(in client.ScheduleUpdateInput) (*client.ScheduleUpdate, error) {
-		in.Description.Schedule.Spec = &client.ScheduleSpec{Intervals: []client.ScheduleIntervalSpec{{Every: time.Second}}}
+		in.Description.Schedule.Spec = &client.ScheduleSpec{
+			Intervals: []client.ScheduleIntervalSpec{{Every: time.Second}},
+		}
 		return &client.ScheduleUpdate{Schedule: &in.Description.Schedule}, nil
 	}
 	require.NoError(t, handle.Update(t.Context(), client.ScheduleUpdateOptions{DoUpdate: often}))
-	require.Eventually(t, func() bool { return l.done.Load() >= 2 }, time.Minute, 10*time.Millisecond, "runs that failed stop no later one")
+	require.Eventually(t, func() bool { return l.done.Load() >= 2 }, time.Minute, 10*time.Millisecond,
+		"runs that failed stop no later one")
 	require.NoError(t, Schedule(t.Context(), c, Sweep, time.Hour, time.Now()), "another worker starts")
 	d, err := handle.Describe(t.Context())
 	require.NoError(t, err)
@@ -81,8 +88,13 @@ func TestSchedule(t *testing.T) {
 
 	require.NoError(t, UpdateDefaultInterval(t.Context(), c, Sweep, time.Minute, 2*time.Hour), "an operator's choice")
 	var due atomic.Bool
-	p := &Prompter{Client: c, Name: Sweep, Former: time.Second, Rarely: 1000 * time.Hour,
-		Due: func(context.Context) (bool, error) { return due.Load(), nil }}
+	p := &Prompter{
+		Client: c,
+		Name:   Sweep,
+		Former: time.Second,
+		Rarely: 1000 * time.Hour,
+		Due:    func(context.Context) (bool, error) { return due.Load(), nil },
+	}
 	runner := &jobs.Runner{Log: slog.New(slog.DiscardHandler), Now: time.Now}
 	stop := runner.Start(jobs.Job{Every: 50 * time.Millisecond, Run: p.Prompt})
 	defer stop()
@@ -92,7 +104,8 @@ func TestSchedule(t *testing.T) {
 	}, time.Minute, 50*time.Millisecond)
 	before := l.count.Load()
 	due.Store(true)
-	require.Eventually(t, func() bool { return l.count.Load() > before+1 }, time.Minute, 10*time.Millisecond, "it runs when there is work")
+	require.Eventually(t, func() bool { return l.count.Load() > before+1 }, time.Minute, 10*time.Millisecond,
+		"it runs when there is work")
 }
 
 // TestPrompterFallback: work that is due is done in the process itself when the engine does not answer.

@@ -1,4 +1,5 @@
-// Package worker builds the Temporal workers: it registers workflows and activities on their task queues and creates the schedules.
+// Package worker builds the Temporal workers: it registers workflows and activities on their task queues and
+// creates the schedules.
 package worker
 
 import (
@@ -30,15 +31,18 @@ func Cases(c client.Client, queue string, options worker.Options, acts ...any) w
 	for kind, procedure := range workflows.Catalog() {
 		w.RegisterWorkflowWithOptions(caserun.Journalled(procedure), workflow.RegisterOptions{Name: string(kind)})
 	}
-	w.RegisterWorkflowWithOptions(caserun.Journalled(interpreter.Flow), workflow.RegisterOptions{Name: string(procedure.Interpreter)})
+	w.RegisterWorkflowWithOptions(caserun.Journalled(interpreter.Flow), workflow.RegisterOptions{
+		Name: string(procedure.Interpreter),
+	})
 	for _, a := range acts {
 		w.RegisterActivity(a)
 	}
 	return w
 }
 
-// Housekeeping returns the worker of the scheduled, batch and message workflows, with the methods of acts as activities. They run
-// in their own namespace with a retention of one day: a run every minute would otherwise fill Temporal's database.
+// Housekeeping returns the worker of the scheduled, batch and message workflows, with the methods of acts as
+// activities. They run in their own namespace with a retention of one day: a run every minute would otherwise fill
+// Temporal's database.
 func Housekeeping(c client.Client, options worker.Options, acts ...any) worker.Worker {
 	options.Interceptors = append(slices.Clone(options.Interceptors), NewHeartbeatSender())
 	w := worker.New(c, Sweeps, options)

@@ -23,7 +23,8 @@ func withTemplates() map[string]procedure.Procedure {
 	return all
 }
 
-// Whatever a procedure declares, an applicant is excluded from every stage of a post that cannot file it, and from none that is his own work.
+// Whatever a procedure declares, an applicant is excluded from every stage of a post that cannot file it, and from none
+// that is his own work.
 func TestConformance_ApplicantRecusal(t *testing.T) {
 	t.Parallel()
 	for name, p := range withTemplates() {
@@ -37,9 +38,11 @@ func TestConformance_ApplicantRecusal(t *testing.T) {
 				case s.Seat.Where == procedure.AtFiler, s.Amends != nil && s.Amends.Executing:
 					require.False(t, excluded, "%s: %s is the applicant's own, or enters a change", name, s.Name)
 				case advises && filer == procedure.CommunityDirector:
-					require.False(t, excluded, "%s: %s is taken from a secretary who is also the director", name, s.Name)
+					require.False(t, excluded, "%s: %s is taken from a secretary who is also the director",
+						name, s.Name)
 				case !p.CanBeOpenedFor(s.Seat.Role):
-					require.True(t, excluded, "%s: %s is another post's and does not exclude the applicant", name, s.Name)
+					require.True(t, excluded, "%s: %s is another post's and does not exclude the applicant",
+						name, s.Name)
 				case s.Judges:
 					require.True(t, excluded, "%s: %s lets the applicant approve himself", name, s.Name)
 				case s.Seat.Role == filer:

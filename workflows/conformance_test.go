@@ -76,8 +76,14 @@ func faultsOf(t *testing.T, p procedure.Procedure) (faults []string) {
 	if err != nil {
 		fault("rule pack %s: %v", p.Pack, err)
 	}
-	for what, text := range map[string]string{"name": p.Name, "summary": p.Summary, "duration": p.Duration, "prefix": p.Prefix,
-		"decides": strings.Join(p.Decides, ""), "prepare": strings.Join(p.Prepare, "")} {
+	for what, text := range map[string]string{
+		"name":     p.Name,
+		"summary":  p.Summary,
+		"duration": p.Duration,
+		"prefix":   p.Prefix,
+		"decides":  strings.Join(p.Decides, ""),
+		"prepare":  strings.Join(p.Prepare, ""),
+	} {
 		if text == "" {
 			fault("no %s", what)
 		}
@@ -186,7 +192,8 @@ func stageFaults(s procedure.Stage, pack rules.Pack) (faults []string) {
 			fault("退回 and its effect belong together")
 		case !slices.Contains([]procedure.Effect{procedure.Forward, procedure.Stop, procedure.Back}, o.Effect):
 			fault("effect %q", o.Effect)
-		case (o.Danger || o.Effect == procedure.Stop) && !o.Opinion && s.Amends == nil && bare[s.Name+"/"+string(o.Answer)] == "":
+		case (o.Danger || o.Effect == procedure.Stop) && !o.Opinion && s.Amends == nil &&
+			bare[s.Name+"/"+string(o.Answer)] == "":
 			fault("the red answer %s asks for no opinion", o.Answer)
 		case o.To != nil && (!slices.Contains(procedure.Roles(), o.To.Role) || !strings.HasSuffix(o.Label, "…")):
 			fault("the answer %s names somebody without a post, or its label leaves no room for the name", o.Answer)
@@ -203,13 +210,23 @@ func TestConformance_NoticesWhatIsWrong(t *testing.T) {
 	p.Stages = slices.Clone(p.Stages)
 	broken := p.Stages[0]
 	broken.Within = &procedure.Span{Figure: "nowhere", Unit: "workday"}
-	broken.Options = []procedure.Option{{Answer: procedure.Refuse, Label: "不予受理", Effect: procedure.Stop, Danger: true},
-		{Answer: procedure.Accept, Label: "受理", Effect: procedure.Forward, To: &procedure.Addressee{Role: procedure.StreetOffice}}}
+	broken.Options = []procedure.Option{
+		{Answer: procedure.Refuse, Label: "不予受理", Effect: procedure.Stop, Danger: true},
+		{
+			Answer: procedure.Accept,
+			Label:  "受理",
+			Effect: procedure.Forward,
+			To:     &procedure.Addressee{Role: procedure.StreetOffice},
+		},
+	}
 	broken.Seat.Role = "nobody"
 	broken.Segment = "别处"
 	p.Stages = append(p.Stages, broken, procedure.Stage{Name: "empty"})
 	text := strings.Join(faultsOf(t, p), "\n")
-	for _, want := range []string{"two stages are named formal-review", "nowhere", "asks for no opinion", "no room for the name", "nobody", "别处", "nobody acts", "no answer is possible", "must be said"} {
+	for _, want := range []string{
+		"two stages are named formal-review", "nowhere", "asks for no opinion", "no room for the name", "nobody", "别处",
+		"nobody acts", "no answer is possible", "must be said",
+	} {
 		require.Contains(t, text, want)
 	}
 	undated := p.Stages[0]

@@ -1,5 +1,5 @@
-// Package workflows lists the workflows of the built-in procedures. Each family of procedures has its own package, with its
-// scripts, transcripts and histories:
+// Package workflows lists the workflows of the built-in procedures. Each family of procedures has its own package, with
+// its scripts, transcripts and histories:
 //
 //	admissions  admission.go           社区工作准入
 //	            refusal.go             a community refuses work
@@ -19,8 +19,8 @@
 //	            grant.go               community grants
 //	            grant_project.go       one project of a grant
 //
-// The files beside a workflow have its longer parts, what follows from its corrections, and the paths of earlier releases.
-// The other packages serve all families:
+// The files beside a workflow have its longer parts, what follows from its corrections, and the paths of earlier
+// releases. The other packages serve all families:
 //
 //	caserun       the verbs that workflows are written with, and the runtime below them
 //	interpreter   the workflow of every procedure that a district defines

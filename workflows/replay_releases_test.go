@@ -62,7 +62,8 @@ func TestReplay_EveryVersionHasAJournalledHistory(t *testing.T) {
 	}
 	recorded = append(recorded, journalledVersions(t, filepath.Join(wt.HistoriesFolder, wt.Unreleased))...)
 	for _, version := range offeredVersions() {
-		require.True(t, slices.Contains(recorded, version), "%s has no journalled history: write a script, and run make histories", version)
+		require.True(t, slices.Contains(recorded, version),
+			"%s has no journalled history: write a script, and run make histories", version)
 	}
 }
 
@@ -79,7 +80,8 @@ func offeredVersions() []string {
 	return versions
 }
 
-// journalledVersions lists the procedure and version of each case that began with a journal, in that folder of every family.
+// journalledVersions lists the procedure and version of each case that began with a journal, in that
+// folder of every family.
 func journalledVersions(t *testing.T, folder string) (versions []string) {
 	t.Helper()
 	files, err := filepath.Glob(filepath.Join("*", folder, "*.json.gz"))
@@ -95,7 +97,8 @@ func journalledVersions(t *testing.T, folder string) (versions []string) {
 			continue
 		}
 		var filing procedure.Filing
-		require.NoError(t, payloads.FromPayloads(events[0].GetWorkflowExecutionStartedEventAttributes().GetInput(), &filing))
+		require.NoError(t,
+			payloads.FromPayloads(events[0].GetWorkflowExecutionStartedEventAttributes().GetInput(), &filing))
 		var facts struct{ Version int }
 		require.NoError(t, json.Unmarshal(filing.Facts, &facts))
 		versions = append(versions, wt.VersionName(procedure.Kind(filing.WorkflowType()), facts.Version))

@@ -23,15 +23,18 @@ type player struct {
 	clients    map[string]*apiclient.Client
 	number     string // the number of the current case
 	mismatches []error
-	// meanwhile plays other steps, such as those of other stories, before the clock advances to a moment; nil if there are none.
+	// meanwhile plays other steps, such as those of other stories, before the clock advances to a moment; nil
+	// if there are none.
 	meanwhile func(to time.Time) error
 }
 
-// Admission runs the admission demo against the server at the URL base, and prints a transcript to out: one application is refused,
-// and one runs from filing to expiry. The error lists every date or state that differs from what the law and the calendar say.
+// Admission runs the admission demo against the server at the URL base, and prints a transcript to out: one application
+// is refused, and one runs from filing to expiry. The error lists every date or state that differs from what the law
+// and the calendar say.
 func Admission(ctx context.Context, base string, out io.Writer) error {
 	p := newPlayer(ctx, base, out)
-	err := runSteps(p.expectProhibitedWorkRefused, p.fileAndAcceptAdmission, p.playStreetAndCommunityHearings, p.playJointReviewAndDecision, p.publishAdmission, p.playHandover, p.playUntilAdmittedWorkExpires)
+	err := runSteps(p.expectProhibitedWorkRefused, p.fileAndAcceptAdmission, p.playStreetAndCommunityHearings,
+		p.playJointReviewAndDecision, p.publishAdmission, p.playHandover, p.playUntilAdmittedWorkExpires)
 	return errors.Join(append(p.mismatches, err)...)
 }
 
@@ -39,7 +42,8 @@ func newPlayer(ctx context.Context, base string, out io.Writer) *player {
 	return &player{ctx: ctx, base: base, out: out, clients: map[string]*apiclient.Client{}}
 }
 
-// advanceTo runs p.meanwhile, then moves the demo's clock forward to moment (2006-01-02 15:04). It fails if that day has already passed.
+// advanceTo runs p.meanwhile, then moves the demo's clock forward to moment (2006-01-02 15:04). It fails if that day
+// has already passed.
 func (p *player) advanceTo(moment string) error {
 	to, err := time.ParseInLocation("2006-01-02 15:04", moment, calendar.Zone)
 	if err != nil {
@@ -60,7 +64,8 @@ func (p *player) advanceTo(moment string) error {
 	if calendar.DateOf(now) == calendar.DateOf(to) { // later on the same day: every date still holds
 		return nil
 	}
-	return fmt.Errorf("演示时间已是 %s，早于它的 %s 演不了：请换一个新的数据目录", now.Format("2006-01-02 15:04"), moment)
+	return fmt.Errorf("演示时间已是 %s，早于它的 %s 演不了：请换一个新的数据目录",
+		now.Format("2006-01-02 15:04"), moment)
 }
 
 func (p *player) setClock(to time.Time) error {
@@ -131,7 +136,8 @@ func (p *player) expectResult(what, want string) error {
 	return nil
 }
 
-// waitForTask waits until a stage of the current case has an open task for the first post of the account login, and returns that task.
+// waitForTask waits until a stage of the current case has an open task for the first post of the account login, and
+// returns that task.
 func (p *player) waitForTask(login, stage string) (task record.Task, err error) {
 	seat := personOf(login).Posts[0]
 	err = apiclient.WaitUntil(p.ctx, stage+"的待办", func() (bool, error) {
@@ -158,7 +164,8 @@ func (p *player) answerAll(stage string, answer procedure.Answer, opinion string
 	return nil
 }
 
-// answerWithFile uploads a sample PDF under a name, and answers a task with it. The opinion may be empty, and the form nil.
+// answerWithFile uploads a sample PDF under a name, and answers a task with it. The opinion may be empty,
+// and the form nil.
 func (p *player) answerWithFile(login, stage string, answer procedure.Answer, name, opinion string, form any) error {
 	file, err := p.uploadSamplePDF(login, name)
 	if err != nil {
@@ -171,7 +178,8 @@ func (p *player) answerWithFile(login, stage string, answer procedure.Answer, na
 	return p.answerWithBody(login, stage, answer, body)
 }
 
-// answerWithBody waits for login's task at a stage, and answers it. It adds the action and answer to body, and sends that as the request.
+// answerWithBody waits for login's task at a stage, and answers it. It adds the action and answer to body, and sends
+// that as the request.
 func (p *player) answerWithBody(login, stage string, answer procedure.Answer, body map[string]any) error {
 	c, err := p.clientFor(login)
 	if err != nil {
@@ -214,7 +222,8 @@ func (p *player) expectDueDay(stage, what, day string) error {
 	return err
 }
 
-// CounterExample returns a sample application of 星梧区商务局 for work that the list of prohibited work (负面清单) forbids.
+// CounterExample returns a sample application of 星梧区商务局 for work that the list of prohibited work
+// (负面清单) forbids.
 func CounterExample() admission.Form {
 	f := sampleform.Admission()
 	f.Title, f.Content = "商户扫码率 95%", "督促辖区商户扫码，商户扫码率达到 95%"

@@ -62,7 +62,10 @@ func (v *vote) listLetters() (all []letter, err error) {
 			Items []letter
 			Next  string
 		}
-		if err := v.post(v.organiser, "/polls/"+v.number+"/letters", map[string]any{"after": after, "limit": 200}, &page); err != nil {
+		if err := v.post(v.organiser, "/polls/"+v.number+"/letters", map[string]any{
+			"after": after,
+			"limit": 200,
+		}, &page); err != nil {
 			return nil, err
 		}
 		all = append(all, page.Items...)
@@ -97,8 +100,12 @@ func (v *vote) castAtDoor(l letter, choice ballot.Choice) error {
 	if err != nil {
 		return err
 	}
-	err = c.Post(v.ctx, "/polls/"+v.number+"/door",
-		map[string]any{"voter": l.No, "choice": choice, "files": []string{photo}, "witness": personOf(v.witness).Name}, nil)
+	err = c.Post(v.ctx, "/polls/"+v.number+"/door", map[string]any{
+		"voter":   l.No,
+		"choice":  choice,
+		"files":   []string{photo},
+		"witness": personOf(v.witness).Name,
+	}, nil)
 	if err != nil {
 		return err
 	}
@@ -110,7 +117,8 @@ func (v *vote) checkReceipt(resident *apiclient.Client, r ballot.Receipt) error 
 	var proof ballot.Proof
 	err := apiclient.WaitUntil(v.ctx, "回执的证明", func() (bool, error) {
 		err := resident.Get(v.ctx, "/public/polls/"+v.number+"/receipts/"+r.Tracker, &proof)
-		if problem, ok := errors.AsType[*apiclient.Problem](err); ok && problem.Status == http.StatusConflict { // the next checkpoint has it
+		// the next checkpoint has it
+		if problem, ok := errors.AsType[*apiclient.Problem](err); ok && problem.Status == http.StatusConflict {
 			return false, nil
 		}
 		return err == nil, err

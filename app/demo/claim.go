@@ -16,8 +16,9 @@ const (
 	Training Use = "demo.training"
 )
 
-// Claim marks an empty database for the given use, and returns that use. If the database is already marked, it returns the earlier use.
-// It refuses an unmarked database that has units: that is a production one, and would get virtual time and public passwords.
+// Claim marks an empty database for the given use, and returns that use. If the database is already marked, it returns
+// the earlier use. It refuses an unmarked database that has units: that is a production one, and would get virtual time
+// and public passwords.
 func Claim(ctx context.Context, s Seeder, use Use) (Use, error) {
 	for _, earlier := range []Use{Fictional, Training} {
 		if _, claimed, err := s.Setting(ctx, string(earlier)); err != nil || claimed {
@@ -29,7 +30,8 @@ func Claim(ctx context.Context, s Seeder, use Use) (Use, error) {
 		return "", err
 	}
 	if len(have) > 0 {
-		return "", procedure.Errorf(procedure.Conflict, "demo.in_use", "这个数据目录已有正式数据，演示拒绝使用；请换一个目录")
+		return "", procedure.Errorf(procedure.Conflict, "demo.in_use",
+			"这个数据目录已有正式数据，演示拒绝使用；请换一个目录")
 	}
 	return use, s.SaveSetting(ctx, string(use), "1")
 }

@@ -44,8 +44,9 @@ type letter struct {
 	Code  string
 }
 
-// Consent plays three polls side by side: 听雨花园 passes one and fails one by one vote; 槐荫 passes with exactly three quarters
-// (1,230 of 1,640 households) and continues to the residents' appraisal. It returns an error for every unexpected result.
+// Consent plays three polls side by side: 听雨花园 passes one and fails one by one vote; 槐荫 passes with exactly three
+// quarters (1,230 of 1,640 households) and continues to the residents' appraisal. It returns an error for every
+// unexpected result.
 func Consent(ctx context.Context, base string, out io.Writer) error {
 	p := newPlayer(ctx, base, out)
 	votes := sampleVotes(p)
@@ -57,7 +58,12 @@ func Consent(ctx context.Context, base string, out io.Writer) error {
 	for _, act := range []struct {
 		clock string
 		then  func(*vote) error
-	}{{"roll", (*vote).submitScheme}, {"notice", (*vote).castBallots}, {"voting", (*vote).submitAndConfirmCount}, {"opinions", (*vote).settleAndVerify}} {
+	}{
+		{"roll", (*vote).submitScheme},
+		{"notice", (*vote).castBallots},
+		{"voting", (*vote).submitAndConfirmCount},
+		{"opinions", (*vote).settleAndVerify},
+	} {
 		err := forEachVote(votes, func(v *vote) error {
 			if err := v.passDeadline(act.clock); err != nil {
 				return err
@@ -79,7 +85,8 @@ func OpenVote(ctx context.Context, base string, out io.Writer) (number string, c
 	votes := sampleVotes(p)
 	v := votes[len(votes)-1]
 	v.form.Hidden = new(false)
-	err = runSteps(v.propose, v.publishRoll, func() error { return v.passDeadline("roll") }, v.submitScheme, func() error { return v.passDeadline("notice") }, v.waitUntilOpen)
+	err = runSteps(v.propose, v.publishRoll, func() error { return v.passDeadline("roll") }, v.submitScheme,
+		func() error { return v.passDeadline("notice") }, v.waitUntilOpen)
 	if err != nil {
 		return v.number, nil, fmt.Errorf("%s：%w", v.name, err)
 	}
@@ -112,18 +119,52 @@ func sampleVotes(p *player) []*vote {
 	lights.Cost = "预算 24 万元，由区财政补助，居民不出钱。"
 	lights.AffectsAll = true
 	return []*vote{
-		{player: p, name: "听雨花园·外墙与屋面", organiser: "ywh0103.wan", committee: "sq0103.qi", secretary: "sq0103.fu", witness: "sq0103.mei", form: facade,
-			roll: TingyuRoll(), choices: chooseFor59Voters(44), paperBallots: 4, outcome: rules.Passed, why: "（45/59）"},
-		{player: p, name: "听雨花园·车库照明", organiser: "ywh0103.wan", committee: "sq0103.qi", secretary: "sq0103.fu", witness: "sq0103.mei", form: garage,
-			roll: TingyuRoll(), choices: chooseFor59Voters(43), outcome: rules.Rejected, why: "（44/59）"},
-		{player: p, name: "槐荫社区·楼道照明", organiser: "sq0101.tao", secretary: "sq0101.jing", witness: "sq0101.zhong", form: lights,
-			roll: HuaiyinHouseholds(), choices: func(all []letter) map[string]ballot.Choice {
+		{
+			player:       p,
+			name:         "听雨花园·外墙与屋面",
+			organiser:    "ywh0103.wan",
+			committee:    "sq0103.qi",
+			secretary:    "sq0103.fu",
+			witness:      "sq0103.mei",
+			form:         facade,
+			roll:         TingyuRoll(),
+			choices:      chooseFor59Voters(44),
+			paperBallots: 4,
+			outcome:      rules.Passed,
+			why:          "（45/59）",
+		},
+		{
+			player:    p,
+			name:      "听雨花园·车库照明",
+			organiser: "ywh0103.wan",
+			committee: "sq0103.qi",
+			secretary: "sq0103.fu",
+			witness:   "sq0103.mei",
+			form:      garage,
+			roll:      TingyuRoll(),
+			choices:   chooseFor59Voters(43),
+			outcome:   rules.Rejected,
+			why:       "（44/59）",
+		},
+		{
+			player:    p,
+			name:      "槐荫社区·楼道照明",
+			organiser: "sq0101.tao",
+			secretary: "sq0101.jing",
+			witness:   "sq0101.zhong",
+			form:      lights,
+			roll:      HuaiyinHouseholds(),
+			choices: func(all []letter) map[string]ballot.Choice {
 				return slicex.Index(all[:1230], func(l letter) (string, ballot.Choice) { return l.No, ballot.Yes })
-			}, outcome: rules.Passed, why: "（1,230/1,640）"},
+			},
+			outcome: rules.Passed,
+			why:     "（1,230/1,640）",
+		},
 	}
 }
 
-// chooseFor59Voters returns a vote.choices function. The developer votes for; of 58 single-home owners, yes vote for and the rest against.
+// chooseFor59Voters returns a vote.choices function. The developer votes for; of 58 single-home owners, yes vote for
+// and the rest against.
 func chooseFor59Voters(yes int) func([]letter) map[string]ballot.Choice {
 	return func(all []letter) map[string]ballot.Choice {
 		out := map[string]ballot.Choice{}
@@ -182,7 +223,11 @@ func (v *vote) answerInPublic(stage string, a procedure.Answer, opinion, name st
 	if err != nil {
 		return err
 	}
-	return v.answerWithBody(v.organiser, stage, a, map[string]any{"files": []string{file}, "opinion": opinion, "public": true})
+	return v.answerWithBody(v.organiser, stage, a, map[string]any{
+		"files":   []string{file},
+		"opinion": opinion,
+		"public":  true,
+	})
 }
 
 // publishRoll imports the roll and publishes it.
@@ -196,7 +241,8 @@ func (v *vote) publishRoll() error {
 		return err
 	}
 	var roll ballot.RollVersion
-	err = c.Upload(v.ctx, "/polls/"+v.number+"/roll", "清册.csv", file, map[string]string{"accept": "true", "why": "首次导入"}, &roll)
+	err = c.Upload(v.ctx, "/polls/"+v.number+"/roll", "清册.csv", file,
+		map[string]string{"accept": "true", "why": "首次导入"}, &roll)
 	if err != nil {
 		return fmt.Errorf("导入清册：%w", err)
 	}
@@ -290,7 +336,8 @@ func (v *vote) settleAndVerify() error {
 	return v.expectStateAfterVote()
 }
 
-// recount verifies the poll's public export with package verify, and records a mismatch if its outcome differs from verdict.
+// recount verifies the poll's public export with package verify, and records a mismatch if its outcome
+// differs from verdict.
 func (v *vote) recount(verdict rules.Verdict) error {
 	content, err := apiclient.New(v.base).Download(v.ctx, "/public/polls/"+v.number+"/export")
 	if err != nil {
@@ -305,7 +352,8 @@ func (v *vote) recount(verdict rules.Verdict) error {
 			return fmt.Errorf("公开数据核验：%s", check.Title)
 		}
 	}
-	v.expect(fmt.Sprintf("独立程序从公开数据重新计票（%d 项核验）", len(report.Checks)), report.Outcome, string(verdict.Outcome))
+	v.expect(fmt.Sprintf("独立程序从公开数据重新计票（%d 项核验）", len(report.Checks)), report.Outcome,
+		string(verdict.Outcome))
 	return nil
 }
 

@@ -29,17 +29,20 @@ type communityElection struct {
 	mode                                    rules.ElectionMode
 	voters                                  int64
 	sheet                                   rules.CountSheet
-	members                                 int64                          // seats other than the chair's and the deputy's
-	ballot                                  int                            // the number of the current ballot
-	guest                                   string                         // another community that has one of this roll's voters
-	sharesVoter                             bool                           // one of its voters is on another roll at first
-	afterFirstBallot                        func(*communityElection) error // what the first ballot leads to
+	// seats other than the chair's and the deputy's
+	members int64
+	ballot  int // the number of the current ballot
+	// another community that has one of this roll's voters
+	guest string
+	// one of its voters is on another roll at first
+	sharesVoter      bool
+	afterFirstBallot func(*communityElection) error // what the first ballot leads to
 }
 
-// Election plays a Party organisation's election, and then three residents' committee elections side by side. In 潮声 all voters
-// vote, and one seat needs a second ballot because exactly half is no majority. In 石榴巷 each household votes. In 灯塔 exactly
-// two thirds of the representatives come, one too few, so they vote on another day. It returns an error for every unexpected
-// result.
+// Election plays a Party organisation's election, and then three residents' committee elections side by side. In 潮声
+// all voters vote, and one seat needs a second ballot because exactly half is no majority. In 石榴巷 each household
+// votes. In 灯塔 exactly two thirds of the representatives come, one too few, so they vote on another day. It returns
+// an error for every unexpected result.
 func Election(ctx context.Context, base string, out io.Writer) error {
 	all := newPlayer(ctx, base, out)
 	if err := all.playPartyElection(); err != nil {
@@ -53,20 +56,33 @@ func Election(ctx context.Context, base string, out io.Writer) error {
 		return err
 	}
 	err := playElections(all, races, []timedStep{
-		{"2026-09-23 10:00", (*communityElection).startElection}, {"2026-10-13 10:00", (*communityElection).organise}, {"2026-10-28 10:00", (*communityElection).registerVoters},
-		{"2026-10-30 10:00", (*communityElection).nominate}, {"2026-11-02 10:00", (*communityElection).vetNominees},
-		{"2026-11-03 09:00", (*communityElection).correctRoll}, {"2026-11-03 10:00", (*communityElection).closeRollObjections},
+		{"2026-09-23 10:00", (*communityElection).startElection},
+		{"2026-10-13 10:00", (*communityElection).organise},
+		{"2026-10-28 10:00", (*communityElection).registerVoters},
+		{"2026-10-30 10:00", (*communityElection).nominate},
+		{"2026-11-02 10:00", (*communityElection).vetNominees},
+		{"2026-11-03 09:00", (*communityElection).correctRoll},
+		{"2026-11-03 10:00", (*communityElection).closeRollObjections},
 		{"2026-11-16 10:00", (*communityElection).arrangeBallot},
-		{"2026-11-20 20:00", (*communityElection).holdCandidatesMeeting}, {"2026-11-22 20:00", (*communityElection).countBallot}, {"2026-11-24 10:00", func(r *communityElection) error { return r.afterFirstBallot(r) }},
+		{"2026-11-20 20:00", (*communityElection).holdCandidatesMeeting},
+		{"2026-11-22 20:00", (*communityElection).countBallot},
+		{"2026-11-24 10:00", func(r *communityElection) error { return r.afterFirstBallot(r) }},
 	})
 	if err != nil {
 		return errors.Join(append(all.mismatches, err)...)
 	}
-	err = playElections(all, races[:1], []timedStep{{"2026-11-29 20:00", (*communityElection).countBallot}, {"2026-11-30 10:00", (*communityElection).certify}})
+	err = playElections(all, races[:1], []timedStep{
+		{"2026-11-29 20:00", (*communityElection).countBallot},
+		{"2026-11-30 10:00", (*communityElection).certify},
+	})
 	if err != nil {
 		return errors.Join(append(all.mismatches, err)...)
 	}
-	err = playElections(all, races[2:], []timedStep{{"2026-11-30 10:00", (*communityElection).arrangeStations}, {"2026-12-06 20:00", (*communityElection).countBallot}, {"2026-12-08 10:00", (*communityElection).certify}})
+	err = playElections(all, races[2:], []timedStep{
+		{"2026-11-30 10:00", (*communityElection).arrangeStations},
+		{"2026-12-06 20:00", (*communityElection).countBallot},
+		{"2026-12-08 10:00", (*communityElection).certify},
+	})
 	return errors.Join(append(all.mismatches, err)...)
 }
 
@@ -76,7 +92,8 @@ type timedStep struct {
 	then   func(*communityElection) error
 }
 
-// playElections advances the clock to each step in turn, and runs the step for every election. It moves their mismatches to the player all.
+// playElections advances the clock to each step in turn, and runs the step for every election. It moves their
+// mismatches to the player all.
 func playElections(all *player, races []*communityElection, acts []timedStep) error {
 	for _, act := range acts {
 		if err := all.advanceTo(act.moment); err != nil {
@@ -98,8 +115,25 @@ func sampleElections(p *player) []*communityElection {
 	secretaries := map[string]string{"0102": "sq0102.duan", "0201": "sq0201.pei", "0202": "sq0202.yin"}
 	of := func(community, name, street, chair, organiser, witness string) *communityElection {
 		own := *p
-		return &communityElection{player: &own, ballot: 1, members: 3, afterFirstBallot: (*communityElection).certify, name: name, street: street, chair: chair, organiser: organiser, witness: witness,
-			secretary: secretaries[community], form: election.Form{Version: election.Procedure().Versions().Latest(), Community: community, Term: 7, Day: day, Chooser: election.Representatives}}
+		return &communityElection{
+			player:           &own,
+			ballot:           1,
+			members:          3,
+			afterFirstBallot: (*communityElection).certify,
+			name:             name,
+			street:           street,
+			chair:            chair,
+			organiser:        organiser,
+			witness:          witness,
+			secretary:        secretaries[community],
+			form: election.Form{
+				Version:   election.Procedure().Versions().Latest(),
+				Community: community,
+				Term:      7,
+				Day:       day,
+				Chooser:   election.Representatives,
+			},
+		}
 	}
 	candidates := map[rules.Office][]string{
 		rules.Chair: {"示例-沈安", "示例-韩平"}, rules.ViceChair: {"示例-丁原", "示例-白桦"},
@@ -113,17 +147,39 @@ func sampleElections(p *player) []*communityElection {
 		return c
 	}
 	tide := of("0201", "潮声社区", "jd02.wei", "sq0201.xie", "sq0201.chi", "sq0201.luo")
-	tide.mode, tide.voters, tide.members, tide.afterFirstBallot = rules.AllVoters, 2400, 4, (*communityElection).arrangeSecondBallot
-	tide.sheet = rules.CountSheet{Issued: 1510, Returned: 1500, Offices: []rules.OfficeCount{
-		votes(rules.Chair, 1000, 450), votes(rules.ViceChair, 900, 500), votes(rules.Member, 1100, 900, 751, 750, 600)}}
+	tide.mode, tide.voters, tide.members, tide.afterFirstBallot =
+		rules.AllVoters, 2400, 4, (*communityElection).arrangeSecondBallot
+	tide.sheet = rules.CountSheet{
+		Issued:   1510,
+		Returned: 1500,
+		Offices: []rules.OfficeCount{
+			votes(rules.Chair, 1000, 450),
+			votes(rules.ViceChair, 900, 500),
+			votes(rules.Member, 1100, 900, 751, 750, 600),
+		},
+	}
 	lane := of("0102", "石榴巷社区", "jd01.jin", "sq0102.jiang", "sq0102.liu", "sq0102.lu")
 	lane.mode, lane.voters = rules.HouseholdReps, 1280
-	lane.sheet = rules.CountSheet{Issued: 700, Returned: 641, Offices: []rules.OfficeCount{
-		votes(rules.Chair, 400, 200), votes(rules.ViceChair, 350, 250), votes(rules.Member, 500, 450, 321, 320)}}
+	lane.sheet = rules.CountSheet{
+		Issued:   700,
+		Returned: 641,
+		Offices: []rules.OfficeCount{
+			votes(rules.Chair, 400, 200),
+			votes(rules.ViceChair, 350, 250),
+			votes(rules.Member, 500, 450, 321, 320),
+		},
+	}
 	light := of("0202", "灯塔社区", "jd02.wei", "sq0202.zou", "sq0202.deng", "sq0202.ding")
 	light.mode, light.voters, light.afterFirstBallot = rules.ResidentReps, 60, (*communityElection).postpone
-	light.sheet = rules.CountSheet{Issued: 40, Returned: 40, Offices: []rules.OfficeCount{
-		votes(rules.Chair, 28, 10), votes(rules.ViceChair, 25, 12), votes(rules.Member, 35, 30, 25, 20)}}
+	light.sheet = rules.CountSheet{
+		Issued:   40,
+		Returned: 40,
+		Offices: []rules.OfficeCount{
+			votes(rules.Chair, 28, 10),
+			votes(rules.ViceChair, 25, 12),
+			votes(rules.Member, 35, 30, 25, 20),
+		},
+	}
 	tide.sharesVoter, light.sharesVoter = true, true
 	return []*communityElection{tide, lane, light}
 }
@@ -146,7 +202,8 @@ func (r *communityElection) getElectionPage() (b electionBoard, err error) {
 	return b, err
 }
 
-// fileProgrammes has each street file the programme that opens its communities' elections, and sets number and party in each of races.
+// fileProgrammes has each street file the programme that opens its communities' elections, and sets number and
+// party in each of races.
 func fileProgrammes(p *player, races []*communityElection) error {
 	of := map[string][]*communityElection{}
 	for _, r := range races {
@@ -154,8 +211,16 @@ func fileProgrammes(p *player, races []*communityElection) error {
 	}
 	for _, street := range slices.Sorted(maps.Keys(of)) {
 		first := of[street][0].form
-		form := programme.Form{Version: programme.Procedure().Versions().Latest(), Term: first.Term, Day: first.Day, Chooser: first.Chooser,
-			Parts: programme.Both, PartyTerm: 5, PartyDay: first.Day.AddDays(-30), PartySeats: 5}
+		form := programme.Form{
+			Version:    programme.Procedure().Versions().Latest(),
+			Term:       first.Term,
+			Day:        first.Day,
+			Chooser:    first.Chooser,
+			Parts:      programme.Both,
+			PartyTerm:  5,
+			PartyDay:   first.Day.AddDays(-30),
+			PartySeats: 5,
+		}
 		form.Communities = slicex.Map(of[street], func(r *communityElection) string { return r.form.Community })
 		number, err := p.file(street, programme.Kind, form)
 		if err != nil {
@@ -178,7 +243,9 @@ func fileProgrammes(p *player, races []*communityElection) error {
 					}
 				}
 			}
-			return !slices.ContainsFunc(of[street], func(r *communityElection) bool { return r.number == "" || r.party == "" }), err
+			return !slices.ContainsFunc(of[street], func(r *communityElection) bool {
+				return r.number == "" || r.party == ""
+			}), err
 		})
 		if err != nil {
 			return err
@@ -205,8 +272,8 @@ func (r *communityElection) startElection() error {
 	return r.answer(r.street, election.Audit.Name, procedure.Publish, "审计没有发现问题。")
 }
 
-// declinePartyElection has the secretary request the Party organisation's election and the street decline it, so that the
-// residents' committee is elected without it.
+// declinePartyElection has the secretary request the Party organisation's election and the street decline it, so that
+// the residents' committee is elected without it.
 func (r *communityElection) declinePartyElection() error {
 	own := *r.player
 	own.number = r.party
@@ -278,9 +345,16 @@ func (r *communityElection) closeRollObjections() error {
 
 // arrangeBallot publishes the final candidates with the hours, the station and the staff.
 func (r *communityElection) arrangeBallot() error {
-	r.form.Hours, r.form.Stations = "8:00 至 18:00", []election.Station{{Name: "第一投票站", Place: r.name + "党群服务中心"}}
-	r.form.Staff = []election.Staffer{{Name: "示例-骆监", Duty: election.Scrutineer}, {Name: "示例-岑监", Duty: election.Scrutineer},
-		{Name: "示例-苗二", Duty: election.Issuer}, {Name: "示例-苗三", Duty: election.Counter}, {Name: "示例-田写", Duty: election.WriterFor}}
+	r.form.Hours, r.form.Stations = "8:00 至 18:00", []election.Station{
+		{Name: "第一投票站", Place: r.name + "党群服务中心"},
+	}
+	r.form.Staff = []election.Staffer{
+		{Name: "示例-骆监", Duty: election.Scrutineer},
+		{Name: "示例-岑监", Duty: election.Scrutineer},
+		{Name: "示例-苗二", Duty: election.Issuer},
+		{Name: "示例-苗三", Duty: election.Counter},
+		{Name: "示例-田写", Duty: election.WriterFor},
+	}
 	return r.submitForm(r.organiser, election.Final.Name)
 }
 
@@ -290,7 +364,8 @@ func (r *communityElection) arrangeStations() error {
 }
 
 func (r *communityElection) holdCandidatesMeeting() error {
-	return r.answer(r.organiser, election.Meeting.Name, procedure.Submit, "11月20日晚 7 时在社区党群服务中心召开，居民提问 6 个，候选人都已回答。")
+	return r.answer(r.organiser, election.Meeting.Name, procedure.Submit,
+		"11月20日晚 7 时在社区党群服务中心召开，居民提问 6 个，候选人都已回答。")
 }
 
 // countBallot has two users enter the count sheet separately, and the witness confirm the count. The first user enters
@@ -312,7 +387,11 @@ func (r *communityElection) countBallot() error {
 		login string
 		sheet rules.CountSheet
 		wrong int
-	}{{login: r.organiser, sheet: misread, wrong: 0}, {login: r.witness, sheet: r.sheet, wrong: 1}, {login: r.organiser, sheet: r.sheet, wrong: 0}} {
+	}{
+		{login: r.organiser, sheet: misread, wrong: 0},
+		{login: r.witness, sheet: r.sheet, wrong: 1},
+		{login: r.organiser, sheet: r.sheet, wrong: 0},
+	} {
 		name := personOf(e.login).Name
 		var sheet struct {
 			Agreed      bool
@@ -336,19 +415,26 @@ func (r *communityElection) countBallot() error {
 	return nil
 }
 
-// arrangeSecondBallot schedules a second ballot 7 days after election day, and prepares its count sheet for two unelected candidates.
+// arrangeSecondBallot schedules a second ballot 7 days after election day, and prepares its count sheet for two
+// unelected candidates.
 func (r *communityElection) arrangeSecondBallot() error {
 	r.form.Next = r.form.Day.AddDays(7)
 	if err := r.submitForm(r.organiser, election.Arrange.Name); err != nil {
 		return err
 	}
 	r.ballot++
-	r.sheet = rules.CountSheet{Issued: 1210, Returned: 1205, Offices: []rules.OfficeCount{
-		{Office: rules.Member, Votes: []rules.Votes{{Name: "示例-范亮", For: 700}, {Name: "示例-卢和", For: 480}}}}}
+	r.sheet = rules.CountSheet{
+		Issued:   1210,
+		Returned: 1205,
+		Offices: []rules.OfficeCount{
+			{Office: rules.Member, Votes: []rules.Votes{{Name: "示例-范亮", For: 700}, {Name: "示例-卢和", For: 480}}},
+		},
+	}
 	return nil
 }
 
-// postpone has the street move the election 14 days on after a missed quorum, and prepares a count sheet that meets the quorum.
+// postpone has the street move the election 14 days on after a missed quorum, and prepares a count sheet that
+// meets the quorum.
 func (r *communityElection) postpone() error {
 	r.form.Day = r.form.Day.AddDays(14)
 	if err := r.submitForm(r.street, election.NewDay.Name); err != nil {
@@ -359,7 +445,8 @@ func (r *communityElection) postpone() error {
 	return nil
 }
 
-// certify has the street approve the result, plays the handover and the choice of supervisors, and checks the case's result.
+// certify has the street approve the result, plays the handover and the choice of supervisors, and checks
+// the case's result.
 func (r *communityElection) certify() error {
 	if err := r.answer(r.street, election.Review.Name, procedure.Agree, ""); err != nil {
 		return err

@@ -28,22 +28,107 @@ type sample struct {
 func templateSamples() []sample {
 	type words = map[string]string
 	return []sample{
-		{template: "deliberation", by: "sq0101.tao", texts: words{"matter": "小广场增设座椅", "proposal": "老人晒太阳没有地方坐，建议沿花坛加六条长椅。", "parties": "周边楼栋的居民、物业",
-			"scheme": "沿花坛北侧加六条带靠背的长椅。", "owner": "居委会环境委员", "outcome": "六条长椅已经装好。"}},
-		{template: "appraisal", by: "jd01.dang", texts: words{"year": "2026 年度", "topics": "去年问题的整改，三个清单的进展。", "place": "9 点，街道三楼会议室"}},
-		{template: "major", by: "sq0101.jing", texts: words{"detail": "党群服务中心屋顶漏水，拟支出 4.8 万元维修。", "outcome": "已经修好，实际支出 4.6 万元。"}},
-		{template: "pairing", by: "sq0101.jing", texts: words{"partner": "示例中学", "needs": "假期里孩子没有地方去。", "offers": "周末开放操场，暑假派两位老师。",
-			"goals": "开放操场，合办暑托班。", "owner": "学校党支部副书记"}},
-		{template: "conference", by: "jd01.dang", texts: words{"theme": "学校门口的交通", "agenda": "放学时段的停车和护学岗。", "place": "14 点，街道三楼会议室",
-			"tasks": "划出临时停车位，排好护学岗。", "outcome": "停车位已经划好，护学岗已经上岗。"}},
-		{template: "matching", by: "sq0101.tao", texts: words{"matter": "为独居老人每月义诊", "needs": "独居老人下楼看病不方便。", "provider": "示例卫生服务中心",
-			"offers": "每月一个上午，两位医生。", "scheme": "每月第一个周三在活动室义诊。", "funding": "不需要", "owner": "居委会卫生委员"}},
-		{template: "fund", by: "sq0101.jing", texts: words{"matter": "老楼加装楼道扶手", "purpose": "给没有电梯的六栋楼装扶手。", "scheme": "六栋楼共装扶手 420 米。",
-			"owner": "居委会副主任", "items": "材料和安装。"}},
-		{template: "recruitment", by: "jd01.jin", texts: words{"batch": "2026 年秋季", "reason": "两人退休，一人调离。", "terms": "大专以上学历，笔试加面试。", "apply": "到街道服务大厅报名",
-			"list": "示例-甲（2026001）"}},
-		{template: "transfer", by: "sq0101.jing", texts: words{"member": "示例-林迁", "destination": "石榴巷社区党总支", "dues": "2026 年 8 月"}},
-		{template: "survey", by: "jd01.jin", texts: words{"theme": "物业服务", "method": "每栋楼随机抽五户，无记名。", "findings": "希望多清几次楼道。", "measures": "楼道改为每周清两次。"}},
+		{
+			template: "deliberation",
+			by:       "sq0101.tao",
+			texts: words{
+				"matter":   "小广场增设座椅",
+				"proposal": "老人晒太阳没有地方坐，建议沿花坛加六条长椅。",
+				"parties":  "周边楼栋的居民、物业",
+				"scheme":   "沿花坛北侧加六条带靠背的长椅。",
+				"owner":    "居委会环境委员",
+				"outcome":  "六条长椅已经装好。",
+			},
+		},
+		{
+			template: "appraisal",
+			by:       "jd01.dang",
+			texts: words{
+				"year":   "2026 年度",
+				"topics": "去年问题的整改，三个清单的进展。",
+				"place":  "9 点，街道三楼会议室",
+			},
+		},
+		{
+			template: "major",
+			by:       "sq0101.jing",
+			texts: words{
+				"detail":  "党群服务中心屋顶漏水，拟支出 4.8 万元维修。",
+				"outcome": "已经修好，实际支出 4.6 万元。",
+			},
+		},
+		{
+			template: "pairing",
+			by:       "sq0101.jing",
+			texts: words{
+				"partner": "示例中学",
+				"needs":   "假期里孩子没有地方去。",
+				"offers":  "周末开放操场，暑假派两位老师。",
+				"goals":   "开放操场，合办暑托班。",
+				"owner":   "学校党支部副书记",
+			},
+		},
+		{
+			template: "conference",
+			by:       "jd01.dang",
+			texts: words{
+				"theme":   "学校门口的交通",
+				"agenda":  "放学时段的停车和护学岗。",
+				"place":   "14 点，街道三楼会议室",
+				"tasks":   "划出临时停车位，排好护学岗。",
+				"outcome": "停车位已经划好，护学岗已经上岗。",
+			},
+		},
+		{
+			template: "matching",
+			by:       "sq0101.tao",
+			texts: words{
+				"matter":   "为独居老人每月义诊",
+				"needs":    "独居老人下楼看病不方便。",
+				"provider": "示例卫生服务中心",
+				"offers":   "每月一个上午，两位医生。",
+				"scheme":   "每月第一个周三在活动室义诊。",
+				"funding":  "不需要",
+				"owner":    "居委会卫生委员",
+			},
+		},
+		{
+			template: "fund",
+			by:       "sq0101.jing",
+			texts: words{
+				"matter":  "老楼加装楼道扶手",
+				"purpose": "给没有电梯的六栋楼装扶手。",
+				"scheme":  "六栋楼共装扶手 420 米。",
+				"owner":   "居委会副主任",
+				"items":   "材料和安装。",
+			},
+		},
+		{
+			template: "recruitment",
+			by:       "jd01.jin",
+			texts: words{
+				"batch":  "2026 年秋季",
+				"reason": "两人退休，一人调离。",
+				"terms":  "大专以上学历，笔试加面试。",
+				"apply":  "到街道服务大厅报名",
+				"list":   "示例-甲（2026001）",
+			},
+		},
+		{
+			template: "transfer",
+			by:       "sq0101.jing",
+			texts:    words{"member": "示例-林迁", "destination": "石榴巷社区党总支", "dues": "2026 年 8 月"},
+		},
+		{
+			template: "survey",
+			by:       "jd01.jin",
+			texts: words{
+				"theme":    "物业服务",
+				"method":   "每栋楼随机抽五户，无记名。",
+				"findings": "希望多清几次楼道。",
+				"measures": "楼道改为每周清两次。",
+			},
+		},
 	}
 }
 
@@ -74,16 +159,29 @@ type walk struct {
 
 func (p *player) newWalk(s sample) *walk {
 	def := flow.Template(s.template).Expand()
-	return &walk{player: p, sample: s, community: "0101", def: def, way: flow.Check(def).Ways[0], form: map[string]any{}, stepsByRound: map[string]flow.Step{}}
+	return &walk{
+		player:       p,
+		sample:       s,
+		community:    "0101",
+		def:          def,
+		way:          flow.Check(def).Ways[0],
+		form:         map[string]any{},
+		stepsByRound: map[string]flow.Step{},
+	}
 }
 
-// fillForm rebuilds w.form from values. Fields of stage ("" is the filing) get samples, others keep their value; login uploads the files.
+// fillForm rebuilds w.form from values. Fields of stage ("" is the filing) get samples, others keep their value; login
+// uploads the files.
 func (w *walk) fillForm(values flow.Values, stage, login string) error {
 	now, err := w.now()
 	form := map[string]any{}
 	for _, v := range values {
 		f := w.def.Field(v.Name)
-		units := map[procedure.Level]string{procedure.Community: w.community, procedure.Street: "XW-01", procedure.Department: "XW-WJJ"}
+		units := map[procedure.Level]string{
+			procedure.Community:  w.community,
+			procedure.Street:     "XW-01",
+			procedure.Department: "XW-WJJ",
+		}
 		switch text := w.texts[v.Name]; {
 		case f == nil || f.Computed != nil: // the day of filing, and what the server computes
 		case f.At != stage:
@@ -129,7 +227,8 @@ func (w *walk) fillForm(values flow.Values, stage, login string) error {
 	return err
 }
 
-// fileCase shifts the dates of the path w.way to today, fills the form so that the case takes that path, and files the case.
+// fileCase shifts the dates of the path w.way to today, fills the form so that the case takes that path,
+// and files the case.
 func (w *walk) fileCase() error {
 	now, err := w.now()
 	if err != nil {
@@ -143,7 +242,8 @@ func (w *walk) fileCase() error {
 	return w.fileStep(w.by, kindOf(w.template), w.form)()
 }
 
-// answerNext answers the first open task in d for which the path w.way has an answer, and reports whether it found one. It consumes steps.
+// answerNext answers the first open task in d for which the path w.way has an answer, and reports whether it found one.
+// It consumes steps.
 func (w *walk) answerNext(d apiclient.CaseDetail) (bool, error) {
 	for _, t := range d.Tasks {
 		round := fmt.Sprint(t.Stage, "#", t.Round)
@@ -178,7 +278,10 @@ func (w *walk) answerTask(t record.Task, step flow.Step) error {
 		body["opinion"] = "情况属实。"
 	}
 	if a.Names != nil {
-		body["target"] = map[string]any{"unit": holding(func(s Seat) bool { return s.Role == a.Names.Role }).Posts[0].Unit, "role": a.Names.Role}
+		body["target"] = map[string]any{
+			"unit": holding(func(s Seat) bool { return s.Role == a.Names.Role }).Posts[0].Unit,
+			"role": a.Names.Role,
+		}
 	}
 	if step.Form != nil {
 		if err := w.fillForm(step.Form, t.Stage, login); err != nil {
@@ -211,7 +314,8 @@ func (w *walk) fetchAndAnswerNext() error {
 	return err
 }
 
-// playToEnd answers tasks and skips waits until the case ends or waits for a child case. An end other than Completed is a mismatch.
+// playToEnd answers tasks and skips waits until the case ends or waits for a child case. An end other than
+// Completed is a mismatch.
 func (w *walk) playToEnd() error {
 	for {
 		d, err := w.getCase()
@@ -230,7 +334,9 @@ func (w *walk) playToEnd() error {
 		if answered {
 			continue
 		}
-		if slices.ContainsFunc(d.Waits, func(wait record.Wait) bool { return wait.Closed == nil && wait.What == procedure.WaitChild }) {
+		if slices.ContainsFunc(d.Waits, func(wait record.Wait) bool {
+			return wait.Closed == nil && wait.What == procedure.WaitChild
+		}) {
 			w.logf("%s", d.Sentence.Text) // votes and elections have stories of their own
 			return nil
 		}
@@ -275,18 +381,25 @@ func (w *walk) answerAllToday() error {
 				return false, err
 			}
 			if answered, err := w.answerNext(d); err != nil || !answered {
-				over := func(wait record.Wait) bool { return wait.Closed == nil && wait.Until != nil && !wait.Until.After(now) }
+				over := func(wait record.Wait) bool {
+					return wait.Closed == nil && wait.Until != nil && !wait.Until.After(now)
+				}
 				return !slices.ContainsFunc(d.Waits, over), err // the case has yet to notice that a wait is over
 			}
 		}
 	})
 }
 
-// planTemplateCases schedules a case for each of templateSamples, a second matching case, and three residents' reports. Cases that
-// registers and indicators count start early enough to be counted; the others advance only a step or two.
+// planTemplateCases schedules a case for each of templateSamples, a second matching case, and three residents' reports.
+// Cases that registers and indicators count start early enough to be counted; the others advance only a step or two.
 func (a *agenda) planTemplateCases() {
 	weeks := map[string][]int{
-		"deliberation": {11, 14, 17, 20}, "appraisal": {16, 19, 20}, "major": {19}, "pairing": {20}, "conference": {16, 19}, "survey": {16, 19, 20},
+		"deliberation": {11, 14, 17, 20},
+		"appraisal":    {16, 19, 20},
+		"major":        {19},
+		"pairing":      {20},
+		"conference":   {16, 19},
+		"survey":       {16, 19, 20},
 	}
 	for i, s := range templateSamples() {
 		w := a.newStory().newWalk(s)
@@ -303,8 +416,19 @@ func (a *agenda) planTemplateCases() {
 			a.planInWeek(n, w.answerAllToday)
 		}
 	}
-	matched := a.newStory().newWalk(sample{template: "matching", by: "sq0101.tao", texts: map[string]string{"matter": "暑期课业辅导", "needs": "双职工的孩子白天没有人照看。",
-		"provider": "示例师范学院", "offers": "每周三个下午，四名学生。", "scheme": "在活动室开辅导班。", "funding": "不需要", "owner": "居委会文教委员"}})
+	matched := a.newStory().newWalk(sample{
+		template: "matching",
+		by:       "sq0101.tao",
+		texts: map[string]string{
+			"matter":   "暑期课业辅导",
+			"needs":    "双职工的孩子白天没有人照看。",
+			"provider": "示例师范学院",
+			"offers":   "每周三个下午，四名学生。",
+			"scheme":   "在活动室开辅导班。",
+			"funding":  "不需要",
+			"owner":    "居委会文教委员",
+		},
+	})
 	a.planInWeek(19, matched.fileCase, matched.answerAllToday)
 	for i, r := range []struct{ topic, what, place string }{
 		{topic: "垃圾、卫生", what: "装修垃圾堆了一个星期。", place: "5 号楼北侧"},
@@ -312,11 +436,21 @@ func (a *agenda) planTemplateCases() {
 		{topic: "停车、占道", what: "消防通道上天天停着车。", place: "2 号楼和 3 号楼之间"},
 	} {
 		p := a.newStory()
-		a.planInWeek(lastWeek-2+min(2*i, 2), p.reportStep(map[string]any{"topic": r.topic, "what": r.what, "community": "0101", "place": r.place, "phone": "13800000000"}, new(apiclient.ReportReceipt)),
-			p.answerStep("grid", "up", "网格上处理不了。", "wg0101.gu"))
+		a.planInWeek(
+			lastWeek-2+min(2*i, 2),
+			p.reportStep(map[string]any{
+				"topic":     r.topic,
+				"what":      r.what,
+				"community": "0101",
+				"place":     r.place,
+				"phone":     "13800000000",
+			}, new(apiclient.ReportReceipt)),
+			p.answerStep("grid", "up", "网格上处理不了。", "wg0101.gu"),
+		)
 		switch i {
 		case 0:
-			a.planInWeek(lastWeek-2, p.answerStep("local", "solved", "已经运走。", "sq0101.tao"), p.answerStep("callback", "satisfied", "上门回访，居民满意。", "cy.ye"))
+			a.planInWeek(lastWeek-2, p.answerStep("local", "solved", "已经运走。", "sq0101.tao"),
+				p.answerStep("callback", "satisfied", "上门回访，居民满意。", "cy.ye"))
 		case 1:
 			a.planInWeek(lastWeek, p.answerStep("local", "up", "人行道归市政管。", "sq0101.tao"))
 		}

@@ -8,8 +8,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// templateStaff returns the accounts needed by templates that a visitor publishes: clerks of three bureaus, and holders of the
-// district's own posts in 梧桐里街道 and 槐荫社区.
+// templateStaff returns the accounts needed by templates that a visitor publishes: clerks of three bureaus, and holders
+// of the district's own posts in 梧桐里街道 and 槐荫社区.
 func templateStaff() []Person {
 	return []Person{
 		{Login: "mzj.min", Name: "示例-闵政", Posts: []Seat{{"XW-MZJ", procedure.DepartmentClerk}}},

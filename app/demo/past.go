@@ -20,7 +20,8 @@ const (
 // lastWeek is the number of the last week of the past.
 const lastWeek = 20
 
-// week returns the Wednesday n weeks after 2026-04-15. Stories act only on these days, because each jump of the clock wakes all cases.
+// week returns the Wednesday n weeks after 2026-04-15. Stories act only on these days, because each jump of the
+// clock wakes all cases.
 func week(n int) calendar.Date { return mustParseDate("2026-04-15").AddDays(7 * n) }
 
 // agenda holds the remaining steps of the stories that make up the demo's past.
@@ -36,8 +37,9 @@ type entry struct {
 	do  func() error
 }
 
-// Past plays five months of work on a demo that has just begun at PastFrom, and leaves it at Present with cases in all states.
-// After an interrupted run it only advances to Present and returns an error. A demo at Present or later is left alone.
+// Past plays five months of work on a demo that has just begun at PastFrom, and leaves it at Present with cases
+// in all states. After an interrupted run it only advances to Present and returns an error. A demo at Present
+// or later is left alone.
 func Past(ctx context.Context, base string, progress io.Writer) error {
 	a := &agenda{progress: progress, player: newPlayer(ctx, base, io.Discard)}
 	now, err := a.now()

@@ -51,7 +51,8 @@ func (p *player) answerStep(stage string, answer procedure.Answer, opinion strin
 	}
 }
 
-// awaitChildStep returns a step that waits until any case of kind exists, so that a child case is opened before the clock advances.
+// awaitChildStep returns a step that waits until any case of kind exists, so that a child case is opened before
+// the clock advances.
 func (p *player) awaitChildStep(kind procedure.Kind) func() error {
 	return func() error {
 		return apiclient.WaitUntil(p.ctx, "子办件", func() (bool, error) {
@@ -89,29 +90,93 @@ type application struct {
 func (a *agenda) planAdmissions() {
 	const statistics, trade, health = "tjj.sun", "swj.zhou", "wjj.wu"
 	for _, m := range []application{
-		{week: 0, by: statistics, title: "劳动力抽样调查入户引导", work: "为调查员带路，向住户说明来意", communities: 2, fate: smooth},
-		{week: 1, by: trade, title: "商铺促销横幅悬挂", work: "挨家动员沿街商铺挂横幅", communities: 5, fate: turnedDown},
+		{
+			week:        0,
+			by:          statistics,
+			title:       "劳动力抽样调查入户引导",
+			work:        "为调查员带路，向住户说明来意",
+			communities: 2,
+			fate:        smooth,
+		},
+		{
+			week:        1,
+			by:          trade,
+			title:       "商铺促销横幅悬挂",
+			work:        "挨家动员沿街商铺挂横幅",
+			communities: 5,
+			fate:        turnedDown,
+		},
 		{week: 3, by: health, title: "夏季灭蚊药具发放", work: "在服务站设点，供居民自取", communities: 1, fate: slow},
 		{week: 5, by: trade, title: "夜市摊位每晚清点", work: "每晚清点摊位，拍照留存", communities: 2, fate: opposed},
-		{week: 8, by: health, title: "老年人免费体检预约", work: "在活动室帮不会用手机的老人预约", communities: 1, fate: completed},
+		{
+			week:        8,
+			by:          health,
+			title:       "老年人免费体检预约",
+			work:        "在活动室帮不会用手机的老人预约",
+			communities: 1,
+			fate:        completed,
+		},
 		{week: 10, by: statistics, title: "企业月报代填", work: "替辖区企业填写月报", communities: 3, fate: turnedDown},
-		{week: 12, by: trade, title: "一刻钟便民生活圈需求座谈", work: "请十位居民座谈一次", communities: 2, fate: slow},
-		{week: 16, by: statistics, title: "住户收支记账户换户", work: "介绍调查员认识新抽中的住户", communities: 3, fate: slow},
+		{
+			week:        12,
+			by:          trade,
+			title:       "一刻钟便民生活圈需求座谈",
+			work:        "请十位居民座谈一次",
+			communities: 2,
+			fate:        slow,
+		},
+		{
+			week:        16,
+			by:          statistics,
+			title:       "住户收支记账户换户",
+			work:        "介绍调查员认识新抽中的住户",
+			communities: 3,
+			fate:        slow,
+		},
 		{week: 16, by: health, title: "急救培训场地借用", work: "借出活动室两个半天", communities: 2, fate: forgotten},
-		{week: 17, by: trade, title: "旧家电回收点选址", work: "陪同踏勘，提出可以设点的位置", communities: 5, fate: completed},
+		{
+			week:        17,
+			by:          trade,
+			title:       "旧家电回收点选址",
+			work:        "陪同踏勘，提出可以设点的位置",
+			communities: 5,
+			fate:        completed,
+		},
 		{week: 18, by: health, title: "托育需求问卷", work: "把问卷转发到居民群", communities: 5, fate: opposed},
-		{week: 19, by: statistics, title: "人口变动抽样住址核对", work: "核对楼栋图上的门牌", communities: 5, fate: smooth},
+		{
+			week:        19,
+			by:          statistics,
+			title:       "人口变动抽样住址核对",
+			work:        "核对楼栋图上的门牌",
+			communities: 5,
+			fate:        smooth,
+		},
 		{week: 19, by: trade, title: "早餐网点分布核实", work: "指认已经歇业的网点", communities: 2, fate: unread},
-		{week: 20, by: statistics, title: "时间利用调查预约", work: "替调查员约定上门的时间", communities: 3, fate: returned},
+		{
+			week:        20,
+			by:          statistics,
+			title:       "时间利用调查预约",
+			work:        "替调查员约定上门的时间",
+			communities: 3,
+			fate:        returned,
+		},
 		{week: 20, by: health, title: "家庭医生义诊日", work: "腾出场地，张贴海报", communities: 5, fate: smooth},
 		{week: 20, by: trade, title: "社区菜场价格牌更换", work: "联系菜场管理方", communities: 1, fate: orphaned},
-		{week: 20, by: statistics, title: "个体经营户名录复核", work: "辨认名录上找不到的门面", communities: 4, fate: unread},
+		{
+			week:        20,
+			by:          statistics,
+			title:       "个体经营户名录复核",
+			work:        "辨认名录上找不到的门面",
+			communities: 4,
+			fate:        unread,
+		},
 	} {
 		a.planAdmission(m)
 	}
 }
 
-// planAdmission schedules the steps of an admission case week by week. m.fate decides which steps happen and where they stop.
+// planAdmission schedules the steps of an admission case week by week. m.fate decides which steps happen
+// and where they stop.
 func (a *agenda) planAdmission(m application) {
 	p := a.newStory()
 	f := sampleform.Admission()
@@ -134,7 +199,8 @@ func (a *agenda) planAdmission(m application) {
 		a.planInWeek(n, p.transferToLeaver)
 		return
 	case turnedDown:
-		a.planInWeek(n, p.answerStep("formal-review", procedure.Refuse, "这是部门自己的职责，不应交给社区。", "office.qian"))
+		a.planInWeek(n,
+			p.answerStep("formal-review", procedure.Refuse, "这是部门自己的职责，不应交给社区。", "office.qian"))
 		return
 	case returned, completed:
 		a.planInWeek(n, func() error {
@@ -144,7 +210,8 @@ func (a *agenda) planAdmission(m application) {
 		n++
 		f.Legal = "本年度工作计划（示例〔2026〕12 号）"
 		a.planInWeek(n, func() error {
-			return p.answerWithBody(m.by, admission.Supplement.Name, procedure.Submit, map[string]any{"form": f, "opinion": "已补上文号。"})
+			return p.answerWithBody(m.by, admission.Supplement.Name, procedure.Submit,
+				map[string]any{"form": f, "opinion": "已补上文号。"})
 		})
 	case slow:
 		n++
@@ -152,11 +219,16 @@ func (a *agenda) planAdmission(m application) {
 	a.planInWeek(n, p.answerStep("formal-review", procedure.Accept, "材料齐全，予以受理。", "office.qian"))
 	last := p.answerStep("community-hearing", procedure.AgreeIf, "经费先到位，不占周末。", asked[len(asked)-1])
 	if m.fate == opposed {
-		last = p.answerStep("community-hearing", procedure.Object, "这个月只有三个人在岗，接不下来。", asked[len(asked)-1])
+		last = p.answerStep("community-hearing", procedure.Object, "这个月只有三个人在岗，接不下来。",
+			asked[len(asked)-1])
 	}
 	a.planInWeek(n, last)
-	a.planInWeek(n+1, p.answerStep("street-hearing", procedure.Agree, "", streets...), p.answerStep("community-hearing", procedure.Agree, "", asked[:len(asked)-1]...),
-		p.answerStep("joint-review", procedure.Agree, "", "zzb.he", "sgb.lv"))
+	a.planInWeek(
+		n+1,
+		p.answerStep("street-hearing", procedure.Agree, "", streets...),
+		p.answerStep("community-hearing", procedure.Agree, "", asked[:len(asked)-1]...),
+		p.answerStep("joint-review", procedure.Agree, "", "zzb.he", "sgb.lv"),
+	)
 	a.planInWeek(n+2, p.answerStep("joint-review", procedure.Agree, "", "mzj.shi", "sfj.kong", "jw.cao"))
 	if m.fate == forgotten {
 		return
@@ -166,12 +238,15 @@ func (a *agenda) planAdmission(m application) {
 		a.planInWeek(n+3, p.answerStep("decision", procedure.Object, "社区负担过重，请部门自行安排。", "lxh.zhao"))
 		return
 	}
-	a.planInWeek(n+3, p.answerStep("decision", procedure.Agree, "", "lxh.zhao"), p.answerStep("publication", procedure.Publish, "", "office.qian"))
-	a.planInWeek(n+4, p.attachStep(m.by, "funding", procedure.Paid, nil), p.answerStep("handover", procedure.Received, "", asked...))
+	a.planInWeek(n+3, p.answerStep("decision", procedure.Agree, "", "lxh.zhao"),
+		p.answerStep("publication", procedure.Publish, "", "office.qian"))
+	a.planInWeek(n+4, p.attachStep(m.by, "funding", procedure.Paid, nil),
+		p.answerStep("handover", procedure.Received, "", asked...))
 	a.planInWeek(m.week+9, p.answerStep("progress", procedure.Report, "已经做完，没有加码。", asked...))
 }
 
-// transferToLeaver creates an account, transfers the formal review to it, and disables it without a handover, so that the task is stuck.
+// transferToLeaver creates an account, transfers the formal review to it, and disables it without a handover, so that
+// the task is stuck.
 func (p *player) transferToLeaver() error {
 	const login = "office.gu"
 	task, err := p.waitForTask("office.qian", "formal-review")
@@ -179,10 +254,22 @@ func (p *player) transferToLeaver() error {
 		return err
 	}
 	return runSteps(
-		p.sendStep("admin.shui", http.MethodPost, "/users", map[string]any{"id": login, "name": "示例-顾远", "password": Password}),
-		p.sendStep("admin.shui", http.MethodPost, "/posts", map[string]any{"user": login, "unit": "XW-SGB", "role": procedure.AdmissionOffice, "from": week(0)}),
-		p.sendStep("office.qian", http.MethodPost, "/tasks/"+task.ID+"/actions",
-			map[string]any{"action": procedure.ActTransfer, "opinion": "请顾远办理。", "target": map[string]string{"unit": "XW-SGB", "user": login}}),
+		p.sendStep("admin.shui", http.MethodPost, "/users", map[string]any{
+			"id":       login,
+			"name":     "示例-顾远",
+			"password": Password,
+		}),
+		p.sendStep("admin.shui", http.MethodPost, "/posts", map[string]any{
+			"user": login,
+			"unit": "XW-SGB",
+			"role": procedure.AdmissionOffice,
+			"from": week(0),
+		}),
+		p.sendStep("office.qian", http.MethodPost, "/tasks/"+task.ID+"/actions", map[string]any{
+			"action":  procedure.ActTransfer,
+			"opinion": "请顾远办理。",
+			"target":  map[string]string{"unit": "XW-SGB", "user": login},
+		}),
 		p.sendStep("admin.shui", http.MethodPut, "/users/"+login, map[string]any{"disabled": true}),
 	)
 }
@@ -192,8 +279,10 @@ func (a *agenda) planRefusals() {
 	for i, matter := range []string{"每周上报商户扫码率", "派人到会场凑人数", "替部门值夜班"} {
 		p, n := a.newStory(), 6+7*i
 		form := refusal.Form{Matter: matter, Department: "XW-SWJ", Demanded: week(n).AddDays(-1).String()}
-		a.planInWeek(n, p.fileStep(directors[i%len(directors)], refusal.Kind, form), p.answerStep(refusal.OfficeKnows.Name, procedure.Known, "", "office.qian"))
-		a.planInWeek(n+1, p.answerStep(refusal.SupervisionKnows.Name, procedure.Known, "", "dc.hua"), p.answerStep(refusal.DepartmentKnows.Name, procedure.Known, "", "swj.zhou"))
+		a.planInWeek(n, p.fileStep(directors[i%len(directors)], refusal.Kind, form),
+			p.answerStep(refusal.OfficeKnows.Name, procedure.Known, "", "office.qian"))
+		a.planInWeek(n+1, p.answerStep(refusal.SupervisionKnows.Name, procedure.Known, "", "dc.hua"),
+			p.answerStep(refusal.DepartmentKnows.Name, procedure.Known, "", "swj.zhou"))
 	}
 }
 
@@ -203,8 +292,18 @@ func (a *agenda) planVotes() {
 		week                int
 		title, effect, cost string
 	}{
-		{week: 0, title: "雨污分流管网改造", effect: "开挖主干道更换管网，工期 90 日。", cost: "预算 45 万元，从住宅专项维修资金列支。"},
-		{week: 14, title: "电动自行车充电棚", effect: "在北门空地建 60 个充电位，工期 30 日。", cost: "预算 12 万元，从公共收益列支。"},
+		{
+			week:   0,
+			title:  "雨污分流管网改造",
+			effect: "开挖主干道更换管网，工期 90 日。",
+			cost:   "预算 45 万元，从住宅专项维修资金列支。",
+		},
+		{
+			week:   14,
+			title:  "电动自行车充电棚",
+			effect: "在北门空地建 60 个充电位，工期 30 日。",
+			cost:   "预算 12 万元，从公共收益列支。",
+		},
 	} {
 		v := sampleVotes(a.newStory())[0]
 		v.form = sampleform.OwnersVote(m.title, m.effect)
@@ -230,28 +329,68 @@ func (a *agenda) planVotes() {
 // planDepartureAndRecall plans a member's death, which opens a by-election, and a request to recall another member.
 func (a *agenda) planDepartureAndRecall() {
 	gone := a.newStory()
-	a.planInWeek(19, gone.fileStep("jd01.jin", departure.Kind, departure.Form{Community: "0101", Name: "示例-海平", Cause: departure.Death,
-		Day: week(18), Proof: "死亡证明（示例）", Serving: 5, Version: election.MidtermVersions.Latest()}),
-		gone.answerStep(departure.Verify.Name, procedure.Agree, "", "jd01.jin"), gone.answerStep("change", procedure.Publish, "", "jd01.jin"), a.awaitChildStep(byelection.Kind))
-	a.planInWeek(20, a.newStory().fileStep("jd01.jin", recall.Kind, recall.Form{Community: "0101", Received: week(20), By: rules.AllVoters, Signed: 260, All: 2400,
-		People: []recall.Person{{Name: "示例-江岸", Office: rules.Member}}, Reasons: "分管的账目一年没有公开。", Serving: 4,
-		Version: election.MidtermVersions.Latest()}))
+	a.planInWeek(
+		19,
+		gone.fileStep("jd01.jin", departure.Kind, departure.Form{
+			Community: "0101",
+			Name:      "示例-海平",
+			Cause:     departure.Death,
+			Day:       week(18),
+			Proof:     "死亡证明（示例）",
+			Serving:   5,
+			Version:   election.MidtermVersions.Latest(),
+		}),
+		gone.answerStep(departure.Verify.Name, procedure.Agree, "", "jd01.jin"),
+		gone.answerStep("change", procedure.Publish, "", "jd01.jin"),
+		a.awaitChildStep(byelection.Kind),
+	)
+	a.planInWeek(20, a.newStory().fileStep("jd01.jin", recall.Kind, recall.Form{
+		Community: "0101",
+		Received:  week(20),
+		By:        rules.AllVoters,
+		Signed:    260,
+		All:       2400,
+		People:    []recall.Person{{Name: "示例-江岸", Office: rules.Member}},
+		Reasons:   "分管的账目一年没有公开。",
+		Serving:   4,
+		Version:   election.MidtermVersions.Latest(),
+	}))
 }
 
 // planOtherCases plans two residents' conventions, a revision of the task lists, and the start of an election.
 func (a *agenda) planOtherCases() {
 	for i, n := range []int{16, 20} {
 		p := a.newStory()
-		a.planInWeek(n, p.fileStep(directors[i], convention.Kind, convention.Form{Title: []string{"槐荫", "石榴巷"}[i] + "社区居民公约", Why: "补上养犬和充电的约定。",
-			Text: "一、遛狗牵绳，随手清理。\n二、电动自行车不进楼道。\n三、晚十点以后不装修。", Meeting: convention.Meeting{Body: rules.Representatives}}))
+		a.planInWeek(n, p.fileStep(directors[i], convention.Kind, convention.Form{
+			Title:   []string{"槐荫", "石榴巷"}[i] + "社区居民公约",
+			Why:     "补上养犬和充电的约定。",
+			Text:    "一、遛狗牵绳，随手清理。\n二、电动自行车不进楼道。\n三、晚十点以后不装修。",
+			Meeting: convention.Meeting{Body: rules.Representatives},
+		}))
 		a.planInWeek(n+1, p.answerStep(convention.Study.Name, procedure.Agree, "", "sq0101.jing"))
 	}
 
 	p := a.newStory()
-	a.planInWeek(20, p.fileStep("office.xu", revision.Kind, sampleform.Revision()), p.answerStep(revision.Hearing.Name, procedure.Agree, "", "jd02.wei"))
+	a.planInWeek(20, p.fileStep("office.xu", revision.Kind, sampleform.Revision()),
+		p.answerStep(revision.Hearing.Name, procedure.Agree, "", "jd02.wei"))
 
-	r := &communityElection{player: a.newStory(), name: "听雨社区", street: "jd01.jin", chair: "sq0103.qi", organiser: "sq0103.cheng", mode: rules.HouseholdReps, members: 3,
-		form: election.Form{Version: election.Procedure().Versions().Latest(), Community: "0103", Term: 7, Day: mustParseDate("2026-10-25"), Chooser: election.Representatives}}
+	r := &communityElection{
+		player:    a.newStory(),
+		name:      "听雨社区",
+		street:    "jd01.jin",
+		chair:     "sq0103.qi",
+		organiser: "sq0103.cheng",
+		mode:      rules.HouseholdReps,
+		members:   3,
+		form: election.Form{
+			Version:   election.Procedure().Versions().Latest(),
+			Community: "0103",
+			Term:      7,
+			Day:       mustParseDate("2026-10-25"),
+			Chooser:   election.Representatives,
+		},
+	}
 	a.planInWeek(19, func() error { return fileProgrammes(r.player, []*communityElection{r}) })
-	a.planInWeek(20, r.answerStep(election.Audit.Name, procedure.Publish, "审计没有发现问题。", r.street), r.chooseOrganisers, r.adoptMethod)
+	a.planInWeek(20, r.answerStep(election.Audit.Name, procedure.Publish, "审计没有发现问题。", r.street),
+		r.chooseOrganisers, r.adoptMethod)
 }

@@ -8,24 +8,42 @@ import (
 	"gongzhi/procedure/admission"
 )
 
-// planSecondPost schedules the appointment of 槐荫社区's director as a grid worker too, so that a visitor can try an account with two posts.
+// planSecondPost schedules the appointment of 槐荫社区's director as a grid worker too, so that a visitor can try an
+// account with two posts.
 func (a *agenda) planSecondPost() {
 	a.planInWeek(lastWeek, a.sendStep("admin.shui", http.MethodPost, "/posts",
 		map[string]any{"user": "sq0101.tao", "unit": "0101", "role": procedure.GridWorker, "from": week(lastWeek)}))
 }
 
-// planNewCommunity plans a second 槐荫社区 in another street, whose head is a namesake of the first one's. The head holds two
-// posts (一肩挑) and gets a task in each, from two new cases; the other posts stay vacant.
+// planNewCommunity plans a second 槐荫社区 in another street, whose head is a namesake of the first one's. The head
+// holds two posts (一肩挑) and gets a task in each, from two new cases; the other posts stay vacant.
 func (a *agenda) planNewCommunity() {
 	const code, head = "0203", "sq0203.tao"
 	admin := func(path string, body map[string]any) func() error {
 		return a.sendStep("admin.shui", http.MethodPost, path, body)
 	}
-	a.planInWeek(lastWeek,
-		admin("/units", map[string]any{"code": code, "name": "槐荫社区", "level": procedure.Community, "parent": "XW-02"}),
+	a.planInWeek(
+		lastWeek,
+		admin("/units", map[string]any{
+			"code":   code,
+			"name":   "槐荫社区",
+			"level":  procedure.Community,
+			"parent": "XW-02",
+		}),
 		admin("/users", map[string]any{"id": head, "name": "示例-陶槐", "password": Password}),
-		admin("/posts", map[string]any{"user": head, "unit": code, "role": procedure.CommunityDirector, "from": week(lastWeek)}),
-		admin("/posts", map[string]any{"user": head, "unit": code, "role": procedure.PartySecretary, "from": week(lastWeek)}))
+		admin("/posts", map[string]any{
+			"user": head,
+			"unit": code,
+			"role": procedure.CommunityDirector,
+			"from": week(lastWeek),
+		}),
+		admin("/posts", map[string]any{
+			"user": head,
+			"unit": code,
+			"role": procedure.PartySecretary,
+			"from": week(lastWeek),
+		}),
+	)
 
 	p, f := a.newStory(), sampleform.Admission()
 	f.Title = "健康步道标识选点"
@@ -39,9 +57,18 @@ func (a *agenda) planNewCommunity() {
 	f.Start = week(lastWeek + 8)
 	f.End = week(lastWeek + 10)
 	f.Communities = []string{"0101", code}
-	a.planInWeek(lastWeek, p.fileStep("wjj.wu", admission.Kind, f), p.answerStep("formal-review", procedure.Accept, "材料齐全，予以受理。", "office.qian"))
+	a.planInWeek(lastWeek, p.fileStep("wjj.wu", admission.Kind, f),
+		p.answerStep("formal-review", procedure.Accept, "材料齐全，予以受理。", "office.qian"))
 
-	w := a.newStory().newWalk(sample{template: "appraisal", by: "jd02.zhu", texts: map[string]string{"year": "2026 年上半年", "topics": "新社区的组织建设。", "place": "9 点，街道会议室"}})
+	w := a.newStory().newWalk(sample{
+		template: "appraisal",
+		by:       "jd02.zhu",
+		texts: map[string]string{
+			"year":   "2026 年上半年",
+			"topics": "新社区的组织建设。",
+			"place":  "9 点，街道会议室",
+		},
+	})
 	w.community = code
 	a.planInWeek(lastWeek, w.fileCase)
 }

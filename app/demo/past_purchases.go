@@ -23,16 +23,27 @@ func (a *agenda) planDisputedPurchase() {
 	f.From = mustParseDate("2027-01-01")
 	f.Until = mustParseDate("2027-12-31")
 	f.Need = "工作日为老人供应午餐，行动不便的送到家。"
-	a.planInWeek(10, p.fileStep(buyerLogin, purchase.Kind, f), p.answerStep(purchase.Voices.Name, procedure.Agree, "", directors[0]))
+	a.planInWeek(10, p.fileStep(buyerLogin, purchase.Kind, f),
+		p.answerStep(purchase.Voices.Name, procedure.Agree, "", directors[0]))
 	f.Survey = week(11)
 	f.Asked = []string{"示例-安康养老", "示例-暖阳服务", "示例-邻里家政"}
 	f.Heard = "居民希望少油少盐，已采纳。"
 	f.ScoringRules = homeCareScoring()
-	a.planInWeek(12, p.attachStep(buyerLogin, purchase.Need.Name, procedure.Submit, f), p.answerStep(purchase.Funding.Name, procedure.Accept, "", financeLogin),
-		p.attachStep("jd01.rong", purchase.Counsel.Name, procedure.Agree, nil), p.attachStep("jd01.ren", purchase.Review.Name, procedure.Agree, nil))
+	a.planInWeek(
+		12,
+		p.attachStep(buyerLogin, purchase.Need.Name, procedure.Submit, f),
+		p.answerStep(purchase.Funding.Name, procedure.Accept, "", financeLogin),
+		p.attachStep("jd01.rong", purchase.Counsel.Name, procedure.Agree, nil),
+		p.attachStep("jd01.ren", purchase.Review.Name, procedure.Agree, nil),
+	)
 	a.planInWeek(12, p.placeNotices)
 	f.Open, f.Place = week(lastWeek+2), "街道办事处 301 室"
-	a.planInWeek(18, p.attachStep(buyerLogin, purchase.Invitation.Name, procedure.Publish, f), p.registerSupplierStep(careProvider), p.registerSupplierStep(otherProvider))
+	a.planInWeek(
+		18,
+		p.attachStep(buyerLogin, purchase.Invitation.Name, procedure.Publish, f),
+		p.registerSupplierStep(careProvider),
+		p.registerSupplierStep(otherProvider),
+	)
 	a.planInWeek(18, p.placeNotices)
 
 	challenge := a.newStory()
@@ -45,25 +56,42 @@ func (a *agenda) planDisputedPurchase() {
 			return own.fileStep(login, kind, l)()
 		})
 	}
-	letter(18, challenge, buyerLogin, purchase.Challenge, remedy.Form{By: f.Asked[1], About: purchasing.AboutDocuments, Points: "要求 30 分钟内送达，排斥了区外的供应商。"})
+	letter(18, challenge, buyerLogin, purchase.Challenge, remedy.Form{
+		By:     f.Asked[1],
+		About:  purchasing.AboutDocuments,
+		Points: "要求 30 分钟内送达，排斥了区外的供应商。",
+	})
 	a.planInWeek(19, challenge.attachStep(headLogin, remedy.Answer.Name, procedure.Object, nil))
-	letter(20, a.newStory(), financeLogin, purchase.Complaint, remedy.Form{By: f.Asked[1], Points: "不服质疑答复，请求删去送达时间的要求。"})
+	letter(20, a.newStory(), financeLogin, purchase.Complaint, remedy.Form{
+		By:     f.Asked[1],
+		Points: "不服质疑答复，请求删去送达时间的要求。",
+	})
 	a.planInWeek(20, p.inquiryStep(careProvider, "法定节假日是否供餐？"))
 }
 
 // planGrants plans a call for projects that has funded one, and a call that has just been filed.
 func (a *agenda) planGrants() {
-	f := grant.Form{Version: grant.Versions.Latest(), Title: "望潮街道 2026 年公益创投", Budget: 120_000_00, Source: "社区公益金", Ceiling: 60_000_00, Expected: 1,
+	f := grant.Form{
+		Version:    grant.Versions.Latest(),
+		Title:      "望潮街道 2026 年公益创投",
+		Budget:     120_000_00,
+		Source:     "社区公益金",
+		Ceiling:    60_000_00,
+		Expected:   1,
 		Needs:      []grant.Need{{Community: "0201", Field: "为老", Text: "独居老人白天没有人说话"}},
-		Conditions: "依法登记，在本区开展过服务。", From: mustParseDate("2026-12-01"), Until: mustParseDate("2027-11-30"),
-		Criteria: []purchasing.Criterion{{Name: "切合需求", Most: 60}, {Name: "方案可行", Most: 40}}}
+		Conditions: "依法登记，在本区开展过服务。",
+		From:       mustParseDate("2026-12-01"),
+		Until:      mustParseDate("2027-11-30"),
+		Criteria:   []purchasing.Criterion{{Name: "切合需求", Most: 60}, {Name: "方案可行", Most: 40}},
+	}
 	a.planInWeek(20, a.newStory().fileStep("jd02.wei", grant.Kind, f))
 
 	const who = "示例-邻里互助社"
 	p := a.newStory()
 	f.Title = "梧桐里街道 2026 年公益创投"
 	f.Needs = []grant.Need{{Community: "0101", Field: "助残", Text: "坐轮椅的居民出门要人陪"}}
-	a.planInWeek(13, p.fileStep(buyerLogin, grant.Kind, f), p.answerStep(grant.Approval.Name, procedure.Agree, "", headLogin))
+	a.planInWeek(13, p.fileStep(buyerLogin, grant.Kind, f),
+		p.answerStep(grant.Approval.Name, procedure.Agree, "", headLogin))
 	f.Last = week(17)
 	a.planInWeek(13, p.attachStep(buyerLogin, grant.Notice.Name, procedure.Publish, f))
 	f.Proposals = []grant.Proposal{{Name: who, Title: "陪您出门", Price: 50_000_00, Passed: true}}
@@ -74,7 +102,13 @@ func (a *agenda) planGrants() {
 	}
 	a.planInWeek(18, p.attachStep(buyerLogin, grant.Review.Name, procedure.Submit, f))
 	f.Grants = []grant.Grant{{Name: who, Points: "85.00", Fen: 50_000_00}}
-	a.planInWeek(18, p.attachStep(buyerLogin, grant.Selection.Name, procedure.Submit, f), p.answerStep(grant.Decision.Name, procedure.Agree, "", headLogin))
+	a.planInWeek(18, p.attachStep(buyerLogin, grant.Selection.Name, procedure.Submit, f),
+		p.answerStep(grant.Decision.Name, procedure.Agree, "", headLogin))
 	f.Answers = "公示期内没有收到异议。"
-	a.planInWeek(20, p.attachStep(buyerLogin, grant.Objections.Name, procedure.Agree, f), p.answerStep(grant.Result.Name, procedure.Publish, "", buyerLogin), a.awaitChildStep(grant.Project))
+	a.planInWeek(
+		20,
+		p.attachStep(buyerLogin, grant.Objections.Name, procedure.Agree, f),
+		p.answerStep(grant.Result.Name, procedure.Publish, "", buyerLogin),
+		a.awaitChildStep(grant.Project),
+	)
 }

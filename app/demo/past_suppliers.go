@@ -19,19 +19,28 @@ var (
 func (p *player) registerSupplierStep(who contracts.Provider) func() error {
 	return func() error {
 		return p.supplierPost(apiclient.New(p.base), "/register", url.Values{
-			"code": {who.Code}, "name": {who.Name}, "contact": {who.Name + "联系人"}, "phone": {"13900" + who.Code[11:17]}, "password": {Password}, "again": {Password},
+			"code":     {who.Code},
+			"name":     {who.Name},
+			"contact":  {who.Name + "联系人"},
+			"phone":    {"13900" + who.Code[11:17]},
+			"password": {Password},
+			"again":    {Password},
 		})
 	}
 }
 
-// inquiryStep returns a step in which the given supplier signs in and sends an inquiry (询问) about the current purchase.
+// inquiryStep returns a step in which the given supplier signs in and sends an inquiry (询问) about the
+// current purchase.
 func (p *player) inquiryStep(who contracts.Provider, question string) func() error {
 	return func() error {
 		c := apiclient.New(p.base)
 		if err := p.supplierPost(c, "/login", url.Values{"code": {who.Code}, "password": {Password}}); err != nil {
 			return err
 		}
-		return p.supplierPost(c, "/cg/"+url.PathEscape(p.number)+"/letter", url.Values{"about": {string(purchasing.AboutQuestion)}, "points": {question}})
+		return p.supplierPost(c, "/cg/"+url.PathEscape(p.number)+"/letter", url.Values{
+			"about":  {string(purchasing.AboutQuestion)},
+			"points": {question},
+		})
 	}
 }
 

@@ -46,16 +46,19 @@ func mustParseDate(s string) calendar.Date {
 	return d
 }
 
-// Purchase plays the purchase of 居家养老 for three communities, by 竞争性磋商 across the National Day break of 2026: a 质疑 stops the signing,
-// an item of the first acceptance is refused, and a 投诉 comes a day too late. It returns an error for every date that is not as the law has it.
+// Purchase plays the purchase of 居家养老 for three communities, by 竞争性磋商 across the National Day break of 2026: a
+// 质疑 stops the signing, an item of the first acceptance is refused, and a 投诉 comes a day too late. It returns an
+// error for every date that is not as the law has it.
 func Purchase(ctx context.Context, base string, out io.Writer) error {
 	p := newPlayer(ctx, base, out)
 	b := newHomeCareBuyer(p)
 	if err := p.advanceTo("2026-08-03 09:10"); err != nil {
-		return fmt.Errorf("采购意向要提前 30 日公开，演示须从 8 月开始：gongzhi up --demo --now %s：%w", PurchaseFrom, err)
+		return fmt.Errorf("采购意向要提前 30 日公开，演示须从 8 月开始：gongzhi up --demo --now %s：%w",
+			PurchaseFrom, err)
 	}
 	p.meanwhile = func(time.Time) error { return p.placeNotices() }
-	err := runSteps(b.expectOverlongServiceRefused, b.filePurchase, b.playReviews, b.inviteAndOpenOffers, b.evaluateAndAward, b.playChallenge, b.signContract, b.readContract, b.playService, b.evaluateAndArchive)
+	err := runSteps(b.expectOverlongServiceRefused, b.filePurchase, b.playReviews, b.inviteAndOpenOffers,
+		b.evaluateAndAward, b.playChallenge, b.signContract, b.readContract, b.playService, b.evaluateAndArchive)
 	return errors.Join(append(p.mismatches, err)...)
 }
 
@@ -72,10 +75,18 @@ func newHomeCareBuyer(p *player) *buyer {
 
 // homeCareScoring returns the scoring rules that are reviewed with the need.
 func homeCareScoring() purchase.ScoringRules {
-	return purchase.ScoringRules{Weight: 20, Deduction: 10, Criteria: []purchasing.Criterion{
-		{Name: "服务方案", Most: 50, Standard: "送餐、助浴、回访、应急四个方面都完整具体的得 50 分，每有一处欠缺酌情扣分，缺一个方面扣 12 分"},
-		{Name: "同类业绩", Most: 30, Objective: true, Standard: "近三年每完成一个同类项目得 10 分，最多 30 分"},
-	}}
+	return purchase.ScoringRules{
+		Weight:    20,
+		Deduction: 10,
+		Criteria: []purchasing.Criterion{
+			{
+				Name:     "服务方案",
+				Most:     50,
+				Standard: "送餐、助浴、回访、应急四个方面都完整具体的得 50 分，每有一处欠缺酌情扣分，缺一个方面扣 12 分",
+			},
+			{Name: "同类业绩", Most: 30, Objective: true, Standard: "近三年每完成一个同类项目得 10 分，最多 30 分"},
+		},
+	}
 }
 
 // answerWithForm answers the street's task with the current form and an attachment.
@@ -127,7 +138,9 @@ func (b *buyer) filePurchase() (err error) {
 
 // playReviews plays the stages from the communities' opinions to the last review.
 func (b *buyer) playReviews() error {
-	if err := b.answerAll(purchase.Voices.Name, procedure.Agree, "", directors[:len(b.form.Communities)]...); err != nil {
+	if err := b.answerAll(
+		purchase.Voices.Name, procedure.Agree, "", directors[:len(b.form.Communities)]...,
+	); err != nil {
 		return err
 	}
 	if err := b.advanceTo("2026-08-11 10:00"); err != nil {
@@ -187,13 +200,36 @@ func (b *buyer) evaluateAndAward() error {
 	if err := b.advanceToDueDay(purchase.Reported, "2026-10-14"); err != nil {
 		return err
 	}
-	b.form.Judges = []rules.Assessor{{Name: "示例-岑评", Expert: true}, {Name: "示例-卞评", Expert: true}, {Name: "示例-邵街"}}
-	b.form.Offers = []purchase.Offer{{Name: b.form.Asked[0], Price: 900_000_00},
-		{Name: b.form.Asked[1], Code: otherProvider.Code, Price: 864_000_00, Small: true, Declared: "从业人员 86 人，小型企业"},
-		{Name: b.form.Asked[2], Code: "91510100MA0000032T", Price: 912_000_00, Small: true, Declared: "从业人员 9 人，微型企业"}}
+	b.form.Judges = []rules.Assessor{
+		{Name: "示例-岑评", Expert: true},
+		{Name: "示例-卞评", Expert: true},
+		{Name: "示例-邵街"},
+	}
+	b.form.Offers = []purchase.Offer{
+		{Name: b.form.Asked[0], Price: 900_000_00},
+		{
+			Name:     b.form.Asked[1],
+			Code:     otherProvider.Code,
+			Price:    864_000_00,
+			Small:    true,
+			Declared: "从业人员 86 人，小型企业",
+		},
+		{
+			Name:     b.form.Asked[2],
+			Code:     "91510100MA0000032T",
+			Price:    912_000_00,
+			Small:    true,
+			Declared: "从业人员 9 人，微型企业",
+		},
+	}
 	for _, judge := range b.form.Judges {
 		for i, marks := range [][2]string{{"46.2 30", "76.2"}, {"43.5 30", "73.5"}, {"44.6 30", "74.6"}} {
-			b.form.Sheets = append(b.form.Sheets, purchasing.Sheet{Expert: judge.Name, Bidder: b.form.Asked[i], Marks: marks[0], Total: marks[1]})
+			b.form.Sheets = append(b.form.Sheets, purchasing.Sheet{
+				Expert: judge.Name,
+				Bidder: b.form.Asked[i],
+				Marks:  marks[0],
+				Total:  marks[1],
+			})
 		}
 	}
 	if err := b.answerWithForm(purchase.Evaluation.Name, procedure.Submit); err != nil {
@@ -226,12 +262,20 @@ func (b *buyer) evaluateAndAward() error {
 	return b.answer(buyerLogin, purchase.Losers.Name, procedure.Submit, "")
 }
 
-// playChallenge files a supplier's challenge (质疑), checks that the contract cannot be signed meanwhile, and has the street reject it.
+// playChallenge files a supplier's challenge (质疑), checks that the contract cannot be signed meanwhile, and has the
+// street reject it.
 func (b *buyer) playChallenge() (err error) {
 	if err := b.advanceTo("2026-11-02 10:00"); err != nil {
 		return err
 	}
-	letter := remedy.Form{Purchase: b.number, By: b.form.Asked[1], Received: mustParseDate("2026-11-02"), About: purchasing.AboutOutcome, Points: "评分有误，请求复核。", Holds: true}
+	letter := remedy.Form{
+		Purchase: b.number,
+		By:       b.form.Asked[1],
+		Received: mustParseDate("2026-11-02"),
+		About:    purchasing.AboutOutcome,
+		Points:   "评分有误，请求复核。",
+		Holds:    true,
+	}
 	own := *b.player
 	if own.number, err = b.file(buyerLogin, purchase.Challenge, letter); err != nil {
 		return err
@@ -257,7 +301,8 @@ func (b *buyer) playChallenge() (err error) {
 	return (&buyer{player: &own}).answerAndAttach(headLogin, remedy.Answer.Name, procedure.Object, "经复核，评分无误。")
 }
 
-// signContract signs the contract, performs each duty that follows on its last day, and checks that a late 投诉 is refused.
+// signContract signs the contract, performs each duty that follows on its last day, and checks that a
+// late 投诉 is refused.
 func (b *buyer) signContract() error {
 	if err := b.advanceTo("2026-11-20 10:00"); err != nil {
 		return err
@@ -265,14 +310,20 @@ func (b *buyer) signContract() error {
 	b.form.SignedOn = mustParseDate("2026-11-20")
 	b.form.ContractNo = "WTL-2026-08"
 	b.form.PayWithin = 30
-	b.form.Parts = []purchase.Part{{Day: mustParseDate("2027-05-31"), Price: 456_000_00}, {Day: mustParseDate("2027-11-30"), Price: 456_000_00}}
+	b.form.Parts = []purchase.Part{
+		{Day: mustParseDate("2027-05-31"), Price: 456_000_00},
+		{Day: mustParseDate("2027-11-30"), Price: 456_000_00},
+	}
 	if err := b.answerWithForm(purchase.Signature.Name, procedure.Submit); err != nil {
 		return err
 	}
 	for _, duty := range []struct {
 		stage, day string
 		answer     procedure.Answer
-	}{{stage: purchase.Contract.Name, day: "2026-11-24", answer: procedure.Publish}, {stage: purchase.Winner.Name, day: "2026-11-27", answer: procedure.Submit}} {
+	}{
+		{stage: purchase.Contract.Name, day: "2026-11-24", answer: procedure.Publish},
+		{stage: purchase.Winner.Name, day: "2026-11-27", answer: procedure.Submit},
+	} {
 		if err := b.advanceToDueDay(duty.stage, duty.day); err != nil {
 			return err
 		}
@@ -288,7 +339,13 @@ func (b *buyer) expectLateComplaintRefused() error {
 	if err := b.advanceTo("2026-12-03 10:00"); err != nil {
 		return err
 	}
-	letter := remedy.Form{Purchase: b.number, Challenge: b.letter, By: b.form.Asked[1], Received: mustParseDate("2026-12-03"), Points: "不服质疑答复。"}
+	letter := remedy.Form{
+		Purchase:  b.number,
+		Challenge: b.letter,
+		By:        b.form.Asked[1],
+		Received:  mustParseDate("2026-12-03"),
+		Points:    "不服质疑答复。",
+	}
 	_, err := b.file(financeLogin, purchase.Complaint, letter)
 	var problem *apiclient.Problem
 	if !errors.As(err, &problem) {

@@ -35,7 +35,8 @@ func (b *buyer) readContract() error {
 	return nil
 }
 
-// addLedgerEntry posts an entry to the contract's ledger, and refreshes b.contract. part is the kind of entry, such as "work" or "payment".
+// addLedgerEntry posts an entry to the contract's ledger, and refreshes b.contract. part is the kind of entry, such as
+// "work" or "payment".
 func (b *buyer) addLedgerEntry(login, part string, entry any) error {
 	body := map[string]any{part: entry}
 	var now contractPage // fields that the response omits must not keep their old values
@@ -46,10 +47,17 @@ func (b *buyer) addLedgerEntry(login, part string, entry any) error {
 	return nil
 }
 
-// recordWork has each community's director enter a service record for the contract's milestone number part, counted from 1.
+// recordWork has each community's director enter a service record for the contract's milestone number
+// part, counted from 1.
 func (b *buyer) recordWork(part int, day calendar.Date) error {
 	for i, login := range directors[:len(b.form.Communities)] {
-		w := contracts.Work{Milestone: part, Community: b.form.Communities[i], Day: day, People: 60, Text: "送餐、助浴和回访，按月汇总"}
+		w := contracts.Work{
+			Milestone: part,
+			Community: b.form.Communities[i],
+			Day:       day,
+			People:    60,
+			Text:      "送餐、助浴和回访，按月汇总",
+		}
 		if err := b.addLedgerEntry(login, "work", w); err != nil {
 			return fmt.Errorf("服务记录：%w", err)
 		}
@@ -60,15 +68,23 @@ func (b *buyer) recordWork(part int, day calendar.Date) error {
 // acceptMilestone records the acceptance of milestone number part in the ledger, which closes the case's task.
 func (b *buyer) acceptMilestone(part int, day calendar.Date, verdict contracts.Judged) error {
 	verdict.Item = 1
-	a := contracts.Acceptance{Milestone: part, Day: day, Items: []contracts.Judged{verdict}, Asked: 40, Satisfied: 38,
-		Opinion: "送餐准时，助浴预约不便", Group: []string{"示例-金经办", "示例-陶主任"}}
+	a := contracts.Acceptance{
+		Milestone: part,
+		Day:       day,
+		Items:     []contracts.Judged{verdict},
+		Asked:     40,
+		Satisfied: 38,
+		Opinion:   "送餐准时，助浴预约不便",
+		Group:     []string{"示例-金经办", "示例-陶主任"},
+	}
 	if err := b.addLedgerEntry(buyerLogin, "acceptance", a); err != nil {
 		return fmt.Errorf("第 %d 期验收：%w", part, err)
 	}
 	return nil
 }
 
-// payMilestone checks that milestone number part must be paid by the date last and that one fen too much is refused, then pays it on day.
+// payMilestone checks that milestone number part must be paid by the date last and that one fen too much is refused,
+// then pays it on day.
 func (b *buyer) payMilestone(part int, day calendar.Date, last string) error {
 	s := b.contract.Stages[part-1]
 	b.expect(fmt.Sprintf("合同台账：第 %d 期付款的最后一天", part), s.PayBy.String(), last)

@@ -2,7 +2,8 @@ package demo
 
 import "fmt"
 
-// placeNotices records that the current case's notices have appeared today, as far as the law requires it and it is not recorded yet.
+// placeNotices records that the current case's notices have appeared today, as far as the law requires it and it is
+// not recorded yet.
 func (p *player) placeNotices() error {
 	path := "/cases/" + p.number + "/placements"
 	var list struct {
@@ -20,7 +21,12 @@ func (p *player) placeNotices() error {
 		if !n.Required || n.Current != nil {
 			continue
 		}
-		entry := map[string]string{"notice": n.ID, "medium": "示例-政府采购网", "where": fmt.Sprint(p.number, "-", i+1), "day": list.Today}
+		entry := map[string]string{
+			"notice": n.ID,
+			"medium": "示例-政府采购网",
+			"where":  fmt.Sprint(p.number, "-", i+1),
+			"day":    list.Today,
+		}
 		if err := p.post(buyerLogin, path, entry, nil); err != nil {
 			return err
 		}

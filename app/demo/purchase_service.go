@@ -11,7 +11,10 @@ func (b *buyer) playService() error {
 	for i, part := range []struct {
 		accept, pay string // the moment of the acceptance; the last day for the payment
 		bad         bool
-	}{{accept: "2027-06-02 10:00", pay: "2027-07-02", bad: true}, {accept: "2027-12-02 10:00", pay: "2028-01-03", bad: false}} {
+	}{
+		{accept: "2027-06-02 10:00", pay: "2027-07-02", bad: true},
+		{accept: "2027-12-02 10:00", pay: "2028-01-03", bad: false},
+	} {
 		if err := b.advanceTo(part.accept); err != nil {
 			return err
 		}

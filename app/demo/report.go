@@ -15,8 +15,8 @@ import (
 	"gongzhi/internal/apiclient"
 )
 
-// Report plays 我要报事 from a resident's filing to the follow-up call (回访), and then a procedure that an administrator designs.
-// It returns an error for every unexpected date or result.
+// Report plays 我要报事 from a resident's filing to the follow-up call (回访), and then a procedure that an
+// administrator designs. It returns an error for every unexpected date or result.
 func Report(ctx context.Context, base string, out io.Writer) error {
 	p := newPlayer(ctx, base, out)
 	err := runSteps(p.playBrokenLampReport, p.playOwnProcedure)
@@ -36,7 +36,8 @@ func nightPicture() []byte {
 	return file.Bytes()
 }
 
-// reportStep returns a step in which a resident files a report, which becomes the current case. It stores the receipt in kept.
+// reportStep returns a step in which a resident files a report, which becomes the current case. It stores
+// the receipt in kept.
 func (p *player) reportStep(form map[string]any, kept *apiclient.ReportReceipt, pictures ...[]byte) func() error {
 	return func() (err error) {
 		*kept, err = apiclient.New(p.base).FileReport(p.ctx, kindOf("report"), form, pictures...)
@@ -63,15 +64,21 @@ func (p *player) playBrokenLampReport() error {
 	}
 	return runSteps(
 		p.advanceStep("2026-11-20 19:40"),
-		p.reportStep(map[string]any{"topic": "路灯、楼道灯不亮", "what": "楼前的路灯两个晚上没有亮了。", "community": "0101", "place": "3-1 楼前", "phone": phone},
-			&r, nightPicture()),
+		p.reportStep(map[string]any{
+			"topic":     "路灯、楼道灯不亮",
+			"what":      "楼前的路灯两个晚上没有亮了。",
+			"community": "0101",
+			"place":     "3-1 楼前",
+			"phone":     phone,
+		}, &r, nightPicture()),
 		func() error {
 			p.logf("居民用手机报事「路灯不亮」，带一张照片：编号 %s，查询码 %s", r.Number, r.Code)
 			t, err := p.waitForTask("wg0101.gu", "grid")
 			if err != nil {
 				return err
 			}
-			p.expect("网格员的期限（24 小时）", t.Due.In(calendar.Zone).Format("2006-01-02 15:04"), t.OpenedAt.In(calendar.Zone).AddDate(0, 0, 1).Format("2006-01-02 15:04"))
+			p.expect("网格员的期限（24 小时）", t.Due.In(calendar.Zone).Format("2006-01-02 15:04"),
+				t.OpenedAt.In(calendar.Zone).AddDate(0, 0, 1).Format("2006-01-02 15:04"))
 			p.expect("到哪一天", t.Day, "2026-11-21")
 			return nil
 		},
@@ -101,7 +108,8 @@ func (p *player) playBrokenLampReport() error {
 			p.expect("结果", f.Sentence, "已答复居民，回访：满意。")
 			return err
 		},
-		p.expectEventLogIntact)
+		p.expectEventLogIntact,
+	)
 }
 
 // expectDueDayStep returns a step that checks that a stage's task is due on day. what labels the check in the output.
@@ -109,7 +117,8 @@ func (p *player) expectDueDayStep(stage, what, day string) func() error {
 	return func() error { return p.expectDueDay(stage, what, day) }
 }
 
-// expectClockEndStep returns a step that checks that a clock of the case ends on day. what labels the check in the output.
+// expectClockEndStep returns a step that checks that a clock of the case ends on day. what labels the
+// check in the output.
 func (p *player) expectClockEndStep(clock, what, day string) func() error {
 	return func() error {
 		d, err := p.getCase()

@@ -13,7 +13,8 @@ import (
 // carryOut continues a passed residents' poll through the residents' meeting, 居务公开 and the works to the appraisal.
 func (v *vote) carryOut() error {
 	return runSteps(
-		func() error { return v.advanceToEvening(11) }, // the meeting is called ten days before (居委会组织法第二十六条)
+		// the meeting is called ten days before (居委会组织法第二十六条)
+		func() error { return v.advanceToEvening(11) },
 		func() error {
 			return v.answerAndAttach(v.organiser, "meeting", procedure.Agree, "", "会议记录.pdf")
 		},
@@ -49,7 +50,8 @@ func (v *vote) advanceToEvening(days int) error {
 	return v.advanceIfBefore(calendar.DateOf(now).AddDays(days).Start().Add(19 * time.Hour))
 }
 
-// expectDisplayPeriod waits until 居务公开 has begun, and checks that it lasts at least the legal 15 days, not counting the first.
+// expectDisplayPeriod waits until 居务公开 has begun, and checks that it lasts at least the legal 15 days, not
+// counting the first.
 func (v *vote) expectDisplayPeriod() error {
 	v.player.number = v.number
 	return apiclient.WaitUntil(v.ctx, "居务公开", func() (bool, error) {
@@ -57,7 +59,8 @@ func (v *vote) expectDisplayPeriod() error {
 		for _, k := range d.Deadlines {
 			if k.Clock == "display" {
 				day := k.Deadline.Day
-				v.expect(fmt.Sprintf("居务公开至 %s，不少于 15 日", day), calendar.DateOf(k.Deadline.Anchor).DaysUntil(day) >= 15, true)
+				v.expect(fmt.Sprintf("居务公开至 %s，不少于 15 日", day),
+					calendar.DateOf(k.Deadline.Anchor).DaysUntil(day) >= 15, true)
 				return true, err
 			}
 		}

@@ -8,8 +8,9 @@ import (
 	"gongzhi/rules"
 )
 
-// TingyuRoll returns the owners' roll of 听雨花园: 100 homes of 80.00 m² with 87 voters. The developer votes for ten homes (one is
-// sold but not delivered), one buyer has five, and 85 have a voter each, among them a married couple and a minor.
+// TingyuRoll returns the owners' roll of 听雨花园: 100 homes of 80.00 m² with 87 voters. The developer votes for
+// ten homes (one is sold but not delivered), one buyer has five, and 85 have a voter each, among them a married
+// couple and a minor.
 func TingyuRoll() []ballot.Line {
 	const five = "K003"
 	special := map[string]string{ // code: buyer
@@ -61,8 +62,8 @@ func TingyuRoll() []ballot.Line {
 	return lines
 }
 
-// HuaiyinHouseholds is the roll of the 1,640 households of 槐荫社区. Its last two buildings are so small that their turnout is shown
-// only together.
+// HuaiyinHouseholds is the roll of the 1,640 households of 槐荫社区. Its last two buildings are so small that their
+// turnout is shown only together.
 func HuaiyinHouseholds() []ballot.Line {
 	lines := generateHomes(40, 2, 5, 4)
 	for i, n := range []int{24, 9, 7} {
@@ -89,7 +90,10 @@ func generateHomes(buildings, stairs, floors, rooms int) []ballot.Line {
 					room := fmt.Sprintf("%d%02d", f, r)
 					lines = append(lines, ballot.Line{
 						Code:     fmt.Sprintf("%d-%d-%s", b, s, room),
-						Building: strconv.Itoa(b), Stair: strconv.Itoa(s), Floor: strconv.Itoa(f), Room: room,
+						Building: strconv.Itoa(b),
+						Stair:    strconv.Itoa(s),
+						Floor:    strconv.Itoa(f),
+						Room:     room,
 					})
 				}
 			}

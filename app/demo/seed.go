@@ -1,5 +1,5 @@
-// Package demo seeds the fictional district 星梧区 with units, posts, people and lists, and plays demo scenarios in it. Every name in it is
-// fictional; people are called «示例-…».
+// Package demo seeds the fictional district 星梧区 with units, posts, people and lists, and plays demo scenarios in it.
+// Every name in it is fictional; people are called «示例-…».
 package demo
 
 import (
@@ -31,7 +31,9 @@ type Seeder interface {
 	ApplyStaffing(ctx context.Context, c record.Staffing) error
 	ImportList(ctx context.Context, v record.ListVersion) error
 	SetCounter(ctx context.Context, district, prefix string, year int, n int64) error
-	SaveDefinition(ctx context.Context, d record.Definition, published *record.DefinitionVersion, entry record.AuditEntry) error
+	SaveDefinition(
+		ctx context.Context, d record.Definition, published *record.DefinitionVersion, entry record.AuditEntry,
+	) error
 	SaveSetting(ctx context.Context, name, value string) error
 	Setting(ctx context.Context, name string) (string, bool, error)
 }
@@ -161,8 +163,8 @@ func personOf(login string) Person {
 	return people[slices.IndexFunc(people, func(p Person) bool { return p.Login == login })]
 }
 
-// Seed fills an empty database with the demo district, or finishes an interrupted seeding; hash hashes the accounts' password.
-// It does nothing if the district is complete, or if the database belongs to a training district.
+// Seed fills an empty database with the demo district, or finishes an interrupted seeding; hash hashes the accounts'
+// password. It does nothing if the district is complete, or if the database belongs to a training district.
 func Seed(ctx context.Context, s Seeder, hash func(password string) (string, error)) error {
 	if _, done, err := s.Setting(ctx, seededSetting); err != nil || done {
 		return err
@@ -195,8 +197,15 @@ func Seed(ctx context.Context, s Seeder, hash func(password string) (string, err
 			return err
 		}
 		for i, seat := range p.Posts {
-			post := record.Post{ID: fmt.Sprintf("%s-%d", p.Login, i+1), User: p.Login, Unit: seat.Unit, Role: seat.Role,
-				RoleName: seat.Role.Title(), Custom: own[seat.Role], From: "2026-01-01"}
+			post := record.Post{
+				ID:       fmt.Sprintf("%s-%d", p.Login, i+1),
+				User:     p.Login,
+				Unit:     seat.Unit,
+				Role:     seat.Role,
+				RoleName: seat.Role.Title(),
+				Custom:   own[seat.Role],
+				From:     "2026-01-01",
+			}
 			if err := s.SavePost(ctx, post); err != nil {
 				return err
 			}
@@ -217,14 +226,23 @@ func isConflict(err error) bool {
 	return errors.As(err, &refusal) && refusal.Kind == procedure.Conflict
 }
 
-// seedLibrary publishes the built-in templates in the district, except "simple", "leave" and those whose NeedsBinding is true.
+// seedLibrary publishes the built-in templates in the district, except "simple", "leave" and those whose
+// NeedsBinding is true.
 func seedLibrary(ctx context.Context, s Seeder) error {
 	for _, name := range flow.Templates() {
 		if name == "simple" || name == "leave" || flow.Template(name).NeedsBinding() {
 			continue
 		}
-		err := s.SaveDefinition(ctx, record.Definition{Kind: kindOf(name), District: District, Version: 1},
-			&record.DefinitionVersion{By: "示例-水管", Confirmed: "示例-白运", At: nineOClockOn(2026, time.January, 8), Text: flow.Template(name).Text()}, record.AuditEntry{})
+		err := s.SaveDefinition(ctx,
+			record.Definition{Kind: kindOf(name), District: District, Version: 1},
+			&record.DefinitionVersion{
+				By:        "示例-水管",
+				Confirmed: "示例-白运",
+				At:        nineOClockOn(2026, time.January, 8),
+				Text:      flow.Template(name).Text(),
+			},
+			record.AuditEntry{},
+		)
 		if err != nil && !isConflict(err) {
 			return err
 		}
@@ -235,7 +253,8 @@ func seedLibrary(ctx context.Context, s Seeder) error {
 // kindOf returns the kind under which the district has published a template.
 func kindOf(template string) procedure.Kind { return procedure.Kind("xw-" + template) }
 
-// seedLists imports the district's task lists of 2026 and one small revision, so that there are two versions to compare.
+// seedLists imports the district's task lists of 2026 and one small revision, so that there are two
+// versions to compare.
 func seedLists(ctx context.Context, s Seeder) error {
 	list, err := rules.LoadList("local.xw.list")
 	if err != nil {
@@ -243,8 +262,16 @@ func seedLists(ctx context.Context, s Seeder) error {
 	}
 	items := make([]procedure.ListItem, len(list.Items))
 	for i, it := range list.Items {
-		items[i] = procedure.ListItem{No: it.No, Title: it.Title, Kind: string(it.Kind), Department: it.Department, Part: it.Part,
-			Frequency: it.Frequency, Basis: it.Basis, Keywords: it.Keywords}
+		items[i] = procedure.ListItem{
+			No:         it.No,
+			Title:      it.Title,
+			Kind:       string(it.Kind),
+			Department: it.Department,
+			Part:       it.Part,
+			Frequency:  it.Frequency,
+			Basis:      it.Basis,
+			Keywords:   it.Keywords,
+		}
 	}
 	first := slices.Clone(items)
 	for i := range first {
@@ -253,8 +280,21 @@ func seedLists(ctx context.Context, s Seeder) error {
 		}
 	}
 	versions := []record.ListVersion{
-		{District: District, Version: "2026.1", Why: "2026 年版清单", Published: nineOClockOn(2026, time.January, 8), Items: first},
-		{District: District, Version: "2026.2", Base: "2026.1", Why: "疫苗接种通知：社区只通知，不登记", Published: nineOClockOn(2026, time.March, 16), Items: items},
+		{
+			District:  District,
+			Version:   "2026.1",
+			Why:       "2026 年版清单",
+			Published: nineOClockOn(2026, time.January, 8),
+			Items:     first,
+		},
+		{
+			District:  District,
+			Version:   "2026.2",
+			Base:      "2026.1",
+			Why:       "疫苗接种通知：社区只通知，不登记",
+			Published: nineOClockOn(2026, time.March, 16),
+			Items:     items,
+		},
 	}
 	for _, v := range versions {
 		if err := s.ImportList(ctx, v); err != nil && !isConflict(err) {

@@ -69,10 +69,12 @@ func (p *player) playStreetAndCommunityHearings() error {
 func (p *player) playJointReviewAndDecision() error {
 	return runSteps(
 		p.advanceStep("2026-09-18 10:00"),
-		p.answerStep("joint-review", procedure.Agree, "", "zzb.he", "sgb.lv", "mzj.shi", "czj.zhang", "sfj.kong", "jw.cao"),
+		p.answerStep("joint-review", procedure.Agree, "", "zzb.he", "sgb.lv", "mzj.shi", "czj.zhang",
+			"sfj.kong", "jw.cao"),
 		p.advanceStep("2026-09-28 15:00"),
 		p.answerStep("decision", procedure.AgreeIf, "经费先到位，再下达", "lxh.zhao"),
-		p.expectDueDayStep("publication", "公布期限", "2026-10-10"))
+		p.expectDueDayStep("publication", "公布期限", "2026-10-10"),
+	)
 }
 
 func (p *player) publishAdmission() error {
@@ -127,7 +129,8 @@ func (p *player) playHandover() error {
 		p.expectStateStep("经费全部到位后的状态", procedure.Executing))
 }
 
-// expectStateStep returns a step that checks that the current case is in the state want. what labels the check in the output.
+// expectStateStep returns a step that checks that the current case is in the state want. what labels the
+// check in the output.
 func (p *player) expectStateStep(what string, want procedure.CaseState) func() error {
 	return func() error {
 		d, err := p.getCase()

@@ -14,7 +14,8 @@ import (
 	"gongzhi/procedure/admission"
 )
 
-// incidentStory plays an operator's morning: it causes each kind of incident, finds it, repairs it and sees it resolved.
+// incidentStory plays an operator's morning: it causes each kind of incident, finds it, repairs it and
+// sees it resolved.
 type incidentStory struct {
 	*player
 	tag           string // distinguishes this run's cases from earlier ones
@@ -26,8 +27,9 @@ type incidentStory struct {
 // openCase is a case that its applicant withdraws at the end.
 type openCase struct{ login, number string }
 
-// Stuck causes one incident of each kind on the demo server at the URL base, prints the list to out, and repairs each through the API.
-// It advances the demo's clock by weeks. It returns an error for every kind that is not detected or not repaired.
+// Stuck causes one incident of each kind on the demo server at the URL base, prints the list to out, and repairs
+// each through the API. It advances the demo's clock by weeks. It returns an error for every kind that is not
+// detected or not repaired.
 func Stuck(ctx context.Context, base string, out io.Writer) (err error) {
 	s := &incidentStory{player: newPlayer(ctx, base, out)}
 	now, err := s.now()
@@ -36,7 +38,8 @@ func Stuck(ctx context.Context, base string, out io.Writer) (err error) {
 	}
 	s.tag = now.Format("0102-150405")
 	defer func() { err = errors.Join(append(s.mismatches, err, s.removeFaults())...) }()
-	return runSteps(s.makeSlowIncidents, s.makeOverdueIncident, s.makeImmediateIncidents, s.breakProgram, s.repairAll, s.expectNoneListed, s.expectEventLogsIntact, s.withdrawOpenCases)
+	return runSteps(s.makeSlowIncidents, s.makeOverdueIncident, s.makeImmediateIncidents, s.breakProgram, s.repairAll,
+		s.expectNoneListed, s.expectEventLogsIntact, s.withdrawOpenCases)
 }
 
 func (s *incidentStory) advanceClockBy(d time.Duration) error {
@@ -47,7 +50,8 @@ func (s *incidentStory) advanceClockBy(d time.Duration) error {
 	return s.setClock(now.Add(d))
 }
 
-// fileApplication files an admission case with what in its title, and returns its number. It sets s.number and adds to s.toWithdraw.
+// fileApplication files an admission case with what in its title, and returns its number. It sets s.number and
+// adds to s.toWithdraw.
 func (s *incidentStory) fileApplication(what, community string) (string, error) {
 	now, err := s.now()
 	if err != nil {
@@ -65,8 +69,15 @@ func (s *incidentStory) fileApplication(what, community string) (string, error) 
 
 // proposePoll files a poll of eight households with what in its title, and plays it until its roll is on display.
 func (s *incidentStory) proposePoll(what string) (*vote, error) {
-	v := &vote{player: s.player, name: what, organiser: "sq0101.tao", secretary: "sq0101.jing", witness: "sq0101.zhong",
-		roll: HuaiyinHouseholds()[:8], form: sampleform.HouseholdsVote("卡点演示 "+s.tag+"："+what, "逐层更换楼道灯，由区财政补助。")}
+	v := &vote{
+		player:    s.player,
+		name:      what,
+		organiser: "sq0101.tao",
+		secretary: "sq0101.jing",
+		witness:   "sq0101.zhong",
+		roll:      HuaiyinHouseholds()[:8],
+		form:      sampleform.HouseholdsVote("卡点演示 "+s.tag+"："+what, "逐层更换楼道灯，由区财政补助。"),
+	}
 	v.form.Hidden = new(false) // only where running results are open does the list say that a vote can no longer pass
 	if err := v.propose(); err != nil {
 		return nil, err
@@ -101,7 +112,8 @@ func (s *incidentStory) setAccountEnabled(login string, enabled bool) error {
 	return s.send("admin.shui", http.MethodPut, "/users/"+login, map[string]any{"disabled": !enabled}, nil)
 }
 
-// isActivityFailing waits until a pending activity of the case is past its third attempt (true), or none is pending (false).
+// isActivityFailing waits until a pending activity of the case is past its third attempt (true), or
+// none is pending (false).
 func (s *incidentStory) isActivityFailing(number string) (failing bool, err error) {
 	tries := 0
 	err = apiclient.WaitUntil(s.ctx, number+" 的重试", func() (bool, error) {

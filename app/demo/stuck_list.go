@@ -104,8 +104,9 @@ func (s *incidentStory) sweepUntil(limit time.Duration, missing func() (string, 
 
 func (s *incidentStory) printIncidents() {
 	for i, t := range s.incidents {
-		fmt.Fprintf(s.out, "  %2d. 【%s】%s\n      自 %s%s\n", i+1, t.KindTitle, t.Sentence.Text,
-			t.Since.In(calendar.Zone).Format("2006-01-02 15:04"), map[bool]string{true: "", false: "，办件 " + t.number}[t.number == ""])
+		fmt.Fprintf(s.out, "  %2d. 【%s】%s\n      自 %s%s\n",
+			i+1, t.KindTitle, t.Sentence.Text, t.Since.In(calendar.Zone).Format("2006-01-02 15:04"),
+			map[bool]string{true: "", false: "，办件 " + t.number}[t.number == ""])
 	}
 }
 

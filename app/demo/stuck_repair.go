@@ -74,7 +74,8 @@ func (s *incidentStory) waitForWorkers() error {
 	})
 }
 
-// applyRepair has the operator apply a remedy to t's case, and 督查 confirm it if needed. order is the request body, and is modified.
+// applyRepair has the operator apply a remedy to t's case, and 督查 confirm it if needed. order is the request
+// body, and is modified.
 func (s *incidentStory) applyRepair(t *stagedIncident, order map[string]any) error {
 	var r struct {
 		Results []struct {
@@ -98,7 +99,8 @@ func (s *incidentStory) applyRepair(t *stagedIncident, order map[string]any) err
 		}
 	}
 	if r.Pending != "" {
-		fmt.Fprintf(s.out, "                  %s 提出，%s 复核同意\n", personOf("ops.bai").Name, personOf("dc.hua").Name)
+		fmt.Fprintf(s.out, "                  %s 提出，%s 复核同意\n",
+			personOf("ops.bai").Name, personOf("dc.hua").Name)
 		err := s.post("dc.hua", "/remedies/"+r.Pending+"/confirm", map[string]any{"reason": "情况属实"}, &r)
 		if err != nil {
 			return err
@@ -115,8 +117,8 @@ func (s *incidentStory) applyRepair(t *stagedIncident, order map[string]any) err
 	return nil
 }
 
-// retryFailingStep applies a repair that repeats a failing step whose fault has been removed. The engine also retries by itself
-// and may be first: a refusal is then accepted, provided that nothing of the case is failing.
+// retryFailingStep applies a repair that repeats a failing step whose fault has been removed. The engine also retries
+// by itself and may be first: a refusal is then accepted, provided that nothing of the case is failing.
 func (s *incidentStory) retryFailingStep(t *stagedIncident, order map[string]any) error {
 	refusal := s.applyRepair(t, order)
 	var problem *apiclient.Problem
@@ -138,7 +140,8 @@ func (s *incidentStory) retryFailingStep(t *stagedIncident, order map[string]any
 	return nil
 }
 
-// expectNoneListed prints the remaining incidents, and records a mismatch if any is the story's. Unstaged "silent" ones do not count.
+// expectNoneListed prints the remaining incidents, and records a mismatch if any is the story's. Unstaged "silent"
+// ones do not count.
 func (s *incidentStory) expectNoneListed() error {
 	for _, t := range s.incidents {
 		fmt.Fprintf(s.out, "  【%s】%s\n", t.KindTitle, t.How)
@@ -205,7 +208,8 @@ func (s *incidentStory) withdrawOpenCases() error {
 	return nil
 }
 
-// removeFaults switches off all faults and restores the changed accounts, even if s.ctx is cancelled. s.ctx is unusable afterwards.
+// removeFaults switches off all faults and restores the changed accounts, even if s.ctx is cancelled. s.ctx is
+// unusable afterwards.
 func (s *incidentStory) removeFaults() error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(s.ctx), 30*time.Second)
 	defer cancel()

@@ -10,7 +10,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// makeSlowIncidents causes the incidents that take weeks: a poll that cannot pass, a notice shown too briefly, an expert's missing reply.
+// makeSlowIncidents causes the incidents that take weeks: a poll that cannot pass, a notice shown too briefly, an
+// expert's missing reply.
 func (s *incidentStory) makeSlowIncidents() error {
 	s.logf("一、制造卡点。先做要等几周的：")
 	lost, err := s.proposePoll("不可能通过的表决")
@@ -42,7 +43,12 @@ func (s *incidentStory) makeSlowIncidents() error {
 	}
 	s.logf("%s 的清册公示少算三日（演示故障）", short.number)
 	s.registerExpectedIncident("clock", short.number, func(t *stagedIncident) error {
-		return s.applyRepair(t, map[string]any{"remedy": "republish", "reason": "公示天数不足，重新公示", "notice": t.Facts["id"], "days": 15})
+		return s.applyRepair(t, map[string]any{
+			"remedy": "republish",
+			"reason": "公示天数不足，重新公示",
+			"notice": t.Facts["id"],
+			"days":   15,
+		})
 	})
 	s.registerExpectedIncident("silent", silent, func(t *stagedIncident) error {
 		return s.applyRepair(t, map[string]any{"remedy": "resume", "reason": "专家意见已收到，登记在案"})
@@ -62,7 +68,8 @@ func (s *incidentStory) makeSlowIncidents() error {
 	return nil // the list will say what is missing
 }
 
-// loseVote causes the incident of a poll that cannot pass: it opens v and casts three of its eight ballots as no, on paper.
+// loseVote causes the incident of a poll that cannot pass: it opens v and casts three of its eight
+// ballots as no, on paper.
 func (s *incidentStory) loseVote(v *vote) error {
 	if err := v.submitScheme(); err != nil {
 		return err
@@ -113,7 +120,8 @@ func (s *incidentStory) makeOverdueIncident() error {
 
 // makeImmediateIncidents causes the incidents that need no weeks of waiting, and waits until all are detected.
 func (s *incidentStory) makeImmediateIncidents() error {
-	return runSteps(s.makeUndelivered, s.makeTechnicalIncidents, s.makeUnmanned, s.makeChildFailed, s.makeRepeatedReturns, s.waitUntilAllDetected)
+	return runSteps(s.makeUndelivered, s.makeTechnicalIncidents, s.makeUnmanned, s.makeChildFailed,
+		s.makeRepeatedReturns, s.waitUntilAllDetected)
 }
 
 // makeUndelivered causes a text message to 示例-吴卫 that the network refuses.
@@ -149,8 +157,8 @@ func (s *incidentStory) makeUndelivered() error {
 	return nil
 }
 
-// makeTechnicalIncidents causes a case that cannot write its events, one whose code fails, and one ended directly in the engine.
-// The first two fail the next morning, when a reminder is due.
+// makeTechnicalIncidents causes a case that cannot write its events, one whose code fails, and one ended directly in
+// the engine. The first two fail the next morning, when a reminder is due.
 func (s *incidentStory) makeTechnicalIncidents() error {
 	writes, err := s.fileApplication("写不进记录", "0201")
 	if err != nil {
@@ -235,7 +243,11 @@ func (s *incidentStory) makeUnmanned() error {
 	}
 	s.logf("%s 等潮声社区的意见，社区主任的账号停用了", number)
 	s.registerExpectedIncident("unmanned", number, func(t *stagedIncident) error {
-		return s.applyRepair(t, map[string]any{"remedy": "reassign", "reason": "主任离任", "target": map[string]any{"unit": "0201", "user": "sq0201.pei"}})
+		return s.applyRepair(t, map[string]any{
+			"remedy": "reassign",
+			"reason": "主任离任",
+			"target": map[string]any{"unit": "0201", "user": "sq0201.pei"},
+		})
 	})
 	return nil
 }
@@ -266,8 +278,13 @@ func (s *incidentStory) makeRepeatedReturns() error {
 		if err != nil {
 			return err
 		}
-		back := map[string]any{"action": procedure.ActAnswer, "answer": procedure.Return, "return_to": "formal-review",
-			"mode": procedure.Straight, "opinion": "经费测算不清"}
+		back := map[string]any{
+			"action":    procedure.ActAnswer,
+			"answer":    procedure.Return,
+			"return_to": "formal-review",
+			"mode":      procedure.Straight,
+			"opinion":   "经费测算不清",
+		}
 		if err := c.Act(s.ctx, review.ID, back); err != nil {
 			return fmt.Errorf("退回：%w", err)
 		}
@@ -284,15 +301,23 @@ func (s *incidentStory) makeRepeatedReturns() error {
 			return err
 		}
 		s.logf("协调的结果：统计局撤回，修改测算后再申请")
-		return s.actOnCase("tjj.sun", number, map[string]any{"action": procedure.ActWithdraw, "opinion": "按协调意见修改后再申请"})
+		return s.actOnCase("tjj.sun", number, map[string]any{
+			"action":  procedure.ActWithdraw,
+			"opinion": "按协调意见修改后再申请",
+		})
 	})
 	return nil
 }
 
-// breakProgram stops the workers and breaks one detector. It then waits until all incidents are detected, and prints them.
+// breakProgram stops the workers and breaks one detector. It then waits until all incidents are
+// detected, and prints them.
 func (s *incidentStory) breakProgram() error {
-	s.registerExpectedIncident("sweeping", "", func(t *stagedIncident) error { return s.setFault("detector", "", false) })
-	s.registerExpectedIncident("no_worker", "", func(t *stagedIncident) error { return s.setFault("workers", "", false) })
+	s.registerExpectedIncident("sweeping", "", func(t *stagedIncident) error {
+		return s.setFault("detector", "", false)
+	})
+	s.registerExpectedIncident("no_worker", "", func(t *stagedIncident) error {
+		return s.setFault("workers", "", false)
+	})
 	for _, name := range []string{"detector", "workers"} {
 		if err := s.setFault(name, "", true); err != nil {
 			return err

@@ -56,7 +56,8 @@ func TestStuckNoticesWhatIsMissing(t *testing.T) {
 	require.Len(t, one.mismatches, 1)
 }
 
-// The engine may repeat a failing step before the remedy arrives. A refused remedy is accepted only if nothing is failing any more.
+// The engine may repeat a failing step before the remedy arrives. A refused remedy is accepted only if nothing is
+// failing any more.
 func TestStuckAcceptsThatTheEngineWasFirst(t *testing.T) {
 	t.Parallel()
 	const refused, notDone = `{"status":409,"code":"machine.sound"}`, `{"results":[{"done":false}]}`
@@ -78,7 +79,13 @@ func TestStuckAcceptsThatTheEngineWasFirst(t *testing.T) {
 			_, _ = io.WriteString(w, body)
 		}))
 		t.Cleanup(server.Close)
-		s := &incidentStory{player: &player{ctx: t.Context(), out: io.Discard, clients: map[string]*apiclient.Client{"ops.bai": apiclient.New(server.URL)}}}
+		s := &incidentStory{
+			player: &player{
+				ctx:     t.Context(),
+				out:     io.Discard,
+				clients: map[string]*apiclient.Client{"ops.bai": apiclient.New(server.URL)},
+			},
+		}
 		err := s.retryFailingStep(&stagedIncident{number: "1"}, map[string]any{"remedy": "rewind"})
 		require.Equal(t, c.accepted, err == nil, "%+v: %v", c, err)
 	}

@@ -1,5 +1,5 @@
-// Package faults injects failures into a demonstration (演示故障), so that operators can see and repair every kind of incident. It is
-// installed only in a demonstration, and writes neither to an event log nor to a workflow history.
+// Package faults injects failures into a demonstration (演示故障), so that operators can see and repair every kind of
+// incident. It is installed only in a demonstration, and writes neither to an event log nor to a workflow history.
 package faults
 
 import (
@@ -24,8 +24,13 @@ const (
 )
 
 var titles = []struct{ name, title string }{
-	{Record, "写不进记录"}, {Code, "程序出错"}, {Engine, "在引擎里被结束"}, {Notice, "公示天数不足"}, {Delivery, "短信被拒收"},
-	{Detector, "检测失败"}, {Workers, "办理程序停止"},
+	{Record, "写不进记录"},
+	{Code, "程序出错"},
+	{Engine, "在引擎里被结束"},
+	{Notice, "公示天数不足"},
+	{Delivery, "短信被拒收"},
+	{Detector, "检测失败"},
+	{Workers, "办理程序停止"},
 }
 
 // appliesToOneCase reports whether the named fault affects a single case, and so needs a case number.
@@ -62,8 +67,9 @@ func (f *Faults) Faults() []server.Fault {
 	return slices.Clone(f.on)
 }
 
-// SetFault injects a fault, or clears it if on is false. The fault Engine terminates a workflow and cannot be cleared; the fault
-// Workers stops or restarts the workers. It refuses an unknown fault, and a case number that is missing or superfluous.
+// SetFault injects a fault, or clears it if on is false. The fault Engine terminates a workflow and cannot be
+// cleared; the fault Workers stops or restarts the workers. It refuses an unknown fault, and a case number that is
+// missing or superfluous.
 func (f *Faults) SetFault(ctx context.Context, x server.Fault, on bool) error {
 	i := slices.IndexFunc(titles, func(t struct{ name, title string }) bool { return t.name == x.Fault })
 	if i < 0 {
@@ -91,7 +97,8 @@ func (f *Faults) SetFault(ctx context.Context, x server.Fault, on bool) error {
 	return f.plant.Start()
 }
 
-// set adds x to the injected faults if on is true, and otherwise removes it. Removing a Notice fault also clears f.seen for its case.
+// set adds x to the injected faults if on is true, and otherwise removes it. Removing a Notice fault also clears
+// f.seen for its case.
 func (f *Faults) set(x server.Fault, on bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -103,7 +110,8 @@ func (f *Faults) set(x server.Fault, on bool) {
 	}
 }
 
-// isInjected reports whether a fault is injected for the case with that number; "" stands for a fault that belongs to no case.
+// isInjected reports whether a fault is injected for the case with that number; "" stands for a fault that
+// belongs to no case.
 func (f *Faults) isInjected(fault, number string) bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()

@@ -27,6 +27,7 @@ func (w *works) End(_ context.Context, number string) error {
 	w.ended = append(w.ended, number)
 	return nil
 }
+
 func (w *works) Start() error { w.hired++; return nil }
 func (w *works) Stop()        { w.hired-- }
 
@@ -40,7 +41,10 @@ func TestSetFault(t *testing.T) {
 	require.NoError(t, set(Code, "1", true))
 	require.NoError(t, set(Code, "1", true))
 	require.NoError(t, set(Code, "2", true))
-	require.Equal(t, []server.Fault{{Fault: Code, Title: "程序出错", Case: "1"}, {Fault: Code, Title: "程序出错", Case: "2"}}, f.Faults())
+	require.Equal(t, []server.Fault{
+		{Fault: Code, Title: "程序出错", Case: "1"},
+		{Fault: Code, Title: "程序出错", Case: "2"},
+	}, f.Faults())
 	require.True(t, f.isInjected(Code, "1"))
 	require.False(t, f.isInjected(Code, "3"), "another case")
 	require.False(t, f.isInjected(Record, "1"), "another fault")
@@ -55,7 +59,9 @@ func TestSetFault(t *testing.T) {
 	require.Len(t, f.Faults(), 1, "what cannot be taken back is not kept")
 
 	for code, err := range map[string]error{
-		"fault.unknown": set("wish", "", true), "fault.case": set(Code, "", true), "fault.final": set(Engine, "1", false),
+		"fault.unknown": set("wish", "", true),
+		"fault.case":    set(Code, "", true),
+		"fault.final":   set(Engine, "1", false),
 	} {
 		var refusal *procedure.Error
 		require.ErrorAs(t, err, &refusal)
@@ -80,9 +86,13 @@ func (o *oneNotice) OpenDisplays(context.Context) (shown []ops.Shown, err error)
 func TestDisplays(t *testing.T) {
 	t.Parallel()
 	f := New(&works{})
-	o := &oneNotice{list: []record.Notice{
-		{ID: "1.n2", Case: "1", Until: "2026-09-22"}, {ID: "2.n2", Case: "2", Until: "2026-09-22"}, {ID: "1.n3", Case: "1"},
-	}}
+	o := &oneNotice{
+		list: []record.Notice{
+			{ID: "1.n2", Case: "1", Until: "2026-09-22"},
+			{ID: "2.n2", Case: "2", Until: "2026-09-22"},
+			{ID: "1.n3", Case: "1"},
+		},
+	}
 	until := func() (days []string) {
 		list, err := f.Displays(o).OpenDisplays(t.Context())
 		require.NoError(t, err)
@@ -95,7 +105,11 @@ func TestDisplays(t *testing.T) {
 	fault := server.Fault{Fault: Notice, Case: "1"}
 	require.NoError(t, f.SetFault(t.Context(), fault, true))
 	require.Equal(t, []string{"2026-09-19", "2026-09-22", ""}, until())
-	o.list = append(o.list, record.Notice{ID: "1.n9", Case: "1", Until: calendar.Date{Year: 2026, Month: 10, Day: 7}.String()})
+	o.list = append(o.list, record.Notice{
+		ID:    "1.n9",
+		Case:  "1",
+		Until: calendar.Date{Year: 2026, Month: 10, Day: 7}.String(),
+	})
 	require.Equal(t, []string{"2026-09-19", "2026-09-22", "", "2026-10-07"}, until())
 	require.NoError(t, f.SetFault(t.Context(), fault, false))
 	require.Equal(t, "2026-09-22", until()[0])
@@ -104,6 +118,7 @@ func TestDisplays(t *testing.T) {
 type sees struct{ kind ops.Kind }
 
 func (s sees) Kind() ops.Kind { return s.kind }
+
 func (s sees) Detect(context.Context, time.Time) ([]ops.Finding, error) {
 	return []ops.Finding{{Cause: "a"}}, nil
 }
@@ -130,6 +145,7 @@ func TestDetectors(t *testing.T) {
 type sent struct{ cases []string }
 
 func (*sent) Station(notify.Parcel) string { return "one" }
+
 func (s *sent) Send(_ context.Context, parcels []notify.Parcel) []error {
 	for _, p := range parcels {
 		s.cases = append(s.cases, p.Case)

@@ -11,7 +11,8 @@ import (
 	"gongzhi/internal/platform/retry"
 )
 
-// Detectors returns a copy of list in which the detector of repeated returns (反复退回) fails while the fault Detector is injected.
+// Detectors returns a copy of list in which the detector of repeated returns (反复退回) fails while the fault
+// Detector is injected.
 func (f *Faults) Detectors(list []ops.Detector) []ops.Detector {
 	out := make([]ops.Detector, len(list))
 	for i, d := range list {
@@ -36,8 +37,8 @@ func (b failingDetector) Detect(ctx context.Context, now time.Time) ([]ops.Findi
 	return b.Detector.Detect(ctx, now)
 }
 
-// Displays wraps d so that the notices of a case with the fault Notice appear to end missingNoticeDays early. The event log does
-// not change. Only notices that are already published are affected, so republishing repairs the fault.
+// Displays wraps d so that the notices of a case with the fault Notice appear to end missingNoticeDays early. The event
+// log does not change. Only notices that are already published are affected, so republishing repairs the fault.
 func (f *Faults) Displays(d ops.Displays) ops.Displays { return displays{d, f} }
 
 type displays struct {
@@ -67,7 +68,8 @@ func shortenDisplay(until string) string {
 	return day.AddDays(-missingNoticeDays).String()
 }
 
-// shouldLookShort reports whether the fault Notice affects n. The first call under that fault marks the case's notices in all as affected.
+// shouldLookShort reports whether the fault Notice affects n. The first call under that fault marks the case's notices
+// in all as affected.
 func (f *Faults) shouldLookShort(all []ops.Shown, n ops.Shown) bool {
 	if !f.isInjected(Notice, n.Case) {
 		return false

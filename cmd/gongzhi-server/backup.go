@@ -9,17 +9,25 @@ import (
 
 func backupCommand(cfg config.Config) *cobra.Command {
 	var recordOnly bool
-	c := &cobra.Command{Use: "backup FILE.zip", Short: "把记录、流程引擎和附件备份成一个文件；不用停机", Args: cobra.ExactArgs(1),
+	c := &cobra.Command{
+		Use:   "backup FILE.zip",
+		Short: "把记录、流程引擎和附件备份成一个文件；不用停机",
+		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			return backup.WriteCluster(c.Context(), c.OutOrStdout(), cfg, args[0], recordOnly)
-		}}
+		},
+	}
 	c.Flags().BoolVar(&recordOnly, "record-only", false, "不备份流程引擎")
 	return c
 }
 
 func restoreCommand(cfg config.Config) *cobra.Command {
-	return &cobra.Command{Use: "restore FILE.zip", Short: "把备份恢复到空的数据库，核验记录、流程引擎和密钥；也用来演练", Args: cobra.ExactArgs(1),
+	return &cobra.Command{
+		Use:   "restore FILE.zip",
+		Short: "把备份恢复到空的数据库，核验记录、流程引擎和密钥；也用来演练",
+		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			return backup.RestoreCluster(c.Context(), c.OutOrStdout(), cfg, args[0])
-		}}
+		},
+	}
 }

@@ -25,11 +25,16 @@ func main() {
 	unread := program.ReadSettings("server.env")
 	cfg, err := config.Load(os.Getenv)
 	root := &cobra.Command{
-		Use: "gongzhi-server", Short: "共治：接口和页面",
-		Long: "没有子命令时启动接口和页面。",
+		Use:   "gongzhi-server",
+		Short: "共治：接口和页面",
+		Long:  "没有子命令时启动接口和页面。",
 		RunE: func(c *cobra.Command, _ []string) error {
 			app.LimitMemory(c.Context(), app.MaxCachedCases)
-			a, err := app.New(c.Context(), cfg, app.Parts{Server: true, Console: web.Handler, Logger: slog.New(slog.NewJSONHandler(os.Stderr, nil))})
+			a, err := app.New(c.Context(), cfg, app.Parts{
+				Server:  true,
+				Console: web.Handler,
+				Logger:  slog.New(slog.NewJSONHandler(os.Stderr, nil)),
+			})
 			if err != nil {
 				return program.UnlessStopped(c.Context(), err)
 			}
@@ -39,17 +44,19 @@ func main() {
 			}
 			fmt.Print(a.Founding)
 			return a.Run(c.Context())
-		}}
+		},
+	}
 	root.AddCommand(records.Commands(cfg.DatabaseURL)...)
 	root.AddCommand(backupCommand(cfg), restoreCommand(cfg), codecCommand(cfg))
 	doctorCommand := program.Doctor(true, nil)
 	root.AddCommand(doctorCommand)
-	root.AddCommand(records.RecoverCommand(nil, func(ctx context.Context, out io.Writer, o repair.RecoverOptions) error {
-		if err := doctor.CheckSettings(cfg, false, true); err != nil {
-			return err
-		}
-		return app.Recover(ctx, cfg, out, o)
-	}))
+	root.AddCommand(records.RecoverCommand(nil,
+		func(ctx context.Context, out io.Writer, o repair.RecoverOptions) error {
+			if err := doctor.CheckSettings(cfg, false, true); err != nil {
+				return err
+			}
+			return app.Recover(ctx, cfg, out, o)
+		}))
 	program.Before(root, func(c *cobra.Command) error {
 		if c == doctorCommand { // it reports wrong settings and goes on
 			return unread
@@ -58,18 +65,25 @@ func main() {
 	})
 	program.Main(root, program.Help{
 		Commands: []string{"migrate", "doctor", "backup", "restore", "recover", "user", "verify", "version"},
-		Settings: []string{"GONGZHI_DATABASE_URL", "GONGZHI_TEMPORAL_ADDRESS", "GONGZHI_BLOB_URL", "GONGZHI_BALLOT_KEY", "GONGZHI_PUBLIC_URL",
-			"GONGZHI_TRUSTED_PROXIES", "GONGZHI_LISTEN"},
+		Settings: []string{
+			"GONGZHI_DATABASE_URL", "GONGZHI_TEMPORAL_ADDRESS", "GONGZHI_BLOB_URL", "GONGZHI_BALLOT_KEY",
+			"GONGZHI_PUBLIC_URL", "GONGZHI_TRUSTED_PROXIES", "GONGZHI_LISTEN",
+		},
 	})
 }
 
-// codecCommand returns the command that serves decrypted workflow payloads to Temporal's console and CLI, without a sign-in.
+// codecCommand returns the command that serves decrypted workflow payloads to Temporal's console and CLI,
+// without a sign-in.
 func codecCommand(cfg config.Config) *cobra.Command {
 	var listen string
-	c := &cobra.Command{Use: "codec", Short: "让 Temporal 的控制台和命令行显示明文；没有登录，只给运维人员", Args: cobra.NoArgs,
+	c := &cobra.Command{
+		Use:   "codec",
+		Short: "让 Temporal 的控制台和命令行显示明文；没有登录，只给运维人员",
+		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return codec.Serve(c.Context(), c.OutOrStdout(), cfg.PayloadKey, cfg.TemporalUIURL, listen)
-		}}
+		},
+	}
 	c.Flags().StringVar(&listen, "listen", "127.0.0.1:8234", "监听地址")
 	return c
 }

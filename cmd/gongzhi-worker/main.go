@@ -15,18 +15,30 @@ import (
 )
 
 func main() {
-	root := &cobra.Command{Use: "gongzhi-worker", Short: "共治：办理程序", Long: "没有子命令时启动办理程序。",
-		RunE: func(c *cobra.Command, _ []string) error { return runWorker(c.Context()) }}
-	root.AddCommand(&cobra.Command{Use: "take-over", Short: "把工作交回给本版本的办理程序；退回旧版本时用", Args: cobra.NoArgs, RunE: takeOver})
+	root := &cobra.Command{
+		Use:   "gongzhi-worker",
+		Short: "共治：办理程序",
+		Long:  "没有子命令时启动办理程序。",
+		RunE:  func(c *cobra.Command, _ []string) error { return runWorker(c.Context()) },
+	}
+	root.AddCommand(&cobra.Command{
+		Use:   "take-over",
+		Short: "把工作交回给本版本的办理程序；退回旧版本时用",
+		Args:  cobra.NoArgs,
+		RunE:  takeOver,
+	})
 	root.AddCommand(program.Doctor(false, nil))
 	program.Before(root, func(*cobra.Command) error { return program.ReadSettings("worker.env") })
 	program.Main(root, program.Help{
 		Commands: []string{"doctor", "version"},
-		Settings: []string{"GONGZHI_DATABASE_URL", "GONGZHI_TEMPORAL_ADDRESS", "GONGZHI_BALLOT_KEY", "GONGZHI_PUBLIC_URL"},
+		Settings: []string{
+			"GONGZHI_DATABASE_URL", "GONGZHI_TEMPORAL_ADDRESS", "GONGZHI_BALLOT_KEY", "GONGZHI_PUBLIC_URL",
+		},
 	})
 }
 
-// takeOver runs the command take-over: it has the engine route all work to the workers with this program's version and settings.
+// takeOver runs the command take-over: it has the engine route all work to the workers with this program's
+// version and settings.
 func takeOver(c *cobra.Command, _ []string) error {
 	cfg, err := config.Load(os.Getenv)
 	if err != nil {

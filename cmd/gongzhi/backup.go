@@ -14,15 +14,19 @@ import (
 func backupCommand() *cobra.Command {
 	var data string
 	var recordOnly bool
-	c := &cobra.Command{Use: "backup FILE.zip", Short: "把数据目录备份成一个文件，并核验它；不用停机", Args: cobra.ExactArgs(1),
-		Long: "把数据目录备份成一个文件，并核验它；不用停机。设置了 GONGZHI_BACKUP_PASSPHRASE 或者 GONGZHI_BACKUP_PASSPHRASE_FILE 就加密。",
+	c := &cobra.Command{
+		Use:   "backup FILE.zip",
+		Short: "把数据目录备份成一个文件，并核验它；不用停机",
+		Args:  cobra.ExactArgs(1),
+		Long:  "把数据目录备份成一个文件，并核验它；不用停机。设置了 GONGZHI_BACKUP_PASSPHRASE 或者 GONGZHI_BACKUP_PASSPHRASE_FILE 就加密。",
 		RunE: func(c *cobra.Command, args []string) error {
 			f, err := loadBackupFolder(data)
 			if err != nil {
 				return err
 			}
 			return f.Backup(c.Context(), c.OutOrStdout(), args[0], recordOnly)
-		}}
+		},
+	}
 	c.Flags().StringVar(&data, "data", "./data", "数据目录")
 	c.Flags().BoolVar(&recordOnly, "record-only", false, "不备份流程引擎")
 	return c
@@ -30,19 +34,24 @@ func backupCommand() *cobra.Command {
 
 func restoreCommand() *cobra.Command {
 	var data string
-	c := &cobra.Command{Use: "restore FILE.zip", Short: "把备份恢复到一个新目录，核验记录、流程引擎和密钥；也用来演练", Args: cobra.ExactArgs(1),
+	c := &cobra.Command{
+		Use:   "restore FILE.zip",
+		Short: "把备份恢复到一个新目录，核验记录、流程引擎和密钥；也用来演练",
+		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			f, err := loadBackupFolder(data)
 			if err != nil {
 				return err
 			}
 			return f.Restore(c.Context(), c.OutOrStdout(), args[0])
-		}}
+		},
+	}
 	c.Flags().StringVar(&data, "data", "./data", "恢复到哪里：一个还不存在的目录，或者空目录")
 	return c
 }
 
-// loadBackupFolder returns a backup.Folder for the path data, with the settings from the environment. It does not read the folder.
+// loadBackupFolder returns a backup.Folder for the path data, with the settings from the environment. It does
+// not read the folder.
 func loadBackupFolder(data string) (backup.Folder, error) {
 	dir, err := filepath.Abs(data)
 	if err != nil {

@@ -37,8 +37,13 @@ func demoCommand() *cobra.Command {
 			"运行监控：每种卡点各造一件，列出清单，逐件处置，清单回到空（一两分钟）"),
 		storyCommand(&base, demo.Election, "election",
 			"两委换届：槐荫社区选出党组织，三个社区选出居民委员会，有一次性选满的，有另行选举的，有差一人另定选举日的"),
-		storyCommand(&base, demo.Purchase, "procurement",
-			"政府购买服务：三个社区的居家养老，质疑期间暂停签约，分两期验收（演示须从 2026-08-03 开始：up --demo --now "+demo.PurchaseFrom+"）"),
+		storyCommand(
+			&base,
+			demo.Purchase,
+			"procurement",
+			"政府购买服务：三个社区的居家养老，质疑期间暂停签约，分两期验收（演示须从 2026-08-03 开始：up --demo --now "+
+				demo.PurchaseFrom+"）",
+		),
 		storyCommand(&base, demo.Report, "report",
 			"我要报事：路灯不亮，从居民的手机到回访；再由系统管理员自己设计、发布一个事项"),
 		storyCommand(&base, demo.Library, "library",
@@ -81,7 +86,8 @@ func consentCommand(base *string) *cobra.Command {
 		return nil
 	}
 
-	command := storyCommand(base, play, "consent", "改造事项表决：听雨花园一次通过、一次差一人未通过，槐荫社区恰好四分之三")
+	command := storyCommand(base, play, "consent",
+		"改造事项表决：听雨花园一次通过、一次差一人未通过，槐荫社区恰好四分之三")
 	command.Flags().BoolVar(&open, "open", false, "只演到槐荫社区的表决开始，打印几个投票口令，供自己投票")
 	return command
 }
@@ -108,7 +114,8 @@ func jumpCommand(base *string) *cobra.Command {
 	return command
 }
 
-// requireDemoAccounts refuses a server without the demonstration's accounts, before sign-ins to them fail and lock the address out.
+// requireDemoAccounts refuses a server without the demonstration's accounts, before sign-ins to them fail and
+// lock the address out.
 func requireDemoAccounts(ctx context.Context, base string) error {
 	err := apiclient.New(base).Get(ctx, "/demo/accounts", nil)
 	if problem, ok := errors.AsType[*apiclient.Problem](err); ok && problem.Status == http.StatusNotFound {

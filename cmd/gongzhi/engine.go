@@ -83,10 +83,16 @@ func checkEngineFile(ctx context.Context, dir string) error {
 }
 
 func errDamagedEngine(dir string, cause error) error {
-	return fmt.Errorf("流程引擎的文件 %s 损坏了（%.200v）。办件的记录不在里面：把它连同 temporal.db-wal、temporal.db-shm 移到别处，"+
-		"再执行 gongzhi recover --data %s，在办的办件就按记录重建（engine.damaged）", filepath.Join(dir, "temporal.db"), cause, dir)
+	return fmt.Errorf(
+		"流程引擎的文件 %s 损坏了（%.200v）。办件的记录不在里面：把它连同 temporal.db-wal、temporal.db-shm 移到别处，"+
+			"再执行 gongzhi recover --data %s，在办的办件就按记录重建（engine.damaged）",
+		filepath.Join(dir, "temporal.db"),
+		cause,
+		dir,
+	)
 }
 
-// cachedCases is how many cases a single machine keeps in memory. In a district days pass between two steps of a case, and replaying one
-// takes milliseconds. The engine keeps twice as many, because it refuses work when all its entries are in use.
+// cachedCases is how many cases a single machine keeps in memory. In a district days pass between two steps of a
+// case, and replaying one takes milliseconds. The engine keeps twice as many, because it refuses work when all its
+// entries are in use.
 const cachedCases = 128

@@ -11,8 +11,8 @@ import (
 	"gongzhi/internal/embedded"
 )
 
-// useFolder replaces the settings of a cluster by the database, key and attachments of the data folder dir. The caller sets the address
-// and the credential of the embedded engine.
+// useFolder replaces the settings of a cluster by the database, key and attachments of the data folder dir. The caller
+// sets the address and the credential of the embedded engine.
 func useFolder(cfg *config.Config, dir string) {
 	cfg.DatabaseURL = "sqlite:" + filepath.Join(dir, datadir.RecordFile)
 	cfg.BlobURL = datadir.FilesURL(dir)
@@ -36,8 +36,8 @@ func (u *up) loadSettings() (config.Config, error) {
 	return cfg, err
 }
 
-// checkSettings validates the settings as doctor does. It runs before the data folder is touched, so that a start that is refused for
-// them upgrades no database.
+// checkSettings validates the settings as doctor does. It runs before the data folder is touched, so that a start that
+// is refused for them upgrades no database.
 func (u *up) checkSettings() error {
 	cfg, err := u.loadSettings()
 	return errors.Join(err, doctor.CheckSettings(cfg, true, false))

@@ -25,8 +25,9 @@ func parseStart(text string) (time.Time, error) {
 	return time.Parse(time.RFC3339, text)
 }
 
-// prepareDemo marks the database as a demonstration or, with --empty, as a training district; a database keeps its first mark. It
-// stores the mark in u.use, sets u.playing if past cases are to be created (--past), and returns the matching app.Demo settings.
+// prepareDemo marks the database as a demonstration or, with --empty, as a training district; a database keeps its
+// first mark. It stores the mark in u.use, sets u.playing if past cases are to be created (--past), and returns the
+// matching app.Demo settings.
 func (u *up) prepareDemo(ctx context.Context, databaseURL string) (_ *app.Demo, err error) {
 	at, err := parseStart(u.now)
 	if err != nil {
@@ -50,10 +51,18 @@ func (u *up) prepareDemo(ctx context.Context, databaseURL string) (_ *app.Demo, 
 	}
 	u.playing.Store(u.past)
 	seed := func(ctx context.Context, s *stores.Store) error { return demo.Seed(ctx, s, auth.HashPublished) }
-	return &app.Demo{Now: at, Speed: u.speed, Password: demo.Password, Tries: demo.SuggestedAccounts(), Busy: u.playing.Load, Seed: seed}, nil
+	return &app.Demo{
+		Now:      at,
+		Speed:    u.speed,
+		Password: demo.Password,
+		Tries:    demo.SuggestedAccounts(),
+		Busy:     u.playing.Load,
+		Seed:     seed,
+	}, nil
 }
 
-// playPast creates the demonstration's past cases through the running API, and then calls announce, so that the address is printed last.
+// playPast creates the demonstration's past cases through the running API, and then calls announce, so that the
+// address is printed last.
 func (u *up) playPast(ctx context.Context, out io.Writer, addr, base string, announce func()) {
 	if host, port, _ := net.SplitHostPort(addr); net.ParseIP(host).IsUnspecified() {
 		addr = net.JoinHostPort("127.0.0.1", port)
@@ -79,7 +88,8 @@ func (u *up) printDemoAccounts(out io.Writer) {
 	fmt.Fprintf(out, "演示：虚构的星梧区，所有账号的密码都是 %s\n", demo.Password)
 	for _, p := range demo.People() {
 		if try := demo.SuggestedAccounts()[p.Login]; try != "" || u.accounts {
-			fmt.Fprintln(out, strings.TrimRight(fmt.Sprintf("  %-14s %s %s  %s", p.Login, p.Name, p.Posts[0].Role.Title(), try), " "))
+			fmt.Fprintln(out,
+				strings.TrimRight(fmt.Sprintf("  %-14s %s %s  %s", p.Login, p.Name, p.Posts[0].Role.Title(), try), " "))
 		}
 	}
 }
@@ -88,6 +98,7 @@ func (u *up) printDemoAccounts(out io.Writer) {
 func (u *up) announceTraining(ctx context.Context, out io.Writer, s *stores.Store) {
 	fmt.Fprintln(out, "培训：时间可以在页面顶上快进。这里办的事不算数，这个目录以后不能改作正式使用。")
 	if now, err := app.CaseTime(ctx, s); err == nil {
-		fmt.Fprintf(out, "培训的时间是 %s（--now 只在第一次启动时起作用）\n", now.In(calendar.Zone).Format("2006-01-02 15:04"))
+		fmt.Fprintf(out, "培训的时间是 %s（--now 只在第一次启动时起作用）\n",
+			now.In(calendar.Zone).Format("2006-01-02 15:04"))
 	}
 }

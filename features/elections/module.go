@@ -1,4 +1,5 @@
-// Package elections is the module of elections (换届选举): it joins the count, the voters' rolls, the store and the HTTP handlers.
+// Package elections is the module of elections (换届选举): it joins the count, the voters' rolls, the store and
+// the HTTP handlers.
 package elections
 
 import (
@@ -41,9 +42,21 @@ type Deps struct {
 func New(d Deps) (module.Module, Reads) {
 	s := electionstore.New(d.Store.Core, d.Hooks)
 	service := api.New(api.Deps{
-		Access: d.Access, Cases: d.Cases, Reader: d.Store.Reader(), Counting: s, Electorates: s, Terms: s, TableAnswers: d.Store,
-		Hooks: d.Hooks, Readings: roll.Readings{AuditLog: d.Store}, Proxies: d.Proxies, Clock: d.Clock, Logger: d.Logger,
-		QueueMessages: func(ctx context.Context, list []notify.Message) error { return d.Store.Core.QueueMessages(ctx, list) },
+		Access:       d.Access,
+		Cases:        d.Cases,
+		Reader:       d.Store.Reader(),
+		Counting:     s,
+		Electorates:  s,
+		Terms:        s,
+		TableAnswers: d.Store,
+		Hooks:        d.Hooks,
+		Readings:     roll.Readings{AuditLog: d.Store},
+		Proxies:      d.Proxies,
+		Clock:        d.Clock,
+		Logger:       d.Logger,
+		QueueMessages: func(ctx context.Context, list []notify.Message) error {
+			return d.Store.Core.QueueMessages(ctx, list)
+		},
 		PeopleKey: func(ctx context.Context, scope string) (identity.Key, error) {
 			secret, err := d.Store.CaseSecret(ctx, "")
 			return secret.RollFingerprintKey(scope), err
@@ -51,7 +64,13 @@ func New(d Deps) (module.Module, Reads) {
 	})
 	m := service.Module()
 	counts, rolls := newCountActivities(d, s), &electorate.Activities{Store: s}
-	m.Activities = []any{counts, rolls, newPostponementActivities(d), newOrderActivities(d), &count.Summaries{Cases: d.Filed, Rulings: s.Rulings}}
+	m.Activities = []any{
+		counts,
+		rolls,
+		newPostponementActivities(d),
+		newOrderActivities(d),
+		&count.Summaries{Cases: d.Filed, Rulings: s.Rulings},
+	}
 	m.PastActivityResults = pastActivityResults(counts, rolls)
 	m.Documents = append(m.Documents, complaints.Answers())
 	m.Remind = func(ctx context.Context) error { return remindTerms(ctx, s, d.Clock.Now()) }
@@ -60,7 +79,11 @@ func New(d Deps) (module.Module, Reads) {
 
 func newCountActivities(d Deps, s *electionstore.Store) *count.Activities {
 	return &count.Activities{
-		Store: s, Filed: d.Filed.Filed, Events: d.Filed, Hooks: d.Hooks, Now: d.Clock.Now,
+		Store:  s,
+		Filed:  d.Filed.Filed,
+		Events: d.Filed,
+		Hooks:  d.Hooks,
+		Now:    d.Clock.Now,
 		Voters: func(ctx context.Context, number string) (int64, error) {
 			roll, err := s.Electorate(ctx, number)
 			if !roll.Settled {
@@ -87,5 +110,7 @@ func (r Reads) VotersOn(ctx context.Context, number string) (int64, error) {
 // GroupsOn returns the names of the residents' groups on a case's roll.
 func (r Reads) GroupsOn(ctx context.Context, number string) (names []string, err error) {
 	groups, err := r.ElectorateGroups(ctx, number)
-	return slicex.FilterMap(groups, func(g electorate.ResidentGroup) (string, bool) { return g.Name, g.Name != "" }), err
+	return slicex.FilterMap(groups, func(g electorate.ResidentGroup) (string, bool) {
+		return g.Name, g.Name != ""
+	}), err
 }

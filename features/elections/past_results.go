@@ -10,7 +10,9 @@ import (
 )
 
 // pastActivityResults returns the function that lists what an activity of elections may have returned in a past call.
-func pastActivityResults(counts *count.Activities, rolls *electorate.Activities) func(context.Context, record.PastCall) ([]any, error) {
+func pastActivityResults(
+	counts *count.Activities, rolls *electorate.Activities,
+) func(context.Context, record.PastCall) ([]any, error) {
 	return func(ctx context.Context, call record.PastCall) ([]any, error) {
 		switch call.Activity {
 		case "CountBallot":
@@ -22,7 +24,8 @@ func pastActivityResults(counts *count.Activities, rolls *electorate.Activities)
 		case "MoveElections":
 			return []any{nil, []string{call.Subject()}}, nil
 		case "ElectorateChanges":
-			today, err := rolls.ElectorateChanges(ctx, call.Args[0].(string), call.Args[1].(time.Time), call.Args[2].(int64))
+			today, err := rolls.ElectorateChanges(ctx, call.Args[0].(string), call.Args[1].(time.Time),
+				call.Args[2].(int64))
 			return []any{today, electorate.Changes{Voters: today.Voters, Corrected: !today.Corrected}}, err
 		}
 		return nil, nil

@@ -16,8 +16,8 @@ type termStore interface {
 	RemindTerms(ctx context.Context, today calendar.Date, list []notify.Message) error
 }
 
-// remindTerms queues one message for each street, which lists its communities whose committees' terms end soon (届满提醒).
-// The reminder is recorded with the message, so a repeated run sends nothing.
+// remindTerms queues one message for each street, which lists its communities whose committees' terms end soon
+// (届满提醒). The reminder is recorded with the message, so a repeated run sends nothing.
 func remindTerms(ctx context.Context, s termStore, now time.Time) error {
 	terms, err := s.Terms(ctx)
 	if err != nil {
@@ -36,11 +36,18 @@ func remindTerms(ctx context.Context, s termStore, now time.Time) error {
 			n = len(list)
 			of[t.Street] = n
 			list = append(list, notify.Message{
-				Source: "term." + t.Community + "." + today.String(), Kind: notify.TermEnds, At: now, Procedure: t.Kind,
-				To: procedure.Holder{Unit: t.Street, Role: procedure.StreetOffice},
+				Source:    "term." + t.Community + "." + today.String(),
+				Kind:      notify.TermEnds,
+				At:        now,
+				Procedure: t.Kind,
+				To:        procedure.Holder{Unit: t.Street, Role: procedure.StreetOffice},
 			})
 		}
-		list[n].Ending = append(list[n].Ending, notify.Ending{Community: t.Community, Name: t.Name, Day: t.Ends.String()})
+		list[n].Ending = append(list[n].Ending, notify.Ending{
+			Community: t.Community,
+			Name:      t.Name,
+			Day:       t.Ends.String(),
+		})
 	}
 	if len(list) == 0 {
 		return nil

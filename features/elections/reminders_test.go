@@ -26,6 +26,7 @@ func (s *tenures) Terms(context.Context) ([]electing.Term, error) {
 	}
 	return terms, nil
 }
+
 func (s *tenures) RemindTerms(_ context.Context, today calendar.Date, list []notify.Message) error {
 	s.messages = append(s.messages, list...)
 	for _, m := range list {
@@ -44,19 +45,29 @@ func (s *tenures) RemindTerms(_ context.Context, today calendar.Date, list []not
 func TestRemindTerms(t *testing.T) {
 	t.Parallel()
 	ends := func(year int, month time.Month) calendar.Date { return calendar.Date{Year: year, Month: month, Day: 1} }
-	s := &tenures{terms: []electing.Term{
-		{Community: "0101", Name: "甲社区", Street: "01", Ends: ends(2027, 2)}, {Community: "0102", Name: "乙社区", Street: "01", Ends: ends(2027, 1)},
-		{Community: "0103", Name: "丙社区", Street: "01", Ends: ends(2027, 6)}, {Community: "0201", Name: "丁社区", Street: "02", Ends: ends(2027, 2)},
-		{Community: "0202", Name: "戊社区", Street: "02"},
-	}}
+	s := &tenures{
+		terms: []electing.Term{
+			{Community: "0101", Name: "甲社区", Street: "01", Ends: ends(2027, 2)},
+			{Community: "0102", Name: "乙社区", Street: "01", Ends: ends(2027, 1)},
+			{Community: "0103", Name: "丙社区", Street: "01", Ends: ends(2027, 6)},
+			{Community: "0201", Name: "丁社区", Street: "02", Ends: ends(2027, 2)},
+			{Community: "0202", Name: "戊社区", Street: "02"},
+		},
+	}
 	now := time.Date(2026, 9, 7, 9, 0, 0, 0, calendar.Zone)
 	for range 3 {
 		require.NoError(t, remindTerms(t.Context(), s, now))
 	}
 	require.Len(t, s.messages, 2)
 	require.Equal(t, notify.Message{
-		Source: "term.0102.2026-09-07", Kind: notify.TermEnds, At: now, To: procedure.Holder{Unit: "01", Role: procedure.StreetOffice},
-		Ending: []notify.Ending{{Community: "0102", Name: "乙社区", Day: "2027-01-01"}, {Community: "0101", Name: "甲社区", Day: "2027-02-01"}},
+		Source: "term.0102.2026-09-07",
+		Kind:   notify.TermEnds,
+		At:     now,
+		To:     procedure.Holder{Unit: "01", Role: procedure.StreetOffice},
+		Ending: []notify.Ending{
+			{Community: "0102", Name: "乙社区", Day: "2027-01-01"},
+			{Community: "0101", Name: "甲社区", Day: "2027-02-01"},
+		},
 	}, s.messages[0])
 	require.Equal(t, "02", s.messages[1].To.Unit)
 	now = now.AddDate(0, 3, 0)

@@ -12,7 +12,8 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// newPostponementActivities returns the activities of a postponement, which move election days by amending the elections.
+// newPostponementActivities returns the activities of a postponement, which move election days by
+// amending the elections.
 func newPostponementActivities(d Deps) *postponement.Activities {
 	return &postponement.Activities{
 		Filed: d.Filed.Filed,
@@ -22,16 +23,31 @@ func newPostponementActivities(d Deps) *postponement.Activities {
 			if err != nil {
 				return "", err
 			}
-			return d.Cases.Amend(ctx, cases.Amendment{Key: key, By: by, Case: m.Case, Stage: m.Stage, Form: form, Reason: m.Reason})
+			return d.Cases.Amend(ctx, cases.Amendment{
+				Key:    key,
+				By:     by,
+				Case:   m.Case,
+				Stage:  m.Stage,
+				Form:   form,
+				Reason: m.Reason,
+			})
 		},
 	}
 }
 
 // newOrderActivities returns the activity of a complaint, which reopens a ballot by correcting its election.
 func newOrderActivities(d Deps) *count.Orders {
-	reopen := func(ctx context.Context, key string, by procedure.Actor, number string, ballot int, reason string) error {
+	reopen := func(
+		ctx context.Context, key string, by procedure.Actor, number string, ballot int, reason string,
+	) error {
 		// After a refusal the order stays open: it keeps the result from being filed, or is carried out on paper.
-		_, err := d.Cases.ReopenBallot(ctx, cases.OrderedRecount{Key: key, By: by, Case: number, Ballot: ballot, Reason: reason})
+		_, err := d.Cases.ReopenBallot(ctx, cases.OrderedRecount{
+			Key:    key,
+			By:     by,
+			Case:   number,
+			Ballot: ballot,
+			Reason: reason,
+		})
 		return err
 	}
 	return &count.Orders{Cases: d.Filed, Hooks: d.Hooks, Reopen: reopen}

@@ -19,8 +19,9 @@ type Ledgers struct {
 	newest map[string]string // the signed text of the newest checkpoint, by poll number
 }
 
-// CheckLedgers compares the ledger of every poll with its signed checkpoints, in the database and in folders, and writes nothing. It
-// reports mismatches in Faults, not as an error. s must be unlocked, because the polls' secrets are derived from its keys.
+// CheckLedgers compares the ledger of every poll with its signed checkpoints, in the database and in folders, and
+// writes nothing. It reports mismatches in Faults, not as an error. s must be unlocked, because the polls' secrets are
+// derived from its keys.
 func CheckLedgers(ctx context.Context, s *stores.Store, folders ...string) (Ledgers, error) {
 	found := Ledgers{newest: map[string]string{}}
 	polls := pollstore.New(s.Core)

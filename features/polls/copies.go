@@ -52,7 +52,8 @@ func (c copies) Read(number string) ([]string, error) {
 	return notes, nil
 }
 
-// Write replaces a poll's signed checkpoint in every folder. It continues after a failure, and returns all errors joined.
+// Write replaces a poll's signed checkpoint in every folder. It continues after a failure, and returns
+// all errors joined.
 func (c copies) Write(number, note string) error {
 	var errs []error
 	for _, folder := range c {

@@ -1,4 +1,5 @@
-// Package polls is the module of polls (表决): it joins the ballot logic, the store and the HTTP handlers, and runs the background work.
+// Package polls is the module of polls (表决): it joins the ballot logic, the store and the HTTP handlers, and runs
+// the background work.
 package polls
 
 import (
@@ -46,7 +47,8 @@ type Deps struct {
 	Witnesses []ballot.Witness
 }
 
-// New returns the polls module, and the reader with which intakes look up earlier votes. It calls none of the dependencies.
+// New returns the polls module, and the reader with which intakes look up earlier votes. It calls none of
+// the dependencies.
 func New(d Deps) (module.Module, polling.Votes) {
 	s, secret := pollstore.New(d.Store.Core), secrets{d.Store}
 	box := &ballot.Box{Store: s, Clock: d.CaseTime}
@@ -55,7 +57,10 @@ func New(d Deps) (module.Module, polling.Votes) {
 		checkpointer.Copies = copies(d.CheckpointDirs)
 	}
 	acts := &ballot.Activities{
-		Store: s, Secret: secret, Clock: d.CaseTime, Now: d.Clock.Now,
+		Store:    s,
+		Secret:   secret,
+		Clock:    d.CaseTime,
+		Now:      d.Clock.Now,
 		Calendar: func(ctx context.Context) (*calendar.Calendar, error) { return d.Store.Calendar(ctx, "") },
 		Checkpoint: func(ctx context.Context, number string) error {
 			_, err := checkpointer.Checkpoint(ctx, number)
@@ -63,9 +68,23 @@ func New(d Deps) (module.Module, polling.Votes) {
 		},
 	}
 	m := api.New(api.Deps{
-		Access: d.Access, Cases: d.Cases, Hooks: d.Hooks, Reader: d.Store.Reader(), Messages: d.Store, Readings: roll.Readings{AuditLog: d.Store}, TableAnswers: d.Store,
-		Proxies: d.Proxies, Clock: d.Clock, Logger: d.Logger,
-		Store: s, Box: box, Checkpointer: checkpointer, Secret: secret, Periods: d.Periods, PublicURL: d.PublicURL, Signal: d.Signal,
+		Access:       d.Access,
+		Cases:        d.Cases,
+		Hooks:        d.Hooks,
+		Reader:       d.Store.Reader(),
+		Messages:     d.Store,
+		Readings:     roll.Readings{AuditLog: d.Store},
+		TableAnswers: d.Store,
+		Proxies:      d.Proxies,
+		Clock:        d.Clock,
+		Logger:       d.Logger,
+		Store:        s,
+		Box:          box,
+		Checkpointer: checkpointer,
+		Secret:       secret,
+		Periods:      d.Periods,
+		PublicURL:    d.PublicURL,
+		Signal:       d.Signal,
 	}).Module()
 	m.Activities, m.PastActivityResults = []any{acts}, ballot.PastActivityResults(acts)
 	m.Detectors = []ops.Detector{ops.LostDetector{Votes: s.Reader}}
@@ -82,10 +101,18 @@ func New(d Deps) (module.Module, polling.Votes) {
 		}
 		return nil
 	}
-	m.Jobs = []jobs.Job{{Name: "checkpoints", Title: "给表决的检查点签名", Every: ballot.SignEvery, Run: checkpointer.SignOpenPolls}}
+	m.Jobs = []jobs.Job{
+		{Name: "checkpoints", Title: "给表决的检查点签名", Every: ballot.SignEvery, Run: checkpointer.SignOpenPolls},
+	}
 	if len(d.Witnesses) > 0 {
 		courier := ballot.Courier{Store: s, Witnesses: d.Witnesses, Now: d.Clock.Wall}
-		m.Jobs = append(m.Jobs, jobs.Job{Name: "witnesses", Title: "给见证人发检查点", Every: courierInterval, AtStart: true, Run: courier.SendDue})
+		m.Jobs = append(m.Jobs, jobs.Job{
+			Name:    "witnesses",
+			Title:   "给见证人发检查点",
+			Every:   courierInterval,
+			AtStart: true,
+			Run:     courier.SendDue,
+		})
 	}
 	return m, intakeReader{s.Reader}
 }
@@ -104,7 +131,8 @@ func (s secrets) OfRoll(ctx context.Context, number, fingerprint string) (ballot
 	return ballot.Secret(secret), err
 }
 
-// voidAbandoned voids the polls that are open although their case has ended. Data of earlier releases can have such polls.
+// voidAbandoned voids the polls that are open although their case has ended. Data of earlier releases
+// can have such polls.
 func voidAbandoned(ctx context.Context, cases *stores.Store, acts *ballot.Activities) error {
 	numbers, err := acts.Store.OpenPolls(ctx)
 	if err != nil {

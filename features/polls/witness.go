@@ -45,16 +45,30 @@ func NewWitness(at WitnessAddress, senders map[notify.Channel]notify.Sender) bal
 // newFolderSender returns a function that writes each checkpoint to a file of its own in folder.
 func newFolderSender(folder string) func(context.Context, string, ballot.Checkpoint) error {
 	return func(_ context.Context, number string, c ballot.Checkpoint) error {
-		return writeFileAtomically(folder, fmt.Sprintf("%s-%08d%s", strings.TrimSuffix(checkpointFileName(number), copySuffix), c.Size, copySuffix), c.Note)
+		return writeFileAtomically(
+			folder,
+			fmt.Sprintf("%s-%08d%s", strings.TrimSuffix(checkpointFileName(number), copySuffix), c.Size, copySuffix),
+			c.Note,
+		)
 	}
 }
 
-// newChannelSender returns a function that sends a checkpoint through by to the recipient to, with the text before as a preamble.
-func newChannelSender(by notify.Sender, to notify.Choice, before string) func(context.Context, string, ballot.Checkpoint) error {
+// newChannelSender returns a function that sends a checkpoint through by to the recipient to, with the text
+// before as a preamble.
+func newChannelSender(
+	by notify.Sender, to notify.Choice, before string,
+) func(context.Context, string, ballot.Checkpoint) error {
 	return func(ctx context.Context, number string, c ballot.Checkpoint) error {
 		return by.Send(ctx, []notify.Parcel{{
-			ID: fmt.Sprintf("checkpoint-%s-%d", number, c.Size), Kind: checkpointKind, Case: number, At: c.At, Choice: to,
-			Letter: notify.Letter{Subject: fmt.Sprintf("表决 %s 的签名检查点：%d 条记录", number, c.Size), Text: before + c.Note},
+			ID:     fmt.Sprintf("checkpoint-%s-%d", number, c.Size),
+			Kind:   checkpointKind,
+			Case:   number,
+			At:     c.At,
+			Choice: to,
+			Letter: notify.Letter{
+				Subject: fmt.Sprintf("表决 %s 的签名检查点：%d 条记录", number, c.Size),
+				Text:    before + c.Note,
+			},
 		}})[0]
 	}
 }

@@ -1,4 +1,5 @@
-// Package purchases is the module of purchases (政府购买服务): it joins sealed bidding, the contract register, the store and the HTTP handlers.
+// Package purchases is the module of purchases (政府购买服务): it joins sealed bidding, the contract register, the
+// store and the HTTP handlers.
 package purchases
 
 import (
@@ -49,15 +50,29 @@ const clearEvery = 10 * time.Minute
 // notifyEvery is the interval at which suppliers are notified of new events.
 const notifyEvery = time.Minute
 
-// New returns the purchases module, and the Reads through which intakes query its tables. The dependencies need not be ready yet.
+// New returns the purchases module, and the Reads through which intakes query its tables. The dependencies need
+// not be ready yet.
 func New(d Deps) (module.Module, Reads) {
 	s := purchasestore.New(d.Store.Core)
 	safe := bidding.Safe{Store: s, Blobs: d.Blobs, Key: keys{d.Store}, Clock: d.CaseTime, Filed: d.Cases.Filed}
 	service := api.New(api.Deps{
-		Access: d.Access, Cases: d.Cases, Hooks: d.Hooks, Auth: d.Auth, Reader: d.Store.Reader(), Bidding: safe, Contracts: s, Placements: s,
+		Access:       d.Access,
+		Cases:        d.Cases,
+		Hooks:        d.Hooks,
+		Auth:         d.Auth,
+		Reader:       d.Store.Reader(),
+		Bidding:      safe,
+		Contracts:    s,
+		Placements:   s,
 		TableAnswers: d.Store,
-		Committees:   s, PublicURL: d.PublicURL,
-		Outbox: d.Store, Channels: d.Channels, Post: d.Post, Proxies: d.Auth.Proxies, Clock: d.Clock, Logger: d.Logger,
+		Committees:   s,
+		PublicURL:    d.PublicURL,
+		Outbox:       d.Store,
+		Channels:     d.Channels,
+		Post:         d.Post,
+		Proxies:      d.Auth.Proxies,
+		Clock:        d.Clock,
+		Logger:       d.Logger,
 	})
 	m := service.Module()
 	m.Start = func(ctx context.Context) error { return s.UpgradeContracts(ctx, d.Logger) }
@@ -67,7 +82,13 @@ func New(d Deps) (module.Module, Reads) {
 		return err
 	}
 	m.Jobs = []jobs.Job{
-		{Name: "supplier-messages", Title: "通知供应商", Every: notifyEvery, AtStart: true, Run: service.NotifySuppliers},
+		{
+			Name:    "supplier-messages",
+			Title:   "通知供应商",
+			Every:   notifyEvery,
+			AtStart: true,
+			Run:     service.NotifySuppliers,
+		},
 		{Name: "former-offers", Title: "删除换下的响应文件", Every: clearEvery, AtStart: true, Run: clearFiles},
 	}
 	return m, Reads{Reader: s.Reader, core: d.Store.Reader(), offers: safe}

@@ -21,7 +21,8 @@ type Reads struct {
 	offers bidding.Safe
 }
 
-// Books returns read access to the contracts' books, for callers that have only a store reader and have not built the module.
+// Books returns read access to the contracts' books, for callers that have only a store reader and have not
+// built the module.
 func Books(core *stores.Reader) purchasing.Books {
 	return Reads{Reader: purchasestore.NewReader(core.Reader), core: core}
 }
@@ -43,12 +44,14 @@ func (r Reads) ContractBook(ctx context.Context, number string) (*purchasing.Con
 	return book.ForCase(), nil
 }
 
-// WithContracts returns the purchases in cases, plus the unit's purchases that are recorded only in the contract ledger.
+// WithContracts returns the purchases in cases, plus the unit's purchases that are recorded only in
+// the contract ledger.
 func (r Reads) WithContracts(ctx context.Context, unit string, cases []rules.Bought) ([]rules.Bought, error) {
 	return contracts.Purchases(ctx, r, unit, "", cases)
 }
 
-// ContractWithVoucher returns the number of the unit's contract that has a payment with the voucher in that year, or "".
+// ContractWithVoucher returns the number of the unit's contract that has a payment with the voucher in
+// that year, or "".
 func (r Reads) ContractWithVoucher(ctx context.Context, unit, voucher string, year int) (string, error) {
 	return contracts.ContractWithVoucher(ctx, r, unit, voucher, year)
 }
@@ -59,21 +62,37 @@ func (r Reads) ContractWithInvoice(ctx context.Context, unit, invoice string) (s
 }
 
 // OpenedOffers decrypts the offers of a tender's last round. It returns none before that round is opened.
-func (r Reads) OpenedOffers(ctx context.Context, number string, t purchasing.Tender) (list []purchasing.OpenedOffer, err error) {
+func (r Reads) OpenedOffers(
+	ctx context.Context, number string, t purchasing.Tender,
+) (list []purchasing.OpenedOffer, err error) {
 	last := t.Last()
 	if last == nil || !last.Opened {
 		return nil, nil
 	}
-	offers, err := r.offers.Open(ctx, bidding.Round{Case: number, No: len(t.Rounds), Until: last.Until, Least: last.Least})
+	offers, err := r.offers.Open(ctx, bidding.Round{
+		Case:  number,
+		No:    len(t.Rounds),
+		Until: last.Until,
+		Least: last.Least,
+	})
 	for _, o := range offers {
-		list = append(list, purchasing.OpenedOffer{Name: o.Supplier.Name, Code: o.Supplier.Code, Contact: o.Supplier.Contact,
-			Fen: o.Price, Members: o.Members, Project: o.Project, Withheld: o.Withheld})
+		list = append(list, purchasing.OpenedOffer{
+			Name:     o.Supplier.Name,
+			Code:     o.Supplier.Code,
+			Contact:  o.Supplier.Contact,
+			Fen:      o.Price,
+			Members:  o.Members,
+			Project:  o.Project,
+			Withheld: o.Withheld,
+		})
 	}
 	return list, err
 }
 
 // FinalPrices returns the prices of the closed rounds of final prices, and whether the last round is still sealed.
-func (r Reads) FinalPrices(ctx context.Context, number string, t purchasing.Tender) (list []purchasing.FinalPrice, sealed bool, err error) {
+func (r Reads) FinalPrices(
+	ctx context.Context, number string, t purchasing.Tender,
+) (list []purchasing.FinalPrice, sealed bool, err error) {
 	last := t.Last()
 	if last == nil {
 		return nil, false, nil
@@ -82,13 +101,21 @@ func (r Reads) FinalPrices(ctx context.Context, number string, t purchasing.Tend
 	for _, f := range finals {
 		sealed = !f.Closed
 		for _, o := range f.Prices {
-			list = append(list, purchasing.FinalPrice{Name: o.Supplier.Name, Code: o.Supplier.Code, Round: f.Round.Final, Fen: o.Price, At: o.At, Fingerprint: o.Fingerprint})
+			list = append(list, purchasing.FinalPrice{
+				Name:        o.Supplier.Name,
+				Code:        o.Supplier.Code,
+				Round:       f.Round.Final,
+				Fen:         o.Price,
+				At:          o.At,
+				Fingerprint: o.Fingerprint,
+			})
 		}
 	}
 	return list, sealed, err
 }
 
-// UnregisteredLetters returns those suppliers' letters about a purchase that have not yet been filed as cases of their own.
+// UnregisteredLetters returns those suppliers' letters about a purchase that have not yet been filed as
+// cases of their own.
 func (r Reads) UnregisteredLetters(ctx context.Context, number string) (list []purchasing.Letter, err error) {
 	letters, err := r.Letters(ctx, number)
 	for _, l := range letters {

@@ -30,14 +30,29 @@ func TestContractBook(t *testing.T) {
 		return book
 	}
 	require.Nil(t, read(terms.Case))
-	for i, e := range []contracts.Entry{{Agreed: &terms}, {Acceptance: &contracts.Acceptance{Milestone: 1, Day: today, WhyEarly: "次数已经做完", PayBy: today, Asked: 20, Satisfied: 12,
-		Opinion: "送得晚", Items: []contracts.Judged{{Item: 1, Verdict: contracts.Rework, Why: "常常晚到"}}}}} {
+	for i, e := range []contracts.Entry{
+		{Agreed: &terms},
+		{
+			Acceptance: &contracts.Acceptance{
+				Milestone: 1,
+				Day:       today,
+				WhyEarly:  "次数已经做完",
+				PayBy:     today,
+				Asked:     20,
+				Satisfied: 12,
+				Opinion:   "送得晚",
+				Items:     []contracts.Judged{{Item: 1, Verdict: contracts.Rework, Why: "常常晚到"}},
+			},
+		},
+	} {
 		e.Key = string(rune('a' + i))
 		e.By = procedure.Actor{User: "zhou", Unit: "XW-01", Role: procedure.StreetOffice}
 		e.At = storetest.Now.UTC()
 		_, err := s.WriteContract(t.Context(), "c1", e, limits, today)
 		require.NoError(t, err)
 	}
-	require.Equal(t, []purchasing.AcceptedItem{{Name: "助餐", Note: "常常晚到", Standard: "每日 30 份", Fen: 10_000_00}}, read(terms.Case).Milestones[0].Items)
+	require.Equal(t, []purchasing.AcceptedItem{
+		{Name: "助餐", Note: "常常晚到", Standard: "每日 30 份", Fen: 10_000_00},
+	}, read(terms.Case).Milestones[0].Items)
 	require.Nil(t, read("XW-CG-2026-002"))
 }

@@ -10,14 +10,17 @@ import (
 	"gongzhi/procedure"
 )
 
-// OfficersOf returns the administrator, operator and auditor posts that cover an area on a day or, if day is empty, that ever did.
+// OfficersOf returns the administrator, operator and auditor posts that cover an area on a day or, if day is
+// empty, that ever did.
 func (dir *Directory) OfficersOf(ctx context.Context, area, day string) ([]record.Post, error) {
 	posts, err := dir.Reader.Officers(ctx, day, procedure.SeparatedRoles()...)
 	if err != nil {
 		return nil, err
 	}
 	units, err := dir.Units(ctx)
-	return slices.DeleteFunc(posts, func(p record.Post) bool { return !strings.HasPrefix(area, record.AreaOf(units[p.Unit])) }), err
+	return slices.DeleteFunc(posts, func(p record.Post) bool {
+		return !strings.HasPrefix(area, record.AreaOf(units[p.Unit]))
+	}), err
 }
 
 // DutiesSeparated reports whether each of the three separated roles has ever been assigned in an area. Past posts
@@ -32,8 +35,8 @@ func (dir *Directory) DutiesSeparated(ctx context.Context, area string) (bool, e
 	return true, err
 }
 
-// RequireCityAdmin guards the settings that all districts share. It refuses a session whose active post is in a district, unless the
-// city above that district has no administrator today. It does not check the session's role.
+// RequireCityAdmin guards the settings that all districts share. It refuses a session whose active post is in a
+// district, unless the city above that district has no administrator today. It does not check the session's role.
 func (dir *Directory) RequireCityAdmin(ctx context.Context) error {
 	if From(ctx).District == "" {
 		return nil
@@ -48,13 +51,15 @@ func (dir *Directory) RequireCityAdmin(ctx context.Context) error {
 	}
 	for _, p := range admins {
 		if DistrictOf(p.Unit, units) == "" && strings.HasPrefix(From(ctx).Area, record.AreaOf(units[p.Unit])) {
-			return procedure.Errorf(procedure.Forbidden, "admin.city", "工作日历、通知模板和登录规则是各区共用的，由%s的系统管理员修改。", p.UnitName)
+			return procedure.Errorf(procedure.Forbidden, "admin.city",
+				"工作日历、通知模板和登录规则是各区共用的，由%s的系统管理员修改。", p.UnitName)
 		}
 	}
 	return nil
 }
 
-// GovernedUnit returns a unit in the session's area, or unit.not_found. It bypasses the cache, since the unit may be brand new.
+// GovernedUnit returns a unit in the session's area, or unit.not_found. It bypasses the cache, since the unit
+// may be brand new.
 func (dir *Directory) GovernedUnit(ctx context.Context, code string) (record.Unit, error) {
 	u, err := dir.Reader.Unit(ctx, code)
 	if _, refused := errors.AsType[*procedure.Error](err); err != nil && !refused {

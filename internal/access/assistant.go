@@ -7,11 +7,11 @@ import (
 	"gongzhi/procedure"
 )
 
-// RolesWithAssistants returns the roles for which an assistant of the same unit drafts filings and answers (代拟). It omits the roles
-// that check the unit's work or belong to a separate body.
+// RolesWithAssistants returns the roles for which an assistant of the same unit drafts filings and answers (代拟). It
+// omits the roles that check the unit's work or belong to a separate body.
 func RolesWithAssistants() []procedure.Role {
-	independent := append(procedure.SeparatedRoles(), procedure.Supervision, procedure.Witness, procedure.OwnersCommittee, procedure.ElectionCommittee,
-		procedure.StreetCounsel, procedure.PurchaseReview)
+	independent := append(procedure.SeparatedRoles(), procedure.Supervision, procedure.Witness,
+		procedure.OwnersCommittee, procedure.ElectionCommittee, procedure.StreetCounsel, procedure.PurchaseReview)
 	return slices.DeleteFunc(procedure.Roles(), func(r procedure.Role) bool { return slices.Contains(independent, r) })
 }
 

@@ -7,7 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-var errSignedOut = procedure.Errorf(procedure.Unauthenticated, "auth.signed_out", "您尚未登录或登录已过期，请重新登录。")
+var errSignedOut = procedure.Errorf(procedure.Unauthenticated, "auth.signed_out",
+	"您尚未登录或登录已过期，请重新登录。")
 
 type principalKey struct{}
 
@@ -22,7 +23,8 @@ func From(ctx context.Context) *Principal {
 	return who
 }
 
-// AuditActor describes a caller for the audit log: the network address, the time and, unless who is nil, the user and post.
+// AuditActor describes a caller for the audit log: the network address, the time and, unless who is nil,
+// the user and post.
 func (dir *Directory) AuditActor(address string, who *Principal) record.AuditActor {
 	d := record.AuditActor{Address: address, At: dir.Clock.Now()}
 	if who != nil {

@@ -14,8 +14,9 @@ import (
 // record.Control) that gave that person access. The chain is empty for the account's holder.
 type Controllers map[string][]record.Control
 
-// ControllersOf returns the holder of act's account and all who could use it at act.At (zero means now), because they created or reset
-// it, directly or through another account (see record.Control). It ignores the controls for which IsTrusted is true in area.
+// ControllersOf returns the holder of act's account and all who could use it at act.At (zero means now), because they
+// created or reset it, directly or through another account (see record.Control). It ignores the controls for which
+// IsTrusted is true in area.
 func (dir *Directory) ControllersOf(ctx context.Context, area string, act record.Act) (Controllers, error) {
 	controls, err := dir.Reader.Controls(ctx, act.User)
 	if err != nil {
@@ -24,7 +25,8 @@ func (dir *Directory) ControllersOf(ctx context.Context, area string, act record
 	return dir.findControllers(controls, area, act), nil
 }
 
-// findControllers returns the holder of act's account and everybody who controlled it at the time of act, according to controls.
+// findControllers returns the holder of act's account and everybody who controlled it at the time of act,
+// according to controls.
 func (dir *Directory) findControllers(controls []record.Control, area string, act record.Act) Controllers {
 	found := Controllers{act.User: nil}
 	seen := map[string]bool{}
@@ -37,7 +39,8 @@ func (dir *Directory) findControllers(controls []record.Control, area string, ac
 			seen[c.ID] = true
 			chain := append(slices.Clone(through), c)
 			earlier, known := found[c.By]
-			if !known || (c.By != act.User && record.AnyReset(chain) && !record.AnyReset(earlier)) { // a reset weighs more than a creation
+			// a reset weighs more than a creation
+			if !known || (c.By != act.User && record.AnyReset(chain) && !record.AnyReset(earlier)) {
 				found[c.By] = chain
 			}
 			follow(c.By, c.At, chain)
@@ -50,8 +53,8 @@ func (dir *Directory) findControllers(controls []record.Control, area string, ac
 	return found
 }
 
-// IsTrusted reports whether two-person checks in area ignore the control c. They do if c.Anchor covers area, which means that the
-// controlled account is that of a first administrator, operator or auditor there.
+// IsTrusted reports whether two-person checks in area ignore the control c. They do if c.Anchor covers area, which
+// means that the controlled account is that of a first administrator, operator or auditor there.
 func IsTrusted(c record.Control, area string) bool {
 	return c.Anchor != "" && strings.HasPrefix(area, c.Anchor)
 }

@@ -45,10 +45,11 @@ type Reader interface {
 	UserByLogin(ctx context.Context, login string) (user record.User, passwordHash string, err error)
 }
 
-// Controls stores what this package's checks produce: requests to verify accounts, marks on cases, audit entries and the use of
-// tokens.
+// Controls stores what this package's checks produce: requests to verify accounts, marks on cases, audit entries and
+// the use of tokens.
 type Controls interface {
-	// AskToVerify notifies each officer, once per source, that a step is blocked until the named people's accounts are verified.
+	// AskToVerify notifies each officer, once per source, that a step is blocked until the named people's
+	// accounts are verified.
 	AskToVerify(ctx context.Context, officers []record.Post, source, step, names string, at time.Time) error
 	MarkControls(ctx context.Context, number string, marks []record.ControlMark) error
 	NoteTokenUse(ctx context.Context, id, from string, at time.Time) error

@@ -12,8 +12,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Principal returns a user as of today, active in the first post that match accepts; a service account ignores match. It returns nil
-// if the account is disabled or holds no such post, and the store's refusal if there is no such account.
+// Principal returns a user as of today, active in the first post that match accepts; a service account ignores match.
+// It returns nil if the account is disabled or holds no such post, and the store's refusal if there is no such account.
 func (dir *Directory) Principal(ctx context.Context, user string, match func(record.Post) bool) (*Principal, error) {
 	if code, system := procedure.ServiceCode(user); system {
 		return dir.ServicePrincipal(ctx, code)

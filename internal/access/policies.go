@@ -20,7 +20,8 @@ func Admit(p policy.Policy, who *Principal) error {
 		return errSetupFirst(who.First)
 	}
 	if p.Who == policy.InRole && !who.Has(p.Roles...) {
-		return procedure.Errorf(procedure.Forbidden, "auth.forbidden", "您的岗位「%s」无权使用此功能。确有需要的，请联系系统管理员。", who.RoleNames())
+		return procedure.Errorf(procedure.Forbidden, "auth.forbidden",
+			"您的岗位「%s」无权使用此功能。确有需要的，请联系系统管理员。", who.RoleNames())
 	}
 	return nil
 }
@@ -34,7 +35,8 @@ const (
 // errSetupFirst returns the refusal for a user who must first complete the setup step FirstPassword or FirstFactor.
 func errSetupFirst(first string) error {
 	if first == FirstFactor {
-		return procedure.Errorf(procedure.Forbidden, "first.factor", "您的岗位必须使用动态口令，请先在「我的账号」设置。")
+		return procedure.Errorf(procedure.Forbidden, "first.factor",
+			"您的岗位必须使用动态口令，请先在「我的账号」设置。")
 	}
 	return procedure.Errorf(procedure.Forbidden, "first.password", "密码是别人设置的，或者已经到期。请先修改密码。")
 }
@@ -48,12 +50,20 @@ var (
 	OwnsBeforeSetup = policy.Policy{Who: policy.SignedIn, Object: policy.Own, BeforeSetup: true}
 	Starts          = policy.Policy{Who: policy.SignedIn, Object: policy.MayStart}
 	Acts            = policy.Policy{Who: policy.SignedIn, Object: policy.PerAction}
-	Audits          = policy.Policy{Who: policy.InRole, Roles: []procedure.Role{procedure.Auditor}, Object: policy.Visible}
-	Administers     = policy.Policy{Who: policy.InRole, Roles: []procedure.Role{procedure.Admin}, Object: policy.Visible}
-	Organises       = policy.Policy{Who: policy.SignedIn, Object: policy.Organises}
-	Enters          = policy.Policy{Who: policy.SignedIn, Object: policy.Enters}
-	SeesVoters      = policy.Policy{Who: policy.SignedIn, Object: policy.PollPeople}
-	HasCode         = policy.Policy{Who: policy.Public, Object: policy.PersonalCode}
-	Designs         = policy.Policy{Who: policy.InRole, Roles: procedure.SeparatedRoles(), Object: policy.Visible}
-	KeepsLists      = policy.Policy{Who: policy.InRole, Roles: []procedure.Role{procedure.AdmissionOffice}}
+	Audits          = policy.Policy{
+		Who:    policy.InRole,
+		Roles:  []procedure.Role{procedure.Auditor},
+		Object: policy.Visible,
+	}
+	Administers = policy.Policy{
+		Who:    policy.InRole,
+		Roles:  []procedure.Role{procedure.Admin},
+		Object: policy.Visible,
+	}
+	Organises  = policy.Policy{Who: policy.SignedIn, Object: policy.Organises}
+	Enters     = policy.Policy{Who: policy.SignedIn, Object: policy.Enters}
+	SeesVoters = policy.Policy{Who: policy.SignedIn, Object: policy.PollPeople}
+	HasCode    = policy.Policy{Who: policy.Public, Object: policy.PersonalCode}
+	Designs    = policy.Policy{Who: policy.InRole, Roles: procedure.SeparatedRoles(), Object: policy.Visible}
+	KeepsLists = policy.Policy{Who: policy.InRole, Roles: []procedure.Role{procedure.AdmissionOffice}}
 )

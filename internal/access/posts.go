@@ -10,8 +10,9 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// A person works in all posts at once, but the right of one post must not apply to what only another post sees. So a request that needs
-// a right first narrows the principal to the usable posts: those with a role of the route's policy, and those that see the case.
+// A person works in all posts at once, but the right of one post must not apply to what only another post sees. So a
+// request that needs a right first narrows the principal to the usable posts: those with a role of the route's policy,
+// and those that see the case.
 
 // assignment is a post with its district, its area and the scope that the post alone grants.
 type assignment struct {
@@ -57,8 +58,8 @@ func InRole(roles ...procedure.Role) func(record.Post) bool {
 	return func(p record.Post) bool { return slices.Contains(roles, p.Role) }
 }
 
-// Has reports whether a usable post has one of the roles, in any unit. Before using it to guard data, narrow the principal with
-// Directory.ForRoute or Directory.ForCase.
+// Has reports whether a usable post has one of the roles, in any unit. Before using it to guard data, narrow the
+// principal with Directory.ForRoute or Directory.ForCase.
 func (p *Principal) Has(roles ...procedure.Role) bool {
 	return slices.ContainsFunc(p.Usable(), InRole(roles...))
 }
@@ -85,7 +86,8 @@ func (p *Principal) InActivePost() *Principal {
 	return p.narrowTo(func(a assignment) bool { return a.post.ID == p.Active.ID })
 }
 
-// narrowTo limits the usable posts to those that match, and the scope to what these see. It returns p if all or none match.
+// narrowTo limits the usable posts to those that match, and the scope to what these see. It returns p if
+// all or none match.
 func (p *Principal) narrowTo(match func(assignment) bool) *Principal {
 	usable := slices.DeleteFunc(slices.Clone(p.usable), func(a assignment) bool { return !match(a) })
 	if len(usable) == 0 || len(usable) == len(p.usable) {
@@ -99,8 +101,9 @@ func (p *Principal) narrowTo(match func(assignment) bool) *Principal {
 	return q
 }
 
-// ForCase returns p with only those posts usable that see a case; its scope is unchanged, and it refuses nobody. If no post sees the
-// case, the user sees it by name or as a deputy, if at all, and only the post with the fewest rights stays usable.
+// ForCase returns p with only those posts usable that see a case; its scope is unchanged, and it refuses nobody. If
+// no post sees the case, the user sees it by name or as a deputy, if at all, and only the post with the fewest
+// rights stays usable.
 func (dir *Directory) ForCase(ctx context.Context, p *Principal, number string) (*Principal, error) {
 	if len(p.usable) < 2 || p.kase.Number == number {
 		return p, nil
@@ -110,16 +113,20 @@ func (dir *Directory) ForCase(ctx context.Context, p *Principal, number string) 
 		return nil, err
 	}
 	if len(usable) == 0 {
-		usable = append(usable, slices.MinFunc(p.usable, func(a, b assignment) int { return privilegeRank(a.post.Role) - privilegeRank(b.post.Role) }))
+		usable = append(usable, slices.MinFunc(p.usable, func(a, b assignment) int {
+			return privilegeRank(a.post.Role) - privilegeRank(b.post.Role)
+		}))
 	}
 	q := p.withPosts(usable)
 	q.kase = kase
 	return q, nil
 }
 
-// findPostsSeeingCase returns the posts whose scope includes a case and, if there are any, the case. It queries the store once
-// for each distinct set of limits (see record.Grant.SameLimits).
-func (dir *Directory) findPostsSeeingCase(ctx context.Context, posts []assignment, number string) (seeing []assignment, kase record.Case, err error) {
+// findPostsSeeingCase returns the posts whose scope includes a case and, if there are any, the case. It queries the
+// store once for each distinct set of limits (see record.Grant.SameLimits).
+func (dir *Directory) findPostsSeeingCase(
+	ctx context.Context, posts []assignment, number string,
+) (seeing []assignment, kase record.Case, err error) {
 	audience, err := dir.Reader.Audience(ctx, []string{number})
 	if err != nil {
 		return nil, kase, err
@@ -148,7 +155,8 @@ func (dir *Directory) findPostsSeeingCase(ctx context.Context, posts []assignmen
 	return seeing, kase, nil
 }
 
-// privilegeRank ranks a role's rights in other people's cases: 2 for DistrictRoles, 0 for a community's roles, 1 for the others.
+// privilegeRank ranks a role's rights in other people's cases: 2 for DistrictRoles, 0 for a community's roles,
+// 1 for the others.
 func privilegeRank(r procedure.Role) int {
 	switch {
 	case slices.Contains(DistrictRoles, r):

@@ -17,15 +17,17 @@ type Principal struct {
 	Represents  []Delegated
 	Scope       record.Scope // of all posts and delegations; on a route for some roles, of the posts that have them
 	District    string       // unit code of the district of the active post
-	Area        string       // path of the subtree that an administrator or auditor in the active post covers: see record.AreaOf
-	First       string       // the pending setup step: FirstPassword, FirstFactor or empty
-	Disabled    bool         // the unit of the active post is out of use: nothing new is started there
+	// path of the subtree that an administrator or auditor in the active post covers: see record.AreaOf
+	Area     string
+	First    string // the pending setup step: FirstPassword, FirstFactor or empty
+	Disabled bool   // the unit of the active post is out of use: nothing new is started there
 
 	// TokenHolders are a service account's responsible person and the issuer of its token.
 	TokenHolders []Account
 	Service      *record.ServiceAccount // nil for a person. A service account has an active post, and no Posts
 
-	issuer string        // the login of the issuer of a service account's token; empty if the responsible person issued it
+	// the login of the issuer of a service account's token; empty if the responsible person issued it
+	issuer string
 	usable []assignment  // see Usable
 	kase   record.Case   // the case to which ForCase has narrowed the usable posts
 	admins []record.Post // see readFellowAdmins
@@ -49,7 +51,8 @@ func holderOfPost(p record.Post) procedure.Holder {
 	return procedure.Holder{Unit: p.Unit, UnitName: p.UnitName, Role: p.Role, RoleName: p.Role.Title()}
 }
 
-// Units returns all units by code, as they were when the principal was read. The map must not be modified. A resident has none.
+// Units returns all units by code, as they were when the principal was read. The map must not be modified. A
+// resident has none.
 func (p *Principal) Units() record.Tree { return p.units }
 
 // Actor returns the user as an actor in the active post.
@@ -61,7 +64,13 @@ func (p *Principal) Actors() []procedure.Actor {
 }
 
 func (p *Principal) actorIn(post record.Post) procedure.Actor {
-	a := procedure.Actor{User: p.User.ID, Name: p.User.Title(), Unit: post.Unit, Role: post.Role, Post: post.CustomTitle()}
+	a := procedure.Actor{
+		User: p.User.ID,
+		Name: p.User.Title(),
+		Unit: post.Unit,
+		Role: post.Role,
+		Post: post.CustomTitle(),
+	}
 	if p.Service != nil {
 		a.Responsible, a.Issuer = p.Service.Responsible, p.issuer
 	}
@@ -70,13 +79,28 @@ func (p *Principal) actorIn(post record.Post) procedure.Actor {
 
 // actorAsDeputy returns the user as an actor in one of the delegator's posts.
 func (p *Principal) actorAsDeputy(r Delegated, post record.Post) procedure.Actor {
-	return procedure.Actor{User: p.User.ID, Name: p.User.Title(), Unit: post.Unit, Role: post.Role, For: r.From, ForName: r.Delegator()}
+	return procedure.Actor{
+		User:    p.User.ID,
+		Name:    p.User.Title(),
+		Unit:    post.Unit,
+		Role:    post.Role,
+		For:     r.From,
+		ForName: r.Delegator(),
+	}
 }
 
 // newPrincipal returns the principal of an account with one of its posts as the active one.
 func (dir *Directory) newPrincipal(a Account, active record.Post, units map[string]record.Unit) *Principal {
 	b := dir.newScopeBuilder(units)
-	p := &Principal{User: a.User, Fingerprint: a.Fingerprint, Posts: a.Posts, Represents: a.delegations, admins: a.admins, units: units, today: b.today}
+	p := &Principal{
+		User:        a.User,
+		Fingerprint: a.Fingerprint,
+		Posts:       a.Posts,
+		Represents:  a.delegations,
+		admins:      a.admins,
+		units:       units,
+		today:       b.today,
+	}
 	p.Scope = record.Scope{{Users: []string{a.User.ID}, Holders: b.namedHolders(a.User.ID, a.Posts...)}}
 	kept := b.findExclusions(a.User.Posts)
 	var usable []assignment
@@ -86,22 +110,34 @@ func (dir *Directory) newPrincipal(a Account, active record.Post, units map[stri
 		p.Scope = addGrants(p.Scope, one.scope...)
 	}
 	for _, r := range a.delegations {
-		kept := b.findExclusions(slices.Concat(a.User.Posts, r.allPosts)) // what is hidden from the deputy or the delegator
+		// what is hidden from the deputy or the delegator
+		kept := b.findExclusions(slices.Concat(a.User.Posts, r.allPosts))
 		p.Scope = addGrants(p.Scope, record.Grant{Kinds: r.Kinds, KeptFrom: kept.outside, Users: []string{r.From}})
 		for _, post := range r.Posts {
-			g := record.Grant{Kinds: r.Kinds, KeptFrom: b.exclusionsOf(post, kept), Holders: b.namedHolders(r.From, post)}
+			g := record.Grant{
+				Kinds:    r.Kinds,
+				KeptFrom: b.exclusionsOf(post, kept),
+				Holders:  b.namedHolders(r.From, post),
+			}
 			p.Scope = addGrants(p.Scope, widenWithinLimit(g, post, a.admins, units))
 		}
 	}
 	return p.withPosts(usable).Prefer(PostID(active.ID))
 }
 
-// newAssignment returns a post with its scope: its tasks and the cases of its subtree, except those in keptFrom. A hotline also
-// sees all cases that residents file in its district, including those settled at lower levels, and a post in Procedure.Readers the
-// cases of that procedure in its subtree.
-func (dir *Directory) newAssignment(post record.Post, keptFrom []record.Exclusion, admins []record.Post, units record.Tree) assignment {
-	a := assignment{post: post, district: DistrictOf(post.Unit, units), area: record.AreaOf(units[post.Unit]), disabled: units[post.Unit].Disabled,
-		scope: record.Scope{widenWithinLimit(record.Grant{KeptFrom: keptFrom}, post, admins, units)}}
+// newAssignment returns a post with its scope: its tasks and the cases of its subtree, except those in keptFrom. A
+// hotline also sees all cases that residents file in its district, including those settled at lower levels, and a post
+// in Procedure.Readers the cases of that procedure in its subtree.
+func (dir *Directory) newAssignment(
+	post record.Post, keptFrom []record.Exclusion, admins []record.Post, units record.Tree,
+) assignment {
+	a := assignment{
+		post:     post,
+		district: DistrictOf(post.Unit, units),
+		area:     record.AreaOf(units[post.Unit]),
+		disabled: units[post.Unit].Disabled,
+		scope:    record.Scope{widenWithinLimit(record.Grant{KeptFrom: keptFrom}, post, admins, units)},
+	}
 	if post.Role != procedure.Hotline && !post.Role.Own() {
 		return a
 	}
@@ -111,7 +147,9 @@ func (dir *Directory) newAssignment(post record.Post, keptFrom []record.Exclusio
 		path = a.area
 		reads = func(p procedure.Procedure) bool { return p.Public && p.District == a.district }
 	}
-	kinds := slicex.FilterMap(dir.Catalog(), func(p procedure.Procedure) (procedure.Kind, bool) { return p.Kind, reads(p) })
+	kinds := slicex.FilterMap(dir.Catalog(), func(p procedure.Procedure) (procedure.Kind, bool) {
+		return p.Kind, reads(p)
+	})
 	if len(kinds) > 0 {
 		a.scope = append(a.scope, record.Grant{Paths: []string{path}, Kinds: kinds, KeptFrom: keptFrom})
 	}

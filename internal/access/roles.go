@@ -9,7 +9,8 @@ import (
 // SeesIndicators reports whether a role has the indicators page: roles that oversee communities or lead one.
 func SeesIndicators(role procedure.Role) bool {
 	return slices.Contains(DistrictRoles, role) || slices.Contains([]procedure.Role{
-		procedure.StreetOffice, procedure.StreetParty, procedure.StreetHead, procedure.CommunityDirector, procedure.PartySecretary, procedure.UnitReader,
+		procedure.StreetOffice, procedure.StreetParty, procedure.StreetHead, procedure.CommunityDirector,
+		procedure.PartySecretary, procedure.UnitReader,
 	}, role)
 }
 
@@ -27,15 +28,20 @@ var (
 )
 
 // DistrictRoles see the whole district of their unit; every other post sees the subtree of its own unit.
-var DistrictRoles = []procedure.Role{procedure.Operator, procedure.Admin, procedure.Auditor, procedure.AdmissionOffice, procedure.Supervision,
-	procedure.GovernmentOffice, procedure.Organisation, procedure.DistrictReader}
+var DistrictRoles = []procedure.Role{
+	procedure.Operator, procedure.Admin, procedure.Auditor, procedure.AdmissionOffice, procedure.Supervision,
+	procedure.GovernmentOffice, procedure.Organisation, procedure.DistrictReader,
+}
 
-// overseerRoles also see the cases that are kept to their participants: they check how these are handled, or repair them.
+// overseerRoles also see the cases that are kept to their participants: they check how these are
+// handled, or repair them.
 var overseerRoles = []procedure.Role{procedure.Auditor, procedure.Supervision, procedure.Operator}
 
 // Reviewers are the roles that approve the publication of a definition. The reviewer must not be its author.
 var Reviewers = []procedure.Role{procedure.Admin, procedure.Operator}
 
 // Heads are the roles responsible for a unit and its subtree. They have the performance report page.
-var Heads = []procedure.Role{procedure.DepartmentHead, procedure.StreetOffice, procedure.StreetHead, procedure.GovernmentOffice, procedure.JointMeeting,
-	procedure.UnitReader}
+var Heads = []procedure.Role{
+	procedure.DepartmentHead, procedure.StreetOffice, procedure.StreetHead, procedure.GovernmentOffice,
+	procedure.JointMeeting, procedure.UnitReader,
+}

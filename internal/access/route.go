@@ -9,9 +9,11 @@ import (
 	"gongzhi/procedure"
 )
 
-// ForRoute returns the principal narrowed to the posts that apply to a route, with the best suited post as the active one. Call
-// it after Admit. number and district are the route's path parameters, or empty.
-func (dir *Directory) ForRoute(ctx context.Context, who *Principal, p policy.Policy, number, district string) (*Principal, error) {
+// ForRoute returns the principal narrowed to the posts that apply to a route, with the best suited post as the active
+// one. Call it after Admit. number and district are the route's path parameters, or empty.
+func (dir *Directory) ForRoute(
+	ctx context.Context, who *Principal, p policy.Policy, number, district string,
+) (*Principal, error) {
 	if p.Who == policy.Public || len(who.usable) < 2 {
 		return who, nil
 	}
@@ -39,8 +41,8 @@ func (dir *Directory) ForRoute(ctx context.Context, who *Principal, p policy.Pol
 	return who, nil
 }
 
-// rolesFor returns the groups of roles that satisfy a policy's object rule, the group with most rights first. It only serves to
-// choose the post that the audit log names; the handler enforces the rule.
+// rolesFor returns the groups of roles that satisfy a policy's object rule, the group with most rights first. It only
+// serves to choose the post that the audit log names; the handler enforces the rule.
 func (dir *Directory) rolesFor(rule policy.Object, kind procedure.Kind) [][]procedure.Role {
 	switch rule {
 	case policy.OpensOffers:

@@ -81,11 +81,22 @@ func TestOnlyPostsThatSeeACaseHaveRightsInIt(t *testing.T) {
 		filer string
 		want  []procedure.Role
 	}{
-		{name: "in his community he is clerk and director", filer: "willow", want: []procedure.Role{clerk.Role, director.Role}},
+		{
+			name:  "in his community he is clerk and director",
+			filer: "willow",
+			want:  []procedure.Role{clerk.Role, director.Role},
+		},
 		{name: "in the next community he is only the clerk", filer: "maple", want: []procedure.Role{clerk.Role}},
-		{name: "in the district that he audits he is only the auditor", filer: "west", want: []procedure.Role{auditor.Role}},
-		{name: "where no post sees the case he keeps the one with the fewest rights",
-			filer: "pine", want: []procedure.Role{director.Role}},
+		{
+			name:  "in the district that he audits he is only the auditor",
+			filer: "west",
+			want:  []procedure.Role{auditor.Role},
+		},
+		{
+			name:  "where no post sees the case he keeps the one with the fewest rights",
+			filer: "pine",
+			want:  []procedure.Role{director.Role},
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			o := newOffice()

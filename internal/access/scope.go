@@ -9,7 +9,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// This file turns posts into a scope. Posts with the same limits share one grant, so the size of a scope is linear in the posts.
+// This file turns posts into a scope. Posts with the same limits share one grant, so the size of a scope is
+// linear in the posts.
 
 type scopeBuilder struct {
 	units  record.Tree
@@ -32,8 +33,8 @@ func (b scopeBuilder) withMerged(unit string) []string {
 	return append([]string{unit}, slices.Sorted(slices.Values(b.merged[unit]))...)
 }
 
-// namedHolders returns a holder with the user's name for each post, and for each unit merged into the post's unit. They match the
-// tasks, copies and filings that name the user personally.
+// namedHolders returns a holder with the user's name for each post, and for each unit merged into the post's unit. They
+// match the tasks, copies and filings that name the user personally.
 func (b scopeBuilder) namedHolders(user string, posts ...record.Post) []procedure.Holder {
 	var holders []procedure.Holder
 	for _, post := range posts {
@@ -44,8 +45,8 @@ func (b scopeBuilder) namedHolders(user string, posts ...record.Post) []procedur
 	return holders
 }
 
-// exclusions select the complaints that are hidden from a user: those about a community in which the user works, or has worked
-// since they were filed. Neither a change of post nor a merge lifts an exclusion.
+// exclusions select the complaints that are hidden from a user: those about a community in which the user works, or has
+// worked since they were filed. Neither a change of post nor a merge lifts an exclusion.
 type exclusions struct {
 	communities []string // in which the user works today
 	// One list for each kind of post: outside communities, in one of several communities, in the only one.
@@ -84,7 +85,8 @@ func (b scopeBuilder) findExclusions(posts []record.Post) exclusions {
 	return x
 }
 
-// exclusionsOf returns the list in x that applies to post. The list of a community's post does not hide complaints assigned to the post.
+// exclusionsOf returns the list in x that applies to post. The list of a community's post does not hide complaints
+// assigned to the post.
 func (b scopeBuilder) exclusionsOf(post record.Post, x exclusions) []record.Exclusion {
 	switch {
 	case !slices.Contains(x.communities, b.units.Successor(post.Unit)):
@@ -95,7 +97,8 @@ func (b scopeBuilder) exclusionsOf(post record.Post, x exclusions) []record.Excl
 	return x.amongSeveral
 }
 
-// addGrants adds grants to s in place and returns it. It merges grants that have the same procedure kinds and exclusions.
+// addGrants adds grants to s in place and returns it. It merges grants that have the same procedure
+// kinds and exclusions.
 func addGrants(s record.Scope, grants ...record.Grant) record.Scope {
 	for _, g := range grants {
 		i := slices.IndexFunc(s, g.SameLimits)
@@ -111,8 +114,8 @@ func addGrants(s record.Scope, grants ...record.Grant) record.Scope {
 	return s
 }
 
-// WidenGrant returns g with access added to the post's tasks and to the cases of its unit's subtree (for DistrictRoles, of the district).
-// A role that reads only its own cases gets no subtree. The post's tasks include those of its office.
+// WidenGrant returns g with access added to the post's tasks and to the cases of its unit's subtree (for DistrictRoles,
+// of the district). A role that reads only its own cases gets no subtree. The post's tasks include those of its office.
 func WidenGrant(g record.Grant, post record.Post, units map[string]record.Unit) record.Grant {
 	g.Holders = append(g.Holders, holderOfPost(post))
 	if office, isMember := post.OfficeRole(units[post.Unit].Level); isMember {

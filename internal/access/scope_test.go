@@ -22,22 +22,91 @@ func TestWhoseCasesAPostSees(t *testing.T) {
 		filer string
 		want  bool
 	}{
-		{name: "a director sees his community", post: post("willow", procedure.CommunityDirector), filer: "willow", want: true},
-		{name: "he sees a community that was merged into his", post: post("willow", procedure.CommunityDirector), filer: "elm", want: true},
-		{name: "he does not see the next community", post: post("willow", procedure.CommunityDirector), filer: "maple", want: false},
-		{name: "he does not see his street", post: post("willow", procedure.CommunityDirector), filer: "river", want: false},
-		{name: "a street sees its communities", post: post("river", procedure.StreetOffice), filer: "maple", want: true},
-		{name: "a street does not see another street's", post: post("river", procedure.StreetOffice), filer: "pine", want: false},
-		{name: "a department's clerk sees no community", post: post("bureau", procedure.DepartmentClerk), filer: "willow", want: false},
-		{name: "an auditor in a department sees the whole district", post: post("bureau", procedure.Auditor), filer: "pine", want: true},
+		{
+			name:  "a director sees his community",
+			post:  post("willow", procedure.CommunityDirector),
+			filer: "willow",
+			want:  true,
+		},
+		{
+			name:  "he sees a community that was merged into his",
+			post:  post("willow", procedure.CommunityDirector),
+			filer: "elm",
+			want:  true,
+		},
+		{
+			name:  "he does not see the next community",
+			post:  post("willow", procedure.CommunityDirector),
+			filer: "maple",
+			want:  false,
+		},
+		{
+			name:  "he does not see his street",
+			post:  post("willow", procedure.CommunityDirector),
+			filer: "river",
+			want:  false,
+		},
+		{
+			name:  "a street sees its communities",
+			post:  post("river", procedure.StreetOffice),
+			filer: "maple",
+			want:  true,
+		},
+		{
+			name:  "a street does not see another street's",
+			post:  post("river", procedure.StreetOffice),
+			filer: "pine",
+			want:  false,
+		},
+		{
+			name:  "a department's clerk sees no community",
+			post:  post("bureau", procedure.DepartmentClerk),
+			filer: "willow",
+			want:  false,
+		},
+		{
+			name:  "an auditor in a department sees the whole district",
+			post:  post("bureau", procedure.Auditor),
+			filer: "pine",
+			want:  true,
+		},
 		{name: "he does not see another district", post: post("bureau", procedure.Auditor), filer: "west", want: false},
-		{name: "the city's auditor sees every district", post: post("city", procedure.Auditor), filer: "west", want: true},
-		{name: "a unit's reader sees the units below it", post: post("river", procedure.UnitReader), filer: "willow", want: true},
-		{name: "a unit's reader sees nothing beside it", post: post("river", procedure.UnitReader), filer: "pine", want: false},
-		{name: "a district's reader sees the district from any unit", post: post("river", procedure.DistrictReader), filer: "pine", want: true},
-		{name: "a member without duties does not see his unit", post: post("river", procedure.Member), filer: "river", want: false},
-		{name: "a purchase agent does not see the street that he serves",
-			post: post("river", procedure.PurchaseAgent), filer: "river", want: false},
+		{
+			name:  "the city's auditor sees every district",
+			post:  post("city", procedure.Auditor),
+			filer: "west",
+			want:  true,
+		},
+		{
+			name:  "a unit's reader sees the units below it",
+			post:  post("river", procedure.UnitReader),
+			filer: "willow",
+			want:  true,
+		},
+		{
+			name:  "a unit's reader sees nothing beside it",
+			post:  post("river", procedure.UnitReader),
+			filer: "pine",
+			want:  false,
+		},
+		{
+			name:  "a district's reader sees the district from any unit",
+			post:  post("river", procedure.DistrictReader),
+			filer: "pine",
+			want:  true,
+		},
+		{
+			name:  "a member without duties does not see his unit",
+			post:  post("river", procedure.Member),
+			filer: "river",
+			want:  false,
+		},
+		{
+			name:  "a purchase agent does not see the street that he serves",
+			post:  post("river", procedure.PurchaseAgent),
+			filer: "river",
+			want:  false,
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			o := newOffice()
@@ -120,19 +189,73 @@ func TestAComplaintIsHiddenFromThoseWhoWorkedInTheCommunitySinceItsFiling(t *tes
 		want    bool
 	}{
 		{name: "the street's clerk reads it", about: "willow", filedOn: 8, want: true},
-		{name: "he does not if he also works in the community", other: []record.Post{director}, about: "willow", filedOn: 8, want: false},
-		{name: "he still reads one about the next community", other: []record.Post{director}, about: "maple", filedOn: 8, want: true},
-		{name: "he does not read one about a community merged into his", other: []record.Post{director}, about: "elm", filedOn: 8, want: false},
-		{name: "leaving the community does not reveal it", other: []record.Post{until("2026-10-10", director)}, about: "willow", filedOn: 8, want: false},
-		{name: "he reads one that was filed after he left", other: []record.Post{until("2026-10-10", director)}, about: "willow", filedOn: 12, want: true},
-		{name: "a post that begins today hides it", other: []record.Post{since(today, director)}, about: "willow", filedOn: 8, want: false},
-		{name: "a post that begins tomorrow does not", other: []record.Post{since(tomorrow, director)}, about: "willow", filedOn: 8, want: true},
-		{name: "of two past posts the later one counts", other: []record.Post{
-			until("2026-10-10", director), until("2026-10-01", post("willow", procedure.GridWorker)),
-		}, about: "willow", filedOn: 8, want: false},
-		{name: "a past post in a merged community counts for its successor", other: []record.Post{
-			until("2026-10-10", post("elm", procedure.GridWorker)),
-		}, about: "willow", filedOn: 8, want: false},
+		{
+			name:    "he does not if he also works in the community",
+			other:   []record.Post{director},
+			about:   "willow",
+			filedOn: 8,
+			want:    false,
+		},
+		{
+			name:    "he still reads one about the next community",
+			other:   []record.Post{director},
+			about:   "maple",
+			filedOn: 8,
+			want:    true,
+		},
+		{
+			name:    "he does not read one about a community merged into his",
+			other:   []record.Post{director},
+			about:   "elm",
+			filedOn: 8,
+			want:    false,
+		},
+		{
+			name:    "leaving the community does not reveal it",
+			other:   []record.Post{until("2026-10-10", director)},
+			about:   "willow",
+			filedOn: 8,
+			want:    false,
+		},
+		{
+			name:    "he reads one that was filed after he left",
+			other:   []record.Post{until("2026-10-10", director)},
+			about:   "willow",
+			filedOn: 12,
+			want:    true,
+		},
+		{
+			name:    "a post that begins today hides it",
+			other:   []record.Post{since(today, director)},
+			about:   "willow",
+			filedOn: 8,
+			want:    false,
+		},
+		{
+			name:    "a post that begins tomorrow does not",
+			other:   []record.Post{since(tomorrow, director)},
+			about:   "willow",
+			filedOn: 8,
+			want:    true,
+		},
+		{
+			name: "of two past posts the later one counts",
+			other: []record.Post{
+				until("2026-10-10", director), until("2026-10-01", post("willow", procedure.GridWorker)),
+			},
+			about:   "willow",
+			filedOn: 8,
+			want:    false,
+		},
+		{
+			name: "a past post in a merged community counts for its successor",
+			other: []record.Post{
+				until("2026-10-10", post("elm", procedure.GridWorker)),
+			},
+			about:   "willow",
+			filedOn: 8,
+			want:    false,
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			o := newOffice()

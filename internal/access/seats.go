@@ -12,8 +12,8 @@ import (
 // Buyers are the roles that register contracts.
 var Buyers = []procedure.Role{procedure.StreetOffice}
 
-// Buyer returns the actor as which the principal registers a contract, and false if it has no seat with one of the roles in
-// Buyers. Of several such seats it prefers the one in unit.
+// Buyer returns the actor as which the principal registers a contract, and false if it has no seat with one of the
+// roles in Buyers. Of several such seats it prefers the one in unit.
 func Buyer(who *Principal, unit string) (by procedure.Actor, may bool) {
 	for _, seat := range who.Seats("") {
 		if slices.Contains(Buyers, seat.Post.Role) && (!may || (by.Unit != unit && seat.Post.Unit == unit)) {
@@ -43,9 +43,11 @@ func Enterers(p procedure.Procedure) []procedure.Role {
 	return slices.Concat(p.Witnesses, p.Organisers)
 }
 
-// FindVoteActor returns the actor of the first seat for which Serves is true, and whether there is one. Holding a task of the
-// case is not enough: a task can be transferred to anybody, access to the roll and the codes cannot.
-func FindVoteActor(seats []Seat, roles []procedure.Role, unit string, units map[string]record.Unit) (procedure.Actor, bool) {
+// FindVoteActor returns the actor of the first seat for which Serves is true, and whether there is one. Holding a task
+// of the case is not enough: a task can be transferred to anybody, access to the roll and the codes cannot.
+func FindVoteActor(
+	seats []Seat, roles []procedure.Role, unit string, units map[string]record.Unit,
+) (procedure.Actor, bool) {
 	i := slices.IndexFunc(seats, func(s Seat) bool { return Serves(s.Post, roles, unit, units) })
 	if i < 0 {
 		return procedure.Actor{}, false
@@ -53,8 +55,8 @@ func FindVoteActor(seats []Seat, roles []procedure.Role, unit string, units map[
 	return seats[i].Actor, true
 }
 
-// Serves reports whether a post has one of the roles and is responsible for a unit's votes: it is a post of that unit, or the
-// street office above it.
+// Serves reports whether a post has one of the roles and is responsible for a unit's votes: it is a post of that unit,
+// or the street office above it.
 func Serves(post record.Post, roles []procedure.Role, unit string, units map[string]record.Unit) bool {
 	if !slices.Contains(roles, post.Role) {
 		return false
@@ -69,8 +71,8 @@ type Seat struct {
 	Actor procedure.Actor
 }
 
-// FollowsBoard reports whether a role gets the page of polls or of elections (board): the role starts such cases, enters their
-// ballots, leads a street, or reads a unit or the whole district.
+// FollowsBoard reports whether a role gets the page of polls or of elections (board): the role starts such cases,
+// enters their ballots, leads a street, or reads a unit or the whole district.
 func (dir *Directory) FollowsBoard(role procedure.Role, board string) bool {
 	reads := slices.Contains(DistrictRoles, role) || role == procedure.StreetHead || role == procedure.UnitReader
 	return reads || slices.ContainsFunc(dir.Catalog(), func(p procedure.Procedure) bool {

@@ -93,9 +93,13 @@ func TestWhoOnlyReads(t *testing.T) {
 		want   bool
 	}{
 		{name: "a reader only reads", change: func(*office) {}, want: true},
-		{name: "a reader with a second post acts", change: func(o *office) {
-			o.appoint("li", post("hill", procedure.StreetOffice))
-		}, want: false},
+		{
+			name: "a reader with a second post acts",
+			change: func(o *office) {
+				o.appoint("li", post("hill", procedure.StreetOffice))
+			},
+			want: false,
+		},
 		{name: "a reader who is a deputy acts", change: func(o *office) { o.delegate("wang", "li") }, want: false},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -8,8 +8,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// An administrator who is appointed within a street has only that street's cases and definitions, as long as the district has an
-// administrator outside its streets. Otherwise he has the district's.
+// An administrator who is appointed within a street has only that street's cases and definitions, as long as the
+// district has an administrator outside its streets. Otherwise he has the district's.
 
 // AdministeredStreet returns the street to which the active post is limited as an administrator's, or "".
 func (p *Principal) AdministeredStreet() string { return findStreetLimit(p.Active, p.admins, p.units) }
@@ -25,7 +25,8 @@ func findStreetLimit(post record.Post, admins []record.Post, units record.Tree) 
 	return units.StreetOf(post.Unit)
 }
 
-// readFellowAdmins returns today's posts of all administrators if an account holds or represents such a post, and otherwise nil.
+// readFellowAdmins returns today's posts of all administrators if an account holds or represents such a post,
+// and otherwise nil.
 func (dir *Directory) readFellowAdmins(ctx context.Context, a Account) ([]record.Post, error) {
 	posts := a.Posts
 	for _, d := range a.delegations {
@@ -37,7 +38,8 @@ func (dir *Directory) readFellowAdmins(ctx context.Context, a Account) ([]record
 	return dir.Reader.Officers(ctx, dir.Clock.Today(), procedure.Admin)
 }
 
-// widenWithinLimit is WidenGrant, except that an administrator who is limited to a street gets only that street's subtree.
+// widenWithinLimit is WidenGrant, except that an administrator who is limited to a street gets only that
+// street's subtree.
 func widenWithinLimit(g record.Grant, post record.Post, admins []record.Post, units record.Tree) record.Grant {
 	wide := WidenGrant(g, post, units)
 	if street := findStreetLimit(post, admins, units); street != "" {

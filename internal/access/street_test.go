@@ -18,7 +18,11 @@ func TestAStreetsAdministratorIsLimitedOnlyBesideTheDistricts(t *testing.T) {
 		"LH":    {Code: "LH", Level: procedure.District, Path: "/LH/"},
 	}
 	own := record.Post{Unit: "XW-01", Role: procedure.Admin}
-	for other, want := range map[string][2]string{"XW": {"XW-01", "/XW/XW-01/"}, "XW-02": {"", "/XW/"}, "LH": {"", "/XW/"}} {
+	for other, want := range map[string][2]string{
+		"XW":    {"XW-01", "/XW/XW-01/"},
+		"XW-02": {"", "/XW/"},
+		"LH":    {"", "/XW/"},
+	} {
 		admins := []record.Post{own, {Unit: other, Role: procedure.Admin}}
 		require.Equal(t, want[0], findStreetLimit(own, admins, units), other)
 		require.Equal(t, want[1:], widenWithinLimit(record.Grant{}, own, admins, units).Paths, other)

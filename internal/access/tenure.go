@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// A right lasts as long as the post through which it came. That includes what names the user: a task, a copy, a case that the user
-// filed. A login alone grants nothing. A post in a merged unit continues in its successor.
+// A right lasts as long as the post through which it came. That includes what names the user: a task, a copy, a case
+// that the user filed. A login alone grants nothing. A post in a merged unit continues in its successor.
 
 // Tenure is the posts that a person holds and has held.
 type Tenure struct {
@@ -41,9 +41,12 @@ func (t Tenure) WorksIn(unit string) bool {
 	return t.Holds(unit, func(procedure.Role) bool { return true })
 }
 
-// Holds reports whether the person holds a post with a matching role today in a unit, or in the unit into which it was merged.
+// Holds reports whether the person holds a post with a matching role today in a unit, or in the unit into
+// which it was merged.
 func (t Tenure) Holds(unit string, match func(procedure.Role) bool) bool {
-	return slices.ContainsFunc(t.current, func(p record.Post) bool { return servesUnit(p, unit, t.units) && match(p.Role) })
+	return slices.ContainsFunc(t.current, func(p record.Post) bool {
+		return servesUnit(p, unit, t.units) && match(p.Role)
+	})
 }
 
 // LostSince returns the posts that the person has lost since a moment, and has not got again.
@@ -58,8 +61,8 @@ func (t Tenure) LostSince(since time.Time) []record.Post {
 	return lost
 }
 
-// KeptAllPostsSince reports whether the user works in a unit and has lost no post since a moment. If so, the user still holds
-// whichever post they acted in at that moment.
+// KeptAllPostsSince reports whether the user works in a unit and has lost no post since a moment. If so, the user still
+// holds whichever post they acted in at that moment.
 func (t Tenure) KeptAllPostsSince(unit string, since time.Time) bool {
 	return t.WorksIn(unit) && len(t.LostSince(since)) == 0
 }
@@ -69,15 +72,16 @@ func servesUnit(post record.Post, unit string, units record.Tree) bool {
 	return post.Unit == unit || post.Unit == units.Successor(unit)
 }
 
-// ConfersRights reports whether a post has the rights of a holder. If the holder names a user, the caller must compare the user too.
-// A user who is named without a role acts in any of their posts in the unit, except a read-only one.
+// ConfersRights reports whether a post has the rights of a holder. If the holder names a user, the caller must compare
+// the user too. A user who is named without a role acts in any of their posts in the unit, except a read-only one.
 func ConfersRights(post record.Post, h procedure.Holder, units record.Tree) bool {
 	fits := post.Carries(h.Role) || (h.User != "" && h.Role == "" && !post.Role.IsReadOnly())
 	return fits && servesUnit(post, h.Unit, units)
 }
 
-// ActorFor returns the actor (post and delegator) as which the principal may act for the holder h in a case of this kind, or false if it
-// may not. Own posts take precedence over delegations, and the active post over the others. The actor's unit is h's, even if merged.
+// ActorFor returns the actor (post and delegator) as which the principal may act for the holder h in a case of this
+// kind, or false if it may not. Own posts take precedence over delegations, and the active post over the others. The
+// actor's unit is h's, even if merged.
 func (p *Principal) ActorFor(h procedure.Holder, kind procedure.Kind) (procedure.Actor, bool) {
 	if p.Service != nil {
 		if h.User != p.User.ID { // it does not act for another system of its unit
@@ -100,7 +104,8 @@ func (p *Principal) ActorFor(h procedure.Holder, kind procedure.Kind) (procedure
 	return procedure.Actor{}, false
 }
 
-// asHolder returns an actor as the case knows the holder h: a merged unit by its own code, and a member of an office by the office's role.
+// asHolder returns an actor as the case knows the holder h: a merged unit by its own code, and a member of an office by
+// the office's role.
 func asHolder(a procedure.Actor, h procedure.Holder) procedure.Actor {
 	a.Unit = h.Unit
 	if h.Role.IsOffice() {
@@ -109,8 +114,8 @@ func asHolder(a procedure.Actor, h procedure.Holder) procedure.Actor {
 	return a
 }
 
-// ReaderFor returns the actor as which the principal may read a copy sent to h, and whether there is one. Unlike ActorFor, it
-// accepts a read-only post of a user whom h names.
+// ReaderFor returns the actor as which the principal may read a copy sent to h, and whether there is one. Unlike
+// ActorFor, it accepts a read-only post of a user whom h names.
 func (p *Principal) ReaderFor(h procedure.Holder, kind procedure.Kind) (procedure.Actor, bool) {
 	roles := []procedure.Role{h.Role}
 	if h.User != "" && h.Role == "" {
@@ -125,8 +130,8 @@ func (p *Principal) ReaderFor(h procedure.Holder, kind procedure.Kind) (procedur
 	return procedure.Actor{}, false
 }
 
-// canActFor reports whether a user's post has the rights of the holder h. The street office may also act for the purchase agent
-// that it has appointed.
+// canActFor reports whether a user's post has the rights of the holder h. The street office may also act for the
+// purchase agent that it has appointed.
 func (p *Principal) canActFor(h procedure.Holder, user string, post record.Post) bool {
 	if h.User != "" && h.Role == procedure.PurchaseAgent && post.Role == procedure.StreetOffice {
 		return servesUnit(post, h.Unit, p.units)
@@ -134,8 +139,8 @@ func (p *Principal) canActFor(h procedure.Holder, user string, post record.Post)
 	return (h.User == "" || h.User == user) && ConfersRights(post, h, p.units)
 }
 
-// postsFor yields the usable posts, the active one first. If the holder names the user, it also yields the user's other posts,
-// even those that do not see the case.
+// postsFor yields the usable posts, the active one first. If the holder names the user, it also yields the user's other
+// posts, even those that do not see the case.
 func (p *Principal) postsFor(h procedure.Holder) iter.Seq[record.Post] {
 	return func(yield func(record.Post) bool) {
 		if !yield(p.Active) {

@@ -28,20 +28,62 @@ func TestWhoActsForTheHolderOfATask(t *testing.T) {
 		{name: "the holder of the post does", post: clerk, holder: office, want: true},
 		{name: "he does on his last day", post: until(today, clerk), holder: office, want: true},
 		{name: "he does not on the day after", post: until(yesterday, clerk), holder: office, want: false},
-		{name: "another post of the unit does not", post: post("river", procedure.StreetHead), holder: office, want: false},
-		{name: "the same post of another unit does not", post: post("hill", procedure.StreetOffice), holder: office, want: false},
-		{name: "a person who is named acts in any post of the unit", post: post("river", procedure.StreetHead), holder: liByName, want: true},
+		{
+			name:   "another post of the unit does not",
+			post:   post("river", procedure.StreetHead),
+			holder: office,
+			want:   false,
+		},
+		{
+			name:   "the same post of another unit does not",
+			post:   post("hill", procedure.StreetOffice),
+			holder: office,
+			want:   false,
+		},
+		{
+			name:   "a person who is named acts in any post of the unit",
+			post:   post("river", procedure.StreetHead),
+			holder: liByName,
+			want:   true,
+		},
 		{name: "he does not once he has left the unit", post: until(yesterday, clerk), holder: liByName, want: false},
-		{name: "he does not in a post that only reads", post: post("river", procedure.UnitReader), holder: liByName, want: false},
-		{name: "he does not in another post than the one named with him", post: post("river", procedure.StreetHead),
-			holder: procedure.Holder{Unit: "river", Role: procedure.StreetOffice, User: "li"}, want: false},
-		{name: "a colleague of the named person does not", post: clerk,
-			holder: procedure.Holder{Unit: "river", Role: procedure.StreetOffice, User: "wang"}, want: false},
-		{name: "the successor of a merged unit does", post: post("willow", procedure.CommunityDirector),
-			holder: procedure.Holder{Unit: "elm", Role: procedure.CommunityDirector}, want: true},
+		{
+			name:   "he does not in a post that only reads",
+			post:   post("river", procedure.UnitReader),
+			holder: liByName,
+			want:   false,
+		},
+		{
+			name:   "he does not in another post than the one named with him",
+			post:   post("river", procedure.StreetHead),
+			holder: procedure.Holder{Unit: "river", Role: procedure.StreetOffice, User: "li"},
+			want:   false,
+		},
+		{
+			name:   "a colleague of the named person does not",
+			post:   clerk,
+			holder: procedure.Holder{Unit: "river", Role: procedure.StreetOffice, User: "wang"},
+			want:   false,
+		},
+		{
+			name:   "the successor of a merged unit does",
+			post:   post("willow", procedure.CommunityDirector),
+			holder: procedure.Holder{Unit: "elm", Role: procedure.CommunityDirector},
+			want:   true,
+		},
 		{name: "the street's office acts for its purchase agent", post: clerk, holder: agent, want: true},
-		{name: "the street's head does not act for the agent", post: post("river", procedure.StreetHead), holder: agent, want: false},
-		{name: "another street's office does not act for the agent", post: post("hill", procedure.StreetOffice), holder: agent, want: false},
+		{
+			name:   "the street's head does not act for the agent",
+			post:   post("river", procedure.StreetHead),
+			holder: agent,
+			want:   false,
+		},
+		{
+			name:   "another street's office does not act for the agent",
+			post:   post("hill", procedure.StreetOffice),
+			holder: agent,
+			want:   false,
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			who := newOffice().signIn(t, "li", post("bureau", procedure.DepartmentClerk), c.post)
@@ -65,9 +107,16 @@ func TestAReaderWhoIsNamedReadsHisCopy(t *testing.T) {
 	}{
 		{name: "he reads a copy to himself", to: procedure.Holder{Unit: "river", User: "li"}, want: true},
 		{name: "he does not read a colleague's", to: procedure.Holder{Unit: "river", User: "wang"}, want: false},
-		{name: "he does not read another post's", to: procedure.Holder{Unit: "river", Role: procedure.StreetOffice}, want: false},
-		{name: "he does not read one to a post that he has left",
-			to: procedure.Holder{Unit: "river", Role: procedure.StreetOffice, User: "li"}, want: false},
+		{
+			name: "he does not read another post's",
+			to:   procedure.Holder{Unit: "river", Role: procedure.StreetOffice},
+			want: false,
+		},
+		{
+			name: "he does not read one to a post that he has left",
+			to:   procedure.Holder{Unit: "river", Role: procedure.StreetOffice, User: "li"},
+			want: false,
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			who := newOffice().signIn(t, "li", post("river", procedure.UnitReader))
@@ -87,20 +136,44 @@ func TestWhenADeputyActs(t *testing.T) {
 		want   bool
 	}{
 		{name: "he acts on the first and last day of the delegation", change: func(*office) {}, want: true},
-		{name: "he does not before it begins", change: func(o *office) {
-			o.delegations[0].Begin, o.delegations[0].End = tomorrow, tomorrow
-		}, want: false},
-		{name: "he does not after it ends", change: func(o *office) {
-			o.delegations[0].Begin, o.delegations[0].End = yesterday, yesterday
-		}, want: false},
-		{name: "he does not once it is revoked", change: func(o *office) { o.delegations[0].Revoked = &o.now }, want: false},
-		{name: "he acts in a procedure that it names", change: func(o *office) {
-			o.delegations[0].Kinds = []procedure.Kind{"grant"}
-		}, want: true},
-		{name: "he does not in another procedure", change: func(o *office) {
-			o.delegations[0].Kinds = []procedure.Kind{"purchase"}
-		}, want: false},
-		{name: "he does not once the delegator has left the post", change: func(o *office) { o.posts[0].To = yesterday }, want: false},
+		{
+			name: "he does not before it begins",
+			change: func(o *office) {
+				o.delegations[0].Begin, o.delegations[0].End = tomorrow, tomorrow
+			},
+			want: false,
+		},
+		{
+			name: "he does not after it ends",
+			change: func(o *office) {
+				o.delegations[0].Begin, o.delegations[0].End = yesterday, yesterday
+			},
+			want: false,
+		},
+		{
+			name:   "he does not once it is revoked",
+			change: func(o *office) { o.delegations[0].Revoked = &o.now },
+			want:   false,
+		},
+		{
+			name: "he acts in a procedure that it names",
+			change: func(o *office) {
+				o.delegations[0].Kinds = []procedure.Kind{"grant"}
+			},
+			want: true,
+		},
+		{
+			name: "he does not in another procedure",
+			change: func(o *office) {
+				o.delegations[0].Kinds = []procedure.Kind{"purchase"}
+			},
+			want: false,
+		},
+		{
+			name:   "he does not once the delegator has left the post",
+			change: func(o *office) { o.posts[0].To = yesterday },
+			want:   false,
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			o := newOffice()

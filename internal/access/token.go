@@ -19,8 +19,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// A token is TokenPrefix, 32 random bytes and a CRC-32 of both, in hexadecimal. The checksum tells a token that was cut short or
-// mistyped from one that is unknown. Only its SHA-256 is stored.
+// A token is TokenPrefix, 32 random bytes and a CRC-32 of both, in hexadecimal. The checksum tells a token that was cut
+// short or mistyped from one that is unknown. Only its SHA-256 is stored.
 
 // TokenPrefix begins every token, so that scanners can find a leaked one.
 const TokenPrefix = "gzs_"
@@ -56,9 +56,9 @@ func isWellFormedToken(text string) bool {
 // usePrecision is the least interval between two writes of a token's time of last use.
 const usePrecision = time.Minute
 
-// PrincipalByToken authenticates a bearer token and returns its principal, or a RateLimitError if the request exceeds the account's rate
-// limit. At most once per usePrecision it stores the time and address (from) of the token's use. Tokens are not cached, so a revoked
-// one fails at once on every server.
+// PrincipalByToken authenticates a bearer token and returns its principal, or a RateLimitError if the request exceeds
+// the account's rate limit. At most once per usePrecision it stores the time and address (from) of the token's use.
+// Tokens are not cached, so a revoked one fails at once on every server.
 func (dir *Directory) PrincipalByToken(ctx context.Context, text, from string) (*Principal, error) {
 	refuse := func(code, detail string) (*Principal, error) {
 		return nil, procedure.Errorf(procedure.Unauthenticated, code, "%s", detail)
@@ -76,7 +76,8 @@ func (dir *Directory) PrincipalByToken(ctx context.Context, text, from string) (
 	case t.Revoked != nil:
 		return refuse("token.revoked", "令牌已吊销。请这个对接系统的负责人签发新的令牌。")
 	case !t.ValidAt(now):
-		return refuse("token.expired", "令牌已于 "+calendar.DateOf(t.Expires).Long()+"到期。请这个对接系统的负责人签发新的令牌。")
+		return refuse("token.expired",
+			"令牌已于 "+calendar.DateOf(t.Expires).Long()+"到期。请这个对接系统的负责人签发新的令牌。")
 	}
 	who, err := dir.newServicePrincipal(ctx, t.Account, t.Issuer)
 	if err != nil {
@@ -97,7 +98,8 @@ func (dir *Directory) PrincipalByToken(ctx context.Context, text, from string) (
 // NoteUseWithin is how long a request waits for the last use of its token or session to be stored.
 const NoteUseWithin = 5 * time.Second
 
-// noteTokenUse stores a token's last use. A failure is only logged, so that a database that cannot be written can still be read.
+// noteTokenUse stores a token's last use. A failure is only logged, so that a database that cannot be written
+// can still be read.
 func (dir *Directory) noteTokenUse(ctx context.Context, id, from string, now time.Time) {
 	ctx, cancel := context.WithTimeout(ctx, NoteUseWithin)
 	defer cancel()

@@ -34,23 +34,51 @@ func TestWhichTokensAreAccepted(t *testing.T) {
 		change func(o *office, token *string)
 		want   string
 	}{
-		{name: "a token works until its last second", change: func(o *office, _ *string) {
-			o.token.Expires = o.now.Add(time.Second)
-		}, want: allowed},
-		{name: "then it has expired", change: func(o *office, _ *string) { o.token.Expires = o.now }, want: "token.expired"},
-		{name: "a revoked token fails", change: func(o *office, _ *string) { o.token.Revoked = &o.now }, want: "token.revoked"},
-		{name: "a disabled system's token fails", change: func(o *office, _ *string) {
-			o.system.Disabled = true
-		}, want: "service.disabled"},
-		{name: "a token of another installation is unknown", change: func(_ *office, token *string) {
-			*token, _ = access.NewToken()
-		}, want: "token.unknown"},
-		{name: "a token that is cut short is malformed", change: func(_ *office, token *string) {
-			*token = (*token)[:40]
-		}, want: "token.malformed"},
-		{name: "a token with a typing mistake is malformed", change: func(_ *office, token *string) {
-			*token = (*token)[:10] + "x" + (*token)[11:]
-		}, want: "token.malformed"},
+		{
+			name: "a token works until its last second",
+			change: func(o *office, _ *string) {
+				o.token.Expires = o.now.Add(time.Second)
+			},
+			want: allowed,
+		},
+		{
+			name:   "then it has expired",
+			change: func(o *office, _ *string) { o.token.Expires = o.now },
+			want:   "token.expired",
+		},
+		{
+			name:   "a revoked token fails",
+			change: func(o *office, _ *string) { o.token.Revoked = &o.now },
+			want:   "token.revoked",
+		},
+		{
+			name: "a disabled system's token fails",
+			change: func(o *office, _ *string) {
+				o.system.Disabled = true
+			},
+			want: "service.disabled",
+		},
+		{
+			name: "a token of another installation is unknown",
+			change: func(_ *office, token *string) {
+				*token, _ = access.NewToken()
+			},
+			want: "token.unknown",
+		},
+		{
+			name: "a token that is cut short is malformed",
+			change: func(_ *office, token *string) {
+				*token = (*token)[:40]
+			},
+			want: "token.malformed",
+		},
+		{
+			name: "a token with a typing mistake is malformed",
+			change: func(_ *office, token *string) {
+				*token = (*token)[:10] + "x" + (*token)[11:]
+			},
+			want: "token.malformed",
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			o := newOffice()
@@ -119,15 +147,31 @@ func TestWhichComplaintsASystemReads(t *testing.T) {
 		want   bool
 	}{
 		{name: "it reads those below its unit", change: func(*office) {}, want: true},
-		{name: "it reads none without the right to read", change: func(o *office) { o.system.Scopes = nil }, want: false},
-		{name: "it reads none about its own community", change: func(o *office) { o.system.Unit = "willow" }, want: false},
-		{name: "it reads none that is hidden from its responsible person", change: func(o *office) {
-			o.appoint("wang", gridWorker)
-		}, want: false},
-		{name: "it reads none that is hidden from whoever issued its token", change: func(o *office) {
-			o.token.Issuer = "zhao"
-			o.appoint("zhao", gridWorker)
-		}, want: false},
+		{
+			name:   "it reads none without the right to read",
+			change: func(o *office) { o.system.Scopes = nil },
+			want:   false,
+		},
+		{
+			name:   "it reads none about its own community",
+			change: func(o *office) { o.system.Unit = "willow" },
+			want:   false,
+		},
+		{
+			name: "it reads none that is hidden from its responsible person",
+			change: func(o *office) {
+				o.appoint("wang", gridWorker)
+			},
+			want: false,
+		},
+		{
+			name: "it reads none that is hidden from whoever issued its token",
+			change: func(o *office) {
+				o.token.Issuer = "zhao"
+				o.appoint("zhao", gridWorker)
+			},
+			want: false,
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			o := newOffice()

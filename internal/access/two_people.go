@@ -37,8 +37,8 @@ func (s Step) refuses(shared []record.Control) bool {
 	return s.Strictness == RefuseAlways || (s.Strictness == RefuseResets && record.AnyReset(shared))
 }
 
-// RequireTwoPeople calls CheckStep, which may refuse a step because one person controls the session's account and that of an earlier
-// act, and then MarkStep. It writes, and must not be called inside a transaction.
+// RequireTwoPeople calls CheckStep, which may refuse a step because one person controls the session's account and that
+// of an earlier act, and then MarkStep. It writes, and must not be called inside a transaction.
 func (dir *Directory) RequireTwoPeople(ctx context.Context, step Step, earlier ...record.Act) error {
 	shared, err := dir.CheckStep(ctx, step, earlier...)
 	if err != nil {
@@ -47,9 +47,10 @@ func (dir *Directory) RequireTwoPeople(ctx context.Context, step Step, earlier .
 	return dir.MarkStep(ctx, step, shared)
 }
 
-// CheckStep refuses a step, and asks the officers to verify the accounts, if one person controls the session's account and that of an
-// earlier act. If step.Strictness allows that, or DutiesSeparated is false so that nobody could verify, it returns the shared controls
-// instead: pass them to MarkStep once the step is done. It skips acts of the session's own account; the caller must refuse those.
+// CheckStep refuses a step, and asks the officers to verify the accounts, if one person controls the session's account
+// and that of an earlier act. If step.Strictness allows that, or DutiesSeparated is false so that nobody could verify,
+// it returns the shared controls instead: pass them to MarkStep once the step is done. It skips acts of the session's
+// own account; the caller must refuse those.
 func (dir *Directory) CheckStep(ctx context.Context, step Step, earlier ...record.Act) ([]record.Control, error) {
 	if len(earlier) == 0 {
 		return nil, nil
@@ -87,8 +88,9 @@ func (dir *Directory) CheckStep(ctx context.Context, step Step, earlier ...recor
 	return nil, dir.refuseStep(ctx, step, area, shared)
 }
 
-// MarkStep records in the audit log and on the case that a step passed although one person controlled both accounts through the controls
-// in shared. It does nothing without any. A control that comes from creating an account is put on the case only with RefuseAlways.
+// MarkStep records in the audit log and on the case that a step passed although one person controlled both accounts
+// through the controls in shared. It does nothing without any. A control that comes from creating an account is put on
+// the case only with RefuseAlways.
 func (dir *Directory) MarkStep(ctx context.Context, step Step, shared []record.Control) error {
 	if len(shared) == 0 {
 		return nil
@@ -97,8 +99,14 @@ func (dir *Directory) MarkStep(ctx context.Context, step Step, shared []record.C
 	if err != nil {
 		return err
 	}
-	entry := record.AuditEntry{Kind: record.AuditAccount, What: "用同一人经手的账号办理「" + step.Title + "」", Thing: step.Case, Name: step.Case, Area: area,
-		Changes: []record.AuditChange{{Name: "还没有核实本人的账号", After: DescribeControls(shared)}}}
+	entry := record.AuditEntry{
+		Kind:    record.AuditAccount,
+		What:    "用同一人经手的账号办理「" + step.Title + "」",
+		Thing:   step.Case,
+		Name:    step.Case,
+		Area:    area,
+		Changes: []record.AuditChange{{Name: "还没有核实本人的账号", After: DescribeControls(shared)}},
+	}
 	if err := dir.Controls.WriteDailyAudit(ctx, entry); err != nil {
 		return err
 	}
@@ -114,8 +122,9 @@ func (dir *Directory) MarkStep(ctx context.Context, step Step, shared []record.C
 	return dir.Controls.MarkControls(ctx, step.Case, marks)
 }
 
-// WithTwoPeople runs write as the second half of a two-person step. Whenever write fails with a record.UncheckedError, which names
-// the first person, it calls CheckStep for that person and runs write again. It calls MarkStep only if write succeeds.
+// WithTwoPeople runs write as the second half of a two-person step. Whenever write fails with a
+// record.UncheckedError, which names the first person, it calls CheckStep for that person and runs write again. It
+// calls MarkStep only if write succeeds.
 func (dir *Directory) WithTwoPeople(ctx context.Context, step Step, write func(context.Context) error) error {
 	var checked []record.Act
 	var shared []record.Control
@@ -145,7 +154,8 @@ func (dir *Directory) AreaOfUnit(ctx context.Context, unit string) (string, erro
 	return From(ctx).Area, err
 }
 
-// refuseStep notifies the officers who can verify the accounts, once a day for the same accounts, and returns the refusal.
+// refuseStep notifies the officers who can verify the accounts, once a day for the same accounts, and
+// returns the refusal.
 func (dir *Directory) refuseStep(ctx context.Context, step Step, area string, shared []record.Control) error {
 	officers, err := dir.OfficersOf(ctx, area, dir.Clock.Today())
 	if err != nil {
@@ -164,7 +174,8 @@ func (dir *Directory) refuseStep(ctx context.Context, step Step, area string, sh
 			users, names = append(users, c.User), append(names, c.Name)
 		}
 	}
-	way := "请审计或者运行监控在「运行监控」的「核实本人」里确认" + strings.Join(names, "、") + "的账号在本人手里（已经通知他们），再办一次；也可以换一位同事办理。"
+	way := "请审计或者运行监控在「运行监控」的「核实本人」里确认" + strings.Join(names, "、") +
+		"的账号在本人手里（已经通知他们），再办一次；也可以换一位同事办理。"
 	switch {
 	case len(users) == 0:
 		way, officers = "请换一位同事办理。", nil
@@ -173,6 +184,6 @@ func (dir *Directory) refuseStep(ctx context.Context, step Step, area string, sh
 	}
 	source := "verify." + dir.Clock.Today() + "." + Fingerprint(strings.Join(users, " "))
 	err = dir.Controls.AskToVerify(ctx, officers, source, step.Title, strings.Join(names, "、"), dir.Clock.Now())
-	return cmp.Or(err, error(procedure.Conflictf(CodeSamePerson, "「%s」须由两个人办理，这两个账号还不能算作两个人：%s。%s",
-		step.Title, DescribeControls(shared), way)))
+	return cmp.Or(err, error(procedure.Conflictf(CodeSamePerson,
+		"「%s」须由两个人办理，这两个账号还不能算作两个人：%s。%s", step.Title, DescribeControls(shared), way)))
 }

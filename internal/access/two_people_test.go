@@ -70,55 +70,107 @@ func TestWhenTwoAccountsCountAsOnePerson(t *testing.T) {
 		want    string
 	}{
 		{name: "accounts that nobody else has handled are two people", history: func(*office) {}, want: allowed},
-		{name: "accounts that one administrator has created are one person", history: func(o *office) {
-			o.create("admin", "wang", "li")
-		}, want: access.CodeSamePerson},
-		{name: "accounts that one administrator has reset are one person", history: func(o *office) {
-			o.reset("admin", "wang", "li")
-		}, want: access.CodeSamePerson},
-		{name: "accounts of different administrators are two people", history: func(o *office) {
-			o.create("admin", "wang")
-			o.create("other admin", "li")
-		}, want: allowed},
-		{name: "an account and the one that created it are one person", history: func(o *office) {
-			o.create("wang", "li")
-		}, want: access.CodeSamePerson},
-		{name: "an account that was created with an unverified account belongs to the first creator", history: func(o *office) {
-			o.create("admin", "wang", "other admin")
-			o.create("other admin", "li")
-		}, want: access.CodeSamePerson},
-		{name: "verifying the second account lets the step pass", history: func(o *office) {
-			o.create("admin", "wang", "li")
-			o.controlOf("li").Cleared = o.now
-		}, want: allowed},
-		{name: "a first account that was verified before it acted passes", history: func(o *office) {
-			o.create("admin", "wang", "li")
-			o.controlOf("wang").Cleared = o.now.Add(-2 * time.Hour)
-		}, want: allowed},
-		{name: "a first account that is vouched for only from after its act does not pass", history: func(o *office) {
-			o.create("admin", "wang", "li")
-			o.controlOf("wang").Cleared = o.now
-		}, want: access.CodeSamePerson},
-		{name: "a second before 30 days have passed since the new password they are one person", history: func(o *office) {
-			o.create("admin", "wang", "li")
-			o.controlOf("li").Claimed = o.now.Add(-30*oneDay + time.Second)
-		}, want: access.CodeSamePerson},
-		{name: "30 days after the new password they are two people", history: func(o *office) {
-			o.create("admin", "wang", "li")
-			o.controlOf("li").Claimed = o.now.Add(-30 * oneDay)
-		}, want: allowed},
-		{name: "a reset after the first act does not taint that act", history: func(o *office) {
-			o.reset("admin", "wang", "li")
-			o.controlOf("wang").At = o.now
-		}, want: allowed},
-		{name: "one of the district's first three officers needs no verification", history: func(o *office) {
-			o.create("admin", "wang", "li")
-			o.controlOf("li").Anchor = "/city/east/"
-		}, want: allowed},
-		{name: "a first officer of another district needs it", history: func(o *office) {
-			o.create("admin", "wang", "li")
-			o.controlOf("li").Anchor = "/city/west/"
-		}, want: access.CodeSamePerson},
+		{
+			name: "accounts that one administrator has created are one person",
+			history: func(o *office) {
+				o.create("admin", "wang", "li")
+			},
+			want: access.CodeSamePerson,
+		},
+		{
+			name: "accounts that one administrator has reset are one person",
+			history: func(o *office) {
+				o.reset("admin", "wang", "li")
+			},
+			want: access.CodeSamePerson,
+		},
+		{
+			name: "accounts of different administrators are two people",
+			history: func(o *office) {
+				o.create("admin", "wang")
+				o.create("other admin", "li")
+			},
+			want: allowed,
+		},
+		{
+			name: "an account and the one that created it are one person",
+			history: func(o *office) {
+				o.create("wang", "li")
+			},
+			want: access.CodeSamePerson,
+		},
+		{
+			name: "an account that was created with an unverified account belongs to the first creator",
+			history: func(o *office) {
+				o.create("admin", "wang", "other admin")
+				o.create("other admin", "li")
+			},
+			want: access.CodeSamePerson,
+		},
+		{
+			name: "verifying the second account lets the step pass",
+			history: func(o *office) {
+				o.create("admin", "wang", "li")
+				o.controlOf("li").Cleared = o.now
+			},
+			want: allowed,
+		},
+		{
+			name: "a first account that was verified before it acted passes",
+			history: func(o *office) {
+				o.create("admin", "wang", "li")
+				o.controlOf("wang").Cleared = o.now.Add(-2 * time.Hour)
+			},
+			want: allowed,
+		},
+		{
+			name: "a first account that is vouched for only from after its act does not pass",
+			history: func(o *office) {
+				o.create("admin", "wang", "li")
+				o.controlOf("wang").Cleared = o.now
+			},
+			want: access.CodeSamePerson,
+		},
+		{
+			name: "a second before 30 days have passed since the new password they are one person",
+			history: func(o *office) {
+				o.create("admin", "wang", "li")
+				o.controlOf("li").Claimed = o.now.Add(-30*oneDay + time.Second)
+			},
+			want: access.CodeSamePerson,
+		},
+		{
+			name: "30 days after the new password they are two people",
+			history: func(o *office) {
+				o.create("admin", "wang", "li")
+				o.controlOf("li").Claimed = o.now.Add(-30 * oneDay)
+			},
+			want: allowed,
+		},
+		{
+			name: "a reset after the first act does not taint that act",
+			history: func(o *office) {
+				o.reset("admin", "wang", "li")
+				o.controlOf("wang").At = o.now
+			},
+			want: allowed,
+		},
+		{
+			name: "one of the district's first three officers needs no verification",
+			history: func(o *office) {
+				o.create("admin", "wang", "li")
+				o.controlOf("li").Anchor = "/city/east/"
+			},
+			want: allowed,
+		},
+		{
+			name: "a first officer of another district needs it",
+			history: func(o *office) {
+				o.create("admin", "wang", "li")
+				o.controlOf("li").Anchor = "/city/west/"
+			},
+			want: access.CodeSamePerson,
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			o := newOffice()
@@ -145,13 +197,38 @@ func TestWhichStepsAcceptTheAccountsOfOneAdministrator(t *testing.T) {
 		want       string
 		isMarked   bool // on the case
 	}{
-		{name: "new accounts do not enter one count sheet", strictness: access.RefuseAlways, history: created, want: access.CodeSamePerson},
+		{
+			name:       "new accounts do not enter one count sheet",
+			strictness: access.RefuseAlways,
+			history:    created,
+			want:       access.CodeSamePerson,
+		},
 		{name: "new accounts sign jointly", strictness: access.RefuseResets, history: created, want: allowed},
-		{name: "reset accounts do not sign jointly", strictness: access.RefuseResets, history: reset, want: access.CodeSamePerson},
-		{name: "a new account that was reset does not either",
-			strictness: access.RefuseResets, history: createdAndReset, want: access.CodeSamePerson},
-		{name: "a new account approves an application", strictness: access.RefuseNever, history: created, want: allowed},
-		{name: "a reset account approves an application, and the case says so", strictness: access.RefuseNever, history: reset, want: allowed, isMarked: true},
+		{
+			name:       "reset accounts do not sign jointly",
+			strictness: access.RefuseResets,
+			history:    reset,
+			want:       access.CodeSamePerson,
+		},
+		{
+			name:       "a new account that was reset does not either",
+			strictness: access.RefuseResets,
+			history:    createdAndReset,
+			want:       access.CodeSamePerson,
+		},
+		{
+			name:       "a new account approves an application",
+			strictness: access.RefuseNever,
+			history:    created,
+			want:       allowed,
+		},
+		{
+			name:       "a reset account approves an application, and the case says so",
+			strictness: access.RefuseNever,
+			history:    reset,
+			want:       allowed,
+			isMarked:   true,
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			o := newOffice()
@@ -183,9 +260,16 @@ func TestAccountsAreCheckedOnceAllThreeOfficersAreAppointed(t *testing.T) {
 		want    string
 	}{
 		{name: "the district has its auditor", auditor: post("east", procedure.Auditor), want: access.CodeSamePerson},
-		{name: "the city's auditor serves the district", auditor: post("city", procedure.Auditor), want: access.CodeSamePerson},
-		{name: "dismissing him does not end the check",
-			auditor: until(yesterday, post("east", procedure.Auditor)), want: access.CodeSamePerson},
+		{
+			name:    "the city's auditor serves the district",
+			auditor: post("city", procedure.Auditor),
+			want:    access.CodeSamePerson,
+		},
+		{
+			name:    "dismissing him does not end the check",
+			auditor: until(yesterday, post("east", procedure.Auditor)),
+			want:    access.CodeSamePerson,
+		},
 		{name: "another district's auditor does not count", auditor: post("west", procedure.Auditor), want: allowed},
 		{name: "an inspector is no auditor", auditor: post("east", procedure.Supervision), want: allowed},
 	} {
@@ -211,21 +295,43 @@ func TestWhoIsAskedToVerifyWhom(t *testing.T) {
 		officers   []string
 		about      string
 	}{
-		{name: "the officers who did not create the accounts are asked about both", strictness: access.RefuseAlways, history: func(o *office) {
-			o.create("admin", "wang", "li")
-		}, officers: []string{"operator", "auditor"}, about: "li、wang"},
-		{name: "an account that has been verified since is not named", strictness: access.RefuseAlways, history: func(o *office) {
-			o.create("admin", "wang", "li")
-			o.controlOf("wang").Cleared = o.now
-		}, officers: []string{"operator", "auditor"}, about: "li"},
-		{name: "a step that accepts new accounts names only the reset one", strictness: access.RefuseResets, history: func(o *office) {
-			o.create("admin", "li")
-			o.reset("admin", "wang")
-		}, officers: []string{"operator", "auditor"}, about: "wang"},
-		{name: "nobody is asked if no account is left to verify", strictness: access.RefuseAlways, history: func(o *office) {
-			o.create("li", "wang")
-			o.controlOf("wang").Cleared = o.now
-		}},
+		{
+			name:       "the officers who did not create the accounts are asked about both",
+			strictness: access.RefuseAlways,
+			history: func(o *office) {
+				o.create("admin", "wang", "li")
+			},
+			officers: []string{"operator", "auditor"},
+			about:    "li、wang",
+		},
+		{
+			name:       "an account that has been verified since is not named",
+			strictness: access.RefuseAlways,
+			history: func(o *office) {
+				o.create("admin", "wang", "li")
+				o.controlOf("wang").Cleared = o.now
+			},
+			officers: []string{"operator", "auditor"},
+			about:    "li",
+		},
+		{
+			name:       "a step that accepts new accounts names only the reset one",
+			strictness: access.RefuseResets,
+			history: func(o *office) {
+				o.create("admin", "li")
+				o.reset("admin", "wang")
+			},
+			officers: []string{"operator", "auditor"},
+			about:    "wang",
+		},
+		{
+			name:       "nobody is asked if no account is left to verify",
+			strictness: access.RefuseAlways,
+			history: func(o *office) {
+				o.create("li", "wang")
+				o.controlOf("wang").Cleared = o.now
+			},
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			o := newOffice()

@@ -34,7 +34,8 @@ type CaseDetail struct {
 	}
 }
 
-// OpenTask returns the first open task of a stage whose holder has the given unit and role. An empty unit or role matches any.
+// OpenTask returns the first open task of a stage whose holder has the given unit and role. An empty unit or
+// role matches any.
 func (d CaseDetail) OpenTask(stage, unit string, role procedure.Role) (record.Task, bool) {
 	for _, t := range d.Tasks {
 		held := (unit == "" || t.Holder.Unit == unit) && (role == "" || t.Holder.Role == role)
@@ -52,8 +53,11 @@ func (c *Client) Case(ctx context.Context, number string) (CaseDetail, error) {
 	return d, err
 }
 
-// Upload posts fields and one file (name, content), in the field "file", as a multipart form, and decodes the response into into.
-func (c *Client) Upload(ctx context.Context, path, name string, content []byte, fields map[string]string, into any) error {
+// Upload posts fields and one file (name, content), in the field "file", as a multipart form, and decodes the
+// response into into.
+func (c *Client) Upload(
+	ctx context.Context, path, name string, content []byte, fields map[string]string, into any,
+) error {
 	return c.Post(ctx, path, Multipart(fields, File{Field: "file", Name: name, Content: content}), into)
 }
 
@@ -66,7 +70,11 @@ func (c *Client) Attach(ctx context.Context, name string, content []byte) (strin
 
 // File files a case with the ids of its attachments, waits until it is recorded, and returns its number.
 func (c *Client) File(ctx context.Context, kind procedure.Kind, form any, attachments ...string) (string, error) {
-	r, err := c.runCommand(ctx, "/cases", map[string]any{"kind": kind, "form": form, "files": append([]string{}, attachments...)})
+	r, err := c.runCommand(ctx, "/cases", map[string]any{
+		"kind":  kind,
+		"form":  form,
+		"files": append([]string{}, attachments...),
+	})
 	return r.Number, err
 }
 
@@ -82,7 +90,8 @@ func (c *Client) ActOnCase(ctx context.Context, number string, action map[string
 	return err
 }
 
-// runCommand posts a command and polls while it is pending. It returns the first response, or a *Problem if the command is refused.
+// runCommand posts a command and polls while it is pending. It returns the first response, or a *Problem if the
+// command is refused.
 func (c *Client) runCommand(ctx context.Context, path string, body any) (Result, error) {
 	var r Result
 	if err := c.Post(ctx, path, body, &r); err != nil {
@@ -107,8 +116,8 @@ func (c *Client) runCommand(ctx context.Context, path string, body any) (Result,
 	return r, err
 }
 
-// WaitUntil polls condition until it returns true or an error. After 90 seconds, long enough for the server to resend every pending
-// command, it returns a timeout error that names the condition by the text what.
+// WaitUntil polls condition until it returns true or an error. After 90 seconds, long enough for the server to resend
+// every pending command, it returns a timeout error that names the condition by the text what.
 func WaitUntil(ctx context.Context, what string, condition func() (bool, error)) error {
 	ctx, cancel := context.WithTimeout(ctx, 90*time.Second)
 	defer cancel()

@@ -1,4 +1,5 @@
-// Package apiclient calls the API as the console does. The demo, the simulator, the system tests and the benchmarks use it.
+// Package apiclient calls the API as the console does. The demo, the simulator, the system tests and the
+// benchmarks use it.
 package apiclient
 
 import (
@@ -77,7 +78,8 @@ func (c *Client) Download(ctx context.Context, path string) ([]byte, error) {
 	return r.Body, r.Err()
 }
 
-// Send sends a request and reads the whole response, whatever its status. An error means that no complete response arrived.
+// Send sends a request and reads the whole response, whatever its status. An error means that no complete
+// response arrived.
 func (c *Client) Send(ctx context.Context, q Request) (Response, error) {
 	request, err := c.newRequest(ctx, q)
 	if err != nil {

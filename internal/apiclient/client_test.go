@@ -32,10 +32,16 @@ func TestSendBuildsTheRequest(t *testing.T) {
 		`^/base/api/v1/cases\|\|\|$`:                            {Method: "GET", Path: "/cases"},
 		`^/base/api/v1/cases\|application/json\|\w{26}\|\[1\]$`: {Method: "POST", Path: "/cases", Body: []int{1}},
 		`^/base/api/v1/drafts/1\|\|chosen\|$`:                   {Method: "DELETE", Path: "/drafts/1", Key: "chosen"},
-		`^/base/gys\|application/x-www-form-urlencoded\|\|a=b$`: {Method: "POST", Path: "//gys", Key: NoKey, Body: Form(url.Values{"a": {"b"}})},
+		`^/base/gys\|application/x-www-form-urlencoded\|\|a=b$`: {
+			Method: "POST",
+			Path:   "//gys",
+			Key:    NoKey,
+			Body:   Form(url.Values{"a": {"b"}}),
+		},
 	} {
 		r, err := newTestClient(func(w http.ResponseWriter, r *http.Request) {
-			_, _ = io.WriteString(w, r.URL.Path+"|"+r.Header.Get("Content-Type")+"|"+r.Header.Get("Idempotency-Key")+"|")
+			_, _ = io.WriteString(w,
+				r.URL.Path+"|"+r.Header.Get("Content-Type")+"|"+r.Header.Get("Idempotency-Key")+"|")
 			_, _ = io.Copy(w, r.Body)
 		}).Send(t.Context(), q)
 		require.NoError(t, err)
@@ -45,7 +51,10 @@ func TestSendBuildsTheRequest(t *testing.T) {
 
 func TestErrReturnsTheProblem(t *testing.T) {
 	t.Parallel()
-	err := Response{Status: 422, Body: []byte(`{"code":"form.invalid","detail":"有误","errors":[{"code":"form.date"}]}`)}.Err()
+	err := Response{
+		Status: 422,
+		Body:   []byte(`{"code":"form.invalid","detail":"有误","errors":[{"code":"form.date"}]}`),
+	}.Err()
 	require.EqualError(t, err, "422 form.invalid：有误")
 	require.True(t, IsRefusal(err, "form.date"))
 	require.False(t, IsRefusal(err, "form.money"))

@@ -20,12 +20,16 @@ type ReportStatus struct {
 }
 
 // FileReport files a public procedure as a resident does, with JPEG pictures. It needs no session.
-func (c *Client) FileReport(ctx context.Context, kind procedure.Kind, form any, pictures ...[]byte) (ReportReceipt, error) {
+func (c *Client) FileReport(
+	ctx context.Context, kind procedure.Kind, form any, pictures ...[]byte,
+) (ReportReceipt, error) {
 	text, err := json.Marshal(form)
 	if err != nil {
 		return ReportReceipt{}, err
 	}
-	files := slicex.Map(pictures, func(picture []byte) File { return File{Field: "pictures", Name: "照片.jpg", Content: picture} })
+	files := slicex.Map(pictures, func(picture []byte) File {
+		return File{Field: "pictures", Name: "照片.jpg", Content: picture}
+	})
 	fields := map[string]string{"kind": string(kind), "form": string(text), "notice": "1"}
 	var receipt ReportReceipt
 	err = c.Post(ctx, "/public/cases", Multipart(fields, files...), &receipt)

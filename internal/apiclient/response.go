@@ -44,7 +44,8 @@ func IsRefusal(err error, code string) bool {
 	return ok && p.HasCode(code)
 }
 
-// Refusal decodes the body as a Problem. It returns the zero Problem if the status is below 400 or the body is not JSON.
+// Refusal decodes the body as a Problem. It returns the zero Problem if the status is below 400 or the
+// body is not JSON.
 func (r Response) Refusal() Problem {
 	var p Problem
 	if r.Status < http.StatusBadRequest || json.Unmarshal(r.Body, &p) != nil {

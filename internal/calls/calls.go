@@ -23,21 +23,24 @@ type Reader interface {
 	Units(ctx context.Context) ([]record.Unit, error)
 }
 
-// Caller sends calls. It reads the connection and the form at each attempt, so a corrected connection serves the cases that wait.
+// Caller sends calls. It reads the connection and the form at each attempt, so a corrected connection serves
+// the cases that wait.
 type Caller struct {
 	reader Reader
 	poster
 }
 
-// New returns a Caller that reaches only the allowed hosts. now is real time, because receivers check the age of a signature.
+// New returns a Caller that reaches only the allowed hosts. now is real time, because receivers check the
+// age of a signature.
 func New(r Reader, allowed channel.Allowed, now func() time.Time) *Caller {
 	return &Caller{r, newPoster(allowed, now, timeout)}
 }
 
 // Message is the body of a request.
 type Message struct {
-	Type      string    `json:"type"`      // case.call, or connection.test
-	Timestamp time.Time `json:"timestamp"` // of the event, the same in every attempt; the header has that of the attempt
+	Type string `json:"type"` // case.call, or connection.test
+	// of the event, the same in every attempt; the header has that of the attempt
+	Timestamp time.Time `json:"timestamp"`
 	Data      Data      `json:"data"`
 }
 
@@ -61,8 +64,9 @@ type Field struct {
 	Text  string              `json:"text"`
 }
 
-// Call posts a webhook message about a case, with the form fields that call lists, to the district's external system. It returns a
-// *record.CallFailure if the connection is missing or disabled, or the request fails. It implements activities.Caller.
+// Call posts a webhook message about a case, with the form fields that call lists, to the district's external system.
+// It returns a *record.CallFailure if the connection is missing or disabled, or the request fails. It implements
+// activities.Caller.
 func (c *Caller) Call(ctx context.Context, call procedure.SystemCall, at time.Time) error {
 	all, err := c.reader.Connections(ctx, call.District)
 	if err != nil {
@@ -83,12 +87,20 @@ func (c *Caller) Call(ctx context.Context, call procedure.SystemCall, at time.Ti
 	if err != nil {
 		return err
 	}
-	data := Data{Connection: call.Connection, Case: call.Case, Kind: call.Kind, Step: call.Line, Title: call.Title, Fields: fields, Replies: call.Replies}
+	data := Data{
+		Connection: call.Connection,
+		Case:       call.Case,
+		Kind:       call.Kind,
+		Step:       call.Line,
+		Title:      call.Title,
+		Fields:     fields,
+		Replies:    call.Replies,
+	}
 	return c.post(ctx, to, messageID(call, uid), Message{Type: "case.call", Timestamp: at, Data: data})
 }
 
-// messageID returns the id by which a receiver recognises a repeated call. It ends in a digest of the case's random id, so that another
-// case with the same number never looks like a repetition.
+// messageID returns the id by which a receiver recognises a repeated call. It ends in a digest of the case's random id,
+// so that another case with the same number never looks like a repetition.
 func messageID(call procedure.SystemCall, caseUID string) string {
 	if caseUID == "" {
 		return call.ID()
@@ -115,7 +127,13 @@ func (c *Caller) loadFields(ctx context.Context, call procedure.SystemCall) ([]F
 	fields := make([]Field, len(call.Fields))
 	for i, column := range call.Fields {
 		value := form[column.Field]
-		fields[i] = Field{Name: column.Field, Title: column.Title, Type: column.Type, Value: value, Text: column.Text(value)}
+		fields[i] = Field{
+			Name:  column.Field,
+			Title: column.Title,
+			Type:  column.Type,
+			Value: value,
+			Text:  column.Text(value),
+		}
 		if column.Type == procedure.FieldUnit || column.Type == procedure.FieldUnits {
 			if fields[i].Text, err = c.unitNames(ctx, value); err != nil {
 				return nil, err

@@ -42,8 +42,8 @@ func newPoster(allowed channel.Allowed, now func() time.Time, limit time.Duratio
 // Check returns why an address may not be called, or nil.
 func (p poster) Check(address string) error { return p.allowed.Check(address) }
 
-// post signs m and sends it to k, with the present time if it has none. Its CallFailure quotes neither address nor response, which
-// may be secret.
+// post signs m and sends it to k, with the present time if it has none. Its CallFailure quotes neither address nor
+// response, which may be secret.
 func (p poster) post(ctx context.Context, k record.Connection, id string, m Message) error {
 	switch {
 	case k.Lost:
@@ -92,7 +92,8 @@ func toCallFailure(err error) error {
 	return &record.CallFailure{Reason: "连接不上，或者对方的回答不是 HTTP", Transient: true}
 }
 
-// checkResponse returns nil for a 2xx status, unless the body is a web page: gateways respond so with their sign-in page.
+// checkResponse returns nil for a 2xx status, unless the body is a web page: gateways respond so with
+// their sign-in page.
 func (p poster) checkResponse(r *http.Response) error {
 	f := &record.CallFailure{Reason: fmt.Sprintf("对方回答 %d", r.StatusCode)}
 	switch code := r.StatusCode; {
@@ -110,7 +111,8 @@ func (p poster) checkResponse(r *http.Response) error {
 	case code == http.StatusNotFound || code == http.StatusMethodNotAllowed || code == http.StatusGone:
 		f.Reason += "，这个地址不接收"
 	case code == http.StatusRequestTimeout || code == http.StatusTooManyRequests || code >= 500:
-		f.Reason, f.Transient, f.RetryAfter = f.Reason+"，暂时不能处理", true, webhook.RetryAfter(r.Header.Get("Retry-After"), p.now())
+		f.Reason, f.Transient, f.RetryAfter =
+			f.Reason+"，暂时不能处理", true, webhook.RetryAfter(r.Header.Get("Retry-After"), p.now())
 	default:
 		f.Reason += "，不接受发去的内容"
 	}

@@ -24,7 +24,9 @@ func send(t *testing.T, hosts string, limit time.Duration, receiver http.Handler
 	defer server.Close()
 	allowed, err := channel.ParseAllowed(strings.ReplaceAll(hosts, "$", server.URL))
 	require.NoError(t, err)
-	to := record.Connection{Endpoint: record.Endpoint{URL: server.URL + "/in?key=hidden", Secret: testSecret, Token: "hidden"}}
+	to := record.Connection{
+		Endpoint: record.Endpoint{URL: server.URL + "/in?key=hidden", Secret: testSecret, Token: "hidden"},
+	}
 	m := Message{Type: "case.call", Timestamp: time.Date(2020, 1, 2, 3, 4, 5, 0, time.UTC), Data: Data{Case: "XW-1"}}
 	return newPoster(allowed, time.Now, limit).post(t.Context(), to, "call_1", m)
 }
@@ -43,7 +45,10 @@ func TestARequestIsSignedAndCarriesTheToken(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, verifier.Verify(body, header), "the signature has the time of the attempt")
 	require.Contains(t, string(body), `"timestamp":"2020-01-02T03:04:05Z"`)
-	require.Equal(t, []string{"call_1", "Bearer hidden"}, []string{header.Get("webhook-id"), header.Get("Authorization")})
+	require.Equal(t, []string{"call_1", "Bearer hidden"}, []string{
+		header.Get("webhook-id"),
+		header.Get("Authorization"),
+	})
 }
 
 func TestWhatAReceiverCanDoWrong(t *testing.T) {

@@ -60,9 +60,11 @@ func (s *Service) ReadCopy(ctx context.Context, call idempotency.Call, id string
 	return s.storeAndDeliver(ctx, call, kase, nil, command, input{})
 }
 
-// readCopyOfClosedCase marks the copy as read without a workflow. The mark is stored outside the event log, whose last hash may already have
-// been printed or copied and must stay valid.
-func (s *Service) readCopyOfClosedCase(ctx context.Context, call idempotency.Call, c procedure.Command) (*ActionResult, error) {
+// readCopyOfClosedCase marks the copy as read without a workflow. The mark is stored outside the event log, whose last
+// hash may already have been printed or copied and must stay valid.
+func (s *Service) readCopyOfClosedCase(
+	ctx context.Context, call idempotency.Call, c procedure.Command,
+) (*ActionResult, error) {
 	c.ID, c.At = call.Key, s.Clock.Now()
 	stored, _, err := s.Commands.MarkCopyRead(ctx, record.Command{Command: c, Request: call.Digest})
 	if err != nil {

@@ -91,7 +91,8 @@ func (s *Service) findTargetPerson(
 
 	postsInUnit := slicex.Filter(posts, func(post record.Post) bool { return post.Unit == unit.Code })
 	if user.Disabled || len(postsInUnit) == 0 {
-		return procedure.Holder{}, procedure.Invalidf("target.absent", "%s目前不在%s任职，不能办理。", user.Title(), unit.Name)
+		return procedure.Holder{}, procedure.Invalidf("target.absent", "%s目前不在%s任职，不能办理。",
+			user.Title(), unit.Name)
 	}
 	mayAct := slices.ContainsFunc(postsInUnit, func(post record.Post) bool { return !post.Role.IsReadOnly() })
 	if action.Action != procedure.ActCopy && !mayAct {

@@ -288,7 +288,8 @@ func CheckUnusedParameters(action Action, sent TaskAction) error {
 	return nil
 }
 
-// encodeDisputedFields validates the names of the form fields that must be corrected, and returns them as JSON for the command.
+// encodeDisputedFields validates the names of the form fields that must be corrected, and returns them as
+// JSON for the command.
 func encodeDisputedFields(loaded Loaded, o Action, fields []string) (json.RawMessage, error) {
 	var schema struct {
 		Properties map[string]json.RawMessage `json:"properties"`

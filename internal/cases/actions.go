@@ -18,8 +18,9 @@ type Action struct {
 	covers         []string // see Blocker.Covers
 }
 
-// withRefusal returns the action marked as refused by err. The first refusal wins, and a nil err refuses nothing.
-// An action that is refused because of who the user is becomes Irrelevant. An answer does not: its holder needs the reason.
+// withRefusal returns the action marked as refused by err. The first refusal wins, and a nil err refuses
+// nothing. An action that is refused because of who the user is becomes Irrelevant. An answer does not: its
+// holder needs the reason.
 func (o Action) withRefusal(err *procedure.Error) Action {
 	if o.refusal == nil && err != nil {
 		o.refusal, o.WhyNot = err, err.Message
@@ -30,15 +31,20 @@ func (o Action) withRefusal(err *procedure.Error) Action {
 	return o
 }
 
-// authorize returns the action, marked as refused if the user may not perform it or it would have no effect. It applies the
-// workflow's permission rules, and those that only the server checks.
+// authorize returns the action, marked as refused if the user may not perform it or it would have no effect. It applies
+// the workflow's permission rules, and those that only the server checks.
 func (loaded Loaded) authorize(o Action, by procedure.Actor) Action {
 	c := procedure.Command{Action: o.Action, Task: o.Task, Answer: o.Answer, Actor: by}
 	c.Actor = loaded.chooseActor(c)
-	if (o.Action == procedure.ActUrge || o.Action == procedure.ActCopy) && loaded.who.ReadsOnly() { // all other actions need a task or a role
+	// all other actions need a task or a role
+	if (o.Action == procedure.ActUrge || o.Action == procedure.ActCopy) && loaded.who.ReadsOnly() {
 		o = o.withRefusal(procedure.Errorf(procedure.Forbidden, "post.read_only", "您的岗位只查阅，不办理。"))
 	}
-	return o.withRefusal(loaded.checkSystemAction(c)).withRefusal(loaded.snapshot.May(c)).withRefusal(loaded.requirePost(c)).withRefusal(loaded.checkServerRules(c)).withRefusal(loaded.snapshot.CheckUseful(c))
+	return o.withRefusal(loaded.checkSystemAction(c)).
+		withRefusal(loaded.snapshot.May(c)).
+		withRefusal(loaded.requirePost(c)).
+		withRefusal(loaded.checkServerRules(c)).
+		withRefusal(loaded.snapshot.CheckUseful(c))
 }
 
 func actionViews(actions []Action) []ActionView {
@@ -49,7 +55,8 @@ func actionViews(actions []Action) []ActionView {
 	return out
 }
 
-// allActions returns the actions on each open task, then those still allowed on the user's past answers, then those on the case.
+// allActions returns the actions on each open task, then those still allowed on the user's past answers, then
+// those on the case.
 func (loaded Loaded) allActions() []Action {
 	loaded = loaded.withSnapshot()
 	var actions []Action
@@ -58,7 +65,8 @@ func (loaded Loaded) allActions() []Action {
 			actions = append(actions, loaded.TaskActions(t)...)
 			continue
 		}
-		for _, o := range []Action{loaded.takeBackAction(t), loaded.removeSignerAction(t)} { // what can still be done about an answer
+		// what can still be done about an answer
+		for _, o := range []Action{loaded.takeBackAction(t), loaded.removeSignerAction(t)} {
 			if t.State == record.TaskDone && o.Allowed {
 				actions = append(actions, o)
 			}
@@ -83,7 +91,8 @@ func (loaded Loaded) holdsTask(t record.Task) bool {
 	return ok
 }
 
-// actorForTask returns the actor as which the user acts on a task: in the holder's post if possible, otherwise in the active one.
+// actorForTask returns the actor as which the user acts on a task: in the holder's post if possible, otherwise
+// in the active one.
 func (loaded Loaded) actorForTask(t record.Task) procedure.Actor {
 	if a, ok := loaded.who.ActorFor(t.Holder, loaded.Case.Kind); ok {
 		return a
@@ -91,7 +100,8 @@ func (loaded Loaded) actorForTask(t record.Task) procedure.Actor {
 	return loaded.who.Actor()
 }
 
-// answerActions returns an action for each answer of a task. The first allowed one that moves the case forward is marked Main.
+// answerActions returns an action for each answer of a task. The first allowed one that moves the case
+// forward is marked Main.
 func (loaded Loaded) answerActions(t record.Task) (actions []Action) {
 	main := false
 	for _, option := range t.Answers() {
@@ -108,26 +118,43 @@ func (loaded Loaded) answerActions(t record.Task) (actions []Action) {
 func (loaded Loaded) TaskActions(t record.Task) []Action {
 	loaded = loaded.withSnapshot()
 	transferred, shared := loaded.privateFieldNotes(t)
-	actions := append(loaded.answerActions(t), loaded.reassignAction(t, procedure.ActTransfer, transferred), loaded.reassignAction(t, procedure.ActDelegate, shared))
+	actions := append(
+		loaded.answerActions(t),
+		loaded.reassignAction(t, procedure.ActTransfer, transferred),
+		loaded.reassignAction(t, procedure.ActDelegate, shared),
+	)
 	if !loaded.proc.NoAddedSigners {
-		actions = append(actions, loaded.reassignAction(t, procedure.ActAddBefore, shared), loaded.reassignAction(t, procedure.ActAddAfter, shared))
+		actions = append(actions, loaded.reassignAction(t, procedure.ActAddBefore, shared),
+			loaded.reassignAction(t, procedure.ActAddAfter, shared))
 	}
-	return append(actions,
-		loaded.removeSignerAction(t), loaded.takeBackAction(t), loaded.urgeAction(t), loaded.markReadAction(t), loaded.escalateAction(t), loaded.extendAction(t), loaded.sendBackAction(t))
+	return append(
+		actions,
+		loaded.removeSignerAction(t),
+		loaded.takeBackAction(t),
+		loaded.urgeAction(t),
+		loaded.markReadAction(t),
+		loaded.escalateAction(t),
+		loaded.extendAction(t),
+		loaded.sendBackAction(t),
+	)
 }
 
-// removeOperatorActions deletes, in place, the actions reserved to operators and returns the rest. For an operator it deletes none.
+// removeOperatorActions deletes, in place, the actions reserved to operators and returns the rest. For an
+// operator it deletes none.
 func removeOperatorActions(actions []Action, who *access.Principal) []Action {
 	if who.Has(procedure.Operator) {
 		return actions
 	}
 	return slices.DeleteFunc(actions, func(o Action) bool {
-		return slices.Contains([]procedure.Action{procedure.ActEscalate, procedure.ActExtend, procedure.ActSendBack,
-			procedure.ActSuspend, procedure.ActContinue, procedure.ActRepublish}, o.Action)
+		return slices.Contains([]procedure.Action{
+			procedure.ActEscalate, procedure.ActExtend, procedure.ActSendBack, procedure.ActSuspend,
+			procedure.ActContinue, procedure.ActRepublish,
+		}, o.Action)
 	})
 }
 
-// answerAction returns the action that gives one answer to a task. The action is marked as refused if it is forbidden or blocked.
+// answerAction returns the action that gives one answer to a task. The action is marked as refused if it is
+// forbidden or blocked.
 func (loaded Loaded) answerAction(t record.Task, option procedure.Option) Action {
 	loaded = loaded.withSnapshot()
 	stage, _ := loaded.proc.Stage(t.Stage)
@@ -138,11 +165,28 @@ func (loaded Loaded) answerAction(t record.Task, option procedure.Option) Action
 	if option.Answer == unreported && len(loaded.Case.Joined) == 0 { // no resident follows the case
 		option.Told = false
 	}
-	o := Action{ActionView: ActionView{
-		Action: procedure.ActAnswer, Task: t.ID, Answer: option.Answer, Label: option.Label, Danger: option.Danger, Replaced: declared.Replaced,
-		Needs: Needs{Opinion: option.Opinion, Told: option.Told, Attachment: option.Attachment, Target: option.To != nil, To: option.To, Disputed: loaded.requestsSupplement(t, option),
-			Form: loaded.takesForm(t) && option.TakesForm(), Revises: option.Revises, Join: option.Joins}, Next: loaded.describeNextStep(option, t),
-	}}
+	o := Action{
+		ActionView: ActionView{
+			Action:   procedure.ActAnswer,
+			Task:     t.ID,
+			Answer:   option.Answer,
+			Label:    option.Label,
+			Danger:   option.Danger,
+			Replaced: declared.Replaced,
+			Needs: Needs{
+				Opinion:    option.Opinion,
+				Told:       option.Told,
+				Attachment: option.Attachment,
+				Target:     option.To != nil,
+				To:         option.To,
+				Disputed:   loaded.requestsSupplement(t, option),
+				Form:       loaded.takesForm(t) && option.TakesForm(),
+				Revises:    option.Revises,
+				Join:       option.Joins,
+			},
+			Next: loaded.describeNextStep(option, t),
+		},
+	}
 	o.Needs.Private = loaded.proc.Withheld.HasOpinion(t.Stage, option.Answer)
 	o.Button = loaded.nameConsequence(option, t)
 	if option.Opens != nil {
@@ -185,7 +229,8 @@ func (loaded Loaded) returnTargets(t record.Task) []StageRef {
 	return refs
 }
 
-// FindAction returns the entry of actions with the given action and, for ActAnswer, the given answer, or the refusal answer.unknown.
+// FindAction returns the entry of actions with the given action and, for ActAnswer, the given answer, or the
+// refusal answer.unknown.
 func FindAction(actions []Action, action procedure.Action, answer procedure.Answer) (Action, error) {
 	i := slices.IndexFunc(actions, func(o Action) bool {
 		return o.Action == action && (action != procedure.ActAnswer || o.Answer == answer)

@@ -23,7 +23,8 @@ type caseBranches struct {
 // branch has a condition, or if the case is too long.
 func (s *Service) loadBranches(ctx context.Context, loaded Loaded) (*caseBranches, error) {
 	isOwn := func(t record.Task) bool { return t.Unfinished() && loaded.holdsTask(t) }
-	if !hasConditions(loaded.proc.Graph) || loaded.Case.Seq > maxEventsForBranches || !slices.ContainsFunc(loaded.Tasks, isOwn) {
+	if !hasConditions(loaded.proc.Graph) || loaded.Case.Seq > maxEventsForBranches ||
+		!slices.ContainsFunc(loaded.Tasks, isOwn) {
 		return nil, nil
 	}
 	events, err := s.Reader.Events(ctx, loaded.Case.Number, 0, 0)
@@ -75,7 +76,8 @@ func (loaded Loaded) graphAfter(option procedure.Option, t record.Task) *procedu
 		return loaded.proc.Graph
 	}
 	stage, _ := loaded.proc.Stage(t.Stage)
-	onlyAddsFields := loaded.proc.Definition != "" && len(stage.Writes) == 0 // a definition's graph tests only the filed fields
+	// a definition's graph tests only the filed fields
+	onlyAddsFields := loaded.proc.Definition != "" && len(stage.Writes) == 0
 	if stage.EditsForm && option.TakesForm() && !onlyAddsFields {
 		return loaded.branches.byFiling
 	}

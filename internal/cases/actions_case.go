@@ -10,14 +10,26 @@ import (
 
 func hasDisplayPeriod(n record.Notice) bool { return n.Until != "" }
 
-// CaseActions returns the actions on the case as a whole. Those that the user may not perform are included, marked as refused.
+// CaseActions returns the actions on the case as a whole. Those that the user may not perform are included,
+// marked as refused.
 func (loaded Loaded) CaseActions() []Action {
 	loaded = loaded.withSnapshot()
-	actions := []Action{loaded.withdrawAction(), loaded.terminateAction(), loaded.sendCopyAction(), loaded.pauseClockAction(), loaded.resumeClockAction(), loaded.complainAction(), loaded.suspendAction(), loaded.endSuspensionAction(), loaded.republishAction()}
+	actions := []Action{
+		loaded.withdrawAction(),
+		loaded.terminateAction(),
+		loaded.sendCopyAction(),
+		loaded.pauseClockAction(),
+		loaded.resumeClockAction(),
+		loaded.complainAction(),
+		loaded.suspendAction(),
+		loaded.endSuspensionAction(),
+		loaded.republishAction(),
+	}
 	return slices.Concat(actions, loaded.amendmentActions(), loaded.separateActions())
 }
 
-// caseAction returns an action on the whole case, marked as refused unless the user may perform it. next says what follows it.
+// caseAction returns an action on the whole case, marked as refused unless the user may perform it. next
+// says what follows it.
 func (loaded Loaded) caseAction(action procedure.Action, needs Needs, next string) Action {
 	o := Action{ActionView: ActionView{Action: action, Label: action.Title(), Needs: needs, Next: next}}
 	posts := loaded.proc.Posts(action)
@@ -26,13 +38,15 @@ func (loaded Loaded) caseAction(action procedure.Action, needs Needs, next strin
 }
 
 func (loaded Loaded) suspendAction() Action {
-	o := loaded.caseAction(procedure.ActSuspend, Needs{Opinion: true}, "下一步：解除前谁也不能办理，也不再提醒；法定期限照常计算。")
+	o := loaded.caseAction(procedure.ActSuspend, Needs{Opinion: true},
+		"下一步：解除前谁也不能办理，也不再提醒；法定期限照常计算。")
 	o.Danger = true
 	return o
 }
 
 func (loaded Loaded) endSuspensionAction() Action {
-	return loaded.caseAction(procedure.ActContinue, Needs{Opinion: true}, "下一步：可以继续办理；提醒和征求意见的截止按挂起的时长顺延。")
+	return loaded.caseAction(procedure.ActContinue, Needs{Opinion: true},
+		"下一步：可以继续办理；提醒和征求意见的截止按挂起的时长顺延。")
 }
 
 func (loaded Loaded) republishAction() Action {
@@ -46,8 +60,9 @@ func (loaded Loaded) republishAction() Action {
 	return o
 }
 
-// applicantActor returns the actor as which the user has the applicant's rights, which belong to the post that filed the case. If an old
-// case does not record that post, any post that may file counts. For other users it returns the active post and false.
+// applicantActor returns the actor as which the user has the applicant's rights, which belong to the post that filed
+// the case. If an old case does not record that post, any post that may file counts. For other users it returns the
+// active post and false.
 func (loaded Loaded) applicantActor() (who procedure.Actor, known bool) {
 	if loaded.who.Active.Role == procedure.Resident { // a resident has presented the tracking code
 		return loaded.who.Actor(), true
@@ -56,13 +71,18 @@ func (loaded Loaded) applicantActor() (who procedure.Actor, known bool) {
 	if loaded.Case.InitiatorRole == "" || loaded.Case.InitiatorRole == procedure.Service {
 		roles = loaded.proc.Starters()
 	}
-	users := []string{"", loaded.Case.Initiator} // a complaint is hidden from the post in which it was entered, but not from that person
+	// a complaint is hidden from the post in which it was entered, but not from that person
+	users := []string{"", loaded.Case.Initiator}
 	if loaded.Case.IsPersonal() {
 		roles, users = append(roles, ""), users[1:] // he keeps the case in another post of the unit
 	}
 	for _, r := range roles {
 		for _, user := range users {
-			if a, ok := loaded.who.ActorFor(procedure.Holder{Unit: loaded.Case.Unit, Role: r, User: user}, loaded.Case.Kind); ok {
+			if a, ok := loaded.who.ActorFor(procedure.Holder{
+				Unit: loaded.Case.Unit,
+				Role: r,
+				User: user,
+			}, loaded.Case.Kind); ok {
 				return a, true
 			}
 		}
@@ -71,7 +91,15 @@ func (loaded Loaded) applicantActor() (who procedure.Actor, known bool) {
 }
 
 func (loaded Loaded) withdrawAction() Action {
-	o := Action{ActionView: ActionView{Action: procedure.ActWithdraw, Label: "撤销申请", Danger: true, Needs: Needs{Opinion: true}, Next: "下一步：办件结束，各方收到通知。" + loaded.proc.AbortHint}}
+	o := Action{
+		ActionView: ActionView{
+			Action: procedure.ActWithdraw,
+			Label:  "撤销申请",
+			Danger: true,
+			Needs:  Needs{Opinion: true},
+			Next:   "下一步：办件结束，各方收到通知。" + loaded.proc.AbortHint,
+		},
+	}
 	if loaded.Case.State == procedure.Executing {
 		o.Label = loaded.proc.Ending(procedure.Cancelled)
 	}
@@ -82,7 +110,8 @@ func (loaded Loaded) withdrawAction() Action {
 }
 
 func (loaded Loaded) terminateAction() Action {
-	o := loaded.caseAction(procedure.ActTerminate, Needs{Opinion: true}, "下一步：办件立即结束，理由记入经过。"+loaded.proc.AbortHint)
+	o := loaded.caseAction(procedure.ActTerminate, Needs{Opinion: true},
+		"下一步：办件立即结束，理由记入经过。"+loaded.proc.AbortHint)
 	o.Label, o.Danger = "终止办件", true
 	return o.withRefusal(loaded.checkImpartial())
 }
@@ -107,7 +136,8 @@ func (loaded Loaded) resumeClockAction() Action {
 }
 
 func (loaded Loaded) complainAction() Action {
-	o := loaded.caseAction(procedure.ActComplain, Needs{Opinion: true}, "下一步：交准入办核查，抄送督查。发给申请单位的消息不写是哪个社区，办件的经过里看得到。")
+	o := loaded.caseAction(procedure.ActComplain, Needs{Opinion: true},
+		"下一步：交准入办核查，抄送督查。发给申请单位的消息不写是哪个社区，办件的经过里看得到。")
 	o.Danger = true
 	return o
 }

@@ -19,7 +19,8 @@ func (loaded Loaded) describeNextStep(option procedure.Option, t record.Task) st
 		return "下一步：交回原办理人决定。"
 	case t.Sign == procedure.ByQuorum:
 		stage, _ := loaded.proc.Stage(t.Stage)
-		return "下一步：记下您这一票。" + cmp.Or(stage.Quorum, &procedure.Quorum{}).String() + "才通过，结果一确定就往下办。"
+		return "下一步：记下您这一票。" + cmp.Or(stage.Quorum, &procedure.Quorum{}).String() +
+			"才通过，结果一确定就往下办。"
 	case option.After != "":
 		return "下一步：" + option.After + "。"
 	case option.Effect == procedure.Stop && len(option.Then) == 0:
@@ -42,7 +43,8 @@ func (loaded Loaded) describeNextStep(option procedure.Option, t record.Task) st
 			continue
 		}
 		name := stage.Title
-		if stage.Seat.Where != procedure.AtTarget || loaded.proc.Definition == "" { // otherwise its post may be one that an answer names
+		// otherwise its post may be one that an answer names
+		if stage.Seat.Where != procedure.AtTarget || loaded.proc.Definition == "" {
 			name += "（" + loaded.describeHolder(stage) + "）"
 		}
 		who, periods = append(who, name), append(periods, loaded.describePeriod(stage))
@@ -101,15 +103,16 @@ func (loaded Loaded) describeDetours(option procedure.Option, t record.Task) str
 
 // describeHolder names who will answer a stage.
 func (loaded Loaded) describeHolder(stage procedure.Stage) string {
-	post := cmp.Or(stage.Seat.Leader.Title(), loaded.seatRole(loaded.proc.SeatOf(stage, loaded.Case.InitiatorRole)).Title())
+	post := cmp.Or(stage.Seat.Leader.Title(),
+		loaded.seatRole(loaded.proc.SeatOf(stage, loaded.Case.InitiatorRole)).Title())
 	if slices.ContainsFunc(stage.Options, func(o procedure.Option) bool { return o.Applicant }) {
 		return "申请人，可由" + post + "代办"
 	}
 	return post
 }
 
-// listReferrals returns the conditional stages of g that follow t only by an answer which requires their condition, as the ruling
-// on an upheld objection does.
+// listReferrals returns the conditional stages of g that follow t only by an answer which requires their condition, as
+// the ruling on an upheld objection does.
 func (loaded Loaded) listReferrals(t record.Task, g *procedure.Graph) (names []string) {
 	stage, _ := loaded.proc.Stage(t.Stage)
 	for _, option := range stage.Options {
@@ -124,9 +127,9 @@ func (loaded Loaded) listReferrals(t record.Task, g *procedure.Graph) (names []s
 	return names
 }
 
-// describeRemaining returns a clause on what else must end before the case does, if steps, which follow t, begin with its regular
-// end: the waits that run beside t, and the other open tasks. Before another step, it names the open tasks of t's group.
-// If nothing remains, it returns "".
+// describeRemaining returns a clause on what else must end before the case does, if steps, which follow t, begin with
+// its regular end: the waits that run beside t, and the other open tasks. Before another step, it names the open tasks
+// of t's group. If nothing remains, it returns "".
 func (loaded Loaded) describeRemaining(t record.Task, steps []procedure.GraphStep) string {
 	if len(steps) == 0 || steps[0].Exception {
 		return ""
@@ -142,7 +145,8 @@ func (loaded Loaded) describeRemaining(t record.Task, steps []procedure.GraphSte
 		}
 	}
 	isAwaited := func(o record.Task) bool {
-		endsWithOwn := o.ID == t.ID || o.Parent == t.ID || (t.Sign == procedure.Any && o.Stage == t.Stage && o.Set == t.Set)
+		endsWithOwn := o.ID == t.ID || o.Parent == t.ID ||
+			(t.Sign == procedure.Any && o.Stage == t.Stage && o.Set == t.Set)
 		return o.Unfinished() && !o.Optional && !endsWithOwn && o.Stage != procedure.ConfirmationStage
 	}
 	if slices.ContainsFunc(loaded.Tasks, isAwaited) {
@@ -154,7 +158,8 @@ func (loaded Loaded) describeRemaining(t record.Task, steps []procedure.GraphSte
 	return "等" + strings.Join(remaining, "、") + "以后，"
 }
 
-// describeTasksBeside returns a clause on the open tasks beside t for which the step next waits too, or "" if there are none.
+// describeTasksBeside returns a clause on the open tasks beside t for which the step next waits too, or ""
+// if there are none.
 func (loaded Loaded) describeTasksBeside(t record.Task, next procedure.GraphStep) string {
 	own := loaded.proc.Graph.StepOfStage(t.Stage)
 	if own.Group == "" || own.Group == next.Group {
@@ -186,20 +191,22 @@ func joinWithPeriods(steps, periods []string) string {
 	return strings.Join(clauses, "；")
 }
 
-// seatRole returns a seat's role in this case. If several roles may file, the initiator's seat has the role that filed the case.
+// seatRole returns a seat's role in this case. If several roles may file, the initiator's seat has the role
+// that filed the case.
 func (loaded Loaded) seatRole(seat procedure.Seat) procedure.Role {
 	if seat.Where == procedure.AtFiler && loaded.Case.Filer().IsStaff() {
 		return loaded.Case.InitiatorRole
 	}
 	by := loaded.Case.InitiatorRole
-	if seat.Where == procedure.AtInitiator && seat.Role == loaded.proc.Initiator && slices.Contains(loaded.proc.Also, by) {
+	if seat.Where == procedure.AtInitiator && seat.Role == loaded.proc.Initiator &&
+		slices.Contains(loaded.proc.Also, by) {
 		return by
 	}
 	return seat.Role
 }
 
-// describePeriod returns a clause on the time that a stage would have, such as «，5 个工作日内», or "" if that is not known. A stage on
-// a clock that has already started has only what is left of it.
+// describePeriod returns a clause on the time that a stage would have, such as «，5 个工作日内», or "" if that is not
+// known. A stage on a clock that has already started has only what is left of it.
 func (loaded Loaded) describePeriod(stage procedure.Stage) string {
 	if stage.Within == nil {
 		return ""
@@ -219,14 +226,17 @@ func (loaded Loaded) describePeriod(stage procedure.Stage) string {
 	return ""
 }
 
-// describeFollowing returns the sentence on the steps of the graph that follow an answer. when is a clause that says what must happen first.
-// usually goes before the first step if the case may take another way.
+// describeFollowing returns the sentence on the steps of the graph that follow an answer. when is a clause that says
+// what must happen first. usually goes before the first step if the case may take another way.
 func (loaded Loaded) describeFollowing(when, usually string, steps []procedure.GraphStep) string {
 	const named = 3
 	if len(steps) == 0 {
 		return "记入经过，办件的其他环节照常办理。"
 	}
-	onlyWaits := len(steps) == 2 && steps[0].Kind == procedure.StepWait && steps[1].Kind == procedure.StepEnd && !steps[1].Exception
+	onlyWaits := len(steps) == 2 &&
+		steps[0].Kind == procedure.StepWait &&
+		steps[1].Kind == procedure.StepEnd &&
+		!steps[1].Exception
 	if onlyWaits && loaded.proc.ExecutionName != "" {
 		return "下一步：" + when + usually + "不用再审批，" + steps[0].Title + "以后自动办结。"
 	}
@@ -266,9 +276,12 @@ func (loaded Loaded) cannotBeSkipped(step procedure.GraphStep) bool {
 	return step.Group != "" || (step.When == "" && !slices.ContainsFunc(loaded.proc.Graph.Edges, passes))
 }
 
-// conjunction returns the words between two steps of Graph.Following, which run side by side, in turn, or exclude each other.
+// conjunction returns the words between two steps of Graph.Following, which run side by side, in turn, or
+// exclude each other.
 func (loaded Loaded) conjunction(first, second procedure.GraphStep) string {
-	follows := slices.ContainsFunc(loaded.proc.Graph.Edges, func(e procedure.GraphEdge) bool { return e.From == first.ID && e.To == second.ID })
+	follows := slices.ContainsFunc(loaded.proc.Graph.Edges, func(e procedure.GraphEdge) bool {
+		return e.From == first.ID && e.To == second.ID
+	})
 	switch {
 	case first.Group != "" && first.Group == second.Group:
 		return "、"
@@ -290,14 +303,15 @@ func isDetour(e procedure.GraphEdge, from *procedure.GraphStep) bool {
 	return e.From == from.ID && e.AnyAnswer && len(e.Answers) == 0
 }
 
-// nameConsequence returns the label of an answer with the step that follows it, if the label is a bare verdict such as 同意 and only one
-// step can follow. Otherwise it returns "".
+// nameConsequence returns the label of an answer with the step that follows it, if the label is a bare verdict such as
+// 同意 and only one step can follow. Otherwise it returns "".
 func (loaded Loaded) nameConsequence(option procedure.Option, t record.Task) string {
 	const longestVerdict = 4
 	decidesAlone := isDecidingTask(t) && (t.Sign == procedure.Single || t.Sign == procedure.Any)
 	steps := loaded.proc.Graph.Following(t.Stage, option.Answer)
 	switch {
-	case !decidesAlone, utf8.RuneCountInString(option.Label) > longestVerdict, option.To != nil, len(steps) != 1, loaded.hasDetour(t):
+	case !decidesAlone, utf8.RuneCountInString(option.Label) > longestVerdict, option.To != nil, len(steps) != 1,
+		loaded.hasDetour(t):
 		return ""
 	case loaded.describeRemaining(t, steps) != "":
 		return ""

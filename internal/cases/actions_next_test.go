@@ -14,44 +14,59 @@ import (
 
 func TestAnAnswerThatNamesNoStageTakesItsNextStepFromTheGraph(t *testing.T) {
 	t.Parallel()
-	loaded := Loaded{proc: procedure.Procedure{Graph: &procedure.Graph{
-		Steps: []procedure.GraphStep{
-			{ID: "review", Stages: []string{"review"}}, {ID: "pay", Kind: procedure.StepTask, Title: "发放", Who: "街道社区办"},
-			{ID: "end", Kind: procedure.StepEnd, Title: "不予发放"},
+	loaded := Loaded{
+		proc: procedure.Procedure{
+			Graph: &procedure.Graph{
+				Steps: []procedure.GraphStep{
+					{ID: "review", Stages: []string{"review"}},
+					{ID: "pay", Kind: procedure.StepTask, Title: "发放", Who: "街道社区办"},
+					{ID: "end", Kind: procedure.StepEnd, Title: "不予发放"},
+				},
+				Edges: []procedure.GraphEdge{
+					{From: "review", To: "pay", Answers: []procedure.Answer{procedure.Agree}},
+					{From: "review", To: "end", Answers: []procedure.Answer{procedure.Object}},
+				},
+			},
 		},
-		Edges: []procedure.GraphEdge{
-			{From: "review", To: "pay", Answers: []procedure.Answer{procedure.Agree}},
-			{From: "review", To: "end", Answers: []procedure.Answer{procedure.Object}},
-		},
-	}}}
+	}
 	task := record.Task{Stage: "review"}
 	agree := procedure.Option{Answer: procedure.Agree, Label: "同意", Effect: procedure.Forward}
 	require.Equal(t, "下一步：发放（街道社区办）。", loaded.describeNextStep(agree, task))
 	require.Equal(t, "同意，转入发放", loaded.nameConsequence(agree, task))
 	require.Equal(t, "不同意，结束办件", loaded.nameConsequence(procedure.Option{Answer: procedure.Object, Label: "不同意"}, task))
-	require.Empty(t, loaded.nameConsequence(agree, record.Task{Stage: "review", Sign: procedure.All}), "one of several decides nothing alone")
+	require.Empty(t, loaded.nameConsequence(agree, record.Task{Stage: "review", Sign: procedure.All}),
+		"one of several decides nothing alone")
 
-	loaded.proc.Graph.Edges = append(loaded.proc.Graph.Edges[:1], procedure.GraphEdge{From: "review", To: "end", AnyAnswer: true})
+	loaded.proc.Graph.Edges = append(loaded.proc.Graph.Edges[:1], procedure.GraphEdge{
+		From:      "review",
+		To:        "end",
+		AnyAnswer: true,
+	})
 	require.Equal(t, "下一步：一般是发放（街道社区办）。也可能是到此结束（不予发放）。", loaded.describeNextStep(agree, task))
 	require.Empty(t, loaded.nameConsequence(agree, task))
 
 	loaded.proc.Stages = []procedure.Stage{{Name: "pay", Title: "发放"}}
 	agree.Then = []string{"pay"}
-	require.Contains(t, loaded.describeNextStep(agree, task), "一般是发放", "a stage that the answer names is no more certain")
+	require.Contains(t, loaded.describeNextStep(agree, task), "一般是发放",
+		"a stage that the answer names is no more certain")
 }
 
 func TestStepsThatMayBeSkippedAreSummedUp(t *testing.T) {
 	t.Parallel()
-	loaded := Loaded{proc: procedure.Procedure{Graph: &procedure.Graph{
-		Steps: []procedure.GraphStep{
-			{ID: "scheme", Stages: []string{"scheme"}}, {ID: "register", Title: "选民登记", When: "另造名单的"},
-			{ID: "roll", Title: "选民名单", When: "另造名单的"}, {ID: "end", Kind: procedure.StepEnd, Title: "办结"},
+	loaded := Loaded{
+		proc: procedure.Procedure{
+			Graph: &procedure.Graph{
+				Steps: []procedure.GraphStep{
+					{ID: "scheme", Stages: []string{"scheme"}}, {ID: "register", Title: "选民登记", When: "另造名单的"},
+					{ID: "roll", Title: "选民名单", When: "另造名单的"}, {ID: "end", Kind: procedure.StepEnd, Title: "办结"},
+				},
+				Edges: []procedure.GraphEdge{
+					{From: "scheme", To: "register", Answers: []procedure.Answer{procedure.Agree}},
+					{From: "register", To: "roll", Passes: true}, {From: "roll", To: "end", Passes: true},
+				},
+			},
 		},
-		Edges: []procedure.GraphEdge{
-			{From: "scheme", To: "register", Answers: []procedure.Answer{procedure.Agree}},
-			{From: "register", To: "roll", Passes: true}, {From: "roll", To: "end", Passes: true},
-		},
-	}}}
+	}
 	said := loaded.describeNextStep(procedure.Option{Answer: procedure.Agree}, record.Task{Stage: "scheme"})
 	require.Equal(t, "下一步：视情况先经过选民登记等环节，然后是办结。", said)
 
@@ -73,17 +88,28 @@ func TestTheEndIsNotPromisedWhileSomethingElseRuns(t *testing.T) {
 	t.Parallel()
 	report := procedure.Option{Answer: procedure.Report, Label: "报送"}
 	own := record.Task{ID: "1", Stage: "progress", State: record.TaskOpen}
-	loaded := Loaded{proc: procedure.Procedure{Graph: &procedure.Graph{
-		Steps: []procedure.GraphStep{
-			{ID: "progress", Stages: []string{"progress"}, Group: "work"}, {ID: "end", Kind: procedure.StepEnd, Title: "办结"},
+	loaded := Loaded{
+		proc: procedure.Procedure{
+			Graph: &procedure.Graph{
+				Steps: []procedure.GraphStep{
+					{ID: "progress", Stages: []string{"progress"}, Group: "work"},
+					{ID: "end", Kind: procedure.StepEnd, Title: "办结"},
+				},
+				Edges: []procedure.GraphEdge{
+					{From: "progress", To: "end", Answers: []procedure.Answer{procedure.Report}},
+				},
+			},
 		},
-		Edges: []procedure.GraphEdge{{From: "progress", To: "end", Answers: []procedure.Answer{procedure.Report}}},
-	}}}
+	}
 	loaded.Tasks = []record.Task{own}
 	require.Equal(t, "下一步：办结。", loaded.describeNextStep(report, own))
 
 	loaded.Tasks = append(loaded.Tasks, record.Task{ID: "2", Stage: "progress", State: record.TaskOpen})
-	loaded.proc.Graph.Steps = append(loaded.proc.Graph.Steps, procedure.GraphStep{Kind: procedure.StepWait, Title: "执行期", Group: "work"})
+	loaded.proc.Graph.Steps = append(loaded.proc.Graph.Steps, procedure.GraphStep{
+		Kind:  procedure.StepWait,
+		Title: "执行期",
+		Group: "work",
+	})
 	require.Equal(t, "下一步：等「执行期」结束、其他待办都办完以后，办结。", loaded.describeNextStep(report, own))
 	require.Empty(t, loaded.nameConsequence(report, own))
 }
@@ -91,13 +117,22 @@ func TestTheEndIsNotPromisedWhileSomethingElseRuns(t *testing.T) {
 func TestOnlyTheLastOfSeveralReviewsLeadsOn(t *testing.T) {
 	t.Parallel()
 	agree := procedure.Option{Answer: procedure.Agree, Label: "同意"}
-	loaded := Loaded{proc: procedure.Procedure{Graph: &procedure.Graph{
-		Steps: []procedure.GraphStep{
-			{ID: "fire", Stages: []string{"fire"}, Group: "joint"}, {ID: "site", Stages: []string{"site"}, Group: "joint"}, {ID: "works", Title: "施工"},
+	loaded := Loaded{
+		proc: procedure.Procedure{
+			Graph: &procedure.Graph{
+				Steps: []procedure.GraphStep{
+					{ID: "fire", Stages: []string{"fire"}, Group: "joint"},
+					{ID: "site", Stages: []string{"site"}, Group: "joint"},
+					{ID: "works", Title: "施工"},
+				},
+				Edges: []procedure.GraphEdge{{From: "fire", To: "works", Answers: []procedure.Answer{procedure.Agree}}},
+			},
 		},
-		Edges: []procedure.GraphEdge{{From: "fire", To: "works", Answers: []procedure.Answer{procedure.Agree}}},
-	}}}
-	loaded.Tasks = []record.Task{{Stage: "fire", State: record.TaskOpen}, {Stage: "site", Title: "城管审查", State: record.TaskOpen}}
+	}
+	loaded.Tasks = []record.Task{
+		{Stage: "fire", State: record.TaskOpen},
+		{Stage: "site", Title: "城管审查", State: record.TaskOpen},
+	}
 	require.Empty(t, loaded.nameConsequence(agree, loaded.Tasks[0]))
 	require.Equal(t, "下一步：等「城管审查」也办完以后，施工。", loaded.describeNextStep(agree, loaded.Tasks[0]))
 
@@ -108,12 +143,21 @@ func TestOnlyTheLastOfSeveralReviewsLeadsOn(t *testing.T) {
 func TestTiersAreNamedAsAlternatives(t *testing.T) {
 	t.Parallel()
 	agree := []procedure.Answer{procedure.Agree}
-	loaded := Loaded{proc: procedure.Procedure{Graph: &procedure.Graph{
-		Steps: []procedure.GraphStep{
-			{ID: "check", Stages: []string{"check"}}, {ID: "low", Title: "副主任审批", When: "500 元以下"}, {ID: "high", Title: "主任审批", When: "超过 500 元"},
+	loaded := Loaded{
+		proc: procedure.Procedure{
+			Graph: &procedure.Graph{
+				Steps: []procedure.GraphStep{
+					{ID: "check", Stages: []string{"check"}},
+					{ID: "low", Title: "副主任审批", When: "500 元以下"},
+					{ID: "high", Title: "主任审批", When: "超过 500 元"},
+				},
+				Edges: []procedure.GraphEdge{
+					{From: "check", To: "low", Answers: agree},
+					{From: "check", To: "high", Answers: agree},
+				},
+			},
 		},
-		Edges: []procedure.GraphEdge{{From: "check", To: "low", Answers: agree}, {From: "check", To: "high", Answers: agree}},
-	}}}
+	}
 	said := loaded.describeNextStep(procedure.Option{Answer: procedure.Agree}, record.Task{Stage: "check"})
 	require.Equal(t, "下一步：副主任审批（500 元以下），或者主任审批（超过 500 元）。", said)
 }

@@ -9,9 +9,18 @@ import (
 	"gongzhi/procedure"
 )
 
-// operatorAction returns an operator's action on a task, which requires an opinion as its reason. next says what follows it.
+// operatorAction returns an operator's action on a task, which requires an opinion as its reason. next
+// says what follows it.
 func (loaded Loaded) operatorAction(t record.Task, action procedure.Action, next string) Action {
-	o := Action{ActionView: ActionView{Action: action, Task: t.ID, Label: action.Title(), Needs: Needs{Opinion: true}, Next: next}}
+	o := Action{
+		ActionView: ActionView{
+			Action: action,
+			Task:   t.ID,
+			Label:  action.Title(),
+			Needs:  Needs{Opinion: true},
+			Next:   next,
+		},
+	}
 	return loaded.authorize(o, loaded.actorForTask(t))
 }
 
@@ -20,12 +29,14 @@ func (loaded Loaded) escalateAction(t record.Task) Action {
 	if h, read := loaded.superiors[t.ID]; read && h.Unit == "" {
 		stage, _ := loaded.proc.Stage(t.Stage)
 		role := cmp.Or(stage.EscalateTo.Role, procedure.GovernmentOffice)
-		return o.withRefusal(procedure.Conflictf("escalate.none", "本区「%s」岗位没有人，无处上报。请管理员任职以后再上报。", role.Title()))
+		return o.withRefusal(procedure.Conflictf("escalate.none",
+			"本区「%s」岗位没有人，无处上报。请管理员任职以后再上报。", role.Title()))
 	}
 	return o
 }
 
-// loadSuperiors returns, by task id, the posts to which open tasks can be escalated. It returns nil unless the user is an operator.
+// loadSuperiors returns, by task id, the posts to which open tasks can be escalated. It returns nil unless the
+// user is an operator.
 func (s *Service) loadSuperiors(ctx context.Context, loaded Loaded) (map[string]procedure.Holder, error) {
 	if !loaded.who.Has(procedure.Operator) {
 		return nil, nil
@@ -35,7 +46,9 @@ func (s *Service) loadSuperiors(ctx context.Context, loaded Loaded) (map[string]
 
 func (loaded Loaded) extendAction(t record.Task) Action {
 	o := loaded.operatorAction(t, procedure.ActExtend, "下一步：按延长后的期限重新提醒，只能延长一次。")
-	i := slices.IndexFunc(loaded.deadlines, func(d record.Deadline) bool { return d.Clock == t.Clock && d.State == "running" })
+	i := slices.IndexFunc(loaded.deadlines, func(d record.Deadline) bool {
+		return d.Clock == t.Clock && d.State == "running"
+	})
 	if i >= 0 {
 		period := loaded.deadlines[i].Deadline.Rule.Period
 		o.Needs.Days, o.Needs.Period = period.N, period.String()
@@ -56,7 +69,8 @@ var reassignHints = map[procedure.Action]string{
 	procedure.ActAddAfter:  "下一步：您决定后，再由对方签。",
 }
 
-// reassignAction returns the action that transfers or delegates a task or adds a signer. note is appended to its next-step hint.
+// reassignAction returns the action that transfers or delegates a task or adds a signer. note is appended to
+// its next-step hint.
 func (loaded Loaded) reassignAction(t record.Task, action procedure.Action, note string) Action {
 	o := Action{ActionView: ActionView{Action: action, Task: t.ID, Label: action.Title(), Needs: Needs{Target: true}}}
 	o.Next = reassignHints[action]
@@ -68,22 +82,41 @@ func (loaded Loaded) reassignAction(t record.Task, action procedure.Action, note
 }
 
 func (loaded Loaded) removeSignerAction(t record.Task) Action {
-	o := loaded.authorize(Action{ActionView: ActionView{Action: procedure.ActRemoveSigner, Task: t.ID, Label: procedure.ActRemoveSigner.Title()}}, loaded.actorForTask(t))
+	o := loaded.authorize(Action{
+		ActionView: ActionView{Action: procedure.ActRemoveSigner, Task: t.ID, Label: procedure.ActRemoveSigner.Title()},
+	}, loaded.actorForTask(t))
 	for _, other := range loaded.Tasks {
 		if o.Allowed && other.Parent == t.ID && other.Unfinished() {
-			o.Needs.Removable = append(o.Needs.Removable, TaskRef{Task: other.ID, Title: other.Holder.Title() + " " + other.Title})
+			o.Needs.Removable = append(o.Needs.Removable, TaskRef{
+				Task:  other.ID,
+				Title: other.Holder.Title() + " " + other.Title,
+			})
 		}
 	}
 	return o
 }
 
 func (loaded Loaded) takeBackAction(t record.Task) Action {
-	o := Action{ActionView: ActionView{Action: procedure.ActTakeBack, Task: t.ID, Label: procedure.ActTakeBack.Title(), Next: "下一步：待办回到您这里，重新决定。"}}
+	o := Action{
+		ActionView: ActionView{
+			Action: procedure.ActTakeBack,
+			Task:   t.ID,
+			Label:  procedure.ActTakeBack.Title(),
+			Next:   "下一步：待办回到您这里，重新决定。",
+		},
+	}
 	return loaded.authorize(o, loaded.actorForTask(t))
 }
 
 func (loaded Loaded) urgeAction(t record.Task) Action {
-	o := Action{ActionView: ActionView{Action: procedure.ActUrge, Task: t.ID, Label: procedure.ActUrge.Title(), Next: "下一步：提醒" + t.Holder.Title() + "，并记录送达。"}}
+	o := Action{
+		ActionView: ActionView{
+			Action: procedure.ActUrge,
+			Task:   t.ID,
+			Label:  procedure.ActUrge.Title(),
+			Next:   "下一步：提醒" + t.Holder.Title() + "，并记录送达。",
+		},
+	}
 	return loaded.authorize(o, loaded.actorForTask(t))
 }
 
@@ -98,5 +131,7 @@ func (loaded Loaded) otherTasksToUrge(t record.Task) (ids []string) {
 }
 
 func (loaded Loaded) markReadAction(t record.Task) Action {
-	return loaded.authorize(Action{ActionView: ActionView{Action: procedure.ActRead, Task: t.ID, Label: procedure.ActRead.Title()}}, loaded.actorForTask(t))
+	return loaded.authorize(Action{
+		ActionView: ActionView{Action: procedure.ActRead, Task: t.ID, Label: procedure.ActRead.Title()},
+	}, loaded.actorForTask(t))
 }

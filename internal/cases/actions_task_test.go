@@ -12,7 +12,9 @@ import (
 func TestWhoElseIsUrgedWithATask(t *testing.T) {
 	t.Parallel()
 	beside := func(s *sample) { s.other.Stage, s.other.State = "review", record.TaskOpen }
-	rule := ruleOf(t, func(s *sample) string { return strings.Join(s.withSnapshot().otherTasksToUrge(*s.task), " ") }, asFiler, beside)
+	rule := ruleOf(t, func(s *sample) string {
+		return strings.Join(s.withSnapshot().otherTasksToUrge(*s.task), " ")
+	}, asFiler, beside)
 	rule.gives("decide", "the stage's other task")
 	rule.gives("", "another stage", func(s *sample) { s.other.Stage = "decide" })
 	rule.gives("", "it waits for a signer", func(s *sample) { s.other.State = record.TaskBlocked })
@@ -32,7 +34,8 @@ func TestOnlyPlainDecisionsAreGivenInBulk(t *testing.T) {
 func TestOnlyOperatorsAreOfferedAnExtension(t *testing.T) {
 	t.Parallel()
 	rule := ruleOf(t, func(s *sample) bool {
-		_, err := FindAction(removeOperatorActions(s.TaskActions(*s.task), s.who), procedure.ActExtend, procedure.NoAnswer)
+		_, err := FindAction(removeOperatorActions(s.TaskActions(*s.task), s.who), procedure.ActExtend,
+			procedure.NoAnswer)
 		return err == nil
 	})
 	rule.gives(true, "an operator", asOperator)
@@ -46,7 +49,9 @@ func TestAnExtensionIsAtMostTheTasksOwnPeriod(t *testing.T) {
 		s.deadlines = []record.Deadline{{Clock: "review", State: "running"}}
 		s.deadlines[0].Deadline.Rule = calendar.Within(calendar.Workdays(5))
 	}
-	rule := ruleOf(t, func(s *sample) int { return s.withSnapshot().extendAction(*s.task).Needs.Days }, asOperator, timed)
+	rule := ruleOf(t, func(s *sample) int {
+		return s.withSnapshot().extendAction(*s.task).Needs.Days
+	}, asOperator, timed)
 	rule.gives(5, "its clock")
 	rule.gives(0, "another clock", func(s *sample) { s.task.Clock = "other" })
 	rule.gives(0, "paused", func(s *sample) { s.deadlines[0].State = "paused" })

@@ -11,7 +11,8 @@ import (
 
 // This file chooses the post in which a person with several posts acts.
 
-// chooseActor returns the command's actor or, if the command is forbidden to that post, the user in another post that may perform it.
+// chooseActor returns the command's actor or, if the command is forbidden to that post, the user in another post
+// that may perform it.
 func (loaded Loaded) chooseActor(c procedure.Command) procedure.Actor {
 	first := c.Actor
 	permitted := func(by procedure.Actor) bool {
@@ -35,12 +36,16 @@ func (loaded Loaded) chooseActor(c procedure.Command) procedure.Actor {
 
 // contextWithActor returns a context whose principal has the actor's post as the active one.
 func (loaded Loaded) contextWithActor(ctx context.Context, by procedure.Actor) context.Context {
-	return access.NewContext(ctx, loaded.who.Prefer(func(p record.Post) bool { return p.Unit == by.Unit && p.Carries(by.Role) }))
+	return access.NewContext(ctx, loaded.who.Prefer(func(p record.Post) bool {
+		return p.Unit == by.Unit && p.Carries(by.Role)
+	}))
 }
 
-// Starters returns a copy of who for each unit in which who may start p, active in a post that may, the present active post first. If
-// there is no such unit, it returns the refusal. posts reports whether a role may start p.
-func Starters(who *access.Principal, p procedure.Procedure, posts func(procedure.Role) bool) ([]*access.Principal, *procedure.Error) {
+// Starters returns a copy of who for each unit in which who may start p, active in a post that may, the present active
+// post first. If there is no such unit, it returns the refusal. posts reports whether a role may start p.
+func Starters(
+	who *access.Principal, p procedure.Procedure, posts func(procedure.Role) bool,
+) ([]*access.Principal, *procedure.Error) {
 	var starters []*access.Principal
 	why := ErrNoProcedure
 	for _, in := range who.InEachPost() {
@@ -51,7 +56,8 @@ func Starters(who *access.Principal, p procedure.Procedure, posts func(procedure
 		switch no := MayStartKind(in, p, posts); {
 		case no == nil && same < 0:
 			starters = append(starters, in)
-		case no == nil && starters[same].Active.Role == procedure.Member: // a condition on the filer reads his post with duties
+		case no == nil && starters[same].Active.Role == procedure.Member:
+			// a condition on the filer reads his post with duties
 			starters[same] = in
 		case no != nil && (why == ErrNoProcedure || posts(in.Active.Role)):
 			why = no

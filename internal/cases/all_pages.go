@@ -8,8 +8,11 @@ import (
 // MaxExported is how many rows the export of a list may have. A workbook is built in memory.
 const MaxExported = 20_000
 
-// ReadAllForExport reads all pages of a list, and refuses more than MaxExported rows. A row that appears on two pages is returned once.
-func ReadAllForExport[T any](read func(after string, limit int) (record.Page[T], error), id func(T) string) ([]T, error) {
+// ReadAllForExport reads all pages of a list, and refuses more than MaxExported rows. A row that appears on two pages
+// is returned once.
+func ReadAllForExport[T any](
+	read func(after string, limit int) (record.Page[T], error), id func(T) string,
+) ([]T, error) {
 	var all []T
 	seen := map[string]bool{}
 	for after := ""; ; {
@@ -23,7 +26,8 @@ func ReadAllForExport[T any](read func(after string, limit int) (record.Page[T],
 			}
 		}
 		if len(all) > MaxExported {
-			return nil, procedure.Invalidf("export.many", "一次至多导出 %d 行，符合条件的更多。请缩小范围，例如按单位分几次导出。", MaxExported)
+			return nil, procedure.Invalidf("export.many",
+				"一次至多导出 %d 行，符合条件的更多。请缩小范围，例如按单位分几次导出。", MaxExported)
 		}
 		if after = page.Next; after == "" {
 			return all, nil
@@ -31,7 +35,8 @@ func ReadAllForExport[T any](read func(after string, limit int) (record.Page[T],
 	}
 }
 
-// StreetOf returns the name of the street to which a unit belongs, for exports. A street belongs to itself, and a department to none.
+// StreetOf returns the name of the street to which a unit belongs, for exports. A street belongs to itself, and a
+// department to none.
 func StreetOf(units map[string]record.Unit, code string) string {
 	u := units[code]
 	if u.Level == procedure.Community {

@@ -10,7 +10,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Amendment is a request by one case to amend (变更) another: Case is the number of the amended case, and Stage names the amendment.
+// Amendment is a request by one case to amend (变更) another: Case is the number of the amended case, and Stage
+// names the amendment.
 type Amendment struct {
 	Key         string // idempotency key; no request can use it
 	By          procedure.Actor
@@ -19,8 +20,9 @@ type Amendment struct {
 	Reason      string
 }
 
-// Amend opens an amendment in the name of a.By and submits its form, with the checks that this user would meet. refused is the
-// message of a refusal; err is an internal error. If the form is refused, the amendment stays open for the user to finish.
+// Amend opens an amendment in the name of a.By and submits its form, with the checks that this user would meet.
+// refused is the message of a refusal; err is an internal error. If the form is refused, the amendment stays open
+// for the user to finish.
 func (s *Service) Amend(ctx context.Context, a Amendment) (refused string, err error) {
 	return splitRefusal(s.openAndSubmitAmendment(ctx, a))
 }

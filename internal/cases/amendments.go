@@ -10,7 +10,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// loadAmendmentState returns the case with amendState loaded (waits, rule pack figures, units), or unchanged if the case cannot be amended.
+// loadAmendmentState returns the case with amendState loaded (waits, rule pack figures, units), or unchanged if the
+// case cannot be amended.
 func (s *Service) loadAmendmentState(ctx context.Context, loaded Loaded) (Loaded, error) {
 	amendments := loaded.proc.Amendments()
 	if len(amendments) == 0 || !loaded.Case.State.Open() {
@@ -24,7 +25,9 @@ func (s *Service) loadAmendmentState(ctx context.Context, loaded Loaded) (Loaded
 		return loaded, err
 	}
 	units := loaded.who.Units()
-	if slices.ContainsFunc(amendments, func(s procedure.Stage) bool { return s.Amends.Figure != "" || s.Seat.Where == procedure.AtStreets }) {
+	if slices.ContainsFunc(amendments, func(s procedure.Stage) bool {
+		return s.Amends.Figure != "" || s.Seat.Where == procedure.AtStreets
+	}) {
 		filing, err := s.Filed(ctx, loaded.Case.Number)
 		if err != nil {
 			return loaded, err
@@ -40,7 +43,8 @@ func (s *Service) loadAmendmentState(ctx context.Context, loaded Loaded) (Loaded
 	for _, t := range loaded.Tasks {
 		codes = append(codes, assignedPost(loaded.Tasks, t).Unit) // being handed a task makes nobody a decider
 	}
-	loaded.amendState.units = slices.Clone(codes) // before their ancestors: the case knows a merged unit by its own code, not its successor's
+	// before their ancestors: the case knows a merged unit by its own code, not its successor's
+	loaded.amendState.units = slices.Clone(codes)
 	for _, code := range codes {
 		above := strings.Split(strings.Trim(units[code].Path, "/"), "/")
 		loaded.amendState.units = record.AppendOnce(loaded.amendState.units, above...)
@@ -80,23 +84,33 @@ type amendmentState struct {
 	standIns map[string]procedure.Actor
 }
 
-// decidingUnits returns the codes of the units whose post of this seat may decide an amendment. For an AtStreets seat that is the present
-// street of the case's community, if there is one. Otherwise they are the units that took part in the case, and their ancestors.
+// decidingUnits returns the codes of the units whose post of this seat may decide an amendment. For an AtStreets seat
+// that is the present street of the case's community, if there is one. Otherwise they are the units that took part in
+// the case, and their ancestors.
 func (w amendmentState) decidingUnits(seat procedure.Seat) []string {
 	if seat.Where == procedure.AtStreets && w.street.Code != "" {
 		return []string{w.street.Code}
 	}
-	if seat.Where == procedure.AtStreets && w.filersStreet != "" { // before a merged street, which the workflow no longer asks
+	// before a merged street, which the workflow no longer asks
+	if seat.Where == procedure.AtStreets && w.filersStreet != "" {
 		return append([]string{w.filersStreet}, w.units...)
 	}
 	return w.units
 }
 
-// amendmentActions returns an action for each amendment of the procedure, refused unless the user holds the deciding post.
+// amendmentActions returns an action for each amendment of the procedure, refused unless the user holds
+// the deciding post.
 func (loaded Loaded) amendmentActions() (actions []Action) {
 	for _, stage := range loaded.proc.Amendments() {
-		o := Action{ActionView: ActionView{Action: procedure.ActAmend, Stage: stage.Name, Label: stage.Title, Replaced: stage.Amends.Replaced,
-			Next: "下一步：填写变更的内容和理由，提交后生效。"}}
+		o := Action{
+			ActionView: ActionView{
+				Action:   procedure.ActAmend,
+				Stage:    stage.Name,
+				Label:    stage.Title,
+				Replaced: stage.Amends.Replaced,
+				Next:     "下一步：填写变更的内容和理由，提交后生效。",
+			},
+		}
 		by := loaded.amendmentActor(stage.Name)
 		seat, snapshot := stage.DeciderFor(loaded.amendState.figures, by.Role), *loaded.snapshot
 		snapshot.Units = loaded.amendState.decidingUnits(seat)
@@ -107,10 +121,13 @@ func (loaded Loaded) amendmentActions() (actions []Action) {
 		}
 		o.Irrelevant = stage.Amends.Executing && no != nil
 		street := loaded.amendState.street.Name
-		if no != nil && no.Code == procedure.NotDecider(stage, seat).Code && seat.Where == procedure.AtStreets && street != "" {
-			no = procedure.Errorf(no.Kind, no.Code, "「%s」由社区现在所在的%s决定，请找它的%s。", stage.Title, street, seat.Role.Title())
+		if no != nil && no.Code == procedure.NotDecider(stage, seat).Code && seat.Where == procedure.AtStreets &&
+			street != "" {
+			no = procedure.Errorf(no.Kind, no.Code, "「%s」由社区现在所在的%s决定，请找它的%s。",
+				stage.Title, street, seat.Role.Title())
 		}
-		actions = append(actions, o.withRefusal(no).withRefusal(loaded.requirePost(c)).withRefusal(loaded.amendState.ruledOut[stage.Name]))
+		actions = append(actions,
+			o.withRefusal(no).withRefusal(loaded.requirePost(c)).withRefusal(loaded.amendState.ruledOut[stage.Name]))
 	}
 	return actions
 }
@@ -124,7 +141,8 @@ func (loaded Loaded) findAmendmentAction(stage string) (Action, error) {
 	return actions[i], nil
 }
 
-// amendmentActor returns the actor as which the user opens an amendment: in the deciding post if possible, otherwise in the active one.
+// amendmentActor returns the actor as which the user opens an amendment: in the deciding post if possible,
+// otherwise in the active one.
 func (loaded Loaded) amendmentActor(name string) procedure.Actor {
 	stage, _ := loaded.proc.Stage(name)
 	if by, isFiler := loaded.applicantActor(); isFiler && stage.Seat.Where == procedure.AtFiler {
@@ -145,7 +163,10 @@ func (loaded Loaded) amendmentActor(name string) procedure.Actor {
 		return head
 	}
 	if stage.Amends.ByAgent {
-		a, ok := loaded.who.ActorFor(procedure.Holder{Unit: loaded.Case.Unit, Role: procedure.PurchaseAgent}, loaded.Case.Kind)
+		a, ok := loaded.who.ActorFor(procedure.Holder{
+			Unit: loaded.Case.Unit,
+			Role: procedure.PurchaseAgent,
+		}, loaded.Case.Kind)
 		if ok {
 			return a
 		}
@@ -153,10 +174,13 @@ func (loaded Loaded) amendmentActor(name string) procedure.Actor {
 	return loaded.who.Actor()
 }
 
-// findOpenTask returns the id of a stage's first unfinished task, or "". It skips the tasks that users have added to the stage.
+// findOpenTask returns the id of a stage's first unfinished task, or "". It skips the tasks that users have
+// added to the stage.
 func (s *Service) findOpenTask(ctx context.Context, scope record.Scope, number, stage string) (string, error) {
 	desk, err := s.Reader.CurrentDesk(ctx, scope, number)
-	i := slices.IndexFunc(desk.Tasks, func(t record.Task) bool { return t.Stage == stage && t.Added == "" && t.Unfinished() })
+	i := slices.IndexFunc(desk.Tasks, func(t record.Task) bool {
+		return t.Stage == stage && t.Added == "" && t.Unfinished()
+	})
 	if i >= 0 {
 		return desk.Tasks[i].ID, nil
 	}

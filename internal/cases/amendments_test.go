@@ -23,10 +23,16 @@ func TestWhoDecidesAnAmendment(t *testing.T) {
 		s.stage.Amends.Also = []procedure.Seat{{Role: procedure.StreetHead}}
 	})
 	rule.gives("", "the community has left the street", asDeputy, moved)
-	rule.gives("li", "the seat does not follow the community", asDeputy, moved, func(s *sample) { s.stage.Seat.Where = procedure.AtTarget })
-	rule.gives("li", "the filer's present street", asDeputy, func(s *sample) { s.amendState = amendmentState{filersStreet: "street"} })
+	rule.gives("li", "the seat does not follow the community", asDeputy, moved, func(s *sample) {
+		s.stage.Seat.Where = procedure.AtTarget
+	})
+	rule.gives("li", "the filer's present street", asDeputy, func(s *sample) {
+		s.amendState = amendmentState{filersStreet: "street"}
+	})
 	rule.gives("", "the filer", asFiler, asDeputy)
-	rule.gives("sun", "the filer's own amendment", asFiler, asDeputy, func(s *sample) { s.stage.Seat.Where = procedure.AtFiler })
+	rule.gives("sun", "the filer's own amendment", asFiler, asDeputy, func(s *sample) {
+		s.stage.Seat.Where = procedure.AtFiler
+	})
 
 	agent := asUser("he", "bureau", procedure.PurchaseAgent)
 	rule.gives("", "a purchase agent", agent, asDeputy)

@@ -13,8 +13,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// An answer may say that its step happened on an earlier day than it is typed. That day is then the present for its checks and its
-// deadline. If only that day makes it timely, the answer waits for the superior's confirmation, as a correction does.
+// An answer may say that its step happened on an earlier day than it is typed. That day is then the present for
+// its checks and its deadline. If only that day makes it timely, the answer waits for the superior's
+// confirmation, as a correction does.
 
 // HappenedInput is the day on which a step was taken.
 type HappenedInput struct {
@@ -33,13 +34,14 @@ func (loaded Loaded) actTime() time.Time {
 	return loaded.now
 }
 
-// earliestDay returns the first day on which the step of an answer may have happened: that of the previous step. It is zero if the
-// answer can have no day but today.
+// earliestDay returns the first day on which the step of an answer may have happened: that of the previous step. It is
+// zero if the answer can have no day but today.
 func (loaded Loaded) earliestDay(t record.Task, option procedure.Option) calendar.Date {
 	stage, _ := loaded.proc.Stage(t.Stage)
 	day := cmp.Or(t.Reached, calendar.DateOf(t.OpenedAt))
 	isReport := t.Set.Period != "" // it is handed in here
-	if !loaded.proc.AllowsEarlierDay(stage, option) || !isDecidingTask(t) || isReport || !day.Before(calendar.DateOf(loaded.now)) {
+	if !loaded.proc.AllowsEarlierDay(stage, option) || !isDecidingTask(t) || isReport ||
+		!day.Before(calendar.DateOf(loaded.now)) {
 		return calendar.Date{}
 	}
 	return day
@@ -55,7 +57,8 @@ func (loaded Loaded) earliestDayOfTask(t record.Task, answer procedure.Answer) (
 	return day
 }
 
-// withEarlierDay returns loaded for an answer to t that happened on the day in names. It refuses a day that the answer cannot have.
+// withEarlierDay returns loaded for an answer to t that happened on the day in names. It refuses a day that the
+// answer cannot have.
 func (loaded Loaded) withEarlierDay(t record.Task, answer procedure.Answer, in *HappenedInput) (Loaded, error) {
 	if in == nil {
 		return loaded, nil
@@ -102,8 +105,11 @@ func (loaded Loaded) withBlocker(o Action, b Blocker) Action {
 	return o.withRefusal(&hinted)
 }
 
-// checkFormOfTask is checkEditedForm, with earlierDayHint added to the first blocking finding that an earlier day would avoid.
-func (s *Service) checkFormOfTask(ctx context.Context, loaded Loaded, t record.Task, sent json.RawMessage) (answerForm, error) {
+// checkFormOfTask is checkEditedForm, with earlierDayHint added to the first blocking finding that an
+// earlier day would avoid.
+func (s *Service) checkFormOfTask(
+	ctx context.Context, loaded Loaded, t record.Task, sent json.RawMessage,
+) (answerForm, error) {
 	c, err := s.checkEditedForm(ctx, loaded, t, sent)
 	earliest := loaded.earliestDayOfTask(t, procedure.NoAnswer)
 	if err != nil || c.check.OK || loaded.happened != nil || earliest.IsZero() {
@@ -121,13 +127,14 @@ func (s *Service) checkFormOfTask(ctx context.Context, loaded Loaded, t record.T
 	return c, err
 }
 
-// addEarlierDay puts the earlier day of the valid answer b, if it has one, into a. It names the superior as confirmer if the answer
-// would be late or refused today.
+// addEarlierDay puts the earlier day of the valid answer b, if it has one, into a. It names the superior as confirmer
+// if the answer would be late or refused today.
 func (s *Service) addEarlierDay(ctx context.Context, loaded Loaded, t record.Task, b TaskAction, a *Prepared) error {
 	if loaded.happened == nil {
 		return nil
 	}
-	a.Command.Happened, a.Input.lateReason = loaded.happened, procedure.NormalizeText(strings.TrimSpace(b.Happened.Reason))
+	a.Command.Happened, a.Input.lateReason =
+		loaded.happened, procedure.NormalizeText(strings.TrimSpace(b.Happened.Reason))
 	if a.Input.lateReason == "" {
 		return errHappened("reason", "请写明没有及时登记的原因。")
 	}
@@ -146,7 +153,8 @@ func (s *Service) addEarlierDay(ctx context.Context, loaded Loaded, t record.Tas
 	by := a.Command.Actor
 	search := assessment{Service: s, casePast: casePast{Loaded: loaded}, impact: impact{by: by}}
 	superior, err := search.findSuperior(ctx, t.Stage)
-	why := "「" + t.Title + "」登记时已过期限，办理人说明是" + procedure.WithoutWeekdays(loaded.happened.Day.Long()) + "办的"
+	why := "「" + t.Title + "」登记时已过期限，办理人说明是" + procedure.WithoutWeekdays(loaded.happened.Day.Long()) +
+		"办的"
 	a.Command.Confirmer = &procedure.Confirmer{Holder: superior, Why: why}
 	if no := loaded.snapshot.May(a.Command); no != nil { // a case has one confirmation at a time
 		return no
@@ -154,11 +162,12 @@ func (s *Service) addEarlierDay(ctx context.Context, loaded Loaded, t record.Tas
 	return err
 }
 
-// addHeldFacts adds to the confirmation of an earlier day the facts of the waiting answer, if the wait has changed them: the periods
-// that the answer announces run until as late as if it were typed now.
+// addHeldFacts adds to the confirmation of an earlier day the facts of the waiting answer, if the wait has changed
+// them: the periods that the answer announces run until as late as if it were typed now.
 func (s *Service) addHeldFacts(ctx context.Context, loaded Loaded, t record.Task, a *Prepared) error {
 	pending := loaded.Case.Correction
-	if pending == nil || pending.Task == "" || t.Stage != procedure.ConfirmationStage || a.Command.Answer != procedure.Agree {
+	if pending == nil || pending.Task == "" || t.Stage != procedure.ConfirmationStage ||
+		a.Command.Answer != procedure.Agree {
 		return nil
 	}
 	past, err := s.loadPast(ctx, loaded)
@@ -173,7 +182,8 @@ func (s *Service) addHeldFacts(ctx context.Context, loaded Loaded, t record.Task
 	for _, typed := range []time.Time{proposal.At, loaded.now} {
 		who := loaded.filerOfTask(loaded.findTask(pending.Task), pending.By)
 		who.Typed = typed
-		filing, _, err := past.intake.File(ctx, proposal.Fields, who, procedure.Happened{Day: pending.HappenedOn}.Time())
+		filing, _, err := past.intake.File(ctx, proposal.Fields, who,
+			procedure.Happened{Day: pending.HappenedOn}.Time())
 		if procedure.AsError(err) != nil { // the answer keeps the facts with which it was accepted
 			return nil
 		}
@@ -202,6 +212,9 @@ func withProposedDay(r CorrectionRecord, proposal procedure.Event) CorrectionRec
 // describeDay returns the change of the day of a step.
 func describeDay(field, title string, was, is calendar.Date) procedure.ChangedValue {
 	return procedure.ChangedValue{
-		Field: field, Title: title, Was: procedure.WithoutWeekdays(was.Long()), Now: procedure.WithoutWeekdays(is.Long()),
+		Field: field,
+		Title: title,
+		Was:   procedure.WithoutWeekdays(was.Long()),
+		Now:   procedure.WithoutWeekdays(is.Long()),
 	}
 }

@@ -31,13 +31,33 @@ func TestTheSuperiorConfirmsAnEarlierDayOnlyIfItMakesTheAnswerTimely(t *testing.
 		confirms bool
 	}{
 		{name: "he does not without a deadline", deadline: func(*workplace) {}, confirms: false},
-		{name: "he does not if the answer is timely today", deadline: func(w *workplace) { w.review().Due = endOf(15) }, confirms: false},
-		{name: "he does if the deadline has passed this moment", deadline: func(w *workplace) { w.review().Due = &w.now }, confirms: true},
-		{name: "he does if the meeting was on the last day", deadline: func(w *workplace) { w.review().Due = endOf(13) }, confirms: true},
-		{name: "he does not if the meeting was late too", deadline: func(w *workplace) { w.review().Due = endOf(12) }, confirms: false},
-		{name: "he does if a missed deadline was extended since", deadline: func(w *workplace) {
-			w.review().Due, w.review().Missed = endOf(20), &record.Missed{Due: *endOf(13)}
-		}, confirms: true},
+		{
+			name:     "he does not if the answer is timely today",
+			deadline: func(w *workplace) { w.review().Due = endOf(15) },
+			confirms: false,
+		},
+		{
+			name:     "he does if the deadline has passed this moment",
+			deadline: func(w *workplace) { w.review().Due = &w.now },
+			confirms: true,
+		},
+		{
+			name:     "he does if the meeting was on the last day",
+			deadline: func(w *workplace) { w.review().Due = endOf(13) },
+			confirms: true,
+		},
+		{
+			name:     "he does not if the meeting was late too",
+			deadline: func(w *workplace) { w.review().Due = endOf(12) },
+			confirms: false,
+		},
+		{
+			name: "he does if a missed deadline was extended since",
+			deadline: func(w *workplace) {
+				w.review().Due, w.review().Missed = endOf(20), &record.Missed{Due: *endOf(13)}
+			},
+			confirms: true,
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w, answer := newLateTypist()

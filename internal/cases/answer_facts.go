@@ -11,12 +11,14 @@ import (
 	"gongzhi/procedure"
 )
 
-// Rules hold for facts, not for stages: an answer that changes what an earlier entry has settled must meet that entry's rules too. As
-// for a correction, each entry is checked with and without the change, and only the differences count. See procedure.StepRules.
+// Rules hold for facts, not for stages: an answer that changes what an earlier entry has settled must meet that entry's
+// rules too. As for a correction, each entry is checked with and without the change, and only the differences count.
+// See procedure.StepRules.
 
-// findBrokenRules returns the blocking findings that the rules of earlier entries raise because an answer to t changes the form before
-// to after, both as t sees them. It reads nothing if the answer only fills in its own fields.
-func (s *Service) findBrokenRules(ctx context.Context, loaded Loaded, intake procedure.Intake, t record.Task, before, after json.RawMessage,
+// findBrokenRules returns the blocking findings that the rules of earlier entries raise because an answer to t changes
+// the form before to after, both as t sees them. It reads nothing if the answer only fills in its own fields.
+func (s *Service) findBrokenRules(
+	ctx context.Context, loaded Loaded, intake procedure.Intake, t record.Task, before, after json.RawMessage,
 ) ([]procedure.Finding, error) {
 	stage, _ := loaded.proc.Stage(t.Stage)
 	changed := intake.StepRules.ChangedFacts(loaded.proc, stage, before, after)
@@ -47,8 +49,8 @@ func (s *Service) findBrokenRules(ctx context.Context, loaded Loaded, intake pro
 	return broken, nil
 }
 
-// entriesWithRules returns the last entry of each stage but current whose rules outlast it, the latest first. The filing counts unless
-// its form was derived from a parent case, and so never checked.
+// entriesWithRules returns the last entry of each stage but current whose rules outlast it, the latest first. The
+// filing counts unless its form was derived from a parent case, and so never checked.
 func (p casePast) entriesWithRules(current string) (entries []entry) {
 	seen := []string{current}
 	for _, e := range slices.Backward(p.entries[1:]) {
@@ -63,9 +65,14 @@ func (p casePast) entriesWithRules(current string) (entries []entry) {
 	return append(entries, p.entries[0])
 }
 
-// recheckEntry returns the blocking findings that the rules of e raise for the form after and not for before, both on e's day and today.
-func (a *assessment) recheckEntry(ctx context.Context, e entry, before, after json.RawMessage) ([]procedure.Finding, error) {
-	earlier := slices.DeleteFunc(slices.Clone(a.events[:e.Seq-1]), func(o procedure.Event) bool { return o.Type == procedure.CaseCorrected })
+// recheckEntry returns the blocking findings that the rules of e raise for the form after and not for before, both on
+// e's day and today.
+func (a *assessment) recheckEntry(
+	ctx context.Context, e entry, before, after json.RawMessage,
+) ([]procedure.Finding, error) {
+	earlier := slices.DeleteFunc(slices.Clone(a.events[:e.Seq-1]), func(o procedure.Event) bool {
+		return o.Type == procedure.CaseCorrected
+	})
 	previous := procedure.Past{Case: a.Case.Number, Events: earlier, Form: procedure.FormBefore(a.events, e.Seq)}
 	a.current = e
 	a.was = variant{form: before, previous: previous}
@@ -87,5 +94,7 @@ func (a *assessment) findNewBlocks(ctx context.Context, now time.Time) ([]proced
 
 // hasBlockLike reports whether found has a blocking finding with the code and the field of f.
 func hasBlockLike(found []procedure.Finding, f procedure.Finding) bool {
-	return slices.ContainsFunc(found, func(o procedure.Finding) bool { return IsBlocking(o) && o.Code == f.Code && o.Field == f.Field })
+	return slices.ContainsFunc(found, func(o procedure.Finding) bool {
+		return IsBlocking(o) && o.Code == f.Code && o.Field == f.Field
+	})
 }

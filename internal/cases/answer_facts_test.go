@@ -19,5 +19,7 @@ func TestWhoseRulesAnAnswerMustStillMeet(t *testing.T) {
 	rule.gives([]int64{3, 1}, "the last review and the filing")
 	rule.gives([]int64{1}, "a stage that records one round", func(s *sample) { s.stage.Anew = true })
 	rule.gives([]int64{1}, "an unknown stage", func(s *sample) { s.task.Stage = "former" })
-	rule.gives([]int64{3, 1}, "a child whose form was typed", func(s *sample) { s.progress.Pinned.Parent = &procedure.Parent{} })
+	rule.gives([]int64{3, 1}, "a child whose form was typed", func(s *sample) {
+		s.progress.Pinned.Parent = &procedure.Parent{}
+	})
 }

@@ -15,8 +15,11 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// CheckTaskForm validates the form being entered for a task: a supplement (补正), or a child case's form. It never writes.
-func (s *Service) CheckTaskForm(ctx context.Context, task string, form json.RawMessage, happened *HappenedInput) (*procedure.Check, error) {
+// CheckTaskForm validates the form being entered for a task: a supplement (补正), or a child case's
+// form. It never writes.
+func (s *Service) CheckTaskForm(
+	ctx context.Context, task string, form json.RawMessage, happened *HappenedInput,
+) (*procedure.Check, error) {
 	loaded, t, form, err := s.loadTaskForCheck(ctx, task, form)
 	if err != nil {
 		return nil, err
@@ -38,15 +41,16 @@ func (s *Service) CheckTaskForm(ctx context.Context, task string, form json.RawM
 	stage, _ := loaded.proc.Stage(t.Stage)
 	isMoney := func(field string) bool { return slices.Contains(loaded.proc.TypedMoney(), field) }
 	if slices.ContainsFunc(slices.Concat(stage.Asks, stage.Writes), isMoney) {
-		payment, err := s.describePayment(ctx, loaded, t.Stage, c.form) // the payer enters the amount or the payee himself
+		// the payer enters the amount or the payee himself
+		payment, err := s.describePayment(ctx, loaded, t.Stage, c.form)
 		c.check.Findings = append(c.check.Findings, payment...)
 		return &c.check, err
 	}
 	return &c.check, nil
 }
 
-// loadTaskForCheck loads a task for its holder, or for an assistant in the holder's name. An assistant's form gets back the fields that
-// are hidden from him.
+// loadTaskForCheck loads a task for its holder, or for an assistant in the holder's name. An assistant's form gets back
+// the fields that are hidden from him.
 func (s *Service) loadTaskForCheck(ctx context.Context, task string, form json.RawMessage,
 ) (Loaded, record.Task, json.RawMessage, error) {
 	loaded, t, err := s.loadTask(ctx, task)
@@ -82,8 +86,8 @@ func (loaded Loaded) requestsSupplement(t record.Task, o procedure.Option) bool 
 	})
 }
 
-// loadFilingView returns a case's form with its layout, versions, attachments and warnings. Hidden fields are still included: see
-// filterFiling.
+// loadFilingView returns a case's form with its layout, versions, attachments and warnings. Hidden fields are still
+// included: see filterFiling.
 func (s *Service) loadFilingView(ctx context.Context, loaded Loaded) (FilingView, error) {
 	filing, err := s.Reader.CaseFiling(ctx, loaded.Case.Number)
 	if err != nil {
@@ -103,8 +107,13 @@ func (s *Service) loadFilingView(ctx context.Context, loaded Loaded) (FilingView
 	}
 	attached, err := s.loadAttachments(ctx, filing.Attachments)
 	return FilingView{
-		Form: filing.Form, Schema: loaded.proc.Schema, UI: layout, FormHash: filing.FormHash, Attachments: attached, Versions: filing.Versions,
-		Warnings: warnings,
+		Form:        filing.Form,
+		Schema:      loaded.proc.Schema,
+		UI:          layout,
+		FormHash:    filing.FormHash,
+		Attachments: attached,
+		Versions:    filing.Versions,
+		Warnings:    warnings,
 	}, err
 }
 
@@ -121,8 +130,8 @@ type answerForm struct {
 	amended  *procedure.Amended  // the change for the workflow; nil if nothing changed or the check blocks
 }
 
-// applyAnswerForm applies the form of an answer to the stored one. Hidden fields keep their stored values, so the user neither clears them by
-// omitting them, nor learns from a refusal whether a guess was right.
+// applyAnswerForm applies the form of an answer to the stored one. Hidden fields keep their stored values, so the user
+// neither clears them by omitting them, nor learns from a refusal whether a guess was right.
 func (loaded Loaded) applyAnswerForm(t record.Task, stored, sent json.RawMessage) (procedure.Written, error) {
 	current, sent := loaded.proc.Focus(t.Stage, t.Set, stored, sent)
 	hidden, err := loaded.hiddenFields()
@@ -135,8 +144,11 @@ func (loaded Loaded) applyAnswerForm(t record.Task, stored, sent json.RawMessage
 	return loaded.proc.Write(t.Stage, current, restoreNames(current, sent, loaded.withheld.Names))
 }
 
-// checkEditedForm applies sent to the stored form and validates the result. A blocking finding is no error: it clears check.OK.
-func (s *Service) checkEditedForm(ctx context.Context, loaded Loaded, t record.Task, sent json.RawMessage) (answerForm, error) {
+// checkEditedForm applies sent to the stored form and validates the result. A blocking finding is no error:
+// it clears check.OK.
+func (s *Service) checkEditedForm(
+	ctx context.Context, loaded Loaded, t record.Task, sent json.RawMessage,
+) (answerForm, error) {
 	intake, err := s.findIntakeAt(ctx, loaded, t.Stage)
 	if err != nil {
 		return answerForm{}, err
@@ -155,7 +167,9 @@ func (s *Service) checkEditedForm(ctx context.Context, loaded Loaded, t record.T
 	}
 	if isResent := s.extension(loaded.proc).IsResent; isResent != nil {
 		reached := slicex.Map(loaded.Tasks, func(t record.Task) string { return t.Stage })
-		w.Refused = slices.DeleteFunc(w.Refused, func(f procedure.Finding) bool { return isResent(loaded.proc.Kind, f, reached, stored, sent) })
+		w.Refused = slices.DeleteFunc(w.Refused, func(f procedure.Finding) bool {
+			return isResent(loaded.proc.Kind, f, reached, stored, sent)
+		})
 	}
 	if complete := s.extension(loaded.proc).Complete; complete != nil {
 		var found []procedure.Finding
@@ -173,8 +187,12 @@ func (s *Service) checkEditedForm(ctx context.Context, loaded Loaded, t record.T
 	stage, _ := loaded.proc.Stage(t.Stage)
 	unchanged := !w.Changed && len(stage.Asks) == 0 && !stage.Recomputes
 	if unchanged && len(w.Refused) == 0 && stage.Amends != nil && len(stage.Writes) > 0 {
-		c.check.Findings = append(c.check.Findings, procedure.Finding{Level: procedure.Block, Code: "amend.unchanged", Field: loaded.proc.Writable(stage.Name)[0],
-			Message: "还没有更改任何内容。不需要变更的，请选择不再变更。"})
+		c.check.Findings = append(c.check.Findings, procedure.Finding{
+			Level:   procedure.Block,
+			Code:    "amend.unchanged",
+			Field:   loaded.proc.Writable(stage.Name)[0],
+			Message: "还没有更改任何内容。不需要变更的，请选择不再变更。",
+		})
 	}
 	if !rewritesApplication(stage) {
 		c.warnings = filterDoubts(c.check.Findings)
@@ -196,7 +214,13 @@ func (s *Service) checkEditedForm(ctx context.Context, loaded Loaded, t record.T
 		c.warnings = warningsToStore(loaded.proc, c.check.Findings)
 	}
 	renewed, title, err := intake.File(ctx, c.form, who, loaded.actTime())
-	c.amended = &procedure.Amended{Title: title, Urgency: renewed.Urgency, Facts: renewed.Facts, Base: loaded.Case.Seq, Filled: w.Filled}
+	c.amended = &procedure.Amended{
+		Title:   title,
+		Urgency: renewed.Urgency,
+		Facts:   renewed.Facts,
+		Base:    loaded.Case.Seq,
+		Filled:  w.Filled,
+	}
 	c.form, c.amended.Part = loaded.proc.Unfocus(t.Stage, t.Set, stored, c.form)
 	changed := loaded.proc.ChangedFields(stored, c.form)
 	c.amended.Clerical = len(changed) == 0 || intake.Corrections.AreClerical(changed)
@@ -226,7 +250,8 @@ func withDerivedFields(form json.RawMessage, derived map[string]any) (json.RawMe
 	return json.Marshal(fields)
 }
 
-// formFiler returns the filer in whose name a form is edited: the unit that filed the case, even if another holds the task.
+// formFiler returns the filer in whose name a form is edited: the unit that filed the case, even if
+// another holds the task.
 func (loaded Loaded) formFiler(t record.Task) procedure.Filer {
 	by, _ := loaded.who.ActorFor(t.Holder, loaded.Case.Kind)
 	who := loaded.filerOfTask(t, by)
@@ -240,14 +265,25 @@ func (loaded Loaded) formFiler(t record.Task) procedure.Filer {
 func (loaded Loaded) filerOfTask(t record.Task, by procedure.Actor) procedure.Filer {
 	stage, _ := loaded.proc.Stage(t.Stage)
 	by.Unit, by.Role = loaded.Case.Unit, stage.Seat.Role
-	return procedure.Filer{Actor: by, District: loaded.Case.District, Rules: loaded.filed, Case: loaded.Case.Number, Filed: loaded.Case.StartedAt, Stage: t.Stage,
-		Opened: loaded.stageReachedAt(t), Applicant: loaded.Case.Filer()}
+	return procedure.Filer{
+		Actor:     by,
+		District:  loaded.Case.District,
+		Rules:     loaded.filed,
+		Case:      loaded.Case.Number,
+		Filed:     loaded.Case.StartedAt,
+		Stage:     t.Stage,
+		Opened:    loaded.stageReachedAt(t),
+		Applicant: loaded.Case.Filer(),
+	}
 }
 
-// stageReachedAt returns when the case reached a task's stage. Consecutive rounds of the stage, as after a mistyped count, count as one.
+// stageReachedAt returns when the case reached a task's stage. Consecutive rounds of the stage, as after a mistyped
+// count, count as one.
 func (loaded Loaded) stageReachedAt(t record.Task) time.Time {
 	first := t
-	for _, o := range slices.Backward(loaded.Tasks[:max(slices.IndexFunc(loaded.Tasks, func(o record.Task) bool { return o.ID == t.ID }), 0)]) {
+	for _, o := range slices.Backward(
+		loaded.Tasks[:max(slices.IndexFunc(loaded.Tasks, func(o record.Task) bool { return o.ID == t.ID }), 0)],
+	) {
 		if o.Lane != t.Lane {
 			continue
 		}
@@ -262,9 +298,12 @@ func (loaded Loaded) stageReachedAt(t record.Task) time.Time {
 	return first.OpenedAt
 }
 
-// checkAnswerForm validates the form sent with the answer o, and returns it as edited. It refuses a form that is unexpected, has a
-// blocking finding, or is required and missing. If an optional form is missing, it validates the stored one with checkStoredForm.
-func (s *Service) checkAnswerForm(ctx context.Context, loaded Loaded, t record.Task, o Action, form json.RawMessage) (answerForm, error) {
+// checkAnswerForm validates the form sent with the answer o, and returns it as edited. It refuses a form that is
+// unexpected, has a blocking finding, or is required and missing. If an optional form is missing, it validates the
+// stored one with checkStoredForm.
+func (s *Service) checkAnswerForm(
+	ctx context.Context, loaded Loaded, t record.Task, o Action, form json.RawMessage,
+) (answerForm, error) {
 	if len(form) == 0 || bytes.Equal(form, []byte("null")) {
 		stage, _ := loaded.proc.Stage(t.Stage)
 		requiresFields := (len(stage.Asks) > 0 || stage.Recomputes) && !stage.FormOptional
@@ -289,19 +328,25 @@ func (s *Service) checkAnswerForm(ctx context.Context, loaded Loaded, t record.T
 	return c, err
 }
 
-// limitPlainConsent returns the form that the answer o submits. A plain consent at a deciding stage of a built-in procedure
-// accepts the application as it is: it may fill in the fields that the stage asks for, and is refused if it changes another.
-func (s *Service) limitPlainConsent(ctx context.Context, loaded Loaded, t record.Task, o Action, sent json.RawMessage) (json.RawMessage, error) {
+// limitPlainConsent returns the form that the answer o submits. A plain consent at a deciding stage of a built-in
+// procedure accepts the application as it is: it may fill in the fields that the stage asks for, and is refused if
+// it changes another.
+func (s *Service) limitPlainConsent(
+	ctx context.Context, loaded Loaded, t record.Task, o Action, sent json.RawMessage,
+) (json.RawMessage, error) {
 	stage, _ := loaded.proc.Stage(t.Stage)
 	var fields map[string]json.RawMessage
-	if !stage.Decides || o.Answer != procedure.Agree || loaded.proc.Definition != "" || json.Unmarshal(sent, &fields) != nil {
+	if !stage.Decides || o.Answer != procedure.Agree || loaded.proc.Definition != "" ||
+		json.Unmarshal(sent, &fields) != nil {
 		return sent, nil
 	}
 	stored, err := s.Reader.CaseForm(ctx, loaded.Case.Number)
 	if err != nil {
 		return nil, err
 	}
-	others := slices.DeleteFunc(slices.Collect(maps.Keys(fields)), func(f string) bool { return slices.Contains(stage.Asks, f) })
+	others := slices.DeleteFunc(slices.Collect(maps.Keys(fields)), func(f string) bool {
+		return slices.Contains(stage.Asks, f)
+	})
 	application, err := copyFields(sent, stored, others)
 	if err != nil {
 		return nil, err
@@ -316,8 +361,9 @@ func (s *Service) limitPlainConsent(ctx context.Context, loaded Loaded, t record
 	return copyFields(sent, stored, stage.Asks)
 }
 
-// refusalMatchingFinding searches t's refused actions for a refusal with the same code as a blocking finding in check, and returns it, so
-// that one cause always gets the same message. It returns nil if there is none, or if the stage's Decides is false.
+// refusalMatchingFinding searches t's refused actions for a refusal with the same code as a blocking finding in check,
+// and returns it, so that one cause always gets the same message. It returns nil if there is none, or if the stage's
+// Decides is false.
 func (loaded Loaded) refusalMatchingFinding(t record.Task, check procedure.Check) error {
 	if stage, _ := loaded.proc.Stage(t.Stage); !stage.Decides {
 		return nil
@@ -331,12 +377,16 @@ func (loaded Loaded) refusalMatchingFinding(t record.Task, check procedure.Check
 	return nil
 }
 
-// checkStoredForm validates the stored form for an answer without one, so that omitting it bypasses no check, and returns the warnings to
-// store. It checks only stages of built-in procedures that write some fields but not the whole application. A blocking finding is an
-// error; in a stage with Decides set, only if an action of t is refused with the same code.
-func (s *Service) checkStoredForm(ctx context.Context, loaded Loaded, t record.Task, o Action) ([]procedure.Finding, error) {
+// checkStoredForm validates the stored form for an answer without one, so that omitting it bypasses no check, and
+// returns the warnings to store. It checks only stages of built-in procedures that write some fields but not the
+// whole application. A blocking finding is an error; in a stage with Decides set, only if an action of t is refused
+// with the same code.
+func (s *Service) checkStoredForm(
+	ctx context.Context, loaded Loaded, t record.Task, o Action,
+) ([]procedure.Finding, error) {
 	stage, _ := loaded.proc.Stage(t.Stage)
-	if !o.Needs.Form || len(stage.Writes) == 0 || slices.Contains(stage.Writes, procedure.Application) || loaded.proc.Definition != "" {
+	if !o.Needs.Form || len(stage.Writes) == 0 || slices.Contains(stage.Writes, procedure.Application) ||
+		loaded.proc.Definition != "" {
 		return nil, nil
 	}
 	current, err := s.Reader.CaseForm(ctx, loaded.Case.Number)

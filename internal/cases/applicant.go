@@ -12,9 +12,12 @@ import (
 
 // This file serves the routes of residents who are applicants.
 
-// PrepareResidentSupplement validates a resident's supplement (补正) and returns an unstored command with the form, its facts and its
-// identity numbers; all are empty if nothing has changed. The caller has checked that the resident may answer the task.
-func (s *Service) PrepareResidentSupplement(ctx context.Context, desk record.Desk, t record.Task, form json.RawMessage) (record.Command, error) {
+// PrepareResidentSupplement validates a resident's supplement (补正) and returns an unstored command with the form,
+// its facts and its identity numbers; all are empty if nothing has changed. The caller has checked that the
+// resident may answer the task.
+func (s *Service) PrepareResidentSupplement(
+	ctx context.Context, desk record.Desk, t record.Task, form json.RawMessage,
+) (record.Command, error) {
 	loaded, err := s.loadFrom(ctx, desk)
 	if err != nil {
 		return record.Command{}, err
@@ -39,9 +42,9 @@ func (s *Service) SendAsResident(ctx context.Context, c record.Command) error {
 	return err
 }
 
-// MayIssueSlip returns a refusal unless the user may print the slip with the applicant's tracking code. The code opens the whole
-// application, so only the post that filed the case may; if that post is vacant, a post that handles the case and reads every
-// field may. Officials cannot replace the code of a resident who filed online.
+// MayIssueSlip returns a refusal unless the user may print the slip with the applicant's tracking code. The code opens
+// the whole application, so only the post that filed the case may; if that post is vacant, a post that handles the case
+// and reads every field may. Officials cannot replace the code of a resident who filed online.
 func (s *Service) MayIssueSlip(ctx context.Context, loaded Loaded) error {
 	if !loaded.proc.Public || loaded.Case.InitiatorRole == procedure.Resident || loaded.Case.Initiator == "" {
 		return procedure.Conflictf("slip.none", "替居民登记的办件才有查询单。")
@@ -54,15 +57,19 @@ func (s *Service) MayIssueSlip(ctx context.Context, loaded Loaded) error {
 		}
 	}
 	if !may || loaded.isPartyToCase() {
-		return procedure.Errorf(procedure.Forbidden, "slip.not_filer", "查询单由登记这件事的岗位打印；那里已经没有人能打印的，由看得到全部栏目的办理岗位打印。")
+		return procedure.Errorf(procedure.Forbidden, "slip.not_filer",
+			"查询单由登记这件事的岗位打印；那里已经没有人能打印的，由看得到全部栏目的办理岗位打印。")
 	}
 	return nil
 }
 
-// canStandInForFiler reports whether the session handles a case and reads its whole form, while nobody has the filer's rights.
+// canStandInForFiler reports whether the session handles a case and reads its whole form, while nobody has
+// the filer's rights.
 func (s *Service) canStandInForFiler(ctx context.Context, loaded Loaded) (bool, error) {
 	filer := procedure.Holder{Unit: loaded.Case.Unit, Role: loaded.Case.InitiatorRole}
-	handles := slices.ContainsFunc(loaded.Tasks, func(t record.Task) bool { return loaded.holdsAssignedPost(t) && loaded.checkTaskRecusal(t) == nil })
+	handles := slices.ContainsFunc(loaded.Tasks, func(t record.Task) bool {
+		return loaded.holdsAssignedPost(t) && loaded.checkTaskRecusal(t) == nil
+	})
 	if !handles || filer.Role == "" || filer.Role == procedure.Service { // several posts have the rights of these
 		return false, nil
 	}

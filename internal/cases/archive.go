@@ -30,10 +30,11 @@ type ArchiveFile struct {
 	File bool      `json:"file" doc:"the link is a download"`
 
 	Content func(context.Context) ([]byte, error) `json:"-"` // reads a file or a notice; nil for a mere link
-	Folder  string                                `json:"-"` // folder of a text in an export; empty means the folder of notices
-	By      procedure.Actor                       `json:"-"` // the actor named in What
-	// Label marks a confidential attachment. The index of an export, which a redaction keeps, has it in place of Name and What, and the
-	// content is stored as an attachment, which a redaction removes.
+	// folder of a text in an export; empty means the folder of notices
+	Folder string          `json:"-"`
+	By     procedure.Actor `json:"-"` // the actor named in What
+	// Label marks a confidential attachment. The index of an export, which a redaction keeps, has it in place of Name
+	// and What, and the content is stored as an attachment, which a redaction removes.
 	Label string `json:"-"`
 }
 
@@ -52,8 +53,9 @@ func (a *Archive) Add(part string, p ArchiveFile) {
 // CasePage returns the console path of a case, followed by query.
 func CasePage(number, query string) string { return "/cases/" + url.PathEscape(number) + query }
 
-// Archive lists by section the documents of a case that the user may read: its form, attachments, notices and generated documents, its
-// module's files (such as offers and the contract), and the attachments of its child cases. It omits empty sections.
+// Archive lists by section the documents of a case that the user may read: its form, attachments, notices and
+// generated documents, its module's files (such as offers and the contract), and the attachments of its child
+// cases. It omits empty sections.
 func (s *Service) Archive(ctx context.Context, number string) ([]ArchivePart, error) {
 	loaded, err := s.loadForReading(ctx, number)
 	if err != nil {
@@ -63,7 +65,9 @@ func (s *Service) Archive(ctx context.Context, number string) ([]ArchivePart, er
 	for _, segment := range loaded.proc.Segments() { // in the order of the procedure, whatever comes in first
 		list = append(list, ArchivePart{Title: segment})
 	}
-	for _, part := range []func(context.Context, Loaded, *Archive) error{s.archiveCase, s.archiveDocuments, s.archiveModuleFiles, s.archiveChildCases} {
+	for _, part := range []func(context.Context, Loaded, *Archive) error{
+		s.archiveCase, s.archiveDocuments, s.archiveModuleFiles, s.archiveChildCases,
+	} {
 		if err := part(ctx, loaded, &list); err != nil {
 			return nil, err
 		}
@@ -77,23 +81,38 @@ func (s *Service) archiveCase(ctx context.Context, loaded Loaded, list *Archive)
 	if segments := loaded.proc.Segments(); len(segments) > 0 {
 		first = segments[0]
 	}
-	list.Add(first, ArchiveFile{Name: "申请表", What: "全部栏目和每次修改", At: loaded.Case.StartedAt, Link: CasePage(loaded.Case.Number, "?tab=materials")})
-	if err := s.archiveAttachments(ctx, loaded, list, func(stage procedure.Stage) string { return cmp.Or(stage.Segment, first) }); err != nil {
+	list.Add(first, ArchiveFile{
+		Name: "申请表",
+		What: "全部栏目和每次修改",
+		At:   loaded.Case.StartedAt,
+		Link: CasePage(loaded.Case.Number, "?tab=materials"),
+	})
+	if err := s.archiveAttachments(ctx, loaded, list, func(stage procedure.Stage) string {
+		return cmp.Or(stage.Segment, first)
+	}); err != nil {
 		return err
 	}
 	notices, err := s.loadMarkedNotices(ctx, loaded)
 	for _, n := range notices {
-		list.Add("公告", ArchiveFile{Name: n.Title, What: cmp.Or(n.Signed, "本区") + "公布", At: n.From, Link: "/notices/" + url.PathEscape(n.ID),
+		list.Add("公告", ArchiveFile{
+			Name: n.Title,
+			What: cmp.Or(n.Signed, "本区") + "公布",
+			At:   n.From,
+			Link: "/notices/" + url.PathEscape(n.ID),
 			Content: func(context.Context) ([]byte, error) {
-				return []byte(n.Title + "\n\n" + blocks.Text(n.CorrectionNote(), s.displayedNotice(loaded.proc, n).Text).String() + "\n"), nil
-			}})
+				return []byte(n.Title + "\n\n" +
+					blocks.Text(n.CorrectionNote(), s.displayedNotice(loaded.proc, n).Text).String() + "\n"), nil
+			},
+		})
 	}
 	return err
 }
 
-// archiveAttachments adds the readable attachments of one case to the archive. part returns the section for the attachments of a stage; the
-// zero stage stands for the filing.
-func (s *Service) archiveAttachments(ctx context.Context, loaded Loaded, list *Archive, part func(procedure.Stage) string) error {
+// archiveAttachments adds the readable attachments of one case to the archive. part returns the section for the
+// attachments of a stage; the zero stage stands for the filing.
+func (s *Service) archiveAttachments(
+	ctx context.Context, loaded Loaded, list *Archive, part func(procedure.Stage) string,
+) error {
 	events, err := s.Reader.Events(ctx, loaded.Case.Number, 0, 0)
 	if err != nil {
 		return err
@@ -125,7 +144,14 @@ func (s *Service) archiveAttachments(ctx context.Context, loaded Loaded, list *A
 				label = fieldTitle(loaded.proc, f.Field)
 				what = "「" + label + "」" + text
 			}
-			list.Add(part(stage), ArchiveFile{Name: f.Name, What: what, Label: label, At: e.At, Link: urlpath.API + "/attachments/" + url.PathEscape(f.ID), File: true, By: e.Actor,
+			list.Add(part(stage), ArchiveFile{
+				Name:  f.Name,
+				What:  what,
+				Label: label,
+				At:    e.At,
+				Link:  urlpath.API + "/attachments/" + url.PathEscape(f.ID),
+				File:  true,
+				By:    e.Actor,
 				Content: func(ctx context.Context) ([]byte, error) {
 					r, err := s.Blobs.Open(ctx, f.SHA256)
 					if err != nil {
@@ -135,7 +161,8 @@ func (s *Service) archiveAttachments(ctx context.Context, loaded Loaded, list *A
 					content := bytes.NewBuffer(make([]byte, 0, f.Size))
 					_, err = io.Copy(content, r)
 					return content.Bytes(), err
-				}})
+				},
+			})
 		}
 	}
 	return nil
@@ -157,7 +184,12 @@ func (s *Service) archiveChildCases(ctx context.Context, loaded Loaded, list *Ar
 	}
 	for _, c := range family.Children {
 		title := c.KindName + " " + c.Number
-		list.Add(title, ArchiveFile{Name: c.KindName, What: cmp.Or(c.NotedResult(), "正在办理"), At: c.StartedAt, Link: CasePage(c.Number, "")})
+		list.Add(title, ArchiveFile{
+			Name: c.KindName,
+			What: cmp.Or(c.NotedResult(), "正在办理"),
+			At:   c.StartedAt,
+			Link: CasePage(c.Number, ""),
+		})
 		of, err := s.loadForReading(ctx, c.Number)
 		if err != nil {
 			return err

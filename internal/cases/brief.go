@@ -51,7 +51,9 @@ func (s *Service) Summarize(ctx context.Context, number string) (*Summary, error
 	return &summary, err
 }
 
-func (s *Service) loadChoiceNames(ctx context.Context, loaded Loaded, events []procedure.Event) (map[string]string, error) {
+func (s *Service) loadChoiceNames(
+	ctx context.Context, loaded Loaded, events []procedure.Event,
+) (map[string]string, error) {
 	nameChoices := s.Intakes[loaded.Case.Kind].NameChoices
 	if nameChoices == nil {
 		return nil, nil
@@ -63,8 +65,8 @@ func (s *Service) loadChoiceNames(ctx context.Context, loaded Loaded, events []p
 	return nameChoices(filing)
 }
 
-// addBriefs adds the brief and the changes of the form to the open tasks of d for which isWanted is true. d must be without the
-// fields that the user may not read.
+// addBriefs adds the brief and the changes of the form to the open tasks of d for which isWanted is true. d must be
+// without the fields that the user may not read.
 func (s *Service) addBriefs(ctx context.Context, current Loaded, d *CaseDetail, isWanted func(TaskView) bool) error {
 	isOpen := func(t TaskView) bool { return t.Unfinished() && t.Stage != procedure.ConfirmationStage && isWanted(t) }
 	if !slices.ContainsFunc(d.Tasks, isOpen) {
@@ -115,7 +117,8 @@ func (s *Service) loadBriefEvents(ctx context.Context, c record.Case) ([]procedu
 	}
 	end := slices.IndexFunc(rare, func(e procedure.Event) bool {
 		var phase procedure.Phased
-		return e.Type == procedure.CasePhased && json.Unmarshal(e.Data, &phase) == nil && phase.State == intake.BriefEndsAt
+		return e.Type == procedure.CasePhased && json.Unmarshal(e.Data, &phase) == nil &&
+			phase.State == intake.BriefEndsAt
 	})
 	if end < 0 {
 		return s.Reader.Events(ctx, c.Number, 0, 0)
@@ -157,7 +160,8 @@ func (s *Service) loadBrief(
 // lastAnswerOf returns the event with which a post last answered a task of the case, or 0.
 func (loaded Loaded) lastAnswerOf(post procedure.Holder) (seq int64) {
 	for _, t := range loaded.Tasks {
-		if t.State == record.TaskDone && t.Holder.Unit == post.Unit && t.Holder.Role == post.Role && t.Holder.User == post.User {
+		if t.State == record.TaskDone && t.Holder.Unit == post.Unit && t.Holder.Role == post.Role &&
+			t.Holder.User == post.User {
 			seq = max(seq, t.Seq)
 		}
 	}
@@ -189,8 +193,9 @@ func decodeFields(form json.RawMessage) (fields map[string]json.RawMessage) {
 	return fields
 }
 
-// listWarnings returns the doubts that the record has kept with earlier answers. A task with a choice of answers also gets the warnings
-// on the application, until the case has published a notice or is being carried out. For only, see Intake.WarnsOnly.
+// listWarnings returns the doubts that the record has kept with earlier answers. A task with a choice of answers also
+// gets the warnings on the application, until the case has published a notice or is being carried out. For only, see
+// Intake.WarnsOnly.
 func listWarnings(d *CaseDetail, t record.Task, only map[string][]string) (found procedure.Findings) {
 	if len(t.Answers()) > 1 && d.Case.State == procedure.Running && len(d.Notices) == 0 {
 		found = slices.DeleteFunc(slices.Clone(d.Filing.Warnings), func(f procedure.Finding) bool {

@@ -29,7 +29,8 @@ type cachedValue[V any] struct {
 	derived time.Time
 }
 
-// Version identifies a state of a case's log. It includes the time of the last event, because a restored case uses its seq again.
+// Version identifies a state of a case's log. It includes the time of the last event, because a restored case
+// uses its seq again.
 type Version struct{ seq, changedAt int64 }
 
 // VersionOf returns the present version of a case.
@@ -40,8 +41,11 @@ func (c *Cache[V]) LoadCase(ctx context.Context, now time.Time, kase record.Case
 	return c.Load(ctx, now, kase.Number, VersionOf(kase), derive)
 }
 
-// Load returns the result of derive, which it calls only for a new version, or failureLife after an error. version must be comparable.
-func (c *Cache[V]) Load(ctx context.Context, now time.Time, key string, version any, derive func() (V, error)) (value V, err error) {
+// Load returns the result of derive, which it calls only for a new version, or failureLife after an error. version
+// must be comparable.
+func (c *Cache[V]) Load(
+	ctx context.Context, now time.Time, key string, version any, derive func() (V, error),
+) (value V, err error) {
 	known, isKnown := c.find(key, version)
 	isRetryDue := known.failure != nil && now.Sub(known.derived) >= failureLife
 	if isKnown && !isRetryDue {
@@ -65,7 +69,8 @@ func (c *Cache[V]) Load(ctx context.Context, now time.Time, key string, version 
 	return value, err
 }
 
-// derivingBudget is the time that one goroutine may spend on filling caches. After a start they are empty, and several sweeps fill them.
+// derivingBudget is the time that one goroutine may spend on filling caches. After a start they are empty, and several
+// sweeps fill them.
 type derivingBudget struct {
 	left         time.Duration
 	hasPostponed bool

@@ -23,8 +23,8 @@ func (s *Service) Procedure(kind procedure.Kind) (procedure.Procedure, bool) {
 	return all[i], true
 }
 
-// ProcedureOf returns the built-in procedure of a kind, or the given version of a district's definition, even one that has left the
-// catalogue. It returns the zero Procedure and no error if there is none.
+// ProcedureOf returns the built-in procedure of a kind, or the given version of a district's definition, even one that
+// has left the catalogue. It returns the zero Procedure and no error if there is none.
 func (s *Service) ProcedureOf(ctx context.Context, kind procedure.Kind, version int) (procedure.Procedure, error) {
 	p, ok := s.Procedure(kind)
 	if ok && (p.Definition == "" || p.Version == version) {
@@ -37,7 +37,8 @@ func (s *Service) ProcedureOf(ctx context.Context, kind procedure.Kind, version 
 	return published.Procedure, nil
 }
 
-// ProcedureOfTask returns the procedure version of a task's case. It makes no query, because earlier versions are already in memory.
+// ProcedureOfTask returns the procedure version of a task's case. It makes no query, because earlier versions are
+// already in memory.
 func (s *Service) ProcedureOfTask(t record.Task) procedure.Procedure {
 	p, _ := s.Procedure(t.Kind)
 	if version := max(t.Version, 1); p.Definition != "" && version < p.Version {
@@ -63,7 +64,8 @@ func ErrRetired(p procedure.Procedure) *procedure.Error {
 	return procedure.Conflictf("procedure.retired", "「%s」已经停用，不再受理新的办件。", p.Name)
 }
 
-// MayStartKind returns the reason why who may not start p in the active post, or nil. posts reports whether a role may start p.
+// MayStartKind returns the reason why who may not start p in the active post, or nil. posts reports whether a
+// role may start p.
 func MayStartKind(who *access.Principal, p procedure.Procedure, posts func(procedure.Role) bool) *procedure.Error {
 	if who.Service != nil {
 		if no := checkSystemStart(*who.Service, p); no != nil {
@@ -75,22 +77,28 @@ func MayStartKind(who *access.Principal, p procedure.Procedure, posts func(proce
 	case p.Retired:
 		return ErrRetired(p)
 	case p.Child && !posts(who.Active.Role):
-		return procedure.Errorf(procedure.Forbidden, "case.child_only", "「%s」由其他办件自动发起，不用自己发起。", p.Name)
-	case who.Active.Role == procedure.UnitReader && who.Active.Custom != "" && isAmongStaff(p, who.Units()[who.Active.Unit]):
+		return procedure.Errorf(procedure.Forbidden, "case.child_only", "「%s」由其他办件自动发起，不用自己发起。",
+			p.Name)
+	case who.Active.Role == procedure.UnitReader && who.Active.Custom != "" &&
+		isAmongStaff(p, who.Units()[who.Active.Unit]):
 		return procedure.Errorf(procedure.Forbidden, "case.not_initiator",
-			"您的岗位「%s」只能查阅，不能发起「%s」。请系统管理员在「岗位设置」里确认这个岗位的「层级」，就可以发起了。", who.Active.Title(), p.Name)
+			"您的岗位「%s」只能查阅，不能发起「%s」。请系统管理员在「岗位设置」里确认这个岗位的「层级」，就可以发起了。",
+			who.Active.Title(), p.Name)
 	case !posts(who.Active.Role), who.Active.Role == procedure.Member && !isAmongStaff(p, who.Units()[who.Active.Unit]):
-		return procedure.Errorf(procedure.Forbidden, "case.not_initiator", "「%s」只能由%s发起，您当前的岗位是%s。", p.Name, nameStarters(p), who.RoleNames())
+		return procedure.Errorf(procedure.Forbidden, "case.not_initiator", "「%s」只能由%s发起，您当前的岗位是%s。",
+			p.Name, nameStarters(p), who.RoleNames())
 	case who.Disabled:
-		return procedure.Errorf(procedure.Forbidden, "unit.disabled", "您所在单位已停用，不能发起新的「%s」；在办的办件照常办理。", p.Name)
+		return procedure.Errorf(procedure.Forbidden, "unit.disabled",
+			"您所在单位已停用，不能发起新的「%s」；在办的办件照常办理。", p.Name)
 	case who.District == "":
-		return procedure.Errorf(procedure.Forbidden, "case.no_district", "您所在单位不属于任何一个区，不能发起「%s」。", p.Name)
+		return procedure.Errorf(procedure.Forbidden, "case.no_district", "您所在单位不属于任何一个区，不能发起「%s」。",
+			p.Name)
 	}
 	return nil
 }
 
-// nameStarters returns the title of the first post that may file p, or of all such posts if a district has defined p or all staff
-// may request it.
+// nameStarters returns the title of the first post that may file p, or of all such posts if a district has defined p or
+// all staff may request it.
 func nameStarters(p procedure.Procedure) string {
 	if slices.Contains(p.Requesters, procedure.Member) {
 		return "街道各科室和社区的工作人员"
@@ -101,18 +109,22 @@ func nameStarters(p procedure.Procedure) string {
 	return strings.Join(slicex.Map(p.Starters(), procedure.Role.Title), "、")
 }
 
-// isAmongStaff reports whether p may be filed by all staff of a unit at that unit's level. Member as a requester stands for
-// the staff of streets and communities.
+// isAmongStaff reports whether p may be filed by all staff of a unit at that unit's level. Member as a requester stands
+// for the staff of streets and communities.
 func isAmongStaff(p procedure.Procedure, unit record.Unit) bool {
 	isLocal := unit.Level == procedure.Street || unit.Level == procedure.Community
-	return slices.Contains(p.Starters(), procedure.StaffAt(unit.Level)) || (isLocal && slices.Contains(p.Requesters, procedure.Member))
+	return slices.Contains(p.Starters(), procedure.StaffAt(unit.Level)) ||
+		(isLocal && slices.Contains(p.Requesters, procedure.Member))
 }
 
 // ErrNoProcedure is returned for a procedure that does not exist or belongs to another district.
 var ErrNoProcedure = procedure.Errorf(procedure.NotFound, "procedure.not_found", "没有这个事项。")
 
-// CheckFiling validates a form without writing anything, and returns the findings, warnings about vacant posts and the timetable.
-func (s *Service) CheckFiling(ctx context.Context, kind procedure.Kind, form json.RawMessage) (*procedure.Check, error) {
+// CheckFiling validates a form without writing anything, and returns the findings, warnings about vacant posts
+// and the timetable.
+func (s *Service) CheckFiling(
+	ctx context.Context, kind procedure.Kind, form json.RawMessage,
+) (*procedure.Check, error) {
 	intake, who, err := s.IntakeForCheck(ctx, kind)
 	if err != nil {
 		return nil, err
@@ -139,9 +151,11 @@ func (s *Service) CheckFiling(ctx context.Context, kind procedure.Kind, form jso
 	return &c, nil
 }
 
-// IntakeFor returns a procedure's intake (see WithCommonRules), and the user as filer in the first post that may start the procedure.
-// The function may reports whether a role may start it. IntakeFor refuses a user without such a post.
-func (s *Service) IntakeFor(ctx context.Context, kind procedure.Kind, may func(procedure.Procedure, procedure.Role) bool) (procedure.Intake, procedure.Filer, error) {
+// IntakeFor returns a procedure's intake (see WithCommonRules), and the user as filer in the first post that may start
+// the procedure. The function may reports whether a role may start it. IntakeFor refuses a user without such a post.
+func (s *Service) IntakeFor(
+	ctx context.Context, kind procedure.Kind, may func(procedure.Procedure, procedure.Role) bool,
+) (procedure.Intake, procedure.Filer, error) {
 	p, ok := s.Procedure(kind)
 	inDistrict := func(in *access.Principal) bool { return p.District == "" || p.District == in.District }
 	if !ok || !slices.ContainsFunc(access.From(ctx).InEachPost(), inDistrict) {
@@ -176,7 +190,9 @@ func (s *Service) ValidateFiling(ctx context.Context, intake procedure.Intake, f
 }
 
 // runBlockingCheck returns the intake's check of a form, with an error if a finding blocks the filing.
-func (s *Service) runBlockingCheck(ctx context.Context, intake procedure.Intake, form []byte, who procedure.Filer) (procedure.Check, error) {
+func (s *Service) runBlockingCheck(
+	ctx context.Context, intake procedure.Intake, form []byte, who procedure.Filer,
+) (procedure.Check, error) {
 	check, err := intake.Check(ctx, form, who, s.Clock.Now())
 	if err == nil && slices.ContainsFunc(check.Findings, IsBlocking) {
 		err = blockedFilingError(check)
@@ -203,7 +219,8 @@ func blockedFilingError(c procedure.Check) error {
 	return p
 }
 
-// Filed returns the filing with which a case started: its facts, and the rule pack's figures of that day. It checks no scope.
+// Filed returns the filing with which a case started: its facts, and the rule pack's figures of that day.
+// It checks no scope.
 func (s *Service) Filed(ctx context.Context, number string) (procedure.Filing, error) {
 	events, err := s.Reader.Events(ctx, number, 0, 1)
 	if err != nil {
@@ -212,7 +229,8 @@ func (s *Service) Filed(ctx context.Context, number string) (procedure.Filing, e
 	return procedure.FilingOf(events)
 }
 
-// FiledAsCorrected is Filed with the changes that corrections have made to the facts. It has no changes that answers have made.
+// FiledAsCorrected is Filed with the changes that corrections have made to the facts. It has no changes that
+// answers have made.
 func (s *Service) FiledAsCorrected(ctx context.Context, number string) (procedure.Filing, error) {
 	events, err := s.Reader.Events(ctx, number, 0, 0)
 	if err != nil {
@@ -226,7 +244,9 @@ func (s *Service) FiledAsCorrected(ctx context.Context, number string) (procedur
 }
 
 // applyCorrections returns filing with the changes that the corrections among events have made to its facts.
-func (s *Service) applyCorrections(ctx context.Context, filing procedure.Filing, events []procedure.Event) (procedure.Filing, error) {
+func (s *Service) applyCorrections(
+	ctx context.Context, filing procedure.Filing, events []procedure.Event,
+) (procedure.Filing, error) {
 	for _, e := range events {
 		if e.Type != procedure.CaseCorrected {
 			continue

@@ -11,7 +11,9 @@ import (
 
 func TestWhoMayStartAProcedure(t *testing.T) {
 	t.Parallel()
-	rule := ruleOf(t, func(s *sample) string { return codeOrNone(MayStartKind(s.who, s.proc, s.proc.CanBeOpenedFor)) }, asFiler)
+	rule := ruleOf(t, func(s *sample) string {
+		return codeOrNone(MayStartKind(s.who, s.proc, s.proc.CanBeOpenedFor))
+	}, asFiler)
 	child := func(s *sample) { s.proc.Child = true }
 	rule.gives("", "the filing post")
 	rule.gives("case.not_initiator", "another post", asHead)
@@ -21,15 +23,23 @@ func TestWhoMayStartAProcedure(t *testing.T) {
 	rule.gives("unit.disabled", "a disabled unit", func(s *sample) { s.who.Disabled = true })
 	rule.gives("case.no_district", "outside all districts", func(s *sample) { s.who.District = "" })
 	rule.gives("", "a system", asSystem(record.ScopeStart))
-	rule.gives("service.kind", "a system of other procedures", asSystem(record.ScopeStart), func(s *sample) { s.who.Service.Kinds = nil })
+	rule.gives("service.kind", "a system of other procedures", asSystem(record.ScopeStart), func(s *sample) {
+		s.who.Service.Kinds = nil
+	})
 	rule.gives("service.kind", "a system, of a child", asSystem(record.ScopeStart), child)
 }
 
 func TestAtWhichLevelsAllStaffMayFile(t *testing.T) {
 	t.Parallel()
-	for level, isLocal := range map[procedure.Level]bool{procedure.Street: true, procedure.Community: true, procedure.Department: false} {
+	for level, isLocal := range map[procedure.Level]bool{
+		procedure.Street:     true,
+		procedure.Community:  true,
+		procedure.Department: false,
+	} {
 		unit := record.Unit{Level: level}
-		require.Equal(t, isLocal, isAmongStaff(procedure.Procedure{Requesters: []procedure.Role{procedure.Member}}, unit), level)
-		require.Equal(t, level == procedure.Street, isAmongStaff(procedure.Procedure{Initiator: procedure.StreetStaff}, unit), level)
+		require.Equal(t, isLocal,
+			isAmongStaff(procedure.Procedure{Requesters: []procedure.Role{procedure.Member}}, unit), level)
+		require.Equal(t, level == procedure.Street,
+			isAmongStaff(procedure.Procedure{Initiator: procedure.StreetStaff}, unit), level)
 	}
 }

@@ -8,13 +8,17 @@ import (
 	"gongzhi/procedure"
 )
 
-// resolveExtraTargets returns more, an answer's further recipients, as holders. It refuses invalid ones, and too few or unexpected ones.
-func (s *Service) resolveExtraTargets(ctx context.Context, loaded Loaded, t record.Task, c procedure.Command, o Action, more []Target) ([]procedure.Holder, error) {
+// resolveExtraTargets returns more, an answer's further recipients, as holders. It refuses invalid ones, and too
+// few or unexpected ones.
+func (s *Service) resolveExtraTargets(
+	ctx context.Context, loaded Loaded, t record.Task, c procedure.Command, o Action, more []Target,
+) ([]procedure.Holder, error) {
 	if len(more) > 0 && (o.Needs.To == nil || o.Needs.To.People < 2) {
 		return nil, procedure.Invalidf("target.many", "这项操作不能选几位。")
 	}
 	if to := o.Needs.To; to != nil && len(more)+1 < to.Least {
-		return nil, procedure.Invalidf("target.few", "至少要选 %d 位。没有足够的人可选的，请系统管理员先给他们任职。", to.Least)
+		return nil, procedure.Invalidf("target.few", "至少要选 %d 位。没有足够的人可选的，请系统管理员先给他们任职。",
+			to.Least)
 	}
 	var people []procedure.Holder
 	var err error
@@ -36,7 +40,8 @@ func (s *Service) resolveExtraTargets(ctx context.Context, loaded Loaded, t reco
 	return people, nil
 }
 
-// postTitle returns the title of a role in a unit. It refuses an unknown role, and a custom role or an office without anybody in the unit.
+// postTitle returns the title of a role in a unit. It refuses an unknown role, and a custom role or an office without
+// anybody in the unit.
 func (s *Service) postTitle(ctx context.Context, unit record.Unit, role procedure.Role) (string, error) {
 	if slices.Contains(procedure.Roles(), role) {
 		return role.Title(), nil

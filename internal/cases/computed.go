@@ -12,16 +12,17 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// StoreFiling stores the start command and form of an application that the caller has validated, and retries after a concurrent change.
-// For a district's definition it checks the form again, which may refuse it, and overwrites its computed fields: see computeAndStore.
+// StoreFiling stores the start command and form of an application that the caller has validated, and retries after a
+// concurrent change. For a district's definition it checks the form again, which may refuse it, and overwrites its
+// computed fields: see computeAndStore.
 func (s *Service) StoreFiling(ctx context.Context, a Application) (*record.Command, error) {
 	return procedure.WithClaims(ctx, s.Reader, func(ctx context.Context) (*record.Command, error) {
 		return s.computeAndStore(ctx, a, procedure.Check{})
 	})
 }
 
-// computeAndStore stores an application. For a procedure defined as data it ignores check, checks the form again and adds the computed
-// fields to it; if there are such fields, it refuses a form with a blocking finding.
+// computeAndStore stores an application. For a procedure defined as data it ignores check, checks the form again and
+// adds the computed fields to it; if there are such fields, it refuses a form with a blocking finding.
 func (s *Service) computeAndStore(ctx context.Context, a Application, check procedure.Check) (*record.Command, error) {
 	if p, _ := s.Procedure(a.Kind); p.Definition == "" {
 		return s.storeStartCommand(ctx, a, check)
@@ -45,8 +46,8 @@ func countsCases(p procedure.Procedure) bool {
 	return p.Definition != "" && json.Unmarshal(p.UI, &ui) == nil && ui.Counts
 }
 
-// SamePersonCases returns the same person's other cases that kase's computed fields count and that the session may open. It returns
-// none if all staff fields are hidden from the session.
+// SamePersonCases returns the same person's other cases that kase's computed fields count and that the session may
+// open. It returns none if all staff fields are hidden from the session.
 func (s *Service) SamePersonCases(ctx context.Context, kase record.Case) ([]procedure.AlikeCase, error) {
 	found := []procedure.AlikeCase{}
 	published, err := s.Definitions.Published(ctx, kase.Kind, kase.Version)
@@ -55,7 +56,9 @@ func (s *Service) SamePersonCases(ctx context.Context, kase record.Case) ([]proc
 		return found, err
 	}
 	_, hidden, err := s.HiddenFields(ctx, kase.Number)
-	if err != nil || !slices.ContainsFunc(published.Definition.Form, func(f flow.Field) bool { return f.ForStaff() && !slices.Contains(hidden, f.Name) }) {
+	if err != nil || !slices.ContainsFunc(published.Definition.Form, func(f flow.Field) bool {
+		return f.ForStaff() && !slices.Contains(hidden, f.Name)
+	}) {
 		return found, err
 	}
 	form, err := s.Reader.CaseForm(ctx, kase.Number)

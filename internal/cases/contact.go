@@ -13,18 +13,23 @@ import (
 var errNoContact = procedure.Invalidf("answer.no_contact",
 	"居民没有留电话，不能替他这样答复。请等他凭查询码自己答复，或者选别的答复、写明核实的情况。")
 
-var errHasContact = procedure.Invalidf("answer.has_contact", "这件事留了居民的电话，办好以后要回访。请选答复居民的那一项。")
+var errHasContact = procedure.Invalidf("answer.has_contact",
+	"这件事留了居民的电话，办好以后要回访。请选答复居民的那一项。")
 
-// unreported is the answer of the template 我要报事 that closes a case without a call-back, because no resident has reported it.
-// The telephone is private, so no condition of the template can ask whether there is one.
+// unreported is the answer of the template 我要报事 that closes a case without a call-back, because no resident has
+// reported it. The telephone is private, so no condition of the template can ask whether there is one.
 const unreported procedure.Answer = "unreported"
 
-// blockByContact adds to blocked the answers of t that contradict the form's phone fields. If all are empty, staff cannot report what
-// the resident said; the resident can still say it online. An answer that needs an opinion states the official's own finding, and
-// stays. If there is a number, staff cannot skip the call-back.
-func (s *Service) blockByContact(ctx context.Context, p procedure.Procedure, t record.Task, blocked map[procedure.Answer]Blocker) error {
+// blockByContact adds to blocked the answers of t that contradict the form's phone fields. If all are empty, staff
+// cannot report what the resident said; the resident can still say it online. An answer that needs an opinion states
+// the official's own finding, and stays. If there is a number, staff cannot skip the call-back.
+func (s *Service) blockByContact(
+	ctx context.Context, p procedure.Procedure, t record.Task, blocked map[procedure.Answer]Blocker,
+) error {
 	quotesResident := func(o procedure.Option) bool { return o.IsCallBack() && !o.Opinion }
-	if !slices.ContainsFunc(t.Options, func(o procedure.Option) bool { return quotesResident(o) || o.Answer == unreported }) {
+	if !slices.ContainsFunc(t.Options, func(o procedure.Option) bool {
+		return quotesResident(o) || o.Answer == unreported
+	}) {
 		return nil
 	}
 	version, err := s.Definitions.Published(ctx, p.Kind, p.Version)

@@ -24,8 +24,11 @@ type CorrectionRequest struct {
 	Files    []string        `json:"files,omitempty" maxItems:"50"`
 }
 
-// Correct validates a correction, stores it and sends it to the workflow. It takes effect at once, or when it has been confirmed.
-func (s *Service) Correct(ctx context.Context, call idempotency.Call, number string, in CorrectionRequest) (*ActionResult, error) {
+// Correct validates a correction, stores it and sends it to the workflow. It takes effect at once, or when it
+// has been confirmed.
+func (s *Service) Correct(
+	ctx context.Context, call idempotency.Call, number string, in CorrectionRequest,
+) (*ActionResult, error) {
 	return procedure.WithClaims(ctx, s.Reader, func(ctx context.Context) (*ActionResult, error) {
 		a, err := s.prepareCorrection(ctx, number, in)
 		if err != nil {
@@ -47,8 +50,17 @@ func (s *Service) prepareCorrection(ctx context.Context, number string, in Corre
 		return a, err
 	}
 	if impact.evidence != "" && len(in.Files) == 0 {
-		missing := procedure.FieldError{Path: "files", Code: "attachment.required", Message: "这样更正须附上" + impact.evidence + "。"}
-		return a, &procedure.Error{Kind: procedure.Invalid, Code: missing.Code, Message: missing.Message, Fields: []procedure.FieldError{missing}}
+		missing := procedure.FieldError{
+			Path:    "files",
+			Code:    "attachment.required",
+			Message: "这样更正须附上" + impact.evidence + "。",
+		}
+		return a, &procedure.Error{
+			Kind:    procedure.Invalid,
+			Code:    missing.Code,
+			Message: missing.Message,
+			Fields:  []procedure.FieldError{missing},
+		}
 	}
 	a.Command = procedure.Command{Case: number, Action: procedure.ActCorrect, Actor: impact.by}
 	impact.addTo(&a)
@@ -97,7 +109,8 @@ func (s *Service) assessRequest(ctx context.Context, loaded Loaded, in Correctio
 	return found, nil
 }
 
-// assessValuesRequest checks that the user may correct the values and opinions of a request, and returns what follows from that.
+// assessValuesRequest checks that the user may correct the values and opinions of a request, and returns what
+// follows from that.
 func (s *Service) assessValuesRequest(ctx context.Context, past casePast, in CorrectionRequest) (impact, error) {
 	if len(in.Values) == 0 {
 		in.Values = json.RawMessage("{}")
@@ -131,7 +144,8 @@ func (s *Service) assessValuesRequest(ctx context.Context, past casePast, in Cor
 		by = cmp.Or(by, actor)
 	}
 	made, err := s.assess(ctx, past, slips, wanted, by)
-	if procedure.AsError(err) != nil && slices.ContainsFunc(slips, slip.hasLaterChance) { // the value may fit only with what came later
+	// the value may fit only with what came later
+	if procedure.AsError(err) != nil && slices.ContainsFunc(slips, slip.hasLaterChance) {
 		if later, err := s.assess(ctx, past, slicex.Map(slips, slip.atLastChance), wanted, by); err == nil {
 			return later, nil
 		}
@@ -141,8 +155,8 @@ func (s *Service) assessValuesRequest(ctx context.Context, past casePast, in Cor
 
 var errErased = procedure.Conflictf("correction.final", "保密栏目保存期满，已经删除，不能再更正。")
 
-// requireReadable refuses values for fields and rows that are hidden from the user, whatever they are, so that no guess is confirmed.
-// It also refuses values for private fields that have been erased: the store would drop them.
+// requireReadable refuses values for fields and rows that are hidden from the user, whatever they are, so that no guess
+// is confirmed. It also refuses values for private fields that have been erased: the store would drop them.
 func (p casePast) requireReadable(values json.RawMessage) error {
 	var given map[string]json.RawMessage
 	_ = json.Unmarshal(values, &given) // WithValues refuses what is no object
@@ -154,19 +168,21 @@ func (p casePast) requireReadable(values json.RawMessage) error {
 	}
 	switch {
 	case slices.ContainsFunc(p.hidden, isUnreadable):
-		return procedure.Errorf(procedure.Forbidden, "correction.not_yours", "其中有您不能查看的保密栏目，请由负责那个环节的岗位更正。")
+		return procedure.Errorf(procedure.Forbidden, "correction.not_yours",
+			"其中有您不能查看的保密栏目，请由负责那个环节的岗位更正。")
 	case slices.ContainsFunc(p.erased, isGiven):
 		return errErased
 	}
 	return nil
 }
 
-// addReassessment assesses the pending correction again for the answer in a, if that confirms it. The case may have moved on since
-// the proposal.
+// addReassessment assesses the pending correction again for the answer in a, if that confirms it. The case may have
+// moved on since the proposal.
 func (s *Service) addReassessment(ctx context.Context, loaded Loaded, t record.Task, a *Prepared) error {
 	pending := loaded.Case.Correction
 	confirms := a.Command.Action == procedure.ActAnswer && a.Command.Answer != procedure.Object
-	if pending == nil || pending.Task != "" || t.Stage != procedure.ConfirmationStage || !isDecidingTask(t) || !confirms {
+	if pending == nil || pending.Task != "" || t.Stage != procedure.ConfirmationStage || !isDecidingTask(t) ||
+		!confirms {
 		return nil
 	}
 	past, err := s.loadPast(ctx, loaded)
@@ -180,7 +196,8 @@ func (s *Service) addReassessment(ctx context.Context, loaded Loaded, t record.T
 	}
 	canDecideAgain := func(c procedure.Confirmer) bool { return c.Review != "" && t.WasOpenedFor(c.Holder) }
 	if a.Command.Answer == procedure.Reconsider && !slices.ContainsFunc(impact.Confirmers, canDecideAgain) {
-		return procedure.Conflictf("correction.passed", "办件已经有了进展，不能从这里回到您办过的环节。请选择「同意更正」或者「不予更正」。")
+		return procedure.Conflictf("correction.passed",
+			"办件已经有了进展，不能从这里回到您办过的环节。请选择「同意更正」或者「不予更正」。")
 	}
 	impact.addTo(a)
 	proposed, err := s.Reader.Command(ctx, proposal.Command)
@@ -189,7 +206,9 @@ func (s *Service) addReassessment(ctx context.Context, loaded Loaded, t record.T
 }
 
 // reassess returns what follows now from the correction that by has proposed with an event.
-func (s *Service) reassess(ctx context.Context, past casePast, proposal procedure.Event, by procedure.Actor) (impact, error) {
+func (s *Service) reassess(
+	ctx context.Context, past casePast, proposal procedure.Event, by procedure.Actor,
+) (impact, error) {
 	if ballot := correctedFieldsOf(proposal).Ballot; ballot != 0 {
 		return s.assessRecount(ctx, past, ballot, by)
 	}
@@ -200,8 +219,13 @@ func (s *Service) reassess(ctx context.Context, past casePast, proposal procedur
 	var opinions []RightOpinion
 	answers := past.answersWithOpinions()
 	for _, o := range correctedFieldsOf(proposal).Opinions {
-		if slices.ContainsFunc(answers, func(e entry) bool { return e.Seq == o.Answer }) { // it may have been taken back since
-			opinions = append(opinions, RightOpinion{Task: o.Task, Text: proposed.Opinions[o.Answer], WrongFiles: o.WrongFiles})
+		// it may have been taken back since
+		if slices.ContainsFunc(answers, func(e entry) bool { return e.Seq == o.Answer }) {
+			opinions = append(opinions, RightOpinion{
+				Task:       o.Task,
+				Text:       proposed.Opinions[o.Answer],
+				WrongFiles: o.WrongFiles,
+			})
 			if o.Day != nil {
 				opinions[len(opinions)-1].Day = o.Day.Is.String()
 			}
@@ -209,12 +233,15 @@ func (s *Service) reassess(ctx context.Context, past casePast, proposal procedur
 	}
 	// The stored form is the one that the proposer saw. The restated one has the corrections that were made meanwhile.
 	wanted := procedure.NewPatch(procedure.FormBefore(past.stored, proposal.Seq), proposal.Fields).Merge(past.form)
-	slips, err := past.findSlips(wanted, opinions, func(e entry) bool { return e.Seq >= correctedFieldsOf(proposal).Since })
+	slips, err := past.findSlips(wanted, opinions, func(e entry) bool {
+		return e.Seq >= correctedFieldsOf(proposal).Since
+	})
 	if err != nil {
 		return impact{}, err
 	}
 	if len(slips) == 0 {
-		return impact{}, procedure.Conflictf("correction.outdated", "这些内容后来已经改过，不必再更正。请选择「不予更正」。")
+		return impact{}, procedure.Conflictf("correction.outdated",
+			"这些内容后来已经改过，不必再更正。请选择「不予更正」。")
 	}
 	past.proposal = proposal.Seq
 	if first := proposed.Correction; first != nil && !first.ByEffects {
@@ -251,7 +278,8 @@ func (s *Service) WithdrawCorrection(ctx context.Context, call idempotency.Call,
 	return s.storeAndDeliver(ctx, call, loaded.Case, nil, c, input{})
 }
 
-// withdrawalOfCorrection returns the command with which the user withdraws the pending correction, and its refusal or nil.
+// withdrawalOfCorrection returns the command with which the user withdraws the pending correction, and
+// its refusal or nil.
 func (loaded Loaded) withdrawalOfCorrection() (procedure.Command, *procedure.Error) {
 	loaded = loaded.withSnapshot()
 	c := procedure.Command{Case: loaded.Case.Number, Action: procedure.ActDropCorrection, Actor: loaded.who.Actor()}

@@ -8,14 +8,16 @@ import (
 	"gongzhi/procedure"
 )
 
-// This file finds who has approved the values that a correction changes, and which of them confirm it or only get a copy.
+// This file finds who has approved the values that a correction changes, and which of them confirm it
+// or only get a copy.
 
 // tasksAnsweredAfter returns the tasks that people have decided since an entry.
 func (a *assessment) tasksAnsweredAfter(e entry) (tasks []record.Task) {
 	for _, answer := range a.progress.Answers {
 		t := a.findTask(answer.Task)
 		ofOtherUnit := t.Set.Unit != "" && e.task.Set.Unit != "" && t.Set.Unit != e.task.Set.Unit
-		if answer.Seq > e.Seq && !ofOtherUnit && t.State == record.TaskDone && t.Added == "" && t.Holder.Role != procedure.Service {
+		if answer.Seq > e.Seq && !ofOtherUnit && t.State == record.TaskDone && t.Added == "" &&
+			t.Holder.Role != procedure.Service {
 			tasks = append(tasks, t)
 		}
 	}
@@ -36,8 +38,8 @@ type approval struct {
 	obeyed  []record.Task // they have acted on it, and had no say in it
 }
 
-// hasObeyed reports whether the slip s is in an approver's opinion, and the later task t has only acted on that: it has approved
-// nothing itself, or its holder works under that approver.
+// hasObeyed reports whether the slip s is in an approver's opinion, and the later task t has only acted on that: it has
+// approved nothing itself, or its holder works under that approver.
 func (a *assessment) hasObeyed(t record.Task, s slip) bool {
 	if !s.isOpinion() || !a.isConsent(s.entry.task) {
 		return false
@@ -49,8 +51,8 @@ func (a *assessment) hasObeyed(t record.Task, s slip) bool {
 	return isSubordinate || !a.isConsent(t)
 }
 
-// findApprovals returns the approval of each wrong value. Persons count, not posts: in the corrector's own post a colleague's
-// consent is one, and so is his own to what another has written. Paying is not approving.
+// findApprovals returns the approval of each wrong value. Persons count, not posts: in the corrector's own post a
+// colleague's consent is one, and so is his own to what another has written. Paying is not approving.
 func (a *assessment) findApprovals() (approvals []approval, err error) {
 	for _, slip := range a.weightySlips() {
 		var found approval
@@ -77,14 +79,16 @@ func (a *assessment) findApprovals() (approvals []approval, err error) {
 	return approvals, nil
 }
 
-// selectApprovers returns the reviews of an approval whose posts confirm: the last consent, the last one that could have turned the
-// case down, and the stages whose declared task is to check the value. A stage that Decides supersedes those that prepared it.
+// selectApprovers returns the reviews of an approval whose posts confirm: the last consent, the last one that could
+// have turned the case down, and the stages whose declared task is to check the value. A stage that Decides supersedes
+// those that prepared it.
 func (a *assessment) selectApprovers(of []record.Task) (chosen []record.Task) {
 	var hasLast, hasRejecter, hasChecker bool
 	for _, t := range slices.Backward(of) {
 		stage, _ := a.proc.Stage(t.Stage)
 		switch {
-		case stage.Reviews != nil && (!hasChecker || a.proc.Definition == ""): // a definition's signers may all be of this kind
+		case stage.Reviews != nil && (!hasChecker || a.proc.Definition == ""):
+			// a definition's signers may all be of this kind
 			hasChecker = true
 		case stage.Reviews == nil && a.isConsent(t) && (!hasLast || (!hasRejecter && stage.CanReject())):
 			hasLast, hasRejecter = true, stage.CanReject()
@@ -107,9 +111,11 @@ func (a *assessment) isAskedAgain(t record.Task) bool {
 	return a.Rework != nil && slices.Contains(a.Rework.Stages, t.Stage)
 }
 
-// findApprovers returns the posts that confirm because they have approved a wrong value, without those that are asked again anyway.
-// In a closed case the superior stands for them all.
-func (a *assessment) findApprovers(ctx context.Context, approvals []approval) (approvers []procedure.Confirmer, err error) {
+// findApprovers returns the posts that confirm because they have approved a wrong value, without those that are asked
+// again anyway. In a closed case the superior stands for them all.
+func (a *assessment) findApprovers(
+	ctx context.Context, approvals []approval,
+) (approvers []procedure.Confirmer, err error) {
 	if !a.Case.State.Open() {
 		return nil, nil
 	}
@@ -119,7 +125,9 @@ func (a *assessment) findApprovers(ctx context.Context, approvals []approval) (a
 			if slices.Contains(a.section, t.Stage) {
 				approver.Review = t.Stage
 			}
-			signers := slices.DeleteFunc(slices.Clone(of.reviews), func(o record.Task) bool { return o.Stage != t.Stage || o.Round != t.Round })
+			signers := slices.DeleteFunc(slices.Clone(of.reviews), func(o record.Task) bool {
+				return o.Stage != t.Stage || o.Round != t.Round
+			})
 			if t.Sign.IsCosigned() && len(signers) > 1 {
 				approver, err = a.findSpokesman(ctx, signers)
 			} else {
@@ -134,8 +142,8 @@ func (a *assessment) findApprovers(ctx context.Context, approvals []approval) (a
 	return approvers, nil
 }
 
-// findSpokesman returns who confirms for several who have signed jointly: the one of them who leads the unit of them all, or else
-// the superior.
+// findSpokesman returns who confirms for several who have signed jointly: the one of them who leads the unit of them
+// all, or else the superior.
 func (a *assessment) findSpokesman(ctx context.Context, signers []record.Task) (procedure.Confirmer, error) {
 	first := signers[0]
 	spokesman := procedure.Confirmer{Why: "「" + first.Title + "」会签时审核过这些内容，由一人代为确认"}
@@ -157,7 +165,9 @@ func (a *assessment) findSpokesman(ctx context.Context, signers []record.Task) (
 }
 
 // chairs are the posts that preside over the bodies of their unit.
-var chairs = []procedure.Role{procedure.PartySecretary, procedure.CommunityDirector, procedure.StreetHead, procedure.DepartmentHead}
+var chairs = []procedure.Role{
+	procedure.PartySecretary, procedure.CommunityDirector, procedure.StreetHead, procedure.DepartmentHead,
+}
 
 // copyToAffected adds a copy for each post that has approved a wrong value or has paid to a payee that is corrected,
 // unless it confirms, is asked again or gets one anyway.
@@ -178,7 +188,10 @@ func (a *assessment) copyToAffected(approvals []approval) {
 		confirms := slices.ContainsFunc(a.Confirmers, func(c procedure.Confirmer) bool { return c.Holder.IsSame(post) })
 		isCopied := slices.ContainsFunc(a.Copies, func(c procedure.Copied) bool { return c.To.IsSame(post) })
 		if !confirms && !isCopied && !post.IsHeldBy(a.by) {
-			a.Copies = append(a.Copies, procedure.Copied{To: post, Why: "您经手过的" + procedure.QuoteTitles(a.Titles) + "已经更正，请以更正后的为准"})
+			a.Copies = append(a.Copies, procedure.Copied{
+				To:  post,
+				Why: "您经手过的" + procedure.QuoteTitles(a.Titles) + "已经更正，请以更正后的为准",
+			})
 		}
 	}
 }

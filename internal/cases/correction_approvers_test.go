@@ -34,12 +34,16 @@ func TestWhatCountsAsAConsent(t *testing.T) {
 	rule.gives(false, "taken back", taskReopened)
 	rule.gives(false, "an added signer", taskOfSigner)
 	rule.gives(false, "a consultation", func(s *sample) { s.stage.Sign = procedure.Collect })
-	rule.gives(false, "the confirmation of a correction", func(s *sample) { s.task.Stage = procedure.ConfirmationStage })
+	rule.gives(false, "the confirmation of a correction", func(s *sample) {
+		s.task.Stage = procedure.ConfirmationStage
+	})
 }
 
 func TestWhoHasOnlyActedOnAnApproversOpinion(t *testing.T) {
 	t.Parallel()
-	rule := ruleOf(t, func(s *sample) bool { return s.hasObeyed(*s.other, *s.slip) }, officeAgreed, headAgreed, slipInReview(""))
+	rule := ruleOf(t, func(s *sample) bool {
+		return s.hasObeyed(*s.other, *s.slip)
+	}, officeAgreed, headAgreed, slipInReview(""))
 	posts := func(approver, later procedure.Role) func(*sample) {
 		return func(s *sample) { s.slip.entry.task.Holder.Role, s.other.Holder.Role = approver, later }
 	}
@@ -74,14 +78,18 @@ func TestWhoHasApprovedAWrongValue(t *testing.T) {
 	rule.gives("review", "the head could not read it", func(s *sample) { s.slip.field = "phone" })
 	rule.gives("decide", "the corrector's consent to his own value", corrects, wrote)
 	rule.gives("review decide", "his consent to another's value", corrects)
-	rule.gives("review decide", "a colleague's consent to his value", corrects, wrote, func(s *sample) { s.task.ActorUser = "wang" })
+	rule.gives("review decide", "a colleague's consent to his value", corrects, wrote, func(s *sample) {
+		s.task.ActorUser = "wang"
+	})
 	rule.gives("decide", "a mere check by his post", corrects, checked)
 	rule.gives("review decide", "a mere check by another post", checked)
 }
 
 func TestWhichApproversConfirm(t *testing.T) {
 	t.Parallel()
-	rule := ruleOf(t, func(s *sample) string { return joinTaskIDs(s.selectApprovers(s.Loaded.Tasks)) }, officeAgreed, headAgreed)
+	rule := ruleOf(t, func(s *sample) string {
+		return joinTaskIDs(s.selectApprovers(s.Loaded.Tasks))
+	}, officeAgreed, headAgreed)
 	officeChecks := func(s *sample) { s.stage.Reviews = []string{"amount"} }
 	headChecks := func(s *sample) { s.proc.Stages[1].Reviews = []string{"amount"} }
 	headOnlySigns := func(s *sample) { s.proc.Stages[1].Options = s.other.Options[:1] }
@@ -95,7 +103,9 @@ func TestWhichApproversConfirm(t *testing.T) {
 	rule.gives("review decide", "every check", officeChecks, headChecks)
 	rule.gives("decide", "of a definition, the last check", officeChecks, headChecks, ofDefinition)
 	rule.gives("review decide", "a definition's check and consent", officeChecks, ofDefinition)
-	rule.gives("decide", "a decision supersedes its preparation", officeChecks, func(s *sample) { s.proc.Stages[1].Decides = true })
+	rule.gives("decide", "a decision supersedes its preparation", officeChecks, func(s *sample) {
+		s.proc.Stages[1].Decides = true
+	})
 	require.Empty(t, newSample().selectApprovers(nil))
 }
 
@@ -111,9 +121,13 @@ func TestWhoGetsACopyOfACorrection(t *testing.T) {
 	rule.gives(0, "he confirms", func(s *sample) { s.Confirmers = []procedure.Confirmer{{Holder: s.task.Holder}} })
 	rule.gives(0, "he corrects", func(s *sample) { s.by = s.who.Actor() })
 	rule.gives(0, "he is asked again", func(s *sample) { s.Rework = &procedure.Rework{Stages: []string{"review"}} })
-	rule.gives(1, "another is asked again", func(s *sample) { s.Rework = &procedure.Rework{Stages: []string{"decide"}} })
+	rule.gives(1, "another is asked again", func(s *sample) {
+		s.Rework = &procedure.Rework{Stages: []string{"decide"}}
+	})
 	rule.gives(2, "also who has paid the wrong payee", payee, paid)
 	rule.gives(1, "nothing is paid yet", payee)
 	rule.gives(1, "the payee was right", paid)
-	rule.gives(1, "the other stage does not pay", payee, headAgreed, func(s *sample) { s.proc.Stages[1].Options = s.other.Options[:1] })
+	rule.gives(1, "the other stage does not pay", payee, headAgreed, func(s *sample) {
+		s.proc.Stages[1].Options = s.other.Options[:1]
+	})
 }

@@ -13,8 +13,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// A correction is assessed by doing the server's part of the case again: every entry since the slip is checked, and every notice is
-// written, once as it was and once as it should have been. Only the differences count.
+// A correction is assessed by doing the server's part of the case again: every entry since the slip is checked, and
+// every notice is written, once as it was and once as it should have been. Only the differences count.
 
 // impact is what follows from a correction.
 type impact struct {
@@ -62,9 +62,11 @@ type failure struct {
 	finding procedure.Finding
 }
 
-// assess returns what follows when by corrects the slips, so that the form becomes wanted. It refuses a correction that is invalid
-// or comes too late. It stores nothing.
-func (s *Service) assess(ctx context.Context, past casePast, slips []slip, wanted json.RawMessage, by procedure.Actor) (impact, error) {
+// assess returns what follows when by corrects the slips, so that the form becomes wanted. It refuses a correction that
+// is invalid or comes too late. It stores nothing.
+func (s *Service) assess(
+	ctx context.Context, past casePast, slips []slip, wanted json.RawMessage, by procedure.Actor,
+) (impact, error) {
 	a := assessment{Service: s, casePast: past, slips: slips}
 	rules := past.intake.Corrections
 	a.by = by
@@ -120,7 +122,11 @@ func (s *Service) assess(ctx context.Context, past casePast, slips []slip, wante
 	for _, c := range consequences {
 		a.evidence = cmp.Or(a.evidence, c.Evidence)
 		if c.Warning != "" {
-			a.warnings = append(a.warnings, procedure.Finding{Level: procedure.Warn, Code: procedure.CodeNotUndone, Message: c.Warning})
+			a.warnings = append(a.warnings, procedure.Finding{
+				Level:   procedure.Warn,
+				Code:    procedure.CodeNotUndone,
+				Message: c.Warning,
+			})
 		}
 	}
 	a.retractNotices()
@@ -136,7 +142,8 @@ func (s *Service) assess(ctx context.Context, past casePast, slips []slip, wante
 // changes reports whether the correction changes a field.
 func (i impact) changes(field string) bool { return slices.Contains(i.Fields, field) }
 
-// findConsequences returns the procedure's consequences that apply to the corrected fields, and to the facts that change.
+// findConsequences returns the procedure's consequences that apply to the corrected fields, and to the
+// facts that change.
 func (a *assessment) findConsequences(ctx context.Context, facts []string) (all []procedure.Consequence, err error) {
 	rules := a.intake.Corrections
 	if rules.FindConsequences != nil {
@@ -146,7 +153,8 @@ func (a *assessment) findConsequences(ctx context.Context, facts []string) (all 
 	return slices.DeleteFunc(slices.Concat(rules.Consequences, all), doesNotApply), err
 }
 
-// walkRecord assesses the entries and notices from the first slip on, and leaves both variants at the end of the record.
+// walkRecord assesses the entries and notices from the first slip on, and leaves both variants at the
+// end of the record.
 func (a *assessment) walkRecord(ctx context.Context) error {
 	entries := a.entries
 	for i, e := range a.events {
@@ -155,7 +163,9 @@ func (a *assessment) walkRecord(ctx context.Context) error {
 		corrected.Note = cmp.Or(a.opinions[e.Seq], e.Note)
 		for _, opinion := range a.Opinions {
 			corrected = opinion.Redate(corrected)
-			corrected.Files = slices.DeleteFunc(slices.Clone(corrected.Files), func(id string) bool { return slices.Contains(opinion.WrongFiles, id) })
+			corrected.Files = slices.DeleteFunc(slices.Clone(corrected.Files), func(id string) bool {
+				return slices.Contains(opinion.WrongFiles, id)
+			})
 		}
 		switch {
 		case e.Type == procedure.CaseCorrected, e.Type == procedure.OpinionCorrected: // the earlier events are restated
@@ -179,9 +189,9 @@ func (a *assessment) walkRecord(ctx context.Context) error {
 	return nil
 }
 
-// assessEntry moves both variants to the entry e, and checks it with the corrected values. It refuses if e is the entry of a slip
-// and has become invalid. A rule that the values meet either on the day of the entry or today refuses nothing, unless they meet it
-// only because a corrected day has come meanwhile.
+// assessEntry moves both variants to the entry e, and checks it with the corrected values. It refuses if e is the entry
+// of a slip and has become invalid. A rule that the values meet either on the day of the entry or today refuses
+// nothing, unless they meet it only because a corrected day has come meanwhile.
 func (a *assessment) assessEntry(ctx context.Context, e entry) error {
 	form := e.Fields
 	if e.Seq >= a.Since {
@@ -214,13 +224,15 @@ func (a *assessment) assessEntry(ctx context.Context, e entry) error {
 	return a.noteFindings(found)
 }
 
-// findDaysAfterEntry returns a blocking finding for each past day that the correction moves beyond the day on which e recorded it.
+// findDaysAfterEntry returns a blocking finding for each past day that the correction moves beyond the day on
+// which e recorded it.
 func (a *assessment) findDaysAfterEntry(e entry) (found procedure.Findings) {
 	typed := calendar.DateOf(a.stored[e.Seq-1].At)
 	for _, edit := range procedure.NewPatch(a.was.form, a.is.form).Edits() {
 		was, is := edit.Days()
 		if !was.IsZero() && is.After(calendar.Later(was, typed)) && !is.After(a.progress.Today) {
-			found.Block("correction.after_entry", edit.Field(), "「%s」在%s就已经登记，不能改到这一天以后：登记的是当时已经发生的事",
+			found.Block("correction.after_entry", edit.Field(),
+				"「%s」在%s就已经登记，不能改到这一天以后：登记的是当时已经发生的事",
 				a.fieldTitle(edit.Field()), procedure.WithoutWeekdays(typed.Long()))
 		}
 	}
@@ -237,7 +249,8 @@ func (v *variant) advance(number string, form json.RawMessage) {
 func (a *assessment) noteFindings(found []procedure.Finding) error {
 	found = maskFindings(a.maskNames(found, a.casePast.form), a.hidden)
 	blocking := slices.IndexFunc(found, IsBlocking)
-	if blocking >= 0 && slices.ContainsFunc(a.slips, func(s slip) bool { return !s.isOpinion() && s.entry.Seq == a.current.Seq }) {
+	if blocking >= 0 &&
+		slices.ContainsFunc(a.slips, func(s slip) bool { return !s.isOpinion() && s.entry.Seq == a.current.Seq }) {
 		return blockedFilingError(procedure.Check{Findings: found})
 	}
 	if blocking >= 0 {
@@ -274,7 +287,8 @@ func (a *assessment) checkBoth(ctx context.Context, now time.Time) (was, is chec
 	return was, is, err
 }
 
-// checkEntry checks the current entry in a variant, as if it were sent at now. A refusal of the whole form becomes a finding.
+// checkEntry checks the current entry in a variant, as if it were sent at now. A refusal of the whole form
+// becomes a finding.
 func (a *assessment) checkEntry(ctx context.Context, v variant, now time.Time) (checkedEntry, error) {
 	ctx = v.previous.Context(ctx)
 	c := checkedEntry{sent: a.focus(v.form)}
@@ -289,12 +303,17 @@ func (a *assessment) checkEntry(ctx context.Context, v variant, now time.Time) (
 	}
 	if no := procedure.AsError(err); no != nil {
 		found := procedure.Finding{Level: procedure.Block, Code: no.Code, Message: no.Message}
-		return checkedEntry{sent: c.sent, derived: c.sent, check: procedure.Check{Findings: []procedure.Finding{found}}}, nil
+		return checkedEntry{
+			sent:    c.sent,
+			derived: c.sent,
+			check:   procedure.Check{Findings: []procedure.Finding{found}},
+		}, nil
 	}
 	if err != nil {
 		return c, err
 	}
-	c.check.Findings = withUnitFindings(append(refused, c.check.Findings...), c.derived, a.filer().Actor, a.who.Units(), false)
+	c.check.Findings = withUnitFindings(append(refused, c.check.Findings...), c.derived, a.filer().Actor,
+		a.who.Units(), false)
 	if a.current.task.ID == "" {
 		c.check.Derived = derivedAtFiling(a.proc, c.check.Derived)
 	}
@@ -316,11 +335,15 @@ func (a *assessment) filer() procedure.Filer {
 	return a.filerOfTask(a.current.task, a.current.Actor)
 }
 
-// withDerivedChanges returns the corrected form of the current entry with what its stage derives from the corrected values. A field
-// that comes out alike in both variants keeps its stored value, even if today's data would give another.
+// withDerivedChanges returns the corrected form of the current entry with what its stage derives from the
+// corrected values. A field that comes out alike in both variants keeps its stored value, even if today's data
+// would give another.
 func (a *assessment) withDerivedChanges(was, is checkedEntry) json.RawMessage {
-	affected := slices.Concat(procedure.NewPatch(was.derived, is.derived).Members(), procedure.NewPatch(was.sent, is.sent).Members())
-	fields := slices.DeleteFunc(procedure.NewPatch(is.sent, is.derived).Members(), func(f string) bool { return !slices.Contains(affected, f) })
+	affected := slices.Concat(procedure.NewPatch(was.derived, is.derived).Members(),
+		procedure.NewPatch(was.sent, is.sent).Members())
+	fields := slices.DeleteFunc(procedure.NewPatch(is.sent, is.derived).Members(), func(f string) bool {
+		return !slices.Contains(affected, f)
+	})
 	return a.proc.WithFocusedValues(a.current.task.Stage, a.current.task.Set, a.is.form, is.derived, fields)
 }
 
@@ -351,9 +374,15 @@ func (a *assessment) compareFacts(ctx context.Context) ([]string, error) {
 	return procedure.NewPatch(was.Facts, is.Facts).Members(), err
 }
 
-// traceDefinition adds what a procedure that is defined as data derives from the two variants, and returns the consequence.
+// traceDefinition adds what a procedure that is defined as data derives from the two variants, and
+// returns the consequence.
 func (a *assessment) traceDefinition(ctx context.Context) ([]procedure.Consequence, error) {
-	filer := procedure.Filer{Actor: a.progress.Pinned.Initiator, District: a.Case.District, Case: a.Case.Number, Filed: a.Case.StartedAt}
+	filer := procedure.Filer{
+		Actor:    a.progress.Pinned.Initiator,
+		District: a.Case.District,
+		Case:     a.Case.Number,
+		Filed:    a.Case.StartedAt,
+	}
 	both := procedure.Comparison{Progress: a.progress, Filer: filer, Since: a.Since, Was: a.was.events, Is: a.is.events}
 	s, err := a.intake.Corrections.Trace(ctx, both)
 	if err != nil {
@@ -365,7 +394,11 @@ func (a *assessment) traceDefinition(ctx context.Context) ([]procedure.Consequen
 	a.Entries = s.Withdrawn
 	a.risk = s.Risk
 	if s.Risk != "" {
-		a.warnings = append(a.warnings, procedure.Finding{Level: procedure.Warn, Code: "correction.lapses", Message: s.Risk})
+		a.warnings = append(a.warnings, procedure.Finding{
+			Level:   procedure.Warn,
+			Code:    "correction.lapses",
+			Message: s.Risk,
+		})
 	}
 	a.intake.Corrections.Retracted = func(procedure.Progress) []procedure.PostedNotice { return s.Retracted }
 	if a.Case.State.Open() {
@@ -386,7 +419,8 @@ func (a *assessment) traceDefinition(ctx context.Context) ([]procedure.Consequen
 	return []procedure.Consequence{{Rework: s.Rework}}, nil
 }
 
-// planRework decides whether the case goes back, and what is done again. It refuses if a running case cannot go back that far.
+// planRework decides whether the case goes back, and what is done again. It refuses if a running case
+// cannot go back that far.
 func (a *assessment) planRework(consequences []procedure.Consequence) error {
 	var rework procedure.Rework
 	needed := len(a.failures) > 0
@@ -410,8 +444,8 @@ func (a *assessment) planRework(consequences []procedure.Consequence) error {
 	isOutside := func(stage string) bool { return a.progress.HasEntered(stage) && !slices.Contains(a.section, stage) }
 	if i := slices.IndexFunc(a.failures, func(f failure) bool { return isOutside(f.entry.task.Stage) }); i >= 0 {
 		no := procedure.CannotGoBack(rules.Instead)
-		no.Message = "更正以后，「" + a.failures[i].entry.title() + "」登记的内容就不成立了：" + procedure.FullStop(a.failures[i].finding.Message) +
-			"那里也填错了的，请一并更正。" + no.Message
+		no.Message = "更正以后，「" + a.failures[i].entry.title() + "」登记的内容就不成立了：" +
+			procedure.FullStop(a.failures[i].finding.Message) + "那里也填错了的，请一并更正。" + no.Message
 		return no
 	}
 	if a.section == nil || slices.ContainsFunc(rework.Stages, isOutside) {
@@ -454,7 +488,9 @@ func (a *assessment) describeSteps(consequences []procedure.Consequence) {
 // affectedEntries returns the case's register entries that stand and have a corrected field, ready to be written again.
 func (a *assessment) affectedEntries() (rows []procedure.Registered) {
 	for _, row := range procedure.EntriesInForce(a.events[a.Since:]) {
-		if slices.ContainsFunc(a.Entries, func(withdrawn procedure.Registered) bool { return withdrawn.Replaces == row.Replaces }) {
+		if slices.ContainsFunc(a.Entries, func(withdrawn procedure.Registered) bool {
+			return withdrawn.Replaces == row.Replaces
+		}) {
 			continue
 		}
 		fields := slices.Concat(slicex.Map(row.Columns, func(c procedure.Column) string { return c.Field }),

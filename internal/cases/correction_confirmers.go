@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// chooseConfirmers sets who must confirm the correction, and adds the copies for those whom it affects and who need not. It is the
-// table in docs/corrections.md: its rows add up, and the last applies only if no other does.
+// chooseConfirmers sets who must confirm the correction, and adds the copies for those whom it affects and who need
+// not. It is the table in docs/corrections.md: its rows add up, and the last applies only if no other does.
 func (a *assessment) chooseConfirmers(ctx context.Context, consequences []procedure.Consequence) error {
 	effects, isKnown := a.findEffects(ctx)
 	approvals, err := a.findApprovals()
@@ -56,7 +56,8 @@ func (a *assessment) chooseConfirmers(ctx context.Context, consequences []proced
 // simulationBudget is how long an assessment waits for the simulation of its case.
 const simulationBudget = 10 * time.Second
 
-// findEffects simulates the correction, if the case goes back or has a deadline that has passed. isKnown is false if that fails.
+// findEffects simulates the correction, if the case goes back or has a deadline that has passed. isKnown is
+// false if that fails.
 func (a *assessment) findEffects(ctx context.Context) (effects procedure.Effects, isKnown bool) {
 	if !a.Case.State.Open() {
 		return effects, true
@@ -72,11 +73,19 @@ func (a *assessment) findEffects(ctx context.Context) (effects procedure.Effects
 	}
 	var commands []procedure.Command
 	if p := a.Case.Correction; p != nil {
-		commands = append(commands, procedure.Command{ID: "withdrawal", Action: procedure.ActDropCorrection, Actor: p.By})
+		commands = append(commands, procedure.Command{
+			ID:     "withdrawal",
+			Action: procedure.ActDropCorrection,
+			Actor:  p.By,
+		})
 	}
 	made := a.Correction
 	commands = append(commands, procedure.Command{
-		ID: "correction", Action: procedure.ActCorrect, Actor: a.by, Correction: &made, Amended: &a.amended,
+		ID:         "correction",
+		Action:     procedure.ActCorrect,
+		Actor:      a.by,
+		Correction: &made,
+		Amended:    &a.amended,
 	})
 	ctx, cancel := context.WithTimeout(ctx, simulationBudget)
 	defer cancel()
@@ -86,16 +95,23 @@ func (a *assessment) findEffects(ctx context.Context) (effects procedure.Effects
 	return effects, err == nil
 }
 
-// findHoldersOfRemoved returns the other posts whose open tasks the correction removes. Tasks for which nobody waits do not count.
-func (a *assessment) findHoldersOfRemoved(ctx context.Context, removed []string) (holders []procedure.Confirmer, err error) {
+// findHoldersOfRemoved returns the other posts whose open tasks the correction removes. Tasks for which nobody
+// waits do not count.
+func (a *assessment) findHoldersOfRemoved(
+	ctx context.Context, removed []string,
+) (holders []procedure.Confirmer, err error) {
 	for _, id := range removed {
 		t := a.findTask(id)
 		stage, _ := a.proc.Stage(t.Stage)
 		post := t.Post()
-		if t.ID == "" || t.Added != "" || stage.MayBeOptional() || post.Role == procedure.Service || post.IsMissing() || post.IsHeldBy(a.by) {
+		if t.ID == "" || t.Added != "" || stage.MayBeOptional() || post.Role == procedure.Service || post.IsMissing() ||
+			post.IsHeldBy(a.by) {
 			continue
 		}
-		holder, err := a.keepPrivate(ctx, procedure.Confirmer{Holder: post, Why: "更正以后，正在办的「" + t.Title + "」不再办理"}, t)
+		holder, err := a.keepPrivate(ctx, procedure.Confirmer{
+			Holder: post,
+			Why:    "更正以后，正在办的「" + t.Title + "」不再办理",
+		}, t)
 		if err != nil {
 			return nil, err
 		}
@@ -105,13 +121,19 @@ func (a *assessment) findHoldersOfRemoved(ctx context.Context, removed []string)
 }
 
 // findNamed returns the posts that the procedure names as confirmers.
-func (a *assessment) findNamed(ctx context.Context, consequences []procedure.Consequence) (named []procedure.Confirmer, err error) {
+func (a *assessment) findNamed(
+	ctx context.Context, consequences []procedure.Consequence,
+) (named []procedure.Confirmer, err error) {
 	for _, c := range consequences {
 		if c.Confirmer.Role == "" {
 			continue
 		}
 		holders, err := a.People.Holders(ctx, procedure.HolderQuery{
-			District: a.Case.District, InitiatorUnit: a.Case.Unit, Communities: []string{a.by.Unit}, Seat: c.Confirmer, Day: a.Clock.Today(),
+			District:      a.Case.District,
+			InitiatorUnit: a.Case.Unit,
+			Communities:   []string{a.by.Unit},
+			Seat:          c.Confirmer,
+			Day:           a.Clock.Today(),
 		})
 		if err != nil {
 			return nil, err
@@ -122,8 +144,8 @@ func (a *assessment) findNamed(ctx context.Context, consequences []procedure.Con
 	return named, nil
 }
 
-// whySuperiorConfirms returns why the superior confirms whoever else does, or "". moved are the passed deadlines that move, and
-// isKnown says whether they could be found.
+// whySuperiorConfirms returns why the superior confirms whoever else does, or "". moved are the passed deadlines that
+// move, and isKnown says whether they could be found.
 func (a *assessment) whySuperiorConfirms(moved []string, isKnown bool) string {
 	switch {
 	case !a.Case.State.Open():
@@ -138,15 +160,20 @@ func (a *assessment) whySuperiorConfirms(moved []string, isKnown bool) string {
 	return ""
 }
 
-// weightySlips returns the slips that others may have reviewed: all but those in clerical fields or in an earlier day alone.
+// weightySlips returns the slips that others may have reviewed: all but those in clerical fields or in an
+// earlier day alone.
 func (a *assessment) weightySlips() []slip {
 	return slices.DeleteFunc(slices.Clone(a.slips), func(s slip) bool {
-		return slices.Contains(a.intake.Corrections.Clerical, s.field) || (s.day != nil && s.day.SameText && len(s.wrongFiles) == 0)
+		return slices.Contains(a.intake.Corrections.Clerical, s.field) ||
+			(s.day != nil && s.day.SameText && len(s.wrongFiles) == 0)
 	})
 }
 
-// keepPrivate returns the confirmer whose task t is, or the post above it if the correction changes a field that it may not read.
-func (a *assessment) keepPrivate(ctx context.Context, reviewer procedure.Confirmer, t record.Task) (procedure.Confirmer, error) {
+// keepPrivate returns the confirmer whose task t is, or the post above it if the correction changes a field
+// that it may not read.
+func (a *assessment) keepPrivate(
+	ctx context.Context, reviewer procedure.Confirmer, t record.Task,
+) (procedure.Confirmer, error) {
 	var stages []string
 	for _, held := range a.Loaded.Tasks {
 		if held.Added == "" && held.Post().IsSame(reviewer.Holder) {
@@ -158,7 +185,10 @@ func (a *assessment) keepPrivate(ctx context.Context, reviewer procedure.Confirm
 		return reviewer, err
 	}
 	above, err := a.findAbove(ctx, reviewer.Holder, t.Stage)
-	return procedure.Confirmer{Holder: above, Why: "更正涉及保密栏目，办理「" + t.Title + "」的岗位不能查看，由上级确认"}, err
+	return procedure.Confirmer{
+		Holder: above,
+		Why:    "更正涉及保密栏目，办理「" + t.Title + "」的岗位不能查看，由上级确认",
+	}, err
 }
 
 // describeReliance returns how others have relied on the wrong values, so that a second person is needed, or "".
@@ -183,7 +213,9 @@ func (a *assessment) describeReliance() string {
 		return "改动了已经告知居民的意见"
 	case slices.ContainsFunc(slips, func(s slip) bool { return !s.entry.Actor.IsStaff() }):
 		return "改动的不是本岗位自己填写的内容"
-	case slices.ContainsFunc(slips, func(s slip) bool { return slices.ContainsFunc(a.tasksAnsweredAfter(s.entry), a.isRelianceOfOthers) }):
+	case slices.ContainsFunc(slips, func(s slip) bool {
+		return slices.ContainsFunc(a.tasksAnsweredAfter(s.entry), a.isRelianceOfOthers)
+	}):
 		return "别的岗位已经按原来的内容办理过"
 	}
 	return ""
@@ -191,13 +223,18 @@ func (a *assessment) describeReliance() string {
 
 // hasMovedOn reports whether more has followed from the first slip than tasks that are still open.
 func (a *assessment) hasMovedOn() bool {
-	acts := []procedure.EventType{procedure.TaskAnswered, procedure.TaskClosed, procedure.NoticePosted, procedure.ListPublished,
-		procedure.ReceiptIssued, procedure.ChildOpened, procedure.BallotCounted, procedure.RegisterEntered, procedure.LetterIssued,
-		procedure.CallEnded, procedure.CasePhased}
-	return slices.ContainsFunc(a.stored[a.Since:], func(e procedure.Event) bool { return slices.Contains(acts, e.Type) })
+	acts := []procedure.EventType{
+		procedure.TaskAnswered, procedure.TaskClosed, procedure.NoticePosted, procedure.ListPublished,
+		procedure.ReceiptIssued, procedure.ChildOpened, procedure.BallotCounted, procedure.RegisterEntered,
+		procedure.LetterIssued, procedure.CallEnded, procedure.CasePhased,
+	}
+	return slices.ContainsFunc(a.stored[a.Since:], func(e procedure.Event) bool {
+		return slices.Contains(acts, e.Type)
+	})
 }
 
-// replacesRequiredFile reports whether s is in a file that its answer had to bring, such as the plan on which people vote.
+// replacesRequiredFile reports whether s is in a file that its answer had to bring, such as the plan on
+// which people vote.
 func (s slip) replacesRequiredFile() bool {
 	option, _ := procedure.Stage{Options: s.entry.task.Options}.Option(s.entry.task.Answer)
 	return option.Attachment && len(s.wrongFiles) > 0
@@ -213,7 +250,8 @@ func (a *assessment) changesApprovedPayee(s slip) bool {
 func (a *assessment) changesSettledAmount(s slip) bool {
 	isAmount := slices.Contains(a.proc.Amounts, s.field) || slices.Contains(a.proc.MoneyInputs, s.field)
 	isApproved := slices.Contains(a.proc.Amounts, s.field) && a.isConsent(s.entry.task)
-	isPaid := s.entry.task.RecordsPayment() || slices.ContainsFunc(a.tasksAnsweredAfter(s.entry), record.Task.RecordsPayment)
+	isPaid := s.entry.task.RecordsPayment() ||
+		slices.ContainsFunc(a.tasksAnsweredAfter(s.entry), record.Task.RecordsPayment)
 	return isApproved || (isAmount && isPaid)
 }
 
@@ -223,9 +261,10 @@ func (a *assessment) isToldToResident(s slip) bool {
 	return s.isOpinion() && option.Told
 }
 
-// isRelianceOfOthers reports whether t is the task of another post whose answer may rest on the form. An opinion does not, if its
-// stage declares that it reviews nothing.
+// isRelianceOfOthers reports whether t is the task of another post whose answer may rest on the form. An opinion does
+// not, if its stage declares that it reviews nothing.
 func (a *assessment) isRelianceOfOthers(t record.Task) bool {
 	stage, _ := a.proc.Stage(t.Stage)
-	return !t.Post().IsHeldBy(a.by) && (stage.Sign != procedure.Collect || stage.Reviews == nil || len(stage.Reviews) > 0)
+	return !t.Post().IsHeldBy(a.by) &&
+		(stage.Sign != procedure.Collect || stage.Reviews == nil || len(stage.Reviews) > 0)
 }

@@ -28,7 +28,9 @@ func TestACorrectionNeedsASecondPersonOnceOthersHaveRelied(t *testing.T) {
 	reviewsNothing := func(s *sample) { s.stage.Reviews = []string{} }
 	rule.gives(false, "nothing has followed")
 	rule.gives(true, "the procedure names a risk", func(s *sample) { s.risk = "影响结果" })
-	rule.gives(true, "a stage is repeated", func(s *sample) { s.Rework = &procedure.Rework{Stages: []string{"review"}} })
+	rule.gives(true, "a stage is repeated", func(s *sample) {
+		s.Rework = &procedure.Rework{Stages: []string{"review"}}
+	})
 	rule.gives(false, "going back drops only open tasks", goesBack, followedBy(procedure.TaskOpened))
 	rule.gives(true, "going back passes a notice", goesBack, followedBy(procedure.NoticePosted))
 	rule.gives(true, "a notice changes", func(s *sample) { s.Correction.Notices = []procedure.Posted{{}} })
@@ -36,9 +38,13 @@ func TestACorrectionNeedsASecondPersonOnceOthersHaveRelied(t *testing.T) {
 	rule.gives(true, "a resident has entered it", func(s *sample) { s.slip.entry.Actor.Role = procedure.Resident })
 	rule.gives(true, "another post has answered", officeAgreed)
 	rule.gives(false, "only his own post has", officeAgreed, func(s *sample) { s.by = s.who.Actor() })
-	rule.gives(false, "a clerical field", officeAgreed, func(s *sample) { s.intake.Corrections.Clerical = []string{"amount"} })
+	rule.gives(false, "a clerical field", officeAgreed, func(s *sample) {
+		s.intake.Corrections.Clerical = []string{"amount"}
+	})
 	rule.gives(true, "a consultation", officeAgreed, consults)
-	rule.gives(true, "one that reviews a field", officeAgreed, consults, func(s *sample) { s.stage.Reviews = []string{"amount"} })
+	rule.gives(true, "one that reviews a field", officeAgreed, consults, func(s *sample) {
+		s.stage.Reviews = []string{"amount"}
+	})
 	rule.gives(false, "one that reviews nothing", officeAgreed, consults, reviewsNothing)
 	rule.gives(true, "a decision that reviews nothing", officeAgreed, reviewsNothing)
 }
@@ -62,7 +68,9 @@ func TestWhichCorrectionsOfOnesOwnAnswerNeedASecondPerson(t *testing.T) {
 
 	payee := func(s *sample) { s.proc.Payees = []string{"payee"} }
 	rule.gives(true, "an approved payee", payee, slipInReview("payee"))
-	rule.gives(false, "a payee that was left empty", payee, slipInReview("payee"), func(s *sample) { s.casePast.form = []byte(`{}`) })
+	rule.gives(false, "a payee that was left empty", payee, slipInReview("payee"), func(s *sample) {
+		s.casePast.form = []byte(`{}`)
+	})
 	rule.gives(false, "a payee before any approval", payee, answerIs(procedure.Submit), slipInReview("payee"))
 
 	amount := func(s *sample) { s.proc.Amounts = []string{"amount"} }

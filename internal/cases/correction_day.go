@@ -26,16 +26,22 @@ func (p casePast) correctableDay(t record.Task) *CorrectableDay {
 	if proposal, waited := p.proposalOfDay(t); waited {
 		typed = proposal.At
 	}
-	day := CorrectableDay{Is: t.HappenedOn, Earliest: cmp.Or(t.Reached, calendar.DateOf(t.OpenedAt)), Latest: calendar.DateOf(typed)}
+	day := CorrectableDay{
+		Is:       t.HappenedOn,
+		Earliest: cmp.Or(t.Reached, calendar.DateOf(t.OpenedAt)),
+		Latest:   calendar.DateOf(typed),
+	}
 	for _, next := range p.Tasks {
-		if next.Seq > t.Seq && next.Reached == t.HappenedOn && !next.HappenedOn.IsZero() && next.HappenedOn.Before(day.Latest) {
+		if next.Seq > t.Seq && next.Reached == t.HappenedOn && !next.HappenedOn.IsZero() &&
+			next.HappenedOn.Before(day.Latest) {
 			day.Latest = next.HappenedOn
 		}
 	}
 	return &day
 }
 
-// proposalOfDay returns the last event with which the answer to t has waited for the confirmation of its day, if it has.
+// proposalOfDay returns the last event with which the answer to t has waited for the confirmation of
+// its day, if it has.
 func (p casePast) proposalOfDay(t record.Task) (procedure.Event, bool) {
 	for _, e := range slices.Backward(p.stored) {
 		var proposal procedure.Proposal
@@ -46,7 +52,8 @@ func (p casePast) proposalOfDay(t record.Task) (procedure.Event, bool) {
 	return procedure.Event{}, false
 }
 
-// correctDay returns the correction of an answered task's earlier day to the day typed, or nil if that is empty or the same.
+// correctDay returns the correction of an answered task's earlier day to the day typed, or nil if that is
+// empty or the same.
 func (p casePast) correctDay(t record.Task, typed string) (*procedure.CorrectedDay, error) {
 	if typed == "" || typed == t.HappenedOn.String() {
 		return nil, nil
@@ -61,7 +68,8 @@ func (p casePast) correctDay(t record.Task, typed string) (*procedure.CorrectedD
 	case day.Before(bounds.Earliest):
 		return nil, errHappened("day", "「实际办理日期」不能早于"+bounds.Earliest.Long()+"：办件那一天才到这一步。")
 	case day.After(bounds.Latest):
-		return nil, errHappened("day", "「实际办理日期」不能晚于"+bounds.Latest.Long()+"：那一天这一步已经登记，或者下一步已经办理。")
+		return nil, errHappened("day",
+			"「实际办理日期」不能晚于"+bounds.Latest.Long()+"：那一天这一步已经登记，或者下一步已经办理。")
 	}
 	due := t.Due
 	if t.Late {
@@ -71,8 +79,8 @@ func (p casePast) correctDay(t record.Task, typed string) (*procedure.CorrectedD
 	return &procedure.CorrectedDay{Was: t.HappenedOn, Is: day, Late: isLate, Unit: t.Set.Unit}, nil
 }
 
-// decidesLateness reports whether s corrects a day on which the timeliness of its answer rests: it makes a late answer timely, or
-// the superior has had to confirm it.
+// decidesLateness reports whether s corrects a day on which the timeliness of its answer rests: it makes a late answer
+// timely, or the superior has had to confirm it.
 func (p casePast) decidesLateness(s slip) bool {
 	if s.day == nil {
 		return false

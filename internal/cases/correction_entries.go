@@ -90,9 +90,11 @@ func (s *Service) loadPast(ctx context.Context, loaded Loaded) (p casePast, err 
 	return p, err
 }
 
-// loadEventsWithFiledForm returns the stored events of a case up to c.Seq, as procedure.WithFiledForm does, and whether their
-// private fields have been erased.
-func (s *Service) loadEventsWithFiledForm(ctx context.Context, c record.Case) (_ []procedure.Event, erased bool, _ error) {
+// loadEventsWithFiledForm returns the stored events of a case up to c.Seq, as procedure.WithFiledForm does, and whether
+// their private fields have been erased.
+func (s *Service) loadEventsWithFiledForm(
+	ctx context.Context, c record.Case,
+) (_ []procedure.Event, erased bool, _ error) {
 	events, err := s.Reader.Events(ctx, c.Number, 0, int(c.Seq))
 	if err != nil {
 		return nil, false, err
@@ -100,13 +102,16 @@ func (s *Service) loadEventsWithFiledForm(ctx context.Context, c record.Case) (_
 	return s.addFiledForm(ctx, c.Number, events)
 }
 
-// RestatedEvents returns the events of a case up to c.Seq, with its filed form and with all corrections applied. It checks no scope.
+// RestatedEvents returns the events of a case up to c.Seq, with its filed form and with all corrections
+// applied. It checks no scope.
 func (s *Service) RestatedEvents(ctx context.Context, c record.Case) ([]procedure.Event, error) {
 	events, _, err := s.loadEventsWithFiledForm(ctx, c)
 	return procedure.Restate(events), err
 }
 
-func (s *Service) addFiledForm(ctx context.Context, number string, events []procedure.Event) (_ []procedure.Event, erased bool, _ error) {
+func (s *Service) addFiledForm(
+	ctx context.Context, number string, events []procedure.Event,
+) (_ []procedure.Event, erased bool, _ error) {
 	filing, err := s.Reader.CaseFiling(ctx, number)
 	if len(filing.Versions) > 0 {
 		filing.Form = filing.Versions[0].Form
@@ -152,8 +157,9 @@ func (loaded Loaded) slipTitle(s slip) string {
 }
 
 // findSlips returns the entry of each value that the form wanted corrects, and of each of the opinions that differs. It
-// refuses a value that nobody has typed, with the remedy of its point of no return if it has one. A field that is empty has been left out by
-// every entry that could have filled it in since: its slip is that of the first one that isOwn accepts, or else of the first.
+// refuses a value that nobody has typed, with the remedy of its point of no return if it has one. A field that is empty
+// has been left out by every entry that could have filled it in since: its slip is that of the first one that isOwn
+// accepts, or else of the first.
 func (p casePast) findSlips(wanted json.RawMessage, opinions []RightOpinion, isOwn func(entry) bool) ([]slip, error) {
 	slips, err := p.findOpinionSlips(opinions)
 	if err != nil {
@@ -162,14 +168,18 @@ func (p casePast) findSlips(wanted json.RawMessage, opinions []RightOpinion, isO
 	for _, edit := range procedure.NewPatch(p.form, wanted).Edits() {
 		first := len(p.entries) - 1
 		swapped := findSwappedRows(edit, p.form, wanted)
-		for first > 0 && edit.AppliesTo(p.entries[first-1].Fields) && hasRows(p.entries[first-1].Fields, edit.Field(), swapped) {
+		for first > 0 && edit.AppliesTo(p.entries[first-1].Fields) &&
+			hasRows(p.entries[first-1].Fields, edit.Field(), swapped) {
 			first--
 		}
-		able := slices.DeleteFunc(slices.Clone(p.entries[first:]), func(e entry) bool { return !p.isEnteredAt(e, edit.Field()) })
+		able := slices.DeleteFunc(slices.Clone(p.entries[first:]), func(e entry) bool {
+			return !p.isEnteredAt(e, edit.Field())
+		})
 		if len(able) == 0 {
 			progress := p.progress
 			progress.Corrected = wanted
-			return nil, cmp.Or(p.intake.Corrections.FindFinal([]string{edit.Field()}, nil, progress), p.errNotEntered(edit.Field()))
+			return nil, cmp.Or(p.intake.Corrections.FindFinal([]string{edit.Field()}, nil, progress),
+				p.errNotEntered(edit.Field()))
 		}
 		found := slip{field: edit.Field(), entry: able[0]}
 		if !slices.Contains(procedure.NewPatch(nil, p.form).Members(), edit.Field()) {
@@ -185,15 +195,17 @@ func (p casePast) findSlips(wanted json.RawMessage, opinions []RightOpinion, isO
 	return slips, nil
 }
 
-// findSwappedRows returns two rows of form if the edit is in the first one, which gets the name of the second, and otherwise nil.
-// An earlier version of the list has that slip only if it has both rows as they are now: a name alone does not show it.
+// findSwappedRows returns two rows of form if the edit is in the first one, which gets the name of the second, and
+// otherwise nil. An earlier version of the list has that slip only if it has both rows as they are now: a name alone
+// does not show it.
 func findSwappedRows(edit procedure.Edit, form, wanted json.RawMessage) []json.RawMessage {
 	if len(edit.Path) < 2 {
 		return nil
 	}
 	at, err := strconv.Atoi(edit.Path[1])
 	rows, right := readRows(form, edit.Field()), readRows(wanted, edit.Field())
-	if err != nil || at < 0 || at >= min(len(rows), len(right)) { // an object may have a member that is named by a number
+	// an object may have a member that is named by a number
+	if err != nil || at < 0 || at >= min(len(rows), len(right)) {
 		return nil
 	}
 	name := nameOfRow(right[at])
@@ -224,12 +236,14 @@ func readRows(form json.RawMessage, field string) (rows []json.RawMessage) {
 // hasRows reports whether a list of a form has each of the rows, in any place.
 func hasRows(form json.RawMessage, field string, rows []json.RawMessage) bool {
 	return !slices.ContainsFunc(rows, func(row json.RawMessage) bool {
-		return !slices.ContainsFunc(readRows(form, field), func(o json.RawMessage) bool { return procedure.IsSameJSON(o, row) })
+		return !slices.ContainsFunc(readRows(form, field), func(o json.RawMessage) bool {
+			return procedure.IsSameJSON(o, row)
+		})
 	})
 }
 
-// isEnteredAt reports whether the author of an entry types a field. That of the filing also answers for those which it proposes early,
-// or has inherited.
+// isEnteredAt reports whether the author of an entry types a field. That of the filing also answers for those which it
+// proposes early, or has inherited.
 func (p casePast) isEnteredAt(e entry, field string) bool {
 	if e.task.ID == "" && (slices.Contains(p.proc.Early, field) || p.isInherited(field)) {
 		return slices.Contains(procedure.NewPatch(nil, e.Fields).Members(), field)
@@ -237,7 +251,8 @@ func (p casePast) isEnteredAt(e entry, field string) bool {
 	return p.proc.IsEnteredAt(e.task.Stage, field)
 }
 
-// isInherited reports whether a case that another one has opened can have a field only from there: people type it, but in no entry so far.
+// isInherited reports whether a case that another one has opened can have a field only from there: people type it, but
+// in no entry so far.
 func (p casePast) isInherited(field string) bool {
 	isTyped := func(e entry) bool { return p.proc.IsEnteredAt(e.task.Stage, field) }
 	return p.Case.Parent != "" && p.proc.IsTyped(field) && !slices.ContainsFunc(p.entries, isTyped)
@@ -245,7 +260,9 @@ func (p casePast) isInherited(field string) bool {
 
 // errNotEntered returns the refusal to correct a field that the system derives, or that a later stage fills in.
 func (loaded Loaded) errNotEntered(field string) *procedure.Error {
-	return procedure.Conflictf("correction.not_entered", "「%s」不是已经填过的栏目：它由系统记录，或者到后面的环节才填。请更正它所依据的内容。", loaded.fieldTitle(field))
+	return procedure.Conflictf("correction.not_entered",
+		"「%s」不是已经填过的栏目：它由系统记录，或者到后面的环节才填。请更正它所依据的内容。",
+		loaded.fieldTitle(field))
 }
 
 func (loaded Loaded) fieldTitle(field string) string {
@@ -253,8 +270,8 @@ func (loaded Loaded) fieldTitle(field string) string {
 	return cmp.Or(titles[field], field)
 }
 
-// ownersOf returns the posts that may correct an entry, first the one to ask. Residents, schedules and other systems cannot
-// correct anything, so the posts that have taken over their entry act for them.
+// ownersOf returns the posts that may correct an entry, first the one to ask. Residents, schedules and other systems
+// cannot correct anything, so the posts that have taken over their entry act for them.
 func (p casePast) ownersOf(e entry) []procedure.Holder {
 	if p.Case.IsPersonal() && (e.task.ID == "" || e.task.Holder.User == p.Case.Initiator) { // not his colleagues
 		c := p.Case
@@ -262,7 +279,8 @@ func (p casePast) ownersOf(e entry) []procedure.Holder {
 	}
 	if e.task.ID != "" && e.task.Holder.Role != procedure.Service {
 		posts := []procedure.Holder{e.task.Post(), e.task.Holder}
-		if substitute, isRecused := p.substitutes[e.task.ID]; isRecused && !e.isOpinion { // an opinion stays with the post that signed it
+		// an opinion stays with the post that signed it
+		if substitute, isRecused := p.substitutes[e.task.ID]; isRecused && !e.isOpinion {
 			return slices.Insert(posts, 0, substitute)
 		}
 		return posts
@@ -283,8 +301,8 @@ func (p casePast) ownersOf(e entry) []procedure.Holder {
 	return posts
 }
 
-// findSubstitutes returns, by the task of an entry, the post that would get that task today because everybody in its own post has
-// become a party to the case, or has left the post for that reason.
+// findSubstitutes returns, by the task of an entry, the post that would get that task today because everybody in its
+// own post has become a party to the case, or has left the post for that reason.
 func (s *Service) findSubstitutes(ctx context.Context, p casePast) (map[string]procedure.Holder, error) {
 	substitutes := map[string]procedure.Holder{}
 	if len(p.parties) == 0 {
@@ -297,7 +315,9 @@ func (s *Service) findSubstitutes(ctx context.Context, p casePast) (map[string]p
 		if err != nil {
 			return nil, err
 		}
-		wasRecused := slices.ContainsFunc(p.Tasks, func(t record.Task) bool { return t.Recused != nil && t.WasOpenedFor(post) })
+		wasRecused := slices.ContainsFunc(p.Tasks, func(t record.Task) bool {
+			return t.Recused != nil && t.WasOpenedFor(post)
+		})
 		if why == "" && !(vacant && wasRecused) {
 			continue
 		}
@@ -312,8 +332,8 @@ func (s *Service) findSubstitutes(ctx context.Context, p casePast) (map[string]p
 	return substitutes, nil
 }
 
-// correctorOf returns the actor as which the user corrects what an entry has under a title, or the refusal. The recusal of its stage
-// applies.
+// correctorOf returns the actor as which the user corrects what an entry has under a title, or the refusal. The recusal
+// of its stage applies.
 func (p casePast) correctorOf(e entry, title string) (procedure.Actor, *procedure.Error) {
 	if by, applicant := p.applicantActor(); applicant && e.task.ID == "" && by.IsStaff() {
 		return by, nil

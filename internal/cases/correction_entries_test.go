@@ -32,7 +32,8 @@ func TestOnlyThePostThatEnteredAValueCorrectsIt(t *testing.T) {
 	rule.gives(true, "his substitute", answer, substitute, asHead)
 	rule.gives(false, "the substitute, of the opinion", slipInReview(""), substitute, asHead)
 	rule.gives(true, "he was handed the task", taskHandedOn, answer)
-	rule.gives(true, "the post that handed it on", taskHandedOn, answer, asUser("wang", "next street", procedure.StreetOffice))
+	rule.gives(true, "the post that handed it on", taskHandedOn, answer,
+		asUser("wang", "next street", procedure.StreetOffice))
 	rule.gives(true, "the first post, for a resident", byResident)
 	rule.gives(false, "a later post", byResident, asHead)
 	rule.gives(false, "an added signer", byResident, taskOfSigner)
@@ -50,7 +51,10 @@ func TestASlipBelongsToTheEntryThatBroughtTheValue(t *testing.T) {
 			s.stage.Writes = []string{procedure.Application}
 			s.casePast.form = []byte(reviewed)
 			s.entries[0].Fields = []byte(filed)
-			s.entries = append(s.entries, entry{Event: procedure.Event{Seq: 2, Fields: []byte(reviewed)}, task: *s.task})
+			s.entries = append(s.entries, entry{
+				Event: procedure.Event{Seq: 2, Fields: []byte(reviewed)},
+				task:  *s.task,
+			})
 		}
 	}
 	rule := ruleOf(t, func(s *sample) string {
@@ -68,7 +72,9 @@ func TestASlipBelongsToTheEntryThatBroughtTheValue(t *testing.T) {
 	rule.gives("review", "changed by it", entered(one, two))
 	rule.gives("review", "left out by the user too", entered(none, none))
 	rule.gives("filing", "left out by others", entered(none, none), asHead)
-	rule.gives("correction.not_entered", "computed", entered(one, one), child, func(s *sample) { s.proc.Computed = []string{"amount"} })
+	rule.gives("correction.not_entered", "computed", entered(one, one), child, func(s *sample) {
+		s.proc.Computed = []string{"amount"}
+	})
 	rule.gives("correction.not_entered", "asked later", entered(one, one), askedLater)
 	rule.gives("filing", "proposed early", entered(one, one), askedLater, early)
 	rule.gives("correction.not_entered", "not proposed early", entered(none, none), askedLater, early)

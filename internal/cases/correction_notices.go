@@ -17,9 +17,11 @@ type writtenNotice struct {
 	facts       json.RawMessage
 }
 
-// assessNotice writes the notice of the event e in both variants, and adds a correction notice if they differ. It returns e with the
-// facts that the notice should have stated. later are the events after e.
-func (a *assessment) assessNotice(ctx context.Context, e procedure.Event, later []procedure.Event) (procedure.Event, error) {
+// assessNotice writes the notice of the event e in both variants, and adds a correction notice if they differ. It
+// returns e with the facts that the notice should have stated. later are the events after e.
+func (a *assessment) assessNotice(
+	ctx context.Context, e procedure.Event, later []procedure.Event,
+) (procedure.Event, error) {
 	var notice procedure.Posted
 	if err := json.Unmarshal(e.Data, &notice); err != nil {
 		return e, err
@@ -30,7 +32,8 @@ func (a *assessment) assessNotice(ctx context.Context, e procedure.Event, later 
 			return e, err
 		}
 	}
-	if (notice.What == "" && notice.Version == "") || notice.Corrects != "" || !e.Actor.IsSystem() || a.isRetracted(notice) {
+	if (notice.What == "" && notice.Version == "") || notice.Corrects != "" || !e.Actor.IsSystem() ||
+		a.isRetracted(notice) {
 		return e, nil
 	}
 	superseded := a.intake.Corrections.Superseded
@@ -52,7 +55,9 @@ func (a *assessment) assessNotice(ctx context.Context, e procedure.Event, later 
 }
 
 // writeNotice returns what the published notice says in a variant, as far as that depends on the form.
-func (a *assessment) writeNotice(ctx context.Context, v variant, notice procedure.Posted, later []procedure.Event) (writtenNotice, error) {
+func (a *assessment) writeNotice(
+	ctx context.Context, v variant, notice procedure.Posted, later []procedure.Event,
+) (writtenNotice, error) {
 	drafted := notice
 	if draft := a.intake.DraftNotice; draft != nil {
 		filing, _, err := a.file(ctx, v)
@@ -84,7 +89,8 @@ func (a *assessment) writeNotice(ctx context.Context, v variant, notice procedur
 	return written, err
 }
 
-// writeEnclosure returns what is published with the notice in a variant: a text of the form, or the work that a list admits.
+// writeEnclosure returns what is published with the notice in a variant: a text of the form, or the work
+// that a list admits.
 func (a *assessment) writeEnclosure(v variant, notice procedure.Posted) (blocks.Body, error) {
 	if field, has := a.intake.Corrections.Enclosures[notice.What]; has {
 		var form map[string]any
@@ -126,7 +132,8 @@ func (a *assessment) writeListedWork(v variant, list procedure.Published, isDesc
 	return body, nil
 }
 
-// draftNewReceipt returns the receipt to issue when the facts change from was to is, or nil if the case has none or its text stays.
+// draftNewReceipt returns the receipt to issue when the facts change from was to is, or nil if the case has
+// none or its text stays.
 func (a *assessment) draftNewReceipt(was, is json.RawMessage) (*procedure.Issued, error) {
 	isReceipt := func(e procedure.Event) bool { return e.Type == procedure.ReceiptIssued }
 	if a.intake.DraftNotice == nil || !slices.ContainsFunc(a.events, isReceipt) {
@@ -156,9 +163,13 @@ func (a *assessment) retractNotices() {
 		}
 		retraction := procedure.CorrectionNotice(n.Posted.Recorded(n.Event))
 		retraction.Retracts = true
-		others := slices.DeleteFunc(a.Correction.Notices, func(o procedure.Posted) bool { return o.Corrects == n.Notice })
+		others := slices.DeleteFunc(a.Correction.Notices, func(o procedure.Posted) bool {
+			return o.Corrects == n.Notice
+		})
 		a.Correction.Notices = append(others, retraction)
-		a.noticeTexts[n.Notice] = procedure.NoticeRecord{Body: blocks.Text("该公告所依据的内容登记有误，公告作废。按更正后的内容重新办理，结果另行公告。")}
+		a.noticeTexts[n.Notice] = procedure.NoticeRecord{
+			Body: blocks.Text("该公告所依据的内容登记有误，公告作废。按更正后的内容重新办理，结果另行公告。"),
+		}
 	}
 }
 
@@ -166,7 +177,10 @@ func (a *assessment) retractNotices() {
 func (p casePast) isRetracted(notice procedure.Posted) bool {
 	return slices.ContainsFunc(p.events, func(e procedure.Event) bool {
 		var later procedure.Posted
-		return e.Type == procedure.NoticePosted && json.Unmarshal(e.Data, &later) == nil && later.Retracts && later.Corrects == notice.Notice
+		return e.Type == procedure.NoticePosted &&
+			json.Unmarshal(e.Data, &later) == nil &&
+			later.Retracts &&
+			later.Corrects == notice.Notice
 	})
 }
 

@@ -13,7 +13,9 @@ func TestANoticeIsDeclaredVoidOnceIfTheCaseGoesBack(t *testing.T) {
 			var result procedure.PostedNotice
 			result.Notice, result.Actor.User = "result", by
 			s.Rework, s.noticeTexts = &procedure.Rework{}, map[string]procedure.NoticeRecord{}
-			s.intake.Corrections.Retracted = func(procedure.Progress) []procedure.PostedNotice { return []procedure.PostedNotice{result} }
+			s.intake.Corrections.Retracted = func(procedure.Progress) []procedure.PostedNotice {
+				return []procedure.PostedNotice{result}
+			}
 		}
 	}
 	posted := func(notice procedure.Posted) func(*sample) {
@@ -24,7 +26,9 @@ func TestANoticeIsDeclaredVoidOnceIfTheCaseGoesBack(t *testing.T) {
 		return len(s.Correction.Notices) == 1 && s.Correction.Notices[0].Retracts
 	}, goesBack(""))
 	rule.gives(true, "the result")
-	rule.gives(true, "instead of its correction", func(s *sample) { s.Correction.Notices = []procedure.Posted{{Corrects: "result"}} })
+	rule.gives(true, "instead of its correction", func(s *sample) {
+		s.Correction.Notices = []procedure.Posted{{Corrects: "result"}}
+	})
 	rule.gives(false, "the case does not go back", func(s *sample) { s.Rework = nil })
 	rule.gives(false, "the procedure names none", func(s *sample) { s.intake.Corrections.Retracted = nil })
 	rule.gives(false, "a person has posted it", goesBack("li"))

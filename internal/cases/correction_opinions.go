@@ -11,7 +11,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// The opinion, the files and the earlier day of an answer are corrected like a field that this answer has entered. The answer itself stands.
+// The opinion, the files and the earlier day of an answer are corrected like a field that this answer has entered. The
+// answer itself stands.
 
 // CorrectableOpinion is an opinion that the session's post has written, and may correct.
 type CorrectableOpinion struct {
@@ -31,15 +32,16 @@ type RightOpinion struct {
 	Day        string   `json:"day,omitempty" maxLength:"10" doc:"the right earlier day of the answer; with it, an empty text leaves the opinion as it is"`
 }
 
-// answersWithOpinions returns the standing answers with which staff have written an opinion, sent files or named an earlier day,
-// oldest first.
+// answersWithOpinions returns the standing answers with which staff have written an opinion, sent files or named an
+// earlier day, oldest first.
 func (p casePast) answersWithOpinions() (answers []entry) {
 	for _, answer := range p.progress.Answers {
 		answers = slices.DeleteFunc(answers, func(e entry) bool { return e.task.ID == answer.Task })
 		t := p.findTask(answer.Task)
 		e := entry{Event: answer.Event, task: t, isOpinion: true}
 		e.Files = p.filesOutsideForm(answer.Event)
-		if t.State == record.TaskDone && (e.Note != "" || len(e.Files) > 0 || !t.HappenedOn.IsZero()) && e.Actor.IsStaff() {
+		if t.State == record.TaskDone && (e.Note != "" || len(e.Files) > 0 || !t.HappenedOn.IsZero()) &&
+			e.Actor.IsStaff() {
 			answers = append(answers, e)
 		}
 	}
@@ -79,7 +81,12 @@ func (s *Service) listCorrectableOpinions(ctx context.Context, p casePast) ([]Co
 			return nil, err
 		}
 		opinions = append(opinions, CorrectableOpinion{
-			Task: e.task.ID, Step: e.title(), Title: e.opinionTitle(), Text: e.Note, Files: files, Day: p.correctableDay(e.task),
+			Task:  e.task.ID,
+			Step:  e.title(),
+			Title: e.opinionTitle(),
+			Text:  e.Note,
+			Files: files,
+			Day:   p.correctableDay(e.task),
 		})
 	}
 	return opinions, nil
@@ -91,7 +98,8 @@ func (p casePast) findOpinionSlips(right []RightOpinion) (slips []slip, _ error)
 	for _, opinion := range right {
 		i := slices.IndexFunc(answers, func(e entry) bool { return e.task.ID == opinion.Task })
 		if i < 0 {
-			return nil, procedure.Conflictf("correction.not_entered", "只能更正本件里已经办完、写过意见、传过附件或者填过实际办理日期的待办。")
+			return nil, procedure.Conflictf("correction.not_entered",
+				"只能更正本件里已经办完、写过意见、传过附件或者填过实际办理日期的待办。")
 		}
 		answer, text := answers[i], strings.TrimSpace(opinion.Text)
 		if opinion.Day != "" {
@@ -101,10 +109,14 @@ func (p casePast) findOpinionSlips(right []RightOpinion) (slips []slip, _ error)
 		switch {
 		case err != nil:
 			return nil, err
-		case slices.ContainsFunc(opinion.WrongFiles, func(id string) bool { return !slices.Contains(answer.Files, id) }):
-			return nil, procedure.Invalidf("attachment.unknown", "要更正的附件不是「%s」时上传的，或者已经更正过。", answer.title())
+		case slices.ContainsFunc(opinion.WrongFiles, func(id string) bool {
+			return !slices.Contains(answer.Files, id)
+		}):
+			return nil, procedure.Invalidf("attachment.unknown", "要更正的附件不是「%s」时上传的，或者已经更正过。",
+				answer.title())
 		case text == "" && answer.Note != "":
-			return nil, procedure.Invalidf("opinion.required", "「%s」不能改成空白，请写上正确的内容。", answer.opinionTitle())
+			return nil, procedure.Invalidf("opinion.required", "「%s」不能改成空白，请写上正确的内容。",
+				answer.opinionTitle())
 		case slices.ContainsFunc(slips, func(s slip) bool { return s.entry.task.ID == opinion.Task }):
 			return nil, procedure.Invalidf("correction.twice", "「%s」写了两遍，请只留一项。", answer.opinionTitle())
 		case day != nil:
@@ -112,7 +124,12 @@ func (p casePast) findOpinionSlips(right []RightOpinion) (slips []slip, _ error)
 		case text == answer.Note && len(opinion.WrongFiles) == 0:
 			continue
 		}
-		slips = append(slips, slip{entry: answer, opinion: text, wrongFiles: record.AppendOnce(nil, opinion.WrongFiles...), day: day})
+		slips = append(slips, slip{
+			entry:      answer,
+			opinion:    text,
+			wrongFiles: record.AppendOnce(nil, opinion.WrongFiles...),
+			day:        day,
+		})
 	}
 	return slips, nil
 }
@@ -124,7 +141,12 @@ func (a *assessment) noteOpinions() {
 		if s.isOpinion() {
 			t := s.entry.task
 			a.Opinions = append(a.Opinions, procedure.CorrectedOpinion{
-				Task: t.ID, Stage: t.Stage, Title: t.Title, Answer: s.entry.Seq, WrongFiles: s.wrongFiles, Day: s.day,
+				Task:       t.ID,
+				Stage:      t.Stage,
+				Title:      t.Title,
+				Answer:     s.entry.Seq,
+				WrongFiles: s.wrongFiles,
+				Day:        s.day,
 			})
 			a.opinions[s.entry.Seq] = s.opinion
 			option, _ := procedure.Stage{Options: t.Options}.Option(t.Answer)
@@ -146,7 +168,8 @@ func (a *assessment) replacedFiles() (names []string) {
 	return names
 }
 
-// opinionsCorrectedWith returns the right opinions that were recorded with the correction e, by the event of their answer.
+// opinionsCorrectedWith returns the right opinions that were recorded with the correction e, by the
+// event of their answer.
 func (p casePast) opinionsCorrectedWith(e procedure.Event) map[int64]string {
 	right := map[int64]string{}
 	for _, later := range p.stored[e.Seq:] {
@@ -159,8 +182,11 @@ func (p casePast) opinionsCorrectedWith(e procedure.Event) map[int64]string {
 	return right
 }
 
-// describeOpinions returns how the right opinions, by the event of their answer, differ from those after some stored events.
-func describeOpinions(stored []procedure.Event, opinions []procedure.CorrectedOpinion, right map[int64]string) []procedure.ChangedValue {
+// describeOpinions returns how the right opinions, by the event of their answer, differ from those after
+// some stored events.
+func describeOpinions(
+	stored []procedure.Event, opinions []procedure.CorrectedOpinion, right map[int64]string,
+) []procedure.ChangedValue {
 	if len(opinions) == 0 {
 		return nil
 	}
@@ -168,14 +194,24 @@ func describeOpinions(stored []procedure.Event, opinions []procedure.CorrectedOp
 	var changes []procedure.ChangedValue
 	for _, o := range opinions {
 		if was := events[o.Answer-1].Note; was != right[o.Answer] {
-			changes = append(changes, procedure.ChangedValue{Field: o.Task, Title: o.Title + "的意见", Was: was, Now: right[o.Answer]})
+			changes = append(changes, procedure.ChangedValue{
+				Field: o.Task,
+				Title: o.Title + "的意见",
+				Was:   was,
+				Now:   right[o.Answer],
+			})
 		}
 		if o.Day != nil {
 			changes = append(changes, describeDay(o.Task, o.Title+"的办理日期", o.Day.Was, o.Day.Is))
 		}
 		if len(o.WrongFiles) > 0 {
 			was := fmt.Sprintf("%d 份传错的文件", len(o.WrongFiles))
-			changes = append(changes, procedure.ChangedValue{Field: o.Task, Title: o.Title + "的附件", Was: was, Now: "以更正时上传的为准"})
+			changes = append(changes, procedure.ChangedValue{
+				Field: o.Task,
+				Title: o.Title + "的附件",
+				Was:   was,
+				Now:   "以更正时上传的为准",
+			})
 		}
 	}
 	return changes

@@ -49,5 +49,7 @@ func TestTheLastRequiredFileIsReplacedAndNotJustRemoved(t *testing.T) {
 	rule.gives(true, "the only file", wrongAmong("a"))
 	rule.gives(false, "one of two", wrongAmong("a", "b"))
 	rule.gives(false, "no file")
-	rule.gives(false, "an optional file", wrongAmong("a"), func(s *sample) { s.slip.entry.task.Answer = procedure.Agree })
+	rule.gives(false, "an optional file", wrongAmong("a"), func(s *sample) {
+		s.slip.entry.task.Answer = procedure.Agree
+	})
 }

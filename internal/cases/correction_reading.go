@@ -8,8 +8,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Whoever must confirm a correction reads the values that it changes and its files, even private ones, while that task is open.
-// The rest of a private field stays hidden.
+// Whoever must confirm a correction reads the values that it changes and its files, even private ones, while that task
+// is open. The rest of a private field stays hidden.
 
 // isConfirming reports whether the user has an open task that decides on the pending correction of values.
 func (loaded Loaded) isConfirming() bool {
@@ -28,8 +28,11 @@ func withoutCorrected(hidden []string, proposal procedure.Event) []string {
 	return slices.DeleteFunc(slices.Clone(hidden), func(field string) bool { return slices.Contains(changed, field) })
 }
 
-// previewForConfirmer returns what follows now from the pending proposal, or nil if the user is not asked to confirm it.
-func (s *Service) previewForConfirmer(ctx context.Context, past casePast, proposal procedure.Event) (*CorrectionPreview, error) {
+// previewForConfirmer returns what follows now from the pending proposal, or nil if the user is not
+// asked to confirm it.
+func (s *Service) previewForConfirmer(
+	ctx context.Context, past casePast, proposal procedure.Event,
+) (*CorrectionPreview, error) {
 	if !past.isConfirming() {
 		return nil, nil
 	}

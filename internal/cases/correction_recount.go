@@ -11,8 +11,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Count sheets are no fields of a form, and nobody overtypes them. A correction names their ballot instead, and the case goes back to
-// its count.
+// Count sheets are no fields of a form, and nobody overtypes them. A correction names their ballot instead, and the
+// case goes back to its count.
 
 // Recounts is what a module with paper ballots knows about correcting their count sheets.
 type Recounts interface {
@@ -22,11 +22,13 @@ type Recounts interface {
 	RecountConfirmer(ctx context.Context, c record.Case, ballot int) (procedure.Confirmer, error)
 }
 
-// assessRecountRequest checks that the user may have the ballot of a request counted again, and returns what follows from that.
+// assessRecountRequest checks that the user may have the ballot of a request counted again, and returns what
+// follows from that.
 func (s *Service) assessRecountRequest(ctx context.Context, past casePast, in CorrectionRequest) (impact, error) {
 	recounts := s.extension(past.proc).Recounts
 	if recounts == nil || len(in.Values) > 0 || len(in.Opinions) > 0 {
-		return impact{}, procedure.Invalidf("correction.ballot", "只有选举和罢免的计票单可以这样更正，并且不能同时更正别的栏目。")
+		return impact{}, procedure.Invalidf("correction.ballot",
+			"只有选举和罢免的计票单可以这样更正，并且不能同时更正别的栏目。")
 	}
 	by, err := recounts.RecountProposer(ctx, past.Case)
 	if err != nil {
@@ -67,7 +69,8 @@ type OrderedRecount struct {
 	Reason string
 }
 
-// ReopenBallot carries out an order as a correction in the name of o.By. refused is the message of a refusal; err is an internal error.
+// ReopenBallot carries out an order as a correction in the name of o.By. refused is the message of a refusal; err
+// is an internal error.
 func (s *Service) ReopenBallot(ctx context.Context, o OrderedRecount) (refused string, err error) {
 	return splitRefusal(s.correctByOrder(ctx, o))
 }
@@ -91,7 +94,11 @@ func (s *Service) correctByOrder(ctx context.Context, o OrderedRecount) error {
 		return err
 	}
 	impact.Confirmers = nil
-	a := Prepared{Case: loaded.Case, Input: input{Opinion: o.Reason}, Command: procedure.Command{Case: o.Case, Action: procedure.ActCorrect, Actor: o.By}}
+	a := Prepared{
+		Case:    loaded.Case,
+		Input:   input{Opinion: o.Reason},
+		Command: procedure.Command{Case: o.Case, Action: procedure.ActCorrect, Actor: o.By},
+	}
 	impact.addTo(&a)
 	return requireDone(s.storeAndDeliver(ctx, idempotency.ForKey(o.Key), a.Case, nil, a.Command, a.Input))
 }
@@ -107,5 +114,7 @@ func describeRecount(c procedure.CorrectedFields) []procedure.ChangedValue {
 	if c.Ballot == 0 {
 		return nil
 	}
-	return []procedure.ChangedValue{{Field: "ballot", Title: c.Titles[0], Was: "已经公布的数字", Now: "由两人重新录入，监票人确认"}}
+	return []procedure.ChangedValue{
+		{Field: "ballot", Title: c.Titles[0], Was: "已经公布的数字", Now: "由两人重新录入，监票人确认"},
+	}
 }

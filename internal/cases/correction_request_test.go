@@ -103,43 +103,83 @@ func TestWhoConfirmsTheCorrectionOfAnAmount(t *testing.T) {
 		{name: "nobody confirms while nobody has relied on it", change: func(*workplace) {}, want: nil},
 		{name: "the post that has approved it confirms", change: reviewed, want: []procedure.Holder{office}},
 		{name: "of two approvers the last one confirms", change: decided, want: []procedure.Holder{head}},
-		{name: "so does a post that had to check it", change: func(w *workplace) {
-			w.stage("review").Reviews = []string{"amount"}
-			decided(w)
-		}, want: []procedure.Holder{office, head}},
-		{name: "the head confirms for those who signed jointly with him", change: func(w *workplace) {
-			ofHead := w.cosign()
-			reviewed(w)
-			w.agreed(ofHead, "zhao")
-		}, want: []procedure.Holder{head}},
-		{name: "in a closed case the superior confirms in place of all signers", change: func(w *workplace) {
-			decided(w)
-			w.kase.State = procedure.Completed
-		}, want: []procedure.Holder{superior}},
-		{name: "the superior confirms if a post has relied on it without approving it", change: func(w *workplace) {
-			w.stage("review").Reviews = []string{"phone"}
-			reviewed(w)
-		}, want: []procedure.Holder{superior}},
-		{name: "a post that the procedure names confirms", change: func(w *workplace) {
-			w.follows(procedure.Consequence{Confirmer: procedure.Seat{Role: head.Role}})
-		}, want: []procedure.Holder{head}},
-		{name: "a post whose open task it removes confirms", change: func(w *workplace) {
-			w.follows(procedure.Consequence{Rework: &procedure.Rework{}}, "review")
-			w.effects.Removed = []string{w.review().ID}
-		}, want: []procedure.Holder{office}},
-		{name: "the superior also confirms if it moves a deadline that has passed", change: func(w *workplace) {
-			reviewed(w)
-			dueIn(w, 0)
-		}, want: []procedure.Holder{office, superior}},
-		{name: "he does not a second before that deadline", change: func(w *workplace) { dueIn(w, time.Second) }, want: nil},
-		{name: "he does not if its clock has stopped", change: func(w *workplace) {
-			dueIn(w, 0)
-			w.deadlines[0].Stopped = &w.now
-		}, want: nil},
-		{name: "he does if its effects cannot be found", change: func(w *workplace) {
-			w.follows(procedure.Consequence{Rework: &procedure.Rework{}}, "review")
-			w.simulationError = errors.New("the history cannot be replayed")
-		}, want: []procedure.Holder{superior}},
+		{
+			name: "so does a post that had to check it",
+			change: func(w *workplace) {
+				w.stage("review").Reviews = []string{"amount"}
+				decided(w)
+			},
+			want: []procedure.Holder{office, head},
+		},
+		{
+			name: "the head confirms for those who signed jointly with him",
+			change: func(w *workplace) {
+				ofHead := w.cosign()
+				reviewed(w)
+				w.agreed(ofHead, "zhao")
+			},
+			want: []procedure.Holder{head},
+		},
+		{
+			name: "in a closed case the superior confirms in place of all signers",
+			change: func(w *workplace) {
+				decided(w)
+				w.kase.State = procedure.Completed
+			},
+			want: []procedure.Holder{superior},
+		},
+		{
+			name: "the superior confirms if a post has relied on it without approving it",
+			change: func(w *workplace) {
+				w.stage("review").Reviews = []string{"phone"}
+				reviewed(w)
+			},
+			want: []procedure.Holder{superior},
+		},
+		{
+			name: "a post that the procedure names confirms",
+			change: func(w *workplace) {
+				w.follows(procedure.Consequence{Confirmer: procedure.Seat{Role: head.Role}})
+			},
+			want: []procedure.Holder{head},
+		},
+		{
+			name: "a post whose open task it removes confirms",
+			change: func(w *workplace) {
+				w.follows(procedure.Consequence{Rework: &procedure.Rework{}}, "review")
+				w.effects.Removed = []string{w.review().ID}
+			},
+			want: []procedure.Holder{office},
+		},
+		{
+			name: "the superior also confirms if it moves a deadline that has passed",
+			change: func(w *workplace) {
+				reviewed(w)
+				dueIn(w, 0)
+			},
+			want: []procedure.Holder{office, superior},
+		},
+		{
+			name:   "he does not a second before that deadline",
+			change: func(w *workplace) { dueIn(w, time.Second) },
+			want:   nil,
+		},
+		{
+			name: "he does not if its clock has stopped",
+			change: func(w *workplace) {
+				dueIn(w, 0)
+				w.deadlines[0].Stopped = &w.now
+			},
+			want: nil,
+		},
+		{
+			name: "he does if its effects cannot be found",
+			change: func(w *workplace) {
+				w.follows(procedure.Consequence{Rework: &procedure.Rework{}}, "review")
+				w.simulationError = errors.New("the history cannot be replayed")
+			},
+			want: []procedure.Holder{superior},
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newCorrector()
@@ -221,30 +261,103 @@ func TestWhichCorrectionsAreRefused(t *testing.T) {
 		change  func(*workplace)
 		want    string
 	}{
-		{name: "only the post that entered a value corrects it", user: "li", request: rightAmount(), change: unchanged, want: "correction.not_yours"},
-		{name: "his head does not either", user: "qian", request: rightAmount(), change: unchanged, want: "correction.not_yours"},
-		{name: "his successor does", user: "wang", request: rightAmount(), change: func(w *workplace) {
-			w.appoint("wang", "bureau", procedure.DepartmentClerk)
-		}, want: accepted},
-		{name: "the same value is no correction",
-			user: "sun", request: correctionOf(`{"amount":200000}`), change: unchanged, want: "correction.unchanged"},
-		{name: "a value that the filing would refuse is refused",
-			user: "sun", request: correctionOf(`{"amount":1000001}`), change: unchanged, want: "case.blocked"},
-		{name: "a correction needs a reason",
-			user: "sun", request: CorrectionRequest{Values: rightAmount().Values}, change: unchanged, want: "opinion.required"},
-		{name: "it passes before its point of no return", user: "sun", request: rightAmount(), change: finalOnce(false), want: accepted},
-		{name: "it is refused afterwards", user: "sun", request: rightAmount(), change: finalOnce(true), want: "correction.final"},
-		{name: "another field is still corrected then",
-			user: "sun", request: correctionOf(`{"phone":"5550199"}`), change: finalOnce(true), want: accepted},
-		{name: "it needs the paper that the procedure asks for", user: "sun", request: rightAmount(), change: needsPaper, want: "attachment.required"},
+		{
+			name:    "only the post that entered a value corrects it",
+			user:    "li",
+			request: rightAmount(),
+			change:  unchanged,
+			want:    "correction.not_yours",
+		},
+		{
+			name:    "his head does not either",
+			user:    "qian",
+			request: rightAmount(),
+			change:  unchanged,
+			want:    "correction.not_yours",
+		},
+		{
+			name:    "his successor does",
+			user:    "wang",
+			request: rightAmount(),
+			change: func(w *workplace) {
+				w.appoint("wang", "bureau", procedure.DepartmentClerk)
+			},
+			want: accepted,
+		},
+		{
+			name:    "the same value is no correction",
+			user:    "sun",
+			request: correctionOf(`{"amount":200000}`),
+			change:  unchanged,
+			want:    "correction.unchanged",
+		},
+		{
+			name:    "a value that the filing would refuse is refused",
+			user:    "sun",
+			request: correctionOf(`{"amount":1000001}`),
+			change:  unchanged,
+			want:    "case.blocked",
+		},
+		{
+			name:    "a correction needs a reason",
+			user:    "sun",
+			request: CorrectionRequest{Values: rightAmount().Values},
+			change:  unchanged,
+			want:    "opinion.required",
+		},
+		{
+			name:    "it passes before its point of no return",
+			user:    "sun",
+			request: rightAmount(),
+			change:  finalOnce(false),
+			want:    accepted,
+		},
+		{
+			name:    "it is refused afterwards",
+			user:    "sun",
+			request: rightAmount(),
+			change:  finalOnce(true),
+			want:    "correction.final",
+		},
+		{
+			name:    "another field is still corrected then",
+			user:    "sun",
+			request: correctionOf(`{"phone":"5550199"}`),
+			change:  finalOnce(true),
+			want:    accepted,
+		},
+		{
+			name:    "it needs the paper that the procedure asks for",
+			user:    "sun",
+			request: rightAmount(),
+			change:  needsPaper,
+			want:    "attachment.required",
+		},
 		{name: "it passes with that paper", user: "sun", request: withPaper, change: needsPaper, want: accepted},
-		{name: "a case has one pending correction at most", user: "sun", request: rightAmount(), change: func(w *workplace) {
-			reviewed(w)
-			anotherWaits(w)
-		}, want: "correction.pending"},
-		{name: "one that needs no confirmation passes meanwhile", user: "sun", request: rightAmount(), change: anotherWaits, want: accepted},
-		{name: "only an election has ballots to count again",
-			user: "sun", request: CorrectionRequest{Ballot: 1}, change: unchanged, want: "correction.ballot"},
+		{
+			name:    "a case has one pending correction at most",
+			user:    "sun",
+			request: rightAmount(),
+			change: func(w *workplace) {
+				reviewed(w)
+				anotherWaits(w)
+			},
+			want: "correction.pending",
+		},
+		{
+			name:    "one that needs no confirmation passes meanwhile",
+			user:    "sun",
+			request: rightAmount(),
+			change:  anotherWaits,
+			want:    accepted,
+		},
+		{
+			name:    "only an election has ballots to count again",
+			user:    "sun",
+			request: CorrectionRequest{Ballot: 1},
+			change:  unchanged,
+			want:    "correction.ballot",
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newCorrector()

@@ -11,9 +11,11 @@ import (
 
 // This file finds the people who can confirm a correction.
 
-// seatConfirmers returns the wanted confirmers, each in a post in which somebody can confirm. One person confirms once: a post is
-// merged into another if all who can confirm in that one hold it too.
-func (a *assessment) seatConfirmers(ctx context.Context, wanted []procedure.Confirmer) (seated []procedure.Confirmer, err error) {
+// seatConfirmers returns the wanted confirmers, each in a post in which somebody can confirm. One person confirms once:
+// a post is merged into another if all who can confirm in that one hold it too.
+func (a *assessment) seatConfirmers(
+	ctx context.Context, wanted []procedure.Confirmer,
+) (seated []procedure.Confirmer, err error) {
 	var people [][]procedure.Person
 	for _, c := range wanted {
 		if c.Holder, err = a.findAvailable(ctx, c.Holder); err != nil {
@@ -25,7 +27,9 @@ func (a *assessment) seatConfirmers(ctx context.Context, wanted []procedure.Conf
 		}
 		i := slices.IndexFunc(seated, func(o procedure.Confirmer) bool { return o.Holder.IsSame(c.Holder) })
 		if i < 0 && a.formerConfirmers == nil {
-			i = slices.IndexFunc(people, func(others []procedure.Person) bool { return areAmong(others, own) || areAmong(own, others) })
+			i = slices.IndexFunc(people, func(others []procedure.Person) bool {
+				return areAmong(others, own) || areAmong(own, others)
+			})
 		}
 		if i < 0 {
 			seated, people = append(seated, c), append(people, own)
@@ -52,7 +56,9 @@ func areAmong(some, others []procedure.Person) bool {
 func (a *assessment) listAvailable(ctx context.Context, post procedure.Holder) ([]procedure.Person, error) {
 	seating := a.seatingOfConfirmers()
 	people, err := a.People.Incumbents(ctx, post, seating.Day)
-	return slices.DeleteFunc(people, func(p procedure.Person) bool { return seating.Recusal.Reason(p, post.Unit) != "" }), err
+	return slices.DeleteFunc(people, func(p procedure.Person) bool {
+		return seating.Recusal.Reason(p, post.Unit) != ""
+	}), err
 }
 
 // findSuperior returns the post above the corrector's, for what he has entered at a stage.
@@ -94,8 +100,9 @@ func (a *assessment) findAvailable(ctx context.Context, post procedure.Holder) (
 	return a.findAbove(ctx, post, "")
 }
 
-// findAbove returns the nearest post above post in which somebody can confirm. In its own unit that is the head, and elsewhere the
-// superior of the stage, if that is not empty. Without any it returns a placeholder, whose task raises an incident.
+// findAbove returns the nearest post above post in which somebody can confirm. In its own unit that is the head,
+// and elsewhere the superior of the stage, if that is not empty. Without any it returns a placeholder, whose task
+// raises an incident.
 func (a *assessment) findAbove(ctx context.Context, post procedure.Holder, stage string) (procedure.Holder, error) {
 	seating := a.seatingOfConfirmers()
 	at, _ := a.proc.Stage(stage)

@@ -28,23 +28,47 @@ func TestOnePersonConfirmsACorrectionOnce(t *testing.T) {
 		change func(*workplace)
 		want   []procedure.Holder
 	}{
-		{name: "two posts of two people both confirm", change: func(*workplace) {}, want: []procedure.Holder{office, head}},
-		{name: "somebody who holds both alone confirms once", change: func(w *workplace) {
-			w.dismiss("zhao")
-			w.appoint("li", head.Unit, head.Role)
-		}, want: []procedure.Holder{office}},
-		{name: "a head who is also in the office confirms for both", change: func(w *workplace) {
-			w.appoint("zhao", office.Unit, office.Role)
-		}, want: []procedure.Holder{head}},
-		{name: "posts that share only one of their people both confirm", change: func(w *workplace) {
-			w.appoint("wang", office.Unit, office.Role)
-			w.appoint("wang", head.Unit, head.Role)
-		}, want: []procedure.Holder{office, head}},
-		{name: "the head confirms for a vacant office too", change: func(w *workplace) { w.dismiss("li") }, want: []procedure.Holder{head}},
-		{name: "he does so if the corrector alone holds the office", change: func(w *workplace) {
-			w.dismiss("li")
-			w.appoint("sun", office.Unit, office.Role)
-		}, want: []procedure.Holder{head}},
+		{
+			name:   "two posts of two people both confirm",
+			change: func(*workplace) {},
+			want:   []procedure.Holder{office, head},
+		},
+		{
+			name: "somebody who holds both alone confirms once",
+			change: func(w *workplace) {
+				w.dismiss("zhao")
+				w.appoint("li", head.Unit, head.Role)
+			},
+			want: []procedure.Holder{office},
+		},
+		{
+			name: "a head who is also in the office confirms for both",
+			change: func(w *workplace) {
+				w.appoint("zhao", office.Unit, office.Role)
+			},
+			want: []procedure.Holder{head},
+		},
+		{
+			name: "posts that share only one of their people both confirm",
+			change: func(w *workplace) {
+				w.appoint("wang", office.Unit, office.Role)
+				w.appoint("wang", head.Unit, head.Role)
+			},
+			want: []procedure.Holder{office, head},
+		},
+		{
+			name:   "the head confirms for a vacant office too",
+			change: func(w *workplace) { w.dismiss("li") },
+			want:   []procedure.Holder{head},
+		},
+		{
+			name: "he does so if the corrector alone holds the office",
+			change: func(w *workplace) {
+				w.dismiss("li")
+				w.appoint("sun", office.Unit, office.Role)
+			},
+			want: []procedure.Holder{head},
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newWorkplace()
@@ -72,18 +96,38 @@ func TestTheSuperiorOfACorrectorIsTheNearestWhoCanConfirm(t *testing.T) {
 		change    func(*workplace)
 		want      procedure.Holder
 	}{
-		{name: "the street's head confirms for its office", corrector: "li", change: func(*workplace) {}, want: streetHead()},
-		{name: "a department's head confirms for its clerk", corrector: "sun", change: func(w *workplace) {
-			w.appoint("qian", "bureau", procedure.DepartmentHead)
-		}, want: procedure.Holder{Unit: "bureau", Role: procedure.DepartmentHead}},
+		{
+			name:      "the street's head confirms for its office",
+			corrector: "li",
+			change:    func(*workplace) {},
+			want:      streetHead(),
+		},
+		{
+			name:      "a department's head confirms for its clerk",
+			corrector: "sun",
+			change: func(w *workplace) {
+				w.appoint("qian", "bureau", procedure.DepartmentHead)
+			},
+			want: procedure.Holder{Unit: "bureau", Role: procedure.DepartmentHead},
+		},
 		{name: "the district confirms for the head", corrector: "zhao", change: func(*workplace) {}, want: government},
-		{name: "a corrector who is also the only head does not confirm", corrector: "li", change: func(w *workplace) {
-			w.dismiss("zhao")
-			w.appoint("li", "street", procedure.StreetHead)
-		}, want: government},
-		{name: "without anybody above, the task waits for an appointment", corrector: "zhao", change: func(w *workplace) {
-			w.dismiss("feng")
-		}, want: procedure.NoPost("district", procedure.GovernmentOffice)},
+		{
+			name:      "a corrector who is also the only head does not confirm",
+			corrector: "li",
+			change: func(w *workplace) {
+				w.dismiss("zhao")
+				w.appoint("li", "street", procedure.StreetHead)
+			},
+			want: government,
+		},
+		{
+			name:      "without anybody above, the task waits for an appointment",
+			corrector: "zhao",
+			change: func(w *workplace) {
+				w.dismiss("feng")
+			},
+			want: procedure.NoPost("district", procedure.GovernmentOffice),
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newWorkplace()
@@ -108,14 +152,34 @@ func TestWhoConfirmsThatACorrectionRemovesHisTask(t *testing.T) {
 	}{
 		{name: "another post confirms", corrector: "sun", change: func(*workplace) {}, confirms: true},
 		{name: "the corrector's own post does not", corrector: "li", change: func(*workplace) {}, confirms: false},
-		{name: "an added signer does not", corrector: "sun", change: func(w *workplace) { w.review().Added = "before" }, confirms: false},
-		{name: "a post for which nobody waits does not", corrector: "sun", change: func(w *workplace) {
-			w.stage("review").Optional = true
-		}, confirms: false},
-		{name: "another system does not", corrector: "sun", change: func(w *workplace) { w.review().Holder.Role = procedure.Service }, confirms: false},
-		{name: "a post that no unit has does not", corrector: "sun", change: func(w *workplace) {
-			w.review().Holder = procedure.NoPost("district", procedure.StreetOffice)
-		}, confirms: false},
+		{
+			name:      "an added signer does not",
+			corrector: "sun",
+			change:    func(w *workplace) { w.review().Added = "before" },
+			confirms:  false,
+		},
+		{
+			name:      "a post for which nobody waits does not",
+			corrector: "sun",
+			change: func(w *workplace) {
+				w.stage("review").Optional = true
+			},
+			confirms: false,
+		},
+		{
+			name:      "another system does not",
+			corrector: "sun",
+			change:    func(w *workplace) { w.review().Holder.Role = procedure.Service },
+			confirms:  false,
+		},
+		{
+			name:      "a post that no unit has does not",
+			corrector: "sun",
+			change: func(w *workplace) {
+				w.review().Holder = procedure.NoPost("district", procedure.StreetOffice)
+			},
+			confirms: false,
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newWorkplace()

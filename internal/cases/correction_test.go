@@ -15,12 +15,16 @@ func TestOnlyReadableValuesAreCorrected(t *testing.T) {
 		s.task.Set.Unit = "street"
 	}
 	correct := func(values string) sampleRule[string] {
-		return ruleOf(t, func(s *sample) string { return codeOrNone(procedure.AsError(s.requireReadable([]byte(values)))) }, table, officeAgreed)
+		return ruleOf(t, func(s *sample) string {
+			return codeOrNone(procedure.AsError(s.requireReadable([]byte(values))))
+		}, table, officeAgreed)
 	}
 	rowOf := func(unit string) string { return fmt.Sprintf(`{"reports":[{%q:%q}]}`, procedure.UnitColumn, unit) }
 	const hidden = "correction.not_yours"
 	correct(`{"amount":2}`).gives("", "a public field")
-	correct(`{"amount":2}`).gives("correction.final", "an erased field", func(s *sample) { s.erased = []string{"amount"} })
+	correct(`{"amount":2}`).gives("correction.final", "an erased field", func(s *sample) {
+		s.erased = []string{"amount"}
+	})
 	correct(`{"phone":"1"}`).gives(hidden, "a hidden field")
 	correct(rowOf("elsewhere")).gives(hidden, "another unit's row")
 	rule := correct(rowOf("street"))

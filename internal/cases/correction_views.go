@@ -81,7 +81,11 @@ func (s *Service) Corrections(ctx context.Context, number string) (*CorrectionsV
 	if err != nil {
 		return nil, err
 	}
-	view := CorrectionsView{Fields: past.correctableFields(), HasSheets: s.extension(loaded.proc).Recounts != nil, Made: []CorrectionRecord{}}
+	view := CorrectionsView{
+		Fields:    past.correctableFields(),
+		HasSheets: s.extension(loaded.proc).Recounts != nil,
+		Made:      []CorrectionRecord{},
+	}
 	if view.Opinions, err = s.listCorrectableOpinions(ctx, past); err != nil {
 		return nil, err
 	}
@@ -90,7 +94,8 @@ func (s *Service) Corrections(ctx context.Context, number string) (*CorrectionsV
 	}
 	for _, e := range past.stored {
 		if made, is := e.AsCorrected(); is {
-			view.Made = append(view.Made, past.correctionRecord(e, past.stored[cmp.Or(made.Proposal, e.Seq)-1], past.opinionsCorrectedWith(e)))
+			view.Made = append(view.Made,
+				past.correctionRecord(e, past.stored[cmp.Or(made.Proposal, e.Seq)-1], past.opinionsCorrectedWith(e)))
 		}
 	}
 	if p := loaded.Case.Correction; p != nil {
@@ -110,13 +115,14 @@ func (s *Service) Corrections(ctx context.Context, number string) (*CorrectionsV
 			return nil, err
 		}
 		proposal.Files = slices.Concat(proposal.Files, past.addedFiles(proposal))
-		view.Pending.Attachments, err = s.filterEventAttachments(ctx, past.Loaded, []procedure.Event{proposal}, past.hidden)
+		view.Pending.Attachments, err = s.filterEventAttachments(ctx, past.Loaded,
+			[]procedure.Event{proposal}, past.hidden)
 	}
 	return &view, err
 }
 
-// correctionRecord describes the form of the event e as a correction. proposal is the event that has its author and reason, and opinions
-// are its right opinions.
+// correctionRecord describes the form of the event e as a correction. proposal is the event that has its author and
+// reason, and opinions are its right opinions.
 func (p casePast) correctionRecord(e, proposal procedure.Event, opinions map[int64]string) CorrectionRecord {
 	changes := p.describeChanges(procedure.FormBefore(p.stored, e.Seq), e.Fields, p.hidden)
 	changes = append(changes, describeRecount(correctedFieldsOf(e))...)
@@ -133,19 +139,23 @@ func (loaded Loaded) describeChanges(before, after json.RawMessage, hidden []str
 	units := loaded.who.Units()
 	before, _ = loaded.withOwnRows(withoutNames(before, loaded.withheld.Names), hidden) // stored forms are valid JSON
 	after, _ = loaded.withOwnRows(withoutNames(after, loaded.withheld.Names), hidden)
-	changes := loaded.proc.DescribeChanges(before, after, func(code string) string { return cmp.Or(units[code].Name, code) })
+	changes := loaded.proc.DescribeChanges(before, after, func(code string) string {
+		return cmp.Or(units[code].Name, code)
+	})
 	return append([]procedure.ChangedValue{}, changes...)
 }
 
-// correctableFields returns the fields that some entry could have brought, in the order of their entries, without the hidden ones.
-// A field that is filled in for each unit or period is corrected in its table.
+// correctableFields returns the fields that some entry could have brought, in the order of their entries, without the
+// hidden ones. A field that is filled in for each unit or period is corrected in its table.
 func (p casePast) correctableFields() []CorrectableField {
 	titles, _ := p.proc.Fields()
 	fields := []CorrectableField{}
 	seqs := map[string]int64{}
 	for _, name := range slices.Sorted(maps.Keys(titles)) {
 		entries := p.entriesOf(name)
-		isColumn := slices.ContainsFunc(p.proc.Tables, func(t procedure.Table) bool { return slices.Contains(t.Fields, name) })
+		isColumn := slices.ContainsFunc(p.proc.Tables, func(t procedure.Table) bool {
+			return slices.Contains(t.Fields, name)
+		})
 		if len(entries) == 0 || isColumn || (slices.Contains(p.hidden, name) && len(p.ownSets(name)) == 0) {
 			continue
 		}
@@ -173,7 +183,8 @@ func (p casePast) correctableFields() []CorrectableField {
 	return fields
 }
 
-// entriesOf returns the entries that have written a field, the latest first. If none has, it returns those that could have, the earliest first.
+// entriesOf returns the entries that have written a field, the latest first. If none has, it returns those that could
+// have, the earliest first.
 func (p casePast) entriesOf(field string) (written []entry) {
 	var previous json.RawMessage
 	var able []entry
@@ -195,7 +206,9 @@ func (p casePast) entriesOf(field string) (written []entry) {
 }
 
 // PreviewCorrection returns what would follow from a correction, or why it would be refused. It stores nothing.
-func (s *Service) PreviewCorrection(ctx context.Context, number string, in CorrectionRequest) (*CorrectionPreview, error) {
+func (s *Service) PreviewCorrection(
+	ctx context.Context, number string, in CorrectionRequest,
+) (*CorrectionPreview, error) {
 	loaded, err := s.loadForReading(ctx, number)
 	if err != nil {
 		return nil, err
@@ -214,8 +227,12 @@ func (s *Service) PreviewCorrection(ctx context.Context, number string, in Corre
 // newPreview returns a preview whose lists are empty, and not nil.
 func newPreview() CorrectionPreview {
 	return CorrectionPreview{
-		Findings: []procedure.Finding{}, Changes: []procedure.ChangedValue{}, Confirmers: []procedure.Confirmer{}, Again: []StageRef{},
-		Notices: []CorrectionNoticePreview{}, Reissued: []string{},
+		Findings:   []procedure.Finding{},
+		Changes:    []procedure.ChangedValue{},
+		Confirmers: []procedure.Confirmer{},
+		Again:      []StageRef{},
+		Notices:    []CorrectionNoticePreview{},
+		Reissued:   []string{},
 	}
 }
 
@@ -231,7 +248,9 @@ func previewRefusal(err error) (*CorrectionPreview, error) {
 }
 
 // previewImpact describes an assessment, without the hidden fields.
-func (s *Service) previewImpact(ctx context.Context, loaded Loaded, impact impact, hidden []string) (*CorrectionPreview, error) {
+func (s *Service) previewImpact(
+	ctx context.Context, loaded Loaded, impact impact, hidden []string,
+) (*CorrectionPreview, error) {
 	preview := newPreview()
 	preview.Steps, preview.Evidence = impact.steps, impact.evidence
 	current, err := s.Reader.CaseForm(ctx, loaded.Case.Number)
@@ -239,7 +258,8 @@ func (s *Service) previewImpact(ctx context.Context, loaded Loaded, impact impac
 		return nil, err
 	}
 	preview.OK, preview.AffectsResult = true, impact.AffectsResult
-	preview.Changes = append(loaded.describeChanges(current, impact.form, hidden), describeRecount(impact.CorrectedFields)...)
+	preview.Changes = append(loaded.describeChanges(current, impact.form, hidden),
+		describeRecount(impact.CorrectedFields)...)
 	preview.Changes = append(preview.Changes, impact.opinionChanges...)
 	preview.Findings = append(preview.Findings, impact.warnings...)
 	assessed := assessment{Service: s, casePast: casePast{Loaded: loaded}, impact: impact}
@@ -249,7 +269,10 @@ func (s *Service) previewImpact(ctx context.Context, loaded Loaded, impact impac
 	for _, notice := range impact.Notices {
 		body := blocks.Join(notice.Blocks(), impact.noticeTexts[notice.Corrects].Body)
 		shown := record.Notice{Title: notice.Title, Body: body}.Masked()
-		preview.Notices = append(preview.Notices, CorrectionNoticePreview{Title: shown.Title, Body: shown.Body.Layout()})
+		preview.Notices = append(preview.Notices, CorrectionNoticePreview{
+			Title: shown.Title,
+			Body:  shown.Body.Layout(),
+		})
 	}
 	for _, row := range impact.Entries {
 		title := "台账「" + row.Register + "」"
@@ -300,7 +323,9 @@ func refusalAsFindings(no *procedure.Error) (found procedure.Findings) {
 }
 
 // changesByEvent returns, by event number, the values that those of events change which propose or make a correction.
-func (s *Service) changesByEvent(ctx context.Context, loaded Loaded, events []procedure.Event, hidden []string) (map[int64][]procedure.ChangedValue, error) {
+func (s *Service) changesByEvent(
+	ctx context.Context, loaded Loaded, events []procedure.Event, hidden []string,
+) (map[int64][]procedure.ChangedValue, error) {
 	corrections := slices.DeleteFunc(slices.Clone(events), func(e procedure.Event) bool {
 		return e.Type != procedure.CaseCorrected && e.Type != procedure.CorrectionProposed
 	})

@@ -11,7 +11,8 @@ import (
 
 // Each seat of a 会签 is signed by a different person, so no user is given a second seat.
 
-// CosigningRound returns a key that is equal for all tasks of one co-signing round (会签), or "" if the task is not part of one.
+// CosigningRound returns a key that is equal for all tasks of one co-signing round (会签), or "" if the
+// task is not part of one.
 func CosigningRound(t record.Task) string {
 	if !t.Sign.IsCosigned() || t.Parent != "" {
 		return ""
@@ -19,14 +20,16 @@ func CosigningRound(t record.Task) string {
 	return fmt.Sprint(t.Case, "/", t.Stage, "/", t.Round)
 }
 
-// ErrSecondSeat returns the refusal to give a holder a second task in one co-signing round (会签). stage is the stage's title.
+// ErrSecondSeat returns the refusal to give a holder a second task in one co-signing round (会签). stage is
+// the stage's title.
 func ErrSecondSeat(to procedure.Holder, stage string) *procedure.Error {
 	return procedure.Invalidf("target.cosigner",
-		"「%s」须由不同的人分别签署，%s已经有其中一份，不能再接一份。请另选一位；岗位空缺的，请系统管理员任命。", stage, to.Post())
+		"「%s」须由不同的人分别签署，%s已经有其中一份，不能再接一份。请另选一位；岗位空缺的，请系统管理员任命。",
+		stage, to.Post())
 }
 
-// checkCosigner refuses to transfer a co-signing task to a holder who has another task of the same round, or to a post whose
-// people have all signed or are needed for another task of it.
+// checkCosigner refuses to transfer a co-signing task to a holder who has another task of the same round, or to a post
+// whose people have all signed or are needed for another task of it.
 func (s *Service) checkCosigner(ctx context.Context, loaded Loaded, t record.Task, to procedure.Holder) error {
 	round := CosigningRound(t)
 	if round == "" {
@@ -55,7 +58,8 @@ func (s *Service) checkCosigner(ctx context.Context, loaded Loaded, t record.Tas
 		}
 	}
 	people, err := s.People.Incumbents(ctx, to, s.Clock.Today())
-	if len(people) > 0 && !slices.ContainsFunc(people, func(p procedure.Person) bool { return !slices.Contains(taken, p.User) }) {
+	if len(people) > 0 &&
+		!slices.ContainsFunc(people, func(p procedure.Person) bool { return !slices.Contains(taken, p.User) }) {
 		return ErrSecondSeat(to, t.Title)
 	}
 	return err

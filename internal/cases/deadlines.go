@@ -20,8 +20,9 @@ func clearProvisional(cal *calendar.Calendar, t record.Task) record.Task {
 	return t
 }
 
-// refreshProvisional recomputes a running provisional (暂定) deadline with cal, so that it becomes firm once its holidays are loaded.
-// It never moves the last day: it returns d unchanged if that day would move, or if d is firm or not running.
+// refreshProvisional recomputes a running provisional (暂定) deadline with cal, so that it becomes firm once
+// its holidays are loaded. It never moves the last day: it returns d unchanged if that day would move, or if d
+// is firm or not running.
 func refreshProvisional(cal *calendar.Calendar, d record.Deadline) (record.Deadline, error) {
 	if !d.Deadline.Provisional || d.State != "running" {
 		return d, nil
@@ -37,7 +38,8 @@ func refreshProvisional(cal *calendar.Calendar, d record.Deadline) (record.Deadl
 	return d, err
 }
 
-// Deadlines returns a case's deadlines for display. It recomputes provisional ones, and paused ones, whose stored day omits the pause.
+// Deadlines returns a case's deadlines for display. It recomputes provisional ones, and paused ones, whose stored
+// day omits the pause.
 func (s *Service) Deadlines(ctx context.Context, number string) ([]record.Deadline, error) {
 	deadlines, err := s.Reader.CaseDeadlines(ctx, number)
 	if err != nil {
@@ -54,9 +56,11 @@ func (s *Service) loadTaskDeadlines(ctx context.Context, t record.Task) ([]recor
 	return s.prepareDeadlinesForDisplay(ctx, t.Case, deadlines)
 }
 
-// prepareDeadlinesForDisplay changes deadlines in place and returns them: it names the awaited applicant, and recomputes
-// provisional and paused deadlines. It stores nothing.
-func (s *Service) prepareDeadlinesForDisplay(ctx context.Context, number string, deadlines []record.Deadline) (_ []record.Deadline, err error) {
+// prepareDeadlinesForDisplay changes deadlines in place and returns them: it names the awaited applicant, and
+// recomputes provisional and paused deadlines. It stores nothing.
+func (s *Service) prepareDeadlinesForDisplay(
+	ctx context.Context, number string, deadlines []record.Deadline,
+) (_ []record.Deadline, err error) {
 	for i, d := range deadlines {
 		if d.WaitFor == procedure.Applicant {
 			if deadlines[i].WaitFor, err = s.awaitedApplicant(ctx, number); err != nil {
@@ -87,7 +91,8 @@ func (s *Service) prepareDeadlinesForDisplay(ctx context.Context, number string,
 	return deadlines, nil
 }
 
-// awaitedApplicant returns the name of the unit that filed a case, or of the person whose own case it is. The caller has checked the scope.
+// awaitedApplicant returns the name of the unit that filed a case, or of the person whose own case it is. The caller
+// has checked the scope.
 func (s *Service) awaitedApplicant(ctx context.Context, number string) (string, error) {
 	kase, err := s.Reader.Case(ctx, access.Everything, number)
 	if kase.IsPersonal() {
@@ -147,8 +152,11 @@ func waitViews(p procedure.Procedure, waits []record.Wait, now time.Time) []Wait
 	return views
 }
 
-// timeLeft returns the time left, counted in unit, until due or, if due is nil, until the end of day (a date). Without both it is nil.
-func (s *Service) timeLeft(unit calendar.Unit, day string, due *time.Time, provisional bool, cal *calendar.Calendar) *calendar.Left {
+// timeLeft returns the time left, counted in unit, until due or, if due is nil, until the end of day (a date).
+// Without both it is nil.
+func (s *Service) timeLeft(
+	unit calendar.Unit, day string, due *time.Time, provisional bool, cal *calendar.Calendar,
+) *calendar.Left {
 	last, err := calendar.ParseDate(day)
 	switch {
 	case err != nil && due == nil:
@@ -158,12 +166,17 @@ func (s *Service) timeLeft(unit calendar.Unit, day string, due *time.Time, provi
 	case due == nil:
 		due = new(last.End())
 	}
-	d := calendar.Deadline{Day: last, Due: *due, Provisional: provisional || (unit == calendar.Workday && !cal.Loaded(last.Year)),
-		Rule: calendar.Rule{Period: calendar.Period{Unit: unit}}}
+	d := calendar.Deadline{
+		Day:         last,
+		Due:         *due,
+		Provisional: provisional || (unit == calendar.Workday && !cal.Loaded(last.Year)),
+		Rule:        calendar.Rule{Period: calendar.Period{Unit: unit}},
+	}
 	return new(timeLeftAt(d, cal, s.Clock.Now()))
 }
 
-// timeLeftAt returns the time remaining to a deadline, in calendar days if only days off remain: a Sunday deadline is not due on Friday.
+// timeLeftAt returns the time remaining to a deadline, in calendar days if only days off remain: a Sunday deadline is
+// not due on Friday.
 func timeLeftAt(d calendar.Deadline, cal *calendar.Calendar, now time.Time) calendar.Left {
 	l := d.Left(cal, now)
 	if days := calendar.DateOf(now).DaysUntil(d.Day); l.Unit == calendar.Workday && l.N == 0 && days > 0 {
@@ -172,7 +185,8 @@ func timeLeftAt(d calendar.Deadline, cal *calendar.Calendar, now time.Time) cale
 	return l
 }
 
-// FormatTimeLeft formats a remaining time for display, or returns nil for nil. card is the yellow or red card that applies, or "".
+// FormatTimeLeft formats a remaining time for display, or returns nil for nil. card is the yellow or red card
+// that applies, or "".
 func FormatTimeLeft(l *calendar.Left, card string) *procedure.TimeLeft {
 	if l == nil {
 		return nil
@@ -186,7 +200,8 @@ func (s *Service) TaskLeft(t record.Task, cal *calendar.Calendar) *calendar.Left
 	return s.timeLeft(stage.UnitUntil(t.Due), t.Day, t.Due, clearProvisional(cal, t).Provisional, cal)
 }
 
-// inheritedDelay returns how late t's stage is, if the stage was already overdue when t reached its holder. Otherwise it returns nil.
+// inheritedDelay returns how late t's stage is, if the stage was already overdue when t reached its holder.
+// Otherwise it returns nil.
 func (s *Service) inheritedDelay(t record.Task, cal *calendar.Calendar) *procedure.Delay {
 	if t.Overdue == nil {
 		return nil
@@ -195,7 +210,8 @@ func (s *Service) inheritedDelay(t record.Task, cal *calendar.Calendar) *procedu
 	return &procedure.Delay{By: t.Overdue.By, Left: s.TaskLeft(t, cal)}
 }
 
-// CaseLeft returns the time left to c's nearest deadline, in the time unit of the stage titled c.NextTitle, or nil if c has no deadline.
+// CaseLeft returns the time left to c's nearest deadline, in the time unit of the stage titled c.NextTitle, or nil
+// if c has no deadline.
 func (s *Service) CaseLeft(c record.Case, cal *calendar.Calendar) *procedure.TimeLeft {
 	var stage procedure.Stage
 	if kind, ok := s.Procedure(c.Kind); ok {
@@ -206,8 +222,9 @@ func (s *Service) CaseLeft(c record.Case, cal *calendar.Calendar) *procedure.Tim
 	return FormatTimeLeft(s.timeLeft(stage.UnitUntil(c.NextDue), c.NextDay, c.NextDue, false, cal), c.Card)
 }
 
-// Rows converts cases to list rows with their state's name, the time left and the reasons why they are stuck. The row of an open case
-// without open tasks names the period or the outside party that the case waits for, as the case's page does.
+// Rows converts cases to list rows with their state's name, the time left and the reasons why they are stuck. The
+// row of an open case without open tasks names the period or the outside party that the case waits for, as the
+// case's page does.
 func (s *Service) Rows(ctx context.Context, cases []record.Case) ([]CaseRow, error) {
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
@@ -254,7 +271,8 @@ func (r *CaseRow) showWait(w record.Wait, now time.Time) {
 		r.NextWho = w.For
 	}
 	if w.Until != nil {
-		r.NextDue, r.NextDay, r.Left = w.Until, calendar.DateOf(w.Until.Add(-1)).String(), procedure.DaysLeft(*w.Until, now)
+		r.NextDue, r.NextDay, r.Left = w.Until, calendar.DateOf(w.Until.Add(-1)).String(),
+			procedure.DaysLeft(*w.Until, now)
 	}
 }
 
@@ -262,7 +280,8 @@ func (s *Service) deadlineView(d record.Deadline, cal *calendar.Calendar) Deadli
 	v := DeadlineView{Deadline: d}
 	if d.State == "running" && !d.Deadline.Open && !d.Deadline.Day.IsZero() {
 		unit := cmp.Or(d.Deadline.Rule.Period.Unit, calendar.Workday)
-		v.Left = FormatTimeLeft(s.timeLeft(unit, d.Deadline.Day.String(), &d.Deadline.Due, d.Deadline.Provisional, cal), "")
+		v.Left = FormatTimeLeft(s.timeLeft(unit, d.Deadline.Day.String(), &d.Deadline.Due, d.Deadline.Provisional, cal),
+			"")
 	}
 	return v
 }

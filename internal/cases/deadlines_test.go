@@ -16,7 +16,11 @@ func TestWaitViews(t *testing.T) {
 	t.Parallel()
 	now := time.Date(2026, 9, 21, 10, 0, 0, 0, calendar.Zone)
 	until := now.AddDate(0, 0, 3)
-	waits := waitViews(procedure.Procedure{}, []record.Wait{{Wait: "vote", Until: &until}, {Wait: "answer"}, {Wait: "over", Until: &until, Closed: &now}}, now)
+	waits := waitViews(procedure.Procedure{}, []record.Wait{
+		{Wait: "vote", Until: &until},
+		{Wait: "answer"},
+		{Wait: "over", Until: &until, Closed: &now},
+	}, now)
 	require.Equal(t, &procedure.TimeLeft{Text: "还剩 3 日", Tone: procedure.ToneNormal}, waits[0].Left)
 	require.Nil(t, waits[1].Left)
 	require.Nil(t, waits[2].Left)
@@ -26,7 +30,11 @@ func TestWaitViews(t *testing.T) {
 func TestADeadlineOnADayOffIsDueOnThatDay(t *testing.T) {
 	t.Parallel()
 	sunday := calendar.Date{Year: 2026, Month: 11, Day: 1}
-	d := calendar.Deadline{Day: sunday, Due: sunday.End(), Rule: calendar.Rule{Period: calendar.Period{Unit: calendar.Workday}}}
+	d := calendar.Deadline{
+		Day:  sunday,
+		Due:  sunday.End(),
+		Rule: calendar.Rule{Period: calendar.Period{Unit: calendar.Workday}},
+	}
 	for before, want := range []string{"今天到期", "还剩 1 日", "还剩 2 日", "还剩 1 个工作日"} {
 		left := timeLeftAt(d, calendar.Official(), sunday.AddDays(-before).Start().Add(time.Hour))
 		require.Equal(t, want, procedure.FormatTimeLeft(left, "").Text)
@@ -40,7 +48,11 @@ func TestAWaitForABeginningNamesItsDay(t *testing.T) {
 	p := procedure.Procedure{WaitTexts: procedure.WaitTexts{Beginnings: map[string]string{"start": ""}}}
 	waits := waitViews(p, []record.Wait{{What: "start", Until: &first}, {What: "display", Until: &first}}, now)
 	require.Equal(t, []string{"2027-04-20", ""}, []string{waits[0].Begins, waits[1].Begins})
-	said := procedure.Situation{Now: now, State: procedure.Running, Waits: []procedure.Waiting{{For: "等待事项开始", Until: &first, Begins: true}}}.Say()
+	said := procedure.Situation{
+		Now:   now,
+		State: procedure.Running,
+		Waits: []procedure.Waiting{{For: "等待事项开始", Until: &first, Begins: true}},
+	}.Say()
 	require.Contains(t, said.Text, "现在等 事项开始，4月20日")
 }
 
@@ -55,6 +67,7 @@ func TestACaseThatWaitsForADaySaysWhatHappensOnIt(t *testing.T) {
 
 func TestALongTermMatterDoesNotWaitForItsEnd(t *testing.T) {
 	t.Parallel()
-	said, _ := describePlannedStart(procedure.Procedure{}, []record.Wait{{What: "execution", Outside: true}}, time.Time{})
+	said, _ := describePlannedStart(procedure.Procedure{},
+		[]record.Wait{{What: "execution", Outside: true}}, time.Time{})
 	require.Equal(t, "长期执行，没有结束日期。", said.Text)
 }

@@ -14,7 +14,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// A case that is withdrawn or terminated has no tasks. Money that it still owes is a duty, until its holder records the settlement.
+// A case that is withdrawn or terminated has no tasks. Money that it still owes is a duty, until its holder
+// records the settlement.
 
 // debtsWatchedYears is how long after its last event a case is asked for its debt.
 const debtsWatchedYears = 1
@@ -79,8 +80,11 @@ func (s *Service) deriveDebt(ctx context.Context, c record.Case) ([]awaited.Duty
 		return nil, err
 	}
 	dropped := slicex.Filter(desk.Tasks, func(t record.Task) bool { return t.ClosedFor() == procedure.DropCaseEnded })
-	end := procedure.Interruption{Case: c.Number, Day: calendar.DateOf(*c.ClosedAt),
-		Dropped: slicex.Map(dropped, func(t record.Task) string { return t.Stage })}
+	end := procedure.Interruption{
+		Case:    c.Number,
+		Day:     calendar.DateOf(*c.ClosedAt),
+		Dropped: slicex.Map(dropped, func(t record.Task) string { return t.Stage }),
+	}
 	debt, err := s.Intakes[c.Kind].FindDebt(ctx, end)
 	if err != nil || debt == nil {
 		return nil, err
@@ -100,9 +104,17 @@ func (s *Service) deriveDebt(ctx context.Context, c record.Case) ([]awaited.Duty
 		}
 	}
 	return []awaited.Duty{{
-		Key: debtKey(c.Number), Title: debt.Title, Note: debt.Note, Case: c, Page: "/cases/" + url.PathEscape(c.Number),
-		Holders: []procedure.Holder{{Unit: c.Unit, Role: debt.Role}}, Since: *c.ClosedAt, Day: day, HasDeadline: true,
-		Pressing: debt.IsLegal, Announced: debt.IsAnnounced,
+		Key:         debtKey(c.Number),
+		Title:       debt.Title,
+		Note:        debt.Note,
+		Case:        c,
+		Page:        "/cases/" + url.PathEscape(c.Number),
+		Holders:     []procedure.Holder{{Unit: c.Unit, Role: debt.Role}},
+		Since:       *c.ClosedAt,
+		Day:         day,
+		HasDeadline: true,
+		Pressing:    debt.IsLegal,
+		Announced:   debt.IsAnnounced,
 	}}, nil
 }
 
@@ -124,7 +136,8 @@ func (s *Service) SettleDebt(ctx context.Context, number, note string) (settled 
 	holder.Unit = record.Tree(who.Units()).Successor(holder.Unit)
 	by, holds := who.ActorFor(holder, c.Kind)
 	if !holds {
-		return settled, procedure.Errorf(procedure.Forbidden, "settlement.forbidden", "请由%s的%s登记。", c.UnitName, holder.Role.Title())
+		return settled, procedure.Errorf(procedure.Forbidden, "settlement.forbidden", "请由%s的%s登记。",
+			c.UnitName, holder.Role.Title())
 	}
 	note = strings.TrimSpace(note)
 	if note == "" {

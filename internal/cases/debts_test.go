@@ -51,15 +51,39 @@ func TestWhichEndsLeaveADebt(t *testing.T) {
 		owes   bool
 	}{
 		{name: "a withdrawn case owes", change: func(*workplace) {}, owes: true},
-		{name: "a terminated case owes", change: func(w *workplace) { w.kase.State = procedure.Terminated }, owes: true},
-		{name: "a completed case does not", change: func(w *workplace) { w.kase.State = procedure.Completed }, owes: false},
+		{
+			name:   "a terminated case owes",
+			change: func(w *workplace) { w.kase.State = procedure.Terminated },
+			owes:   true,
+		},
+		{
+			name:   "a completed case does not",
+			change: func(w *workplace) { w.kase.State = procedure.Completed },
+			owes:   false,
+		},
 		{name: "a case that had paid does not", change: func(w *workplace) { w.review().DropCause = "" }, owes: false},
-		{name: "a procedure without debts does not", change: func(w *workplace) {
-			w.setIntake(func(intake *procedure.Intake) { intake.FindDebt = nil })
-		}, owes: false},
-		{name: "a settled debt is not listed", change: func(w *workplace) { w.settlement = &record.Settlement{} }, owes: false},
-		{name: "a debt is listed for a full year", change: func(w *workplace) { w.now = w.now.AddDate(1, 0, 0) }, owes: true},
-		{name: "then it is not", change: func(w *workplace) { w.now = w.now.AddDate(1, 0, 0).Add(time.Second) }, owes: false},
+		{
+			name: "a procedure without debts does not",
+			change: func(w *workplace) {
+				w.setIntake(func(intake *procedure.Intake) { intake.FindDebt = nil })
+			},
+			owes: false,
+		},
+		{
+			name:   "a settled debt is not listed",
+			change: func(w *workplace) { w.settlement = &record.Settlement{} },
+			owes:   false,
+		},
+		{
+			name:   "a debt is listed for a full year",
+			change: func(w *workplace) { w.now = w.now.AddDate(1, 0, 0) },
+			owes:   true,
+		},
+		{
+			name:   "then it is not",
+			change: func(w *workplace) { w.now = w.now.AddDate(1, 0, 0).Add(time.Second) },
+			owes:   false,
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newDebtor()
@@ -79,19 +103,39 @@ func TestWhenADebtIsDue(t *testing.T) {
 		want    calendar.Date
 	}{
 		{name: "it is due five working days after the end", dropped: func(*record.Task) {}, want: inOctober(22)},
-		{name: "an earlier day of the dropped task stands", dropped: func(task *record.Task) { task.Due = endOf(21) }, want: inOctober(21)},
-		{name: "a later day of that task gives no more time", dropped: func(task *record.Task) {
-			task.Due = endOf(23)
-		}, want: inOctober(22)},
-		{name: "the day of another stage does not count", dropped: func(task *record.Task) {
-			task.Stage, task.Due = "decide", endOf(16)
-		}, want: inOctober(22)},
-		{name: "a day that was missed and then extended stands", dropped: func(task *record.Task) {
-			task.Due, task.Missed = endOf(20), &record.Missed{Due: *endOf(13)}
-		}, want: inOctober(13)},
-		{name: "a day that an earlier holder has missed stands", dropped: func(task *record.Task) {
-			task.Due, task.Overdue = endOf(20), &procedure.Overdue{Due: *endOf(12)}
-		}, want: inOctober(12)},
+		{
+			name:    "an earlier day of the dropped task stands",
+			dropped: func(task *record.Task) { task.Due = endOf(21) },
+			want:    inOctober(21),
+		},
+		{
+			name: "a later day of that task gives no more time",
+			dropped: func(task *record.Task) {
+				task.Due = endOf(23)
+			},
+			want: inOctober(22),
+		},
+		{
+			name: "the day of another stage does not count",
+			dropped: func(task *record.Task) {
+				task.Stage, task.Due = "decide", endOf(16)
+			},
+			want: inOctober(22),
+		},
+		{
+			name: "a day that was missed and then extended stands",
+			dropped: func(task *record.Task) {
+				task.Due, task.Missed = endOf(20), &record.Missed{Due: *endOf(13)}
+			},
+			want: inOctober(13),
+		},
+		{
+			name: "a day that an earlier holder has missed stands",
+			dropped: func(task *record.Task) {
+				task.Due, task.Overdue = endOf(20), &procedure.Overdue{Due: *endOf(12)}
+			},
+			want: inOctober(12),
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newDebtor()
@@ -116,14 +160,38 @@ func TestWhoSettlesADebt(t *testing.T) {
 		want       string
 	}{
 		{name: "the paying post does", user: "sun", note: note, change: func(*workplace) {}, want: accepted},
-		{name: "his successor does", user: "qian", note: note, change: func(w *workplace) {
-			w.appoint("qian", "bureau", procedure.DepartmentClerk)
-		}, want: accepted},
-		{name: "another post does not", user: "li", note: note, change: func(*workplace) {}, want: "settlement.forbidden"},
-		{name: "he must say how it was paid", user: "sun", note: " ", change: func(*workplace) {}, want: "settlement.note"},
-		{name: "a completed case has nothing to settle", user: "sun", note: note, change: func(w *workplace) {
-			w.kase.State = procedure.Completed
-		}, want: "settlement.nothing_owed"},
+		{
+			name: "his successor does",
+			user: "qian",
+			note: note,
+			change: func(w *workplace) {
+				w.appoint("qian", "bureau", procedure.DepartmentClerk)
+			},
+			want: accepted,
+		},
+		{
+			name:   "another post does not",
+			user:   "li",
+			note:   note,
+			change: func(*workplace) {},
+			want:   "settlement.forbidden",
+		},
+		{
+			name:   "he must say how it was paid",
+			user:   "sun",
+			note:   " ",
+			change: func(*workplace) {},
+			want:   "settlement.note",
+		},
+		{
+			name: "a completed case has nothing to settle",
+			user: "sun",
+			note: note,
+			change: func(w *workplace) {
+				w.kase.State = procedure.Completed
+			},
+			want: "settlement.nothing_owed",
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newDebtor()

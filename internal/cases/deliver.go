@@ -18,11 +18,12 @@ import (
 // retried.
 const SendBudget = 5 * time.Second
 
-// backgroundTimeout is how long the server keeps waiting for a command after SendBudget. By then the relay has taken over.
+// backgroundTimeout is how long the server keeps waiting for a command after SendBudget. By then the
+// relay has taken over.
 const backgroundTimeout = time.Minute
 
-// replayStoredCommand returns the result of the command stored under the call's idempotency key, or nil if there is none. A
-// pending command is sent again. It ignores the case's state, which the first request has changed.
+// replayStoredCommand returns the result of the command stored under the call's idempotency key, or nil if there is
+// none. A pending command is sent again. It ignores the case's state, which the first request has changed.
 func (s *Service) replayStoredCommand(ctx context.Context, call idempotency.Call) (*ActionResult, error) {
 	stored, err := s.storedCommand(ctx, call)
 	if stored == nil || err != nil {
@@ -31,10 +32,12 @@ func (s *Service) replayStoredCommand(ctx context.Context, call idempotency.Call
 	return s.deliver(ctx, *stored, nil)
 }
 
-// refuseOrReplay returns the result of the command that the same request has already stored, even a moment ago, and resends it if it is
-// pending. If there is none, it returns why, the error from validating the action a, and may save a's input (see saveDraftOnRefusal).
-// A valid action needs no such lookup: storing it finds the duplicate.
-func (s *Service) refuseOrReplay(ctx context.Context, call idempotency.Call, a Prepared, why error) (*ActionResult, error) {
+// refuseOrReplay returns the result of the command that the same request has already stored, even a moment ago, and
+// resends it if it is pending. If there is none, it returns why, the error from validating the action a, and may save
+// a's input (see saveDraftOnRefusal). A valid action needs no such lookup: storing it finds the duplicate.
+func (s *Service) refuseOrReplay(
+	ctx context.Context, call idempotency.Call, a Prepared, why error,
+) (*ActionResult, error) {
 	if out, err := s.replayStoredCommand(ctx, call); out != nil || err != nil {
 		return out, err
 	}
@@ -43,7 +46,9 @@ func (s *Service) refuseOrReplay(ctx context.Context, call idempotency.Call, a P
 
 // StoredOnce returns the command stored under the call's idempotency key, or calls store to validate and store it.
 // If store fails it looks again, because a concurrent duplicate may be the cause.
-func (s *Service) StoredOnce(ctx context.Context, call idempotency.Call, store func() (*record.Command, error)) (*record.Command, error) {
+func (s *Service) StoredOnce(
+	ctx context.Context, call idempotency.Call, store func() (*record.Command, error),
+) (*record.Command, error) {
 	stored, err := s.storedCommand(ctx, call)
 	if stored != nil || err != nil {
 		return stored, err
@@ -56,7 +61,8 @@ func (s *Service) StoredOnce(ctx context.Context, call idempotency.Call, store f
 	return stored, err
 }
 
-// storedCommand returns the command stored under the call's key, or nil. It returns ErrKeyReused for another user's or request's command.
+// storedCommand returns the command stored under the call's key, or nil. It returns ErrKeyReused for another user's or
+// request's command.
 func (s *Service) storedCommand(ctx context.Context, call idempotency.Call) (*record.Command, error) {
 	stored, err := s.Reader.Command(ctx, call.Key)
 	switch {
@@ -71,7 +77,8 @@ func (s *Service) storedCommand(ctx context.Context, call idempotency.Call) (*re
 }
 
 // ErrKeyReused is returned when an idempotency key is reused for a different request.
-var ErrKeyReused = procedure.Conflictf("idempotency.conflict", "这个 Idempotency-Key 已用于另一个请求，请刷新页面后重试。")
+var ErrKeyReused = procedure.Conflictf("idempotency.conflict",
+	"这个 Idempotency-Key 已用于另一个请求，请刷新页面后重试。")
 
 // Store stores a command as pending under the call's key. If the same call has stored one before, it returns that one.
 func (s *Service) Store(ctx context.Context, call idempotency.Call, c record.Command) (*record.Command, error) {
@@ -86,14 +93,23 @@ func (s *Service) Store(ctx context.Context, call idempotency.Call, c record.Com
 	return &stored, nil
 }
 
-// storeAndDeliver stores a command with the user's input, sends it to the workflow and returns the result. If the store refuses
-// it, the input may be saved as a draft.
-func (s *Service) storeAndDeliver(ctx context.Context, call idempotency.Call, kase record.Case, t *record.Task, c procedure.Command, w input,
+// storeAndDeliver stores a command with the user's input, sends it to the workflow and returns the result. If the store
+// refuses it, the input may be saved as a draft.
+func (s *Service) storeAndDeliver(
+	ctx context.Context, call idempotency.Call, kase record.Case, t *record.Task, c procedure.Command, w input,
 ) (*ActionResult, error) {
 	c.Head = kase.Seq
 	stored, err := s.Store(ctx, call, record.Command{
-		Command: c, Opinion: strings.TrimSpace(w.Opinion), Fields: w.fields, Files: record.AppendAttachmentIDs(w.files, w.formAttachments), Papers: w.formAttachments,
-		Persons: w.persons, Warnings: w.warnings, NoticeTexts: w.noticeTexts, Opinions: w.opinions, LateReason: w.lateReason,
+		Command:       c,
+		Opinion:       strings.TrimSpace(w.Opinion),
+		Fields:        w.fields,
+		Files:         record.AppendAttachmentIDs(w.files, w.formAttachments),
+		Papers:        w.formAttachments,
+		Persons:       w.persons,
+		Warnings:      w.warnings,
+		NoticeTexts:   w.noticeTexts,
+		Opinions:      w.opinions,
+		LateReason:    w.lateReason,
 		ToldOfPayment: w.toldOfPayment,
 		SecondPerson:  w.secondPerson,
 	})
@@ -106,8 +122,8 @@ func (s *Service) storeAndDeliver(ctx context.Context, call idempotency.Call, ka
 	return s.deliver(ctx, *stored, t)
 }
 
-// deliver sends a stored command to the engine, unless its outcome is known, and returns the outcome with the updated case. After
-// a change of the form, and in a case with money or corrections, it reassigns the open tasks.
+// deliver sends a stored command to the engine, unless its outcome is known, and returns the outcome with the updated
+// case. After a change of the form, and in a case with money or corrections, it reassigns the open tasks.
 // t is the command's task, and may be nil.
 func (s *Service) deliver(ctx context.Context, c record.Command, t *record.Task) (*ActionResult, error) {
 	receipt, err := s.sendForUser(ctx, c, t)
@@ -121,8 +137,12 @@ func (s *Service) deliver(ctx context.Context, c record.Command, t *record.Task)
 		s.StaffChanged(ctx)
 	}
 	kase, err := s.Access.VisibleCase(ctx, c.Case)
-	mayReachAuthor := t != nil && c.Action == procedure.ActAnswer && t.Sign != procedure.Collect && len(s.ProcedureOfTask(*t).TypedMoney()) > 0
-	if c.Amended != nil || mayReachAuthor || (t != nil && t.Stage == procedure.ConfirmationStage) || len(kase.Correctors) > 0 {
+	mayReachAuthor := t != nil &&
+		c.Action == procedure.ActAnswer &&
+		t.Sign != procedure.Collect &&
+		len(s.ProcedureOfTask(*t).TypedMoney()) > 0
+	if c.Amended != nil || mayReachAuthor || (t != nil && t.Stage == procedure.ConfirmationStage) ||
+		len(kase.Correctors) > 0 {
 		s.reseatAfterFormChange(ctx, c.Case)
 		kase, err = s.Access.VisibleCase(ctx, c.Case)
 	}
@@ -152,14 +172,19 @@ func (s *Service) deliver(ctx context.Context, c record.Command, t *record.Task)
 	return &out, nil
 }
 
-// Send delivers a pending command to the engine and waits up to SendBudget; after that it returns an error and waits on in the
-// background. For a finished command it returns the stored receipt or refusal.
+// Send delivers a pending command to the engine and waits up to SendBudget; after that it returns an error and waits on
+// in the background. For a finished command it returns the stored receipt or refusal.
 func (s *Service) Send(ctx context.Context, c record.Command) (procedure.Receipt, error) {
 	switch c.State {
 	case record.CommandDone:
 		return procedure.Receipt{Command: c.ID, Case: c.Case, Seq: c.Seq}, nil
 	case record.CommandRefused:
-		return procedure.Receipt{}, &procedure.Error{Kind: cmp.Or(c.Refusal, procedure.Conflict), Code: c.Code, Message: c.Reason, Kept: c.Kept}
+		return procedure.Receipt{}, &procedure.Error{
+			Kind:    cmp.Or(c.Refusal, procedure.Conflict),
+			Code:    c.Code,
+			Message: c.Reason,
+			Kept:    c.Kept,
+		}
 	}
 	budget, cancel := context.WithTimeout(ctx, SendBudget)
 	defer cancel()
@@ -170,8 +195,8 @@ func (s *Service) Send(ctx context.Context, c record.Command) (procedure.Receipt
 	return receipt, err
 }
 
-// awaitInBackground keeps waiting for a command after its request has timed out. Only a sender records a command's outcome, so otherwise a
-// result that is a second late would show a minute later. A refusal is left to the relay.
+// awaitInBackground keeps waiting for a command after its request has timed out. Only a sender records a command's
+// outcome, so otherwise a result that is a second late would show a minute later. A refusal is left to the relay.
 func (s *Service) awaitInBackground(ctx context.Context, c record.Command) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), backgroundTimeout)
 	go func() {
@@ -180,11 +205,13 @@ func (s *Service) awaitInBackground(ctx context.Context, c record.Command) {
 	}()
 }
 
-// ErrUnconfirmed means that the engine has not confirmed a command in time. The command stays pending, and the relay sends it again.
+// ErrUnconfirmed means that the engine has not confirmed a command in time. The command stays pending, and the
+// relay sends it again.
 var ErrUnconfirmed = errors.New("the command is not confirmed yet")
 
-// SendAndSettle sends a command to the engine. If the case refuses it, the refusal is stored as its outcome, so that a repeated request
-// gets the same one. It returns nil once the command is done, and otherwise that refusal, ErrUnconfirmed or an internal error.
+// SendAndSettle sends a command to the engine. If the case refuses it, the refusal is stored as its outcome, so that a
+// repeated request gets the same one. It returns nil once the command is done, and otherwise that refusal,
+// ErrUnconfirmed or an internal error.
 func (s *Service) SendAndSettle(ctx context.Context, c record.Command) error {
 	_, err := s.sendAndSettle(ctx, c, func(refusal *procedure.Error) *procedure.Error { return refusal })
 	return err
@@ -209,8 +236,8 @@ func (s *Service) sendAndSettle(ctx context.Context, c record.Command, complete 
 	return receipt, refusal
 }
 
-// sendForUser sends a command of the session's user and stores a refusal, like SendAndSettle. If the case refuses it, the user's
-// input is saved as a draft.
+// sendForUser sends a command of the session's user and stores a refusal, like SendAndSettle. If the case refuses it,
+// the user's input is saved as a draft.
 func (s *Service) sendForUser(ctx context.Context, c record.Command, t *record.Task) (procedure.Receipt, error) {
 	return s.sendAndSettle(ctx, c, func(refusal *procedure.Error) *procedure.Error {
 		if c.Action == procedure.ActCorrect { // a draft could hold only its reason

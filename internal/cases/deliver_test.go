@@ -22,10 +22,13 @@ func TestARepeatedAnswerIsGivenOnce(t *testing.T) {
 	}{
 		{"the record does not show the first answer yet", func(*workplace) {}},
 		{"the first answer has closed the task", func(w *workplace) { w.agreed(w.review(), "li") }},
-		{"the case has ended", func(w *workplace) {
-			w.agreed(w.review(), "li")
-			w.kase.State = procedure.Completed
-		}},
+		{
+			"the case has ended",
+			func(w *workplace) {
+				w.agreed(w.review(), "li")
+				w.kase.State = procedure.Completed
+			},
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newWorkplace()

@@ -41,9 +41,11 @@ type Service struct {
 
 	Catalog func() []procedure.Procedure
 	Intakes map[procedure.Kind]procedure.Intake
-	// Groups has, by kind, the group with which a district switches a built-in procedure on or off. No filing is refused for it.
+	// Groups has, by kind, the group with which a district switches a built-in procedure on or off. No filing
+	// is refused for it.
 	Groups map[procedure.Kind]string
-	// Definitions has every published version of the procedures that districts define; FormReads is what their forms are checked against.
+	// Definitions has every published version of the procedures that districts define; FormReads is what their forms
+	// are checked against.
 	Definitions Definitions
 	FormReads   flow.Reads
 	Extensions  []Extension
@@ -64,8 +66,8 @@ type Service struct {
 	hasDebt Cache[bool]
 }
 
-// Reader reads single cases and what they are checked against. Refusals are *procedure.Error; any other error is internal. Methods that take
-// only a number are called after Case or CaseDesk has checked the scope.
+// Reader reads single cases and what they are checked against. Refusals are *procedure.Error; any other error is
+// internal. Methods that take only a number are called after Case or CaseDesk has checked the scope.
 type Reader interface {
 	procedure.ClaimReader
 	Attachments(ctx context.Context, ids []string) ([]record.Attachment, error)
@@ -92,7 +94,9 @@ type Reader interface {
 	DistrictRules(ctx context.Context, district string) (rules.District, error)
 	Draft(ctx context.Context, user, id string) (record.Draft, error)
 	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
-	EventsOfTypes(ctx context.Context, number string, upTo int64, types []procedure.EventType) ([]procedure.Event, error)
+	EventsOfTypes(
+		ctx context.Context, number string, upTo int64, types []procedure.EventType,
+	) ([]procedure.Event, error)
 	// EventsWithFiles returns at least the events that have any of the attachments.
 	EventsWithFiles(ctx context.Context, number string, ids []string) ([]procedure.Event, error)
 	// ServiceCopies returns the events with which service accounts have sent a copy.
@@ -108,8 +112,11 @@ type Reader interface {
 	Preparations(ctx context.Context, units []string, since time.Time) ([]record.Preparation, error)
 	// CaseSettlement returns the settlement of a case's debt, or nil.
 	CaseSettlement(ctx context.Context, number string) (*record.Settlement, error)
-	// Superiors returns, by task id, the post to which each open task of a case can be reported; it is zero if there is none.
-	Superiors(ctx context.Context, p procedure.Procedure, desk record.Desk, day string) (map[string]procedure.Holder, error)
+	// Superiors returns, by task id, the post to which each open task of a case can be reported; it is zero
+	// if there is none.
+	Superiors(
+		ctx context.Context, p procedure.Procedure, desk record.Desk, day string,
+	) (map[string]procedure.Holder, error)
 	Task(ctx context.Context, scope record.Scope, id string) (record.Task, error)
 	// VerifyCase recomputes the chain of a case, its head and the hash of its form.
 	VerifyCase(ctx context.Context, number string) (record.Verification, error)
@@ -125,7 +132,8 @@ type People interface {
 	DistrictSetup(ctx context.Context, district string) (record.DistrictSetup, error)
 	// PostsOf returns the posts that are in force on a day.
 	PostsOf(ctx context.Context, user, day string) ([]record.Post, error)
-	// StaffSinceFiling returns all who have held a post in a unit since a case was filed. An empty unit is the one that filed it.
+	// StaffSinceFiling returns all who have held a post in a unit since a case was filed. An empty unit is the
+	// one that filed it.
 	StaffSinceFiling(ctx context.Context, number, unit, today string) ([]record.User, error)
 	UserByLogin(ctx context.Context, login string) (user record.User, passwordHash string, err error)
 	Users(ctx context.Context, f record.UserFilter) ([]record.User, error)
@@ -144,7 +152,8 @@ type Lists interface {
 	OpenWaits(ctx context.Context, numbers []string) ([]record.Wait, error)
 	// PlanDuties sets the superiors of duties, and the expected day of those that have no day.
 	PlanDuties(ctx context.Context, duties []awaited.Duty, day string) error
-	// RecentCases returns the cases of some kinds and units (nil: all) that are open or have changed since a moment, the latest first.
+	// RecentCases returns the cases of some kinds and units (nil: all) that are open or have changed since a moment,
+	// the latest first.
 	RecentCases(ctx context.Context, kinds []procedure.Kind, units []string, since time.Time) ([]record.Case, error)
 	WaitingPreparations(ctx context.Context, units []string) ([]record.Preparation, error)
 	// UnsettledCases is like RecentCases, for the withdrawn and terminated cases that have no settlement.
@@ -198,11 +207,11 @@ type Commands interface {
 	// SubmitCommand stores a command idempotently. For a known id with the same Request digest it returns the stored
 	// command and fresh = false; with another digest, idempotency.conflict.
 	SubmitCommand(ctx context.Context, c record.Command) (stored record.Command, fresh bool, err error)
-	// StartCase also allocates the number of the case and stores the form. It is idempotent in the same way. It refuses with
-	// case.reapplied when the case that the form names has been applied for again already.
+	// StartCase also allocates the number of the case and stores the form. It is idempotent in the same way. It refuses
+	// with case.reapplied when the case that the form names has been applied for again already.
 	StartCase(ctx context.Context, f Filed) (stored record.Command, fresh bool, err error)
-	// MarkCopyRead stores the command that marks a copy of a closed case as read, together with its effect. It is idempotent in the
-	// same way.
+	// MarkCopyRead stores the command that marks a copy of a closed case as read, together with its effect. It is
+	// idempotent in the same way.
 	MarkCopyRead(ctx context.Context, c record.Command) (stored record.Command, fresh bool, err error)
 	// AddSettlement stores and audits the settlement of a closed case's debt. It refuses a second one.
 	AddSettlement(ctx context.Context, number string, settled record.Settlement) error
@@ -238,7 +247,9 @@ type Engine interface {
 // Simulator runs a case's workflow in memory.
 type Simulator interface {
 	// Effects returns what the commands of a correction would do to a running case. form is the corrected one.
-	Effects(ctx context.Context, f procedure.Filing, form json.RawMessage, commands []procedure.Command) (procedure.Effects, error)
+	Effects(
+		ctx context.Context, f procedure.Filing, form json.RawMessage, commands []procedure.Command,
+	) (procedure.Effects, error)
 }
 
 // Blobs is a content-addressed blob store. A *blob.Bucket needs a small adapter to implement it.

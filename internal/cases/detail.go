@@ -311,15 +311,26 @@ func (b *detailBuilder) addRemainingWork(ctx context.Context) error {
 
 // hasNoTask reports whether none of loaded's tasks belongs to a round of a stage.
 func (loaded Loaded) hasNoTask(of record.Stage) bool {
-	return !slices.ContainsFunc(loaded.Tasks, func(t record.Task) bool { return t.Stage == of.Stage && t.Round == of.Round })
+	return !slices.ContainsFunc(loaded.Tasks, func(t record.Task) bool {
+		return t.Stage == of.Stage && t.Round == of.Round
+	})
 }
 
 // procedureHead returns the description of the case's procedure that the case's page needs.
 func (s *Service) procedureHead(ctx context.Context, loaded Loaded) ProcedureHead {
 	intake := s.Intakes[loaded.Case.Kind]
-	return ProcedureHead{Kind: loaded.Case.Kind, Name: loaded.Case.KindName, Stages: loaded.proc.ForClients().Stages, Board: loaded.proc.Board,
-		Lists: intake.Publishes != nil, Compares: intake.Alike != nil || countsCases(loaded.proc), Slip: s.MayIssueSlip(ctx, loaded) == nil,
-		Refuses: loaded.proc.Refuses, Planned: intake.PlanDays != nil && loaded.proc.Board == "", Defined: loaded.proc.Definition != ""}
+	return ProcedureHead{
+		Kind:     loaded.Case.Kind,
+		Name:     loaded.Case.KindName,
+		Stages:   loaded.proc.ForClients().Stages,
+		Board:    loaded.proc.Board,
+		Lists:    intake.Publishes != nil,
+		Compares: intake.Alike != nil || countsCases(loaded.proc),
+		Slip:     s.MayIssueSlip(ctx, loaded) == nil,
+		Refuses:  loaded.proc.Refuses,
+		Planned:  intake.PlanDays != nil && loaded.proc.Board == "",
+		Defined:  loaded.proc.Definition != "",
+	}
 }
 
 // loadHead returns the sequence number and hash of a case's last event.

@@ -78,8 +78,11 @@ func (s *Service) loadDocumentCase(ctx context.Context, loaded Loaded) (c docume
 	return c, nil
 }
 
-// visitReadableDocuments calls visit for each document of a case that the user may read, including those that do not exist yet.
-func (s *Service) visitReadableDocuments(ctx context.Context, loaded Loaded, visit func(document.Kind, document.Document[any])) error {
+// visitReadableDocuments calls visit for each document of a case that the user may read, including those that
+// do not exist yet.
+func (s *Service) visitReadableDocuments(
+	ctx context.Context, loaded Loaded, visit func(document.Kind, document.Document[any]),
+) error {
 	c, err := s.loadDocumentCase(ctx, loaded)
 	if err != nil {
 		return err
@@ -117,7 +120,16 @@ func (s *Service) Documents(ctx context.Context, number string) ([]DocumentView,
 	}
 	views := []DocumentView{}
 	err = s.visitReadableDocuments(ctx, loaded, func(k document.Kind, d document.Document[any]) {
-		v := DocumentView{Case: number, UnitName: loaded.Case.UnitName, Kind: k.Key, KindTitle: k.Title, ID: d.ID, Title: d.Title, WaitsFor: d.WaitsFor, Used: d.Used}
+		v := DocumentView{
+			Case:      number,
+			UnitName:  loaded.Case.UnitName,
+			Kind:      k.Key,
+			KindTitle: k.Title,
+			ID:        d.ID,
+			Title:     d.Title,
+			WaitsFor:  d.WaitsFor,
+			Used:      d.Used,
+		}
 		if d.Exists() {
 			v.At, v.WaitsFor, v.NewerTemplate = d.At, "", templates.ChangedSince(k.Key, d.At)
 			v.WordOnly = s.isWordOnly(ctx, k, templates.InForce(k.Key, d.At))
@@ -138,8 +150,9 @@ type DocumentChoice struct {
 	Filter map[string]string
 }
 
-// FillDocuments renders the chosen documents of one kind (key) into one file. It skips those that do not exist yet, and refuses if
-// none is left. Without choice.IDs it also skips documents that have served their purpose (Used), unless all have.
+// FillDocuments renders the chosen documents of one kind (key) into one file. It skips those that do not exist
+// yet, and refuses if none is left. Without choice.IDs it also skips documents that have served their purpose
+// (Used), unless all have.
 func (s *Service) FillDocuments(ctx context.Context, key string, choice DocumentChoice) (*document.File, error) {
 	k, err := s.DocumentKind(key)
 	if err != nil {
@@ -150,7 +163,8 @@ func (s *Service) FillDocuments(ctx context.Context, key string, choice Document
 		document.Document[any]
 	}
 	var all []chosen
-	var missing error = procedure.Errorf(procedure.NotFound, "document.not_found", "没有这份%s。请到办件的「文件」里重新选。", k.Title)
+	var missing error = procedure.Errorf(procedure.NotFound, "document.not_found",
+		"没有这份%s。请到办件的「文件」里重新选。", k.Title)
 	for _, number := range choice.Cases {
 		loaded, err := s.loadForReading(ctx, number)
 		if err != nil {
@@ -163,7 +177,8 @@ func (s *Service) FillDocuments(ctx context.Context, key string, choice Document
 		for _, d := range found {
 			switch {
 			case d.Used && !d.Exists():
-				missing = procedure.Conflictf("document.used", "%s已经用过，不再打印。填过、签过字的请随纸质档案保存。", d.Title)
+				missing = procedure.Conflictf("document.used", "%s已经用过，不再打印。填过、签过字的请随纸质档案保存。",
+					d.Title)
 			case len(choice.IDs) > 0 && !slices.Contains(choice.IDs, d.ID):
 			case !d.Exists():
 				missing = procedure.Conflictf("document.not_yet", "还没有%s，要等到：%s。", d.Title, d.WaitsFor)
@@ -192,7 +207,9 @@ func (s *Service) FillDocuments(ctx context.Context, key string, choice Document
 }
 
 // listDocuments returns a case's documents of one kind. It refuses a user who may not read that kind.
-func (s *Service) listDocuments(ctx context.Context, loaded Loaded, k document.Kind, filter map[string]string) ([]document.Document[any], error) {
+func (s *Service) listDocuments(
+	ctx context.Context, loaded Loaded, k document.Kind, filter map[string]string,
+) ([]document.Document[any], error) {
 	if !k.Serves(loaded.Case.Kind) {
 		return nil, nil
 	}
@@ -207,7 +224,8 @@ func (s *Service) listDocuments(ctx context.Context, loaded Loaded, k document.K
 	return k.List(loaded.scopedContext(ctx), c)
 }
 
-// archiveDocuments adds a case's existing, readable documents to list as Word attachments, except kinds marked NoArchive.
+// archiveDocuments adds a case's existing, readable documents to list as Word attachments, except kinds
+// marked NoArchive.
 func (s *Service) archiveDocuments(ctx context.Context, loaded Loaded, list *Archive) error {
 	return s.visitReadableDocuments(ctx, loaded, func(k document.Kind, d document.Document[any]) {
 		if k.NoArchive || !d.Exists() {
@@ -217,7 +235,11 @@ func (s *Service) archiveDocuments(ctx context.Context, loaded Loaded, list *Arc
 		if d.ID != "" {
 			query.Set("id", d.ID)
 		}
-		list.Add("文书", ArchiveFile{Name: d.Title + ".docx", What: "按记录生成", At: d.At, File: true,
+		list.Add("文书", ArchiveFile{
+			Name: d.Title + ".docx",
+			What: "按记录生成",
+			At:   d.At,
+			File: true,
 			Link: urlpath.API + "/documents/" + k.Key + "/docx?" + query.Encode(),
 			Content: func(ctx context.Context) ([]byte, error) {
 				p := s.newPrinter(k, false)
@@ -225,6 +247,7 @@ func (s *Service) archiveDocuments(ctx context.Context, loaded Loaded, list *Arc
 					return nil, err
 				}
 				return p.Word(), nil
-			}})
+			},
+		})
 	})
 }

@@ -16,7 +16,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// scopedContext returns a context whose principal has only the posts that see the case. Routes that name several cases need it.
+// scopedContext returns a context whose principal has only the posts that see the case. Routes that name
+// several cases need it.
 func (loaded Loaded) scopedContext(ctx context.Context) context.Context {
 	return access.NewContext(ctx, loaded.who)
 }
@@ -34,13 +35,14 @@ type printer struct {
 	opened map[document.TemplateVersion]*document.Template
 }
 
-// newPrinter returns a printer for kind k. With current it uses today's template, not the one in force at each document's date.
+// newPrinter returns a printer for kind k. With current it uses today's template, not the one in force at
+// each document's date.
 func (s *Service) newPrinter(k document.Kind, current bool) *printer {
 	return &printer{service: s, kind: k, current: current, opened: map[document.TemplateVersion]*document.Template{}}
 }
 
-// addDocument loads the data of a case's document and appends it to the file, rendered with the district's template of its date or,
-// with p.current, that of today.
+// addDocument loads the data of a case's document and appends it to the file, rendered with the district's template of
+// its date or, with p.current, that of today.
 func (p *printer) addDocument(ctx context.Context, c record.Case, d document.Document[any]) error {
 	data, err := d.Data(ctx)
 	if err != nil {
@@ -68,9 +70,11 @@ func (p *printer) addDocument(ctx context.Context, c record.Case, d document.Doc
 	return nil
 }
 
-// buildHead returns the common placeholders of a document. The document takes a number only if its template t prints one, and if it
-// is printed by or for one of its parties. Other readers see the number that it has, or a gap.
-func (p *printer) buildHead(ctx context.Context, t *document.Template, c record.Case, d document.Document[any], data any) (document.Head, error) {
+// buildHead returns the common placeholders of a document. The document takes a number only if its template t prints
+// one, and if it is printed by or for one of its parties. Other readers see the number that it has, or a gap.
+func (p *printer) buildHead(
+	ctx context.Context, t *document.Template, c record.Case, d document.Document[any], data any,
+) (document.Head, error) {
 	head := document.Head{Number: c.Number, Day: d.At}
 	if !t.NamesIssuer() {
 		return head, nil
@@ -99,7 +103,8 @@ func (p *printer) buildHead(ctx context.Context, t *document.Template, c record.
 	return head, err
 }
 
-// worksForIssuerOrFiler reports whether who has a working post in the unit filer, or in one that issuer names as it was called at a time.
+// worksForIssuerOrFiler reports whether who has a working post in the unit filer, or in one that issuer names as it was
+// called at a time.
 func worksForIssuerOrFiler(who *access.Principal, issuer, filer string, at time.Time) bool {
 	return who != nil && slices.ContainsFunc(who.Usable(), func(post record.Post) bool {
 		unit := who.Units()[post.Unit]
@@ -108,7 +113,9 @@ func worksForIssuerOrFiler(who *access.Principal, issuer, filer string, at time.
 	})
 }
 
-func (s *Service) openTemplate(ctx context.Context, k document.Kind, version document.TemplateVersion) (*document.Template, error) {
+func (s *Service) openTemplate(
+	ctx context.Context, k document.Kind, version document.TemplateVersion,
+) (*document.Template, error) {
 	content, err := s.Templates.DocumentTemplateFile(ctx, version)
 	if err != nil {
 		return nil, err
@@ -120,8 +127,8 @@ func (s *Service) openTemplate(ctx context.Context, k document.Kind, version doc
 	return t, nil
 }
 
-// isWordOnly reports whether a browser cannot print a version of a template. One that does not open counts as printable: the attempt
-// to print then reports why.
+// isWordOnly reports whether a browser cannot print a version of a template. One that does not open counts as
+// printable: the attempt to print then reports why.
 func (s *Service) isWordOnly(ctx context.Context, k document.Kind, version document.TemplateVersion) bool {
 	if version.Builtin() {
 		return false
@@ -137,7 +144,8 @@ func (s *Service) isWordOnly(ctx context.Context, k document.Kind, version docum
 	return len(t.Limits) > 0
 }
 
-// FillNotice renders a notice for print, with link, which may be empty, as its QR code. A notice is public, so no scope applies.
+// FillNotice renders a notice for print, with link, which may be empty, as its QR code. A notice is public, so
+// no scope applies.
 func (s *Service) FillNotice(ctx context.Context, n record.Notice, link string) (*document.File, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
@@ -149,7 +157,12 @@ func (s *Service) FillNotice(ctx context.Context, n record.Notice, link string) 
 	}
 	p := s.newPrinter(noticedoc.Kind(nil), false)
 	p.Title = n.Title
-	d := document.Document[any]{ID: noticedoc.DocumentID(n), At: n.From, Draft: n.ID == "", Data: func(context.Context) (any, error) { return sheet, nil }}
+	d := document.Document[any]{
+		ID:    noticedoc.DocumentID(n),
+		At:    n.From,
+		Draft: n.ID == "",
+		Data:  func(context.Context) (any, error) { return sheet, nil },
+	}
 	c := record.Case{Number: n.Case, District: n.District}
 	if who := access.From(ctx); who != nil && n.Case != "" {
 		seen, err := s.Reader.Case(ctx, who.Scope, n.Case)
@@ -161,8 +174,11 @@ func (s *Service) FillNotice(ctx context.Context, n record.Notice, link string) 
 	return &p.File, p.addDocument(ctx, c, d)
 }
 
-// FillIssued renders a document that a module issues to a person outside the console. It checks no permission: the module must.
-func (s *Service) FillIssued(ctx context.Context, k document.Kind, c record.Case, d document.Document[any]) (*document.File, error) {
+// FillIssued renders a document that a module issues to a person outside the console. It checks no
+// permission: the module must.
+func (s *Service) FillIssued(
+	ctx context.Context, k document.Kind, c record.Case, d document.Document[any],
+) (*document.File, error) {
 	p := s.newPrinter(k, false)
 	p.Title = c.Number + " " + d.Title
 	p.delivers = true

@@ -22,9 +22,10 @@ func filterDoubts(found []procedure.Finding) []procedure.Finding {
 	return slices.DeleteFunc(slices.Clone(found), func(f procedure.Finding) bool { return !f.Doubt })
 }
 
-// waiveOpinionForDoubt changes a, an answer without an opinion, if only a doubt (see filterDoubts), not the stage, requires an opinion:
-// it clears the requirement and adds the warning opinion.missing. Only the console insists on the opinion. Definitions are not affected,
-// nor is an answer that the task records in other words than the stage does: it is a decision of its own.
+// waiveOpinionForDoubt changes a, an answer without an opinion, if only a doubt (see filterDoubts), not the stage,
+// requires an opinion: it clears the requirement and adds the warning opinion.missing. Only the console insists on the
+// opinion. Definitions are not affected, nor is an answer that the task records in other words than the stage does: it
+// is a decision of its own.
 func (loaded Loaded) waiveOpinionForDoubt(t record.Task, a *Prepared) {
 	stage, _ := loaded.proc.Stage(t.Stage)
 	declared, known := stage.Option(a.Command.Answer)
@@ -41,8 +42,11 @@ func (loaded Loaded) waiveOpinionForDoubt(t record.Task, a *Prepared) {
 }
 
 // doubtsByTask returns the doubts about the answers of a case, without those about hidden fields.
-func (s *Service) doubtsByTask(ctx context.Context, loaded Loaded, hidden []string) (map[string][]procedure.Finding, error) {
-	if loaded.proc.Definition != "" && !slices.ContainsFunc(loaded.proc.Stages, procedure.Stage.CanPay) { // only its payments raise any
+func (s *Service) doubtsByTask(
+	ctx context.Context, loaded Loaded, hidden []string,
+) (map[string][]procedure.Finding, error) {
+	// only its payments raise any
+	if loaded.proc.Definition != "" && !slices.ContainsFunc(loaded.proc.Stages, procedure.Stage.CanPay) {
 		return nil, nil
 	}
 	answers, err := s.Reader.DoubtedAnswers(ctx, loaded.Case.Number)
@@ -59,7 +63,8 @@ func (s *Service) doubtsByTask(ctx context.Context, loaded Loaded, hidden []stri
 	return doubts, nil
 }
 
-// currentDoubts returns the doubts about the last answer of each stage. Those about a replaced answer stay in the case's events.
+// currentDoubts returns the doubts about the last answer of each stage. Those about a replaced answer stay in
+// the case's events.
 func (s *Service) currentDoubts(ctx context.Context, loaded Loaded, hidden []string) ([]AnswerDoubt, error) {
 	doubts, err := s.doubtsByTask(ctx, loaded, hidden)
 	if err != nil {

@@ -15,7 +15,10 @@ func TestAnAnswerThatIsADecisionOfItsOwnKeepsItsNeedOfAnOpinion(t *testing.T) {
 	stage := procedure.Stage{Name: "witness", Options: []procedure.Option{{Answer: procedure.Agree, Said: "已确认"}}}
 	loaded := Loaded{proc: procedure.Procedure{Stages: []procedure.Stage{stage}}}
 	for said, needed := range map[string]bool{"": false, "已确认": false, "决定不计入": true} {
-		task := record.Task{Stage: stage.Name, Options: []procedure.Option{{Answer: procedure.Agree, Opinion: true, Said: said}}}
+		task := record.Task{
+			Stage:   stage.Name,
+			Options: []procedure.Option{{Answer: procedure.Agree, Opinion: true, Said: said}},
+		}
 		var a Prepared
 		a.Command.Answer, a.action.Needs.Opinion = procedure.Agree, true
 		loaded.waiveOpinionForDoubt(task, &a)
@@ -32,6 +35,7 @@ func TestAnAnswerThatLeavesADoubtUnexplainedKeepsAWarning(t *testing.T) {
 		a.Command.Answer, a.action.Needs.Opinion = procedure.Agree, true
 		a.Input.Opinion, a.Input.warnings = opinion, []procedure.Finding{{Code: "earlier", Doubt: true}}
 		loaded.waiveOpinionForDoubt(record.Task{Stage: stage.Name}, &a)
-		require.Equal(t, want, slicex.Map(filterDoubts(a.Input.warnings), func(f procedure.Finding) string { return f.Code }), opinion)
+		require.Equal(t, want,
+			slicex.Map(filterDoubts(a.Input.warnings), func(f procedure.Finding) string { return f.Code }), opinion)
 	}
 }

@@ -43,8 +43,9 @@ func (w input) draftCommand() record.Command {
 	return record.Command{Opinion: w.Opinion, Files: w.files, Fields: w.fields}
 }
 
-// saveDraftOnRefusal saves the input w as a draft if err rejects a submitted form, or is a conflict that a person's input has met (except
-// ErrKeyReused). It then returns err with a note on what was saved. It returns any other err unchanged.
+// saveDraftOnRefusal saves the input w as a draft if err rejects a submitted form, or is a conflict that a
+// person's input has met (except ErrKeyReused). It then returns err with a note on what was saved. It returns
+// any other err unchanged.
 func (s *Service) saveDraftOnRefusal(ctx context.Context, number string, t *record.Task, w input, err error) error {
 	refusal := procedure.AsError(err)
 	if refusal == nil {
@@ -56,7 +57,8 @@ func (s *Service) saveDraftOnRefusal(ctx context.Context, number string, t *reco
 		if s.saveAnswerDraft(ctx, number, t, w) == nil {
 			shown.Kept = formSavedMessage
 		}
-	case refusal.Kind != procedure.Conflict, refusal.Code == ErrKeyReused.Code, !w.draftCommand().HasUserInput(), access.From(ctx).Service != nil:
+	case refusal.Kind != procedure.Conflict, refusal.Code == ErrKeyReused.Code, !w.draftCommand().HasUserInput(),
+		access.From(ctx).Service != nil:
 		return err
 	case s.saveAnswerDraft(ctx, number, t, w) != nil:
 		shown.Message = procedure.FullStop(refusal.Message) + "您填写的意见未能保存，请先自行复制。"
@@ -97,7 +99,8 @@ func (s *Service) loadLooseFiles(ctx context.Context, ids []string) ([]record.At
 	return slices.DeleteFunc(files, func(a record.Attachment) bool { return a.Field != "" }), nil
 }
 
-// completeTaskView adds the task's subject and, for its holder, the prepared answer, entered values, form layout and draft.
+// completeTaskView adds the task's subject and, for its holder, the prepared answer, entered values, form
+// layout and draft.
 func (s *Service) completeTaskView(ctx context.Context, loaded Loaded, v TaskView) (TaskView, error) {
 	v, err := s.withSubject(ctx, v)
 	if err != nil {

@@ -14,7 +14,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// AllDuties returns every duty that somebody waits for, the earliest first. With the error of a source it returns the other duties.
+// AllDuties returns every duty that somebody waits for, the earliest first. With the error of a source it returns
+// the other duties.
 func (s *Service) AllDuties(ctx context.Context) ([]awaited.Duty, error) {
 	return s.listAwaitedDuties(ctx, awaited.DutyFilter{})
 }
@@ -31,7 +32,9 @@ func (s *Service) listAwaitedDuties(ctx context.Context, f awaited.DutyFilter) (
 }
 
 // collectDuties returns what read finds in all sources, also if some fail. A merged unit's duties go to its successor.
-func (s *Service) collectDuties(ctx context.Context, read func(awaited.DutySource) ([]awaited.Duty, error)) (all []awaited.Duty, failure error) {
+func (s *Service) collectDuties(
+	ctx context.Context, read func(awaited.DutySource) ([]awaited.Duty, error),
+) (all []awaited.Duty, failure error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return nil, err
@@ -55,7 +58,9 @@ func (s *Service) collectDuties(ctx context.Context, read func(awaited.DutySourc
 }
 
 // collectReadableDuties only logs a failing source, which must not hide the others from a page. The sweep reports it.
-func (s *Service) collectReadableDuties(ctx context.Context, read func(awaited.DutySource) ([]awaited.Duty, error)) []awaited.Duty {
+func (s *Service) collectReadableDuties(
+	ctx context.Context, read func(awaited.DutySource) ([]awaited.Duty, error),
+) []awaited.Duty {
 	duties, err := s.collectDuties(ctx, read)
 	if err != nil && ctx.Err() == nil {
 		s.Logger.WarnContext(ctx, "some duties are not shown", "error", err)
@@ -85,7 +90,9 @@ func (s *Service) planDuties(ctx context.Context, duties []awaited.Duty) error {
 			duties[i].Holders = held
 		}
 	}
-	slices.SortFunc(duties, func(a, b awaited.Duty) int { return cmp.Or(a.Day.Compare(b.Day), cmp.Compare(a.Key, b.Key)) })
+	slices.SortFunc(duties, func(a, b awaited.Duty) int {
+		return cmp.Or(a.Day.Compare(b.Day), cmp.Compare(a.Key, b.Key))
+	})
 	return nil
 }
 
@@ -102,7 +109,9 @@ func listActingPosts(who *access.Principal) []record.Post {
 func (s *Service) listOwnDuties(ctx context.Context, who *access.Principal) []awaited.Duty {
 	posts := listActingPosts(who)
 	duties := s.collectReadableDuties(ctx, func(source awaited.DutySource) ([]awaited.Duty, error) {
-		concerned := slicex.Filter(posts, func(p record.Post) bool { return len(source.Roles) == 0 || slices.Contains(source.Roles, p.Role) })
+		concerned := slicex.Filter(posts, func(p record.Post) bool {
+			return len(source.Roles) == 0 || slices.Contains(source.Roles, p.Role)
+		})
 		if len(concerned) == 0 {
 			return nil, nil
 		}
@@ -111,8 +120,8 @@ func (s *Service) listOwnDuties(ctx context.Context, who *access.Principal) []aw
 	return slices.DeleteFunc(duties, func(d awaited.Duty) bool { return findOwnHolder(who, d) < 0 })
 }
 
-// listUnitsAround returns the units in which duties of some posts can arise: those below and above the posts' units, and all of
-// the area for a post that serves a whole district.
+// listUnitsAround returns the units in which duties of some posts can arise: those below and above the posts' units,
+// and all of the area for a post that serves a whole district.
 func listUnitsAround(posts []record.Post, units record.Tree) []string {
 	codes := []string{}
 	paths := slicex.Map(posts, func(p record.Post) string {
@@ -130,8 +139,8 @@ func listUnitsAround(posts []record.Post, units record.Tree) []string {
 	return codes
 }
 
-// findOwnHolder returns the index of the holder as which a user may do a duty, or -1. A deputy acts for a post, but not for a named
-// person, and in a contract only if all procedures are delegated to him.
+// findOwnHolder returns the index of the holder as which a user may do a duty, or -1. A deputy acts for a post, but not
+// for a named person, and in a contract only if all procedures are delegated to him.
 func findOwnHolder(who *access.Principal, d awaited.Duty) int {
 	if slices.Contains(d.Except, who.User.ID) {
 		return -1
@@ -149,9 +158,12 @@ func findOwnHolder(who *access.Principal, d awaited.Duty) int {
 	})
 }
 
-// FindOfficers returns the holders of a duty that officers of a unit's area do in person: those who have one of the roles and are
-// not in except, the district's before the city's. If there is nobody, it returns the vacant post of the first role.
-func (s *Service) FindOfficers(ctx context.Context, unit string, roles []procedure.Role, except ...string) ([]procedure.Holder, error) {
+// FindOfficers returns the holders of a duty that officers of a unit's area do in person: those who have one of
+// the roles and are not in except, the district's before the city's. If there is nobody, it returns the vacant
+// post of the first role.
+func (s *Service) FindOfficers(
+	ctx context.Context, unit string, roles []procedure.Role, except ...string,
+) ([]procedure.Holder, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return nil, err

@@ -18,7 +18,8 @@ const dutiesShare = 5 * time.Second
 // derivingShare is how long a sweep reads the logs of one district's cases that are not cached.
 const derivingShare = 3 * time.Second
 
-// NextDuties is AllDuties for a sweep. It reads one district after another, and begins with the first that the last call has skipped.
+// NextDuties is AllDuties for a sweep. It reads one district after another, and begins with the first that the last
+// call has skipped.
 func (s *Service) NextDuties(ctx context.Context) (batch awaited.DutyBatch, _ error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {

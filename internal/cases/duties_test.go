@@ -35,7 +35,10 @@ func TestDutiesAreSoughtAboveAndBelowAPost(t *testing.T) {
 	for code, path := range map[string]string{"d": "/d/", "a": "/d/a/", "a1": "/d/a/a1/", "b": "/d/b/", "e": "/e/"} {
 		units[code] = record.Unit{Code: code, Path: path}
 	}
-	for role, want := range map[procedure.Role][]string{procedure.StreetOffice: {"d", "a", "a1"}, procedure.Supervision: {"d", "a", "a1", "b"}} {
+	for role, want := range map[procedure.Role][]string{
+		procedure.StreetOffice: {"d", "a", "a1"},
+		procedure.Supervision:  {"d", "a", "a1", "b"},
+	} {
 		require.ElementsMatch(t, want, listUnitsAround([]record.Post{{Unit: "a", Role: role}}, units), role)
 	}
 }

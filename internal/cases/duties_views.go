@@ -49,7 +49,9 @@ func (s *Service) OwnDuties(ctx context.Context) ([]DutyView, error) {
 func (s *Service) LateDuties(ctx context.Context) ([]DutyView, error) {
 	who := access.From(ctx)
 	around := awaited.DutyFilter{Units: listUnitsAround(listActingPosts(who), who.Units()), User: who.User.ID}
-	duties := s.collectReadableDuties(ctx, func(source awaited.DutySource) ([]awaited.Duty, error) { return source.List(ctx, around) })
+	duties := s.collectReadableDuties(ctx, func(source awaited.DutySource) ([]awaited.Duty, error) {
+		return source.List(ctx, around)
+	})
 	if err := s.planDuties(ctx, duties); err != nil {
 		return nil, err
 	}
@@ -105,8 +107,18 @@ func (s *Service) viewDuties(ctx context.Context, duties []awaited.Duty) ([]Duty
 	}
 	views := []DutyView{}
 	for _, d := range duties {
-		v := DutyView{ID: d.Key, Title: d.Title, Matter: d.Matter, Case: d.Case.Number, Kind: d.Case.Kind, Holder: d.Holders[0],
-			Vacant: d.Vacant, Task: d.Task, Since: d.Since, Optional: d.Optional}
+		v := DutyView{
+			ID:       d.Key,
+			Title:    d.Title,
+			Matter:   d.Matter,
+			Case:     d.Case.Number,
+			Kind:     d.Case.Kind,
+			Holder:   d.Holders[0],
+			Vacant:   d.Vacant,
+			Task:     d.Task,
+			Since:    d.Since,
+			Optional: d.Optional,
+		}
 		v.Debt = d.Key == debtKey(d.Case.Number)
 		if own := findOwnHolder(access.From(ctx), d); own >= 0 {
 			v.My = true

@@ -11,7 +11,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Events returns up to limit events of a case after afterSeq, each with its sentence and without what the user may not read.
+// Events returns up to limit events of a case after afterSeq, each with its sentence and without what the
+// user may not read.
 func (s *Service) Events(ctx context.Context, number string, afterSeq int64, limit int) ([]EventView, error) {
 	loaded, err := s.loadCurrent(ctx, number)
 	if err != nil {
@@ -102,11 +103,12 @@ func (s *Service) addNamedTasks(ctx context.Context, loaded Loaded, events []pro
 
 // taskEventTypes are the events that name a task by its id alone.
 var taskEventTypes = []procedure.EventType{
-	procedure.TaskReminded, procedure.TaskUrged, procedure.TaskRead, procedure.TaskBlocked, procedure.TaskUnblocked, procedure.TaskRedated,
-	procedure.TaskReopened, procedure.TaskClosed,
+	procedure.TaskReminded, procedure.TaskUrged, procedure.TaskRead, procedure.TaskBlocked, procedure.TaskUnblocked,
+	procedure.TaskRedated, procedure.TaskReopened, procedure.TaskClosed,
 }
 
-// describeEventTask returns the holder and title of the task that an event names only by id (听雨社区「执行进展」), or "".
+// describeEventTask returns the holder and title of the task that an event names only by id
+// (听雨社区「执行进展」), or "".
 func (loaded Loaded) describeEventTask(e procedure.Event) string {
 	var p procedure.Tasked
 	if !slices.Contains(taskEventTypes, e.Type) || json.Unmarshal(e.Data, &p) != nil {
@@ -119,8 +121,8 @@ func (loaded Loaded) describeEventTask(e procedure.Event) string {
 	return loaded.Tasks[i].Holder.Title() + "「" + loaded.Tasks[i].Title + "」"
 }
 
-// Verify recomputes a case's hash chain from its first event, and returns where it is broken. The last hash is omitted if the
-// user may not read all that it covers.
+// Verify recomputes a case's hash chain from its first event, and returns where it is broken. The last hash is omitted
+// if the user may not read all that it covers.
 func (s *Service) Verify(ctx context.Context, number string) (*Verification, error) {
 	loaded, err := s.loadForReading(ctx, number)
 	if err != nil {

@@ -26,8 +26,9 @@ type Export struct {
 	reader      Loaded
 }
 
-// Exportable returns a case and what its export must omit: the computed fields and suppliers that are hidden from the user. It refuses if
-// any other field is hidden from the user, even an erased one, because hashes made by earlier program versions can confirm a guess.
+// Exportable returns a case and what its export must omit: the computed fields and suppliers that are hidden from the
+// user. It refuses if any other field is hidden from the user, even an erased one, because hashes made by earlier
+// program versions can confirm a guess.
 func (s *Service) Exportable(ctx context.Context, number string) (Export, error) {
 	loaded, err := s.loadForReading(ctx, number)
 	if err != nil {
@@ -41,7 +42,8 @@ func (s *Service) Exportable(ctx context.Context, number string) (Export, error)
 	for _, field := range x.hidden {
 		if !slices.Contains(loaded.proc.Computed, field) {
 			return Export{}, procedure.Errorf(procedure.Forbidden, "archive.hidden",
-				"这件办件有您的岗位不能看的保密栏目，即使已经到期删除，您也不能导出。档案请%s导出。", strings.Join(loaded.exporterNames(), "、"))
+				"这件办件有您的岗位不能看的保密栏目，即使已经到期删除，您也不能导出。档案请%s导出。",
+				strings.Join(loaded.exporterNames(), "、"))
 		}
 		x.Omitted = append(x.Omitted, cmp.Or(titles[field], field))
 	}
@@ -99,7 +101,8 @@ func (loaded Loaded) exporterNames() (names []string) {
 	for _, t := range loaded.Tasks {
 		stage, known := loaded.proc.Stage(t.Stage)
 		name := "办理「" + stage.Title + "」的岗位"
-		if hidden, _ := loaded.proc.Hidden([]string{t.Stage}); known && len(hidden) == 0 && !slices.Contains(names, name) {
+		if hidden, _ := loaded.proc.Hidden([]string{t.Stage}); known && len(hidden) == 0 &&
+			!slices.Contains(names, name) {
 			names = append(names, name)
 		}
 	}

@@ -21,7 +21,13 @@ func TestAnExportedEventLosesWhatIsWithheldAndItsHashes(t *testing.T) {
 		event  procedure.Event
 	}{
 		"an opinion": {Export{hasWithheld: true, reader: s.Loaded}, answer},
-		"a supplier": {Export{hidesSupplier: true}, procedure.Event{Type: procedure.ChildOpened, Actor: procedure.Actor{Name: "secret", Role: procedure.Supplier}}},
+		"a supplier": {
+			Export{hidesSupplier: true},
+			procedure.Event{
+				Type:  procedure.ChildOpened,
+				Actor: procedure.Actor{Name: "secret", Role: procedure.Supplier},
+			},
+		},
 	} {
 		c.event.Hash, c.event.Prev = "secret", "secret"
 		got, err := c.export.Event(c.event)

@@ -18,25 +18,32 @@ type Extension struct {
 	Serves func(procedure.Procedure) bool
 	// Blockers returns the answers of an open task that wait for the module's own data.
 	Blockers func(ctx context.Context, p procedure.Procedure, t record.Task) (map[procedure.Answer]Blocker, error)
-	// Complete writes the module's own data into the form of an answer, before the intake checks it. Its findings block the answer.
-	Complete func(ctx context.Context, c record.Case, t record.Task, form json.RawMessage) (json.RawMessage, []procedure.Finding, error)
-	// IsResent reports whether f refuses only values that the case, in the stages reached, has removed. They are ignored.
+	// Complete writes the module's own data into the form of an answer, before the intake checks it. Its findings
+	// block the answer.
+	Complete func(
+		ctx context.Context, c record.Case, t record.Task, form json.RawMessage,
+	) (json.RawMessage, []procedure.Finding, error)
+	// IsResent reports whether f refuses only values that the case, in the stages reached, has removed.
+	// They are ignored.
 	IsResent func(kind procedure.Kind, f procedure.Finding, reached []string, stored, sent json.RawMessage) bool
-	// Follow runs in the user's request after an answer or a correction has taken effect in an open case, to bring the module's own data
-	// into step with it. It must be idempotent. A request that was only accepted for later (202) does not call it.
+	// Follow runs in the user's request after an answer or a correction has taken effect in an open case, to bring
+	// the module's own data into step with it. It must be idempotent. A request that was only accepted for later
+	// (202) does not call it.
 	Follow func(ctx context.Context, c record.Case) error
-	// StageAwaitingPosts names a stage with EndsWhenReady that a change of posts can make ready, without an event of its case.
+	// StageAwaitingPosts names a stage with EndsWhenReady that a change of posts can make ready, without an
+	// event of its case.
 	StageAwaitingPosts string
 	// Detail adds the module's fields to the page of a case.
 	Detail func(ctx context.Context, d *CaseDetail) error
-	// Payment returns the money that an open task moves, or nil. isBooked reports that the module's tables decide that, and not the form.
+	// Payment returns the money that an open task moves, or nil. isBooked reports that the module's tables decide that,
+	// and not the form.
 	Payment func(ctx context.Context, t record.Task) (_ *awaited.Payment, isBooked bool, _ error)
 	// MatterFacts returns the facts that only the module's own tables have. They come first in the matter of a case.
 	MatterFacts func(ctx context.Context, c record.Case) ([]procedure.MatterFact, error)
 	// Brief adds what only the module's own tables have to the brief of a stage. The empty stage is the approval form.
 	Brief func(ctx context.Context, c record.Case, stage string, b *procedure.Brief) error
-	// FollowClosed updates what the module has copied from a closed case, which has no workflow to do so, after a correction. It must be
-	// idempotent.
+	// FollowClosed updates what the module has copied from a closed case, which has no workflow to do so, after a
+	// correction. It must be idempotent.
 	FollowClosed func(ctx context.Context, c record.Case) error
 	// Archive adds the module's documents to the archive of a case.
 	Archive func(ctx context.Context, c record.Case, a *Archive) error
@@ -50,7 +57,8 @@ type Extension struct {
 	MayReadRoll func(ctx context.Context, c record.Case) (bool, error)
 	// Recounts lets a correction name a ballot instead of values.
 	Recounts Recounts
-	// LastCount returns the latest count of a case for previews of notices, or nil. names is what the count's event keeps in its fields.
+	// LastCount returns the latest count of a case for previews of notices, or nil. names is what the count's event
+	// keeps in its fields.
 	LastCount func(ctx context.Context, number string) (count *procedure.Counted, names json.RawMessage, err error)
 }
 
@@ -61,7 +69,8 @@ type Blocker struct {
 	First *FirstStep
 	// LastDay is set if the answer is refused only because this day has passed.
 	LastDay calendar.Date
-	// Says is a default opinion, recorded if the user types none. If it is set, Why is nil and the answer is not blocked.
+	// Says is a default opinion, recorded if the user types none. If it is set, Why is nil and the
+	// answer is not blocked.
 	Says string
 	// Covers are the keys of the records that Says words: see procedure.Command.Covers.
 	Covers []string
@@ -96,9 +105,12 @@ func (s *Service) followInModule(ctx context.Context, c record.Case) (record.Cas
 	return s.Access.VisibleCase(ctx, c.Number)
 }
 
-// loadBlockers returns, by task id, the answers of open tasks that are blocked by a missing phone, unanswered objections, a disabled
-// connection, the extension or Intake.RefusedAnswers. A Blocker with Says only sets a default opinion. Advisory tasks have none.
-func (s *Service) loadBlockers(ctx context.Context, p procedure.Procedure, tasks []record.Task) (map[string]map[procedure.Answer]Blocker, error) {
+// loadBlockers returns, by task id, the answers of open tasks that are blocked by a missing phone, unanswered
+// objections, a disabled connection, the extension or Intake.RefusedAnswers. A Blocker with Says only sets a default
+// opinion. Advisory tasks have none.
+func (s *Service) loadBlockers(
+	ctx context.Context, p procedure.Procedure, tasks []record.Task,
+) (map[string]map[procedure.Answer]Blocker, error) {
 	ofModule := s.extension(p).Blockers
 	refusedAnswers := s.Intakes[p.Kind].RefusedAnswers
 	all := map[string]map[procedure.Answer]Blocker{}

@@ -16,8 +16,8 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// OpenCase files and starts a child case, at most once for each parent and o.Key. If the filing is refused, the reason is
-// returned in Child.Refused; err is an internal error.
+// OpenCase files and starts a child case, at most once for each parent and o.Key. If the filing is refused, the reason
+// is returned in Child.Refused; err is an internal error.
 func (s *Service) OpenCase(ctx context.Context, o procedure.Opening) (procedure.Child, error) {
 	kind, _ := s.Procedure(o.Kind)
 	child := procedure.Child{Key: o.Key, Kind: o.Kind, Name: kind.Name}
@@ -27,14 +27,15 @@ func (s *Service) OpenCase(ctx context.Context, o procedure.Opening) (procedure.
 		return child, err
 	}
 	if _, err = s.Send(ctx, stored); err != nil {
-		return child, fmt.Errorf("start %s: %w", stored.Case, err) // also when it is refused: that is an internal error, for the operators
+		// also when it is refused: that is an internal error, for the operators
+		return child, fmt.Errorf("start %s: %w", stored.Case, err)
 	}
 	child.Case = stored.Case
 	return child, nil
 }
 
-// findOrFileChild returns the stored start command of a child case. If there is none, it files the child in the name of o.By; it
-// refuses a cycle of procedures and too deep a nesting.
+// findOrFileChild returns the stored start command of a child case. If there is none, it files the child in the name of
+// o.By; it refuses a cycle of procedures and too deep a nesting.
 func (s *Service) findOrFileChild(ctx context.Context, o procedure.Opening) (record.Command, error) {
 	key := o.Case + "." + o.Key
 	old, err := s.Reader.Command(ctx, key)
@@ -43,7 +44,8 @@ func (s *Service) findOrFileChild(ctx context.Context, o procedure.Opening) (rec
 	}
 	// o.Kinds lists the ancestors, because the parent may have no recorded events yet.
 	if slices.Contains(o.Kinds, o.Kind) || len(o.Kinds) > flow.MaxNesting {
-		return record.Command{}, procedure.Conflictf("case.nested", "事项不能互相发起，子办件最多 %d 层。请系统管理员修改事项。", flow.MaxNesting)
+		return record.Command{}, procedure.Conflictf("case.nested",
+			"事项不能互相发起，子办件最多 %d 层。请系统管理员修改事项。", flow.MaxNesting)
 	}
 	who, err := s.principalInActorPost(ctx, o.By)
 	if err != nil {
@@ -56,8 +58,8 @@ func (s *Service) findOrFileChild(ctx context.Context, o procedure.Opening) (rec
 	return *c, nil
 }
 
-// fileChild builds the form of a child case and stores its filing in the session's name. If the intake derives the form from the
-// parent (ChildForm), the form is not validated again.
+// fileChild builds the form of a child case and stores its filing in the session's name. If the intake derives the form
+// from the parent (ChildForm), the form is not validated again.
 func (s *Service) fileChild(ctx context.Context, call idempotency.Call, o procedure.Opening) (*record.Command, error) {
 	intake, who, err := s.IntakeFor(ctx, o.Kind, procedure.Procedure.CanBeOpenedFor)
 	if err != nil {
@@ -77,23 +79,26 @@ func (s *Service) fileChild(ctx context.Context, call idempotency.Call, o proced
 	return s.fileApplication(ctx, a)
 }
 
-// principalInActorPost returns the principal of the user by.User, limited to the post that by names (after a merger, in the successor
-// unit). It refuses if the user does not hold that post today, or only deputises for its holder.
+// principalInActorPost returns the principal of the user by.User, limited to the post that by names (after a merger, in
+// the successor unit). It refuses if the user does not hold that post today, or only deputises for its holder.
 func (s *Service) principalInActorPost(ctx context.Context, by procedure.Actor) (*access.Principal, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return nil, err
 	}
 	unit := record.Tree(units).Successor(by.Unit)
-	who, err := s.Access.Principal(ctx, by.User, func(p record.Post) bool { return p.Unit == unit && p.Role == by.Role })
+	who, err := s.Access.Principal(ctx, by.User, func(p record.Post) bool {
+		return p.Unit == unit && p.Role == by.Role
+	})
 	if who == nil && err == nil {
-		return nil, procedure.Errorf(procedure.Forbidden, "case.not_in_post", "%s目前不在%s的岗位上，不能发起。", by.Name, by.Role.Title())
+		return nil, procedure.Errorf(procedure.Forbidden, "case.not_in_post", "%s目前不在%s的岗位上，不能发起。",
+			by.Name, by.Role.Title())
 	}
 	return who.InActivePost(), err
 }
 
-// buildChildForm returns the form of a child case. If o.Answered is set, that is the form sent with this answer. Otherwise it is o.Form
-// plus the fields that o.Take copies from the parent's current form.
+// buildChildForm returns the form of a child case. If o.Answered is set, that is the form sent with this answer.
+// Otherwise it is o.Form plus the fields that o.Take copies from the parent's current form.
 func (s *Service) buildChildForm(ctx context.Context, o procedure.Opening) (json.RawMessage, error) {
 	if o.Answered != "" {
 		return s.loadChildForm(ctx, o.Answered)
@@ -109,7 +114,9 @@ func (s *Service) buildChildForm(ctx context.Context, o procedure.Opening) (json
 }
 
 // prefilledFields returns the fields that a parent gives to a child, with choices as their codes.
-func (s *Service) prefilledFields(ctx context.Context, parent string, o procedure.Prefill) (map[string]json.RawMessage, error) {
+func (s *Service) prefilledFields(
+	ctx context.Context, parent string, o procedure.Prefill,
+) (map[string]json.RawMessage, error) {
 	current, err := s.Reader.CaseForm(ctx, parent)
 	if err != nil {
 		return nil, err
@@ -133,7 +140,8 @@ func (s *Service) prefilledFields(ctx context.Context, parent string, o procedur
 	return form, nil
 }
 
-// addEndingChildrenToHints appends, in place, to Next of the withdraw and terminate actions the children that would end with the case.
+// addEndingChildrenToHints appends, in place, to Next of the withdraw and terminate actions the children that would
+// end with the case.
 func (s *Service) addEndingChildrenToHints(actions []ActionView, children []record.Case, events []procedure.Event) {
 	var titles []string
 	sealable := ""
@@ -156,8 +164,8 @@ func (s *Service) addEndingChildrenToHints(actions []ActionView, children []reco
 	}
 }
 
-// rewordChildWaits replaces, in place, the text of each open wait for a child case by a count, if several children are running.
-// The workflow waits for one child after the other, which says nothing about how far they are.
+// rewordChildWaits replaces, in place, the text of each open wait for a child case by a count, if several children are
+// running. The workflow waits for one child after the other, which says nothing about how far they are.
 func (s *Service) rewordChildWaits(ctx context.Context, waits []record.Wait) error {
 	for i, w := range waits {
 		if w.Closed != nil || w.What != procedure.WaitChild {
@@ -186,7 +194,8 @@ func describeChildCounts(children []record.Case) string {
 	return "子办件办完（" + counts + "）"
 }
 
-// countChildren says how many children are still running and how many of them need attention. It is empty unless several are running.
+// countChildren says how many children are still running and how many of them need attention. It is empty unless
+// several are running.
 func countChildren(children []record.Case) string {
 	var running, unmanned, late int
 	for _, c := range children {
@@ -213,7 +222,8 @@ func countChildren(children []record.Case) string {
 	return text
 }
 
-// childTitles returns the titles of the children that the reader sees, by number. It reads nothing unless an event concerns a child.
+// childTitles returns the titles of the children that the reader sees, by number. It reads nothing unless an event
+// concerns a child.
 func (s *Service) childTitles(ctx context.Context, loaded Loaded, events []procedure.Event) (map[string]string, error) {
 	if !slices.ContainsFunc(events, func(e procedure.Event) bool { return childNumber(e) != "" }) {
 		return nil, nil
@@ -238,7 +248,8 @@ func childNumber(e procedure.Event) string {
 	return child.Case
 }
 
-// splitRefusal returns a refusal's message (or its field errors, if it has any) as refused, and any other error as fault.
+// splitRefusal returns a refusal's message (or its field errors, if it has any) as refused, and any
+// other error as fault.
 func splitRefusal(err error) (refused string, fault error) {
 	refusal, ok := errors.AsType[*procedure.Error](err)
 	if !ok {

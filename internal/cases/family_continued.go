@@ -11,8 +11,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// RepeatAnswer submits a parent case's answer again in a child case, in the name of r.By or else of its author, with that user's checks.
-// It is idempotent, and does nothing if the child's Intake.RepeatedForm gives no form. refused is a refusal's message; err is internal.
+// RepeatAnswer submits a parent case's answer again in a child case, in the name of r.By or else of its author, with
+// that user's checks. It is idempotent, and does nothing if the child's Intake.RepeatedForm gives no form. refused is a
+// refusal's message; err is internal.
 func (s *Service) RepeatAnswer(ctx context.Context, r procedure.Repetition) (refused string, err error) {
 	return splitRefusal(s.submitRepeatedAnswer(ctx, r))
 }
@@ -58,11 +59,18 @@ func (s *Service) submitRepeatedAnswer(ctx context.Context, r procedure.Repetiti
 	if err != nil {
 		return err
 	}
-	action := TaskAction{Action: procedure.ActAnswer, Answer: answer.Answer, Opinion: answer.Opinion, Files: files, Form: form}
+	action := TaskAction{
+		Action:  procedure.ActAnswer,
+		Answer:  answer.Answer,
+		Opinion: answer.Opinion,
+		Files:   files,
+		Form:    form,
+	}
 	return requireDone(s.ActOnTask(ctx, idempotency.ForKey(r.ID), task, action))
 }
 
-// copyAttachments stores a copy of each attachment in the user's name and returns the new ids, since an attachment belongs to one case.
+// copyAttachments stores a copy of each attachment in the user's name and returns the new ids, since an attachment
+// belongs to one case.
 func (s *Service) copyAttachments(ctx context.Context, ids []string) (copies []string, err error) {
 	files, err := s.loadAttachments(ctx, ids)
 	if err != nil {

@@ -11,7 +11,9 @@ import (
 
 func TestChildCountsNameWhatNeedsAttention(t *testing.T) {
 	require.Equal(t, "子办件办完（共 4 件，还差 3 件，1 件无人可办，1 件超期）", describeChildCounts([]record.Case{
-		{State: procedure.Running}, {State: procedure.Running, Unmanned: true}, {State: procedure.Running, Card: procedure.CardRed},
+		{State: procedure.Running},
+		{State: procedure.Running, Unmanned: true},
+		{State: procedure.Running, Card: procedure.CardRed},
 		{State: procedure.Completed, Unmanned: true},
 	}))
 }

@@ -20,13 +20,21 @@ func (s *Service) loadAttachments(ctx context.Context, ids []string) ([]record.A
 	return s.Reader.Attachments(ctx, ids)
 }
 
-// SaveUpload stores content as an attachment of the user that belongs to no case yet. name is its file name, kind its media type.
+// SaveUpload stores content as an attachment of the user that belongs to no case yet. name is its file name,
+// kind its media type.
 func (s *Service) SaveUpload(ctx context.Context, name, kind string, content []byte) (record.Attachment, error) {
 	sum := sha256.Sum256(content)
 	who := access.From(ctx)
 	a := record.Attachment{
-		ID: rand.Text(), Name: name, Type: kind, Size: int64(len(content)), SHA256: hex.EncodeToString(sum[:]),
-		By: who.User.ID, ByName: who.User.Title(), Unit: who.Active.Unit, At: s.Clock.Now(),
+		ID:     rand.Text(),
+		Name:   name,
+		Type:   kind,
+		Size:   int64(len(content)),
+		SHA256: hex.EncodeToString(sum[:]),
+		By:     who.User.ID,
+		ByName: who.User.Title(),
+		Unit:   who.Active.Unit,
+		At:     s.Clock.Now(),
 	}
 	if err := s.Blobs.Put(ctx, a.SHA256, content, kind); err != nil {
 		return a, fmt.Errorf("content of attachment: %w", err)
@@ -34,7 +42,8 @@ func (s *Service) SaveUpload(ctx context.Context, name, kind string, content []b
 	return a, s.Files.SaveAttachment(ctx, a)
 }
 
-// UsableFiles returns the attachments. It refuses one that is missing, or neither uploaded by the user nor handed over in a preparation.
+// UsableFiles returns the attachments. It refuses one that is missing, or neither uploaded by the user nor handed over
+// in a preparation.
 func (s *Service) UsableFiles(ctx context.Context, ids []string) ([]record.Attachment, error) {
 	if len(ids) == 0 {
 		return nil, nil
@@ -58,8 +67,9 @@ func (s *Service) UsableFiles(ctx context.Context, ids []string) ([]record.Attac
 	return files, nil
 }
 
-// CheckFileAccess returns an error unless the user sees the case of attachment a and may read a. Files of ballots and of hidden fields
-// need special rights. Their uploader needs none, as long as the uploader works in a.Unit and has lost no post since the upload.
+// CheckFileAccess returns an error unless the user sees the case of attachment a and may read a. Files of ballots and
+// of hidden fields need special rights. Their uploader needs none, as long as the uploader works in a.Unit and has lost
+// no post since the upload.
 func (s *Service) CheckFileAccess(ctx context.Context, a record.Attachment) error {
 	loaded, err := s.loadCurrent(ctx, a.Case)
 	if err != nil {

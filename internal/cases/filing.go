@@ -39,7 +39,8 @@ func (s *Service) Start(ctx context.Context, call idempotency.Call, in CaseInput
 	return s.StartStored(ctx, *stored, in.Draft)
 }
 
-// fileOnce validates and stores the user's application, and returns its unsent start command, or the one already stored for call.
+// fileOnce validates and stores the user's application, and returns its unsent start command, or the one
+// already stored for call.
 func (s *Service) fileOnce(ctx context.Context, call idempotency.Call, in CaseInput) (*record.Command, error) {
 	return s.StoredOnce(ctx, call, func() (*record.Command, error) {
 		intake, who, err := s.IntakeFor(ctx, in.Kind, procedure.Procedure.CanBeStartedBy)
@@ -50,7 +51,8 @@ func (s *Service) fileOnce(ctx context.Context, call idempotency.Call, in CaseIn
 	})
 }
 
-// fileApplication validates and stores an application, and retries after a concurrent change. The store assigns the case number.
+// fileApplication validates and stores an application, and retries after a concurrent change. The store
+// assigns the case number.
 func (s *Service) fileApplication(ctx context.Context, a Application) (*record.Command, error) {
 	return procedure.WithClaims(ctx, s.Reader, func(ctx context.Context) (*record.Command, error) {
 		return s.fileDraftOnce(ctx, a)
@@ -77,11 +79,13 @@ func (s *Service) checkAndStore(ctx context.Context, application Application) (*
 	return s.computeAndStore(ctx, application, check)
 }
 
-// derivedAtFiling removes from derived, in place, the values that a filing does not get. It is stored as it was typed, and only the
-// fields that no later answer can write are added.
+// derivedAtFiling removes from derived, in place, the values that a filing does not get. It is stored as it was typed,
+// and only the fields that no later answer can write are added.
 func derivedAtFiling(p procedure.Procedure, derived map[string]any) map[string]any {
 	added := slices.Concat(p.Computed, p.Fixed)
-	maps.DeleteFunc(derived, func(field string, value any) bool { return value == nil || !slices.Contains(added, field) })
+	maps.DeleteFunc(derived, func(field string, value any) bool {
+		return value == nil || !slices.Contains(added, field)
+	})
 	return derived
 }
 
@@ -128,7 +132,12 @@ func (s *Service) storeStartCommand(
 		State:    record.CommandPending,
 		Stored:   s.Clock.Engine(),
 	}
-	stored, _, err := s.Commands.StartCase(ctx, Filed{Command: start, Form: application.Form, Title: title, Files: files})
+	stored, _, err := s.Commands.StartCase(ctx, Filed{
+		Command: start,
+		Form:    application.Form,
+		Title:   title,
+		Files:   files,
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -193,8 +202,8 @@ func (s *Service) StartStored(ctx context.Context, c record.Command, draft strin
 	return result, nil
 }
 
-// WithCommonRules returns intake with a Check that also applies of.CheckFiledForm and the rules about reorganised units. units
-// holds all units by code, and may be nil if the form names none.
+// WithCommonRules returns intake with a Check that also applies of.CheckFiledForm and the rules about reorganised
+// units. units holds all units by code, and may be nil if the form names none.
 func WithCommonRules(intake procedure.Intake, of procedure.Procedure, units map[string]record.Unit) procedure.Intake {
 	own := intake.Check
 	intake.Check = func(ctx context.Context, form []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
@@ -205,20 +214,24 @@ func WithCommonRules(intake procedure.Intake, of procedure.Procedure, units map[
 	return intake
 }
 
-// mergeFindings prepends refused, the findings of the common rules, to check, the intake's result, whose error is err. If the intake has
-// refused too, it drops choice findings and repeated limit findings from refused. If refused still has findings, they replace a
-// non-nil err and its check. It drops the intake's range findings on the fields that refused names.
+// mergeFindings prepends refused, the findings of the common rules, to check, the intake's result, whose error is
+// err. If the intake has refused too, it drops choice findings and repeated limit findings from refused. If refused
+// still has findings, they replace a non-nil err and its check. It drops the intake's range findings on the fields
+// that refused names.
 func mergeFindings(check procedure.Check, err error, refused []procedure.Finding) (procedure.Check, error) {
 	refused = dropRepeatedLimits(refused, check.Findings, err)
 	if err != nil || slices.ContainsFunc(check.Findings, IsBlocking) {
 		// An intake refuses most unknown choices itself, under codes that programs rely on.
-		refused = slices.DeleteFunc(slices.Clone(refused), func(f procedure.Finding) bool { return f.Code == procedure.CodeChoice })
+		refused = slices.DeleteFunc(slices.Clone(refused), func(f procedure.Finding) bool {
+			return f.Code == procedure.CodeChoice
+		})
 	}
 	if err != nil && len(refused) > 0 {
 		check, err = procedure.Check{}, nil
 	}
 	check.Findings = slices.DeleteFunc(check.Findings, func(f procedure.Finding) bool { // report one range per field
-		return f.Code == "form.range" && slices.ContainsFunc(refused, func(r procedure.Finding) bool { return r.Field == f.Field })
+		return f.Code == "form.range" &&
+			slices.ContainsFunc(refused, func(r procedure.Finding) bool { return r.Field == f.Field })
 	})
 	check.Findings = slices.Insert(check.Findings, 0, refused...)
 	return check, err

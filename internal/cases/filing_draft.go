@@ -13,7 +13,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// fileDraftOnce returns the start command of an earlier filing of a.Draft with the same content, under any key, or calls checkAndStore.
+// fileDraftOnce returns the start command of an earlier filing of a.Draft with the same content, under any key, or
+// calls checkAndStore.
 func (s *Service) fileDraftOnce(ctx context.Context, a Application) (*record.Command, error) {
 	if a.Draft == "" {
 		return s.checkAndStore(ctx, a)
@@ -39,7 +40,8 @@ func (s *Service) fileDraftOnce(ctx context.Context, a Application) (*record.Com
 	return stored, err
 }
 
-// findClaimant returns the last command that claimed subject (see procedure.DeclareClaim), or nil if none did or that command was refused.
+// findClaimant returns the last command that claimed subject (see procedure.DeclareClaim), or nil if none did or that
+// command was refused.
 func (s *Service) findClaimant(ctx context.Context, subject string) (*record.Command, error) {
 	claim, err := s.Reader.Claim(ctx, subject)
 	if err != nil || claim.Command == "" {
@@ -62,8 +64,8 @@ func (s *Service) dropDraft(ctx context.Context, id string) {
 	}
 }
 
-// canonicalForm returns a form with sorted names and without white space, so that equal values have equal digests. trim also removes
-// the white space around each text.
+// canonicalForm returns a form with sorted names and without white space, so that equal values have equal digests. trim
+// also removes the white space around each text.
 func canonicalForm(form []byte, trim bool) ([]byte, error) {
 	d := json.NewDecoder(bytes.NewReader(form))
 	d.UseNumber()

@@ -13,7 +13,9 @@ func TestAFieldIsToldOneRange(t *testing.T) {
 	t.Parallel()
 	shared := procedure.Finding{Code: "form.money_range", Field: "sum"}
 	other := procedure.Finding{Code: "form.range", Field: "people"}
-	check, err := mergeFindings(procedure.Check{Findings: []procedure.Finding{{Code: "form.range", Field: "sum"}, other}}, nil, []procedure.Finding{shared})
+	check, err := mergeFindings(procedure.Check{
+		Findings: []procedure.Finding{{Code: "form.range", Field: "sum"}, other},
+	}, nil, []procedure.Finding{shared})
 	require.NoError(t, err)
 	require.Equal(t, []procedure.Finding{shared, other}, check.Findings)
 }
@@ -25,19 +27,27 @@ func TestUnitsOfAFormAfterAMergeOrAJoin(t *testing.T) {
 		"2": {Name: "和平社区", Path: "/LH/DG/1/2/", MergedInto: "1"}, "3": {Name: "胜利社区", Path: "/LH/XY/3/"},
 	}
 	says := func(unit, form string, found ...procedure.Finding) (text string) {
-		for _, f := range withUnitFindings(found, []byte(form), procedure.Actor{Unit: unit, Role: procedure.DepartmentClerk}, units, true) {
+		for _, f := range withUnitFindings(found, []byte(form), procedure.Actor{
+			Unit: unit,
+			Role: procedure.DepartmentClerk,
+		}, units, true) {
 			text += f.Message
 		}
 		return text
 	}
 	const merged = "「和平社区」已并入「新华社区」，请改选"
-	require.Equal(t, merged, says("JY", `{"communities":["1","2"]}`, procedure.Finding{Level: procedure.Block, Field: "communities", Message: "本区没有社区 2"}))
+	require.Equal(t, merged, says("JY", `{"communities":["1","2"]}`, procedure.Finding{
+		Level:   procedure.Block,
+		Field:   "communities",
+		Message: "本区没有社区 2",
+	}))
 	require.Equal(t, merged, says("JY", `{"community":"2"}`))
 	running := func(form string, found ...procedure.Finding) procedure.Findings {
 		return withUnitFindings(found, []byte(form), procedure.Actor{}, units, false)
 	}
 	require.Empty(t, running(`{"community":"2"}`))
-	require.Equal(t, merged, running(`{"place":"2"}`, procedure.Finding{Level: procedure.Block, Field: "place"})[0].Message)
+	require.Equal(t, merged,
+		running(`{"place":"2"}`, procedure.Finding{Level: procedure.Block, Field: "place"})[0].Message)
 	require.Empty(t, says("JY", `{"room":"2","communities":["1","3"]}`))
 	require.Empty(t, says("DG", `{"communities":["1"]}`))
 	require.Contains(t, says("DG", `{"communities":["1","3"]}`), "「胜利社区」不属于东关街道")
@@ -60,7 +70,8 @@ func TestALimitOfTheSchemaIsToldUnlessTheIntakeRefusesTheField(t *testing.T) {
 	limit := procedure.Finding{Level: procedure.Block, Code: procedure.CodeLimit, Field: "lots.0.title"}
 	for field, want := range map[string]int{"lots": 1, "title": 2} {
 		own := procedure.Finding{Level: procedure.Block, Code: "form.required", Field: field}
-		check, err := mergeFindings(procedure.Check{Findings: []procedure.Finding{own}}, nil, []procedure.Finding{limit})
+		check, err := mergeFindings(procedure.Check{Findings: []procedure.Finding{own}}, nil,
+			[]procedure.Finding{limit})
 		require.NoError(t, err)
 		require.Len(t, check.Findings, want)
 		require.Contains(t, check.Findings, own)

@@ -11,10 +11,13 @@ import (
 	"gongzhi/procedure"
 )
 
-// withUnitFindings returns found with the findings about reorganised units. If a refused field names a merged unit, its refusal is replaced
-// by one that names the successor. For a new filing (isNew) it also refuses a merged community. If by is a department clerk of a formerly
-// standalone street (see access.JoinedStreet), it refuses a new filing's communities outside that street.
-func withUnitFindings(found procedure.Findings, form []byte, by procedure.Actor, units map[string]record.Unit, isNew bool) procedure.Findings {
+// withUnitFindings returns found with the findings about reorganised units. If a refused field names a merged unit, its
+// refusal is replaced by one that names the successor. For a new filing (isNew) it also refuses a merged community. If
+// by is a department clerk of a formerly standalone street (see access.JoinedStreet), it refuses a new filing's
+// communities outside that street.
+func withUnitFindings(
+	found procedure.Findings, form []byte, by procedure.Actor, units map[string]record.Unit, isNew bool,
+) procedure.Findings {
 	var fields map[string]any
 	if json.Unmarshal(form, &fields) != nil {
 		return found
@@ -33,8 +36,10 @@ func withUnitFindings(found procedure.Findings, form []byte, by procedure.Actor,
 			case !known:
 			case u.MergedInto != "" && ((isNew && field == "community") || slices.ContainsFunc(found, refuses)):
 				own.Block("unit.merged", field, "「%s」已并入「%s」，请改选", u.Name, units[u.MergedInto].Name)
-			case isNew && joined && by.Role == procedure.DepartmentClerk && field == "communities" && len(own) == 0 && !strings.HasPrefix(u.Path, street.Path):
-				own.Block("form.unit", field, "「%s」不属于%s。您的岗位设在街道，其他街道的社区请由区里的部门申请", u.Name, street.Name)
+			case isNew && joined && by.Role == procedure.DepartmentClerk && field == "communities" && len(own) == 0 &&
+				!strings.HasPrefix(u.Path, street.Path):
+				own.Block("form.unit", field, "「%s」不属于%s。您的岗位设在街道，其他街道的社区请由区里的部门申请",
+					u.Name, street.Name)
 			}
 		}
 		if len(own) > 0 {

@@ -36,8 +36,8 @@ func markSeen(changes []FormChange, seen int64) []FormChange {
 	})
 }
 
-// listFormChanges returns the changes between the versions of a form, newest first. What a step has only filled in is no change.
-// filing must be without the fields that the user may not read.
+// listFormChanges returns the changes between the versions of a form, newest first. What a step has only filled in is
+// no change. filing must be without the fields that the user may not read.
 func (s *Service) listFormChanges(ctx context.Context, loaded Loaded, filing FilingView) (all []FormChange, err error) {
 	layout := readFormLayout(filing)
 	for i := len(filing.Versions) - 1; i > 0; i-- {
@@ -70,7 +70,8 @@ func (loaded Loaded) listReplacedFields(v record.FormVersion, was, now map[strin
 	}) || slices.ContainsFunc(loaded.stages, func(s record.Stage) bool { // the tasks of that round may be superseded
 		return s.Stage == v.Stage && s.Round > 1 && !s.Entered.After(v.At)
 	})
-	// A definition's stage starts again from its former values. One in Go that is Anew records another meeting or opening.
+	// A definition's stage starts again from its former values. One in Go that is Anew records another
+	// meeting or opening.
 	replacesOwn := isRepeated && (!stage.Anew || loaded.proc.Definition != "")
 	inEither := maps.Clone(was)
 	maps.Copy(inEither, now)
@@ -92,30 +93,41 @@ func (loaded Loaded) listReplacedFields(v record.FormVersion, was, now map[strin
 	})
 }
 
-// isOfAnotherStagesRound reports whether a field records one round of another stage than s, such as the bidders of an opening.
-// If an answer to s clears it, a new round has begun, and nobody has changed the former one.
+// isOfAnotherStagesRound reports whether a field records one round of another stage than s, such as the bidders of an
+// opening. If an answer to s clears it, a new round has begun, and nobody has changed the former one.
 func (loaded Loaded) isOfAnotherStagesRound(field string, s procedure.Stage) bool {
 	if slices.Contains(s.Asks, field) || slices.Contains(s.Writes, field) {
 		return false
 	}
-	return slices.ContainsFunc(loaded.proc.Stages, func(o procedure.Stage) bool { return o.Anew && slices.Contains(o.Asks, field) })
+	return slices.ContainsFunc(loaded.proc.Stages, func(o procedure.Stage) bool {
+		return o.Anew && slices.Contains(o.Asks, field)
+	})
 }
 
-// describeReplacement returns how a field's value has changed, in words. Of a set, and of a list that has grown or shrunk,
-// it names only the items that differ.
-func (loaded Loaded) describeReplacement(layout formLayout, field string, was, now json.RawMessage) []procedure.ChangedValue {
+// describeReplacement returns how a field's value has changed, in words. Of a set, and of a list that has grown or
+// shrunk, it names only the items that differ.
+func (loaded Loaded) describeReplacement(
+	layout formLayout, field string, was, now json.RawMessage,
+) []procedure.ChangedValue {
 	title := cmp.Or(layout.Properties[field].Title, field)
 	var old, current []json.RawMessage
 	areLists := json.Unmarshal(was, &old) == nil && json.Unmarshal(now, &current) == nil
 	if layout.Widgets[field] == string(procedure.FieldFile) {
-		return []procedure.ChangedValue{{Field: field, Title: title, Was: countFiles(was), Now: countFiles(now) + "（换了文件）"}}
+		return []procedure.ChangedValue{
+			{Field: field, Title: title, Was: countFiles(was), Now: countFiles(now) + "（换了文件）"},
+		}
 	}
 	matchesByPosition := len(old) == len(current) && !layout.Properties[field].UniqueItems
 	if !areLists || matchesByPosition || len(old) == 0 || len(current) == 0 {
 		return loaded.describeChanges(formOf(field, was), formOf(field, now), nil)
 	}
 	removed, added := itemsNotIn(old, current), itemsNotIn(current, old)
-	change := procedure.ChangedValue{Field: field, Title: title, Was: loaded.nameItems(field, removed), Now: loaded.nameItems(field, added)}
+	change := procedure.ChangedValue{
+		Field: field,
+		Title: title,
+		Was:   loaded.nameItems(field, removed),
+		Now:   loaded.nameItems(field, added),
+	}
 	switch {
 	case len(removed) == 0:
 		change.Now = "增加 " + change.Now
@@ -137,13 +149,16 @@ func (loaded Loaded) nameItems(field string, items []json.RawMessage) string {
 		return item
 	})
 	list, _ := json.Marshal(named) // the items are valid JSON
-	texts := slicex.Map(loaded.describeChanges(json.RawMessage("{}"), formOf(field, list), nil), func(c procedure.ChangedValue) string { return c.Now })
+	texts := slicex.Map(loaded.describeChanges(json.RawMessage("{}"), formOf(field, list), nil),
+		func(c procedure.ChangedValue) string { return c.Now })
 	return strings.Join(texts, "、")
 }
 
 func itemsNotIn(items, others []json.RawMessage) []json.RawMessage {
 	return slices.DeleteFunc(slices.Clone(items), func(item json.RawMessage) bool {
-		return slices.ContainsFunc(others, func(other json.RawMessage) bool { return procedure.IsSameJSON(item, other) })
+		return slices.ContainsFunc(others, func(other json.RawMessage) bool {
+			return procedure.IsSameJSON(item, other)
+		})
 	})
 }
 
@@ -200,7 +215,8 @@ func readFormLayout(filing FilingView) (layout formLayout) {
 	return layout
 }
 
-// withDefaults decodes a form and fills in the defaults, because a form without a field says the same as one that has its default.
+// withDefaults decodes a form and fills in the defaults, because a form without a field says the same as one
+// that has its default.
 func (l formLayout) withDefaults(form json.RawMessage) map[string]json.RawMessage {
 	fields := map[string]json.RawMessage{}
 	for name, field := range l.Properties {

@@ -38,7 +38,8 @@ func (s *Service) Graph(ctx context.Context, number string) (procedure.Graph, er
 	return *g, nil
 }
 
-// filingWithCurrentFacts returns a case's filing with the facts of its last answer that had the whole form, as corrected since.
+// filingWithCurrentFacts returns a case's filing with the facts of its last answer that had the whole form,
+// as corrected since.
 func (s *Service) filingWithCurrentFacts(ctx context.Context, events []procedure.Event) (procedure.Filing, error) {
 	filing, err := procedure.FilingOf(events)
 	if err != nil {
@@ -46,7 +47,8 @@ func (s *Service) filingWithCurrentFacts(ctx context.Context, events []procedure
 	}
 	for i, e := range slices.Backward(events) {
 		var answered procedure.Answered
-		if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &answered) != nil || answered.Amends == nil || answered.Amends.Part != nil {
+		if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &answered) != nil || answered.Amends == nil ||
+			answered.Amends.Part != nil {
 			continue
 		}
 		made, err := s.Reader.Command(ctx, e.Command)
@@ -66,7 +68,8 @@ func (loaded Loaded) addTasksToMark(step procedure.GraphStep) {
 	mark := step.Mark
 	var holders []string
 	for _, what := range step.Waits {
-		mark.Clocks = append(mark.Clocks, strings.TrimSuffix(what, "*")) // the clock of a display has the code of its wait
+		// the clock of a display has the code of its wait
+		mark.Clocks = append(mark.Clocks, strings.TrimSuffix(what, "*"))
 	}
 	listed := map[string]bool{}
 	for _, t := range loaded.Tasks {

@@ -11,7 +11,8 @@ import (
 	"gongzhi/procedure/graph"
 )
 
-// CountOnGraph returns the graph of a procedure with the numbers of the open cases on its steps. It counts those that the session sees.
+// CountOnGraph returns the graph of a procedure with the numbers of the open cases on its steps. It counts those that
+// the session sees.
 func (s *Service) CountOnGraph(ctx context.Context, p procedure.Procedure) (procedure.Graph, error) {
 	g := graph.ForPage(p.Graph)
 	standing, err := s.locateCases(ctx, p.Kind, g)
@@ -23,7 +24,8 @@ func (s *Service) CountOnGraph(ctx context.Context, p procedure.Procedure) (proc
 	return *g, err
 }
 
-// ListOnStep returns the numbers of the cases that CountOnGraph counts on a step, or with late of the overdue ones. It is never nil.
+// ListOnStep returns the numbers of the cases that CountOnGraph counts on a step, or with late of the overdue
+// ones. It is never nil.
 func (s *Service) ListOnStep(ctx context.Context, p procedure.Procedure, step string, late bool) ([]string, error) {
 	standing, err := s.locateCases(ctx, p.Kind, graph.Clone(p.Graph))
 	return standing[step].numbers(late), err
@@ -42,8 +44,11 @@ func (on casesOnStep) numbers(onlyLate bool) []string {
 	return numbers
 }
 
-// locateCases returns the open cases of a kind that the session sees, by the steps of g on which they stand. No case stands on a mere offer.
-func (s *Service) locateCases(ctx context.Context, kind procedure.Kind, g *procedure.Graph) (map[string]casesOnStep, error) {
+// locateCases returns the open cases of a kind that the session sees, by the steps of g on which they stand. No case
+// stands on a mere offer.
+func (s *Service) locateCases(
+	ctx context.Context, kind procedure.Kind, g *procedure.Graph,
+) (map[string]casesOnStep, error) {
 	positions, err := s.Reader.Positions(ctx, access.From(ctx).Scope, kind, s.Clock.Now())
 	if err != nil {
 		return nil, err
@@ -67,8 +72,11 @@ func (s *Service) locateCases(ctx context.Context, kind procedure.Kind, g *proce
 	return standing, nil
 }
 
-// findSteps returns the steps of a position; one may be nil. If several steps stand for its wait, the case's events decide.
-func (s *Service) findSteps(ctx context.Context, g *procedure.Graph, at record.Position) ([]*procedure.GraphStep, error) {
+// findSteps returns the steps of a position; one may be nil. If several steps stand for its wait, the
+// case's events decide.
+func (s *Service) findSteps(
+	ctx context.Context, g *procedure.Graph, at record.Position,
+) ([]*procedure.GraphStep, error) {
 	if at.Stage != "" {
 		return []*procedure.GraphStep{g.StepOfStage(at.Stage)}, nil
 	}
@@ -84,5 +92,7 @@ func (s *Service) findSteps(ctx context.Context, g *procedure.Graph, at record.P
 	if err != nil {
 		return nil, err
 	}
-	return slices.DeleteFunc(steps, func(step *procedure.GraphStep) bool { return !slices.Contains(path.OpenSteps(), step.ID) }), nil
+	return slices.DeleteFunc(steps, func(step *procedure.GraphStep) bool {
+		return !slices.Contains(path.OpenSteps(), step.ID)
+	}), nil
 }

@@ -11,8 +11,8 @@ import (
 	"gongzhi/procedure/graph"
 )
 
-// tracePath returns the path of a case, which knows the answers that no longer stand. The header, the flow picture and the approval
-// form all read it.
+// tracePath returns the path of a case, which knows the answers that no longer stand. The header, the flow picture and
+// the approval form all read it.
 func (s *Service) tracePath(ctx context.Context, loaded Loaded, events []procedure.Event) (*casepath.Path, error) {
 	var d *flow.Definition // nil for a built-in procedure
 	if loaded.proc.Definition != "" {
@@ -44,8 +44,11 @@ func (s *Service) tracePath(ctx context.Context, loaded Loaded, events []procedu
 	return casepath.Trace(graph.Clone(loaded.proc.Graph), procedure.Restate(events), u)
 }
 
-// readRework returns the stages that a correction, the last of events, has asked again or taken off the path. d may be nil.
-func (s *Service) readRework(ctx context.Context, loaded Loaded, d *flow.Definition, events []procedure.Event) (r casepath.Rework, _ error) {
+// readRework returns the stages that a correction, the last of events, has asked again or taken off the
+// path. d may be nil.
+func (s *Service) readRework(
+	ctx context.Context, loaded Loaded, d *flow.Definition, events []procedure.Event,
+) (r casepath.Rework, _ error) {
 	last := events[len(events)-1]
 	made, err := s.Reader.Command(ctx, last.Command)
 	if err != nil {
@@ -53,7 +56,8 @@ func (s *Service) readRework(ctx context.Context, loaded Loaded, d *flow.Definit
 	}
 	correction, rework := *made.Correction, *cmp.Or(made.Correction.Rework, &procedure.Rework{})
 	if corrected, _ := last.AsCorrected(); corrected.Proposal != 0 {
-		rework.Stages = slices.Concat(rework.Stages, loaded.listReconsidered(correction.Confirmers, events[corrected.Proposal:]))
+		rework.Stages = slices.Concat(rework.Stages,
+			loaded.listReconsidered(correction.Confirmers, events[corrected.Proposal:]))
 	}
 	r.Stages, correction.Rework = rework.Stages, &rework
 	if d != nil {
@@ -74,7 +78,8 @@ func (s *Service) readRework(ctx context.Context, loaded Loaded, d *flow.Definit
 	return r, err
 }
 
-// listReconsidered returns the stages of the confirmers who ask in events to decide again. The stored Rework lacks them.
+// listReconsidered returns the stages of the confirmers who ask in events to decide again. The stored
+// Rework lacks them.
 func (loaded Loaded) listReconsidered(confirmers []procedure.Confirmer, events []procedure.Event) (stages []string) {
 	for _, e := range events {
 		t := loaded.findTask(answeredTask(e))

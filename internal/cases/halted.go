@@ -9,8 +9,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// describeHalt returns the status sentence of an open case that a technical failure has stopped, and otherwise the zero value.
-// Pages show it in place of the usual sentence, which would blame the holders of the open tasks.
+// describeHalt returns the status sentence of an open case that a technical failure has stopped, and otherwise the zero
+// value. Pages show it in place of the usual sentence, which would blame the holders of the open tasks.
 func (s *Service) describeHalt(ctx context.Context, c record.Case) (procedure.Sentence, error) {
 	if !c.State.Open() {
 		return procedure.Sentence{}, nil
@@ -20,11 +20,17 @@ func (s *Service) describeHalt(ctx context.Context, c record.Case) (procedure.Se
 		return procedure.Sentence{}, err
 	}
 	what := "系统故障，办件已停住"
-	rest := "，原因不在办理人。故障已于" + calendar.DateOf(*since).Seen(s.Clock.Now()) + "列入运行监控，修复以后接着办；急用请联系运行监控岗位。"
-	return procedure.Sentence{Text: what + rest, Parts: []procedure.Phrase{{Text: what, Strong: true}, {Text: rest}}, Tone: procedure.ToneRed}, nil
+	rest := "，原因不在办理人。故障已于" + calendar.DateOf(*since).Seen(s.Clock.Now()) +
+		"列入运行监控，修复以后接着办；急用请联系运行监控岗位。"
+	return procedure.Sentence{
+		Text:  what + rest,
+		Parts: []procedure.Phrase{{Text: what, Strong: true}, {Text: rest}},
+		Tone:  procedure.ToneRed,
+	}, nil
 }
 
-// stuckTitles returns the titles of the causes that block an open case: its incidents, and its own vacancy or suspension.
+// stuckTitles returns the titles of the causes that block an open case: its incidents, and its own
+// vacancy or suspension.
 func stuckTitles(c record.Case, incidents []record.Focus) (titles []string) {
 	for _, cause := range record.StuckCauses() {
 		own := (cause == record.FocusUnmanned && c.Unmanned) || (cause == record.FocusSuspended && c.Suspended != nil)

@@ -15,18 +15,20 @@ func (loaded Loaded) checkImpartial() *procedure.Error {
 		return nil
 	}
 	return procedure.Errorf(procedure.Forbidden, "case.recused",
-		"您%s，应当回避。终止、退回 %s 要由别的同事提出和复核；这个岗位没有别人的，请系统管理员再任命一位。", why, loaded.Case.Number)
+		"您%s，应当回避。终止、退回 %s 要由别的同事提出和复核；这个岗位没有别人的，请系统管理员再任命一位。",
+		why, loaded.Case.Number)
 }
 
-// describeInterest says in Chinese why a person is a party to the case, or returns "". Parties are its applicant and those whom its
-// form names. The applicant's colleagues are none, because an operator may work in the only street of an installation.
+// describeInterest says in Chinese why a person is a party to the case, or returns "". Parties are its applicant
+// and those whom its form names. The applicant's colleagues are none, because an operator may work in the only
+// street of an installation.
 func (loaded Loaded) describeInterest(person procedure.Person) string {
 	kinds := slicex.Map(loaded.parties, func(p procedure.Party) procedure.PartyKind { return p.Kind })
 	return procedure.NewRecusal(loaded.Case.Filer(), true, kinds, loaded.parties).Reason(person, loaded.Case.Unit)
 }
 
-// CheckImpartial returns a refusal if the session's user is a party to a case, and so may not approve an intervention in it.
-// It applies no scope.
+// CheckImpartial returns a refusal if the session's user is a party to a case, and so may not approve an intervention
+// in it. It applies no scope.
 func (s *Service) CheckImpartial(ctx context.Context, number string) (*procedure.Error, error) {
 	loaded, err := s.loadWithParties(ctx, number)
 	if loaded == nil || err != nil {
@@ -54,8 +56,8 @@ func (s *Service) FindParties(ctx context.Context, number string, users ...strin
 	return parties, nil
 }
 
-// loadWithParties loads only a case and its parties, or returns nil if the record lacks it. A damaged case must still be ended, so one
-// without its procedure or form has no party but the applicant.
+// loadWithParties loads only a case and its parties, or returns nil if the record lacks it. A damaged case must still
+// be ended, so one without its procedure or form has no party but the applicant.
 func (s *Service) loadWithParties(ctx context.Context, number string) (*Loaded, error) {
 	desk, err := s.Reader.CurrentDesk(ctx, access.Everything, number)
 	if procedure.IsNotFound(err) {

@@ -19,12 +19,20 @@ func TestWhichOperatorsArePartiesToACase(t *testing.T) {
 	}{
 		{name: "an outsider may end it", change: func(*workplace) {}, isParty: false},
 		{name: "its applicant may not", change: func(w *workplace) { w.kase.Initiator = "feng" }, isParty: true},
-		{name: "somebody whom its form names may not", change: func(w *workplace) {
-			w.nameParty(procedure.Party{User: "feng"})
-		}, isParty: true},
-		{name: "a colleague of the applicant may", change: func(w *workplace) {
-			w.appoint("feng", "bureau", procedure.DepartmentClerk)
-		}, isParty: false},
+		{
+			name: "somebody whom its form names may not",
+			change: func(w *workplace) {
+				w.nameParty(procedure.Party{User: "feng"})
+			},
+			isParty: true,
+		},
+		{
+			name: "a colleague of the applicant may",
+			change: func(w *workplace) {
+				w.appoint("feng", "bureau", procedure.DepartmentClerk)
+			},
+			isParty: false,
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newWorkplace()

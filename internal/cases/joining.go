@@ -21,24 +21,32 @@ type DuplicateCase struct {
 	Likely    bool      `json:"likely" doc:"the titles are much alike"`
 }
 
-// Product defaults [D]: how many cases are offered, and from which similarity of the titles, in percent, one is pointed out.
+// Product defaults [D]: how many cases are offered, and from which similarity of the titles, in percent,
+// one is pointed out.
 const (
 	maxDuplicates       = 20
 	minLikelySimilarity = 50
 )
 
-// Duplicates lists up to maxDuplicates earlier cases to which a task's case can be joined (并案), the most similar title first.
-// It returns nil unless the user holds the task, and the task is open and has an answer that joins.
+// Duplicates lists up to maxDuplicates earlier cases to which a task's case can be joined (并案), the most similar
+// title first. It returns nil unless the user holds the task, and the task is open and has an answer that joins.
 func (s *Service) Duplicates(ctx context.Context, task string) ([]DuplicateCase, error) {
 	loaded, t, err := s.loadTask(ctx, task)
-	if err != nil || !t.Unfinished() || !loaded.holdsTask(t) || !slices.ContainsFunc(t.Answers(), func(o procedure.Option) bool { return o.Joins }) {
+	if err != nil || !t.Unfinished() || !loaded.holdsTask(t) ||
+		!slices.ContainsFunc(t.Answers(), func(o procedure.Option) bool { return o.Joins }) {
 		return nil, err
 	}
 	own, err := s.classifyCase(ctx, loaded.Case)
 	if err != nil {
 		return nil, err
 	}
-	filter := record.CaseFilter{Kind: loaded.Case.Kind, Open: new(true), Area: own.Community, Sort: "started", Limit: 200}
+	filter := record.CaseFilter{
+		Kind:  loaded.Case.Kind,
+		Open:  new(true),
+		Area:  own.Community,
+		Sort:  "started",
+		Limit: 200,
+	}
 	open, err := record.ReadAll(func(after string) (record.Page[record.Case], error) {
 		filter.After = after
 		return s.Lists.Cases(ctx, loaded.who.Scope, filter)
@@ -50,15 +58,27 @@ func (s *Service) Duplicates(ctx context.Context, task string) ([]DuplicateCase,
 	for _, c := range open {
 		scores[c.Number] = similarity(loaded.Case.Title, c.Title)
 	}
-	open = slices.DeleteFunc(open, func(c record.Case) bool { return c.JoinedTo != "" || !isFiledBefore(c, loaded.Case) })
+	open = slices.DeleteFunc(open, func(c record.Case) bool {
+		return c.JoinedTo != "" || !isFiledBefore(c, loaded.Case)
+	})
 	slices.SortFunc(open, func(a, b record.Case) int {
-		return cmp.Or(scores[b.Number]-scores[a.Number], a.StartedAt.Compare(b.StartedAt), strings.Compare(a.Number, b.Number))
+		return cmp.Or(
+			scores[b.Number]-scores[a.Number],
+			a.StartedAt.Compare(b.StartedAt),
+			strings.Compare(a.Number, b.Number),
+		)
 	})
 	var found []DuplicateCase
 	for _, c := range open {
 		switch err := s.checkLeadCase(ctx, loaded, own, c.Number); {
 		case err == nil:
-			found = append(found, DuplicateCase{Number: c.Number, Title: c.Title, StartedAt: c.StartedAt, Joined: len(c.Joined), Likely: scores[c.Number] >= minLikelySimilarity})
+			found = append(found, DuplicateCase{
+				Number:    c.Number,
+				Title:     c.Title,
+				StartedAt: c.StartedAt,
+				Joined:    len(c.Joined),
+				Likely:    scores[c.Number] >= minLikelySimilarity,
+			})
 		case procedure.AsError(err) == nil:
 			return nil, err
 		}
@@ -89,8 +109,8 @@ func similarity(a, b string) int {
 	return 200 * shared / max(1, len(ours)+len(theirs))
 }
 
-// isFiledBefore reports whether a was filed before b; the numbers break a tie. A case joins only an earlier one, so no two can
-// wait for each other.
+// isFiledBefore reports whether a was filed before b; the numbers break a tie. A case joins only an earlier one, so no
+// two can wait for each other.
 func isFiledBefore(a, b record.Case) bool {
 	return cmp.Or(a.StartedAt.Compare(b.StartedAt), strings.Compare(a.Number, b.Number)) < 0
 }
@@ -103,7 +123,8 @@ func (s *Service) loadDefinition(ctx context.Context, c record.Case) (*flow.Defi
 	return published.Definition, nil
 }
 
-// classifyCase returns how a case's definition classifies its form: the community, and whether it is urgent or a complaint.
+// classifyCase returns how a case's definition classifies its form: the community, and whether it is
+// urgent or a complaint.
 func (s *Service) classifyCase(ctx context.Context, c record.Case) (flow.Class, error) {
 	d, err := s.loadDefinition(ctx, c)
 	if err != nil {
@@ -113,7 +134,8 @@ func (s *Service) classifyCase(ctx context.Context, c record.Case) (flow.Class, 
 	return d.Classify(form), err
 }
 
-// checkJoin validates lead, the number of the case to join (并案): an answer o that joins needs a valid one, and any other needs "".
+// checkJoin validates lead, the number of the case to join (并案): an answer o that joins needs a valid one, and
+// any other needs "".
 func (s *Service) checkJoin(ctx context.Context, loaded Loaded, o Action, lead string) error {
 	switch {
 	case !o.Needs.Join && lead == "":
@@ -165,20 +187,24 @@ func (s *Service) checkLeadCase(ctx context.Context, loaded Loaded, own flow.Cla
 	case own.Community != theirs.Community:
 		return procedure.Conflictf("join.community", "%s 在另一个社区。社区选错了的，请先更正。", number)
 	case own.Urgent && !theirs.Urgent:
-		return procedure.Conflictf("join.urgent", "本件是紧急的，不能并入不紧急的 %s。请单独办理，或者先更正那一件的类别。", number)
+		return procedure.Conflictf("join.urgent",
+			"本件是紧急的，不能并入不紧急的 %s。请单独办理，或者先更正那一件的类别。", number)
 	}
 	return nil
 }
 
-// separateActions returns a list with the one action that separates a joined case (并案), or nil unless the case is open and joined. The
-// action is refused except for past and present holders of the case's tasks, the post that may pause its clocks, and operators.
+// separateActions returns a list with the one action that separates a joined case (并案), or nil unless the case is
+// open and joined. The action is refused except for past and present holders of the case's tasks, the post that may
+// pause its clocks, and operators.
 func (loaded Loaded) separateActions() []Action {
 	if loaded.Case.JoinedTo == "" || !loaded.Case.State.Open() {
 		return nil
 	}
 	o := loaded.caseAction(procedure.ActSeparate, Needs{Opinion: true}, "下一步：本件回到并案以前的环节，单独办理。")
-	if !slices.ContainsFunc(loaded.Tasks, loaded.holdsTask) && !loaded.who.Has(procedure.Operator, cmp.Or(loaded.proc.Pauses, procedure.Operator)) {
-		o = o.withRefusal(procedure.Errorf(procedure.Forbidden, "join.not_handler", "办理过本件的岗位和%s才能撤销并案。", cmp.Or(loaded.proc.Pauses, procedure.Operator).Title()))
+	if !slices.ContainsFunc(loaded.Tasks, loaded.holdsTask) &&
+		!loaded.who.Has(procedure.Operator, cmp.Or(loaded.proc.Pauses, procedure.Operator)) {
+		o = o.withRefusal(procedure.Errorf(procedure.Forbidden, "join.not_handler",
+			"办理过本件的岗位和%s才能撤销并案。", cmp.Or(loaded.proc.Pauses, procedure.Operator).Title()))
 	}
 	return []Action{o}
 }

@@ -18,7 +18,9 @@ func TestWhoSeparatesAJoinedCase(t *testing.T) {
 	rule.gives(true, "who has handled it")
 	rule.gives(true, "an operator", asOperator)
 	rule.gives(false, "another post", asFiler)
-	rule.gives(true, "the post that pauses clocks", asFiler, func(s *sample) { s.proc.Pauses = procedure.DepartmentClerk })
+	rule.gives(true, "the post that pauses clocks", asFiler, func(s *sample) {
+		s.proc.Pauses = procedure.DepartmentClerk
+	})
 	rule.gives(false, "it has ended", caseEnded)
 	rule.gives(false, "it is not joined", func(s *sample) { s.Case.JoinedTo = "" })
 }

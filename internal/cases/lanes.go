@@ -10,7 +10,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// loadSetValues returns the readable values entered so far for a task's unit or period, or nil if the task is for the whole case.
+// loadSetValues returns the readable values entered so far for a task's unit or period, or nil if the task is
+// for the whole case.
 func (s *Service) loadSetValues(ctx context.Context, loaded Loaded, t record.Task) (map[string]any, error) {
 	if t.Set == (procedure.Set{}) {
 		return nil, nil
@@ -30,8 +31,9 @@ func (s *Service) loadSetValues(ctx context.Context, loaded Loaded, t record.Tas
 	return values, err
 }
 
-// restoreTypedForm returns a draft's form (kept) as the user typed it: it removes hidden fields, and copies the values of t's unit
-// or period from their table row to the top level. The form is unchanged unless the stage's lane has own values or there are tables.
+// restoreTypedForm returns a draft's form (kept) as the user typed it: it removes hidden fields, and copies the values
+// of t's unit or period from their table row to the top level. The form is unchanged unless the stage's lane has own
+// values or there are tables.
 func (loaded Loaded) restoreTypedForm(t record.Task, kept json.RawMessage) (json.RawMessage, error) {
 	var form map[string]json.RawMessage
 	stage, _ := loaded.proc.Stage(t.Stage)
@@ -49,11 +51,13 @@ func (loaded Loaded) restoreTypedForm(t record.Task, kept json.RawMessage) (json
 	return json.Marshal(form)
 }
 
-// ownSets returns the units and periods for which the user's post has filled in a table; none for any other field. The user reads
-// and corrects these rows even if the table is hidden.
+// ownSets returns the units and periods for which the user's post has filled in a table; none for any other field. The
+// user reads and corrects these rows even if the table is hidden.
 func (loaded Loaded) ownSets(field string) (sets []procedure.Set) {
 	for _, t := range loaded.Tasks {
-		fills := slices.ContainsFunc(loaded.proc.Tables, func(table procedure.Table) bool { return table.Name == field && table.Stage == t.Stage })
+		fills := slices.ContainsFunc(loaded.proc.Tables, func(table procedure.Table) bool {
+			return table.Name == field && table.Stage == t.Stage
+		})
 		if fills && t.State == record.TaskDone && loaded.holdsAssignedPost(t) && loaded.checkTaskRecusal(t) == nil {
 			sets = append(sets, t.Set)
 		}

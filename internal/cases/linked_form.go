@@ -13,7 +13,8 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// This file handles tasks whose holder files a child case. The answer stores the child's whole form, and the parent's workflow files it.
+// This file handles tasks whose holder files a child case. The answer stores the child's whole form, and the parent's
+// workflow files it.
 
 // linkedAnswer is the content of Command.Fields for an answer that files a child case.
 type linkedAnswer struct {
@@ -30,10 +31,14 @@ func childPrefill(t record.Task) *procedure.Prefill {
 	return nil
 }
 
-// checkChildForm merges typed with the parent's prefill, and returns this child form and its check as a filing by the actor by.
-func (s *Service) checkChildForm(ctx context.Context, t record.Task, by procedure.Actor, typed json.RawMessage) (json.RawMessage, procedure.Check, error) {
+// checkChildForm merges typed with the parent's prefill, and returns this child form and its check as a
+// filing by the actor by.
+func (s *Service) checkChildForm(
+	ctx context.Context, t record.Task, by procedure.Actor, typed json.RawMessage,
+) (json.RawMessage, procedure.Check, error) {
 	opens := childPrefill(t)
-	who := access.From(ctx).InActivePost() // may be an assistant in the role of the signer, which principalInActorPost would refuse
+	// may be an assistant in the role of the signer, which principalInActorPost would refuse
+	who := access.From(ctx).InActivePost()
 	if by.For != "" || who.Disabled || who.Active.Unit != by.Unit || who.Active.Role != by.Role {
 		var err error
 		if who, err = s.principalInActorPost(ctx, by); err != nil {
@@ -70,9 +75,11 @@ func (s *Service) checkChildForm(ctx context.Context, t record.Task, by procedur
 	return form, check, err
 }
 
-// mergeGivenFields lays typed over the parent's prefill, then restores the fields that the parent fixes (given). It returns the
-// form, and a blocking finding for each fixed field that the user changed.
-func mergeGivenFields(typed json.RawMessage, fromParent map[string]json.RawMessage, given []procedure.GivenField) (json.RawMessage, procedure.Findings, error) {
+// mergeGivenFields lays typed over the parent's prefill, then restores the fields that the parent fixes (given). It
+// returns the form, and a blocking finding for each fixed field that the user changed.
+func mergeGivenFields(
+	typed json.RawMessage, fromParent map[string]json.RawMessage, given []procedure.GivenField,
+) (json.RawMessage, procedure.Findings, error) {
 	var own map[string]json.RawMessage
 	if len(typed) > 0 && json.Unmarshal(typed, &own) != nil {
 		return nil, nil, procedure.Invalidf("form.malformed", "表格格式不对。")
@@ -96,7 +103,9 @@ func mergeGivenFields(typed json.RawMessage, fromParent map[string]json.RawMessa
 }
 
 // encodeChildForm validates the form with which an answer files a child case, and returns it as a linkedAnswer in JSON.
-func (s *Service) encodeChildForm(ctx context.Context, t record.Task, by procedure.Actor, typed json.RawMessage) (json.RawMessage, error) {
+func (s *Service) encodeChildForm(
+	ctx context.Context, t record.Task, by procedure.Actor, typed json.RawMessage,
+) (json.RawMessage, error) {
 	form, check, err := s.checkChildForm(ctx, t, by, typed)
 	if err != nil {
 		return nil, err

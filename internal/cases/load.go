@@ -49,7 +49,8 @@ func (s *Service) load(ctx context.Context, number string, abridged bool) (Loade
 	return loaded, err
 }
 
-// loadForReading loads a case that the user sees, with enough data to decide what the user may read, but not to list actions.
+// loadForReading loads a case that the user sees, with enough data to decide what the user may read, but
+// not to list actions.
 func (s *Service) loadForReading(ctx context.Context, number string) (Loaded, error) {
 	return s.loadDesk(ctx, number, s.Reader.CaseDesk)
 }
@@ -62,7 +63,8 @@ func (s *Service) loadCurrent(ctx context.Context, number string) (Loaded, error
 	return s.loadDesk(ctx, number, s.Reader.CurrentDesk)
 }
 
-// loadDesk loads a case in the session's scope, with the tasks that read returns. It narrows the principal to the posts that see the case.
+// loadDesk loads a case in the session's scope, with the tasks that read returns. It narrows the principal to the posts
+// that see the case.
 func (s *Service) loadDesk(ctx context.Context, number string, read deskReader) (Loaded, error) {
 	who := access.From(ctx)
 	desk, err := read(ctx, who.Scope, number)
@@ -121,7 +123,8 @@ type Loaded struct {
 	uncomputed []string
 	// withheld is the part of proc.Withheld that the user may not read. Tasks are without it.
 	withheld procedure.Withheld
-	// superiors are the posts to which open tasks are reported, by task id; zero: there is none. Read for operators only.
+	// superiors are the posts to which open tasks are reported, by task id; zero: there is none. Read
+	// for operators only.
 	superiors map[string]procedure.Holder
 	snapshot  *procedure.Snapshot // input of the permission rules; nil until withSnapshot builds it
 }
@@ -146,7 +149,12 @@ func (loaded Loaded) withoutSuperseded() Loaded {
 // withSnapshot returns the case with its snapshot built, so that all actions of a page share one.
 func (loaded Loaded) withSnapshot() Loaded {
 	if loaded.snapshot == nil {
-		d := record.Desk{Case: loaded.Case, Tasks: loaded.Tasks, Stages: loaded.stages, Waits: loaded.amendState.waits}.Snapshot(loaded.proc, loaded.deadlines, loaded.now)
+		d := record.Desk{
+			Case:   loaded.Case,
+			Tasks:  loaded.Tasks,
+			Stages: loaded.stages,
+			Waits:  loaded.amendState.waits,
+		}.Snapshot(loaded.proc, loaded.deadlines, loaded.now)
 		d.Figures, d.Units = loaded.amendState.figures, loaded.amendState.units
 		d.Displayed = slices.ContainsFunc(loaded.Notices, hasDisplayPeriod)
 		loaded.snapshot = &d
@@ -154,9 +162,16 @@ func (loaded Loaded) withSnapshot() Loaded {
 	return loaded
 }
 
-// loadFrom builds a Loaded from a case and its tasks (desk), and loads its procedure, pinned rules and parties. It sets no principal.
+// loadFrom builds a Loaded from a case and its tasks (desk), and loads its procedure, pinned rules and parties. It
+// sets no principal.
 func (s *Service) loadFrom(ctx context.Context, desk record.Desk) (loaded Loaded, err error) {
-	loaded = Loaded{now: s.Clock.Now(), Case: desk.Case, Tasks: desk.Tasks, stages: desk.Stages, superseded: desk.Superseded}
+	loaded = Loaded{
+		now:        s.Clock.Now(),
+		Case:       desk.Case,
+		Tasks:      desk.Tasks,
+		stages:     desk.Stages,
+		superseded: desk.Superseded,
+	}
 	if loaded.proc, err = s.ProcedureOf(ctx, desk.Case.Kind, desk.Case.Version); err != nil {
 		return loaded, err
 	}
@@ -186,7 +201,8 @@ func (s *Service) loadUnscoped(ctx context.Context, number string) (Loaded, erro
 	return s.loadFrom(ctx, desk)
 }
 
-// lazyForm returns a function that reads a case's form at its first call. Most procedures do not need it to load a case.
+// lazyForm returns a function that reads a case's form at its first call. Most procedures do not need
+// it to load a case.
 func (s *Service) lazyForm(ctx context.Context, number string) func() (json.RawMessage, error) {
 	return sync.OnceValues(func() (json.RawMessage, error) { return s.Reader.CaseForm(ctx, number) })
 }
@@ -194,10 +210,17 @@ func (s *Service) lazyForm(ctx context.Context, number string) func() (json.RawM
 // loadedFromTask returns a Loaded with only the task t, without reading its case. The case's state is always Running.
 func (s *Service) loadedFromTask(who *access.Principal, t record.Task) Loaded {
 	kind := s.ProcedureOfTask(t)
-	return Loaded{who: who, now: s.Clock.Now(), proc: kind, Case: record.Case{Number: t.Case, Kind: t.Kind, State: procedure.Running}, Tasks: []record.Task{t}}
+	return Loaded{
+		who:   who,
+		now:   s.Clock.Now(),
+		proc:  kind,
+		Case:  record.Case{Number: t.Case, Kind: t.Kind, State: procedure.Running},
+		Tasks: []record.Task{t},
+	}
 }
 
-// loadTask loads the task id («case number.seq») and its case in the session's scope. Deadlines and superseded tasks may be missing.
+// loadTask loads the task id («case number.seq») and its case in the session's scope. Deadlines and superseded
+// tasks may be missing.
 func (s *Service) loadTask(ctx context.Context, id string) (Loaded, record.Task, error) {
 	number := id[:max(0, strings.LastIndexByte(id, '.'))]
 	for _, read := range []deskReader{s.Reader.CurrentDesk, s.Reader.CaseDesk} {
@@ -212,8 +235,8 @@ func (s *Service) loadTask(ctx context.Context, id string) (Loaded, record.Task,
 	return Loaded{}, record.Task{}, procedure.NoTask()
 }
 
-// FindProcedure returns the procedure of the case that caseOrTask (a case number or task id) names. If that case cannot be loaded,
-// it returns the procedure of kind, or the zero value if kind is unknown or belongs to another district.
+// FindProcedure returns the procedure of the case that caseOrTask (a case number or task id) names. If that case cannot
+// be loaded, it returns the procedure of kind, or the zero value if kind is unknown or belongs to another district.
 func (s *Service) FindProcedure(ctx context.Context, kind procedure.Kind, caseOrTask string) procedure.Procedure {
 	number, _, _ := strings.Cut(caseOrTask, ".")
 	if loaded, err := s.loadCurrent(ctx, number); err == nil {

@@ -13,7 +13,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// describeMatter returns what a case is about, as its procedure says it. form is without the fields that the session may not read.
+// describeMatter returns what a case is about, as its procedure says it. form is without the fields that the
+// session may not read.
 func (s *Service) describeMatter(ctx context.Context, loaded Loaded, form json.RawMessage) (procedure.Matter, error) {
 	intake := s.Intakes[loaded.Case.Kind]
 	if loaded.proc.Definition != "" {
@@ -57,7 +58,8 @@ func (loaded Loaded) unitName(code string) string {
 	return cmp.Or(unit.Name, code)
 }
 
-// listedUnitName is unitName with the qualifier of a namesake at the end, where it cannot seem to cover the next names of a list.
+// listedUnitName is unitName with the qualifier of a namesake at the end, where it cannot seem to cover the
+// next names of a list.
 func (loaded Loaded) listedUnitName(code string) string {
 	name, own := loaded.unitName(code), loaded.who.Units()[code].OwnName
 	qualifier, isQualified := strings.CutSuffix(name, own)

@@ -12,7 +12,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// NoticeViews returns notices for display: whether each is still open, whether the session may see its case, and its public page.
+// NoticeViews returns notices for display: whether each is still open, whether the session may see its case,
+// and its public page.
 func (s *Service) NoticeViews(ctx context.Context, notices []record.Notice) ([]NoticeView, error) {
 	units := access.From(ctx).Units()
 	var numbers []string
@@ -35,7 +36,11 @@ func (s *Service) NoticeViews(ctx context.Context, notices []record.Notice) ([]N
 		p, _ := s.Procedure(n.Kind)
 		n = s.displayedNotice(p, n)
 		v := NoticeView{
-			Notice: n, DistrictName: units[n.District].Name, Open: n.Open(today), MayObject: n.MayObject(today), CaseVisible: visible[n.Case],
+			Notice:       n,
+			DistrictName: units[n.District].Name,
+			Open:         n.Open(today),
+			MayObject:    n.MayObject(today),
+			CaseVisible:  visible[n.Case],
 		}
 		v.PublicPage = ObjectionPage(p, n)
 		if p.Board != "" {
@@ -58,7 +63,8 @@ func (s *Service) loadMarkedNotices(ctx context.Context, loaded Loaded) ([]recor
 	return notices, err
 }
 
-// MarkedNotice returns n, marked by its procedure's extension if it is no longer valid. Notices are public, so no scope applies.
+// MarkedNotice returns n, marked by its procedure's extension if it is no longer valid. Notices are public, so
+// no scope applies.
 func (s *Service) MarkedNotice(ctx context.Context, n record.Notice) (record.Notice, error) {
 	p, _ := s.Procedure(n.Kind)
 	mark := s.extension(p).MarkNotices
@@ -74,7 +80,8 @@ func (s *Service) MarkedNotice(ctx context.Context, n record.Notice) (record.Not
 	return one[0], err
 }
 
-// displayedNotice returns n for display and print: its text completed by the extension's NoticeText, and its body laid out.
+// displayedNotice returns n for display and print: its text completed by the extension's NoticeText, and
+// its body laid out.
 func (s *Service) displayedNotice(p procedure.Procedure, n record.Notice) record.Notice {
 	if complete := s.extension(p).NoticeText; complete != nil {
 		n.Text, n.Body = complete(n.Text), n.Body.Map(complete)
@@ -83,8 +90,8 @@ func (s *Service) displayedNotice(p procedure.Procedure, n record.Notice) record
 	return n
 }
 
-// opinionToRecord returns the opinion to log for the answer a: the typed one or, if that is blank, a's default opinion. For a
-// Publish answer the default opinion is put before the typed one.
+// opinionToRecord returns the opinion to log for the answer a: the typed one or, if that is blank, a's default opinion.
+// For a Publish answer the default opinion is put before the typed one.
 func (a Action) opinionToRecord(opinion string) string {
 	switch {
 	case strings.TrimSpace(opinion) == "":
@@ -95,14 +102,21 @@ func (a Action) opinionToRecord(opinion string) string {
 	return opinion
 }
 
-// LogPlacement records in the event log of a running case that one of its notices was published in an outside medium. It does
-// nothing for a closed case. The caller has authorised the actor.
-func (s *Service) LogPlacement(ctx context.Context, call idempotency.Call, kase record.Case, by procedure.Actor, text string) error {
+// LogPlacement records in the event log of a running case that one of its notices was published in an outside medium.
+// It does nothing for a closed case. The caller has authorised the actor.
+func (s *Service) LogPlacement(
+	ctx context.Context, call idempotency.Call, kase record.Case, by procedure.Actor, text string,
+) error {
 	if !kase.State.Open() {
 		return nil
 	}
-	_, err := s.storeAndDeliver(ctx, call, kase, nil, procedure.Command{Case: kase.Number, Action: procedure.ActPlace, Actor: by}, input{Opinion: text})
-	if refusal := procedure.AsError(err); refusal != nil && refusal.Code == procedure.CaseOver().Code { // it has ended meanwhile
+	_, err := s.storeAndDeliver(ctx, call, kase, nil, procedure.Command{
+		Case:   kase.Number,
+		Action: procedure.ActPlace,
+		Actor:  by,
+	}, input{Opinion: text})
+	// it has ended meanwhile
+	if refusal := procedure.AsError(err); refusal != nil && refusal.Code == procedure.CaseOver().Code {
 		return nil
 	}
 	return err

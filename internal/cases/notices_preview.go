@@ -31,8 +31,9 @@ type NoticePreview struct {
 	HTML   string      `json:"html" doc:"the page as it would be printed, without its QR code"`
 }
 
-// PreviewNotices renders the notices that the answer in would publish, and stores nothing. It refuses unless the user holds the
-// task. It returns an empty list if the form is not complete enough yet, or if the user is only a helper or an added signer.
+// PreviewNotices renders the notices that the answer in would publish, and stores nothing. It refuses unless the
+// user holds the task. It returns an empty list if the form is not complete enough yet, or if the user is only a
+// helper or an added signer.
 func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInput) ([]NoticePreview, error) {
 	loaded, t, err := s.loadTask(ctx, task)
 	if err != nil {
@@ -119,9 +120,24 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 			}
 			body = blocks.Join(body, added.Body)
 		}
-		shown := s.displayedNotice(loaded.proc, record.Notice{Case: loaded.Case.Number, District: loaded.Case.District, Series: notice.Series, No: notice.No,
-			Title: cmp.Or(notice.Subject, notice.Title), Body: body, Signed: notice.Signed, From: on.Now}.Masked())
-		p := NoticePreview{Series: shown.Series, No: notice.No, Title: shown.Title, Body: shown.Body, Signed: shown.Signed, Day: s.Clock.Today()}
+		shown := s.displayedNotice(loaded.proc, record.Notice{
+			Case:     loaded.Case.Number,
+			District: loaded.Case.District,
+			Series:   notice.Series,
+			No:       notice.No,
+			Title:    cmp.Or(notice.Subject, notice.Title),
+			Body:     body,
+			Signed:   notice.Signed,
+			From:     on.Now,
+		}.Masked())
+		p := NoticePreview{
+			Series: shown.Series,
+			No:     notice.No,
+			Title:  shown.Title,
+			Body:   shown.Body,
+			Signed: shown.Signed,
+			Day:    s.Clock.Today(),
+		}
 		filled, err := s.FillNotice(ctx, shown, "")
 		if err != nil {
 			return nil, err
@@ -132,9 +148,12 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 	return previews, nil
 }
 
-// simulateEvents returns a case's events as they would be after the answer in, for a preview of notices. It removes all
-// BallotCounted events and appends one for the extension's latest vote count, which it also returns (nil if there is none).
-func (s *Service) simulateEvents(ctx context.Context, loaded Loaded, t record.Task, in PreviewInput) (before []procedure.Event, last *procedure.Counted, err error) {
+// simulateEvents returns a case's events as they would be after the answer in, for a preview of notices. It
+// removes all BallotCounted events and appends one for the extension's latest vote count, which it also returns
+// (nil if there is none).
+func (s *Service) simulateEvents(
+	ctx context.Context, loaded Loaded, t record.Task, in PreviewInput,
+) (before []procedure.Event, last *procedure.Counted, err error) {
 	answered := procedure.NewEvent(procedure.TaskAnswered, loaded.now, procedure.SystemEngine, "",
 		procedure.Answered{Task: t.ID, Stage: t.Stage, Answer: in.Answer, Happened: loaded.happened})
 	answered.Note = strings.TrimSpace(in.Opinion)

@@ -16,7 +16,8 @@ import (
 
 // Objections to a notice of a defined procedure: who reads them, and the commands that raise and answer them.
 
-// ObjectionWords is what an objection or a reply says. It is stored encrypted in its command, and is no part of the record.
+// ObjectionWords is what an objection or a reply says. It is stored encrypted in its command, and is no
+// part of the record.
 type ObjectionWords struct {
 	Text  string `json:"text"`
 	Who   string `json:"who,omitempty"`
@@ -45,8 +46,8 @@ type CaseObjection struct {
 	By       string     `json:"by,omitempty" doc:"who has replied"`
 }
 
-// ObjectionWordsOf returns the text, name and phone stored in the command of an objection or reply. They are empty after the
-// private fields of its case were erased.
+// ObjectionWordsOf returns the text, name and phone stored in the command of an objection or reply. They are empty
+// after the private fields of its case were erased.
 func ObjectionWordsOf(c record.Command) ObjectionWords {
 	var fields map[string]ObjectionWords
 	_ = json.Unmarshal(c.Fields, &fields) // StoreObjection wrote them
@@ -61,16 +62,19 @@ func ObjectionPage(p procedure.Procedure, n record.Notice) string {
 	return "/bs?notice=" + n.ID
 }
 
-// TakesObjections reports whether residents can object to notice n today. It is false unless case c is open and follows a definition.
+// TakesObjections reports whether residents can object to notice n today. It is false unless case c is open and
+// follows a definition.
 func (s *Service) TakesObjections(c record.Case, n record.Notice) bool {
 	p, _ := s.Procedure(c.Kind)
 	return ObjectionPage(p, n) != "" && c.State.Open() && n.MayObject(s.Clock.Today())
 }
 
-// investigationTasks returns the user's open and finished tasks that investigate objections, except those from which the user is recused.
+// investigationTasks returns the user's open and finished tasks that investigate objections, except those from which
+// the user is recused.
 func (loaded Loaded) investigationTasks() []record.Task {
 	return slices.DeleteFunc(slices.Clone(loaded.Tasks), func(t record.Task) bool {
-		return !slices.Contains(loaded.proc.Investigations, t.Stage) || !loaded.holdsTask(t) || loaded.checkTaskRecusal(t) != nil
+		return !slices.Contains(loaded.proc.Investigations, t.Stage) || !loaded.holdsTask(t) ||
+			loaded.checkTaskRecusal(t) != nil
 	})
 }
 
@@ -87,18 +91,20 @@ func (loaded Loaded) replyTask() (record.Task, bool) {
 	return record.Task{}, false
 }
 
-// hasOwnInterest reports whether the user is a party to the case, filed it, or represents its filer. Filing a public procedure does not
-// count, because that is done for a resident.
+// hasOwnInterest reports whether the user is a party to the case, filed it, or represents its filer. Filing a public
+// procedure does not count, because that is done for a resident.
 func (loaded Loaded) hasOwnInterest() bool {
 	_, filed := loaded.applicantActor()
 	represents := func(d access.Delegated) bool { return d.From == loaded.Case.Initiator }
-	filed = filed || loaded.who.User.ID == loaded.Case.Initiator || slices.ContainsFunc(loaded.who.Represents, represents) // in any present post
+	// in any present post
+	filed = filed || loaded.who.User.ID == loaded.Case.Initiator ||
+		slices.ContainsFunc(loaded.who.Represents, represents)
 	return loaded.isPartyToCase() || (filed && !loaded.proc.Public)
 }
 
-// CaseObjections lists a case's objections. Only investigators, auditors, supervisors and the clerk who entered one get its text
-// and the objector's identity. An interest in the case hides the identity from an investigator, and both from an auditor or
-// supervisor. Helpers and added signers of an investigation get only the text.
+// CaseObjections lists a case's objections. Only investigators, auditors, supervisors and the clerk who entered one get
+// its text and the objector's identity. An interest in the case hides the identity from an investigator, and both from
+// an auditor or supervisor. Helpers and added signers of an investigation get only the text.
 func (s *Service) CaseObjections(ctx context.Context, number string) (CaseObjections, error) {
 	out := CaseObjections{Items: []CaseObjection{}}
 	loaded, err := s.loadCurrent(ctx, number)
@@ -124,7 +130,11 @@ func (s *Service) CaseObjections(ctx context.Context, number string) (CaseObject
 	}
 	for _, o := range all {
 		clerk := o.Raised.Actor
-		by, inPost := loaded.who.ActorFor(procedure.Holder{Unit: clerk.Unit, Role: clerk.Role, User: clerk.User}, loaded.Case.Kind)
+		by, inPost := loaded.who.ActorFor(procedure.Holder{
+			Unit: clerk.Unit,
+			Role: clerk.Role,
+			User: clerk.User,
+		}, loaded.Case.Kind)
 		entered := inPost && by.For == ""
 		v, err := s.objectionView(ctx, o, texts || entered, names || entered)
 		if err != nil {
@@ -135,7 +145,8 @@ func (s *Service) CaseObjections(ctx context.Context, number string) (CaseObject
 	return out, nil
 }
 
-// objectionView returns o for display. It includes the text and reply only if texts is set, and the objector only if names is too.
+// objectionView returns o for display. It includes the text and reply only if texts is set, and the objector
+// only if names is too.
 func (s *Service) objectionView(ctx context.Context, o Objection, texts, names bool) (CaseObjection, error) {
 	v := CaseObjection{No: o.No, At: o.Raised.At, Upheld: o.Reply.Upheld}
 	if o.Raised.Actor.Role != procedure.Resident {
@@ -175,21 +186,25 @@ func (s *Service) LoadReplyText(ctx context.Context, o Objection) (string, error
 	return ObjectionWordsOf(c).Text, err
 }
 
-// ObjectionTaker loads a case, and returns it with the user as the clerk who enters a resident's objection. It refuses a read-only post.
+// ObjectionTaker loads a case, and returns it with the user as the clerk who enters a resident's objection. It refuses
+// a read-only post.
 func (s *Service) ObjectionTaker(ctx context.Context, number string) (record.Case, procedure.Actor, error) {
 	loaded, err := s.loadForReading(ctx, number)
 	if err != nil {
 		return record.Case{}, procedure.Actor{}, err
 	}
 	if loaded.who.ReadsOnly() {
-		return loaded.Case, procedure.Actor{}, procedure.Errorf(procedure.Forbidden, "post.read_only", "您的岗位只查阅，不办理。")
+		return loaded.Case, procedure.Actor{}, procedure.Errorf(procedure.Forbidden, "post.read_only",
+			"您的岗位只查阅，不办理。")
 	}
 	return loaded.Case, loaded.who.Actor(), nil
 }
 
-// ReplyToObjections stores and sends one reply that upholds or dismisses the objections numbered nos. It refuses an empty text,
-// and a user who holds no open task that investigates them.
-func (s *Service) ReplyToObjections(ctx context.Context, call idempotency.Call, number string, nos []int, upheld bool, text string) error {
+// ReplyToObjections stores and sends one reply that upholds or dismisses the objections numbered nos. It refuses an
+// empty text, and a user who holds no open task that investigates them.
+func (s *Service) ReplyToObjections(
+	ctx context.Context, call idempotency.Call, number string, nos []int, upheld bool, text string,
+) error {
 	stored, err := s.StoredOnce(ctx, call, func() (*record.Command, error) {
 		loaded, err := s.loadForReading(ctx, number)
 		if err != nil {
@@ -198,12 +213,19 @@ func (s *Service) ReplyToObjections(ctx context.Context, call idempotency.Call, 
 		t, holds := loaded.replyTask()
 		switch {
 		case !holds:
-			return nil, procedure.Errorf(procedure.Forbidden, "objection.not_investigator", "异议要等公示期满，由正在办理核查的人答复。")
+			return nil, procedure.Errorf(procedure.Forbidden, "objection.not_investigator",
+				"异议要等公示期满，由正在办理核查的人答复。")
 		case strings.TrimSpace(text) == "":
 			return nil, procedure.Invalidf("objection.text", "请写明核查的情况和结论。")
 		}
-		c := procedure.Command{Case: number, Action: procedure.ActReply, Task: t.ID, Actor: loaded.actorForTask(t), Answer: procedure.ObjectionDismissed,
-			Objections: slices.Compact(slices.Sorted(slices.Values(nos)))}
+		c := procedure.Command{
+			Case:       number,
+			Action:     procedure.ActReply,
+			Task:       t.ID,
+			Actor:      loaded.actorForTask(t),
+			Answer:     procedure.ObjectionDismissed,
+			Objections: slices.Compact(slices.Sorted(slices.Values(nos))),
+		}
 		if upheld {
 			c.Answer = procedure.ObjectionUpheld
 		}
@@ -215,9 +237,16 @@ func (s *Service) ReplyToObjections(ctx context.Context, call idempotency.Call, 
 	return s.SendObjection(ctx, *stored)
 }
 
-// StoreObjection stores the objection or reply command c with its words w, under call's idempotency key. It does not send c.
-func (s *Service) StoreObjection(ctx context.Context, call idempotency.Call, c procedure.Command, w ObjectionWords) (*record.Command, error) {
-	w = ObjectionWords{Text: strings.TrimSpace(w.Text), Who: strings.TrimSpace(w.Who), Phone: strings.TrimSpace(w.Phone)}
+// StoreObjection stores the objection or reply command c with its words w, under call's idempotency
+// key. It does not send c.
+func (s *Service) StoreObjection(
+	ctx context.Context, call idempotency.Call, c procedure.Command, w ObjectionWords,
+) (*record.Command, error) {
+	w = ObjectionWords{
+		Text:  strings.TrimSpace(w.Text),
+		Who:   strings.TrimSpace(w.Who),
+		Phone: strings.TrimSpace(w.Phone),
+	}
 	fields, err := json.Marshal(map[string]ObjectionWords{procedure.ObjectionField: w})
 	if err != nil {
 		return nil, err
@@ -225,8 +254,8 @@ func (s *Service) StoreObjection(ctx context.Context, call idempotency.Call, c p
 	return s.Store(ctx, call, record.Command{Command: c, Fields: fields})
 }
 
-// SendObjection sends the stored command of an objection or reply to the workflow. It returns nil if the engine does not respond,
-// because the relay will resend it. A refusal saves no draft, which would keep the text outside the case.
+// SendObjection sends the stored command of an objection or reply to the workflow. It returns nil if the engine does
+// not respond, because the relay will resend it. A refusal saves no draft, which would keep the text outside the case.
 func (s *Service) SendObjection(ctx context.Context, c record.Command) error {
 	if err := s.SendAndSettle(ctx, c); !errors.Is(err, ErrUnconfirmed) {
 		return err

@@ -9,9 +9,12 @@ import (
 
 // The head of a unit acts for an office (科室) as long as it has nobody.
 
-// findOfficeMove returns the head for a task whose office has lost its last member, and the office for a task that is with the head
-// or his substitute although a member can act. Otherwise it returns nil. A task that was handed on stays where it is.
-func (loaded Loaded) findOfficeMove(ctx context.Context, seating procedure.Seating, t record.Task) (*procedure.Holder, error) {
+// findOfficeMove returns the head for a task whose office has lost its last member, and the office for a task that
+// is with the head or his substitute although a member can act. Otherwise it returns nil. A task that was handed on
+// stays where it is.
+func (loaded Loaded) findOfficeMove(
+	ctx context.Context, seating procedure.Seating, t record.Task,
+) (*procedure.Holder, error) {
 	if !isDecidingTask(t) || !t.Holder.IsSame(t.Post()) {
 		return nil, nil
 	}
@@ -27,7 +30,8 @@ func (loaded Loaded) findOfficeMove(ctx context.Context, seating procedure.Seati
 		asked = t.Recused.From
 	}
 	stage, _ := loaded.proc.Stage(t.Stage)
-	hasBegun := t.State != record.TaskOpen || stage.Amends != nil // the head has added a signer, or has opened the stage himself
+	// the head has added a signer, or has opened the stage himself
+	hasBegun := t.State != record.TaskOpen || stage.Amends != nil
 	if hasBegun || !asked.Role.StandsInFor(stage.Seat.Role) {
 		return nil, nil
 	}

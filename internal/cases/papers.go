@@ -10,12 +10,15 @@ import (
 	"gongzhi/procedure"
 )
 
-// A procedure.Paper is an attachment listed in a field of the form. It joins the case with the command that brings the form, and stays with
-// that field for good, so the field decides who may open it and when it is erased.
+// A procedure.Paper is an attachment listed in a field of the form. It joins the case with the command that brings the
+// form, and stays with that field for good, so the field decides who may open it and when it is erased.
 
-// NewFormAttachments returns the attachments in form that the stored form of case number lacks (all, if number is ""). It refuses
-// a file that occurs twice, is not the user's or is used elsewhere; one that was in the same field of this case before is accepted.
-func (s *Service) NewFormAttachments(ctx context.Context, p procedure.Procedure, number string, form json.RawMessage) ([]procedure.Paper, error) {
+// NewFormAttachments returns the attachments in form that the stored form of case number lacks (all, if number is "").
+// It refuses a file that occurs twice, is not the user's or is used elsewhere; one that was in the same field of this
+// case before is accepted.
+func (s *Service) NewFormAttachments(
+	ctx context.Context, p procedure.Procedure, number string, form json.RawMessage,
+) ([]procedure.Paper, error) {
 	papers := p.Attachments(form)
 	if len(papers) == 0 {
 		return nil, nil
@@ -45,12 +48,14 @@ func (s *Service) NewFormAttachments(ctx context.Context, p procedure.Procedure,
 			continue
 		}
 		if _, err := s.UsableFiles(ctx, []string{paper.ID}); procedure.AsError(err) != nil {
-			return nil, procedure.Invalidf("attachment.unknown", "「%s」里有一个文件不存在，或不是您上传的，请删除以后重新上传。", fieldTitle(p, paper.Field))
+			return nil, procedure.Invalidf("attachment.unknown",
+				"「%s」里有一个文件不存在，或不是您上传的，请删除以后重新上传。", fieldTitle(p, paper.Field))
 		} else if err != nil {
 			return nil, err
 		}
 		if a.Case != "" {
-			return nil, procedure.Invalidf("attachment.used", "「%s」里的「%s」已用在别处，请删除以后重新上传。", fieldTitle(p, paper.Field), a.Name)
+			return nil, procedure.Invalidf("attachment.used", "「%s」里的「%s」已用在别处，请删除以后重新上传。",
+				fieldTitle(p, paper.Field), a.Name)
 		}
 	}
 	return papers, nil
@@ -61,8 +66,11 @@ func fieldTitle(p procedure.Procedure, field string) string {
 	return cmp.Or(titles[field], field)
 }
 
-// CopyFormAttachments stores a copy of each attachment in an earlier case's form, and returns the form with the ids of the copies.
-func (s *Service) CopyFormAttachments(ctx context.Context, p procedure.Procedure, form json.RawMessage) (json.RawMessage, error) {
+// CopyFormAttachments stores a copy of each attachment in an earlier case's form, and returns the form with the
+// ids of the copies.
+func (s *Service) CopyFormAttachments(
+	ctx context.Context, p procedure.Procedure, form json.RawMessage,
+) (json.RawMessage, error) {
 	byField, copies := map[string][]string{}, map[string]any{}
 	for _, paper := range p.Attachments(form) {
 		byField[paper.Field] = append(byField[paper.Field], paper.ID)
@@ -77,7 +85,8 @@ func (s *Service) CopyFormAttachments(ctx context.Context, p procedure.Procedure
 	return withDerivedFields(form, copies)
 }
 
-// isAttachmentHidden reports whether a's form field is in hidden or, if a belongs to no field, whether its id is in withheld.
+// isAttachmentHidden reports whether a's form field is in hidden or, if a belongs to no field, whether its
+// id is in withheld.
 func isAttachmentHidden(a record.Attachment, withheld, hidden []string) bool {
 	if a.Field != "" {
 		return slices.Contains(hidden, a.Field)
@@ -85,8 +94,11 @@ func isAttachmentHidden(a record.Attachment, withheld, hidden []string) bool {
 	return slices.Contains(withheld, a.ID)
 }
 
-// filterEventAttachments removes the attachments that the user may not read from events, in place, and returns the readable ones.
-func (s *Service) filterEventAttachments(ctx context.Context, loaded Loaded, events []procedure.Event, hidden []string) ([]record.Attachment, error) {
+// filterEventAttachments removes the attachments that the user may not read from events, in place, and returns
+// the readable ones.
+func (s *Service) filterEventAttachments(
+	ctx context.Context, loaded Loaded, events []procedure.Event, hidden []string,
+) ([]record.Attachment, error) {
 	var ids, withheld []string
 	for _, e := range events {
 		ids, withheld = append(ids, e.Files...), append(withheld, loaded.withheldEventFiles(e, hidden)...)
@@ -97,7 +109,9 @@ func (s *Service) filterEventAttachments(ctx context.Context, loaded Loaded, eve
 	}
 	files = slices.DeleteFunc(files, func(a record.Attachment) bool { return isAttachmentHidden(a, withheld, hidden) })
 	for i := 0; len(hidden) > 0 && i < len(events); i++ { // for a reader of everything, an event stays as it was hashed
-		events[i].Files = slices.DeleteFunc(slices.Clone(events[i].Files), func(id string) bool { return len(pickAttachments(files, id)) == 0 })
+		events[i].Files = slices.DeleteFunc(slices.Clone(events[i].Files), func(id string) bool {
+			return len(pickAttachments(files, id)) == 0
+		})
 	}
 	return files, s.markWrongFiles(ctx, loaded.Case.Number, files)
 }
@@ -112,8 +126,11 @@ func pickAttachments(files []record.Attachment, ids ...string) (found []record.A
 	return found
 }
 
-// filingAttachments returns the attachments in a new filing's form, and refuses as NewFormAttachments does. Only definitions have any.
-func (s *Service) filingAttachments(ctx context.Context, f procedure.Filing, form json.RawMessage) ([]procedure.Paper, error) {
+// filingAttachments returns the attachments in a new filing's form, and refuses as NewFormAttachments does. Only
+// definitions have any.
+func (s *Service) filingAttachments(
+	ctx context.Context, f procedure.Filing, form json.RawMessage,
+) ([]procedure.Paper, error) {
 	if f.Definition == "" {
 		return nil, nil
 	}

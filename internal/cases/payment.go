@@ -11,8 +11,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// Whoever pays is told who has approved which amount, and is warned of what nobody else has approved. If he pays all the same, the
-// warnings are stored with his answer, and others are told.
+// Whoever pays is told who has approved which amount, and is warned of what nobody else has approved. If he pays all
+// the same, the warnings are stored with his answer, and others are told.
 
 // loadMoneyEvents returns the events of a case that money.Read needs.
 func (s *Service) loadMoneyEvents(ctx context.Context, c record.Case) ([]procedure.Event, error) {
@@ -24,7 +24,8 @@ func (s *Service) loadMoneyEvents(ctx context.Context, c record.Case) ([]procedu
 	return events, err
 }
 
-// MoneyApprovers returns who has approved the money of a case or, if it has none of its own, of its parent. It checks no scope.
+// MoneyApprovers returns who has approved the money of a case or, if it has none of its own, of its parent.
+// It checks no scope.
 func (s *Service) MoneyApprovers(ctx context.Context, number string) ([]procedure.Actor, error) {
 	loaded, err := s.loadUnscoped(ctx, number)
 	if err != nil {
@@ -38,7 +39,9 @@ func (s *Service) MoneyApprovers(ctx context.Context, number string) ([]procedur
 }
 
 // loadPayment returns the payment that payer would record at a stage. form is nil if he enters nothing.
-func (s *Service) loadPayment(ctx context.Context, loaded Loaded, stage procedure.Stage, payer procedure.Actor, form json.RawMessage) (money.Payment, error) {
+func (s *Service) loadPayment(
+	ctx context.Context, loaded Loaded, stage procedure.Stage, payer procedure.Actor, form json.RawMessage,
+) (money.Payment, error) {
 	intake, err := s.IntakeOf(ctx, loaded.proc)
 	if err != nil {
 		return money.Payment{}, err
@@ -50,8 +53,11 @@ func (s *Service) loadPayment(ctx context.Context, loaded Loaded, stage procedur
 	return money.NewPayment(loaded.proc, intake, events, stage, payer, form), nil
 }
 
-// describePayment returns the approvals and the warnings for the task of a paying stage. form is nil until the payer enters something.
-func (s *Service) describePayment(ctx context.Context, loaded Loaded, name string, form json.RawMessage) (procedure.Findings, error) {
+// describePayment returns the approvals and the warnings for the task of a paying stage. form is nil until the payer
+// enters something.
+func (s *Service) describePayment(
+	ctx context.Context, loaded Loaded, name string, form json.RawMessage,
+) (procedure.Findings, error) {
 	stage, _ := loaded.proc.Stage(name)
 	if !stage.CanPay() || len(loaded.proc.Amounts)+len(loaded.proc.Payees) == 0 {
 		return nil, nil
@@ -71,7 +77,8 @@ func (s *Service) describePayment(ctx context.Context, loaded Loaded, name strin
 	}
 	found := payment.DescribeApprovals()
 	for _, doubt := range payment.Doubts() {
-		found.Warn(doubt.Code, "", "%s。请核实以后再付款；照此付款的，这条提示会留档，并告知批准的人或者上级", doubt.Message)
+		found.Warn(doubt.Code, "", "%s。请核实以后再付款；照此付款的，这条提示会留档，并告知批准的人或者上级",
+			doubt.Message)
 	}
 	return found, nil
 }

@@ -35,14 +35,28 @@ func TestADoubtfulPaymentIsRecordedAndOthersAreTold(t *testing.T) {
 		doubts []string
 		told   []procedure.Holder
 	}{
-		{name: "a payment that the head has approved raises no doubt", change: func(w *workplace) { w.approvedBy("zhao") }, doubts: nil, told: nil},
-		{name: "the superior is told of one that nobody has approved", change: func(*workplace) {},
-			doubts: []string{money.CodeUnapproved}, told: []procedure.Holder{streetHead()}},
-		{name: "a payer who has approved it himself is not the one who is told", change: func(w *workplace) {
-			w.dismiss("zhao")
-			w.appoint("li", "street", procedure.StreetHead)
-			w.approvedBy("li")
-		}, doubts: []string{money.CodeOwnApproval}, told: []procedure.Holder{{Unit: "district", Role: procedure.GovernmentOffice}}},
+		{
+			name:   "a payment that the head has approved raises no doubt",
+			change: func(w *workplace) { w.approvedBy("zhao") },
+			doubts: nil,
+			told:   nil,
+		},
+		{
+			name:   "the superior is told of one that nobody has approved",
+			change: func(*workplace) {},
+			doubts: []string{money.CodeUnapproved},
+			told:   []procedure.Holder{streetHead()},
+		},
+		{
+			name: "a payer who has approved it himself is not the one who is told",
+			change: func(w *workplace) {
+				w.dismiss("zhao")
+				w.appoint("li", "street", procedure.StreetHead)
+				w.approvedBy("li")
+			},
+			doubts: []string{money.CodeOwnApproval},
+			told:   []procedure.Holder{{Unit: "district", Role: procedure.GovernmentOffice}},
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newPayer()

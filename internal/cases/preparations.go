@@ -12,8 +12,9 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// An assistant (代拟) writes a filing or an answer for a post of the same unit, the signer. The preparation waits outside the case. The
-// signer reads it, may change it, and submits it through the ordinary route; the actor of that command names both.
+// An assistant (代拟) writes a filing or an answer for a post of the same unit, the signer. The preparation waits
+// outside the case. The signer reads it, may change it, and submits it through the ordinary route; the actor of that
+// command names both.
 
 // submittedRetention is how long an assistant's list shows a preparation after it was submitted.
 const submittedRetention = 7 * 24 * time.Hour
@@ -39,28 +40,34 @@ type PreparationDesk struct {
 	Tasks []record.Task     `json:"tasks" doc:"open tasks of the unit that the session can prepare and nobody has, at most 200"`
 }
 
-var errNoPreparation = procedure.Errorf(procedure.NotFound, "preparation.not_found", "没有这份代拟稿：它可能已经撤回或者退回。请回到工作台查看。")
+var errNoPreparation = procedure.Errorf(procedure.NotFound, "preparation.not_found",
+	"没有这份代拟稿：它可能已经撤回或者退回。请回到工作台查看。")
 
-var errPreparationChanged = procedure.Conflictf("preparation.stale", "这份代拟稿刚被修改或者处理过，请刷新页面，看过再办。")
+var errPreparationChanged = procedure.Conflictf("preparation.stale",
+	"这份代拟稿刚被修改或者处理过，请刷新页面，看过再办。")
 
-// unitPreparations returns the preparations (代拟稿) of the user's own and represented units, except those submitted over 7 days ago.
+// unitPreparations returns the preparations (代拟稿) of the user's own and represented units, except those
+// submitted over 7 days ago.
 func (s *Service) unitPreparations(ctx context.Context) ([]record.Preparation, error) {
 	units := slicex.Map(access.From(ctx).AllPosts(), func(p record.Post) string { return p.Unit })
 	return s.Reader.Preparations(ctx, units, s.Clock.Now().Add(-submittedRetention))
 }
 
-// canSubmitPreparation reports whether a principal can submit a preparation. A deputy can submit an answer, but files no case.
+// canSubmitPreparation reports whether a principal can submit a preparation. A deputy can submit an answer,
+// but files no case.
 func canSubmitPreparation(who *access.Principal, p record.Preparation) bool {
 	by, ok := who.ActorFor(procedure.Holder{Unit: p.Unit, Role: p.Role}, p.Kind)
 	return ok && (p.Task != "" || by.For == "")
 }
 
-// readablePreparations returns the preparations that the user wrote in a post still held, and those that wait for the user to submit them.
+// readablePreparations returns the preparations that the user wrote in a post still held, and those that wait for the
+// user to submit them.
 func (s *Service) readablePreparations(ctx context.Context) ([]record.Preparation, error) {
 	who := access.From(ctx)
 	all, err := s.unitPreparations(ctx)
 	return slices.DeleteFunc(all, func(p record.Preparation) bool {
-		author := p.By == who.User.ID && who.Tenure().Holds(p.Unit, func(r procedure.Role) bool { return r == procedure.Assistant || r == p.Role })
+		author := p.By == who.User.ID &&
+			who.Tenure().Holds(p.Unit, func(r procedure.Role) bool { return r == procedure.Assistant || r == p.Role })
 		return !author && (p.State != record.PreparationWaiting || !canSubmitPreparation(who, p))
 	}), err
 }
@@ -82,7 +89,8 @@ func (s *Service) findReadablePreparation(ctx context.Context, id string) (recor
 	return findPreparation(list, err, id)
 }
 
-// isObsolete reports whether p is an unsubmitted answer whose task has ended, no longer exists, or has moved to another holder.
+// isObsolete reports whether p is an unsubmitted answer whose task has ended, no longer exists, or has
+// moved to another holder.
 func (s *Service) isObsolete(ctx context.Context, p record.Preparation) (bool, error) {
 	if p.Task == "" || p.State == record.PreparationSubmitted {
 		return false, nil
@@ -98,7 +106,13 @@ func (s *Service) isObsolete(ctx context.Context, p record.Preparation) (bool, e
 func (s *Service) preparationView(ctx context.Context, p record.Preparation) (*PreparationView, error) {
 	kind, _ := s.Procedure(p.Kind)
 	files, err := s.loadAttachments(ctx, p.Content.Files)
-	return &PreparationView{Preparation: p, KindName: kind.Name, RoleName: p.Role.Title(), Own: p.By == access.From(ctx).User.ID, Attachments: files}, err
+	return &PreparationView{
+		Preparation: p,
+		KindName:    kind.Name,
+		RoleName:    p.Role.Title(),
+		Own:         p.By == access.From(ctx).User.ID,
+		Attachments: files,
+	}, err
 }
 
 // Preparation returns a preparation that the user has written, or that waits for the user to submit it.
@@ -110,7 +124,8 @@ func (s *Service) Preparation(ctx context.Context, id string) (*PreparationView,
 	return s.preparationView(ctx, p)
 }
 
-// PreparationDesk lists the preparations that the user wrote or can submit, unless obsolete, and the tasks that the user can prepare.
+// PreparationDesk lists the preparations that the user wrote or can submit, unless obsolete, and the tasks that the
+// user can prepare.
 func (s *Service) PreparationDesk(ctx context.Context) (*PreparationDesk, error) {
 	list, err := s.readablePreparations(ctx)
 	if err != nil {
@@ -161,7 +176,8 @@ func errSubmitted(p record.Preparation) error {
 	return procedure.Conflictf("preparation.submitted", "这份代拟稿已经由%s签发，办件编号 %s。", p.Signer, p.Case)
 }
 
-// ReturnPreparation sends a waiting preparation back to its author. It refuses an empty reason, and a user who could not submit it.
+// ReturnPreparation sends a waiting preparation back to its author. It refuses an empty reason, and a user who
+// could not submit it.
 func (s *Service) ReturnPreparation(ctx context.Context, id, reason string) error {
 	who := access.From(ctx)
 	p, err := s.findReadablePreparation(ctx, id)
@@ -170,7 +186,8 @@ func (s *Service) ReturnPreparation(ctx context.Context, id, reason string) erro
 	case err != nil:
 		return err
 	case !canSubmitPreparation(who, p) || p.State != record.PreparationWaiting:
-		return procedure.Errorf(procedure.Forbidden, "preparation.not_signer", "只有等着签发它的%s能退回。", p.Role.Title())
+		return procedure.Errorf(procedure.Forbidden, "preparation.not_signer", "只有等着签发它的%s能退回。",
+			p.Role.Title())
 	case reason == "":
 		return procedure.Invalidf("opinion.required", "请写明要改什么。")
 	}
@@ -182,8 +199,8 @@ func (s *Service) ReturnPreparation(ctx context.Context, id, reason string) erro
 	return err
 }
 
-// saveForSigner stores p with the user as its author, as waiting for its signer (the post that will submit it). It also deletes the
-// obsolete preparations of the user's units, so that their texts are not kept.
+// saveForSigner stores p with the user as its author, as waiting for its signer (the post that will submit it). It also
+// deletes the obsolete preparations of the user's units, so that their texts are not kept.
 func (s *Service) saveForSigner(ctx context.Context, p record.Preparation) (*PreparationView, error) {
 	all, err := s.unitPreparations(ctx)
 	if err != nil {
@@ -216,8 +233,8 @@ func setPreparer(a *procedure.Actor, p record.Preparation) {
 	}
 }
 
-// markSubmitted marks a preparation as submitted and erases its content, which the case has now. A failure is only logged: the submission
-// stands, and a second one is still refused.
+// markSubmitted marks a preparation as submitted and erases its content, which the case has now. A failure is only
+// logged: the submission stands, and a second one is still refused.
 func (s *Service) markSubmitted(ctx context.Context, p record.Preparation, number string) {
 	p.State = record.PreparationSubmitted
 	p.Case = number

@@ -12,13 +12,15 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-var errNotAssistant = procedure.Errorf(procedure.Forbidden, "preparation.not_assistant", "这件待办不能由您代拟：它已经办完，不在本单位负责人的岗位上，或者要填写只有办理岗位能看的栏目。")
+var errNotAssistant = procedure.Errorf(procedure.Forbidden, "preparation.not_assistant",
+	"这件待办不能由您代拟：它已经办完，不在本单位负责人的岗位上，或者要填写只有办理岗位能看的栏目。")
 
 // preparationID returns the id of a task's preparation. A task has at most one.
 func preparationID(task string) string { return idempotency.SubKey("preparation", task) }
 
-// signerForTask returns a principal with which the user, an assistant (代拟), can check an answer as t's holder would give it.
-// It returns nil unless the user assists that post and t is open, not the user's own, not assigned by name and asks no private field.
+// signerForTask returns a principal with which the user, an assistant (代拟), can check an answer as t's holder would
+// give it. It returns nil unless the user assists that post and t is open, not the user's own, not assigned by name and
+// asks no private field.
 func (loaded Loaded) signerForTask(t record.Task) *access.Principal {
 	if !t.Unfinished() || t.Holder.User != "" || loaded.holdsTask(t) || loaded.asksPrivateField(t) {
 		return nil
@@ -40,7 +42,8 @@ func (loaded Loaded) asksPrivateField(t record.Task) bool {
 	return slices.ContainsFunc(stage.Asks, func(field string) bool { return slices.Contains(private, field) })
 }
 
-// preparableTasks returns up to 200 open tasks that the user may prepare and that have no preparation waiting or returned to the user.
+// preparableTasks returns up to 200 open tasks that the user may prepare and that have no preparation waiting or
+// returned to the user.
 func (s *Service) preparableTasks(ctx context.Context) ([]record.Task, error) {
 	who := access.From(ctx)
 	var signers record.Grant
@@ -61,14 +64,17 @@ func (s *Service) preparableTasks(ctx context.Context) ([]record.Task, error) {
 	}
 	prepared, err := s.unitPreparations(ctx)
 	return slices.DeleteFunc(page.Items, func(t record.Task) bool {
-		return !visible[t.Case] || s.loadedFromTask(who, t).signerForTask(t) == nil || slices.ContainsFunc(prepared, func(p record.Preparation) bool {
-			return p.Task == t.ID && (p.State == record.PreparationWaiting || (p.State == record.PreparationReturned && p.By == who.User.ID))
-		})
+		return !visible[t.Case] || s.loadedFromTask(who, t).signerForTask(t) == nil ||
+			slices.ContainsFunc(prepared, func(p record.Preparation) bool {
+				return p.Task == t.ID &&
+					(p.State == record.PreparationWaiting ||
+						(p.State == record.PreparationReturned && p.By == who.User.ID))
+			})
 	}), err
 }
 
-// PreparingDetail returns the page of a case for an assistant who prepares one of its tasks. It shows what the assistant may read, and
-// its actions are the answers of that task.
+// PreparingDetail returns the page of a case for an assistant who prepares one of its tasks. It shows what the
+// assistant may read, and its actions are the answers of that task.
 func (s *Service) PreparingDetail(ctx context.Context, task string) (*CaseDetail, error) {
 	loaded, t, err := s.loadTask(ctx, task)
 	if err != nil {
@@ -95,7 +101,9 @@ func (s *Service) PreparingDetail(ctx context.Context, task string) (*CaseDetail
 	if loaded.branches, err = s.loadBranches(ctx, loaded); err != nil {
 		return nil, err
 	}
-	d.Actions = actionViews(slices.DeleteFunc(loaded.TaskActions(t), func(a Action) bool { return a.Action != procedure.ActAnswer }))
+	d.Actions = actionViews(slices.DeleteFunc(loaded.TaskActions(t), func(a Action) bool {
+		return a.Action != procedure.ActAnswer
+	}))
 	v := &d.Tasks[slices.IndexFunc(d.Tasks, func(o TaskView) bool { return o.ID == task })] // tasks are never removed
 	v.Values = values
 	if loaded.canFillForm(t) {
@@ -115,9 +123,11 @@ func (s *Service) PreparingDetail(ctx context.Context, task string) (*CaseDetail
 	return d, nil
 }
 
-// restoreHiddenFields returns form with the case's stored values in the fields that the user may not read, and those fields' names.
-// If t files a child case, it returns form unchanged and no names.
-func (s *Service) restoreHiddenFields(ctx context.Context, loaded Loaded, t record.Task, form json.RawMessage) (_ json.RawMessage, hidden []string, err error) {
+// restoreHiddenFields returns form with the case's stored values in the fields that the user may not read, and those
+// fields' names. If t files a child case, it returns form unchanged and no names.
+func (s *Service) restoreHiddenFields(
+	ctx context.Context, loaded Loaded, t record.Task, form json.RawMessage,
+) (_ json.RawMessage, hidden []string, err error) {
 	if childPrefill(t) != nil {
 		return form, nil, nil
 	}
@@ -131,8 +141,8 @@ func (s *Service) restoreHiddenFields(ctx context.Context, loaded Loaded, t reco
 	return form, append(hidden, slicex.Map(loaded.withheld.Names, procedure.RollNames.Path)...), err
 }
 
-// PrepareAnswer validates an assistant's answer as if the task's holder gave it, and stores it as a preparation for the holder to
-// submit. It replaces the task's earlier preparation, but refuses if another assistant's is still waiting.
+// PrepareAnswer validates an assistant's answer as if the task's holder gave it, and stores it as a preparation for the
+// holder to submit. It replaces the task's earlier preparation, but refuses if another assistant's is still waiting.
 func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) (*PreparationView, error) {
 	loaded, t, err := s.loadTask(ctx, task)
 	if err != nil {
@@ -145,9 +155,23 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 	case b.Action != procedure.ActAnswer || len(b.Fields) > 0:
 		return nil, procedure.Invalidf("preparation.action", "只能代拟办理结果和意见。转办、加签由办理人自己操作。")
 	}
-	p := record.Preparation{ID: preparationID(task), Unit: t.Holder.Unit, Role: t.Holder.Role, Kind: t.Kind, Case: t.Case, Task: task,
-		Title:   t.CaseTitle + "：" + t.Title,
-		Content: record.PreparedContent{Answer: b.Answer, Opinion: b.Opinion, Files: b.Files, ReturnTo: b.ReturnTo, Mode: b.Mode, Disputed: b.Disputed}}
+	p := record.Preparation{
+		ID:    preparationID(task),
+		Unit:  t.Holder.Unit,
+		Role:  t.Holder.Role,
+		Kind:  t.Kind,
+		Case:  t.Case,
+		Task:  task,
+		Title: t.CaseTitle + "：" + t.Title,
+		Content: record.PreparedContent{
+			Answer:   b.Answer,
+			Opinion:  b.Opinion,
+			Files:    b.Files,
+			ReturnTo: b.ReturnTo,
+			Mode:     b.Mode,
+			Disputed: b.Disputed,
+		},
+	}
 	if b.Happened != nil {
 		p.Content.HappenedOn, p.Content.LateReason = b.Happened.Day, b.Happened.Reason
 	}
@@ -172,15 +196,16 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 	}
 	if i := slices.IndexFunc(all, func(old record.Preparation) bool { return old.ID == p.ID }); i >= 0 {
 		if old := all[i]; old.State == record.PreparationWaiting && old.By != loaded.who.User.ID {
-			return nil, procedure.Conflictf("preparation.taken", "%s已经代拟了这件待办，正等%s签发。", old.ByName, old.Role.Title())
+			return nil, procedure.Conflictf("preparation.taken", "%s已经代拟了这件待办，正等%s签发。",
+				old.ByName, old.Role.Title())
 		}
 		p.Version = all[i].Version
 	}
 	return s.saveForSigner(ctx, p)
 }
 
-// loadPreparedAnswer returns the answer to t that an assistant prepared and that waits for the user to submit it, or nil. It adds to the
-// prepared form the stored values of the fields that the assistant could not read and the user can.
+// loadPreparedAnswer returns the answer to t that an assistant prepared and that waits for the user to submit it, or
+// nil. It adds to the prepared form the stored values of the fields that the assistant could not read and the user can.
 func (s *Service) loadPreparedAnswer(ctx context.Context, loaded Loaded, t record.Task) (*PreparationView, error) {
 	p, err := s.findReadablePreparation(ctx, preparationID(t.ID))
 	if procedure.AsError(err) != nil || (err == nil && (p.State != record.PreparationWaiting || t.Holder.User != "")) {
@@ -204,7 +229,9 @@ func (s *Service) loadPreparedAnswer(ctx context.Context, loaded Loaded, t recor
 		if len(loaded.withheld.Names) == 0 {
 			p.Content.Form = restoreNames(current, p.Content.Form, unread)
 		}
-		restored := slices.DeleteFunc(slices.Clone(p.Content.Hidden), func(field string) bool { return slices.Contains(hidden, field) })
+		restored := slices.DeleteFunc(slices.Clone(p.Content.Hidden), func(field string) bool {
+			return slices.Contains(hidden, field)
+		})
 		if p.Content.Form, err = copyFields(current, p.Content.Form, restored); err != nil {
 			return nil, err
 		}
@@ -212,9 +239,11 @@ func (s *Service) loadPreparedAnswer(ctx context.Context, loaded Loaded, t recor
 	return s.preparationView(ctx, p)
 }
 
-// creditPreparer records the author of the preparation ref in c's actor, and returns the preparation. It refuses if c does not
-// answer the preparation's task, or if the preparation has changed since ref.Version.
-func (s *Service) creditPreparer(ctx context.Context, c *procedure.Command, ref PreparationRef) (record.Preparation, error) {
+// creditPreparer records the author of the preparation ref in c's actor, and returns the preparation. It refuses if c
+// does not answer the preparation's task, or if the preparation has changed since ref.Version.
+func (s *Service) creditPreparer(
+	ctx context.Context, c *procedure.Command, ref PreparationRef,
+) (record.Preparation, error) {
 	p, err := s.findReadablePreparation(ctx, ref.ID)
 	switch {
 	case err != nil:

@@ -28,8 +28,14 @@ func (s *Service) ListSigningDuties(ctx context.Context, f awaited.DutyFilter) (
 		}
 		of, _ := s.Procedure(p.Kind)
 		duties = append(duties, awaited.Duty{
-			Key: fmt.Sprintf("preparation/%s/%d", p.ID, p.Version), Title: "审阅签发", Matter: p.ByName + "代拟的" + of.Name, Note: p.Title,
-			Page: fmt.Sprintf("/launch/%s?preparation=%s", p.Kind, p.ID), Holders: signers, Since: p.At, Announced: true,
+			Key:       fmt.Sprintf("preparation/%s/%d", p.ID, p.Version),
+			Title:     "审阅签发",
+			Matter:    p.ByName + "代拟的" + of.Name,
+			Note:      p.Title,
+			Page:      fmt.Sprintf("/launch/%s?preparation=%s", p.Kind, p.ID),
+			Holders:   signers,
+			Since:     p.At,
+			Announced: true,
 		})
 	}
 	return duties, nil

@@ -22,8 +22,8 @@ type PreparedFiling struct {
 	Replaces *PreparationRef `json:"replaces,omitempty" doc:"the session's earlier version of it"`
 }
 
-// Signers returns one principal for each post for which the user prepares filings and answers as an assistant (代拟). Each is the
-// user acting in that post. Vacant posts are left out.
+// Signers returns one principal for each post for which the user prepares filings and answers as an assistant (代拟).
+// Each is the user acting in that post. Vacant posts are left out.
 func (s *Service) Signers(ctx context.Context) ([]*access.Principal, error) {
 	signers := access.From(ctx).AsSigners()
 	if len(signers) == 0 {
@@ -31,17 +31,22 @@ func (s *Service) Signers(ctx context.Context) ([]*access.Principal, error) {
 	}
 	held, err := s.People.Officers(ctx, s.Clock.Today(), access.RolesWithAssistants()...)
 	return slices.DeleteFunc(signers, func(in *access.Principal) bool {
-		return !slices.ContainsFunc(held, func(p record.Post) bool { return p.Unit == in.Active.Unit && p.Role == in.Active.Role })
+		return !slices.ContainsFunc(held, func(p record.Post) bool {
+			return p.Unit == in.Active.Unit && p.Role == in.Active.Role
+		})
 	}), err
 }
 
-// StartingSigners returns the signers that may start a procedure, one for each unit. The procedure's main initiator is preferred.
+// StartingSigners returns the signers that may start a procedure, one for each unit. The procedure's main
+// initiator is preferred.
 func StartingSigners(signers []*access.Principal, p procedure.Procedure) (starting []*access.Principal) {
 	for _, in := range signers {
 		if _, no := Starters(in, p, p.CanBeStartedBy); no != nil {
 			continue
 		}
-		switch i := slices.IndexFunc(starting, func(o *access.Principal) bool { return o.Active.Unit == in.Active.Unit }); {
+		switch i := slices.IndexFunc(starting, func(o *access.Principal) bool {
+			return o.Active.Unit == in.Active.Unit
+		}); {
 		case i < 0:
 			starting = append(starting, in)
 		case in.Active.Role == p.Initiator:
@@ -51,8 +56,8 @@ func StartingSigners(signers []*access.Principal, p procedure.Procedure) (starti
 	return starting
 }
 
-// IntakeForCheck returns the intake and the filer for a request that only checks a form. Unlike IntakeFor, it also accepts an
-// assistant (代拟): the filer is then in the post for which the assistant prepares the filing.
+// IntakeForCheck returns the intake and the filer for a request that only checks a form. Unlike IntakeFor, it also
+// accepts an assistant (代拟): the filer is then in the post for which the assistant prepares the filing.
 func (s *Service) IntakeForCheck(ctx context.Context, kind procedure.Kind) (procedure.Intake, procedure.Filer, error) {
 	intake, who, err := s.IntakeFor(ctx, kind, procedure.Procedure.CanBeStartedBy)
 	if procedure.AsError(err) == nil || len(access.From(ctx).AsSigners()) == 0 {
@@ -61,7 +66,8 @@ func (s *Service) IntakeForCheck(ctx context.Context, kind procedure.Kind) (proc
 	return s.signerIntake(ctx, kind)
 }
 
-// signerIntake returns a procedure's intake, and a filer in the post that the user assists. It refuses if no such post may file it.
+// signerIntake returns a procedure's intake, and a filer in the post that the user assists. It refuses if no such
+// post may file it.
 func (s *Service) signerIntake(ctx context.Context, kind procedure.Kind) (procedure.Intake, procedure.Filer, error) {
 	p, ok := s.Procedure(kind)
 	if !ok {
@@ -73,19 +79,27 @@ func (s *Service) signerIntake(ctx context.Context, kind procedure.Kind) (proced
 	}
 	if signers = StartingSigners(signers, p); len(signers) == 0 {
 		return procedure.Intake{}, procedure.Filer{}, procedure.Errorf(procedure.Forbidden, "preparation.no_signer",
-			"不能代拟「%s」：您的岗位要有「代拟」的职责，本单位还要有能发起它的%s。请联系系统管理员。", p.Name, p.Initiator.Title())
+			"不能代拟「%s」：您的岗位要有「代拟」的职责，本单位还要有能发起它的%s。请联系系统管理员。",
+			p.Name, p.Initiator.Title())
 	}
 	return s.IntakeFor(access.NewContext(ctx, signers[0]), kind, procedure.Procedure.CanBeStartedBy)
 }
 
-// PrepareFiling validates an assistant's filing as if the signer filed it, and stores it as a preparation for the signer to submit.
-// It overwrites the user's earlier preparation in.Replaces, if that is set, and deletes the draft in.Draft.
+// PrepareFiling validates an assistant's filing as if the signer filed it, and stores it as a preparation for
+// the signer to submit. It overwrites the user's earlier preparation in.Replaces, if that is set, and deletes
+// the draft in.Draft.
 func (s *Service) PrepareFiling(ctx context.Context, in PreparedFiling) (*PreparationView, error) {
 	intake, who, err := s.signerIntake(ctx, in.Kind)
 	if err != nil {
 		return nil, err
 	}
-	p := record.Preparation{ID: rand.Text(), Unit: who.Actor.Unit, Role: who.Actor.Role, Kind: in.Kind, Content: record.PreparedContent{Form: in.Form, Files: in.Files}}
+	p := record.Preparation{
+		ID:      rand.Text(),
+		Unit:    who.Actor.Unit,
+		Role:    who.Actor.Role,
+		Kind:    in.Kind,
+		Content: record.PreparedContent{Form: in.Form, Files: in.Files},
+	}
 	if in.Replaces != nil {
 		old, err := s.findReadablePreparation(ctx, in.Replaces.ID)
 		switch {
@@ -120,14 +134,16 @@ func (s *Service) PrepareFiling(ctx context.Context, in PreparedFiling) (*Prepar
 	return v, err
 }
 
-// startPrepared files a case from a preparation, and marks that as submitted. Its id is the idempotency key, so it is filed only once.
+// startPrepared files a case from a preparation, and marks that as submitted. Its id is the idempotency key, so it
+// is filed only once.
 func (s *Service) startPrepared(ctx context.Context, call idempotency.Call, in CaseInput) (*FilingResult, error) {
 	all, err := s.unitPreparations(ctx)
 	p, err := findPreparation(all, err, in.Preparation.ID)
 	switch {
 	case err != nil:
 		return nil, err
-	case !canSubmitPreparation(access.From(ctx), p) || p.Task != "" || p.Kind != in.Kind || p.State == record.PreparationReturned:
+	case !canSubmitPreparation(access.From(ctx), p) || p.Task != "" || p.Kind != in.Kind ||
+		p.State == record.PreparationReturned:
 		return nil, errNoPreparation
 	case p.State == record.PreparationWaiting && p.Version != in.Preparation.Version:
 		return nil, errPreparationChanged

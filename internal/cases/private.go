@@ -14,9 +14,9 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// Some fields of a form are not for everybody who sees the case (procedure.Private). They are taken out of all that leaves the server:
-// the form with its schema and its former wordings, and the events that carry it. So are the hashes that cover them: a reader
-// who knows everything else could find a telephone number by brute force.
+// Some fields of a form are not for everybody who sees the case (procedure.Private). They are taken out of all that
+// leaves the server: the form with its schema and its former wordings, and the events that carry it. So are the hashes
+// that cover them: a reader who knows everything else could find a telephone number by brute force.
 
 // examinerRoles may read every field of a case, because it is their duty to check how it was handled.
 var examinerRoles = []procedure.Role{procedure.Auditor, procedure.Supervision}
@@ -26,8 +26,9 @@ func IsExaminer(ctx context.Context) bool {
 	return access.From(ctx).Has(examinerRoles...)
 }
 
-// hiddenFields returns the form fields that the user may not read. Auditors and supervisors read all fields, and the applicant all
-// entered ones. Others read the private fields of the stages that they hold. A computed field is hidden only once it has a value.
+// hiddenFields returns the form fields that the user may not read. Auditors and supervisors read all fields, and the
+// applicant all entered ones. Others read the private fields of the stages that they hold. A computed field is hidden
+// only once it has a value.
 func (loaded Loaded) hiddenFields() ([]string, error) {
 	_, applicant := loaded.applicantActor()
 	applicant = applicant && !loaded.isPartyToCase()
@@ -41,7 +42,8 @@ func (loaded Loaded) hiddenFields() ([]string, error) {
 		case loaded.checkTaskRecusal(t) != nil:
 		case loaded.holdsAssignedPost(t):
 			stages = append(stages, t.Stage)
-		case t.Unfinished() && loaded.holdsTask(t) && loaded.takesForm(t): // the user was handed a task that asks for these fields
+		case t.Unfinished() && loaded.holdsTask(t) && loaded.takesForm(t):
+			// the user was handed a task that asks for these fields
 			entered = append(entered, stage.Asks...)
 		}
 	}
@@ -54,7 +56,8 @@ func (loaded Loaded) hiddenFields() ([]string, error) {
 	}), err
 }
 
-// maskFindings returns found without what it says about hidden fields. A blocking finding about one stays, with a general message.
+// maskFindings returns found without what it says about hidden fields. A blocking finding about one stays, with
+// a general message.
 func maskFindings(found []procedure.Finding, hidden []string) (masked procedure.Findings) {
 	for _, f := range found {
 		field, _, _ := strings.Cut(f.Field, ".")
@@ -82,36 +85,55 @@ func uncomputedFields(p procedure.Procedure, read func() (json.RawMessage, error
 	return slices.DeleteFunc(slices.Clone(p.Computed), func(field string) bool { return form[field] != nil }), err
 }
 
-// isPartyToCase reports whether the form names the user, or a unit of the user, as a party. It is always false for the case's filer.
+// isPartyToCase reports whether the form names the user, or a unit of the user, as a party. It is always false for
+// the case's filer.
 func (loaded Loaded) isPartyToCase() bool {
 	if len(loaded.parties) == 0 || loaded.who.User.ID == loaded.Case.Initiator {
 		return false
 	}
-	return procedure.Recusal{Parties: loaded.parties}.Reason(newPerson(loaded.who.User.ID, loaded.who.User.Name, loaded.who.Posts), "") != ""
+	return procedure.Recusal{Parties: loaded.parties}.Reason(
+		newPerson(loaded.who.User.ID, loaded.who.User.Name, loaded.who.Posts), "",
+	) != ""
 }
 
-// holdsAssignedPost reports whether the session acts for the post to which a stage gave a task. Being handed the task, or asked to sign it, is not enough.
+// holdsAssignedPost reports whether the session acts for the post to which a stage gave a task. Being handed the task,
+// or asked to sign it, is not enough.
 func (loaded Loaded) holdsAssignedPost(t record.Task) bool {
 	stage, known := loaded.proc.Stage(t.Stage)
 	post := t.Post()
 	if post.IsMissing() {
 		post = t.Holder
 	}
-	if post.User != "" && post.Role != "" && loaded.holdsTask(t) { // transferred from a named holder of a post that the user may hold too
-		if _, successor := loaded.who.ActorFor(procedure.Holder{Unit: post.Unit, Role: post.Role}, loaded.Case.Kind); successor {
+	// transferred from a named holder of a post that the user may hold too
+	if post.User != "" && post.Role != "" && loaded.holdsTask(t) {
+		if _, successor := loaded.who.ActorFor(procedure.Holder{
+			Unit: post.Unit,
+			Role: post.Role,
+		}, loaded.Case.Kind); successor {
 			post.User = ""
 		}
 	}
 	by, acts := loaded.who.ActorFor(post, loaded.Case.Kind)
 	// Rows of earlier releases do not say from whom a task was handed on: the kind of post has to tell.
-	named := !known || by.Role == loaded.seatRole(stage.Seat) || t.Recused != nil || stage.Amends != nil || stage.Seat.Where == procedure.AtTarget ||
-		by.Role == stage.Fallback || post.Role == procedure.PurchaseAgent || stage.Seat.Everyone || stage.Seat.User != "" || stage.Seat.Leader != "" ||
-		stage.Seat.Role.IsOffice() || stage.Seat.OrHead
-	return acts && named && t.Added == "" && by.Role != procedure.Service // a system gets private fields only through a call
+	named := !known ||
+		by.Role == loaded.seatRole(stage.Seat) ||
+		t.Recused != nil ||
+		stage.Amends != nil ||
+		stage.Seat.Where == procedure.AtTarget ||
+		by.Role == stage.Fallback ||
+		post.Role == procedure.PurchaseAgent ||
+		stage.Seat.Everyone ||
+		stage.Seat.User != "" ||
+		stage.Seat.Leader != "" ||
+		stage.Seat.Role.IsOffice() ||
+		stage.Seat.OrHead
+		// a system gets private fields only through a call
+	return acts && named && t.Added == "" && by.Role != procedure.Service
 }
 
-// privateFieldNotes returns two hints that name the private fields which t's post reads and a recipient of t would not: transferred is
-// for a transfer, and shared for asking a helper or an added signer. A hint is "" if there is no such field.
+// privateFieldNotes returns two hints that name the private fields which t's post reads and a recipient of t
+// would not: transferred is for a transfer, and shared for asking a helper or an added signer. A hint is "" if
+// there is no such field.
 func (loaded Loaded) privateFieldNotes(t record.Task) (transferred, shared string) {
 	all, _ := loaded.proc.Hidden(nil) // a layout that cannot be read fails the page of the case
 	all = slices.DeleteFunc(all, func(field string) bool { return slices.Contains(loaded.uncomputed, field) })
@@ -139,7 +161,8 @@ func (loaded Loaded) privateFieldNotes(t record.Task) (transferred, shared strin
 	return note(slices.Concat(hidden, stage.Asks)), note(hidden)
 }
 
-// copyFields returns the form sent, with the given fields overwritten from the form stored. It removes those that stored lacks.
+// copyFields returns the form sent, with the given fields overwritten from the form stored. It removes those
+// that stored lacks.
 func copyFields(stored, sent json.RawMessage, fields []string) (json.RawMessage, error) {
 	var was, form map[string]json.RawMessage
 	if len(fields) == 0 || json.Unmarshal(stored, &was) != nil || json.Unmarshal(sent, &form) != nil || form == nil {
@@ -160,7 +183,9 @@ func (s *Service) filterFiling(ctx context.Context, loaded Loaded, v FilingView,
 	if err != nil {
 		return v, err
 	}
-	v.Attachments = slices.DeleteFunc(slices.Clone(v.Attachments), func(a record.Attachment) bool { return isAttachmentHidden(a, withheld, hidden) })
+	v.Attachments = slices.DeleteFunc(slices.Clone(v.Attachments), func(a record.Attachment) bool {
+		return isAttachmentHidden(a, withheld, hidden)
+	})
 	v.Form, v.FormHash = hashedWithoutNames(v.Form, v.FormHash, loaded.withheld.Names)
 	v.Versions = versionsWithoutNames(v.Versions, loaded.withheld.Names)
 	filtered, err := v.withoutFields(hidden)
@@ -175,7 +200,8 @@ func (s *Service) filterFiling(ctx context.Context, loaded Loaded, v FilingView,
 	return filtered, err
 }
 
-// withoutFields returns the view without the fields in its form, schema, warnings and versions, and without the hashes that cover them.
+// withoutFields returns the view without the fields in its form, schema, warnings and versions, and without the
+// hashes that cover them.
 func (v FilingView) withoutFields(fields []string) (FilingView, error) {
 	if len(fields) == 0 {
 		return v, nil
@@ -187,7 +213,9 @@ func (v FilingView) withoutFields(fields []string) (FilingView, error) {
 	if v.Schema, err = schemaWithout(v.Schema, fields); err != nil {
 		return v, err
 	}
-	v.Warnings = slices.DeleteFunc(slices.Clone(v.Warnings), func(f procedure.Finding) bool { return slices.Contains(fields, f.Field) })
+	v.Warnings = slices.DeleteFunc(slices.Clone(v.Warnings), func(f procedure.Finding) bool {
+		return slices.Contains(fields, f.Field)
+	})
 	v.FormHash = ""
 	v.Versions, err = versionsWithout(v.Versions, fields)
 	return v, err
@@ -214,14 +242,16 @@ func schemaWithout(schema json.RawMessage, fields []string) (json.RawMessage, er
 		case name == "properties":
 			return omitMembers(v, fields)
 		case name == "required" && json.Unmarshal(v, &required) == nil:
-			return json.Marshal(slices.DeleteFunc(required, func(field string) bool { return slices.Contains(fields, field) }))
+			return json.Marshal(slices.DeleteFunc(required, func(field string) bool {
+				return slices.Contains(fields, field)
+			}))
 		}
 		return v, nil
 	})
 }
 
-// withheldEventFiles returns the attachments of a correction of a hidden field, or of an answer whose stage asks for one, such as the
-// report on the offers. It also returns those of a withheld opinion.
+// withheldEventFiles returns the attachments of a correction of a hidden field, or of an answer whose stage asks for
+// one, such as the report on the offers. It also returns those of a withheld opinion.
 func (loaded Loaded) withheldEventFiles(e procedure.Event, hidden []string) []string {
 	if loaded.withholdsFiles(e) {
 		return e.Files
@@ -235,25 +265,30 @@ func (loaded Loaded) withheldEventFiles(e procedure.Event, hidden []string) []st
 	if e.Type == procedure.CorrectionProposed || e.Type == procedure.CaseCorrected {
 		_ = json.Unmarshal(e.Data, &corrected) // the store refuses an unreadable payload
 		isOfHiddenAnswer := func(o procedure.CorrectedOpinion) bool { return asksForHidden(o.Stage) }
-		if slices.ContainsFunc(corrected.Fields, isHidden) || slices.ContainsFunc(corrected.Opinions, isOfHiddenAnswer) {
+		if slices.ContainsFunc(corrected.Fields, isHidden) ||
+			slices.ContainsFunc(corrected.Opinions, isOfHiddenAnswer) {
 			return e.Files
 		}
 	}
 	var p procedure.Answered
-	if len(hidden) == 0 || e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &p) != nil || !asksForHidden(p.Stage) {
+	if len(hidden) == 0 || e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &p) != nil ||
+		!asksForHidden(p.Stage) {
 		return nil
 	}
 	return e.Files
 }
 
 // withheldFiles returns the result of withheldEventFiles for the events that have any of files.
-func (s *Service) withheldFiles(ctx context.Context, loaded Loaded, hidden []string, files ...record.Attachment) (ids []string, err error) {
+func (s *Service) withheldFiles(
+	ctx context.Context, loaded Loaded, hidden []string, files ...record.Attachment,
+) (ids []string, err error) {
 	if len(hidden) == 0 && len(loaded.withheld.Opinions) == 0 {
 		return nil, nil
 	}
 	sought := slicex.Map(files, func(a record.Attachment) string { return a.ID })
 	events, err := s.Reader.EventsWithFiles(ctx, loaded.Case.Number, sought)
-	if err == nil && len(loaded.withheld.Opinions) > 0 { // who reads an opinion depends on its task, which may be superseded
+	// who reads an opinion depends on its task, which may be superseded
+	if err == nil && len(loaded.withheld.Opinions) > 0 {
 		loaded.Tasks, err = s.addNamedTasks(ctx, loaded, events)
 	}
 	for _, e := range events {
@@ -262,8 +297,8 @@ func (s *Service) withheldFiles(ctx context.Context, loaded Loaded, hidden []str
 	return ids, err
 }
 
-// redactEvent returns e without its hashes, and without the given fields in a start event's facts or an answer's form. If fields is
-// empty, it returns e unchanged, with its hashes.
+// redactEvent returns e without its hashes, and without the given fields in a start event's facts or an answer's form.
+// If fields is empty, it returns e unchanged, with its hashes.
 func redactEvent(e procedure.Event, fields []string) (procedure.Event, error) {
 	if len(fields) == 0 {
 		return e, nil
@@ -292,9 +327,11 @@ func omitMembers(object json.RawMessage, names []string, path ...string) (json.R
 	})
 }
 
-// editMembers rewrites the members of a JSON object and keeps their order, on which the form's layout depends. A member that becomes nil is
-// omitted. A value that is no object is returned unchanged.
-func editMembers(object json.RawMessage, change func(name string, v json.RawMessage) (json.RawMessage, error)) (json.RawMessage, error) {
+// editMembers rewrites the members of a JSON object and keeps their order, on which the form's layout depends. A member
+// that becomes nil is omitted. A value that is no object is returned unchanged.
+func editMembers(
+	object json.RawMessage, change func(name string, v json.RawMessage) (json.RawMessage, error),
+) (json.RawMessage, error) {
 	if !bytes.HasPrefix(bytes.TrimSpace(object), []byte("{")) {
 		return object, nil
 	}

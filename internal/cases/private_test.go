@@ -49,7 +49,9 @@ func TestWhenAnotherPostThanTheSeatsCountsAsAssigned(t *testing.T) {
 	rule.gives(true, "an amendment", func(s *sample) { s.stage.Amends = &procedure.Amendment{} })
 	rule.gives(true, "a chosen target", atTarget)
 	rule.gives(true, "the fallback", func(s *sample) { s.stage.Fallback = procedure.StreetOffice })
-	rule.gives(true, "a purchase agent", func(s *sample) { s.task.Holder.Role, s.task.Holder.User = procedure.PurchaseAgent, "li" })
+	rule.gives(true, "a purchase agent", func(s *sample) {
+		s.task.Holder.Role, s.task.Holder.User = procedure.PurchaseAgent, "li"
+	})
 	rule.gives(true, "everyone", func(s *sample) { s.stage.Seat.Everyone = true })
 	rule.gives(true, "a named person", func(s *sample) { s.stage.Seat.User = "li" })
 	rule.gives(true, "the filer's leader", func(s *sample) { s.stage.Seat.Leader = procedure.Superior })
@@ -61,7 +63,9 @@ func TestWhenAnotherPostThanTheSeatsCountsAsAssigned(t *testing.T) {
 		s.task.Seat = &procedure.Holder{Unit: "street", Role: procedure.StreetOffice, User: "wang"}
 	}
 	rule.gives(true, "taken over from him", atTarget, fromColleague)
-	rule.gives(false, "taken over from somebody without a post", atTarget, fromColleague, func(s *sample) { s.task.Seat.Role = "" })
+	rule.gives(false, "taken over from somebody without a post", atTarget, fromColleague, func(s *sample) {
+		s.task.Seat.Role = ""
+	})
 }
 
 func TestFilesAreHiddenWithTheFieldsThatTheyProve(t *testing.T) {
@@ -76,10 +80,22 @@ func TestFilesAreHiddenWithTheFieldsThatTheyProve(t *testing.T) {
 		{kind: procedure.TaskAnswered, payload: procedure.Answered{Stage: "review"}, hidden: true},
 		{kind: procedure.TaskAnswered, payload: procedure.Answered{Stage: "decide"}, hidden: false},
 		{kind: procedure.TaskOpened, payload: procedure.Answered{Stage: "review"}, hidden: false},
-		{kind: procedure.CorrectionProposed, payload: procedure.CorrectedFields{Fields: []string{"phone"}}, hidden: true},
+		{
+			kind:    procedure.CorrectionProposed,
+			payload: procedure.CorrectedFields{Fields: []string{"phone"}},
+			hidden:  true,
+		},
 		{kind: procedure.CaseCorrected, payload: procedure.CorrectedFields{Fields: []string{"amount"}}, hidden: false},
-		{kind: procedure.CaseCorrected, payload: procedure.CorrectedFields{Opinions: []procedure.CorrectedOpinion{{Stage: "review"}}}, hidden: true},
-		{kind: procedure.CaseCorrected, payload: procedure.CorrectedFields{Opinions: []procedure.CorrectedOpinion{{Stage: "decide"}}}, hidden: false},
+		{
+			kind:    procedure.CaseCorrected,
+			payload: procedure.CorrectedFields{Opinions: []procedure.CorrectedOpinion{{Stage: "review"}}},
+			hidden:  true,
+		},
+		{
+			kind:    procedure.CaseCorrected,
+			payload: procedure.CorrectedFields{Opinions: []procedure.CorrectedOpinion{{Stage: "decide"}}},
+			hidden:  false,
+		},
 	} {
 		e := eventWithData(t, c.kind, c.payload)
 		e.Files = []string{"scan"}
@@ -92,10 +108,17 @@ func TestAHiddenFieldLeavesNoTraceInAFiling(t *testing.T) {
 	t.Parallel()
 	view := func(form, schema, hash string, warnings ...procedure.Finding) FilingView {
 		versions := []record.FormVersion{{Form: []byte(form), FormHash: hash}}
-		return FilingView{Form: []byte(form), Schema: []byte(schema), FormHash: hash, Versions: versions, Warnings: warnings}
+		return FilingView{
+			Form:     []byte(form),
+			Schema:   []byte(schema),
+			FormHash: hash,
+			Versions: versions,
+			Warnings: warnings,
+		}
 	}
 	amount, phone := procedure.Finding{Field: "amount"}, procedure.Finding{Field: "phone"}
-	whole := view(`{"phone":"1","amount":2}`, `{"properties":{"phone":{},"amount":{}},"required":["phone","amount"]}`, "hash", phone, amount)
+	whole := view(`{"phone":"1","amount":2}`, `{"properties":{"phone":{},"amount":{}},"required":["phone","amount"]}`,
+		"hash", phone, amount)
 	got, err := whole.withoutFields([]string{"phone"})
 	require.NoError(t, err)
 	require.Equal(t, view(`{"amount":2}`, `{"properties":{"amount":{}},"required":["amount"]}`, "", amount), got)
@@ -107,8 +130,12 @@ func TestAHiddenFieldLeavesNoTraceInAFiling(t *testing.T) {
 func TestAHiddenFieldLeavesNoTraceInAnEvent(t *testing.T) {
 	t.Parallel()
 	events := func(form, hash string) []procedure.Event {
-		all := []procedure.Event{{Type: procedure.CaseStarted, Hash: hash, Prev: hash, Data: []byte(`{"filing":{"facts":` + form + `}}`)}}
-		for _, kind := range []procedure.EventType{procedure.TaskAnswered, procedure.CorrectionProposed, procedure.CaseCorrected, procedure.CaseMigrated} {
+		all := []procedure.Event{
+			{Type: procedure.CaseStarted, Hash: hash, Prev: hash, Data: []byte(`{"filing":{"facts":` + form + `}}`)},
+		}
+		for _, kind := range []procedure.EventType{
+			procedure.TaskAnswered, procedure.CorrectionProposed, procedure.CaseCorrected, procedure.CaseMigrated,
+		} {
 			all = append(all, procedure.Event{Type: kind, Hash: hash, Prev: hash, Fields: []byte(form)})
 		}
 		return all

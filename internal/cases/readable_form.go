@@ -6,8 +6,11 @@ import (
 	"fmt"
 )
 
-// ReadableForm returns the values of a case's current form that the session may read, and the names of the other fields.
-func (s *Service) ReadableForm(ctx context.Context, number string) (values map[string]json.RawMessage, hidden []string, err error) {
+// ReadableForm returns the values of a case's current form that the session may read, and the names of
+// the other fields.
+func (s *Service) ReadableForm(
+	ctx context.Context, number string,
+) (values map[string]json.RawMessage, hidden []string, err error) {
 	loaded, err := s.loadCurrent(ctx, number)
 	if err != nil {
 		return nil, nil, err

@@ -26,16 +26,39 @@ func TestWhoReadsAnObjectionAndWhoLearnsItsAuthor(t *testing.T) {
 		{name: "an auditor reads both", user: "zhou", change: unchanged, readsText: true, readsName: true},
 		{name: "the applicant, whom it is about, reads neither", user: "sun", change: unchanged},
 		{name: "another post of the case reads neither", user: "zhao", change: unchanged},
-		{name: "an investigator who is a party reads neither", user: "li", change: func(w *workplace) {
-			w.nameParty(procedure.Party{User: "li"})
-		}},
-		{name: "an auditor who is a party reads neither", user: "zhou", change: func(w *workplace) {
-			w.nameParty(procedure.Party{User: "zhou"})
-		}},
-		{name: "an added signer reads only the text", user: "li", change: func(w *workplace) { w.review().Added = "before" }, readsText: true},
-		{name: "the clerk who took it down reads both", user: "zhao", change: func(w *workplace) {
-			w.events[len(w.events)-1].Actor = procedure.Actor{User: "zhao", Unit: "street", Role: procedure.StreetHead}
-		}, readsText: true, readsName: true},
+		{
+			name: "an investigator who is a party reads neither",
+			user: "li",
+			change: func(w *workplace) {
+				w.nameParty(procedure.Party{User: "li"})
+			},
+		},
+		{
+			name: "an auditor who is a party reads neither",
+			user: "zhou",
+			change: func(w *workplace) {
+				w.nameParty(procedure.Party{User: "zhou"})
+			},
+		},
+		{
+			name:      "an added signer reads only the text",
+			user:      "li",
+			change:    func(w *workplace) { w.review().Added = "before" },
+			readsText: true,
+		},
+		{
+			name: "the clerk who took it down reads both",
+			user: "zhao",
+			change: func(w *workplace) {
+				w.events[len(w.events)-1].Actor = procedure.Actor{
+					User: "zhao",
+					Unit: "street",
+					Role: procedure.StreetHead,
+				}
+			},
+			readsText: true,
+			readsName: true,
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newWorkplace()
@@ -96,22 +119,47 @@ func TestWhoPrintsTheSlipOfAResident(t *testing.T) {
 		{name: "the post that entered the case does", user: "sun", change: unchanged, want: accepted},
 		{name: "the handling post does not", user: "li", change: unchanged, want: "slip.not_filer"},
 		{name: "it does if the entering post is vacant", user: "li", change: vacant, want: accepted},
-		{name: "it does if that post's only account is disabled", user: "li", change: func(w *workplace) {
-			w.disabled = []string{"sun"}
-		}, want: accepted},
-		{name: "it does not if a field is hidden from it", user: "li", change: func(w *workplace) {
-			vacant(w)
-			w.grant.UI = []byte(`{"only":{"phone":["decide"]}}`)
-		}, want: "slip.not_filer"},
+		{
+			name: "it does if that post's only account is disabled",
+			user: "li",
+			change: func(w *workplace) {
+				w.disabled = []string{"sun"}
+			},
+			want: accepted,
+		},
+		{
+			name: "it does not if a field is hidden from it",
+			user: "li",
+			change: func(w *workplace) {
+				vacant(w)
+				w.grant.UI = []byte(`{"only":{"phone":["decide"]}}`)
+			},
+			want: "slip.not_filer",
+		},
 		{name: "a post that does not handle the case never does", user: "zhao", change: vacant, want: "slip.not_filer"},
-		{name: "a party in the entering post does not", user: "wang", change: func(w *workplace) {
-			w.appoint("wang", "bureau", procedure.DepartmentClerk)
-			w.nameParty(procedure.Party{User: "wang"})
-		}, want: "slip.not_filer"},
-		{name: "nobody replaces the code of a resident who filed online", user: "li", change: func(w *workplace) {
-			w.kase.InitiatorRole = procedure.Resident
-		}, want: "slip.none"},
-		{name: "an internal case has no slip", user: "sun", change: func(w *workplace) { w.grant.Public = false }, want: "slip.none"},
+		{
+			name: "a party in the entering post does not",
+			user: "wang",
+			change: func(w *workplace) {
+				w.appoint("wang", "bureau", procedure.DepartmentClerk)
+				w.nameParty(procedure.Party{User: "wang"})
+			},
+			want: "slip.not_filer",
+		},
+		{
+			name: "nobody replaces the code of a resident who filed online",
+			user: "li",
+			change: func(w *workplace) {
+				w.kase.InitiatorRole = procedure.Resident
+			},
+			want: "slip.none",
+		},
+		{
+			name:   "an internal case has no slip",
+			user:   "sun",
+			change: func(w *workplace) { w.grant.Public = false },
+			want:   "slip.none",
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newWorkplace()

@@ -13,8 +13,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// EndReadyTasks answers, in the system's name, the open tasks of a case whose stage has EndsWhenReady and an answer that nothing blocks.
-// A feature calls it after its work. A failure is only logged: the holder can answer.
+// EndReadyTasks answers, in the system's name, the open tasks of a case whose stage has EndsWhenReady and an answer
+// that nothing blocks. A feature calls it after its work. A failure is only logged: the holder can answer.
 func (s *Service) EndReadyTasks(ctx context.Context, number string) {
 	s.endTasks(ctx, number, func(stage procedure.Stage) bool { return stage.EndsWhenReady })
 }
@@ -28,8 +28,9 @@ func endsUnprompted(stage procedure.Stage) bool {
 	return stage.EndsWhenReady && !stage.EndsOnlyIfPrompted
 }
 
-// sweepReadyTasks ends the tasks of a case whose work was done before they opened. Finding them reads the case's log, so it looks
-// again only after a new event, or while the case waits for a post. Later work in a feature's tables prompts by itself.
+// sweepReadyTasks ends the tasks of a case whose work was done before they opened. Finding them reads the case's log,
+// so it looks again only after a new event, or while the case waits for a post. Later work in a feature's tables
+// prompts by itself.
 func (s *Service) sweepReadyTasks(ctx context.Context, desk record.Desk) {
 	if !s.mayHaveReadyTask(desk) {
 		return
@@ -49,7 +50,8 @@ func (s *Service) awaitsPosts(desk record.Desk) bool {
 	return slices.ContainsFunc(desk.Tasks, func(t record.Task) bool { return t.Stage == stage && t.Unfinished() })
 }
 
-// mayHaveReadyTask reports whether a case has an open task that would end unprompted in today's steps. It reads nothing.
+// mayHaveReadyTask reports whether a case has an open task that would end unprompted in today's steps.
+// It reads nothing.
 func (s *Service) mayHaveReadyTask(desk record.Desk) bool {
 	p, _ := s.Procedure(desk.Case.Kind)
 	p = p.InVersion(p.Versions().Latest())
@@ -59,10 +61,11 @@ func (s *Service) mayHaveReadyTask(desk record.Desk) bool {
 	})
 }
 
-// endTasks ends ready tasks one after another, because an answer may open another task whose work is done. It tries each seat of a
-// stage once. It logs a failure, and then returns false.
+// endTasks ends ready tasks one after another, because an answer may open another task whose work is done. It tries
+// each seat of a stage once. It logs a failure, and then returns false.
 func (s *Service) endTasks(ctx context.Context, number string, ends func(procedure.Stage) bool) (ok bool) {
-	ctx = access.NewContext(ctx, &access.Principal{Scope: access.Everything}) // the answer must not depend on whose request this is
+	// the answer must not depend on whose request this is
+	ctx = access.NewContext(ctx, &access.Principal{Scope: access.Everything})
 	var tried []record.Task
 	for {
 		t, err := procedure.WithClaims(ctx, s.Reader, func(ctx context.Context) (*record.Task, error) {
@@ -79,8 +82,11 @@ func (s *Service) endTasks(ctx context.Context, number string, ends func(procedu
 	}
 }
 
-// endNextTask answers the first ready task that is like none of those tried, and returns it. It returns nil if there is none.
-func (s *Service) endNextTask(ctx context.Context, number string, ends func(procedure.Stage) bool, tried []record.Task) (*record.Task, error) {
+// endNextTask answers the first ready task that is like none of those tried, and returns it. It returns nil
+// if there is none.
+func (s *Service) endNextTask(
+	ctx context.Context, number string, ends func(procedure.Stage) bool, tried []record.Task,
+) (*record.Task, error) {
 	loaded, err := s.loadUnscoped(ctx, number)
 	if err != nil {
 		return nil, err
@@ -96,7 +102,9 @@ func (s *Service) endNextTask(ctx context.Context, number string, ends func(proc
 	}
 	for _, t := range concerned {
 		stage, _ := loaded.proc.Stage(t.Stage)
-		wasTried := slices.ContainsFunc(tried, func(o record.Task) bool { return o.Stage == t.Stage && o.Holder == t.Holder })
+		wasTried := slices.ContainsFunc(tried, func(o record.Task) bool {
+			return o.Stage == t.Stage && o.Holder == t.Holder
+		})
 		if !ends(stage) || t.State != record.TaskOpen || !isDecidingTask(t) || wasTried {
 			continue
 		}
@@ -121,9 +129,17 @@ func (s *Service) prepareReadyAnswer(ctx context.Context, loaded Loaded, t recor
 		if blocker.Why != nil || needsPerson {
 			continue
 		}
-		c := &record.Command{Opinion: blocker.Says, Command: procedure.Command{
-			Case: t.Case, Task: t.ID, Action: procedure.ActAnswer, Answer: option.Answer, Actor: procedure.SystemEngine, Head: loaded.Case.Seq,
-		}}
+		c := &record.Command{
+			Opinion: blocker.Says,
+			Command: procedure.Command{
+				Case:   t.Case,
+				Task:   t.ID,
+				Action: procedure.ActAnswer,
+				Answer: option.Answer,
+				Actor:  procedure.SystemEngine,
+				Head:   loaded.Case.Seq,
+			},
+		}
 		if !takesForm {
 			return c, nil
 		}

@@ -29,29 +29,61 @@ func TestTheSystemEndsATaskOnlyIfItsWorkIsDone(t *testing.T) {
 		ends   bool
 	}{
 		{name: "it ends a task that nothing blocks", change: func(*workplace) {}, ends: true},
-		{name: "it leaves a stage that does not declare this", change: func(w *workplace) {
-			w.stage("review").EndsWhenReady = false
-		}, ends: false},
-		{name: "it leaves a stage that waits for a prompt", change: func(w *workplace) {
-			w.stage("review").EndsOnlyIfPrompted = true
-		}, ends: false},
-		{name: "it leaves a task whose work is not done", change: func(w *workplace) {
-			w.blockAgreement(Blocker{Why: procedure.Conflictf("roll.missing", "还没有清册。")})
-		}, ends: false},
-		{name: "it leaves an answer that a person must give", change: func(w *workplace) {
-			w.blockAgreement(Blocker{ByHand: true})
-		}, ends: false},
-		{name: "it leaves an answer that needs an opinion", change: func(w *workplace) {
-			w.stage("review").Options[0].Opinion = true
-		}, ends: false},
-		{name: "it leaves the advice of an added signer", change: func(w *workplace) { w.review().Added = "before" }, ends: false},
-		{name: "it leaves a task that waits for such advice", change: func(w *workplace) {
-			w.review().State = record.TaskBlocked
-		}, ends: false},
-		{name: "it waits while somebody decides whether the case goes on", change: func(w *workplace) {
-			w.stage("decide").Interrupts = true
-			w.open("decide", streetHead())
-		}, ends: false},
+		{
+			name: "it leaves a stage that does not declare this",
+			change: func(w *workplace) {
+				w.stage("review").EndsWhenReady = false
+			},
+			ends: false,
+		},
+		{
+			name: "it leaves a stage that waits for a prompt",
+			change: func(w *workplace) {
+				w.stage("review").EndsOnlyIfPrompted = true
+			},
+			ends: false,
+		},
+		{
+			name: "it leaves a task whose work is not done",
+			change: func(w *workplace) {
+				w.blockAgreement(Blocker{Why: procedure.Conflictf("roll.missing", "还没有清册。")})
+			},
+			ends: false,
+		},
+		{
+			name: "it leaves an answer that a person must give",
+			change: func(w *workplace) {
+				w.blockAgreement(Blocker{ByHand: true})
+			},
+			ends: false,
+		},
+		{
+			name: "it leaves an answer that needs an opinion",
+			change: func(w *workplace) {
+				w.stage("review").Options[0].Opinion = true
+			},
+			ends: false,
+		},
+		{
+			name:   "it leaves the advice of an added signer",
+			change: func(w *workplace) { w.review().Added = "before" },
+			ends:   false,
+		},
+		{
+			name: "it leaves a task that waits for such advice",
+			change: func(w *workplace) {
+				w.review().State = record.TaskBlocked
+			},
+			ends: false,
+		},
+		{
+			name: "it waits while somebody decides whether the case goes on",
+			change: func(w *workplace) {
+				w.stage("decide").Interrupts = true
+				w.open("decide", streetHead())
+			},
+			ends: false,
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newWorkplace()

@@ -29,9 +29,11 @@ type HandedTask struct {
 // This file enforces recusal (回避) on requests: who may not act on a task, and to whom it may not be given.
 // seating.go reassigns the tasks.
 
-// loadParties returns the parties that a case's form names, and their units' staff since the filing. read returns the form.
-// The result is nil if no stage of the procedure excludes parties.
-func (s *Service) loadParties(ctx context.Context, kind procedure.Procedure, number string, read func() (json.RawMessage, error)) ([]procedure.Party, error) {
+// loadParties returns the parties that a case's form names, and their units' staff since the filing. read returns the
+// form. The result is nil if no stage of the procedure excludes parties.
+func (s *Service) loadParties(
+	ctx context.Context, kind procedure.Procedure, number string, read func() (json.RawMessage, error),
+) ([]procedure.Party, error) {
 	if !slices.ContainsFunc(kind.Stages, func(s procedure.Stage) bool { return len(s.Excludes) > 0 }) {
 		return nil, nil
 	}
@@ -50,7 +52,8 @@ func (s *Service) loadParties(ctx context.Context, kind procedure.Procedure, num
 	return s.withPastStaff(ctx, number, parties)
 }
 
-// loadCorrectors returns the correctors of a case, each without the clerical fields, and without the money, for which loadAuthors answers.
+// loadCorrectors returns the correctors of a case, each without the clerical fields, and without the money, for which
+// loadAuthors answers.
 func (s *Service) loadCorrectors(ctx context.Context, loaded Loaded) ([]procedure.Corrector, error) {
 	if len(loaded.Case.Correctors) == 0 {
 		return nil, nil
@@ -64,14 +67,16 @@ func (s *Service) loadCorrectors(ctx context.Context, loaded Loaded) ([]procedur
 	}), err
 }
 
-// stageRecusal returns who is excluded from a stage. Depending on the stage, these are the applicant, the parties to the case, the users
-// whose amounts, work or corrections it confirms, and those who answered for the community whose election it judges.
+// stageRecusal returns who is excluded from a stage. Depending on the stage, these are the applicant, the parties to
+// the case, the users whose amounts, work or corrections it confirms, and those who answered for the community whose
+// election it judges.
 func (loaded Loaded) stageRecusal(name string) procedure.Recusal {
 	stage, known := loaded.proc.Stage(name)
 	if !known {
 		return procedure.Recusal{}
 	}
-	r := procedure.NewRecusal(loaded.Case.Filer(), loaded.proc.ExcludesApplicant(stage, loaded.Case.InitiatorRole), stage.Excludes, loaded.parties)
+	r := procedure.NewRecusal(loaded.Case.Filer(), loaded.proc.ExcludesApplicant(stage, loaded.Case.InitiatorRole),
+		stage.Excludes, loaded.parties)
 	r.Parties = append(r.Parties, loaded.authorsAsParties(stage, r.Applicant)...)
 	for _, confirmed := range stage.Confirms {
 		r.Parties = append(r.Parties, answerersAsParties(loaded.lastAnswered(confirmed))...)
@@ -96,14 +101,16 @@ func (loaded Loaded) stageRecusal(name string) procedure.Recusal {
 func (loaded Loaded) communityAnswerers() (parties []procedure.Party) {
 	for _, t := range loaded.Tasks {
 		post := t.Post()
-		if t.State == record.TaskDone && t.Added == "" && post.Role.Level() == procedure.Community && t.Holder.Unit == post.Unit {
+		if t.State == record.TaskDone && t.Added == "" && post.Role.Level() == procedure.Community &&
+			t.Holder.Unit == post.Unit {
 			parties = append(parties, answerersAsParties(t)...)
 		}
 	}
 	return parties
 }
 
-// lastAnswered returns the task of a stage that was answered last, not counting added signers, or the zero Task if there is none.
+// lastAnswered returns the task of a stage that was answered last, not counting added signers, or the zero Task
+// if there is none.
 func (loaded Loaded) lastAnswered(stage string) record.Task {
 	var last record.Task
 	for _, t := range loaded.Tasks {
@@ -144,9 +151,10 @@ func newPerson(user, name string, posts []record.Post) procedure.Person {
 	return p
 }
 
-// checkStageRecusal refuses if the user, a person who holds the session's API token, or the user whom by represents is recused
-// from a stage. All their posts count, not only the active one. postUnit is the unit of the post to which the stage is assigned.
-// A token holder counts as the applicant only if that person filed the case or was represented in filing it.
+// checkStageRecusal refuses if the user, a person who holds the session's API token, or the user whom by represents
+// is recused from a stage. All their posts count, not only the active one. postUnit is the unit of the post to
+// which the stage is assigned. A token holder counts as the applicant only if that person filed the case or was
+// represented in filing it.
 func (loaded Loaded) checkStageRecusal(by procedure.Actor, stage, postUnit string) *procedure.Error {
 	r := loaded.stageRecusal(stage)
 	s, _ := loaded.proc.Stage(stage)
@@ -175,19 +183,23 @@ func (loaded Loaded) checkTaskRecusal(t record.Task) *procedure.Error {
 }
 
 // decidingActions are the actions on a task that decide it, or choose who does.
-var decidingActions = []procedure.Action{procedure.ActAnswer, procedure.ActTransfer, procedure.ActDelegate, procedure.ActAddBefore, procedure.ActAddAfter,
-	procedure.ActRemoveSigner, procedure.ActSendBack}
+var decidingActions = []procedure.Action{
+	procedure.ActAnswer, procedure.ActTransfer, procedure.ActDelegate, procedure.ActAddBefore, procedure.ActAddAfter,
+	procedure.ActRemoveSigner, procedure.ActSendBack,
+}
 
-// checkServerRules returns why a command on a task is refused by the checks that only the server makes, not the workflow: recusal, and
-// limits on transfers and added signers. It checks only decidingActions.
+// checkServerRules returns why a command on a task is refused by the checks that only the server makes, not the
+// workflow: recusal, and limits on transfers and added signers. It checks only decidingActions.
 func (loaded Loaded) checkServerRules(c procedure.Command) *procedure.Error {
 	i := slices.IndexFunc(loaded.Tasks, func(t record.Task) bool { return t.ID == c.Task })
 	if i < 0 || !slices.Contains(decidingActions, c.Action) {
 		return nil
 	}
 	t := loaded.Tasks[i]
-	if c.Action == procedure.ActTransfer && t.Holder.IsMissing() && t.Sign != procedure.Single && t.Sign != procedure.Any {
-		return procedure.Conflictf("transfer.cosigned", "「%s」须由每个设有「%s」岗位的单位分别办理，不能改派给一家。请系统管理员任命，任命后待办自动送达每个任职的单位。",
+	if c.Action == procedure.ActTransfer && t.Holder.IsMissing() && t.Sign != procedure.Single &&
+		t.Sign != procedure.Any {
+		return procedure.Conflictf("transfer.cosigned",
+			"「%s」须由每个设有「%s」岗位的单位分别办理，不能改派给一家。请系统管理员任命，任命后待办自动送达每个任职的单位。",
 			t.Title, t.Holder.Role.Title())
 	}
 	// The form of an answer is in force at once, and an optional stage can end before the added signer has acted.
@@ -220,26 +232,35 @@ func (s *Service) CheckRecusal(ctx context.Context, number, stage string) error 
 // newSeating returns the rules for choosing today's holders of a stage, with its recusals.
 func (s *Service) newSeating(loaded Loaded, name string, staffing procedure.Staffing) procedure.Seating {
 	stage, _ := loaded.proc.Stage(name)
-	return procedure.Seating{Staffing: staffing, District: loaded.Case.District, Initiator: loaded.Case.Unit, Day: s.Clock.Today(), Recusal: loaded.stageRecusal(name),
-		Sign: stage.Sign, Above: stage.EscalateTo, OtherLeader: stage.OtherLeader}
+	return procedure.Seating{
+		Staffing:    staffing,
+		District:    loaded.Case.District,
+		Initiator:   loaded.Case.Unit,
+		Day:         s.Clock.Today(),
+		Recusal:     loaded.stageRecusal(name),
+		Sign:        stage.Sign,
+		Above:       stage.EscalateTo,
+		OtherLeader: stage.OtherLeader,
+	}
 }
 
-// checkTargetLevel refuses c if its target unit is of a level (community, street, department) at which the role to.Role does not exist.
-// It checks nothing if the target is a named person, if to is nil, or if to.Levels is set.
+// checkTargetLevel refuses c if its target unit is of a level (community, street, department) at which the role to.Role
+// does not exist. It checks nothing if the target is a named person, if to is nil, or if to.Levels is set.
 func checkTargetLevel(to *procedure.Addressee, c procedure.Command) error {
 	if to == nil || len(to.Levels) > 0 || c.Target.User != "" { // a person who is named holds the post
 		return nil
 	}
 	want := to.Role.Level()
-	if c.Level == want || (want == procedure.Department && c.Level != procedure.Street && c.Level != procedure.Community) {
+	if c.Level == want ||
+		(want == procedure.Department && c.Level != procedure.Street && c.Level != procedure.Community) {
 		return nil
 	}
 	return procedure.Invalidf("target.level", "%s是%s，不设%s。请选择一个%s；要交给%s的，请选择相应的答复。",
 		c.Target.UnitName, c.Level.Title(), to.Role.Title(), want.Title(), c.Level.Title())
 }
 
-// checkTarget refuses c if its target is recused from t's stage or, for an answer, from a stage that the target would hold. It also
-// refuses a transfer to a holder who has another task of the same co-signing.
+// checkTarget refuses c if its target is recused from t's stage or, for an answer, from a stage that the target would
+// hold. It also refuses a transfer to a holder who has another task of the same co-signing.
 func (s *Service) checkTarget(ctx context.Context, loaded Loaded, t record.Task, c procedure.Command) error {
 	if c.Target == nil {
 		return nil
@@ -274,8 +295,8 @@ func (s *Service) checkTarget(ctx context.Context, loaded Loaded, t record.Task,
 	return nil
 }
 
-// CheckSuccessor returns a refusal if the holder to may not take over (交接) task h, because to is recused from it or has another task of
-// the same co-signing. It applies no scope: the administrator need not see the case.
+// CheckSuccessor returns a refusal if the holder to may not take over (交接) task h, because to is recused from it or
+// has another task of the same co-signing. It applies no scope: the administrator need not see the case.
 func (s *Service) CheckSuccessor(ctx context.Context, h HandedTask, to procedure.Holder) error {
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, h.Case)
 	if err != nil {

@@ -11,7 +11,8 @@ import (
 
 // Whoever has written an amount or a payee that stands does not approve it.
 
-// loadAuthors returns the authors of a case's money. It returns nil unless an open task approves money, or names who acts next.
+// loadAuthors returns the authors of a case's money. It returns nil unless an open task approves money, or
+// names who acts next.
 func (s *Service) loadAuthors(ctx context.Context, loaded Loaded) ([]money.Author, error) {
 	fields := loaded.proc.TypedMoney()
 	dependsOnAuthors := func(t record.Task) bool {
@@ -41,7 +42,9 @@ func (s *Service) loadAuthors(ctx context.Context, loaded Loaded) ([]money.Autho
 
 // recusedAuthors returns the authors of the values that a stage approves.
 func (loaded Loaded) recusedAuthors(stage procedure.Stage) []money.Author {
-	return slices.DeleteFunc(slices.Clone(loaded.authors), func(a money.Author) bool { return !a.IsRecusedFrom(loaded.proc, stage) })
+	return slices.DeleteFunc(slices.Clone(loaded.authors), func(a money.Author) bool {
+		return !a.IsRecusedFrom(loaded.proc, stage)
+	})
 }
 
 // authorsAsParties returns the users who are recused from a stage as authors, without the applicant, who may be nil.

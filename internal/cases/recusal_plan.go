@@ -7,22 +7,39 @@ import (
 	"gongzhi/procedure"
 )
 
-// showSubstitutesInPlan edits a filing's timetable in place: a holder who would be recused as the applicant is replaced by the substitute.
-func (s *Service) showSubstitutesInPlan(ctx context.Context, kind procedure.Kind, who procedure.Filer, plan []procedure.PlanStep) error {
+// showSubstitutesInPlan edits a filing's timetable in place: a holder who would be recused as the applicant is replaced
+// by the substitute.
+func (s *Service) showSubstitutesInPlan(
+	ctx context.Context, kind procedure.Kind, who procedure.Filer, plan []procedure.PlanStep,
+) error {
 	p, _ := s.Procedure(kind)
 	unit, today := who.Actor.Unit, s.Clock.Today()
 	for _, step := range plan {
 		stage, known := p.Stage(step.Stage)
-		if !known || len(step.Who) == 0 || stage.Seat.Where == procedure.AtTarget || !p.ExcludesApplicant(stage, who.Actor.Role) {
+		if !known || len(step.Who) == 0 || stage.Seat.Where == procedure.AtTarget ||
+			!p.ExcludesApplicant(stage, who.Actor.Role) {
 			continue
 		}
-		holders, err := s.People.Holders(ctx, procedure.HolderQuery{District: who.District, InitiatorUnit: unit, Communities: []string{unit},
-			Seat: stage.Seat, Day: today})
+		holders, err := s.People.Holders(ctx, procedure.HolderQuery{
+			District:      who.District,
+			InitiatorUnit: unit,
+			Communities:   []string{unit},
+			Seat:          stage.Seat,
+			Day:           today,
+		})
 		if err != nil {
 			return err
 		}
-		seating := procedure.Seating{Staffing: s.People, District: who.District, Initiator: unit, Day: today,
-			Recusal: procedure.NewRecusal(who.Actor, true, nil, nil), Sign: stage.Sign, Above: stage.EscalateTo, OtherLeader: stage.OtherLeader}
+		seating := procedure.Seating{
+			Staffing:    s.People,
+			District:    who.District,
+			Initiator:   unit,
+			Day:         today,
+			Recusal:     procedure.NewRecusal(who.Actor, true, nil, nil),
+			Sign:        stage.Sign,
+			Above:       stage.EscalateTo,
+			OtherLeader: stage.OtherLeader,
+		}
 		assigned, err := seating.Assign(ctx, holders, nil)
 		if err != nil {
 			return err

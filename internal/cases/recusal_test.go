@@ -30,17 +30,25 @@ func TestWhoIsRecusedFromATask(t *testing.T) {
 	rule.gives(true, "a party", userIsParty)
 	rule.gives(false, "a party whom the stage admits", userIsParty, func(s *sample) { s.stage.Excludes = nil })
 	rule.gives(true, "the applicant", func(s *sample) { s.Case.Initiator = "li" })
-	rule.gives(true, "a second post in the applying unit", func(s *sample) { s.who.Posts = append(s.who.Posts, record.Post{Unit: "bureau"}) })
+	rule.gives(true, "a second post in the applying unit", func(s *sample) {
+		s.who.Posts = append(s.who.Posts, record.Post{Unit: "bureau"})
+	})
 	rule.gives(false, "the stage is in the applying unit", func(s *sample) { s.Case.Unit = "street" })
 	rule.gives(false, "a deputy", asDeputy)
 	rule.gives(true, "a party's deputy", userIsParty, asDeputy)
-	rule.gives(false, "that deputy in his own post", userIsParty, asDeputy, func(s *sample) { s.task.Holder.Unit = "elsewhere" })
+	rule.gives(false, "that deputy in his own post", userIsParty, asDeputy, func(s *sample) {
+		s.task.Holder.Unit = "elsewhere"
+	})
 	rule.gives(true, "the applicant's colleague holds a person's token", heldBy("qian"))
 	rule.gives(false, "that colleague holds a system's token", system, heldBy("qian"))
 	rule.gives(true, "the applicant holds it", system, heldBy("sun"))
-	rule.gives(false, "he holds it in his own stage", system, heldBy("sun"), func(s *sample) { s.stage.Seat.Where = procedure.AtFiler })
+	rule.gives(false, "he holds it in his own stage", system, heldBy("sun"), func(s *sample) {
+		s.stage.Seat.Where = procedure.AtFiler
+	})
 	rule.gives(true, "he has corrected what he reviews", corrected)
-	rule.gives(false, "he has corrected something else", corrected, func(s *sample) { s.stage.Reviews = []string{"payee"} })
+	rule.gives(false, "he has corrected something else", corrected, func(s *sample) {
+		s.stage.Reviews = []string{"payee"}
+	})
 	rule.gives(false, "his correction is only proposed", func(s *sample) {
 		s.Case.Correction = &procedure.PendingCorrection{By: s.who.Actor()}
 	})
@@ -52,7 +60,12 @@ func TestNobodyConfirmsHisOwnWork(t *testing.T) {
 	rule := ruleOf(t, func(s *sample) bool { return s.checkTaskRecusal(*s.other) != nil }, officeAgreed, confirms)
 	repeated := func(seq int64) func(*sample) {
 		return func(s *sample) {
-			s.Loaded.Tasks = append(s.Loaded.Tasks, record.Task{Stage: "review", State: record.TaskDone, ActorUser: "wang", Seq: seq})
+			s.Loaded.Tasks = append(s.Loaded.Tasks, record.Task{
+				Stage:     "review",
+				State:     record.TaskDone,
+				ActorUser: "wang",
+				Seq:       seq,
+			})
 		}
 	}
 	rule.gives(true, "he has answered")
@@ -118,7 +131,12 @@ func TestATargetIsOfALevelThatHasThePost(t *testing.T) {
 		{to: department, level: procedure.District, user: "", want: true},
 		{to: department, level: procedure.Street, user: "", want: false},
 		{to: department, level: procedure.Community, user: "", want: false},
-		{to: &procedure.Addressee{Role: procedure.StreetOffice, Levels: []procedure.Level{procedure.Community}}, level: procedure.Community, user: "", want: true},
+		{
+			to:    &procedure.Addressee{Role: procedure.StreetOffice, Levels: []procedure.Level{procedure.Community}},
+			level: procedure.Community,
+			user:  "",
+			want:  true,
+		},
 	} {
 		err := checkTargetLevel(c.to, procedure.Command{Level: c.level, Target: &procedure.Holder{User: c.user}})
 		require.Equal(t, c.want, err == nil, "row %d", i)
@@ -145,11 +163,15 @@ func TestAMissingPostIsReassignedOnlyIfOneAnswerIsEnough(t *testing.T) {
 func TestTheAuthorOfAnAmountDoesNotApproveIt(t *testing.T) {
 	t.Parallel()
 	wrote := func(s *sample) {
-		s.Loaded.authors = []money.Author{{Field: "amount", By: procedure.Actor{User: "li", Role: procedure.DepartmentClerk}}}
+		s.Loaded.authors = []money.Author{
+			{Field: "amount", By: procedure.Actor{User: "li", Role: procedure.DepartmentClerk}},
+		}
 	}
 	rule := ruleOf(t, func(s *sample) bool { return s.checkTaskRecusal(*s.task) != nil }, wrote)
 	rule.gives(true, "its author")
-	rule.gives(true, "he has drafted it", func(s *sample) { s.Loaded.authors[0].By.User, s.Loaded.authors[0].By.Preparer = "sun", "li" })
+	rule.gives(true, "he has drafted it", func(s *sample) {
+		s.Loaded.authors[0].By.User, s.Loaded.authors[0].By.Preparer = "sun", "li"
+	})
 	rule.gives(true, "in a resident's case", func(s *sample) { s.Case.InitiatorRole = procedure.Resident })
 	rule.gives(false, "somebody else", asHead)
 	rule.gives(false, "the stage approves something else", func(s *sample) { s.stage.Reviews = []string{"payee"} })

@@ -13,8 +13,9 @@ import (
 // maxLeads bounds a chain of joined cases: a lead case may itself be joined to an earlier one later.
 const maxLeads = 20
 
-// Leads returns the lead case to which c is joined (并案), that case's lead, and so on, without tasks that ended before c was joined. It is
-// nil if c ended other than by completion. It checks no permission, so the caller must show nothing about the leads' residents.
+// Leads returns the lead case to which c is joined (并案), that case's lead, and so on, without tasks that ended before
+// c was joined. It is nil if c ended other than by completion. It checks no permission, so the caller must show nothing
+// about the leads' residents.
 func (s *Service) Leads(ctx context.Context, c record.Case) (leads []record.Desk, err error) {
 	if c.JoinedTo == "" || (!c.State.Open() && c.State != procedure.Completed) {
 		return nil, nil
@@ -25,7 +26,9 @@ func (s *Service) Leads(ctx context.Context, c record.Case) (leads []record.Desk
 		if err != nil {
 			return nil, err
 		}
-		desk.Tasks = slices.DeleteFunc(slices.Clone(desk.Tasks), func(t record.Task) bool { return !t.Unfinished() && t.ClosedAt.Before(since) })
+		desk.Tasks = slices.DeleteFunc(slices.Clone(desk.Tasks), func(t record.Task) bool {
+			return !t.Unfinished() && t.ClosedAt.Before(since)
+		})
 		leads, c = append(leads, desk), desk.Case
 	}
 	return leads, nil
@@ -39,7 +42,8 @@ type Reply struct {
 	Text  string    `json:"text"`
 }
 
-// loadReplies returns the answers meant for the resident (答复), oldest first, from the case and the cases to which it is joined.
+// loadReplies returns the answers meant for the resident (答复), oldest first, from the case and the cases to
+// which it is joined.
 func (s *Service) loadReplies(ctx context.Context, loaded Loaded) (all []Reply, err error) {
 	leads, err := s.Leads(ctx, loaded.Case)
 	tasks := slices.Clip(loaded.Tasks)

@@ -57,7 +57,8 @@ func (s *Service) MarkTaskForm(ctx context.Context, task string, form json.RawMe
 	return typed.Mark(fields)
 }
 
-// MarkCorrection returns which of some fields a correction may not empty. One that has no value in the request counts as emptied.
+// MarkCorrection returns which of some fields a correction may not empty. One that has no value in the request
+// counts as emptied.
 func (s *Service) MarkCorrection(ctx context.Context, number string, in CorrectionRequest, fields []string,
 ) (*required.FieldMarks, error) {
 	loaded, err := s.loadForReading(ctx, number)
@@ -77,7 +78,12 @@ func (s *Service) MarkCorrection(ctx context.Context, number string, in Correcti
 		}
 		return nil, err
 	}
-	return required.Form{Schema: loaded.proc.Schema, Values: in.Values, Today: s.Clock.Today(), Check: check}.Mark(fields)
+	return required.Form{
+		Schema: loaded.proc.Schema,
+		Values: in.Values,
+		Today:  s.Clock.Today(),
+		Check:  check,
+	}.Mark(fields)
 }
 
 // withNulls returns the values of a correction with null, which clears a field, for each of fields that they lack.

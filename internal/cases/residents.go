@@ -39,8 +39,11 @@ func (s *Service) Objections(ctx context.Context, number string) (all []Objectio
 	return all, err
 }
 
-// blockIfObjectionsOpen adds all of t's answers to blockers if t investigates objections and some objection has no reply yet.
-func (s *Service) blockIfObjectionsOpen(ctx context.Context, p procedure.Procedure, t record.Task, blockers map[procedure.Answer]Blocker) error {
+// blockIfObjectionsOpen adds all of t's answers to blockers if t investigates objections and some objection
+// has no reply yet.
+func (s *Service) blockIfObjectionsOpen(
+	ctx context.Context, p procedure.Procedure, t record.Task, blockers map[procedure.Answer]Blocker,
+) error {
 	if !slices.Contains(p.Investigations, t.Stage) {
 		return nil
 	}

@@ -15,7 +15,9 @@ func (s *Service) FilerIn(ctx context.Context, district string, by procedure.Act
 }
 
 // WithDistrictRules returns the procedures with the periods and legal bases that a new case in the district gets.
-func (s *Service) WithDistrictRules(ctx context.Context, district string, list ...procedure.Procedure) ([]procedure.Procedure, error) {
+func (s *Service) WithDistrictRules(
+	ctx context.Context, district string, list ...procedure.Procedure,
+) ([]procedure.Procedure, error) {
 	own, err := s.Reader.DistrictRules(ctx, district)
 	under := make([]procedure.Procedure, len(list))
 	for i := 0; i < len(list) && err == nil; i++ {
@@ -29,7 +31,9 @@ func (s *Service) applyPinnedRules(ctx context.Context, loaded Loaded) (_ Loaded
 	if loaded.proc.Pack == "" {
 		return loaded, nil
 	}
-	loaded.filed, err = s.pinnedRules.get(loaded.Case, func() (procedure.Filing, error) { return s.Filed(ctx, loaded.Case.Number) })
+	loaded.filed, err = s.pinnedRules.get(loaded.Case, func() (procedure.Filing, error) {
+		return s.Filed(ctx, loaded.Case.Number)
+	})
 	if err == nil {
 		loaded.proc, err = loaded.proc.ForFiling(loaded.filed).Under(loaded.filed)
 		loaded.Tasks = withGainedAnswers(loaded.proc, loaded.Tasks)
@@ -37,7 +41,8 @@ func (s *Service) applyPinnedRules(ctx context.Context, loaded Loaded) (_ Loaded
 	return loaded, err
 }
 
-// withGainedAnswers returns a copy of tasks in which the unfinished ones also offer the answers that their stage has gained.
+// withGainedAnswers returns a copy of tasks in which the unfinished ones also offer the answers that their
+// stage has gained.
 func withGainedAnswers(p procedure.Procedure, tasks []record.Task) []record.Task {
 	tasks = slices.Clone(tasks)
 	for i, t := range tasks {
@@ -46,7 +51,9 @@ func withGainedAnswers(p procedure.Procedure, tasks []record.Task) []record.Task
 		}
 		stage, _ := p.Stage(t.Stage)
 		for _, o := range stage.Options {
-			if o.Gained && !slices.ContainsFunc(t.Options, func(stored procedure.Option) bool { return stored.Answer == o.Answer }) {
+			if o.Gained && !slices.ContainsFunc(t.Options, func(stored procedure.Option) bool {
+				return stored.Answer == o.Answer
+			}) {
 				tasks[i].Options = append(slices.Clip(tasks[i].Options), o)
 			}
 		}

@@ -14,7 +14,9 @@ func TestAnOpenTaskOfAGrownStageOffersItsPresentAnswers(t *testing.T) {
 	t.Parallel()
 	both := []procedure.Option{{Answer: "received"}, {Answer: "written_off"}}
 	gained := []procedure.Option{both[0], {Answer: "written_off", Gained: true}}
-	p := procedure.Procedure{Stages: []procedure.Stage{{Name: "refund", Options: gained}, {Name: "decide", Options: both}}}
+	p := procedure.Procedure{
+		Stages: []procedure.Stage{{Name: "refund", Options: gained}, {Name: "decide", Options: both}},
+	}
 	tasks := withGainedAnswers(p, []record.Task{
 		{Stage: "refund", State: record.TaskOpen, Options: both[:1]},
 		{Stage: "refund", State: record.TaskDone, Options: both[:1]},

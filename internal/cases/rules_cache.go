@@ -16,8 +16,9 @@ const (
 	maxPinnedRules = 200
 )
 
-// pinnedCache remembers the rules that cases were filed with, which never change. Every action and every row of a desk needs them, and
-// reading them means decoding a case's first event. Most cases have the same rules, and share one value. The zero value is empty.
+// pinnedCache remembers the rules that cases were filed with, which never change. Every action and every row of a desk
+// needs them, and reading them means decoding a case's first event. Most cases have the same rules, and share one
+// value. The zero value is empty.
 type pinnedCache struct {
 	mu       sync.Mutex
 	byCase   map[pinnedKey]*procedure.Filing
@@ -30,8 +31,8 @@ type pinnedKey struct {
 	filed  int64
 }
 
-// get returns the rules that kase was filed with, as a Filing with only Pack, Figures, Sources and the version of its steps. A cache
-// miss calls read.
+// get returns the rules that kase was filed with, as a Filing with only Pack, Figures, Sources and the version of its
+// steps. A cache miss calls read.
 func (c *pinnedCache) get(kase record.Case, read func() (procedure.Filing, error)) (procedure.Filing, error) {
 	key := pinnedKey{kase.Number, kase.StartedAt.UnixMicro()}
 	c.mu.Lock()
@@ -51,7 +52,9 @@ func (c *pinnedCache) get(kase record.Case, read func() (procedure.Filing, error
 	if c.byCase == nil || len(c.byCase) >= maxPinnedCases || len(c.distinct) >= maxPinnedRules {
 		c.byCase, c.distinct = map[pinnedKey]*procedure.Filing{}, nil
 	}
-	i := slices.IndexFunc(c.distinct, func(f *procedure.Filing) bool { return f.Pack == pinned.Pack && reflect.DeepEqual(f, pinned) })
+	i := slices.IndexFunc(c.distinct, func(f *procedure.Filing) bool {
+		return f.Pack == pinned.Pack && reflect.DeepEqual(f, pinned)
+	})
 	if i >= 0 {
 		pinned = c.distinct[i]
 	} else {

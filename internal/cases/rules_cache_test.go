@@ -19,7 +19,11 @@ func TestPinnedRulesAreReadOncePerCase(t *testing.T) {
 	days := func(kase record.Case, filedWith int64) int64 {
 		f, err := c.get(kase, func() (procedure.Filing, error) {
 			reads++
-			return procedure.Filing{Case: kase.Number, Pack: "admission", Figures: map[string]int64{"days": filedWith}}, nil
+			return procedure.Filing{
+				Case:    kase.Number,
+				Pack:    "admission",
+				Figures: map[string]int64{"days": filedWith},
+			}, nil
 		})
 		require.NoError(t, err)
 		return f.Figures["days"]
@@ -30,7 +34,9 @@ func TestPinnedRulesAreReadOncePerCase(t *testing.T) {
 	lost := errors.New("lost")
 	_, err := c.get(first, func() (procedure.Filing, error) { return procedure.Filing{}, lost })
 	require.ErrorIs(t, err, lost)
-	require.Equal(t, []int64{3, 5, 3, 5, 3}, []int64{days(first, 3), days(second, 5), days(first, 0), days(second, 0), days(refiled, 3)})
+	require.Equal(t, []int64{3, 5, 3, 5, 3}, []int64{
+		days(first, 3), days(second, 5), days(first, 0), days(second, 0), days(refiled, 3),
+	})
 	require.Equal(t, 3, reads)
 	require.Len(t, c.distinct, 2)
 

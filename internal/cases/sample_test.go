@@ -18,8 +18,9 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// sample is a small case for the tables of rules. The clerk sun has filed it. The user li works in the street's office, which has the
-// open task of the stage "review". For the rules of corrections, sun corrects the amount that he has filed.
+// sample is a small case for the tables of rules. The clerk sun has filed it. The user li works in the street's
+// office, which has the open task of the stage "review". For the rules of corrections, sun corrects the amount
+// that he has filed.
 type sample struct {
 	assessment
 	stage *procedure.Stage // "review"
@@ -31,20 +32,43 @@ type sample struct {
 func newSample() *sample {
 	s := &sample{}
 	s.now = inOctober(15).Start().Add(9 * time.Hour)
-	s.Case = record.Case{Kind: "grant", State: procedure.Running, Unit: "bureau", Initiator: "sun", InitiatorRole: procedure.DepartmentClerk}
+	s.Case = record.Case{
+		Kind:          "grant",
+		State:         procedure.Running,
+		Unit:          "bureau",
+		Initiator:     "sun",
+		InitiatorRole: procedure.DepartmentClerk,
+	}
 	s.proc = procedure.Procedure{
-		Kind: "grant", Initiator: procedure.DepartmentClerk,
-		Schema: []byte(`{"properties":{"amount":{},"payee":{},"phone":{}}}`),
-		UI:     []byte(`{"only":{"phone":["review"]}}`),
+		Kind:      "grant",
+		Initiator: procedure.DepartmentClerk,
+		Schema:    []byte(`{"properties":{"amount":{},"payee":{},"phone":{}}}`),
+		UI:        []byte(`{"only":{"phone":["review"]}}`),
 		Stages: []procedure.Stage{
-			{Name: "review", Sign: procedure.Single, Seat: procedure.Seat{Role: procedure.StreetOffice}, Options: casestest.Options()},
-			{Name: "decide", Sign: procedure.Single, Seat: procedure.Seat{Role: procedure.StreetHead}, Options: casestest.Options()},
+			{
+				Name:    "review",
+				Sign:    procedure.Single,
+				Seat:    procedure.Seat{Role: procedure.StreetOffice},
+				Options: casestest.Options(),
+			},
+			{
+				Name:    "decide",
+				Sign:    procedure.Single,
+				Seat:    procedure.Seat{Role: procedure.StreetHead},
+				Options: casestest.Options(),
+			},
 		},
 	}
 	for _, stage := range s.proc.Stages {
 		s.Loaded.Tasks = append(s.Loaded.Tasks, record.Task{
-			ID: stage.Name, Stage: stage.Name, Round: 1, State: record.TaskOpen, Sign: stage.Sign, Options: stage.Options,
-			Holder: procedure.Holder{Unit: "street", Role: stage.Seat.Role}, OpenedAt: inOctober(12).Start(),
+			ID:       stage.Name,
+			Stage:    stage.Name,
+			Round:    1,
+			State:    record.TaskOpen,
+			Sign:     stage.Sign,
+			Options:  stage.Options,
+			Holder:   procedure.Holder{Unit: "street", Role: stage.Seat.Role},
+			OpenedAt: inOctober(12).Start(),
 		})
 	}
 	s.stage, s.task, s.other = &s.proc.Stages[0], &s.Loaded.Tasks[0], &s.Loaded.Tasks[1]
@@ -105,7 +129,12 @@ func eventWithData(t *testing.T, kind procedure.EventType, payload any) procedur
 func asUser(id, unit string, role procedure.Role) func(*sample) {
 	return func(s *sample) {
 		post := record.Post{Unit: unit, Role: role}
-		s.who = &access.Principal{User: record.User{ID: id}, Active: post, Posts: []record.Post{post}, District: "district"}
+		s.who = &access.Principal{
+			User:     record.User{ID: id},
+			Active:   post,
+			Posts:    []record.Post{post},
+			District: "district",
+		}
 	}
 }
 
@@ -150,9 +179,11 @@ func officeAgreed(s *sample) { s.agree(s.task, "li") }
 func headAgreed(s *sample)   { s.agree(s.other, "zhao") }
 func taskOfSigner(s *sample) { s.task.Added = "before" }
 func taskOfHelper(s *sample) { s.task.Owner = &s.other.Holder }
+
 func taskHandedOn(s *sample) {
 	s.task.Seat = &procedure.Holder{Unit: "next street", Role: procedure.StreetOffice}
 }
+
 func taskReopened(s *sample) { s.task.State = record.TaskOpen }
 func ofDefinition(s *sample) { s.proc.Definition = "digest" }
 func caseEnded(s *sample)    { s.Case.State = procedure.Completed }

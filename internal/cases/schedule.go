@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// stageEndDays returns the day on which each stage last ended, by name, and the day of filing under "". A stage that is open again
-// is left out. In an election, a round that ended without an answer does not count.
+// stageEndDays returns the day on which each stage last ended, by name, and the day of filing under "". A stage that is
+// open again is left out. In an election, a round that ended without an answer does not count.
 func stageEndDays(kind procedure.Procedure, c record.Case, stages []record.Stage) map[string]calendar.Date {
 	done := map[string]calendar.Date{"": calendar.DateOf(c.StartedAt)}
 	for _, stage := range stages {
@@ -42,9 +42,12 @@ type Schedule struct {
 	Form  []byte
 }
 
-// Schedule computes all dates of a case from the key date in its form, such as election day; a non-zero other replaces that date.
-// It stores nothing. The case's intake must have PlanDays, and the caller must have checked that the user sees the case.
-func (s *Service) Schedule(ctx context.Context, cal *calendar.Calendar, c record.Case, other calendar.Date) (out Schedule, err error) {
+// Schedule computes all dates of a case from the key date in its form, such as election day; a non-zero other
+// replaces that date. It stores nothing. The case's intake must have PlanDays, and the caller must have checked
+// that the user sees the case.
+func (s *Service) Schedule(
+	ctx context.Context, cal *calendar.Calendar, c record.Case, other calendar.Date,
+) (out Schedule, err error) {
 	if out.Desk, err = s.Reader.CaseDesk(ctx, access.Everything, c.Number); err != nil {
 		return out, err
 	}
@@ -58,8 +61,15 @@ func (s *Service) Schedule(ctx context.Context, cal *calendar.Calendar, c record
 		return out, err
 	}
 	today := calendar.DateOf(s.Clock.Now())
-	out.Plan, err = s.Intakes[c.Kind].PlanDays(procedure.Planning{Calendar: cal, Filed: out.Filed, Form: out.Form, Events: events,
-		Done: out.Done, Other: other, Today: today})
+	out.Plan, err = s.Intakes[c.Kind].PlanDays(procedure.Planning{
+		Calendar: cal,
+		Filed:    out.Filed,
+		Form:     out.Form,
+		Events:   events,
+		Done:     out.Done,
+		Other:    other,
+		Today:    today,
+	})
 	out.Line = markDays(out.Plan, out.Done, today)
 	return out, err
 }
@@ -74,8 +84,9 @@ func (s *Service) FiledForm(ctx context.Context, number string) (procedure.Filin
 	return filed, current, err
 }
 
-// markDays returns a plan's steps sorted by day, each with its state (done, late, today, coming) and the plan's warning about it (Risk).
-// done is the result of stageEndDays. A step without a stage is done once its day has passed or a later stage has finished.
+// markDays returns a plan's steps sorted by day, each with its state (done, late, today, coming) and the plan's warning
+// about it (Risk). done is the result of stageEndDays. A step without a stage is done once its day has passed or a
+// later stage has finished.
 func markDays(plan procedure.DayPlan, done map[string]calendar.Date, today calendar.Date) []DayMark {
 	steps := plan.Steps
 	last := -1
@@ -104,7 +115,9 @@ func markDays(plan procedure.DayPlan, done map[string]calendar.Date, today calen
 		case s.Day == today:
 			m.State = "today"
 		}
-		j := slices.IndexFunc(plan.Findings, func(f procedure.Finding) bool { return f.Field == s.Key && f.Level != procedure.Fine })
+		j := slices.IndexFunc(plan.Findings, func(f procedure.Finding) bool {
+			return f.Field == s.Key && f.Level != procedure.Fine
+		})
 		if j >= 0 && m.State != "done" {
 			m.Risk = plan.Findings[j].Message
 		}

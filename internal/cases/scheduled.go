@@ -28,8 +28,8 @@ type Scheduler struct {
 	Store ScheduleStore
 }
 
-// Run files the scheduled cases that are due. It is idempotent, and several processes may run it at once: a case's command has
-// the definition, the period and the unit as its key.
+// Run files the scheduled cases that are due. It is idempotent, and several processes may run it at once: a case's
+// command has the definition, the period and the unit as its key.
 func (s Scheduler) Run(ctx context.Context) error {
 	var failed error
 	for _, p := range s.Cases.Catalog() {
@@ -47,8 +47,9 @@ func (s Scheduler) Run(ctx context.Context) error {
 	return failed
 }
 
-// fileLatestPeriod files a definition's scheduled cases for the latest period only, so periods missed in an outage are skipped. It records
-// that period as handled in a setting: a unit created later, or a definition restored later, begins with the next period.
+// fileLatestPeriod files a definition's scheduled cases for the latest period only, so periods missed in an outage are
+// skipped. It records that period as handled in a setting: a unit created later, or a definition restored later, begins
+// with the next period.
 func (s Scheduler) fileLatestPeriod(ctx context.Context, p procedure.Procedure, published *flow.Published) error {
 	cal, err := s.Cases.Reader.Calendar(ctx, "")
 	if err != nil {
@@ -79,26 +80,33 @@ func (s Scheduler) fileLatestPeriod(ctx context.Context, p procedure.Procedure, 
 	return s.Store.SaveSetting(ctx, name, due.First.String())
 }
 
-// scheduledSince returns the day since which a definition has had the given cycle without a break; 9999-01-01 if it does not have it now.
-func (s Scheduler) scheduledSince(ctx context.Context, kind procedure.Kind, every flow.Cycle) (since calendar.Date, err error) {
+// scheduledSince returns the day since which a definition has had the given cycle without a break; 9999-01-01 if it
+// does not have it now.
+func (s Scheduler) scheduledSince(
+	ctx context.Context, kind procedure.Kind, every flow.Cycle,
+) (since calendar.Date, err error) {
 	versions, err := s.Store.DefinitionVersions(ctx, kind)
 	for _, v := range slices.Backward(versions) {
 		var d flow.Definition
 		if err := json.Unmarshal(v.Text, &d); err != nil || d.Schedule == nil || d.Schedule.Every != every {
-			return cmp.Or(since, calendar.Date{Year: 9999, Month: 1, Day: 1}), err // without it, a newer version has just changed the schedule
+			// without it, a newer version has just changed the schedule
+			return cmp.Or(since, calendar.Date{Year: 9999, Month: 1, Day: 1}), err
 		}
 		since = calendar.DateOf(v.At)
 	}
 	return since, err
 }
 
-// scheduledUnits returns the sorted codes of the enabled, unmerged units for which schedule s files cases of p. It includes units
-// whose filing post is vacant: the vacancy then shows as an incident of the case.
+// scheduledUnits returns the sorted codes of the enabled, unmerged units for which schedule s files cases of p. It
+// includes units whose filing post is vacant: the vacancy then shows as an incident of the case.
 func scheduledUnits(s *flow.Schedule, p procedure.Procedure, units map[string]record.Unit) (codes []string) {
 	for code, u := range units {
-		named := slices.ContainsFunc(s.Units, func(n flow.NamedUnit) bool { return finalSuccessor(units, n.Code) == code })
+		named := slices.ContainsFunc(s.Units, func(n flow.NamedUnit) bool {
+			return finalSuccessor(units, n.Code) == code
+		})
 		isWithin := u.District != "" && record.Tree(units).IsOfferedAt(p, code)
-		if isWithin && u.Level == p.Initiator.Level() && !u.Disabled && u.MergedInto == "" && (named || len(s.Units) == 0) {
+		if isWithin && u.Level == p.Initiator.Level() && !u.Disabled && u.MergedInto == "" &&
+			(named || len(s.Units) == 0) {
 			codes = append(codes, code)
 		}
 	}
@@ -114,8 +122,11 @@ func finalSuccessor(units map[string]record.Unit, code string) string {
 	return code
 }
 
-// fileForUnit files and starts a unit's scheduled case for the period due, unless a command with the id key is already stored.
-func (s Scheduler) fileForUnit(ctx context.Context, published *flow.Published, due flow.Occurrence, unit, key string) error {
+// fileForUnit files and starts a unit's scheduled case for the period due, unless a command with the id key
+// is already stored.
+func (s Scheduler) fileForUnit(
+	ctx context.Context, published *flow.Published, due flow.Occurrence, unit, key string,
+) error {
 	p, by := published.Procedure, procedure.SystemSchedule
 	by.Unit, by.Role = unit, p.Initiator
 	_, err := s.Cases.Reader.Command(ctx, key)
@@ -131,7 +142,10 @@ func (s Scheduler) fileForUnit(ctx context.Context, published *flow.Published, d
 		return err
 	}
 	stored, err := s.Cases.fileApplication(ctx, Application{
-		CaseInput: CaseInput{Kind: p.Kind, Form: form}, Call: idempotency.ForKey(key), Intake: published.Intake(s.Cases.FormReads), Filer: who,
+		CaseInput: CaseInput{Kind: p.Kind, Form: form},
+		Call:      idempotency.ForKey(key),
+		Intake:    published.Intake(s.Cases.FormReads),
+		Filer:     who,
 	})
 	if err == nil {
 		_, err = s.Cases.Send(ctx, *stored)

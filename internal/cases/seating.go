@@ -23,8 +23,11 @@ func (s *Service) Incumbents(ctx context.Context, h procedure.Holder, day string
 	return s.People.Incumbents(ctx, h, day)
 }
 
-// Parties returns the parties that a case's form names, and their units' staff; nil if no stage excludes parties. It reads no event.
-func (s *Service) Parties(ctx context.Context, kind procedure.Kind, version int, number string) ([]procedure.Party, error) {
+// Parties returns the parties that a case's form names, and their units' staff; nil if no stage excludes parties.
+// It reads no event.
+func (s *Service) Parties(
+	ctx context.Context, kind procedure.Kind, version int, number string,
+) ([]procedure.Party, error) {
 	p, err := s.ProcedureOf(ctx, kind, version)
 	if err != nil {
 		return nil, err
@@ -32,14 +35,16 @@ func (s *Service) Parties(ctx context.Context, kind procedure.Kind, version int,
 	return s.loadParties(ctx, p, number, s.lazyForm(ctx, number))
 }
 
-// reseatAfterFormChange reconciles the open tasks of a case whose form may now name other parties. A failure is only logged.
+// reseatAfterFormChange reconciles the open tasks of a case whose form may now name other parties. A
+// failure is only logged.
 func (s *Service) reseatAfterFormChange(ctx context.Context, number string) {
 	if err := s.reseatCase(ctx, number, s.People); err != nil {
 		s.Logger.WarnContext(ctx, "open tasks are not reseated yet", "case", number, "error", err)
 	}
 }
 
-// hasConfirmingTask reports whether an open task confirms or judges other stages, so that its recusals depend on who answered those.
+// hasConfirmingTask reports whether an open task confirms or judges other stages, so that its recusals depend on
+// who answered those.
 func (s *Service) hasConfirmingTask(desk record.Desk) bool {
 	return slices.ContainsFunc(desk.Tasks, func(t record.Task) bool {
 		stage, _ := s.ProcedureOfTask(t).Stage(t.Stage)
@@ -83,8 +88,9 @@ func (s *Service) reseatCase(ctx context.Context, number string, staffing proced
 	return nil
 }
 
-// sendReseat stores and sends a reseat command, whose id is derived from its content so that it runs once across processes. A
-// refusal is stored, not returned; the command is tried again on the next day, or after the case's next event.
+// sendReseat stores and sends a reseat command, whose id is derived from its content so that it runs once
+// across processes. A refusal is stored, not returned; the command is tried again on the next day, or after the
+// case's next event.
 func (s *Service) sendReseat(ctx context.Context, c procedure.Command) error {
 	seats, err := json.Marshal(c.Seats)
 	if err != nil {
@@ -114,11 +120,14 @@ func (s *Service) sendWithInputAsSystem(ctx context.Context, key string, c recor
 	if err != nil {
 		return err
 	}
-	return s.Commands.SettleCommand(ctx, key, record.CommandEnd{State: record.CommandDone}) // one that only queues a signer has no event
+	// one that only queues a signer has no event
+	return s.Commands.SettleCommand(ctx, key, record.CommandEnd{State: record.CommandDone})
 }
 
 // seatChanges returns the reseat commands that reconcile a case's tasks with today's posts and parties.
-func (s *Service) seatChanges(ctx context.Context, desk record.Desk, staffing procedure.Staffing) ([]procedure.Command, error) {
+func (s *Service) seatChanges(
+	ctx context.Context, desk record.Desk, staffing procedure.Staffing,
+) ([]procedure.Command, error) {
 	loaded, err := s.loadFrom(ctx, desk)
 	if err != nil {
 		return nil, err
@@ -143,7 +152,14 @@ func (s *Service) seatChanges(ctx context.Context, desk record.Desk, staffing pr
 		if r := seats[0].Recused; r != nil && r.To != nil {
 			substitutes = append(substitutes, *r.To)
 		}
-		changes = append(changes, procedure.Command{Case: t.Case, Task: t.ID, Action: procedure.ActReseat, Actor: procedure.SystemEngine, Seats: seats, Head: loaded.Case.Seq})
+		changes = append(changes, procedure.Command{
+			Case:   t.Case,
+			Task:   t.ID,
+			Action: procedure.ActReseat,
+			Actor:  procedure.SystemEngine,
+			Seats:  seats,
+			Head:   loaded.Case.Seq,
+		})
 	}
 	return changes, nil
 }
@@ -166,14 +182,22 @@ func (loaded Loaded) postsInRound(t record.Task) (posts []procedure.Holder, open
 	return posts, open
 }
 
-// planNewAssignments returns assignments for the holders of t's stage who have no task in its open round; nil unless its seat can grow.
-func (s *Service) planNewAssignments(ctx context.Context, loaded Loaded, seating procedure.Seating, t record.Task) ([]procedure.Assignment, error) {
+// planNewAssignments returns assignments for the holders of t's stage who have no task in its open round; nil unless
+// its seat can grow.
+func (s *Service) planNewAssignments(
+	ctx context.Context, loaded Loaded, seating procedure.Seating, t record.Task,
+) ([]procedure.Assignment, error) {
 	stage, _ := loaded.proc.Stage(t.Stage)
 	seated, open := loaded.postsInRound(t)
 	if !open || !stage.Seat.CanGrow() {
 		return nil, nil
 	}
-	query := procedure.HolderQuery{District: seating.District, InitiatorUnit: loaded.Case.Unit, Seat: stage.Seat, Day: seating.Day}
+	query := procedure.HolderQuery{
+		District:      seating.District,
+		InitiatorUnit: loaded.Case.Unit,
+		Seat:          stage.Seat,
+		Day:           seating.Day,
+	}
 	var err error
 	if stage.Seat.Everyone {
 		if query.Communities, err = s.concernedCommunities(ctx, loaded); err != nil {
@@ -184,21 +208,27 @@ func (s *Service) planNewAssignments(ctx context.Context, loaded Loaded, seating
 	if err != nil {
 		return nil, err
 	}
-	return seating.Assign(ctx, slices.DeleteFunc(holders, func(h procedure.Holder) bool { return slices.ContainsFunc(seated, h.IsSame) }), seated)
+	return seating.Assign(ctx, slices.DeleteFunc(holders, func(h procedure.Holder) bool {
+		return slices.ContainsFunc(seated, h.IsSame)
+	}), seated)
 }
 
-// hasOnlyNewHolders reports whether t is a mandatory task that is overdue, and all its holders were appointed after its last day.
+// hasOnlyNewHolders reports whether t is a mandatory task that is overdue, and all its holders were appointed
+// after its last day.
 func (loaded Loaded) hasOnlyNewHolders(ctx context.Context, seating procedure.Seating, t record.Task) (bool, error) {
 	if stage, _ := loaded.proc.Stage(t.Stage); t.Day == "" || t.Day >= seating.Day || stage.Silence != procedure.Duty {
 		return false, nil
 	}
 	people, err := seating.Staffing.Incumbents(ctx, t.Holder, seating.Day)
-	return len(people) > 0 && !slices.ContainsFunc(people, func(p procedure.Person) bool { return p.Since <= t.Day }), err
+	return len(people) > 0 &&
+		!slices.ContainsFunc(people, func(p procedure.Person) bool { return p.Since <= t.Day }), err
 }
 
-// postToRestore returns the recused post whose task a substitute holds, if a holder of that post can act again; otherwise nil. A task that
-// the substitute has transferred, or that awaits a signer, stays where it is.
-func (loaded Loaded) postToRestore(ctx context.Context, seating procedure.Seating, t record.Task) (*procedure.Holder, error) {
+// postToRestore returns the recused post whose task a substitute holds, if a holder of that post can act again;
+// otherwise nil. A task that the substitute has transferred, or that awaits a signer, stays where it is.
+func (loaded Loaded) postToRestore(
+	ctx context.Context, seating procedure.Seating, t record.Task,
+) (*procedure.Holder, error) {
 	if t.Recused == nil || t.State != record.TaskOpen || !isDecidingTask(t) || !t.Holder.IsSame(t.Post()) {
 		return nil, nil
 	}
@@ -215,9 +245,11 @@ func (loaded Loaded) postToRestore(ctx context.Context, seating procedure.Seatin
 	return &from, nil
 }
 
-// planReassignment returns the assignment that brings an open task up to date with vacancies and recusals, or nil if nothing changed. taken are
-// the substitutes already chosen for other tasks.
-func (loaded Loaded) planReassignment(ctx context.Context, seating procedure.Seating, t record.Task, taken []procedure.Holder) ([]procedure.Assignment, error) {
+// planReassignment returns the assignment that brings an open task up to date with vacancies and recusals, or nil if
+// nothing changed. taken are the substitutes already chosen for other tasks.
+func (loaded Loaded) planReassignment(
+	ctx context.Context, seating procedure.Seating, t record.Task, taken []procedure.Holder,
+) ([]procedure.Assignment, error) {
 	switch to, err := loaded.findOfficeMove(ctx, seating, t); {
 	case err != nil:
 		return nil, err
@@ -243,7 +275,8 @@ func (loaded Loaded) planReassignment(ctx context.Context, seating procedure.Sea
 		return []procedure.Assignment{{Holder: t.Holder, Vacant: vacant, Newcomer: newcomer}}, nil
 	}
 	recused := &procedure.Recused{From: t.Holder, Why: why}
-	for _, back := range []*procedure.Holder{t.Owner, &post} { // what was handed to a party goes back to where it came from
+	// what was handed to a party goes back to where it came from
+	for _, back := range []*procedure.Holder{t.Owner, &post} {
 		if back == nil || recused.To != nil || t.Added != "" {
 			continue
 		}

@@ -37,23 +37,43 @@ func TestWhereTheTaskOfARecusedHolderGoes(t *testing.T) {
 	}{
 		{name: "it goes to the street's head", change: func(*workplace) {}, want: streetHead()},
 		{name: "it passes a vacant post", change: func(w *workplace) { w.dismiss("zhao") }, want: government},
-		{name: "it passes a head who has another seat of the co-signing", change: func(w *workplace) { w.cosign() }, want: government},
-		{name: "the stage's own superior comes first", change: func(w *workplace) {
-			w.stage("review").EscalateTo = procedure.Seat{Role: procedure.GovernmentOffice}
-		}, want: government},
-		{name: "a task that was transferred to him goes back", change: func(w *workplace) {
-			handedToLi(w)
-			w.review().Seat = &party
-		}, want: party},
-		{name: "a task with which he helps goes back to its owner", change: func(w *workplace) {
-			handedToLi(w)
-			w.review().Owner, w.review().Seat = &party, new(streetHead())
-		}, want: party},
-		{name: "it does not go back to a post that is vacant now", change: func(w *workplace) {
-			handedToLi(w)
-			w.review().Seat = &party
-			w.dismiss("wang")
-		}, want: streetHead()},
+		{
+			name:   "it passes a head who has another seat of the co-signing",
+			change: func(w *workplace) { w.cosign() },
+			want:   government,
+		},
+		{
+			name: "the stage's own superior comes first",
+			change: func(w *workplace) {
+				w.stage("review").EscalateTo = procedure.Seat{Role: procedure.GovernmentOffice}
+			},
+			want: government,
+		},
+		{
+			name: "a task that was transferred to him goes back",
+			change: func(w *workplace) {
+				handedToLi(w)
+				w.review().Seat = &party
+			},
+			want: party,
+		},
+		{
+			name: "a task with which he helps goes back to its owner",
+			change: func(w *workplace) {
+				handedToLi(w)
+				w.review().Owner, w.review().Seat = &party, new(streetHead())
+			},
+			want: party,
+		},
+		{
+			name: "it does not go back to a post that is vacant now",
+			change: func(w *workplace) {
+				handedToLi(w)
+				w.review().Seat = &party
+				w.dismiss("wang")
+			},
+			want: streetHead(),
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newWorkplace()
@@ -91,46 +111,88 @@ func TestATaskFollowsTheStaffOfItsPost(t *testing.T) {
 		want   *procedure.Assignment
 	}{
 		{name: "nothing happens to a task with a holder", change: func(*workplace) {}, want: nil},
-		{name: "a task whose holder has left is marked", change: func(w *workplace) {
-			w.dismiss("li")
-		}, want: &procedure.Assignment{Holder: office, Vacant: true}},
-		{name: "it is marked only once", change: func(w *workplace) {
-			w.dismiss("li")
-			w.review().Unmanned = true
-		}, want: nil},
-		{name: "the mark goes when the post is filled", change: func(w *workplace) {
-			w.review().Unmanned = true
-		}, want: &procedure.Assignment{Holder: office}},
-		{name: "an answered task is left alone", change: func(w *workplace) {
-			w.agreed(w.review(), "li")
-			w.dismiss("li")
-		}, want: nil},
-		{name: "a party's colleague keeps the task", change: func(w *workplace) {
-			liIsParty(w)
-			w.appoint("wang", office.Unit, office.Role)
-		}, want: nil},
-		{name: "a task that nobody above can take is reported only once", change: func(w *workplace) {
-			liIsParty(w)
-			w.dismiss("zhao")
-			w.review().Unmanned, w.review().AllRecused = true, true
-		}, want: nil},
+		{
+			name: "a task whose holder has left is marked",
+			change: func(w *workplace) {
+				w.dismiss("li")
+			},
+			want: &procedure.Assignment{Holder: office, Vacant: true},
+		},
+		{
+			name: "it is marked only once",
+			change: func(w *workplace) {
+				w.dismiss("li")
+				w.review().Unmanned = true
+			},
+			want: nil,
+		},
+		{
+			name: "the mark goes when the post is filled",
+			change: func(w *workplace) {
+				w.review().Unmanned = true
+			},
+			want: &procedure.Assignment{Holder: office},
+		},
+		{
+			name: "an answered task is left alone",
+			change: func(w *workplace) {
+				w.agreed(w.review(), "li")
+				w.dismiss("li")
+			},
+			want: nil,
+		},
+		{
+			name: "a party's colleague keeps the task",
+			change: func(w *workplace) {
+				liIsParty(w)
+				w.appoint("wang", office.Unit, office.Role)
+			},
+			want: nil,
+		},
+		{
+			name: "a task that nobody above can take is reported only once",
+			change: func(w *workplace) {
+				liIsParty(w)
+				w.dismiss("zhao")
+				w.review().Unmanned, w.review().AllRecused = true, true
+			},
+			want: nil,
+		},
 		{name: "the substitute keeps the task while only the party holds its post", change: withHead, want: nil},
-		{name: "he keeps it while that post is vacant", change: func(w *workplace) {
-			withHead(w)
-			w.dismiss("li")
-		}, want: nil},
-		{name: "it returns once that post has somebody else", change: withHeadAndColleague,
-			want: &procedure.Assignment{Holder: streetHead(), Restored: &office}},
-		{name: "it does not return while he waits for an added signer", change: func(w *workplace) {
-			withHeadAndColleague(w)
-			w.review().State = record.TaskBlocked
-		}, want: nil},
-		{name: "it does not return once he has transferred it", change: func(w *workplace) {
-			withHeadAndColleague(w)
-			w.review().Seat, w.review().Holder = new(streetHead()), procedure.Holder{Unit: "street", User: "wang"}
-		}, want: nil},
-		{name: "a holder who came after the last day is a newcomer", change: appointedOn("2026-10-15", "2026-10-14"),
-			want: &procedure.Assignment{Holder: office, Newcomer: true}},
+		{
+			name: "he keeps it while that post is vacant",
+			change: func(w *workplace) {
+				withHead(w)
+				w.dismiss("li")
+			},
+			want: nil,
+		},
+		{
+			name:   "it returns once that post has somebody else",
+			change: withHeadAndColleague,
+			want:   &procedure.Assignment{Holder: streetHead(), Restored: &office},
+		},
+		{
+			name: "it does not return while he waits for an added signer",
+			change: func(w *workplace) {
+				withHeadAndColleague(w)
+				w.review().State = record.TaskBlocked
+			},
+			want: nil,
+		},
+		{
+			name: "it does not return once he has transferred it",
+			change: func(w *workplace) {
+				withHeadAndColleague(w)
+				w.review().Seat, w.review().Holder = new(streetHead()), procedure.Holder{Unit: "street", User: "wang"}
+			},
+			want: nil,
+		},
+		{
+			name:   "a holder who came after the last day is a newcomer",
+			change: appointedOn("2026-10-15", "2026-10-14"),
+			want:   &procedure.Assignment{Holder: office, Newcomer: true},
+		},
 		{name: "one who came on the last day is not", change: appointedOn("2026-10-14", "2026-10-14"), want: nil},
 		{name: "nobody is a newcomer to a task without a deadline", change: appointedOn("2026-10-15", ""), want: nil},
 	} {

@@ -11,7 +11,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Reseating selects the cases whose tasks are compared with the staff. Each list has up to limit case numbers above after, in order.
+// Reseating selects the cases whose tasks are compared with the staff. Each list has up to limit case numbers
+// above after, in order.
 type Reseating interface {
 	// CasesOfFilledPosts have a task that is marked unmanned, although its post is held on day.
 	CasesOfFilledPosts(ctx context.Context, day, after string, limit int) ([]string, error)
@@ -29,7 +30,8 @@ type Reseating interface {
 }
 
 const (
-	// fewCases is the number of cases up to which every pass compares them all. It is also the most that a pass takes from one list.
+	// fewCases is the number of cases up to which every pass compares them all. It is also the most that a pass
+	// takes from one list.
 	fewCases = 2000
 	// desksPerRead is how many cases are decoded at once.
 	desksPerRead = 128
@@ -48,8 +50,9 @@ type caseList struct {
 	share time.Duration // after this time no further case is begun; zero means no limit
 }
 
-// StaffChanged invalidates the account cache and reassigns tasks for at most SendBudget: those of filled and vacated posts, and all
-// others if cases are few. Call it after every request that changes posts or accounts. A failure is only logged; Reseat does the rest.
+// StaffChanged invalidates the account cache and reassigns tasks for at most SendBudget: those of filled and vacated
+// posts, and all others if cases are few. Call it after every request that changes posts or accounts. A failure is only
+// logged; Reseat does the rest.
 func (s *Service) StaffChanged(ctx context.Context) {
 	s.Access.InvalidateCache()
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), SendBudget)
@@ -73,9 +76,9 @@ func (s *Service) reseatUrgent(ctx context.Context) error {
 	return errors.Join(pass.faults...)
 }
 
-// Reseat sends the commands that reassign open tasks according to today's posts and recusals, and that tell a case that its subject
-// has gone. It is idempotent. It continues each list after the case at which the last call stopped, so that neither many cases nor
-// one that does not answer keep the others waiting for ever.
+// Reseat sends the commands that reassign open tasks according to today's posts and recusals, and that tell a case that
+// its subject has gone. It is idempotent. It continues each list after the case at which the last call stopped, so that
+// neither many cases nor one that does not answer keep the others waiting for ever.
 func (s *Service) Reseat(ctx context.Context) error {
 	urgent, others, err := s.chooseCaseLists(ctx)
 	if err != nil {
@@ -83,7 +86,9 @@ func (s *Service) Reseat(ctx context.Context) error {
 	}
 	pass := s.newSeatingPass()
 	for _, list := range slices.Concat(urgent, others) {
-		err := s.withPosition(ctx, "reseat."+list.name, func(after string) (string, error) { return pass.compareList(ctx, list, after) })
+		err := s.withPosition(ctx, "reseat."+list.name, func(after string) (string, error) {
+			return pass.compareList(ctx, list, after)
+		})
 		if err != nil {
 			return errors.Join(append(pass.faults, err)...)
 		}
@@ -94,12 +99,18 @@ func (s *Service) Reseat(ctx context.Context) error {
 // chooseCaseLists returns the lists that a change of staff waits for, and those that only sweeps work on.
 func (s *Service) chooseCaseLists(ctx context.Context) (urgent, others []caseList, _ error) {
 	r := s.Reseating
-	filled := caseList{name: "filled", read: func(ctx context.Context, after string, limit int) ([]string, error) {
-		return r.CasesOfFilledPosts(ctx, s.Clock.Today(), after, limit)
-	}}
-	subjects := caseList{name: "subjects", read: func(ctx context.Context, after string, limit int) ([]string, error) {
-		return r.OpenCasesOfKinds(ctx, s.listKindsThatCanLoseSubject(), after, limit)
-	}}
+	filled := caseList{
+		name: "filled",
+		read: func(ctx context.Context, after string, limit int) ([]string, error) {
+			return r.CasesOfFilledPosts(ctx, s.Clock.Today(), after, limit)
+		},
+	}
+	subjects := caseList{
+		name: "subjects",
+		read: func(ctx context.Context, after string, limit int) ([]string, error) {
+			return r.OpenCasesOfKinds(ctx, s.listKindsThatCanLoseSubject(), after, limit)
+		},
+	}
 	all := caseList{name: "all", read: r.CasesWithOpenTasks}
 	numbers, err := all.read(ctx, "", fewCases)
 	if err != nil {
@@ -108,15 +119,27 @@ func (s *Service) chooseCaseLists(ctx context.Context) (urgent, others []caseLis
 	if len(numbers) < fewCases {
 		return []caseList{filled, all, subjects}, nil, nil
 	}
-	vacated := caseList{name: "vacated", share: listShare, read: func(ctx context.Context, after string, limit int) ([]string, error) {
-		return r.CasesOfVacatedPosts(ctx, s.Clock.Today(), after, limit)
-	}}
-	changed := caseList{name: "changed", share: listShare, read: func(ctx context.Context, after string, limit int) ([]string, error) {
-		return r.CasesChangedSince(ctx, s.Clock.Now().Add(-recentChange), after, limit)
-	}}
-	staff := caseList{name: "staff", share: listShare, read: func(ctx context.Context, after string, limit int) ([]string, error) {
-		return r.CasesOfChangedStaff(ctx, s.Clock.Now().Add(-recentStaffChange), s.Clock.Today(), after, limit)
-	}}
+	vacated := caseList{
+		name:  "vacated",
+		share: listShare,
+		read: func(ctx context.Context, after string, limit int) ([]string, error) {
+			return r.CasesOfVacatedPosts(ctx, s.Clock.Today(), after, limit)
+		},
+	}
+	changed := caseList{
+		name:  "changed",
+		share: listShare,
+		read: func(ctx context.Context, after string, limit int) ([]string, error) {
+			return r.CasesChangedSince(ctx, s.Clock.Now().Add(-recentChange), after, limit)
+		},
+	}
+	staff := caseList{
+		name:  "staff",
+		share: listShare,
+		read: func(ctx context.Context, after string, limit int) ([]string, error) {
+			return r.CasesOfChangedStaff(ctx, s.Clock.Now().Add(-recentStaffChange), s.Clock.Today(), after, limit)
+		},
+	}
 	standIns := caseList{name: "stand-ins", share: listShare, read: r.CasesWithStandIns}
 	subjects.share = listShare
 	all.share = listShare
@@ -136,7 +159,8 @@ func (s *Service) newSeatingPass() *seatingPass {
 	return &seatingPass{service: s, staffing: staffing, compared: map[string]bool{}}
 }
 
-// compareList compares the cases that follow position. It returns the last case that it began, or "" at the end of the list.
+// compareList compares the cases that follow position. It returns the last case that it began, or "" at
+// the end of the list.
 func (p *seatingPass) compareList(ctx context.Context, list caseList, position string) (string, error) {
 	numbers, err := list.read(ctx, position, fewCases)
 	if err != nil {
@@ -169,7 +193,8 @@ func (p *seatingPass) compareList(ctx context.Context, list caseList, position s
 	return position, nil
 }
 
-// compareCase brings one case up to date. It returns an error only if time runs out, since the next case may not answer either.
+// compareCase brings one case up to date. It returns an error only if time runs out, since the next case may
+// not answer either.
 func (p *seatingPass) compareCase(ctx context.Context, desk record.Desk) error {
 	s := p.service
 	number := desk.Case.Number

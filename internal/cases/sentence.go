@@ -19,15 +19,24 @@ func (s *Service) describeCase(ctx context.Context, loaded Loaded, waits []recor
 		return procedure.Sentence{}, err
 	}
 	now := s.Clock.Now()
-	sit := procedure.Situation{Now: now, State: loaded.Case.State, Ending: loaded.proc.Ending(loaded.Case.State), Result: loaded.Case.NotedResult(),
-		Closed: loaded.Case.ClosedAt, Suspended: loaded.Case.Suspended, AtOnce: loaded.proc.AtOnce, Reason: loaded.findRefusalReason()}
+	sit := procedure.Situation{
+		Now:       now,
+		State:     loaded.Case.State,
+		Ending:    loaded.proc.Ending(loaded.Case.State),
+		Result:    loaded.Case.NotedResult(),
+		Closed:    loaded.Case.ClosedAt,
+		Suspended: loaded.Case.Suspended,
+		AtOnce:    loaded.proc.AtOnce,
+		Reason:    loaded.findRefusalReason(),
+	}
 	for _, t := range loaded.Tasks {
 		if !t.Unfinished() || t.Optional || t.IsSpare(loaded.Tasks) || loaded.waitsForCorrection(t) {
 			continue
 		}
 		p := s.pendingTask(t, cal)
 		p.Post = loaded.distinguishingPost(t.Holder)
-		if t.Recused != nil && t.Added == "" && t.Recused.From.Role != t.Holder.Role { // the stage's words may name the recused post
+		// the stage's words may name the recused post
+		if t.Recused != nil && t.Added == "" && t.Recused.From.Role != t.Holder.Role {
 			p.Does = "代为办理「" + t.Title + "」"
 		}
 		p.Pause = s.taskPause(t, loaded.deadlines, cal)
@@ -52,8 +61,14 @@ func (s *Service) describeCase(ctx context.Context, loaded Loaded, waits []recor
 		if w.Closed == nil {
 			w = withAwaitedParty(loaded.proc, w)
 			_, begins := loaded.proc.Beginnings[w.What]
-			sit.Waits = append(sit.Waits, procedure.Waiting{Wait: w.Wait, For: w.For, Court: w.Court, Until: w.Until, Basis: w.Basis,
-				Begins: begins})
+			sit.Waits = append(sit.Waits, procedure.Waiting{
+				Wait:   w.Wait,
+				For:    w.For,
+				Court:  w.Court,
+				Until:  w.Until,
+				Basis:  w.Basis,
+				Begins: begins,
+			})
 		}
 	}
 	if len(sit.Open) == 0 && sit.Suspended == nil && slices.ContainsFunc(waits, isOpenWaitForChild) {
@@ -74,8 +89,8 @@ func (loaded Loaded) waitsForCorrection(t record.Task) bool {
 	return pending.IsHolding(stage) || pending.HasAnswerTo(t.ID)
 }
 
-// describePlannedStart returns the sentence of a case whose first open wait is for the day of an act that its procedure names, or
-// for the end of an execution that has none, and whether it is.
+// describePlannedStart returns the sentence of a case whose first open wait is for the day of an act that its procedure
+// names, or for the end of an execution that has none, and whether it is.
 func describePlannedStart(p procedure.Procedure, waits []record.Wait, now time.Time) (procedure.Sentence, bool) {
 	i := slices.IndexFunc(waits, func(w record.Wait) bool { return w.Closed == nil })
 	if i < 0 {
@@ -96,7 +111,8 @@ func describePlannedStart(p procedure.Procedure, waits []record.Wait, now time.T
 	return procedure.Sentence{Text: lead + day + rest, Parts: parts, Tone: procedure.ToneNormal}, true
 }
 
-// findRefusalReason returns the opinion of the answer that has refused or rejected the case, or "" if no answer has. A long one is cut short.
+// findRefusalReason returns the opinion of the answer that has refused or rejected the case, or "" if no answer has. A
+// long one is cut short.
 func (loaded Loaded) findRefusalReason() string {
 	const longest = 200
 	if loaded.Case.State != procedure.Refused && loaded.Case.State != procedure.Rejected {
@@ -124,8 +140,8 @@ func (loaded Loaded) findRefusalReason() string {
 	return string(reason)
 }
 
-// distinguishingPost returns the title of a holder's post if another post of the same unit has filed the case or had a task in it.
-// Otherwise the name of the unit is enough, and it returns "". An office is always named.
+// distinguishingPost returns the title of a holder's post if another post of the same unit has filed the case or had a
+// task in it. Otherwise the name of the unit is enough, and it returns "". An office is always named.
 func (loaded Loaded) distinguishingPost(h procedure.Holder) string {
 	isColleague := func(unit string, role procedure.Role) bool { return unit == h.Unit && role != "" && role != h.Role }
 	shared := isColleague(loaded.Case.Unit, loaded.Case.InitiatorRole) ||
@@ -140,9 +156,11 @@ func isOpenWaitForChild(w record.Wait) bool {
 	return w.Closed == nil && w.What == procedure.WaitChild
 }
 
-// describeAwaitedChild returns the sentence of a case that waits for its children: who is awaited in the child that is due first. It
-// returns own if the session sees no open child.
-func (s *Service) describeAwaitedChild(ctx context.Context, loaded Loaded, own procedure.Sentence) (procedure.Sentence, error) {
+// describeAwaitedChild returns the sentence of a case that waits for its children: who is awaited in the child that is
+// due first. It returns own if the session sees no open child.
+func (s *Service) describeAwaitedChild(
+	ctx context.Context, loaded Loaded, own procedure.Sentence,
+) (procedure.Sentence, error) {
 	family, err := s.Reader.Family(ctx, loaded.who.Scope, loaded.Case.Number)
 	if err != nil || family == nil {
 		return own, err
@@ -153,7 +171,8 @@ func (s *Service) describeAwaitedChild(ctx context.Context, loaded Loaded, own p
 		return own, nil
 	}
 	first := slices.MinFunc(open, func(a, b record.Case) int {
-		return cmp.Or(compareByDue(procedure.Pending{Due: a.NextDue}, procedure.Pending{Due: b.NextDue}), b.OpenTasks-a.OpenTasks)
+		return cmp.Or(compareByDue(procedure.Pending{Due: a.NextDue}, procedure.Pending{Due: b.NextDue}),
+			b.OpenTasks-a.OpenTasks)
 	})
 	child, err := s.load(ctx, first.Number, true)
 	if err != nil {
@@ -193,9 +212,21 @@ func compareByDue(a, b procedure.Pending) int {
 func (s *Service) pendingTask(t record.Task, cal *calendar.Calendar) procedure.Pending {
 	expected, _ := calendar.ParseDate(t.Expected) // zero if it has none
 	return procedure.Pending{
-		Holder: t.Holder, Stage: t.Stage, Title: t.Title, Does: t.Asks(), Due: t.Due, Card: t.Card, Escalated: t.Escalated,
-		Unmanned: t.Unmanned, Blocked: t.State == record.TaskBlocked, Suspended: t.Suspended, Left: s.TaskLeft(t, cal),
-		Recused: t.AllRecused, Delay: s.inheritedDelay(t, cal), Expected: expected, Optional: t.Optional,
+		Holder:    t.Holder,
+		Stage:     t.Stage,
+		Title:     t.Title,
+		Does:      t.Asks(),
+		Due:       t.Due,
+		Card:      t.Card,
+		Escalated: t.Escalated,
+		Unmanned:  t.Unmanned,
+		Blocked:   t.State == record.TaskBlocked,
+		Suspended: t.Suspended,
+		Left:      s.TaskLeft(t, cal),
+		Recused:   t.AllRecused,
+		Delay:     s.inheritedDelay(t, cal),
+		Expected:  expected,
+		Optional:  t.Optional,
 	}
 }
 

@@ -41,7 +41,8 @@ func (s *Service) loadStandard(ctx context.Context, c record.Case, version int) 
 	return next.StandardSince(old), nil
 }
 
-// findIntakeAt returns the intake that reads the form of a stage. It has the figures of a due standard if they decide how the case goes on.
+// findIntakeAt returns the intake that reads the form of a stage. It has the figures of a due standard if they decide
+// how the case goes on.
 func (s *Service) findIntakeAt(ctx context.Context, loaded Loaded, stage string) (procedure.Intake, error) {
 	standard, err := s.findDueStandard(ctx, loaded.Case)
 	if err != nil {

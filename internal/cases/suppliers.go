@@ -7,7 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// A supplier's inquiry or challenge is a case of the buyer. The purchase has more readers, who must not learn who is interested in it.
+// A supplier's inquiry or challenge is a case of the buyer. The purchase has more readers, who must not learn who is
+// interested in it.
 
 // hidesSupplier reports whether an event of the case names a supplier whom the session may not know.
 func (loaded Loaded) hidesSupplier(e procedure.Event) bool {
@@ -19,8 +20,8 @@ func (loaded Loaded) mayKnowSuppliers() bool {
 	return loaded.who.Has(examinerRoles...) || loaded.who.Tenure().WorksIn(loaded.Case.Unit)
 }
 
-// hasHiddenSupplier reports whether any event of the case names a supplier whom the session may not know. The hashes of all
-// later events cover that name.
+// hasHiddenSupplier reports whether any event of the case names a supplier whom the session may not know. The hashes of
+// all later events cover that name.
 func (s *Service) hasHiddenSupplier(ctx context.Context, loaded Loaded) (bool, error) {
 	if loaded.mayKnowSuppliers() {
 		return false, nil
@@ -34,11 +35,17 @@ func openedBySupplier(e procedure.Event) bool {
 	return e.Type == procedure.ChildOpened && e.Actor.Role == procedure.Supplier
 }
 
-// eventWithoutSupplier returns an event without a supplier's name and code, and without the hashes that could confirm a guess of them.
+// eventWithoutSupplier returns an event without a supplier's name and code, and without the hashes that could
+// confirm a guess of them.
 func eventWithoutSupplier(e procedure.Event) procedure.Event {
 	e.Hash, e.Prev = "", ""
 	if openedBySupplier(e) {
-		e.Actor = procedure.Actor{User: "@supplier", Name: procedure.Supplier.Title(), Unit: e.Actor.Unit, Role: procedure.Supplier}
+		e.Actor = procedure.Actor{
+			User: "@supplier",
+			Name: procedure.Supplier.Title(),
+			Unit: e.Actor.Unit,
+			Role: procedure.Supplier,
+		}
 	}
 	return e
 }

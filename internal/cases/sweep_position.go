@@ -11,7 +11,8 @@ type Settings interface {
 	SaveSetting(ctx context.Context, name, value string) error
 }
 
-// withPosition gives work the position that it returned in the last sweep of any process. It stores the new one even if work fails or ctx ends.
+// withPosition gives work the position that it returned in the last sweep of any process. It stores the new one even if
+// work fails or ctx ends.
 func (s *Service) withPosition(ctx context.Context, name string, work func(position string) (string, error)) error {
 	setting := "sweep.position." + name
 	last, _, err := s.Settings.Setting(ctx, setting)

@@ -7,8 +7,11 @@ import (
 	"gongzhi/procedure"
 )
 
-// blockDisconnected adds all of t's answers to blockers if a service account holds t and the stage's connection is disabled.
-func (s *Service) blockDisconnected(ctx context.Context, p procedure.Procedure, t record.Task, blockers map[procedure.Answer]Blocker) error {
+// blockDisconnected adds all of t's answers to blockers if a service account holds t and the stage's
+// connection is disabled.
+func (s *Service) blockDisconnected(
+	ctx context.Context, p procedure.Procedure, t record.Task, blockers map[procedure.Answer]Blocker,
+) error {
 	stage, _ := p.Stage(t.Stage)
 	if stage.System == "" || t.Holder.Role != procedure.Service {
 		return nil
@@ -16,7 +19,10 @@ func (s *Service) blockDisconnected(ctx context.Context, p procedure.Procedure, 
 	all, err := s.Definitions.Connections(ctx, p.District)
 	if c, _ := record.FindConnection(all, stage.System); c.Disabled {
 		for _, o := range t.Options {
-			blockers[o.Answer] = Blocker{Why: procedure.Conflictf("connection.disabled", "「%s」已经停用。这一步请由跟进的岗位办理。", stage.System)}
+			blockers[o.Answer] = Blocker{
+				Why: procedure.Conflictf("connection.disabled", "「%s」已经停用。这一步请由跟进的岗位办理。",
+					stage.System),
+			}
 		}
 	}
 	return err

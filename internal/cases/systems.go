@@ -15,14 +15,16 @@ import (
 
 // What service accounts may do with cases. Only the server makes these checks.
 
-// CheckSystemUnit returns a refusal unless a service account in a unit can be allowed to start a procedure. Stages at the
-// applying unit need its posts, so the unit must be of a level at which people start the procedure.
+// CheckSystemUnit returns a refusal unless a service account in a unit can be allowed to start a procedure. Stages at
+// the applying unit need its posts, so the unit must be of a level at which people start the procedure.
 func CheckSystemUnit(p procedure.Procedure, unit record.Unit) *procedure.Error {
 	level := unit.Level
 	if level != procedure.Community && level != procedure.Street {
 		level = procedure.Department
 	}
-	staffed := slices.ContainsFunc(p.Starters(), func(r procedure.Role) bool { return r.Level() == level && !r.IsAllStaff() })
+	staffed := slices.ContainsFunc(p.Starters(), func(r procedure.Role) bool {
+		return r.Level() == level && !r.IsAllStaff()
+	})
 	atInitiator := slices.ContainsFunc(p.Stages, func(s procedure.Stage) bool {
 		return s.Seat.Where == procedure.AtInitiator || s.Seat.Where == procedure.AtFiler
 	})
@@ -30,7 +32,8 @@ func CheckSystemUnit(p procedure.Procedure, unit record.Unit) *procedure.Error {
 	case !p.AllowsServiceAccounts():
 		return procedure.Errorf(procedure.Forbidden, "service.kind", "「%s」只能由工作人员发起。", p.Name)
 	case atInitiator && (!staffed || unit.Level == procedure.District), !staffed && !p.Public:
-		return procedure.Errorf(procedure.Forbidden, "service.kind", "「%s」由%s发起，设在%s的对接系统不能发起。", p.Name, p.Initiator.Title(), unit.Name)
+		return procedure.Errorf(procedure.Forbidden, "service.kind", "「%s」由%s发起，设在%s的对接系统不能发起。",
+			p.Name, p.Initiator.Title(), unit.Name)
 	}
 	return nil
 }
@@ -41,7 +44,8 @@ func checkSystemStart(a record.ServiceAccount, p procedure.Procedure) *procedure
 	case !a.Has(record.ScopeStart):
 		return access.MissingScope(a, record.ScopeStart)
 	case !p.AllowsServiceAccounts() || !slices.Contains(a.Kinds, p.Kind):
-		return procedure.Errorf(procedure.Forbidden, "service.kind", "「%s」不能发起「%s」。确有需要的，请联系系统管理员。", a.Name, p.Name)
+		return procedure.Errorf(procedure.Forbidden, "service.kind",
+			"「%s」不能发起「%s」。确有需要的，请联系系统管理员。", a.Name, p.Name)
 	}
 	return nil
 }
@@ -49,8 +53,8 @@ func checkSystemStart(a record.ServiceAccount, p procedure.Procedure) *procedure
 // starterActions are what a service account may do in a case that it has started.
 var starterActions = []procedure.Action{procedure.ActWithdraw, procedure.ActUrge, procedure.ActCopy}
 
-// currentHolder returns who gets what a service account adds to its case: the holder of the oldest open task of a person or, if the
-// case waits for something else, of the latest one. It returns nil if no person has had a task.
+// currentHolder returns who gets what a service account adds to its case: the holder of the oldest open task of a
+// person or, if the case waits for something else, of the latest one. It returns nil if no person has had a task.
 func (loaded Loaded) currentHolder() (latest *procedure.Holder) {
 	for _, t := range loaded.Tasks {
 		if t.Holder.Role == procedure.Service {
@@ -66,7 +70,8 @@ func (loaded Loaded) currentHolder() (latest *procedure.Holder) {
 
 // addRemarkAction returns the copy (抄送) as a service account sends it: with a text, and to whoever handles the case.
 func (loaded Loaded) addRemarkAction() Action {
-	o := loaded.caseAction(procedure.ActCopy, Needs{Opinion: true}, "下一步：正在办理的人收到提醒，补充的内容记入经过。")
+	o := loaded.caseAction(procedure.ActCopy, Needs{Opinion: true},
+		"下一步：正在办理的人收到提醒，补充的内容记入经过。")
 	o.Label = "补充"
 	if loaded.currentHolder() == nil {
 		return o.withRefusal(procedure.Conflictf("copy.nobody", "还没有人办理这件事，请稍后再补充。"))
@@ -105,14 +110,16 @@ func (s *Service) loadAdditions(ctx context.Context, loaded Loaded) ([]procedure
 	return []procedure.MatterFact{{Title: "补充", Text: text}}, nil
 }
 
-// checkSystemAction lets a service account only answer its own tasks, and withdraw, urge and add to its own cases, within its scopes.
-// People always pass.
+// checkSystemAction lets a service account only answer its own tasks, and withdraw, urge and add to its own cases,
+// within its scopes. People always pass.
 func (loaded Loaded) checkSystemAction(c procedure.Command) *procedure.Error {
 	a := loaded.who.Service
 	if a == nil {
 		return nil
 	}
-	asked := slices.ContainsFunc(loaded.Tasks, func(t record.Task) bool { return t.ID == c.Task && t.Holder.User == a.User() })
+	asked := slices.ContainsFunc(loaded.Tasks, func(t record.Task) bool {
+		return t.ID == c.Task && t.Holder.User == a.User()
+	})
 	started := loaded.Case.Initiator == a.User() && a.Has(record.ScopeStart)
 	switch {
 	case c.Action == procedure.ActAnswer && asked && !a.Has(record.ScopeAnswer):
@@ -120,11 +127,13 @@ func (loaded Loaded) checkSystemAction(c procedure.Command) *procedure.Error {
 	case c.Action == procedure.ActAnswer && asked, started && slices.Contains(starterActions, c.Action):
 		return nil
 	}
-	return procedure.Errorf(procedure.Forbidden, "service.action", "对接系统只能答复交给它的环节，催办、补充和撤销它自己发起的办件。")
+	return procedure.Errorf(procedure.Forbidden, "service.action",
+		"对接系统只能答复交给它的环节，催办、补充和撤销它自己发起的办件。")
 }
 
-// startReferenced files and starts a case for which a service account sends its own reference number. The number replaces the idempotency
-// key, so a system that lost its key still files only once. It refuses other users, and a number already used with other content.
+// startReferenced files and starts a case for which a service account sends its own reference number. The number
+// replaces the idempotency key, so a system that lost its key still files only once. It refuses other users, and a
+// number already used with other content.
 func (s *Service) startReferenced(ctx context.Context, call idempotency.Call, in CaseInput) (*FilingResult, error) {
 	if access.From(ctx).Service == nil {
 		return nil, procedure.Invalidf("reference.unexpected", "只有对接系统发起的办件才有对方编号。")
@@ -151,7 +160,8 @@ func (s *Service) startReferenced(ctx context.Context, call idempotency.Call, in
 	stored, err := s.fileOnce(ctx, call, in)
 	if errors.Is(err, ErrKeyReused) {
 		if first, err := s.Reader.Command(ctx, call.Key); err == nil {
-			return nil, procedure.Conflictf("reference.used", "编号 %s 已经用于办件 %s，内容和这一次不同。", in.Reference, first.Case)
+			return nil, procedure.Conflictf("reference.used", "编号 %s 已经用于办件 %s，内容和这一次不同。",
+				in.Reference, first.Case)
 		}
 	}
 	if err != nil {

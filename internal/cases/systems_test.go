@@ -44,8 +44,12 @@ func TestASystemFilesAtTheLevelAtWhichPeopleDo(t *testing.T) {
 	at(procedure.Community).gives(false, "a community")
 	rule := at(procedure.Street)
 	rule.gives(false, "a street")
-	rule.gives(true, "a post of the street files too", func(s *sample) { s.proc.Also = []procedure.Role{procedure.StreetOffice} })
-	rule.gives(false, "all staff are no post", func(s *sample) { s.proc.Also = []procedure.Role{procedure.StreetStaff} })
+	rule.gives(true, "a post of the street files too", func(s *sample) {
+		s.proc.Also = []procedure.Role{procedure.StreetOffice}
+	})
+	rule.gives(false, "all staff are no post", func(s *sample) {
+		s.proc.Also = []procedure.Role{procedure.StreetStaff}
+	})
 	rule.gives(true, "anybody may file", public)
 	rule.gives(false, "a stage needs the unit's posts", public, ownStage)
 	rule.gives(false, "a stage needs the filer", public, func(s *sample) { s.stage.Seat.Where = procedure.AtFiler })

@@ -11,8 +11,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// findTaskPayment returns the sum and the payee for the row of the user's own open task, as far as he may read them. It returns nil
-// for a task that pays nothing.
+// findTaskPayment returns the sum and the payee for the row of the user's own open task, as far as he may read them. It
+// returns nil for a task that pays nothing.
 func (s *Service) findTaskPayment(ctx context.Context, p procedure.Procedure, t record.Task) (*awaited.Payment, error) {
 	if ofModule := s.extension(p).Payment; ofModule != nil {
 		if payment, isBooked, err := ofModule(ctx, t); isBooked || err != nil {
@@ -39,8 +39,8 @@ func (s *Service) findTaskPayment(ctx context.Context, p procedure.Procedure, t 
 	return nil, nil
 }
 
-// readPayeeName returns the first of a form's values that names the payee, or "". The Payees of a definition are all texts that might,
-// identity numbers among them, so only a field whose title says so is shown.
+// readPayeeName returns the first of a form's values that names the payee, or "". The Payees of a definition are all
+// texts that might, identity numbers among them, so only a field whose title says so is shown.
 func readPayeeName(p procedure.Procedure, values map[string]json.RawMessage) string {
 	for _, field := range p.Payees {
 		title := fieldTitle(p, field)

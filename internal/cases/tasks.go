@@ -14,7 +14,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Tasks returns a page of the user's tasks that match f. Each open task lists its answers, except those that send the case back.
+// Tasks returns a page of the user's tasks that match f. Each open task lists its answers, except those that
+// send the case back.
 func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[TaskRow], error) {
 	who := access.From(ctx)
 	page, err := s.Lists.Tasks(ctx, who.Scope, f)
@@ -100,7 +101,8 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 	return &rows, nil
 }
 
-// taskView returns t for display: whether the user holds it and for whom, the time left, and the request that came with it.
+// taskView returns t for display: whether the user holds it and for whom, the time left, and the request
+// that came with it.
 func (s *Service) taskView(loaded Loaded, t record.Task, cal *calendar.Calendar) TaskView {
 	t = clearProvisional(cal, t)
 	v := TaskView{Task: t}
@@ -118,14 +120,15 @@ func (s *Service) taskView(loaded Loaded, t record.Task, cal *calendar.Calendar)
 	return v
 }
 
-// requestToHolder returns the message that came with a task: the request of the user who passed it on, or the opinion of the answer that
-// sent the case here. It returns nil if there is none.
+// requestToHolder returns the message that came with a task: the request of the user who passed it on, or the opinion
+// of the answer that sent the case here. It returns nil if there is none.
 func (loaded Loaded) requestToHolder(t record.Task) *Asked {
 	if h := t.Handed; h != nil {
 		return &Asked{By: h.By, How: h.How.Title(), Text: h.Text}
 	}
 	last := loaded.findAnswerBefore(t)
-	if last == nil || last.Opinion == "" || (last.Sign != procedure.Single && last.Sign != procedure.Any) { // of several who answered together none speaks for all
+	// of several who answered together none speaks for all
+	if last == nil || last.Opinion == "" || (last.Sign != procedure.Single && last.Sign != procedure.Any) {
 		return nil
 	}
 	o, known := procedure.Stage{Options: last.Options}.Option(last.Answer)
@@ -133,7 +136,8 @@ func (loaded Loaded) requestToHolder(t record.Task) *Asked {
 		return nil
 	}
 	// An answer of a definition does not name a stage that has a condition.
-	leads := slices.Contains(o.Then, t.Stage) || (loaded.proc.Definition != "" && len(o.Then) == 0 && t.Round > 1 && last.Stage != t.Stage)
+	leads := slices.Contains(o.Then, t.Stage) ||
+		(loaded.proc.Definition != "" && len(o.Then) == 0 && t.Round > 1 && last.Stage != t.Stage)
 	if o.Effect != procedure.Back && !(o.Opinion && leads) {
 		return nil
 	}
@@ -180,11 +184,17 @@ func (s *Service) Task(ctx context.Context, id string) (*TaskDetail, error) {
 		return nil, err
 	}
 	disabled, err := s.hasOnlyDisabledHolders(ctx, t)
-	return &TaskDetail{Task: v, Sentence: s.describeTask(t, disabled, loaded.deadlines, cal), Actions: actionViews(removeOperatorActions(loaded.TaskActions(t), loaded.who))}, err
+	return &TaskDetail{
+		Task:     v,
+		Sentence: s.describeTask(t, disabled, loaded.deadlines, cal),
+		Actions:  actionViews(removeOperatorActions(loaded.TaskActions(t), loaded.who)),
+	}, err
 }
 
 // describeTask returns the status sentence of a task. disabled means that all accounts of its holder are disabled.
-func (s *Service) describeTask(t record.Task, disabled bool, deadlines []record.Deadline, cal *calendar.Calendar) procedure.Sentence {
+func (s *Service) describeTask(
+	t record.Task, disabled bool, deadlines []record.Deadline, cal *calendar.Calendar,
+) procedure.Sentence {
 	if t.Unfinished() {
 		p := s.pendingTask(t, cal)
 		p.Pause, p.Disabled = s.taskPause(t, deadlines, cal), disabled
@@ -201,9 +211,15 @@ func (s *Service) describeTask(t record.Task, disabled bool, deadlines []record.
 	return procedure.Sentence{Text: text, Parts: []procedure.Phrase{{Text: text}}, Tone: procedure.ToneDone}
 }
 
-// pauseOf describes a paused deadline for a status sentence: whom it waits for, why, since when, and how much time is left.
+// pauseOf describes a paused deadline for a status sentence: whom it waits for, why, since when, and how
+// much time is left.
 func pauseOf(d record.Deadline, now time.Time, cal *calendar.Calendar) *procedure.Standing {
-	st := &procedure.Standing{Who: d.WaitFor, For: procedure.GroundTitle(d.Ground), Basis: d.Basis.Text, Left: d.Deadline.Left(cal, now)}
+	st := &procedure.Standing{
+		Who:   d.WaitFor,
+		For:   procedure.GroundTitle(d.Ground),
+		Basis: d.Basis.Text,
+		Left:  d.Deadline.Left(cal, now),
+	}
 	if n := len(d.Deadline.Pauses); n > 0 {
 		st.Since = d.Deadline.Pauses[n-1].From
 	}
@@ -214,7 +230,8 @@ func pauseOf(d record.Deadline, now time.Time, cal *calendar.Calendar) *procedur
 func (s *Service) escalatedAt(ctx context.Context, t record.Task) (*time.Time, error) {
 	var last *time.Time
 	const page = 500
-	opened, _ := strconv.ParseInt(t.ID[strings.LastIndexByte(t.ID, '.')+1:], 10, 64) // without it the whole record is read
+	// without it the whole record is read
+	opened, _ := strconv.ParseInt(t.ID[strings.LastIndexByte(t.ID, '.')+1:], 10, 64)
 	for after := opened; ; {
 		events, err := s.Reader.Events(ctx, t.Case, after, page)
 		if err != nil {
@@ -236,7 +253,8 @@ func (s *Service) escalatedAt(ctx context.Context, t record.Task) (*time.Time, e
 	}
 }
 
-// withSubject appends to v.Subject the name of the person whom the task is about, if the task is open and the user decides it.
+// withSubject appends to v.Subject the name of the person whom the task is about, if the task is open and
+// the user decides it.
 func (s *Service) withSubject(ctx context.Context, v TaskView) (TaskView, error) {
 	nameSubject := s.Intakes[v.Kind].NameSubject
 	if nameSubject == nil || !v.My || !v.Unfinished() || v.Added != "" || v.Owner != nil {

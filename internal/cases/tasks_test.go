@@ -27,8 +27,16 @@ func TestAsked_TheOpinionThatSentAStageBack(t *testing.T) {
 		"to another stage":             {procedure.Single, []string{"lodge"}, 2, false},
 	} {
 		loaded := Loaded{proc: procedure.Procedure{Origin: procedure.Origin{Definition: "text"}}}
-		loaded.Tasks = []record.Task{{Stage: "respond", State: record.TaskDone, ClosedAt: &at, Sign: c.sign, Answer: "change", Opinion: "更换孙三",
-			Options: []procedure.Option{{Answer: "change", Effect: procedure.Forward, Opinion: true, Then: c.then}}}}
-		require.Equal(t, c.shown, loaded.requestToHolder(record.Task{Stage: "draft", Round: c.round, OpenedAt: at}) != nil, name)
+		loaded.Tasks = []record.Task{{
+			Stage:    "respond",
+			State:    record.TaskDone,
+			ClosedAt: &at,
+			Sign:     c.sign,
+			Answer:   "change",
+			Opinion:  "更换孙三",
+			Options:  []procedure.Option{{Answer: "change", Effect: procedure.Forward, Opinion: true, Then: c.then}},
+		}}
+		require.Equal(t, c.shown,
+			loaded.requestToHolder(record.Task{Stage: "draft", Round: c.round, OpenedAt: at}) != nil, name)
 	}
 }

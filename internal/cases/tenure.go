@@ -10,15 +10,17 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// This file applies the rule that a right ends with its post (access.Tenure), and that an exclusion does not. A workflow knows no posts and
-// compares logins, so the server makes these checks.
+// This file applies the rule that a right ends with its post (access.Tenure), and that an exclusion does not. A
+// workflow knows no posts and compares logins, so the server makes these checks.
 
 // holderActions are the actions on a task that belong to its holder.
-var holderActions = []procedure.Action{procedure.ActAnswer, procedure.ActReply, procedure.ActTransfer, procedure.ActDelegate,
-	procedure.ActAddBefore, procedure.ActAddAfter, procedure.ActRemoveSigner, procedure.ActTakeBack, procedure.ActRead}
+var holderActions = []procedure.Action{
+	procedure.ActAnswer, procedure.ActReply, procedure.ActTransfer, procedure.ActDelegate, procedure.ActAddBefore,
+	procedure.ActAddAfter, procedure.ActRemoveSigner, procedure.ActTakeBack, procedure.ActRead,
+}
 
-// requirePost refuses c if the user no longer holds the post that it needs: the filer's to withdraw, the purchase agent's to amend,
-// or the holder's to act on a task. Residents, and operators who transfer a task, are exempt.
+// requirePost refuses c if the user no longer holds the post that it needs: the filer's to withdraw, the purchase
+// agent's to amend, or the holder's to act on a task. Residents, and operators who transfer a task, are exempt.
 func (loaded Loaded) requirePost(c procedure.Command) *procedure.Error {
 	if c.Action == procedure.ActWithdraw {
 		if _, filer := loaded.applicantActor(); !filer {
@@ -27,8 +29,11 @@ func (loaded Loaded) requirePost(c procedure.Command) *procedure.Error {
 		return nil
 	}
 	if c.Action == procedure.ActAmend && c.Actor.Role == procedure.PurchaseAgent {
-		if !slices.ContainsFunc(loaded.Tasks, func(t record.Task) bool { return t.Unfinished() && loaded.holdsTask(t) }) {
-			return procedure.Errorf(procedure.Forbidden, "amend.not_decider", "您已不在%s的原岗位，不能再代理这件采购。", loaded.Case.UnitName)
+		if !slices.ContainsFunc(loaded.Tasks, func(t record.Task) bool {
+			return t.Unfinished() && loaded.holdsTask(t)
+		}) {
+			return procedure.Errorf(procedure.Forbidden, "amend.not_decider",
+				"您已不在%s的原岗位，不能再代理这件采购。", loaded.Case.UnitName)
 		}
 		return nil
 	}
@@ -59,9 +64,11 @@ func (loaded Loaded) requireHolder(t record.Task) *procedure.Error {
 	return loaded.requirePost(procedure.Command{Action: procedure.ActAnswer, Task: t.ID, Actor: by})
 }
 
-// withPastStaff returns parties, plus the users who have worked in a party's unit since the case was filed (only those of the
-// party's name, if it has one). They stay parties when they leave the unit, or when it is merged.
-func (s *Service) withPastStaff(ctx context.Context, number string, parties []procedure.Party) ([]procedure.Party, error) {
+// withPastStaff returns parties, plus the users who have worked in a party's unit since the case was filed (only those
+// of the party's name, if it has one). They stay parties when they leave the unit, or when it is merged.
+func (s *Service) withPastStaff(
+	ctx context.Context, number string, parties []procedure.Party,
+) ([]procedure.Party, error) {
 	all := slices.Clone(parties)
 	staff := map[string][]record.User{}
 	for _, party := range parties {
@@ -84,16 +91,17 @@ func (s *Service) withPastStaff(ctx context.Context, number string, parties []pr
 	return all, nil
 }
 
-// MayReadUpload reports whether the user may read an attachment that belongs to no case yet. Only its uploader may. An uploader who has
-// lost a post since the upload must still hold a post, other than a read-only one, in the attachment's unit.
+// MayReadUpload reports whether the user may read an attachment that belongs to no case yet. Only its uploader may.
+// An uploader who has lost a post since the upload must still hold a post, other than a read-only one, in the
+// attachment's unit.
 func MayReadUpload(who *access.Principal, a record.Attachment) bool {
 	tenure := who.Tenure()
 	acts := func(r procedure.Role) bool { return !r.IsReadOnly() }
 	return a.By == who.User.ID && (tenure.KeptAllPostsSince(a.Unit, a.At) || tenure.Holds(a.Unit, acts))
 }
 
-// MayReadDraft reports whether the user may still read one of their own drafts. A user who has lost a post since saving it must
-// still hold a post that could submit it.
+// MayReadDraft reports whether the user may still read one of their own drafts. A user who has lost a post since saving
+// it must still hold a post that could submit it.
 func (s *Service) MayReadDraft(ctx context.Context, d record.Draft) (bool, error) {
 	tenure := access.From(ctx).Tenure()
 	if tenure.KeptAllPostsSince(d.Unit, d.Saved) {
@@ -102,7 +110,9 @@ func (s *Service) MayReadDraft(ctx context.Context, d record.Draft) (bool, error
 	task, answer := d.AnsweredTask()
 	if !answer {
 		p, _ := s.Procedure(d.Kind)
-		return tenure.Holds(d.Unit, func(r procedure.Role) bool { return p.CanBeStartedBy(r) || r == procedure.Assistant }), nil
+		return tenure.Holds(d.Unit, func(r procedure.Role) bool {
+			return p.CanBeStartedBy(r) || r == procedure.Assistant
+		}), nil
 	}
 	loaded, t, err := s.loadTask(ctx, task)
 	if procedure.AsError(err) != nil {

@@ -26,7 +26,8 @@ func TestARightEndsWithItsPost(t *testing.T) {
 	may(procedure.ActTransfer).gives(true, "an operator reassigns", asOperator)
 	may(procedure.ActTransfer).gives(false, "nobody else does", asHead)
 	may(procedure.ActWithdraw).gives(true, "the filer", asFiler)
-	may(procedure.ActWithdraw).gives(false, "the filer has moved", asUser("sun", "elsewhere", procedure.DepartmentClerk))
+	may(procedure.ActWithdraw).gives(false, "the filer has moved",
+		asUser("sun", "elsewhere", procedure.DepartmentClerk))
 
 	agent := asUser("li", "street", procedure.PurchaseAgent)
 	assigned := func(s *sample) { s.task.Holder.Role = procedure.PurchaseAgent }
@@ -40,7 +41,9 @@ func TestARightEndsWithItsPost(t *testing.T) {
 
 func TestOnlyItsUploaderReadsAFileOutsideACase(t *testing.T) {
 	t.Parallel()
-	rule := ruleOf(t, func(s *sample) bool { return MayReadUpload(s.who, record.Attachment{By: "sun", Unit: "bureau"}) })
+	rule := ruleOf(t, func(s *sample) bool {
+		return MayReadUpload(s.who, record.Attachment{By: "sun", Unit: "bureau"})
+	})
 	rule.gives(true, "the uploader", asFiler)
 	rule.gives(true, "he has always been a reader", asUser("sun", "bureau", procedure.UnitReader))
 	rule.gives(false, "a colleague", asFilersColleague)

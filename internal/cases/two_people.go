@@ -23,8 +23,9 @@ type twoPersonStep struct {
 	earlier []record.Act
 }
 
-// twoPersonStepOf returns the two-person check for command c on t: its strictness, and the earlier acts that another person must have done.
-// These are the answers that t confirms or co-signs, or else the filing. There are no acts unless c is an answer that decides t.
+// twoPersonStepOf returns the two-person check for command c on t: its strictness, and the earlier acts that another
+// person must have done. These are the answers that t confirms or co-signs, or else the filing. There are no acts
+// unless c is an answer that decides t.
 func (loaded Loaded) twoPersonStepOf(t record.Task, c procedure.Command) twoPersonStep {
 	p := twoPersonStep{step: access.Step{Title: t.Title, Case: t.Case, Unit: loaded.Case.Unit}}
 	if c.Action != procedure.ActAnswer || c.Answer == procedure.Return || !isDecidingTask(t) { // advice decides nothing
@@ -52,31 +53,36 @@ func (loaded Loaded) twoPersonStepOf(t record.Task, c procedure.Command) twoPers
 		p.step.Strictness = access.RefuseResets
 	}
 	for _, o := range loaded.Tasks {
-		if t.Sign.IsCosigned() && o.Stage == t.Stage && o.Round == t.Round && o.State == record.TaskDone && o.Added == "" {
+		if t.Sign.IsCosigned() && o.Stage == t.Stage && o.Round == t.Round && o.State == record.TaskDone &&
+			o.Added == "" {
 			add(o)
 		}
 	}
-	if applicant := loaded.stageRecusal(t.Stage).Applicant; applicant != nil && applicant.User != "" && len(p.earlier) == 0 {
+	if applicant := loaded.stageRecusal(t.Stage).Applicant; applicant != nil && applicant.User != "" &&
+		len(p.earlier) == 0 {
 		p.earlier = []record.Act{{User: applicant.User, At: loaded.Case.StartedAt}}
 		p.step.Strictness = loaded.strictnessTowardsApplicant(t, stage)
 	}
 	return p
 }
 
-// strictnessTowardsApplicant returns when to refuse an answer to t from an account that the applicant may control. Only a witness
-// of a vote is ever refused. At other stages recusal guards against conflicts of interest, and the case only gets a warning.
+// strictnessTowardsApplicant returns when to refuse an answer to t from an account that the applicant may control.
+// Only a witness of a vote is ever refused. At other stages recusal guards against conflicts of interest, and the
+// case only gets a warning.
 func (loaded Loaded) strictnessTowardsApplicant(t record.Task, stage procedure.Stage) access.Strictness {
 	switch {
 	case stage.Seat.Role != procedure.Witness:
 		return access.RefuseNever
-	case t.Sign.IsCosigned(), loaded.proc.Definition != "" && !stage.EditsForm: // the witness signs, and enters no count
+	case t.Sign.IsCosigned(), loaded.proc.Definition != "" && !stage.EditsForm:
+		// the witness signs, and enters no count
 		return access.RefuseResets
 	}
 	return access.RefuseAlways
 }
 
-// accountNotes returns warnings that one person may control two accounts in a case. They concern the accounts that will enter its ballots,
-// and the accounts that took part in a two-person step and whose owners have not been verified (核实本人) since.
+// accountNotes returns warnings that one person may control two accounts in a case. They concern the accounts that will
+// enter its ballots, and the accounts that took part in a two-person step and whose owners have not been verified
+// (核实本人) since.
 func (s *Service) accountNotes(ctx context.Context, loaded Loaded) ([]AccountNote, error) {
 	notes, err := s.ballotEntryNotes(ctx, loaded)
 	if err != nil {
@@ -96,20 +102,24 @@ func (s *Service) accountNotes(ctx context.Context, loaded Loaded) ([]AccountNot
 		return notes, nil
 	}
 	slices.Sort(steps)
-	text := "办理「" + strings.Join(slices.Compact(steps), "」「") + "」的账号和另一位经办人的账号，当时可能在同一个人手里：" + strings.Join(slices.Compact(controls), "；") + "。"
+	text := "办理「" + strings.Join(slices.Compact(steps), "」「") +
+		"」的账号和另一位经办人的账号，当时可能在同一个人手里：" + strings.Join(slices.Compact(controls), "；") + "。"
 	return append(notes, AccountNote{Text: text, Warning: true}), nil
 }
 
-// admitsNewAccounts reports whether a task with the given title may be answered from a newly created account that another
-// participant may control, as in a co-signing or an approval. accountNotes then hides the stored marks about such accounts.
+// admitsNewAccounts reports whether a task with the given title may be answered from a newly created account that
+// another participant may control, as in a co-signing or an approval. accountNotes then hides the stored marks
+// about such accounts.
 func (loaded Loaded) admitsNewAccounts(title string) bool {
 	return slices.ContainsFunc(loaded.Tasks, func(t record.Task) bool {
-		return t.Title == title && loaded.twoPersonStepOf(t, procedure.Command{Action: procedure.ActAnswer}).step.Strictness != access.RefuseAlways
+		return t.Title == title &&
+			loaded.twoPersonStepOf(t,
+				procedure.Command{Action: procedure.ActAnswer}).step.Strictness != access.RefuseAlways
 	})
 }
 
-// ballotEntryNotes returns a warning if one person may control two of the accounts that will enter a running poll's or election's ballots.
-// It returns nil where separation of duties is not enforced.
+// ballotEntryNotes returns a warning if one person may control two of the accounts that will enter a running poll's or
+// election's ballots. It returns nil where separation of duties is not enforced.
 func (s *Service) ballotEntryNotes(ctx context.Context, loaded Loaded) ([]AccountNote, error) {
 	if len(loaded.proc.Witnesses) == 0 || !loaded.Case.State.Open() {
 		return nil, nil
@@ -160,6 +170,7 @@ func (s *Service) ballotEntryNotes(ctx context.Context, loaded Loaded) ([]Accoun
 	for _, c := range access.DistinctControls(shared) {
 		names = record.AppendOnce(names, c.Name)
 	}
-	text := "录入和监票须由两个人办理。" + strings.Join(names, "、") + "的账号是同一个人经手的，还不能算作两个人：请在计票以前，请审计或者运行监控「核实本人」。"
+	text := "录入和监票须由两个人办理。" + strings.Join(names, "、") +
+		"的账号是同一个人经手的，还不能算作两个人：请在计票以前，请审计或者运行监控「核实本人」。"
 	return []AccountNote{{Text: text, Warning: true, Blocks: true}}, nil
 }

@@ -56,34 +56,74 @@ func TestWhichAnswersNeedTheAccountOfASecondPerson(t *testing.T) {
 		takesNew    bool
 		takesResets bool
 	}{
-		{name: "the confirmation of another's count takes no unverified account", taskOfZhao: confirmation, takesNew: false, takesResets: false},
-		{name: "the approval of a colleague's work takes only new accounts", taskOfZhao: func(w *workplace) *record.Task {
-			w.stage("decide").Approves = true
-			return confirmation(w)
-		}, takesNew: true, takesResets: false},
-		{name: "a call-back takes only new accounts", taskOfZhao: func(w *workplace) *record.Task {
-			w.stage("decide").Options[1].Resident = "不满意"
-			return confirmation(w)
-		}, takesNew: true, takesResets: false},
+		{
+			name:        "the confirmation of another's count takes no unverified account",
+			taskOfZhao:  confirmation,
+			takesNew:    false,
+			takesResets: false,
+		},
+		{
+			name: "the approval of a colleague's work takes only new accounts",
+			taskOfZhao: func(w *workplace) *record.Task {
+				w.stage("decide").Approves = true
+				return confirmation(w)
+			},
+			takesNew:    true,
+			takesResets: false,
+		},
+		{
+			name: "a call-back takes only new accounts",
+			taskOfZhao: func(w *workplace) *record.Task {
+				w.stage("decide").Options[1].Resident = "不满意"
+				return confirmation(w)
+			},
+			takesNew:    true,
+			takesResets: false,
+		},
 		{name: "a joint signature takes only new accounts", taskOfZhao: cosigning, takesNew: true, takesResets: false},
-		{name: "a signature of an earlier round does not count", taskOfZhao: func(w *workplace) *record.Task {
-			task := cosigning(w)
-			task.Round = 2
-			return task
-		}, takesNew: true, takesResets: true},
-		{name: "the advice of an added signer does not count", taskOfZhao: func(w *workplace) *record.Task {
-			w.review().Added = "before"
-			return cosigning(w)
-		}, takesNew: true, takesResets: true},
-		{name: "the approval of an application is never refused", taskOfZhao: func(w *workplace) *record.Task {
-			w.agreed(w.review(), "li")
-			return w.open("decide", streetHead())
-		}, takesNew: true, takesResets: true},
-		{name: "the witness of the applicant's vote needs a verified account", taskOfZhao: witnessing, takesNew: false, takesResets: false},
-		{name: "a witness who only signs jointly may have a new account", taskOfZhao: func(w *workplace) *record.Task {
-			w.stage("decide").Sign = procedure.All
-			return witnessing(w)
-		}, takesNew: true, takesResets: false},
+		{
+			name: "a signature of an earlier round does not count",
+			taskOfZhao: func(w *workplace) *record.Task {
+				task := cosigning(w)
+				task.Round = 2
+				return task
+			},
+			takesNew:    true,
+			takesResets: true,
+		},
+		{
+			name: "the advice of an added signer does not count",
+			taskOfZhao: func(w *workplace) *record.Task {
+				w.review().Added = "before"
+				return cosigning(w)
+			},
+			takesNew:    true,
+			takesResets: true,
+		},
+		{
+			name: "the approval of an application is never refused",
+			taskOfZhao: func(w *workplace) *record.Task {
+				w.agreed(w.review(), "li")
+				return w.open("decide", streetHead())
+			},
+			takesNew:    true,
+			takesResets: true,
+		},
+		{
+			name:        "the witness of the applicant's vote needs a verified account",
+			taskOfZhao:  witnessing,
+			takesNew:    false,
+			takesResets: false,
+		},
+		{
+			name: "a witness who only signs jointly may have a new account",
+			taskOfZhao: func(w *workplace) *record.Task {
+				w.stage("decide").Sign = procedure.All
+				return witnessing(w)
+			},
+			takesNew:    true,
+			takesResets: false,
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			passes := func(isNew bool) bool {

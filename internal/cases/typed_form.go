@@ -16,17 +16,20 @@ type TypedForm struct {
 	By   procedure.Actor // who would answer
 }
 
-// TypedForm returns the case's form with the user's unsent input applied, without validating or storing it. It refuses unless the
-// user holds the stage's first open task and that task takes a form.
+// TypedForm returns the case's form with the user's unsent input applied, without validating or storing it. It refuses
+// unless the user holds the stage's first open task and that task takes a form.
 func (s *Service) TypedForm(ctx context.Context, number, stage string, typed json.RawMessage) (TypedForm, error) {
 	loaded, err := s.loadWithoutDeadlines(ctx, number)
 	if err != nil {
 		return TypedForm{}, err
 	}
-	at := slices.IndexFunc(loaded.Tasks, func(t record.Task) bool { return t.Stage == stage && t.Unfinished() && t.Added == "" })
+	at := slices.IndexFunc(loaded.Tasks, func(t record.Task) bool {
+		return t.Stage == stage && t.Unfinished() && t.Added == ""
+	})
 	if at < 0 {
 		named, _ := loaded.proc.Stage(stage)
-		return TypedForm{}, procedure.Conflictf("task.not_open", "这个办件现在不在「%s」环节，请刷新页面。", named.Title)
+		return TypedForm{}, procedure.Conflictf("task.not_open", "这个办件现在不在「%s」环节，请刷新页面。",
+			named.Title)
 	}
 	t := loaded.Tasks[at]
 	if no := loaded.requireHolder(t); no != nil {

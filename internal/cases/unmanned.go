@@ -32,7 +32,8 @@ func allDisabled(users []record.User) bool {
 	return len(users) > 0 && !slices.ContainsFunc(users, func(u record.User) bool { return !u.Disabled })
 }
 
-// hasOnlyDisabledHolders reports whether t is flagged as unmanned and its post has holders today, all with disabled accounts.
+// hasOnlyDisabledHolders reports whether t is flagged as unmanned and its post has holders today, all with
+// disabled accounts.
 func (s *Service) hasOnlyDisabledHolders(ctx context.Context, t record.Task) (bool, error) {
 	if !t.Unmanned {
 		return false, nil
@@ -41,10 +42,12 @@ func (s *Service) hasOnlyDisabledHolders(ctx context.Context, t record.Task) (bo
 	return allDisabled(users), err
 }
 
-// specifyUnmannedCause returns text, the sentence of event e. For a TaskUnmanned event it replaces "vacant or disabled" by the cause that
-// applied on e's day. It leaves text unchanged if a holder of that day can act now, and in a closed case, because later merges and
-// appointments go on changing the posts of past days.
-func (s *Service) specifyUnmannedCause(ctx context.Context, loaded Loaded, e procedure.Event, text string) (string, error) {
+// specifyUnmannedCause returns text, the sentence of event e. For a TaskUnmanned event it replaces "vacant or disabled"
+// by the cause that applied on e's day. It leaves text unchanged if a holder of that day can act now, and in a closed
+// case, because later merges and appointments go on changing the posts of past days.
+func (s *Service) specifyUnmannedCause(
+	ctx context.Context, loaded Loaded, e procedure.Event, text string,
+) (string, error) {
 	var p procedure.Tasked
 	if e.Type != procedure.TaskUnmanned || !loaded.Case.State.Open() || json.Unmarshal(e.Data, &p) != nil {
 		return text, nil

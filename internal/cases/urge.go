@@ -8,8 +8,11 @@ import (
 	"gongzhi/procedure"
 )
 
-// urgeCase urges (催办) the first task of a case that can be urged, with the others of its stage. So a caller need not know the tasks.
-func (s *Service) urgeCase(ctx context.Context, call idempotency.Call, number string, b CaseAction) (*ActionResult, error) {
+// urgeCase urges (催办) the first task of a case that can be urged, with the others of its stage. So a caller need
+// not know the tasks.
+func (s *Service) urgeCase(
+	ctx context.Context, call idempotency.Call, number string, b CaseAction,
+) (*ActionResult, error) {
 	loaded, err := s.Load(ctx, number)
 	if err != nil {
 		return nil, err
@@ -18,7 +21,13 @@ func (s *Service) urgeCase(ctx context.Context, call idempotency.Call, number st
 	if no != nil {
 		return s.refuseOrReplay(ctx, call, Prepared{Case: loaded.Case}, no)
 	}
-	return s.ActOnTask(ctx, call, task, TaskAction{Action: procedure.ActUrge, All: true, Opinion: b.Opinion, Files: b.Files, Target: b.Target})
+	return s.ActOnTask(ctx, call, task, TaskAction{
+		Action:  procedure.ActUrge,
+		All:     true,
+		Opinion: b.Opinion,
+		Files:   b.Files,
+		Target:  b.Target,
+	})
 }
 
 // findTaskToUrge returns the id of the first open task that the user may urge now, or why there is none.

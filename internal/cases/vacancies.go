@@ -10,7 +10,9 @@ import (
 )
 
 // vacancyWarnings returns warnings about the vacant posts that a filing would need.
-func (s *Service) vacancyWarnings(ctx context.Context, kind procedure.Kind, who procedure.Filer, form json.RawMessage) (procedure.Findings, error) {
+func (s *Service) vacancyWarnings(
+	ctx context.Context, kind procedure.Kind, who procedure.Filer, form json.RawMessage,
+) (procedure.Findings, error) {
 	units := access.From(ctx).Units()
 	roster, err := vacancy.Load(ctx, s.People, units, who.District, s.Clock.Today())
 	if err != nil {

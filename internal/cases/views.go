@@ -127,22 +127,24 @@ type ActionView struct {
 
 // Needs describes the input that an action requires.
 type Needs struct {
-	Opinion     bool          `json:"opinion"`
-	Attachment  bool          `json:"attachment"`
-	Target      bool          `json:"target"`
-	ReturnTo    []StageRef    `json:"return_to,omitempty"`
-	Ground      []Ground      `json:"ground,omitempty"`
-	Removable   []TaskRef     `json:"removable,omitempty"`
-	Days        int           `json:"days,omitempty"`     // the longest extension or display
-	Period      string        `json:"period,omitempty"`   // Days in words: 5 个工作日
-	Notice      []NoticeRef   `json:"notice,omitempty"`   // the notices that can be displayed again
-	Form        bool          `json:"form,omitempty"`     // the application itself can be corrected with the answer
-	Disputed    bool          `json:"disputed,omitempty"` // the answer can name fields of the application that are wrong
-	Least       int           `json:"least,omitempty"`    // the fewest days of display that repair the defect
-	Told        bool          `json:"told,omitempty"`     // the resident reads the opinion
-	Public      string        `json:"public,omitempty" doc:"what of the answer is published if the request sets public: 说明和附件"`
-	Revises     bool          `json:"revises,omitempty"` // this answer must change the form; the task's other answers do not change it
-	Join        bool          `json:"join,omitempty"`    // the answer must name the case to join
+	Opinion    bool        `json:"opinion"`
+	Attachment bool        `json:"attachment"`
+	Target     bool        `json:"target"`
+	ReturnTo   []StageRef  `json:"return_to,omitempty"`
+	Ground     []Ground    `json:"ground,omitempty"`
+	Removable  []TaskRef   `json:"removable,omitempty"`
+	Days       int         `json:"days,omitempty"`   // the longest extension or display
+	Period     string      `json:"period,omitempty"` // Days in words: 5 个工作日
+	Notice     []NoticeRef `json:"notice,omitempty"` // the notices that can be displayed again
+	Form       bool        `json:"form,omitempty"`   // the application itself can be corrected with the answer
+	// the answer can name fields of the application that are wrong
+	Disputed bool   `json:"disputed,omitempty"`
+	Least    int    `json:"least,omitempty"` // the fewest days of display that repair the defect
+	Told     bool   `json:"told,omitempty"`  // the resident reads the opinion
+	Public   string `json:"public,omitempty" doc:"what of the answer is published if the request sets public: 说明和附件"`
+	// this answer must change the form; the task's other answers do not change it
+	Revises     bool          `json:"revises,omitempty"`
+	Join        bool          `json:"join,omitempty"` // the answer must name the case to join
 	EarliestDay calendar.Date `json:"earliest_day,omitzero" doc:"the answer may say that its step happened on this day or a later one"`
 	EarlierOnly bool          `json:"earlier_only,omitempty" doc:"the last day for the answer has passed: it is taken only with an earlier day"`
 	Private     bool          `json:"private,omitempty" doc:"the opinion and its files are withheld from most readers of the case"`
@@ -203,9 +205,10 @@ type TaskDetail struct {
 // EventView is one line of the record with its sentence.
 type EventView struct {
 	procedure.Event
-	Text        string                   `json:"text"`
-	About       string                   `json:"about,omitempty"` // whose task or which child it concerns, where the sentence does not say so
-	Post        string                   `json:"post,omitempty"`  // the title of the post in which the actor acted
+	Text string `json:"text"`
+	// whose task or which child it concerns, where the sentence does not say so
+	About       string                   `json:"about,omitempty"`
+	Post        string                   `json:"post,omitempty"` // the title of the post in which the actor acted
 	Icon        string                   `json:"icon"`
 	Attachments []record.Attachment      `json:"attachments"`
 	Changes     []procedure.ChangedValue `json:"changes,omitempty" doc:"of a correction: the wrong and the right values"`
@@ -245,7 +248,8 @@ type ActionResult struct {
 	Where   string              `json:"where,omitempty"`
 }
 
-// SetPollPath reports whether the command is pending. If so, it sets r.Where to the path prefix commands plus the command's id.
+// SetPollPath reports whether the command is pending. If so, it sets r.Where to the path prefix commands plus
+// the command's id.
 func (r *ActionResult) SetPollPath(commands string) (pending bool) {
 	if r.State == record.CommandPending {
 		r.Where = commands + r.Command
@@ -263,7 +267,8 @@ type FilingResult struct {
 	Where   string              `json:"where,omitempty"`
 }
 
-// SetPollPath reports whether the command is pending. If so, it sets r.Where to the path prefix commands plus the command's id.
+// SetPollPath reports whether the command is pending. If so, it sets r.Where to the path prefix commands plus
+// the command's id.
 func (r *FilingResult) SetPollPath(commands string) (pending bool) {
 	if r.State == record.CommandPending {
 		r.Where = commands + r.Command

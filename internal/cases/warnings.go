@@ -10,9 +10,10 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// warningsToStore returns the warnings in found that may be stored for reviewers; never nil. All who see the case read them unencrypted, so
-// it drops those that may quote a private field. For a definition with any private field it drops all, because each may quote any field.
-// The exception is flow.CodeUnlisted, which quotes no value, and which only the readers of its field get.
+// warningsToStore returns the warnings in found that may be stored for reviewers; never nil. All who see the case read
+// them unencrypted, so it drops those that may quote a private field. For a definition with any private field it drops
+// all, because each may quote any field. The exception is flow.CodeUnlisted, which quotes no value, and which only the
+// readers of its field get.
 func warningsToStore(p procedure.Procedure, found []procedure.Finding) []procedure.Finding {
 	kept := []procedure.Finding{}
 	private, err := p.Private()
@@ -35,7 +36,8 @@ func rewritesApplication(stage procedure.Stage) bool {
 	return slices.Contains(stage.Writes, procedure.Application)
 }
 
-// loadWarnings returns the warnings of the applicant's last version of the form, and the findings of a recheck of the open tasks.
+// loadWarnings returns the warnings of the applicant's last version of the form, and the findings of a recheck
+// of the open tasks.
 func (s *Service) loadWarnings(ctx context.Context, loaded Loaded, filing record.Filing) ([]procedure.Finding, error) {
 	command, err := s.Reader.Command(ctx, loaded.lastApplicationCommand(filing))
 	if err != nil && procedure.AsError(err) == nil { // a command that is not stored has no warnings
@@ -55,7 +57,8 @@ func (s *Service) loadWarnings(ctx context.Context, loaded Loaded, filing record
 	return warnings, nil
 }
 
-// recheck returns the findings of Intake.Recheck on the stored application at t's stage; nil if t has ended or the intake has no Recheck.
+// recheck returns the findings of Intake.Recheck on the stored application at t's stage; nil if t has ended or the
+// intake has no Recheck.
 func (s *Service) recheck(ctx context.Context, t record.Task) (procedure.Findings, error) {
 	recheck := s.Intakes[t.Kind].Recheck
 	if recheck == nil || !t.Unfinished() {
@@ -64,8 +67,8 @@ func (s *Service) recheck(ctx context.Context, t record.Task) (procedure.Finding
 	return recheck(ctx, t.Case, t.Stage)
 }
 
-// recheckApproval refuses an Agree answer if validating the application again yields a blocking finding. This is not done in
-// loadBlockers, because task lists would then have to read other cases for each row.
+// recheckApproval refuses an Agree answer if validating the application again yields a blocking finding. This is not
+// done in loadBlockers, because task lists would then have to read other cases for each row.
 func (s *Service) recheckApproval(ctx context.Context, t record.Task, c procedure.Command) error {
 	if c.Action != procedure.ActAnswer || c.Answer != procedure.Agree {
 		return nil
@@ -77,7 +80,8 @@ func (s *Service) recheckApproval(ctx context.Context, t record.Task, c procedur
 	return err
 }
 
-// lastApplicationCommand returns the id of the command that last wrote the whole application: a supplement, or else the filing.
+// lastApplicationCommand returns the id of the command that last wrote the whole application: a supplement,
+// or else the filing.
 func (loaded Loaded) lastApplicationCommand(filing record.Filing) string {
 	for i, v := range slices.Backward(filing.Versions) {
 		stage, _ := loaded.proc.Stage(v.Stage)

@@ -10,7 +10,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// This file takes procedure.Withheld out of tasks and events. As with private fields, the hashes that cover it are left out too.
+// This file takes procedure.Withheld out of tasks and events. As with private fields, the hashes that cover it
+// are left out too.
 
 // withheldOpinion stands in for an opinion that the user may not read.
 const withheldOpinion = "（涉及个人情况，不显示）"
@@ -21,7 +22,10 @@ func (s *Service) applyWithheld(ctx context.Context, loaded Loaded) (Loaded, err
 	if declared.IsEmpty() {
 		return loaded, nil
 	}
-	loaded.withheld = procedure.Withheld{Names: declared.Names, Opinions: slices.DeleteFunc(slices.Clone(declared.Opinions), loaded.readsOpinion)}
+	loaded.withheld = procedure.Withheld{
+		Names:    declared.Names,
+		Opinions: slices.DeleteFunc(slices.Clone(declared.Opinions), loaded.readsOpinion),
+	}
 	if mayReadRoll := s.extension(loaded.proc).MayReadRoll; mayReadRoll != nil && len(declared.Names) > 0 {
 		may, err := mayReadRoll(loaded.scopedContext(ctx), loaded.Case)
 		if err != nil {
@@ -47,7 +51,8 @@ func (loaded Loaded) readsOpinion(o procedure.PrivateOpinion) bool {
 	})
 }
 
-// withholdsAnswer reports whether the user may not read the opinion and files of an answer to t. Whoever was handed t reads his own.
+// withholdsAnswer reports whether the user may not read the opinion and files of an answer to t. Whoever was
+// handed t reads his own.
 func (loaded Loaded) withholdsAnswer(t record.Task, answer procedure.Answer) bool {
 	if !loaded.withheld.HasOpinion(t.Stage, answer) {
 		return false
@@ -72,7 +77,8 @@ func hasHelpersReply(t record.Task) bool {
 
 // redactListedTask is redactTask for a row of a list. Lists have other people's tasks only while these are open.
 func (s *Service) redactListedTask(ctx context.Context, t record.Task) (record.Task, error) {
-	if !t.Unfinished() || !hasHelpersReply(t) || !s.ProcedureOfTask(t).Withheld.HasOpinion(t.Stage, procedure.NoAnswer) {
+	if !t.Unfinished() || !hasHelpersReply(t) ||
+		!s.ProcedureOfTask(t).Withheld.HasOpinion(t.Stage, procedure.NoAnswer) {
 		return t, nil
 	}
 	loaded, err := s.loadCurrent(ctx, t.Case)
@@ -100,7 +106,9 @@ func (loaded Loaded) isPrivateAnswer(e procedure.Event, isPrivate func(record.Ta
 	return isPrivate(t, answered.Answer)
 }
 
-func (loaded Loaded) isPrivateCorrection(o procedure.CorrectedOpinion, isPrivate func(record.Task, procedure.Answer) bool) bool {
+func (loaded Loaded) isPrivateCorrection(
+	o procedure.CorrectedOpinion, isPrivate func(record.Task, procedure.Answer) bool,
+) bool {
 	t := loaded.findTask(o.Task)
 	t.Stage = o.Stage
 	if t.Answer != procedure.NoAnswer {
@@ -123,7 +131,8 @@ func (loaded Loaded) withholdsFiles(e procedure.Event) bool {
 	case e.Type == procedure.CaseStarted:
 		return loaded.withheld.HasOpinion("", procedure.NoAnswer)
 	case e.Type == procedure.CorrectionProposed || e.Type == procedure.CaseCorrected:
-		return loaded.withheld.HasOpinion("", procedure.NoAnswer) || slices.ContainsFunc(correctedFieldsOf(e).Opinions, loaded.withholdsCorrected)
+		return loaded.withheld.HasOpinion("", procedure.NoAnswer) ||
+			slices.ContainsFunc(correctedFieldsOf(e).Opinions, loaded.withholdsCorrected)
 	}
 	return loaded.isPrivateAnswer(e, loaded.withholdsAnswer)
 }
@@ -133,7 +142,8 @@ func (loaded Loaded) withholdsNote(e procedure.Event) bool {
 	return e.Note != "" && loaded.isPrivateAnswer(e, loaded.withholdsAnswer)
 }
 
-// eventWithoutWithheld returns e without the names and the opinion that are withheld from the user, and without its hashes.
+// eventWithoutWithheld returns e without the names and the opinion that are withheld from the user, and
+// without its hashes.
 func (loaded Loaded) eventWithoutWithheld(e procedure.Event) procedure.Event {
 	e.Hash, e.Prev = "", ""
 	e.Fields = withoutNames(e.Fields, loaded.withheld.Names)
@@ -148,13 +158,15 @@ func (s *Service) hasWithheld(ctx context.Context, loaded Loaded) (bool, error) 
 	if loaded.withheld.IsEmpty() {
 		return false, nil
 	}
-	events, _, err := s.loadEventsWithFiledForm(ctx, record.Case{Number: loaded.Case.Number}) // also those recorded since loaded was loaded
+	// also those recorded since loaded was loaded
+	events, _, err := s.loadEventsWithFiledForm(ctx, record.Case{Number: loaded.Case.Number})
 	return slices.ContainsFunc(events, func(e procedure.Event) bool {
 		return loaded.withholdsNote(e) || len(listNames(e.Fields, loaded.withheld.Names)) > 0
 	}), err
 }
 
-// hidesHashes reports whether the hashes of the case cover anything that the user may not read. hidden are his hidden fields.
+// hidesHashes reports whether the hashes of the case cover anything that the user may not read. hidden are
+// his hidden fields.
 func (s *Service) hidesHashes(ctx context.Context, loaded Loaded, hidden []string) (bool, error) {
 	if len(hidden) > 0 {
 		return true, nil
@@ -165,7 +177,8 @@ func (s *Service) hidesHashes(ctx context.Context, loaded Loaded, hidden []strin
 	return s.hasWithheld(ctx, loaded)
 }
 
-// listSensitiveTexts returns those names and private opinions in events that the user reads, and that other readers may not.
+// listSensitiveTexts returns those names and private opinions in events that the user reads, and that
+// other readers may not.
 func (loaded Loaded) listSensitiveTexts(events []procedure.Event) (texts []string) {
 	isPrivate := func(t record.Task, answer procedure.Answer) bool {
 		return loaded.proc.Withheld.HasOpinion(t.Stage, answer)
@@ -182,7 +195,8 @@ func (loaded Loaded) listSensitiveTexts(events []procedure.Event) (texts []strin
 	return slices.Compact(texts)
 }
 
-// RedactDraft returns d without what its owner may not read. The draft of an answer that the case has refused holds the whole form.
+// RedactDraft returns d without what its owner may not read. The draft of an answer that the case has refused
+// holds the whole form.
 func (s *Service) RedactDraft(ctx context.Context, d record.Draft) (record.Draft, error) {
 	var kept struct {
 		Case   string

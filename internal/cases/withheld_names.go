@@ -25,7 +25,8 @@ func readTable(form json.RawMessage, table string) (rows []tableRow) {
 
 // withTable returns a form with other rows in a table that it has.
 func withTable(form json.RawMessage, table string, rows []tableRow) json.RawMessage {
-	edited, _ := editMembers(form, func(field string, value json.RawMessage) (json.RawMessage, error) { // readTable has decoded both
+	// readTable has decoded both
+	edited, _ := editMembers(form, func(field string, value json.RawMessage) (json.RawMessage, error) {
 		if field == table {
 			return json.Marshal(rows)
 		}
@@ -61,7 +62,8 @@ func listNames(form json.RawMessage, columns []procedure.RollNames) (names []str
 	return names
 }
 
-// withoutNames returns a form in which the names in some columns are replaced by their number. A form without any stays as it is.
+// withoutNames returns a form in which the names in some columns are replaced by their number. A form without
+// any stays as it is.
 func withoutNames(form json.RawMessage, columns []procedure.RollNames) json.RawMessage {
 	for _, c := range columns {
 		rows := readTable(form, c.Table)
@@ -80,7 +82,8 @@ func withoutNames(form json.RawMessage, columns []procedure.RollNames) json.RawM
 	return form
 }
 
-// versionsWithoutNames returns copies of a form's versions without the names in some columns. Those that had any lose their hashes.
+// versionsWithoutNames returns copies of a form's versions without the names in some columns. Those that had any
+// lose their hashes.
 func versionsWithoutNames(versions []record.FormVersion, columns []procedure.RollNames) []record.FormVersion {
 	versions = slices.Clone(versions)
 	for i, v := range versions {
@@ -97,7 +100,8 @@ func hashedWithoutNames(form json.RawMessage, hash string, columns []procedure.R
 	return withoutNames(form, columns), ""
 }
 
-// restoreNames reverses withoutNames in the form sent. Its sender can add names to a row, and removes them only with the row.
+// restoreNames reverses withoutNames in the form sent. Its sender can add names to a row, and removes them
+// only with the row.
 func restoreNames(stored, sent json.RawMessage, columns []procedure.RollNames) json.RawMessage {
 	for _, c := range columns {
 		before, rows := readTable(stored, c.Table), readTable(sent, c.Table)
@@ -123,8 +127,8 @@ func restoreNames(stored, sent json.RawMessage, columns []procedure.RollNames) j
 	return sent
 }
 
-// findStoredRow returns the stored row that sent[i] continues: the one with its name, or else the one in its place if that has been
-// renamed and still has a number. It returns nil for a new row.
+// findStoredRow returns the stored row that sent[i] continues: the one with its name, or else the one in its place if
+// that has been renamed and still has a number. It returns nil for a new row.
 func findStoredRow(stored, sent []tableRow, i int, c procedure.RollNames) tableRow {
 	if i < len(stored) && sent[i].hasSameName(stored[i]) {
 		return stored[i]

@@ -41,14 +41,19 @@ func TestWhereAPrivateOpinionIsWithheld(t *testing.T) {
 	filesOf(procedure.TaskAnswered, agreed).gives(true, "a private answer", all)
 	filesOf(procedure.TaskAnswered, agreed).gives(false, "another answer", refusals)
 	filesOf(procedure.TaskOpened, agreed).gives(false, "no answer", all)
-	filesOf(procedure.TaskMoved, procedure.Moved{Task: "review", How: procedure.ActAnswer}).gives(true, "a helper's reply", all)
-	filesOf(procedure.TaskMoved, procedure.Moved{Task: "decide", How: procedure.ActAnswer}).gives(false, "one in another stage", all)
-	filesOf(procedure.TaskMoved, procedure.Moved{Task: "review", How: procedure.ActTransfer}).gives(false, "a transfer", all)
+	filesOf(procedure.TaskMoved, procedure.Moved{Task: "review", How: procedure.ActAnswer}).
+		gives(true, "a helper's reply", all)
+	filesOf(procedure.TaskMoved, procedure.Moved{Task: "decide", How: procedure.ActAnswer}).
+		gives(false, "one in another stage", all)
+	filesOf(procedure.TaskMoved, procedure.Moved{Task: "review", How: procedure.ActTransfer}).
+		gives(false, "a transfer", all)
 	filesOf(procedure.CaseStarted, nil).gives(true, "a private filing", filing)
 	filesOf(procedure.CaseStarted, nil).gives(false, "another filing", all)
 	filesOf(procedure.CaseCorrected, nil).gives(true, "the correction of a private filing", filing)
 	filesOf(procedure.OpinionCorrected, corrected).gives(true, "a corrected opinion", all)
-	rule := filesOf(procedure.CorrectionProposed, procedure.CorrectedFields{Opinions: []procedure.CorrectedOpinion{corrected}})
+	rule := filesOf(procedure.CorrectionProposed, procedure.CorrectedFields{
+		Opinions: []procedure.CorrectedOpinion{corrected},
+	})
 	rule.gives(true, "the correction of a private answer", refusals, answerIs(procedure.Object))
 	rule.gives(false, "that of another answer", refusals, answerIs(procedure.Agree))
 	rule.gives(true, "that of one which was taken back", refusals)
@@ -64,5 +69,7 @@ func TestWhereAPrivateOpinionIsWithheld(t *testing.T) {
 	rule = ruleOf(t, func(s *sample) bool { return s.redactTask(*s.task).Handed.Text == withheldOpinion }, all, replied)
 	rule.gives(true, "the reply of another's helper", asHead)
 	rule.gives(false, "that of his own")
-	rule.gives(false, "the reason for a transfer", asHead, func(s *sample) { s.task.Handed.How = procedure.ActTransfer })
+	rule.gives(false, "the reason for a transfer", asHead, func(s *sample) {
+		s.task.Handed.How = procedure.ActTransfer
+	})
 }

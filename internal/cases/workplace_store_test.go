@@ -268,5 +268,6 @@ func (a workplaceAccounts) AskToVerify(context.Context, []record.Post, string, s
 func (a workplaceAccounts) MarkControls(context.Context, string, []record.ControlMark) error {
 	return nil
 }
+
 func (a workplaceAccounts) NoteTokenUse(context.Context, string, string, time.Time) error { return nil }
 func (a workplaceAccounts) WriteDailyAudit(context.Context, record.AuditEntry) error      { return nil }

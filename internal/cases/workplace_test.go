@@ -135,6 +135,7 @@ func stageOf(name string, role procedure.Role) procedure.Stage {
 func streetOffice() procedure.Holder {
 	return procedure.Holder{Unit: "street", Role: procedure.StreetOffice}
 }
+
 func streetHead() procedure.Holder {
 	return procedure.Holder{Unit: "street", Role: procedure.StreetHead}
 }

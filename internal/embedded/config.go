@@ -23,9 +23,9 @@ const (
 	shards      = 1 // fixed for ever when the file is made; more shards gain nothing on one SQLite connection
 )
 
-// storeConfig returns the engine's SQL configuration for the data file at path. instance must differ for each start in a process: the
-// SQLite plugin keeps its connections for ever, by name, and would otherwise return one to a file that a migration has renamed since.
-// instance is passed as the parameter "setup", which SQLite ignores.
+// storeConfig returns the engine's SQL configuration for the data file at path. instance must differ for each start in
+// a process: the SQLite plugin keeps its connections for ever, by name, and would otherwise return one to a file that a
+// migration has renamed since. instance is passed as the parameter "setup", which SQLite ignores.
 func storeConfig(path, instance string) *config.SQL {
 	return &config.SQL{
 		PluginName:   pluginName,
@@ -51,8 +51,8 @@ func (o Options) dynamicValues() dynamicconfig.StaticClient {
 		dynamicconfig.NumConsecutiveWorkflowTaskProblemsToTriggerSearchAttribute.Key(): 1,
 		// The console's lists share one frontend; the default of 10 a second refuses them.
 		dynamicconfig.FrontendMaxNamespaceVisibilityRPSPerInstance.Key(): 100,
-		// Each page of a list is found from the beginning of the index: a hundred thousand open cases are listed in ten pages, not in
-		// a hundred.
+		// Each page of a list is found from the beginning of the index: a hundred thousand open cases are listed in ten
+		// pages, not in a hundred.
 		dynamicconfig.FrontendVisibilityMaxPageSize.Key(): 10_000,
 		// The columns of the SQL schema hold 255 characters.
 		dynamicconfig.MaxIDLengthLimit.Key(): 255,
@@ -67,26 +67,29 @@ func (o Options) dynamicValues() dynamicconfig.StaticClient {
 		dynamicconfig.MatchingNumTaskqueueWritePartitions.Key(): 1,
 		// By default a shard writes one thing at a time, and no commits could share an fsync (writes.go).
 		dynamicconfig.ShardIOConcurrency.Key(): 16,
-		// The default of 512 goroutines for each queue would wait for the same connection. Two are enough to let timers run out: when
-		// thousands do at once, what they wake has to be worked on as fast as it comes.
+		// The default of 512 goroutines for each queue would wait for the same connection. Two are enough to let timers
+		// run out: when thousands do at once, what they wake has to be worked on as fast as it comes.
 		dynamicconfig.TransferProcessorSchedulerWorkerCount.Key(): schedulerWorkers,
 		dynamicconfig.TimerProcessorSchedulerWorkerCount.Key():    2,
-		// Timers are looked up through an index (plugin.go): with the default of 20 lookups of 100 a second, thousands that run out at once
-		// would wait to be read while the processor rests.
+		// Timers are looked up through an index (plugin.go): with the default of 20 lookups of 100 a second, thousands
+		// that run out at once would wait to be read while the processor rests.
 		dynamicconfig.TimerProcessorMaxPollRPS.Key(): 50,
 		dynamicconfig.TimerTaskBatchSize.Key():       400,
-		// A queue goes through all tasks that it has not struck off whenever it looks for new ones, and by default strikes off twice a minute.
+		// A queue goes through all tasks that it has not struck off whenever it looks for new ones, and by default
+		// strikes off twice a minute.
 		dynamicconfig.TimerProcessorUpdateAckInterval.Key():      2 * time.Second,
 		dynamicconfig.TransferProcessorUpdateAckInterval.Key():   5 * time.Second,
 		dynamicconfig.VisibilityProcessorUpdateAckInterval.Key(): 5 * time.Second,
-		// A queue with 9,000 tasks in memory drops them and rests for ten seconds. Here it stops reading before that, and goes on as soon as
-		// there is room.
+		// A queue with 9,000 tasks in memory drops them and rests for ten seconds. Here it stops reading before that,
+		// and goes on as soon as there is room.
 		dynamicconfig.QueuePendingTaskMaxCount.Key():          5_000,
 		dynamicconfig.TimerProcessorPollBackoffInterval.Key(): 200 * time.Millisecond,
-		// Nor does it put a busy namespace behind the others, which left the processor idle for a sixth of a morning's reminders. If the
-		// timer of the sweep waits too long behind them, a server looks itself (app/fallback_sweep.go).
+		// Nor does it put a busy namespace behind the others, which left the processor idle for a sixth of a morning's
+		// reminders. If the timer of the sweep waits too long behind them, a server looks itself
+		// (app/fallback_sweep.go).
 		dynamicconfig.QueueMoveGroupTaskCountBase.Key(): 0,
-		// A second with more timers than two pages hold is normal: by default the third look at it puts it behind all later ones.
+		// A second with more timers than two pages hold is normal: by default the third look at it puts it
+		// behind all later ones.
 		dynamicconfig.QueueReaderStuckCriticalAttempts.Key():                    1000,
 		dynamicconfig.VisibilityProcessorSchedulerWorkerCount.Key():             schedulerWorkers,
 		dynamicconfig.MemoryTimerProcessorSchedulerWorkerCount.Key():            schedulerWorkers,
@@ -102,44 +105,63 @@ func (o Options) dynamicValues() dynamicconfig.StaticClient {
 
 const schedulerWorkers = 32
 
-// newEngine builds the Temporal server and binds its listeners. ports has one port for each of its services, the frontend's first.
-func newEngine(store *config.SQL, dynamic dynamicconfig.StaticClient, ports []int, secured mutualTLS, logger log.Logger) (temporal.Server, error) {
+// newEngine builds the Temporal server and binds its listeners. ports has one port for each of its services, the
+// frontend's first.
+func newEngine(
+	store *config.SQL, dynamic dynamicconfig.StaticClient, ports []int, secured mutualTLS, logger log.Logger,
+) (temporal.Server, error) {
 	frontend := net.JoinHostPort(loopback, strconv.Itoa(ports[0]))
 	off := config.HistoryArchival{State: "disabled"}
 	settings := &config.Config{
-		Global: config.Global{Membership: config.Membership{
-			MaxJoinDuration: 30 * time.Second, BroadcastAddress: loopback,
-		}}, // Metrics and PProf stay unset: each would open a port
+		Global: config.Global{
+			Membership: config.Membership{
+				MaxJoinDuration:  30 * time.Second,
+				BroadcastAddress: loopback,
+			},
+		}, // Metrics and PProf stay unset: each would open a port
 		Persistence: config.Persistence{
-			DefaultStore: storeName, VisibilityStore: storeName, NumHistoryShards: shards,
-			DataStores: map[string]config.DataStore{storeName: {SQL: store}},
+			DefaultStore:     storeName,
+			VisibilityStore:  storeName,
+			NumHistoryShards: shards,
+			DataStores:       map[string]config.DataStore{storeName: {SQL: store}},
 		},
 		ClusterMetadata: &cluster.Config{
-			FailoverVersionIncrement: 10, MasterClusterName: clusterName, CurrentClusterName: clusterName,
-			ClusterInformation: map[string]cluster.ClusterInformation{clusterName: {
-				Enabled: true, InitialFailoverVersion: 1, RPCAddress: frontend,
-			}},
+			FailoverVersionIncrement: 10,
+			MasterClusterName:        clusterName,
+			CurrentClusterName:       clusterName,
+			ClusterInformation: map[string]cluster.ClusterInformation{
+				clusterName: {
+					Enabled:                true,
+					InitialFailoverVersion: 1,
+					RPCAddress:             frontend,
+				},
+			},
 		},
 		DCRedirectionPolicy: config.DCRedirectionPolicy{Policy: "noop"},
 		Archival:            config.Archival{History: off, Visibility: config.VisibilityArchival{State: "disabled"}},
-		NamespaceDefaults: config.NamespaceDefaults{Archival: config.ArchivalNamespaceDefaults{
-			History:    config.HistoryArchivalNamespaceDefaults{State: "disabled"},
-			Visibility: config.VisibilityArchivalNamespaceDefaults{State: "disabled"},
-		}},
+		NamespaceDefaults: config.NamespaceDefaults{
+			Archival: config.ArchivalNamespaceDefaults{
+				History:    config.HistoryArchivalNamespaceDefaults{State: "disabled"},
+				Visibility: config.VisibilityArchivalNamespaceDefaults{State: "disabled"},
+			},
+		},
 		PublicClient: config.PublicClient{HostPort: frontend},
 		Services:     map[string]config.Service{},
 	}
 	hosts := map[primitives.ServiceName]static.Hosts{}
 	for i, service := range temporal.DefaultServices {
 		settings.Services[service] = config.Service{RPC: config.RPC{BindOnIP: loopback, GRPCPort: ports[i]}}
-		hosts[primitives.ServiceName(service)] = static.SingleLocalHost(net.JoinHostPort(loopback, strconv.Itoa(ports[i])))
+		hosts[primitives.ServiceName(service)] = static.SingleLocalHost(
+			net.JoinHostPort(loopback, strconv.Itoa(ports[i])),
+		)
 	}
 	engine, err := temporal.NewServer(
 		temporal.WithConfig(settings),
 		temporal.ForServices(temporal.DefaultServices),
 		temporal.WithStaticHosts(hosts),
 		temporal.WithLogger(logger),
-		// With static hosts there is no membership port, and without an HTTP port none is opened: every port is one of gRPC.
+		// With static hosts there is no membership port, and without an HTTP port none is opened: every
+		// port is one of gRPC.
 		temporal.WithTLSConfigFactory(secured),
 		// Whoever has the credential may do everything; what a person may do is decided by the platform's own API.
 		temporal.WithAuthorizer(authorization.NewNoopAuthorizer()),
@@ -154,8 +176,8 @@ func newEngine(store *config.SQL, dynamic dynamicconfig.StaticClient, ports []in
 	return engine, nil
 }
 
-// pickPorts returns n different free ports on the loopback address. If first is not 0, it is the first port, and an error if it is in use.
-// The ports are released on return, for the engine to bind.
+// pickPorts returns n different free ports on the loopback address. If first is not 0, it is the first port, and an
+// error if it is in use. The ports are released on return, for the engine to bind.
 func pickPorts(n, first int) ([]int, error) {
 	ports := make([]int, 0, n)
 	for i := range n {

@@ -18,12 +18,12 @@ import (
 	"go.temporal.io/server/common/rpc/encryption"
 )
 
-// CredentialFile is the file in the data folder that has the address of the running engine in its first line, and then the credential.
-// Only the folder's owner reads it.
+// CredentialFile is the file in the data folder that has the address of the running engine in its first line, and then
+// the credential. Only the folder's owner reads it.
 const CredentialFile = "engine.pem"
 
-// NewCredential returns a self-signed certificate and its private key, in PEM. The engine's services and their clients all present it and
-// trust nothing else.
+// NewCredential returns a self-signed certificate and its private key, in PEM. The engine's services and their clients
+// all present it and trust nothing else.
 func NewCredential() (string, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
@@ -33,7 +33,8 @@ func NewCredential() (string, error) {
 		Subject:     pkix.Name{CommonName: "gongzhi engine"},
 		IPAddresses: []net.IP{net.ParseIP(loopback)},
 		// It is valid for one run of the process, however long that is and however the machine's clock is set.
-		NotBefore: time.Unix(0, 0), NotAfter: time.Date(9999, 12, 31, 0, 0, 0, 0, time.UTC),
+		NotBefore:   time.Unix(0, 0),
+		NotAfter:    time.Date(9999, 12, 31, 0, 0, 0, 0, time.UTC),
 		KeyUsage:    x509.KeyUsageDigitalSignature,
 		ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth},
 	}
@@ -62,8 +63,17 @@ func newMutualTLS(credential string) (mutualTLS, error) {
 	}
 	trusted := x509.NewCertPool()
 	trusted.AppendCertsFromPEM([]byte(credential))
-	return mutualTLS{credential, &tls.Config{MinVersion: tls.VersionTLS13, Certificates: []tls.Certificate{own},
-		RootCAs: trusted, ServerName: loopback, ClientCAs: trusted, ClientAuth: tls.RequireAndVerifyClientCert}}, nil
+	return mutualTLS{
+		credential,
+		&tls.Config{
+			MinVersion:   tls.VersionTLS13,
+			Certificates: []tls.Certificate{own},
+			RootCAs:      trusted,
+			ServerName:   loopback,
+			ClientCAs:    trusted,
+			ClientAuth:   tls.RequireAndVerifyClientCert,
+		},
+	}, nil
 }
 
 func (m mutualTLS) GetInternodeServerConfig() (*tls.Config, error) { return m.config.Clone(), nil }
@@ -85,8 +95,8 @@ func (s *Server) Credential() string { return s.tls.credential }
 // TLS returns a copy of the TLS configuration that a client needs to connect to the engine.
 func (s *Server) TLS() *tls.Config { return s.tls.config.Clone() }
 
-// writeCredential writes the engine's address and credential to CredentialFile, for the owner only. It removes the file first, because
-// one left by a killed process may have other permissions by now.
+// writeCredential writes the engine's address and credential to CredentialFile, for the owner only. It removes the file
+// first, because one left by a killed process may have other permissions by now.
 func (s *Server) writeCredential() error {
 	if err := s.removeCredential(); err != nil {
 		return err

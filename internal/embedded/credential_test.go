@@ -48,7 +48,8 @@ func TestEveryPortDemandsTheCredential(t *testing.T) {
 	require.Len(t, ports, 4)
 	for _, port := range ports {
 		ask := func(with credentials.TransportCredentials) codes.Code {
-			conn, err := grpc.NewClient("passthrough:///"+net.JoinHostPort(loopback, strconv.Itoa(port)), grpc.WithTransportCredentials(with))
+			conn, err := grpc.NewClient("passthrough:///"+net.JoinHostPort(loopback, strconv.Itoa(port)),
+				grpc.WithTransportCredentials(with))
 			require.NoError(t, err)
 			defer func() { require.NoError(t, conn.Close()) }()
 			_, err = healthpb.NewHealthClient(conn).Check(testContext(t), &healthpb.HealthCheckRequest{})

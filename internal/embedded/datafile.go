@@ -71,8 +71,9 @@ func (d dataFile) path() string { return filepath.Join(d.dir, dataName) }
 // temporaryPath returns the path under which a new data file is built before it is renamed.
 func (d dataFile) temporaryPath() string { return filepath.Join(d.dir, freshName) }
 
-// prepare creates or migrates the data file, if needed, so that it has this build's schema. It refuses a foreign file, and a newer
-// engine's schema. After an interruption the folder holds the whole old or new file, and the next call continues.
+// prepare creates or migrates the data file, if needed, so that it has this build's schema. It refuses a
+// foreign file, and a newer engine's schema. After an interruption the folder holds the whole old or new file,
+// and the next call continues.
 func (d dataFile) prepare(ctx context.Context) error {
 	if err := d.removeLeftovers(); err != nil {
 		return err
@@ -103,7 +104,12 @@ func (d dataFile) prepare(ctx context.Context) error {
 
 // removeLeftovers removes what an interrupted create or migrate left behind.
 func (d dataFile) removeLeftovers() error {
-	names := []string{d.temporaryPath(), d.temporaryPath() + "-journal", d.temporaryPath() + "-wal", d.temporaryPath() + "-shm"}
+	names := []string{
+		d.temporaryPath(),
+		d.temporaryPath() + "-journal",
+		d.temporaryPath() + "-wal",
+		d.temporaryPath() + "-shm",
+	}
 	copies, err := filepath.Glob(filepath.Join(globQuote(d.dir), dataName+".*"+copySuffix))
 	if err != nil {
 		return newError(CodeStorage, err, "无法读取数据目录 %s", d.dir)
@@ -116,11 +122,13 @@ func (d dataFile) removeLeftovers() error {
 	return nil
 }
 
-// create builds the data file under a temporary name, fsyncs it and renames it. It refuses a folder with a non-empty write-ahead log.
+// create builds the data file under a temporary name, fsyncs it and renames it. It refuses a folder with a
+// non-empty write-ahead log.
 func (d dataFile) create(ctx context.Context) error {
 	// The log of a data file that has vanished may hold the last changes, and would be replayed onto a new file.
 	if info, err := os.Stat(d.path() + "-wal"); err == nil && info.Size() > 0 {
-		return newError(CodeForeign, nil, "数据目录 %s 中只有引擎日志而没有数据文件，请恢复 %s 或移走该日志", d.dir, dataName)
+		return newError(CodeForeign, nil, "数据目录 %s 中只有引擎日志而没有数据文件，请恢复 %s 或移走该日志",
+			d.dir, dataName)
 	}
 	if err := d.dropLog(); err != nil {
 		return newError(CodeStorage, err, "无法清理数据目录 %s", d.dir)
@@ -134,8 +142,8 @@ func (d dataFile) create(ctx context.Context) error {
 	return nil
 }
 
-// buildFresh creates the temporary file with this build's schema and stamp (schema hash and engine version), and then calls fill, if not
-// nil. It uses no journal and no fsync, because a partial file is discarded; publishFresh syncs it.
+// buildFresh creates the temporary file with this build's schema and stamp (schema hash and engine version), and then
+// calls fill, if not nil. It uses no journal and no fsync, because a partial file is discarded; publishFresh syncs it.
 func (d dataFile) buildFresh(ctx context.Context, fill func(*sql.Conn) error) (err error) {
 	// SQLite would make a file that others can read, and its logs take over the rights of the file.
 	file, err := os.OpenFile(d.temporaryPath(), os.O_CREATE|os.O_EXCL|os.O_RDWR, 0o600)
@@ -187,7 +195,8 @@ func (d dataFile) publishFresh() error {
 
 type stamp struct{ hash, version string }
 
-// readStamp returns the schema hash and engine version stored in the data file. A file without them is refused with CodeForeign.
+// readStamp returns the schema hash and engine version stored in the data file. A file without them is refused
+// with CodeForeign.
 func (d dataFile) readStamp(ctx context.Context) (s stamp, err error) {
 	db, err := openSQLite(d.path(), "mode=rw")
 	if err != nil {
@@ -204,7 +213,9 @@ func (d dataFile) readStamp(ctx context.Context) (s stamp, err error) {
 		return stamp{}, newError(CodeStorage, err, "无法读取引擎数据文件 %s", d.path())
 	}
 	if tables == 0 {
-		return stamp{}, newError(CodeForeign, nil, "文件 %s 不是本系统建立的引擎数据文件，请把它移走。这个目录里已经有办件的，再执行 gongzhi recover 按记录重建", d.path())
+		return stamp{}, newError(CodeForeign, nil,
+			"文件 %s 不是本系统建立的引擎数据文件，请把它移走。这个目录里已经有办件的，再执行 gongzhi recover 按记录重建",
+			d.path())
 	}
 	const read = "SELECT schema_hash, server_version FROM gongzhi_stamp WHERE id = 1"
 	if err := db.QueryRowContext(ctx, read).Scan(&s.hash, &s.version); err != nil {
@@ -226,8 +237,8 @@ func (d dataFile) writeVersion(ctx context.Context) error {
 	return nil
 }
 
-// checkpoint writes SQLite's write-ahead log into the data file after the engine has stopped, so that the file alone can be copied.
-// A failure loses nothing: SQLite does the same when it next opens the file.
+// checkpoint writes SQLite's write-ahead log into the data file after the engine has stopped, so that the file alone
+// can be copied. A failure loses nothing: SQLite does the same when it next opens the file.
 func (d dataFile) checkpoint(ctx context.Context) error {
 	db, err := openSQLite(d.path(), "mode=rw")
 	if err != nil {
@@ -237,7 +248,8 @@ func (d dataFile) checkpoint(ctx context.Context) error {
 	return errors.Join(err, db.Close())
 }
 
-// openSQLite opens a file with one connection. mode is a URI parameter such as "mode=rw"; each pragma has the form name=value.
+// openSQLite opens a file with one connection. mode is a URI parameter such as "mode=rw"; each pragma has
+// the form name=value.
 func openSQLite(path, mode string, pragmas ...string) (*sql.DB, error) {
 	name := "file:" + uriPath(path) + "?" + mode + "&_pragma=busy_timeout=10000"
 	for _, pragma := range pragmas {

@@ -50,7 +50,12 @@ func TestCreateIsWholeOrNothing(t *testing.T) {
 	require.FileExists(t, d.temporaryPath())
 	require.NoFileExists(t, d.path(), "half a schema never bears the name of the data file")
 	backup := filepath.Join(dir, dataName+".0123456789abcdef.bak")
-	for _, name := range []string{d.temporaryPath() + "-journal", d.temporaryPath() + "-wal", d.temporaryPath() + "-shm", backup + copySuffix} {
+	for _, name := range []string{
+		d.temporaryPath() + "-journal",
+		d.temporaryPath() + "-wal",
+		d.temporaryPath() + "-shm",
+		backup + copySuffix,
+	} {
 		require.NoError(t, os.WriteFile(name, []byte("left over"), 0o600))
 	}
 	require.NoError(t, os.WriteFile(backup, []byte("a finished backup"), 0o600))

@@ -1,6 +1,6 @@
 // Package embedded runs a complete Temporal server (frontend, history, matching, worker) inside this process, on one
-// SQLite file in one folder. It is the engine of `gongzhi up`: no other program, no network beyond the loopback address,
-// and there only for clients that have its credential.
+// SQLite file in one folder. It is the engine of `gongzhi up`: no other program, no network beyond the loopback
+// address, and there only for clients that have its credential.
 //
 // Import rule: only cmd/gongzhi and tests may import this package. It pulls in the whole server, about 180 MB of
 // binary; everything else talks to Temporal through its client and never knows where the engine runs.
@@ -29,9 +29,9 @@ import (
 const (
 	// DefaultNamespace is the namespace of all workflows of the platform.
 	DefaultNamespace = "gongzhi"
-	// DefaultRetention is how long a closed workflow stays readable in the engine. The longest procedures take a
-	// year (a purchase of services), and objections and audits look back at least one more month; the platform's own record of
-	// a case does not depend on it. The engine's default of one day would lose the history before anyone asks.
+	// DefaultRetention is how long a closed workflow stays readable in the engine. The longest procedures take a year
+	// (a purchase of services), and objections and audits look back at least one more month; the platform's own record
+	// of a case does not depend on it. The engine's default of one day would lose the history before anyone asks.
 	DefaultRetention = 400 * 24 * time.Hour
 
 	startLimit = 60 * time.Second // a migration of some gigabytes fits in
@@ -48,9 +48,11 @@ type Options struct {
 	Beside   map[string]time.Duration
 	HostPort string       // of the frontend, on 127.0.0.1 only; default 127.0.0.1:0, any free port
 	Logger   *slog.Logger // receives warnings and errors; default slog.Default()
-	// CachedWorkflows is how many workflows the engine keeps in memory, at about 25 KiB each; 0: its own default of 128,000.
+	// CachedWorkflows is how many workflows the engine keeps in memory, at about 25 KiB each; 0: its own
+	// default of 128,000.
 	CachedWorkflows int
-	// Credential is for tests whose clients outlive the engine; by default each start makes a new one. See NewCredential.
+	// Credential is for tests whose clients outlive the engine; by default each start makes a new one.
+	// See NewCredential.
 	Credential string
 }
 
@@ -79,8 +81,8 @@ func (s *Server) Namespace() string { return s.namespace }
 // then, the folder stays locked until the process ends. Further calls return the first result.
 func (s *Server) Stop() error { return s.stop() }
 
-// Start starts the engine and returns once it serves. It gives up when ctx ends, or after 60 seconds; a started engine runs until Stop.
-// Every error has an *Error in its chain.
+// Start starts the engine and returns once it serves. It gives up when ctx ends, or after 60 seconds; a started engine
+// runs until Stop. Every error has an *Error in its chain.
 func Start(ctx context.Context, o Options) (*Server, error) { return start(ctx, o, pickPorts) }
 
 // start implements Start. pick returns n free ports, of which the first is first unless that is 0; tests replace pick.
@@ -101,7 +103,8 @@ func start(ctx context.Context, o Options, pick func(n, first int) ([]int, error
 	return startLocked(ctx, o, port, lock, pick)
 }
 
-// withDefaults validates o. It returns o with the defaults (a new credential among them), and the frontend's port, or 0 for any port.
+// withDefaults validates o. It returns o with the defaults (a new credential among them), and the frontend's port,
+// or 0 for any port.
 func (o Options) withDefaults() (Options, int, error) {
 	if o.Dir == "" {
 		return o, 0, newError(CodeOptions, nil, "未指定数据目录")
@@ -142,9 +145,12 @@ func (o Options) namespaces() map[string]time.Duration {
 	return all
 }
 
-// startLocked prepares the data file and the namespaces, starts the engine, waits until it serves, and writes CredentialFile.
-// It takes over the folder's lock: after a failure it releases the lock once no part of the engine is running.
-func startLocked(ctx context.Context, o Options, port int, lock *folderLock, pick func(n, first int) ([]int, error)) (*Server, error) {
+// startLocked prepares the data file and the namespaces, starts the engine, waits until it serves, and writes
+// CredentialFile. It takes over the folder's lock: after a failure it releases the lock once no part of the
+// engine is running.
+func startLocked(
+	ctx context.Context, o Options, port int, lock *folderLock, pick func(n, first int) ([]int, error),
+) (*Server, error) {
 	release := func(err error) error { return errors.Join(err, lock.release()) }
 	b, err := currentBuild()
 	if err != nil {
@@ -158,7 +164,8 @@ func startLocked(ctx context.Context, o Options, port int, lock *folderLock, pic
 	if err != nil {
 		return nil, release(newError(CodeOptions, err, "引擎的凭据无效"))
 	}
-	s := &Server{dynamic: o.dynamicValues(),
+	s := &Server{
+		dynamic:   o.dynamicValues(),
 		tls:       secured,
 		namespace: o.Namespace,
 		data:      data,
@@ -208,8 +215,8 @@ func startLocked(ctx context.Context, o Options, port int, lock *folderLock, pic
 	return s, nil
 }
 
-// launch builds the engine on free ports and starts it. Another program may take a port before it is bound, so launch tries new ports up
-// to portTries times. A non-zero port is the frontend's, and is not replaced.
+// launch builds the engine on free ports and starts it. Another program may take a port before it is bound, so launch
+// tries new ports up to portTries times. A non-zero port is the frontend's, and is not replaced.
 func (s *Server) launch(port int, pick func(n, first int) ([]int, error)) error {
 	for try := 1; ; try++ {
 		ports, err := pick(len(temporal.DefaultServices), port)
@@ -235,8 +242,11 @@ func (s *Server) launch(port int, pick func(n, first int) ([]int, error)) error 
 	return nil
 }
 
-// buildEngine calls newEngine and turns the panic of a fatal log line into an error. The listeners are bound in this goroutine.
-func buildEngine(store *config.SQL, dynamic dynamicconfig.StaticClient, ports []int, secured mutualTLS, logger engineLogger) (engine temporal.Server, err error) {
+// buildEngine calls newEngine and turns the panic of a fatal log line into an error. The listeners are
+// bound in this goroutine.
+func buildEngine(
+	store *config.SQL, dynamic dynamicconfig.StaticClient, ports []int, secured mutualTLS, logger engineLogger,
+) (engine temporal.Server, err error) {
 	defer func() {
 		if r := recover(); r != nil {
 			fatal, ok := r.(*fatalError)
@@ -249,8 +259,8 @@ func buildEngine(store *config.SQL, dynamic dynamicconfig.StaticClient, ports []
 	return newEngine(store, dynamic, ports, secured, logger)
 }
 
-// shutdown stops the engine, removes its credential file, checkpoints its data file and unlocks the folder. If the engine does not stop
-// within s.limit, the folder stays locked.
+// shutdown stops the engine, removes its credential file, checkpoints its data file and unlocks the folder. If the
+// engine does not stop within s.limit, the folder stays locked.
 func (s *Server) shutdown() error {
 	s.logger.stopping.Store(true)
 	done := make(chan error, 1)

@@ -52,7 +52,8 @@ func TestRetention(t *testing.T) {
 		return ns.GetConfig().GetWorkflowExecutionRetentionTtl().AsDuration()
 	}
 	require.Equal(t, DefaultRetention, retention(Options{Dir: dir}))
-	require.Equal(t, 72*time.Hour, retention(Options{Dir: dir, Retention: 72 * time.Hour}), "an existing namespace follows")
+	require.Equal(t, 72*time.Hour, retention(Options{Dir: dir, Retention: 72 * time.Hour}),
+		"an existing namespace follows")
 }
 
 func TestSecondStartOnTheSameFolderIsRefused(t *testing.T) {
@@ -105,7 +106,9 @@ func TestTakenPort(t *testing.T) {
 	t.Run("asked for by the caller", func(t *testing.T) {
 		t.Parallel()
 		_, err := Start(testContext(t), Options{
-			Dir: t.TempDir(), Logger: quiet(), HostPort: net.JoinHostPort(loopback, strconv.Itoa(port)),
+			Dir:      t.TempDir(),
+			Logger:   quiet(),
+			HostPort: net.JoinHostPort(loopback, strconv.Itoa(port)),
 		})
 		requireCode(t, err, CodePort)
 	})
@@ -141,7 +144,13 @@ func TestStopIsBounded(t *testing.T) {
 		lock, err := lockFolder(data.dir)
 		require.NoError(t, err)
 		engine := stuckEngine{allow: make(chan struct{})}
-		return &Server{data: data, engine: engine, logger: newEngineLogger(quiet()), lock: lock, limit: testLimit}, engine
+		return &Server{
+			data:   data,
+			engine: engine,
+			logger: newEngineLogger(quiet()),
+			lock:   lock,
+			limit:  testLimit,
+		}, engine
 	}
 	stuck, engine := newServer()
 	stuck.limit = time.Millisecond

@@ -80,7 +80,9 @@ func startRun(t *testing.T, o Options) run {
 // connect starts a worker on the engine; stop ends the worker and closes the client.
 func connect(s *Server) (c client.Client, stop func(), err error) {
 	c, err = client.Dial(client.Options{
-		HostPort: s.HostPort(), Namespace: s.Namespace(), Logger: sdklog.NewStructuredLogger(quiet()),
+		HostPort:          s.HostPort(),
+		Namespace:         s.Namespace(),
+		Logger:            sdklog.NewStructuredLogger(quiet()),
 		ConnectionOptions: client.ConnectionOptions{TLS: s.TLS()},
 	})
 	if err != nil {
@@ -129,7 +131,10 @@ func answer(t *testing.T, c client.Client, id, text string) {
 	t.Helper()
 	ctx := testContext(t)
 	handle, err := c.UpdateWorkflow(ctx, client.UpdateWorkflowOptions{
-		WorkflowID: id, UpdateName: updateName, UpdateID: "update-" + id, Args: []any{text},
+		WorkflowID:   id,
+		UpdateName:   updateName,
+		UpdateID:     "update-" + id,
+		Args:         []any{text},
 		WaitForStage: client.WorkflowUpdateStageCompleted,
 	})
 	require.NoError(t, err)

@@ -44,7 +44,10 @@ func child(dir string) error {
 	if err != nil {
 		return err
 	}
-	r, err := c.ExecuteWorkflow(ctx, client.StartWorkflowOptions{ID: "period", TaskQueue: taskQueue}, Period, childPeriod)
+	r, err := c.ExecuteWorkflow(ctx, client.StartWorkflowOptions{
+		ID:        "period",
+		TaskQueue: taskQueue,
+	}, Period, childPeriod)
 	if err != nil {
 		return err
 	}

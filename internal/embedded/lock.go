@@ -17,9 +17,11 @@ const lockName = "lock"
 // nobody refers to it, and a caller that drops its *Server still has an engine running.
 type folderLock struct{ descriptor int }
 
-// lockFolder takes the data folder's exclusive lock without waiting. It fails with CodeLocked if the lock is already held.
+// lockFolder takes the data folder's exclusive lock without waiting. It fails with CodeLocked if the
+// lock is already held.
 func lockFolder(dir string) (*folderLock, error) {
-	descriptor, err := syscall.Open(filepath.Join(dir, lockName), syscall.O_CREAT|syscall.O_RDWR|syscall.O_CLOEXEC, 0o600)
+	descriptor, err := syscall.Open(filepath.Join(dir, lockName),
+		syscall.O_CREAT|syscall.O_RDWR|syscall.O_CLOEXEC, 0o600)
 	if err != nil {
 		return nil, newError(CodeStorage, err, "无法在数据目录 %s 中建立锁文件", dir)
 	}
@@ -42,8 +44,8 @@ func lockFolder(dir string) (*folderLock, error) {
 // release unlocks the folder. Closing the descriptor drops the lock.
 func (l *folderLock) release() error { return syscall.Close(l.descriptor) }
 
-// WhileStopped calls do while holding a folder's lock, so that no engine runs or can start there. It fails with CodeLocked
-// if one is running.
+// WhileStopped calls do while holding a folder's lock, so that no engine runs or can start there. It fails with
+// CodeLocked if one is running.
 func WhileStopped(dir string, do func() error) error {
 	lock, err := lockFolder(dir)
 	if err != nil {

@@ -30,8 +30,8 @@ func (e *fatalError) Unwrap() error { return e.cause }
 // noHTTPPortWarning begins a warning that follows from how this package configures the engine: Nexus is not used.
 const noHTTPPortWarning = "HTTP API port has not been set."
 
-// missedRunWarning comes once for every run of a schedule that fell due while the program was stopped. Nothing is lost: a run does all
-// the work that is due, and every start triggers one.
+// missedRunWarning comes once for every run of a schedule that fell due while the program was stopped. Nothing is lost:
+// a run does all the work that is due, and every start triggers one.
 const missedRunWarning = "Schedule missed catchup window"
 
 // engineLogger writes the engine's warnings and errors to slog. The engine's own logger ends the process on Fatal;

@@ -23,7 +23,8 @@ func (d dataFile) migrate(ctx context.Context, have stamp) error {
 	for _, step := range d.migrationSteps(ctx, have) {
 		var lost lostData
 		if err := step(); errors.As(err, &lost) {
-			return newError(CodeMigration, os.Remove(d.temporaryPath()), "引擎数据文件 %s 不能升级：新版引擎没有 %s，而其中有数据。原文件未改动，请继续使用原来的程序，并把这段话告诉开发者",
+			return newError(CodeMigration, os.Remove(d.temporaryPath()),
+				"引擎数据文件 %s 不能升级：新版引擎没有 %s，而其中有数据。原文件未改动，请继续使用原来的程序，并把这段话告诉开发者",
 				d.path(), strings.Join(lost, "、"))
 		} else if err != nil {
 			return newError(CodeMigration, err, "引擎数据文件 %s 升级失败，原文件未改动", d.path())
@@ -32,7 +33,8 @@ func (d dataFile) migrate(ctx context.Context, have stamp) error {
 	return nil
 }
 
-// migrationSteps returns the steps of migrate for a file with the stamp have. A crash between any two of them loses no data.
+// migrationSteps returns the steps of migrate for a file with the stamp have. A crash between any two of
+// them loses no data.
 func (d dataFile) migrationSteps(ctx context.Context, have stamp) []func() error {
 	return []func() error{
 		func() error {
@@ -44,8 +46,8 @@ func (d dataFile) migrationSteps(ctx context.Context, have stamp) []func() error
 	}
 }
 
-// copyOld checkpoints the old data file, copies its tables into conn's main database in one transaction, and checks the copy.
-// It returns lostData, and copies nothing, if the new schema has no place for some data.
+// copyOld checkpoints the old data file, copies its tables into conn's main database in one transaction, and checks the
+// copy. It returns lostData, and copies nothing, if the new schema has no place for some data.
 func (d dataFile) copyOld(ctx context.Context, conn *sql.Conn) error {
 	if _, err := conn.ExecContext(ctx, "ATTACH DATABASE ? AS old", "file:"+uriPath(d.path())+"?mode=rw"); err != nil {
 		return fmt.Errorf("attach: %w", err)
@@ -55,7 +57,8 @@ func (d dataFile) copyOld(ctx context.Context, conn *sql.Conn) error {
 	}
 	// What the log still holds goes into the file first, so that the file alone is the backup.
 	var busy, logged, written int
-	if err := conn.QueryRowContext(ctx, "PRAGMA old.wal_checkpoint(TRUNCATE)").Scan(&busy, &logged, &written); err != nil {
+	if err := conn.QueryRowContext(ctx, "PRAGMA old.wal_checkpoint(TRUNCATE)").
+		Scan(&busy, &logged, &written); err != nil {
 		return fmt.Errorf("checkpoint: %w", err)
 	}
 	if busy != 0 {
@@ -89,7 +92,8 @@ func (d dataFile) copyOld(ctx context.Context, conn *sql.Conn) error {
 
 var errBroken = errors.New("the copy is not sound")
 
-// copyTable replaces a table's rows in the new database with the old rows, in the stored columns that both have. It skips an empty table.
+// copyTable replaces a table's rows in the new database with the old rows, in the stored columns that both have. It
+// skips an empty table.
 func copyTable(ctx context.Context, conn *sql.Conn, table string) error {
 	columns, err := queryStrings(ctx, conn, `SELECT n.name FROM pragma_table_xinfo(?1, 'main') AS n
 		JOIN pragma_table_xinfo(?1, 'old') AS o ON o.name = n.name AND o.hidden = 0
@@ -126,8 +130,8 @@ func copyTable(ctx context.Context, conn *sql.Conn, table string) error {
 	return nil
 }
 
-// dropLog removes the data file's -wal and -shm files, and fails if the write-ahead log is not empty. A log left behind would be
-// replayed onto the new file of the same name, and destroy it.
+// dropLog removes the data file's -wal and -shm files, and fails if the write-ahead log is not empty. A log left behind
+// would be replayed onto the new file of the same name, and destroy it.
 func (d dataFile) dropLog() error {
 	wal := d.path() + "-wal"
 	info, err := os.Stat(wal)
@@ -142,8 +146,8 @@ func (d dataFile) dropLog() error {
 	return fsyncPath(d.dir)
 }
 
-// backUpOld hard-links the data file as temporal.db.<hash>.bak, or copies it if linking fails. hash identifies the old schema.
-// If another backup has that name, the new one gets a number.
+// backUpOld hard-links the data file as temporal.db.<hash>.bak, or copies it if linking fails. hash identifies the old
+// schema. If another backup has that name, the new one gets a number.
 func (d dataFile) backUpOld(hash string) error {
 	for n := 1; ; n++ {
 		name := fmt.Sprintf("%s.%s.bak", d.path(), hash)

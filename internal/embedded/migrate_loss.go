@@ -12,8 +12,9 @@ type lostData []string
 
 func (l lostData) Error() string { return "the new schema lacks " + strings.Join(l, ", ") }
 
-// requireNoLoss returns lostData if an old table or column has data and is absent from the new schema, where it may merely have
-// another name. It ignores virtual tables and generated columns, which are computed anew. It writes nothing.
+// requireNoLoss returns lostData if an old table or column has data and is absent from the new schema,
+// where it may merely have another name. It ignores virtual tables and generated columns, which are
+// computed anew. It writes nothing.
 func requireNoLoss(ctx context.Context, conn *sql.Conn) error {
 	tables, err := queryStrings(ctx, conn, `SELECT name FROM pragma_table_list
 		WHERE schema = 'old' AND type = 'table' AND name NOT LIKE 'sqlite\_%' ESCAPE '\' ORDER BY name`)
@@ -34,14 +35,17 @@ func requireNoLoss(ctx context.Context, conn *sql.Conn) error {
 	return nil
 }
 
-// findLostData returns Chinese labels for the old table, or else for its columns, if they have data and are absent from the new schema.
+// findLostData returns Chinese labels for the old table, or else for its columns, if they have data and are absent
+// from the new schema.
 func findLostData(ctx context.Context, conn *sql.Conn, table string) (lost []string, _ error) {
 	note := func(name, condition string) error {
-		found, err := queryStrings(ctx, conn, fmt.Sprintf("SELECT ? FROM old.%s WHERE %s LIMIT 1", quoteIdentifier(table), condition), name)
+		found, err := queryStrings(ctx, conn,
+			fmt.Sprintf("SELECT ? FROM old.%s WHERE %s LIMIT 1", quoteIdentifier(table), condition), name)
 		lost = append(lost, found...)
 		return err
 	}
-	kept, err := queryStrings(ctx, conn, "SELECT name FROM pragma_table_list WHERE schema = 'main' AND type = 'table' AND name = ?", table)
+	kept, err := queryStrings(ctx, conn,
+		"SELECT name FROM pragma_table_list WHERE schema = 'main' AND type = 'table' AND name = ?", table)
 	if err != nil {
 		return nil, err
 	}

@@ -49,7 +49,8 @@ func TestRunningWorkflowSurvivesMigration(t *testing.T) {
 	second.stop()
 
 	require.Equal(t, newDataFile(t, dir).build.hash, query(t, path, "SELECT schema_hash FROM gongzhi_stamp"))
-	require.Equal(t, "2", query(t, path, "SELECT count(*) FROM sqlite_master WHERE name IN ('by_workflow_id', 'nexus_endpoints')"))
+	require.Equal(t, "2",
+		query(t, path, "SELECT count(*) FROM sqlite_master WHERE name IN ('by_workflow_id', 'nexus_endpoints')"))
 	require.Equal(t, "0", query(t, path, "SELECT count(*) FROM pragma_table_info('executions') WHERE name = 'retired'"))
 	backup := path + "." + oldHash + ".bak"
 	require.Equal(t, histories, query(t, backup, "SELECT count(*) FROM history_node"), "the old file is as it was")
@@ -85,9 +86,11 @@ func oldFile(t *testing.T, d dataFile) {
 func requireMigrated(t *testing.T, d dataFile) {
 	t.Helper()
 	require.Equal(t, d.build.hash, query(t, d.path(), "SELECT schema_hash FROM gongzhi_stamp"))
-	require.Equal(t, "77", query(t, d.path(), "SELECT notification_version FROM namespace_metadata"), "not the row the schema inserts")
+	require.Equal(t, "77", query(t, d.path(), "SELECT notification_version FROM namespace_metadata"),
+		"not the row the schema inserts")
 	require.Equal(t, "2", query(t, d.path(), "SELECT count(*) FROM executions_visibility"))
-	require.Equal(t, "w1", query(t, d.path(), "SELECT workflow_id FROM executions_visibility WHERE Keyword01 = '街道'"), "generated columns")
+	require.Equal(t, "w1", query(t, d.path(), "SELECT workflow_id FROM executions_visibility WHERE Keyword01 = '街道'"),
+		"generated columns")
 	require.Equal(t, "w1", query(t, d.path(), `SELECT workflow_id FROM executions_visibility WHERE rowid IN (
 		SELECT rowid FROM executions_visibility_fts_keyword_list
 		WHERE executions_visibility_fts_keyword_list MATCH 'KeywordList01:"乙"')`), "the search index")
@@ -111,7 +114,8 @@ func TestMigrationSurvivesACrashBetweenAnyTwoSteps(t *testing.T) {
 			requireMigrated(t, d)
 			backups, err := filepath.Glob(d.path() + ".*.bak")
 			require.NoError(t, err)
-			require.Equal(t, []string{d.path() + "." + oldHash + ".bak"}, backups, "one backup, however often it was tried")
+			require.Equal(t, []string{d.path() + "." + oldHash + ".bak"}, backups,
+				"one backup, however often it was tried")
 			require.Equal(t, oldHash, query(t, backups[0], "SELECT schema_hash FROM gongzhi_stamp"))
 		})
 	}

@@ -23,9 +23,10 @@ const pluginName = "gongzhi-sqlite"
 
 func init() { enginesql.RegisterPlugin(pluginName, plugin{}) } // the engine knows plugins by name only
 
-// plugin opens the data file as the engine's own SQLite plugin does, but reads the timers that are due through an index. The
-// engine's statement has its lower bound in an OR, which SQLite cannot look up: it passes over every timer that has run out and is
-// not cleared away yet, many times a second, on the only connection: the more deadlines at once, the slower each.
+// plugin opens the data file as the engine's own SQLite plugin does, but reads the timers that are due through an
+// index. The engine's statement has its lower bound in an OR, which SQLite cannot look up: it passes over every timer
+// that has run out and is not cleared away yet, many times a second, on the only connection: the more deadlines at
+// once, the slower each.
 type plugin struct{}
 
 func (plugin) GetVisibilityQueryConverter() sqlplugin.VisibilityQueryConverter {
@@ -36,8 +37,8 @@ func (plugin) GetVisibilityQueryConverter() sqlplugin.VisibilityQueryConverter {
 	return c
 }
 
-// CreateDB opens the engine's database through its SQLite plugin, and adds cached statements, shared fsyncs and, for the main database,
-// the indexed timer query.
+// CreateDB opens the engine's database through its SQLite plugin, and adds cached statements, shared fsyncs and, for
+// the main database, the indexed timer query.
 func (plugin) CreateDB(
 	kind sqlplugin.DbKind, cfg *config.SQL, r resolver.ServiceResolver, l log.Logger, m metrics.Handler,
 ) (sqlplugin.GenericDB, error) {
@@ -55,7 +56,8 @@ func (plugin) CreateDB(
 	if kind != sqlplugin.DbKindMain {
 		return writes, nil
 	}
-	timers, err := sqlitepool.Open(timersURI(cfg)) // connects when it is first asked; most parts of the engine never ask
+	// connects when it is first asked; most parts of the engine never ask
+	timers, err := sqlitepool.Open(timersURI(cfg))
 	if err != nil {
 		return nil, errors.Join(err, db.Close())
 	}
@@ -72,7 +74,8 @@ type engineDB interface {
 	VerifyVersion() error
 }
 
-// timersURI returns the URI of the read-only connection for timers. Its time format must be the writer's: SQLite compares times as text.
+// timersURI returns the URI of the read-only connection for timers. Its time format must be the writer's: SQLite
+// compares times as text.
 func timersURI(cfg *config.SQL) string {
 	v := url.Values{"mode": {"rw"}, "_time_format": {"sqlite"}, "_pragma": {"query_only=1", "busy_timeout=10000"}}
 	return "file:" + cfg.DatabaseName + "?" + v.Encode()
@@ -90,7 +93,9 @@ const dueTimers = `SELECT visibility_timestamp, task_id, data, data_encoding FRO
  ORDER BY visibility_timestamp, task_id LIMIT ?`
 
 // RangeSelectFromTimerTasks reads timers in the order in which they run out.
-func (d *timerDB) RangeSelectFromTimerTasks(ctx context.Context, f sqlplugin.TimerTasksRangeFilter) (_ []sqlplugin.TimerTasksRow, err error) {
+func (d *timerDB) RangeSelectFromTimerTasks(
+	ctx context.Context, f sqlplugin.TimerTasksRangeFilter,
+) (_ []sqlplugin.TimerTasksRow, err error) {
 	from, to := toStoredTime(f.InclusiveMinVisibilityTimestamp), toStoredTime(f.ExclusiveMaxVisibilityTimestamp)
 	rows, err := d.timers.QueryContext(ctx, dueTimers, f.ShardID, from, to, from, f.InclusiveMinTaskID, f.PageSize)
 	if err != nil {

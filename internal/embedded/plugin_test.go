@@ -35,9 +35,16 @@ func TestTimersAreTheEngines(t *testing.T) {
 	theirs, ours, _ := timerFile(t)
 	base := time.Date(2026, 9, 7, 9, 0, 0, 0, time.UTC)
 	var rows []sqlplugin.TimerTasksRow
-	for i := range 60 { // moments with parts of a second and without, several timers in one, one without any moment, another shard's
+	// moments with parts of a second and without, several timers in one, one without any moment, another shard's
+	for i := range 60 {
 		at := base.Add(time.Duration(i/4) * 250 * time.Millisecond).Add(time.Duration(i%3) * time.Microsecond)
-		rows = append(rows, sqlplugin.TimerTasksRow{ShardID: int32(1 + i%7/6), VisibilityTimestamp: at, TaskID: int64(1000 + i*7%60), Data: []byte{byte(i)}, DataEncoding: "Proto3"})
+		rows = append(rows, sqlplugin.TimerTasksRow{
+			ShardID:             int32(1 + i%7/6),
+			VisibilityTimestamp: at,
+			TaskID:              int64(1000 + i*7%60),
+			Data:                []byte{byte(i)},
+			DataEncoding:        "Proto3",
+		})
 	}
 	rows[13].VisibilityTimestamp = time.Time{}
 	_, err := ours.InsertIntoTimerTasks(t.Context(), rows)
@@ -50,12 +57,18 @@ func TestTimersAreTheEngines(t *testing.T) {
 				return time.Time{}
 			}
 			at := base.Add(time.Duration(rapid.IntRange(-1, 17).Draw(r, "quarters")) * 250 * time.Millisecond)
-			return at.Add(time.Duration(rapid.IntRange(0, 3000).Draw(r, "ns")) * time.Nanosecond).In(time.FixedZone("", rapid.IntRange(-9, 9).Draw(r, "zone")*3600))
+			return at.Add(time.Duration(rapid.IntRange(0, 3000).Draw(r, "ns")) * time.Nanosecond).
+				In(time.FixedZone("", rapid.IntRange(-9, 9).Draw(r, "zone")*3600))
 		})
 		f := sqlplugin.TimerTasksRangeFilter{
-			ShardID: 1, InclusiveMinVisibilityTimestamp: moment.Draw(r, "from"), ExclusiveMaxVisibilityTimestamp: moment.Draw(r, "to"),
-			InclusiveMinTaskID: int64(rapid.IntRange(990, 1070).Draw(r, "task")), PageSize: rapid.IntRange(1, 80).Draw(r, "page")}
-		if next := rapid.IntRange(0, 2*len(rows)).Draw(r, "row"); next < len(rows) { // the engine goes on from a timer that it knows
+			ShardID:                         1,
+			InclusiveMinVisibilityTimestamp: moment.Draw(r, "from"),
+			ExclusiveMaxVisibilityTimestamp: moment.Draw(r, "to"),
+			InclusiveMinTaskID:              int64(rapid.IntRange(990, 1070).Draw(r, "task")),
+			PageSize:                        rapid.IntRange(1, 80).Draw(r, "page"),
+		}
+		// the engine goes on from a timer that it knows
+		if next := rapid.IntRange(0, 2*len(rows)).Draw(r, "row"); next < len(rows) {
 			f.InclusiveMinVisibilityTimestamp = rows[next].VisibilityTimestamp
 			f.InclusiveMinTaskID = rows[next].TaskID + rapid.Int64Range(-1, 1).Draw(r, "beside")
 		}
@@ -69,7 +82,8 @@ func TestTimersAreTheEngines(t *testing.T) {
 	require.NotZero(t, some, "pages with timers were compared")
 }
 
-// The statement looks its lower bound up. With the engine's own, as the control shows, it would pass over all that lies before.
+// The statement looks its lower bound up. With the engine's own, as the control shows, it would pass over all
+// that lies before.
 func TestTimersAreLookedUp(t *testing.T) {
 	t.Parallel()
 	_, _, path := timerFile(t)

@@ -35,12 +35,18 @@ func makeNamespace(store *config.SQL, name string, retention time.Duration) erro
 
 // waitUntilServing waits until the frontend is healthy, and then sets the retention of each namespace.
 func (s *Server) waitUntilServing(ctx context.Context, namespaces map[string]time.Duration) (err error) {
-	conn, err := grpc.NewClient("passthrough:///"+s.hostPort,
+	conn, err := grpc.NewClient(
+		"passthrough:///"+s.hostPort,
 		grpc.WithTransportCredentials(credentials.NewTLS(s.TLS())),
 		grpc.WithConnectParams(grpc.ConnectParams{
-			Backoff:           backoff.Config{BaseDelay: 10 * time.Millisecond, Multiplier: 1.5, MaxDelay: 100 * time.Millisecond},
+			Backoff: backoff.Config{
+				BaseDelay:  10 * time.Millisecond,
+				Multiplier: 1.5,
+				MaxDelay:   100 * time.Millisecond,
+			},
 			MinConnectTimeout: time.Second,
-		}))
+		}),
+	)
 	if err != nil {
 		return newError(CodeNotReady, err, "无法连接引擎")
 	}

@@ -10,7 +10,8 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-func init() { encoding.RegisterCodecV2(stackGrowingCodec{encoding.GetCodecV2(grpcproto.Name)}) } // gRPC takes codecs only before it is used
+// gRPC takes codecs only before it is used
+func init() { encoding.RegisterCodecV2(stackGrowingCodec{encoding.GetCodecV2(grpcproto.Name)}) }
 
 // stackGrowingCodec is gRPC's own codec, but grows the goroutine's stack before it decodes a request. The engine
 // serves each request in a new goroutine, some hundred calls deep, and the runtime copies the stack each time it is

@@ -20,8 +20,9 @@ import (
 // poolMu guards the pool that all parts of an engine share.
 var poolMu sync.Mutex
 
-// installCachingPool replaces the plugin's pool, once and before its first query, with one that caches statements, and returns the
-// pool's write-ahead log. The plugin has no setting for this, so reflection finds its field; tests fail if a new version moves it.
+// installCachingPool replaces the plugin's pool, once and before its first query, with one that caches statements, and
+// returns the pool's write-ahead log. The plugin has no setting for this, so reflection finds its field; tests fail if
+// a new version moves it.
 func installCachingPool(db sqlplugin.DB, cfg *config.SQL) (*sqlitepool.Log, error) {
 	field := reflect.ValueOf(db).Elem().FieldByName("db")
 	if !field.IsValid() || field.Type() != reflect.TypeFor[*sqlx.DB]() {
@@ -93,12 +94,14 @@ func (t groupSyncTx) Commit() error {
 	return t.log.Sync()
 }
 
-// InsertIntoHistoryNode inserts history events without an fsync. They take effect with the next state write, whose fsync covers them.
+// InsertIntoHistoryNode inserts history events without an fsync. They take effect with the next state write, whose
+// fsync covers them.
 func (d groupSyncDB) InsertIntoHistoryNode(ctx context.Context, row *sqlplugin.HistoryNodeRow) (sql.Result, error) {
 	return d.engineDB.InsertIntoHistoryNode(sqlitepool.Unsynced(ctx), row)
 }
 
-// InsertIntoVisibility inserts a workflow's search row without an fsync. The engine repeats the write until it is recorded as done.
+// InsertIntoVisibility inserts a workflow's search row without an fsync. The engine repeats the write until it is
+// recorded as done.
 func (d groupSyncDB) InsertIntoVisibility(ctx context.Context, row *sqlplugin.VisibilityRow) (sql.Result, error) {
 	return d.engineDB.InsertIntoVisibility(sqlitepool.Unsynced(ctx), row)
 }

@@ -28,7 +28,9 @@ func TestTheEngineWritesThroughOurPool(t *testing.T) {
 	t.Cleanup(func() { require.NoError(t, pool.Close()) })
 	settings := func() map[string]string {
 		set := map[string]string{}
-		for _, name := range []string{"synchronous", "journal_mode", "journal_size_limit", "busy_timeout", "cache_size"} {
+		for _, name := range []string{
+			"synchronous", "journal_mode", "journal_size_limit", "busy_timeout", "cache_size",
+		} {
 			var value string
 			require.NoError(t, pool.Get(&value, "PRAGMA "+name))
 			set[name] = value
@@ -58,7 +60,8 @@ func TestACommitWaitsForTheDisk(t *testing.T) {
 	t.Parallel()
 	d := newDataFile(t, t.TempDir())
 	require.NoError(t, d.prepare(t.Context()))
-	db, err := enginesql.NewSQLDB(sqlplugin.DbKindMain, storeConfig(d.path(), t.Name()), nil, newEngineLogger(quiet()), nil)
+	db, err := enginesql.NewSQLDB(sqlplugin.DbKindMain, storeConfig(d.path(), t.Name()), nil,
+		newEngineLogger(quiet()), nil)
 	require.NoError(t, err)
 	defer func() { require.NoError(t, db.Close()) }()
 	commit := func(shard int32) error {

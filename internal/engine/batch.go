@@ -13,15 +13,20 @@ type Batches struct {
 	queue, workflow, signal string
 }
 
-// NewBatches returns a Batches that starts the workflow type on the task queue and wakes it with signal. c uses the sweeps' namespace.
+// NewBatches returns a Batches that starts the workflow type on the task queue and wakes it with signal. c uses the
+// sweeps' namespace.
 func NewBatches(c client.Client, queue, workflow, signal string) *Batches {
 	return &Batches{client: c, queue: queue, workflow: workflow, signal: signal}
 }
 
-// StartBatch starts the workflow of the ops.Batch with that id, or signals the running one to check for work again before it ends.
+// StartBatch starts the workflow of the ops.Batch with that id, or signals the running one to check for work
+// again before it ends.
 func (b *Batches) StartBatch(ctx context.Context, id string) error {
 	name := "batch:" + id
-	_, err := b.client.SignalWithStartWorkflow(ctx, name, b.signal, nil, client.StartWorkflowOptions{ID: name, TaskQueue: b.queue}, b.workflow, id)
+	_, err := b.client.SignalWithStartWorkflow(ctx, name, b.signal, nil, client.StartWorkflowOptions{
+		ID:        name,
+		TaskQueue: b.queue,
+	}, b.workflow, id)
 	if err != nil {
 		return fmt.Errorf("start %s: %w", name, err)
 	}

@@ -20,7 +20,11 @@ import (
 // AnyInput returns the raw start payload of some open case, or nil if there is none.
 func (insp *Inspector) AnyInput(ctx context.Context) (*commonpb.Payload, error) {
 	for _, query := range openCaseQueries {
-		r, err := insp.client.ListWorkflow(ctx, &workflowservice.ListWorkflowExecutionsRequest{Namespace: insp.namespace, Query: query, PageSize: 1})
+		r, err := insp.client.ListWorkflow(ctx, &workflowservice.ListWorkflowExecutionsRequest{
+			Namespace: insp.namespace,
+			Query:     query,
+			PageSize:  1,
+		})
 		if errors.As(err, new(*serviceerror.NamespaceNotFound)) {
 			return nil, nil
 		}
@@ -29,7 +33,8 @@ func (insp *Inspector) AnyInput(ctx context.Context) (*commonpb.Payload, error) 
 		}
 		for _, w := range r.GetExecutions() {
 			at := w.GetExecution()
-			history := insp.client.GetWorkflowHistory(ctx, at.GetWorkflowId(), at.GetRunId(), false, enumspb.HISTORY_EVENT_FILTER_TYPE_ALL_EVENT)
+			history := insp.client.GetWorkflowHistory(ctx, at.GetWorkflowId(), at.GetRunId(), false,
+				enumspb.HISTORY_EVENT_FILTER_TYPE_ALL_EVENT)
 			if !history.HasNext() {
 				continue
 			}
@@ -45,7 +50,8 @@ func (insp *Inspector) AnyInput(ctx context.Context) (*commonpb.Payload, error) 
 	return nil, nil
 }
 
-// Forget deletes a case's closed workflow, if any, so that the case can be started again under its number. It refuses a running one.
+// Forget deletes a case's closed workflow, if any, so that the case can be started again under its number. It
+// refuses a running one.
 func (insp *Inspector) Forget(ctx context.Context, number string) error {
 	in, known, err := insp.Inside(ctx, number)
 	if err != nil || !known {
@@ -55,7 +61,9 @@ func (insp *Inspector) Forget(ctx context.Context, number string) error {
 		return procedure.Errorf(procedure.Conflict, "machine.running", "引擎里这件办件还在办理，不能重新发起")
 	}
 	_, err = insp.client.WorkflowService().DeleteWorkflowExecution(ctx, &workflowservice.DeleteWorkflowExecutionRequest{
-		Namespace: insp.namespace, WorkflowExecution: &commonpb.WorkflowExecution{WorkflowId: in.Workflow, RunId: in.Run}})
+		Namespace:         insp.namespace,
+		WorkflowExecution: &commonpb.WorkflowExecution{WorkflowId: in.Workflow, RunId: in.Run},
+	})
 	if err != nil {
 		return fmt.Errorf("forget %s: %w", number, err)
 	}
@@ -64,16 +72,24 @@ func (insp *Inspector) Forget(ctx context.Context, number string) error {
 
 // BegunSince returns the numbers of the cases whose workflows started after t, open or closed.
 func (insp *Inspector) BegunSince(ctx context.Context, t time.Time) (numbers []string, err error) {
-	err = insp.eachWorkflow(ctx, "WorkflowId STARTS_WITH 'case:' AND StartTime > '"+t.UTC().Format(time.RFC3339)+"'", func(w *workflowpb.WorkflowExecutionInfo) {
-		numbers = append(numbers, strings.TrimPrefix(w.GetExecution().GetWorkflowId(), "case:"))
-	})
+	err = insp.eachWorkflow(ctx, "WorkflowId STARTS_WITH 'case:' AND StartTime > '"+t.UTC().Format(time.RFC3339)+"'",
+		func(w *workflowpb.WorkflowExecutionInfo) {
+			numbers = append(numbers, strings.TrimPrefix(w.GetExecution().GetWorkflowId(), "case:"))
+		})
 	return numbers, err
 }
 
-// Terminate terminates the run in.Run (the latest if empty), unless it has ended. It keeps the history and does not change the store.
+// Terminate terminates the run in.Run (the latest if empty), unless it has ended. It keeps the history and does not
+// change the store.
 func (insp *Inspector) Terminate(ctx context.Context, in record.Inside, by record.RepairRequest) error {
-	_, err := insp.client.WorkflowService().TerminateWorkflowExecution(ctx, &workflowservice.TerminateWorkflowExecutionRequest{Namespace: insp.namespace,
-		WorkflowExecution: &commonpb.WorkflowExecution{WorkflowId: in.Workflow, RunId: in.Run}, Identity: operatorIdentity(by), Reason: by.Reason})
+	_, err := insp.client.WorkflowService().TerminateWorkflowExecution(ctx,
+		&workflowservice.TerminateWorkflowExecutionRequest{
+			Namespace:         insp.namespace,
+			WorkflowExecution: &commonpb.WorkflowExecution{WorkflowId: in.Workflow, RunId: in.Run},
+			Identity:          operatorIdentity(by),
+			Reason:            by.Reason,
+		},
+	)
 	if isNotFound(err) { // it has ended
 		return nil
 	}

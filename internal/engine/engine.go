@@ -79,7 +79,8 @@ func isApplicationErrorOfType(err error, kind string) bool {
 // nextRunDelay is how long a command waits for the next run of a workflow that has handed it back.
 const nextRunDelay = 50 * time.Millisecond
 
-// sendOnce makes one attempt of Send: it delivers the command, waits for the reply and appends the reply's events to the event log.
+// sendOnce makes one attempt of Send: it delivers the command, waits for the reply and appends the reply's events
+// to the event log.
 func (e *Engine) sendOnce(ctx context.Context, c record.Command) (procedure.Receipt, error) {
 	var r procedure.Reply
 	err := e.limiter.do(ctx, c.Case, func() error {
@@ -89,7 +90,8 @@ func (e *Engine) sendOnce(ctx context.Context, c record.Command) (procedure.Rece
 		}
 		return handle.Get(ctx, &r)
 	})
-	if isNotFound(err) || (isApplicationErrorOfType(err, record.CodeRunFailed) && c.Filing == nil) { // a filing stays pending
+	// a filing stays pending
+	if isNotFound(err) || (isApplicationErrorOfType(err, record.CodeRunFailed) && c.Filing == nil) {
 		return procedure.Receipt{}, e.explainMissingRun(ctx, c.Case)
 	}
 	if err != nil {
@@ -97,7 +99,8 @@ func (e *Engine) sendOnce(ctx context.Context, c record.Command) (procedure.Rece
 	}
 	if len(r.Events) > 0 {
 		if _, err := e.record.Append(ctx, c.Case, r.Events); err != nil {
-			return procedure.Receipt{}, fmt.Errorf("%s is done and not on record: %v", c.ID, err) // no refusal: it is repeated
+			// no refusal: it is repeated
+			return procedure.Receipt{}, fmt.Errorf("%s is done and not on record: %v", c.ID, err)
 		}
 	}
 	return r.Receipt, nil
@@ -106,8 +109,11 @@ func (e *Engine) sendOnce(ctx context.Context, c record.Command) (procedure.Rece
 // deliver sends a command as a Temporal Update. For a filing it starts the workflow in the same call.
 func (e *Engine) deliver(ctx context.Context, c record.Command) (client.WorkflowUpdateHandle, error) {
 	update := client.UpdateWorkflowOptions{
-		WorkflowID: procedure.WorkflowID(c.Case), UpdateID: c.ID, UpdateName: procedure.ActUpdate,
-		Args: []any{c.ForWorkflow()}, WaitForStage: client.WorkflowUpdateStageCompleted,
+		WorkflowID:   procedure.WorkflowID(c.Case),
+		UpdateID:     c.ID,
+		UpdateName:   procedure.ActUpdate,
+		Args:         []any{c.ForWorkflow()},
+		WaitForStage: client.WorkflowUpdateStageCompleted,
 	}
 	if c.Filing == nil {
 		return e.client.UpdateWorkflow(ctx, update)
@@ -117,17 +123,27 @@ func (e *Engine) deliver(ctx context.Context, c record.Command) (client.Workflow
 		return nil, err
 	}
 	start := e.client.NewWithStartWorkflowOperation(client.StartWorkflowOptions{
-		ID: procedure.WorkflowID(c.Case), TaskQueue: TaskQueue, StaticSummary: c.Case, TypedSearchAttributes: e.searchAttributes(*c.Filing),
+		ID:                       procedure.WorkflowID(c.Case),
+		TaskQueue:                TaskQueue,
+		StaticSummary:            c.Case,
+		TypedSearchAttributes:    e.searchAttributes(*c.Filing),
 		WorkflowIDConflictPolicy: enumspb.WORKFLOW_ID_CONFLICT_POLICY_USE_EXISTING,
 		WorkflowIDReusePolicy:    enumspb.WORKFLOW_ID_REUSE_POLICY_REJECT_DUPLICATE,
 	}, string(filing.WorkflowType()), filing)
-	return e.client.UpdateWithStartWorkflow(ctx, client.UpdateWithStartWorkflowOptions{StartWorkflowOperation: start, UpdateOptions: update})
+	return e.client.UpdateWithStartWorkflow(ctx, client.UpdateWithStartWorkflowOptions{
+		StartWorkflowOperation: start,
+		UpdateOptions:          update,
+	})
 }
 
-// Recover terminates a case's workflow, if any, and starts one that replays script to rebuild the case up to its event number head.
+// Recover terminates a case's workflow, if any, and starts one that replays script to rebuild the case up to its
+// event number head.
 func (e *Engine) Recover(ctx context.Context, filing procedure.Filing, head int64, script []byte) error {
 	_, err := e.client.ExecuteWorkflow(ctx, client.StartWorkflowOptions{
-		ID: procedure.WorkflowID(filing.Case), TaskQueue: TaskQueue, StaticSummary: filing.Case, TypedSearchAttributes: e.searchAttributes(filing),
+		ID:                       procedure.WorkflowID(filing.Case),
+		TaskQueue:                TaskQueue,
+		StaticSummary:            filing.Case,
+		TypedSearchAttributes:    e.searchAttributes(filing),
 		WorkflowIDConflictPolicy: enumspb.WORKFLOW_ID_CONFLICT_POLICY_TERMINATE_EXISTING,
 		WorkflowIDReusePolicy:    enumspb.WORKFLOW_ID_REUSE_POLICY_ALLOW_DUPLICATE,
 		WorkflowTaskTimeout:      record.TaskTimeout(filing, script),
@@ -138,7 +154,8 @@ func (e *Engine) Recover(ctx context.Context, filing procedure.Filing, head int6
 	return nil
 }
 
-// toRefusal converts a workflow's refusal to a *procedure.Error, and NotFound to procedure.CaseOver. Other errors pass through.
+// toRefusal converts a workflow's refusal to a *procedure.Error, and NotFound to procedure.CaseOver. Other
+// errors pass through.
 func toRefusal(err error) error {
 	if app, ok := errors.AsType[*temporal.ApplicationError](err); ok && app.HasDetails() {
 		var kind string
@@ -154,7 +171,8 @@ func toRefusal(err error) error {
 
 func isNotFound(err error) bool { return errors.As(err, new(*serviceerror.NotFound)) }
 
-// Tell sends a signal, such as "the calendar changed", to each of the cases. It skips ended cases, and continues after an error.
+// Tell sends a signal, such as "the calendar changed", to each of the cases. It skips ended cases, and
+// continues after an error.
 func (e *Engine) Tell(ctx context.Context, numbers []string, signal string, payload any) error {
 	var errs []error
 	for _, number := range numbers {

@@ -61,14 +61,16 @@ func TestSend_RecordsWhatTheReplyBrings(t *testing.T) {
 	r := &recorder{got: map[string][]procedure.Event{}}
 	events := []procedure.Event{{Seq: 7}, {Seq: 8}}
 
-	receipt, err := New(running{reply: procedure.Reply{Receipt: procedure.Receipt{Seq: 8}, Events: events}}, r).Send(t.Context(), command())
+	receipt, err := New(running{reply: procedure.Reply{Receipt: procedure.Receipt{Seq: 8}, Events: events}}, r).
+		Send(t.Context(), command())
 
 	require.NoError(t, err)
 	require.EqualValues(t, 8, receipt.Seq)
 	require.Equal(t, map[string][]procedure.Event{"XW-ZR-2026-001": events}, r.got)
 }
 
-// The case has carried the command out: whatever the database says of the events, the command is not refused but repeated.
+// The case has carried the command out: whatever the database says of the events, the command is not
+// refused but repeated.
 func TestSend_ARecordThatFailsIsNoRefusal(t *testing.T) {
 	t.Parallel()
 	gap := procedure.Errorf(procedure.Invalid, "record.gap", "记录的序号不连续")
@@ -88,7 +90,9 @@ func (gone) UpdateWorkflow(context.Context, client.UpdateWorkflowOptions) (clien
 	return nil, serviceerror.NewNotFound("workflow not found")
 }
 
-func (gone) DescribeWorkflowExecution(context.Context, string, string) (*workflowservice.DescribeWorkflowExecutionResponse, error) {
+func (gone) DescribeWorkflowExecution(
+	context.Context, string, string,
+) (*workflowservice.DescribeWorkflowExecutionResponse, error) {
 	return nil, serviceerror.NewNotFound("workflow not found")
 }
 

@@ -32,11 +32,12 @@ func NewInspector(c client.Client, namespace string) *Inspector {
 	return &Inspector{client: c, namespace: namespace, data: converter.GetDefaultDataConverter()}
 }
 
-// pageSize is how many workflows one answer of the engine lists at most. An engine whose own limit is lower gives fewer.
+// pageSize is how many workflows one answer of the engine lists at most. An engine whose own limit is
+// lower gives fewer.
 const pageSize = 5_000
 
-// openCaseQueries select the running and the paused cases. Each asks for one state: the engine's database does not use its index
-// of states for several at once, and would scan the closed workflows too.
+// openCaseQueries select the running and the paused cases. Each asks for one state: the engine's database does not use
+// its index of states for several at once, and would scan the closed workflows too.
 var openCaseQueries = []string{
 	"ExecutionStatus = 'Running' AND WorkflowId STARTS_WITH 'case:'",
 	"ExecutionStatus = 'Paused' AND WorkflowId STARTS_WITH 'case:'",
@@ -46,15 +47,17 @@ var openCaseQueries = []string{
 // next successful task.
 func (insp *Inspector) Problems(ctx context.Context) ([]record.Problem, error) {
 	var all []record.Problem
-	err := insp.eachWorkflow(ctx, "TemporalReportedProblems IS NOT NULL AND ExecutionStatus = 'Running'", func(w *workflowpb.WorkflowExecutionInfo) {
-		if number, ok := strings.CutPrefix(w.GetExecution().GetWorkflowId(), "case:"); ok {
-			all = append(all, record.Problem{Case: number, Cause: problemCause(w.GetSearchAttributes())})
-		}
-	})
+	err := insp.eachWorkflow(ctx, "TemporalReportedProblems IS NOT NULL AND ExecutionStatus = 'Running'",
+		func(w *workflowpb.WorkflowExecutionInfo) {
+			if number, ok := strings.CutPrefix(w.GetExecution().GetWorkflowId(), "case:"); ok {
+				all = append(all, record.Problem{Case: number, Cause: problemCause(w.GetSearchAttributes())})
+			}
+		})
 	return all, err
 }
 
-// problemCause returns the cause in the search attribute TemporalReportedProblems, such as "NonDeterministicError", or "unknown".
+// problemCause returns the cause in the search attribute TemporalReportedProblems, such as
+// "NonDeterministicError", or "unknown".
 func problemCause(attributes *commonpb.SearchAttributes) string {
 	text := string(attributes.GetIndexedFields()["TemporalReportedProblems"].GetData())
 	_, after, ok := strings.Cut(text, "cause=")
@@ -69,7 +72,10 @@ func problemCause(attributes *commonpb.SearchAttributes) string {
 func (insp *Inspector) Open(ctx context.Context) (int64, error) {
 	all := int64(0)
 	for _, query := range openCaseQueries {
-		r, err := insp.client.CountWorkflow(ctx, &workflowservice.CountWorkflowExecutionsRequest{Namespace: insp.namespace, Query: query})
+		r, err := insp.client.CountWorkflow(ctx, &workflowservice.CountWorkflowExecutionsRequest{
+			Namespace: insp.namespace,
+			Query:     query,
+		})
 		if err != nil {
 			return 0, fmt.Errorf("count the cases of the engine: %w", err)
 		}
@@ -96,8 +102,9 @@ func (insp *Inspector) EachOpen(ctx context.Context, f func(record.Opened)) erro
 	}
 }
 
-// OpenPage returns a page of the cases with an open workflow. The token of the first page is empty, and so is next after the last one.
-// Any other token is one byte with an index into openCaseQueries, followed by the engine's own token.
+// OpenPage returns a page of the cases with an open workflow. The token of the first page is empty, and so is
+// next after the last one. Any other token is one byte with an index into openCaseQueries, followed by the
+// engine's own token.
 func (insp *Inspector) OpenPage(ctx context.Context, token []byte) (page []record.Opened, next []byte, _ error) {
 	var query byte
 	if len(token) > 0 {
@@ -105,12 +112,19 @@ func (insp *Inspector) OpenPage(ctx context.Context, token []byte) (page []recor
 		token = token[1:]
 	}
 	r, err := insp.client.ListWorkflow(ctx, &workflowservice.ListWorkflowExecutionsRequest{
-		Namespace: insp.namespace, Query: openCaseQueries[query], PageSize: pageSize, NextPageToken: token})
+		Namespace:     insp.namespace,
+		Query:         openCaseQueries[query],
+		PageSize:      pageSize,
+		NextPageToken: token,
+	})
 	if err != nil {
 		return nil, nil, fmt.Errorf("list the cases of the engine: %w", err)
 	}
 	for _, w := range r.GetExecutions() {
-		page = append(page, record.Opened{Case: strings.TrimPrefix(w.GetExecution().GetWorkflowId(), "case:"), Since: w.GetStartTime().AsTime()})
+		page = append(page, record.Opened{
+			Case:  strings.TrimPrefix(w.GetExecution().GetWorkflowId(), "case:"),
+			Since: w.GetStartTime().AsTime(),
+		})
 	}
 	if len(r.GetNextPageToken()) == 0 {
 		query++
@@ -121,11 +135,17 @@ func (insp *Inspector) OpenPage(ctx context.Context, token []byte) (page []recor
 	return page, append([]byte{query}, r.GetNextPageToken()...), nil
 }
 
-func (insp *Inspector) eachWorkflow(ctx context.Context, query string, f func(*workflowpb.WorkflowExecutionInfo)) error {
+func (insp *Inspector) eachWorkflow(
+	ctx context.Context, query string, f func(*workflowpb.WorkflowExecutionInfo),
+) error {
 	var token []byte
 	for {
 		r, err := insp.client.ListWorkflow(ctx, &workflowservice.ListWorkflowExecutionsRequest{
-			Namespace: insp.namespace, Query: query, PageSize: pageSize, NextPageToken: token})
+			Namespace:     insp.namespace,
+			Query:         query,
+			PageSize:      pageSize,
+			NextPageToken: token,
+		})
 		if err != nil {
 			return fmt.Errorf("list the cases of the engine: %w", err)
 		}
@@ -138,7 +158,8 @@ func (insp *Inspector) eachWorkflow(ctx context.Context, query string, f func(*w
 	}
 }
 
-// Inside returns the status, history size, failing task and pending activities of a case's workflow. ok is false without a workflow.
+// Inside returns the status, history size, failing task and pending activities of a case's workflow. ok is false
+// without a workflow.
 func (insp *Inspector) Inside(ctx context.Context, number string) (in record.Inside, ok bool, err error) {
 	id := procedure.WorkflowID(number)
 	r, err := insp.client.DescribeWorkflowExecution(ctx, id, "")
@@ -149,8 +170,14 @@ func (insp *Inspector) Inside(ctx context.Context, number string) (in record.Ins
 		return in, false, fmt.Errorf("describe %s: %w", number, err)
 	}
 	w := r.GetWorkflowExecutionInfo()
-	in = record.Inside{Workflow: id, Run: w.GetExecution().GetRunId(), Status: w.GetStatus().String(), Events: w.GetHistoryLength(),
-		Bytes: w.GetHistorySizeBytes(), Pending: []record.Unfinished{}}
+	in = record.Inside{
+		Workflow: id,
+		Run:      w.GetExecution().GetRunId(),
+		Status:   w.GetStatus().String(),
+		Events:   w.GetHistoryLength(),
+		Bytes:    w.GetHistorySizeBytes(),
+		Pending:  []record.Unfinished{},
+	}
 	if task := r.GetPendingWorkflowTask(); task.GetAttempt() > 1 {
 		in.Attempt = task.GetAttempt()
 		if in.Failing, err = insp.lastFailure(ctx, id, in.Run); err != nil {
@@ -158,8 +185,14 @@ func (insp *Inspector) Inside(ctx context.Context, number string) (in record.Ins
 		}
 	}
 	for _, a := range r.GetPendingActivities() {
-		u := record.Unfinished{ID: a.GetActivityId(), Type: a.GetActivityType().GetName(), Attempt: a.GetAttempt(),
-			State: strings.ToLower(a.GetState().String()), Error: insp.messageOf(a.GetLastFailure()), Since: a.GetScheduledTime().AsTime()}
+		u := record.Unfinished{
+			ID:      a.GetActivityId(),
+			Type:    a.GetActivityType().GetName(),
+			Attempt: a.GetAttempt(),
+			State:   strings.ToLower(a.GetState().String()),
+			Error:   insp.messageOf(a.GetLastFailure()),
+			Since:   a.GetScheduledTime().AsTime(),
+		}
 		if next := a.GetNextAttemptScheduleTime(); next != nil {
 			u.Next = new(next.AsTime())
 		}
@@ -186,11 +219,18 @@ func (insp *Inspector) messageOf(f *failurepb.Failure) string {
 }
 
 // lastEvent returns the latest history event of one of the kinds, or nil if the last ten pages have none.
-func (insp *Inspector) lastEvent(ctx context.Context, id, run string, kinds ...enumspb.EventType) (*historypb.HistoryEvent, error) {
+func (insp *Inspector) lastEvent(
+	ctx context.Context, id, run string, kinds ...enumspb.EventType,
+) (*historypb.HistoryEvent, error) {
 	var token []byte
 	for range 10 { // it lies near the end, or what is asked for is not there
-		r, err := insp.client.WorkflowService().GetWorkflowExecutionHistoryReverse(ctx, &workflowservice.GetWorkflowExecutionHistoryReverseRequest{
-			Namespace: insp.namespace, Execution: &commonpb.WorkflowExecution{WorkflowId: id, RunId: run}, NextPageToken: token})
+		r, err := insp.client.WorkflowService().GetWorkflowExecutionHistoryReverse(ctx,
+			&workflowservice.GetWorkflowExecutionHistoryReverseRequest{
+				Namespace:     insp.namespace,
+				Execution:     &commonpb.WorkflowExecution{WorkflowId: id, RunId: run},
+				NextPageToken: token,
+			},
+		)
 		if err != nil {
 			return nil, fmt.Errorf("read the history of %s: %w", id, err)
 		}
@@ -206,17 +246,28 @@ func (insp *Inspector) lastEvent(ctx context.Context, id, run string, kinds ...e
 	return nil, nil
 }
 
-// Retry retries or resumes every pending activity of a case now, and resets its attempt count. It refuses a case that has none.
+// Retry retries or resumes every pending activity of a case now, and resets its attempt count. It refuses a
+// case that has none.
 func (insp *Inspector) Retry(ctx context.Context, number string, by record.RepairRequest) error {
 	return insp.eachPending(ctx, number, func(at *commonpb.WorkflowExecution, a record.Unfinished) error {
 		service := insp.client.WorkflowService()
 		if a.State == "paused" {
-			_, err := service.UnpauseActivity(ctx, &workflowservice.UnpauseActivityRequest{Namespace: insp.namespace, Execution: at, Identity: operatorIdentity(by),
-				Activity: &workflowservice.UnpauseActivityRequest_Id{Id: a.ID}, ResetAttempts: true})
+			_, err := service.UnpauseActivity(ctx, &workflowservice.UnpauseActivityRequest{
+				Namespace:     insp.namespace,
+				Execution:     at,
+				Identity:      operatorIdentity(by),
+				Activity:      &workflowservice.UnpauseActivityRequest_Id{Id: a.ID},
+				ResetAttempts: true,
+			})
 			return err
 		}
-		_, err := service.ResetActivity(ctx, &workflowservice.ResetActivityRequest{Namespace: insp.namespace, Execution: at, Identity: operatorIdentity(by),
-			Activity: &workflowservice.ResetActivityRequest_Id{Id: a.ID}, ResetHeartbeat: true})
+		_, err := service.ResetActivity(ctx, &workflowservice.ResetActivityRequest{
+			Namespace:      insp.namespace,
+			Execution:      at,
+			Identity:       operatorIdentity(by),
+			Activity:       &workflowservice.ResetActivityRequest_Id{Id: a.ID},
+			ResetHeartbeat: true,
+		})
 		return err
 	})
 }
@@ -224,14 +275,21 @@ func (insp *Inspector) Retry(ctx context.Context, number string, by record.Repai
 // Hold pauses the pending activities of a case until Retry is called. It refuses a case that has none.
 func (insp *Inspector) Hold(ctx context.Context, number string, by record.RepairRequest) error {
 	return insp.eachPending(ctx, number, func(at *commonpb.WorkflowExecution, a record.Unfinished) error {
-		_, err := insp.client.WorkflowService().PauseActivity(ctx, &workflowservice.PauseActivityRequest{Namespace: insp.namespace, Execution: at,
-			Identity: operatorIdentity(by), Activity: &workflowservice.PauseActivityRequest_Id{Id: a.ID}, Reason: by.Reason})
+		_, err := insp.client.WorkflowService().PauseActivity(ctx, &workflowservice.PauseActivityRequest{
+			Namespace: insp.namespace,
+			Execution: at,
+			Identity:  operatorIdentity(by),
+			Activity:  &workflowservice.PauseActivityRequest_Id{Id: a.ID},
+			Reason:    by.Reason,
+		})
 		return err
 	})
 }
 
 // eachPending calls f for each pending activity of a case. It refuses a case that has none.
-func (insp *Inspector) eachPending(ctx context.Context, number string, f func(*commonpb.WorkflowExecution, record.Unfinished) error) error {
+func (insp *Inspector) eachPending(
+	ctx context.Context, number string, f func(*commonpb.WorkflowExecution, record.Unfinished) error,
+) error {
 	in, ok, err := insp.Inside(ctx, number)
 	if err != nil {
 		return err
@@ -248,8 +306,9 @@ func (insp *Inspector) eachPending(ctx context.Context, number string, f func(*c
 	return nil
 }
 
-// Rewind resets a workflow to its failing task, so that the current code runs it now instead of after the engine's long backoff.
-// It refuses a workflow that is not failing. Earlier history is kept, because completed steps are on record with their times.
+// Rewind resets a workflow to its failing task, so that the current code runs it now instead of after the engine's long
+// backoff. It refuses a workflow that is not failing. Earlier history is kept, because completed steps are on record
+// with their times.
 func (insp *Inspector) Rewind(ctx context.Context, number string, by record.RepairRequest) error {
 	in, ok, err := insp.Inside(ctx, number)
 	if err != nil {
@@ -258,16 +317,22 @@ func (insp *Inspector) Rewind(ctx context.Context, number string, by record.Repa
 	if !ok || in.Attempt == 0 {
 		return procedure.Errorf(procedure.Conflict, "machine.sound", "这件办件的程序现在没有出错，不用重试")
 	}
-	failed, err := insp.lastEvent(ctx, in.Workflow, in.Run, enumspb.EVENT_TYPE_WORKFLOW_TASK_FAILED, enumspb.EVENT_TYPE_WORKFLOW_TASK_TIMED_OUT)
+	failed, err := insp.lastEvent(ctx, in.Workflow, in.Run, enumspb.EVENT_TYPE_WORKFLOW_TASK_FAILED,
+		enumspb.EVENT_TYPE_WORKFLOW_TASK_TIMED_OUT)
 	if err != nil {
 		return err
 	}
 	if failed == nil {
 		return procedure.Errorf(procedure.Conflict, "machine.sound", "引擎没有记下出错的一步，请稍后再试")
 	}
-	_, err = insp.client.ResetWorkflowExecution(ctx, &workflowservice.ResetWorkflowExecutionRequest{Namespace: insp.namespace, Identity: operatorIdentity(by),
-		WorkflowExecution: &commonpb.WorkflowExecution{WorkflowId: in.Workflow, RunId: in.Run}, Reason: by.Reason,
-		WorkflowTaskFinishEventId: failed.GetEventId(), RequestId: by.ID})
+	_, err = insp.client.ResetWorkflowExecution(ctx, &workflowservice.ResetWorkflowExecutionRequest{
+		Namespace:                 insp.namespace,
+		Identity:                  operatorIdentity(by),
+		WorkflowExecution:         &commonpb.WorkflowExecution{WorkflowId: in.Workflow, RunId: in.Run},
+		Reason:                    by.Reason,
+		WorkflowTaskFinishEventId: failed.GetEventId(),
+		RequestId:                 by.ID,
+	})
 	if err != nil {
 		return fmt.Errorf("rewind %s: %w", number, err)
 	}

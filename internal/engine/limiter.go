@@ -5,8 +5,9 @@ import (
 	"sync"
 )
 
-// maxInFlight is how many commands a program sends to one case at a time. Temporal admits ten updates to a workflow and rejects the rest,
-// which then back off for seconds. A case takes one command at a time anyway, so three servers can share the ten.
+// maxInFlight is how many commands a program sends to one case at a time. Temporal admits ten updates to a workflow
+// and rejects the rest, which then back off for seconds. A case takes one command at a time anyway, so three
+// servers can share the ten.
 const maxInFlight = 3
 
 // caseLimiter is a semaphore for each case that has senders. The zero value is ready for use.

@@ -21,17 +21,19 @@ func (insp *Inspector) Unfinished(ctx context.Context) (ids []string, _ error) {
 		err := insp.eachWorkflow(ctx, "ExecutionStatus = '"+status+"'", func(w *workflowpb.WorkflowExecutionInfo) {
 			ids = append(ids, w.GetExecution().GetWorkflowId())
 		})
-		if err != nil && !errors.As(err, new(*serviceerror.NamespaceNotFound)) { // the first worker creates the housekeeping namespace
+		// the first worker creates the housekeeping namespace
+		if err != nil && !errors.As(err, new(*serviceerror.NamespaceNotFound)) {
 			return nil, err
 		}
 	}
 	return ids, nil
 }
 
-// EachPayload calls f with each stored (still encrypted) payload in the history of a workflow's latest run, except search attributes.
-// These are all the payloads that a replay reads. known is false if there is no such workflow.
+// EachPayload calls f with each stored (still encrypted) payload in the history of a workflow's latest run, except
+// search attributes. These are all the payloads that a replay reads. known is false if there is no such workflow.
 func (insp *Inspector) EachPayload(ctx context.Context, id string, f func(*commonpb.Payload)) (known bool, _ error) {
-	for history := insp.client.GetWorkflowHistory(ctx, id, "", false, enumspb.HISTORY_EVENT_FILTER_TYPE_ALL_EVENT); history.HasNext(); {
+	for history := insp.client.GetWorkflowHistory(ctx, id, "", false,
+		enumspb.HISTORY_EVENT_FILTER_TYPE_ALL_EVENT); history.HasNext(); {
 		event, err := history.Next()
 		if isNotFound(err) {
 			return false, nil
@@ -56,7 +58,9 @@ func visitPayloads(ctx context.Context, e *historypb.HistoryEvent, f func(*commo
 	return proxy.VisitPayloads(ctx, e, proxy.VisitPayloadsOptions{SkipSearchAttributes: true, Visitor: visitor})
 }
 
-func areAllPayloadsReadable(ctx context.Context, data converter.DataConverter, e *historypb.HistoryEvent) (bool, error) {
+func areAllPayloadsReadable(
+	ctx context.Context, data converter.DataConverter, e *historypb.HistoryEvent,
+) (bool, error) {
 	all := true
 	err := visitPayloads(ctx, e, func(p *commonpb.Payload) { all = all && isPayloadReadable(data, p) })
 	return all, err

@@ -30,10 +30,13 @@ const (
 	wholePage    = 256
 )
 
-// Progress reports whether the history of run in.Run has reached the case event numbered seq, and whether that history is damaged. It
-// reads backwards to that event, or to the start if whole is set. A gap, an unreadable page or an undecodable payload is damage (a program
-// starts only with all keys in use). It needs no worker: events leave a workflow only in update replies and as input of Record.
-func (insp *Inspector) Progress(ctx context.Context, in record.Inside, seq int64, whole bool) (p record.Progress, err error) {
+// Progress reports whether the history of run in.Run has reached the case event numbered seq, and whether that history
+// is damaged. It reads backwards to that event, or to the start if whole is set. A gap, an unreadable page or an
+// undecodable payload is damage (a program starts only with all keys in use). It needs no worker: events leave a
+// workflow only in update replies and as input of Record.
+func (insp *Inspector) Progress(
+	ctx context.Context, in record.Inside, seq int64, whole bool,
+) (p record.Progress, err error) {
 	var next int64              // the id that the next event of the history must have
 	written := map[int64]bool{} // activities that have completed with nothing to say, by the event that scheduled them
 	size := int32(progressPage)
@@ -87,12 +90,22 @@ func (insp *Inspector) Progress(ctx context.Context, in record.Inside, seq int64
 // pageLimit is how long a page of a history is waited for. The client retries a damaged one for as long as it may.
 const pageLimit = 5 * time.Second
 
-// readPageBackward reads a page of a history from its end. It returns nil, nil if the engine is up but cannot read the page.
-func (insp *Inspector) readPageBackward(ctx context.Context, in record.Inside, size int32, token []byte) (*workflowservice.GetWorkflowExecutionHistoryReverseResponse, error) {
+// readPageBackward reads a page of a history from its end. It returns nil, nil if the engine is up but
+// cannot read the page.
+func (insp *Inspector) readPageBackward(
+	ctx context.Context, in record.Inside, size int32, token []byte,
+) (*workflowservice.GetWorkflowExecutionHistoryReverseResponse, error) {
 	for range 2 { // an engine that has just come back is not taken for damaged
 		limited, cancel := context.WithTimeout(ctx, pageLimit)
-		r, err := insp.client.WorkflowService().GetWorkflowExecutionHistoryReverse(limited, &workflowservice.GetWorkflowExecutionHistoryReverseRequest{
-			Namespace: insp.namespace, Execution: &commonpb.WorkflowExecution{WorkflowId: in.Workflow, RunId: in.Run}, MaximumPageSize: size, NextPageToken: token})
+		r, err := insp.client.WorkflowService().GetWorkflowExecutionHistoryReverse(
+			limited,
+			&workflowservice.GetWorkflowExecutionHistoryReverseRequest{
+				Namespace:       insp.namespace,
+				Execution:       &commonpb.WorkflowExecution{WorkflowId: in.Workflow, RunId: in.Run},
+				MaximumPageSize: size,
+				NextPageToken:   token,
+			},
+		)
 		cancel()
 		if err == nil {
 			return r, nil
@@ -100,7 +113,8 @@ func (insp *Inspector) readPageBackward(ctx context.Context, in record.Inside, s
 		limited, cancel = context.WithTimeout(ctx, pageLimit/5)
 		_, failure := insp.client.DescribeWorkflowExecution(limited, in.Workflow, in.Run)
 		cancel()
-		if failure != nil || errors.As(err, new(*serviceerror.PermissionDenied)) || errors.As(err, new(*serviceerror.ResourceExhausted)) {
+		if failure != nil || errors.As(err, new(*serviceerror.PermissionDenied)) ||
+			errors.As(err, new(*serviceerror.ResourceExhausted)) {
 			return nil, fmt.Errorf("read the history of %s: %w", in.Workflow, err)
 		}
 	}
@@ -116,17 +130,23 @@ func LastSeq(data converter.DataConverter, e *historypb.HistoryEvent) (int64, er
 	return recorded, err
 }
 
-// decodeCaseEvents returns the case events in history event e, and the last sequence number that e proves to be in the event log, or 0.
-// Pass the history newest first, with one map as written: the calls note there which activities succeeded, by their scheduling event's id.
-func decodeCaseEvents(data converter.DataConverter, e *historypb.HistoryEvent, written map[int64]bool) (events []procedure.Event, recorded int64, err error) {
+// decodeCaseEvents returns the case events in history event e, and the last sequence number that e proves to be in the
+// event log, or 0. Pass the history newest first, with one map as written: the calls note there which activities
+// succeeded, by their scheduling event's id.
+func decodeCaseEvents(
+	data converter.DataConverter, e *historypb.HistoryEvent, written map[int64]bool,
+) (events []procedure.Event, recorded int64, err error) {
 	switch e.GetEventType() {
 	case enumspb.EVENT_TYPE_WORKFLOW_EXECUTION_UPDATE_COMPLETED:
 		var reply procedure.Reply
-		err = data.FromPayloads(e.GetWorkflowExecutionUpdateCompletedEventAttributes().GetOutcome().GetSuccess(), &reply)
+		err = data.FromPayloads(e.GetWorkflowExecutionUpdateCompletedEventAttributes().GetOutcome().GetSuccess(),
+			&reply)
 		return reply.Events, 0, err
 	case enumspb.EVENT_TYPE_WORKFLOW_EXECUTION_UPDATE_ACCEPTED:
 		var command procedure.Command
-		err = data.FromPayloads(e.GetWorkflowExecutionUpdateAcceptedEventAttributes().GetAcceptedRequest().GetInput().GetArgs(), &command)
+		err = data.FromPayloads(
+			e.GetWorkflowExecutionUpdateAcceptedEventAttributes().GetAcceptedRequest().GetInput().GetArgs(), &command,
+		)
 		return nil, command.Head, err
 	case enumspb.EVENT_TYPE_ACTIVITY_TASK_COMPLETED:
 		var missing bool
@@ -149,11 +169,16 @@ func decodeCaseEvents(data converter.DataConverter, e *historypb.HistoryEvent, w
 	return events, recorded, err
 }
 
-// FiledBy reads from a case's workflow input the id of the command that filed it. It returns "" if the engine has no such
-// workflow, or if the input is encrypted with another installation's key.
+// FiledBy reads from a case's workflow input the id of the command that filed it. It returns "" if the engine has no
+// such workflow, or if the input is encrypted with another installation's key.
 func (insp *Inspector) FiledBy(ctx context.Context, number string) (string, error) {
-	r, err := insp.client.WorkflowService().GetWorkflowExecutionHistory(ctx, &workflowservice.GetWorkflowExecutionHistoryRequest{
-		Namespace: insp.namespace, Execution: &commonpb.WorkflowExecution{WorkflowId: procedure.WorkflowID(number)}, MaximumPageSize: 1})
+	r, err := insp.client.WorkflowService().GetWorkflowExecutionHistory(ctx,
+		&workflowservice.GetWorkflowExecutionHistoryRequest{
+			Namespace:       insp.namespace,
+			Execution:       &commonpb.WorkflowExecution{WorkflowId: procedure.WorkflowID(number)},
+			MaximumPageSize: 1,
+		},
+	)
 	if isNotFound(err) {
 		return "", nil
 	}
@@ -162,14 +187,18 @@ func (insp *Inspector) FiledBy(ctx context.Context, number string) (string, erro
 	}
 	var filing procedure.Filing
 	if events := r.GetHistory().GetEvents(); len(events) > 0 {
-		_ = insp.data.FromPayloads(events[0].GetWorkflowExecutionStartedEventAttributes().GetInput(), &filing) // another installation's key
+		// another installation's key
+		_ = insp.data.FromPayloads(events[0].GetWorkflowExecutionStartedEventAttributes().GetInput(), &filing)
 	}
 	return filing.Command, nil
 }
 
-// Identity returns the id that the engine gave the namespace. It survives a backup and its restore, and no other namespace has it.
+// Identity returns the id that the engine gave the namespace. It survives a backup and its restore, and no other
+// namespace has it.
 func (insp *Inspector) Identity(ctx context.Context) (string, error) {
-	r, err := insp.client.WorkflowService().DescribeNamespace(ctx, &workflowservice.DescribeNamespaceRequest{Namespace: insp.namespace})
+	r, err := insp.client.WorkflowService().DescribeNamespace(ctx, &workflowservice.DescribeNamespaceRequest{
+		Namespace: insp.namespace,
+	})
 	if err != nil {
 		return "", fmt.Errorf("describe the namespace %s: %w", insp.namespace, err)
 	}

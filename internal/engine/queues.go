@@ -16,7 +16,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Lane holds the statistics of one task type (workflow or activity) of a task queue. It is unrelated to a workflow's lanes.
+// Lane holds the statistics of one task type (workflow or activity) of a task queue. It is unrelated to a
+// workflow's lanes.
 type Lane struct {
 	Kind     string   // workflow, activity
 	Pollers  []Poller // those that get work, most recent first; the engine forgets them after some minutes
@@ -40,20 +41,33 @@ var laneKinds = []struct {
 	kind enumspb.TaskQueueType
 }{{"workflow", enumspb.TASK_QUEUE_TYPE_WORKFLOW}, {"activity", enumspb.TASK_QUEUE_TYPE_ACTIVITY}}
 
-// QueueStats returns the backlog, rates and pollers of a task queue: first for its workflow tasks, then for its activity tasks.
+// QueueStats returns the backlog, rates and pollers of a task queue: first for its workflow tasks, then for
+// its activity tasks.
 func (insp *Inspector) QueueStats(ctx context.Context, queue string) ([]Lane, error) {
 	lanes := make([]Lane, len(laneKinds))
 	for i, k := range laneKinds {
 		r, err := insp.client.WorkflowService().DescribeTaskQueue(ctx, &workflowservice.DescribeTaskQueueRequest{
-			Namespace: insp.namespace, TaskQueue: &taskqueuepb.TaskQueue{Name: queue}, TaskQueueType: k.kind, ReportStats: true})
+			Namespace:     insp.namespace,
+			TaskQueue:     &taskqueuepb.TaskQueue{Name: queue},
+			TaskQueueType: k.kind,
+			ReportStats:   true,
+		})
 		if err != nil {
 			return nil, fmt.Errorf("describe the queue %s: %w", queue, insp.explainMissingNamespace(err))
 		}
 		stats := r.GetStats()
-		lanes[i] = Lane{Kind: k.name, Backlog: stats.GetApproximateBacklogCount(), Oldest: stats.GetApproximateBacklogAge().AsDuration(),
-			Added: stats.GetTasksAddRate(), Taken: stats.GetTasksDispatchRate()}
+		lanes[i] = Lane{
+			Kind:    k.name,
+			Backlog: stats.GetApproximateBacklogCount(),
+			Oldest:  stats.GetApproximateBacklogAge().AsDuration(),
+			Added:   stats.GetTasksAddRate(),
+			Taken:   stats.GetTasksDispatchRate(),
+		}
 		routing := r.GetVersioningInfo()
-		versions := record.Versions{Current: routing.GetCurrentDeploymentVersion().GetBuildId(), Idle: map[string]time.Time{}}
+		versions := record.Versions{
+			Current: routing.GetCurrentDeploymentVersion().GetBuildId(),
+			Idle:    map[string]time.Time{},
+		}
 		lanes[i].Versions = versions
 		for _, p := range r.GetPollers() {
 			if version, seen := routingVersion(p), p.GetLastAccessTime().AsTime(); version != versions.Current {
@@ -62,14 +76,19 @@ func (insp *Inspector) QueueStats(ctx context.Context, queue string) ([]Lane, er
 				}
 				continue
 			}
-			lanes[i].Pollers = append(lanes[i].Pollers, Poller{Identity: p.GetIdentity(), Seen: p.GetLastAccessTime().AsTime(), Build: buildID(p)})
+			lanes[i].Pollers = append(lanes[i].Pollers, Poller{
+				Identity: p.GetIdentity(),
+				Seen:     p.GetLastAccessTime().AsTime(),
+				Build:    buildID(p),
+			})
 		}
 		slices.SortFunc(lanes[i].Pollers, func(a, b Poller) int { return b.Seen.Compare(a.Seen) })
 	}
 	return lanes, nil
 }
 
-// routingVersion returns the version by which the engine routes work to a worker. It is empty for an unversioned one, whatever its build.
+// routingVersion returns the version by which the engine routes work to a worker. It is empty for an unversioned one,
+// whatever its build.
 func routingVersion(p *taskqueuepb.PollerInfo) string {
 	if o := p.GetDeploymentOptions(); o.GetWorkerVersioningMode() == enumspb.WORKER_VERSIONING_MODE_VERSIONED {
 		return o.GetBuildId()
@@ -80,12 +99,18 @@ func routingVersion(p *taskqueuepb.PollerInfo) string {
 // Serves returns an error unless the engine routes the queue's workflow tasks to the workers whose build id is version.
 func (insp *Inspector) Serves(ctx context.Context, queue, version string) error {
 	r, err := insp.client.WorkflowService().DescribeTaskQueue(ctx, &workflowservice.DescribeTaskQueueRequest{
-		Namespace: insp.namespace, TaskQueue: &taskqueuepb.TaskQueue{Name: queue}, TaskQueueType: enumspb.TASK_QUEUE_TYPE_WORKFLOW})
+		Namespace:     insp.namespace,
+		TaskQueue:     &taskqueuepb.TaskQueue{Name: queue},
+		TaskQueueType: enumspb.TASK_QUEUE_TYPE_WORKFLOW,
+	})
 	if err != nil {
 		return fmt.Errorf("describe the queue %s: %w", queue, insp.explainMissingNamespace(err))
 	}
 	if current := r.GetVersioningInfo().GetCurrentDeploymentVersion().GetBuildId(); current != version {
-		return fmt.Errorf("the work of %s goes to version %q and this worker has %q; gongzhi-worker take-over gives it to this one", queue, current, version)
+		return fmt.Errorf(
+			"the work of %s goes to version %q and this worker has %q; gongzhi-worker take-over gives it to this one",
+			queue, current, version,
+		)
 	}
 	return nil
 }
@@ -99,7 +124,8 @@ func buildID(p *taskqueuepb.PollerInfo) string {
 	return p.GetWorkerVersionCapabilities().GetBuildId()
 }
 
-// Queue returns a task queue's backlog of workflow and activity tasks, and its workflow pollers. title only labels the result.
+// Queue returns a task queue's backlog of workflow and activity tasks, and its workflow pollers. title only
+// labels the result.
 func (insp *Inspector) Queue(ctx context.Context, name, title string) (record.Queue, error) {
 	q := record.Queue{Name: name, Title: title}
 	lanes, err := insp.QueueStats(ctx, name)
@@ -134,7 +160,9 @@ func (insp *Inspector) Ping(ctx context.Context) error {
 
 // Retention returns how long the namespace keeps closed workflows.
 func (insp *Inspector) Retention(ctx context.Context) (time.Duration, error) {
-	r, err := insp.client.WorkflowService().DescribeNamespace(ctx, &workflowservice.DescribeNamespaceRequest{Namespace: insp.namespace})
+	r, err := insp.client.WorkflowService().DescribeNamespace(ctx, &workflowservice.DescribeNamespaceRequest{
+		Namespace: insp.namespace,
+	})
 	if err != nil {
 		return 0, fmt.Errorf("describe the namespace %s: %w", insp.namespace, insp.explainMissingNamespace(err))
 	}
@@ -147,7 +175,8 @@ func (insp *Inspector) Namespace() string { return insp.namespace }
 // explainMissingNamespace replaces a NamespaceNotFound error with a refusal in Chinese. Other errors pass through.
 func (insp *Inspector) explainMissingNamespace(err error) error {
 	if errors.As(err, new(*serviceerror.NamespaceNotFound)) {
-		return procedure.Errorf(procedure.NotFound, "engine.namespace", "引擎里没有命名空间 %s，办理程序还没有启动过", insp.namespace)
+		return procedure.Errorf(procedure.NotFound, "engine.namespace", "引擎里没有命名空间 %s，办理程序还没有启动过",
+			insp.namespace)
 	}
 	return err
 }

@@ -26,11 +26,24 @@ type describedClient struct {
 
 func (c describedClient) WorkflowService() workflowservice.WorkflowServiceClient { return c.service }
 
-func (d described) DescribeTaskQueue(context.Context, *workflowservice.DescribeTaskQueueRequest, ...grpc.CallOption) (*workflowservice.DescribeTaskQueueResponse, error) {
+func (d described) DescribeTaskQueue(
+	context.Context, *workflowservice.DescribeTaskQueueRequest, ...grpc.CallOption,
+) (*workflowservice.DescribeTaskQueueResponse, error) {
 	return &workflowservice.DescribeTaskQueueResponse{
-		VersioningInfo: &taskqueuepb.TaskQueueVersioningInfo{CurrentDeploymentVersion: &deploymentpb.WorkerDeploymentVersion{BuildId: d.current}},
-		Pollers: []*taskqueuepb.PollerInfo{{Identity: "plain"}, {Identity: "one", DeploymentOptions: &deploymentpb.WorkerDeploymentOptions{
-			BuildId: "1", WorkerVersioningMode: enumspb.WORKER_VERSIONING_MODE_VERSIONED}}}}, nil
+		VersioningInfo: &taskqueuepb.TaskQueueVersioningInfo{
+			CurrentDeploymentVersion: &deploymentpb.WorkerDeploymentVersion{BuildId: d.current},
+		},
+		Pollers: []*taskqueuepb.PollerInfo{
+			{Identity: "plain"},
+			{
+				Identity: "one",
+				DeploymentOptions: &deploymentpb.WorkerDeploymentOptions{
+					BuildId:              "1",
+					WorkerVersioningMode: enumspb.WORKER_VERSIONING_MODE_VERSIONED,
+				},
+			},
+		},
+	}, nil
 }
 
 func TestOnlyWorkersOfTheCurrentVersionCount(t *testing.T) {

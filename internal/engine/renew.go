@@ -15,12 +15,16 @@ import (
 // stoppedForRebuild is the reason with which StopForRebuild terminates a run.
 const stoppedForRebuild = "按记录重建，随即由新的一次运行接着办理"
 
-// RebuildLimit is how long a case may be without a run after StopForRebuild. Commands wait meanwhile; afterwards the case counts as lost.
+// RebuildLimit is how long a case may be without a run after StopForRebuild. Commands wait meanwhile; afterwards the
+// case counts as lost.
 const RebuildLimit = 3 * time.Minute
 
-// StopForRebuild terminates a case's latest run, and returns its events after sequence number head, up to the first gap. The caller must
-// append those events before it reads the event log, because the processes that first received them may append them much later.
-func (insp *Inspector) StopForRebuild(ctx context.Context, number string, head int64, by record.RepairRequest) ([]procedure.Event, error) {
+// StopForRebuild terminates a case's latest run, and returns its events after sequence number head, up to the first
+// gap. The caller must append those events before it reads the event log, because the processes that first received
+// them may append them much later.
+func (insp *Inspector) StopForRebuild(
+	ctx context.Context, number string, head int64, by record.RepairRequest,
+) ([]procedure.Event, error) {
 	id := procedure.WorkflowID(number)
 	by.Reason = stoppedForRebuild
 	if err := insp.Terminate(ctx, record.Inside{Workflow: id}, by); err != nil { // whichever run is the latest
@@ -53,7 +57,8 @@ func (insp *Inspector) StopForRebuild(ctx context.Context, number string, head i
 // errBetweenRuns is no refusal: the command stays pending, and is sent to the next run.
 var errBetweenRuns = errors.New("the case is being rebuilt")
 
-// explainMissingRun returns the error for a command that found no running workflow: CaseOver, errBetweenRuns or ErrEngineLost.
+// explainMissingRun returns the error for a command that found no running workflow: CaseOver,
+// errBetweenRuns or ErrEngineLost.
 func (e *Engine) explainMissingRun(ctx context.Context, number string) error {
 	state, err := e.record.CaseState(ctx, number) // a workflow records the end of its case before it ends
 	if err != nil {
@@ -71,7 +76,8 @@ func (e *Engine) explainMissingRun(ctx context.Context, number string) error {
 	return record.ErrEngineLost()
 }
 
-// isBeingRebuilt reports whether a case has a running workflow again, or was stopped by StopForRebuild less than RebuildLimit ago.
+// isBeingRebuilt reports whether a case has a running workflow again, or was stopped by StopForRebuild less than
+// RebuildLimit ago.
 func (e *Engine) isBeingRebuilt(ctx context.Context, number string) (bool, error) {
 	id := procedure.WorkflowID(number)
 	described, err := e.client.DescribeWorkflowExecution(ctx, id, "")
@@ -88,7 +94,8 @@ func (e *Engine) isBeingRebuilt(ctx context.Context, number string) (bool, error
 	if time.Since(run.GetCloseTime().AsTime()) > RebuildLimit { //gongzhi:wallclock the engine closes a run in real time
 		return false, nil
 	}
-	history := e.client.GetWorkflowHistory(ctx, id, run.GetExecution().GetRunId(), false, enumspb.HISTORY_EVENT_FILTER_TYPE_CLOSE_EVENT)
+	history := e.client.GetWorkflowHistory(ctx, id, run.GetExecution().GetRunId(), false,
+		enumspb.HISTORY_EVENT_FILTER_TYPE_CLOSE_EVENT)
 	if !history.HasNext() {
 		return false, nil
 	}

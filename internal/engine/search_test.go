@@ -24,7 +24,9 @@ type refusingNamespace struct {
 
 func (n *refusingNamespace) OperatorService() operatorservice.OperatorServiceClient { return n }
 
-func (n *refusingNamespace) AddSearchAttributes(context.Context, *operatorservice.AddSearchAttributesRequest, ...grpc.CallOption) (
+func (n *refusingNamespace) AddSearchAttributes(
+	context.Context, *operatorservice.AddSearchAttributesRequest, ...grpc.CallOption,
+) (
 	*operatorservice.AddSearchAttributesResponse, error) {
 	n.requests++
 	return nil, n.err()

@@ -13,15 +13,18 @@ type Sweeper struct {
 	queue, workflow string
 }
 
-// NewSweeper returns a Sweeper that starts the named workflow type on a task queue. c is a client of the sweeps' namespace.
+// NewSweeper returns a Sweeper that starts the named workflow type on a task queue. c is a client of the
+// sweeps' namespace.
 func NewSweeper(c client.Client, queue, workflow string) *Sweeper {
 	return &Sweeper{client: c, queue: queue, workflow: workflow}
 }
 
-// Sweep starts a run of all incident detectors under id, or joins the running one with that id, and waits until the run or ctx ends.
+// Sweep starts a run of all incident detectors under id, or joins the running one with that id, and waits until
+// the run or ctx ends.
 func (s *Sweeper) Sweep(ctx context.Context, id string) error {
 	run, err := s.client.ExecuteWorkflow(ctx, client.StartWorkflowOptions{
-		ID: "sweep:" + id, TaskQueue: s.queue,
+		ID:                       "sweep:" + id,
+		TaskQueue:                s.queue,
 		WorkflowIDConflictPolicy: enumspb.WORKFLOW_ID_CONFLICT_POLICY_USE_EXISTING,
 	}, s.workflow)
 	if err != nil {

@@ -26,7 +26,8 @@ type Queue interface {
 	Visible(ctx context.Context, scope record.Scope, numbers []string) (map[string]bool, error)
 }
 
-// Dispatcher delivers events to subscriptions, at least once. Each subscription has its own goroutine, so a slow receiver delays no other.
+// Dispatcher delivers events to subscriptions, at least once. Each subscription has its own goroutine, so a slow
+// receiver delays no other.
 type Dispatcher struct {
 	Queue Queue
 	// Principal returns the principal of a service account, or nil if it is disabled.
@@ -43,7 +44,8 @@ type Dispatcher struct {
 
 const queueBatch = 200
 
-// Dispatch starts, for each active subscription that has none running, a goroutine that queues and sends its webhooks. It does not wait.
+// Dispatch starts, for each active subscription that has none running, a goroutine that queues and sends its webhooks.
+// It does not wait.
 func (d *Dispatcher) Dispatch(ctx context.Context) error {
 	all, err := d.Queue.Subscriptions(ctx, "")
 	for _, sub := range all {
@@ -56,7 +58,8 @@ func (d *Dispatcher) Dispatch(ctx context.Context) error {
 		d.running.Go(func() {
 			defer d.serving.Delete(sub.ID)
 			err := panics.Catch(func() error { return d.serve(ctx, sub) })
-			if err != nil && ctx.Err() == nil && procedure.AsError(err) == nil { // a refusal: the subscription has just been deleted
+			// a refusal: the subscription has just been deleted
+			if err != nil && ctx.Err() == nil && procedure.AsError(err) == nil {
 				d.Logger.WarnContext(ctx, "events are not pushed yet", "error", err)
 			}
 		})
@@ -77,8 +80,9 @@ func (d *Dispatcher) serve(ctx context.Context, sub record.Subscription) error {
 	}
 }
 
-// enqueueAndSend queues new events for subscription id and tries to send one due push. more tells the caller to call again.
-// It reloads subscription and account, so that a change applies to the next request, and does nothing if either is disabled.
+// enqueueAndSend queues new events for subscription id and tries to send one due push. more tells the caller to
+// call again. It reloads subscription and account, so that a change applies to the next request, and does nothing
+// if either is disabled.
 func (d *Dispatcher) enqueueAndSend(ctx context.Context, account, id string) (more bool, err error) {
 	sub, err := d.Queue.Subscription(ctx, account, id)
 	if err != nil || sub.State != record.SubscriptionActive {
@@ -95,7 +99,9 @@ func (d *Dispatcher) enqueueAndSend(ctx context.Context, account, id string) (mo
 		return more, nil
 	}
 	outcomes, err := retry.Loop[attempt]{
-		Policy: retries, Now: d.Now, Timeout: 2 * Timeout, // the client's own timeout comes first
+		Policy:  retries,
+		Now:     d.Now,
+		Timeout: 2 * Timeout, // the client's own timeout comes first
 		Claim: func(ctx context.Context, now, until time.Time) ([]attempt, error) {
 			return d.claim(ctx, sub, who, now, until)
 		},
@@ -108,8 +114,11 @@ func (d *Dispatcher) enqueueAndSend(ctx context.Context, account, id string) (mo
 	return more || len(outcomes) > 0, err
 }
 
-// enqueue queues pushes for the subscription's next batch of events, advances its position, and reports whether more follow.
-func (d *Dispatcher) enqueue(ctx context.Context, sub record.Subscription, who *access.Principal) (more bool, err error) {
+// enqueue queues pushes for the subscription's next batch of events, advances its position, and reports
+// whether more follow.
+func (d *Dispatcher) enqueue(
+	ctx context.Context, sub record.Subscription, who *access.Principal,
+) (more bool, err error) {
 	b, err := Read(ctx, d.Queue, who, Query{After: sub.Position, Types: sub.Types, Limit: queueBatch})
 	if err != nil || b.Next == sub.Position {
 		return false, err
@@ -126,11 +135,21 @@ func (d *Dispatcher) enqueue(ctx context.Context, sub record.Subscription, who *
 // PushOf builds the webhook delivery (push) of event e for the subscription with that id. It stores and sends nothing.
 func PushOf(subscription string, e FeedEvent) (record.Push, error) {
 	body, err := json.Marshal(e)
-	return record.Push{Subscription: subscription, ID: e.ID, Position: e.position, Case: e.Data.Case, Type: e.Type, Body: string(body)}, err
+	return record.Push{
+		Subscription: subscription,
+		ID:           e.ID,
+		Position:     e.position,
+		Case:         e.Data.Case,
+		Type:         e.Type,
+		Body:         string(body),
+	}, err
 }
 
-// claim leases a subscription's next due push, if any, and marks it as withheld if the account may no longer see its case.
-func (d *Dispatcher) claim(ctx context.Context, sub record.Subscription, who *access.Principal, now, until time.Time) ([]attempt, error) {
+// claim leases a subscription's next due push, if any, and marks it as withheld if the account may no
+// longer see its case.
+func (d *Dispatcher) claim(
+	ctx context.Context, sub record.Subscription, who *access.Principal, now, until time.Time,
+) ([]attempt, error) {
 	p, err := d.Queue.ClaimPush(ctx, sub.ID, now, until)
 	if p == nil || err != nil {
 		return nil, err

@@ -1,5 +1,6 @@
-// Package events tells other systems what happens in cases: a feed for those who poll, and subscriptions that are signed as Standard
-// Webhooks. Both read the table of changes, whose ids become visible in order, so a position in it never skips an event.
+// Package events tells other systems what happens in cases: a feed for those who poll, and subscriptions that are
+// signed as Standard Webhooks. Both read the table of changes, whose ids become visible in order, so a position in it
+// never skips an event.
 package events
 
 import (
@@ -25,9 +26,18 @@ type EventKind struct {
 // Kinds returns the types of event that other systems can receive.
 func Kinds() []EventKind {
 	return []EventKind{
-		{procedure.CaseStarted, "办件发起"}, {procedure.CasePhased, "进入执行"}, {procedure.CaseClosed, "办件结束"}, {procedure.CaseSuspended, "挂起"},
-		{procedure.CaseContinued, "解除挂起"}, {procedure.CaseJoined, "并案或者取消并案"}, {procedure.TaskOpened, "待办开启"}, {procedure.TaskMoved, "待办转交"},
-		{procedure.TaskAnswered, "待办办结"}, {procedure.TaskReopened, "待办重新开启"}, {procedure.TaskClosed, "待办关闭"}, {procedure.NoticePosted, "公告发布"},
+		{procedure.CaseStarted, "办件发起"},
+		{procedure.CasePhased, "进入执行"},
+		{procedure.CaseClosed, "办件结束"},
+		{procedure.CaseSuspended, "挂起"},
+		{procedure.CaseContinued, "解除挂起"},
+		{procedure.CaseJoined, "并案或者取消并案"},
+		{procedure.TaskOpened, "待办开启"},
+		{procedure.TaskMoved, "待办转交"},
+		{procedure.TaskAnswered, "待办办结"},
+		{procedure.TaskReopened, "待办重新开启"},
+		{procedure.TaskClosed, "待办关闭"},
+		{procedure.NoticePosted, "公告发布"},
 		{procedure.CaseCorrected, "内容更正"},
 	}
 }
@@ -50,7 +60,8 @@ func Title(t procedure.EventType) string {
 	return string(t)
 }
 
-// FeedEvent is an item of the feed and the body of a webhook. It has ids and codes, and nothing that a person has written.
+// FeedEvent is an item of the feed and the body of a webhook. It has ids and codes, and nothing that a
+// person has written.
 type FeedEvent struct {
 	ID        string              `json:"id" doc:"the same in the feed and at every delivery"`
 	Type      procedure.EventType `json:"type"`
@@ -81,7 +92,14 @@ type Reader interface {
 	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
 	LastChange(ctx context.Context) (int64, error)
 	NextRestore(ctx context.Context, after int64) (*record.Restore, error)
-	VisibleChanges(ctx context.Context, scope record.Scope, types []procedure.EventType, number string, after, upTo int64, limit int) ([]record.Change, error)
+	VisibleChanges(
+		ctx context.Context,
+		scope record.Scope,
+		types []procedure.EventType,
+		number string,
+		after, upTo int64,
+		limit int,
+	) ([]record.Change, error)
 }
 
 // Query selects events. Empty Types and Case mean all.
@@ -102,22 +120,28 @@ type Batch struct {
 // maxScannedChanges is how many changes one read looks at, which bounds its time for a reader who sees few of them.
 const maxScannedChanges = 100_000
 
-// Read returns the next batch of events that match q and that who may see now, oldest first. A restore of the database comes as a
-// batch of its own, whatever q selects. Read refuses a position beyond the last event.
+// Read returns the next batch of events that match q and that who may see now, oldest first. A restore of the database
+// comes as a batch of its own, whatever q selects. Read refuses a position beyond the last event.
 func Read(ctx context.Context, r Reader, who *access.Principal, q Query) (Batch, error) {
 	head, err := r.LastChange(ctx)
 	if err != nil {
 		return Batch{}, err
 	}
 	if q.After > head {
-		return Batch{}, procedure.Errorf(procedure.Conflict, "cursor.ahead", "这个位置超出了本系统已有的事件：它来自别的服务器，或者数据从备份恢复过。请从头重读，按事件的 id 去重。")
+		return Batch{}, procedure.Errorf(procedure.Conflict, "cursor.ahead",
+			"这个位置超出了本系统已有的事件：它来自别的服务器，或者数据从备份恢复过。请从头重读，按事件的 id 去重。")
 	}
 	restore, err := r.NextRestore(ctx, q.After)
 	if err != nil {
 		return Batch{}, err
 	}
-	if restore != nil && q.After >= restore.KeptPosition { // it has read all that the backup had, and perhaps events that are lost
-		return Batch{Events: []FeedEvent{describeRestore(*restore)}, Next: restore.Position, More: restore.Position < head}, nil
+	// it has read all that the backup had, and perhaps events that are lost
+	if restore != nil && q.After >= restore.KeptPosition {
+		return Batch{
+			Events: []FeedEvent{describeRestore(*restore)},
+			Next:   restore.Position,
+			More:   restore.Position < head,
+		}, nil
 	}
 	if len(q.Types) == 0 {
 		for _, k := range Kinds() {
@@ -153,15 +177,23 @@ func Read(ctx context.Context, r Reader, who *access.Principal, q Query) (Batch,
 
 // describeRestore returns the feed event which says that the database was restored from a backup.
 func describeRestore(r record.Restore) FeedEvent {
-	e := FeedEvent{ID: fmt.Sprintf("restored_%d", r.Position), Type: record.Restored, Timestamp: r.At, position: r.Position}
+	e := FeedEvent{
+		ID:        fmt.Sprintf("restored_%d", r.Position),
+		Type:      record.Restored,
+		Timestamp: r.At,
+		position:  r.Position,
+	}
 	if !r.KeptUntil.IsZero() {
 		e.Data.KeptUntil = &r.KeptUntil
 	}
 	return e
 }
 
-// describeChange loads the case event behind change c and converts it to a feed event. reader is the receiving user's id.
-func describeChange(ctx context.Context, r Reader, c record.Change, kase record.Case, reader string) (FeedEvent, error) {
+// describeChange loads the case event behind change c and converts it to a feed event. reader is the
+// receiving user's id.
+func describeChange(
+	ctx context.Context, r Reader, c record.Change, kase record.Case, reader string,
+) (FeedEvent, error) {
 	recorded, err := r.Events(ctx, c.Case, c.Seq-1, 1)
 	if err != nil {
 		return FeedEvent{}, err
@@ -178,7 +210,16 @@ func describeChange(ctx context.Context, r Reader, c record.Change, kase record.
 			return FeedEvent{}, fmt.Errorf("event %d of %s: %w", c.Seq, c.Case, err)
 		}
 	}
-	data := FeedEventData{Case: c.Case, Seq: c.Seq, Kind: kase.Kind, State: p.State, Task: p.Task, Stage: p.Stage, Answer: p.Answer, Yours: p.Holder.User == reader}
+	data := FeedEventData{
+		Case:   c.Case,
+		Seq:    c.Seq,
+		Kind:   kase.Kind,
+		State:  p.State,
+		Task:   p.Task,
+		Stage:  p.Stage,
+		Answer: p.Answer,
+		Yours:  p.Holder.User == reader,
+	}
 	if c.Type == procedure.CaseClosed {
 		data.State = p.Outcome.State
 	}

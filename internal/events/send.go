@@ -29,9 +29,13 @@ const (
 )
 
 // retries is the schedule that the Standard Webhooks specification suggests: ten attempts in about 76 hours.
-var retries = retry.Policy{MaxAttempts: 10, Waits: []time.Duration{
-	5 * time.Second, 5 * time.Minute, 30 * time.Minute, 2 * time.Hour, 5 * time.Hour, 10 * time.Hour, 14 * time.Hour, 20 * time.Hour, 24 * time.Hour,
-}}
+var retries = retry.Policy{
+	MaxAttempts: 10,
+	Waits: []time.Duration{
+		5 * time.Second, 5 * time.Minute, 30 * time.Minute, 2 * time.Hour, 5 * time.Hour, 10 * time.Hour,
+		14 * time.Hour, 20 * time.Hour, 24 * time.Hour,
+	},
+}
 
 // attempt is a claimed push and, once it is sent, the receiver's response.
 type attempt struct {
@@ -43,8 +47,8 @@ type attempt struct {
 
 func (a attempt) retryHistory() retry.History { return retry.History{Failures: a.push.Failures} }
 
-// send posts a push and stores the response's status and Retry-After in a. It fails without posting if a is withheld or the URL is not
-// allowed. The error is shown in the delivery log, so it never quotes the URL, which may hold a secret.
+// send posts a push and stores the response's status and Retry-After in a. It fails without posting if a is withheld or
+// the URL is not allowed. The error is shown in the delivery log, so it never quotes the URL, which may hold a secret.
 func (d *Dispatcher) send(ctx context.Context, sub record.Subscription, a *attempt) error {
 	if a.withheld {
 		return errors.New("这个对接系统已经无权查看该办件，没有发送")
@@ -69,8 +73,11 @@ func (d *Dispatcher) send(ctx context.Context, sub record.Subscription, a *attem
 	return checkStatus(a.status)
 }
 
-// newSignedRequest builds the webhook request for p. The subscription's former secret signs it too, until that secret expires.
-func newSignedRequest(ctx context.Context, sub record.Subscription, p record.Push, now time.Time) (*http.Request, error) {
+// newSignedRequest builds the webhook request for p. The subscription's former secret signs it too, until
+// that secret expires.
+func newSignedRequest(
+	ctx context.Context, sub record.Subscription, p record.Push, now time.Time,
+) (*http.Request, error) {
 	secrets := []string{sub.Secret}
 	if sub.Former != "" && now.Before(sub.FormerUntil) {
 		secrets = append(secrets, sub.Former)
@@ -78,7 +85,8 @@ func newSignedRequest(ctx context.Context, sub record.Subscription, p record.Pus
 	return webhook.NewRequest(ctx, sub.URL, p.ID, p.Body, now, secrets...)
 }
 
-// explainRequestError returns a Chinese text for the delivery log that says why a request failed, without quoting the URL.
+// explainRequestError returns a Chinese text for the delivery log that says why a request failed,
+// without quoting the URL.
 func explainRequestError(err error) string {
 	if channel.IsInternalAddress(err) {
 		return "接收地址属于内部网络，它的网段也要写进 GONGZHI_WEBHOOK_HOSTS"
@@ -99,12 +107,14 @@ func checkStatus(status int) error {
 	return fmt.Errorf("对方回答 %d", status)
 }
 
-// jitter returns up to a tenth of wait, which differs from push to push, so that those which failed together are not retried together.
+// jitter returns up to a tenth of wait, which differs from push to push, so that those which failed together are not
+// retried together.
 func (a attempt) jitter(wait time.Duration) time.Duration {
 	return wait / 10_000 * time.Duration(crc32.ChecksumIEEE([]byte(a.push.ID))%1000)
 }
 
-// outcome converts an attempt's result to the push's new state and retry time, and to any pause or stop of its subscription.
+// outcome converts an attempt's result to the push's new state and retry time, and to any pause or stop of
+// its subscription.
 func (a attempt) outcome(result retry.Outcome) record.PushOutcome {
 	o := record.PushOutcome{State: record.PushDelivered, Attempt: record.PushAttempt{At: result.At, Status: a.status}}
 	if result.Err == nil {

@@ -1,6 +1,6 @@
-// Package jobs runs the periodic work of a process. A Runner starts and stops jobs, recovers from their panics, logs their failures,
-// and reports their status to the metrics and the health page. It needs neither Temporal nor the database. Work that must happen once
-// in a cluster is a Temporal schedule instead: see package worker.
+// Package jobs runs the periodic work of a process. A Runner starts and stops jobs, recovers from their panics, logs
+// their failures, and reports their status to the metrics and the health page. It needs neither Temporal nor the
+// database. Work that must happen once in a cluster is a Temporal schedule instead: see package worker.
 package jobs
 
 import (
@@ -69,7 +69,8 @@ func (s *state) isFailing() bool {
 	return s.failures >= failingRuns && s.lastFailure.Sub(s.firstFailure) >= failingFor
 }
 
-// Start runs each job in a goroutine of its own. stop cancels the jobs, waits for the runs in progress, and forgets their status.
+// Start runs each job in a goroutine of its own. stop cancels the jobs, waits for the runs in progress, and
+// forgets their status.
 func (r *Runner) Start(list ...Job) (stop func()) {
 	ctx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup
@@ -98,7 +99,8 @@ func (r *Runner) removeStatus(s *state) {
 	r.started = slices.DeleteFunc(r.started, func(other *state) bool { return other == s })
 }
 
-// runOnce runs a job, and counts and logs a failure or panic. A success, or a run cut short by stopping, resets the count.
+// runOnce runs a job, and counts and logs a failure or panic. A success, or a run cut short by stopping,
+// resets the count.
 func (r *Runner) runOnce(ctx context.Context, s *state) {
 	r.mu.Lock()
 	s.runningSince = r.Now()
@@ -136,14 +138,19 @@ func (r *Runner) Statuses() []Status {
 	list := make([]Status, len(r.started))
 	for i, s := range r.started {
 		list[i] = Status{
-			Name: s.Name, Title: s.Title, Failures: s.failures, Failing: s.isFailing(),
-			Stalled: !s.runningSince.IsZero() && r.Now().Sub(s.runningSince) > cmp.Or(s.StalledAfter, defaultStalledAfter),
+			Name:     s.Name,
+			Title:    s.Title,
+			Failures: s.failures,
+			Failing:  s.isFailing(),
+			Stalled: !s.runningSince.IsZero() &&
+				r.Now().Sub(s.runningSince) > cmp.Or(s.StalledAfter, defaultStalledAfter),
 		}
 	}
 	return list
 }
 
-// Repeat calls work after each interval until ctx ends. Use it directly only for work that cannot fail and has no status to report.
+// Repeat calls work after each interval until ctx ends. Use it directly only for work that cannot fail and has no
+// status to report.
 func Repeat(ctx context.Context, interval time.Duration, work func()) {
 	for tick := time.Tick(interval); waitForTick(ctx, tick); {
 		work()

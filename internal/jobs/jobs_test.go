@@ -50,12 +50,15 @@ func TestStopWaitsForTheRunAndLogsNoFailure(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r, log := newRunner()
 		runs := 0
-		stop := r.Start(jobs.Job{Every: time.Second, Run: func(ctx context.Context) error {
-			<-ctx.Done()
-			time.Sleep(time.Minute)
-			runs++
-			return ctx.Err()
-		}})
+		stop := r.Start(jobs.Job{
+			Every: time.Second,
+			Run: func(ctx context.Context) error {
+				<-ctx.Done()
+				time.Sleep(time.Minute)
+				runs++
+				return ctx.Err()
+			},
+		})
 		advance(time.Minute)
 		stop()
 		require.Equal(t, 1, runs)

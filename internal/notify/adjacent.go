@@ -13,8 +13,9 @@ import (
 // openedTogetherWithin is how far apart two tasks may open and still count as opened together.
 const openedTogetherWithin = time.Minute
 
-// shareWithFirst sets Message.Shares in m, which announces the new task t. Consents that open together in one unit share
-// the source of the first, which is its task's id. So a person who holds several gets one message, and signs them together.
+// shareWithFirst sets Message.Shares in m, which announces the new task t. Consents that open together in one
+// unit share the source of the first, which is its task's id. So a person who holds several gets one message,
+// and signs them together.
 func (s CaseState) shareWithFirst(m Message, t record.Task) Message {
 	if !s.asksOnlyConsent(t) {
 		return m

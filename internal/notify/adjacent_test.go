@@ -19,7 +19,8 @@ func TestConsentsThatOpenTogetherShareOneMessage(t *testing.T) {
 		s := newStory(t, procedure.Procedure{Stages: []procedure.Stage{consent.CommitteeAdvice, consent.Advice}})
 		edit(s.open(consent.CommitteeAdvice, "0103", 1), &s.Procedure.Stages[1])
 		second := *s.open(s.Procedure.Stages[1], "0103", 1)
-		e := procedure.NewEvent(procedure.TaskOpened, s.now, procedure.SystemEngine, "", procedure.Opened{Task: second.ID})
+		e := procedure.NewEvent(procedure.TaskOpened, s.now, procedure.SystemEngine, "",
+			procedure.Opened{Task: second.ID})
 		e.Case, e.Seq = "N", 1
 		m, err := s.OwnMessage(e, func(string) (record.Task, error) { return second, nil })
 		require.NoError(t, err)
@@ -37,7 +38,9 @@ func TestConsentsThatOpenTogetherShareOneMessage(t *testing.T) {
 	require.Equal(t, "N.0", sourceAfter(offering(procedure.Option{Consents: true})))
 
 	for name, edit := range map[string]change{
-		"an older task":  func(first *record.Task, _ *procedure.Stage) { first.OpenedAt = first.OpenedAt.Add(-time.Minute) },
+		"an older task": func(first *record.Task, _ *procedure.Stage) {
+			first.OpenedAt = first.OpenedAt.Add(-time.Minute)
+		},
 		"optional":       func(_ *record.Task, second *procedure.Stage) { second.Optional = true },
 		"an opinion":     offering(procedure.Option{Consents: true, Opinion: true}),
 		"an attachment":  offering(procedure.Option{Consents: true, Attachment: true}),

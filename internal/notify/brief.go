@@ -8,7 +8,8 @@ import (
 // BriefTemplate is one of the fixed texts of an SMS, with its variables written as SMS providers register them.
 type BriefTemplate string
 
-// The fixed texts. A provider approves each before it can be sent, so a change needs a new approval at every installation.
+// The fixed texts. A provider approves each before it can be sent, so a change needs a new approval at
+// every installation.
 const (
 	ReminderBrief BriefTemplate = "您有一条工作提醒：${kind}，办件编号${number}，请登录查看。"
 	ReceivedBrief BriefTemplate = "您的事项已登记，编号${number}。有了结果会再发短信。"

@@ -22,8 +22,8 @@ func isShortNotice(cal *calendar.Calendar, asked time.Time, lastDay calendar.Dat
 	return !lastDay.After(limit)
 }
 
-// IsReminderDay reports whether somebody who owes something by lastDay is reminded of it on the working day today. He is on each
-// working day for a week, and then on the first one of each week. What is pressing stays daily.
+// IsReminderDay reports whether somebody who owes something by lastDay is reminded of it on the working day today. He
+// is on each working day for a week, and then on the first one of each week. What is pressing stays daily.
 func IsReminderDay(cal *calendar.Calendar, lastDay, today calendar.Date, pressing bool) bool {
 	isInFirstWeek := cal.WorkdaysBetween(lastDay, today) < dailyWorkdays
 	beginsWeek := cal.WorkdaysBetween(mondayOf(today).AddDays(-1), today) == 1
@@ -37,8 +37,8 @@ func (m Message) handsOverTask() bool {
 	return m.Kind == Opened || m.Kind == Moved || m.Kind == Reopened
 }
 
-// servesAsWarning reports whether m hands somebody a task at short notice. An emergency keeps its separate warning, and so do a
-// legal deadline and one with a time of day.
+// servesAsWarning reports whether m hands somebody a task at short notice. An emergency keeps its separate warning, and
+// so do a legal deadline and one with a time of day.
 func (m Message) servesAsWarning(cal *calendar.Calendar) bool {
 	if !m.handsOverTask() || m.Emergency || m.LegalDay {
 		return false
@@ -47,7 +47,8 @@ func (m Message) servesAsWarning(cal *calendar.Calendar) bool {
 	return err == nil && isShortNotice(cal, m.At, lastDay)
 }
 
-// Warnings remembers who has been warned of which deadline. A new holder is warned too, and so is a holder whose deadline has moved.
+// Warnings remembers who has been warned of which deadline. A new holder is warned too, and so is a holder whose
+// deadline has moved.
 type Warnings map[warning]bool
 
 type warning struct{ task, day, user string }
@@ -64,7 +65,8 @@ func (all Warnings) Repeats(m Message, p Person) bool {
 	return m.IsWarning() && all[warning{task: m.Task, day: m.Day, user: p.User}]
 }
 
-// ReportsSince returns the moment from which earlier reports count. A delay that was last reported before it is reported again.
+// ReportsSince returns the moment from which earlier reports count. A delay that was last reported before
+// it is reported again.
 func (m DigestInput) ReportsSince() time.Time { return m.today().AddMonths(-1).End() }
 
 func weeklySource(monday calendar.Date) string { return "weekly." + monday.String() }
@@ -78,7 +80,8 @@ func (m DigestInput) weeklySources() (sources []string) {
 	return sources
 }
 
-// delayKey identifies what a report says of a delay: its awaited.Item.Cause, its holder and its day. A change gives another key.
+// delayKey identifies what a report says of a delay: its awaited.Item.Cause, its holder and its day. A change
+// gives another key.
 func delayKey(cause, holder, day string) string {
 	sum := sha256.Sum256([]byte(cause + "\x00" + holder + "\x00" + day))
 	return base64.RawStdEncoding.EncodeToString(sum[:9])

@@ -69,6 +69,8 @@ func TestReportsCountForAMonth(t *testing.T) {
 	t.Parallel()
 	in := digestInputOn(16, taskDueOn(2), awaited.Item{Reason: awaited.Owed})
 	require.Equal(t, calendar.Date{Year: 2026, Month: 10, Day: 17}.Start(), in.ReportsSince())
-	require.Equal(t, []string{"weekly.2026-10-12", "weekly.2026-10-19", "weekly.2026-10-26", "weekly.2026-11-02", "weekly.2026-11-09", "weekly.2026-11-16"},
-		in.ReportSources())
+	require.Equal(t, []string{
+		"weekly.2026-10-12", "weekly.2026-10-19", "weekly.2026-10-26", "weekly.2026-11-02", "weekly.2026-11-09",
+		"weekly.2026-11-16",
+	}, in.ReportSources())
 }

@@ -25,8 +25,9 @@ const (
 	Feishu   Form = "feishu"   // 飞书
 )
 
-// PerMinute returns how many messages a minute we send to one robot: 18, or 0 (no limit) for Plain. 钉钉 and 企业微信 accept 20, and
-// 钉钉 blocks for ten minutes beyond that; two are left for other senders. 飞书 accepts 100, more than anybody can read.
+// PerMinute returns how many messages a minute we send to one robot: 18, or 0 (no limit) for Plain. 钉钉 and 企业微信
+// accept 20, and 钉钉 blocks for ten minutes beyond that; two are left for other senders. 飞书 accepts 100, more than
+// anybody can read.
 func (f Form) PerMinute() int {
 	if f == Plain {
 		return 0
@@ -54,7 +55,8 @@ type Choice struct {
 	From     string    `json:"from"` // the start of the quiet hours in case time, such as 21:00
 	To       string    `json:"to"`   // the end of the quiet hours, such as 08:00
 	Digest   bool      `json:"digest"`
-	// Follow adds the channels that the district has set for each kind of message. Preferences of earlier releases lack it.
+	// Follow adds the channels that the district has set for each kind of message. Preferences of earlier
+	// releases lack it.
 	Follow bool `json:"follow,omitempty"`
 	// Workplace is the person's account in the workplace app. An administrator sets it: see WithContact.
 	Workplace string `json:"-"`
@@ -91,11 +93,12 @@ func (c Choice) HasAddress(ch Channel) bool {
 // Wants reports whether the user has chosen a channel. It is always true for InApp.
 func (c Choice) Wants(ch Channel) bool { return ch == InApp || slices.Contains(c.Channels, ch) }
 
-// InDigest reports whether m is kept from the external channels until the next daily digest: it is an early reminder, is not about an
-// emergency, and the user has chosen the digest.
+// InDigest reports whether m is kept from the external channels until the next daily digest: it is an early reminder,
+// is not about an emergency, and the user has chosen the digest.
 func (c Choice) InDigest(m Message) bool { return c.Digest && m.Kind == Early && !m.Emergency }
 
-// EarliestSendTime returns the earliest case time at which a message may be sent, given quiet hours. In-app messages are never delayed.
+// EarliestSendTime returns the earliest case time at which a message may be sent, given quiet hours. In-app messages
+// are never delayed.
 func (c Choice) EarliestSendTime(m Message, ch Channel, now time.Time) time.Time {
 	if ch == InApp || c.ignoresQuietHours(m, ch) {
 		return now
@@ -104,13 +107,15 @@ func (c Choice) EarliestSendTime(m Message, ch Channel, now time.Time) time.Time
 	return end
 }
 
-// ignoresQuietHours reports whether m is sent on ch even in quiet hours: it is about an emergency, is of the kind ToExternal, or is
-// urgent. An urgent SMS still waits unless the user has chosen SMS, because most periods end at midnight.
+// ignoresQuietHours reports whether m is sent on ch even in quiet hours: it is about an emergency, is of
+// the kind ToExternal, or is urgent. An urgent SMS still waits unless the user has chosen SMS, because most
+// periods end at midnight.
 func (c Choice) ignoresQuietHours(m Message, ch Channel) bool {
 	return m.Emergency || m.Kind == ToExternal || (m.Kind.Urgent() && (ch != SMS || c.Wants(SMS)))
 }
 
-// quietUntil returns the end of the quiet hours that include a moment. Outside them it returns the moment itself and false.
+// quietUntil returns the end of the quiet hours that include a moment. Outside them it returns the moment
+// itself and false.
 func (c Choice) quietUntil(at time.Time) (end time.Time, quiet bool) {
 	if !c.Quiet || c.From == c.To {
 		return at, false
@@ -149,7 +154,8 @@ var (
 	phonePattern = regexp.MustCompile(`^\+?[0-9]{5,15}$`)
 )
 
-// Check returns an error for a malformed preference, or a chosen channel without an address. The caller must apply WithContact first.
+// Check returns an error for a malformed preference, or a chosen channel without an address. The caller must apply
+// WithContact first.
 func (c Choice) Check() error {
 	for _, ch := range c.Channels {
 		if !slices.Contains(ExternalChannels(), ch) {
@@ -161,7 +167,8 @@ func (c Choice) Check() error {
 	}
 	if c.Address != "" {
 		a, err := mail.ParseAddress(c.Address)
-		if err != nil || a.Name != "" || a.Address != c.Address || !strings.Contains(a.Address[strings.LastIndexByte(a.Address, '@')+1:], ".") {
+		if err != nil || a.Name != "" || a.Address != c.Address ||
+			!strings.Contains(a.Address[strings.LastIndexByte(a.Address, '@')+1:], ".") {
 			return invalidChoice("邮件地址「%.60s」无效。", c.Address)
 		}
 	}
@@ -170,7 +177,8 @@ func (c Choice) Check() error {
 	}
 	if c.URL != "" {
 		u, err := url.Parse(c.URL)
-		if err != nil || (u.Scheme != "https" && u.Scheme != "http") || u.Host == "" || u.User != nil || u.Fragment != "" {
+		if err != nil || (u.Scheme != "https" && u.Scheme != "http") || u.Host == "" || u.User != nil ||
+			u.Fragment != "" {
 			return invalidChoice("机器人地址应以 https:// 开头，不带账号。")
 		}
 	}
@@ -179,7 +187,11 @@ func (c Choice) Check() error {
 	default:
 		return invalidChoice("没有「%.20s」这种机器人。", c.Form)
 	}
-	for ch, missing := range map[Channel]bool{Mail: c.Address == "", Webhook: c.URL == "" || c.Form == "", SMS: c.Phone == ""} {
+	for ch, missing := range map[Channel]bool{
+		Mail:    c.Address == "",
+		Webhook: c.URL == "" || c.Form == "",
+		SMS:     c.Phone == "",
+	} {
 		if missing && c.Wants(ch) {
 			return invalidChoice("选择了%s，但没有写地址。", ch.Title())
 		}

@@ -11,8 +11,9 @@ import (
 
 // Messages about a correction (更正) name its fields and never their values, which may be private.
 
-// reportCorrection returns the messages that a value was corrected: to the proposer, the applicant, the holders of the open tasks
-// that rely on it, and those who were instructed by a copy. They share their source, so a person gets only one.
+// reportCorrection returns the messages that a value was corrected: to the proposer, the applicant, the holders
+// of the open tasks that rely on it, and those who were instructed by a copy. They share their source, so a
+// person gets only one.
 func (s CaseState) reportCorrection(e procedure.Event) ([]Message, error) {
 	var p procedure.Corrected
 	if err := json.Unmarshal(e.Data, &p); err != nil {
@@ -21,7 +22,8 @@ func (s CaseState) reportCorrection(e procedure.Event) ([]Message, error) {
 	m := newMessage(e, s.Case)
 	m.Kind, m.Except = Corrected, []string{e.Actor.User}
 	m.Shares = commandSource(e)
-	m.Source = fmt.Sprintf("%s.corrected.%d", e.Case, e.Seq) // it is sorted after the correction's copies, which say more
+	// it is sorted after the correction's copies, which say more
+	m.Source = fmt.Sprintf("%s.corrected.%d", e.Case, e.Seq)
 	opinions := s.findCorrectedOpinions(p)
 	m.Remark = procedure.QuoteTitles(p.Titles) + "已经更正"
 	if len(opinions) > 0 {
@@ -63,7 +65,9 @@ func commandSource(e procedure.Event) string {
 // findCorrectedOpinions returns the tasks whose opinions p corrects, or nil if it also corrects the form.
 func (s CaseState) findCorrectedOpinions(p procedure.Corrected) (tasks []record.Task) {
 	for _, t := range s.Tasks {
-		isCorrected := slices.ContainsFunc(p.Opinions, func(o procedure.CorrectedOpinion) bool { return o.Task == t.ID })
+		isCorrected := slices.ContainsFunc(p.Opinions, func(o procedure.CorrectedOpinion) bool {
+			return o.Task == t.ID
+		})
 		if isCorrected && len(p.Fields) == 0 && t.ClosedAt != nil {
 			tasks = append(tasks, t)
 		}
@@ -71,7 +75,8 @@ func (s CaseState) findCorrectedOpinions(p procedure.Corrected) (tasks []record.
 	return tasks
 }
 
-// reportDroppedCorrection returns the message to the proposer of a correction that is not made, unless the proposer has withdrawn it.
+// reportDroppedCorrection returns the message to the proposer of a correction that is not made, unless the proposer
+// has withdrawn it.
 func (s CaseState) reportDroppedCorrection(e procedure.Event) ([]Message, error) {
 	var p procedure.Abandoned
 	if err := json.Unmarshal(e.Data, &p); err != nil || s.Settled == nil {
@@ -90,7 +95,8 @@ func (s CaseState) reportDroppedCorrection(e procedure.Event) ([]Message, error)
 	return s.toProposer(m), nil
 }
 
-// toProposer returns a copy of m for the person who proposed the correction that the event settles, or nil if none was pending.
+// toProposer returns a copy of m for the person who proposed the correction that the event settles, or nil if
+// none was pending.
 func (s CaseState) toProposer(m Message) []Message {
 	if s.Settled == nil {
 		return nil

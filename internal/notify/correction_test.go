@@ -21,10 +21,22 @@ func TestWhoHearsOfACorrection(t *testing.T) {
 		"no work to hand out": {func(s *story, _ *procedure.Corrected) { s.Procedure.Bears = nil }, "统计局 财政局 考勤 街道"},
 		"after a proposal":    {func(_ *story, p *procedure.Corrected) { p.Proposal = 7 }, "提出人 统计局 财政局 考勤"},
 		"an opinion":          {func(_ *story, p *procedure.Corrected) { p.Opinions = opinion }, "统计局 财政局"},
-		"opinion and form":    {func(_ *story, p *procedure.Corrected) { p.Opinions, p.Fields = opinion, []string{"title"} }, "统计局 财政局 考勤"},
-		"a missing post":      {func(s *story, _ *procedure.Corrected) { s.Tasks[2].Holder.UnitName = "未设岗位" }, "统计局 考勤"},
-		"a program":           {func(s *story, _ *procedure.Corrected) { s.Tasks[2].Holder.Role = procedure.Service }, "统计局 考勤"},
-		"its confirmer":       {func(s *story, _ *procedure.Corrected) { s.Tasks[2].Stage = procedure.ConfirmationStage }, "统计局 考勤"},
+		"opinion and form": {
+			func(_ *story, p *procedure.Corrected) { p.Opinions, p.Fields = opinion, []string{"title"} },
+			"统计局 财政局 考勤",
+		},
+		"a missing post": {
+			func(s *story, _ *procedure.Corrected) { s.Tasks[2].Holder.UnitName = "未设岗位" },
+			"统计局 考勤",
+		},
+		"a program": {
+			func(s *story, _ *procedure.Corrected) { s.Tasks[2].Holder.Role = procedure.Service },
+			"统计局 考勤",
+		},
+		"its confirmer": {
+			func(s *story, _ *procedure.Corrected) { s.Tasks[2].Stage = procedure.ConfirmationStage },
+			"统计局 考勤",
+		},
 	} {
 		s := newStory(t, admission.Procedure())
 		s.Settled = &procedure.PendingCorrection{By: procedure.Actor{User: "li", Unit: "提出人"}}
@@ -59,8 +71,15 @@ func TestTheProposerHearsWhyACorrectionIsNotMade(t *testing.T) {
 		return s.messages(procedure.CorrectionDropped, procedure.Actor{User: "zhou", Name: "周"}, p)
 	}
 	require.Empty(t, drop(procedure.Abandoned{}), "none was pending")
-	s.Settled = &procedure.PendingCorrection{By: procedure.Actor{User: "li", Role: procedure.StreetOffice}, Titles: []string{"金额"}}
-	for why, p := range map[string]procedure.Abandoned{"已由周撤回": {}, "没有得到确认": {Refused: true}, "因办件结束": {CaseEnded: true}} {
+	s.Settled = &procedure.PendingCorrection{
+		By:     procedure.Actor{User: "li", Role: procedure.StreetOffice},
+		Titles: []string{"金额"},
+	}
+	for why, p := range map[string]procedure.Abandoned{
+		"已由周撤回":  {},
+		"没有得到确认": {Refused: true},
+		"因办件结束":  {CaseEnded: true},
+	} {
 		m := drop(p)[0]
 		require.Contains(t, render(t, m, "李").Text, "您对「金额」的更正"+why)
 		require.Equal(t, "li", m.To.User)

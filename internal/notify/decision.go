@@ -10,16 +10,19 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// A review is a stage whose holder can turn the case down. A case is accepted when it passes its first review. It is decided when it
-// passes the last one, goes into execution or closes, whichever comes first. testdata/news.txt shows what that means for each
-// stage of the built-in procedures and templates.
+// A review is a stage whose holder can turn the case down. A case is accepted when it passes its first review. It is
+// decided when it passes the last one, goes into execution or closes, whichever comes first. testdata/news.txt shows
+// what that means for each stage of the built-in procedures and templates.
 
-// decisionSource returns the Message.Source shared by all messages about a case's decision, so that each recipient gets only the first.
+// decisionSource returns the Message.Source shared by all messages about a case's decision, so that each recipient
+// gets only the first.
 func decisionSource(number string) string { return number + ".decision" }
 
 // isReview reports whether a stage with these answers can turn the case down.
 func isReview(options []procedure.Option) bool {
-	return slices.ContainsFunc(options, func(o procedure.Option) bool { return o.Effect == procedure.Stop && o.Answer != procedure.Abandon })
+	return slices.ContainsFunc(options, func(o procedure.Option) bool {
+		return o.Effect == procedure.Stop && o.Answer != procedure.Abandon
+	})
 }
 
 func chosenOption(t record.Task) procedure.Option {
@@ -27,11 +30,13 @@ func chosenOption(t record.Task) procedure.Option {
 	return o
 }
 
-// passesReview reports whether t is a review whose answer moves the case forward. The result is false for an answer that is marked Danger,
-// Revises or Joins, asks for a supplement, or leads back to this or an earlier stage, directly or through a correction (补正).
+// passesReview reports whether t is a review whose answer moves the case forward. The result is false for an answer
+// that is marked Danger, Revises or Joins, asks for a supplement, or leads back to this or an earlier stage, directly
+// or through a correction (补正).
 func (s CaseState) passesReview(t record.Task) bool {
 	o := chosenOption(t)
-	if !isReview(t.Options) || o.Effect != procedure.Forward || o.Danger || o.Answer == procedure.Supplement || o.Revises || o.Joins {
+	if !isReview(t.Options) || o.Effect != procedure.Forward || o.Danger || o.Answer == procedure.Supplement ||
+		o.Revises || o.Joins {
 		return false
 	}
 	if s.belongsToReturn(t) {
@@ -52,7 +57,8 @@ func (s CaseState) passesReview(t record.Task) bool {
 func (s CaseState) belongsToReturn(t record.Task) bool {
 	stage, _ := s.Procedure.Stage(t.Stage)
 	declared, _ := stage.Option(t.Answer)
-	corrects := s.Procedure.Definition != "" && slices.Contains(stage.Writes, procedure.Application) && !declared.IsConsent()
+	corrects := s.Procedure.Definition != "" && slices.Contains(stage.Writes, procedure.Application) &&
+		!declared.IsConsent()
 	return declared.Returns || corrects
 }
 
@@ -113,14 +119,18 @@ func (s CaseState) leadsToReview(answered record.Task) bool {
 	return false
 }
 
-// followsAnAnswer reports whether any answer in the procedure names the stage as its next. Stages that only a complaint opens have none.
+// followsAnAnswer reports whether any answer in the procedure names the stage as its next. Stages that only a
+// complaint opens have none.
 func (s CaseState) followsAnAnswer(name string) bool {
 	leads := func(o procedure.Option) bool { return slices.Contains(o.Then, name) }
-	return slices.ContainsFunc(s.Procedure.Stages, func(stage procedure.Stage) bool { return slices.ContainsFunc(stage.Options, leads) })
+	return slices.ContainsFunc(s.Procedure.Stages, func(stage procedure.Stage) bool {
+		return slices.ContainsFunc(stage.Options, leads)
+	})
 }
 
-// reportStage returns the messages for a stage that has ended: to the applicant when a built-in procedure passes its first review, and also
-// to the followers when it passes the last. During execution it reports the result of an inquiry.
+// reportStage returns the messages for a stage that has ended: to the applicant when a built-in procedure
+// passes its first review, and also to the followers when it passes the last. During execution it reports the
+// result of an inquiry.
 func (s CaseState) reportStage(e procedure.Event) ([]Message, error) {
 	var p procedure.Left
 	if err := json.Unmarshal(e.Data, &p); err != nil {
@@ -150,10 +160,13 @@ func (s CaseState) reportStage(e procedure.Event) ([]Message, error) {
 		}
 		return s.toApplicantAndFollowers(m), nil
 	}
-	if s.Procedure.Definition != "" { // its later reviews may be skipped or signed together, so the result can follow at once
+	// its later reviews may be skipped or signed together, so the result can follow at once
+	if s.Procedure.Definition != "" {
 		return nil, nil
 	}
-	if slices.ContainsFunc(s.Tasks, func(earlier record.Task) bool { return earlier.Stage != t.Stage && s.passesReview(earlier) }) {
+	if slices.ContainsFunc(s.Tasks, func(earlier record.Task) bool {
+		return earlier.Stage != t.Stage && s.passesReview(earlier)
+	}) {
 		return nil, nil
 	}
 	m.Kind = Update
@@ -161,15 +174,17 @@ func (s CaseState) reportStage(e procedure.Event) ([]Message, error) {
 	return toApplicant(m, s.Case), nil
 }
 
-// reportComplaint tells the applicant and his head that a community has complained of excess demands (反映加码). It does not say which.
+// reportComplaint tells the applicant and his head that a community has complained of excess demands (反映加码). It
+// does not say which.
 func (s CaseState) reportComplaint(e procedure.Event) []Message {
 	m := newMessage(e, s.Case)
 	m.Kind, m.Remark = Update, "有社区反映加码，正在核查。请不要向社区提出准入内容以外的要求"
 	return append(toApplicant(m, s.Case), s.toDepartmentHead(m)...)
 }
 
-// reportInquiry returns m, the result of a review during execution, addressed to the post that made the complaint of that round, and
-// to those who were told of the complaint. Round n examines the nth complaint. The result is nil if there is no such complaint.
+// reportInquiry returns m, the result of a review during execution, addressed to the post that made the complaint of
+// that round, and to those who were told of the complaint. Round n examines the nth complaint. The result is nil if
+// there is no such complaint.
 func (s CaseState) reportInquiry(m Message, round int, chosen procedure.Option) ([]Message, error) {
 	complaints, err := s.Earlier(procedure.CaseComplained)
 	if err != nil || round < 1 || round > len(complaints) {
@@ -185,7 +200,8 @@ func (s CaseState) reportInquiry(m Message, round int, chosen procedure.Option) 
 	return append(list, m), nil
 }
 
-// reportExecution returns the messages that tell the applicant and the followers that the case goes into execution; nil for other phases.
+// reportExecution returns the messages that tell the applicant and the followers that the case goes into execution; nil
+// for other phases.
 func (s CaseState) reportExecution(e procedure.Event) ([]Message, error) {
 	var p procedure.Phased
 	if err := json.Unmarshal(e.Data, &p); err != nil || p.State != procedure.Executing {
@@ -198,15 +214,16 @@ func (s CaseState) reportExecution(e procedure.Event) ([]Message, error) {
 	return s.toApplicantAndFollowers(m), nil
 }
 
-// toApplicantAndFollowers returns copies of a message about the decision, addressed to the applicant and by toFollowers.
+// toApplicantAndFollowers returns copies of a message about the decision, addressed to the applicant
+// and by toFollowers.
 func (s CaseState) toApplicantAndFollowers(m Message) []Message {
 	own := m
 	own.Subject = filedByPost
 	return append(toApplicant(own, s.Case), s.toFollowers(m)...)
 }
 
-// toFollowers returns a copy of m for the others who hear of a decision: the objectors, the streets and the applicant's head.
-// The copies share their source, so a post that is among them twice gets the first.
+// toFollowers returns a copy of m for the others who hear of a decision: the objectors, the streets and the applicant's
+// head. The copies share their source, so a post that is among them twice gets the first.
 func (s CaseState) toFollowers(m Message) []Message {
 	return slices.Concat(s.toObjectors(m), addressTo(m, s.listStreets()), s.toDepartmentHead(m))
 }
@@ -236,7 +253,8 @@ func (s CaseState) listStreets() (streets []procedure.Holder) {
 	return streets
 }
 
-// findDepartmentHead returns the head of the department whose clerk has filed the case, unless it is the clerk's own matter.
+// findDepartmentHead returns the head of the department whose clerk has filed the case, unless it is the
+// clerk's own matter.
 func (s CaseState) findDepartmentHead() []procedure.Holder {
 	if filingPostOf(s.Case) != procedure.DepartmentClerk {
 		return nil
@@ -244,7 +262,8 @@ func (s CaseState) findDepartmentHead() []procedure.Holder {
 	return []procedure.Holder{{Unit: s.Case.Unit, UnitName: s.Case.UnitName, Role: procedure.DepartmentHead}}
 }
 
-// toObjectors returns a copy of m for each holder and stage where the holder's last answer was an opinion that objected or set conditions.
+// toObjectors returns a copy of m for each holder and stage where the holder's last answer was an opinion that objected
+// or set conditions.
 func (s CaseState) toObjectors(m Message) []Message {
 	type opinion struct {
 		stage  string
@@ -267,7 +286,8 @@ func (s CaseState) toObjectors(m Message) []Message {
 	return list
 }
 
-// isOpinion reports whether t decides nothing alone: it was added, is signed jointly, or all answers but returns lead to the same stages.
+// isOpinion reports whether t decides nothing alone: it was added, is signed jointly, or all answers but returns lead
+// to the same stages.
 func isOpinion(t record.Task) bool {
 	if (t.Sign != procedure.Single && t.Sign != procedure.Any) || t.Added != "" {
 		return true

@@ -29,7 +29,10 @@ func TestWhichAnswersPassAReview(t *testing.T) {
 		"edits and consents":   {option: procedure.Option{Consents: true}, definition: "d", passes: true},
 	} {
 		c.option.Answer, c.option.Effect = procedure.Submit, procedure.Forward
-		review := procedure.Stage{Name: "review", Options: []procedure.Option{c.option, {Answer: procedure.Object, Effect: procedure.Stop}}}
+		review := procedure.Stage{
+			Name:    "review",
+			Options: []procedure.Option{c.option, {Answer: procedure.Object, Effect: procedure.Stop}},
+		}
 		review.Writes = append(review.Writes, procedure.Application)
 		s := newStory(t, procedure.Procedure{Stages: []procedure.Stage{{Name: "draft"}, review}})
 		s.Procedure.Definition = c.definition
@@ -48,7 +51,11 @@ func TestADecisionIsTheAnswerThatEndsItsRound(t *testing.T) {
 		s.answer(admission.Decision, "联席会议", 1, procedure.Agree)
 		s.answer(admission.Decision, "财政局", 1, procedure.Agree)
 		change(&s.Tasks[1])
-		list := s.messages(procedure.StageLeft, procedure.SystemEngine, procedure.Left{Stage: admission.Decision.Name, Round: 1, Answer: procedure.Agree})
+		list := s.messages(procedure.StageLeft, procedure.SystemEngine, procedure.Left{
+			Stage:  admission.Decision.Name,
+			Round:  1,
+			Answer: procedure.Agree,
+		})
 		require.NotEmpty(t, list, name)
 		require.Equal(t, []string{"联席会议"}, list[0].Except, name)
 		require.Equal(t, admission.Decision.Title, list[0].TaskTitle, name)
@@ -68,7 +75,10 @@ func TestDuringExecutionOnlyTheReviewOfAComplaintIsNews(t *testing.T) {
 
 func TestWhoFollowsADecision(t *testing.T) {
 	t.Parallel()
-	advice := []procedure.Option{{Answer: procedure.Object, Then: []string{"next"}}, {Answer: procedure.Return, Effect: procedure.Back}}
+	advice := []procedure.Option{
+		{Answer: procedure.Object, Then: []string{"next"}},
+		{Answer: procedure.Return, Effect: procedure.Back},
+	}
 	for name, c := range map[string]struct {
 		task    record.Task
 		follows bool
@@ -76,8 +86,14 @@ func TestWhoFollowsADecision(t *testing.T) {
 		"a street that was heard": {record.Task{Sign: procedure.Collect}, true},
 		"a street that was added": {record.Task{Sign: procedure.Collect, Added: "after"}, false},
 		"a street with a step":    {record.Task{Sign: procedure.Single}, false},
-		"an added objector":       {record.Task{Sign: procedure.Single, Added: "after", Answer: procedure.Object}, true},
-		"an objecting adviser":    {record.Task{Sign: procedure.Single, Options: advice, Answer: procedure.Object}, true},
+		"an added objector": {
+			record.Task{Sign: procedure.Single, Added: "after", Answer: procedure.Object},
+			true,
+		},
+		"an objecting adviser": {
+			record.Task{Sign: procedure.Single, Options: advice, Answer: procedure.Object},
+			true,
+		},
 	} {
 		s := newStory(t, procedure.Procedure{})
 		c.task.State, c.task.ClosedAt = record.TaskDone, &s.now
@@ -91,14 +107,21 @@ func TestWhoFollowsADecision(t *testing.T) {
 
 func TestADefinitionsLastReviewIsToldOnlyAsItsEnd(t *testing.T) {
 	t.Parallel()
-	review := procedure.Stage{Name: "review", Options: []procedure.Option{
-		{Answer: procedure.Agree, Effect: procedure.Forward}, {Answer: procedure.Object, Effect: procedure.Stop},
-	}}
+	review := procedure.Stage{
+		Name: "review",
+		Options: []procedure.Option{
+			{Answer: procedure.Agree, Effect: procedure.Forward}, {Answer: procedure.Object, Effect: procedure.Stop},
+		},
+	}
 	for next, want := range map[string]int{"end": 0, "notice": 1} {
 		s := newStory(t, procedure.Procedure{Stages: []procedure.Stage{review}})
 		s.Procedure.Definition = "leave"
 		s.Procedure.Graph = &procedure.Graph{
-			Steps: []procedure.GraphStep{{ID: "review", Stages: []string{"review"}}, {ID: "notice"}, {ID: "end", Kind: procedure.StepEnd}},
+			Steps: []procedure.GraphStep{
+				{ID: "review", Stages: []string{"review"}},
+				{ID: "notice"},
+				{ID: "end", Kind: procedure.StepEnd},
+			},
 			Edges: []procedure.GraphEdge{{From: "review", To: next, Answers: []procedure.Answer{procedure.Agree}}},
 		}
 		require.Len(t, s.decide(review, "街道", 1, procedure.Agree), want, next)

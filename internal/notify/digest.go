@@ -19,15 +19,15 @@ const digestAt = 8*time.Hour + 30*time.Minute
 // DigestTime returns when the digests of a working day are made.
 func DigestTime(day calendar.Date) time.Time { return day.Start().Add(digestAt) }
 
-// DigestInput is what the digests of one working day are made of. They are derived from what is open now, so days that were missed leave
-// nothing to catch up.
+// DigestInput is what the digests of one working day are made of. They are derived from what is open now, so days that
+// were missed leave nothing to catch up.
 type DigestInput struct {
 	Now      time.Time // case time
 	Calendar *calendar.Calendar
 	Items    []awaited.Item         // whose day is today or earlier, oldest first
 	Cases    map[string]record.Case // of the items
-	// Reminders are the in-app deliveries about open tasks that bear on the digests: the escalations from ReportsSince on, and
-	// the early reminders that are kept for a digest and that none has listed yet.
+	// Reminders are the in-app deliveries about open tasks that bear on the digests: the escalations from ReportsSince
+	// on, and the early reminders that are kept for a digest and that none has listed yet.
 	Reminders []Delivery
 	Reports   []Message // the digests for superiors and the escalations of duties, from ReportsSince on
 	Incidents []OpenIncident
@@ -42,8 +42,8 @@ func toHolder(i awaited.Item) Message {
 	return Message{To: i.Holder, Case: i.Case, Procedure: i.Kind, Task: i.Task, Except: i.Except}
 }
 
-// toSuperior returns an empty message addressed to an item's superior. It names no task, so that a user who is recused from the
-// task is still notified of the delay.
+// toSuperior returns an empty message addressed to an item's superior. It names no task, so that a user who is recused
+// from the task is still notified of the delay.
 func toSuperior(i awaited.Item) Message {
 	return Message{To: i.Superior, Case: i.Case, Procedure: i.Kind, Except: i.Except}
 }
@@ -54,7 +54,8 @@ func (m DigestInput) toFiler(i awaited.Item) Message {
 	return Message{To: applicantOf(c), FiledAs: filingPostOf(c), Case: i.Case, Procedure: i.Kind}
 }
 
-// Audience returns the addressed, empty messages with which People will be called, so that their recipients can be loaded first.
+// Audience returns the addressed, empty messages with which People will be called, so that their recipients
+// can be loaded first.
 func (m DigestInput) Audience() (list []Message) {
 	for _, i := range m.Items {
 		list = append(list, toHolder(i), toSuperior(i), m.toFiler(i))
@@ -72,8 +73,8 @@ func (m DigestInput) Monday() calendar.Date { return mondayOf(m.today()) }
 
 func mondayOf(d calendar.Date) calendar.Date { return d.AddDays(-((int(d.Weekday()) + 6) % 7)) }
 
-// Messages returns today's daily digests, this week's digests for superiors, and the news of delays for applicants. Each Message.Source
-// identifies the day, the week or the late step, so that the outbox drops repeats.
+// Messages returns today's daily digests, this week's digests for superiors, and the news of delays for applicants.
+// Each Message.Source identifies the day, the week or the late step, so that the outbox drops repeats.
 func (m DigestInput) Messages() []Message {
 	return slices.Concat(m.dailyDigests(), m.weeklyDigests(), m.delayMessages())
 }
@@ -86,7 +87,8 @@ type digest struct {
 	lines []Line
 }
 
-// add appends l to the digest of p, noting whom p represents. If p has no digest yet, add creates one addressed to p in unit.
+// add appends l to the digest of p, noting whom p represents. If p has no digest yet, add creates one
+// addressed to p in unit.
 func (all digests) add(p Person, unit string, l Line) {
 	if all[p.User] == nil {
 		all[p.User] = &digest{to: procedure.Holder{Unit: unit, User: p.User, UserName: p.Name}}
@@ -106,7 +108,8 @@ func (all digests) messages(k Kind, source string, at time.Time) (list []Message
 	return list
 }
 
-// digestPage returns the console path that a digest links to: the desk for one's own tasks, else the page that shows its lines.
+// digestPage returns the console path that a digest links to: the desk for one's own tasks, else the page
+// that shows its lines.
 func (m Message) digestPage() string {
 	cases := m.ListedCases()
 	overdue := func(l Line) bool { return l.Urgency == Overdue }
@@ -131,7 +134,12 @@ func (m Message) digestPage() string {
 // lineOf returns the digest line for an item, with its urgency as of now.
 func (m DigestInput) lineOf(i awaited.Item) Line {
 	l := Line{
-		Urgency: Expected, Case: i.Case, Title: TitleOf(m.Cases[i.Case]), Step: i.Title, Subject: i.Subject, Does: i.Does,
+		Urgency: Expected,
+		Case:    i.Case,
+		Title:   TitleOf(m.Cases[i.Case]),
+		Step:    i.Title,
+		Subject: i.Subject,
+		Does:    i.Does,
 		Day:     formatDeadline(record.Task{Day: i.Day.String(), Due: &i.Due}),
 		Holders: []LineHolder{{Name: i.Holder.Title(), Task: i.Task}},
 	}
@@ -154,13 +162,14 @@ func (m DigestInput) lineOf(i awaited.Item) Line {
 	return l
 }
 
-// hasOwnReminder reports whether an item's deadline causes a separate reminder today: the due reminder (今天到期) or the red card.
+// hasOwnReminder reports whether an item's deadline causes a separate reminder today: the due reminder
+// (今天到期) or the red card.
 func (m DigestInput) hasOwnReminder(i awaited.Item) bool {
 	return i.Deadline && (i.Day == m.today() || calendar.DateOf(i.Due) == m.today())
 }
 
-// needsDigest reports whether an item is a reason for today's digest. Unless it is pressing, a red card from a day off counts as the
-// reminder of the next working day, on which its holder finds it.
+// needsDigest reports whether an item is a reason for today's digest. Unless it is pressing, a red card from a day off
+// counts as the reminder of the next working day, on which its holder finds it.
 func (m DigestInput) needsDigest(i awaited.Item) bool {
 	pressing := i.Pressing || m.Cases[i.Case].IsEmergency()
 	hasNewRedCard := i.Deadline && m.Calendar.WorkdaysBetween(calendar.DateOf(i.Due).AddDays(-1), m.today()) == 1
@@ -170,16 +179,18 @@ func (m DigestInput) needsDigest(i awaited.Item) bool {
 	return !m.hasOwnReminder(i) && IsReminderDay(m.Calendar, i.Day, m.today(), pressing)
 }
 
-// dailyDigests returns a digest for each person who has an item that needs one, or an early reminder that was kept for the digest.
-// It lists all his due and late items, except those with an Obstacle or the reason Lapses.
+// dailyDigests returns a digest for each person who has an item that needs one, or an early reminder that was kept for
+// the digest. It lists all his due and late items, except those with an Obstacle or the reason Lapses.
 func (m DigestInput) dailyDigests() []Message {
 	all := digests{}
 	needed := map[string]bool{} // by user
 	for _, i := range m.Items {
-		if i.Obstacle != "" || i.Reason == awaited.Lapses { // the present round of the latter is an item of its own when it is due
+		// the present round of the latter is an item of its own when it is due
+		if i.Obstacle != "" || i.Reason == awaited.Lapses {
 			continue
 		}
-		if i.Reason == awaited.Owed && !i.Deadline && !m.needsDigest(i) { // it would take the place of something overdue
+		// it would take the place of something overdue
+		if i.Reason == awaited.Owed && !i.Deadline && !m.needsDigest(i) {
 			continue
 		}
 		for _, p := range m.People(toHolder(i)) {
@@ -192,8 +203,14 @@ func (m DigestInput) dailyDigests() []Message {
 		if d.Kind == Early && early.Day >= m.today().AddDays(1).String() {
 			needed[d.Person.User] = true
 			all.add(d.Person, early.To.Unit, Line{
-				Urgency: DueSoon, Case: early.Case, Title: early.Title, Step: early.TaskTitle, Subject: early.Subject, Day: early.Day,
-				Does: "安排办理", Holders: []LineHolder{{Name: early.To.Title(), Task: early.Task}},
+				Urgency: DueSoon,
+				Case:    early.Case,
+				Title:   early.Title,
+				Step:    early.TaskTitle,
+				Subject: early.Subject,
+				Day:     early.Day,
+				Does:    "安排办理",
+				Holders: []LineHolder{{Name: early.To.Title(), Task: early.Task}},
 			})
 		}
 	}
@@ -201,14 +218,15 @@ func (m DigestInput) dailyDigests() []Message {
 	return all.messages(Daily, DailySource(m.today()), m.Now)
 }
 
-// isDelay reports whether an item is late and has no obstacle other than a vacancy. Operators deal with suspended and failing cases.
+// isDelay reports whether an item is late and has no obstacle other than a vacancy. Operators deal with suspended
+// and failing cases.
 func (m DigestInput) isDelay(i awaited.Item) bool {
 	return i.Late(m.Now) && (i.Obstacle == "" || i.Obstacle == awaited.Vacancy)
 }
 
-// weeklyDigests returns digests that list late items for their superiors and waitingApplicants, and incidents from before this week for
-// their officers (acknowledged ones only for administrators). It skips deadlines at most one working day past. A delay that is among
-// the recipient's recentReports is no reason for a digest, and is listed last.
+// weeklyDigests returns digests that list late items for their superiors and waitingApplicants, and incidents from
+// before this week for their officers (acknowledged ones only for administrators). It skips deadlines at most one
+// working day past. A delay that is among the recipient's recentReports is no reason for a digest, and is listed last.
 func (m DigestInput) weeklyDigests() []Message {
 	told := m.recentReports()
 	known := digests{}
@@ -255,8 +273,8 @@ func (m DigestInput) weeklyDigests() []Message {
 	return list
 }
 
-// superiors returns the people to notify that an item is late: the holders of its superior post or, if there are none, the operators.
-// People who hold the item themselves are left out of both groups.
+// superiors returns the people to notify that an item is late: the holders of its superior post or, if there are none,
+// the operators. People who hold the item themselves are left out of both groups.
 func (m DigestInput) superiors(i awaited.Item) []Person {
 	if i.Unreported {
 		return nil
@@ -274,8 +292,8 @@ func (m DigestInput) superiors(i awaited.Item) []Person {
 	return slices.DeleteFunc(operators, holds)
 }
 
-// waitingApplicants returns the case's applicant and his deputies if i is another's task that has been late for a month, else nil.
-// They hear of a new delay through delayMessages.
+// waitingApplicants returns the case's applicant and his deputies if i is another's task that has been late for a
+// month, else nil. They hear of a new delay through delayMessages.
 func (m DigestInput) waitingApplicants(i awaited.Item) []Person {
 	c := m.Cases[i.Case]
 	if i.Reason != awaited.Task || isApplicant(i.Holder, c) || !i.Due.Before(m.ReportsSince()) {
@@ -284,8 +302,8 @@ func (m DigestInput) waitingApplicants(i awaited.Item) []Person {
 	return m.People(m.toFiler(i))
 }
 
-// delayMessages returns one message to the applicant for each step with late tasks, naming all their holders. It skips tasks whose
-// holder or superior is the applicant, who is notified in that role.
+// delayMessages returns one message to the applicant for each step with late tasks, naming all their holders. It skips
+// tasks whose holder or superior is the applicant, who is notified in that role.
 func (m DigestInput) delayMessages() (list []Message) {
 	places := map[string]int{}
 	for _, i := range m.Items {
@@ -299,7 +317,15 @@ func (m DigestInput) delayMessages() (list []Message) {
 			list[at].Lines[0].Holders = append(list[at].Lines[0].Holders, line.Holders...)
 			continue
 		}
-		late := Message{Source: source, Kind: Delayed, At: m.Now, Case: i.Case, Title: line.Title, Procedure: i.Kind, Lines: []Line{line}}
+		late := Message{
+			Source:    source,
+			Kind:      Delayed,
+			At:        m.Now,
+			Case:      i.Case,
+			Title:     line.Title,
+			Procedure: i.Kind,
+			Lines:     []Line{line},
+		}
 		for _, addressed := range toApplicant(late, c) {
 			places[source] = len(list)
 			list = append(list, addressed)

@@ -25,7 +25,11 @@ func TestTheOperatorsAreToldIfTheOnlySuperiorIsARecusedHolder(t *testing.T) {
 		},
 		Operators: func(string) []Officer { return []Officer{{Person: operator}} },
 	}
-	late := awaited.Item{Task: "N.4", Holder: procedure.Holder{Role: procedure.StreetOffice}, Superior: procedure.Holder{Role: procedure.StreetHead}}
+	late := awaited.Item{
+		Task:     "N.4",
+		Holder:   procedure.Holder{Role: procedure.StreetOffice},
+		Superior: procedure.Holder{Role: procedure.StreetHead},
+	}
 	require.Equal(t, []Person{operator}, m.superiors(late))
 }
 
@@ -46,8 +50,12 @@ func TestAnEscalatedDelayIsNewsOnlyAfterAChange(t *testing.T) {
 		deadline bool
 		want     int
 	}{
-		"escalated":          {sent: Message{Kind: Escalated, Who: clerk, Day: day}, deadline: true, want: 0},
-		"with others":        {sent: Message{Kind: Escalated, Late: []LineHolder{{"王五", "N.2"}, {clerk, "N.1"}}, Day: day}, deadline: true, want: 0},
+		"escalated": {sent: Message{Kind: Escalated, Who: clerk, Day: day}, deadline: true, want: 0},
+		"with others": {
+			sent:     Message{Kind: Escalated, Late: []LineHolder{{"王五", "N.2"}, {clerk, "N.1"}}, Day: day},
+			deadline: true,
+			want:     0,
+		},
 		"another holder":     {sent: Message{Kind: Escalated, Who: "王五", Day: day}, deadline: true, want: 1},
 		"another deadline":   {sent: Message{Kind: Escalated, Who: clerk, Day: "2026-11-02"}, deadline: true, want: 1},
 		"before it was late": {sent: Message{Kind: Escalated, Who: clerk}, deadline: true, want: 1},
@@ -67,5 +75,6 @@ func TestAKnownDelayIsListedOnlyAfterANewOne(t *testing.T) {
 	in.Reports = digestInputOn(9, taskDueOn(2)).weeklyDigests()
 	require.Empty(t, in.weeklyDigests())
 	in.Items = append(in.Items, taskDueOn(16))
-	require.Equal(t, []string{"2026-11-16", "2026-11-02"}, slicex.Map(in.weeklyDigests()[0].Lines, func(l Line) string { return l.Day }))
+	require.Equal(t, []string{"2026-11-16", "2026-11-02"},
+		slicex.Map(in.weeklyDigests()[0].Lines, func(l Line) string { return l.Day }))
 }

@@ -43,14 +43,25 @@ func november(day int) calendar.Date {
 // taskDueOn returns a task of the user clerk, whose superior is head, in a case that sun has filed.
 func taskDueOn(day int) awaited.Item {
 	return awaited.Item{
-		Cause: "N.1", Task: "N.1", Reason: awaited.Task, Case: "N", Title: "会审", Day: november(day), Due: november(day).End(), Deadline: true,
-		Holder: procedure.Holder{User: "clerk", UserName: "李四", UnitName: "街道"}, Superior: procedure.Holder{User: "head"},
+		Cause:    "N.1",
+		Task:     "N.1",
+		Reason:   awaited.Task,
+		Case:     "N",
+		Title:    "会审",
+		Day:      november(day),
+		Due:      november(day).End(),
+		Deadline: true,
+		Holder:   procedure.Holder{User: "clerk", UserName: "李四", UnitName: "街道"},
+		Superior: procedure.Holder{User: "head"},
 	}
 }
 
 func digestInputOn(day int, items ...awaited.Item) DigestInput {
 	return DigestInput{
-		Now: DigestTime(november(day)), Calendar: calendar.Official(), Items: items, Cases: map[string]record.Case{"N": {Initiator: "sun"}},
+		Now:       DigestTime(november(day)),
+		Calendar:  calendar.Official(),
+		Items:     items,
+		Cases:     map[string]record.Case{"N": {Initiator: "sun"}},
 		People:    func(m Message) []Person { return []Person{{User: m.To.User}} },
 		Operators: func(string) []Officer { return []Officer{{Person: Person{User: "ops"}}} },
 	}
@@ -76,13 +87,37 @@ func TestWhoIsToldOfAnItemOnWednesdayThe18th(t *testing.T) {
 		"expected today":      {due: 18, change: expected, want: "daily:clerk"},
 		"expected yesterday":  {due: 17, change: expected, want: all},
 		"suspended":           {due: 16, change: func(i *awaited.Item) { i.Obstacle = awaited.Suspended }, want: ""},
-		"vacant":              {due: 16, change: func(i *awaited.Item) { i.Obstacle = awaited.Vacancy }, want: "weekly:head delayed:sun"},
-		"repeated silence":    {due: 16, change: func(i *awaited.Item) { i.Reason = awaited.Lapses }, want: "weekly:head"},
-		"unreported":          {due: 16, change: func(i *awaited.Item) { i.Reason, i.Unreported = awaited.Owed, true }, want: "daily:clerk"},
-		"his own superior":    {due: 16, change: func(i *awaited.Item) { i.Superior = i.Holder }, want: "daily:clerk weekly:ops delayed:sun"},
-		"an outside body":     {due: -14, change: func(i *awaited.Item) { i.Reason = awaited.Wait }, want: "weekly:head"},
-		"the applicant's":     {due: -14, change: func(i *awaited.Item) { i.Holder.User = "sun" }, want: "weekly:head"},
-		"below the applicant": {due: -14, change: func(i *awaited.Item) { i.Superior.User = "sun" }, want: "weekly:sun"},
+		"vacant": {
+			due:    16,
+			change: func(i *awaited.Item) { i.Obstacle = awaited.Vacancy },
+			want:   "weekly:head delayed:sun",
+		},
+		"repeated silence": {
+			due:    16,
+			change: func(i *awaited.Item) { i.Reason = awaited.Lapses },
+			want:   "weekly:head",
+		},
+		"unreported": {
+			due:    16,
+			change: func(i *awaited.Item) { i.Reason, i.Unreported = awaited.Owed, true },
+			want:   "daily:clerk",
+		},
+		"his own superior": {
+			due:    16,
+			change: func(i *awaited.Item) { i.Superior = i.Holder },
+			want:   "daily:clerk weekly:ops delayed:sun",
+		},
+		"an outside body": {
+			due:    -14,
+			change: func(i *awaited.Item) { i.Reason = awaited.Wait },
+			want:   "weekly:head",
+		},
+		"the applicant's": {due: -14, change: func(i *awaited.Item) { i.Holder.User = "sun" }, want: "weekly:head"},
+		"below the applicant": {
+			due:    -14,
+			change: func(i *awaited.Item) { i.Superior.User = "sun" },
+			want:   "weekly:sun",
+		},
 	} {
 		item := taskDueOn(c.due)
 		c.change(&item)
@@ -108,7 +143,8 @@ func TestADailyDigestAlsoListsWhatIsNoReasonForOne(t *testing.T) {
 	expected.Deadline = false
 	duty.Reason, duty.CaseTitle = awaited.Owed, "保洁合同"
 	m := digestInputOn(18, expected, duty, taskDueOn(16), taskDueOn(18)).dailyDigests()[0]
-	require.Equal(t, []Urgency{Expected, Overdue, Overdue, DueToday}, slicex.Map(m.Lines, func(l Line) Urgency { return l.Urgency }))
+	require.Equal(t, []Urgency{Expected, Overdue, Overdue, DueToday},
+		slicex.Map(m.Lines, func(l Line) Urgency { return l.Urgency }))
 	require.Equal(t, "保洁合同", m.Lines[1].Title)
 	require.Equal(t, duty.Cause, m.Lines[1].Duty)
 	require.Equal(t, "/desk", m.Page)
@@ -128,7 +164,9 @@ func TestAKeptReminderIsListedUntilItsLastDayBegins(t *testing.T) {
 		day, want int
 	}{{Early, 19, 1}, {Early, 18, 0}, {Escalated, 19, 0}} {
 		in := digestInputOn(18)
-		in.Reminders = []Delivery{{Kind: c.kind, Person: Person{User: "clerk"}, Message: Message{Day: november(c.day).String()}}}
+		in.Reminders = []Delivery{
+			{Kind: c.kind, Person: Person{User: "clerk"}, Message: Message{Day: november(c.day).String()}},
+		}
 		require.Len(t, in.Messages(), c.want, c)
 	}
 }
@@ -176,14 +214,22 @@ func TestADigestLinksToAPageThatShowsItsLines(t *testing.T) {
 		lines []Line
 		want  string
 	}{
-		"his task":     {kind: Daily, lines: []Line{task("N", Overdue)}, want: "/desk"},
-		"his duty":     {kind: Daily, lines: []Line{duty}, want: "/desk"},
-		"his wait":     {kind: Daily, lines: []Line{{Case: "N"}}, want: "/cases/N"},
-		"a duty":       {kind: Weekly, lines: []Line{duty}, want: "/desk?tab=overdue"},
-		"an incident":  {kind: Weekly, lines: []Line{{Page: "/ops/7"}}, want: "/ops/7"},
-		"one case":     {kind: Weekly, lines: []Line{duty, task("N", Overdue), task("N", Expected)}, want: "/cases/N"},
-		"all overdue":  {kind: Weekly, lines: []Line{task("N", Overdue), task("M", Overdue)}, want: "/cases?focus=" + string(record.FocusLate)},
-		"none overdue": {kind: Weekly, lines: []Line{task("N", Expected), task("M", Lapsing)}, want: "/cases?focus=" + string(record.FocusSilent)},
+		"his task":    {kind: Daily, lines: []Line{task("N", Overdue)}, want: "/desk"},
+		"his duty":    {kind: Daily, lines: []Line{duty}, want: "/desk"},
+		"his wait":    {kind: Daily, lines: []Line{{Case: "N"}}, want: "/cases/N"},
+		"a duty":      {kind: Weekly, lines: []Line{duty}, want: "/desk?tab=overdue"},
+		"an incident": {kind: Weekly, lines: []Line{{Page: "/ops/7"}}, want: "/ops/7"},
+		"one case":    {kind: Weekly, lines: []Line{duty, task("N", Overdue), task("N", Expected)}, want: "/cases/N"},
+		"all overdue": {
+			kind:  Weekly,
+			lines: []Line{task("N", Overdue), task("M", Overdue)},
+			want:  "/cases?focus=" + string(record.FocusLate),
+		},
+		"none overdue": {
+			kind:  Weekly,
+			lines: []Line{task("N", Expected), task("M", Lapsing)},
+			want:  "/cases?focus=" + string(record.FocusSilent),
+		},
 		"some overdue": {kind: Weekly, lines: []Line{task("N", Overdue), task("M", Expected)}, want: "/cases"},
 	} {
 		require.Equal(t, c.want, Message{Kind: c.kind, Lines: c.lines}.digestPage(), name)

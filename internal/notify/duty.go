@@ -14,14 +14,23 @@ import (
 // lateDutiesPage lists the late duties that are reported to its reader.
 const lateDutiesPage = "/desk?tab=overdue"
 
-// DutyMessages returns the messages of the level that a duty has reached, as the timers of a task would cause them. Their sources
-// name the duty, its deadline and the level, so that the outbox drops repeats. Later reminders are in the digests.
+// DutyMessages returns the messages of the level that a duty has reached, as the timers of a task would cause
+// them. Their sources name the duty, its deadline and the level, so that the outbox drops repeats. Later
+// reminders are in the digests.
 func DutyMessages(d awaited.Duty, cal *calendar.Calendar, now time.Time) (list []Message) {
 	if d.IsSuspended() {
 		return nil
 	}
-	m := Message{At: now, Case: d.Case.Number, Procedure: d.Case.Kind, Contract: d.Contract, Title: d.Matter, TaskTitle: d.Title,
-		Page: d.Page, Except: d.Except}
+	m := Message{
+		At:        now,
+		Case:      d.Case.Number,
+		Procedure: d.Case.Kind,
+		Contract:  d.Contract,
+		Title:     d.Matter,
+		TaskTitle: d.Title,
+		Page:      d.Page,
+		Except:    d.Except,
+	}
 	if d.HasDeadline {
 		m.Day = d.Day.String()
 	}
@@ -71,8 +80,8 @@ func DutyMessages(d awaited.Duty, cal *calendar.Calendar, now time.Time) (list [
 	return list
 }
 
-// asReviewRequest turns the first message of a duty into the request to review a contract's entry. Its source has no day, so it is
-// not repeated when a payment begins to wait.
+// asReviewRequest turns the first message of a duty into the request to review a contract's entry. Its source has no
+// day, so it is not repeated when a payment begins to wait.
 func asReviewRequest(m Message, r awaited.Review) Message {
 	m.Kind = Funding
 	m.Source = fmt.Sprintf("contract.%s.review.%d", m.Contract, r.Seq)
@@ -81,8 +90,8 @@ func asReviewRequest(m Message, r awaited.Review) Message {
 	return m
 }
 
-// chooseDutyKind returns the kind of message that a duty's holders get at a level, or "". The levels before the last day share one
-// kind, so that there is one such reminder.
+// chooseDutyKind returns the kind of message that a duty's holders get at a level, or "". The levels before the last
+// day share one kind, so that there is one such reminder.
 func chooseDutyKind(d awaited.Duty, rung procedure.Rung) Kind {
 	switch {
 	case rung == procedure.RungRed || rung == procedure.RungEscalate:

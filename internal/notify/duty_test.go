@@ -26,17 +26,37 @@ func TestDutyMessages(t *testing.T) {
 		want   []string
 	}{
 		"announced": {func(d *awaited.Duty) { d.Announced = true }, []string{"09-10 09 early", due, red, escalated}},
-		"contract":  {func(d *awaited.Duty) { d.Contract, d.RemindOn = "c1", friday.AddDays(-7) }, []string{opened, "09-04 09 owing", due, red, escalated}},
-		"recent":    {func(d *awaited.Duty) { d.Since = friday.AddDays(-9).Start() }, []string{opened, due, red, escalated}},
-		"older":     {func(d *awaited.Duty) { d.Since = friday.AddDays(-10).Start() }, []string{opened, "09-10 09 early", due, red, escalated}},
-		"expected":  {func(d *awaited.Duty) { d.HasDeadline = false }, []string{opened}},
-		"review":    {func(d *awaited.Duty) { d.Review = &awaited.Review{} }, []string{"09-01 00 funding", "09-10 09 early", due, red, escalated}},
+		"contract": {
+			func(d *awaited.Duty) { d.Contract, d.RemindOn = "c1", friday.AddDays(-7) },
+			[]string{opened, "09-04 09 owing", due, red, escalated},
+		},
+		"recent": {
+			func(d *awaited.Duty) { d.Since = friday.AddDays(-9).Start() },
+			[]string{opened, due, red, escalated},
+		},
+		"older": {
+			func(d *awaited.Duty) { d.Since = friday.AddDays(-10).Start() },
+			[]string{opened, "09-10 09 early", due, red, escalated},
+		},
+		"expected": {func(d *awaited.Duty) { d.HasDeadline = false }, []string{opened}},
+		"review": {
+			func(d *awaited.Duty) { d.Review = &awaited.Review{} },
+			[]string{"09-01 00 funding", "09-10 09 early", due, red, escalated},
+		},
 		"vacant":    {func(d *awaited.Duty) { d.Vacant = true }, []string{escalated}},
 		"suspended": {func(d *awaited.Duty) { d.Case.Suspended = &procedure.Suspension{} }, nil},
-		"contract of a suspended case": {func(d *awaited.Duty) { d.Contract, d.Case.Suspended = "c1", &procedure.Suspension{} },
-			[]string{opened, "09-10 09 owing", due, red, escalated}},
+		"contract of a suspended case": {
+			func(d *awaited.Duty) { d.Contract, d.Case.Suspended = "c1", &procedure.Suspension{} },
+			[]string{opened, "09-10 09 owing", due, red, escalated},
+		},
 	} {
-		d := awaited.Duty{Key: "k", Day: friday, HasDeadline: true, Holders: []procedure.Holder{{Unit: "01"}}, Superior: procedure.Holder{Unit: "XW"}}
+		d := awaited.Duty{
+			Key:         "k",
+			Day:         friday,
+			HasDeadline: true,
+			Holders:     []procedure.Holder{{Unit: "01"}},
+			Superior:    procedure.Holder{Unit: "XW"},
+		}
 		c.change(&d)
 		var got []string
 		sent := map[string]bool{}
@@ -55,7 +75,13 @@ func TestDutyMessages(t *testing.T) {
 func TestAnEscalatedDutyCausesNoWeeklyDigest(t *testing.T) {
 	t.Parallel()
 	today := calendar.Date{Year: 2026, Month: time.September, Day: 14}
-	d := awaited.Duty{Key: "k", Day: today.AddDays(-60), HasDeadline: true, Holders: []procedure.Holder{{Unit: "01"}}, Superior: procedure.Holder{Unit: "XW"}}
+	d := awaited.Duty{
+		Key:         "k",
+		Day:         today.AddDays(-60),
+		HasDeadline: true,
+		Holders:     []procedure.Holder{{Unit: "01"}},
+		Superior:    procedure.Holder{Unit: "XW"},
+	}
 	in := notify.DigestInput{Now: notify.DigestTime(today), Calendar: calendar.Official(), Items: d.Items()}
 	in.People = func(m notify.Message) []notify.Person { return []notify.Person{{User: m.To.Unit}} }
 	isWeekly := func(m notify.Message) bool { return m.Kind == notify.Weekly }
@@ -71,7 +97,13 @@ func TestAnOldDutyWithoutADeadlineIsListedOnlyWeekly(t *testing.T) {
 	monday := calendar.Date{Year: 2026, Month: time.September, Day: 14}
 	office := []procedure.Holder{{Unit: "01"}}
 	notices := awaited.Duty{Key: "notices", Day: monday.AddDays(-60), Holders: office}
-	payment := awaited.Duty{Key: "payment", Day: monday.AddDays(-30), Holders: office, HasDeadline: true, Pressing: true}
+	payment := awaited.Duty{
+		Key:         "payment",
+		Day:         monday.AddDays(-30),
+		Holders:     office,
+		HasDeadline: true,
+		Pressing:    true,
+	}
 	in := notify.DigestInput{Calendar: calendar.Official(), Items: slices.Concat(notices.Items(), payment.Items())}
 	in.People = func(m notify.Message) []notify.Person { return []notify.Person{{User: m.To.Unit}} }
 	for day, lines := range []int{2, 1} {
@@ -101,7 +133,11 @@ func dutyMessagesAt(now time.Time, d awaited.Duty) []notify.Message {
 
 func TestARecentDutyKeepsItsWarningIfItPressesOrSomebodyWasNotAsked(t *testing.T) {
 	t.Parallel()
-	for name, d := range map[string]awaited.Duty{"pressing": {Pressing: true}, "announced": {Announced: true}, "his own act": {Author: "li"}} {
+	for name, d := range map[string]awaited.Duty{
+		"pressing":    {Pressing: true},
+		"announced":   {Announced: true},
+		"his own act": {Author: "li"},
+	} {
 		m := dutyMessagesAt(at(t, "2026-09-10 09:00"), d)[0]
 		require.Equal(t, notify.Early, m.Kind, name)
 		require.Empty(t, m.Except, name)
@@ -119,10 +155,18 @@ func TestTheEscalationOfADuty(t *testing.T) {
 		duty       awaited.Duty
 		text, page string
 	}{
-		"without a case":   {duty: awaited.Duty{}, text: blamed, page: desk},
-		"of a case":        {duty: awaited.Duty{Case: record.Case{Number: "N"}}, text: blamed, page: "/cases/N"},
-		"payable too late": {duty: awaited.Duty{Contract: "c", Payment: &awaited.Payment{}, Since: now}, text: "还在等.*轮到这一步时已经超期", page: desk},
-		"and vacant":       {duty: awaited.Duty{Contract: "c", Payment: &awaited.Payment{}, Since: now, Vacant: true}, text: "请系统管理员任命", page: desk},
+		"without a case": {duty: awaited.Duty{}, text: blamed, page: desk},
+		"of a case":      {duty: awaited.Duty{Case: record.Case{Number: "N"}}, text: blamed, page: "/cases/N"},
+		"payable too late": {
+			duty: awaited.Duty{Contract: "c", Payment: &awaited.Payment{}, Since: now},
+			text: "还在等.*轮到这一步时已经超期",
+			page: desk,
+		},
+		"and vacant": {
+			duty: awaited.Duty{Contract: "c", Payment: &awaited.Payment{}, Since: now, Vacant: true},
+			text: "请系统管理员任命",
+			page: desk,
+		},
 	} {
 		c.duty.Superior.Unit = "XW"
 		list := dutyMessagesAt(now, c.duty)
@@ -135,7 +179,11 @@ func TestTheEscalationOfADuty(t *testing.T) {
 func TestAReviewIsRequestedOnceAlthoughItGetsADeadline(t *testing.T) {
 	t.Parallel()
 	now := at(t, "2026-09-07 09:00")
-	d := awaited.Duty{Contract: "c", Holders: []procedure.Holder{{Unit: "01"}}, Review: &awaited.Review{What: "增加的年度预算", By: "李四"}}
+	d := awaited.Duty{
+		Contract: "c",
+		Holders:  []procedure.Holder{{Unit: "01"}},
+		Review:   &awaited.Review{What: "增加的年度预算", By: "李四"},
+	}
 	m := notify.DutyMessages(d, calendar.Official(), now)[0]
 	require.Contains(t, render(t, m, "周").Text, "李四登记了增加的年度预算")
 	require.Equal(t, m.Source, dutyMessagesAt(now, d)[0].Source)

@@ -71,10 +71,13 @@ func (s CaseState) reportEnd(e procedure.Event) ([]Message, error) {
 
 // hasEndedEarly reports whether the case has ended otherwise than by its last step or by a decision against it.
 func (s CaseState) hasEndedEarly() bool {
-	return !slices.Contains([]procedure.CaseState{procedure.Completed, procedure.Rejected, procedure.Refused}, s.Case.State)
+	return !slices.Contains([]procedure.CaseState{
+		procedure.Completed, procedure.Rejected, procedure.Refused,
+	}, s.Case.State)
 }
 
-// findEndingFollowUp returns the task of a change or a periodic check that has just ended what was granted, such as an allowance.
+// findEndingFollowUp returns the task of a change or a periodic check that has just ended what was granted,
+// such as an allowance.
 func (s CaseState) findEndingFollowUp(e procedure.Event) (record.Task, bool) {
 	t, found := s.lastAnswered(func(t record.Task) bool { return e.At.Sub(*t.ClosedAt) < ownActWithin })
 	stage, _ := s.Procedure.Stage(t.Stage)

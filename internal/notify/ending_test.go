@@ -15,7 +15,9 @@ import (
 
 // copyTo records a copy to a unit's post, an hour before whatever follows.
 func (s *story) copyTo(by procedure.Actor, unit string, role procedure.Role) {
-	e := procedure.NewEvent(procedure.CaseCopied, s.now, by, "", procedure.Copied{To: procedure.Holder{Unit: unit, Role: role}})
+	e := procedure.NewEvent(procedure.CaseCopied, s.now, by, "", procedure.Copied{
+		To: procedure.Holder{Unit: unit, Role: role},
+	})
 	s.earlier[e.Type] = append(s.earlier[e.Type], e)
 	s.now = s.now.Add(time.Hour)
 }
@@ -62,14 +64,20 @@ func TestWhoeverWasToldOfAStartIsToldOfTheEnd(t *testing.T) {
 
 func TestTheFilersEndingDoesNotRepeatTheDecision(t *testing.T) {
 	t.Parallel()
-	early := procedure.Stage{Name: "early", Amends: &procedure.Amendment{}, Seat: procedure.Seat{Where: procedure.AtFiler},
-		Options: []procedure.Option{{Answer: procedure.Submit, Effect: procedure.Forward}}}
+	early := procedure.Stage{
+		Name:    "early",
+		Amends:  &procedure.Amendment{},
+		Seat:    procedure.Seat{Where: procedure.AtFiler},
+		Options: []procedure.Option{{Answer: procedure.Submit, Effect: procedure.Forward}},
+	}
 	early.FollowsUp = true
 	s := newStory(t, procedure.Procedure{Initiator: procedure.DepartmentClerk, Stages: []procedure.Stage{early}})
 	const decided = "局长，本部门申请的 N「摸底」已有结果：已准假。"
 	require.Contains(t, s.execute("已准假"), decided)
 	s.answer(early, "统计局", 1, procedure.Submit)
-	s.earlier[procedure.CaseCopied] = []procedure.Event{procedure.NewEvent(procedure.CaseCopied, s.now, procedure.SystemEngine, "", procedure.Copied{})}
+	s.earlier[procedure.CaseCopied] = []procedure.Event{
+		procedure.NewEvent(procedure.CaseCopied, s.now, procedure.SystemEngine, "", procedure.Copied{}),
+	}
 	s.earlier[procedure.CaseCopied][0].Seq = 1
 	require.NotContains(t, s.close(procedure.Completed, "已准假"), decided)
 }
@@ -79,27 +87,49 @@ func TestNobodyIsToldOfHisOwnAct(t *testing.T) {
 	s := newStory(t, admission.Procedure())
 	s.Case.StartedAt = s.now
 	excepted := func(kind procedure.EventType, by procedure.Actor, payload any) []string {
-		m, err := s.OwnMessage(procedure.NewEvent(kind, s.now, by, "", payload), func(string) (record.Task, error) { return record.Task{}, nil })
+		m, err := s.OwnMessage(procedure.NewEvent(kind, s.now, by, "", payload), func(string) (record.Task, error) {
+			return record.Task{}, nil
+		})
 		require.NoError(t, err)
 		return m.Except
 	}
-	require.Equal(t, []string{"sun"}, excepted(procedure.TaskOpened, procedure.SystemEngine, procedure.Opened{}), "his filing")
+	require.Equal(t, []string{"sun"}, excepted(procedure.TaskOpened, procedure.SystemEngine, procedure.Opened{}),
+		"his filing")
 	s.answer(admission.FormalReview, "准入办", 1, procedure.Accept)
 	require.Equal(t, []string{"准入办"}, excepted(procedure.TaskOpened, procedure.SystemEngine, procedure.Opened{}))
-	require.Empty(t, excepted(procedure.TaskReminded, procedure.SystemEngine, procedure.Reminded{Rung: procedure.RungRed}))
+	require.Empty(t,
+		excepted(procedure.TaskReminded, procedure.SystemEngine, procedure.Reminded{Rung: procedure.RungRed}))
 	s.now = s.now.Add(time.Hour)
-	require.Empty(t, excepted(procedure.TaskOpened, procedure.SystemEngine, procedure.Opened{}), "a period has ended since")
+	require.Empty(t, excepted(procedure.TaskOpened, procedure.SystemEngine, procedure.Opened{}),
+		"a period has ended since")
 	require.Equal(t, []string{"sun"}, excepted(procedure.CaseClosed, procedure.Actor{User: "sun"}, procedure.Closed{}))
 
 	confirmed := s.now.Add(-10 * time.Second)
 	s.HeldBack = []string{"held"}
-	s.Tasks = append(s.Tasks,
-		record.Task{ID: "held", Seq: 12, State: record.TaskDone, ActorUser: "经办人", ClosedAt: &s.now, HappenedOn: calendar.DateOf(s.Case.StartedAt)},
-		record.Task{Seq: 9, State: record.TaskDone, ActorUser: "局长", ClosedAt: &confirmed,
-			Stage: procedure.ConfirmationStage, Answer: procedure.Agree})
-	require.Equal(t, []string{"局长"}, excepted(procedure.TaskOpened, procedure.SystemEngine, procedure.Opened{}), "he has confirmed an earlier day")
+	s.Tasks = append(
+		s.Tasks,
+		record.Task{
+			ID:         "held",
+			Seq:        12,
+			State:      record.TaskDone,
+			ActorUser:  "经办人",
+			ClosedAt:   &s.now,
+			HappenedOn: calendar.DateOf(s.Case.StartedAt),
+		},
+		record.Task{
+			Seq:       9,
+			State:     record.TaskDone,
+			ActorUser: "局长",
+			ClosedAt:  &confirmed,
+			Stage:     procedure.ConfirmationStage,
+			Answer:    procedure.Agree,
+		},
+	)
+	require.Equal(t, []string{"局长"}, excepted(procedure.TaskOpened, procedure.SystemEngine, procedure.Opened{}),
+		"he has confirmed an earlier day")
 	s.HeldBack = nil
-	require.Equal(t, []string{"经办人"}, excepted(procedure.TaskOpened, procedure.SystemEngine, procedure.Opened{}), "another confirmation")
+	require.Equal(t, []string{"经办人"}, excepted(procedure.TaskOpened, procedure.SystemEngine, procedure.Opened{}),
+		"another confirmation")
 }
 
 func TestACorrectedOpinionGoesToThoseWhoRelyOnIt(t *testing.T) {
@@ -110,7 +140,10 @@ func TestACorrectedOpinionGoesToThoseWhoRelyOnIt(t *testing.T) {
 	given := s.Tasks[len(s.Tasks)-1]
 	s.open(admission.Progress, "乙社区", 2)
 	s.open(admission.Inquiry, "准入办", 1)
-	made := procedure.CorrectedFields{Titles: []string{"执行进展的意见"}, Opinions: []procedure.CorrectedOpinion{{Task: given.ID}}}
+	made := procedure.CorrectedFields{
+		Titles:   []string{"执行进展的意见"},
+		Opinions: []procedure.CorrectedOpinion{{Task: given.ID}},
+	}
 	const text = "N「摸底」：甲社区的「执行进展的意见」已经更正。"
 	require.Equal(t, []string{"统计局，" + text, "准入办，" + text},
 		s.news(procedure.CaseCorrected, procedure.Actor{User: "甲社区"}, procedure.Corrected{CorrectedFields: made}))
@@ -119,7 +152,15 @@ func TestACorrectedOpinionGoesToThoseWhoRelyOnIt(t *testing.T) {
 func TestAStageIsEscalatedOnceToEachSuperior(t *testing.T) {
 	t.Parallel()
 	late := func(task, who, superior string) notify.Message {
-		return notify.Message{Kind: notify.Escalated, Case: "N", TaskTitle: "会审", Day: "2026-09-08", Task: task, Who: who, To: procedure.Holder{Unit: superior}}
+		return notify.Message{
+			Kind:      notify.Escalated,
+			Case:      "N",
+			TaskTitle: "会审",
+			Day:       "2026-09-08",
+			Task:      task,
+			Who:       who,
+			To:        procedure.Holder{Unit: superior},
+		}
 	}
 	m := late("N.1", "财政局", "政府办")
 	require.True(t, m.Absorb(late("N.2", "司法局", "政府办")))
@@ -136,9 +177,12 @@ func TestWhoHearsOfAWithdrawal(t *testing.T) {
 		change func(*record.Task)
 		want   int
 	}{
-		"an approver":         {unchanged[record.Task], 1},
-		"a joint approver":    {func(task *record.Task) { task.Sign = procedure.All }, 1},
-		"a joint adviser":     {func(task *record.Task) { task.Sign, task.Options = procedure.All, admission.JointReview.Options }, 0},
+		"an approver":      {unchanged[record.Task], 1},
+		"a joint approver": {func(task *record.Task) { task.Sign = procedure.All }, 1},
+		"a joint adviser": {
+			func(task *record.Task) { task.Sign, task.Options = procedure.All, admission.JointReview.Options },
+			0,
+		},
 		"a sole adviser":      {func(task *record.Task) { task.Options = admission.JointReview.Options }, 1},
 		"an added signer":     {func(task *record.Task) { task.Added = "after" }, 0},
 		"who has returned it": {func(task *record.Task) { task.Answer = procedure.Return }, 0},
@@ -163,7 +207,11 @@ func TestWhoHearsOfAWithdrawal(t *testing.T) {
 
 func TestApproversHearOnceThatAChangeHasEndedTheCase(t *testing.T) {
 	t.Parallel()
-	change := procedure.Stage{Name: "change", FollowsUp: true, Options: []procedure.Option{{Answer: procedure.Submit}, {Answer: procedure.Abandon}}}
+	change := procedure.Stage{
+		Name:      "change",
+		FollowsUp: true,
+		Options:   []procedure.Option{{Answer: procedure.Submit}, {Answer: procedure.Abandon}},
+	}
 	end := func(a procedure.Answer, after time.Duration) []notify.Message {
 		s := newStory(t, procedure.Procedure{Stages: []procedure.Stage{change}})
 		s.answer(admission.Decision, "联席会议", 1, procedure.Agree)

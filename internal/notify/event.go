@@ -16,14 +16,20 @@ var notifiedEvents = map[procedure.EventType]bool{
 	procedure.TaskUrged: true, procedure.CaseCopied: true, procedure.CaseClosed: true,
 }
 
-// CausesMessage reports whether MessageOf handles events of this type. Other types may still cause messages: see MayBeNews.
+// CausesMessage reports whether MessageOf handles events of this type. Other types may still cause
+// messages: see MayBeNews.
 func CausesMessage(t procedure.EventType) bool { return notifiedEvents[t] }
 
 var rungKinds = map[procedure.Rung]Kind{
-	procedure.RungEarly: Early, procedure.RungYellow: Yellow, procedure.RungDue: Due, procedure.RungRed: Red, procedure.RungEscalate: Escalated,
+	procedure.RungEarly:    Early,
+	procedure.RungYellow:   Yellow,
+	procedure.RungDue:      Due,
+	procedure.RungRed:      Red,
+	procedure.RungEscalate: Escalated,
 }
 
-// MessageOf returns the message for an event for which CausesMessage is true. task looks up a task of the case as it is after the event.
+// MessageOf returns the message for an event for which CausesMessage is true. task looks up a task of the case as
+// it is after the event.
 func MessageOf(e procedure.Event, c record.Case, task func(id string) (record.Task, error)) (Message, error) {
 	m := newMessage(e, c)
 	from := e.Actor.Title()
@@ -86,7 +92,8 @@ func MessageOf(e procedure.Event, c record.Case, task func(id string) (record.Ta
 		}
 		if p.To != nil { // 上报上级
 			m.Who, m.To = t.Holder.Renamed(e).Title(), p.To.Renamed(e)
-			if o := t.Overdue; o != nil && o.By != nil && t.Card != procedure.CardRed { // the delay is not the present holder's
+			// the delay is not the present holder's
+			if o := t.Overdue; o != nil && o.By != nil && t.Card != procedure.CardRed {
 				m.Day, m.Remark = "", fmt.Sprintf("这件已于 %s 在%s手上超期", formatDay(o.Day), o.By.Title())
 			} else if t.Due != nil && e.At.Before(*t.Due) { // reported by hand, and its holder is not late
 				m.Day = ""
@@ -98,8 +105,8 @@ func MessageOf(e procedure.Event, c record.Case, task func(id string) (record.Ta
 	return m, nil
 }
 
-// OwnMessage is MessageOf with what follows from the whole case: whose own act has caused the event, whether the task is optional,
-// and whether it belongs to a resident's urgent report.
+// OwnMessage is MessageOf with what follows from the whole case: whose own act has caused the event, whether the task
+// is optional, and whether it belongs to a resident's urgent report.
 func (s CaseState) OwnMessage(e procedure.Event, task func(id string) (record.Task, error)) (Message, error) {
 	m, err := MessageOf(e, s.Case, task)
 	if err != nil {
@@ -157,10 +164,18 @@ func (s CaseState) exceptOpener(m Message) (Message, error) {
 
 // newMessage returns a message with the source, time and case of an event. The caller sets its kind and recipient.
 func newMessage(e procedure.Event, c record.Case) Message {
-	return Message{Source: fmt.Sprintf("%s.%d", e.Case, e.Seq), Case: e.Case, Seq: e.Seq, At: e.At, Title: TitleOf(c), Procedure: c.Kind}
+	return Message{
+		Source:    fmt.Sprintf("%s.%d", e.Case, e.Seq),
+		Case:      e.Case,
+		Seq:       e.Seq,
+		At:        e.At,
+		Title:     TitleOf(c),
+		Procedure: c.Kind,
+	}
 }
 
-// TitleOf returns what messages call a case. The title of a confined case may be private, so its procedure's name stands for it.
+// TitleOf returns what messages call a case. The title of a confined case may be private, so its procedure's
+// name stands for it.
 func TitleOf(c record.Case) string {
 	if c.Confined {
 		return c.KindName
@@ -176,17 +191,35 @@ func applicantOf(c record.Case) procedure.Holder {
 	return procedure.Holder{Unit: c.Unit, UnitName: c.UnitName, User: c.Initiator, UserName: c.InitiatorName}
 }
 
-// HandoverMessage returns the message to user (a login) who took over c's task t with a post. from is the sender; source is the handover's id.
+// HandoverMessage returns the message to user (a login) who took over c's task t with a post. from is the sender;
+// source is the handover's id.
 func HandoverMessage(source string, c record.Case, t record.Task, user, from string, at time.Time) Message {
-	m := Message{Source: source + "." + t.ID, Kind: Moved, At: at, Case: t.Case, Title: TitleOf(c), Procedure: t.Kind, Task: t.ID, TaskTitle: t.Title,
-		Subject: t.Subject, Day: formatDeadline(t), From: from, To: t.Holder}
+	m := Message{
+		Source:    source + "." + t.ID,
+		Kind:      Moved,
+		At:        at,
+		Case:      t.Case,
+		Title:     TitleOf(c),
+		Procedure: t.Kind,
+		Task:      t.ID,
+		TaskTitle: t.Title,
+		Subject:   t.Subject,
+		Day:       formatDeadline(t),
+		From:      from,
+		To:        t.Holder,
+	}
 	m.To.User = user
 	return m
 }
 
-// Absorb adds the holder of an escalation to m, if m reports the same stage to the same superior, and reports whether it did.
+// Absorb adds the holder of an escalation to m, if m reports the same stage to the same superior, and
+// reports whether it did.
 func (m *Message) Absorb(other Message) bool {
-	isSameStage := m.Case == other.Case && m.TaskTitle == other.TaskTitle && m.Day == other.Day && m.Remark == other.Remark && m.At.Equal(other.At)
+	isSameStage := m.Case == other.Case &&
+		m.TaskTitle == other.TaskTitle &&
+		m.Day == other.Day &&
+		m.Remark == other.Remark &&
+		m.At.Equal(other.At)
 	if m.Kind != Escalated || other.Kind != Escalated || !isSameStage || !m.To.IsSame(other.To) {
 		return false
 	}
@@ -209,7 +242,8 @@ func formatDeadline(t record.Task) string {
 	return t.Day + t.Due.In(calendar.Zone).Format(" 15:04")
 }
 
-// copyRemark returns a copy's (抄送) remark: the system's reason, or a hint that the user left a note. Notes must not leave the platform.
+// copyRemark returns a copy's (抄送) remark: the system's reason, or a hint that the user left a note. Notes must not
+// leave the platform.
 func copyRemark(e procedure.Event, p procedure.Copied) string {
 	switch {
 	case e.Actor.User == "" && strings.TrimSuffix(p.Remark(), "。") == "请知悉": // the message says as much
@@ -222,7 +256,8 @@ func copyRemark(e procedure.Event, p procedure.Copied) string {
 	return ""
 }
 
-// filingPostOf returns the post that gets the applicant's news once the applicant has left it. A confined or personal case has none.
+// filingPostOf returns the post that gets the applicant's news once the applicant has left it. A confined or
+// personal case has none.
 func filingPostOf(c record.Case) procedure.Role {
 	if c.Confined || c.IsPersonal() {
 		return ""

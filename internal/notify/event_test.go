@@ -73,14 +73,20 @@ func TestAnEscalationBlamesOnlyWhoWasLate(t *testing.T) {
 		task record.Task
 		want string
 	}{
-		"late":                  {record.Task{Due: &past}, blamed},
-		"opened late":           {record.Task{Due: &past, OpenedAt: past}, blamed},
-		"late with another":     {record.Task{Due: &future, Overdue: former}, waiting + "这件已于 2026年8月20日.*在司法局手上超期"},
-		"late with both":        {record.Task{Due: &past, Overdue: former, Card: procedure.CardRed}, blamed},
-		"not yet late himself":  {record.Task{Due: &future, Overdue: &procedure.Overdue{Day: "2026-08-20"}}, waiting + "$"},
-		"a late payer":          {record.Task{Due: &past, Options: pay}, blamed},
-		"payable only too late": {record.Task{Due: &past, Options: pay, OpenedAt: past}, waiting + "付款的期限是 2026年8月28日.*8月29日.*已经超期"},
-		"an undated payment":    {record.Task{Options: pay}, waiting + "$"},
+		"late":              {record.Task{Due: &past}, blamed},
+		"opened late":       {record.Task{Due: &past, OpenedAt: past}, blamed},
+		"late with another": {record.Task{Due: &future, Overdue: former}, waiting + "这件已于 2026年8月20日.*在司法局手上超期"},
+		"late with both":    {record.Task{Due: &past, Overdue: former, Card: procedure.CardRed}, blamed},
+		"not yet late himself": {
+			record.Task{Due: &future, Overdue: &procedure.Overdue{Day: "2026-08-20"}},
+			waiting + "$",
+		},
+		"a late payer": {record.Task{Due: &past, Options: pay}, blamed},
+		"payable only too late": {
+			record.Task{Due: &past, Options: pay, OpenedAt: past},
+			waiting + "付款的期限是 2026年8月28日.*8月29日.*已经超期",
+		},
+		"an undated payment": {record.Task{Options: pay}, waiting + "$"},
 	} {
 		s := newStory(t, procedure.Procedure{})
 		c.task.Holder.UnitName = "财政局"
@@ -88,7 +94,10 @@ func TestAnEscalationBlamesOnlyWhoWasLate(t *testing.T) {
 			c.task.Day = calendar.DateOf(*c.task.Due).AddDays(-1).String()
 		}
 		s.Tasks = []record.Task{c.task}
-		m := s.ownMessage(procedure.TaskReminded, procedure.SystemClock, procedure.Reminded{Rung: procedure.RungEscalate, To: &procedure.Holder{}})
+		m := s.ownMessage(procedure.TaskReminded, procedure.SystemClock, procedure.Reminded{
+			Rung: procedure.RungEscalate,
+			To:   &procedure.Holder{},
+		})
 		require.Regexp(t, c.want, render(t, m, "周").Text, name)
 	}
 }
@@ -104,24 +113,31 @@ func TestATaskSaysFromWhomItComes(t *testing.T) {
 	reseated := s.ownMessage(procedure.TaskMoved, li, procedure.Moved{How: procedure.ActReseat})
 	require.Equal(t, notify.Opened, reseated.Kind)
 	require.Equal(t, "8月", reseated.Subject)
-	require.Equal(t, "wang", notify.HandoverMessage("h1", s.Case, *task, "wang", "李四", s.now).To.User, "only the successor is told")
+	require.Equal(t, "wang", notify.HandoverMessage("h1", s.Case, *task, "wang", "李四", s.now).To.User,
+		"only the successor is told")
 }
 
 func TestWhatCountsAsAnEmergency(t *testing.T) {
 	t.Parallel()
-	for _, c := range []struct{ public, urgent, want bool }{{public: true, urgent: true, want: true}, {public: true, urgent: false, want: false}, {public: false, urgent: true, want: false}} {
+	for _, c := range []struct{ public, urgent, want bool }{
+		{public: true, urgent: true, want: true},
+		{public: true, urgent: false, want: false},
+		{public: false, urgent: true, want: false},
+	} {
 		s := newStory(t, procedure.Procedure{})
 		s.Procedure.Public = c.public
 		if c.urgent {
 			s.Case.Urgency = procedure.Emergency
 		}
 		s.open(admission.Progress, "社区", 1)
-		require.Equal(t, c.want, s.ownMessage(procedure.TaskOpened, procedure.SystemEngine, procedure.Opened{}).Emergency, c)
+		require.Equal(t, c.want,
+			s.ownMessage(procedure.TaskOpened, procedure.SystemEngine, procedure.Opened{}).Emergency, c)
 		require.False(t, s.ownMessage(procedure.CaseCopied, procedure.SystemEngine, procedure.Copied{}).Emergency, c)
 	}
 	s := newStory(t, admission.Procedure())
 	order := procedure.Copied{Order: true}
-	require.False(t, s.ownMessage(procedure.CaseCopied, procedure.SystemEngine, order).Emergency, "the end of a period has caused it")
+	require.False(t, s.ownMessage(procedure.CaseCopied, procedure.SystemEngine, order).Emergency,
+		"the end of a period has caused it")
 	s.answer(admission.FormalReview, "准入办", 1, procedure.Accept)
 	require.True(t, s.ownMessage(procedure.CaseCopied, procedure.SystemEngine, order).Emergency)
 }
@@ -131,16 +147,19 @@ func TestOnlyTheSystemsCopyGoesToWhoCausedIt(t *testing.T) {
 	s := newStory(t, admission.Procedure())
 	s.answer(admission.FormalReview, "li", 1, procedure.Accept)
 	require.Empty(t, s.ownMessage(procedure.CaseCopied, procedure.SystemEngine, procedure.Copied{}).Except)
-	require.Equal(t, []string{"li"}, s.ownMessage(procedure.CaseCopied, procedure.Actor{User: "li"}, procedure.Copied{}).Except)
+	require.Equal(t, []string{"li"},
+		s.ownMessage(procedure.CaseCopied, procedure.Actor{User: "li"}, procedure.Copied{}).Except)
 }
 
 func TestTheApplicantIsNotAskedToReviewHisOwnCase(t *testing.T) {
 	t.Parallel()
 	s := newStory(t, admission.Procedure())
 	s.open(admission.Decision, "联席会议", 1)
-	require.Equal(t, []string{"sun"}, s.ownMessage(procedure.TaskOpened, procedure.SystemEngine, procedure.Opened{}).Except)
+	require.Equal(t, []string{"sun"},
+		s.ownMessage(procedure.TaskOpened, procedure.SystemEngine, procedure.Opened{}).Except)
 	escalation := procedure.Reminded{Rung: procedure.RungEscalate, To: &procedure.Holder{Unit: "政府办"}}
-	require.Empty(t, s.ownMessage(procedure.TaskReminded, procedure.SystemClock, escalation).Except, "as a superior he is told")
+	require.Empty(t, s.ownMessage(procedure.TaskReminded, procedure.SystemClock, escalation).Except,
+		"as a superior he is told")
 }
 
 func TestARequestSaysWhetherItsDayIsLegalAndWhetherItIsOptional(t *testing.T) {
@@ -173,7 +192,10 @@ func TestWhoOpensAnAmendmentIsNotToldOfItsTask(t *testing.T) {
 		return !slices.Contains(s.ownMessage(kind, procedure.SystemEngine, procedure.Tasked{}).Except, "li")
 	}
 	require.True(t, isTold(procedure.TaskOpened, amend))
-	s.earlier[procedure.AmendmentOpened] = []procedure.Event{{Actor: procedure.Actor{User: "wang"}}, {At: s.now, Actor: procedure.Actor{User: "li"}}}
+	s.earlier[procedure.AmendmentOpened] = []procedure.Event{
+		{Actor: procedure.Actor{User: "wang"}},
+		{At: s.now, Actor: procedure.Actor{User: "li"}},
+	}
 	require.False(t, isTold(procedure.TaskOpened, amend))
 	require.True(t, isTold(procedure.TaskOpened, other))
 	require.True(t, isTold(procedure.TaskReopened, amend))

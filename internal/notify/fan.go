@@ -49,22 +49,28 @@ func DeliveryID(source, user string, c Channel) string {
 // Unconfigured returns the failure reason for a channel that is not configured.
 func Unconfigured(c Channel) string { return c.Title() + "渠道未配置" }
 
-// Standby is the reason of a fallback SMS that waits for the other channels. It is deleted if one of them has delivered the message, or if
-// that was read in the console.
+// Standby is the reason of a fallback SMS that waits for the other channels. It is deleted if one of them has delivered
+// the message, or if that was read in the console.
 const Standby = "别的渠道没有送到才发"
 
 // standbyDelay leaves time for some retries, and for 钉钉 to report a message that it has dropped.
 const standbyDelay = 3 * time.Minute
 
-// FanOut returns the deliveries of m, rendered as l, to p: in-app, one for each of c.ChannelsFor(r), and a Standby SMS if m names a
-// case and r has SMS as fallback. A message kept for the digest gets only the in-app delivery, and an outdated one gets none.
+// FanOut returns the deliveries of m, rendered as l, to p: in-app, one for each of c.ChannelsFor(r), and a Standby SMS
+// if m names a case and r has SMS as fallback. A message kept for the digest gets only the in-app delivery, and an
+// outdated one gets none.
 func FanOut(m Message, p Person, c Choice, r Route, l Letter, t Tick) []Delivery {
 	if m.IsOutdated(t.Case) {
 		return nil
 	}
 	var list []Delivery
 	ways := c.ChannelsFor(r, t.Channels)
-	standby := m.Case != "" && c.Follow && r.SMS == SMSFallback && c.HasAddress(SMS) && t.IsConfigured(SMS) && !slices.Contains(ways, SMS)
+	standby := m.Case != "" &&
+		c.Follow &&
+		r.SMS == SMSFallback &&
+		c.HasAddress(SMS) &&
+		t.IsConfigured(SMS) &&
+		!slices.Contains(ways, SMS)
 	if standby {
 		ways = append(ways, SMS)
 	}
@@ -73,8 +79,18 @@ func FanOut(m Message, p Person, c Choice, r Route, l Letter, t Tick) []Delivery
 	}
 	for _, ch := range append([]Channel{InApp}, ways...) {
 		d := Delivery{
-			ID: DeliveryID(m.Source, p.User, ch), Channel: ch, Person: p, Kind: m.Kind, Case: m.Case, Task: m.Task, At: m.At, State: Queued,
-			Held: c.EarliestSendTime(m, ch, t.Case), Digest: c.InDigest(m), Letter: l, Message: m,
+			ID:      DeliveryID(m.Source, p.User, ch),
+			Channel: ch,
+			Person:  p,
+			Kind:    m.Kind,
+			Case:    m.Case,
+			Task:    m.Task,
+			At:      m.At,
+			State:   Queued,
+			Held:    c.EarliestSendTime(m, ch, t.Case),
+			Digest:  c.InDigest(m),
+			Letter:  l,
+			Message: m,
 		}
 		switch {
 		case ch == InApp:
@@ -89,8 +105,9 @@ func FanOut(m Message, p Person, c Choice, r Route, l Letter, t Tick) []Delivery
 	return list
 }
 
-// IsOutdated reports whether m has become untrue before it is sent, as after an outage. A reminder expires with its deadline, and a digest
-// with its day or week. An early or yellow reminder from before a deadline's last whole day expires when that day begins.
+// IsOutdated reports whether m has become untrue before it is sent, as after an outage. A reminder expires with its
+// deadline, and a digest with its day or week. An early or yellow reminder from before a deadline's last whole day
+// expires when that day begins.
 func (m Message) IsOutdated(now time.Time) bool {
 	switch m.Kind {
 	case Daily:

@@ -35,7 +35,11 @@ func TestOvertakenRemindersAreNotTold(t *testing.T) {
 		var told []notify.Kind
 		for _, kind := range []notify.Kind{notify.Early, notify.Yellow, notify.Due, notify.Red} {
 			m := notify.Message{Kind: kind, Day: c.due, At: at(8, 9)}
-			if len(notify.FanOut(m, notify.Person{User: "li"}, notify.Choice{}, notify.Route{}, notify.Letter{}, notify.Tick{Case: c.now})) > 0 {
+			if len(
+				notify.FanOut(m, notify.Person{
+					User: "li",
+				}, notify.Choice{}, notify.Route{}, notify.Letter{}, notify.Tick{Case: c.now}),
+			) > 0 {
 				told = append(told, kind)
 			}
 		}
@@ -57,18 +61,30 @@ func TestWhichDeliveriesAMessageGetsAndWhen(t *testing.T) {
 		want   string
 	}{
 		"an SMS waits three minutes": {unchanged[input], both},
-		"at night":                   {func(in *input) { in.tick.Case = at(t, "2026-09-07 22:00") }, "mail queued 08:00, sms queued 08:03 " + notify.Standby},
-		"only a phone":               {func(in *input) { in.choice.Address = "" }, "sms queued 10:00"},
-		"no phone":                   {func(in *input) { in.choice.Phone = "" }, mail},
-		"no case":                    {func(in *input) { in.Case = "" }, mail},
-		"SMS is not set up":          {func(in *input) { in.tick.Channels = onlyMail }, mail},
-		"his own choice":             {func(in *input) { in.choice.Follow, in.choice.Channels = false, onlyMail }, mail},
-		"his choice is not set up":   {func(in *input) { in.tick.Channels, in.choice.Channels = nil, onlyMail }, "mail failed 10:00 邮件渠道未配置"},
-		"a red card":                 {func(in *input) { in.Kind = notify.Red }, mail + ", sms queued 10:00"},
-		"an early reminder":          {func(in *input) { in.Kind = notify.Early }, mail},
-		"it is kept for the digest":  {func(in *input) { in.Kind, in.choice.Digest = notify.Early, true }, ""},
-		"but not in an emergency":    {func(in *input) { in.Kind, in.choice.Digest, in.Emergency = notify.Early, true, true }, mail},
-		"nor is a new task":          {func(in *input) { in.choice.Digest = true }, both},
+		"at night": {
+			func(in *input) { in.tick.Case = at(t, "2026-09-07 22:00") },
+			"mail queued 08:00, sms queued 08:03 " + notify.Standby,
+		},
+		"only a phone":      {func(in *input) { in.choice.Address = "" }, "sms queued 10:00"},
+		"no phone":          {func(in *input) { in.choice.Phone = "" }, mail},
+		"no case":           {func(in *input) { in.Case = "" }, mail},
+		"SMS is not set up": {func(in *input) { in.tick.Channels = onlyMail }, mail},
+		"his own choice": {
+			func(in *input) { in.choice.Follow, in.choice.Channels = false, onlyMail },
+			mail,
+		},
+		"his choice is not set up": {
+			func(in *input) { in.tick.Channels, in.choice.Channels = nil, onlyMail },
+			"mail failed 10:00 邮件渠道未配置",
+		},
+		"a red card":                {func(in *input) { in.Kind = notify.Red }, mail + ", sms queued 10:00"},
+		"an early reminder":         {func(in *input) { in.Kind = notify.Early }, mail},
+		"it is kept for the digest": {func(in *input) { in.Kind, in.choice.Digest = notify.Early, true }, ""},
+		"but not in an emergency": {
+			func(in *input) { in.Kind, in.choice.Digest, in.Emergency = notify.Early, true, true },
+			mail,
+		},
+		"nor is a new task": {func(in *input) { in.choice.Digest = true }, both},
 	} {
 		in := input{
 			Message: notify.Message{Kind: notify.Opened, Case: "N"},
@@ -76,7 +92,8 @@ func TestWhichDeliveriesAMessageGetsAndWhen(t *testing.T) {
 			tick:    notify.Tick{Case: at(t, "2026-09-07 10:00"), Channels: notify.ExternalChannels()},
 		}
 		c.change(&in)
-		list := notify.FanOut(in.Message, notify.Person{User: "li"}, in.choice, notify.DefaultRoute(in.Kind), notify.Letter{}, in.tick)
+		list := notify.FanOut(in.Message, notify.Person{User: "li"}, in.choice, notify.DefaultRoute(in.Kind),
+			notify.Letter{}, in.tick)
 		require.Equal(t, notify.InApp, list[0].Channel, name)
 		require.Equal(t, notify.Sent, list[0].State, name)
 		require.Equal(t, c.want == "", list[0].Digest, name)
@@ -89,7 +106,11 @@ func TestWhichDeliveriesAMessageGetsAndWhen(t *testing.T) {
 
 func TestAMessageLastsForItsDayOrWeek(t *testing.T) {
 	t.Parallel()
-	for kind, end := range map[notify.Kind]string{notify.Daily: "2026-09-08 00:00", notify.Yellow: "2026-09-08 00:00", notify.Weekly: "2026-09-14 00:00"} {
+	for kind, end := range map[notify.Kind]string{
+		notify.Daily:  "2026-09-08 00:00",
+		notify.Yellow: "2026-09-08 00:00",
+		notify.Weekly: "2026-09-14 00:00",
+	} {
 		m := notify.Message{Kind: kind, At: at(t, "2026-09-07 08:30"), Day: "2026-09-07"}
 		require.False(t, m.IsOutdated(at(t, end).Add(-time.Second)), kind)
 		require.True(t, m.IsOutdated(at(t, end)), kind)

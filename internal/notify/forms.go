@@ -27,25 +27,58 @@ func (l Letter) PlainText(link string) string {
 	return l.Text + "\n\n" + link + "\n"
 }
 
-// markupEscaper replaces the characters that robots interpret (the Markdown of 企业微信 and 钉钉, and the mention tags of 飞书) by their full-width
-// forms, because the robots treat backslashes differently. A name then never becomes a link or a mention.
+// markupEscaper replaces the characters that robots interpret (the Markdown of 企业微信 and 钉钉, and the mention tags
+// of 飞书) by their full-width forms, because the robots treat backslashes differently. A name then never becomes a
+// link or a mention.
 var markupEscaper = strings.NewReplacer(
-	"<", "＜", ">", "＞", "[", "［", "]", "］", "(", "（", ")", "）", "*", "＊", "_", "＿", "`", "｀", "#", "＃", "!", "！", "@", "＠", "~", "～", "|", "｜", "\\", "＼",
+	"<",
+	"＜",
+	">",
+	"＞",
+	"[",
+	"［",
+	"]",
+	"］",
+	"(",
+	"（",
+	")",
+	"）",
+	"*",
+	"＊",
+	"_",
+	"＿",
+	"`",
+	"｀",
+	"#",
+	"＃",
+	"!",
+	"！",
+	"@",
+	"＠",
+	"~",
+	"～",
+	"|",
+	"｜",
+	"\\",
+	"＼",
 )
 
 // maxMarkdown is in characters: 企业微信 takes 4096 bytes.
 const maxMarkdown = 1000
 
-// Markdown renders the letter for a chat robot, with markup escaped, the text cut to maxMarkdown, and link unless it is empty.
+// Markdown renders the letter for a chat robot, with markup escaped, the text cut to maxMarkdown, and link
+// unless it is empty.
 func (l Letter) Markdown(link string) string {
-	text := "**" + markupEscaper.Replace(l.Subject) + "**\n\n" + strings.ReplaceAll(markupEscaper.Replace(truncate(l.Text, maxMarkdown)), "\n", "\n\n")
+	text := "**" + markupEscaper.Replace(l.Subject) + "**\n\n" +
+		strings.ReplaceAll(markupEscaper.Replace(truncate(l.Text, maxMarkdown)), "\n", "\n\n")
 	if link != "" {
 		text += "\n\n[打开办件](" + link + ")"
 	}
 	return text
 }
 
-// Chat renders the subject, the text and link (unless empty) for a chat robot as plain text, with markup characters made full-width.
+// Chat renders the subject, the text and link (unless empty) for a chat robot as plain text, with markup
+// characters made full-width.
 func (l Letter) Chat(link string) string {
 	text := markupEscaper.Replace(l.Subject) + "\n" + markupEscaper.Replace(l.Text)
 	if link != "" {

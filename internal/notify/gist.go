@@ -17,7 +17,8 @@ func (m Message) titleWithGist() string {
 	return m.Title + " · " + m.Gist
 }
 
-// WithoutGistForGroups renders d anew without the gist if it goes to a robot, whose group has readers without a part in the case.
+// WithoutGistForGroups renders d anew without the gist if it goes to a robot, whose group has readers without a
+// part in the case.
 func (d Delivery) WithoutGistForGroups(words Words) (Delivery, error) {
 	if d.Channel != Webhook || d.Message.Gist == "" {
 		return d, nil

@@ -31,7 +31,13 @@ const IncidentSource = "incident."
 
 // line returns the message line for the incident, with what the officer can do about it and on which page.
 func (i OpenIncident) line(o Officer) Line {
-	l := Line{Urgency: Unresolved, Incident: i.ID, Title: i.Text, Does: "打开「运行监控」查看处置办法", Page: "/ops/" + url.PathEscape(i.ID)}
+	l := Line{
+		Urgency:  Unresolved,
+		Incident: i.ID,
+		Title:    i.Text,
+		Does:     "打开「运行监控」查看处置办法",
+		Page:     "/ops/" + url.PathEscape(i.ID),
+	}
 	if i.Remedy != "" {
 		l.Does = i.Remedy
 		return l

@@ -21,8 +21,8 @@ const (
 	Unresolved Urgency = "incident" // an incident
 )
 
-// Line is one entry of a message that lists what is open: a step of a case with those who hold it, or an incident. A message with lines
-// is rendered again when it is sent, without what has ended since.
+// Line is one entry of a message that lists what is open: a step of a case with those who hold it, or an incident. A
+// message with lines is rendered again when it is sent, without what has ended since.
 type Line struct {
 	Urgency  Urgency      `json:"urgency"`
 	Case     string       `json:"case,omitempty"`
@@ -47,7 +47,8 @@ type LineHolder struct {
 // maxLines is how many lines a message lists. The others are only counted.
 const maxLines = 10
 
-// setLines stores the first maxLines lines in a message, and counts the others in Rest. Lines about the same step are merged.
+// setLines stores the first maxLines lines in a message, and counts the others in Rest. Lines about the
+// same step are merged.
 func (m *Message) setLines(all []Line) {
 	type step struct {
 		urgency                                             Urgency
@@ -55,7 +56,16 @@ func (m *Message) setLines(all []Line) {
 	}
 	places := map[step]int{}
 	for _, l := range all {
-		key := step{urgency: l.Urgency, number: l.Case, title: l.Step, subject: l.Subject, day: l.Day, behalf: l.For, incident: l.Incident, duty: l.Duty}
+		key := step{
+			urgency:  l.Urgency,
+			number:   l.Case,
+			title:    l.Step,
+			subject:  l.Subject,
+			day:      l.Day,
+			behalf:   l.For,
+			incident: l.Incident,
+			duty:     l.Duty,
+		}
 		i, known := places[key]
 		switch {
 		case known && i < maxLines:
@@ -99,8 +109,8 @@ func (m Message) ListedCases() (numbers []string) {
 	return numbers
 }
 
-// Obsolete reports whether all that m is about has ended: its tasks, or its lines if it lists all. ended holds the ids of ended tasks
-// and incidents.
+// Obsolete reports whether all that m is about has ended: its tasks, or its lines if it lists all. ended holds the ids
+// of ended tasks and incidents.
 func (m Message) Obsolete(ended map[string]bool) bool {
 	if len(m.Late) > 0 {
 		return !slices.ContainsFunc(m.Late, func(h LineHolder) bool { return !ended[h.Task] })
@@ -108,7 +118,8 @@ func (m Message) Obsolete(ended map[string]bool) bool {
 	return ended[m.Task] || (len(m.Lines) > 0 && len(m.Without(ended).Lines) == 0 && len(m.Rest) == 0)
 }
 
-// Without returns a copy of m whose lines omit the tasks and incidents whose ids are in ended. Lines left without a holder are dropped.
+// Without returns a copy of m whose lines omit the tasks and incidents whose ids are in ended. Lines left without a
+// holder are dropped.
 func (m Message) Without(ended map[string]bool) Message {
 	var lines []Line
 	for _, l := range m.Lines {
@@ -128,7 +139,11 @@ func (m Message) summary() string {
 		urgency Urgency
 		words   string
 	}{
-		{Overdue, "件已超期"}, {DueToday, "件今天到期"}, {Expected, "件已到预计的日子"}, {Lapsing, "件多次没有反馈"}, {DueSoon, "件即将到期"},
+		{Overdue, "件已超期"},
+		{DueToday, "件今天到期"},
+		{Expected, "件已到预计的日子"},
+		{Lapsing, "件多次没有反馈"},
+		{DueSoon, "件即将到期"},
 		{Unresolved, "项岗位空缺或故障没有解决"},
 	} {
 		n := m.Rest[u.urgency]
@@ -197,12 +212,19 @@ func (l Line) sentence(k Kind) string {
 	return text
 }
 
-// fillLines adds an entry to f.Items for each line of m, and sets More, Remark and, for a weekly digest about cases, Subject.
+// fillLines adds an entry to f.Items for each line of m, and sets More, Remark and, for a weekly digest
+// about cases, Subject.
 func (f *Fields) fillLines(m Message) {
 	for _, l := range m.Lines {
 		f.Items = append(f.Items, Fields{
-			Case: l.Case, Title: l.Title, Task: l.Step, Subject: strings.TrimSuffix(l.Subject, "。"), Day: formatDay(l.Day), For: l.For,
-			Who: l.holderNames(), Remark: l.sentence(m.Kind),
+			Case:    l.Case,
+			Title:   l.Title,
+			Task:    l.Step,
+			Subject: strings.TrimSuffix(l.Subject, "。"),
+			Day:     formatDay(l.Day),
+			For:     l.For,
+			Who:     l.holderNames(),
+			Remark:  l.sentence(m.Kind),
 		})
 	}
 	for _, n := range m.Rest {

@@ -12,14 +12,15 @@ import (
 	"gongzhi/procedure"
 )
 
-// CaseState is a case after an event. The news for those who wait for the case, the applicant and the objectors, are derived from it by
-// rules that hold for every procedure.
+// CaseState is a case after an event. The news for those who wait for the case, the applicant and the objectors, are
+// derived from it by rules that hold for every procedure.
 type CaseState struct {
 	Case      record.Case
 	Procedure procedure.Procedure
-	Tasks     []record.Task // in the order in which they were opened; a long open case omits tasks that a later task repeats
-	// HeldBack has the ids of the tasks whose answers have waited for the confirmation of an earlier day. Such an answer takes
-	// effect by the confirmer's act, perhaps days after its author's.
+	// in the order in which they were opened; a long open case omits tasks that a later task repeats
+	Tasks []record.Task
+	// HeldBack has the ids of the tasks whose answers have waited for the confirmation of an earlier day. Such an
+	// answer takes effect by the confirmer's act, perhaps days after its author's.
 	HeldBack []string
 	// OpenedByAnswer is set for a linked case that its initiator has filed himself.
 	OpenedByAnswer bool
@@ -36,15 +37,16 @@ func MayBeNews(e procedure.Event) bool {
 	switch e.Type {
 	case procedure.TaskAnswered:
 		return e.Actor.Role == procedure.Operator
-	case procedure.StageLeft, procedure.CasePhased, procedure.CaseClosed, procedure.TaskClosed, procedure.CaseComplained,
-		procedure.ClockPaused, procedure.ClockRedated, procedure.CaseSuspended, procedure.CaseCorrected, procedure.CorrectionDropped:
+	case procedure.StageLeft, procedure.CasePhased, procedure.CaseClosed, procedure.TaskClosed,
+		procedure.CaseComplained, procedure.ClockPaused, procedure.ClockRedated, procedure.CaseSuspended,
+		procedure.CaseCorrected, procedure.CorrectionDropped:
 		return true
 	}
 	return false
 }
 
-// News returns the messages that an event causes for the applicant, for those who follow the case or are affected by its end, and for
-// the holders of tasks that have lapsed or were taken away.
+// News returns the messages that an event causes for the applicant, for those who follow the case or are affected by
+// its end, and for the holders of tasks that have lapsed or were taken away.
 func (s CaseState) News(e procedure.Event) ([]Message, error) {
 	if e.Type == procedure.TaskClosed {
 		return s.reportClosedTask(e)
@@ -53,7 +55,9 @@ func (s CaseState) News(e procedure.Event) ([]Message, error) {
 		return s.reportReturnedTask(e)
 	}
 	// A confirmation can refuse, but is no review of the case.
-	s.Tasks = slices.DeleteFunc(slices.Clone(s.Tasks), func(t record.Task) bool { return t.Stage == procedure.ConfirmationStage })
+	s.Tasks = slices.DeleteFunc(slices.Clone(s.Tasks), func(t record.Task) bool {
+		return t.Stage == procedure.ConfirmationStage
+	})
 	switch e.Type {
 	case procedure.CaseCorrected:
 		return s.reportCorrection(e)
@@ -78,8 +82,8 @@ func (s CaseState) News(e procedure.Event) ([]Message, error) {
 	return nil, nil
 }
 
-// toApplicant returns a copy of m addressed to the applicant. It returns nil if the applicant is in m.Except, or is a resident or
-// a service account, who have their own channels.
+// toApplicant returns a copy of m addressed to the applicant. It returns nil if the applicant is in m.Except, or is a
+// resident or a service account, who have their own channels.
 func toApplicant(m Message, c record.Case) []Message {
 	if c.InitiatorRole == procedure.Resident || c.InitiatorRole == procedure.Service {
 		return nil
@@ -96,7 +100,8 @@ func isApplicant(h procedure.Holder, c record.Case) bool {
 	return h.IsHeldBy(c.Filer())
 }
 
-// reportClosedTask returns the messages about a task that has lapsed or was taken away, or nil if e closed it for another reason.
+// reportClosedTask returns the messages about a task that has lapsed or was taken away, or nil if e closed it
+// for another reason.
 func (s CaseState) reportClosedTask(e procedure.Event) ([]Message, error) {
 	var p procedure.Dropped
 	if err := json.Unmarshal(e.Data, &p); err != nil {
@@ -115,7 +120,8 @@ func (s CaseState) reportClosedTask(e procedure.Event) ([]Message, error) {
 	return s.reportLapse(e, t), nil
 }
 
-// reportTakenAway tells the holder of t that he need not do it. A task that was optional, or open only for a moment, is no news.
+// reportTakenAway tells the holder of t that he need not do it. A task that was optional, or open only for a
+// moment, is no news.
 func (s CaseState) reportTakenAway(e procedure.Event, t record.Task, why string) []Message {
 	hasReader := !t.Holder.IsMissing() && t.Holder.Role != procedure.Service
 	stage, _ := s.Procedure.Stage(t.Stage)
@@ -129,8 +135,8 @@ func (s CaseState) reportTakenAway(e procedure.Event, t record.Task, why string)
 	return []Message{m}
 }
 
-// reportLapse returns a message to the holder of a task that lapsed unanswered. The first lapse of a deadline also gives one message
-// to the applicant, about all other holders' tasks that lapse at that deadline.
+// reportLapse returns a message to the holder of a task that lapsed unanswered. The first lapse of a deadline also
+// gives one message to the applicant, about all other holders' tasks that lapse at that deadline.
 func (s CaseState) reportLapse(e procedure.Event, lapsed record.Task) []Message {
 	if lapsed.Stage == procedure.ConfirmationStage { // the proposer hears that the correction is dropped
 		return nil
@@ -171,8 +177,9 @@ func (s CaseState) reportLapse(e procedure.Event, lapsed record.Task) []Message 
 	return append(toApplicant(m, s.Case), own)
 }
 
-// reportClock returns the message to the applicant that a period was extended or paused. There is none for a pause that waits for the
-// applicant, an automatic pause, or a day that moves because new holidays were loaded. An extended voting window gives VoteNews.
+// reportClock returns the message to the applicant that a period was extended or paused. There is none for a pause that
+// waits for the applicant, an automatic pause, or a day that moves because new holidays were loaded. An extended voting
+// window gives VoteNews.
 func (s CaseState) reportClock(e procedure.Event) ([]Message, error) {
 	var p procedure.Clocked
 	if err := json.Unmarshal(e.Data, &p); err != nil {
@@ -186,13 +193,16 @@ func (s CaseState) reportClock(e procedure.Event) ([]Message, error) {
 	day := p.Deadline.Day.String()
 	switch {
 	case e.Type == procedure.ClockPaused && p.Wait != procedure.Applicant && (p.Wait != "" || !e.Actor.IsSystem()):
-		m.Remark = fmt.Sprintf("「%s」暂停计时（%s），恢复以后期限顺延。详情请打开办件查看", p.Title, procedure.GroundTitle(p.Ground))
-	case e.Type == procedure.ClockRedated && p.Clock == procedure.VotingClock && e.Actor == procedure.SystemEngine && day > p.Was:
+		m.Remark = fmt.Sprintf("「%s」暂停计时（%s），恢复以后期限顺延。详情请打开办件查看",
+			p.Title, procedure.GroundTitle(p.Ground))
+	case e.Type == procedure.ClockRedated && p.Clock == procedure.VotingClock && e.Actor == procedure.SystemEngine &&
+		day > p.Was:
 		m.Kind, m.Subject = VoteNews, "表决期延长"
 		m.Remark = fmt.Sprintf("%s，延至 %s。请继续走访还没有表决的人家。", p.Basis.Text, formatDay(day))
 		return toApplicant(m, s.Case), nil
 	case e.Type == procedure.ClockRedated && p.Was != "" && day > p.Was && e.Actor != procedure.SystemSchedule:
-		m.Remark = fmt.Sprintf("「%s」的期限由 %s 延至 %s。详情请打开办件查看", p.Title, formatDay(p.Was), formatDay(day))
+		m.Remark = fmt.Sprintf("「%s」的期限由 %s 延至 %s。详情请打开办件查看",
+			p.Title, formatDay(p.Was), formatDay(day))
 	default:
 		return nil, nil
 	}
@@ -229,8 +239,9 @@ func (s CaseState) lastAnswered(match func(record.Task) bool) (last record.Task,
 // ownActWithin is how soon after a person's act the engine's events count as caused by it.
 const ownActWithin = time.Minute
 
-// lastActors returns the login of the user who caused e, for Message.Except: at most one. For an event of the engine it is the
-// user who has just answered a task, or else filed the case. It returns nil if there is none, or another part of the system acted.
+// lastActors returns the login of the user who caused e, for Message.Except: at most one. For an event of the engine it
+// is the user who has just answered a task, or else filed the case. It returns nil if there is none, or another part of
+// the system acted.
 func (s CaseState) lastActors(e procedure.Event) []string {
 	if !e.Actor.IsSystem() {
 		return []string{e.Actor.User}

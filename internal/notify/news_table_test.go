@@ -46,7 +46,8 @@ func describeNews(t *testing.T, p procedure.Procedure, stage procedure.Stage, a 
 	return effects
 }
 
-// Who is told is derived from the options of a stage. The table makes a change of an option that changes the messages visible.
+// Who is told is derived from the options of a stage. The table makes a change of an option that changes the
+// messages visible.
 func TestNewsOfEveryAnswer(t *testing.T) {
 	t.Parallel()
 	all := catalog.All()

@@ -17,7 +17,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// story is a case whose tasks a test answers, and that delivers its news as the store does: one source once to each recipient.
+// story is a case whose tasks a test answers, and that delivers its news as the store does: one source once
+// to each recipient.
 type story struct {
 	t *testing.T
 	notify.CaseState
@@ -31,7 +32,14 @@ type story struct {
 func newStory(t *testing.T, p procedure.Procedure) *story {
 	s := &story{t: t, now: time.Date(2026, 9, 1, 10, 0, 0, 0, calendar.Zone), told: map[string]bool{}}
 	s.Procedure = p
-	s.Case = record.Case{Number: "N", Title: "摸底", State: procedure.Running, Unit: "统计局", Initiator: "sun", InitiatorRole: p.Initiator}
+	s.Case = record.Case{
+		Number:        "N",
+		Title:         "摸底",
+		State:         procedure.Running,
+		Unit:          "统计局",
+		Initiator:     "sun",
+		InitiatorRole: p.Initiator,
+	}
 	s.earlier = map[procedure.EventType][]procedure.Event{}
 	s.Earlier = func(kind procedure.EventType) ([]procedure.Event, error) { return s.earlier[kind], nil }
 	return s
@@ -39,8 +47,16 @@ func newStory(t *testing.T, p procedure.Procedure) *story {
 
 func (s *story) open(stage procedure.Stage, unit string, round int) *record.Task {
 	s.Tasks = append(s.Tasks, record.Task{
-		ID: fmt.Sprint("N.", len(s.Tasks)), Stage: stage.Name, Title: stage.Title, Round: round, Sign: stage.Sign, Options: stage.Options,
-		OpenedAt: s.now, State: record.TaskOpen, Day: "2026-09-08", Holder: procedure.Holder{Unit: unit, UnitName: unit, Role: stage.Seat.Role},
+		ID:       fmt.Sprint("N.", len(s.Tasks)),
+		Stage:    stage.Name,
+		Title:    stage.Title,
+		Round:    round,
+		Sign:     stage.Sign,
+		Options:  stage.Options,
+		OpenedAt: s.now,
+		State:    record.TaskOpen,
+		Day:      "2026-09-08",
+		Holder:   procedure.Holder{Unit: unit, UnitName: unit, Role: stage.Seat.Role},
 	})
 	return &s.Tasks[len(s.Tasks)-1]
 }
@@ -61,12 +77,19 @@ func (s *story) answer(stage procedure.Stage, unit string, round int, a procedur
 // decide answers a stage, leaves it and returns the news.
 func (s *story) decide(stage procedure.Stage, unit string, round int, a procedure.Answer) []string {
 	s.answer(stage, unit, round, a)
-	return s.news(procedure.StageLeft, procedure.SystemEngine, procedure.Left{Stage: stage.Name, Round: round, Answer: a})
+	return s.news(procedure.StageLeft, procedure.SystemEngine, procedure.Left{
+		Stage:  stage.Name,
+		Round:  round,
+		Answer: a,
+	})
 }
 
 func (s *story) execute(text string) []string {
 	s.Case.State = procedure.Executing
-	return s.news(procedure.CasePhased, procedure.SystemEngine, procedure.Phased{State: procedure.Executing, Text: text})
+	return s.news(procedure.CasePhased, procedure.SystemEngine, procedure.Phased{
+		State: procedure.Executing,
+		Text:  text,
+	})
 }
 
 func (s *story) close(state procedure.CaseState, result string) []string {
@@ -102,7 +125,9 @@ func (s *story) messages(kind procedure.EventType, by procedure.Actor, payload a
 
 // ownMessage returns the message of the event itself. An event about a task is about the newest.
 func (s *story) ownMessage(kind procedure.EventType, by procedure.Actor, payload any) notify.Message {
-	m, err := s.OwnMessage(s.event(kind, by, payload), func(string) (record.Task, error) { return s.Tasks[len(s.Tasks)-1], nil })
+	m, err := s.OwnMessage(s.event(kind, by, payload), func(string) (record.Task, error) {
+		return s.Tasks[len(s.Tasks)-1], nil
+	})
 	require.NoError(s.t, err)
 	return m
 }
@@ -153,11 +178,19 @@ func TestNewsOfAnAdmission(t *testing.T) {
 	require.Empty(t, s.decide(admission.JointReview, "财政局", 1, procedure.AgreeIf), "co-signers only advise")
 
 	result := "N「摸底」已有结果：附条件同意（联席会议审定）。条件和理由见办件。"
-	require.Equal(t, []string{"统计局，您的岗位发起的 " + result, "财政局，您在「评估会审」提过意见的 " + result, "甲社区，您在「听取社区意见」提过意见的 " + result,
-		"街道，" + result, "局长，本部门申请的 " + result}, s.decide(admission.Decision, "联席会议", 1, procedure.AgreeIf))
+	require.Equal(t, []string{
+		"统计局，您的岗位发起的 " + result,
+		"财政局，您在「评估会审」提过意见的 " + result,
+		"甲社区，您在「听取社区意见」提过意见的 " + result,
+		"街道，" + result,
+		"局长，本部门申请的 " + result,
+	}, s.decide(admission.Decision, "联席会议", 1, procedure.AgreeIf))
 	require.Empty(t, s.execute("进入执行"), "they have heard the decision")
 
-	s.earlier[procedure.CaseComplained] = []procedure.Event{{Actor: procedure.Actor{Unit: "乙社区"}}, {Actor: procedure.Actor{Unit: "丙社区"}}}
+	s.earlier[procedure.CaseComplained] = []procedure.Event{
+		{Actor: procedure.Actor{Unit: "乙社区"}},
+		{Actor: procedure.Actor{Unit: "丙社区"}},
+	}
 	complaint := "N「摸底」：有社区反映加码，正在核查。请不要向社区提出准入内容以外的要求。"
 	require.Equal(t, []string{"统计局，您的岗位发起的 " + complaint, "局长，本部门申请的 " + complaint},
 		s.news(procedure.CaseComplained, procedure.Actor{User: "bing", Unit: "丙社区"}, procedure.Complained{Unit: "丙社区"}))
@@ -196,7 +229,9 @@ func TestAReportOfATaskThatIsNotOverdue(t *testing.T) {
 	for _, task := range []record.Task{{}, {Day: "2026-09-08", Due: new(now.AddDate(0, 0, 7))}} {
 		task.Title = "确认"
 		task.Holder.UnitName = "和平社区"
-		m, err := notify.MessageOf(e, record.Case{Number: "N", Title: "摸底"}, func(string) (record.Task, error) { return task, nil })
+		m, err := notify.MessageOf(e, record.Case{Number: "N", Title: "摸底"}, func(string) (record.Task, error) {
+			return task, nil
+		})
 		require.NoError(t, err)
 		letter := render(t, m, "周")
 		require.Equal(t, "上报：摸底", letter.Subject)
@@ -210,8 +245,11 @@ func TestObjectorsHearOfARefusal(t *testing.T) {
 	s.answer(admission.StreetHearing, "街道", 1, procedure.Object)
 	s.answer(admission.JointReview, "联席会议", 1, procedure.Object)
 	require.Empty(t, s.decide(admission.Decision, "联席会议", 1, procedure.Object), "the case closes")
-	require.Equal(t, []string{"街道，您在「听取街道意见」提过意见的 N「摸底」已有结果：联席会议不予准入。", "局长，本部门申请的 N「摸底」已有结果：联席会议不予准入。"},
-		s.closeWith(admission.Rejection(map[string]int64{admission.Reapplications: 1})), "but not who has refused it himself")
+	require.Equal(t,
+		[]string{"街道，您在「听取街道意见」提过意见的 N「摸底」已有结果：联席会议不予准入。", "局长，本部门申请的 N「摸底」已有结果：联席会议不予准入。"},
+		s.closeWith(admission.Rejection(map[string]int64{admission.Reapplications: 1})),
+		"but not who has refused it himself",
+	)
 }
 
 func TestAVoteIsTheDecision(t *testing.T) {
@@ -219,7 +257,8 @@ func TestAVoteIsTheDecision(t *testing.T) {
 	s := newStory(t, consent.Procedure())
 	s.Street = procedure.Holder{Unit: "街道", Role: procedure.StreetOffice}
 	s.answer(consent.CommitteeAdvice, "居委会", 1, procedure.Object)
-	require.Len(t, s.decide(consent.Advice, "书记", 1, procedure.Agree), 1, "only the applicant hears of the first review")
+	require.Len(t, s.decide(consent.Advice, "书记", 1, procedure.Agree), 1,
+		"only the applicant hears of the first review")
 	s.answer(consent.Settle, "sun", 1, procedure.Submit)
 	require.Equal(t, []string{"居委会，您在「居委会意见」提过意见的 N「摸底」已有结果：表决通过。", "街道，N「摸底」已有结果：表决通过。"},
 		s.execute("表决通过"), "the applicant has published the result himself")
@@ -237,7 +276,11 @@ func TestSilentUnitsAreOneMessage(t *testing.T) {
 	for i := range 31 {
 		task := &s.Tasks[i]
 		task.State, task.ClosedAt, task.WhyClosed = record.TaskClosed, &s.now, procedure.WhySilent
-		texts = append(texts, s.news(procedure.TaskClosed, procedure.SystemClock, procedure.Dropped{Task: task.ID, Why: task.WhyClosed})...)
+		texts = append(
+			texts,
+			s.news(procedure.TaskClosed, procedure.SystemClock,
+				procedure.Dropped{Task: task.ID, Why: task.WhyClosed})...,
+		)
 	}
 	require.Len(t, texts, 32)
 	require.Equal(t, "统计局，您的岗位发起的 N「摸底」：「听取街道意见」「听取社区意见」已于 2026年9月8日（周二） 到期，"+
@@ -251,13 +294,18 @@ func TestALapsedConfirmationIsNoNews(t *testing.T) {
 	s := newStory(t, admission.Procedure())
 	task := s.open(procedure.Stage{Name: procedure.ConfirmationStage, Title: "确认更正"}, "街道", 1)
 	task.State, task.ClosedAt, task.WhyClosed = record.TaskClosed, &s.now, procedure.WhySilent
-	require.Empty(t, s.news(procedure.TaskClosed, procedure.SystemClock, procedure.Dropped{Task: task.ID, Why: task.WhyClosed}))
+	require.Empty(t,
+		s.news(procedure.TaskClosed, procedure.SystemClock, procedure.Dropped{Task: task.ID, Why: task.WhyClosed}))
 }
 
 func TestNewsOfClocks(t *testing.T) {
 	t.Parallel()
 	office, applicant := procedure.Actor{User: "li"}, procedure.Actor{User: "sun"}
-	later := procedure.Clocked{Title: "审批时限", Was: "2026-09-08", Deadline: calendar.Deadline{Day: calendar.Date{Year: 2026, Month: 9, Day: 15}}}
+	later := procedure.Clocked{
+		Title:    "审批时限",
+		Was:      "2026-09-08",
+		Deadline: calendar.Deadline{Day: calendar.Date{Year: 2026, Month: 9, Day: 15}},
+	}
 	vote := later
 	vote.Clock, vote.Basis.Text = procedure.VotingClock, "参与不足"
 	earlier := later
@@ -270,20 +318,45 @@ func TestNewsOfClocks(t *testing.T) {
 		payload any
 		want    string
 	}{
-		"extended":      {kind: procedure.ClockRedated, by: office, payload: later, want: "「审批时限」的期限由 2026年9月8日（周二） 延至 2026年9月15日（周二）"},
-		"short turnout": {kind: procedure.ClockRedated, by: procedure.SystemEngine, payload: vote, want: "参与不足，延至 2026年9月15日（周二）。请继续走访"},
+		"extended": {
+			kind:    procedure.ClockRedated,
+			by:      office,
+			payload: later,
+			want:    "「审批时限」的期限由 2026年9月8日（周二） 延至 2026年9月15日（周二）",
+		},
+		"short turnout": {
+			kind:    procedure.ClockRedated,
+			by:      procedure.SystemEngine,
+			payload: vote,
+			want:    "参与不足，延至 2026年9月15日（周二）。请继续走访",
+		},
 		"by the engine": {kind: procedure.ClockRedated, by: procedure.SystemEngine, payload: later, want: "的期限由"},
 		"vote by hand":  {kind: procedure.ClockRedated, by: office, payload: vote, want: "的期限由"},
 		"the same day":  {kind: procedure.ClockRedated, by: procedure.SystemEngine, payload: same, want: ""},
 		"the first day": {kind: procedure.ClockRedated, by: office, payload: first, want: ""},
 		"routine pause": {kind: procedure.ClockPaused, by: procedure.SystemEngine, payload: vote, want: ""},
-		"outside body":  {kind: procedure.ClockPaused, by: procedure.SystemEngine, payload: procedure.Clocked{Wait: "市财政局"}, want: "暂停计时"},
+		"outside body": {
+			kind:    procedure.ClockPaused,
+			by:      procedure.SystemEngine,
+			payload: procedure.Clocked{Wait: "市财政局"},
+			want:    "暂停计时",
+		},
 		"shortened":     {kind: procedure.ClockRedated, by: office, payload: earlier, want: ""},
 		"new holidays":  {kind: procedure.ClockRedated, by: procedure.SystemSchedule, payload: later, want: ""},
 		"own extension": {kind: procedure.ClockRedated, by: applicant, payload: later, want: ""},
-		"paused":        {kind: procedure.ClockPaused, by: office, payload: procedure.Clocked{Title: "审批时限", Ground: "hearing"}, want: "「审批时限」暂停计时"},
-		"correction":    {kind: procedure.ClockPaused, by: procedure.SystemEngine, payload: procedure.Clocked{Wait: procedure.Applicant}, want: ""},
-		"suspended":     {kind: procedure.CaseSuspended, by: office, payload: procedure.Suspended{}, want: "挂起"},
+		"paused": {
+			kind:    procedure.ClockPaused,
+			by:      office,
+			payload: procedure.Clocked{Title: "审批时限", Ground: "hearing"},
+			want:    "「审批时限」暂停计时",
+		},
+		"correction": {
+			kind:    procedure.ClockPaused,
+			by:      procedure.SystemEngine,
+			payload: procedure.Clocked{Wait: procedure.Applicant},
+			want:    "",
+		},
+		"suspended": {kind: procedure.CaseSuspended, by: office, payload: procedure.Suspended{}, want: "挂起"},
 	} {
 		texts := newStory(t, admission.Procedure()).news(c.kind, c.by, c.payload)
 		if c.want == "" {
@@ -320,16 +393,22 @@ func TestWhomTheNewsOfALapseNames(t *testing.T) {
 		"another day":        {func(other *record.Task) { other.Day = "2026-09-09" }, "甲、乙"},
 		"a stage that stays": {func(other *record.Task) { other.Stage = admission.Decision.Name }, "甲、乙"},
 		"the applicant":      {func(other *record.Task) { other.Holder.User = "sun" }, "甲、乙"},
-		"a confirmation": {func(other *record.Task) {
-			other.Stage, other.DropCause = procedure.ConfirmationStage, procedure.DropSilent
-		}, "甲、乙"},
+		"a confirmation": {
+			func(other *record.Task) {
+				other.Stage, other.DropCause = procedure.ConfirmationStage, procedure.DropSilent
+			},
+			"甲、乙",
+		},
 	} {
 		s := newStory(t, admission.Procedure())
 		stage := procedure.Stage{Name: "report"}
 		s.open(stage, "甲", 1).Subject = "2026年8月"
 		s.open(stage, "乙", 1)
 		c.change(s.open(stage, "丙", 1))
-		list := s.messages(procedure.TaskClosed, procedure.SystemClock, procedure.Dropped{Task: "N.0", Cause: procedure.DropSilent})
+		list := s.messages(procedure.TaskClosed, procedure.SystemClock, procedure.Dropped{
+			Task:  "N.0",
+			Cause: procedure.DropSilent,
+		})
 		require.Equal(t, "统计局 甲", unitsOf(list), name)
 		require.Contains(t, list[0].Remark, "，"+c.want+"没有答复", name)
 		require.Equal(t, "2026年8月", list[1].Subject)
@@ -340,7 +419,10 @@ func TestWhomTheNewsOfALapseNames(t *testing.T) {
 func TestAnExtensionIsToldOnceAndNotToItsAuthor(t *testing.T) {
 	t.Parallel()
 	s := newStory(t, admission.Procedure())
-	later := procedure.Clocked{Was: "2026-09-08", Deadline: calendar.Deadline{Day: calendar.Date{Year: 2026, Month: 9, Day: 15}}}
+	later := procedure.Clocked{
+		Was:      "2026-09-08",
+		Deadline: calendar.Deadline{Day: calendar.Date{Year: 2026, Month: 9, Day: 15}},
+	}
 	extend := func(command string) []string {
 		s.command = command
 		return s.news(procedure.ClockRedated, procedure.SystemEngine, later)
@@ -369,20 +451,27 @@ func TestWhoseActHasOpenedATask(t *testing.T) {
 		"filed a minute ago":    {func(s *story) { s.now = s.now.Add(time.Minute) }, nil},
 		"filed by another case": {func(s *story) { s.Case.Parent = "P" }, nil},
 		"filed by his answer":   {func(s *story) { s.Case.Parent, s.OpenedByAnswer = "P", true }, []string{"sun"}},
-		"answered a minute ago": {func(s *story) {
-			s.answer(admission.JointReview, "甲", 1, procedure.Agree)
-			s.now = s.now.Add(time.Minute)
-		}, nil},
-		"the later of two answers": {func(s *story) {
-			s.answer(admission.JointReview, "甲", 1, procedure.Agree)
-			s.answer(admission.JointReview, "乙", 1, procedure.Agree)
-			s.Tasks[0].ClosedAt = new(s.now.Add(-time.Second))
-		}, []string{"乙"}},
+		"answered a minute ago": {
+			func(s *story) {
+				s.answer(admission.JointReview, "甲", 1, procedure.Agree)
+				s.now = s.now.Add(time.Minute)
+			},
+			nil,
+		},
+		"the later of two answers": {
+			func(s *story) {
+				s.answer(admission.JointReview, "甲", 1, procedure.Agree)
+				s.answer(admission.JointReview, "乙", 1, procedure.Agree)
+				s.Tasks[0].ClosedAt = new(s.now.Add(-time.Second))
+			},
+			[]string{"乙"},
+		},
 	} {
 		s := newStory(t, admission.Procedure())
 		s.Case.StartedAt = s.now
 		c.change(s)
 		s.open(procedure.Stage{}, "街道", 1)
-		require.Equal(t, c.want, s.ownMessage(procedure.TaskOpened, procedure.SystemEngine, procedure.Opened{}).Except, name)
+		require.Equal(t, c.want,
+			s.ownMessage(procedure.TaskOpened, procedure.SystemEngine, procedure.Opened{}).Except, name)
 	}
 }

@@ -68,24 +68,61 @@ func (Kind) Values() []Kind { return append(Kinds(), Digest, Received, Progress)
 
 // Kinds lists the kinds that are sent to staff, in the order of the page of templates.
 func Kinds() []Kind {
-	return []Kind{Opened, Moved, Reopened, Early, Yellow, Due, Red, Lapsed, Escalated, Urged, Order, Copied, Update, Delayed, Decided, Closed, Ended,
-		Corrected, Vote, VoteNews, TermEnds, Owing, Funding, Payment, Written, Mandate, Prepared, Returned,
-		Review, Verify, Reset, System, Feedback, FeedbackAnswer, Incident, Daily, Weekly}
+	return []Kind{
+		Opened, Moved, Reopened, Early, Yellow, Due, Red, Lapsed, Escalated, Urged, Order, Copied, Update, Delayed,
+		Decided, Closed, Ended, Corrected, Vote, VoteNews, TermEnds, Owing, Funding, Payment, Written, Mandate,
+		Prepared, Returned, Review, Verify, Reset, System, Feedback, FeedbackAnswer, Incident, Daily, Weekly,
+	}
 }
 
 var titles = map[Kind]string{
-	Opened: "新待办", Moved: "待办转来", Reopened: "待办重新开启", Early: "提前提醒", Yellow: "黄牌提醒", Due: "到期提醒", Red: "红牌提醒",
-	Escalated: "上报上级", Urged: "催办", Copied: "抄送", Closed: "办件结束", Vote: "表决提醒", TermEnds: "届满提醒", Owing: "合同到期", Written: "供应商来函", Mandate: "供应商核实", Digest: "提前提醒汇总",
-	Funding: "合同待复核", Payment: "付款有疑点", Prepared: "代拟稿待签发", Returned: "代拟稿退回", Review: "待复核", Verify: "待核实本人", Reset: "账号被重置",
-	Feedback: "投诉建议", FeedbackAnswer: "投诉建议的答复", System: "对接系统", Received: "告知编号", Progress: "告知结果",
-	Lapsed: "逾期未反馈", Update: "办件进展", Delayed: "办件延误", Decided: "已有结果", VoteNews: "表决进展",
-	Ended: "经办的事结束", Daily: "每日汇总", Weekly: "每周汇总", Incident: "运行监控", Corrected: "更正", Order: "紧急通知",
+	Opened:         "新待办",
+	Moved:          "待办转来",
+	Reopened:       "待办重新开启",
+	Early:          "提前提醒",
+	Yellow:         "黄牌提醒",
+	Due:            "到期提醒",
+	Red:            "红牌提醒",
+	Escalated:      "上报上级",
+	Urged:          "催办",
+	Copied:         "抄送",
+	Closed:         "办件结束",
+	Vote:           "表决提醒",
+	TermEnds:       "届满提醒",
+	Owing:          "合同到期",
+	Written:        "供应商来函",
+	Mandate:        "供应商核实",
+	Digest:         "提前提醒汇总",
+	Funding:        "合同待复核",
+	Payment:        "付款有疑点",
+	Prepared:       "代拟稿待签发",
+	Returned:       "代拟稿退回",
+	Review:         "待复核",
+	Verify:         "待核实本人",
+	Reset:          "账号被重置",
+	Feedback:       "投诉建议",
+	FeedbackAnswer: "投诉建议的答复",
+	System:         "对接系统",
+	Received:       "告知编号",
+	Progress:       "告知结果",
+	Lapsed:         "逾期未反馈",
+	Update:         "办件进展",
+	Delayed:        "办件延误",
+	Decided:        "已有结果",
+	VoteNews:       "表决进展",
+	Ended:          "经办的事结束",
+	Daily:          "每日汇总",
+	Weekly:         "每周汇总",
+	Incident:       "运行监控",
+	Corrected:      "更正",
+	Order:          "紧急通知",
 }
 
 // Title returns the display name of the kind.
 func (k Kind) Title() string { return titles[k] }
 
-// Known reports whether k is a kind with an editable template. It is false for Trial, ToExternal and the kinds for residents.
+// Known reports whether k is a kind with an editable template. It is false for Trial, ToExternal and the
+// kinds for residents.
 func (k Kind) Known() bool { return titles[k] != "" && !k.ForResident() }
 
 // Urgent reports whether a kind ignores quiet hours, because a deadline has passed or an account may be in other hands.
@@ -94,7 +131,8 @@ func (k Kind) Urgent() bool { return k == Red || k == Escalated || k == Reset }
 // Periodic reports whether the kind is the daily or the weekly digest. A newer digest replaces the last.
 func (k Kind) Periodic() bool { return k == Daily || k == Weekly }
 
-// Personal reports whether messages of the kind are made for each person separately, and so are not passed on to deputies.
+// Personal reports whether messages of the kind are made for each person separately, and so are not
+// passed on to deputies.
 func (k Kind) Personal() bool { return k.Periodic() || k == Incident }
 
 // Channel is a way to reach a person.
@@ -110,10 +148,17 @@ const (
 	Workplace Channel = "workplace"
 )
 
-// ExternalChannels returns the external channels, in display order, with SMS last because it is the fallback. In-app is always on.
+// ExternalChannels returns the external channels, in display order, with SMS last because it is the fallback.
+// In-app is always on.
 func ExternalChannels() []Channel { return []Channel{Workplace, Mail, Webhook, SMS} }
 
-var channelTitles = map[Channel]string{InApp: "站内", Mail: "邮件", Webhook: "机器人", SMS: "短信", Workplace: "企业微信或钉钉"}
+var channelTitles = map[Channel]string{
+	InApp:     "站内",
+	Mail:      "邮件",
+	Webhook:   "机器人",
+	SMS:       "短信",
+	Workplace: "企业微信或钉钉",
+}
 
 // Title returns the display name of the channel.
 func (c Channel) Title() string { return channelTitles[c] }
@@ -143,20 +188,23 @@ const (
 
 // Message is one row of the outbox: an event to notify a holder of. It contains no opinion other than Refusal.
 type Message struct {
-	Source    string              `json:"source"` // the event, «XW-ZR-2026-014.7», or what else caused it: each recipient is notified of it once
-	To        procedure.Holder    `json:"to"`
-	Kind      Kind                `json:"kind"`
-	At        time.Time           `json:"at"` // case time
-	Case      string              `json:"case"`
-	Title     string              `json:"title"` // the case's title
-	Procedure procedure.Kind      `json:"procedure"`
-	Emergency bool                `json:"emergency,omitempty"` // it is an Order, or about a task in a resident's urgent report
-	LegalDay  bool                `json:"legal_day,omitempty"` // it hands somebody a task with a legal deadline
-	Seq       int64               `json:"seq,omitempty"`
-	Task      string              `json:"task,omitempty"` // id
-	TaskTitle string              `json:"task_title,omitempty"`
-	Subject   string              `json:"subject,omitempty"`    // of the task: 2026年10月
-	Day       string              `json:"day,omitempty"`        // the civil day of the deadline; with its time, 2026-09-28 12:00, where the period ends within the day
+	// the event, «XW-ZR-2026-014.7», or what else caused it: each recipient is notified of it once
+	Source    string           `json:"source"`
+	To        procedure.Holder `json:"to"`
+	Kind      Kind             `json:"kind"`
+	At        time.Time        `json:"at"` // case time
+	Case      string           `json:"case"`
+	Title     string           `json:"title"` // the case's title
+	Procedure procedure.Kind   `json:"procedure"`
+	// it is an Order, or about a task in a resident's urgent report
+	Emergency bool   `json:"emergency,omitempty"`
+	LegalDay  bool   `json:"legal_day,omitempty"` // it hands somebody a task with a legal deadline
+	Seq       int64  `json:"seq,omitempty"`
+	Task      string `json:"task,omitempty"` // id
+	TaskTitle string `json:"task_title,omitempty"`
+	Subject   string `json:"subject,omitempty"` // of the task: 2026年10月
+	// the civil day of the deadline; with its time, 2026-09-28 12:00, where the period ends within the day
+	Day       string              `json:"day,omitempty"`
 	Who       string              `json:"who,omitempty"`        // the holder of the task, when somebody else is told
 	From      string              `json:"from,omitempty"`       // who urged, moved or copied
 	Remark    string              `json:"remark,omitempty"`     // why a copy is sent, or what has happened
@@ -166,22 +214,27 @@ type Message struct {
 	Building  string              `json:"building,omitempty"`
 	Ending    []Ending            `json:"ending,omitempty"`   // of a reminder before terms end
 	Contract  string              `json:"contract,omitempty"` // id of the contract on services that it is about
-	Page      string              `json:"page,omitempty"`     // path in the console to which it leads instead of the case
-	Except    []string            `json:"except,omitempty"`   // users who are not told, because it reports their own act
-	FiledAs   procedure.Role      `json:"filed_as,omitempty"` // To is the applicant, in this post: if the applicant has left it, its holders are notified
-	Lines     []Line              `json:"lines,omitempty"`
-	Late      []LineHolder        `json:"late,omitempty"` // all holders of an escalation that reports several
-	External  *External           `json:"external,omitempty"`
-	Rest      map[Urgency]int     `json:"rest,omitempty"` // how many lines are not listed
+	// path in the console to which it leads instead of the case
+	Page string `json:"page,omitempty"`
+	// users who are not told, because it reports their own act
+	Except []string `json:"except,omitempty"`
+	// To is the applicant, in this post: if the applicant has left it, its holders are notified
+	FiledAs  procedure.Role  `json:"filed_as,omitempty"`
+	Lines    []Line          `json:"lines,omitempty"`
+	Late     []LineHolder    `json:"late,omitempty"` // all holders of an escalation that reports several
+	External *External       `json:"external,omitempty"`
+	Rest     map[Urgency]int `json:"rest,omitempty"` // how many lines are not listed
 
 	// Gist says who asks, when and for how much: see ShowsGist.
 	Gist string `json:"gist,omitempty"`
 	// Refusal is the sentence on why the case was turned down: see Delivery.withRefusal.
 	Refusal string `json:"refusal,omitempty"`
-	// Shares is a source that the message has in common with others on the same matter. A person gets only the first of them.
+	// Shares is a source that the message has in common with others on the same matter. A person gets only
+	// the first of them.
 	Shares string `json:"shares,omitempty"`
 
-	// Delays has a key for each delay that a weekly digest or the escalation of a duty reports, so that the next digests can tell what is new.
+	// Delays has a key for each delay that a weekly digest or the escalation of a duty reports, so that the next
+	// digests can tell what is new.
 	Delays []string `json:"delays,omitempty"`
 }
 
@@ -209,16 +262,17 @@ type Letter struct {
 
 // Delivery is one message to one person over one channel.
 type Delivery struct {
-	ID       string     `json:"id"` // also its Message-ID and its idempotency key
-	Channel  Channel    `json:"channel"`
-	Person   Person     `json:"person"`
-	Kind     Kind       `json:"kind"`
-	Case     string     `json:"case"`
-	Task     string     `json:"task,omitempty"`
-	State    State      `json:"state"`
-	At       time.Time  `json:"at"`               // case time of the message
-	Held     time.Time  `json:"held"`             // case time before which it is not sent
-	Digest   bool       `json:"digest,omitempty"` // of an in-app delivery: a daily digest has yet to take it to the other channels
+	ID      string    `json:"id"` // also its Message-ID and its idempotency key
+	Channel Channel   `json:"channel"`
+	Person  Person    `json:"person"`
+	Kind    Kind      `json:"kind"`
+	Case    string    `json:"case"`
+	Task    string    `json:"task,omitempty"`
+	State   State     `json:"state"`
+	At      time.Time `json:"at"`   // case time of the message
+	Held    time.Time `json:"held"` // case time before which it is not sent
+	// of an in-app delivery: a daily digest has yet to take it to the other channels
+	Digest   bool       `json:"digest,omitempty"`
 	Attempts int        `json:"attempts"`
 	Began    *time.Time `json:"began,omitempty"` // engine time of the first attempt
 	Next     *time.Time `json:"next,omitempty"`  // engine time of the next attempt, after one that failed

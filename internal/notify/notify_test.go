@@ -38,29 +38,135 @@ func TestHold(t *testing.T) {
 		channel   notify.Channel
 		now, want string
 	}{
-		"by day":                           {choice: usual, kind: notify.Urged, channel: notify.Mail, now: "2026-09-07 10:00", want: "2026-09-07 10:00"},
-		"at night":                         {choice: usual, kind: notify.Urged, channel: notify.Mail, now: "2026-09-07 22:00", want: "2026-09-08 08:00"},
-		"after midnight":                   {choice: usual, kind: notify.Urged, channel: notify.Mail, now: "2026-09-08 03:00", want: "2026-09-08 08:00"},
-		"the first quiet minute":           {choice: usual, kind: notify.Urged, channel: notify.Mail, now: "2026-09-07 21:00", want: "2026-09-08 08:00"},
-		"the minute before":                {choice: usual, kind: notify.Urged, channel: notify.Mail, now: "2026-09-07 20:59", want: "2026-09-07 20:59"},
-		"the first minute of the morning":  {choice: usual, kind: notify.Urged, channel: notify.Mail, now: "2026-09-08 08:00", want: "2026-09-08 08:00"},
-		"a red card does not wait":         {choice: usual, kind: notify.Red, channel: notify.Mail, now: "2026-09-08 00:00", want: "2026-09-08 00:00"},
-		"nor does what goes to a superior": {choice: texted, kind: notify.Escalated, channel: notify.SMS, now: "2026-09-08 00:00", want: "2026-09-08 00:00"},
-		"but the district's SMS does":      {choice: notify.DefaultChoice(), kind: notify.Red, channel: notify.SMS, now: "2026-09-08 00:00", want: "2026-09-08 08:00"},
-		"in the platform":                  {choice: usual, kind: notify.Early, channel: notify.InApp, now: "2026-09-08 00:00", want: "2026-09-08 00:00"},
-		"without quiet hours":              {choice: never, kind: notify.Urged, channel: notify.Mail, now: "2026-09-08 03:00", want: "2026-09-08 03:00"},
-		"the start of noon":                {choice: noon, kind: notify.Urged, channel: notify.Mail, now: "2026-09-08 12:00", want: "2026-09-08 14:00"},
-		"after noon":                       {choice: noon, kind: notify.Urged, channel: notify.Mail, now: "2026-09-08 14:01", want: "2026-09-08 14:01"},
-		"a reset does not wait":            {choice: usual, kind: notify.Reset, channel: notify.Mail, now: "2026-09-08 03:00", want: "2026-09-08 03:00"},
-		"to a supplier":                    {choice: usual, kind: notify.ToExternal, channel: notify.SMS, now: "2026-09-08 03:00", want: "2026-09-08 03:00"},
-		"over noon":                        {choice: noon, kind: notify.Urged, channel: notify.Mail, now: "2026-09-08 12:30", want: "2026-09-08 14:00"},
-		"at night, quiet at noon":          {choice: noon, kind: notify.Urged, channel: notify.Mail, now: "2026-09-08 03:00", want: "2026-09-08 03:00"},
+		"by day": {
+			choice:  usual,
+			kind:    notify.Urged,
+			channel: notify.Mail,
+			now:     "2026-09-07 10:00",
+			want:    "2026-09-07 10:00",
+		},
+		"at night": {
+			choice:  usual,
+			kind:    notify.Urged,
+			channel: notify.Mail,
+			now:     "2026-09-07 22:00",
+			want:    "2026-09-08 08:00",
+		},
+		"after midnight": {
+			choice:  usual,
+			kind:    notify.Urged,
+			channel: notify.Mail,
+			now:     "2026-09-08 03:00",
+			want:    "2026-09-08 08:00",
+		},
+		"the first quiet minute": {
+			choice:  usual,
+			kind:    notify.Urged,
+			channel: notify.Mail,
+			now:     "2026-09-07 21:00",
+			want:    "2026-09-08 08:00",
+		},
+		"the minute before": {
+			choice:  usual,
+			kind:    notify.Urged,
+			channel: notify.Mail,
+			now:     "2026-09-07 20:59",
+			want:    "2026-09-07 20:59",
+		},
+		"the first minute of the morning": {
+			choice:  usual,
+			kind:    notify.Urged,
+			channel: notify.Mail,
+			now:     "2026-09-08 08:00",
+			want:    "2026-09-08 08:00",
+		},
+		"a red card does not wait": {
+			choice:  usual,
+			kind:    notify.Red,
+			channel: notify.Mail,
+			now:     "2026-09-08 00:00",
+			want:    "2026-09-08 00:00",
+		},
+		"nor does what goes to a superior": {
+			choice:  texted,
+			kind:    notify.Escalated,
+			channel: notify.SMS,
+			now:     "2026-09-08 00:00",
+			want:    "2026-09-08 00:00",
+		},
+		"but the district's SMS does": {
+			choice:  notify.DefaultChoice(),
+			kind:    notify.Red,
+			channel: notify.SMS,
+			now:     "2026-09-08 00:00",
+			want:    "2026-09-08 08:00",
+		},
+		"in the platform": {
+			choice:  usual,
+			kind:    notify.Early,
+			channel: notify.InApp,
+			now:     "2026-09-08 00:00",
+			want:    "2026-09-08 00:00",
+		},
+		"without quiet hours": {
+			choice:  never,
+			kind:    notify.Urged,
+			channel: notify.Mail,
+			now:     "2026-09-08 03:00",
+			want:    "2026-09-08 03:00",
+		},
+		"the start of noon": {
+			choice:  noon,
+			kind:    notify.Urged,
+			channel: notify.Mail,
+			now:     "2026-09-08 12:00",
+			want:    "2026-09-08 14:00",
+		},
+		"after noon": {
+			choice:  noon,
+			kind:    notify.Urged,
+			channel: notify.Mail,
+			now:     "2026-09-08 14:01",
+			want:    "2026-09-08 14:01",
+		},
+		"a reset does not wait": {
+			choice:  usual,
+			kind:    notify.Reset,
+			channel: notify.Mail,
+			now:     "2026-09-08 03:00",
+			want:    "2026-09-08 03:00",
+		},
+		"to a supplier": {
+			choice:  usual,
+			kind:    notify.ToExternal,
+			channel: notify.SMS,
+			now:     "2026-09-08 03:00",
+			want:    "2026-09-08 03:00",
+		},
+		"over noon": {
+			choice:  noon,
+			kind:    notify.Urged,
+			channel: notify.Mail,
+			now:     "2026-09-08 12:30",
+			want:    "2026-09-08 14:00",
+		},
+		"at night, quiet at noon": {
+			choice:  noon,
+			kind:    notify.Urged,
+			channel: notify.Mail,
+			now:     "2026-09-08 03:00",
+			want:    "2026-09-08 03:00",
+		},
 	} {
 		got := c.choice.EarliestSendTime(notify.Message{Kind: c.kind}, c.channel, at(t, c.now))
 		require.Equal(t, at(t, c.want), got.In(calendar.Zone), name)
 	}
 	night := at(t, "2026-09-07 22:00")
-	require.Equal(t, night, notify.DefaultChoice().EarliestSendTime(notify.Message{Kind: notify.Opened, Emergency: true}, notify.SMS, night))
+	require.Equal(t,
+		night,
+		notify.DefaultChoice().EarliestSendTime(notify.Message{Kind: notify.Opened, Emergency: true},
+			notify.SMS, night),
+	)
 }
 
 func TestCheckChoice(t *testing.T) {
@@ -95,7 +201,14 @@ func TestSettle(t *testing.T) {
 	t.Parallel()
 	now := at(t, "2026-09-07 10:00")
 	began := now
-	d := notify.Delivery{ID: "d", Kind: notify.Urged, Attempts: 1, Began: &began, Held: now, Choice: notify.DefaultQuietHours()}
+	d := notify.Delivery{
+		ID:       "d",
+		Kind:     notify.Urged,
+		Attempts: 1,
+		Began:    &began,
+		Held:     now,
+		Choice:   notify.DefaultQuietHours(),
+	}
 
 	require.Equal(t, notify.Sent, notify.Settle(d, notify.Retries.Judge(d.History(), nil, now), now).State)
 
@@ -106,17 +219,34 @@ func TestSettle(t *testing.T) {
 		require.Equal(t, "连接不上", r.Reason)
 		gaps = append(gaps, r.Next.Sub(now))
 	}
-	require.Equal(t, []time.Duration{10 * time.Second, 20 * time.Second, 40 * time.Second, 80 * time.Second, 160 * time.Second, 320 * time.Second,
-		640 * time.Second, 1280 * time.Second, 30 * time.Minute, 30 * time.Minute, 30 * time.Minute, 30 * time.Minute}, gaps)
+	require.Equal(t, []time.Duration{
+		10 * time.Second,
+		20 * time.Second,
+		40 * time.Second,
+		80 * time.Second,
+		160 * time.Second,
+		320 * time.Second,
+		640 * time.Second,
+		1280 * time.Second,
+		30 * time.Minute,
+		30 * time.Minute,
+		30 * time.Minute,
+		30 * time.Minute,
+	}, gaps)
 
 	d.Attempts = 40
 	r := notify.Settle(d, notify.Retries.Judge(d.History(), errors.New("连接不上"), now.Add(23*time.Hour)), now)
 	require.Equal(t, notify.Queued, r.State, "the last one within a day")
-	r = notify.Settle(d, notify.Retries.Judge(d.History(), errors.New("连接不上"), now.Add(23*time.Hour+31*time.Minute)), now)
+	r = notify.Settle(d,
+		notify.Retries.Judge(d.History(), errors.New("连接不上"), now.Add(23*time.Hour+31*time.Minute)), now)
 	require.Equal(t, notify.Failed, r.State, "given up after a day")
 
 	d.Attempts = 1
-	require.Equal(t, notify.Failed, notify.Settle(d, notify.Retries.Judge(d.History(), &retry.PermanentError{Reason: "拒收"}, now), now).State, "no repetition helps")
+	require.Equal(t,
+		notify.Failed,
+		notify.Settle(d, notify.Retries.Judge(d.History(), &retry.PermanentError{Reason: "拒收"}, now), now).State,
+		"no repetition helps",
+	)
 	r = notify.Settle(d, notify.Retries.Judge(d.History(), &retry.Postponed{Reason: "连接不上"}, now), now)
 	require.Equal(t, notify.Queued, r.State)
 	require.Zero(t, r.Attempts, "it was not tried")
@@ -141,7 +271,11 @@ func TestTemplates(t *testing.T) {
 			require.NotContains(t, l.Text, "（）")
 		}
 	}
-	good := notify.Template{Kind: notify.Urged, Subject: "催办：{{.Title}}", Text: "{{.Name}}，{{if and .Day (ne .Day \"\")}}{{.Day}}{{else}}尽快{{end}}"}
+	good := notify.Template{
+		Kind:    notify.Urged,
+		Subject: "催办：{{.Title}}",
+		Text:    "{{.Name}}，{{if and .Day (ne .Day \"\")}}{{.Day}}{{else}}尽快{{end}}",
+	}
 	_, err := good.Parse()
 	require.NoError(t, err)
 	for bad, why := range map[string]string{
@@ -192,7 +326,10 @@ func TestMarkup(t *testing.T) {
 	words, err := notify.Default(notify.Urged).Parse()
 	require.NoError(t, err)
 	l, err := words.Render(notify.Fields{
-		Name: "<script>alert(1)</script>", Case: "XW-ZR-2026-014", From: "a&b\"'", Task: "会审",
+		Name:  "<script>alert(1)</script>",
+		Case:  "XW-ZR-2026-014",
+		From:  "a&b\"'",
+		Task:  "会审",
 		Title: "[点我](https://evil.example)\r\nBcc: x@y.z\u2028<b>粗</b>",
 	})
 	require.NoError(t, err)
@@ -217,24 +354,72 @@ func TestOf(t *testing.T) {
 	above := procedure.Holder{Unit: "XW-ZF", UnitName: "区政府办", Role: procedure.GovernmentOffice}
 	by := procedure.Actor{User: "sun", Name: "示例-孙一", Unit: "XW-TJ"}
 	task := record.Task{ID: "XW-ZR-2026-014.4", Title: "会审", Day: "2026-09-28", Holder: office}
-	kase := record.Case{Number: "XW-ZR-2026-014", Title: "摸底登记", Kind: "admission", Unit: "XW-TJ", Initiator: "sun", InitiatorName: "示例-孙一", State: procedure.Completed}
+	kase := record.Case{
+		Number:        "XW-ZR-2026-014",
+		Title:         "摸底登记",
+		Kind:          "admission",
+		Unit:          "XW-TJ",
+		Initiator:     "sun",
+		InitiatorName: "示例-孙一",
+		State:         procedure.Completed,
+	}
 	for _, c := range []struct {
 		kind    procedure.EventType
 		payload any
 		want    notify.Kind
 		to      procedure.Holder
 	}{
-		{kind: procedure.TaskOpened, payload: procedure.Opened{Task: task.ID, Holder: office}, want: notify.Opened, to: office},
-		{kind: procedure.TaskMoved, payload: procedure.Moved{Task: task.ID, Holder: office}, want: notify.Moved, to: office},
+		{
+			kind:    procedure.TaskOpened,
+			payload: procedure.Opened{Task: task.ID, Holder: office},
+			want:    notify.Opened,
+			to:      office,
+		},
+		{
+			kind:    procedure.TaskMoved,
+			payload: procedure.Moved{Task: task.ID, Holder: office},
+			want:    notify.Moved,
+			to:      office,
+		},
 		{kind: procedure.TaskReopened, payload: procedure.Tasked{Task: task.ID}, want: notify.Reopened, to: office},
 		{kind: procedure.TaskUrged, payload: procedure.Urged{Task: task.ID}, want: notify.Urged, to: office},
-		{kind: procedure.TaskReminded, payload: procedure.Reminded{Task: task.ID, Rung: procedure.RungEarly}, want: notify.Early, to: office},
-		{kind: procedure.TaskReminded, payload: procedure.Reminded{Task: task.ID, Rung: procedure.RungYellow}, want: notify.Yellow, to: office},
-		{kind: procedure.TaskReminded, payload: procedure.Reminded{Task: task.ID, Rung: procedure.RungDue}, want: notify.Due, to: office},
-		{kind: procedure.TaskReminded, payload: procedure.Reminded{Task: task.ID, Rung: procedure.RungRed}, want: notify.Red, to: office},
-		{kind: procedure.TaskReminded, payload: procedure.Reminded{Task: task.ID, Rung: procedure.RungEscalate, To: &above}, want: notify.Escalated, to: above},
+		{
+			kind:    procedure.TaskReminded,
+			payload: procedure.Reminded{Task: task.ID, Rung: procedure.RungEarly},
+			want:    notify.Early,
+			to:      office,
+		},
+		{
+			kind:    procedure.TaskReminded,
+			payload: procedure.Reminded{Task: task.ID, Rung: procedure.RungYellow},
+			want:    notify.Yellow,
+			to:      office,
+		},
+		{
+			kind:    procedure.TaskReminded,
+			payload: procedure.Reminded{Task: task.ID, Rung: procedure.RungDue},
+			want:    notify.Due,
+			to:      office,
+		},
+		{
+			kind:    procedure.TaskReminded,
+			payload: procedure.Reminded{Task: task.ID, Rung: procedure.RungRed},
+			want:    notify.Red,
+			to:      office,
+		},
+		{
+			kind:    procedure.TaskReminded,
+			payload: procedure.Reminded{Task: task.ID, Rung: procedure.RungEscalate, To: &above},
+			want:    notify.Escalated,
+			to:      above,
+		},
 		{kind: procedure.CaseCopied, payload: procedure.Copied{Copy: "c", To: above}, want: notify.Copied, to: above},
-		{kind: procedure.CaseClosed, payload: procedure.Closed{}, want: notify.Closed, to: procedure.Holder{Unit: "XW-TJ", User: "sun", UserName: "示例-孙一"}},
+		{
+			kind:    procedure.CaseClosed,
+			payload: procedure.Closed{},
+			want:    notify.Closed,
+			to:      procedure.Holder{Unit: "XW-TJ", User: "sun", UserName: "示例-孙一"},
+		},
 	} {
 		require.True(t, notify.CausesMessage(c.kind))
 		e := procedure.NewEvent(c.kind, time.Now(), by, "", c.payload)
@@ -264,8 +449,15 @@ func TestOf(t *testing.T) {
 		time.Date(2026, 9, 28, 12, 0, 0, 0, calendar.Zone): "将于 2026年9月28日（周一） 12:00 到期",
 		time.Date(2026, 9, 29, 0, 0, 0, 0, calendar.Zone):  "将于 2026年9月28日（周一） 到期",
 	} {
-		e := procedure.NewEvent(procedure.TaskReminded, time.Now(), by, "", procedure.Reminded{Task: task.ID, Rung: procedure.RungYellow})
-		m, err := notify.MessageOf(e, kase, func(string) (record.Task, error) { hourly := task; hourly.Due = &due; return hourly, nil })
+		e := procedure.NewEvent(procedure.TaskReminded, time.Now(), by, "", procedure.Reminded{
+			Task: task.ID,
+			Rung: procedure.RungYellow,
+		})
+		m, err := notify.MessageOf(e, kase, func(string) (record.Task, error) {
+			hourly := task
+			hourly.Due = &due
+			return hourly, nil
+		})
 		require.NoError(t, err)
 		words, err := notify.Default(m.Kind).Parse()
 		require.NoError(t, err)
@@ -286,8 +478,12 @@ func TestIDs(t *testing.T) {
 
 func TestWhichKindsArePersonalAndWhichHaveATemplate(t *testing.T) {
 	t.Parallel()
-	require.ElementsMatch(t, []notify.Kind{notify.Daily, notify.Weekly, notify.Incident}, slicex.Filter(notify.Kinds(), notify.Kind.Personal))
-	require.Empty(t, slicex.Filter([]notify.Kind{notify.Received, notify.Progress, notify.Trial, notify.ToExternal}, notify.Kind.Known))
+	require.ElementsMatch(t, []notify.Kind{
+		notify.Daily, notify.Weekly, notify.Incident,
+	}, slicex.Filter(notify.Kinds(), notify.Kind.Personal))
+	require.Empty(t, slicex.Filter([]notify.Kind{
+		notify.Received, notify.Progress, notify.Trial, notify.ToExternal,
+	}, notify.Kind.Known))
 }
 
 func TestTheTemplateOfAListIsTriedWithItems(t *testing.T) {

@@ -9,8 +9,16 @@ import (
 // ReportPayment returns the messages that tell some holders of a warned payment. kind is empty for a contract's book.
 // Messages leave the platform, so they have remark instead of the reason, which may name amounts and payees.
 func ReportPayment(p record.WarnedPayment, kind procedure.Kind, remark string, to []procedure.Holder) []Message {
-	m := Message{Source: p.Source + ".payment", Kind: Payment, At: p.At, Title: p.Title, Procedure: kind, From: p.Payer, Remark: remark,
-		Contract: p.Contract}
+	m := Message{
+		Source:    p.Source + ".payment",
+		Kind:      Payment,
+		At:        p.At,
+		Title:     p.Title,
+		Procedure: kind,
+		From:      p.Payer,
+		Remark:    remark,
+		Contract:  p.Contract,
+	}
 	if p.Contract == "" { // a message has one link
 		m.Case = p.Case
 	}

@@ -22,8 +22,9 @@ type Route struct {
 	SMS       SMSRule `json:"sms" enum:"never,fallback,always"`
 }
 
-// DefaultRoute returns the built-in route of a kind. Workplace app and mail are always on. SMS is sent always for orders, red cards and
-// escalations, never for early reminders and most kinds that only inform, and as the fallback for the rest.
+// DefaultRoute returns the built-in route of a kind. Workplace app and mail are always on. SMS is sent always
+// for orders, red cards and escalations, never for early reminders and most kinds that only inform, and as the
+// fallback for the rest.
 func DefaultRoute(k Kind) Route {
 	r := Route{Workplace: true, Mail: true, SMS: SMSFallback}
 	switch k {
@@ -60,9 +61,10 @@ func (all Plans) At(path string) Plan {
 	return all[nearest]
 }
 
-// ChannelsFor returns the user's external channels for a message, in the order of ExternalChannels. A chosen channel is included if it has
-// an address (see WithContact) or c.Lost is set. With c.Follow, so is a channel that r names, that has an address and is in ready, the
-// configured channels. A fallback SMS is included only if no other included channel can reach the user.
+// ChannelsFor returns the user's external channels for a message, in the order of ExternalChannels. A chosen channel is
+// included if it has an address (see WithContact) or c.Lost is set. With c.Follow, so is a channel that r names, that
+// has an address and is in ready, the configured channels. A fallback SMS is included only if no other included channel
+// can reach the user.
 func (c Choice) ChannelsFor(r Route, ready []Channel) []Channel {
 	var ways []Channel
 	for _, ch := range ExternalChannels() {
@@ -78,7 +80,8 @@ func (c Choice) ChannelsFor(r Route, ready []Channel) []Channel {
 	return ways
 }
 
-// isReachableBy returns false only for the workplace app, if it refused the last message to the user. It checks no address.
+// isReachableBy returns false only for the workplace app, if it refused the last message to the user. It
+// checks no address.
 func (c Choice) isReachableBy(ch Channel) bool { return ch != Workplace || !c.Unknown }
 
 // UnknownAccount returns the Chinese message that the workplace app does not know the user's account.
@@ -86,11 +89,14 @@ func (c Choice) UnknownAccount() string {
 	return "企业微信或钉钉里没有账号 " + c.Workplace + "，或者它已停用、不在应用的可见范围"
 }
 
-// UnreachableReason returns in Chinese why no external channel tells the user of new tasks, or "". ready lists the configured channels.
+// UnreachableReason returns in Chinese why no external channel tells the user of new tasks, or "". ready lists the
+// configured channels.
 func (c Choice) UnreachableReason(p Plan, ready []Channel) string {
 	route := p.Route(Opened)
 	ways := c.ChannelsFor(route, ready)
-	if slices.ContainsFunc(ways, func(ch Channel) bool { return slices.Contains(ready, ch) && c.HasAddress(ch) && c.isReachableBy(ch) }) {
+	if slices.ContainsFunc(ways, func(ch Channel) bool {
+		return slices.Contains(ready, ch) && c.HasAddress(ch) && c.isReachableBy(ch)
+	}) {
 		return ""
 	}
 	switch {

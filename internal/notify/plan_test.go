@@ -24,21 +24,58 @@ func TestWaysAndWhyThereAreNone(t *testing.T) {
 		ready                    []notify.Channel
 		opened, red, copied, why string
 	}{
-		"everything":             {choice: notify.DefaultChoice().WithContact(full), ready: all, opened: "企业微信或钉钉、邮件", red: "企业微信或钉钉、邮件、短信", copied: "企业微信或钉钉、邮件"},
-		"only a phone":           {choice: notify.DefaultChoice().WithContact(phone), ready: all, opened: "短信", red: "短信"},
-		"only SMS is set up":     {choice: notify.DefaultChoice().WithContact(full), ready: []notify.Channel{notify.SMS}, opened: "短信", red: "短信"},
-		"a robot spares the SMS": {choice: robot.WithContact(phone), ready: all, opened: "机器人", red: "机器人、短信", copied: "机器人"},
-		"no address":             {choice: notify.DefaultChoice(), ready: all, why: "没有填企业微信或钉钉账号、邮箱、手机号"},
-		"the wrong address":      {choice: notify.DefaultChoice().WithContact(phone), ready: mail, why: "没有填邮箱"},
-		"only robots are set up": {choice: notify.DefaultChoice().WithContact(full), ready: []notify.Channel{notify.Webhook}, why: "本区的新待办没有选已经配置的渠道"},
-		"his own choice":         {choice: own(notify.Mail).WithContact(full), ready: all, opened: "邮件", red: "邮件", copied: "邮件"},
-		"switched off":           {choice: own().WithContact(full), ready: all, why: "本人在通知设置里只留了站内消息"},
-		"his address is gone":    {choice: own(notify.Mail), ready: all, why: "本人在通知设置里选的渠道没有配置，或者没有地址"},
+		"everything": {
+			choice: notify.DefaultChoice().WithContact(full),
+			ready:  all,
+			opened: "企业微信或钉钉、邮件",
+			red:    "企业微信或钉钉、邮件、短信",
+			copied: "企业微信或钉钉、邮件",
+		},
+		"only a phone": {
+			choice: notify.DefaultChoice().WithContact(phone),
+			ready:  all,
+			opened: "短信",
+			red:    "短信",
+		},
+		"only SMS is set up": {
+			choice: notify.DefaultChoice().WithContact(full),
+			ready:  []notify.Channel{notify.SMS},
+			opened: "短信",
+			red:    "短信",
+		},
+		"a robot spares the SMS": {
+			choice: robot.WithContact(phone),
+			ready:  all,
+			opened: "机器人",
+			red:    "机器人、短信",
+			copied: "机器人",
+		},
+		"no address":        {choice: notify.DefaultChoice(), ready: all, why: "没有填企业微信或钉钉账号、邮箱、手机号"},
+		"the wrong address": {choice: notify.DefaultChoice().WithContact(phone), ready: mail, why: "没有填邮箱"},
+		"only robots are set up": {
+			choice: notify.DefaultChoice().WithContact(full),
+			ready:  []notify.Channel{notify.Webhook},
+			why:    "本区的新待办没有选已经配置的渠道",
+		},
+		"his own choice": {
+			choice: own(notify.Mail).WithContact(full),
+			ready:  all,
+			opened: "邮件",
+			red:    "邮件",
+			copied: "邮件",
+		},
+		"switched off":        {choice: own().WithContact(full), ready: all, why: "本人在通知设置里只留了站内消息"},
+		"his address is gone": {choice: own(notify.Mail), ready: all, why: "本人在通知设置里选的渠道没有配置，或者没有地址"},
 	} {
 		ways := func(k notify.Kind) string {
 			return notify.Titles(c.choice.ChannelsFor(notify.DefaultRoute(k), c.ready))
 		}
-		require.Equal(t, []string{c.opened, c.red, c.copied, c.why}, []string{ways(notify.Opened), ways(notify.Red), ways(notify.Copied), c.choice.UnreachableReason(nil, c.ready)}, name)
+		require.Equal(t, []string{c.opened, c.red, c.copied, c.why}, []string{
+			ways(notify.Opened),
+			ways(notify.Red),
+			ways(notify.Copied),
+			c.choice.UnreachableReason(nil, c.ready),
+		}, name)
 	}
 }
 
@@ -73,12 +110,42 @@ func TestAddressesThatDoNotWork(t *testing.T) {
 		ready     []notify.Channel
 		ways, why string
 	}{
-		"a known account":  {choice: notify.Choice{Follow: true, Workplace: "Li", Phone: "1"}, ready: all, ways: "企业微信或钉钉", why: "^$"},
-		"an unknown one":   {choice: notify.Choice{Follow: true, Workplace: "Li", Unknown: true}, ready: all, ways: "企业微信或钉钉", why: "没有账号 Li"},
-		"with a phone":     {choice: notify.Choice{Follow: true, Workplace: "Li", Unknown: true, Phone: "1"}, ready: all, ways: "企业微信或钉钉、短信", why: "^$"},
-		"it is not chosen": {choice: notify.Choice{Workplace: "Li", Unknown: true}, ready: all, ways: "", why: "只留了站内消息"},
-		"it is not set up": {choice: notify.Choice{Workplace: "Li", Channels: []notify.Channel{notify.Workplace}}, ready: nil, ways: "企业微信或钉钉", why: "没有配置"},
-		"a lost robot":     {choice: notify.Choice{Lost: true, Channels: []notify.Channel{notify.Webhook}}, ready: all, ways: "机器人", why: "没有地址"},
+		"a known account": {
+			choice: notify.Choice{Follow: true, Workplace: "Li", Phone: "1"},
+			ready:  all,
+			ways:   "企业微信或钉钉",
+			why:    "^$",
+		},
+		"an unknown one": {
+			choice: notify.Choice{Follow: true, Workplace: "Li", Unknown: true},
+			ready:  all,
+			ways:   "企业微信或钉钉",
+			why:    "没有账号 Li",
+		},
+		"with a phone": {
+			choice: notify.Choice{Follow: true, Workplace: "Li", Unknown: true, Phone: "1"},
+			ready:  all,
+			ways:   "企业微信或钉钉、短信",
+			why:    "^$",
+		},
+		"it is not chosen": {
+			choice: notify.Choice{Workplace: "Li", Unknown: true},
+			ready:  all,
+			ways:   "",
+			why:    "只留了站内消息",
+		},
+		"it is not set up": {
+			choice: notify.Choice{Workplace: "Li", Channels: []notify.Channel{notify.Workplace}},
+			ready:  nil,
+			ways:   "企业微信或钉钉",
+			why:    "没有配置",
+		},
+		"a lost robot": {
+			choice: notify.Choice{Lost: true, Channels: []notify.Channel{notify.Webhook}},
+			ready:  all,
+			ways:   "机器人",
+			why:    "没有地址",
+		},
 	} {
 		require.Equal(t, c.ways, notify.Titles(c.choice.ChannelsFor(notify.DefaultRoute(notify.Opened), c.ready)), name)
 		require.Regexp(t, c.why, c.choice.UnreachableReason(nil, c.ready), name)
@@ -93,6 +160,7 @@ func TestWhatOperatorsSeeOfADeliveryThatIsGivenUp(t *testing.T) {
 		d.Reason = notify.Settle(d, last, time.Time{}).Reason
 		require.Equal(t, want, d.ChannelFault())
 	}
-	require.Equal(t, "邮件渠道未配置", notify.Delivery{Channel: notify.Mail, Reason: notify.Unconfigured(notify.Mail)}.ChannelFault())
+	require.Equal(t, "邮件渠道未配置",
+		notify.Delivery{Channel: notify.Mail, Reason: notify.Unconfigured(notify.Mail)}.ChannelFault())
 	require.Equal(t, notify.Dropped, notify.Settle(notify.Delivery{Kind: notify.ToExternal}, last, time.Time{}).State)
 }

@@ -9,8 +9,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// The kinds of text messages to the resident of a public procedure, whoever has filed it. They have fixed texts, which name neither the
-// procedure nor the lookup code: the number may be mistyped.
+// The kinds of text messages to the resident of a public procedure, whoever has filed it. They have fixed texts, which
+// name neither the procedure nor the lookup code: the number may be mistyped.
 const (
 	Received Kind = "received" // 已登记，告知编号
 	Progress Kind = "progress" // 答复、补正、批准、办结
@@ -19,7 +19,8 @@ const (
 // ForResident reports whether messages of the kind go to a resident.
 func (k Kind) ForResident() bool { return k == Received || k == Progress }
 
-// PerDay returns the most SMS of this kind that one phone number gets a day, because anybody can enter a stranger's number.
+// PerDay returns the most SMS of this kind that one phone number gets a day, because anybody can enter a
+// stranger's number.
 func (k Kind) PerDay() int {
 	if k == Received {
 		return 3
@@ -29,8 +30,8 @@ func (k Kind) PerDay() int {
 
 const answeredRemark = "已有答复"
 
-// ForJoined returns a resident's message readdressed to the resident of the joined case c, and whether to send it: only a message
-// about a reply is sent, and only while c is open.
+// ForJoined returns a resident's message readdressed to the resident of the joined case c, and whether to send it: only
+// a message about a reply is sent, and only while c is open.
 func (m Message) ForJoined(c record.Case) (Message, bool) {
 	m.Source = m.Source + "." + c.Number
 	m.Case = c.Number
@@ -40,11 +41,22 @@ func (m Message) ForJoined(c record.Case) (Message, bool) {
 	return m, m.Remark == answeredRemark && c.State.Open()
 }
 
-// ResidentMessage returns the message that tells a resident of registration, approval, a reply, a needed correction or the case's end, and
-// false for other events. task looks up a task of the case. The caller checks that the procedure is public.
-func ResidentMessage(e procedure.Event, c record.Case, task func(id string) (record.Task, error)) (Message, bool, error) {
-	m := Message{Source: fmt.Sprintf("%s.%d.resident", e.Case, e.Seq), Kind: Progress, Case: e.Case, Seq: e.Seq, At: e.At, Title: c.Title, Procedure: c.Kind,
-		To: procedure.Holder{Unit: c.Unit, UnitName: c.UnitName, Role: procedure.Resident}}
+// ResidentMessage returns the message that tells a resident of registration, approval, a reply, a needed correction
+// or the case's end, and false for other events. task looks up a task of the case. The caller checks that the
+// procedure is public.
+func ResidentMessage(
+	e procedure.Event, c record.Case, task func(id string) (record.Task, error),
+) (Message, bool, error) {
+	m := Message{
+		Source:    fmt.Sprintf("%s.%d.resident", e.Case, e.Seq),
+		Kind:      Progress,
+		Case:      e.Case,
+		Seq:       e.Seq,
+		At:        e.At,
+		Title:     c.Title,
+		Procedure: c.Kind,
+		To:        procedure.Holder{Unit: c.Unit, UnitName: c.UnitName, Role: procedure.Resident},
+	}
 	switch e.Type {
 	case procedure.CaseStarted:
 		m.Kind = Received
@@ -75,14 +87,26 @@ func ResidentMessage(e procedure.Event, c record.Case, task func(id string) (rec
 	return m, m.Remark != "", nil
 }
 
-// ResidentDelivery returns the SMS delivery of m, held through the default quiet hours; the phone number is read from the case at
-// sending. sent counts today's earlier messages of the kind to that number: from PerDay on, the delivery's state is Dropped.
+// ResidentDelivery returns the SMS delivery of m, held through the default quiet hours; the phone number is read from
+// the case at sending. sent counts today's earlier messages of the kind to that number: from PerDay on, the delivery's
+// state is Dropped.
 func ResidentDelivery(m Message, sent int, t Tick) Delivery {
 	who := procedure.ResidentOf("")
 	d := Delivery{
-		ID: DeliveryID(m.Source, who.User, SMS), Channel: SMS, Person: Person{User: who.User, Name: who.Name}, Kind: m.Kind, Case: m.Case, Task: m.Task, At: m.At,
-		State: Queued, Held: DefaultQuietHours().EarliestSendTime(m, SMS, t.Case), Message: m,
-		Letter: Letter{Subject: m.Kind.Title(), Text: Parcel{Kind: m.Kind, Case: m.Case, Result: m.Remark}.Brief().Text()},
+		ID:      DeliveryID(m.Source, who.User, SMS),
+		Channel: SMS,
+		Person:  Person{User: who.User, Name: who.Name},
+		Kind:    m.Kind,
+		Case:    m.Case,
+		Task:    m.Task,
+		At:      m.At,
+		State:   Queued,
+		Held:    DefaultQuietHours().EarliestSendTime(m, SMS, t.Case),
+		Message: m,
+		Letter: Letter{
+			Subject: m.Kind.Title(),
+			Text:    Parcel{Kind: m.Kind, Case: m.Case, Result: m.Remark}.Brief().Text(),
+		},
 	}
 	if sent >= m.Kind.PerDay() {
 		d.State, d.Reason = Dropped, fmt.Sprintf("这个号码今天已有 %d 条这样的短信，不再发送", m.Kind.PerDay())

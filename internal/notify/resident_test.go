@@ -26,12 +26,17 @@ func TestWhatAResidentIsTold(t *testing.T) {
 		"completed":     {event: procedure.CaseClosed, state: procedure.Completed, want: "（编号N）已办结。"},
 		"not accepted":  {event: procedure.CaseClosed, state: procedure.Refused, want: "（编号N）不予受理。"},
 		"a reply":       {event: procedure.TaskOpened, task: record.Task{Options: reply}, want: "（编号N）已有答复。"},
-		"a correction":  {event: procedure.TaskOpened, task: record.Task{Options: []procedure.Option{{Resident: "补正", Applicant: true}}}, want: "需要补正。"},
+		"a correction": {
+			event: procedure.TaskOpened,
+			task:  record.Task{Options: []procedure.Option{{Resident: "补正", Applicant: true}}},
+			want:  "需要补正。",
+		},
 		"an added task": {event: procedure.TaskOpened, task: record.Task{Options: reply, Added: "before"}},
 		"a staff task":  {event: procedure.TaskOpened, task: record.Task{Options: admission.Decision.Options}},
 	} {
 		e := procedure.Event{Type: c.event, Case: "N", Data: []byte("{}")}
-		m, isTold, err := notify.ResidentMessage(e, record.Case{State: c.state, Title: "漏水"}, func(string) (record.Task, error) { return c.task, nil })
+		m, isTold, err := notify.ResidentMessage(e, record.Case{State: c.state, Title: "漏水"},
+			func(string) (record.Task, error) { return c.task, nil })
 		require.NoError(t, err)
 		require.Equal(t, c.want != "", isTold, name)
 		text := notify.ResidentDelivery(m, 0, notify.Tick{}).Text
@@ -59,7 +64,11 @@ func TestAnOpenJoinedCaseHearsOfTheReply(t *testing.T) {
 		state  procedure.CaseState
 		want   bool
 	}{{"已有答复", procedure.Running, true}, {"需要补正", procedure.Running, false}, {"已有答复", procedure.Withdrawn, false}} {
-		m, isTold := notify.Message{Source: "N.4", Case: "N", Remark: c.remark}.ForJoined(record.Case{Number: "M", Unit: "社区", State: c.state})
+		m, isTold := notify.Message{
+			Source: "N.4",
+			Case:   "N",
+			Remark: c.remark,
+		}.ForJoined(record.Case{Number: "M", Unit: "社区", State: c.state})
 		require.Equal(t, c.want, isTold, c)
 		require.Equal(t, "M", m.Case)
 		require.Equal(t, "社区", m.To.Unit)

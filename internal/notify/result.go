@@ -35,7 +35,8 @@ func (m Message) IsOwnResult() bool {
 	return m.Kind == Closed || (m.Kind == Decided && m.Subject == filedByPost)
 }
 
-// completeClosed adds the result to m, the applicant's message about the end. He does not get it if the case has only run out.
+// completeClosed adds the result to m, the applicant's message about the end. He does not get it if the case
+// has only run out.
 func (s CaseState) completeClosed(m Message) (Message, error) {
 	m.StateName = s.Procedure.Ending(m.State)
 	if m.Remark == m.StateName {
@@ -49,7 +50,8 @@ func (s CaseState) completeClosed(m Message) (Message, error) {
 	return m, err
 }
 
-// hasRunOut reports whether a definition's case is completed, and only time has passed since its execution was announced.
+// hasRunOut reports whether a definition's case is completed, and only time has passed since its
+// execution was announced.
 func (s CaseState) hasRunOut() (bool, error) {
 	if s.Case.State != procedure.Completed || s.Procedure.Definition == "" {
 		return false, nil
@@ -59,7 +61,9 @@ func (s CaseState) hasRunOut() (bool, error) {
 		return false, err
 	}
 	announced := phases[0].Seq
-	for _, kind := range []procedure.EventType{procedure.ChildOpened, procedure.CallEnded, procedure.NoticePosted, procedure.LetterIssued} {
+	for _, kind := range []procedure.EventType{
+		procedure.ChildOpened, procedure.CallEnded, procedure.NoticePosted, procedure.LetterIssued,
+	} {
 		events, err := s.Earlier(kind)
 		if err != nil || slices.ContainsFunc(events, func(e procedure.Event) bool { return e.Seq > announced }) {
 			return false, err
@@ -72,7 +76,8 @@ func (s CaseState) hasRunOut() (bool, error) {
 	}), nil
 }
 
-// describeRefusal returns a sentence on the opinion of the answer that has turned the case down, or "" if there is none.
+// describeRefusal returns a sentence on the opinion of the answer that has turned the case down, or ""
+// if there is none.
 func (s CaseState) describeRefusal() string {
 	t, _ := s.lastAnswered(func(t record.Task) bool { return t.Stage != procedure.ConfirmationStage })
 	isTurnedDown := s.Case.State == procedure.Rejected || s.Case.State == procedure.Refused
@@ -85,8 +90,8 @@ func (s CaseState) describeRefusal() string {
 	return procedure.FullStop("理由：" + truncate(strings.TrimSpace(t.Opinion), maxReason))
 }
 
-// withRefusal appends the reason of a refusal to d's text. Opinions do not leave the platform, so only the applicant's own
-// in-app message quotes it.
+// withRefusal appends the reason of a refusal to d's text. Opinions do not leave the platform, so only the applicant's
+// own in-app message quotes it.
 func (d Delivery) withRefusal() Delivery {
 	if d.Message.Refusal == "" {
 		return d

@@ -70,15 +70,19 @@ func TestWhenAResultQuotesTheReason(t *testing.T) {
 		"a long one":   {func(s *story) { s.Tasks[0].Opinion = longest }, "理由：" + longest + "。"},
 		"a consent":    {func(s *story) { s.Tasks[0].Answer = procedure.Agree }, ""},
 		"a resident's": {func(s *story) { s.Procedure.Public = true }, hint},
-		"private": {func(s *story) {
-			s.Procedure.Withheld.Opinions = []procedure.PrivateOpinion{{Stage: admission.Decision.Name}}
-		}, hint},
+		"private": {
+			func(s *story) {
+				s.Procedure.Withheld.Opinions = []procedure.PrivateOpinion{{Stage: admission.Decision.Name}}
+			},
+			hint,
+		},
 	} {
 		s := newStory(t, admission.Procedure())
 		s.answer(admission.Decision, "联席会议", 1, procedure.Object)
 		s.Case.State, s.Tasks[0].Opinion = procedure.Rejected, "人手不够"
 		c.change(s)
-		require.Equal(t, c.want, s.ownMessage(procedure.CaseClosed, procedure.SystemEngine, procedure.Closed{}).Refusal, name)
+		require.Equal(t, c.want,
+			s.ownMessage(procedure.CaseClosed, procedure.SystemEngine, procedure.Closed{}).Refusal, name)
 	}
 }
 

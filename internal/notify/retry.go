@@ -14,8 +14,8 @@ const TryFor = 24 * time.Hour
 // Retries is the retry policy of deliveries.
 var Retries = retry.Policy{Waits: retry.Doubling(10*time.Second, 30*time.Minute), TryFor: TryFor}
 
-// History returns the number of failed attempts of a claimed delivery, and when the first began. The claim has already counted
-// the current attempt.
+// History returns the number of failed attempts of a claimed delivery, and when the first began. The claim has already
+// counted the current attempt.
 func (d Delivery) History() retry.History {
 	h := retry.History{Failures: d.Attempts - 1}
 	if d.Began != nil {
@@ -24,8 +24,9 @@ func (d Delivery) History() retry.History {
 	return h
 }
 
-// Settle returns a delivery's state after the attempt o, at the case time at: Sent, Queued for a retry outside quiet hours, or Failed
-// (Dropped for ToExternal). The reason of a failure that affects all recipients gets the prefix channelFault.
+// Settle returns a delivery's state after the attempt o, at the case time at: Sent, Queued for a retry outside
+// quiet hours, or Failed (Dropped for ToExternal). The reason of a failure that affects all recipients gets the
+// prefix channelFault.
 func Settle(d Delivery, o retry.Outcome, at time.Time) Result {
 	r := Result{ID: d.ID, State: Sent, Attempts: d.Attempts, Next: o.At, Held: d.Held, At: at}
 	if o.Err == nil {
@@ -42,7 +43,8 @@ func Settle(d Delivery, o retry.Outcome, at time.Time) Result {
 		if quiet && !d.Choice.ignoresQuietHours(Message{Kind: d.Kind, Emergency: d.Message.Emergency}, d.Channel) {
 			r.Held = end
 		}
-	case d.Kind == ToExternal: // no operator could mend or resend it, so it must not count as a failure on the health page
+	case d.Kind == ToExternal:
+		// no operator could mend or resend it, so it must not count as a failure on the health page
 		r.State = Dropped
 	case isPermanent && permanent.Channel,
 		!isPermanent && d.Channel != Webhook: // one server takes the messages of everybody

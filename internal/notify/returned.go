@@ -8,8 +8,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// An operator's return (退回到环节) is recorded as his answer to one task, and the other tasks of its round close as after any answer.
-// Only those of parallel rounds are closed with procedure.WhyOperatorReturned.
+// An operator's return (退回到环节) is recorded as his answer to one task, and the other tasks of its round close as
+// after any answer. Only those of parallel rounds are closed with procedure.WhyOperatorReturned.
 
 // findReturnedTask returns the task of a TaskAnswered event, if an operator has returned it in its holder's place.
 func (s CaseState) findReturnedTask(e procedure.Event) (t record.Task, found bool, err error) {
@@ -34,7 +34,8 @@ func (s CaseState) reportReturnedTask(e procedure.Event) ([]Message, error) {
 	return s.reportTakenAway(e, t, procedure.WhyOperatorReturned), nil
 }
 
-// reportFellowOfReturnedTask tells the holder of the task that e closes, if an operator has returned another task of its round.
+// reportFellowOfReturnedTask tells the holder of the task that e closes, if an operator has returned another
+// task of its round.
 func (s CaseState) reportFellowOfReturnedTask(e procedure.Event, id string) ([]Message, error) {
 	closed, _ := s.findTask(id)
 	endedRound := func(t record.Task) bool {

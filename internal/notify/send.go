@@ -22,7 +22,8 @@ type Parcel struct {
 	External *External
 }
 
-// ForHolder reports whether a parcel is about a task that its recipient holds. It is false for an escalation, which goes to a superior.
+// ForHolder reports whether a parcel is about a task that its recipient holds. It is false for an escalation, which
+// goes to a superior.
 func (p Parcel) ForHolder() bool { return p.Task != "" && p.Kind != Escalated }
 
 // DirectLink is the link for a person to follow: to the task if it is the recipient's, otherwise Link.
@@ -38,8 +39,8 @@ func TaskLink(caseLink, task string) string { return caseLink + "?act=" + url.Qu
 
 // Sender sends letters through one channel.
 type Sender interface {
-	// Send sends parcels with the same Station and returns one error for each: nil if it was accepted, a retry.PermanentError
-	// if a retry cannot help, a retry.Postponed if it was not attempted.
+	// Send sends parcels with the same Station and returns one error for each: nil if it was accepted, a
+	// retry.PermanentError if a retry cannot help, a retry.Postponed if it was not attempted.
 	Send(ctx context.Context, parcels []Parcel) []error
 	// Station returns the key of a parcel's destination server. Parcels are grouped by it, so that an unresponsive
 	// server delays only its own.

@@ -9,8 +9,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// An SMS arrives under the platform's signature, and titles quote what any resident has typed. So the fields of an SMS keep no brackets
-// that mark a signature and no web address. What an administrator wrote in the template itself stays.
+// An SMS arrives under the platform's signature, and titles quote what any resident has typed. So the fields of an SMS
+// keep no brackets that mark a signature and no web address. What an administrator wrote in the template itself stays.
 
 const (
 	topLevelDomain = `(?:[a-z]{2,}|中国|中國|公司|网络|网址|政务|公益)`
@@ -18,12 +18,14 @@ const (
 	addressTail = `(?:[:/?#][!-(*-~]*)?`
 )
 
-// webAddress matches an address with a scheme, an IPv4 address and a host name. Browsers read a Chinese full stop in a host as a dot.
-var webAddress = regexp.MustCompile(`(?i)[a-z][a-z0-9+]*[:：]//[!-(*-~]*` +
-	`|\d{1,3}(?:[.。]\d{1,3}){3}` + addressTail +
-	`|(?:[a-z0-9-]+(?:[.。][a-z0-9-]+)*(?:。[a-z]{2,}|\.` + topLevelDomain + `)|(?:\.` + topLevelDomain + `)+)` + addressTail)
+// webAddress matches an address with a scheme, an IPv4 address and a host name. Browsers read a Chinese full stop
+// in a host as a dot.
+var webAddress = regexp.MustCompile(`(?i)[a-z][a-z0-9+]*[:：]//[!-(*-~]*` + `|\d{1,3}(?:[.。]\d{1,3}){3}` +
+	addressTail + `|(?:[a-z0-9-]+(?:[.。][a-z0-9-]+)*(?:。[a-z]{2,}|\.` + topLevelDomain + `)|(?:\.` + topLevelDomain +
+	`)+)` + addressTail)
 
-// cleanForSMS replaces web addresses by （网址略） and signature brackets by （）, drops invisible characters and narrows wide letters.
+// cleanForSMS replaces web addresses by （网址略） and signature brackets by （）, drops invisible characters and
+// narrows wide letters.
 func cleanForSMS(text string) string {
 	text = strings.Map(func(r rune) rune {
 		switch {
@@ -35,7 +37,8 @@ func cleanForSMS(text string) string {
 			return '）'
 		case r == '｡':
 			return '。'
-		case r >= '－' && r <= '９', r >= 'Ａ' && r <= 'Ｚ', r >= 'ａ' && r <= 'ｚ': // with the full-width dot and slash
+		case r >= '－' && r <= '９', r >= 'Ａ' && r <= 'Ｚ', r >= 'ａ' && r <= 'ｚ':
+			// with the full-width dot and slash
 			return width.LookupRune(r).Narrow()
 		}
 		return r
@@ -45,7 +48,9 @@ func cleanForSMS(text string) string {
 
 // cleanForSMS returns the fields with every text that a user may have typed made fit for an SMS.
 func (f Fields) cleanForSMS() Fields {
-	for _, text := range []*string{&f.Name, &f.For, &f.Title, &f.Task, &f.Subject, &f.Who, &f.From, &f.Remark, &f.Building} {
+	for _, text := range []*string{
+		&f.Name, &f.For, &f.Title, &f.Task, &f.Subject, &f.Who, &f.From, &f.Remark, &f.Building,
+	} {
 		*text = cleanForSMS(*text)
 	}
 	items := f.Items

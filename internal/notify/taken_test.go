@@ -13,7 +13,11 @@ import (
 
 // drop closes a task as unneeded, and returns the news.
 func (s *story) drop(task, why string) []string {
-	return s.news(procedure.TaskClosed, procedure.SystemEngine, procedure.Dropped{Task: task, Cause: procedure.DropUnneeded, Why: why})
+	return s.news(procedure.TaskClosed, procedure.SystemEngine, procedure.Dropped{
+		Task:  task,
+		Cause: procedure.DropUnneeded,
+		Why:   why,
+	})
 }
 
 func requireTakenAway(t *testing.T, texts []string, unit, why string) {
@@ -44,7 +48,9 @@ func TestAnOperatorsReturnIsToldToAllHoldersOfTheRound(t *testing.T) {
 	task.State, task.ClosedAt, task.Answer = record.TaskDone, new(s.now), procedure.Return
 	answer := procedure.Answered{Task: task.ID, Holder: task.Holder, Answer: procedure.Return}
 	dropFellow := func(returnedBy procedure.Actor) []string {
-		s.earlier[procedure.TaskAnswered] = []procedure.Event{procedure.NewEvent(procedure.TaskAnswered, s.now, returnedBy, "", answer)}
+		s.earlier[procedure.TaskAnswered] = []procedure.Event{
+			procedure.NewEvent(procedure.TaskAnswered, s.now, returnedBy, "", answer),
+		}
 		return s.drop(fellow, "听取街道意见已由某人办理")
 	}
 	require.Empty(t, dropFellow(procedure.Actor{User: "jia", Unit: "甲街道", Role: task.Holder.Role}))
@@ -74,7 +80,11 @@ func TestAnOperatorsReturnIsToldToAllHoldersOfTheRound(t *testing.T) {
 
 func TestATaskThatIsTakenAwayNeedsAReader(t *testing.T) {
 	t.Parallel()
-	for holder, want := range map[procedure.Holder]int{{Unit: "街道"}: 1, {UnitName: "未设岗位"}: 0, {Role: procedure.Service}: 0} {
+	for holder, want := range map[procedure.Holder]int{
+		{Unit: "街道"}:              1,
+		{UnitName: "未设岗位"}:        0,
+		{Role: procedure.Service}: 0,
+	} {
 		s := newStory(t, admission.Procedure())
 		s.open(admission.StreetHearing, "街道", 1).Holder = holder
 		s.now = s.now.Add(time.Minute)

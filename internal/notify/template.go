@@ -55,9 +55,22 @@ type Fields struct {
 // FieldNames lists the fields for the page of templates, with what they mean.
 func FieldNames() []FieldName {
 	return []FieldName{
-		{"Name", "收信人"}, {"For", "代谁办理（没有则空）"}, {"Case", "办件编号"}, {"Title", "办件标题"}, {"Task", "环节"}, {"Subject", "待办的期间"},
-		{"Day", "到期日"}, {"Who", "超期的办理人"}, {"From", "催办、转来或抄送的人"}, {"Remark", "说明"}, {"State", "结果"}, {"Silent", "未表决户数"}, {"Building", "楼栋"},
-		{"Items", "各条（汇总、届满提醒）"}, {"More", "汇总里没有列出的件数"}, {"Filed", "“您发起”或者“您的岗位发起”"},
+		{"Name", "收信人"},
+		{"For", "代谁办理（没有则空）"},
+		{"Case", "办件编号"},
+		{"Title", "办件标题"},
+		{"Task", "环节"},
+		{"Subject", "待办的期间"},
+		{"Day", "到期日"},
+		{"Who", "超期的办理人"},
+		{"From", "催办、转来或抄送的人"},
+		{"Remark", "说明"},
+		{"State", "结果"},
+		{"Silent", "未表决户数"},
+		{"Building", "楼栋"},
+		{"Items", "各条（汇总、届满提醒）"},
+		{"More", "汇总里没有列出的件数"},
+		{"Filed", "“您发起”或者“您的岗位发起”"},
 	}
 }
 
@@ -80,45 +93,119 @@ const (
 )
 
 var defaults = map[Kind][2]string{
-	Opened:    {"新待办：{{.Title}}", "{{.Name}}，您{{with .For}}代{{.}}{{end}}有一件新待办：" + ofTask + dueDay + aboutWhat + remark},
-	Moved:     {"待办转来：{{.Title}}", "{{.Name}}，{{.From}}把 " + ofTask + "转给您" + dueDay + onBehalf},
-	Reopened:  {"待办重新开启：{{.Title}}", "{{.Name}}，" + ofTask + "已撤回，重新由您{{with .For}}代{{.}}{{end}}办理" + dueDay},
-	Early:     {"即将到期：{{.Title}}", "{{.Name}}，" + ofTask + "将于 {{.Day}} 到期，请安排办理。" + aboutWhat + onBehalf},
-	Yellow:    {"黄牌：{{.Title}}", "{{.Name}}，" + ofTask + "将于 {{.Day}} 到期，已亮黄牌，请尽快办理。" + aboutWhat + onBehalf},
-	Due:       {"今天到期：{{.Title}}", "{{.Name}}，" + ofTask + "今天到期，期限至 {{.Day}}。" + aboutWhat + onBehalf},
-	Red:       {"红牌：{{.Title}}", "{{.Name}}，" + ofTask + "已于 {{.Day}} 到期，亮红牌，请立即办理。" + aboutWhat + onBehalf},
+	Opened: {
+		"新待办：{{.Title}}",
+		"{{.Name}}，您{{with .For}}代{{.}}{{end}}有一件新待办：" + ofTask + dueDay + aboutWhat + remark,
+	},
+	Moved: {"待办转来：{{.Title}}", "{{.Name}}，{{.From}}把 " + ofTask + "转给您" + dueDay + onBehalf},
+	Reopened: {
+		"待办重新开启：{{.Title}}",
+		"{{.Name}}，" + ofTask + "已撤回，重新由您{{with .For}}代{{.}}{{end}}办理" + dueDay,
+	},
+	Early: {
+		"即将到期：{{.Title}}",
+		"{{.Name}}，" + ofTask + "将于 {{.Day}} 到期，请安排办理。" + aboutWhat + onBehalf,
+	},
+	Yellow: {
+		"黄牌：{{.Title}}",
+		"{{.Name}}，" + ofTask + "将于 {{.Day}} 到期，已亮黄牌，请尽快办理。" + aboutWhat + onBehalf,
+	},
+	Due: {"今天到期：{{.Title}}", "{{.Name}}，" + ofTask + "今天到期，期限至 {{.Day}}。" + aboutWhat + onBehalf},
+	Red: {
+		"红牌：{{.Title}}",
+		"{{.Name}}，" + ofTask + "已于 {{.Day}} 到期，亮红牌，请立即办理。" + aboutWhat + onBehalf,
+	},
 	Escalated: {"{{if .Day}}超期{{end}}上报：{{.Title}}", "{{.Name}}，" + ofTask + reported + aboutWhat + onBehalf},
 	Urged:     {"催办：{{.Title}}", "{{.Name}}，{{.From}}请您尽快办理 " + ofTask + dueDay + onBehalf},
-	Copied:    {"抄送：{{.Title}}", "{{.Name}}，{{.From}}把 {{.Case}}「{{.Title}}」抄送给您，请查阅。{{with .Remark}}{{.}}。{{end}}" + onBehalf},
-	Order:     {"请照此办理：{{.Title}}", "{{.Name}}，{{.Case}}「{{.Title}}」：{{.Remark}}。" + onBehalf},
-	Closed:    {"办件结束：{{.Title}}", "{{.Name}}，{{.Filed}}的 {{.Case}}「{{.Title}}」{{.State}}{{with .Remark}}：{{.}}{{end}}。"},
-	Vote:      {"请入户提醒：{{.Title}}", "{{.Name}}，「{{.Title}}」的表决（{{.Case}}）{{with .Building}}{{.}} 栋{{end}}还有 {{.Silent}} 户没有表决，请提醒。"},
-	TermEnds:  {"届满提醒：{{len .Items}} 个社区", "{{.Name}}，以下社区居民委员会的任期将满，请安排换届选举{{with .For}}（代{{.}}）{{end}}：\n{{range .Items}}· {{.Title}}，{{.Day}}届满\n{{end}}"},
-	Owing:     {"合同到期：{{.Title}}", "{{.Name}}，购买服务合同「{{.Title}}」：{{.Task}}，期限到 {{.Day}} 为止，请安排办理。" + onBehalf},
-	Funding:   {"请复核合同：{{.Title}}", "{{.Name}}，{{.From}}登记了{{.Task}}（「{{.Title}}」），复核同意以后才生效。请打开这份合同办理。"},
-	Payment:   {"付款有疑点：{{.Title}}", "{{.Name}}，{{.From}}为「{{.Title}}」登记的付款有疑点，请您查阅。{{with .Remark}}{{.}}。{{end}}"},
-	Written:   {"供应商来函：{{.Title}}", "{{.Name}}，供应商对 {{.Case}}「{{.Title}}」发来{{.Task}}，请打开办件，按期答复。" + onBehalf},
-	Mandate:   {"请核实供应商：{{.Title}}", "{{.Name}}，有供应商的{{.Task}}等您核实，请打开「供应商」办理。" + onBehalf},
-	Prepared:  {"代拟稿等您签发", "{{.Name}}，{{.From}}代拟了" + prepared + "，请到工作台签发或者退回。" + onBehalf},
-	Returned:  {"代拟稿被退回", "{{.Name}}，{{.From}}退回了您代拟的" + prepared + "，请到工作台查看要改什么。"},
-	Review:    {"请复核：{{.Title}}", "{{.Name}}，{{.From}}提出了「{{.Title}}」，复核以后才生效。请到「运行监控」的「待复核的事项」里办理。"},
-	Verify:    {"请核实本人：{{.Title}}", "{{.Name}}，「{{.Title}}」须由两个人办理，{{.From}}的账号是别人新建或者重置的，现在办不下去。请向本人问明，再到「运行监控」的「核实本人」里确认。"},
-	Reset:     {"您的账号已被{{.Title}}", "{{.Name}}，{{.From}}为您的账号办理了「{{.Title}}」。不是您要求的，请马上告诉审计或者运行监控。"},
-	System:    {"对接系统「{{.Title}}」需要处理", "{{.Name}}，您负责的对接系统「{{.Title}}」{{.Remark}}。"},
-	Digest:    {"今日汇总：{{len .Items}} 件即将到期", "{{.Name}}，您有 {{len .Items}} 件待办即将到期：\n{{range .Items}}· " + ofTask + "，{{.Day}}到期。" + aboutWhat + "\n{{end}}"},
+	Copied: {
+		"抄送：{{.Title}}",
+		"{{.Name}}，{{.From}}把 {{.Case}}「{{.Title}}」抄送给您，请查阅。{{with .Remark}}{{.}}。{{end}}" + onBehalf,
+	},
+	Order: {"请照此办理：{{.Title}}", "{{.Name}}，{{.Case}}「{{.Title}}」：{{.Remark}}。" + onBehalf},
+	Closed: {
+		"办件结束：{{.Title}}",
+		"{{.Name}}，{{.Filed}}的 {{.Case}}「{{.Title}}」{{.State}}{{with .Remark}}：{{.}}{{end}}。",
+	},
+	Vote: {
+		"请入户提醒：{{.Title}}",
+		"{{.Name}}，「{{.Title}}」的表决（{{.Case}}）{{with .Building}}{{.}} 栋{{end}}还有 {{.Silent}} 户没有表决，请提醒。",
+	},
+	TermEnds: {
+		"届满提醒：{{len .Items}} 个社区",
+		"{{.Name}}，以下社区居民委员会的任期将满，请安排换届选举{{with .For}}（代{{.}}）{{end}}：\n{{range .Items}}· {{.Title}}，{{.Day}}届满\n{{end}}",
+	},
+	Owing: {
+		"合同到期：{{.Title}}",
+		"{{.Name}}，购买服务合同「{{.Title}}」：{{.Task}}，期限到 {{.Day}} 为止，请安排办理。" + onBehalf,
+	},
+	Funding: {
+		"请复核合同：{{.Title}}",
+		"{{.Name}}，{{.From}}登记了{{.Task}}（「{{.Title}}」），复核同意以后才生效。请打开这份合同办理。",
+	},
+	Payment: {
+		"付款有疑点：{{.Title}}",
+		"{{.Name}}，{{.From}}为「{{.Title}}」登记的付款有疑点，请您查阅。{{with .Remark}}{{.}}。{{end}}",
+	},
+	Written: {
+		"供应商来函：{{.Title}}",
+		"{{.Name}}，供应商对 {{.Case}}「{{.Title}}」发来{{.Task}}，请打开办件，按期答复。" + onBehalf,
+	},
+	Mandate: {
+		"请核实供应商：{{.Title}}",
+		"{{.Name}}，有供应商的{{.Task}}等您核实，请打开「供应商」办理。" + onBehalf,
+	},
+	Prepared: {"代拟稿等您签发", "{{.Name}}，{{.From}}代拟了" + prepared + "，请到工作台签发或者退回。" + onBehalf},
+	Returned: {"代拟稿被退回", "{{.Name}}，{{.From}}退回了您代拟的" + prepared + "，请到工作台查看要改什么。"},
+	Review: {
+		"请复核：{{.Title}}",
+		"{{.Name}}，{{.From}}提出了「{{.Title}}」，复核以后才生效。请到「运行监控」的「待复核的事项」里办理。",
+	},
+	Verify: {
+		"请核实本人：{{.Title}}",
+		"{{.Name}}，「{{.Title}}」须由两个人办理，{{.From}}的账号是别人新建或者重置的，现在办不下去。请向本人问明，再到「运行监控」的「核实本人」里确认。",
+	},
+	Reset: {
+		"您的账号已被{{.Title}}",
+		"{{.Name}}，{{.From}}为您的账号办理了「{{.Title}}」。不是您要求的，请马上告诉审计或者运行监控。",
+	},
+	System: {"对接系统「{{.Title}}」需要处理", "{{.Name}}，您负责的对接系统「{{.Title}}」{{.Remark}}。"},
+	Digest: {
+		"今日汇总：{{len .Items}} 件即将到期",
+		"{{.Name}}，您有 {{len .Items}} 件待办即将到期：\n{{range .Items}}· " + ofTask + "，{{.Day}}到期。" +
+			aboutWhat + "\n{{end}}",
+	},
 
-	Feedback:       {"有投诉建议等您答复", "{{.Name}}，编号 {{.Title}} 的投诉建议等您答复{{with .Remark}}，{{.}}{{end}}。请打开「投诉建议」办理。"},
-	FeedbackAnswer: {"您的投诉建议已答复", "{{.Name}}，您提的投诉建议（编号 {{.Title}}）已经答复，请打开「投诉建议」查看。"},
+	Feedback: {
+		"有投诉建议等您答复",
+		"{{.Name}}，编号 {{.Title}} 的投诉建议等您答复{{with .Remark}}，{{.}}{{end}}。请打开「投诉建议」办理。",
+	},
+	FeedbackAnswer: {
+		"您的投诉建议已答复",
+		"{{.Name}}，您提的投诉建议（编号 {{.Title}}）已经答复，请打开「投诉建议」查看。",
+	},
 
-	Lapsed:   {"逾期未反馈：{{.Title}}", "{{.Name}}，" + ofTask + "已于 {{.Day}} 到期，记为逾期未反馈，不用再办。" + aboutWhat + onBehalf},
-	Update:   {"办件进展：{{.Title}}", "{{.Name}}，{{with .Subject}}{{.}}{{else}}{{.Filed}}{{end}}的 {{.Case}}「{{.Title}}」：{{.Remark}}。" + onBehalf},
-	Delayed:  {"办件延误：{{.Title}}", "{{.Name}}，{{.Filed}}的 {{.Case}}「{{.Title}}」：{{.Remark}}。" + onBehalf},
-	Decided:  {"已有结果：{{.Title}}", "{{.Name}}，{{with .Subject}}{{.}}的 {{end}}{{.Case}}「{{.Title}}」已有结果：{{.Remark}}。" + onBehalf},
+	Lapsed: {
+		"逾期未反馈：{{.Title}}",
+		"{{.Name}}，" + ofTask + "已于 {{.Day}} 到期，记为逾期未反馈，不用再办。" + aboutWhat + onBehalf,
+	},
+	Update: {
+		"办件进展：{{.Title}}",
+		"{{.Name}}，{{with .Subject}}{{.}}{{else}}{{.Filed}}{{end}}的 {{.Case}}「{{.Title}}」：{{.Remark}}。" +
+			onBehalf,
+	},
+	Delayed: {"办件延误：{{.Title}}", "{{.Name}}，{{.Filed}}的 {{.Case}}「{{.Title}}」：{{.Remark}}。" + onBehalf},
+	Decided: {
+		"已有结果：{{.Title}}",
+		"{{.Name}}，{{with .Subject}}{{.}}的 {{end}}{{.Case}}「{{.Title}}」已有结果：{{.Remark}}。" + onBehalf,
+	},
 	Ended:    {"已结束：{{.Title}}", "{{.Name}}，{{.Case}}「{{.Title}}」已结束：{{.Remark}}。" + onBehalf},
 	Daily:    {"今日汇总：{{.Remark}}", "{{.Name}}，您有 {{.Remark}}：" + lineList},
 	Weekly:   {"本周汇总：{{.Remark}}", "{{.Name}}，请您过问的事有 {{.Remark}}：" + lineList + aboutWhat},
 	Incident: {"运行监控：{{.Title}}", "{{.Name}}，{{.Remark}}。"},
-	VoteNews: {"{{with .Subject}}{{.}}{{else}}表决进展{{end}}：{{.Title}}", "{{.Name}}，「{{.Title}}」（{{.Case}}）：{{.Remark}}"},
+	VoteNews: {
+		"{{with .Subject}}{{.}}{{else}}表决进展{{end}}：{{.Title}}",
+		"{{.Name}}，「{{.Title}}」（{{.Case}}）：{{.Remark}}",
+	},
 
 	Corrected: {"更正：{{.Title}}", "{{.Name}}，{{.Case}}「{{.Title}}」：{{.Remark}}。" + onBehalf},
 }
@@ -195,7 +282,8 @@ func newPartError(part, format string, args ...any) error {
 	return &PartError{part, procedure.Errorf(procedure.Invalid, CodeTemplate, partTitles[part]+format, args...)}
 }
 
-// parsePart parses the subject or the text of a template, and refuses one that is empty, too long or uses forbidden actions.
+// parsePart parses the subject or the text of a template, and refuses one that is empty, too long or uses
+// forbidden actions.
 func parsePart(part, source string) (*template.Template, error) {
 	if strings.TrimSpace(source) == "" {
 		return nil, newPartError(part, "没有写。")
@@ -231,7 +319,8 @@ var errorTranslations = []struct {
 	{regexp.MustCompile(`error calling (\w+)`), "「$1」不能用在这里"},
 }
 
-// translateError returns a template error in Chinese. Unknown errors get a general text, because the original would expose our code.
+// translateError returns a template error in Chinese. Unknown errors get a general text, because the original
+// would expose our code.
 func translateError(err error) string {
 	for _, r := range errorTranslations {
 		if found := r.english.FindStringSubmatchIndex(err.Error()); found != nil {
@@ -241,7 +330,8 @@ func translateError(err error) string {
 	return "这样的写法不认识"
 }
 
-// checkNode refuses all but text, comments, simple pipelines, if, with and range over .Items, so that a template cannot run for ever.
+// checkNode refuses all but text, comments, simple pipelines, if, with and range over .Items, so that a template
+// cannot run for ever.
 func checkNode(n parse.Node) error {
 	switch n := n.(type) {
 	case *parse.ListNode:
@@ -276,7 +366,8 @@ func checkBranch(b parse.BranchNode) error {
 	return cmp.Or(checkPipe(b.Pipe), checkNode(b.List), checkNode(b.ElseList))
 }
 
-// checkPipe refuses a template pipeline that declares variables, or uses anything but fields, constants and allowedFunctions.
+// checkPipe refuses a template pipeline that declares variables, or uses anything but fields, constants and
+// allowedFunctions.
 func checkPipe(p *parse.PipeNode) error {
 	if len(p.Decl) > 0 {
 		return fmt.Errorf("不能定义变量")
@@ -301,8 +392,8 @@ func checkPipe(p *parse.PipeNode) error {
 	return nil
 }
 
-// Render fills the template with f, and returns the subject, the text and, if it differs, the text for an SMS. It cuts them to maxSubject
-// and maxText characters. They are plain text, which each channel escapes as it needs.
+// Render fills the template with f, and returns the subject, the text and, if it differs, the text for an SMS. It cuts
+// them to maxSubject and maxText characters. They are plain text, which each channel escapes as it needs.
 func (w Words) Render(f Fields) (Letter, error) {
 	var subject, text, sms strings.Builder
 	if err := w.subject.Execute(&subject, f); err != nil {
@@ -311,7 +402,10 @@ func (w Words) Render(f Fields) (Letter, error) {
 	if err := cmp.Or(w.text.Execute(&text, f), w.text.Execute(&sms, f.cleanForSMS())); err != nil {
 		return Letter{}, newPartError(TextPart, "不能填写：%s。", translateError(err))
 	}
-	l := Letter{Subject: truncate(oneLine(subject.String()), maxSubject), Text: truncate(strings.TrimSpace(text.String()), maxText)}
+	l := Letter{
+		Subject: truncate(oneLine(subject.String()), maxSubject),
+		Text:    truncate(strings.TrimSpace(text.String()), maxText),
+	}
 	if sms.String() != text.String() {
 		l.SMSText = truncate(strings.TrimSpace(sms.String()), maxText)
 	}
@@ -320,7 +414,9 @@ func (w Words) Render(f Fields) (Letter, error) {
 
 // oneLine replaces line ends and other control characters in a subject by spaces, because they would end a mail header.
 func oneLine(s string) string {
-	return strings.Join(strings.FieldsFunc(s, func(r rune) bool { return unicode.IsControl(r) || r == 0x2028 || r == 0x2029 }), " ")
+	return strings.Join(strings.FieldsFunc(s, func(r rune) bool {
+		return unicode.IsControl(r) || r == 0x2028 || r == 0x2029
+	}), " ")
 }
 
 // truncate shortens s to at most most characters, the last of which is then an ellipsis.
@@ -335,9 +431,20 @@ func truncate(s string, most int) string {
 func FieldsOf(m Message, p Person) Fields {
 	items := slicex.Map(m.Ending, func(e Ending) Fields { return Fields{Title: e.Name, Day: formatDay(e.Day)} })
 	f := Fields{
-		Items: items, Name: p.Name, For: p.For, Case: m.Case, Title: m.titleWithGist(), Task: m.TaskTitle,
-		Subject: strings.TrimSuffix(m.Subject, "。"), Day: formatDay(m.Day), Who: m.Who, From: m.From,
-		Remark: m.Remark, State: cmp.Or(m.StateName, m.State.Ending()), Silent: m.Silent, Building: m.Building,
+		Items:    items,
+		Name:     p.Name,
+		For:      p.For,
+		Case:     m.Case,
+		Title:    m.titleWithGist(),
+		Task:     m.TaskTitle,
+		Subject:  strings.TrimSuffix(m.Subject, "。"),
+		Day:      formatDay(m.Day),
+		Who:      m.Who,
+		From:     m.From,
+		Remark:   m.Remark,
+		State:    cmp.Or(m.StateName, m.State.Ending()),
+		Silent:   m.Silent,
+		Building: m.Building,
 	}
 	f.Filed = m.describeFiling(p)
 	if f.Subject == filedByPost {
@@ -347,14 +454,33 @@ func FieldsOf(m Message, p Person) Fields {
 	return f
 }
 
-// Samples returns the data that a template of a kind must be able to render: complete, minimal, and with markup in names.
+// Samples returns the data that a template of a kind must be able to render: complete, minimal, and
+// with markup in names.
 func Samples(k Kind) []Fields {
 	full := Fields{
-		Name: "示例-李四", For: "示例-王五", Case: "XW-ZR-2026-014", Title: "协助秋季小微服务网点摸底登记", Task: "会审", Subject: "2026年10月", Day: formatDay("2026-09-28"),
-		Who: "区财政局", From: "示例-赵六（区政府办）", Remark: "请按选举日做好准备", State: procedure.Completed.Ending(), Silent: 14, Building: "3",
-		Filed: filedByRecipient,
+		Name:     "示例-李四",
+		For:      "示例-王五",
+		Case:     "XW-ZR-2026-014",
+		Title:    "协助秋季小微服务网点摸底登记",
+		Task:     "会审",
+		Subject:  "2026年10月",
+		Day:      formatDay("2026-09-28"),
+		Who:      "区财政局",
+		From:     "示例-赵六（区政府办）",
+		Remark:   "请按选举日做好准备",
+		State:    procedure.Completed.Ending(),
+		Silent:   14,
+		Building: "3",
+		Filed:    filedByRecipient,
 	}
-	least := Fields{Name: "示例-李四", Case: full.Case, Title: full.Title, Task: full.Task, Day: full.Day, Filed: filedByPost}
+	least := Fields{
+		Name:  "示例-李四",
+		Case:  full.Case,
+		Title: full.Title,
+		Task:  full.Task,
+		Day:   full.Day,
+		Filed: filedByPost,
+	}
 	marked := full
 	marked.Name, marked.Title = `<img src=x onerror=alert(1)>`, `[点这里](https://evil.example) *{{.Name}}*`
 	list := []Fields{full, least, marked}
@@ -365,17 +491,27 @@ func Samples(k Kind) []Fields {
 	}
 	if k.Periodic() || k == Digest {
 		for i, s := range list {
-			m := Message{Kind: k, Lines: []Line{{
-				Urgency: Overdue, Case: s.Case, Title: s.Title, Step: s.Task, Subject: s.Subject, Does: "填报意见", Day: "2026-09-28",
-				Holders: []LineHolder{{Name: full.Who}},
-			}}}
+			m := Message{
+				Kind: k,
+				Lines: []Line{{
+					Urgency: Overdue,
+					Case:    s.Case,
+					Title:   s.Title,
+					Step:    s.Task,
+					Subject: s.Subject,
+					Does:    "填报意见",
+					Day:     "2026-09-28",
+					Holders: []LineHolder{{Name: full.Who}},
+				}},
+			}
 			list[i].fillLines(m)
 		}
 	}
 	return list
 }
 
-// formatDay formats a civil day, with its time if it has one. It includes the year, because messages are read later too.
+// formatDay formats a civil day, with its time if it has one. It includes the year, because messages
+// are read later too.
 func formatDay(day string) string {
 	date, clock, _ := strings.Cut(day, " ")
 	if d, err := calendar.ParseDate(date); err == nil {

@@ -42,12 +42,14 @@ const (
 	CodeKnown = "incident.known"
 )
 
-// Act returns the change that action a makes to the incident. It refuses a stale version (the error then describes last, the newest history
-// entry), an acknowledgement unless the incident is Open, and anything but a comment or a remedy's result once it is resolved.
+// Act returns the change that action a makes to the incident. It refuses a stale version (the error then describes
+// last, the newest history entry), an acknowledgement unless the incident is Open, and anything but a comment or a
+// remedy's result once it is resolved.
 func (i Incident) Act(a Act, last Entry) (Change, error) {
 	switch {
 	case a.Version != i.Version:
-		return Change{}, procedure.Errorf(procedure.Conflict, CodeStale, "%s，您的操作没有生效。请刷新后再办", last.describeConflict(a.At))
+		return Change{}, procedure.Errorf(procedure.Conflict, CodeStale, "%s，您的操作没有生效。请刷新后再办",
+			last.describeConflict(a.At))
 	case i.State == Resolved && !slices.Contains([]string{Comment, RemedyResult}, a.What):
 		return Change{}, procedure.Errorf(procedure.Conflict, CodeOver, "这件事已经解决（%s），不必再办", i.How)
 	case a.What == Acknowledge && i.State != Open:
@@ -84,7 +86,12 @@ func (i Incident) Act(a Act, last Entry) (Change, error) {
 // describeConflict describes the entry to a user whose action conflicts with it.
 func (e Entry) describeConflict(now time.Time) string {
 	what, known := map[string]string{
-		Acknowledge: "登记了知悉", Assign: e.Text, Comment: "写了备注", Ended: "关闭了它", Reopened: "重新打开了它", ActRemedy: "做了处置",
+		Acknowledge:  "登记了知悉",
+		Assign:       e.Text,
+		Comment:      "写了备注",
+		Ended:        "关闭了它",
+		Reopened:     "重新打开了它",
+		ActRemedy:    "做了处置",
 		RemedyResult: "记下了处置结果",
 	}[e.What]
 	if !known {
@@ -93,7 +100,8 @@ func (e Entry) describeConflict(now time.Time) string {
 	return e.formatConflict(trimFullStop(what), now)
 }
 
-// formatConflict returns "<author> has already, at <time>, <what>" in Chinese. what is a verb phrase; the year of now is omitted.
+// formatConflict returns "<author> has already, at <time>, <what>" in Chinese. what is a verb phrase; the year
+// of now is omitted.
 func (e Entry) formatConflict(what string, now time.Time) string {
 	who := e.ByName
 	if e.By == "" {
@@ -104,7 +112,8 @@ func (e Entry) formatConflict(what string, now time.Time) string {
 
 func trimFullStop(text string) string { return strings.TrimSuffix(text, "。") }
 
-// formatDayAndTime formats t as a Chinese date with the local time of day. It omits the year if that is the year of now.
+// formatDayAndTime formats t as a Chinese date with the local time of day. It omits the year if
+// that is the year of now.
 func formatDayAndTime(t, now time.Time) string {
 	return calendar.DateOf(t).Seen(now) + t.In(calendar.Zone).Format(" 15:04")
 }

@@ -23,17 +23,55 @@ func TestAct(t *testing.T) {
 		refused string
 		says    string
 	}{
-		"known":             {state: Open, act: Act{What: Acknowledge, Text: "正在查"}, want: Acknowledged, text: "已知悉。正在查。"},
-		"known without":     {state: Open, act: Act{What: Acknowledge}, want: Acknowledged, text: "已知悉。"},
-		"known twice":       {state: Assigned, act: Act{What: Acknowledge}, want: "", refused: CodeKnown, says: "已有人知悉"},
-		"assigned":          {state: Open, act: Act{What: Assign, ToName: "示例-水", To: "shui"}, want: Assigned, text: "指派给示例-水。"},
-		"passed on":         {state: Assigned, act: Act{What: Assign, ToName: "示例-杜", To: "du", Text: "她在现场。"}, want: Assigned, text: "指派给示例-杜。她在现场。"},
-		"comment":           {state: Acknowledged, act: Act{What: Comment, Text: "已联系"}, want: Acknowledged, text: "已联系。"},
+		"known": {
+			state: Open,
+			act:   Act{What: Acknowledge, Text: "正在查"},
+			want:  Acknowledged,
+			text:  "已知悉。正在查。",
+		},
+		"known without": {state: Open, act: Act{What: Acknowledge}, want: Acknowledged, text: "已知悉。"},
+		"known twice": {
+			state:   Assigned,
+			act:     Act{What: Acknowledge},
+			want:    "",
+			refused: CodeKnown,
+			says:    "已有人知悉",
+		},
+		"assigned": {
+			state: Open,
+			act:   Act{What: Assign, ToName: "示例-水", To: "shui"},
+			want:  Assigned,
+			text:  "指派给示例-水。",
+		},
+		"passed on": {
+			state: Assigned,
+			act:   Act{What: Assign, ToName: "示例-杜", To: "du", Text: "她在现场。"},
+			want:  Assigned,
+			text:  "指派给示例-杜。她在现场。",
+		},
+		"comment": {
+			state: Acknowledged,
+			act:   Act{What: Comment, Text: "已联系"},
+			want:  Acknowledged,
+			text:  "已联系。",
+		},
 		"comment afterward": {state: Resolved, act: Act{What: Comment, Text: "已核实"}, want: Resolved, text: "已核实。"},
 		"closed":            {state: Assigned, act: Act{What: Ended, Text: "重复"}, want: Resolved, text: "人工关闭：重复。"},
-		"closed twice":      {state: Resolved, act: Act{What: Ended, Text: "重复"}, want: "", refused: CodeOver, says: "已经解决（原因已消除）"},
-		"too late":          {state: Open, act: Act{What: Comment, Version: -1}, want: "", refused: CodeStale, says: "示例-白已先一步在9月7日（周一） 09:00指派给示例-水，您的操作没有生效"},
-		"unknown":           {state: Open, act: Act{What: "wish"}, want: "", refused: "incident.act", says: "wish"},
+		"closed twice": {
+			state:   Resolved,
+			act:     Act{What: Ended, Text: "重复"},
+			want:    "",
+			refused: CodeOver,
+			says:    "已经解决（原因已消除）",
+		},
+		"too late": {
+			state:   Open,
+			act:     Act{What: Comment, Version: -1},
+			want:    "",
+			refused: CodeStale,
+			says:    "示例-白已先一步在9月7日（周一） 09:00指派给示例-水，您的操作没有生效",
+		},
+		"unknown": {state: Open, act: Act{What: "wish"}, want: "", refused: "incident.act", says: "wish"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -53,7 +91,9 @@ func TestAct(t *testing.T) {
 			require.Equal(t, c.want, change.Incident.State)
 			require.Equal(t, int64(6), change.Incident.Version)
 			require.False(t, change.Found, "its cases stay as they are")
-			require.Equal(t, []Entry{{At: nine.Add(time.Hour), By: "du", ByName: "示例-杜", What: c.act.What, Text: c.text}}, change.History)
+			require.Equal(t, []Entry{
+				{At: nine.Add(time.Hour), By: "du", ByName: "示例-杜", What: c.act.What, Text: c.text},
+			}, change.History)
 		})
 	}
 }
@@ -61,11 +101,13 @@ func TestAct(t *testing.T) {
 // What a sweep did is told as the system's.
 func TestAct_AfterTheSweep(t *testing.T) {
 	t.Parallel()
-	_, err := Incident{State: Open, Version: 2}.Act(Act{What: Comment, Version: 1, At: nine}, Entry{At: nine, What: Reopened, Text: "又超期。"})
+	_, err := Incident{State: Open, Version: 2}.Act(Act{What: Comment, Version: 1, At: nine},
+		Entry{At: nine, What: Reopened, Text: "又超期。"})
 	require.ErrorContains(t, err, "系统已先一步在9月7日（周一） 09:00重新打开了它")
 }
 
-// Closed by a person while its cause stands, an incident stays closed until the cause has gone, or holds up more cases than then.
+// Closed by a person while its cause stands, an incident stays closed until the cause has gone, or holds up
+// more cases than then.
 func TestMerge_Quiet(t *testing.T) {
 	t.Parallel()
 	find := func(cases int) []Finding {
@@ -90,7 +132,8 @@ func TestMerge_Quiet(t *testing.T) {
 	require.Equal(t, Resolved, over[0].Incident.State)
 	require.False(t, over[0].Incident.Quiet)
 	require.Empty(t, over[0].History)
-	require.True(t, Merge(Circling, []Incident{over[0].Incident}, find(3), later)[0].New, "it has come back: something new")
+	require.True(t, Merge(Circling, []Incident{over[0].Incident}, find(3), later)[0].New,
+		"it has come back: something new")
 }
 
 // Without a moment of its own a cause has been there since it was first seen, however often it is seen.

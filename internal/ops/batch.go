@@ -43,10 +43,12 @@ type BatchItem struct {
 	Title  string    `json:"title,omitempty"`
 	Task   string    `json:"task,omitempty"`
 	State  ItemState `json:"state"`
-	Plan   string    `json:"plan"`           // what will happen, or why nothing will, as it was found when the batch was made
-	Text   string    `json:"text,omitempty"` // what happened
-	At     time.Time `json:"at"`             // when Plan or Text was last set
-	Place  string    `json:"-"`              // the tasks that were open at planning: a case that has moved on is skipped
+	// what will happen, or why nothing will, as it was found when the batch was made
+	Plan string    `json:"plan"`
+	Text string    `json:"text,omitempty"` // what happened
+	At   time.Time `json:"at"`             // when Plan or Text was last set
+	// the tasks that were open at planning: a case that has moved on is skipped
+	Place string `json:"-"`
 }
 
 // BatchCounts counts a batch's items by state.
@@ -78,28 +80,29 @@ func (c *BatchCounts) Add(s ItemState, n int) {
 
 // Batch is one repair for many cases (批量处置).
 type Batch struct {
-	ID            string          `json:"id"`
-	Remedy        Remedy          `json:"remedy"`
-	Label         string          `json:"label"`
-	Details       string          `json:"details,omitempty"` // the target and the number of days, in words
-	Chosen        string          `json:"chosen"`            // the filter that selected the cases, in words
-	Reason        string          `json:"reason"`
-	State         BatchState      `json:"state" enum:"draft,running,stopped,done"`
-	Version       int64           `json:"version"` // grows with each act: two operators cannot overwrite each other
-	Second        bool            `json:"second"`  // a second person must confirm it before it runs
-	By            string          `json:"by"`
-	ByName        string          `json:"by_name"`
-	At            time.Time       `json:"at"`
-	Confirmer     string          `json:"confirmer,omitempty"`
-	ConfirmerName string          `json:"confirmer_name,omitempty"`
-	Runner        string          `json:"runner,omitempty"` // the user in whose name it runs, who started or resumed it last
-	RunnerName    string          `json:"runner_name,omitempty"`
-	Why           string          `json:"why,omitempty"` // why the program stopped it
-	Counts        BatchCounts     `json:"counts"`
-	History       []Entry         `json:"history"` // oldest first
-	Post          string          `json:"-"`       // the post in which the runner acts
-	Area          string          `json:"-"`       // path of the units that its maker watches over
-	Order         json.RawMessage `json:"-"`
+	ID            string     `json:"id"`
+	Remedy        Remedy     `json:"remedy"`
+	Label         string     `json:"label"`
+	Details       string     `json:"details,omitempty"` // the target and the number of days, in words
+	Chosen        string     `json:"chosen"`            // the filter that selected the cases, in words
+	Reason        string     `json:"reason"`
+	State         BatchState `json:"state" enum:"draft,running,stopped,done"`
+	Version       int64      `json:"version"` // grows with each act: two operators cannot overwrite each other
+	Second        bool       `json:"second"`  // a second person must confirm it before it runs
+	By            string     `json:"by"`
+	ByName        string     `json:"by_name"`
+	At            time.Time  `json:"at"`
+	Confirmer     string     `json:"confirmer,omitempty"`
+	ConfirmerName string     `json:"confirmer_name,omitempty"`
+	// the user in whose name it runs, who started or resumed it last
+	Runner     string          `json:"runner,omitempty"`
+	RunnerName string          `json:"runner_name,omitempty"`
+	Why        string          `json:"why,omitempty"` // why the program stopped it
+	Counts     BatchCounts     `json:"counts"`
+	History    []Entry         `json:"history"` // oldest first
+	Post       string          `json:"-"`       // the post in which the runner acts
+	Area       string          `json:"-"`       // path of the units that its maker watches over
+	Order      json.RawMessage `json:"-"`
 }
 
 // The entry types of a batch's history.
@@ -133,10 +136,12 @@ const (
 	CodeBatchSame        = "batch.same_person"
 )
 
-// Act returns the batch as a confirms, starts, stops or ends it, with a new version and history entry. It refuses a user's stale version.
+// Act returns the batch as a confirms, starts, stops or ends it, with a new version and history entry. It refuses a
+// user's stale version.
 func (b Batch) Act(a BatchAct) (Batch, error) {
 	if a.By != "" && a.Version != b.Version {
-		return b, procedure.Errorf(procedure.Conflict, CodeBatchStale, "%s，您的操作没有生效。请刷新后再办", b.describeConflict(a.At))
+		return b, procedure.Errorf(procedure.Conflict, CodeBatchStale, "%s，您的操作没有生效。请刷新后再办",
+			b.describeConflict(a.At))
 	}
 	var err error
 	switch a.What {
@@ -166,7 +171,8 @@ func (b Batch) Act(a BatchAct) (Batch, error) {
 	return b, nil
 }
 
-// confirm records the second person's approval of a draft. It refuses the batch's author, and a batch that needs no approval or has one.
+// confirm records the second person's approval of a draft. It refuses the batch's author, and a batch that needs no
+// approval or has one.
 func (b *Batch) confirm(a BatchAct) error {
 	switch {
 	case !b.Second:
@@ -180,8 +186,8 @@ func (b *Batch) confirm(a BatchAct) error {
 	return b.requireState(BatchDraft)
 }
 
-// start sets a draft or a stopped batch running in the name of a.By. It refuses if a required approval is missing, if a.By gave that
-// approval, or if no item is left.
+// start sets a draft or a stopped batch running in the name of a.By. It refuses if a required approval is missing, if
+// a.By gave that approval, or if no item is left.
 func (b *Batch) start(a BatchAct) error {
 	from := BatchDraft
 	if a.What == BatchResume {
@@ -192,7 +198,8 @@ func (b *Batch) start(a BatchAct) error {
 	}
 	switch {
 	case b.Second && b.Confirmer == "":
-		return procedure.Errorf(procedure.Conflict, CodeBatchUnconfirmed, "「%s」不能挽回，要由另一位同事复核以后才能开始", b.Label)
+		return procedure.Errorf(procedure.Conflict, CodeBatchUnconfirmed,
+			"「%s」不能挽回，要由另一位同事复核以后才能开始", b.Label)
 	case b.Second && b.Confirmer == a.By:
 		return procedure.Errorf(procedure.Conflict, CodeBatchSame, "复核人不能自己执行，请提出人或另一位同事执行")
 	case b.Counts.Planned+b.Counts.Sent == 0:
@@ -206,7 +213,12 @@ func (b *Batch) start(a BatchAct) error {
 	return nil
 }
 
-var batchStates = map[BatchState]string{BatchDraft: "还没有开始", BatchRunning: "正在执行", BatchStopped: "已经停止", BatchDone: "已经执行完"}
+var batchStates = map[BatchState]string{
+	BatchDraft:   "还没有开始",
+	BatchRunning: "正在执行",
+	BatchStopped: "已经停止",
+	BatchDone:    "已经执行完",
+}
 
 func (b *Batch) requireState(state BatchState) error {
 	if b.State == state {
@@ -221,7 +233,13 @@ func (b Batch) describeConflict(now time.Time) string {
 		return "这一批已有变化"
 	}
 	e := b.History[len(b.History)-1]
-	what := map[string]string{BatchMade: "建立了这一批", BatchConfirm: "作了复核", BatchRun: "开始执行", BatchStop: "停止了执行",
-		BatchResume: "继续执行", BatchEnd: "记下了执行完毕"}[e.What]
+	what := map[string]string{
+		BatchMade:    "建立了这一批",
+		BatchConfirm: "作了复核",
+		BatchRun:     "开始执行",
+		BatchStop:    "停止了执行",
+		BatchResume:  "继续执行",
+		BatchEnd:     "记下了执行完毕",
+	}[e.What]
 	return e.formatConflict(what, now)
 }

@@ -46,7 +46,14 @@ func TestBatch_SecondPerson(t *testing.T) {
 		require.True(t, errors.As(err, &refusal), "%v", err)
 		require.Equal(t, code, refusal.Code)
 	}
-	b := Batch{State: BatchDraft, Second: true, Version: 1, By: "bai", Label: "终止办件", Counts: BatchCounts{Total: 1, Planned: 1}}
+	b := Batch{
+		State:   BatchDraft,
+		Second:  true,
+		Version: 1,
+		By:      "bai",
+		Label:   "终止办件",
+		Counts:  BatchCounts{Total: 1, Planned: 1},
+	}
 	act := func(what, by string) (Batch, error) {
 		return b.Act(BatchAct{What: what, Version: b.Version, By: by, ByName: by})
 	}

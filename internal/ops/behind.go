@@ -10,26 +10,30 @@ import (
 	"gongzhi/procedure"
 )
 
-// An engine that was restored from an older backup has its cases open, as the record does, but lacks their latest events. Reading the
-// histories of all cases in every sweep would be too slow. But such an engine has lost the events that were recorded last, so the cases
-// that changed last are compared, and more only if one of them differs.
+// An engine that was restored from an older backup has its cases open, as the record does, but lacks their latest
+// events. Reading the histories of all cases in every sweep would be too slow. But such an engine has lost the events
+// that were recorded last, so the cases that changed last are compared, and more only if one of them differs.
 const (
 	leastCompared = 10   // are always compared, however long ago they changed
 	usualCompared = 100  // at most, among the cases that changed since the last sweep
 	mostCompared  = 1000 // when one differs, and twice an hour
 )
 
-var driftTexts = map[record.Drift]string{record.Behind: "进度比记录旧", record.Ahead: "进度比记录新", record.Damaged: "它的历史读不出来（已损坏，或者密钥已经放弃）"}
+var driftTexts = map[record.Drift]string{
+	record.Behind:  "进度比记录旧",
+	record.Ahead:   "进度比记录新",
+	record.Damaged: "它的历史读不出来（已损坏，或者密钥已经放弃）",
+}
 
-// sampleTime is how long a sweep compares cases while all of them agree. An engine that works off thousands of reminders answers slowly:
-// more comparisons would delay the reminders, and make the detector run out of time.
+// sampleTime is how long a sweep compares cases while all of them agree. An engine that works off thousands of
+// reminders answers slowly: more comparisons would delay the reminders, and make the detector run out of time.
 const sampleTime = 3 * time.Second
 
 // suspectTime is how long a sweep compares cases once one differs. The next sweep continues.
 const suspectTime = 8 * time.Second
 
-// findDrifted compares a sample of c.recent with their workflows, and adds those that differ to c.doubts. The sample grows to all of
-// them if c.suspected is true, or once a case differs.
+// findDrifted compares a sample of c.recent with their workflows, and adds those that differ to c.doubts. The sample
+// grows to all of them if c.suspected is true, or once a case differs.
 func (d Differing) findDrifted(ctx context.Context, c *Comparison) (finished bool, _ error) {
 	sample, cancel := context.WithTimeout(ctx, sampleTime)
 	defer cancel()
@@ -59,8 +63,8 @@ func (d Differing) findDrifted(ctx context.Context, c *Comparison) (finished boo
 	return true, nil
 }
 
-// findUnreadable returns the failing cases whose history is damaged anywhere (findDrifted reads only its end). It skips the cases
-// that have a finding in listed, and stops after sampleTime, so the result may be incomplete.
+// findUnreadable returns the failing cases whose history is damaged anywhere (findDrifted reads only its end). It skips
+// the cases that have a finding in listed, and stops after sampleTime, so the result may be incomplete.
 func (d Differing) findUnreadable(ctx context.Context, listed []Finding) (numbers []string, _ error) {
 	if d.Examine == nil {
 		return nil, nil
@@ -100,23 +104,36 @@ func lastSuccess(runs []Run, kind Kind) time.Time {
 // causeRest is the cause of the incident that holds the differing cases when there are more than maxDiffering.
 const causeRest = "*"
 
-// newSharedFinding returns one finding for all the differing cases in numbers. listed counts those with findings of their own.
-func (d Differing) newSharedFinding(ctx context.Context, listed int, numbers []string, since time.Time) (Finding, error) {
+// newSharedFinding returns one finding for all the differing cases in numbers. listed counts those with
+// findings of their own.
+func (d Differing) newSharedFinding(
+	ctx context.Context, listed int, numbers []string, since time.Time,
+) (Finding, error) {
 	cases, err := loadAffected(ctx, d.Titles, numbers)
 	text := fmt.Sprintf("共有 %d 件办件的记录与引擎不一致", listed+len(cases))
 	if listed > 0 {
 		text += fmt.Sprintf("，其中 %d 件另列", listed)
 	}
 	text += "。多半是引擎的数据丢了、恢复过较早的备份，或者放弃过引擎密钥：请运维执行 recover 命令，或者成批「校正」。"
-	return Finding{Cause: causeRest, Since: since, Court: technicians, Cases: cases, Sentence: plainSentence(text, procedure.ToneRed)}, err
+	return Finding{
+		Cause:    causeRest,
+		Since:    since,
+		Court:    technicians,
+		Cases:    cases,
+		Sentence: plainSentence(text, procedure.ToneRed),
+	}, err
 }
 
-// causeEngineOnly is the cause of the incident that counts the cases which only the engine has, when there are more than maxDiffering.
+// causeEngineOnly is the cause of the incident that counts the cases which only the engine has, when there are more
+// than maxDiffering.
 const causeEngineOnly = "*engine"
 
-// extractEngineOnly removes the cases that the store lacks from doubts (last change by case number), and returns a finding for each that
-// the engine runs. listed is the number of findings so far; once there are maxDiffering, one last finding counts the remaining cases.
-func (d Differing) extractEngineOnly(ctx context.Context, doubts map[string]time.Time, listed int) (found []Finding, err error) {
+// extractEngineOnly removes the cases that the store lacks from doubts (last change by case number), and returns a
+// finding for each that the engine runs. listed is the number of findings so far; once there are maxDiffering, one last
+// finding counts the remaining cases.
+func (d Differing) extractEngineOnly(
+	ctx context.Context, doubts map[string]time.Time, listed int,
+) (found []Finding, err error) {
 	numbers := sortedKeys(doubts)
 	titles, err := d.Titles.CaseTitles(ctx, numbers)
 	if err != nil {
@@ -140,8 +157,14 @@ func (d Differing) extractEngineOnly(ctx context.Context, doubts map[string]time
 		found = append(found, f...)
 	}
 	if len(waiting) > 0 {
-		text := fmt.Sprintf("除了另列的，还有 %d 件办件只在引擎里、记录里没有：数据库比引擎旧。先找更新的数据库备份；没有的，把另列的成批「放弃并终止」，这些随后列出。", len(waiting))
-		found = append(found, Finding{Cause: causeEngineOnly, Since: slices.MinFunc(waiting, time.Time.Compare), Court: technicians, Sentence: plainSentence(text, procedure.ToneRed)})
+		text := fmt.Sprintf("除了另列的，还有 %d 件办件只在引擎里、记录里没有：数据库比引擎旧。先找更新的数据库备份；没有的，把另列的成批「放弃并终止」，这些随后列出。",
+			len(waiting))
+		found = append(found, Finding{
+			Cause:    causeEngineOnly,
+			Since:    slices.MinFunc(waiting, time.Time.Compare),
+			Court:    technicians,
+			Sentence: plainSentence(text, procedure.ToneRed),
+		})
 	}
 	return found, nil
 }

@@ -13,9 +13,14 @@ import (
 	"gongzhi/procedure"
 )
 
-// restored is a world of 300 open cases, numbered from the one that changed last, and a detector that finds some of them behind.
+// restored is a world of 300 open cases, numbered from the one that changed last, and a detector that finds
+// some of them behind.
 func restored(behind func(n int) bool, compared *int) (*world, Differing) {
-	w := &world{engine: map[string]record.Inside{}, record: map[string]procedure.CaseState{}, runs: []Run{{Kind: Disagree, At: morning, LastOK: new(morning)}}}
+	w := &world{
+		engine: map[string]record.Inside{},
+		record: map[string]procedure.CaseState{},
+		runs:   []Run{{Kind: Disagree, At: morning, LastOK: new(morning)}},
+	}
 	var recent []record.Opened
 	drifts := map[string]record.Drift{}
 	for n := range 300 {
@@ -26,13 +31,19 @@ func restored(behind func(n int) bool, compared *int) (*world, Differing) {
 			drifts[number] = record.Behind
 		}
 	}
-	return w, Differing{Inspector: w, Record: w, Titles: w, Case: same, Unfinished: &w.unfinished,
+	return w, Differing{
+		Inspector:   w,
+		Record:      w,
+		Titles:      w,
+		Case:        same,
+		Unfinished:  &w.unfinished,
 		LastChanged: func(context.Context, int) ([]record.Opened, error) { return recent, nil },
 		Examine:     func(_ context.Context, number string) (record.Drift, error) { return drifts[number], nil },
 		Compare: func(_ context.Context, number string) (record.Drift, error) {
 			*compared++
 			return drifts[number], nil
-		}}
+		},
+	}
 }
 
 func TestDiffering_ComparesFewCasesWhileAllAgree(t *testing.T) {

@@ -24,7 +24,8 @@ type ChildDetector struct {
 // Kind returns ChildFailed.
 func (ChildDetector) Kind() Kind { return ChildFailed }
 
-// Detect returns one finding for each case and holder that must decide about failed linked cases, however many have failed.
+// Detect returns one finding for each case and holder that must decide about failed linked cases, however
+// many have failed.
 func (d ChildDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 	tasks, err := d.Tasks.FailedChildTasks(ctx)
 	if err != nil {
@@ -44,10 +45,17 @@ func (d ChildDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, erro
 			what = fmt.Sprintf("%d 件子办件没有办成，其中一件：%s", len(same), what)
 		}
 		f := Finding{
-			Cause: cause, Since: first.OpenedAt, Court: describeHolder(first.Holder), Unit: first.Holder.Unit,
-			Sentence: emphasisedSentence(procedure.ToneRed, what+"等 ", describeHolder(first.Holder), " 重新发起或者终止本件。"), Facts: map[string]string{"task": first.ID},
+			Cause: cause,
+			Since: first.OpenedAt,
+			Court: describeHolder(first.Holder),
+			Unit:  first.Holder.Unit,
+			Sentence: emphasisedSentence(procedure.ToneRed, what+"等 ", describeHolder(first.Holder),
+				" 重新发起或者终止本件。"),
+			Facts: map[string]string{"task": first.ID},
 		}
-		f.Cases = slicex.Map(same, func(t record.Task) Affected { return Affected{Number: t.Case, Title: t.CaseTitle, Task: t.ID} })
+		f.Cases = slicex.Map(same, func(t record.Task) Affected {
+			return Affected{Number: t.Case, Title: t.CaseTitle, Task: t.ID}
+		})
 		found = append(found, f)
 	}
 	return found, nil

@@ -40,7 +40,8 @@ const minCircles = 3
 // Kind returns Circling.
 func (CirclingDetector) Kind() Kind { return Circling }
 
-// Detect returns a finding for each open case and pair of stages between which the case was returned at least minCircles times.
+// Detect returns a finding for each open case and pair of stages between which the case was returned at least
+// minCircles times.
 func (d CirclingDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 	circles, err := d.Cases.Circles(ctx, minCircles)
 	if err != nil {
@@ -50,9 +51,14 @@ func (d CirclingDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, e
 	for _, c := range circles {
 		from, to := d.stageTitle(c.Kind, c.From), d.stageTitle(c.Kind, c.To)
 		found = append(found, Finding{
-			Cause: c.Case + "/" + c.From + "/" + c.To, Since: c.Since, Court: cmp.Or(c.Who, c.UnitName), Unit: c.Unit,
-			Sentence: emphasisedSentence(procedure.ToneYellow, "在「"+to+"」与「"+from+"」之间", fmt.Sprintf("退回 %d 次", c.Times), "。"),
-			Facts:    map[string]string{"from": c.From, "to": c.To}, Cases: []Affected{{Number: c.Case, Title: c.Title}},
+			Cause: c.Case + "/" + c.From + "/" + c.To,
+			Since: c.Since,
+			Court: cmp.Or(c.Who, c.UnitName),
+			Unit:  c.Unit,
+			Sentence: emphasisedSentence(procedure.ToneYellow, "在「"+to+"」与「"+from+"」之间",
+				fmt.Sprintf("退回 %d 次", c.Times), "。"),
+			Facts: map[string]string{"from": c.From, "to": c.To},
+			Cases: []Affected{{Number: c.Case, Title: c.Title}},
 		})
 	}
 	return found, nil

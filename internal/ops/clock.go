@@ -58,8 +58,8 @@ const (
 	FactLeast  = "least"
 )
 
-// Detect returns a finding for each notice of an open case that is displayed too briefly, and for each required notice that is
-// missing although the step that needs it has begun.
+// Detect returns a finding for each notice of an open case that is displayed too briefly, and for each required notice
+// that is missing although the step that needs it has begun.
 func (d ClockDetector) Detect(ctx context.Context, now time.Time) ([]Finding, error) {
 	cal, err := d.Displays.Calendar(ctx, "")
 	if err != nil {
@@ -105,7 +105,8 @@ func (d ClockDetector) Detect(ctx context.Context, now time.Time) ([]Finding, er
 	return found, nil
 }
 
-// checkDisplayPeriod returns a finding and true if a notice is displayed for too few days. The day of publication does not count.
+// checkDisplayPeriod returns a finding and true if a notice is displayed for too few days. The day of
+// publication does not count.
 func (n Shown) checkDisplayPeriod(cal *calendar.Calendar, today calendar.Date) (Finding, bool, error) {
 	until, err := calendar.ParseDate(n.Until)
 	if err != nil {
@@ -121,19 +122,33 @@ func (n Shown) checkDisplayPeriod(cal *calendar.Calendar, today calendar.Date) (
 		return Finding{}, false, nil
 	}
 	return Finding{
-		Cause: n.Case + "/" + n.What, Since: n.From, Court: n.UnitName, Unit: n.Unit, Basis: n.Basis,
+		Cause: n.Case + "/" + n.What,
+		Since: n.From,
+		Court: n.UnitName,
+		Unit:  n.Unit,
+		Basis: n.Basis,
 		Cases: []Affected{{Number: n.Case, Title: n.CaseTitle}},
 		Facts: map[string]string{FactNotice: n.What, FactTitle: n.Title, FactLeast: strconv.Itoa(least), "id": n.ID},
-		Sentence: emphasisedSentence(procedure.ToneRed, "「"+n.Title+"」", fmt.Sprintf("公示仅 %s，少于 %s", calendar.Period{N: days, Unit: n.Least.Unit}, n.Least),
-			fmt.Sprintf("（依据：%s）。", n.Basis.Text)),
+		Sentence: emphasisedSentence(
+			procedure.ToneRed,
+			"「"+n.Title+"」",
+			fmt.Sprintf("公示仅 %s，少于 %s", calendar.Period{N: days, Unit: n.Least.Unit}, n.Least),
+			fmt.Sprintf("（依据：%s）。", n.Basis.Text),
+		),
 	}, true, nil
 }
 
 // newMissingNoticeFinding returns the finding that b began before the notice d was published.
 func (b Begun) newMissingNoticeFinding(d procedure.Display) Finding {
 	return Finding{
-		Cause: b.Case + "/" + d.What, Since: b.Since, Court: b.UnitName, Unit: b.Unit, Basis: d.Basis,
-		Cases: []Affected{{Number: b.Case, Title: b.CaseTitle}}, Facts: map[string]string{FactNotice: d.What, FactTitle: d.Title},
-		Sentence: emphasisedSentence(procedure.ToneRed, "「"+b.CaseTitle+"」的", d.Title, fmt.Sprintf("未按时公布，「%s」已经开始（依据：%s）。", b.Title, d.Basis.Text)),
+		Cause: b.Case + "/" + d.What,
+		Since: b.Since,
+		Court: b.UnitName,
+		Unit:  b.Unit,
+		Basis: d.Basis,
+		Cases: []Affected{{Number: b.Case, Title: b.CaseTitle}},
+		Facts: map[string]string{FactNotice: d.What, FactTitle: d.Title},
+		Sentence: emphasisedSentence(procedure.ToneRed, "「"+b.CaseTitle+"」的", d.Title,
+			fmt.Sprintf("未按时公布，「%s」已经开始（依据：%s）。", b.Title, d.Basis.Text)),
 	}
 }

@@ -30,11 +30,12 @@ var causeTitles = map[string]string{
 	"GrpcMessageTooLarge":            "一步的数据过大",
 }
 
-// maxDescribed bounds for how many failing cases a sweep reads the error text, which costs two calls to the engine each. Further cases
-// are grouped by the engine's name for the cause alone.
+// maxDescribed bounds for how many failing cases a sweep reads the error text, which costs two calls to the engine
+// each. Further cases are grouped by the engine's name for the cause alone.
 const maxDescribed = 200
 
-// Detect returns one finding per error of failing workflows, with the cases that it stops. It reads at most maxDescribed error texts.
+// Detect returns one finding per error of failing workflows, with the cases that it stops. It reads at most
+// maxDescribed error texts.
 func (d Failing) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 	problems, err := d.Inspector.Problems(ctx)
 	if err != nil {
@@ -67,8 +68,13 @@ func (d Failing) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 		}
 		name := facts[cause]["cause"]
 		what := cmp.Or(causeTitles[name], "程序出错（"+name+"）")
-		found = append(found, Finding{Cause: cause, Court: technicians, Cases: cases, Facts: facts[cause],
-			Sentence: plainSentence(what+"，"+describeHalted(len(cases))+"。", procedure.ToneRed)})
+		found = append(found, Finding{
+			Cause:    cause,
+			Court:    technicians,
+			Cases:    cases,
+			Facts:    facts[cause],
+			Sentence: plainSentence(what+"，"+describeHalted(len(cases))+"。", procedure.ToneRed),
+		})
 	}
 	return found, nil
 }

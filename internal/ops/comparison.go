@@ -8,8 +8,8 @@ import (
 	"gongzhi/internal/record"
 )
 
-// Comparison is the progress of one comparison of the store with the engine, which takes several sweeps if cases are many. It first
-// compares the lists of open cases, and then the progress of the cases that changed last.
+// Comparison is the progress of one comparison of the store with the engine, which takes several sweeps if cases are
+// many. It first compares the lists of open cases, and then the progress of the cases that changed last.
 type Comparison struct {
 	began     time.Time
 	continued time.Time // when a sweep last worked on it without an error
@@ -17,9 +17,10 @@ type Comparison struct {
 	thorough  bool
 	suspected bool
 
-	isListing  bool
-	token      []byte               // of the engine's next page
-	unlisted   map[string]time.Time // the store's open cases that the engine has not listed so far, with their last changes
+	isListing bool
+	token     []byte // of the engine's next page
+	// the store's open cases that the engine has not listed so far, with their last changes
+	unlisted   map[string]time.Time
 	engineOnly map[string]time.Time // with the starts of their workflows
 
 	recent   []record.Opened
@@ -31,9 +32,12 @@ type Comparison struct {
 // comparisonLife is how long an unfinished comparison is kept while no sweep of this process continues it.
 const comparisonLife = 30 * time.Minute
 
-// resumeComparison returns the unfinished comparison, or else a new one. That skips the lists if it is neither thorough nor suspected,
-// the store has more than fewOpen open cases, and the engine's count minus the store's is explained (see recheckKnown).
-func (d Differing) resumeComparison(ctx context.Context, now time.Time, explained int64, suspected bool) (*Comparison, error) {
+// resumeComparison returns the unfinished comparison, or else a new one. That skips the lists if it is neither
+// thorough nor suspected, the store has more than fewOpen open cases, and the engine's count minus the store's is
+// explained (see recheckKnown).
+func (d Differing) resumeComparison(
+	ctx context.Context, now time.Time, explained int64, suspected bool,
+) (*Comparison, error) {
 	if c := d.Unfinished.Swap(nil); c != nil && now.Sub(c.continued) < comparisonLife {
 		return c, nil
 	}
@@ -50,8 +54,14 @@ func (d Differing) resumeComparison(ctx context.Context, now time.Time, explaine
 		return nil, err
 	}
 	c := &Comparison{
-		began: now, continued: now, lastOK: lastSuccess(runs, Disagree), thorough: isThoroughDue(now, runs, Disagree), suspected: suspected,
-		unlisted: map[string]time.Time{}, engineOnly: map[string]time.Time{}, doubts: map[string]time.Time{},
+		began:      now,
+		continued:  now,
+		lastOK:     lastSuccess(runs, Disagree),
+		thorough:   isThoroughDue(now, runs, Disagree),
+		suspected:  suspected,
+		unlisted:   map[string]time.Time{},
+		engineOnly: map[string]time.Time{},
+		doubts:     map[string]time.Time{},
 	}
 	c.isListing = c.thorough || suspected || onRecord <= fewOpen || engine-onRecord != explained
 	if !c.isListing {
@@ -91,7 +101,8 @@ func (d Differing) advance(ctx context.Context, c *Comparison, listed []Finding)
 	return d.findDrifted(ctx, c)
 }
 
-// compareLists reads pages of the engine's open cases, until it has used sampleTime and has read more than fewOpen cases.
+// compareLists reads pages of the engine's open cases, until it has used sampleTime and has read more
+// than fewOpen cases.
 func (d Differing) compareLists(ctx context.Context, c *Comparison) error {
 	share, cancel := context.WithTimeout(ctx, sampleTime)
 	defer cancel()
@@ -116,7 +127,8 @@ func (d Differing) compareLists(ctx context.Context, c *Comparison) error {
 	return nil
 }
 
-// finishLists adds the cases that only one side has listed to c.doubts, except those that were filed or closed in the meantime.
+// finishLists adds the cases that only one side has listed to c.doubts, except those that were filed or
+// closed in the meantime.
 func (d Differing) finishLists(ctx context.Context, c *Comparison) error {
 	if len(c.unlisted)+len(c.engineOnly) > 0 {
 		err := d.Record.EachOpenCase(ctx, func(o record.Opened) {

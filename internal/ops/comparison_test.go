@@ -37,7 +37,11 @@ func (e slowEngine) Inside(ctx context.Context, number string) (record.Inside, b
 func TestDiffering_ContinuesTheListsInTheNextSweep(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		w := &world{engine: map[string]record.Inside{}, record: map[string]procedure.CaseState{"lost": procedure.Running}, known: []string{causeRest}}
+		w := &world{
+			engine: map[string]record.Inside{},
+			record: map[string]procedure.CaseState{"lost": procedure.Running},
+			known:  []string{causeRest},
+		}
 		for n := range 2 * slowPage {
 			w.engine[fmt.Sprintf("%04d", n)] = record.Inside{Status: "Running"}
 			w.record[fmt.Sprintf("%04d", n)] = procedure.Running
@@ -47,7 +51,11 @@ func TestDiffering_ContinuesTheListsInTheNextSweep(t *testing.T) {
 		require.Empty(t, Merge(Disagree, shared, detect(t, d, morning), morning), "the incident stays as it is")
 
 		w.err = context.DeadlineExceeded
-		_, err := Differing{Inspector: d.Inspector, Record: &world{}, Unfinished: d.Unfinished}.Detect(t.Context(), morning)
+		_, err := Differing{
+			Inspector:  d.Inspector,
+			Record:     &world{},
+			Unfinished: d.Unfinished,
+		}.Detect(t.Context(), morning)
 		require.ErrorIs(t, err, w.err, "only the engine fails")
 		w.err = nil
 

@@ -13,14 +13,16 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// Differing detects cases that are open in the engine but not in the store, or the reverse, and those of which one side lacks events. With few open cases it
-// compares them one by one. With many it compares the counts, and the cases too every half hour, because one case
-// lost on each side leaves the counts equal. Cases already on the incident list are rechecked individually and
-// subtracted from the difference, so that one known case does not cause a scan of a hundred thousand.
+// Differing detects cases that are open in the engine but not in the store, or the reverse, and those of which one
+// side lacks events. With few open cases it compares them one by one. With many it compares the counts, and the
+// cases too every half hour, because one case lost on each side leaves the counts equal. Cases already on the
+// incident list are rechecked individually and subtracted from the difference, so that one known case does not
+// cause a scan of a hundred thousand.
 type Differing struct {
 	Inspector interface {
 		Open(ctx context.Context) (int64, error)
-		// OpenPage returns a page of the open cases. The token of the first page is empty, and so is next after the last one.
+		// OpenPage returns a page of the open cases. The token of the first page is empty, and so is next
+		// after the last one.
 		OpenPage(ctx context.Context, token []byte) (page []record.Opened, next []byte, err error)
 		Inside(ctx context.Context, number string) (in record.Inside, ok bool, err error)
 		Problems(ctx context.Context) ([]record.Problem, error)
@@ -39,8 +41,8 @@ type Differing struct {
 	Unconfirmed func(ctx context.Context) ([]record.Opened, error)
 	// Awaited reports whether a case's filing still waits for a worker. It may be nil.
 	Awaited func(ctx context.Context, number string) (bool, error)
-	// Compare compares the last event of a case on both sides, Examine reads its whole history too, and LastChanged lists the open cases
-	// that changed last. All three are set, or none.
+	// Compare compares the last event of a case on both sides, Examine reads its whole history too, and LastChanged
+	// lists the open cases that changed last. All three are set, or none.
 	Examine     func(ctx context.Context, number string) (record.Drift, error)
 	Compare     func(ctx context.Context, number string) (record.Drift, error)
 	LastChanged func(ctx context.Context, limit int) ([]record.Opened, error)
@@ -56,8 +58,9 @@ func (Differing) Kind() Kind { return Disagree }
 // maxDiffering bounds how many cases get incidents of their own. More of them share one.
 const maxDiffering = 50
 
-// Detect returns a finding for each case about which the engine and the store differ; beyond maxDiffering, cases share one.
-// The lists of open cases may be slightly stale, so up to maxDiffering suspected cases are checked again individually.
+// Detect returns a finding for each case about which the engine and the store differ; beyond maxDiffering,
+// cases share one. The lists of open cases may be slightly stale, so up to maxDiffering suspected cases are
+// checked again individually.
 func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error) {
 	known, err := d.Record.PersistingCauses(ctx, Disagree)
 	if err != nil {
@@ -97,7 +100,8 @@ func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error)
 	first := now
 	for _, number := range sortedKeys(doubts) {
 		since := doubts[number]
-		if before := c.lastOK.Add(-time.Minute); since.Before(before) { // a case that has not changed for long was not stuck all that time
+		// a case that has not changed for long was not stuck all that time
+		if before := c.lastOK.Add(-time.Minute); since.Before(before) {
 			since = before
 		}
 		var f []Finding
@@ -138,8 +142,8 @@ func listUnchecked(known []string) []Finding {
 	})
 }
 
-// recheckKnown compares again up to maxDiffering of the cases in known, which have incidents, and returns the findings that persist.
-// explained is the number of those open only in the engine, minus those open only in the store.
+// recheckKnown compares again up to maxDiffering of the cases in known, which have incidents, and returns the findings
+// that persist. explained is the number of those open only in the engine, minus those open only in the store.
 func (d Differing) recheckKnown(ctx context.Context, known []string) (found []Finding, explained int64, err error) {
 	for _, number := range selectRechecked(known) {
 		f, side, err := d.compareCase(ctx, number, time.Time{})
@@ -154,8 +158,8 @@ func (d Differing) recheckKnown(ctx context.Context, known []string) (found []Fi
 // fewOpen is the number of open cases up to which every sweep compares them all. Above it, isThoroughDue decides.
 const fewOpen = 2000
 
-// isThoroughDue reports whether a full comparison is due, because minute 15 or 45 has passed since the detector of a kind last ran,
-// with or without success. These minutes avoid the full hour, when reminders keep the engine busy.
+// isThoroughDue reports whether a full comparison is due, because minute 15 or 45 has passed since the detector of a
+// kind last ran, with or without success. These minutes avoid the full hour, when reminders keep the engine busy.
 func isThoroughDue(now time.Time, runs []Run, kind Kind) bool {
 	const every, offset = 30 * time.Minute, 15 * time.Minute
 	last := slicex.First(runs, func(r Run) bool { return r.Kind == kind })
@@ -170,7 +174,13 @@ const FactCase = "case"
 const settleTime = 15 * time.Second
 
 // endingTexts translate the engine's status of a workflow that has ended.
-var endingTexts = map[string]string{"Completed": "正常", "Failed": "因出错", "Canceled": "被取消而", "Terminated": "被强行", "TimedOut": "因超时"}
+var endingTexts = map[string]string{
+	"Completed":  "正常",
+	"Failed":     "因出错",
+	"Canceled":   "被取消而",
+	"Terminated": "被强行",
+	"TimedOut":   "因超时",
+}
 
 // side is which of the engine and the store alone has a case open.
 type side int64
@@ -181,8 +191,9 @@ const (
 	onlyEngine side = 1
 )
 
-// compareCase returns one finding, dated since, if the engine and the store differ about a case; it skips a filing that awaits a worker.
-// The side result says which of the two alone has the case open. It is the constant agreed if both have, even when their progress differs.
+// compareCase returns one finding, dated since, if the engine and the store differ about a case; it skips a filing that
+// awaits a worker. The side result says which of the two alone has the case open. It is the constant agreed if both
+// have, even when their progress differs.
 func (d Differing) compareCase(ctx context.Context, number string, since time.Time) ([]Finding, side, error) {
 	in, known, err := d.Inspector.Inside(ctx, number)
 	if err != nil {
@@ -221,6 +232,13 @@ func (d Differing) compareCase(ctx context.Context, number string, since time.Ti
 		says = "已经办结"
 	}
 	cases, err := loadAffected(ctx, d.Titles, []string{number})
-	return []Finding{{Cause: number, Since: since, Court: technicians, Cases: cases, Facts: map[string]string{FactCase: number, "record": says, "engine": does},
-		Sentence: plainSentence(fmt.Sprintf("办件 %s：记录显示%s，引擎显示%s。", number, says, does), procedure.ToneRed)}}, who, err
+	return []Finding{{
+		Cause: number,
+		Since: since,
+		Court: technicians,
+		Cases: cases,
+		Facts: map[string]string{FactCase: number, "record": says, "engine": does},
+		Sentence: plainSentence(fmt.Sprintf("办件 %s：记录显示%s，引擎显示%s。", number, says, does),
+			procedure.ToneRed),
+	}}, who, err
 }

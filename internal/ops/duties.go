@@ -12,7 +12,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// FactDuty is the key of Finding.Facts that marks the incident of a duty. No remedy applies to it, since remedies act on tasks.
+// FactDuty is the key of Finding.Facts that marks the incident of a duty. No remedy applies to it, since
+// remedies act on tasks.
 const FactDuty = "duty"
 
 // factDistrict is the key of Finding.Facts that names the district for which a duty was read, if there are several.
@@ -71,7 +72,12 @@ func classifyDuty(d awaited.Duty, now time.Time) Kind {
 
 func newDutyFinding(d awaited.Duty, kind Kind, now time.Time) Finding {
 	holder := d.Holders[0]
-	f := Finding{Cause: d.Cause(), Court: describeHolder(holder), Unit: holder.Unit, Facts: map[string]string{FactDuty: d.Key, "title": d.Title}}
+	f := Finding{
+		Cause: d.Cause(),
+		Court: describeHolder(holder),
+		Unit:  holder.Unit,
+		Facts: map[string]string{FactDuty: d.Key, "title": d.Title},
+	}
 	what := fmt.Sprintf("「%s」的「%s」", d.Matter, d.Title)
 	if d.Case.Number != "" {
 		f.Cases = []Affected{{Number: d.Case.Number, Title: d.Case.Title}}
@@ -88,17 +94,20 @@ func newDutyFinding(d awaited.Duty, kind Kind, now time.Time) Finding {
 		if d.HasDeadline {
 			why += "这件事应于" + d.Day.Seen(now) + "前办完。"
 		}
-		f.Sentence = emphasisedSentence(procedure.ToneRed, what+"无人可办：", holder.UnitName+"的「"+holder.PostTitle()+"」岗位", why)
+		f.Sentence = emphasisedSentence(procedure.ToneRed, what+"无人可办：",
+			holder.UnitName+"的「"+holder.PostTitle()+"」岗位", why)
 	case Overdue:
 		f.Since = d.Day.End()
 		days := d.Day.DaysUntil(calendar.DateOf(now))
-		f.Sentence = emphasisedSentence(procedure.ToneRed, "", f.Court, fmt.Sprintf("超期 %d 日未办%s（应于%s前）。", days, what, d.Day.Seen(now)))
+		f.Sentence = emphasisedSentence(procedure.ToneRed, "", f.Court,
+			fmt.Sprintf("超期 %d 日未办%s（应于%s前）。", days, what, d.Day.Seen(now)))
 		if d.BecamePayableLate() {
 			f.Sentence = describeEarlierDelay(fmt.Sprintf("%s超期 %d 日", what, days), f.Court, d.Day, d.Since, now)
 		}
 	default:
 		f.Since = d.Since
-		f.Sentence = emphasisedSentence(procedure.ToneYellow, "等 ", f.Court, fmt.Sprintf(" 办理%s（原预计%s前）。", what, d.Day.Seen(now)))
+		f.Sentence = emphasisedSentence(procedure.ToneYellow, "等 ", f.Court,
+			fmt.Sprintf(" 办理%s（原预计%s前）。", what, d.Day.Seen(now)))
 	}
 	return f
 }

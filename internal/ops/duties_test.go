@@ -19,9 +19,13 @@ func TestSweep_UnreadableDutiesHideNoTaskAndResolveNothing(t *testing.T) {
 	t.Parallel()
 	k := &shelf{known: map[Kind][]Incident{}, runs: map[Kind]Run{}}
 	var tasks []Finding
-	s := Sweep{Store: k, Logger: slog.New(slog.DiscardHandler), Watch: func() time.Time { return nine },
+	s := Sweep{
+		Store:     k,
+		Logger:    slog.New(slog.DiscardHandler),
+		Watch:     func() time.Time { return nine },
 		Now:       func(context.Context) (time.Time, error) { return nine, nil },
-		Detectors: []Detector{looking{Silent, func() ([]Finding, error) { return tasks, nil }}}}
+		Detectors: []Detector{looking{Silent, func() ([]Finding, error) { return tasks, nil }}},
+	}
 	late := awaited.Duty{Key: "k", Day: calendar.DateOf(nine).AddDays(-3), Holders: []procedure.Holder{{Unit: "01"}}}
 	s.Duties = func(context.Context) (awaited.DutyBatch, error) {
 		return awaited.DutyBatch{ByDistrict: map[string][]awaited.Duty{"": {late}}}, nil
@@ -38,7 +42,11 @@ func TestSweep_UnreadableDutiesHideNoTaskAndResolveNothing(t *testing.T) {
 
 func TestTheFindingsOfADutyGiveItsDeadline(t *testing.T) {
 	t.Parallel()
-	d := awaited.Duty{Day: calendar.DateOf(nine).AddDays(-3), HasDeadline: true, Holders: []procedure.Holder{{Unit: "01"}}}
+	d := awaited.Duty{
+		Day:         calendar.DateOf(nine).AddDays(-3),
+		HasDeadline: true,
+		Holders:     []procedure.Holder{{Unit: "01"}},
+	}
 	require.Contains(t, newDutyFinding(d, Overdue, nine).Sentence.Text, "超期 3 日")
 	require.Contains(t, newDutyFinding(d, Unmanned, nine).Sentence.Text, d.Day.Seen(nine))
 }
@@ -46,8 +54,12 @@ func TestTheFindingsOfADutyGiveItsDeadline(t *testing.T) {
 func TestSweep_ResolvesNoDutyOfASkippedDistrict(t *testing.T) {
 	t.Parallel()
 	k := &shelf{known: map[Kind][]Incident{}, runs: map[Kind]Run{}}
-	s := Sweep{Store: k, Watch: clockAt(nine), Now: func(context.Context) (time.Time, error) { return nine, nil },
-		Detectors: []Detector{looking{Silent, func() ([]Finding, error) { return nil, nil }}}}
+	s := Sweep{
+		Store:     k,
+		Watch:     clockAt(nine),
+		Now:       func(context.Context) (time.Time, error) { return nine, nil },
+		Detectors: []Detector{looking{Silent, func() ([]Finding, error) { return nil, nil }}},
+	}
 	stateAfter := func(batch awaited.DutyBatch) State {
 		s.Duties = func(context.Context) (awaited.DutyBatch, error) { return batch, nil }
 		require.NoError(t, s.Run(t.Context()))

@@ -46,7 +46,11 @@ func (f failedChildren) FailedChildTasks(context.Context) ([]record.Task, error)
 func TestFailedChildrenOfOneCaseAreOneFinding(t *testing.T) {
 	t.Parallel()
 	street := procedure.Holder{Unit: "XW-01", UnitName: "梧桐里街道"}
-	tasks := failedChildren{{ID: "a.1", Case: "a", Holder: street, Subject: "甲社区的表决未能发起"}, {ID: "b.1", Case: "b", Holder: street}, {ID: "a.2", Case: "a", Holder: street}}
+	tasks := failedChildren{
+		{ID: "a.1", Case: "a", Holder: street, Subject: "甲社区的表决未能发起"},
+		{ID: "b.1", Case: "b", Holder: street},
+		{ID: "a.2", Case: "a", Holder: street},
+	}
 	found := detect(t, ChildDetector{Tasks: tasks}, morning)
 	require.Len(t, found, 2)
 	require.Len(t, found[0].Cases, 2)

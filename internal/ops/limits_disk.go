@@ -1,6 +1,7 @@
 package ops
 
-// A disk is low on space when it is below both limits: a tenth of a large disk is plenty, and a small disk never has the bytes.
+// A disk is low on space when it is below both limits: a tenth of a large disk is plenty, and a small disk
+// never has the bytes.
 const (
 	lowDiskPercent = 10
 	lowDiskBytes   = 5 << 30

@@ -29,8 +29,11 @@ func TestLimits_Alerts(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, limit, time.Duration(seconds)*time.Second, measure)
 	}
-	require.Contains(t, string(rules), fmt.Sprintf("gongzhi_disk_free_bytes < %d and gongzhi_disk_free_bytes * 100 < gongzhi_disk_size_bytes * %d\n",
-		lowDiskBytes, lowDiskPercent))
+	require.Contains(t,
+		string(rules),
+		fmt.Sprintf("gongzhi_disk_free_bytes < %d and gongzhi_disk_free_bytes * 100 < gongzhi_disk_size_bytes * %d\n",
+			lowDiskBytes, lowDiskPercent),
+	)
 }
 
 func TestSpan(t *testing.T) {

@@ -57,9 +57,13 @@ func (d LostDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, error
 			continue
 		}
 		found = append(found, Finding{
-			Cause: v.Case, Court: v.UnitName, Unit: v.Unit, Basis: basisOf(v.Rule.Sources),
-			Sentence: emphasisedSentence(procedure.ToneRed, "「", v.Title, "」已不可能通过：已投的票不能再改，其余全部同意也达不到规定比例。"),
-			Cases:    []Affected{{Number: v.Case, Title: v.Title}},
+			Cause: v.Case,
+			Court: v.UnitName,
+			Unit:  v.Unit,
+			Basis: basisOf(v.Rule.Sources),
+			Sentence: emphasisedSentence(procedure.ToneRed, "「", v.Title,
+				"」已不可能通过：已投的票不能再改，其余全部同意也达不到规定比例。"),
+			Cases: []Affected{{Number: v.Case, Title: v.Title}},
 		})
 	}
 	return found, nil

@@ -14,7 +14,8 @@ type Titles interface {
 	CaseTitles(ctx context.Context, numbers []string) (map[string]string, error)
 }
 
-// loadAffected returns the given cases with their titles, sorted and without duplicates. It sorts and compacts numbers in place.
+// loadAffected returns the given cases with their titles, sorted and without duplicates. It sorts and compacts
+// numbers in place.
 func loadAffected(ctx context.Context, t Titles, numbers []string) ([]Affected, error) {
 	slices.Sort(numbers)
 	numbers = slices.Compact(numbers)

@@ -34,6 +34,7 @@ type world struct {
 }
 
 func (w *world) Problems(context.Context) ([]record.Problem, error) { return w.problems, w.err }
+
 func (w *world) Faults(_ context.Context, attempts int32) ([]record.Fault, error) {
 	var out []record.Fault
 	for _, f := range w.faults {
@@ -48,7 +49,9 @@ func (w *world) ClearFault(_ context.Context, number, _, activity string) error 
 	w.cleared = append(w.cleared, number+"/"+activity)
 	return nil
 }
+
 func (w *world) allQueues(context.Context) ([]record.Queue, error) { return w.queues, w.err }
+
 func (w *world) CaseTitles(_ context.Context, numbers []string) (map[string]string, error) {
 	titles := map[string]string{}
 	for _, n := range numbers {
@@ -134,7 +137,11 @@ func TestFailing(t *testing.T) {
 	d := Failing{Inspector: w, Titles: w}
 	require.Empty(t, detect(t, d, morning))
 
-	w.problems = []record.Problem{{Case: "b", Cause: "NonDeterministicError"}, {Case: "a", Cause: "NonDeterministicError"}, {Case: "c", Cause: "Odd"}}
+	w.problems = []record.Problem{
+		{Case: "b", Cause: "NonDeterministicError"},
+		{Case: "a", Cause: "NonDeterministicError"},
+		{Case: "c", Cause: "Odd"},
+	}
 	found := detect(t, d, morning)
 	require.Len(t, found, 2, "one a cause")
 	require.Equal(t, "新版程序与办件的历史不一致，2 件办件已停住。", found[0].Sentence.Text)
@@ -149,14 +156,28 @@ func TestFailing(t *testing.T) {
 func TestRepeating(t *testing.T) {
 	t.Parallel()
 	fault := func(number, text string, attempt int32, ago time.Duration) record.Fault {
-		return record.Fault{Case: number, Run: "r", Activity: "7", Type: "Record", Attempt: attempt, Error: text,
-			First: morning.Add(-time.Hour), Last: morning.Add(-ago)}
+		return record.Fault{
+			Case:     number,
+			Run:      "r",
+			Activity: "7",
+			Type:     "Record",
+			Attempt:  attempt,
+			Error:    text,
+			First:    morning.Add(-time.Hour),
+			Last:     morning.Add(-ago),
+		}
 	}
-	w := &world{faults: []record.Fault{
-		fault("a", "dial tcp 10.0.0.7:5432: refused", 3, time.Minute), fault("b", "dial tcp 10.0.0.7:5433: refused", 9, time.Minute),
-		fault("c", "disk full", 4, time.Minute), fault("d", "once more", 2, time.Minute),
-		fault("e", "its worker died", 5, time.Hour), fault("f", "it still fails", 5, time.Hour),
-	}, engine: map[string]record.Inside{"e": {Run: "r"}, "f": {Run: "r", Pending: []record.Unfinished{{ID: "7"}}}}}
+	w := &world{
+		faults: []record.Fault{
+			fault("a", "dial tcp 10.0.0.7:5432: refused", 3, time.Minute),
+			fault("b", "dial tcp 10.0.0.7:5433: refused", 9, time.Minute),
+			fault("c", "disk full", 4, time.Minute),
+			fault("d", "once more", 2, time.Minute),
+			fault("e", "its worker died", 5, time.Hour),
+			fault("f", "it still fails", 5, time.Hour),
+		},
+		engine: map[string]record.Inside{"e": {Run: "r"}, "f": {Run: "r", Pending: []record.Unfinished{{ID: "7"}}}},
+	}
 	d := Repeating{Faults: w, Inspector: w, Titles: w, Engine: clockAt(morning), Case: same}
 	found := detect(t, d, morning)
 	require.Len(t, found, 3)
@@ -178,11 +199,14 @@ func TestDeserted(t *testing.T) {
 		queue record.Queue
 		want  string
 	}{
-		"a worker asks":              {record.Queue{Seen: at(time.Minute)}, ""},
-		"a worker is behind":         {record.Queue{Seen: at(time.Second), Backlog: 900, Oldest: 19 * time.Second}, ""},
-		"nobody has ever asked":      {record.Queue{Title: "办件"}, "没有程序在处理「办件」队列，目前没有积压。"},
-		"the last one is long gone":  {record.Queue{Title: "办件", Seen: at(76 * time.Second)}, "没有程序在处理「办件」队列，目前没有积压。"},
-		"work lies although one did": {record.Queue{Title: "办件", Seen: at(30 * time.Second), Backlog: 3, Oldest: 90 * time.Second}, "没有程序在处理「办件」队列，积压 3 件，最早的已等 1 分钟。"},
+		"a worker asks":             {record.Queue{Seen: at(time.Minute)}, ""},
+		"a worker is behind":        {record.Queue{Seen: at(time.Second), Backlog: 900, Oldest: 19 * time.Second}, ""},
+		"nobody has ever asked":     {record.Queue{Title: "办件"}, "没有程序在处理「办件」队列，目前没有积压。"},
+		"the last one is long gone": {record.Queue{Title: "办件", Seen: at(76 * time.Second)}, "没有程序在处理「办件」队列，目前没有积压。"},
+		"work lies although one did": {
+			record.Queue{Title: "办件", Seen: at(30 * time.Second), Backlog: 3, Oldest: 90 * time.Second},
+			"没有程序在处理「办件」队列，积压 3 件，最早的已等 1 分钟。",
+		},
 	} {
 		w := &world{queues: []record.Queue{c.queue}}
 		found, err := Deserted{Queues: w.allQueues, Engine: clockAt(morning)}.Detect(t.Context(), morning)
@@ -200,7 +224,10 @@ func TestDeserted(t *testing.T) {
 func TestDiffering(t *testing.T) {
 	t.Parallel()
 	running := record.Inside{Status: "Running"}
-	w := &world{engine: map[string]record.Inside{"a": running, "b": running}, record: map[string]procedure.CaseState{"a": procedure.Running, "b": procedure.Executing}}
+	w := &world{
+		engine: map[string]record.Inside{"a": running, "b": running},
+		record: map[string]procedure.CaseState{"a": procedure.Running, "b": procedure.Executing},
+	}
 	d := Differing{Inspector: w, Record: w, Titles: w, Case: same, Unfinished: &w.unfinished}
 	require.Empty(t, detect(t, d, morning))
 	require.Zero(t, w.asked, "where the lists agree no case is asked about")
@@ -224,11 +251,29 @@ func TestDiffering(t *testing.T) {
 // TestDiffering_Unborn: the engine has ended a case of which nothing is on record, while its application waits.
 func TestDiffering_Unborn(t *testing.T) {
 	t.Parallel()
-	w := &world{engine: map[string]record.Inside{"failed": {Status: "Failed"}, "done": {Status: "Completed"}, "runs": {Status: "Running"}},
-		record: map[string]procedure.CaseState{"done": procedure.Terminated, "runs": procedure.Running}}
-	d := Differing{Inspector: w, Record: w, Titles: w, Case: same, Unfinished: &w.unfinished, Unconfirmed: func(context.Context) ([]record.Opened, error) {
-		return []record.Opened{{Case: "failed", Since: morning}, {Case: "done"}, {Case: "runs"}, {Case: "waits"}}, w.err
-	}}
+	w := &world{
+		engine: map[string]record.Inside{
+			"failed": {Status: "Failed"},
+			"done":   {Status: "Completed"},
+			"runs":   {Status: "Running"},
+		},
+		record: map[string]procedure.CaseState{"done": procedure.Terminated, "runs": procedure.Running},
+	}
+	d := Differing{
+		Inspector:  w,
+		Record:     w,
+		Titles:     w,
+		Case:       same,
+		Unfinished: &w.unfinished,
+		Unconfirmed: func(context.Context) ([]record.Opened, error) {
+			return []record.Opened{
+				{Case: "failed", Since: morning},
+				{Case: "done"},
+				{Case: "runs"},
+				{Case: "waits"},
+			}, w.err
+		},
+	}
 	found := detect(t, d, morning)
 	require.Len(t, found, 1)
 	require.Equal(t, "办件 failed：申请已收下，引擎显示已因出错结束，记录里没有。排除原因以后「校正」，按原申请重新发起。", found[0].Sentence.Text)
@@ -236,7 +281,8 @@ func TestDiffering_Unborn(t *testing.T) {
 	require.Equal(t, morning, found[0].Since)
 }
 
-// One case lost here and one lost there leave the numbers equal. Of many cases that is found twice an hour, and followed from then on.
+// One case lost here and one lost there leave the numbers equal. Of many cases that is found twice an hour, and
+// followed from then on.
 func TestDiffering_OfMany(t *testing.T) {
 	t.Parallel()
 	running := record.Inside{Status: "Running"}
@@ -261,16 +307,27 @@ func TestDiffering_OfMany(t *testing.T) {
 		{"many, what was known is mended", fewOpen, &after, []string{"a", "b", "e"}, "", []string{"a", "b"}, 0},
 		{"many, known already, first since the quarter", fewOpen, &before, []string{"b"}, "", []string{"a", "b"}, 1},
 	} {
-		w := &world{engine: map[string]record.Inside{"a": running, "e": running},
-			record: map[string]procedure.CaseState{"b": procedure.Running, "e": procedure.Running}, more: c.more, known: c.known,
-			runs: []Run{{Kind: Code, At: after}}}
+		w := &world{
+			engine: map[string]record.Inside{"a": running, "e": running},
+			record: map[string]procedure.CaseState{"b": procedure.Running, "e": procedure.Running},
+			more:   c.more,
+			known:  c.known,
+			runs:   []Run{{Kind: Code, At: after}},
+		}
 		if c.looked != nil { // an attempt counts, although it has failed
 			w.runs = append(w.runs, Run{Kind: Disagree, At: *c.looked, Error: "deadline exceeded"})
 		}
 		if c.lost != "" {
 			w.record[c.lost] = procedure.Running
 		}
-		found := detect(t, Differing{Inspector: w, Record: w, Titles: w, Case: same, Unfinished: &w.unfinished}, quarter.Add(20*time.Minute)) // past the hour
+		// past the hour
+		found := detect(t, Differing{
+			Inspector:  w,
+			Record:     w,
+			Titles:     w,
+			Case:       same,
+			Unfinished: &w.unfinished,
+		}, quarter.Add(20*time.Minute))
 		var causes []string
 		for _, f := range found {
 			causes = append(causes, f.Cause)

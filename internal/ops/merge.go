@@ -77,7 +77,16 @@ func isDueAgain(i Incident, now time.Time) bool {
 
 // openIncident returns the change that creates an open incident from a finding, with its first history entry.
 func openIncident(kind Kind, f Finding, now time.Time) Change {
-	i := Incident{Kind: kind, State: Open, Version: 1, Opened: now, Seen: now, Times: 1, Count: len(f.Cases), Finding: f}
+	i := Incident{
+		Kind:    kind,
+		State:   Open,
+		Version: 1,
+		Opened:  now,
+		Seen:    now,
+		Times:   1,
+		Count:   len(f.Cases),
+		Finding: f,
+	}
 	return Change{Incident: i, New: true, Found: true, History: []Entry{{At: now, What: Opened, Text: f.Sentence.Text}}}
 }
 
@@ -98,7 +107,8 @@ func reopenIncident(i Incident, f Finding, now time.Time) Change {
 	return Change{Incident: i, Found: true, History: []Entry{{At: now, What: Reopened, Text: f.Sentence.Text}}}
 }
 
-// refreshIncident updates an unresolved incident from its finding. It adds a history entry only if the number of cases changed.
+// refreshIncident updates an unresolved incident from its finding. It adds a history entry only if the number
+// of cases changed.
 func refreshIncident(i Incident, f Finding, now time.Time) Change {
 	c := Change{Found: true}
 	if len(f.Cases) != i.Count {
@@ -112,7 +122,8 @@ func refreshIncident(i Incident, f Finding, now time.Time) Change {
 	return c
 }
 
-// markMissing notes that an incident's cause was not found, and resolves the incident once the cause has been absent for after.
+// markMissing notes that an incident's cause was not found, and resolves the incident once the cause has been
+// absent for after.
 func markMissing(i Incident, after time.Duration, now time.Time) Change {
 	if i.Missing == nil {
 		i.Missing = &now

@@ -25,22 +25,46 @@ func TestMerge(t *testing.T) {
 		kind   Kind
 		sweeps []sweep
 	}{
-		"a person is late and acts": {Overdue, []sweep{
-			{after: 0, found: seen("task", 1, 0), want: Open, times: 1}, {after: time.Minute, found: seen("task", 1, time.Minute), want: Open, times: 1}, {after: 2 * time.Minute, found: nil, want: Resolved, times: 1},
-		}},
-		"a machine's trouble that is over at once is none": {Retrying, []sweep{
-			{0, seen("error", 1, 5*time.Second), "", 0}, {time.Minute, nil, "", 0},
-		}},
-		"a machine's trouble is not over at the first good moment": {Code, []sweep{
-			{after: 0, found: seen("error", 1, 0), want: Open, times: 1}, {after: time.Minute, found: nil, want: Open, times: 1}, {after: 90 * time.Second, found: seen("error", 1, 0), want: Open, times: 1},
-			{after: 2 * time.Minute, found: nil, want: Open, times: 1}, {after: 3 * time.Minute, found: nil, want: Resolved, times: 1},
-		}},
-		"what comes back soon is the same incident": {Overdue, []sweep{
-			{after: 0, found: seen("task", 1, 0), want: Open, times: 1}, {after: time.Minute, found: nil, want: Resolved, times: 1}, {after: 2 * time.Minute, found: seen("task", 1, 0), want: Open, times: 2},
-		}},
-		"what comes back late is a new one": {Overdue, []sweep{
-			{0, seen("task", 1, 0), Open, 1}, {time.Minute, nil, Resolved, 1}, {time.Hour, seen("task", 1, 0), Open, 1},
-		}},
+		"a person is late and acts": {
+			Overdue,
+			[]sweep{
+				{after: 0, found: seen("task", 1, 0), want: Open, times: 1},
+				{after: time.Minute, found: seen("task", 1, time.Minute), want: Open, times: 1},
+				{after: 2 * time.Minute, found: nil, want: Resolved, times: 1},
+			},
+		},
+		"a machine's trouble that is over at once is none": {
+			Retrying,
+			[]sweep{
+				{0, seen("error", 1, 5*time.Second), "", 0}, {time.Minute, nil, "", 0},
+			},
+		},
+		"a machine's trouble is not over at the first good moment": {
+			Code,
+			[]sweep{
+				{after: 0, found: seen("error", 1, 0), want: Open, times: 1},
+				{after: time.Minute, found: nil, want: Open, times: 1},
+				{after: 90 * time.Second, found: seen("error", 1, 0), want: Open, times: 1},
+				{after: 2 * time.Minute, found: nil, want: Open, times: 1},
+				{after: 3 * time.Minute, found: nil, want: Resolved, times: 1},
+			},
+		},
+		"what comes back soon is the same incident": {
+			Overdue,
+			[]sweep{
+				{after: 0, found: seen("task", 1, 0), want: Open, times: 1},
+				{after: time.Minute, found: nil, want: Resolved, times: 1},
+				{after: 2 * time.Minute, found: seen("task", 1, 0), want: Open, times: 2},
+			},
+		},
+		"what comes back late is a new one": {
+			Overdue,
+			[]sweep{
+				{0, seen("task", 1, 0), Open, 1},
+				{time.Minute, nil, Resolved, 1},
+				{time.Hour, seen("task", 1, 0), Open, 1},
+			},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -49,7 +73,8 @@ func TestMerge(t *testing.T) {
 				now := start.Add(s.after)
 				var found []Finding
 				if s.found != nil {
-					found = []Finding{s.found(now), s.found(now)} // a detector that sees a cause twice makes no second incident
+					// a detector that sees a cause twice makes no second incident
+					found = []Finding{s.found(now), s.found(now)}
 				}
 				var known []Incident
 				for _, i := range list {

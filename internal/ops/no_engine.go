@@ -27,6 +27,11 @@ func (u Unreachable) Detect(ctx context.Context, _ time.Time) ([]Finding, error)
 	if err == nil || ctx.Err() != nil {
 		return nil, err
 	}
-	return []Finding{{Cause: "engine", Court: technicians, Facts: map[string]string{"error": err.Error()},
-		Sentence: plainSentence("流程引擎不通。办件停在原处，新的操作存着，引擎恢复以后自动接着办。", procedure.ToneRed)}}, nil
+	return []Finding{{
+		Cause: "engine",
+		Court: technicians,
+		Facts: map[string]string{"error": err.Error()},
+		Sentence: plainSentence("流程引擎不通。办件停在原处，新的操作存着，引擎恢复以后自动接着办。",
+			procedure.ToneRed),
+	}}, nil
 }

@@ -31,12 +31,18 @@ func (d Deserted) Detect(ctx context.Context, now time.Time) ([]Finding, error) 
 		}
 		text := fmt.Sprintf("没有程序在处理「%s」队列，目前没有积压。", q.Title)
 		if q.Backlog > 0 {
-			text = fmt.Sprintf("没有程序在处理「%s」队列，积压 %d 件，最早的已等 %s。", q.Title, q.Backlog, FormatDuration(q.Oldest))
+			text = fmt.Sprintf("没有程序在处理「%s」队列，积压 %d 件，最早的已等 %s。",
+				q.Title, q.Backlog, FormatDuration(q.Oldest))
 		}
 		text += DescribeIdleVersions(q.Versions, d.Engine())
 		since := now.Add(-max(q.Oldest, TakenWithin))
-		found = append(found, Finding{Cause: q.Name, Since: since, Court: technicians, Facts: map[string]string{"queue": q.Name},
-			Sentence: plainSentence(text, procedure.ToneRed)})
+		found = append(found, Finding{
+			Cause:    q.Name,
+			Since:    since,
+			Court:    technicians,
+			Facts:    map[string]string{"queue": q.Name},
+			Sentence: plainSentence(text, procedure.ToneRed),
+		})
 	}
 	return found, nil
 }

@@ -32,8 +32,9 @@ const (
 	Circling    Kind = "circling"     // returned again and again
 	Undelivered Kind = "undelivered"  // a reminder did not reach its recipient
 	Workplace   Kind = "workplace"    // 企业微信 or 钉钉 refuses, or its quota runs out
-	Systems     Kind = "systems"      // a service account has no token or no responsible person, or its events do not arrive
-	Oversized   Kind = "oversized"    // a case is near a limit of the engine
+	// a service account has no token or no responsible person, or its events do not arrive
+	Systems   Kind = "systems"
+	Oversized Kind = "oversized" // a case is near a limit of the engine
 )
 
 // Values lists the values of the type, for the API.
@@ -41,20 +42,38 @@ func (Kind) Values() []Kind { return Kinds() }
 
 // Kinds returns all kinds of incident in display order, the most harmful first.
 func Kinds() []Kind {
-	return []Kind{NoEngine, Storage, Code, NoWorker, Disagree, Sweeping, Retrying, Unmanned, ChildFailed, Clock, Lost,
-		Overdue, Silent, Circling, Undelivered, Workplace, Systems, Oversized}
+	return []Kind{
+		NoEngine, Storage, Code, NoWorker, Disagree, Sweeping, Retrying, Unmanned, ChildFailed, Clock, Lost, Overdue,
+		Silent, Circling, Undelivered, Workplace, Systems, Oversized,
+	}
 }
 
 var titles = map[Kind]string{
-	NoEngine: "流程引擎不通", Code: "程序出错", NoWorker: "无程序处理", Disagree: "记录与引擎不一致", Sweeping: "检测出错", Retrying: "反复重试", Unmanned: "无人可办",
-	ChildFailed: "子办件没有办成", Clock: "法定时限有误", Lost: "表决已不可能通过", Overdue: "超期未办", Silent: "久无回音", Circling: "反复退回", Undelivered: "提醒未送达",
-	Workplace: "企业微信或钉钉", Systems: "对接系统", Oversized: "办件过长", Storage: "备份和磁盘",
+	NoEngine:    "流程引擎不通",
+	Code:        "程序出错",
+	NoWorker:    "无程序处理",
+	Disagree:    "记录与引擎不一致",
+	Sweeping:    "检测出错",
+	Retrying:    "反复重试",
+	Unmanned:    "无人可办",
+	ChildFailed: "子办件没有办成",
+	Clock:       "法定时限有误",
+	Lost:        "表决已不可能通过",
+	Overdue:     "超期未办",
+	Silent:      "久无回音",
+	Circling:    "反复退回",
+	Undelivered: "提醒未送达",
+	Workplace:   "企业微信或钉钉",
+	Systems:     "对接系统",
+	Oversized:   "办件过长",
+	Storage:     "备份和磁盘",
 }
 
 // Title returns the display name of the kind.
 func (k Kind) Title() string { return titles[k] }
 
-// NeedsEngine reports whether the kind is a technical failure of running cases, which cannot be detected without the engine.
+// NeedsEngine reports whether the kind is a technical failure of running cases, which cannot be detected
+// without the engine.
 func (k Kind) NeedsEngine() bool {
 	switch k {
 	case NoEngine, Code, NoWorker, Disagree, Sweeping, Retrying, Oversized:
@@ -82,15 +101,18 @@ const reopenWindow = 10 * time.Minute
 
 // Finding is one cause as a detector reports it.
 type Finding struct {
-	Cause    string             `json:"cause"`           // stable as long as the cause is: a task, a fingerprint of an error, a queue
-	Sentence procedure.Sentence `json:"sentence"`        // what is wrong
-	Since    time.Time          `json:"since"`           // a detector may leave it zero: Merge then uses the first sighting
-	Court    string             `json:"court"`           // who is responsible: 〈单位/岗位〉, 运维
-	Unit     string             `json:"unit,omitempty"`  // code of that unit
-	Basis    procedure.Basis    `json:"basis,omitzero"`  // the article that is breached
-	Facts    map[string]string  `json:"facts,omitempty"` // what repairs need: task, queue, activity, the last error
-	Cases    []Affected         `json:"cases,omitempty"`
-	// Unchecked means that the detector has not reached the cause in this sweep, so its incident stays as it is. Only Cause is set.
+	// stable as long as the cause is: a task, a fingerprint of an error, a queue
+	Cause    string             `json:"cause"`
+	Sentence procedure.Sentence `json:"sentence"` // what is wrong
+	// a detector may leave it zero: Merge then uses the first sighting
+	Since time.Time         `json:"since"`
+	Court string            `json:"court"`           // who is responsible: 〈单位/岗位〉, 运维
+	Unit  string            `json:"unit,omitempty"`  // code of that unit
+	Basis procedure.Basis   `json:"basis,omitzero"`  // the article that is breached
+	Facts map[string]string `json:"facts,omitempty"` // what repairs need: task, queue, activity, the last error
+	Cases []Affected        `json:"cases,omitempty"`
+	// Unchecked means that the detector has not reached the cause in this sweep, so its incident stays as it is.
+	// Only Cause is set.
 	Unchecked bool `json:"-"`
 }
 
@@ -121,10 +143,11 @@ const (
 
 // Incident is one cause of stuck work, with its handling state.
 type Incident struct {
-	ID       string     `json:"id"`
-	Kind     Kind       `json:"kind"`
-	State    State      `json:"state" enum:"open,acknowledged,assigned,resolved"`
-	Version  int64      `json:"version"` // for optimistic locking; a sweep that only sees the cause again does not raise it
+	ID    string `json:"id"`
+	Kind  Kind   `json:"kind"`
+	State State  `json:"state" enum:"open,acknowledged,assigned,resolved"`
+	// for optimistic locking; a sweep that only sees the cause again does not raise it
+	Version  int64      `json:"version"`
 	Opened   time.Time  `json:"opened"`
 	Seen     time.Time  `json:"seen"`              // when a sweep last found the cause
 	Missing  *time.Time `json:"missing,omitempty"` // since when sweeps no longer find the cause
@@ -148,8 +171,9 @@ type Entry struct {
 	At       time.Time `json:"at"`
 	By       string    `json:"by"` // user; empty: the sweep
 	ByName   string    `json:"by_name,omitempty"`
-	What     string    `json:"what"` // Opened, Changed, Reopened, Ended, Acknowledge, Assign, Comment, ActRemedy, RemedyResult
-	Text     string    `json:"text"`
+	// Opened, Changed, Reopened, Ended, Acknowledge, Assign, Comment, ActRemedy, RemedyResult
+	What string `json:"what"`
+	Text string `json:"text"`
 }
 
 // Run is the last run of a detector, for 系统健康.

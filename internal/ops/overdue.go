@@ -39,7 +39,8 @@ type OverdueDetector struct {
 // Kind returns Overdue.
 func (OverdueDetector) Kind() Kind { return Overdue }
 
-// Detect returns a finding for each awaited item past its deadline. It skips items with an obstacle other than a suspension.
+// Detect returns a finding for each awaited item past its deadline. It skips items with an obstacle other
+// than a suspension.
 func (d OverdueDetector) Detect(ctx context.Context, now time.Time) ([]Finding, error) {
 	cal, err := d.Items.Calendar(ctx, "")
 	if err != nil {
@@ -66,8 +67,13 @@ func (d OverdueDetector) Detect(ctx context.Context, now time.Time) ([]Finding, 
 		}
 		f := newItemFinding(item)
 		f.Basis = cmp.Or(item.Basis, stage.Basis)
-		f.Sentence = emphasisedSentence(procedure.ToneRed, "", f.Court,
-			fmt.Sprintf("%s未办「%s」（应于%s前），%s。", by, item.Title, item.Day.Seen(now), describeLastRead(item, now)))
+		f.Sentence = emphasisedSentence(
+			procedure.ToneRed,
+			"",
+			f.Court,
+			fmt.Sprintf("%s未办「%s」（应于%s前），%s。",
+				by, item.Title, item.Day.Seen(now), describeLastRead(item, now)),
+		)
 		if item.Reason == awaited.Task && !item.Since.Before(item.Day.End()) {
 			f.Sentence = describeEarlierDelay("「"+item.Title+"」"+by, f.Court, item.Day, item.Since, now)
 		}
@@ -76,7 +82,8 @@ func (d OverdueDetector) Detect(ctx context.Context, now time.Time) ([]Finding, 
 	return found, nil
 }
 
-// describeEarlierDelay returns the sentence for work that reached its holder only after its last day, at the moment since.
+// describeEarlierDelay returns the sentence for work that reached its holder only after its last day, at
+// the moment since.
 func describeEarlierDelay(delay, holder string, day calendar.Date, since, now time.Time) procedure.Sentence {
 	before := fmt.Sprintf("%s（应于%s前），%s轮到", delay, day.Seen(now), calendar.DateOf(since).Seen(now))
 	return emphasisedSentence(procedure.ToneRed, before, holder, "时已经超期。")
@@ -89,8 +96,17 @@ const FactRow = "row"
 // newItemFinding returns the finding for an awaited item, dated at its due time. The caller adds the sentence.
 func newItemFinding(item awaited.Item) Finding {
 	return Finding{
-		Cause: item.Cause, Since: item.Due, Court: describeHolder(item.Holder), Unit: item.Holder.Unit, Basis: item.Basis,
-		Facts: map[string]string{"task": item.Task, "stage": item.Stage, "title": item.Title, FactRow: item.Case + "/" + item.Stage},
+		Cause: item.Cause,
+		Since: item.Due,
+		Court: describeHolder(item.Holder),
+		Unit:  item.Holder.Unit,
+		Basis: item.Basis,
+		Facts: map[string]string{
+			"task":  item.Task,
+			"stage": item.Stage,
+			"title": item.Title,
+			FactRow: item.Case + "/" + item.Stage,
+		},
 		Cases: []Affected{{Number: item.Case, Title: item.CaseTitle, Task: item.Task}},
 	}
 }
@@ -103,7 +119,8 @@ func describeLastRead(item awaited.Item, now time.Time) string {
 	return "最近一次查看：" + formatDayAndTime(*item.ReadAt, now)
 }
 
-// newWorkdayCounter returns a function that counts the working days since a day. It caches, because many tasks share a day.
+// newWorkdayCounter returns a function that counts the working days since a day. It caches, because many
+// tasks share a day.
 func newWorkdayCounter(cal *calendar.Calendar, now time.Time) func(calendar.Date) int {
 	today, known := calendar.DateOf(now), map[calendar.Date]int{}
 	return func(day calendar.Date) int {

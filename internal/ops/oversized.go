@@ -31,12 +31,13 @@ type OversizedDetector struct {
 // Kind returns Oversized.
 func (OversizedDetector) Kind() Kind { return Oversized }
 
-// leastEvents is the number of recorded events from which a case is checked. Each adds up to a dozen events to the engine's history.
+// leastEvents is the number of recorded events from which a case is checked. Each adds up to a dozen events to the
+// engine's history.
 const leastEvents = 300
 
-// Detect returns findings for open cases with too many recorded inputs or too long an engine history; it ignores those below leastEvents.
-// It asks the engine only about the cases that have changed or already have an incident, and twice an hour about all. After
-// sampleTime it leaves the cases without an incident to the next sweep.
+// Detect returns findings for open cases with too many recorded inputs or too long an engine history; it ignores those
+// below leastEvents. It asks the engine only about the cases that have changed or already have an incident, and twice
+// an hour about all. After sampleTime it leaves the cases without an incident to the next sweep.
 func (d OversizedDetector) Detect(ctx context.Context, now time.Time) ([]Finding, error) {
 	sizes, err := d.Record.CaseSizes(ctx, leastEvents)
 	if err != nil || len(sizes) == 0 {
@@ -59,7 +60,12 @@ func (d OversizedDetector) Detect(ctx context.Context, now time.Time) ([]Finding
 	var found []Finding
 	add := func(cause, number, text string) error {
 		cases, err := loadAffected(ctx, d.Titles, []string{number})
-		found = append(found, Finding{Cause: cause, Court: technicians, Cases: cases, Sentence: plainSentence(text, procedure.ToneYellow)})
+		found = append(found, Finding{
+			Cause:    cause,
+			Court:    technicians,
+			Cases:    cases,
+			Sentence: plainSentence(text, procedure.ToneYellow),
+		})
 		return err
 	}
 	for _, size := range sizes {
@@ -99,6 +105,10 @@ func describeLongHistory(number string, in record.Inside) string {
 }
 
 func describeManyInputs(size record.CaseSize) string {
-	return fmt.Sprintf("办件 %s 重建时要重演的步骤已有 %d 步，到 8000 步左右就不能重建，随后也不能再办。「校正」减少不了这个数。"+
-		"请通知发起单位尽早办结，余下的另行发起。", size.Case, size.Inputs)
+	return fmt.Sprintf(
+		"办件 %s 重建时要重演的步骤已有 %d 步，到 8000 步左右就不能重建，随后也不能再办。「校正」减少不了这个数。"+
+			"请通知发起单位尽早办结，余下的另行发起。",
+		size.Case,
+		size.Inputs,
+	)
 }

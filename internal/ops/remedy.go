@@ -37,7 +37,10 @@ func (Remedy) Values() []Remedy { return Remedies() }
 
 // Remedies lists all repairs.
 func Remedies() []Remedy {
-	return []Remedy{Urge, Reassign, Escalate, Extend, SendBack, Resume, Copy, Terminate, Suspend, Continue, Republish, Retry, Hold, Rewind, Reconcile, Abandon, Redeliver}
+	return []Remedy{
+		Urge, Reassign, Escalate, Extend, SendBack, Resume, Copy, Terminate, Suspend, Continue, Republish, Retry, Hold,
+		Rewind, Reconcile, Abandon, Redeliver,
+	}
 }
 
 type repairSpec struct {
@@ -48,23 +51,125 @@ type repairSpec struct {
 }
 
 var repairSpecs = map[Remedy]repairSpec{
-	Urge:      {label: "催办", next: "提醒办理人，记入经过。", action: procedure.ActUrge, needsApproval: false, followUp: "催办只是提醒，办理以后原因才会消除。"},
-	Reassign:  {label: procedure.Reassign, next: "责任转给选定的岗位或人员。", action: procedure.ActTransfer, needsApproval: false, followUp: ""},
-	Escalate:  {label: "上报上级", next: "上级收到报告，能看到办件。", action: procedure.ActEscalate, needsApproval: false, followUp: "上报只是告知上级，办理以后原因才会消除。"},
-	Extend:    {label: "延期", next: "按延长后的期限重新提醒，只能延长一次。", action: procedure.ActExtend, needsApproval: false, followUp: ""},
-	SendBack:  {label: "退回到环节", next: "从选定的环节重新办理。", action: procedure.ActSendBack, needsApproval: true, followUp: ""},
-	Resume:    {label: "登记回复，恢复计时", next: "从今天起接着计时。", action: procedure.ActResume, needsApproval: false, followUp: ""},
-	Copy:      {label: "召集协调", next: "选定的岗位收到抄送和说明。", action: procedure.ActCopy, needsApproval: false, followUp: "抄送只是请人协调，协调有了结果原因才会消除。"},
-	Terminate: {label: "终止办件", next: "办件立即结束，不能恢复。", action: procedure.ActTerminate, needsApproval: true, followUp: ""},
-	Suspend:   {label: "挂起", next: "解除前谁也不能办理，也不再提醒；法定期限照常计算。", action: procedure.ActSuspend, needsApproval: false, followUp: "挂起不消除原因，查清以后请解除挂起。"},
-	Continue:  {label: "解除挂起", next: "可以继续办理；提醒和征求意见的截止按挂起的时长顺延。", action: procedure.ActContinue, needsApproval: false, followUp: "解除以后还要有人办理，原因才会消除。"},
-	Republish: {label: "补公示", next: "公告从今天起重新公示，公示当日不计。", action: procedure.ActRepublish, needsApproval: false, followUp: ""},
-	Retry:     {label: "立即重试", next: "失败的动作马上再做一次；更正数据以后也用它。", action: "", needsApproval: false, followUp: "重试要过一会儿才有结果，请看下一次检测（每分钟一次）。"},
-	Hold:      {label: "暂停重试", next: "失败的动作不再自动重试，直到「立即重试」。", action: "", needsApproval: false, followUp: "已不再自动重试；更正以后请「立即重试」。"},
-	Rewind:    {label: "修复后重试", next: "让现在的程序重做出错的那一步，之前的记录不变。", action: "", needsApproval: true, followUp: "重做要过一会儿才有结果，请看下一次检测（每分钟一次）。"},
-	Reconcile: {label: "校正", next: "按记录重新生成页面数据；引擎里丢了、旧了、读不出或者历史过长的办件按记录重建，待办和期限不变。不会结束办件。", action: "", needsApproval: false, followUp: ""},
-	Abandon:   {label: "放弃并终止", next: "用于校正不了的办件：办件立即结束，不能恢复；进行中的表决作废，要办须重新发起。", action: "", needsApproval: true, followUp: ""},
-	Redeliver: {label: "重新发送", next: "没有送达的通知再发一次；地址或渠道要先更正。", action: "", needsApproval: false, followUp: "重发要过十几秒才有结果，请看下一次检测（每分钟一次）。"},
+	Urge: {
+		label:         "催办",
+		next:          "提醒办理人，记入经过。",
+		action:        procedure.ActUrge,
+		needsApproval: false,
+		followUp:      "催办只是提醒，办理以后原因才会消除。",
+	},
+	Reassign: {
+		label:         procedure.Reassign,
+		next:          "责任转给选定的岗位或人员。",
+		action:        procedure.ActTransfer,
+		needsApproval: false,
+		followUp:      "",
+	},
+	Escalate: {
+		label:         "上报上级",
+		next:          "上级收到报告，能看到办件。",
+		action:        procedure.ActEscalate,
+		needsApproval: false,
+		followUp:      "上报只是告知上级，办理以后原因才会消除。",
+	},
+	Extend: {
+		label:         "延期",
+		next:          "按延长后的期限重新提醒，只能延长一次。",
+		action:        procedure.ActExtend,
+		needsApproval: false,
+		followUp:      "",
+	},
+	SendBack: {
+		label:         "退回到环节",
+		next:          "从选定的环节重新办理。",
+		action:        procedure.ActSendBack,
+		needsApproval: true,
+		followUp:      "",
+	},
+	Resume: {
+		label:         "登记回复，恢复计时",
+		next:          "从今天起接着计时。",
+		action:        procedure.ActResume,
+		needsApproval: false,
+		followUp:      "",
+	},
+	Copy: {
+		label:         "召集协调",
+		next:          "选定的岗位收到抄送和说明。",
+		action:        procedure.ActCopy,
+		needsApproval: false,
+		followUp:      "抄送只是请人协调，协调有了结果原因才会消除。",
+	},
+	Terminate: {
+		label:         "终止办件",
+		next:          "办件立即结束，不能恢复。",
+		action:        procedure.ActTerminate,
+		needsApproval: true,
+		followUp:      "",
+	},
+	Suspend: {
+		label:         "挂起",
+		next:          "解除前谁也不能办理，也不再提醒；法定期限照常计算。",
+		action:        procedure.ActSuspend,
+		needsApproval: false,
+		followUp:      "挂起不消除原因，查清以后请解除挂起。",
+	},
+	Continue: {
+		label:         "解除挂起",
+		next:          "可以继续办理；提醒和征求意见的截止按挂起的时长顺延。",
+		action:        procedure.ActContinue,
+		needsApproval: false,
+		followUp:      "解除以后还要有人办理，原因才会消除。",
+	},
+	Republish: {
+		label:         "补公示",
+		next:          "公告从今天起重新公示，公示当日不计。",
+		action:        procedure.ActRepublish,
+		needsApproval: false,
+		followUp:      "",
+	},
+	Retry: {
+		label:         "立即重试",
+		next:          "失败的动作马上再做一次；更正数据以后也用它。",
+		action:        "",
+		needsApproval: false,
+		followUp:      "重试要过一会儿才有结果，请看下一次检测（每分钟一次）。",
+	},
+	Hold: {
+		label:         "暂停重试",
+		next:          "失败的动作不再自动重试，直到「立即重试」。",
+		action:        "",
+		needsApproval: false,
+		followUp:      "已不再自动重试；更正以后请「立即重试」。",
+	},
+	Rewind: {
+		label:         "修复后重试",
+		next:          "让现在的程序重做出错的那一步，之前的记录不变。",
+		action:        "",
+		needsApproval: true,
+		followUp:      "重做要过一会儿才有结果，请看下一次检测（每分钟一次）。",
+	},
+	Reconcile: {
+		label:         "校正",
+		next:          "按记录重新生成页面数据；引擎里丢了、旧了、读不出或者历史过长的办件按记录重建，待办和期限不变。不会结束办件。",
+		action:        "",
+		needsApproval: false,
+		followUp:      "",
+	},
+	Abandon: {
+		label:         "放弃并终止",
+		next:          "用于校正不了的办件：办件立即结束，不能恢复；进行中的表决作废，要办须重新发起。",
+		action:        "",
+		needsApproval: true,
+		followUp:      "",
+	},
+	Redeliver: {
+		label:         "重新发送",
+		next:          "没有送达的通知再发一次；地址或渠道要先更正。",
+		action:        "",
+		needsApproval: false,
+		followUp:      "重发要过十几秒才有结果，请看下一次检测（每分钟一次）。",
+	},
 }
 
 // repairsByKind lists the repairs for each kind of incident, the preferred one first.
@@ -84,7 +189,8 @@ var repairsByKind = map[Kind][]Remedy{
 	Oversized:   {Reconcile, Abandon},
 }
 
-// Remedies returns the repairs for a kind of incident, the preferred one first. With none, only the responsible person can resolve it.
+// Remedies returns the repairs for a kind of incident, the preferred one first. With none, only the responsible
+// person can resolve it.
 func (k Kind) Remedies() []Remedy { return repairsByKind[k] }
 
 // Label returns the text of the repair's button.
@@ -100,7 +206,8 @@ func (c Remedy) Action() (a procedure.Action, ok bool) {
 
 // ActsOnWholeCase reports whether the repair acts on the case, and not on one of its tasks.
 func (c Remedy) ActsOnWholeCase() bool {
-	return slices.Contains([]Remedy{Resume, Copy, Terminate, Suspend, Continue, Republish}, c) || repairSpecs[c].action == ""
+	return slices.Contains([]Remedy{Resume, Copy, Terminate, Suspend, Continue, Republish}, c) ||
+		repairSpecs[c].action == ""
 }
 
 // NeedsApproval reports whether the repair is irreversible and so needs a second person's approval.
@@ -119,15 +226,17 @@ const (
 // Values lists the values of the type, for the API.
 func (ProposalState) Values() []ProposalState { return []ProposalState{Pending, Confirmed, Declined} }
 
-// Proposal is a request that awaits a second person's approval (复核): a repair, or a change to a separated role (record.Watched).
+// Proposal is a request that awaits a second person's approval (复核): a repair, or a change to a separated role
+// (record.Watched).
 type Proposal struct {
-	ID       string          `json:"id"`
-	Incident string          `json:"incident" doc:"empty: it was made on a case's page or, without a remedy, is about one of the three officers (三员)"`
-	Area     string          `json:"-"` // if there is no incident: the path of the area whose officers see the proposal
-	Remedy   Remedy          `json:"remedy"`
-	Label    string          `json:"label"`
-	Details  string          `json:"details,omitempty"` // what exactly: to which stage, to whom, how long
-	Sentence string          `json:"sentence"`          // the incident's sentence at the time of the proposal, or the proposed change
+	ID       string `json:"id"`
+	Incident string `json:"incident" doc:"empty: it was made on a case's page or, without a remedy, is about one of the three officers (三员)"`
+	Area     string `json:"-"` // if there is no incident: the path of the area whose officers see the proposal
+	Remedy   Remedy `json:"remedy"`
+	Label    string `json:"label"`
+	Details  string `json:"details,omitempty"` // what exactly: to which stage, to whom, how long
+	// the incident's sentence at the time of the proposal, or the proposed change
+	Sentence string          `json:"sentence"`
 	Cases    []Affected      `json:"cases"`
 	Reason   string          `json:"reason"`
 	Order    json.RawMessage `json:"-"` // the request, to be carried out once it is confirmed

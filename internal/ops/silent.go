@@ -10,8 +10,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// SilentDetector finds items without a deadline that are past their expected day (久无回音): tasks, waits for an outside body, paused
-// clocks, suspended cases, and holders who repeatedly let rounds lapse. It must run after the detectors of failures and vacancies.
+// SilentDetector finds items without a deadline that are past their expected day (久无回音): tasks, waits for an
+// outside body, paused clocks, suspended cases, and holders who repeatedly let rounds lapse. It must run after the
+// detectors of failures and vacancies.
 type SilentDetector struct {
 	Items AwaitedItems
 }
@@ -39,7 +40,8 @@ func (d SilentDetector) Detect(ctx context.Context, now time.Time) ([]Finding, e
 	return found, nil
 }
 
-// newSilenceFinding returns the finding for an item that is past its expected day. days counts the working days since it began.
+// newSilenceFinding returns the finding for an item that is past its expected day. days counts the working
+// days since it began.
 func newSilenceFinding(item awaited.Item, days int, now time.Time) Finding {
 	f := newItemFinding(item)
 	f.Since = item.Since
@@ -47,7 +49,8 @@ func newSilenceFinding(item awaited.Item, days int, now time.Time) Finding {
 	before, after := "等 ", ""
 	switch item.Reason {
 	case awaited.Task:
-		after = fmt.Sprintf(" 办理「%s」%s（原预计%s前），%s。", item.Title, lasted, item.Day.Seen(now), describeLastRead(item, now))
+		after = fmt.Sprintf(" 办理「%s」%s（原预计%s前），%s。",
+			item.Title, lasted, item.Day.Seen(now), describeLastRead(item, now))
 	case awaited.Lapses:
 		before = ""
 		after = fmt.Sprintf("的「%s」已连续 %d 次%s，这一次也还没有办。", item.Title, item.Lapsed, procedure.WhySilent)

@@ -11,8 +11,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// Only a server has the folders and the settings of backups, but a worker runs the sweep. So each server keeps what it sees in
-// a setting of its own, whose name begins with storageSettings, and the detector reads them all.
+// Only a server has the folders and the settings of backups, but a worker runs the sweep. So each server keeps what it
+// sees in a setting of its own, whose name begins with storageSettings, and the detector reads them all.
 const storageSettings = "storage.troubles."
 
 // storageReportLife is how long a report counts, so that the troubles of a removed server end.

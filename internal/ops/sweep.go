@@ -30,7 +30,8 @@ type Sweep struct {
 	Now       func(ctx context.Context) (time.Time, error) // case time
 	Watch     func() time.Time                             // real time, to measure how long a detector takes
 	Logger    *slog.Logger
-	// Duties returns the work that no task asks for, and with an error the part of it that could be read. It may be nil.
+	// Duties returns the work that no task asks for, and with an error the part of it that could be
+	// read. It may be nil.
 	Duties func(context.Context) (awaited.DutyBatch, error)
 }
 
@@ -40,9 +41,9 @@ const detectorTimeout = 20 * time.Second
 // own, and their errors do not always wrap the context's.
 const slowFailure = 5 * time.Second
 
-// Run runs the detectors and merges their findings into the stored incidents; it skips those that need a stopped engine. A failed
-// detector does not stop the others, and becomes an incident unless it is only delayed. The incidents of a failed or
-// skipped detector stay unchanged.
+// Run runs the detectors and merges their findings into the stored incidents; it skips those that need a stopped
+// engine. A failed detector does not stop the others, and becomes an incident unless it is only delayed. The incidents
+// of a failed or skipped detector stay unchanged.
 func (s *Sweep) Run(ctx context.Context) error {
 	now, err := s.Now(ctx)
 	if err != nil {
@@ -57,7 +58,8 @@ func (s *Sweep) Run(ctx context.Context) error {
 	noEngine := false
 	for _, d := range s.Detectors {
 		if noEngine && d.Kind().NeedsEngine() {
-			errs = append(errs, s.Store.Fold(ctx, d.Kind(), now, Run{Kind: d.Kind(), At: now, Error: NoEngine.Title()}, noChanges))
+			errs = append(errs,
+				s.Store.Fold(ctx, d.Kind(), now, Run{Kind: d.Kind(), At: now, Error: NoEngine.Title()}, noChanges))
 			continue
 		}
 		began := s.Watch()
@@ -80,8 +82,9 @@ func (s *Sweep) Run(ctx context.Context) error {
 	return errors.Join(append(errs, s.saveFindings(ctx, run, failed, isUnread))...)
 }
 
-// isDelayed reports whether a run that failed with cause has timed out either for the first time, or within LostAfter of
-// the detector's last success. That happens while the engine works off a backlog of reminders, and needs no operator.
+// isDelayed reports whether a run that failed with cause has timed out either for the first time, or within
+// LostAfter of the detector's last success. That happens while the engine works off a backlog of reminders, and
+// needs no operator.
 func (s *Sweep) isDelayed(ctx context.Context, run Run, cause error) bool {
 	if !errors.Is(cause, context.DeadlineExceeded) && run.Took < slowFailure {
 		return false
@@ -96,8 +99,8 @@ func (s *Sweep) isDelayed(ctx context.Context, run Run, cause error) bool {
 
 func noChanges([]Incident) []Change { return nil }
 
-// saveFindings stores a detector's run and merges its findings into the incidents of its kind. An incident that was not found
-// stays unchanged if isUnread reports that the sweep has not read its duty.
+// saveFindings stores a detector's run and merges its findings into the incidents of its kind. An incident that was not
+// found stays unchanged if isUnread reports that the sweep has not read its duty.
 func (s *Sweep) saveFindings(ctx context.Context, run Run, found []Finding, isUnread func(Incident) bool) error {
 	isChecked := func(i Incident) bool { return !isUnread(i) || hasCause(found, i.Cause) }
 	err := s.Store.Fold(ctx, run.Kind, run.At.Add(-reopenWindow), run, func(known []Incident) []Change {
@@ -123,7 +126,10 @@ func runGuarded[T any](ctx context.Context, read func(context.Context) (T, error
 
 func newFailureFinding(cause, title string, err error, now time.Time) Finding {
 	return Finding{
-		Cause: cause, Sentence: plainSentence("「"+title+"」的检测未能完成，该类问题暂时看不到新情况。", procedure.ToneRed),
-		Since: now, Court: "运维", Facts: map[string]string{"error": err.Error()},
+		Cause:    cause,
+		Sentence: plainSentence("「"+title+"」的检测未能完成，该类问题暂时看不到新情况。", procedure.ToneRed),
+		Since:    now,
+		Court:    "运维",
+		Facts:    map[string]string{"error": err.Error()},
 	}
 }

@@ -48,14 +48,20 @@ type looking struct {
 func (l looking) Kind() Kind                                           { return l.kind }
 func (l looking) Detect(context.Context, time.Time) ([]Finding, error) { return l.look() }
 
-// A detector that fails or panics takes no other with it; that it failed is an incident, and what it found before stands.
+// A detector that fails or panics takes no other with it; that it failed is an incident, and what it
+// found before stands.
 func TestSweep_Failures(t *testing.T) {
 	t.Parallel()
 	k := &shelf{known: map[Kind][]Incident{}, runs: map[Kind]Run{}}
 	found := func() ([]Finding, error) { return []Finding{{Cause: "a", Since: nine}}, nil }
 	late, silent := found, found
 	now := nine
-	s := Sweep{Store: k, Now: func(context.Context) (time.Time, error) { return now, nil }, Watch: func() time.Time { return nine }, Logger: slog.New(slog.DiscardHandler)}
+	s := Sweep{
+		Store:  k,
+		Now:    func(context.Context) (time.Time, error) { return now, nil },
+		Watch:  func() time.Time { return nine },
+		Logger: slog.New(slog.DiscardHandler),
+	}
 	run := func() error {
 		s.Detectors = []Detector{looking{Overdue, late}, looking{Silent, silent}}
 		now = now.Add(time.Minute)
@@ -90,7 +96,17 @@ func (f failures) FailedDeliveries(context.Context) ([]FailedDelivery, error) { 
 // A wrong address is one line, however many reminders went there.
 func TestUndelivered(t *testing.T) {
 	t.Parallel()
-	mail := FailedDelivery{ID: "d1", Case: "1", Title: "甲", Person: "示例-孙一", Unit: "XW-TJ", UnitName: "区统计局", Channel: "邮件", Why: "地址不存在。", At: nine.Add(time.Hour)}
+	mail := FailedDelivery{
+		ID:       "d1",
+		Case:     "1",
+		Title:    "甲",
+		Person:   "示例-孙一",
+		Unit:     "XW-TJ",
+		UnitName: "区统计局",
+		Channel:  "邮件",
+		Why:      "地址不存在。",
+		At:       nine.Add(time.Hour),
+	}
 	again, hook := mail, mail
 	again.ID, again.Case, again.At = "d2", "2", nine
 	hook.ID, hook.Channel = "d3", "企业微信"
@@ -100,7 +116,16 @@ func TestUndelivered(t *testing.T) {
 	require.Equal(t, nine, found[0].Since)
 	require.Len(t, found[0].Cases, 2)
 	require.Equal(t, "给 示例-孙一 的提醒未送达：企业微信，地址不存在。", found[1].Sentence.Text)
-	quota := FailedDelivery{ID: "d4", Case: "1", Person: "甲", Unit: "XW-TJ", Channel: "短信", Why: "余额不足", Shared: true, At: nine}
+	quota := FailedDelivery{
+		ID:      "d4",
+		Case:    "1",
+		Person:  "甲",
+		Unit:    "XW-TJ",
+		Channel: "短信",
+		Why:     "余额不足",
+		Shared:  true,
+		At:      nine,
+	}
 	other := quota
 	other.Person = "乙"
 	found = detect(t, UndeliveredDetector{failures{quota, other}}, nine)
@@ -123,9 +148,17 @@ func TestKinds(t *testing.T) {
 func TestSweep_NoEngine(t *testing.T) {
 	t.Parallel()
 	k, gone := &shelf{known: map[Kind][]Incident{}, runs: map[Kind]Run{}}, errors.New("refused")
-	s := Sweep{Store: k, Now: func(context.Context) (time.Time, error) { return nine, nil }, Watch: func() time.Time { return nine }, Logger: slog.New(slog.DiscardHandler),
-		Detectors: []Detector{Unreachable{func(context.Context) error { return gone }}, looking{Disagree, func() ([]Finding, error) { return nil, gone }},
-			looking{Overdue, func() ([]Finding, error) { return []Finding{{Cause: "a"}}, nil }}}}
+	s := Sweep{
+		Store:  k,
+		Now:    func(context.Context) (time.Time, error) { return nine, nil },
+		Watch:  func() time.Time { return nine },
+		Logger: slog.New(slog.DiscardHandler),
+		Detectors: []Detector{
+			Unreachable{func(context.Context) error { return gone }},
+			looking{Disagree, func() ([]Finding, error) { return nil, gone }},
+			looking{Overdue, func() ([]Finding, error) { return []Finding{{Cause: "a"}}, nil }},
+		},
+	}
 	require.NoError(t, s.Run(t.Context()))
 	require.ElementsMatch(t, []Kind{NoEngine, Overdue}, slices.Collect(maps.Keys(k.known)))
 	gone = nil
@@ -149,12 +182,20 @@ func TestSweep_Timeouts(t *testing.T) {
 		k := &shelf{known: map[Kind][]Incident{}, runs: map[Kind]Run{}}
 		now, watch := nine, nine
 		var failure error
-		slow := looking{Disagree, func() ([]Finding, error) {
-			watch = watch.Add(c.took)
-			return nil, failure
-		}}
-		s := Sweep{Detectors: []Detector{slow}, Store: k, Logger: slog.New(slog.DiscardHandler),
-			Now: func(context.Context) (time.Time, error) { return now, nil }, Watch: func() time.Time { return watch }}
+		slow := looking{
+			Disagree,
+			func() ([]Finding, error) {
+				watch = watch.Add(c.took)
+				return nil, failure
+			},
+		}
+		s := Sweep{
+			Detectors: []Detector{slow},
+			Store:     k,
+			Logger:    slog.New(slog.DiscardHandler),
+			Now:       func(context.Context) (time.Time, error) { return now, nil },
+			Watch:     func() time.Time { return watch },
+		}
 		require.NoError(t, s.Run(t.Context()))
 		failure = c.failure
 		now = now.Add(c.pause)

@@ -29,8 +29,8 @@ type FailedDeliveries interface {
 	FailedDeliveries(ctx context.Context) ([]FailedDelivery, error)
 }
 
-// UndeliveredDetector finds reminders that did not arrive (提醒未送达): one finding for each person and channel, since the wrong
-// address is one cause however many reminders went there, and one for each failure of a whole channel.
+// UndeliveredDetector finds reminders that did not arrive (提醒未送达): one finding for each person and channel, since
+// the wrong address is one cause however many reminders went there, and one for each failure of a whole channel.
 type UndeliveredDetector struct {
 	Deliveries FailedDeliveries
 }
@@ -38,7 +38,8 @@ type UndeliveredDetector struct {
 // Kind returns Undelivered.
 func (UndeliveredDetector) Kind() Kind { return Undelivered }
 
-// Detect groups the failed deliveries into findings: by person and channel, or by channel and reason if the whole channel failed.
+// Detect groups the failed deliveries into findings: by person and channel, or by channel and reason if the
+// whole channel failed.
 func (d UndeliveredDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 	list, err := d.Deliveries.FailedDeliveries(ctx)
 	if err != nil {
@@ -58,7 +59,11 @@ func (d UndeliveredDetector) Detect(ctx context.Context, _ time.Time) ([]Finding
 			i = len(found)
 			at[cause] = i
 			found = append(found, Finding{
-				Cause: cause, Since: f.At, Court: f.UnitName, Unit: f.Unit, Facts: map[string]string{"person": f.Person, "channel": f.Channel, "delivery": f.ID},
+				Cause: cause,
+				Since: f.At,
+				Court: f.UnitName,
+				Unit:  f.Unit,
+				Facts: map[string]string{"person": f.Person, "channel": f.Channel, "delivery": f.ID},
 			})
 		}
 		one := &found[i]
@@ -70,12 +75,14 @@ func (d UndeliveredDetector) Detect(ctx context.Context, _ time.Time) ([]Finding
 		if n := len(one.Cases); n > 1 {
 			more = fmt.Sprintf("，共 %d 条", n)
 		}
-		one.Sentence = emphasisedSentence(procedure.ToneYellow, "给 ", f.Person, " 的提醒未送达："+f.Channel+"，"+trimFullStop(f.Why)+more+"。")
+		one.Sentence = emphasisedSentence(procedure.ToneYellow, "给 ", f.Person,
+			" 的提醒未送达："+f.Channel+"，"+trimFullStop(f.Why)+more+"。")
 	}
 	return append(found, channelFindings(shared)...), nil
 }
 
-// channelFindings groups failed deliveries into one finding per channel and reason, without a unit: a channel serves all districts.
+// channelFindings groups failed deliveries into one finding per channel and reason, without a unit: a channel
+// serves all districts.
 func channelFindings(list []FailedDelivery) []Finding {
 	var found []Finding
 	at := map[string]int{}
@@ -86,7 +93,12 @@ func channelFindings(list []FailedDelivery) []Finding {
 		counts[cause]++
 		if counts[cause] == 1 {
 			at[cause] = len(found)
-			found = append(found, Finding{Cause: cause, Since: f.At, Court: "运维人员", Facts: map[string]string{"channel": f.Channel, "delivery": f.ID}})
+			found = append(found, Finding{
+				Cause: cause,
+				Since: f.At,
+				Court: "运维人员",
+				Facts: map[string]string{"channel": f.Channel, "delivery": f.ID},
+			})
 		}
 		one := &found[at[cause]]
 		if f.At.Before(one.Since) {
@@ -96,7 +108,8 @@ func channelFindings(list []FailedDelivery) []Finding {
 			listed[[2]string{cause, f.Case}] = true
 			one.Cases = append(one.Cases, Affected{Number: f.Case, Title: f.Title})
 		}
-		one.Sentence = emphasisedSentence(procedure.ToneYellow, "", f.Channel+"发不出去", fmt.Sprintf("：%s。%d 条没有送达。", trimFullStop(f.Why), counts[cause]))
+		one.Sentence = emphasisedSentence(procedure.ToneYellow, "", f.Channel+"发不出去",
+			fmt.Sprintf("：%s。%d 条没有送达。", trimFullStop(f.Why), counts[cause]))
 	}
 	return found
 }

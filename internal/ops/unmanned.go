@@ -37,7 +37,8 @@ type UnmannedDetector struct {
 // Kind returns Unmanned.
 func (UnmannedDetector) Kind() Kind { return Unmanned }
 
-// Detect groups the tasks that nobody can act on into findings. A role that is vacant in several units of a district is one finding.
+// Detect groups the tasks that nobody can act on into findings. A role that is vacant in several units of a
+// district is one finding.
 func (d UnmannedDetector) Detect(ctx context.Context, now time.Time) ([]Finding, error) {
 	tasks, err := d.Tasks.UnmannedTasks(ctx, calendar.DateOf(now).String())
 	if err != nil {
@@ -72,8 +73,14 @@ func (d UnmannedDetector) Detect(ctx context.Context, now time.Time) ([]Finding,
 func newUnmannedFinding(cause string, tasks []UnmannedTask) Finding {
 	first := tasks[0]
 	f := Finding{
-		Cause: cause, Court: first.Holder.UnitName, Unit: first.Holder.Unit,
-		Facts: map[string]string{"unit": first.Holder.Unit, "role": string(first.Holder.Role), "user": first.Holder.User},
+		Cause: cause,
+		Court: first.Holder.UnitName,
+		Unit:  first.Holder.Unit,
+		Facts: map[string]string{
+			"unit": first.Holder.Unit,
+			"role": string(first.Holder.Role),
+			"user": first.Holder.User,
+		},
 	}
 	var stages []string
 	units := map[string]string{} // names by path

@@ -7,8 +7,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// findUnrecorded returns a finding for each case whose workflow ended before any event was recorded; it checks at most maxDiffering cases.
-// Their filings are kept and resent, and the engine refuses each time, because the workflow id was already used.
+// findUnrecorded returns a finding for each case whose workflow ended before any event was recorded; it checks at
+// most maxDiffering cases. Their filings are kept and resent, and the engine refuses each time, because the
+// workflow id was already used.
 func (d Differing) findUnrecorded(ctx context.Context) ([]Finding, error) {
 	if d.Unconfirmed == nil {
 		return nil, nil
@@ -34,9 +35,17 @@ func (d Differing) findUnrecorded(ctx context.Context) ([]Finding, error) {
 			continue
 		}
 		does := "已" + endingTexts[in.Status] + "结束"
-		found = append(found, Finding{Cause: o.Case, Since: d.Case(o.Since), Court: technicians,
-			Facts:    map[string]string{FactCase: o.Case, "record": "没有这件办件", "engine": does},
-			Sentence: plainSentence(fmt.Sprintf("办件 %s：申请已收下，引擎显示%s，记录里没有。排除原因以后「校正」，按原申请重新发起。", o.Case, does), procedure.ToneRed)})
+		found = append(found, Finding{
+			Cause: o.Case,
+			Since: d.Case(o.Since),
+			Court: technicians,
+			Facts: map[string]string{FactCase: o.Case, "record": "没有这件办件", "engine": does},
+			Sentence: plainSentence(
+				fmt.Sprintf("办件 %s：申请已收下，引擎显示%s，记录里没有。排除原因以后「校正」，按原申请重新发起。",
+					o.Case, does),
+				procedure.ToneRed,
+			),
+		})
 	}
 	return found, nil
 }

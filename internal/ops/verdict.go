@@ -41,17 +41,29 @@ type Verdict struct {
 	Until   *time.Time // for Waiting: the case time at which the incident resolves if the cause stays absent
 }
 
-// Judge compares the incident before and after a repair, and returns whether its cause is gone, with a Chinese explanation.
+// Judge compares the incident before and after a repair, and returns whether its cause is gone, with a
+// Chinese explanation.
 func (l Look) Judge() Verdict {
 	switch {
 	case l.Other != nil && (l.After.State == Resolved || l.After.Missing != nil):
-		return Verdict{Outcome: Stands, Text: l.doneClause() + "这个原因已检测不到，但办件还因别的原因停住：" + procedure.FullStop(l.Other.Sentence.Text)}
+		return Verdict{
+			Outcome: Stands,
+			Text: l.doneClause() + "这个原因已检测不到，但办件还因别的原因停住：" +
+				procedure.FullStop(l.Other.Sentence.Text),
+		}
 	case l.After.State == Resolved:
 		return l.judgeResolved()
 	case !l.Swept:
-		return Verdict{Outcome: Unknown, Text: l.doneClause() + "检测还没有完成，不知道原因是否消除；检测完成后清单会自己更新。"}
+		return Verdict{
+			Outcome: Unknown,
+			Text:    l.doneClause() + "检测还没有完成，不知道原因是否消除；检测完成后清单会自己更新。",
+		}
 	case l.Run.Error != "":
-		return Verdict{Outcome: Unknown, Text: l.doneClause() + "「" + l.After.Kind.Title() + "」的检测出错，不知道原因是否消除；检测恢复后清单会自己更新。"}
+		return Verdict{
+			Outcome: Unknown,
+			Text: l.doneClause() + "「" + l.After.Kind.Title() +
+				"」的检测出错，不知道原因是否消除；检测恢复后清单会自己更新。",
+		}
 	case l.After.Missing != nil:
 		return l.judgeMissing()
 	}
@@ -65,7 +77,8 @@ func (l Look) Judge() Verdict {
 	return Verdict{Outcome: Stands, Text: text}
 }
 
-// judgeResolved returns the verdict for a resolved incident: closed by a user, ended by the repair, or ended without it.
+// judgeResolved returns the verdict for a resolved incident: closed by a user, ended by the repair, or
+// ended without it.
 func (l Look) judgeResolved() Verdict {
 	switch {
 	case l.After.Quiet:
@@ -73,9 +86,15 @@ func (l Look) judgeResolved() Verdict {
 	case l.Done == 0:
 		return Verdict{Outcome: Gone, Text: l.doneClause() + "原因已经不在，不是这次处置的结果。"}
 	case l.Before.Missing != nil:
-		return Verdict{Outcome: Gone, Text: "原因已消除：处置以前，从 " + formatTimeOfDay(*l.Before.Missing) + " 起就已检测不到。"}
+		return Verdict{
+			Outcome: Gone,
+			Text:    "原因已消除：处置以前，从 " + formatTimeOfDay(*l.Before.Missing) + " 起就已检测不到。",
+		}
 	}
-	return Verdict{Outcome: Mended, Text: "原因已消除：" + formatTimeOfDay(l.Before.Seen) + " 的检测还看得到，处置后的检测已看不到。"}
+	return Verdict{
+		Outcome: Mended,
+		Text:    "原因已消除：" + formatTimeOfDay(l.Before.Seen) + " 的检测还看得到，处置后的检测已看不到。",
+	}
 }
 
 // judgeMissing returns the verdict Waiting, for an incident whose cause has not been absent long enough to resolve it.
@@ -86,8 +105,11 @@ func (l Look) judgeMissing() Verdict {
 	if l.Before.Missing != nil {
 		text += "（在这次处置以前）"
 	}
-	return Verdict{Outcome: Waiting, Until: &until,
-		Text: text + "；可能再来，" + formatTimeOfDay(until) + " 以后的检测（每分钟一次）仍看不到，才算消除。"}
+	return Verdict{
+		Outcome: Waiting,
+		Until:   &until,
+		Text:    text + "；可能再来，" + formatTimeOfDay(until) + " 以后的检测（每分钟一次）仍看不到，才算消除。",
+	}
 }
 
 // doneClause returns the Chinese clause that opens a verdict: to how many cases the repair was applied.

@@ -23,7 +23,14 @@ func TestMerge_How(t *testing.T) {
 		"gone, and done in the silence": {at(-20), at(-40), "原因已消除"},
 		"done, and gone in the silence": {at(-50), at(-40), "处置后已恢复"},
 	} {
-		i := Incident{ID: "i", Kind: Retrying, State: Open, Cured: c.cured, Missing: c.missing, Finding: Finding{Cause: "x"}}
+		i := Incident{
+			ID:      "i",
+			Kind:    Retrying,
+			State:   Open,
+			Cured:   c.cured,
+			Missing: c.missing,
+			Finding: Finding{Cause: "x"},
+		}
 		changes := Merge(Retrying, []Incident{i}, nil, nine.Add(time.Minute))
 		if c.missing == nil {
 			require.Equal(t, Open, changes[0].Incident.State, "%s: patience", name)
@@ -61,7 +68,13 @@ func TestAct_Cured(t *testing.T) {
 func TestJudge(t *testing.T) {
 	t.Parallel()
 	seen := func(count int) Incident {
-		return Incident{Kind: Code, State: Open, Count: count, Seen: nine, Finding: Finding{Sentence: procedure.Sentence{Text: "程序出错，已停住"}}}
+		return Incident{
+			Kind:    Code,
+			State:   Open,
+			Count:   count,
+			Seen:    nine,
+			Finding: Finding{Sentence: procedure.Sentence{Text: "程序出错，已停住"}},
+		}
 	}
 	missed := seen(3)
 	missed.Missing = &nine
@@ -70,18 +83,41 @@ func TestJudge(t *testing.T) {
 		want Outcome
 		text string
 	}{
-		"fewer cases": {look: Look{Remedy: Extend, Done: 2, Before: seen(3), After: seen(1), Swept: true}, want: Stands,
-			text: "已办 2 件；原因尚在：程序出错，已停住。受影响的办件由 3 件减为 1 件。"},
-		"nothing done, still there": {look: Look{Remedy: Urge, Before: seen(3), After: seen(3), Swept: true}, want: Stands, text: "没有一件办成；原因尚在：程序出错，已停住。"},
-		"missed already before": {look: Look{Remedy: Rewind, Done: 1, Before: missed, After: missed, Swept: true}, want: Waiting,
-			text: "已重试 1 件；原因从 09:00:00 起检测不到（在这次处置以前）；可能再来，09:01:00 以后的检测（每分钟一次）仍看不到，才算消除。"},
-		"recovered before the retry": {look: Look{Remedy: Rewind, Before: missed, After: missed, Swept: true}, want: Waiting,
-			text: "办件已经恢复，不用重试；原因从 09:00:00 起检测不到（在这次处置以前）；可能再来，09:01:00 以后的检测（每分钟一次）仍看不到，才算消除。"},
-		"no retry, and still crashed": {look: Look{Remedy: Rewind, Before: seen(3), After: seen(3), Swept: true}, want: Stands, text: "没有一件办成；原因尚在：程序出错，已停住。"},
-		"the scheduled sweep has resolved it": {look: Look{Remedy: Extend, Done: 1, Before: seen(1), After: Incident{Kind: Code, State: Resolved}}, want: Mended,
-			text: "原因已消除：09:00:00 的检测还看得到，处置后的检测已看不到。"},
-		"another incident beside one that stands": {look: Look{Remedy: Extend, Done: 1, Before: seen(1), After: seen(1), Swept: true, Other: &Incident{}}, want: Stands,
-			text: "已办 1 件；原因尚在：程序出错，已停住。"},
+		"fewer cases": {
+			look: Look{Remedy: Extend, Done: 2, Before: seen(3), After: seen(1), Swept: true},
+			want: Stands,
+			text: "已办 2 件；原因尚在：程序出错，已停住。受影响的办件由 3 件减为 1 件。",
+		},
+		"nothing done, still there": {
+			look: Look{Remedy: Urge, Before: seen(3), After: seen(3), Swept: true},
+			want: Stands,
+			text: "没有一件办成；原因尚在：程序出错，已停住。",
+		},
+		"missed already before": {
+			look: Look{Remedy: Rewind, Done: 1, Before: missed, After: missed, Swept: true},
+			want: Waiting,
+			text: "已重试 1 件；原因从 09:00:00 起检测不到（在这次处置以前）；可能再来，09:01:00 以后的检测（每分钟一次）仍看不到，才算消除。",
+		},
+		"recovered before the retry": {
+			look: Look{Remedy: Rewind, Before: missed, After: missed, Swept: true},
+			want: Waiting,
+			text: "办件已经恢复，不用重试；原因从 09:00:00 起检测不到（在这次处置以前）；可能再来，09:01:00 以后的检测（每分钟一次）仍看不到，才算消除。",
+		},
+		"no retry, and still crashed": {
+			look: Look{Remedy: Rewind, Before: seen(3), After: seen(3), Swept: true},
+			want: Stands,
+			text: "没有一件办成；原因尚在：程序出错，已停住。",
+		},
+		"the scheduled sweep has resolved it": {
+			look: Look{Remedy: Extend, Done: 1, Before: seen(1), After: Incident{Kind: Code, State: Resolved}},
+			want: Mended,
+			text: "原因已消除：09:00:00 的检测还看得到，处置后的检测已看不到。",
+		},
+		"another incident beside one that stands": {
+			look: Look{Remedy: Extend, Done: 1, Before: seen(1), After: seen(1), Swept: true, Other: &Incident{}},
+			want: Stands,
+			text: "已办 1 件；原因尚在：程序出错，已停住。",
+		},
 	} {
 		v := c.look.Judge()
 		require.Equal(t, c.want, v.Outcome, name)

@@ -13,20 +13,23 @@ type StageAnswer struct {
 	Event procedure.Event
 }
 
-// DecisiveAnswers returns the answers in the last round of a stage that has ended, without those that were taken back. If some
-// match the stage's result, it returns only those. It leaves out the added signers and helpers among tasks.
+// DecisiveAnswers returns the answers in the last round of a stage that has ended, without those that were taken back.
+// If some match the stage's result, it returns only those. It leaves out the added signers and helpers among tasks.
 func DecisiveAnswers(events []procedure.Event, stage string, tasks []Task) (ended []StageAnswer) {
 	var open []StageAnswer
 	for _, e := range events {
 		var a procedure.Answered // the other two payloads have the members that are read of them
-		if !slices.Contains([]procedure.EventType{procedure.TaskAnswered, procedure.TaskReopened, procedure.StageLeft}, e.Type) ||
+		if !slices.Contains([]procedure.EventType{
+			procedure.TaskAnswered, procedure.TaskReopened, procedure.StageLeft,
+		}, e.Type) ||
 			json.Unmarshal(e.Data, &a) != nil {
 			continue
 		}
 		open = slices.DeleteFunc(open, func(old StageAnswer) bool { return old.Task == a.Task })
 		switch {
 		case a.Stage != stage:
-		case e.Type == procedure.StageLeft && len(open) == 0: // the round of another unit, which the refusal of one has ended
+		case e.Type == procedure.StageLeft && len(open) == 0:
+			// the round of another unit, which the refusal of one has ended
 		case e.Type == procedure.StageLeft:
 			prevailed := slices.DeleteFunc(slices.Clone(open), func(o StageAnswer) bool { return o.Answer != a.Answer })
 			ended, open = open, nil

@@ -22,10 +22,17 @@ func TestOnlyAnswersThatStandAndPrevailAreDecisive(t *testing.T) {
 	}
 	left := event(procedure.StageLeft, "", procedure.Left{Stage: "review", Answer: procedure.Agree})
 	for name, events := range map[string][]procedure.Event{
-		"another answer":   {says("甲", "abstain"), says("乙", procedure.Agree), left},
-		"taken back":       {says("甲", procedure.Agree), event(procedure.TaskReopened, "甲", procedure.Tasked{Task: "甲"}), says("乙", procedure.Agree), left},
+		"another answer": {says("甲", "abstain"), says("乙", procedure.Agree), left},
+		"taken back": {
+			says("甲", procedure.Agree),
+			event(procedure.TaskReopened, "甲", procedure.Tasked{Task: "甲"}),
+			says("乙", procedure.Agree),
+			left,
+		},
 		"an earlier round": {says("甲", procedure.Agree), left, says("乙", procedure.Agree), left},
 	} {
-		require.Equal(t, []string{"乙"}, slicex.Map(DecisiveAnswers(events, "review", nil), func(a StageAnswer) string { return a.Event.Actor.Name }), name)
+		require.Equal(t, []string{"乙"}, slicex.Map(DecisiveAnswers(events, "review", nil), func(a StageAnswer) string {
+			return a.Event.Actor.Name
+		}), name)
 	}
 }

@@ -38,7 +38,8 @@ const (
 	CodeAttached   = "attachment.used"
 )
 
-// ErrNoFile returns the error for an attachment that does not exist or that another user uploaded. The user cannot tell which.
+// ErrNoFile returns the error for an attachment that does not exist or that another user uploaded. The user
+// cannot tell which.
 func ErrNoFile(id string) error {
 	return procedure.Errorf(procedure.Invalid, CodeAttachment, "附件 %.80s 不存在，请重新上传", id)
 }

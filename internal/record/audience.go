@@ -6,14 +6,15 @@ import (
 	"gongzhi/procedure"
 )
 
-// Audience lists the unit paths and holders that may see one of a set of cases. It may list too many, because it ignores the
-// limits of delegations. It saves a query for scopes that certainly see none of the cases.
+// Audience lists the unit paths and holders that may see one of a set of cases. It may list too many, because it
+// ignores the limits of delegations. It saves a query for scopes that certainly see none of the cases.
 type Audience struct {
 	Paths   map[string]bool
 	Holders map[procedure.Holder]bool // with a unit and a role, or with a user alone
 }
 
-// MayInclude reports whether a reader with scope s might see one of the audience's cases. A nil audience includes all readers.
+// MayInclude reports whether a reader with scope s might see one of the audience's cases. A nil audience
+// includes all readers.
 func (a *Audience) MayInclude(s Scope) bool {
 	return a == nil || slices.ContainsFunc(s, func(g Grant) bool {
 		return g.Everything || slices.ContainsFunc(g.Areas(), func(path string) bool { return a.Paths[path] }) ||

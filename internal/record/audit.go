@@ -42,10 +42,27 @@ const (
 func (AuditKind) Values() []AuditKind { return slices.Sorted(maps.Keys(auditTitles)) }
 
 var auditTitles = map[AuditKind]string{
-	AuditAccount: "账号", AuditPost: "岗位", AuditUnit: "单位", AuditCalendar: "工作日历", AuditList: "清单", AuditTemplate: "模板", AuditTerm: "届满日期",
-	AuditDelegation: "委托", AuditSignIn: "登录", AuditRefusal: "越权被拒", AuditOperation: "运行监控", AuditLog: "管理记录", AuditRegister: "台账",
-	AuditSupplier: "供应商", AuditRoll: "查阅名单", AuditRetention: "保存期限", AuditExport: "导出档案", AuditDefinition: "事项设计", AuditIndicators: "指标",
-	AuditFeedback: "投诉建议", AuditIntervention: "终止和退回",
+	AuditAccount:      "账号",
+	AuditPost:         "岗位",
+	AuditUnit:         "单位",
+	AuditCalendar:     "工作日历",
+	AuditList:         "清单",
+	AuditTemplate:     "模板",
+	AuditTerm:         "届满日期",
+	AuditDelegation:   "委托",
+	AuditSignIn:       "登录",
+	AuditRefusal:      "越权被拒",
+	AuditOperation:    "运行监控",
+	AuditLog:          "管理记录",
+	AuditRegister:     "台账",
+	AuditSupplier:     "供应商",
+	AuditRoll:         "查阅名单",
+	AuditRetention:    "保存期限",
+	AuditExport:       "导出档案",
+	AuditDefinition:   "事项设计",
+	AuditIndicators:   "指标",
+	AuditFeedback:     "投诉建议",
+	AuditIntervention: "终止和退回",
 }
 
 // Title returns the display name of the kind.
@@ -113,7 +130,8 @@ func AuditActorOf(ctx context.Context) (AuditActor, bool) {
 	return d, known
 }
 
-// AreaOf returns the path of the subtree that an administrator in unit u governs: that of u's district, or else of u's topmost ancestor.
+// AreaOf returns the path of the subtree that an administrator in unit u governs: that of u's district, or else of u's
+// topmost ancestor.
 func AreaOf(u Unit) string {
 	if u.District != "" {
 		if before, _, ok := strings.Cut(u.Path, "/"+u.District+"/"); ok {

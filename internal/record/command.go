@@ -29,11 +29,13 @@ type Command struct {
 	SecondPerson string `json:"second_person,omitempty"`
 	// LateReason says why an answer with an earlier day was typed late.
 	LateReason string `json:"late_reason,omitempty"`
-	// Warnings are those that the applicant was shown for the application that it files or corrects, or the doubts about any other answer.
+	// Warnings are those that the applicant was shown for the application that it files or corrects, or the doubts
+	// about any other answer.
 	Warnings []procedure.Finding `json:"warnings,omitzero"`
 	// ToldOfPayment get a message with the doubts of an answer that records a payment.
 	ToldOfPayment []procedure.Holder `json:"told_of_payment,omitempty"`
-	// NoticeTexts are the bodies of a correction's notices, each with the corrected facts, by the id of the notice that it corrects.
+	// NoticeTexts are the bodies of a correction's notices, each with the corrected facts, by the id of the notice
+	// that it corrects.
 	NoticeTexts map[string]procedure.NoticeRecord `json:"notice_texts,omitempty"`
 	// Opinions are the right texts of the opinions that a correction corrects, by the event of their answer.
 	Opinions map[int64]string `json:"opinions,omitempty"`
@@ -71,5 +73,11 @@ type CommandEnd struct {
 
 // Refused returns the CommandEnd to store for a command that was refused with e.
 func Refused(e *procedure.Error) CommandEnd {
-	return CommandEnd{State: CommandRefused, Refusal: e.Kind, Code: e.Code, Reason: procedure.FullStop(e.Message), Kept: e.Kept}
+	return CommandEnd{
+		State:   CommandRefused,
+		Refusal: e.Kind,
+		Code:    e.Code,
+		Reason:  procedure.FullStop(e.Message),
+		Kept:    e.Kept,
+	}
 }

@@ -7,8 +7,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// Connection is another system that the steps of a district's definitions call, or wait for. Definitions refer to it by its name, which
-// never changes.
+// Connection is another system that the steps of a district's definitions call, or wait for. Definitions refer to it by
+// its name, which never changes.
 type Connection struct {
 	ID       string
 	District string
@@ -28,7 +28,8 @@ func FindConnection(all []Connection, name string) (Connection, bool) {
 
 // ErrConnectionChanged returns the refusal of a change to a connection that somebody else has changed meanwhile.
 func ErrConnectionChanged() *procedure.Error {
-	return procedure.Errorf(procedure.Conflict, "connection.moved", "别人刚刚改过这个外部系统，您的没有保存。请刷新页面再看。")
+	return procedure.Errorf(procedure.Conflict, "connection.moved",
+		"别人刚刚改过这个外部系统，您的没有保存。请刷新页面再看。")
 }
 
 // Endpoint is where and how a system is called. It is stored encrypted.

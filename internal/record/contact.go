@@ -30,7 +30,8 @@ func (c Contact) Change() ContactChange {
 	return ContactChange{Phone: given(c.Phone), Mail: given(c.Mail), Workplace: given(c.Workplace)}
 }
 
-// mobile matches a mainland mobile number with an optional country code, and the marks that people put between its digits.
+// mobile matches a mainland mobile number with an optional country code, and the marks that people put
+// between its digits.
 var mobile = regexp.MustCompile(`^(?:\(?(?:\+|00) ?86\)?|86)?[ .-]*(1[3-9](?:[ .-]*[0-9]){9})(?:$|[^0-9])`)
 
 var dashes = strings.NewReplacer("‐", "-", "‑", "-", "–", "-", "—", "-", "−", "-", "\u00a0", " ", "\u3000", " ")
@@ -52,7 +53,8 @@ func Mobiles(text string) []string {
 	return found
 }
 
-// mailAddress matches an address in ASCII whose domain has a dot, and namedAddress one as mail programs copy it: 林杏 <lin@example.cn>.
+// mailAddress matches an address in ASCII whose domain has a dot, and namedAddress one as mail programs copy it: 林杏
+// <lin@example.cn>.
 var (
 	mailAddress  = regexp.MustCompile(`^([\w%+&'=#-]+(?:\.[\w%+&'=#-]+)*)@([A-Za-z0-9-]+(?:\.[A-Za-z0-9-]+)+)$`)
 	namedAddress = regexp.MustCompile(`^[^<>@]*<([^<>]*)>$`)
@@ -68,7 +70,8 @@ func ParseMail(text string) (string, bool) {
 	return m[1] + "@" + strings.ToLower(m[2]), true
 }
 
-// workplaceAccount matches the user ids of 企业微信 and 钉钉. Both use other marks to separate recipients, and 企业微信 reads @all as everybody.
+// workplaceAccount matches the user ids of 企业微信 and 钉钉. Both use other marks to separate recipients, and 企业微信
+// reads @all as everybody.
 var workplaceAccount = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9_@.-]{0,63}$`)
 
 // WorkplaceRule says in Chinese what ParseWorkplace accepts.
@@ -80,7 +83,8 @@ func ParseWorkplace(text string) (string, bool) {
 	return text, workplaceAccount.MatchString(text)
 }
 
-// Masked returns a copy with the middle of the phone number and of the mail address hidden, for permanent records. Workplace is not masked.
+// Masked returns a copy with the middle of the phone number and of the mail address hidden, for permanent records.
+// Workplace is not masked.
 func (c Contact) Masked() Contact {
 	if len(c.Phone) > 7 {
 		c.Phone = c.Phone[:3] + "****" + c.Phone[len(c.Phone)-4:]

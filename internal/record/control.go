@@ -8,8 +8,9 @@ import (
 	"gongzhi/calendar"
 )
 
-// ControlDays is how long an account stays under the control of whoever created or reset it, counted from when its holder set a
-// password. No law fixes it. It is not a setting, because the administrator whom it restrains could lower it.
+// ControlDays is how long an account stays under the control of whoever created or reset it, counted from
+// when its holder set a password. No law fixes it. It is not a setting, because the administrator whom it
+// restrains could lower it.
 const ControlDays = 30
 
 // ControlKind is how somebody gained control of another person's account.
@@ -27,12 +28,17 @@ const (
 
 // Title returns the Chinese name of the change that was made to the account.
 func (k ControlKind) Title() string {
-	return map[ControlKind]string{ControlCreated: "新建", ControlPassword: "重置密码", ControlFactor: "清除动态口令",
-		ControlIdentity: "改绑统一身份认证", ControlWorkplace: "设置企业微信或钉钉账号"}[k]
+	return map[ControlKind]string{
+		ControlCreated:   "新建",
+		ControlPassword:  "重置密码",
+		ControlFactor:    "清除动态口令",
+		ControlIdentity:  "改绑统一身份认证",
+		ControlWorkplace: "设置企业微信或钉钉账号",
+	}[k]
 }
 
-// Control is a change to an account that one other person made alone, and after which that person may be able to sign in to it. All
-// times are case time.
+// Control is a change to an account that one other person made alone, and after which that person may be able to sign
+// in to it. All times are case time.
 type Control struct {
 	ID           string
 	User, Name   string
@@ -43,15 +49,18 @@ type Control struct {
 	Claimed      time.Time // when the holder next set a password; zero: not yet
 	Cleared      time.Time // from when on a second officer vouches for the account (核实本人); zero: nobody has
 	VerifierName string
-	Anchor       string // path of the area of which the holder is one of the first officers; the control does not count there
+	// path of the area of which the holder is one of the first officers; the control does not count there
+	Anchor string
 }
 
-// Recent reports whether at is not before the change c, and the holder has set no password since or did so under ControlDays before at.
+// Recent reports whether at is not before the change c, and the holder has set no password since or did so under
+// ControlDays before at.
 func (c Control) Recent(at time.Time) bool {
 	return !at.Before(c.At) && (c.Claimed.IsZero() || at.Before(c.Claimed.AddDate(0, 0, ControlDays)))
 }
 
-// Holds reports whether c.By could still use the account at a moment: c is Recent, and no second officer had vouched for it.
+// Holds reports whether c.By could still use the account at a moment: c is Recent, and no second officer
+// had vouched for it.
 func (c Control) Holds(at time.Time) bool {
 	return c.Recent(at) && (c.Cleared.IsZero() || at.Before(c.Cleared))
 }
@@ -85,16 +94,19 @@ func (e *UncheckedError) Error() string { return "the first person of the step h
 
 type checkedKey struct{}
 
-// WithChecked returns a context for CheckSecond. acts are first parts of two-person steps, verified to be by someone other than the caller.
+// WithChecked returns a context for CheckSecond. acts are first parts of two-person steps, verified to be by someone
+// other than the caller.
 func WithChecked(ctx context.Context, acts []Act) context.Context {
 	return context.WithValue(ctx, checkedKey{}, acts)
 }
 
-// CheckSecond returns *UncheckedError if first is not among the acts that WithChecked put in ctx. A store calls it inside the
-// transaction that completes a two-person step, so that one person cannot do both parts. Without WithChecked it returns nil.
+// CheckSecond returns *UncheckedError if first is not among the acts that WithChecked put in ctx. A store calls it
+// inside the transaction that completes a two-person step, so that one person cannot do both parts. Without
+// WithChecked it returns nil.
 func CheckSecond(ctx context.Context, first Act) error {
 	checked, guarded := ctx.Value(checkedKey{}).([]Act)
-	if !guarded || slices.ContainsFunc(checked, func(a Act) bool { return a.User == first.User && a.At.Equal(first.At) }) {
+	if !guarded ||
+		slices.ContainsFunc(checked, func(a Act) bool { return a.User == first.User && a.At.Equal(first.At) }) {
 		return nil
 	}
 	return &UncheckedError{first}

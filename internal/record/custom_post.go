@@ -7,8 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// CustomPost is a post that a district defines (自设岗位): a title, and the built-in duties that it carries. An appointment to it is stored
-// as one Post per duty, so that seats, policies and notifications need to know only roles.
+// CustomPost is a post that a district defines (自设岗位): a title, and the built-in duties that it carries. An
+// appointment to it is stored as one Post per duty, so that seats, policies and notifications need to know only roles.
 type CustomPost struct {
 	ID      string           `json:"id"`
 	Owner   string           `json:"owner" doc:"code of the district or city in whose units it can be held"`
@@ -19,26 +19,29 @@ type CustomPost struct {
 	Version int64            `json:"version" doc:"grows with each change"`
 }
 
-// AppliesTo reports whether u is the district or city that owns the custom post, or lies below it. It does not check c.Level.
+// AppliesTo reports whether u is the district or city that owns the custom post, or lies below it. It does
+// not check c.Level.
 func (c CustomPost) AppliesTo(u Unit) bool { return strings.Contains(u.Path, "/"+c.Owner+"/") }
 
-// Roles returns the roles that a holder of the custom post gets: c.Role and c.Duties. A post that has no duties, or drafts for
-// its unit and at most reads there too, also gets procedure.Member. So its holder is among all staff of the unit. A post that only
-// reads does not get it, because a member can act on cases.
+// Roles returns the roles that a holder of the custom post gets: c.Role and c.Duties. A post that has no duties, or
+// drafts for its unit and at most reads there too, also gets procedure.Member. So its holder is among all staff of the
+// unit. A post that only reads does not get it, because a member can act on cases.
 func (c CustomPost) Roles() []procedure.Role {
 	if c.Role != "" {
 		return append([]procedure.Role{c.Role}, c.Duties...)
 	}
 	onlyReads := slices.Equal(c.Duties, []procedure.Role{procedure.UnitReader})
-	hasOtherDuty := slices.ContainsFunc(c.Duties, func(r procedure.Role) bool { return r != procedure.Assistant && r != procedure.UnitReader })
+	hasOtherDuty := slices.ContainsFunc(c.Duties, func(r procedure.Role) bool {
+		return r != procedure.Assistant && r != procedure.UnitReader
+	})
 	if onlyReads || hasOtherDuty {
 		return c.Duties
 	}
 	return append(slices.Clip(c.Duties), procedure.Member)
 }
 
-// Allows reports whether an appointment to the custom post may have a role. Those who were appointed before it had a level
-// remain members, because their cases and tasks name that role.
+// Allows reports whether an appointment to the custom post may have a role. Those who were appointed before it had a
+// level remain members, because their cases and tasks name that role.
 func (c CustomPost) Allows(role procedure.Role) bool {
 	return slices.Contains(c.Roles(), role) || (role == procedure.Member && c.Role != "")
 }

@@ -28,8 +28,8 @@ type RunningDeadline struct {
 	CaseTitle string
 }
 
-// Recompute recomputes the deadline with another calendar. moves reports whether it would end on another day. A deadline
-// announced to the public never moves, nor does a date that the case itself names.
+// Recompute recomputes the deadline with another calendar. moves reports whether it would end on another day. A
+// deadline announced to the public never moves, nor does a date that the case itself names.
 func (d RunningDeadline) Recompute(cal *calendar.Calendar) (next calendar.Deadline, moves bool, err error) {
 	if procedure.IsAnnouncedClock(d.Clock) || d.Deadline.Deadline.Rule.Period.N == 0 {
 		return d.Deadline.Deadline, false, nil

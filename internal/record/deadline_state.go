@@ -7,9 +7,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// StateName returns in Chinese whether a deadline is running, overdue, paused, met or missed. A period that is waited out, such as a display, is
-// neither met nor missed; nor is that of a task dropped when its case ended, or one whose tasks were all closed unanswered.
-// waits and tasks are those of its case.
+// StateName returns in Chinese whether a deadline is running, overdue, paused, met or missed. A period that is waited
+// out, such as a display, is neither met nor missed; nor is that of a task dropped when its case ended, or one whose
+// tasks were all closed unanswered. waits and tasks are those of its case.
 func (d Deadline) StateName(waits []Wait, tasks []Task, now time.Time) string {
 	switch {
 	case d.HasMissedPeriod() && d.State == "stopped":
@@ -26,7 +26,9 @@ func (d Deadline) StateName(waits []Wait, tasks []Task, now time.Time) string {
 		return "已结束"
 	}
 	awaited := slices.ContainsFunc(waits, d.IsAwaitedBy)
-	dropped := slices.ContainsFunc(tasks, func(t Task) bool { return t.Clock == d.Clock && t.ClosedFor() == procedure.DropCaseEnded })
+	dropped := slices.ContainsFunc(tasks, func(t Task) bool {
+		return t.Clock == d.Clock && t.ClosedFor() == procedure.DropCaseEnded
+	})
 	has := func(state TaskState) bool {
 		return slices.ContainsFunc(tasks, func(t Task) bool { return t.Clock == d.Clock && t.State == state })
 	}
@@ -42,7 +44,8 @@ func (d Deadline) StateName(waits []Wait, tasks []Task, now time.Time) string {
 	return "到期后结束"
 }
 
-// isMetOnEarlierDay reports whether the last task on the deadline's clock was done in time, on a day before its answer was typed.
+// isMetOnEarlierDay reports whether the last task on the deadline's clock was done in time, on a day before its
+// answer was typed.
 func (d Deadline) isMetOnEarlierDay(tasks []Task) bool {
 	for _, t := range slices.Backward(tasks) {
 		if t.Clock == d.Clock && t.State == TaskDone {
@@ -52,7 +55,8 @@ func (d Deadline) isMetOnEarlierDay(tasks []Task) bool {
 	return slices.ContainsFunc(tasks, d.IsMetByEarlierDayOf)
 }
 
-// IsMetByEarlierDayOf reports whether the answer to t has stopped this period of the whole case, and names a day within it.
+// IsMetByEarlierDayOf reports whether the answer to t has stopped this period of the whole case, and
+// names a day within it.
 func (d Deadline) IsMetByEarlierDayOf(t Task) bool {
 	if d.IsOfOneRound() || d.Stopped == nil || t.ClosedAt == nil || t.HappenedOn.IsZero() {
 		return false
@@ -60,7 +64,8 @@ func (d Deadline) IsMetByEarlierDayOf(t Task) bool {
 	return d.Stopped.Sub(*t.ClosedAt).Abs() < time.Hour && !t.HappenedOn.End().After(d.Deadline.Due)
 }
 
-// IsAwaitedBy reports whether w waits only for the deadline's period to pass, and not for people, such as voters, to act within it.
+// IsAwaitedBy reports whether w waits only for the deadline's period to pass, and not for people, such as voters,
+// to act within it.
 func (d Deadline) IsAwaitedBy(w Wait) bool {
 	if w.What == "" {
 		return isLegacyWaitFor(w, d)

@@ -32,13 +32,39 @@ func TestDeadlineStateName(t *testing.T) {
 		"voting was cut short":     {stopped: early, waits: voting, tasks: nil, want: "按期结束"},
 		"dropped with its case":    {stopped: early, waits: nil, tasks: ended("k"), want: "中途停止"},
 		"another task was dropped": {stopped: early, waits: nil, tasks: ended("other"), want: "按期结束"},
-		"a code outranks words":    {stopped: early, waits: nil, tasks: []Task{{Clock: "k", DropCause: procedure.DropUnneeded, WhyClosed: "办件已结束"}}, want: "按期结束"},
-		"nobody has answered":      {stopped: early, waits: nil, tasks: []Task{{Clock: "k", State: TaskClosed}}, want: "中途停止"},
-		"a colleague has answered": {stopped: early, waits: nil, tasks: []Task{{Clock: "k", State: TaskClosed}, {Clock: "k", State: TaskDone}}, want: "按期结束"},
-		"a wait without a code":    {stopped: due, waits: []Wait{{For: "公示届满"}}, tasks: nil, want: "已届满"},
-		"a task without a code":    {stopped: early, waits: nil, tasks: []Task{{Clock: "k", WhyClosed: "办件已结束：撤销"}}, want: "中途停止"},
+		"a code outranks words": {
+			stopped: early,
+			waits:   nil,
+			tasks:   []Task{{Clock: "k", DropCause: procedure.DropUnneeded, WhyClosed: "办件已结束"}},
+			want:    "按期结束",
+		},
+		"nobody has answered": {
+			stopped: early,
+			waits:   nil,
+			tasks:   []Task{{Clock: "k", State: TaskClosed}},
+			want:    "中途停止",
+		},
+		"a colleague has answered": {
+			stopped: early,
+			waits:   nil,
+			tasks:   []Task{{Clock: "k", State: TaskClosed}, {Clock: "k", State: TaskDone}},
+			want:    "按期结束",
+		},
+		"a wait without a code": {stopped: due, waits: []Wait{{For: "公示届满"}}, tasks: nil, want: "已届满"},
+		"a task without a code": {
+			stopped: early,
+			waits:   nil,
+			tasks:   []Task{{Clock: "k", WhyClosed: "办件已结束：撤销"}},
+			want:    "中途停止",
+		},
 	} {
-		d := Deadline{Clock: "k", Title: "公示", State: "stopped", Stopped: &c.stopped, Deadline: calendar.Deadline{Due: due}}
+		d := Deadline{
+			Clock:    "k",
+			Title:    "公示",
+			State:    "stopped",
+			Stopped:  &c.stopped,
+			Deadline: calendar.Deadline{Due: due},
+		}
 		require.Equal(t, c.want, d.StateName(c.waits, c.tasks, due), name)
 	}
 	require.Equal(t, "已结束", Deadline{State: "stopped", Stopped: &due}.StateName(nil, nil, due))

@@ -48,8 +48,8 @@ type FeedbackGrant struct {
 	Unit string
 }
 
-// FeedbackFilter selects the feedback that User wrote or, with Received, that User may answer. Waiting feedback of others is listed oldest
-// first, and all else newest first.
+// FeedbackFilter selects the feedback that User wrote or, with Received, that User may answer. Waiting feedback of
+// others is listed oldest first, and all else newest first.
 type FeedbackFilter struct {
 	User     string
 	Received bool

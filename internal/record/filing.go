@@ -16,7 +16,8 @@ type Filing struct {
 	Attachments []string        `json:"attachments"`
 	At          time.Time       `json:"at"`
 	Versions    []FormVersion   `json:"versions,omitempty"` // where it was corrected: all, from the first
-	// PrivateErased says that the private fields are missing because their retention period is over. Only CaseFiling sets it.
+	// PrivateErased says that the private fields are missing because their retention period is over. Only
+	// CaseFiling sets it.
 	PrivateErased bool `json:"-"`
 	// Command is the id of the command that filed it.
 	Command string `json:"-"`

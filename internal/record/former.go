@@ -4,7 +4,8 @@ import "strings"
 
 // Earlier releases recorded some things only in words. Those words are read here, for the records that have no code.
 
-// isLegacyWaitFor reports whether a wait of an earlier release, which has no code, is for the end of a deadline's period.
+// isLegacyWaitFor reports whether a wait of an earlier release, which has no code, is for the end of a
+// deadline's period.
 func isLegacyWaitFor(w Wait, d Deadline) bool { return w.For == d.Title+"届满" }
 
 // hasEmergencyTitle reports whether the title of a case marks it as an emergency.

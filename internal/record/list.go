@@ -19,8 +19,8 @@ type ListVersion struct {
 	Items     []procedure.ListItem `json:"items,omitempty"`
 }
 
-// HasImportedItems reports whether some item was imported, not admitted by a case. Without one the list is incomplete: admitted
-// items say nothing about other work.
+// HasImportedItems reports whether some item was imported, not admitted by a case. Without one the list is incomplete:
+// admitted items say nothing about other work.
 func (v ListVersion) HasImportedItems() bool {
 	return slices.ContainsFunc(v.Items, func(i procedure.ListItem) bool { return i.Case == "" })
 }

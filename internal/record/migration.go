@@ -7,8 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Migration is an administrator's order to move running cases of a definition to another version. The store keeps the latest one of each
-// definition; the audit log has all.
+// Migration is an administrator's order to move running cases of a definition to another version. The store keeps the
+// latest one of each definition; the audit log has all.
 type Migration struct {
 	ID        string          `json:"id"`
 	Kind      procedure.Kind  `json:"kind"`

@@ -14,7 +14,8 @@ type Missed struct {
 	By  string    `json:"by,omitempty" doc:"who held the task then; empty for a clock, and for a vacant post"`
 }
 
-// FirstDue returns the deadline by which the task counts as timely: the one that it has missed, or else its present one.
+// FirstDue returns the deadline by which the task counts as timely: the one that it has missed, or
+// else its present one.
 func (t Task) FirstDue() *time.Time {
 	if t.Missed != nil {
 		return &t.Missed.Due
@@ -25,12 +26,14 @@ func (t Task) FirstDue() *time.Time {
 // IsOfOneRound reports whether the clock belongs to one round of a stage. Any other is a period of the whole case.
 func (d Deadline) IsOfOneRound() bool { return strings.Contains(d.Clock, "#") }
 
-// OnlyRunsOut reports whether nobody must finish within this clock of a kind of case, as for a vote or the suspension of a purchase.
+// OnlyRunsOut reports whether nobody must finish within this clock of a kind of case, as for a vote or the
+// suspension of a purchase.
 func (d Deadline) OnlyRunsOut(kind procedure.Kind) bool {
 	return procedure.IsAnnouncedClock(d.Clock) || (kind == "purchase-complaint" && d.Clock == "suspension")
 }
 
-// MovesElectionDay reports whether an answer in a kind of case moves an election day, so that the open tasks are planned anew.
+// MovesElectionDay reports whether an answer in a kind of case moves an election day, so that the open tasks
+// are planned anew.
 func MovesElectionDay(kind procedure.Kind, a procedure.Answered) bool {
 	return kind == "election" && a.Stage == "move_day" && a.Answer == procedure.Submit
 }

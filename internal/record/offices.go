@@ -2,8 +2,8 @@ package record
 
 import "gongzhi/procedure"
 
-// OfficeRole returns the role of the office whose tasks the post's holder answers, and false if there is none. level is that of
-// the post's unit.
+// OfficeRole returns the role of the office whose tasks the post's holder answers, and false if there is none. level is
+// that of the post's unit.
 func (p Post) OfficeRole(level procedure.Level) (procedure.Role, bool) {
 	if p.Office == "" || !CanBeAsked(p.Role) {
 		return "", false
@@ -21,7 +21,8 @@ func (p Post) Carries(role procedure.Role) bool {
 	return office == role
 }
 
-// IsLeftToColleagues reports whether the filer of c must leave the task to the others in its office or post. p is the procedure of c.
+// IsLeftToColleagues reports whether the filer of c must leave the task to the others in its office or post. p is
+// the procedure of c.
 func (t Task) IsLeftToColleagues(c Case, p procedure.Procedure) bool {
 	stage, known := p.Stage(t.Stage)
 	return known && t.Holder.User == "" && !t.AllRecused && p.ExcludesApplicant(stage, c.InitiatorRole)

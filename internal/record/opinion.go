@@ -17,7 +17,8 @@ func (c Command) HasUserInput() bool {
 	return strings.TrimSpace(c.Opinion) != "" || len(c.TypedFields()) > 0
 }
 
-// TypedFields returns Fields, or nil if the server has put the whole form of a correction there: its sender may not read all of it.
+// TypedFields returns Fields, or nil if the server has put the whole form of a correction there: its sender may
+// not read all of it.
 func (c Command) TypedFields() json.RawMessage {
 	if c.Correction != nil {
 		return nil
@@ -25,8 +26,8 @@ func (c Command) TypedFields() json.RawMessage {
 	return c.Fields
 }
 
-// OpinionDraft returns an unsaved draft with the opinion, fields and files of a refused command. Its id is the same for one user and task,
-// however often the action is refused. task is the task's title, empty for an action on the case.
+// OpinionDraft returns an unsaved draft with the opinion, fields and files of a refused command. Its id is the same for
+// one user and task, however often the action is refused. task is the task's title, empty for an action on the case.
 func (c Command) OpinionDraft(kase Case, task string) (Draft, error) {
 	form, err := json.Marshal(struct {
 		Case    string          `json:"case"`
@@ -42,12 +43,19 @@ func (c Command) OpinionDraft(kase Case, task string) (Draft, error) {
 		title += " · " + task
 	}
 	return Draft{
-		ID: OpinionDraftID(c.Actor.User, cmp.Or(c.Task, c.Case)), User: c.Actor.User, Unit: c.Actor.Unit, Kind: kase.Kind,
-		Title: title, Form: form, Files: c.Files, Saved: c.At,
+		ID:    OpinionDraftID(c.Actor.User, cmp.Or(c.Task, c.Case)),
+		User:  c.Actor.User,
+		Unit:  c.Actor.Unit,
+		Kind:  kase.Kind,
+		Title: title,
+		Form:  form,
+		Files: c.Files,
+		Saved: c.At,
 	}, nil
 }
 
-// OpinionDraftID returns the id of a user's opinion draft. about is a task's id or, for an action on a case, the case number.
+// OpinionDraftID returns the id of a user's opinion draft. about is a task's id or, for an action on a
+// case, the case number.
 func OpinionDraftID(user, about string) string {
 	sum := sha256.Sum256([]byte(user + "\x00" + about))
 	return opinionDraftPrefix + hex.EncodeToString(sum[:12])
@@ -55,7 +63,8 @@ func OpinionDraftID(user, about string) string {
 
 const opinionDraftPrefix = "opinion-"
 
-// AnsweredTask returns the task id in an opinion draft, or "" for an action on the case. ok is false if OpinionDraft did not make d.
+// AnsweredTask returns the task id in an opinion draft, or "" for an action on the case. ok is false if
+// OpinionDraft did not make d.
 func (d Draft) AnsweredTask() (task string, ok bool) {
 	var about struct{ Task string }
 	if !strings.HasPrefix(d.ID, opinionDraftPrefix) || json.Unmarshal(d.Form, &about) != nil {

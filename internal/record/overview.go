@@ -31,13 +31,24 @@ const SoonDays = 7
 
 // StuckCauses lists the reasons for which a case counts as stuck. A case can have several.
 func StuckCauses() []Focus {
-	return []Focus{FocusUnmanned, FocusFault, FocusChildFailed, FocusClock, FocusLost, FocusSilent, FocusCircling, FocusSuspended}
+	return []Focus{
+		FocusUnmanned, FocusFault, FocusChildFailed, FocusClock, FocusLost, FocusSilent, FocusCircling, FocusSuspended,
+	}
 }
 
 var focusTitles = map[Focus]string{
-	FocusLate: "已超期", FocusSoon: "7 天内到期", FocusEnded: "今年已结束", FocusStuck: "卡住了",
-	FocusUnmanned: "无人可办", FocusFault: "系统故障", FocusChildFailed: "子办件没有办成", FocusClock: "法定时限有误", FocusLost: "表决已不可能通过",
-	FocusSilent: "久无回音", FocusCircling: "反复退回", FocusSuspended: "已挂起",
+	FocusLate:        "已超期",
+	FocusSoon:        "7 天内到期",
+	FocusEnded:       "今年已结束",
+	FocusStuck:       "卡住了",
+	FocusUnmanned:    "无人可办",
+	FocusFault:       "系统故障",
+	FocusChildFailed: "子办件没有办成",
+	FocusClock:       "法定时限有误",
+	FocusLost:        "表决已不可能通过",
+	FocusSilent:      "久无回音",
+	FocusCircling:    "反复退回",
+	FocusSuspended:   "已挂起",
 }
 
 // Title returns the display name.

@@ -15,8 +15,8 @@ func (t Task) RecordsPayment() bool {
 	return t.State == TaskDone && option.IsPayment()
 }
 
-// AsOwed returns a paying task with the deadline of its stage, if its holder has a later one of his own: the payee's day does not
-// move. It returns any other task unchanged.
+// AsOwed returns a paying task with the deadline of its stage, if its holder has a later one of his own: the payee's
+// day does not move. It returns any other task unchanged.
 func (t Task) AsOwed() Task {
 	if t.Overdue != nil && t.CanPay() {
 		t.Due = &t.Overdue.Due
@@ -25,7 +25,8 @@ func (t Task) AsOwed() Task {
 	return t
 }
 
-// HasOtherPayer reports whether t is a cashier's task, and somebody can answer in its place through another of its case's tasks.
+// HasOtherPayer reports whether t is a cashier's task, and somebody can answer in its place through another of
+// its case's tasks.
 func (t Task) HasOtherPayer(tasks []Task) bool {
 	if t.Holder.Role != procedure.StreetCashier || t.Sign != procedure.Any || t.Added != "" {
 		return false

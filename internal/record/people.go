@@ -58,8 +58,9 @@ type User struct {
 
 	PasswordSince time.Time `json:"-"` // when the password was set; zero if unknown
 	PasswordGiven bool      `json:"-"` // somebody else has set the password
-	Qualifier     string    `json:"-"` // the unit, a post or the login, if the district has a namesake; read with a single account only
-	SharesUnit    bool      `json:"-"` // with a namesake
+	// the unit, a post or the login, if the district has a namesake; read with a single account only
+	Qualifier  string `json:"-"`
+	SharesUnit bool   `json:"-"` // with a namesake
 }
 
 // Title returns the name under which the user's actions are recorded: «张伟（区财政局）» if there is a namesake.
@@ -70,7 +71,8 @@ func (u User) Title() string {
 	return u.Name + "（" + u.Qualifier + "）"
 }
 
-// TitleInUnit returns the user's name for texts that name the unit anyway. It is qualified only if the same unit has a namesake.
+// TitleInUnit returns the user's name for texts that name the unit anyway. It is qualified only if the same
+// unit has a namesake.
 func (u User) TitleInUnit() string {
 	if u.SharesUnit {
 		return u.Title()
@@ -92,10 +94,12 @@ func (f Factor) On() bool { return f.Secret != "" || f.Lost }
 
 // UserFilter selects accounts. Zero values do not filter.
 type UserFilter struct {
-	Text  string // in the login or the name; or each of its words there, or in the unit and the name of one post
-	ID    string // exactly this login
-	Unit  string // with a post there
-	Area  string // the users of the subtree with this path: those with a post there on Day or later, and those without any whose last one was there
+	Text string // in the login or the name; or each of its words there, or in the unit and the name of one post
+	ID   string // exactly this login
+	Unit string // with a post there
+	// the users of the subtree with this path: those with a post there on Day or later, and those without any whose
+	// last one was there
+	Area  string
 	Day   string // of Area
 	InUse bool   // without disabled accounts
 	After string // the login that the page before ended with

@@ -23,15 +23,18 @@ type Grant struct {
 	Kinds      []procedure.Kind // cases of these procedures only; empty: of all
 	Everything bool             // every case
 	Paths      []string         // unit path prefixes whose cases are visible
-	Confined   []string         // unit path prefixes whose confined cases are visible too: see procedure.Filing.Confined
-	// Holders see their tasks and copies, and the cases that these belong to. One with a User is that person in that post: it has what was
-	// assigned to that user by name there. With a User alone it has that user's tasks in any post, as a service account does.
+	// unit path prefixes whose confined cases are visible too: see procedure.Filing.Confined
+	Confined []string
+	// Holders see their tasks and copies, and the cases that these belong to. One with a User is that person in that
+	// post: it has what was assigned to that user by name there. With a User alone it has that user's tasks in any
+	// post, as a service account does.
 	Holders  []procedure.Holder
 	Users    []string    // users whose answers are listed as the reader's own; this makes no case visible
 	KeptFrom []Exclusion // these cases are left out
 }
 
-// ConfinedArea returns the name under which the confined cases of the subtree with a path are listed. It is no unit's path.
+// ConfinedArea returns the name under which the confined cases of the subtree with a path are listed.
+// It is no unit's path.
 func ConfinedArea(path string) string { return "!" + path }
 
 // Areas returns the names of the areas whose cases g sees: its paths, and the confined areas that it oversees.

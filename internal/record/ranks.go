@@ -47,8 +47,8 @@ var secretaryTitle = regexp.MustCompile(`^(街道|镇|乡|局|部门)?((党?工�
 
 // LeadsUnit reports whether a role is that of a unit's head or Party secretary.
 //
-// It is an exception to the rule that no result depends on displayed text. A custom post does not record whether it leads its unit,
-// so the title in its role decides.
+// It is an exception to the rule that no result depends on displayed text. A custom post does not record whether it
+// leads its unit, so the title in its role decides.
 func LeadsUnit(role procedure.Role) bool {
 	if role.Own() {
 		return role.Level() != procedure.Community && secretaryTitle.MatchString(role.Title())
@@ -84,8 +84,8 @@ func (r Ranks) Leader(kind procedure.Leader, user, unit string) (Post, bool) {
 	return superior, found
 }
 
-// LeaderAbove returns the post of the first person in the unit above who leads a user of unit, directly or through others.
-// So a community's clerk has the street's leader who is in charge of its director.
+// LeaderAbove returns the post of the first person in the unit above who leads a user of unit, directly or through
+// others. So a community's clerk has the street's leader who is in charge of its director.
 func (r Ranks) LeaderAbove(user, unit, above string) (Post, bool) {
 	for seen := []string{user}; ; {
 		next, found := r.Leader(procedure.Superior, seen[len(seen)-1], unit)
@@ -93,7 +93,9 @@ func (r Ranks) LeaderAbove(user, unit, above string) (Post, bool) {
 			return own, own.User != user
 		}
 		if !found {
-			next, found = slicex.Find(r, func(p Post) bool { return p.Unit == unit && p.Role == procedure.CommunityDirector })
+			next, found = slicex.Find(r, func(p Post) bool {
+				return p.Unit == unit && p.Role == procedure.CommunityDirector
+			})
 		}
 		if !found || slices.Contains(seen, next.User) {
 			return Post{}, false
@@ -110,7 +112,9 @@ func (r Ranks) OtherLeaders(user, unit string) []Post {
 	if !r.leads(user, unit) {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(r), func(p Post) bool { return p.Unit != unit || p.User == user || !LeadsUnit(p.Role) })
+	return slices.DeleteFunc(slices.Clone(r), func(p Post) bool {
+		return p.Unit != unit || p.User == user || !LeadsUnit(p.Role)
+	})
 }
 
 // IsAbove reports whether one user is another's superior, directly or through others.
@@ -148,15 +152,16 @@ func (r Ranks) placement(user, unit string) (joined Placement) {
 	return joined
 }
 
-// officeHead returns the post of the head of a user's office; of several, the one appointed last. Those who lead the unit
-// or that head have none, even if they are listed in the office.
+// officeHead returns the post of the head of a user's office; of several, the one appointed last. Those who lead the
+// unit or that head have none, even if they are listed in the office.
 func (r Ranks) officeHead(user, unit string) (head Post, found bool) {
 	own := r.placement(user, unit)
 	if own.Office == "" || own.HeadsOffice || r.leads(user, unit) {
 		return Post{}, false
 	}
 	for _, p := range r {
-		if p.Unit == unit && p.Heads(own.Office) && CanBeAsked(p.Role) && p.From > head.From && !r.IsAbove(user, p.User) {
+		if p.Unit == unit && p.Heads(own.Office) && CanBeAsked(p.Role) && p.From > head.From &&
+			!r.IsAbove(user, p.User) {
 			head, found = p, true
 		}
 	}

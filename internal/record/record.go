@@ -69,8 +69,8 @@ func (c Case) NotedResult() string {
 	return procedure.FullStop(c.Result) + c.ResultNote
 }
 
-// IsEmergency reports whether c.Urgency is Emergency or, if that is empty, whether the title starts with 【紧急】. The title is
-// reliable only in a public procedure: elsewhere an applicant may have typed the mark.
+// IsEmergency reports whether c.Urgency is Emergency or, if that is empty, whether the title starts with 【紧急】. The
+// title is reliable only in a public procedure: elsewhere an applicant may have typed the mark.
 func (c Case) IsEmergency() bool {
 	if c.Urgency == "" {
 		return hasEmergencyTitle(c.Title)
@@ -80,7 +80,14 @@ func (c Case) IsEmergency() bool {
 
 // Filer returns who filed the case, with unit and role.
 func (c Case) Filer() procedure.Actor {
-	return procedure.Actor{User: c.Initiator, Name: c.InitiatorName, Unit: c.Unit, Role: c.InitiatorRole, Responsible: c.Responsible, Issuer: c.Issuer}
+	return procedure.Actor{
+		User:        c.Initiator,
+		Name:        c.InitiatorName,
+		Unit:        c.Unit,
+		Role:        c.InitiatorRole,
+		Responsible: c.Responsible,
+		Issuer:      c.Issuer,
+	}
 }
 
 // IsPersonal reports whether the applicant's rights belong to the person who filed the case, and not to the post.
@@ -129,8 +136,8 @@ type Desk struct {
 	Tasks  []Task
 	Stages []Stage
 	Waits  []Wait // read only for a procedure with amendments
-	// Superseded are the indexes of the tasks that a later round repeats with the same people and the same end, in order. Only a long
-	// case has any. No action is possible on them, and no permission depends on them.
+	// Superseded are the indexes of the tasks that a later round repeats with the same people and the same end, in
+	// order. Only a long case has any. No action is possible on them, and no permission depends on them.
 	Superseded []int
 }
 
@@ -144,6 +151,7 @@ type Change struct {
 	Seq  int64               `json:"seq"`
 	Type procedure.EventType `json:"type"`
 	At   time.Time           `json:"at"`
-	// Tag is random. It tells an event from one with the same case and sequence number that a restore has lost. Empty in earlier releases.
+	// Tag is random. It tells an event from one with the same case and sequence number that a restore has lost. Empty
+	// in earlier releases.
 	Tag string `json:"-"`
 }

@@ -8,15 +8,17 @@ import (
 	"gongzhi/procedure"
 )
 
-// RecoveredWorkflow is the workflow type of a case that was rebuilt from its record, or has continued as new with its journal.
+// RecoveredWorkflow is the workflow type of a case that was rebuilt from its record, or has continued as new
+// with its journal.
 const RecoveredWorkflow = "recovered"
 
-// LongTaskTimeout is the time for a workflow task of a long case: the most that Temporal allows. Each worker that loads a run replays its
-// script and its history within one task. The case is also delayed for that long when a worker dies during a task.
+// LongTaskTimeout is the time for a workflow task of a long case: the most that Temporal allows. Each worker that
+// loads a run replays its script and its history within one task. The case is also delayed for that long when a
+// worker dies during a task.
 const LongTaskTimeout = 2 * time.Minute
 
-// TaskTimeout returns the workflow task timeout of a rebuilt case: LongTaskTimeout if it resumes from a checkpoint or its script
-// has 4 KiB or more, and otherwise 0, which is Temporal's default of 10 seconds.
+// TaskTimeout returns the workflow task timeout of a rebuilt case: LongTaskTimeout if it resumes from a checkpoint or
+// its script has 4 KiB or more, and otherwise 0, which is Temporal's default of 10 seconds.
 func TaskTimeout(filing procedure.Filing, script []byte) time.Duration {
 	const shortScript = 4 << 10 // some dozens of moves
 	if filing.Resume == nil && len(script) < shortScript {
@@ -48,7 +50,8 @@ func ErrEngineBehind() *procedure.Error {
 	return procedure.Errorf(procedure.Conflict, CodeEngineBehind, engineLost)
 }
 
-// ErrEngineLost returns the refusal of a command to an open case without a running workflow. It has procedure.CaseOver's code.
+// ErrEngineLost returns the refusal of a command to an open case without a running workflow. It has
+// procedure.CaseOver's code.
 func ErrEngineLost() *procedure.Error {
 	return procedure.Errorf(procedure.Conflict, procedure.CaseOver().Code, engineLost)
 }
@@ -74,14 +77,24 @@ const (
 
 // Text returns the drift's description in Chinese.
 func (d Drift) Text() string {
-	return map[Drift]string{InStep: "引擎与记录一致", Missing: "引擎里没有", Ended: "引擎里已经结束", Behind: "引擎比记录旧", Ahead: "引擎比记录新",
-		Outlived: "已经办结，引擎里还在运行", Damaged: "引擎里的历史损坏或者解不开", Unrecorded: "记录里没有", Long: "引擎里的历史过长"}[d]
+	return map[Drift]string{
+		InStep:     "引擎与记录一致",
+		Missing:    "引擎里没有",
+		Ended:      "引擎里已经结束",
+		Behind:     "引擎比记录旧",
+		Ahead:      "引擎比记录新",
+		Outlived:   "已经办结，引擎里还在运行",
+		Damaged:    "引擎里的历史损坏或者解不开",
+		Unrecorded: "记录里没有",
+		Long:       "引擎里的历史过长",
+	}[d]
 }
 
 // Running reports whether the workflow is running or paused.
 func (in Inside) Running() bool { return in.Status == "Running" || in.Status == "Paused" }
 
-// ForWorkflow returns the part of the command that the workflow gets. It clears Amended.Title, which the store adds to the event itself.
+// ForWorkflow returns the part of the command that the workflow gets. It clears Amended.Title, which the store adds to
+// the event itself.
 func (c Command) ForWorkflow() procedure.Command {
 	if c.Amended != nil {
 		amended := *c.Amended
@@ -114,8 +127,9 @@ type PastCall struct {
 	Calendars []*calendar.Calendar
 }
 
-// Subject returns the reason with which the activity probably refused or failed. It takes the subject of the first task opened after the
-// call, where workflows put that reason. If there is no such subject, it returns a general Chinese reason.
+// Subject returns the reason with which the activity probably refused or failed. It takes the subject of the
+// first task opened after the call, where workflows put that reason. If there is no such subject, it returns a
+// general Chinese reason.
 func (c PastCall) Subject() string {
 	o := FirstPayload(c.After, procedure.TaskOpened, func(procedure.Opened) bool { return true })
 	if o != nil && o.Subject != "" {

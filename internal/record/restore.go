@@ -9,9 +9,11 @@ import (
 // Restored is the type of the change that marks a restore in the feed. It belongs to no case.
 const Restored procedure.EventType = "system.restored"
 
-// Restore says that the database was restored from a backup, and what has been skipped since it may have been given out after the backup.
+// Restore says that the database was restored from a backup, and what has been skipped since it may have been given out
+// after the backup.
 type Restore struct {
-	// Position is the restore's own in the feed, and KeptPosition the last one that the backup had. Those in between are never used.
+	// Position is the restore's own in the feed, and KeptPosition the last one that the backup had. Those in
+	// between are never used.
 	Position, KeptPosition int64
 	// KeptUntil is the case time of the last event that the backup had; zero if it had none.
 	KeptUntil time.Time

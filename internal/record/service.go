@@ -19,10 +19,15 @@ func Scopes() []string { return []string{ScopeStart, ScopeRead, ScopeAnswer} }
 
 // ScopeTitle returns the Chinese name of a scope.
 func ScopeTitle(scope string) string {
-	return map[string]string{ScopeStart: "发起办件", ScopeRead: "查阅本单位的办件", ScopeAnswer: "答复交给它的环节"}[scope]
+	return map[string]string{
+		ScopeStart:  "发起办件",
+		ScopeRead:   "查阅本单位的办件",
+		ScopeAnswer: "答复交给它的环节",
+	}[scope]
 }
 
-// ServiceAccount (对接系统) is the account of another system. It is no row of the users, so nothing that lists or chooses people finds it.
+// ServiceAccount (对接系统) is the account of another system. It is no row of the users, so nothing that lists or
+// chooses people finds it.
 type ServiceAccount struct {
 	Code            string           `json:"code"`
 	Name            string           `json:"name"`
@@ -76,7 +81,8 @@ type ServiceToken struct {
 // ValidAt reports whether the token is neither revoked nor expired.
 func (t ServiceToken) ValidAt(now time.Time) bool { return t.Revoked == nil && now.Before(t.Expires) }
 
-// SubscriptionState says whether a subscription is served. One that is not keeps its place, and catches up when it is resumed.
+// SubscriptionState says whether a subscription is served. One that is not keeps its place, and catches up
+// when it is resumed.
 type SubscriptionState string
 
 // The states of a subscription.

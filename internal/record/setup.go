@@ -13,7 +13,8 @@ type DistrictSetup struct {
 	RulesChecked bool     `json:"rules_checked,omitempty"` // an administrator has accepted the rules as they are
 }
 
-// Uses reports whether a group of procedures is switched on. The empty group, that of a district's own procedures, always is.
+// Uses reports whether a group of procedures is switched on. The empty group, that of a district's own
+// procedures, always is.
 func (s DistrictSetup) Uses(group string) bool { return !slices.Contains(s.Unused, group) }
 
 // Founding is the first administrator of an installation, with the district if there is no unit yet.

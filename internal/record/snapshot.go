@@ -8,15 +8,21 @@ import (
 	"gongzhi/procedure"
 )
 
-// Snapshot builds, from a case's rows, the state that permission checks read. of is the case's procedure. clocks are the case's
-// deadlines; if the caller passes none, the snapshot has no clocks.
+// Snapshot builds, from a case's rows, the state that permission checks read. of is the case's procedure. clocks are
+// the case's deadlines; if the caller passes none, the snapshot has no clocks.
 func (d Desk) Snapshot(of procedure.Procedure, clocks []Deadline, now time.Time) procedure.Snapshot {
 	c := d.Case
 	of.Confined = c.Confined // a migration does not change it
 	snapshot := procedure.Snapshot{
-		Procedure: of, Now: now, State: c.State, Suspended: c.Suspended, Applicant: c.UnitName, Joined: c.JoinedTo != "", Correction: c.Correction,
-		Initiator: procedure.Actor{User: c.Initiator, Name: c.InitiatorName, Unit: c.Unit, Role: c.InitiatorRole},
-		Sealed:    of.Sealed != "" && c.State == procedure.Executing,
+		Procedure:  of,
+		Now:        now,
+		State:      c.State,
+		Suspended:  c.Suspended,
+		Applicant:  c.UnitName,
+		Joined:     c.JoinedTo != "",
+		Correction: c.Correction,
+		Initiator:  procedure.Actor{User: c.Initiator, Name: c.InitiatorName, Unit: c.Unit, Role: c.InitiatorRole},
+		Sealed:     of.Sealed != "" && c.State == procedure.Executing,
 
 		EndRecorded: !c.State.Open(),
 	}
@@ -31,8 +37,10 @@ func (d Desk) Snapshot(of procedure.Procedure, clocks []Deadline, now time.Time)
 			hasSealingAnswer = false
 		}
 		snapshot.Sealed = snapshot.Sealed || t.Paid()
-		signing := func(o Task) bool { return o.Parent == t.ID && o.Unfinished() } // the answer takes effect after its added signers
-		if of.Bears != nil && t.Stage == of.Bears.Stage && t.Answer == of.Bears.Answer && !slices.ContainsFunc(d.Tasks, signing) {
+		// the answer takes effect after its added signers
+		signing := func(o Task) bool { return o.Parent == t.ID && o.Unfinished() }
+		if of.Bears != nil && t.Stage == of.Bears.Stage && t.Answer == of.Bears.Answer &&
+			!slices.ContainsFunc(d.Tasks, signing) {
 			snapshot.Bearers = append(snapshot.Bearers, t.Holder.Unit)
 		}
 		if t.Unfinished() {
@@ -60,13 +68,19 @@ func (d Desk) Snapshot(of procedure.Procedure, clocks []Deadline, now time.Time)
 	return snapshot
 }
 
-// clockSnapshot returns the deadline as permission checks read it. held means that an open stage, and not a user, has paused the clock.
+// clockSnapshot returns the deadline as permission checks read it. held means that an open stage, and not a user, has
+// paused the clock.
 func (c Deadline) clockSnapshot(held bool) procedure.ClockSnapshot {
 	return procedure.ClockSnapshot{
-		Name: c.Clock, Title: c.Title, Most: c.Deadline.Rule.Period.N, Extended: c.Extended,
-		Stopped: c.State == "stopped", Stands: c.State == "paused",
-		ByHand: c.State == "paused" && !held && slices.Contains(procedure.PauseGrounds(), c.Ground),
-		Fixed:  procedure.IsAnnouncedClock(c.Clock) || c.Deadline.Rule.Period.N == 0, // without a period its day was named by the case
+		Name:     c.Clock,
+		Title:    c.Title,
+		Most:     c.Deadline.Rule.Period.N,
+		Extended: c.Extended,
+		Stopped:  c.State == "stopped",
+		Stands:   c.State == "paused",
+		ByHand:   c.State == "paused" && !held && slices.Contains(procedure.PauseGrounds(), c.Ground),
+		// without a period its day was named by the case
+		Fixed: procedure.IsAnnouncedClock(c.Clock) || c.Deadline.Rule.Period.N == 0,
 	}
 }
 
@@ -75,11 +89,12 @@ func (t Task) Unfinished() bool { return t.State == TaskOpen || t.State == TaskB
 
 // Paid reports whether the task's answer says that money has been paid.
 func (t Task) Paid() bool {
-	return t.State == TaskDone && t.Added == "" && slices.ContainsFunc(t.Options, func(o procedure.Option) bool { return o.Pays && o.Answer == t.Answer })
+	return t.State == TaskDone && t.Added == "" &&
+		slices.ContainsFunc(t.Options, func(o procedure.Option) bool { return o.Pays && o.Answer == t.Answer })
 }
 
-// taskSnapshots returns the case's tasks as permission checks read them, each with its round's order, its running clock and its
-// return targets.
+// taskSnapshots returns the case's tasks as permission checks read them, each with its round's order, its running clock
+// and its return targets.
 func (d Desk) taskSnapshots(of procedure.Procedure, clockSnapshots []procedure.ClockSnapshot) []procedure.TaskSnapshot {
 	type round struct {
 		stage, lane string
@@ -117,16 +132,33 @@ func (d Desk) taskSnapshots(of procedure.Procedure, clockSnapshots []procedure.C
 	return turns
 }
 
-// taskSnapshot returns the task as permission checks read it. round is the order in which its round began within the case.
+// taskSnapshot returns the task as permission checks read it. round is the order in which its round
+// began within the case.
 func (t Task) taskSnapshot(of procedure.Procedure, round int64) procedure.TaskSnapshot {
 	stage, _ := of.Stage(t.Stage)
 	stage.Sign = t.Sign
 	u := procedure.TaskSnapshot{
-		Task: t.ID, Lane: t.Lane, Parent: t.Parent, Added: t.Added, Stage: stage, Options: t.Options, Round: round, Holder: t.Holder, Owner: t.Owner,
-		Live: t.Unfinished(), Blocked: t.State == TaskBlocked, Done: t.State == TaskDone, Answer: t.Answer, Label: t.Label,
-		User: t.ActorUser, For: t.ActorFor, Name: t.ActorName, Shut: t.WhyClosed,
+		Task:      t.ID,
+		Lane:      t.Lane,
+		Parent:    t.Parent,
+		Added:     t.Added,
+		Stage:     stage,
+		Options:   t.Options,
+		Round:     round,
+		Holder:    t.Holder,
+		Owner:     t.Owner,
+		Live:      t.Unfinished(),
+		Blocked:   t.State == TaskBlocked,
+		Done:      t.State == TaskDone,
+		Answer:    t.Answer,
+		Label:     t.Label,
+		User:      t.ActorUser,
+		For:       t.ActorFor,
+		Name:      t.ActorName,
+		Shut:      t.WhyClosed,
 		EditsForm: stage.EditsForm && t.Added == "" && t.Owner == nil,
-		Nudges:    t.UrgedToday, Unmanned: t.Unmanned,
+		Nudges:    t.UrgedToday,
+		Unmanned:  t.Unmanned,
 	}
 	if t.ToldAt != nil {
 		u.Told = *t.ToldAt
@@ -140,7 +172,8 @@ func (t Task) taskSnapshot(of procedure.Procedure, round int64) procedure.TaskSn
 	return u
 }
 
-// stagesBefore returns the stages entered before a stage, each once, in order. They are the return targets of old tasks that record none.
+// stagesBefore returns the stages entered before a stage, each once, in order. They are the return targets of old tasks
+// that record none.
 func (d Desk) stagesBefore(stage string) []string {
 	var names []string
 	for _, s := range d.Stages {
@@ -152,8 +185,8 @@ func (d Desk) stagesBefore(stage string) []string {
 	return names
 }
 
-// hasMovedPast reports whether a round later than that of task mine has ended, and an open round began after that. Parallel
-// rounds do not count. all has the snapshots of d.Tasks, in the same order.
+// hasMovedPast reports whether a round later than that of task mine has ended, and an open round began after that.
+// Parallel rounds do not count. all has the snapshots of d.Tasks, in the same order.
 func (d Desk) hasMovedPast(all []procedure.TaskSnapshot, mine procedure.TaskSnapshot) bool {
 	type span struct {
 		opened, closed time.Time

@@ -33,7 +33,8 @@ func (m Migration) ApprovalOf(number string) *StandardApproval {
 	return nil
 }
 
-// IsReady reports whether a case is to be moved, and waits neither for a confirmation nor for the day of its new standard.
+// IsReady reports whether a case is to be moved, and waits neither for a confirmation nor for the day of
+// its new standard.
 func (m Migration) IsReady(c MigrationCase, today calendar.Date) bool {
 	approval := m.ApprovalOf(c.Case)
 	isDue := approval == nil || (approval.By != nil && !today.Before(m.From))
@@ -69,7 +70,8 @@ func (m *Migration) Refuse(why string, selects func(MigrationCase) bool) {
 	m.FinishIfDone()
 }
 
-// FinishIfDone finishes the order if every case has its result. Deferred cases do not keep it open, so another order can replace it.
+// FinishIfDone finishes the order if every case has its result. Deferred cases do not keep it open, so another
+// order can replace it.
 func (m *Migration) FinishIfDone() {
 	m.Retries = slices.ContainsFunc(m.Cases, MigrationCase.IsDeferred)
 	if !slices.ContainsFunc(m.Cases, MigrationCase.Pending) {

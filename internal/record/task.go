@@ -57,31 +57,38 @@ type Task struct {
 	Urged       int                   `json:"urged,omitempty"`
 	UrgedAt     *time.Time            `json:"urged_at,omitempty"`    // last
 	UrgedToday  int                   `json:"urged_today,omitempty"` // on the day of the last time
-	ToldAt      *time.Time            `json:"told_at,omitempty"`     // when a person last reported it to the superior (上报上级)
-	Reminded    int                   `json:"reminded,omitempty"`
-	ClosedAt    *time.Time            `json:"closed_at,omitempty"`
-	Answer      procedure.Answer      `json:"answer,omitempty"`
-	Label       string                `json:"label,omitempty"`
-	Opinion     string                `json:"opinion,omitempty"`
-	ActorName   string                `json:"actor_name,omitempty"`
-	ActorUser   string                `json:"actor_user,omitempty"`
-	ActorFor    string                `json:"actor_for,omitempty"` // whom the actor represented (代理)
-	Late        bool                  `json:"late,omitempty"`      // it has ended, and its last holder had missed a deadline
-	HappenedOn  calendar.Date         `json:"happened_on,omitzero" doc:"the day of its step, if that is before the answer was typed"`
-	Reached     calendar.Date         `json:"reached,omitzero" doc:"the day of the previous step, if that is before the task opened"`
-	WhyClosed   string                `json:"why_closed,omitempty"`
-	DropCause   procedure.DropCause   `json:"drop_cause,omitempty" doc:"the code of why_closed; tasks of earlier releases have none"`
-	Seq         int64                 `json:"seq"` // event that changed it last
-	Handed      *Handed               `json:"handed,omitempty"`
-	Disputed    []string              `json:"disputed,omitempty"` // fields of the application that the answer wants corrected
-	Returns     []string              `json:"returns,omitzero"`   // stages to which the case can be sent back from here; nil: not known
-	Lane        string                `json:"lane,omitempty"`     // the workflow branch it belongs to, as an outline: 1, and below it 1.1; empty: not known
+	// when a person last reported it to the superior (上报上级)
+	ToldAt    *time.Time       `json:"told_at,omitempty"`
+	Reminded  int              `json:"reminded,omitempty"`
+	ClosedAt  *time.Time       `json:"closed_at,omitempty"`
+	Answer    procedure.Answer `json:"answer,omitempty"`
+	Label     string           `json:"label,omitempty"`
+	Opinion   string           `json:"opinion,omitempty"`
+	ActorName string           `json:"actor_name,omitempty"`
+	ActorUser string           `json:"actor_user,omitempty"`
+	ActorFor  string           `json:"actor_for,omitempty"` // whom the actor represented (代理)
+	// it has ended, and its last holder had missed a deadline
+	Late       bool                `json:"late,omitempty"`
+	HappenedOn calendar.Date       `json:"happened_on,omitzero" doc:"the day of its step, if that is before the answer was typed"`
+	Reached    calendar.Date       `json:"reached,omitzero" doc:"the day of the previous step, if that is before the task opened"`
+	WhyClosed  string              `json:"why_closed,omitempty"`
+	DropCause  procedure.DropCause `json:"drop_cause,omitempty" doc:"the code of why_closed; tasks of earlier releases have none"`
+	Seq        int64               `json:"seq"` // event that changed it last
+	Handed     *Handed             `json:"handed,omitempty"`
+	// fields of the application that the answer wants corrected
+	Disputed []string `json:"disputed,omitempty"`
+	// stages to which the case can be sent back from here; nil: not known
+	Returns []string `json:"returns,omitzero"`
+	// the workflow branch it belongs to, as an outline: 1, and below it 1.1; empty: not known
+	Lane string `json:"lane,omitempty"`
 
-	Seat       *procedure.Holder  `json:"seat,omitempty"`        // the post whose task it is, where the holder is another
+	// the post whose task it is, where the holder is another
+	Seat       *procedure.Holder  `json:"seat,omitempty"`
 	Recused    *procedure.Recused `json:"recused,omitempty"`     // in whose place the holder acts
 	VacatedAt  *time.Time         `json:"vacated_at,omitempty"`  // when it became unmanned, if that was after it opened
 	AllRecused bool               `json:"all_recused,omitempty"` // it is unmanned because parties alone hold its post
-	Overdue    *procedure.Overdue `json:"overdue,omitempty"`     // its stage was late when it came to the holder; Due is then the holder's own
+	// its stage was late when it came to the holder; Due is then the holder's own
+	Overdue *procedure.Overdue `json:"overdue,omitempty"`
 
 	Missed *Missed `json:"missed,omitempty" doc:"the first deadline that had passed when it was answered, dropped, paused, redated or handed on"`
 
@@ -106,13 +113,14 @@ func (t Task) WasOpenedFor(post procedure.Holder) bool {
 
 // Handed records who passed a task to its holder, how, and with what request.
 type Handed struct {
-	By   string           `json:"by"`
-	How  procedure.Action `json:"how"` // add_before, add_after, transfer, delegate; answer: a helper gives it back with advice
+	By string `json:"by"`
+	// add_before, add_after, transfer, delegate; answer: a helper gives it back with advice
+	How  procedure.Action `json:"how"`
 	Text string           `json:"text"`
 }
 
-// Asks returns what the holder is asked to do, in words that complete «现在等 …». An added signer and a helper give an opinion; they
-// do not decide.
+// Asks returns what the holder is asked to do, in words that complete «现在等 …». An added signer and a helper give an
+// opinion; they do not decide.
 func (t Task) Asks() string {
 	if t.Added != "" || t.Owner != nil {
 		return procedure.AsksOpinion
@@ -120,7 +128,8 @@ func (t Task) Asks() string {
 	return t.Does
 }
 
-// Answers returns the answers that the task accepts now: procedure.HelperOptions while it is delegated (委派), and otherwise t.Options.
+// Answers returns the answers that the task accepts now: procedure.HelperOptions while it is delegated (委派), and
+// otherwise t.Options.
 func (t Task) Answers() []procedure.Option {
 	if t.Owner != nil {
 		return procedure.HelperOptions()

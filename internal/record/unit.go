@@ -12,7 +12,8 @@ import (
 // Unit is a node of the organisation tree.
 type Unit struct {
 	Code string `json:"code"`
-	// Name is what screens and documents show. The store qualifies it where the district has a namesake: 东关街道新华社区.
+	// Name is what screens and documents show. The store qualifies it where the district has a namesake:
+	// 东关街道新华社区.
 	Name     string          `json:"name"`
 	OwnName  string          `json:"-"` // the name as it was entered, if Name is qualified
 	Level    procedure.Level `json:"level"`
@@ -33,8 +34,8 @@ type FormerUnit struct {
 	Until time.Time `json:"until"`
 }
 
-// PlacedUnder returns the unit placed under a parent; under the zero Unit it is a root. A street with no district above it
-// acts as its own district.
+// PlacedUnder returns the unit placed under a parent; under the zero Unit it is a root. A street with no district above
+// it acts as its own district.
 func (u Unit) PlacedUnder(parent Unit) Unit {
 	u.Parent, u.Path, u.District = parent.Code, cmp.Or(parent.Path, "/")+u.Code+"/", parent.District
 	if parent.Level == procedure.District {
@@ -52,7 +53,8 @@ func (u Unit) IsDistrict() bool { return u.Level == procedure.District || u.IsSt
 // IsStandaloneStreet reports whether the unit is a street without a district.
 func (u Unit) IsStandaloneStreet() bool { return u.Level == procedure.Street && u.District == u.Code }
 
-// Plain returns the unit with its name as it was entered, without the addition by which Tree.Qualify tells namesakes apart.
+// Plain returns the unit with its name as it was entered, without the addition by which Tree.Qualify
+// tells namesakes apart.
 func (u Unit) Plain() Unit {
 	u.Name, u.OwnName = cmp.Or(u.OwnName, u.Name), ""
 	return u

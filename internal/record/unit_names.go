@@ -15,8 +15,9 @@ import (
 // streetSuffix ends the full name of a street. Notices name the street without it.
 const streetSuffix = "办事处"
 
-// Renamer returns a replacer that turns the names which units have had since a moment into their present names. typed lists texts that
-// users entered (an address, a supplier). The replacer keeps these, and other units' names, if they merely contain a former name.
+// Renamer returns a replacer that turns the names which units have had since a moment into their present names. typed
+// lists texts that users entered (an address, a supplier). The replacer keeps these, and other units' names, if they
+// merely contain a former name.
 func Renamer(units []Unit, since time.Time, typed []string) *strings.Replacer {
 	names := slicex.Index(units, func(u Unit) (string, string) { return u.Name, u.Name })
 	for _, u := range units {
@@ -35,20 +36,24 @@ func Renamer(units []Unit, since time.Time, typed []string) *strings.Replacer {
 		}
 	}
 	var pairs []string
-	for _, name := range slices.SortedFunc(maps.Keys(names), func(a, b string) int { return cmp.Compare(len(b), len(a)) }) { // the longest match wins
+	// the longest match wins
+	for _, name := range slices.SortedFunc(maps.Keys(names), func(a, b string) int {
+		return cmp.Compare(len(b), len(a))
+	}) {
 		pairs = append(pairs, name, names[name])
 	}
 	return strings.NewReplacer(pairs...)
 }
 
-// SignedBySuccessor returns a notice's signature with the name of a merged unit replaced by that of its successor. An election
-// committee's signature stays: it was chosen by the merged community, and does not become the successor's.
+// SignedBySuccessor returns a notice's signature with the name of a merged unit replaced by that of its successor. An
+// election committee's signature stays: it was chosen by the merged community, and does not become the successor's.
 func SignedBySuccessor(signed string, units []Unit) string {
 	var issuer Unit
 	short := func(u Unit) string { return strings.TrimSuffix(u.Name, streetSuffix) }
 	for _, u := range units {
 		name := short(u)
-		if strings.HasPrefix(signed, name) && (len(name) > len(short(issuer)) || (name == short(issuer) && u.MergedInto == "")) {
+		if strings.HasPrefix(signed, name) &&
+			(len(name) > len(short(issuer)) || (name == short(issuer) && u.MergedInto == "")) {
 			issuer = u
 		}
 	}
@@ -60,8 +65,8 @@ func SignedBySuccessor(signed string, units []Unit) string {
 	return signed
 }
 
-// Sentence returns the Chinese sentence that describes an event, and its icon. An answer names the unit as it was called at that
-// moment: the workflow knows only the name of the day on which the task opened.
+// Sentence returns the Chinese sentence that describes an event, and its icon. An answer names the unit as it was
+// called at that moment: the workflow knows only the name of the day on which the task opened.
 func (t Tree) Sentence(e procedure.Event) (text, icon string) {
 	var a procedure.Answered
 	if e.Type == procedure.TaskAnswered && json.Unmarshal(e.Data, &a) == nil {
@@ -73,7 +78,8 @@ func (t Tree) Sentence(e procedure.Event) (text, icon string) {
 	return e.Text()
 }
 
-// CorrectedName returns the unit's name at time at if recorded is a name that it had given up by then, and otherwise recorded.
+// CorrectedName returns the unit's name at time at if recorded is a name that it had given up by then, and
+// otherwise recorded.
 func (u Unit) CorrectedName(recorded string, at time.Time) string {
 	if slices.ContainsFunc(u.Former, func(f FormerUnit) bool { return f.Name == recorded && f.Until.Before(at) }) {
 		return u.NameAt(at)
@@ -81,8 +87,8 @@ func (u Unit) CorrectedName(recorded string, at time.Time) string {
 	return recorded
 }
 
-// PresentNames maps each name that a unit of a district has had to the present name of the unit or its successor. A name that is ambiguous
-// maps to itself.
+// PresentNames maps each name that a unit of a district has had to the present name of the unit or its successor. A
+// name that is ambiguous maps to itself.
 func (t Tree) PresentNames(district string) map[string]string {
 	names := map[string]string{}
 	for _, u := range t {

@@ -12,10 +12,17 @@ import (
 func TestAnAnswerNamesTheUnitOfItsMoment(t *testing.T) {
 	t.Parallel()
 	day := func(n int) time.Time { return time.Date(2026, time.March, n, 0, 0, 0, 0, time.UTC) }
-	tree := Tree{"0101": {Name: "北苑社区", Former: []FormerUnit{{Name: "西苑社区", Until: day(2)}, {Name: "南湖社区", Until: day(4)}}}}
+	tree := Tree{
+		"0101": {Name: "北苑社区", Former: []FormerUnit{{Name: "西苑社区", Until: day(2)}, {Name: "南湖社区", Until: day(4)}}},
+	}
 	for n, want := range map[int]string{1: "西苑社区", 3: "南湖社区", 5: "北苑社区"} {
-		text, _ := tree.Sentence(procedure.NewEvent(procedure.TaskAnswered, day(n), procedure.Actor{User: "zhang", Name: "张某"}, "",
-			procedure.Answered{Title: "听取意见", Label: "同意", Holder: procedure.Holder{Unit: "0101", UnitName: "西苑社区"}}))
+		text, _ := tree.Sentence(procedure.NewEvent(
+			procedure.TaskAnswered,
+			day(n),
+			procedure.Actor{User: "zhang", Name: "张某"},
+			"",
+			procedure.Answered{Title: "听取意见", Label: "同意", Holder: procedure.Holder{Unit: "0101", UnitName: "西苑社区"}},
+		))
 		require.Equal(t, "张某（"+want+"）办理「听取意见」：同意。", text)
 	}
 }

@@ -16,7 +16,8 @@ func TreeOf(units []Unit) Tree {
 	return slicex.Index(units, func(u Unit) (string, Unit) { return u.Code, u })
 }
 
-// Successor returns the code of the unit into which the unit code was merged, or code itself if that unit was not merged.
+// Successor returns the code of the unit into which the unit code was merged, or code itself if that
+// unit was not merged.
 func (t Tree) Successor(code string) string { return cmp.Or(t[code].MergedInto, code) }
 
 // StreetOf returns the code of the street that is, or lies above, a unit today; "" if there is none.
@@ -29,8 +30,8 @@ func (t Tree) StreetOf(code string) string {
 	return ""
 }
 
-// IsOfferedAt reports whether a unit lies where p is offered: in the district and in the street whose own procedure p is, if any.
-// A unit above all districts is outside none. It does not ask whether p is retired.
+// IsOfferedAt reports whether a unit lies where p is offered: in the district and in the street whose own procedure p
+// is, if any. A unit above all districts is outside none. It does not ask whether p is retired.
 func (t Tree) IsOfferedAt(p procedure.Procedure, unit string) bool {
 	district := cmp.Or(t[unit].District, p.District)
 	if t[unit].Level == procedure.District {
@@ -47,8 +48,8 @@ func (t Tree) Successors(codes []string) (present []string) {
 	return present
 }
 
-// Qualify changes the names of namesakes within a district, in place, so that they differ: it adds the parent's name, or the code
-// where that is not enough. Other units get their plain name. A merged unit keeps the name that it had.
+// Qualify changes the names of namesakes within a district, in place, so that they differ: it adds the parent's name,
+// or the code where that is not enough. Other units get their plain name. A merged unit keeps the name that it had.
 func (t Tree) Qualify() {
 	type name struct{ district, text string }
 	long := func(u Unit) string {
@@ -76,7 +77,8 @@ func (t Tree) Qualify() {
 	}
 }
 
-// Reorganise moves or merges a unit in t, in place, or refuses. A merge disables the unit and moves its children. r.Area is not checked.
+// Reorganise moves or merges a unit in t, in place, or refuses. A merge disables the unit and moves its children.
+// r.Area is not checked.
 func (t Tree) Reorganise(r Reorganisation) error {
 	if err := t.checkReorganisation(r); err != nil {
 		return err
@@ -129,8 +131,8 @@ func parentLevel(l procedure.Level) procedure.Level {
 	return ""
 }
 
-// checkReorganisation refuses a merged unit; a target that is disabled, below the unit, already its parent or of the wrong level; and the
-// merge of a city, of a district, or across districts.
+// checkReorganisation refuses a merged unit; a target that is disabled, below the unit, already its parent or of the
+// wrong level; and the merge of a city, of a district, or across districts.
 func (t Tree) checkReorganisation(r Reorganisation) error {
 	u, to := t[r.Unit], t[r.To]
 	invalid := func(code, format string, args ...any) error {
@@ -144,18 +146,22 @@ func (t Tree) checkReorganisation(r Reorganisation) error {
 	case strings.HasPrefix(to.Path, u.Path):
 		return invalid("unit.below_itself", "「%s」不能划到或并入它自己和它的下级。请另选一个单位。", u.Name)
 	case to.Disabled:
-		return procedure.Errorf(procedure.Conflict, "unit.disabled", "「%s」已停用。请先恢复它，或者另选一个单位。", to.Name)
+		return procedure.Errorf(procedure.Conflict, "unit.disabled", "「%s」已停用。请先恢复它，或者另选一个单位。",
+			to.Name)
 	case !r.Merge && u.Level == procedure.City:
 		return invalid("unit.level", "市没有上级单位，不能划转。")
 	case !r.Merge && to.Level != parentLevel(u.Level):
-		return invalid("unit.level", "%s的上级应是%s，「%s」是%s。请另选一个单位。", u.Level.Title(), parentLevel(u.Level).Title(), to.Name, to.Level.Title())
+		return invalid("unit.level", "%s的上级应是%s，「%s」是%s。请另选一个单位。",
+			u.Level.Title(), parentLevel(u.Level).Title(), to.Name, to.Level.Title())
 	case !r.Merge && u.Parent == to.Code:
-		return procedure.Errorf(procedure.Conflict, "unit.unmoved", "「%s」的上级已经是「%s」，不用划转。", u.Name, to.Name)
+		return procedure.Errorf(procedure.Conflict, "unit.unmoved", "「%s」的上级已经是「%s」，不用划转。",
+			u.Name, to.Name)
 	case !r.Merge:
 	case u.Level == procedure.City || u.Level == procedure.District:
 		return invalid("unit.level", "市和区不能合并。请把它的下级单位逐个划转过去，再停用它。")
 	case u.Level != to.Level:
-		return invalid("unit.level", "%s只能并入%s，「%s」是%s。要改变上级的，请用划转。", u.Level.Title(), u.Level.Title(), to.Name, to.Level.Title())
+		return invalid("unit.level", "%s只能并入%s，「%s」是%s。要改变上级的，请用划转。",
+			u.Level.Title(), u.Level.Title(), to.Name, to.Level.Title())
 	case u.District != to.District:
 		return invalid("unit.district", "「%s」和「%s」不在同一个区。请先划转到同一个区，再合并。", u.Name, to.Name)
 	}
@@ -164,7 +170,8 @@ func (t Tree) checkReorganisation(r Reorganisation) error {
 
 // ErrMerged returns the refusal to change a unit that has been merged into another.
 func (t Tree) ErrMerged(u Unit) error {
-	return procedure.Errorf(procedure.Conflict, "unit.merged", "「%s」已并入「%s」，不能再变动。请改用并入后的单位，或者新建一个。", u.Name, t[u.MergedInto].Name)
+	return procedure.Errorf(procedure.Conflict, "unit.merged",
+		"「%s」已并入「%s」，不能再变动。请改用并入后的单位，或者新建一个。", u.Name, t[u.MergedInto].Name)
 }
 
 // CommunityName returns the name of the unit with this code if it is a community, and else "".

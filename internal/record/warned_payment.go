@@ -22,6 +22,8 @@ type WarnedPayment struct {
 
 // ReasonOf joins the doubts among some findings to the reason of a WarnedPayment. It is empty if there are none.
 func ReasonOf(found []procedure.Finding) string {
-	doubts := slicex.FilterMap(found, func(f procedure.Finding) (string, bool) { return strings.TrimSuffix(f.Message, "。"), f.Doubt })
+	doubts := slicex.FilterMap(found, func(f procedure.Finding) (string, bool) {
+		return strings.TrimSuffix(f.Message, "。"), f.Doubt
+	})
 	return strings.Join(doubts, "；")
 }

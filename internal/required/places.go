@@ -9,7 +9,8 @@ import (
 	"strings"
 )
 
-// shortList is the longest list whose rows are tried one by one. In a longer one, rows that are filled in alike are tried together.
+// shortList is the longest list whose rows are tried one by one. In a longer one, rows that are filled in alike
+// are tried together.
 const shortList = 5
 
 // fieldSchema is what the search reads of a JSON Schema.

@@ -30,8 +30,8 @@ func (r refusals) within(field string) refusals {
 	return slices.DeleteFunc(slices.Clone(r), func(f procedure.Finding) bool { return !isWithin(f.Field, field) })
 }
 
-// addTo reports whether r has a refusal that before has not, after a change inside field. There the message tells the rows and
-// members apart. Elsewhere it may merely quote the changed value.
+// addTo reports whether r has a refusal that before has not, after a change inside field. There the message tells the
+// rows and members apart. Elsewhere it may merely quote the changed value.
 func (r refusals) addTo(before refusals, field string) bool {
 	return slices.ContainsFunc(r, func(f procedure.Finding) bool {
 		return !slices.ContainsFunc(before, func(old procedure.Finding) bool {

@@ -58,17 +58,37 @@ func checkOffers(values json.RawMessage) ([]procedure.Finding, error) {
 func TestMark(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct{ values, required, missing string }{
-		"a warning requires nothing":       {values: `{}`, required: "title", missing: "title"},
-		"a filled field keeps its mark":    {values: `{"title": "甲", "note": "乙"}`, required: "title", missing: ""},
-		"a wrong value is not missing":     {values: `{"title": "一二三四五六七八九十一"}`, required: "title", missing: ""},
-		"one member requires the others":   {values: `{"title": "甲", "agency": {"phone": "1"}}`, required: "agency.name agency.scope title", missing: "agency.name agency.scope"},
-		"a void offer needs no price":      {values: `{"title": "甲", "offers": [{"price": 5}, {"price": 6, "void": true}]}`, required: "offers.0.price title", missing: ""},
-		"rows behind the first fault":      {values: `{"title": "甲", "offers": [{}, {"void": true}, {}]}`, required: "offers.0.price offers.2.price title", missing: "offers.0.price offers.2.price"},
-		"a filled row behind an empty one": {values: `{"title": "甲", "offers": [{}, {"price": 5}]}`, required: "offers.0.price offers.1.price title", missing: "offers.0.price"},
+		"a warning requires nothing":    {values: `{}`, required: "title", missing: "title"},
+		"a filled field keeps its mark": {values: `{"title": "甲", "note": "乙"}`, required: "title", missing: ""},
+		"a wrong value is not missing":  {values: `{"title": "一二三四五六七八九十一"}`, required: "title", missing: ""},
+		"one member requires the others": {
+			values:   `{"title": "甲", "agency": {"phone": "1"}}`,
+			required: "agency.name agency.scope title",
+			missing:  "agency.name agency.scope",
+		},
+		"a void offer needs no price": {
+			values:   `{"title": "甲", "offers": [{"price": 5}, {"price": 6, "void": true}]}`,
+			required: "offers.0.price title",
+			missing:  "",
+		},
+		"rows behind the first fault": {
+			values:   `{"title": "甲", "offers": [{}, {"void": true}, {}]}`,
+			required: "offers.0.price offers.2.price title",
+			missing:  "offers.0.price offers.2.price",
+		},
+		"a filled row behind an empty one": {
+			values:   `{"title": "甲", "offers": [{}, {"price": 5}]}`,
+			required: "offers.0.price offers.1.price title",
+			missing:  "offers.0.price",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			marks, err := Form{Schema: []byte(offersSchema), Values: []byte(c.values), Check: checkOffers}.Mark(offersFields)
+			marks, err := Form{
+				Schema: []byte(offersSchema),
+				Values: []byte(c.values),
+				Check:  checkOffers,
+			}.Mark(offersFields)
 			require.NoError(t, err)
 
 			missing := slicex.Map(marks.Missing, func(f procedure.Finding) string { return f.Field })

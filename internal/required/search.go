@@ -81,8 +81,9 @@ func (s *search) findMissing(field string, places []place, typed refusals) (miss
 	return missing
 }
 
-// complete returns the empty members and cells that a refused field needs, since a finding often names only the object or the list.
-// It puts a sample into each, and takes out again those that the check can do without. The others stay in s.current.
+// complete returns the empty members and cells that a refused field needs, since a finding often names only the
+// object or the list. It puts a sample into each, and takes out again those that the check can do without. The
+// others stay in s.current.
 func (s *search) complete(field string, empty []place) []place {
 	values := s.current.values
 	for _, p := range empty {

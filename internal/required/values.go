@@ -35,7 +35,8 @@ func withoutValues(values map[string]any, places []place) map[string]any {
 	return values
 }
 
-// withValue returns a copy of tree with value at a path. A nil value removes the member, and an object that it leaves empty.
+// withValue returns a copy of tree with value at a path. A nil value removes the member, and an object
+// that it leaves empty.
 func withValue(tree any, steps []string, value any) any {
 	if len(steps) == 0 {
 		return value

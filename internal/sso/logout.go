@@ -14,8 +14,9 @@ const (
 	logoutFresh = 5 * time.Minute
 )
 
-// Left verifies a logout token of OpenID Connect Back-Channel Logout (2.6), and returns the subject, the session or both that logged out.
-// Unlike the standard and the library's VerifyLogout, it accepts a recent token without exp, because Glewlwyd and Hydra send none.
+// Left verifies a logout token of OpenID Connect Back-Channel Logout (2.6), and returns the subject, the session or
+// both that logged out. Unlike the standard and the library's VerifyLogout, it accepts a recent token without exp,
+// because Glewlwyd and Hydra send none.
 func (p *Provider) Left(ctx context.Context, raw string) (Identity, error) {
 	at, err := p.discover()
 	if err != nil {
@@ -36,8 +37,11 @@ func (p *Provider) Left(ctx context.Context, raw string) (Identity, error) {
 		return Identity{}, errors.New("not a logout token: it needs the logout event and jti, and no nonce")
 	case token.Subject == "" && said.stringClaim("sid") == "":
 		return Identity{}, errors.New("the logout token has neither sub nor sid")
-	case token.Expiry.IsZero() && time.Since(token.IssuedAt).Abs() > logoutFresh: //gongzhi:wallclock the provider's token has real times
-		return Identity{}, errors.New("the logout token has no exp, and its iat is not within five minutes: compare the clocks")
+	case token.Expiry.IsZero() && time.Since(token.IssuedAt).Abs() > logoutFresh:
+		//gongzhi:wallclock the provider's token has real times
+		return Identity{}, errors.New(
+			"the logout token has no exp, and its iat is not within five minutes: compare the clocks",
+		)
 	case !token.Expiry.IsZero() && time.Now().After(token.Expiry): //gongzhi:wallclock as above
 		return Identity{}, errors.New("the logout token has expired")
 	}

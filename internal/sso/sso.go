@@ -60,12 +60,14 @@ func New(c Config, proxy outbound.Proxy) (*Provider, error) {
 
 // isSecureURL reports whether a URL is https, or http on the loopback address.
 func isSecureURL(u *url.URL) bool {
-	return (u.Scheme == "https" && u.Host != "") || (u.Scheme == "http" && (u.Hostname() == "localhost" || net.ParseIP(u.Hostname()).IsLoopback()))
+	return (u.Scheme == "https" && u.Host != "") ||
+		(u.Scheme == "http" && (u.Hostname() == "localhost" || net.ParseIP(u.Hostname()).IsLoopback()))
 }
 
 // discover fetches the provider's OpenID configuration. Its error wraps ErrDown.
 func (p *Provider) discover() (*oidc.Provider, error) {
-	found, err, _ := p.discovery.Do("", func() (any, error) { // shared by concurrent callers, so it uses no caller's context
+	// shared by concurrent callers, so it uses no caller's context
+	found, err, _ := p.discovery.Do("", func() (any, error) {
 		return oidc.NewProvider(oidc.ClientContext(context.Background(), p.client), p.Issuer)
 	})
 	if err != nil {
@@ -89,11 +91,17 @@ func (a Attempt) derive(purpose string) string {
 }
 
 func (p *Provider) oauthConfig(at *oidc.Provider, a Attempt) *oauth2.Config {
-	return &oauth2.Config{ClientID: p.ClientID, ClientSecret: p.Secret, Endpoint: at.Endpoint(), RedirectURL: a.Back,
-		Scopes: append([]string{oidc.ScopeOpenID}, strings.Fields(p.Scopes)...)}
+	return &oauth2.Config{
+		ClientID:     p.ClientID,
+		ClientSecret: p.Secret,
+		Endpoint:     at.Endpoint(),
+		RedirectURL:  a.Back,
+		Scopes:       append([]string{oidc.ScopeOpenID}, strings.Fields(p.Scopes)...),
+	}
 }
 
-// Begin returns the provider's authorisation URL, to which the browser goes to start the sign-in a. It fails if discovery does.
+// Begin returns the provider's authorisation URL, to which the browser goes to start the sign-in a. It
+// fails if discovery does.
 func (p *Provider) Begin(a Attempt) (string, error) {
 	at, err := p.discover()
 	if err != nil {
@@ -116,7 +124,8 @@ type Identity struct {
 	Token           string    // the ID token, which is sent back at logout
 }
 
-// Finish checks the state, exchanges the authorisation code, verifies the ID token, and returns the user with any user info.
+// Finish checks the state, exchanges the authorisation code, verifies the ID token, and returns the user
+// with any user info.
 func (p *Provider) Finish(ctx context.Context, a Attempt, state, code string) (Identity, error) {
 	if state != a.derive("state") {
 		return Identity{}, errors.New("the answer is for another attempt")
@@ -153,22 +162,32 @@ func (p *Provider) Finish(ctx context.Context, a Attempt, state, code string) (I
 	}
 	err = token.Claims(&said)
 	asked, _ := said["auth_time"].(float64)
-	return Identity{Issuer: token.Issuer, Subject: token.Subject, Session: said.stringClaim("sid"), Token: raw, Asked: time.Unix(int64(asked), 0),
-		Login: said.stringClaim(p.LoginClaim), Name: cmp.Or(said.stringClaim("name"), said.stringClaim(p.LoginClaim)), Welcome: said.satisfy(p.Create)}, err
+	return Identity{
+		Issuer:  token.Issuer,
+		Subject: token.Subject,
+		Session: said.stringClaim("sid"),
+		Token:   raw,
+		Asked:   time.Unix(int64(asked), 0),
+		Login:   said.stringClaim(p.LoginClaim),
+		Name:    cmp.Or(said.stringClaim("name"), said.stringClaim(p.LoginClaim)),
+		Welcome: said.satisfy(p.Create),
+	}, err
 }
 
 type claims map[string]any
 
 func (c claims) stringClaim(name string) string { s, _ := c[name].(string); return s }
 
-// satisfy reports whether c meets a rule of Config.Create: "yes" always, "" never, and claim=value if the claim is or lists the value.
+// satisfy reports whether c meets a rule of Config.Create: "yes" always, "" never, and claim=value if the claim is
+// or lists the value.
 func (c claims) satisfy(rule string) bool {
 	name, value, _ := strings.Cut(rule, "=")
 	list, _ := c[name].([]any)
 	return rule == "yes" || (value != "" && (c.stringClaim(name) == value || slices.Contains(list, any(value))))
 }
 
-// LogoutURL returns the URL that ends the session of an ID token and redirects to back; "" if the provider has no secure one.
+// LogoutURL returns the URL that ends the session of an ID token and redirects to back; "" if the provider
+// has no secure one.
 func (p *Provider) LogoutURL(token, back string) (string, error) {
 	at, err := p.discover()
 	if err != nil {

@@ -21,7 +21,10 @@ func TestWrongTokens(t *testing.T) {
 	t.Parallel()
 	public, key, _ := ed25519.GenerateKey(nil)
 	_, other, _ := ed25519.GenerateKey(nil)
-	keys := &oidctest.Server{Algorithms: []string{oidc.EdDSA}, PublicKeys: []oidctest.PublicKey{{PublicKey: public, KeyID: "k", Algorithm: oidc.EdDSA}}}
+	keys := &oidctest.Server{
+		Algorithms: []string{oidc.EdDSA},
+		PublicKeys: []oidctest.PublicKey{{PublicKey: public, KeyID: "k", Algorithm: oidc.EdDSA}},
+	}
 	mux := http.NewServeMux()
 	mux.Handle("/", keys)
 	mux.HandleFunc("/token", func(w http.ResponseWriter, r *http.Request) { // the code is the token
@@ -35,7 +38,14 @@ func TestWrongTokens(t *testing.T) {
 	require.NoError(t, err)
 	a := Attempt{Secret: "s"}
 	token := func(key ed25519.PrivateKey, change claims) string {
-		c := claims{"iss": at.URL, "aud": "us", "sub": "7", "uid": "li", "nonce": a.derive("nonce"), "exp": time.Now().Add(time.Hour).Unix()}
+		c := claims{
+			"iss":   at.URL,
+			"aud":   "us",
+			"sub":   "7",
+			"uid":   "li",
+			"nonce": a.derive("nonce"),
+			"exp":   time.Now().Add(time.Hour).Unix(),
+		}
 		maps.Copy(c, change)
 		maps.DeleteFunc(c, func(_ string, value any) bool { return value == nil })
 		text, _ := json.Marshal(c)
@@ -60,7 +70,14 @@ func TestWrongTokens(t *testing.T) {
 	require.Error(t, err, "a token for signing in signs nobody out")
 
 	logout := func(key ed25519.PrivateKey, change claims) error {
-		c := claims{"nonce": nil, "exp": nil, "iat": time.Now().Unix(), "jti": "j", "sid": "s", "events": claims{logoutEvent: claims{}}}
+		c := claims{
+			"nonce":  nil,
+			"exp":    nil,
+			"iat":    time.Now().Unix(),
+			"jti":    "j",
+			"sid":    "s",
+			"events": claims{logoutEvent: claims{}},
+		}
 		maps.Copy(c, change)
 		_, err := p.Left(t.Context(), token(key, c))
 		return err
@@ -69,14 +86,27 @@ func TestWrongTokens(t *testing.T) {
 	for _, right := range []claims{nil, {"exp": late, "iat": early}, {"sub": ""}, {"sid": ""}} {
 		require.NoError(t, logout(key, right), right)
 	}
-	for _, wrong := range []claims{{"iat": early}, {"iat": late}, {"iat": nil}, {"exp": early}, {"nonce": "n"}, {"jti": ""}, {"events": claims{}},
-		{"sub": "", "sid": ""}, {"iss": "https://x"}, {"aud": "them"}} {
+	for _, wrong := range []claims{
+		{"iat": early},
+		{"iat": late},
+		{"iat": nil},
+		{"exp": early},
+		{"nonce": "n"},
+		{"jti": ""},
+		{"events": claims{}},
+		{"sub": "", "sid": ""},
+		{"iss": "https://x"},
+		{"aud": "them"},
+	} {
 		require.Error(t, logout(key, wrong), wrong)
 	}
 	require.ErrorContains(t, logout(other, nil), "signature")
 
-	for name, c := range map[string]Config{"ISSUER": {Issuer: "http://sso.example.cn", ClientID: "us"}, "CLIENT_ID": {Issuer: at.URL},
-		"CREATE": {Issuer: at.URL, ClientID: "us", Create: "no"}} {
+	for name, c := range map[string]Config{
+		"ISSUER":    {Issuer: "http://sso.example.cn", ClientID: "us"},
+		"CLIENT_ID": {Issuer: at.URL},
+		"CREATE":    {Issuer: at.URL, ClientID: "us", Create: "no"},
+	} {
 		_, err = New(c, outbound.Proxy{})
 		require.ErrorContains(t, err, name)
 	}

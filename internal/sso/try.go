@@ -16,8 +16,9 @@ import (
 // ErrClient means that the provider refuses the client's id or secret.
 var ErrClient = errors.New("the identity provider does not know the client")
 
-// Try tests the configuration without a user: discovery, signing keys, and the exchange of a made-up code. It returns ErrClient
-// if the provider answers invalid_client or the like; a client that it knows gets invalid_grant (RFC 6749, 5.2).
+// Try tests the configuration without a user: discovery, signing keys, and the exchange of a made-up code. It
+// returns ErrClient if the provider answers invalid_client or the like; a client that it knows gets
+// invalid_grant (RFC 6749, 5.2).
 func (p *Provider) Try(ctx context.Context) error {
 	at, err := p.discover()
 	if err != nil {
@@ -27,15 +28,19 @@ func (p *Provider) Try(ctx context.Context) error {
 		return fmt.Errorf("jwks_uri: %w", err)
 	}
 	a := Attempt{Secret: rand.Text()}
-	for _, style := range []oauth2.AuthStyle{oauth2.AuthStyleInHeader, oauth2.AuthStyleInParams} { // a provider may take only one
+	// a provider may take only one
+	for _, style := range []oauth2.AuthStyle{oauth2.AuthStyleInHeader, oauth2.AuthStyleInParams} {
 		flow := p.oauthConfig(at, a)
 		flow.Endpoint.AuthStyle = style
-		_, err := flow.Exchange(oidc.ClientContext(ctx, p.client), a.derive("code"), oauth2.VerifierOption(a.derive("verifier")))
+		_, err := flow.Exchange(oidc.ClientContext(ctx, p.client), a.derive("code"),
+			oauth2.VerifierOption(a.derive("verifier")))
 		var answer *oauth2.RetrieveError
 		switch {
-		case !errors.As(err, &answer), answer.Response.StatusCode == http.StatusNotFound, answer.Response.StatusCode >= http.StatusInternalServerError:
+		case !errors.As(err, &answer), answer.Response.StatusCode == http.StatusNotFound,
+			answer.Response.StatusCode >= http.StatusInternalServerError:
 			return err
-		case answer.ErrorCode != "invalid_client" && answer.ErrorCode != "unauthorized_client" && answer.Response.StatusCode != http.StatusUnauthorized:
+		case answer.ErrorCode != "invalid_client" && answer.ErrorCode != "unauthorized_client" &&
+			answer.Response.StatusCode != http.StatusUnauthorized:
 			return nil
 		}
 	}

@@ -15,10 +15,12 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// keys are what a line of a log may say. None of them holds a person, or what a person has written: who adds one answers for it.
+// keys are what a line of a log may say. None of them holds a person, or what a person has written: who adds
+// one answers for it.
 var keys = []string{
-	"activity", "attempt", "batch", "bytes", "case", "clock", "columns", "command", "contract", "done", "error", "file", "from", "incident", "job", "kept_until", "kind", "method", "ok", "part", "poll",
-	"proxy", "reference", "remedy", "route", "skipped", "source", "status", "to", "took", "version",
+	"activity", "attempt", "batch", "bytes", "case", "clock", "columns", "command", "contract", "done", "error", "file",
+	"from", "incident", "job", "kept_until", "kind", "method", "ok", "part", "poll", "proxy", "reference", "remedy",
+	"route", "skipped", "source", "status", "to", "took", "version",
 }
 
 // firstKey says where the keys of a call begin, by the name of the method.
@@ -27,7 +29,8 @@ var firstKey = map[string]int{
 	"WarnContext": 2, "ErrorContext": 2,
 }
 
-// said returns what the calls of loggers in a file say that is not allowed: other keys, and texts that are not constant.
+// said returns what the calls of loggers in a file say that is not allowed: other keys, and texts that
+// are not constant.
 func said(fset *token.FileSet, file *ast.File) []string {
 	var found []string
 	ast.Inspect(file, func(n ast.Node) bool {
@@ -65,7 +68,8 @@ func said(fset *token.FileSet, file *ast.File) []string {
 func logger(x ast.Expr) bool {
 	switch x := x.(type) {
 	case *ast.Ident:
-		return x.Name == "slog" || strings.HasSuffix(strings.ToLower(x.Name), "log") || strings.HasSuffix(strings.ToLower(x.Name), "logger")
+		return x.Name == "slog" || strings.HasSuffix(strings.ToLower(x.Name), "log") ||
+			strings.HasSuffix(strings.ToLower(x.Name), "logger")
 	case *ast.SelectorExpr:
 		return logger(x.Sel)
 	}
@@ -90,7 +94,8 @@ func TestLogsSayNothingOfPersons(t *testing.T) {
 		switch {
 		case err != nil:
 			return err
-		case d.IsDir() && slices.Contains([]string{".git", "node_modules", "testdata", "tools", "test", "data", "bin"}, d.Name()):
+		case d.IsDir() &&
+			slices.Contains([]string{".git", "node_modules", "testdata", "tools", "test", "data", "bin"}, d.Name()):
 			return fs.SkipDir
 		case d.IsDir() || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go"):
 			return nil

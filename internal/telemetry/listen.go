@@ -16,8 +16,8 @@ type Check struct {
 
 const checkTimeout = 2 * time.Second
 
-// Handler serves /metrics, /healthz and /readyz (see Readiness). It is for monitoring systems and runs on its own listener, because
-// its data is not public.
+// Handler serves /metrics, /healthz and /readyz (see Readiness). It is for monitoring systems and runs on its own
+// listener, because its data is not public.
 func (m *Measures) Handler(log *slog.Logger, isReadOnly func() bool, checks ...Check) http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle("GET /metrics", m.metricsHandler())
@@ -26,8 +26,8 @@ func (m *Measures) Handler(log *slog.Logger, isReadOnly func() bool, checks ...C
 	return mux
 }
 
-// Readiness answers 503 with the name of the first of checks that fails. A program that can only read its database says so with
-// the status 200, because it still serves pages. isReadOnly may be nil.
+// Readiness answers 503 with the name of the first of checks that fails. A program that can only read its database says
+// so with the status 200, because it still serves pages. isReadOnly may be nil.
 func Readiness(log *slog.Logger, isReadOnly func() bool, checks ...Check) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		for _, c := range checks {

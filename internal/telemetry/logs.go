@@ -63,8 +63,8 @@ func maskAttr(a slog.Attr) slog.Attr {
 	return slog.Attr{Key: a.Key, Value: v}
 }
 
-// A mobile number (GB: 11 digits from 13 to 19), an identity number (GB 11643: 17 digits and a check character), and the 16
-// characters of a personal code, in groups of four.
+// A mobile number (GB: 11 digits from 13 to 19), an identity number (GB 11643: 17 digits and a check character), and
+// the 16 characters of a personal code, in groups of four.
 var personalPattern = regexp.MustCompile(`\b(?:1[3-9][0-9]{9}|[1-9][0-9]{16}[0-9Xx]|[0-9A-Z]{4}(?:-[0-9A-Z]{4}){3})\b`)
 
 func maskPersonalData(text string) string {

@@ -28,15 +28,27 @@ func NewMeasures() *Measures {
 	m := &Measures{
 		registry: prometheus.NewRegistry(),
 		requests: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "gongzhi_http_requests_total", Help: "Requests answered."}, []string{"method", "route", "status"}),
+			Name: "gongzhi_http_requests_total",
+			Help: "Requests answered.",
+		}, []string{"method", "route", "status"}),
 		took: prometheus.NewHistogramVec(prometheus.HistogramOpts{
-			Name: "gongzhi_http_request_duration_seconds", Help: "Time from a request to the end of its answer, without live streams.",
-			Buckets: requestBuckets}, []string{"method", "route"}),
+			Name:    "gongzhi_http_request_duration_seconds",
+			Help:    "Time from a request to the end of its answer, without live streams.",
+			Buckets: requestBuckets,
+		}, []string{"method", "route"}),
 		lines: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "gongzhi_log_lines_total", Help: "Lines written to the log."}, []string{"level"}),
+			Name: "gongzhi_log_lines_total",
+			Help: "Lines written to the log.",
+		}, []string{"level"}),
 	}
-	m.registry.MustRegister(m.requests, m.took, m.lines, collectors.NewGoCollector(), collectors.NewBuildInfoCollector(),
-		collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
+	m.registry.MustRegister(
+		m.requests,
+		m.took,
+		m.lines,
+		collectors.NewGoCollector(),
+		collectors.NewBuildInfoCollector(),
+		collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}),
+	)
 	return m
 }
 
@@ -52,10 +64,12 @@ func (m *Measures) RecordRequest(method, route string, status int, took time.Dur
 	}
 }
 
-// methodLabel returns a standard HTTP method as it is and any other as "other", so that clients cannot create new series.
+// methodLabel returns a standard HTTP method as it is and any other as "other", so that clients cannot
+// create new series.
 func methodLabel(method string) string {
 	switch method {
-	case http.MethodGet, http.MethodHead, http.MethodPost, http.MethodPut, http.MethodDelete, http.MethodPatch, http.MethodOptions:
+	case http.MethodGet, http.MethodHead, http.MethodPost, http.MethodPut, http.MethodDelete, http.MethodPatch,
+		http.MethodOptions:
 		return method
 	}
 	return "other"
@@ -74,5 +88,8 @@ const (
 
 func (m *Measures) metricsHandler() http.Handler {
 	return promhttp.HandlerFor(m.registry, promhttp.HandlerOpts{
-		ErrorHandling: promhttp.ContinueOnError, MaxRequestsInFlight: scrapers, Timeout: scrapeTimeout})
+		ErrorHandling:       promhttp.ContinueOnError,
+		MaxRequestsInFlight: scrapers,
+		Timeout:             scrapeTimeout,
+	})
 }

@@ -28,7 +28,8 @@ func ObservationOf(ctx context.Context) *Observation {
 	return &Observation{}
 }
 
-// NoteCase sets the case number on the request's Observation, and at once on its span, because child spans copy it when they start.
+// NoteCase sets the case number on the request's Observation, and at once on its span, because child spans copy
+// it when they start.
 func NoteCase(ctx context.Context, number string) {
 	ObservationOf(ctx).Case = number
 	trace.SpanFromContext(ctx).SetAttributes(Case.String(number))
@@ -61,7 +62,8 @@ func (h requestHandler) WithGroup(name string) slog.Handler {
 	return requestHandler{h.Handler.WithGroup(name)}
 }
 
-// Observe returns a context that carries a new Observation of a request, with a random reference number, and that Observation.
+// Observe returns a context that carries a new Observation of a request, with a random reference number, and
+// that Observation.
 func Observe(ctx context.Context, route string) (context.Context, *Observation) {
 	k := &Observation{Reference: NewReference(), Route: route}
 	return context.WithValue(ctx, observationKey{}, k), k

@@ -23,16 +23,18 @@ type Source struct {
 	Read func(ctx context.Context, say func(name, label string, value float64)) error
 }
 
-// What was read stays true for freshFor; a source that does not answer within readTimeout is down, and its gauges are absent: an old
-// number would look like a good one.
+// What was read stays true for freshFor; a source that does not answer within readTimeout is down, and its gauges are
+// absent: an old number would look like a good one.
 const (
 	freshFor    = 10 * time.Second
 	readTimeout = 3 * time.Second
 )
 
-var sourceUp = prometheus.NewDesc("gongzhi_source_up", "1 if the gauges of a source could be read.", []string{"source"}, nil)
+var sourceUp = prometheus.NewDesc("gongzhi_source_up", "1 if the gauges of a source could be read.",
+	[]string{"source"}, nil)
 
-// Watch registers the gauges of a source, which are then read at scrape time. now is the clock by which cached readings expire.
+// Watch registers the gauges of a source, which are then read at scrape time. now is the clock by which
+// cached readings expire.
 func (m *Measures) Watch(s Source, now func() time.Time) error {
 	w := &sourceCollector{source: s, now: now, descs: map[string]*prometheus.Desc{}}
 	for _, g := range s.Gauges {
@@ -69,7 +71,8 @@ func (w *sourceCollector) Collect(to chan<- prometheus.Metric) {
 	}
 }
 
-// readings returns the source's gauges and gongzhi_source_up, cached for freshFor. After a failed read it returns only up = 0.
+// readings returns the source's gauges and gongzhi_source_up, cached for freshFor. After a failed read it
+// returns only up = 0.
 func (w *sourceCollector) readings() []prometheus.Metric {
 	w.mu.Lock()
 	defer w.mu.Unlock()

@@ -32,12 +32,16 @@ func Tracing(ctx context.Context, getenv func(string) string, service string) (*
 	if err != nil {
 		return nil, fmt.Errorf("OTEL_ 开头的设置有误，追踪发不到 %s：%w", address, err)
 	}
-	about, err := resource.New(ctx, resource.WithAttributes(attribute.String("service.name", service)), resource.WithTelemetrySDK(),
-		resource.WithFromEnv())
+	about, err := resource.New(ctx, resource.WithAttributes(attribute.String("service.name", service)),
+		resource.WithTelemetrySDK(), resource.WithFromEnv())
 	if err != nil {
 		return nil, fmt.Errorf("OTEL_ 开头的设置有误，追踪发不到 %s：%w", address, err)
 	}
-	return sdktrace.NewTracerProvider(sdktrace.WithSpanProcessor(CaseOfParent{}), sdktrace.WithBatcher(exporter), sdktrace.WithResource(about)), nil
+	return sdktrace.NewTracerProvider(
+		sdktrace.WithSpanProcessor(CaseOfParent{}),
+		sdktrace.WithBatcher(exporter),
+		sdktrace.WithResource(about),
+	), nil
 }
 
 // CaseOfParent is a span processor that copies the case attribute to every child span in the process, down to SQL

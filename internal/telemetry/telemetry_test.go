@@ -27,12 +27,22 @@ func TestTracing_NeedsAnAddress(t *testing.T) {
 		some bool
 		err  string
 	}{
-		"nothing":        {},
-		"an address":     {env: map[string]string{"OTEL_EXPORTER_OTLP_ENDPOINT": "http://127.0.0.1:1"}, some: true},
-		"of traces only": {env: map[string]string{"OTEL_EXPORTER_OTLP_TRACES_ENDPOINT": "http://127.0.0.1:1"}, some: true},
-		"switched off":   {env: map[string]string{"OTEL_EXPORTER_OTLP_ENDPOINT": "http://127.0.0.1:1", "OTEL_SDK_DISABLED": "true"}},
-		"not over HTTP": {env: map[string]string{"OTEL_EXPORTER_OTLP_ENDPOINT": "http://127.0.0.1:1", "OTEL_EXPORTER_OTLP_PROTOCOL": "http/protobuf"},
-			err: "只能是 grpc"},
+		"nothing":    {},
+		"an address": {env: map[string]string{"OTEL_EXPORTER_OTLP_ENDPOINT": "http://127.0.0.1:1"}, some: true},
+		"of traces only": {
+			env:  map[string]string{"OTEL_EXPORTER_OTLP_TRACES_ENDPOINT": "http://127.0.0.1:1"},
+			some: true,
+		},
+		"switched off": {
+			env: map[string]string{"OTEL_EXPORTER_OTLP_ENDPOINT": "http://127.0.0.1:1", "OTEL_SDK_DISABLED": "true"},
+		},
+		"not over HTTP": {
+			env: map[string]string{
+				"OTEL_EXPORTER_OTLP_ENDPOINT": "http://127.0.0.1:1",
+				"OTEL_EXPORTER_OTLP_PROTOCOL": "http/protobuf",
+			},
+			err: "只能是 grpc",
+		},
 	} {
 		p, err := Tracing(t.Context(), env(c.env), "gongzhi")
 		if c.err != "" {
@@ -51,7 +61,8 @@ func TestTracing_NeedsAnAddress(t *testing.T) {
 func TestCaseOfParent(t *testing.T) {
 	t.Parallel()
 	ended := tracetest.NewSpanRecorder()
-	tracer := sdktrace.NewTracerProvider(sdktrace.WithSpanProcessor(CaseOfParent{}), sdktrace.WithSpanProcessor(ended)).Tracer("test")
+	tracer := sdktrace.NewTracerProvider(sdktrace.WithSpanProcessor(CaseOfParent{}), sdktrace.WithSpanProcessor(ended)).
+		Tracer("test")
 	request, above := tracer.Start(t.Context(), "GET")
 	_, early := tracer.Start(request, "sql before the route is known")
 	above.SetAttributes(Case.String("XW-ZR-2026-014"))
@@ -65,8 +76,13 @@ func TestCaseOfParent(t *testing.T) {
 	for _, s := range ended.Ended() {
 		got[s.Name()] = caseOf(s).Value.AsString()
 	}
-	require.Equal(t, map[string]string{"GET": "XW-ZR-2026-014", "work": "XW-ZR-2026-014", "sql": "XW-ZR-2026-014",
-		"other": "XW-ZR-2026-015", "sql before the route is known": ""}, got)
+	require.Equal(t, map[string]string{
+		"GET":                           "XW-ZR-2026-014",
+		"work":                          "XW-ZR-2026-014",
+		"sql":                           "XW-ZR-2026-014",
+		"other":                         "XW-ZR-2026-015",
+		"sql before the route is known": "",
+	}, got)
 }
 
 // say logs one line through a handler and returns it.
@@ -80,9 +96,25 @@ func TestLogs_MaskPersons(t *testing.T) {
 	t.Parallel()
 	const mobile, identity, code = "13812345678", "110101199003078515", "7K3M-9QXZ-0A1B-C2D4"
 	args := []any{
-		"error", fmt.Errorf("cannot read «%s»: %w", mobile, errors.New(code)), "text", "号码" + identity + "。",
-		slog.Group("inner", "code", code), "case", "XW-ZR-2026-014", "status", 200, "took", time.Second, "list", []string{mobile, "b"},
-		"request", "8f1c02aa93de", "trace", "0af7651916cd43dd8448eb211c80319c", "command", "4f8a1c3e-0000-1111-2222-333344445555",
+		"error",
+		fmt.Errorf("cannot read «%s»: %w", mobile, errors.New(code)),
+		"text",
+		"号码" + identity + "。",
+		slog.Group("inner", "code", code),
+		"case",
+		"XW-ZR-2026-014",
+		"status",
+		200,
+		"took",
+		time.Second,
+		"list",
+		[]string{mobile, "b"},
+		"request",
+		"8f1c02aa93de",
+		"trace",
+		"0af7651916cd43dd8448eb211c80319c",
+		"command",
+		"4f8a1c3e-0000-1111-2222-333344445555",
 	}
 	plain := say(func(h slog.Handler) slog.Handler { return h }, "got "+mobile, args...)
 	clean := say(func(h slog.Handler) slog.Handler { return Logs(h, nil) }, "got "+mobile, args...)
@@ -94,8 +126,10 @@ func TestLogs_MaskPersons(t *testing.T) {
 		require.NotContains(t, clean, personal)
 		require.NotContains(t, with, personal)
 	}
-	for _, kept := range []string{"XW-ZR-2026-014", `"status":200`, "8f1c02aa93de", "0af7651916cd43dd8448eb211c80319c",
-		"4f8a1c3e-0000-1111-2222-333344445555"} {
+	for _, kept := range []string{
+		"XW-ZR-2026-014", `"status":200`, "8f1c02aa93de", "0af7651916cd43dd8448eb211c80319c",
+		"4f8a1c3e-0000-1111-2222-333344445555",
+	} {
 		require.Contains(t, clean, kept)
 	}
 }
@@ -118,21 +152,29 @@ func TestMeasures(t *testing.T) {
 	now := time.Unix(1000, 0)
 	reads, fault := 0, error(nil)
 	gauges := []Gauge{{Name: "gongzhi_a", Help: "A."}, {Name: "gongzhi_b", Help: "B.", Label: "kind"}}
-	require.NoError(t, m.Watch(Source{Name: "database", Gauges: gauges,
+	require.NoError(t, m.Watch(Source{
+		Name:   "database",
+		Gauges: gauges,
 		Read: func(_ context.Context, say func(string, string, float64)) error {
 			reads++
 			say("gongzhi_a", "", float64(reads))
 			say("gongzhi_b", "code", 7)
 			return fault
-		}}, func() time.Time { return now }))
+		},
+	}, func() time.Time { return now }))
 
 	_, text := scrape(t, h, "/metrics")
 	for _, want := range []string{
 		`gongzhi_http_requests_total{method="GET",route="/cases/{number}",status="200"} 1`,
 		`gongzhi_http_requests_total{method="other",route="unknown",status="405"} 1`,
 		`gongzhi_http_request_duration_seconds_bucket{method="GET",route="/cases/{number}",le="0.05"} 1`,
-		`gongzhi_log_lines_total{level="error"} 1`, "gongzhi_a 1", `gongzhi_b{kind="code"} 7`, `gongzhi_source_up{source="database"} 1`,
-		"go_goroutines", "process_resident_memory_bytes", "go_build_info",
+		`gongzhi_log_lines_total{level="error"} 1`,
+		"gongzhi_a 1",
+		`gongzhi_b{kind="code"} 7`,
+		`gongzhi_source_up{source="database"} 1`,
+		"go_goroutines",
+		"process_resident_memory_bytes",
+		"go_build_info",
 	} {
 		require.Contains(t, text, want)
 	}
@@ -156,8 +198,12 @@ func TestHandler_Ready(t *testing.T) {
 	t.Parallel()
 	var fault error
 	readOnly := false
-	h := NewMeasures().Handler(slog.New(slog.DiscardHandler), func() bool { return readOnly },
-		Check{"database", func(context.Context) error { return nil }}, Check{"engine", func(context.Context) error { return fault }})
+	h := NewMeasures().Handler(
+		slog.New(slog.DiscardHandler),
+		func() bool { return readOnly },
+		Check{"database", func(context.Context) error { return nil }},
+		Check{"engine", func(context.Context) error { return fault }},
+	)
 	code, text := scrape(t, h, "/readyz")
 	require.Equal(t, 200, code)
 	require.JSONEq(t, `{"status":"ok"}`, text)

@@ -30,11 +30,22 @@ type vendor struct {
 
 func newVendor(t testing.TB, name string, members ...mock.Member) *vendor {
 	v := &vendor{at: storetest.Now}
-	v.Server = mock.New(name, v.now, append(members, mock.Member{Account: "Li"}, mock.Member{Account: "Wang"}, mock.Member{Account: "Zhou"},
-		mock.Member{Account: "Closed", Closed: true}, mock.Member{Account: "Hidden", Hidden: true})...)
+	v.Server = mock.New(
+		name,
+		v.now,
+		append(members, mock.Member{Account: "Li"}, mock.Member{Account: "Wang"}, mock.Member{Account: "Zhou"},
+			mock.Member{Account: "Closed", Closed: true}, mock.Member{Account: "Hidden", Hidden: true})...,
+	)
 	s := httptest.NewServer(v.Server)
 	t.Cleanup(s.Close)
-	v.config = workplace.Config{Vendor: name, CorpID: mock.CorpID, AgentID: strconv.Itoa(mock.AgentID), ClientID: mock.ClientID, Secret: mock.Secret, API: s.URL}
+	v.config = workplace.Config{
+		Vendor:   name,
+		CorpID:   mock.CorpID,
+		AgentID:  strconv.Itoa(mock.AgentID),
+		ClientID: mock.ClientID,
+		Secret:   mock.Secret,
+		API:      s.URL,
+	}
 	return v
 }
 
@@ -71,9 +82,18 @@ func TestIdentify(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, "Li", account)
 
-		stranger := map[string]workplace.Class{mock.WeCom: workplace.Outsider, mock.DingTalk: workplace.NoMember}[v.config.Vendor]
-		for code, want := range map[string]workplace.Class{code: workplace.BadCode, "forged": workplace.BadCode, v.Code(mock.Outsider): stranger,
-			v.Code(mock.Linked): stranger, v.Code("Closed"): workplace.NoMember, v.Code("Hidden"): workplace.NoMember} {
+		stranger := map[string]workplace.Class{
+			mock.WeCom:    workplace.Outsider,
+			mock.DingTalk: workplace.NoMember,
+		}[v.config.Vendor]
+		for code, want := range map[string]workplace.Class{
+			code:                  workplace.BadCode,
+			"forged":              workplace.BadCode,
+			v.Code(mock.Outsider): stranger,
+			v.Code(mock.Linked):   stranger,
+			v.Code("Closed"):      workplace.NoMember,
+			v.Code("Hidden"):      workplace.NoMember,
+		} {
 			_, err := app.Identify(t.Context(), code)
 			require.Error(t, err)
 			require.Equal(t, want, workplace.ClassOf(err), "%v", err)
@@ -89,8 +109,12 @@ func TestPrivateDeployment(t *testing.T) {
 	account, err := v.app(t).Identify(t.Context(), v.Code("Li"))
 	require.NoError(t, err)
 	require.Equal(t, "Li", account)
-	require.Equal(t, base+"/connect/oauth2/authorize?appid=corp0001&redirect_uri=https%3A%2F%2Fg.example%2Fb&response_type=code&scope=snsapi_base"+
-		"&state=s1&agentid=1000002#wechat_redirect", v.app(t).Entry("https://g.example/b", "s1").URL)
+	require.Equal(t,
+		base+
+			"/connect/oauth2/authorize?appid=corp0001&redirect_uri=https%3A%2F%2Fg.example%2Fb&response_type=code&scope=snsapi_base"+
+			"&state=s1&agentid=1000002#wechat_redirect",
+		v.app(t).Entry("https://g.example/b", "s1").URL,
+	)
 }
 
 func TestTokenIsCachedAndRenewed(t *testing.T) {
@@ -154,7 +178,13 @@ func TestOneAccountIsNeverAList(t *testing.T) {
 
 // The local servers refuse what is too long.
 func FuzzCardFitsAndStaysText(f *testing.F) {
-	for _, text := range []string{"会审", strings.Repeat("长", 3000), strings.Repeat(`<a href="x">&`, 400), strings.Repeat("😀\n\"\\\u2028", 600), "a\x00\xff\u202e"} {
+	for _, text := range []string{
+		"会审",
+		strings.Repeat("长", 3000),
+		strings.Repeat(`<a href="x">&`, 400),
+		strings.Repeat("😀\n\"\\\u2028", 600),
+		"a\x00\xff\u202e",
+	} {
 		f.Add(text)
 	}
 	weCom, dingTalk := newVendor(f, mock.WeCom), newVendor(f, mock.DingTalk)
@@ -162,13 +192,19 @@ func FuzzCardFitsAndStaysText(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text string) {
 		for v, app := range apps {
 			v.With(func(s *mock.State) { s.Messages, s.Calls = nil, 0 })
-			_, err := app.Send(t.Context(), "Li", workplace.Card{Title: "题" + text, Text: text, Footer: card.Footer, Link: card.Link})
+			_, err := app.Send(t.Context(), "Li", workplace.Card{
+				Title:  "题" + text,
+				Text:   text,
+				Footer: card.Footer,
+				Link:   card.Link,
+			})
 			require.NoError(t, err)
 			got := v.Now().Messages[0].Text
 			require.True(t, utf8.ValidString(got))
 			require.Contains(t, got, card.Footer)
 			if v == weCom {
-				require.Regexp(t, `^<div class="normal">([^<>&]|&(lt|gt|amp|#34|#39);|<br>)*</div><div class="gray">9月1日</div>$`, got)
+				require.Regexp(t,
+					`^<div class="normal">([^<>&]|&(lt|gt|amp|#34|#39);|<br>)*</div><div class="gray">9月1日</div>$`, got)
 			}
 		}
 	})
@@ -178,7 +214,10 @@ func TestDirectoryIsReadWhole(t *testing.T) {
 	t.Parallel()
 	var members []mock.Member
 	for i := range 2000 {
-		members = append(members, mock.Member{Account: fmt.Sprint("m", i), Departments: []string{fmt.Sprintf("街道%d/社区%d", i%2, i%8)}})
+		members = append(members, mock.Member{
+			Account:     fmt.Sprint("m", i),
+			Departments: []string{fmt.Sprintf("街道%d/社区%d", i%2, i%8)},
+		})
 	}
 	for _, name := range []string{mock.WeCom, mock.DingTalk} {
 		app, read := newVendor(t, name, members...).app(t), map[string]string{}

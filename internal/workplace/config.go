@@ -66,11 +66,12 @@ func (c Config) Check() error {
 
 var verification = regexp.MustCompile(`^[A-Za-z0-9]{1,64}$`)
 
-// withDefaults validates the settings and fills in the defaults. If API is set, as in a private deployment, the other URLs
-// default to it instead of the vendor's public servers.
+// withDefaults validates the settings and fills in the defaults. If API is set, as in a private deployment, the other
+// URLs default to it instead of the vendor's public servers.
 func (c Config) withDefaults() (Config, error) {
 	if c.vendor() != WeCom && c.vendor() != DingTalk {
-		return c, errors.New("GONGZHI_WORKPLACE 应写作 wecom（企业微信）或者 dingtalk（钉钉）；不用的，GONGZHI_WORKPLACE_ 开头的设置都不要写")
+		return c,
+			errors.New("GONGZHI_WORKPLACE 应写作 wecom（企业微信）或者 dingtalk（钉钉）；不用的，GONGZHI_WORKPLACE_ 开头的设置都不要写")
 	}
 	var errs []error
 	require := func(ok bool, name, should string) {
@@ -82,13 +83,16 @@ func (c Config) withDefaults() (Config, error) {
 	require(c.Secret != "", "SECRET", "没有设置")
 	require(c.agentID() > 0, "AGENT_ID", "应是应用的 AgentId，一串数字")
 	require(c.vendor() != DingTalk || c.ClientID != "", "CLIENT_ID", "没有设置")
-	require(c.Verification == "" || verification.MatchString(c.Verification), "VERIFY", "应是 WW_verify_ 开头的那个文件里的一行字母和数字")
+	require(c.Verification == "" || verification.MatchString(c.Verification), "VERIFY",
+		"应是 WW_verify_ 开头的那个文件里的一行字母和数字")
 	calls, err := strconv.Atoi(cmp.Or(c.MonthlyCalls, "0"))
 	require(err == nil && calls >= 0, "MONTHLY_CALLS", "须为整数，0 是不限")
-	require(c.UserPath == "" || (strings.HasPrefix(c.UserPath, "/") && !strings.ContainsAny(c.UserPath, "?# ")), "USER_PATH", "应写作 /cgi-bin/user/getuserinfo")
+	require(c.UserPath == "" || (strings.HasPrefix(c.UserPath, "/") && !strings.ContainsAny(c.UserPath, "?# ")),
+		"USER_PATH", "应写作 /cgi-bin/user/getuserinfo")
 	require(isEmptyOrBaseURL(c.API), "API_URL", "应写作 https://主机名，不带账号和参数")
 	require(isEmptyOrBaseURL(c.OldAPI), "OAPI_URL", "应写作 https://主机名，不带账号和参数")
-	require(isEmptyOrBaseURL(c.Authorize), "AUTHORIZE_URL", "应写作 https://主机名/connect/oauth2/authorize，不带账号和参数")
+	require(isEmptyOrBaseURL(c.Authorize), "AUTHORIZE_URL",
+		"应写作 https://主机名/connect/oauth2/authorize，不带账号和参数")
 
 	c.API, c.OldAPI = strings.TrimRight(c.API, "/"), strings.TrimRight(c.OldAPI, "/")
 	if c.vendor() == DingTalk {

@@ -33,27 +33,60 @@ const (
 )
 
 var (
-	monthUsedUp   = meaning{class: Exhausted, reason: "本月的接口调用量已经用完", advice: "钉钉开发者后台的用量：增购，或者等到下个月"}
+	monthUsedUp = meaning{
+		class:  Exhausted,
+		reason: "本月的接口调用量已经用完",
+		advice: "钉钉开发者后台的用量：增购，或者等到下个月",
+	}
 	banned        = meaning{class: Down, reason: "暂时禁止调用接口，过后会自动重试", advice: ""}
 	dingTalkCodes = map[string]meaning{
-		"-1": busy, "90002": busy, "90018": busy, "143103": busy, "143104": busy,
-		"90001": banned, "90003": banned, "90004": banned, "90005": banned, "90006": banned,
-		"40014": tokenEnded, "42001": tokenEnded, "InvalidAuthentication": tokenEnded,
-		"33012": noMember, "40003": noMember, "60121": noMember, "50002": noMember, "40079": noMember,
-		"40056": wrongAgent, "70003": wrongAgent, "70004": wrongAgent,
-		"40078": codeUsed, "40029": codeUsed,
-		"90020":          monthUsedUp,
-		"invalid.client": {class: Setup, reason: "不认应用的 Client ID 或者密钥", advice: " GONGZHI_WORKPLACE_CLIENT_ID、GONGZHI_WORKPLACE_SECRET 和 GONGZHI_WORKPLACE_CORP_ID"},
-		"50004":          {class: Setup, reason: "没有让应用读这个部门", advice: "通讯录权限的范围，应是全部员工"},
-		"60011":          noPermission, "60020": untrustedIP,
+		"-1":                    busy,
+		"90002":                 busy,
+		"90018":                 busy,
+		"143103":                busy,
+		"143104":                busy,
+		"90001":                 banned,
+		"90003":                 banned,
+		"90004":                 banned,
+		"90005":                 banned,
+		"90006":                 banned,
+		"40014":                 tokenEnded,
+		"42001":                 tokenEnded,
+		"InvalidAuthentication": tokenEnded,
+		"33012":                 noMember,
+		"40003":                 noMember,
+		"60121":                 noMember,
+		"50002":                 noMember,
+		"40079":                 noMember,
+		"40056":                 wrongAgent,
+		"70003":                 wrongAgent,
+		"70004":                 wrongAgent,
+		"40078":                 codeUsed,
+		"40029":                 codeUsed,
+		"90020":                 monthUsedUp,
+		"invalid.client": {
+			class:  Setup,
+			reason: "不认应用的 Client ID 或者密钥",
+			advice: " GONGZHI_WORKPLACE_CLIENT_ID、GONGZHI_WORKPLACE_SECRET 和 GONGZHI_WORKPLACE_CORP_ID",
+		},
+		"50004": {class: Setup, reason: "没有让应用读这个部门", advice: "通讯录权限的范围，应是全部员工"},
+		"60011": noPermission,
+		"60020": untrustedIP,
 	}
 	// dingTalkFamilies explain the codes of the new API by a part of their names.
 	dingTalkFamilies = []struct {
 		part string
 		meaning
 	}{
-		{"QpsLimit", busy}, {"flowControlError", busy}, {"lockError", busy}, {"ApiCountLimit", monthUsedUp}, {"IpNotInWhiteList", untrustedIP},
-		{"PermissionDenied", meaning{class: Setup, reason: noPermission.reason, advice: "应用的权限 Todo.Todo.Write 和 Todo.Todo.Read"}},
+		{"QpsLimit", busy},
+		{"flowControlError", busy},
+		{"lockError", busy},
+		{"ApiCountLimit", monthUsedUp},
+		{"IpNotInWhiteList", untrustedIP},
+		{
+			"PermissionDenied",
+			meaning{class: Setup, reason: noPermission.reason, advice: "应用的权限 Todo.Todo.Write 和 Todo.Todo.Read"},
+		},
 	}
 )
 
@@ -61,14 +94,18 @@ func newDingTalk(c Config, proxy outbound.Proxy, meter Meter, now func() time.Ti
 	d := &dingTalk{transport: newTransport(DingTalk, dingTalkPerSecond, proxy, now), config: c, meter: meter}
 	d.issue = func(ctx context.Context) (string, int, error) {
 		var got tokenResponse
-		err := d.callWithStatus(ctx, request{method: http.MethodPost, url: c.API + "/v1.0/oauth2/" + url.PathEscape(c.CorpID) + "/token",
-			body: object{"client_id": c.ClientID, "client_secret": c.Secret, "grant_type": "client_credentials"}}, &got)
+		err := d.callWithStatus(ctx, request{
+			method: http.MethodPost,
+			url:    c.API + "/v1.0/oauth2/" + url.PathEscape(c.CorpID) + "/token",
+			body:   object{"client_id": c.ClientID, "client_secret": c.Secret, "grant_type": "client_credentials"},
+		}, &got)
 		return got.Token, got.Seconds, err
 	}
 	return d
 }
 
-// callWithStatus sends r to 钉钉's v1.0 API and decodes the response into answer. A 4xx status and its code become an *Error.
+// callWithStatus sends r to 钉钉's v1.0 API and decodes the response into answer. A 4xx status and its code
+// become an *Error.
 func (d *dingTalk) callWithStatus(ctx context.Context, r request, answer any) error {
 	var said struct{ Code, Message string }
 	status, err := d.exchange(ctx, r, &said, answer)
@@ -86,16 +123,20 @@ func (d *dingTalk) callWithStatus(ctx context.Context, r request, answer any) er
 	return DingTalk.explainCode(dingTalkCodes, said.Code, said.Message)
 }
 
-// callOldAPI posts body with the access token to a path of 钉钉's older API (/topapi), and decodes the response into answer.
+// callOldAPI posts body with the access token to a path of 钉钉's older API (/topapi), and decodes the
+// response into answer.
 func (d *dingTalk) callOldAPI(ctx context.Context, path string, body object, answer any) error {
 	return d.withAccessToken(ctx, func(token string) error {
-		return d.callWithErrcode(ctx, request{method: http.MethodPost, url: d.config.OldAPI + path + "?access_token=" + url.QueryEscape(token), body: body},
-			dingTalkCodes, answer)
+		return d.callWithErrcode(ctx, request{
+			method: http.MethodPost,
+			url:    d.config.OldAPI + path + "?access_token=" + url.QueryEscape(token),
+			body:   body,
+		}, dingTalkCodes, answer)
 	})
 }
 
-// countCall counts a call that ended with err against the monthly quota, if err is nil or of class Refused or NoMember. It returns err.
-// Calls for tokens, sign-in and the directory are free, and do not pass through it.
+// countCall counts a call that ended with err against the monthly quota, if err is nil or of class Refused or NoMember.
+// It returns err. Calls for tokens, sign-in and the directory are free, and do not pass through it.
 func (d *dingTalk) countCall(ctx context.Context, err error) error {
 	if d.meter != nil && (err == nil || ClassOf(err) == Refused || ClassOf(err) == NoMember) {
 		d.meter(context.WithoutCancel(ctx))
@@ -147,14 +188,16 @@ func (d *dingTalk) Identify(ctx context.Context, code string) (string, error) {
 	return got.Result.Account, err
 }
 
-// desktopLink returns an address that opens link in the workbench of the desktop client. A plain one would open in an outside
-// browser, where nobody is signed in automatically.
+// desktopLink returns an address that opens link in the workbench of the desktop client. A plain one would open in an
+// outside browser, where nobody is signed in automatically.
 func (d *dingTalk) desktopLink(link string) string {
 	return "dingtalk://dingtalkclient/action/openapp?corpid=" + url.QueryEscape(d.config.CorpID) +
-		"&container_type=work_platform&app_id=0_" + d.config.AgentID + "&redirect_type=jump&redirect_url=" + url.QueryEscape(link)
+		"&container_type=work_platform&app_id=0_" + d.config.AgentID + "&redirect_type=jump&redirect_url=" +
+		url.QueryEscape(link)
 }
 
-// Send sends a card as an OA message (plain text, cut to fit), counts the call against the quota, and returns a receipt for Outcome.
+// Send sends a card as an OA message (plain text, cut to fit), counts the call against the quota, and returns a
+// receipt for Outcome.
 func (d *dingTalk) Send(ctx context.Context, account string, c Card) (string, error) {
 	if strings.Contains(account, ",") { // a list of people
 		return "", d.errNoMember()
@@ -164,19 +207,36 @@ func (d *dingTalk) Send(ctx context.Context, account string, c Card) (string, er
 		lines, c.Footer = lines[:dingTalkLines], fmt.Sprintf("另有 %d 行，请点开查看 · %s", more, c.Footer)
 	}
 	message := func(text string) object {
-		return object{"msgtype": "oa", "oa": object{"message_url": c.Link, "pc_message_url": d.desktopLink(c.Link),
-			"head": object{"bgcolor": "FFBBBBBB", "text": "共治"},
-			"body": object{"title": truncate(singleLine(c.Title), dingTalkTitle, utf16Length), "content": text, "author": c.Footer}}}
+		return object{
+			"msgtype": "oa",
+			"oa": object{
+				"message_url":    c.Link,
+				"pc_message_url": d.desktopLink(c.Link),
+				"head":           object{"bgcolor": "FFBBBBBB", "text": "共治"},
+				"body": object{
+					"title":   truncate(singleLine(c.Title), dingTalkTitle, utf16Length),
+					"content": text,
+					"author":  c.Footer,
+				},
+			},
+		}
 	}
-	text := truncate(strings.Join(lines, "\n"), dingTalkMessage, func(text string) int { return len(encode(message(text))) })
+	text := truncate(strings.Join(lines, "\n"), dingTalkMessage, func(text string) int {
+		return len(encode(message(text)))
+	})
 	var got struct {
 		Task json.Number `json:"task_id"`
 	}
-	err := d.callOldAPI(ctx, "/topapi/message/corpconversation/asyncsend_v2", object{"agent_id": d.config.agentID(), "userid_list": account, "msg": message(text)}, &got)
+	err := d.callOldAPI(ctx, "/topapi/message/corpconversation/asyncsend_v2", object{
+		"agent_id":    d.config.agentID(),
+		"userid_list": account,
+		"msg":         message(text),
+	}, &got)
 	return got.Task.String(), d.countCall(ctx, err)
 }
 
-// Outcome asks 钉钉 whether it has processed a message, and why it dropped the message if it did. It implements Receipts.
+// Outcome asks 钉钉 whether it has processed a message, and why it dropped the message if it did. It
+// implements Receipts.
 func (d *dingTalk) Outcome(ctx context.Context, receipt string) (known bool, dropped string, err error) {
 	var got struct {
 		Result struct {
@@ -190,13 +250,17 @@ func (d *dingTalk) Outcome(ctx context.Context, receipt string) (known bool, dro
 			} `json:"forbidden_list"`
 		} `json:"send_result"`
 	}
-	err = d.countCall(ctx, d.callOldAPI(ctx, "/topapi/message/corpconversation/getsendresult", object{"agent_id": d.config.agentID(), "task_id": json.Number(receipt)}, &got))
+	err = d.countCall(ctx, d.callOldAPI(ctx, "/topapi/message/corpconversation/getsendresult", object{
+		"agent_id": d.config.agentID(),
+		"task_id":  json.Number(receipt),
+	}, &got))
 	switch r := got.Result; {
 	case err != nil:
 		return false, "", err
 	case len(r.Invalid) > 0:
 		return true, d.errNoMember().Reason, nil
-	case len(r.Causes) > 0 && r.Causes[0].Code == "143106": // every card has its own footer, so this very card has arrived before
+	case len(r.Causes) > 0 && r.Causes[0].Code == "143106":
+		// every card has its own footer, so this very card has arrived before
 		return true, "", nil
 	case len(r.Causes) > 0 && r.Causes[0].Code == "143105":
 		return true, "钉钉收下以后没有送出：今天发给这个人的消息超过了上限（代码 143105）", nil
@@ -239,15 +303,26 @@ func (d *dingTalk) Read(ctx context.Context, of Department) (members []Member, b
 				List []dingTalkMember
 			}
 		}
-		if err := d.callOldAPI(ctx, "/topapi/v2/user/list", object{"dept_id": of.ID, "cursor": cursor, "size": dingTalkPage}, &got); err != nil {
+		if err := d.callOldAPI(ctx, "/topapi/v2/user/list", object{
+			"dept_id": of.ID,
+			"cursor":  cursor,
+			"size":    dingTalkPage,
+		}, &got); err != nil {
 			return nil, nil, err
 		}
 		for _, m := range got.Result.List {
 			if m.Phone != "" && m.Country != "" && m.Country != "86" {
 				m.Phone = "+" + m.Country + m.Phone
 			}
-			members = append(members, Member{Account: m.Account, Name: m.Name, Title: m.Title, Phone: m.Phone, Mail: cmp.Or(m.Mail, m.OrgMail),
-				Department: of.Path, Closed: m.Closed})
+			members = append(members, Member{
+				Account:    m.Account,
+				Name:       m.Name,
+				Title:      m.Title,
+				Phone:      m.Phone,
+				Mail:       cmp.Or(m.Mail, m.OrgMail),
+				Department: of.Path,
+				Closed:     m.Closed,
+			})
 		}
 		cursor = got.Result.Next
 		if !got.Result.More {

@@ -12,11 +12,17 @@ const dingTalkSubject = 1024 // characters
 // callTodoAPI calls the to-do API for an owner, and counts the call against the monthly quota.
 func (d *dingTalk) callTodoAPI(ctx context.Context, method, owner, path string, body object, answer any) error {
 	return d.countCall(ctx, d.withAccessToken(ctx, func(token string) error {
-		return d.callWithStatus(ctx, request{method: method, url: d.config.API + "/v1.0/todo/users/" + url.PathEscape(owner) + path, token: token, body: body}, answer)
+		return d.callWithStatus(ctx, request{
+			method: method,
+			url:    d.config.API + "/v1.0/todo/users/" + url.PathEscape(owner) + path,
+			token:  token,
+			body:   body,
+		}, answer)
 	}))
 }
 
-// hasVendorMessage reports whether the vendor's error message contains words. All errors about a to-do have the same code.
+// hasVendorMessage reports whether the vendor's error message contains words. All errors about a to-do
+// have the same code.
 func hasVendorMessage(err error, words string) bool {
 	e, ok := err.(*Error)
 	return ok && strings.Contains(e.words, words)
@@ -31,11 +37,17 @@ func (d *dingTalk) Owner(ctx context.Context, account string) (string, error) {
 	return m.UnionID, err
 }
 
-// CreateTodo creates a to-do and returns its id at 钉钉. If one with t.Source exists, it returns that one's id, or "" if it is not open.
+// CreateTodo creates a to-do and returns its id at 钉钉. If one with t.Source exists, it returns that one's id, or ""
+// if it is not open.
 func (d *dingTalk) CreateTodo(ctx context.Context, t Todo) (string, error) {
-	body := object{"sourceId": t.Source, "subject": truncate(singleLine(t.Subject), dingTalkSubject, utf16Length), "executorIds": []string{t.Owner},
-		"detailUrl": object{"appUrl": t.Link, "pcUrl": d.desktopLink(t.Link)}, "isOnlyShowExecutor": true,
-		"notifyConfigs": object{"sendAssistantChat": "false"}} // the card has announced the task already
+	body := object{
+		"sourceId":           t.Source,
+		"subject":            truncate(singleLine(t.Subject), dingTalkSubject, utf16Length),
+		"executorIds":        []string{t.Owner},
+		"detailUrl":          object{"appUrl": t.Link, "pcUrl": d.desktopLink(t.Link)},
+		"isOnlyShowExecutor": true,
+		"notifyConfigs":      object{"sendAssistantChat": "false"},
+	} // the card has announced the task already
 	if !t.Due.IsZero() {
 		body["dueTime"] = t.Due.UnixMilli()
 	}

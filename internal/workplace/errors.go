@@ -49,13 +49,20 @@ type meaning struct {
 	reason, advice string
 }
 
-// explainCode builds the Error for a vendor's error code from meanings; an unknown code gets class Refused. words is the vendor's message.
+// explainCode builds the Error for a vendor's error code from meanings; an unknown code gets class Refused. words is
+// the vendor's message.
 func (v Vendor) explainCode(meanings map[string]meaning, code, words string) *Error {
 	m, known := meanings[code]
 	if !known {
 		m = meaning{class: Refused, reason: "拒绝了请求"}
 	}
-	return &Error{Class: m.class, Reason: v.Title() + m.reason + "（代码 " + truncate(code, 80, utf16Length) + "）", Advice: m.advice, code: code, words: words}
+	return &Error{
+		Class:  m.class,
+		Reason: v.Title() + m.reason + "（代码 " + truncate(code, 80, utf16Length) + "）",
+		Advice: m.advice,
+		code:   code,
+		words:  words,
+	}
 }
 
 // Meanings that both vendors have.

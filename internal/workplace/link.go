@@ -8,7 +8,8 @@ import (
 	"gongzhi/internal/platform/outbound"
 )
 
-// Link is the installation's connection to its app. It is the notification channel, and it records failures for the operator.
+// Link is the installation's connection to its app. It is the notification channel, and it records failures
+// for the operator.
 type Link struct {
 	App       App
 	Store     Store
@@ -26,15 +27,16 @@ type Store interface {
 	NoteWorkplaceFault(ctx context.Context, f Fault) error
 	WorkplaceStatus(ctx context.Context, month string, now time.Time) (Status, error)
 
-	// WorkplaceSends returns the times at which messages to a user were accepted in the last two days, newest first, and how often the
-	// vendor has answered about one delivery.
+	// WorkplaceSends returns the times at which messages to a user were accepted in the last two days, newest first,
+	// and how often the vendor has answered about one delivery.
 	WorkplaceSends(ctx context.Context, user, delivery string) (times []time.Time, answered int, err error)
 	NoteWorkplaceSend(ctx context.Context, s Sent) error
 	// NoteWorkplaceMember stores whether the last message to a user found the user's account.
 	NoteWorkplaceMember(ctx context.Context, user string, known bool) error
 	// ClaimReceipts returns the messages whose outcome is to be asked for, and leases them until a time.
 	ClaimReceipts(ctx context.Context, now, until time.Time, limit int) ([]Sent, error)
-	// SettleReceipt stores when to ask again (zero: never). With a reason the delivery fails if failed is set, and otherwise only shows it.
+	// SettleReceipt stores when to ask again (zero: never). With a reason the delivery fails if failed is set, and
+	// otherwise only shows it.
 	SettleReceipt(ctx context.Context, s Sent, failed bool, reason string) error
 	ForgetWorkplaceSends(ctx context.Context, before time.Time) error
 
@@ -46,15 +48,21 @@ type Store interface {
 	DeleteTodo(ctx context.Context, source string) error
 }
 
-// Open validates the settings and returns a Link to the app that counts its charged calls in s. It does not call the vendor.
-func Open(c Config, proxy outbound.Proxy, s Store, publicURL string, now func() time.Time, log *slog.Logger) (*Link, error) {
+// Open validates the settings and returns a Link to the app that counts its charged calls in s. It does
+// not call the vendor.
+func Open(
+	c Config, proxy outbound.Proxy, s Store, publicURL string, now func() time.Time, log *slog.Logger,
+) (*Link, error) {
 	l := &Link{Store: s, Quota: c.Quota(), PublicURL: publicURL, Now: now, Logger: log}
 	var err error
-	l.App, err = New(c, proxy, func(ctx context.Context) { l.logError(ctx, s.CountWorkplaceCall(ctx, formatYearMonth(now()))) }, now)
+	l.App, err = New(c, proxy, func(ctx context.Context) {
+		l.logError(ctx, s.CountWorkplaceCall(ctx, formatYearMonth(now())))
+	}, now)
 	return l, err
 }
 
-// logError logs a non-nil err as a warning, unless ctx is done. It is for database writes whose failure changes no outcome.
+// logError logs a non-nil err as a warning, unless ctx is done. It is for database writes whose failure
+// changes no outcome.
 func (l *Link) logError(ctx context.Context, err error) {
 	if err != nil && ctx.Err() == nil {
 		l.Logger.WarnContext(ctx, "workplace app", "error", err)
@@ -64,11 +72,13 @@ func (l *Link) logError(ctx context.Context, err error) {
 // Vendor returns the app's vendor.
 func (l *Link) Vendor() Vendor { return l.App.Vendor() }
 
-// Entry returns the URL or ids with which a page gets an authorisation code. back is the redirect URL, state the OAuth state.
+// Entry returns the URL or ids with which a page gets an authorisation code. back is the redirect URL,
+// state the OAuth state.
 func (l *Link) Entry(back, state string) Entry { return l.App.Entry(back, state) }
 
-// Identify exchanges an authorisation code for a member's account, and records a success or a configuration error for the operator. A
-// failed connection is not recorded: anybody can cause an attempt, and only a later sign-in would clear the record.
+// Identify exchanges an authorisation code for a member's account, and records a success or a configuration error
+// for the operator. A failed connection is not recorded: anybody can cause an attempt, and only a later sign-in
+// would clear the record.
 func (l *Link) Identify(ctx context.Context, code string) (string, error) {
 	account, err := l.App.Identify(ctx, code)
 	if err == nil || ClassOf(err) == Setup {

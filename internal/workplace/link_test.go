@@ -32,9 +32,16 @@ func TestLinkPostgres(t *testing.T) {
 }
 
 var linkSuite = map[string]func(*testing.T, storetest.Bundle){
-	"CardOpensTheTask": testCardOpensTheTask, "InvalidUser": testInvalidUser, "LimitPerPerson": testLimitPerPerson, "SameWordsTwice": testSameWordsTwice,
-	"DroppedMessage": testDroppedMessage, "Quota": testQuota, "WrongSetup": testWrongSetup,
-	"TodoFollowsItsTask": testTodoFollowsItsTask, "TodoFollowsItsPerson": testTodoFollowsItsPerson, "LostAnswers": testLostAnswers,
+	"CardOpensTheTask":     testCardOpensTheTask,
+	"InvalidUser":          testInvalidUser,
+	"LimitPerPerson":       testLimitPerPerson,
+	"SameWordsTwice":       testSameWordsTwice,
+	"DroppedMessage":       testDroppedMessage,
+	"Quota":                testQuota,
+	"WrongSetup":           testWrongSetup,
+	"TodoFollowsItsTask":   testTodoFollowsItsTask,
+	"TodoFollowsItsPerson": testTodoFollowsItsPerson,
+	"LostAnswers":          testLostAnswers,
 }
 
 // office is a case with a task for the post that li and wang hold, on the real store and behind the real sender.
@@ -53,7 +60,14 @@ func newOffice(t *testing.T, b storetest.Bundle, name string) *office {
 	storetest.SaveTree(t, b)
 	storetest.SaveUsers(t, b, "li", "wang", "zhou")
 	for user, account := range map[string]string{"li": "Li", "wang": "Wang", "zhou": "Zhou"} {
-		post := record.Post{ID: user, User: user, Unit: storetest.Office.Unit, Role: storetest.Office.Role, RoleName: "岗位", From: "2026-01-01"}
+		post := record.Post{
+			ID:       user,
+			User:     user,
+			Unit:     storetest.Office.Unit,
+			Role:     storetest.Office.Role,
+			RoleName: "岗位",
+			From:     "2026-01-01",
+		}
 		if user == "zhou" {
 			post.Unit, post.Role = "XW-01", procedure.StreetOffice
 		}
@@ -72,7 +86,8 @@ func (o *office) bind(user, account string) {
 // restart replaces the link by one that knows only what the store does.
 func (o *office) restart() {
 	var err error
-	o.link, err = workplace.Open(o.config, outbound.Proxy{}, o.store.Store, "https://g.example/base", o.now, slog.New(slog.DiscardHandler))
+	o.link, err = workplace.Open(o.config, outbound.Proxy{}, o.store.Store, "https://g.example/base", o.now,
+		slog.New(slog.DiscardHandler))
 	require.NoError(o.t, err)
 	workplace.Unpaced(o.link.App)
 }
@@ -81,8 +96,13 @@ func (o *office) restart() {
 func (o *office) run(wait time.Duration) {
 	o.t.Helper()
 	storetest.AppendAll(o.t, o.store, o.script)
-	n := activities.Notifier{Outbox: o.store.Store, Senders: map[notify.Channel]notify.Sender{notify.Workplace: o.link}, Now: o.now, Clock: procedure.RealClock,
-		PublicURL: o.link.PublicURL}
+	n := activities.Notifier{
+		Outbox:    o.store.Store,
+		Senders:   map[notify.Channel]notify.Sender{notify.Workplace: o.link},
+		Now:       o.now,
+		Clock:     procedure.RealClock,
+		PublicURL: o.link.PublicURL,
+	}
 	_, err := n.FanOutMessages(o.t.Context())
 	require.NoError(o.t, err)
 	_, err = n.SendDeliveries(o.t.Context())
@@ -99,8 +119,17 @@ func (o *office) event(kind procedure.EventType, payload any) {
 // urge sends li the same words n times.
 func (o *office) urge(n int) {
 	for i := range n {
-		require.NoError(o.t, o.store.QueueMessages(o.t.Context(), []notify.Message{{Source: fmt.Sprint("urged", i), To: procedure.Holder{Unit: "XW-BG", User: "li"},
-			Kind: notify.Urged, At: o.now(), Case: o.script.Number, Title: "摸底", Task: o.task, TaskTitle: "会审", From: "示例-钱二"}}))
+		require.NoError(o.t, o.store.QueueMessages(o.t.Context(), []notify.Message{{
+			Source:    fmt.Sprint("urged", i),
+			To:        procedure.Holder{Unit: "XW-BG", User: "li"},
+			Kind:      notify.Urged,
+			At:        o.now(),
+			Case:      o.script.Number,
+			Title:     "摸底",
+			Task:      o.task,
+			TaskTitle: "会审",
+			From:      "示例-钱二",
+		}}))
 	}
 }
 
@@ -149,7 +178,8 @@ func testCardOpensTheTask(t *testing.T, b storetest.Bundle) {
 	o := newOffice(t, b, mock.WeCom)
 	o.run(0)
 	require.Len(t, o.received("Li"), 1)
-	require.Equal(t, "https://g.example/base/cases/XW-ZR-2026-001?act="+url.QueryEscape(o.task), o.received("Li")[0].Link)
+	require.Equal(t, "https://g.example/base/cases/XW-ZR-2026-001?act="+url.QueryEscape(o.task),
+		o.received("Li")[0].Link)
 	require.Equal(t, notify.Sent, o.deliveries("li")[0].State)
 	require.Empty(t, o.troubles())
 }
@@ -252,21 +282,32 @@ func testTodoFollowsItsTask(t *testing.T, b storetest.Bundle) {
 	o.run(time.Minute)
 	require.Equal(t, calls, o.Now().Calls, "what has not changed costs nothing")
 
-	o.event(procedure.TaskMoved, procedure.Moved{Task: o.task, How: procedure.ActTransfer, Holder: procedure.Holder{Unit: "XW-01", User: "zhou"}})
+	o.event(procedure.TaskMoved, procedure.Moved{
+		Task:   o.task,
+		How:    procedure.ActTransfer,
+		Holder: procedure.Holder{Unit: "XW-01", User: "zhou"},
+	})
 	o.hasTodos("Zhou")
 	o.restart()
 	o.event(procedure.TaskAnswered, procedure.Answered{Task: o.task, Answer: procedure.Agree})
 	o.hasTodos()
 	o.event(procedure.TaskReopened, procedure.Tasked{Task: o.task})
 	o.hasTodos("Zhou")
-	o.script.Add(procedure.TaskClosed, procedure.SystemEngine, "", procedure.Dropped{Task: o.task}).Ends(procedure.Completed)
+	o.script.Add(procedure.TaskClosed, procedure.SystemEngine, "", procedure.Dropped{Task: o.task}).
+		Ends(procedure.Completed)
 	o.run(time.Minute)
 	o.hasTodos()
 }
 
 func testTodoFollowsItsPerson(t *testing.T, b storetest.Bundle) {
 	o := newOffice(t, b, mock.DingTalk)
-	require.NoError(t, b.SaveDelegation(t.Context(), record.Delegation{ID: "d", From: "li", To: "zhou", Begin: "2026-09-01", End: "2026-09-02"}))
+	require.NoError(t, b.SaveDelegation(t.Context(), record.Delegation{
+		ID:    "d",
+		From:  "li",
+		To:    "zhou",
+		Begin: "2026-09-01",
+		End:   "2026-09-02",
+	}))
 	o.run(time.Minute)
 	o.run(time.Minute)
 	o.hasTodos("Li", "Wang", "Zhou")

@@ -14,11 +14,14 @@ type Receipts interface {
 	Outcome(ctx context.Context, receipt string) (known bool, dropped string, err error)
 }
 
-// firstAsk is the wait before the first request for an outcome, and askAgain the policy of the others. Each costs a call, and the vendor
-// answers for 24 hours.
+// firstAsk is the wait before the first request for an outcome, and askAgain the policy of the others. Each costs a
+// call, and the vendor answers for 24 hours.
 const firstAsk = 5 * time.Second
 
-var askAgain = retry.Policy{MaxAttempts: 5, Waits: []time.Duration{time.Minute, 10 * time.Minute, time.Hour, 6 * time.Hour}}
+var askAgain = retry.Policy{
+	MaxAttempts: 5,
+	Waits:       []time.Duration{time.Minute, 10 * time.Minute, time.Hour, 6 * time.Hour},
+}
 
 const (
 	// FollowEvery is the interval at which FollowUp should run.
@@ -28,8 +31,8 @@ const (
 	keepSends   = 48 * time.Hour
 )
 
-// FollowUp deletes old records of sent messages, updates the vendor's to-dos to match their tasks, and asks whether accepted
-// messages were delivered. day is today in case time. Several processes may run it at once.
+// FollowUp deletes old records of sent messages, updates the vendor's to-dos to match their tasks, and asks whether
+// accepted messages were delivered. day is today in case time. Several processes may run it at once.
 func (l *Link) FollowUp(ctx context.Context, day string) error {
 	err := l.Store.ForgetWorkplaceSends(ctx, l.Now().Add(-keepSends))
 	if list, has := l.App.(TodoList); has {
@@ -46,12 +49,15 @@ func affectsAllCalls(err error) bool {
 	return err != nil && ClassOf(err) != NoMember && ClassOf(err) != Refused
 }
 
-// followReceipts claims a batch of messages that the vendor has accepted, asks whether each was delivered, and stores the results.
+// followReceipts claims a batch of messages that the vendor has accepted, asks whether each was delivered, and
+// stores the results.
 func (l *Link) followReceipts(ctx context.Context, receipts Receipts) error {
 	var failure error              // of the last call
 	dropped := map[string]string{} // the vendor's reasons, by receipt
 	_, err := retry.Loop[Sent]{
-		Policy: askAgain, Now: l.Now, Timeout: followLimit,
+		Policy:  askAgain,
+		Now:     l.Now,
+		Timeout: followLimit,
 		Claim: func(ctx context.Context, now, until time.Time) ([]Sent, error) {
 			return l.Store.ClaimReceipts(ctx, now, until, followBatch)
 		},
@@ -74,8 +80,9 @@ func (l *Link) followReceipts(ctx context.Context, receipts Receipts) error {
 	return err
 }
 
-// settleReceipt stores the result o of asking whether message s was delivered, or when to ask again, and whether the recipient's account
-// exists. dropped is the vendor's reason for not delivering s, and fails the delivery. If the last query fails, only its error is noted.
+// settleReceipt stores the result o of asking whether message s was delivered, or when to ask again, and whether the
+// recipient's account exists. dropped is the vendor's reason for not delivering s, and fails the delivery. If the last
+// query fails, only its error is noted.
 func (l *Link) settleReceipt(ctx context.Context, s Sent, o retry.Outcome, dropped string) error {
 	if unknown := dropped == l.Vendor().Title()+noMember.reason; unknown || (o.Err == nil && dropped == "") {
 		l.logError(ctx, l.Store.NoteWorkplaceMember(ctx, s.User, !unknown))

@@ -25,11 +25,12 @@ type Sent struct {
 
 var errStore = errors.New("数据库没有回答，没有发出")
 
-// Station returns the key that groups messages by destination: always "", because all go to one app. It implements notify.Sender.
+// Station returns the key that groups messages by destination: always "", because all go to one app. It
+// implements notify.Sender.
 func (*Link) Station(notify.Parcel) string { return "" }
 
-// Send queues each parcel's to-do, sends the parcel as a card, and returns one error for each. After a failure that concerns everybody,
-// it sends no more cards but still queues the to-dos. It implements notify.Sender.
+// Send queues each parcel's to-do, sends the parcel as a card, and returns one error for each. After a failure that
+// concerns everybody, it sends no more cards but still queues the to-dos. It implements notify.Sender.
 func (l *Link) Send(ctx context.Context, parcels []notify.Parcel) []error {
 	errs := make([]error, len(parcels))
 	var stop error
@@ -58,7 +59,8 @@ func (l *Link) Send(ctx context.Context, parcels []notify.Parcel) []error {
 	return errs
 }
 
-// sendParcel sends one parcel and records the attempt. It postpones the parcel if the recipient has reached the vendor's message limit.
+// sendParcel sends one parcel and records the attempt. It postpones the parcel if the recipient has reached the
+// vendor's message limit.
 func (l *Link) sendParcel(ctx context.Context, p notify.Parcel) error {
 	times, answered, err := l.Store.WorkplaceSends(ctx, p.Person.User, p.ID)
 	if err != nil {
@@ -69,7 +71,11 @@ func (l *Link) sendParcel(ctx context.Context, p notify.Parcel) error {
 			continue
 		}
 		if free := times[limit.Most-1].Add(limit.Within); free.After(l.Now()) {
-			return &retry.Postponed{Until: free, Reason: fmt.Sprintf("%s每人每%s至多收 %d 条，多的会被丢掉，所以稍后再发", l.Vendor().Title(), limit.Title, limit.Most)}
+			return &retry.Postponed{
+				Until: free,
+				Reason: fmt.Sprintf("%s每人每%s至多收 %d 条，多的会被丢掉，所以稍后再发",
+					l.Vendor().Title(), limit.Title, limit.Most),
+			}
 		}
 	}
 	receipt, err := l.App.Send(ctx, p.Choice.Workplace, l.newCard(p, answered))
@@ -87,10 +93,16 @@ func (l *Link) sendParcel(ctx context.Context, p notify.Parcel) error {
 	return err
 }
 
-// newCard builds the card of a message. Vendors drop repeated messages, so the footer has the delivery's id and answered, the number
-// of earlier attempts that the vendor answered. A retry after a lost answer thus sends the same card, which arrives once.
+// newCard builds the card of a message. Vendors drop repeated messages, so the footer has the delivery's id and
+// answered, the number of earlier attempts that the vendor answered. A retry after a lost answer thus sends the same
+// card, which arrives once.
 func (l *Link) newCard(p notify.Parcel, answered int) Card {
-	c := Card{Title: p.Subject, Text: p.Text, Link: cmp.Or(p.DirectLink(), l.PublicURL+"/desk"), Footer: fmt.Sprintf("%s · %.6s", p.At.In(calendar.Zone).Format("1月2日 15:04"), p.ID)}
+	c := Card{
+		Title:  p.Subject,
+		Text:   p.Text,
+		Link:   cmp.Or(p.DirectLink(), l.PublicURL+"/desk"),
+		Footer: fmt.Sprintf("%s · %.6s", p.At.In(calendar.Zone).Format("1月2日 15:04"), p.ID),
+	}
 	if answered > 0 {
 		c.Footer += fmt.Sprintf("-%d", answered)
 	}
@@ -102,7 +114,12 @@ func (l *Link) queueTodo(ctx context.Context, p notify.Parcel) error {
 	if _, has := l.App.(TodoList); !has || !p.ForHolder() {
 		return nil
 	}
-	if l.Store.WantTodo(ctx, Todo{Source: p.ID, Task: p.Task, User: p.Person.User, Account: p.Choice.Workplace}) != nil {
+	if l.Store.WantTodo(ctx, Todo{
+		Source:  p.ID,
+		Task:    p.Task,
+		User:    p.Person.User,
+		Account: p.Choice.Workplace,
+	}) != nil {
 		return errStore
 	}
 	return nil

@@ -20,7 +20,12 @@ const (
 	Calls    Part = "calls" // the monthly quota
 )
 
-var consequences = map[Part]string{SignIn: "不能从应用里登录", Messages: "消息发不出去", Outcomes: "查不到消息有没有送达", Calls: "消息和待办都发不出去"}
+var consequences = map[Part]string{
+	SignIn:   "不能从应用里登录",
+	Messages: "消息发不出去",
+	Outcomes: "查不到消息有没有送达",
+	Calls:    "消息和待办都发不出去",
+}
 
 // Fault is the last failure of a part. It is reported until the part works again, or at most until Until.
 type Fault struct {
@@ -52,9 +57,9 @@ const (
 
 func formatYearMonth(t time.Time) string { return t.In(calendar.Zone).Format("2006-01") }
 
-// recordPartStatus updates the operator's faults after a call for p that ended with err. Down and Setup errors store a fault of p, except
-// for Todos; a rate limit or an unknown code changes nothing; all else clears it. Exhausted stores the quota's fault, and a successful
-// charged call clears it.
+// recordPartStatus updates the operator's faults after a call for p that ended with err. Down and Setup errors store a
+// fault of p, except for Todos; a rate limit or an unknown code changes nothing; all else clears it. Exhausted stores
+// the quota's fault, and a successful charged call clears it.
 func (l *Link) recordPartStatus(ctx context.Context, p Part, err error) {
 	if ctx.Err() != nil { // the caller has given up, which says nothing about the vendor
 		return
@@ -69,7 +74,11 @@ func (l *Link) recordPartStatus(ctx context.Context, p Part, err error) {
 		return
 	case class == Exhausted:
 		year, month, _ := now.In(calendar.Zone).Date()
-		faults = append(faults, Fault{Part: Calls, Reason: err.Error(), Until: time.Date(year, month+1, 1, 0, 0, 0, 0, calendar.Zone)})
+		faults = append(faults, Fault{
+			Part:   Calls,
+			Reason: err.Error(),
+			Until:  time.Date(year, month+1, 1, 0, 0, 0, 0, calendar.Zone),
+		})
 	case p != Todos && (class == Down || class == Setup): // each to-do keeps its own failure
 		faults[0] = Fault{Part: p, Reason: err.Error(), Until: now.Add(faultLife)}
 	}
@@ -78,7 +87,8 @@ func (l *Link) recordPartStatus(ctx context.Context, p Part, err error) {
 	}
 }
 
-// Troubles returns the operator's warnings (faults, stuck to-dos, a nearly used quota), and the calls counted in this month.
+// Troubles returns the operator's warnings (faults, stuck to-dos, a nearly used quota), and the calls
+// counted in this month.
 func (l *Link) Troubles(ctx context.Context) (list []Trouble, calls int, err error) {
 	now, name := l.Now(), l.Vendor().Title()
 	s, err := l.Store.WorkplaceStatus(ctx, formatYearMonth(now), now)
@@ -88,10 +98,17 @@ func (l *Link) Troubles(ctx context.Context) (list []Trouble, calls int, err err
 		exhausted = exhausted || f.Part == Calls
 	}
 	if s.StuckTodos > 0 {
-		list = append(list, Trouble{Todos, fmt.Sprintf("%d 条%s待办还没有建立或者关闭，会自动重试：%s", s.StuckTodos, name, s.StuckReason)})
+		list = append(list, Trouble{
+			Todos,
+			fmt.Sprintf("%d 条%s待办还没有建立或者关闭，会自动重试：%s", s.StuckTodos, name, s.StuckReason),
+		})
 	}
 	if !exhausted && l.Quota > 0 && s.Calls*100 >= l.Quota*quotaWarning {
-		list = append(list, Trouble{Calls, fmt.Sprintf("%s每月可以调用 %d 次，本系统这个月已经用了 %d 次（不含本单位的其他应用）。用完以后消息和待办都发不出去", name, l.Quota, s.Calls)})
+		list = append(list, Trouble{
+			Calls,
+			fmt.Sprintf("%s每月可以调用 %d 次，本系统这个月已经用了 %d 次（不含本单位的其他应用）。用完以后消息和待办都发不出去",
+				name, l.Quota, s.Calls),
+		})
 	}
 	return list, s.Calls, err
 }

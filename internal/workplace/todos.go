@@ -22,18 +22,19 @@ type TodoList interface {
 	CloseTodo(ctx context.Context, t Todo) error
 }
 
-// Todo is the entry for a task in one person's list. The first message about the task through the app creates it, and it is
-// closed when the person no longer holds the task, whatever the cause.
+// Todo is the entry for a task in one person's list. The first message about the task through the app creates it, and
+// it is closed when the person no longer holds the task, whatever the cause.
 type Todo struct {
 	Source              string // the delivery that asked for it; the vendor refuses a second to-do from one source
 	Task, User, Account string
-	Owner               string // the user's id at the vendor; stored before creation, so if it is set the to-do may exist
-	Created             bool
-	Remote              string    // the vendor's id; empty although created: its owner has finished or deleted it
-	Deadline            time.Time // of the task when the vendor was last told; zero: none
-	Failures            int
-	Reason              string    // of the last failure
-	Next                time.Time // before which nothing is tried
+	// the user's id at the vendor; stored before creation, so if it is set the to-do may exist
+	Owner    string
+	Created  bool
+	Remote   string    // the vendor's id; empty although created: its owner has finished or deleted it
+	Deadline time.Time // of the task when the vendor was last told; zero: none
+	Failures int
+	Reason   string    // of the last failure
+	Next     time.Time // before which nothing is tried
 
 	// ClaimTodos fills these in from the task.
 	Ended         bool
@@ -51,7 +52,9 @@ var todoRetries = retry.Policy{Waits: retry.Doubling(10*time.Second, 15*time.Min
 func (l *Link) syncTodos(ctx context.Context, vendor TodoList, day string) error {
 	var failure error // of the last call
 	_, err := retry.Loop[Todo]{
-		Policy: todoRetries, Now: l.Now, Timeout: followLimit,
+		Policy:  todoRetries,
+		Now:     l.Now,
+		Timeout: followLimit,
 		Claim: func(ctx context.Context, now, until time.Time) ([]Todo, error) {
 			return l.Store.ClaimTodos(ctx, day, now, until, followBatch)
 		},
@@ -112,11 +115,13 @@ func (l *Link) syncTodo(ctx context.Context, vendor TodoList, t *Todo) (err erro
 	return err
 }
 
-// maxRefusals is how often the vendor may refuse to close a to-do, as it does for somebody who has left. That takes about a day.
+// maxRefusals is how often the vendor may refuse to close a to-do, as it does for somebody who has left. That
+// takes about a day.
 const maxRefusals = 100
 
-// settleTodo stores the result of an attempt on a to-do, with a retry after a failure. It deletes the to-do once it is closed, its account
-// is unknown, or the vendor refuses to close it after maxRefusals failures. A database error in o is returned, and nothing is stored.
+// settleTodo stores the result of an attempt on a to-do, with a retry after a failure. It deletes the to-do once it is
+// closed, its account is unknown, or the vendor refuses to close it after maxRefusals failures. A database error in o
+// is returned, and nothing is stored.
 func (l *Link) settleTodo(ctx context.Context, t Todo, o retry.Outcome) error {
 	switch class := ClassOf(o.Err); {
 	case isStoreError(o.Err):

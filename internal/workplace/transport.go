@@ -21,13 +21,15 @@ const (
 	maxAnswer   = 8 << 20
 	// tokenMargin is how long before its end a token is replaced.
 	tokenMargin = 5 * time.Minute
-	// refusedPause is how long no token is asked for after a refusal: 企业微信 bans the IP address for an hour after repeated wrong secrets.
+	// refusedPause is how long no token is asked for after a refusal: 企业微信 bans the IP address for an hour after
+	// repeated wrong secrets.
 	refusedPause = 10 * time.Minute
 	// busyRetries is how often a call is repeated after a rate limit, which other processes and other apps use up too.
 	busyRetries = 2
 )
 
-// transport makes the calls of one app, and caches its access token. The addresses are the operator's settings, so no allow-list applies.
+// transport makes the calls of one app, and caches its access token. The addresses are the operator's settings, so no
+// allow-list applies.
 type transport struct {
 	vendor Vendor
 	client *http.Client
@@ -49,14 +51,17 @@ type tokenResponse struct {
 }
 
 func newTransport(v Vendor, perSecond int, proxy outbound.Proxy, now func() time.Time) *transport {
-	client := &http.Client{Timeout: callTimeout, Transport: proxy.Transport(),
-		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
+	client := &http.Client{
+		Timeout:       callTimeout,
+		Transport:     proxy.Transport(),
+		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
+	}
 	pace := rate.NewLimiter(rate.Limit(perSecond), max(perSecond/4, 1))
 	return &transport{vendor: v, client: client, pace: pace, now: now, lock: make(chan struct{}, 1)}
 }
 
-// accessToken returns the cached token, or a new one if that has expired or is the rejected one. After the vendor has refused
-// a token, it returns that refusal for refusedPause without asking.
+// accessToken returns the cached token, or a new one if that has expired or is the rejected one. After the vendor has
+// refused a token, it returns that refusal for refusedPause without asking.
 func (t *transport) accessToken(ctx context.Context, rejected string) (string, error) {
 	select {
 	case t.lock <- struct{}{}:
@@ -85,7 +90,8 @@ func (t *transport) accessToken(ctx context.Context, rejected string) (string, e
 	return token, nil
 }
 
-// withAccessToken runs call with the access token. It retries once if the token is rejected, and busyRetries times on rate limits.
+// withAccessToken runs call with the access token. It retries once if the token is rejected, and busyRetries
+// times on rate limits.
 func (t *transport) withAccessToken(ctx context.Context, call func(token string) error) error {
 	rejected, waited := "", 0
 	for {
@@ -124,7 +130,8 @@ type request struct {
 	body               any
 }
 
-// exchange sends r at the allowed rate and decodes the JSON response into each of answers. A status other than 2xx or 4xx is an error.
+// exchange sends r at the allowed rate and decodes the JSON response into each of answers. A status other than 2xx
+// or 4xx is an error.
 func (t *transport) exchange(ctx context.Context, r request, answers ...any) (status int, err error) {
 	if err := t.pace.Wait(ctx); err != nil {
 		return 0, t.errUnreachable(context.DeadlineExceeded)
@@ -162,7 +169,8 @@ func (t *transport) exchange(ctx context.Context, r request, answers ...any) (st
 	return status, nil
 }
 
-// callWithErrcode sends r and decodes the response into answer. A non-zero "errcode" becomes the Error that meanings gives it.
+// callWithErrcode sends r and decodes the response into answer. A non-zero "errcode" becomes the Error that
+// meanings gives it.
 func (t *transport) callWithErrcode(ctx context.Context, r request, meanings map[string]meaning, answer any) error {
 	var said struct {
 		Code    *int64      `json:"errcode"`
@@ -181,10 +189,14 @@ func (t *transport) callWithErrcode(ctx context.Context, r request, meanings map
 	return err
 }
 
-// errUnreachable returns an Error that names the cause of a failed connection. It does not wrap err, whose URL has secrets.
+// errUnreachable returns an Error that names the cause of a failed connection. It does not wrap err,
+// whose URL has secrets.
 func (t *transport) errUnreachable(err error) *Error {
 	cause := netfault.Of(err)
-	return &Error{Reason: "连不上" + t.vendor.Title() + "：" + cmp.Or(string(cause), "请求没有完成"), Advice: cause.Advice()}
+	return &Error{
+		Reason: "连不上" + t.vendor.Title() + "：" + cmp.Or(string(cause), "请求没有完成"),
+		Advice: cause.Advice(),
+	}
 }
 
 func (t *transport) errNoMember() *Error {
@@ -195,7 +207,10 @@ func (t *transport) errBadResponse(status int) *Error {
 	if status >= 500 {
 		return &Error{Reason: fmt.Sprintf("%s的服务器出错（HTTP %d）", t.vendor.Title(), status)}
 	}
-	return &Error{Reason: fmt.Sprintf("对方的回答不是%s接口的格式（HTTP %d）", t.vendor.Title(), status), Advice: " GONGZHI_WORKPLACE_API_URL 等接口地址的设置"}
+	return &Error{
+		Reason: fmt.Sprintf("对方的回答不是%s接口的格式（HTTP %d）", t.vendor.Title(), status),
+		Advice: " GONGZHI_WORKPLACE_API_URL 等接口地址的设置",
+	}
 }
 
 // encode returns JSON without the escapes for HTML, which would count against the vendors' limits in bytes.

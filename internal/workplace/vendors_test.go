@@ -30,8 +30,20 @@ func TestARefusedSecretIsNotSentAgainAtOnce(t *testing.T) {
 func TestCodesThatAreNoMessagesFault(t *testing.T) {
 	eachVendor(t, func(t *testing.T, v *vendor) {
 		codes := map[string]map[int]workplace.Class{
-			mock.WeCom:    {301002: workplace.Setup, 50003: workplace.Setup, 60031: workplace.Setup, 48006: workplace.Setup, 45036: workplace.Busy},
-			mock.DingTalk: {70003: workplace.Setup, 70004: workplace.Setup, 90001: workplace.Down, 90006: workplace.Down, 40079: workplace.NoMember},
+			mock.WeCom: {
+				301002: workplace.Setup,
+				50003:  workplace.Setup,
+				60031:  workplace.Setup,
+				48006:  workplace.Setup,
+				45036:  workplace.Busy,
+			},
+			mock.DingTalk: {
+				70003: workplace.Setup,
+				70004: workplace.Setup,
+				90001: workplace.Down,
+				90006: workplace.Down,
+				40079: workplace.NoMember,
+			},
 		}
 		for code, want := range codes[v.config.Vendor] {
 			v.fail(mock.Faults{Code: code})
@@ -57,7 +69,12 @@ func TestDingTalkShowsATaskOnceAndOpensItInTheClient(t *testing.T) {
 	long.Text = "一\n二\n\n三\n四\n五"
 	_, err := app.Send(t.Context(), "Li", long)
 	require.NoError(t, err)
-	_, err = app.(workplace.TodoList).CreateTodo(t.Context(), workplace.Todo{Source: "s", Subject: "会审", Owner: "union-Li", Link: card.Link})
+	_, err = app.(workplace.TodoList).CreateTodo(t.Context(), workplace.Todo{
+		Source:  "s",
+		Subject: "会审",
+		Owner:   "union-Li",
+		Link:    card.Link,
+	})
 	require.NoError(t, err)
 
 	message, todo := v.Now().Messages[0], v.Now().Todos[0]

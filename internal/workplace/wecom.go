@@ -48,7 +48,10 @@ func newWeCom(c Config, proxy outbound.Proxy, now func() time.Time) *weCom {
 	w.issue = func(ctx context.Context) (string, int, error) {
 		var got tokenResponse
 		query := url.Values{"corpid": {c.CorpID}, "corpsecret": {c.Secret}}
-		err := w.callWithErrcode(ctx, request{method: http.MethodGet, url: c.API + "/cgi-bin/gettoken?" + query.Encode()}, weComCodes, &got)
+		err := w.callWithErrcode(ctx, request{
+			method: http.MethodGet,
+			url:    c.API + "/cgi-bin/gettoken?" + query.Encode(),
+		}, weComCodes, &got)
 		if e, ok := err.(*Error); ok && e.code == "45009" { // here it is no passing rate limit
 			e.Class, e.Advice = Setup, " GONGZHI_WORKPLACE_SECRET：多次用错密钥，本机的 IP 会被封一个小时"
 		}
@@ -61,15 +64,21 @@ func (w *weCom) get(ctx context.Context, path string, query url.Values, answer a
 	return w.call(ctx, http.MethodGet, path, query, nil, answer)
 }
 
-// call sends a request to the 企业微信 API and decodes the response into answer. It adds the access token to query, in place.
+// call sends a request to the 企业微信 API and decodes the response into answer. It adds the access token
+// to query, in place.
 func (w *weCom) call(ctx context.Context, method, path string, query url.Values, body, answer any) error {
 	return w.withAccessToken(ctx, func(token string) error {
 		query.Set("access_token", token)
-		return w.callWithErrcode(ctx, request{method: method, url: w.config.API + path + "?" + query.Encode(), body: body}, weComCodes, answer)
+		return w.callWithErrcode(ctx, request{
+			method: method,
+			url:    w.config.API + path + "?" + query.Encode(),
+			body:   body,
+		}, weComCodes, answer)
 	})
 }
 
-// CheckAgent returns an error if the AgentId belongs to another app, or the app is disabled. It implements AgentChecker.
+// CheckAgent returns an error if the AgentId belongs to another app, or the app is disabled. It
+// implements AgentChecker.
 func (w *weCom) CheckAgent(ctx context.Context) error {
 	var got struct{ Close int }
 	err := w.get(ctx, "/cgi-bin/agent/get", url.Values{"agentid": {w.config.AgentID}}, &got)
@@ -89,10 +98,14 @@ func (*weCom) Limits() []Limit {
 	return []Limit{{Most: 30, Within: time.Minute, Title: "分钟"}, {Most: 1000, Within: time.Hour, Title: "小时"}}
 }
 
-// Entry returns the OAuth URL that redirects to back with a code and state. The vendor checks the order of its parameters.
+// Entry returns the OAuth URL that redirects to back with a code and state. The vendor checks the order
+// of its parameters.
 func (w *weCom) Entry(back, state string) Entry {
-	return Entry{URL: w.config.Authorize + "?appid=" + url.QueryEscape(w.config.CorpID) + "&redirect_uri=" + url.QueryEscape(back) +
-		"&response_type=code&scope=snsapi_base&state=" + url.QueryEscape(state) + "&agentid=" + w.config.AgentID + "#wechat_redirect"}
+	return Entry{
+		URL: w.config.Authorize + "?appid=" + url.QueryEscape(w.config.CorpID) + "&redirect_uri=" +
+			url.QueryEscape(back) + "&response_type=code&scope=snsapi_base&state=" + url.QueryEscape(state) +
+			"&agentid=" + w.config.AgentID + "#wechat_redirect",
+	}
 }
 
 type weComMember struct {
@@ -109,14 +122,15 @@ type weComMember struct {
 // isClosed reports whether the member is disabled (2) or has left (5).
 func (m weComMember) isClosed() bool { return m.Status == 2 || m.Status == 5 }
 
-// Identify exchanges an authorisation code for the account of an active member. It also reads the member, because the vendor exchanges
-// the code even for somebody outside the app's range.
+// Identify exchanges an authorisation code for the account of an active member. It also reads the member, because the
+// vendor exchanges the code even for somebody outside the app's range.
 func (w *weCom) Identify(ctx context.Context, code string) (string, error) {
 	var who, member weComMember
 	if err := w.get(ctx, w.config.UserPath, url.Values{"code": {code}}, &who); err != nil {
 		return "", err
 	}
-	if who.Account == "" || strings.Contains(who.Account, "/") { // an openid only, or CorpId/userid of a linked organisation
+	// an openid only, or CorpId/userid of a linked organisation
+	if who.Account == "" || strings.Contains(who.Account, "/") {
 		return "", &Error{Class: Outsider, Reason: "不是本单位企业微信的成员"}
 	}
 	err := w.get(ctx, "/cgi-bin/user/get", url.Values{"userid": {who.Account}}, &member)
@@ -132,7 +146,8 @@ func (w *weCom) Send(ctx context.Context, account string, c Card) (string, error
 		return "", w.errNoMember()
 	}
 	description := func(text string) string {
-		return `<div class="normal">` + strings.ReplaceAll(html.EscapeString(text), "\n", "<br>") + `</div><div class="gray">` + html.EscapeString(c.Footer) + `</div>`
+		return `<div class="normal">` + strings.ReplaceAll(html.EscapeString(text), "\n", "<br>") +
+			`</div><div class="gray">` + html.EscapeString(c.Footer) + `</div>`
 	}
 	text := truncate(stripControls(c.Text), weComText, func(text string) int { return utf16Length(description(text)) })
 	var got struct {
@@ -140,8 +155,17 @@ func (w *weCom) Send(ctx context.Context, account string, c Card) (string, error
 		Unlicensed string `json:"unlicenseduser"`
 	}
 	err := w.call(ctx, http.MethodPost, "/cgi-bin/message/send", url.Values{}, object{
-		"touser": account, "agentid": w.config.agentID(), "msgtype": "textcard", "enable_duplicate_check": 1, "duplicate_check_interval": weComRepeats,
-		"textcard": object{"title": truncate(singleLine(c.Title), weComTitle, utf16Length), "description": description(text), "url": c.Link, "btntxt": "查看"},
+		"touser":                   account,
+		"agentid":                  w.config.agentID(),
+		"msgtype":                  "textcard",
+		"enable_duplicate_check":   1,
+		"duplicate_check_interval": weComRepeats,
+		"textcard": object{
+			"title":       truncate(singleLine(c.Title), weComTitle, utf16Length),
+			"description": description(text),
+			"url":         c.Link,
+			"btntxt":      "查看",
+		},
 	}, &got)
 	if err == nil && got.Invalid+got.Unlicensed != "" {
 		return "", w.errNoMember()
@@ -186,8 +210,16 @@ func (w *weCom) Read(ctx context.Context, d Department) (members []Member, _ []D
 	}
 	err = w.get(ctx, "/cgi-bin/user/list", url.Values{"department_id": {strconv.FormatInt(d.ID, 10)}}, &got)
 	for _, m := range got.List {
-		members = append(members, Member{Account: m.Account, Name: m.Name, Title: m.Title, Phone: m.Phone, Mail: cmp.Or(m.Mail, m.BizMail),
-			Department: d.Path, Main: m.Main == d.ID, Closed: m.isClosed()})
+		members = append(members, Member{
+			Account:    m.Account,
+			Name:       m.Name,
+			Title:      m.Title,
+			Phone:      m.Phone,
+			Mail:       cmp.Or(m.Mail, m.BizMail),
+			Department: d.Path,
+			Main:       m.Main == d.ID,
+			Closed:     m.isClosed(),
+		})
 	}
 	return members, nil, err
 }

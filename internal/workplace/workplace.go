@@ -1,7 +1,9 @@
-// Package workplace connects the installation to an app of 企业微信 or 钉钉 (办公平台): thin clients for sign-in, messages, to-dos and
-// the directory, the notification channel, and the background work that follows messages and to-dos up.
+// Package workplace connects the installation to an app of 企业微信 or 钉钉 (办公平台): thin clients for
+// sign-in, messages, to-dos and the directory, the notification channel, and the background work that follows
+// messages and to-dos up.
 //
-// Access tokens and the app's secret travel in URLs, so no error of this package contains a URL or wraps an error that does.
+// Access tokens and the app's secret travel in URLs, so no error of this package contains a URL or
+// wraps an error that does.
 package workplace
 
 import (
@@ -50,7 +52,8 @@ type AgentChecker interface {
 	CheckAgent(ctx context.Context) error
 }
 
-// Entry is a URL that redirects back with a code (企业微信), or the arguments with which the page asks the app for one (钉钉).
+// Entry is a URL that redirects back with a code (企业微信), or the arguments with which the page asks the
+// app for one (钉钉).
 type Entry struct {
 	URL, CorpID, ClientID string
 }
@@ -90,7 +93,8 @@ type Member struct {
 // Meter counts the calls that the vendor charges to the organisation's monthly quota.
 type Meter func(context.Context)
 
-// New validates the settings and returns the vendor's client without calling it. meter, which may be nil, counts charged calls.
+// New validates the settings and returns the vendor's client without calling it. meter, which may be nil,
+// counts charged calls.
 func New(c Config, proxy outbound.Proxy, meter Meter, now func() time.Time) (App, error) {
 	c, err := c.withDefaults()
 	if err != nil {

@@ -1,6 +1,7 @@
-// Package admission describes 社区工作准入: how a district department may have communities do what is not on their list.
-// Stages and periods follow the practice of 西城 (2018) and 二七 (2020), which binds nobody elsewhere: a form states as its basis what
-// binds everywhere, such as the duty to pay (城市居民委员会组织法 art. 43), or that the platform has set a period.
+// Package admission describes 社区工作准入: how a district department may have communities do what is not on their
+// list. Stages and periods follow the practice of 西城 (2018) and 二七 (2020), which binds nobody elsewhere: a form
+// states as its basis what binds everywhere, such as the duty to pay (城市居民委员会组织法 art. 43), or that the
+// platform has set a period.
 package admission
 
 import (
@@ -55,96 +56,341 @@ var back = procedure.Option{Answer: procedure.Return, Label: "退回前面的环
 
 // The stages. Their order is defined in workflows/admissions/admission.go.
 var (
-	FormalReview = procedure.Stage{Name: "formal-review", Title: "形式审查", Segment: "受理", Does: "审查申请是否受理", CanTakeBack: true, Many: true,
-		Basis: procedure.Basis{Text: "本平台设定：收到申请后 3 个工作日内受理、要求补正或不予受理", Tag: "D"}, Seat: office,
-		Clock: AcceptanceClock, Within: procedure.Workdays(AcceptancePeriod), RemindDays: 2, EscalateTo: government,
+	FormalReview = procedure.Stage{
+		Name:        "formal-review",
+		Title:       "形式审查",
+		Segment:     "受理",
+		Does:        "审查申请是否受理",
+		CanTakeBack: true,
+		Many:        true,
+		Basis:       procedure.Basis{Text: "本平台设定：收到申请后 3 个工作日内受理、要求补正或不予受理", Tag: "D"},
+		Seat:        office,
+		Clock:       AcceptanceClock,
+		Within:      procedure.Workdays(AcceptancePeriod),
+		RemindDays:  2,
+		EscalateTo:  government,
 		Options: []procedure.Option{
-			{Answer: procedure.Accept, Label: "受理并听取街道社区意见", Effect: procedure.Forward, Then: []string{"street-hearing", "community-hearing"}},
-			{Answer: procedure.Supplement, Label: "退回申请单位补正（暂停计时）", Effect: procedure.Forward, Opinion: true, Then: []string{"correction"}},
-			{Answer: procedure.Refuse, Label: "不予受理", After: "办件结束，申请单位可以看到理由", Effect: procedure.Stop, Opinion: true, Danger: true},
-		}}
-	Supplement = procedure.Stage{Name: "correction", Title: "补正材料", Segment: "受理", Does: "补正材料", CanTakeBack: true,
-		Editing: procedure.Editing{EditsForm: true, Writes: []string{procedure.Application}}, Halts: AcceptanceClock,
-		Basis: procedure.Basis{Text: "补正期间不计入审查期限", Tag: "D"}, Seat: applicant, EscalateTo: head,
-		Undated: "补正没有法定期限，审查期限在此期间暂停计时；过了事项的结束日期还不补正的，申请失效",
+			{
+				Answer: procedure.Accept,
+				Label:  "受理并听取街道社区意见",
+				Effect: procedure.Forward,
+				Then:   []string{"street-hearing", "community-hearing"},
+			},
+			{
+				Answer:  procedure.Supplement,
+				Label:   "退回申请单位补正（暂停计时）",
+				Effect:  procedure.Forward,
+				Opinion: true,
+				Then:    []string{"correction"},
+			},
+			{
+				Answer:  procedure.Refuse,
+				Label:   "不予受理",
+				After:   "办件结束，申请单位可以看到理由",
+				Effect:  procedure.Stop,
+				Opinion: true,
+				Danger:  true,
+			},
+		},
+	}
+	Supplement = procedure.Stage{
+		Name:        "correction",
+		Title:       "补正材料",
+		Segment:     "受理",
+		Does:        "补正材料",
+		CanTakeBack: true,
+		Editing:     procedure.Editing{EditsForm: true, Writes: []string{procedure.Application}},
+		Halts:       AcceptanceClock,
+		Basis:       procedure.Basis{Text: "补正期间不计入审查期限", Tag: "D"},
+		Seat:        applicant,
+		EscalateTo:  head,
+		Undated:     "补正没有法定期限，审查期限在此期间暂停计时；过了事项的结束日期还不补正的，申请失效",
 		Options: []procedure.Option{
-			{Answer: procedure.Submit, Label: "提交补正材料（恢复计时）", Effect: procedure.Forward, Opinion: true, Then: []string{"formal-review"}},
-			{Answer: procedure.Abandon, Label: "放弃申请", After: "办件结束", Effect: procedure.Stop, Opinion: true, Danger: true},
-		}}
-	StreetHearing = procedure.Stage{Name: "street-hearing", Title: "听取街道意见", Segment: "听取意见", Does: "填报意见",
-		Basis: procedure.Basis{Text: "本平台设定：审定以前听取街道意见，5 个工作日", Tag: "D"}, Seat: street, Sign: procedure.Collect, Many: true,
-		Within: procedure.Workdays(HearingPeriod), RemindDays: 2, EscalateTo: government, Silence: procedure.Noted, Options: opinions}
-	CommunityHearing = procedure.Stage{Name: "community-hearing", Title: "听取社区意见", Segment: "听取意见", Does: "填报意见",
-		Basis: procedure.Basis{Text: "本平台设定：审定以前听取社区意见，5 个工作日", Tag: "D"},
-		Seat:  procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtCommunities}, Sign: procedure.Collect, Many: true,
-		Within: procedure.Workdays(HearingPeriod), RemindDays: 2, EscalateTo: procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets},
-		Silence: procedure.Noted, Options: opinions}
-	// One refusal ends the review, but not the application: no department can stop it alone. The joint meeting sees who objects, and why.
-	JointReview = procedure.Stage{Name: "joint-review", Title: "评估会审", Segment: "评估会审", Does: "会签评估意见", CanTakeBack: true,
-		Basis: procedure.Basis{Text: "本平台设定：会审在审批时限届满前 3 个工作日结束；没有答复不算同意", Tag: "D", Figure: MeetingPeriod},
-		Seat:  procedure.Seat{Role: procedure.AdmissionMember, Where: procedure.AtDistrict}, Sign: procedure.All, Reviews: AssessedFields,
-		Undated: "在审批时限届满以前结束，给联席会议留出时间", RemindDays: 5, EscalateTo: government, Silence: procedure.Noted,
+			{
+				Answer:  procedure.Submit,
+				Label:   "提交补正材料（恢复计时）",
+				Effect:  procedure.Forward,
+				Opinion: true,
+				Then:    []string{"formal-review"},
+			},
+			{
+				Answer:  procedure.Abandon,
+				Label:   "放弃申请",
+				After:   "办件结束",
+				Effect:  procedure.Stop,
+				Opinion: true,
+				Danger:  true,
+			},
+		},
+	}
+	StreetHearing = procedure.Stage{
+		Name:       "street-hearing",
+		Title:      "听取街道意见",
+		Segment:    "听取意见",
+		Does:       "填报意见",
+		Basis:      procedure.Basis{Text: "本平台设定：审定以前听取街道意见，5 个工作日", Tag: "D"},
+		Seat:       street,
+		Sign:       procedure.Collect,
+		Many:       true,
+		Within:     procedure.Workdays(HearingPeriod),
+		RemindDays: 2,
+		EscalateTo: government,
+		Silence:    procedure.Noted,
+		Options:    opinions,
+	}
+	CommunityHearing = procedure.Stage{
+		Name:       "community-hearing",
+		Title:      "听取社区意见",
+		Segment:    "听取意见",
+		Does:       "填报意见",
+		Basis:      procedure.Basis{Text: "本平台设定：审定以前听取社区意见，5 个工作日", Tag: "D"},
+		Seat:       procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtCommunities},
+		Sign:       procedure.Collect,
+		Many:       true,
+		Within:     procedure.Workdays(HearingPeriod),
+		RemindDays: 2,
+		EscalateTo: procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets},
+		Silence:    procedure.Noted,
+		Options:    opinions,
+	}
+	// One refusal ends the review, but not the application: no department can stop it alone. The joint meeting sees who
+	// objects, and why.
+	JointReview = procedure.Stage{
+		Name:        "joint-review",
+		Title:       "评估会审",
+		Segment:     "评估会审",
+		Does:        "会签评估意见",
+		CanTakeBack: true,
+		Basis: procedure.Basis{
+			Text:   "本平台设定：会审在审批时限届满前 3 个工作日结束；没有答复不算同意",
+			Tag:    "D",
+			Figure: MeetingPeriod,
+		},
+		Seat:       procedure.Seat{Role: procedure.AdmissionMember, Where: procedure.AtDistrict},
+		Sign:       procedure.All,
+		Reviews:    AssessedFields,
+		Undated:    "在审批时限届满以前结束，给联席会议留出时间",
+		RemindDays: 5,
+		EscalateTo: government,
+		Silence:    procedure.Noted,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "建议准入", Effect: procedure.Forward, Then: []string{"decision"}},
-			{Answer: procedure.AgreeIf, Label: "建议附条件准入", Effect: procedure.Forward, Opinion: true, Then: []string{"decision"}},
-			{Answer: procedure.Object, Label: "建议不予准入（结束会审，送联席会议）", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"decision"}},
+			{
+				Answer:  procedure.AgreeIf,
+				Label:   "建议附条件准入",
+				Effect:  procedure.Forward,
+				Opinion: true,
+				Then:    []string{"decision"},
+			},
+			{
+				Answer:  procedure.Object,
+				Label:   "建议不予准入（结束会审，送联席会议）",
+				Effect:  procedure.Forward,
+				Opinion: true,
+				Danger:  true,
+				Then:    []string{"decision"},
+			},
 			back,
-		}}
+		},
+	}
 	// The meeting chooses the reports. With 附条件准入 it may also change the scope. All that follows reads the form in
 	// force, and the earlier version stays on record.
-	Decision = procedure.Stage{Name: "decision", Title: "联席会议审定", Segment: "审定", Does: "审定",
-		Editing: procedure.Editing{EditsForm: true, Asks: []string{"reports"}, FormOptional: true, Decides: true,
-			Writes: []string{"content", "communities", "term", "start", "end", "person_days", "fen", "payer", "systems", "demands"}},
-		Basis: procedure.Basis{Text: "本平台设定：自受理起 15 个工作日内由联席会议审定", Tag: "D", Figure: DecisionPeriod},
-		Seat:  procedure.Seat{Role: procedure.JointMeeting, Where: procedure.AtDistrict},
-		Clock: DecisionClock, Within: procedure.Workdays(DecisionPeriod), RemindDays: 3, EscalateTo: government,
+	Decision = procedure.Stage{
+		Name:    "decision",
+		Title:   "联席会议审定",
+		Segment: "审定",
+		Does:    "审定",
+		Editing: procedure.Editing{
+			EditsForm:    true,
+			Asks:         []string{"reports"},
+			FormOptional: true,
+			Decides:      true,
+			Writes: []string{
+				"content", "communities", "term", "start", "end", "person_days", "fen", "payer", "systems", "demands",
+			},
+		},
+		Basis: procedure.Basis{
+			Text:   "本平台设定：自受理起 15 个工作日内由联席会议审定",
+			Tag:    "D",
+			Figure: DecisionPeriod,
+		},
+		Seat:       procedure.Seat{Role: procedure.JointMeeting, Where: procedure.AtDistrict},
+		Clock:      DecisionClock,
+		Within:     procedure.Workdays(DecisionPeriod),
+		RemindDays: 3,
+		EscalateTo: government,
 		Options: procedure.DecidedAtMeeting([]procedure.Option{
-			{Answer: procedure.Agree, Label: "准入并转入公布", Effect: procedure.Forward, Then: []string{"publication"}},
-			{Answer: procedure.AgreeIf, Label: "附条件准入并转入公布", Effect: procedure.Forward, Opinion: true, Then: []string{"publication"}},
-			{Answer: procedure.Object, Label: "不予准入", After: "办件结束，这项工作不得交给社区", Effect: procedure.Stop, Opinion: true, Danger: true},
+			{
+				Answer: procedure.Agree,
+				Label:  "准入并转入公布",
+				Effect: procedure.Forward,
+				Then:   []string{"publication"},
+			},
+			{
+				Answer:  procedure.AgreeIf,
+				Label:   "附条件准入并转入公布",
+				Effect:  procedure.Forward,
+				Opinion: true,
+				Then:    []string{"publication"},
+			},
+			{
+				Answer:  procedure.Object,
+				Label:   "不予准入",
+				After:   "办件结束，这项工作不得交给社区",
+				Effect:  procedure.Stop,
+				Opinion: true,
+				Danger:  true,
+			},
 			back,
-		}...)}
-	Publication = procedure.Stage{Name: "publication", Title: "公布与下达", Segment: "公布", Does: "公布清单变更并下达任务书", Binding: true,
-		Basis: procedure.Basis{Text: "本平台设定：审定后 5 个工作日内公布并下达", Tag: "D"}, Seat: office,
-		Within: procedure.Workdays(PublicationPeriod), RemindDays: 2, EscalateTo: government,
-		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布清单变更并通知社区", Effect: procedure.Forward, Then: []string{"funding"}}}}
-	Funding = procedure.Stage{Name: "funding", Title: "拨付经费", Segment: "下达", Does: "向社区拨付经费并上传凭证", Binding: true,
+		}...),
+	}
+	Publication = procedure.Stage{
+		Name:       "publication",
+		Title:      "公布与下达",
+		Segment:    "公布",
+		Does:       "公布清单变更并下达任务书",
+		Binding:    true,
+		Basis:      procedure.Basis{Text: "本平台设定：审定后 5 个工作日内公布并下达", Tag: "D"},
+		Seat:       office,
+		Within:     procedure.Workdays(PublicationPeriod),
+		RemindDays: 2,
+		EscalateTo: government,
+		Options: []procedure.Option{{
+			Answer: procedure.Publish,
+			Label:  "公布清单变更并通知社区",
+			Effect: procedure.Forward,
+			Then:   []string{"funding"},
+		}},
+	}
+	Funding = procedure.Stage{
+		Name:             "funding",
+		Title:            "拨付经费",
+		Segment:          "下达",
+		Does:             "向社区拨付经费并上传凭证",
+		Binding:          true,
 		AwaitsCorrection: true,
-		Basis:            procedure.Basis{Text: "城市居民委员会组织法第四十三条：须提供经费和条件", Tag: "T"}, Seat: applicant, RemindDays: 3, EscalateTo: head,
-		Undated: "须在事项开始前拨付：到期日为申请的开始日期；紧急先行的随后补拨", DayTag: "D",
-		Options: []procedure.Option{{Answer: procedure.Paid, Label: "已拨付，通知社区确认", Said: "已拨付", Effect: procedure.Forward, Attachment: true, Then: []string{"handover"}}}}
-	Handover = procedure.Stage{Name: "handover", Title: "经费到位确认", Segment: "下达", Does: "确认经费到位并接收任务", Binding: true,
-		Basis: procedure.Basis{Text: "城市居民委员会组织法第四十三条：须提供经费和条件", Tag: "T"}, Seat: community,
-		Undated: "没有法定期限；最迟在事项开始时答复，经费没有到的答复「费未到」", NoLaterThan: "funding",
+		Basis:            procedure.Basis{Text: "城市居民委员会组织法第四十三条：须提供经费和条件", Tag: "T"},
+		Seat:             applicant,
+		RemindDays:       3,
+		EscalateTo:       head,
+		Undated:          "须在事项开始前拨付：到期日为申请的开始日期；紧急先行的随后补拨",
+		DayTag:           "D",
+		Options: []procedure.Option{{
+			Answer:     procedure.Paid,
+			Label:      "已拨付，通知社区确认",
+			Said:       "已拨付",
+			Effect:     procedure.Forward,
+			Attachment: true,
+			Then:       []string{"handover"},
+		}},
+	}
+	Handover = procedure.Stage{
+		Name:        "handover",
+		Title:       "经费到位确认",
+		Segment:     "下达",
+		Does:        "确认经费到位并接收任务",
+		Binding:     true,
+		Basis:       procedure.Basis{Text: "城市居民委员会组织法第四十三条：须提供经费和条件", Tag: "T"},
+		Seat:        community,
+		Undated:     "没有法定期限；最迟在事项开始时答复，经费没有到的答复「费未到」",
+		NoLaterThan: "funding",
 		Options: []procedure.Option{
-			{Answer: procedure.Received, Label: "经费到位，接收任务", Said: "经费到位，已接收", Effect: procedure.Forward, Then: []string{"progress"}},
-			{Answer: procedure.Missing, Label: "费未到，不接收", Said: "费未到", Effect: procedure.Forward, Danger: true, Then: []string{"funding"}},
-		}}
-	Progress = procedure.Stage{Name: "progress", Title: "执行进展", Segment: "执行", Does: "报送本期进展", Binding: true,
-		Basis: procedure.Basis{Text: "本平台设定：每月报送进展", Tag: "D", Figure: ProgressInterval}, Seat: community, RemindDays: 3,
-		EscalateTo: procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets}, Silence: procedure.Noted,
-		Undated: "到期日为本期最后一日",
-		Options: []procedure.Option{{Answer: procedure.Report, Label: "报送本期进展", Effect: procedure.Forward, Opinion: true}}}
-	Inquiry = procedure.Stage{Name: "inquiry", Title: "核查加码", Segment: "执行", Does: "核查社区反映的加码要求", Binding: true,
-		Basis: procedure.Basis{Text: "本平台设定：查实要求超出准入内容的，责令停止或者撤销准入", Tag: "D"}, Seat: office, EscalateTo: supervisor,
-		Undated: "核查没有法定期限；督查可见", Reviews: []string{},
+			{
+				Answer: procedure.Received,
+				Label:  "经费到位，接收任务",
+				Said:   "经费到位，已接收",
+				Effect: procedure.Forward,
+				Then:   []string{"progress"},
+			},
+			{
+				Answer: procedure.Missing,
+				Label:  "费未到，不接收",
+				Said:   "费未到",
+				Effect: procedure.Forward,
+				Danger: true,
+				Then:   []string{"funding"},
+			},
+		},
+	}
+	Progress = procedure.Stage{
+		Name:       "progress",
+		Title:      "执行进展",
+		Segment:    "执行",
+		Does:       "报送本期进展",
+		Binding:    true,
+		Basis:      procedure.Basis{Text: "本平台设定：每月报送进展", Tag: "D", Figure: ProgressInterval},
+		Seat:       community,
+		RemindDays: 3,
+		EscalateTo: procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets},
+		Silence:    procedure.Noted,
+		Undated:    "到期日为本期最后一日",
 		Options: []procedure.Option{
-			{Answer: procedure.Keep, Label: "未发现加码，继续执行", Said: "未发现加码，继续执行", Effect: procedure.Forward, Opinion: true},
-			{Answer: Rectified, Label: "查实加码，已经纠正，继续执行", Said: "查实加码，已经纠正，继续执行", Effect: procedure.Forward, Opinion: true, Gained: true},
-			{Answer: procedure.Revoke, Label: "查实加码，撤销准入", Said: "撤销准入", After: "办件结束，这项工作移出清单", Effect: procedure.Stop, Opinion: true, Danger: true},
-		}}
+			{Answer: procedure.Report, Label: "报送本期进展", Effect: procedure.Forward, Opinion: true},
+		},
+	}
+	Inquiry = procedure.Stage{
+		Name:       "inquiry",
+		Title:      "核查加码",
+		Segment:    "执行",
+		Does:       "核查社区反映的加码要求",
+		Binding:    true,
+		Basis:      procedure.Basis{Text: "本平台设定：查实要求超出准入内容的，责令停止或者撤销准入", Tag: "D"},
+		Seat:       office,
+		EscalateTo: supervisor,
+		Undated:    "核查没有法定期限；督查可见",
+		Reviews:    []string{},
+		Options: []procedure.Option{
+			{
+				Answer:  procedure.Keep,
+				Label:   "未发现加码，继续执行",
+				Said:    "未发现加码，继续执行",
+				Effect:  procedure.Forward,
+				Opinion: true,
+			},
+			{
+				Answer:  Rectified,
+				Label:   "查实加码，已经纠正，继续执行",
+				Said:    "查实加码，已经纠正，继续执行",
+				Effect:  procedure.Forward,
+				Opinion: true,
+				Gained:  true,
+			},
+			{
+				Answer:  procedure.Revoke,
+				Label:   "查实加码，撤销准入",
+				Said:    "撤销准入",
+				After:   "办件结束，这项工作移出清单",
+				Effect:  procedure.Stop,
+				Opinion: true,
+				Danger:  true,
+			},
+		},
+	}
 )
 
 var opinions = []procedure.Option{
 	{Answer: procedure.Agree, Label: "同意", Effect: procedure.Forward, Then: []string{"joint-review"}},
-	{Answer: procedure.AgreeIf, Label: "附条件同意", Effect: procedure.Forward, Opinion: true, Then: []string{"joint-review"}},
-	{Answer: procedure.Object, Label: "不同意", Effect: procedure.Forward, Opinion: true, Then: []string{"joint-review"}},
+	{
+		Answer:  procedure.AgreeIf,
+		Label:   "附条件同意",
+		Effect:  procedure.Forward,
+		Opinion: true,
+		Then:    []string{"joint-review"},
+	},
+	{
+		Answer:  procedure.Object,
+		Label:   "不同意",
+		Effect:  procedure.Forward,
+		Opinion: true,
+		Then:    []string{"joint-review"},
+	},
 }
 
 // Execution is the basis on which admitted work ends without a decision.
 var Execution = procedure.Basis{Text: "临时事项到期自动退出；长期事项至撤销或清单调整为止", Tag: "D"}
 
-// Rejection returns the outcome of an application that the joint meeting rejected. Its text mentions reapplying if figures allow that.
+// Rejection returns the outcome of an application that the joint meeting rejected. Its text mentions reapplying if
+// figures allow that.
 func Rejection(figures map[string]int64) procedure.Outcome {
 	const rejected = "联席会议不予准入"
 	advice := "；有新的事实可以再申请"
@@ -174,24 +420,34 @@ var declaration = declareToday().WithVersions(versions, declareVersion)
 
 func declareToday() procedure.Procedure {
 	return procedure.Procedure{
-		Kind: Kind, Version: 1, Name: "社区工作准入",
-		Summary:   "清单以外的工作，部门须先申请准入、备足经费，经联席会议审定后才能交给社区。",
-		Duration:  "自受理起 15 个工作日内审定；须在开始前 30 个工作日申请",
-		Prepare:   []string{"法定或政策依据", "每个社区的工作量和经费", "开始与结束日期、退出条件", "培训、物资和系统安排"},
-		WaitTexts: procedure.WaitTexts{Beginnings: map[string]string{"start": "社区开始这项工作"}},
-		Prefix:    "ZR", Pack: PackID, Initiator: procedure.DepartmentClerk, Pauses: office.Role,
+		Kind:     Kind,
+		Version:  1,
+		Name:     "社区工作准入",
+		Summary:  "清单以外的工作，部门须先申请准入、备足经费，经联席会议审定后才能交给社区。",
+		Duration: "自受理起 15 个工作日内审定；须在开始前 30 个工作日申请",
+		Prepare: []string{
+			"法定或政策依据", "每个社区的工作量和经费", "开始与结束日期、退出条件", "培训、物资和系统安排",
+		},
+		WaitTexts:  procedure.WaitTexts{Beginnings: map[string]string{"start": "社区开始这项工作"}},
+		Prefix:     "ZR",
+		Pack:       PackID,
+		Initiator:  procedure.DepartmentClerk,
+		Pauses:     office.Role,
 		Ends:       map[procedure.CaseState]string{procedure.Cancelled: "准入后撤销", procedure.Revoked: "撤销准入"},
 		Bears:      &procedure.Bears{Stage: Handover.Name, Answer: procedure.Received},
 		FieldRules: procedure.FieldRules{Fixed: []string{"urgent", "reapplies"}, Amounts: []string{"fen"}},
 		Decides:    []string{"准入办受理", "街道、社区填报意见", "六部门会签评估", "准入联席会议审定"},
-		Stages: []procedure.Stage{FormalReview, Supplement, StreetHearing, CommunityHearing, JointReview, Decision, Publication,
-			Funding, Handover, Progress, Inquiry},
+		Stages: []procedure.Stage{
+			FormalReview, Supplement, StreetHearing, CommunityHearing, JointReview, Decision, Publication, Funding,
+			Handover, Progress, Inquiry,
+		},
 		Graph: flowchart,
 		Elsewhere: []string{
 			"北京市西城区（2018）：提前 30 个工作日申请，自受理起 15 个工作日内完成审批",
 			"郑州市二七区（2020）：由联席会议审定；不得对社区另行考核排名，发现加码即撤销",
 			"上海市街道办事处条例第十条：交给街道的工作，先听取街道意见",
 		},
-		Schema: schema, UI: ui,
+		Schema: schema,
+		UI:     ui,
 	}
 }

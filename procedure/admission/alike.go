@@ -15,10 +15,12 @@ type Running struct {
 	Form       Form
 }
 
-// minTitleLikeness is how much two titles must have in common, of 100, to be taken for the same matter. It is a product default [D].
+// minTitleLikeness is how much two titles must have in common, of 100, to be taken for the same matter. It is a
+// product default [D].
 const minTitleLikeness = 60
 
-// IsSameWork reports whether two applications have similar titles, overlapping periods and at least one community in common.
+// IsSameWork reports whether two applications have similar titles, overlapping periods and at least one
+// community in common.
 func (f Form) IsSameWork(o Form) bool {
 	return f.hasSimilarTitle(o.Title) && f.overlapsInTime(o) && f.sharesCommunity(o)
 }
@@ -36,7 +38,8 @@ func (f Form) overlapsInTime(o Form) bool {
 	return (f.End.IsZero() || !f.End.Before(o.Start)) && (o.End.IsZero() || !o.End.Before(f.Start))
 }
 
-// Stage returns the label of the application's state, 执行中 or 办理中, not a stage's name. It is for users who may not open the case.
+// Stage returns the label of the application's state, 执行中 or 办理中, not a stage's name. It is for users who may
+// not open the case.
 func (r Running) Stage() string {
 	if r.State == procedure.Executing {
 		return "执行中"

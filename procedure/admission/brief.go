@@ -11,7 +11,9 @@ import (
 
 // shownFields returns the fields that the task of each stage shows: see procedure.Intake.Shows.
 func shownFields() map[string][]string {
-	burden := []string{"content", "communities", "start", "needed_start", "end", "person_days", "fen", "payer", "demands", "systems"}
+	burden := []string{
+		"content", "communities", "start", "needed_start", "end", "person_days", "fen", "payer", "demands", "systems",
+	}
 	weighed := append([]string{"legal", "need", "term", "not_negative", "reapplies", "new_facts"}, burden...)
 	return map[string][]string{
 		FormalReview.Name: weighed, JointReview.Name: weighed, Decision.Name: weighed,
@@ -27,15 +29,22 @@ func shownFields() map[string][]string {
 func warnedStages() map[string][]string {
 	judges := []string{FormalReview.Name, JointReview.Name, Decision.Name}
 	return map[string][]string{
-		"admission.no_list": {FormalReview.Name},
-		"admission.on_list": judges, "admission.near_negative": judges, "admission.other_communities": judges, "admission.other_days": judges,
-		"admission.running": judges, "admission.rejected_alike": judges, "admission.needed_start": judges,
-		"admission.urgent": append([]string{Supplement.Name, StreetHearing.Name, CommunityHearing.Name, Publication.Name}, judges...),
+		"admission.no_list":           {FormalReview.Name},
+		"admission.on_list":           judges,
+		"admission.near_negative":     judges,
+		"admission.other_communities": judges,
+		"admission.other_days":        judges,
+		"admission.running":           judges,
+		"admission.rejected_alike":    judges,
+		"admission.needed_start":      judges,
+		"admission.urgent": append([]string{
+			Supplement.Name, StreetHearing.Name, CommunityHearing.Name, Publication.Name,
+		}, judges...),
 	}
 }
 
-// brief returns the condition on which the joint meeting has admitted the work, which binds every later task. It also says when
-// an emergency lapses, and tells the meeting who has not answered the joint review.
+// brief returns the condition on which the joint meeting has admitted the work, which binds every later task. It also
+// says when an emergency lapses, and tells the meeting who has not answered the joint review.
 func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err error) {
 	var h procedure.History
 	if err := h.Fold(in.Events, nil); err != nil {
@@ -92,7 +101,10 @@ func warnOfSilence(b *procedure.Brief, h procedure.History, events []procedure.E
 
 // warnOfLapse says on which day an emergency lapses, or that it has lapsed.
 func warnOfLapse(b *procedure.Brief, events []procedure.Event) error {
-	changes := []procedure.EventType{procedure.ClockStarted, procedure.ClockPaused, procedure.ClockResumed, procedure.ClockRedated, procedure.ClockStopped}
+	changes := []procedure.EventType{
+		procedure.ClockStarted, procedure.ClockPaused, procedure.ClockResumed, procedure.ClockRedated,
+		procedure.ClockStopped,
+	}
 	warning, runs := "", false
 	for _, e := range events {
 		if !slices.Contains(changes, e.Type) {
@@ -109,7 +121,8 @@ func warnOfLapse(b *procedure.Brief, events []procedure.Event) error {
 		runs = e.Type != procedure.ClockPaused && e.Type != procedure.ClockStopped
 		switch {
 		case runs:
-			warning = "最迟 " + k.Deadline.Day.Long() + "审定并公布，否则这件紧急事项失效。没有准入的，也要结清先行工作的经费，办件才结束"
+			warning = "最迟 " + k.Deadline.Day.Long() +
+				"审定并公布，否则这件紧急事项失效。没有准入的，也要结清先行工作的经费，办件才结束"
 		case hasRunOut:
 			warning = "这件紧急事项逾期未补办手续，已经失效；已经做了的，申请单位仍须拨付经费"
 		default:

@@ -26,7 +26,8 @@ type Context struct {
 	Uncovered map[string][]string
 	// Earlier holds, by number, the cases that Form.Renews and Form.Reapplies name, if the applicant's unit filed them.
 	Earlier map[string]Earlier
-	// Filed is the filing day of a form that is being supplemented (补正), from which its lead time counts. It is zero for a new form.
+	// Filed is the filing day of a form that is being supplemented (补正), from which its lead time counts. It is
+	// zero for a new form.
 	Filed calendar.Date
 }
 
@@ -37,7 +38,8 @@ type Earlier struct {
 	Reason    string // the joint meeting's reason for rejecting it
 }
 
-// Check returns the findings on an application, including its matches on the task lists. A finding at level Block refuses the form.
+// Check returns the findings on an application, including its matches on the task lists. A finding at level Block
+// refuses the form.
 func Check(f Form, c Context) []procedure.Finding {
 	var ch checker
 	ch.checkTextFields(f)
@@ -62,17 +64,24 @@ func (ch *checker) checkTextFields(f Form) {
 		limit              int
 		need               bool
 	}{
-		{field: "title", label: "事项", text: f.Title, limit: maxTitle, need: true}, {field: "legal", label: "依据", text: f.Legal, limit: maxText, need: true}, {field: "need", label: "必要性", text: f.Need, limit: maxText, need: true},
-		{field: "content", label: "社区做什么", text: f.Content, limit: maxText, need: true}, {field: "payer", label: "经费承担", text: f.Payer, limit: maxTitle, need: true},
-		{field: "training", label: "培训与物资", text: f.Training, limit: maxText, need: false}, {field: "systems", label: "台账与系统", text: f.Systems, limit: maxText, need: false},
+		{field: "title", label: "事项", text: f.Title, limit: maxTitle, need: true},
+		{field: "legal", label: "依据", text: f.Legal, limit: maxText, need: true},
+		{field: "need", label: "必要性", text: f.Need, limit: maxText, need: true},
+		{field: "content", label: "社区做什么", text: f.Content, limit: maxText, need: true},
+		{field: "payer", label: "经费承担", text: f.Payer, limit: maxTitle, need: true},
+		{field: "training", label: "培训与物资", text: f.Training, limit: maxText, need: false},
+		{field: "systems", label: "台账与系统", text: f.Systems, limit: maxText, need: false},
 		{field: "not_negative", label: "不属于负面清单的理由", text: f.NotNegative, limit: maxText, need: false},
-		{field: "impact", label: "居民影响", text: f.Impact, limit: maxText, need: false}, {field: "exit", label: "退出条件", text: f.Exit, limit: maxText, need: true}, {field: "contact", label: "联系人", text: f.Contact, limit: maxTitle, need: true},
+		{field: "impact", label: "居民影响", text: f.Impact, limit: maxText, need: false},
+		{field: "exit", label: "退出条件", text: f.Exit, limit: maxText, need: true},
+		{field: "contact", label: "联系人", text: f.Contact, limit: maxTitle, need: true},
 	} {
 		ch.checkText(t.field, t.label, t.text, t.limit, t.need)
 	}
 }
 
-// checkText blocks a text that is too long, or blank although need is true. A text whose limit is maxTitle must be one line.
+// checkText blocks a text that is too long, or blank although need is true. A text whose limit is maxTitle
+// must be one line.
 func (ch *checker) checkText(field, label, text string, limit int, need bool) {
 	switch n := utf8.RuneCountInString(text); {
 	case need && strings.TrimSpace(text) == "":
@@ -84,7 +93,8 @@ func (ch *checker) checkText(field, label, text string, limit int, need bool) {
 	}
 }
 
-// checkTerm checks that the start and end dates agree with each other and with the kind of term (temporary or long-term).
+// checkTerm checks that the start and end dates agree with each other and with the kind of term
+// (temporary or long-term).
 func (ch *checker) checkTerm(f Form) {
 	switch {
 	case f.Term != Temporary && f.Term != LongTerm:
@@ -117,8 +127,8 @@ func (ch *checker) blockFarDates(f Form, today calendar.Date) bool {
 	return true
 }
 
-// checkDates checks the term, and blocks a start that is past, years away or within the required lead time. An urgent application
-// needs a declared emergency instead of the lead time, and may have begun.
+// checkDates checks the term, and blocks a start that is past, years away or within the required lead time. An urgent
+// application needs a declared emergency instead of the lead time, and may have begun.
 func (ch *checker) checkDates(f Form, c Context) {
 	ch.checkTerm(f)
 	if f.Start.IsZero() {
@@ -138,7 +148,8 @@ func (ch *checker) checkDates(f Form, c Context) {
 		if f.Start.Before(cmp.Or(c.Filed, c.Today)) {
 			ch.Warn("admission.begun", "start", "这项工作在申请以前，已于 %s开始", f.Start.Long())
 		}
-		ch.Warn("admission.urgent", "urgent", "紧急事项先行进入并登记，须在 %d 个工作日内补办手续，逾期失效%s", c.Figures[Regularisation], c.Sources.Note(Regularisation))
+		ch.Warn("admission.urgent", "urgent", "紧急事项先行进入并登记，须在 %d 个工作日内补办手续，逾期失效%s",
+			c.Figures[Regularisation], c.Sources.Note(Regularisation))
 		return
 	}
 	lead := int(c.Figures[FilingLead])
@@ -146,7 +157,8 @@ func (ch *checker) checkDates(f Form, c Context) {
 	switch {
 	case f.Start.Before(earliest):
 		const remedy = "。联席会议可以定得更早：请把需要的日子填在「希望提前到」"
-		ch.Block("admission.lead", "start", "须在开始前 %d 个工作日申请：今天申请，最早可从 %s 开始%s"+remedy, lead, earliest.Long(), c.Sources.Note(FilingLead))
+		ch.Block("admission.lead", "start", "须在开始前 %d 个工作日申请：今天申请，最早可从 %s 开始%s"+remedy, lead,
+			earliest.Long(), c.Sources.Note(FilingLead))
 	case provisional:
 		ch.Warn("admission.lead_provisional", "start", "早于开始 %d 个工作日（暂定：跨入的年份尚未公布放假安排）", lead)
 	default:
@@ -154,7 +166,8 @@ func (ch *checker) checkDates(f Form, c Context) {
 	}
 }
 
-// checkNeededStart checks the earlier day that the applicant asks for, and points it out to those who review the application.
+// checkNeededStart checks the earlier day that the applicant asks for, and points it out to those who
+// review the application.
 func (ch *checker) checkNeededStart(f Form, c Context) {
 	const code, field = "admission.needed_start", "needed_start"
 	switch {
@@ -164,16 +177,19 @@ func (ch *checker) checkNeededStart(f Form, c Context) {
 	case f.NeededStart.After(f.Start):
 		ch.Block(code, field, "「希望提前到」不能晚于开始日期；不用提前的请不填")
 	case f.NeededStart.Before(f.Start):
-		ch.Warn(code, field, "申请单位希望提前到 %s开始。联席会议同意的，选「附条件准入」重定起止日期", f.NeededStart.Long())
+		ch.Warn(code, field, "申请单位希望提前到 %s开始。联席会议同意的，选「附条件准入」重定起止日期",
+			f.NeededStart.Long())
 	}
 }
 
-// earliestStart returns the first day for work that is not urgent: the filing day plus the lead time. provisional: holidays are missing.
+// earliestStart returns the first day for work that is not urgent: the filing day plus the lead time. provisional:
+// holidays are missing.
 func (c Context) earliestStart() (day calendar.Date, provisional bool) {
 	return c.Calendar.AddWorkdays(cmp.Or(c.Filed, c.Today), int(c.Figures[FilingLead]))
 }
 
-// suggestEarliestStart adds the earliest possible day to every finding about the start date. An emergency has no such day.
+// suggestEarliestStart adds the earliest possible day to every finding about the start date. An
+// emergency has no such day.
 func (ch *checker) suggestEarliestStart(f Form, c Context) {
 	if f.Urgent {
 		return
@@ -189,7 +205,8 @@ func (ch *checker) suggestEarliestStart(f Form, c Context) {
 	}
 }
 
-// checkFundsAndWorkload blocks funds or person-days per community that are out of range. It warns of zero funds, or notes the total.
+// checkFundsAndWorkload blocks funds or person-days per community that are out of range. It warns of zero
+// funds, or notes the total.
 func (ch *checker) checkFundsAndWorkload(f Form) {
 	switch {
 	case f.Fen < 0 || f.Fen > maxFen:
@@ -231,10 +248,13 @@ type burden struct {
 	text  string
 }
 
-// listBurdens returns, in a fixed order, the four extra demands on communities that get a warning; on is true for those f makes.
+// listBurdens returns, in a fixed order, the four extra demands on communities that get a warning; on is true
+// for those f makes.
 func listBurdens(f Form) []burden {
 	return []burden{
-		{on: f.Demands.Plaque, field: "plaque", text: "挂牌"}, {on: f.Demands.Body, field: "body", text: "设立机构"}, {on: f.Demands.Ledger, field: "ledger", text: "另建台账"},
+		{on: f.Demands.Plaque, field: "plaque", text: "挂牌"},
+		{on: f.Demands.Body, field: "body", text: "设立机构"},
+		{on: f.Demands.Ledger, field: "ledger", text: "另建台账"},
 		{on: f.Demands.Appraisal, field: "appraisal", text: "考核排名"},
 	}
 }
@@ -267,55 +287,84 @@ const RefusalText = "该事项属于负面清单第 %s 项「%s」，不得交�
 // NoList is the message for a district that has no lists yet.
 const NoList = "本区还没有清单"
 
-// checkLists blocks work on the district's negative list (but see checkNegativeMention), and warns of other matches or of missing lists.
+// checkLists blocks work on the district's negative list (but see checkNegativeMention), and warns of other matches or
+// of missing lists.
 func (ch *checker) checkLists(f Form, c Context) {
 	if c.NoList {
-		ch.Warn("admission.no_list", "title", NoList+"，无法核对这件事是否已在清单上、是否属于负面清单；由准入办审查时判断")
+		ch.Warn("admission.no_list", "title",
+			NoList+"，无法核对这件事是否已在清单上、是否属于负面清单；由准入办审查时判断")
 		return
 	}
 	hits := rules.Lookup(c.Items, f.Text())
 	for _, hit := range hits {
 		switch {
 		case hit.Near && hit.Item.Kind == rules.Negative:
-			ch.Warn("admission.near_negative", "title", "与负面清单第 %s 项「%s」相近，请核对：如属同一事项，不得交由社区办理", hit.Item.No, hit.Item.Title)
+			ch.Warn("admission.near_negative", "title",
+				"与负面清单第 %s 项「%s」相近，请核对：如属同一事项，不得交由社区办理", hit.Item.No, hit.Item.Title)
 		case hit.Near:
-		case hit.Item.Kind == rules.Negative && len(rules.Match([]rules.Item{hit.Item}, f.Title)) == 0: // the text may only mention the work
+		case hit.Item.Kind == rules.Negative && len(rules.Match([]rules.Item{hit.Item}, f.Title)) == 0:
+			// the text may only mention the work
 			ch.checkNegativeMention(f, hit)
 		case hit.Item.Kind == rules.Negative:
 			ch.Block("admission.negative_list", "title", RefusalText, hit.Item.No, hit.Item.Title)
 			ch.Findings[len(ch.Findings)-1].Stops = true
 		case len(c.Uncovered[hit.Item.No]) > 0:
-			ch.Warn("admission.other_communities", "communities", "清单第 %s 项「%s」只对当时申请的社区准入。所选的社区有 %d 个不在其中，须为它们申请准入",
+			ch.Warn("admission.other_communities", "communities",
+				"清单第 %s 项「%s」只对当时申请的社区准入。所选的社区有 %d 个不在其中，须为它们申请准入",
 				hit.Item.No, hit.Item.Title, len(c.Uncovered[hit.Item.No]))
 		case hit.Item.ValidUntil != nil && (f.End.IsZero() || f.End.String() > *hit.Item.ValidUntil):
-			ch.Warn("admission.other_days", "title", "清单第 %s 项「%s」%s到期：如属同一事项，此后的工作须申请准入", hit.Item.No, hit.Item.Title, procedure.FormatLongDay(*hit.Item.ValidUntil))
+			ch.Warn("admission.other_days", "title", "清单第 %s 项「%s」%s到期：如属同一事项，此后的工作须申请准入",
+				hit.Item.No, hit.Item.Title, procedure.FormatLongDay(*hit.Item.ValidUntil))
 		case !f.Start.IsZero() && f.Start.String() < hit.Item.Start:
-			ch.Warn("admission.other_days", "title", "清单第 %s 项「%s」自 %s起：如属同一事项，此前的工作须申请准入", hit.Item.No, hit.Item.Title, procedure.FormatLongDay(hit.Item.Start))
+			ch.Warn("admission.other_days", "title", "清单第 %s 项「%s」自 %s起：如属同一事项，此前的工作须申请准入",
+				hit.Item.No, hit.Item.Title, procedure.FormatLongDay(hit.Item.Start))
 		default:
-			ch.Warn("admission.on_list", "title", "与清单第 %s 项「%s」相近：如属同一事项，无须申请准入", hit.Item.No, hit.Item.Title)
+			ch.Warn("admission.on_list", "title", "与清单第 %s 项「%s」相近：如属同一事项，无须申请准入",
+				hit.Item.No, hit.Item.Title)
 		}
 	}
-	if strings.TrimSpace(f.Title) == "" || slices.ContainsFunc(hits, func(h rules.Hit) bool { return !h.Near || h.Item.Kind == rules.Negative }) {
+	if strings.TrimSpace(f.Title) == "" ||
+		slices.ContainsFunc(hits, func(h rules.Hit) bool { return !h.Near || h.Item.Kind == rules.Negative }) {
 		return
 	}
-	ch.Findings = append(ch.Findings, procedure.Finding{Level: procedure.Fine, Neutral: true, Code: "admission.lists", Field: "title",
-		Message: "按字面没有在清单中找到相同事项。说法不同的查不出来，以准入办的审查为准"})
+	ch.Findings = append(ch.Findings, procedure.Finding{
+		Level:   procedure.Fine,
+		Neutral: true,
+		Code:    "admission.lists",
+		Field:   "title",
+		Message: "按字面没有在清单中找到相同事项。说法不同的查不出来，以准入办的审查为准",
+	})
 }
 
-// checkNegativeMention blocks a form whose content, but not its title, matches an item of the negative list. If the form states a
-// reason it only warns, and the reviewers decide. An urgent form is always blocked: it reaches the communities before any review.
+// checkNegativeMention blocks a form whose content, but not its title, matches an item of the negative list. If the
+// form states a reason it only warns, and the reviewers decide. An urgent form is always blocked: it reaches the
+// communities before any review.
 func (ch *checker) checkNegativeMention(f Form, hit rules.Hit) {
 	words := strings.Join(hit.Words, "」「")
 	const found = RefusalText + "查到的是「社区做什么」里的「%s」："
 	switch {
 	case f.Urgent:
-		ch.Block("admission.negative_list", "content", found+"紧急事项不经审查就交给社区，不是要社区做的事请不要写在这一栏；也可以不走紧急通道，填写「不属于负面清单的理由」。",
-			hit.Item.No, hit.Item.Title, words)
+		ch.Block(
+			"admission.negative_list",
+			"content",
+			found+
+				"紧急事项不经审查就交给社区，不是要社区做的事请不要写在这一栏；也可以不走紧急通道，填写「不属于负面清单的理由」。",
+			hit.Item.No,
+			hit.Item.Title,
+			words,
+		)
 	case strings.TrimSpace(f.NotNegative) == "":
-		ch.Block("admission.negative_list", "content", found+"如果只是提到，并不要社区做，请在下面填写「不属于负面清单的理由」，由准入办审查。",
-			hit.Item.No, hit.Item.Title, words)
+		ch.Block(
+			"admission.negative_list",
+			"content",
+			found+"如果只是提到，并不要社区做，请在下面填写「不属于负面清单的理由」，由准入办审查。",
+			hit.Item.No,
+			hit.Item.Title,
+			words,
+		)
 	default:
-		ch.Warn("admission.negative_mentioned", "not_negative", "「社区做什么」里的「%s」涉及负面清单第 %s 项「%s」。理由随申请送审，不成立的不予受理",
+		ch.Warn("admission.negative_mentioned", "not_negative",
+			"「社区做什么」里的「%s」涉及负面清单第 %s 项「%s」。理由随申请送审，不成立的不予受理",
 			words, hit.Item.No, hit.Item.Title)
 	}
 }
@@ -324,7 +373,8 @@ func (ch *checker) checkNegativeMention(f Form, hit rules.Hit) {
 func (ch *checker) warnOfDuplicates(f Form, c Context) {
 	for _, r := range c.Running {
 		if r.Number != f.Renews && r.Number != f.Reapplies && f.IsSameWork(r.Form) {
-			ch.Warn("admission.running", "title", "%s已申请相同的工作：%s（%s）。请先核对那一件，不要让社区重复做", r.Department, r.Number, r.Stage())
+			ch.Warn("admission.running", "title", "%s已申请相同的工作：%s（%s）。请先核对那一件，不要让社区重复做",
+				r.Department, r.Number, r.Stage())
 		}
 	}
 }

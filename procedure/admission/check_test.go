@@ -27,9 +27,21 @@ const today = "2026-11-02"
 
 // application returns a form without a fault, whose work begins on the earliest possible day.
 func application() Form {
-	return Form{Title: "协助燃气安全入户宣传", Legal: "燃气管理条例", Need: "社区熟悉住户", Content: "带路并发放告知书", Term: Temporary,
-		Start: day("2026-12-14"), End: day("2026-12-31"), Communities: []string{"0101", "0102"}, PersonDays: 5, Fen: 1200_00,
-		Payer: "区城管局", Exit: "到期退出", Contact: "孙老师"}
+	return Form{
+		Title:       "协助燃气安全入户宣传",
+		Legal:       "燃气管理条例",
+		Need:        "社区熟悉住户",
+		Content:     "带路并发放告知书",
+		Term:        Temporary,
+		Start:       day("2026-12-14"),
+		End:         day("2026-12-31"),
+		Communities: []string{"0101", "0102"},
+		PersonDays:  5,
+		Fen:         1200_00,
+		Payer:       "区城管局",
+		Exit:        "到期退出",
+		Contact:     "孙老师",
+	}
 }
 
 func changed(change func(*Form)) Form {
@@ -39,8 +51,12 @@ func changed(change func(*Form)) Form {
 }
 
 func district() Context {
-	return Context{Today: day(today), Calendar: calendar.Official(), Communities: []string{"0101", "0102", "0201"},
-		Figures: map[string]int64{FilingLead: 30, Regularisation: 10, Reapplications: 1}}
+	return Context{
+		Today:       day(today),
+		Calendar:    calendar.Official(),
+		Communities: []string{"0101", "0102", "0201"},
+		Figures:     map[string]int64{FilingLead: 30, Regularisation: 10, Reapplications: 1},
+	}
 }
 
 // objections returns the blocks and the warnings, each as its level, code, field and message.
@@ -88,19 +104,32 @@ func TestASoundApplicationIsToldItsLeadTimeAndItsTotal(t *testing.T) {
 	t.Parallel()
 	found := Check(application(), district())
 	require.Empty(t, objections(found))
-	require.Equal(t, []string{"早于开始 30 个工作日：最早可从 2026年12月14日（周一） 开始", "每社区 1,200.00 元，合计 2,400.00 元", notOnAList}, notes(found))
+	require.Equal(t, []string{
+		"早于开始 30 个工作日：最早可从 2026年12月14日（周一） 开始",
+		"每社区 1,200.00 元，合计 2,400.00 元",
+		notOnAList,
+	}, notes(found))
 	require.NotContains(t, notes(Check(Form{Title: " "}, district())), notOnAList, "nothing was looked up")
 }
 
 func TestTheTextsOfAnApplication(t *testing.T) {
 	t.Parallel()
 	checkForms(t, district(), map[string]formCase{
-		"a blank text":          {func(f *Form) { f.Legal = " " }, "block form.required legal 请填写依据"},
-		"a title of two lines":  {func(f *Form) { f.Title += "\n第二行" }, "block form.one_line title 事项只能写一行"},
-		"a text of two lines":   {func(f *Form) { f.Content += "\n第二行" }, ""},
-		"texts at their limits": {func(f *Form) { f.Payer, f.Impact = strings.Repeat("局", 80), strings.Repeat("无", 4000) }, ""},
-		"a line too long":       {func(f *Form) { f.Payer = strings.Repeat("局", 81) }, "block form.too_long payer 经费承担最多 80 字，现在 81 字"},
-		"a text too long":       {func(f *Form) { f.Impact = strings.Repeat("无", 4001) }, "block form.too_long impact 居民影响最多 4000 字，现在 4001 字"},
+		"a blank text":         {func(f *Form) { f.Legal = " " }, "block form.required legal 请填写依据"},
+		"a title of two lines": {func(f *Form) { f.Title += "\n第二行" }, "block form.one_line title 事项只能写一行"},
+		"a text of two lines":  {func(f *Form) { f.Content += "\n第二行" }, ""},
+		"texts at their limits": {
+			func(f *Form) { f.Payer, f.Impact = strings.Repeat("局", 80), strings.Repeat("无", 4000) },
+			"",
+		},
+		"a line too long": {
+			func(f *Form) { f.Payer = strings.Repeat("局", 81) },
+			"block form.too_long payer 经费承担最多 80 字，现在 81 字",
+		},
+		"a text too long": {
+			func(f *Form) { f.Impact = strings.Repeat("无", 4001) },
+			"block form.too_long impact 居民影响最多 4000 字，现在 4001 字",
+		},
 	})
 }
 
@@ -109,27 +138,56 @@ func TestTheDatesOfAnApplication(t *testing.T) {
 	const tooSoon = "block admission.lead start 须在开始前 30 个工作日申请：今天申请，最早可从 2026年12月14日（周一） 开始。联席会议可以定得更早：请把需要的日子填在「希望提前到」"
 	const urgent = "warn admission.urgent urgent 紧急事项先行进入并登记，须在 10 个工作日内补办手续，逾期失效"
 	checkForms(t, district(), map[string]formCase{
-		"no term":                   {func(f *Form) { f.Term = "" }, "block form.term term 请选择临时或长期"},
-		"temporary without an end":  {func(f *Form) { f.End = calendar.Date{} }, "block form.end_missing end 临时事项须有结束日期"},
-		"long-term with an end":     {func(f *Form) { f.Term = LongTerm }, "block form.end_of_long_term end 长期事项不填结束日期"},
-		"long-term":                 {func(f *Form) { f.Term, f.End = LongTerm, calendar.Date{} }, ""},
-		"no start":                  {func(f *Form) { f.Start = calendar.Date{} }, "block form.start_missing start 请填写开始日期"},
-		"an end on the first day":   {func(f *Form) { f.End = f.Start }, "block form.end_before_start end 结束日期须在开始日期之后"},
-		"a start yesterday":         {func(f *Form) { f.Start = day("2026-11-01") }, "block form.start_past start 开始日期 2026年11月1日（周日） 已经过去"},
-		"a start today":             {func(f *Form) { f.Start = day(today) }, tooSoon},
-		"a start one day too soon":  {func(f *Form) { f.Start = day("2026-12-13") }, tooSoon},
-		"the last possible days":    {func(f *Form) { f.Start, f.End = day("2031-12-31"), day("2036-12-31") }, ""},
-		"a start in the sixth year": {func(f *Form) { f.Start, f.End = day("2032-01-01"), day("2032-02-01") }, "block form.date_far start 开始日期太远，最迟 2031 年 12 月 31 日，请核对年份"},
-		"an end in the 11th year":   {func(f *Form) { f.End = day("2037-01-01") }, "block form.date_far end 结束日期太远，最迟 2036 年 12 月 31 日；没有止期的请选长期"},
-		"an emergency":              {func(f *Form) { f.Start, f.Urgent, f.Declaration = day(today), true, "临政发7号" }, urgent},
-		"an undeclared emergency":   {func(f *Form) { f.Urgent = true }, "block form.declaration declaration 紧急通道须填写政府宣布突发事件的文号\n" + urgent},
+		"no term": {func(f *Form) { f.Term = "" }, "block form.term term 请选择临时或长期"},
+		"temporary without an end": {
+			func(f *Form) { f.End = calendar.Date{} },
+			"block form.end_missing end 临时事项须有结束日期",
+		},
+		"long-term with an end": {
+			func(f *Form) { f.Term = LongTerm },
+			"block form.end_of_long_term end 长期事项不填结束日期",
+		},
+		"long-term": {func(f *Form) { f.Term, f.End = LongTerm, calendar.Date{} }, ""},
+		"no start": {
+			func(f *Form) { f.Start = calendar.Date{} },
+			"block form.start_missing start 请填写开始日期",
+		},
+		"an end on the first day": {
+			func(f *Form) { f.End = f.Start },
+			"block form.end_before_start end 结束日期须在开始日期之后",
+		},
+		"a start yesterday": {
+			func(f *Form) { f.Start = day("2026-11-01") },
+			"block form.start_past start 开始日期 2026年11月1日（周日） 已经过去",
+		},
+		"a start today":            {func(f *Form) { f.Start = day(today) }, tooSoon},
+		"a start one day too soon": {func(f *Form) { f.Start = day("2026-12-13") }, tooSoon},
+		"the last possible days":   {func(f *Form) { f.Start, f.End = day("2031-12-31"), day("2036-12-31") }, ""},
+		"a start in the sixth year": {
+			func(f *Form) { f.Start, f.End = day("2032-01-01"), day("2032-02-01") },
+			"block form.date_far start 开始日期太远，最迟 2031 年 12 月 31 日，请核对年份",
+		},
+		"an end in the 11th year": {
+			func(f *Form) { f.End = day("2037-01-01") },
+			"block form.date_far end 结束日期太远，最迟 2036 年 12 月 31 日；没有止期的请选长期",
+		},
+		"an emergency": {
+			func(f *Form) { f.Start, f.Urgent, f.Declaration = day(today), true, "临政发7号" },
+			urgent,
+		},
+		"an undeclared emergency": {
+			func(f *Form) { f.Urgent = true },
+			"block form.declaration declaration 紧急通道须填写政府宣布突发事件的文号\n" + urgent,
+		},
 	})
 	later := district()
 	later.Today = day("2030-03-01")
-	checkForms(t, later, map[string]formCase{"a year without holidays": {
-		func(f *Form) { f.Start, f.End = day("2030-09-02"), day("2030-10-31") },
-		"warn admission.lead_provisional start 早于开始 30 个工作日（暂定：跨入的年份尚未公布放假安排）",
-	}})
+	checkForms(t, later, map[string]formCase{
+		"a year without holidays": {
+			func(f *Form) { f.Start, f.End = day("2030-09-02"), day("2030-10-31") },
+			"warn admission.lead_provisional start 早于开始 30 个工作日（暂定：跨入的年份尚未公布放假安排）",
+		},
+	})
 }
 
 func TestAFindingOnTheStartSuggestsTheEarliestDay(t *testing.T) {
@@ -185,18 +243,31 @@ func TestTheCommunitiesOfAnApplication(t *testing.T) {
 		c.Communities = append(c.Communities, fmt.Sprint("9", n))
 	}
 	checkForms(t, c, map[string]formCase{
-		"none":    {func(f *Form) { f.Communities = nil }, "block form.communities communities 请选择涉及的社区"},
-		"twice":   {func(f *Form) { f.Communities = []string{"0101", "0101"} }, "block form.community_twice communities 社区 0101 填了两次"},
-		"unknown": {func(f *Form) { f.Communities = []string{"0301"} }, "block form.community_unknown communities 本区没有社区 0301"},
-		"200":     {func(f *Form) { f.Communities = c.Communities[:200] }, ""},
-		"201":     {func(f *Form) { f.Communities = c.Communities }, "block form.communities_many communities 一次最多 200 个社区"},
+		"none": {func(f *Form) { f.Communities = nil }, "block form.communities communities 请选择涉及的社区"},
+		"twice": {
+			func(f *Form) { f.Communities = []string{"0101", "0101"} },
+			"block form.community_twice communities 社区 0101 填了两次",
+		},
+		"unknown": {
+			func(f *Form) { f.Communities = []string{"0301"} },
+			"block form.community_unknown communities 本区没有社区 0301",
+		},
+		"200": {func(f *Form) { f.Communities = c.Communities[:200] }, ""},
+		"201": {
+			func(f *Form) { f.Communities = c.Communities },
+			"block form.communities_many communities 一次最多 200 个社区",
+		},
 	})
 }
 
 func TestOnlyWorkThatHasBegunIsRenewed(t *testing.T) {
 	t.Parallel()
 	c := district()
-	c.Earlier = map[string]Earlier{"ZR-1": {State: procedure.Executing}, "ZR-2": {State: procedure.Completed}, "ZR-3": {State: procedure.Running}}
+	c.Earlier = map[string]Earlier{
+		"ZR-1": {State: procedure.Executing},
+		"ZR-2": {State: procedure.Completed},
+		"ZR-3": {State: procedure.Running},
+	}
 	checkForms(t, c, map[string]formCase{
 		"executing": {func(f *Form) { f.Renews = "ZR-1" }, ""},
 		"completed": {func(f *Form) { f.Renews = "ZR-2" }, ""},
@@ -210,7 +281,10 @@ func TestAnOpenApplicationForTheSameWorkIsWarnedOf(t *testing.T) {
 	for state, label := range map[procedure.CaseState]string{procedure.Running: "办理中", procedure.Executing: "执行中"} {
 		c := Context{Running: []Running{{Number: "ZR-1", Department: "区应急局", State: state, Form: application()}}}
 		for name, tc := range map[string]formCase{
-			"the same":          {func(*Form) {}, "warn admission.running title 区应急局已申请相同的工作：ZR-1（" + label + "）。请先核对那一件，不要让社区重复做"},
+			"the same": {
+				func(*Form) {},
+				"warn admission.running title 区应急局已申请相同的工作：ZR-1（" + label + "）。请先核对那一件，不要让社区重复做",
+			},
 			"its renewal":       {func(f *Form) { f.Renews = "ZR-1" }, ""},
 			"its reapplication": {func(f *Form) { f.Reapplies = "ZR-1" }, ""},
 			"other communities": {func(f *Form) { f.Communities = []string{"0201"} }, ""},
@@ -230,12 +304,19 @@ func TestWorkOnTheNegativeListIsRefusedUnlessItIsOnlyMentioned(t *testing.T) {
 	const inContent = "block admission.negative_list content " + refusal + "查到的是「社区做什么」里的「招商引资」："
 	const text = "走访招商引资企业"
 	for name, tc := range map[string]formCase{
-		"in the title":   {func(f *Form) { f.Title, f.NotNegative = text, "只是提到" }, "block admission.negative_list title " + refusal},
+		"in the title": {
+			func(f *Form) { f.Title, f.NotNegative = text, "只是提到" },
+			"block admission.negative_list title " + refusal,
+		},
 		"in the content": {func(f *Form) { f.Content = text }, inContent + "如果只是提到，并不要社区做，请在下面填写「不属于负面清单的理由」，由准入办审查。"},
-		"with a reason": {func(f *Form) { f.Content, f.NotNegative = text, "只是提到" },
-			"warn admission.negative_mentioned not_negative 「社区做什么」里的「招商引资」涉及负面清单第 7 项「招商引资」。理由随申请送审，不成立的不予受理"},
-		"in an emergency": {func(f *Form) { f.Content, f.NotNegative, f.Urgent = text, "只是提到", true },
-			inContent + "紧急事项不经审查就交给社区，不是要社区做的事请不要写在这一栏；也可以不走紧急通道，填写「不属于负面清单的理由」。"},
+		"with a reason": {
+			func(f *Form) { f.Content, f.NotNegative = text, "只是提到" },
+			"warn admission.negative_mentioned not_negative 「社区做什么」里的「招商引资」涉及负面清单第 7 项「招商引资」。理由随申请送审，不成立的不予受理",
+		},
+		"in an emergency": {
+			func(f *Form) { f.Content, f.NotNegative, f.Urgent = text, "只是提到", true },
+			inContent + "紧急事项不经审查就交给社区，不是要社区做的事请不要写在这一栏；也可以不走紧急通道，填写「不属于负面清单的理由」。",
+		},
 	} {
 		var ch checker
 		ch.checkLists(changed(tc.change), c)
@@ -252,7 +333,8 @@ func TestAWordOfAListedItemIsWarnedOfOnlyOnTheNegativeList(t *testing.T) {
 		ch.checkLists(Form{Title: "拆迁"}, Context{Items: []rules.Item{{No: "8", Title: "违法建筑拆迁补偿谈判", Kind: kind}}})
 		return ch.Findings
 	}
-	requireObjections(t, "warn admission.near_negative title 与负面清单第 8 项「违法建筑拆迁补偿谈判」相近，请核对：如属同一事项，不得交由社区办理", check(rules.Negative), "")
+	requireObjections(t, "warn admission.near_negative title 与负面清单第 8 项「违法建筑拆迁补偿谈判」相近，请核对：如属同一事项，不得交由社区办理",
+		check(rules.Negative), "")
 	require.Empty(t, notes(check(rules.Negative)))
 	require.Empty(t, objections(check(rules.Assist)))
 	require.Equal(t, []string{notOnAList}, notes(check(rules.Assist)))
@@ -263,7 +345,15 @@ func TestListedWorkNeedsAnApplicationOnlyForOtherCommunitiesOrDays(t *testing.T)
 	const item = "清单第 3 项「协助燃气安全入户宣传」"
 	const listed = "warn admission.on_list title 与" + item + "相近：如属同一事项，无须申请准入"
 	const later = "warn admission.other_days title " + item + "2026年12月31日（周四）到期：如属同一事项，此后的工作须申请准入"
-	c := Context{Items: []rules.Item{{No: "3", Title: application().Title, Kind: rules.Assist, Start: "2026-12-14", ValidUntil: new("2026-12-31")}}}
+	c := Context{
+		Items: []rules.Item{{
+			No:         "3",
+			Title:      application().Title,
+			Kind:       rules.Assist,
+			Start:      "2026-12-14",
+			ValidUntil: new("2026-12-31"),
+		}},
+	}
 	check := func(f Form) []procedure.Finding {
 		var ch checker
 		ch.checkLists(f, c)
@@ -276,16 +366,21 @@ func TestListedWorkNeedsAnApplicationOnlyForOtherCommunitiesOrDays(t *testing.T)
 		"only in the content": {func(f *Form) { f.Title, f.Content = "冬季工作", f.Title }, listed},
 		"a day longer":        {func(f *Form) { f.End = day("2027-01-01") }, later},
 		"without an end":      {func(f *Form) { f.End = calendar.Date{} }, later},
-		"a day before its":    {func(f *Form) { f.Start = day("2026-12-13") }, "warn admission.other_days title " + item + "自 2026年12月14日（周一）起：如属同一事项，此前的工作须申请准入"},
+		"a day before its": {
+			func(f *Form) { f.Start = day("2026-12-13") },
+			"warn admission.other_days title " + item + "自 2026年12月14日（周一）起：如属同一事项，此前的工作须申请准入",
+		},
 	} {
 		requireObjections(t, tc.want, check(changed(tc.change)), name)
 	}
 	c.Items[0].ValidUntil = nil
 	requireObjections(t, listed, check(application()), "an item without an end")
 	c.Uncovered = map[string][]string{"3": {"0102"}}
-	requireObjections(t, "warn admission.other_communities communities "+item+"只对当时申请的社区准入。所选的社区有 1 个不在其中，须为它们申请准入", check(application()), "")
+	requireObjections(t, "warn admission.other_communities communities "+item+"只对当时申请的社区准入。所选的社区有 1 个不在其中，须为它们申请准入",
+		check(application()), "")
 	c.NoList = true
-	requireObjections(t, "warn admission.no_list title 本区还没有清单，无法核对这件事是否已在清单上、是否属于负面清单；由准入办审查时判断", check(application()), "")
+	requireObjections(t, "warn admission.no_list title 本区还没有清单，无法核对这件事是否已在清单上、是否属于负面清单；由准入办审查时判断",
+		check(application()), "")
 }
 
 func codes(found []procedure.Finding) []string {
@@ -303,5 +398,6 @@ func TestTheApplicantMayNameAnEarlierDay(t *testing.T) {
 		"after the start": {needs("2026-12-15"), "block" + finding + "「希望提前到」不能晚于开始日期；不用提前的请不填"},
 	})
 	granted := changed(func(f *Form) { f.Start = day(today) })
-	require.Empty(t, objections(CheckDecision(granted, changed(needs(today)).Facts(""), day(today))), "the communities were heard on it")
+	require.Empty(t, objections(CheckDecision(granted, changed(needs(today)).Facts(""), day(today))),
+		"the communities were heard on it")
 }

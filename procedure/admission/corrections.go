@@ -10,36 +10,48 @@ import (
 var ListedFields = []string{"title", "legal", "content", "term", "start", "end"}
 
 // AssessedFields are the fields that the streets, the communities and the joint review weigh.
-var AssessedFields = []string{"legal", "need", "content", "not_negative", "term", "start", "end", "communities", "person_days", "fen",
-	"payer", "training", "systems", "demands", "impact", "exit", "new_facts", "needed_start"}
+var AssessedFields = []string{
+	"legal", "need", "content", "not_negative", "term", "start", "end", "communities", "person_days", "fen", "payer",
+	"training", "systems", "demands", "impact", "exit", "new_facts", "needed_start",
+}
 
-// corrections returns what follows when a value of an application is corrected. All up to the funding is one section. Later, the
-// list, the open tasks and the waits follow the corrected values without going back.
+// corrections returns what follows when a value of an application is corrected. All up to the funding is one section.
+// Later, the list, the open tasks and the waits follow the corrected values without going back.
 func corrections() procedure.CorrectionRules {
 	return procedure.CorrectionRules{
 		Clerical: []string{"contact"},
-		Sections: [][]string{{FormalReview.Name, Supplement.Name, StreetHearing.Name, CommunityHearing.Name, JointReview.Name,
-			Decision.Name, Publication.Name, Funding.Name}},
+		Sections: [][]string{{
+			FormalReview.Name, Supplement.Name, StreetHearing.Name, CommunityHearing.Name, JointReview.Name,
+			Decision.Name, Publication.Name, Funding.Name,
+		}},
 		Consequences: []procedure.Consequence{{ // the meeting decides only after every community has been heard
-			Trigger: procedure.Trigger{Fields: []string{"communities"}, Once: procedure.OnceEntered(CommunityHearing.Name)},
-			Rework:  &procedure.Rework{Stages: []string{Decision.Name, Publication.Name}},
-			Steps:   "新增的社区和街道补办「" + CommunityHearing.Title + "」，去掉的不再办理",
+			Trigger: procedure.Trigger{
+				Fields: []string{"communities"},
+				Once:   procedure.OnceEntered(CommunityHearing.Name),
+			},
+			Rework: &procedure.Rework{Stages: []string{Decision.Name, Publication.Name}},
+			Steps:  "新增的社区和街道补办「" + CommunityHearing.Title + "」，去掉的不再办理",
 		}},
 		Finals: []procedure.Final{
 			{
 				Trigger: procedure.Trigger{Fields: []string{"communities"}, Once: procedure.OncePassed(Funding.Name)},
-				Why:     "经费已经拨给这些社区", Basis: procedure.Basis{Text: "本平台设定：拨付以后不再改变涉及的社区", Tag: "D"},
+				Why:     "经费已经拨给这些社区",
+				Basis:   procedure.Basis{Text: "本平台设定：拨付以后不再改变涉及的社区", Tag: "D"},
 				Instead: "漏了社区的，请为它们另行申请准入；多了社区而且还在执行的，请撤销这件事，按正确的社区重新申请",
 			},
 			{
-				Trigger: procedure.Trigger{Fields: []string{"person_days", "fen", "demands", "term"}, Once: burdensBearers},
+				Trigger: procedure.Trigger{
+					Fields: []string{"person_days", "fen", "demands", "term"},
+					Once:   burdensBearers,
+				},
 				Why:     "社区已经按原来的工作量和经费接收了这项工作，这是加任务或者减经费",
 				Basis:   procedure.Basis{Text: "本平台设定：交给社区的工作先听取社区的意见", Tag: "D"},
 				Instead: "请按正确的工作量和经费另行申请准入，再撤销这一件",
 			},
 			{
 				Trigger: procedure.Trigger{Fields: []string{"reapplies"}},
-				Why:     "是不是再次申请，发起时已经记在原来的办件上", Basis: procedure.Basis{Text: "本平台设定：再次申请的次数在发起时核对", Tag: "D"},
+				Why:     "是不是再次申请，发起时已经记在原来的办件上",
+				Basis:   procedure.Basis{Text: "本平台设定：再次申请的次数在发起时核对", Tag: "D"},
 				Instead: "请撤销后重新申请；自己撤销的这一次不计入次数",
 			},
 		},
@@ -60,5 +72,8 @@ func burdensBearers(p procedure.Progress) bool {
 	addsRecords := (b.Ledger && !a.Ledger) || (b.System && !a.System)
 	addsAppraisal := b.Appraisal && !a.Appraisal
 	demandsMore := addsOffice || addsRecords || addsAppraisal
-	return demandsMore || is.PersonDays > was.PersonDays || is.Fen < was.Fen || (is.Term == LongTerm && was.Term != LongTerm)
+	return demandsMore ||
+		is.PersonDays > was.PersonDays ||
+		is.Fen < was.Fen ||
+		(is.Term == LongTerm && was.Term != LongTerm)
 }

@@ -13,15 +13,16 @@ import (
 	"gongzhi/rules"
 )
 
-// CheckDecision validates the scope that the joint meeting sets with 附条件准入. applied is the scope that the communities were heard on.
-// The checks of a filing, such as its lead time, do not bind the meeting.
+// CheckDecision validates the scope that the joint meeting sets with 附条件准入. applied is the scope that the
+// communities were heard on. The checks of a filing, such as its lead time, do not bind the meeting.
 func CheckDecision(decided Form, applied Facts, today calendar.Date) []procedure.Finding {
 	var ch checker
 	ch.checkDecidedDates(decided, applied, today)
 	ch.checkDecidedCommunities(decided, applied)
 	ch.checkFundsAndWorkload(decided)
 	if decided.PersonDays > applied.PersonDays {
-		ch.Block("admission.more_work", "person_days", "工作量不能超过申请的 %d 人·天，社区没有就更多的工作量发表过意见。要增加，请退回形式审查，让申请单位补正",
+		ch.Block("admission.more_work", "person_days",
+			"工作量不能超过申请的 %d 人·天，社区没有就更多的工作量发表过意见。要增加，请退回形式审查，让申请单位补正",
 			applied.PersonDays)
 	}
 	ch.checkReports(decided)
@@ -32,8 +33,8 @@ func CheckDecision(decided Form, applied Facts, today calendar.Date) []procedure
 	return ch.Findings
 }
 
-// checkDecidedDates blocks invalid or expired work dates that the joint meeting set. It warns of a past start or days not applied for.
-// Emergency work keeps its true dates, even if they have passed.
+// checkDecidedDates blocks invalid or expired work dates that the joint meeting set. It warns of a past start or days
+// not applied for. Emergency work keeps its true dates, even if they have passed.
 func (ch *checker) checkDecidedDates(f Form, applied Facts, today calendar.Date) {
 	ch.checkTerm(f)
 	if f.Start.IsZero() || ch.blockFarDates(f, today) {
@@ -52,7 +53,8 @@ func (ch *checker) checkDecidedDates(f Form, applied Facts, today calendar.Date)
 	}
 }
 
-// checkDecidedCommunities blocks a decision that names no community, names one twice, or adds one that was not applied for.
+// checkDecidedCommunities blocks a decision that names no community, names one twice, or adds one that
+// was not applied for.
 func (ch *checker) checkDecidedCommunities(f Form, applied Facts) {
 	left := len(applied.Communities)
 	for i, code := range f.Communities {
@@ -61,7 +63,8 @@ func (ch *checker) checkDecidedCommunities(f Form, applied Facts) {
 			ch.Block("form.community_twice", "communities", "社区 %s 填了两次", code)
 			return
 		case !slices.Contains(applied.Communities, code):
-			ch.Block("admission.not_heard", "communities", "只能从申请的社区里选，别的社区没有听取过意见。要增加社区，请退回形式审查，让申请单位补正")
+			ch.Block("admission.not_heard", "communities",
+				"只能从申请的社区里选，别的社区没有听取过意见。要增加社区，请退回形式审查，让申请单位补正")
 			return
 		}
 		left--
@@ -70,14 +73,19 @@ func (ch *checker) checkDecidedCommunities(f Form, applied Facts) {
 	case len(f.Communities) == 0:
 		ch.Block("form.communities", "communities", "请至少保留一个社区；一个也不准入的，请选「不予准入」")
 	case left > 0 && applied.Urgent:
-		ch.Fine("admission.fewer", "communities", "去掉的 %d 个社区会马上接到通知；已经做了的，申请单位仍须拨付经费", left)
+		ch.Fine("admission.fewer", "communities", "去掉的 %d 个社区会马上接到通知；已经做了的，申请单位仍须拨付经费",
+			left)
 	case left > 0:
-		ch.Fine("admission.fewer", "communities", "准入 %d 个社区。申请里的另外 %d 个不在其中，公布时会告知它们", len(f.Communities), left)
+		ch.Fine("admission.fewer", "communities", "准入 %d 个社区。申请里的另外 %d 个不在其中，公布时会告知它们",
+			len(f.Communities), left)
 	}
 }
 
-// checkDecision validates the form that the joint meeting submits, against the scope that was applied for and the negative list.
-func (i intake) checkDecision(ctx context.Context, form Form, raw []byte, who procedure.Filer, today calendar.Date) (procedure.Check, error) {
+// checkDecision validates the form that the joint meeting submits, against the scope that was applied for and
+// the negative list.
+func (i intake) checkDecision(
+	ctx context.Context, form Form, raw []byte, who procedure.Filer, today calendar.Date,
+) (procedure.Check, error) {
 	applied, err := i.loadAppliedScope(ctx, who.Case)
 	if err != nil {
 		return procedure.Check{}, err
@@ -96,14 +104,17 @@ func (i intake) checkDecision(ctx context.Context, form Form, raw []byte, who pr
 	if err != nil {
 		return procedure.Check{}, err
 	}
-	check := procedure.Check{Money: &procedure.Money{PerCommunityFen: form.Fen, TotalFen: form.Money()},
-		Proposed: map[string]any{"reports": proposeReports(form, today)}}
+	check := procedure.Check{
+		Money:    &procedure.Money{PerCommunityFen: form.Fen, TotalFen: form.Money()},
+		Proposed: map[string]any{"reports": proposeReports(form, today)},
+	}
 	if omitsWorkload(raw) { // the meeting could not change it in earlier releases, whose clients do not send it
 		form.PersonDays = reviewed.PersonDays
 		check.Derived = map[string]any{"person_days": form.PersonDays}
 	}
 	forbidden, err := i.checkAddedNegativeWork(ctx, form, reviewed, who, today)
-	check.Findings = slices.Concat(withMissingFundsWarning(CheckDecision(form, applied, today), raw), checkRemovedDemands(form, reviewed), forbidden)
+	check.Findings = slices.Concat(withMissingFundsWarning(CheckDecision(form, applied, today), raw),
+		checkRemovedDemands(form, reviewed), forbidden)
 	return check, err
 }
 
@@ -115,7 +126,8 @@ func omitsWorkload(raw []byte) bool {
 	return json.Unmarshal(raw, &given) == nil && given.PersonDays == nil
 }
 
-// checkRemovedDemands warns if the meeting has removed a demand but not changed the text of the work, which may still ask for it.
+// checkRemovedDemands warns if the meeting has removed a demand but not changed the text of the work, which may
+// still ask for it.
 func checkRemovedDemands(decided, reviewed Form) []procedure.Finding {
 	var struck []string
 	kept := listBurdens(decided)
@@ -126,13 +138,18 @@ func checkRemovedDemands(decided, reviewed Form) []procedure.Finding {
 	}
 	var ch checker
 	if len(struck) > 0 && decided.Content == reviewed.Content {
-		ch.Warn("admission.struck_demand", "content", "已去掉%s，但「社区做什么」没有改，会照原样公布。里面还写着这些要求的，请一并删去", strings.Join(struck, "、"))
+		ch.Warn("admission.struck_demand", "content",
+			"已去掉%s，但「社区做什么」没有改，会照原样公布。里面还写着这些要求的，请一并删去",
+			strings.Join(struck, "、"))
 	}
 	return ch.Findings
 }
 
-// checkAddedNegativeWork blocks the items of the negative list that the decided text names and the reviewed one does not.
-func (i intake) checkAddedNegativeWork(ctx context.Context, decided, reviewed Form, who procedure.Filer, today calendar.Date) ([]procedure.Finding, error) {
+// checkAddedNegativeWork blocks the items of the negative list that the decided text names and the
+// reviewed one does not.
+func (i intake) checkAddedNegativeWork(
+	ctx context.Context, decided, reviewed Form, who procedure.Filer, today calendar.Date,
+) ([]procedure.Finding, error) {
 	if reviewed.Content == decided.Content {
 		return nil, nil
 	}
@@ -143,13 +160,15 @@ func (i intake) checkAddedNegativeWork(ctx context.Context, decided, reviewed Fo
 	var ch checker
 	for _, hit := range rules.Match(list.ItemsOn(today), decided.Text()) {
 		if hit.Item.Kind == rules.Negative && len(rules.Match([]rules.Item{hit.Item}, reviewed.Text())) == 0 {
-			ch.Block("admission.negative_list", "content", "改写的内容涉及负面清单第 %s 项「%s」。不许社区做的事，请写在意见里", hit.Item.No, hit.Item.Title)
+			ch.Block("admission.negative_list", "content",
+				"改写的内容涉及负面清单第 %s 项「%s」。不许社区做的事，请写在意见里", hit.Item.No, hit.Item.Title)
 		}
 	}
 	return ch.Findings, nil
 }
 
-// loadAppliedScope returns the scope as the applicant has filed or last corrected it. The form in force may have been narrowed by an earlier decision.
+// loadAppliedScope returns the scope as the applicant has filed or last corrected it. The form in force may have been
+// narrowed by an earlier decision.
 func (i intake) loadAppliedScope(ctx context.Context, number string) (Facts, error) {
 	s, err := procedure.ReadState(ctx, i, number, Fold)
 	if err != nil {

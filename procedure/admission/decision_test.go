@@ -31,34 +31,62 @@ func TestTheMeetingMayNarrowTheScopeButNotWidenIt(t *testing.T) {
 	const longer = "warn admission.longer end 起止日期超出了申请的范围，街道和社区没有就超出的部分发表过意见"
 	longTerm := func(f *Form) { f.Term, f.End = LongTerm, calendar.Date{} }
 	for name, tc := range map[string]formCase{
-		"as applied":        {func(*Form) {}, ""},
-		"a day earlier":     {func(f *Form) { f.Start = day("2026-12-13") }, longer},
-		"a day longer":      {func(f *Form) { f.End = day("2027-01-01") }, longer},
-		"without an end":    {longTerm, longer},
-		"no start":          {func(f *Form) { f.Start = calendar.Date{} }, "block form.start_missing start 请填写开始日期"},
-		"a far end":         {func(f *Form) { f.End = day("2037-01-01") }, "block form.date_far end 结束日期太远，最迟 2036 年 12 月 31 日；没有止期的请选长期"},
-		"from today":        {func(f *Form) { f.Start = day(today) }, longer},
-		"until today":       {func(f *Form) { f.Start, f.End = day("2026-11-01"), day(today) }, "warn admission.start_past start 开始日期2026年11月1日（周日）已经过去：各社区确认经费到位以后才开始\n" + longer},
-		"until yesterday":   {func(f *Form) { f.Start, f.End = day("2026-10-26"), day("2026-11-01") }, "block admission.expired end 结束日期2026年11月1日（周日）已经过去。仍要开展的，请重定起止日期"},
-		"no community":      {func(f *Form) { f.Communities = nil }, "block form.communities communities 请至少保留一个社区；一个也不准入的，请选「不予准入」"},
-		"a community twice": {func(f *Form) { f.Communities = []string{"0101", "0101"} }, "block form.community_twice communities 社区 0101 填了两次"},
-		"another community": {func(f *Form) { f.Communities = []string{"0201"} },
-			"block admission.not_heard communities 只能从申请的社区里选，别的社区没有听取过意见。要增加社区，请退回形式审查，让申请单位补正"},
-		"more work": {func(f *Form) { f.PersonDays = 6 },
-			"block admission.more_work person_days 工作量不能超过申请的 5 人·天，社区没有就更多的工作量发表过意见。要增加，请退回形式审查，让申请单位补正"},
-		"no funds":        {func(f *Form) { f.Fen = 0 }, "warn admission.unfunded fen 没有经费：费随事转，社区可以拒收"},
-		"a demand":        {func(f *Form) { f.Demands.Plaque = true }, "warn admission.demand demands.plaque 仍然要求社区挂牌。不准许的，请去掉这一项，并核对「社区做什么」"},
-		"no content":      {func(f *Form) { f.Content = "" }, "block form.required content 请填写社区做什么"},
-		"no payer":        {func(f *Form) { f.Payer = "" }, "block form.required payer 请填写经费承担"},
-		"a long text":     {func(f *Form) { f.Systems = strings.Repeat("表", 4001) }, "block form.too_long systems 台账与系统最多 4000 字，现在 4001 字"},
+		"as applied":     {func(*Form) {}, ""},
+		"a day earlier":  {func(f *Form) { f.Start = day("2026-12-13") }, longer},
+		"a day longer":   {func(f *Form) { f.End = day("2027-01-01") }, longer},
+		"without an end": {longTerm, longer},
+		"no start":       {func(f *Form) { f.Start = calendar.Date{} }, "block form.start_missing start 请填写开始日期"},
+		"a far end": {
+			func(f *Form) { f.End = day("2037-01-01") },
+			"block form.date_far end 结束日期太远，最迟 2036 年 12 月 31 日；没有止期的请选长期",
+		},
+		"from today": {func(f *Form) { f.Start = day(today) }, longer},
+		"until today": {
+			func(f *Form) { f.Start, f.End = day("2026-11-01"), day(today) },
+			"warn admission.start_past start 开始日期2026年11月1日（周日）已经过去：各社区确认经费到位以后才开始\n" + longer,
+		},
+		"until yesterday": {
+			func(f *Form) { f.Start, f.End = day("2026-10-26"), day("2026-11-01") },
+			"block admission.expired end 结束日期2026年11月1日（周日）已经过去。仍要开展的，请重定起止日期",
+		},
+		"no community": {
+			func(f *Form) { f.Communities = nil },
+			"block form.communities communities 请至少保留一个社区；一个也不准入的，请选「不予准入」",
+		},
+		"a community twice": {
+			func(f *Form) { f.Communities = []string{"0101", "0101"} },
+			"block form.community_twice communities 社区 0101 填了两次",
+		},
+		"another community": {
+			func(f *Form) { f.Communities = []string{"0201"} },
+			"block admission.not_heard communities 只能从申请的社区里选，别的社区没有听取过意见。要增加社区，请退回形式审查，让申请单位补正",
+		},
+		"more work": {
+			func(f *Form) { f.PersonDays = 6 },
+			"block admission.more_work person_days 工作量不能超过申请的 5 人·天，社区没有就更多的工作量发表过意见。要增加，请退回形式审查，让申请单位补正",
+		},
+		"no funds": {func(f *Form) { f.Fen = 0 }, "warn admission.unfunded fen 没有经费：费随事转，社区可以拒收"},
+		"a demand": {
+			func(f *Form) { f.Demands.Plaque = true },
+			"warn admission.demand demands.plaque 仍然要求社区挂牌。不准许的，请去掉这一项，并核对「社区做什么」",
+		},
+		"no content": {func(f *Form) { f.Content = "" }, "block form.required content 请填写社区做什么"},
+		"no payer":   {func(f *Form) { f.Payer = "" }, "block form.required payer 请填写经费承担"},
+		"a long text": {
+			func(f *Form) { f.Systems = strings.Repeat("表", 4001) },
+			"block form.too_long systems 台账与系统最多 4000 字，现在 4001 字",
+		},
 		"a final report":  {func(f *Form) { f.Reports = FinalReport }, ""},
 		"unknown reports": {func(f *Form) { f.Reports = "weekly" }, "block form.reports reports 请选择不用报送、结束时报送一次或者每月报送"},
-		"a final report without an end": {func(f *Form) { f.Term, f.End, f.Reports = LongTerm, calendar.Date{}, FinalReport },
-			longer + "\nblock admission.no_end reports 长期事项没有结束日期，请选择不用报送或者每月报送"},
+		"a final report without an end": {
+			func(f *Form) { f.Term, f.End, f.Reports = LongTerm, calendar.Date{}, FinalReport },
+			longer + "\nblock admission.no_end reports 长期事项没有结束日期，请选择不用报送或者每月报送",
+		},
 	} {
 		requireObjections(t, tc.want, CheckDecision(changed(tc.change), application().Facts(""), day(today)), name)
 	}
-	require.Empty(t, objections(CheckDecision(application(), changed(longTerm).Facts(""), day(today))), "long-term work gets an end")
+	require.Empty(t, objections(CheckDecision(application(), changed(longTerm).Facts(""), day(today))),
+		"long-term work gets an end")
 }
 
 func TestTheMeetingIsToldHowManyCommunitiesItLeavesOut(t *testing.T) {
@@ -84,7 +112,8 @@ func TestTheMeetingMayNameTheSuccessorOfAMergedCommunity(t *testing.T) {
 	require.Equal(t, []string{"admission.not_heard"}, codes(r.check(t, successor, meeting).Findings))
 	r.merged = map[string]string{"0102": "0201"}
 	require.Empty(t, codes(r.check(t, successor, meeting).Findings))
-	require.Equal(t, []string{"每社区 1,200.00 元，合计 2,400.00 元"}, notes(r.check(t, encode(application()), meeting).Findings), "nobody is left out")
+	require.Equal(t, []string{"每社区 1,200.00 元，合计 2,400.00 元"},
+		notes(r.check(t, encode(application()), meeting).Findings), "nobody is left out")
 }
 
 func TestADecisionGetsTheReviewedWorkloadAndAProposalOfReports(t *testing.T) {
@@ -103,16 +132,21 @@ func TestADecisionGetsTheReviewedWorkloadAndAProposalOfReports(t *testing.T) {
 func TestTheMeetingMayNotAddWorkOfTheNegativeList(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct{ reviewed, decided, want string }{
-		"added": {reviewed: "带路", decided: "走访招商引资企业",
-			want: "block admission.negative_list content 改写的内容涉及负面清单第 7 项「招商引资」。不许社区做的事，请写在意见里"},
+		"added": {
+			reviewed: "带路",
+			decided:  "走访招商引资企业",
+			want:     "block admission.negative_list content 改写的内容涉及负面清单第 7 项「招商引资」。不许社区做的事，请写在意见里",
+		},
 		"mentioned before":  {reviewed: "走访招商引资企业", decided: "只走访招商引资企业一次", want: ""},
 		"other listed work": {reviewed: "带路", decided: "流动人口登记", want: ""},
 	} {
 		r, meeting := atTheMeeting(changed(func(f *Form) { f.Content = c.reviewed }))
 		r.items = []procedure.ListItem{
-			{No: "7", Title: "招商引资", Kind: "negative", Keywords: []string{"招商引资"}}, {No: "8", Title: "流动人口登记", Kind: "assist"},
+			{No: "7", Title: "招商引资", Kind: "negative", Keywords: []string{"招商引资"}},
+			{No: "8", Title: "流动人口登记", Kind: "assist"},
 		}
-		requireObjections(t, c.want, r.check(t, encode(changed(func(f *Form) { f.Content = c.decided })), meeting).Findings, name)
+		requireObjections(t, c.want,
+			r.check(t, encode(changed(func(f *Form) { f.Content = c.decided })), meeting).Findings, name)
 	}
 }
 

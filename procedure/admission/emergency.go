@@ -38,11 +38,18 @@ func InArrears(s procedure.Stage) procedure.Stage {
 // NotBegun says that a community has done nothing of an emergency, so that nothing is owed to it.
 const NotBegun procedure.Answer = "not_begun"
 
-// AfterWork is InArrears for work that is over. It adds the answer NotBegun, which counts only when the community gives it.
+// AfterWork is InArrears for work that is over. It adds the answer NotBegun, which counts only when the
+// community gives it.
 func AfterWork(s procedure.Stage) procedure.Stage {
 	s = InArrears(s)
-	nothing := procedure.Option{Answer: NotBegun, Label: "社区没有开展，请社区确认", Said: "没有开展", Effect: procedure.Forward, Opinion: true,
-		Then: []string{Handover.Name}}
+	nothing := procedure.Option{
+		Answer:  NotBegun,
+		Label:   "社区没有开展，请社区确认",
+		Said:    "没有开展",
+		Effect:  procedure.Forward,
+		Opinion: true,
+		Then:    []string{Handover.Name},
+	}
 	if s.Name == Handover.Name {
 		nothing.Label = "没有开展，不用拨付"
 		nothing.Then = nil
@@ -53,8 +60,8 @@ func AfterWork(s procedure.Stage) procedure.Stage {
 	return s
 }
 
-// FindDebt returns the payment for emergency work that had begun when its case ended, unless every community has answered that
-// it is owed nothing more.
+// FindDebt returns the payment for emergency work that had begun when its case ended, unless every community has
+// answered that it is owed nothing more.
 func (i intake) FindDebt(ctx context.Context, end procedure.Interruption) (*procedure.Debt, error) {
 	_, form, err := i.loadFiledForm(ctx, end.Case)
 	if err != nil || !form.Urgent || form.Fen == 0 || form.Start.After(end.Day) {
@@ -69,7 +76,11 @@ func (i intake) FindDebt(ctx context.Context, end procedure.Interruption) (*proc
 		return nil, nil
 	}
 	return &procedure.Debt{
-		Title: "结清先行工作的经费", Note: "申请的是每社区 " + rules.Yuan(form.Fen) + " 元；做了而没有收到的，据实拨付", Role: Funding.Seat.Role,
-		Workdays: int(s.Pinned.Figures[PublicationPeriod]), Stages: []string{Funding.Name}, IsAnnounced: true,
+		Title:       "结清先行工作的经费",
+		Note:        "申请的是每社区 " + rules.Yuan(form.Fen) + " 元；做了而没有收到的，据实拨付",
+		Role:        Funding.Seat.Role,
+		Workdays:    int(s.Pinned.Figures[PublicationPeriod]),
+		Stages:      []string{Funding.Name},
+		IsAnnounced: true,
 	}, nil
 }

@@ -26,7 +26,8 @@ func TestAnEmergencyKeepsItsTrueDates(t *testing.T) {
 	}
 	require.Empty(t, objections(CheckDecision(over, over.Facts(""), day(today))))
 	require.Equal(t, NoReports, proposeReports(over, day(today)))
-	requireObjections(t, "block form.date_far start 开始日期太早，请核对年份", Check(emergencyOn("2024-12-31"), district()), "a mistyped year")
+	requireObjections(t, "block form.date_far start 开始日期太早，请核对年份", Check(emergencyOn("2024-12-31"), district()),
+		"a mistyped year")
 	require.NotContains(t, codes(Check(emergencyOn("2025-12-31"), district())), "form.date_far")
 	over.End = day("2026-10-30")
 	require.Contains(t, codes(Check(over, district())), "form.end_before_start")
@@ -84,11 +85,17 @@ func TestAnEmergencyThatBeginsAfterItsPublicationIsFundedByItsStart(t *testing.T
 func TestEmergencyWorkIsOwedUntilTheLastCommunityHasConfirmed(t *testing.T) {
 	t.Parallel()
 	r := records{
-		cases:  []procedure.Filed{filed("1", procedure.Terminated, emergencyOn(today))},
-		events: []procedure.Event{event(procedure.TaskAnswered, procedure.Answered{Stage: Handover.Name, Answer: procedure.Received})},
+		cases: []procedure.Filed{filed("1", procedure.Terminated, emergencyOn(today))},
+		events: []procedure.Event{
+			event(procedure.TaskAnswered, procedure.Answered{Stage: Handover.Name, Answer: procedure.Received}),
+		},
 	}
 	for open, owes := range map[string]bool{Funding.Name: true, Handover.Name: true, Publication.Name: false} {
-		debt, err := Intake(r).FindDebt(t.Context(), procedure.Interruption{Case: "1", Day: day(today), Dropped: []string{open}})
+		debt, err := Intake(r).FindDebt(t.Context(), procedure.Interruption{
+			Case:    "1",
+			Day:     day(today),
+			Dropped: []string{open},
+		})
 		require.NoError(t, err, open)
 		require.Equal(t, owes, debt != nil, open)
 	}
@@ -96,7 +103,10 @@ func TestEmergencyWorkIsOwedUntilTheLastCommunityHasConfirmed(t *testing.T) {
 
 func TestAnEmergencyLapsesOnlyIfItsClockRunsOut(t *testing.T) {
 	t.Parallel()
-	clock := procedure.Clocked{Clock: EmergencyClock, Deadline: calendar.Deadline{Day: day("2026-11-16"), Due: day("2026-11-17").Start()}}
+	clock := procedure.Clocked{
+		Clock:    EmergencyClock,
+		Deadline: calendar.Deadline{Day: day("2026-11-16"), Due: day("2026-11-17").Start()},
+	}
 	briefOn := func(on string, changes ...procedure.EventType) []procedure.Finding {
 		events := []procedure.Event{event(procedure.ClockStarted, clock)}
 		for _, change := range changes {

@@ -10,14 +10,15 @@ import (
 
 // Form is the 准入申请表 as filed. Money is in fen (分).
 type Form struct {
-	Title       string        `json:"title"`                  // 事项
-	Legal       string        `json:"legal"`                  // 依据
-	Need        string        `json:"need"`                   // 为什么需要社区
-	Content     string        `json:"content"`                // 社区做什么
-	NotNegative string        `json:"not_negative,omitempty"` // why the content names an item of the negative list without asking for it
-	Term        Term          `json:"term"`                   // 临时 or 长期
-	Start       calendar.Date `json:"start"`                  // 开始日期
-	End         calendar.Date `json:"end,omitzero"`           // 结束日期; none for 长期
+	Title   string `json:"title"`   // 事项
+	Legal   string `json:"legal"`   // 依据
+	Need    string `json:"need"`    // 为什么需要社区
+	Content string `json:"content"` // 社区做什么
+	// why the content names an item of the negative list without asking for it
+	NotNegative string        `json:"not_negative,omitempty"`
+	Term        Term          `json:"term"`         // 临时 or 长期
+	Start       calendar.Date `json:"start"`        // 开始日期
+	End         calendar.Date `json:"end,omitzero"` // 结束日期; none for 长期
 	Communities []string      `json:"communities"`
 	PersonDays  int64         `json:"person_days"` // 每社区工作量, 人·天
 	Fen         int64         `json:"fen"`         // 每社区经费, 分
@@ -34,7 +35,8 @@ type Form struct {
 	Reapplies   string        `json:"reapplies,omitempty"`   // number of the rejected case
 	NewFacts    string        `json:"new_facts,omitempty"`   // what is new since the rejection
 	Reports     Reports       `json:"reports,omitempty"`     // chosen by the joint meeting
-	NeededStart calendar.Date `json:"needed_start,omitzero"` // a day before Start, which only the joint meeting can grant
+	// a day before Start, which only the joint meeting can grant
+	NeededStart calendar.Date `json:"needed_start,omitzero"`
 
 	Version procedure.StepsVersion `json:"version,omitempty"`
 }
@@ -79,8 +81,20 @@ func (f Facts) Total(communities int) string { return rules.Yuan(f.Fen * int64(c
 
 // Facts returns the fields of the form that the workflow needs. department is the name of the applying unit.
 func (f Form) Facts(department string) Facts {
-	return Facts{Title: f.Title, Department: department, Communities: f.Communities, Start: f.Start, End: f.End,
-		Urgent: f.Urgent, PersonDays: f.PersonDays, Legal: f.Legal, Fen: f.Fen, Reports: f.Reports, NeededStart: f.NeededStart, Version: f.Version}
+	return Facts{
+		Title:       f.Title,
+		Department:  department,
+		Communities: f.Communities,
+		Start:       f.Start,
+		End:         f.End,
+		Urgent:      f.Urgent,
+		PersonDays:  f.PersonDays,
+		Legal:       f.Legal,
+		Fen:         f.Fen,
+		Reports:     f.Reports,
+		NeededStart: f.NeededStart,
+		Version:     f.Version,
+	}
 }
 
 // Text returns the title and the content on two lines: the text that is matched against the district's task lists.

@@ -11,8 +11,12 @@ var isUrgent = graph.Facts(func(f Facts) bool { return f.Urgent })
 var hasReports = graph.Facts(func(f Facts) bool { return f.Reports != NoReports })
 
 var flowchart = graph.New(
-	graph.Step(FormalReview).On(procedure.Supplement, Supplement.Name).Ends(procedure.Refuse, procedure.Refused, "不予受理").
-		On(procedure.Refuse, Funding.Name).As("紧急先行").For(isUrgent),
+	graph.Step(FormalReview).
+		On(procedure.Supplement, Supplement.Name).
+		Ends(procedure.Refuse, procedure.Refused, "不予受理").
+		On(procedure.Refuse, Funding.Name).
+		As("紧急先行").
+		For(isUrgent),
 	graph.Step(Supplement).Exception().Then(FormalReview.Name).Ends(procedure.Abandon, procedure.Withdrawn, "放弃补正").
 		On(procedure.Abandon, Funding.Name).As("紧急先行").For(isUrgent),
 	graph.Together(graph.Step(StreetHearing), graph.Step(CommunityHearing)),

@@ -8,9 +8,11 @@ import (
 	"gongzhi/procedure"
 )
 
-// RefusedAnswers returns the answers that cannot be given now, with the reason: only Agree at Decision, once the work's last day is past.
-// Emergency work has been done by then, and is admitted with its true dates.
-func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now time.Time) (map[procedure.Answer]*procedure.Error, error) {
+// RefusedAnswers returns the answers that cannot be given now, with the reason: only Agree at Decision, once the work's
+// last day is past. Emergency work has been done by then, and is admitted with its true dates.
+func (i intake) RefusedAnswers(
+	ctx context.Context, number, stage string, now time.Time,
+) (map[procedure.Answer]*procedure.Error, error) {
 	if stage != Decision.Name {
 		return nil, nil
 	}
@@ -19,6 +21,7 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now ti
 		return nil, err
 	}
 	refusal := procedure.Errorf(procedure.Conflict, "admission.expired",
-		"申请的结束日期%s已经过去，不能照原样准入。仍要开展的，请选「附条件准入」重定起止日期；不再开展的，请选「不予准入」。", form.End.Long())
+		"申请的结束日期%s已经过去，不能照原样准入。仍要开展的，请选「附条件准入」重定起止日期；不再开展的，请选「不予准入」。",
+		form.End.Long())
 	return map[procedure.Answer]*procedure.Error{procedure.Agree: refusal}, nil
 }

@@ -10,22 +10,33 @@ import (
 	"gongzhi/procedure"
 )
 
-// intake validates applications for admission. It also previews the change of the list, and finds other departments that ask for the
-// same work.
+// intake validates applications for admission. It also previews the change of the list, and finds other departments
+// that ask for the same work.
 type intake struct{ procedure.Reads }
 
-// Intake returns the functions that validate and file applications, and that derive their entries on the district's list.
+// Intake returns the functions that validate and file applications, and that derive their entries on
+// the district's list.
 func Intake(r procedure.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
-		Check: i.Check, File: procedure.FileParsed(Parse, i.File), Alike: i.Alike, RefusedAnswers: i.RefusedAnswers, Publishes: i.Publishes,
-		ListEntry: i.ListEntry, Corrections: corrections(), FindDebt: i.FindDebt,
-		Matter: describeMatter, Shows: shownFields(), Brief: brief, BriefEndsAt: procedure.Executing, WarnsOnly: warnedStages(),
+		Check:          i.Check,
+		File:           procedure.FileParsed(Parse, i.File),
+		Alike:          i.Alike,
+		RefusedAnswers: i.RefusedAnswers,
+		Publishes:      i.Publishes,
+		ListEntry:      i.ListEntry,
+		Corrections:    corrections(),
+		FindDebt:       i.FindDebt,
+		Matter:         describeMatter,
+		Shows:          shownFields(),
+		Brief:          brief,
+		BriefEndsAt:    procedure.Executing,
+		WarnsOnly:      warnedStages(),
 	}
 }
 
-// Check validates an application, or the joint meeting's changes to it. For an application it also returns the matches on the
-// lists, the funds and the timetable, and fills in "reapplies" if the form repeats a rejected application.
+// Check validates an application, or the joint meeting's changes to it. For an application it also returns the matches
+// on the lists, the funds and the timetable, and fills in "reapplies" if the form repeats a rejected application.
 func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	form, err := Parse(raw)
 	if err != nil {
@@ -54,8 +65,13 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if c.Earlier, err = i.loadEarlierCases(ctx, form, who); err != nil {
 		return procedure.Check{}, err
 	}
-	check := procedure.Check{Findings: withMissingFundsWarning(Check(form, c), raw), Hits: procedure.Hits(c.Items, form.Text()),
-		Money: &procedure.Money{PerCommunityFen: form.Fen, TotalFen: form.Money()}, Derived: derived, Proposed: proposeExit(form)}
+	check := procedure.Check{
+		Findings: withMissingFundsWarning(Check(form, c), raw),
+		Hits:     procedure.Hits(c.Items, form.Text()),
+		Money:    &procedure.Money{PerCommunityFen: form.Fen, TotalFen: form.Money()},
+		Derived:  derived,
+		Proposed: proposeExit(form),
+	}
 	check.Plan, err = i.planTimetable(ctx, form, who, c, now)
 	return check, err
 }
@@ -72,13 +88,20 @@ func proposeExit(f Form) map[string]any {
 	return nil
 }
 
-// loadContext reads the Context that a form is validated against. It leaves Running and Earlier for the caller to fill in.
+// loadContext reads the Context that a form is validated against. It leaves Running and Earlier for the
+// caller to fill in.
 func (i intake) loadContext(ctx context.Context, form Form, who procedure.Filer, now time.Time) (Context, error) {
 	pack, cal, err := procedure.LoadLaw(ctx, i, who, PackID)
 	if err != nil {
 		return Context{}, err
 	}
-	c := Context{Today: calendar.DateOf(now), Calendar: cal, Figures: pack.Values(), Sources: pack.Local, Filed: filedOn(who)}
+	c := Context{
+		Today:    calendar.DateOf(now),
+		Calendar: cal,
+		Figures:  pack.Values(),
+		Sources:  pack.Local,
+		Filed:    filedOn(who),
+	}
 	list, err := i.CurrentList(ctx, who.District)
 	if err != nil {
 		return c, err
@@ -98,7 +121,8 @@ func (i intake) loadContext(ctx context.Context, form Form, who procedure.Filer,
 	return c, err
 }
 
-// withMissingFundsWarning adds a warning to found if the JSON form raw omits the funds, which would parse as a lawful 0.
+// withMissingFundsWarning adds a warning to found if the JSON form raw omits the funds, which would
+// parse as a lawful 0.
 func withMissingFundsWarning(found procedure.Findings, raw []byte) []procedure.Finding {
 	var given struct{ Fen *int64 }
 	if json.Unmarshal(raw, &given) != nil || given.Fen != nil {
@@ -108,8 +132,8 @@ func withMissingFundsWarning(found procedure.Findings, raw []byte) []procedure.F
 	return found
 }
 
-// loadEarlierCases returns, by number, the applicant's own admission cases that f renews or reapplies for. For a reapplication it
-// also takes an optimistic lock on the unit (procedure.ClaimUnit).
+// loadEarlierCases returns, by number, the applicant's own admission cases that f renews or reapplies for. For a
+// reapplication it also takes an optimistic lock on the unit (procedure.ClaimUnit).
 func (i intake) loadEarlierCases(ctx context.Context, f Form, who procedure.Filer) (map[string]Earlier, error) {
 	found := map[string]Earlier{}
 	for _, number := range []string{f.Renews, f.Reapplies} {
@@ -142,8 +166,11 @@ func filedOn(who procedure.Filer) calendar.Date {
 	return calendar.DateOf(who.Filed)
 }
 
-// File returns the filing and the title of an application. A reapplication is linked to the first application for its work.
-func (i intake) File(ctx context.Context, form Form, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
+// File returns the filing and the title of an application. A reapplication is linked to the first
+// application for its work.
+func (i intake) File(
+	ctx context.Context, form Form, who procedure.Filer, _ time.Time,
+) (procedure.Filing, string, error) {
 	names, err := i.UnitNames(ctx, who.Actor.Unit)
 	if err != nil {
 		return procedure.Filing{}, "", err
@@ -160,7 +187,8 @@ func (i intake) File(ctx context.Context, form Form, who procedure.Filer, _ time
 // maxAlike bounds the applications for the same work that a check names.
 const maxAlike = 20
 
-// findRunningDuplicates returns up to maxAlike open admissions of a district for the same work as f. It skips forms that no longer parse.
+// findRunningDuplicates returns up to maxAlike open admissions of a district for the same work as f. It skips forms
+// that no longer parse.
 func (i intake) findRunningDuplicates(ctx context.Context, district string, f Form) ([]Running, error) {
 	var out []Running
 	for a, err := range i.RunningTitled(ctx, district, Kind, f.hasSimilarTitle) {
@@ -177,7 +205,8 @@ func (i intake) findRunningDuplicates(ctx context.Context, district string, f Fo
 	return out, nil
 }
 
-// Alike returns up to maxAlike other open applications for the same work as a case, except those that renew it or that it renews.
+// Alike returns up to maxAlike other open applications for the same work as a case, except those that renew it
+// or that it renews.
 func (i intake) Alike(ctx context.Context, number string) ([]procedure.AlikeCase, error) {
 	kase, form, err := i.loadFiledForm(ctx, number)
 	if err != nil {
@@ -203,8 +232,8 @@ func (i intake) loadFiledForm(ctx context.Context, number string) (procedure.Fil
 	return *kase, form, err
 }
 
-// Publishes returns a preview of the list entry that a case will add, with the conditions set so far; it publishes nothing. The
-// preview is empty unless the case still awaits approval: work in execution is listed already.
+// Publishes returns a preview of the list entry that a case will add, with the conditions set so far; it publishes
+// nothing. The preview is empty unless the case still awaits approval: work in execution is listed already.
 func (i intake) Publishes(ctx context.Context, number string) (procedure.ListPreview, error) {
 	kase, form, err := i.loadFiledForm(ctx, number)
 	if err != nil || kase.State != procedure.Running {
@@ -224,7 +253,8 @@ func (i intake) Publishes(ctx context.Context, number string) (procedure.ListPre
 	}
 	work := form.Work(names[1:], s.Conditions())
 	item := work.ApplyTo(form.Facts(names[0]).Item(number))
-	view := procedure.PreviewList(procedure.ListReason("add", work.Title, work.Conditions != ""), work.Describe().String())
+	view := procedure.PreviewList(procedure.ListReason("add", work.Title, work.Conditions != ""),
+		work.Describe().String())
 	view.Changes = append(view.Changes, procedure.ItemChange{Op: "add", New: &item})
 	return view, nil
 }

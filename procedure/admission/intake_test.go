@@ -31,7 +31,9 @@ func (records) Calendar(context.Context, string) (*calendar.Calendar, error) {
 }
 
 func (records) Holders(_ context.Context, q procedure.HolderQuery) ([]procedure.Holder, error) {
-	return slicex.Map(q.Communities, func(code string) procedure.Holder { return procedure.Holder{UnitName: code} }), nil
+	return slicex.Map(q.Communities, func(code string) procedure.Holder {
+		return procedure.Holder{UnitName: code}
+	}), nil
 }
 
 func (records) UnitsAt(context.Context, string, procedure.Level) ([]string, error) {
@@ -66,11 +68,15 @@ func (r records) Events(context.Context, string, int64, int) ([]procedure.Event,
 	return r.events, nil
 }
 
-func (r records) RunningTitled(_ context.Context, _ string, _ procedure.Kind, match func(string) bool) iter.Seq2[procedure.Filed, error] {
+func (r records) RunningTitled(
+	_ context.Context, _ string, _ procedure.Kind, match func(string) bool,
+) iter.Seq2[procedure.Filed, error] {
 	return r.titled(match, procedure.Running, procedure.Executing)
 }
 
-func (r records) RejectedTitled(_ context.Context, _ string, _ procedure.Kind, match func(string) bool) iter.Seq2[procedure.Filed, error] {
+func (r records) RejectedTitled(
+	_ context.Context, _ string, _ procedure.Kind, match func(string) bool,
+) iter.Seq2[procedure.Filed, error] {
 	return r.titled(match, procedure.Rejected)
 }
 
@@ -125,8 +131,8 @@ func TestTheTimetableCountsTheDecisionFromTheAcceptanceAndFundsBeforeTheStart(t 
 	form := changed(func(f *Form) { f.Communities = []string{"0101", "0301"} })
 	check := records{}.check(t, encode(form), clerk())
 	require.Equal(t, []string{
-		"formal-review 2026-11-05", "street-hearing 2026-11-12", "community-hearing 2026-11-12", "joint-review 2026-11-26",
-		"decision 2026-11-26", "publication 2026-12-03", "funding 2026-12-14",
+		"formal-review 2026-11-05", "street-hearing 2026-11-12", "community-hearing 2026-11-12",
+		"joint-review 2026-11-26", "decision 2026-11-26", "publication 2026-12-03", "funding 2026-12-14",
 	}, slicex.Map(check.Plan, func(s procedure.PlanStep) string { return s.Stage + " " + s.DueDay }))
 	require.Equal(t, []string{"0101"}, check.Plan[2].Who, "an unknown community is not heard")
 	require.Equal(t, &procedure.Money{PerCommunityFen: 1200_00, TotalFen: 2400_00}, check.Money)
@@ -138,7 +144,8 @@ func TestOmittedFundsAreWarnedOf(t *testing.T) {
 	t.Parallel()
 	unfunded := changed(func(f *Form) { f.Fen = 0 })
 	require.Equal(t, []string{"admission.unfunded"}, codes(records{}.check(t, encode(unfunded), clerk()).Findings))
-	require.Equal(t, []string{"admission.unfunded", "admission.funds_missing"}, codes(records{}.check(t, without(t, unfunded, "fen"), clerk()).Findings))
+	require.Equal(t, []string{"admission.unfunded", "admission.funds_missing"},
+		codes(records{}.check(t, without(t, unfunded, "fen"), clerk()).Findings))
 }
 
 func TestASupplementCountsFromItsFilingAndDoesNotResembleItself(t *testing.T) {
@@ -154,14 +161,17 @@ func TestASupplementCountsFromItsFilingAndDoesNotResembleItself(t *testing.T) {
 func TestAListedAdmissionBindsOnlyItsCommunities(t *testing.T) {
 	t.Parallel()
 	r := records{
-		cases: []procedure.Filed{filed("ZR-1", procedure.Completed, changed(func(f *Form) { f.Communities = []string{"0101"} }))},
+		cases: []procedure.Filed{
+			filed("ZR-1", procedure.Completed, changed(func(f *Form) { f.Communities = []string{"0101"} })),
+		},
 		items: []procedure.ListItem{{No: "3", Title: application().Title, Kind: "assist", Case: "ZR-1"}},
 	}
 	check := r.check(t, encode(application()), clerk())
 	require.Equal(t, []string{"admission.other_communities"}, codes(check.Findings))
 	require.Len(t, check.Hits, 1)
 
-	check, err := Intake(r).Check(procedure.Past{Case: "ZR-1"}.Context(t.Context()), encode(application()), clerk(), day(today).Start())
+	check, err := Intake(r).Check(procedure.Past{Case: "ZR-1"}.Context(t.Context()), encode(application()), clerk(),
+		day(today).Start())
 	require.NoError(t, err)
 	require.Empty(t, check.Hits, "a correction of that case does not meet its own item")
 }
@@ -181,13 +191,15 @@ func TestOnlyAnAdmissionOfTheOwnUnitIsRenewed(t *testing.T) {
 
 func TestAlikeCasesAreOpenOnesForTheSameWorkExceptRenewals(t *testing.T) {
 	t.Parallel()
-	r := records{cases: []procedure.Filed{
-		filed("renewed", procedure.Executing, application()),
-		filed("own", procedure.Running, changed(func(f *Form) { f.Renews = "renewed" })),
-		filed("renewal", procedure.Running, changed(func(f *Form) { f.Renews = "own" })),
-		filed("elsewhere", procedure.Running, changed(func(f *Form) { f.Communities = []string{"0201"} })),
-		filed("same", procedure.Executing, application()),
-	}}
+	r := records{
+		cases: []procedure.Filed{
+			filed("renewed", procedure.Executing, application()),
+			filed("own", procedure.Running, changed(func(f *Form) { f.Renews = "renewed" })),
+			filed("renewal", procedure.Running, changed(func(f *Form) { f.Renews = "own" })),
+			filed("elsewhere", procedure.Running, changed(func(f *Form) { f.Communities = []string{"0201"} })),
+			filed("same", procedure.Executing, application()),
+		},
+	}
 	alike, err := Intake(r).Alike(t.Context(), "own")
 	require.NoError(t, err)
 	require.Equal(t, []procedure.AlikeCase{{Number: "same", UnitName: "区城管局", State: procedure.Executing}}, alike)
@@ -202,7 +214,12 @@ func TestAlikeCasesAreOpenOnesForTheSameWorkExceptRenewals(t *testing.T) {
 
 func TestThePreviewOfTheListHasTheConditionsUntilTheWorkIsListed(t *testing.T) {
 	t.Parallel()
-	r := records{cases: []procedure.Filed{filed("ZR-1", procedure.Running, application()), filed("ZR-2", procedure.Executing, application())}}
+	r := records{
+		cases: []procedure.Filed{
+			filed("ZR-1", procedure.Running, application()),
+			filed("ZR-2", procedure.Executing, application()),
+		},
+	}
 	preview := func(number string) procedure.ListPreview {
 		view, err := Intake(r).Publishes(t.Context(), number)
 		require.NoError(t, err)
@@ -213,13 +230,25 @@ func TestThePreviewOfTheListHasTheConditionsUntilTheWorkIsListed(t *testing.T) {
 	require.Contains(t, preview("ZR-1").Text, "。准入：协助燃气安全入户宣传。")
 
 	r.events = []procedure.Event{answered("a", 1, procedure.AgreeIf, "只在工作日")}
-	want := procedure.ListItem{Title: "协助燃气安全入户宣传", Kind: "assist", Department: "单位CG", Part: "带路并发放告知书", Frequency: "按次",
-		Basis: "燃气管理条例", Start: "2026-12-14", ValidUntil: "2026-12-31", Case: "ZR-1", Conditions: "只在工作日\n每社区工作量 5 人·天",
-		Communities: []string{"单位0101", "单位0102"}}
+	want := procedure.ListItem{
+		Title:       "协助燃气安全入户宣传",
+		Kind:        "assist",
+		Department:  "单位CG",
+		Part:        "带路并发放告知书",
+		Frequency:   "按次",
+		Basis:       "燃气管理条例",
+		Start:       "2026-12-14",
+		ValidUntil:  "2026-12-31",
+		Case:        "ZR-1",
+		Conditions:  "只在工作日\n每社区工作量 5 人·天",
+		Communities: []string{"单位0101", "单位0102"},
+	}
 	require.Equal(t, []procedure.ItemChange{{Op: "add", New: &want}}, preview("ZR-1").Changes)
 	require.Contains(t, preview("ZR-1").Text, "。附条件准入：协助燃气安全入户宣传。")
 
-	work, err := Intake(r).ListEntry(encode(application()), r.events, func(codes []string) ([]string, error) { return r.UnitNames(t.Context(), codes...) })
+	work, err := Intake(r).ListEntry(encode(application()), r.events, func(codes []string) ([]string, error) {
+		return r.UnitNames(t.Context(), codes...)
+	})
 	require.NoError(t, err)
 	require.Equal(t, want, work.ApplyTo(application().Facts("单位CG").Item("ZR-1")), "the list gets what was previewed")
 	require.Empty(t, Facts{}.Item("ZR-3").ValidUntil, "long-term work")
@@ -227,19 +256,25 @@ func TestThePreviewOfTheListHasTheConditionsUntilTheWorkIsListed(t *testing.T) {
 
 func TestWorkWhoseLastDayIsPastIsNotAdmittedUnchanged(t *testing.T) {
 	t.Parallel()
-	r := records{cases: []procedure.Filed{
-		filed("temporary", procedure.Running, application()),
-		filed("emergency", procedure.Running, emergencyOn(today)),
-		filed("long-term", procedure.Running, changed(func(f *Form) { f.Term, f.End = LongTerm, calendar.Date{} })),
-	}}
+	r := records{
+		cases: []procedure.Filed{
+			filed("temporary", procedure.Running, application()),
+			filed("emergency", procedure.Running, emergencyOn(today)),
+			filed("long-term", procedure.Running, changed(func(f *Form) { f.Term, f.End = LongTerm, calendar.Date{} })),
+		},
+	}
 	refused := func(number string, stage procedure.Stage, on string) map[procedure.Answer]*procedure.Error {
 		answers, err := Intake(r).RefusedAnswers(t.Context(), number, stage.Name, day(on).Start())
 		require.NoError(t, err)
 		return answers
 	}
-	require.Equal(t, map[procedure.Answer]*procedure.Error{procedure.Agree: procedure.Conflictf("admission.expired",
-		"申请的结束日期2026年12月31日（周四）已经过去，不能照原样准入。仍要开展的，请选「附条件准入」重定起止日期；不再开展的，请选「不予准入」。")},
-		refused("temporary", Decision, "2027-01-01"))
+	require.Equal(t,
+		map[procedure.Answer]*procedure.Error{
+			procedure.Agree: procedure.Conflictf("admission.expired",
+				"申请的结束日期2026年12月31日（周四）已经过去，不能照原样准入。仍要开展的，请选「附条件准入」重定起止日期；不再开展的，请选「不予准入」。"),
+		},
+		refused("temporary", Decision, "2027-01-01"),
+	)
 	require.Empty(t, refused("temporary", Decision, "2026-12-31"))
 	require.Empty(t, refused("temporary", JointReview, "2027-01-01"))
 	require.Empty(t, refused("long-term", Decision, "2027-01-01"))

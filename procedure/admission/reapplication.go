@@ -19,19 +19,23 @@ type Rejected struct {
 
 // Product defaults [D].
 const (
-	// sameSeason is how many months apart two starts may be for one matter. Work of the same name in another year is another matter.
+	// sameSeason is how many months apart two starts may be for one matter. Work of the same name in another year
+	// is another matter.
 	sameSeason = 6
-	// namedRejections bounds the rejected applications that a check names, and reasonLength the characters that it quotes of a reason.
+	// namedRejections bounds the rejected applications that a check names, and reasonLength the characters that it
+	// quotes of a reason.
 	namedRejections = 3
 	reasonLength    = 120
 )
 
-// findRepeatedRejection returns the number of a rejected application that f repeats, or "". Both must have the same unit and
-// title, a common community, overlapping periods or starts within sameSeason months, and the same content unless f has new facts.
+// findRepeatedRejection returns the number of a rejected application that f repeats, or "". Both must have the same
+// unit and title, a common community, overlapping periods or starts within sameSeason months, and the same content
+// unless f has new facts.
 func (f Form) findRepeatedRejection(c Context) string {
 	for _, r := range c.Rejected {
 		o := r.Form
-		near := f.overlapsInTime(o) || (f.Start.Before(o.Start.AddMonths(sameSeason)) && o.Start.Before(f.Start.AddMonths(sameSeason)))
+		near := f.overlapsInTime(o) ||
+			(f.Start.Before(o.Start.AddMonths(sameSeason)) && o.Start.Before(f.Start.AddMonths(sameSeason)))
 		again := identity.SameReference(f.Content, o.Content) || strings.TrimSpace(f.NewFacts) != ""
 		if r.Own && identity.SameReference(f.Title, o.Title) && f.sharesCommunity(o) && near && again {
 			return r.Number
@@ -40,8 +44,8 @@ func (f Form) findRepeatedRejection(c Context) string {
 	return ""
 }
 
-// deriveReapplication returns the number of the rejected application that a new form counts as repeating, or "". A rejection no
-// longer counts once a later application of the unit for the same work has been admitted.
+// deriveReapplication returns the number of the rejected application that a new form counts as repeating, or "". A
+// rejection no longer counts once a later application of the unit for the same work has been admitted.
 func (i intake) deriveReapplication(ctx context.Context, f Form, who procedure.Filer, c Context) (string, error) {
 	number := f.findRepeatedRejection(c)
 	if number == "" {
@@ -67,14 +71,15 @@ func (i intake) deriveReapplication(ctx context.Context, f Form, who procedure.F
 	return number, nil
 }
 
-// checkReapplication warns of similar rejected applications. It blocks a reapplication that exceeds the allowed number, states no
-// new facts, or names no rejected case of the unit.
+// checkReapplication warns of similar rejected applications. It blocks a reapplication that exceeds the allowed number,
+// states no new facts, or names no rejected case of the unit.
 func (ch *checker) checkReapplication(f Form, c Context) {
 	named := 0
 	for _, r := range c.Rejected {
 		if r.Number != f.Reapplies && named < namedRejections && (r.Own || f.sharesCommunity(r.Form)) {
 			named++
-			ch.Warn("admission.rejected_alike", "title", "%s申请过相近的工作，联席会议不予准入：%s。请核对是不是同一件事", r.Department, r.Number)
+			ch.Warn("admission.rejected_alike", "title",
+				"%s申请过相近的工作，联席会议不予准入：%s。请核对是不是同一件事", r.Department, r.Number)
 		}
 	}
 	if f.Reapplies == "" {
@@ -82,7 +87,8 @@ func (ch *checker) checkReapplication(f Form, c Context) {
 	}
 	e, known := c.Earlier[f.Reapplies]
 	rejected := "这件事申请过（" + f.Reapplies + "），联席会议不予准入"
-	explained := rejected // only the applicant sees what blocks; a warning is shown to people who may not open the earlier case
+	// only the applicant sees what blocks; a warning is shown to people who may not open the earlier case
+	explained := rejected
 	if e.Reason != "" {
 		explained += "，理由：" + e.Reason
 	}
@@ -113,7 +119,12 @@ func (i intake) findRejected(ctx context.Context, f Form, who procedure.Filer) (
 			return nil, err
 		}
 		if form, err := Parse(a.Form); err == nil {
-			out = append(out, Rejected{Number: a.Number, Department: a.UnitName, Own: a.Unit == who.Actor.Unit, Form: form})
+			out = append(out, Rejected{
+				Number:     a.Number,
+				Department: a.UnitName,
+				Own:        a.Unit == who.Actor.Unit,
+				Form:       form,
+			})
 		}
 		if len(out) == 2*maxAlike {
 			break
@@ -122,9 +133,12 @@ func (i intake) findRejected(ctx context.Context, f Form, who procedure.Filer) (
 	return out, nil
 }
 
-// claimAndLoadReappliedCase takes an optimistic lock on the unit that filed named, and returns that case's state and reason for rejection.
-// Reapplied counts all reapplications since the first application; it is 0 for a correction, whose limit was checked at the filing.
-func (i intake) claimAndLoadReappliedCase(ctx context.Context, named procedure.Filed, who procedure.Filer) (Earlier, error) {
+// claimAndLoadReappliedCase takes an optimistic lock on the unit that filed named, and returns that case's state and
+// reason for rejection. Reapplied counts all reapplications since the first application; it is 0 for a correction,
+// whose limit was checked at the filing.
+func (i intake) claimAndLoadReappliedCase(
+	ctx context.Context, named procedure.Filed, who procedure.Filer,
+) (Earlier, error) {
 	if err := procedure.ClaimUnit(ctx, Kind, named.Unit); err != nil {
 		return Earlier{}, err
 	}
@@ -144,7 +158,8 @@ func (i intake) claimAndLoadReappliedCase(ctx context.Context, named procedure.F
 	return e, err
 }
 
-// firstApplication follows a chain of reapplications back, and returns the first case's number and its count of reapplications.
+// firstApplication follows a chain of reapplications back, and returns the first case's number and its
+// count of reapplications.
 func (i intake) firstApplication(ctx context.Context, number string) (first string, followers int, err error) {
 	for number != "" {
 		filed, err := i.Filed(ctx, number)

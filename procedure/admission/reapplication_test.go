@@ -13,11 +13,15 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// afterRejection returns a district in which the joint meeting has rejected application() as ZR-1, which has this many reapplications.
+// afterRejection returns a district in which the joint meeting has rejected application() as ZR-1, which has this
+// many reapplications.
 func afterRejection(reapplications int, later ...procedure.Filed) records {
 	first := filed("ZR-1", procedure.Rejected, application())
 	first.Followers = reapplications
-	return records{cases: append([]procedure.Filed{first}, later...), events: []procedure.Event{answered("a", 1, procedure.Object, "属部门\n自身职责。")}}
+	return records{
+		cases:  append([]procedure.Filed{first}, later...),
+		events: []procedure.Event{answered("a", 1, procedure.Object, "属部门\n自身职责。")},
+	}
 }
 
 func withNewFacts(f *Form) { f.NewFacts = "经费已经落实" }
@@ -52,7 +56,8 @@ func TestAReapplicationNeedsNewFactsAndIsAllowedOnce(t *testing.T) {
 	const rejected = "这件事申请过（ZR-1），联席会议不予准入"
 	const otherwise = "。如果是另一件事，请在事项名称里写明区别"
 	const needsFacts = "block admission.new_facts new_facts " + rejected + "，理由：属部门 自身职责。再次申请须写明新的事实" + otherwise
-	const allowed = "warn admission.reapplies reapplies " + rejected + "。本件是再次申请" // its readers may not open ZR-1, so it quotes no reason
+	// its readers may not open ZR-1, so it quotes no reason
+	const allowed = "warn admission.reapplies reapplies " + rejected + "。本件是再次申请"
 	other := filed("ZR-2", procedure.Executing, changed(func(f *Form) { f.Title = "流动人口登记" }))
 	for name, tc := range map[string]formCase{
 		"unchanged":          {func(*Form) {}, needsFacts},
@@ -63,14 +68,19 @@ func TestAReapplicationNeedsNewFactsAndIsAllowedOnce(t *testing.T) {
 		requireObjections(t, tc.want, check.Findings, name)
 		require.Equal(t, map[string]any{"reapplies": "ZR-1"}, check.Derived, name)
 	}
-	requireObjections(t, "block admission.reapplies_again reapplies "+rejected+"，理由：属部门 自身职责。未通过的事项只能再申请 1 次，不能再申请了"+otherwise,
-		afterRejection(1).check(t, encode(changed(withNewFacts)), clerk()).Findings, "a second time")
+	requireObjections(t,
+		"block admission.reapplies_again reapplies "+rejected+"，理由：属部门 自身职责。未通过的事项只能再申请 1 次，不能再申请了"+otherwise,
+		afterRejection(1).check(t, encode(changed(withNewFacts)), clerk()).Findings,
+		"a second time",
+	)
 
 	supplementing := clerk()
 	supplementing.Case = "ZR-3"
 	named := changed(func(f *Form) { f.Reapplies, f.NewFacts = "ZR-1", "经费已经落实" })
-	requireObjections(t, allowed, afterRejection(1).check(t, encode(named), supplementing).Findings, "the reapplication itself")
-	require.Nil(t, afterRejection(0).check(t, encode(application()), supplementing).Derived, "a filed case does not become a reapplication")
+	requireObjections(t, allowed, afterRejection(1).check(t, encode(named), supplementing).Findings,
+		"the reapplication itself")
+	require.Nil(t, afterRejection(0).check(t, encode(application()), supplementing).Derived,
+		"a filed case does not become a reapplication")
 	require.Nil(t, afterRejection(0).check(t, encode(named), clerk()).Derived)
 
 	unexplained := afterRejection(0)
@@ -85,7 +95,8 @@ func TestAReapplicationNamesARejectedCaseOfItsUnit(t *testing.T) {
 		"ZR-1": "block admission.reapplies_state reapplies 办件 ZR-1 不是未通过，无须再次申请",
 		"ZR-9": "block admission.reapplies_unknown reapplies 本单位没有办件 ZR-9",
 	} {
-		requireObjections(t, want, r.check(t, encode(changed(func(f *Form) { f.Reapplies = number })), clerk()).Findings, number)
+		requireObjections(t, want,
+			r.check(t, encode(changed(func(f *Form) { f.Reapplies = number })), clerk()).Findings, number)
 	}
 }
 
@@ -130,10 +141,15 @@ func TestThreeAlikeRejectionsAreNamedIfTheyAreOwnOrShareACommunity(t *testing.T)
 	t.Parallel()
 	elsewhere := Form{Communities: []string{"0201"}}
 	var ch checker
-	ch.checkReapplication(application(), Context{Rejected: []Rejected{
-		{Number: "ZR-5", Form: elsewhere}, {Number: "ZR-4", Own: true, Form: elsewhere}, {Number: "ZR-3", Form: application()},
-		{Number: "ZR-2", Own: true}, {Number: "ZR-1", Own: true},
-	}})
+	ch.checkReapplication(application(), Context{
+		Rejected: []Rejected{
+			{Number: "ZR-5", Form: elsewhere},
+			{Number: "ZR-4", Own: true, Form: elsewhere},
+			{Number: "ZR-3", Form: application()},
+			{Number: "ZR-2", Own: true},
+			{Number: "ZR-1", Own: true},
+		},
+	})
 	require.Equal(t, slicex.Map([]string{"ZR-4", "ZR-3", "ZR-2"}, func(number string) string {
 		return "warn admission.rejected_alike title 申请过相近的工作，联席会议不予准入：" + number + "。请核对是不是同一件事"
 	}), objections(ch.Findings))
@@ -143,7 +159,8 @@ func TestManyAlikeRejectionsDoNotHideOneOfTheSameTitle(t *testing.T) {
 	t.Parallel()
 	rejectedAs := func(title string, n int) (cases []procedure.Filed) {
 		for i := range n {
-			cases = append(cases, filed(fmt.Sprint(title, i), procedure.Rejected, changed(func(f *Form) { f.Title = title })))
+			cases = append(cases,
+				filed(fmt.Sprint(title, i), procedure.Rejected, changed(func(f *Form) { f.Title = title })))
 		}
 		return cases
 	}
@@ -162,7 +179,10 @@ func TestManyAlikeRejectionsDoNotHideOneOfTheSameTitle(t *testing.T) {
 
 func TestTheReasonOfARejectionIsCutShort(t *testing.T) {
 	t.Parallel()
-	s, err := Fold([]procedure.Event{answered("a", 1, procedure.Object, strings.Repeat("理", 121)), answered("b", 1, procedure.Agree, "同意")})
+	s, err := Fold([]procedure.Event{
+		answered("a", 1, procedure.Object, strings.Repeat("理", 121)),
+		answered("b", 1, procedure.Agree, "同意"),
+	})
 	require.NoError(t, err)
 	require.Equal(t, strings.Repeat("理", 120)+"…", s.rejectionReason())
 }

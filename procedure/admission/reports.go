@@ -18,7 +18,11 @@ const (
 
 // Sentence returns the words in which the communities are told of the choice, or "" if it is none of the three.
 func (r Reports) Sentence() string {
-	return map[Reports]string{NoReports: "不用报送进展", FinalReport: "进展只在结束时报送一次", MonthlyReports: "进展按期报送"}[r]
+	return map[Reports]string{
+		NoReports:      "不用报送进展",
+		FinalReport:    "进展只在结束时报送一次",
+		MonthlyReports: "进展按期报送",
+	}[r]
 }
 
 // ChosenProgress edits Progress for a report that the joint meeting has ordered. Its task stays open after the due day.

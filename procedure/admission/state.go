@@ -13,11 +13,13 @@ import (
 // State is what the events of an admission say.
 type State struct {
 	procedure.History
-	// applied is the scope as the applicant has filed or last corrected it. A form and its facts name these fields alike.
+	// applied is the scope as the applicant has filed or last corrected it. A form and its facts name
+	// these fields alike.
 	applied json.RawMessage
 	// appliedAt is the event of that filing or answer.
 	appliedAt int64
-	// decisions are the answers of the joint meeting in its last round. Of one that was taken back and given again, only the last is here.
+	// decisions are the answers of the joint meeting in its last round. Of one that was taken back and given again,
+	// only the last is here.
 	decisions []procedure.TaskAnswer
 	// rejection is the opinion with which the joint meeting has last objected.
 	rejection string
@@ -29,7 +31,8 @@ func Fold(events []procedure.Event) (s State, err error) {
 	return s, err
 }
 
-// applyEvent updates s with one event: it records the scope of a filing or correction, or an answer of the joint meeting.
+// applyEvent updates s with one event: it records the scope of a filing or correction, or an answer of
+// the joint meeting.
 func (s *State) applyEvent(m procedure.Moment, payload any) error {
 	if m.Type == procedure.CaseCorrected {
 		return s.applyCorrection(m.Event)
@@ -51,7 +54,8 @@ func (s *State) applyEvent(m procedure.Moment, payload any) error {
 	return nil
 }
 
-// applyCorrection copies the corrected fields into the applied scope, unless they were entered later, by the joint meeting.
+// applyCorrection copies the corrected fields into the applied scope, unless they were entered later, by
+// the joint meeting.
 func (s *State) applyCorrection(e procedure.Event) error {
 	var made procedure.Corrected
 	if err := json.Unmarshal(e.Data, &made); err != nil || made.Since > s.appliedAt {
@@ -69,7 +73,8 @@ func (s *State) applyCorrection(e procedure.Event) error {
 	return err
 }
 
-// applyDecision records an answer of the joint meeting. It replaces an earlier answer to the same task, and all of earlier rounds.
+// applyDecision records an answer of the joint meeting. It replaces an earlier answer to the same task, and all
+// of earlier rounds.
 func (s *State) applyDecision(a procedure.TaskAnswer) {
 	if a.Answer == procedure.Object {
 		s.rejection = a.Note

@@ -24,7 +24,9 @@ func TestTheAppliedScopeFollowsTheApplicantAndNotTheMeeting(t *testing.T) {
 		made := procedure.CorrectedFields{Fields: []string{"person_days"}, Since: since}
 		return carrying(event(procedure.CaseCorrected, procedure.Corrected{CorrectedFields: made}), 9, 9)
 	}
-	started := event(procedure.CaseStarted, procedure.Started{Filing: procedure.Filing{Facts: encode(Facts{PersonDays: 5})}})
+	started := event(procedure.CaseStarted, procedure.Started{
+		Filing: procedure.Filing{Facts: encode(Facts{PersonDays: 5})},
+	})
 	started.Seq = 1
 	supplemented := carrying(answer(Supplement, &procedure.Amends{}), 4, 7)
 	decided := carrying(answer(Decision, &procedure.Amends{}), 6, 2)
@@ -51,10 +53,18 @@ func TestTheAppliedScopeFollowsTheApplicantAndNotTheMeeting(t *testing.T) {
 
 func TestEachAnswerOfTheLastMeetingAddsItsCondition(t *testing.T) {
 	t.Parallel()
-	review := event(procedure.TaskAnswered, procedure.Answered{Task: "r", Stage: JointReview.Name, Round: 1, Answer: procedure.AgreeIf})
+	review := event(procedure.TaskAnswered, procedure.Answered{
+		Task:   "r",
+		Stage:  JointReview.Name,
+		Round:  1,
+		Answer: procedure.AgreeIf,
+	})
 	review.Note = "会审的建议"
 	s, err := Fold([]procedure.Event{
-		review, answered("a", 1, procedure.AgreeIf, "只在工作日"), answered("b", 1, procedure.AgreeIf, ""), answered("c", 1, procedure.AgreeIf, "不建台账"),
+		review,
+		answered("a", 1, procedure.AgreeIf, "只在工作日"),
+		answered("b", 1, procedure.AgreeIf, ""),
+		answered("c", 1, procedure.AgreeIf, "不建台账"),
 	})
 	require.NoError(t, err)
 	require.Equal(t, "只在工作日\n不建台账", s.Conditions())
@@ -65,7 +75,9 @@ func TestLaterTasksShowTheConditionOfAFinishedDecision(t *testing.T) {
 	entered := event(procedure.StageEntered, procedure.Entered{Stage: Decision.Name})
 	decided := func(answer procedure.Answer) []procedure.Event {
 		return []procedure.Event{
-			entered, answered("a", 1, answer, "只在工作日"), event(procedure.StageLeft, procedure.Left{Stage: Decision.Name, Answer: answer}),
+			entered,
+			answered("a", 1, answer, "只在工作日"),
+			event(procedure.StageLeft, procedure.Left{Stage: Decision.Name, Answer: answer}),
 			event(procedure.StageLeft, procedure.Left{Stage: Publication.Name, Answer: procedure.Publish}),
 		}
 	}
@@ -87,7 +99,11 @@ func TestACorrectionMayNotBurdenACommunityThatHasAcceptedTheWork(t *testing.T) {
 	t.Parallel()
 	after := func(stage procedure.Stage, answer procedure.Answer, was, is Form) procedure.Progress {
 		answers := []procedure.TaskAnswer{{Answered: procedure.Answered{Stage: stage.Name, Answer: answer}}}
-		return procedure.Progress{History: procedure.History{Answers: answers}, Form: encode(was), Corrected: encode(is)}
+		return procedure.Progress{
+			History:   procedure.History{Answers: answers},
+			Form:      encode(was),
+			Corrected: encode(is),
+		}
 	}
 	for name, change := range map[string]func(*Form){
 		"more work":    func(f *Form) { f.PersonDays++ },

@@ -9,10 +9,22 @@ import (
 	"gongzhi/procedure"
 )
 
-// planTimetable returns the due days of an application filed now, up to the funding, if every stage uses its full period.
-func (i intake) planTimetable(ctx context.Context, f Form, who procedure.Filer, c Context, now time.Time) ([]procedure.PlanStep, error) {
-	chosen := slices.DeleteFunc(slices.Clone(f.Communities), func(code string) bool { return !slices.Contains(c.Communities, code) })
-	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: c.Figures, Sources: c.Sources, Communities: chosen}
+// planTimetable returns the due days of an application filed now, up to the funding, if every stage
+// uses its full period.
+func (i intake) planTimetable(
+	ctx context.Context, f Form, who procedure.Filer, c Context, now time.Time,
+) ([]procedure.PlanStep, error) {
+	chosen := slices.DeleteFunc(slices.Clone(f.Communities), func(code string) bool {
+		return !slices.Contains(c.Communities, code)
+	})
+	t := procedure.Timetable{
+		Seats:       i,
+		Calendar:    c.Calendar,
+		Who:         who,
+		Figures:     c.Figures,
+		Sources:     c.Sources,
+		Communities: chosen,
+	}
 	lapse, _ := c.Calendar.AddWorkdays(c.Today, int(c.Figures[Regularisation]))
 	plan := func(s procedure.Stage, from time.Time) time.Time {
 		end := t.Stage(ctx, s, from)

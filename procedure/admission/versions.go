@@ -2,8 +2,8 @@ package admission
 
 import "gongzhi/procedure"
 
-// ReviewAwaitsEverybody is how version 1 differs from today's steps: the joint review is due with the decision, and stays open
-// until every member has answered.
+// ReviewAwaitsEverybody is how version 1 differs from today's steps: the joint review is due with the decision, and
+// stays open until every member has answered.
 const ReviewAwaitsEverybody procedure.Difference = "review awaits everybody"
 
 var versions = procedure.Versions{{ReviewAwaitsEverybody}}

@@ -6,31 +6,48 @@ import (
 	"gongzhi/procedure"
 )
 
-// Work returns the form's content and period as a Work, with the given community names and the joint meeting's conditions.
-// The workload is one of the conditions, since the meeting may have lowered it.
+// Work returns the form's content and period as a Work, with the given community names and the joint meeting's
+// conditions. The workload is one of the conditions, since the meeting may have lowered it.
 func (f Form) Work(communities []string, conditions string) procedure.Work {
 	if conditions != "" {
 		conditions += fmt.Sprintf("\n每社区工作量 %d 人·天", f.PersonDays)
 	}
-	w := procedure.Work{Title: f.Title, Content: f.Content, Conditions: conditions, Communities: communities, From: f.Start.String()}
+	w := procedure.Work{
+		Title:       f.Title,
+		Content:     f.Content,
+		Conditions:  conditions,
+		Communities: communities,
+		From:        f.Start.String(),
+	}
 	if !f.End.IsZero() {
 		w.Until = f.End.String()
 	}
 	return w
 }
 
-// Item returns the work's entry for the district's list, with the fields that the facts hold. number is the case number.
+// Item returns the work's entry for the district's list, with the fields that the facts hold.
+// number is the case number.
 func (f Facts) Item(number string) procedure.ListItem {
-	item := procedure.ListItem{Title: f.Title, Kind: "assist", Department: f.Department,
-		Part: "按准入决定协助", Frequency: "按次", Basis: f.Legal, Case: number}
+	item := procedure.ListItem{
+		Title:      f.Title,
+		Kind:       "assist",
+		Department: f.Department,
+		Part:       "按准入决定协助",
+		Frequency:  "按次",
+		Basis:      f.Legal,
+		Case:       number,
+	}
 	if !f.End.IsZero() {
 		item.ValidUntil = f.End.String()
 	}
 	return item
 }
 
-// ListEntry returns the admitted work with the joint meeting's conditions, or nil if form does not parse. names maps unit codes to names.
-func (intake) ListEntry(form []byte, answers []procedure.Event, names func([]string) ([]string, error)) (*procedure.Work, error) {
+// ListEntry returns the admitted work with the joint meeting's conditions, or nil if form does not parse. names maps
+// unit codes to names.
+func (intake) ListEntry(
+	form []byte, answers []procedure.Event, names func([]string) ([]string, error),
+) (*procedure.Work, error) {
 	f, err := Parse(form)
 	if err != nil {
 		return nil, nil // a form of another shape: the list says what the workflow knows

@@ -11,7 +11,12 @@ import (
 )
 
 func answered(task string, round int, answer procedure.Answer, note string) procedure.Event {
-	e := procedure.NewEvent(procedure.TaskAnswered, time.Time{}, procedure.Actor{}, "", procedure.Answered{Task: task, Stage: Decision.Name, Round: round, Answer: answer})
+	e := procedure.NewEvent(procedure.TaskAnswered, time.Time{}, procedure.Actor{}, "", procedure.Answered{
+		Task:   task,
+		Stage:  Decision.Name,
+		Round:  round,
+		Answer: answer,
+	})
 	e.Note = note
 	return e
 }
@@ -22,10 +27,16 @@ func TestConditionsAreThoseOfTheLastDecision(t *testing.T) {
 		events []procedure.Event
 		want   string
 	}{
-		"none":       {[]procedure.Event{answered("a", 1, procedure.Agree, "同意")}, ""},
-		"some":       {[]procedure.Event{answered("a", 1, procedure.AgreeIf, "只在工作日")}, "只在工作日"},
-		"taken back": {[]procedure.Event{answered("a", 1, procedure.AgreeIf, "旧"), answered("a", 1, procedure.Agree, "")}, ""},
-		"returned":   {[]procedure.Event{answered("a", 1, procedure.AgreeIf, "旧"), answered("b", 2, procedure.AgreeIf, "新")}, "新"},
+		"none": {[]procedure.Event{answered("a", 1, procedure.Agree, "同意")}, ""},
+		"some": {[]procedure.Event{answered("a", 1, procedure.AgreeIf, "只在工作日")}, "只在工作日"},
+		"taken back": {
+			[]procedure.Event{answered("a", 1, procedure.AgreeIf, "旧"), answered("a", 1, procedure.Agree, "")},
+			"",
+		},
+		"returned": {
+			[]procedure.Event{answered("a", 1, procedure.AgreeIf, "旧"), answered("b", 2, procedure.AgreeIf, "新")},
+			"新",
+		},
 	} {
 		s, err := Fold(c.events)
 		if err != nil {
@@ -49,7 +60,12 @@ func TestNotice_NamesWorkConditionsCommunitiesAndDays(t *testing.T) {
 func TestTheSameWork(t *testing.T) {
 	t.Parallel()
 	day := func(s string) calendar.Date { d, _ := calendar.ParseDate(s); return d }
-	mine := Form{Title: "协助 2026 年秋季小微服务网点摸底登记", Start: day("2026-10-26"), End: day("2026-12-20"), Communities: []string{"0101", "0102"}}
+	mine := Form{
+		Title:       "协助 2026 年秋季小微服务网点摸底登记",
+		Start:       day("2026-10-26"),
+		End:         day("2026-12-20"),
+		Communities: []string{"0101", "0102"},
+	}
 	for name, c := range map[string]struct {
 		spoil func(*Form)
 		want  bool

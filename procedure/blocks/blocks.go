@@ -1,4 +1,5 @@
-// Package blocks builds the body of a notice. Its plain text, its page and its Word file are rendered from the same blocks.
+// Package blocks builds the body of a notice. Its plain text, its page and its Word file are rendered
+// from the same blocks.
 package blocks
 
 import (
@@ -129,8 +130,8 @@ func (b Body) Map(replace func(string) string) Body {
 	return mapped
 }
 
-// Layout returns a copy for a page or for print, never nil. Consecutive rows form one table; each line of a text, and a single row
-// or name, becomes a paragraph. Spaces between Chinese characters and digits are removed.
+// Layout returns a copy for a page or for print, never nil. Consecutive rows form one table; each line of a text, and a
+// single row or name, becomes a paragraph. Spaces between Chinese characters and digits are removed.
 func (b Body) Layout() Body {
 	var merged Body
 	for _, block := range b.Map(RemoveDigitSpaces) {
@@ -159,7 +160,8 @@ var (
 	spaceAfterDigit  = regexp.MustCompile(`([0-9]) (\p{Han})`)
 )
 
-// RemoveDigitSpaces removes the spaces between Chinese characters and digits. They help on a screen, but official documents have none.
+// RemoveDigitSpaces removes the spaces between Chinese characters and digits. They help on a screen, but official
+// documents have none.
 func RemoveDigitSpaces(text string) string {
 	return spaceAfterDigit.ReplaceAllString(spaceBeforeDigit.ReplaceAllString(text, "$1$2"), "$1$2")
 }

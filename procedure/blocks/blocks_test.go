@@ -10,8 +10,16 @@ import (
 const typed = "时间：上午\n地点：礼堂\n甲、乙"
 
 func sample() Body {
-	return Join(NumberedHeading(2, "名单"), Text(typed, " "), Names([]string{"丙", "丁"}), Pair("主任", "1 人"), NamesRow("副主任", nil),
-		Table("places", Row{"第 1 站", "礼堂"}), Names([]string{"戊"}), Pair("理由", "无"))
+	return Join(
+		NumberedHeading(2, "名单"),
+		Text(typed, " "),
+		Names([]string{"丙", "丁"}),
+		Pair("主任", "1 人"),
+		NamesRow("副主任", nil),
+		Table("places", Row{"第 1 站", "礼堂"}),
+		Names([]string{"戊"}),
+		Pair("理由", "无"),
+	)
 }
 
 func TestPlainText(t *testing.T) {

@@ -13,8 +13,8 @@ const (
 
 var heading = regexp.MustCompile(`^[一二三四五六七八九十]+、`)
 
-// FromFormerText infers the blocks of a notice that an earlier release recorded as plain text only: consecutive lines of the form
-// 项目：内容 without a full stop are a table, and a line of only names separated by 、 is a list.
+// FromFormerText infers the blocks of a notice that an earlier release recorded as plain text only: consecutive lines
+// of the form 项目：内容 without a full stop are a table, and a line of only names separated by 、 is a list.
 func FromFormerText(text string) Body {
 	all := Body{}
 	lines := strings.Split(strings.TrimSpace(RemoveDigitSpaces(text)), "\n")
@@ -43,8 +43,8 @@ func parseLeadingRows(lines []string) (rows []Row) {
 	for _, line := range lines {
 		line = strings.TrimSpace(line)
 		head, text, ok := strings.Cut(line, "：")
-		if !ok || head == "" || text == "" || utf8.RuneCountInString(head) > longestHead || strings.ContainsAny(head, "，。；、") ||
-			strings.HasSuffix(text, "。") || heading.MatchString(line) {
+		if !ok || head == "" || text == "" || utf8.RuneCountInString(head) > longestHead ||
+			strings.ContainsAny(head, "，。；、") || strings.HasSuffix(text, "。") || heading.MatchString(line) {
 			break
 		}
 		rows = append(rows, Row{head, text})

@@ -11,8 +11,9 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// stageFaults returns the declarations from which package awaited would derive no owner, a wrong superior or a wrong day. What a stage
-// leaves out gets a default there. Waits are checked on the recorded stories: see awaitedFaults in package workflows.
+// stageFaults returns the declarations from which package awaited would derive no owner, a wrong superior or a wrong
+// day. What a stage leaves out gets a default there. Waits are checked on the recorded stories: see awaitedFaults in
+// package workflows.
 func stageFaults(p procedure.Procedure) (faults []string) {
 	for _, s := range p.Stages {
 		if s.Seat.Role == "" || s.Seat.Where == "" {
@@ -44,13 +45,18 @@ func TestConformance_StagesDeclareAValidOwnerSuperiorAndDay(t *testing.T) {
 func TestConformance_NoticesAFaultyStage(t *testing.T) {
 	t.Parallel()
 	seat := procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets}
-	faulty := procedure.Procedure{Stages: []procedure.Stage{
-		{Name: "a"},
-		{Name: "b", Seat: seat, EscalateTo: procedure.Seat{Role: "mayor"}},
-		{Name: "c", Seat: seat, NoLaterThan: "d"},
-	}}
-	require.Equal(t, []string{"a has no owner", "b is reported to an unknown post", "c takes its day from an unknown stage"},
-		stageFaults(faulty))
+	faulty := procedure.Procedure{
+		Stages: []procedure.Stage{
+			{Name: "a"},
+			{Name: "b", Seat: seat, EscalateTo: procedure.Seat{Role: "mayor"}},
+			{Name: "c", Seat: seat, NoLaterThan: "d"},
+		},
+	}
+	require.Equal(t, []string{
+		"a has no owner",
+		"b is reported to an unknown post",
+		"c takes its day from an unknown stage",
+	}, stageFaults(faulty))
 }
 
 func TestConformance_EveryProcedureNamesItsMatter(t *testing.T) {

@@ -11,11 +11,14 @@ import (
 
 // isDeciding reports whether the holder of a stage chooses between answers. Giving a step up is no such choice.
 func isDeciding(s procedure.Stage) bool {
-	verdicts := slices.DeleteFunc(slices.Clone(s.Options), func(o procedure.Option) bool { return o.Answer == procedure.Abandon })
+	verdicts := slices.DeleteFunc(slices.Clone(s.Options), func(o procedure.Option) bool {
+		return o.Answer == procedure.Abandon
+	})
 	return len(verdicts) > 1
 }
 
-// shownByResult are the deciding stages that need no field, because the procedure's Brief or its module's gives them a result.
+// shownByResult are the deciding stages that need no field, because the procedure's Brief or its module's
+// gives them a result.
 var shownByResult = map[procedure.Kind][]string{
 	"election":    {"vetting", "revetting", "witness", "arrange"},
 	"by-election": {"vetting", "revetting", "witness", "arrange"},

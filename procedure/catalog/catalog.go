@@ -111,9 +111,12 @@ func All() []procedure.Procedure {
 	return slicex.Map(entries(nil), func(e entry) procedure.Procedure { return e.procedure() })
 }
 
-// Intakes returns the intake of each procedure, by kind. If r is nil, only intake functions that read no data may be called.
+// Intakes returns the intake of each procedure, by kind. If r is nil, only intake functions that read no
+// data may be called.
 func Intakes(r Reads) map[procedure.Kind]procedure.Intake {
-	return slicex.Index(entries(r), func(e entry) (procedure.Kind, procedure.Intake) { return e.procedure().Kind, e.intake })
+	return slicex.Index(entries(r), func(e entry) (procedure.Kind, procedure.Intake) {
+		return e.procedure().Kind, e.intake
+	})
 }
 
 // Find finds a procedure by its kind.
@@ -132,7 +135,8 @@ func Features() map[procedure.Kind]string {
 	return all
 }
 
-// Topic returns the kinds of procedure that the overview groups under a feature: those that need it; for Elections also party.Kind.
+// Topic returns the kinds of procedure that the overview groups under a feature: those that need it; for
+// Elections also party.Kind.
 func Topic(feature string) (kinds []procedure.Kind) {
 	for _, e := range entries(nil) {
 		if kind := e.procedure().Kind; e.feature == feature || (feature == Elections && kind == party.Kind) {

@@ -27,7 +27,8 @@ func TestConformance_EveryProcedureKeepsTheRulesOfCaseData(t *testing.T) {
 		assert.Empty(t, strings.Join(s.faults, "\n"), p.Kind)
 		maps.Copy(used, s.used)
 	}
-	assertAllNeeded(t, slices.Concat(append(slices.Collect(maps.Values(rewrites)), names, ownWork, waivers, unreasoned)...), used)
+	assertAllNeeded(t,
+		slices.Concat(append(slices.Collect(maps.Values(rewrites)), names, ownWork, waivers, unreasoned)...), used)
 }
 
 func assertAllNeeded(t *testing.T, exceptions []exception, used map[exception]bool) {
@@ -45,16 +46,33 @@ func assertAllNeeded(t *testing.T, exceptions []exception, used map[exception]bo
 func lawful() procedure.Procedure {
 	street := procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets}
 	submit := []procedure.Option{{Answer: procedure.Submit, Effect: procedure.Forward}}
-	return procedure.Procedure{Kind: "trial", Initiator: procedure.CommunityDirector, UI: []byte(`{"widgets":{"parts.fen":"money"}}`),
+	return procedure.Procedure{
+		Kind:      "trial",
+		Initiator: procedure.CommunityDirector,
+		UI:        []byte(`{"widgets":{"parts.fen":"money"}}`),
 		Schema: []byte(`{"properties":{"day":{"type":"string","title":"开会日期","format":"date"},"what":{"type":"string","title":"议题"},
 			"parts":{"items":{"properties":{"fen":{"type":"integer","title":"金额"}}}}}}`),
 		Stages: []procedure.Stage{
-			{Name: "review", Seat: street, Options: append(slices.Clone(submit), procedure.Option{Answer: procedure.Object, Effect: procedure.Stop})},
+			{
+				Name: "review",
+				Seat: street,
+				Options: append(slices.Clone(submit), procedure.Option{
+					Answer: procedure.Object,
+					Effect: procedure.Stop,
+				}),
+			},
 			{Name: "report", Editing: procedure.Editing{EditsForm: true, Asks: []string{"parts"}}, Options: submit},
-			{Name: "move", Seat: street, Editing: procedure.Editing{EditsForm: true, Writes: []string{"day"}},
-				Optional: true, Binding: true, Options: procedure.AmendmentOptions("改期"),
-				Amends: &procedure.Amendment{During: []string{"review"}, Closed: "请重新申请"}},
-		}}
+			{
+				Name:     "move",
+				Seat:     street,
+				Editing:  procedure.Editing{EditsForm: true, Writes: []string{"day"}},
+				Optional: true,
+				Binding:  true,
+				Options:  procedure.AmendmentOptions("改期"),
+				Amends:   &procedure.Amendment{During: []string{"review"}, Closed: "请重新申请"},
+			},
+		},
+	}
 }
 
 // Each planted violation is found, and nothing else.
@@ -76,14 +94,20 @@ func TestConformance_FindsPlantedViolations(t *testing.T) {
 		"the figure mover names no decider":              func(p *P) { p.Stages[move].Amends.Figure = "mover" },
 		"move does not say until when":                   func(p *P) { p.Stages[move].Amends.During = nil },
 		"move needs no reason":                           func(p *P) { p.Stages[move].Options[0].Opinion = false },
-		"move cannot be abandoned":                       func(p *P) { p.Stages[move].Options = p.Stages[move].Options[:1] },
-		"what (候选人姓名) may name a person":                 schema("议题", "候选人姓名"),
-		"review judges an application":                   func(p *P) { p.Initiator = procedure.StreetOffice },
-		"names parties exactly when":                     func(p *P) { p.Stages[review].Excludes = []procedure.PartyKind{"candidate"} },
-		"no answer to review leads on":                   func(p *P) { p.Stages[review].Options = p.Stages[review].Options[1:] },
-		"cannot be withdrawn after review":               func(p *P) { p.Sealed = "review" },
-		`day (开会日期) takes "9999-12-31"`:                  schema(`,"format":"date"`, ""),
-		"parts.fen (金额) takes 100000000001":              func(p *P) { p.UI = []byte(`{}`) },
+		"move cannot be abandoned": func(p *P) {
+			p.Stages[move].Options = p.Stages[move].Options[:1]
+		},
+		"what (候选人姓名) may name a person": schema("议题", "候选人姓名"),
+		"review judges an application":   func(p *P) { p.Initiator = procedure.StreetOffice },
+		"names parties exactly when": func(p *P) {
+			p.Stages[review].Excludes = []procedure.PartyKind{"candidate"}
+		},
+		"no answer to review leads on": func(p *P) {
+			p.Stages[review].Options = p.Stages[review].Options[1:]
+		},
+		"cannot be withdrawn after review":  func(p *P) { p.Sealed = "review" },
+		`day (开会日期) takes "9999-12-31"`:     schema(`,"format":"date"`, ""),
+		"parts.fen (金额) takes 100000000001": func(p *P) { p.UI = []byte(`{}`) },
 	} {
 		p := lawful()
 		plant(&p)
@@ -92,5 +116,7 @@ func TestConformance_FindsPlantedViolations(t *testing.T) {
 		require.Contains(t, faults[0], want)
 	}
 	namer := procedure.Intake{Parties: func(context.Context, []byte) ([]procedure.Party, error) { return nil, nil }}
-	require.Equal(t, []string{"its intake names parties exactly when a stage excludes some"}, check(lawful(), namer).faults)
+	require.Equal(t, []string{
+		"its intake names parties exactly when a stage excludes some",
+	}, check(lawful(), namer).faults)
 }

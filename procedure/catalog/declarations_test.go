@@ -30,9 +30,14 @@ import (
 
 // factsTypes has the type of the facts of each procedure whose corrections are triggered by facts.
 var factsTypes = map[procedure.Kind]any{
-	convention.Kind: convention.Facts{}, departure.Kind: departure.Facts{}, party.Kind: party.Facts{},
-	election.Kind: election.Facts{}, purchase.Kind: purchase.Facts{}, grant.Kind: grant.Facts{},
-	grant.Project: project.Facts{}, small.Kind: small.Facts{},
+	convention.Kind: convention.Facts{},
+	departure.Kind:  departure.Facts{},
+	party.Kind:      party.Facts{},
+	election.Kind:   election.Facts{},
+	purchase.Kind:   purchase.Facts{},
+	grant.Kind:      grant.Facts{},
+	grant.Project:   project.Facts{},
+	small.Kind:      small.Facts{},
 	"trial": struct {
 		Carried bool `json:"carried"`
 	}{},
@@ -179,21 +184,35 @@ func TestConformance_DeclarationsAgreeWithTheFormAndTheGraph(t *testing.T) {
 // declared returns a small procedure whose lists agree: review, hearing, a display, decision, and an amendment.
 func declared() (procedure.Procedure, procedure.Intake) {
 	newStage := func(name string, then ...string) procedure.Stage {
-		return procedure.Stage{Name: name, Options: []procedure.Option{{Answer: procedure.Agree, Effect: procedure.Forward, Then: then}}}
+		return procedure.Stage{
+			Name:    name,
+			Options: []procedure.Option{{Answer: procedure.Agree, Effect: procedure.Forward, Then: then}},
+		}
 	}
 	review, hearing, decision := newStage("review", "hearing"), newStage("hearing", "decision"), newStage("decision")
 	review.Options = append(review.Options, procedure.Option{Answer: procedure.Object, Effect: procedure.Stop})
 	move := newStage("move")
 	move.Amends = &procedure.Amendment{During: []string{"review", "hearing", "display", "decision"}}
-	p := procedure.Procedure{Kind: "trial", UI: []byte(`{}`), Stages: []procedure.Stage{review, hearing, decision, move},
+	p := procedure.Procedure{
+		Kind:   "trial",
+		UI:     []byte(`{}`),
+		Stages: []procedure.Stage{review, hearing, decision, move},
 		Schema: []byte(`{"properties":{"day":{"title":"日期"},"people":{"items":{"properties":{"name":{}}}}}}`),
 		Graph: graph.New(graph.Step(review).Ends(procedure.Object, procedure.Rejected, "不同意"), graph.Step(hearing),
-			graph.Wait("display", "公示"), graph.Step(decision), graph.End(), graph.Optional(move))}
-	return p, procedure.Intake{Corrections: procedure.CorrectionRules{
-		Names: []string{"people.name"}, Sections: [][]string{{"review", "hearing", "decision"}},
-		Consequences: []procedure.Consequence{{Trigger: procedure.Trigger{Facts: []string{"carried"}}, Rework: &procedure.Rework{}}},
-		Finals:       []procedure.Final{{Trigger: procedure.Trigger{Fields: []string{"day", procedure.FilesOf("review")}}}},
-	}}
+			graph.Wait("display", "公示"), graph.Step(decision), graph.End(), graph.Optional(move)),
+	}
+	return p, procedure.Intake{
+		Corrections: procedure.CorrectionRules{
+			Names:    []string{"people.name"},
+			Sections: [][]string{{"review", "hearing", "decision"}},
+			Consequences: []procedure.Consequence{
+				{Trigger: procedure.Trigger{Facts: []string{"carried"}}, Rework: &procedure.Rework{}},
+			},
+			Finals: []procedure.Final{
+				{Trigger: procedure.Trigger{Fields: []string{"day", procedure.FilesOf("review")}}},
+			},
+		},
+	}
 }
 
 func TestConformance_FindsPlantedDisagreements(t *testing.T) {
@@ -204,30 +223,46 @@ func TestConformance_FindsPlantedDisagreements(t *testing.T) {
 	type I = *procedure.Intake
 	hour := []string{"hour"}
 	for want, plant := range map[string]func(P, I){
-		"Fixed names the field hour":              func(p P, _ I) { p.Fixed = hour },
-		"Early names the field hour":              func(p P, _ I) { p.Early = hour },
-		"Computed names the field hour":           func(p P, _ I) { p.Computed = hour },
-		"UnusedFields names the field hour":       func(p P, _ I) { p.UnusedFields = hour },
-		"hearing.Asks names the field hour":       func(p P, _ I) { p.Stages[hearing].Asks = hour },
-		"hearing.Writes names the field hour":     func(p P, _ I) { p.Stages[hearing].Writes = hour },
-		"review.Reviews names the field hour":     func(p P, _ I) { p.Stages[review].Reviews = hour },
-		`Shows["review"] names the field hour`:    func(_ P, i I) { i.Shows = map[string][]string{"review": hour} },
-		"StepRules.Fields names the field hour":   func(_ P, i I) { i.StepRules.Fields = hour },
-		"Clerical names the field hour":           func(_ P, i I) { i.Corrections.Clerical = hour },
-		"Names names the field people.title":      func(_ P, i I) { i.Corrections.Names[0] = "people.title" },
-		"Enclosures names the field hour":         func(_ P, i I) { i.Corrections.Enclosures = map[string]string{"result": "hour"} },
-		"Trigger.Fields names the field hour":     func(_ P, i I) { i.Corrections.Consequences[0].Fields = hour },
-		"Trigger.Fields names the field Files_x":  func(_ P, i I) { i.Corrections.Finals[0].Fields[1] = procedure.FilesOf("x") },
-		"Trigger.Facts names hour":                func(_ P, i I) { i.Corrections.Consequences[0].Facts = hour },
-		"Rework.Stages names the stage hour":      func(_ P, i I) { i.Corrections.Consequences[0].Rework.Stages = hour },
-		"Sections names the stage hour":           func(_ P, i I) { i.Corrections.Sections[0][decision] = "hour" },
-		"review.Then names the stage hour":        func(p P, _ I) { p.Stages[review].Options[0].Then = hour },
-		"review:agree has Then decision":          func(p P, _ I) { p.Stages[review].Options[0].Then = []string{"decision"} },
-		"review:object has Then hearing":          func(p P, _ I) { p.Stages[review].Options[1].Then = []string{"hearing"} },
-		"add hearing to the section":              func(_ P, i I) { i.Corrections.Sections[0] = []string{"review", "decision"} },
-		"move names hour":                         func(p P, _ I) { p.Stages[move].Amends.Unless = hour },
-		"add hearing to Amendment.During of move": func(p P, _ I) { p.Stages[move].Amends.During = []string{"review", "display"} },
-		"add display to Amendment.During of move": func(p P, _ I) { p.Stages[move].Amends.During = []string{"hearing", "decision"} },
+		"Fixed names the field hour":            func(p P, _ I) { p.Fixed = hour },
+		"Early names the field hour":            func(p P, _ I) { p.Early = hour },
+		"Computed names the field hour":         func(p P, _ I) { p.Computed = hour },
+		"UnusedFields names the field hour":     func(p P, _ I) { p.UnusedFields = hour },
+		"hearing.Asks names the field hour":     func(p P, _ I) { p.Stages[hearing].Asks = hour },
+		"hearing.Writes names the field hour":   func(p P, _ I) { p.Stages[hearing].Writes = hour },
+		"review.Reviews names the field hour":   func(p P, _ I) { p.Stages[review].Reviews = hour },
+		`Shows["review"] names the field hour`:  func(_ P, i I) { i.Shows = map[string][]string{"review": hour} },
+		"StepRules.Fields names the field hour": func(_ P, i I) { i.StepRules.Fields = hour },
+		"Clerical names the field hour":         func(_ P, i I) { i.Corrections.Clerical = hour },
+		"Names names the field people.title":    func(_ P, i I) { i.Corrections.Names[0] = "people.title" },
+		"Enclosures names the field hour": func(_ P, i I) {
+			i.Corrections.Enclosures = map[string]string{"result": "hour"}
+		},
+		"Trigger.Fields names the field hour": func(_ P, i I) { i.Corrections.Consequences[0].Fields = hour },
+		"Trigger.Fields names the field Files_x": func(_ P, i I) {
+			i.Corrections.Finals[0].Fields[1] = procedure.FilesOf("x")
+		},
+		"Trigger.Facts names hour": func(_ P, i I) { i.Corrections.Consequences[0].Facts = hour },
+		"Rework.Stages names the stage hour": func(_ P, i I) {
+			i.Corrections.Consequences[0].Rework.Stages = hour
+		},
+		"Sections names the stage hour":    func(_ P, i I) { i.Corrections.Sections[0][decision] = "hour" },
+		"review.Then names the stage hour": func(p P, _ I) { p.Stages[review].Options[0].Then = hour },
+		"review:agree has Then decision": func(p P, _ I) {
+			p.Stages[review].Options[0].Then = []string{"decision"}
+		},
+		"review:object has Then hearing": func(p P, _ I) {
+			p.Stages[review].Options[1].Then = []string{"hearing"}
+		},
+		"add hearing to the section": func(_ P, i I) {
+			i.Corrections.Sections[0] = []string{"review", "decision"}
+		},
+		"move names hour": func(p P, _ I) { p.Stages[move].Amends.Unless = hour },
+		"add hearing to Amendment.During of move": func(p P, _ I) {
+			p.Stages[move].Amends.During = []string{"review", "display"}
+		},
+		"add display to Amendment.During of move": func(p P, _ I) {
+			p.Stages[move].Amends.During = []string{"hearing", "decision"}
+		},
 	} {
 		p, intake := declared()
 		plant(&p, &intake)

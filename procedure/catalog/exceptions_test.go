@@ -1,6 +1,7 @@
 package catalog
 
-// What the rules of case data let pass, each with its reason. The conformance test refuses an entry that is no longer needed.
+// What the rules of case data let pass, each with its reason. The conformance test refuses an entry that is
+// no longer needed.
 
 // exception lists, separated by spaces, some procedures and what is let pass in each of them.
 type exception struct{ kinds, what, why string }
@@ -11,91 +12,247 @@ const (
 	basics    = " title communities budget budget_line deposit"
 )
 
-var revised = []exception{{kinds: "report", what: "topic community", why: "the resident may have chosen wrongly; an answer of its own corrects them, with a reason"}}
+var revised = []exception{{
+	kinds: "report",
+	what:  "topic community",
+	why:   "the resident may have chosen wrongly; an answer of its own corrects them, with a reason",
+}}
 
 // rewrites are the fields that a stage writes although the filing or an earlier stage has, by stage.
 var rewrites = map[string][]exception{
-	"annul_district":  {{kinds: "election-complaint election-void", what: "scope offices winners ground from reason", why: "a case has either this stage or the street's"}},
-	"reseat_district": {{kinds: "election-complaint", what: "reseated voters erratum", why: "a case has either this stage or the street's"}},
+	"annul_district": {{
+		kinds: "election-complaint election-void",
+		what:  "scope offices winners ground from reason",
+		why:   "a case has either this stage or the street's",
+	}},
+	"reseat_district": {{
+		kinds: "election-complaint",
+		what:  "reseated voters erratum",
+		why:   "a case has either this stage or the street's",
+	}},
 
-	"sort": revised, "grid": revised, "local": revised, "street": revised, "dispatch": revised, "handle": revised,
+	"sort":     revised,
+	"grid":     revised,
+	"local":    revised,
+	"street":   revised,
+	"dispatch": revised,
+	"handle":   revised,
 
-	"alive":    {{"allowance", "age", "the age is counted anew each year"}},
-	"rebank":   {{"allowance", "phone account", "they change while the allowance is paid"}},
-	"adjust":   {{kinds: "subsistence", what: "applicant card phone household standard verified", why: "a household changes while it is supported"}},
+	"alive":  {{"allowance", "age", "the age is counted anew each year"}},
+	"rebank": {{"allowance", "phone account", "they change while the allowance is paid"}},
+	"adjust": {{
+		kinds: "subsistence",
+		what:  "applicant card phone household standard verified",
+		why:   "a household changes while it is supported",
+	}},
 	"readjust": {{"subsistence", "applicant card phone household standard verified", "the same, between two reviews"}},
 
-	"decision": {{kinds: "admission", what: "content communities term start end person_days fen payer systems demands", why: "the joint meeting admits on conditions; the record keeps what was applied for"}},
+	"decision": {{
+		kinds: "admission",
+		what:  "content communities term start end person_days fen payer systems demands",
+		why:   "the joint meeting admits on conditions; the record keeps what was applied for",
+	}},
 
-	"refill":         {{kinds: "party", what: "runoff_held runoff_present runoff_issued runoff_returned", why: "a ruling leads to this meeting or to the runoff, never to both"}},
-	"request":        {{kinds: "party", what: "term day seats", why: "the street proposes them; the organisation's own request establishes them"}},
+	"refill": {{
+		kinds: "party",
+		what:  "runoff_held runoff_present runoff_issued runoff_returned",
+		why:   "a ruling leads to this meeting or to the runoff, never to both",
+	}},
+	"request": {{
+		kinds: "party",
+		what:  "term day seats",
+		why:   "the street proposes them; the organisation's own request establishes them",
+	}},
 	"runoff":         {{"party", "again", "the same re-vote, when the street's ruling has caused the tie"}},
 	"runoff_recheck": {{"party", "second", "not stored; the second entry of another meeting's numbers"}},
 	"method":         {{"election", "meetings", "a list to which each meeting adds its own row"}},
-	"roll":           {{kinds: "by-election", what: "voters", why: "the scheme has the size of the old roll, this stage that of the renewed one"}},
-	"nomination": {{kinds: elections, what: "reinstated", why: "not stored; a repeated election takes back a death that the void one has recorded"},
-		{kinds: elections, what: "withdrawn deceased", why: "lists that grow from here on"}},
+	"roll": {{
+		kinds: "by-election",
+		what:  "voters",
+		why:   "the scheme has the size of the old roll, this stage that of the renewed one",
+	}},
+	"nomination": {
+		{
+			kinds: elections,
+			what:  "reinstated",
+			why:   "not stored; a repeated election takes back a death that the void one has recorded",
+		},
+		{kinds: elections, what: "withdrawn deceased", why: "lists that grow from here on"},
+	},
 	"preselection":     {{elections, "people", "a selection from the vetted list"}},
 	"revetting":        {{elections, "checks", "the vetting repeated, for further nominees"}},
 	"write_in_vetting": {{elections, "checks", "the vetting repeated, for write-ins"}},
-	"final": {{elections, "people", "a selection from the vetted list"},
+	"final": {
+		{elections, "people", "a selection from the vetted list"},
 		{elections, "withdrawn deceased", "lists that grow from the nomination on"},
 		{elections, "voters roll_note", "a roll on paper was corrected; it takes a reason, and a notice follows"},
-		{"election", "representatives women", "the same, where representatives vote"}},
-	"stand_down": {{elections, "people", "whoever steps in comes from the vetted list"},
-		{elections, "reinstated", "not stored; it takes a recorded withdrawal or death back"}},
-	"renomination": {{kinds: elections, what: "people", why: "the nomination repeated; its vetting is repeated too"},
-		{kinds: elections, what: "withdrawn deceased reinstated", why: "further candidates may leave meanwhile, or were recorded by mistake"}},
+		{"election", "representatives women", "the same, where representatives vote"},
+	},
+	"stand_down": {
+		{elections, "people", "whoever steps in comes from the vetted list"},
+		{elections, "reinstated", "not stored; it takes a recorded withdrawal or death back"},
+	},
+	"renomination": {
+		{kinds: elections, what: "people", why: "the nomination repeated; its vetting is repeated too"},
+		{
+			kinds: elections,
+			what:  "withdrawn deceased reinstated",
+			why:   "further candidates may leave meanwhile, or were recorded by mistake",
+		},
+	},
 	"arrange": {{elections, "hours", "another ballot has its own hours, which its notice publishes"}},
 	"new_day": {{elections, "day", "the law's own step after a failed vote; it is checked as the amendment is"}},
 	"defence": {{"recall", "roll_note", "explains the size of the electorate that the street verifies here"}},
 	"need":    {{"purchase", planning + basics, "the filing is a plan; the survey of needs establishes them"}},
-	"again": {{kinds: "purchase", what: planning + basics + " qualifications survey asked heard", why: "a failed purchase is planned anew, and every later stage is repeated"},
-		{kinds: "purchase", what: "weight deduction consortium_deduction criteria industry rhythm advance_rate bond_rate", why: "they are reviewed again"},
-		{kinds: "recall", what: "hours", why: "another ballot has its own hours, which its notice publishes"}},
-	"signing": {{kinds: "small-purchase", what: "from until", why: "the term as the contract has it; it may not begin before the signing"}},
-	"start": {{kinds: "purchase", what: "from until", why: "the term as the notice announces it"}, {kinds: "purchase", what: "agency ceiling no_consortia contact lots", why: "as the notice publishes it"},
-		{kinds: "purchase", what: "weight deduction consortium_deduction criteria", why: "rules that were reviewed are reviewed again"}},
-	"renewal_terms": {{kinds: "purchase", what: "from until budget budget_line", why: "a renewal is filed with those of the year before; this stage establishes its own"}},
-	"signed":        {{kinds: "purchase", what: "from until", why: "the term may not begin before the signing, nor be longer than announced"}},
-	"report":        {{kinds: "purchase", what: "weight deduction criteria", why: "only where the notice stated none; otherwise they must equal the published ones"}},
-	"revision":      {{kinds: "grant", what: "contact title needs budget source ceiling expected social conditions from until criteria", why: "the correction of the application"}},
-	"notice":        {{"grant", "from until", "the term as the notice announces it"}},
-	"review":        {{kinds: "grant", what: "proposals", why: "the judges may strike a proposal that passed the screening, and change nothing else"}},
-	"change": {{kinds: "purchase", what: "ceiling consortium_deduction open open_at place contact weight deduction criteria", why: "a published correction (更正公告), possible only before the opening"},
-		{kinds: "grant", what: "last from until", why: "a published correction, possible only before the last day"}},
+	"again": {
+		{
+			kinds: "purchase",
+			what:  planning + basics + " qualifications survey asked heard",
+			why:   "a failed purchase is planned anew, and every later stage is repeated",
+		},
+		{
+			kinds: "purchase",
+			what:  "weight deduction consortium_deduction criteria industry rhythm advance_rate bond_rate",
+			why:   "they are reviewed again",
+		},
+		{kinds: "recall", what: "hours", why: "another ballot has its own hours, which its notice publishes"},
+	},
+	"signing": {{
+		kinds: "small-purchase",
+		what:  "from until",
+		why:   "the term as the contract has it; it may not begin before the signing",
+	}},
+	"start": {
+		{kinds: "purchase", what: "from until", why: "the term as the notice announces it"},
+		{kinds: "purchase", what: "agency ceiling no_consortia contact lots", why: "as the notice publishes it"},
+		{
+			kinds: "purchase",
+			what:  "weight deduction consortium_deduction criteria",
+			why:   "rules that were reviewed are reviewed again",
+		},
+	},
+	"renewal_terms": {{
+		kinds: "purchase",
+		what:  "from until budget budget_line",
+		why:   "a renewal is filed with those of the year before; this stage establishes its own",
+	}},
+	"signed": {{
+		kinds: "purchase",
+		what:  "from until",
+		why:   "the term may not begin before the signing, nor be longer than announced",
+	}},
+	"report": {{
+		kinds: "purchase",
+		what:  "weight deduction criteria",
+		why:   "only where the notice stated none; otherwise they must equal the published ones",
+	}},
+	"revision": {{
+		kinds: "grant",
+		what:  "contact title needs budget source ceiling expected social conditions from until criteria",
+		why:   "the correction of the application",
+	}},
+	"notice": {{"grant", "from until", "the term as the notice announces it"}},
+	"review": {{
+		kinds: "grant",
+		what:  "proposals",
+		why:   "the judges may strike a proposal that passed the screening, and change nothing else",
+	}},
+	"change": {
+		{
+			kinds: "purchase",
+			what:  "ceiling consortium_deduction open open_at place contact weight deduction criteria",
+			why:   "a published correction (更正公告), possible only before the opening",
+		},
+		{kinds: "grant", what: "last from until", why: "a published correction, possible only before the last day"},
+	},
 }
 
 // names are the text fields that name a person or a firm, each with what it refers to.
 var names = []exception{
 	{kinds: "admission", what: "contact", why: "free text that is shown and compared with nothing"},
-	{kinds: elections, what: "people.name staff.name proxies.voter proxies.agent", why: "a line of the voters' roll, where one was imported"},
+	{
+		kinds: elections,
+		what:  "people.name staff.name proxies.voter proxies.agent",
+		why:   "a line of the voters' roll, where one was imported",
+	},
 	{kinds: elections, what: "struck_voters.name added_voters", why: "a line of a roll that is kept on paper"},
 	{kinds: elections, what: "checks.name pre_votes.name runners.name", why: "a row that the case's record proposes"},
-	{kinds: elections, what: "cleared disqualified grounds.name namesakes ranking.name retired unfit", why: "computed from the record"},
-	{kinds: elections, what: "withdrawn deceased barred", why: "a candidate, and somebody elected, of the case's record"},
-	{kinds: "election", what: "organisers reserves representatives supervisors", why: "free text: residents without accounts"},
+	{
+		kinds: elections,
+		what:  "cleared disqualified grounds.name namesakes ranking.name retired unfit",
+		why:   "computed from the record",
+	},
+	{
+		kinds: elections,
+		what:  "withdrawn deceased barred",
+		why:   "a candidate, and somebody elected, of the case's record",
+	},
+	{
+		kinds: "election",
+		what:  "organisers reserves representatives supervisors",
+		why:   "free text: residents without accounts",
+	},
 	{kinds: elections, what: "office_address office_phone", why: "free text that a notice publishes"},
 	{kinds: "by-election", what: "sitting.name", why: "a member of the sitting committee"},
 	{kinds: "recall", what: "people.name", why: "a member of the sitting committee"},
 	{kinds: "election-complaint election-void", what: "winners", why: "somebody whom the election has elected"},
-	{kinds: "election-complaint", what: "reseated.announced reseated.winner", why: "somebody whom the election has elected, and one of its candidates"},
-	{kinds: "election-complaint", what: "by accused", why: "free text; the accused are compared with the accounts, for recusal"},
+	{
+		kinds: "election-complaint",
+		what:  "reseated.announced reseated.winner",
+		why:   "somebody whom the election has elected, and one of its candidates",
+	},
+	{
+		kinds: "election-complaint",
+		what:  "by accused",
+		why:   "free text; the accused are compared with the accounts, for recusal",
+	},
 	{kinds: "departure", what: "name", why: "a member of the sitting committee"},
 	{kinds: "party", what: "people", why: "free text: the platform keeps no list of Party members"},
-	{kinds: "party", what: "votes.name again.name more.name refill.name refill_again.name", why: "a candidate, or a write-in: compared with those on the list"},
-	{kinds: "party", what: "particulars.name second.name unfit unseated", why: "a candidate, or somebody whom the case has elected"},
+	{
+		kinds: "party",
+		what:  "votes.name again.name more.name refill.name refill_again.name",
+		why:   "a candidate, or a write-in: compared with those on the list",
+	},
+	{
+		kinds: "party",
+		what:  "particulars.name second.name unfit unseated",
+		why:   "a candidate, or somebody whom the case has elected",
+	},
 	{kinds: "party", what: "secretary deputies", why: "somebody whom the case has elected"},
 	{kinds: "grant", what: "contact.name", why: "free text that a notice publishes"},
-	{kinds: "purchase", what: "contact.name finance.name sole_experts.name sole_experts.employer", why: "free text that a notice publishes"},
+	{
+		kinds: "purchase",
+		what:  "contact.name finance.name sole_experts.name sole_experts.employer",
+		why:   "free text that a notice publishes",
+	},
 	{kinds: "purchase", what: "agency.agent", why: "a holder of the street's post for agencies"},
-	{kinds: "purchase", what: "bidders.members.name bidders.members.code", why: "a member of a consortium; as sealed where there is an offer"},
+	{
+		kinds: "purchase",
+		what:  "bidders.members.name bidders.members.code",
+		why:   "a member of a consortium; as sealed where there is an offer",
+	},
 	{kinds: "purchase", what: "asked", why: "free text: firms that were surveyed, and need not be registered"},
-	{kinds: "purchase", what: "on_paper bidders.name final_paper.name offers.name sheets.bidder", why: "a bidder, by name or credit code; a sealed offer where there is one"},
-	{kinds: "small-purchase", what: "supplier quotes.name payee", why: "free text: shops and firms that need not be registered, compared with each other"},
+	{
+		kinds: "purchase",
+		what:  "on_paper bidders.name final_paper.name offers.name sheets.bidder",
+		why:   "a bidder, by name or credit code; a sealed offer where there is one",
+	},
+	{
+		kinds: "small-purchase",
+		what:  "supplier quotes.name payee",
+		why:   "free text: shops and firms that need not be registered, compared with each other",
+	},
 	{kinds: "grant", what: "proposals.name grants.name sheets.bidder", why: "a proposal that was handed in"},
-	{kinds: "purchase grant", what: "judges.name replaced.name sheets.expert judges.ties", why: "outside experts, compared with each other and with the bidders"},
-	{kinds: "purchase-inquiry purchase-challenge purchase-complaint", what: "by", why: "a firm, by name or credit code"},
+	{
+		kinds: "purchase grant",
+		what:  "judges.name replaced.name sheets.expert judges.ties",
+		why:   "outside experts, compared with each other and with the bidders",
+	},
+	{
+		kinds: "purchase-inquiry purchase-challenge purchase-complaint",
+		what:  "by",
+		why:   "a firm, by name or credit code",
+	},
 }
 
 // ownWork are the stages that can refuse or return, and that a post holds which may also file the case.
@@ -103,24 +260,51 @@ var ownWork = []exception{
 	{kinds: "consent", what: "deliberation meeting", why: "the organiser records what the residents have decided"},
 	{kinds: "consent", what: "committee-advice", why: "advice that decides nothing; both answers lead on"},
 	{kinds: "purchase-challenge", what: "dismissal", why: "the office files a supplier's letter: he is the applicant"},
-	{kinds: "purchase-complaint", what: "admission decision", why: "the office files a supplier's letter: he is the applicant"},
+	{
+		kinds: "purchase-complaint",
+		what:  "admission decision",
+		why:   "the office files a supplier's letter: he is the applicant",
+	},
 	{kinds: "appraisal", what: "read verify", why: "the street files the appraisal, and judges the secretaries"},
 	{kinds: "deliberation", what: "screen", why: "a first check of what is entered for residents; other posts follow"},
 	{kinds: "matching", what: "confirm", why: "the community says whether what the street has found meets its need"},
-	{kinds: "expenses", what: "secretary_signs director_signs", why: "the claim of a secretary or a director passes over both, and goes to the other of them"},
-	{kinds: "report", what: "sort dispatch extension holding", why: "the hotline enters what residents report, and judges the handlers' requests"},
+	{
+		kinds: "expenses",
+		what:  "secretary_signs director_signs",
+		why:   "the claim of a secretary or a director passes over both, and goes to the other of them",
+	},
+	{
+		kinds: "report",
+		what:  "sort dispatch extension holding",
+		why:   "the hotline enters what residents report, and judges the handlers' requests",
+	},
 	{kinds: "transfer", what: "review", why: "the secretary files for a Party member, and the street follows"},
-	{kinds: "pairing", what: "match record check", why: "the street judges a pairing of a community and a unit, also one that it has proposed"},
+	{
+		kinds: "pairing",
+		what:  "match record check",
+		why:   "the street judges a pairing of a community and a unit, also one that it has proposed",
+	},
 }
 
 // sharedNames are the fields and stages that a procedure names and lacks, because it shares a list with another one.
 var sharedNames = []exception{
-	{kinds: "election recall", what: "sitting", why: "all votes on paper share the terms of a ballot; a by-election has this one"},
+	{
+		kinds: "election recall",
+		what:  "sitting",
+		why:   "all votes on paper share the terms of a ballot; a by-election has this one",
+	},
 	{kinds: "recall", what: "chairs vices members ranking", why: "the same; elections have these"},
 	{kinds: "recall", what: "proxies", why: "it shares an amendment with the election, which has this stage"},
-	{kinds: "by-election", what: "meeting_notice audit committee method chooser organisers reserves",
-		why: "it shares the election's rules, and chooses no election committee"},
-	{kinds: "election-void", what: "by phone against_street appeals ballot round", why: "it shares the rules of a complaint"},
+	{
+		kinds: "by-election",
+		what:  "meeting_notice audit committee method chooser organisers reserves",
+		why:   "it shares the election's rules, and chooses no election committee",
+	},
+	{
+		kinds: "election-void",
+		what:  "by phone against_street appeals ballot round",
+		why:   "it shares the rules of a complaint",
+	},
 	{kinds: "purchase-inquiry purchase-complaint", what: "about", why: "they share the rules of a challenge"},
 }
 

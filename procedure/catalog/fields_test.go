@@ -54,7 +54,9 @@ func listFieldRows(p procedure.Procedure, intake procedure.Intake) (rows []strin
 	}
 	for _, field := range slices.Sorted(maps.Keys(titles)) {
 		entered, shown, reviewed := listStagesOfField(p, intake, writable, field)
-		follows, final := listRules(intake.Corrections, func(t procedure.Trigger) bool { return slices.Contains(t.Fields, field) })
+		follows, final := listRules(intake.Corrections, func(t procedure.Trigger) bool {
+			return slices.Contains(t.Fields, field)
+		})
 		addRow("`"+field+"` "+titles[field], entered, shown, reviewed, listMarks(p, intake, field), follows, final)
 	}
 	var others []string
@@ -62,19 +64,25 @@ func listFieldRows(p procedure.Procedure, intake procedure.Intake) (rows []strin
 		others = append(others, t.Facts...)
 	}
 	for _, fact := range slices.Compact(slices.Sorted(slices.Values(others))) {
-		follows, final := listRules(intake.Corrections, func(t procedure.Trigger) bool { return slices.Contains(t.Facts, fact) })
+		follows, final := listRules(intake.Corrections, func(t procedure.Trigger) bool {
+			return slices.Contains(t.Facts, fact)
+		})
 		addRow("the fact `"+fact+"`", nil, nil, nil, nil, follows, final)
 	}
 	return rows
 }
 
 // listStagesOfField returns the stages that write a field, that show it, and that review it after its first entry.
-func listStagesOfField(p procedure.Procedure, intake procedure.Intake, writable map[string][]string, field string) (entered, shown, reviewed []string) {
+func listStagesOfField(
+	p procedure.Procedure, intake procedure.Intake, writable map[string][]string, field string,
+) (entered, shown, reviewed []string) {
 	var entries []string // the steps that enter it; empty for the filing
 	if slices.Contains(writable[""], field) {
 		entered, entries = []string{"filing"}, []string{""}
 	}
-	asked := slices.DeleteFunc(slices.Clone(p.Stages), func(s procedure.Stage) bool { return p.Graph.StepOfStage(s.Name) == nil })
+	asked := slices.DeleteFunc(slices.Clone(p.Stages), func(s procedure.Stage) bool {
+		return p.Graph.StepOfStage(s.Name) == nil
+	})
 	for _, s := range asked {
 		if slices.Contains(writable[s.Name], field) {
 			entered = append(entered, s.Name)
@@ -87,7 +95,8 @@ func listStagesOfField(p procedure.Procedure, intake procedure.Intake, writable 
 			shown = append(shown, s.Name)
 		}
 		isLater := slices.Contains(later, p.Graph.StepOfStage(s.Name).ID)
-		if (isLater || s.Reviews != nil) && s.IsReviewOf(field) && !slices.Contains(intake.Corrections.Clerical, field) {
+		if (isLater || s.Reviews != nil) && s.IsReviewOf(field) &&
+			!slices.Contains(intake.Corrections.Clerical, field) {
 			reviewed = append(reviewed, s.Name)
 		}
 	}
@@ -155,8 +164,13 @@ func TestFieldTables(t *testing.T) {
 				require.NoError(t, os.WriteFile(file, []byte(got), 0o644))
 			}
 			want, _ := os.ReadFile(file) // a missing table differs like any other
-			require.Equal(t, string(want), got, "Add the field to each list that should have it: Shows, Reviews, Clerical, "+
-				"Consequences and Finals. Then run go test ./procedure/catalog -run FieldTables -update, and review %s.", file)
+			require.Equal(t,
+				string(want),
+				got,
+				"Add the field to each list that should have it: Shows, Reviews, Clerical, "+
+					"Consequences and Finals. Then run go test ./procedure/catalog -run FieldTables -update, and review %s.",
+				file,
+			)
 		})
 	}
 }

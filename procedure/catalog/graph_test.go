@@ -67,7 +67,8 @@ func TestEveryAnswerLeadsSomewhereAndAReturnLeadsBack(t *testing.T) {
 			}
 			for _, o := range s.Options {
 				takes := func(e procedure.GraphEdge) bool {
-					return e.From == step.ID && slices.Contains(e.Answers, o.Answer) && (e.Back || o.Effect != procedure.Back)
+					return e.From == step.ID && slices.Contains(e.Answers, o.Answer) &&
+						(e.Back || o.Effect != procedure.Back)
 				}
 				assert.True(t, slices.ContainsFunc(p.Graph.Edges, takes), "%s: %s at %s", p.Kind, o.Answer, s.Name)
 			}

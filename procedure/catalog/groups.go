@@ -11,7 +11,8 @@ import (
 // Admissions is the group of the procedures about the communities' task list.
 const Admissions = "admission"
 
-// Groups returns, by kind, the group with which a district switches a built-in procedure on or off: Admissions, or the name of a feature.
+// Groups returns, by kind, the group with which a district switches a built-in procedure on or off: Admissions, or the
+// name of a feature.
 func Groups() map[procedure.Kind]string {
 	withoutFeature := map[procedure.Kind]string{convention.Kind: Polls, party.Kind: Elections}
 	all := map[procedure.Kind]string{}

@@ -23,7 +23,11 @@ func quoted(p procedure.Procedure) string {
 
 // changed is a filing in which one figure of a pack is 77, by a local document.
 func changed(pack, key string) procedure.Filing {
-	return procedure.Filing{Pack: pack, Figures: map[string]int64{key: 77}, Sources: rules.Sources{key: {Article: "本区办法（3号）", Text: "77", Tag: rules.TextRead}}}
+	return procedure.Filing{
+		Pack:    pack,
+		Figures: map[string]int64{key: 77},
+		Sources: rules.Sources{key: {Article: "本区办法（3号）", Text: "77", Tag: rules.TextRead}},
+	}
 }
 
 func TestHelpTextsStateTheFiguresInForce(t *testing.T) {
@@ -45,7 +49,8 @@ func TestHelpTextsStateTheFiguresInForce(t *testing.T) {
 	}
 }
 
-// A basis that states a default period must name its figure, or a district's own period would be shown with the old number.
+// A basis that states a default period must name its figure, or a district's own period would be shown
+// with the old number.
 func TestBasesCiteTheLocalDocument(t *testing.T) {
 	t.Parallel()
 	period := regexp.MustCompile(`本平台设定[^；]*\d+ (个工作日|日|个月)`)
@@ -72,8 +77,10 @@ func TestBasesCiteTheLocalDocument(t *testing.T) {
 // With every figure that a district can set changed, the help texts state no number but those that a law fixes.
 func TestHelpTextsStateNoOtherFigure(t *testing.T) {
 	t.Parallel()
-	fixed := regexp.MustCompile(`提前 10 日通知|(居务公开|，公示)不少于 15 日|10 日内移交|不足 5 人|招标文件至少 20 日|30 日内签约|预算的 2%|份额占 30%|200 万元|75% 同意|业主的 20%|` +
-		`[37] 个工作日内答复|5 个工作日内审查，30 个工作日内决定|最长不超过 30 日|至少保存 15 年|约 2 个月结清|\d{4} ?年|77 ?\S`)
+	fixed := regexp.MustCompile(
+		`提前 10 日通知|(居务公开|，公示)不少于 15 日|10 日内移交|不足 5 人|招标文件至少 20 日|30 日内签约|预算的 2%|份额占 30%|200 万元|75% 同意|业主的 20%|` +
+			`[37] 个工作日内答复|5 个工作日内审查，30 个工作日内决定|最长不超过 30 日|至少保存 15 年|约 2 个月结清|\d{4} ?年|77 ?\S`,
+	)
 	number := regexp.MustCompile(`.{0,10}\d+ ?(个工作日|日|天|个月|年|人|名|次|元|万元|%).{0,6}`)
 	for _, p := range All() {
 		pack, err := rules.Load(p.Pack)

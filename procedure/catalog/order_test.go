@@ -10,7 +10,9 @@ import (
 
 // listNextSteps returns the ids of the steps at which a case can stand after an answer. It looks past the steps that
 // need no answer of their own: waits, those that a case may skip, and those that run beside the answered one.
-func listNextSteps(g *procedure.Graph, from *procedure.GraphStep, stage string, answer procedure.Answer) (ids []string) {
+func listNextSteps(
+	g *procedure.Graph, from *procedure.GraphStep, stage string, answer procedure.Answer,
+) (ids []string) {
 	follow := func(takes func(procedure.GraphEdge) bool) {
 		for _, e := range g.Edges {
 			if takes(e) && !slices.Contains(ids, e.To) {
@@ -48,7 +50,10 @@ func (s *subject) checkThen() {
 					continue
 				}
 				if !s.excepted(otherThen, answer+">"+name) {
-					s.fault("%s has Then %s, and the graph leads to %v: add the edge, mark a step Maybe, or correct Then", answer, name, next)
+					s.fault(
+						"%s has Then %s, and the graph leads to %v: add the edge, mark a step Maybe, or correct Then",
+						answer, name, next,
+					)
 				}
 			}
 		}
@@ -107,8 +112,10 @@ func (s *subject) checkAmendmentTimes() {
 				steps = append(steps, step)
 			}
 			_, isStage := s.Stage(name)
-			if len(steps) == 0 && !isStage && !slices.Contains(s.Graph.Background, name) && !s.excepted(sharedNames, name) {
-				s.fault("the amendment %s names %s: add that stage or wait to the graph, or correct the name", stage.Name, name)
+			if len(steps) == 0 && !isStage && !slices.Contains(s.Graph.Background, name) &&
+				!s.excepted(sharedNames, name) {
+				s.fault("the amendment %s names %s: add that stage or wait to the graph, or correct the name",
+					stage.Name, name)
 			}
 			for _, step := range steps {
 				if !slices.Contains(a.Unless, name) {
@@ -120,7 +127,8 @@ func (s *subject) checkAmendmentTimes() {
 			names := slices.Concat(gap.Stages, gap.Waits)
 			isMeant := slices.ContainsFunc(names, func(name string) bool { return slices.Contains(a.Unless, name) })
 			if !isMeant && !s.excepted(amendmentGaps, stage.Name+">"+names[0]) {
-				s.fault("add %s to Amendment.During of %s, or to Unless: it lies between two listed steps", names[0], stage.Name)
+				s.fault("add %s to Amendment.During of %s, or to Unless: it lies between two listed steps",
+					names[0], stage.Name)
 			}
 		}
 	}

@@ -17,8 +17,8 @@ func ListOwnPurchases(ctx context.Context, r purchasing.Reads, buyer procedure.F
 	return purchase.ListOwn(ctx, r, buyer)
 }
 
-// ReadPurchaseLimit returns the purchase limit that a case was filed under, in yuan. It returns 0 for an open renewal, to which
-// the limit does not apply yet.
+// ReadPurchaseLimit returns the purchase limit that a case was filed under, in yuan. It returns 0 for an open renewal,
+// to which the limit does not apply yet.
 func ReadPurchaseLimit(ctx context.Context, r purchasing.Reads, filing procedure.Filing) (int64, error) {
 	if filing.Kind == purchase.Kind {
 		kase, err := purchase.Read(ctx, r, filing.Case)

@@ -12,8 +12,8 @@ import (
 	"gongzhi/rules"
 )
 
-// The rules of case data, as far as a procedure's declaration shows them. What only a played case shows is checked in package workflows
-// (conformance_*_test.go) and by the simulator.
+// The rules of case data, as far as a procedure's declaration shows them. What only a played case shows is checked in
+// package workflows (conformance_*_test.go) and by the simulator.
 
 // subject is a procedure under test.
 type subject struct {
@@ -93,7 +93,8 @@ func (s *subject) declaredWrites() {
 		}
 		for _, name := range slices.Sorted(maps.Keys(titles)) {
 			filed := slices.Contains(declared, procedure.Application) && slices.Contains(s.Writable(""), name)
-			if !stage.EditsForm || filed || slices.Contains(declared, name) || slices.Contains(s.Computed, name) { // the intake replaces these
+			// the intake replaces these
+			if !stage.EditsForm || filed || slices.Contains(declared, name) || slices.Contains(s.Computed, name) {
 				continue
 			}
 			w, err := s.Write(stage.Name, fmt.Appendf(nil, `{%q:"old"}`, name), fmt.Appendf(nil, `{%q:"new"}`, name))
@@ -104,8 +105,8 @@ func (s *subject) declaredWrites() {
 	}
 }
 
-// enteredOnce is rule 2: a field is written by the filing and its correction, or by one stage and its repeats. Any other stage that
-// writes it is an amendment, or stands in rewrites.
+// enteredOnce is rule 2: a field is written by the filing and its correction, or by one stage and its repeats. Any
+// other stage that writes it is an amendment, or stands in rewrites.
 func (s *subject) enteredOnce() {
 	first := map[string]string{}
 	for _, name := range s.Writable("") {
@@ -120,7 +121,8 @@ func (s *subject) enteredOnce() {
 	}
 	for _, stage := range s.Stages {
 		for _, name := range slices.Concat(stage.Asks, stage.Writes) {
-			if stage.Amends == nil && name != procedure.Application && first[name] != stage.Name && !s.excepted(rewrites[stage.Name], name) {
+			if stage.Amends == nil && name != procedure.Application && first[name] != stage.Name &&
+				!s.excepted(rewrites[stage.Name], name) {
 				s.fault("%s writes %s again after %s", stage.Name, name, first[name])
 			}
 		}
@@ -135,7 +137,8 @@ func (s *subject) namedAmendments() {
 			s.fault("the amendment %s must take the form, be optional and be binding", stage.Name)
 		}
 		for _, seat := range append(slices.Collect(maps.Values(a.Deciders)), stage.Seat) {
-			if (!slices.Contains(procedure.Roles(), seat.Role) && seat.Where != procedure.AtFiler) || seat.Where == procedure.AtTarget {
+			if (!slices.Contains(procedure.Roles(), seat.Role) && seat.Where != procedure.AtFiler) ||
+				seat.Where == procedure.AtTarget {
 				s.fault("the amendment %s has no decider", stage.Name)
 			}
 		}
@@ -169,14 +172,19 @@ func (s *subject) partiesAreReferences() {
 	fields := s.fields()
 	for _, name := range slices.Sorted(maps.Keys(fields)) {
 		f := fields[name]
-		typed := f.Type == "string" && f.Format == "" && f.OneOf == nil && f.widget != "textarea" && !strings.HasPrefix(f.widget, "unit")
+		typed := f.Type == "string" &&
+			f.Format == "" &&
+			f.OneOf == nil &&
+			f.widget != "textarea" &&
+			!strings.HasPrefix(f.widget, "unit")
 		if typed && naming.MatchString(f.Title) && !strings.HasSuffix(f.Title, "编号") && !s.excepted(names, name) {
 			s.fault("%s (%s) may name a person or a firm, and is not declared", name, f.Title)
 		}
 	}
 }
 
-// recusal is rule 5: whoever has filed a case answers no stage that can turn it down, and parties are excluded from something.
+// recusal is rule 5: whoever has filed a case answers no stage that can turn it down, and parties are
+// excluded from something.
 func (s *subject) recusal() {
 	excludes := false
 	for _, stage := range s.Stages {
@@ -186,7 +194,8 @@ func (s *subject) recusal() {
 			return o.Answer == procedure.Object || o.Answer == procedure.Refuse || o.Effect == procedure.Back
 		})
 		for _, role := range slices.Concat([]procedure.Role{s.Initiator}, s.Also, s.ExOfficio) {
-			if judges && !slices.Contains(s.ExOfficio, role) && !s.ExcludesApplicant(stage, role) && !s.excepted(ownWork, stage.Name) {
+			if judges && !slices.Contains(s.ExOfficio, role) && !s.ExcludesApplicant(stage, role) &&
+				!s.excepted(ownWork, stage.Name) {
 				s.fault("%s judges an application, and does not exclude an applicant who is %s", stage.Name, role)
 			}
 		}
@@ -225,9 +234,11 @@ func (s *subject) boundedValues() {
 		switch {
 		case slices.Contains(s.Computed, name): // nobody enters it
 			continue
-		case f.Type == "string" && f.OneOf == nil && f.widget != "textarea" && (f.Format == "date" || f.widget == "date" || dayTitle.MatchString(f.Title)):
+		case f.Type == "string" && f.OneOf == nil && f.widget != "textarea" &&
+			(f.Format == "date" || f.widget == "date" || dayTitle.MatchString(f.Title)):
 			value = `"9999-12-31"`
-		case f.Type == "integer" && (f.widget == "money" || (moneyTitle.MatchString(f.Title) && !strings.Contains(f.Title, "%"))):
+		case f.Type == "integer" &&
+			(f.widget == "money" || (moneyTitle.MatchString(f.Title) && !strings.Contains(f.Title, "%"))):
 			value = "100000000001"
 		default:
 			continue
@@ -261,7 +272,9 @@ func (s *subject) refusedAtTheDoor(name, value string) bool {
 // check says which rules a procedure breaks.
 func check(p procedure.Procedure, intake procedure.Intake) *subject {
 	s := &subject{Procedure: p, intake: intake, used: map[exception]bool{}}
-	for _, rule := range []func(){s.declaredWrites, s.enteredOnce, s.namedAmendments, s.partiesAreReferences, s.recusal, s.wayOn, s.boundedValues} {
+	for _, rule := range []func(){
+		s.declaredWrites, s.enteredOnce, s.namedAmendments, s.partiesAreReferences, s.recusal, s.wayOn, s.boundedValues,
+	} {
 		rule()
 	}
 	return s

@@ -28,7 +28,8 @@ func probeLimits(t *testing.T, path string, schema map[string]any) (probes []lim
 		limit, _ := value.(float64)
 		n := int(limit)
 		switch keyword {
-		case "$schema", "title", "description", "default", "readOnly", "type", "additionalProperties", "required", "format", "oneOf":
+		case "$schema", "title", "description", "default", "readOnly", "type", "additionalProperties", "required",
+			"format", "oneOf":
 		case "minLength", "minItems":
 			assert.Equal(t, 1, n, "%s: the server takes %s only as the rule that a value is given", path, keyword)
 		case "maxLength":
@@ -52,7 +53,11 @@ func probeLimits(t *testing.T, path string, schema map[string]any) (probes []lim
 		case "properties":
 			for name, member := range value.(map[string]any) {
 				for _, p := range probeLimits(t, strings.TrimPrefix(path+"."+name, "."), member.(map[string]any)) {
-					probes = append(probes, limitProbe{p.path, map[string]any{name: p.within}, map[string]any{name: p.beyond}})
+					probes = append(probes, limitProbe{
+						p.path,
+						map[string]any{name: p.within},
+						map[string]any{name: p.beyond},
+					})
 				}
 			}
 		default:
@@ -90,7 +95,9 @@ func TestTheServerAppliesEveryLimitOfASchema(t *testing.T) {
 		for _, probe := range probes {
 			field, _, _ := strings.Cut(probe.path, ".")
 			stages := slices.Sorted(maps.Keys(writable))
-			stages = slices.DeleteFunc(stages, func(stage string) bool { return !slices.Contains(writable[stage], field) })
+			stages = slices.DeleteFunc(stages, func(stage string) bool {
+				return !slices.Contains(writable[stage], field)
+			})
 			for _, stage := range stages[:min(2, len(stages))] { // the filing, if it takes the field, and an answer
 				where := fmt.Sprintf("%s, stage %q, %s", p.Kind, stage, probe.path)
 				assert.Empty(t, refusedAt(t, p, stage, probe.path, probe.within), where)

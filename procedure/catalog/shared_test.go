@@ -8,7 +8,8 @@ import (
 	"gongzhi/procedure/catalog"
 )
 
-// A running case keeps its declaration, which holds those of all versions. A copy for each case would fill the worker's memory.
+// A running case keeps its declaration, which holds those of all versions. A copy for each case would fill
+// the worker's memory.
 func TestAProcedureWithVersionsIsDeclaredOnce(t *testing.T) {
 	t.Parallel()
 	again := catalog.All()

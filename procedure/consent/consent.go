@@ -1,8 +1,9 @@
-// Package consent describes 居民与业主表决: the consent that a renovation needs, from the proposal to the start of the project. Three legal kinds of
-// vote share the workflow and are never mixed: 业主共同决定（民法典第二百七十八条）, 居民（户）表决 and 加装电梯.
+// Package consent describes 居民与业主表决: the consent that a renovation needs, from the proposal to the start of the
+// project. Three legal kinds of vote share the workflow and are never mixed: 业主共同决定（民法典第二百七十八条）,
+// 居民（户）表决 and 加装电梯.
 //
-// A day that was published stays: neither a pause nor an operator moves it. What courts and authorities decide about a vote is not judged here: the
-// notice names the right to sue within a year, and 终止 implements what was decided.
+// A day that was published stays: neither a pause nor an operator moves it. What courts and authorities decide about a
+// vote is not judged here: the notice names the right to sue within a year, and 终止 implements what was decided.
 package consent
 
 import (
@@ -42,12 +43,13 @@ var schema []byte
 //go:embed ui.json
 var ui []byte
 
-// organiser is who organises: the owners' committee where it proposed the vote, otherwise the residents' committee. Facts.Stage
-// substitutes the right role.
+// organiser is who organises: the owners' committee where it proposed the vote, otherwise the residents' committee.
+// Facts.Stage substitutes the right role.
 var (
 	organiser = procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtInitiator}
 	secretary = procedure.Seat{Role: procedure.PartySecretary, Where: procedure.AtInitiator}
-	committee = procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtCommunities} // 居委会, whoever organises
+	// 居委会, whoever organises
+	committee = procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtCommunities}
 	witness   = procedure.Seat{Role: procedure.Witness, Where: procedure.AtInitiator}
 	street    = procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets}
 )
@@ -61,119 +63,457 @@ const (
 
 // The stages. Their order is defined in workflows/polls/consent.go.
 var (
-	Advice = procedure.Stage{Name: "advice", Title: "前置审查", Segment: "提议", Does: "研究提议并提出意见", Binding: true,
-		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第十条第七项：指导业主大会；期限为本平台设定的 5 日", Tag: "D"},
-		Seat:  secretary, Within: procedure.Days(AdvicePeriod), RemindDays: 1, EscalateTo: street,
+	Advice = procedure.Stage{
+		Name:    "advice",
+		Title:   "前置审查",
+		Segment: "提议",
+		Does:    "研究提议并提出意见",
+		Binding: true,
+		Basis: procedure.Basis{
+			Text: "城市居民委员会组织法（2025年修订）第十条第七项：指导业主大会；期限为本平台设定的 5 日",
+			Tag:  "D",
+		},
+		Seat:       secretary,
+		Within:     procedure.Days(AdvicePeriod),
+		RemindDays: 1,
+		EscalateTo: street,
 		Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "同意提交表决，核定清册", Effect: procedure.Forward, Then: []string{"roll"}},
+			{
+				Answer: procedure.Agree,
+				Label:  "同意提交表决，核定清册",
+				Effect: procedure.Forward,
+				Then:   []string{"roll"},
+			},
 			{Answer: procedure.Object, Label: "不宜提交表决", Effect: procedure.Stop, Opinion: true, Danger: true},
-		}}
-	CommitteeAdvice = procedure.Stage{Name: "committee-advice", Title: "居委会意见", Segment: "提议", Does: "对提议提出意见", Binding: true,
-		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第十条第七项：指导业主大会；期限为本平台设定的 5 日", Tag: "D"},
-		Seat:  committee, Within: procedure.Days(AdvicePeriod), RemindDays: 1, EscalateTo: street, Silence: procedure.Noted, Reviews: []string{},
+		},
+	}
+	CommitteeAdvice = procedure.Stage{
+		Name:    "committee-advice",
+		Title:   "居委会意见",
+		Segment: "提议",
+		Does:    "对提议提出意见",
+		Binding: true,
+		Basis: procedure.Basis{
+			Text: "城市居民委员会组织法（2025年修订）第十条第七项：指导业主大会；期限为本平台设定的 5 日",
+			Tag:  "D",
+		},
+		Seat:       committee,
+		Within:     procedure.Days(AdvicePeriod),
+		RemindDays: 1,
+		EscalateTo: street,
+		Silence:    procedure.Noted,
+		Reviews:    []string{},
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "没有不同意见", Effect: procedure.Forward, Then: []string{"roll"}},
-			{Answer: procedure.Object, Label: "有不同意见，供社区党组织和业主参考", Effect: procedure.Forward, Opinion: true, Then: []string{"roll"}},
-		}}
-	Deliberation = procedure.Stage{Name: "deliberation", Title: "议题协商", Segment: "提议", Does: "组织协商，形成方案", Binding: true,
-		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十二条：涉及居民切身利益的事项，居民委员会应当组织协商", Tag: "T"},
-		Seat:  organiser, EscalateTo: street, Undated: "协商会开几次、何时开由组织者定，法律没有规定期限",
+			{
+				Answer:  procedure.Object,
+				Label:   "有不同意见，供社区党组织和业主参考",
+				Effect:  procedure.Forward,
+				Opinion: true,
+				Then:    []string{"roll"},
+			},
+		},
+	}
+	Deliberation = procedure.Stage{
+		Name:    "deliberation",
+		Title:   "议题协商",
+		Segment: "提议",
+		Does:    "组织协商，形成方案",
+		Binding: true,
+		Basis: procedure.Basis{
+			Text: "城市居民委员会组织法（2025年修订）第三十二条：涉及居民切身利益的事项，居民委员会应当组织协商",
+			Tag:  "T",
+		},
+		Seat:       organiser,
+		EscalateTo: street,
+		Undated:    "协商会开几次、何时开由组织者定，法律没有规定期限",
 		Options: []procedure.Option{
-			{Answer: procedure.Submit, Label: "协商形成方案，核定清册", Effect: procedure.Forward, Attachment: true, Then: []string{"roll"}},
-			{Answer: procedure.Object, Label: "协商不成，不提交表决", Effect: procedure.Stop, Opinion: true, Danger: true},
-		}}
-	Roll = procedure.Stage{Name: "roll", Title: "核定清册", Next: "预览并公示清册", Segment: "清册", Does: "导入清册并公示", Binding: true,
-		Basis: procedure.Basis{Text: "最高法建筑物区分所有权解释（2020）第八条：面积依次按登记簿、实测、合同认定", Tag: "T"},
-		Seat:  organiser, EscalateTo: street, Undated: "清册须在表决前核定并公示，核定本身没有期限",
-		Options: []procedure.Option{{Answer: procedure.Publish, Label: "清册已导入，开始公示", Requires: procedure.OnRoll, Effect: procedure.Forward, Then: []string{"roll-objections"}}}}
-	RollObjections = procedure.Stage{Name: "roll-objections", Title: "复核异议", Next: "冻结清册", Segment: "清册", Does: "答复清册异议并冻结清册", Binding: true,
-		Basis: procedure.Basis{Text: "业主大会和业主委员会指导规则（建房〔2009〕274号）：有异议的，表决前复核并答复", Tag: "T"},
-		Seat:  organiser, EscalateTo: street, Undated: "公示期满即可办理；异议未全部答复不能冻结", AwaitsCorrection: true,
+			{
+				Answer:     procedure.Submit,
+				Label:      "协商形成方案，核定清册",
+				Effect:     procedure.Forward,
+				Attachment: true,
+				Then:       []string{"roll"},
+			},
+			{
+				Answer:  procedure.Object,
+				Label:   "协商不成，不提交表决",
+				Effect:  procedure.Stop,
+				Opinion: true,
+				Danger:  true,
+			},
+		},
+	}
+	Roll = procedure.Stage{
+		Name:    "roll",
+		Title:   "核定清册",
+		Next:    "预览并公示清册",
+		Segment: "清册",
+		Does:    "导入清册并公示",
+		Binding: true,
+		Basis: procedure.Basis{
+			Text: "最高法建筑物区分所有权解释（2020）第八条：面积依次按登记簿、实测、合同认定",
+			Tag:  "T",
+		},
+		Seat:       organiser,
+		EscalateTo: street,
+		Undated:    "清册须在表决前核定并公示，核定本身没有期限",
+		Options: []procedure.Option{{
+			Answer:   procedure.Publish,
+			Label:    "清册已导入，开始公示",
+			Requires: procedure.OnRoll,
+			Effect:   procedure.Forward,
+			Then:     []string{"roll-objections"},
+		}},
+	}
+	RollObjections = procedure.Stage{
+		Name:    "roll-objections",
+		Title:   "复核异议",
+		Next:    "冻结清册",
+		Segment: "清册",
+		Does:    "答复清册异议并冻结清册",
+		Binding: true,
+		Basis: procedure.Basis{
+			Text: "业主大会和业主委员会指导规则（建房〔2009〕274号）：有异议的，表决前复核并答复",
+			Tag:  "T",
+		},
+		Seat:             organiser,
+		EscalateTo:       street,
+		Undated:          "公示期满即可办理；异议未全部答复不能冻结",
+		AwaitsCorrection: true,
 		Options: []procedure.Option{
-			{Answer: procedure.Submit, Label: "没有异议或者已答复，冻结清册", Requires: procedure.OnShownRoll, Effect: procedure.Forward, Then: []string{"scheme"}},
-			{Answer: Renew, Label: "清册有更正，重新公示", Requires: procedure.OnRoll, Said: "重新公示", Effect: procedure.Forward, Opinion: true, Then: []string{"roll-objections"}},
-		}}
-	Scheme = procedure.Stage{Name: "scheme", Title: "方案", Next: "预览并发布表决公告", Segment: "公告", Does: "提交改造方案、预算和费用分摊", Binding: true,
-		Basis: procedure.Basis{Text: "本平台设定：方案、预算、费用分摊和补偿随议题公示，没有公示的不表决", Tag: "D"},
-		Seat:  organiser, EscalateTo: street, Undated: "方案由提议人准备，没有期限", AwaitsCorrection: true,
-		Options: []procedure.Option{{Answer: procedure.Submit, Label: "方案齐备，发布表决公告", Effect: procedure.Forward, Attachment: true, Publishes: onlyFiles}}}
-	SecondEntry = procedure.Stage{Name: procedure.SecondEntryStage, Title: "录第二遍", Segment: "表决", Does: "把只录了一遍的表决票再录一遍", Binding: true,
-		Basis: procedure.Basis{Text: "本平台设定：纸质票和入户票由两人各录一遍才计票", Tag: "D"},
-		Seat:  organiser, EscalateTo: street, Undated: "开票以前录完即可，没有录完不能开票",
-		Options: []procedure.Option{{Answer: procedure.Submit, Label: "已经录完", Requires: procedure.OnSheets, Effect: procedure.Forward}}}
-	Count = procedure.Stage{Name: "count", Title: "计票", Next: "核对计票表", Segment: "表决", Does: "核对计票表", Binding: true,
-		Basis: procedure.Basis{Text: "计票由组织者办理、监票人监督；期限为本平台设定的 3 日", Tag: "D"},
-		Seat:  organiser, Within: procedure.Days(CountingPeriod), RemindDays: 1, EscalateTo: street,
-		Options: []procedure.Option{{Answer: procedure.Submit, Label: "计票表核对无误，送监票", Requires: procedure.OnSheets,
-			Effect: procedure.Forward, Then: []string{"witness"}}}}
-	Certify = procedure.Stage{Name: "certify", Title: "录入平台结果", Next: "提交认证结果", Segment: "表决", Does: "录入官方平台认证的表决结果", Binding: true,
-		Basis: procedure.Basis{Text: "本平台设定：在官方平台表决的，以该平台认证的结果为准", Tag: "D"},
-		Seat:  organiser, EscalateTo: street, Undated: "以官方平台出具结果的时间为准",
-		Options: []procedure.Option{{Answer: procedure.Submit, Label: "认证结果已录入，去核对计票表", Requires: procedure.OnResult, Effect: procedure.Forward, Then: []string{"witness"}}}}
-	Witnessing = procedure.Stage{Name: "witness", Title: "监票", Next: "核对计票并监票", Segment: "表决", Does: "监督计票并签字", Binding: true,
-		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）：居务监督委员会监督；计票期限为本平台设定的 3 日", Tag: "D"},
-		Seat:  witness, Within: procedure.Days(CountingPeriod), RemindDays: 1, EscalateTo: street,
+			{
+				Answer:   procedure.Submit,
+				Label:    "没有异议或者已答复，冻结清册",
+				Requires: procedure.OnShownRoll,
+				Effect:   procedure.Forward,
+				Then:     []string{"scheme"},
+			},
+			{
+				Answer:   Renew,
+				Label:    "清册有更正，重新公示",
+				Requires: procedure.OnRoll,
+				Said:     "重新公示",
+				Effect:   procedure.Forward,
+				Opinion:  true,
+				Then:     []string{"roll-objections"},
+			},
+		},
+	}
+	Scheme = procedure.Stage{
+		Name:    "scheme",
+		Title:   "方案",
+		Next:    "预览并发布表决公告",
+		Segment: "公告",
+		Does:    "提交改造方案、预算和费用分摊",
+		Binding: true,
+		Basis: procedure.Basis{
+			Text: "本平台设定：方案、预算、费用分摊和补偿随议题公示，没有公示的不表决",
+			Tag:  "D",
+		},
+		Seat:             organiser,
+		EscalateTo:       street,
+		Undated:          "方案由提议人准备，没有期限",
+		AwaitsCorrection: true,
+		Options: []procedure.Option{{
+			Answer:     procedure.Submit,
+			Label:      "方案齐备，发布表决公告",
+			Effect:     procedure.Forward,
+			Attachment: true,
+			Publishes:  onlyFiles,
+		}},
+	}
+	SecondEntry = procedure.Stage{
+		Name:       procedure.SecondEntryStage,
+		Title:      "录第二遍",
+		Segment:    "表决",
+		Does:       "把只录了一遍的表决票再录一遍",
+		Binding:    true,
+		Basis:      procedure.Basis{Text: "本平台设定：纸质票和入户票由两人各录一遍才计票", Tag: "D"},
+		Seat:       organiser,
+		EscalateTo: street,
+		Undated:    "开票以前录完即可，没有录完不能开票",
 		Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "计票属实，公布初步统计结果", Effect: procedure.Forward, Then: []string{"settle"}},
-			{Answer: Recount, Label: "要求重新核对（已计入的票不能改）", Said: "要求重新核对", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"count"}},
-		}}
-	Settle = procedure.Stage{Name: "settle", Title: "处理询异", Next: "公布最终结果", Segment: "结果", Does: "答复对初步结果的异议并确认结果", Binding: true,
-		Basis: procedure.Basis{Text: "本平台设定：自决定作出之日起 3 日内公布", Tag: "D"},
-		Seat:  organiser, Within: procedure.Days(ResultPublication), RemindDays: 1, EscalateTo: street,
+			{Answer: procedure.Submit, Label: "已经录完", Requires: procedure.OnSheets, Effect: procedure.Forward},
+		},
+	}
+	Count = procedure.Stage{
+		Name:       "count",
+		Title:      "计票",
+		Next:       "核对计票表",
+		Segment:    "表决",
+		Does:       "核对计票表",
+		Binding:    true,
+		Basis:      procedure.Basis{Text: "计票由组织者办理、监票人监督；期限为本平台设定的 3 日", Tag: "D"},
+		Seat:       organiser,
+		Within:     procedure.Days(CountingPeriod),
+		RemindDays: 1,
+		EscalateTo: street,
+		Options: []procedure.Option{{
+			Answer:   procedure.Submit,
+			Label:    "计票表核对无误，送监票",
+			Requires: procedure.OnSheets,
+			Effect:   procedure.Forward,
+			Then:     []string{"witness"},
+		}},
+	}
+	Certify = procedure.Stage{
+		Name:       "certify",
+		Title:      "录入平台结果",
+		Next:       "提交认证结果",
+		Segment:    "表决",
+		Does:       "录入官方平台认证的表决结果",
+		Binding:    true,
+		Basis:      procedure.Basis{Text: "本平台设定：在官方平台表决的，以该平台认证的结果为准", Tag: "D"},
+		Seat:       organiser,
+		EscalateTo: street,
+		Undated:    "以官方平台出具结果的时间为准",
+		Options: []procedure.Option{{
+			Answer:   procedure.Submit,
+			Label:    "认证结果已录入，去核对计票表",
+			Requires: procedure.OnResult,
+			Effect:   procedure.Forward,
+			Then:     []string{"witness"},
+		}},
+	}
+	Witnessing = procedure.Stage{
+		Name:    "witness",
+		Title:   "监票",
+		Next:    "核对计票并监票",
+		Segment: "表决",
+		Does:    "监督计票并签字",
+		Binding: true,
+		Basis: procedure.Basis{
+			Text: "城市居民委员会组织法（2025年修订）：居务监督委员会监督；计票期限为本平台设定的 3 日",
+			Tag:  "D",
+		},
+		Seat:       witness,
+		Within:     procedure.Days(CountingPeriod),
+		RemindDays: 1,
+		EscalateTo: street,
 		Options: []procedure.Option{
-			{Answer: procedure.Submit, Label: "没有异议或者已答复，公布最终结果", Requires: procedure.OnObjections, Effect: procedure.Forward},
-			{Answer: Refer, Label: "异议成立，报街道决定结果是否有效", Said: "报街道决定", Requires: polling.OnUpheldObjection, Effect: procedure.Forward,
-				Then: []string{polling.RulingStage}, Gained: true},
-			{Answer: Recount, Label: "重新核对计票表（已计入的票不能改）", Said: "要求重新核对", Effect: procedure.Forward, Opinion: true, Danger: true,
-				Then: []string{"count"}, Replaced: true},
-		}}
-	Conditions = procedure.Stage{Name: "conditions", Title: "确认其他条件", Segment: "实施", Does: "确认票数之外的条件", Binding: true,
-		Basis: procedure.Basis{Text: "本平台设定：规则另有条件的（如被占用专有部分的业主同意、无未解决的书面异议），由街道确认", Tag: "D"},
-		Seat:  street, Undated: "条件具备之前项目不得启动", Lengthy: true, Reviews: []string{},
+			{
+				Answer: procedure.Agree,
+				Label:  "计票属实，公布初步统计结果",
+				Effect: procedure.Forward,
+				Then:   []string{"settle"},
+			},
+			{
+				Answer:  Recount,
+				Label:   "要求重新核对（已计入的票不能改）",
+				Said:    "要求重新核对",
+				Effect:  procedure.Forward,
+				Opinion: true,
+				Danger:  true,
+				Then:    []string{"count"},
+			},
+		},
+	}
+	Settle = procedure.Stage{
+		Name:       "settle",
+		Title:      "处理询异",
+		Next:       "公布最终结果",
+		Segment:    "结果",
+		Does:       "答复对初步结果的异议并确认结果",
+		Binding:    true,
+		Basis:      procedure.Basis{Text: "本平台设定：自决定作出之日起 3 日内公布", Tag: "D"},
+		Seat:       organiser,
+		Within:     procedure.Days(ResultPublication),
+		RemindDays: 1,
+		EscalateTo: street,
 		Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "条件已具备，可以启动", Effect: procedure.Forward, Opinion: true, Then: []string{"permit"}},
-			{Answer: procedure.Object, Label: "条件不具备，终止", Effect: procedure.Stop, Opinion: true, Danger: true},
-		}}
-	Meeting = procedure.Stage{Name: "meeting", Title: "居民会议决定", Segment: "结果", Does: "召集居民会议或者居民代表会议，登记决定", Binding: true,
-		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十二条：需要的，提请居民会议或者居民代表会议讨论决定", Tag: "T"},
-		Seat:  committee, EscalateTo: street, Undated: "居民会议须提前 10 日通知（第二十六条），何时召开没有统一的期限", Lengthy: true,
+			{
+				Answer:   procedure.Submit,
+				Label:    "没有异议或者已答复，公布最终结果",
+				Requires: procedure.OnObjections,
+				Effect:   procedure.Forward,
+			},
+			{
+				Answer:   Refer,
+				Label:    "异议成立，报街道决定结果是否有效",
+				Said:     "报街道决定",
+				Requires: polling.OnUpheldObjection,
+				Effect:   procedure.Forward,
+				Then:     []string{polling.RulingStage},
+				Gained:   true,
+			},
+			{
+				Answer:   Recount,
+				Label:    "重新核对计票表（已计入的票不能改）",
+				Said:     "要求重新核对",
+				Effect:   procedure.Forward,
+				Opinion:  true,
+				Danger:   true,
+				Then:     []string{"count"},
+				Replaced: true,
+			},
+		},
+	}
+	Conditions = procedure.Stage{
+		Name:    "conditions",
+		Title:   "确认其他条件",
+		Segment: "实施",
+		Does:    "确认票数之外的条件",
+		Binding: true,
+		Basis: procedure.Basis{
+			Text: "本平台设定：规则另有条件的（如被占用专有部分的业主同意、无未解决的书面异议），由街道确认",
+			Tag:  "D",
+		},
+		Seat:    street,
+		Undated: "条件具备之前项目不得启动",
+		Lengthy: true,
 		Reviews: []string{},
+		Options: []procedure.Option{
+			{
+				Answer:  procedure.Agree,
+				Label:   "条件已具备，可以启动",
+				Effect:  procedure.Forward,
+				Opinion: true,
+				Then:    []string{"permit"},
+			},
+			{Answer: procedure.Object, Label: "条件不具备，终止", Effect: procedure.Stop, Opinion: true, Danger: true},
+		},
+	}
+	Meeting = procedure.Stage{
+		Name:    "meeting",
+		Title:   "居民会议决定",
+		Segment: "结果",
+		Does:    "召集居民会议或者居民代表会议，登记决定",
+		Binding: true,
+		Basis: procedure.Basis{
+			Text: "城市居民委员会组织法（2025年修订）第三十二条：需要的，提请居民会议或者居民代表会议讨论决定",
+			Tag:  "T",
+		},
+		Seat:       committee,
+		EscalateTo: street,
+		Undated:    "居民会议须提前 10 日通知（第二十六条），何时召开没有统一的期限",
+		Lengthy:    true,
+		Reviews:    []string{},
 		Options: procedure.DecidedAtMeeting([]procedure.Option{
 			{Answer: procedure.Agree, Label: "会议通过", Effect: procedure.Forward, Attachment: true},
 			{Answer: procedure.Object, Label: "会议未通过", Effect: procedure.Stop, Opinion: true, Danger: true},
-		}...)}
-	Permit = procedure.Stage{Name: "permit", Title: "报建许可", Segment: "实施", Does: "办理报建或施工许可并开工", Binding: true,
-		Basis: procedure.Basis{Text: "本平台设定：表决通过后才报建施工；许可由主管部门办理", Tag: "D"}, Seat: organiser, EscalateTo: street,
-		Undated: "以主管部门的许可时间为准", Lengthy: true,
+		}...),
+	}
+	Permit = procedure.Stage{
+		Name:       "permit",
+		Title:      "报建许可",
+		Segment:    "实施",
+		Does:       "办理报建或施工许可并开工",
+		Binding:    true,
+		Basis:      procedure.Basis{Text: "本平台设定：表决通过后才报建施工；许可由主管部门办理", Tag: "D"},
+		Seat:       organiser,
+		EscalateTo: street,
+		Undated:    "以主管部门的许可时间为准",
+		Lengthy:    true,
 		Options: []procedure.Option{
-			{Answer: procedure.Submit, Label: "许可已取得，开工", Effect: procedure.Forward, Attachment: true, Then: []string{"works"}},
+			{
+				Answer:     procedure.Submit,
+				Label:      "许可已取得，开工",
+				Effect:     procedure.Forward,
+				Attachment: true,
+				Then:       []string{"works"},
+			},
 			{Answer: procedure.Abandon, Label: "不再实施", Effect: procedure.Stop, Opinion: true, Danger: true},
-		}}
-	Works = procedure.Stage{Name: "works", Title: "施工", Segment: "实施", Does: "组织施工，公开进展和资金使用", Binding: true,
-		Basis: procedure.Basis{Text: "民法典第二百八十一条：维修资金的筹集、使用情况应当定期公布", Tag: "T"}, Seat: organiser, EscalateTo: street,
-		Undated: "以施工合同约定的工期为准", Lengthy: true,
+		},
+	}
+	Works = procedure.Stage{
+		Name:       "works",
+		Title:      "施工",
+		Segment:    "实施",
+		Does:       "组织施工，公开进展和资金使用",
+		Binding:    true,
+		Basis:      procedure.Basis{Text: "民法典第二百八十一条：维修资金的筹集、使用情况应当定期公布", Tag: "T"},
+		Seat:       organiser,
+		EscalateTo: street,
+		Undated:    "以施工合同约定的工期为准",
+		Lengthy:    true,
 		Options: []procedure.Option{
-			{Answer: Disclose, Label: "公开一次进展和资金使用，继续施工", Said: "已公开进展", Effect: procedure.Forward, Opinion: true, Then: []string{"works"},
-				Publishes: opinionAndFiles},
-			{Answer: procedure.Submit, Label: "已竣工，办理验收", Effect: procedure.Forward, Then: []string{"accounts"}},
-			{Answer: procedure.Abandon, Label: "工程中止，不再实施", Effect: procedure.Stop, Opinion: true, Danger: true, Publishes: opinionAndFiles},
-		}}
-	Accounts = procedure.Stage{Name: "accounts", Title: "验收与决算公示", Segment: "实施", Does: "验收并公示决算", Binding: true,
-		Basis: procedure.Basis{Text: "民法典第二百八十一条：维修资金的筹集、使用情况应当定期公布", Tag: "T"}, Seat: organiser, EscalateTo: street,
-		Undated: "竣工后办理",
-		Options: []procedure.Option{{Answer: procedure.Submit, Label: "已验收，公示决算", Effect: procedure.Forward, Attachment: true, Publishes: opinionAndFiles}}}
-	Appraisal = procedure.Stage{Name: "appraisal", Title: "居民评议", Segment: "实施", Does: "组织居民评议，登记结果", Binding: true,
-		Basis: procedure.Basis{Text: "本平台设定：实施完成后 30 日内由居民、居务监督委员会评议", Tag: "D"},
-		Seat:  witness, Within: procedure.Days(AppraisalPeriod), RemindDays: 3, EscalateTo: street,
+			{
+				Answer:    Disclose,
+				Label:     "公开一次进展和资金使用，继续施工",
+				Said:      "已公开进展",
+				Effect:    procedure.Forward,
+				Opinion:   true,
+				Then:      []string{"works"},
+				Publishes: opinionAndFiles,
+			},
+			{
+				Answer: procedure.Submit,
+				Label:  "已竣工，办理验收",
+				Effect: procedure.Forward,
+				Then:   []string{"accounts"},
+			},
+			{
+				Answer:    procedure.Abandon,
+				Label:     "工程中止，不再实施",
+				Effect:    procedure.Stop,
+				Opinion:   true,
+				Danger:    true,
+				Publishes: opinionAndFiles,
+			},
+		},
+	}
+	Accounts = procedure.Stage{
+		Name:       "accounts",
+		Title:      "验收与决算公示",
+		Segment:    "实施",
+		Does:       "验收并公示决算",
+		Binding:    true,
+		Basis:      procedure.Basis{Text: "民法典第二百八十一条：维修资金的筹集、使用情况应当定期公布", Tag: "T"},
+		Seat:       organiser,
+		EscalateTo: street,
+		Undated:    "竣工后办理",
+		Options: []procedure.Option{{
+			Answer:     procedure.Submit,
+			Label:      "已验收，公示决算",
+			Effect:     procedure.Forward,
+			Attachment: true,
+			Publishes:  opinionAndFiles,
+		}},
+	}
+	Appraisal = procedure.Stage{
+		Name:       "appraisal",
+		Title:      "居民评议",
+		Segment:    "实施",
+		Does:       "组织居民评议，登记结果",
+		Binding:    true,
+		Basis:      procedure.Basis{Text: "本平台设定：实施完成后 30 日内由居民、居务监督委员会评议", Tag: "D"},
+		Seat:       witness,
+		Within:     procedure.Days(AppraisalPeriod),
+		RemindDays: 3,
+		EscalateTo: street,
 		Options: []procedure.Option{
 			{Answer: procedure.Satisfied, Label: "评议结果：满意", Effect: procedure.Forward, Attachment: true},
 			{Answer: procedure.Fair, Label: "评议结果：基本满意", Effect: procedure.Forward, Attachment: true},
-			{Answer: procedure.Dissatisfied, Label: "评议结果：不满意，转整改", Effect: procedure.Forward, Opinion: true, Attachment: true, Danger: true, Then: []string{"rectify"}},
-		}}
-	Rectify = procedure.Stage{Name: "rectify", Title: "整改", Segment: "实施", Does: "按评议意见整改", Binding: true,
-		Basis: procedure.Basis{Text: "本平台设定：评议结果不好的，整改", Tag: "D"}, Seat: organiser, EscalateTo: street,
-		Undated: "整改没有统一的期限，以评议意见为准",
-		Options: []procedure.Option{{Answer: procedure.Submit, Label: "已整改，办结", Effect: procedure.Forward, Opinion: true, Attachment: true}}}
+			{
+				Answer:     procedure.Dissatisfied,
+				Label:      "评议结果：不满意，转整改",
+				Effect:     procedure.Forward,
+				Opinion:    true,
+				Attachment: true,
+				Danger:     true,
+				Then:       []string{"rectify"},
+			},
+		},
+	}
+	Rectify = procedure.Stage{
+		Name:       "rectify",
+		Title:      "整改",
+		Segment:    "实施",
+		Does:       "按评议意见整改",
+		Binding:    true,
+		Basis:      procedure.Basis{Text: "本平台设定：评议结果不好的，整改", Tag: "D"},
+		Seat:       organiser,
+		EscalateTo: street,
+		Undated:    "整改没有统一的期限，以评议意见为准",
+		Options: []procedure.Option{{
+			Answer:     procedure.Submit,
+			Label:      "已整改，办结",
+			Effect:     procedure.Forward,
+			Opinion:    true,
+			Attachment: true,
+		}},
+	}
 )
 
 // SealedCount words the stage Count for the time in which paper ballots can still be entered: its answer ends the
@@ -188,26 +528,71 @@ func SealedCount(s procedure.Stage) procedure.Stage {
 // Procedure returns the procedure's definition for the catalogue.
 func Procedure() procedure.Procedure {
 	return procedure.Procedure{
-		Kind: Kind, Version: 1, Name: "改造事项表决",
+		Kind:     Kind,
+		Version:  1,
+		Name:     "改造事项表决",
 		Summary:  "业主、居民（户）对加装电梯、充电桩、老旧小区改造等事项的表决：清册、公告、三种渠道投票、计票、询异、公布，通过后才能启动；居民表决先协商，实施后评议。",
 		Duration: "清册公示不少于 15 日，会议通知不少于 15 日，表决期 30 日；居民表决的结果居务公开不少于 15 日",
-		Prepare:  []string{"业主或居民（户）清册（可下载模板）", "改造方案、预算和费用分摊", "提议书（业主联名的，附签名并备齐联名和全体的人数、面积）", "协商记录（居民表决）"},
-		Decides:  []string{"社区党组织、居委会提出意见", "业主或居民表决", "居务监督委员会监票", "居民会议或者居民代表会议决定（居民表决的事项涉及全体居民时）"},
-		Voting: procedure.Voting{Voters: "业主或居民", Board: procedure.Polls,
-			Organisers: []procedure.Role{procedure.CommunityDirector, procedure.OwnersCommittee, procedure.StreetOffice},
-			Witnesses:  []procedure.Role{procedure.PartySecretary, procedure.Witness}},
-		Withdrawal: procedure.Withdrawal{Sealed: Scheme.Name, SealedWhy: "表决公告发布后不能撤销，只能由有权的机关终止。"},
-		Pauses:     procedure.AdmissionOffice,
-		Prefix:     "BJ", Pack: PackID, Initiator: procedure.CommunityDirector, Also: []procedure.Role{procedure.OwnersCommittee},
-		Stages: []procedure.Stage{Advice, CommitteeAdvice, Deliberation, Roll, RollObjections, Scheme, SecondEntry, Count, Certify, Witnessing,
-			Settle, Ruling, Conditions, Meeting, Permit, Works, Accounts, Appraisal, Rectify},
+		Prepare: []string{
+			"业主或居民（户）清册（可下载模板）",
+			"改造方案、预算和费用分摊",
+			"提议书（业主联名的，附签名并备齐联名和全体的人数、面积）",
+			"协商记录（居民表决）",
+		},
+		Decides: []string{
+			"社区党组织、居委会提出意见",
+			"业主或居民表决",
+			"居务监督委员会监票",
+			"居民会议或者居民代表会议决定（居民表决的事项涉及全体居民时）",
+		},
+		Voting: procedure.Voting{
+			Voters: "业主或居民",
+			Board:  procedure.Polls,
+			Organisers: []procedure.Role{
+				procedure.CommunityDirector, procedure.OwnersCommittee, procedure.StreetOffice,
+			},
+			Witnesses: []procedure.Role{procedure.PartySecretary, procedure.Witness},
+		},
+		Withdrawal: procedure.Withdrawal{
+			Sealed:    Scheme.Name,
+			SealedWhy: "表决公告发布后不能撤销，只能由有权的机关终止。",
+		},
+		Pauses:    procedure.AdmissionOffice,
+		Prefix:    "BJ",
+		Pack:      PackID,
+		Initiator: procedure.CommunityDirector,
+		Also:      []procedure.Role{procedure.OwnersCommittee},
+		Stages: []procedure.Stage{
+			Advice, CommitteeAdvice, Deliberation, Roll, RollObjections, Scheme, SecondEntry, Count, Certify,
+			Witnessing, Settle, Ruling, Conditions, Meeting, Permit, Works, Accounts, Appraisal, Rectify,
+		},
 		Displays: []procedure.Display{
-			{What: NoticeRoll, Title: "清册公示", Before: []string{Scheme.Name},
-				Basis: procedure.Basis{Text: "业主大会和业主委员会指导规则（建房〔2009〕274号）；居民（户）清册比照办理", Tag: "T", Figure: RollPublication}},
-			{What: NoticeVote, Title: "表决公告", Before: []string{procedure.VotingClock, Certify.Name},
-				Basis: procedure.Basis{Text: "物业管理条例第十四条；居民表决、加装电梯依所选的规则", Tag: "T"}},
-			{What: NoticeResult, Title: "表决结果公告", Before: []string{Conditions.Name, Meeting.Name, Permit.Name},
-				Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十四条：居民表决的结果居务公开；业主表决的结果公示由本平台设定", Tag: "D", Figure: ResultDisplay}},
+			{
+				What:   NoticeRoll,
+				Title:  "清册公示",
+				Before: []string{Scheme.Name},
+				Basis: procedure.Basis{
+					Text:   "业主大会和业主委员会指导规则（建房〔2009〕274号）；居民（户）清册比照办理",
+					Tag:    "T",
+					Figure: RollPublication,
+				},
+			},
+			{
+				What:   NoticeVote,
+				Title:  "表决公告",
+				Before: []string{procedure.VotingClock, Certify.Name},
+				Basis:  procedure.Basis{Text: "物业管理条例第十四条；居民表决、加装电梯依所选的规则", Tag: "T"},
+			},
+			{
+				What:   NoticeResult,
+				Title:  "表决结果公告",
+				Before: []string{Conditions.Name, Meeting.Name, Permit.Name},
+				Basis: procedure.Basis{
+					Text:   "城市居民委员会组织法（2025年修订）第三十四条：居民表决的结果居务公开；业主表决的结果公示由本平台设定",
+					Tag:    "D",
+					Figure: ResultDisplay,
+				},
+			},
 		},
 		Graph: flowchart,
 		Ends:  map[procedure.CaseState]string{VoidState: "表决无效"},
@@ -220,7 +605,10 @@ func Procedure() procedure.Procedure {
 			"北京市物业管理条例第三十七条、达州市物业地方规定第十四条：自决定作出之日起 3 日内公布",
 			"达州市物业地方规定：结果公示不少于 30 日",
 		},
-		WaitTexts: procedure.WaitTexts{Awaits: map[string]procedure.AwaitedParty{"roll": {Who: "业主、居民", Does: "核对公示的清册"}}},
-		Schema:    schema, UI: ui,
+		WaitTexts: procedure.WaitTexts{
+			Awaits: map[string]procedure.AwaitedParty{"roll": {Who: "业主、居民", Does: "核对公示的清册"}},
+		},
+		Schema: schema,
+		UI:     ui,
 	}
 }

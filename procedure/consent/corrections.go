@@ -10,46 +10,60 @@ import (
 // rollFields are the fields by which the roll is drawn up and counted.
 var rollFields = []string{"animal", "counting", "buyer_key", "exclude_parking"}
 
-// settingFields say how ballots are cast and published. The organiser alone chooses them, until the vote's notice states them.
+// settingFields say how ballots are cast and published. The organiser alone chooses them, until the vote's
+// notice states them.
 var settingFields = []string{"revisable", "hidden", "late_entry", "areas", "proxy", "extension"}
 
 // ballotFields are the plan and all fields on which the meaning of a ballot or the result depends.
 var ballotFields = slices.Concat(rollFields, settingFields,
 	[]string{procedure.FilesOf(Scheme.Name), "question", "effect", "cost", "rule", "silent", "platform", "affects_all"})
 
-// corrections returns what follows when a value of a vote is corrected. All up to the freezing of the roll is one section.
+// corrections returns what follows when a value of a vote is corrected. All up to the freezing of the
+// roll is one section.
 func corrections() procedure.CorrectionRules {
 	return procedure.CorrectionRules{
 		Clerical: slices.Concat(settingFields, []string{"proposal"}),
 		Sections: [][]string{{Advice.Name, CommitteeAdvice.Name, Deliberation.Name, Roll.Name, RollObjections.Name}},
 		Consequences: []procedure.Consequence{
-			{Trigger: procedure.Trigger{Fields: []string{"animal"}, Once: hasFollowedLegalKind}, Rework: &procedure.Rework{},
-				Steps: "按更正后的表决种类，补办或者不再办理「" + CommitteeAdvice.Title + "」「" + Deliberation.Title + "」"},
-			{Trigger: procedure.Trigger{Fields: []string{"vote_only"}, Once: procedure.OnceClosed}, Rework: &procedure.Rework{}},
+			{
+				Trigger: procedure.Trigger{Fields: []string{"animal"}, Once: hasFollowedLegalKind},
+				Rework:  &procedure.Rework{},
+				Steps: "按更正后的表决种类，补办或者不再办理「" + CommitteeAdvice.Title + "」「" +
+					Deliberation.Title + "」",
+			},
+			{
+				Trigger: procedure.Trigger{Fields: []string{"vote_only"}, Once: procedure.OnceClosed},
+				Rework:  &procedure.Rework{},
+			},
 		},
 		Finals: []procedure.Final{
 			{
 				Trigger: procedure.Trigger{Fields: ballotFields, Once: procedure.OncePassed(Scheme.Name)},
 				Why:     "表决公告已经发布",
-				Basis:   procedure.Basis{Text: "本平台设定：按公告的内容表决；业主表决须提前 15 日通知，见物业管理条例第十四条", Tag: "D"},
+				Basis: procedure.Basis{
+					Text: "本平台设定：按公告的内容表决；业主表决须提前 15 日通知，见物业管理条例第十四条",
+					Tag:  "D",
+				},
 				Instead: "请按正确的内容重新发起表决；这一次还没有办结的，先请运行监控终止",
 			},
 			{
 				Trigger: procedure.Trigger{Fields: rollFields, Once: procedure.OnceEntered(Scheme.Name)},
-				Why:     "清册已经按它冻结", Basis: procedure.Basis{Text: "本平台设定：冻结的清册不再改变", Tag: "D"},
+				Why:     "清册已经按它冻结",
+				Basis:   procedure.Basis{Text: "本平台设定：冻结的清册不再改变", Tag: "D"},
 				Instead: "请撤销这件办件，按正确的内容重新发起",
 			},
 			{
 				Trigger: procedure.Trigger{Fields: []string{"vote_only"}, Once: procedure.OnceEntered(Works.Name)},
-				Why:     "已经登记开工", Basis: procedure.Basis{Text: "本平台设定：开工以后须公开进展和决算", Tag: "D"},
+				Why:     "已经登记开工",
+				Basis:   procedure.Basis{Text: "本平台设定：开工以后须公开进展和决算", Tag: "D"},
 				Instead: "没有施工的，请在「施工」待办里选「工程中止，不再实施」，写明原因",
 			},
 		},
 	}
 }
 
-// hasFollowedLegalKind reports whether the path so far depends on the legal kind. It decides whether the residents' committee advises
-// an owners' committee, and whether a deliberation follows the Party's advice.
+// hasFollowedLegalKind reports whether the path so far depends on the legal kind. It decides whether the residents'
+// committee advises an owners' committee, and whether a deliberation follows the Party's advice.
 func hasFollowedLegalKind(p procedure.Progress) bool {
 	return p.Pinned.Initiator.Role == procedure.OwnersCommittee || p.HasPassed(Advice.Name)
 }
@@ -77,7 +91,8 @@ func (f Facts) draftContent(notice procedure.Posted) procedure.Posted {
 		return f.ProvisionalResultNotice("", notice.Objections)
 	case notice.What == NoticeProgress: // the rest of its title depends on an answer
 		return procedure.Posted{Title: f.Title}
-	case notice.What == NoticeExtended && notice.Title == noticeNames[notice.What]: // earlier releases did not name the matter
+	case notice.What == NoticeExtended && notice.Title == noticeNames[notice.What]:
+		// earlier releases did not name the matter
 		return procedure.Posted{}
 	case noticeNames[notice.What] != "":
 		return procedure.Posted{Title: f.NoticeTitle(notice.What)}

@@ -14,7 +14,9 @@ func progressAt(stages ...procedure.Stage) (p procedure.Progress) {
 	for i, s := range stages {
 		p.Entries = append(p.Entries, procedure.StageEntry{Entered: procedure.Entered{Stage: s.Name}})
 		if i < len(stages)-1 {
-			p.Exits = append(p.Exits, procedure.StageExit{Left: procedure.Left{Stage: s.Name, Answer: s.Options[0].Answer}})
+			p.Exits = append(p.Exits, procedure.StageExit{
+				Left: procedure.Left{Stage: s.Name, Answer: s.Options[0].Answer},
+			})
 		}
 	}
 	return p

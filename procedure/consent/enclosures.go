@@ -14,8 +14,8 @@ const (
 	opinionAndFiles = "说明和附件"
 )
 
-// enclosures has, by the code of a notice, the stage whose answer it encloses, what the files are called, and what the notice says
-// in their place if the answer is not public.
+// enclosures has, by the code of a notice, the stage whose answer it encloses, what the files are called, and what the
+// notice says in their place if the answer is not public.
 var enclosures = map[string]struct {
 	stage              procedure.Stage
 	files, ifNotPublic string
@@ -45,7 +45,8 @@ func writeEnclosure(notice procedure.Posted, _ []byte, before []procedure.Event)
 	}
 	body := blocks.Text(enclosed.Text)
 	if len(enclosed.Files) > 0 {
-		where := fmt.Sprintf("%s（%d 个文件）在本次表决的公示页上，扫描本公告的二维码可以打开。", enclosure.files, len(enclosed.Files))
+		where := fmt.Sprintf("%s（%d 个文件）在本次表决的公示页上，扫描本公告的二维码可以打开。",
+			enclosure.files, len(enclosed.Files))
 		body = blocks.Join(body, blocks.Text(where))
 	}
 	return procedure.Content{Body: body.Or(enclosure.ifNotPublic), Facts: enclosed}, nil

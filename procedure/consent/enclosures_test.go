@@ -20,12 +20,30 @@ func TestANoticeEnclosesOnlyWhatIsMarkedAsPublic(t *testing.T) {
 		says   string
 		facts  any
 	}{
-		"progress": {notice: NoticeProgress, answer: procedure.Answered{Stage: Works.Name, Answer: Disclose, Public: true}, says: text, facts: polling.Enclosed{Text: text, Files: files}},
-		"accounts": {notice: NoticeAccounts, answer: procedure.Answered{Stage: Accounts.Name, Answer: procedure.Submit, Public: true}, says: "决算（1 个文件）",
-			facts: polling.Enclosed{Text: text, Files: files}},
-		"the plan without the opinion": {notice: NoticeVote, answer: procedure.Answered{Stage: Scheme.Name, Answer: procedure.Submit, Public: true}, says: "方案全文",
-			facts: polling.Enclosed{Files: files}},
-		"not marked": {notice: NoticeProgress, answer: procedure.Answered{Stage: Works.Name, Answer: Disclose}, says: "在公示栏张贴", facts: nil},
+		"progress": {
+			notice: NoticeProgress,
+			answer: procedure.Answered{Stage: Works.Name, Answer: Disclose, Public: true},
+			says:   text,
+			facts:  polling.Enclosed{Text: text, Files: files},
+		},
+		"accounts": {
+			notice: NoticeAccounts,
+			answer: procedure.Answered{Stage: Accounts.Name, Answer: procedure.Submit, Public: true},
+			says:   "决算（1 个文件）",
+			facts:  polling.Enclosed{Text: text, Files: files},
+		},
+		"the plan without the opinion": {
+			notice: NoticeVote,
+			answer: procedure.Answered{Stage: Scheme.Name, Answer: procedure.Submit, Public: true},
+			says:   "方案全文",
+			facts:  polling.Enclosed{Files: files},
+		},
+		"not marked": {
+			notice: NoticeProgress,
+			answer: procedure.Answered{Stage: Works.Name, Answer: Disclose},
+			says:   "在公示栏张贴",
+			facts:  nil,
+		},
 	} {
 		answered := procedure.NewEvent(procedure.TaskAnswered, time.Time{}, procedure.SystemEngine, "", c.answer)
 		answered.Note, answered.Files = text, files
@@ -41,7 +59,9 @@ func TestANoticeEnclosesOnlyWhatIsMarkedAsPublic(t *testing.T) {
 
 func TestANoticeWithNothingToEncloseNamesNoFiles(t *testing.T) {
 	t.Parallel()
-	answered := []procedure.Event{event(procedure.TaskAnswered, procedure.Answered{Stage: Accounts.Name, Answer: procedure.Submit, Public: true})}
+	answered := []procedure.Event{
+		event(procedure.TaskAnswered, procedure.Answered{Stage: Accounts.Name, Answer: procedure.Submit, Public: true}),
+	}
 	content, err := writeNotice(procedure.Posted{What: NoticeAccounts}, nil, answered)
 	require.NoError(t, err)
 	require.Equal(t, "决算由组织者在公示栏张贴。", content.Body.String())

@@ -26,7 +26,8 @@ const (
 // MaxExtension is the longest extension that can be stated on the notice, in days: three months, as 深圳 had it.
 const MaxExtension = 90
 
-// The longest texts on what is done when the vote passes and on what it costs, in characters: they are printed on the notice.
+// The longest texts on what is done when the vote passes and on what it costs, in characters: they are
+// printed on the notice.
 const (
 	MaxEffect = 500
 	MaxCost   = 200
@@ -51,8 +52,9 @@ type Form struct {
 	Proxy     bool   `json:"proxy,omitempty"`
 	Extension int    `json:"extension,omitempty"`
 	Platform  string `json:"platform,omitempty"`
-	// LateEntry: paper ballots received in time can be entered after the close, and the totals open only with the answer to 计票. The
-	// console sets it. Without it they open at the close, unless a ballot waits for its second entry.
+	// LateEntry: paper ballots received in time can be entered after the close, and the totals open only
+	// with the answer to 计票. The console sets it. Without it they open at the close, unless a ballot
+	// waits for its second entry.
 	LateEntry bool `json:"late_entry,omitempty"`
 	// Areas is how the area of each choice is published. Empty means AreasExact.
 	Areas string `json:"areas,omitempty"`
@@ -91,7 +93,8 @@ type Earlier struct {
 	Provisional bool
 }
 
-// Scheme returns the name of what is voted on: "Estate：Title", or only Title if it already begins with the estate's name.
+// Scheme returns the name of what is voted on: "Estate：Title", or only Title if it already begins with
+// the estate's name.
 func (f Form) Scheme() string {
 	if strings.HasPrefix(f.Title, f.Estate) {
 		return f.Title
@@ -99,13 +102,14 @@ func (f Form) Scheme() string {
 	return f.Estate + "：" + f.Title
 }
 
-// repeats reports whether the vote e had the same estate and title as f, even if e.Scheme was stored with the estate twice.
+// repeats reports whether the vote e had the same estate and title as f, even if e.Scheme was stored with
+// the estate twice.
 func (f Form) repeats(e Earlier) bool {
 	return e.Scheme == f.Scheme() || e.Scheme == f.Estate+"："+f.Title
 }
 
-// revises reports whether f states another question, other work or another cost than the vote e did. Spacing is no difference, and
-// neither is leaving out the work and its cost.
+// revises reports whether f states another question, other work or another cost than the vote e did. Spacing is no
+// difference, and neither is leaving out the work and its cost.
 func (f Form) revises(e Earlier) bool {
 	was := strings.Join(strings.Fields(e.Content), "")
 	is := strings.Join(strings.Fields(f.Question+f.Effect+f.Cost), "")
@@ -160,10 +164,12 @@ func Check(f Form, c Context) []procedure.Finding {
 	case f.Areas == AreasThresholds && f.Counting == rules.ByOwner && f.Platform != "":
 		out.Warn("consent.areas", "areas", "在官方平台表决的，结果照该平台认证的公布，各选项的面积也公布。")
 	case f.Areas == AreasExact && f.Counting == rules.ByOwner:
-		out.Warn("consent.areas", "areas", "各户面积不全相同时，别人可能从面积合计算出谁选了什么；公告和表决票上会写明这一点。")
+		out.Warn("consent.areas", "areas",
+			"各户面积不全相同时，别人可能从面积合计算出谁选了什么；公告和表决票上会写明这一点。")
 	}
 	if f.LateEntry && f.Hidden != nil && !*f.Hidden && f.Platform == "" {
-		out.Warn("consent.late_entry", "hidden", "截止前看得到票数的，截止后录入纸质票的人就知道还差几票。建议截止前不公开票数；监票人会看到这一提示。")
+		out.Warn("consent.late_entry", "hidden",
+			"截止前看得到票数的，截止后录入纸质票的人就知道还差几票。建议截止前不公开票数；监票人会看到这一提示。")
 	}
 	out = append(out, f.checkProposer(c.Either)...)
 	rule, err := f.ConsentRule()
@@ -191,7 +197,9 @@ func Check(f Form, c Context) []procedure.Finding {
 func (f Form) checkCoolOff(today calendar.Date, failed []Earlier) (out procedure.Findings) {
 	for _, e := range failed {
 		if f.repeats(e) && !f.revises(e) && today.Before(e.Again) {
-			out.Block("consent.cool_off", "title", "同一方案在 %s 中未通过，%s起才可以再次表决；方案修改过的，请写明修改后做什么、花多少。", e.Number, e.Again.Long())
+			out.Block("consent.cool_off", "title",
+				"同一方案在 %s 中未通过，%s起才可以再次表决；方案修改过的，请写明修改后做什么、花多少。",
+				e.Number, e.Again.Long())
 		}
 	}
 	return out
@@ -212,8 +220,8 @@ type Facts struct {
 	// WithholdAreas: of the area of each choice, only whether the thresholds are met is published. The organiser may
 	// also decide this later, so the poll has the setting in force.
 	WithholdAreas bool `json:"withhold_areas,omitempty"`
-	// Sealed is true if the ballots are published as commitments that reveal no single choice. It is false for votes filed by
-	// earlier releases, whose notices do not say who reads the ballots.
+	// Sealed is true if the ballots are published as commitments that reveal no single choice. It is false for votes
+	// filed by earlier releases, whose notices do not say who reads the ballots.
 	Sealed    bool            `json:"sealed,omitempty"`
 	Proxies   int64           `json:"proxies"`
 	Extension int             `json:"extension"`
@@ -227,21 +235,38 @@ type Facts struct {
 	VoteOnly  bool            `json:"vote_only,omitempty"`
 	// ProposerName is the name of the body that proposes, if it is known. A vote of an earlier release has none.
 	ProposerName string `json:"proposer_name,omitempty"`
-	// EntryDays is for how many days after the close the notice lets paper ballots be entered. It is 0 without Form.LateEntry.
+	// EntryDays is for how many days after the close the notice lets paper ballots be entered. It is 0
+	// without Form.LateEntry.
 	EntryDays int `json:"entry_days,omitempty"`
 }
 
-// Facts returns the workflow's facts, with the chosen rule pinned. by is the organiser, and proxies the most ballots that one
-// agent may cast if the form allows proxies.
+// Facts returns the workflow's facts, with the chosen rule pinned. by is the organiser, and proxies the most ballots
+// that one agent may cast if the form allows proxies.
 func (f Form) Facts(by procedure.Actor, proxies int64) (Facts, error) {
 	rule, err := f.ConsentRule()
 	if err != nil {
 		return Facts{}, err
 	}
-	facts := Facts{Title: f.Scheme(), Estate: f.Estate, Question: f.Question, Effect: f.Effect, Cost: f.Cost, LegalKind: f.LegalKind, Rule: rule,
+	facts := Facts{
+		Title:     f.Scheme(),
+		Estate:    f.Estate,
+		Question:  f.Question,
+		Effect:    f.Effect,
+		Cost:      f.Cost,
+		LegalKind: f.LegalKind,
+		Rule:      rule,
 		Options:   rules.RollOptions{Counting: f.Counting, BuyerKey: f.BuyerKey, ExcludeParking: f.ExcludeParking},
-		Revisable: f.Revisable, Hidden: f.Hidden == nil || *f.Hidden, Sealed: true, Extension: f.Extension, Platform: f.Platform,
-		Community: by.Unit, Organiser: by.Role, Proposer: f.Proposer, Meeting: f.AffectsAll, VoteOnly: f.VoteOnly}
+		Revisable: f.Revisable,
+		Hidden:    f.Hidden == nil || *f.Hidden,
+		Sealed:    true,
+		Extension: f.Extension,
+		Platform:  f.Platform,
+		Community: by.Unit,
+		Organiser: by.Role,
+		Proposer:  f.Proposer,
+		Meeting:   f.AffectsAll,
+		VoteOnly:  f.VoteOnly,
+	}
 	facts.WithholdAreas = f.Areas == AreasThresholds && f.Counting == rules.ByOwner && f.Platform == ""
 	if f.Proxy {
 		facts.Proxies = proxies

@@ -13,8 +13,17 @@ import (
 )
 
 func good() Form {
-	return Form{LegalKind: Owners278, Estate: "听雨花园", Title: "外墙改造", Question: "是否同意？", Rule: "cc278.special",
-		Counting: rules.ByOwner, BuyerKey: rules.ExactSet, Silent: rules.SilentAbsent, Proposer: ByCommittee}
+	return Form{
+		LegalKind: Owners278,
+		Estate:    "听雨花园",
+		Title:     "外墙改造",
+		Question:  "是否同意？",
+		Rule:      "cc278.special",
+		Counting:  rules.ByOwner,
+		BuyerKey:  rules.ExactSet,
+		Silent:    rules.SilentAbsent,
+		Proposer:  ByCommittee,
+	}
 }
 
 func refusals(f Form, failed ...Earlier) []string {
@@ -42,15 +51,27 @@ func TestCheck(t *testing.T) {
 		change func(*Form)
 		code   string
 	}{
-		"no estate":                        {func(f *Form) { f.Estate = " " }, "form.required"},
-		"a question too long":              {func(f *Form) { f.Question = string(slices.Repeat([]rune{'问'}, 301)) }, "form.required"},
-		"no legal kind":                    {func(f *Form) { f.LegalKind = "" }, "consent.animal"},
-		"an unknown rule":                  {func(f *Form) { f.Rule = "cc278.easy" }, "consent.rule"},
-		"a rule of another kind":           {func(f *Form) { f.Rule, f.Counting = "seed75.of_all", rules.ByHousehold }, "consent.rule"},
-		"an owners' rule by household":     {func(f *Form) { f.Counting = rules.ByHousehold }, "consent.counting"},
-		"an unknown mode of silence":       {func(f *Form) { f.Silent = "yes" }, "consent.rule"},
-		"a cost too long":                  {func(f *Form) { f.Cost = string(slices.Repeat([]rune{'费'}, MaxCost+1)) }, "consent.cost"},
-		"an effect too long":               {func(f *Form) { f.Effect = string(slices.Repeat([]rune{'费'}, MaxEffect+1)) }, "consent.effect"},
+		"no estate": {func(f *Form) { f.Estate = " " }, "form.required"},
+		"a question too long": {
+			func(f *Form) { f.Question = string(slices.Repeat([]rune{'问'}, 301)) },
+			"form.required",
+		},
+		"no legal kind":   {func(f *Form) { f.LegalKind = "" }, "consent.animal"},
+		"an unknown rule": {func(f *Form) { f.Rule = "cc278.easy" }, "consent.rule"},
+		"a rule of another kind": {
+			func(f *Form) { f.Rule, f.Counting = "seed75.of_all", rules.ByHousehold },
+			"consent.rule",
+		},
+		"an owners' rule by household": {func(f *Form) { f.Counting = rules.ByHousehold }, "consent.counting"},
+		"an unknown mode of silence":   {func(f *Form) { f.Silent = "yes" }, "consent.rule"},
+		"a cost too long": {
+			func(f *Form) { f.Cost = string(slices.Repeat([]rune{'费'}, MaxCost+1)) },
+			"consent.cost",
+		},
+		"an effect too long": {
+			func(f *Form) { f.Effect = string(slices.Repeat([]rune{'费'}, MaxEffect+1)) },
+			"consent.effect",
+		},
 		"an extension of 91 days":          {func(f *Form) { f.Extension = MaxExtension + 1 }, "consent.extension"},
 		"a meeting after a vote of owners": {func(f *Form) { f.AffectsAll = true }, "consent.affects_all"},
 		"a negative extension":             {func(f *Form) { f.Extension = -1 }, "consent.extension"},
@@ -64,17 +85,26 @@ func TestCheck(t *testing.T) {
 	}
 }
 
-// The same scheme waits for its cool-off: until the day before, not on the day itself, and another scheme does not wait.
+// The same scheme waits for its cool-off: until the day before, not on the day itself, and another
+// scheme does not wait.
 func TestCheck_CoolOff(t *testing.T) {
 	t.Parallel()
 	f := good()
-	require.Equal(t, []string{"consent.cool_off"}, refusals(f, Earlier{Number: "XW-BJ-2026-001", Scheme: f.Scheme(), Again: day("2026-11-23")}))
+	require.Equal(t, []string{"consent.cool_off"}, refusals(f, Earlier{
+		Number: "XW-BJ-2026-001",
+		Scheme: f.Scheme(),
+		Again:  day("2026-11-23"),
+	}))
 	require.Empty(t, refusals(f, Earlier{Number: "XW-BJ-2026-001", Scheme: f.Scheme(), Again: day("2026-11-22")}))
 	named := f
 	named.Title = f.Estate + "增设充电桩"
 	require.Equal(t, named.Title, named.Scheme(), "the estate is named once")
 	for _, stored := range []string{named.Title, f.Estate + "：" + named.Title} {
-		require.Equal(t, []string{"consent.cool_off"}, refusals(named, Earlier{Number: "XW-BJ-2026-001", Scheme: stored, Again: day("2026-11-23")}), stored)
+		require.Equal(t, []string{"consent.cool_off"}, refusals(named, Earlier{
+			Number: "XW-BJ-2026-001",
+			Scheme: stored,
+			Again:  day("2026-11-23"),
+		}), stored)
 	}
 	require.Empty(t, refusals(f, Earlier{Number: "XW-BJ-2026-001", Scheme: "听雨花园：车库照明", Again: day("2026-11-23")}))
 }
@@ -92,7 +122,9 @@ func TestCheck_FollowMajorityIsWarnedAbout(t *testing.T) {
 // A form that chooses nothing gets the defaults that the law and the estate have.
 func TestParse_Defaults(t *testing.T) {
 	t.Parallel()
-	f, err := Parse([]byte(`{"animal":"OWNER_278","estate":"一","title":"二","question":"三","rule":"cc278.special","counting":"owner"}`))
+	f, err := Parse([]byte(
+		`{"animal":"OWNER_278","estate":"一","title":"二","question":"三","rule":"cc278.special","counting":"owner"}`,
+	))
 	require.NoError(t, err)
 	require.Equal(t, rules.ExactSet, f.BuyerKey)
 	require.Equal(t, rules.SilentAbsent, f.Silent)
@@ -132,7 +164,12 @@ func TestFacts_Areas(t *testing.T) {
 	}
 	form := good()
 	form.Areas = "rounded"
-	require.Contains(t, Check(form, Context{}), procedure.Finding{Level: procedure.Block, Code: "consent.areas", Field: "areas", Message: "请选择各选项的面积怎样公布。"})
+	require.Contains(t, Check(form, Context{}), procedure.Finding{
+		Level:   procedure.Block,
+		Code:    "consent.areas",
+		Field:   "areas",
+		Message: "请选择各选项的面积怎样公布。",
+	})
 }
 
 // Only a count by owner has areas. The organiser is warned where their exact totals will be published.
@@ -140,7 +177,9 @@ func TestCheck_AreasAreWarnedAbout(t *testing.T) {
 	t.Parallel()
 	warned := func(areas string, counting rules.Counting, platform string) bool {
 		found := Check(Form{Areas: areas, Counting: counting, Platform: platform}, Context{})
-		return slices.ContainsFunc(found, func(x procedure.Finding) bool { return x.Level == procedure.Warn && x.Code == "consent.areas" })
+		return slices.ContainsFunc(found, func(x procedure.Finding) bool {
+			return x.Level == procedure.Warn && x.Code == "consent.areas"
+		})
 	}
 	require.True(t, warned(AreasExact, rules.ByOwner, ""))
 	require.False(t, warned(AreasExact, rules.ByHousehold, ""))
@@ -158,7 +197,8 @@ func TestAFormAtEveryLimitIsAccepted(t *testing.T) {
 	f.Estate += "区"
 	f.Title += "事"
 	require.Equal(t, []string{
-		finding(procedure.Block, "estate", "请填写小区、楼栋或单元，最多 60 字。"), finding(procedure.Block, "title", "请填写事项名称，最多 60 字。"),
+		finding(procedure.Block, "estate", "请填写小区、楼栋或单元，最多 60 字。"),
+		finding(procedure.Block, "title", "请填写事项名称，最多 60 字。"),
 	}, findingsOf("form.required", Check(f, Context{})))
 }
 
@@ -169,19 +209,28 @@ func TestWhatAFormIsWarnedOf(t *testing.T) {
 		change func(*Form)
 		want   []string
 	}{
-		"nothing":                           {func(*Form) {}, nil},
-		"neither an effect nor a cost":      {func(f *Form) { f.Cost = " " }, []string{"consent.effect"}},
-		"an effect without a cost":          {func(f *Form) { f.Cost, f.Effect = "", "更换保温层" }, nil},
-		"late entry with open totals":       {func(f *Form) { f.LateEntry, f.Hidden = true, &open }, []string{"consent.late_entry"}},
-		"late entry with hidden totals":     {func(f *Form) { f.LateEntry, f.Hidden = true, &hidden }, nil},
-		"late entry with the default":       {func(f *Form) { f.LateEntry = true }, nil},
-		"open totals without late entry":    {func(f *Form) { f.Hidden = &open }, nil},
-		"late entry, open, on the platform": {func(f *Form) { f.LateEntry, f.Hidden, f.Platform = true, &open, "省平台" }, nil},
-		"a platform without a choice":       {func(f *Form) { f.Platform = "省平台" }, nil},
-		"thresholds only":                   {func(f *Form) { f.Areas = AreasThresholds }, nil},
-		"a meeting after a vote of residents": {func(f *Form) {
-			f.LegalKind, f.Rule, f.Proposer, f.AffectsAll = Resident, "seed75.of_all", ByResidents, true
-		}, nil},
+		"nothing":                      {func(*Form) {}, nil},
+		"neither an effect nor a cost": {func(f *Form) { f.Cost = " " }, []string{"consent.effect"}},
+		"an effect without a cost":     {func(f *Form) { f.Cost, f.Effect = "", "更换保温层" }, nil},
+		"late entry with open totals": {
+			func(f *Form) { f.LateEntry, f.Hidden = true, &open },
+			[]string{"consent.late_entry"},
+		},
+		"late entry with hidden totals":  {func(f *Form) { f.LateEntry, f.Hidden = true, &hidden }, nil},
+		"late entry with the default":    {func(f *Form) { f.LateEntry = true }, nil},
+		"open totals without late entry": {func(f *Form) { f.Hidden = &open }, nil},
+		"late entry, open, on the platform": {
+			func(f *Form) { f.LateEntry, f.Hidden, f.Platform = true, &open, "省平台" },
+			nil,
+		},
+		"a platform without a choice": {func(f *Form) { f.Platform = "省平台" }, nil},
+		"thresholds only":             {func(f *Form) { f.Areas = AreasThresholds }, nil},
+		"a meeting after a vote of residents": {
+			func(f *Form) {
+				f.LegalKind, f.Rule, f.Proposer, f.AffectsAll = Resident, "seed75.of_all", ByResidents, true
+			},
+			nil,
+		},
 	} {
 		f := good()
 		f.Cost = "60 万元"
@@ -200,7 +249,9 @@ func TestTheFilerSeesTheRuleAsTheNoticeWillStateIt(t *testing.T) {
 	t.Parallel()
 	rule, err := goodFacts(t).Rule.Notice(rules.ByOwner)
 	require.NoError(t, err)
-	require.Equal(t, []string{finding(procedure.Fine, "rule", "公告将写明："+rule)}, findingsOf("consent.notice", Check(good(), Context{})))
+	require.Equal(t, []string{
+		finding(procedure.Fine, "rule", "公告将写明："+rule),
+	}, findingsOf("consent.notice", Check(good(), Context{})))
 }
 
 func TestAreasAreWithheldOnlyInACountByOwnerThatIsHeldHere(t *testing.T) {

@@ -20,8 +20,8 @@ var formerNotices = []struct {
 	{title: "：决算公告", what: NoticeAccounts, shown: Facts.ResultDisplay},
 }
 
-// ReadFormerNotice completes a notice that an early release recorded without a code. It infers the code and basis from the title,
-// and the minimum display period from the figures pinned in the filing.
+// ReadFormerNotice completes a notice that an early release recorded without a code. It infers the code and basis from
+// the title, and the minimum display period from the figures pinned in the filing.
 func (intake) ReadFormerNotice(f procedure.Filing, notice procedure.Posted) (procedure.Posted, error) {
 	for _, p := range formerNotices {
 		if !strings.HasSuffix(notice.Title, p.title) {
@@ -33,7 +33,8 @@ func (intake) ReadFormerNotice(f procedure.Filing, notice procedure.Posted) (pro
 		}
 		span, basis := p.shown(facts)
 		notice.What, notice.Basis = p.what, basis
-		if least, err := span.Period(f.Figures); err == nil { // without the figure nobody can say that its display is too short
+		// without the figure nobody can say that its display is too short
+		if least, err := span.Period(f.Figures); err == nil {
 			notice.Least = &least
 		}
 		break
@@ -41,13 +42,14 @@ func (intake) ReadFormerNotice(f procedure.Filing, notice procedure.Posted) (pro
 	return notice, nil
 }
 
-// hasFormerProposer reports whether a vote's notice gives the label of a choice for the proposing body, as earlier releases did.
-// A correction must quote those words.
+// hasFormerProposer reports whether a vote's notice gives the label of a choice for the proposing body, as earlier
+// releases did. A correction must quote those words.
 func (f Facts) hasFormerProposer(notice procedure.Posted) bool {
 	return strings.Contains(notice.Blocks().String(), "提议人："+proposers[f.Proposer]+"。")
 }
 
-// namesWhoTakesQueries reports whether the notice of a provisional result names the organiser in its text. Early ones do not.
+// namesWhoTakesQueries reports whether the notice of a provisional result names the organiser in its text.
+// Early ones do not.
 func namesWhoTakesQueries(notice procedure.Posted) bool {
 	return strings.Contains(notice.Blocks().String(), "24:00以前向")
 }

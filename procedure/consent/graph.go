@@ -6,8 +6,10 @@ import (
 )
 
 var (
-	byResidents    = graph.Facts(Facts.IsResidentsVote)
-	byOwners       = graph.Facts(func(f Facts) bool { return f.Organiser == procedure.OwnersCommittee && !f.IsResidentsVote() })
+	byResidents = graph.Facts(Facts.IsResidentsVote)
+	byOwners    = graph.Facts(func(f Facts) bool {
+		return f.Organiser == procedure.OwnersCommittee && !f.IsResidentsVote()
+	})
 	votedHere      = graph.Facts(func(f Facts) bool { return f.Platform == "" })
 	votedElsewhere = graph.Facts(func(f Facts) bool { return f.Platform != "" })
 	withConditions = graph.Facts(func(f Facts) bool { return len(f.Rule.Conditions) > 0 })
@@ -40,12 +42,18 @@ var flowchart = graph.New(
 
 	graph.Wait("opinions", "询异").In(Settle.Segment),
 	graph.Step(Settle).By(organiserTitle).On(Recount, Count.Name).As("重新核对").EndsIf(procedure.Rejected, "没有通过"),
-	graph.Step(Ruling).When("异议成立的", nil).Ends(Annul, VoidState, "表决无效").EndsIf(procedure.Rejected, "没有通过"),
-	graph.Step(Conditions).In(Settle.Segment).When("规则另有条件的", withConditions).Ends(procedure.Object, procedure.Rejected, "没有通过"),
+	graph.Step(Ruling).When("异议成立的", nil).
+		Ends(Annul, VoidState, "表决无效").
+		EndsIf(procedure.Rejected, "没有通过"),
+	graph.Step(Conditions).In(Settle.Segment).
+		When("规则另有条件的", withConditions).
+		Ends(procedure.Object, procedure.Rejected, "没有通过"),
 	graph.Step(Meeting).When("涉及全体居民的", withMeeting).Ends(procedure.Object, procedure.Rejected, "没有通过"),
 	graph.Wait("display", "居务公开").When("居民表决的", byResidents),
 
-	graph.Step(Permit).By(organiserTitle).When("有工程的", withWorks).Ends(procedure.Abandon, procedure.Withdrawn, "不再实施"),
+	graph.Step(Permit).By(organiserTitle).
+		When("有工程的", withWorks).
+		Ends(procedure.Abandon, procedure.Withdrawn, "不再实施"),
 	graph.Step(Works).By(organiserTitle).When("有工程的", withWorks).On(Disclose, Works.Name).As("").
 		Ends(procedure.Abandon, procedure.Withdrawn, "不再实施"),
 	graph.Step(Accounts).By(organiserTitle).When("有工程的", withWorks),

@@ -16,9 +16,16 @@ type intake struct{ polling.Reads }
 func Intake(r polling.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
-		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), ReadFormerNotice: i.ReadFormerNotice,
-		Corrections: corrections(), DraftNotice: procedure.DraftParsed(Facts.draftNotice),
-		WriteNotice: writeNotice, RefusedAnswers: i.RefusedAnswers, Matter: describeMatter, Shows: shownFields(), NameChoices: nameChoices,
+		Check:            procedure.CheckParsed(Parse, i.Check),
+		File:             procedure.FileParsed(Parse, i.File),
+		ReadFormerNotice: i.ReadFormerNotice,
+		Corrections:      corrections(),
+		DraftNotice:      procedure.DraftParsed(Facts.draftNotice),
+		WriteNotice:      writeNotice,
+		RefusedAnswers:   i.RefusedAnswers,
+		Matter:           describeMatter,
+		Shows:            shownFields(),
+		NameChoices:      nameChoices,
 	}
 }
 
@@ -30,7 +37,8 @@ func writeNotice(notice procedure.Posted, form []byte, before []procedure.Event)
 	return writeEnclosure(notice, form, before)
 }
 
-// Check validates a proposed vote, including the waiting period after a failed vote on the same scheme, and plans its timetable.
+// Check validates a proposed vote, including the waiting period after a failed vote on the same scheme, and
+// plans its timetable.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	pack, cal, err := procedure.LoadLaw(ctx, i, who, PackID)
 	if err != nil {
@@ -53,7 +61,9 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 }
 
 // RefusedAnswers refuses to announce a vote whose scheme has failed in another vote since this one was filed.
-func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now time.Time) (map[procedure.Answer]*procedure.Error, error) {
+func (i intake) RefusedAnswers(
+	ctx context.Context, number, stage string, now time.Time,
+) (map[procedure.Answer]*procedure.Error, error) {
 	if stage != Scheme.Name {
 		return nil, nil
 	}
@@ -79,12 +89,15 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, now ti
 	}
 	failed, err := i.loadFailedVotes(ctx, filed.Unit, cal, begun.Pinned.Figures)
 	if blocks := form.checkCoolOff(calendar.DateOf(now), failed); len(blocks) > 0 {
-		return map[procedure.Answer]*procedure.Error{procedure.Submit: procedure.Conflictf(blocks[0].Code, "%s", blocks[0].Message)}, err
+		return map[procedure.Answer]*procedure.Error{
+			procedure.Submit: procedure.Conflictf(blocks[0].Code, "%s", blocks[0].Message),
+		}, err
 	}
 	return nil, err
 }
 
-// describeHost tells an owners' committee how its notices will be signed, since the name is derived from that of the estate.
+// describeHost tells an owners' committee how its notices will be signed, since the name is derived from
+// that of the estate.
 func describeHost(f Form) (out procedure.Findings) {
 	name := f.HostName("", procedure.OwnersCommittee)
 	if name == ownersCommittee {
@@ -118,7 +131,9 @@ func planTimetable(ctx context.Context, t procedure.Timetable, f Form, now time.
 }
 
 // loadFailedVotes returns the unit's failed votes, each with the day from which the same scheme may be voted on again.
-func (i intake) loadFailedVotes(ctx context.Context, unit string, cal *calendar.Calendar, figures map[string]int64) ([]Earlier, error) {
+func (i intake) loadFailedVotes(
+	ctx context.Context, unit string, cal *calendar.Calendar, figures map[string]int64,
+) ([]Earlier, error) {
 	votes, err := i.FailedVotes(ctx, unit)
 	if err != nil {
 		return nil, err
@@ -133,13 +148,21 @@ func (i intake) loadFailedVotes(ctx context.Context, unit string, cal *calendar.
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, Earlier{Number: v.Number, Scheme: v.Title, Content: v.Content, Again: d.Day.AddDays(1), Provisional: v.Provisional})
+		out = append(out, Earlier{
+			Number:      v.Number,
+			Scheme:      v.Title,
+			Content:     v.Content,
+			Again:       d.Day.AddDays(1),
+			Provisional: v.Provisional,
+		})
 	}
 	return out, nil
 }
 
 // File returns the filing and the title of a vote.
-func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
+func (i intake) File(
+	ctx context.Context, form Form, who procedure.Filer, now time.Time,
+) (procedure.Filing, string, error) {
 	pack, err := who.Load(PackID)
 	if err != nil {
 		return procedure.Filing{}, "", err
@@ -165,14 +188,21 @@ func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now ti
 }
 
 // loadProposerName returns the name of the body that proposes a vote. It is empty for a group of people.
-func (i intake) loadProposerName(ctx context.Context, form Form, who procedure.Filer, community string, now time.Time) (string, error) {
+func (i intake) loadProposerName(
+	ctx context.Context, form Form, who procedure.Filer, community string, now time.Time,
+) (string, error) {
 	switch {
 	case form.Proposer == ByCommittee:
 		return form.committeeName(who.Actor.Role), nil
 	case form.Proposer == ByResidents:
 		return community + residentsCommittee, nil
 	case form.Proposer == ByStreet:
-		above, err := i.Holders(ctx, procedure.HolderQuery{District: who.District, Communities: []string{who.Actor.Unit}, Seat: street, Day: calendar.DateOf(now).String()})
+		above, err := i.Holders(ctx, procedure.HolderQuery{
+			District:    who.District,
+			Communities: []string{who.Actor.Unit},
+			Seat:        street,
+			Day:         calendar.DateOf(now).String(),
+		})
 		if err != nil || len(above) == 0 {
 			return "", err
 		}

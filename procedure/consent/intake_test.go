@@ -80,7 +80,9 @@ func finding(level procedure.Weight, field, message string) string {
 
 // failedVote is a vote on the scheme of good() that failed on 20 August. Its 90 days end on 18 November.
 func failedVote(isProvisional bool) []polling.FailedVote {
-	return []polling.FailedVote{{Number: "BJ-1", Title: good().Scheme(), Ended: day("2026-08-20").Start(), Provisional: isProvisional}}
+	return []polling.FailedVote{
+		{Number: "BJ-1", Title: good().Scheme(), Ended: day("2026-08-20").Start(), Provisional: isProvisional},
+	}
 }
 
 const coolOffText = "同一方案在 BJ-1 中未通过，2026年11月19日（周四）起才可以再次表决；方案修改过的，请写明修改后做什么、花多少。"
@@ -97,7 +99,8 @@ func TestOnlyAFinalResultRefusesAFilingDuringTheCoolOff(t *testing.T) {
 		"a provisional result":         {true, "2026-11-18", nil},
 	} {
 		in := Intake(community{failed: failedVote(c.isProvisional)})
-		check, err := in.Check(t.Context(), encode(t, good()), filerIn(procedure.CommunityDirector), day(c.today).Start())
+		check, err := in.Check(t.Context(), encode(t, good()), filerIn(procedure.CommunityDirector),
+			day(c.today).Start())
 		require.NoError(t, err, name)
 		require.Equal(t, c.want, findingsOf("consent.cool_off", check.Findings), name)
 	}
@@ -106,15 +109,20 @@ func TestOnlyAFinalResultRefusesAFilingDuringTheCoolOff(t *testing.T) {
 func TestEvenAProvisionalResultHoldsBackTheNoticeOfTheSameScheme(t *testing.T) {
 	t.Parallel()
 	reads := community{
-		failed: failedVote(true), filed: &procedure.Filed{Form: encode(t, good())},
-		events: []procedure.Event{event(procedure.CaseStarted, procedure.Started{Filing: procedure.Filing{Figures: figures(t)}})},
+		failed: failedVote(true),
+		filed:  &procedure.Filed{Form: encode(t, good())},
+		events: []procedure.Event{
+			event(procedure.CaseStarted, procedure.Started{Filing: procedure.Filing{Figures: figures(t)}}),
+		},
 	}
 	refused := func(stage, today string) map[procedure.Answer]*procedure.Error {
 		answers, err := Intake(reads).RefusedAnswers(t.Context(), "BJ-2", stage, day(today).Start())
 		require.NoError(t, err)
 		return answers
 	}
-	want := map[procedure.Answer]*procedure.Error{procedure.Submit: procedure.Conflictf("consent.cool_off", coolOffText)}
+	want := map[procedure.Answer]*procedure.Error{
+		procedure.Submit: procedure.Conflictf("consent.cool_off", coolOffText),
+	}
 	require.Equal(t, want, refused(Scheme.Name, "2026-11-18"))
 	require.Empty(t, refused(Scheme.Name, "2026-11-19"))
 	require.Empty(t, refused(Roll.Name, "2026-11-18"), "only the notice waits")
@@ -133,14 +141,23 @@ func TestAnOwnersCommitteeIsToldHowItsNoticesAreSigned(t *testing.T) {
 		estate string
 		want   []string
 	}{
-		{role: procedure.OwnersCommittee, estate: "听雨花园3号楼", want: []string{finding(procedure.Fine, "host", "公告和给每户的信落款「听雨花园业主委员会」。")}},
-		{role: procedure.OwnersCommittee, estate: "3号楼", want: []string{finding(procedure.Warn, "host", "看不出是哪个小区的业主委员会。请在小区名称里写上小区，或者填写公告的落款。")}},
+		{
+			role:   procedure.OwnersCommittee,
+			estate: "听雨花园3号楼",
+			want:   []string{finding(procedure.Fine, "host", "公告和给每户的信落款「听雨花园业主委员会」。")},
+		},
+		{
+			role:   procedure.OwnersCommittee,
+			estate: "3号楼",
+			want:   []string{finding(procedure.Warn, "host", "看不出是哪个小区的业主委员会。请在小区名称里写上小区，或者填写公告的落款。")},
+		},
 		{role: procedure.OwnersCommittee, estate: "", want: nil},
 		{role: procedure.CommunityDirector, estate: "听雨花园", want: nil},
 	} {
 		form := good()
 		form.Estate = c.estate
-		check, err := Intake(community{}).Check(t.Context(), encode(t, form), filerIn(c.role), day("2026-11-02").Start())
+		check, err := Intake(community{}).Check(t.Context(), encode(t, form), filerIn(c.role),
+			day("2026-11-02").Start())
 		require.NoError(t, err)
 		require.Equal(t, c.want, findingsOf("consent.host", check.Findings), "%s %s", c.role, c.estate)
 	}
@@ -154,10 +171,12 @@ func TestAVoteOnAPlatformHasNoVotingPeriodInItsTimetable(t *testing.T) {
 	} {
 		form := good()
 		form.Platform = platform
-		check, err := Intake(community{}).Check(t.Context(), encode(t, form), filerIn(procedure.OwnersCommittee), day("2026-09-07").Start())
+		check, err := Intake(community{}).Check(t.Context(), encode(t, form), filerIn(procedure.OwnersCommittee),
+			day("2026-09-07").Start())
 		require.NoError(t, err)
 		require.Equal(t, want, slicex.Map(check.Plan, func(s procedure.PlanStep) string { return s.Title }))
-		require.Equal(t, []string{string(procedure.OwnersCommittee)}, check.Plan[len(want)-1].Who, "the filer organises")
+		require.Equal(t, []string{string(procedure.OwnersCommittee)}, check.Plan[len(want)-1].Who,
+			"the filer organises")
 	}
 }
 
@@ -175,7 +194,8 @@ func TestAFilingPinsItsSignatureItsProxiesAndTheDaysForLateEntry(t *testing.T) {
 	} {
 		form := good()
 		c.change(&form)
-		filing, title, err := Intake(community{}).File(t.Context(), encode(t, form), filerIn(procedure.CommunityDirector), time.Time{})
+		filing, title, err := Intake(community{}).File(t.Context(), encode(t, form),
+			filerIn(procedure.CommunityDirector), time.Time{})
 		require.NoError(t, err, name)
 		facts, err := decodeFacts(filing)
 		require.NoError(t, err, name)
@@ -189,23 +209,33 @@ func TestAFilingPinsItsSignatureItsProxiesAndTheDaysForLateEntry(t *testing.T) {
 func TestTheKindOfVoteSetsItsPeriods(t *testing.T) {
 	t.Parallel()
 	for kind, want := range map[string][]string{
-		Owners278: {AgendaNotice, ResultDisplay}, Resident: {SchemePublicity, Disclosure}, UnitLift: {LiftPublicity, ResultDisplay},
+		Owners278: {AgendaNotice, ResultDisplay},
+		Resident:  {SchemePublicity, Disclosure},
+		UnitLift:  {LiftPublicity, ResultDisplay},
 	} {
 		notice, _ := Facts{LegalKind: kind}.Display()
 		result, _ := Facts{LegalKind: kind}.ResultDisplay()
 		require.Equal(t, want, []string{notice.Figure, result.Figure}, kind)
 	}
-	schedule, err := Hooks(nil).Schedule(procedure.Filing{Figures: figures(t), Facts: encode(t, Facts{LegalKind: Resident})})
+	schedule, err := Hooks(nil).Schedule(procedure.Filing{
+		Figures: figures(t),
+		Facts:   encode(t, Facts{LegalKind: Resident}),
+	})
 	require.NoError(t, err)
-	require.Equal(t, procedure.Schedule{Notice: calendar.Period{N: 7, Unit: calendar.Day}, Voting: calendar.Period{N: 30, Unit: calendar.Day}}, schedule)
+	require.Equal(t, procedure.Schedule{
+		Notice: calendar.Period{N: 7, Unit: calendar.Day},
+		Voting: calendar.Period{N: 30, Unit: calendar.Day},
+	}, schedule)
 	_, err = Facts{}.Schedule(map[string]int64{VotingPeriod: 30})
 	require.ErrorContains(t, err, AgendaNotice)
 }
 
 func TestAVoteOfOwnersIsAnnouncedToTheBodiesThatDoNotOrganiseIt(t *testing.T) {
 	t.Parallel()
-	require.Equal(t, []procedure.Seat{committee, street}, Facts{LegalKind: Owners278, Organiser: procedure.OwnersCommittee}.SeatsToInform())
-	require.Equal(t, []procedure.Seat{street}, Facts{LegalKind: Owners278, Organiser: procedure.CommunityDirector}.SeatsToInform())
+	require.Equal(t, []procedure.Seat{committee, street},
+		Facts{LegalKind: Owners278, Organiser: procedure.OwnersCommittee}.SeatsToInform())
+	require.Equal(t, []procedure.Seat{street},
+		Facts{LegalKind: Owners278, Organiser: procedure.CommunityDirector}.SeatsToInform())
 	require.Empty(t, Facts{LegalKind: Resident, Organiser: procedure.CommunityDirector}.SeatsToInform())
 }
 
@@ -267,7 +297,8 @@ func TestAChangedSchemeMayKeepItsTitle(t *testing.T) {
 	} {
 		form := good()
 		form.Effect, form.Cost = content[0], content[1]
-		check, err := Intake(community{failed: failed}).Check(t.Context(), encode(t, form), filerIn(procedure.CommunityDirector), day("2026-11-18").Start())
+		check, err := Intake(community{failed: failed}).Check(t.Context(), encode(t, form),
+			filerIn(procedure.CommunityDirector), day("2026-11-18").Start())
 		require.NoError(t, err)
 		require.Equal(t, isRefused, len(findingsOf("consent.cool_off", check.Findings)) > 0, content)
 	}

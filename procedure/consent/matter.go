@@ -17,10 +17,12 @@ const (
 )
 
 // partOfEstate matches the end of a place's name that names a building or a stairway: 3号楼2单元, A栋.
-var partOfEstate = regexp.MustCompile(`[\s·，,]*第?[0-9０-９A-Za-z一二三四五六七八九十、至~-]+\s*(号楼|#楼?|栋|幢|座|单元).*$`)
+var partOfEstate = regexp.MustCompile(
+	`[\s·，,]*第?[0-9０-９A-Za-z一二三四五六七八九十、至~-]+\s*(号楼|#楼?|栋|幢|座|单元).*$`,
+)
 
-// HostName returns the name that signs the notices of a vote which the post r of a unit organises. Unless the form gives one, it is
-// the owners' committee of the estate, or the residents' committee of the unit.
+// HostName returns the name that signs the notices of a vote which the post r of a unit organises. Unless the form
+// gives one, it is the owners' committee of the estate, or the residents' committee of the unit.
 func (f Form) HostName(unit string, r procedure.Role) string {
 	switch host := strings.TrimSpace(f.Host); {
 	case host != "":
@@ -31,7 +33,8 @@ func (f Form) HostName(unit string, r procedure.Role) string {
 	return unit + residentsCommittee
 }
 
-// Stage returns s with this vote's organiser and legal basis. In a vote of residents, agreeing at Advice leads to Deliberation.
+// Stage returns s with this vote's organiser and legal basis. In a vote of residents, agreeing at Advice
+// leads to Deliberation.
 func (f Facts) Stage(s procedure.Stage) procedure.Stage {
 	if s.Seat == organiser {
 		s.Seat.Role = f.Organiser
@@ -48,7 +51,10 @@ var disclosure = procedure.Basis{Text: "城市居民委员会组织法（2025年
 
 // residentBases replace the owners' legal bases in a vote of residents, by stage name.
 var residentBases = map[string]procedure.Basis{
-	Advice.Name:         {Text: "城市居民委员会组织法（2025年修订）第三十条：重要事项先经社区党组织研究；期限为本平台设定的 5 日", Tag: "D"},
+	Advice.Name: {
+		Text: "城市居民委员会组织法（2025年修订）第三十条：重要事项先经社区党组织研究；期限为本平台设定的 5 日",
+		Tag:  "D",
+	},
 	Roll.Name:           {Text: "本平台设定：居民（户）清册在表决前核定并公示，比照业主清册", Tag: "D"},
 	RollObjections.Name: {Text: "本平台设定：有异议的，表决前复核并答复，比照业主清册", Tag: "D"},
 	Scheme.Name:         {Text: "本平台设定：居民表决前公示方案 7 日", Tag: "D", Figure: SchemePublicity},
@@ -60,7 +66,8 @@ var residentBases = map[string]procedure.Basis{
 
 const opinions = "opinions" // 询异
 
-// chooseBasis returns the legal basis of the named stage or period. It is ofOwners, unless residents vote and residentBases has one.
+// chooseBasis returns the legal basis of the named stage or period. It is ofOwners, unless residents vote and
+// residentBases has one.
 func (f Facts) chooseBasis(name string, ofOwners procedure.Basis) procedure.Basis {
 	if b, ok := residentBases[name]; ok && f.IsResidentsVote() {
 		return b
@@ -70,10 +77,14 @@ func (f Facts) chooseBasis(name string, ofOwners procedure.Basis) procedure.Basi
 
 // RollDisplay returns how long the roll is displayed before the vote, and the legal basis.
 func (f Facts) RollDisplay() (procedure.Span, procedure.Basis) {
-	return *procedure.Days(RollPublication), f.chooseBasis(Roll.Name, procedure.Basis{Text: "业主大会和业主委员会指导规则（建房〔2009〕274号）：业主身份、面积核定后，在首次会议 15 日前公示", Tag: "T"})
+	return *procedure.Days(RollPublication), f.chooseBasis(Roll.Name, procedure.Basis{
+		Text: "业主大会和业主委员会指导规则（建房〔2009〕274号）：业主身份、面积核定后，在首次会议 15 日前公示",
+		Tag:  "T",
+	})
 }
 
-// Display returns how long the vote's notice is displayed before voting opens, and the legal basis. Both depend on the legal kind.
+// Display returns how long the vote's notice is displayed before voting opens, and the legal basis. Both depend
+// on the legal kind.
 func (f Facts) Display() (procedure.Span, procedure.Basis) {
 	switch f.LegalKind {
 	case Resident:
@@ -81,15 +92,22 @@ func (f Facts) Display() (procedure.Span, procedure.Basis) {
 	case UnitLift:
 		return *procedure.Days(LiftPublicity), procedure.Basis{Text: "本平台设定：加装电梯的方案公示 15 日", Tag: "D"}
 	}
-	return *procedure.Days(AgendaNotice), procedure.Basis{Text: "物业管理条例第十四条：会议召开 15 日前通知全体业主，同时告知居委会", Tag: "T"}
+	return *procedure.Days(AgendaNotice), procedure.Basis{
+		Text: "物业管理条例第十四条：会议召开 15 日前通知全体业主，同时告知居委会",
+		Tag:  "T",
+	}
 }
 
 // Opinions returns how long the provisional result is open to objections (询异), and the legal basis.
 func (f Facts) Opinions() (procedure.Span, procedure.Basis) {
-	return *procedure.Days(ResultOpinions), f.chooseBasis(opinions, procedure.Basis{Text: "本平台设定：初步结果征求业主意见 7 日", Tag: "D"})
+	return *procedure.Days(ResultOpinions), f.chooseBasis(opinions, procedure.Basis{
+		Text: "本平台设定：初步结果征求业主意见 7 日",
+		Tag:  "D",
+	})
 }
 
-// ResultDisplay returns the final result's minimum display period and its basis. No locality can shorten the legal one for residents.
+// ResultDisplay returns the final result's minimum display period and its basis. No locality can shorten the legal
+// one for residents.
 func (f Facts) ResultDisplay() (procedure.Span, procedure.Basis) {
 	if f.IsResidentsVote() {
 		return *procedure.Days(Disclosure), disclosure
@@ -97,8 +115,8 @@ func (f Facts) ResultDisplay() (procedure.Span, procedure.Basis) {
 	return *procedure.Days(ResultDisplay), procedure.Basis{Text: "本平台设定：结果公示不少于 30 日", Tag: "D"}
 }
 
-// SeatsToInform returns the bodies that are notified of the agenda in addition to the owners: the residents' committee (物业管理条例第十四条)
-// unless it organises the vote itself, and the street. A vote of residents has no such duty.
+// SeatsToInform returns the bodies that are notified of the agenda in addition to the owners: the residents' committee
+// (物业管理条例第十四条) unless it organises the vote itself, and the street. A vote of residents has no such duty.
 func (f Facts) SeatsToInform() []procedure.Seat {
 	switch {
 	case f.IsResidentsVote():
@@ -109,8 +127,8 @@ func (f Facts) SeatsToInform() []procedure.Seat {
 	return []procedure.Seat{committee, street}
 }
 
-// Schedule returns the lengths of the notice period and of the voting, from the figures pinned at the start. A vote on an
-// official platform has no voting period here.
+// Schedule returns the lengths of the notice period and of the voting, from the figures pinned at the start. A vote on
+// an official platform has no voting period here.
 func (f Facts) Schedule(figures map[string]int64) (procedure.Schedule, error) {
 	var s procedure.Schedule
 	span, _ := f.Display()

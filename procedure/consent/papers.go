@@ -59,29 +59,41 @@ func (f Facts) RollNotice(r procedure.RollHead, until calendar.Date) procedure.P
 		subjects = "户、居民或表决人"
 	}
 	return procedure.Posted{
-		What: NoticeRoll, Title: f.NoticeTitle(NoticeRoll), Signed: f.Host, Until: until.String(), Objections: until.String(),
+		What:       NoticeRoll,
+		Title:      f.NoticeTitle(NoticeRoll),
+		Signed:     f.Host,
+		Until:      until.String(),
+		Objections: until.String(),
 	}.WithBody(numberChapters(
-		chapter{"公示什么", fmt.Sprintf("清册第 %d 版已核定，现予公示：共 %d 张表决票，%s。按楼栋排列的名单随本公告张贴，姓名、证件号码和电话已隐去。",
-			r.Version, r.Voters, r.Total.Text(f.Options.Counting))},
+		chapter{
+			"公示什么",
+			fmt.Sprintf("清册第 %d 版已核定，现予公示：共 %d 张表决票，%s。按楼栋排列的名单随本公告张贴，姓名、证件号码和电话已隐去。",
+				r.Version, r.Voters, r.Total.Text(f.Options.Counting)),
+		},
 		chapter{"公示到哪天", "公示到" + until.Long() + " 24:00为止。清册有更正的，从更正之日起重新公示。"},
 		chapter{"有异议怎么办", "对" + subjects + "有异议的，请在公示期内向组织者提出，由组织者在表决前复核并答复。"},
-		chapter{"核对", "清册核对码（SHA-256）：" + r.Fingerprint + "。清册改一个字，核对码就不同。"}))
+		chapter{"核对", "清册核对码（SHA-256）：" + r.Fingerprint + "。清册改一个字，核对码就不同。"},
+	))
 }
 
-// VoteNotice returns the notice of a vote (表决公告). frozen is the day on which the roll was frozen, and reveals the text that warns
-// voters of what the published result reveals.
+// VoteNotice returns the notice of a vote (表决公告). frozen is the day on which the roll was frozen, and reveals the
+// text that warns voters of what the published result reveals.
 func (f Facts) VoteNotice(d procedure.Dates, frozen calendar.Date, reveals string) (procedure.Posted, error) {
 	rule, err := f.Rule.Notice(f.Options.Counting)
 	if err != nil {
 		return procedure.Posted{}, err
 	}
-	effect := cmp.Or(strings.TrimSpace(f.Effect+"\n"+f.Cost), "做什么、多少钱、谁出，见随本公告张贴的方案、预算和费用分摊。")
+	effect := cmp.Or(strings.TrimSpace(f.Effect+"\n"+f.Cost),
+		"做什么、多少钱、谁出，见随本公告张贴的方案、预算和费用分摊。")
 	after := f.describeChoiceReaders(reveals) + "先公布初步统计结果，听取意见、答复异议以后，再公布最终结果。"
 	if f.Meeting {
 		after += "事项涉及全体居民，表决通过以后由居民会议或者居民代表会议决定。"
 	}
 	return procedure.Posted{
-		What: NoticeVote, Title: f.NoticeTitle(NoticeVote), Signed: f.Host, Until: d.Notice.Day.String(),
+		What:   NoticeVote,
+		Title:  f.NoticeTitle(NoticeVote),
+		Signed: f.Host,
+		Until:  d.Notice.Day.String(),
 	}.WithBody(numberChapters(
 		chapter{"表决什么", f.Question + "\n提议人：" + f.ProposedBy() + "。"},
 		chapter{"通过后做什么、多少钱、谁出", effect},
@@ -121,8 +133,11 @@ func (f Facts) describeVotingMethods() string {
 		"3. 不方便的，请工作人员带表决票上门。",
 	}
 	if f.EntryDays > 0 {
-		lines = append(lines, fmt.Sprintf("纸质票和入户票须在截止以前交到。按时交到的，由两名工作人员至迟在截止次日起 %d 日内录入（次日当天不计），录完才开票；"+
-			"截止后录入的张数随结果公布。已在网上表决又交纸质票的，以网上的为准，本人签字确认以纸质票为准的除外。", f.EntryDays))
+		lines = append(lines, fmt.Sprintf(
+			"纸质票和入户票须在截止以前交到。按时交到的，由两名工作人员至迟在截止次日起 %d 日内录入（次日当天不计），录完才开票；"+
+				"截止后录入的张数随结果公布。已在网上表决又交纸质票的，以网上的为准，本人签字确认以纸质票为准的除外。",
+			f.EntryDays,
+		))
 	}
 	if f.Revisable {
 		lines = append(lines, "网上表决截止前可以更改，以最后一次为准。")
@@ -143,8 +158,9 @@ func (f Facts) describeVotingMethods() string {
 // ChoiceReaders names, for voters, everybody who can read their choice: the organisers, the witnesses and the auditor.
 const ChoiceReaders = "社区书记和主任、业委会、监票人、街道和审计"
 
-// describeChoiceReaders returns a paragraph on who can read a voter's choice and when, followed by the warning text reveals. An empty
-// reveals selects the legacy wording, for replay. On an official platform, or with unsealed ballots, it returns only reveals.
+// describeChoiceReaders returns a paragraph on who can read a voter's choice and when, followed by the warning text
+// reveals. An empty reveals selects the legacy wording, for replay. On an official platform, or with unsealed ballots,
+// it returns only reveals.
 func (f Facts) describeChoiceReaders(reveals string) string {
 	if !f.Sealed || f.Platform != "" {
 		return reveals
@@ -163,22 +179,33 @@ func (f Facts) describeChoiceReaders(reveals string) string {
 	return "表决期间和截止以后，" + ChoiceReaders + "都可以随时查看各选项的票数和每户选了什么。\n" + reveals + "\n"
 }
 
-// ProvisionalResultNotice returns the notice of the provisional result (初步统计结果). until is the last day for objections.
+// ProvisionalResultNotice returns the notice of the provisional result (初步统计结果). until is the last
+// day for objections.
 func (f Facts) ProvisionalResultNotice(tally, until string) procedure.Posted {
 	last, _ := calendar.ParseDate(until) // it is empty only if the case is over, and then nothing is published
 	return procedure.Posted{
-		What: NoticeProvisional, Title: f.NoticeTitle(NoticeProvisional), Signed: f.Host, Until: until, Objections: until,
-		Text: "初步统计结果：" + tally + "。对结果有异议的，请在" + last.Long() + " 24:00以前向" + cmp.Or(f.Host, "组织者") + "提出。",
+		What:       NoticeProvisional,
+		Title:      f.NoticeTitle(NoticeProvisional),
+		Signed:     f.Host,
+		Until:      until,
+		Objections: until,
+		Text: "初步统计结果：" + tally + "。对结果有异议的，请在" + last.Long() + " 24:00以前向" +
+			cmp.Or(f.Host, "组织者") + "提出。",
 	}
 }
 
-// ResultNotice returns the notice of the final result. tally is the result as text, and until the last day of the display.
+// ResultNotice returns the notice of the final result. tally is the result as text, and until the last
+// day of the display.
 func (f Facts) ResultNotice(tally, until string) procedure.Posted {
 	remedy := "业主认为决定侵害其合法权益的，可以自知道之日起一年内请求人民法院撤销（民法典第二百八十条）。"
 	if f.IsResidentsVote() {
 		remedy = "决定违反法律、法规的，区、街道可以责令改正（城市居民委员会组织法（2025年修订）第三十一条）。"
 	}
 	return procedure.Posted{
-		What: NoticeResult, Title: f.NoticeTitle(NoticeResult), Signed: f.Host, Until: until, Text: "表决结果：" + tally + "。" + remedy,
+		What:   NoticeResult,
+		Title:  f.NoticeTitle(NoticeResult),
+		Signed: f.Host,
+		Until:  until,
+		Text:   "表决结果：" + tally + "。" + remedy,
 	}
 }

@@ -6,8 +6,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// The notices of votes that were already past the stage when notices got dates and the figures of the roll. A case replays on
-// today's code and its events are compared with the recorded ones, so these texts must not change while such a case may run.
+// The notices of votes that were already past the stage when notices got dates and the figures of the roll. A case
+// replays on today's code and its events are compared with the recorded ones, so these texts must not change while
+// such a case may run.
 
 // formerReadBy is in the notices that were published before rolls were analysed. It is only ever replayed.
 const formerReadBy = "截止以后，组织者和审计可以查看每户的选择，用来核对。对外公布的名单和票表，看不出谁选了什么。\n"
@@ -15,17 +16,25 @@ const formerReadBy = "截止以后，组织者和审计可以查看每户的选�
 // formerReadEarly precedes formerReadBy in a poll that shows running totals.
 const formerReadEarly = "表决截止以前，组织者可以随时查看各选项的票数和每户选了什么。"
 
-// BareRollNotice returns the legacy roll notice without totals, for replay. until and objections are the last days to display and object.
+// BareRollNotice returns the legacy roll notice without totals, for replay. until and objections are the last days to
+// display and object.
 func (f Facts) BareRollNotice(until, objections string) procedure.Posted {
 	subjects := "单元、面积、业主或表决人"
 	if f.IsResidentsVote() {
 		subjects = "户、居民或表决人"
 	}
-	return procedure.Posted{What: NoticeRoll, Title: f.NoticeTitle(NoticeRoll), Until: until, Objections: objections,
-		Text: "清册已核定，现予公示。对" + subjects + "有异议的，请在公示期内向组织者提出，由组织者在表决前复核并答复。"}
+	return procedure.Posted{
+		What:       NoticeRoll,
+		Title:      f.NoticeTitle(NoticeRoll),
+		Until:      until,
+		Objections: objections,
+		Text: "清册已核定，现予公示。对" + subjects +
+			"有异议的，请在公示期内向组织者提出，由组织者在表决前复核并答复。",
+	}
 }
 
-// UndatedVoteNotice returns the legacy vote notice without voting dates, for replay. until is the last day of its display.
+// UndatedVoteNotice returns the legacy vote notice without voting dates, for replay. until is the last
+// day of its display.
 func (f Facts) UndatedVoteNotice(until string) (procedure.Posted, error) {
 	rule, err := f.Rule.Notice(f.Options.Counting)
 	if err != nil {
@@ -47,6 +56,10 @@ func (f Facts) UndatedVoteNotice(until string) (procedure.Posted, error) {
 	if !f.IsResidentsVote() {
 		more += "表决票无法送达的，在小区内公告（业主大会和业主委员会指导规则第二十二条）。"
 	}
-	return procedure.Posted{What: NoticeVote, Title: f.NoticeTitle(NoticeVote), Until: until,
-		Text: fmt.Sprintf("提议人：%s。表决问题：「%s」。%s%s", f.ProposedBy(), f.Question, rule, more)}, nil
+	return procedure.Posted{
+		What:  NoticeVote,
+		Title: f.NoticeTitle(NoticeVote),
+		Until: until,
+		Text:  fmt.Sprintf("提议人：%s。表决问题：「%s」。%s%s", f.ProposedBy(), f.Question, rule, more),
+	}, nil
 }

@@ -24,7 +24,8 @@ func figures(t *testing.T) map[string]int64 {
 	return figs
 }
 
-// The notice names the days on which people vote: from the end of the notice, for thirty days, both ends as people say them.
+// The notice names the days on which people vote: from the end of the notice, for thirty days, both
+// ends as people say them.
 func TestNoticePaper(t *testing.T) {
 	t.Parallel()
 	form := good()
@@ -68,7 +69,12 @@ func TestPaper_OfEachStage(t *testing.T) {
 	filed := procedure.Filing{Figures: figures(t)}
 	filed.Facts, err = json.Marshal(facts)
 	require.NoError(t, err)
-	on := procedure.NoticeInputs{Now: day("2026-11-02").Start(), Calendar: calendar.Official(), Roll: &procedure.RollHead{}, Tally: "通过"}
+	on := procedure.NoticeInputs{
+		Now:      day("2026-11-02").Start(),
+		Calendar: calendar.Official(),
+		Roll:     &procedure.RollHead{},
+		Tally:    "通过",
+	}
 	for stage, want := range map[string][]any{
 		Roll.Name:           {procedure.Publish, NoticeRoll, "2026-11-17"},
 		RollObjections.Name: {Renew, NoticeRoll, "2026-11-17"},
@@ -89,13 +95,30 @@ func (oneHolder) Holders(context.Context, procedure.HolderQuery) ([]procedure.Ho
 	return []procedure.Holder{{UnitName: "社区"}}, nil
 }
 
-// Owners get 15 days' notice and residents 7; both have 7 days to object to the count. A period never ends on a day off.
+// Owners get 15 days' notice and residents 7; both have 7 days to object to the count. A period never
+// ends on a day off.
 func TestPlan_WhoActsUntilWhen(t *testing.T) {
 	t.Parallel()
 	const display = "在小区公示，接受异议"
 	for kind, want := range map[string][]string{
-		Owners278: {"社区 09-14", display + " 09-29", "在小区公示 10-15", "全体业主 11-16", "社区 11-20", display + " 11-27", "社区 12-01"},
-		Resident:  {"社区 09-14", display + " 09-29", "在小区公示 10-08", "居民（户） 11-09", "社区 11-13", display + " 11-20", "社区 11-24"},
+		Owners278: {
+			"社区 09-14",
+			display + " 09-29",
+			"在小区公示 10-15",
+			"全体业主 11-16",
+			"社区 11-20",
+			display + " 11-27",
+			"社区 12-01",
+		},
+		Resident: {
+			"社区 09-14",
+			display + " 09-29",
+			"在小区公示 10-08",
+			"居民（户） 11-09",
+			"社区 11-13",
+			display + " 11-20",
+			"社区 11-24",
+		},
 	} {
 		table := procedure.Timetable{Seats: oneHolder{}, Calendar: calendar.Official(), Figures: figures(t)}
 		steps, err := planTimetable(t.Context(), table, Form{LegalKind: kind}, day("2026-09-07").Start())
@@ -161,7 +184,12 @@ func TestTheNoticeOfARollHasItsTotalsAndItsLastDay(t *testing.T) {
 		{Resident, rules.ByHousehold, "87 户", "户、居民或表决人"},
 	} {
 		facts := Facts{LegalKind: c.kind, Options: rules.RollOptions{Counting: c.counting}}
-		roll := procedure.RollHead{Version: 2, Voters: 87, Total: rules.Weight{Heads: 87, Area: 8000_00}, Fingerprint: "ab12"}
+		roll := procedure.RollHead{
+			Version:     2,
+			Voters:      87,
+			Total:       rules.Weight{Heads: 87, Area: 8000_00},
+			Fingerprint: "ab12",
+		}
 		notice := facts.RollNotice(roll, day("2026-11-17"))
 		require.Equal(t, "2026-11-17", notice.Objections)
 		require.Equal(t, "一、公示什么\n清册第 2 版已核定，现予公示：共 87 张表决票，"+c.total+"。按楼栋排列的名单随本公告张贴，姓名、证件号码和电话已隐去。\n\n"+
@@ -173,7 +201,10 @@ func TestTheNoticeOfARollHasItsTotalsAndItsLastDay(t *testing.T) {
 
 func TestEachSettingAddsItsSentenceToTheNoticeOfAVote(t *testing.T) {
 	t.Parallel()
-	dates := procedure.Dates{Notice: calendar.Deadline{Day: day("2026-11-17"), Due: day("2026-11-17").End()}, Voting: &calendar.Deadline{Day: day("2026-12-17")}}
+	dates := procedure.Dates{
+		Notice: calendar.Deadline{Day: day("2026-11-17"), Due: day("2026-11-17").End()},
+		Voting: &calendar.Deadline{Day: day("2026-12-17")},
+	}
 	text := func(facts Facts) string {
 		notice, err := facts.VoteNotice(dates, day("2026-11-02"), "公布票数。")
 		require.NoError(t, err)
@@ -254,8 +285,11 @@ func TestAStageWithoutItsRollOrItsTallyHasNoPreview(t *testing.T) {
 func TestThePreviewOfAVoteHasTheDaysThatTheOrganiserHasChosen(t *testing.T) {
 	t.Parallel()
 	filed := procedure.Filing{Figures: figures(t), Facts: encode(t, goodFacts(t))}
-	on := procedure.NoticeInputs{Now: day("2026-11-02").Start(), Calendar: calendar.Official(),
-		Days: procedure.VotingDays{First: day("2026-11-20"), Last: day("2026-12-04")}}
+	on := procedure.NoticeInputs{
+		Now:      day("2026-11-02").Start(),
+		Calendar: calendar.Official(),
+		Days:     procedure.VotingDays{First: day("2026-11-20"), Last: day("2026-12-04")},
+	}
 	paper, _, err := Hooks(nil).Paper(filed, Scheme.Name, on, "")
 	require.NoError(t, err)
 	require.Contains(t, paper.Text, "2026年11月20日（周五） 00:00 至 2026年12月4日（周五） 24:00。")

@@ -15,9 +15,11 @@ func Hooks(r polling.Reads) polling.Hooks {
 	return polling.Hooks{Paper: i.PreviewNotice, Schedule: i.Schedule}
 }
 
-// PreviewNotice returns the notice that answering a stage now would publish, and the answer that publishes it. The notice is nil
-// if the stage publishes none, or its roll or tally is missing.
-func (intake) PreviewNotice(filed procedure.Filing, stage string, on procedure.NoticeInputs, reveals string) (*procedure.Posted, procedure.Answer, error) {
+// PreviewNotice returns the notice that answering a stage now would publish, and the answer that publishes it. The
+// notice is nil if the stage publishes none, or its roll or tally is missing.
+func (intake) PreviewNotice(
+	filed procedure.Filing, stage string, on procedure.NoticeInputs, reveals string,
+) (*procedure.Posted, procedure.Answer, error) {
 	f, err := decodeFacts(filed)
 	if err != nil {
 		return nil, "", err

@@ -23,29 +23,38 @@ const (
 )
 
 var proposers = map[string]string{
-	ByCommittee: "业委会或者物管会", ByResidents: "居委会", ByPetition: "业主联名", ByStreet: "街道办事处、乡镇人民政府",
-	ByUnitOwners: "本单元、本楼栋的业主", ByPeople: "居民、居民小组", ByGrid: "网格", ByLocalUnit: "驻区单位",
+	ByCommittee:  "业委会或者物管会",
+	ByResidents:  "居委会",
+	ByPetition:   "业主联名",
+	ByStreet:     "街道办事处、乡镇人民政府",
+	ByUnitOwners: "本单元、本楼栋的业主",
+	ByPeople:     "居民、居民小组",
+	ByGrid:       "网格",
+	ByLocalUnit:  "驻区单位",
 }
 
-// allowedProposers lists who may propose a vote of each legal kind (业主: 指导规则, with 居委会 where there is no 业委会; 居民: 议题征集;
-// 加梯: those with a direct interest).
+// allowedProposers lists who may propose a vote of each legal kind (业主: 指导规则, with 居委会 where there is no
+// 业委会; 居民: 议题征集; 加梯: those with a direct interest).
 var allowedProposers = map[string][]string{
 	Owners278: {ByCommittee, ByPetition, ByResidents, ByStreet},
 	Resident:  {ByResidents, ByPeople, ByGrid, ByLocalUnit},
 	UnitLift:  {ByUnitOwners, ByCommittee, ByResidents},
 }
 
-// maxPetitionArea is the largest area of all owners together, in 0.01 m²: a hundred of the largest units that a roll takes.
+// maxPetitionArea is the largest area of all owners together, in 0.01 m²: a hundred of the largest units
+// that a roll takes.
 const maxPetitionArea = 100_000_000_000
 
-// parsePetition returns the head counts and areas of a petition's signers and of all owners, and a finding for each invalid value.
+// parsePetition returns the head counts and areas of a petition's signers and of all owners, and a finding for
+// each invalid value.
 func (f Form) parsePetition() (p rules.Petition, faults procedure.Findings) {
 	for _, n := range []struct {
 		field, name string
 		value       int64
 		into        *int64
 	}{
-		{field: "petition_heads", name: "联名业主人数", value: f.PetitionHeads, into: &p.Signed.Heads}, {field: "petition_all_heads", name: "全体业主人数", value: f.PetitionAllHeads, into: &p.All.Heads},
+		{field: "petition_heads", name: "联名业主人数", value: f.PetitionHeads, into: &p.Signed.Heads},
+		{field: "petition_all_heads", name: "全体业主人数", value: f.PetitionAllHeads, into: &p.All.Heads},
 	} {
 		*n.into = n.value
 		if n.value <= 0 {
@@ -56,7 +65,8 @@ func (f Form) parsePetition() (p rules.Petition, faults procedure.Findings) {
 		field, name, text string
 		into              *int64
 	}{
-		{field: "petition_area", name: "联名业主的专有部分面积", text: f.PetitionArea, into: &p.Signed.Area}, {field: "petition_all_area", name: "全体业主的专有部分面积", text: f.PetitionAllArea, into: &p.All.Area},
+		{field: "petition_area", name: "联名业主的专有部分面积", text: f.PetitionArea, into: &p.Signed.Area},
+		{field: "petition_all_area", name: "全体业主的专有部分面积", text: f.PetitionAllArea, into: &p.All.Area},
 	} {
 		if a.text == "" {
 			faults.Block("consent.petition", a.field, "业主联名提议，请填写%s。", a.name)
@@ -70,8 +80,8 @@ func (f Form) parsePetition() (p rules.Petition, faults procedure.Findings) {
 	return p, faults
 }
 
-// checkProposer checks that the proposer may propose this kind of vote, and that an owners' petition has enough signers. either
-// means that the petition needs only the required share of owners or of area, not both.
+// checkProposer checks that the proposer may propose this kind of vote, and that an owners' petition has enough
+// signers. either means that the petition needs only the required share of owners or of area, not both.
 func (f Form) checkProposer(either bool) []procedure.Finding {
 	say := func(level procedure.Weight, code, field, message string) []procedure.Finding {
 		return []procedure.Finding{{Level: level, Code: code, Field: field, Message: message}}
@@ -82,8 +92,10 @@ func (f Form) checkProposer(either bool) []procedure.Finding {
 		return say(procedure.Block, "consent.proposer", "proposer", "请选择提议人。")
 	case allowed != nil && !slices.Contains(allowed, f.Proposer):
 		names := slicex.Map(allowed, func(by string) string { return proposers[by] })
-		return say(procedure.Block, "consent.proposer", "proposer", "这种表决的提议人可以是："+strings.Join(names, "；")+"。")
-	case f.Proposer != ByPetition && (f.PetitionHeads != 0 || f.PetitionAllHeads != 0 || f.PetitionArea != "" || f.PetitionAllArea != ""):
+		return say(procedure.Block, "consent.proposer", "proposer",
+			"这种表决的提议人可以是："+strings.Join(names, "；")+"。")
+	case f.Proposer != ByPetition &&
+		(f.PetitionHeads != 0 || f.PetitionAllHeads != 0 || f.PetitionArea != "" || f.PetitionAllArea != ""):
 		return say(procedure.Block, "consent.petition", "proposer", "联名的人数和面积只在业主联名提议时填写。")
 	case f.Proposer != ByPetition:
 		return nil

@@ -56,15 +56,51 @@ func TestCheck_Petition(t *testing.T) {
 		field  string
 		says   string
 	}{
-		"one owner short":           {change: func(f *Form) { f.PetitionHeads = 17 }, field: "petition_heads", says: "联名 17 人，占 90 人的 18.88%（17/90），不足 20%"},
-		"0.01 m² short":             {change: func(f *Form) { f.PetitionArea = "1439.99" }, field: "petition_area", says: "联名面积 1,439.99 平方米，占 7,200.00 平方米的 19.99%（1,439.99/7,200.00 平方米），不足 20%"},
-		"nobody counted":            {change: func(f *Form) { f.PetitionHeads = 0 }, field: "petition_heads", says: "请填写联名业主人数"},
-		"a negative number":         {change: func(f *Form) { f.PetitionAllHeads = -90 }, field: "petition_all_heads", says: "请填写全体业主人数，须大于零"},
-		"no area":                   {change: func(f *Form) { f.PetitionArea = "" }, field: "petition_area", says: "请填写联名业主的专有部分面积"},
-		"an area of three decimals": {change: func(f *Form) { f.PetitionArea = "1440.001" }, field: "petition_area", says: "小数多于两位"},
-		"an area with a comma":      {change: func(f *Form) { f.PetitionAllArea = "7,200" }, field: "petition_all_area", says: "不是数字"},
-		"an area beyond all":        {change: func(f *Form) { f.PetitionAllArea = "99999999999999999999" }, field: "petition_all_area", says: "面积过大"},
-		"more than there are":       {change: func(f *Form) { f.PetitionHeads = 91 }, field: "petition_heads", says: "联名业主的人数多于全体业主"},
+		"one owner short": {
+			change: func(f *Form) { f.PetitionHeads = 17 },
+			field:  "petition_heads",
+			says:   "联名 17 人，占 90 人的 18.88%（17/90），不足 20%",
+		},
+		"0.01 m² short": {
+			change: func(f *Form) { f.PetitionArea = "1439.99" },
+			field:  "petition_area",
+			says:   "联名面积 1,439.99 平方米，占 7,200.00 平方米的 19.99%（1,439.99/7,200.00 平方米），不足 20%",
+		},
+		"nobody counted": {
+			change: func(f *Form) { f.PetitionHeads = 0 },
+			field:  "petition_heads",
+			says:   "请填写联名业主人数",
+		},
+		"a negative number": {
+			change: func(f *Form) { f.PetitionAllHeads = -90 },
+			field:  "petition_all_heads",
+			says:   "请填写全体业主人数，须大于零",
+		},
+		"no area": {
+			change: func(f *Form) { f.PetitionArea = "" },
+			field:  "petition_area",
+			says:   "请填写联名业主的专有部分面积",
+		},
+		"an area of three decimals": {
+			change: func(f *Form) { f.PetitionArea = "1440.001" },
+			field:  "petition_area",
+			says:   "小数多于两位",
+		},
+		"an area with a comma": {
+			change: func(f *Form) { f.PetitionAllArea = "7,200" },
+			field:  "petition_all_area",
+			says:   "不是数字",
+		},
+		"an area beyond all": {
+			change: func(f *Form) { f.PetitionAllArea = "99999999999999999999" },
+			field:  "petition_all_area",
+			says:   "面积过大",
+		},
+		"more than there are": {
+			change: func(f *Form) { f.PetitionHeads = 91 },
+			field:  "petition_heads",
+			says:   "联名业主的人数多于全体业主",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -102,7 +138,10 @@ func TestFacts_PinTheProposal(t *testing.T) {
 	t.Parallel()
 	facts, err := petition().Facts(procedure.Actor{Role: procedure.OwnersCommittee}, 0)
 	require.NoError(t, err)
-	require.Equal(t, &rules.Petition{Signed: rules.Weight{Heads: 18, Area: 144_000}, All: rules.Weight{Heads: 90, Area: 720_000}}, facts.Petition)
+	require.Equal(t, &rules.Petition{
+		Signed: rules.Weight{Heads: 18, Area: 144_000},
+		All:    rules.Weight{Heads: 90, Area: 720_000},
+	}, facts.Petition)
 	require.Equal(t, "业主联名，18 人（全体 90 人）、1,440.00 平方米（全体 7,200.00 平方米）", facts.ProposedBy())
 	f := petition()
 	f.PetitionArea = "很多"
@@ -110,7 +149,8 @@ func TestFacts_PinTheProposal(t *testing.T) {
 	require.Error(t, err)
 }
 
-// What residents decide stands on their own law: nothing of it names the law of owners, and what the law fixes is fixed.
+// What residents decide stands on their own law: nothing of it names the law of owners, and what the
+// law fixes is fixed.
 func TestFacts_BasisOfResidents(t *testing.T) {
 	t.Parallel()
 	residents := Facts{LegalKind: Resident, Organiser: procedure.CommunityDirector}
@@ -123,12 +163,15 @@ func TestFacts_BasisOfResidents(t *testing.T) {
 	require.Contains(t, residents.Stage(Accounts).Basis.Text, "居务公开")
 	require.Equal(t, []string{"deliberation"}, residents.Stage(Advice).Options[0].Then)
 	require.Equal(t, []string{"roll"}, owners.Stage(Advice).Options[0].Then, "the definition is not changed")
-	require.Equal(t, procedure.CommunityDirector, owners.Stage(Meeting).Seat.Role, "the residents' committee convenes, whoever organises")
+	require.Equal(t, procedure.CommunityDirector, owners.Stage(Meeting).Seat.Role,
+		"the residents' committee convenes, whoever organises")
 
 	pack, err := rules.Load(PackID)
 	require.NoError(t, err)
 	for _, f := range []Facts{residents, owners} {
-		for _, shown := range []func() (procedure.Span, procedure.Basis){f.RollDisplay, f.Display, f.Opinions, f.ResultDisplay} {
+		for _, shown := range []func() (procedure.Span, procedure.Basis){
+			f.RollDisplay, f.Display, f.Opinions, f.ResultDisplay,
+		} {
 			span, basis := shown()
 			figure, err := pack.Figure(span.Figure)
 			require.NoError(t, err)
@@ -138,7 +181,13 @@ func TestFacts_BasisOfResidents(t *testing.T) {
 	}
 	span, basis := residents.ResultDisplay()
 	require.Equal(t, "T", basis.Tag)
-	_, err = pack.Override(rules.Change{Key: span.Figure, Value: 14, By: "示例-孙一", Reason: "缩短", At: day("2026-11-22").Start()})
+	_, err = pack.Override(rules.Change{
+		Key:    span.Figure,
+		Value:  14,
+		By:     "示例-孙一",
+		Reason: "缩短",
+		At:     day("2026-11-22").Start(),
+	})
 	require.ErrorIs(t, err, &rules.Error{Code: rules.CodeFigureFixed})
 }
 
@@ -150,7 +199,12 @@ func TestParse_Petition(t *testing.T) {
 	f, err := Parse(raw)
 	require.NoError(t, err)
 	require.Equal(t, petition(), f)
-	for _, bad := range []string{`"petition_area":1440.5`, `"petition_heads":18.5`, `"petition_heads":99999999999999999999`, `"petition_heads":"18"`} {
+	for _, bad := range []string{
+		`"petition_area":1440.5`,
+		`"petition_heads":18.5`,
+		`"petition_heads":99999999999999999999`,
+		`"petition_heads":"18"`,
+	} {
 		_, err := Parse([]byte(`{"animal":"OWNER_278",` + bad + `}`))
 		require.Error(t, err, bad)
 	}
@@ -159,7 +213,12 @@ func TestParse_Petition(t *testing.T) {
 func TestEachFigureOfAPetitionIsRefusedForAnotherProposer(t *testing.T) {
 	t.Parallel()
 	want := []string{finding(procedure.Block, "proposer", "联名的人数和面积只在业主联名提议时填写。")}
-	for _, f := range []Form{{PetitionHeads: 18}, {PetitionAllHeads: 90}, {PetitionArea: "1440"}, {PetitionAllArea: "7200"}} {
+	for _, f := range []Form{
+		{PetitionHeads: 18},
+		{PetitionAllHeads: 90},
+		{PetitionArea: "1440"},
+		{PetitionAllArea: "7200"},
+	} {
 		f.Proposer = ByCommittee
 		require.Equal(t, want, findingsOf("consent.petition", f.checkProposer(false)), "%+v", f)
 	}
@@ -172,7 +231,9 @@ func TestAWrongProposerIsToldWhoMayPropose(t *testing.T) {
 		UnitLift:  "本单元、本楼栋的业主；业委会或者物管会；居委会",
 	} {
 		found := Form{LegalKind: kind, Proposer: ByGrid}.checkProposer(false)
-		require.Equal(t, []string{finding(procedure.Block, "proposer", "这种表决的提议人可以是："+names+"。")}, findingsOf("consent.proposer", found))
+		require.Equal(t, []string{
+			finding(procedure.Block, "proposer", "这种表决的提议人可以是："+names+"。"),
+		}, findingsOf("consent.proposer", found))
 	}
 }
 
@@ -206,7 +267,8 @@ func TestTheProposingBodyIsNamed(t *testing.T) {
 		var form Form
 		require.NoError(t, json.Unmarshal([]byte(tc.form), &form))
 		who := procedure.Filer{Actor: procedure.Actor{Role: tc.organiser}}
-		name, err := intake{communityIn{street: tc.street}}.loadProposerName(t.Context(), form, who, "听雨社区", time.Time{})
+		name, err := intake{communityIn{street: tc.street}}.loadProposerName(t.Context(), form, who,
+			"听雨社区", time.Time{})
 		require.NoError(t, err)
 		require.Equal(t, tc.want, name, tc.form)
 	}

@@ -21,17 +21,40 @@ const VoidState = procedure.Revoked
 // Ruling is the stage in which the street decides on an upheld objection. The filer and all staff of the organising
 // community are recused from it, and so is anybody else who has answered one of the organiser's tasks.
 var Ruling = procedure.Stage{
-	Name: polling.RulingStage, Title: "认定表决效力", Segment: "结果", Does: "决定结果有效还是表决无效", Binding: true,
-	Basis: procedure.Basis{Text: "本平台设定：对结果的异议成立的，由街道决定结果是否有效，组织者不得自行决定", Tag: "D"},
-	Seat:  street, EscalateTo: procedure.Seat{Role: procedure.StreetHead, Where: procedure.AtStreets},
-	Undated: "没有统一的期限；决定以前不公布最终结果，项目不得启动", Reviews: []string{},
+	Name:    polling.RulingStage,
+	Title:   "认定表决效力",
+	Segment: "结果",
+	Does:    "决定结果有效还是表决无效",
+	Binding: true,
+	Basis: procedure.Basis{
+		Text: "本平台设定：对结果的异议成立的，由街道决定结果是否有效，组织者不得自行决定",
+		Tag:  "D",
+	},
+	Seat:       street,
+	EscalateTo: procedure.Seat{Role: procedure.StreetHead, Where: procedure.AtStreets},
+	Undated:    "没有统一的期限；决定以前不公布最终结果，项目不得启动",
+	Reviews:    []string{},
 	RecusalRule: procedure.RecusalRule{
-		Confirms: []string{Roll.Name, RollObjections.Name, Scheme.Name, Count.Name, Certify.Name, Settle.Name}, Approves: true,
+		Confirms: []string{Roll.Name, RollObjections.Name, Scheme.Name, Count.Name, Certify.Name, Settle.Name},
+		Approves: true,
 	},
 	Options: []procedure.Option{
-		{Answer: procedure.Keep, Label: "结果有效，公布理由和最终结果", Said: "结果有效", Requires: polling.OnUpheldObjection,
-			Effect: procedure.Forward, Opinion: true},
-		{Answer: Annul, Label: "表决无效，公布理由", Said: "表决无效", Effect: procedure.Stop, Opinion: true, Danger: true},
+		{
+			Answer:   procedure.Keep,
+			Label:    "结果有效，公布理由和最终结果",
+			Said:     "结果有效",
+			Requires: polling.OnUpheldObjection,
+			Effect:   procedure.Forward,
+			Opinion:  true,
+		},
+		{
+			Answer:  Annul,
+			Label:   "表决无效，公布理由",
+			Said:    "表决无效",
+			Effect:  procedure.Stop,
+			Opinion: true,
+			Danger:  true,
+		},
 	},
 }
 
@@ -42,13 +65,16 @@ func (f Facts) RulingNotice(answer procedure.Answer, signed, until string) proce
 		decision = "本次表决无效，初步统计结果作废，项目不得据此启动。同一方案可以重新表决，不受间隔期限制。"
 	}
 	return procedure.Posted{
-		What: polling.RulingNotice, Title: f.NoticeTitle(polling.RulingNotice), Signed: signed, Until: until,
-		Text: "对本次表决初步统计结果的异议成立。经" + signed + "审查，决定：" + decision,
+		What:   polling.RulingNotice,
+		Title:  f.NoticeTitle(polling.RulingNotice),
+		Signed: signed,
+		Until:  until,
+		Text:   "对本次表决初步统计结果的异议成立。经" + signed + "审查，决定：" + decision,
 	}
 }
 
-// writeRulingGround returns the reason that the street gave with its ruling, for the notice of that ruling. It is always
-// published, and the notice encloses it so that the public page follows a correction.
+// writeRulingGround returns the reason that the street gave with its ruling, for the notice of that ruling. It is
+// always published, and the notice encloses it so that the public page follows a correction.
 func writeRulingGround(notice procedure.Posted, before []procedure.Event) (procedure.Content, error) {
 	var past procedure.History
 	if err := past.Fold(before, nil); err != nil {

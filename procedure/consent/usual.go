@@ -13,9 +13,19 @@ var usualCounts = map[string]struct {
 	counting rules.Counting
 	choices  string // the rules that fit, in the form's words
 }{
-	Owners278: {prefix: "cc278.", rule: "cc278.special", counting: rules.ByOwner, choices: "「民法典特别事项」或者「民法典一般事项」"},
-	Resident:  {prefix: "seed75.", rule: "seed75.of_all", counting: rules.ByHousehold, choices: "「全体户（人）数 75% 同意」或者「参与户（人）数 75% 同意」"},
-	UnitLift:  {prefix: "lift.", rule: "lift.cc278", counting: rules.ByOwner, choices: "以「加装电梯」开头的规则"},
+	Owners278: {
+		prefix:   "cc278.",
+		rule:     "cc278.special",
+		counting: rules.ByOwner,
+		choices:  "「民法典特别事项」或者「民法典一般事项」",
+	},
+	Resident: {
+		prefix:   "seed75.",
+		rule:     "seed75.of_all",
+		counting: rules.ByHousehold,
+		choices:  "「全体户（人）数 75% 同意」或者「参与户（人）数 75% 同意」",
+	},
+	UnitLift: {prefix: "lift.", rule: "lift.cc278", counting: rules.ByOwner, choices: "以「加装电梯」开头的规则"},
 }
 
 // proposeCount returns the suggestions for the fields that depend on the legal kind.

@@ -1,5 +1,5 @@
-// Package convention describes 居民公约修订: the residents' committee drafts, residents say what they think, their assembly decides, the
-// street takes the convention on file or has unlawful parts corrected, and everybody can read it.
+// Package convention describes 居民公约修订: the residents' committee drafts, residents say what they think, their
+// assembly decides, the street takes the convention on file or has unlawful parts corrected, and everybody can read it.
 package convention
 
 import (
@@ -47,72 +47,203 @@ var (
 
 // The stages. Their order is defined in workflows/polls/convention.go.
 var (
-	Study = procedure.Stage{Name: "study", Title: "党组织研究", Segment: "起草", Does: "研究公约草案", Binding: true,
-		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十条：重要事项先经社区党组织研究；期限为本平台设定的 5 个工作日", Tag: "D"},
-		Seat:  secretary, Within: procedure.Workdays(StudyPeriod), RemindDays: 2, EscalateTo: street,
+	Study = procedure.Stage{
+		Name:    "study",
+		Title:   "党组织研究",
+		Segment: "起草",
+		Does:    "研究公约草案",
+		Binding: true,
+		Basis: procedure.Basis{
+			Text: "城市居民委员会组织法（2025年修订）第三十条：重要事项先经社区党组织研究；期限为本平台设定的 5 个工作日",
+			Tag:  "D",
+		},
+		Seat:       secretary,
+		Within:     procedure.Workdays(StudyPeriod),
+		RemindDays: 2,
+		EscalateTo: street,
 		Options: procedure.DecidedAtMeeting([]procedure.Option{
-			{Answer: procedure.Agree, Label: "同意，公示草案征求意见", Effect: procedure.Forward, Then: []string{"draft"}},
+			{
+				Answer: procedure.Agree,
+				Label:  "同意，公示草案征求意见",
+				Effect: procedure.Forward,
+				Then:   []string{"draft"},
+			},
 			{Answer: procedure.Object, Label: "暂不修订", Effect: procedure.Stop, Opinion: true, Danger: true},
-		}...)}
-	Draft = procedure.Stage{Name: "draft", Title: "定稿", Segment: "起草", Does: "汇总意见，写定公约文本", Binding: true,
-		Editing: procedure.Editing{EditsForm: true, Asks: []string{"body"}, Writes: []string{procedure.Application}},
-		Basis:   procedure.Basis{Text: "本平台设定：汇总居民的意见，写定文本，再通知会议", Tag: "D"},
-		Seat:    committee, EscalateTo: street, Undated: "意见多少不一，定稿没有统一的期限",
+		}...),
+	}
+	Draft = procedure.Stage{
+		Name:       "draft",
+		Title:      "定稿",
+		Segment:    "起草",
+		Does:       "汇总意见，写定公约文本",
+		Binding:    true,
+		Editing:    procedure.Editing{EditsForm: true, Asks: []string{"body"}, Writes: []string{procedure.Application}},
+		Basis:      procedure.Basis{Text: "本平台设定：汇总居民的意见，写定文本，再通知会议", Tag: "D"},
+		Seat:       committee,
+		EscalateTo: street,
+		Undated:    "意见多少不一，定稿没有统一的期限",
 		Options: []procedure.Option{
-			{Answer: procedure.Submit, Label: "已定稿，通知开会表决", Said: "已定稿", Effect: procedure.Forward, Opinion: true, Then: []string{"assembly"}},
-			{Answer: procedure.Abandon, Label: "不再修订", Said: "不再修订", Effect: procedure.Stop, Opinion: true, Danger: true},
-		}}
-	Assembly = procedure.Stage{Name: "assembly", Title: "会议决定", Segment: "决定", Does: "召开会议，登记到会和同意的人数", Binding: true,
-		Editing: procedure.Editing{EditsForm: true, Asks: []string{"held", "eligible", "present", "yes"}, Anew: true},
-		Basis:   procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第二十七条、第二十九条、第三十条：居民会议过半数到会，或者受其授权的居民代表会议三分之二以上到会，到会的过半数同意", Tag: "T"},
-		Seat:    committee, EscalateTo: street, Undated: "通知期满后召开，哪一天由居民委员会定", Lengthy: true,
+			{
+				Answer:  procedure.Submit,
+				Label:   "已定稿，通知开会表决",
+				Said:    "已定稿",
+				Effect:  procedure.Forward,
+				Opinion: true,
+				Then:    []string{"assembly"},
+			},
+			{
+				Answer:  procedure.Abandon,
+				Label:   "不再修订",
+				Said:    "不再修订",
+				Effect:  procedure.Stop,
+				Opinion: true,
+				Danger:  true,
+			},
+		},
+	}
+	Assembly = procedure.Stage{
+		Name:    "assembly",
+		Title:   "会议决定",
+		Segment: "决定",
+		Does:    "召开会议，登记到会和同意的人数",
+		Binding: true,
+		Editing: procedure.Editing{
+			EditsForm: true,
+			Asks:      []string{"held", "eligible", "present", "yes"},
+			Anew:      true,
+		},
+		Basis: procedure.Basis{
+			Text: "城市居民委员会组织法（2025年修订）第二十七条、第二十九条、第三十条：居民会议过半数到会，或者受其授权的居民代表会议三分之二以上到会，到会的过半数同意",
+			Tag:  "T",
+		},
+		Seat:       committee,
+		EscalateTo: street,
+		Undated:    "通知期满后召开，哪一天由居民委员会定",
+		Lengthy:    true,
 		Options: []procedure.Option{
-			{Answer: procedure.Submit, Label: "登记会议结果", Said: "已登记会议结果", Effect: procedure.Forward, Attachment: true, Then: []string{"report"}},
-		}}
-	Report = procedure.Stage{Name: "report", Title: "报送备案", Segment: "备案", Does: "把通过的公约报送街道备案", Binding: true,
-		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十条、第三十一条：居民公约报街道备案；期限为本平台设定的 10 日", Tag: "D"},
-		Seat:  committee, Within: procedure.Days(ReportPeriod), RemindDays: 3, EscalateTo: street,
+			{
+				Answer:     procedure.Submit,
+				Label:      "登记会议结果",
+				Said:       "已登记会议结果",
+				Effect:     procedure.Forward,
+				Attachment: true,
+				Then:       []string{"report"},
+			},
+		},
+	}
+	Report = procedure.Stage{
+		Name:    "report",
+		Title:   "报送备案",
+		Segment: "备案",
+		Does:    "把通过的公约报送街道备案",
+		Binding: true,
+		Basis: procedure.Basis{
+			Text: "城市居民委员会组织法（2025年修订）第三十条、第三十一条：居民公约报街道备案；期限为本平台设定的 10 日",
+			Tag:  "D",
+		},
+		Seat:       committee,
+		Within:     procedure.Days(ReportPeriod),
+		RemindDays: 3,
+		EscalateTo: street,
 		Options: []procedure.Option{
-			{Answer: procedure.Submit, Label: "已报送街道", Said: "已报送", Effect: procedure.Forward, Attachment: true, Then: []string{"filing"}},
-		}}
-	Filing = procedure.Stage{Name: "filing", Title: "街道备案", Segment: "备案", Does: "审查公约是否合法并备案", Binding: true,
-		Basis: procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十一条：违反法律、法规的，区、街道可以责令改正；期限为本平台设定的 10 个工作日", Tag: "D"},
-		Seat:  street, Within: procedure.Workdays(FilingPeriod), RemindDays: 3, EscalateTo: district,
-		Reviews: []string{"title", "text", "body", "held", "eligible", "present", "yes"},
+			{
+				Answer:     procedure.Submit,
+				Label:      "已报送街道",
+				Said:       "已报送",
+				Effect:     procedure.Forward,
+				Attachment: true,
+				Then:       []string{"filing"},
+			},
+		},
+	}
+	Filing = procedure.Stage{
+		Name:    "filing",
+		Title:   "街道备案",
+		Segment: "备案",
+		Does:    "审查公约是否合法并备案",
+		Binding: true,
+		Basis: procedure.Basis{
+			Text: "城市居民委员会组织法（2025年修订）第三十一条：违反法律、法规的，区、街道可以责令改正；期限为本平台设定的 10 个工作日",
+			Tag:  "D",
+		},
+		Seat:       street,
+		Within:     procedure.Workdays(FilingPeriod),
+		RemindDays: 3,
+		EscalateTo: district,
+		Reviews:    []string{"title", "text", "body", "held", "eligible", "present", "yes"},
 		Options: []procedure.Option{
-			{Answer: procedure.Accept, Label: "予以备案，可以公布", Said: "已备案", Effect: procedure.Forward, Then: []string{"publication"}},
-			{Answer: Correct, Label: "有违法内容，责令改正", Said: "责令改正", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"draft"}},
-		}}
-	Publication = procedure.Stage{Name: "publication", Title: "公布", Segment: "公布", Does: "公布居民公约", Binding: true,
-		Basis: procedure.Basis{Text: "本平台设定：备案后 5 个工作日内公布", Tag: "D"},
-		Seat:  committee, Within: procedure.Workdays("publication"), RemindDays: 2, EscalateTo: street,
-		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布并在居务公开栏公示", Effect: procedure.Forward}}}
+			{
+				Answer: procedure.Accept,
+				Label:  "予以备案，可以公布",
+				Said:   "已备案",
+				Effect: procedure.Forward,
+				Then:   []string{"publication"},
+			},
+			{
+				Answer:  Correct,
+				Label:   "有违法内容，责令改正",
+				Said:    "责令改正",
+				Effect:  procedure.Forward,
+				Opinion: true,
+				Danger:  true,
+				Then:    []string{"draft"},
+			},
+		},
+	}
+	Publication = procedure.Stage{
+		Name:       "publication",
+		Title:      "公布",
+		Segment:    "公布",
+		Does:       "公布居民公约",
+		Binding:    true,
+		Basis:      procedure.Basis{Text: "本平台设定：备案后 5 个工作日内公布", Tag: "D"},
+		Seat:       committee,
+		Within:     procedure.Workdays("publication"),
+		RemindDays: 2,
+		EscalateTo: street,
+		Options: []procedure.Option{
+			{Answer: procedure.Publish, Label: "公布并在居务公开栏公示", Effect: procedure.Forward},
+		},
+	}
 )
 
 // The legal bases of the display periods.
 var (
 	Opinions = procedure.Basis{Text: "本平台设定：草案公示 7 日征求意见", Tag: "D"}
-	Notice   = procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第二十六条：居民会议提前 10 日通知；居民代表会议照此办理", Tag: "T"}
-	Display  = procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十四条：居务公开不少于 15 日", Tag: "T"}
+	Notice   = procedure.Basis{
+		Text: "城市居民委员会组织法（2025年修订）第二十六条：居民会议提前 10 日通知；居民代表会议照此办理",
+		Tag:  "T",
+	}
+	Display = procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十四条：居务公开不少于 15 日", Tag: "T"}
 )
 
 // Procedure returns the procedure's definition for the catalogue.
 func Procedure() procedure.Procedure {
 	return procedure.Procedure{
-		Kind: Kind, Version: 1, Name: "居民公约修订",
-		Summary:    "修订居民公约：听取居民意见，由居民会议决定，报街道备案后公布。",
-		Duration:   "草案公示 7 日；居民会议提前 10 日通知；备案后公布，公示不少于 15 日",
-		Prepare:    []string{"公约草案全文", "为什么修订、改了什么", "由谁表决：全体居民、户代表，或者受居民会议授权的居民代表"},
+		Kind:     Kind,
+		Version:  1,
+		Name:     "居民公约修订",
+		Summary:  "修订居民公约：听取居民意见，由居民会议决定，报街道备案后公布。",
+		Duration: "草案公示 7 日；居民会议提前 10 日通知；备案后公布，公示不少于 15 日",
+		Prepare: []string{
+			"公约草案全文",
+			"为什么修订、改了什么",
+			"由谁表决：全体居民、户代表，或者受居民会议授权的居民代表",
+		},
 		Decides:    []string{"社区党组织先行研究", "居民会议或居民代表会议决定", "街道备案"},
 		Voting:     procedure.Voting{Voters: "居民会议"},
 		FieldRules: procedure.FieldRules{Early: []string{"body"}},
-		Prefix:     "GY", Pack: PackID, Initiator: procedure.CommunityDirector, Pauses: street.Role,
-		Stages: []procedure.Stage{Study, Draft, Assembly, Report, Filing, Publication},
+		Prefix:     "GY",
+		Pack:       PackID,
+		Initiator:  procedure.CommunityDirector,
+		Pauses:     street.Role,
+		Stages:     []procedure.Stage{Study, Draft, Assembly, Report, Filing, Publication},
 		Displays: []procedure.Display{
 			{What: NoticeOpinions, Title: "草案公示", Basis: Opinions, Before: []string{Draft.Name}},
 			{What: NoticeMeeting, Title: "会议通知", Basis: Notice, Before: []string{Assembly.Name}},
 		},
 		Graph:  flowchart,
-		Schema: schema, UI: ui,
+		Schema: schema,
+		UI:     ui,
 	}
 }

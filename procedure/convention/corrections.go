@@ -7,7 +7,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// corrections returns what follows when a value of a convention's revision is corrected. The whole revision is one section.
+// corrections returns what follows when a value of a convention's revision is corrected. The whole
+// revision is one section.
 func corrections() procedure.CorrectionRules {
 	return procedure.CorrectionRules{
 		Enclosures: map[string]string{NoticeOpinions: "text", NoticeAdopted: "text"},
@@ -18,9 +19,12 @@ func corrections() procedure.CorrectionRules {
 				Rework:  &procedure.Rework{Notices: []string{NoticeMeeting}},
 			},
 			{
-				Trigger: procedure.Trigger{Facts: []string{"quorate", "carried"}, Once: procedure.OncePassed(Assembly.Name)},
-				Rework:  &procedure.Rework{},
-				Steps:   "按更正后的人数，重新认定会议是否有效、公约是否通过",
+				Trigger: procedure.Trigger{
+					Facts: []string{"quorate", "carried"},
+					Once:  procedure.OncePassed(Assembly.Name),
+				},
+				Rework: &procedure.Rework{},
+				Steps:  "按更正后的人数，重新认定会议是否有效、公约是否通过",
 			},
 			{
 				Trigger: procedure.Trigger{Facts: []string{"carried"}, Once: procedure.OnceClosed},
@@ -29,14 +33,15 @@ func corrections() procedure.CorrectionRules {
 			},
 			{
 				Trigger:   procedure.Trigger{Fields: []string{"text"}, Once: procedure.OncePassed(Assembly.Name)},
-				Confirmer: street, Why: "会议已经表决过公约，须核对更正后的就是表决的文本",
+				Confirmer: street,
+				Why:       "会议已经表决过公约，须核对更正后的就是表决的文本",
 			},
 		},
 	}
 }
 
-// needsNewNotice reports whether the notice of a meeting is out whose result has not been entered. That meeting is needless if the
-// correction gives an earlier one on the same draft its quorum.
+// needsNewNotice reports whether the notice of a meeting is out whose result has not been entered. That meeting is
+// needless if the correction gives an earlier one on the same draft its quorum.
 func needsNewNotice(p procedure.Progress) bool {
 	was, _ := Parse(p.Form) // both have been checked
 	is, _ := Parse(p.Corrected)
@@ -45,7 +50,9 @@ func needsNewNotice(p procedure.Progress) bool {
 	if held.Seq > drafted.Seq && is.Valid() && !was.Valid() {
 		return false
 	}
-	return slices.ContainsFunc(p.Notices, func(n procedure.PostedNotice) bool { return n.What == NoticeMeeting && n.Seq > held.Seq })
+	return slices.ContainsFunc(p.Notices, func(n procedure.PostedNotice) bool {
+		return n.What == NoticeMeeting && n.Seq > held.Seq
+	})
 }
 
 // draftNotice returns the published notice as it would read with these facts.

@@ -9,7 +9,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Form is what the residents' committee files, and completes: who decides, when the text is settled, and how the meeting went.
+// Form is what the residents' committee files, and completes: who decides, when the text is settled, and how
+// the meeting went.
 type Form struct {
 	Title string `json:"title"` // 公约名称
 	Why   string `json:"why"`
@@ -50,7 +51,8 @@ type Facts struct {
 	Community string `json:"community"`
 	Host      string `json:"host"` // the committee as its notices are signed
 	Meeting
-	// Quorate and Carried repeat Meeting.Valid and Meeting.Adopted, so that a correction can tell whether the path changes.
+	// Quorate and Carried repeat Meeting.Valid and Meeting.Adopted, so that a correction can tell whether
+	// the path changes.
 	Quorate bool `json:"quorate,omitempty"`
 	Carried bool `json:"carried,omitempty"`
 }
@@ -98,13 +100,28 @@ func Check(f Form, stage string, today calendar.Date) []procedure.Finding {
 func outcomeFinding(m Meeting) procedure.Finding {
 	switch {
 	case !m.Valid():
-		return procedure.Finding{Level: procedure.Warn, Code: "convention.quorum", Field: "present",
-			Message: fmt.Sprintf("到会人数不够，会议无效：至少要有 %d 人。登记后须重新通知召开", m.Quorum().Least(m.Eligible))}
+		return procedure.Finding{
+			Level: procedure.Warn,
+			Code:  "convention.quorum",
+			Field: "present",
+			Message: fmt.Sprintf("到会人数不够，会议无效：至少要有 %d 人。登记后须重新通知召开",
+				m.Quorum().Least(m.Eligible)),
+		}
 	case !m.Adopted():
-		return procedure.Finding{Level: procedure.Warn, Code: "convention.result", Field: "yes",
-			Message: fmt.Sprintf("会议有效，公约没有通过：同意的至少要有 %d 人。登记后办件就结束，不能恢复，请核对人数", rules.MoreThanHalf.Least(m.Present))}
+		return procedure.Finding{
+			Level: procedure.Warn,
+			Code:  "convention.result",
+			Field: "yes",
+			Message: fmt.Sprintf("会议有效，公约没有通过：同意的至少要有 %d 人。登记后办件就结束，不能恢复，请核对人数",
+				rules.MoreThanHalf.Least(m.Present)),
+		}
 	}
-	return procedure.Finding{Level: procedure.Fine, Code: "convention.result", Field: "yes", Message: "会议有效，公约通过"}
+	return procedure.Finding{
+		Level:   procedure.Fine,
+		Code:    "convention.result",
+		Field:   "yes",
+		Message: "会议有效，公约通过",
+	}
 }
 
 // describeAfterMeeting says what follows a meeting that has not adopted the convention, and otherwise nothing.

@@ -18,8 +18,13 @@ func TestCheck(t *testing.T) {
 	t.Parallel()
 	today := calendar.Date{Year: 2026, Month: 9, Day: 29}
 	met := func(change func(*Form)) Form {
-		f := Form{Title: "槐荫社区居民公约", Why: "增加充电的约定", Text: "第一条 楼道不堆放杂物。", Held: today,
-			Meeting: Meeting{Body: Households, Eligible: 1640, Present: 821, Yes: 411}}
+		f := Form{
+			Title:   "槐荫社区居民公约",
+			Why:     "增加充电的约定",
+			Text:    "第一条 楼道不堆放杂物。",
+			Held:    today,
+			Meeting: Meeting{Body: Households, Eligible: 1640, Present: 821, Yes: 411},
+		}
 		change(&f)
 		return f
 	}
@@ -28,19 +33,71 @@ func TestCheck(t *testing.T) {
 		form  Form
 		code  string // of the only finding
 	}{
-		"when it is filed nobody has met":  {stage: "", form: met(func(f *Form) { f.Meeting, f.Held = Meeting{}, calendar.Date{} }), code: ""},
-		"no text":                          {stage: "", form: met(func(f *Form) { f.Text = " " }), code: "form.required"},
-		"a title of two lines":             {stage: "", form: met(func(f *Form) { f.Title = "公约\n全文" }), code: "form.one_line"},
-		"nobody is named to decide":        {stage: Draft.Name, form: met(func(f *Form) { f.Meeting = Meeting{} }), code: "convention.body"},
-		"somebody is named to decide":      {stage: Draft.Name, form: met(func(f *Form) { f.Meeting = Meeting{Body: Residents} }), code: ""},
-		"no day":                           {stage: Assembly.Name, form: met(func(f *Form) { f.Held, f.Eligible = calendar.Date{}, 0 }), code: "convention.held"},
-		"a day to come":                    {stage: Assembly.Name, form: met(func(f *Form) { f.Held, f.Eligible = today.AddDays(1), 0 }), code: "convention.held"},
-		"nobody could have come":           {stage: Assembly.Name, form: met(func(f *Form) { f.Eligible = 0 }), code: "convention.eligible"},
-		"more came than could":             {stage: Assembly.Name, form: met(func(f *Form) { f.Present = 1641 }), code: "convention.present"},
-		"more agreed than came":            {stage: Assembly.Name, form: met(func(f *Form) { f.Yes = 822 }), code: "convention.yes"},
-		"half came":                        {stage: Assembly.Name, form: met(func(f *Form) { f.Present = 820 }), code: "convention.quorum"},
-		"half and one of those who came":   {stage: Assembly.Name, form: met(func(*Form) {}), code: "convention.result"},
-		"less than two thirds of the reps": {stage: Assembly.Name, form: met(func(f *Form) { f.Meeting = meeting(Representatives, 60, 39, 39) }), code: "convention.quorum"},
+		"when it is filed nobody has met": {
+			stage: "",
+			form:  met(func(f *Form) { f.Meeting, f.Held = Meeting{}, calendar.Date{} }),
+			code:  "",
+		},
+		"no text": {
+			stage: "",
+			form:  met(func(f *Form) { f.Text = " " }),
+			code:  "form.required",
+		},
+		"a title of two lines": {
+			stage: "",
+			form:  met(func(f *Form) { f.Title = "公约\n全文" }),
+			code:  "form.one_line",
+		},
+		"nobody is named to decide": {
+			stage: Draft.Name,
+			form:  met(func(f *Form) { f.Meeting = Meeting{} }),
+			code:  "convention.body",
+		},
+		"somebody is named to decide": {
+			stage: Draft.Name,
+			form:  met(func(f *Form) { f.Meeting = Meeting{Body: Residents} }),
+			code:  "",
+		},
+		"no day": {
+			stage: Assembly.Name,
+			form:  met(func(f *Form) { f.Held, f.Eligible = calendar.Date{}, 0 }),
+			code:  "convention.held",
+		},
+		"a day to come": {
+			stage: Assembly.Name,
+			form:  met(func(f *Form) { f.Held, f.Eligible = today.AddDays(1), 0 }),
+			code:  "convention.held",
+		},
+		"nobody could have come": {
+			stage: Assembly.Name,
+			form:  met(func(f *Form) { f.Eligible = 0 }),
+			code:  "convention.eligible",
+		},
+		"more came than could": {
+			stage: Assembly.Name,
+			form:  met(func(f *Form) { f.Present = 1641 }),
+			code:  "convention.present",
+		},
+		"more agreed than came": {
+			stage: Assembly.Name,
+			form:  met(func(f *Form) { f.Yes = 822 }),
+			code:  "convention.yes",
+		},
+		"half came": {
+			stage: Assembly.Name,
+			form:  met(func(f *Form) { f.Present = 820 }),
+			code:  "convention.quorum",
+		},
+		"half and one of those who came": {
+			stage: Assembly.Name,
+			form:  met(func(*Form) {}),
+			code:  "convention.result",
+		},
+		"less than two thirds of the reps": {
+			stage: Assembly.Name,
+			form:  met(func(f *Form) { f.Meeting = meeting(Representatives, 60, 39, 39) }),
+			code:  "convention.quorum",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -81,7 +138,8 @@ func TestMeeting(t *testing.T) {
 	}
 }
 
-// TestAnnounce: each notice is shown to whoever publishes it; one that calls people together again, to whoever registers that too few came.
+// TestAnnounce: each notice is shown to whoever publishes it; one that calls people together again, to whoever
+// registers that too few came.
 func TestAnnounce(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
@@ -95,7 +153,11 @@ func TestAnnounce(t *testing.T) {
 		{Assembly.Name, procedure.Submit, 50, NoticeMeeting}, {Assembly.Name, procedure.Submit, 51, ""},
 		{Report.Name, procedure.Submit, 51, ""}, {Publication.Name, procedure.Publish, 51, NoticeAdopted},
 	} {
-		facts, err := json.Marshal(Facts{Title: "公约", Host: "居民委员会", Meeting: Meeting{Body: Residents, Eligible: 100, Present: c.came}})
+		facts, err := json.Marshal(Facts{
+			Title:   "公约",
+			Host:    "居民委员会",
+			Meeting: Meeting{Body: Residents, Eligible: 100, Present: c.came},
+		})
 		require.NoError(t, err)
 		posted, err := Intake(nil).Announce(facts, c.stage, c.answer, procedure.NoticeInputs{})
 		require.NoError(t, err)

@@ -11,19 +11,25 @@ import (
 
 type intake struct{ procedure.Reads }
 
-// Intake returns the functions that validate, file and forecast revisions of a convention, and that preview their notices.
+// Intake returns the functions that validate, file and forecast revisions of a convention, and that
+// preview their notices.
 func Intake(r procedure.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
-		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File),
-		Announce: procedure.AnnounceParsed(Facts.previewNotices), Suppose: i.Suppose,
-		Corrections: corrections(), DraftNotice: procedure.DraftParsed(Facts.draftNotice),
-		Matter: describeMatter, Shows: shownFields(), Brief: brief,
+		Check:       procedure.CheckParsed(Parse, i.Check),
+		File:        procedure.FileParsed(Parse, i.File),
+		Announce:    procedure.AnnounceParsed(Facts.previewNotices),
+		Suppose:     i.Suppose,
+		Corrections: corrections(),
+		DraftNotice: procedure.DraftParsed(Facts.draftNotice),
+		Matter:      describeMatter,
+		Shows:       shownFields(),
+		Brief:       brief,
 	}
 }
 
-// Check validates the form at its stage. For a new filing it also takes an optimistic lock on the community, blocks a second
-// open revision and plans the timetable.
+// Check validates the form at its stage. For a new filing it also takes an optimistic lock on the community, blocks a
+// second open revision and plans the timetable.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	check := procedure.Check{Findings: Check(form, who.Stage, calendar.DateOf(now))}
 	if who.Stage == Assembly.Name && who.Case != "" {
@@ -44,8 +50,12 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	}
 	for _, r := range running {
 		if r.Unit == who.Actor.Unit {
-			check.Findings = append(check.Findings, procedure.Finding{Level: procedure.Block, Code: "convention.running", Field: "title",
-				Message: fmt.Sprintf("本社区的公约修订 %s 还没有办结，不能同时再修订", r.Number)})
+			check.Findings = append(check.Findings, procedure.Finding{
+				Level:   procedure.Block,
+				Code:    "convention.running",
+				Field:   "title",
+				Message: fmt.Sprintf("本社区的公约修订 %s 还没有办结，不能同时再修订", r.Number),
+			})
 		}
 	}
 	check.Plan, err = i.planTimetable(ctx, who, now)
@@ -58,7 +68,14 @@ func (i intake) planTimetable(ctx context.Context, who procedure.Filer, now time
 	if err != nil {
 		return nil, err
 	}
-	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: pack.Values(), Sources: pack.Local, Communities: []string{who.Actor.Unit}}
+	t := procedure.Timetable{
+		Seats:       i,
+		Calendar:    cal,
+		Who:         who,
+		Figures:     pack.Values(),
+		Sources:     pack.Local,
+		Communities: []string{who.Actor.Unit},
+	}
 	at := t.Stage(ctx, Study, now)
 	at = t.Period("草案征求意见", "在社区公示", *procedure.Days(OpinionPeriod), Opinions, at)
 	at = t.Stage(ctx, Draft, at)
@@ -71,13 +88,21 @@ func (i intake) planTimetable(ctx context.Context, who procedure.Filer, now time
 }
 
 // File returns the filing and the title of a revision.
-func (i intake) File(ctx context.Context, form Form, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
+func (i intake) File(
+	ctx context.Context, form Form, who procedure.Filer, _ time.Time,
+) (procedure.Filing, string, error) {
 	names, err := i.UnitNames(ctx, who.Actor.Unit)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	facts := Facts{Title: form.Title, Community: who.Actor.Unit, Host: names[0] + "居民委员会", Meeting: form.Meeting,
-		Quorate: form.Valid(), Carried: form.Adopted()}
+	facts := Facts{
+		Title:     form.Title,
+		Community: who.Actor.Unit,
+		Host:      names[0] + "居民委员会",
+		Meeting:   form.Meeting,
+		Quorate:   form.Valid(),
+		Carried:   form.Adopted(),
+	}
 	filing, err := Procedure().File(who, facts)
 	return filing, form.Title, err
 }

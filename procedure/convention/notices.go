@@ -2,7 +2,8 @@ package convention
 
 import "gongzhi/procedure"
 
-// DisplayNotice returns the notice with the code what, such as NoticeMeeting, and the short title of its display period.
+// DisplayNotice returns the notice with the code what, such as NoticeMeeting, and the short title of
+// its display period.
 func (f Facts) DisplayNotice(what string) (title string, p procedure.Posted) {
 	var text string
 	switch what {
@@ -17,7 +18,8 @@ func (f Facts) DisplayNotice(what string) (title string, p procedure.Posted) {
 	return title, procedure.Posted{What: what, Title: f.Title + "：" + title, Signed: f.Host, Text: text}
 }
 
-// noticeForAnswer returns the code of the notice that an answer publishes, or "". A meeting without a quorum is called again.
+// noticeForAnswer returns the code of the notice that an answer publishes, or "". A meeting without a
+// quorum is called again.
 func (f Facts) noticeForAnswer(stage string, answer procedure.Answer) string {
 	switch {
 	case stage == Study.Name && answer == procedure.Agree:

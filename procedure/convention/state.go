@@ -8,7 +8,8 @@ import (
 // State is what the events of a revision of the convention say.
 type State struct {
 	procedure.History
-	// Called is the day of the last meeting notice, or zero. NoticeDays is the minimum number of days between notice and meeting.
+	// Called is the day of the last meeting notice, or zero. NoticeDays is the minimum number of days between
+	// notice and meeting.
 	Called     calendar.Date
 	NoticeDays int
 }

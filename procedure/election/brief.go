@@ -13,23 +13,40 @@ import (
 func (i Shared) shownFields() map[string][]string {
 	stations := []string{"day", "hours", "stations", "added"}
 	shows := map[string][]string{
-		Objections.Name: {"voters"}, Nomination.Name: {"chairs", "vices", "members"},
-		Final.Name: {"ranking", "unfit"}, Renomination.Name: {"withdrawn", "deceased", "unfit"},
-		Count.Name: stations, AddStation.Name: stations, SuspendPoll.Name: stations, PollRuling.Name: {"day", "hours", "seal"},
-		VoidBox.Name: stations, Repoll.Name: stations, RevokeBox.Name: stations,
-		Disqualify.Name: {"disqualified"}, CorrectRoll.Name: {"voters"}, Merged.Name: {"day"},
-		Review.Name: {"barred"}, Appointment.Name: {"day"},
-		"": {"community", "term", "day", "organisers", "mode", "chairs", "vices", "members", "voters", "withdrawn", "disqualified", "barred", "supervisors"},
+		Objections.Name:   {"voters"},
+		Nomination.Name:   {"chairs", "vices", "members"},
+		Final.Name:        {"ranking", "unfit"},
+		Renomination.Name: {"withdrawn", "deceased", "unfit"},
+		Count.Name:        stations,
+		AddStation.Name:   stations,
+		SuspendPoll.Name:  stations,
+		PollRuling.Name:   {"day", "hours", "seal"},
+		VoidBox.Name:      stations,
+		Repoll.Name:       stations,
+		RevokeBox.Name:    stations,
+		Disqualify.Name:   {"disqualified"},
+		CorrectRoll.Name:  {"voters"},
+		Merged.Name:       {"day"},
+		Review.Name:       {"barred"},
+		Appointment.Name:  {"day"},
+		"": {
+			"community", "term", "day", "organisers", "mode", "chairs", "vices", "members", "voters", "withdrawn",
+			"disqualified", "barred", "supervisors",
+		},
 	}
 	if i.partial {
 		delete(shows, Appointment.Name)
-		shows[""] = []string{"community", "since", "day", "mode", "chairs", "vices", "members", "voters", "withdrawn", "disqualified", "barred"}
+		shows[""] = []string{
+			"community", "since", "day", "mode", "chairs", "vices", "members", "voters", "withdrawn", "disqualified",
+			"barred",
+		}
 	}
 	return shows
 }
 
-// brief returns the nominees to the stages that decide on them, and the result of the ballots to those that follow a count. The
-// elections feature adds what only its own tables have: the objections to the roll, and the count that awaits its witness.
+// brief returns the nominees to the stages that decide on them, and the result of the ballots to those that follow a
+// count. The elections feature adds what only its own tables have: the objections to the roll, and the count that
+// awaits its witness.
 func (i Shared) brief(ctx context.Context, in procedure.Briefing) (b procedure.Brief, err error) {
 	f, err := i.parse(in.Form)
 	if err != nil {
@@ -42,8 +59,8 @@ func (i Shared) brief(ctx context.Context, in procedure.Briefing) (b procedure.B
 	switch in.Stage {
 	case Vetting.Name, Revetting.Name, Nominees.Name, Preselection.Name, Final.Name, Meeting.Name:
 		return f.briefOfNominees(), nil
-	case Arrange.Name, MoveNext.Name, NewDay.Name, LateLeave.Name, Disqualify.Name, WriteInVetting.Name, Bar.Name, Appointment.Name,
-		Handover.Name, "":
+	case Arrange.Name, MoveNext.Name, NewDay.Name, LateLeave.Name, Disqualify.Name, WriteInVetting.Name, Bar.Name,
+		Appointment.Name, Handover.Name, "":
 		return s.Brief(f.Mode), nil
 	case Review.Name:
 		return i.briefOfReview(ctx, in, f, s)
@@ -54,10 +71,18 @@ func (i Shared) brief(ctx context.Context, in procedure.Briefing) (b procedure.B
 // briefOfNominees returns the list of nominees or candidates by office, and warns of an office that has too few.
 func (f Form) briefOfNominees() (b procedure.Brief) {
 	b.Headline = fmt.Sprintf("名单上有 %d 人，应选 %d 人", len(f.People), f.Chairs+f.Vices+f.Members)
-	table := procedure.BriefTable{Columns: []procedure.BriefColumn{{Title: "职务"}, {Title: "姓名", Main: true}, {Title: "性别"}, {Title: "由谁提名"}}}
+	table := procedure.BriefTable{
+		Columns: []procedure.BriefColumn{
+			{Title: "职务"},
+			{Title: "姓名", Main: true},
+			{Title: "性别"},
+			{Title: "由谁提名"},
+		},
+	}
 	for _, contest := range f.contests() {
 		if contest.Short() {
-			b.Findings.Warn("election.short", "", "%s应选 %d 人，名单上只有 %d 人。", contest.Office.Label(), contest.Seats, len(contest.Candidates))
+			b.Findings.Warn("election.short", "", "%s应选 %d 人，名单上只有 %d 人。",
+				contest.Office.Label(), contest.Seats, len(contest.Candidates))
 		}
 		for _, p := range f.People {
 			if p.Office == contest.Office {
@@ -88,7 +113,8 @@ func (p Person) nominatorTitle() string {
 	return fmt.Sprintf("选民 %d 人联名", p.Signed)
 }
 
-// briefOfReview returns the result with what the street checks before it files it (备案), and the papers to compare it with.
+// briefOfReview returns the result with what the street checks before it files it (备案), and the
+// papers to compare it with.
 func (i Shared) briefOfReview(ctx context.Context, in procedure.Briefing, f Form, s State) (procedure.Brief, error) {
 	b, number := s.Brief(f.Mode), in.Number
 	if err := i.addRemovals(ctx, &b, in, f, s); err != nil {
@@ -102,7 +128,9 @@ func (i Shared) briefOfReview(ctx context.Context, in procedure.Briefing, f Form
 		b.Findings.Warn("election.no_meeting", "", "候选人见面会没有登记。请向选举委员会核实是否举行。")
 	}
 	if last := s.LastCount().Tally; last != nil {
-		if slices.ContainsFunc(last.Result.Seated, func(seat rules.Seated) bool { return slices.Contains(last.Women, seat.Name) }) {
+		if slices.ContainsFunc(last.Result.Seated, func(seat rules.Seated) bool {
+			return slices.Contains(last.Women, seat.Name)
+		}) {
 			b.Findings.Fine("election.woman", "", "有妇女成员")
 		} else {
 			b.Findings.Warn("election.woman", "", "居民委员会里没有妇女成员。")

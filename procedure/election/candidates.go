@@ -14,24 +14,53 @@ import (
 // Nominate is the answer that asks for a further nomination before the stage is answered.
 const Nominate procedure.Answer = "nominate"
 
-// withNominateOption appends to options the answer Nominate, which asks for a further nomination first, with label on its button.
+// withNominateOption appends to options the answer Nominate, which asks for a further nomination first, with
+// label on its button.
 func withNominateOption(options []procedure.Option, label string) []procedure.Option {
-	return append(options, procedure.Option{Answer: Nominate, Label: label, Said: "先补充提名", Effect: procedure.Stop, Opinion: true,
-		After: "选举委员会登记补充提名，街道审查以后回到本环节"})
+	return append(options, procedure.Option{
+		Answer:  Nominate,
+		Label:   label,
+		Said:    "先补充提名",
+		Effect:  procedure.Stop,
+		Opinion: true,
+		After:   "选举委员会登记补充提名，街道审查以后回到本环节",
+	})
 }
 
 // The stages of a further nomination: too few are left of those who were vetted (四川 art. 23).
 var (
-	Renomination = procedure.Stage{Name: "renomination", Title: "补充提名", Segment: "候选人", Does: "登记补充提名的人", Undated: "须在投票以前办完",
-		Basis: procedure.DefaultBasis(provisionRenomination, "候选人不够的，依次递补或者补充提名"),
-		Seat:  organisers, EscalateTo: street,
-		Editing:     procedure.Editing{EditsForm: true, Writes: []string{"people", "withdrawn", "deceased", "reinstated"}},
+	Renomination = procedure.Stage{
+		Name:       "renomination",
+		Title:      "补充提名",
+		Segment:    "候选人",
+		Does:       "登记补充提名的人",
+		Undated:    "须在投票以前办完",
+		Basis:      procedure.DefaultBasis(provisionRenomination, "候选人不够的，依次递补或者补充提名"),
+		Seat:       organisers,
+		EscalateTo: street,
+		Editing: procedure.Editing{
+			EditsForm: true,
+			Writes:    []string{"people", "withdrawn", "deceased", "reinstated"},
+		},
 		RecusalRule: candidatesRecuse,
-		Options:     []procedure.Option{{Answer: procedure.Submit, Label: "提交资格审查", Effect: procedure.Forward, Then: []string{"revetting"}}}}
-	Revetting = asVettingStage(procedure.Stage{Name: "revetting", Title: "补充提名审查", Segment: "候选人", Does: "审查补充提名的人的资格", Undated: "须在投票以前办完",
-		Basis: legalBasis(electing.LawCommittee+"第十八条", "T"), Seat: street, RecusalRule: communityRecuses, Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "提交审查结论，公布名单", Said: "已审查", Effect: procedure.Forward}, sendBackOption("renomination"),
-		}})
+		Options: []procedure.Option{
+			{Answer: procedure.Submit, Label: "提交资格审查", Effect: procedure.Forward, Then: []string{"revetting"}},
+		},
+	}
+	Revetting = asVettingStage(procedure.Stage{
+		Name:        "revetting",
+		Title:       "补充提名审查",
+		Segment:     "候选人",
+		Does:        "审查补充提名的人的资格",
+		Undated:     "须在投票以前办完",
+		Basis:       legalBasis(electing.LawCommittee+"第十八条", "T"),
+		Seat:        street,
+		RecusalRule: communityRecuses,
+		Options: []procedure.Option{
+			{Answer: procedure.Agree, Label: "提交审查结论，公布名单", Said: "已审查", Effect: procedure.Forward},
+			sendBackOption("renomination"),
+		},
+	})
 )
 
 func joinNames(people []Person) string {
@@ -44,38 +73,46 @@ func (ch *checker) checkVetted(h *history) {
 	for _, p := range ch.form.People {
 		at := indexOfPerson(h.vetted, p)
 		if at < 0 {
-			ch.Block("election.unvetted", "people", "%s没有被提名并通过资格审查，不能列为候选人（%s第十八条）。%s", p.Name, electing.LawCommittee, remedy)
+			ch.Block("election.unvetted", "people", "%s没有被提名并通过资格审查，不能列为候选人（%s第十八条）。%s",
+				p.Name, electing.LawCommittee, remedy)
 			continue
 		}
 		ch.checkUnchanged(p, h.vetted[at], remedy)
 	}
 	for _, name := range except(ch.form.Withdrawn, h.withdrawn) {
 		if !slices.ContainsFunc(h.vetted, func(p Person) bool { return p.isAmong([]string{name}) }) {
-			ch.Block("election.withdrawn", "withdrawn", "%.30s不是被提名人，请照名单填写：%s", name, joinNames(h.vetted))
+			ch.Block("election.withdrawn", "withdrawn", "%.30s不是被提名人，请照名单填写：%s",
+				name, joinNames(h.vetted))
 		}
 	}
 }
 
-// checkUnchanged blocks a candidate p whose office, sex or close relative differs from the vetted entry, because the count depends
-// on them. remedy is the advice that ends the message.
+// checkUnchanged blocks a candidate p whose office, sex or close relative differs from the vetted entry, because the
+// count depends on them. remedy is the advice that ends the message.
 func (ch *checker) checkUnchanged(p, vetted Person, remedy string) {
 	switch relative := ch.form.declaredRelativeOf(vetted); {
 	case p.Office != vetted.Office:
-		ch.Block("election.unvetted", "people", "%s被提名为%s，不能改为%s候选人（%s第十八条）。%s", p.Name, vetted.Office.Label(), p.Office.Label(), electing.LawCommittee, remedy)
+		ch.Block("election.unvetted", "people", "%s被提名为%s，不能改为%s候选人（%s第十八条）。%s",
+			p.Name, vetted.Office.Label(), p.Office.Label(), electing.LawCommittee, remedy)
 	case p.Sex != vetted.Sex:
-		ch.Block("election.unvetted", "people", "%s的性别与资格审查时不同（%s第八条）。%s", p.Name, electing.LawCommittee, remedy)
+		ch.Block("election.unvetted", "people", "%s的性别与资格审查时不同（%s第八条）。%s",
+			p.Name, electing.LawCommittee, remedy)
 	case relative != "" && ch.form.declaredRelativeOf(p) != relative:
-		ch.Block("election.unvetted", "people", "资格审查时登记了%s是%s的近亲属（%s第八条）。%s", relative, p.Name, electing.LawCommittee, remedy)
+		ch.Block("election.unvetted", "people", "资格审查时登记了%s是%s的近亲属（%s第八条）。%s",
+			relative, p.Name, electing.LawCommittee, remedy)
 	}
 }
 
-// checkNotStaffOrProxy blocks a new candidate who is election staff or votes as somebody's proxy. remedy ends the message.
+// checkNotStaffOrProxy blocks a new candidate who is election staff or votes as somebody's proxy. remedy
+// ends the message.
 func (ch *checker) checkNotStaffOrProxy(p Person, remedy string) {
 	if slices.ContainsFunc(ch.form.Staff, func(s Staffer) bool { return p.matches(s.Name, s.No) }) {
-		ch.Block("election.staff", "people", "%s已经公布为选举工作人员，不能同时是候选人（%s）。%s", p.Name, ch.sources.Cite(provisionStaff), remedy)
+		ch.Block("election.staff", "people", "%s已经公布为选举工作人员，不能同时是候选人（%s）。%s",
+			p.Name, ch.sources.Cite(provisionStaff), remedy)
 	}
 	if slices.ContainsFunc(ch.form.Proxies, func(o Proxy) bool { return p.matches(o.Agent, o.AgentNo) }) {
-		ch.Block("election.proxy", "people", "%s已经接受了委托，候选人不能接受委托（%s第十九条）。%s", p.Name, electing.LawCommittee, remedy)
+		ch.Block("election.proxy", "people", "%s已经接受了委托，候选人不能接受委托（%s第十九条）。%s",
+			p.Name, electing.LawCommittee, remedy)
 	}
 }
 
@@ -110,7 +147,8 @@ func (ch *checker) checkRenomination(h *history) {
 	next := h.last.nextContests(ch.form)
 	for _, p := range added {
 		if !slices.ContainsFunc(next, func(c rules.Contest) bool { return electing.HasName(c.Candidates, p.Name) }) {
-			ch.Block("election.renomination", "people", "%s不能列入这次投票：只为候选人不够的缺额提名；已经当选、当选无效的人和当选人的近亲属不能提名，妇女名额只提名妇女（%s第八条、第十九条）",
+			ch.Block("election.renomination", "people",
+				"%s不能列入这次投票：只为候选人不够的缺额提名；已经当选、当选无效的人和当选人的近亲属不能提名，妇女名额只提名妇女（%s第八条、第十九条）",
 				p.Name, electing.LawCommittee)
 		}
 	}
@@ -120,17 +158,21 @@ func (ch *checker) checkRenomination(h *history) {
 func (ch *checker) warnOfFewCandidates(h *history) {
 	for _, c := range h.last.nextContests(ch.form) {
 		if c.Short() {
-			ch.Warn("election.renomination", "people", "%s缺 %d 人，候选人只有 %d 人：宜先补充提名，使候选人多于名额（%s）；不补充的，选民可以另选他人",
+			ch.Warn("election.renomination", "people",
+				"%s缺 %d 人，候选人只有 %d 人：宜先补充提名，使候选人多于名额（%s）；不补充的，选民可以另选他人",
 				c.Office.Label(), c.Seats, len(c.Candidates), ch.sources.Cite(provisionRenomination))
 		}
 	}
 }
 
-// checkBarredWinners blocks a list of void elections (Form.Barred) that adds a non-winner, drops a recorded name or has no current winner.
+// checkBarredWinners blocks a list of void elections (Form.Barred) that adds a non-winner, drops a recorded name or has
+// no current winner.
 func (ch *checker) checkBarredWinners(h *history) {
 	elected, found := h.last.winners(), false
 	for _, name := range ch.form.Barred {
-		switch near := slices.IndexFunc(elected, func(e string) bool { return identity.BareName(e) == identity.BareName(name) }); {
+		switch near := slices.IndexFunc(elected, func(e string) bool {
+			return identity.BareName(e) == identity.BareName(name)
+		}); {
 		case electing.HasName(elected, name):
 			found = true
 			ch.warnOfQuotaSeat(h, "barred", name)
@@ -139,7 +181,8 @@ func (ch *checker) checkBarredWinners(h *history) {
 			ch.Block("election.barred", "barred", "“%.30s”是不是%s？请照选举结果填写姓名", name, elected[near])
 			return
 		default:
-			ch.Block("election.barred", "barred", "%.30s没有当选，不能宣布当选无效（%s第二十二条）。当选的是：%s", name, electing.LawCommittee, strings.Join(elected, "、"))
+			ch.Block("election.barred", "barred", "%.30s没有当选，不能宣布当选无效（%s第二十二条）。当选的是：%s",
+				name, electing.LawCommittee, strings.Join(elected, "、"))
 			return
 		}
 	}
@@ -149,6 +192,8 @@ func (ch *checker) checkBarredWinners(h *history) {
 		}
 	}
 	if !found && len(ch.form.Barred) > 0 {
-		ch.Block("election.barred", "barred", "请写明这次是谁当选无效。当选的是：%s。没有人当选无效的，点「没有人当选无效，回到备案」", strings.Join(elected, "、"))
+		ch.Block("election.barred", "barred",
+			"请写明这次是谁当选无效。当选的是：%s。没有人当选无效的，点「没有人当选无效，回到备案」",
+			strings.Join(elected, "、"))
 	}
 }

@@ -22,8 +22,8 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// testCase is an election on 22 November 2026 for a chair, a vice-chair and three members. It keeps its record in memory
-// and runs no workflow: a test answers the stages itself. It is also the intake's read access.
+// testCase is an election on 22 November 2026 for a chair, a vice-chair and three members. It keeps its record in
+// memory and runs no workflow: a test answers the stages itself. It is also the intake's read access.
 type testCase struct {
 	electing.Reads
 	t       *testing.T
@@ -56,7 +56,13 @@ func fileCase(t *testing.T, version procedure.StepsVersion, local map[string]int
 	require.NoError(t, err)
 	c := &testCase{t: t, figures: defaults.Values()}
 	maps.Copy(c.figures, local)
-	c.form = c.marshal(Form{Community: "0101", Term: 7, Day: day(t, "2026-11-22"), Chooser: Representatives, Version: version})
+	c.form = c.marshal(Form{
+		Community: "0101",
+		Term:      7,
+		Day:       day(t, "2026-11-22"),
+		Chooser:   Representatives,
+		Version:   version,
+	})
 	filing := procedure.Filing{Kind: Kind, Figures: c.figures}
 	c.on("2026-09-23").add(procedure.CaseStarted, procedure.Started{Filing: filing}, c.form)
 	c.on("2026-10-08").pass(Audit, procedure.Publish)
@@ -145,7 +151,9 @@ func (c *testCase) StruckOff(_ context.Context, _ string, names []string) ([]ele
 
 func linesNamed(lines []electing.RollLine, names []string) []electing.RollLine {
 	bare := slicex.Map(names, identity.BareName)
-	return slices.DeleteFunc(slices.Clone(lines), func(l electing.RollLine) bool { return !slices.Contains(bare, l.Name) })
+	return slices.DeleteFunc(slices.Clone(lines), func(l electing.RollLine) bool {
+		return !slices.Contains(bare, l.Name)
+	})
 }
 
 const caseNumber = "XW-XJ-2026-001"
@@ -171,9 +179,11 @@ func people(names string) []Person {
 func but(name string) string { return strings.Replace(usual, name, "", 1) }
 
 func listing(names string) edit { return func(f *Form) { f.People = people(names) } }
+
 func withdrawing(names string) edit {
 	return func(f *Form) { f.Withdrawn = union(f.Withdrawn, list(names)...) }
 }
+
 func dying(names string) edit       { return func(f *Form) { f.Died = union(f.Died, list(names)...) } }
 func reinstating(names string) edit { return func(f *Form) { f.Reinstated = list(names) } }
 
@@ -328,7 +338,9 @@ func hasWords(text, words string) (found bool) {
 // notice returns what is added to the fixed text of a notice now.
 func (c *testCase) notice(what string) string {
 	c.t.Helper()
-	before := slices.DeleteFunc(slices.Clone(c.events), func(e procedure.Event) bool { return e.Type == procedure.StageEntered })
+	before := slices.DeleteFunc(slices.Clone(c.events), func(e procedure.Event) bool {
+		return e.Type == procedure.StageEntered
+	})
 	content, err := Intake(c).WriteNotice(procedure.Posted{What: what}, c.form, before)
 	require.NoError(c.t, err)
 	return content.Body.String()
@@ -343,7 +355,12 @@ func (c *testCase) expectNotice(what, words string) {
 
 func (c *testCase) brief(stage procedure.Stage) procedure.Brief {
 	c.t.Helper()
-	b, err := Intake(c).Brief(c.t.Context(), procedure.Briefing{Number: caseNumber, Stage: stage.Name, Form: c.form, Events: c.events})
+	b, err := Intake(c).Brief(c.t.Context(), procedure.Briefing{
+		Number: caseNumber,
+		Stage:  stage.Name,
+		Form:   c.form,
+		Events: c.events,
+	})
 	require.NoError(c.t, err)
 	return b
 }
@@ -377,7 +394,12 @@ func (c *testCase) locked(stage procedure.Stage) []string {
 // importRoll brings a roll of some voters, followed by the usual candidates. Line n lives at n-101 in 1组.
 func (c *testCase) importRoll(names string) *testCase {
 	for i, name := range list(names + " " + usual) {
-		c.roll = append(c.roll, electing.RollLine{No: fmt.Sprintf("%05d", i+1), Name: name, Group: "1组", Home: fmt.Sprint(i+1, "-101")})
+		c.roll = append(c.roll, electing.RollLine{
+			No:    fmt.Sprintf("%05d", i+1),
+			Name:  name,
+			Group: "1组",
+			Home:  fmt.Sprint(i+1, "-101"),
+		})
 	}
 	return c
 }
@@ -429,7 +451,12 @@ func preselecting(issued, returned int64, votes ...[3]int64) edit {
 	return func(f *Form) {
 		f.PreIssued, f.PreReturned, f.PreVotes = issued, returned, nil
 		for i, v := range votes {
-			f.PreVotes = append(f.PreVotes, PreVotes{Name: list("主甲 主乙 主丙 主丁")[i], Votes: &v[0], Again: v[1], Last: v[2]})
+			f.PreVotes = append(f.PreVotes, PreVotes{
+				Name:  list("主甲 主乙 主丙 主丁")[i],
+				Votes: &v[0],
+				Again: v[1],
+				Last:  v[2],
+			})
 		}
 	}
 }
@@ -449,13 +476,17 @@ func (c *testCase) open() *testCase {
 	var err error
 	c.ballot, _, err = Hooks(c).Elect(c.form, c.figures)
 	require.NoError(c.t, err)
-	c.poll = electing.StationPoll{Ballot: 1, Day: day(c.t, "2026-11-22"), Voters: c.ballot.Voters,
-		Boxes: []electing.BallotBox{{Name: "一站"}, {Name: "二站"}}}
+	c.poll = electing.StationPoll{
+		Ballot: 1,
+		Day:    day(c.t, "2026-11-22"),
+		Voters: c.ballot.Voters,
+		Boxes:  []electing.BallotBox{{Name: "一站"}, {Name: "二站"}},
+	}
 	return c
 }
 
-// count announces a result of the first ballot. 主甲, 副甲, 委甲, 委乙 and 委戊 have enough votes of 850, and the others
-// none, unless votes says otherwise. Another name in votes is a write-in for the chair.
+// count announces a result of the first ballot. 主甲, 副甲, 委甲, 委乙 and 委戊 have enough votes of 850, and the
+// others none, unless votes says otherwise. Another name in votes is a write-in for the chair.
 func (c *testCase) count(turnout int64, votes map[string]int64) *testCase {
 	c.t.Helper()
 	all := map[string]int64{"主甲": 600, "副甲": 600, "委甲": 700, "委乙": 650, "委戊": 600}
@@ -485,7 +516,12 @@ func (c *testCase) count(turnout int64, votes map[string]int64) *testCase {
 	}
 	c.add(procedure.StageLeft, procedure.Left{Stage: Count.Name, Answer: procedure.Submit}, nil)
 	c.pass(Witnessing, procedure.Agree)
-	c.add(procedure.BallotCounted, procedure.Counted{Ballot: 1, State: result.State, Next: result.Next, Voters: e.Voters}, c.marshal(counted))
+	c.add(procedure.BallotCounted, procedure.Counted{
+		Ballot: 1,
+		State:  result.State,
+		Next:   result.Next,
+		Voters: e.Voters,
+	}, c.marshal(counted))
 	c.poll.Counted = true
 	return c
 }

@@ -22,7 +22,8 @@ func (k *planner) checkDays() {
 	for i, r := range k.rows {
 		s := k.milestones[i]
 		if k.draft.isWaived(s) && calendar.Later(s.Day, k.draft.Today).After(s.Latest) {
-			k.Warn(codeLate, r.key, "%s最迟%s（%s），街道负责人已经同意逾期。", r.title, k.formatDay(s.Latest), s.Basis.Text)
+			k.Warn(codeLate, r.key, "%s最迟%s（%s），街道负责人已经同意逾期。",
+				r.title, k.formatDay(s.Latest), s.Basis.Text)
 			continue
 		}
 		switch {
@@ -40,14 +41,17 @@ func (k *planner) checkDays() {
 	}
 	if i, again := k.at[RollAgain]; again && !k.milestones[i].Chosen {
 		n, basis := k.figure("postponement")
-		k.Warn("election.roll_again", RollAgain, "选举日推迟超过 %d 日，选民名单须重新核实并公布（%s）。", n, basis.Text)
+		k.Warn("election.roll_again", RollAgain, "选举日推迟超过 %d 日，选民名单须重新核实并公布（%s）。",
+			n, basis.Text)
 	}
 	if k.draft.Partial && !k.draft.Enrolled { // there is no roll to object to
 		return
 	}
 	decision, nominees := k.milestone("decision"), k.milestone("nominees")
 	if decision.Day.After(nominees.Day) {
-		k.Warn("election.objections_open", "decision", "对选民名单的申诉可能到%s才处理完，被提名人名单%s就公布了：选民名单宜更早公布。", k.formatDay(decision.Day), k.formatDay(nominees.Day))
+		k.Warn("election.objections_open", "decision",
+			"对选民名单的申诉可能到%s才处理完，被提名人名单%s就公布了：选民名单宜更早公布。",
+			k.formatDay(decision.Day), k.formatDay(nominees.Day))
 	}
 }
 
@@ -62,7 +66,8 @@ func (k *planner) reportLate(r milestoneRule, s Milestone) {
 	case k.draft.Running && r.limit != "" && s.Day == k.draft.Today:
 		k.reportPassed(r, s)
 	case k.draft.Running && r.limit != "" && !s.Chosen:
-		k.Block(codeLate, r.key, "%s最迟%s，已经来不及：选举日须推后（%s）。%s", r.title, k.formatDay(s.Latest), s.Basis.Text, k.moveDayHint())
+		k.Block(codeLate, r.key, "%s最迟%s，已经来不及：选举日须推后（%s）。%s",
+			r.title, k.formatDay(s.Latest), s.Basis.Text, k.moveDayHint())
 	default:
 		k.Block(codeLate, r.key, "%s最迟%s（%s）。", r.title, k.formatDay(s.Latest), s.Basis.Text)
 	}
@@ -88,7 +93,8 @@ func (k *planner) reportWrongOrder(r milestoneRule, s Milestone) {
 	}
 	switch {
 	case r.order != "":
-		k.Block("election.order", r.key, "%s须在%s（%s）以前（%s）。", r.title, next.Title, k.formatDay(next.Day), r.order)
+		k.Block("election.order", r.key, "%s须在%s（%s）以前（%s）。",
+			r.title, next.Title, k.formatDay(next.Day), r.order)
 	case !s.Day.Before(k.draft.Day):
 		k.Block("election.order", r.key, "%s须在选举日以前（%s）。", r.title, electing.LawCommittee)
 	default:
@@ -103,12 +109,15 @@ func (k *planner) reportPassed(r milestoneRule, s Milestone) {
 	case r.key == Vote:
 		k.Block(codePassed, r.key, "选举日%s已经过去。%s", k.formatDay(s.Day), k.moveDayHint())
 	case r.key == Proxies.Name && k.draft.Running && s.Latest.Before(k.draft.Today):
-		k.Block(codePassed, r.key, "%s最迟%s，已经过去（%s）：不办理委托的，请提交空的名单；要办理的，选举日须推后。%s", r.title, k.formatDay(s.Latest), s.Basis.Text, k.moveDayHint())
+		k.Block(codePassed, r.key, "%s最迟%s，已经过去（%s）：不办理委托的，请提交空的名单；要办理的，选举日须推后。%s",
+			r.title, k.formatDay(s.Latest), s.Basis.Text, k.moveDayHint())
 	case k.draft.isWaivable(s) && s.Latest.Before(k.draft.Today):
-		k.Block(codePassed, r.key, "%s最迟%s，已经过去（%s）：请街道负责人在办件里办理「%s」，选举日不变；负责人不同意的，才须推后选举日。",
+		k.Block(codePassed, r.key,
+			"%s最迟%s，已经过去（%s）：请街道负责人在办件里办理「%s」，选举日不变；负责人不同意的，才须推后选举日。",
 			r.title, k.formatDay(s.Latest), s.Basis.Text, LateVetting.Title)
 	case r.limit != "" && s.Latest.Before(k.draft.Today):
-		k.Block(codePassed, r.key, "%s最迟%s，已经过去：选举日须推后（%s）。%s", r.title, k.formatDay(s.Latest), s.Basis.Text, k.moveDayHint())
+		k.Block(codePassed, r.key, "%s最迟%s，已经过去：选举日须推后（%s）。%s",
+			r.title, k.formatDay(s.Latest), s.Basis.Text, k.moveDayHint())
 	default:
 		k.Warn(codePassed, r.key, "%s的计划日%s已经过去：尽快办理，或者推后选举日。", r.title, k.formatDay(s.Day))
 	}

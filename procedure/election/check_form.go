@@ -22,7 +22,8 @@ type checker struct {
 	sources rules.Sources
 	today   calendar.Date
 	procedure.Findings
-	// past is true if a correction checks an earlier answer. The workflow makes up for too few or too many candidates then.
+	// past is true if a correction checks an earlier answer. The workflow makes up for too few or too
+	// many candidates then.
 	past bool
 	// nominating is true while the announced window for nominations is open.
 	nominating bool
@@ -35,7 +36,8 @@ type checker struct {
 	next              string        // see procedure.Check.Next
 }
 
-// Check runs those checks of a stage that need only the form, not the case's history or plan of days. The empty stage is the filing.
+// Check runs those checks of a stage that need only the form, not the case's history or plan of days. The empty
+// stage is the filing.
 func Check(f Form, stage string, figures map[string]int64, today calendar.Date) []procedure.Finding {
 	ch := checker{form: f, stage: stage, figures: figures, today: today}
 	if check := rulesByStage[stage].alone; check != nil {
@@ -56,7 +58,8 @@ func (ch *checker) requireCommunityTermAndChooser() {
 	}
 }
 
-// checkNames blocks a list with a blank or repeated name, or with fewer than least or more than most names. what is the list's label.
+// checkNames blocks a list with a blank or repeated name, or with fewer than least or more than most names. what is
+// the list's label.
 func (ch *checker) checkNames(field, what string, list []string, least, most int64) {
 	for i, name := range list {
 		switch {
@@ -67,13 +70,15 @@ func (ch *checker) checkNames(field, what string, list []string, least, most int
 		}
 	}
 	if n := int64(len(list)); n < least || n > most {
-		ch.Block("election.count", field, "%s有 %d 人：应为 %d 至 %d 人%s", what, n, least, most, ch.sources.Note(field+"_least", field+"_most"))
+		ch.Block("election.count", field, "%s有 %d 人：应为 %d 至 %d 人%s",
+			what, n, least, most, ch.sources.Note(field+"_least", field+"_most"))
 	}
 }
 
 // checkCommittee checks the members and reserves of the election committee, and the meeting that chose them.
 func (ch *checker) checkCommittee() {
-	ch.checkNames("organisers", "选举委员会", ch.form.Organisers, ch.figures["organisers_least"], ch.figures["organisers_most"])
+	ch.checkNames("organisers", "选举委员会", ch.form.Organisers, ch.figures["organisers_least"],
+		ch.figures["organisers_most"])
 	ch.checkNames("reserves", "候补人员", ch.form.Reserves, 0, 30)
 	for _, name := range ch.form.Reserves {
 		if electing.HasName(ch.form.Organisers, name) {
@@ -94,18 +99,21 @@ func (ch *checker) checkMethod() {
 	least, most := ch.figures["committee_least"], ch.figures["committee_most"]
 	all := ch.form.Chairs + ch.form.Vices + ch.form.Members
 	if ch.form.Vices < 0 || ch.form.Members < 1 || all < least || all > most {
-		ch.Block("election.seats", "members", "居民委员会共 %d 人：应为 %d 至 %d 人（%s第八条）", all, least, most, electing.LawCommittee)
+		ch.Block("election.seats", "members", "居民委员会共 %d 人：应为 %d 至 %d 人（%s第八条）",
+			all, least, most, electing.LawCommittee)
 	}
 	ch.checkMeeting(Method)
 }
 
-// checkVoterCount blocks a number of voters outside 1 to 1,000,000. If representatives vote, it warns if another number of them is listed.
+// checkVoterCount blocks a number of voters outside 1 to 1,000,000. If representatives vote, it warns if another number
+// of them is listed.
 func (ch *checker) checkVoterCount() {
 	if ch.form.Voters < 1 || ch.form.Voters > maxVoters {
 		ch.Block("election.voters", "voters", "请填写名单上的人数：%s", ch.form.Mode.Label())
 	}
 	if n := int64(len(ch.form.Representatives)); ch.form.Mode == rules.ResidentReps && n > 0 && n != ch.form.Voters {
-		ch.Warn("election.representatives", "voters", "由居民代表选举：名单人数是 %d 人，列出的居民代表是 %d 人，请核对", ch.form.Voters, n)
+		ch.Warn("election.representatives", "voters",
+			"由居民代表选举：名单人数是 %d 人，列出的居民代表是 %d 人，请核对", ch.form.Voters, n)
 	}
 }
 
@@ -115,7 +123,8 @@ func (ch *checker) checkNomination() {
 	ch.checkContests(anyMore)
 }
 
-// checkNominees checks each person's particulars, nominators, office and relative, and warns of nominated election committee members.
+// checkNominees checks each person's particulars, nominators, office and relative, and warns of nominated election
+// committee members.
 func (ch *checker) checkNominees(people []Person) {
 	for _, p := range people {
 		if p.Sex != female && p.Sex != "male" {
@@ -123,18 +132,23 @@ func (ch *checker) checkNominees(people []Person) {
 		}
 		switch {
 		case p.By == ByVoters && p.Signed < ch.figures["nominators"]:
-			ch.Block("election.nominators", "people", "%s由 %d 名选民联合提名：须 %d 名以上（%s第十八条）", p.Name, p.Signed, ch.figures["nominators"], electing.LawCommittee)
+			ch.Block("election.nominators", "people", "%s由 %d 名选民联合提名：须 %d 名以上（%s第十八条）",
+				p.Name, p.Signed, ch.figures["nominators"], electing.LawCommittee)
 		case p.By != ByVoters && p.By != ByParty:
 			ch.Block("form.required", "people", "请选择%s由谁提名", p.Name)
 		}
 		if !ch.form.hasSeatsFor(p.Office) {
-			ch.Block("election.office", "people", "%s被提名的职务这次没有名额：请改为要选的职务，或者从名单里删去", p.Name)
+			ch.Block("election.office", "people", "%s被提名的职务这次没有名额：请改为要选的职务，或者从名单里删去",
+				p.Name)
 		}
 		ch.checkAgainstSitting(p)
 		ch.checkParticulars(p)
 		earlier := slices.ContainsFunc(ch.vetted, func(o Person) bool { return o.isAmong([]string{p.Relative}) })
-		if p.Relative != "" && ch.form.declaredRelativeOf(p) == "" && !earlier && !electing.HasName(ch.form.stillUnfit(), p.Relative) {
-			ch.Block("election.relative", "people", "%s的近亲属“%.30s”不在被提名人里：只填写同时被提名的近亲属，同名的写作 姓名（名单编号）", p.Name, p.Relative)
+		if p.Relative != "" && ch.form.declaredRelativeOf(p) == "" && !earlier &&
+			!electing.HasName(ch.form.stillUnfit(), p.Relative) {
+			ch.Block("election.relative", "people",
+				"%s的近亲属“%.30s”不在被提名人里：只填写同时被提名的近亲属，同名的写作 姓名（名单编号）",
+				p.Name, p.Relative)
 		}
 	}
 	ch.warnOfNominatedOrganisers()
@@ -161,13 +175,16 @@ func (ch *checker) checkDistinct() {
 			return voterKey(o.Name, o.No) == voterKey(p.Name, p.No) || identity.SameName(o.Name, p.Name)
 		})
 		if at >= 0 {
-			ch.Block(rules.CodeSheetNames, ch.form.personField(i), "%s写了两次：一人只能接受一个职务的提名（%s）。是两位同名选民的，请各自填写名单编号", p.Name, ch.sources.Cite(provisionOneOffice))
+			ch.Block(rules.CodeSheetNames, ch.form.personField(i),
+				"%s写了两次：一人只能接受一个职务的提名（%s）。是两位同名选民的，请各自填写名单编号",
+				p.Name, ch.sources.Cite(provisionOneOffice))
 		}
 	}
 }
 
-// checkContests blocks an unlawful list of candidates, such as one with duplicates, or too many or too few for an office. anyMore
-// tolerates too many, and anyFewer also too few. While nominations are open, too few only get a warning.
+// checkContests blocks an unlawful list of candidates, such as one with duplicates, or too many or too few
+// for an office. anyMore tolerates too many, and anyFewer also too few. While nominations are open, too few
+// only get a warning.
 func (ch *checker) checkContests(allowed margin) {
 	ch.checkDistinct()
 	e, err := ch.form.Election(ch.figures)
@@ -182,7 +199,8 @@ func (ch *checker) checkContests(allowed margin) {
 		twice := f.Code == rules.CodeSheetNames && strings.TrimSpace(f.Name) != ""
 		tooFew := f.Code == rules.CodeElection && f.Office != ""
 		key := marginFigure(f.Office)
-		if tooFew && slices.ContainsFunc(e.Contests, func(c rules.Contest) bool { return c.Office == f.Office && !c.Short() }) {
+		if tooFew &&
+			slices.ContainsFunc(e.Contests, func(c rules.Contest) bool { return c.Office == f.Office && !c.Short() }) {
 			f.Text += "（" + ch.sources.Cite(key) + "）" // too many
 		}
 		switch {
@@ -215,15 +233,19 @@ func (ch *checker) checkPollingPlaces() {
 	}
 	for i, s := range ch.form.Staff {
 		if ch.form.isNominee(s.Name, s.No) {
-			ch.Block("election.staff", rowField("staff", i), "%s是候选人，不能担任选举工作人员或者代写人（%s）。请换别人；是另一位同名选民的，请填写名单编号", s.Name, ch.sources.Cite(provisionStaff))
+			ch.Block("election.staff", rowField("staff", i),
+				"%s是候选人，不能担任选举工作人员或者代写人（%s）。请换别人；是另一位同名选民的，请填写名单编号",
+				s.Name, ch.sources.Cite(provisionStaff))
 		}
 	}
 	if ch.form.Mode == rules.ResidentReps && len(ch.form.Stations) > 1 {
-		ch.Block("election.station", "stations", "由居民代表选举的，召开一次会议投票，只有一个投票站（%s第十九条）", electing.LawCommittee)
+		ch.Block("election.station", "stations", "由居民代表选举的，召开一次会议投票，只有一个投票站（%s第十九条）",
+			electing.LawCommittee)
 	}
 }
 
-// checkProxies blocks incomplete or repeated proxies, and unlawful ones (art. 19), such as those to a candidate or too many to one agent.
+// checkProxies blocks incomplete or repeated proxies, and unlawful ones (art. 19), such as those to a candidate or too
+// many to one agent.
 func (ch *checker) checkProxies() {
 	if ch.form.Mode == rules.ResidentReps && len(ch.form.Proxies) > 0 {
 		ch.Block("election.proxy", "proxies", "由居民代表选举的，不能委托投票（%s第十九条）", electing.LawCommittee)
@@ -238,20 +260,24 @@ func (ch *checker) checkProxies() {
 			ch.Block("election.proxy", rowField("proxies", i), "第 %d 项须写明委托人和受托人，不能是同一人", i+1)
 			continue
 		case voters[voter]:
-			ch.Block("election.proxy", rowField("proxies", i), "%s委托了两次。是两位同名选民的，请各自填写名单编号", p.Voter)
+			ch.Block("election.proxy", rowField("proxies", i), "%s委托了两次。是两位同名选民的，请各自填写名单编号",
+				p.Voter)
 		}
 		if ch.form.isNominee(p.Agent, p.AgentNo) {
-			ch.Block("election.proxy", rowField("proxies", i), "%s是候选人，不能接受委托（%s第十九条）", p.Agent, electing.LawCommittee)
+			ch.Block("election.proxy", rowField("proxies", i), "%s是候选人，不能接受委托（%s第十九条）",
+				p.Agent, electing.LawCommittee)
 		}
 		voters[voter] = true
 		agents[agent]++
 		if agents[agent] > most {
-			ch.Block("election.proxy", rowField("proxies", i), "%s接受了 %d 人以上的委托：每人最多 %d 人（%s第十九条）", p.Agent, most+1, most, electing.LawCommittee)
+			ch.Block("election.proxy", rowField("proxies", i), "%s接受了 %d 人以上的委托：每人最多 %d 人（%s第十九条）",
+				p.Agent, most+1, most, electing.LawCommittee)
 		}
 	}
 	for i, p := range ch.form.Proxies {
 		if voters[voterKey(p.Agent, p.AgentNo)] {
-			ch.Block("election.proxy", rowField("proxies", i), "%s自己委托了别人，不能再接受委托（%s）", p.Agent, rules.PlatformDefault)
+			ch.Block("election.proxy", rowField("proxies", i), "%s自己委托了别人，不能再接受委托（%s）",
+				p.Agent, rules.PlatformDefault)
 		}
 	}
 }
@@ -268,10 +294,12 @@ func (ch *checker) checkNextBallotDay() {
 	case ch.form.Next.Before(ch.today):
 		ch.Block("election.next", "next", "再次投票的日期不能早于今天")
 	case ch.figures["postponement"] > 0 && ch.form.Next.After(limit):
-		ch.Block("election.next", "next", "另行选举应在%s以前举行，并且沿用原来的选民名单（%s）：请尽早安排，不能晚于%s",
+		ch.Block("election.next", "next",
+			"另行选举应在%s以前举行，并且沿用原来的选民名单（%s）：请尽早安排，不能晚于%s",
 			last.Seen(ch.today.Start()), ch.sources.Cite("second_ballot"), limit.Seen(ch.today.Start()))
 	case ch.form.Next.After(last):
-		ch.Warn("election.next", "next", "另行选举最迟%s（%s）", last.Seen(ch.today.Start()), ch.sources.Cite("second_ballot"))
+		ch.Warn("election.next", "next", "另行选举最迟%s（%s）",
+			last.Seen(ch.today.Start()), ch.sources.Cite("second_ballot"))
 	}
 	ch.checkNextHours()
 }

@@ -8,9 +8,9 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// listChoices returns the lists of people that the form widget "among" offers: "vetted" nominees and "standing" candidates (both
-// without the withdrawn and the elected), "elected", and "reinstatable" (people who left the list and may be put back). It also
-// returns the "groups" of the roll.
+// listChoices returns the lists of people that the form widget "among" offers: "vetted" nominees and "standing"
+// candidates (both without the withdrawn and the elected), "elected", and "reinstatable" (people who left the list and
+// may be put back). It also returns the "groups" of the roll.
 func (i Shared) listChoices(ctx context.Context, number string, raw []byte) (map[string][]electing.Choice, error) {
 	f, err := i.parse(raw)
 	if err != nil {
@@ -53,7 +53,8 @@ func (i Shared) listChoices(ctx context.Context, number string, raw []byte) (map
 	}
 	for _, c := range h.last.nextContests(f) { // write-ins stand in a second ballot by their votes
 		for _, name := range c.Candidates {
-			if !electing.HasName(h.withdrawn, name) && !slices.ContainsFunc(h.standing, func(p Person) bool { return p.isAmong([]string{name}) }) {
+			if !electing.HasName(h.withdrawn, name) &&
+				!slices.ContainsFunc(h.standing, func(p Person) bool { return p.isAmong([]string{name}) }) {
 				lists["standing"] = append(lists["standing"], electing.Choice{Name: name})
 			}
 		}

@@ -10,30 +10,41 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// BallotFinals returns the points of no return for what a paper ballot takes from the form. hooks are those of its procedure.
+// BallotFinals returns the points of no return for what a paper ballot takes from the form. hooks are those
+// of its procedure.
 func BallotFinals(hooks electing.Hooks) []procedure.Final {
 	r := ballotReader{hooks}
-	terms := []string{"mode", "chairs", "vices", "members", "voters", "sitting", "people", "ranking", "stations", "added"}
+	terms := []string{
+		"mode", "chairs", "vices", "members", "voters", "sitting", "people", "ranking", "stations", "added",
+	}
 	return []procedure.Final{
 		{
-			Trigger: procedure.Trigger{Fields: []string{"boxes", "every_box", "outcome", "poll_day", "poll_hours", "poll_open", "box_voters"}},
-			Why:     "对投票站的决定一经公告即生效", Basis: PlatformBasis("决定只能由新的决定改变"),
-			Instead: "请办理「" + RevokeBox.Title + "」或者「" + SuspendPoll.Title + "」，再作出正确的决定；结果已经公布的，先「更正计票单」；选举已经备案的，请发起「选举结果申诉」",
+			Trigger: procedure.Trigger{
+				Fields: []string{"boxes", "every_box", "outcome", "poll_day", "poll_hours", "poll_open", "box_voters"},
+			},
+			Why:   "对投票站的决定一经公告即生效",
+			Basis: PlatformBasis("决定只能由新的决定改变"),
+			Instead: "请办理「" + RevokeBox.Title + "」或者「" + SuspendPoll.Title +
+				"」，再作出正确的决定；结果已经公布的，先「更正计票单」；选举已经备案的，请发起「选举结果申诉」",
 		},
 		{
 			Trigger: procedure.Trigger{Fields: terms, Once: r.changesPaper},
-			Why:     "选票和计票单已经按原来的方式、名额、人选和投票站启用", Basis: legalBasis(electing.LawCommittee+"第十九条", "T"),
+			Why:     "选票和计票单已经按原来的方式、名额、人选和投票站启用",
+			Basis:   legalBasis(electing.LawCommittee+"第十九条", "T"),
 			Instead: "少了投票站的，投票结束以前「" + AddStation.Title + "」，多了的办理「" + VoidBox.Title +
 				"」；名称或者排列有出入的，照常计票。选举的方式、名额或者人选有误的，公布结果以后由街道发起「认定选举无效」",
 		},
 		{
 			Trigger: procedure.Trigger{Fields: terms, Once: r.changesCount},
-			Why:     "计票结果已经按原来的人数、性别和近亲属关系算出", Basis: legalBasis(electing.LawCommittee+"第八条、第十九条", "T"),
-			Instead: "请监票人要求重新清点，已经公布的点「更正计票单」，在重新录入期间更正；选举已经备案的，" + electing.OwnCorrectionAdvice,
+			Why:     "计票结果已经按原来的人数、性别和近亲属关系算出",
+			Basis:   legalBasis(electing.LawCommittee+"第八条、第十九条", "T"),
+			Instead: "请监票人要求重新清点，已经公布的点「更正计票单」，在重新录入期间更正；选举已经备案的，" +
+				electing.OwnCorrectionAdvice,
 		},
 		{
 			Trigger: procedure.Trigger{Fields: []string{"hours"}, Once: r.closesEarlier},
-			Why:     "已经到投票日，公布的投票时间不得缩短", Basis: PlatformBasis("选民按公布的时间来投票"),
+			Why:     "已经到投票日，公布的投票时间不得缩短",
+			Basis:   PlatformBasis("选民按公布的时间来投票"),
 			Instead: "请投票到公布的时间；全部选民都已投票的，可以在计票页点「登记投票结束」",
 		},
 	}
@@ -48,19 +59,24 @@ func ListSupersededNotices(p procedure.Progress) []string {
 // ballotReader reads what a ballot takes from a form.
 type ballotReader struct{ electing.Hooks }
 
-// changesPaper reports whether the correction changes what is printed on the ballot papers and count sheets of any ballot so far.
-// The spelling of a candidate's name does not count.
+// changesPaper reports whether the correction changes what is printed on the ballot papers and count sheets of any
+// ballot so far. The spelling of a candidate's name does not count.
 func (r ballotReader) changesPaper(p procedure.Progress) bool {
 	paper := func(form []byte) any {
 		e, stations, _ := r.Elect(form, p.Pinned.Figures) // an unreadable form is refused by its check
-		return []any{e.Mode, e.Contests, e.Seated, slicex.Map(stations, func(s electing.Station) string { return s.Name })}
+		return []any{
+			e.Mode,
+			e.Contests,
+			e.Seated,
+			slicex.Map(stations, func(s electing.Station) string { return s.Name }),
+		}
 	}
 	wasUsed := func(e procedure.StageEntry) bool { return e.Stage == Count.Name && changesAt(p, e.Form, paper) }
 	return slices.ContainsFunc(p.Entries, wasUsed) || (isCounting(p) && changesAt(p, p.Form, paper))
 }
 
-// changesCount reports whether the correction changes a figure or a fact from which a standing result was computed, or one that
-// the witness is about to confirm.
+// changesCount reports whether the correction changes a figure or a fact from which a standing result was computed, or
+// one that the witness is about to confirm.
 func (r ballotReader) changesCount(p procedure.Progress) bool {
 	terms := func(form []byte) any {
 		e, stations, _ := r.Elect(form, p.Pinned.Figures) // an unreadable form is refused by its check
@@ -94,8 +110,8 @@ func lastOpening(p procedure.Progress) (procedure.StageEntry, bool) {
 	return procedure.StageEntry{}, false
 }
 
-// formAtLatestBallot returns the form with which the latest ballot was first counted or, if it has no count yet, opened. A ballot that
-// is being counted again is the latest. It returns nil before the first ballot.
+// formAtLatestBallot returns the form with which the latest ballot was first counted or, if it has no count yet,
+// opened. A ballot that is being counted again is the latest. It returns nil before the first ballot.
 func formAtLatestBallot(p procedure.Progress) json.RawMessage {
 	s, _ := electing.Fold(p.Events) // p has folded the same events
 	opened, _ := lastOpening(p)
@@ -109,14 +125,16 @@ func formAtLatestBallot(p procedure.Progress) json.RawMessage {
 	return opened.Form
 }
 
-// changes returns the condition that the correction changes a part of the current form by more than the spelling of a name.
+// changes returns the condition that the correction changes a part of the current form by more than the
+// spelling of a name.
 func changes(part func(Form) any) procedure.Condition {
 	return func(p procedure.Progress) bool {
 		return changesAt(p, p.Form, func(form []byte) any { return part(readForm(form)) })
 	}
 }
 
-// changesAt reports whether the correction changes a part of one version of the form by more than the spelling of a candidate's name.
+// changesAt reports whether the correction changes a part of one version of the form by more than the spelling of a
+// candidate's name.
 func changesAt(p procedure.Progress, version json.RawMessage, part func(form []byte) any) bool {
 	if p.Corrected == nil || version == nil {
 		return false
@@ -125,7 +143,8 @@ func changesAt(p procedure.Progress, version json.RawMessage, part func(form []b
 	return !reflect.DeepEqual(part(patch.RespellCandidates(version)), part(patch.Merge(version)))
 }
 
-// readForm returns the fields of a form that elections and by-elections share, as they are stored. An unreadable form has none.
+// readForm returns the fields of a form that elections and by-elections share, as they are stored. An
+// unreadable form has none.
 func readForm(raw []byte) (f Form) {
 	_ = json.Unmarshal(raw, &f)
 	return f

@@ -18,7 +18,8 @@ func (i Shared) refuseOtherPeople(ctx context.Context, number string, p procedur
 	return i.refuseDroppedNominee(ctx, number, p)
 }
 
-// refuseDroppedNominee refuses a correction that takes a vetted person off the list, also by putting another in his place.
+// refuseDroppedNominee refuses a correction that takes a vetted person off the list, also by putting
+// another in his place.
 func (i Shared) refuseDroppedNominee(ctx context.Context, number string, p procedure.Progress) error {
 	vetting, _ := p.LastAnswer(Vetting.Name)
 	before, after := readForm(p.Form).People, readForm(p.Corrected).People
@@ -31,19 +32,22 @@ func (i Shared) refuseDroppedNominee(ctx context.Context, number string, p proce
 		if err != nil {
 			return err
 		}
-		if !slices.ContainsFunc(added, func(is Person) bool { return isSamePerson(was, is, electing.IndexRoll(lines)) }) {
+		if !slices.ContainsFunc(added, func(is Person) bool {
+			return isSamePerson(was, is, electing.IndexRoll(lines))
+		}) {
 			return procedure.Final{
 				Why:   was.numberedName() + "已经过资格审查，姓名只能改写法，这是把他去掉或者换人",
 				Basis: legalBasis(electing.LawCommittee+"第十八条", "T"),
-				Instead: "他不再参选的，请登记退出；不合格的，请街道办理「" + Disqualify.Title + "」；另有人选的，请办理「" +
-					Renomination.Title + "」，经审查以后才是候选人",
+				Instead: "他不再参选的，请登记退出；不合格的，请街道办理「" + Disqualify.Title +
+					"」；另有人选的，请办理「" + Renomination.Title + "」，经审查以后才是候选人",
 			}.Refusal()
 		}
 	}
 	return nil
 }
 
-// refuseOtherCandidate refuses a correction that puts another person in the place of a candidate on whom people have voted.
+// refuseOtherCandidate refuses a correction that puts another person in the place of a candidate on whom
+// people have voted.
 func (i Shared) refuseOtherCandidate(ctx context.Context, number string, p procedure.Progress) error {
 	opened, _ := lastOpening(p)
 	before, after := readForm(p.Form).People, readForm(p.Corrected).People
@@ -60,10 +64,12 @@ func (i Shared) refuseOtherCandidate(ctx context.Context, number string, p proce
 		if err != nil {
 			return err
 		}
-		isRival := !identity.SameName(was.Name, is.Name) && slices.ContainsFunc(before, func(o Person) bool { return o.matches(is.Name, is.No) })
+		isRival := !identity.SameName(was.Name, is.Name) &&
+			slices.ContainsFunc(before, func(o Person) bool { return o.matches(is.Name, is.No) })
 		if isRival || !isSamePerson(was, is, electing.IndexRoll(lines)) {
 			return procedure.Final{
-				Why:   "投票已经开始，姓名只能改写法，而把" + was.numberedName() + "改为" + is.numberedName() + "是换了一个人",
+				Why: "投票已经开始，姓名只能改写法，而把" + was.numberedName() + "改为" + is.numberedName() +
+					"是换了一个人",
 				Basis: legalBasis(electing.LawCommittee+"第十八条、第十九条", "T"),
 				Instead: "得票录到了别人名下的，请监票人要求重新清点，已经公布的点「更正计票单」，备案以后请发起「选举结果申诉」；" +
 					"选票上的人选有误的，公布结果以后由街道发起「认定选举无效」",
@@ -73,7 +79,8 @@ func (i Shared) refuseOtherCandidate(ctx context.Context, number string, p proce
 	return nil
 }
 
-// isSamePerson reports whether two entries name one person: the same line of the roll or, if the roll lacks one of them, alike names.
+// isSamePerson reports whether two entries name one person: the same line of the roll or, if the roll lacks one of
+// them, alike names.
 func isSamePerson(was, is Person, roll electing.RollIndex) bool {
 	wasLines, isLines := roll.Find(was.Name, was.No), roll.Find(is.Name, is.No)
 	if slices.ContainsFunc(isLines, func(l electing.RollLine) bool {

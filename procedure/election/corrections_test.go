@@ -13,7 +13,13 @@ import (
 )
 
 func (c *testCase) progress(change edit) procedure.Progress {
-	return procedure.Progress{History: c.state().History, Form: c.form, Corrected: c.edited(change), Today: calendar.DateOf(c.now), Events: c.events}
+	return procedure.Progress{
+		History:   c.state().History,
+		Form:      c.form,
+		Corrected: c.edited(change),
+		Today:     calendar.DateOf(c.now),
+		Events:    c.events,
+	}
 }
 
 func (c *testCase) state() State {
@@ -123,7 +129,8 @@ func TestCorrection_AnEarlierAnswerIsCheckedWithTheNumbersOfItsDay(t *testing.T)
 	t.Parallel()
 	c := newCase(t).importRoll("主丙 副丙").vet(listing(usual + " 主丙"))
 	past := func(stage procedure.Stage, change edit) procedure.Check {
-		check, err := Intake(c).Check(procedure.Past{Case: caseNumber}.Context(t.Context()), c.edited(change), c.filer(stage), c.now)
+		check, err := Intake(c).Check(procedure.Past{Case: caseNumber}.Context(t.Context()), c.edited(change),
+			c.filer(stage), c.now)
 		require.NoError(t, err)
 		return check
 	}

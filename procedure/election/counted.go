@@ -24,7 +24,8 @@ func (c *tally) nextBallotHasAllCandidates() bool {
 	return c == nil || (len(c.Result.Seated) == 0 && c.Result.State == rules.ElectionTooFew)
 }
 
-// nextContests returns the open contests for the next ballot, or nil before any count. Except in a tie-break, it adds candidates from f.
+// nextContests returns the open contests for the next ballot, or nil before any count. Except in a tie-break, it adds
+// candidates from f.
 func (c *tally) nextContests(f Form) []rules.Contest {
 	switch {
 	case c == nil:
@@ -33,7 +34,13 @@ func (c *tally) nextContests(f Form) []rules.Contest {
 		return c.Open
 	}
 	list, _ := f.Election(nil) // the rule plays no part
-	return rules.Election{Contests: c.Open, Runners: c.Runners, Seated: c.Result.Seated, Women: c.Women, Barred: c.Barred}.Refill(list).Contests
+	return rules.Election{
+		Contests: c.Open,
+		Runners:  c.Runners,
+		Seated:   c.Result.Seated,
+		Women:    c.Women,
+		Barred:   c.Barred,
+	}.Refill(list).Contests
 }
 
 // lastTally returns the tally of the latest count that was recorded with names, or nil.
@@ -46,7 +53,8 @@ func lastTally(s electing.State) *tally {
 	return nil
 }
 
-// SeatedMember converts a winner of a count to a Member. The seat reserved for a woman becomes an ordinary member's seat.
+// SeatedMember converts a winner of a count to a Member. The seat reserved for a woman becomes an
+// ordinary member's seat.
 func SeatedMember(t *electing.Tally, s rules.Seated) Member {
 	m := Member{Name: s.Name, Office: s.Office, Sex: "male"}
 	if s.Office == rules.WomanMember {

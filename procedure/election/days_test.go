@@ -26,7 +26,8 @@ func TestMoveDay_ShortensNoLegalPeriod(t *testing.T) {
 	c.expect(MoveDay, moving(t, "2026-12-23"), "warn election.roll_again day 超过 30 日")
 	assert.Equal(t, "2026-11-27", c.facts(MoveDay, moving(t, "2026-12-23")).Due(Roll.Name).String())
 	c.submit(MoveDay, moving(t, "2027-11-29"))
-	assert.NotContains(t, c.facts(MoveDay, moving(t, "2026-11-29")).Days, RollAgain, "a day that is moved back leaves no trace")
+	assert.NotContains(t, c.facts(MoveDay, moving(t, "2026-11-29")).Days, RollAgain,
+		"a day that is moved back leaves no trace")
 
 	c = newCase(t).listed().submit(Place, nil).on("2026-11-21")
 	c.expect(MoveDay, moving(t, "2026-11-25"), "block election.late day 最早是2026年11月21日…可以定在2026年11月26日")
@@ -48,9 +49,12 @@ func TestNewDay_IsWithinTheLocalLimit(t *testing.T) {
 	chongqing, err := rules.District{Province: "重庆"}.Load(PackID)
 	require.NoError(t, err)
 	c = failed(0)
-	c.events[0].Data = c.marshal(procedure.Started{Filing: procedure.Filing{Figures: chongqing.Values(), Sources: chongqing.Local}})
+	c.events[0].Data = c.marshal(procedure.Started{
+		Filing: procedure.Filing{Figures: chongqing.Values(), Sources: chongqing.Local},
+	})
 	c.expect(NewDay, moving(t, "2026-12-22"))
-	c.expect(NewDay, moving(t, "2026-12-23"), "block election.new_election day 重庆市居民委员会选举办法", "warn election.roll_again day 重新核实")
+	c.expect(NewDay, moving(t, "2026-12-23"), "block election.new_election day 重庆市居民委员会选举办法",
+		"warn election.roll_again day 重新核实")
 
 	local := map[string]int64{"new_election": 3}
 	fileCase(t, 1, local).listed().elect(shortOfAMember).expect(Arrange, votingAgain(t, "2026-11-28"))
@@ -70,7 +74,8 @@ func TestWindows_RunFromALateNotice(t *testing.T) {
 	assert.Equal(t, list("11-09 11-12 11-02 11-05"), dates(late, "objection decision nomination_from nomination_to"))
 	assert.Equal(t, "2026-11-09", late.Notice(NoticeRoll).Objections)
 	c.events = c.events[:len(c.events)-3] // the method is not adopted yet
-	assert.Equal(t, list("10-21 10-30 10-31"), dates(c.on("2026-10-20").facts(Method, nil), "registration_from registration_to roll"))
+	assert.Equal(t, list("10-21 10-30 10-31"),
+		dates(c.on("2026-10-20").facts(Method, nil), "registration_from registration_to roll"))
 }
 
 func TestMeetingNotice_SaysWhenAndWhereFromVersion2On(t *testing.T) {
@@ -92,7 +97,10 @@ func TestTheFinalListIsDueWithThePlacesIfItPublishesThem(t *testing.T) {
 		{2, Final.Name, "2026-11-17", "2026-11-17"}, {2, Final.Name, "2026-11-20", "2026-11-19"},
 		{1, Final.Name, "2026-11-17", "2026-11-19"}, {2, Proxies.Name, "2026-11-17", "2026-11-19"},
 	} {
-		f := Facts{Version: tc.version, Days: days(t, tc.stage, "2026-11-19", Place.Name, tc.place, RollAgain, "2026-11-02")}
+		f := Facts{
+			Version: tc.version,
+			Days:    days(t, tc.stage, "2026-11-19", Place.Name, tc.place, RollAgain, "2026-11-02"),
+		}
 		assert.Equal(t, tc.want, f.Due(tc.stage).String(), "%+v", tc)
 	}
 }

@@ -35,11 +35,15 @@ func TestVetting_EachDecisionIsCompleteAndConsistent(t *testing.T) {
 	c.expect(Vetting, failing("", usual+" 委己 外人"))
 	c.expect(Vetting, failing("外人", usual+" 委己"), "block election.check checks 外人不在这次审查的人里")
 	c.expect(Vetting, failing("", usual+" 委己 委己"), "block election.check checks 委己写了两次")
-	c.expect(Vetting, deciding(Decision{Name: "委己", Result: unfit, Reason: "函"}, usual), "block election.ground checks 请选择委己不合格的情形")
-	c.expect(Vetting, deciding(Decision{Name: "委己", Result: unfit, Ground: "gang", Reason: " "}, usual), "block election.reason checks 委己")
-	c.expect(Vetting, deciding(Decision{Name: "委己", Result: fit, Ground: "gang"}, usual), "block election.ground checks 又选了不合格的情形")
+	c.expect(Vetting, deciding(Decision{Name: "委己", Result: unfit, Reason: "函"}, usual),
+		"block election.ground checks 请选择委己不合格的情形")
+	c.expect(Vetting, deciding(Decision{Name: "委己", Result: unfit, Ground: "gang", Reason: " "}, usual),
+		"block election.reason checks 委己")
+	c.expect(Vetting, deciding(Decision{Name: "委己", Result: fit, Ground: "gang"}, usual),
+		"block election.ground checks 又选了不合格的情形")
 	c.expect(Vetting, failing("委己", usual), "warn election.unfit checks 委己不合格…其余的人继续")
-	c.expect(Vetting, failing("委戊", but("委戊")+" 委己"), "warn election.unfit checks 委戊不合格", "warn election.no_woman people 没有妇女")
+	c.expect(Vetting, failing("委戊", but("委戊")+" 委己"), "warn election.unfit checks 委戊不合格",
+		"warn election.no_woman people 没有妇女")
 	short := failing("主乙", but("主乙")+" 委己")
 	c.expect(Vetting, short, "warn election.unfit checks 随即补充提名")
 	assert.True(t, c.facts(Vetting, short).Lacking)
@@ -86,7 +90,9 @@ func TestFinalList_HasOnlyPeopleAsTheyWereVetted(t *testing.T) {
 		f.People[0].Relative = "委甲"
 	}).on("2026-11-16")
 	c.expect(Final, nil)
-	c.expect(Final, func(f *Form) { f.People = append(f.People, people("外人")...) }, "block election.unvetted people 外人没有被提名")
+	c.expect(Final, func(f *Form) {
+		f.People = append(f.People, people("外人")...)
+	}, "block election.unvetted people 外人没有被提名")
 	c.expect(Final, func(f *Form) { f.People[4].Sex = female }, "block election.unvetted people 委甲的性别")
 	c.expect(Final, func(f *Form) { f.People[0].Relative = "" }, "block election.unvetted people 委甲是主甲的近亲属")
 	c.expect(Final, func(f *Form) { f.People[1].Office, f.People[3].Office = rules.ViceChair, rules.Chair },
@@ -99,15 +105,18 @@ func TestDisqualify_BeforeThePollAReserveStepsInUntilItIsRevoked(t *testing.T) {
 	t.Parallel()
 	c := newCase(t).listedWithReserves()
 	c.expect(Disqualify, failing("", usual), "block election.check checks 改为不合格")
-	c.expect(Disqualify, failing("主甲", ""), "warn election.unfit checks 主甲取消资格以后，不再是候选人", "warn election.successor checks 由主丙 150 票递补…候选人退出")
-	c.expect(Disqualify, failing("委戊", ""), "warn election.unfit checks 委戊", "warn election.renomination checks 须补充提名", "warn election.no_woman people 妇女")
+	c.expect(Disqualify, failing("主甲", ""), "warn election.unfit checks 主甲取消资格以后，不再是候选人",
+		"warn election.successor checks 由主丙 150 票递补…候选人退出")
+	c.expect(Disqualify, failing("委戊", ""), "warn election.unfit checks 委戊", "warn election.renomination checks 须补充提名",
+		"warn election.no_woman people 妇女")
 	assert.False(t, c.facts(Disqualify, failing("主甲", "")).Revises)
 	c.submit(Disqualify, failing("主甲", "")).expectNotice(NoticeDisqualified, "予以取消：主甲\n主任（应选 1 人）：主乙、主丙")
 	assert.NotContains(t, c.notice(NoticeDisqualified), "补充提名")
 	assert.NotContains(t, c.choices("vetted"), "主甲")
 	assert.Contains(t, c.reviewText(), "主甲 街道取消资格")
 	revoking := deciding(Decision{Name: "主甲", Result: fit, Reason: "是同名的另一人"}, "")
-	c.expect(Disqualify, revoking, "warn election.unfit checks 主甲在", "warn election.reinstated checks 他仍是候选人，递补的主丙不再是候选人")
+	c.expect(Disqualify, revoking, "warn election.unfit checks 主甲在",
+		"warn election.reinstated checks 他仍是候选人，递补的主丙不再是候选人")
 	c.submit(Disqualify, revoking).expectNotice(NoticeDisqualified, "予以撤销：主甲\n不再递补：主丙\n主任（应选 1 人）：主甲、主乙")
 	assert.Contains(t, c.reviewText(), "主丙 原候选人恢复，不再递补")
 	c.submit(Disqualify, failing("委丙", "")).expectNotice(NoticeDisqualified, "随即补充提名")
@@ -122,7 +131,8 @@ func TestDisqualify_FromThePollOnItRevisesOnlyAResultThatItCanChange(t *testing.
 	c.expect(Disqualify, failing("副甲", ""), "warn election.unfit checks 当选无效，名额另行选举")
 	assert.True(t, c.facts(Disqualify, failing("副甲", "")).Revises)
 	c.expect(Disqualify, failing("主乙", ""), "warn election.unfit checks 不再是候选人")
-	c.expect(Disqualify, failing("委丙", ""), "warn election.unfit checks 不再是候选人", "warn election.renomination checks 再次投票的候选人不多于应选名额")
+	c.expect(Disqualify, failing("委丙", ""), "warn election.unfit checks 不再是候选人",
+		"warn election.renomination checks 再次投票的候选人不多于应选名额")
 	facts := c.facts(Disqualify, failing("委丙", ""))
 	assert.False(t, facts.Revises || facts.TooFewCandidates)
 	c.submit(Arrange, votingAgain(t, "2026-11-28"))

@@ -12,22 +12,40 @@ import (
 	"gongzhi/rules"
 )
 
-// Disqualify is the amendment with which the street removes a person whom it has vetted and now finds unfit, or revokes that decision.
-var Disqualify = procedure.Stage{Name: "disqualify", Title: "取消候选人资格", Segment: "候选人", Does: "取消审查以后发现不合格的人的资格，或者撤销这样的决定",
-	Undated: "发现了才办理，到备案为止", Seat: street, RecusalRule: communityRecuses,
-	Basis:    procedure.Basis{Text: "本平台设定：审查以后发现不具备资格的，由街道取消资格并公布", Tag: string(rules.Default)},
+// Disqualify is the amendment with which the street removes a person whom it has vetted and now finds unfit, or
+// revokes that decision.
+var Disqualify = procedure.Stage{
+	Name:        "disqualify",
+	Title:       "取消候选人资格",
+	Segment:     "候选人",
+	Does:        "取消审查以后发现不合格的人的资格，或者撤销这样的决定",
+	Undated:     "发现了才办理，到备案为止",
+	Seat:        street,
+	RecusalRule: communityRecuses,
+	Basis: procedure.Basis{
+		Text: "本平台设定：审查以后发现不具备资格的，由街道取消资格并公布",
+		Tag:  string(rules.Default),
+	},
 	Editing:  procedure.Editing{EditsForm: true, Asks: []string{"checks"}, Anew: true},
-	Optional: true, Binding: true, Options: procedure.AmendmentOptions("写明依据的文书，公布决定"),
+	Optional: true,
+	Binding:  true,
+	Options:  procedure.AmendmentOptions("写明依据的文书，公布决定"),
 	Amends: &procedure.Amendment{
-		During: []string{Nominees.Name, WaitObjections, WaitRollAnswers, Objections.Name, Preselection.Name, Final.Name, StandDown.Name,
-			Place.Name, Proxies.Name, Meeting.Name, WaitPolling, Count.Name, PollRuling.Name, WaitStationPoll, Witnessing.Name, Arrange.Name,
-			WaitNextBallot, WriteInVetting.Name, Review.Name},
-		Unless: []string{procedure.WaitChild, Nomination.Name, WaitNominations, Vetting.Name, Renomination.Name, Revetting.Name, NewDay.Name},
+		During: []string{
+			Nominees.Name, WaitObjections, WaitRollAnswers, Objections.Name, Preselection.Name, Final.Name,
+			StandDown.Name, Place.Name, Proxies.Name, Meeting.Name, WaitPolling, Count.Name, PollRuling.Name,
+			WaitStationPoll, Witnessing.Name, Arrange.Name, WaitNextBallot, WriteInVetting.Name, Review.Name,
+		},
+		Unless: []string{
+			procedure.WaitChild, Nomination.Name, WaitNominations, Vetting.Name, Renomination.Name, Revetting.Name,
+			NewDay.Name,
+		},
 		Closed: "资格审查以后、备案以前才能取消资格。正在提名、补充提名或者另定选举日的，等那一步办完；已经备案的，请发起「认定选举无效」",
-	}}
+	},
+}
 
-// disqualify records whom the street finds unfit and whom it restores. A winner's election becomes void. While no ballot is in use or
-// valid, reserves fill the list up.
+// disqualify records whom the street finds unfit and whom it restores. A winner's election becomes void. While no
+// ballot is in use or valid, reserves fill the list up.
 func (ch *checker) disqualify(h *history) {
 	revocable := slices.DeleteFunc(slices.Clone(h.vetted), func(p Person) bool { return !p.isAmong(h.revocable) })
 	changed, rows := ch.findChangedDecisions(h.standing, revocable)
@@ -35,7 +53,8 @@ func (ch *checker) disqualify(h *history) {
 	ch.propose("checks", rows)
 	ch.derive("checks", nil)
 	if len(changed) == 0 {
-		ch.Block("election.check", "checks", "请把要取消资格的人改为不合格，选情形、写理由。此前取消错了的，把他改为合格")
+		ch.Block("election.check", "checks",
+			"请把要取消资格的人改为不合格，选情形、写理由。此前取消错了的，把他改为合格")
 	}
 	for _, p := range changed {
 		if indexOfPerson(failed, p) >= 0 {
@@ -51,12 +70,14 @@ func (ch *checker) disqualify(h *history) {
 	case !h.decided:
 		ch.replaceDisqualified(h)
 	case !h.isRevisedBy(ch.form) && h.leavesTooFew(ch.form):
-		ch.Warn("election.renomination", "checks", "再次投票的候选人不多于应选名额：选举委员会须补充提名，经街道审查才能投票")
+		ch.Warn("election.renomination", "checks",
+			"再次投票的候选人不多于应选名额：选举委员会须补充提名，经街道审查才能投票")
 	}
 }
 
-// findChangedDecisions returns the people whose verdict the form changes, and a row for everybody with the verdict in force. It leaves
-// only the changed rows in ch.form.Checks, and those with an unknown name, which recordVetting refuses.
+// findChangedDecisions returns the people whose verdict the form changes, and a row for everybody with the
+// verdict in force. It leaves only the changed rows in ch.form.Checks, and those with an unknown name, which
+// recordVetting refuses.
 func (ch *checker) findChangedDecisions(standing, disqualified []Person) (changed []Person, rows []Decision) {
 	ch.form.Checks = slices.Clone(ch.form.Checks)
 	for i, p := range slices.Concat(standing, disqualified) {
@@ -93,9 +114,11 @@ func (ch *checker) removeDisqualified(h *history, p Person) {
 	ch.Warn("election.unfit", "checks", "%s取消资格以后，%s。公告不写情形和理由", p.Name, then)
 }
 
-// restoreDisqualified puts p back on ch.form's list. If the office then has too many candidates, the last one to step in leaves again.
+// restoreDisqualified puts p back on ch.form's list. If the office then has too many candidates, the last one to
+// step in leaves again.
 func (ch *checker) restoreDisqualified(h *history, p Person) {
-	ch.form.Disqualified, ch.form.Barred = except(ch.form.Disqualified, []string{p.Name}), except(ch.form.Barred, []string{p.Name})
+	ch.form.Disqualified, ch.form.Barred =
+		except(ch.form.Disqualified, []string{p.Name}), except(ch.form.Barred, []string{p.Name})
 	people := ch.form.entered
 	if indexOfPerson(people, p) < 0 {
 		people = append(slices.Clone(people), p)
@@ -103,7 +126,9 @@ func (ch *checker) restoreDisqualified(h *history, p Person) {
 	isSettled := h.HasEntered(Final.Name) && !h.IsUnfinished(Preselection.Name) // otherwise a pre-selection decides
 	wasCrowded := ch.form.needsPreselection(ch.figures)
 	ch.setPeople(people)
-	others := slices.DeleteFunc(slices.Clone(ch.form.People), func(o Person) bool { return o.Office != p.Office || o.Name == p.Name })
+	others := slices.DeleteFunc(slices.Clone(ch.form.People), func(o Person) bool {
+		return o.Office != p.Office || o.Name == p.Name
+	})
 	slices.SortStableFunc(others, ch.form.compareRanks)
 	then := ""
 	if isSettled && !wasCrowded && ch.form.needsPreselection(ch.figures) {
@@ -114,20 +139,23 @@ func (ch *checker) restoreDisqualified(h *history, p Person) {
 	ch.Warn("election.reinstated", "checks", "%s的资格恢复以后，他仍是候选人%s", p.Name, then)
 }
 
-// replaceDisqualified promotes reserves. It warns of one who works at the poll or holds a proxy, and if too few candidates remain.
+// replaceDisqualified promotes reserves. It warns of one who works at the poll or holds a proxy, and if too few
+// candidates remain.
 func (ch *checker) replaceDisqualified(h *history) {
 	ch.promoteReserves(h)
 	for _, p := range ch.form.People {
 		conflicts := checker{form: ch.form, sources: ch.sources}
 		if indexOfPerson(h.standing, p) < 0 {
-			conflicts.checkNotStaffOrProxy(p, "他是递补的候选人：请选举委员会更换工作人员或者受托人；本人不愿递补的，办理「"+StandDown.Title+"」")
+			conflicts.checkNotStaffOrProxy(p,
+				"他是递补的候选人：请选举委员会更换工作人员或者受托人；本人不愿递补的，办理「"+StandDown.Title+"」")
 		}
 		for _, found := range conflicts.Findings { // the street's decision does not wait for that
 			ch.Doubt(found.Code, "", "%s", found.Message)
 		}
 	}
 	if slices.ContainsFunc(ch.form.contests(), rules.Contest.Short) {
-		ch.Warn("election.renomination", "checks", "剩下的人不多于应选名额：选举委员会须补充提名，经街道审查才能投票。来不及的，请办理「%s」", MoveDay.Title)
+		ch.Warn("election.renomination", "checks",
+			"剩下的人不多于应选名额：选举委员会须补充提名，经街道审查才能投票。来不及的，请办理「%s」", MoveDay.Title)
 	}
 	ch.warnIfNoWoman(h)
 }
@@ -135,7 +163,8 @@ func (ch *checker) replaceDisqualified(h *history) {
 // isBallotOpen reports whether people are voting, or their votes are being counted.
 func (h *history) isBallotOpen() bool { return h.counting && !h.called }
 
-// isRevisedBy reports whether the disqualifications that f adds or revokes can change a result that is announced or being counted.
+// isRevisedBy reports whether the disqualifications that f adds or revokes can change a result that is
+// announced or being counted.
 func (h *history) isRevisedBy(f Form) bool {
 	switch {
 	case h.isBallotOpen():
@@ -147,17 +176,23 @@ func (h *history) isRevisedBy(f Form) bool {
 	return isRestoring || len(f.Barred) > len(h.recorded.Barred) || h.last.Result.Next == rules.NextRevote
 }
 
-// disqualificationNotice returns the notice of an answer to Disqualify, without names. It never gives the ground, which is private.
+// disqualificationNotice returns the notice of an answer to Disqualify, without names. It never gives the ground,
+// which is private.
 func (f Facts) disqualificationNotice() procedure.Posted {
 	const subject, text = "候选人资格变动公告", "经街道复核，下列人员的候选人资格有变动。"
 	if !f.Revises {
 		return f.Heading().streetNotice(NoticeDisqualified, subject, text)
 	}
-	return f.Heading().streetNotice(NoticeDisqualifiedLate, subject, text+
-		"已经发出的选票仍然有效；取消资格的，得票照记，不计入当选。结果因此改变的，另行公告；已经公布日期而没有开始的再次投票取消，仍然需要的另行公告。")
+	return f.Heading().streetNotice(
+		NoticeDisqualifiedLate,
+		subject,
+		text+
+			"已经发出的选票仍然有效；取消资格的，得票照记，不计入当选。结果因此改变的，另行公告；已经公布日期而没有开始的再次投票取消，仍然需要的另行公告。",
+	)
 }
 
-// disqualificationBody returns who has lost or regained the right to stand and, unless what is NoticeDisqualifiedLate, who stands now.
+// disqualificationBody returns who has lost or regained the right to stand and, unless what is
+// NoticeDisqualifiedLate, who stands now.
 func (f Form) disqualificationBody(what string, s State) blocks.Body {
 	before := s.formBefore(Disqualify)
 	body := blocks.Join(
@@ -168,7 +203,8 @@ func (f Form) disqualificationBody(what string, s State) blocks.Body {
 		return body
 	}
 	listed := func(of Form) []string { return slicex.Map(of.People, func(p Person) string { return p.Name }) }
-	body = blocks.Join(body, blocks.NamesRow("不再递补", except(listed(before), slices.Concat(listed(f), f.Disqualified))))
+	body = blocks.Join(body,
+		blocks.NamesRow("不再递补", except(listed(before), slices.Concat(listed(f), f.Disqualified))))
 	body = blocks.Join(body, f.nextBallotRows(what, s.last))
 	if s.last.nextBallotHasAllCandidates() && slices.ContainsFunc(f.contests(), rules.Contest.Short) {
 		body = blocks.Join(body, blocks.Text("候选人不多于应选名额，随即补充提名，名单另行公布。"))

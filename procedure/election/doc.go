@@ -1,5 +1,5 @@
-// Package election is the election of a residents' committee (居民委员会换届选举): its days, counted back from the election day, its stages,
-// its application, and its notices. How ballots are counted is in package rules.
+// Package election is the election of a residents' committee (居民委员会换届选举): its days, counted back from the
+// election day, its stages, its application, and its notices. How ballots are counted is in package rules.
 //
 // # Files
 //

@@ -20,15 +20,20 @@ var ui []byte
 
 var (
 	street = procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets}
-	// Outgoing is the seat of the committee whose term ends, and then of the new one; organisers is the election committee (选举委员会).
+	// Outgoing is the seat of the committee whose term ends, and then of the new one; organisers is the election
+	// committee (选举委员会).
 	Outgoing   = procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtCommunities}
 	organisers = procedure.Seat{Role: procedure.ElectionCommittee, Where: procedure.AtCommunities}
 	witness    = procedure.Seat{Role: procedure.Witness, Where: procedure.AtCommunities}
 )
 
 // PaperVoting says who votes and who counts in an election, a by-election and a recall.
-var PaperVoting = procedure.Voting{Voters: "居民", Board: procedure.Elections,
-	Organisers: []procedure.Role{procedure.ElectionCommittee}, Witnesses: []procedure.Role{procedure.Witness, procedure.StreetOffice}}
+var PaperVoting = procedure.Voting{
+	Voters:     "居民",
+	Board:      procedure.Elections,
+	Organisers: []procedure.Role{procedure.ElectionCommittee},
+	Witnesses:  []procedure.Role{procedure.Witness, procedure.StreetOffice},
+}
 
 const (
 	undatedPlanned      = "日期由选举日倒排"
@@ -49,131 +54,435 @@ func legalBasis(article, tag string) procedure.Basis { return procedure.Basis{Te
 
 // The stages, in the order in which people go through them.
 var (
-	MeetingNotice = procedure.Stage{Name: "meeting_notice", Title: "居民会议通知", Segment: "筹备", Does: "公布居民会议的时间和议题", Undated: undatedPlanned,
-		Basis: legalBasis(electing.LawCommittee+"第二十六条", "T"), Seat: Outgoing, EscalateTo: street,
-		Options: []procedure.Option{{Answer: procedure.Publish, Label: "写明开会的时间和地点，公布通知", Effect: procedure.Forward, Opinion: true}}}
-	Audit = procedure.Stage{Name: "audit", Title: "离任审计", Segment: "筹备", Does: "公布居民委员会主任的离任审计结果", Undated: undatedPlanned,
-		Basis: legalBasis(electing.LawCommittee+"第三十八条", "T"), Seat: street, RecusalRule: communityRecuses,
-		Options: []procedure.Option{{Answer: procedure.Publish, Label: "写明审计结果并公布", Effect: procedure.Forward, Opinion: true}}}
-	Committee = procedure.Stage{Name: "committee", Title: "选举委员会", Segment: "筹备", Does: "推选居民选举委员会，登记并公布名单", Undated: undatedPlanned,
-		Basis: legalBasis(electing.LawCommittee+"第十五条", "T"), Seat: Outgoing, EscalateTo: street,
-		Editing: procedure.Editing{EditsForm: true, Asks: slices.Concat([]string{"organisers", "reserves", "meetings"}, OfficeFields)},
-		Options: singleSubmitOption("公布选举委员会名单")}
-	Method = procedure.Stage{Name: "method", Title: "选举办法", Segment: "筹备", Does: "提请居民（代表）会议通过选举办法，登记方式和名额", Undated: undatedPlanned,
-		Basis: legalBasis(electing.LawCommittee+"第十四条", "T"), Seat: organisers, EscalateTo: street,
-		Editing: procedure.Editing{EditsForm: true, Asks: []string{"meetings", "mode", "chairs", "vices", "members", "delegates"}},
-		Options: singleSubmitOption("办法已通过，公布选民登记公告")}
-
-	Roll = procedure.Stage{Name: "roll", Title: "选民名单", Segment: "登记", Does: "核定并公布选民名单", Undated: undatedPlanned,
-		RecusalRule: candidatesRecuse,
-		Basis:       legalBasis(electing.LawCommittee+"第十六条、第十七条", "T"), Seat: organisers, EscalateTo: street,
-		Editing: procedure.Editing{EditsForm: true, Asks: []string{"voters", "representatives", "women"}},
-		Options: singleSubmitOption("公布选民名单")}
-	Objections = procedure.Stage{Name: "decision", Title: "名单申诉", Segment: "登记", Does: "答复对选民名单的申诉，公布更正", Undated: undatedPlanned,
-		RecusalRule: candidatesRecuse,
-		Basis:       legalBasis(electing.LawCommittee+"第十七条", "T"), Seat: organisers, EscalateTo: street,
-		Options: []procedure.Option{
-			{Answer: procedure.Submit, Label: "没有申诉，或者都已答复并公布", Effect: procedure.Forward, Requires: electing.OnElectorate},
-			{Answer: procedure.Publish, Label: "名单有更正，公布补充公告", Said: "已更正并公布", Effect: procedure.Forward, Opinion: true, Requires: electing.OnElectorate},
-		}}
-
-	Nomination = procedure.Stage{Name: "nomination", Title: "提名", Segment: "候选人", Does: "登记被提名人", Undated: undatedPlanned,
-		RecusalRule: candidatesRecuse, OptionalDuring: WaitNominations,
-		Basis: legalBasis(electing.LawCommittee+"第十八条", "T"), Seat: organisers, EscalateTo: street,
-		Editing: procedure.Editing{EditsForm: true, Asks: []string{"people"}, Writes: []string{"withdrawn", "deceased", "reinstated"}},
-		Options: singleSubmitOption("保存名单，提名截止后交街道审查")}
-	Vetting = asVettingStage(procedure.Stage{Name: "vetting", Title: "资格审查", Segment: "候选人", Does: "审查被提名人的资格，合格的随即公布", Undated: undatedPlanned,
+	MeetingNotice = procedure.Stage{
+		Name:       "meeting_notice",
+		Title:      "居民会议通知",
+		Segment:    "筹备",
+		Does:       "公布居民会议的时间和议题",
+		Undated:    undatedPlanned,
+		Basis:      legalBasis(electing.LawCommittee+"第二十六条", "T"),
+		Seat:       Outgoing,
+		EscalateTo: street,
+		Options: []procedure.Option{{
+			Answer:  procedure.Publish,
+			Label:   "写明开会的时间和地点，公布通知",
+			Effect:  procedure.Forward,
+			Opinion: true,
+		}},
+	}
+	Audit = procedure.Stage{
+		Name:        "audit",
+		Title:       "离任审计",
+		Segment:     "筹备",
+		Does:        "公布居民委员会主任的离任审计结果",
+		Undated:     undatedPlanned,
+		Basis:       legalBasis(electing.LawCommittee+"第三十八条", "T"),
+		Seat:        street,
 		RecusalRule: communityRecuses,
-		Basis:       legalBasis(electing.LawCommittee+"第十八条", "T"), Seat: street, Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "提交审查结论，公布被提名人名单", Said: "已审查", Effect: procedure.Forward, Requires: electing.OnDays},
-			sendBackOption("nomination"),
-		}})
-	Preselection = procedure.Stage{Name: "preselection", Title: "预选", Segment: "候选人", Does: "组织预选，登记每个人的得票", Undated: undatedPlanned,
-		Editing: procedure.Editing{EditsForm: true, Asks: []string{"pre_issued", "pre_returned", "pre_votes"}, Anew: true,
-			Writes: []string{"people"}, FormOptional: true}, RecusalRule: candidatesRecuse,
-		Basis: procedure.DefaultBasis(provisionPreselection, "被提名人过多的，先预选"), Seat: organisers, EscalateTo: street,
-		Options: singleSubmitOption("登记预选结果")}
-	Final = procedure.Stage{Name: "final", Title: "正式候选人和投票安排", Segment: "候选人", Undated: undatedPlanned,
-		Does: "公布正式候选人，以及投票的时间、地点和方式",
-		Editing: procedure.Editing{EditsForm: true, Asks: slices.Concat(Place.Asks, Proxies.Asks),
-			Writes: []string{"people", "withdrawn", "deceased"}},
-		RecusalRule: candidatesRecuse,
-		Basis:       procedure.DefaultBasis("final_notice", "选举日的 5 日前公布"), Seat: organisers, EscalateTo: street,
-		Reviews: []string{}, Options: withNominateOption([]procedure.Option{{Answer: procedure.Submit, Label: "公布候选人、投票时间和地点",
-			Effect: procedure.Forward, After: "打印选票和选民证，组织候选人与居民见面，等投票日"}}, "补充提名")}
+		Options: []procedure.Option{
+			{Answer: procedure.Publish, Label: "写明审计结果并公布", Effect: procedure.Forward, Opinion: true},
+		},
+	}
+	Committee = procedure.Stage{
+		Name:       "committee",
+		Title:      "选举委员会",
+		Segment:    "筹备",
+		Does:       "推选居民选举委员会，登记并公布名单",
+		Undated:    undatedPlanned,
+		Basis:      legalBasis(electing.LawCommittee+"第十五条", "T"),
+		Seat:       Outgoing,
+		EscalateTo: street,
+		Editing: procedure.Editing{
+			EditsForm: true,
+			Asks:      slices.Concat([]string{"organisers", "reserves", "meetings"}, OfficeFields),
+		},
+		Options: singleSubmitOption("公布选举委员会名单"),
+	}
+	Method = procedure.Stage{
+		Name:       "method",
+		Title:      "选举办法",
+		Segment:    "筹备",
+		Does:       "提请居民（代表）会议通过选举办法，登记方式和名额",
+		Undated:    undatedPlanned,
+		Basis:      legalBasis(electing.LawCommittee+"第十四条", "T"),
+		Seat:       organisers,
+		EscalateTo: street,
+		Editing: procedure.Editing{
+			EditsForm: true,
+			Asks:      []string{"meetings", "mode", "chairs", "vices", "members", "delegates"},
+		},
+		Options: singleSubmitOption("办法已通过，公布选民登记公告"),
+	}
 
-	Place = procedure.Stage{Name: "place", Title: "投票安排", Segment: "投票", Does: "公布投票的时间、地点和方式", Undated: undatedPlanned,
-		RecusalRule: candidatesRecuse, OptionalDuring: WaitPlace,
-		Basis: procedure.DefaultBasis("place_notice", "选举日的 5 日前公布"),
-		Seat:  organisers, EscalateTo: street, Editing: procedure.Editing{EditsForm: true, Asks: []string{"hours", "stations", "staff"}},
-		Options: singleSubmitOption("公布投票时间和地点")}
-	Proxies = procedure.Stage{Name: "proxies", Title: "委托投票", Segment: "投票", Does: "核对并公布委托投票名单", Undated: undatedPlanned,
-		RecusalRule: candidatesRecuse, OptionalDuring: WaitProxies,
-		Basis: legalBasis(electing.LawCommittee+"第十九条", "T"), Seat: organisers, EscalateTo: street,
-		Editing: procedure.Editing{EditsForm: true, Asks: []string{"proxies"}}, Options: singleSubmitOption("公布委托投票名单")}
-	// Meeting is held while the polling is prepared. It has no notice of its own: what was asked and answered stays on record.
-	Meeting = procedure.Stage{Name: "candidates_meeting", Title: "候选人见面会", Segment: "投票", Does: "组织候选人与居民见面，回答居民的问题", Undated: undatedPlanned,
+	Roll = procedure.Stage{
+		Name:        "roll",
+		Title:       "选民名单",
+		Segment:     "登记",
+		Does:        "核定并公布选民名单",
+		Undated:     undatedPlanned,
 		RecusalRule: candidatesRecuse,
-		Basis:       legalBasis(electing.LawCommittee+"第十八条", "T"), Seat: organisers, EscalateTo: street,
-		Options: []procedure.Option{{Answer: procedure.Submit, Label: "见面会已经召开，写明时间、地点和问答情况", Said: "见面会已经召开", Effect: procedure.Forward, Opinion: true}}}
-	Count = procedure.Stage{Name: "count", Title: "投票计票", Segment: "投票", Does: "组织投票，当日开箱计票，两人分别录入计票单", Next: "录入计票单", Undated: undatedOnPollingDay,
-		RecusalRule: candidatesRecuse, EndsWhenReady: true, EndsOnlyIfPrompted: true,
-		Basis: legalBasis(electing.LawCommittee+"第十九条", "T"), Seat: organisers, EscalateTo: street, Options: []procedure.Option{
-			{Answer: procedure.Submit, Label: "计票单已核对一致，请监票人确认", Effect: procedure.Forward, Requires: electing.OnSheets, Then: []string{"witness"}}}}
-	Witnessing = procedure.Stage{Name: "witness", Title: "监票", Segment: "投票", Does: "确认计票结果", Undated: undatedOnPollingDay,
-		RecusalRule: procedure.RecusalRule{Excludes: candidatesRecuse.Excludes, Confirms: []string{Count.Name}}, Reviews: []string{},
-		Basis: legalBasis(electing.LawCommittee+"第十九条", "T"), Seat: witness, EscalateTo: street, Options: []procedure.Option{
+		Basis:       legalBasis(electing.LawCommittee+"第十六条、第十七条", "T"),
+		Seat:        organisers,
+		EscalateTo:  street,
+		Editing:     procedure.Editing{EditsForm: true, Asks: []string{"voters", "representatives", "women"}},
+		Options:     singleSubmitOption("公布选民名单"),
+	}
+	Objections = procedure.Stage{
+		Name:        "decision",
+		Title:       "名单申诉",
+		Segment:     "登记",
+		Does:        "答复对选民名单的申诉，公布更正",
+		Undated:     undatedPlanned,
+		RecusalRule: candidatesRecuse,
+		Basis:       legalBasis(electing.LawCommittee+"第十七条", "T"),
+		Seat:        organisers,
+		EscalateTo:  street,
+		Options: []procedure.Option{
+			{
+				Answer:   procedure.Submit,
+				Label:    "没有申诉，或者都已答复并公布",
+				Effect:   procedure.Forward,
+				Requires: electing.OnElectorate,
+			},
+			{
+				Answer:   procedure.Publish,
+				Label:    "名单有更正，公布补充公告",
+				Said:     "已更正并公布",
+				Effect:   procedure.Forward,
+				Opinion:  true,
+				Requires: electing.OnElectorate,
+			},
+		},
+	}
+
+	Nomination = procedure.Stage{
+		Name:           "nomination",
+		Title:          "提名",
+		Segment:        "候选人",
+		Does:           "登记被提名人",
+		Undated:        undatedPlanned,
+		RecusalRule:    candidatesRecuse,
+		OptionalDuring: WaitNominations,
+		Basis:          legalBasis(electing.LawCommittee+"第十八条", "T"),
+		Seat:           organisers,
+		EscalateTo:     street,
+		Editing: procedure.Editing{
+			EditsForm: true,
+			Asks:      []string{"people"},
+			Writes:    []string{"withdrawn", "deceased", "reinstated"},
+		},
+		Options: singleSubmitOption("保存名单，提名截止后交街道审查"),
+	}
+	Vetting = asVettingStage(procedure.Stage{
+		Name:        "vetting",
+		Title:       "资格审查",
+		Segment:     "候选人",
+		Does:        "审查被提名人的资格，合格的随即公布",
+		Undated:     undatedPlanned,
+		RecusalRule: communityRecuses,
+		Basis:       legalBasis(electing.LawCommittee+"第十八条", "T"),
+		Seat:        street,
+		Options: []procedure.Option{
+			{
+				Answer:   procedure.Agree,
+				Label:    "提交审查结论，公布被提名人名单",
+				Said:     "已审查",
+				Effect:   procedure.Forward,
+				Requires: electing.OnDays,
+			},
+			sendBackOption("nomination"),
+		},
+	})
+	Preselection = procedure.Stage{
+		Name:    "preselection",
+		Title:   "预选",
+		Segment: "候选人",
+		Does:    "组织预选，登记每个人的得票",
+		Undated: undatedPlanned,
+		Editing: procedure.Editing{
+			EditsForm:    true,
+			Asks:         []string{"pre_issued", "pre_returned", "pre_votes"},
+			Anew:         true,
+			Writes:       []string{"people"},
+			FormOptional: true,
+		},
+		RecusalRule: candidatesRecuse,
+		Basis:       procedure.DefaultBasis(provisionPreselection, "被提名人过多的，先预选"),
+		Seat:        organisers,
+		EscalateTo:  street,
+		Options:     singleSubmitOption("登记预选结果"),
+	}
+	Final = procedure.Stage{
+		Name:    "final",
+		Title:   "正式候选人和投票安排",
+		Segment: "候选人",
+		Undated: undatedPlanned,
+		Does:    "公布正式候选人，以及投票的时间、地点和方式",
+		Editing: procedure.Editing{
+			EditsForm: true,
+			Asks:      slices.Concat(Place.Asks, Proxies.Asks),
+			Writes:    []string{"people", "withdrawn", "deceased"},
+		},
+		RecusalRule: candidatesRecuse,
+		Basis:       procedure.DefaultBasis("final_notice", "选举日的 5 日前公布"),
+		Seat:        organisers,
+		EscalateTo:  street,
+		Reviews:     []string{},
+		Options: withNominateOption([]procedure.Option{{
+			Answer: procedure.Submit,
+			Label:  "公布候选人、投票时间和地点",
+			Effect: procedure.Forward,
+			After:  "打印选票和选民证，组织候选人与居民见面，等投票日",
+		}}, "补充提名"),
+	}
+
+	Place = procedure.Stage{
+		Name:           "place",
+		Title:          "投票安排",
+		Segment:        "投票",
+		Does:           "公布投票的时间、地点和方式",
+		Undated:        undatedPlanned,
+		RecusalRule:    candidatesRecuse,
+		OptionalDuring: WaitPlace,
+		Basis:          procedure.DefaultBasis("place_notice", "选举日的 5 日前公布"),
+		Seat:           organisers,
+		EscalateTo:     street,
+		Editing:        procedure.Editing{EditsForm: true, Asks: []string{"hours", "stations", "staff"}},
+		Options:        singleSubmitOption("公布投票时间和地点"),
+	}
+	Proxies = procedure.Stage{
+		Name:           "proxies",
+		Title:          "委托投票",
+		Segment:        "投票",
+		Does:           "核对并公布委托投票名单",
+		Undated:        undatedPlanned,
+		RecusalRule:    candidatesRecuse,
+		OptionalDuring: WaitProxies,
+		Basis:          legalBasis(electing.LawCommittee+"第十九条", "T"),
+		Seat:           organisers,
+		EscalateTo:     street,
+		Editing:        procedure.Editing{EditsForm: true, Asks: []string{"proxies"}},
+		Options:        singleSubmitOption("公布委托投票名单"),
+	}
+	// Meeting is held while the polling is prepared. It has no notice of its own: what was asked and
+	// answered stays on record.
+	Meeting = procedure.Stage{
+		Name:        "candidates_meeting",
+		Title:       "候选人见面会",
+		Segment:     "投票",
+		Does:        "组织候选人与居民见面，回答居民的问题",
+		Undated:     undatedPlanned,
+		RecusalRule: candidatesRecuse,
+		Basis:       legalBasis(electing.LawCommittee+"第十八条", "T"),
+		Seat:        organisers,
+		EscalateTo:  street,
+		Options: []procedure.Option{{
+			Answer:  procedure.Submit,
+			Label:   "见面会已经召开，写明时间、地点和问答情况",
+			Said:    "见面会已经召开",
+			Effect:  procedure.Forward,
+			Opinion: true,
+		}},
+	}
+	Count = procedure.Stage{
+		Name:               "count",
+		Title:              "投票计票",
+		Segment:            "投票",
+		Does:               "组织投票，当日开箱计票，两人分别录入计票单",
+		Next:               "录入计票单",
+		Undated:            undatedOnPollingDay,
+		RecusalRule:        candidatesRecuse,
+		EndsWhenReady:      true,
+		EndsOnlyIfPrompted: true,
+		Basis:              legalBasis(electing.LawCommittee+"第十九条", "T"),
+		Seat:               organisers,
+		EscalateTo:         street,
+		Options: []procedure.Option{
+			{
+				Answer:   procedure.Submit,
+				Label:    "计票单已核对一致，请监票人确认",
+				Effect:   procedure.Forward,
+				Requires: electing.OnSheets,
+				Then:     []string{"witness"},
+			},
+		},
+	}
+	Witnessing = procedure.Stage{
+		Name:        "witness",
+		Title:       "监票",
+		Segment:     "投票",
+		Does:        "确认计票结果",
+		Undated:     undatedOnPollingDay,
+		RecusalRule: procedure.RecusalRule{Excludes: candidatesRecuse.Excludes, Confirms: []string{Count.Name}},
+		Reviews:     []string{},
+		Basis:       legalBasis(electing.LawCommittee+"第十九条", "T"),
+		Seat:        witness,
+		EscalateTo:  street,
+		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "确认结果，当场公布", Said: "已确认", Effect: procedure.Forward},
-			{Answer: procedure.Object, Label: "数字有疑问，重新清点", Said: "重新清点", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"count"}},
-		}}
-	Arrange = procedure.Stage{Name: "arrange", Title: "再次投票", Segment: "投票", Does: "定下并公布再次投票的日期和候选人", Undated: "另行选举最迟在选举日后 10 日",
+			{
+				Answer:  procedure.Object,
+				Label:   "数字有疑问，重新清点",
+				Said:    "重新清点",
+				Effect:  procedure.Forward,
+				Opinion: true,
+				Danger:  true,
+				Then:    []string{"count"},
+			},
+		},
+	}
+	Arrange = procedure.Stage{
+		Name:         "arrange",
+		Title:        "再次投票",
+		Segment:      "投票",
+		Does:         "定下并公布再次投票的日期和候选人",
+		Undated:      "另行选举最迟在选举日后 10 日",
 		NoEarlierDay: true,
 		RecusalRule:  candidatesRecuse,
-		Basis:        procedure.DefaultBasis("second_ballot", "当日或者选举日后 10 日内"), Seat: organisers, EscalateTo: street,
-		Editing: procedure.Editing{EditsForm: true, Asks: []string{"next", "runners"}, Writes: []string{"hours"}},
-		Reviews: []string{}, Options: withNominateOption(singleSubmitOption("公布再次投票的日期"), "候选人不够，先补充提名")}
-	NewDay = procedure.Stage{Name: "new_day", Title: "另定选举日", Segment: "投票", Does: "另定选举日并公布", Undated: "法律没有规定期限",
+		Basis:        procedure.DefaultBasis("second_ballot", "当日或者选举日后 10 日内"),
+		Seat:         organisers,
+		EscalateTo:   street,
+		Editing:      procedure.Editing{EditsForm: true, Asks: []string{"next", "runners"}, Writes: []string{"hours"}},
+		Reviews:      []string{},
+		Options:      withNominateOption(singleSubmitOption("公布再次投票的日期"), "候选人不够，先补充提名"),
+	}
+	NewDay = procedure.Stage{
+		Name:         "new_day",
+		Title:        "另定选举日",
+		Segment:      "投票",
+		Does:         "另定选举日并公布",
+		Undated:      "法律没有规定期限",
 		NoEarlierDay: true,
-		Editing:      procedure.Editing{EditsForm: true, Writes: []string{"day"}}, RecusalRule: candidatesRecuse,
-		Basis: legalBasis(electing.LawCommittee+"第十九条", "T"), Seat: street, Options: singleSubmitOption("公布新的选举日")}
+		Editing:      procedure.Editing{EditsForm: true, Writes: []string{"day"}},
+		RecusalRule:  candidatesRecuse,
+		Basis:        legalBasis(electing.LawCommittee+"第十九条", "T"),
+		Seat:         street,
+		Options:      singleSubmitOption("公布新的选举日"),
+	}
 
-	Review = procedure.Stage{Name: electing.ReviewStage, Title: "备案", Segment: "交接", Does: "备案，颁发当选证书", Undated: "法律要求及时办理",
+	Review = procedure.Stage{
+		Name:             electing.ReviewStage,
+		Title:            "备案",
+		Segment:          "交接",
+		Does:             "备案，颁发当选证书",
+		Undated:          "法律要求及时办理",
 		AwaitsCorrection: true,
 		RecusalRule:      communityRecuses,
-		Basis:            procedure.DefaultBasis(provisionCertificates, "审查当选人的资格，颁发当选证书，备案"), Seat: street, Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "予以备案，颁发当选证书", Said: "已备案", Effect: procedure.Forward,
-				After: "打印当选证书并颁发；社区办完工作移交、公布监督委员会名单，选举即办结"},
-			{Answer: procedure.Object, Label: "有人当选无效，重新确定", Said: "有人当选无效", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"bar"}},
-			{Answer: Recount, Label: "按申诉的处理要求，重新清点", Said: "重新清点", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"count"},
-				Replaced: true},
-		}}
-	Bar = procedure.Stage{Name: "bar", Title: "当选无效", Segment: "交接", Does: "登记当选无效的人", Undated: "法律要求及时办理",
-		RecusalRule: communityRecuses,
-		Basis:       legalBasis(electing.LawCommittee+"第二十二条", "T"), Seat: street,
-		Editing: procedure.Editing{EditsForm: true, Asks: []string{"barred"}, Irrevocable: true},
+		Basis:            procedure.DefaultBasis(provisionCertificates, "审查当选人的资格，颁发当选证书，备案"),
+		Seat:             street,
 		Options: []procedure.Option{
-			{Answer: procedure.Submit, Label: "写明理由，随当选无效一并公布", Effect: procedure.Forward, Opinion: true, Then: []string{"review"}},
-			{Answer: procedure.Abandon, Label: "没有人当选无效，回到备案", Said: "没有人当选无效", Effect: procedure.Stop, Opinion: true, After: "结果不变，街道备案"},
-		}}
+			{
+				Answer: procedure.Agree,
+				Label:  "予以备案，颁发当选证书",
+				Said:   "已备案",
+				Effect: procedure.Forward,
+				After:  "打印当选证书并颁发；社区办完工作移交、公布监督委员会名单，选举即办结",
+			},
+			{
+				Answer:  procedure.Object,
+				Label:   "有人当选无效，重新确定",
+				Said:    "有人当选无效",
+				Effect:  procedure.Forward,
+				Opinion: true,
+				Danger:  true,
+				Then:    []string{"bar"},
+			},
+			{
+				Answer:   Recount,
+				Label:    "按申诉的处理要求，重新清点",
+				Said:     "重新清点",
+				Effect:   procedure.Forward,
+				Opinion:  true,
+				Danger:   true,
+				Then:     []string{"count"},
+				Replaced: true,
+			},
+		},
+	}
+	Bar = procedure.Stage{
+		Name:        "bar",
+		Title:       "当选无效",
+		Segment:     "交接",
+		Does:        "登记当选无效的人",
+		Undated:     "法律要求及时办理",
+		RecusalRule: communityRecuses,
+		Basis:       legalBasis(electing.LawCommittee+"第二十二条", "T"),
+		Seat:        street,
+		Editing:     procedure.Editing{EditsForm: true, Asks: []string{"barred"}, Irrevocable: true},
+		Options: []procedure.Option{
+			{
+				Answer:  procedure.Submit,
+				Label:   "写明理由，随当选无效一并公布",
+				Effect:  procedure.Forward,
+				Opinion: true,
+				Then:    []string{"review"},
+			},
+			{
+				Answer:  procedure.Abandon,
+				Label:   "没有人当选无效，回到备案",
+				Said:    "没有人当选无效",
+				Effect:  procedure.Stop,
+				Opinion: true,
+				After:   "结果不变，街道备案",
+			},
+		},
+	}
 	// Appointment is asked unless the director's post already follows the result. An administrator changes the
 	// post, and the task then ends by itself. The street holds it, so that somebody answers for the wait.
-	Appointment = procedure.Stage{Name: electing.AppointmentStage, Title: "新主任任职", Segment: "交接",
-		Does:    "请系统管理员给当选的主任任职，主任暂缺的给主持工作的人任职；调整好以后这件待办自动办结，工作移交等待办随即交给新主任",
-		Undated: undatedPlanned, RemindDays: 5, EndsWhenReady: true, NoEarlierDay: true, Reviews: []string{},
-		Basis: legalBasis("本平台设定：新一届居民委员会的事由当选的主任办理", "D"), Seat: street,
+	Appointment = procedure.Stage{
+		Name:          electing.AppointmentStage,
+		Title:         "新主任任职",
+		Segment:       "交接",
+		Does:          "请系统管理员给当选的主任任职，主任暂缺的给主持工作的人任职；调整好以后这件待办自动办结，工作移交等待办随即交给新主任",
+		Undated:       undatedPlanned,
+		RemindDays:    5,
+		EndsWhenReady: true,
+		NoEarlierDay:  true,
+		Reviews:       []string{},
+		Basis:         legalBasis("本平台设定：新一届居民委员会的事由当选的主任办理", "D"),
+		Seat:          street,
 		Options: []procedure.Option{
-			{Answer: procedure.Submit, Label: "新主任已经任职", Said: "新主任已经任职", Effect: procedure.Forward,
-				Requires: electing.OnDirector},
-			{Answer: StandIn, Label: "暂时不能调整，写明原因，由现在任「社区主任」的人代为登记", Said: "由现任代为登记",
-				Effect: procedure.Forward, Opinion: true},
-		}}
-	// Handover is recorded by the committee that takes over, whose members were candidates. The election committee presides.
-	Handover = procedure.Stage{Name: "handover", Title: "工作移交", Segment: "交接", Does: "在选举委员会主持、街道监督下移交工作，各方在清单上签字", Undated: undatedPlanned,
-		Basis: legalBasis(electing.LawCommittee+"第二十五条", "T"), Seat: Outgoing, EscalateTo: street, Options: singleSubmitOption("已移交，各方已在清单上签字")}
-	Leaders = procedure.Stage{Name: electing.LeadersStage, Title: "小组长和监督委员会", Segment: "交接", Does: "推选居民小组长和居务监督委员会，公布监督委员会名单（小组长名单另行张贴）", Undated: undatedPlanned,
-		Basis: procedure.DefaultBasis("leaders", "新一届居民委员会产生后 15 日内"),
-		Seat:  Outgoing, EscalateTo: street, Editing: procedure.Editing{EditsForm: true, Asks: []string{"supervisors"}},
-		Options: singleSubmitOption("公布名单")}
+			{
+				Answer:   procedure.Submit,
+				Label:    "新主任已经任职",
+				Said:     "新主任已经任职",
+				Effect:   procedure.Forward,
+				Requires: electing.OnDirector,
+			},
+			{
+				Answer:  StandIn,
+				Label:   "暂时不能调整，写明原因，由现在任「社区主任」的人代为登记",
+				Said:    "由现任代为登记",
+				Effect:  procedure.Forward,
+				Opinion: true,
+			},
+		},
+	}
+	// Handover is recorded by the committee that takes over, whose members were candidates. The election
+	// committee presides.
+	Handover = procedure.Stage{
+		Name:       "handover",
+		Title:      "工作移交",
+		Segment:    "交接",
+		Does:       "在选举委员会主持、街道监督下移交工作，各方在清单上签字",
+		Undated:    undatedPlanned,
+		Basis:      legalBasis(electing.LawCommittee+"第二十五条", "T"),
+		Seat:       Outgoing,
+		EscalateTo: street,
+		Options:    singleSubmitOption("已移交，各方已在清单上签字"),
+	}
+	Leaders = procedure.Stage{
+		Name:       electing.LeadersStage,
+		Title:      "小组长和监督委员会",
+		Segment:    "交接",
+		Does:       "推选居民小组长和居务监督委员会，公布监督委员会名单（小组长名单另行张贴）",
+		Undated:    undatedPlanned,
+		Basis:      procedure.DefaultBasis("leaders", "新一届居民委员会产生后 15 日内"),
+		Seat:       Outgoing,
+		EscalateTo: street,
+		Editing:    procedure.Editing{EditsForm: true, Asks: []string{"supervisors"}},
+		Options:    singleSubmitOption("公布名单"),
+	}
 )
 
 // Procedure returns the procedure's definition for the catalogue.
@@ -184,27 +493,42 @@ var declaration = declareToday().WithVersions(versions, declareVersion)
 
 func declareToday() procedure.Procedure {
 	p := procedure.Procedure{
-		Kind: Kind, Version: 1, Name: "居民委员会换届选举",
-		Summary:  "从部署到交接，每一天由选举日倒排；计票单两人分别录入，当选由系统按法律判定。",
-		Duration: "选举日前约 60 日开始；选举日后 10 日内移交工作，15 日内推选小组长和居务监督委员会",
-		Prepare:  []string{"选举日", "由居民会议还是居民代表会议推选选举委员会", "本届是第几届"},
-		Decides:  []string{"居民选举委员会组织", "居民投票", "街道备案并颁发当选证书"},
-		Voting:   PaperVoting, Prefix: "XJ", Pack: PackID, Initiator: procedure.StreetOffice, Pauses: procedure.StreetOffice,
+		Kind:      Kind,
+		Version:   1,
+		Name:      "居民委员会换届选举",
+		Summary:   "从部署到交接，每一天由选举日倒排；计票单两人分别录入，当选由系统按法律判定。",
+		Duration:  "选举日前约 60 日开始；选举日后 10 日内移交工作，15 日内推选小组长和居务监督委员会",
+		Prepare:   []string{"选举日", "由居民会议还是居民代表会议推选选举委员会", "本届是第几届"},
+		Decides:   []string{"居民选举委员会组织", "居民投票", "街道备案并颁发当选证书"},
+		Voting:    PaperVoting,
+		Prefix:    "XJ",
+		Pack:      PackID,
+		Initiator: procedure.StreetOffice,
+		Pauses:    procedure.StreetOffice,
 
 		ExOfficio: []procedure.Role{procedure.StreetOffice},
 
 		Start: "部署一个社区的选举",
-		Withdrawal: procedure.Withdrawal{Sealed: Roll.Name, SealedToo: Count.Name,
+		Withdrawal: procedure.Withdrawal{
+			Sealed:    Roll.Name,
+			SealedToo: Count.Name,
 			SealedWhy: "选民名单公布以后，选举不能撤销；需要推迟的，请办理「变更选举日」或者「再次投票改期」；" +
-				"社区即将撤销等原因不再选举的，请运行监控「终止办件」，系统随即发布终止公告。"},
+				"社区即将撤销等原因不再选举的，请运行监控「终止办件」，系统随即发布终止公告。",
+		},
 		Ends: map[procedure.CaseState]string{VoidState: "选举无效"},
-		Stages: []procedure.Stage{MeetingNotice, Audit, Committee, Method, Roll, Objections, Nomination, Vetting, LateVetting, Nominees,
-			Preselection, Final,
-			StandDown, Renomination, Revetting, Place, Proxies, Meeting, MoveDay, AddStation, Count, SuspendPoll, PollRuling, VoidBox, Repoll, RevokeBox,
-			Witnessing, Arrange, MoveNext, NewDay, EarlyLeave, LateLeave, Disqualify, CorrectRoll, AddMobileVoters, ChangeOrganisers, Merged,
-			WriteInVetting, Review, Bar, Appointment, Handover, Leaders},
+		Stages: []procedure.Stage{
+			MeetingNotice, Audit, Committee, Method, Roll, Objections, Nomination, Vetting, LateVetting, Nominees,
+			Preselection, Final, StandDown, Renomination, Revetting, Place, Proxies, Meeting, MoveDay, AddStation,
+			Count, SuspendPoll, PollRuling, VoidBox, Repoll, RevokeBox, Witnessing, Arrange, MoveNext, NewDay,
+			EarlyLeave, LateLeave, Disqualify, CorrectRoll, AddMobileVoters, ChangeOrganisers, Merged, WriteInVetting,
+			Review, Bar, Appointment, Handover, Leaders,
+		},
 		NoAddedSigners: true,
-		WaitTexts:      Waits(), Schema: schema, UI: ui, Withheld: Withheld(), FieldRules: procedure.FieldRules{Computed: ComputedFields()},
+		WaitTexts:      Waits(),
+		Schema:         schema,
+		UI:             ui,
+		Withheld:       Withheld(),
+		FieldRules:     procedure.FieldRules{Computed: ComputedFields()},
 	}
 	p.Graph = newFlowchart(p)
 	return p
@@ -213,7 +537,11 @@ func declareToday() procedure.Procedure {
 // offices returns the offices that the form has seats for, from the highest down, without candidates.
 func (f Form) offices() []rules.Contest {
 	var all []rules.Contest
-	for _, c := range []rules.Contest{{Office: rules.Chair, Seats: f.Chairs}, {Office: rules.ViceChair, Seats: f.Vices}, {Office: rules.Member, Seats: f.Members}} {
+	for _, c := range []rules.Contest{
+		{Office: rules.Chair, Seats: f.Chairs},
+		{Office: rules.ViceChair, Seats: f.Vices},
+		{Office: rules.Member, Seats: f.Members},
+	} {
 		if c.Seats > 0 {
 			all = append(all, c)
 		}

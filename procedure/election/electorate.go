@@ -20,7 +20,8 @@ type mention struct {
 	no    *string
 }
 
-// mentions returns each nominee, staffer and party to a proxy who has a name. It first clones f's lists, into which mention.no points.
+// mentions returns each nominee, staffer and party to a proxy who has a name. It first clones f's lists, into which
+// mention.no points.
 func (f *Form) mentions() (all []mention) {
 	f.People, f.Staff, f.Proxies = slices.Clone(f.People), slices.Clone(f.Staff), slices.Clone(f.Proxies)
 	for i, p := range f.People {
@@ -31,13 +32,15 @@ func (f *Form) mentions() (all []mention) {
 	}
 	for i, p := range f.Proxies {
 		row := rowField("proxies", i)
-		all = append(all, mention{field: "proxies", row: row, name: p.Voter, no: &f.Proxies[i].VoterNo}, mention{field: "proxies", row: row, name: p.Agent, no: &f.Proxies[i].AgentNo})
+		all = append(all, mention{field: "proxies", row: row, name: p.Voter, no: &f.Proxies[i].VoterNo},
+			mention{field: "proxies", row: row, name: p.Agent, no: &f.Proxies[i].AgentNo})
 	}
 	return slices.DeleteFunc(all, func(m mention) bool { return strings.TrimSpace(m.name) == "" })
 }
 
-// checkAgainstRoll compares the form's number of voters and its names with the voters' roll. It copies the roll's size and roll
-// numbers into ch.form, and records namesakes. field names the list of people that the stage enters, or is empty.
+// checkAgainstRoll compares the form's number of voters and its names with the voters' roll. It copies the
+// roll's size and roll numbers into ch.form, and records namesakes. field names the list of people that the
+// stage enters, or is empty.
 func (ch *checker) checkAgainstRoll(ctx context.Context, rolls electing.Electorates, h *history, field string) error {
 	voters, err := rolls.VotersOn(ctx, ch.number)
 	if err != nil {
@@ -48,7 +51,8 @@ func (ch *checker) checkAgainstRoll(ctx context.Context, rolls electing.Electora
 		ch.checkRollSize(h, voters)
 	case ch.stage != Roll.Name:
 	case voters == 0:
-		ch.Warn("election.no_roll", "voters", "还没有导入选民名单：年龄、政治权利和重复登记都没有核对。请先在“选民名单”里导入")
+		ch.Warn("election.no_roll", "voters",
+			"还没有导入选民名单：年龄、政治权利和重复登记都没有核对。请先在“选民名单”里导入")
 	case ch.form.Voters == 0:
 		ch.propose("voters", voters)
 	case ch.form.Voters != voters:
@@ -85,7 +89,8 @@ func (ch *checker) checkAgainstRoll(ctx context.Context, rolls electing.Electora
 	return nil
 }
 
-// rollLinesFromMentions returns a roll line for each distinct mention with a roll number. They stand in for a roll that was not imported.
+// rollLinesFromMentions returns a roll line for each distinct mention with a roll number. They stand in for a roll that
+// was not imported.
 func rollLinesFromMentions(mentions []mention) (lines []electing.RollLine) {
 	seen := map[string]bool{}
 	for _, m := range mentions {
@@ -97,9 +102,12 @@ func rollLinesFromMentions(mentions []mention) (lines []electing.RollLine) {
 	return lines
 }
 
-// assignRollNumbers sets the roll number of each mention that matches one line. In the list named by field, it also blocks a wrong number,
-// asks for the number of a namesake, and returns those who are not on the roll. imported is false if roll was built from the form.
-func (ch *checker) assignRollNumbers(mentions []mention, roll electing.RollIndex, field string, imported bool) (strangers []mention) {
+// assignRollNumbers sets the roll number of each mention that matches one line. In the list named by field, it also
+// blocks a wrong number, asks for the number of a namesake, and returns those who are not on the roll. imported is
+// false if roll was built from the form.
+func (ch *checker) assignRollNumbers(
+	mentions []mention, roll electing.RollIndex, field string, imported bool,
+) (strangers []mention) {
 	for _, m := range mentions {
 		_, remark := identity.SplitRemark(m.name)
 		lines := roll.Find(m.name, *m.no)
@@ -110,12 +118,16 @@ func (ch *checker) assignRollNumbers(mentions []mention, roll electing.RollIndex
 			*m.no = lines[0].No
 		case m.field != field:
 		case *m.no != "":
-			ch.Block("election.roll_number", m.row, "选民名单第 %.10s 号不是%s，请核对编号%s", *m.no, m.name, describeLines("：", roll.Find(m.name, "")))
+			ch.Block("election.roll_number", m.row, "选民名单第 %.10s 号不是%s，请核对编号%s",
+				*m.no, m.name, describeLines("：", roll.Find(m.name, "")))
 		case len(lines) > 1 && field == "proxies": // the proxy would hold for all of them
-			ch.Block("election.namesake", m.row, "选民名单上有 %d 位%s，请填写名单编号%s", len(lines), m.name, describeLines("：", lines))
+			ch.Block("election.namesake", m.row, "选民名单上有 %d 位%s，请填写名单编号%s",
+				len(lines), m.name, describeLines("：", lines))
 		case len(lines) > 1:
-			ch.Warn("election.namesake", m.row, "请填写%s的名单编号%s", m.name, describeLines("：", lines)) // with addresses, so it is not kept
-			ch.Doubt("election.namesake", m.row, "选民名单上有 %d 位%s，没有填写名单编号，看不出是哪一位", len(lines), m.name)
+			// with addresses, so it is not kept
+			ch.Warn("election.namesake", m.row, "请填写%s的名单编号%s", m.name, describeLines("：", lines))
+			ch.Doubt("election.namesake", m.row, "选民名单上有 %d 位%s，没有填写名单编号，看不出是哪一位",
+				len(lines), m.name)
 		default:
 			strangers = append(strangers, m)
 		}
@@ -138,7 +150,8 @@ func describeLines(prefix string, lines []electing.RollLine) string {
 	return prefix + strings.Join(said, "、")
 }
 
-// reportNotOnRoll warns of nominees or parties to a proxy who are not on the roll. In the mode AllVoters it blocks such a proxy instead.
+// reportNotOnRoll warns of nominees or parties to a proxy who are not on the roll. In the mode AllVoters it blocks
+// such a proxy instead.
 func (ch *checker) reportNotOnRoll(field string, strangers []mention) {
 	names := slicex.Map(strangers, func(m mention) string { return m.name })
 	names = slices.Compact(slices.Sorted(slices.Values(names)))
@@ -149,23 +162,34 @@ func (ch *checker) reportNotOnRoll(field string, strangers []mention) {
 	case field != "proxies":
 	case ch.form.Mode == rules.AllVoters:
 		for _, m := range strangers {
-			ch.Block("election.proxy", m.row, "选民名单上没有%s：只有选民可以委托和接受委托（%s第十九条）", m.name, electing.LawCommittee)
+			ch.Block("election.proxy", m.row, "选民名单上没有%s：只有选民可以委托和接受委托（%s第十九条）",
+				m.name, electing.LawCommittee)
 		}
 	default: // the roll has one of each household
 		ch.Warn("election.stranger", "proxies", "名单上没有%s，请核对是不是本社区的选民", said)
 	}
 }
 
-// franchise returns a form's rules for who may vote, with its proxies and nominees; zero for a by-election without its own roll.
+// franchise returns a form's rules for who may vote, with its proxies and nominees; zero for a by-election
+// without its own roll.
 func (i Shared) franchise(raw []byte, figures map[string]int64) (electing.Franchise, error) {
 	f, err := i.parse(raw)
 	if err != nil || (f.Partial && !f.HasOwnRoll(figures)) {
 		return electing.Franchise{}, err
 	}
 	pack, err := procedure.Filing{Figures: figures}.Load(PackID)
-	of := electing.Franchise{Community: f.Community, Day: f.Day, Mode: f.Mode, Partial: f.Partial, Places: PlacesOf(f.Stations),
-		Months: pack.Figures["worker_months"].Value, Residence: pack.Figures[electing.ResidenceFigure].Value}
+	of := electing.Franchise{
+		Community: f.Community,
+		Day:       f.Day,
+		Mode:      f.Mode,
+		Partial:   f.Partial,
+		Places:    PlacesOf(f.Stations),
+		Months:    pack.Figures["worker_months"].Value,
+		Residence: pack.Figures[electing.ResidenceFigure].Value,
+	}
 	of.Proxies = slicex.Map(f.Proxies, func(p Proxy) electing.Proxy { return electing.Proxy(p) })
-	of.Nominees = slicex.Map(f.People, func(p Person) electing.RollLine { return electing.RollLine{No: p.No, Name: p.typedName()} })
+	of.Nominees = slicex.Map(f.People, func(p Person) electing.RollLine {
+		return electing.RollLine{No: p.No, Name: p.typedName()}
+	})
 	return of, err
 }

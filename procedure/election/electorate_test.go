@@ -42,7 +42,8 @@ func TestRoll_AnotherSizeWithTheFinalListIsPublished(t *testing.T) {
 	assert.Contains(t, cut.Notice(NoticeCorrected).Text, "更正后共 998 人")
 	assert.Zero(t, c.facts(Final, resizing(1001, "")).CutFrom)
 	assert.Empty(t, c.facts(Final, nil).Republished)
-	assert.Equal(t, []string{NoticeDelegates}, c.facts(Final, func(f *Form) { f.Representatives = list("代甲") }).Republished)
+	assert.Equal(t, []string{NoticeDelegates},
+		c.facts(Final, func(f *Form) { f.Representatives = list("代甲") }).Republished)
 	c.pass(Objections, procedure.Publish)
 	c.expect(Final, resizing(1001, ""), "warn election.voters voters 改为 1001 人")
 
@@ -53,10 +54,14 @@ func TestRoll_AnotherSizeWithTheFinalListIsPublished(t *testing.T) {
 
 func TestCorrectRoll_OnPaperTheNamesGiveTheSize(t *testing.T) {
 	t.Parallel()
-	c := fileCase(t, 2, nil).submit(Roll, func(f *Form) { f.Voters, f.Representatives, f.People = 2, list("代甲 代乙"), people("主甲") })
+	c := fileCase(t, 2, nil).submit(Roll, func(f *Form) {
+		f.Voters, f.Representatives, f.People = 2, list("代甲 代乙"), people("主甲")
+	})
 	striking := func(ground, names string) edit {
 		return func(f *Form) {
-			f.StruckVoters = slicex.Map(list(names), func(name string) StruckVoter { return StruckVoter{Name: name, Ground: ground} })
+			f.StruckVoters = slicex.Map(list(names), func(name string) StruckVoter {
+				return StruckVoter{Name: name, Ground: ground}
+			})
 		}
 	}
 	assert.Empty(t, c.locked(CorrectRoll))
@@ -98,15 +103,18 @@ func TestNomination_NomineesAreLinesOfTheRoll(t *testing.T) {
 		}
 	}
 	c.expect(Nomination, with("王芳", "1", "2"))
-	c.expect(Nomination, with("王芳", "3"), "block election.roll_number people.8 第 3 号不是王芳…00001（1组 1-101）、00002（1组 2-101）")
+	c.expect(Nomination, with("王芳", "3"),
+		"block election.roll_number people.8 第 3 号不是王芳…00001（1组 1-101）、00002（1组 2-101）")
 	c.expect(Nomination, with("王芳", "1", "00001"), "block rules.invalid_names people.9 写了两次")
-	c.expect(Nomination, with("王芳", ""), "warn election.namesake people.8 请填写王芳的名单编号", "doubt election.namesake people.8 有 2 位王芳")
+	c.expect(Nomination, with("王芳", ""), "warn election.namesake people.8 请填写王芳的名单编号",
+		"doubt election.namesake people.8 有 2 位王芳")
 	c.expect(Nomination, with("外人", ""), "warn election.stranger people 没有外人")
 	c.expect(Nomination, with("赵迁", ""), "warn election.struck people 请核对是否还有被选举权")
 	assert.Equal(t, 1, c.facts(Nomination, with("外人", "")).Unlisted)
 	c.submit(Nomination, listing(usual+" 李明")).answer(Vetting, procedure.Agree, nil).publish().strike("李明")
 	c.expect(StandDown, withdrawing("委甲"), "block election.struck people 请街道办理")
-	c.expect(Renomination, listing(usual+" 李明 赵迁"), "warn election.struck people 李明", "block election.struck people 赵迁…请提名别的人")
+	c.expect(Renomination, listing(usual+" 李明 赵迁"), "warn election.struck people 李明",
+		"block election.struck people 赵迁…请提名别的人")
 }
 
 func TestNomination_TooFewAreAcceptedOnlyWhileNominationsAreOpen(t *testing.T) {
@@ -138,15 +146,19 @@ func TestNomination_TooFewAreAcceptedOnlyWhileNominationsAreOpen(t *testing.T) {
 
 func TestNamesakes_NoticesTellThemFromTheCandidate(t *testing.T) {
 	t.Parallel()
-	c := newCase(t).importRoll("主甲 王芳 李明 李明").vet(both(listing(usual), func(f *Form) { f.People[0].No, f.People[1].No = "5", "6" })).publish()
+	c := newCase(t).importRoll("主甲 王芳 李明 李明").
+		vet(both(listing(usual), func(f *Form) { f.People[0].No, f.People[1].No = "5", "6" })).
+		publish()
 	for _, what := range []string{NoticeNominees, NoticeFinal} {
 		c.expectNotice(what, "本社区有同名的选民。这里的主甲是选民名单第 00005 号。")
 	}
 	staffing := func(staff ...Staffer) edit { return func(f *Form) { f.Staff = staff } }
-	c.expect(Place, staffing(Staffer{Name: "李明", Duty: Caller}), "warn election.namesake staff.0 名单编号", "doubt election.namesake staff.0 有 2 位李明")
+	c.expect(Place, staffing(Staffer{Name: "李明", Duty: Caller}), "warn election.namesake staff.0 名单编号",
+		"doubt election.namesake staff.0 有 2 位李明")
 	c.expect(Place, staffing(Staffer{Name: "李明（街道干部）", Duty: Caller}, Staffer{Name: "外人", Duty: Caller}))
 	c.expect(Place, staffing(Staffer{Name: "主甲", No: "5", Duty: Caller}), "block election.staff staff.0 是候选人")
-	c.submit(Place, staffing(Staffer{Name: "主甲", No: "1", Duty: Scrutineer}, Staffer{Name: "王芳", No: "2", Duty: Caller}))
+	c.submit(Place,
+		staffing(Staffer{Name: "主甲", No: "1", Duty: Scrutineer}, Staffer{Name: "王芳", No: "2", Duty: Caller}))
 	assert.Equal(t, "监票人：主甲（00001）\n唱票人：王芳", c.notice(NoticeStaff))
 }
 
@@ -163,10 +175,17 @@ func TestProxies_AreRefusedAtTheirRows(t *testing.T) {
 	}
 	const three = "赵一 李明 赵二 李明 赵三 李明"
 	c.expect(Proxies, giving(three+" 王芳（2-101） 赵六"))
-	c.expect(Proxies, giving(three+" 赵四 李明 赵五 主甲 赵一 赵六 王芳 赵六 外人 赵六"),
-		"block election.namesake proxies.6 有 2 位王芳", "block election.proxy proxies.7 没有外人", "block election.proxy proxies.3 4 人以上…每人最多 3 人",
-		"block election.proxy proxies.4 是候选人", "block election.proxy proxies.5 委托了两次")
-	c.expect(Proxies, both(giving("外人 赵六"), func(f *Form) { f.Mode = rules.HouseholdReps }), "warn election.stranger proxies 没有外人")
+	c.expect(
+		Proxies,
+		giving(three+" 赵四 李明 赵五 主甲 赵一 赵六 王芳 赵六 外人 赵六"),
+		"block election.namesake proxies.6 有 2 位王芳",
+		"block election.proxy proxies.7 没有外人",
+		"block election.proxy proxies.3 4 人以上…每人最多 3 人",
+		"block election.proxy proxies.4 是候选人",
+		"block election.proxy proxies.5 委托了两次",
+	)
+	c.expect(Proxies, both(giving("外人 赵六"), func(f *Form) { f.Mode = rules.HouseholdReps }),
+		"warn election.stranger proxies 没有外人")
 	for _, p := range []Proxy{{Voter: "赵一"}, {Agent: "赵一"}, {Voter: "赵一", Agent: "赵一"}} {
 		c.expect(Proxies, func(f *Form) { f.Proxies = []Proxy{p} }, "block election.proxy proxies.0 第 1 项须写明")
 	}
@@ -220,7 +239,9 @@ func TestStations_AMobileBoxServesNamedVotersOnce(t *testing.T) {
 	c.expect(Place, box(0, "路人"), block+"没有路人")
 	c.expect(Place, box(0, "李明 李明（00003）"), block+"选了两次")
 	c.expect(Place, both(box(0, "李明"), func(f *Form) { f.Stations = f.Stations[1:] }), block+"至少留一个投票站")
-	c.expect(Place, both(box(0, "李明"), func(f *Form) { f.Proxies = []Proxy{{Voter: "李明", Agent: "赵一"}} }), block+"又委托了赵一")
+	c.expect(Place, both(box(0, "李明"), func(f *Form) {
+		f.Proxies = []Proxy{{Voter: "李明", Agent: "赵一"}}
+	}), block+"又委托了赵一")
 	c.expect(Place, func(f *Form) { f.Hours = "全天" }, "doubt election.hours hours 看不出")
 	c.expect(Place, func(f *Form) { f.Stations[1].Name = "一站" }, "block election.station stations 写了两次")
 	c.expect(Place, func(f *Form) { f.Mode = rules.ResidentReps }, "block election.station stations 只有一个投票站")
@@ -238,7 +259,8 @@ func TestWinners_AreComparedWithTheRollAndTheElectionCommittee(t *testing.T) {
 	unlisted, err := hooks.Unlisted(t.Context(), caseNumber, c.form, list("主甲 副甲 委外 李明 路人"))
 	require.NoError(t, err)
 	assert.Equal(t, list("主甲 路人"), unlisted)
-	resolved, err := hooks.ResolveWriteIns(t.Context(), caseNumber, c.form, list("委甲（8） 王芳（2-101） 李明（3） 王芳（1组） 王芳 路人（1）"))
+	resolved, err := hooks.ResolveWriteIns(t.Context(), caseNumber, c.form,
+		list("委甲（8） 王芳（2-101） 李明（3） 王芳（1组） 王芳 路人（1）"))
 	require.NoError(t, err)
 	assert.Equal(t, map[string]string{"委甲（8）": "委甲", "王芳（2-101）": "王芳（00002）", "李明（3）": "李明"}, resolved)
 	organisers, err := hooks.Organisers(c.form, list("主甲 选乙（1组） 选丁"))

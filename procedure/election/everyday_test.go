@@ -10,7 +10,8 @@ import (
 	"gongzhi/rules"
 )
 
-// broken names the sentences that a plan breaks. They are written out here as people say them, and know nothing of how a plan is made.
+// broken names the sentences that a plan breaks. They are written out here as people say them, and know nothing of
+// how a plan is made.
 func broken(p Plan, cal *calendar.Calendar) []string {
 	at := func(key string) calendar.Date {
 		s, _ := p.Step(key)
@@ -30,15 +31,30 @@ func broken(p Plan, cal *calendar.Calendar) []string {
 	must(at("meeting_notice").DaysUntil(at("committee")) >= 10, "居民会议提前10日通知")
 	must(vote.DaysUntil(at("second_ballot")) == 10, "另行选举的最后一天是选举日后第10日，休息日也是")
 	for _, then := range [][2]string{
-		{"programme", "meeting_notice"}, {"audit", "committee"}, {"committee", "method"}, {"method", "registration_from"}, {"registration_to", "roll"},
-		{"roll", "nomination_from"}, {"nomination_to", "vetting"}, {"nominees", "preselection"}, {"preselection", "final"},
-		{"final", "candidates_meeting"}, {"candidates_meeting", "vote"},
+		{"programme", "meeting_notice"},
+		{"audit", "committee"},
+		{"committee", "method"},
+		{"method", "registration_from"},
+		{"registration_to", "roll"},
+		{"roll", "nomination_from"},
+		{"nomination_to", "vetting"},
+		{"nominees", "preselection"},
+		{"preselection", "final"},
+		{"final", "candidates_meeting"},
+		{"candidates_meeting", "vote"},
 	} {
 		must(at(then[0]).Before(at(then[1])), then[0]+"先于"+then[1])
 	}
 	must(!at("vetting").After(at("nominees")), "先审查，后公布")
-	must(at("registration_from").DaysUntil(at("registration_to")) == 9 && at("nomination_from").DaysUntil(at("nomination_to")) == 3, "登记10日，提名4日")
-	for _, key := range []string{"programme", "audit", "committee", "method", "roll", "nominees", "final", "place", "proxies", "handover", "leaders"} {
+	must(
+		at("registration_from").DaysUntil(at("registration_to")) == 9 &&
+			at("nomination_from").DaysUntil(at("nomination_to")) == 3,
+		"登记10日，提名4日",
+	)
+	for _, key := range []string{
+		"programme", "audit", "committee", "method", "roll", "nominees", "final", "place", "proxies", "handover",
+		"leaders",
+	} {
 		must(cal.IsWorkday(at(key)), key+"在工作日")
 	}
 	for _, f := range p.Findings {
@@ -56,12 +72,14 @@ func TestEveryElectionDay(t *testing.T) {
 		require.NoError(t, err)
 		require.Empty(t, broken(p, cal), "%s", d)
 		for _, s := range p.Steps {
-			require.False(t, (!s.Latest.IsZero() && s.Day.After(s.Latest)) || s.Day.Before(s.Earliest), "%s %s: %s is not in %s…%s", d, s.Key, s.Day, s.Earliest, s.Latest)
+			require.False(t, (!s.Latest.IsZero() && s.Day.After(s.Latest)) || s.Day.Before(s.Earliest),
+				"%s %s: %s is not in %s…%s", d, s.Key, s.Day, s.Earliest, s.Latest)
 		}
 	}
 }
 
-// TestEveryElectionDayNotices is the control: days that are counted without the order of the steps, and without the calendar.
+// TestEveryElectionDayNotices is the control: days that are counted without the order of the steps, and
+// without the calendar.
 func TestEveryElectionDayNotices(t *testing.T) {
 	t.Parallel()
 	cal := calendar.Official()
@@ -87,7 +105,14 @@ func TestEveryElectionDayNotices(t *testing.T) {
 func TestLawBeforeProposal(t *testing.T) {
 	t.Parallel()
 	p := pack(t)
-	for key, days := range map[string]int64{"plan_roll": 15, "plan_nomination_from": 14, "plan_nomination_to": 13, "plan_vetting": 11, "plan_nominees": 10, "plan_final": 1} {
+	for key, days := range map[string]int64{
+		"plan_roll":            15,
+		"plan_nomination_from": 14,
+		"plan_nomination_to":   13,
+		"plan_vetting":         11,
+		"plan_nominees":        10,
+		"plan_final":           1,
+	} {
 		var err error
 		p, err = p.Override(rules.Change{Key: key, Value: days, By: "示例-孙一", Reason: "来不及"})
 		require.NoError(t, err)

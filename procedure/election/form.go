@@ -11,7 +11,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Form is the application of an election. The street files community, term and election day; the rest comes stage by stage.
+// Form is the application of an election. The street files community, term and election day; the rest
+// comes stage by stage.
 type Form struct {
 	Community string        `json:"community"`
 	Term      int64         `json:"term"` // 第几届
@@ -44,7 +45,8 @@ type Form struct {
 	AddedVoters  []string      `json:"added_voters,omitempty"`
 
 	People []Person `json:"people,omitempty"` // nominees, and then candidates
-	// Withdrawn are candidates who have stood down after the final list: People has none of them once the form is parsed.
+	// Withdrawn are candidates who have stood down after the final list: People has none of them once
+	// the form is parsed.
 	Withdrawn []string `json:"withdrawn,omitempty"`
 	Selection
 
@@ -63,8 +65,8 @@ type Form struct {
 
 	Supervisors []string `json:"supervisors,omitempty"` // 居务监督委员会
 
-	// Partial marks a by-election (补选), and Sitting are the members who stay. Only a by-election's own form sets them.
-	// Enrolled is true if the by-election has a voters' roll of its own.
+	// Partial marks a by-election (补选), and Sitting are the members who stay. Only a by-election's own form sets
+	// them. Enrolled is true if the by-election has a voters' roll of its own.
 	Partial  bool     `json:"-"`
 	Enrolled bool     `json:"-"`
 	Sitting  []Member `json:"-"`
@@ -163,7 +165,8 @@ func Parse(raw []byte) (Form, error) {
 	return f, err
 }
 
-// Stations converts the form's polling stations to those that the count uses, with only their names and numbers of mobile voters.
+// Stations converts the form's polling stations to those that the count uses, with only their names and numbers
+// of mobile voters.
 func Stations(of []Station) []electing.Station {
 	stations := make([]electing.Station, len(of))
 	for i, s := range of {
@@ -172,12 +175,19 @@ func Stations(of []Station) []electing.Station {
 	return stations
 }
 
-// Election returns the terms of the ballot: mode, contests, counting rule, sitting members, women, relatives and who cannot win.
+// Election returns the terms of the ballot: mode, contests, counting rule, sitting members, women, relatives
+// and who cannot win.
 func (f Form) Election(figures map[string]int64) (rules.Election, error) {
 	rule, err := rules.NewElectionRule(figures)
-	e := rules.Election{Mode: f.Mode, Voters: f.Voters, Rule: rule, Contests: f.contests(), Barred: f.Barred,
+	e := rules.Election{
+		Mode:      f.Mode,
+		Voters:    f.Voters,
+		Rule:      rule,
+		Contests:  f.contests(),
+		Barred:    f.Barred,
 		Withdrawn: union(f.Withdrawn, slices.Concat(f.stillUnfit(), f.Disqualified)...),
-		Retired:   union(f.retiredOrDead(), except(f.Disqualified, f.Barred)...)}
+		Retired:   union(f.retiredOrDead(), except(f.Disqualified, f.Barred)...),
+	}
 	for _, p := range f.People {
 		if p.Sex == female {
 			e.Women = append(e.Women, p.Name)
@@ -237,19 +247,20 @@ type Facts struct {
 
 	Version procedure.StepsVersion `json:"version,omitempty"`
 
-	Chooser          Chooser                  `json:"chooser"`
-	Day              calendar.Date            `json:"day"`
-	Days             map[string]calendar.Date `json:"days"` // the plan, by milestone
-	Mode             rules.ElectionMode       `json:"mode,omitempty"`
-	Chairs           int64                    `json:"chairs,omitempty"`
-	Vices            int64                    `json:"vices,omitempty"`
-	Members          int64                    `json:"members,omitempty"`
-	Voters           int64                    `json:"voters,omitempty"`
-	Crowded          bool                     `json:"crowded,omitempty"` // a pre-selection is needed
-	Next             calendar.Date            `json:"next,omitzero"`
-	Replace          int                      `json:"replace,omitempty"` // members of the election committee who were nominated, and leave it
-	TooFewCandidates bool                     `json:"short,omitempty"`   // an office has too few candidates
-	Proxies          int                      `json:"proxies,omitempty"` // the number of proxies on the current list
+	Chooser Chooser                  `json:"chooser"`
+	Day     calendar.Date            `json:"day"`
+	Days    map[string]calendar.Date `json:"days"` // the plan, by milestone
+	Mode    rules.ElectionMode       `json:"mode,omitempty"`
+	Chairs  int64                    `json:"chairs,omitempty"`
+	Vices   int64                    `json:"vices,omitempty"`
+	Members int64                    `json:"members,omitempty"`
+	Voters  int64                    `json:"voters,omitempty"`
+	Crowded bool                     `json:"crowded,omitempty"` // a pre-selection is needed
+	Next    calendar.Date            `json:"next,omitzero"`
+	// members of the election committee who were nominated, and leave it
+	Replace          int  `json:"replace,omitempty"`
+	TooFewCandidates bool `json:"short,omitempty"`   // an office has too few candidates
+	Proxies          int  `json:"proxies,omitempty"` // the number of proxies on the current list
 	// Incomplete: nobody is vetted yet, and too few are nominated for an office.
 	Incomplete bool `json:"incomplete,omitempty"`
 	// Lacking: the answer has left too few people, and a further nomination comes before its notices.
@@ -267,27 +278,32 @@ type Facts struct {
 	// Timed marks facts whose days follow from the acts on record. Those of earlier releases have the days of the plan.
 	Timed bool `json:"timed,omitempty"`
 
-	// Reworded marks facts whose notices name only the offices with seats, and say whether a ballot is valid. Those of earlier
-	// releases keep their words, so that their cases replay.
+	// Reworded marks facts whose notices name only the offices with seats, and say whether a ballot is valid. Those of
+	// earlier releases keep their words, so that their cases replay.
 	Reworded bool `json:"reworded,omitempty"`
 
 	// Repeat is set at the filing of a repeated election.
 	Repeat *Repeat `json:"repeat,omitempty"`
 
 	// These fields decide which notices are published, and fill in their texts.
-	OnRoll          int64             `json:"on_roll,omitempty"`          // voters on the roll, as corrected
-	Republished     []string          `json:"republished,omitempty"`      // notices about the roll that the final list corrects
-	Shifted         bool              `json:"shifted,omitempty"`          // the nominations begin later than the scheme of a by-election said
-	OrganisersMoved bool              `json:"organisers_moved,omitempty"` // the election committee has moved the day, not the street
-	Numbers         map[string]string `json:"numbers,omitempty"`          // the district's own notice numbers, by notice code
-	Nominated       int               `json:"nominated,omitempty"`
-	Delegates       int64             `json:"delegates,omitempty"`
-	Chosen          int               `json:"chosen,omitempty"` // the number of representatives chosen
-	Women           int64             `json:"women,omitempty"`  // the number of women among them
-	Staff           int               `json:"staff,omitempty"`  // the number of staff, without Writers, who mark ballots for voters
-	Writers         int               `json:"writers,omitempty"`
-	Mobile          int               `json:"mobile,omitempty"` // the number of mobile boxes
-	Partial         bool              `json:"partial,omitempty"`
+	OnRoll int64 `json:"on_roll,omitempty"` // voters on the roll, as corrected
+	// notices about the roll that the final list corrects
+	Republished []string `json:"republished,omitempty"`
+	// the nominations begin later than the scheme of a by-election said
+	Shifted bool `json:"shifted,omitempty"`
+	// the election committee has moved the day, not the street
+	OrganisersMoved bool `json:"organisers_moved,omitempty"`
+	// the district's own notice numbers, by notice code
+	Numbers   map[string]string `json:"numbers,omitempty"`
+	Nominated int               `json:"nominated,omitempty"`
+	Delegates int64             `json:"delegates,omitempty"`
+	Chosen    int               `json:"chosen,omitempty"` // the number of representatives chosen
+	Women     int64             `json:"women,omitempty"`  // the number of women among them
+	// the number of staff, without Writers, who mark ballots for voters
+	Staff   int  `json:"staff,omitempty"`
+	Writers int  `json:"writers,omitempty"`
+	Mobile  int  `json:"mobile,omitempty"` // the number of mobile boxes
+	Partial bool `json:"partial,omitempty"`
 
 	// MobileBoxes is set by an answer to AddMobileVoters.
 	MobileBoxes []electing.Station `json:"mobile_boxes,omitempty"`

@@ -42,13 +42,16 @@ func newFlowchart(p procedure.Procedure) *procedure.Graph {
 		rest,
 		graph.End(),
 	)
-	graph.Remove(g, func(s procedure.GraphStep) bool { return s.ID == Nominees.Name && !p.Differences.Has(NomineesByTask) })
+	graph.Remove(g, func(s procedure.GraphStep) bool {
+		return s.ID == Nominees.Name && !p.Differences.Has(NomineesByTask)
+	})
 	return g
 }
 
-// SharedSteps returns the steps from the registration of voters to the street's review, which a by-election has too. hasRoll reports
-// whether a case makes a roll of its own; nil means that all do. A repeated election may begin at several of the steps.
-// p is the version of the election to draw. besideReview are steps that run at the same time as the review.
+// SharedSteps returns the steps from the registration of voters to the street's review, which a by-election has
+// too. hasRoll reports whether a case makes a roll of its own; nil means that all do. A repeated election may begin
+// at several of the steps. p is the version of the election to draw. besideReview are steps that run at the same
+// time as the review.
 func SharedSteps(p procedure.Procedure, hasRoll procedure.CaseTest, besideReview ...graph.Node) graph.Node {
 	review := graph.Step(Review).On(procedure.Object, Bar.Name).On(Recount, Count.Name)
 	if len(besideReview) > 0 {
@@ -79,7 +82,8 @@ func SharedSteps(p procedure.Procedure, hasRoll procedure.CaseTest, besideReview
 		graph.Wait(WaitObjections, "申诉期").With(WaitRollAnswers).By("选民").Only(hasRoll),
 		objections.Then(Final.Name),
 
-		graph.Wait(procedure.WaitChild, "等党组织换届").In(Nomination.Segment).When("先换党组织的", followsPartyElection),
+		graph.Wait(procedure.WaitChild, "等党组织换届").In(Nomination.Segment).
+			When("先换党组织的", followsPartyElection),
 		graph.Step(Nomination).Entry(),
 		graph.Step(Vetting).On(Replace, partyElection).If("人数不够", partyElection),
 		graph.Step(Nominees).Maybe(),
@@ -91,11 +95,15 @@ func SharedSteps(p procedure.Procedure, hasRoll procedure.CaseTest, besideReview
 		proxies,
 		graph.Wait(WaitPolling, "等投票日").If("来不及", NewDay.Name),
 		graph.Step(Count).With(WaitStationPoll),
-		graph.Step(Witnessing).On(procedure.Object, Count.Name).If("投票人数不够", NewDay.Name).If("没有选足", Arrange.Name),
+		graph.Step(Witnessing).
+			On(procedure.Object, Count.Name).
+			If("投票人数不够", NewDay.Name).
+			If("没有选足", Arrange.Name),
 		graph.Step(NewDay).Exception().Then(Place.Name).If("名单过期", Roll.Name).For(hasRoll),
 		graph.Step(Arrange).Exception().Then(graph.WaitID(WaitNextBallot)).On(Nominate, Arrange.Name).As(""),
 		graph.Wait(WaitNextBallot, "等再次投票").Exception().Then(Count.Name).If("来不及", Arrange.Name),
-		graph.Optional(declaredIn(p, StandDown), MoveDay, MoveNext, EarlyLeave, LateLeave, Disqualify, CorrectRoll, AddMobileVoters),
+		graph.Optional(declaredIn(p, StandDown), MoveDay, MoveNext, EarlyLeave, LateLeave, Disqualify, CorrectRoll,
+			AddMobileVoters),
 		graph.Optional(IncidentStages()...),
 		graph.Optional(Merged),
 

@@ -58,7 +58,8 @@ func (h Held) State() electing.State { return h.history.State.State }
 // Confirmed reports whether the result of the n-th ballot has been announced.
 func (h Held) Confirmed(n int) bool { return n <= h.history.LastCount().Ballot }
 
-// FindHeld loads the form, history and winners of an election by its case number. It returns an error if there is no such case.
+// FindHeld loads the form, history and winners of an election by its case number. It returns an error if
+// there is no such case.
 func FindHeld(ctx context.Context, r Records, number string) (Held, error) {
 	filed, err := r.Filed(ctx, number)
 	if err != nil {

@@ -29,6 +29,10 @@ func TestAResultIsFinalOnceNoBallotOrCountIsDue(t *testing.T) {
 
 	mayRest := electing.Tally{Result: rules.ElectionResult{State: rules.ElectionValid, Next: rules.NextMayRest}}
 	c.pass(Count, procedure.Submit)
-	c.add(procedure.BallotCounted, procedure.Counted{Ballot: 2, State: rules.ElectionValid, Next: rules.NextMayRest}, c.marshal(mayRest))
+	c.add(procedure.BallotCounted, procedure.Counted{
+		Ballot: 2,
+		State:  rules.ElectionValid,
+		Next:   rules.NextMayRest,
+	}, c.marshal(mayRest))
 	assert.True(t, held(c).Final, "after a second ballot a seat may stay vacant")
 }

@@ -16,13 +16,14 @@ type Records interface {
 	electing.Electorates
 }
 
-// history is what the later stages of an election are validated against: its State, and what follows from that with the calendar and
-// with the void election that it repeats.
+// history is what the later stages of an election are validated against: its State, and what follows from that with the
+// calendar and with the void election that it repeats.
 type history struct {
 	State
 	figures  map[string]int64 // the rule pack's figures with which the case was filed
 	progress progress
-	// diedBefore are the candidates of the void election who have died; unseated have lost their seats in it while others have kept theirs.
+	// diedBefore are the candidates of the void election who have died; unseated have lost their seats in it while
+	// others have kept theirs.
 	diedBefore, unseated []string
 }
 

@@ -8,19 +8,23 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// CheckHours blocks empty polling hours, and warns if they show no closing time, because no box may be opened before that time.
+// CheckHours blocks empty polling hours, and warns if they show no closing time, because no box may be opened
+// before that time.
 func CheckHours(hours string) (found procedure.Findings) {
 	if strings.TrimSpace(hours) == "" {
 		found.Block("form.required", "hours", "请填写投票时间")
 	} else if _, ok := electing.ClosingTime(hours, calendar.Date{Year: 2000, Month: 1, Day: 1}); !ok {
-		found.Doubt("election.hours", "hours", "从“%.60s”看不出投票几点开始、几点结束（如“8:00 至 17:00”），系统无法核对是不是投票结束以后才开箱计票", hours)
+		found.Doubt("election.hours", "hours",
+			"从“%.60s”看不出投票几点开始、几点结束（如“8:00 至 17:00”），系统无法核对是不是投票结束以后才开箱计票",
+			hours)
 	}
 	return found
 }
 
 func (ch *checker) checkHours() { ch.Findings = append(ch.Findings, CheckHours(ch.form.Hours)...) }
 
-// checkNextHours applies CheckHours to a further ballot. If that is today, it warns that the hours may still be the last ballot's.
+// checkNextHours applies CheckHours to a further ballot. If that is today, it warns that the hours may still be
+// the last ballot's.
 func (ch *checker) checkNextHours() {
 	ch.checkHours()
 
@@ -28,7 +32,8 @@ func (ch *checker) checkNextHours() {
 	case ch.areNextHoursOver():
 		ch.Warn("election.hours", "hours", "今天再次投票，“%.60s”却已经过去：请填写这一次的投票时间", ch.form.Hours)
 	case ch.form.Next == ch.today:
-		ch.Warn("election.hours", "hours", "今天再次投票：请确认“%.60s”是这一次的投票时间，它结束以后才能计票", ch.form.Hours)
+		ch.Warn("election.hours", "hours", "今天再次投票：请确认“%.60s”是这一次的投票时间，它结束以后才能计票",
+			ch.form.Hours)
 	}
 }
 

@@ -21,7 +21,8 @@ const (
 // WaitStationPoll is the wait for the day on which some stations of a ballot vote again, or go on voting.
 const WaitStationPoll = "station_poll"
 
-// Incidents is the part of a form that changes the polling stations. Added accumulates; the other fields hold the latest decision.
+// Incidents is the part of a form that changes the polling stations. Added accumulates; the other fields hold
+// the latest decision.
 type Incidents struct {
 	Added []Station `json:"added,omitempty"` // stations added after the announcement
 
@@ -31,15 +32,18 @@ type Incidents struct {
 	Outcome   electing.Measure `json:"outcome,omitempty"` // the ruling on a suspended poll
 	PollDay   calendar.Date    `json:"poll_day,omitzero"`
 	PollHours string           `json:"poll_hours,omitempty"`
-	PollOpen  bool             `json:"poll_open,omitempty"`  // see electing.Decision.Open
-	BoxVoters int64            `json:"box_voters,omitempty"` // how many voted in a void box for which nothing is on record
+	PollOpen  bool             `json:"poll_open,omitempty"` // see electing.Decision.Open
+	// how many voted in a void box for which nothing is on record
+	BoxVoters int64 `json:"box_voters,omitempty"`
 }
 
 // decisionFields are the fields of the latest decision.
-var decisionFields = []string{"boxes", "every_box", "seal", "outcome", "poll_day", "poll_hours", "poll_open", "box_voters"}
+var decisionFields = []string{
+	"boxes", "every_box", "seal", "outcome", "poll_day", "poll_hours", "poll_open", "box_voters",
+}
 
-// AllStations returns announced followed by i.Added, with Added set. It skips an added station whose name is already in announced.
-// A station with named voters becomes a mobile box for at least so many.
+// AllStations returns announced followed by i.Added, with Added set. It skips an added station whose name is already in
+// announced. A station with named voters becomes a mobile box for at least so many.
 func (i Incidents) AllStations(announced []Station) []Station {
 	all := slices.Clone(announced)
 	for at, s := range all {
@@ -63,28 +67,70 @@ func stationNames(stations []Station) []string {
 var districtOffice = procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict}
 
 // PollRuling is the ruling on a suspended poll. Its seat is that of VoidBox's decider.
-var PollRuling = procedure.Stage{Name: "poll_ruling", Title: "中止投票的处理", Segment: "投票", Does: "决定中止的投票是恢复、作废还是重新进行", Undated: "法律没有规定期限，应当尽快决定",
-	Basis: procedure.DefaultBasis(BoxDeciderFigure, "没有查到规定，中止的投票由街道决定恢复、作废或者重新进行；由谁决定可以在规则包里改"),
-	Seat:  street,
-	Editing: procedure.Editing{EditsForm: true,
-		Asks: []string{"boxes", "every_box", "outcome", "poll_day", "poll_hours", "poll_open", "box_voters"}, Anew: true,
-		Irrevocable: true}, Binding: true, RecusalRule: communityRecuses,
-	Options: []procedure.Option{{Answer: procedure.Submit, Label: "写明理由，公布处理决定", Said: "已决定", Effect: procedure.Forward, Opinion: true, After: "决定立即生效并公布"}}}
+var PollRuling = procedure.Stage{
+	Name:    "poll_ruling",
+	Title:   "中止投票的处理",
+	Segment: "投票",
+	Does:    "决定中止的投票是恢复、作废还是重新进行",
+	Undated: "法律没有规定期限，应当尽快决定",
+	Basis: procedure.DefaultBasis(BoxDeciderFigure,
+		"没有查到规定，中止的投票由街道决定恢复、作废或者重新进行；由谁决定可以在规则包里改"),
+	Seat: street,
+	Editing: procedure.Editing{
+		EditsForm:   true,
+		Asks:        []string{"boxes", "every_box", "outcome", "poll_day", "poll_hours", "poll_open", "box_voters"},
+		Anew:        true,
+		Irrevocable: true,
+	},
+	Binding:     true,
+	RecusalRule: communityRecuses,
+	Options: []procedure.Option{{
+		Answer:  procedure.Submit,
+		Label:   "写明理由，公布处理决定",
+		Said:    "已决定",
+		Effect:  procedure.Forward,
+		Opinion: true,
+		After:   "决定立即生效并公布",
+	}},
+}
 
-// The amendments for what goes wrong at polling stations. Each concerns one ballot; only an added station stays for later ones.
+// The amendments for what goes wrong at polling stations. Each concerns one ballot; only an added station
+// stays for later ones.
 var (
 	AddStation = incidentStage(electing.AddStation, "增设投票站", "增设投票站或者流动票箱", StationDeciderFigure,
 		"没有查到规定，由居民选举委员会决定并公告，开始计票以后不再增设", []string{"added"},
 		[]string{WaitPlace, Proxies.Name, WaitPolling, WaitNextBallot, Count.Name, PollRuling.Name},
 		"投票时间和地点公布以后、开始计票以前才能增设投票站。还没有公布的，请在公布时一并写上")
-	SuspendPoll = incidentStage(electing.Suspend, "中止投票", "中止投票，封存票箱并报告", SuspendDeciderFigure,
-		"没有查到规定，由居民选举委员会当场封存、记录并报告，等待处理决定", []string{"boxes", "every_box", "seal"},
+	SuspendPoll = incidentStage(
+		electing.Suspend,
+		"中止投票",
+		"中止投票，封存票箱并报告",
+		SuspendDeciderFigure,
+		"没有查到规定，由居民选举委员会当场封存、记录并报告，等待处理决定",
+		[]string{"boxes", "every_box", "seal"},
 		[]string{Count.Name, PollRuling.Name, WaitStationPoll},
-		"投票开始以后、提交监票以前才能中止投票。投票日以前要改期的，请变更投票的日期；正在监票的，请监票人先要求重新清点")
-	VoidBox = incidentStage(electing.VoidBox, "票箱作废", "作废票箱", BoxDeciderFigure,
-		"没有查到规定，票箱作废由街道决定并公告，选举委员会不能自行决定", []string{"boxes", "box_voters"}, untilResult, afterResult)
-	Repoll = incidentStage(electing.Repoll, "投票站重新投票", "决定投票站重新投票", BoxDeciderFigure,
-		"没有查到规定，投票站重新投票须有街道的决定并公告", []string{"boxes", "every_box", "poll_day", "poll_hours", "poll_open"}, untilResult, afterResult)
+		"投票开始以后、提交监票以前才能中止投票。投票日以前要改期的，请变更投票的日期；正在监票的，请监票人先要求重新清点",
+	)
+	VoidBox = incidentStage(
+		electing.VoidBox,
+		"票箱作废",
+		"作废票箱",
+		BoxDeciderFigure,
+		"没有查到规定，票箱作废由街道决定并公告，选举委员会不能自行决定",
+		[]string{"boxes", "box_voters"},
+		untilResult,
+		afterResult,
+	)
+	Repoll = incidentStage(
+		electing.Repoll,
+		"投票站重新投票",
+		"决定投票站重新投票",
+		BoxDeciderFigure,
+		"没有查到规定，投票站重新投票须有街道的决定并公告",
+		[]string{"boxes", "every_box", "poll_day", "poll_hours", "poll_open"},
+		untilResult,
+		afterResult,
+	)
 	RevokeBox = incidentStage(electing.Revoke, "撤销票箱决定", "撤销票箱作废或者重新投票的决定", BoxDeciderFigure,
 		"没有查到规定，结果公布以前，街道可以撤销错误的决定并公告", []string{"boxes"}, untilResult, afterResult)
 )
@@ -93,15 +139,33 @@ var untilResult = []string{Count.Name, Witnessing.Name, PollRuling.Name, WaitSta
 
 const afterResult = "投票开始以后、监票人确认结果以前才能办理。结果已经公布而有异议的，请向街道书面申诉"
 
-// incidentStage returns the amendment stage for a measure at polling stations. figure is the key of the rule figure that
-// says who decides; asks are its form fields, during are the stages and waits in which it is open, and closed is the message at other times.
-func incidentStage(m electing.Measure, title, does, figure, basis string, asks, during []string, closed string) procedure.Stage {
-	s := procedure.Stage{Name: string(m), Title: title, Segment: "投票", Does: does, Undated: "发生了才办理",
-		Basis: procedure.DefaultBasis(figure, basis+"；由谁决定可以在规则包里改"),
-		Seat:  organisers, EscalateTo: street, Editing: procedure.Editing{EditsForm: true, Asks: asks, Anew: m != electing.AddStation},
-		Optional: true, Binding: true, RecusalRule: candidatesRecuse,
-		Options: procedure.AmendmentOptions("写明理由，" + does),
-		Amends:  &procedure.Amendment{During: during, Closed: closed, Figure: figure, Deciders: map[int64]procedure.Seat{0: organisers, 1: street}}}
+// incidentStage returns the amendment stage for a measure at polling stations. figure is the key of the rule figure
+// that says who decides; asks are its form fields, during are the stages and waits in which it is open, and closed is
+// the message at other times.
+func incidentStage(
+	m electing.Measure, title, does, figure, basis string, asks, during []string, closed string,
+) procedure.Stage {
+	s := procedure.Stage{
+		Name:        string(m),
+		Title:       title,
+		Segment:     "投票",
+		Does:        does,
+		Undated:     "发生了才办理",
+		Basis:       procedure.DefaultBasis(figure, basis+"；由谁决定可以在规则包里改"),
+		Seat:        organisers,
+		EscalateTo:  street,
+		Editing:     procedure.Editing{EditsForm: true, Asks: asks, Anew: m != electing.AddStation},
+		Optional:    true,
+		Binding:     true,
+		RecusalRule: candidatesRecuse,
+		Options:     procedure.AmendmentOptions("写明理由，" + does),
+		Amends: &procedure.Amendment{
+			During:   during,
+			Closed:   closed,
+			Figure:   figure,
+			Deciders: map[int64]procedure.Seat{0: organisers, 1: street},
+		},
+	}
 	s.Options[0].Said, s.Options[0].After = "已决定", "决定立即生效并公布"
 	s.Options[1].Label, s.Options[1].Said = "不办理了", "不办理了"
 	if figure == BoxDeciderFigure { // nobody in the community decides which of its boxes count
@@ -123,7 +187,8 @@ func findIncidentStage(name string) procedure.Stage {
 	return slicex.First(IncidentStages(), func(s procedure.Stage) bool { return s.Name == name })
 }
 
-// Decided is a decision about polling stations as the workflow gets it in the facts: what to do, and its notice without the reason.
+// Decided is a decision about polling stations as the workflow gets it in the facts: what to do, and its notice
+// without the reason.
 type Decided struct {
 	electing.Decision
 	Notice procedure.Posted `json:"notice"`

@@ -45,7 +45,8 @@ type incidentChecker struct {
 	pack  rules.Pack
 	now   time.Time
 	poll  electing.StationPoll
-	// submitted is true if a count of the ballot has gone to the witness: its figures are known, whatever was set aside since.
+	// submitted is true if a count of the ballot has gone to the witness: its figures are known, whatever
+	// was set aside since.
 	submitted bool
 	published bool // its result was announced, and it is being counted again
 
@@ -55,9 +56,11 @@ type incidentChecker struct {
 	addedBefore []Station // the stations that were added before this answer
 }
 
-// CheckIncident validates an answer to one of IncidentStages, and clears the form fields left over from an earlier decision.
-// For a PollRuling that names no box, it proposes the suspended box if there is only one.
-func (p Polling) CheckIncident(ctx context.Context, r Records, who procedure.Filer, now time.Time) (procedure.Check, error) {
+// CheckIncident validates an answer to one of IncidentStages, and clears the form fields left over from an earlier
+// decision. For a PollRuling that names no box, it proposes the suspended box if there is only one.
+func (p Polling) CheckIncident(
+	ctx context.Context, r Records, who procedure.Filer, now time.Time,
+) (procedure.Check, error) {
 	k, err := p.validateDecision(ctx, r, who, now)
 	check := procedure.Check{Findings: k.Findings, Derived: map[string]any{}}
 	for _, field := range decisionFields { // of an earlier decision
@@ -72,8 +75,11 @@ func (p Polling) CheckIncident(ctx context.Context, r Records, who procedure.Fil
 	return check, err
 }
 
-// validateDecision checks a decision about polling stations against the last ballot. k, never nil, holds the findings and the decision.
-func (p Polling) validateDecision(ctx context.Context, r Records, who procedure.Filer, now time.Time) (k *incidentChecker, err error) {
+// validateDecision checks a decision about polling stations against the last ballot. k, never nil, holds the findings
+// and the decision.
+func (p Polling) validateDecision(
+	ctx context.Context, r Records, who procedure.Filer, now time.Time,
+) (k *incidentChecker, err error) {
 	k = &incidentChecker{Polling: p, stage: findIncidentStage(who.Stage), now: now}
 	k.decision.Measure = electing.Measure(who.Stage)
 	if who.Stage == PollRuling.Name {
@@ -94,7 +100,8 @@ func (p Polling) validateDecision(ctx context.Context, r Records, who procedure.
 	if who.Stage == AddStation.Name {
 		return k, k.checkAddedStations(ctx, r, who.Case)
 	}
-	if who.Stage == PollRuling.Name && !slices.Contains([]electing.Measure{electing.Resume, electing.VoidBox, electing.Repoll}, p.Outcome) {
+	if who.Stage == PollRuling.Name &&
+		!slices.Contains([]electing.Measure{electing.Resume, electing.VoidBox, electing.Repoll}, p.Outcome) {
 		k.Block("form.required", "outcome", "请选择恢复投票、票箱作废还是重新投票")
 		return k, nil
 	}
@@ -124,8 +131,8 @@ func (k *incidentChecker) stationsInState(states ...electing.BoxState) []string 
 	})
 }
 
-// selectBoxes stores the boxes that the form names in k.boxes and k.decision. It blocks a box that is unknown or in the wrong
-// state for the measure, and reports whether there are no findings.
+// selectBoxes stores the boxes that the form names in k.boxes and k.decision. It blocks a box that is unknown or in the
+// wrong state for the measure, and reports whether there are no findings.
 func (k *incidentChecker) selectBoxes() bool {
 	fit, need := k.stationsInState(electing.BoxOpen, electing.BoxRepolled, electing.BoxSuspended), "票箱已经作废"
 	switch {
@@ -157,7 +164,8 @@ func (k *incidentChecker) selectBoxes() bool {
 		case !slices.Contains(fit, k.poll.Boxes[i].Name):
 			k.Block(codeBox, "boxes", "%s%s。%s", name, need, choice)
 		case !slices.Contains(k.decision.Stations, k.poll.Boxes[i].Name):
-			k.boxes, k.decision.Stations = append(k.boxes, k.poll.Boxes[i]), append(k.decision.Stations, k.poll.Boxes[i].Name)
+			k.boxes, k.decision.Stations =
+				append(k.boxes, k.poll.Boxes[i]), append(k.decision.Stations, k.poll.Boxes[i].Name)
 		}
 	}
 	return len(k.Findings) == 0
@@ -169,21 +177,25 @@ func (k *incidentChecker) requireSealDescription() {
 	}
 }
 
-// checkResumption checks and stores a resumed poll's new time, or warns that the form gives none. It blocks a new time for a counted box.
+// checkResumption checks and stores a resumed poll's new time, or warns that the form gives none. It blocks a new time
+// for a counted box.
 func (k *incidentChecker) checkResumption() {
 	if k.PollDay.IsZero() && strings.TrimSpace(k.PollHours) == "" {
-		k.Warn(codeBoxDay, "poll_day", "没有另定投票时间：按原定的时间继续投票，已经过了的，启封计票。要补足中止的时间的，请填写日期和时间")
+		k.Warn(codeBoxDay, "poll_day",
+			"没有另定投票时间：按原定的时间继续投票，已经过了的，启封计票。要补足中止的时间的，请填写日期和时间")
 		return
 	}
 	for _, b := range k.boxes {
 		if b.Entered {
-			k.Block(codeBox, "poll_day", "%s已经开箱计票，不能再往里投票。照常计票的，请去掉日期和时间；还要投票的，请改为重新投票", b.Name)
+			k.Block(codeBox, "poll_day",
+				"%s已经开箱计票，不能再往里投票。照常计票的，请去掉日期和时间；还要投票的，请改为重新投票", b.Name)
 		}
 	}
 	k.checkPollTime()
 }
 
-// checkRepoll checks and stores in k.decision the day and hours of a repeated poll, and whether people who have not voted may join it.
+// checkRepoll checks and stores in k.decision the day and hours of a repeated poll, and whether people who have not
+// voted may join it.
 func (k *incidentChecker) checkRepoll() {
 	k.checkPollTime()
 	k.decision.Open = k.PollOpen
@@ -191,18 +203,22 @@ func (k *incidentChecker) checkRepoll() {
 		switch {
 		case k.PollOpen:
 		case b.State == electing.BoxSuspended:
-			k.Warn(codeBox, "poll_open", "%s的投票中止过。还有选民没有来得及投票的，请勾选「还没有领过票的选民也可以参加」", b.Name)
+			k.Warn(codeBox, "poll_open",
+				"%s的投票中止过。还有选民没有来得及投票的，请勾选「还没有领过票的选民也可以参加」", b.Name)
 		case b.Issued == 0 && b.State != electing.BoxRepolled:
-			k.Warn(codeBox, "poll_open", "%s没有领票登记，系统不知道谁在该站投过票。重新投票时要用「登记领票」的，请勾选「还没有领过票的选民也可以参加」", b.Name)
+			k.Warn(codeBox, "poll_open",
+				"%s没有领票登记，系统不知道谁在该站投过票。重新投票时要用「登记领票」的，请勾选「还没有领过票的选民也可以参加」",
+				b.Name)
 		}
 		if b.Entered {
-			k.Warn(codeBox, "boxes", "%s已经录入的计票单不再使用，录入记录保留；公告里写明这个决定是在计票以后作出的", b.Name)
+			k.Warn(codeBox, "boxes", "%s已经录入的计票单不再使用，录入记录保留；公告里写明这个决定是在计票以后作出的",
+				b.Name)
 		}
 	}
 }
 
-// checkPollTime checks the day and hours of a repeated or resumed poll, and stores them in k.decision. The day must be within
-// RepollFigure days of the polling day or, once that period has ended, of today.
+// checkPollTime checks the day and hours of a repeated or resumed poll, and stores them in k.decision. The day must be
+// within RepollFigure days of the polling day or, once that period has ended, of today.
 func (k *incidentChecker) checkPollTime() {
 	k.decision.Day, k.decision.Hours = k.PollDay, strings.TrimSpace(k.PollHours)
 	days, cite := int(k.pack.Values()[RepollFigure]), k.pack.Local.Cite(RepollFigure)
@@ -236,18 +252,20 @@ func (k *incidentChecker) checkPollTime() {
 	}
 }
 
-// checkRevocation blocks revoking the decision to repeat a poll once that poll has begun or a later decision concerns the box.
+// checkRevocation blocks revoking the decision to repeat a poll once that poll has begun or a later decision
+// concerns the box.
 func (k *incidentChecker) checkRevocation() {
 	for _, b := range k.boxes {
 		begun := b.Used() || (!k.today().Before(b.Day) && b.Decided != k.today())
 		if b.State == electing.BoxRepolled && (begun || b.Latest != string(electing.Repoll)) {
-			k.Block(codeBox, "boxes", "%s的重新投票已经开始，不能撤销。这次投票也有问题的，请办理「%s」或者「%s」", b.Name, VoidBox.Title, Repoll.Title)
+			k.Block(codeBox, "boxes", "%s的重新投票已经开始，不能撤销。这次投票也有问题的，请办理「%s」或者「%s」",
+				b.Name, VoidBox.Title, Repoll.Title)
 		}
 	}
 }
 
-// checkVoiding checks that the selected boxes may be voided. It stores their numbers of voters in k.decision, and the possible
-// effect on the result in k.effect.
+// checkVoiding checks that the selected boxes may be voided. It stores their numbers of voters in k.decision, and the
+// possible effect on the result in k.effect.
 func (k *incidentChecker) checkVoiding(ctx context.Context, r Records, number string) (err error) {
 	if len(k.boxes)+len(k.stationsInState(electing.BoxVoid)) == len(k.poll.Boxes) {
 		k.Block(codeBox, "boxes", "不能把全部票箱都作废，那样就没有选票可计。请改为重新投票（「%s」）", Repoll.Title)
@@ -270,9 +288,12 @@ func (k *incidentChecker) checkVoiding(ctx context.Context, r Records, number st
 	case len(unknown) == 0 && k.BoxVoters != 0:
 		k.Warn(codeBox, "box_voters", "系统里有领票登记或者计票单，按记录计算，这里填写的人数不采用")
 	case k.BoxVoters < 0 || k.BoxVoters > max(room, 0):
-		k.Block(codeBox, "box_voters", "名单上 %d 人，除去在其他投票站领票的，这个票箱至多 %d 人", k.poll.Voters, max(room, 0))
+		k.Block(codeBox, "box_voters", "名单上 %d 人，除去在其他投票站领票的，这个票箱至多 %d 人",
+			k.poll.Voters, max(room, 0))
 	case len(unknown) == 1 && k.BoxVoters == 0:
-		k.Warn(codeBox, "box_voters", "%s没有领票登记和计票单。请照发票登记册填写人数；不填的，不计入任何人，也无法排除作废会改变结果", k.boxes[unknown[0]].Name)
+		k.Warn(codeBox, "box_voters",
+			"%s没有领票登记和计票单。请照发票登记册填写人数；不填的，不计入任何人，也无法排除作废会改变结果",
+			k.boxes[unknown[0]].Name)
 	case len(unknown) == 1:
 		k.boxes[unknown[0]].Issued = k.BoxVoters
 	}
@@ -282,7 +303,8 @@ func (k *incidentChecker) checkVoiding(ctx context.Context, r Records, number st
 	}
 	k.effect, err = r.IfVoided(ctx, number, k.boxes, takePart)
 	k.Warn(codeEffect, "boxes", "%s。这一点写在公告里", k.effect.Text())
-	k.Warn("election.void_turnout", "boxes", "%s（%s，可以在规则包里改）。这些选民不能再领票；要让他们再投一次的，请改为重新投票",
+	k.Warn("election.void_turnout", "boxes",
+		"%s（%s，可以在规则包里改）。这些选民不能再领票；要让他们再投一次的，请改为重新投票",
 		electing.DescribeVoidVoters(k.countVotersInBoxes(), takePart), k.pack.Local.Cite(VoidTurnoutFigure))
 	return err
 }
@@ -319,7 +341,8 @@ func (k *incidentChecker) checkAddedStations(ctx context.Context, r Records, num
 	}
 	k.checkNewStations()
 	if k.Mode == rules.ResidentReps && len(k.Added) > 0 {
-		k.Block("election.station", "added", "由居民代表投票的，召开一次会议投票，只有一个投票站（%s第十九条）", electing.LawCommittee)
+		k.Block("election.station", "added", "由居民代表投票的，召开一次会议投票，只有一个投票站（%s第十九条）",
+			electing.LawCommittee)
 	}
 	return nil
 }
@@ -330,7 +353,8 @@ func (k *incidentChecker) checkStationChangesDuringPoll() {
 	isPastClosing := (timed && !k.now.Before(closes)) || k.today().After(k.poll.Day)
 	hasCount := slices.ContainsFunc(k.poll.Boxes, func(b electing.BallotBox) bool { return b.Entered })
 	if len(stationsExcept(k.Added, k.addedBefore)) > 0 && (k.submitted || isPastClosing || hasCount) {
-		k.Block(codeBox, "added", "投票已经结束，不能再增设投票站。有选民没有能投票的，请报告街道，由它决定是否重新投票")
+		k.Block(codeBox, "added",
+			"投票已经结束，不能再增设投票站。有选民没有能投票的，请报告街道，由它决定是否重新投票")
 	}
 
 	for _, removed := range stationsExcept(k.addedBefore, k.Added) {
@@ -338,7 +362,8 @@ func (k *incidentChecker) checkStationChangesDuringPoll() {
 			return b.Name == removed.Name && (k.submitted || b.Used() || b.Latest != "")
 		}
 		if slices.ContainsFunc(k.poll.Boxes, wasUsed) {
-			k.Block(codeBox, "added", "%s已经开始投票，不能删去或者更改。它的选票不应计入的，请办理「%s」", removed.Name, VoidBox.Title)
+			k.Block(codeBox, "added", "%s已经开始投票，不能删去或者更改。它的选票不应计入的，请办理「%s」",
+				removed.Name, VoidBox.Title)
 		}
 	}
 }
@@ -349,9 +374,11 @@ func (k *incidentChecker) checkNewStations() {
 	for i, s := range k.Added {
 		switch {
 		case slices.ContainsFunc(k.addedBefore, s.equals) && !slices.ContainsFunc(k.Added[:i], s.equals):
-		case strings.TrimSpace(s.Name) == "" || strings.TrimSpace(s.Place) == "" || len([]rune(s.Name)) > maxStationName:
+		case strings.TrimSpace(s.Name) == "" || strings.TrimSpace(s.Place) == "" ||
+			len([]rune(s.Name)) > maxStationName:
 			k.Block("election.station", "added", "第 %d 个须写明名称（至多 %d 个字）和地点", i+1, maxStationName)
-		case electing.HasName(taken, s.Name) || electing.HasName(stationNames(slices.Concat(k.Added[:i], k.Added[i+1:])), s.Name):
+		case electing.HasName(taken, s.Name) ||
+			electing.HasName(stationNames(slices.Concat(k.Added[:i], k.Added[i+1:])), s.Name):
 			k.Block("election.station", "added", "已经有“%.30s”这个投票站，请换一个名称", s.Name)
 		case s.Mobile < 0 || s.Mobile > k.Voters:
 			k.Block("election.station", "added", "“%.30s”的流动投票人数应在 0 至 %d 之间", s.Name, k.Voters)

@@ -32,7 +32,8 @@ func (f Facts) Heading() Heading {
 	return Heading{Title: f.Title, Community: f.Name, Street: f.issuer("street")}
 }
 
-// SetAsideNotice returns the notice that the later ballots are void, because a recount has changed the result of ballot.
+// SetAsideNotice returns the notice that the later ballots are void, because a recount has changed the
+// result of ballot.
 func (h Heading) SetAsideNotice(ballot int, later []int) procedure.Posted {
 	text := fmt.Sprintf("计票单重新录入以后，第 %d 次投票的结果已经改变。经街道决定，按原来的结果举行的第 %s 次投票作废，其中的选票不产生结果。",
 		ballot, strings.Join(slicex.Map(later, strconv.Itoa), "、"))
@@ -40,7 +41,14 @@ func (h Heading) SetAsideNotice(ballot int, later []int) procedure.Posted {
 }
 
 func (h Heading) streetNotice(what, subject, text string) procedure.Posted {
-	return procedure.Posted{What: what, Title: h.Title + "：" + subject, Series: h.Title + "公告", Subject: subject, Signed: h.Street, Text: text}
+	return procedure.Posted{
+		What:    what,
+		Title:   h.Title + "：" + subject,
+		Series:  h.Title + "公告",
+		Subject: subject,
+		Signed:  h.Street,
+		Text:    text,
+	}
 }
 
 func (h Heading) organisersNotice(what, subject, text string) procedure.Posted {
@@ -49,9 +57,12 @@ func (h Heading) organisersNotice(what, subject, text string) procedure.Posted {
 	return notice
 }
 
-// Decide returns the decision about polling stations that an answer to who.Stage makes, with its notice; it stores nothing.
-// It returns nil if the stage is not one of IncidentStages or, except at AddStation, if the form names no valid station.
-func (p Polling) Decide(ctx context.Context, r IncidentReads, who procedure.Filer, now time.Time, h Heading) (*Decided, error) {
+// Decide returns the decision about polling stations that an answer to who.Stage makes, with its notice; it
+// stores nothing. It returns nil if the stage is not one of IncidentStages or, except at AddStation, if the
+// form names no valid station.
+func (p Polling) Decide(
+	ctx context.Context, r IncidentReads, who procedure.Filer, now time.Time, h Heading,
+) (*Decided, error) {
 	if !IsIncident(who.Stage) {
 		return nil, nil
 	}
@@ -75,8 +86,17 @@ func (p Polling) Decide(ctx context.Context, r IncidentReads, who procedure.File
 		signed = names[0] + "人民政府"
 	}
 	subject, text := k.noticeText()
-	return &Decided{Decision: k.decision,
-		Notice: procedure.Posted{What: who.Stage, Title: h.Title + "：" + subject, Series: h.Title + "公告", Subject: subject, Signed: signed, Text: text}}, nil
+	return &Decided{
+		Decision: k.decision,
+		Notice: procedure.Posted{
+			What:    who.Stage,
+			Title:   h.Title + "：" + subject,
+			Series:  h.Title + "公告",
+			Subject: subject,
+			Signed:  signed,
+			Text:    text,
+		},
+	}, nil
 }
 
 func (k *incidentChecker) noticeText() (subject, text string) {
@@ -93,15 +113,19 @@ func (k *incidentChecker) noticeText() (subject, text string) {
 		if d.Day.IsZero() {
 			return "恢复投票公告", which + "解除封存，按原定的时间继续投票和计票。已经投入的选票有效。"
 		}
-		return "恢复投票公告", which + "解除封存，于" + when + "继续投票。已经投入的选票有效，已经领过票的选民不再投票。"
+		return "恢复投票公告", which + "解除封存，于" + when +
+			"继续投票。已经投入的选票有效，已经领过票的选民不再投票。"
 	case electing.VoidBox:
-		return "票箱作废公告", which + "的票箱作废，其中的选票不计票；" + electing.DescribeVoidVoters(k.countVotersInBoxes(), d.TakePart) + "。" + k.countDisclosure() + k.effect.Text() + "。"
+		return "票箱作废公告", which + "的票箱作废，其中的选票不计票；" +
+			electing.DescribeVoidVoters(k.countVotersInBoxes(), d.TakePart) + "。" + k.countDisclosure() +
+			k.effect.Text() + "。"
 	case electing.Repoll:
 		who := "只有原来在该站领过票的选民参加，其他选民不再投票。"
 		if d.Open {
 			who = "原来在该站领过票的选民和还没有领过票的选民参加，在其他投票站领过票的不再投票。"
 		}
-		return "投票站重新投票公告", which + "原来的投票作废，定于" + when + "重新投票。" + who + k.countDisclosure() + "全部票箱计完以后，一并公布结果。"
+		return "投票站重新投票公告", which + "原来的投票作废，定于" + when + "重新投票。" + who + k.countDisclosure() +
+			"全部票箱计完以后，一并公布结果。"
 	}
 	for _, b := range k.boxes {
 		what := "票箱作废"
@@ -148,7 +172,8 @@ func (k *incidentChecker) addedStationsText() (subject, text string) {
 	return subject, text + "每位选民只能在一处领票。"
 }
 
-// NoticeBody returns the text appended to the notice of a station decision: its reason, and the polling places or how a box was sealed.
+// NoticeBody returns the text appended to the notice of a station decision: its reason, and the polling places or
+// how a box was sealed.
 func (p Polling) NoticeBody(notice procedure.Posted, state electing.State) blocks.Body {
 	body := blocks.Pair("理由", state.LastOpinion(findIncidentStage(notice.What)))
 	switch {

@@ -44,8 +44,13 @@ func (c *testCase) expectDecision(stage procedure.Stage, change edit, words stri
 
 func TestIncident_EachMeasureFitsBoxesInCertainStates(t *testing.T) {
 	t.Parallel()
-	c := polling(t, nil, electing.BallotBox{Name: "开"}, electing.BallotBox{Name: "停", State: electing.BoxSuspended},
-		electing.BallotBox{Name: "废", State: electing.BoxVoid}, electing.BallotBox{Name: "重", State: electing.BoxRepolled})
+	c := polling(t,
+		nil,
+		electing.BallotBox{Name: "开"},
+		electing.BallotBox{Name: "停", State: electing.BoxSuspended},
+		electing.BallotBox{Name: "废", State: electing.BoxVoid},
+		electing.BallotBox{Name: "重", State: electing.BoxRepolled},
+	)
 	resume := ruling(electing.Resume)
 	c.expect(SuspendPoll, choosing("停"), "block election.box boxes 停投票已经中止…现在可以选：开、重")
 	c.expect(VoidBox, choosing("废"), "block election.box boxes 废票箱已经作废。现在可以选：开、停、重")
@@ -57,7 +62,8 @@ func TestIncident_EachMeasureFitsBoxesInCertainStates(t *testing.T) {
 	assert.Equal(t, map[string]any{"boxes": list("停")}, c.check(PollRuling, resume).Proposed)
 	assert.Empty(t, c.check(PollRuling, choosing("停")).Proposed)
 	assert.Empty(t, c.check(VoidBox, nil).Proposed)
-	assert.ElementsMatch(t, list("every_box seal outcome poll_day poll_hours poll_open"), slices.Collect(maps.Keys(c.check(VoidBox, nil).Derived)))
+	assert.ElementsMatch(t, list("every_box seal outcome poll_day poll_hours poll_open"),
+		slices.Collect(maps.Keys(c.check(VoidBox, nil).Derived)))
 	polling(t, nil).expect(RevokeBox, nil, "block form.required boxes 现在没有可以选的投票站，请点「不办理了」")
 }
 
@@ -92,7 +98,8 @@ func TestIncident_AStationPollsAgainWithinTenDays(t *testing.T) {
 	on := func(date string) edit { return pollingAgain(t, date, "8:00 至 20:00") }
 	c.expect(Repoll, on("2026-11-21"), "block election.box_day poll_day 不能早于今天")
 	c.expect(Repoll, on("2026-11-22"), "warn election.box_day poll_day 来不及知道")
-	c.expect(Repoll, pollingAgain(t, "2026-11-22", "8:00 至 9:00"), "block election.box_day poll_hours 已经过去", "warn election.box_day poll_hours 结束得早")
+	c.expect(Repoll, pollingAgain(t, "2026-11-22", "8:00 至 9:00"), "block election.box_day poll_hours 已经过去",
+		"warn election.box_day poll_hours 结束得早")
 	c.expect(Repoll, on("2026-12-02"))
 	c.expect(Repoll, on("2026-12-03"), "block election.box_day poll_day 最迟2026年12月2日…10 日")
 	c.on("2026-12-01").expect(Repoll, on("2026-12-03"), "block election.box_day poll_day 最迟2026年12月2日")
@@ -132,11 +139,22 @@ func TestIncident_ARepollIsRevokedOnlyBeforeItBegins(t *testing.T) {
 		"after a handout":            {"2026-11-22", "2026-11-22", Repoll.Name, 1, true},
 		"after a later decision":     {"2026-11-22", "2026-11-23", string(electing.Resume), 0, true},
 	} {
-		c.poll.Boxes[1] = electing.BallotBox{Name: "二站", State: electing.BoxRepolled, Decided: day(t, tc.decided), Day: day(t, tc.day),
-			Latest: tc.latest, Issued: tc.issued}
+		c.poll.Boxes[1] = electing.BallotBox{
+			Name:    "二站",
+			State:   electing.BoxRepolled,
+			Decided: day(t, tc.decided),
+			Day:     day(t, tc.day),
+			Latest:  tc.latest,
+			Issued:  tc.issued,
+		}
 		assert.Equal(t, tc.isRefused, len(c.check(RevokeBox, choosing("二站")).Findings) > 0, name)
 	}
-	c.poll.Boxes[1] = electing.BallotBox{Name: "二站", State: electing.BoxRepolled, Decided: c.poll.Day, Latest: Repoll.Name}
+	c.poll.Boxes[1] = electing.BallotBox{
+		Name:    "二站",
+		State:   electing.BoxRepolled,
+		Decided: c.poll.Day,
+		Latest:  Repoll.Name,
+	}
 	c.poll.Boxes[0] = electing.BallotBox{Name: "一站", State: electing.BoxVoid, Decided: c.poll.Day, Issued: 5}
 	c.expectDecision(RevokeBox, choosing("一站 二站"), "撤销票箱决定公告 2026年11月22日（周日）作出的一站票箱作废的决定…二站重新投票的决定")
 }
@@ -150,7 +168,8 @@ func TestIncident_AVoidBoxHasItsVotersFromTheRecordOrFromTheForm(t *testing.T) {
 	}
 	expect := func(change edit, first ...string) {
 		t.Helper()
-		c.expect(VoidBox, change, append(first, "warn election.void_effect boxes 足以改变结果", "warn election.void_turnout boxes 不能再领票")...)
+		c.expect(VoidBox, change,
+			append(first, "warn election.void_effect boxes 足以改变结果", "warn election.void_turnout boxes 不能再领票")...)
 	}
 	c.expect(VoidBox, choosing("一站 二站 三站"), "block election.box boxes 不能把全部票箱都作废")
 	expect(voiding("一站", 0))
@@ -181,12 +200,15 @@ func TestIncident_AStationIsAddedUntilThePollsClose(t *testing.T) {
 		c.expect(AddStation, adding(s), "block election.station added 第 1 个须写明名称")
 	}
 	for _, n := range []int64{-1, 1001} {
-		c.expect(AddStation, adding(Station{Name: "箱", Place: "上门", Mobile: n}), "block election.station added 0 至 1000")
+		c.expect(AddStation, adding(Station{Name: "箱", Place: "上门", Mobile: n}),
+			"block election.station added 0 至 1000")
 	}
 	c.expect(AddStation, adding(Station{Name: "一站", Place: "学校"}), "block election.station added 已经有“一站”")
 	c.expect(AddStation, adding(third, third), "block election.station added 已经有", "block election.station added 已经有")
-	c.expect(AddStation, both(adding(third), func(f *Form) { f.Mode = rules.ResidentReps }), "block election.station added 只有一个投票站")
-	c.expectDecision(AddStation, adding(third, Station{Name: "箱", Place: "上门", Mobile: 1}), "增设投票站公告 增设三站。增设箱（流动票箱，1 人）。")
+	c.expect(AddStation, both(adding(third), func(f *Form) { f.Mode = rules.ResidentReps }),
+		"block election.station added 只有一个投票站")
+	c.expectDecision(AddStation, adding(third, Station{Name: "箱", Place: "上门", Mobile: 1}),
+		"增设投票站公告 增设三站。增设箱（流动票箱，1 人）。")
 
 	const late = "block election.box added 不能再增设"
 	c.now = c.poll.Day.Start().Add(18 * time.Hour)

@@ -25,8 +25,8 @@ func Intake(r electing.Reads) procedure.Intake {
 	return all
 }
 
-// Check validates the form of a running election at its stage, or a new filing. For a new filing it also calls ClaimCommittee and
-// plans the days. The filing of a repeated election is left to CheckRepeatFiling.
+// Check validates the form of a running election at its stage, or a new filing. For a new filing it also calls
+// ClaimCommittee and plans the days. The filing of a repeated election is left to CheckRepeatFiling.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	if who.Case != "" {
 		return form.CheckStage(ctx, i, who, now)
@@ -41,7 +41,12 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	today := calendar.DateOf(now)
 	check := procedure.Check{Findings: Check(form, who.Stage, pack.Values(), today)}
 	if form.Day.IsZero() {
-		check.Findings = append(check.Findings, procedure.Finding{Level: procedure.Block, Code: "form.required", Field: "day", Message: "请选择选举日"})
+		check.Findings = append(check.Findings, procedure.Finding{
+			Level:   procedure.Block,
+			Code:    "form.required",
+			Field:   "day",
+			Message: "请选择选举日",
+		})
 		return check, nil
 	}
 	plan, err := MakePlan(cal, Draft{Day: form.Day, Today: today}, pack)
@@ -51,8 +56,15 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	check.Findings = append(check.Findings, form.RemainingFindings(plan, who.Stage, pack.Values())...)
 	for _, s := range plan.Steps {
 		if form.hasMilestone(s.Key, pack.Values()) {
-			check.Plan = append(check.Plan, procedure.PlanStep{Stage: s.Key, Title: s.Title, Who: []string{milestoneActor(s.Key)}, DueDay: s.Day.String(), On: true,
-				Provisional: s.Provisional, Basis: s.Basis})
+			check.Plan = append(check.Plan, procedure.PlanStep{
+				Stage:       s.Key,
+				Title:       s.Title,
+				Who:         []string{milestoneActor(s.Key)},
+				DueDay:      s.Day.String(),
+				On:          true,
+				Provisional: s.Provisional,
+				Basis:       s.Basis,
+			})
 		}
 	}
 	against, err := i.checkCommunity(ctx, form, who, today)
@@ -131,16 +143,25 @@ func (f Form) RemainingFindings(plan Plan, stage string, figures map[string]int6
 	return out
 }
 
-// checkCommunity blocks a community of another street, and one with a running election of its own or of a community merged into it.
-// It calls ClaimCommittee.
-func (i intake) checkCommunity(ctx context.Context, f Form, who procedure.Filer, today calendar.Date) ([]procedure.Finding, error) {
+// checkCommunity blocks a community of another street, and one with a running election of its own or of a community
+// merged into it. It calls ClaimCommittee.
+func (i intake) checkCommunity(
+	ctx context.Context, f Form, who procedure.Filer, today calendar.Date,
+) ([]procedure.Finding, error) {
 	if f.Community == "" {
 		return nil, nil
 	}
 	block := func(code, format string, args ...any) []procedure.Finding {
-		return []procedure.Finding{{Level: procedure.Block, Code: code, Field: "community", Message: fmt.Sprintf(format, args...)}}
+		return []procedure.Finding{
+			{Level: procedure.Block, Code: code, Field: "community", Message: fmt.Sprintf(format, args...)},
+		}
 	}
-	above, err := i.Holders(ctx, procedure.HolderQuery{District: who.District, Communities: []string{f.Community}, Seat: street, Day: today.String()})
+	above, err := i.Holders(ctx, procedure.HolderQuery{
+		District:    who.District,
+		Communities: []string{f.Community},
+		Seat:        street,
+		Day:         today.String(),
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -164,19 +185,24 @@ func (i intake) checkCommunity(ctx context.Context, f Form, who procedure.Filer,
 		case other.Community == f.Community:
 			return block("election.running", "这个社区的换届选举 %s 还没有办结", r.Number), nil
 		case slices.Contains(merged, other.Community):
-			return block("election.running", "并入这个社区的原社区还有换届选举 %s 在办：请先终止它，再部署合并后的选举", r.Number), nil
+			return block("election.running", "并入这个社区的原社区还有换届选举 %s 在办：请先终止它，再部署合并后的选举",
+				r.Number), nil
 		}
 	}
 	return nil, nil
 }
 
-// ClaimCommittee declares a claim that orders concurrent filings of a community's elections, recalls, departures and rulings.
+// ClaimCommittee declares a claim that orders concurrent filings of a community's elections, recalls,
+// departures and rulings.
 func ClaimCommittee(ctx context.Context, community string) error {
 	return procedure.ClaimUnit(ctx, Kind, community)
 }
 
-// File returns the filing and the title of an election. For a running case, the facts are those that hold after the answer.
-func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
+// File returns the filing and the title of an election. For a running case, the facts are those that hold
+// after the answer.
+func (i intake) File(
+	ctx context.Context, form Form, who procedure.Filer, now time.Time,
+) (procedure.Filing, string, error) {
 	names, err := i.UnitNames(ctx, form.Community, who.Actor.Unit)
 	if err != nil {
 		return procedure.Filing{}, "", err
@@ -200,7 +226,8 @@ func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now ti
 	return filing, facts.Title, err
 }
 
-// Facts plans the election's days, and returns them with the form's numbers for the workflow. community and street are names.
+// Facts plans the election's days, and returns them with the form's numbers for the workflow. community and
+// street are names.
 func (f Form) Facts(r procedure.Rules, cal *calendar.Calendar, community, street string) (Facts, error) {
 	pack, err := r.Load(PackID)
 	if err != nil {
@@ -211,12 +238,35 @@ func (f Form) Facts(r procedure.Rules, cal *calendar.Calendar, community, street
 		return Facts{}, err
 	}
 	facts := Facts{
-		Title: f.caseTitle(community), Community: f.Community, Name: community, Term: f.Term, Street: street, Chooser: f.Chooser,
-		Version: f.Version, Reworded: true,
-		Day: f.Day, Days: daysByMilestone(plan), Timed: true, Mode: f.Mode, Chairs: f.Chairs, Vices: f.Vices, Members: f.Members, Voters: f.Voters,
-		Crowded: f.needsPreselection(pack.Values()), Next: f.Next, Replace: len(f.nominatedOrganisers()), Nominated: len(f.People), Delegates: f.Delegates,
-		Chosen: len(f.Representatives), Women: f.Women, Writers: len(f.staffWithDuty(WriterFor)), Staff: len(f.Staff) - len(f.staffWithDuty(WriterFor)),
-		Residence: pack.Figures[electing.ResidenceFigure].Value, Proxies: len(f.Proxies), Partial: f.Partial, TooFewCandidates: len(f.People) > 0 && slices.ContainsFunc(f.contests(), rules.Contest.Short),
+		Title:            f.caseTitle(community),
+		Community:        f.Community,
+		Name:             community,
+		Term:             f.Term,
+		Street:           street,
+		Chooser:          f.Chooser,
+		Version:          f.Version,
+		Reworded:         true,
+		Day:              f.Day,
+		Days:             daysByMilestone(plan),
+		Timed:            true,
+		Mode:             f.Mode,
+		Chairs:           f.Chairs,
+		Vices:            f.Vices,
+		Members:          f.Members,
+		Voters:           f.Voters,
+		Crowded:          f.needsPreselection(pack.Values()),
+		Next:             f.Next,
+		Replace:          len(f.nominatedOrganisers()),
+		Nominated:        len(f.People),
+		Delegates:        f.Delegates,
+		Chosen:           len(f.Representatives),
+		Women:            f.Women,
+		Writers:          len(f.staffWithDuty(WriterFor)),
+		Staff:            len(f.Staff) - len(f.staffWithDuty(WriterFor)),
+		Residence:        pack.Figures[electing.ResidenceFigure].Value,
+		Proxies:          len(f.Proxies),
+		Partial:          f.Partial,
+		TooFewCandidates: len(f.People) > 0 && slices.ContainsFunc(f.contests(), rules.Contest.Short),
 	}
 	rule, err := rules.NewElectionRule(pack.Values())
 	if err != nil {

@@ -29,7 +29,8 @@ func (afterMerge) MergedInto(_ context.Context, unit string) ([]string, error) {
 func TestTheElectionOfAMergedCommunityEndsFirst(t *testing.T) {
 	t.Parallel()
 	for community, want := range map[string]int{"0101": 1, "0103": 0} {
-		found, err := newIntake(afterMerge{}).checkCommunity(t.Context(), Form{Community: community}, procedure.Filer{Actor: procedure.Actor{Unit: "XW-01"}}, calendar.Date{})
+		found, err := newIntake(afterMerge{}).checkCommunity(t.Context(), Form{Community: community},
+			procedure.Filer{Actor: procedure.Actor{Unit: "XW-01"}}, calendar.Date{})
 		require.NoError(t, err)
 		require.Len(t, found, want, community)
 	}

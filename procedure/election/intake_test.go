@@ -25,8 +25,8 @@ func TestFiling_NamesCommunityTermChooserAndDay(t *testing.T) {
 	}
 	assertFindings(t, filing(func(f *Form) { f.Term = 99 }).Findings)
 	assertFindings(t, filing(func(f *Form) { f.Term = 100 }).Findings, "block form.required term 第几届")
-	assertFindings(t, c.checkFiling(Form{}).Findings, "block form.required community 社区", "block form.required term 第几届",
-		"block form.required chooser 由谁推选", "block form.required day 选举日")
+	assertFindings(t, c.checkFiling(Form{}).Findings, "block form.required community 社区",
+		"block form.required term 第几届", "block form.required chooser 由谁推选", "block form.required day 选举日")
 	actors := func(chooser Chooser) map[string]string {
 		all := map[string]string{}
 		for _, step := range filing(func(f *Form) { f.Chooser = chooser }).Plan {
@@ -35,10 +35,16 @@ func TestFiling_NamesCommunityTermChooserAndDay(t *testing.T) {
 		return all
 	}
 	byAssembly := actors(Assembly)
-	assert.Equal(t, list("街道 居民委员会 选举委员会"), []string{byAssembly[Audit.Name], byAssembly[MeetingNotice.Name], byAssembly[Roll.Name]})
+	assert.Equal(t, list("街道 居民委员会 选举委员会"), []string{
+		byAssembly[Audit.Name],
+		byAssembly[MeetingNotice.Name],
+		byAssembly[Roll.Name],
+	})
 	assert.NotContains(t, actors(Representatives), MeetingNotice.Name)
 	assert.Contains(t, fmt.Sprint(filing(moving(t, "2026-10-10")).Findings), "已经过去：选举日须推后")
-	c.others = []otherCase{{Filed: procedure.Filed{Number: "XW-XJ-1", Kind: Kind, Form: c.marshal(Form{Community: "0101"})}}}
+	c.others = []otherCase{
+		{Filed: procedure.Filed{Number: "XW-XJ-1", Kind: Kind, Form: c.marshal(Form{Community: "0101"})}},
+	}
 	assertFindings(t, filing(func(*Form) {}).Findings, "block election.running community XW-XJ-1")
 }
 
@@ -49,10 +55,15 @@ func TestOffice_OfTheLastElectionIsProposed(t *testing.T) {
 		{Community: "0101", Office: Office{"旧址", "1"}}, {Community: "0101", Office: Office{"新址", "2"}},
 		{Community: "0101"}, {Community: "0102", Office: Office{"别处", "3"}},
 	} {
-		c.others = append(c.others, otherCase{Filed: procedure.Filed{Number: fmt.Sprint(i), Kind: Kind, Form: c.marshal(f)}})
+		c.others = append(c.others, otherCase{
+			Filed: procedure.Filed{Number: fmt.Sprint(i), Kind: Kind, Form: c.marshal(f)},
+		})
 	}
 	for _, stage := range []procedure.Stage{Committee, {Name: SchemeStage}} {
-		assert.Equal(t, map[string]any{"office_address": "新址", "office_phone": "2"}, c.check(stage, nil).Proposed, stage.Name)
+		assert.Equal(t, map[string]any{
+			"office_address": "新址",
+			"office_phone":   "2",
+		}, c.check(stage, nil).Proposed, stage.Name)
 	}
 }
 
@@ -80,10 +91,20 @@ func TestAnswers_PublishTheNoticesOfTheirStage(t *testing.T) {
 		{facts: lacking, stage: Arrange, answer: procedure.Submit, want: ""},
 		{facts: lacking, stage: StandDown, answer: procedure.Submit, want: "stood_down"},
 		{facts: plain, stage: Revetting, answer: procedure.Agree, want: "renominated"},
-		{facts: with(func(f *Facts) { f.ReplacesMore = true }), stage: Revetting, answer: procedure.Agree, want: "replaced renominated"},
+		{
+			facts:  with(func(f *Facts) { f.ReplacesMore = true }),
+			stage:  Revetting,
+			answer: procedure.Agree,
+			want:   "replaced renominated",
+		},
 		{facts: with(func(f *Facts) { f.ReplacesMore = true }), stage: Revetting, answer: Replace, want: ""},
 		{facts: plain, stage: Final, answer: procedure.Submit, want: "final place void"},
-		{facts: with(func(f *Facts) { f.Proxies = 1 }), stage: Final, answer: procedure.Submit, want: "final place void proxies"},
+		{
+			facts:  with(func(f *Facts) { f.Proxies = 1 }),
+			stage:  Final,
+			answer: procedure.Submit,
+			want:   "final place void proxies",
+		},
 		{facts: plain, stage: Final, answer: Nominate, want: ""},
 		{facts: plain, stage: MoveDay, answer: procedure.Submit, want: "new_day"},
 		{facts: plain, stage: MoveDay, answer: procedure.Abandon, want: ""},
@@ -92,23 +113,43 @@ func TestAnswers_PublishTheNoticesOfTheirStage(t *testing.T) {
 		{facts: plain, stage: CorrectRoll, answer: procedure.Submit, want: "roll_changed"},
 		{facts: plain, stage: ChangeOrganisers, answer: procedure.Submit, want: "organisers_changed"},
 		{facts: plain, stage: Disqualify, answer: procedure.Submit, want: "disqualified"},
-		{facts: with(func(f *Facts) { f.Revises = true }), stage: Disqualify, answer: procedure.Submit, want: "disqualified_late"},
+		{
+			facts:  with(func(f *Facts) { f.Revises = true }),
+			stage:  Disqualify,
+			answer: procedure.Submit,
+			want:   "disqualified_late",
+		},
 		{facts: plain, stage: Disqualify, answer: procedure.Abandon, want: ""},
 		{facts: plain, stage: VoidBox, answer: procedure.Submit, want: ""},
-		{facts: with(func(f *Facts) { f.Decided = &Decided{Notice: procedure.Posted{What: "box"}} }), stage: VoidBox, answer: procedure.Submit, want: "box"},
-		{facts: with(func(f *Facts) { f.Decided = &Decided{Notice: procedure.Posted{What: "box"}} }), stage: VoidBox, answer: procedure.Abandon, want: ""},
+		{
+			facts:  with(func(f *Facts) { f.Decided = &Decided{Notice: procedure.Posted{What: "box"}} }),
+			stage:  VoidBox,
+			answer: procedure.Submit,
+			want:   "box",
+		},
+		{
+			facts:  with(func(f *Facts) { f.Decided = &Decided{Notice: procedure.Posted{What: "box"}} }),
+			stage:  VoidBox,
+			answer: procedure.Abandon,
+			want:   "",
+		},
 	} {
 		posted := tc.facts.announce(tc.stage.Name, tc.answer, procedure.NoticeInputs{})
 		got := slicex.Map(posted, func(notice procedure.Posted) string { return notice.What })
 		assert.Equal(t, tc.want, strings.Join(got, " "), "%s %s", tc.stage.Name, tc.answer)
 	}
-	assert.Contains(t, whats(with(func(f *Facts) { f.Voided = true }), WriteInVetting.Name, procedure.Agree), NoticeBarred)
-	assert.Equal(t, "本公告不再适用。", plain.redraftNotice(procedure.Posted{What: NoticeMeeting}).Text, "representatives need no assembly")
+	assert.Contains(t, whats(with(func(f *Facts) { f.Voided = true }), WriteInVetting.Name, procedure.Agree),
+		NoticeBarred)
+	assert.Equal(t, "本公告不再适用。", plain.redraftNotice(procedure.Posted{What: NoticeMeeting}).Text,
+		"representatives need no assembly")
 }
 
 func TestSeries_NamesTheStageThatPublishesEachNotice(t *testing.T) {
 	t.Parallel()
-	for version, want := range map[procedure.StepsVersion]string{1: "roll nominees place decision", 2: "roll vetting final final"} {
+	for version, want := range map[procedure.StepsVersion]string{
+		1: "roll nominees place decision",
+		2: "roll vetting final final",
+	} {
 		raw, err := json.Marshal(Facts{Version: version})
 		require.NoError(t, err)
 		series, err := listNoticeSeries(raw)

@@ -6,15 +6,25 @@ import (
 	"gongzhi/rules"
 )
 
-// LateVetting is the amendment with which the street's head lets the nominees be published after the platform's own last
-// day for that. The election day stays. A last day that the law sets cannot be waived.
-var LateVetting = procedure.Stage{Name: "late_vetting", Title: "同意逾期审查", Segment: "候选人", Undated: "资格审查晚了才办理",
-	Does:  "同意资格审查和被提名人名单晚于本平台设定的期限，选举日不变",
-	Basis: PlatformBasis("本平台设定的期限经街道负责人同意可以超过，法定的期限不得缩短"),
-	Seat:  procedure.Seat{Role: procedure.StreetHead, Where: procedure.AtStreets}, RecusalRule: communityRecuses,
-	Optional: true, Binding: true, Options: lateVettingOptions(),
-	Amends: &procedure.Amendment{During: []string{Nomination.Name, Vetting.Name, Nominees.Name},
-		Closed: "提名和资格审查期间才能办理"}}
+// LateVetting is the amendment with which the street's head lets the nominees be published after the platform's own
+// last day for that. The election day stays. A last day that the law sets cannot be waived.
+var LateVetting = procedure.Stage{
+	Name:        "late_vetting",
+	Title:       "同意逾期审查",
+	Segment:     "候选人",
+	Undated:     "资格审查晚了才办理",
+	Does:        "同意资格审查和被提名人名单晚于本平台设定的期限，选举日不变",
+	Basis:       PlatformBasis("本平台设定的期限经街道负责人同意可以超过，法定的期限不得缩短"),
+	Seat:        procedure.Seat{Role: procedure.StreetHead, Where: procedure.AtStreets},
+	RecusalRule: communityRecuses,
+	Optional:    true,
+	Binding:     true,
+	Options:     lateVettingOptions(),
+	Amends: &procedure.Amendment{
+		During: []string{Nomination.Name, Vetting.Name, Nominees.Name},
+		Closed: "提名和资格审查期间才能办理",
+	},
+}
 
 func lateVettingOptions() []procedure.Option {
 	options := procedure.AmendmentOptions("写明理由，同意逾期审查")

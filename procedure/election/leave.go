@@ -11,47 +11,77 @@ import (
 	"gongzhi/rules"
 )
 
-// ShortageFigure says whether people vote on a polling day on which too few candidates were left and others had to be nominated.
+// ShortageFigure says whether people vote on a polling day on which too few candidates were left and others
+// had to be nominated.
 const ShortageFigure = "polling_day_shortage"
 
 // SameDay is the value of ShortageFigure that lets people vote that day, if the nomination ends in time.
 const SameDay int64 = 1
 
-// newLeaveStage makes s an amendment that records a withdrawal or death. It is allowed in the stages during; closed is the refusal's text.
+// newLeaveStage makes s an amendment that records a withdrawal or death. It is allowed in the stages during; closed is
+// the refusal's text.
 func newLeaveStage(s procedure.Stage, closed string, during ...string) procedure.Stage {
 	s.Segment = "投票"
 	s.Undated = "有人退出或者去世才办理"
 	s.Seat = organisers
 	s.RecusalRule = candidatesRecuse
-	s.EditsForm, s.Optional, s.Binding, s.Writes = true, true, true, append([]string{"withdrawn", "deceased"}, s.Writes...)
+	s.EditsForm, s.Optional, s.Binding, s.Writes =
+		true, true, true, append([]string{"withdrawn", "deceased"}, s.Writes...)
 	s.Options = procedure.AmendmentOptions("写明情况，公布变动")
-	s.Amends = &procedure.Amendment{During: during, Closed: closed, Figure: "leave_decider",
-		Deciders: map[int64]procedure.Seat{StreetDecides: street, OrganisersDecide: organisers}}
+	s.Amends = &procedure.Amendment{
+		During:   during,
+		Closed:   closed,
+		Figure:   "leave_decider",
+		Deciders: map[int64]procedure.Seat{StreetDecides: street, OrganisersDecide: organisers},
+	}
 	return s
 }
 
 // EarlyLeave changes the ballot on the polling day, while no ballot paper has been handed out.
-var EarlyLeave = newLeaveStage(procedure.Stage{Name: "early_leave", Title: "发票前候选人变动", Does: "登记退出或者去世的候选人，更换选票",
-	Editing: procedure.Editing{Writes: []string{"people", "reinstated"}},
-	Basis:   procedure.DefaultBasis(ShortageFigure, "还没有发票的，更换选票；候选人不够的，递补或者补充提名")},
-	"只在投票日发票以前办理。投票日以前的，请办理「候选人退出」；已经发票的，请办理「发票后退出或者去世」", Count.Name)
+var EarlyLeave = newLeaveStage(
+	procedure.Stage{
+		Name:    "early_leave",
+		Title:   "发票前候选人变动",
+		Does:    "登记退出或者去世的候选人，更换选票",
+		Editing: procedure.Editing{Writes: []string{"people", "reinstated"}},
+		Basis:   procedure.DefaultBasis(ShortageFigure, "还没有发票的，更换选票；候选人不够的，递补或者补充提名"),
+	},
+	"只在投票日发票以前办理。投票日以前的，请办理「候选人退出」；已经发票的，请办理「发票后退出或者去世」",
+	Count.Name,
+)
 
-// LateLeave records a withdrawal or death after ballot papers were issued: the person's votes are counted but win no seat.
-var LateLeave = newLeaveStage(procedure.Stage{Name: "late_leave", Title: "发票后退出或者去世", Does: "登记退出或者去世的候选人、当选人",
-	Editing: procedure.Editing{Asks: []string{"reinstated"}},
-	Basis:   procedure.DefaultBasis("retired_votes", "已经发票的，选票不改，得票照记，本人不计入当选")},
+// LateLeave records a withdrawal or death after ballot papers were issued: the person's votes are
+// counted but win no seat.
+var LateLeave = newLeaveStage(
+	procedure.Stage{
+		Name:    "late_leave",
+		Title:   "发票后退出或者去世",
+		Does:    "登记退出或者去世的候选人、当选人",
+		Editing: procedure.Editing{Asks: []string{"reinstated"}},
+		Basis:   procedure.DefaultBasis("retired_votes", "已经发票的，选票不改，得票照记，本人不计入当选"),
+	},
 	"从发票到备案以前办理。投票日以前的，请办理「候选人退出」；正在补充提名的，候选人在「补充提名」里勾选，当选人等审查以后再登记；备案以后的，请发起「居民委员会成员职务终止」",
-	Count.Name, PollRuling.Name, WaitStationPoll, Witnessing.Name, Arrange.Name, WaitNextBallot, WriteInVetting.Name, Review.Name)
+	Count.Name,
+	PollRuling.Name,
+	WaitStationPoll,
+	Witnessing.Name,
+	Arrange.Name,
+	WaitNextBallot,
+	WriteInVetting.Name,
+	Review.Name,
+)
 
-// recordLeavers checks and stores who has withdrawn or died; at EarlyLeave and LateLeave it adds them to "retired" too. At LateLeave
-// it then calls reinstate. At any other stage it calls promoteReserves, but only if no ballot has been valid yet.
+// recordLeavers checks and stores who has withdrawn or died; at EarlyLeave and LateLeave it adds them to
+// "retired" too. At LateLeave it then calls reinstate. At any other stage it calls promoteReserves, but only if
+// no ballot has been valid yet.
 func (ch *checker) recordLeavers(h *history) {
 	withdrew := except(ch.form.Withdrawn, ch.form.Died)
 	ch.checkNames("deceased", "去世的候选人", ch.form.Died, 0, 60)
 	if ch.stage != Final.Name { // whose list may have been shortened
 		ch.form.Died = union(h.recorded.Died, ch.form.Died...)
 	}
-	if h.last != nil || ch.stage == LateLeave.Name { // a later ballot takes its candidates from the count, and only these lists keep a person off it
+	// a later ballot takes its candidates from the count, and only these lists keep a person off it
+	if h.last != nil || ch.stage == LateLeave.Name {
 		withdrew = except(union(h.withdrawn, withdrew...), ch.form.Died)
 	}
 	if canRestoreAt(ch.stage) { // only reinstated takes these off the lists
@@ -69,7 +99,8 @@ func (ch *checker) recordLeavers(h *history) {
 	}
 }
 
-// recordLeaversInRenomination checks who leaves during a further nomination, adds them to the leavers, and promotes reserves.
+// recordLeaversInRenomination checks who leaves during a further nomination, adds them to the leavers, and
+// promotes reserves.
 func (ch *checker) recordLeaversInRenomination(h *history) {
 	ch.checkNames("withdrawn", "退出或者去世的候选人", ch.form.Withdrawn, 0, 60)
 	fresh := except(ch.form.Withdrawn, h.withdrawn)
@@ -79,9 +110,11 @@ func (ch *checker) recordLeaversInRenomination(h *history) {
 	}
 	for _, name := range fresh {
 		if electing.HasName(h.last.winners(), name) {
-			ch.Block("election.withdrawn", "withdrawn", "%s已经当选：请在补充提名审查以后办理「%s」", name, LateLeave.Title)
+			ch.Block("election.withdrawn", "withdrawn", "%s已经当选：请在补充提名审查以后办理「%s」",
+				name, LateLeave.Title)
 		} else if electing.HasName(unknown, name) {
-			ch.Block("election.withdrawn", "withdrawn", "%.30s现在不是候选人。这次才提名的人不参选的，从名单里删去即可", name)
+			ch.Block("election.withdrawn", "withdrawn", "%.30s现在不是候选人。这次才提名的人不参选的，从名单里删去即可",
+				name)
 		}
 	}
 	ch.form.Died = union(h.recorded.Died, ch.form.Died...)
@@ -91,7 +124,8 @@ func (ch *checker) recordLeaversInRenomination(h *history) {
 	}
 }
 
-// setLeavers stores withdrew as the form's withdrawn and ch.form.Died as its dead, and removes all these people from ch.form.People.
+// setLeavers stores withdrew as the form's withdrawn and ch.form.Died as its dead, and removes all these people
+// from ch.form.People.
 func (ch *checker) setLeavers(withdrew []string) {
 	deriveList(ch, "withdrawn", withdrew)
 	deriveList(ch, "deceased", ch.form.Died)
@@ -99,17 +133,20 @@ func (ch *checker) setLeavers(withdrew []string) {
 	ch.form.Normalize()
 }
 
-// reserves returns the vetted nominees for an office who are not candidates and have not left, sorted by most pre-selection votes.
+// reserves returns the vetted nominees for an office who are not candidates and have not left, sorted by most
+// pre-selection votes.
 func (ch *checker) reserves(h *history, o rules.Office) []Person {
 	next := slices.DeleteFunc(slices.Clone(h.vetted), func(p Person) bool {
-		return p.Office != o || indexOfPerson(ch.form.People, p) >= 0 || p.isAmong(slices.Concat(ch.form.Withdrawn, ch.form.Disqualified, h.withdrawn))
+		return p.Office != o || indexOfPerson(ch.form.People, p) >= 0 ||
+			p.isAmong(slices.Concat(ch.form.Withdrawn, ch.form.Disqualified, h.withdrawn))
 	})
 	slices.SortStableFunc(next, ch.form.compareRanks)
 	return next
 }
 
-// promoteReserves adds reserves, by their pre-selection votes, to each office with too few candidates (四川 art. 23), if anybody has
-// left. It stops at a tie or at a reserve who was in no pre-selection: there the election committee has to choose.
+// promoteReserves adds reserves, by their pre-selection votes, to each office with too few candidates (四川 art.
+// 23), if anybody has left. It stops at a tie or at a reserve who was in no pre-selection: there the election
+// committee has to choose.
 func (ch *checker) promoteReserves(h *history) {
 	if len(ch.form.Withdrawn)+len(ch.form.Disqualified) == 0 {
 		return
@@ -120,37 +157,44 @@ func (ch *checker) promoteReserves(h *history) {
 	}
 	for _, c := range ch.form.contests() {
 		next := ch.reserves(h, c.Office)
-		for missing := c.Seats + 1 - int64(len(c.Candidates)); missing > 0 && len(next) > 0; missing, next = missing-1, next[1:] {
+		for missing := c.Seats + 1 - int64(
+			len(c.Candidates),
+		); missing > 0 && len(next) > 0; missing, next = missing-1, next[1:] {
 			votes, ranked := ch.form.rankOf(next[0])
 			if !ranked || (int64(len(next)) > missing && ch.form.compareRanks(next[0], next[missing]) == 0) {
 				break
 			}
 			ch.setPeople(append(slices.Clone(ch.form.entered), next[0]))
-			ch.Warn("election.successor", field, "按预选得票，由%s递补为%s候选人。本人不愿递补的，%s", votes, c.Office.Label(), declining)
+			ch.Warn("election.successor", field, "按预选得票，由%s递补为%s候选人。本人不愿递补的，%s",
+				votes, c.Office.Label(), declining)
 		}
 	}
 }
 
-// checkBallotUnused blocks a change of the ballot paper once a station has been used or polling has closed, and in a tie-break.
-// Otherwise it warns the user to ask every station first.
+// checkBallotUnused blocks a change of the ballot paper once a station has been used or polling has closed, and in a
+// tie-break. Otherwise it warns the user to ask every station first.
 func (ch *checker) checkBallotUnused(ctx context.Context, r Records, h *history) error {
 	poll, err := r.LastPoll(ctx, ch.number)
 	closes, timed := electing.ClosingTime(ch.form.Hours, poll.Day)
 	const remedy = "选票不能再改：请点「不再变更」，改办「%s」"
 	switch {
 	case slices.ContainsFunc(poll.Boxes, func(b electing.BallotBox) bool { return b.Used() || b.Latest != "" }):
-		ch.Block("election.issued", "withdrawn", "已经有人领票、录入了计票单，或者对投票站作出了决定，"+remedy, LateLeave.Title)
+		ch.Block("election.issued", "withdrawn", "已经有人领票、录入了计票单，或者对投票站作出了决定，"+remedy,
+			LateLeave.Title)
 	case h.last != nil && h.last.Result.Next == rules.NextRevote:
 		ch.Block("election.issued", "withdrawn", "这次只在得票相同的人之间投票，"+remedy, LateLeave.Title)
 	case timed && !ch.now.Before(closes):
-		ch.Block("election.issued", "withdrawn", "公布的投票时间（%s）已经结束，"+remedy, ch.form.Hours, LateLeave.Title)
+		ch.Block("election.issued", "withdrawn", "公布的投票时间（%s）已经结束，"+remedy, ch.form.Hours,
+			LateLeave.Title)
 	default:
-		ch.Warn("election.unissued", "withdrawn", "公布的投票时间是%s。请先问过每个投票站：只要发出过一张选票，"+remedy, ch.form.Hours, LateLeave.Title)
+		ch.Warn("election.unissued", "withdrawn", "公布的投票时间是%s。请先问过每个投票站：只要发出过一张选票，"+remedy,
+			ch.form.Hours, LateLeave.Title)
 	}
 	return err
 }
 
-// checkLateLeavers requires that a LateLeave reinstates somebody or names new leavers, who must be candidates or winners.
+// checkLateLeavers requires that a LateLeave reinstates somebody or names new leavers, who must be
+// candidates or winners.
 func (ch *checker) checkLateLeavers(h *history) {
 	known := h.last.winners()
 	for _, p := range h.standing {
@@ -162,16 +206,19 @@ func (ch *checker) checkLateLeavers(h *history) {
 	known = except(known, h.withdrawn)
 	fresh := except(ch.form.Withdrawn, h.withdrawn)
 	if ch.today.Before(ch.form.Next) && h.called {
-		ch.Warn("election.called_off", "withdrawn", "提交以后，已经公布的再次投票随即取消；还须再次投票的，请重新公布日期")
+		ch.Warn("election.called_off", "withdrawn",
+			"提交以后，已经公布的再次投票随即取消；还须再次投票的，请重新公布日期")
 	}
 	if len(fresh) == 0 {
 		if len(ch.form.Reinstated) == 0 {
-			ch.Block("election.withdrawn", "withdrawn", "请写明这次是谁退出或者去世。此前登记错了的，请在“登记错了，撤销”里选他")
+			ch.Block("election.withdrawn", "withdrawn",
+				"请写明这次是谁退出或者去世。此前登记错了的，请在“登记错了，撤销”里选他")
 		}
 		return
 	}
 	if unknown := except(fresh, known); len(unknown) > 0 {
-		ch.Block("election.withdrawn", "withdrawn", "%s现在不是候选人，也没有当选。请从这些人里选：%s", strings.Join(unknown, "、"), strings.Join(known, "、"))
+		ch.Block("election.withdrawn", "withdrawn", "%s现在不是候选人，也没有当选。请从这些人里选：%s",
+			strings.Join(unknown, "、"), strings.Join(known, "、"))
 		return
 	}
 	seat := "由得票过线的下一位当选，没有的另行选举"
@@ -179,13 +226,16 @@ func (ch *checker) checkLateLeavers(h *history) {
 		seat = "名额另行选举"
 	}
 	if slices.ContainsFunc(fresh, h.last.isOnlyWomanInHigherOffice) {
-		ch.Warn("election.woman", "withdrawn", "她是唯一当选的妇女。其他已经公布的当选人不受影响；居民委员会成员中应当有妇女（%s第八条），另行选举宜提名妇女", electing.LawCommittee)
+		ch.Warn("election.woman", "withdrawn",
+			"她是唯一当选的妇女。其他已经公布的当选人不受影响；居民委员会成员中应当有妇女（%s第八条），另行选举宜提名妇女",
+			electing.LawCommittee)
 	}
 	written := ""
 	if len(except(fresh, ch.form.Died)) > 0 {
 		written = "退出须本人书面提出，请附上。"
 	}
-	ch.Warn("election.retired", "withdrawn", "%s选票不改，%s的得票照记，不计入当选；得票过线的，%s（%s）。已经公布的结果因此改变的，随即重新公布",
+	ch.Warn("election.retired", "withdrawn",
+		"%s选票不改，%s的得票照记，不计入当选；得票过线的，%s（%s）。已经公布的结果因此改变的，随即重新公布",
 		written, strings.Join(fresh, "、"), seat, ch.sources.Cite("retired_votes"))
 }
 
@@ -206,7 +256,8 @@ func (f Form) cancellationText(c candidateChanges) string {
 	return "原定" + f.Next.Long() + "的再次投票取消；还须再次投票的，日期和候选人另行公告。"
 }
 
-// changedBallotBody returns the part of a notice that says who has left, who stands now and what follows. what is the notice's code.
+// changedBallotBody returns the part of a notice that says who has left, who stands now and what follows. what is
+// the notice's code.
 func (f Form) changedBallotBody(what string, s State) blocks.Body {
 	contests := f.contests()
 	if !s.last.nextBallotHasAllCandidates() {
@@ -221,7 +272,12 @@ func (f Form) changedBallotBody(what string, s State) blocks.Body {
 	} else if what == NoticeReprinted {
 		next = "投票照常进行，使用更改后的选票。"
 	}
-	return blocks.Join(f.departureRows(s.changes), f.restoredAndLeftRows(s.changes), contestRows(contests), blocks.Text(f.namesakeNote(), next))
+	return blocks.Join(
+		f.departureRows(s.changes),
+		f.restoredAndLeftRows(s.changes),
+		contestRows(contests),
+		blocks.Text(f.namesakeNote(), next),
+	)
 }
 
 // contestsBeforeWithdrawals returns the contests of the next ballot without the withdrawals that f adds.

@@ -68,9 +68,12 @@ func TestRenomination_AfterTheFinalListOnlyAddsPeople(t *testing.T) {
 	more := listing(usual + " 主丙")
 	c.expect(Renomination, nil, hint, "block rules.invalid_election people 须多于应选名额")
 	c.expect(Renomination, more, hint)
-	c.expect(Renomination, both(more, func(f *Form) { f.People[0].Sex = female }), hint, "block election.unvetted people 这里只能增加人选")
+	c.expect(Renomination, both(more, func(f *Form) { f.People[0].Sex = female }), hint,
+		"block election.unvetted people 这里只能增加人选")
 	c.expect(Renomination, both(more, func(f *Form) { f.People[8].By = "" }), hint, "block form.required people 主丙由谁提名")
-	c.expect(Renomination, both(more, func(f *Form) { f.Proxies = []Proxy{{Voter: "赵一", Agent: "主丙"}} }), hint, "block election.proxy people 主丙已经接受了委托")
+	c.expect(Renomination, both(more, func(f *Form) {
+		f.Proxies = []Proxy{{Voter: "赵一", Agent: "主丙"}}
+	}), hint, "block election.proxy people 主丙已经接受了委托")
 	c.expect(Renomination, both(more, dying("路人")), "block election.withdrawn withdrawn 路人现在不是候选人", hint)
 	assert.False(t, c.facts(Renomination, more).ReplacesMore)
 	assert.True(t, c.facts(Renomination, listing(usual+" 主丙 选乙")).ReplacesMore)
@@ -137,14 +140,17 @@ func TestArrange_RunnersUpStandUnlessTheyDecline(t *testing.T) {
 	declining := func(name string) edit {
 		return both(again, func(f *Form) { f.Runners = []Runner{{Name: name, Declines: true}} })
 	}
-	assert.Equal(t, []Runner{{Name: "委乙", Office: rules.Member, Votes: 400}, {Name: "委丙", Office: rules.Member, Votes: 300}},
-		c.check(Arrange, again).Proposed["runners"])
+	assert.Equal(t, []Runner{
+		{Name: "委乙", Office: rules.Member, Votes: 400},
+		{Name: "委丙", Office: rules.Member, Votes: 300},
+	}, c.check(Arrange, again).Proposed["runners"])
 	assert.Empty(t, c.locked(Arrange))
 	assert.ElementsMatch(t, list("主甲 副甲 委甲 委戊"), c.choices("elected"))
 	assert.ElementsMatch(t, list("主乙 副乙 委乙 委丙"), c.choices("standing"))
 	c.expect(Arrange, again, "ok election.runners runners 委员（应选 1 人）：委乙、委丙")
 	c.expect(Arrange, declining("委甲"), "block election.runner runners 委甲不在")
-	c.expect(Arrange, declining("委乙"), "warn election.renomination runners 委乙不再参选以后候选人不够", "warn election.renomination people 委员缺 1 人，候选人只有 1 人")
+	c.expect(Arrange, declining("委乙"), "warn election.renomination runners 委乙不再参选以后候选人不够",
+		"warn election.renomination people 委员缺 1 人，候选人只有 1 人")
 	assert.False(t, c.facts(Arrange, again).Lacking)
 	assert.True(t, c.facts(Arrange, declining("委乙")).Lacking)
 	c.submit(Arrange, declining("委乙"))
@@ -186,7 +192,8 @@ func TestTieBreak_TakesNoWithdrawalThatChangesItsBallot(t *testing.T) {
 func TestStandDown_BeforeARepeatedBallotASuccessorStandsOnlyIfOneIsNeeded(t *testing.T) {
 	t.Parallel()
 	c := newCase(t).vet(listing(usual + " 主丙 委丁 委己 委庚 委辛"))
-	c.submit(Preselection, listing(usual+" 委丁")).publish().elect(shortOfAMember).submit(Arrange, votingAgain(t, "2026-11-28"))
+	c.submit(Preselection, listing(usual+" 委丁")).publish().elect(shortOfAMember).
+		submit(Arrange, votingAgain(t, "2026-11-28"))
 	c.expect(StandDown, both(withdrawing("主乙"), listing(usual+" 委丁 主丙")), "block election.successor people 主丙不会列入选票")
 	c.expect(StandDown, withdrawing("委丙"))
 }

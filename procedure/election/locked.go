@@ -21,7 +21,10 @@ func (i Shared) listLockedFields(ctx context.Context, number, stage string) (loc
 		}
 		return locked, err
 	}
-	if !slices.Contains([]string{Nomination.Name, Preselection.Name, Final.Name, StandDown.Name, EarlyLeave.Name, Renomination.Name, Arrange.Name}, stage) {
+	if !slices.Contains([]string{
+		Nomination.Name, Preselection.Name, Final.Name, StandDown.Name, EarlyLeave.Name, Renomination.Name,
+		Arrange.Name,
+	}, stage) {
 		return nil, nil
 	}
 	h, err := Form{Partial: i.partial}.loadHistory(ctx, i, number)
@@ -51,15 +54,17 @@ func (i Shared) listLockedFields(ctx context.Context, number, stage string) (loc
 	return locked, nil
 }
 
-// votesDecideList reports whether pre-selection votes determine the list of people at a stage, so that the answer may omit it. At Final,
-// StandDown and EarlyLeave they do not if any reserve was in no pre-selection, is tied with another, or would join after a valid ballot.
+// votesDecideList reports whether pre-selection votes determine the list of people at a stage, so that the answer may
+// omit it. At Final, StandDown and EarlyLeave they do not if any reserve was in no pre-selection, is tied with another,
+// or would join after a valid ballot.
 func (h *history) votesDecideList(stage string) bool {
 	switch {
 	case len(h.recorded.entered) == 0:
 		return false
 	case stage == Preselection.Name:
 		return true
-	case stage == Final.Name && h.recorded.needsPreselection(h.figures): // the pre-selection was answered without its outcome
+	case stage == Final.Name && h.recorded.needsPreselection(h.figures):
+		// the pre-selection was answered without its outcome
 		return false
 	case stage != Final.Name && stage != StandDown.Name && stage != EarlyLeave.Name:
 		return false
@@ -70,7 +75,10 @@ func (h *history) votesDecideList(stage string) bool {
 	})
 	for i, p := range reserves {
 		_, ranked := f.rankOf(p)
-		if !ranked || h.decided || slices.ContainsFunc(reserves[:i], func(o Person) bool { return o.Office == p.Office && f.compareRanks(o, p) == 0 }) {
+		if !ranked || h.decided ||
+			slices.ContainsFunc(reserves[:i], func(o Person) bool {
+				return o.Office == p.Office && f.compareRanks(o, p) == 0
+			}) {
 			return false
 		}
 	}

@@ -23,9 +23,15 @@ func (i Shared) describeMatter(ctx context.Context, in procedure.MatterSource) (
 		}
 	}
 	seats := in.Number("chairs") + in.Number("vices") + in.Number("members")
-	return procedure.NewMatter(line,
-		in.Field("选举日", "day"), in.Field("由谁投票", "mode"), procedure.CountFact("名额", seats, "名"), in.Count("候选人", "people", "人"),
-		in.Count("名单人数", "voters", "人"), in.Field("出缺日期", "since"), in.Filer("发起单位"),
+	return procedure.NewMatter(
+		line,
+		in.Field("选举日", "day"),
+		in.Field("由谁投票", "mode"),
+		procedure.CountFact("名额", seats, "名"),
+		in.Count("候选人", "people", "人"),
+		in.Count("名单人数", "voters", "人"),
+		in.Field("出缺日期", "since"),
+		in.Filer("发起单位"),
 	), nil
 }
 

@@ -24,12 +24,28 @@ func TestAMobileBoxLosesTheVotersWhoAreStruckOff(t *testing.T) {
 	}{
 		{name: "it loses nobody while the roll on paper is unchanged", change: func(*testCase) {}, struck: 0},
 		{name: "it loses its voter who is struck off on paper", change: onPaper(StruckVoter{Name: "甲"}), struck: 1},
-		{name: "it does not lose another voter who is struck off on paper", change: onPaper(StruckVoter{Name: "丙"}), struck: 0},
-		{name: "it loses nobody while the imported roll is unchanged", change: func(c *testCase) { c.importRoll("甲 乙 丙") }, struck: 0},
-		{name: "it loses its voter who is struck off that roll", change: func(c *testCase) {
-			c.importRoll("甲 乙 丙").strike("甲")
-		}, struck: 1},
-		{name: "it does not lose another voter of that roll", change: func(c *testCase) { c.importRoll("甲 乙 丙").strike("丙") }, struck: 0},
+		{
+			name:   "it does not lose another voter who is struck off on paper",
+			change: onPaper(StruckVoter{Name: "丙"}),
+			struck: 0,
+		},
+		{
+			name:   "it loses nobody while the imported roll is unchanged",
+			change: func(c *testCase) { c.importRoll("甲 乙 丙") },
+			struck: 0,
+		},
+		{
+			name: "it loses its voter who is struck off that roll",
+			change: func(c *testCase) {
+				c.importRoll("甲 乙 丙").strike("甲")
+			},
+			struck: 1,
+		},
+		{
+			name:   "it does not lose another voter of that roll",
+			change: func(c *testCase) { c.importRoll("甲 乙 丙").strike("丙") },
+			struck: 0,
+		},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			c := newCase(t)

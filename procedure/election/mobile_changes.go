@@ -14,18 +14,31 @@ import (
 
 // AddMobileVoters is the amendment that adds voters to the published mobile boxes. It needs no opinion, because the
 // reason is somebody's health.
-var AddMobileVoters = procedure.Stage{Name: "add_mobile_voters", Title: "增加流动票箱选民", Segment: "投票",
-	Does:    "在流动票箱那一行加选选民，原来只填了人数的请改大人数；补充公告只写人数",
-	Undated: "有人申请才办理，与委托投票同一天截止",
-	Basis:   PlatformBasis("可以登记委托期间，流动票箱也可以增加选民并公告"),
-	Seat:    organisers, EscalateTo: street, RecusalRule: candidatesRecuse,
-	Editing:  procedure.Editing{EditsForm: true, Writes: []string{"stations", "added"}},
-	Optional: true, Binding: true, Options: withoutOpinion(procedure.AmendmentOptions("公布补充公告")),
-	Amends: &procedure.Amendment{During: []string{Proxies.Name, WaitProxies},
-		Closed: "投票安排公布以后、委托投票截止以前才能增加。此后又有人不能到站的，请办理「" + AddStation.Title + "」，另设一个流动票箱"}}
+var AddMobileVoters = procedure.Stage{
+	Name:        "add_mobile_voters",
+	Title:       "增加流动票箱选民",
+	Segment:     "投票",
+	Does:        "在流动票箱那一行加选选民，原来只填了人数的请改大人数；补充公告只写人数",
+	Undated:     "有人申请才办理，与委托投票同一天截止",
+	Basis:       PlatformBasis("可以登记委托期间，流动票箱也可以增加选民并公告"),
+	Seat:        organisers,
+	EscalateTo:  street,
+	RecusalRule: candidatesRecuse,
+	Editing:     procedure.Editing{EditsForm: true, Writes: []string{"stations", "added"}},
+	Optional:    true,
+	Binding:     true,
+	Options:     withoutOpinion(procedure.AmendmentOptions("公布补充公告")),
+	Amends: &procedure.Amendment{
+		During: []string{Proxies.Name, WaitProxies},
+		Closed: "投票安排公布以后、委托投票截止以前才能增加。此后又有人不能到站的，请办理「" + AddStation.Title +
+			"」，另设一个流动票箱",
+	},
+}
 
 // refuseWithoutMobileBox refuses AddMobileVoters in a case that has no mobile box.
-func (i Shared) refuseWithoutMobileBox(ctx context.Context, number string) (map[procedure.Answer]*procedure.Error, error) {
+func (i Shared) refuseWithoutMobileBox(
+	ctx context.Context, number string,
+) (map[procedure.Answer]*procedure.Error, error) {
 	stations, err := i.readStations(ctx, number)
 	if err != nil || slices.ContainsFunc(stations, func(s Station) bool { return s.Mobile > 0 }) {
 		return nil, err
@@ -44,7 +57,8 @@ func (i Shared) readStations(ctx context.Context, number string) ([]Station, err
 	return f.AllStations(f.Stations), err
 }
 
-// checkOnlyBoxesGrow blocks every change of the stations but further voters of a mobile box. A correction may change more.
+// checkOnlyBoxesGrow blocks every change of the stations but further voters of a mobile box. A
+// correction may change more.
 func (ch *checker) checkOnlyBoxesGrow(h *history) {
 	if ch.past {
 		return
@@ -52,15 +66,22 @@ func (ch *checker) checkOnlyBoxesGrow(h *history) {
 	before := h.recorded.AllStations(h.recorded.Stations)
 	isSameStation := func(was, is Station) bool {
 		isSameKind := (was.Mobile > 0) == (is.Mobile > 0)
-		return isSameKind && was.Name == is.Name && was.Place == is.Place && was.Why == is.Why && slices.Equal(was.Groups, is.Groups)
+		return isSameKind &&
+			was.Name == is.Name &&
+			was.Place == is.Place &&
+			was.Why == is.Why &&
+			slices.Equal(was.Groups, is.Groups)
 	}
 	if !slices.EqualFunc(before, ch.form.Stations, isSameStation) {
-		ch.Block(codeMobileVoter, "stations", "这里只给已有的流动票箱增加选民。要多设一个的，请办理「%s」；别的内容填错了的，请点「更正」", AddStation.Title)
+		ch.Block(codeMobileVoter, "stations",
+			"这里只给已有的流动票箱增加选民。要多设一个的，请办理「%s」；别的内容填错了的，请点「更正」",
+			AddStation.Title)
 		return
 	}
 	for at, is := range ch.form.Stations {
 		if is.Mobile < before[at].Mobile || len(except(before[at].Voters, is.Voters)) > 0 {
-			ch.Block(codeMobileVoter, "stations", "%s原有的选民请保留：已经除名的不再计入人数，能到站的可以直接到投票站领票", is.Name)
+			ch.Block(codeMobileVoter, "stations",
+				"%s原有的选民请保留：已经除名的不再计入人数，能到站的可以直接到投票站领票", is.Name)
 		}
 		if is.Mobile > ch.form.Voters {
 			ch.Block(codeMobileVoter, "stations", "%s的人数多于名单上的 %d 人", is.Name, ch.form.Voters)
@@ -69,7 +90,8 @@ func (ch *checker) checkOnlyBoxesGrow(h *history) {
 	ch.checkNumbersGrow(before)
 }
 
-// checkNumbersGrow holds that the number of a box counts its new voters. A box with more ballots than its number is dropped.
+// checkNumbersGrow holds that the number of a box counts its new voters. A box with more ballots than its
+// number is dropped.
 func (ch *checker) checkNumbersGrow(before []Station) {
 	isChanged := false
 	for at, is := range ch.form.Stations {
@@ -83,7 +105,8 @@ func (ch *checker) checkNumbersGrow(before []Station) {
 		if is.Mobile > was.Mobile { // some of the names may be those of voters who were announced only by their number
 			report = ch.Warn
 		}
-		report(codeMobileVoter, "stations", "%s原来公布 %d 人，这次加选 %d 人。都是新增的，请把「流动投票登记人数」改为 %d",
+		report(codeMobileVoter, "stations",
+			"%s原来公布 %d 人，这次加选 %d 人。都是新增的，请把「流动投票登记人数」改为 %d",
 			is.Name, was.Mobile, named, was.Mobile+named)
 	}
 	if !isChanged {

@@ -20,14 +20,20 @@ func TestAddMobileVoters_OnlyLetsAPublishedBoxGrow(t *testing.T) {
 		change func([]Station)
 		want   []string
 	}{
-		"nothing":                 {func([]Station) {}, []string{block + "还没有增加"}},
-		"all voters":              {func(s []Station) { s[0].Mobile = 100 }, nil},
-		"more than all voters":    {func(s []Station) { s[0].Mobile = 101 }, []string{block + "100 人"}},
-		"a lower number":          {func(s []Station) { s[0].Mobile = 4 }, []string{block + "请保留"}},
-		"a name is dropped":       {func(s []Station) { s[0].Mobile, s[0].Voters = 6, list("乙") }, []string{block + "请保留"}},
-		"a name is counted":       {func(s []Station) { s[0].Mobile, s[0].Voters = 6, list("甲 乙") }, nil},
-		"a name is not counted":   {func(s []Station) { s[0].Voters = list("甲 乙") }, []string{block + "改为 6"}},
-		"one of two is counted":   {func(s []Station) { s[0].Mobile, s[0].Voters = 6, list("甲 乙 丙") }, []string{warn + "改为 7"}},
+		"nothing":              {func([]Station) {}, []string{block + "还没有增加"}},
+		"all voters":           {func(s []Station) { s[0].Mobile = 100 }, nil},
+		"more than all voters": {func(s []Station) { s[0].Mobile = 101 }, []string{block + "100 人"}},
+		"a lower number":       {func(s []Station) { s[0].Mobile = 4 }, []string{block + "请保留"}},
+		"a name is dropped": {
+			func(s []Station) { s[0].Mobile, s[0].Voters = 6, list("乙") },
+			[]string{block + "请保留"},
+		},
+		"a name is counted":     {func(s []Station) { s[0].Mobile, s[0].Voters = 6, list("甲 乙") }, nil},
+		"a name is not counted": {func(s []Station) { s[0].Voters = list("甲 乙") }, []string{block + "改为 6"}},
+		"one of two is counted": {
+			func(s []Station) { s[0].Mobile, s[0].Voters = 6, list("甲 乙 丙") },
+			[]string{warn + "改为 7"},
+		},
 		"another name":            {func(s []Station) { s[0].Name = "西箱" }, otherChange},
 		"another place":           {func(s []Station) { s[0].Place = "西区" }, otherChange},
 		"another reason":          {func(s []Station) { s[0].Why = "路远" }, otherChange},

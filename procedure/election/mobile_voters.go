@@ -75,7 +75,8 @@ func (ch *checker) checkMobileVoters(ctx context.Context, r Records, h *history)
 // checkMobileProxies refuses a voter who is named for a mobile box and has a proxy too, and so could get two ballots.
 func (ch *checker) checkMobileProxies(ctx context.Context, r Records, _ *history) error {
 	places := PlacesOf(ch.form.Stations)
-	if len(ch.form.Proxies) == 0 || !slices.ContainsFunc(places, func(p electing.Place) bool { return len(p.Voters) > 0 }) {
+	if len(ch.form.Proxies) == 0 ||
+		!slices.ContainsFunc(places, func(p electing.Place) bool { return len(p.Voters) > 0 }) {
 		return nil
 	}
 	lines, err := r.Namesakes(ctx, ch.number, slicex.Map(ch.form.Proxies, func(p Proxy) string { return p.Voter }))
@@ -90,7 +91,8 @@ func (ch *checker) checkMobileProxies(ctx context.Context, r Records, _ *history
 			field = rowField("proxies", i)
 		}
 		if box := electing.MobileBoxOf(places, voter); box != "" {
-			ch.Block(codeMobileVoter, field, "%s既在%s投票，又委托了%s：一位选民只有一张选票，请只保留一种", p.Voter, box, p.Agent)
+			ch.Block(codeMobileVoter, field, "%s既在%s投票，又委托了%s：一位选民只有一张选票，请只保留一种",
+				p.Voter, box, p.Agent)
 		}
 	}
 	return err
@@ -100,7 +102,8 @@ func (ch *checker) checkMobileProxies(ctx context.Context, r Records, _ *history
 // is recorded as a decision of its own, which needs its reason from every client.
 func WitnessingDroppedBox(s procedure.Stage) procedure.Stage {
 	s = s.WithReason(procedure.Agree, "这个票箱不计入，写明理由，确认并公布")
-	s.Does = "决定是否不计入选票多于公布人数的流动票箱，这可能改变结果；要重投的，请到办件页面办理「" + Repoll.Title + "」"
+	s.Does = "决定是否不计入选票多于公布人数的流动票箱，这可能改变结果；要重投的，请到办件页面办理「" + Repoll.Title +
+		"」"
 	for i, o := range s.Options {
 		if o.Answer == procedure.Agree {
 			s.Options[i].Said = "决定不计入"

@@ -24,10 +24,13 @@ func (twoNamesakes) Mentioning(context.Context, string, ...procedure.Kind) ([]pr
 func TestAMobileVoterHasNoProxy(t *testing.T) {
 	t.Parallel()
 	for no, refusals := range map[string]int{"00001": 1, "00002": 0} {
-		ch := checker{stage: Proxies.Name, form: Form{
-			Stations: []Station{{Name: "东箱", Voters: []string{"甲（1组）"}}},
-			Proxies:  []Proxy{{Voter: "甲", VoterNo: no, Agent: "乙"}},
-		}}
+		ch := checker{
+			stage: Proxies.Name,
+			form: Form{
+				Stations: []Station{{Name: "东箱", Voters: []string{"甲（1组）"}}},
+				Proxies:  []Proxy{{Voter: "甲", VoterNo: no, Agent: "乙"}},
+			},
+		}
 		require.NoError(t, rulesByStage[ch.stage].consult(&ch, t.Context(), twoNamesakes{}, nil))
 		require.Len(t, ch.Findings, refusals, no)
 	}

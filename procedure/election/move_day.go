@@ -32,34 +32,64 @@ const (
 // WaitNextBallot is the wait for the day of another ballot.
 const WaitNextBallot = "next_ballot"
 
-// MoveDay is the amendment that moves the election day before anybody has voted. After a vote that has failed, NewDay does.
-var MoveDay = procedure.Stage{Name: "move_day", Title: "变更选举日", Segment: "投票", Does: "写明理由，另定选举日并公布", Undated: "需要变更才办理，到投票日为止",
-	Basis: procedure.Basis{Text: "本平台设定：变更选举日须公告，各项法定期限不得缩短（" + electing.LawCommittee + "第十七条）", Tag: string(rules.Default)},
-	Seat:  street, Editing: procedure.Editing{EditsForm: true, Writes: []string{"day"}},
-	Optional: true, Binding: true, RecusalRule: candidatesRecuse,
-	Options: procedure.AmendmentOptions("写明理由，公布新的选举日"),
+// MoveDay is the amendment that moves the election day before anybody has voted. After a vote that has
+// failed, NewDay does.
+var MoveDay = procedure.Stage{
+	Name:    "move_day",
+	Title:   "变更选举日",
+	Segment: "投票",
+	Does:    "写明理由，另定选举日并公布",
+	Undated: "需要变更才办理，到投票日为止",
+	Basis: procedure.Basis{
+		Text: "本平台设定：变更选举日须公告，各项法定期限不得缩短（" + electing.LawCommittee + "第十七条）",
+		Tag:  string(rules.Default),
+	},
+	Seat:        street,
+	Editing:     procedure.Editing{EditsForm: true, Writes: []string{"day"}},
+	Optional:    true,
+	Binding:     true,
+	RecusalRule: candidatesRecuse,
+	Options:     procedure.AmendmentOptions("写明理由，公布新的选举日"),
 	Amends: &procedure.Amendment{
-		During: []string{MeetingNotice.Name, Audit.Name, Committee.Name, Method.Name, WaitRegistration, Roll.Name, WaitObjections, Objections.Name,
-			WaitRollAnswers, procedure.WaitChild, Nomination.Name, WaitNominations, Vetting.Name, Nominees.Name, Preselection.Name, Final.Name, StandDown.Name,
-			Place.Name, Proxies.Name, Meeting.Name, WaitPolling},
-		Unless: []string{WaitNextBallot},
-		Closed: "现在不能变更选举日。正在补充提名的，等资格审查以后再变更；再次投票要改期的，由选举委员会办理「再次投票改期」；已经到投票日的，请如实录入计票单，参加的人数不够时由街道另定选举日",
-		Figure: DeciderFigure, Deciders: map[int64]procedure.Seat{StreetDecides: street, OrganisersDecide: organisers},
-	}}
+		During: []string{
+			MeetingNotice.Name, Audit.Name, Committee.Name, Method.Name, WaitRegistration, Roll.Name, WaitObjections,
+			Objections.Name, WaitRollAnswers, procedure.WaitChild, Nomination.Name, WaitNominations, Vetting.Name,
+			Nominees.Name, Preselection.Name, Final.Name, StandDown.Name, Place.Name, Proxies.Name, Meeting.Name,
+			WaitPolling,
+		},
+		Unless:   []string{WaitNextBallot},
+		Closed:   "现在不能变更选举日。正在补充提名的，等资格审查以后再变更；再次投票要改期的，由选举委员会办理「再次投票改期」；已经到投票日的，请如实录入计票单，参加的人数不够时由街道另定选举日",
+		Figure:   DeciderFigure,
+		Deciders: map[int64]procedure.Seat{StreetDecides: street, OrganisersDecide: organisers},
+	},
+}
 
 // MoveNext is the amendment that moves the announced day of another ballot.
-var MoveNext = procedure.Stage{Name: "move_next", Title: "再次投票改期", Segment: "投票", Does: "写明理由，另定再次投票的日期并公布", Undated: "需要改期才办理，到投票日为止",
-	Basis: procedure.DefaultBasis("second_ballot", "再次投票改期须公告，期限不变"),
-	Seat:  organisers, EscalateTo: street, Editing: procedure.Editing{EditsForm: true, Writes: []string{"next", "hours"}},
-	Optional: true, Binding: true, RecusalRule: candidatesRecuse,
-	Options: procedure.AmendmentOptions("写明理由，公布新的日期"),
-	Amends: &procedure.Amendment{During: []string{WaitNextBallot},
-		Closed: "再次投票的日期公布以后、投票日以前才能改期。第一次投票要改期的，请办理「变更选举日」；已经到投票日的，请如实录入计票单"}}
+var MoveNext = procedure.Stage{
+	Name:        "move_next",
+	Title:       "再次投票改期",
+	Segment:     "投票",
+	Does:        "写明理由，另定再次投票的日期并公布",
+	Undated:     "需要改期才办理，到投票日为止",
+	Basis:       procedure.DefaultBasis("second_ballot", "再次投票改期须公告，期限不变"),
+	Seat:        organisers,
+	EscalateTo:  street,
+	Editing:     procedure.Editing{EditsForm: true, Writes: []string{"next", "hours"}},
+	Optional:    true,
+	Binding:     true,
+	RecusalRule: candidatesRecuse,
+	Options:     procedure.AmendmentOptions("写明理由，公布新的日期"),
+	Amends: &procedure.Amendment{
+		During: []string{WaitNextBallot},
+		Closed: "再次投票的日期公布以后、投票日以前才能改期。第一次投票要改期的，请办理「变更选举日」；已经到投票日的，请如实录入计票单",
+	},
+}
 
 // maxSearchDays bounds the search for the first lawful election day. No legal period is as long.
 const maxSearchDays = 90
 
-// checkMovedDay blocks a new election day that shortens a legal period, and MoveDay after a count. It warns of notices to publish again.
+// checkMovedDay blocks a new election day that shortens a legal period, and MoveDay after a count. It warns of notices
+// to publish again.
 func (ch *checker) checkMovedDay(h *history) error {
 	if h.voting && ch.stage == MoveDay.Name {
 		ch.Block("election.day", "day", "居民已经投票，选举日不能变更：再次投票的日期由选举委员会公布")
@@ -76,9 +106,11 @@ func (ch *checker) checkMovedDay(h *history) error {
 		return ch.refuseDay(h, tooSoon)
 	}
 	if _, published := p.draft.Chosen[RollAgain]; p.draft.Renewed && !published {
-		ch.Warn("election.roll_again", "day", "选举日推迟超过 %d 日，选民名单须重新核实并公布（%s）", ch.figures["postponement"], ch.sources.Cite("postponement"))
+		ch.Warn("election.roll_again", "day", "选举日推迟超过 %d 日，选民名单须重新核实并公布（%s）",
+			ch.figures["postponement"], ch.sources.Cite("postponement"))
 	} else if ch.form.Day.Before(p.draft.RollFor) {
-		ch.Warn("election.roll_age", "day", "选民名单按%s计算年龄：请核对名单上的人到新的选举日都年满 18 周岁", p.draft.RollFor.Long())
+		ch.Warn("election.roll_age", "day", "选民名单按%s计算年龄：请核对名单上的人到新的选举日都年满 18 周岁",
+			p.draft.RollFor.Long())
 	}
 	if _, published := h.progress.draft.Chosen[Place.Name]; published {
 		ch.Warn("election.place_again", "day", "投票时间、地点和委托投票名单须按新的选举日重新公布")
@@ -86,7 +118,8 @@ func (ch *checker) checkMovedDay(h *history) error {
 	return nil
 }
 
-// listShortenedPeriods plans the election for day, and returns the progress and a sentence for each legal period that would be too short.
+// listShortenedPeriods plans the election for day, and returns the progress and a sentence for each legal period that
+// would be too short.
 func (ch *checker) listShortenedPeriods(h *history, day calendar.Date) (p progress, tooSoon []string, err error) {
 	if p, err = h.progress.afterStage(reachedMilestone{stage: ch.stage, on: ch.today, electionDay: day}); err != nil {
 		return p, nil, err
@@ -110,14 +143,20 @@ func (ch *checker) listShortenedPeriods(h *history, day calendar.Date) (p progre
 		if s.Chosen {
 			when = "是" + s.Day.Long()
 		}
-		tooSoon = append(tooSoon, r.title+when+"，离选举日不足 "+formatNumber(int64(s.Latest.DaysUntil(day)))+" 日（"+s.Basis.Text+"）")
+		tooSoon = append(tooSoon,
+			r.title+when+"，离选举日不足 "+formatNumber(int64(s.Latest.DaysUntil(day)))+" 日（"+s.Basis.Text+"）")
 	}
 	return p, tooSoon, err
 }
 
 // refuseDay blocks the form's election day for the reasons in why, and names the next lawful day within maxSearchDays.
 func (ch *checker) refuseDay(h *history, why []string) error {
-	found := procedure.Finding{Level: procedure.Block, Code: codeLate, Field: "day", Message: strings.Join(slices.Compact(why), "；")}
+	found := procedure.Finding{
+		Level:   procedure.Block,
+		Code:    codeLate,
+		Field:   "day",
+		Message: strings.Join(slices.Compact(why), "；"),
+	}
 	for n := 1; n <= maxSearchDays && found.Earliest == ""; n++ {
 		day := calendar.Later(ch.form.Day, ch.today).AddDays(n)
 		_, tooSoon, err := ch.listShortenedPeriods(h, day)
@@ -151,8 +190,8 @@ func LastDayOf(stage procedure.Stage, day calendar.Date, figures map[string]int6
 	return day.AddDays(-int(figures[stage.Name+"_notice"]))
 }
 
-// checkNewElectionLimit blocks a new election day or tie-break day that is more days after the last count than the figure "new_election"
-// allows (0: no limit). If no lawful day is left within that limit, it warns instead of blocking.
+// checkNewElectionLimit blocks a new election day or tie-break day that is more days after the last count than the
+// figure "new_election" allows (0: no limit). If no lawful day is left within that limit, it warns instead of blocking.
 func (ch *checker) checkNewElectionLimit(h *history) {
 	days := ch.figures["new_election"]
 	field, day := "day", ch.form.Day
@@ -174,5 +213,6 @@ func (ch *checker) checkNewElectionLimit(h *history) {
 	if last.After(ch.today) && (field == "next" || (err == nil && len(tooSoon) == 0)) {
 		report = ch.Block
 	}
-	report("election.new_election", field, "选举无效的，须在 %d 日内重新选举，最迟%s（%s）", days, last.Long(), ch.sources.Cite("new_election"))
+	report("election.new_election", field, "选举无效的，须在 %d 日内重新选举，最迟%s（%s）",
+		days, last.Long(), ch.sources.Cite("new_election"))
 }

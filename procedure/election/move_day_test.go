@@ -48,7 +48,8 @@ func TestWhoMovesTheDaySignsItsNotice(t *testing.T) {
 		facts, err := f.Facts(rules.District{}, calendar.Official(), "潮声社区", "望潮街道")
 		require.NoError(t, err)
 		who := procedure.Filer{Case: "XW-XJ-2026-001", Stage: tc.stage}
-		facts, err = f.Replan(t.Context(), stubRecords{events: record(t, f, figures)}, who, day(t, "2026-09-24").Start(), facts)
+		facts, err = f.Replan(t.Context(), stubRecords{events: record(t, f, figures)}, who,
+			day(t, "2026-09-24").Start(), facts)
 		require.NoError(t, err)
 		require.Equal(t, tc.signed, facts.Notice(NoticeNewDay).Signed)
 	}
@@ -59,7 +60,12 @@ func TestReview_SaysHowToGetAnotherDay(t *testing.T) {
 	t.Parallel()
 	f := Form{Community: "0201", Term: 7, Day: day(t, "2026-09-25"), Partial: true}
 	for stage, want := range map[string]string{SchemeStage: "请另选投票日", Nominees.Name: "变更选举日"} {
-		check, err := f.CheckStage(t.Context(), stubRecords{events: record(t, f, pack(t).Values())}, procedure.Filer{Stage: stage}, day(t, "2026-09-24").Start())
+		check, err := f.CheckStage(
+			t.Context(),
+			stubRecords{events: record(t, f, pack(t).Values())},
+			procedure.Filer{Stage: stage},
+			day(t, "2026-09-24").Start(),
+		)
 		require.NoError(t, err)
 		require.Contains(t, fmt.Sprint(check.Findings), want)
 	}

@@ -29,16 +29,28 @@ const (
 var duties = []struct {
 	duty  Duty
 	label string
-}{{Scrutineer, "监票人"}, {Issuer, "发票人"}, {Caller, "唱票人"}, {Counter, "计票人"}, {MobileBox, "流动票箱工作人员"}, {WriterFor, "代写人"}}
+}{
+	{Scrutineer, "监票人"},
+	{Issuer, "发票人"},
+	{Caller, "唱票人"},
+	{Counter, "计票人"},
+	{MobileBox, "流动票箱工作人员"},
+	{WriterFor, "代写人"},
+}
 
-// writeNotice decodes the form raw, folds the events before, and returns the names, reasons or results to append to the notice.
+// writeNotice decodes the form raw, folds the events before, and returns the names, reasons or results to
+// append to the notice.
 func (i Shared) writeNotice(notice procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	f, err := i.parse(raw)
 	if err != nil {
 		return procedure.Content{}, err
 	}
 	s, err := Fold(before)
-	notes := blocks.Join(f.officeRows(notice.What), blocks.Text(s.replacementNote(notice)), blocks.Text(f.postingNote(notice, s, before)))
+	notes := blocks.Join(
+		f.officeRows(notice.What),
+		blocks.Text(s.replacementNote(notice)),
+		blocks.Text(f.postingNote(notice, s, before)),
+	)
 	return procedure.Content{Body: blocks.Join(f.noticeBody(notice, s), notes)}, err
 }
 
@@ -53,7 +65,8 @@ func (s State) replacementNote(notice procedure.Posted) string {
 	return "本公告代替此前的同名公告，以本公告为准。"
 }
 
-// postingNote returns the sentence that the notice was posted on paper on an earlier day, or "". s is folded from the events before notice.
+// postingNote returns the sentence that the notice was posted on paper on an earlier day, or "". s is folded from the
+// events before notice.
 func (f Form) postingNote(notice procedure.Posted, s State, before []procedure.Event) string {
 	if len(s.Answers) == 0 {
 		return ""
@@ -62,16 +75,20 @@ func (f Form) postingNote(notice procedure.Posted, s State, before []procedure.E
 	facts := Facts{Partial: f.Partial, Version: f.Version, Proxies: len(f.Proxies)}
 	stages := facts.stagesPublishedBy(last.Stage, last.Answer)
 	followsAnswer := slices.ContainsFunc(facts.noticeTemplates(), func(t noticeTemplate) bool {
-		return t.What == notice.What && (slices.Contains(stages, t.After) || (t.After == Registered && last.Stage == Roll.Name))
+		return t.What == notice.What &&
+			(slices.Contains(stages, t.After) || (t.After == Registered && last.Stage == Roll.Name))
 	})
-	followsCorrection := slices.ContainsFunc(before[last.Index:], func(e procedure.Event) bool { return e.Type == procedure.CaseCorrected })
+	followsCorrection := slices.ContainsFunc(before[last.Index:], func(e procedure.Event) bool {
+		return e.Type == procedure.CaseCorrected
+	})
 	if last.Happened == nil || !followsAnswer || followsCorrection {
 		return ""
 	}
 	return "张贴日期：" + last.Happened.Day.Long() + "。本公告事后才在平台发布；有期限的，以这里写的为准。"
 }
 
-// noticeBody returns the names, reasons or results that are appended to a notice's fixed text, or nil if the notice has none.
+// noticeBody returns the names, reasons or results that are appended to a notice's fixed text, or nil if
+// the notice has none.
 func (f Form) noticeBody(notice procedure.Posted, s State) blocks.Body {
 	if IsIncident(notice.What) {
 		return f.Polling().NoticeBody(notice, s.State)
@@ -136,7 +153,10 @@ func (f Form) noticeBody(notice procedure.Posted, s State) blocks.Body {
 		}
 		rows := []blocks.Row{{Head: "委托人", Text: "受托人"}}
 		for _, p := range f.Proxies {
-			rows = append(rows, blocks.Row{Head: electing.WithRollNumber(p.Voter, p.VoterNo), Text: electing.WithRollNumber(p.Agent, p.AgentNo)})
+			rows = append(rows, blocks.Row{
+				Head: electing.WithRollNumber(p.Voter, p.VoterNo),
+				Text: electing.WithRollNumber(p.Agent, p.AgentNo),
+			})
 		}
 		return blocks.Table("", rows...)
 	case NoticeBarred:
@@ -162,7 +182,8 @@ func contestRows(contests []rules.Contest) (rows blocks.Body) {
 	return rows
 }
 
-// nextBallotRows returns a notice's rows with the next ballot's seats and candidates. what is the notice's code, last the latest count.
+// nextBallotRows returns a notice's rows with the next ballot's seats and candidates. what is the notice's code, last
+// the latest count.
 func (f Form) nextBallotRows(what string, last *tally) blocks.Body {
 	if what != NoticeAgain && last.nextBallotHasAllCandidates() {
 		return f.candidateList()
@@ -183,13 +204,21 @@ func (f Form) furtherBallotBody(s State) blocks.Body {
 	if len(f.Proxies) > 0 {
 		proxies = "已经公布的委托仍然有效，不办理新的委托。"
 	}
-	return blocks.Join(s.moveReason(), blocks.Text(scope), f.nextBallotRows(NoticeAgain, s.last), blocks.Text(s.last.missingWomanNote()),
-		Places(f.Hours, f.Stations), blocks.Text(proxies))
+	return blocks.Join(
+		s.moveReason(),
+		blocks.Text(scope),
+		f.nextBallotRows(NoticeAgain, s.last),
+		blocks.Text(s.last.missingWomanNote()),
+		Places(f.Hours, f.Stations),
+		blocks.Text(proxies),
+	)
 }
 
-// missingWomanNote returns the sentence that the committee needs a woman, if people are seated and none of them is one; otherwise "".
+// missingWomanNote returns the sentence that the committee needs a woman, if people are seated and none of them is
+// one; otherwise "".
 func (c *tally) missingWomanNote() string {
-	if c == nil || len(c.Result.Seated) == 0 || slices.ContainsFunc(c.Result.Seated, func(s rules.Seated) bool { return electing.HasName(c.Women, s.Name) }) {
+	if c == nil || len(c.Result.Seated) == 0 ||
+		slices.ContainsFunc(c.Result.Seated, func(s rules.Seated) bool { return electing.HasName(c.Women, s.Name) }) {
 		return ""
 	}
 	return "现有成员里没有妇女，居民委员会应当有妇女成员（" + electing.LawCommittee + "第八条）。"
@@ -207,16 +236,20 @@ func (f Form) openSeatsBody(last *tally) blocks.Body {
 	return blocks.Join(blocks.Text(scope), f.nextBallotRows(NoticeNewDay, last))
 }
 
-// barredWinnersBody lists, for a notice, the winners of the latest count who are in f.Barred; if there are none, it lists all of f.Barred.
+// barredWinnersBody lists, for a notice, the winners of the latest count who are in f.Barred; if there are none, it
+// lists all of f.Barred.
 func (f Form) barredWinnersBody(last *tally) blocks.Body {
-	names := slices.DeleteFunc(slices.Clone(f.Barred), func(name string) bool { return !electing.HasName(last.winners(), name) })
+	names := slices.DeleteFunc(slices.Clone(f.Barred), func(name string) bool {
+		return !electing.HasName(last.winners(), name)
+	})
 	if len(names) == 0 {
 		names = f.Barred
 	}
 	return blocks.Names(names)
 }
 
-// barringReason returns the row with the street's reason for voiding an election. The grounds of a vetting stay private.
+// barringReason returns the row with the street's reason for voiding an election. The grounds of a
+// vetting stay private.
 func (s State) barringReason() blocks.Body {
 	if s.voidedBy.Stage != Bar.Name || s.recorded.Has(BarWithoutReason) {
 		return nil
@@ -244,7 +277,8 @@ func (f Form) staffWithDuty(d Duty) (names []string) {
 	return names
 }
 
-// staffRows returns a notice's rows of staff by duty. It omits those who mark ballots for voters, who have a notice of their own.
+// staffRows returns a notice's rows of staff by duty. It omits those who mark ballots for voters, who have a
+// notice of their own.
 func (f Form) staffRows() (rows blocks.Body) {
 	for _, d := range duties {
 		if d.duty != WriterFor {
@@ -295,7 +329,8 @@ func describeMobileBox(p electing.Place) string {
 	return fmt.Sprintf("另设%s，只供事先登记的 %d 位不能到投票站的选民使用。", p.Name, p.Mobile)
 }
 
-// Result returns the body of the latest result notice: winners by office, votes, votes needed and remarks; nil before any count.
+// Result returns the body of the latest result notice: winners by office, votes, votes needed and remarks; nil
+// before any count.
 func Result(s electing.State) blocks.Body {
 	r := lastTally(s)
 	if r == nil {
@@ -303,7 +338,8 @@ func Result(s electing.State) blocks.Body {
 	}
 	body := blocks.Join(resultChanges(s), outcomeBody(r.Result))
 	elected := slicex.Sum(r.Result.Offices, func(o rules.OfficeResult) int { return len(o.Elected) })
-	if (len(r.Barred)+len(r.Result.Left) > 0 || len(r.Result.Seated) > elected) && r.Result.State == rules.ElectionValid && r.Result.Revote == nil {
+	if (len(r.Barred)+len(r.Result.Left) > 0 || len(r.Result.Seated) > elected) &&
+		r.Result.State == rules.ElectionValid && r.Result.Revote == nil {
 		body = blocks.Join(body, r.seatRows())
 	}
 	if r.Result.State == rules.ElectionValid { // other votes decide nothing, and would influence the repeated ballot
@@ -345,7 +381,9 @@ func voteRows(sheet rules.CountSheet) (body blocks.Body) {
 
 // sortByVotes returns a copy of votes with the most votes first.
 func sortByVotes(votes []rules.Votes) []rules.Votes {
-	return slices.SortedStableFunc(slices.Values(votes), func(a, b rules.Votes) int { return cmp.Compare(b.For, a.For) })
+	return slices.SortedStableFunc(slices.Values(votes), func(a, b rules.Votes) int {
+		return cmp.Compare(b.For, a.For)
+	})
 }
 
 // outcomeBody returns a row for each office that the result's text reports, and the rest of that text as a paragraph.
@@ -361,8 +399,8 @@ func outcomeBody(r rules.ElectionResult) (rows blocks.Body) {
 	return blocks.Join(rows, blocks.Text(text))
 }
 
-// seatRows returns a notice's rows for all seated members and all open seats. Members may be seated by an earlier ballot, and a
-// ruling or an election to a higher office can vacate a seat that was not on the last ballot.
+// seatRows returns a notice's rows for all seated members and all open seats. Members may be seated by an earlier
+// ballot, and a ruling or an election to a higher office can vacate a seat that was not on the last ballot.
 func (c *tally) seatRows() blocks.Body {
 	var seated []string
 	for _, s := range c.Result.Seated {
@@ -371,7 +409,9 @@ func (c *tally) seatRows() blocks.Body {
 		}
 		seated = append(seated, s.Office.Label()+s.Name)
 	}
-	open := slicex.Map(c.Open, func(o rules.Contest) string { return fmt.Sprintf("%s缺 %d 人", o.Office.Label(), o.Seats) })
+	open := slicex.Map(c.Open, func(o rules.Contest) string {
+		return fmt.Sprintf("%s缺 %d 人", o.Office.Label(), o.Seats)
+	})
 	for _, s := range c.Result.Left {
 		if s.Sitting {
 			open = append(open, fmt.Sprintf("%s缺 1 人（%s改任）", s.Office.Label(), s.Name))

@@ -8,7 +8,8 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// noteNamesakes adds to the stored field "namesakes" the nominees and staff who gave a roll number and share their name with a voter.
+// noteNamesakes adds to the stored field "namesakes" the nominees and staff who gave a roll number and share their
+// name with a voter.
 func (ch *checker) noteNamesakes(roll electing.RollIndex) {
 	all := ch.form.Namesakes
 	for _, p := range ch.form.People {
@@ -26,8 +27,8 @@ func (ch *checker) noteNamesakes(roll electing.RollIndex) {
 	}
 }
 
-// namesakeNote returns the sentence of a notice that says which of several voters of one name stands, or "". Nominees who share
-// their name with each other have the number in their name already.
+// namesakeNote returns the sentence of a notice that says which of several voters of one name stands, or "". Nominees
+// who share their name with each other have the number in their name already.
 func (f Form) namesakeNote() string {
 	var notes []string
 	for _, p := range f.People {
@@ -41,7 +42,8 @@ func (f Form) namesakeNote() string {
 	return "本社区有同名的选民。这里的" + strings.Join(notes, "，") + "。"
 }
 
-// staffName returns a staff member's name, with the roll number if the name could be taken for a candidate or another voter.
+// staffName returns a staff member's name, with the roll number if the name could be taken for a candidate
+// or another voter.
 func (f Form) staffName(name, no string) string {
 	numbered := electing.WithRollNumber(name, no)
 	if slices.Contains(f.Namesakes, numbered) || f.hasNomineeNamed(name) {

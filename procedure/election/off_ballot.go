@@ -5,17 +5,19 @@ import (
 	"strings"
 )
 
-// This file takes back a mistaken withdrawal or death of a person who is not on the ballot: a reserve or a write-in, a candidate who was
-// struck off before ballot papers were issued, and a candidate of a void election. For those on it, see restoreLeavers and reinstate.
+// This file takes back a mistaken withdrawal or death of a person who is not on the ballot: a reserve or a write-in, a
+// candidate who was struck off before ballot papers were issued, and a candidate of a void election. For those on it,
+// see restoreLeavers and reinstate.
 
 // retiredOrDead returns the people whose votes cannot win them a seat.
 func (f Form) retiredOrDead() []string { return union(f.Retired, f.Died...) }
 
-// restoreReserveOrWriteIn cancels the recorded withdrawal or death of a reserve or a write-in, in the form and in h. A restored
-// reserve replaces a candidate who was promoted with fewer votes.
+// restoreReserveOrWriteIn cancels the recorded withdrawal or death of a reserve or a write-in, in the form and in h. A
+// restored reserve replaces a candidate who was promoted with fewer votes.
 func (ch *checker) restoreReserveOrWriteIn(h *history, name string) {
 	names := []string{name}
-	h.offList, h.withdrawn, h.recorded.Died = except(h.offList, names), except(h.withdrawn, names), except(h.recorded.Died, names)
+	h.offList, h.withdrawn, h.recorded.Died =
+		except(h.offList, names), except(h.withdrawn, names), except(h.recorded.Died, names)
 	ch.form.Died, ch.form.Retired = except(ch.form.Died, names), except(ch.form.Retired, names)
 	deriveList(ch, "retired", ch.form.Retired)
 	ch.setLeavers(except(ch.form.Withdrawn, union(ch.form.Died, name)))
@@ -39,8 +41,9 @@ func (ch *checker) restoreReserveOrWriteIn(h *history, name string) {
 	ch.Warn("election.reinstated", "reinstated", "%s的登记撤销以后，%s", name, then)
 }
 
-// correctDeaths cancels deaths that the void election recorded by mistake: it removes the reinstated from ch.form.Deceased and
-// ch.form.Reinstated. It blocks such a person who is not in ch.form.People and, at Nomination, a reinstated name with no such death.
+// correctDeaths cancels deaths that the void election recorded by mistake: it removes the reinstated from
+// ch.form.Deceased and ch.form.Reinstated. It blocks such a person who is not in ch.form.People and, at Nomination, a
+// reinstated name with no such death.
 func (ch *checker) correctDeaths(h *history) {
 	ch.derive("reinstated", nil)
 	others := except(ch.form.Reinstated, h.diedBefore)
@@ -49,10 +52,12 @@ func (ch *checker) correctDeaths(h *history) {
 			ch.Block("election.reinstated", "people", "撤销%s的去世登记，须同时把他加进名单", name)
 		}
 		ch.form.Deceased = except(ch.form.Deceased, []string{name})
-		ch.Warn("election.reinstated", "reinstated", "%s在原来的选举里登记为去世：撤销以后可以被提名，仍须经街道审查", name)
+		ch.Warn("election.reinstated", "reinstated", "%s在原来的选举里登记为去世：撤销以后可以被提名，仍须经街道审查",
+			name)
 	}
 	ch.form.Reinstated = others
 	if ch.stage == Nomination.Name && len(others) > 0 {
-		ch.Block("election.reinstated", "reinstated", "%s没有在原来的选举里登记去世，不用撤销", strings.Join(others, "、"))
+		ch.Block("election.reinstated", "reinstated", "%s没有在原来的选举里登记去世，不用撤销",
+			strings.Join(others, "、"))
 	}
 }

@@ -18,7 +18,9 @@ type Office struct {
 var OfficeFields = []string{"office_address", "office_phone"}
 
 // invitingNotices are the notices that ask residents to register, to nominate or to object.
-var invitingNotices = []string{"registration", NoticeRoll, "households", "nomination", NoticeNominees, NoticeRenominated}
+var invitingNotices = []string{
+	"registration", NoticeRoll, "households", "nomination", NoticeNominees, NoticeRenominated,
+}
 
 // officeRows returns the address and the telephone for a notice that asks residents to act, and nil for any other.
 func (f Form) officeRows(what string) (rows blocks.Body) {

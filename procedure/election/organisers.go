@@ -10,16 +10,28 @@ import (
 )
 
 // ChangeOrganisers is the amendment that records who has left the election committee and who succeeds (art. 15).
-var ChangeOrganisers = procedure.Stage{Name: "change_organisers", Title: "选举委员会成员变动", Segment: "筹备",
-	Does: "从名单里删去不再担任的人，加上补推的人", Undated: "有缺额才办理", Basis: legalBasis(electing.LawCommittee+"第十五条", "T"),
-	Seat: organisers, EscalateTo: street, RecusalRule: candidatesRecuse,
-	Editing:  procedure.Editing{EditsForm: true, Writes: []string{"organisers", "reserves"}},
-	Optional: true, Binding: true, Options: procedure.AmendmentOptions("写明原因和推选的会议，公布变动"),
+var ChangeOrganisers = procedure.Stage{
+	Name:        "change_organisers",
+	Title:       "选举委员会成员变动",
+	Segment:     "筹备",
+	Does:        "从名单里删去不再担任的人，加上补推的人",
+	Undated:     "有缺额才办理",
+	Basis:       legalBasis(electing.LawCommittee+"第十五条", "T"),
+	Seat:        organisers,
+	EscalateTo:  street,
+	RecusalRule: candidatesRecuse,
+	Editing:     procedure.Editing{EditsForm: true, Writes: []string{"organisers", "reserves"}},
+	Optional:    true,
+	Binding:     true,
+	Options:     procedure.AmendmentOptions("写明原因和推选的会议，公布变动"),
 	Amends: &procedure.Amendment{
-		During: slices.Concat(fromRollToPoll, []string{Method.Name, WaitRegistration, Roll.Name, Count.Name, PollRuling.Name, WaitStationPoll,
-			Witnessing.Name, Arrange.Name, WaitNextBallot, NewDay.Name, WriteInVetting.Name, Review.Name}),
+		During: slices.Concat(fromRollToPoll, []string{
+			Method.Name, WaitRegistration, Roll.Name, Count.Name, PollRuling.Name, WaitStationPoll, Witnessing.Name,
+			Arrange.Name, WaitNextBallot, NewDay.Name, WriteInVetting.Name, Review.Name,
+		}),
 		Closed: "选举委员会名单公布以后、备案以前才能变动。姓名写错的，请点「更正」",
-	}}
+	},
+}
 
 // nominatedOrganisers returns the members of the election committee who were nominated and so leave it (art. 15).
 func (f Form) nominatedOrganisers() []string {
@@ -42,10 +54,12 @@ func (f Form) sittingOrganisers() []string {
 	return union(except(f.Organisers, f.nominatedOrganisers()), f.organiserSuccessors()...)
 }
 
-// withAllNominees returns f with everybody who was vetted too. Who has left the election committee for a nomination does not return.
+// withAllNominees returns f with everybody who was vetted too. Who has left the election committee for a
+// nomination does not return.
 func (s State) withAllNominees(f Form) Form { return f.withPeople(slices.Concat(f.People, s.vetted)) }
 
-// warnOfNominatedOrganisers says for each nominated member of the election committee who succeeds, or how to record a successor.
+// warnOfNominatedOrganisers says for each nominated member of the election committee who succeeds, or how to
+// record a successor.
 func (ch *checker) warnOfNominatedOrganisers() {
 	next := ch.form.organiserSuccessors()
 	for i, name := range ch.form.nominatedOrganisers() {
@@ -53,11 +67,13 @@ func (ch *checker) warnOfNominatedOrganisers() {
 		if i < len(next) {
 			follows = "由" + next[i] + "递补"
 		}
-		ch.Warn("election.organiser", "people", "%s是选举委员会成员，接受提名后不再担任，%s（%s第十五条）", name, follows, electing.LawCommittee)
+		ch.Warn("election.organiser", "people", "%s是选举委员会成员，接受提名后不再担任，%s（%s第十五条）",
+			name, follows, electing.LawCommittee)
 	}
 }
 
-// describeTooFewOrganisers returns the sentence that nominations have left the election committee below its minimum size, or "".
+// describeTooFewOrganisers returns the sentence that nominations have left the election committee below its
+// minimum size, or "".
 func (s State) describeTooFewOrganisers(f Form, least int64) string {
 	left := len(s.withAllNominees(f).sittingOrganisers())
 	if left == len(f.Organisers) || int64(left) >= least {
@@ -66,21 +82,23 @@ func (s State) describeTooFewOrganisers(f Form, least int64) string {
 	return fmt.Sprintf("有成员接受提名以后，选举委员会只剩 %d 人，至少须 %d 人", left, least)
 }
 
-// checkEnoughOrganisers blocks the final list while the election committee is below its minimum size. In the first version it only
-// raises a doubt, because its clients may have had a successor chosen on paper.
+// checkEnoughOrganisers blocks the final list while the election committee is below its minimum size. In the first
+// version it only raises a doubt, because its clients may have had a successor chosen on paper.
 func (ch *checker) checkEnoughOrganisers(h *history) {
 	if tooFew := h.describeTooFewOrganisers(ch.form, ch.figures["organisers_least"]); tooFew != "" && !ch.past {
-		ch.blockOrDoubt("election.organiser", "people", "%s（%s第十五条）。请另行推选，在办件的「更多」里办理「%s」", tooFew, electing.LawCommittee, ChangeOrganisers.Title)
+		ch.blockOrDoubt("election.organiser", "people", "%s（%s第十五条）。请另行推选，在办件的「更多」里办理「%s」",
+			tooFew, electing.LawCommittee, ChangeOrganisers.Title)
 	}
 }
 
-// changeOrganisers stores the election committee as it sits from now on: without nominees, with their successors, and filled up from the
-// reserves to its former size.
+// changeOrganisers stores the election committee as it sits from now on: without nominees, with their successors, and
+// filled up from the reserves to its former size.
 func (ch *checker) changeOrganisers(h *history) {
 	f, before := h.withAllNominees(ch.form), h.withAllNominees(h.recorded)
 	for _, name := range except(f.nominatedOrganisers(), before.Organisers) {
 		if len(before.Organisers) > 0 {
-			ch.Block("election.organiser", "organisers", "%s是本次选举的被提名人，不能担任选举委员会成员（%s第十五条）", name, electing.LawCommittee)
+			ch.Block("election.organiser", "organisers", "%s是本次选举的被提名人，不能担任选举委员会成员（%s第十五条）",
+				name, electing.LawCommittee)
 		}
 	}
 	ch.checkNames("organisers", "选举委员会", f.Organisers, 0, 30)
@@ -95,14 +113,17 @@ func (ch *checker) changeOrganisers(h *history) {
 	deriveList(ch, "reserves", ch.form.Reserves)
 	ch.checkNames("reserves", "候补人员", ch.form.Reserves, 0, 30)
 	if n := int64(len(members)); n < ch.figures["organisers_least"] || n > ch.figures["organisers_most"] {
-		ch.Block("election.count", "organisers", "除去接受提名的，加上递补的，选举委员会有 %d 人：应为 %d 至 %d 人", n, ch.figures["organisers_least"], ch.figures["organisers_most"])
+		ch.Block("election.count", "organisers", "除去接受提名的，加上递补的，选举委员会有 %d 人：应为 %d 至 %d 人",
+			n, ch.figures["organisers_least"], ch.figures["organisers_most"])
 	}
 	if len(members) > 0 && len(before.Organisers) > 0 && members[0] != before.Organisers[0] {
-		ch.Warn("election.organiser", "organisers", "第一位的%s是主任：请管理员给他建账号，岗位选「选举委员会主任」", members[0])
+		ch.Warn("election.organiser", "organisers", "第一位的%s是主任：请管理员给他建账号，岗位选「选举委员会主任」",
+			members[0])
 	}
 }
 
-// replacedOrganiserRows returns the rows of a notice about the nominated members of the election committee and their successors.
+// replacedOrganiserRows returns the rows of a notice about the nominated members of the election committee and
+// their successors.
 func (f Form) replacedOrganiserRows() blocks.Body {
 	gone, next := f.nominatedOrganisers(), f.organiserSuccessors()
 	body := blocks.Join(blocks.NamesRow("不再担任", gone), blocks.NamesRow("递补", next))
@@ -115,7 +136,9 @@ func (f Form) replacedOrganiserRows() blocks.Body {
 // changedOrganiserRows returns the rows of the notice of an answer to ChangeOrganisers.
 func (f Form) changedOrganiserRows(s State) (body blocks.Body) {
 	if before := s.formBefore(ChangeOrganisers).Organisers; len(before) > 0 {
-		body = blocks.Join(blocks.NamesRow("不再担任", except(before, f.Organisers)), blocks.NamesRow("递补或者补推", except(f.Organisers, before)))
+		body = blocks.Join(blocks.NamesRow("不再担任", except(before, f.Organisers)),
+			blocks.NamesRow("递补或者补推", except(f.Organisers, before)))
 	}
-	return blocks.Join(body, blocks.NamesRow("现有成员", f.Organisers), blocks.Pair("原因", s.LastOpinion(ChangeOrganisers)))
+	return blocks.Join(body, blocks.NamesRow("现有成员", f.Organisers),
+		blocks.Pair("原因", s.LastOpinion(ChangeOrganisers)))
 }

@@ -12,7 +12,8 @@ import (
 	"gongzhi/rules"
 )
 
-// documentRecord gathers from a form and its case's events what printed documents need: seats, people, places, proxies and counts.
+// documentRecord gathers from a form and its case's events what printed documents need: seats, people, places,
+// proxies and counts.
 func (i Shared) documentRecord(raw []byte, events []procedure.Event) (r electing.Record, err error) {
 	f, err := i.parse(raw)
 	if err != nil {
@@ -23,13 +24,25 @@ func (i Shared) documentRecord(raw []byte, events []procedure.Event) (r electing
 		return r, err
 	}
 	// These stages publish or change the day or the candidates of a ballot.
-	listing := []string{Final.Name, StandDown.Name, EarlyLeave.Name, Revetting.Name, MoveDay.Name, Arrange.Name, MoveNext.Name, NewDay.Name}
-	r = electing.Record{Community: f.Community, Subject: f.caseTitle(""), Figures: s.Pinned.Figures, Quota: f.quotaNote(), Day: f.Day,
-		Hours: f.Hours, Places: PlacesOf(f.Stations), Counts: s.Confirmed(listing...),
-		Counting: s.IsAnyUnfinished(Count.Name, Witnessing.Name),
-		Seats:    electing.Fact{WaitsFor: "定下选举方式和名额以后"},
-		Arranged: s.arrangement(Place, "公布投票时间和地点以后"),
-		Filed:    s.Fact(Review.Name, procedure.Agree, "街道备案以后"), FiledBy: s.DecidingUnit(Review.Name, procedure.Agree)}
+	listing := []string{
+		Final.Name, StandDown.Name, EarlyLeave.Name, Revetting.Name, MoveDay.Name, Arrange.Name, MoveNext.Name,
+		NewDay.Name,
+	}
+	r = electing.Record{
+		Community: f.Community,
+		Subject:   f.caseTitle(""),
+		Figures:   s.Pinned.Figures,
+		Quota:     f.quotaNote(),
+		Day:       f.Day,
+		Hours:     f.Hours,
+		Places:    PlacesOf(f.Stations),
+		Counts:    s.Confirmed(listing...),
+		Counting:  s.IsAnyUnfinished(Count.Name, Witnessing.Name),
+		Seats:     electing.Fact{WaitsFor: "定下选举方式和名额以后"},
+		Arranged:  s.arrangement(Place, "公布投票时间和地点以后"),
+		Filed:     s.Fact(Review.Name, procedure.Agree, "街道备案以后"),
+		FiledBy:   s.DecidingUnit(Review.Name, procedure.Agree),
+	}
 	for at, p := range r.Places {
 		r.Places[at].Voters = slices.DeleteFunc(p.Voters, f.isStruckOnPaper)
 	}
@@ -75,8 +88,8 @@ func (i Shared) documentRecord(raw []byte, events []procedure.Event) (r electing
 	return r, nil
 }
 
-// arrangement returns when Place or Proxies was published for the present election day, or else the text waitsFor. The stage may be
-// open meanwhile, for changes.
+// arrangement returns when Place or Proxies was published for the present election day, or else the text waitsFor. The
+// stage may be open meanwhile, for changes.
 func (s State) arrangement(stage procedure.Stage, waitsFor string) electing.Fact {
 	stages := []string{stage.Name}
 	if !s.recorded.Has(ArrangementsByTask) {
@@ -89,7 +102,8 @@ func (s State) arrangement(stage procedure.Stage, waitsFor string) electing.Fact
 	return electing.Fact{At: published.At}
 }
 
-// comingBallot returns the next ballot's day, or what that ballot still waits for. It returns zero if no further ballot is due.
+// comingBallot returns the next ballot's day, or what that ballot still waits for. It returns zero if no
+// further ballot is due.
 func (f Form) comingBallot(s State, counts []electing.Confirmed) electing.Coming {
 	waits := func(what string) electing.Coming { return electing.Coming{Fact: electing.Fact{WaitsFor: what}} }
 	called := s.SinceCount().LastExit(procedure.Submit, Final.Name, Arrange.Name, NewDay.Name)
@@ -100,7 +114,8 @@ func (f Form) comingBallot(s State, counts []electing.Confirmed) electing.Coming
 		return waits("另定选举日以后")
 	case len(counts) == 0 && (called.Stage == "" || s.IsAnyUnfinished(Preselection.Name, Final.Name)):
 		return waits("公布正式候选人以后")
-	case called.Stage == "" && slices.Contains([]rules.ElectionNext{rules.NextCompleted, rules.NextMayRest}, counts[len(counts)-1].Next):
+	case called.Stage == "" &&
+		slices.Contains([]rules.ElectionNext{rules.NextCompleted, rules.NextMayRest}, counts[len(counts)-1].Next):
 		return electing.Coming{}
 	case called.Stage == "" || s.IsUnfinished(Arrange.Name):
 		return waits("公布再次投票的日期以后")
@@ -126,13 +141,19 @@ func (f Form) heldUpDay(s State, counts []electing.Confirmed) calendar.Date {
 func PlacesOf(stations []Station) []electing.Place {
 	places := make([]electing.Place, len(stations))
 	for i, s := range Stations(stations) {
-		places[i] = electing.Place{Station: s, Address: stations[i].Place, Groups: stations[i].Groups, Added: stations[i].Added,
-			Voters: stations[i].Voters}
+		places[i] = electing.Place{
+			Station: s,
+			Address: stations[i].Place,
+			Groups:  stations[i].Groups,
+			Added:   stations[i].Added,
+			Voters:  stations[i].Voters,
+		}
 	}
 	return places
 }
 
-// lastPreselection returns the pre-selection that is due or was held last. Its nominees are those of the last list that was too long.
+// lastPreselection returns the pre-selection that is due or was held last. Its nominees are those of the last list
+// that was too long.
 func (s State) lastPreselection() electing.Preselection {
 	due := s.IsUnfinished(Preselection.Name)
 	if !due && !s.HasPassed(Preselection.Name) {
@@ -144,10 +165,16 @@ func (s State) lastPreselection() electing.Preselection {
 }
 
 func (p Person) forDocuments() electing.Person {
-	o := electing.Person{Name: p.Name, No: electing.RollNumber(p.No), Office: p.Office, Education: p.Education, Reason: p.Reason,
+	o := electing.Person{
+		Name:      p.Name,
+		No:        electing.RollNumber(p.No),
+		Office:    p.Office,
+		Education: p.Education,
+		Reason:    p.Reason,
 		Sex:       map[string]string{female: "女", "male": "男"}[p.Sex],
 		Party:     map[string]string{"secretary": "中共党员", "member": "中共党员", "none": "非中共党员"}[p.Party],
-		Nominator: map[Nominator]string{ByParty: "社区党组织", ByVoters: "选民联合"}[p.By]}
+		Nominator: map[Nominator]string{ByParty: "社区党组织", ByVoters: "选民联合"}[p.By],
+	}
 	if p.By == ByVoters {
 		o.Signed, o.Nominators = max(p.Signed, int64(len(p.Nominators))), p.Nominators
 	}

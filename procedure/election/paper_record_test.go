@@ -30,7 +30,12 @@ func TestPapers_WaitForTheStepThatFixesTheirContent(t *testing.T) {
 	assert.Equal(t, list("登记被提名人以后 公布正式候选人以后 公布投票时间和地点以后 街道备案以后"),
 		[]string{r.Nominated.WaitsFor, r.Coming.WaitsFor, r.Arranged.WaitsFor, r.Filed.WaitsFor})
 	r = c.listedWithReserves().papers()
-	assert.Equal(t, []any{int64(7), 10, []rules.Office{rules.Chair}, "2026-11-22"}, []any{r.Term, len(r.People), r.Preselected, r.Coming.Day.String()})
+	assert.Equal(t, []any{int64(7), 10, []rules.Office{rules.Chair}, "2026-11-22"}, []any{
+		r.Term,
+		len(r.People),
+		r.Preselected,
+		r.Coming.Day.String(),
+	})
 	assert.False(t, r.Arranged.Known())
 	r = c.submit(Place, nil).papers()
 	assert.Equal(t, []bool{true, false}, []bool{r.Arranged.Known(), r.ProxyList.Known()})
@@ -63,7 +68,9 @@ func TestStatistics_CountOnlyWhatIsSettled(t *testing.T) {
 		}
 		rows, err := reportFigures(form, done, imported)
 		require.NoError(t, err)
-		return strings.Join(slicex.Map(rows, func(r electing.Reported) string { return fmt.Sprint(r.Title, "=", r.Value) }), " ")
+		return strings.Join(slicex.Map(rows, func(r electing.Reported) string {
+			return fmt.Sprint(r.Title, "=", r.Value)
+		}), " ")
 	}
 	assert.Contains(t, report(0, Final), "正式候选人（人）=8 其中妇女=1 其中党员（已登记的）=2 候选人见面会= 投票站（个）= ")
 	assert.Contains(t, report(0, Place), "投票站（个）=2 流动票箱（个）=1 委托投票（人）= ")
@@ -107,7 +114,11 @@ func TestResultNotice_SaysWhyAWinnerHasLostTheSeat(t *testing.T) {
 		{electing.Tally{Barred: list("男")}, "有误，撤销以后"},
 		{electing.Tally{Women: list("旧"), Barred: list("旧")}, "有误，撤销以后"},
 	} {
-		assert.Contains(t, Form{}.explainLostSeat("甲", &electing.Tally{Result: seated, Barred: list("旧")}, electing.Count{Tally: &tc.now}), tc.want)
+		assert.Contains(t,
+			Form{}.explainLostSeat("甲", &electing.Tally{Result: seated, Barred: list("旧")},
+				electing.Count{Tally: &tc.now}),
+			tc.want,
+		)
 	}
 }
 
@@ -146,9 +157,26 @@ func TestFurtherBallot_ItsNoticesSayWhatIsOpenAndWhyItsDayHasMoved(t *testing.T)
 
 func TestPapers_DescribeANomineeInWords(t *testing.T) {
 	t.Parallel()
-	p := Person{Name: "甲", No: "7", Sex: female, Party: "none", Born: "1978-05", By: ByVoters, Signed: 1, Nominators: list("乙 丙")}
-	assert.Equal(t, electing.Person{Name: "甲", No: "00007", Sex: "女", Party: "非中共党员", Born: "1978年5月", Nominator: "选民联合", Signed: 2,
-		Nominators: list("乙 丙")}, p.forDocuments())
+	p := Person{
+		Name:       "甲",
+		No:         "7",
+		Sex:        female,
+		Party:      "none",
+		Born:       "1978-05",
+		By:         ByVoters,
+		Signed:     1,
+		Nominators: list("乙 丙"),
+	}
+	assert.Equal(t, electing.Person{
+		Name:       "甲",
+		No:         "00007",
+		Sex:        "女",
+		Party:      "非中共党员",
+		Born:       "1978年5月",
+		Nominator:  "选民联合",
+		Signed:     2,
+		Nominators: list("乙 丙"),
+	}, p.forDocuments())
 	p.By = ByParty
 	assert.Zero(t, p.forDocuments().Signed)
 }

@@ -25,8 +25,18 @@ func (f Facts) NoticeAfterCount(what string, counted procedure.Counted) procedur
 		p.By = "committee"
 	}
 	no, filled := f.noticeNumber(p), f.fillPlaceholders(p.Text, f.resultText(counted))
-	posted := procedure.Posted{What: what, Title: f.Title + "：" + p.Title, Series: f.Title + "公告", No: no, Subject: p.Title,
-		Signed: f.issuer(p.By), Text: filled.Text, Missing: filled.Missing, Objections: f.objectionDeadline(what), Local: p.Local}
+	posted := procedure.Posted{
+		What:       what,
+		Title:      f.Title + "：" + p.Title,
+		Series:     f.Title + "公告",
+		No:         no,
+		Subject:    p.Title,
+		Signed:     f.issuer(p.By),
+		Text:       filled.Text,
+		Missing:    filled.Missing,
+		Objections: f.objectionDeadline(what),
+		Local:      p.Local,
+	}
 	if no != "" {
 		posted.Title = fmt.Sprintf("%s第 %s 号：%s", posted.Series, no, p.Title)
 	}
@@ -36,24 +46,28 @@ func (f Facts) NoticeAfterCount(what string, counted procedure.Counted) procedur
 	return posted
 }
 
-// AmendmentNotice returns the notice of CorrectRoll, AddMobileVoters, ChangeOrganisers or Disqualify, and false for any other stage.
+// AmendmentNotice returns the notice of CorrectRoll, AddMobileVoters, ChangeOrganisers or Disqualify, and false
+// for any other stage.
 func (f Facts) AmendmentNotice(stage string) (procedure.Posted, bool) {
 	switch stage {
 	case CorrectRoll.Name:
-		notice := f.Heading().organisersNotice(NoticeRollChanged, "选民名单补充更正公告", fmt.Sprintf("经核实，选民名单有更正，更正后共 %d 人。", f.Voters))
+		notice := f.Heading().organisersNotice(NoticeRollChanged, "选民名单补充更正公告",
+			fmt.Sprintf("经核实，选民名单有更正，更正后共 %d 人。", f.Voters))
 		notice.Local = true
 		return notice, true
 	case AddMobileVoters.Name:
 		return f.mobileSupplement(), true
 	case ChangeOrganisers.Name:
-		return f.Heading().organisersNotice(NoticeOrganisers, "选举委员会成员变动公告", "居民选举委员会的成员变动如下，现有成员的第一位是主任："), true
+		return f.Heading().organisersNotice(NoticeOrganisers, "选举委员会成员变动公告",
+			"居民选举委员会的成员变动如下，现有成员的第一位是主任："), true
 	case Disqualify.Name:
 		return f.disqualificationNotice(), true
 	}
 	return procedure.Posted{}, false
 }
 
-// redraftNotice returns the published notice as it reads with these facts. If they do not call for it, its text withdraws it.
+// redraftNotice returns the published notice as it reads with these facts. If they do not call for it, its
+// text withdraws it.
 func (f Facts) redraftNotice(notice procedure.Posted) procedure.Posted {
 	if notice.What == NoticeMobileAdded {
 		return f.mobileSupplement()
@@ -88,11 +102,14 @@ func (f Facts) redraftNotice(notice procedure.Posted) procedure.Posted {
 // issuer returns the name of the body that signs a notice. by is "street", "outgoing" or "committee".
 func (f Facts) issuer(by string) string {
 	return map[string]string{
-		"street": f.Street + "换届选举工作指导小组", "outgoing": f.Name + "居民委员会", "committee": f.Name + "居民选举委员会",
+		"street":    f.Street + "换届选举工作指导小组",
+		"outgoing":  f.Name + "居民委员会",
+		"committee": f.Name + "居民选举委员会",
 	}[by]
 }
 
-// objectionDeadline returns the last day for objections to the notice with the code what, or "" if that notice invites none.
+// objectionDeadline returns the last day for objections to the notice with the code what, or "" if that
+// notice invites none.
 func (f Facts) objectionDeadline(what string) string {
 	if what == NoticeRoll {
 		return f.Days["objection"].String()
@@ -100,7 +117,8 @@ func (f Facts) objectionDeadline(what string) string {
 	return ""
 }
 
-// fillPlaceholders returns a notice with only Text and Missing set: the template text filled in from the facts and result.
+// fillPlaceholders returns a notice with only Text and Missing set: the template text filled in from the
+// facts and result.
 func (f Facts) fillPlaceholders(text, result string) procedure.Posted {
 	day := func(key string) string { return f.Days[key].Long() }
 	corrected := ""
@@ -112,12 +130,26 @@ func (f Facts) fillPlaceholders(text, result string) procedure.Posted {
 		residence = fmt.Sprintf("在本社区居住 %d 个月以上", f.Residence)
 	}
 	values := map[string]string{
-		"社区": f.Name, "届": formatNumber(f.Term), "选举日": f.Day.Long(), "推选机构": f.Chooser.Name(),
-		"登记开始": day("registration_from"), "登记截止": day("registration_to"), "申诉截止": day("objection"),
-		"提名开始": day("nomination_from"), "提名截止": day("nomination_to"), "选举方式": f.Mode.Label(),
-		"名额": f.formatSeats(), "选民": formatNumber(f.Voters), "正式候选人日": day(Final.Name),
-		"再次投票日": f.Next.Long(), "投票结果": result, "预选日": day(Preselection.Name), "居民代表": formatNumber(f.Delegates),
-		"代表人数": formatHeadcountWithWomen(f.Chosen, f.Women), "流动票箱": formatNumber(int64(f.Mobile)), "居住条件": residence,
+		"社区":     f.Name,
+		"届":      formatNumber(f.Term),
+		"选举日":    f.Day.Long(),
+		"推选机构":   f.Chooser.Name(),
+		"登记开始":   day("registration_from"),
+		"登记截止":   day("registration_to"),
+		"申诉截止":   day("objection"),
+		"提名开始":   day("nomination_from"),
+		"提名截止":   day("nomination_to"),
+		"选举方式":   f.Mode.Label(),
+		"名额":     f.formatSeats(),
+		"选民":     formatNumber(f.Voters),
+		"正式候选人日": day(Final.Name),
+		"再次投票日":  f.Next.Long(),
+		"投票结果":   result,
+		"预选日":    day(Preselection.Name),
+		"居民代表":   formatNumber(f.Delegates),
+		"代表人数":   formatHeadcountWithWomen(f.Chosen, f.Women),
+		"流动票箱":   formatNumber(int64(f.Mobile)),
+		"居住条件":   residence,
 	}
 	values["会期"], values["会场"] = "决定", "时间和地点如下："
 	if f.Has(MeetingNoticeWithoutPlace) {
@@ -130,7 +162,8 @@ func (f Facts) fillPlaceholders(text, result string) procedure.Posted {
 	if f.DualVoidsAll {
 		twice = "把同一人选为两个职务的，整张选票无效。"
 	}
-	text = strings.NewReplacer("{更正后}", corrected, "{多选}", overmarked, "{一人两职}", twice).Replace(text) // clauses, which may be absent
+	// clauses, which may be absent
+	text = strings.NewReplacer("{更正后}", corrected, "{多选}", overmarked, "{一人两职}", twice).Replace(text)
 	return procedure.Posted{Text: text}.Fill(func(name string) string { return values[name] })
 }
 
@@ -156,7 +189,8 @@ func (f Facts) resultText(c procedure.Counted) string {
 	if c.Ballot > 1 {
 		subject += fmt.Sprintf("第 %d 次投票", c.Ballot)
 	}
-	text := fmt.Sprintf("%s的结果公布如下。名单上有 %d 人，发出选票 %d 张，收回 %d 张", subject, c.Voters, c.Issued, c.Returned)
+	text := fmt.Sprintf("%s的结果公布如下。名单上有 %d 人，发出选票 %d 张，收回 %d 张",
+		subject, c.Voters, c.Issued, c.Returned)
 	if c.State != rules.ElectionValid { // the body says why, and what follows
 		return text + "。"
 	}

@@ -21,7 +21,15 @@ func TestNotices_NameOnlyTheOfficesWithSeats(t *testing.T) {
 func TestResultText_CallsOnlyAValidBallotValid(t *testing.T) {
 	t.Parallel()
 	f := Facts{Name: "槐荫社区", Partial: true, Reworded: true}
-	count := procedure.Counted{Ballot: 2, State: rules.ElectionValid, Voters: 200, Issued: 160, Returned: 158, Seats: 1, Filled: 1}
+	count := procedure.Counted{
+		Ballot:   2,
+		State:    rules.ElectionValid,
+		Voters:   200,
+		Issued:   160,
+		Returned: 158,
+		Seats:    1,
+		Filled:   1,
+	}
 	require.Equal(t, "槐荫社区居民委员会补选第 2 次投票的结果公布如下。名单上有 200 人，发出选票 160 张，收回 158 张，选举有效。应选 1 人，当选 1 人。",
 		f.resultText(count))
 
@@ -32,7 +40,15 @@ func TestResultText_CallsOnlyAValidBallotValid(t *testing.T) {
 func TestResultNotice_IsRedraftedFromItsCountNotFromItsWords(t *testing.T) {
 	t.Parallel()
 	f := Facts{Name: "槐荫社区", Term: 7, Reworded: true}
-	count := procedure.Counted{Ballot: 1, State: rules.ElectionValid, Voters: 90, Issued: 80, Returned: 79, Seats: 5, Filled: 5}
+	count := procedure.Counted{
+		Ballot:   1,
+		State:    rules.ElectionValid,
+		Voters:   90,
+		Issued:   80,
+		Returned: 79,
+		Seats:    5,
+		Filled:   5,
+	}
 	published := f.NoticeAfterCount(NoticeResult, count)
 	f.Term = 8
 	want := "槐荫社区第 8 届居民委员会选举的结果公布如下。名单上有 90 人，发出选票 80 张，收回 79 张，选举有效。应选 5 人，当选 5 人。"

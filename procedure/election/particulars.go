@@ -14,7 +14,8 @@ func (ch *checker) checkParticulars(p Person) {
 		if err != nil || born.Year() < 1900 {
 			ch.Block("election.born", "people", "%s的出生年月请写作 1978-05", p.Name)
 		} else if !ch.form.Day.IsZero() && born.AddDate(adult, 0, 0).Format(time.DateOnly) > ch.form.Day.String() {
-			ch.Block("election.born", "people", "%s到选举日不满 %d 周岁，不能被提名（%s第十六条）", p.Name, adult, electing.LawCommittee)
+			ch.Block("election.born", "people", "%s到选举日不满 %d 周岁，不能被提名（%s第十六条）",
+				p.Name, adult, electing.LawCommittee)
 		}
 	}
 	for i, name := range p.Nominators {
@@ -23,6 +24,7 @@ func (ch *checker) checkParticulars(p Person) {
 		}
 	}
 	if n := int64(len(p.Nominators)); n > 0 && (p.By != ByVoters || n != p.Signed) {
-		ch.Block("election.nominators", "people", "%s列出了 %d 位联名的选民：由谁提名应是选民联合，联名人数应是 %[2]d", p.Name, n)
+		ch.Block("election.nominators", "people", "%s列出了 %d 位联名的选民：由谁提名应是选民联合，联名人数应是 %[2]d",
+			p.Name, n)
 	}
 }

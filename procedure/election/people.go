@@ -21,7 +21,8 @@ var candidatesRecuse = procedure.RecusalRule{Excludes: []procedure.PartyKind{Can
 // communityRecuses marks the stages in which the street judges the election, or the outgoing committee.
 var communityRecuses = procedure.RecusalRule{Excludes: []procedure.PartyKind{Candidate, procedure.Electing}}
 
-// listParties decodes a form and returns the parties to the case, who are recused: the nominees and the electing community.
+// listParties decodes a form and returns the parties to the case, who are recused: the nominees and the
+// electing community.
 func (i Shared) listParties(_ context.Context, raw []byte) ([]procedure.Party, error) {
 	f, err := i.parse(raw)
 	return f.Parties(), err
@@ -31,13 +32,18 @@ func (i Shared) listParties(_ context.Context, raw []byte) ([]procedure.Party, e
 func (f Form) Parties() []procedure.Party {
 	parties := make([]procedure.Party, len(f.People))
 	for i, p := range f.People {
-		parties[i] = procedure.Party{Kind: Candidate, Name: p.typedName(), Unit: f.Community, Why: "是本次选举的候选人（" + electing.LawCommittee + "第十五条）"}
+		parties[i] = procedure.Party{
+			Kind: Candidate,
+			Name: p.typedName(),
+			Unit: f.Community,
+			Why:  "是本次选举的候选人（" + electing.LawCommittee + "第十五条）",
+		}
 	}
 	return append(parties, procedure.ElectingIn(f.Community)...)
 }
 
-// Normalize saves f.People in f.entered, adds roll numbers to namesakes, adds the dead to f.Withdrawn, and drops the withdrawn and
-// the disqualified from f.People.
+// Normalize saves f.People in f.entered, adds roll numbers to namesakes, adds the dead to f.Withdrawn, and drops the
+// withdrawn and the disqualified from f.People.
 func (f *Form) Normalize() {
 	typed := slices.Clone(f.People)
 	f.entered, f.Withdrawn = typed, slices.Concat(f.Withdrawn, except(f.Died, f.Withdrawn))
@@ -49,7 +55,9 @@ func (f *Form) Normalize() {
 			f.People[i].Name, f.People[i].Typed = electing.WithRollNumber(p.Name, no), p.Name
 		}
 	}
-	f.People = slices.DeleteFunc(f.People, func(p Person) bool { return p.isAmong(f.Withdrawn) || p.isAmong(f.Disqualified) })
+	f.People = slices.DeleteFunc(f.People, func(p Person) bool {
+		return p.isAmong(f.Withdrawn) || p.isAmong(f.Disqualified)
+	})
 }
 
 // typedName returns the name as it was entered, without the number that tells namesakes apart.
@@ -63,7 +71,8 @@ func (p Person) isAmong(names []string) bool {
 // matches reports whether name is p's name. If both no and p.No are set, these roll numbers must be equal too.
 func (p Person) matches(name, no string) bool {
 	if p.No != "" && no != "" {
-		return electing.RollNumber(p.No) == electing.RollNumber(no) && identity.BareName(p.typedName()) == identity.BareName(name)
+		return electing.RollNumber(p.No) == electing.RollNumber(no) &&
+			identity.BareName(p.typedName()) == identity.BareName(name)
 	}
 	return identity.SameName(p.typedName(), name) || identity.SameName(p.Name, name)
 }
@@ -78,7 +87,8 @@ func (f Form) isNominee(name, no string) bool {
 	return slices.ContainsFunc(f.People, func(p Person) bool { return p.matches(name, no) })
 }
 
-// declaredRelativeOf returns the name of the close relative whom p has declared, if that person is a nominee or sitting member, or "".
+// declaredRelativeOf returns the name of the close relative whom p has declared, if that person is a nominee or
+// sitting member, or "".
 func (f Form) declaredRelativeOf(p Person) string {
 	for _, o := range f.People {
 		if o.Name != p.Name && o.isAmong([]string{p.Relative}) {
@@ -91,8 +101,8 @@ func (f Form) declaredRelativeOf(p Person) string {
 // rowField returns the field name for a finding about one row of a list. The console shows the finding at that row.
 func rowField(list string, i int) string { return list + "." + strconv.Itoa(i) }
 
-// personField returns the field name for a finding about nominee i. It names the whole list if Normalize may have removed
-// people, because the indexes then differ from those of the submitted form.
+// personField returns the field name for a finding about nominee i. It names the whole list if Normalize may have
+// removed people, because the indexes then differ from those of the submitted form.
 func (f Form) personField(i int) string {
 	if len(f.Withdrawn)+len(f.Disqualified) > 0 {
 		return "people"

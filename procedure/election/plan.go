@@ -18,9 +18,11 @@ type Draft struct {
 	// Chosen are days that people have chosen, or on which a milestone was reached, by its key. They stay when the
 	// election day moves.
 	Chosen map[string]calendar.Date `json:"chosen,omitempty"`
-	// RollFor is the election day for which the roll of voters was published, when the election has been postponed since.
+	// RollFor is the election day for which the roll of voters was published, when the election has
+	// been postponed since.
 	RollFor calendar.Date `json:"roll_for,omitzero"`
-	// RollTypedOn is the day on which the roll was published here, if it was posted on paper before. Objections count from that day.
+	// RollTypedOn is the day on which the roll was published here, if it was posted on paper before. Objections
+	// count from that day.
 	RollTypedOn calendar.Date `json:"-"`
 	// LastBallot is the day of a further ballot. The new committee then exists from that day, and the milestones after
 	// the vote count from it.
@@ -33,7 +35,8 @@ type Draft struct {
 	DayOpen bool `json:"-"`
 	// VetsLate is true once the street's head has answered LateVetting.
 	VetsLate bool `json:"-"`
-	// Partial plans a by-election (补选): from the nominations to the second ballot, or from the registration on when it has a roll of its own.
+	// Partial plans a by-election (补选): from the nominations to the second ballot, or from the registration on when
+	// it has a roll of its own.
 	Partial  bool `json:"partial,omitempty"`
 	Enrolled bool `json:"enrolled,omitempty"`
 }
@@ -44,9 +47,9 @@ type (
 	Plan      = procedure.DayPlan
 )
 
-// MakePlan computes an election's schedule from its day, with the figures of pack (for a running case, use Pack.WithValues).
-// It returns an error for an invalid day, for a chosen day of an unknown or computed milestone, and for a missing
-// figure.
+// MakePlan computes an election's schedule from its day, with the figures of pack (for a running case, use
+// Pack.WithValues). It returns an error for an invalid day, for a chosen day of an unknown or computed milestone, and
+// for a missing figure.
 func MakePlan(cal *calendar.Calendar, d Draft, pack rules.Pack) (Plan, error) {
 	if !isPlannable(d.Day) || (!d.RollFor.IsZero() && !isPlannable(d.RollFor)) {
 		return Plan{}, procedure.Errorf(procedure.Invalid, "election.day", "选举日无效：请选择一个真实存在的日期。")
@@ -58,8 +61,10 @@ func MakePlan(cal *calendar.Calendar, d Draft, pack rules.Pack) (Plan, error) {
 		k.at[r.key] = i
 	}
 	for key, day := range d.Chosen {
-		if i, known := k.at[key]; (known && !k.rows[i].isChoosable()) || (!known && key != RollAgain) || !isPlannable(day) {
-			return Plan{}, procedure.Errorf(procedure.Invalid, "election.step", "“%.40s”这一天不能选择，或者日期无效。", key)
+		if i, known := k.at[key]; (known && !k.rows[i].isChoosable()) || (!known && key != RollAgain) ||
+			!isPlannable(day) {
+			return Plan{}, procedure.Errorf(procedure.Invalid, "election.step", "“%.40s”这一天不能选择，或者日期无效。",
+				key)
 		}
 	}
 	for i := len(k.rows) - 1; i >= 0; i-- { // each milestone looks at the one that follows it

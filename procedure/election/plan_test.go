@@ -59,25 +59,47 @@ func TestCalendars(t *testing.T) {
 	t.Parallel()
 	type line struct{ key, autumn, spring string }
 	days := []line{
-		{key: "programme", autumn: "2026-09-23", spring: "2027-01-20"}, {key: "audit", autumn: "2026-10-08", spring: "2027-02-02"}, {key: "meeting_notice", autumn: "2026-09-30", spring: "2027-01-22"},
-		{key: "committee", autumn: "2026-10-13", spring: "2027-02-03"}, {key: "method", autumn: "2026-10-16", spring: "2027-02-04"},
-		{key: "registration_from", autumn: "2026-10-18", spring: "2027-02-14"}, {key: "registration_to", autumn: "2026-10-27", spring: "2027-02-23"},
-		{key: "roll", autumn: "2026-10-28", spring: "2027-02-24"}, {key: "objection", autumn: "2026-11-02", spring: "2027-03-01"}, {key: "decision", autumn: "2026-11-05", spring: "2027-03-04"},
-		{key: "nomination_from", autumn: "2026-10-29", spring: "2027-02-25"}, {key: "nomination_to", autumn: "2026-11-01", spring: "2027-02-28"},
-		{key: "vetting", autumn: "2026-11-06", spring: "2027-03-05"}, {key: "nominees", autumn: "2026-11-06", spring: "2027-03-05"}, {key: "preselection", autumn: "2026-11-13", spring: "2027-03-12"},
-		{key: "final", autumn: "2026-11-16", spring: "2027-03-15"}, {key: "place", autumn: "2026-11-17", spring: "2027-03-16"}, {key: "proxies", autumn: "2026-11-19", spring: "2027-03-18"},
-		{key: "candidates_meeting", autumn: "2026-11-20", spring: "2027-03-19"}, {key: "vote", autumn: "2026-11-22", spring: "2027-03-21"},
-		{key: "second_ballot", autumn: "2026-12-02", spring: "2027-03-31"}, {key: "handover", autumn: "2026-12-02", spring: "2027-03-31"}, {key: "leaders", autumn: "2026-12-07", spring: "2027-04-06"},
+		{key: "programme", autumn: "2026-09-23", spring: "2027-01-20"},
+		{key: "audit", autumn: "2026-10-08", spring: "2027-02-02"},
+		{key: "meeting_notice", autumn: "2026-09-30", spring: "2027-01-22"},
+		{key: "committee", autumn: "2026-10-13", spring: "2027-02-03"},
+		{key: "method", autumn: "2026-10-16", spring: "2027-02-04"},
+		{key: "registration_from", autumn: "2026-10-18", spring: "2027-02-14"},
+		{key: "registration_to", autumn: "2026-10-27", spring: "2027-02-23"},
+		{key: "roll", autumn: "2026-10-28", spring: "2027-02-24"},
+		{key: "objection", autumn: "2026-11-02", spring: "2027-03-01"},
+		{key: "decision", autumn: "2026-11-05", spring: "2027-03-04"},
+		{key: "nomination_from", autumn: "2026-10-29", spring: "2027-02-25"},
+		{key: "nomination_to", autumn: "2026-11-01", spring: "2027-02-28"},
+		{key: "vetting", autumn: "2026-11-06", spring: "2027-03-05"},
+		{key: "nominees", autumn: "2026-11-06", spring: "2027-03-05"},
+		{key: "preselection", autumn: "2026-11-13", spring: "2027-03-12"},
+		{key: "final", autumn: "2026-11-16", spring: "2027-03-15"},
+		{key: "place", autumn: "2026-11-17", spring: "2027-03-16"},
+		{key: "proxies", autumn: "2026-11-19", spring: "2027-03-18"},
+		{key: "candidates_meeting", autumn: "2026-11-20", spring: "2027-03-19"},
+		{key: "vote", autumn: "2026-11-22", spring: "2027-03-21"},
+		{key: "second_ballot", autumn: "2026-12-02", spring: "2027-03-31"},
+		{key: "handover", autumn: "2026-12-02", spring: "2027-03-31"},
+		{key: "leaders", autumn: "2026-12-07", spring: "2027-04-06"},
 	}
 	limits := []line{
-		{key: "meeting_notice", autumn: "2026-10-03", spring: "2027-01-24"}, {key: "roll", autumn: "2026-11-02", spring: "2027-03-01"}, {key: "nominees", autumn: "2026-11-07", spring: "2027-03-06"},
-		{key: "final", autumn: "2026-11-17", spring: "2027-03-16"}, {key: "place", autumn: "2026-11-17", spring: "2027-03-16"}, {key: "proxies", autumn: "2026-11-21", spring: "2027-03-20"},
+		{key: "meeting_notice", autumn: "2026-10-03", spring: "2027-01-24"},
+		{key: "roll", autumn: "2026-11-02", spring: "2027-03-01"},
+		{key: "nominees", autumn: "2026-11-07", spring: "2027-03-06"},
+		{key: "final", autumn: "2026-11-17", spring: "2027-03-16"},
+		{key: "place", autumn: "2026-11-17", spring: "2027-03-16"},
+		{key: "proxies", autumn: "2026-11-21", spring: "2027-03-20"},
 		{key: "second_ballot", autumn: "2026-12-02", spring: "2027-03-31"},
 	}
 	autumn, spring := plan(t, Draft{Day: day(t, "2026-11-22")}), plan(t, Draft{Day: day(t, "2027-03-21")})
 	require.Len(t, autumn.Steps, len(days))
 	for i, d := range days {
-		require.Equal(t, [3]string{d.key, d.autumn, d.spring}, [3]string{autumn.Steps[i].Key, autumn.Steps[i].Day.String(), spring.Steps[i].Day.String()})
+		require.Equal(t, [3]string{d.key, d.autumn, d.spring}, [3]string{
+			autumn.Steps[i].Key,
+			autumn.Steps[i].Day.String(),
+			spring.Steps[i].Day.String(),
+		})
 		require.NotEmpty(t, autumn.Steps[i].Basis.Text, d.key)
 		require.False(t, autumn.Steps[i].Provisional || spring.Steps[i].Provisional)
 	}
@@ -87,7 +109,10 @@ func TestCalendars(t *testing.T) {
 		require.Equal(t, d, line{d.key, one.Latest.String(), two.Latest.String()})
 	}
 	require.Empty(t, found(autumn))
-	require.Equal(t, []string{"warn election.crowded committee", "warn election.crowded audit"}, found(spring), "three acts before the break: begin earlier")
+	require.Equal(t, []string{
+		"warn election.crowded committee",
+		"warn election.crowded audit",
+	}, found(spring), "three acts before the break: begin earlier")
 
 	leaders, _ := spring.Step("leaders")
 	require.Equal(t, []string{"2027-04-05", "2027-04-02"}, []string{leaders.Counted.String(), leaders.Safe.String()})
@@ -100,8 +125,14 @@ func TestCalendars(t *testing.T) {
 // TestRollOnTheLastDay: legal, but complaints are open when the nominees are published.
 func TestRollOnTheLastDay(t *testing.T) {
 	t.Parallel()
-	for _, tc := range [][4]string{{"2026-11-22", "2026-11-02", "2026-11-09", "2026-11-12"}, {"2027-03-21", "2027-03-01", "2027-03-08", "2027-03-11"}} {
-		p := plan(t, Draft{Day: day(t, tc[0]), Chosen: days(t, rollKey, tc[1], "nomination_from", tc[1], "nomination_to", tc[1])})
+	for _, tc := range [][4]string{
+		{"2026-11-22", "2026-11-02", "2026-11-09", "2026-11-12"},
+		{"2027-03-21", "2027-03-01", "2027-03-08", "2027-03-11"},
+	} {
+		p := plan(t, Draft{
+			Day:    day(t, tc[0]),
+			Chosen: days(t, rollKey, tc[1], "nomination_from", tc[1], "nomination_to", tc[1]),
+		})
 		objection, _ := p.Step("objection")
 		decision, _ := p.Step("decision")
 		require.Equal(t, tc[2:], []string{objection.Day.String(), decision.Day.String()})
@@ -117,23 +148,125 @@ func TestFindings(t *testing.T) {
 		key, last, beyond string
 		finding, says     string
 	}{
-		"roll":           {key: "roll", last: "2026-11-02", beyond: "2026-11-03", finding: "block election.late roll", says: "城市居民委员会组织法（2025年修订）第十七条"},
-		"nominees":       {key: "nominees", last: "2026-11-07", beyond: "2026-11-08", finding: "block election.late nominees", says: "四川省城市居民委员会选举条例第二十一条"},
-		"final":          {key: "final", last: "2026-11-17", beyond: "2026-11-18", finding: "block election.late final", says: "四川省城市居民委员会选举条例第二十二条"},
-		"place":          {key: "place", last: "2026-11-17", beyond: "2026-11-18", finding: "block election.late place", says: "四川省城市居民委员会选举条例第二十五条"},
-		"proxies":        {key: "proxies", last: "2026-11-21", beyond: "2026-11-22", finding: "block election.late proxies", says: "四川省城市居民委员会选举条例第二十八条"},
-		"meeting":        {key: "candidates_meeting", last: "2026-11-21", beyond: "2026-11-22", finding: "block election.order candidates_meeting", says: "城市居民委员会组织法（2025年修订）第十八条"},
-		"second ballot":  {key: "second_ballot", last: "2026-12-02", beyond: "2026-12-03", finding: "block election.late second_ballot", says: "四川省城市居民委员会选举条例第三十五条"},
-		"handover":       {key: "handover", last: "2026-12-02", beyond: "2026-12-03", finding: "block election.late handover", says: "城市居民委员会组织法（2025年修订）第二十五条"},
-		"leaders":        {key: "leaders", last: "2026-12-07", beyond: "2026-12-08", finding: "block election.late leaders", says: "四川省城市居民委员会选举条例第三十八条"},
-		"meeting notice": {key: "meeting_notice", last: "2026-10-03", beyond: "2026-10-04", finding: "warn election.late meeting_notice", says: "城市居民委员会组织法（2025年修订）第二十六条"},
-		"audit":          {key: "audit", last: "2026-10-12", beyond: "2026-10-13", finding: "block election.order audit", says: "四川省城市居民委员会选举条例第十一条"},
-		"method":         {key: "method", last: "2026-10-17", beyond: "2026-10-18", finding: "block election.order method", says: "四川省城市居民委员会选举条例第十三条"},
-		"preselection":   {key: "preselection", last: "2026-11-15", beyond: "2026-11-16", finding: "block election.order preselection", says: "四川省城市居民委员会选举条例第二十二条"},
-		"vetting":        {key: "vetting", last: "2026-11-06", beyond: "2026-11-07", finding: "warn election.order vetting", says: "公布被提名人名单"},
-		"nomination":     {key: "nomination_to", last: "2026-11-05", beyond: "2026-11-06", finding: "warn election.order nomination_to", says: "资格审查结束"},
-		"after the vote": {key: "vetting", last: "2026-11-06", beyond: "2026-11-22", finding: "block election.order vetting", says: "选举日以前"},
-		"off a day off":  {key: "programme", last: "2026-09-24", beyond: "2026-09-25", finding: "warn election.day_off programme", says: "中秋节放假"},
+		"roll": {
+			key:     "roll",
+			last:    "2026-11-02",
+			beyond:  "2026-11-03",
+			finding: "block election.late roll",
+			says:    "城市居民委员会组织法（2025年修订）第十七条",
+		},
+		"nominees": {
+			key:     "nominees",
+			last:    "2026-11-07",
+			beyond:  "2026-11-08",
+			finding: "block election.late nominees",
+			says:    "四川省城市居民委员会选举条例第二十一条",
+		},
+		"final": {
+			key:     "final",
+			last:    "2026-11-17",
+			beyond:  "2026-11-18",
+			finding: "block election.late final",
+			says:    "四川省城市居民委员会选举条例第二十二条",
+		},
+		"place": {
+			key:     "place",
+			last:    "2026-11-17",
+			beyond:  "2026-11-18",
+			finding: "block election.late place",
+			says:    "四川省城市居民委员会选举条例第二十五条",
+		},
+		"proxies": {
+			key:     "proxies",
+			last:    "2026-11-21",
+			beyond:  "2026-11-22",
+			finding: "block election.late proxies",
+			says:    "四川省城市居民委员会选举条例第二十八条",
+		},
+		"meeting": {
+			key:     "candidates_meeting",
+			last:    "2026-11-21",
+			beyond:  "2026-11-22",
+			finding: "block election.order candidates_meeting",
+			says:    "城市居民委员会组织法（2025年修订）第十八条",
+		},
+		"second ballot": {
+			key:     "second_ballot",
+			last:    "2026-12-02",
+			beyond:  "2026-12-03",
+			finding: "block election.late second_ballot",
+			says:    "四川省城市居民委员会选举条例第三十五条",
+		},
+		"handover": {
+			key:     "handover",
+			last:    "2026-12-02",
+			beyond:  "2026-12-03",
+			finding: "block election.late handover",
+			says:    "城市居民委员会组织法（2025年修订）第二十五条",
+		},
+		"leaders": {
+			key:     "leaders",
+			last:    "2026-12-07",
+			beyond:  "2026-12-08",
+			finding: "block election.late leaders",
+			says:    "四川省城市居民委员会选举条例第三十八条",
+		},
+		"meeting notice": {
+			key:     "meeting_notice",
+			last:    "2026-10-03",
+			beyond:  "2026-10-04",
+			finding: "warn election.late meeting_notice",
+			says:    "城市居民委员会组织法（2025年修订）第二十六条",
+		},
+		"audit": {
+			key:     "audit",
+			last:    "2026-10-12",
+			beyond:  "2026-10-13",
+			finding: "block election.order audit",
+			says:    "四川省城市居民委员会选举条例第十一条",
+		},
+		"method": {
+			key:     "method",
+			last:    "2026-10-17",
+			beyond:  "2026-10-18",
+			finding: "block election.order method",
+			says:    "四川省城市居民委员会选举条例第十三条",
+		},
+		"preselection": {
+			key:     "preselection",
+			last:    "2026-11-15",
+			beyond:  "2026-11-16",
+			finding: "block election.order preselection",
+			says:    "四川省城市居民委员会选举条例第二十二条",
+		},
+		"vetting": {
+			key:     "vetting",
+			last:    "2026-11-06",
+			beyond:  "2026-11-07",
+			finding: "warn election.order vetting",
+			says:    "公布被提名人名单",
+		},
+		"nomination": {
+			key:     "nomination_to",
+			last:    "2026-11-05",
+			beyond:  "2026-11-06",
+			finding: "warn election.order nomination_to",
+			says:    "资格审查结束",
+		},
+		"after the vote": {
+			key:     "vetting",
+			last:    "2026-11-06",
+			beyond:  "2026-11-22",
+			finding: "block election.order vetting",
+			says:    "选举日以前",
+		},
+		"off a day off": {
+			key:     "programme",
+			last:    "2026-09-24",
+			beyond:  "2026-09-25",
+			finding: "warn election.day_off programme",
+			says:    "中秋节放假",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -152,7 +285,8 @@ func TestFindings(t *testing.T) {
 	}
 }
 
-// TestPostponed: a roll holds for thirty days more. Beyond them it is verified and published again, and can be objected to again.
+// TestPostponed: a roll holds for thirty days more. Beyond them it is verified and published again, and can be
+// objected to again.
 func TestPostponed(t *testing.T) {
 	t.Parallel()
 	first := day(t, "2026-11-22")
@@ -218,9 +352,13 @@ func move(t *testing.T, moves []procedure.DayMove, key string) procedure.DayMove
 func TestToday(t *testing.T) {
 	t.Parallel()
 	at := func(today string) []string {
-		return found(plan(t, Draft{Day: day(t, "2026-11-22"), Today: day(t, today), Chosen: days(t,
-			"programme", "2026-09-23", "audit", "2026-10-08", "meeting_notice", "2026-09-30", "committee", "2026-10-13", "method", "2026-10-16",
-			"registration_from", "2026-10-18", "registration_to", "2026-10-27")}))
+		return found(plan(t, Draft{
+			Day:   day(t, "2026-11-22"),
+			Today: day(t, today),
+			Chosen: days(t, "programme", "2026-09-23", "audit", "2026-10-08", "meeting_notice", "2026-09-30",
+				"committee", "2026-10-13", "method", "2026-10-16", "registration_from", "2026-10-18", "registration_to",
+				"2026-10-27"),
+		}))
 	}
 	require.Empty(t, at("2026-10-28"))
 	require.Equal(t, []string{"warn election.passed roll"}, at("2026-10-29"))
@@ -236,7 +374,10 @@ func TestYears(t *testing.T) {
 	p := plan(t, Draft{Day: day(t, "2027-03-21"), Today: day(t, "2026-10-28"), Chosen: days(t, "final", "2027-03-17")})
 	i := slices.IndexFunc(p.Findings, func(f procedure.Finding) bool { return f.Code == "election.late" })
 	require.Contains(t, p.Findings[i].Message, "最迟2027年3月16日（周二）")
-	last := Check(Form{Day: day(t, "2026-12-28"), Next: day(t, "2027-01-20")}, Arrange.Name, map[string]int64{"second_ballot": 10}, day(t, "2026-12-29"))
+	last := Check(Form{
+		Day:  day(t, "2026-12-28"),
+		Next: day(t, "2027-01-20"),
+	}, Arrange.Name, map[string]int64{"second_ballot": 10}, day(t, "2026-12-29"))
 	require.Contains(t, last[0].Message, "最迟2027年1月7日（周四）")
 }
 
@@ -257,14 +398,26 @@ func TestRefusals(t *testing.T) {
 		draft Draft
 		code  string
 	}{
-		"no day":                 {Draft{}, "election.day"},
-		"no such day":            {Draft{Day: calendar.Date{Year: 2026, Month: 2, Day: 30}}, "election.day"},
-		"an absurd year":         {Draft{Day: calendar.Date{Year: 9999, Month: 2, Day: 1}}, "election.day"},
-		"a roll for no day":      {Draft{Day: day(t, "2026-11-22"), RollFor: calendar.Date{Year: 1}}, "election.day"},
-		"a step long ago":        {Draft{Day: day(t, "2026-11-22"), Chosen: days(t, rollKey, "1026-11-01")}, "election.step"},
-		"an unknown step":        {Draft{Day: day(t, "2026-11-22"), Chosen: days(t, "party", "2026-11-01")}, "election.step"},
-		"the end of a right":     {Draft{Day: day(t, "2026-11-22"), Chosen: days(t, "objection", "2026-11-01")}, "election.step"},
-		"the election day twice": {Draft{Day: day(t, "2026-11-22"), Chosen: days(t, Vote, "2026-11-01")}, "election.step"},
+		"no day":            {Draft{}, "election.day"},
+		"no such day":       {Draft{Day: calendar.Date{Year: 2026, Month: 2, Day: 30}}, "election.day"},
+		"an absurd year":    {Draft{Day: calendar.Date{Year: 9999, Month: 2, Day: 1}}, "election.day"},
+		"a roll for no day": {Draft{Day: day(t, "2026-11-22"), RollFor: calendar.Date{Year: 1}}, "election.day"},
+		"a step long ago": {
+			Draft{Day: day(t, "2026-11-22"), Chosen: days(t, rollKey, "1026-11-01")},
+			"election.step",
+		},
+		"an unknown step": {
+			Draft{Day: day(t, "2026-11-22"), Chosen: days(t, "party", "2026-11-01")},
+			"election.step",
+		},
+		"the end of a right": {
+			Draft{Day: day(t, "2026-11-22"), Chosen: days(t, "objection", "2026-11-01")},
+			"election.step",
+		},
+		"the election day twice": {
+			Draft{Day: day(t, "2026-11-22"), Chosen: days(t, Vote, "2026-11-01")},
+			"election.step",
+		},
 		"a step without its day": {Draft{Day: day(t, "2026-11-22"), Chosen: days(t, rollKey, "")}, "election.step"},
 	} {
 		_, err := MakePlan(calendar.Official(), tc.draft, pack(t))
@@ -286,11 +439,32 @@ func TestWhatAPlanSaysOfALateOrPastDay(t *testing.T) {
 		isRunning          bool
 		want               []string
 	}{
-		"a draft chooses today, too late":  {today: "2026-11-03", key: rollKey, chosen: "2026-11-03", want: []string{"block election.late roll 最迟11月2日"}},
-		"a case acts today, too late":      {today: "2026-11-03", key: rollKey, chosen: "2026-11-03", isRunning: true, want: []string{"block election.passed roll 最迟11月2日"}},
-		"a case has acted too late":        {today: "2026-11-04", key: rollKey, chosen: "2026-11-03", isRunning: true, want: []string{"block election.late roll 最迟11月2日"}},
-		"a day without a limit has passed": {today: "2026-11-04", key: Method.Name, want: []string{"warn election.passed method 尽快办理"}},
-		"a period has ended":               {today: "2026-11-04", key: "objection"},
+		"a draft chooses today, too late": {
+			today:  "2026-11-03",
+			key:    rollKey,
+			chosen: "2026-11-03",
+			want:   []string{"block election.late roll 最迟11月2日"},
+		},
+		"a case acts today, too late": {
+			today:     "2026-11-03",
+			key:       rollKey,
+			chosen:    "2026-11-03",
+			isRunning: true,
+			want:      []string{"block election.passed roll 最迟11月2日"},
+		},
+		"a case has acted too late": {
+			today:     "2026-11-04",
+			key:       rollKey,
+			chosen:    "2026-11-03",
+			isRunning: true,
+			want:      []string{"block election.late roll 最迟11月2日"},
+		},
+		"a day without a limit has passed": {
+			today: "2026-11-04",
+			key:   Method.Name,
+			want:  []string{"warn election.passed method 尽快办理"},
+		},
+		"a period has ended": {today: "2026-11-04", key: "objection"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -306,7 +480,10 @@ func TestWhatAPlanSaysOfALateOrPastDay(t *testing.T) {
 
 func TestAStepFollowsOnTheSameDayOnlyWhereThatIsAllowed(t *testing.T) {
 	t.Parallel()
-	p := plan(t, Draft{Day: day(t, "2026-11-22"), Chosen: days(t, Committee.Name, "2026-10-13", Vetting.Name, "2026-11-06")})
+	p := plan(t, Draft{
+		Day:    day(t, "2026-11-22"),
+		Chosen: days(t, Committee.Name, "2026-10-13", Vetting.Name, "2026-11-06"),
+	})
 	for key, want := range map[string]string{Method.Name: "2026-10-14", Nominees.Name: "2026-11-06"} {
 		s, _ := p.Step(key)
 		require.Equal(t, want, s.Earliest.String(), key)
@@ -315,7 +492,12 @@ func TestAStepFollowsOnTheSameDayOnlyWhereThatIsAllowed(t *testing.T) {
 
 func TestADelayedWindowMovesNoDayThatIsOnRecord(t *testing.T) {
 	t.Parallel()
-	p := plan(t, Draft{Day: day(t, "2026-11-22"), Today: day(t, "2026-10-26"), Running: true, Chosen: days(t, rollKey, "2026-10-26")})
+	p := plan(t, Draft{
+		Day:     day(t, "2026-11-22"),
+		Today:   day(t, "2026-10-26"),
+		Running: true,
+		Chosen:  days(t, rollKey, "2026-10-26"),
+	})
 	roll, _ := p.Step(rollKey)
 	require.Equal(t, "2026-10-26", roll.Day.String())
 }

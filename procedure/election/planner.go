@@ -21,7 +21,8 @@ type planner struct {
 	err error
 }
 
-// figure returns a number of days from the rule pack, with its source. It sets k.err if the figure is missing or not in days.
+// figure returns a number of days from the rule pack, with its source. It sets k.err if the figure is
+// missing or not in days.
 func (k *planner) figure(key string) (int, procedure.Basis) {
 	f, err := k.pack.Figure(key)
 	if err == nil && f.Unit != rules.UnitDay {
@@ -70,7 +71,8 @@ func (k *planner) planBackward(i int) {
 		counted = k.workdayOnOrBefore(counted)
 	}
 	if !bound.IsZero() && bound.Before(counted) {
-		k.Warn("election.crowded", r.key, "%s提前到%s：后面的环节因休息日提前，几件事挤在一起，可以更早启动。", r.title, k.formatDay(day))
+		k.Warn("election.crowded", r.key, "%s提前到%s：后面的环节因休息日提前，几件事挤在一起，可以更早启动。",
+			r.title, k.formatDay(day))
 	}
 	k.assignDay(i, day)
 }

@@ -11,7 +11,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// record is that of an election that was filed on 23 September. done are pairs of a stage and the day on which it was answered.
+// record is that of an election that was filed on 23 September. done are pairs of a stage and the day on
+// which it was answered.
 func record(t *testing.T, f Form, figures map[string]int64, done ...string) []procedure.Event {
 	t.Helper()
 	form, err := json.Marshal(f)
@@ -19,11 +20,19 @@ func record(t *testing.T, f Form, figures map[string]int64, done ...string) []pr
 	event := func(kind procedure.EventType, on string, payload any) procedure.Event {
 		return procedure.NewEvent(kind, day(t, on).Start(), procedure.SystemEngine, "", payload)
 	}
-	events := []procedure.Event{event(procedure.CaseStarted, "2026-09-23", procedure.Started{Filing: procedure.Filing{Figures: figures}})}
+	events := []procedure.Event{
+		event(procedure.CaseStarted, "2026-09-23", procedure.Started{Filing: procedure.Filing{Figures: figures}}),
+	}
 	for pair := range slices.Chunk(done, 2) {
-		answered := event(procedure.TaskAnswered, pair[1], procedure.Answered{Stage: pair[0], Amends: &procedure.Amends{}})
+		answered := event(procedure.TaskAnswered, pair[1], procedure.Answered{
+			Stage:  pair[0],
+			Amends: &procedure.Amends{},
+		})
 		answered.Fields = form
-		events = append(events, answered, event(procedure.StageLeft, pair[1], procedure.Left{Stage: pair[0], Answer: procedure.Submit}))
+		events = append(events, answered, event(procedure.StageLeft, pair[1], procedure.Left{
+			Stage:  pair[0],
+			Answer: procedure.Submit,
+		}))
 	}
 	return events
 }

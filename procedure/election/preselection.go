@@ -23,9 +23,14 @@ type PreVotes struct {
 
 func (v PreVotes) votesBeforeTieBreaks() int64 { return *cmp.Or(v.Votes, new(int64)) }
 
-// compareVotes is the sort order that puts more votes first, and decides equal votes by the first and then the second tie-break.
+// compareVotes is the sort order that puts more votes first, and decides equal votes by the first and then the
+// second tie-break.
 func compareVotes(a, b PreVotes) int {
-	return cmp.Or(cmp.Compare(b.votesBeforeTieBreaks(), a.votesBeforeTieBreaks()), cmp.Compare(b.Again, a.Again), cmp.Compare(b.Last, a.Last))
+	return cmp.Or(
+		cmp.Compare(b.votesBeforeTieBreaks(), a.votesBeforeTieBreaks()),
+		cmp.Compare(b.Again, a.Again),
+		cmp.Compare(b.Last, a.Last),
+	)
 }
 
 func (v PreVotes) String() string {
@@ -46,7 +51,9 @@ func (f Form) Preselected(o rules.Office) bool {
 
 // rankOf returns a person's votes in the pre-selection for that person's office. ok is false if the person was in none.
 func (f Form) rankOf(p Person) (v PreVotes, ok bool) {
-	at := slices.IndexFunc(f.Ranking, func(v PreVotes) bool { return v.Office == p.Office && p.isAmong([]string{v.Name}) })
+	at := slices.IndexFunc(f.Ranking, func(v PreVotes) bool {
+		return v.Office == p.Office && p.isAmong([]string{v.Name})
+	})
 	if at < 0 {
 		return PreVotes{Votes: new(int64(-1))}, false
 	}
@@ -60,7 +67,8 @@ func (f Form) compareRanks(a, b Person) int {
 	return compareVotes(x, y)
 }
 
-// sortByPreselection sorts names stably in place by pre-selection votes (四川 art. 22), those without any last, and returns them.
+// sortByPreselection sorts names stably in place by pre-selection votes (四川 art. 22), those without any last,
+// and returns them.
 func (f Form) sortByPreselection(names []string) []string {
 	person := func(name string) (p Person) {
 		if at := slices.IndexFunc(f.People, func(p Person) bool { return p.Name == name }); at >= 0 {
@@ -72,8 +80,8 @@ func (f Form) sortByPreselection(names []string) []string {
 	return names
 }
 
-// applyPreselection checks a pre-selection's count, stores the ranking, and removes the nominees who do not advance. A form may
-// instead list the remaining nominees without votes. It sets ch.unsettled if the votes are refused.
+// applyPreselection checks a pre-selection's count, stores the ranking, and removes the nominees who do not advance. A
+// form may instead list the remaining nominees without votes. It sets ch.unsettled if the votes are refused.
 func (ch *checker) applyPreselection(h *history) {
 	f := ch.form
 	f.People, f.Ranking = h.standing, nil
@@ -88,7 +96,11 @@ func (ch *checker) applyPreselection(h *history) {
 		}
 	}
 	ch.propose("pre_votes", rows)
-	if len(f.PreVotes) == 0 || (slices.EqualFunc(f.PreVotes, h.recorded.PreVotes, func(a, b PreVotes) bool { return a.Name == b.Name && compareVotes(a, b) == 0 }) && !ch.form.needsPreselection(ch.figures)) {
+	if len(f.PreVotes) == 0 ||
+		(slices.EqualFunc(f.PreVotes, h.recorded.PreVotes, func(a, b PreVotes) bool {
+			return a.Name == b.Name && compareVotes(a, b) == 0
+		}) &&
+			!ch.form.needsPreselection(ch.figures)) {
 		ch.checkListWithoutVotes(crowded)
 		return
 	}
@@ -110,7 +122,9 @@ func (ch *checker) applyPreselection(h *history) {
 		for _, v := range ranked[c.Seats:] {
 			out = append(out, v.Name)
 		}
-		ch.form.Ranking = append(slices.DeleteFunc(slices.Clone(ch.form.Ranking), func(v PreVotes) bool { return v.Office == c.Office }), ranked...)
+		ch.form.Ranking = append(slices.DeleteFunc(slices.Clone(ch.form.Ranking), func(v PreVotes) bool {
+			return v.Office == c.Office
+		}), ranked...)
 	}
 	if ch.unsettled {
 		return
@@ -119,35 +133,43 @@ func (ch *checker) applyPreselection(h *history) {
 	ch.derive("pre_voters", ch.form.Voters)
 	deriveList(ch, "ranking", ch.form.Ranking)
 	ch.filterPeople(func(p Person) bool { return !p.isAmong(out) })
-	ch.Fine("election.preselected", "pre_votes", "按得票进入正式候选人的是：%s", strings.ReplaceAll(ch.form.candidateList().String(), "\n", "；"))
+	ch.Fine("election.preselected", "pre_votes", "按得票进入正式候选人的是：%s",
+		strings.ReplaceAll(ch.form.candidateList().String(), "\n", "；"))
 }
 
-// keepVotedContests returns those of crowded in which the pre-selection was held, and removes the votes for other offices from
-// ch.form. After the number of seats has been corrected, other offices may have too many nominees than at that time.
+// keepVotedContests returns those of crowded in which the pre-selection was held, and removes the votes for
+// other offices from ch.form. After the number of seats has been corrected, other offices may have too many
+// nominees than at that time.
 func (ch *checker) keepVotedContests(h *history, crowded []rules.Contest) []rules.Contest {
 	ch.form.Ranking = h.recorded.Ranking
 	ch.form.PreVotes = slices.DeleteFunc(slices.Clone(ch.form.PreVotes), func(v PreVotes) bool {
-		return v.Office != "" && !slices.ContainsFunc(crowded, func(c rules.Contest) bool { return c.Office == v.Office })
+		return v.Office != "" &&
+			!slices.ContainsFunc(crowded, func(c rules.Contest) bool { return c.Office == v.Office })
 	})
 	return slices.DeleteFunc(crowded, func(c rules.Contest) bool {
-		return !slices.ContainsFunc(ch.form.PreVotes, func(v PreVotes) bool { return electing.HasName(c.Candidates, v.Name) })
+		return !slices.ContainsFunc(ch.form.PreVotes, func(v PreVotes) bool {
+			return electing.HasName(c.Candidates, v.Name)
+		})
 	})
 }
 
-// checkListWithoutVotes checks a form with people but no votes, as clients of earlier releases send it. It clears the stored votes
-// and the ranking of the offices in crowded. It blocks the form and sets ch.unsettled if too many nominees remain,
-// or if the votes are required.
+// checkListWithoutVotes checks a form with people but no votes, as clients of earlier releases send it. It clears the
+// stored votes and the ranking of the offices in crowded. It blocks the form and sets ch.unsettled if too many nominees
+// remain, or if the votes are required.
 func (ch *checker) checkListWithoutVotes(crowded []rules.Contest) {
 	for _, c := range crowded {
 		if ch.form.Preselected(c.Office) {
-			ch.form.Ranking = slices.DeleteFunc(slices.Clone(ch.form.Ranking), func(v PreVotes) bool { return v.Office == c.Office })
+			ch.form.Ranking = slices.DeleteFunc(slices.Clone(ch.form.Ranking), func(v PreVotes) bool {
+				return v.Office == c.Office
+			})
 			ch.derive("ranking", ch.form.Ranking)
 		}
 	}
 	for _, field := range []string{"pre_votes", "pre_issued", "pre_returned"} {
 		ch.derive(field, nil)
 	}
-	ch.unsettled = ch.form.needsPreselection(ch.figures) || (!ch.form.Has(PreselectionWithoutVotes) && !ch.past && len(crowded) > 0)
+	ch.unsettled = ch.form.needsPreselection(ch.figures) ||
+		(!ch.form.Has(PreselectionWithoutVotes) && !ch.past && len(crowded) > 0)
 	if ch.unsettled {
 		ch.Block(rules.CodeElection, "pre_votes", "被提名人过多，须先预选：请填写每个人的得票")
 		return
@@ -155,7 +177,8 @@ func (ch *checker) checkListWithoutVotes(crowded []rules.Contest) {
 	ch.Warn("election.pre_votes", "pre_votes", "没有登记得票：公告里没有票数，选票不按得票排列，递补的人须自己核对")
 }
 
-// collectPreVotes returns a copy of wanted, one row per nominee, with the form's votes. It blocks missing, unknown and repeated names.
+// collectPreVotes returns a copy of wanted, one row per nominee, with the form's votes. It blocks missing, unknown
+// and repeated names.
 func (ch *checker) collectPreVotes(wanted []PreVotes) []PreVotes {
 	rows := slices.Clone(wanted)
 	for _, v := range ch.form.PreVotes {
@@ -181,13 +204,16 @@ func (ch *checker) checkPreCount(contests []rules.Contest, rows []PreVotes) {
 	case f.PreIssued < 1:
 		ch.Block("form.required", "pre_issued", "请填写预选发出的选票")
 	case f.PreIssued > f.Voters:
-		ch.Block(rules.CodeSheetIssued, "pre_issued", "发出选票 %d 张，名单上只有 %d 人：每人一张", f.PreIssued, f.Voters)
+		ch.Block(rules.CodeSheetIssued, "pre_issued", "发出选票 %d 张，名单上只有 %d 人：每人一张",
+			f.PreIssued, f.Voters)
 	case f.PreReturned < 1:
 		ch.Block("form.required", "pre_returned", "请填写预选收回的选票")
 	case f.PreReturned > f.PreIssued:
-		ch.Block(rules.CodeSheetReturned, "pre_returned", "收回选票 %d 张，多于发出的 %d 张：数字无误的，预选无效，请重新预选以后再登记", f.PreReturned, f.PreIssued)
+		ch.Block(rules.CodeSheetReturned, "pre_returned",
+			"收回选票 %d 张，多于发出的 %d 张：数字无误的，预选无效，请重新预选以后再登记", f.PreReturned, f.PreIssued)
 	case !enough:
-		ch.Block("election.pre_turnout", "pre_returned", "名单上有 %d 人，须有 %d 人以上参加，只收回 %d 张：预选不成立（%s）。请重新预选以后再登记；来不及的，办理「%s」",
+		ch.Block("election.pre_turnout", "pre_returned",
+			"名单上有 %d 人，须有 %d 人以上参加，只收回 %d 张：预选不成立（%s）。请重新预选以后再登记；来不及的，办理「%s」",
 			f.Voters, least, f.PreReturned, law, MoveDay.Title)
 	default:
 		for _, c := range contests {
@@ -196,33 +222,40 @@ func (ch *checker) checkPreCount(contests []rules.Contest, rows []PreVotes) {
 	}
 }
 
-// checkPreMarks blocks pre-selection votes for c's office that are negative, or more than the returned ballot papers or the voters allow.
+// checkPreMarks blocks pre-selection votes for c's office that are negative, or more than the returned ballot papers or
+// the voters allow.
 func (ch *checker) checkPreMarks(c rules.Contest, rows []PreVotes) {
 	marks, returned := int64(0), ch.form.PreReturned
 	for _, v := range rows {
 		if v.Office != c.Office {
 			continue
 		}
-		if min(v.votesBeforeTieBreaks(), v.Again, v.Last) < 0 || v.votesBeforeTieBreaks() > returned || max(v.Again, v.Last) > ch.form.Voters {
-			ch.Block(rules.CodeSheetVotes, "pre_votes", "%s不可能：收回的选票是 %d 张，名单上有 %d 人", v, returned, ch.form.Voters)
+		if min(v.votesBeforeTieBreaks(), v.Again, v.Last) < 0 || v.votesBeforeTieBreaks() > returned ||
+			max(v.Again, v.Last) > ch.form.Voters {
+			ch.Block(rules.CodeSheetVotes, "pre_votes", "%s不可能：收回的选票是 %d 张，名单上有 %d 人",
+				v, returned, ch.form.Voters)
 			return
 		}
 		marks += v.votesBeforeTieBreaks()
 	}
 	if marks > c.Seats*returned {
-		ch.Block(rules.CodeSheetMarks, "pre_votes", "%s共 %d 票：收回 %d 张，每张至多选 %d 人，只能有 %d 票", c.Office.Label(), marks, returned, c.Seats, c.Seats*returned)
+		ch.Block(rules.CodeSheetMarks, "pre_votes", "%s共 %d 票：收回 %d 张，每张至多选 %d 人，只能有 %d 票",
+			c.Office.Label(), marks, returned, c.Seats, c.Seats*returned)
 	}
 }
 
-// checkPreTies blocks a tie for the last place, and tie-break votes of anybody not tied there. It returns true if it blocks nothing.
+// checkPreTies blocks a tie for the last place, and tie-break votes of anybody not tied there. It returns true if
+// it blocks nothing.
 func (ch *checker) checkPreTies(ranked []PreVotes, places int) bool {
 	last, next := ranked[places-1], ranked[places]
 	var tied []string
 	for _, v := range ranked {
-		voted := v.votesBeforeTieBreaks() == last.votesBeforeTieBreaks() && v.votesBeforeTieBreaks() == next.votesBeforeTieBreaks()
+		voted := v.votesBeforeTieBreaks() == last.votesBeforeTieBreaks() &&
+			v.votesBeforeTieBreaks() == next.votesBeforeTieBreaks()
 		isTiedAgain := voted && v.Again == last.Again && v.Again == next.Again
 		if (v.Again > 0 && !voted) || (v.Last > 0 && !isTiedAgain) {
-			ch.Block("election.pre_tie", "pre_votes", "%s不在最后一个名额得票相同的人里，不用再投：请去掉他再次投票的票数", v.Name)
+			ch.Block("election.pre_tie", "pre_votes",
+				"%s不在最后一个名额得票相同的人里，不用再投：请去掉他再次投票的票数", v.Name)
 			return false
 		}
 		if compareVotes(v, last) == 0 {
@@ -236,11 +269,13 @@ func (ch *checker) checkPreTies(ranked []PreVotes, places int) bool {
 	if last.Again > 0 {
 		column = "第三次投票"
 	}
-	ch.Block("election.pre_tie", "pre_votes", "%s得票相同，不能都列为%s候选人：请对他们再投一次，票数填在「%s」里", strings.Join(tied, "、"), last.Office.Label(), column)
+	ch.Block("election.pre_tie", "pre_votes", "%s得票相同，不能都列为%s候选人：请对他们再投一次，票数填在「%s」里",
+		strings.Join(tied, "、"), last.Office.Label(), column)
 	return false
 }
 
-// checkRevotes returns false and blocks if a tie-break has more votes than voters times open places. It warns of votes below the quorum.
+// checkRevotes returns false and blocks if a tie-break has more votes than voters times open places. It warns of votes
+// below the quorum.
 func (ch *checker) checkRevotes(ranked []PreVotes, places int) bool {
 	last := ranked[places-1]
 	var again, third, openAgain, openThird int64
@@ -260,28 +295,35 @@ func (ch *checker) checkRevotes(ranked []PreVotes, places int) bool {
 		enough, least := rules.Election{Mode: ch.form.Mode, Voters: ch.form.Voters}.Quorate(round.marks)
 		switch most := round.open * ch.form.Voters; {
 		case round.marks > most:
-			ch.Block(rules.CodeSheetMarks, "pre_votes", "%s的%s共 %d 票：名单上有 %d 人，每张至多选 %d 人，只能有 %d 票",
+			ch.Block(rules.CodeSheetMarks, "pre_votes",
+				"%s的%s共 %d 票：名单上有 %d 人，每张至多选 %d 人，只能有 %d 票",
 				last.Office.Label(), round.title, round.marks, ch.form.Voters, round.open, most)
 			return false
 		case round.marks > 0 && !enough:
-			ch.Warn("election.pre_doubt", "pre_votes", "%s的%s一共只有 %d 票，而须有 %d 人以上参加：请核对票数和参加的人数", last.Office.Label(), round.title, round.marks, least)
+			ch.Warn("election.pre_doubt", "pre_votes",
+				"%s的%s一共只有 %d 票，而须有 %d 人以上参加：请核对票数和参加的人数",
+				last.Office.Label(), round.title, round.marks, least)
 		}
 	}
 	return true
 }
 
-// warnOfUnmarkedBallots warns if the nominees for one office together have fewer votes than ballot papers were returned.
+// warnOfUnmarkedBallots warns if the nominees for one office together have fewer votes than ballot
+// papers were returned.
 func (ch *checker) warnOfUnmarkedBallots(ranked []PreVotes) {
 	left := ch.form.PreReturned
 	for _, v := range ranked {
 		left -= v.votesBeforeTieBreaks()
 	}
 	if left > 0 {
-		ch.Warn("election.pre_doubt", "pre_votes", "收回 %d 张，其中至少 %d 张没有选任何%s被提名人：不都是弃权票、无效票的，请对照计票单更正", ch.form.PreReturned, left, ranked[0].Office.Label())
+		ch.Warn("election.pre_doubt", "pre_votes",
+			"收回 %d 张，其中至少 %d 张没有选任何%s被提名人：不都是弃权票、无效票的，请对照计票单更正",
+			ch.form.PreReturned, left, ranked[0].Office.Label())
 	}
 }
 
-// checkVoteOrder refuses a final list that passes over a nominee who had more votes in the pre-selection and has not withdrawn.
+// checkVoteOrder refuses a final list that passes over a nominee who had more votes in the pre-selection and
+// has not withdrawn.
 func (ch *checker) checkVoteOrder(h *history) {
 	for _, c := range ch.form.offices() {
 		for _, next := range ch.reserves(h, c.Office) {
@@ -290,7 +332,8 @@ func (ch *checker) checkVoteOrder(h *history) {
 				return ranked && p.Office == c.Office && ch.form.compareRanks(next, p) < 0
 			})
 			if at >= 0 {
-				ch.Block("election.vote_order", "people", "预选时%s的得票多于%s，须先列入（%s）。本人退出的，写进“退出的候选人”",
+				ch.Block("election.vote_order", "people",
+					"预选时%s的得票多于%s，须先列入（%s）。本人退出的，写进“退出的候选人”",
 					next.Name, ch.form.People[at].Name, ch.sources.Cite(provisionPreselection))
 				break
 			}
@@ -303,7 +346,8 @@ func (f Form) preselectionResult() blocks.Body {
 	if len(f.PreVotes) == 0 {
 		return nil
 	}
-	body := blocks.Text(fmt.Sprintf("预选由%s参加，应参加 %d 人，发出选票 %d 张，收回 %d 张。", f.Mode.Label(), f.PreVoters, f.PreIssued, f.PreReturned))
+	body := blocks.Text(fmt.Sprintf("预选由%s参加，应参加 %d 人，发出选票 %d 张，收回 %d 张。",
+		f.Mode.Label(), f.PreVoters, f.PreIssued, f.PreReturned))
 	for _, c := range f.offices() {
 		ranked := slices.DeleteFunc(slices.Clone(f.PreVotes), func(v PreVotes) bool { return v.Office != c.Office })
 		slices.SortStableFunc(ranked, compareVotes)

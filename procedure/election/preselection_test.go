@@ -24,16 +24,19 @@ func TestPreselection_TheCountMustBePossible(t *testing.T) {
 	c.expect(Preselection, count(700, 701, 200), "block rules.more_returned_than_issued pre_returned 701 张，多于发出的 700 张")
 	c.expect(Preselection, count(700, 500, 200), "block election.pre_turnout pre_returned 须有 501 人以上参加，只收回 500 张")
 	c.expect(Preselection, count(700, 501, 452))
-	c.expect(Preselection, count(700, 501, 453), "block rules.more_marks_than_seats pre_votes 主任共 1003 票…至多选 2 人，只能有 1002 票")
+	c.expect(Preselection, count(700, 501, 453),
+		"block rules.more_marks_than_seats pre_votes 主任共 1003 票…至多选 2 人，只能有 1002 票")
 	c.expect(Preselection, count(700, 501, 502), "block rules.more_votes_than_ballots pre_votes 主乙 502 票不可能")
 	c.expect(Preselection, count(700, 501, -1), "block rules.more_votes_than_ballots pre_votes 主乙 -1 票不可能")
 	c.expect(Preselection, count(700, 700, 700))
 	c.expect(Preselection, count(750, 750, 200))
 	c.expect(Preselection, count(751, 751, 200), "warn election.pre_doubt pre_votes 收回 751 张，其中至少 1 张没有选任何主任")
-	c.expect(Preselection, preselecting(700, 700, rounds{400}, rounds{300}, rounds{1}), "block election.pre_votes pre_votes 请填写主丁的得票")
+	c.expect(Preselection, preselecting(700, 700, rounds{400}, rounds{300}, rounds{1}),
+		"block election.pre_votes pre_votes 请填写主丁的得票")
 	for _, name := range list("主甲 委甲") {
 		more := func(f *Form) { f.PreVotes = append(f.PreVotes, PreVotes{Name: name, Votes: new(int64(1))}) }
-		c.expect(Preselection, both(count(700, 700, 200), more), "block election.pre_votes pre_votes "+name+"不是参加预选的被提名人")
+		c.expect(Preselection, both(count(700, 700, 200), more),
+			"block election.pre_votes pre_votes "+name+"不是参加预选的被提名人")
 	}
 	assert.Len(t, c.check(Preselection, nil).Proposed["pre_votes"], 4)
 }
@@ -50,12 +53,18 @@ func TestPreselection_OnlyATieForTheLastPlaceIsVotedAgain(t *testing.T) {
 	c.expect(Preselection, count(rounds{150, 400}, rounds{150, 300, 1}), "block election.pre_tie pre_votes 主丙不在最后一个名额")
 	c.expect(Preselection, count(rounds{150, 501}, rounds{150, 499}))
 	c.expect(Preselection, count(rounds{150, 1000}, rounds{150}))
-	c.expect(Preselection, count(rounds{150, 1001}, rounds{150}), "block rules.more_votes_than_ballots pre_votes 名单上有 1000 人")
-	c.expect(Preselection, count(rounds{150, 501}, rounds{150, 500}), "block rules.more_marks_than_seats pre_votes 再次投票共 1001 票…只能有 1000 票")
-	c.expect(Preselection, count(rounds{150, 2}, rounds{150, 1}), "warn election.pre_doubt pre_votes 再次投票一共只有 3 票，而须有 501 人")
-	c.expect(Preselection, count(rounds{150, 300, 501}, rounds{150, 300, 500}), "block rules.more_marks_than_seats pre_votes 第三次投票共 1001 票")
-	c.expect(Preselection, count(rounds{150, 300, 1}, rounds{150, 300}), "warn election.pre_doubt pre_votes 第三次投票一共只有 1 票")
-	c.expect(Preselection, preselecting(800, 800, rounds{4}, rounds{3, 501}, rounds{3, 499}, rounds{0}), "warn election.pre_doubt pre_votes 至少 790 张")
+	c.expect(Preselection, count(rounds{150, 1001}, rounds{150}),
+		"block rules.more_votes_than_ballots pre_votes 名单上有 1000 人")
+	c.expect(Preselection, count(rounds{150, 501}, rounds{150, 500}),
+		"block rules.more_marks_than_seats pre_votes 再次投票共 1001 票…只能有 1000 票")
+	c.expect(Preselection, count(rounds{150, 2}, rounds{150, 1}),
+		"warn election.pre_doubt pre_votes 再次投票一共只有 3 票，而须有 501 人")
+	c.expect(Preselection, count(rounds{150, 300, 501}, rounds{150, 300, 500}),
+		"block rules.more_marks_than_seats pre_votes 第三次投票共 1001 票")
+	c.expect(Preselection, count(rounds{150, 300, 1}, rounds{150, 300}),
+		"warn election.pre_doubt pre_votes 第三次投票一共只有 1 票")
+	c.expect(Preselection, preselecting(800, 800, rounds{4}, rounds{3, 501}, rounds{3, 499}, rounds{0}),
+		"warn election.pre_doubt pre_votes 至少 790 张")
 
 	c.submit(Preselection, count(rounds{150, 300, 499}, rounds{150, 300, 501}))
 	c.expectNotice(NoticePreselected, "主任（应选 1 人）：主甲、主丙\n…应参加 1000 人，发出选票 800 张，收回 800 张。\n"+
@@ -68,7 +77,8 @@ func TestPreselection_OnlyATieForTheLastPlaceIsVotedAgain(t *testing.T) {
 func TestPreselection_OnlyVersion1AcceptsAnOutcomeWithoutVotes(t *testing.T) {
 	t.Parallel()
 	nominees := listing(usual + " 主丙")
-	fileCase(t, 2, nil).vet(nominees).expect(Preselection, listing(usual), "block rules.invalid_election pre_votes 每个人的得票")
+	fileCase(t, 2, nil).vet(nominees).
+		expect(Preselection, listing(usual), "block rules.invalid_election pre_votes 每个人的得票")
 	c := newCase(t).vet(nominees)
 	c.expect(Preselection, listing(usual), "warn election.pre_votes pre_votes 没有登记得票")
 	c.submit(Preselection, listing(usual)).publish()
@@ -80,7 +90,8 @@ func TestPreselection_ASecondOneWithoutVotesReplacesTheFirst(t *testing.T) {
 	t.Parallel()
 	c := newCase(t).vet(listing(usual + " 主丙"))
 	c.submit(Preselection, preselecting(700, 700, rounds{400}, rounds{300}, rounds{150})).on("2026-11-16")
-	c.expect(Final, listing(but("主甲")+" 主丙"), "block election.vote_order people 主甲的得票多于", "block election.withdrawn people 主甲已经通过资格审查")
+	c.expect(Final, listing(but("主甲")+" 主丙"), "block election.vote_order people 主甲的得票多于",
+		"block election.withdrawn people 主甲已经通过资格审查")
 	c.pass(Final, Nominate)
 	c.submit(Renomination, listing(usual+" 主丁")).answer(Revetting, procedure.Agree, nil)
 	c.submit(Preselection, listing(but("主甲")+" 主丁"))

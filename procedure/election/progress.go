@@ -18,7 +18,8 @@ type progress struct {
 	cal   *calendar.Calendar
 	pack  rules.Pack
 	draft Draft
-	// shifted is true if the nominations were announced a second time, because the roll was published after their first day.
+	// shifted is true if the nominations were announced a second time, because the roll was published
+	// after their first day.
 	shifted bool
 	// republished is the day on which the roll was last published again; zero: it never was.
 	republished calendar.Date
@@ -27,7 +28,11 @@ type progress struct {
 // newProgress returns a progress with no milestone reached. partial means a by-election, and enrolled that it has a
 // roll of its own.
 func newProgress(cal *calendar.Calendar, pack rules.Pack, partial, enrolled bool) progress {
-	return progress{cal: cal, pack: pack, draft: Draft{Running: true, Partial: partial, Enrolled: enrolled, Chosen: map[string]calendar.Date{}}}
+	return progress{
+		cal:   cal,
+		pack:  pack,
+		draft: Draft{Running: true, Partial: partial, Enrolled: enrolled, Chosen: map[string]calendar.Date{}},
+	}
 }
 
 // plan computes the schedule, as of today, for an election on day. The days that p has recorded stay fixed.
@@ -66,15 +71,17 @@ func (p *progress) recordStage(milestone reachedMilestone) error {
 		delete(chosen, Proxies.Name)
 		p.judgeRoll(day)
 	default:
-		if slices.ContainsFunc(p.draft.milestoneRules(false), func(r milestoneRule) bool { return r.key == stage && r.isChoosable() }) {
+		if slices.ContainsFunc(p.draft.milestoneRules(false), func(r milestoneRule) bool {
+			return r.key == stage && r.isChoosable()
+		}) {
 			chosen[stage] = on
 		}
 	}
 	return nil
 }
 
-// judgeRoll records whether the published roll holds for an election on day, or must be published again. Only that day counts, so
-// a day that was too late and has been moved back leaves no trace.
+// judgeRoll records whether the published roll holds for an election on day, or must be published again. Only that day
+// counts, so a day that was too late and has been moved back leaves no trace.
 func (p *progress) judgeRoll(day calendar.Date) {
 	if p.draft.RollFor.IsZero() {
 		return
@@ -135,9 +142,11 @@ func (p *progress) fixWindows(milestone reachedMilestone, windows ...window) err
 	return nil
 }
 
-// PlanFrom returns the schedule of a running election or by-election from its events, with the findings that can still be acted
-// on. If other is not zero, it plans as if the election day moved there today.
-func (f Form) PlanFrom(cal *calendar.Calendar, events []procedure.Event, other, today calendar.Date) (procedure.DayPlan, error) {
+// PlanFrom returns the schedule of a running election or by-election from its events, with the findings that can still
+// be acted on. If other is not zero, it plans as if the election day moved there today.
+func (f Form) PlanFrom(
+	cal *calendar.Calendar, events []procedure.Event, other, today calendar.Date,
+) (procedure.DayPlan, error) {
 	state, err := Fold(events)
 	if err != nil {
 		return procedure.DayPlan{}, err
@@ -204,7 +213,8 @@ func (f Form) keepOpenFindings(h *history, plan Plan, today calendar.Date) []pro
 			return true
 		case s.Key == Meeting.Name && !today.Before(f.Day): // its task has ended with the poll
 			return true
-		case s.Chosen: // nobody changes the day of what is done; report only an election day that comes too soon after it
+		case s.Chosen:
+			// nobody changes the day of what is done; report only an election day that comes too soon after it
 			return found.Level != procedure.Block || found.Code != codeLate || s.Day.After(f.Day)
 		}
 

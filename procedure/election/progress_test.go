@@ -17,7 +17,13 @@ import (
 // plan returns the schedule as of today, for another election day if one is given.
 func (c *testCase) plan(other string) Plan {
 	c.t.Helper()
-	in := procedure.Planning{Calendar: calendar.Official(), Form: c.form, Events: c.events, Other: day(c.t, other), Today: calendar.DateOf(c.now)}
+	in := procedure.Planning{
+		Calendar: calendar.Official(),
+		Form:     c.form,
+		Events:   c.events,
+		Other:    day(c.t, other),
+		Today:    calendar.DateOf(c.now),
+	}
 	p, err := Intake(c).PlanDays(in)
 	require.NoError(c.t, err)
 	return p
@@ -75,7 +81,10 @@ func TestPlan_FromThePollOnOnlyWhatFollowsItCounts(t *testing.T) {
 	t.Parallel()
 	c := newCase(t).listed().submit(Place, nil).on("2026-11-21")
 	assert.Subset(t, c.planned(), []string{Proxies.Name, Meeting.Name})
-	assert.Equal(t, []string{"warn election.passed candidates_meeting", "warn election.passed proxies"}, slices.Sorted(slices.Values(found(c.plan("")))))
+	assert.Equal(t, []string{
+		"warn election.passed candidates_meeting",
+		"warn election.passed proxies",
+	}, slices.Sorted(slices.Values(found(c.plan("")))))
 	assert.Empty(t, found(c.on("2026-11-22").plan("")))
 	assert.NotContains(t, c.planned(), Proxies.Name)
 	assert.NotContains(t, c.elect(shortOfAMember).planned(), Meeting.Name)
@@ -103,14 +112,23 @@ func TestNotice_SaysWhenItWasPostedOnPaperBefore(t *testing.T) {
 	c := newCase(t).on("2026-10-31")
 	earlier := &procedure.Happened{Day: day(t, "2026-10-28")}
 	c.form = c.edited(func(f *Form) { f.Voters = 1000 })
-	c.add(procedure.TaskAnswered, procedure.Answered{Stage: Roll.Name, Answer: procedure.Submit, Amends: &procedure.Amends{}, Happened: earlier}, c.form)
+	c.add(procedure.TaskAnswered, procedure.Answered{
+		Stage:    Roll.Name,
+		Answer:   procedure.Submit,
+		Amends:   &procedure.Amends{},
+		Happened: earlier,
+	}, c.form)
 	c.add(procedure.StageLeft, procedure.Left{Stage: Roll.Name, Answer: procedure.Submit, Happened: earlier}, nil)
 	c.expectNotice(NoticeRoll, "张贴日期：2026年10月28日")
 	c.expectNotice("nomination", "张贴日期：2026年10月28日")
 	assert.NotContains(t, c.notice(NoticeCommittee), "张贴日期")
 	p := c.plan("")
-	assert.Equal(t, list("2026-10-28 2026-11-05 2026-10-29 2026-11-03"), slicex.Map(list("roll objection nomination_from nomination_to"), func(key string) string {
-		s, _ := p.Step(key)
-		return s.Day.String()
-	}), "periods end as if they had been announced only here")
+	assert.Equal(t,
+		list("2026-10-28 2026-11-05 2026-10-29 2026-11-03"),
+		slicex.Map(list("roll objection nomination_from nomination_to"), func(key string) string {
+			s, _ := p.Step(key)
+			return s.Day.String()
+		}),
+		"periods end as if they had been announced only here",
+	)
 }

@@ -6,11 +6,12 @@ import (
 	"strings"
 )
 
-// A withdrawal or a death that LateLeave has recorded by mistake is taken back with the same amendment. That is possible while the
-// person is on the latest ballot: counting it again then gives the true result.
+// A withdrawal or a death that LateLeave has recorded by mistake is taken back with the same amendment. That is
+// possible while the person is on the latest ballot: counting it again then gives the true result.
 
-// reinstate removes the people in ch.form.Reinstated from the lists of the dead and the retired and, if they are on the ballot, of the
-// withdrawn. If one of them is in neither h.reinstatable nor h.struck, it blocks the form and reinstates nobody.
+// reinstate removes the people in ch.form.Reinstated from the lists of the dead and the retired and, if they are on
+// the ballot, of the withdrawn. If one of them is in neither h.reinstatable nor h.struck, it blocks the form and
+// reinstates nobody.
 func (ch *checker) reinstate(h *history) {
 	ch.derive("reinstated", nil)
 	back := ch.form.Reinstated
@@ -19,8 +20,14 @@ func (ch *checker) reinstate(h *history) {
 	}
 	possible := union(h.reinstatable, h.struck...)
 	if wrong := except(back, possible); len(wrong) > 0 {
-		ch.Block("election.reinstated", "reinstated", "%s的登记不能在这里撤销。可以撤销的：%s。还没有发票的，请办理「发票前候选人变动」；投票日以前登记退出的人，另选的得票照常计入当选，不用撤销。"+
-			"登记错误影响了结果的，请发起「选举结果申诉」，重新选举时他可以再被提名", strings.Join(wrong, "、"), cmp.Or(strings.Join(possible, "、"), "没有"))
+		ch.Block(
+			"election.reinstated",
+			"reinstated",
+			"%s的登记不能在这里撤销。可以撤销的：%s。还没有发票的，请办理「发票前候选人变动」；投票日以前登记退出的人，另选的得票照常计入当选，不用撤销。"+
+				"登记错误影响了结果的，请发起「选举结果申诉」，重新选举时他可以再被提名",
+			strings.Join(wrong, "、"),
+			cmp.Or(strings.Join(possible, "、"), "没有"),
+		)
 		return
 	}
 	offBallot := except(back, h.reinstatable) // they stay withdrawn, which keeps the ballot as it was printed
@@ -30,10 +37,12 @@ func (ch *checker) reinstate(h *history) {
 	retired := except(union(ch.form.Retired, except(ch.form.Withdrawn, h.withdrawn)...), back)
 	deriveList(ch, "retired", retired)
 	if len(onBallot) > 0 {
-		ch.Warn("election.reinstated", "reinstated", "%s的登记撤销以后，得票照常计入当选；已经公布的结果因此改变的，随即重新公布", strings.Join(onBallot, "、"))
+		ch.Warn("election.reinstated", "reinstated",
+			"%s的登记撤销以后，得票照常计入当选；已经公布的结果因此改变的，随即重新公布", strings.Join(onBallot, "、"))
 	}
 	if len(offBallot) > 0 {
-		ch.Warn("election.reinstated", "reinstated", "%s不在选票上，撤销以后也不再列为候选人，最近一次投票的另选得票照常计入当选。还没有发票的，请改办「发票前候选人变动」；影响了结果的，请发起「选举结果申诉」",
+		ch.Warn("election.reinstated", "reinstated",
+			"%s不在选票上，撤销以后也不再列为候选人，最近一次投票的另选得票照常计入当选。还没有发票的，请改办「发票前候选人变动」；影响了结果的，请发起「选举结果申诉」",
 			strings.Join(offBallot, "、"))
 	}
 }

@@ -13,7 +13,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Nobody leaves the list of nominees without a ground. This file checks that, and follows the grounds for the street's review.
+// Nobody leaves the list of nominees without a ground. This file checks that, and follows the grounds for
+// the street's review.
 
 // removalGround is why a person has left the list of nominees, or has lost a seat.
 type removalGround int
@@ -34,10 +35,18 @@ const (
 )
 
 var removalLabels = map[removalGround]string{
-	removedWithoutGround: "从名单里删去，没有登记原因", removedByWithdrawal: "本人退出", removedByDeath: "去世", removedByVetting: "资格审查不合格",
-	removedByReturn: "街道退回以后更换", removedByPreselection: "预选落选", removedByDisqualification: "街道取消资格",
-	removedByRestoration: "原候选人恢复，不再递补", removedByVoiding: "当选无效", removedByStriking: electing.StruckGround, removedByCorrection: "登记有误，已经更正",
-	removedWithoutVotes: "预选落选，没有登记得票",
+	removedWithoutGround:      "从名单里删去，没有登记原因",
+	removedByWithdrawal:       "本人退出",
+	removedByDeath:            "去世",
+	removedByVetting:          "资格审查不合格",
+	removedByReturn:           "街道退回以后更换",
+	removedByPreselection:     "预选落选",
+	removedByDisqualification: "街道取消资格",
+	removedByRestoration:      "原候选人恢复，不再递补",
+	removedByVoiding:          "当选无效",
+	removedByStriking:         electing.StruckGround,
+	removedByCorrection:       "登记有误，已经更正",
+	removedWithoutVotes:       "预选落选，没有登记得票",
 }
 
 // removal is a person who has left the list, with the ground and the step that has recorded it.
@@ -48,7 +57,8 @@ type removal struct {
 	on     calendar.Date
 }
 
-// noteRemovals updates s.removals from the form of an answer. s.recorded must still be the previous form, and s.withdrawn the new list.
+// noteRemovals updates s.removals from the form of an answer. s.recorded must still be the previous form, and
+// s.withdrawn the new list.
 func (s *State) noteRemovals(a procedure.TaskAnswer, form Form) {
 	s.removals = slices.DeleteFunc(slices.Clone(s.removals), func(r removal) bool {
 		switch r.ground {
@@ -67,7 +77,12 @@ func (s *State) noteRemovals(a procedure.TaskAnswer, form Form) {
 		gone = append(gone, Person{Name: name}) // a reserve or a write-in
 	}
 	for _, p := range gone {
-		s.removals = append(s.removals, removal{Person: p, ground: s.findGround(a.Stage, form, p), step: a.Title, on: calendar.DateOf(a.At)})
+		s.removals = append(s.removals, removal{
+			Person: p,
+			ground: s.findGround(a.Stage, form, p),
+			step:   a.Title,
+			on:     calendar.DateOf(a.At),
+		})
 	}
 }
 
@@ -99,8 +114,10 @@ func (s *State) findGround(stage string, form Form, p Person) removalGround {
 		return removedByReturn
 	case canRestoreAt(stage) && indexOfPerson(s.vetted, p) >= 0, stage == Disqualify.Name:
 		return removedByRestoration
-	case !form.Has(FaultsAreDoubts) && indexOfPerson(s.vetted, p) >= 0 && !s.recorded.needsPreselection(s.Pinned.Figures):
-		return removedByStriking // checkNobodyDropped admits no other cause, and the person may be back on the roll by now
+	case !form.Has(FaultsAreDoubts) && indexOfPerson(s.vetted, p) >= 0 &&
+		!s.recorded.needsPreselection(s.Pinned.Figures):
+		// checkNobodyDropped admits no other cause, and the person may be back on the roll by now
+		return removedByStriking
 	}
 	return removedWithoutGround
 }
@@ -110,14 +127,15 @@ func (s *State) isFoundEligible(p Person) bool {
 	return indexOfPerson(s.vetted, p) >= 0 || indexOfPerson(s.foundFit, p) >= 0
 }
 
-// checkNobodyDropped blocks a list that lacks a vetted person without a ground. A nominee who is not vetted yet may have been entered by
-// mistake, so that only raises a doubt for the street.
+// checkNobodyDropped blocks a list that lacks a vetted person without a ground. A nominee who is not vetted yet may
+// have been entered by mistake, so that only raises a doubt for the street.
 func (ch *checker) checkNobodyDropped(ctx context.Context, r Records, h *history) error {
 	isUnpublished := ch.stage == Nomination.Name || (ch.stage == Renomination.Name && h.nominating == Final.Name)
 	isReturned := h.sentBack && isUnpublished // the street has asked to have people replaced
 	crowded := ch.form.withPeople(h.standing).preselectionContests(ch.figures)
 	dropped := slices.DeleteFunc(slices.Clone(h.standing), func(p Person) bool {
-		isPreselected := !isUnpublished && slices.ContainsFunc(crowded, func(c rules.Contest) bool { return c.Office == p.Office })
+		isPreselected := !isUnpublished &&
+			slices.ContainsFunc(crowded, func(c rules.Contest) bool { return c.Office == p.Office })
 		return isPreselected || indexOfPerson(ch.form.People, p) >= 0 || p.isAmong(ch.form.Withdrawn)
 	})
 	struck, err := ch.form.findStruckPeople(ctx, r, ch.number, dropped)
@@ -126,11 +144,16 @@ func (ch *checker) checkNobodyDropped(ctx context.Context, r Records, h *history
 		switch {
 		case indexOfPerson(struck, p) >= 0, isReturned && !isVetted:
 		case isReturned:
-			ch.blockOrDoubt("election.withdrawn", "people", "%s此前已经通过资格审查，请保留在名单里。本人退出或者去世的，请勾选他；不具备资格的，由街道在审查时认定", p.Name)
+			ch.blockOrDoubt("election.withdrawn", "people",
+				"%s此前已经通过资格审查，请保留在名单里。本人退出或者去世的，请勾选他；不具备资格的，由街道在审查时认定",
+				p.Name)
 		case !isVetted:
-			ch.Doubt("election.dropped", "people", "已经登记的被提名人%s从名单里删去了，没有登记原因。本人退出或者去世的，应当勾选；登记错了的，请在意见里写明", p.Name)
+			ch.Doubt("election.dropped", "people",
+				"已经登记的被提名人%s从名单里删去了，没有登记原因。本人退出或者去世的，应当勾选；登记错了的，请在意见里写明",
+				p.Name)
 		default:
-			ch.Block("election.withdrawn", "people", "%s已经通过资格审查，请保留在名单里。本人退出或者去世的，请勾选他；不具备资格的，由街道办理「%s」；姓名写错的，请点「更正」",
+			ch.Block("election.withdrawn", "people",
+				"%s已经通过资格审查，请保留在名单里。本人退出或者去世的，请勾选他；不具备资格的，由街道办理「%s」；姓名写错的，请点「更正」",
 				p.Name, Disqualify.Title)
 		}
 	}
@@ -143,7 +166,9 @@ func (f Form) withPeople(people []Person) Form {
 }
 
 // findStruckPeople returns those of people who cannot stand because they were struck off the roll of all voters.
-func (f Form) findStruckPeople(ctx context.Context, rolls electing.Electorates, number string, people []Person) ([]Person, error) {
+func (f Form) findStruckPeople(
+	ctx context.Context, rolls electing.Electorates, number string, people []Person,
+) ([]Person, error) {
 	if f.Mode != rules.AllVoters || len(people) == 0 {
 		return nil, nil
 	}
@@ -168,13 +193,14 @@ func (ch *checker) recordLeaversInNomination(h *history) {
 	ch.setLeavers(except(ch.form.Withdrawn, ch.form.Died))
 }
 
-// droppedNomineeRows returns the rows of the final list's notice that say which vetted nominees are missing from it, and why. The
-// pre-selection has a notice of its own.
+// droppedNomineeRows returns the rows of the final list's notice that say which vetted nominees are missing from it,
+// and why. The pre-selection has a notice of its own.
 func (f Form) droppedNomineeRows(s State) blocks.Body {
 	vetted := func(names []string) []string { return except(names, Form{People: s.vetted}.notStanding(names)) }
 	var struck []string
 	if before := s.formBefore(Final); !before.needsPreselection(s.Pinned.Figures) {
-		struck = except(f.notStanding(slicex.Map(before.People, func(p Person) string { return p.Name })), f.namedRemovals())
+		struck = except(f.notStanding(slicex.Map(before.People, func(p Person) string { return p.Name })),
+			f.namedRemovals())
 	}
 	return blocks.Join(
 		blocks.NamesRow("退出", vetted(except(f.Withdrawn, f.Died))),
@@ -191,7 +217,8 @@ func (s State) formBefore(stage procedure.Stage) Form {
 	return f
 }
 
-// listCorrectedAway returns the nominees whom corrections have deleted. The restated events no longer have them, so it reads the stored ones.
+// listCorrectedAway returns the nominees whom corrections have deleted. The restated events no longer have them, so it
+// reads the stored ones.
 func listCorrectedAway(events []procedure.Event) (all []removal) {
 	for _, e := range events {
 		if e.Type != procedure.CaseCorrected {
@@ -200,7 +227,12 @@ func listCorrectedAway(events []procedure.Event) (all []removal) {
 		before, after := readForm(procedure.FormBefore(events, e.Seq)).People, readForm(e.Fields).People
 		for _, p := range before {
 			if len(after) < len(before) && indexOfPerson(after, p) < 0 {
-				all = append(all, removal{Person: p, ground: removedByCorrection, step: "更正", on: calendar.DateOf(e.At)})
+				all = append(all, removal{
+					Person: p,
+					ground: removedByCorrection,
+					step:   "更正",
+					on:     calendar.DateOf(e.At),
+				})
 			}
 		}
 	}
@@ -215,16 +247,28 @@ func (s State) listRemovals(f Form, events []procedure.Event) []removal {
 }
 
 func (r removal) forPapers() electing.Removal {
-	return electing.Removal{Person: r.forDocuments(), Ground: removalLabels[r.ground], Unexplained: r.ground == removedWithoutGround, On: r.on}
+	return electing.Removal{
+		Person:      r.forDocuments(),
+		Ground:      removalLabels[r.ground],
+		Unexplained: r.ground == removedWithoutGround,
+		On:          r.on,
+	}
 }
 
-// addRemovals adds to b a table of everybody who has left the list or lost a seat, and a warning for each who left without a ground.
+// addRemovals adds to b a table of everybody who has left the list or lost a seat, and a warning for each who left
+// without a ground.
 func (i Shared) addRemovals(ctx context.Context, b *procedure.Brief, in procedure.Briefing, f Form, s State) error {
 	all := s.listRemovals(f, in.Events)
 	struck, err := f.findStruckPeople(ctx, i, in.Number, slicex.Map(all, func(r removal) Person { return r.Person }))
 	table := procedure.BriefTable{
-		Title:   fmt.Sprintf("被提名以后退出名单或者失去当选的 %d 人次", len(all)),
-		Columns: []procedure.BriefColumn{{Title: "职务"}, {Title: "姓名", Main: true}, {Title: "原因"}, {Title: "环节"}, {Title: "日期"}},
+		Title: fmt.Sprintf("被提名以后退出名单或者失去当选的 %d 人次", len(all)),
+		Columns: []procedure.BriefColumn{
+			{Title: "职务"},
+			{Title: "姓名", Main: true},
+			{Title: "原因"},
+			{Title: "环节"},
+			{Title: "日期"},
+		},
 	}
 	for _, r := range all {
 		if r.ground == removedWithoutGround && indexOfPerson(struck, r.Person) >= 0 {
@@ -232,9 +276,11 @@ func (i Shared) addRemovals(ctx context.Context, b *procedure.Brief, in procedur
 		}
 		switch r.ground {
 		case removedWithoutGround:
-			b.Findings.Warn("election.dropped", "", "%s在「%s」时从名单里删去，没有登记原因。请向选举委员会核实。", r.Name, r.step)
+			b.Findings.Warn("election.dropped", "", "%s在「%s」时从名单里删去，没有登记原因。请向选举委员会核实。",
+				r.Name, r.step)
 		case removedWithoutVotes:
-			b.Findings.Warn("election.dropped", "", "%s登记为预选落选，而预选没有登记得票。请核对预选的计票单。", r.Name)
+			b.Findings.Warn("election.dropped", "", "%s登记为预选落选，而预选没有登记得票。请核对预选的计票单。",
+				r.Name)
 		}
 		table.AddRow(r.Office.Label(), r.Name, removalLabels[r.ground], r.step, r.on.Long())
 	}

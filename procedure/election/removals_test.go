@@ -88,7 +88,8 @@ func TestReview_ConfirmsWhatIsInOrder(t *testing.T) {
 	c.elect(nil)
 	fine := []string{"ok election.woman - 有妇女成员", "ok election.relatives - 近亲属", "ok election.ruling - 没有对选举结果的申诉"}
 	first := []string{"ok election.dropped - 没有人退出名单", "ok election.voters - 按公布的 1000 名选民计票"}
-	assertFindings(t, c.brief(Review).Findings, slices.Concat(first, []string{"warn election.no_meeting - 见面会没有登记"}, fine)...)
+	assertFindings(t, c.brief(Review).Findings,
+		slices.Concat(first, []string{"warn election.no_meeting - 见面会没有登记"}, fine)...)
 	c.pass(Meeting, procedure.Submit)
 	assertFindings(t, c.brief(Review).Findings, slices.Concat(first, fine)...)
 	assert.Len(t, c.brief(Review).Links, 2)

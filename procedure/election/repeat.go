@@ -14,18 +14,21 @@ import (
 	"gongzhi/rules"
 )
 
-// A repeated election (重新选举) is a new case that follows a ruling. It takes over what the void election did before the faulty step.
+// A repeated election (重新选举) is a new case that follows a ruling. It takes over what the void election did
+// before the faulty step.
 
 // RepeatFigure is the period within which a void election is held again.
 const RepeatFigure = "void_repeat"
 
 // Repeat is what a repeated election takes over, without names.
 type Repeat struct {
-	Of      string                   `json:"of"` // number of the void election
-	From    electing.Step            `json:"from"`
-	Day     calendar.Date            `json:"day"`               // the new election day, as it was filed
-	Taken   map[string]calendar.Date `json:"taken,omitempty"`   // the days of the milestones that remain valid, by milestone key
-	RollFor calendar.Date            `json:"roll_for,omitzero"` // the election day for which the roll was published; zero: no roll stands
+	Of   string        `json:"of"` // number of the void election
+	From electing.Step `json:"from"`
+	Day  calendar.Date `json:"day"` // the new election day, as it was filed
+	// the days of the milestones that remain valid, by milestone key
+	Taken map[string]calendar.Date `json:"taken,omitempty"`
+	// the election day for which the roll was published; zero: no roll stands
+	RollFor calendar.Date `json:"roll_for,omitzero"`
 }
 
 // Repeating is a ruling with the election that it has declared void.
@@ -34,7 +37,8 @@ type Repeating struct {
 	Void Held
 }
 
-// FindRepeatedRuling returns the ruling f.Repeats with the election that it voided, or nil if it voided none in f's community.
+// FindRepeatedRuling returns the ruling f.Repeats with the election that it voided, or nil if it voided
+// none in f's community.
 func (f Form) FindRepeatedRuling(ctx context.Context, r Records) (*Repeating, error) {
 	rulings, err := RulingsIn(ctx, r, f.Community)
 	i := slices.IndexFunc(rulings, func(o electing.Ruling) bool { return o.Case == f.Repeats && o.Scope != "" })
@@ -45,7 +49,8 @@ func (f Form) FindRepeatedRuling(ctx context.Context, r Records) (*Repeating, er
 	return &Repeating{rulings[i], void}, err
 }
 
-// Partial reports whether the repeat is a by-election: the ruling voids only some seats, or the void election was a by-election.
+// Partial reports whether the repeat is a by-election: the ruling voids only some seats, or the void election
+// was a by-election.
 func (g Repeating) Partial() bool { return g.Scope != electing.Whole || g.Void.Asked.Partial }
 
 // newRepeat returns the milestones and days of the void election that remain valid for the form.
@@ -74,14 +79,18 @@ func (r *Repeat) keepsMilestone(milestone string) bool {
 	if r == nil {
 		return false
 	}
-	first := map[electing.Step]string{electing.FromCommittee: MeetingNotice.Name, electing.FromCandidates: nominations.from, electing.FromVote: Final.Name}[r.From]
+	first := map[electing.Step]string{
+		electing.FromCommittee:  MeetingNotice.Name,
+		electing.FromCandidates: nominations.from,
+		electing.FromVote:       Final.Name,
+	}[r.From]
 	all := allMilestoneRules(false)
 	at := func(key string) int { return slices.IndexFunc(all, func(o milestoneRule) bool { return o.key == key }) }
 	return at(milestone) >= 0 && at(milestone) < at(first)
 }
 
-// initFromVoidElection copies the days that stay valid, decides whether the roll is published again, and fixes the nomination
-// period if the nomination is repeated. on is the filing day of the repeated election.
+// initFromVoidElection copies the days that stay valid, decides whether the roll is published again, and fixes the
+// nomination period if the nomination is repeated. on is the filing day of the repeated election.
 func (p *progress) initFromVoidElection(r Repeat, on calendar.Date) error {
 	for _, milestone := range p.draft.milestoneRules(false) {
 		if day, taken := r.Taken[milestone.key]; taken {
@@ -99,11 +108,12 @@ func (p *progress) initFromVoidElection(r Repeat, on calendar.Date) error {
 // isInherited reports whether a milestone is taken over from the void election. Objections to a republished roll are
 // not.
 func (h *history) isInherited(milestone string) bool {
-	return h.repeat.keepsMilestone(milestone) && !(h.progress.draft.Renewed && (milestone == "objection" || milestone == Objections.Name))
+	return h.repeat.keepsMilestone(milestone) &&
+		!(h.progress.draft.Renewed && (milestone == "objection" || milestone == Objections.Name))
 }
 
-// inherit adds the void election's deaths and unseated winners to a repeated election's history, and its roll and vetted nominees if
-// those milestones remain valid. It does nothing for other elections.
+// inherit adds the void election's deaths and unseated winners to a repeated election's history, and its roll and
+// vetted nominees if those milestones remain valid. It does nothing for other elections.
 func (h *history) inherit(ctx context.Context, r Records, f Form) error {
 	if h.repeat == nil {
 		return nil
@@ -113,7 +123,9 @@ func (h *history) inherit(ctx context.Context, r Records, f Form) error {
 		return err
 	}
 	// A person who is nominated here was recorded by mistake: see correctDeaths.
-	h.diedBefore = Form{People: slices.Concat(h.recorded.entered, h.standing, h.vetted)}.notStanding(union(void.history.diedBefore, void.Asked.Died...))
+	h.diedBefore = Form{
+		People: slices.Concat(h.recorded.entered, h.standing, h.vetted),
+	}.notStanding(union(void.history.diedBefore, void.Asked.Died...))
 	rulings, err := RulingsOn(ctx, r, h.repeat.Of)
 	for _, ruling := range rulings {
 		if ruling.Scope != electing.Whole {
@@ -132,7 +144,9 @@ func (h *history) inherit(ctx context.Context, r Records, f Form) error {
 	if !h.repeat.keepsMilestone(Vetting.Name) {
 		return nil
 	}
-	earlier := slices.DeleteFunc(f.eligiblePeople(void, void.history.vetted), func(p Person) bool { return indexOfPerson(h.vetted, p) >= 0 })
+	earlier := slices.DeleteFunc(f.eligiblePeople(void, void.history.vetted), func(p Person) bool {
+		return indexOfPerson(h.vetted, p) >= 0
+	})
 	h.vetted = append(h.vetted, earlier...)
 	if h.standing == nil {
 		h.standing = f.eligiblePeople(void, void.Asked.People)
@@ -146,26 +160,31 @@ func (h Held) countVoters(ctx context.Context, r Records) (int64, error) {
 	return cmp.Or(imported, h.Asked.Voters), err
 }
 
-// eligiblePeople copies people, omitting leavers and barred people of the void election, sitting members, and offices with no seat in f.
+// eligiblePeople copies people, omitting leavers and barred people of the void election, sitting members, and offices
+// with no seat in f.
 func (f Form) eligiblePeople(void Held, people []Person) []Person {
 	gone := slices.Concat(void.history.withdrawn, void.Asked.Retired, void.Asked.Barred, void.Asked.Disqualified)
 	for _, m := range f.Sitting {
 		gone = append(gone, m.Name)
 	}
-	return slices.DeleteFunc(slices.Clone(people), func(p Person) bool { return p.isAmong(gone) || !f.hasSeatsFor(p.Office) })
+	return slices.DeleteFunc(slices.Clone(people), func(p Person) bool {
+		return p.isAmong(gone) || !f.hasSeatsFor(p.Office)
+	})
 }
 
 func (f Form) hasSeatsFor(o rules.Office) bool {
 	return slices.ContainsFunc(f.offices(), func(c rules.Contest) bool { return c.Office == o })
 }
 
-// inheritVettingFailures copies who failed a vetting in the void election, and why: an annulment changes no eligibility.
+// inheritVettingFailures copies who failed a vetting in the void election, and why: an annulment
+// changes no eligibility.
 func (f *Form) inheritVettingFailures(void Held) {
 	f.Grounds, f.Unfit = void.Asked.Grounds, void.Asked.Unfit
 }
 
-// CopyFromVoidElection copies the void election's mode, voter count, failed vettings, polling arrangements and eligible candidates into f,
-// without winners whom the ruling unseats by name. It copies pre-selection votes only if just the vote is repeated. f's seats must be set.
+// CopyFromVoidElection copies the void election's mode, voter count, failed vettings, polling arrangements and eligible
+// candidates into f, without winners whom the ruling unseats by name. It copies pre-selection votes only if just the
+// vote is repeated. f's seats must be set.
 func (f *Form) CopyFromVoidElection(ctx context.Context, r Records, g Repeating) (err error) {
 	old := g.Void.Asked
 	f.Mode, f.Hours, f.Stations, f.Staff = old.Mode, old.Hours, old.AllStations(old.Stations), old.Staff
@@ -191,7 +210,8 @@ func (f *Form) CopyFromVoidElection(ctx context.Context, r Records, g Repeating)
 	return nil
 }
 
-// Inherit returns a repeated election's form with the still valid values of the void election copied in, and any other form unchanged.
+// Inherit returns a repeated election's form with the still valid values of the void election copied in, and any
+// other form unchanged.
 func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 	f, err := Parse(raw)
 	if err != nil || f.Repeats == "" {
@@ -227,7 +247,8 @@ func (f Facts) RepeatNotice() procedure.Posted {
 	for _, c := range (Form{Chairs: f.Chairs, Vices: f.Vices, Members: f.Members}).offices() {
 		seats = append(seats, fmt.Sprintf("%s %d 名", c.Office.Label(), c.Seats))
 	}
-	notice.Text, notice.Missing = fmt.Sprintf("根据选举无效的认定，%s居民委员会定于%s重新选举", f.Name, f.Day.Long()), nil
+	notice.Text, notice.Missing = fmt.Sprintf("根据选举无效的认定，%s居民委员会定于%s重新选举",
+		f.Name, f.Day.Long()), nil
 	if len(seats) > 0 {
 		notice.Text += strings.Join(seats, "、")
 	}
@@ -235,7 +256,8 @@ func (f Facts) RepeatNotice() procedure.Posted {
 	case electing.FromCommittee:
 		notice.Text += "。居民选举委员会重新推选，选民重新登记。"
 	case electing.FromCandidates:
-		notice.Text += fmt.Sprintf("。候选人重新提名，时间是%s至%s。", f.Days[nominations.from].Long(), f.Days[nominations.to].Long())
+		notice.Text += fmt.Sprintf("。候选人重新提名，时间是%s至%s。",
+			f.Days[nominations.from].Long(), f.Days[nominations.to].Long())
 	default:
 		notice.Text += "。候选人从原来审查合格的人中确定，另行公布。"
 	}

@@ -13,29 +13,43 @@ import (
 )
 
 // newRepeatHistory returns the history of a repeated election that is filed today.
-func (f Form) newRepeatHistory(g Repeating, cal *calendar.Calendar, pack rules.Pack, today calendar.Date) (*history, error) {
-	h := &history{State: State{repeat: new(g.newRepeat(f))}, figures: pack.Values(), progress: newProgress(cal, pack, f.Partial, f.Enrolled)}
+func (f Form) newRepeatHistory(
+	g Repeating, cal *calendar.Calendar, pack rules.Pack, today calendar.Date,
+) (*history, error) {
+	h := &history{
+		State:    State{repeat: new(g.newRepeat(f))},
+		figures:  pack.Values(),
+		progress: newProgress(cal, pack, f.Partial, f.Enrolled),
+	}
 	err := h.progress.initFromVoidElection(*h.repeat, today)
 	return h, err
 }
 
-// CheckRepeatFiling checks that the filer is the community's street, and then validates a repeated election with CheckRepeat.
+// CheckRepeatFiling checks that the filer is the community's street, and then validates a repeated election
+// with CheckRepeat.
 func (f Form) CheckRepeatFiling(ctx context.Context, r interface {
 	Records
 	procedure.Units
 }, who procedure.Filer, now time.Time) (check procedure.Check, err error) {
 	own, err := r.CommunitiesOf(ctx, who.Actor.Unit)
 	if err != nil || !slices.Contains(own, f.Community) {
-		check.Findings = []procedure.Finding{{Level: procedure.Block, Code: "election.community", Field: "community", Message: "重新选举由社区所在的街道发起"}}
+		check.Findings = []procedure.Finding{{
+			Level:   procedure.Block,
+			Code:    "election.community",
+			Field:   "community",
+			Message: "重新选举由社区所在的街道发起",
+		}}
 		return check, err
 	}
 	check.Findings, err = f.CheckRepeat(ctx, r, who, now)
 	return check, err
 }
 
-// CheckRepeat validates the filing of a repeated election: its ruling, that no other election is open, and that its day is neither too
-// soon for a legal period nor too late. It calls ClaimCommittee.
-func (f Form) CheckRepeat(ctx context.Context, r Records, who procedure.Filer, now time.Time) ([]procedure.Finding, error) {
+// CheckRepeat validates the filing of a repeated election: its ruling, that no other election is open, and that its day
+// is neither too soon for a legal period nor too late. It calls ClaimCommittee.
+func (f Form) CheckRepeat(
+	ctx context.Context, r Records, who procedure.Filer, now time.Time,
+) ([]procedure.Finding, error) {
 	pack, cal, err := procedure.LoadLaw(ctx, r, who, PackID)
 	if err != nil {
 		return nil, err
@@ -46,7 +60,8 @@ func (f Form) CheckRepeat(ctx context.Context, r Records, who procedure.Filer, n
 	case err != nil:
 		return nil, err
 	case g == nil || g.Partial() != f.Partial:
-		ch.Block("election.repeats", "repeats", "这个办件没有认定本社区的这种选举无效：整个换届选举无效的重新换届，部分无效的补选")
+		ch.Block("election.repeats", "repeats",
+			"这个办件没有认定本社区的这种选举无效：整个换届选举无效的重新换届，部分无效的补选")
 		return ch.Findings, nil
 	case !f.Day.After(ch.today):
 		ch.Block("election.day", "day", "请选择重新选举的日期，须晚于今天")
@@ -69,7 +84,8 @@ func (f Form) CheckRepeat(ctx context.Context, r Records, who procedure.Filer, n
 	return ch.Findings, err
 }
 
-// checkRepeatedOnce calls ClaimCommittee, and blocks the filing if the ruling has a repeat already or an election of its kind is open.
+// checkRepeatedOnce calls ClaimCommittee, and blocks the filing if the ruling has a repeat already or an election of
+// its kind is open.
 func (ch *checker) checkRepeatedOnce(ctx context.Context, r Records, g Repeating) error {
 	kind := Kind
 	if g.Partial() {
@@ -92,8 +108,9 @@ func (ch *checker) checkRepeatedOnce(ctx context.Context, r Records, g Repeating
 	return err
 }
 
-// checkRepeatDay blocks a day that is too soon for the legal periods, or after the limit for repeating the election. It only warns
-// of a late day when no lawful day is left within the limit. try returns the periods that a day would cut short.
+// checkRepeatDay blocks a day that is too soon for the legal periods, or after the limit for repeating the
+// election. It only warns of a late day when no lawful day is left within the limit. try returns the periods that a
+// day would cut short.
 func (ch *checker) checkRepeatDay(g Repeating, try func(calendar.Date) (progress, []string, error)) error {
 	p, tooSoon, err := try(ch.form.Day)
 	if err != nil {
@@ -123,16 +140,20 @@ func (ch *checker) checkRepeatDay(g Repeating, try func(calendar.Date) (progress
 		if first.After(last) {
 			report = ch.Warn
 		}
-		report("election.new_election", "day", "选举无效的，须在认定后 %d 日内重新选举，最迟%s（%s）", ch.figures[figure], last.Long(), ch.sources.Cite(figure))
+		report("election.new_election", "day", "选举无效的，须在认定后 %d 日内重新选举，最迟%s（%s）",
+			ch.figures[figure], last.Long(), ch.sources.Cite(figure))
 	}
 	if p.draft.Renewed {
-		ch.Warn("election.roll_again", "day", "比原来的选举日晚 %d 日以上，选民名单须重新核实并公布（%s）", ch.figures["postponement"], ch.sources.Cite("postponement"))
+		ch.Warn("election.roll_again", "day", "比原来的选举日晚 %d 日以上，选民名单须重新核实并公布（%s）",
+			ch.figures["postponement"], ch.sources.Cite("postponement"))
 	}
 	return nil
 }
 
 // planRepeat adds to the facts of a filing what the repeated election takes over, and the days that follow from it.
-func (f Form) planRepeat(ctx context.Context, r Records, who procedure.Filer, today calendar.Date, facts Facts) (Facts, error) {
+func (f Form) planRepeat(
+	ctx context.Context, r Records, who procedure.Filer, today calendar.Date, facts Facts,
+) (Facts, error) {
 	g, err := f.FindRepeatedRuling(ctx, r)
 	if err != nil || g == nil {
 		return facts, err

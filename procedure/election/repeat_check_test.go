@@ -17,10 +17,24 @@ const voidNumber, rulingNumber = "XW-XJ-2026-000", "XW-WX-2026-001"
 
 // annulment returns a ruling that has declared an election void today.
 func (c *testCase) annulment(election string, scope electing.Scope, from electing.Step, unseated string) otherCase {
-	form := map[string]any{"community": "0101", "election": election, "scope": scope, "from": from, "winners": list(unseated)}
+	form := map[string]any{
+		"community": "0101",
+		"election":  election,
+		"scope":     scope,
+		"from":      from,
+		"winners":   list(unseated),
+	}
 	return otherCase{
-		procedure.Filed{Number: rulingNumber, Kind: electing.Annulment, State: procedure.Completed, Form: c.marshal(form)},
-		[]procedure.Event{procedure.NewEvent(procedure.NoticePosted, c.now, procedure.SystemEngine, "", procedure.Posted{What: electing.NoticeAnnulled})},
+		procedure.Filed{
+			Number: rulingNumber,
+			Kind:   electing.Annulment,
+			State:  procedure.Completed,
+			Form:   c.marshal(form),
+		},
+		[]procedure.Event{
+			procedure.NewEvent(procedure.NoticePosted, c.now, procedure.SystemEngine, "",
+				procedure.Posted{What: electing.NoticeAnnulled}),
+		},
 	}
 }
 
@@ -28,7 +42,12 @@ func (c *testCase) annulment(election string, scope electing.Scope, from electin
 func (c *testCase) annul(from electing.Step) *testCase {
 	c.on("2026-11-24")
 	void := otherCase{procedure.Filed{Number: voidNumber, Kind: Kind, State: VoidState, Form: c.form}, c.events}
-	return &testCase{t: c.t, now: c.now, figures: c.figures, others: []otherCase{void, c.annulment(voidNumber, electing.Whole, from, "")}}
+	return &testCase{
+		t:       c.t,
+		now:     c.now,
+		figures: c.figures,
+		others:  []otherCase{void, c.annulment(voidNumber, electing.Whole, from, "")},
+	}
 }
 
 func (c *testCase) streetFiler() procedure.Filer {
@@ -86,8 +105,10 @@ func TestRepeat_IsFiledOnceByTheStreetAfterItsRuling(t *testing.T) {
 	t.Parallel()
 	c := newCase(t).listed().elect(nil).annul(electing.FromVote)
 	f := c.repeatOn("2026-12-06")
-	assertFindings(t, c.checkFiling(Form{Community: "0201", Repeats: rulingNumber}).Findings, "block election.community community 所在的街道")
-	assertFindings(t, c.checkFiling(Form{Community: "0101", Repeats: "XW-WX-9"}).Findings, "block election.repeats repeats 没有认定")
+	assertFindings(t, c.checkFiling(Form{Community: "0201", Repeats: rulingNumber}).Findings,
+		"block election.community community 所在的街道")
+	assertFindings(t, c.checkFiling(Form{Community: "0101", Repeats: "XW-WX-9"}).Findings,
+		"block election.repeats repeats 没有认定")
 	const open procedure.CaseState = procedure.Running
 	for _, tc := range []struct {
 		other Form
@@ -101,7 +122,9 @@ func TestRepeat_IsFiledOnceByTheStreetAfterItsRuling(t *testing.T) {
 		{Form{Community: "0101"}, procedure.Completed, nil},
 		{Form{Community: "0102"}, open, nil},
 	} {
-		c.others = append(c.others[:2], otherCase{Filed: procedure.Filed{Number: "XW-XJ-2", Kind: Kind, State: tc.state, Form: c.marshal(tc.other)}})
+		c.others = append(c.others[:2], otherCase{
+			Filed: procedure.Filed{Number: "XW-XJ-2", Kind: Kind, State: tc.state, Form: c.marshal(tc.other)},
+		})
 		assertFindings(t, c.checkFiling(f).Findings, tc.want...)
 	}
 	c.others[1] = c.annulment(voidNumber, electing.Winners, electing.FromCandidates, "主甲")
@@ -119,7 +142,13 @@ func TestRepeat_TakesOverWhatCameBeforeTheFaultyStep(t *testing.T) {
 	assert.Equal(t, facts.RepeatNotice(), facts.redraftNotice(procedure.Posted{What: NoticeDay}))
 	assert.Equal(t, "2026-11-06", facts.Days[Nominees.Name].String())
 	f := c.stored()
-	assert.Equal(t, []int{7, 4, 2, 3, 1000}, []int{len(f.People), len(f.Ranking), len(f.Stations), len(f.Organisers), int(f.Voters)})
+	assert.Equal(t, []int{7, 4, 2, 3, 1000}, []int{
+		len(f.People),
+		len(f.Ranking),
+		len(f.Stations),
+		len(f.Organisers),
+		int(f.Voters),
+	})
 	assert.Equal(t, procedure.StepsVersion(1), f.Version)
 	assert.ElementsMatch(t, list(but("副乙")), c.choices("standing"))
 	assert.ElementsMatch(t, list(but("副乙")+" 主丙 主丁"), c.choices("vetted"))
@@ -139,16 +168,25 @@ func TestRepeat_TakesOverWhatCameBeforeTheFaultyStep(t *testing.T) {
 	c = void.annul(electing.FromCommittee)
 	facts = c.fileRepeat("2026-12-23")
 	assert.True(t, strings.HasSuffix(facts.RepeatNotice().Text, "重新选举。居民选举委员会重新推选，选民重新登记。"))
-	assert.Equal(t, Form{Community: "0101", Term: 7, Day: facts.Day, Chooser: Representatives, Version: 1, Repeats: rulingNumber}, c.stored())
+	assert.Equal(t, Form{
+		Community: "0101",
+		Term:      7,
+		Day:       facts.Day,
+		Chooser:   Representatives,
+		Version:   1,
+		Repeats:   rulingNumber,
+	}, c.stored())
 }
 
 func TestRulings_AVoidSeatIsFilledOnlyByTheRepeatedElection(t *testing.T) {
 	t.Parallel()
 	c := newCase(t).listed().elect(nil).submit(LateLeave, withdrawing("副乙"))
 	c.others = []otherCase{c.annulment(caseNumber, electing.Winners, electing.FromCandidates, "主甲")}
-	c.expect(LateLeave, dying("主甲"), "warn election.retired withdrawn 主甲", "block election.annulled withdrawn 缺额由重新选举补足")
+	c.expect(LateLeave, dying("主甲"), "warn election.retired withdrawn 主甲",
+		"block election.annulled withdrawn 缺额由重新选举补足")
 	c.expect(LateLeave, dying("主乙"), "warn election.retired withdrawn 主乙")
-	c.expect(LateLeave, reinstating("副乙"), "warn election.reinstated reinstated 副乙", "block election.annulled reinstated "+rulingNumber)
+	c.expect(LateLeave, reinstating("副乙"), "warn election.reinstated reinstated 副乙",
+		"block election.annulled reinstated "+rulingNumber)
 	c.expect(Bar, barring("主甲"), "block election.annulled barred 缺额由重新选举补足")
 	assert.Contains(t, c.reviewText(), "warn "+rulingNumber+"：主甲的当选已于")
 	assert.NotContains(t, c.reviewText(), "没有对选举结果的申诉")
@@ -173,16 +211,28 @@ func TestRulings_AnOrderedRecountComesBeforeTheFiling(t *testing.T) {
 	}
 	withoutOrder := map[procedure.Answer]string{Recount: "election.no_recount"}
 	assert.Equal(t, withoutOrder, refused())
-	complaint := otherCase{Filed: procedure.Filed{Number: "XW-SS-1", Kind: electing.Complaint, State: procedure.Running,
-		Form: c.marshal(map[string]any{"community": "0101", "election": caseNumber, "ballot": 1})}}
+	complaint := otherCase{
+		Filed: procedure.Filed{
+			Number: "XW-SS-1",
+			Kind:   electing.Complaint,
+			State:  procedure.Running,
+			Form:   c.marshal(map[string]any{"community": "0101", "election": caseNumber, "ballot": 1}),
+		},
+	}
 	c.others = []otherCase{complaint}
 	assert.Equal(t, withoutOrder, refused())
 	c.on("2026-11-23")
-	complaint.events = []procedure.Event{procedure.NewEvent(procedure.StageEntered, c.now, procedure.SystemEngine, "", procedure.Entered{Stage: electing.RecountStage})}
+	complaint.events = []procedure.Event{
+		procedure.NewEvent(procedure.StageEntered, c.now, procedure.SystemEngine, "",
+			procedure.Entered{Stage: electing.RecountStage}),
+	}
 	c.others = []otherCase{complaint}
 	assert.Equal(t, map[procedure.Answer]string{procedure.Agree: "election.recount_ordered"}, refused())
 	c.others = append(c.others, c.annulment(caseNumber, electing.Winners, electing.FromCandidates, "主甲"))
-	assert.Equal(t, map[procedure.Answer]string{procedure.Agree: "election.recount_ordered", Recount: "election.annulled"}, refused())
+	assert.Equal(t, map[procedure.Answer]string{
+		procedure.Agree: "election.recount_ordered",
+		Recount:         "election.annulled",
+	}, refused())
 	all, err := Intake(c).RefusedAnswers(t.Context(), caseNumber, Review.Name, c.now)
 	require.NoError(t, err)
 	assert.ErrorContains(t, all[Recount], "登记在申诉 XW-SS-1 里")

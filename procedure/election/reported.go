@@ -17,8 +17,8 @@ type Met struct {
 	rules.Meeting
 }
 
-// checkMeeting blocks meetings with impossible days or numbers. It also blocks the last meeting recorded for the stage about, if that
-// meeting lacked a quorum or, at Method, did not adopt the method.
+// checkMeeting blocks meetings with impossible days or numbers. It also blocks the last meeting recorded for the stage
+// about, if that meeting lacked a quorum or, at Method, did not adopt the method.
 func (ch *checker) checkMeeting(about procedure.Stage) {
 	var last *Met
 	for i, m := range ch.form.Meetings {
@@ -26,7 +26,8 @@ func (ch *checker) checkMeeting(about procedure.Stage) {
 		attendanceFits := m.Eligible >= 1 && m.Present >= 0 && m.Present <= m.Eligible
 		votesFit := m.Yes >= 0 && m.Yes <= m.Present
 		if !m.Body.Known() || !wasHeld || !attendanceFits || !votesFit {
-			ch.Block("election.meeting", "meetings", "第 %d 次会议请核对：日期不能晚于今天，到会的不能多于应到的，同意的不能多于到会的", i+1)
+			ch.Block("election.meeting", "meetings",
+				"第 %d 次会议请核对：日期不能晚于今天，到会的不能多于应到的，同意的不能多于到会的", i+1)
 		}
 		if !m.Body.Known() || !attendanceFits || !votesFit { // a wrong day does not hide a missing quorum
 			return
@@ -38,7 +39,8 @@ func (ch *checker) checkMeeting(about procedure.Stage) {
 	switch {
 	case last == nil:
 	case !last.Valid():
-		ch.Block("election.quorum", "meetings", "%s：应到 %d 人，到会 %d 人，会议无效，至少要有 %d 人到会（%s第二十七条、第二十九条）",
+		ch.Block("election.quorum", "meetings",
+			"%s：应到 %d 人，到会 %d 人，会议无效，至少要有 %d 人到会（%s第二十七条、第二十九条）",
 			about.Title, last.Eligible, last.Present, last.Quorum().Least(last.Eligible), electing.LawCommittee)
 	case about.Name == Method.Name && !last.Adopted():
 		ch.Block("election.adopted", "meetings", "%s：%s，没有通过，至少要有 %d 人同意（%s第二十七条、第二十九条）",
@@ -67,8 +69,8 @@ func listMeetings(raw []byte) ([]electing.Met, error) {
 	return all, nil
 }
 
-// reportFigures returns an election's statistics. done maps each ended stage to its end day; the figures of a stage that has not ended
-// are "", not zero. voters is the size of the imported roll, or 0 to use the form's number.
+// reportFigures returns an election's statistics. done maps each ended stage to its end day; the figures of a stage
+// that has not ended are "", not zero. voters is the size of the imported roll, or 0 to use the form's number.
 func reportFigures(raw []byte, done map[string]calendar.Date, voters int64) ([]electing.Reported, error) {
 	f, err := Parse(raw)
 	if err != nil {
@@ -106,16 +108,26 @@ func reportFigures(raw []byte, done map[string]calendar.Date, voters int64) ([]e
 	}
 	return []electing.Reported{
 		{Title: "离任审计结果公布", Value: on(Audit)},
-		{Title: "选举委员会由谁推选", Value: f.Chooser.Name()}, {Title: "选举委员会推选", Value: on(Committee)},
+		{Title: "选举委员会由谁推选", Value: f.Chooser.Name()},
+		{Title: "选举委员会推选", Value: on(Committee)},
 		{Title: "选举委员会（人）", Value: after(Committee, int64(len(f.Organisers)))},
-		{Title: "选举办法通过", Value: on(Method)}, {Title: "选举方式", Value: f.Mode.Label()},
-		{Title: "应选主任", Value: after(Method, f.Chairs)}, {Title: "应选副主任", Value: after(Method, f.Vices)}, {Title: "应选委员", Value: after(Method, f.Members)},
-		{Title: "选民名单公布", Value: on(Roll)}, {Title: "名单人数", Value: after(Roll, cmp.Or(voters, f.Voters))},
-		{Title: "新推选居民代表（人）", Value: after(Roll, int64(len(f.Representatives)))}, {Title: "其中妇女", Value: after(Roll, f.Women)},
-		{Title: "正式候选人（人）", Value: after(Final, int64(len(f.People)))}, {Title: "其中妇女", Value: after(Final, women)}, {Title: "其中党员（已登记的）", Value: after(Final, party)},
+		{Title: "选举办法通过", Value: on(Method)},
+		{Title: "选举方式", Value: f.Mode.Label()},
+		{Title: "应选主任", Value: after(Method, f.Chairs)},
+		{Title: "应选副主任", Value: after(Method, f.Vices)},
+		{Title: "应选委员", Value: after(Method, f.Members)},
+		{Title: "选民名单公布", Value: on(Roll)},
+		{Title: "名单人数", Value: after(Roll, cmp.Or(voters, f.Voters))},
+		{Title: "新推选居民代表（人）", Value: after(Roll, int64(len(f.Representatives)))},
+		{Title: "其中妇女", Value: after(Roll, f.Women)},
+		{Title: "正式候选人（人）", Value: after(Final, int64(len(f.People)))},
+		{Title: "其中妇女", Value: after(Final, women)},
+		{Title: "其中党员（已登记的）", Value: after(Final, party)},
 		{Title: "候选人见面会", Value: on(Meeting)},
-		{Title: "投票站（个）", Value: after(place, int64(len(f.Stations))-mobile)}, {Title: "流动票箱（个）", Value: after(place, mobile)},
+		{Title: "投票站（个）", Value: after(place, int64(len(f.Stations))-mobile)},
+		{Title: "流动票箱（个）", Value: after(place, mobile)},
 		{Title: "委托投票（人）", Value: after(proxies, int64(len(f.Proxies)))},
-		{Title: "工作移交", Value: on(Handover)}, {Title: "居务监督委员会（人）", Value: after(Leaders, int64(len(f.Supervisors)))},
+		{Title: "工作移交", Value: on(Handover)},
+		{Title: "居务监督委员会（人）", Value: after(Leaders, int64(len(f.Supervisors)))},
 	}, nil
 }

@@ -9,8 +9,8 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// A withdrawal or a death that was recorded by mistake before ballot papers were issued is taken back by putting the person on the list
-// of candidates again. For a later one, see reinstate.
+// A withdrawal or a death that was recorded by mistake before ballot papers were issued is taken back by putting the
+// person on the list of candidates again. For a later one, see reinstate.
 
 // canRestoreAt reports whether a stage can put a candidate who has left back on the list.
 func canRestoreAt(stage string) bool {
@@ -25,12 +25,13 @@ func (h *history) leaverNames() (names []string) {
 	return union(names, h.offList...)
 }
 
-// restoreLeavers puts those whom the form reinstates back on the list in place of their replacements, and changes h as if they had
-// not left. It blocks a name that is not among leaverNames.
+// restoreLeavers puts those whom the form reinstates back on the list in place of their replacements, and changes h as
+// if they had not left. It blocks a name that is not among leaverNames.
 func (ch *checker) restoreLeavers(h *history) {
 	ch.derive("reinstated", nil)
 	if wrong := except(ch.form.Reinstated, h.leaverNames()); len(wrong) > 0 {
-		ch.Block("election.reinstated", "reinstated", "%s的登记不能在这里撤销。可以撤销的：%s", strings.Join(wrong, "、"), cmp.Or(strings.Join(h.leaverNames(), "、"), "没有"))
+		ch.Block("election.reinstated", "reinstated", "%s的登记不能在这里撤销。可以撤销的：%s",
+			strings.Join(wrong, "、"), cmp.Or(strings.Join(h.leaverNames(), "、"), "没有"))
 		return
 	}
 	if len(ch.form.entered) == 0 && len(ch.form.Reinstated) > 0 {
@@ -54,7 +55,9 @@ func (ch *checker) restoreLeavers(h *history) {
 		then := ""
 		if out, found := ch.findReplacement(h, l); found {
 			ch.filterPeople(func(p Person) bool { return indexOfPerson([]Person{out}, p) < 0 })
-			h.standing = slices.DeleteFunc(h.standing, func(p Person) bool { return indexOfPerson([]Person{out}, p) >= 0 })
+			h.standing = slices.DeleteFunc(h.standing, func(p Person) bool {
+				return indexOfPerson([]Person{out}, p) >= 0
+			})
 			then = "，递补的" + out.Name + "不再是候选人"
 		}
 		ch.Warn("election.reinstated", "reinstated", "%s的登记撤销以后，他仍是候选人%s", l.Name, then)
@@ -66,10 +69,12 @@ func (ch *checker) restoreLeavers(h *history) {
 	}
 }
 
-// findReplacement returns the lowest ranked candidate who joined a leaver's office after the leaver left. It returns false if
-// there is none, or too few candidates would remain without that candidate.
+// findReplacement returns the lowest ranked candidate who joined a leaver's office after the leaver left. It returns
+// false if there is none, or too few candidates would remain without that candidate.
 func (ch *checker) findReplacement(h *history, l leaver) (Person, bool) {
-	standing := slices.DeleteFunc(slices.Clone(h.standing), func(p Person) bool { return p.Office != l.Office || p.isAmong(ch.form.Withdrawn) })
+	standing := slices.DeleteFunc(slices.Clone(h.standing), func(p Person) bool {
+		return p.Office != l.Office || p.isAmong(ch.form.Withdrawn)
+	})
 	joined := slices.DeleteFunc(slices.Clone(standing), func(p Person) bool { return indexOfPerson(l.before, p) >= 0 })
 	slices.SortStableFunc(joined, ch.form.compareRanks)
 	for _, c := range ch.form.offices() {
@@ -86,11 +91,12 @@ func (h *history) restoreHint() string {
 	if len(names) == 0 {
 		return ""
 	}
-	return strings.Join(names, "、") + "已经登记退出或者去世，写在名单里也不算候选人；登记错了的，请在“登记错了，撤销”里选他"
+	return strings.Join(names, "、") +
+		"已经登记退出或者去世，写在名单里也不算候选人；登记错了的，请在“登记错了，撤销”里选他"
 }
 
-// restoredAndLeftRows returns a notice's rows for the people whom the latest change of candidates has put back, and for those who
-// left during its further nomination.
+// restoredAndLeftRows returns a notice's rows for the people whom the latest change of candidates has put back, and for
+// those who left during its further nomination.
 func (f Form) restoredAndLeftRows(c candidateChanges) blocks.Body {
 	withdrew := except(c.leftMeanwhile, f.Died)
 	return blocks.Join(

@@ -13,8 +13,8 @@ import (
 
 // An announced result changes only by a notice that says why, which figures differ, and who gains or loses a seat.
 
-// ReopeningNotice returns the notice that the sheets of a ballot are entered again: to correct what was typed or, if a complaint has
-// ordered it, after a recount. used is true if people have voted in a later ballot.
+// ReopeningNotice returns the notice that the sheets of a ballot are entered again: to correct what was typed or, if a
+// complaint has ordered it, after a recount. used is true if people have voted in a later ballot.
 func (h Heading) ReopeningNotice(ballot int, ordered, used bool) procedure.Posted {
 	subject, text := "计票单更正公告", fmt.Sprintf("第 %d 次投票的计票单退回更正，由两人重新录入，", ballot)
 	if ordered {
@@ -28,7 +28,8 @@ func (h Heading) ReopeningNotice(ballot int, ordered, used bool) procedure.Poste
 	return h.streetNotice(electing.NoticeReopened, subject, text)
 }
 
-// ReopeningBody returns the reason for correcting count sheets, or who loses a seat when later ballots are set aside, by the notice's code.
+// ReopeningBody returns the reason for correcting count sheets, or who loses a seat when later ballots are set aside,
+// by the notice's code.
 func ReopeningBody(what string, s electing.State) blocks.Body {
 	if what == electing.NoticeReopened && s.Reopening.Reason != "" {
 		return blocks.Pair("理由", s.Reopening.Reason)
@@ -38,7 +39,8 @@ func ReopeningBody(what string, s electing.State) blocks.Body {
 	if what != electing.NoticeSetAside || void == nil {
 		return nil
 	}
-	return blocks.NamesRow("按作废的投票公布当选，现在不再当选", except((*tally)(void).winners(), (*tally)(last.Tally).winners()))
+	return blocks.NamesRow("按作废的投票公布当选，现在不再当选",
+		except((*tally)(void).winners(), (*tally)(last.Tally).winners()))
 }
 
 // findEarlierCount returns the tally of the latest count before the last one that passes a test, or nil.
@@ -56,7 +58,8 @@ func isSettled(t *electing.Tally) bool {
 	return t.Result.State == rules.ElectionValid && t.Result.Revote == nil
 }
 
-// resultChanges returns what a result notice says before the result: that it replaces an earlier one and why, and what differs from the earlier results.
+// resultChanges returns what a result notice says before the result: that it replaces an earlier one and why, and what
+// differs from the earlier results.
 func resultChanges(s electing.State) blocks.Body {
 	last := s.LastCount()
 	if last.Tally == nil {
@@ -116,16 +119,18 @@ func findVotesFor(o rules.OfficeCount, name string) int64 {
 	return slicex.First(o.Votes, func(v rules.Votes) bool { return v.Name == name }).For
 }
 
-// changedSeatRows returns a row for each winner of before who has no seat after the count last. If that count replaces an earlier one,
-// it adds a row for each new winner.
+// changedSeatRows returns a row for each winner of before who has no seat after the count last. If that count replaces
+// an earlier one, it adds a row for each new winner.
 func changedSeatRows(f Form, before *electing.Tally, last electing.Count, replaces bool) (rows blocks.Body) {
 	was, is := (*tally)(before).winners(), (*tally)(last.Tally).winners()
 	for _, name := range except(was, is) {
-		rows = blocks.Join(rows, blocks.Pair(name, "原来公布当选，现在不再当选："+f.explainLostSeat(name, before, last)))
+		rows = blocks.Join(rows,
+			blocks.Pair(name, "原来公布当选，现在不再当选："+f.explainLostSeat(name, before, last)))
 	}
 	for _, s := range last.Tally.Result.Seated {
 		if replaces && electing.HasName(is, s.Name) && !electing.HasName(was, s.Name) {
-			rows = blocks.Join(rows, blocks.Pair(s.Name, "原来没有当选，现在当选"+SeatedMember(last.Tally, s).Office.Label()))
+			rows = blocks.Join(rows,
+				blocks.Pair(s.Name, "原来没有当选，现在当选"+SeatedMember(last.Tally, s).Office.Label()))
 		}
 	}
 	return rows
@@ -135,7 +140,9 @@ func changedSeatRows(f Form, before *electing.Tally, last electing.Count, replac
 func (f Form) explainLostSeat(name string, before *electing.Tally, last electing.Count) string {
 	now := last.Tally
 	gaveWay := func(list func(rules.OfficeResult) []string) bool {
-		return slices.ContainsFunc(now.Result.Offices, func(o rules.OfficeResult) bool { return electing.HasName(list(o), name) })
+		return slices.ContainsFunc(now.Result.Offices, func(o rules.OfficeResult) bool {
+			return electing.HasName(list(o), name)
+		})
 	}
 	isVoidWoman := func(other string) bool {
 		return electing.HasName(now.Women, other) && !electing.HasName(before.Barred, other)
@@ -164,7 +171,8 @@ func (f Form) explainLostSeat(name string, before *electing.Tally, last electing
 	return "此前的退出、去世或者当选无效有误，撤销以后按得票重新确定"
 }
 
-// warnOfQuotaSeat warns, naming the member who is affected, if voiding a winner's election leaves no woman and so reserves a seat for one.
+// warnOfQuotaSeat warns, naming the member who is affected, if voiding a winner's election leaves no woman and so
+// reserves a seat for one.
 func (ch *checker) warnOfQuotaSeat(h *history, field, name string) {
 	if !h.last.isOnlyWomanInHigherOffice(name) {
 		return
@@ -174,8 +182,11 @@ func (ch *checker) warnOfQuotaSeat(h *history, field, name string) {
 			continue
 		}
 		votes := findOfficeCount(h.last.Sheet, o.Office)
-		last := slices.MinFunc(o.Elected, func(a, b string) int { return int(findVotesFor(votes, a) - findVotesFor(votes, b)) })
-		ch.Warn("election.woman", field, "%s是唯一当选的妇女。她的当选无效以后，委员里须留出一个妇女名额（%s第八条）：得票最少的%s不再当选，结果公告里写明",
+		last := slices.MinFunc(o.Elected, func(a, b string) int {
+			return int(findVotesFor(votes, a) - findVotesFor(votes, b))
+		})
+		ch.Warn("election.woman", field,
+			"%s是唯一当选的妇女。她的当选无效以后，委员里须留出一个妇女名额（%s第八条）：得票最少的%s不再当选，结果公告里写明",
 			name, electing.LawCommittee, last)
 	}
 }
@@ -185,6 +196,9 @@ func (c *tally) isOnlyWomanInHigherOffice(name string) bool {
 	if c == nil {
 		return false
 	}
-	women := slices.DeleteFunc(slices.Clone(c.Result.Seated), func(s rules.Seated) bool { return !electing.HasName(c.Women, s.Name) })
-	return len(women) == 1 && electing.HasName([]string{name}, women[0].Name) && (women[0].Office == rules.Chair || women[0].Office == rules.ViceChair)
+	women := slices.DeleteFunc(slices.Clone(c.Result.Seated), func(s rules.Seated) bool {
+		return !electing.HasName(c.Women, s.Name)
+	})
+	return len(women) == 1 && electing.HasName([]string{name}, women[0].Name) &&
+		(women[0].Office == rules.Chair || women[0].Office == rules.ViceChair)
 }

@@ -11,7 +11,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// CheckStage validates the form of a running election or by-election at a stage, and returns the derived and proposed fields too.
+// CheckStage validates the form of a running election or by-election at a stage, and returns the derived and
+// proposed fields too.
 func (f Form) CheckStage(ctx context.Context, r Records, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	if IsIncident(who.Stage) {
 		return f.Polling().CheckIncident(ctx, r, who, now)
@@ -20,10 +21,20 @@ func (f Form) CheckStage(ctx context.Context, r Records, who procedure.Filer, no
 	if err != nil {
 		return procedure.Check{}, err
 	}
-	ch := checker{form: f, stage: who.Stage, number: who.Case, now: now, today: calendar.DateOf(now),
-		figures: h.progress.pack.Values(), sources: h.progress.pack.Local, vetted: h.vetted, typedOn: newReachedMilestone(who, now, f.Day).typedOn}
+	ch := checker{
+		form:    f,
+		stage:   who.Stage,
+		number:  who.Case,
+		now:     now,
+		today:   calendar.DateOf(now),
+		figures: h.progress.pack.Values(),
+		sources: h.progress.pack.Local,
+		vetted:  h.vetted,
+		typedOn: newReachedMilestone(who, now, f.Day).typedOn,
+	}
 	_, ch.past = procedure.PastOf(ctx, who.Case)
-	if ch.past && rulesByStage[who.Stage].deriveOnly { // a vetting has removed those who failed it, so it cannot be repeated
+	// a vetting has removed those who failed it, so it cannot be repeated
+	if ch.past && rulesByStage[who.Stage].deriveOnly {
 		return procedure.Check{}, nil
 	}
 	ch.form.Deceased = union(f.Deceased, h.diedBefore...)
@@ -51,7 +62,8 @@ func (ch *checker) checkArrangements(ctx context.Context, r Records, h *history)
 	return nil
 }
 
-// loadVoters sets ch.form.Voters to the size of the imported roll, if there is one. An earlier pre-selection keeps the size of its day.
+// loadVoters sets ch.form.Voters to the size of the imported roll, if there is one. An earlier pre-selection keeps
+// the size of its day.
 func (ch *checker) loadVoters(ctx context.Context, r Records, _ *history) error {
 	voters, err := r.VotersOn(ctx, ch.number)
 	if ch.past && voters > 0 {
@@ -65,10 +77,16 @@ func (ch *checker) loadVoters(ctx context.Context, r Records, _ *history) error 
 // milestones that remain. It does nothing without an election day, or at Proxies with an empty list.
 func (ch *checker) checkRemainingDays(h *history) error {
 	stage := ch.stage
-	if ch.form.Day.IsZero() || (stage == Proxies.Name && len(ch.form.Proxies) == 0) { // the period protects a list; without one, the poll can be held
+	// the period protects a list; without one, the poll can be held
+	if ch.form.Day.IsZero() || (stage == Proxies.Name && len(ch.form.Proxies) == 0) {
 		return nil
 	}
-	p, err := h.progress.afterStage(reachedMilestone{stage: stage, on: ch.today, electionDay: ch.form.Day, typedOn: ch.typedOn})
+	p, err := h.progress.afterStage(reachedMilestone{
+		stage:       stage,
+		on:          ch.today,
+		electionDay: ch.form.Day,
+		typedOn:     ch.typedOn,
+	})
 	if err != nil {
 		return err
 	}
@@ -77,7 +95,8 @@ func (ch *checker) checkRemainingDays(h *history) error {
 	if err != nil {
 		return err
 	}
-	plan.Findings = slices.DeleteFunc(plan.Findings, func(found procedure.Finding) bool { // a milestone that was already reached cannot be corrected
+	// a milestone that was already reached cannot be corrected
+	plan.Findings = slices.DeleteFunc(plan.Findings, func(found procedure.Finding) bool {
 		s, _ := plan.Step(found.Field)
 		return (s.Chosen && found.Code != codePassed) || h.isInherited(found.Field)
 	})
@@ -88,16 +107,19 @@ func (ch *checker) checkRemainingDays(h *history) error {
 	return nil
 }
 
-// warnIfNominationsOpen warns that a list submitted during the nomination period does not end it, and sets ch.nominating.
+// warnIfNominationsOpen warns that a list submitted during the nomination period does not end it, and
+// sets ch.nominating.
 func (ch *checker) warnIfNominationsOpen(h *history) {
 	if last, announced := h.progress.draft.Chosen[nominations.to]; announced && !ch.today.After(last) {
 		ch.nominating = true
-		ch.Warn("election.nominations_open", "people", "提名到%s截止，截止以后才交街道审查；在此以前收到的提名可以继续登记", last.Long())
+		ch.Warn("election.nominations_open", "people",
+			"提名到%s截止，截止以后才交街道审查；在此以前收到的提名可以继续登记", last.Long())
 	}
 }
 
-// Replan updates facts as if who.Stage were answered now: timetable, shortage of candidates, roll size, unlisted nominees and notices
-// to republish. For a new filing it returns facts unchanged, except that a repeated election gets Facts.Repeat and its timetable.
+// Replan updates facts as if who.Stage were answered now: timetable, shortage of candidates, roll size, unlisted
+// nominees and notices to republish. For a new filing it returns facts unchanged, except that a repeated election gets
+// Facts.Repeat and its timetable.
 func (f Form) Replan(ctx context.Context, r Records, who procedure.Filer, now time.Time, facts Facts) (Facts, error) {
 	if who.Case == "" && f.Repeats != "" {
 		return f.planRepeat(ctx, r, who, calendar.DateOf(now), facts)
@@ -120,7 +142,8 @@ func (f Form) Replan(ctx context.Context, r Records, who procedure.Filer, now ti
 	}
 	facts.Days, facts.Shifted = daysByMilestone(plan), p.shifted
 	facts.Incomplete = facts.TooFewCandidates && len(h.vetted) == 0
-	facts.TooFewCandidates = facts.TooFewCandidates && !h.decided // a second ballot can be held with the candidates that are left
+	// a second ballot can be held with the candidates that are left
+	facts.TooFewCandidates = facts.TooFewCandidates && !h.decided
 	facts = h.addSelectionFacts(f, who.Stage, facts)
 	facts.OrganisersMoved = who.Stage == MoveDay.Name && h.figures[DeciderFigure] == OrganisersDecide
 	if who.Stage == AddMobileVoters.Name {
@@ -142,7 +165,8 @@ func (f Form) Replan(ctx context.Context, r Records, who procedure.Filer, now ti
 			facts.CutFrom = h.roll.Voters
 		}
 	}
-	if len(f.Representatives) > 0 && (!slices.Equal(f.Representatives, h.roll.Representatives) || f.Women != h.roll.Women) {
+	if len(f.Representatives) > 0 &&
+		(!slices.Equal(f.Representatives, h.roll.Representatives) || f.Women != h.roll.Women) {
 		facts.Republished = append(facts.Republished, NoticeDelegates)
 	}
 	return facts, nil

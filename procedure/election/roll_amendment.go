@@ -19,21 +19,42 @@ import (
 const WaitRollAnswers = "roll_answers"
 
 // fromRollToPoll are the stages and waits of which one is open between the publication of the roll and the poll.
-var fromRollToPoll = []string{WaitObjections, WaitRollAnswers, Objections.Name, procedure.WaitChild, Nomination.Name, WaitNominations,
-	Vetting.Name, Nominees.Name, Preselection.Name, Final.Name, StandDown.Name, Renomination.Name, Revetting.Name, Place.Name, Proxies.Name,
-	Meeting.Name, WaitPolling}
+var fromRollToPoll = []string{
+	WaitObjections, WaitRollAnswers, Objections.Name, procedure.WaitChild, Nomination.Name, WaitNominations,
+	Vetting.Name, Nominees.Name, Preselection.Name, Final.Name, StandDown.Name, Renomination.Name, Revetting.Name,
+	Place.Name, Proxies.Name, Meeting.Name, WaitPolling,
+}
 
-// CorrectRoll is the amendment that publishes a change of the voters' roll. For a roll on paper it names who is struck off or added,
-// and the number of voters follows from that. An imported roll is changed on its own page.
-var CorrectRoll = procedure.Stage{Name: electing.CorrectRollStage, Title: "更正选民名单", Segment: "登记", Does: "写明除名、补登或者恢复的人，公布更正",
+// CorrectRoll is the amendment that publishes a change of the voters' roll. For a roll on paper it names who is struck
+// off or added, and the number of voters follows from that. An imported roll is changed on its own page.
+var CorrectRoll = procedure.Stage{
+	Name:    electing.CorrectRollStage,
+	Title:   "更正选民名单",
+	Segment: "登记",
+	Does:    "写明除名、补登或者恢复的人，公布更正",
 	Undated: "有更正才办理，到投票日为止",
-	Basis:   procedure.Basis{Text: "本平台设定：选民名单公布以后到投票日以前，核实有误的可以更正并公布", Tag: string(rules.Default)},
-	Seat:    organisers, EscalateTo: street, RecusalRule: candidatesRecuse,
-	Editing: procedure.Editing{EditsForm: true, Asks: []string{"struck_voters", "added_voters"},
-		Writes: []string{"representatives", "women"}},
-	Optional: true, Binding: true, Options: procedure.AmendmentOptions("写明核实的情况，公布更正"),
-	Amends: &procedure.Amendment{During: fromRollToPoll, Unless: []string{Roll.Name, WaitNextBallot}, Also: []procedure.Seat{street},
-		Closed: "选民名单公布以后、投票日以前才能更正。人数填错了的，请点「更正」；投票以后有异议的，请发起「选举结果申诉」"}}
+	Basis: procedure.Basis{
+		Text: "本平台设定：选民名单公布以后到投票日以前，核实有误的可以更正并公布",
+		Tag:  string(rules.Default),
+	},
+	Seat:        organisers,
+	EscalateTo:  street,
+	RecusalRule: candidatesRecuse,
+	Editing: procedure.Editing{
+		EditsForm: true,
+		Asks:      []string{"struck_voters", "added_voters"},
+		Writes:    []string{"representatives", "women"},
+	},
+	Optional: true,
+	Binding:  true,
+	Options:  procedure.AmendmentOptions("写明核实的情况，公布更正"),
+	Amends: &procedure.Amendment{
+		During: fromRollToPoll,
+		Unless: []string{Roll.Name, WaitNextBallot},
+		Also:   []procedure.Seat{street},
+		Closed: "选民名单公布以后、投票日以前才能更正。人数填错了的，请点「更正」；投票以后有异议的，请发起「选举结果申诉」",
+	},
+}
 
 // StruckVoter is a person who is struck off a roll that is kept on paper.
 type StruckVoter struct {
@@ -45,7 +66,11 @@ type StruckVoter struct {
 func (v StruckVoter) numberedName() string { return electing.WithRollNumber(v.Name, v.No) }
 
 var strikingGrounds = []struct{ key, label string }{
-	{"died", "去世"}, {"moved", "迁出"}, {"twice", "重复登记"}, {"declined", "本人表示不参加"}, {"ineligible", "不符合登记条件"},
+	{"died", "去世"},
+	{"moved", "迁出"},
+	{"twice", "重复登记"},
+	{"declined", "本人表示不参加"},
+	{"ineligible", "不符合登记条件"},
 }
 
 func (v StruckVoter) groundLabel() string {
@@ -61,7 +86,8 @@ func (f Form) struckVoterNames() []string {
 	return slicex.Map(f.StruckVoters, StruckVoter.numberedName)
 }
 
-// correctRoll derives the number of voters: the size of an imported roll, or else the last number with the changes that the form names.
+// correctRoll derives the number of voters: the size of an imported roll, or else the last number with the changes
+// that the form names.
 func (ch *checker) correctRoll(ctx context.Context, r Records, h *history) error {
 	imported, err := r.VotersOn(ctx, ch.number)
 	if err != nil {
@@ -69,17 +95,20 @@ func (ch *checker) correctRoll(ctx context.Context, r Records, h *history) error
 	}
 	f, before := ch.form, h.recorded
 	if imported > 0 {
-		if len(except(f.struckVoterNames(), before.struckVoterNames()))+len(except(f.AddedVoters, before.AddedVoters)) > 0 {
+		if len(except(f.struckVoterNames(), before.struckVoterNames()))+
+			len(except(f.AddedVoters, before.AddedVoters)) > 0 {
 			ch.Block("election.voters", "struck_voters", "名单已经导入：请在「选民名单」页除名、补登或者恢复")
 		}
-		ch.Fine("election.voters", "", "名单已经导入，现在有 %d 人。除名、补登和恢复在「选民名单」页办理，这里只公布人数", imported)
+		ch.Fine("election.voters", "",
+			"名单已经导入，现在有 %d 人。除名、补登和恢复在「选民名单」页办理，这里只公布人数", imported)
 		deriveList(ch, "struck_voters", before.StruckVoters)
 		deriveList(ch, "added_voters", before.AddedVoters)
 		ch.derive("voters", imported)
 		return nil
 	}
 	hasSameRepresentatives := slices.Equal(f.Representatives, before.Representatives) && f.Women == before.Women
-	if hasSameRepresentatives && slices.Equal(f.StruckVoters, before.StruckVoters) && slices.Equal(f.AddedVoters, before.AddedVoters) {
+	if hasSameRepresentatives && slices.Equal(f.StruckVoters, before.StruckVoters) &&
+		slices.Equal(f.AddedVoters, before.AddedVoters) {
 		ch.Block("amend.unchanged", "struck_voters", "请写明除名或者补登的人。除名错了、申诉成立的，删去那一行")
 	}
 	ch.checkNames("struck_voters", "除名的人", f.struckVoterNames(), 0, maxVoters)
@@ -89,7 +118,8 @@ func (ch *checker) correctRoll(ctx context.Context, r Records, h *history) error
 			ch.Block("form.required", rowField("struck_voters", i), "请选择%s除名的原因", v.Name)
 		}
 		if f.Mode == rules.AllVoters && f.isNominee(v.Name, v.No) {
-			ch.Doubt("election.struck", rowField("struck_voters", i), "除名的%s是被提名人。去世的请登记去世；没有被选举权的，请街道办理「%s」", v.Name, Disqualify.Title)
+			ch.Doubt("election.struck", rowField("struck_voters", i),
+				"除名的%s是被提名人。去世的请登记去世；没有被选举权的，请街道办理「%s」", v.Name, Disqualify.Title)
 		}
 	}
 	if text := electing.WarnOfProxies(before.standingProxies(), f.Mode, f.namesStruckVoter); text != "" {
@@ -101,7 +131,8 @@ func (ch *checker) correctRoll(ctx context.Context, r Records, h *history) error
 		ch.Block("election.voters", "struck_voters", "名单上只有 %d 人，这样就没有选民了", was)
 	}
 	ch.derive("voters", ch.form.Voters)
-	ch.Fine("election.voters", "struck_voters", "名单人数由 %d 人改为 %d 人，选举是否有效按 %[2]d 人计算", was, ch.form.Voters)
+	ch.Fine("election.voters", "struck_voters", "名单人数由 %d 人改为 %d 人，选举是否有效按 %[2]d 人计算",
+		was, ch.form.Voters)
 	return nil
 }
 
@@ -110,12 +141,14 @@ const maxVoters = 1_000_000
 // namedRollChange returns by how many voters the named additions and removals change a roll on paper.
 func (f Form) namedRollChange() int64 { return int64(len(f.AddedVoters) - len(f.StruckVoters)) }
 
-// rollCorrectionBody returns the people whom the last answer to CorrectRoll has struck off, added or restored, and the numbers.
+// rollCorrectionBody returns the people whom the last answer to CorrectRoll has struck off, added or
+// restored, and the numbers.
 func (f Form) rollCorrectionBody(s State) (body blocks.Body) {
 	before := s.formBefore(CorrectRoll)
 	list := func(head string, names []string) {
 		if len(names) > 0 {
-			body = blocks.Join(body, blocks.Text(head+"："), blocks.Names(names)) // the public page masks lists of names
+			// the public page masks lists of names
+			body = blocks.Join(body, blocks.Text(head+"："), blocks.Names(names))
 		}
 	}
 	for _, g := range strikingGrounds {
@@ -132,7 +165,8 @@ func (f Form) rollCorrectionBody(s State) (body blocks.Body) {
 	return blocks.Join(body, blocks.Pair("说明", s.LastOpinion(CorrectRoll)), s.rollCorrectionNote())
 }
 
-// rollCorrectionNote returns the end of a notice that corrects the roll: its published size, and how those concerned can object.
+// rollCorrectionNote returns the end of a notice that corrects the roll: its published size, and how those
+// concerned can object.
 func (s State) rollCorrectionNote() blocks.Body {
 	note := "变动的人随名单一并张贴；本人有异议的，投票日以前可以向选举委员会申诉。"
 	if n := len(s.rollSizes); n > 0 {
@@ -141,7 +175,8 @@ func (s State) rollCorrectionNote() blocks.Body {
 	return blocks.Text(note)
 }
 
-// addRollChanges adds to b the people who were struck off a roll on paper, and compares the roll's published size with the counted one.
+// addRollChanges adds to b the people who were struck off a roll on paper, and compares the roll's published size
+// with the counted one.
 func (s State) addRollChanges(b *procedure.Brief, f Form) {
 	table := procedure.BriefTable{
 		Title:   fmt.Sprintf("选民名单公布以后除名 %d 人", len(f.StruckVoters)),
@@ -154,7 +189,8 @@ func (s State) addRollChanges(b *procedure.Brief, f Form) {
 	b.AddTable(table)
 	switch text, missesQuorum := s.describeRollChange(f); {
 	case missesQuorum:
-		b.Findings.Warn("election.voters", "", "%s请逐人核实除名的依据，再决定是否备案；除名没有依据的，请发起「认定选举无效」。", text)
+		b.Findings.Warn("election.voters", "",
+			"%s请逐人核实除名的依据，再决定是否备案；除名没有依据的，请发起「认定选举无效」。", text)
 	case text != "":
 		b.Findings.Warn("election.voters", "", "%s", text)
 	case s.firstValidCount() != nil && len(s.rollSizes) > 0:
@@ -172,8 +208,8 @@ func (s State) firstValidCount() *electing.Count {
 	return nil
 }
 
-// describeRollChange compares in Chinese the roll's published size with the counted one; the text is empty unless they differ.
-// missesQuorum is true if too few have voted for the published size.
+// describeRollChange compares in Chinese the roll's published size with the counted one; the text is empty unless they
+// differ. missesQuorum is true if too few have voted for the published size.
 func (s State) describeRollChange(f Form) (text string, missesQuorum bool) {
 	count := s.firstValidCount()
 	if count == nil || len(s.rollSizes) == 0 || s.rollSizes[0] == count.Voters {
@@ -185,7 +221,8 @@ func (s State) describeRollChange(f Form) (text string, missesQuorum bool) {
 		text += "选举委员会写的原因：" + procedure.FullStop(note)
 	}
 	if t, tested := count.Tally.Result.Turnout(); tested && !t.OK(t.Part, published) {
-		return text + fmt.Sprintf("按公布的人数须有 %d 人投票，实有 %d 人，选举就不成立。", t.Least(published), t.Part), true
+		return text +
+			fmt.Sprintf("按公布的人数须有 %d 人投票，实有 %d 人，选举就不成立。", t.Least(published), t.Part), true
 	}
 	return text, false
 }

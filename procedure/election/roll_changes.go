@@ -8,10 +8,12 @@ import (
 	"gongzhi/rules"
 )
 
-// isRollResized reports whether f's number of voters differs from the one last published. It is false if none was published.
+// isRollResized reports whether f's number of voters differs from the one last published. It is false if
+// none was published.
 func (h *history) isRollResized(f Form) bool { return h.roll.Voters > 0 && f.Voters != h.roll.Voters }
 
-// checkRollSize warns of a voter count changed since publication; it blocks one that differs from imported, the roll's size (0: no roll).
+// checkRollSize warns of a voter count changed since publication; it blocks one that differs from imported, the roll's
+// size (0: no roll).
 func (ch *checker) checkRollSize(h *history, imported int64) {
 	switch f := ch.form; {
 	case !h.isRollResized(f), imported > 0 && f.Voters == imported:
@@ -20,17 +22,21 @@ func (ch *checker) checkRollSize(h *history, imported int64) {
 	case f.Voters < 1 || f.Voters > maxVoters:
 		ch.checkVoterCount()
 	case !h.corrected && strings.TrimSpace(f.RollNote) == "":
-		ch.Doubt("election.voters", "voters", "公布的名单是 %d 人，现在填的是 %d 人，没有写「人数变动的原因」。更正公告随即公布，选举是否有效按 %[2]d 人计算（%[3]s第十七条、第十九条）",
+		ch.Doubt("election.voters", "voters",
+			"公布的名单是 %d 人，现在填的是 %d 人，没有写「人数变动的原因」。更正公告随即公布，选举是否有效按 %[2]d 人计算（%[3]s第十七条、第十九条）",
 			h.roll.Voters, f.Voters, electing.LawCommittee)
 	case f.Voters < h.roll.Voters:
-		ch.Doubt("election.voters", "voters", "名单人数由 %d 人减为 %d 人，没有写明除名的是谁。选举是否有效按 %[2]d 人计算；除名的人应当在「%[3]s」里逐人写明",
+		ch.Doubt("election.voters", "voters",
+			"名单人数由 %d 人减为 %d 人，没有写明除名的是谁。选举是否有效按 %[2]d 人计算；除名的人应当在「%[3]s」里逐人写明",
 			h.roll.Voters, f.Voters, CorrectRoll.Title)
 	default:
-		ch.Warn("election.voters", "voters", "名单人数由 %d 人改为 %d 人：提交以后公布更正公告，选举是否有效按 %[2]d 人计算", h.roll.Voters, f.Voters)
+		ch.Warn("election.voters", "voters",
+			"名单人数由 %d 人改为 %d 人：提交以后公布更正公告，选举是否有效按 %[2]d 人计算", h.roll.Voters, f.Voters)
 	}
 }
 
-// resizeReason returns f.RollNote, the reason for a changed number of voters, if the final list came after the objections, or "".
+// resizeReason returns f.RollNote, the reason for a changed number of voters, if the final list came after the
+// objections, or "".
 func (f Form) resizeReason(s State) string {
 	if !s.finalAfterObjections {
 		return ""
@@ -38,8 +44,9 @@ func (f Form) resizeReason(s State) string {
 	return strings.TrimSpace(f.RollNote)
 }
 
-// reportStruckNominees adds a finding for each nominee struck off the roll, deletes those from mentions in place, and returns the rest.
-// Where all voters vote, the finding blocks a list of candidates, because such a person is no longer a voter; otherwise it warns.
+// reportStruckNominees adds a finding for each nominee struck off the roll, deletes those from mentions in place, and
+// returns the rest. Where all voters vote, the finding blocks a list of candidates, because such a person is no longer
+// a voter; otherwise it warns.
 func (ch *checker) reportStruckNominees(h *history, mentions []mention, roll, struck electing.RollIndex) []mention {
 	return slices.DeleteFunc(mentions, func(m mention) bool {
 		if m.field != "people" || len(roll.Find(m.name, *m.no)) > 0 || len(struck.Find(m.name, *m.no)) == 0 {
@@ -48,11 +55,17 @@ func (ch *checker) reportStruckNominees(h *history, mentions []mention, roll, st
 		const code = "election.struck"
 		switch name := electing.WithRollNumber(m.name, *m.no); {
 		case ch.form.Mode == rules.AllVoters && ch.stage == Final.Name:
-			ch.Block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请从候选人里去掉；人数不够的，点「补充提名」", name, electing.LawCommittee)
+			ch.Block(code, "people",
+				"%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请从候选人里去掉；人数不够的，点「补充提名」",
+				name, electing.LawCommittee)
 		case ch.form.Mode == rules.AllVoters && (ch.stage == StandDown.Name || ch.stage == EarlyLeave.Name):
-			ch.Block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请街道办理「%s」；本人退出或者去世的，请勾选他", name, electing.LawCommittee, Disqualify.Title)
-		case ch.form.Mode == rules.AllVoters && ch.stage == Renomination.Name && !(Form{People: h.standing}).isNominee(m.name, *m.no):
-			ch.Block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请提名别的人", name, electing.LawCommittee)
+			ch.Block(code, "people",
+				"%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请街道办理「%s」；本人退出或者去世的，请勾选他",
+				name, electing.LawCommittee, Disqualify.Title)
+		case ch.form.Mode == rules.AllVoters && ch.stage == Renomination.Name &&
+			!(Form{People: h.standing}).isNominee(m.name, *m.no):
+			ch.Block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请提名别的人",
+				name, electing.LawCommittee)
 		default:
 			ch.Warn(code, "people", "%s已经从名单上除名，请核对是否还有被选举权", name)
 		}

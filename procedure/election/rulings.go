@@ -48,7 +48,8 @@ func RulingsIn(ctx context.Context, cases procedure.Cases, community string) (el
 	return all.In(community), nil
 }
 
-// RulingsOn returns the pending or decided complaints and annulments about the election or by-election with this case number.
+// RulingsOn returns the pending or decided complaints and annulments about the election or by-election with
+// this case number.
 func RulingsOn(ctx context.Context, cases procedure.Cases, number string) (electing.Rulings, error) {
 	filed, err := cases.Filed(ctx, number)
 	if err != nil || filed == nil {
@@ -58,8 +59,8 @@ func RulingsOn(ctx context.Context, cases procedure.Cases, number string) (elect
 	return all.About(number), err
 }
 
-// describeDisputes returns, for the street's Review stage, a text that lists the rulings on the result and the void boxes that may
-// have decided it. It returns "" for other stages.
+// describeDisputes returns, for the street's Review stage, a text that lists the rulings on the result and the void
+// boxes that may have decided it. It returns "" for other stages.
 func (i Shared) describeDisputes(ctx context.Context, number, stage, _ string) (string, error) {
 	if stage != Review.Name {
 		return "", nil
@@ -86,9 +87,12 @@ func (s State) describeDecisiveBoxes() (said []string) {
 	return said
 }
 
-// listRefusedReviewAnswers returns the answers that the Review stage refuses now, with the reasons. Agree is refused while an ordered
-// recount is outstanding. Recount is refused if no ordered recount is outstanding, or if a ruling has voided part of the result.
-func (i Shared) listRefusedReviewAnswers(ctx context.Context, number, stage string, _ time.Time) (map[procedure.Answer]*procedure.Error, error) {
+// listRefusedReviewAnswers returns the answers that the Review stage refuses now, with the reasons. Agree is refused
+// while an ordered recount is outstanding. Recount is refused if no ordered recount is outstanding, or if a ruling has
+// voided part of the result.
+func (i Shared) listRefusedReviewAnswers(
+	ctx context.Context, number, stage string, _ time.Time,
+) (map[procedure.Answer]*procedure.Error, error) {
 	if stage != Review.Name {
 		return nil, nil
 	}
@@ -106,24 +110,30 @@ func (i Shared) listRefusedReviewAnswers(ctx context.Context, number, stage stri
 			return nil, err
 		}
 		if ballot := s.OrderedBallot(r); !s.wasRecounted(ballot, r.Recount) {
-			refused := map[procedure.Answer]*procedure.Error{procedure.Agree: procedure.Errorf(procedure.Conflict, "election.recount_ordered",
-				"申诉 %s 的处理机关要求重新清点第 %d 次投票。请先在计票页点「更正计票单」，或者在那个办件里登记清点的结果，再备案。", r.Case, ballot)}
+			refused := map[procedure.Answer]*procedure.Error{
+				procedure.Agree: procedure.Errorf(procedure.Conflict, "election.recount_ordered",
+					"申诉 %s 的处理机关要求重新清点第 %d 次投票。请先在计票页点「更正计票单」，或者在那个办件里登记清点的结果，再备案。",
+					r.Case, ballot),
+			}
 			if ballot != s.LastCount().Ballot {
 				refused[Recount] = refused[procedure.Agree]
 			}
 			if void := annulmentNumber(rulings); void != "" {
 				refused[Recount] = procedure.Errorf(procedure.Conflict, codeAnnulled,
-					"%s 已经认定部分当选无效，缺额由重新选举补足，这里不再重新计票。请当众清点，把结果登记在申诉 %s 里。", void, r.Case)
+					"%s 已经认定部分当选无效，缺额由重新选举补足，这里不再重新计票。请当众清点，把结果登记在申诉 %s 里。",
+					void, r.Case)
 			}
 			return refused, nil
 		}
 		why = "申诉 " + r.Case + " 要求的重新清点已经办完，可以备案。请到那个办件里登记清点的结果。"
 	}
-	return map[procedure.Answer]*procedure.Error{Recount: procedure.Errorf(procedure.Conflict, "election.no_recount", "%s", why)}, nil
+	return map[procedure.Answer]*procedure.Error{
+		Recount: procedure.Errorf(procedure.Conflict, "election.no_recount", "%s", why),
+	}, nil
 }
 
-// wasRecounted reports whether a witness has confirmed a new count of a ballot since a time. A result that was only computed again
-// does not count.
+// wasRecounted reports whether a witness has confirmed a new count of a ballot since a time. A result that was only
+// computed again does not count.
 func (s State) wasRecounted(ballot int, since time.Time) bool {
 	counted := false
 	for i, c := range s.Counts {
@@ -140,13 +150,14 @@ func (s State) wasRecounted(ballot int, since time.Time) bool {
 
 const codeAnnulled = "election.annulled"
 
-// annulmentNumber returns the case number of the first ruling that has declared an election wholly or partly void, or "".
+// annulmentNumber returns the case number of the first ruling that has declared an election wholly or
+// partly void, or "".
 func annulmentNumber(rulings electing.Rulings) string {
 	return slicex.First(rulings, func(r electing.Ruling) bool { return r.Scope != "" }).Case
 }
 
-// checkAnnulledSeats blocks withdrawing or barring a winner whom a ruling has unseated, because a repeated election fills that
-// seat. It also blocks a late reinstatement after such a ruling.
+// checkAnnulledSeats blocks withdrawing or barring a winner whom a ruling has unseated, because a repeated election
+// fills that seat. It also blocks a late reinstatement after such a ruling.
 func (ch *checker) checkAnnulledSeats(ctx context.Context, r Records, h *history) error {
 	field, names := "withdrawn", except(ch.form.Withdrawn, h.withdrawn)
 	if ch.stage == Bar.Name {
@@ -155,17 +166,21 @@ func (ch *checker) checkAnnulledSeats(ctx context.Context, r Records, h *history
 	rulings, err := RulingsOn(ctx, r, ch.number)
 	for _, name := range names {
 		if rulings.Unseats(name) {
-			ch.Block(codeAnnulled, field, "%s的当选已经认定无效，缺额由重新选举补足，这里不用再登记。他又是重新选举的候选人的，请到那个办件里办理", name)
+			ch.Block(codeAnnulled, field,
+				"%s的当选已经认定无效，缺额由重新选举补足，这里不用再登记。他又是重新选举的候选人的，请到那个办件里办理",
+				name)
 		}
 	}
 	if void := annulmentNumber(rulings); void != "" && ch.stage == LateLeave.Name && len(ch.form.Reinstated) > 0 {
-		ch.Block(codeAnnulled, "reinstated", "%s 已经按现在的结果认定部分当选无效，登记不能再撤销。对结果有异议的，请发起「选举结果申诉」", void)
+		ch.Block(codeAnnulled, "reinstated",
+			"%s 已经按现在的结果认定部分当选无效，登记不能再撤销。对结果有异议的，请发起「选举结果申诉」", void)
 	}
 	return err
 }
 
-// checkWithinTerm blocks moving the election day later, past the end of the sitting committee's term: only the district government
-// postpones a 换届 (四川 art. 6). It only warns unless LateFigure is 1. It skips by-elections and repeated elections.
+// checkWithinTerm blocks moving the election day later, past the end of the sitting committee's term: only the
+// district government postpones a 换届 (四川 art. 6). It only warns unless LateFigure is 1. It skips by-elections
+// and repeated elections.
 func (ch *checker) checkWithinTerm(ctx context.Context, r Records, _ *history) error {
 	if ch.form.Partial || ch.form.Repeats != "" {
 		return nil
@@ -186,7 +201,8 @@ func (ch *checker) checkWithinTerm(ctx context.Context, r Records, _ *history) e
 	if ch.figures[LateFigure] == 1 {
 		report = ch.Block
 	}
-	report("election.after_term", "day", "现任居民委员会的任期到%s届满，选举日晚于这一天就是延期换届，须先由街道发起「换届延期」，经区政府批准（%s）。届满日期不对的，请在「各社区任期」里更正",
+	report("election.after_term", "day",
+		"现任居民委员会的任期到%s届满，选举日晚于这一天就是延期换届，须先由街道发起「换届延期」，经区政府批准（%s）。届满日期不对的，请在「各社区任期」里更正",
 		ends.Long(), ch.sources.Cite(LateFigure))
 	return nil
 }

@@ -21,7 +21,8 @@ type Runner struct {
 func (c *tally) listRunnersUp(left []string) (all []Runner) {
 	for _, r := range c.Runners {
 		for _, v := range r.Votes {
-			if !electing.HasName(left, v.Name) && !slices.ContainsFunc(all, func(o Runner) bool { return o.Name == v.Name }) {
+			if !electing.HasName(left, v.Name) &&
+				!slices.ContainsFunc(all, func(o Runner) bool { return o.Name == v.Name }) {
 				all = append(all, Runner{Name: v.Name, Office: r.Office, Votes: v.For})
 			}
 		}
@@ -29,8 +30,8 @@ func (c *tally) listRunnersUp(left []string) (all []Runner) {
 	return all
 }
 
-// applyDeclines proposes a second ballot's runners-up as "runners", and withdraws those who decline (art. 19, 四川 art. 35). It blocks
-// a name that is no runner-up, and warns of staff among the candidates and of too few candidates.
+// applyDeclines proposes a second ballot's runners-up as "runners", and withdraws those who decline (art. 19, 四川 art.
+// 35). It blocks a name that is no runner-up, and warns of staff among the candidates and of too few candidates.
 func (ch *checker) applyDeclines(h *history) {
 	ch.derive("runners", nil)
 	if h.last == nil {
@@ -44,8 +45,10 @@ func (ch *checker) applyDeclines(h *history) {
 	var declined []string
 	for _, r := range ch.form.Runners {
 		switch {
-		case !slices.ContainsFunc(runners, func(o Runner) bool { return electing.HasName([]string{o.Name}, r.Name) }) && !electing.HasName(left, r.Name):
-			ch.Block("election.runner", "runners", "%.30s不在上一次投票没有当选的人里。要增加人选的，请补充提名", r.Name)
+		case !slices.ContainsFunc(runners, func(o Runner) bool { return electing.HasName([]string{o.Name}, r.Name) }) &&
+			!electing.HasName(left, r.Name):
+			ch.Block("election.runner", "runners", "%.30s不在上一次投票没有当选的人里。要增加人选的，请补充提名",
+				r.Name)
 		case r.Declines:
 			declined = union(declined, r.Name)
 		}
@@ -58,13 +61,16 @@ func (ch *checker) applyDeclines(h *history) {
 		ch.Fine("election.runners", "runners", "这次投票：%s", contestRows([]rules.Contest{c}).String())
 	}
 	isWomanIn := func(c rules.Contest) bool {
-		return c.Office == rules.WomanMember || slices.ContainsFunc(ch.form.People, func(p Person) bool { return p.Sex == female && p.isAmong(c.Candidates) })
+		return c.Office == rules.WomanMember || slices.ContainsFunc(ch.form.People, func(p Person) bool {
+			return p.Sex == female && p.isAmong(c.Candidates)
+		})
 	}
 	if note := h.last.missingWomanNote(); note != "" && !slices.ContainsFunc(next, isWomanIn) {
 		ch.Warn("election.woman", "runners", "%s这次的候选人里也没有妇女，宜先补充提名", note)
 	}
 	if names := ch.form.staffAmong(next); len(names) > 0 {
-		ch.Warn("election.staff", "runners", "%s已经公布为选举工作人员，不能同时是候选人（%s）。参选的，这次投票不能再担任工作人员；不参选的，请勾选不再参选",
+		ch.Warn("election.staff", "runners",
+			"%s已经公布为选举工作人员，不能同时是候选人（%s）。参选的，这次投票不能再担任工作人员；不参选的，请勾选不再参选",
 			strings.Join(names, "、"), ch.sources.Cite(provisionStaff))
 	}
 	if h.leavesTooFewAtArranging(ch.form) {
@@ -72,15 +78,19 @@ func (ch *checker) applyDeclines(h *history) {
 		if len(declined) > 0 {
 			cause = strings.Join(declined, "、") + "不再参选"
 		}
-		ch.Warn("election.renomination", "runners", "%s以后候选人不够：提交以后先补充提名，街道审查以后再公布日期", cause)
+		ch.Warn("election.renomination", "runners", "%s以后候选人不够：提交以后先补充提名，街道审查以后再公布日期",
+			cause)
 		ch.next = "下一步：补充提名，街道审查以后再公布日期。"
 	}
 }
 
-// staffAmong returns the staff who have become candidates by write-in votes. A nominee of the same name is another person.
+// staffAmong returns the staff who have become candidates by write-in votes. A nominee of the same name
+// is another person.
 func (f Form) staffAmong(contests []rules.Contest) (names []string) {
 	for _, s := range f.Staff {
-		if !f.hasNomineeNamed(s.Name) && slices.ContainsFunc(contests, func(c rules.Contest) bool { return electing.HasName(c.Candidates, s.Name) }) {
+		if !f.hasNomineeNamed(s.Name) && slices.ContainsFunc(contests, func(c rules.Contest) bool {
+			return electing.HasName(c.Candidates, s.Name)
+		}) {
 			names = union(names, s.Name)
 		}
 	}

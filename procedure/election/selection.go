@@ -17,9 +17,11 @@ type Selection struct {
 
 	// Died are candidates who have died. Form.Withdrawn has them too once the form is parsed.
 	Died []string `json:"deceased,omitempty"`
-	// Reinstated are those whose withdrawal or death was recorded by mistake. It is not stored: they leave the two lists.
+	// Reinstated are those whose withdrawal or death was recorded by mistake. It is not stored: they
+	// leave the two lists.
 	Reinstated []string `json:"reinstated,omitempty"`
-	// Runners are those who were not elected, each with a flag for declining to stand again. It is not stored: decliners are withdrawn.
+	// Runners are those who were not elected, each with a flag for declining to stand again. It is not stored:
+	// decliners are withdrawn.
 	Runners []Runner `json:"runners,omitempty"`
 
 	// The computed fields.
@@ -30,12 +32,15 @@ type Selection struct {
 	// PreVoters is how many could take part in the latest pre-selection.
 	PreVoters int64    `json:"pre_voters,omitempty"`
 	Retired   []string `json:"retired,omitempty"` // the people who withdrew or died on a polling day or later
-	// Disqualified are those whom the street has found unfit after their vetting: People has none of them once the form is parsed.
+	// Disqualified are those whom the street has found unfit after their vetting: People has none of them once
+	// the form is parsed.
 	Disqualified []string `json:"disqualified,omitempty"`
-	// Namesakes are the nominees and the staff who share their name with another voter, each with the number on the roll.
+	// Namesakes are the nominees and the staff who share their name with another voter, each with the
+	// number on the roll.
 	Namesakes []string `json:"namesakes,omitempty"`
 
-	// entered is Form.People as it was sent: with those who have left, and without the numbers that tell namesakes apart.
+	// entered is Form.People as it was sent: with those who have left, and without the numbers that
+	// tell namesakes apart.
 	entered []Person
 }
 
@@ -82,7 +87,9 @@ func (ch *checker) setPeople(people []Person) {
 // filterPeople removes the people for whom keep is false. Leavers stay, so that their namesakes keep their numbers.
 func (ch *checker) filterPeople(keep func(Person) bool) {
 	out := slices.DeleteFunc(slices.Clone(ch.form.People), keep)
-	ch.setPeople(slices.DeleteFunc(slices.Clone(ch.form.entered), func(p Person) bool { return indexOfPerson(out, p) >= 0 }))
+	ch.setPeople(slices.DeleteFunc(slices.Clone(ch.form.entered), func(p Person) bool {
+		return indexOfPerson(out, p) >= 0
+	}))
 }
 
 // fillPeople copies the recorded list of people into a form that omits it, at a stage where votes determine the list.
@@ -94,15 +101,19 @@ func (ch *checker) fillPeople(h *history) {
 
 func (ch *checker) clearVettingDecisions(*history) { ch.derive("checks", nil) }
 
-// warnIfNoWoman warns of a list without a woman (art. 8), unless a ballot was already valid or a by-election needs none.
+// warnIfNoWoman warns of a list without a woman (art. 8), unless a ballot was already valid or a
+// by-election needs none.
 func (ch *checker) warnIfNoWoman(h *history) {
 	woman := slices.ContainsFunc(ch.form.People, func(p Person) bool { return p.Sex == female })
 	if !woman && len(ch.form.People) > 0 && !h.decided && (!ch.form.Partial || ch.form.needsWoman()) {
-		ch.Warn("election.no_woman", "people", "名单里没有妇女：居民委员会成员中至少要有 1 名妇女（%s第八条），没有妇女当选的，须留出一个名额另行选举。宜提名妇女", electing.LawCommittee)
+		ch.Warn("election.no_woman", "people",
+			"名单里没有妇女：居民委员会成员中至少要有 1 名妇女（%s第八条），没有妇女当选的，须留出一个名额另行选举。宜提名妇女",
+			electing.LawCommittee)
 	}
 }
 
-// union returns a copy of list with each name of more appended that it lacks. Names are compared with identity.SameName.
+// union returns a copy of list with each name of more appended that it lacks. Names are compared with
+// identity.SameName.
 func union(list []string, more ...string) []string {
 	list = slices.Clone(list)
 	for _, name := range more {

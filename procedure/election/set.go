@@ -13,8 +13,9 @@ import (
 	"gongzhi/rules"
 )
 
-// The set of notices (公告第1号至第17号): what each is, who issues it, after which answer it is posted and on which day of the plan. Their numbers
-// and texts are data, because places number them differently. What names people is added when a notice is recorded: see Shared.writeNotice.
+// The set of notices (公告第1号至第17号): what each is, who issues it, after which answer it is posted and on which day
+// of the plan. Their numbers and texts are data, because places number them differently. What names people is added
+// when a notice is recorded: see Shared.writeNotice.
 
 //go:embed notices.json
 var notices []byte
@@ -30,13 +31,14 @@ type noticeTemplate struct {
 	No    string `json:"no"` // 第几号; empty: it has no number
 	Title string `json:"title"`
 	By    string `json:"by"` // street, outgoing or committee
-	// After is the stage whose answer publishes it, and Answer the only one that does; empty: the filing, and any answer.
+	// After is the stage whose answer publishes it, and Answer the only one that does; empty: the
+	// filing, and any answer.
 	After  string           `json:"after"`
 	Answer procedure.Answer `json:"answer"`
 	Day    string           `json:"day"` // milestone on which it is due; empty: nothing plans it
 	If     string           `json:"if"`  // a key of noticeConditions; empty: every election has it
-	// Added is true for a notice that the first elections did not have. Set it on every new notice: a case that runs on would otherwise
-	// count its events differently from its record.
+	// Added is true for a notice that the first elections did not have. Set it on every new notice: a case that runs on
+	// would otherwise count its events differently from its record.
 	Added bool   `json:"added"`
 	Local bool   `json:"local"` // see procedure.Posted
 	Text  string `json:"text"`
@@ -155,7 +157,8 @@ type NoticeDue struct {
 	Added bool // elections that began before there was this notice have none
 }
 
-// NoticesAfter returns the notices that an answer to a stage publishes, in order; none if a further nomination must come first.
+// NoticesAfter returns the notices that an answer to a stage publishes, in order; none if a further
+// nomination must come first.
 func (f Facts) NoticesAfter(stage string, answer procedure.Answer) (all []NoticeDue) {
 	switch {
 	case answer == procedure.Abandon || answer == Nominate:
@@ -213,12 +216,21 @@ func listNoticeSeries(facts []byte) ([]electing.Issue, error) {
 	var all []electing.Issue
 	for _, p := range f.noticeTemplates() {
 		stage := f.publishingStage(p.After)
-		all = append(all, electing.Issue{What: p.What, No: f.noticeNumber(p), Title: p.Title, By: f.issuer(p.By), Stage: stage, Milestone: p.Day, If: noticeConditions[p.If].label})
+		all = append(all, electing.Issue{
+			What:      p.What,
+			No:        f.noticeNumber(p),
+			Title:     p.Title,
+			By:        f.issuer(p.By),
+			Stage:     stage,
+			Milestone: p.Day,
+			If:        noticeConditions[p.If].label,
+		})
 	}
 	return all, nil
 }
 
-// ReadNumbers parses local notice numbers, such as "result=17,leaders=17-1,void=" (empty: no number). It refuses an unknown notice.
+// ReadNumbers parses local notice numbers, such as "result=17,leaders=17-1,void=" (empty: no number). It
+// refuses an unknown notice.
 func ReadNumbers(text string) (map[string]string, error) {
 	numbers := map[string]string{}
 	for part := range strings.SplitSeq(text, ",") {
@@ -228,7 +240,8 @@ func ReadNumbers(text string) (map[string]string, error) {
 		what, no, ok := strings.Cut(part, "=")
 		what, no = strings.TrimSpace(what), strings.TrimSpace(no)
 		if _, known := templatesByCode()[what]; !known || !ok || len(no) > 20 {
-			return nil, procedure.Errorf(procedure.Invalid, "election.notices", "公告编号“%.40s”无法识别：应写作 名称=编号，名称是 %s 之一",
+			return nil, procedure.Errorf(procedure.Invalid, "election.notices",
+				"公告编号“%.40s”无法识别：应写作 名称=编号，名称是 %s 之一",
 				part, strings.Join(slices.Sorted(maps.Keys(templatesByCode())), "、"))
 		}
 		numbers[what] = no

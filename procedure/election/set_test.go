@@ -14,8 +14,17 @@ import (
 
 func facts(t *testing.T, change func(*Form)) Facts {
 	t.Helper()
-	f := Form{Community: "0201", Term: 7, Day: calendar.Date{Year: 2026, Month: 11, Day: 22}, Chooser: Representatives,
-		Mode: rules.AllVoters, Chairs: 1, Vices: 1, Members: 3, Voters: 2400}
+	f := Form{
+		Community: "0201",
+		Term:      7,
+		Day:       calendar.Date{Year: 2026, Month: 11, Day: 22},
+		Chooser:   Representatives,
+		Mode:      rules.AllVoters,
+		Chairs:    1,
+		Vices:     1,
+		Members:   3,
+		Voters:    2400,
+	}
 	change(&f)
 	all, err := f.Facts(rules.District{}, calendar.Official(), "潮声社区", "望潮街道")
 	require.NoError(t, err)
@@ -107,8 +116,13 @@ func TestNoticesNamePeople(t *testing.T) {
 	t.Parallel()
 	raw, err := json.Marshal(Form{
 		Stations: []Station{{Name: "一站", Place: "居委会"}, {Name: "流动票箱", Place: "幸福路", Mobile: 12, Why: "卧床"}},
-		Staff:    []Staffer{{Name: "戊", Duty: Scrutineer}, {Name: "己", Duty: WriterFor}, {Name: "庚", Duty: MobileBox}, {Name: "辛", Duty: Scrutineer}},
-		Proxies:  []Proxy{{Voter: "甲", Agent: "乙"}},
+		Staff: []Staffer{
+			{Name: "戊", Duty: Scrutineer},
+			{Name: "己", Duty: WriterFor},
+			{Name: "庚", Duty: MobileBox},
+			{Name: "辛", Duty: Scrutineer},
+		},
+		Proxies: []Proxy{{Voter: "甲", Agent: "乙"}},
 	})
 	require.NoError(t, err)
 	names := func(what string) string {

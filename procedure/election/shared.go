@@ -37,30 +37,56 @@ func Hooks(r electing.Reads) electing.Hooks {
 // Intake returns the functions of an intake that elections and by-elections have in common.
 func (i Shared) Intake() procedure.Intake {
 	return procedure.Intake{
-		// Candidates leave and are added, and days move. The staff and the stations are published again where that concerns them.
+		// Candidates leave and are added, and days move. The staff and the stations are published again where
+		// that concerns them.
 		StepRules: procedure.StepRules{
-			Fields: []string{"people", "withdrawn", "deceased", "reinstated", "day", "next", "hours", "runners", "barred", "disqualified", "voters",
-				"organisers", "reserves"},
+			Fields: []string{
+				"people", "withdrawn", "deceased", "reinstated", "day", "next", "hours", "runners", "barred",
+				"disqualified", "voters", "organisers", "reserves",
+			},
 			Codes: []string{"election.station"},
 		},
-		Parties: i.listParties, RefusedAnswers: i.listRefusedAnswers, LockedFields: i.listLockedFields, NameSubject: i.describeDisputes,
-		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.writeNotice, PlanDays: i.planDays, Suppose: suppose,
-		Corrections: i.corrections(), DraftNotice: procedure.DraftParsed(Facts.redraftNotice),
-		Matter: i.describeMatter, Shows: i.shownFields(), Brief: i.brief, FindGone: i.findGone,
+		Parties:        i.listParties,
+		RefusedAnswers: i.listRefusedAnswers,
+		LockedFields:   i.listLockedFields,
+		NameSubject:    i.describeDisputes,
+		Announce:       procedure.AnnounceParsed(Facts.announce),
+		WriteNotice:    i.writeNotice,
+		PlanDays:       i.planDays,
+		Suppose:        suppose,
+		Corrections:    i.corrections(),
+		DraftNotice:    procedure.DraftParsed(Facts.redraftNotice),
+		Matter:         i.describeMatter,
+		Shows:          i.shownFields(),
+		Brief:          i.brief,
+		FindGone:       i.findGone,
 	}
 }
 
 // Hooks returns the hooks that elections and by-elections have in common.
 func (i Shared) Hooks() electing.Hooks {
 	return electing.Hooks{
-		Elect: i.readElection, Hours: i.readPollingHours, Franchise: i.franchise, Choices: i.listChoices, Series: listNoticeSeries, Record: i.documentRecord,
-		ResolveWriteIns: i.resolveWriteIns, Unlisted: i.findUnlistedWinners, Unvetted: i.listUnvetted, Profiles: i.readProfiles,
-		Organisers: i.listElectedOrganisers, Disqualified: i.listDisqualified, MobileBoxes: i.readMobileBoxes, Versions: versions,
+		Elect:           i.readElection,
+		Hours:           i.readPollingHours,
+		Franchise:       i.franchise,
+		Choices:         i.listChoices,
+		Series:          listNoticeSeries,
+		Record:          i.documentRecord,
+		ResolveWriteIns: i.resolveWriteIns,
+		Unlisted:        i.findUnlistedWinners,
+		Unvetted:        i.listUnvetted,
+		Profiles:        i.readProfiles,
+		Organisers:      i.listElectedOrganisers,
+		Disqualified:    i.listDisqualified,
+		MobileBoxes:     i.readMobileBoxes,
+		Versions:        versions,
 	}
 }
 
 // listRefusedAnswers returns the answers to a stage that the case rules out.
-func (i Shared) listRefusedAnswers(ctx context.Context, number, stage string, now time.Time) (map[procedure.Answer]*procedure.Error, error) {
+func (i Shared) listRefusedAnswers(
+	ctx context.Context, number, stage string, now time.Time,
+) (map[procedure.Answer]*procedure.Error, error) {
 	if stage == AddMobileVoters.Name {
 		return i.refuseWithoutMobileBox(ctx, number)
 	}

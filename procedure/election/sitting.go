@@ -7,7 +7,8 @@ import (
 	"gongzhi/rules"
 )
 
-// needsWoman reports whether a by-election must elect a woman: it fills an ordinary seat, and no sitting member is a woman (art. 8).
+// needsWoman reports whether a by-election must elect a woman: it fills an ordinary seat, and no sitting member is
+// a woman (art. 8).
 func (f Form) needsWoman() bool {
 	return f.Partial && f.Members > 0 && !slices.ContainsFunc(f.Sitting, func(m Member) bool { return m.Sex == female })
 }
@@ -29,7 +30,9 @@ func (f Form) quotaNote() string {
 // checkAgainstSitting checks a nominee against the sitting members, the women's quota and the recorded deaths.
 func (ch *checker) checkAgainstSitting(p Person) {
 	if ch.form.isOnlySeatForWoman() && p.Sex == "male" {
-		ch.Block("election.woman", "people", "%s不能被提名：现任成员里没有妇女，这个名额只有妇女能够当选（%s第八条）。请提名妇女", p.Name, electing.LawCommittee)
+		ch.Block("election.woman", "people",
+			"%s不能被提名：现任成员里没有妇女，这个名额只有妇女能够当选（%s第八条）。请提名妇女",
+			p.Name, electing.LawCommittee)
 	}
 	const namesake = "是另一位同名居民的，请在姓名后面用括号写明名单编号或者住址"
 	if p.isAmong(ch.form.Deceased) {
@@ -43,13 +46,15 @@ func (ch *checker) checkAgainstSitting(p Person) {
 	for _, m := range ch.form.Sitting {
 		switch {
 		case ch.form.declaredRelativeOf(p) == m.Name:
-			ch.Block("election.sitting", "people", "%s是现任成员%s的近亲属，不能当选（%s第八条）：请提名别的人", p.Name, m.Name, electing.LawCommittee)
+			ch.Block("election.sitting", "people", "%s是现任成员%s的近亲属，不能当选（%s第八条）：请提名别的人",
+				p.Name, m.Name, electing.LawCommittee)
 		case !p.isAmong([]string{m.Name}):
 		case slices.Index(offices, p.Office) < slices.Index(offices, m.Office):
 			ch.Warn("election.sitting", "people", "%s是现任%s：当选%s的，原来的职务出缺，成员不足 %d 人时须再次补选",
 				p.Name, m.Office.Label(), p.Office.Label(), ch.figures["committee_least"])
 		default:
-			ch.Block("election.sitting", "people", "%s是现任%s，不能补选为%s（%s第二十四条）：请提名别的人。%s", p.Name, m.Office.Label(), p.Office.Label(), electing.LawCommittee, namesake)
+			ch.Block("election.sitting", "people", "%s是现任%s，不能补选为%s（%s第二十四条）：请提名别的人。%s",
+				p.Name, m.Office.Label(), p.Office.Label(), electing.LawCommittee, namesake)
 		}
 	}
 }

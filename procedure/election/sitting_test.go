@@ -20,16 +20,44 @@ func TestByElection_OnlyThoseWhoCanTakeTheSeatAreNominated(t *testing.T) {
 		nominee Person
 		want    []string
 	}{
-		"a woman":                  {form: one, nominee: Person{Name: "委己"}, want: nil},
-		"a man for the only seat":  {form: one, nominee: Person{Name: "委己", Sex: "male"}, want: []string{"block election.woman people 委己不能被提名"}},
-		"a man for one of two":     {form: two, nominee: Person{Name: "委己", Sex: "male"}, want: nil},
-		"somebody who has died":    {form: one, nominee: Person{Name: "委 戊"}, want: []string{"block election.deceased people 去世"}},
-		"her namesake":             {form: one, nominee: Person{Name: "委戊（三组）"}, want: nil},
-		"the chair":                {form: one, nominee: Person{Name: "主甲"}, want: []string{"block election.sitting people 现任主任"}},
-		"a member again":           {form: one, nominee: Person{Name: "委甲"}, want: []string{"block election.sitting people 现任委员"}},
-		"a member for a high seat": {form: two, nominee: Person{Name: "委甲", Office: rules.ViceChair}, want: []string{"warn election.sitting people 原来的职务出缺"}},
-		"a member's relative":      {form: one, nominee: Person{Name: "委己", Relative: "主甲"}, want: []string{"block election.sitting people 近亲属"}},
-		"an office without a seat": {form: one, nominee: Person{Name: "委己", Office: rules.Chair}, want: []string{"block election.office people 没有名额"}},
+		"a woman": {form: one, nominee: Person{Name: "委己"}, want: nil},
+		"a man for the only seat": {
+			form:    one,
+			nominee: Person{Name: "委己", Sex: "male"},
+			want:    []string{"block election.woman people 委己不能被提名"},
+		},
+		"a man for one of two": {form: two, nominee: Person{Name: "委己", Sex: "male"}, want: nil},
+		"somebody who has died": {
+			form:    one,
+			nominee: Person{Name: "委 戊"},
+			want:    []string{"block election.deceased people 去世"},
+		},
+		"her namesake": {form: one, nominee: Person{Name: "委戊（三组）"}, want: nil},
+		"the chair": {
+			form:    one,
+			nominee: Person{Name: "主甲"},
+			want:    []string{"block election.sitting people 现任主任"},
+		},
+		"a member again": {
+			form:    one,
+			nominee: Person{Name: "委甲"},
+			want:    []string{"block election.sitting people 现任委员"},
+		},
+		"a member for a high seat": {
+			form:    two,
+			nominee: Person{Name: "委甲", Office: rules.ViceChair},
+			want:    []string{"warn election.sitting people 原来的职务出缺"},
+		},
+		"a member's relative": {
+			form:    one,
+			nominee: Person{Name: "委己", Relative: "主甲"},
+			want:    []string{"block election.sitting people 近亲属"},
+		},
+		"an office without a seat": {
+			form:    one,
+			nominee: Person{Name: "委己", Office: rules.Chair},
+			want:    []string{"block election.office people 没有名额"},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -53,9 +81,21 @@ func TestRepeat_ADeathBarsUntilItIsTakenBack(t *testing.T) {
 		reinstated, nominees string
 		want                 []string
 	}{
-		"with the nominee":    {reinstated: "副乙", nominees: "副乙", want: []string{"warn election.reinstated reinstated 撤销以后可以被提名"}},
-		"without the nominee": {reinstated: "副乙", nominees: "", want: []string{"block election.reinstated people 加进名单", "warn election.reinstated reinstated 副乙"}},
-		"of somebody alive":   {reinstated: "副甲", nominees: "副甲", want: []string{"block election.reinstated reinstated 不用撤销"}},
+		"with the nominee": {
+			reinstated: "副乙",
+			nominees:   "副乙",
+			want:       []string{"warn election.reinstated reinstated 撤销以后可以被提名"},
+		},
+		"without the nominee": {
+			reinstated: "副乙",
+			nominees:   "",
+			want:       []string{"block election.reinstated people 加进名单", "warn election.reinstated reinstated 副乙"},
+		},
+		"of somebody alive": {
+			reinstated: "副甲",
+			nominees:   "副甲",
+			want:       []string{"block election.reinstated reinstated 不用撤销"},
+		},
 	} {
 		ch := checker{stage: Nomination.Name, form: Form{People: people(tc.nominees), Deceased: list("副乙")}}
 		ch.form.Reinstated = list(tc.reinstated)
@@ -72,7 +112,12 @@ func TestWhichByElectionHasARollOfItsOwn(t *testing.T) {
 		version procedure.StepsVersion
 		figure  int64
 		want    bool
-	}{{mode: rules.AllVoters, version: 2, figure: 1, want: true}, {mode: rules.AllVoters, version: 2, figure: 0, want: false}, {mode: rules.ResidentReps, version: 2, figure: 1, want: false}, {mode: rules.ResidentReps, version: 1, figure: 1, want: true}} {
+	}{
+		{mode: rules.AllVoters, version: 2, figure: 1, want: true},
+		{mode: rules.AllVoters, version: 2, figure: 0, want: false},
+		{mode: rules.ResidentReps, version: 2, figure: 1, want: false},
+		{mode: rules.ResidentReps, version: 1, figure: 1, want: true},
+	} {
 		f := Form{Mode: tc.mode, Version: tc.version}
 		assert.Equal(t, tc.want, f.HasOwnRoll(map[string]int64{"by_election_roll": tc.figure}), "%+v", tc)
 	}

@@ -13,7 +13,11 @@ func TestStaffWithANamesakeOnTheRollAreNumbered(t *testing.T) {
 	t.Parallel()
 	ch := &checker{}
 	ch.form.Staff = []Staffer{{Name: "周丽", No: "00001", Duty: Counter}, {Name: "李明", No: "00003", Duty: Counter}}
-	ch.noteNamesakes(electing.IndexRoll([]electing.RollLine{{No: "00001", Name: "周丽"}, {No: "00002", Name: "李明"}, {No: "00003", Name: "李明"}}))
+	ch.noteNamesakes(electing.IndexRoll([]electing.RollLine{
+		{No: "00001", Name: "周丽"},
+		{No: "00002", Name: "李明"},
+		{No: "00003", Name: "李明"},
+	}))
 	ch.form.Namesakes, _ = ch.derived["namesakes"].([]string)
 	require.Equal(t, []string{"周丽", "李明（00003）"}, ch.form.staffWithDuty(Counter))
 }

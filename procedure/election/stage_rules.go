@@ -17,7 +17,8 @@ type stageRules struct {
 	deriveOnly bool
 	// list is the field with the people that the stage enters. They are compared with the voters' roll.
 	list string
-	// alone checks what can be judged from the form alone, checks compare it with the history, and consult with other records.
+	// alone checks what can be judged from the form alone, checks compare it with the history, and consult
+	// with other records.
 	alone   func(*checker)
 	checks  []historyCheck
 	consult readingCheck
@@ -25,7 +26,8 @@ type stageRules struct {
 	movesDay bool
 }
 
-// rulesByStage has the rules of the stages that bring a form; the empty stage is the filing. For IncidentStages, see CheckIncident.
+// rulesByStage has the rules of the stages that bring a form; the empty stage is the filing. For IncidentStages,
+// see CheckIncident.
 var rulesByStage = map[string]stageRules{
 	"":             {alone: (*checker).requireCommunityTermAndChooser},
 	Committee.Name: {alone: (*checker).checkCommittee, consult: (*checker).proposeOffice},
@@ -33,9 +35,14 @@ var rulesByStage = map[string]stageRules{
 	Method.Name:    {alone: (*checker).checkMethod},
 	Roll.Name:      {alone: (*checker).checkVoterCount},
 	Nomination.Name: {
-		derive: []historyCheck{(*checker).correctDeaths, (*checker).clearVettingDecisions, (*checker).warnIfNominationsOpen,
-			(*checker).recordLeaversInNomination},
-		list: "people", alone: (*checker).checkNomination,
+		derive: []historyCheck{
+			(*checker).correctDeaths,
+			(*checker).clearVettingDecisions,
+			(*checker).warnIfNominationsOpen,
+			(*checker).recordLeaversInNomination,
+		},
+		list:    "people",
+		alone:   (*checker).checkNomination,
 		checks:  []historyCheck{(*checker).warnOfEarlierFailures, (*checker).warnIfNoWoman},
 		consult: (*checker).checkNobodyDropped,
 	},
@@ -43,27 +50,40 @@ var rulesByStage = map[string]stageRules{
 	Revetting.Name:      {derive: []historyCheck{(*checker).vetNominees}, deriveOnly: true},
 	WriteInVetting.Name: {derive: []historyCheck{(*checker).vetWriteIns}, deriveOnly: true},
 	Preselection.Name: {
-		load:   (*checker).loadVoters,
-		derive: []historyCheck{(*checker).fillPeople, (*checker).applyPreselection},
-		list:   "people", alone: (*checker).checkFinalListAndVoterCount,
+		load:    (*checker).loadVoters,
+		derive:  []historyCheck{(*checker).fillPeople, (*checker).applyPreselection},
+		list:    "people",
+		alone:   (*checker).checkFinalListAndVoterCount,
 		checks:  []historyCheck{(*checker).checkVetted, (*checker).checkVoteOrder, (*checker).warnIfNoWoman},
 		consult: (*checker).checkNobodyDropped,
 	},
 	Final.Name: {
 		derive: []historyCheck{(*checker).fillPeople, (*checker).recordLeavers},
-		list:   "people", alone: (*checker).checkFinalListAndVoterCount,
-		checks:  []historyCheck{(*checker).checkVetted, (*checker).checkVoteOrder, (*checker).warnIfNoWoman, (*checker).checkEnoughOrganisers},
+		list:   "people",
+		alone:  (*checker).checkFinalListAndVoterCount,
+		checks: []historyCheck{
+			(*checker).checkVetted,
+			(*checker).checkVoteOrder,
+			(*checker).warnIfNoWoman,
+			(*checker).checkEnoughOrganisers,
+		},
 		consult: (*checker).checkNobodyDropped,
 	},
 	StandDown.Name: {
 		derive: []historyCheck{(*checker).restoreLeavers, (*checker).fillPeople, (*checker).recordLeavers},
-		list:   "people", alone: (*checker).checkRemainingCandidates,
-		checks: []historyCheck{(*checker).checkWithdrawals, (*checker).checkVoteOrder, (*checker).warnIfNoWoman,
-			(*checker).refuseDuringTieBreak},
+		list:   "people",
+		alone:  (*checker).checkRemainingCandidates,
+		checks: []historyCheck{
+			(*checker).checkWithdrawals,
+			(*checker).checkVoteOrder,
+			(*checker).warnIfNoWoman,
+			(*checker).refuseDuringTieBreak,
+		},
 	},
 	EarlyLeave.Name: {
-		derive: []historyCheck{(*checker).restoreLeavers, (*checker).fillPeople, (*checker).recordLeavers},
-		list:   "people", alone: (*checker).checkRemainingCandidates,
+		derive:  []historyCheck{(*checker).restoreLeavers, (*checker).fillPeople, (*checker).recordLeavers},
+		list:    "people",
+		alone:   (*checker).checkRemainingCandidates,
 		checks:  []historyCheck{(*checker).checkWithdrawals, (*checker).checkVoteOrder, (*checker).warnIfNoWoman},
 		consult: (*checker).checkBallotUnused,
 	},
@@ -73,9 +93,19 @@ var rulesByStage = map[string]stageRules{
 		consult: (*checker).checkAnnulledSeats,
 	},
 	Renomination.Name: {
-		derive:  []historyCheck{(*checker).correctDeaths, (*checker).restoreLeavers, (*checker).clearVettingDecisions, (*checker).recordLeaversInRenomination},
-		list:    "people",
-		checks:  []historyCheck{(*checker).checkRenomination, (*checker).warnOfEarlierFailures, (*checker).warnOfDisqualified, (*checker).warnIfNoWoman},
+		derive: []historyCheck{
+			(*checker).correctDeaths,
+			(*checker).restoreLeavers,
+			(*checker).clearVettingDecisions,
+			(*checker).recordLeaversInRenomination,
+		},
+		list: "people",
+		checks: []historyCheck{
+			(*checker).checkRenomination,
+			(*checker).warnOfEarlierFailures,
+			(*checker).warnOfDisqualified,
+			(*checker).warnIfNoWoman,
+		},
 		consult: (*checker).checkNobodyDropped,
 	},
 	Disqualify.Name:       {derive: []historyCheck{(*checker).disqualify}, deriveOnly: true},
@@ -94,13 +124,30 @@ var rulesByStage = map[string]stageRules{
 		checks: []historyCheck{(*checker).warnOfFewCandidates, (*checker).checkNewElectionLimit},
 	},
 	MoveNext.Name: {alone: (*checker).checkNextBallotDay, checks: []historyCheck{(*checker).checkNewElectionLimit}},
-	NewDay.Name:   {alone: (*checker).checkElectionDayInFuture, checks: []historyCheck{(*checker).checkNewElectionLimit}, movesDay: true},
-	MoveDay.Name:  {alone: (*checker).checkElectionDayInFuture, checks: []historyCheck{(*checker).checkNewElectionLimit}, consult: (*checker).checkWithinTerm, movesDay: true},
-	Bar.Name:      {alone: (*checker).checkBarredNames, checks: []historyCheck{(*checker).checkBarredWinners}, consult: (*checker).checkAnnulledSeats},
-	Leaders.Name:  {alone: (*checker).checkSupervisorNames, checks: []historyCheck{(*checker).checkSupervisorsIndependent}},
+	NewDay.Name: {
+		alone:    (*checker).checkElectionDayInFuture,
+		checks:   []historyCheck{(*checker).checkNewElectionLimit},
+		movesDay: true,
+	},
+	MoveDay.Name: {
+		alone:    (*checker).checkElectionDayInFuture,
+		checks:   []historyCheck{(*checker).checkNewElectionLimit},
+		consult:  (*checker).checkWithinTerm,
+		movesDay: true,
+	},
+	Bar.Name: {
+		alone:   (*checker).checkBarredNames,
+		checks:  []historyCheck{(*checker).checkBarredWinners},
+		consult: (*checker).checkAnnulledSeats,
+	},
+	Leaders.Name: {
+		alone:  (*checker).checkSupervisorNames,
+		checks: []historyCheck{(*checker).checkSupervisorsIndependent},
+	},
 }
 
-// run applies the stage's rules to ch.form, and checks it against the roll and the plan. If s.deriveOnly or ch.unsettled, it only derives.
+// run applies the stage's rules to ch.form, and checks it against the roll and the plan. If s.deriveOnly or
+// ch.unsettled, it only derives.
 func (s stageRules) run(ctx context.Context, r Records, ch *checker, h *history) error {
 	if s.load != nil {
 		if err := s.load(ch, ctx, r, h); err != nil {

@@ -12,7 +12,8 @@ import (
 	"gongzhi/rules/identity/strokes"
 )
 
-// State is the state that is folded from the events of an election or a by-election. Checks, notices and documents read only it.
+// State is the state that is folded from the events of an election or a by-election. Checks, notices and
+// documents read only it.
 type State struct {
 	electing.State
 	// recorded is the form as the last answer has left it; zero while it is as it was filed.
@@ -46,8 +47,8 @@ type State struct {
 	leavers   []leaver
 	// reinstatable are those who have left since the latest ballot was opened.
 	reinstatable []string
-	// offList are the reserves and write-ins who have left since the last count. struck left before ballot papers were issued, and take no
-	// seat as write-ins either.
+	// offList are the reserves and write-ins who have left since the last count. struck left before ballot papers were
+	// issued, and take no seat as write-ins either.
 	offList, struck []string
 	changes         candidateChanges
 	removals        []removal // everybody who is off the list now, with the grounds
@@ -83,8 +84,8 @@ func newReachedMilestone(who procedure.Filer, now time.Time, day calendar.Date) 
 	return milestone
 }
 
-// Fold computes the state from the events of a case. Code that writes notices must not read reinstatable, called and counting,
-// because it folds without the StageEntered events.
+// Fold computes the state from the events of a case. Code that writes notices must not read reinstatable, called and
+// counting, because it folds without the StageEntered events.
 func Fold(events []procedure.Event) (s State, err error) {
 	err = s.History.Fold(events, s.applyEvent)
 	return s, err
@@ -108,7 +109,9 @@ func (s *State) applyEvent(m procedure.Moment, payload any) error {
 		s.applyNotice(p.What)
 	case procedure.Counted:
 		s.last = lastTally(s.State)
-		s.decided = slices.ContainsFunc(s.Standing(), func(c electing.Count) bool { return c.State == rules.ElectionValid })
+		s.decided = slices.ContainsFunc(s.Standing(), func(c electing.Count) bool {
+			return c.State == rules.ElectionValid
+		})
 		s.voting, s.counting = true, false
 		s.leavers, s.offList = nil, nil
 	}
@@ -158,7 +161,8 @@ func (s *State) applyAnswer(a procedure.TaskAnswer) error {
 	return nil
 }
 
-// applyForm stores an answer's form in s.recorded, and updates the leavers, the published roll and the lists of people from it.
+// applyForm stores an answer's form in s.recorded, and updates the leavers, the published roll and the
+// lists of people from it.
 func (s *State) applyForm(a procedure.TaskAnswer, form Form) {
 	s.applyLeavers(a.Stage, form)
 	s.noteRemovals(a, form)
@@ -186,7 +190,8 @@ func (s *State) applyForm(a procedure.TaskAnswer, form Form) {
 	s.recorded = form
 }
 
-// applyEntry marks a ballot as open when the case enters the Count stage. Removals from before a new ballot can no longer be taken back.
+// applyEntry marks a ballot as open when the case enters the Count stage. Removals from before a new ballot can no
+// longer be taken back.
 func (s *State) applyEntry(stage string) {
 	if stage != Count.Name {
 		return
@@ -211,11 +216,14 @@ func (s *State) applyExit(left procedure.Left, m procedure.Moment) {
 	if left.Stage == Vetting.Name || left.Stage == Revetting.Name {
 		s.sentBack = left.Answer == Replace
 		s.foundFit = slices.DeleteFunc(slices.Clone(s.recorded.People), func(p Person) bool {
-			return !slices.ContainsFunc(s.recorded.Checks, func(d Decision) bool { return d.Result == fit && p.isAmong([]string{d.Name}) })
+			return !slices.ContainsFunc(s.recorded.Checks, func(d Decision) bool {
+				return d.Result == fit && p.isAmong([]string{d.Name})
+			})
 		})
 	}
 	switch {
-	case left.Answer == Nominate, slices.Contains([]string{StandDown.Name, EarlyLeave.Name, Arrange.Name, Disqualify.Name}, left.Stage):
+	case left.Answer == Nominate,
+		slices.Contains([]string{StandDown.Name, EarlyLeave.Name, Arrange.Name, Disqualify.Name}, left.Stage):
 		s.nominating = left.Stage
 		return
 	case left.Answer == Replace:
@@ -236,7 +244,8 @@ func (s *State) applyExit(left procedure.Left, m procedure.Moment) {
 	s.milestones = append(s.milestones, milestone)
 }
 
-// noteNominees stores people in s.unreviewed, the list that the street is about to vet. New nominees get the nomination time at.
+// noteNominees stores people in s.unreviewed, the list that the street is about to vet. New nominees get the
+// nomination time at.
 func (s *State) noteNominees(people []Person, at time.Time) {
 	earlier := slices.Concat(s.nominated, s.unreviewed)
 	s.unreviewed = nil
@@ -250,7 +259,8 @@ func (s *State) noteNominees(people []Person, at time.Time) {
 	}
 }
 
-// allNominated returns everybody whom the street has vetted or is about to. An entry that was corrected before the vetting is left out.
+// allNominated returns everybody whom the street has vetted or is about to. An entry that was corrected before the
+// vetting is left out.
 func (s State) allNominated() []electing.Person {
 	all := slices.Clone(s.nominated)
 	for _, p := range s.unreviewed {
@@ -263,7 +273,8 @@ func (s State) allNominated() []electing.Person {
 	return all
 }
 
-// notePreselection stores in s.preselection the offices for which the current list has too many nominees, if there are any.
+// notePreselection stores in s.preselection the offices for which the current list has too many nominees,
+// if there are any.
 func (s *State) notePreselection(at time.Time) {
 	crowded := s.recorded.preselectionContests(s.Pinned.Figures)
 	if len(crowded) == 0 {
@@ -277,7 +288,11 @@ func (s *State) notePreselection(at time.Time) {
 
 // applyNotice records the milestone that a notice reaches together with the answer before it.
 func (s *State) applyNotice(what string) {
-	stage, isPlanned := map[string]string{NoticeNominees: Nominees.Name, NoticePlace: Place.Name, NoticeProxies: Proxies.Name}[what]
+	stage, isPlanned := map[string]string{
+		NoticeNominees: Nominees.Name,
+		NoticePlace:    Place.Name,
+		NoticeProxies:  Proxies.Name,
+	}[what]
 	ownTask := ArrangementsByTask
 	if what == NoticeNominees {
 		ownTask = NomineesByTask

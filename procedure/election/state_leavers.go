@@ -7,7 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// This file has the part of Fold that follows who withdraws or dies, and whose withdrawal or death is taken back as a mistake.
+// This file has the part of Fold that follows who withdraws or dies, and whose withdrawal or death is taken
+// back as a mistake.
 
 // leaver is a candidate who has left the list since the last count, with the list as it was until then.
 type leaver struct {
@@ -15,7 +16,8 @@ type leaver struct {
 	before []Person
 }
 
-// applyLeavers updates the lists of people who have left, from the form of an answer. s.recorded must still be the previous form.
+// applyLeavers updates the lists of people who have left, from the form of an answer. s.recorded must still be
+// the previous form.
 func (s *State) applyLeavers(stage string, form Form) {
 	if stage == Nomination.Name { // nothing is published yet, so the form's lists replace the earlier ones
 		s.withdrawn, s.offList = nil, form.Withdrawn
@@ -33,7 +35,8 @@ func canLeaveEarlyAt(stage string) bool {
 	return stage == Final.Name || stage == Arrange.Name || canRestoreAt(stage)
 }
 
-// updateOffBallotLeavers adds those who leave while not on the ballot to s.struck and s.offList, and removes those who are restored.
+// updateOffBallotLeavers adds those who leave while not on the ballot to s.struck and s.offList, and removes those
+// who are restored.
 func (s *State) updateOffBallotLeavers(stage string, form Form) {
 	s.struck = except(s.struck, except(s.struck, form.retiredOrDead()))
 	if !canLeaveEarlyAt(stage) {
@@ -47,7 +50,8 @@ func (s *State) updateOffBallotLeavers(stage string, form Form) {
 	s.offList = union(s.offList, Form{People: s.standing}.notStanding(except(form.Withdrawn, s.withdrawn))...)
 }
 
-// updateLateLeavers updates s.reinstatable, and moves the people whom a LateLeave reinstates from s.withdrawn to s.standing.
+// updateLateLeavers updates s.reinstatable, and moves the people whom a LateLeave reinstates from
+// s.withdrawn to s.standing.
 func (s *State) updateLateLeavers(stage string, form Form) {
 	switch stage {
 	case EarlyLeave.Name: // the ballot is opened again without them
@@ -64,7 +68,8 @@ func (s *State) updateLateLeavers(stage string, form Form) {
 	}
 }
 
-// updateEarlyLeavers adds the candidates who leave with an answer to s.leavers, and moves those whom it restores to s.standing.
+// updateEarlyLeavers adds the candidates who leave with an answer to s.leavers, and moves those whom it
+// restores to s.standing.
 func (s *State) updateEarlyLeavers(stage string, form Form) {
 	var still []leaver
 	for _, l := range s.leavers {
@@ -72,8 +77,12 @@ func (s *State) updateEarlyLeavers(stage string, form Form) {
 			still = append(still, l)
 			continue
 		}
-		s.withdrawn = slices.DeleteFunc(slices.Clone(s.withdrawn), func(name string) bool { return l.isAmong([]string{name}) })
-		s.standing = append(slices.DeleteFunc(slices.Clone(s.standing), func(p Person) bool { return indexOfPerson(form.People, p) < 0 && !p.isAmong(form.Withdrawn) }), l.Person)
+		s.withdrawn = slices.DeleteFunc(slices.Clone(s.withdrawn), func(name string) bool {
+			return l.isAmong([]string{name})
+		})
+		s.standing = append(slices.DeleteFunc(slices.Clone(s.standing), func(p Person) bool {
+			return indexOfPerson(form.People, p) < 0 && !p.isAmong(form.Withdrawn)
+		}), l.Person)
 	}
 	for _, p := range s.standing {
 		if p.isAmong(form.Withdrawn) && canLeaveEarlyAt(stage) {
@@ -99,8 +108,9 @@ type candidateChanges struct {
 	left     []string // everybody who has left and does not stand again
 	leftLate []string // everybody who has left by LateLeave
 
-	ballotAnnounced bool          // another ballot is announced, and nobody has left since
-	calledOffOn     calendar.Date // when the last EarlyLeave or LateLeave came after such an announcement; zero: it did not
+	ballotAnnounced bool // another ballot is announced, and nobody has left since
+	// when the last EarlyLeave or LateLeave came after such an announcement; zero: it did not
+	calledOffOn calendar.Date
 }
 
 // beginAnswer resets the changes that a new answer supersedes, and records whether it cancels an announced ballot.
@@ -127,8 +137,8 @@ func (c *candidateChanges) beginAnswer(a procedure.TaskAnswer) {
 	}
 }
 
-// applyForm records who leaves and who returns with an answer's form. offList and struck are the people whom the answer has
-// removed from State.offList and State.struck.
+// applyForm records who leaves and who returns with an answer's form. offList and struck are the people whom the answer
+// has removed from State.offList and State.struck.
 func (c *candidateChanges) applyForm(stage string, form Form, offList, struck []string) {
 	c.leftBefore, c.leftWith = form.notStanding(c.leftBefore), form.Withdrawn
 	c.restoredOffList = union(c.restoredOffList, form.notStanding(offList)...)

@@ -22,7 +22,8 @@ type script struct {
 
 func (c *script) add(kind procedure.EventType, payload, fields any) {
 	c.t.Helper()
-	e := procedure.NewEvent(kind, day(c.t, "2026-11-01").AddDays(len(c.events)).Start(), procedure.SystemEngine, "", payload)
+	e := procedure.NewEvent(kind, day(c.t, "2026-11-01").AddDays(len(c.events)).Start(), procedure.SystemEngine,
+		"", payload)
 	if fields != nil {
 		var err error
 		e.Fields, err = json.Marshal(fields)
@@ -35,7 +36,11 @@ func (c *script) add(kind procedure.EventType, payload, fields any) {
 func (c *script) pass(stage procedure.Stage, answer procedure.Answer) {
 	c.t.Helper()
 	c.add(procedure.StageEntered, procedure.Entered{Stage: stage.Name}, nil)
-	c.add(procedure.TaskAnswered, procedure.Answered{Stage: stage.Name, Answer: answer, Amends: &procedure.Amends{}}, c.form)
+	c.add(procedure.TaskAnswered, procedure.Answered{
+		Stage:  stage.Name,
+		Answer: answer,
+		Amends: &procedure.Amends{},
+	}, c.form)
 	c.add(procedure.StageLeft, procedure.Left{Stage: stage.Name, Answer: answer}, nil)
 }
 
@@ -56,7 +61,9 @@ func (c *script) notice(what string) string {
 	c.t.Helper()
 	raw, err := json.Marshal(c.form)
 	require.NoError(c.t, err)
-	before := slices.DeleteFunc(slices.Clone(c.events), func(e procedure.Event) bool { return e.Type == procedure.StageEntered })
+	before := slices.DeleteFunc(slices.Clone(c.events), func(e procedure.Event) bool {
+		return e.Type == procedure.StageEntered
+	})
 	content, err := Intake(nil).WriteNotice(procedure.Posted{What: what}, raw, before)
 	require.NoError(c.t, err)
 	return content.Body.String()
@@ -72,7 +79,9 @@ func nominees(names ...string) (all []Person) {
 // listedScript has four people vetted for one seat, and the final list of the first three published.
 func listedScript(t *testing.T) *script {
 	c := &script{t: t, form: Form{Members: 1, People: nominees("甲", "乙", "丙", "错")}}
-	c.add(procedure.CaseStarted, procedure.Started{Filing: procedure.Filing{Figures: map[string]int64{"margin_members": 2}}}, nil)
+	c.add(procedure.CaseStarted, procedure.Started{
+		Filing: procedure.Filing{Figures: map[string]int64{"margin_members": 2}},
+	}, nil)
 	c.pass(Nomination, procedure.Submit)
 	c.form.People = nominees("甲", "乙", "丙", "丁")
 	c.pass(Nomination, procedure.Submit)
@@ -92,7 +101,8 @@ func TestFoldFollowsTheNominees(t *testing.T) {
 	require.Equal(t, "甲、乙、丙", joinNames(s.standing))
 	all := s.allNominated()
 	require.Len(t, all, 4, "an entry that was corrected before the vetting is left out")
-	require.Equal(t, []time.Time{c.events[2].At, c.events[5].At}, []time.Time{all[0].At, all[3].At}, "each keeps the time of the first entry")
+	require.Equal(t, []time.Time{c.events[2].At, c.events[5].At}, []time.Time{all[0].At, all[3].At},
+		"each keeps the time of the first entry")
 	pre := s.lastPreselection()
 	require.True(t, pre.Held)
 	require.EqualValues(t, 3, pre.Contests[0].Seats)

@@ -11,8 +11,8 @@ import (
 
 const codeStationGroups = "election.station_groups"
 
-// checkStationGroups holds that each residents' group of an imported roll votes at one station. If no station names a group, it only
-// warns: everybody may then vote at any station.
+// checkStationGroups holds that each residents' group of an imported roll votes at one station. If no station names a
+// group, it only warns: everybody may then vote at any station.
 func (ch *checker) checkStationGroups(ctx context.Context, r Records, _ *history) error {
 	places := PlacesOf(ch.form.Stations)
 	fixed := slices.DeleteFunc(slices.Clone(places), func(p electing.Place) bool { return !p.HasOwnVoters() })
@@ -26,17 +26,20 @@ func (ch *checker) checkStationGroups(ctx context.Context, r Records, _ *history
 	}
 	if len(named) == 0 {
 		if len(groups) > 1 {
-			ch.Warn(codeStationGroups, "stations", "没有选各投票站的居民小组：每个站的登记册都要印全部选民，也查不出谁在两个站领票")
+			ch.Warn(codeStationGroups, "stations",
+				"没有选各投票站的居民小组：每个站的登记册都要印全部选民，也查不出谁在两个站领票")
 		}
 		return nil
 	}
 	if unknown := except(named, groups); len(groups) > 0 && len(unknown) > 0 {
-		ch.Block(codeStationGroups, "stations", "选民名单上没有“%.60s”，只有：%s", strings.Join(unknown, "、"), strings.Join(groups, "、"))
+		ch.Block(codeStationGroups, "stations", "选民名单上没有“%.60s”，只有：%s",
+			strings.Join(unknown, "、"), strings.Join(groups, "、"))
 	}
 	unnamed := slicex.FilterMap(fixed, func(p electing.Place) (string, bool) { return p.Name, len(p.Groups) == 0 })
 	switch rest := except(groups, named); {
 	case len(unnamed) > 1:
-		ch.Block(codeStationGroups, "stations", "请为%s选居民小组：只能留一个站给其余的小组", strings.Join(unnamed, "、"))
+		ch.Block(codeStationGroups, "stations", "请为%s选居民小组：只能留一个站给其余的小组",
+			strings.Join(unnamed, "、"))
 	case len(unnamed) == 0 && len(rest) > 0:
 		ch.Block(codeStationGroups, "stations", "%s还没有投票站，请在一个站里选上", strings.Join(rest, "、"))
 	case len(unnamed) == 1 && len(rest) == 0 && len(groups) > 0:
@@ -45,7 +48,8 @@ func (ch *checker) checkStationGroups(ctx context.Context, r Records, _ *history
 	return nil
 }
 
-// collectNamedGroups returns the groups that the stations name. It blocks a group that two of them name, and one at a mobile box.
+// collectNamedGroups returns the groups that the stations name. It blocks a group that two of them name, and
+// one at a mobile box.
 func (ch *checker) collectNamedGroups(places []electing.Place) (named []string) {
 	for _, p := range places {
 		if p.Mobile > 0 && len(p.Groups) > 0 {

@@ -18,15 +18,23 @@ func (ch *checker) checkSupervisorsIndependent(h *history) {
 			name = ch.form.People[at].Name
 		}
 		related := slices.ContainsFunc(list.Relatives, func(pair [2]string) bool {
-			return electing.HasName(pair[:], name) && (electing.HasName(elected, pair[0]) || electing.HasName(elected, pair[1]))
+			return electing.HasName(pair[:], name) &&
+				(electing.HasName(elected, pair[0]) || electing.HasName(elected, pair[1]))
 		})
 		switch {
 		case electing.HasName(elected, name):
-			ch.Block("election.supervisor", "supervisors", "%s已经当选居民委员会成员，不能担任监督委员会成员（%s第三十六条）。%s", typed, electing.LawCommittee, remedy)
+			ch.Block("election.supervisor", "supervisors",
+				"%s已经当选居民委员会成员，不能担任监督委员会成员（%s第三十六条）。%s",
+				typed, electing.LawCommittee, remedy)
 		case related:
-			ch.Block("election.supervisor", "supervisors", "%s是居民委员会成员的近亲属，不能担任监督委员会成员（%s第三十六条）。%s", typed, electing.LawCommittee, remedy)
-		case slices.ContainsFunc(elected, func(e string) bool { return identity.BareName(e) == identity.BareName(name) }):
-			ch.Warn("election.supervisor", "supervisors", "%s与一位当选的成员同名：请核对不是同一人（%s第三十六条）", typed, electing.LawCommittee)
+			ch.Block("election.supervisor", "supervisors",
+				"%s是居民委员会成员的近亲属，不能担任监督委员会成员（%s第三十六条）。%s",
+				typed, electing.LawCommittee, remedy)
+		case slices.ContainsFunc(elected, func(e string) bool {
+			return identity.BareName(e) == identity.BareName(name)
+		}):
+			ch.Warn("election.supervisor", "supervisors", "%s与一位当选的成员同名：请核对不是同一人（%s第三十六条）",
+				typed, electing.LawCommittee)
 		}
 	}
 }

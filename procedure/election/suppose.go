@@ -7,8 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// suppose returns what a forecast assumes at a stage of an election or a by-election. At Nomination it assumes one nominee if there is
-// none yet. The answer is unknown at SchemeStage, NewDay, Arrange, Renomination and PollRuling.
+// suppose returns what a forecast assumes at a stage of an election or a by-election. At Nomination it assumes one
+// nominee if there is none yet. The answer is unknown at SchemeStage, NewDay, Arrange, Renomination and PollRuling.
 func suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	if s.Stage != Nomination.Name {
 		unknown := []string{SchemeStage, NewDay.Name, Arrange.Name, Renomination.Name, PollRuling.Name}

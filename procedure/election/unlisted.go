@@ -9,9 +9,12 @@ import (
 	"gongzhi/rules"
 )
 
-// findUnlistedWinners returns the winners who were struck off the roll, and the elected write-ins who are missing from a roll of all
-// voters. It leaves out a candidate who was never on the roll, whom the street has vetted. It returns nil if no roll was imported.
-func (i Shared) findUnlistedWinners(ctx context.Context, number string, raw []byte, elected []string) (unlisted []string, err error) {
+// findUnlistedWinners returns the winners who were struck off the roll, and the elected write-ins who are missing from
+// a roll of all voters. It leaves out a candidate who was never on the roll, whom the street has vetted. It returns nil
+// if no roll was imported.
+func (i Shared) findUnlistedWinners(
+	ctx context.Context, number string, raw []byte, elected []string,
+) (unlisted []string, err error) {
 	f, err := i.parse(raw)
 	if err != nil {
 		return nil, err
@@ -34,7 +37,8 @@ func (i Shared) findUnlistedWinners(ctx context.Context, number string, raw []by
 		if at >= 0 {
 			p = f.People[at]
 		}
-		if len(roll.Find(p.typedName(), p.No)) == 0 && (len(struckOff.Find(p.typedName(), p.No)) > 0 || (at < 0 && f.Mode == rules.AllVoters)) {
+		if len(roll.Find(p.typedName(), p.No)) == 0 &&
+			(len(struckOff.Find(p.typedName(), p.No)) > 0 || (at < 0 && f.Mode == rules.AllVoters)) {
 			unlisted = append(unlisted, name)
 		}
 	}

@@ -47,9 +47,12 @@ const (
 )
 
 var versions = procedure.Versions{
-	{MeetingNoticeWithoutPlace, ObjectionsByTask, NomineesByTask, PreselectionWithoutVotes, FaultsAreDoubts,
+	{
+		MeetingNoticeWithoutPlace, ObjectionsByTask, NomineesByTask, PreselectionWithoutVotes, FaultsAreDoubts,
 		RollChangesWithFinalList, ArrangementsByTask, WithdrawalsByTask, CountEndsByAnswer, BarWithoutReason,
-		HandoverAfterReview, AddedSigners, RepresentativesRegister, electing.ObjectorEnrolledByHand, electing.RecountFromReview},
+		HandoverAfterReview, AddedSigners, RepresentativesRegister, electing.ObjectorEnrolledByHand,
+		electing.RecountFromReview,
+	},
 	{NoWaitForChair},
 }
 
@@ -84,10 +87,20 @@ func HandOnVersion(form map[string]any, from procedure.Filing) map[string]any {
 }
 
 // Nominees is asked only with NomineesByTask.
-var Nominees = procedure.Stage{Name: "nominees", Title: "被提名人名单", Segment: "候选人", Does: "公布被提名人名单", Undated: undatedPlanned,
+var Nominees = procedure.Stage{
+	Name:        "nominees",
+	Title:       "被提名人名单",
+	Segment:     "候选人",
+	Does:        "公布被提名人名单",
+	Undated:     undatedPlanned,
 	RecusalRule: candidatesRecuse,
-	Basis:       procedure.DefaultBasis("nominees_notice", "选举日的 15 日前公布"), Seat: organisers, EscalateTo: street,
-	Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布被提名人名单", Effect: procedure.Forward, Requires: electing.OnDays}}}
+	Basis:       procedure.DefaultBasis("nominees_notice", "选举日的 15 日前公布"),
+	Seat:        organisers,
+	EscalateTo:  street,
+	Options: []procedure.Option{
+		{Answer: procedure.Publish, Label: "公布被提名人名单", Effect: procedure.Forward, Requires: electing.OnDays},
+	},
+}
 
 // declareVersion changes today's declaration into that of the version with p's differences.
 func declareVersion(p *procedure.Procedure) {

@@ -12,7 +12,8 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// asVettingStage makes a stage ask for a decision on each person. An answer without the form finds all of them eligible.
+// asVettingStage makes a stage ask for a decision on each person. An answer without the form finds all
+// of them eligible.
 func asVettingStage(s procedure.Stage) procedure.Stage {
 	s.EditsForm = true
 	s.Anew = true
@@ -22,16 +23,38 @@ func asVettingStage(s procedure.Stage) procedure.Stage {
 	return s
 }
 
-// sendBackOption returns the option that sends the nominations back to a stage, for a cause other than a nominee's failure.
+// sendBackOption returns the option that sends the nominations back to a stage, for a cause other than a
+// nominee's failure.
 func sendBackOption(stage string) procedure.Option {
-	return procedure.Option{Answer: Replace, Label: "退回选举委员会更换或者更正", Said: "须更换", Effect: procedure.Forward, Opinion: true, Then: []string{stage}}
+	return procedure.Option{
+		Answer:  Replace,
+		Label:   "退回选举委员会更换或者更正",
+		Said:    "须更换",
+		Effect:  procedure.Forward,
+		Opinion: true,
+		Then:    []string{stage},
+	}
 }
 
 // WriteInVetting comes before the filing when a person is elected who was not on the list of candidates (四川 art. 33).
-var WriteInVetting = asVettingStage(procedure.Stage{Name: "write_in_vetting", Title: "另选人资格复核", Segment: "交接", Does: "审查不是候选人而当选的人的资格",
-	Undated: "须在备案以前办完", Basis: legalBasis(electing.LawCommittee+"第十八条", "T"), Seat: street, RecusalRule: communityRecuses,
-	Editing: procedure.Editing{Irrevocable: true},
-	Options: []procedure.Option{{Answer: procedure.Agree, Label: "提交复核结论", Said: "已复核", Effect: procedure.Forward, Then: []string{"review"}}}})
+var WriteInVetting = asVettingStage(procedure.Stage{
+	Name:        "write_in_vetting",
+	Title:       "另选人资格复核",
+	Segment:     "交接",
+	Does:        "审查不是候选人而当选的人的资格",
+	Undated:     "须在备案以前办完",
+	Basis:       legalBasis(electing.LawCommittee+"第十八条", "T"),
+	Seat:        street,
+	RecusalRule: communityRecuses,
+	Editing:     procedure.Editing{Irrevocable: true},
+	Options: []procedure.Option{{
+		Answer: procedure.Agree,
+		Label:  "提交复核结论",
+		Said:   "已复核",
+		Effect: procedure.Forward,
+		Then:   []string{"review"},
+	}},
+})
 
 // Decision is the result of vetting one person.
 type Decision struct {
@@ -54,7 +77,8 @@ type Ground struct {
 	Day    calendar.Date `json:"day"`
 }
 
-// negativeList has the grounds on which a nominee fails. One without an article applies where the district has set its figure.
+// negativeList has the grounds on which a nominee fails. One without an article applies where the district
+// has set its figure.
 var negativeList = []struct{ key, text, article string }{
 	{key: "expelled", text: "被开除党籍", article: "第十八条"},
 	{key: "convicted", text: "受过刑事处罚", article: "第十八条"},
@@ -67,7 +91,8 @@ var negativeList = []struct{ key, text, article string }{
 	{key: "local", text: "本区文件规定的其他情形", article: ""},
 }
 
-// applicableGrounds returns the legal source, by key, of each ground on which a nominee fails here, and a sentence that lists them.
+// applicableGrounds returns the legal source, by key, of each ground on which a nominee fails here, and a
+// sentence that lists them.
 func (ch *checker) applicableGrounds() (sources map[string]string, sentence string) {
 	sources = map[string]string{}
 	var said []string
@@ -85,13 +110,14 @@ func (ch *checker) applicableGrounds() (sources map[string]string, sentence stri
 	return sources, strings.Join(said, "；")
 }
 
-// findVettingFailure returns the latest entry of f.Grounds for a name, and true only if that entry is a failure. A name without a
-// roll number matches any namesake.
+// findVettingFailure returns the latest entry of f.Grounds for a name, and true only if that entry is a failure. A name
+// without a roll number matches any namesake.
 func (f Form) findVettingFailure(name string) (Ground, bool) {
 	_, remark := identity.SplitRemark(name)
 	for _, g := range slices.Backward(f.Grounds) {
 		_, own := identity.SplitRemark(g.Name)
-		if identity.SameName(g.Name, name) || ((own == "" || remark == "") && identity.BareName(g.Name) == identity.BareName(name)) {
+		if identity.SameName(g.Name, name) ||
+			((own == "" || remark == "") && identity.BareName(g.Name) == identity.BareName(name)) {
 			return g, g.Result == unfit
 		}
 	}
@@ -101,11 +127,13 @@ func (f Form) findVettingFailure(name string) (Ground, bool) {
 // numberedName returns a person's name with the roll number, if the form has one.
 func (p Person) numberedName() string { return electing.WithRollNumber(p.typedName(), p.No) }
 
-// recordVetting checks the form's decisions on the people in pending, stores them in "checks", "grounds" and "unfit", and returns those
-// who fail. If the form has no new decisions, everybody passes, except that a person who has failed before blocks the form.
+// recordVetting checks the form's decisions on the people in pending, stores them in "checks", "grounds" and "unfit",
+// and returns those who fail. If the form has no new decisions, everybody passes, except that a person who has failed
+// before blocks the form.
 func (ch *checker) recordVetting(h *history, pending []Person) (failed []Person) {
 	sources, list := ch.applicableGrounds()
-	ch.Fine("election.negative_list", "checks", "有下列情形之一的不合格：%s。情形和理由只有审查的岗位和督查、审计能看，请不要写进办理意见", list)
+	ch.Fine("election.negative_list", "checks",
+		"有下列情形之一的不合格：%s。情形和理由只有审查的岗位和督查、审计能看，请不要写进办理意见", list)
 
 	var rows, stored []Decision
 	var undecided []Person
@@ -123,7 +151,8 @@ func (ch *checker) recordVetting(h *history, pending []Person) (failed []Person)
 		case d.Result != fit && d.Result != unfit:
 			undecided = append(undecided, p)
 		case d.Result == unfit && sources[d.Ground] == "":
-			ch.Block("election.ground", "checks", "请选择%s不合格的情形，须是法律或者本区规则包里有的：%s", p.Name, list)
+			ch.Block("election.ground", "checks", "请选择%s不合格的情形，须是法律或者本区规则包里有的：%s",
+				p.Name, list)
 		case d.Result == unfit && d.Reason == "":
 			ch.Block("election.reason", "checks", "请写明%s不合格的理由：哪个单位查到的，依据哪份文书", p.Name)
 		case d.Result == fit && d.Ground != "":
@@ -207,7 +236,8 @@ func (ch *checker) findVettingDecision(checks []Decision, p Person) Decision {
 	return found
 }
 
-// vetNominees records the decisions on nominees who are not yet vetted for their office, and removes those who fail from the list.
+// vetNominees records the decisions on nominees who are not yet vetted for their office, and removes those who
+// fail from the list.
 func (ch *checker) vetNominees(h *history) {
 	failed := ch.recordVetting(h, slices.DeleteFunc(slices.Clone(ch.form.People), func(p Person) bool {
 		at := indexOfPerson(h.vetted, p)
@@ -226,7 +256,8 @@ func (ch *checker) vetNominees(h *history) {
 	ch.warnIfNoWoman(h)
 }
 
-// warnOfEarlierFailures warns of nominees who have failed a vetting. It names no ground: the election committee may not read it.
+// warnOfEarlierFailures warns of nominees who have failed a vetting. It names no ground: the election
+// committee may not read it.
 func (ch *checker) warnOfEarlierFailures(h *history) {
 	for _, p := range ch.form.People {
 		if _, again := ch.form.findVettingFailure(p.numberedName()); again && indexOfPerson(h.vetted, p) < 0 {
@@ -235,18 +266,22 @@ func (ch *checker) warnOfEarlierFailures(h *history) {
 	}
 }
 
-// unvettedWinners returns those of the elected who are not on the list of candidates and have passed no vetting as write-ins.
+// unvettedWinners returns those of the elected who are not on the list of candidates and have passed no
+// vetting as write-ins.
 func (f Form) unvettedWinners(elected []string) []string {
 	return f.notStanding(except(elected, f.Cleared))
 }
 
-// vetWriteIns records the decisions on elected write-ins: it adds those who pass to "cleared", and those who fail to "barred".
+// vetWriteIns records the decisions on elected write-ins: it adds those who pass to "cleared", and those who
+// fail to "barred".
 func (ch *checker) vetWriteIns(h *history) {
 	var pending []Person
 	names := ch.form.unvettedWinners(h.last.winners())
 	for _, name := range names {
 		p := Person{Name: name, Office: rules.Member}
-		seat := h.last.Result.Seated[slices.IndexFunc(h.last.Result.Seated, func(s rules.Seated) bool { return s.Name == name })]
+		seat := h.last.Result.Seated[slices.IndexFunc(h.last.Result.Seated, func(s rules.Seated) bool {
+			return s.Name == name
+		})]
 		if seat.Office != rules.WomanMember {
 			p.Office = seat.Office
 		}
@@ -258,12 +293,13 @@ func (ch *checker) vetWriteIns(h *history) {
 	}
 	if len(void) > 0 {
 		ch.derive("barred", union(ch.form.Barred, void...))
-		ch.Warn("election.unfit", "checks", "%s不合格：提交以后公告当选无效，重新确定结果。公告不写情形和理由", strings.Join(void, "、"))
+		ch.Warn("election.unfit", "checks", "%s不合格：提交以后公告当选无效，重新确定结果。公告不写情形和理由",
+			strings.Join(void, "、"))
 	}
 }
 
-// stillUnfit returns those whose latest vetting failed, who cannot stand in a second ballot. Each is also listed without the roll
-// number, unless a nominee has that name.
+// stillUnfit returns those whose latest vetting failed, who cannot stand in a second ballot. Each is also listed
+// without the roll number, unless a nominee has that name.
 func (f Form) stillUnfit() (names []string) {
 	for _, name := range f.Unfit {
 		bare, _ := identity.SplitRemark(name)

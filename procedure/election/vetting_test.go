@@ -11,7 +11,10 @@ import (
 func TestVetting_ALocalGroundNeedsTheDistrictsDocument(t *testing.T) {
 	t.Parallel()
 	vet := func(enabled int64) (failed []Person, ch checker) {
-		ch = checker{figures: map[string]int64{"ground_defaulter": enabled}, sources: rules.Sources{"ground_defaulter": {Article: "换届工作方案第五条"}}}
+		ch = checker{
+			figures: map[string]int64{"ground_defaulter": enabled},
+			sources: rules.Sources{"ground_defaulter": {Article: "换届工作方案第五条"}},
+		}
 		ch.form.Checks = []Decision{{Name: "甲", Result: unfit, Ground: "defaulter", Reason: "法院的函"}}
 		failed = ch.recordVetting(&history{}, []Person{{Name: "甲", Office: rules.Member}})
 		return failed, ch

@@ -13,8 +13,19 @@ type window struct {
 }
 
 var (
-	registration = window{from: "registration_from", to: "registration_to", after: "method", gap: 1, then: []string{rollKey}}
-	nominations  = window{from: "nomination_from", to: "nomination_to", after: rollKey, then: []string{"vetting", "nominees"}}
+	registration = window{
+		from:  "registration_from",
+		to:    "registration_to",
+		after: "method",
+		gap:   1,
+		then:  []string{rollKey},
+	}
+	nominations = window{
+		from:  "nomination_from",
+		to:    "nomination_to",
+		after: rollKey,
+		then:  []string{"vetting", "nominees"},
+	}
 )
 
 // isWindowBound reports whether key is the milestone for the first or last day of the registration or nomination
@@ -37,7 +48,8 @@ func (k *planner) delayWindow(w window) {
 	}
 	if !from.Chosen && from.Day.Before(first) {
 		limit := k.workdayOnOrBefore(k.milestone(w.then[len(w.then)-1]).Latest).AddDays(-1)
-		k.moveMilestone(to, calendar.Later(first, earliestOf(first.AddDays(from.Day.DaysUntil(to.Day)), calendar.Later(limit, to.Day))))
+		k.moveMilestone(to,
+			calendar.Later(first, earliestOf(first.AddDays(from.Day.DaysUntil(to.Day)), calendar.Later(limit, to.Day))))
 		k.moveMilestone(from, first)
 	}
 	for _, key := range w.then {

@@ -2,8 +2,8 @@ package election
 
 import "gongzhi/procedure"
 
-// Withheld returns what not every reader of an election or a by-election reads. Proxies, staff and the changes of the roll are not
-// among it, because notices publish their names.
+// Withheld returns what not every reader of an election or a by-election reads. Proxies, staff and the changes of the
+// roll are not among it, because notices publish their names.
 func Withheld() procedure.Withheld {
 	vetters := []string{Vetting.Name, Revetting.Name, WriteInVetting.Name, Disqualify.Name}
 	withCommittee := append([]string{Nomination.Name, Renomination.Name}, vetters...)
@@ -14,7 +14,9 @@ func Withheld() procedure.Withheld {
 		},
 		Opinions: []procedure.PrivateOpinion{{Stage: Disqualify.Name, Readers: vetters}},
 	}
-	for _, s := range []procedure.Stage{Vetting, Revetting, WriteInVetting, StandDown, EarlyLeave, LateLeave, AddMobileVoters} {
+	for _, s := range []procedure.Stage{
+		Vetting, Revetting, WriteInVetting, StandDown, EarlyLeave, LateLeave, AddMobileVoters,
+	} {
 		w.Opinions = append(w.Opinions, procedure.PrivateOpinion{Stage: s.Name, Readers: withCommittee})
 	}
 	return w

@@ -9,9 +9,12 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// resolveWriteIns maps each write-in whose bracketed remark identifies one roll line to the name on the ballot or, for a non-candidate,
-// on the roll, with the number if there are namesakes. It omits other names. Without a roll it uses the form's roll numbers.
-func (i Shared) resolveWriteIns(ctx context.Context, number string, raw []byte, names []string) (map[string]string, error) {
+// resolveWriteIns maps each write-in whose bracketed remark identifies one roll line to the name on the ballot or, for
+// a non-candidate, on the roll, with the number if there are namesakes. It omits other names. Without a roll it uses
+// the form's roll numbers.
+func (i Shared) resolveWriteIns(
+	ctx context.Context, number string, raw []byte, names []string,
+) (map[string]string, error) {
 	f, err := i.parse(raw)
 	if err != nil {
 		return nil, err
@@ -34,7 +37,9 @@ func (i Shared) resolveWriteIns(ctx context.Context, number string, raw []byte, 
 		candidate := slices.IndexFunc(f.People, func(p Person) bool {
 			return (imported || p.No != "") && slices.Equal(roll.Find(p.typedName(), p.No), meant)
 		})
-		namesake := slices.ContainsFunc(lines, func(l electing.RollLine) bool { return l != line && identity.SameName(l.Name, line.Name) })
+		namesake := slices.ContainsFunc(lines, func(l electing.RollLine) bool {
+			return l != line && identity.SameName(l.Name, line.Name)
+		})
 		switch {
 		case candidate >= 0:
 			resolved[name] = f.People[candidate].Name

@@ -9,8 +9,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// A condition holds only for the values it was evaluated with. A walk records the path that led to its current line and what each line
-// on it read, and goes back to the first line whose inputs have changed since.
+// A condition holds only for the values it was evaluated with. A walk records the path that led to its current line and
+// what each line on it read, and goes back to the first line whose inputs have changed since.
 
 // Visit is a line on the path of a Walk, with the inputs it was evaluated with.
 type Visit struct {
@@ -22,7 +22,8 @@ type Visit struct {
 type Change struct {
 	Form   Values
 	Filled bool // the line's answer came with a form, which drops the fields of later stages
-	// Allowed is the version gate for leaving the route of Next: it returns false on replay of a history recorded without that detour. Nil allows it.
+	// Allowed is the version gate for leaving the route of Next: it returns false on replay of a history recorded
+	// without that detour. Nil allows it.
 	Allowed func() bool
 }
 
@@ -31,9 +32,10 @@ func Communities(codes []string) Value {
 	return Value{Name: string(procedure.AtCommunities), Is: strings.Join(slices.Sorted(slices.Values(codes)), " ")}
 }
 
-// Advance returns the walk after its current line has ended with r, and the clock operations to apply. Unlike Walk.Next it
-// allows for changed values: a correction (补正) leads back to the first line that read a corrected field, and a direct return
-// (直达) repeats all lines if it would skip one whose inputs have changed. before is the form before the line.
+// Advance returns the walk after its current line has ended with r, and the clock operations to apply. Unlike
+// Walk.Next it allows for changed values: a correction (补正) leads back to the first line that read a corrected
+// field, and a direct return (直达) repeats all lines if it would skip one whose inputs have changed. before is the
+// form before the line.
 func (d *Definition) Advance(w Walk, list []Line, r Result, before Values, change Change) (Walk, []Act) {
 	allowed := func() bool { return change.Allowed == nil || change.Allowed() }
 	if change.Filled {
@@ -52,8 +54,12 @@ func (d *Definition) Advance(w Walk, list []Line, r Result, before Values, chang
 		if rerun, _ = rerun.Next(list, r); rerun.At == next.At {
 			break
 		}
-		skipped := slices.DeleteFunc(slices.Clone(w.Returned), func(v Visit) bool { return indexOnPath(path, v.At) >= 0 })
-		if (!d.canSkip(list, skipped, rerun.At, values, change.Filled) || d.mustReissue(list, skipped, w.At, change.Filled)) && allowed() {
+		skipped := slices.DeleteFunc(slices.Clone(w.Returned), func(v Visit) bool {
+			return indexOnPath(path, v.At) >= 0
+		})
+		if (!d.canSkip(list, skipped, rerun.At, values, change.Filled) ||
+			d.mustReissue(list, skipped, w.At, change.Filled)) &&
+			allowed() {
 			next = rerun
 		} else {
 			path = append(path, skipped...)
@@ -66,7 +72,8 @@ func (d *Definition) Advance(w Walk, list []Line, r Result, before Values, chang
 		path = path[:i]
 	}
 	stale := slices.IndexFunc(path, func(v Visit) bool { return d.hasChangedInputs(v, values) })
-	if stale < 0 && d.correctionVoidsAnswer(list[w.At], r.Answer, before.With(w.Known...), change.Form.With(w.Known...)) {
+	if stale < 0 &&
+		d.correctionVoidsAnswer(list[w.At], r.Answer, before.With(w.Known...), change.Form.With(w.Known...)) {
 		stale = indexOnPath(path, w.At)
 	}
 	if stale >= 0 && !isRefusal(list, next.At) && allowed() {
@@ -85,48 +92,58 @@ func indexOnPath(path []Visit, at int) int {
 	return slices.IndexFunc(path, func(v Visit) bool { return v.At == at })
 }
 
-// isRefusal reports whether list[at], skipping lines that issue documents, unconditionally ends the case in a state other than Completed.
+// isRefusal reports whether list[at], skipping lines that issue documents, unconditionally ends the case in a state
+// other than Completed.
 func isRefusal(list []Line, at int) bool {
 	at = skipDocuments(list, at)
 	return at < len(list) && len(list[at].When) == 0 && list[at].End != nil && list[at].End.State != procedure.Completed
 }
 
-// canSkip reports whether a direct return (直达) may skip the visits in skipped. The first must be at onward, the index of the normal
-// route's next line, and no visit's inputs may have changed. If the answer came with a form (filled), no visit may ask for fields.
+// canSkip reports whether a direct return (直达) may skip the visits in skipped. The first must be at onward, the index
+// of the normal route's next line, and no visit's inputs may have changed. If the answer came with a form (filled), no
+// visit may ask for fields.
 func (d *Definition) canSkip(list []Line, skipped []Visit, onward int, values Values, filled bool) bool {
 	return len(skipped) > 0 && skipped[0].At == onward && !slices.ContainsFunc(skipped, func(v Visit) bool {
-		return d.hasChangedInputs(v, values) || (filled && slices.ContainsFunc(flattenLines(list[v.At:v.At+1]), func(l *Line) bool { return len(d.fieldsAskedAt(l.Name)) > 0 }))
+		return d.hasChangedInputs(v, values) ||
+			(filled && slices.ContainsFunc(flattenLines(list[v.At:v.At+1]), func(l *Line) bool {
+				return len(d.fieldsAskedAt(l.Name)) > 0
+			}))
 	})
 }
 
-// hasChangedInputs reports whether values differ from the inputs of the visit v. A stage's field that is empty now counts as unchanged.
+// hasChangedInputs reports whether values differ from the inputs of the visit v. A stage's field that is empty now
+// counts as unchanged.
 func (d *Definition) hasChangedInputs(v Visit, values Values) bool {
 	return slices.ContainsFunc(v.Inputs, func(was Value) bool {
 		is := values.Get(was.Name)
 		if f := d.Field(was.Name); f != nil && f.At != "" && is.Is == "" && !d.isComputedFromFiling(f.Name) {
 			return false
 		}
-		if is.Is == was.Is && slices.EqualFunc(is.Holders, was.Holders, func(a, b procedure.Holder) bool { return a.Unit == b.Unit }) {
+		if is.Is == was.Is &&
+			slices.EqualFunc(is.Holders, was.Holders, func(a, b procedure.Holder) bool { return a.Unit == b.Unit }) {
 			return false
 		}
-		return values.Get(executing).Is == "" || !d.isUpdatable(was.Name) // before an update, the line has read what was true then
+		// before an update, the line has read what was true then
+		return values.Get(executing).Is == "" || !d.isUpdatable(was.Name)
 	})
 }
 
-// correctionVoidsAnswer reports whether the correction that came with an answer makes the answer's own condition false, while the
-// stage still offers some answer. before and after are the values before and after the correction.
+// correctionVoidsAnswer reports whether the correction that came with an answer makes the answer's own condition false,
+// while the stage still offers some answer. before and after are the values before and after the correction.
 func (d *Definition) correctionVoidsAnswer(l Line, answer procedure.Answer, before, after Values) bool {
 	if l.Ask == nil || l.Ask.Answer(answer) == nil || len(l.Ask.OfferedAnswers(after)) == 0 {
 		return false
 	}
 	tests := slices.DeleteFunc(slices.Clone(l.Ask.Answer(answer).When), func(t Test) bool {
-		return !d.isFiledField(t.Of) && (!t.needsFormat2() || !slices.ContainsFunc(namesIn(t), d.isFiledField)) && !slices.ContainsFunc(namesIn(t), d.isComputedFromFiling)
+		return !d.isFiledField(t.Of) && (!t.needsFormat2() || !slices.ContainsFunc(namesIn(t), d.isFiledField)) &&
+			!slices.ContainsFunc(namesIn(t), d.isComputedFromFiling)
 	})
 	return before.Hold(tests) && !after.Hold(tests)
 }
 
-// changeableInputs returns the values that the walk's current line depends on and that can still change after it: the filing's
-// fields if some stage corrects them, and the fields and answers of earlier stages if a return can skip the line.
+// changeableInputs returns the values that the walk's current line depends on and that can still change after
+// it: the filing's fields if some stage corrects them, and the fields and answers of earlier stages if a return
+// can skip the line.
 func (d *Definition) changeableInputs(list []Line, w Walk, values Values) (inputs Values) {
 	correctable := d.isCorrectable()
 	returns := slices.ContainsFunc(list, func(l Line) bool { return l.Ask != nil && len(l.Ask.Back) > 0 })
@@ -150,9 +167,10 @@ func (d *Definition) changeableInputs(list []Line, w Walk, values Values) (input
 	return inputs
 }
 
-// dependencies returns the names of the values that decide whether l runs, who acts, and which answers and fields it has. It adds the
-// amounts that l approves, the values in its notice, document, linked case, call or wait, and the dependencies of its nested lines.
-// It leaves out the lines of a periodic repetition: each period evaluates them anew, and a past period cannot be repeated.
+// dependencies returns the names of the values that decide whether l runs, who acts, and which answers and fields it
+// has. It adds the amounts that l approves, the values in its notice, document, linked case, call or wait, and the
+// dependencies of its nested lines. It leaves out the lines of a periodic repetition: each period evaluates them anew,
+// and a past period cannot be repeated.
 func (d *Definition) dependencies(l Line) (names []string) {
 	tests := slices.Clone(l.When)
 	switch {
@@ -172,7 +190,8 @@ func (d *Definition) dependencies(l Line) (names []string) {
 	case l.Call != nil: // private fields never reach the workflow
 		names = slices.Clone(l.Call.Fields)
 	case l.Open != nil:
-		names = append(d.fieldsPassedToChild(l), slices.DeleteFunc(l.neededNames(), func(name string) bool { return d.Field(name) == nil })...)
+		names = append(d.fieldsPassedToChild(l),
+			slices.DeleteFunc(l.neededNames(), func(name string) bool { return d.Field(name) == nil })...)
 	case l.Each != nil, l.Show != nil, l.Wait != nil:
 		names = slices.DeleteFunc(l.neededNames(), func(name string) bool { return d.Field(name) == nil })
 	}
@@ -185,8 +204,8 @@ func (d *Definition) dependencies(l Line) (names []string) {
 	return names
 }
 
-// shapingFields returns the filing's fields that decide which fields a stage asks for, limit their values or are the sources of
-// its lane's computed fields. It omits private ones, which never reach the workflow.
+// shapingFields returns the filing's fields that decide which fields a stage asks for, limit their values or are the
+// sources of its lane's computed fields. It omits private ones, which never reach the workflow.
 func (d *Definition) shapingFields(stage string) []string {
 	names := d.laneSourceFields(stage)
 	for _, name := range d.fieldsAskedAt(stage) {
@@ -195,10 +214,13 @@ func (d *Definition) shapingFields(stage string) []string {
 			names = append(names, t.Of)
 		}
 	}
-	return slices.DeleteFunc(names, func(name string) bool { return !d.isFiledField(name) || len(d.Field(name).Only) > 0 })
+	return slices.DeleteFunc(names, func(name string) bool {
+		return !d.isFiledField(name) || len(d.Field(name).Only) > 0
+	})
 }
 
-// approvedAmounts returns the filed money fields that a stage can approve, except private ones, which never reach the workflow.
+// approvedAmounts returns the filed money fields that a stage can approve, except private ones, which never
+// reach the workflow.
 func (d *Definition) approvedAmounts(l Line) []string {
 	if l.Ask == nil || l.Ask.Corrects || !l.Ask.canAgree() {
 		return nil
@@ -208,14 +230,17 @@ func (d *Definition) approvedAmounts(l Line) []string {
 	})
 }
 
-// fieldsPassedToChild returns the filed fields that a line copies to its linked case, except private ones, which the workflow never sees.
+// fieldsPassedToChild returns the filed fields that a line copies to its linked case, except private ones, which the
+// workflow never sees.
 func (d *Definition) fieldsPassedToChild(l Line) []string {
 	if l.Open == nil {
 		return nil
 	}
 	//workflowcheck:ignore the values are sorted
 	names := slices.Sorted(maps.Values(l.Open.Take))
-	return slices.DeleteFunc(names, func(name string) bool { return !d.isFiledField(name) || len(d.Field(name).Only) > 0 })
+	return slices.DeleteFunc(names, func(name string) bool {
+		return !d.isFiledField(name) || len(d.Field(name).Only) > 0
+	})
 }
 
 // fieldsAskedAt returns the names of the fields that a stage fills in; the empty stage is the filing.

@@ -8,25 +8,31 @@ import (
 	"gongzhi/procedure"
 )
 
-// A definition does not declare whether a document grants or refuses, so that is read from its words. Running cases depend on
-// readDecision and interimPattern for their letters, so a change of the patterns needs a gate.
+// A definition does not declare whether a document grants or refuses, so that is read from its words. Running cases
+// depend on readDecision and interimPattern for their letters, so a change of the patterns needs a gate.
 var (
 	sentencePattern = regexp.MustCompile(`[^。；;\n]+`)
-	// A sentence tells of no decision if it passes the matter on, or only names a level that has consented. Nor does it from the clause
-	// on that tells of a condition, a plan, an earlier decision, the receipt of the application, or a refusal that answers a request.
+	// A sentence tells of no decision if it passes the matter on, or only names a level that has consented. Nor does it
+	// from the clause on that tells of a condition, a plan, an earlier decision, the receipt of the application, or a
+	// refusal that answers a request.
 	hedgePattern = regexp.MustCompile(`.*([上已现转，]报|提请|报[请送])[^，经]{0,10}(审批|审核|审定|决定|批准).*|` +
 		`[^，]*(如[果有不对未需您你]|若|拟|是否|将|待|尚|须|初[审步核]|部分|的，|[准意过]以?后|未经|[逾过]期|否则|此前|撤[销回]|终止|停[发止]|` +
 		`(^|[^予]|准予)受理|补正|不予(公开|处罚|立案|提供|退)).*|^..已同意$`)
 	denialPattern = regexp.MustCompile(`(不|未|没有|无法|难以)[能获得予被以作]*(批准|同意|通过|核准|准予|安排|考虑|录[取用])|不予|驳回|拒绝|退件|无法办理|不符合.{0,8}条件`)
-	grantPattern  = regexp.MustCompile(`(已经?|现|决定|予以?|获得?|被|关于|审[批核]|，|^)(批准|同意|核准)|(批准|同意)[您你该]|准予|获批|` +
-		`(审[批核查]|申请|已经?|^)通过(审|，|$)|(决定|确认|现|予以)(给予|发放|救助|补助|资助|报销|许可)|` +
-		`批准决定|(批准|许可|同意|发放|领取|录用)(通知|证|书|公告)|^已?(发放|报销|支付|付款|准假)中?$|^在保$|[已现]予备案|兹证明|已被?录[取用]`)
+	grantPattern  = regexp.MustCompile(
+		`(已经?|现|决定|予以?|获得?|被|关于|审[批核]|，|^)(批准|同意|核准)|(批准|同意)[您你该]|准予|获批|` +
+			`(审[批核查]|申请|已经?|^)通过(审|，|$)|(决定|确认|现|予以)(给予|发放|救助|补助|资助|报销|许可)|` +
+			`批准决定|(批准|许可|同意|发放|领取|录用)(通知|证|书|公告)|^已?(发放|报销|支付|付款|准假)中?$|^在保$|[已现]予备案|兹证明|已被?录[取用]`,
+	)
 	// A letter is interim if it confirms a receipt, invites, asks for something or tells of the progress.
-	interimPattern = regexp.MustCompile(`收[件到悉]|接收|提[交供醒]|补[充交齐]|公示|[面约]谈|[面笔]试|听证|[核调检协]查|考察|勘|评[审估议]|体检|验收|` +
-		`会议|参加|征求|[延改]期|延长|进[度展]|正在|另行|[转移][交送办]|缴|整改|材料领取|领取材料`)
+	interimPattern = regexp.MustCompile(
+		`收[件到悉]|接收|提[交供醒]|补[充交齐]|公示|[面约]谈|[面笔]试|听证|[核调检协]查|考察|勘|评[审估议]|体检|验收|` +
+			`会议|参加|征求|[延改]期|延长|进[度展]|正在|另行|[转移][交送办]|缴|整改|材料领取|领取材料`,
+	)
 )
 
-// readDecision returns MeansConsent or MeansRefusal if the first of the texts that tells of a decision tells only of that one.
+// readDecision returns MeansConsent or MeansRefusal if the first of the texts that tells of a decision tells
+// only of that one.
 func readDecision(texts ...string) Meaning {
 	for _, text := range texts {
 		var found []Meaning
@@ -45,8 +51,8 @@ func readDecision(texts ...string) Meaning {
 	return ""
 }
 
-// mayGrant is what a letter to the applicant announces whose words neither decide nor say that it is interim. It grants if a
-// consent stands when it is issued. That is enough for a warning, but not for voiding the letter.
+// mayGrant is what a letter to the applicant announces whose words neither decide nor say that it is interim. It grants
+// if a consent stands when it is issued. That is enough for a warning, but not for voiding the letter.
 const mayGrant Meaning = "may grant"
 
 // announcements returns what each line announces. Where the words of a letter tell of no decision, its place does.
@@ -69,7 +75,8 @@ func (d *Definition) announcements() map[string]Meaning {
 	return says
 }
 
-// announces returns the decision that a letter, notice, register entry, copy or end tells of, or "" if it tells of none.
+// announces returns the decision that a letter, notice, register entry, copy or end tells of, or "" if
+// it tells of none.
 func (l Line) announces() Meaning {
 	switch {
 	case l.Issue != nil:
@@ -86,8 +93,8 @@ func (l Line) announces() Meaning {
 	return ""
 }
 
-// Grants reports whether the line l issues a letter of grant that a later refusal voids. The letter of one period stands, and so
-// does one that needs no approval.
+// Grants reports whether the line l issues a letter of grant that a later refusal voids. The letter of one period
+// stands, and so does one that needs no approval.
 func (d *Definition) Grants(l Line) bool {
 	if l.Issue == nil || l.Unapproved != "" || d.isPeriodic(l) || interimPattern.MatchString(l.Issue.Title) {
 		return false
@@ -98,8 +105,9 @@ func (d *Definition) Grants(l Line) bool {
 	return !refuses && l.announces() == MeansConsent
 }
 
-// VoidingLetter returns the letter that replaces a letter of grant when the line end turns the case down. It has the same addressee,
-// and gives the reason of whoever has refused. An opinion that is not told reaches no resident, and stays within an internal stage.
+// VoidingLetter returns the letter that replaces a letter of grant when the line end turns the case down. It has the
+// same addressee, and gives the reason of whoever has refused. An opinion that is not told reaches no resident, and
+// stays within an internal stage.
 func (d *Definition) VoidingLetter(grant procedure.IssuedLetter, end Line, values Values) procedure.IssuedLetter {
 	const title = "case.voided"
 	reason := variableFor(CaseReason)
@@ -107,8 +115,13 @@ func (d *Definition) VoidingLetter(grant procedure.IssuedLetter, end Line, value
 	if refuser != "" && (grant.Applicant || d.Stage(refuser).Internal) && !d.answerOf(values.Get(refuser)).Told {
 		reason = end.End.Text
 	}
-	issue := Issue{Title: "撤销{" + title + "}的通知", Signed: variableFor(CaseRefuser), Applicant: grant.Applicant,
-		Text: "本件最终没有通过，此前出具的《{" + title + "}》予以撤销，自即日起不再有效。\n理由：" + reason + textIf(d.Public, "\n{case.appeal}")}
+	issue := Issue{
+		Title:     "撤销{" + title + "}的通知",
+		Signed:    variableFor(CaseRefuser),
+		Applicant: grant.Applicant,
+		Text: "本件最终没有通过，此前出具的《{" + title + "}》予以撤销，自即日起不再有效。\n理由：" + reason +
+			textIf(d.Public, "\n{case.appeal}"),
+	}
 	letter := d.Letter(Line{Name: end.Name, Issue: &issue}, values.With(Value{Name: title, Is: grant.Title}))
 	letter.Line = grant.Line
 	letter.Subject = grant.Subject

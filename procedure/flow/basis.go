@@ -6,7 +6,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// withDefaultBases returns a copy of d in which each omitted basis is the district's own choice, or d itself if it omits none.
+// withDefaultBases returns a copy of d in which each omitted basis is the district's own choice, or d
+// itself if it omits none.
 func (d *Definition) withDefaultBases() *Definition {
 	if len(d.omittedBases()) == 0 {
 		return d

@@ -15,7 +15,10 @@ func TestABasisIsOptionalUnlessTheLawFixesThePeriod(t *testing.T) {
 	d := Template("simple")
 	d.Stage("review").Basis = procedure.Basis{}
 	d.insert("done", Line{Name: "shown", Show: &Notice{Title: "公示", Text: "正文", For: new(week)}})
-	d.insert("done", Line{Name: "pause", Wait: &Wait{Title: "等候", For: new(week), Basis: procedure.Basis{Text: " ", Tag: "T"}}})
+	d.insert("done", Line{
+		Name: "pause",
+		Wait: &Wait{Title: "等候", For: new(week), Basis: procedure.Basis{Text: " ", Tag: "T"}},
+	})
 	require.Empty(t, Check(d).Flaws)
 	require.Equal(t, own, d.Expand().Stage("review").Basis)
 	require.Equal(t, own, d.Expand().Line("pause").Wait.Basis)

@@ -7,10 +7,12 @@ import (
 	"gongzhi/procedure"
 )
 
-// A template cannot know a district's units. It names a department by a placeholder, whose code is "?" and the words that the department's
-// name may contain: "?城管|城市管理". Copying the template binds it; one that is left is a flaw in every district.
+// A template cannot know a district's units. It names a department by a placeholder, whose code is "?" and the words
+// that the department's name may contain: "?城管|城市管理". Copying the template binds it; one that is left is a flaw
+// in every district.
 
-// keywords returns the words of which a department's name must contain one to match the placeholder u, or nil if u is a real unit.
+// keywords returns the words of which a department's name must contain one to match the placeholder u, or nil
+// if u is a real unit.
 func (u NamedUnit) keywords() []string {
 	words, placeholder := strings.CutPrefix(u.Code, "?")
 	if !placeholder {
@@ -22,11 +24,14 @@ func (u NamedUnit) keywords() []string {
 // matchingDepartments returns the departments that a placeholder may mean.
 func (u NamedUnit) matchingDepartments(departments []NamedUnit) []NamedUnit {
 	return slices.DeleteFunc(slices.Clone(departments), func(o NamedUnit) bool {
-		return !slices.ContainsFunc(u.keywords(), func(word string) bool { return word != "" && strings.Contains(o.Name, word) })
+		return !slices.ContainsFunc(u.keywords(), func(word string) bool {
+			return word != "" && strings.Contains(o.Name, word)
+		})
 	})
 }
 
-// BindUnits replaces in d each of a template's placeholder units that matches exactly one of the district's departments.
+// BindUnits replaces in d each of a template's placeholder units that matches exactly one of the
+// district's departments.
 func (d *Definition) BindUnits(departments []NamedUnit) {
 	for _, w := range d.allWhos() {
 		for i, u := range w.Units { // the copy of a Who shares its units
@@ -115,15 +120,19 @@ func (d *Definition) ReplacePost(old, with procedure.Role) {
 	}
 }
 
-// reportUnboundUnit adds a flaw for a placeholder that is not bound, with advice that depends on how many departments match.
+// reportUnboundUnit adds a flaw for a placeholder that is not bound, with advice that depends on how many
+// departments match.
 func (c *checker) reportUnboundUnit(u NamedUnit, departments []NamedUnit) {
 	names := func(u NamedUnit) string { return "「" + u.Name + "」" }
 	switch found := u.matchingDepartments(departments); len(found) {
 	case 0:
-		c.addFlaw("seat.unbound", "模板写的是%s，本区没有名称里带「%s」的部门。请改选本区负责这件事的单位；还没有的，先在「单位」里添加", u.Name, u.keywords()[0])
+		c.addFlaw("seat.unbound",
+			"模板写的是%s，本区没有名称里带「%s」的部门。请改选本区负责这件事的单位；还没有的，先在「单位」里添加",
+			u.Name, u.keywords()[0])
 	case 1:
 		c.addFlaw("seat.unbound", "模板写的是%s。请改选本区的单位，如%s", u.Name, names(found[0]))
 	default:
-		c.addFlaw("seat.unbound", "模板写的是%s，本区的%s都像。请改选其中负责这件事的一个", u.Name, joinWords(found, names))
+		c.addFlaw("seat.unbound", "模板写的是%s，本区的%s都像。请改选其中负责这件事的一个",
+			u.Name, joinWords(found, names))
 	}
 }

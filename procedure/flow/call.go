@@ -22,10 +22,13 @@ const SkipCall procedure.Answer = "skip"
 
 func (c Call) sentFields() []string { return slices.Concat(c.Fields, c.Private) }
 
-// Request returns the request that a `call` line sends to another system. The caller adds the case, kind, district and round.
+// Request returns the request that a `call` line sends to another system. The caller adds the case, kind,
+// district and round.
 func (d *Definition) Request(l Line) procedure.SystemCall {
 	r := procedure.SystemCall{Line: l.Name, Title: l.Call.Title, Connection: l.Call.Connection}
-	r.Fields = slicex.Map(l.Call.sentFields(), func(name string) procedure.Column { return d.Field(name).toRegisterColumn() })
+	r.Fields = slicex.Map(l.Call.sentFields(), func(name string) procedure.Column {
+		return d.Field(name).toRegisterColumn()
+	})
 	for _, o := range d.Lines() {
 		if o.Ask != nil && o.Ask.System == r.Connection {
 			r.Replies = append(r.Replies, d.compileAwaited(*o))
@@ -34,23 +37,46 @@ func (d *Definition) Request(l Line) procedure.SystemCall {
 	return r
 }
 
-// CallFailedStage returns the stage that is open while the call of a line keeps failing. It ends by itself when the call arrives.
+// CallFailedStage returns the stage that is open while the call of a line keeps failing. It ends by itself when
+// the call arrives.
 func (d *Definition) CallFailedStage(line string) procedure.Stage {
 	c := d.Line(line).Call
-	s := procedure.Stage{Name: line + procedure.CallFailedSuffix, Title: "没有送到" + c.Connection, Does: "处理没有送到「" + c.Connection + "」的内容",
-		Segment: d.segmentNear(line), Basis: procedure.Basis{Text: "产品默认：没有送到的由系统继续重发，送到以后自动往下办", Tag: "D"},
-		Seat: d.Seat(c.Who), EscalateTo: d.Seat(d.Above), Undated: "送到以后自动结束", Binding: true,
+	s := procedure.Stage{
+		Name:       line + procedure.CallFailedSuffix,
+		Title:      "没有送到" + c.Connection,
+		Does:       "处理没有送到「" + c.Connection + "」的内容",
+		Segment:    d.segmentNear(line),
+		Basis:      procedure.Basis{Text: "产品默认：没有送到的由系统继续重发，送到以后自动往下办", Tag: "D"},
+		Seat:       d.Seat(c.Who),
+		EscalateTo: d.Seat(d.Above),
+		Undated:    "送到以后自动结束",
+		Binding:    true,
 		Options: []procedure.Option{
-			{Answer: Retry, Label: "马上再发一次", Said: "重新发送", Effect: procedure.Forward, After: "送到以后自动往下办"},
-			{Answer: SkipCall, Label: "已另行告知对方，不再发送", Said: "不再发送", Effect: procedure.Forward, Opinion: true, After: "系统不再发送，本件往下办"},
-		}}
+			{
+				Answer: Retry,
+				Label:  "马上再发一次",
+				Said:   "重新发送",
+				Effect: procedure.Forward,
+				After:  "送到以后自动往下办",
+			},
+			{
+				Answer:  SkipCall,
+				Label:   "已另行告知对方，不再发送",
+				Said:    "不再发送",
+				Effect:  procedure.Forward,
+				Opinion: true,
+				After:   "系统不再发送，本件往下办",
+			},
+		},
+	}
 	if d.mayAskSeveral(c.Who) {
 		s.Sign = procedure.Any
 	}
 	return s
 }
 
-// checkCall adds flaws if a `call` line lacks a title, system or post, lies in a per-unit list, or names fields that cannot be sent.
+// checkCall adds flaws if a `call` line lacks a title, system or post, lies in a per-unit list, or names fields
+// that cannot be sent.
 func (c *checker) checkCall(call Call, in listContext) {
 	c.requireText(call.Title, "这一步的名称", 20)
 	c.checkConnectionName(call.Connection)
@@ -73,7 +99,8 @@ func (c *checker) checkCall(call Call, in listContext) {
 	}
 }
 
-// checkConnectionName adds a flaw if the name of an external system is empty or too long. It does not look the system up.
+// checkConnectionName adds a flaw if the name of an external system is empty or too long. It does not
+// look the system up.
 func (c *checker) checkConnectionName(name string) {
 	if name == "" {
 		c.addFlaw("connection.missing", "请选择外部系统")
@@ -84,10 +111,12 @@ func (c *checker) checkConnectionName(name string) {
 // warnAboutCall warns of private fields that leave the platform, and of fields that are still empty when they are sent.
 func (c *checker) warnAboutCall(l Line) {
 	if len(l.Call.Private) > 0 {
-		c.addWarning("call.private", "保密的%s会发给「%s」。请确认对方有权得到，并且已经告知填写的人", joinWords(l.Call.Private, c.d.fieldDisplayName), l.Call.Connection)
+		c.addWarning("call.private", "保密的%s会发给「%s」。请确认对方有权得到，并且已经告知填写的人",
+			joinWords(l.Call.Private, c.d.fieldDisplayName), l.Call.Connection)
 	}
 	if len(l.Call.Private) > 0 && c.d.isCorrectable() {
-		c.addWarning("call.corrected", "补正只改了保密的%s的，不会重新发送，要由经办人另行告知「%s」", joinWords(l.Call.Private, c.d.fieldDisplayName), l.Call.Connection)
+		c.addWarning("call.corrected", "补正只改了保密的%s的，不会重新发送，要由经办人另行告知「%s」",
+			joinWords(l.Call.Private, c.d.fieldDisplayName), l.Call.Connection)
 	}
 	for _, name := range l.Call.sentFields() {
 		if f := c.d.Field(name); c.d.isLater(f.At, l.Name) {
@@ -97,7 +126,8 @@ func (c *checker) warnAboutCall(l Line) {
 }
 
 func (d *Definition) describeCall(c Call) string {
-	sent := "办件编号" + textIf(len(c.Fields) > 0, "和"+joinWords(c.Fields, d.fieldDisplayName)) + textIf(len(c.Private) > 0, "，连同保密的"+joinWords(c.Private, d.fieldDisplayName))
+	sent := "办件编号" + textIf(len(c.Fields) > 0, "和"+joinWords(c.Fields, d.fieldDisplayName)) +
+		textIf(len(c.Private) > 0, "，连同保密的"+joinWords(c.Private, d.fieldDisplayName))
 	return c.Title + "：把" + sent + "发给「" + cmp.Or(c.Connection, "？") + "」"
 }
 
@@ -129,7 +159,8 @@ func (d *Definition) usesExternalSystems() bool {
 	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Call != nil || l.connectionName() != "" })
 }
 
-// CheckConnections returns a flaw for each line whose external system is not in registered, is disabled, or is not set up for that use.
+// CheckConnections returns a flaw for each line whose external system is not in registered, is disabled, or is not
+// set up for that use.
 func (d *Definition) CheckConnections(registered []Connection) []Flaw {
 	c := &checker{d: d}
 	for _, l := range d.Lines() {
@@ -140,7 +171,8 @@ func (d *Definition) CheckConnections(registered []Connection) []Flaw {
 		c.locateAtLine(*l)
 		switch k := findFirst(registered, func(k Connection) bool { return k.Name == name }); {
 		case k == nil:
-			c.addFlaw("connection.unknown", "本区没有登记「%s」。请在「管理 › 系统对接 › 发出」里登记，或者另选一个", name)
+			c.addFlaw("connection.unknown", "本区没有登记「%s」。请在「管理 › 系统对接 › 发出」里登记，或者另选一个",
+				name)
 		case k.Disabled:
 			c.addFlaw("connection.disabled", "「%s」已经停用。请在「管理 › 系统对接 › 发出」里启用，或者另选一个", name)
 		case l.Call != nil && !k.Sends:

@@ -10,9 +10,10 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// Life goes on while a case is being executed: somebody dies or moves, or a household's income changes. A stage that is Anytime is
-// opened on demand. Its lines run beside the order, until one ends the case or goes Back. A stage with Updates gives earlier fields
-// their present values, so a case has one current amount. Before the execution, a change can only withdraw the application.
+// Life goes on while a case is being executed: somebody dies or moves, or a household's income changes. A stage that is
+// Anytime is opened on demand. Its lines run beside the order, until one ends the case or goes Back. A stage with
+// Updates gives earlier fields their present values, so a case has one current amount. Before the execution, a change
+// can only withdraw the application.
 
 // The names of two marks among the values of a walk. No field can have them.
 const (
@@ -20,7 +21,8 @@ const (
 	changing  = "@changing"  // the checker's walk has begun at a stage that is Anytime
 )
 
-// ExecutionMark returns the values that tell a walk that its case is being executed. Only a definition that takes changes has one.
+// ExecutionMark returns the values that tell a walk that its case is being executed. Only a definition that
+// takes changes has one.
 func (d *Definition) ExecutionMark(state procedure.CaseState) Values {
 	if state != procedure.Executing || !d.takesChanges() {
 		return nil
@@ -29,7 +31,9 @@ func (d *Definition) ExecutionMark(state procedure.CaseState) Values {
 }
 
 func (d *Definition) takesChanges() bool {
-	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.isAnytime() || (l.Ask != nil && len(l.Ask.Updates) > 0) })
+	return slices.ContainsFunc(d.Lines(), func(l *Line) bool {
+		return l.isAnytime() || (l.Ask != nil && len(l.Ask.Updates) > 0)
+	})
 }
 
 func (l Line) isAnytime() bool { return l.Ask != nil && l.Ask.Anytime }
@@ -44,31 +48,37 @@ func (d *Definition) withdraws(stage string, a Answer) bool {
 	return d.Line(cmp.Or(a.Then, firstName(d.Order[lineIndex(d.Order, stage)+1:], ""))).isWithdrawal()
 }
 
-// startsEarly reports whether l begins a change that can also be started before the execution, as when the applicant dies. Since
-// format 7 that holds for one that updates nothing and has an answer which withdraws the application.
+// startsEarly reports whether l begins a change that can also be started before the execution, as when the applicant
+// dies. Since format 7 that holds for one that updates nothing and has an answer which withdraws the application.
 func (d *Definition) startsEarly(l Line) bool {
 	withdraws := func(a Answer) bool { return d.withdraws(l.Name, a) }
-	return d.Format >= format7 && l.isAnytime() && len(l.Ask.Updates) == 0 && slices.ContainsFunc(l.Ask.Answers, withdraws)
+	return d.Format >= format7 &&
+		l.isAnytime() &&
+		len(l.Ask.Updates) == 0 &&
+		slices.ContainsFunc(l.Ask.Answers, withdraws)
 }
 
-// IsTooEarly reports whether the answer a of the stage l is not offered, because it needs the execution and that has not begun.
+// IsTooEarly reports whether the answer a of the stage l is not offered, because it needs the execution and
+// that has not begun.
 func (d *Definition) IsTooEarly(l Line, a Answer, values Values) bool {
 	return d.startsEarly(l) && values.Get(executing).Is == "" && !d.withdraws(l.Name, a)
 }
 
-// replacesHead reports whether a stage updates the table f together with the identity number that f lists. Another member of the
-// household can then become its head. A nil stage does not.
+// replacesHead reports whether a stage updates the table f together with the identity number that f lists. Another
+// member of the household can then become its head. A nil stage does not.
 func (s *Stage) replacesHead(f Field) bool {
 	return s != nil && slices.Contains(s.Updates, f.Name) && slices.Contains(s.Updates, f.Lists)
 }
 
-// checkHead adds a finding unless a row of the table f has the number and the name of the person whom the case is about. So the
-// documents that follow are addressed to a member of the household.
+// checkHead adds a finding unless a row of the table f has the number and the name of the person whom the case is
+// about. So the documents that follow are addressed to a member of the household.
 func (r *formReader) checkHead(f Field, table Value) {
 	fields := withNameField(r.Definition.Form, f.Lists)
 	isHead := func(row Values) bool {
 		cells := slicex.Map(row, func(cell Value) string { return cell.Is })
-		return !slices.ContainsFunc(fields, func(name string) bool { return !slices.Contains(cells, r.values.Get(name).Is) })
+		return !slices.ContainsFunc(fields, func(name string) bool {
+			return !slices.Contains(cells, r.values.Get(name).Is)
+		})
 	}
 	if !slices.ContainsFunc(table.Rows, isHead) {
 		r.addError(CodeUnlisted, f, "%s须和「%s」里的一个人相同。原来的人去世或者迁出的，请改填新的户主",
@@ -76,7 +86,8 @@ func (r *formReader) checkHead(f Field, table Value) {
 	}
 }
 
-// isInChange reports whether a line stands at or after the first stage that is Anytime. The stages of all changes stand there.
+// isInChange reports whether a line stands at or after the first stage that is Anytime. The stages of all
+// changes stand there.
 func (d *Definition) isInChange(line string) bool {
 	first := slices.IndexFunc(d.Order, Line.isAnytime)
 	return first >= 0 && lineIndex(d.Order, line) >= first
@@ -84,10 +95,13 @@ func (d *Definition) isInChange(line string) bool {
 
 // isInRepetition reports whether a line stands within a line `every`.
 func (d *Definition) isInRepetition(line string) bool {
-	return slices.ContainsFunc(d.enclosingLists(line), func(outer enclosingList) bool { return outer.line.Every != nil })
+	return slices.ContainsFunc(d.enclosingLists(line), func(outer enclosingList) bool {
+		return outer.line.Every != nil
+	})
 }
 
-// BeginChange returns the walk through d.Order that begins at a stage which is Anytime. known are the answers of the case so far.
+// BeginChange returns the walk through d.Order that begins at a stage which is Anytime. known are the answers
+// of the case so far.
 func (d *Definition) BeginChange(stage string, known Values) Walk {
 	return Walk{At: lineIndex(d.Order, stage), Known: known}
 }
@@ -95,8 +109,8 @@ func (d *Definition) BeginChange(stage string, known Values) Walk {
 // starters returns the holder of a stage, and the further posts that may start it.
 func (s *Stage) starters() []Who { return append([]Who{s.Who}, s.Also...) }
 
-// rewrites reports whether an answer of the stage can change a field that was filled in earlier, by a revision or an update. A nil
-// stage changes none.
+// rewrites reports whether an answer of the stage can change a field that was filled in earlier, by a revision or an
+// update. A nil stage changes none.
 func (s *Stage) rewrites(field string) bool {
 	return s != nil && (slices.Contains(s.Updates, field) || slices.Contains(s.RevisedFields(), field))
 }
@@ -104,7 +118,9 @@ func (s *Stage) rewrites(field string) bool {
 // isUpdatedAt reports whether a stage updates a field, or one from which it is computed.
 func (d *Definition) isUpdatedAt(field string, s *Stage) bool {
 	return s != nil && len(s.Updates) > 0 &&
-		slices.ContainsFunc(d.withSources([]string{field}), func(name string) bool { return slices.Contains(s.Updates, name) })
+		slices.ContainsFunc(d.withSources([]string{field}), func(name string) bool {
+			return slices.Contains(s.Updates, name)
+		})
 }
 
 // isUpdatable reports whether some stage updates a field.
@@ -112,7 +128,8 @@ func (d *Definition) isUpdatable(field string) bool {
 	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return d.isUpdatedAt(field, l.Ask) })
 }
 
-// isAskedLater reports whether a form cannot have the field f yet when a stage submits it. A change may have come before any stage.
+// isAskedLater reports whether a form cannot have the field f yet when a stage submits it. A change may have come
+// before any stage.
 func (d *Definition) isAskedLater(f Field, stage string) bool {
 	if asking := d.Stage(f.At); asking != nil && asking.Anytime && stage != "" {
 		return false
@@ -132,24 +149,35 @@ func (w Wait) End(values Values) time.Time {
 	return day.Start()
 }
 
-// compileChange adds to a compiled stage the fields that it updates, and makes one that is Anytime an amendment. A refusal or a
-// return updates nothing.
+// compileChange adds to a compiled stage the fields that it updates, and makes one that is Anytime an amendment. A
+// refusal or a return updates nothing.
 func (d *Definition) compileChange(l Line, out *procedure.Stage) {
 	s := l.Ask
 	out.FollowsUp = !s.Corrects && (d.isInChange(l.Name) || d.isInRepetition(l.Name))
 	if len(s.Updates) > 0 {
 		out.Writes = append(out.Writes, s.Updates...)
 		out.EditsForm, out.Decides = true, true
-		out.Recomputes = slices.ContainsFunc(s.Updates, func(name string) bool { return slices.Contains(d.computedFields(), name) })
+		out.Recomputes = slices.ContainsFunc(s.Updates, func(name string) bool {
+			return slices.Contains(d.computedFields(), name)
+		})
 		for i, a := range s.Answers {
 			out.Options[i].SkipsForm = out.Options[i].SkipsForm || a.Means == MeansRefusal || a.Means == MeansReturn
 		}
 	}
 	if s.Anytime {
 		out.Optional = true
-		out.Amends = &procedure.Amendment{Executing: true, Also: slicex.Map(s.Also, d.Seat), Closed: "批准以后、办结以前才能办理「" + s.Title + "」"}
-		out.Options = append(out.Options, procedure.Option{Answer: procedure.Abandon, Label: "点错了，不办理", Said: "没有办理", Effect: procedure.Stop,
-			After: "办件照原样继续办理"})
+		out.Amends = &procedure.Amendment{
+			Executing: true,
+			Also:      slicex.Map(s.Also, d.Seat),
+			Closed:    "批准以后、办结以前才能办理「" + s.Title + "」",
+		}
+		out.Options = append(out.Options, procedure.Option{
+			Answer: procedure.Abandon,
+			Label:  "点错了，不办理",
+			Said:   "没有办理",
+			Effect: procedure.Stop,
+			After:  "办件照原样继续办理",
+		})
 	}
 	if d.startsEarly(l) {
 		out.Amends.BeforeExecution = d.listOpenNames()
@@ -188,7 +216,8 @@ func (c *checker) checkAnytime(l Line, in listContext) {
 		c.addFlaw("change", "随时发起的环节不能放在分支里，也不能带条件")
 	case !isAnsweredByOnePerson || needsOtherLines:
 		c.addFlaw("change", "随时发起的环节由发起它的人自己填写：不能会签、补正、退回、跟随时限，也不能到期自动往下走")
-	case s.Answer(procedure.Abandon) != nil || slices.ContainsFunc(s.Answers, func(a Answer) bool { return a.Resident != "" }):
+	case s.Answer(procedure.Abandon) != nil ||
+		slices.ContainsFunc(s.Answers, func(a Answer) bool { return a.Resident != "" }):
 		c.addFlaw("change", "随时发起的环节不能由居民答复，答复的代号也不能用 %s", procedure.Abandon)
 	}
 	for i, w := range s.starters() {
@@ -203,11 +232,12 @@ func (c *checker) checkAnytime(l Line, in listContext) {
 	}
 }
 
-// checkUpdates checks that a stage updates only earlier fields, and none that says whom the case is about or what its form asks.
-// A case that is about a household may get another head.
+// checkUpdates checks that a stage updates only earlier fields, and none that says whom the case is about or what its
+// form asks. A case that is about a household may get another head.
 func (c *checker) checkUpdates(l Line) {
 	d := c.d
-	if len(l.Ask.Updates) > 0 && (d.inLane(l.Name) || l.Ask.Corrects || l.Ask.System != "" || len(l.Ask.RevisedFields()) > 0) {
+	if len(l.Ask.Updates) > 0 &&
+		(d.inLane(l.Name) || l.Ask.Corrects || l.Ask.System != "" || len(l.Ask.RevisedFields()) > 0) {
 		c.addFlaw("change.updates", "同时办理或者每期各填一份的环节、补正和外部系统答复的环节，不能更新栏目")
 	}
 	for _, name := range l.Ask.Updates {
@@ -220,7 +250,9 @@ func (c *checker) checkUpdates(l Line) {
 		case f.Computed != nil && f.op() != OpAge && !f.isConstant():
 			c.addFlaw("change.updates", "「%s」是算出来的，请选算它要用的栏目，它会跟着变", f.Title)
 		case f.Type == procedure.FieldID && !slices.ContainsFunc(d.Form, isHead):
-			c.addFlaw("change.updates", "「%s」决定本件是谁的，不能单独更新。要换户主，请同时更新列有他的家庭成员表；填错了的，在办件页更正", f.Title)
+			c.addFlaw("change.updates",
+				"「%s」决定本件是谁的，不能单独更新。要换户主，请同时更新列有他的家庭成员表；填错了的，在办件页更正",
+				f.Title)
 		case f.Level != "" || slices.Contains(namesIn(slices.Concat(d.Discreet, d.Urgent)...), name) ||
 			slices.ContainsFunc(d.Form, shapesForm):
 			c.addFlaw("change.updates", "「%s」决定本件由谁办或者表里填什么，不能更新。填错了的，在办件页更正", f.Title)
@@ -228,7 +260,8 @@ func (c *checker) checkUpdates(l Line) {
 	}
 }
 
-// findUpdatedAmount returns a money field that a stage can change by what is typed there, in a definition that asks for consent, or nil.
+// findUpdatedAmount returns a money field that a stage can change by what is typed there, in a definition that asks
+// for consent, or nil.
 func (d *Definition) findUpdatedAmount(s *Stage) *Field {
 	if len(s.Updates) == 0 || !slices.ContainsFunc(d.Lines(), asksConsent) {
 		return nil
@@ -239,8 +272,8 @@ func (d *Definition) findUpdatedAmount(s *Stage) *Field {
 	})
 }
 
-// checkUpdatedAmount adds a flaw if the filer or the resident can update an approved amount at the line l. From any other stage that
-// updates one the filer is recused: see markSoleApprovals.
+// checkUpdatedAmount adds a flaw if the filer or the resident can update an approved amount at the line l. From any
+// other stage that updates one the filer is recused: see markSoleApprovals.
 func (e *explorer) checkUpdatedAmount(l Line) {
 	if l.Ask == nil {
 		return
@@ -250,16 +283,19 @@ func (e *explorer) checkUpdatedAmount(l Line) {
 		return
 	}
 	mayBeFiler := func(w Who) bool {
-		return w.isFiler() || (l.Ask.Anytime && (e.compiled.CanBeOpenedFor(e.d.Seat(w).Role) || e.d.mayHaveFiler(w.Role)))
+		return w.isFiler() ||
+			(l.Ask.Anytime && (e.compiled.CanBeOpenedFor(e.d.Seat(w).Role) || e.d.mayHaveFiler(w.Role)))
 	}
 	isResidents := func(a Answer) bool { return a.Resident != "" && !a.SkipsForm }
 	if slices.ContainsFunc(l.Ask.starters(), mayBeFiler) || slices.ContainsFunc(l.Ask.Answers, isResidents) {
-		e.addFlaw("change.amount", "批准以后，发起人自己就能在这里改「%s」。请让这一步只报告变化，在它后面加一个环节，由别人更新", amount.Title)
+		e.addFlaw("change.amount",
+			"批准以后，发起人自己就能在这里改「%s」。请让这一步只报告变化，在它后面加一个环节，由别人更新",
+			amount.Title)
 	}
 }
 
-// explorePhase calls after for the line that begins the execution, and once more for each way through each change. It takes the
-// changes to come at once, so that the later lines are explored with every value that a change can leave.
+// explorePhase calls after for the line that begins the execution, and once more for each way through each change. It
+// takes the changes to come at once, so that the later lines are explored with every value that a change can leave.
 func (e *explorer) explorePhase(t trail, after func(trail, Result)) {
 	begun := Result{Learnt: e.d.ExecutionMark(procedure.Executing)}
 	after(t, begun)
@@ -282,7 +318,8 @@ func (e *explorer) explorePhase(t trail, after func(trail, Result)) {
 			}
 			whole := t.followedBy(trail{state: t.state, steps: change.steps, marks: change.marks, raced: true})
 			whole.form, whole.end = change.form, change.end
-			whole.marks = append(whole.marks, answerMark(l, 1, "!started")) // two "!": it is less usual than any single answer
+			// two "!": it is less usual than any single answer
+			whole.marks = append(whole.marks, answerMark(l, 1, "!started"))
 			after(whole, begun)
 		}
 	}
@@ -306,8 +343,8 @@ func (e *explorer) exploreEarlyChanges(filings []trail) (all []trail) {
 	return all
 }
 
-// mayCarryOut reports whether the walk with these values may carry out l. Otherwise it adds a flaw: the order has run into the lines
-// of a change, a change has run into the order, or a stage updates fields before the execution.
+// mayCarryOut reports whether the walk with these values may carry out l. Otherwise it adds a flaw: the order has run
+// into the lines of a change, a change has run into the order, or a stage updates fields before the execution.
 func (e *explorer) mayCarryOut(l Line, values Values) bool {
 	isChange := values.Get(changing).Is != ""
 	isBrief := l.writesOrSends() || l.Go != "" || l.End != nil || l.showsWithoutPeriod()

@@ -53,21 +53,42 @@ func TestAChangeRunsBesideTheOrder(t *testing.T) {
 		change func(d *Definition)
 		flaw   string
 	}{
-		"it goes back":          {func(*Definition) {}, ""},
-		"it ends the case":      {func(d *Definition) { d.Line("resumed").Go = "done" }, ""},
-		"it does neither":       {func(d *Definition) { d.Order = d.Order[:len(d.Order)-1] }, "order.open_end changed"},
-		"it joins the order":    {func(d *Definition) { d.Line("resumed").Go = "month" }, "change month"},
-		"the order leads to it": {func(d *Definition) { d.Stage("review").Answers[1].Then = "changed" }, "change changed"},
+		"it goes back":       {func(*Definition) {}, ""},
+		"it ends the case":   {func(d *Definition) { d.Line("resumed").Go = "done" }, ""},
+		"it does neither":    {func(d *Definition) { d.Order = d.Order[:len(d.Order)-1] }, "order.open_end changed"},
+		"it joins the order": {func(d *Definition) { d.Line("resumed").Go = "month" }, "change month"},
+		"the order leads to it": {
+			func(d *Definition) { d.Stage("review").Answers[1].Then = "changed" },
+			"change changed",
+		},
 		"there is no execution": {func(d *Definition) { d.remove("running") }, "order.unreachable changed"},
-		"it moves the case":     {func(d *Definition) { d.Stage("changed").Updates = []string{"community"} }, "change.updates changed"},
-		"the filer raises it":   {func(d *Definition) { d.Stage("changed").Who = Who{At: CaseFiler} }, "change.amount changed"},
-		"the filer's post does": {func(d *Definition) {
-			d.Stage("changed").Also = []Who{{Role: d.Starts[0], At: "communities"}}
-		}, "change.amount changed"},
+		"it moves the case": {
+			func(d *Definition) { d.Stage("changed").Updates = []string{"community"} },
+			"change.updates changed",
+		},
+		"the filer raises it": {
+			func(d *Definition) { d.Stage("changed").Who = Who{At: CaseFiler} },
+			"change.amount changed",
+		},
+		"the filer's post does": {
+			func(d *Definition) {
+				d.Stage("changed").Also = []Who{{Role: d.Starts[0], At: "communities"}}
+			},
+			"change.amount changed",
+		},
 		"it is refused after its update": {func(d *Definition) { approveChange(d) }, "change.refused confirm"},
-		"it is returned, and goes on":    {func(d *Definition) { approveChange(d).Answers[1].Means = MeansReturn }, "change.refused confirm"},
-		"its approval updates":           {func(d *Definition) { approveChange(d).Updates, d.Stage("changed").Updates = []string{"amount"}, nil }, ""},
-		"an update before consent":       {func(d *Definition) { d.Stage("review").Updates = []string{"amount"} }, "change.updates review"},
+		"it is returned, and goes on": {
+			func(d *Definition) { approveChange(d).Answers[1].Means = MeansReturn },
+			"change.refused confirm",
+		},
+		"its approval updates": {
+			func(d *Definition) { approveChange(d).Updates, d.Stage("changed").Updates = []string{"amount"}, nil },
+			"",
+		},
+		"an update before consent": {
+			func(d *Definition) { d.Stage("review").Updates = []string{"amount"} },
+			"change.updates review",
+		},
 	} {
 		d := newBenefit()
 		c.change(d)
@@ -98,17 +119,29 @@ func TestTheFilerIsRecusedFromUpdatingTheAmount(t *testing.T) {
 func TestAnUpdatedAgeMayOutgrowItsLimit(t *testing.T) {
 	t.Parallel()
 	d := newBenefit()
-	d.Form = append(d.Form, Field{Name: "born", Title: "出生日期", Type: procedure.FieldDate},
-		Field{Name: "age", Title: "周岁", Type: procedure.FieldNumber, Most: 17, Computed: &Computed{Op: OpAge, Of: []string{"born"}}})
+	d.Form = append(d.Form, Field{Name: "born", Title: "出生日期", Type: procedure.FieldDate}, Field{
+		Name:     "age",
+		Title:    "周岁",
+		Type:     procedure.FieldNumber,
+		Most:     17,
+		Computed: &Computed{Op: OpAge, Of: []string{"born"}},
+	})
 	d.Stage("monthly").Updates = []string{"age"}
-	d.insert("done", Line{Name: "adult", When: []Test{reaches("age", 18)}, End: &End{State: procedure.Completed, Text: "已成年，停发"}})
+	d.insert("done", Line{
+		Name: "adult",
+		When: []Test{reaches("age", 18)},
+		End:  &End{State: procedure.Completed, Text: "已成年，停发"},
+	})
 	require.Empty(t, codes(Check(d).Flaws))
 
 	form := mustMarshal(object{"born": calendar.DateOf(friday).AddMonths(-18 * 12).String()})
 	for stage, level := range map[string]any{"": procedure.Block, "monthly": procedure.Warn} {
-		r, err := intake{district{}, &Published{Definition: d}}.readForm(t.Context(), form, procedure.Filer{Stage: stage}, friday)
+		r, err := intake{district{}, &Published{Definition: d}}.readForm(t.Context(), form,
+			procedure.Filer{Stage: stage}, friday)
 		require.NoError(t, err)
-		found := slices.DeleteFunc(r.findings, func(f procedure.Finding) bool { return f.Field != "age" || f.Level == procedure.Fine })
+		found := slices.DeleteFunc(r.findings, func(f procedure.Finding) bool {
+			return f.Field != "age" || f.Level == procedure.Fine
+		})
 		require.Len(t, found, 1, stage)
 		require.EqualValues(t, level, found[0].Level, stage)
 	}
@@ -121,7 +154,8 @@ func TestEveryTemplateThatWaitsDuringItsExecutionTakesChanges(t *testing.T) {
 	for _, name := range Templates() {
 		order := Template(name).Order
 		phase := slices.IndexFunc(order, func(l Line) bool { return l.Phase != "" })
-		if phase >= 0 && slices.ContainsFunc(order[phase:], func(l Line) bool { return l.Wait != nil || l.Every != nil }) {
+		if phase >= 0 &&
+			slices.ContainsFunc(order[phase:], func(l Line) bool { return l.Wait != nil || l.Every != nil }) {
 			waiting = append(waiting, name)
 			require.True(t, slices.ContainsFunc(order, Line.isAnytime), name)
 		}
@@ -178,12 +212,18 @@ func TestTheHeadOfAHouseholdIsOneOfItsMembers(t *testing.T) {
 	t.Parallel()
 	card := func(n int) string { return identity.NewCard(sampleRegion, calendar.DateOf(friday).AddMonths(-600), n) }
 	isRefused := func(name string, n int) bool {
-		form := fmt.Sprintf(`"applicant":%q,"card":%q,"household":[{"name":"丁二","relation":"本人","card":%q,"income":0}]`, name, card(n), card(2))
+		form := fmt.Sprintf(`"applicant":%q,"card":%q,"household":[{"name":"丁二","relation":"本人","card":%q,"income":0}]`,
+			name, card(n), card(2))
 		return slices.ContainsFunc(readAt(t, "subsistence", "readjust", form).findings, func(f procedure.Finding) bool {
 			return f.Code == CodeUnlisted && f.Level == procedure.Block
 		})
 	}
-	require.Equal(t, []bool{true, true, true, false}, []bool{isRefused("丁一", 1), isRefused("丁二", 1), isRefused("丁一", 2), isRefused("丁二", 2)})
+	require.Equal(t, []bool{true, true, true, false}, []bool{
+		isRefused("丁一", 1),
+		isRefused("丁二", 1),
+		isRefused("丁一", 2),
+		isRefused("丁二", 2),
+	})
 
 	d := Template("subsistence")
 	d.Stage("readjust").Updates = []string{"card"}
@@ -194,7 +234,11 @@ func TestAChangeKeepsTheMeaningOfItsFormat(t *testing.T) {
 	t.Parallel()
 	for format, recounts := range map[int]bool{meaningsFormat: true, format7: false} {
 		withdrawing, counting := addDeath(newBenefit()), newBenefit()
-		count := Field{Name: "earlier", Type: procedure.FieldNumber, Computed: &Computed{Op: OpCases, Of: []string{"card"}}}
+		count := Field{
+			Name:     "earlier",
+			Type:     procedure.FieldNumber,
+			Computed: &Computed{Op: OpCases, Of: []string{"card"}},
+		}
 		counting.Form = append(counting.Form, Field{Name: "card", Type: procedure.FieldID}, count)
 		counting.Stage("changed").Updates = []string{"card"}
 		withdrawing.Format, counting.Format = format, format

@@ -13,7 +13,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Flaw is an error that blocks a definition's publication, or a warning that does not, with its location: a line, a field, a clock, or none.
+// Flaw is an error that blocks a definition's publication, or a warning that does not, with its location: a line, a
+// field, a clock, or none.
 type Flaw struct {
 	Code    string `json:"code"`
 	Message string `json:"message"` // for a clerk
@@ -30,11 +31,12 @@ type Proof struct {
 	Doubts []Flaw // from CheckWithDoubts, the warnings of Doubts; from Check, only those that its own search has met
 }
 
-// Check validates a definition: first its completeness, then every path through it. The ways have the lines of d.Expand().
+// Check validates a definition: first its completeness, then every path through it. The ways have the
+// lines of d.Expand().
 func Check(d *Definition) Proof { return checkPaths(d, nil) }
 
-// CheckWithDoubts returns the results of Check and, without flaws, of Doubts. One search finds both, unless Doubts has to guess
-// meanings or payments, or the effects make it too large.
+// CheckWithDoubts returns the results of Check and, without flaws, of Doubts. One search finds both, unless Doubts has
+// to guess meanings or payments, or the effects make it too large.
 func CheckWithDoubts(d *Definition) Proof {
 	if d.DeclaresMeanings() && !d.hasAnswer(Answer.paysWithoutTick) {
 		if proof := checkPaths(d, d); proof.States <= maxStates {
@@ -64,7 +66,8 @@ func checkPaths(d, source *Definition) Proof {
 	return proof
 }
 
-// How large a definition may be. maxTasks bounds a stage with fields: each of its answers stores the whole form, with a row for each.
+// How large a definition may be. maxTasks bounds a stage with fields: each of its answers stores the whole form,
+// with a row for each.
 const (
 	maxLines   = 120
 	maxFields  = 60
@@ -114,9 +117,11 @@ var (
 	prefixPattern = regexp.MustCompile(`^[A-Z]{2,4}$`)
 )
 
-// isReservedName reports whether this package, the workflows or JavaScript objects («constructor») already use the name.
+// isReservedName reports whether this package, the workflows or JavaScript objects («constructor»)
+// already use the name.
 func isReservedName(name string) bool {
-	return isBuiltInPlace(name) || procedure.IsReservedClock(name) || slices.Contains([]string{Onward, Back, OwnClock, Unit, Round, "target", "constructor"}, name)
+	return isBuiltInPlace(name) || procedure.IsReservedClock(name) ||
+		slices.Contains([]string{Onward, Back, OwnClock, Unit, Round, "target", "constructor"}, name)
 }
 
 // checkName adds a flaw for a malformed, reserved or repeated name, and records the name as used.
@@ -132,7 +137,8 @@ func (c *checker) checkName(name string) {
 	c.names = append(c.names, name)
 }
 
-// requireText adds a flaw if text is blank or fails checkLength with the limit most. what names the text in the message.
+// requireText adds a flaw if text is blank or fails checkLength with the limit most. what names the
+// text in the message.
 func (c *checker) requireText(text, what string, most int) {
 	if procedure.IsBlank(text) {
 		c.addFlaw("text.missing", "请写明%s", what)
@@ -140,7 +146,8 @@ func (c *checker) requireText(text, what string, most int) {
 	c.checkLength(text, what, most)
 }
 
-// checkLength adds a flaw if text has over most characters, or control characters (newlines pass if most ≥ 500). what names the text.
+// checkLength adds a flaw if text has over most characters, or control characters (newlines pass if most ≥ 500).
+// what names the text.
 func (c *checker) checkLength(text, what string, most int) {
 	switch {
 	case utf8.RuneCountInString(text) > most:
@@ -181,13 +188,15 @@ func (d *Definition) CheckSize() string {
 		{size: (len(d.Text()) + kilobyte - 1) / kilobyte, most: MaxBytes / kilobyte, unit: "KB"},
 	} {
 		if limit.size > limit.most {
-			return fmt.Sprintf("一个事项最多 %d %s，现在有 %d %s。请删减，或者分成几个事项", limit.most, limit.unit, limit.size, limit.unit)
+			return fmt.Sprintf("一个事项最多 %d %s，现在有 %d %s。请删减，或者分成几个事项",
+				limit.most, limit.unit, limit.size, limit.unit)
 		}
 	}
 	return ""
 }
 
-// checkStructure runs every check that does not explore paths: size, texts, posts, form, schedule, clocks and each line.
+// checkStructure runs every check that does not explore paths: size, texts, posts, form, schedule,
+// clocks and each line.
 func (c *checker) checkStructure() {
 	d := c.d
 	if why := d.CheckSize(); why != "" {
@@ -255,7 +264,8 @@ func (c *checker) checkClock(clock Clock) {
 		c.addFlaw("clock.from", "按小时算的时限不能从一个日期起算")
 	}
 	until := c.d.Field(clock.Until)
-	if clock.Until != "" && (clock.From != "" || !c.isDateField(clock.Until) || until.At != "" || !until.Optional || len(until.Only) > 0) {
+	if clock.Until != "" &&
+		(clock.From != "" || !c.isDateField(clock.Until) || until.At != "" || !until.Optional || len(until.Only) > 0) {
 		c.addFlaw("clock.until", "最迟的日期须是发起时选填、不保密的日期栏目；从一个日期起算的时限不能再有它")
 	}
 	c.checkLength(clock.Lapses, "失效的说明", 200)
@@ -265,13 +275,21 @@ func (c *checker) checkClock(clock Clock) {
 	}
 }
 
-// checkPeriods checks the lengths and conditions of alternative periods. The last period, and no other, must have no condition.
+// checkPeriods checks the lengths and conditions of alternative periods. The last period, and no other, must
+// have no condition.
 func (c *checker) checkPeriods(all []Period) {
 	if len(all) == 0 || len(all[len(all)-1].When) > 0 {
 		c.addFlaw("wait.undated", "要有一个不带条件的期限，放在最后")
 	}
 	for i, p := range all {
-		if p.N < 1 || p.Length().Validate() != nil || p.N > map[calendar.Unit]int{calendar.Hour: 720, calendar.Day: 1830, calendar.Workday: 500, calendar.Month: 60, calendar.Year: 5}[p.Unit] {
+		if p.N < 1 || p.Length().Validate() != nil ||
+			p.N > map[calendar.Unit]int{
+				calendar.Hour:    720,
+				calendar.Day:     1830,
+				calendar.Workday: 500,
+				calendar.Month:   60,
+				calendar.Year:    5,
+			}[p.Unit] {
 			c.addFlaw("period", "期限至少是 1，最长 720 小时、500 个工作日或 5 年")
 		}
 		if len(p.When) == 0 && i < len(all)-1 {
@@ -308,7 +326,8 @@ func (d *Definition) possibleValues(name string) (all []string) {
 	return all
 }
 
-// checkPlacedWho adds a flaw unless w is a post that can exist in the filing unit, the district, or the case's streets or communities.
+// checkPlacedWho adds a flaw unless w is a post that can exist in the filing unit, the district, or the case's
+// streets or communities.
 func (c *checker) checkPlacedWho(w Who) {
 	if !isBuiltInPlace(w.At) {
 		c.addFlaw("seat.nobody", "请选择发起单位、所在社区、所在街道或全区")
@@ -317,8 +336,9 @@ func (c *checker) checkPlacedWho(w Who) {
 	c.checkWho(w, listContext{})
 }
 
-// checkWho adds a flaw if the assignee w has an invalid role, names units or a person wrongly, or has a role that cannot exist in the
-// units that w.At selects. If an answer assigns the case to w (派单), the role is left to checkNaming.
+// checkWho adds a flaw if the assignee w has an invalid role, names units or a person wrongly, or has a
+// role that cannot exist in the units that w.At selects. If an answer assigns the case to w (派单), the
+// role is left to checkNaming.
 func (c *checker) checkWho(w Who, in listContext) {
 	c.checkNamedHolders(w)
 	if w.Leader != "" {
@@ -338,7 +358,9 @@ func (c *checker) checkWho(w Who, in listContext) {
 		return
 	}
 	starters := func(levels ...procedure.Level) bool {
-		return !slices.ContainsFunc(c.d.Starts, func(r procedure.Role) bool { return !slices.Contains(levels, r.Level()) })
+		return !slices.ContainsFunc(c.d.Starts, func(r procedure.Role) bool {
+			return !slices.Contains(levels, r.Level())
+		})
 	}
 	level := w.Role.Level()
 	f := c.d.Field(w.At)
@@ -349,7 +371,8 @@ func (c *checker) checkWho(w Who, in listContext) {
 	case where == procedure.AtInitiator:
 		there = starters(level) && (!c.d.Public || (level == c.d.ResidentsLevel() && len(c.d.Discreet) == 0))
 	case where == procedure.AtCommunities:
-		there = level == procedure.Community && (c.d.ConcernedLevel() == level || (c.d.Concerned == "" && !c.d.Public && starters(level)))
+		there = level == procedure.Community &&
+			(c.d.ConcernedLevel() == level || (c.d.Concerned == "" && !c.d.Public && starters(level)))
 	case where == procedure.AtStreets:
 		there = level == procedure.Street && (c.d.Concerned != "" || starters(procedure.Community, procedure.Street))
 	case w.At == Unit:
@@ -362,7 +385,8 @@ func (c *checker) checkWho(w Who, in listContext) {
 	}
 }
 
-// CheckVacancies returns a flaw for each vacant post that a line or the filing needs. held reports whether a role has a holder.
+// CheckVacancies returns a flaw for each vacant post that a line or the filing needs. held reports whether a
+// role has a holder.
 func (d *Definition) CheckVacancies(held func(procedure.Role) bool) []Flaw {
 	c, where := &checker{d: d}, cmp.Or(d.Street, &NamedUnit{Name: "本区"}).Name
 	lacksFiler := !slices.ContainsFunc(d.Starts, held) && !slices.ContainsFunc(d.Starts, procedure.Role.IsAllStaff)
@@ -375,7 +399,8 @@ func (d *Definition) CheckVacancies(held func(procedure.Role) bool) []Flaw {
 		headActs := l.Ask != nil && l.Ask.fallsToDirector() && held(procedure.CommunityDirector)
 		if !held(role) && !headActs {
 			c.locateAtLine(*l)
-			c.addVacancy(&c.flaws, "seat.vacant", "%s还没有人担任%s，请先任职，或者换一个岗位", where, d.postTitle(role))
+			c.addVacancy(&c.flaws, "seat.vacant", "%s还没有人担任%s，请先任职，或者换一个岗位",
+				where, d.postTitle(role))
 			lacksFiler = lacksFiler && !slices.Contains(d.Starts, role) // one appointment solves both
 		}
 	}

@@ -11,7 +11,8 @@ import (
 // maxBands is how many bands a field may have.
 const maxBands = 12
 
-// checkComputed checks a computed field's sources, types, settings, bands and privacy. Sources must precede it, which excludes cycles.
+// checkComputed checks a computed field's sources, types, settings, bands and privacy. Sources must precede it,
+// which excludes cycles.
 func (c *checker) checkComputed(f Field) {
 	if f.Computed == nil {
 		return
@@ -40,14 +41,18 @@ func (c *checker) checkComputedSources(f Field) {
 		case source == nil:
 			c.addFlaw("computed.source", "算它要用的栏目不存在。分档也只能看栏目，不能看环节的答复")
 		case c.d.isLater(source.At, f.At):
-			c.addFlaw("computed.source", "算它要用%s，可那个栏目到%s才填。请把它也放到那一步", c.d.displayName(name), c.d.displayName(source.At))
+			c.addFlaw("computed.source", "算它要用%s，可那个栏目到%s才填。请把它也放到那一步",
+				c.d.displayName(name), c.d.displayName(source.At))
 		case !c.isEarlierField(name, f, source.Type):
-			c.addFlaw("computed.source", "算它要用%s，那个栏目须排在它前面：不能用自己，也不能互相算", c.d.displayName(name))
+			c.addFlaw("computed.source", "算它要用%s，那个栏目须排在它前面：不能用自己，也不能互相算",
+				c.d.displayName(name))
 		case i < len(how.Of) && slices.Contains(how.Of[:i], name):
 			c.addFlaw("computed.source", "%s用了两次", c.d.displayName(name))
 		case source.ForStaff() && c.d.Public:
 			c.addFlaw("computed.private", "%s不能让居民知道，不能用它再算别的栏目", c.d.displayName(name))
-		case slices.ContainsFunc(c.d.Lines(), func(l *Line) bool { return slices.Contains(l.Ask.RevisedFields(), name) }):
+		case slices.ContainsFunc(c.d.Lines(), func(l *Line) bool {
+			return slices.Contains(l.Ask.RevisedFields(), name)
+		}):
 			c.addFlaw("computed.source", "%s可以在答复时更正，不能用它来算。要改它，请用补正", c.d.displayName(name))
 		}
 	}
@@ -64,10 +69,12 @@ func (c *checker) checkComputedSettings(f Field) {
 	case f.hasUnusedSetting():
 		c.addFlaw("computed.kind", "有这种算法用不到的设置，请重新选一次算法")
 	case f.isCapped() && !mayBeCapped:
-		c.addFlaw("computed.kind", "栏目的加、减、乘、除才能封顶。别的算法，请再加一个栏目，选「几个栏目相加」，只加这一个")
+		c.addFlaw("computed.kind",
+			"栏目的加、减、乘、除才能封顶。别的算法，请再加一个栏目，选「几个栏目相加」，只加这一个")
 	case f.isCapped() && (how.AtMost < f.Least || how.AtMost > f.limit()):
 		c.addFlaw("computed.kind", "封顶的数不在这个栏目的上下限之内")
-	case how.Period != nil && (how.Period.N < 1 || how.Period.N > maxGap[how.Period.Unit] || len(how.Period.When) > 0 || how.SameYear):
+	case how.Period != nil &&
+		(how.Period.N < 1 || how.Period.N > maxGap[how.Period.Unit] || len(how.Period.When) > 0 || how.SameYear):
 		c.addFlaw("computed.kind", "期间按日、月或年算，至少 1 日，最长 150 年；和「同一自然年度」只能选一个")
 	case c.d.hasUnmodelledSource(f) && slices.ContainsFunc(how.Of, isAtOtherStage):
 		c.addFlaw("computed.source", "它须和%s在同一步", joinWords(how.Of, c.d.displayName))
@@ -87,11 +94,14 @@ func (f Field) hasUnusedSetting() bool {
 		(f.Within != "" && f.Type == procedure.FieldDate)
 }
 
-// typeMismatch returns the flaw's text if a computed field or its sources lack the types that its operation needs, or "".
+// typeMismatch returns the flaw's text if a computed field or its sources lack the types that its
+// operation needs, or "".
 func (d *Definition) typeMismatch(f Field) string {
 	how := f.Computed
 	isWhole := f.Type == procedure.FieldNumber && f.Places == 0
-	hasOneSource := func(types ...procedure.FieldType) bool { return len(how.Of) == 1 && d.isSourceOfType(f, 0, types...) }
+	hasOneSource := func(types ...procedure.FieldType) bool {
+		return len(how.Of) == 1 && d.isSourceOfType(f, 0, types...)
+	}
 
 	switch how.Op {
 	case OpSum, OpDifference, OpProduct, OpQuotient:
@@ -135,17 +145,22 @@ func (d *Definition) arithmeticMismatch(f Field) string {
 
 	switch how.Op {
 	case OpDifference:
-		return textIf(!hasTwoNumbers || !areAllAlike, "请选择相减的两个栏目：须和它同是金额，或者同是小数位数相同的数字")
+		return textIf(!hasTwoNumbers || !areAllAlike,
+			"请选择相减的两个栏目：须和它同是金额，或者同是小数位数相同的数字")
 	case OpProduct:
-		return textIf(!hasTwoNumbers || left+right != result, "请选择相乘的两个栏目：金额乘数字得金额，数字乘数字得数字")
+		return textIf(!hasTwoNumbers || left+right != result,
+			"请选择相乘的两个栏目：金额乘数字得金额，数字乘数字得数字")
 	case OpQuotient:
-		return textIf(!hasTwoNumbers || left-right != result, "请选择相除的两个栏目：金额除以数字得金额，同类的相除得数字")
+		return textIf(!hasTwoNumbers || left-right != result,
+			"请选择相除的两个栏目：金额除以数字得金额，同类的相除得数字")
 	}
 
 	if sumsColumn := how.Column != "" || d.isSourceOfType(f, 0, procedure.FieldRows); sumsColumn {
-		return textIf(!f.isNumeric() || !isAlike(d.summedColumn(how)), "请选择合计表格的哪一列：那一列须和它同是金额，或者同是小数位数相同的数字")
+		return textIf(!f.isNumeric() || !isAlike(d.summedColumn(how)),
+			"请选择合计表格的哪一列：那一列须和它同是金额，或者同是小数位数相同的数字")
 	}
-	return textIf(!f.isNumeric() || len(how.Of) == 0 || !areAllAlike, "请选择相加的栏目：须和它同是金额，或者同是小数位数相同的数字")
+	return textIf(!f.isNumeric() || len(how.Of) == 0 || !areAllAlike,
+		"请选择相加的栏目：须和它同是金额，或者同是小数位数相同的数字")
 }
 
 // isSourceOfType reports whether the computed field f has a source with the index i, and of one of the types.
@@ -153,7 +168,8 @@ func (d *Definition) isSourceOfType(f Field, i int, types ...procedure.FieldType
 	return i < len(f.Computed.Of) && slices.Contains(types, d.Field(f.Computed.Of[i]).Type)
 }
 
-// checkBands checks the conditions of a computed field's bands, and that each band's value is within the field's limits.
+// checkBands checks the conditions of a computed field's bands, and that each band's value is within
+// the field's limits.
 func (c *checker) checkBands(f Field) {
 	for i, b := range f.Computed.Bands {
 		c.checkTests(b.When)
@@ -163,8 +179,8 @@ func (c *checker) checkBands(f Field) {
 	}
 }
 
-// checkStaffOnly adds flaws if f counts earlier cases and residents could learn its value from a text, a limit or a linked case.
-// They could then enter another person's identity number and see whether that person has applied.
+// checkStaffOnly adds flaws if f counts earlier cases and residents could learn its value from a text, a limit or a
+// linked case. They could then enter another person's identity number and see whether that person has applied.
 func (c *checker) checkStaffOnly(f Field) {
 	if !f.ForStaff() || !c.d.Public {
 		return
@@ -178,8 +194,10 @@ func (c *checker) checkStaffOnly(f Field) {
 			c.addFlaw("computed.private", "它不能让居民知道，不能带到另一个事项里")
 		}
 	}
-	if f.Least > 0 || f.Most > 0 || f.Within != "" || slices.ContainsFunc(c.d.Form, func(o Field) bool { return o.Within == f.Name }) {
-		c.addFlaw("computed.private", "居民提交的事项不能用它作上下限：谁都可以借此试出别人申请过没有。请在办理步骤里加条件，交工作人员核实")
+	if f.Least > 0 || f.Most > 0 || f.Within != "" ||
+		slices.ContainsFunc(c.d.Form, func(o Field) bool { return o.Within == f.Name }) {
+		c.addFlaw("computed.private",
+			"居民提交的事项不能用它作上下限：谁都可以借此试出别人申请过没有。请在办理步骤里加条件，交工作人员核实")
 	}
 	if slices.ContainsFunc(texts, func(text string) bool { return slices.Contains(variablesIn(text), f.Name) }) ||
 		slices.Contains(namesIn(slices.Concat(c.d.Urgent, c.d.Discreet)...), f.Name) {
@@ -187,16 +205,19 @@ func (c *checker) checkStaffOnly(f Field) {
 	}
 }
 
-// canBlockStage reports whether the computed field f can leave its stage without a usable answer: values of earlier stages can make
-// f invalid, and every answer of the stage needs the form. The explorer tries only values at the limits of conditions; this also
-// covers those in between.
+// canBlockStage reports whether the computed field f can leave its stage without a usable answer: values of earlier
+// stages can make f invalid, and every answer of the stage needs the form. The explorer tries only values at the limits
+// of conditions; this also covers those in between.
 func (d *Definition) canBlockStage(f Field) bool {
 	s := d.Stage(f.At)
 	if f.Computed == nil || s == nil || len(s.Back) > 0 ||
-		!slices.ContainsFunc(d.withSources([]string{f.Name, f.Within}), func(name string) bool { return d.Field(name) != nil && d.Field(name).At != f.At }) {
+		!slices.ContainsFunc(d.withSources([]string{f.Name, f.Within}), func(name string) bool {
+			return d.Field(name) != nil && d.Field(name).At != f.At
+		}) {
 		return false
 	}
-	partial := (f.op() == OpQuotient && d.Field(f.Computed.Of[1]).Least == 0) || (f.op() == OpAge && !d.hasUnmodelledSource(f)) ||
+	partial := (f.op() == OpQuotient && d.Field(f.Computed.Of[1]).Least == 0) ||
+		(f.op() == OpAge && !d.hasUnmodelledSource(f)) ||
 		(f.op() == OpDays && d.Field(f.Computed.Of[1]).Within != f.Computed.Of[0]) ||
 		(f.op() == OpBands && len(f.Computed.Bands[len(f.Computed.Bands)-1].When) > 0)
 	stage, _ := d.Procedure().Stage(f.At)
@@ -204,25 +225,29 @@ func (d *Definition) canBlockStage(f Field) bool {
 		!slices.ContainsFunc(stage.Options, func(o procedure.Option) bool { return !o.TakesForm() })
 }
 
-// warnAboutComputed warns of a stage that may have no usable answer, of a test that rounding can decide, and of a refusal that
-// reveals earlier cases to a resident.
+// warnAboutComputed warns of a stage that may have no usable answer, of a test that rounding can decide, and of a
+// refusal that reveals earlier cases to a resident.
 func (c *checker) warnAboutComputed() {
 	for _, f := range c.d.Form {
 		c.at = Flaw{Field: f.Name, Message: "栏目「" + f.Title + "」"}
 		if c.d.canBlockStage(f) {
-			c.addWarning("computed.stuck", "按前面填的内容，它可能算不出或者超出上下限，那时%s就没有能用的答复。请给那一步加一个「不用填表」的答复", c.d.displayName(f.At))
+			c.addWarning("computed.stuck",
+				"按前面填的内容，它可能算不出或者超出上下限，那时%s就没有能用的答复。请给那一步加一个「不用填表」的答复",
+				c.d.displayName(f.At))
 		}
 		if c.d.mayRound(f) && slices.ContainsFunc(flattenTests(c.d.allTests()), func(t Test) bool {
 			return t.Of == f.Name && (t.MoreThan != nil || (t.Share != nil && t.Share.Strict))
 		}) {
-			c.addWarning("computed.rounded", "它的零头舍去了，只多出一点零头的会算作「不超过」。用「达到」或「不到」来比，不受零头影响")
+			c.addWarning("computed.rounded",
+				"它的零头舍去了，只多出一点零头的会算作「不超过」。用「达到」或「不到」来比，不受零头影响")
 		}
 		for _, l := range c.d.Order {
 			if (l.Ask != nil && len(l.When) == 0) || !c.d.Public || !f.ForStaff() {
 				break
 			}
 			if l.Ask == nil && slices.Contains(namesIn(l.When...), f.Name) {
-				c.addWarning("computed.private", "还没有人办理就按它分路：填别人的身份证号提交，从结果就能看出那人申请过没有。请先让工作人员核对本人")
+				c.addWarning("computed.private",
+					"还没有人办理就按它分路：填别人的身份证号提交，从结果就能看出那人申请过没有。请先让工作人员核对本人")
 			}
 		}
 	}

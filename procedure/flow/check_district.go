@@ -29,7 +29,8 @@ type DistrictUnit struct {
 	Known      []string // the names that the unit with the given code has or had
 }
 
-// CheckIn checks the units, posts and people that a valid definition names against one district. PostTitles must be set.
+// CheckIn checks the units, posts and people that a valid definition names against one district.
+// PostTitles must be set.
 func (d *Definition) CheckIn(district District) (flaws, warnings []Flaw) {
 	c := &checker{d: d}
 	if d.Street != nil {
@@ -41,7 +42,9 @@ func (d *Definition) CheckIn(district District) (flaws, warnings []Flaw) {
 	for _, w := range d.allPosts() {
 		c.at = w.at
 		if w.Role.Own() && d.PostTitles[w.Role] == "" {
-			c.addVacancy(&c.flaws, "seat.unknown", "本区没有%s的「%s」这个岗位。请在「岗位设置」里确认它的层级，或者新设，也可以换一个岗位", w.Role.Level().Title(), w.Role.Title())
+			c.addVacancy(&c.flaws, "seat.unknown",
+				"本区没有%s的「%s」这个岗位。请在「岗位设置」里确认它的层级，或者新设，也可以换一个岗位",
+				w.Role.Level().Title(), w.Role.Title())
 		}
 	}
 	for _, w := range d.allWhos() {
@@ -58,8 +61,8 @@ func (d *Definition) CheckIn(district District) (flaws, warnings []Flaw) {
 	return c.flaws, c.warnings
 }
 
-// checkUnitsIn checks that the units which w names exist in the district under those names, are enabled and have the post or
-// person. A merged unit only gets a warning.
+// checkUnitsIn checks that the units which w names exist in the district under those names, are enabled and have the
+// post or person. A merged unit only gets a warning.
 func (c *checker) checkUnitsIn(district District, w Who) {
 	post := c.d.postTitle(w.Role)
 	for _, named := range w.Units {
@@ -69,9 +72,11 @@ func (c *checker) checkUnitsIn(district District, w Who) {
 		case named.keywords() != nil:
 			c.reportUnboundUnit(named, district.Departments())
 		case !found:
-			c.addFlaw("seat.unknown", "本区没有「%s」（代码 %.32s）这个单位。别的区的文件，请重新选择本区的单位", name, named.Code)
+			c.addFlaw("seat.unknown", "本区没有「%s」（代码 %.32s）这个单位。别的区的文件，请重新选择本区的单位",
+				name, named.Code)
 		case !slices.Contains(u.Known, named.Name):
-			c.addFlaw("seat.unknown", "代码 %s 在本区是「%s」，这里写的是「%s」。请重新选择单位", named.Code, u.Known[0], named.Name)
+			c.addFlaw("seat.unknown", "代码 %s 在本区是「%s」，这里写的是「%s」。请重新选择单位",
+				named.Code, u.Known[0], named.Name)
 		case u.Disabled:
 			c.addFlaw("seat.unknown", "「%s」已经停用，请换一个单位", name)
 		case w.Role.IsOffice() && w.Role != procedure.OfficeRole(u.Level, post):
@@ -79,7 +84,8 @@ func (c *checker) checkUnitsIn(district District, w Who) {
 		case len(holders) == 0 && !w.Role.IsOffice():
 			c.addVacancy(&c.flaws, "seat.vacant", "%s还没有%s，请先任职，或者换一个单位、岗位", u.Name, post)
 		case w.Person != nil && !slices.Contains(holders, w.Person.Login):
-			c.addVacancy(&c.flaws, "seat.unknown", "%s（%.64s）现在不是%s的%s，请重新选择人员", w.Person.Name, w.Person.Login, u.Name, post)
+			c.addVacancy(&c.flaws, "seat.unknown", "%s（%.64s）现在不是%s的%s，请重新选择人员",
+				w.Person.Name, w.Person.Login, u.Name, post)
 		case u.Code != named.Code:
 			c.addWarning("seat.merged", "「%s」已经并入「%s」，由它办理。请改选它", name, u.Name)
 		}
@@ -90,12 +96,14 @@ func (c *checker) checkUnitsIn(district District, w Who) {
 func (c *checker) checkLeadersIn(district District, w Who) {
 	for _, l := range w.Leaders {
 		if !district.Holds(l.Person.Login, w.Role) {
-			c.addVacancy(&c.flaws, "seat.unknown", "%s（%.64s）现在不是%s，请重新选择人员", l.Person.Name, l.Person.Login, c.d.postTitle(w.Role))
+			c.addVacancy(&c.flaws, "seat.unknown", "%s（%.64s）现在不是%s，请重新选择人员",
+				l.Person.Name, l.Person.Login, c.d.postTitle(w.Role))
 		}
 	}
 }
 
-// checkQuorumIn adds a flaw if a stage's post has too few holders today for its quorum, or a warning if only some units have too few.
+// checkQuorumIn adds a flaw if a stage's post has too few holders today for its quorum, or a warning if only some
+// units have too few.
 func (c *checker) checkQuorumIn(district District, s *Stage) {
 	seat := c.d.Seat(s.Who)
 	if !seat.CanGrow() {
@@ -103,8 +111,10 @@ func (c *checker) checkQuorumIn(district District, s *Stage) {
 	}
 	switch most, least := district.Votes(seat); {
 	case s.Quorum.Count > int64(most):
-		c.addFlaw("sign.quorum", "%s现在最多 %d 票，达不到 %d 票同意。请先任职，或者减少票数", c.d.describeWho(s.Who), most, s.Quorum.Count)
+		c.addFlaw("sign.quorum", "%s现在最多 %d 票，达不到 %d 票同意。请先任职，或者减少票数",
+			c.d.describeWho(s.Who), most, s.Quorum.Count)
 	case s.Quorum.Count > int64(least):
-		c.addWarning("seat.few", "有的单位只有 %d 位%s，不够 %d 票，那里的办件到这一步要等任职", least, c.d.postTitle(seat.Role), s.Quorum.Count)
+		c.addWarning("seat.few", "有的单位只有 %d 位%s，不够 %d 票，那里的办件到这一步要等任职",
+			least, c.d.postTitle(seat.Role), s.Quorum.Count)
 	}
 }

@@ -26,14 +26,18 @@ func (c *checker) checkForm() {
 		c.addFlaw("form.concerned", "涉及的社区须是发起时必填、不保密的社区栏目，或者街道栏目%s",
 			textIf(d.Street != nil, "。不用选社区的，请删去那一栏"))
 	}
-	if d.Public && ((concerned == nil && d.Street == nil) || (concerned != nil && concerned.Type != procedure.FieldUnit)) {
-		c.addFlaw("form.concerned", "居民提交的事项须让居民选一个社区或者街道，作为涉及的社区；一个街道自己的事项可以不选")
+	if d.Public &&
+		((concerned == nil && d.Street == nil) || (concerned != nil && concerned.Type != procedure.FieldUnit)) {
+		c.addFlaw("form.concerned",
+			"居民提交的事项须让居民选一个社区或者街道，作为涉及的社区；一个街道自己的事项可以不选")
 	}
 	if len(d.Discreet) > 0 && d.Public && d.ConcernedLevel() != procedure.Community {
 		c.addFlaw("form.concerned", "不让社区看到的，须让居民选一个社区")
 	}
 	c.checkFormTests(d.Discreet)
-	if slices.ContainsFunc(d.Discreet, func(t Test) bool { return !d.Public || d.Field(t.Of) == nil || d.Field(t.Of).At != "" }) {
+	if slices.ContainsFunc(d.Discreet, func(t Test) bool {
+		return !d.Public || d.Field(t.Of) == nil || d.Field(t.Of).At != ""
+	}) {
 		c.addFlaw("when.value", "不让社区看到的条件，只能用居民提交时填的栏目")
 	}
 	for i, f := range d.Form {
@@ -98,12 +102,15 @@ func (c *checker) checkFieldType(f Field) {
 		c.addFlaw("form.type", "请选择栏目的类型")
 	case f.Most < 0 || f.Most > f.maxLimit():
 		c.addFlaw("form.most", "这种栏目的上限最大是 %s", f.formatNumber(f.maxLimit()))
-	case units != slices.Contains([]procedure.Level{procedure.Department, procedure.Street, procedure.Community}, f.Level):
+	case units != slices.Contains([]procedure.Level{
+		procedure.Department, procedure.Street, procedure.Community,
+	}, f.Level):
 		c.addFlaw("form.type", "选单位的栏目，也只有它，要写明选部门、街道还是社区")
 	case f.hasChoices() != (len(f.Choices) > 0) || len(f.Choices) > maxChoices:
 		c.addFlaw("form.choices", "单选和多选的栏目，也只有它们，要有 1 至 %d 个选项", maxChoices)
 	case c.d.isResidentField(f) && units && f.Name != c.d.Concerned:
-		c.addFlaw("form.type", "居民只选一个单位，就是「涉及的社区」，须必填。不用居民选的，请删去这一栏，或者改由办理的环节填写")
+		c.addFlaw("form.type",
+			"居民只选一个单位，就是「涉及的社区」，须必填。不用居民选的，请删去这一栏，或者改由办理的环节填写")
 	}
 }
 
@@ -112,7 +119,8 @@ func (c *checker) checkFieldChoices(f Field) {
 	for i, choice := range f.Choices {
 		c.requireText(choice.Title, "每个选项", 40)
 		c.checkLength(choice.Group, "选项的类别", 20)
-		if choice.Title != strings.TrimSpace(choice.Title) || slices.ContainsFunc(f.Choices[:i], func(o Choice) bool { return o.Title == choice.Title }) {
+		if choice.Title != strings.TrimSpace(choice.Title) ||
+			slices.ContainsFunc(f.Choices[:i], func(o Choice) bool { return o.Title == choice.Title }) {
 			c.addFlaw("form.choices", "选项「%s」重复了，或者前后有空格", choice.Title)
 		}
 	}
@@ -146,7 +154,8 @@ func (c *checker) checkFieldConditions(f Field) {
 	}
 }
 
-// checkPrivacy checks that personal data is private, and that no line shows a private field to users who may not read it.
+// checkPrivacy checks that personal data is private, and that no line shows a private field to users
+// who may not read it.
 func (c *checker) checkPrivacy(f Field) {
 	if len(f.Only) == 0 {
 		if f.Type == procedure.FieldPhone && c.d.isResidentField(f) {
@@ -173,19 +182,23 @@ func (c *checker) checkPrivacy(f Field) {
 		case l.Enter != nil && slices.Contains(l.neededNames(), f.Name):
 			c.addFlaw("form.private", "它是保密的，不能作台账里一行的名称。请另选一个栏目作名称，把它放在「还记」里")
 		case slices.Contains(namesIn(c.d.testsOf(*l)...), f.Name):
-			c.addFlaw("form.private", "它是保密的，%s不能用它。要按它分路，请加一个数字栏目，按它分档算出，再用那个栏目作条件", c.d.displayName(l.Name))
+			c.addFlaw("form.private",
+				"它是保密的，%s不能用它。要按它分路，请加一个数字栏目，按它分档算出，再用那个栏目作条件",
+				c.d.displayName(l.Name))
 		case taken || slices.Contains(c.d.namesRead(*l), f.Name):
 			c.addFlaw("form.private", "它是保密的，%s不能用它", c.d.displayName(l.Name))
 		case c.d.submitsForm(*l) && !c.d.inLane(l.Name) && !slices.Contains(f.Only, l.Name):
-			c.addFlaw("form.private", "%s要填表，会看到整张表，也就看到了它。请把这个环节加到「谁能看」里%s", c.d.displayName(l.Name),
-				textIf(l.connectionName() != "", "：看得到的是跟进的岗位，外部系统仍然看不到"))
+			c.addFlaw("form.private", "%s要填表，会看到整张表，也就看到了它。请把这个环节加到「谁能看」里%s",
+				c.d.displayName(l.Name), textIf(l.connectionName() != "", "：看得到的是跟进的岗位，外部系统仍然看不到"))
 		}
 	}
 }
 
 // submitsForm reports whether a line is a stage whose answer includes the form.
 func (d *Definition) submitsForm(l Line) bool {
-	return l.Ask != nil && (l.Ask.Corrects || len(l.Ask.Updates) > 0 || slices.ContainsFunc(d.Form, func(f Field) bool { return f.At == l.Name }))
+	return l.Ask != nil &&
+		(l.Ask.Corrects || len(l.Ask.Updates) > 0 ||
+			slices.ContainsFunc(d.Form, func(f Field) bool { return f.At == l.Name }))
 }
 
 // isResidentField reports whether residents may fill in f: it is a field of the filing in a public procedure.

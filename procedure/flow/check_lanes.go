@@ -8,7 +8,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// fieldsRead returns the names whose values l uses in any way, including the fields on which l's own fields depend. Some may be "".
+// fieldsRead returns the names whose values l uses in any way, including the fields on which l's own fields
+// depend. Some may be "".
 func (d *Definition) fieldsRead(l Line) []string {
 	names := d.namesRead(l)
 	switch {
@@ -31,9 +32,9 @@ func (d *Definition) formDependencies(stage string) (names []string) {
 	return names
 }
 
-// checkLaneFields checks a line's use of fields in parallel or repeated lists. A line may not read a field of a parallel lane. Of a
-// field that is filled in for each unit or period, a line outside the repetition may read only the total. A stage whose answers
-// could conflict may not submit the form.
+// checkLaneFields checks a line's use of fields in parallel or repeated lists. A line may not read a field of a
+// parallel lane. Of a field that is filled in for each unit or period, a line outside the repetition may read only the
+// total. A stage whose answers could conflict may not submit the form.
 func (c *checker) checkLaneFields(l Line, in listContext) {
 	c.checkFieldsReadInLane(l)
 	if l.Enter != nil && l.Enter.Otherwise != "" && c.d.Scope(l.Name) != (procedure.Scope{}) {
@@ -52,11 +53,15 @@ func (c *checker) checkFieldsReadInLane(l Line) {
 		switch f := d.Field(name); {
 		case f == nil:
 		case d.areParallel(l.Name, f.At):
-			c.addFlaw("side.shared", "它和%s同时办理，不能用对方填的「%s」。请把这一步放到几路都办完以后", d.displayName(f.At), f.Title)
+			c.addFlaw("side.shared", "它和%s同时办理，不能用对方填的「%s」。请把这一步放到几路都办完以后",
+				d.displayName(f.At), f.Title)
 		case len(f.Only) > 0 && d.isCorrectable() && slices.Contains(d.laneSourceFields(l.Name), name):
-			c.addFlaw("side.shared", "「%s」是保密的，补正时又可能更改，不能在这一步用它算别的栏目。请在发起时先算好", f.Title)
-		case d.inLane(l.Name) && len(f.Only) > 0 && f.At != l.Name && !slices.Contains(f.Only, l.Name) && d.controlsStageFields(l.Name, name):
-			c.addFlaw("form.private", "它填不填有的栏目，要看保密的「%s」。请把这个环节加到那个栏目的「谁能看」里", f.Title)
+			c.addFlaw("side.shared", "「%s」是保密的，补正时又可能更改，不能在这一步用它算别的栏目。请在发起时先算好",
+				f.Title)
+		case d.inLane(l.Name) && len(f.Only) > 0 && f.At != l.Name && !slices.Contains(f.Only, l.Name) &&
+			d.controlsStageFields(l.Name, name):
+			c.addFlaw("form.private", "它填不填有的栏目，要看保密的「%s」。请把这个环节加到那个栏目的「谁能看」里",
+				f.Title)
 		case !d.isPerSet(*f):
 		case l.Enter != nil && len(f.Only) > 0 && slices.Contains(l.Enter.Fields, name):
 			c.addFlaw("form.private", "「%s」是保密的，又是%s，不能记入台账", f.Title, d.describeSets(f.At))
@@ -64,9 +69,11 @@ func (c *checker) checkFieldsReadInLane(l Line) {
 			c.addFlaw("side.sets", "「%s」是%s，不能带到别的事项", f.Title, d.describeSets(f.At))
 		case !d.isTotal(*f, l.Name):
 		case !f.isNumeric():
-			c.addFlaw("side.sets", "「%s」是%s，在这里不知道用哪一份。请把这一步移到里面；数字和金额才能在外面用合计", f.Title, d.describeSets(f.At))
+			c.addFlaw("side.sets", "「%s」是%s，在这里不知道用哪一份。请把这一步移到里面；数字和金额才能在外面用合计",
+				f.Title, d.describeSets(f.At))
 		case slices.Contains(whole, name):
-			c.addFlaw("side.sets", "「%s」在这里是合计，不能算比例，不能作别的栏目的上限，也不能用来算别的栏目", f.Title)
+			c.addFlaw("side.sets", "「%s」在这里是合计，不能算比例，不能作别的栏目的上限，也不能用来算别的栏目",
+				f.Title)
 		}
 	}
 }
@@ -110,7 +117,9 @@ func (c *checker) checkFieldsAskedInLane(l Line, in listContext) {
 
 // controlsStageFields reports whether a field decides which fields a stage asks for.
 func (d *Definition) controlsStageFields(stage, field string) bool {
-	return slices.ContainsFunc(d.fieldsAskedAt(stage), func(name string) bool { return slices.Contains(namesIn(d.Field(name).When...), field) })
+	return slices.ContainsFunc(d.fieldsAskedAt(stage), func(name string) bool {
+		return slices.Contains(namesIn(d.Field(name).When...), field)
+	})
 }
 
 // The explorer keeps the fields of lanes in the form of a state, and totals among its known values.
@@ -129,9 +138,10 @@ func (s state) withoutFields(fields Values) state {
 	return s
 }
 
-// joinLanes returns variants of inner, a trail through the nested lists of l, each with its result: one for each distinguishable total
-// of the lists' fields. before is the state ahead of l. Only one unit is explored, so a total may be any number up to its limit, or 0
-// if nothing was entered. With too many totals it returns nil and uses up the budget of states.
+// joinLanes returns variants of inner, a trail through the nested lists of l, each with its result: one for each
+// distinguishable total of the lists' fields. before is the state ahead of l. Only one unit is explored, so a total may
+// be any number up to its limit, or 0 if nothing was entered. With too many totals it returns nil and uses up the
+// budget of states.
 func (e *explorer) joinLanes(l Line, before state, inner trail) (all []trail, results []Result) {
 	r := Result{Go: inner.Out, Learnt: inner.Known}
 	if l.Each != nil && inner.Out == "" { // every unit has answers of its own
@@ -161,9 +171,13 @@ func (e *explorer) joinLanes(l Line, before state, inner trail) (all []trail, re
 				r.Learnt = r.Learnt.With(f.valueOfNumber(n))
 				t.steps = slices.Clone(t.steps)
 				if last >= 0 {
-					t.steps[last].Totals = t.steps[last].Totals.With(Value{Name: totalName(l, f), Is: strconv.FormatInt(n, 10)})
+					t.steps[last].Totals = t.steps[last].Totals.With(Value{
+						Name: totalName(l, f),
+						Is:   strconv.FormatInt(n, 10),
+					})
 				}
-				t.raced = t.raced || (last < 0 && before.Known.Get(f.Name).Is != "") || (inner.Out != "" && l.Each != nil)
+				t.raced = t.raced || (last < 0 && before.Known.Get(f.Name).Is != "") ||
+					(inner.Out != "" && l.Each != nil)
 				ways, ends = append(ways, t), append(ends, r)
 			}
 		}
@@ -176,7 +190,8 @@ func (e *explorer) joinLanes(l Line, before state, inner trail) (all []trail, re
 	return all, results
 }
 
-// sampleTotals returns one total of the field f for each outcome of the conditions on f outside the line l; only 0 if entered is false.
+// sampleTotals returns one total of the field f for each outcome of the conditions on f outside the line l; only 0 if
+// entered is false.
 func (e *explorer) sampleTotals(f Field, l Line, entered bool) []int64 {
 	if !entered {
 		return []int64{0}

@@ -35,7 +35,8 @@ type childChoice struct {
 func childFields(p procedure.Procedure) map[string]childField {
 	var schema struct{ Properties map[string]childField }
 	var ui struct{ Widgets map[string]string }
-	_, _ = json.Unmarshal(p.Schema, &schema), json.Unmarshal(p.UI, &ui) // what cannot be read has no fields and no hints
+	// what cannot be read has no fields and no hints
+	_, _ = json.Unmarshal(p.Schema, &schema), json.Unmarshal(p.UI, &ui)
 	for name, f := range schema.Properties {
 		f.widget = ui.Widgets[name]
 		for _, value := range f.Enum {
@@ -51,7 +52,8 @@ func childFields(p procedure.Procedure) map[string]childField {
 
 // findChoice returns the choice with this code or else this title, or nil.
 func (f childField) findChoice(value any) *childChoice {
-	return cmp.Or(findFirst(f.OneOf, func(c childChoice) bool { return c.Const == value }), findFirst(f.OneOf, func(c childChoice) bool { return c.Title == value }))
+	return cmp.Or(findFirst(f.OneOf, func(c childChoice) bool { return c.Const == value }),
+		findFirst(f.OneOf, func(c childChoice) bool { return c.Title == value }))
 }
 
 // ToChildValue converts a parent's value for a field of the child procedure p: the title of a choice becomes its code.
@@ -66,8 +68,8 @@ func ToChildValue(p procedure.Procedure, field string, value json.RawMessage) js
 	return value
 }
 
-// CheckOpen validates a line that opens a case of the procedure child. Flaws would prevent some form from ever being filed; warnings concern values
-// that only some applicants will enter.
+// CheckOpen validates a line that opens a case of the procedure child. Flaws would prevent some form from ever being
+// filed; warnings concern values that only some applicants will enter.
 func (d *Definition) CheckOpen(l Line, child procedure.Procedure) (flaws, warnings []Flaw) {
 	c := &checker{d: d}
 	o := l.Open
@@ -77,16 +79,20 @@ func (d *Definition) CheckOpen(l Line, child procedure.Procedure) (flaws, warnin
 		c.addFlaw("order.open", "%s不能发起「%s」", r.Title(), child.Name)
 	}
 	if d.Confined && !child.Confined {
-		c.addWarning("open.unconfined", "本事项只给参与办理的人看，「%s」却不是：带过去的内容，同单位和上级单位的其他人也看得到", child.Name)
+		c.addWarning("open.unconfined",
+			"本事项只给参与办理的人看，「%s」却不是：带过去的内容，同单位和上级单位的其他人也看得到", child.Name)
 	}
 	_, required := child.Fields()
 	for _, name := range required {
 		typed := o.Who != nil && !slices.Contains(UntypableFields(child), name)
 		if !typed && !o.Gives(name) {
-			c.addFlaw("order.open", "「%s」必填的「%s」没有带过去：请选一个栏目，或者填一个固定值", child.Name, fields[name].Title)
+			c.addFlaw("order.open", "「%s」必填的「%s」没有带过去：请选一个栏目，或者填一个固定值",
+				child.Name, fields[name].Title)
 		}
 	}
-	for _, name := range slices.Concat(slices.Sorted(maps.Keys(o.Take)), slices.Sorted(maps.Keys(o.Set)), o.writtenFields()) {
+	for _, name := range slices.Concat(
+		slices.Sorted(maps.Keys(o.Take)), slices.Sorted(maps.Keys(o.Set)), o.writtenFields(),
+	) {
 		theirs, known := fields[name]
 		switch {
 		case !known:
@@ -104,15 +110,17 @@ func (d *Definition) CheckOpen(l Line, child procedure.Procedure) (flaws, warnin
 		default:
 			c.checkCopiedField(*d.Field(o.Take[name]), theirs, o.Who != nil)
 			if o.Who == nil && slices.Contains(required, name) && d.canBeEmptyAt(l.Name, o.Take[name]) {
-				c.addFlaw("order.open", "它的「%s」必填，可是到这里时%s可能没有填", theirs.Title, d.displayName(o.Take[name]))
+				c.addFlaw("order.open", "它的「%s」必填，可是到这里时%s可能没有填",
+					theirs.Title, d.displayName(o.Take[name]))
 			}
 		}
 	}
 	return c.flaws, c.warnings
 }
 
-// checkCopiedField adds a flaw if the child's field, theirs, differs in type or choices from the parent's field, ours. It warns if theirs
-// has a lower limit, except for a text if byPost is true: an official then files the child case, and can shorten the text.
+// checkCopiedField adds a flaw if the child's field, theirs, differs in type or choices from the parent's field, ours.
+// It warns if theirs has a lower limit, except for a text if byPost is true: an official then files the child case, and
+// can shorten the text.
 func (c *checker) checkCopiedField(ours Field, theirs childField, byPost bool) {
 	plain := theirs.Type == "string" && theirs.Format == "" && !theirs.isUnit() && theirs.widget != "date"
 	fits, limit := false, theirs.MaxLength
@@ -121,7 +129,8 @@ func (c *checker) checkCopiedField(ours Field, theirs childField, byPost bool) {
 		fits = plain
 		for _, choice := range ours.Choices {
 			if plain && !theirs.accepts(choice.Title) {
-				c.addFlaw("order.open", "它的「%s」不能是「%s」：两边的选项须一样，或者改填固定值", theirs.Title, choice.Title)
+				c.addFlaw("order.open", "它的「%s」不能是「%s」：两边的选项须一样，或者改填固定值",
+					theirs.Title, choice.Title)
 			}
 		}
 	case procedure.FieldText, procedure.FieldPhone:
@@ -146,9 +155,11 @@ func (c *checker) checkCopiedField(ours Field, theirs childField, byPost bool) {
 	}
 	switch {
 	case !fits:
-		c.addFlaw("order.open", "它的「%s」不能取自%s：类型不同。请换一个栏目，或者改填固定值", theirs.Title, c.d.displayName(ours.Name))
+		c.addFlaw("order.open", "它的「%s」不能取自%s：类型不同。请换一个栏目，或者改填固定值",
+			theirs.Title, c.d.displayName(ours.Name))
 	case limit != nil && ours.limit() > *limit && !(byPost && plain):
-		c.addWarning("open.limit", "%s的上限比它的「%s」大，超出的发起不了。请把上限改成一样", c.d.displayName(ours.Name), theirs.Title)
+		c.addWarning("open.limit", "%s的上限比它的「%s」大，超出的发起不了。请把上限改成一样",
+			c.d.displayName(ours.Name), theirs.Title)
 	}
 }
 
@@ -165,7 +176,8 @@ func (f childField) selectsUnitsAt(level procedure.Level) bool { return unitWidg
 // checkConstant adds a flaw if a field of the child case does not accept a constant.
 func (c *checker) checkConstant(value any, theirs childField) {
 	if !theirs.accepts(value) {
-		c.addFlaw("order.open", "它的「%s」不能是固定值 %.40s：类型、选项或者大小不对", theirs.Title, formatAsJSON(value))
+		c.addFlaw("order.open", "它的「%s」不能是固定值 %.40s：类型、选项或者大小不对",
+			theirs.Title, formatAsJSON(value))
 	}
 }
 
@@ -178,7 +190,10 @@ func (f childField) accepts(value any) bool {
 	case bool:
 		return f.Type == "boolean"
 	case float64:
-		return f.Type == "integer" && v == math.Trunc(v) && within(v, f.Minimum, f.Maximum) && (len(f.OneOf) == 0 || f.findChoice(v) != nil)
+		return f.Type == "integer" &&
+			v == math.Trunc(v) &&
+			within(v, f.Minimum, f.Maximum) &&
+			(len(f.OneOf) == 0 || f.findChoice(v) != nil)
 	case string:
 		if f.Format == "date" || f.widget == "date" {
 			_, err := calendar.ParseDate(v)
@@ -194,7 +209,8 @@ func (f childField) accepts(value any) bool {
 
 func formatAsJSON(value any) string { return string(mustMarshal(value)) }
 
-// canBeEmptyAt explores the whole definition and reports whether a path reaches line while field is empty. A checkbox is never empty.
+// canBeEmptyAt explores the whole definition and reports whether a path reaches line while field is empty. A
+// checkbox is never empty.
 func (d *Definition) canBeEmptyAt(line, field string) (lacks bool) {
 	if d.Field(field).Type == procedure.FieldYes {
 		return false
@@ -209,8 +225,9 @@ func (d *Definition) canBeEmptyAt(line, field string) (lacks bool) {
 // maxSamples bounds the forms that ChildSamples makes.
 const maxSamples = 64
 
-// ChildSamples returns up to maxSamples partial forms of the linked case that o opens: its constants with each combination of copied choices
-// and checkboxes; a field that would exceed the limit is left out. The child's own Check can then test rules that no schema states.
+// ChildSamples returns up to maxSamples partial forms of the linked case that o opens: its constants with each
+// combination of copied choices and checkboxes; a field that would exceed the limit is left out. The child's own Check
+// can then test rules that no schema states.
 func (d *Definition) ChildSamples(o Open) []map[string]any {
 	samples := []map[string]any{{}}
 	maps.Copy(samples[0], o.Set)

@@ -29,8 +29,9 @@ func (c *checker) checkList(list []Line, in listContext) {
 		c.checkName(l.Name)
 		c.checkTests(l.When)
 		c.checkWaivers(l)
-		verbs := countTrue(l.Ask != nil, len(l.Side) > 0, l.Each != nil, l.Every != nil, l.Show != nil, l.Copy != nil, l.Wait != nil, l.Clock != nil,
-			l.Enter != nil, l.Open != nil, l.Call != nil, l.Issue != nil, l.Phase != "", l.Go != "", l.End != nil)
+		verbs := countTrue(l.Ask != nil, len(l.Side) > 0, l.Each != nil, l.Every != nil, l.Show != nil, l.Copy != nil,
+			l.Wait != nil, l.Clock != nil, l.Enter != nil, l.Open != nil, l.Call != nil, l.Issue != nil, l.Phase != "",
+			l.Go != "", l.End != nil)
 		if verbs != 1 {
 			c.addFlaw("order.verb", "一步要做、也只能做一件事")
 			continue
@@ -39,7 +40,8 @@ func (c *checker) checkList(list []Line, in listContext) {
 		c.checkLaneFields(l, in)
 		c.checkObjections(list, l, in)
 		if skipsIntoObjections(list, i) {
-			c.addMeaningFinding("objections.skipped", "不用公示的办件也会走到核查异议的环节。请在公示后面加一个跳转，越过那个环节")
+			c.addMeaningFinding("objections.skipped",
+				"不用公示的办件也会走到核查异议的环节。请在公示后面加一个跳转，越过那个环节")
 		}
 		switch {
 		case l.Ask != nil:
@@ -79,7 +81,8 @@ func (c *checker) checkTarget(to string, in listContext) {
 	}
 }
 
-// checkNestedLists checks the depth and settings of a line with parallel, per-unit or periodic lists, and then the lists themselves.
+// checkNestedLists checks the depth and settings of a line with parallel, per-unit or periodic lists, and then the
+// lists themselves.
 func (c *checker) checkNestedLists(l Line, in listContext) {
 	in.depth++
 	switch {
@@ -112,15 +115,19 @@ func (c *checker) checkNestedLists(l Line, in listContext) {
 	}
 }
 
-// checkLanesIndependent checks that no lane reads or writes what another writes: their order is unknown, and each is explored alone.
+// checkLanesIndependent checks that no lane reads or writes what another writes: their order is unknown, and each
+// is explored alone.
 func (c *checker) checkLanesIndependent(lanes []Lane) {
 	for i, lane := range lanes {
 		for j, other := range lanes {
 			for _, l := range flattenLines(lane.Do) {
 				for _, o := range flattenLines(other.Do) {
 					touched := slices.Concat(c.d.namesRead(*l), l.namesWritten())
-					if i != j && slices.ContainsFunc(o.namesWritten(), func(name string) bool { return slices.Contains(touched, name) }) {
-						c.addFlaw("side.shared", "%s和%s同时办理，不能用对方的答复", c.d.displayName(l.Name), c.d.displayName(o.Name))
+					if i != j && slices.ContainsFunc(o.namesWritten(), func(name string) bool {
+						return slices.Contains(touched, name)
+					}) {
+						c.addFlaw("side.shared", "%s和%s同时办理，不能用对方的答复",
+							c.d.displayName(l.Name), c.d.displayName(o.Name))
 					}
 				}
 			}
@@ -152,7 +159,8 @@ func (c *checker) checkAutomaticLine(l Line, in listContext) {
 		if l.Wait.For != nil {
 			c.checkPeriod(*l.Wait.For)
 		}
-		if countTrue(l.Wait.For != nil, l.Wait.Until != "") != 1 || (l.Wait.Until != "" && !c.isDateField(l.Wait.Until)) {
+		if countTrue(l.Wait.For != nil, l.Wait.Until != "") != 1 ||
+			(l.Wait.Until != "" && !c.isDateField(l.Wait.Until)) {
 			c.addFlaw("wait.undated", "请写明等多久，或者等到哪个日期栏目")
 		}
 	case l.Clock != nil:
@@ -170,7 +178,9 @@ func (c *checker) checkAutomaticLine(l Line, in listContext) {
 		c.checkCall(*l.Call, in)
 	case l.End != nil:
 		c.requireText(l.End.Text, "办结的说明", 200)
-		if !slices.Contains([]procedure.CaseState{procedure.Completed, procedure.Rejected, procedure.Refused, procedure.Withdrawn}, l.End.State) {
+		if !slices.Contains([]procedure.CaseState{
+			procedure.Completed, procedure.Rejected, procedure.Refused, procedure.Withdrawn,
+		}, l.End.State) {
 			c.addFlaw("order.end", "请选择怎样办结")
 		}
 	}
@@ -207,7 +217,8 @@ func (c *checker) checkClockAct(a Act, in listContext, aside bool) {
 	}
 }
 
-// checkStage checks the stage list[i]: its texts, assignee, deadline, return targets, answers, signing mode and handling of silence.
+// checkStage checks the stage list[i]: its texts, assignee, deadline, return targets, answers, signing mode and
+// handling of silence.
 func (c *checker) checkStage(list []Line, i int, in listContext) {
 	l, s := list[i], list[i].Ask
 	c.requireText(s.Title, "环节的名称", 20)
@@ -233,7 +244,9 @@ func (c *checker) checkStage(list []Line, i int, in listContext) {
 		c.addFlaw("wait.undated", "期限须是一个日期栏目")
 	}
 	if in.tasks > maxTasks && slices.ContainsFunc(c.d.Form, func(f Field) bool { return f.At == l.Name }) {
-		c.addFlaw("order.long", "要填栏目的环节，一件办件最多办它 %d 次：请减少单位的上限或定期的次数，或者不设栏目，改为写意见、传附件", maxTasks)
+		c.addFlaw("order.long",
+			"要填栏目的环节，一件办件最多办它 %d 次：请减少单位的上限或定期的次数，或者不设栏目，改为写意见、传附件",
+			maxTasks)
 	}
 	for _, back := range s.Back {
 		if at := lineIndex(list, back); at < 0 || at >= i || list[at].Ask == nil {
@@ -259,7 +272,9 @@ func (c *checker) checkAnswer(list []Line, i, n int, in listContext) {
 	l := list[i]
 	a := l.Ask.Answers[n]
 	if !namePattern.MatchString(string(a.Answer)) || a.Answer == procedure.Silent || a.Answer == procedure.Return ||
-		slices.ContainsFunc(l.Ask.Answers[:n], func(o Answer) bool { return o.Answer == a.Answer || o.Label == a.Label }) {
+		slices.ContainsFunc(l.Ask.Answers[:n], func(o Answer) bool {
+			return o.Answer == a.Answer || o.Label == a.Label
+		}) {
 		c.addFlaw("then.answer", "答复「%s」重复了，或者代号不能用", a.Label)
 	}
 	c.requireText(a.Label, "每个答复的按钮文字", 30)
@@ -278,7 +293,8 @@ func (c *checker) checkAnswer(list []Line, i, n int, in listContext) {
 		c.checkNaming(*a.Names)
 	}
 	returns := slices.ContainsFunc(list, func(o Line) bool {
-		return o.Ask != nil && slices.ContainsFunc(o.Ask.Answers, func(b Answer) bool { return b.Aside && b.Then == l.Name })
+		return o.Ask != nil &&
+			slices.ContainsFunc(o.Ask.Answers, func(b Answer) bool { return b.Aside && b.Then == l.Name })
 	})
 	for _, act := range a.Clocks {
 		c.checkClockAct(act, in, returns || a.Aside)
@@ -289,7 +305,8 @@ func (c *checker) checkAnswer(list []Line, i, n int, in listContext) {
 	mayStepAside := hasPeriod && !returns && in.each == nil
 	switch {
 	case a.Aside && !(leadsToStage && mayStepAside):
-		c.addFlaw("then.aside", "「%s」：有期限的环节才能先去办同一层的另一个环节，那个环节不能带条件，也不能再转出去", a.Label)
+		c.addFlaw("then.aside", "「%s」：有期限的环节才能先去办同一层的另一个环节，那个环节不能带条件，也不能再转出去",
+			a.Label)
 	case a.Then == Back && !returns:
 		c.addFlaw("then.aside", "「%s」要回到原环节，可是没有环节会先来办这一步", a.Label)
 	case a.Then != Back:
@@ -297,20 +314,23 @@ func (c *checker) checkAnswer(list []Line, i, n int, in listContext) {
 	}
 }
 
-// checkNaming checks how an answer assigns the case (派单): the assignee's role, the allowed levels, the number of people and the name n.As.
+// checkNaming checks how an answer assigns the case (派单): the assignee's role, the allowed levels, the number of
+// people and the name n.As.
 func (c *checker) checkNaming(n Naming) {
 	c.checkRole(n.Role)
 	c.checkChosenPeople(n)
 	if !namePattern.MatchString(n.As) || isReservedName(n.As) || c.d.Field(n.As) != nil || c.d.Line(n.As) != nil {
 		c.addFlaw("name.invalid", "被派单位的代号 %.40q 不能用", n.As)
 	}
-	if slices.ContainsFunc(n.Levels, func(l procedure.Level) bool { return l.Title() == "" }) || (len(n.Levels) > 0 && !slices.Contains(n.Levels, n.Role.Level())) {
+	if slices.ContainsFunc(n.Levels, func(l procedure.Level) bool { return l.Title() == "" }) ||
+		(len(n.Levels) > 0 && !slices.Contains(n.Levels, n.Role.Level())) {
 		c.addFlaw("seat.nobody", "可派的那一级没有%s", n.Role.Title())
 	}
 }
 
-// checkSigning checks a stage's signing mode. If several holders answer, the stage still has one result, so its answers must lead to the
-// same line and may not assign the case, make a detour or operate a clock. The answer Object is exempt, except in the mode Collect.
+// checkSigning checks a stage's signing mode. If several holders answer, the stage still has one result, so its answers
+// must lead to the same line and may not assign the case, make a detour or operate a clock. The answer Object is
+// exempt, except in the mode Collect.
 func (c *checker) checkSigning(s *Stage) {
 	switch s.Sign {
 	case procedure.Single, procedure.Any:
@@ -319,7 +339,9 @@ func (c *checker) checkSigning(s *Stage) {
 	default:
 		c.addFlaw("sign", "请选择几家怎样办理")
 	}
-	ordinary := slices.DeleteFunc(slices.Clone(s.Answers), func(a Answer) bool { return a.Answer == procedure.Object && s.Sign != procedure.Collect })
+	ordinary := slices.DeleteFunc(slices.Clone(s.Answers), func(a Answer) bool {
+		return a.Answer == procedure.Object && s.Sign != procedure.Collect
+	})
 	for _, a := range ordinary {
 		if a.Then != ordinary[0].Then || a.Names != nil || a.Aside || len(a.Clocks) > 0 {
 			c.addFlaw("sign", "几家都要答复时，答复不能派单或动时限，也只有会签里的「不同意」能去别处")
@@ -327,8 +349,8 @@ func (c *checker) checkSigning(s *Stage) {
 	}
 }
 
-// checkSilence checks a stage that goes on when nobody answers in time: it needs a valid target and a period of its own, and cannot
-// be signed by all or in turn. The explorer checks that silence does not amount to consent.
+// checkSilence checks a stage that goes on when nobody answers in time: it needs a valid target and a period of its
+// own, and cannot be signed by all or in turn. The explorer checks that silence does not amount to consent.
 func (c *checker) checkSilence(s *Stage, in listContext) {
 	if s.Silence == "" {
 		return
@@ -337,7 +359,8 @@ func (c *checker) checkSilence(s *Stage, in listContext) {
 		c.checkTarget(s.Silence, in)
 	}
 	// A period that others use up could be over before anybody is asked.
-	if s.Undated != "" || s.On != "" || (s.hasDetour() && len(s.SilenceWhen) == 0) || s.Sign == procedure.All || s.Sign == procedure.InTurn {
+	if s.Undated != "" || s.On != "" || (s.hasDetour() && len(s.SilenceWhen) == 0) || s.Sign == procedure.All ||
+		s.Sign == procedure.InTurn {
 		c.addFlaw("silence", "到期自动往下走的环节须有只属于自己的期限，也不能是会签")
 	}
 }

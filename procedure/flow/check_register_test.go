@@ -25,12 +25,19 @@ func TestRegisterSettingsAreChecked(t *testing.T) {
 		"things, open":        {Entry{Fields: []string{"matter"}, Readers: district, Key: byName}, ""},
 		"income, open":        {Entry{Fields: []string{"matter", "income"}, Readers: district}, "register.personal"},
 		"persons by name":     {Entry{Fields: []string{"who"}, Key: byName}, "register.namesakes"},
-		"merged sums":         {Entry{Fields: []string{"who", "sum"}, Key: procedure.KeyField, KeyField: "card"}, "register.amount"},
+		"merged sums": {
+			Entry{Fields: []string{"who", "sum"}, Key: procedure.KeyField, KeyField: "card"},
+			"register.amount",
+		},
 	} {
 		d := Template("simple")
-		d.Form = append(d.Form, Field{Name: "who", Title: "申请人", Type: procedure.FieldText}, Field{Name: "sum", Title: "金额", Type: procedure.FieldMoney},
+		d.Form = append(
+			d.Form,
+			Field{Name: "who", Title: "申请人", Type: procedure.FieldText},
+			Field{Name: "sum", Title: "金额", Type: procedure.FieldMoney},
 			Field{Name: "card", Title: "身份证号码", Type: procedure.FieldText, Only: []string{"review"}},
-			Field{Name: "income", Title: "家庭月收入", Type: procedure.FieldNumber})
+			Field{Name: "income", Title: "家庭月收入", Type: procedure.FieldNumber},
+		)
 		c.entry.Register = "登记"
 		d.Order = append([]Line{{Name: "row", Enter: &c.entry}}, d.Order...)
 		found := Check(d).Flaws
@@ -77,7 +84,8 @@ func TestARowWithPeopleIsStillKnownByItsEntry(t *testing.T) {
 	d, e := Template("simple"), Entry{Register: "登记", Fields: []string{"matter"}, Filer: true, Approver: true}
 	d.insert("done", Line{Name: "row", Enter: &e})
 	row := d.RowAt(*d.Line("row"), Values{{Name: "review", Is: "agree"}})
-	require.Equal(t, []string{"matter", "case.filer", "review.approver"}, slicex.Map(row.Columns, func(c procedure.Column) string { return c.Field }))
+	require.Equal(t, []string{"matter", "case.filer", "review.approver"},
+		slicex.Map(row.Columns, func(c procedure.Column) string { return c.Field }))
 	require.Equal(t, []Entry{e}, d.Entries([]procedure.Registered{row}))
 	require.Equal(t, format7, d.NeededFormat())
 }

@@ -7,8 +7,8 @@ import (
 )
 
 // This file checks the settings of a procedure that takes residents' reports. A report may be urgent (紧急), and its
-// resident may reopen it (重办). An official's answer may revise a field that the resident got wrong (更正), or join the
-// report to another case about the same matter (并案).
+// resident may reopen it (重办). An official's answer may revise a field that the resident got wrong (更正), or join
+// the report to another case about the same matter (并案).
 
 // minReason is the room that a reopening needs in its text field: 500 characters of the resident, and a case number.
 const minReason = 550
@@ -47,7 +47,8 @@ func (c *checker) checkReopenSettings(reopening Reopening) {
 		c.addFlaw("reopen", "请选择一个发起时总是可以勾的、不保密的勾选栏目，用来标明重办")
 	case !c.d.hasFitReopenReason(reopening):
 		mark := c.d.Field(reopening.Mark)
-		c.addFlaw("reopen", "请选择一个多行文字栏目来写情况：它只在勾了「%s」时才填，至少能写 %d 字", mark.Title, minReason)
+		c.addFlaw("reopen", "请选择一个多行文字栏目来写情况：它只在勾了「%s」时才填，至少能写 %d 字",
+			mark.Title, minReason)
 	}
 }
 
@@ -113,11 +114,13 @@ func (c *checker) checkSilenceConditions(stage *Stage) {
 func (c *checker) checkRevisingOrJoiningAnswer(line Line, in listContext, answer Answer) {
 	isNested := in.depth > 0
 	endsWithOneAnswer := line.Ask.Sign == procedure.Single || line.Ask.Sign == procedure.Any
-	effects := countTrue(len(answer.Revises) > 0, answer.Joins, answer.Names != nil, answer.Aside, answer.Resident != "")
+	effects := countTrue(len(answer.Revises) > 0, answer.Joins, answer.Names != nil, answer.Aside,
+		answer.Resident != "")
 
 	switch {
 	case !c.d.Public || isNested || !endsWithOneAnswer || c.d.submitsForm(line):
-		c.addFlaw("answer.report", "「%s」：居民提交的事项才能更正或者并案；不能用在会签、要填表的环节和分支里", answer.Label)
+		c.addFlaw("answer.report", "「%s」：居民提交的事项才能更正或者并案；不能用在会签、要填表的环节和分支里",
+			answer.Label)
 	case effects > 1:
 		c.addFlaw("answer.report", "「%s」：更正、并案、派单、先去后回和居民自己答复，一个答复只能做一样", answer.Label)
 	case answer.Joins && answer.Then != line.Name:

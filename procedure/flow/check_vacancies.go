@@ -13,7 +13,8 @@ type vacancy struct {
 	places     []string // the names of those parts
 }
 
-// addVacancy is addAtLocation for a missing post or holder. The finding is listed once, at its first location, and names all.
+// addVacancy is addAtLocation for a missing post or holder. The finding is listed once, at its first
+// location, and names all.
 func (c *checker) addVacancy(list *[]Flaw, code, format string, args ...any) {
 	text := fmt.Sprintf(format, args...)
 	i := slices.IndexFunc(c.vacant, func(v vacancy) bool { return v.code == code && v.text == text })

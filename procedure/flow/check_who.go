@@ -40,7 +40,8 @@ func (c *checker) checkSuperior(w Who) {
 	}
 }
 
-// checkChosenPeople checks how many people an answer may choose by name, and that n.As never means both people and a unit.
+// checkChosenPeople checks how many people an answer may choose by name, and that n.As never means both
+// people and a unit.
 func (c *checker) checkChosenPeople(n Naming) {
 	c.checkLength(n.Title, "选定的人的称呼", 20)
 	if n.People < 0 || n.People > maxChosen {
@@ -54,7 +55,8 @@ func (c *checker) checkChosenPeople(n Naming) {
 	}
 }
 
-// checkQuorum checks that s has a quorum exactly if it is signed ByQuorum, and then a reachable one and two answers, one of them Object.
+// checkQuorum checks that s has a quorum exactly if it is signed ByQuorum, and then a reachable one and two answers,
+// one of them Object.
 func (c *checker) checkQuorum(s *Stage) {
 	q, most := s.Quorum, c.d.maxSeats(s.Who)
 	switch {
@@ -68,7 +70,8 @@ func (c *checker) checkQuorum(s *Stage) {
 	case q.Share != nil && (q.Share.Num < 1 || q.Share.Den > 1000 || !q.Share.OK(1, 1)):
 		c.addFlaw("sign.quorum", "比例须是全体同意时能达到的分数，如 1/2、2/3")
 	case most == 1:
-		c.addFlaw("sign.quorum", "%s只有一票，不能按票数会签。请指定几个单位，或者让岗位上的每个人都办理", c.d.describeWho(s.Who))
+		c.addFlaw("sign.quorum", "%s只有一票，不能按票数会签。请指定几个单位，或者让岗位上的每个人都办理",
+			c.d.describeWho(s.Who))
 	case most > 0 && q.Count > int64(most):
 		c.addFlaw("sign.quorum", "最多只有 %d 票，达不到 %d 票同意", most, q.Count)
 	case len(s.Answers) != 2 || s.Answer(procedure.Object) == nil:

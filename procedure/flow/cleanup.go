@@ -7,8 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Cleanup returns the register rows to write if a case ends unfinished after the entries in entered. Each row whose last entry has an
-// Otherwise state is returned with that state and only its name column.
+// Cleanup returns the register rows to write if a case ends unfinished after the entries in entered. Each row whose
+// last entry has an Otherwise state is returned with that state and only its name column.
 func (d *Definition) Cleanup(entered []Entry) (u procedure.Cleanup) {
 	for i, e := range entered {
 		overwritten := slices.ContainsFunc(entered[i+1:], func(later Entry) bool {
@@ -16,7 +16,8 @@ func (d *Definition) Cleanup(entered []Entry) (u procedure.Cleanup) {
 		})
 		if e.Otherwise != "" && !overwritten {
 			row := d.Row(e)
-			if whole := row.WithDefaults(); whole.Readers != procedure.ReadersDistrict { // the name alone may not look personal
+			// the name alone may not look personal
+			if whole := row.WithDefaults(); whole.Readers != procedure.ReadersDistrict {
 				row.Readers = whole.Readers
 			}
 			row.Columns, row.State = row.Columns[:1], e.Otherwise
@@ -26,13 +27,17 @@ func (d *Definition) Cleanup(entered []Entry) (u procedure.Cleanup) {
 	return u
 }
 
-// Entries returns, for each register row in a case's event log, the definition's entry that wrote it. Unknown rows are skipped.
+// Entries returns, for each register row in a case's event log, the definition's entry that wrote it. Unknown
+// rows are skipped.
 func (d *Definition) Entries(rows []procedure.Registered) (entered []Entry) {
 	lines := d.Lines()
 	for _, row := range rows {
 		row.Columns = slices.DeleteFunc(slices.Clone(row.Columns), isPeopleColumn)
 		wrote := func(l *Line) bool {
-			return l.Enter != nil && l.Enter.Register == row.Register && l.Enter.State == row.State && reflect.DeepEqual(d.Row(*l.Enter).Columns, row.Columns)
+			return l.Enter != nil &&
+				l.Enter.Register == row.Register &&
+				l.Enter.State == row.State &&
+				reflect.DeepEqual(d.Row(*l.Enter).Columns, row.Columns)
 		}
 		if i := slices.IndexFunc(lines, wrote); i >= 0 {
 			entered = append(entered, *lines[i].Enter)

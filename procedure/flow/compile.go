@@ -11,11 +11,20 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// Procedure compiles the definition into the procedure.Procedure that workflows and pages use. The result has no form: see Published.
+// Procedure compiles the definition into the procedure.Procedure that workflows and pages use. The result has no
+// form: see Published.
 func (d *Definition) Procedure() procedure.Procedure {
 	d = d.Expand()
-	p := procedure.Procedure{Name: d.Name, Summary: d.Summary, Duration: d.Duration, Prepare: append([]string{}, d.Prepare...), Prefix: d.Prefix,
-		Pauses: d.Pauses, Figures: map[string]int64{}, Investigations: d.objectionStages()}
+	p := procedure.Procedure{
+		Name:           d.Name,
+		Summary:        d.Summary,
+		Duration:       d.Duration,
+		Prepare:        append([]string{}, d.Prepare...),
+		Prefix:         d.Prefix,
+		Pauses:         d.Pauses,
+		Figures:        map[string]int64{},
+		Investigations: d.objectionStages(),
+	}
 	p.Street, p.Confined = d.StreetCode(), d.Confined
 	if len(d.Starts) > 0 {
 		p.Initiator, p.Also = d.Starts[0], d.Starts[1:]
@@ -32,7 +41,8 @@ func (d *Definition) Procedure() procedure.Procedure {
 	return p
 }
 
-// executionName returns the text of the definition's only phase, if it is fixed and short enough to label a state. Otherwise it returns "".
+// executionName returns the text of the definition's only phase, if it is fixed and short enough to label a state.
+// Otherwise it returns "".
 func (d *Definition) executionName() string {
 	const longestLabel = 5
 	phases := slicex.Filter(d.Lines(), func(l *Line) bool { return l.Phase != "" })
@@ -69,11 +79,25 @@ func (d *Definition) compileList(p *procedure.Procedure, around []Line, list []L
 	}
 }
 
-// compileStage converts the stage of the line list[i] to a procedure.Stage. around has the lines of the enclosing lists.
+// compileStage converts the stage of the line list[i] to a procedure.Stage. around has the lines of
+// the enclosing lists.
 func (d *Definition) compileStage(list []Line, i int, around []Line) procedure.Stage {
 	name, s := list[i].Name, list[i].Ask
-	out := procedure.Stage{Name: name, Title: s.Title, Segment: cmp.Or(s.Segment, s.Title), Does: s.Does, Basis: s.Basis, Sign: s.Sign, Quorum: s.Quorum,
-		Seat: d.Seat(s.Who), EscalateTo: d.Seat(*cmp.Or(s.Above, &d.Above)), Undated: s.Undated, Clock: s.On, RemindDays: 2, System: s.System}
+	out := procedure.Stage{
+		Name:       name,
+		Title:      s.Title,
+		Segment:    cmp.Or(s.Segment, s.Title),
+		Does:       s.Does,
+		Basis:      s.Basis,
+		Sign:       s.Sign,
+		Quorum:     s.Quorum,
+		Seat:       d.Seat(s.Who),
+		EscalateTo: d.Seat(*cmp.Or(s.Above, &d.Above)),
+		Undated:    s.Undated,
+		Clock:      s.On,
+		RemindDays: 2,
+		System:     s.System,
+	}
 	out.Seat.OrHead = s.fallsToDirector()
 	out.Excludes, out.OtherLeader = d.recusedParties(out.Seat), d.keepsLeadersRequests(out.Seat)
 	out.Judges = s.Who.Leader != "" // nobody is his own leader
@@ -84,7 +108,8 @@ func (d *Definition) compileStage(list []Line, i int, around []Line) procedure.S
 	if clock := d.Clock(s.On); clock != nil {
 		within = clock.Within
 	}
-	for _, period := range within { // prefer days for the remaining time: a task due within a day shows its hours anyway
+	// prefer days for the remaining time: a task due within a day shows its hours anyway
+	for _, period := range within {
 		if out.Within == nil || out.Within.Unit == calendar.Hour || period.Unit == calendar.Workday {
 			out.Within = &procedure.Span{Figure: name, Unit: period.Unit}
 		}
@@ -114,7 +139,12 @@ func (d *Definition) compileStage(list []Line, i int, around []Line) procedure.S
 		out.Clock = name
 	}
 	if len(s.Back) > 0 {
-		out.Options = append(out.Options, procedure.Option{Answer: procedure.Return, Label: "退回", Effect: procedure.Back, Opinion: true})
+		out.Options = append(out.Options, procedure.Option{
+			Answer:  procedure.Return,
+			Label:   "退回",
+			Effect:  procedure.Back,
+			Opinion: true,
+		})
 	}
 	out.AwaitsCorrection = slices.ContainsFunc(s.Answers, func(a Answer) bool { return a.Pays })
 	out.Reviews = d.checkedFields(name, out.Options)
@@ -124,17 +154,34 @@ func (d *Definition) compileStage(list []Line, i int, around []Line) procedure.S
 	return out
 }
 
-// compileOption converts an answer of the stage list[i] to a button; around has the lines of the enclosing lists. next is true if the
-// answer always leads directly to a stage of the same list that a person answers. Only such an answer can be taken back.
+// compileOption converts an answer of the stage list[i] to a button; around has the lines of the enclosing lists. next
+// is true if the answer always leads directly to a stage of the same list that a person answers. Only such an answer
+// can be taken back.
 func (d *Definition) compileOption(a Answer, list []Line, i int, around []Line) (o procedure.Option, next bool) {
-	o = procedure.Option{Answer: a.Answer, Label: a.Label, Said: a.summary(), Effect: procedure.Forward, Attachment: a.Attachment,
-		Opinion: a.Opinion || a.Means == MeansRefusal,
-		Danger:  a.Danger, Told: a.Told, Resident: a.Resident, Applicant: a.Resident != "" && list[i].Ask.Corrects, SkipsForm: a.SkipsForm, Pays: a.Pays}
+	o = procedure.Option{
+		Answer:     a.Answer,
+		Label:      a.Label,
+		Said:       a.summary(),
+		Effect:     procedure.Forward,
+		Attachment: a.Attachment,
+		Opinion:    a.Opinion || a.Means == MeansRefusal,
+		Danger:     a.Danger,
+		Told:       a.Told,
+		Resident:   a.Resident,
+		Applicant:  a.Resident != "" && list[i].Ask.Corrects,
+		SkipsForm:  a.SkipsForm,
+		Pays:       a.Pays,
+	}
 	o.Consents = a.meansConsent()
 	o.Returns = a.Means == MeansReturn
 	o.OffPlatform = d.recordsOutsideAct(list[i], a)
 	if a.Names != nil {
-		o.To = &procedure.Addressee{Role: a.Names.Role, Levels: a.Names.Levels, People: a.Names.People, Least: a.Names.Least}
+		o.To = &procedure.Addressee{
+			Role:   a.Names.Role,
+			Levels: a.Names.Levels,
+			People: a.Names.People,
+			Least:  a.Names.Least,
+		}
 		o.Label = strings.TrimSuffix(a.Label, "…") + "…"
 	}
 	i++
@@ -185,8 +232,8 @@ func (d *Definition) compileOption(a Answer, list []Line, i int, around []Line) 
 	return o, next
 }
 
-// skipAlternativeRefusals returns the first line without a condition at or after from, if it and all lines passed over are
-// documents or ends that turn the application down. Otherwise it returns from.
+// skipAlternativeRefusals returns the first line without a condition at or after from, if it and all lines passed over
+// are documents or ends that turn the application down. Otherwise it returns from.
 func (d *Definition) skipAlternativeRefusals(from *Line) *Line {
 	at := lineIndex(d.Order, from.Name)
 	for ; at >= 0 && at < len(d.Order) && len(d.Order[at].When) > 0; at++ {
@@ -200,7 +247,8 @@ func (d *Definition) skipAlternativeRefusals(from *Line) *Line {
 	return &d.Order[at]
 }
 
-// Seat converts a Who into a procedure.Seat. If answers assign the case to w (派单), the seat has the role that the first of them names.
+// Seat converts a Who into a procedure.Seat. If answers assign the case to w (派单), the seat has the role that the
+// first of them names.
 func (d *Definition) Seat(w Who) procedure.Seat {
 	if isBuiltInPlace(w.At) {
 		seat := d.postOf(w).placedSeat()
@@ -218,7 +266,9 @@ func (d *Definition) Seat(w Who) procedure.Seat {
 
 // isBuiltInPlace reports whether at is one of the built-in places (procedure.Where).
 func isBuiltInPlace(at string) bool {
-	return slices.Contains([]procedure.Where{procedure.AtInitiator, procedure.AtDistrict, procedure.AtStreets, procedure.AtCommunities}, procedure.Where(at))
+	return slices.Contains([]procedure.Where{
+		procedure.AtInitiator, procedure.AtDistrict, procedure.AtStreets, procedure.AtCommunities,
+	}, procedure.Where(at))
 }
 
 // findNaming returns the first Naming by which an answer assigns the case (派单) under the name as, or nil.
@@ -249,16 +299,25 @@ func (d *Definition) mayAskSeveral(w Who) bool {
 	return false
 }
 
-// isLater reports whether the line named stage comes after the line named than, and not in a parallel lane. "" stands for the filing.
+// isLater reports whether the line named stage comes after the line named than, and not in a parallel lane. ""
+// stands for the filing.
 func (d *Definition) isLater(stage, than string) bool {
 	lines := d.Lines()
 	at := func(name string) int { return slices.IndexFunc(lines, func(l *Line) bool { return l.Name == name }) }
 	return at(stage) > at(than) && !d.areParallel(stage, than)
 }
 
-// Row returns the payload of the event with which an entry writes a row into its register: columns, state, readers and key.
+// Row returns the payload of the event with which an entry writes a row into its register: columns,
+// state, readers and key.
 func (d *Definition) Row(e Entry) procedure.Registered {
-	row := procedure.Registered{Register: e.Register, State: e.State, Readers: e.Readers, Posts: e.Posts, Key: e.Key, KeyField: e.KeyField}
+	row := procedure.Registered{
+		Register: e.Register,
+		State:    e.State,
+		Readers:  e.Readers,
+		Posts:    e.Posts,
+		Key:      e.Key,
+		KeyField: e.KeyField,
+	}
 	if d.recordsResidentData(e) { // as the privacy notice for residents says
 		row.Readers = procedure.ReadersCase
 	}
@@ -269,8 +328,8 @@ func (d *Definition) Row(e Entry) procedure.Registered {
 	return row
 }
 
-// RequiredPost returns the role that the units chosen in a field must have: the role of the first stage that is assigned to those
-// units, or else the usual role at their level.
+// RequiredPost returns the role that the units chosen in a field must have: the role of the first stage that is
+// assigned to those units, or else the usual role at their level.
 func (d *Definition) RequiredPost(f Field) procedure.Role {
 	for _, l := range d.Lines() {
 		at, within := f.Name, []*Line{l}

@@ -11,8 +11,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// Computed says how the server finds the value of a field. It reads fields that stand earlier in the form. The value is empty if one of them
-// is, except in a sum, a count and bands.
+// Computed says how the server finds the value of a field. It reads fields that stand earlier in the form. The value is
+// empty if one of them is, except in a sum, a count and bands.
 type Computed struct {
 	Op       Op       `json:"op" enum:"sum,count,difference,product,quotient,age,after,days,bands,cases" doc:"the operation. Results are rounded down to the field's last place"`
 	Of       []string `json:"of,omitempty" doc:"the fields that it reads; with cases: an identity number, then choices that must be the same too"`
@@ -33,11 +33,12 @@ const (
 	OpDifference Op = "difference" // never below 0
 	OpProduct    Op = "product"    // of two fields
 	OpQuotient   Op = "quotient"   // of two fields
-	OpAge        Op = "age"        // in whole years on the day of filing or of an update, from a date or an identity number
-	OpAfter      Op = "after"      // the day a period after another
-	OpDays       Op = "days"       // from one day to another, both included
-	OpBands      Op = "bands"      // a constant, by conditions
-	OpCases      Op = "cases"      // the number of the same person's other open, completed or paid cases
+	// in whole years on the day of filing or of an update, from a date or an identity number
+	OpAge   Op = "age"
+	OpAfter Op = "after" // the day a period after another
+	OpDays  Op = "days"  // from one day to another, both included
+	OpBands Op = "bands" // a constant, by conditions
+	OpCases Op = "cases" // the number of the same person's other open, completed or paid cases
 )
 
 // Band is a constant that applies under some conditions.
@@ -57,7 +58,8 @@ func (f Field) op() Op {
 	return f.Computed.Op
 }
 
-// ForStaff reports whether f counts a person's other cases. Residents must never see such a count: it reveals who has applied.
+// ForStaff reports whether f counts a person's other cases. Residents must never see such a count: it
+// reveals who has applied.
 func (f Field) ForStaff() bool { return f.op() == OpCases }
 
 func (f Field) isCapped() bool { return f.Computed != nil && f.Computed.AtMost != 0 }
@@ -75,7 +77,9 @@ func (f Field) sources() []string {
 	if f.Computed == nil {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Concat(f.Computed.Of, namesIn(f.bandTests()...)), func(name string) bool { return name == FiledOn })
+	return slices.DeleteFunc(slices.Concat(f.Computed.Of, namesIn(f.bandTests()...)), func(name string) bool {
+		return name == FiledOn
+	})
 }
 
 func (d *Definition) computedFields() []string {
@@ -89,13 +93,14 @@ func (d *Definition) isComputedFromFiling(name string) bool {
 	}
 	following := map[string]bool{}
 	for _, f := range d.Form {
-		following[f.Name] = f.At == "" || slices.ContainsFunc(f.sources(), func(source string) bool { return following[source] })
+		following[f.Name] = f.At == "" ||
+			slices.ContainsFunc(f.sources(), func(source string) bool { return following[source] })
 	}
 	return following[name]
 }
 
-// isCorrectableAt reports whether a correction (补正) can change the value that the named field had at the named line. That holds for
-// a field of the filing, and for one that is computed from the filing no later than that line.
+// isCorrectableAt reports whether a correction (补正) can change the value that the named field had at the named line.
+// That holds for a field of the filing, and for one that is computed from the filing no later than that line.
 func (d *Definition) isCorrectableAt(name, line string) bool {
 	return d.isFiledField(name) || (d.isComputedFromFiling(name) && !d.isLater(d.Field(name).At, line))
 }
@@ -103,22 +108,27 @@ func (d *Definition) isCorrectableAt(name, line string) bool {
 // isComputedAt reports whether a stage computes a field anew; the empty stage is the filing.
 func (d *Definition) isComputedAt(f Field, stage string) bool {
 	s := d.Stage(stage)
-	follows := s != nil && ((s.Corrects && d.isComputedFromFiling(f.Name)) || (!d.keepsFiledCount(f) && d.isUpdatedAt(f.Name, s)))
+	follows := s != nil &&
+		((s.Corrects && d.isComputedFromFiling(f.Name)) || (!d.keepsFiledCount(f) && d.isUpdatedAt(f.Name, s)))
 	return f.Computed != nil && (f.At == stage || (follows && !d.isLater(f.At, stage)))
 }
 
-// keepsFiledCount reports whether f is a number of earlier cases that follows no update. Since format 7 it is a fact of the application.
+// keepsFiledCount reports whether f is a number of earlier cases that follows no update. Since format 7 it is a
+// fact of the application.
 func (d *Definition) keepsFiledCount(f Field) bool { return f.op() == OpCases && d.Format >= format7 }
 
 // countsChoices reports whether f is the number of ticked choices of another field.
 func (d *Definition) countsChoices(f Field) bool {
-	return f.op() == OpCount && len(f.Computed.Of) > 0 && cmp.Or(d.Field(f.Computed.Of[0]), &Field{}).Type == procedure.FieldChoices
+	return f.op() == OpCount && len(f.Computed.Of) > 0 &&
+		cmp.Or(d.Field(f.Computed.Of[0]), &Field{}).Type == procedure.FieldChoices
 }
 
-// countDays returns the number of days from the day number first to last, both included. It is below 1 if last is the earlier.
+// countDays returns the number of days from the day number first to last, both included. It is below 1 if
+// last is the earlier.
 func countDays(first, last int64) int64 { return last - first + 1 }
 
-// decimals returns how many of the last digits of the field's stored integer are decimal places: 2 for money, and otherwise f.Places.
+// decimals returns how many of the last digits of the field's stored integer are decimal places: 2 for money, and
+// otherwise f.Places.
 func (f Field) decimals() int {
 	if f.Type == procedure.FieldMoney {
 		return 2
@@ -129,8 +139,8 @@ func (f Field) decimals() int {
 // overflow stands for a result above every limit.
 const overflow = math.MaxInt64 / 4
 
-// mulDiv returns a·b/c rounded down, and whether no remainder was dropped. No argument may be negative. A result that is too
-// large, or c == 0, gives the constant overflow, and exact then means nothing.
+// mulDiv returns a·b/c rounded down, and whether no remainder was dropped. No argument may be negative. A result that
+// is too large, or c == 0, gives the constant overflow, and exact then means nothing.
 func mulDiv(a, b, c int64) (n int64, exact bool) {
 	high, low := bits.Mul64(uint64(a), uint64(b)) //nolint:gosec // no value is negative
 	if high >= uint64(c) {                        //nolint:gosec // as above
@@ -143,8 +153,8 @@ func mulDiv(a, b, c int64) (n int64, exact bool) {
 // capResult returns the result n of an operation, or AtMost if that is set and lower.
 func (c *Computed) capResult(n int64) int64 { return min(n, cmp.Or(c.AtMost, n)) }
 
-// arithmeticFunc returns the function that computes f from its operands: a sum, a difference (never below 0), a product or a
-// quotient. exact is false if the result was rounded down. A divisor must not be 0.
+// arithmeticFunc returns the function that computes f from its operands: a sum, a difference (never below 0), a product
+// or a quotient. exact is false if the result was rounded down. A divisor must not be 0.
 func (d *Definition) arithmeticFunc(f Field) func(of []int64) (n int64, exact bool) {
 	switch f.op() {
 	case OpSum:
@@ -169,7 +179,8 @@ func (d *Definition) arithmeticFunc(f Field) func(of []int64) (n int64, exact bo
 	return func(of []int64) (int64, bool) { return mulDiv(of[0], of[1]*up, down) }
 }
 
-// age returns the full years from born to on, or -1 before the birth. In common years a birthday on 29 February falls on the 28th.
+// age returns the full years from born to on, or -1 before the birth. In common years a birthday on 29 February
+// falls on the 28th.
 func age(born, on calendar.Date) int64 {
 	years := on.Year - born.Year
 	if on.Before(born.AddMonths(12 * years)) {
@@ -196,7 +207,8 @@ func (d *Definition) withSources(names []string) []string {
 	return names
 }
 
-// translateComputed returns a copy of c, or nil for nil, in which a template's field names are replaced by those in the district's copy.
+// translateComputed returns a copy of c, or nil for nil, in which a template's field names are replaced by those in
+// the district's copy.
 func (names counterparts) translateComputed(c *Computed) *Computed {
 	if c == nil {
 		return nil

@@ -31,8 +31,8 @@ type computedValue struct {
 	why     string // why the value is missing although its sources are filled in
 }
 
-// computeField adds the value of a computed field to r.values and r.derived, with a finding if it cannot be computed or is out of
-// bounds. A stage that changes none of the field's sources keeps the stored value.
+// computeField adds the value of a computed field to r.values and r.derived, with a finding if it cannot be computed or
+// is out of bounds. A stage that changes none of the field's sources keeps the stored value.
 func (r *formReader) computeField(ctx context.Context, f Field, form map[string]json.RawMessage) (err error) {
 	d, o := r.Definition, computedValue{n: missing}
 	anew := d.isComputedAt(f, r.who.Stage)
@@ -71,7 +71,8 @@ func (r *formReader) computeField(ctx context.Context, f Field, form map[string]
 	return nil
 }
 
-// checkComputedValue adds a finding that shows the value o, and blocks a value out of bounds. It skips a resident's count of cases.
+// checkComputedValue adds a finding that shows the value o, and blocks a value out of bounds. It skips a
+// resident's count of cases.
 func (r *formReader) checkComputedValue(f Field, o computedValue) {
 	shown := f.formatValue(o.n)
 	if f.ForStaff() && r.who.Actor.Role == procedure.Resident { // the checker allows it no bounds
@@ -81,8 +82,13 @@ func (r *formReader) checkComputedValue(f Field, o computedValue) {
 		r.addError("computed.range", f, "「%s」不能超过 %s，按所填的内容会超过", f.Title, f.formatValue(f.limit()))
 		return
 	}
-	found := procedure.Finding{Level: procedure.Fine, Code: "computed", Field: f.Name, Value: shown,
-		Message: fmt.Sprintf("「%s」是 %s%s", f.Title, shown, textIf(o.rounded, "（有零头，已经舍去）"))}
+	found := procedure.Finding{
+		Level:   procedure.Fine,
+		Code:    "computed",
+		Field:   f.Name,
+		Value:   shown,
+		Message: fmt.Sprintf("「%s」是 %s%s", f.Title, shown, textIf(o.rounded, "（有零头，已经舍去）")),
+	}
 	if f.ForStaff() && o.n > 0 {
 		found.Level = procedure.Warn
 	}
@@ -94,13 +100,20 @@ func (r *formReader) checkComputedValue(f Field, o computedValue) {
 		r.addError("computed.range", f, "「%s」须达到 %s，按所填的内容是 %s", f.Title, f.formatValue(least), shown)
 	case o.n > most && f.ForStaff():
 		r.addError("computed.range", f, "同一人已经办过或正在办理，不能再申请：「%s」是 %s", f.Title, shown)
-	case o.n > most && f.op() == OpAge && r.Definition.isUpdatedAt(f.Name, r.Definition.Stage(r.who.Stage)): // nobody can enter another
-		r.findings = append(r.findings, procedure.Finding{Level: procedure.Warn, Code: "computed.outgrown", Field: f.Name,
-			Message: fmt.Sprintf("「%s」现在是 %s，已经超过申请时的上限 %s，请核对是否还符合条件", f.Title, shown, f.formatValue(most))})
+	case o.n > most && f.op() == OpAge && r.Definition.isUpdatedAt(f.Name, r.Definition.Stage(r.who.Stage)):
+		// nobody can enter another
+		r.findings = append(r.findings, procedure.Finding{
+			Level: procedure.Warn,
+			Code:  "computed.outgrown",
+			Field: f.Name,
+			Message: fmt.Sprintf("「%s」现在是 %s，已经超过申请时的上限 %s，请核对是否还符合条件",
+				f.Title, shown, f.formatValue(most)),
+		})
 	case o.n > most:
 		r.addError("computed.range", f, "「%s」不能超过 %s，按所填的内容是 %s", f.Title, f.formatValue(most), shown)
 	case bound != missing && o.n > bound:
-		r.addError("computed.range", f, "「%s」不能多于%s，按所填的内容是 %s", f.Title, r.Definition.displayName(f.Within), shown)
+		r.addError("computed.range", f, "「%s」不能多于%s，按所填的内容是 %s",
+			f.Title, r.Definition.displayName(f.Within), shown)
 	}
 }
 
@@ -109,10 +122,12 @@ func (f Field) formatValue(n int64) string {
 	if f.Type == procedure.FieldDate {
 		return solver.DayOf(n).Long()
 	}
-	return f.formatNumber(n) + textIf(f.Unit == "", map[Op]string{OpAge: " 周岁", OpDays: " 天", OpCases: " 件"}[f.op()])
+	return f.formatNumber(n) +
+		textIf(f.Unit == "", map[Op]string{OpAge: " 周岁", OpDays: " 天", OpCases: " 件"}[f.op()])
 }
 
-// evaluate computes f from the values read so far, or gives the constant missing. A count of cases loads the person's cases.
+// evaluate computes f from the values read so far, or gives the constant missing. A count of cases loads
+// the person's cases.
 func (r *formReader) evaluate(ctx context.Context, f Field, form map[string]json.RawMessage) (computedValue, error) {
 	d, c := r.Definition, f.Computed
 	of := slicex.Map(c.Of, func(name string) int64 { return r.values.Get(name).number() })
@@ -162,8 +177,8 @@ func (r *formReader) evaluate(ctx context.Context, f Field, form map[string]json
 
 var errNoPersons = errors.New("the intake cannot look up the cases of a person")
 
-// loadCasesOf returns this procedure's cases of the person with this identity number, cached for this validation. It records the
-// number in r.persons, so that the store can detect a concurrent filing for the same person.
+// loadCasesOf returns this procedure's cases of the person with this identity number, cached for this validation. It
+// records the number in r.persons, so that the store can detect a concurrent filing for the same person.
 func (r *formReader) loadCasesOf(ctx context.Context, number string) ([]procedure.PersonCase, error) {
 	if found, known := r.cases[number]; known {
 		return found, nil
@@ -178,13 +193,16 @@ func (r *formReader) loadCasesOf(ctx context.Context, number string) ([]procedur
 	return found, err
 }
 
-// listNumbers returns, sorted, the identity number in a field and those in the tables that list its holder, such as his household.
+// listNumbers returns, sorted, the identity number in a field and those in the tables that list its holder,
+// such as his household.
 func (d *Definition) listNumbers(field string, values Values) []string {
 	numbers := []string{values.Get(field).Is}
 	for _, table := range d.Form {
 		for _, column := range table.Columns {
 			if table.Lists == field && column.Type == procedure.FieldID {
-				numbers = append(numbers, slicex.Map(values.Get(table.Name).Rows, func(row Values) string { return row.Get(column.Name).Is })...)
+				numbers = append(numbers, slicex.Map(values.Get(table.Name).Rows, func(row Values) string {
+					return row.Get(column.Name).Is
+				})...)
 			}
 		}
 	}
@@ -216,8 +234,9 @@ func appendNewCases(all, more []procedure.PersonCase) []procedure.PersonCase {
 	return all
 }
 
-// collectPersons loads the cases of each identity number that the stage writes, and returns all numbers looked up so far. The store
-// indexes every number, because a later version of the definition may count cases by it. An intake without such lookups loads none.
+// collectPersons loads the cases of each identity number that the stage writes, and returns all numbers looked up so
+// far. The store indexes every number, because a later version of the definition may count cases by it. An intake
+// without such lookups loads none.
 func (r *formReader) collectPersons(ctx context.Context) ([]procedure.PersonSeen, error) {
 	s := r.Definition.Stage(r.who.Stage)
 	for _, f := range r.Definition.Form {
@@ -232,9 +251,9 @@ func (r *formReader) collectPersons(ctx context.Context) ([]procedure.PersonSeen
 	return r.persons, nil
 }
 
-// countCases counts the same person's other cases for the field f. stored is f's previous value. If a revision keeps the person and
-// the choices, the result is at most stored, because the cases that were filed later have already counted this one. An entry that a
-// correction checks again then keeps stored, as its form does.
+// countCases counts the same person's other cases for the field f. stored is f's previous value. If a revision keeps
+// the person and the choices, the result is at most stored, because the cases that were filed later have already
+// counted this one. An entry that a correction checks again then keeps stored, as its form does.
 func (r *formReader) countCases(ctx context.Context, f Field, stored json.RawMessage) (computedValue, error) {
 	all, err := loadCasesOfAll(ctx, r.Definition.listNumbers(f.Computed.Of[0], r.values), r.loadCasesOf)
 	if err != nil {
@@ -256,25 +275,32 @@ func (r *formReader) countCases(ctx context.Context, f Field, stored json.RawMes
 	return computedValue{n: n}, nil
 }
 
-// selectCountedCases returns those of a person's cases that the field f counts: filed within its period, with the same choices,
-// and not the case with the number own.
-func (d *Definition) selectCountedCases(f Field, values Values, own string, all []procedure.PersonCase) []procedure.PersonCase {
+// selectCountedCases returns those of a person's cases that the field f counts: filed within its period, with the same
+// choices, and not the case with the number own.
+func (d *Definition) selectCountedCases(
+	f Field, values Values, own string, all []procedure.PersonCase,
+) []procedure.PersonCase {
 	filed, c := solver.DayOf(values.Get(FiledOn).number()), f.Computed
 	return slices.DeleteFunc(slices.Clone(all), func(other procedure.PersonCase) bool {
 		day := calendar.DateOf(other.Filed)
 		apart := (c.SameYear && day.Year != filed.Year) ||
-			(c.Period != nil && !(filed.Before(c.Period.toGap().addTo(day)) && day.Before(c.Period.toGap().addTo(filed))))
-		return other.Number == own || apart || !slices.ContainsFunc(other.Forms, func(form json.RawMessage) bool { return d.hasSamePersonAndChoices(f, values, form, false) })
+			(c.Period != nil &&
+				!(filed.Before(c.Period.toGap().addTo(day)) && day.Before(c.Period.toGap().addTo(filed))))
+		return other.Number == own || apart ||
+			!slices.ContainsFunc(other.Forms, func(form json.RawMessage) bool {
+				return d.hasSamePersonAndChoices(f, values, form, false)
+			})
 	})
 }
 
-// hasSamePersonAndChoices reports whether the stored form raw equals values in the fields by which f counts cases. Unless exactly
-// is set, a value that one side lacks counts as equal (an earlier version may not have asked), as does a choice no longer offered,
-// and two households need only have a member in common.
+// hasSamePersonAndChoices reports whether the stored form raw equals values in the fields by which f counts cases.
+// Unless exactly is set, a value that one side lacks counts as equal (an earlier version may not have asked), as does a
+// choice no longer offered, and two households need only have a member in common.
 func (d *Definition) hasSamePersonAndChoices(f Field, values Values, raw json.RawMessage, exactly bool) bool {
 	stored := d.parseStoredForm(raw)
 	own, others := d.listNumbers(f.Computed.Of[0], values), d.listNumbers(f.Computed.Of[0], stored)
-	overlap := len(own) == 0 || len(others) == 0 || slices.ContainsFunc(own, func(number string) bool { return slices.Contains(others, number) })
+	overlap := len(own) == 0 || len(others) == 0 ||
+		slices.ContainsFunc(own, func(number string) bool { return slices.Contains(others, number) })
 	if !overlap || (exactly && !slices.Equal(own, others)) {
 		return false
 	}
@@ -300,9 +326,11 @@ func (d *Definition) parseStoredForm(raw json.RawMessage) (values Values) {
 // CountsCases reports whether some field counts the cases of the same person.
 func (d *Definition) CountsCases() bool { return slices.ContainsFunc(d.Form, Field.ForStaff) }
 
-// CountedCases returns the same person's other cases that the computed fields of a stored form would count today. number, raw and
-// filed are the case's number, form and time of filing.
-func (p *Published) CountedCases(ctx context.Context, persons procedure.Persons, number string, raw []byte, filed time.Time) (all []procedure.PersonCase, err error) {
+// CountedCases returns the same person's other cases that the computed fields of a stored form would count today.
+// number, raw and filed are the case's number, form and time of filing.
+func (p *Published) CountedCases(
+	ctx context.Context, persons procedure.Persons, number string, raw []byte, filed time.Time,
+) (all []procedure.PersonCase, err error) {
 	d := p.Definition
 	values := append(d.parseStoredForm(raw), Value{Name: FiledOn, Is: calendar.DateOf(filed).String()})
 	load := func(ctx context.Context, card string) ([]procedure.PersonCase, error) {

@@ -75,17 +75,39 @@ func cardOf(year, month, day int) string {
 func TestEveryOperation(t *testing.T) {
 	t.Parallel()
 	for field, forms := range map[string]map[string]string{
-		"type: money, computed: {op: sum, of: [pay, cost]}":        {`{"pay":100,"cost":1}`: "是 1.01 元", `{"cost":1}`: "是 0.01 元", `{}`: "是 0.00 元"},
-		"type: money, computed: {op: difference, of: [pay, cost]}": {`{"pay":100,"cost":1}`: "是 0.99 元", `{"pay":1,"cost":2}`: "是 0.00 元", `{"pay":1}`: ""},
-		"type: money, computed: {op: product, of: [pay, area]}": {`{"pay":333,"area":150}`: "是 4.99 元（有零头，已经舍去）",
-			`{"pay":10000000000000,"area":100000000000}`: "不能超过 100,000,000,000.00 元，按所填的内容会超过", `{"pay":-1,"area":1}`: ""},
-		"type: money, computed: {op: quotient, of: [pay, area]}":                 {`{"pay":1000,"area":250}`: "是 4.00 元", `{"pay":1,"area":0}`: "「面积」是 0"},
+		"type: money, computed: {op: sum, of: [pay, cost]}": {
+			`{"pay":100,"cost":1}`: "是 1.01 元",
+			`{"cost":1}`:           "是 0.01 元",
+			`{}`:                   "是 0.00 元",
+		},
+		"type: money, computed: {op: difference, of: [pay, cost]}": {
+			`{"pay":100,"cost":1}`: "是 0.99 元",
+			`{"pay":1,"cost":2}`:   "是 0.00 元",
+			`{"pay":1}`:            "",
+		},
+		"type: money, computed: {op: product, of: [pay, area]}": {
+			`{"pay":333,"area":150}`:                     "是 4.99 元（有零头，已经舍去）",
+			`{"pay":10000000000000,"area":100000000000}`: "不能超过 100,000,000,000.00 元，按所填的内容会超过",
+			`{"pay":-1,"area":1}`:                        "",
+		},
+		"type: money, computed: {op: quotient, of: [pay, area]}": {
+			`{"pay":1000,"area":250}`: "是 4.00 元",
+			`{"pay":1,"area":0}`:      "「面积」是 0",
+		},
 		"type: number, places: 1, computed: {op: quotient, of: [pay, cost]}":     {`{"pay":200,"cost":300}`: "是 0.6（有零头，已经舍去）"},
 		"type: money, optional: true, computed: {op: quotient, of: [pay, area]}": {`{"pay":1,"area":0}`: ""},
-		"type: date, computed: {op: after, of: [day], period: {n: １, unit: 年}}":  {`{"day":"2028-02-29"}`: "是 2029年2月28日（周三）", `{"day":"2028-02-30"}`: ""},
-		"type: number, computed: {op: age, of: [day]}":                           {`{"day":"2026-11-20"}`: "是 0 周岁", `{"day":"2026-11-21"}`: "晚于发起当天"},
-		`type: money, computed: {op: 分档, bands: [{when: [{of: cause, is: [火灾]}], value: "200,000"}]}`: {`{"cause":"火灾"}`: "是 2,000.00 元",
-			`{"cause":"重病"}`: "不符合任何一档的条件"},
+		"type: date, computed: {op: after, of: [day], period: {n: １, unit: 年}}": {
+			`{"day":"2028-02-29"}`: "是 2029年2月28日（周三）",
+			`{"day":"2028-02-30"}`: "",
+		},
+		"type: number, computed: {op: age, of: [day]}": {
+			`{"day":"2026-11-20"}`: "是 0 周岁",
+			`{"day":"2026-11-21"}`: "晚于发起当天",
+		},
+		`type: money, computed: {op: 分档, bands: [{when: [{of: cause, is: [火灾]}], value: "200,000"}]}`: {
+			`{"cause":"火灾"}`: "是 2,000.00 元",
+			`{"cause":"重病"}`: "不符合任何一档的条件",
+		},
 	} {
 		in := computingX(t, field).Intake(district{})
 		for form, want := range forms {
@@ -99,7 +121,9 @@ func TestEveryOperation(t *testing.T) {
 
 func TestABandInYuanIsRefusedWithItsValueInFen(t *testing.T) {
 	t.Parallel()
-	_, err := Read([]byte(fmt.Sprintf(subsidy, "  - {name: x, title: 结果, type: money, computed: {op: bands, bands: [{value: 200.00}]}}")))
+	_, err := Read([]byte(
+		fmt.Sprintf(subsidy, "  - {name: x, title: 结果, type: money, computed: {op: bands, bands: [{value: 200.00}]}}"),
+	))
 	require.ErrorContains(t, err, "20000")
 }
 
@@ -116,7 +140,8 @@ func TestAnAgeRisesAtMidnightInChina(t *testing.T) {
 	require.Contains(t, age(cardOf(1948, 2, 29), "2027-02-27 04:00:00", procedure.Filer{}), "78 周岁")
 	require.Contains(t, age(cardOf(1948, 2, 29), "2027-02-28 04:00:00", procedure.Filer{}), "79 周岁")
 	require.Contains(t, age(cardOf(1948, 2, 29), "2028-02-28 04:00:00", procedure.Filer{}), "79 周岁")
-	require.Contains(t, age(cardOf(1946, 11, 21), "2026-12-01 04:00:00", procedure.Filer{Stage: "mend", Filed: friday}), "79 周岁", "a correction keeps the day")
+	require.Contains(t, age(cardOf(1946, 11, 21), "2026-12-01 04:00:00", procedure.Filer{Stage: "mend", Filed: friday}),
+		"79 周岁", "a correction keeps the day")
 }
 
 // earlierCases is a district in which everybody has the same cases.
@@ -143,26 +168,42 @@ func TestCasesAreCountedByPersonCauseAndTime(t *testing.T) {
 		{friday, form(card, "火灾")},
 		{friday, form(cardOf(1950, 1, 2), "重病")}, // the number was corrected since
 	} {
-		reads.cases = append(reads.cases, procedure.PersonCase{Number: fmt.Sprint(i), Filed: c.filed, Forms: []json.RawMessage{[]byte(c.form)}})
+		reads.cases = append(reads.cases, procedure.PersonCase{
+			Number: fmt.Sprint(i),
+			Filed:  c.filed,
+			Forms:  []json.RawMessage{[]byte(c.form)},
+		})
 	}
 	for how, want := range map[string]string{
-		"of: [card]": "4 件", "of: [card, cause]": "3 件", "of: [card, cause], same_year: 是": "1 件", "of: [card, cause], period: {n: 1, unit: year}": "2 件",
+		"of: [card]":                                    "4 件",
+		"of: [card, cause]":                             "3 件",
+		"of: [card, cause], same_year: 是":               "1 件",
+		"of: [card, cause], period: {n: 1, unit: year}": "2 件",
 	} {
 		in := computingX(t, "type: number, computed: {op: cases, "+how+"}").Intake(reads)
 		require.Contains(t, told(t, in, form(card, "重病"), procedure.Filer{}, friday), want, how)
-		require.Empty(t, told(t, in, form(card, "重病"), procedure.Filer{Actor: procedure.ResidentOf("0101")}, friday), "a resident is not told")
+		require.Empty(t, told(t, in, form(card, "重病"), procedure.Filer{Actor: procedure.ResidentOf("0101")}, friday),
+			"a resident is not told")
 	}
 }
 
 func TestAHouseholdIsCountedByEachOfItsMembers(t *testing.T) {
 	t.Parallel()
 	form := func(applicant, member int) []byte {
-		return fmt.Appendf(nil, `{"card":%q,"household":[{"card":%[1]q},{"card":%q}]}`, cardOf(1950, 1, applicant), cardOf(1950, 1, member))
+		return fmt.Appendf(nil, `{"card":%q,"household":[{"card":%[1]q},{"card":%q}]}`,
+			cardOf(1950, 1, applicant), cardOf(1950, 1, member))
 	}
 	p, err := Publish(Template("subsistence").Text(), "XW", "xw-own", 1)
 	require.NoError(t, err)
-	reads := earlierCases{cases: []procedure.PersonCase{{Number: "1", Filed: friday, Forms: []json.RawMessage{form(1, 2)}}}}
-	for filed, want := range map[string]int{string(form(2, 3)): 1, string(form(3, 2)): 1, string(form(2, 1)): 1, string(form(3, 4)): 0} {
+	reads := earlierCases{
+		cases: []procedure.PersonCase{{Number: "1", Filed: friday, Forms: []json.RawMessage{form(1, 2)}}},
+	}
+	for filed, want := range map[string]int{
+		string(form(2, 3)): 1,
+		string(form(3, 2)): 1,
+		string(form(2, 1)): 1,
+		string(form(3, 4)): 0,
+	} {
 		counted, err := p.CountedCases(t.Context(), reads, "2", []byte(filed), friday)
 		require.NoError(t, err)
 		require.Len(t, counted, want, filed)
@@ -178,13 +219,15 @@ func TestACorrectionThatChangesAComputedSumGoesBackToWhoAgreedToIt(t *testing.T)
 	p, err := Publish(d.Text(), "XW", "xw-own", 1)
 	require.NoError(t, err)
 	stored := `{"area":%d,"rate":100,"x":100}`
-	require.Contains(t, told(t, p.Intake(district{}), fmt.Sprintf(stored, 300), procedure.Filer{Stage: "mend"}, friday), "3.00 元")
+	require.Contains(t,
+		told(t, p.Intake(district{}), fmt.Sprintf(stored, 300), procedure.Filer{Stage: "mend"}, friday), "3.00 元")
 
 	resumesAt := func(corrected int64) string {
 		sum := func(fen int64) Values { return Values{d.Field("x").valueOfNumber(fen)} }
 		w, _ := d.Advance(Walk{}, d.Order, Result{Answer: procedure.Agree}, nil, Change{Form: sum(100), Filled: true})
 		w, _ = d.Advance(w, d.Order, Result{Answer: procedure.Supplement}, sum(100), Change{Form: sum(100)})
-		w, _ = d.Advance(w, d.Order, Result{Answer: procedure.Submit}, sum(100), Change{Form: sum(corrected), Filled: true})
+		w, _ = d.Advance(w, d.Order, Result{Answer: procedure.Submit}, sum(100),
+			Change{Form: sum(corrected), Filled: true})
 		return d.Order[w.At].Name
 	}
 	require.Equal(t, "decide", resumesAt(100))

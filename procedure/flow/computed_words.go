@@ -10,8 +10,18 @@ import (
 
 // Title returns the Chinese word for an operation, which a file may use in place of its code.
 func (o Op) Title() string {
-	return map[Op]string{OpSum: "合计", OpCount: "行数", OpDifference: "相减", OpProduct: "相乘", OpQuotient: "相除", OpAge: "周岁", OpAfter: "之后",
-		OpDays: "天数", OpBands: "分档", OpCases: "件数"}[o]
+	return map[Op]string{
+		OpSum:        "合计",
+		OpCount:      "行数",
+		OpDifference: "相减",
+		OpProduct:    "相乘",
+		OpQuotient:   "相除",
+		OpAge:        "周岁",
+		OpAfter:      "之后",
+		OpDays:       "天数",
+		OpBands:      "分档",
+		OpCases:      "件数",
+	}[o]
 }
 
 // describeComputed says how a field is computed, or returns "" if a user fills it in.
@@ -52,7 +62,8 @@ func (d *Definition) describeComputed(f Field) string {
 	case OpAfter:
 		return of(0) + "之后满 " + cmp.Or(c.Period, &Period{}).Length().String() + "的那一天"
 	case OpCases:
-		words := "同一" + of(0) + textIf(d.isListedInTable(c.Of), "（连同表里同户的人）") + "在全区在办和已办成的其他办件" + textIf(d.recordsPayment(), "（付过款的，怎样结束都算）")
+		words := "同一" + of(0) + textIf(d.isListedInTable(c.Of), "（连同表里同户的人）") +
+			"在全区在办和已办成的其他办件" + textIf(d.recordsPayment(), "（付过款的，怎样结束都算）")
 		if len(c.Of) > 1 {
 			words += "，只算" + joinWords(c.Of[1:], d.fieldDisplayName) + "相同的"
 		}
@@ -63,7 +74,8 @@ func (d *Definition) describeComputed(f Field) string {
 	}
 	var bands []string
 	for _, b := range c.Bands {
-		lead := cmp.Or(textIf(len(b.When) > 0, d.describeTests(b.When)+"的"), textIf(len(c.Bands) > 1, "其他"), "固定为")
+		lead := cmp.Or(textIf(len(b.When) > 0, d.describeTests(b.When)+"的"),
+			textIf(len(c.Bands) > 1, "其他"), "固定为")
 		bands = append(bands, lead+" "+f.formatValue(b.Value))
 	}
 	return strings.Join(bands, "；否则，")
@@ -77,15 +89,19 @@ func (d *Definition) summedColumn(c *Computed) *Field {
 	return d.Field(c.Of[0]).Column(c.Column)
 }
 
-// mayRound reports whether computing f can drop a remainder: it is a quotient, or a product with fewer places than its factors.
+// mayRound reports whether computing f can drop a remainder: it is a quotient, or a product with fewer places
+// than its factors.
 func (d *Definition) mayRound(f Field) bool {
 	places := slicex.Sum(f.sources(), func(name string) int { return cmp.Or(d.Field(name), &Field{}).decimals() })
 	return f.op() == OpQuotient || (f.op() == OpProduct && places > f.decimals())
 }
 
-// addComputedHints sets the layout hints "computed" (each computed field's description) and "counts" (CountsCases), if a field is computed.
+// addComputedHints sets the layout hints "computed" (each computed field's description) and "counts" (CountsCases), if
+// a field is computed.
 func (d *Definition) addComputedHints(hints map[string]any) {
-	how := slicex.Index(d.computedFields(), func(name string) (string, string) { return name, d.describeComputed(*d.Field(name)) })
+	how := slicex.Index(d.computedFields(), func(name string) (string, string) {
+		return name, d.describeComputed(*d.Field(name))
+	})
 	if len(how) > 0 {
 		hints["computed"], hints["counts"] = how, d.CountsCases()
 	}

@@ -9,8 +9,8 @@ import (
 	"gongzhi/procedure/flow/solver"
 )
 
-// FiledOn names the value that holds the day of filing. The intake adds it to the facts, so the workflow reads no clock for a test.
-// No field can have this name.
+// FiledOn names the value that holds the day of filing. The intake adds it to the facts, so the workflow reads no clock
+// for a test. No field can have this name.
 const FiledOn = "@filed"
 
 // Gap is the least distance between two days. A month from 31 January ends on the last day of February.
@@ -118,15 +118,19 @@ func (d *Definition) allTests() []Test {
 	return all
 }
 
-// determines reports whether the result of a test is certain when only the values of the names for which known is true are given.
+// determines reports whether the result of a test is certain when only the values of the names for which known
+// is true are given.
 func (vs Values) determines(t Test, known func(name string) bool) bool {
 	readable := func(t Test) bool {
 		return !slices.ContainsFunc(namesIn(t), func(name string) bool { return name != FiledOn && !known(name) })
 	}
-	return readable(t) || slices.ContainsFunc(flattenTests([]Test{t}), func(one Test) bool { return readable(one) && vs.Hold([]Test{one}) })
+	return readable(t) || slices.ContainsFunc(flattenTests([]Test{t}), func(one Test) bool {
+		return readable(one) && vs.Hold([]Test{one})
+	})
 }
 
-// checkTests adds a flaw for each condition that is malformed, reads an unknown field or line, or does not fit that field's type or values.
+// checkTests adds a flaw for each condition that is malformed, reads an unknown field or line, or does not fit that
+// field's type or values.
 func (c *checker) checkTests(all []Test) {
 	for _, t := range all {
 		if slices.ContainsFunc(t.Or, func(o Test) bool { return len(o.Or) > 0 }) {
@@ -157,7 +161,9 @@ func (c *checker) checkComparison(t Test) {
 	switch {
 	case f == nil && (l == nil || (l.Ask == nil && l.Open == nil)):
 		c.addFlaw("when.value", "条件用到的栏目或环节不存在")
-	case countTrue(len(t.Is) > 0, t.AtLeast != nil, t.MoreThan != nil, t.Share != nil, t.Before != nil, t.After != nil) != 1:
+	case countTrue(
+		len(t.Is) > 0, t.AtLeast != nil, t.MoreThan != nil, t.Share != nil, t.Before != nil, t.After != nil,
+	) != 1:
 		c.addFlaw("when.value", "请写明对%s的条件", c.d.displayName(t.Of))
 	case gap != nil:
 		c.checkDateComparison(t, gap)
@@ -168,7 +174,8 @@ func (c *checker) checkComparison(t Test) {
 	case t.Share != nil && !c.isValidShare(t, f):
 		c.addFlaw("when.value", "比例的分子和分母是 1 至 1000，并且以表里排在前面的同类栏目为基数")
 	case t.Share != nil && !c.d.hasSamePlaces(*f, t.Share.Of):
-		c.addFlaw("when.value", "%s和%s的小数位数须一样，才能算比例", c.d.displayName(t.Of), c.d.displayName(t.Share.Of))
+		c.addFlaw("when.value", "%s和%s的小数位数须一样，才能算比例",
+			c.d.displayName(t.Of), c.d.displayName(t.Share.Of))
 	}
 }
 
@@ -184,7 +191,8 @@ func (c *checker) checkDateComparison(t Test, gap *Gap) {
 	}
 }
 
-// isValidShare reports whether the share that t asks of the field f has terms from 1 to 1000, and an earlier field or a figure as its base.
+// isValidShare reports whether the share that t asks of the field f has terms from 1 to 1000, and an earlier field or a
+// figure as its base.
 func (c *checker) isValidShare(t Test, f *Field) bool {
 	s := t.Share
 	termsFit := s.Num >= 1 && s.Num <= 1000 && s.Den >= 1 && s.Den <= 1000
@@ -211,7 +219,8 @@ func (d *Definition) describeWithAlternatives(t Test, alone bool) string {
 	return words
 }
 
-// describeThreshold describes a test against a constant. An amount one fen above whole yuan reads as «more than» those yuan.
+// describeThreshold describes a test against a constant. An amount one fen above whole yuan reads as «more
+// than» those yuan.
 func describeThreshold(t Test, f Field) string {
 	n, _ := t.threshold()
 	exceeds := t.MoreThan != nil || (f.Type == procedure.FieldMoney && n%100 == 1)
@@ -272,11 +281,16 @@ func (d *Definition) emptyFieldTexts(form Values) (all Values) {
 	return all
 }
 
-// requiredNames returns the names that must have a value when l is reached. For a checkbox or optional field that a text only quotes,
-// it returns instead the stage that asks for the field, if any: the field may be empty, but that stage must have been answered.
+// requiredNames returns the names that must have a value when l is reached. For a checkbox or optional field that a
+// text only quotes, it returns instead the stage that asks for the field, if any: the field may be empty, but that
+// stage must have been answered.
 func (d *Definition) requiredNames(l Line) (names []string) {
 	for _, name := range append(l.neededNames(), d.documentRequirements(l)...) {
-		shown := l.Show != nil || l.Issue != nil || l.End != nil || l.Phase != "" || (l.Copy != nil && l.Copy.Who.At != name)
+		shown := l.Show != nil ||
+			l.Issue != nil ||
+			l.End != nil ||
+			l.Phase != "" ||
+			(l.Copy != nil && l.Copy.Who.At != name)
 		switch f := d.Field(name); {
 		case f == nil || !shown || f.emptyText() == "" || d.isTotal(*f, l.Name):
 			names = append(names, name)

@@ -25,9 +25,14 @@ func or(t Test, alternatives ...Test) Test {
 var urgent = Test{Of: "urgent", Is: []string{Yes}}
 
 func allowance() *Definition {
-	return withFields(Field{Name: "born", Type: procedure.FieldDate}, Field{Name: "from", Type: procedure.FieldDate, Ahead: &Period{N: 3, Unit: calendar.Day}},
-		Field{Name: "to", Type: procedure.FieldDate, Within: "from", At: "review"}, Field{Name: "sum", Type: procedure.FieldMoney},
-		Field{Name: "urgent", Type: procedure.FieldYes}, Field{Name: "note", Type: procedure.FieldText, Optional: true})
+	return withFields(
+		Field{Name: "born", Type: procedure.FieldDate},
+		Field{Name: "from", Type: procedure.FieldDate, Ahead: &Period{N: 3, Unit: calendar.Day}},
+		Field{Name: "to", Type: procedure.FieldDate, Within: "from", At: "review"},
+		Field{Name: "sum", Type: procedure.FieldMoney},
+		Field{Name: "urgent", Type: procedure.FieldYes},
+		Field{Name: "note", Type: procedure.FieldText, Optional: true},
+	)
 }
 
 func TestNewConditionsHoldAndRead(t *testing.T) {
@@ -136,9 +141,18 @@ func TestBranchesMayMeetWithDifferentClocks(t *testing.T) {
 	t.Parallel()
 	d := allowance()
 	d.Clocks = []Clock{{Name: "total", Title: "全程", Within: []Period{{N: 9, Unit: calendar.Day}}, Basis: own}}
-	d.insert("done", Line{Name: "start", Clock: &Act{Do: Start, Clock: "total"}}, Line{Name: "stop", When: []Test{urgent}, Clock: &Act{Do: Stop, Clock: "total"}}, ask("meet"))
+	d.insert("done", Line{Name: "start", Clock: &Act{Do: Start, Clock: "total"}}, Line{
+		Name:  "stop",
+		When:  []Test{urgent},
+		Clock: &Act{Do: Stop, Clock: "total"},
+	}, ask("meet"))
 	require.Empty(t, Check(d).Flaws)
-	d.Stage("meet").Answers = append(d.Stage("meet").Answers, Answer{Answer: "again", Label: "重办", Then: "meet", Clocks: []Act{{Do: Stop, Clock: "total"}}})
+	d.Stage("meet").Answers = append(d.Stage("meet").Answers, Answer{
+		Answer: "again",
+		Label:  "重办",
+		Then:   "meet",
+		Clocks: []Act{{Do: Stop, Clock: "total"}},
+	})
 	require.Equal(t, []string{"clock.lost meet"}, codes(Check(d).Flaws))
 }
 
@@ -149,7 +163,8 @@ func TestSixTicksWithCorrectionsAreProven(t *testing.T) {
 	d.Order = slices.Insert(d.Order, 0, correct)
 	for _, c := range "abcdef" {
 		d.Form = append(d.Form, Field{Name: string(c), Title: string(c), Type: procedure.FieldYes})
-		d.askIf("if_"+string(c), Test{Of: string(c), Is: []string{Yes}}).Stage("if_" + string(c)).Back = []string{"correct"}
+		d.askIf("if_"+string(c), Test{Of: string(c), Is: []string{Yes}}).
+			Stage("if_" + string(c)).Back = []string{"correct"}
 	}
 	require.Empty(t, Check(d).Flaws)
 }
@@ -179,6 +194,9 @@ func TestAFigureThatTheLawPublishesStaysRequired(t *testing.T) {
 func TestAPeriodMayBeInDaysOrWorkingDaysByCase(t *testing.T) {
 	t.Parallel()
 	d := allowance()
-	d.Stage("review").Within = []Period{{N: 3, Unit: calendar.Day, When: []Test{urgent}}, {N: 10, Unit: calendar.Workday}}
+	d.Stage("review").Within = []Period{
+		{N: 3, Unit: calendar.Day, When: []Test{urgent}},
+		{N: 10, Unit: calendar.Workday},
+	}
 	require.Empty(t, Check(d).Flaws)
 }

@@ -36,8 +36,14 @@ func TestOnlyClientsAreToldWhichAnswerConsents(t *testing.T) {
 		require.Equal(t, c.consents, saysConsents(p.ForClients()), c.answer.Label)
 		require.False(t, saysConsents(p), "tasks and events store these options")
 	}
-	for code, consents := range map[procedure.Answer]bool{procedure.Agree: true, procedure.AgreeIf: false, procedure.Object: false} {
-		builtIn := procedure.Procedure{Stages: []procedure.Stage{{Name: "review", Options: []procedure.Option{{Answer: code}}}}}
+	for code, consents := range map[procedure.Answer]bool{
+		procedure.Agree:   true,
+		procedure.AgreeIf: false,
+		procedure.Object:  false,
+	} {
+		builtIn := procedure.Procedure{
+			Stages: []procedure.Stage{{Name: "review", Options: []procedure.Option{{Answer: code}}}},
+		}
 		require.Equal(t, consents, saysConsents(builtIn.ForClients()), code)
 	}
 }

@@ -10,18 +10,20 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// A definition declares nothing about corrections (更正). The server reads the form with the slip and without it, and compares what
-// the lines make of the two: correction_trace.go the path, correction_papers.go the notices and letters, and
-// correction_copies.go the copies.
+// A definition declares nothing about corrections (更正). The server reads the form with the slip and without it, and
+// compares what the lines make of the two: correction_trace.go the path, correction_papers.go the notices and letters,
+// and correction_copies.go the copies.
 
 // correctionRules returns the rules for correcting the cases of this version.
 func (i intake) correctionRules() procedure.CorrectionRules {
 	rules := procedure.CorrectionRules{Trace: i.traceCorrection}
 	for _, f := range i.Definition.formMembers() {
 		isOther := func(column Field) bool {
-			return column.Type != procedure.FieldPhone && column.Name != procedure.UnitColumn && column.Name != procedure.PeriodColumn
+			return column.Type != procedure.FieldPhone && column.Name != procedure.UnitColumn &&
+				column.Name != procedure.PeriodColumn
 		}
-		if f.Type == procedure.FieldPhone || (f.Type == procedure.FieldRows && !slices.ContainsFunc(f.Columns, isOther)) {
+		if f.Type == procedure.FieldPhone ||
+			(f.Type == procedure.FieldRows && !slices.ContainsFunc(f.Columns, isOther)) {
 			rules.Clerical = append(rules.Clerical, f.Name)
 		}
 		if f.Shared != "" {
@@ -34,20 +36,22 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 	return rules
 }
 
-// finalConsent returns the point of no return of a checkbox with which an applicant shares a private field. It is never ticked by
-// a correction.
+// finalConsent returns the point of no return of a checkbox with which an applicant shares a private field. It is never
+// ticked by a correction.
 func finalConsent(checkbox string) procedure.Final {
 	isTicked := func(p procedure.Progress) bool {
 		return slices.Contains(procedure.NewPatch(nil, p.Corrected).Members(), checkbox)
 	}
 	return procedure.Final{
 		Trigger: procedure.Trigger{Fields: []string{checkbox}, Once: isTicked},
-		Why:     "本人当时没有表示同意", Basis: procedure.Basis{Text: "本平台设定：同意只能由本人作出", Tag: "D"},
+		Why:     "本人当时没有表示同意",
+		Basis:   procedure.Basis{Text: "本平台设定：同意只能由本人作出", Tag: "D"},
 		Instead: "需要这些信息的，请能查看的岗位联系本人，由本人告知",
 	}
 }
 
-// listedPersonPaths returns the paths of the name and the identity number of the person whom a table lists: in the form, and in its rows.
+// listedPersonPaths returns the paths of the name and the identity number of the person whom a table lists: in the
+// form, and in its rows.
 func (d *Definition) listedPersonPaths(table Field) []string {
 	paths := withNameField(d.Form, table.Lists)
 	for _, column := range table.Columns {
@@ -59,7 +63,8 @@ func (d *Definition) listedPersonPaths(table Field) []string {
 	return paths
 }
 
-// withNameField returns the field of an identity number, and that of its holder's name: the nearest text field before it, if any.
+// withNameField returns the field of an identity number, and that of its holder's name: the nearest text field
+// before it, if any.
 func withNameField(fields []Field, number string) []string {
 	at := slices.IndexFunc(fields, func(f Field) bool { return f.Name == number })
 	for _, f := range slices.Backward(fields[:max(at, 0)]) {
@@ -70,8 +75,8 @@ func withNameField(fields []Field, number string) []string {
 	return []string{number}
 }
 
-// checkedFields returns what a stage checks that consents but cannot refuse: the money fields, the tables that have any, and the
-// possible payees. It returns nil for any other stage, which reviews every field or none: see
+// checkedFields returns what a stage checks that consents but cannot refuse: the money fields, the tables that have
+// any, and the possible payees. It returns nil for any other stage, which reviews every field or none: see
 // procedure.Stage.IsReviewOf.
 func (d *Definition) checkedFields(stage string, options []procedure.Option) (names []string) {
 	s := d.Stage(stage)
@@ -111,8 +116,11 @@ func (i intake) traceCorrection(ctx context.Context, in procedure.Comparison) (s
 	if tr.was, tr.is, err = tr.readBoth(ctx, in.Last.Seq+1); err != nil {
 		return s, err
 	}
-	if !slices.EqualFunc(tr.was.sets, tr.is.sets, func(a, b storedSet) bool { return a.stage == b.stage && a.set == b.set }) {
-		return s, procedure.Conflictf("correction.not_entered", "各单位、各期填写的内容只能更正其中的值，不能增删一行，也不能改它属于哪个单位、哪一期。")
+	if !slices.EqualFunc(tr.was.sets, tr.is.sets, func(a, b storedSet) bool {
+		return a.stage == b.stage && a.set == b.set
+	}) {
+		return s, procedure.Conflictf("correction.not_entered",
+			"各单位、各期填写的内容只能更正其中的值，不能增删一行，也不能改它属于哪个单位、哪一期。")
 	}
 	if err := tr.compareRouting(ctx); err != nil {
 		return s, err
@@ -146,8 +154,8 @@ func (i intake) traceCorrection(ctx context.Context, in procedure.Comparison) (s
 	return s, nil
 }
 
-// readFormsAtApproval sets tr.was and tr.is to the forms with which the execution began, if fields may have been updated since. The lines
-// before it have read those.
+// readFormsAtApproval sets tr.was and tr.is to the forms with which the execution began, if fields may have been
+// updated since. The lines before it have read those.
 func (tr *tracer) readFormsAtApproval(ctx context.Context) (err error) {
 	tr.latest = [2]storedForm{tr.was, tr.is}
 	i := slices.IndexFunc(tr.Was, func(e procedure.Event) bool { return e.Type == procedure.CasePhased })
@@ -157,14 +165,16 @@ func (tr *tracer) readFormsAtApproval(ctx context.Context) (err error) {
 	return err
 }
 
-// describeLapse returns a warning if the correction moves the start or changes the period of a clock that ends the case, or "".
+// describeLapse returns a warning if the correction moves the start or changes the period of a clock that
+// ends the case, or "".
 func (tr *tracer) describeLapse() string {
 	was, is := tr.was.values, tr.is.values
 	for _, clock := range tr.Definition.Clocks {
 		if clock.Lapses == "" || tr.Closing != nil {
 			continue
 		}
-		if differIn(was, is, clock.From) || differIn(was, is, clock.Until) || was.Period(clock.Within).Length() != is.Period(clock.Within).Length() {
+		if differIn(was, is, clock.From) || differIn(was, is, clock.Until) ||
+			was.Period(clock.Within).Length() != is.Period(clock.Within).Length() {
 			return "「" + clock.Title + "」要重新计算；算下来已经超期的，办件随即失效"
 		}
 	}
@@ -217,7 +227,10 @@ func (tr *tracer) readStored(ctx context.Context, raw json.RawMessage) (out stor
 			if err != nil {
 				return out, err
 			}
-			set := procedure.Set{Unit: values.Get(procedure.UnitColumn).Is, Period: values.Get(procedure.PeriodColumn).Is}
+			set := procedure.Set{
+				Unit:   values.Get(procedure.UnitColumn).Is,
+				Period: values.Get(procedure.PeriodColumn).Is,
+			}
 			out.sets = append(out.sets, storedSet{stage: table.At, set: set, values: values})
 		}
 	}
@@ -239,8 +252,8 @@ func (tr *tracer) readValues(ctx context.Context, fields []Field, object map[str
 	return r.values, nil
 }
 
-// valuesAt returns the values that a line reads for one unit and period, with the totals of the lists that lie before it. known has
-// the unit, the period and the answers.
+// valuesAt returns the values that a line reads for one unit and period, with the totals of the lists that lie before
+// it. known has the unit, the period and the answers.
 func (d *Definition) valuesAt(form storedForm, line string, known Values) Values {
 	values, here := slices.Clone(form.values), d.SetAt(line, known)
 	for _, f := range d.Form {
@@ -266,7 +279,8 @@ func (d *Definition) valuesAt(form storedForm, line string, known Values) Values
 	return slices.Concat(values, d.emptyFieldTexts(values)).With(known...)
 }
 
-// listsUnit reports whether a form still has the unit for which a stage has entered values. It is true for a stage outside an `each`.
+// listsUnit reports whether a form still has the unit for which a stage has entered values. It is true for a stage
+// outside an `each`.
 func (d *Definition) listsUnit(form Values, stage, unit string) bool {
 	of := d.unitsField(stage)
 	return of == "" || slices.Contains(unitsOf(form.Get(of)), unit)
@@ -340,7 +354,8 @@ func (tr *tracer) correctedLanes() (lanes []procedure.LaneFacts) {
 	return lanes
 }
 
-// answersBefore returns the last answer of each stage and linked case before an event, with the assignees that they name.
+// answersBefore returns the last answer of each stage and linked case before an event, with the
+// assignees that they name.
 func (tr *tracer) answersBefore(seq int64) (known Values) {
 	learn := func(name string, r Result) {
 		if l := tr.Definition.Line(name); l != nil {

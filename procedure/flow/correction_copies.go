@@ -7,7 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// A copy (抄送) that quotes a corrected value is sent again. Its event names no line, so it is found by its words and its recipient.
+// A copy (抄送) that quotes a corrected value is sent again. Its event names no line, so it is found by its words
+// and its recipient.
 
 // requotedCopy is a line on the path whose copy reads differently without the slip.
 type requotedCopy struct {
@@ -41,7 +42,8 @@ func (tr *tracer) traceCopy(l Line, was, is Values, s *stretch) {
 // isFor reports whether the corrected line addresses a holder.
 func (q requotedCopy) isFor(to procedure.Holder) bool {
 	role := q.line.Copy.Who.Role
-	return (role == "" || role == to.Role || to.Role == procedure.HeadAt(role.Level())) && (q.units == nil || slices.Contains(q.units, to.Unit))
+	return (role == "" || role == to.Role || to.Role == procedure.HeadAt(role.Level())) &&
+		(q.units == nil || slices.Contains(q.units, to.Unit))
 }
 
 // redraftCopies returns one correction for each recipient of a requoted copy, unless its line is carried out again.

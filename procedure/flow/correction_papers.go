@@ -43,15 +43,17 @@ func (tr *tracer) redraftNotices(ctx context.Context) (all []procedure.Redrafted
 	return all, nil
 }
 
-// isReplaced reports whether the line of the notice n has published it again. A line that runs for each unit or period replaces nothing.
+// isReplaced reports whether the line of the notice n has published it again. A line that runs for each unit or period
+// replaces nothing.
 func (tr *tracer) isReplaced(n procedure.PostedNotice) bool {
 	repeats := func(outer enclosingList) bool { return outer.line.Each != nil || outer.line.Every != nil }
 	isLater := func(o procedure.PostedNotice) bool { return o.What == n.What && o.Seq > n.Seq && o.Actor.IsSystem() }
-	return !slices.ContainsFunc(tr.Definition.enclosingLists(n.What), repeats) && slices.ContainsFunc(tr.Notices, isLater)
+	return !slices.ContainsFunc(tr.Definition.enclosingLists(n.What), repeats) &&
+		slices.ContainsFunc(tr.Notices, isLater)
 }
 
-// findLaneOf returns the answers before the notice n, with the unit and the period for which it was published. Its event names
-// neither, so they are those with which write comes closest to its text.
+// findLaneOf returns the answers before the notice n, with the unit and the period for which it was published. Its
+// event names neither, so they are those with which write comes closest to its text.
 func (tr *tracer) findLaneOf(n procedure.PostedNotice, form Values, write func(known Values) string) Values {
 	candidates := []Values{tr.answersBefore(n.Seq)}
 	for _, outer := range tr.Definition.enclosingLists(n.What) {
@@ -61,7 +63,8 @@ func (tr *tracer) findLaneOf(n procedure.PostedNotice, form Values, write func(k
 		case l.Each != nil:
 			choices = slicex.Map(form.Get(l.Each.Of).Holders, UnitValue)
 		case l.Every != nil:
-			for period := l.Every.Times; period > 0; period-- { // a form has no rows of later periods, so the latest that fits is right
+			// a form has no rows of later periods, so the latest that fits is right
+			for period := l.Every.Times; period > 0; period-- {
 				choices = append(choices, Value{Name: Round, Is: strconv.Itoa(period)})
 			}
 		}
@@ -116,7 +119,8 @@ func (tr *tracer) lettersInForce() (all []procedure.IssuedLetter) {
 	var seen []string
 	for _, e := range slices.Backward(tr.Was) {
 		var letter procedure.IssuedLetter
-		if e.Type != procedure.LetterIssued || json.Unmarshal(e.Data, &letter) != nil || slices.Contains(seen, letter.Line+" "+letter.Subject) {
+		if e.Type != procedure.LetterIssued || json.Unmarshal(e.Data, &letter) != nil ||
+			slices.Contains(seen, letter.Line+" "+letter.Subject) {
 			continue
 		}
 		seen = append(seen, letter.Line+" "+letter.Subject)
@@ -145,7 +149,8 @@ func (tr *tracer) correctLetter(letter *procedure.IssuedLetter, wasForm, isForm 
 		case tr.isCorrectedOpinion(name, letter.First): // its reader takes these from the events
 			corrected = true
 		case f == nil || !differIn(was, is, name):
-		case slices.Contains(letter.Private, name) || slices.Contains(letter.Tables, name): // its reader takes these from the form
+		case slices.Contains(letter.Private, name) || slices.Contains(letter.Tables, name):
+			// its reader takes these from the form
 			corrected = true
 		default:
 			letter.Values[name], corrected = cmp.Or(is.Fill("{"+name+"}"), f.emptyText()), true
@@ -154,11 +159,13 @@ func (tr *tracer) correctLetter(letter *procedure.IssuedLetter, wasForm, isForm 
 	return corrected
 }
 
-// isCorrectedOpinion reports whether a variable quotes the opinions of a stage, of which one before an event is being corrected.
+// isCorrectedOpinion reports whether a variable quotes the opinions of a stage, of which one before an
+// event is being corrected.
 func (tr *tracer) isCorrectedOpinion(variable string, before int64) bool {
 	return slices.ContainsFunc(tr.Answers, func(a procedure.TaskAnswer) bool {
 		isCorrected := func(e procedure.Event) bool { return e.Seq == a.Seq && e.Note != a.Note }
-		return variable == a.Stage+"."+procedure.PartOpinion && a.Seq < before && slices.ContainsFunc(tr.Is, isCorrected)
+		return variable == a.Stage+"."+procedure.PartOpinion && a.Seq < before &&
+			slices.ContainsFunc(tr.Is, isCorrected)
 	})
 }
 
@@ -171,7 +178,9 @@ func (d *Definition) valuesOfSubject(letter procedure.IssuedLetter, form Values)
 		case l.Every != nil:
 			values = append(values, Value{Name: Round, Is: parts[len(parts)-1]})
 		case l.Each != nil:
-			listed := findFirst(form.Get(l.Each.Of).Holders, func(h procedure.Holder) bool { return h.Unit == parts[0] })
+			listed := findFirst(form.Get(l.Each.Of).Holders, func(h procedure.Holder) bool {
+				return h.Unit == parts[0]
+			})
 			values = append(values, UnitValue(*cmp.Or(listed, &procedure.Holder{Unit: parts[0]})))
 		}
 	}

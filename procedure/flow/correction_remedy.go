@@ -9,7 +9,8 @@ import (
 // askOperator is the remedy for a path that cannot be repeated, in a case that its filer cannot end.
 const askOperator = "请运行监控终止本件，按正确的内容重新发起"
 
-// describeFilingAnew returns the remedy for a path that cannot be repeated. It prefers one that needs nobody but the filer.
+// describeFilingAnew returns the remedy for a path that cannot be repeated. It prefers one that needs
+// nobody but the filer.
 func (tr *tracer) describeFilingAnew() string {
 	isExecuting := slices.ContainsFunc(tr.Was, func(e procedure.Event) bool { return e.Type == procedure.CasePhased })
 	switch end := tr.Definition.findFilersEnd(); {

@@ -11,8 +11,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// The path of a case, without its loops, follows from the last answer of each stage. A correction walks it, and notes each line that
-// the corrected values would have skipped, added or given to somebody else.
+// The path of a case, without its loops, follows from the last answer of each stage. A correction walks it, and notes
+// each line that the corrected values would have skipped, added or given to somebody else.
 
 // stretch is the part of the path since the last point of no return.
 type stretch struct {
@@ -26,8 +26,8 @@ type stretch struct {
 	out     string // the line of an enclosing list to which it leads
 }
 
-// traceList follows the path through a list, and returns s with the lines that it passes. If a slip has just sent the list round a
-// loop, the path is the one that led into the loop.
+// traceList follows the path through a list, and returns s with the lines that it passes. If a slip has just sent the
+// list round a loop, the path is the one that led into the loop.
 func (tr *tracer) traceList(list []Line, known Values, s stretch) stretch {
 	former := tr.copyTracer()
 	former.formerly, former.waits = true, nil
@@ -39,7 +39,8 @@ func (tr *tracer) traceList(list []Line, known Values, s stretch) stretch {
 	isWrongTurn := func(name string) bool {
 		return !slices.Contains(tr.rework.Lines, name) && (tr.Definition.Line(name).Go != "" || tr.HasEntered(name))
 	}
-	if jump == "" || former.refusal != nil || !slices.ContainsFunc(former.rework.Lines, isWrongTurn) || !tr.isUndoable(loop, end) {
+	if jump == "" || former.refusal != nil || !slices.ContainsFunc(former.rework.Lines, isWrongTurn) ||
+		!tr.isUndoable(loop, end) {
 		return end
 	}
 	tr.rework = former.rework
@@ -53,12 +54,16 @@ func (tr *tracer) traceList(list []Line, known Values, s stretch) stretch {
 func (tr *tracer) copyTracer() *tracer {
 	other := *tr
 	other.papers, other.requoted = slices.Clip(tr.papers), slices.Clip(tr.requoted)
-	other.rework = procedure.Rework{Stages: slices.Clip(tr.rework.Stages), Lines: slices.Clip(tr.rework.Lines), Loops: slices.Clip(tr.rework.Loops)}
+	other.rework = procedure.Rework{
+		Stages: slices.Clip(tr.rework.Stages),
+		Lines:  slices.Clip(tr.rework.Lines),
+		Loops:  slices.Clip(tr.rework.Loops),
+	}
 	return &other
 }
 
-// walkList traces the lines of a list until it ends, the case stands at one, or one jumps back. It returns the name of that last
-// line too, unless it has returned the matter (退回).
+// walkList traces the lines of a list until it ends, the case stands at one, or one jumps back. It returns the name of
+// that last line too, unless it has returned the matter (退回).
 func (tr *tracer) walkList(list []Line, known Values, s stretch) (_ stretch, jump string) {
 	w := Walk{Known: known}
 	start, entered := tr.copyTracer(), s
@@ -67,7 +72,8 @@ func (tr *tracer) walkList(list []Line, known Values, s stretch) (_ stretch, jum
 		seen[w.At] = true
 		var r Result
 		s, r = tr.traceLine(l, w.Known, s)
-		if tr.hasEndedBeforeSlip(l, w.Known) { // a revision has brought the slip, so the lines up to here have not read it
+		// a revision has brought the slip, so the lines up to here have not read it
+		if tr.hasEndedBeforeSlip(l, w.Known) {
 			tr.rework, tr.refusal = start.rework, start.refusal
 			s.changed = entered.changed
 			s.displays = entered.displays
@@ -95,8 +101,8 @@ func (tr *tracer) hasEndedBeforeSlip(l Line, known Values) bool {
 	return false
 }
 
-// isUndoable reports whether the case can return into a loop: the latest answer was given before the jump, and has not rewritten
-// the application.
+// isUndoable reports whether the case can return into a loop: the latest answer was given before the jump, and has not
+// rewritten the application.
 func (tr *tracer) isUndoable(loop, present stretch) bool {
 	for _, exit := range slices.Backward(tr.Exits) {
 		if slices.Contains(loop.stages, exit.Stage) {
@@ -115,7 +121,8 @@ func (tr *tracer) valuesBefore(l Line, known Values) (was, is Values) {
 		f := d.Field(v.Name)
 		return f != nil && f.At != "" && (f.At == l.Name || d.isLater(f.At, l.Name))
 	}
-	return slices.DeleteFunc(d.valuesAt(tr.was, l.Name, known), isLater), slices.DeleteFunc(d.valuesAt(tr.is, l.Name, known), isLater)
+	return slices.DeleteFunc(d.valuesAt(tr.was, l.Name, known), isLater),
+		slices.DeleteFunc(d.valuesAt(tr.is, l.Name, known), isLater)
 }
 
 // traceLine compares what a line does with the slip and without it, and returns how it has ended.
@@ -146,7 +153,8 @@ func (tr *tracer) traceLine(l Line, known Values, s stretch) (stretch, Result) {
 	case l.Copy != nil:
 		tr.traceCopy(l, was, is, &s)
 	case l.Call != nil:
-		tr.refuseIfChanged(l.Call.Fields, was, is, "已经发给「"+l.Call.Connection+"」", "发出的内容不能收回", "请直接告知对方更正；影响本件结果的，"+tr.describeFilingAnew())
+		tr.refuseIfChanged(l.Call.Fields, was, is, "已经发给「"+l.Call.Connection+"」", "发出的内容不能收回",
+			"请直接告知对方更正；影响本件结果的，"+tr.describeFilingAnew())
 		tr.passNoReturn(&s, "内容已经发给「"+l.Call.Connection+"」")
 		s.stopped = slices.Contains(tr.waits, procedure.WaitCall) || tr.IsUnfinished(l.Name+procedure.CallFailedSuffix)
 	case l.Open != nil:
@@ -178,8 +186,8 @@ func (tr *tracer) noteChange(s *stretch, list *[]string, l Line) {
 	}
 }
 
-// passNoReturn begins a new stretch. It refuses the correction of a running case whose path has changed before. Earlier displays and
-// copies are not repeated any more.
+// passNoReturn begins a new stretch. It refuses the correction of a running case whose path has changed before. Earlier
+// displays and copies are not repeated any more.
 func (tr *tracer) passNoReturn(s *stretch, why string) {
 	if s.changed != "" && tr.Closing == nil {
 		tr.refuse("这样更正会改变"+s.changed+"这一步，而"+why, "此前的步骤不能重办", tr.describeFilingAnew())
@@ -198,7 +206,11 @@ func (tr *tracer) refuseIfChanged(fields []string, was, is Values, why, rule, in
 
 func (tr *tracer) refuse(why, rule, instead string) {
 	if tr.refusal == nil {
-		tr.refusal = procedure.Final{Why: why, Basis: procedure.Basis{Text: "本平台设定：" + rule, Tag: "D"}, Instead: instead}.Refusal()
+		tr.refusal = procedure.Final{
+			Why:     why,
+			Basis:   procedure.Basis{Text: "本平台设定：" + rule, Tag: "D"},
+			Instead: instead,
+		}.Refusal()
 	}
 }
 
@@ -213,8 +225,8 @@ func (tr *tracer) isMisaddressed(who Who, was, is Values) bool {
 	return differIn(was, is, who.At)
 }
 
-// traceStage notes a stage that must be asked again: its holders change, its answer is not offered any more, or it is open and has
-// other answers or readers. It returns the last answer.
+// traceStage notes a stage that must be asked again: its holders change, its answer is not offered any more, or it is
+// open and has other answers or readers. It returns the last answer.
 func (tr *tracer) traceStage(l Line, was, is Values, s *stretch) Result {
 	d := tr.Definition
 	r := tr.findLastAnswer(l.Name, d.SetAt(l.Name, was))
@@ -236,20 +248,30 @@ func (tr *tracer) traceStage(l Line, was, is Values, s *stretch) Result {
 		tr.noteChange(s, &tr.rework.Stages, l)
 	}
 	if given != nil && given.Pays {
-		amounts := slices.DeleteFunc(slices.Clone(d.Form), func(f Field) bool { return f.Type != procedure.FieldMoney || len(f.Only) > 0 })
-		tr.refuseIfChanged(slicex.Map(amounts, func(f Field) string { return f.Name }), was, is, "是发放的依据，款项已经发放",
-			"发放以后金额不再改动", "少发的请另行申请补发，多发的请按财务制度追回；以后不应照此发放的，"+askOperator)
+		amounts := slices.DeleteFunc(slices.Clone(d.Form), func(f Field) bool {
+			return f.Type != procedure.FieldMoney || len(f.Only) > 0
+		})
+		tr.refuseIfChanged(
+			slicex.Map(amounts, func(f Field) string { return f.Name }),
+			was,
+			is,
+			"是发放的依据，款项已经发放",
+			"发放以后金额不再改动",
+			"少发的请另行申请补发，多发的请按财务制度追回；以后不应照此发放的，"+askOperator,
+		)
 		tr.passNoReturn(s, "款项已经发放")
 	}
 	return r
 }
 
-// findLastAnswer returns the result of a stage's last round for one unit and period. It has no answer if that round is open.
+// findLastAnswer returns the result of a stage's last round for one unit and period. It has no answer if
+// that round is open.
 func (tr *tracer) findLastAnswer(stage string, set procedure.Set) Result {
 	var last procedure.OpenedTask
 	for _, t := range tr.Tasks {
 		isAnswered := func(a procedure.TaskAnswer) bool { return a.Task == t.Task }
-		if t.Stage == stage && t.Set == set && t.Added == "" && (last.Task == "" || !tr.formerly || slices.ContainsFunc(tr.Answers, isAnswered)) {
+		if t.Stage == stage && t.Set == set && t.Added == "" &&
+			(last.Task == "" || !tr.formerly || slices.ContainsFunc(tr.Answers, isAnswered)) {
 			last = t
 		}
 	}
@@ -298,7 +320,9 @@ func (tr *tracer) traceNotice(l Line, was, is Values, s *stretch) Result {
 			posted = n.Seq
 		}
 	}
-	if slices.ContainsFunc(tr.Entries, func(e procedure.StageEntry) bool { return e.Stage == l.objectionStage() && e.Seq > posted }) {
+	if slices.ContainsFunc(tr.Entries, func(e procedure.StageEntry) bool {
+		return e.Stage == l.objectionStage() && e.Seq > posted
+	}) {
 		return Result{Answer: Opposed}
 	}
 	return Result{Answer: Unopposed}
@@ -307,7 +331,8 @@ func (tr *tracer) traceNotice(l Line, was, is Values, s *stretch) Result {
 // DisplayClock returns the name of the clock and the wait of a line's display.
 func DisplayClock(line string, values Values) string { return "display:" + line + values.Get(Unit).Is }
 
-// traceChild refuses the correction of what a linked case has taken over. Before that case is filed, its task is opened again.
+// traceChild refuses the correction of what a linked case has taken over. Before that case is filed, its
+// task is opened again.
 func (tr *tracer) traceChild(l Line, was, is Values, s *stretch) Result {
 	var child procedure.Child
 	for _, opened := range tr.Children {
@@ -315,7 +340,8 @@ func (tr *tracer) traceChild(l Line, was, is Values, s *stretch) Result {
 			child = opened.Child
 		}
 	}
-	isFiling := tr.IsUnfinished(l.Name+procedure.ChildStartSuffix) || tr.IsUnfinished(l.Name+procedure.ChildFailedSuffix)
+	isFiling := tr.IsUnfinished(l.Name+procedure.ChildStartSuffix) ||
+		tr.IsUnfinished(l.Name+procedure.ChildFailedSuffix)
 	if isFiling || child.Case == "" {
 		if tr.moved || differIn(was, is, l.takenNames()...) {
 			tr.noteChange(s, &tr.rework.Lines, l)
@@ -341,7 +367,8 @@ func (tr *tracer) refuseIfTaken(l Line, child procedure.Child, was, is Values) {
 		"请在 "+child.Case+" 里更正；影响本件结果的，"+tr.describeFilingAnew())
 }
 
-// checkEarlierChildren applies refuseIfTaken to all cases that were opened since the slip, also in earlier passes of a loop.
+// checkEarlierChildren applies refuseIfTaken to all cases that were opened since the slip, also in earlier
+// passes of a loop.
 func (tr *tracer) checkEarlierChildren() {
 	for _, opened := range tr.Children {
 		l := tr.Definition.Line(LineOf(opened.Key))
@@ -389,8 +416,8 @@ func UnitValue(h procedure.Holder) Value {
 	return Value{Name: Unit, Is: h.Unit, Text: h.UnitName, Holders: []procedure.Holder{h}}
 }
 
-// tracePeriods follows the periods of an `every` that have their own fields, or else the last one. Only the current period can be
-// repeated.
+// tracePeriods follows the periods of an `every` that have their own fields, or else the last one. Only the current
+// period can be repeated.
 func (tr *tracer) tracePeriods(l Line, known Values, s stretch) stretch {
 	tr.passNoReturn(&s, "本件已经开始按期办理")
 	isWaiting := slices.Contains(tr.waits, l.Name)

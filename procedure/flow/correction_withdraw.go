@@ -7,7 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// What a line has published, issued or registered is withdrawn if the corrected path does not have that line, or not for that unit.
+// What a line has published, issued or registered is withdrawn if the corrected path does not have that line, or
+// not for that unit.
 
 // paper is a notice, a letter or a register entry on a path.
 type paper struct {
@@ -19,8 +20,8 @@ func (p paper) isSame(o paper) bool {
 	return p.line.Name == o.line.Name && !differIn(p.known, o.known, Unit, Round)
 }
 
-// withdrawPapers adds to s the withdrawal of each paper that the corrected path lacks. If the case comes to its line after all, that
-// is carried out again.
+// withdrawPapers adds to s the withdrawal of each paper that the corrected path lacks. If the case comes to its line
+// after all, that is carried out again.
 func (tr *tracer) withdrawPapers(s *procedure.Sequel) {
 	right := tr.copyTracer()
 	right.was = tr.is
@@ -35,7 +36,9 @@ func (tr *tracer) withdrawPapers(s *procedure.Sequel) {
 			continue
 		}
 		if !slices.ContainsFunc(right.papers, func(o paper) bool { return o.line.Name == p.line.Name }) {
-			s.Rework.Notices = slices.DeleteFunc(s.Rework.Notices, func(name string) bool { return name == p.line.Name })
+			s.Rework.Notices = slices.DeleteFunc(s.Rework.Notices, func(name string) bool {
+				return name == p.line.Name
+			})
 			s.Rework.Lines = append(s.Rework.Lines, p.line.Name)
 		}
 		switch {
@@ -85,8 +88,13 @@ func (tr *tracer) withdrawLetter(s *procedure.Sequel, p paper) {
 func (tr *tracer) withdrawEntry(s *procedure.Sequel, p paper) {
 	wrote := tr.Definition.RowAt(p.line, p.known)
 	for _, row := range slices.Backward(procedure.EntriesInForce(tr.Was)) {
-		isTaken := slices.ContainsFunc(s.Withdrawn, func(o procedure.Registered) bool { return o.Replaces == row.Replaces })
-		isOfPaper := row.Register == wrote.Register && row.State == wrote.State && row.Set == wrote.Set && reflect.DeepEqual(row.Columns, wrote.Columns)
+		isTaken := slices.ContainsFunc(s.Withdrawn, func(o procedure.Registered) bool {
+			return o.Replaces == row.Replaces
+		})
+		isOfPaper := row.Register == wrote.Register &&
+			row.State == wrote.State &&
+			row.Set == wrote.Set &&
+			reflect.DeepEqual(row.Columns, wrote.Columns)
 		if isOfPaper && !isTaken {
 			row.Withdrawn = true
 			s.Withdrawn = append(s.Withdrawn, row)

@@ -11,7 +11,8 @@ func (f Field) isFiledDate() bool {
 	return f.Type == procedure.FieldDate && f.At == "" && f.Computed == nil
 }
 
-// isDateRange reports whether two dates of the filing are a first and a last day: the one limits the other, or their days are counted.
+// isDateRange reports whether two dates of the filing are a first and a last day: the one limits the other, or their
+// days are counted.
 func (d *Definition) isDateRange(first, last Field) bool {
 	if !first.isFiledDate() || !last.isFiledDate() {
 		return false
@@ -26,7 +27,8 @@ func (d *Definition) findDayCount(first, last Field) *Field {
 	})
 }
 
-// addDateRangeHints names the first day for each last day that must be filled in, so that the console can propose a range of one day.
+// addDateRangeHints names the first day for each last day that must be filled in, so that the console can propose a
+// range of one day.
 func (d *Definition) addDateRangeHints(hints map[string]any) {
 	follows := map[string]string{}
 	for _, last := range d.Form {

@@ -10,11 +10,13 @@ import (
 
 // Who has decided depends on the path. These variables of a document stand for the stage that has, in the case at hand.
 const (
-	CaseRefuser  = "case.refuser"  // the unit that has refused
-	CaseReason   = "case.reason"   // its opinion; without a refusal, the words of the end that follows
-	CaseAppeal   = "case.appeal"   // how a resident appeals: see Definition.Appeal
-	CaseApprover = "case.approver" // the unit that has consented last, or all that have done so in a `side` or an `each`
-	CaseHandler  = "case.handler"  // the unit that has answered last; it stands in where nobody has refused or consented
+	CaseRefuser = "case.refuser" // the unit that has refused
+	CaseReason  = "case.reason"  // its opinion; without a refusal, the words of the end that follows
+	CaseAppeal  = "case.appeal"  // how a resident appeals: see Definition.Appeal
+	// the unit that has consented last, or all that have done so in a `side` or an `each`
+	CaseApprover = "case.approver"
+	// the unit that has answered last; it stands in where nobody has refused or consented
+	CaseHandler = "case.handler"
 )
 
 // defaultAppeal names no remedy and no period, because these depend on the law of each procedure.
@@ -29,7 +31,8 @@ func isDeciderVariable(name string) bool {
 
 // namesDecider reports whether the document or the signature of a line depends on who has answered.
 func (l Line) namesDecider() bool {
-	return slices.ContainsFunc(l.Issue.variables(), isDeciderVariable) || (l.Show != nil && l.Show.Signed == variableFor(CaseHandler))
+	return slices.ContainsFunc(l.Issue.variables(), isDeciderVariable) ||
+		(l.Show != nil && l.Show.Signed == variableFor(CaseHandler))
 }
 
 func (l Line) isUnsigned() bool {
@@ -62,9 +65,9 @@ func (d *Definition) endAfterDocuments(l Line) *End {
 // deciders are the names of the stages that have last refused, consented and answered. Each may be empty.
 type deciders struct{ refuser, approver, handler string }
 
-// findDeciders returns who has decided when a case comes to the line l. It relies on values having the answers in the order in
-// which they were given. A refusal no longer counts once it is overruled or the application has been corrected. One that
-// is only advice counts if it ends the case.
+// findDeciders returns who has decided when a case comes to the line l. It relies on values having the answers in the
+// order in which they were given. A refusal no longer counts once it is overruled or the application has been
+// corrected. One that is only advice counts if it ends the case.
 func (d *Definition) findDeciders(l Line, values Values) (found deciders) {
 	for _, v := range values {
 		s, a := d.Stage(v.Name), d.answerOf(v)
@@ -84,7 +87,8 @@ func (d *Definition) findDeciders(l Line, values Values) (found deciders) {
 		case means == MeansConsent:
 			found.approver = v.Name
 		}
-		if !s.Corrects && (l.Show == nil || !d.isLater(v.Name, l.Name)) { // a notice that is displayed again keeps its signature
+		// a notice that is displayed again keeps its signature
+		if !s.Corrects && (l.Show == nil || !d.isLater(v.Name, l.Name)) {
 			found.handler = v.Name
 		}
 	}
@@ -99,8 +103,8 @@ func (d *Definition) answerOf(v Value) *Answer {
 	return nil
 }
 
-// lastApprovers returns the stages that have consented last before the line l: one, or one of each body that did so side by side.
-// A stage in a lane beside l does not count, nor does an adviser in an `each` before l.
+// lastApprovers returns the stages that have consented last before the line l: one, or one of each body that did so
+// side by side. A stage in a lane beside l does not count, nor does an adviser in an `each` before l.
 func (d *Definition) lastApprovers(l Line, values Values) (stages []string) {
 	for _, o := range d.Lines() {
 		a := d.answerOf(values.Get(o.Name))
@@ -114,17 +118,19 @@ func (d *Definition) lastApprovers(l Line, values Values) (stages []string) {
 	return stages
 }
 
-// unitConsents returns the last consents of the units that have ended their list in an `each` within t, before the line l.
-// Their Text is the name of the body that was asked, if it is the lane's unit or one that the lane has named.
+// unitConsents returns the last consents of the units that have ended their list in an `each` within t, before the line
+// l. Their Text is the name of the body that was asked, if it is the lane's unit or one that the lane has named.
 func (d *Definition) unitConsents(l Line, t *Track) (consents Values) {
 	for _, done := range t.Done {
 		for _, inner := range done.Inner {
 			consents = append(consents, d.unitConsents(l, inner)...)
 			for _, stage := range d.lastApprovers(l, inner.Walk.Known) {
 				each, known := d.eachAround(stage), inner.Walk.Known
-				if each != nil && each.Name == done.Line && each != d.eachAround(l.Name) && inner.Walk.IsOver(each.Each.Do) {
+				if each != nil && each.Name == done.Line && each != d.eachAround(l.Name) &&
+					inner.Walk.IsOver(each.Each.Do) {
 					asked := known.Get(d.Stage(stage).Who.At).Holders
-					body := textIf(len(asked) == 1, joinWords(asked, func(h procedure.Holder) string { return h.UnitName }))
+					body := textIf(len(asked) == 1,
+						joinWords(asked, func(h procedure.Holder) string { return h.UnitName }))
 					body = strings.ReplaceAll(body, "{", "｛") // a name is no variable
 					consents = append(consents, Value{Name: stage, Is: known.Get(stage).Is, Text: body})
 				}
@@ -134,9 +140,9 @@ func (d *Definition) unitConsents(l Line, t *Track) (consents Values) {
 	return consents
 }
 
-// NameJointApprovers returns the document of l with all bodies that have consented in a `side` or an `each` in the place of
-// CaseApprover, in the order of their lanes. t is the track of the whole case. It returns nil if the document does not name
-// the approver, or one body has consented last outside an `each`.
+// NameJointApprovers returns the document of l with all bodies that have consented in a `side` or an `each` in the
+// place of CaseApprover, in the order of their lanes. t is the track of the whole case. It returns nil if the document
+// does not name the approver, or one body has consented last outside an `each`.
 func (d *Definition) NameJointApprovers(l Line, values Values, t *Track) *Issue {
 	consents := d.unitConsents(l, t)
 	stages := d.lastApprovers(l, values.With(consents...))
@@ -146,10 +152,12 @@ func (d *Definition) NameJointApprovers(l Line, values Values, t *Track) *Issue 
 			units = append(units, unitVariable(stage))
 		}
 		for _, v := range consents { // the units of one `each` may have consented last at different stages
-			units = appendMissing(units, textIf(d.eachAround(v.Name) == d.eachAround(stage), cmp.Or(v.Text, unitVariable(v.Name))))
+			units = appendMissing(units,
+				textIf(d.eachAround(v.Name) == d.eachAround(stage), cmp.Or(v.Text, unitVariable(v.Name))))
 		}
 	}
-	if len(stages) == 0 || (len(stages) == 1 && consents.Get(stages[0]).Name == "") || !slices.Contains(l.Issue.variables(), CaseApprover) {
+	if len(stages) == 0 || (len(stages) == 1 && consents.Get(stages[0]).Name == "") ||
+		!slices.Contains(l.Issue.variables(), CaseApprover) {
 		return nil
 	}
 	issue, replacer := *l.Issue, strings.NewReplacer(variableFor(CaseApprover), strings.Join(units, "、"))
@@ -160,14 +168,18 @@ func (d *Definition) NameJointApprovers(l Line, values Values, t *Track) *Issue 
 	return &issue
 }
 
-// isSameBody reports whether two stages are asked of the same unit. In the whole district different posts have different units.
+// isSameBody reports whether two stages are asked of the same unit. In the whole district different posts
+// have different units.
 func (d *Definition) isSameBody(a, b string) bool {
 	w, o := d.Stage(a).Who, d.Stage(b).Who
-	return w.At == o.At && slices.Equal(w.Units, o.Units) && (w.Role == o.Role || procedure.Where(w.At) != procedure.AtDistrict) &&
+	return w.At == o.At &&
+		slices.Equal(w.Units, o.Units) &&
+		(w.Role == o.Role || procedure.Where(w.At) != procedure.AtDistrict) &&
 		(w.At != Unit || d.eachAround(a) == d.eachAround(b))
 }
 
-// resolveDeciders returns the document of l, in which the variables for who has decided are replaced by those of that stage.
+// resolveDeciders returns the document of l, in which the variables for who has decided are replaced by
+// those of that stage.
 func (d *Definition) resolveDeciders(l Line, values Values) *Issue {
 	if !l.namesDecider() {
 		return l.Issue
@@ -183,8 +195,13 @@ func (d *Definition) resolveDeciders(l Line, values Values) *Issue {
 	if found.refuser != "" {
 		reason = variableFor(found.refuser + "." + procedure.PartOpinion)
 	}
-	texts := map[string]string{CaseRefuser: unitOf(found.refuser), CaseReason: reason, CaseApprover: unitOf(found.approver),
-		CaseHandler: unitOf(""), CaseAppeal: cmp.Or(d.Appeal, defaultAppeal)}
+	texts := map[string]string{
+		CaseRefuser:  unitOf(found.refuser),
+		CaseReason:   reason,
+		CaseApprover: unitOf(found.approver),
+		CaseHandler:  unitOf(""),
+		CaseAppeal:   cmp.Or(d.Appeal, defaultAppeal),
+	}
 	resolve := func(name string) string { return cmp.Or(texts[name], variableFor(name)) }
 	issue := *l.Issue
 	issue.To = replaceVariables(issue.To, resolve)
@@ -196,16 +213,18 @@ func (d *Definition) resolveDeciders(l Line, values Values) *Issue {
 	return &issue
 }
 
-// isSignedByChooser reports whether the last stage signs the document of l in place of the approver, because it has left its usual
-// way for l by an answer other than its first. The document then tells of that stage's decision, such as the end of a mediation.
+// isSignedByChooser reports whether the last stage signs the document of l in place of the approver, because it has
+// left its usual way for l by an answer other than its first. The document then tells of that stage's decision, such as
+// the end of a mediation.
 func (d *Definition) isSignedByChooser(l Line, values Values) bool {
 	stage := d.findDeciders(l, values).handler
 	isChoice := func(a Answer) bool { return string(a.Answer) == values.Get(stage).Is && a.Then == l.Name }
-	return l.Issue.Signed == variableFor(CaseApprover) && stage != "" && slices.ContainsFunc(d.Stage(stage).Answers[1:], isChoice)
+	return l.Issue.Signed == variableFor(CaseApprover) && stage != "" &&
+		slices.ContainsFunc(d.Stage(stage).Answers[1:], isChoice)
 }
 
-// AnsweringUnit returns the value by which a walk keeps the name of the unit that has answered a stage, or nil if no notice needs it.
-// A document does not: its reader takes the name from the event log.
+// AnsweringUnit returns the value by which a walk keeps the name of the unit that has answered a stage, or nil if no
+// notice needs it. A document does not: its reader takes the name from the event log.
 func (d *Definition) AnsweringUnit(stage, name string) Values {
 	if !slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Show != nil && l.namesDecider() }) {
 		return nil

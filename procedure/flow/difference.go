@@ -18,7 +18,8 @@ type Difference struct {
 // statement is one described setting of a definition, under a key that is stable across versions.
 type statement struct{ key, what, says string }
 
-// Differences returns the changes between two versions, in Chinese. An element added or removed as a whole is listed once.
+// Differences returns the changes between two versions, in Chinese. An element added or removed as a
+// whole is listed once.
 func Differences(old, next *Definition) []Difference {
 	was, is := old.listStatements(), next.listStatements()
 	find := func(all []statement, key string) *statement {
@@ -26,7 +27,8 @@ func Differences(old, next *Definition) []Difference {
 	}
 	alone := func(s statement, other []statement) bool {
 		whole, _, part := strings.Cut(s.key, "/")
-		return find(other, s.key) == nil && s.says != "" && (!part || find(other, whole) != nil || strings.Contains(s.key, "/!"))
+		return find(other, s.key) == nil && s.says != "" &&
+			(!part || find(other, whole) != nil || strings.Contains(s.key, "/!"))
 	}
 	all := []Difference{}
 	for _, s := range is {
@@ -58,7 +60,8 @@ func Differences(old, next *Definition) []Difference {
 
 type statements []statement
 
-// add appends the description of one setting: key identifies it, what is its label, and the non-empty parts make its text.
+// add appends the description of one setting: key identifies it, what is its label, and the non-empty
+// parts make its text.
 func (all *statements) add(key, what string, parts ...string) {
 	says := ""
 	for _, part := range parts {
@@ -70,7 +73,8 @@ func (all *statements) add(key, what string, parts ...string) {
 
 func describeBasis(b procedure.Basis) string { return textIf(b.Text != "", b.Text+"〔"+b.Tag+"〕") }
 
-// listStatements describes every setting of the definition in Chinese, each under a key by which Differences compares versions.
+// listStatements describes every setting of the definition in Chinese, each under a key by which Differences
+// compares versions.
 func (d *Definition) listStatements() []statement {
 	var all statements
 	all.add("1", "名称", d.Name)
@@ -78,7 +82,13 @@ func (d *Definition) listStatements() []statement {
 	all.add("12", "保密栏目长期保存的依据", d.Retained)
 	all.add("12a", "救济途径", d.Appeal)
 	all.add("3", "编号前缀", d.Prefix)
-	all.add("4", "谁可以发起", joinWords(d.Starts, procedure.Role.Title), textIf(d.Public, "居民"), textIf(len(d.Discreet) > 0, d.describeTests(d.Discreet)+"的不让社区看到"))
+	all.add(
+		"4",
+		"谁可以发起",
+		joinWords(d.Starts, procedure.Role.Title),
+		textIf(d.Public, "居民"),
+		textIf(len(d.Discreet) > 0, d.describeTests(d.Discreet)+"的不让社区看到"),
+	)
 	all.add("4a", "适用范围", cmp.Or(d.Street, &NamedUnit{Name: "全区"}).Name)
 	all.add("4b", "谁能看办件", textIf(d.Confined, "只有参与办理的人"))
 	all.add("5", "办件的标题", d.describeText(d.Title))
@@ -87,21 +97,44 @@ func (d *Definition) listStatements() []statement {
 	all.add("8", "谁可以暂停计时", d.Pauses.Title())
 	d.addReportingStatements(&all)
 	all.add("9", "按期发起", d.describeSchedule())
-	all.add("9a", "批准以前就能登记的变化", slicex.Map(d.Order, func(l Line) string { return textIf(d.startsEarly(l), d.displayName(l.Name)) })...)
+	all.add("9a", "批准以前就能登记的变化", slicex.Map(d.Order, func(l Line) string {
+		return textIf(d.startsEarly(l), d.displayName(l.Name))
+	})...)
 	for _, f := range d.Form {
 		ahead := cmp.Or(f.Ahead, &Period{})
-		all.add("field "+f.Name, "栏目「"+f.Title+"」", f.Title, f.describeType(), f.Level.Title(), f.describeChoices(), textIf(f.Optional, "可以不填"), f.Help,
+		all.add(
+			"field "+f.Name,
+			"栏目「"+f.Title+"」",
+			f.Title,
+			f.describeType(),
+			f.Level.Title(),
+			f.describeChoices(),
+			textIf(f.Optional, "可以不填"),
+			f.Help,
 			textIf(f.Computed != nil, "自动算出："+d.describeComputed(f)),
-			textIf(f.Most > 0, "上限 "+f.formatNumber(f.Most)), textIf(f.Within != "", "以"+d.fieldDisplayName(f.Within)+"为限"),
-			textIf(f.Ahead != nil, "提前 "+ahead.Length().String()), textIf(f.At != "", "在"+d.displayName(f.At)+"填写"), textIf(len(f.When) > 0, d.describeTests(f.When)+"时才填"),
-			textIf(len(f.Only) > 0, "只有"+joinWords(f.Only, d.displayName)+"能看"), textIf(f.Shared != "", "勾了"+d.fieldDisplayName(f.Shared)+"的不保密"))
+			textIf(f.Most > 0, "上限 "+f.formatNumber(f.Most)),
+			textIf(f.Within != "", "以"+d.fieldDisplayName(f.Within)+"为限"),
+			textIf(f.Ahead != nil, "提前 "+ahead.Length().String()),
+			textIf(f.At != "", "在"+d.displayName(f.At)+"填写"),
+			textIf(len(f.When) > 0, d.describeTests(f.When)+"时才填"),
+			textIf(len(f.Only) > 0, "只有"+joinWords(f.Only, d.displayName)+"能看"),
+			textIf(f.Shared != "", "勾了"+d.fieldDisplayName(f.Shared)+"的不保密"),
+		)
 		f.addColumnStatements(&all)
 	}
 	for _, clock := range d.Clocks {
 		late := cmp.Or(clock.Late, &Copy{})
-		all.add("clock "+clock.Name, "时限「"+clock.Title+"」", clock.Title, d.describePeriods(clock.Within), describeBasis(clock.Basis),
-			textIf(clock.From != "", "从"+d.fieldDisplayName(clock.From)+"起算"), textIf(clock.Until != "", "最迟到"+d.fieldDisplayName(clock.Until)),
-			textIf(clock.Late != nil, "超期告知"+d.describeWho(late.Who)+"："+late.Why), textIf(clock.Lapses != "", "超期失效："+clock.Lapses))
+		all.add(
+			"clock "+clock.Name,
+			"时限「"+clock.Title+"」",
+			clock.Title,
+			d.describePeriods(clock.Within),
+			describeBasis(clock.Basis),
+			textIf(clock.From != "", "从"+d.fieldDisplayName(clock.From)+"起算"),
+			textIf(clock.Until != "", "最迟到"+d.fieldDisplayName(clock.Until)),
+			textIf(clock.Late != nil, "超期告知"+d.describeWho(late.Who)+"："+late.Why),
+			textIf(clock.Lapses != "", "超期失效："+clock.Lapses),
+		)
 	}
 	for _, l := range d.Lines() {
 		d.addLineStatements(&all, *l)
@@ -124,15 +157,29 @@ func (d *Definition) addLineStatements(all *statements, l Line) {
 	case l.Wait != nil:
 		more("basis", "依据", describeBasis(l.Wait.Basis))
 	case l.Issue != nil:
-		more("!text", "内容", d.describeText(l.Issue.To), d.describeText(l.Issue.Text), d.describeText(l.Issue.Signed), textIf(l.Issue.Applicant, "居民凭查询码可以看"),
-			textIf(len(l.Issue.Encloses) > 0, "附"+joinWords(l.Issue.Encloses, d.fieldDisplayName)))
+		more(
+			"!text",
+			"内容",
+			d.describeText(l.Issue.To),
+			d.describeText(l.Issue.Text),
+			d.describeText(l.Issue.Signed),
+			textIf(l.Issue.Applicant, "居民凭查询码可以看"),
+			textIf(len(l.Issue.Encloses) > 0, "附"+joinWords(l.Issue.Encloses, d.fieldDisplayName)),
+		)
 	case l.Every != nil:
 		more("basis", "依据", describeBasis(l.Every.Basis))
 	case l.Enter != nil:
-		more("!fields", "栏目", joinWords(l.Enter.Fields, d.fieldDisplayName), textIf(l.Enter.Filer, "发起人"), textIf(l.Enter.Approver, "审批人"))
+		more(
+			"!fields",
+			"栏目",
+			joinWords(l.Enter.Fields, d.fieldDisplayName),
+			textIf(l.Enter.Filer, "发起人"),
+			textIf(l.Enter.Approver, "审批人"),
+		)
 		more("otherwise", "没有办完时的状态", l.Enter.Otherwise)
 		more("!readers", "查看范围", readersWords[l.Enter.Readers], joinWords(l.Enter.Posts, procedure.Role.Title))
-		more("!key", "合并办法", keyWords[l.Enter.Key], textIf(l.Enter.KeyField != "", d.fieldDisplayName(l.Enter.KeyField)))
+		more("!key", "合并办法", keyWords[l.Enter.Key],
+			textIf(l.Enter.KeyField != "", d.fieldDisplayName(l.Enter.KeyField)))
 	case l.Clock != nil:
 		more("why", "事由", l.Clock.Why)
 	case l.Call != nil:
@@ -141,16 +188,36 @@ func (d *Definition) addLineStatements(all *statements, l Line) {
 		more("!kind", "事项", d.describeChildInputs(*l.Open)...)
 	case l.Ask != nil:
 		s, answers := l.Ask, d.describeAnswers(l)
-		more("does", "办法", s.Does, s.Segment, s.Undated, textIf(s.Corrects, "可以改申请表"), textIf(s.Binding, "不能撤回"), textIf(s.Internal, "居民看不到"),
-			textIf(s.Above != nil, "超期报给"+d.describeWho(*cmp.Or(s.Above, &d.Above))))
+		more(
+			"does",
+			"办法",
+			s.Does,
+			s.Segment,
+			s.Undated,
+			textIf(s.Corrects, "可以改申请表"),
+			textIf(s.Binding, "不能撤回"),
+			textIf(s.Internal, "居民看不到"),
+			textIf(s.Above != nil, "超期报给"+d.describeWho(*cmp.Or(s.Above, &d.Above))),
+		)
 		more("basis", "依据", describeBasis(s.Basis))
 		more("!else", "退回和沉默", answers[len(s.Answers):]...)
 		for i, a := range s.Answers {
 			names := cmp.Or(a.Names, &Naming{})
-			more("!"+string(a.Answer)+" ", "答复", answers[i], textIf(a.Means != "", "含义是"+a.Means.Title()), textIf(a.Overrules, "推翻此前的不同意"),
-				textIf(a.Said != "", "记作"+a.Said), textIf(a.Opinion, "须写意见"), textIf(a.Attachment, "须有附件"),
-				textIf(a.Danger, "红色"), textIf(a.Pays, "已经付款，办件不能再撤回"), textIf(a.Names != nil, d.describeNaming(*names)),
-				textIf(a.Told, "意见告知居民"), textIf(a.Resident != "", "居民可以自己答复："+a.Resident))
+			more(
+				"!"+string(a.Answer)+" ",
+				"答复",
+				answers[i],
+				textIf(a.Means != "", "含义是"+a.Means.Title()),
+				textIf(a.Overrules, "推翻此前的不同意"),
+				textIf(a.Said != "", "记作"+a.Said),
+				textIf(a.Opinion, "须写意见"),
+				textIf(a.Attachment, "须有附件"),
+				textIf(a.Danger, "红色"),
+				textIf(a.Pays, "已经付款，办件不能再撤回"),
+				textIf(a.Names != nil, d.describeNaming(*names)),
+				textIf(a.Told, "意见告知居民"),
+				textIf(a.Resident != "", "居民可以自己答复："+a.Resident),
+			)
 		}
 	}
 }

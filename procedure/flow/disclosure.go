@@ -12,8 +12,9 @@ type Disclosure struct {
 	Private []Field // from which it is computed, or on which it depends
 }
 
-// Disclosures returns the fields that depend on private ones and have more readers than these. Notices, conditions and the names of
-// register rows cannot use a private field directly, so whatever they reveal passes through one of these fields.
+// Disclosures returns the fields that depend on private ones and have more readers than these. Notices,
+// conditions and the names of register rows cannot use a private field directly, so whatever they reveal passes
+// through one of these fields.
 func (d *Definition) Disclosures() (all []Disclosure) {
 	for _, f := range d.Form {
 		if private := d.privateInputs(f); len(private) > 0 {
@@ -23,11 +24,13 @@ func (d *Definition) Disclosures() (all []Disclosure) {
 	return all
 }
 
-// privateInputs returns the private fields that decide f's value, f's limit or whether f is asked, and that some reader of f may not read.
+// privateInputs returns the private fields that decide f's value, f's limit or whether f is asked, and that some reader
+// of f may not read.
 func (d *Definition) privateInputs(f Field) (private []Field) {
 	inputs := slices.Concat(d.valueInputs(f), namesIn(f.When...), []string{f.Within})
 	for _, input := range d.Form {
-		narrower := len(f.Only) == 0 || slices.ContainsFunc(f.Only, func(stage string) bool { return !slices.Contains(input.Only, stage) })
+		narrower := len(f.Only) == 0 ||
+			slices.ContainsFunc(f.Only, func(stage string) bool { return !slices.Contains(input.Only, stage) })
 		if len(input.Only) > 0 && narrower && slices.Contains(inputs, input.Name) {
 			private = append(private, input)
 		}
@@ -35,8 +38,9 @@ func (d *Definition) privateInputs(f Field) (private []Field) {
 	return private
 }
 
-// valueInputs names the fields from which f is computed, directly or indirectly. It includes a private source but not that source's own
-// sources, which are reported separately. A count of cases has no inputs, because it does not reveal the values by which it counts.
+// valueInputs names the fields from which f is computed, directly or indirectly. It includes a private source but not
+// that source's own sources, which are reported separately. A count of cases has no inputs, because it does not reveal
+// the values by which it counts.
 func (d *Definition) valueInputs(f Field) (names []string) {
 	direct := func(f Field) []string {
 		if f.op() == OpCases {
@@ -75,7 +79,8 @@ func (c *checker) warnOfDisclosures() {
 		if len(f.Only) > 0 {
 			readers = "能看它的环节却更多"
 		}
-		c.addWarning("private.derived", "它%s保密的%s，%s%s，别人可能由此推算出保密的内容。不必让人看到的，请给它选同样的「谁能看」；必须让人看到的，请告知填写的人",
+		c.addWarning("private.derived",
+			"它%s保密的%s，%s%s，别人可能由此推算出保密的内容。不必让人看到的，请给它选同样的「谁能看」；必须让人看到的，请告知填写的人",
 			relation, QuoteTitles(x.Private), readers, c.d.describeOutlets(f))
 	}
 	c.at = Flaw{Message: "紧急事项和不让社区看到的条件"}
@@ -86,8 +91,8 @@ func (c *checker) warnOfDisclosures() {
 	}
 }
 
-// describeOutlets lists where a field's value appears outside the form, such as in notices and registers, as the continuation of a
-// Chinese sentence. It returns "" for a private field.
+// describeOutlets lists where a field's value appears outside the form, such as in notices and registers, as the
+// continuation of a Chinese sentence. It returns "" for a private field.
 func (d *Definition) describeOutlets(f Field) (words string) {
 	if len(f.Only) > 0 {
 		return ""

@@ -1,5 +1,6 @@
-// Package flow implements procedures defined as data (事项定义): the format of their form, stages and order, a validator and a compiler. One workflow
-// interprets all of them. The workflow and the validator use the same Walk, so what was checked is what runs.
+// Package flow implements procedures defined as data (事项定义): the format of their form, stages and order, a
+// validator and a compiler. One workflow interprets all of them. The workflow and the validator use the same Walk, so
+// what was checked is what runs.
 //
 // # Files
 //

@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// Expand rewrites the shorthands of a definition as ordinary lines, so the checker and the workflow know nothing of them. Running
-// cases replay on its result, so what it makes of a shorthand is part of the format and never changes.
+// Expand rewrites the shorthands of a definition as ordinary lines, so the checker and the workflow know nothing of
+// them. Running cases replay on its result, so what it makes of a shorthand is part of the format and never changes.
 
 // An added line has the name of the line that it belongs to, and one of these suffixes.
 const (
@@ -31,8 +31,8 @@ func describePeriodSource(given []Period) procedure.Basis {
 	return procedure.Basis{Text: "本事项设定的期限", Tag: "D"}
 }
 
-// Expand returns the definition that is checked and run: a copy of d with lines in the place of its shorthands, and with the default
-// signatures and bases. It returns d itself if there is nothing to change.
+// Expand returns the definition that is checked and run: a copy of d with lines in the place of its shorthands, and
+// with the default signatures and bases. It returns d itself if there is nothing to change.
 func (d *Definition) Expand() *Definition {
 	d = d.withDefaultBases()
 	if !d.needsExpanding() {
@@ -72,7 +72,8 @@ func (d *Definition) needsExpanding() bool {
 	return false
 }
 
-// LocateInSource returns flaws that were found in d.Expand(), with each added line replaced by the line of d that it belongs to.
+// LocateInSource returns flaws that were found in d.Expand(), with each added line replaced by the line of d
+// that it belongs to.
 func (d *Definition) LocateInSource(flaws []Flaw) []Flaw {
 	flaws = slices.Clone(flaws)
 	for i, f := range flaws {
@@ -103,8 +104,8 @@ func (d *Definition) rewriteLists(rewrite func([]Line) []Line) {
 	d.Order = visit(d.Order)
 }
 
-// expandHearings returns list with a stage after each display that has a Hearing. The stage reads the private fields that its post
-// reads at another stage.
+// expandHearings returns list with a stage after each display that has a Hearing. The stage reads the private fields
+// that its post reads at another stage.
 func (d *Definition) expandHearings(list []Line) (out []Line) {
 	segment := ""
 	for _, l := range list {
@@ -126,17 +127,41 @@ func (d *Definition) expandHearings(list []Line) (out []Line) {
 
 // newStage returns the stage that investigates the objections to the line called display.
 func (h *Hearing) newStage(display, segment string) *Stage {
-	again := Answer{Answer: "upheld", Label: "异议成立，重新办理", Said: "异议成立", Means: MeansReturn, Opinion: true, Then: h.Then}
+	again := Answer{
+		Answer:  "upheld",
+		Label:   "异议成立，重新办理",
+		Said:    "异议成立",
+		Means:   MeansReturn,
+		Opinion: true,
+		Then:    h.Then,
+	}
 	if h.Then == "" {
 		again.Label, again.Then = "异议成立，重新公示", display
 	}
-	answers := []Answer{{Answer: "unfounded", Label: "异议不成立，继续办理", Said: "异议不成立", Means: MeansDone, Opinion: true}, again}
-	if h.Refuses != "" {
-		answers = append(answers, Answer{Answer: procedure.Object, Label: "异议成立，不予批准", Said: "不予批准", Means: MeansRefusal, Opinion: true,
-			Danger: true, Then: h.Refuses})
+	answers := []Answer{
+		{Answer: "unfounded", Label: "异议不成立，继续办理", Said: "异议不成立", Means: MeansDone, Opinion: true},
+		again,
 	}
-	return &Stage{Title: "核查异议", Does: "核查并答复每一条异议", Segment: segment, Who: h.Who, Basis: describePeriodSource(h.Within),
-		Within: h.periods(), Answers: answers}
+	if h.Refuses != "" {
+		answers = append(answers, Answer{
+			Answer:  procedure.Object,
+			Label:   "异议成立，不予批准",
+			Said:    "不予批准",
+			Means:   MeansRefusal,
+			Opinion: true,
+			Danger:  true,
+			Then:    h.Refuses,
+		})
+	}
+	return &Stage{
+		Title:   "核查异议",
+		Does:    "核查并答复每一条异议",
+		Segment: segment,
+		Who:     h.Who,
+		Basis:   describePeriodSource(h.Within),
+		Within:  h.periods(),
+		Answers: answers,
+	}
 }
 
 // addReader lets a stage read each private field for which is returns true.
@@ -148,7 +173,8 @@ func (d *Definition) addReader(stage string, is func(Field) bool) {
 	}
 }
 
-// skipsIntoObjections reports whether a case that passes over the display list[i] comes to the stage for its objections.
+// skipsIntoObjections reports whether a case that passes over the display list[i] comes to the stage
+// for its objections.
 func skipsIntoObjections(list []Line, i int) bool {
 	stage := list[i].objectionStage()
 	return stage != "" && len(list[i].When) > 0 && lineIndex(list, stage) == i+1
@@ -167,8 +193,9 @@ func bypassObjectionStages(list []Line) (out []Line) {
 	return out
 }
 
-// expandSupplements gives each stage with a Supplement its answer, and appends to the order the stages at which the applicant
-// corrects, and the ends at which he gives up or stays silent. Stages whose corrections have the same holder, period and answers share one.
+// expandSupplements gives each stage with a Supplement its answer, and appends to the order the stages at which the
+// applicant corrects, and the ends at which he gives up or stays silent. Stages whose corrections have the same holder,
+// period and answers share one.
 func (d *Definition) expandSupplements() {
 	var added []Line
 	first := "" // the ends are named after the first stage that asks
@@ -186,28 +213,42 @@ func (d *Definition) expandSupplements() {
 			added = append(added, supply)
 			d.addReader(supply.Name, func(Field) bool { return true }) // it submits the whole form
 		}
-		ask := Answer{Answer: AskSupplement, Label: l.Ask.Supplement.label(), Said: "请补正", Means: MeansReturn, Opinion: true, Told: d.Public,
-			SkipsForm: d.submitsForm(*l), Then: findFirst(added, isAlike).Name}
+		ask := Answer{
+			Answer:    AskSupplement,
+			Label:     l.Ask.Supplement.label(),
+			Said:      "请补正",
+			Means:     MeansReturn,
+			Opinion:   true,
+			Told:      d.Public,
+			SkipsForm: d.submitsForm(*l),
+			Then:      findFirst(added, isAlike).Name,
+		}
 		l.Ask.Supplement, l.Ask.Answers = nil, slices.Insert(l.Ask.Answers, min(1, len(l.Ask.Answers)), ask)
 	}
 	if first == "" {
 		return
 	}
-	d.Order = slices.Concat(d.Order, added, []Line{{Name: first + droppedSuffix, End: &End{State: procedure.Withdrawn, Text: "申请人不再申请"}}})
+	d.Order = slices.Concat(d.Order, added, []Line{
+		{Name: first + droppedSuffix, End: &End{State: procedure.Withdrawn, Text: "申请人不再申请"}},
+	})
 	if d.Public {
-		d.Order = append(d.Order, Line{Name: first + lapsedSuffix, End: &End{State: procedure.Withdrawn, Text: "到期没有补正，不再办理；需要的可以重新申请"}})
+		d.Order = append(d.Order, Line{
+			Name: first + lapsedSuffix,
+			End:  &End{State: procedure.Withdrawn, Text: "到期没有补正，不再办理；需要的可以重新申请"},
+		})
 	}
 }
 
-// belongsToSupplement reports whether l has the name of a line that expandSupplements adds. Parts of these may be unreachable: which
-// ways out of a correction a case has depends on its payments.
+// belongsToSupplement reports whether l has the name of a line that expandSupplements adds. Parts of these may be
+// unreachable: which ways out of a correction a case has depends on its payments.
 func (l Line) belongsToSupplement() bool {
-	return strings.HasSuffix(l.Name, supplySuffix) || strings.HasSuffix(l.Name, droppedSuffix) || strings.HasSuffix(l.Name, lapsedSuffix)
+	return strings.HasSuffix(l.Name, supplySuffix) || strings.HasSuffix(l.Name, droppedSuffix) ||
+		strings.HasSuffix(l.Name, lapsedSuffix)
 }
 
-// findResumption returns the line at which a case goes on after the correction that the stage asking has asked for. By default
-// those who have consented since the last phase or payment are asked again, because they have not seen the corrected application.
-// If a line can jump over the first of them, the case goes on at that line.
+// findResumption returns the line at which a case goes on after the correction that the stage asking has asked for. By
+// default those who have consented since the last phase or payment are asked again, because they have not seen the
+// corrected application. If a line can jump over the first of them, the case goes on at that line.
 func (d *Definition) findResumption(asking Line) string {
 	if asking.Ask.Supplement.Then != "" {
 		return asking.Ask.Supplement.Then
@@ -223,7 +264,8 @@ func (d *Definition) findResumption(asking Line) string {
 	isPastFirst := func(name string) bool { return name != "" && lineIndex(d.Order[first+1:own+1], name) >= 0 }
 	jumpsOver := func(l *Line) bool {
 		s := cmp.Or(l.Ask, &Stage{})
-		return isPastFirst(l.Go) || isPastFirst(s.Silence) || slices.ContainsFunc(s.Answers, func(a Answer) bool { return isPastFirst(a.Then) })
+		return isPastFirst(l.Go) || isPastFirst(s.Silence) ||
+			slices.ContainsFunc(s.Answers, func(a Answer) bool { return isPastFirst(a.Then) })
 	}
 	isFinal := func(l *Line) bool { return l.Phase != "" || l.Ask.recordsPayment() }
 	for i := own - 1; i >= 0; i-- {
@@ -238,12 +280,26 @@ func (d *Definition) findResumption(asking Line) string {
 	return d.Order[first].Name
 }
 
-// newSupplyLine returns the stage at which the applicant corrects what the stage asking has asked for. The case goes on at the line
-// then, or stops at an end that is named after the stage first: the applicant gives up, or a resident lets the period pass. Once
-// money has been paid it stops at neither, and may go on uncorrected instead.
+// newSupplyLine returns the stage at which the applicant corrects what the stage asking has asked for. The case goes on
+// at the line then, or stops at an end that is named after the stage first: the applicant gives up, or a resident lets
+// the period pass. Once money has been paid it stops at neither, and may go on uncorrected instead.
 func (d *Definition) newSupplyLine(asking Line, then, first string) Line {
-	submit := Answer{Answer: procedure.Submit, Label: "已补正，重新提交", Said: "已补正", Means: MeansDone, Then: then, Resident: textIf(d.Public, "提交补正")}
-	drop := Answer{Answer: "drop", Label: "不再申请", Means: MeansDone, Opinion: true, SkipsForm: true, Then: first + droppedSuffix}
+	submit := Answer{
+		Answer:   procedure.Submit,
+		Label:    "已补正，重新提交",
+		Said:     "已补正",
+		Means:    MeansDone,
+		Then:     then,
+		Resident: textIf(d.Public, "提交补正"),
+	}
+	drop := Answer{
+		Answer:    "drop",
+		Label:     "不再申请",
+		Means:     MeansDone,
+		Opinion:   true,
+		SkipsForm: true,
+		Then:      first + droppedSuffix,
+	}
 	var paid []Test
 	for _, l := range d.Lines() {
 		if !l.Ask.recordsPayment() || !d.isLater(asking.Name, l.Name) {
@@ -257,11 +313,27 @@ func (d *Definition) newSupplyLine(asking Line, then, first string) Line {
 	answers := []Answer{submit, drop}
 	if len(paid) > 0 {
 		paid[0].Or = paid[1:]
-		answers = append(answers, Answer{Answer: "lacking", Label: "补不齐，交回处理", Said: "补不齐", Means: MeansDone, Opinion: true,
-			SkipsForm: true, When: paid[:1], Then: then})
+		answers = append(answers, Answer{
+			Answer:    "lacking",
+			Label:     "补不齐，交回处理",
+			Said:      "补不齐",
+			Means:     MeansDone,
+			Opinion:   true,
+			SkipsForm: true,
+			When:      paid[:1],
+			Then:      then,
+		})
 	}
-	s := &Stage{Title: "补正", Does: "补正申请", Segment: asking.Ask.phase(), Who: d.supplementHolder(*asking.Ask), Corrects: true,
-		Within: asking.Ask.Supplement.periods(), Basis: describePeriodSource(asking.Ask.Supplement.Within), Answers: answers}
+	s := &Stage{
+		Title:    "补正",
+		Does:     "补正申请",
+		Segment:  asking.Ask.phase(),
+		Who:      d.supplementHolder(*asking.Ask),
+		Corrects: true,
+		Within:   asking.Ask.Supplement.periods(),
+		Basis:    describePeriodSource(asking.Ask.Supplement.Within),
+		Answers:  answers,
+	}
 	if d.Public {
 		s.Does = "跟进申请人的补正；申请人可以自己补，也可以请工作人员代办"
 		s.Silence, s.SilenceWhen = first+lapsedSuffix, drop.When
@@ -269,15 +341,16 @@ func (d *Definition) newSupplyLine(asking Line, then, first string) Line {
 	return Line{Name: asking.Name + supplySuffix, Ask: s}
 }
 
-// supplementHolder returns who has the task of correcting an application. For a resident that is the post which takes applications
-// at his community or street, or else the stage that has asked.
+// supplementHolder returns who has the task of correcting an application. For a resident that is the post which takes
+// applications at his community or street, or else the stage that has asked.
 func (d *Definition) supplementHolder(asking Stage) Who {
 	switch {
 	case len(d.Starts) == 0:
 	case !d.Public:
 		return Who{At: CaseFiler}
 	case d.Starts[0].IsAllStaff():
-	case d.Starts[0].Level() == procedure.Community && d.ResidentsLevel() == procedure.Community && len(d.Discreet) == 0:
+	case d.Starts[0].Level() == procedure.Community && d.ResidentsLevel() == procedure.Community &&
+		len(d.Discreet) == 0:
 		return Who{Role: d.Starts[0], At: string(procedure.AtCommunities)}
 	case d.Starts[0].Level() == procedure.Street:
 		return Who{Role: d.Starts[0], At: string(procedure.AtStreets)}
@@ -311,7 +384,8 @@ func (d *Definition) expandLetters() {
 	}
 }
 
-// closingIssue returns the document of an end with its defaults filled in, or nil if there is no such end or it has no letter.
+// closingIssue returns the document of an end with its defaults filled in, or nil if there is no such end
+// or it has no letter.
 func (d *Definition) closingIssue(end *End) *Issue {
 	if end == nil || end.Letter == nil {
 		return nil
@@ -319,7 +393,10 @@ func (d *Definition) closingIssue(end *End) *Issue {
 	title, signed := "办理结果通知书", variableFor(CaseApprover)
 	text := "你于{case.filed}提交的「" + d.Name + "」（编号 {case.number}），"
 	if end.turnsDown() {
-		result := map[procedure.CaseState]string{procedure.Rejected: "不予批准", procedure.Refused: "不予受理"}[end.State]
+		result := map[procedure.CaseState]string{
+			procedure.Rejected: "不予批准",
+			procedure.Refused:  "不予受理",
+		}[end.State]
 		title, signed = result+"告知书", variableFor(CaseRefuser)
 		text += "{case.refuser}决定" + result + "。\n理由：{case.reason}" + textIf(d.Public, "\n{case.appeal}")
 	} else {
@@ -329,5 +406,11 @@ func (d *Definition) closingIssue(end *End) *Issue {
 	if !d.Public && d.Schedule == nil {
 		to = variableFor(CaseFiler)
 	}
-	return &Issue{Title: cmp.Or(own.Title, title), To: cmp.Or(own.To, to), Text: cmp.Or(own.Text, text), Signed: signed, Applicant: d.Public}
+	return &Issue{
+		Title:     cmp.Or(own.Title, title),
+		To:        cmp.Or(own.To, to),
+		Text:      cmp.Or(own.Text, text),
+		Signed:    signed,
+		Applicant: d.Public,
+	}
 }

@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// The checker is a model checker: it explores every state of every list with Walk.Next. Lanes neither change clocks nor read each other's
-// answers and fields, so it explores them one after the other and avoids a state explosion.
+// The checker is a model checker: it explores every state of every list with Walk.Next. Lanes neither change clocks nor
+// read each other's answers and fields, so it explores them one after the other and avoids a state explosion.
 
 // maxStates bounds the states explored, so that a check takes at most a second or two.
 const maxStates = 40_000
@@ -28,7 +28,8 @@ type Way struct {
 	Raced   bool   // its result depends on timing: a clock runs out, or it leaves lanes of which another may be quicker
 }
 
-// Step is an action at a stage, or the end of a linked case. A step without an answer means that the lanes of its line are left.
+// Step is an action at a stage, or the end of a linked case. A step without an answer means that the lanes of
+// its line are left.
 type Step struct {
 	Line string
 	Result
@@ -89,8 +90,14 @@ func (s markSet) lacksAny(marks []string) bool {
 
 // followedBy returns the concatenation of two trails, which ends in next's state.
 func (t trail) followedBy(next trail) trail {
-	return trail{state: next.state, steps: slices.Concat(t.steps, next.steps), marks: slices.Concat(t.marks, next.marks), asked: slices.Concat(t.asked, next.asked),
-		takesTime: t.takesTime || next.takesTime, raced: t.raced || next.raced}
+	return trail{
+		state:     next.state,
+		steps:     slices.Concat(t.steps, next.steps),
+		marks:     slices.Concat(t.marks, next.marks),
+		asked:     slices.Concat(t.asked, next.asked),
+		takesTime: t.takesTime || next.takesTime,
+		raced:     t.raced || next.raced,
+	}
 }
 
 // toWay converts a trail from the filing to an end into a Way.
@@ -124,10 +131,20 @@ type explorer struct {
 	steps      int             // how many steps the solver has used: see solver.MaxSteps
 }
 
-// newExplorer returns an explorer for c's definition, with its conditions, the names whose values affect a path, and the solver's groups.
+// newExplorer returns an explorer for c's definition, with its conditions, the names whose values affect a path, and
+// the solver's groups.
 func newExplorer(c *checker) *explorer {
-	e := &explorer{checker: c, compiled: c.d.Procedure(), judges: c.d.DeclaresMeanings(), reached: markSet{}, lost: map[clockAt]bool{},
-		examples: map[string]string{}, formCache: map[string][]Values{}, listCache: map[listEntry][]trail{}, rewound: map[string]bool{}}
+	e := &explorer{
+		checker:   c,
+		compiled:  c.d.Procedure(),
+		judges:    c.d.DeclaresMeanings(),
+		reached:   markSet{},
+		lost:      map[clockAt]bool{},
+		examples:  map[string]string{},
+		formCache: map[string][]Values{},
+		listCache: map[listEntry][]trail{},
+		rewound:   map[string]bool{},
+	}
 	for _, l := range c.d.Lines() {
 		e.needed = append(e.needed, c.d.requiredNames(*l)...)
 		e.conditions = append(e.conditions, flattenTests(c.d.testsOf(*l))...)
@@ -163,12 +180,19 @@ func (e *explorer) isRelevant(name string) bool {
 	return slices.Contains(e.tested, name) || slices.Contains(e.needed, name)
 }
 
-// exploreAllFilings explores the definition for each sample form, adds the flaws found, and returns trails that start at a filing.
+// exploreAllFilings explores the definition for each sample form, adds the flaws found, and returns trails that
+// start at a filing.
 func (e *explorer) exploreAllFilings() (all []trail) {
 	var filings []trail
-	filed := effects{raised: slices.DeleteFunc(slices.Clone(e.amounts), func(name string) bool { return !e.d.isFiledField(name) })}
+	filed := effects{
+		raised: slices.DeleteFunc(slices.Clone(e.amounts), func(name string) bool { return !e.d.isFiledField(name) }),
+	}
 	for _, form := range e.sampleForms(nil, "") {
-		filings = append(filings, trail{state: state{form: form, verdict: verdict{effects: filed}}, steps: []Step{{Form: form}}, marks: e.markBands(form, "")})
+		filings = append(filings, trail{
+			state: state{form: form, verdict: verdict{effects: filed}},
+			steps: []Step{{Form: form}},
+			marks: e.markBands(form, ""),
+		})
 	}
 	if len(filings) == 0 {
 		e.at = Flaw{}
@@ -186,8 +210,9 @@ func (e *explorer) exploreAllFilings() (all []trail) {
 	return all
 }
 
-// explore follows every path through a structurally valid definition. It returns the flaws found, or else a few paths that cover
-// all lines and answers. A definition with more than maxStates states gets only the flaw that it is too large.
+// explore follows every path through a structurally valid definition. It returns the flaws found, or else a
+// few paths that cover all lines and answers. A definition with more than maxStates states gets only the
+// flaw that it is too large.
 func (c *checker) explore() Proof {
 	e := newExplorer(c)
 	few := e.selectCoveringTrails(e.exploreAllFilings())
@@ -201,7 +226,10 @@ func (c *checker) explore() Proof {
 		}
 	}
 	if e.states > maxStates {
-		return Proof{Flaws: []Flaw{{Code: "size", Message: "条件和分支的组合太多，走不完：请减少条件，或者拆成两个事项"}}, States: e.states}
+		return Proof{
+			Flaws:  []Flaw{{Code: "size", Message: "条件和分支的组合太多，走不完：请减少条件，或者拆成两个事项"}},
+			States: e.states,
+		}
 	}
 	met := c.flaws // found during the search; most follow from the lost clocks, so they come after those
 	c.flaws = nil
@@ -215,9 +243,16 @@ func (c *checker) explore() Proof {
 	return Proof{Flaws: c.flaws, Ways: ways, States: e.states}
 }
 
-// stateKey returns a key that is equal for states which continue in the same way. It omits the values that no line reads.
+// stateKey returns a key that is equal for states which continue in the same way. It omits the values
+// that no line reads.
 func (e *explorer) stateKey(s state) string {
-	parts := []string{fmt.Sprint(s.At, s.timePassed, pathKey(s.Path), pathKey(s.Returned), s.verdict), s.Out, s.Straight, s.Aside, s.end}
+	parts := []string{
+		fmt.Sprint(s.At, s.timePassed, pathKey(s.Path), pathKey(s.Returned), s.verdict),
+		s.Out,
+		s.Straight,
+		s.Aside,
+		s.end,
+	}
 	for _, v := range slices.Concat(s.form, s.Known) {
 		switch {
 		case v.Is == "":
@@ -234,8 +269,8 @@ func (e *explorer) stateKey(s state) string {
 	return strings.Join(parts, "\n")
 }
 
-// pathKey encodes the visited lines and the values that they read, for stateKey. It omits the trailing lines that read nothing,
-// because no correction leads back to them.
+// pathKey encodes the visited lines and the values that they read, for stateKey. It omits the trailing lines that read
+// nothing, because no correction leads back to them.
 func pathKey(path []Visit) (key []string) {
 	for len(path) > 0 && len(path[len(path)-1].Inputs) == 0 {
 		path = path[:len(path)-1]
@@ -262,7 +297,8 @@ type edge struct {
 	to *node
 }
 
-// exploreList returns trails through a list that reach every end state and together cover every reachable line and answer.
+// exploreList returns trails through a list that reach every end state and together cover every
+// reachable line and answer.
 func (e *explorer) exploreList(list []Line, begin state) []trail {
 	begin.Walk, begin.timePassed = Walk{Known: begin.Known}, false
 	values := joinWords(slices.Concat(begin.form, begin.Known), func(v Value) string { return v.Name + "=" + v.Is })
@@ -273,15 +309,16 @@ func (e *explorer) exploreList(list []Line, begin state) []trail {
 	return e.listCache[key]
 }
 
-// listEntry identifies a nested list and the state in which it begins. The periods of a repetition begin in few different ones.
+// listEntry identifies a nested list and the state in which it begins. The periods of a repetition begin in
+// few different ones.
 type listEntry struct {
 	first         *Line
 	state, values string
 }
 
-// exploreFrom searches the states of a list breadth first from several beginnings, adds the flaws that it finds, and returns trails
-// as exploreList does. top says that list is the whole order, which must reach an `end` line. It returns nil once the budget of
-// states is used up.
+// exploreFrom searches the states of a list breadth first from several beginnings, adds the flaws that it finds, and
+// returns trails as exploreList does. top says that list is the whole order, which must reach an `end` line. It returns
+// nil once the budget of states is used up.
 func (e *explorer) exploreFrom(list []Line, beginnings []trail, top bool) []trail {
 	var nodes []*node
 	known := map[string]*node{}
@@ -322,7 +359,8 @@ func (e *explorer) exploreFrom(list []Line, beginnings []trail, top bool) []trai
 	return collectTrails(nodes)
 }
 
-// checkDeadEnds adds a flaw if a cycle reaches no end. It also sets ends and onward in each node from which an end can be reached.
+// checkDeadEnds adds a flaw if a cycle reaches no end. It also sets ends and onward in each node from which an
+// end can be reached.
 func (e *explorer) checkDeadEnds(list []Line, nodes []*node) {
 	before := map[*node][]*node{}
 	var queue []*node
@@ -342,10 +380,12 @@ func (e *explorer) checkDeadEnds(list []Line, nodes []*node) {
 			}
 		}
 	}
-	// Report the last node found, which lies in the trap: not the lines that lead there, nor one whose nested list has the flaw.
+	// Report the last node found, which lies in the trap: not the lines that lead there, nor one whose nested
+	// list has the flaw.
 	for _, n := range slices.Backward(nodes) {
 		if !n.ends {
-			if len(n.edges) > 0 && !slices.ContainsFunc(nodes, func(o *node) bool { return !o.ends && len(o.edges) == 0 }) {
+			if len(n.edges) > 0 &&
+				!slices.ContainsFunc(nodes, func(o *node) bool { return !o.ends && len(o.edges) == 0 }) {
 				e.locateAtLine(list[n.At])
 				e.addFlaw("order.dead_end", "到了这里，怎样答复都走不到办结%s", e.describeExample(n.form))
 			}
@@ -373,7 +413,8 @@ func (e *explorer) checkIdleLoops(list []Line, n *node) {
 	n.cycleMark = done
 }
 
-// collectTrails returns the shortest trail to every end state, and further trails until every reachable line and answer is covered.
+// collectTrails returns the shortest trail to every end state, and further trails until every reachable line and
+// answer is covered.
 func collectTrails(nodes []*node) (all []trail) {
 	var to func(*node) trail
 	to = func(n *node) trail {
@@ -410,8 +451,9 @@ func collectTrails(nodes []*node) (all []trail) {
 	return all
 }
 
-// selectCoveringTrails picks short trails that together cover every line and answer. The first trail is the usual path: it completes
-// the case and departs least often from each stage's first answer. The function sorts the slice all in place.
+// selectCoveringTrails picks short trails that together cover every line and answer. The first trail is the
+// usual path: it completes the case and departs least often from each stage's first answer. The function sorts
+// the slice all in place.
 func (e *explorer) selectCoveringTrails(all []trail) (few []trail) {
 	unusual := func(t trail) (n int) {
 		if t.end == "" || e.d.Line(t.end).End.State != procedure.Completed {

@@ -7,9 +7,10 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// sampleSelections returns values of a multiple-choice field, one for each possible combination of results of the conditions on it.
-// Options that no condition distinguishes count once, as do those that only decide whether an irrelevant field is asked. With too
-// many combinations it returns nil and uses up the budget of states, so that the definition is refused as too large.
+// sampleSelections returns values of a multiple-choice field, one for each possible combination of results of the
+// conditions on it. Options that no condition distinguishes count once, as do those that only decide whether an
+// irrelevant field is asked. With too many combinations it returns nil and uses up the budget of states, so that the
+// definition is refused as too large.
 func (e *explorer) sampleSelections(f Field) (all []Value) {
 	tests := slicex.FlatMap(e.d.Lines(), func(l *Line) []Test { return flattenTests(e.d.testsOf(*l)) })
 	for _, o := range e.d.Form {
@@ -22,7 +23,8 @@ func (e *explorer) sampleSelections(f Field) (all []Value) {
 	for _, c := range f.Choices {
 		met[c] = new(big.Int)
 		for i, t := range tests {
-			met[c].SetBit(met[c], i, uint(countTrue(t.Of == f.Name && Values{f.valueOfChoices([]Choice{c})}.meetsIgnoringNot(t))))
+			met[c].SetBit(met[c], i,
+				uint(countTrue(t.Of == f.Name && Values{f.valueOfChoices([]Choice{c})}.meetsIgnoringNot(t))))
 		}
 	}
 	type selection struct {
@@ -45,7 +47,8 @@ func (e *explorer) sampleSelections(f Field) (all []Value) {
 	}
 	for _, s := range found[1:] {
 		for _, c := range f.Choices { // up to the least number, with options that change no result
-			if int64(len(s.chosen)) < f.Least && !slices.Contains(s.chosen, c) && new(big.Int).Or(s.met, met[c]).Cmp(s.met) == 0 {
+			if int64(len(s.chosen)) < f.Least && !slices.Contains(s.chosen, c) &&
+				new(big.Int).Or(s.met, met[c]).Cmp(s.met) == 0 {
 				s.chosen = append(slices.Clip(s.chosen), c)
 			}
 		}

@@ -14,8 +14,8 @@ type clockAt struct {
 	is           clockState
 }
 
-// findLostClocks records in e.lost each stage that is asked while a clock runs, and asked again later in the same case while that
-// clock is stopped or paused. Branches that merely meet at a stage may differ in their clocks.
+// findLostClocks records in e.lost each stage that is asked while a clock runs, and asked again later in the same case
+// while that clock is stopped or paused. Branches that merely meet at a stage may differ in their clocks.
 func (e *explorer) findLostClocks(nodes []*node) {
 	after := map[clockAt][]*node{}
 	for _, n := range nodes {
@@ -29,7 +29,9 @@ func (e *explorer) findLostClocks(nodes []*node) {
 		}
 	}
 	for at, queue := range after {
-		if at.is != clockRunning || (after[clockAt{stage: at.stage, clock: at.clock, is: clockStopped}] == nil && after[clockAt{stage: at.stage, clock: at.clock, is: clockPaused}] == nil) {
+		if at.is != clockRunning ||
+			(after[clockAt{stage: at.stage, clock: at.clock, is: clockStopped}] == nil &&
+				after[clockAt{stage: at.stage, clock: at.clock, is: clockPaused}] == nil) {
 			continue
 		}
 		for seen := map[*node]bool{}; len(queue) > 0; queue = queue[1:] {
@@ -47,7 +49,8 @@ func (e *explorer) findLostClocks(nodes []*node) {
 	}
 }
 
-// reportLostClocks adds a flaw for each stage to which a case can come back with a stopped or paused clock that ran there before.
+// reportLostClocks adds a flaw for each stage to which a case can come back with a stopped or paused clock that
+// ran there before.
 func (e *explorer) reportLostClocks() {
 	for _, l := range e.d.Lines() {
 		for _, clock := range e.d.Clocks {
@@ -64,7 +67,8 @@ func (e *explorer) reportLostClocks() {
 	}
 }
 
-// applyClockActs returns the state after some clock operations, and reports those that the clock's state does not allow.
+// applyClockActs returns the state after some clock operations, and reports those that the clock's
+// state does not allow.
 func (e *explorer) applyClockActs(s state, acts ...Act) state {
 	for _, a := range acts {
 		was, is := s.clocks[a.Clock], clockRunning

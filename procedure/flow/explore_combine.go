@@ -1,12 +1,13 @@
 package flow
 
-// A way usually tries one unusual answer, which is easy to read. With many answers there would be a thousand ways, and rehearsing them
-// would take minutes. Each way then tries as many as it can.
+// A way usually tries one unusual answer, which is easy to read. With many answers there would be a thousand ways, and
+// rehearsing them would take minutes. Each way then tries as many as it can.
 
 // manyMarks is the number of lines and answers in a list from which each path tries several unusual answers.
 const manyMarks = 300
 
-// hasManyMarks reports whether the nodes cover so many lines and answers that each path should try several non-default answers.
+// hasManyMarks reports whether the nodes cover so many lines and answers that each path should try several
+// non-default answers.
 func hasManyMarks(nodes []*node) bool {
 	marks := markSet{}
 	for _, n := range nodes {
@@ -17,8 +18,8 @@ func hasManyMarks(nodes []*node) bool {
 	return len(marks) >= manyMarks
 }
 
-// extendTrail extends a trail that ends at n, preferring lines and answers that are not in passed, and adds those it covers to
-// passed. It returns the trail with its new last node.
+// extendTrail extends a trail that ends at n, preferring lines and answers that are not in passed, and adds those it
+// covers to passed. It returns the trail with its new last node.
 func extendTrail(t trail, n *node, passed markSet) (trail, *node) {
 	for last := t; n.onward != nil && len(t.steps) < maxLines; {
 		passed.add(last.marks)

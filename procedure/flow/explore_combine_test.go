@@ -16,7 +16,10 @@ func TestADefinitionAtTheLimitsHasFewWays(t *testing.T) {
 	for i := range maxLines - 1 {
 		l := ask(fmt.Sprint("s", i))
 		for n := 1; n < maxAnswers; n++ {
-			l.Ask.Answers = append(l.Ask.Answers, Answer{Answer: procedure.Answer(fmt.Sprint("a", n)), Label: fmt.Sprint("答复", n)})
+			l.Ask.Answers = append(l.Ask.Answers, Answer{
+				Answer: procedure.Answer(fmt.Sprint("a", n)),
+				Label:  fmt.Sprint("答复", n),
+			})
 		}
 		d.insert("done", l)
 	}

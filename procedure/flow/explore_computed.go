@@ -11,16 +11,18 @@ import (
 	"gongzhi/procedure/flow/solver"
 )
 
-// A computed field is a variable of a group, tied to its sources. The checker has no model of rows and identity numbers, so what is
-// computed from them is a free variable within the range that they allow.
+// A computed field is a variable of a group, tied to its sources. The checker has no model of rows and identity
+// numbers, so what is computed from them is a free variable within the range that they allow.
 
-// hasUnmodelledSource reports whether f is computed from a table's rows, ticked choices or an identity number, of which the explorer has no model.
+// hasUnmodelledSource reports whether f is computed from a table's rows, ticked choices or an identity number, of which
+// the explorer has no model.
 func (d *Definition) hasUnmodelledSource(f Field) bool {
 	if f.Computed == nil || len(f.Computed.Of) == 0 {
 		return false
 	}
 	source := d.Field(f.Computed.Of[0])
-	return source.Type == procedure.FieldRows || source.Type == procedure.FieldChoices || source.Type == procedure.FieldID
+	return source.Type == procedure.FieldRows || source.Type == procedure.FieldChoices ||
+		source.Type == procedure.FieldID
 }
 
 // linkedFields returns the number and date fields that the solver must choose together with the computed field f.
@@ -48,7 +50,8 @@ func (d *Definition) rowCountField(rows string) *Field {
 	return findFirst(d.Form, func(f Field) bool { return f.op() == OpCount && f.Computed.Of[0] == rows })
 }
 
-// trackComputed adds computed fields and their sources to e.tested, and to e.summands the sources for which empty equals 0.
+// trackComputed adds computed fields and their sources to e.tested, and to e.summands the sources for
+// which empty equals 0.
 func (e *explorer) trackComputed() {
 	var more []string
 	for _, f := range e.d.Form {
@@ -72,12 +75,19 @@ func (e *explorer) trackComputed() {
 	e.tested = append(e.tested, more...)
 }
 
-// computedSlot returns how the solver treats a field that this or a later stage computes: as a fixed value, as empty, or as
-// following from its sources. form has the choices, rows and identity numbers.
+// computedSlot returns how the solver treats a field that this or a later stage computes: as a fixed value, as empty,
+// or as following from its sources. form has the choices, rows and identity numbers.
 func (e *explorer) computedSlot(g *group, f Field, form Values, stage string) fieldSlot {
 	later := e.d.isLater(f.At, stage)
-	slot := fieldSlot{free: true, validated: true, later: later, computed: true,
-		optional: (f.Optional && slices.Contains([]Op{OpQuotient, OpAge, OpDays, OpBands}, f.op()) && !e.d.hasUnmodelledSource(f)) || (later && len(f.When) > 0)}
+	slot := fieldSlot{
+		free:      true,
+		validated: true,
+		later:     later,
+		computed:  true,
+		optional: (f.Optional && slices.Contains([]Op{OpQuotient, OpAge, OpDays, OpBands}, f.op()) &&
+			!e.d.hasUnmodelledSource(f)) ||
+			(later && len(f.When) > 0),
+	}
 	for _, t := range flattenTests(f.bandTests()) {
 		if source := e.d.Field(t.Of); g.index(t.Of) >= 0 || e.d.isLater(source.At, stage) {
 			slot.known += "?"
@@ -101,7 +111,8 @@ func (e *explorer) computedSlot(g *group, f Field, form Values, stage string) fi
 	return slot
 }
 
-// withoutUncomputable returns slots in which each computed field with an empty source is empty too, unless the field is a sum.
+// withoutUncomputable returns slots in which each computed field with an empty source is empty too, unless
+// the field is a sum.
 func (g *group) withoutUncomputable(slots []fieldSlot) []fieldSlot {
 	for v, f := range g.fields {
 		empty := func(name string) bool { return g.index(name) >= 0 && slots[g.index(name)].isEmpty() }
@@ -183,7 +194,8 @@ func (op Op) solverOperator() solver.Operator {
 	return solver.Rising
 }
 
-// withRows returns s with the bounds that a table puts on f, which counts the table's rows or adds up one of its columns.
+// withRows returns s with the bounds that a table puts on f, which counts the table's rows or adds up
+// one of its columns.
 func (g *group) withRows(s solver.System, f Field, at func(name string) int) solver.System {
 	rows, v := g.d.Field(f.Computed.Of[0]), at(f.Name)
 	if rows.Type == procedure.FieldChoices {
@@ -209,9 +221,12 @@ func (g *group) withRows(s solver.System, f Field, at func(name string) int) sol
 	return s.WithBounds(v, fewest*least, rows.limit()*most)
 }
 
-// forEachBand tries every combination of bands for the banded fields from index v on, and calls the function each for each solvable
-// one. outcome has one digit for each field and test (see forEachOutcome); the callback gets it with the chosen bands appended.
-func (g *group) forEachBand(s solver.System, slots []fieldSlot, outcome string, v int, each func(outcome string, s solver.System)) {
+// forEachBand tries every combination of bands for the banded fields from index v on, and calls the function each for
+// each solvable one. outcome has one digit for each field and test (see forEachOutcome); the callback gets it with the
+// chosen bands appended.
+func (g *group) forEachBand(
+	s solver.System, slots []fieldSlot, outcome string, v int, each func(outcome string, s solver.System),
+) {
 	for v < len(slots) && (!slots[v].computed || g.fields[v].op() != OpBands) {
 		v++
 	}
@@ -230,7 +245,8 @@ func (g *group) forEachBand(s solver.System, slots []fieldSlot, outcome string, 
 				met := known[0]
 				known = known[1:]
 				if g.index(leaf.Of) >= 0 {
-					met = outcome[len(slots)+slices.IndexFunc(g.tests, func(o Test) bool { return o.canonicalKey() == leaf.canonicalKey() })]
+					met = outcome[len(slots)+
+						slices.IndexFunc(g.tests, func(o Test) bool { return o.canonicalKey() == leaf.canonicalKey() })]
 				}
 				holds := met != '?' && (met == '1') != leaf.Not
 				some, surely = some || holds || met == '?', surely || holds
@@ -255,9 +271,9 @@ func (g *group) hasComputedField() bool {
 	return slices.ContainsFunc(g.fields, func(f Field) bool { return f.Computed != nil })
 }
 
-// sampleComputedValues returns sample values for a group with computed fields: one solution for each outcome (see forEachOutcome)
-// of the fields filled in now. If later stages depend on them, it adds solutions with each such field at and next to its limits,
-// and the others as low and as high as possible. steps counts the solver's work.
+// sampleComputedValues returns sample values for a group with computed fields: one solution for each outcome (see
+// forEachOutcome) of the fields filled in now. If later stages depend on them, it adds solutions with each such field
+// at and next to its limits, and the others as low and as high as possible. steps counts the solver's work.
 func (g *group) sampleComputedValues(slots []fieldSlot, steps *int) (all [][]int64) {
 	now := g.withEmptySlots(slots, func(v int) bool { return slots[v].later })
 	later := slices.ContainsFunc(slots, func(s fieldSlot) bool { return s.later })
@@ -280,7 +296,9 @@ func (g *group) sampleComputedValues(slots []fieldSlot, steps *int) (all [][]int
 			all, seen[outcome] = append(all, values), true
 		}
 	}
-	g.forEachOutcome(now, steps, func(outcome string, s solver.System, chosen []fieldSlot) { add(outcome, s, chosen, g.usualValue) })
+	g.forEachOutcome(now, steps, func(outcome string, s solver.System, chosen []fieldSlot) {
+		add(outcome, s, chosen, g.usualValue)
+	})
 	if later {
 		limits := g.limitsForLater(slots, steps, func(values []int64) {
 			g.forEachOutcome(now, steps, func(outcome string, s solver.System, chosen []fieldSlot) {
@@ -322,7 +340,9 @@ func (g *group) slotsAfterLaterStages(slots []fieldSlot) (all [][]fieldSlot) {
 	for v, f := range g.fields {
 		if slots[v].later && !slices.Contains(stages, f.At) {
 			stages = append(stages, f.At)
-			all = append(all, g.withEmptySlots(slots, func(o int) bool { return slots[o].later && g.d.isLater(g.fields[o].At, f.At) }))
+			all = append(all, g.withEmptySlots(slots, func(o int) bool {
+				return slots[o].later && g.d.isLater(g.fields[o].At, f.At)
+			}))
 		}
 	}
 	return all
@@ -336,8 +356,9 @@ func (g *group) feasibleOutcomesByStage(slots []fieldSlot, values []int64, steps
 	return open
 }
 
-// limitsForLater returns pairs of a field's index and a value to try now, at or next to a limit that later stages put on that field.
-// For each outcome of a later stage, it also calls witness with values that lead there; fields that no later stage reads are missing.
+// limitsForLater returns pairs of a field's index and a value to try now, at or next to a limit that later stages put
+// on that field. For each outcome of a later stage, it also calls witness with values that lead there; fields that no
+// later stage reads are missing.
 func (g *group) limitsForLater(slots []fieldSlot, steps *int, witness func([]int64)) (all [][2]int64) {
 	var read []string
 	isLater := func(name string) bool { return g.index(name) >= 0 && slots[g.index(name)].later }
@@ -383,12 +404,14 @@ func (g *group) lowestValue(v int, earlier []int64) int64 {
 	return 0
 }
 
-// highestValue returns the highest value to try for the variable v: its field's limit, or its usual value if that is higher.
+// highestValue returns the highest value to try for the variable v: its field's limit, or its usual value
+// if that is higher.
 func (g *group) highestValue(v int, earlier []int64) int64 {
 	return max(g.fields[v].Most, g.usualValue(v, earlier))
 }
 
-// usualComputedValue is usualValue for a count of cases or rows, or for a date that an age is computed from; ok is false otherwise.
+// usualComputedValue is usualValue for a count of cases or rows, or for a date that an age is computed from; ok
+// is false otherwise.
 func (g *group) usualComputedValue(f Field, earlier []int64) (n int64, ok bool) {
 	switch {
 	case f.op() == OpCases:
@@ -423,13 +446,15 @@ func (e *explorer) reportUnreachableBands() {
 		e.at = Flaw{Field: f.Name, Message: "栏目「" + f.Title + "」"}
 		for i, b := range f.Computed.Bands {
 			if !e.reached[bandMark(f, i)] {
-				e.addFlaw("computed.band", "第 %d 档（%s）永远用不上：它的条件不会满足，或者总是先符合前面的一档", i+1, f.formatValue(b.Value))
+				e.addFlaw("computed.band", "第 %d 档（%s）永远用不上：它的条件不会满足，或者总是先符合前面的一档",
+					i+1, f.formatValue(b.Value))
 			}
 		}
 	}
 }
 
-// computedDateRules returns the inequalities that preserve the ages and computed dates of a form when its days are moved.
+// computedDateRules returns the inequalities that preserve the ages and computed dates of a form when
+// its days are moved.
 func (d *Definition) computedDateRules(form Values, at func(name string) int) (all []solver.Inequality) {
 	for _, f := range d.Form {
 		if (f.op() != OpAge && f.op() != OpAfter && f.op() != OpDays) || at(f.Computed.Of[0]) < 0 {

@@ -21,7 +21,12 @@ func randomComputed(r *rand.Rand) (*Definition, []Test) {
 	stage, typed := 0, 0
 	for i := range 3 + r.IntN(3) {
 		stage = min(2, stage+countTrue(i > 0 && r.IntN(3) == 0))
-		f := Field{Name: fmt.Sprint("n", i), Type: procedure.FieldNumber, At: []string{"", "review", "second"}[stage], Optional: r.IntN(5) == 0}
+		f := Field{
+			Name:     fmt.Sprint("n", i),
+			Type:     procedure.FieldNumber,
+			At:       []string{"", "review", "second"}[stage],
+			Optional: r.IntN(5) == 0,
+		}
 		if i < 2 || (typed < 3 && r.IntN(4) == 0) {
 			f.Most, typed = 1+r.Int64N(4), typed+1
 		} else {
@@ -29,7 +34,10 @@ func randomComputed(r *rand.Rand) (*Definition, []Test) {
 			of := []string{fields[two[0]].Name, fields[two[1]].Name}
 			f.Computed = &Computed{Op: []Op{OpSum, OpDifference, OpProduct, OpQuotient, OpBands}[r.IntN(5)], Of: of}
 			if f.op() == OpBands {
-				f.Computed.Of, f.Computed.Bands = nil, []Band{{[]Test{reaches(of[0], 1+r.Int64N(3))}, 1 + r.Int64N(3)}, {[]Test{not(reaches(of[1], 1+r.Int64N(3)))}, 1}}
+				f.Computed.Of, f.Computed.Bands = nil, []Band{
+					{[]Test{reaches(of[0], 1+r.Int64N(3))}, 1 + r.Int64N(3)},
+					{[]Test{not(reaches(of[1], 1+r.Int64N(3)))}, 1},
+				}
 			} else if r.IntN(4) == 0 {
 				f.Most = 1 + r.Int64N(6)
 			} else if r.IntN(2) == 0 {
@@ -55,7 +63,9 @@ func randomComputed(r *rand.Rand) (*Definition, []Test) {
 // accepted returns the numbers of a form as the intake stores them, or false if it refuses them.
 func accepted(t *testing.T, d *Definition, form Values, stage string) (Values, bool) {
 	numbers := *d
-	numbers.Form = slices.DeleteFunc(slices.Clone(d.Form), func(f Field) bool { return f.Type != procedure.FieldNumber })
+	numbers.Form = slices.DeleteFunc(slices.Clone(d.Form), func(f Field) bool {
+		return f.Type != procedure.FieldNumber
+	})
 	sent := map[string]int64{}
 	for _, v := range form {
 		if numbers.Field(v.Name) != nil {
@@ -63,9 +73,12 @@ func accepted(t *testing.T, d *Definition, form Values, stage string) (Values, b
 		}
 	}
 	raw, _ := json.Marshal(sent)
-	r, err := intake{district{}, &Published{Definition: &numbers}}.readForm(t.Context(), raw, procedure.Filer{Stage: stage}, friday)
+	r, err := intake{district{}, &Published{Definition: &numbers}}.readForm(t.Context(), raw,
+		procedure.Filer{Stage: stage}, friday)
 	require.NoError(t, err)
-	return r.values[1:], !slices.ContainsFunc(r.findings, func(f procedure.Finding) bool { return f.Level == procedure.Block })
+	return r.values[1:], !slices.ContainsFunc(r.findings, func(f procedure.Finding) bool {
+		return f.Level == procedure.Block
+	})
 }
 
 // everyAcceptedForm is explorer.forms by brute force, through the intake.
@@ -91,8 +104,8 @@ func everyAcceptedForm(t *testing.T, d *Definition) func(Values, string) []Value
 	}
 }
 
-// The checker finds the same outcomes of the tests as brute force. It reports a form that leaves the stage «second», which has one answer,
-// nothing to send.
+// The checker finds the same outcomes of the tests as brute force. It reports a form that leaves the stage «second»,
+// which has one answer, nothing to send.
 func TestProperty_ComputedFieldsAreProvenAsTheyAreComputed(t *testing.T) {
 	t.Parallel()
 	need.Time(t)
@@ -107,7 +120,9 @@ func TestProperty_ComputedFieldsAreProvenAsTheyAreComputed(t *testing.T) {
 					for _, form := range last {
 						stored, ok := accepted(t, d, form, "second")
 						require.True(t, ok, "seed %d: %v", seed, form)
-						found[joinWords(tests, func(t Test) string { return fmt.Sprint(form.meetsIgnoringNot(t), stored.meetsIgnoringNot(t)) })] = true
+						found[joinWords(tests, func(t Test) string {
+							return fmt.Sprint(form.meetsIgnoringNot(t), stored.meetsIgnoringNot(t))
+						})] = true
 					}
 				}
 			}

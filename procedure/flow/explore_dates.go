@@ -8,8 +8,8 @@ import (
 	"gongzhi/procedure/flow/solver"
 )
 
-// ShiftToToday returns a copy of w for a case that is filed today, with its dates moved so that every test keeps its result. It
-// returns w unchanged if w has no day of filing, or if the path is possible only in another month.
+// ShiftToToday returns a copy of w for a case that is filed today, with its dates moved so that every test keeps its
+// result. It returns w unchanged if w has no day of filing, or if the path is possible only in another month.
 func (d *Definition) ShiftToToday(w Way, today calendar.Date) Way {
 	filed := w.Form.Get(FiledOn).number()
 	if filed == missing {
@@ -57,7 +57,9 @@ func (d *Definition) ShiftToToday(w Way, today calendar.Date) Way {
 	if !ok {
 		return w
 	}
-	moved := s.NearestSolution(func(v int, _ []int64) int64 { return days[v].number() - filed + solver.DayNumber(today) })
+	moved := s.NearestSolution(func(v int, _ []int64) int64 {
+		return days[v].number() - filed + solver.DayNumber(today)
+	})
 	for _, form := range forms {
 		for i, v := range form {
 			if at := variable(v); at >= 0 {

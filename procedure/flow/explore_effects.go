@@ -11,9 +11,10 @@ import (
 
 // effects is what a path has paid, issued or entered so far. The explorer warns where it contradicts the decision.
 type effects struct {
-	given     string                // the first line that has paid or granted, while a refusal would contradict it
-	denied    string                // the line that has told of a refusal which nobody gave
-	paid      string                // the stage that has paid last, unless something has happened since that calls for another payment
+	given  string // the first line that has paid or granted, while a refusal would contradict it
+	denied string // the line that has told of a refusal which nobody gave
+	// the stage that has paid last, unless something has happened since that calls for another payment
+	paid      string
 	raised    []string              // the fields behind a paid amount that no consent has seen; never changed in place
 	ofUnits   Values                // the answers to the approvals in an `each`, which the walk does not pass on
 	timed     map[string]clockState // the clocks as they stood at the approval
@@ -24,9 +25,12 @@ type effects struct {
 
 const waiverAdvice = "；本来就这样办的，请在这一步的「不用审批的办件」里写明原因"
 
-// warnOnPath warns of a fault of the line called name, once. Its example is the path to the state s, which stands at e.at.
+// warnOnPath warns of a fault of the line called name, once. Its example is the path to the state s,
+// which stands at e.at.
 func (e *explorer) warnOnPath(name string, s state, code, fault, remedy string) {
-	if slices.ContainsFunc(e.warnings, func(w Flaw) bool { return w.Code == code && (w.Line == name || code == "clock.lapses") }) {
+	if slices.ContainsFunc(e.warnings, func(w Flaw) bool {
+		return w.Code == code && (w.Line == name || code == "clock.lapses")
+	}) {
 		return
 	}
 	delete(e.examples, e.at.Line) // it may be that of another path
@@ -44,7 +48,8 @@ func (e *explorer) warnOfEarlyEffect(name string, s state, but string) {
 		e.warnOnPath(name, s, "pays.early", "款已经付了，"+but, "请把付款移到最后一个审批的后面"+waiverAdvice)
 		return
 	}
-	e.warnOnPath(name, s, "grant.early", "它会被当成批准，"+but, "请把它移到最后一个审批的后面，只让批准的办件经过，或者写明它还不是决定"+waiverAdvice)
+	e.warnOnPath(name, s, "grant.early", "它会被当成批准，"+but,
+		"请把它移到最后一个审批的后面，只让批准的办件经过，或者写明它还不是决定"+waiverAdvice)
 }
 
 // followLine warns of what the line l does in the state s, and returns the effects after it.
@@ -79,8 +84,9 @@ func (e *explorer) followLine(l Line, s state) effects {
 	return v.effects
 }
 
-// marksProgress reports whether the line l lets time pass or has work reported, so that a later refusal is about something new.
-// Before the execution only the applicant's work counts, because that of others may prepare a further approval.
+// marksProgress reports whether the line l lets time pass or has work reported, so that a later refusal is about
+// something new. Before the execution only the applicant's work counts, because that of others may prepare a
+// further approval.
 func (d *Definition) marksProgress(l Line, executing bool) bool {
 	if l.Ask == nil {
 		return l.Wait != nil || l.Every != nil
@@ -89,7 +95,8 @@ func (d *Definition) marksProgress(l Line, executing bool) bool {
 	return l.Ask.Anytime || (!asksConsent(&l) && !l.Ask.recordsPayment() && (executing || isApplicants))
 }
 
-// noteGiven returns effects.given after the line l has paid or granted. It warns if a decision is still open in a lane beside l.
+// noteGiven returns effects.given after the line l has paid or granted. It warns if a decision is still
+// open in a lane beside l.
 func (e *explorer) noteGiven(l Line, s state) string {
 	v := s.verdict
 	undecided := v.consent == "" || e.d.areParallel(v.consent, l.Name)
@@ -98,7 +105,8 @@ func (e *explorer) noteGiven(l Line, s state) string {
 		return v.given
 	}
 	for _, o := range e.d.Lines() {
-		mayRefuse := o.Nonbinding == "" && !v.executing && (o.Open != nil || slices.Contains(e.d.meaningsOf(*o), MeansRefusal))
+		mayRefuse := o.Nonbinding == "" && !v.executing &&
+			(o.Open != nil || slices.Contains(e.d.meaningsOf(*o), MeansRefusal))
 		if canConsent(o) && (undecided || mayRefuse) && e.d.areParallel(o.Name, l.Name) {
 			e.warnOfEarlyEffect(l.Name, s, "同时办理的"+e.d.displayName(o.Name)+"却可能还没有同意")
 		}
@@ -107,7 +115,9 @@ func (e *explorer) noteGiven(l Line, s state) string {
 }
 
 func (d *Definition) isPeriodic(l Line) bool {
-	return slices.ContainsFunc(d.enclosingLists(l.Name), func(outer enclosingList) bool { return outer.line.Every != nil })
+	return slices.ContainsFunc(d.enclosingLists(l.Name), func(outer enclosingList) bool {
+		return outer.line.Every != nil
+	})
 }
 
 func canConsent(l *Line) bool { return l.Open != nil || asksConsent(l) }
@@ -125,7 +135,8 @@ func (e *explorer) followResult(l Line, code procedure.Answer, s state) effects 
 	if consents && v.consent == "" && v.given != "" {
 		e.warnOfEarlyEffect(v.given, s, "却还没有任何人同意")
 	}
-	isInstalment := consents && v.paid != "" && len(e.d.Line(v.paid).When) == 0 // one with a condition is an alternative
+	// one with a condition is an alternative
+	isInstalment := consents && v.paid != "" && len(e.d.Line(v.paid).When) == 0
 	if isInstalment || (!a.SkipsForm && e.entersAmount(l)) {
 		v.paid = ""
 	}
@@ -151,8 +162,8 @@ func (e *explorer) followResult(l Line, code procedure.Answer, s state) effects 
 	return v.effects
 }
 
-// warnOfLapse warns if an approved case waits at the line l while a lapsing clock runs. One that was started after the approval is
-// a period of validity, which may run until the payment is due.
+// warnOfLapse warns if an approved case waits at the line l while a lapsing clock runs. One that was started after the
+// approval is a period of validity, which may run until the payment is due.
 func (e *explorer) warnOfLapse(l Line, s state) {
 	v := s.verdict
 	awaitsAnswer := l.Ask != nil && !l.Ask.Corrects
@@ -160,18 +171,20 @@ func (e *explorer) warnOfLapse(l Line, s state) {
 	waits := awaitsAnswer || awaitsPeriod || l.Wait != nil
 	isAhead := func(o *Line) bool { return canConsent(o) && !e.d.isLater(l.Name, o.Name) && !e.d.isInChange(o.Name) }
 	for _, clock := range e.d.Clocks {
-		if !waits || clock.Lapses == "" || s.clocks[clock.Name] != clockRunning || v.consent == "" || len(v.refusals)+len(v.returns) > 0 {
+		if !waits || clock.Lapses == "" || s.clocks[clock.Name] != clockRunning || v.consent == "" ||
+			len(v.refusals)+len(v.returns) > 0 {
 			continue
 		}
-		if l.Ask.recordsPayment() || (v.timed[clock.Name] != 0 && (v.executing || !slices.ContainsFunc(e.d.Lines(), isAhead))) {
+		if l.Ask.recordsPayment() ||
+			(v.timed[clock.Name] != 0 && (v.executing || !slices.ContainsFunc(e.d.Lines(), isAhead))) {
 			e.warnOnPath(l.Name, s, "clock.lapses", "办件已经批准，时限「"+clock.Title+"」却还在走，到期会让它失效",
 				"请在这一步的前面加一步，结束这个时限；批准以后另有有效期的，请另设一个时限，从批准以后起算")
 		}
 	}
 }
 
-// warnOfMissingSigner warns of a letter that its addressee signs. After several bodies have consented side by side, it also warns
-// if the author has written no signature, or that of an earlier stage in a body which has decided nothing.
+// warnOfMissingSigner warns of a letter that its addressee signs. After several bodies have consented side by side, it
+// also warns if the author has written no signature, or that of an earlier stage in a body which has decided nothing.
 func (e *explorer) warnOfMissingSigner(l Line, s state) {
 	const remedy = "请用「出具文书」一步写明落款：由牵头单位落款的，选它作出同意的那个环节的办理单位；一起落款的，选「同意的单位」"
 	if l.Issue == nil {
@@ -183,12 +196,14 @@ func (e *explorer) warnOfMissingSigner(l Line, s state) {
 	coversSigner := func(name string) bool { return !e.d.isLater(name, signer) || e.d.isSameBody(name, signer) }
 	switch {
 	case l.Issue.Signed != "" && l.Issue.Signed == l.Issue.To:
-		e.warnOnPath(l.Name, s, "issue.signer", "落款的就是收文的", "请把落款改成「同意的单位」或者作出决定的那个环节的办理单位")
+		e.warnOnPath(l.Name, s, "issue.signer", "落款的就是收文的",
+			"请把落款改成「同意的单位」或者作出决定的那个环节的办理单位")
 	case (len(approvers) < 2 && !slices.ContainsFunc(approvers, isOfUnits)) || e.d.isSignedByChooser(l, s.Known):
 	case (written == nil || written.isUnsigned()) && slices.Contains(l.Issue.variables(), CaseApprover):
 		e.warnOnPath(l.Name, s, "issue.signer", "几家同时同意，文书却没有写由谁落款，这几家会一起落款", remedy)
 	case signer != "" && !asksConsent(e.d.Line(signer)) && !slices.ContainsFunc(approvers, coversSigner):
-		e.warnOnPath(l.Name, s, "issue.signer", "几家同时同意，落款的却是"+e.d.displayName(signer)+"的办理单位，它没有作过决定", remedy)
+		e.warnOnPath(l.Name, s, "issue.signer",
+			"几家同时同意，落款的却是"+e.d.displayName(signer)+"的办理单位，它没有作过决定", remedy)
 	}
 }
 
@@ -200,20 +215,29 @@ func (e *explorer) warnOfEmptyField(l Line, s state, values Values) {
 	var tests []Test
 	switch asks := slices.ContainsFunc(flattenLines([]Line{l}), canConsent); {
 	case slices.ContainsFunc(l.When, failsAnyway):
-	case l.Go != "" || l.End != nil, asks && !values.Hold(l.When) && !slices.ContainsFunc(l.When, isUpperLimit): // only the top tier
+	case l.Go != "" || l.End != nil, asks && !values.Hold(l.When) && !slices.ContainsFunc(l.When, isUpperLimit):
+		// only the top tier
 		tests = l.When
 	case asks && values.Hold(l.When) && l.Ask != nil:
 		tests = slices.Concat(slicex.Map(l.Ask.Answers, func(a Answer) []Test { return a.When })...)
 	}
 	if name := findFirst(namesIn(tests...), isEmpty); name != nil {
-		e.at = Flaw{Line: l.Name, Message: e.d.displayName(*name) + "空着，" + textIf(!values.Hold(l.When), "跳过") + e.d.displayName(l.Name)}
-		e.warnOnPath(l.Name, s, "when.empty", "条件要看"+e.d.displayName(*name)+"，它却可以空着，空着就可能绕过本该有的审批",
-			"请让它必填；它是算出来的，请让算它要用的栏目必填")
+		e.at = Flaw{
+			Line:    l.Name,
+			Message: e.d.displayName(*name) + "空着，" + textIf(!values.Hold(l.When), "跳过") + e.d.displayName(l.Name),
+		}
+		e.warnOnPath(
+			l.Name,
+			s,
+			"when.empty",
+			"条件要看"+e.d.displayName(*name)+"，它却可以空着，空着就可能绕过本该有的审批",
+			"请让它必填；它是算出来的，请让算它要用的栏目必填",
+		)
 	}
 }
 
-// warnOfSkippedTier warns if a figure lets a case skip the approval l although its amount is large: the figure is an upper limit
-// above which no other condition holds, or it is compared with only a part of the amount that is paid.
+// warnOfSkippedTier warns if a figure lets a case skip the approval l although its amount is large: the figure is an
+// upper limit above which no other condition holds, or it is compared with only a part of the amount that is paid.
 func (e *explorer) warnOfSkippedTier(l Line, s state, values Values) {
 	failed := slices.DeleteFunc(slices.Clone(l.When), values.holds)
 	if len(failed) != 1 || !slices.ContainsFunc(flattenLines([]Line{l}), canConsent) {
@@ -227,26 +251,39 @@ func (e *explorer) warnOfSkippedTier(l Line, s state, values Values) {
 	}
 	consentJumps := func(a Answer) bool { return a.agrees() && a.Then != "" }
 	jumpsByAmount := func(o *Line) bool { return o.Go != "" && slices.Contains(namesIn(o.When...), t.Of) }
+	// the lines that it jumps over are for larger amounts
 	hasNextTier := slices.ContainsFunc(e.conditions, takesOver) || slices.ContainsFunc(e.d.Lines(), jumpsByAmount) ||
-		(l.Ask != nil && slices.ContainsFunc(l.Ask.Answers, consentJumps)) // the lines that it jumps over are for larger amounts
+		(l.Ask != nil && slices.ContainsFunc(l.Ask.Answers, consentJumps))
 	total := findFirst(e.d.Form, func(o Field) bool {
-		return (o.op() == OpSum || o.op() == OpProduct) && slices.Contains(o.sources(), t.Of) && slices.Contains(e.amounts, o.Name)
+		return (o.op() == OpSum || o.op() == OpProduct) && slices.Contains(o.sources(), t.Of) &&
+			slices.Contains(e.amounts, o.Name)
 	})
 	e.at = Flaw{Line: l.Name, Message: "跳过" + e.d.displayName(l.Name)}
 	hasBothLimits := len(slices.Compact(namesIn(l.When...))) < len(l.When)
 	switch {
-	case limit <= 1 || (cmp.Or(e.d.Field(t.Of), &Field{}).Type != procedure.FieldMoney && !hasBothLimits): // it is no tier
+	case limit <= 1 || (cmp.Or(e.d.Field(t.Of), &Field{}).Type != procedure.FieldMoney && !hasBothLimits):
+		// it is no tier
 	case t.Not && !hasNextTier:
-		e.warnOnPath(l.Name, s, "tier.limit", e.d.displayName(t.Of)+"超过这一档的上限以后没有别的一档接着审批，数目大的反而少了审批",
-			"请去掉上限，或者紧接着上限再加一档")
+		e.warnOnPath(
+			l.Name,
+			s,
+			"tier.limit",
+			e.d.displayName(t.Of)+"超过这一档的上限以后没有别的一档接着审批，数目大的反而少了审批",
+			"请去掉上限，或者紧接着上限再加一档",
+		)
 	case !t.Not && total != nil && !slices.Contains(namesIn(e.conditions...), total.Name):
-		e.warnOnPath(l.Name, s, "tier.part", "条件只看"+e.d.displayName(t.Of)+"，要付的却是"+e.d.displayName(total.Name)+"，它再大也可能不经过这里",
-			"请让条件看"+e.d.displayName(total.Name))
+		e.warnOnPath(
+			l.Name,
+			s,
+			"tier.part",
+			"条件只看"+e.d.displayName(t.Of)+"，要付的却是"+e.d.displayName(total.Name)+"，它再大也可能不经过这里",
+			"请让条件看"+e.d.displayName(total.Name),
+		)
 	}
 }
 
-// isLeftEmpty reports whether a field has been asked for and has no value. To tick nothing is an answer, and so is an empty number
-// if some condition asks whether there is any.
+// isLeftEmpty reports whether a field has been asked for and has no value. To tick nothing is an answer, and so is an
+// empty number if some condition asks whether there is any.
 func (e *explorer) isLeftEmpty(name string, values Values) bool {
 	f := e.d.Field(name)
 	asksForAny := func(t Test) bool {
@@ -257,6 +294,10 @@ func (e *explorer) isLeftEmpty(name string, values Values) bool {
 		o := cmp.Or(e.d.Field(source), &Field{})
 		return !values.Hold(o.When) || (o.At != "" && values.Get(o.At).Is == "")
 	}
-	return f != nil && values.Get(name).Is == "" && f.Type != procedure.FieldYes && f.Type != procedure.FieldChoices &&
-		!slices.ContainsFunc(e.conditions, asksForAny) && !slices.ContainsFunc(e.d.withSources([]string{name}), isUnasked)
+	return f != nil &&
+		values.Get(name).Is == "" &&
+		f.Type != procedure.FieldYes &&
+		f.Type != procedure.FieldChoices &&
+		!slices.ContainsFunc(e.conditions, asksForAny) &&
+		!slices.ContainsFunc(e.d.withSources([]string{name}), isUnasked)
 }

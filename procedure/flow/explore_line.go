@@ -9,7 +9,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// answerMark returns the coverage key of the answer what, at index n of line l. Keys of all but the first answer contain a "!".
+// answerMark returns the coverage key of the answer what, at index n of line l. Keys of all but the first
+// answer contain a "!".
 func answerMark(l Line, n int, what string) string {
 	if n > 0 {
 		return l.Name + "!" + what
@@ -17,7 +18,8 @@ func answerMark(l Line, n int, what string) string {
 	return l.Name + " " + what
 }
 
-// exploreLine returns a trail for each way in which the current line of a list can end in state s, and adds the flaws that it meets.
+// exploreLine returns a trail for each way in which the current line of a list can end in state s, and adds the
+// flaws that it meets.
 func (e *explorer) exploreLine(list []Line, s state) (all []trail) {
 	l, values := list[s.At], s.values()
 	s.verdict = e.reopenLine(l, values, s.verdict)
@@ -81,7 +83,12 @@ func (e *explorer) exploreLine(list []Line, s state) (all []trail) {
 		for n, outcome := range e.d.possibleValues(l.Name) {
 			for _, figures := range e.sampleFigures(l) {
 				r := Result{Answer: procedure.Answer(outcome), Learnt: figures}
-				after(t.followedBy(trail{state: s, steps: []Step{{Line: l.Name, Result: r}}, marks: []string{answerMark(l, n, outcome)}, takesTime: l.Open.Who != nil}), r)
+				after(t.followedBy(trail{
+					state:     s,
+					steps:     []Step{{Line: l.Name, Result: r}},
+					marks:     []string{answerMark(l, n, outcome)},
+					takesTime: l.Open.Who != nil,
+				}), r)
 			}
 		}
 	case l.objectionStage() != "":
@@ -109,8 +116,9 @@ func (e *explorer) reportMissingValue(l Line, name string) {
 	e.addFlaw("text.unknown", "到这里时，%s可能还没有", e.d.displayName(name))
 }
 
-// exploreStage calls the function after for each way in which a stage can end: each answer with each form, each return, and silence. It
-// adds flaws if no answer can be given, the stage's clock is not running, silence means consent, or another system decides the case.
+// exploreStage calls the function after for each way in which a stage can end: each answer with each form, each return,
+// and silence. It adds flaws if no answer can be given, the stage's clock is not running, silence means consent, or
+// another system decides the case.
 func (e *explorer) exploreStage(l Line, t trail, after func(trail, Result)) {
 	s, values := l.Ask, t.values()
 	if len(e.d.Clocks) > 0 {
@@ -135,7 +143,12 @@ func (e *explorer) exploreStage(l Line, t trail, after func(trail, Result)) {
 	}
 	said := false
 	say := func(r Result, marked string, form Values) {
-		next := trail{state: t.state, steps: []Step{{Line: l.Name, Result: r, Form: form}}, marks: []string{marked}, takesTime: true}
+		next := trail{
+			state:     t.state,
+			steps:     []Step{{Line: l.Name, Result: r, Form: form}},
+			marks:     []string{marked},
+			takesTime: true,
+		}
 		said = true
 		if form != nil {
 			next.form, next.marks = form, append(next.marks, e.markBands(form, l.Name)...)
@@ -172,7 +185,8 @@ func (e *explorer) exploreStage(l Line, t trail, after func(trail, Result)) {
 		}
 		if a := e.d.SilenceConsents(l.Name, values); a != nil {
 			e.locateAtLine(l)
-			e.addFlaw("silence", "到期没有答复，不能算作「%s」：沉默不是同意。请让它到期后继续等、交给别人决定，或者不予办理", a.Label)
+			e.addFlaw("silence",
+				"到期没有答复，不能算作「%s」：沉默不是同意。请让它到期后继续等、交给别人决定，或者不予办理", a.Label)
 		}
 		say(Result{Answer: procedure.Silent}, answerMark(l, 1, string(procedure.Silent)), nil)
 	}
@@ -182,8 +196,8 @@ func (e *explorer) exploreStage(l Line, t trail, after func(trail, Result)) {
 	}
 }
 
-// exploreNestedLists returns t extended by the paths through the lists nested in l. A trail that jumps out of these lists or ends
-// the case has Out or end set, and knows only the values of its own lane.
+// exploreNestedLists returns t extended by the paths through the lists nested in l. A trail that jumps out of these
+// lists or ends the case has Out or end set, and knows only the values of its own lane.
 func (e *explorer) exploreNestedLists(l Line, t trail) (all []trail) {
 	lists, reset := l.Lists(), e.d.InitialLaneValues(l)
 	t.state = t.withoutFields(reset)
@@ -229,7 +243,8 @@ func (e *explorer) exploreNestedLists(l Line, t trail) (all []trail) {
 				case left(inner) && len(l.Side) > 1:
 				case left(inner):
 					all = append(all, whole)
-				case news || !seen[key] || !slices.ContainsFunc(next, func(o trail) bool { return hasAllMarksOf(o, sofar) }):
+				case news || !seen[key] ||
+					!slices.ContainsFunc(next, func(o trail) bool { return hasAllMarksOf(o, sofar) }):
 					next, seen[key] = append(next, whole), true
 					passed.add(whole.marks)
 				}
@@ -244,7 +259,8 @@ func hasAllMarksOf(t, other trail) bool {
 	return !slices.ContainsFunc(other.marks, func(mark string) bool { return !slices.Contains(t.marks, mark) })
 }
 
-// cachedForms returns sampleForms, cached. Once it has returned over maxFilled forms in total, it returns nil and uses up the state budget.
+// cachedForms returns sampleForms, cached. Once it has returned over maxFilled forms in total, it returns nil and uses
+// up the state budget.
 func (e *explorer) cachedForms(old Values, stage string) []Values {
 	corrects := e.d.Stage(stage).Corrects
 	kept := slices.DeleteFunc(slices.Clone(old), func(v Value) bool { return corrects && e.d.isFiledField(v.Name) })
@@ -260,8 +276,9 @@ func (e *explorer) cachedForms(old Values, stage string) []Values {
 	return e.formCache[key]
 }
 
-// sampleForms returns one form for each way of filling in a stage that the definition's conditions can distinguish. old is the
-// form before the stage; the empty stage is the filing. With too many forms it returns nil and uses up the budget of states.
+// sampleForms returns one form for each way of filling in a stage that the definition's conditions can distinguish. old
+// is the form before the stage; the empty stage is the filing. With too many forms it returns nil and uses up the
+// budget of states.
 func (e *explorer) sampleForms(old Values, stage string) []Values {
 	all := e.sampleFilers(old, stage)
 	for _, f := range e.d.Form {
@@ -311,8 +328,8 @@ func (e *explorer) sampleForms(old Values, stage string) []Values {
 	return all
 }
 
-// describeExample returns a Chinese remark that lists the numbers and days of the form with which a flaw was found, or "". The
-// first example for each line is reused.
+// describeExample returns a Chinese remark that lists the numbers and days of the form with which a flaw was found, or
+// "". The first example for each line is reused.
 func (e *explorer) describeExample(form Values) string {
 	if words, ok := e.examples[e.at.Line]; ok {
 		return words
@@ -320,7 +337,9 @@ func (e *explorer) describeExample(form Values) string {
 	tested := slices.DeleteFunc(slices.Clone(form), func(v Value) bool {
 		return v.Name == FiledOn || v.number() == missing || !slices.Contains(e.tested, v.Name)
 	})
-	words := joinWords(tested, func(v Value) string { return e.d.displayName(v.Name) + "是 " + form.Fill("{"+v.Name+"}") })
+	words := joinWords(tested, func(v Value) string {
+		return e.d.displayName(v.Name) + "是 " + form.Fill("{"+v.Name+"}")
+	})
 	if filed := form.Get(FiledOn); words != "" && filed.Is != "" {
 		words = filed.Text + "发起，" + words
 	}
@@ -328,7 +347,8 @@ func (e *explorer) describeExample(form Values) string {
 	return e.examples[e.at.Line]
 }
 
-// sampleFieldValues returns one value for each outcome of the conditions on f, a choice, checkbox or text. An empty value is an outcome.
+// sampleFieldValues returns one value for each outcome of the conditions on f, a choice, checkbox or text. An empty
+// value is an outcome.
 func (e *explorer) sampleFieldValues(f Field, form Values) []Value {
 	tests := slicex.Filter(e.conditions, func(t Test) bool { return t.Of == f.Name })
 	all := []Value{{Name: f.Name, Is: "〔" + f.Title + "〕"}}

@@ -12,7 +12,8 @@ import (
 	"gongzhi/procedure/flow/solver"
 )
 
-// group is a set of number or date fields that limits and conditions link to each other. The solver chooses their values together.
+// group is a set of number or date fields that limits and conditions link to each other. The solver chooses
+// their values together.
 type group struct {
 	d      *Definition
 	fields []Field             // in the order of the form; among days, the day of filing is first
@@ -30,7 +31,8 @@ const (
 	century     = 36_525
 )
 
-// groupFields divides the number fields, and the dates that matter, into groups linked by tests, limits or computations.
+// groupFields divides the number fields, and the dates that matter, into groups linked by tests,
+// limits or computations.
 func (d *Definition) groupFields(tests []Test) (all []*group) {
 	fields := append([]Field{{Name: FiledOn, Type: procedure.FieldDate}}, d.Form...)
 	leader := map[string]string{}
@@ -124,7 +126,8 @@ func (f Field) valueRange() (least, most int64) {
 	return f.Least, f.limit()
 }
 
-// boundRules returns the inequalities that the intake enforces on a field. at returns a name's variable, or -1 if it is empty.
+// boundRules returns the inequalities that the intake enforces on a field. at returns a name's variable, or
+// -1 if it is empty.
 func (f Field) boundRules(at func(name string) int) (all []solver.Inequality) {
 	own := at(f.Name)
 	switch bound := at(f.Within); {
@@ -146,16 +149,23 @@ func (f Field) boundRules(at func(name string) int) (all []solver.Inequality) {
 	return all
 }
 
-// forEachOutcome calls the function each for every feasible outcome: a combination of which fields have values and which
-// conditions hold. It passes the outcome as a string of digits, with the solved system.
-func (g *group) forEachOutcome(slots []fieldSlot, steps *int, each func(outcome string, s solver.System, slots []fieldSlot)) {
+// forEachOutcome calls the function each for every feasible outcome: a combination of which fields have values and
+// which conditions hold. It passes the outcome as a string of digits, with the solved system.
+func (g *group) forEachOutcome(
+	slots []fieldSlot, steps *int, each func(outcome string, s solver.System, slots []fieldSlot),
+) {
 	slots = g.withoutUncomputable(slots)
 	if v := slices.IndexFunc(slots, func(s fieldSlot) bool { return s.optional }); v >= 0 {
 		slots = slices.Clone(slots)
 		slots[v].optional = false
 		g.forEachOutcome(slots, steps, each)
 		if *steps <= solver.MaxSteps {
-			slots[v] = fieldSlot{value: missing, later: slots[v].later, computed: slots[v].computed && !slots[v].later, known: slots[v].known}
+			slots[v] = fieldSlot{
+				value:    missing,
+				later:    slots[v].later,
+				computed: slots[v].computed && !slots[v].later,
+				known:    slots[v].known,
+			}
 			g.forEachOutcome(slots, steps, each)
 		}
 		return
@@ -202,8 +212,8 @@ type testBranch struct {
 	met bool
 }
 
-// splitByTest returns variants of s in which the test t is met or not met, ignoring t.Not. A test on an empty field is never met.
-// at returns a name's variable, or -1 if the field is empty.
+// splitByTest returns variants of s in which the test t is met or not met, ignoring t.Not. A test on an empty field is
+// never met. at returns a name's variable, or -1 if the field is empty.
 func splitByTest(s solver.System, t Test, at func(name string) int) []testBranch {
 	if slices.ContainsFunc(namesIn(t), func(name string) bool { return at(name) < 0 }) {
 		return []testBranch{{s, false}}
@@ -219,11 +229,12 @@ func splitByTest(s solver.System, t Test, at func(name string) int) []testBranch
 	base := at(t.Share.Of)
 	q := solver.AtLeastShare(v, base, t.Share.Num, t.Share.Den, t.Share.Strict)
 	some := s.WithBounds(base, 1, math.MaxInt64)
-	return []testBranch{{some.WithRule(q), true}, {some.WithRule(q.Negate()), false}, {s.WithBounds(base, 0, 0), false}} // no share of a zero base is reached
+	// no share of a zero base is reached
+	return []testBranch{{some.WithRule(q), true}, {some.WithRule(q.Negate()), false}, {s.WithBounds(base, 0, 0), false}}
 }
 
-// usualValue returns the value that a rehearsal shows for the variable v where no condition needs another. earlier are the values
-// of the variables before it.
+// usualValue returns the value that a rehearsal shows for the variable v where no condition needs another. earlier are
+// the values of the variables before it.
 func (g *group) usualValue(v int, earlier []int64) int64 {
 	if n, ok := g.usualComputedValue(g.fields[v], earlier); ok {
 		return n
@@ -246,7 +257,8 @@ func (g *group) usualValue(v int, earlier []int64) int64 {
 	return earlier[0] + 30
 }
 
-// isArtificialLimit reports whether the bound n on f is so extreme that it stems from the program's default range, not from the definition.
+// isArtificialLimit reports whether the bound n on f is so extreme that it stems from the program's default range, not
+// from the definition.
 func (f Field) isArtificialLimit(n int64) bool {
 	if f.Type == procedure.FieldDate {
 		return n != missing && (n < -2*century || n > 2*century)
@@ -254,9 +266,10 @@ func (f Field) isArtificialLimit(n int64) bool {
 	return f.Most == 0 && n > f.limit()/10
 }
 
-// sampleValues returns sets of values for the fields that the current stage fills in: one set for each outcome of the tests, including
-// tests on later fields. If later stages depend on the values, it adds sets at and next to each outcome's limits. Of the sets that leave
-// the same outcomes feasible it keeps one. The most usual set comes first. steps counts the solver's work.
+// sampleValues returns sets of values for the fields that the current stage fills in: one set for each outcome of the
+// tests, including tests on later fields. If later stages depend on the values, it adds sets at and next to each
+// outcome's limits. Of the sets that leave the same outcomes feasible it keeps one. The most usual set comes first.
+// steps counts the solver's work.
 func (g *group) sampleValues(slots []fieldSlot, steps *int) (all [][]int64) {
 	if g.hasComputedField() {
 		return g.sampleComputedValues(slots, steps)
@@ -311,7 +324,8 @@ func (g *group) sampleValues(slots []fieldSlot, steps *int) (all [][]int64) {
 	return all
 }
 
-// feasibleOutcomes returns, joined into one key, the outcomes still reachable when all fields but those of later stages are set to values.
+// feasibleOutcomes returns, joined into one key, the outcomes still reachable when all fields but those of later stages
+// are set to values.
 func (g *group) feasibleOutcomes(slots []fieldSlot, values []int64, steps *int) string {
 	slots = slices.Clone(slots)
 	for v, s := range slots {
@@ -320,22 +334,27 @@ func (g *group) feasibleOutcomes(slots []fieldSlot, values []int64, steps *int) 
 		}
 	}
 	var open []string
-	g.forEachOutcome(slots, steps, func(outcome string, _ solver.System, _ []fieldSlot) { open = append(open, outcome) })
+	g.forEachOutcome(slots, steps, func(outcome string, _ solver.System, _ []fieldSlot) {
+		open = append(open, outcome)
+	})
 	slices.Sort(open)
 	return strings.Join(slices.Compact(open), " ")
 }
 
-// unusualnessScore adds 1 for each value other than usualValue, and more for a zero or an empty field. Values derived by formula add 0.
+// unusualnessScore adds 1 for each value other than usualValue, and more for a zero or an empty field. Values derived
+// by formula add 0.
 func (g *group) unusualnessScore(values []int64) (n int) {
 	for v, value := range values {
 		if f := g.fields[v]; f.Computed == nil || g.d.hasUnmodelledSource(f) {
-			n += countTrue(value == missing, value == missing || (value == 0 && !f.ForStaff()), value != g.usualValue(v, values))
+			n += countTrue(value == missing, value == missing || (value == 0 && !f.ForStaff()),
+				value != g.usualValue(v, values))
 		}
 	}
 	return n
 }
 
-// number parses the value as an integer, or as a date, for which it returns dayNumber. Anything else gives the constant missing.
+// number parses the value as an integer, or as a date, for which it returns dayNumber. Anything else gives the
+// constant missing.
 func (v Value) number() int64 {
 	if n, err := strconv.ParseInt(v.Is, 10, 64); err == nil {
 		return n
@@ -355,8 +374,8 @@ func (f Field) valueOfNumber(n int64) Value {
 	return v
 }
 
-// sampleGroup returns, cached, one set of values of g's fields for each way of filling in stage that the tests can tell apart.
-// old is the form before the stage; form has the choices and checkboxes after it.
+// sampleGroup returns, cached, one set of values of g's fields for each way of filling in stage that the tests can tell
+// apart. old is the form before the stage; form has the choices and checkboxes after it.
 func (e *explorer) sampleGroup(g *group, form, old Values, stage string) []Values {
 	slots := make([]fieldSlot, len(g.fields))
 	for v, f := range g.fields {
@@ -366,12 +385,25 @@ func (e *explorer) sampleGroup(g *group, form, old Values, stage string) []Value
 			slots[v] = e.computedSlot(g, f, form, stage)
 		case e.d.isLater(f.At, stage):
 			if slices.Contains(e.tested, f.Name) {
-				skippable := slices.ContainsFunc(g.fields, func(o Field) bool { return o.Within == f.Name && o.At != f.At })
-				slots[v] = fieldSlot{free: true, validated: true, later: true, optional: (f.Optional || len(f.When) > 0 || skippable) && (!slices.Contains(e.summands, f.Name) || len(f.When) > 0)}
+				skippable := slices.ContainsFunc(g.fields, func(o Field) bool {
+					return o.Within == f.Name && o.At != f.At
+				})
+				slots[v] = fieldSlot{
+					free:      true,
+					validated: true,
+					later:     true,
+					optional: (f.Optional || len(f.When) > 0 || skippable) &&
+						(!slices.Contains(e.summands, f.Name) || len(f.When) > 0),
+				}
 			}
 		case !form.Hold(f.When):
-		case f.At == stage || (f.At == "" && f.Name != FiledOn && e.d.Stage(stage).Corrects) || e.d.Stage(stage).rewrites(f.Name):
-			slots[v] = fieldSlot{free: true, validated: true, optional: f.Optional && e.isRelevant(f.Name) && !slices.Contains(e.summands, f.Name)}
+		case f.At == stage || (f.At == "" && f.Name != FiledOn && e.d.Stage(stage).Corrects) ||
+			e.d.Stage(stage).rewrites(f.Name):
+			slots[v] = fieldSlot{
+				free:      true,
+				validated: true,
+				optional:  f.Optional && e.isRelevant(f.Name) && !slices.Contains(e.summands, f.Name),
+			}
 		default:
 			slots[v].value = old.Get(f.Name).number()
 		}

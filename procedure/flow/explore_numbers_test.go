@@ -56,7 +56,8 @@ func TestABoundedFieldReachesEveryThreshold(t *testing.T) {
 
 	bounded := func(most int64) *Definition {
 		return withFields(Field{Name: "all", Type: procedure.FieldNumber, Most: most},
-			Field{Name: "came", Type: procedure.FieldNumber, Within: "all", At: "review"}).askIf("large", reaches("came", 100))
+			Field{Name: "came", Type: procedure.FieldNumber, Within: "all", At: "review"}).
+			askIf("large", reaches("came", 100))
 	}
 	require.Empty(t, Check(bounded(100)).Flaws)
 	require.Equal(t, []string{"order.unreachable large"}, codes(Check(bounded(99)).Flaws))
@@ -64,7 +65,11 @@ func TestABoundedFieldReachesEveryThreshold(t *testing.T) {
 
 func TestAStageWithoutAnAnswerForLargeSumsIsRefused(t *testing.T) {
 	t.Parallel()
-	d := withFields(Field{Name: "quota", Type: procedure.FieldMoney}, Field{Name: "sum", Type: procedure.FieldMoney, Within: "quota"})
+	d := withFields(Field{Name: "quota", Type: procedure.FieldMoney}, Field{
+		Name:   "sum",
+		Type:   procedure.FieldMoney,
+		Within: "quota",
+	})
 	for i := range d.Stage("review").Answers {
 		d.Stage("review").Answers[i].When = []Test{not(reaches("sum", 1_000_000))}
 	}
@@ -78,7 +83,12 @@ func TestAStageWithoutAnAnswerForLargeSumsIsRefused(t *testing.T) {
 func TestAnEarlierValueThatLeavesNoWayOnIsADeadEnd(t *testing.T) {
 	t.Parallel()
 	counted := func(at string) *Definition {
-		d := withFields(Field{Name: "all", Type: procedure.FieldNumber, At: at}, Field{Name: "came", Type: procedure.FieldNumber, Within: "all", At: "count"})
+		d := withFields(Field{Name: "all", Type: procedure.FieldNumber, At: at}, Field{
+			Name:   "came",
+			Type:   procedure.FieldNumber,
+			Within: "all",
+			At:     "count",
+		})
 		d.insert("done", ask("count"), Line{Name: "few", When: []Test{not(reaches("came", 10))}, Go: "count"})
 		return d
 	}
@@ -90,11 +100,15 @@ func TestAnEarlierValueThatLeavesNoWayOnIsADeadEnd(t *testing.T) {
 func TestContradictorySharesAreDecidedAtOnce(t *testing.T) {
 	t.Parallel()
 	flaws := func(tests ...Test) []string {
-		return codes(Check(withFields(Field{Name: "a", Type: procedure.FieldMoney}, Field{Name: "b", Type: procedure.FieldMoney}).askIf("x", tests...)).Flaws)
+		return codes(Check(withFields(Field{Name: "a", Type: procedure.FieldMoney},
+			Field{Name: "b", Type: procedure.FieldMoney}).askIf("x", tests...)).Flaws)
 	}
-	require.Equal(t, []string{"order.unreachable x"}, flaws(share("b", 1, 2, true, "a"), not(share("b", 2, 4, true, "a"))))
-	require.Equal(t, []string{"order.unreachable x"}, flaws(share("b", 999, 1000, false, "a"), not(share("b", 998, 999, false, "a"))))
-	require.Empty(t, flaws(share("b", 1, 3, false, "a"), not(share("b", 1, 3, true, "a")), reaches("a", 9_999_999_999_998)))
+	require.Equal(t, []string{"order.unreachable x"},
+		flaws(share("b", 1, 2, true, "a"), not(share("b", 2, 4, true, "a"))))
+	require.Equal(t, []string{"order.unreachable x"},
+		flaws(share("b", 999, 1000, false, "a"), not(share("b", 998, 999, false, "a"))))
+	require.Empty(t,
+		flaws(share("b", 1, 3, false, "a"), not(share("b", 1, 3, true, "a")), reaches("a", 9_999_999_999_998)))
 }
 
 // randomNumbers is a definition with small numbers, filled in at the filing and at two stages.
@@ -104,7 +118,13 @@ func randomNumbers(r *rand.Rand) (*Definition, []Test) {
 	stage := 0
 	for i := range 2 + r.IntN(3) {
 		stage = min(2, stage+r.IntN(2))
-		f := Field{Name: fmt.Sprint("n", i), Type: procedure.FieldNumber, Most: 1 + r.Int64N(5), At: []string{"", "review", "second"}[stage], Optional: r.IntN(5) == 0}
+		f := Field{
+			Name:     fmt.Sprint("n", i),
+			Type:     procedure.FieldNumber,
+			Most:     1 + r.Int64N(5),
+			At:       []string{"", "review", "second"}[stage],
+			Optional: r.IntN(5) == 0,
+		}
 		if i > 0 && r.IntN(3) > 0 {
 			f.Within = fields[r.IntN(i)].Name
 		}
@@ -167,7 +187,9 @@ func TestProperty_TheCheckerFindsExactlyTheFeasibleOutcomes(t *testing.T) {
 				for _, reviewed := range forms(filed, "review") {
 					for _, form := range forms(reviewed, "second") {
 						require.True(t, lawful(d, form))
-						found[joinWords(tests, func(t Test) string { return fmt.Sprint(form.meetsIgnoringNot(t)) })] = true
+						found[joinWords(tests, func(t Test) string {
+							return fmt.Sprint(form.meetsIgnoringNot(t))
+						})] = true
 					}
 				}
 			}
@@ -183,11 +205,18 @@ func TestProperty_TheCheckerFindsExactlyTheFeasibleOutcomes(t *testing.T) {
 func TestProperty_MonthsAreSolvedAsTheyAreTested(t *testing.T) {
 	t.Parallel()
 	need.Time(t)
-	for _, gap := range []Gap{{N: 1, Unit: calendar.Month}, {N: 7, Unit: calendar.Month}, {N: 80, Unit: calendar.Year}, {N: 3, Unit: calendar.Day}} {
+	for _, gap := range []Gap{
+		{N: 1, Unit: calendar.Month},
+		{N: 7, Unit: calendar.Month},
+		{N: 80, Unit: calendar.Year},
+		{N: 3, Unit: calendar.Day},
+	} {
 		q := solver.AtLeastAfter(1, 0, gap.span())
 		for day := int64(-30_000); day < 1500; day += 13 {
-			require.True(t, q.Up(q.Down(day)) <= day && q.Up(q.Down(day)+1) > day, "%v before %s", gap, solver.DayOf(day))
-			require.True(t, q.Adds[0] <= q.Up(day)-day && q.Up(day)-day <= q.Adds[1], "%v after %s", gap, solver.DayOf(day))
+			require.True(t, q.Up(q.Down(day)) <= day && q.Up(q.Down(day)+1) > day, "%v before %s",
+				gap, solver.DayOf(day))
+			require.True(t, q.Adds[0] <= q.Up(day)-day && q.Up(day)-day <= q.Adds[1], "%v after %s",
+				gap, solver.DayOf(day))
 		}
 	}
 }

@@ -7,8 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// The explorer proves that the end of a path fits its answers: a case is not approved against a refusal or a return that stands,
-// or without the consent of somebody other than its filer, and no payment is made twice.
+// The explorer proves that the end of a path fits its answers: a case is not approved against a refusal or a return
+// that stands, or without the consent of somebody other than its filer, and no payment is made twice.
 
 // verdict is what the answers on a path amount to. Its lists have names of lines, and are never changed in place.
 type verdict struct {
@@ -24,9 +24,9 @@ func withName(names []string, name string) []string {
 	return slices.Compact(slices.Sorted(slices.Values(append(slices.Clip(names), name))))
 }
 
-// reopenLine returns the verdict when a case comes to l. Whatever l and its nested lines have said before is decided anew, or is
-// no longer needed. A return is fulfilled once the case is back at a stage, notice or linked case that is not after it. A refusal
-// stands if l is passed over because of answers alone.
+// reopenLine returns the verdict when a case comes to l. Whatever l and its nested lines have said before is decided
+// anew, or is no longer needed. A return is fulfilled once the case is back at a stage, notice or linked case that is
+// not after it. A refusal stands if l is passed over because of answers alone.
 func (e *explorer) reopenLine(l Line, values Values, v verdict) verdict {
 	if !e.judges {
 		return v
@@ -54,8 +54,9 @@ func (d *Definition) testsOfForm(tests []Test) []Test {
 	return slices.DeleteFunc(slices.Clone(tests), func(t Test) bool { return slices.ContainsFunc(namesIn(t), isLine) })
 }
 
-// noteRewinds adds to e.rewinds the states to which a correction after a payment can lead back. The sample forms differ only in what
-// conditions test, but any changed field leads back to the first line that has read it. s is the state after the correction.
+// noteRewinds adds to e.rewinds the states to which a correction after a payment can lead back. The sample forms differ
+// only in what conditions test, but any changed field leads back to the first line that has read it. s is the state
+// after the correction.
 func (e *explorer) noteRewinds(s state) {
 	if len(s.verdict.payments) == 0 {
 		return
@@ -82,7 +83,8 @@ func (e *explorer) addRewind(s state) {
 	}
 }
 
-// judgeResult returns the verdict after the stage or linked case l has ended with an answer, and adds the flaws of a payment.
+// judgeResult returns the verdict after the stage or linked case l has ended with an answer, and adds the
+// flaws of a payment.
 func (e *explorer) judgeResult(l Line, code procedure.Answer, v verdict) verdict {
 	switch {
 	case !e.judges:
@@ -96,7 +98,8 @@ func (e *explorer) judgeResult(l Line, code procedure.Answer, v verdict) verdict
 	return v
 }
 
-// addConsent returns v after l has consented. Keeping only the earliest line of the order keeps the number of states small.
+// addConsent returns v after l has consented. Keeping only the earliest line of the order keeps the
+// number of states small.
 func (e *explorer) addConsent(l Line, v verdict) verdict {
 	v.returns = nil
 	if v.consent == "" || e.d.isLater(v.consent, l.Name) {
@@ -116,7 +119,9 @@ func (e *explorer) judgeAnswer(l Line, a Answer, v verdict) verdict {
 	stage, _ := e.compiled.Stage(l.Name)
 	independent := e.isIndependent(l, a)
 	if a.Overrules && independent {
-		v.refusals = slices.DeleteFunc(slices.Clone(v.refusals), func(name string) bool { return !e.d.areParallel(name, l.Name) })
+		v.refusals = slices.DeleteFunc(slices.Clone(v.refusals), func(name string) bool {
+			return !e.d.areParallel(name, l.Name)
+		})
 	}
 	switch means := e.d.meaningOf(l, a); {
 	case !l.Ask.decidesCase(a):
@@ -136,7 +141,8 @@ func (e *explorer) judgeAnswer(l Line, a Answer, v verdict) verdict {
 		e.reportStanding(e.addRefusalsAround(l, v))
 		if slices.Contains(v.payments, l.Name) {
 			e.locateAtLine(l)
-			e.addMeaningFinding("pays.twice", "付款以后还能回到这里，同一笔款会再付一次。请去掉付款以后的退回和补正；分几次付的，请用「定期办理」")
+			e.addMeaningFinding("pays.twice",
+				"付款以后还能回到这里，同一笔款会再付一次。请去掉付款以后的退回和补正；分几次付的，请用「定期办理」")
 		}
 		v.payments = withName(v.payments, l.Name)
 	}
@@ -159,14 +165,17 @@ func (e *explorer) judgeLine(l Line, s state) verdict {
 	e.reportStanding(e.addRefusalsAround(l, v))
 	e.locateAtLine(l)
 	if v.consent == "" && l.Unapproved == "" && (e.isStrict() || slices.ContainsFunc(e.d.Lines(), asksConsent)) {
-		e.addMeaningFinding("consent.missing", "有的办件没有经过发起人以外的任何人同意，就走到这里%s。请检查各审批环节的条件和答复的含义；本来就不用审批的，请在这一步写明原因",
+		e.addMeaningFinding("consent.missing",
+			"有的办件没有经过发起人以外的任何人同意，就走到这里%s。请检查各审批环节的条件和答复的含义；本来就不用审批的，请在这一步写明原因",
 			e.describeExample(s.form))
 	}
-	return verdict{consent: cmp.Or(v.consent, l.Name), payments: v.payments, effects: v.effects} // the lines after a phase do not repeat its flaws
+	// the lines after a phase do not repeat its flaws
+	return verdict{consent: cmp.Or(v.consent, l.Name), payments: v.payments, effects: v.effects}
 }
 
 func asksConsent(l *Line) bool {
-	return l.Ask != nil && slices.ContainsFunc(l.Ask.Answers, func(a Answer) bool { return a.agrees() && l.Ask.decidesCase(a) })
+	return l.Ask != nil &&
+		slices.ContainsFunc(l.Ask.Answers, func(a Answer) bool { return a.agrees() && l.Ask.decidesCase(a) })
 }
 
 // reportStanding adds a flaw for each refusal and return that stands when the case is approved or paid.
@@ -175,21 +184,29 @@ func (e *explorer) reportStanding(v verdict) {
 	for _, name := range v.refusals {
 		e.locateAtLine(*e.d.Line(name))
 		if e.d.Line(name).Open != nil {
-			e.addMeaningFinding("refusal.ignored", "它没有通过，本件仍然可能%s。请加一个条件跳转；它的结果只供参考的，请在这一步写明原因", outcome)
+			e.addMeaningFinding("refusal.ignored",
+				"它没有通过，本件仍然可能%s。请加一个条件跳转；它的结果只供参考的，请在这一步写明原因", outcome)
 			continue
 		}
-		e.addMeaningFinding("refusal.ignored", "这里答复不同意以后，办件仍然可能%s。请让它转到未通过的办结，或者交给能推翻它的环节；它只供参考的，请在这一步写明原因", outcome)
+		e.addMeaningFinding("refusal.ignored",
+			"这里答复不同意以后，办件仍然可能%s。请让它转到未通过的办结，或者交给能推翻它的环节；它只供参考的，请在这一步写明原因",
+			outcome)
 	}
 	for _, name := range v.returns {
 		e.locateAtLine(*e.d.Line(name))
-		e.addMeaningFinding("return.ignored", "这里退回以后，不再回到这一步，也没有别人同意，办件就可能%s。请让它转到前面的环节", outcome)
+		e.addMeaningFinding("return.ignored",
+			"这里退回以后，不再回到这一步，也没有别人同意，办件就可能%s。请让它转到前面的环节", outcome)
 	}
 }
 
-// checkQuotedReason adds a flaw if a document after a refusal quotes the opinion of a consent, and not that of the refusal.
+// checkQuotedReason adds a flaw if a document after a refusal quotes the opinion of a consent, and not
+// that of the refusal.
 func (e *explorer) checkQuotedReason(l Line, s state) {
-	quotesOpinion := func(stage string) bool { return slices.Contains(l.Issue.variables(), stage+"."+procedure.PartOpinion) }
-	if len(s.verdict.refusals) == 0 || slices.Contains(l.Issue.variables(), CaseReason) || slices.ContainsFunc(s.verdict.refusals, quotesOpinion) {
+	quotesOpinion := func(stage string) bool {
+		return slices.Contains(l.Issue.variables(), stage+"."+procedure.PartOpinion)
+	}
+	if len(s.verdict.refusals) == 0 || slices.Contains(l.Issue.variables(), CaseReason) ||
+		slices.ContainsFunc(s.verdict.refusals, quotesOpinion) {
 		return
 	}
 	for _, name := range e.d.quotedStages(l) {
@@ -201,27 +218,31 @@ func (e *explorer) checkQuotedReason(l Line, s state) {
 	}
 }
 
-// checkQuotedRefusal adds a flaw if a document names a refuser or a reason, although no refusal stands and no end turns the case down.
+// checkQuotedRefusal adds a flaw if a document names a refuser or a reason, although no refusal stands and no end
+// turns the case down.
 func (e *explorer) checkQuotedRefusal(l Line, v verdict) {
 	for _, name := range l.Issue.variables() {
 		if (name != CaseRefuser && name != CaseReason) || len(v.refusals)+len(v.returns) > 0 {
 			continue
 		}
 		if end := e.d.endAfterDocuments(l); end == nil || !end.turnsDown() {
-			e.addFlaw("text.refusal", "到这里时，可能没有人不同意，也就没有「%s」。请改用「%s」或者某个环节的意见；不予批准的文书，请紧挨着放在未通过的办结前面",
+			e.addFlaw("text.refusal",
+				"到这里时，可能没有人不同意，也就没有「%s」。请改用「%s」或者某个环节的意见；不予批准的文书，请紧挨着放在未通过的办结前面",
 				caseWords[name], caseWords[CaseApprover])
 		}
 	}
 }
 
-// checkRefusedUpdate adds a flaw for each refusal and return that stands when a change has updated fields and goes back.
+// checkRefusedUpdate adds a flaw for each refusal and return that stands when a change has updated
+// fields and goes back.
 func (e *explorer) checkRefusedUpdate(v verdict) {
 	if v.update == "" {
 		return
 	}
 	for _, name := range slices.Concat(v.refusals, v.returns) {
 		e.locateAtLine(*e.d.Line(name))
-		e.addFlaw("change.refused", "这里不同意或者退回以后，%s更新的栏目仍然生效。请把「更新栏目」设在最后审批这项变化的环节上，前面的环节只报告变化",
+		e.addFlaw("change.refused",
+			"这里不同意或者退回以后，%s更新的栏目仍然生效。请把「更新栏目」设在最后审批这项变化的环节上，前面的环节只报告变化",
 			e.d.displayName(v.update))
 	}
 }
@@ -234,8 +255,8 @@ func (e *explorer) addRefusalsAround(l Line, v verdict) verdict {
 	return v
 }
 
-// addRefusalsBeside returns v with the refusals that other lanes of l may have given and gone on with when the lane own jumps out.
-// The lines after l cannot test these, because they know only the answers of the lane that has left.
+// addRefusalsBeside returns v with the refusals that other lanes of l may have given and gone on with when the lane own
+// jumps out. The lines after l cannot test these, because they know only the answers of the lane that has left.
 func (e *explorer) addRefusalsBeside(l Line, own int, v verdict) verdict {
 	for i, list := range l.Lists() {
 		if !e.judges || (i == own && l.Each == nil) {
@@ -244,7 +265,8 @@ func (e *explorer) addRefusalsBeside(l Line, own int, v verdict) verdict {
 		lane := flattenLines(list)
 		for _, o := range lane {
 			goesOn := func(a Answer) bool {
-				stays := a.Then == "" || slices.ContainsFunc(lane, func(to *Line) bool { return to.Name == a.Then && to.End == nil })
+				stays := a.Then == "" ||
+					slices.ContainsFunc(lane, func(to *Line) bool { return to.Name == a.Then && to.End == nil })
 				return stays && e.d.meaningOf(*o, a) == MeansRefusal && o.Ask.decidesCase(a)
 			}
 			if o.Ask != nil && o.Nonbinding == "" && slices.ContainsFunc(o.Ask.Answers, goesOn) {
@@ -255,9 +277,9 @@ func (e *explorer) addRefusalsBeside(l Line, own int, v verdict) verdict {
 	return v
 }
 
-// Doubts returns the warnings that follow from the paths of a valid definition: of what a case can pay, issue or miss on its way and,
-// without declared meanings, of how it can end against its answers. The search has a budget of its own, so it cannot make a definition
-// too large to be published.
+// Doubts returns the warnings that follow from the paths of a valid definition: of what a case can pay, issue or miss
+// on its way and, without declared meanings, of how it can end against its answers. The search has a budget of its own,
+// so it cannot make a definition too large to be published.
 func Doubts(source *Definition) []Flaw {
 	d := source.Expand()
 	c := &checker{d: d.clone(), source: source, borrows: !d.DeclaresMeanings()}

@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// ExplainFailedCount explains in Chinese, with the numbers, that the jump l is taken because a share such as a quorum was not reached.
-// It returns "" for any other line, and omits a share whose numbers are missing or for staff only.
+// ExplainFailedCount explains in Chinese, with the numbers, that the jump l is taken because a share such as a quorum
+// was not reached. It returns "" for any other line, and omits a share whose numbers are missing or for staff only.
 func (d *Definition) ExplainFailedCount(l Line, values Values) string {
 	var reasons []string
 	for _, t := range flattenTests(l.When) {
@@ -23,7 +23,8 @@ func (d *Definition) ExplainFailedCount(l Line, values Values) string {
 		if t.Share.Strict {
 			verb = "没有超过"
 		}
-		reasons = append(reasons, fmt.Sprintf("「%s」是 %s，%s「%s」%s%s", part.Title, part.formatNumber(n), verb, whole.Title, whole.formatNumber(of),
+		reasons = append(reasons, fmt.Sprintf("「%s」是 %s，%s「%s」%s%s",
+			part.Title, part.formatNumber(n), verb, whole.Title, whole.formatNumber(of),
 			textIf(t.Share.Num != t.Share.Den, fmt.Sprintf(" 的 %d/%d", t.Share.Num, t.Share.Den))))
 	}
 	return strings.Join(reasons, "；")

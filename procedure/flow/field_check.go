@@ -26,9 +26,11 @@ func (f Field) needsFormat2() bool {
 		slices.Contains([]procedure.FieldType{procedure.FieldChoices, procedure.FieldID, procedure.FieldRows}, f.Type)
 }
 
-// residentFieldNeedsFormat2 reports whether residents fill in f as a number, an amount or a date, which format 1 does not allow.
+// residentFieldNeedsFormat2 reports whether residents fill in f as a number, an amount or a date, which format
+// 1 does not allow.
 func (d *Definition) residentFieldNeedsFormat2(f Field) bool {
-	return d.isResidentField(f) && slices.Contains([]procedure.FieldType{procedure.FieldNumber, procedure.FieldMoney, procedure.FieldDate}, f.Type)
+	return d.isResidentField(f) &&
+		slices.Contains([]procedure.FieldType{procedure.FieldNumber, procedure.FieldMoney, procedure.FieldDate}, f.Type)
 }
 
 // maxLimit returns the largest value that a definition may give to f.Most.
@@ -38,13 +40,17 @@ func (f Field) hasChoices() bool {
 	return f.Type == procedure.FieldChoice || f.Type == procedure.FieldChoices
 }
 
-// isIdentifying reports whether a field is an identity number, or a table with identity or telephone numbers. It must be private.
+// isIdentifying reports whether a field is an identity number, or a table with identity or telephone numbers.
+// It must be private.
 func (f Field) isIdentifying() bool {
 	return f.Type == procedure.FieldID ||
-		slices.ContainsFunc(f.Columns, func(c Field) bool { return c.Type == procedure.FieldID || c.Type == procedure.FieldPhone })
+		slices.ContainsFunc(f.Columns, func(c Field) bool {
+			return c.Type == procedure.FieldID || c.Type == procedure.FieldPhone
+		})
 }
 
-// hasSamePlaces reports whether two fields have the same decimal places. An unknown field passes: it is reported elsewhere.
+// hasSamePlaces reports whether two fields have the same decimal places. An unknown field passes: it is
+// reported elsewhere.
 func (d *Definition) hasSamePlaces(f Field, other string) bool {
 	return d.Field(other) == nil || d.Field(other).Places == f.Places
 }
@@ -52,7 +58,9 @@ func (d *Definition) hasSamePlaces(f Field, other string) bool {
 // checkNumberSettings checks the decimal places, the unit and the minimum of a field.
 func (c *checker) checkNumberSettings(f Field) {
 	c.checkLength(f.Unit, "计量单位", 10)
-	counted := []procedure.FieldType{procedure.FieldNumber, procedure.FieldMoney, procedure.FieldChoices, procedure.FieldRows}
+	counted := []procedure.FieldType{
+		procedure.FieldNumber, procedure.FieldMoney, procedure.FieldChoices, procedure.FieldRows,
+	}
 	switch bound := c.d.Field(f.Within); {
 	case f.Type != procedure.FieldNumber && (f.Places != 0 || f.Unit != ""):
 		c.addFlaw("form.places", "数字栏目才有小数位数和计量单位")
@@ -70,7 +78,8 @@ func (c *checker) checkNumberSettings(f Field) {
 	case f.Type == procedure.FieldChoices && f.Least > int64(len(f.Choices)):
 		c.addFlaw("form.least", "至少要选 %d 项，可是只有 %d 个选项", f.Least, len(f.Choices))
 	case bound != nil && bound.Least < f.Least:
-		c.addFlaw("form.least", "%s填得小于 %s 时，这一栏怎么填都不对。请给它也设上不低于这个数的下限", c.d.displayName(f.Within), f.formatNumber(f.Least))
+		c.addFlaw("form.least", "%s填得小于 %s 时，这一栏怎么填都不对。请给它也设上不低于这个数的下限",
+			c.d.displayName(f.Within), f.formatNumber(f.Least))
 	}
 }
 
@@ -84,16 +93,31 @@ func (c *checker) checkColumns(f Field) {
 	c.names = nil
 	for i, column := range f.Columns {
 		c.at.Message = at.Message + "的「" + column.Title + "」列"
-		plain := Field{Name: column.Name, Title: column.Title, Type: column.Type, Help: column.Help, Optional: column.Optional,
-			Choices: column.Choices, Most: column.Most, Least: column.Least, Places: column.Places, Unit: column.Unit, Happened: column.Happened,
-			Unique: column.Unique, Unprinted: column.Unprinted}
+		plain := Field{
+			Name:      column.Name,
+			Title:     column.Title,
+			Type:      column.Type,
+			Help:      column.Help,
+			Optional:  column.Optional,
+			Choices:   column.Choices,
+			Most:      column.Most,
+			Least:     column.Least,
+			Places:    column.Places,
+			Unit:      column.Unit,
+			Happened:  column.Happened,
+			Unique:    column.Unique,
+			Unprinted: column.Unprinted,
+		}
 		switch {
 		case column.Unique && column.Type != procedure.FieldText:
 			c.addFlaw("form.columns", "单行文字的列才能要求各行不同")
 		case !slices.Contains(columnTypes, column.Type):
-			c.addFlaw("form.columns", "一列只能是%s", joinWords(columnTypes, func(t procedure.FieldType) string { return typeWords[t] }))
+			c.addFlaw("form.columns", "一列只能是%s", joinWords(columnTypes, func(t procedure.FieldType) string {
+				return typeWords[t]
+			}))
 		case !equalJSON(plain, column):
-			c.addFlaw("form.columns", "一列只能设名称、类型、说明、选项、上下限和是否必填；谁来填、何时填、谁能看，请设在整个表格上")
+			c.addFlaw("form.columns",
+				"一列只能设名称、类型、说明、选项、上下限和是否必填；谁来填、何时填、谁能看，请设在整个表格上")
 		case slices.ContainsFunc(f.Columns[:i], func(o Field) bool { return o.Title == column.Title }):
 			c.addFlaw("name.twice", "有两列叫这个名字")
 		default:
@@ -133,12 +157,21 @@ func (f Field) describeChoices() string {
 	return joinWords(f.Choices, func(c Choice) string { return c.Title + textIf(c.Group != "", "（"+c.Group+"）") })
 }
 
-// addColumnStatements adds to all a description of each column of the table f and of their order, for comparing two versions.
+// addColumnStatements adds to all a description of each column of the table f and of their order, for
+// comparing two versions.
 func (f Field) addColumnStatements(all *statements) {
 	key, what := "field "+f.Name, "栏目「"+f.Title+"」"
 	all.add(key+"/columns", what+"的各列", joinWords(f.Columns, func(c Field) string { return c.Title }))
 	for _, c := range f.Columns {
-		all.add(key+"/!"+c.Name, what+"的「"+c.Title+"」列", c.Title, c.describeType(), c.describeChoices(), textIf(c.Optional, "可以不填"), c.Help,
-			textIf(c.Most > 0, "上限 "+c.formatNumber(c.Most)))
+		all.add(
+			key+"/!"+c.Name,
+			what+"的「"+c.Title+"」列",
+			c.Title,
+			c.describeType(),
+			c.describeChoices(),
+			textIf(c.Optional, "可以不填"),
+			c.Help,
+			textIf(c.Most > 0, "上限 "+c.formatNumber(c.Most)),
+		)
 	}
 }

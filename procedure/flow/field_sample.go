@@ -12,14 +12,17 @@ import (
 // sampleRegion is the code of no real region, so that a sample identity number is nobody's.
 const sampleRegion = "990101"
 
-// Sample returns a value of f for demos and simulations, to be encoded as JSON; serial varies identity numbers and single choices.
-// A date is always 2026-03-02, whatever its limits. Unit and attachment fields get a placeholder text, which is not valid.
+// Sample returns a value of f for demos and simulations, to be encoded as JSON; serial varies identity numbers and
+// single choices. A date is always 2026-03-02, whatever its limits. Unit and attachment fields get a placeholder text,
+// which is not valid.
 func (f Field) Sample(serial int) any {
 	switch f.Type {
 	case procedure.FieldRows:
 		rows := make([]any, min(max(f.Least, 2), f.limit()))
 		for i := range rows {
-			rows[i] = slicex.Index(f.Columns, func(column Field) (string, any) { return column.Name, column.Sample(serial + i) })
+			rows[i] = slicex.Index(f.Columns, func(column Field) (string, any) {
+				return column.Name, column.Sample(serial + i)
+			})
 		}
 		return rows
 	case procedure.FieldChoices:
@@ -46,8 +49,8 @@ func (f Field) Sample(serial int) any {
 	return string([]rune("示例")[:min(2, f.limit())])
 }
 
-// SampleFor returns a sample identity number or table for f, chosen so that the age, row count and sums computed from it equal
-// those in form, which comes from a rehearsal. filed is the day on which the age is computed.
+// SampleFor returns a sample identity number or table for f, chosen so that the age, row count and sums computed from
+// it equal those in form, which comes from a rehearsal. filed is the day on which the age is computed.
 func (d *Definition) SampleFor(f Field, form Values, filed calendar.Date) any {
 	sums, count := map[string]int64{}, int64(missing)
 	for _, o := range d.Form {

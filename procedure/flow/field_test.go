@@ -24,22 +24,48 @@ type object = map[string]any
 
 func household() *Definition {
 	d := undeclared(Template("simple"))
-	d.Form = append(d.Form,
+	d.Form = append(
+		d.Form,
 		Field{Name: "card", Title: "身份证号码", Type: procedure.FieldID, Only: []string{"review"}},
 		Field{Name: "area", Title: "面积", Type: procedure.FieldNumber, Places: 2, Unit: "平方米", Least: 100, Most: 50_000},
-		Field{Name: "needs", Title: "困难", Type: procedure.FieldChoices, Most: 2, Choices: []Choice{{"重病", "健康"}, {"残疾", "健康"}, {"失业", ""}}},
+		Field{
+			Name:    "needs",
+			Title:   "困难",
+			Type:    procedure.FieldChoices,
+			Most:    2,
+			Choices: []Choice{{"重病", "健康"}, {"残疾", "健康"}, {"失业", ""}},
+		},
 		Field{Name: "illness", Title: "病种", Type: procedure.FieldText, When: []Test{{Of: "needs", Is: []string{"重病"}}}},
-		Field{Name: "members", Title: "家庭成员", Type: procedure.FieldRows, Most: 3, Only: []string{"review"}, Columns: []Field{
-			{Name: "matter", Title: "姓名", Type: procedure.FieldText},
-			{Name: "card", Title: "号码", Type: procedure.FieldID, Optional: true},
-			{Name: "income", Title: "月收入", Type: procedure.FieldMoney},
-		}})
+		Field{
+			Name:  "members",
+			Title: "家庭成员",
+			Type:  procedure.FieldRows,
+			Most:  3,
+			Only:  []string{"review"},
+			Columns: []Field{
+				{Name: "matter", Title: "姓名", Type: procedure.FieldText},
+				{Name: "card", Title: "号码", Type: procedure.FieldID, Optional: true},
+				{Name: "income", Title: "月收入", Type: procedure.FieldMoney},
+			},
+		},
+	)
 	return d
 }
 
 func householdForm(changes object) []byte {
-	form := object{"matter": "救助", "reason": "困难", "card": typedCard, "area": 8650, "needs": []string{"失业"},
-		"members": []object{{"matter": "甲", "card": typedCard, "income": 120_050}, {"matter": "乙", "income": 0}, {"matter": " "}, {}}}
+	form := object{
+		"matter": "救助",
+		"reason": "困难",
+		"card":   typedCard,
+		"area":   8650,
+		"needs":  []string{"失业"},
+		"members": []object{
+			{"matter": "甲", "card": typedCard, "income": 120_050},
+			{"matter": "乙", "income": 0},
+			{"matter": " "},
+			{},
+		},
+	}
 	maps.Copy(form, changes)
 	raw, _ := json.Marshal(form)
 	return raw
@@ -57,25 +83,29 @@ func TestTheIntakeNamesWhatIsWrongWithAField(t *testing.T) {
 	in, one := publishedHousehold(t).Intake(district{}), object{"matter": "甲", "card": cardX, "income": 1}
 	for want, changes := range map[string]object{
 		"": nil,
-		"card 「身份证号码」校验不通过":                 {"card": "110105194912310021"},
-		"card 「身份证号码」是 15 位":                {"card": "110105491231002"},
-		"card 「身份证号码」应是 18 位，现在是 17 位":      {"card": cardX[:17]},
-		"card 「身份证号码」只能是数字":                 {"card": "11O10519491231002X"},
-		"card 「身份证号码」有隐去的数位":                {"card": "110105********002X"},
-		"card 「身份证号码」第 7 至 14 位不是出生日期":      {"card": "11010519490230002X"},
-		"card 「身份证号码」里的出生日期还没有到":            {"card": identity.NewCard("110105", calendar.DateOf(friday).AddDays(1), 1)},
+		"card 「身份证号码」校验不通过":            {"card": "110105194912310021"},
+		"card 「身份证号码」是 15 位":           {"card": "110105491231002"},
+		"card 「身份证号码」应是 18 位，现在是 17 位": {"card": cardX[:17]},
+		"card 「身份证号码」只能是数字":            {"card": "11O10519491231002X"},
+		"card 「身份证号码」有隐去的数位":           {"card": "110105********002X"},
+		"card 「身份证号码」第 7 至 14 位不是出生日期": {"card": "11010519490230002X"},
+		"card 「身份证号码」里的出生日期还没有到": {
+			"card": identity.NewCard("110105", calendar.DateOf(friday).AddDays(1), 1),
+		},
 		"area 「面积」不能少于 1.00 平方米":            {"area": 99},
 		"area 「面积」应在 1.00 平方米 至 500.00 平方米": {"area": 50_001},
-		"needs 请填写":                                {"needs": []string{}},
-		"needs 「困难」最多选 2 项":                        {"needs": []string{"重病", "残疾", "失业"}, "illness": "癌症"},
-		"needs 「困难」只能选列出的":                         {"needs": []string{"健康"}},
-		"needs 「困难」只能选列出的选项，每项一次":                  {"needs": []string{"失业", "失业"}},
-		"illness 请填写":                              {"needs": []string{"失业", "重病"}},
-		"members 请填写":                              {"members": []object{{}}},
-		"members 「家庭成员」最多 3 行":                     {"members": []object{one, one, one, one}},
-		"members.0.matter 「家庭成员」第 1 行：这一行是空的":      {"members": []object{{}, one}},
-		"members.1.income 「家庭成员」第 2 行：请填写「月收入」":    {"members": []object{one, {"matter": "乙"}}},
-		"members.1.card 「家庭成员」第 2 行：「号码」和第 1 行的相同": {"members": []object{one, {"matter": "乙", "card": typedCard, "income": 0}}},
+		"needs 请填写":                             {"needs": []string{}},
+		"needs 「困难」最多选 2 项":                     {"needs": []string{"重病", "残疾", "失业"}, "illness": "癌症"},
+		"needs 「困难」只能选列出的":                      {"needs": []string{"健康"}},
+		"needs 「困难」只能选列出的选项，每项一次":               {"needs": []string{"失业", "失业"}},
+		"illness 请填写":                           {"needs": []string{"失业", "重病"}},
+		"members 请填写":                           {"members": []object{{}}},
+		"members 「家庭成员」最多 3 行":                  {"members": []object{one, one, one, one}},
+		"members.0.matter 「家庭成员」第 1 行：这一行是空的":   {"members": []object{{}, one}},
+		"members.1.income 「家庭成员」第 2 行：请填写「月收入」": {"members": []object{one, {"matter": "乙"}}},
+		"members.1.card 「家庭成员」第 2 行：「号码」和第 1 行的相同": {
+			"members": []object{one, {"matter": "乙", "card": typedCard, "income": 0}},
+		},
 	} {
 		check, err := in.Check(t.Context(), householdForm(changes), procedure.Filer{}, friday)
 		require.NoError(t, err, want)
@@ -84,7 +114,12 @@ func TestTheIntakeNamesWhatIsWrongWithAField(t *testing.T) {
 			require.Contains(t, f.Field+" "+f.Message, want)
 		}
 	}
-	for _, changes := range []object{{"area": 86.5}, {"needs": "失业"}, {"members": []object{{"other": 1}}}, {"members": []object{{"income": "1"}}}} {
+	for _, changes := range []object{
+		{"area": 86.5},
+		{"needs": "失业"},
+		{"members": []object{{"other": 1}}},
+		{"members": []object{{"income": "1"}}},
+	} {
 		_, err := in.Check(t.Context(), householdForm(changes), procedure.Filer{}, friday)
 		require.Equal(t, errMalformed.Code, procedure.AsError(err).Code, changes)
 	}
@@ -94,19 +129,26 @@ func TestAFormIsStoredInOneSpellingAndReadsAsText(t *testing.T) {
 	t.Parallel()
 	p := publishedHousehold(t)
 	stored := p.Procedure.Normalized(householdForm(nil))
-	require.JSONEq(t, string(householdForm(object{"card": cardX,
-		"members": []object{{"matter": "甲", "card": cardX, "income": 120_050}, {"matter": "乙", "income": 0}}})), string(stored))
+	require.JSONEq(t, string(householdForm(object{
+		"card":    cardX,
+		"members": []object{{"matter": "甲", "card": cardX, "income": 120_050}, {"matter": "乙", "income": 0}},
+	})), string(stored))
 	w, err := p.Procedure.Write("review", stored, householdForm(nil))
 	require.NoError(t, err)
 	require.Empty(t, w.Refused)
 	require.False(t, w.Changed)
 
-	r, err := intake{district{}, p}.readForm(t.Context(), p.Procedure.Normalized(householdForm(object{"needs": []string{"残疾", "失业"}})), procedure.Filer{}, friday)
+	r, err := intake{district{}, p}.readForm(t.Context(),
+		p.Procedure.Normalized(householdForm(object{"needs": []string{"残疾", "失业"}})), procedure.Filer{}, friday)
 	require.NoError(t, err)
 	require.Equal(t, "86.50 平方米 残疾、失业\n1. 姓名：甲；号码："+cardX+"；月收入：1,200.50 元\n2. 姓名：乙；月收入：0.00 元",
 		r.values.Fill("{area} {needs}\n{members}"))
 	require.EqualValues(t, 120_050, r.values.Get("members").Sum("income"))
-	require.True(t, r.values.Hold([]Test{{Of: "needs", Is: []string{"健康"}}, {Of: "needs", Is: []string{"失业"}}, not(Test{Of: "needs", Is: []string{"重病"}})}))
+	require.True(t, r.values.Hold([]Test{
+		{Of: "needs", Is: []string{"健康"}},
+		{Of: "needs", Is: []string{"失业"}},
+		not(Test{Of: "needs", Is: []string{"重病"}}),
+	}))
 	require.Equal(t, "「面积」达到 86.50 平方米并且「困难」不含重病、残疾",
 		p.Definition.describeTests([]Test{reaches("area", 8650), not(Test{Of: "needs", Is: []string{"重病", "残疾"}})}))
 	require.Equal(t, 2, p.Definition.NeededFormat())
@@ -144,7 +186,8 @@ func TestTheCheckerRefusesFieldsThatCannotWork(t *testing.T) {
 		require.Len(t, flaws, 1, want)
 		require.Contains(t, flaws[0].Message, want)
 	}
-	require.Equal(t, []string{"order.unreachable x"}, codes(Check(household().askIf("x", not(reaches("area", 100)))).Flaws))
+	require.Equal(t, []string{"order.unreachable x"},
+		codes(Check(household().askIf("x", not(reaches("area", 100)))).Flaws))
 	require.Empty(t, Check(household().askIf("x", not(reaches("area", 101)))).Flaws)
 }
 
@@ -160,7 +203,10 @@ func TestSelectionsGiveTheOutcomesOfAllSubsets(t *testing.T) {
 		d := &Definition{Form: []Field{f}, Order: []Line{{}}}
 		for range 1 + random.IntN(4) {
 			names := d.possibleValues("needs")
-			d.Order[0].When = append(d.Order[0].When, Test{Of: "needs", Is: []string{names[random.IntN(12)], names[random.IntN(12)]}})
+			d.Order[0].When = append(d.Order[0].When, Test{
+				Of: "needs",
+				Is: []string{names[random.IntN(12)], names[random.IntN(12)]},
+			})
 		}
 		outcome := func(v Value) string {
 			return joinWords(d.Order[0].When, func(t Test) string { return fmt.Sprint(Values{v}.meetsIgnoringNot(t)) })
@@ -170,7 +216,9 @@ func TestSelectionsGiveTheOutcomesOfAllSubsets(t *testing.T) {
 		}
 		want, got := map[string]bool{}, map[string]bool{}
 		for set := range 1 << 6 {
-			chosen := slices.DeleteFunc(slices.Clone(f.Choices), func(c Choice) bool { return set>>(c.Title[0]-'0')&1 == 0 })
+			chosen := slices.DeleteFunc(slices.Clone(f.Choices), func(c Choice) bool {
+				return set>>(c.Title[0]-'0')&1 == 0
+			})
 			if allowed(chosen) {
 				want[outcome(f.valueOfChoices(chosen))] = true
 			}
@@ -189,7 +237,12 @@ func TestManyOptionsWithAFieldEachAreChecked(t *testing.T) {
 	for i := range 40 {
 		title := fmt.Sprint("o", i)
 		d.Field("needs").Choices = append(d.Field("needs").Choices, Choice{Title: title})
-		d.Form = append(d.Form, Field{Name: title, Title: title, Type: procedure.FieldText, When: []Test{{Of: "needs", Is: []string{title}}}})
+		d.Form = append(d.Form, Field{
+			Name:  title,
+			Title: title,
+			Type:  procedure.FieldText,
+			When:  []Test{{Of: "needs", Is: []string{title}}},
+		})
 	}
 	d.askIf("both", Test{Of: "needs", Is: []string{"o1"}}, Test{Of: "needs", Is: []string{"o39"}})
 	require.Empty(t, Check(d).Flaws)

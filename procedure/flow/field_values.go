@@ -59,7 +59,14 @@ func (f Field) formatNumber(n int64) string {
 
 // toRegisterColumn returns the description of the field as a column of a register (台账).
 func (f Field) toRegisterColumn() procedure.Column {
-	c := procedure.Column{Title: f.Title, Field: f.Name, Type: f.Type, Private: len(f.Only) > 0, Places: f.Places, Unit: f.Unit}
+	c := procedure.Column{
+		Title:   f.Title,
+		Field:   f.Name,
+		Type:    f.Type,
+		Private: len(f.Only) > 0,
+		Places:  f.Places,
+		Unit:    f.Unit,
+	}
 	c.Columns = slicex.Map(f.Columns, Field.toRegisterColumn)
 	return c
 }
@@ -141,7 +148,8 @@ func (r *formReader) checkIdentityNumber(f Field, text string) {
 	}
 }
 
-// checkRows validates a table. A finding about a cell has the path members.0.name, and its message names the row and the column.
+// checkRows validates a table. A finding about a cell has the path members.0.name, and its message names the
+// row and the column.
 func (r *formReader) checkRows(ctx context.Context, f Field, v Value) error {
 	switch n := int64(len(v.Rows)); {
 	case n > f.limit():
@@ -176,12 +184,18 @@ func (r *formReader) checkListed(f Field, v Value) {
 		return slices.ContainsFunc(row, func(cell Value) bool { return cell.Is == number })
 	}
 	if number != "" && !slices.ContainsFunc(v.Rows, hasNumber) {
-		r.findings = append(r.findings, procedure.Finding{Level: procedure.Warn, Code: CodeUnlisted, Field: f.Name,
-			Message: fmt.Sprintf("「%s」里没有%s是这个号码的人：本人也要填一行，否则人数会少算", f.Title, r.Definition.displayName(f.Lists))})
+		r.findings = append(r.findings, procedure.Finding{
+			Level: procedure.Warn,
+			Code:  CodeUnlisted,
+			Field: f.Name,
+			Message: fmt.Sprintf("「%s」里没有%s是这个号码的人：本人也要填一行，否则人数会少算",
+				f.Title, r.Definition.displayName(f.Lists)),
+		})
 	}
 }
 
-// checkRow returns the findings for one row of the table f. It also refuses an identity number that a row in above already has.
+// checkRow returns the findings for one row of the table f. It also refuses an identity number that a row in
+// above already has.
 func (r *formReader) checkRow(ctx context.Context, f Field, row Values, above []Values) ([]procedure.Finding, error) {
 	cells := &formReader{intake: r.intake, who: r.who, today: r.today}
 	if len(row) == 0 {

@@ -26,8 +26,9 @@ func unreadableError(format string, args ...any) error {
 
 var errTooLarge = unreadableError("事项定义最多 %d KB。", MaxBytes>>10)
 
-// Read parses a definition from a UTF-8 file in YAML or JSON, and names its unnamed lines. It refuses, with line number and cause, a
-// file that is ambiguous, exceeds MaxBytes or could not be saved by the editor. Check validates everything else.
+// Read parses a definition from a UTF-8 file in YAML or JSON, and names its unnamed lines. It refuses, with
+// line number and cause, a file that is ambiguous, exceeds MaxBytes or could not be saved by the editor. Check
+// validates everything else.
 func Read(file []byte) (*Definition, error) {
 	if len(file)-bytes.Count(file, []byte("\r\n")) > MaxBytes {
 		return nil, errTooLarge
@@ -93,7 +94,8 @@ func (d *Definition) NameLines() {
 	}
 }
 
-// Text returns the definition's JSON as it is stored and pinned in a case, with the earliest format version that can express it.
+// Text returns the definition's JSON as it is stored and pinned in a case, with the earliest format version
+// that can express it.
 func (d *Definition) Text() []byte {
 	stored := *d
 	if IsReadableFormat(d.Format) {

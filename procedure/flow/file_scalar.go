@@ -44,21 +44,33 @@ func (r *fileReader) readScalar(n *yaml.Node, t reflect.Type, at valueSlot) (any
 	return r.readEnum(n, text, t, at)
 }
 
-var truthWords = map[string]bool{"true": true, "yes": true, "on": true, "是": true, "false": false, "no": false, "off": false, "否": false}
+var truthWords = map[string]bool{
+	"true":  true,
+	"yes":   true,
+	"on":    true,
+	"是":     true,
+	"false": false,
+	"no":    false,
+	"off":   false,
+	"否":     false,
+}
 
 var (
-	numberPattern = regexp.MustCompile(`^([-+]?(?:\d{1,3}(?:,\d{3})+|\d[\d_]{0,24})(?:\.\d{0,9})?(?:e[-+]?\d{1,2})?)\s*(万?元?)$`)
-	numberSign    = regexp.MustCompile(`^#\d`)
-	embeddedKey   = regexp.MustCompile(`[，、；\s]([a-z_]+)\s*[:：]`)
-	openVariable  = regexp.MustCompile(`[{｛]([a-z][a-z0-9_]*)[^{}｛｝]*(?:[{｛]|$)`)
-	wideVariable  = regexp.MustCompile(`｛[^{}｛｝]*[}｝]|\{[^{}｛｝]*｝`)
+	numberPattern = regexp.MustCompile(
+		`^([-+]?(?:\d{1,3}(?:,\d{3})+|\d[\d_]{0,24})(?:\.\d{0,9})?(?:e[-+]?\d{1,2})?)\s*(万?元?)$`,
+	)
+	numberSign   = regexp.MustCompile(`^#\d`)
+	embeddedKey  = regexp.MustCompile(`[，、；\s]([a-z_]+)\s*[:：]`)
+	openVariable = regexp.MustCompile(`[{｛]([a-z][a-z0-9_]*)[^{}｛｝]*(?:[{｛]|$)`)
+	wideVariable = regexp.MustCompile(`｛[^{}｛｝]*[}｝]|\{[^{}｛｝]*｝`)
 )
 
 // maxInteger is the largest integer that a browser holds exactly.
 const maxInteger = 1<<53 - 1
 
-// readInteger reads an integer, also in full-width digits or as 1,000 or 1e3, and enforces the minimum and maximum tags. It refuses
-// fractions and amounts in yuan, because the format counts fen. A 0x, 0o or 0b literal is returned without these checks.
+// readInteger reads an integer, also in full-width digits or as 1,000 or 1e3, and enforces the minimum and maximum
+// tags. It refuses fractions and amounts in yuan, because the format counts fen. A 0x, 0o or 0b literal is returned
+// without these checks.
 func (r *fileReader) readInteger(n *yaml.Node, at valueSlot) (any, error) {
 	text := foldText(n.Value)
 	if based, err := strconv.ParseInt(text, 0, 54); err == nil && strings.ContainsAny(text, "xob") {
@@ -76,10 +88,12 @@ func (r *fileReader) readInteger(n *yaml.Node, at valueSlot) (any, error) {
 	fen := new(big.Rat).Mul(number, big.NewRat(100, 1))
 	switch {
 	case at.money && (yuan || strings.Contains(text, ".")):
-		return nil, lineError(n.Line, "金额以分为单位，只写整数：%s 元请写成 %s", number.FloatString(2), fen.FloatString(0))
+		return nil, lineError(n.Line, "金额以分为单位，只写整数：%s 元请写成 %s",
+			number.FloatString(2), fen.FloatString(0))
 	case at.places > 0 && !yuan && strings.Contains(text, "."):
 		stored := new(big.Rat).Mul(number, big.NewRat(Field{Places: at.places}.scale(), 1))
-		return nil, lineError(n.Line, "有 %d 位小数的栏目，数字按最后一位写成整数：%s 请写成 %s", at.places, number.FloatString(at.places), stored.FloatString(0))
+		return nil, lineError(n.Line, "有 %d 位小数的栏目，数字按最后一位写成整数：%s 请写成 %s",
+			at.places, number.FloatString(at.places), stored.FloatString(0))
 	case yuan || !number.IsInt():
 		return nil, lineError(n.Line, "%s 应写整数，不带小数和单位，不能写 %.20q", at.key, n.Value)
 	case number.Num().CmpAbs(big.NewInt(maxInteger)) > 0:
@@ -96,8 +110,8 @@ func (r *fileReader) readInteger(n *yaml.Node, at valueSlot) (any, error) {
 	return value, nil
 }
 
-// readConstant reads a value of Open.Set as a boolean, an integer or a text. Only the child's form knows the intended type, so it
-// refuses an ambiguous value such as 007 or 1.5.
+// readConstant reads a value of Open.Set as a boolean, an integer or a text. Only the child's form knows the intended
+// type, so it refuses an ambiguous value such as 007 or 1.5.
 func (r *fileReader) readConstant(n *yaml.Node, at valueSlot) (any, error) {
 	switch tag := n.ShortTag(); {
 	case tag == "!!bool":
@@ -106,13 +120,15 @@ func (r *fileReader) readConstant(n *yaml.Node, at valueSlot) (any, error) {
 		at.tag = `text:"lines"`
 		return r.readText(n, at)
 	case (len(n.Value) > 1 && n.Value[0] == '0') || len(n.Value) > 15 || tag == "!!float":
-		return nil, lineError(n.Line, "%.40s 是数字的，请写整数，前面不加 0，金额以分为单位；是文字的，请加上半角引号", at.key)
+		return nil, lineError(n.Line, "%.40s 是数字的，请写整数，前面不加 0，金额以分为单位；是文字的，请加上半角引号",
+			at.key)
 	}
 	return r.readInteger(n, at)
 }
 
-// readText reads a scalar as text, even a number or date, and rewrites full-width variables such as ｛栏目名｝ to {name}. It refuses
-// control characters, unclosed variables, line breaks in one-line fields, and what checkUnquoted refuses.
+// readText reads a scalar as text, even a number or date, and rewrites full-width variables such as ｛栏目名｝
+// to {name}. It refuses control characters, unclosed variables, line breaks in one-line fields, and what
+// checkUnquoted refuses.
 func (r *fileReader) readText(n *yaml.Node, at valueSlot) (string, error) {
 	text, oneLine := n.Value, at.tag.Get("text") != "lines"
 	if oneLine && n.Style&(yaml.LiteralStyle|yaml.FoldedStyle) != 0 {
@@ -144,10 +160,12 @@ func (r *fileReader) readText(n *yaml.Node, at valueSlot) (string, error) {
 	}), nil
 }
 
-// checkUnquoted refuses an unquoted text that looks like a boolean, contains another key, or is cut short by a # before a digit.
+// checkUnquoted refuses an unquoted text that looks like a boolean, contains another key, or is cut short by a
+// # before a digit.
 func (r *fileReader) checkUnquoted(n *yaml.Node, at valueSlot) error {
 	if numberSign.MatchString(n.LineComment) {
-		return lineError(n.Line, "空格和 # 后面的字会被当作注释：是文字的，请给整段加上半角引号；是注释的，请在 # 后面空一格")
+		return lineError(n.Line,
+			"空格和 # 后面的字会被当作注释：是文字的，请给整段加上半角引号；是注释的，请在 # 后面空一格")
 	}
 	if at.owner == nil {
 		return nil
@@ -155,20 +173,25 @@ func (r *fileReader) checkUnquoted(n *yaml.Node, at valueSlot) error {
 	fields := jsonFields(at.owner)
 	own := findFirst(fields, func(f reflect.StructField) bool { return f.Name == at.key })
 	_, truth := truthWords[strings.ToLower(n.Value)]
-	switched := truth && len(n.Value) == len([]rune(n.Value)) && own.Type == reflect.TypeFor[string]() && isOmittable(at.tag)
+	switched := truth &&
+		len(n.Value) == len([]rune(n.Value)) &&
+		own.Type == reflect.TypeFor[string]() &&
+		isOmittable(at.tag)
 	if (switched || n.ShortTag() == "!!bool") && !slices.Contains(r.names, n.Value) {
-		return lineError(n.Line, "%s 应写文字，不是开关，不需要的请删除；文字就是 %s 的，请加上半角引号", at.key, n.Value)
+		return lineError(n.Line, "%s 应写文字，不是开关，不需要的请删除；文字就是 %s 的，请加上半角引号",
+			at.key, n.Value)
 	}
 	for _, match := range embeddedKey.FindAllStringSubmatch(n.Value, -1) {
 		if slices.ContainsFunc(fields, func(f reflect.StructField) bool { return f.Name == match[1] }) {
-			return lineError(n.Line, "%s 被读成了 %s 的文字：请检查它前后的全角逗号、全角冒号和缩进，冒号后面要空一格", match[1], at.key)
+			return lineError(n.Line, "%s 被读成了 %s 的文字：请检查它前后的全角逗号、全角冒号和缩进，冒号后面要空一格",
+				match[1], at.key)
 		}
 	}
 	return nil
 }
 
-// readEnum returns the code of the enumeration value that text gives by its code or Chinese word. An unknown text is refused if
-// the field has an enum tag, and is otherwise returned unchanged.
+// readEnum returns the code of the enumeration value that text gives by its code or Chinese word. An unknown text is
+// refused if the field has an enum tag, and is otherwise returned unchanged.
 func (r *fileReader) readEnum(n *yaml.Node, text string, t reflect.Type, at valueSlot) (string, error) {
 	var codes []string
 	switch {
@@ -201,17 +224,35 @@ func (r *fileReader) readEnum(n *yaml.Node, text string, t reflect.Type, at valu
 
 // isList reports whether the struct field at.key of the type at.owner is a slice.
 func isList(at valueSlot) bool {
-	return slices.ContainsFunc(jsonFields(at.owner), func(f reflect.StructField) bool { return f.Name == at.key && f.Type.Kind() == reflect.Slice })
+	return slices.ContainsFunc(jsonFields(at.owner), func(f reflect.StructField) bool {
+		return f.Name == at.key && f.Type.Kind() == reflect.Slice
+	})
 }
 
-// codeWords are the Chinese words for the values of enumerations, beside their titles. Without a title the first is the usual one.
+// codeWords are the Chinese words for the values of enumerations, beside their titles. Without a title the
+// first is the usual one.
 var codeWords = map[any][]string{
-	calendar.Hour: {"小时", "个小时"}, calendar.Day: {"日", "天", "自然日"}, calendar.Workday: {"工作日", "个工作日"}, calendar.Month: {"月", "个月"}, calendar.Year: {"年"},
-	procedure.All: {"会签"}, procedure.Any: {"或签"}, procedure.InTurn: {"依次"}, procedure.Collect: {"征求意见"},
-	procedure.ByQuorum: {"按票数会签"},
-	Start:              {"起算"}, Stop: {"结束"}, Pause: {"暂停"}, Resume: {"恢复"}, Extend: {"延长"},
-	procedure.FieldNumber: {"整数", "小数"}, procedure.FieldID: {"身份证号"},
-	procedure.AtInitiator: {"发起单位"}, procedure.AtDistrict: {"全区"}, procedure.AtStreets: {"所在街道"}, procedure.AtCommunities: {"所在社区"},
+	calendar.Hour:           {"小时", "个小时"},
+	calendar.Day:            {"日", "天", "自然日"},
+	calendar.Workday:        {"工作日", "个工作日"},
+	calendar.Month:          {"月", "个月"},
+	calendar.Year:           {"年"},
+	procedure.All:           {"会签"},
+	procedure.Any:           {"或签"},
+	procedure.InTurn:        {"依次"},
+	procedure.Collect:       {"征求意见"},
+	procedure.ByQuorum:      {"按票数会签"},
+	Start:                   {"起算"},
+	Stop:                    {"结束"},
+	Pause:                   {"暂停"},
+	Resume:                  {"恢复"},
+	Extend:                  {"延长"},
+	procedure.FieldNumber:   {"整数", "小数"},
+	procedure.FieldID:       {"身份证号"},
+	procedure.AtInitiator:   {"发起单位"},
+	procedure.AtDistrict:    {"全区"},
+	procedure.AtStreets:     {"所在街道"},
+	procedure.AtCommunities: {"所在社区"},
 }
 
 // chineseWordsFor returns the Chinese words that a file may use for a value of an enumeration, the usual one first.

@@ -17,7 +17,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// The YAML parser names the place where it gave up, which is often not the mistyped line, and never the cause. This file finds both.
+// The YAML parser names the place where it gave up, which is often not the mistyped line, and never the cause.
+// This file finds both.
 
 // typo is a common typing mistake. Replacing pattern by repair removes it.
 type typo struct {
@@ -29,18 +30,42 @@ const keyPattern = `((?:^[\s-]*|[{,，]\s*)[A-Za-z_]+)`
 
 var typos = []typo{
 	{pattern: regexp.MustCompile(`^([ -]*)\t+`), repair: "$1  ", says: "缩进用了制表符（Tab），请改用空格"},
-	{pattern: regexp.MustCompile(`^([ -]*|.*[a-z]:|.*, ?)[\x{3000}\x{a0}]+`), repair: "$1 ", says: "有全角空格或者从网页复制来的空格，请改用半角空格"},
-	{pattern: regexp.MustCompile(keyPattern + `\s*：`), repair: "$1: ", says: "用了全角冒号“：”，请改成半角冒号，后面空一格"},
-	{pattern: regexp.MustCompile(`[，、；](\s*(?:[A-Za-z_]+\s*[:：]|[{"]))|([}\]"])[，、]\s*$`), repair: "$2, $1", says: "用了全角的逗号、顿号或分号来分隔，请改成半角逗号“,”"},
+	{
+		pattern: regexp.MustCompile(`^([ -]*|.*[a-z]:|.*, ?)[\x{3000}\x{a0}]+`),
+		repair:  "$1 ",
+		says:    "有全角空格或者从网页复制来的空格，请改用半角空格",
+	},
+	{
+		pattern: regexp.MustCompile(keyPattern + `\s*：`),
+		repair:  "$1: ",
+		says:    "用了全角冒号“：”，请改成半角冒号，后面空一格",
+	},
+	{
+		pattern: regexp.MustCompile(`[，、；](\s*(?:[A-Za-z_]+\s*[:：]|[{"]))|([}\]"])[，、]\s*$`),
+		repair:  "$2, $1",
+		says:    "用了全角的逗号、顿号或分号来分隔，请改成半角逗号“,”",
+	},
 	{pattern: regexp.MustCompile(keyPattern + `:(\S)`), repair: "$1: $2", says: "冒号后面少了一个空格"},
-	{pattern: regexp.MustCompile(`^(\s*)(?:-([^\s-])|[－—–])`), repair: "$1- $2", says: "列表的每一项以半角的“-”开头，后面要空一格"},
+	{
+		pattern: regexp.MustCompile(`^(\s*)(?:-([^\s-])|[－—–])`),
+		repair:  "$1- $2",
+		says:    "列表的每一项以半角的“-”开头，后面要空一格",
+	},
 	{pattern: regexp.MustCompile(`([:,\[-]\s*)｛`), repair: "$1{", says: "用了全角括号“｛”，请改成半角的 { }"},
 	{pattern: regexp.MustCompile(`｝(\s*(?:[,\]}]|$))`), repair: "}$1", says: "用了全角括号“｝”，请改成半角的 { }"},
 	{pattern: regexp.MustCompile(`(:\s*)[［【]`), repair: "$1[", says: "用了全角的方括号，请改成半角的 [ ]"},
 	{pattern: regexp.MustCompile(`[］】](\s*(?:[,}]|$))`), repair: "]$1", says: "用了全角的方括号，请改成半角的 [ ]"},
 	{pattern: regexp.MustCompile(`^([^"]*)"([^"]*)$`), repair: "$1$2", says: "引号不成对，前后都要用半角引号"},
-	{pattern: regexp.MustCompile(`(: [^"'{\[,]*)\{\w+\}`), repair: "${1}x", says: "文字里有 { }，请给整段文字加上半角引号"},
-	{pattern: regexp.MustCompile(`^([\s-]*\w+: [^"'{\[]*): `), repair: "$1", says: "文字里有半角冒号，请给整段文字加上半角引号；是两项的，请分成两行"},
+	{
+		pattern: regexp.MustCompile(`(: [^"'{\[,]*)\{\w+\}`),
+		repair:  "${1}x",
+		says:    "文字里有 { }，请给整段文字加上半角引号",
+	},
+	{
+		pattern: regexp.MustCompile(`^([\s-]*\w+: [^"'{\[]*): `),
+		repair:  "$1",
+		says:    "文字里有半角冒号，请给整段文字加上半角引号；是两项的，请分成两行",
+	},
 }
 
 // typoIn returns a Chinese message about the first typing mistake that a line of the file seems to have, or "".
@@ -52,7 +77,8 @@ func lineError(n int, format string, args ...any) error {
 	return unreadableError("第 %d 行：%s。", n, fmt.Sprintf(format, args...))
 }
 
-// isInvisible reports whether r is a control (not \n or \t), bidirectional or replacement character, which the API refuses.
+// isInvisible reports whether r is a control (not \n or \t), bidirectional or replacement character,
+// which the API refuses.
 func isInvisible(r rune) bool {
 	isControl := unicode.IsControl(r) && r != '\n' && r != '\t'
 	isSeparatorOrOverride := r >= 0x2028 && r <= 0x202e
@@ -61,8 +87,8 @@ func isInvisible(r rune) bool {
 	return isControl || isSeparatorOrOverride || isIsolate || isEncodingMark
 }
 
-// sourceLines splits a file into lines, whichever system has saved it, and blanks Markdown code fences. It refuses a file with
-// garbled or invisible characters.
+// sourceLines splits a file into lines, whichever system has saved it, and blanks Markdown code fences. It refuses a
+// file with garbled or invisible characters.
 func sourceLines(file []byte) ([]string, error) {
 	lines := strings.Split(procedure.NormalizeLines(string(file)), "\n")
 	for i, line := range lines {
@@ -96,7 +122,8 @@ func parseYAMLDocuments(lines []string) (roots []*yaml.Node, err error) {
 // maxRepairs bounds how often a file is parsed again to find a typing mistake.
 const maxRepairs = 20
 
-// syntaxError converts the parser's error failure to a Chinese one with a line number. It blames a typo whose repair changes the error.
+// syntaxError converts the parser's error failure to a Chinese one with a line number. It blames a typo whose repair
+// changes the error.
 func syntaxError(lines []string, failure error) error {
 	fails := func(lines []string) bool {
 		_, err := parseYAMLDocuments(lines)

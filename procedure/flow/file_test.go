@@ -13,7 +13,9 @@ import (
 func TestAFileSaysTheSameWhenItComesBack(t *testing.T) {
 	t.Parallel()
 	odd := Template("simple")
-	odd.Prepare = []string{"123", "2026-01-01", "yes", "null", "a: b", "# c", " d ", "<<", "1e3", "~", "*x", "true", "010", "甲 #1"}
+	odd.Prepare = []string{
+		"123", "2026-01-01", "yes", "null", "a: b", "# c", " d ", "<<", "1e3", "~", "*x", "true", "010", "甲 #1",
+	}
 	all := []*Definition{odd}
 	for _, name := range Templates() {
 		all = append(all, Template(name))
@@ -21,7 +23,11 @@ func TestAFileSaysTheSameWhenItComesBack(t *testing.T) {
 	for _, d := range all {
 		file, err := d.File()
 		require.NoError(t, err)
-		for _, saved := range []string{string(file), "\ufeff" + strings.ReplaceAll(string(file), "\n", "\r\n"), string(d.Text())} {
+		for _, saved := range []string{
+			string(file),
+			"\ufeff" + strings.ReplaceAll(string(file), "\n", "\r\n"),
+			string(d.Text()),
+		} {
 			back, err := Read([]byte(saved))
 			require.NoError(t, err, d.Name)
 			require.JSONEq(t, string(d.Text()), string(back.Text()))

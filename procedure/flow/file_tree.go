@@ -14,8 +14,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// fileReader converts the YAML of a definition to JSON values. The Go type at each place says how to read what stands there, not YAML's
-// own guess. It refuses what the API would refuse when the editor saves the definition.
+// fileReader converts the YAML of a definition to JSON values. The Go type at each place says how to read what stands
+// there, not YAML's own guess. It refuses what the API would refuse when the editor saves the definition.
 type fileReader struct {
 	lines  []string
 	fields []Field  // name, title, type and decimal places of each field of the form, as written
@@ -67,7 +67,8 @@ func (r *fileReader) checkLimits(n *yaml.Node, depth int) error {
 	return nil
 }
 
-// readMembers returns the members of a mapping, including merged ones (<<). Its own keys come first and override merged ones.
+// readMembers returns the members of a mapping, including merged ones (<<). Its own keys come first and
+// override merged ones.
 func (r *fileReader) readMembers(n *yaml.Node, depth int) (all []member, err error) {
 	var merged []*yaml.Node
 	seen := map[string]int{}
@@ -77,7 +78,8 @@ func (r *fileReader) readMembers(n *yaml.Node, depth int) (all []member, err err
 			return nil, err
 		}
 		if line, twice := seen[foldText(key.Value)]; twice {
-			return nil, lineError(key.Line, "%.40s 在第 %d 行已经写过，请只留一个；是列表里新的一项的，前面要有“- ”", key.Value, line)
+			return nil, lineError(key.Line, "%.40s 在第 %d 行已经写过，请只留一个；是列表里新的一项的，前面要有“- ”",
+				key.Value, line)
 		}
 		seen[foldText(key.Value)] = key.Line
 		switch {
@@ -114,13 +116,20 @@ func memberText(all []member, key string) string {
 	return ""
 }
 
-// fieldFromMembers returns the name, title, type and decimal places of a field or column, which reading other values needs.
+// fieldFromMembers returns the name, title, type and decimal places of a field or column, which reading
+// other values needs.
 func fieldFromMembers(all []member) Field {
 	places, _ := strconv.Atoi(foldText(memberText(all, "places"))) // readValue reports the error
-	return Field{Name: memberText(all, "name"), Title: memberText(all, "title"), Type: procedure.FieldType(memberText(all, "type")), Places: places}
+	return Field{
+		Name:   memberText(all, "name"),
+		Title:  memberText(all, "title"),
+		Type:   procedure.FieldType(memberText(all, "type")),
+		Places: places,
+	}
 }
 
-// collectNames adds to r.names and r.fields the names and form fields declared under n, which reading other values needs.
+// collectNames adds to r.names and r.fields the names and form fields declared under n, which reading
+// other values needs.
 func (r *fileReader) collectNames(n *yaml.Node) {
 	if n.Kind == yaml.MappingNode {
 		all, _ := r.readMembers(n, 0) // readValue reports the error
@@ -203,8 +212,10 @@ func (r *fileReader) readObject(n *yaml.Node, t reflect.Type, at valueSlot) (any
 		bare := n.Style == yaml.FlowStyle && isNull(m.value) && m.value.Value == ""
 		switch {
 		case bare && !known:
-			return nil, r.errorAt(m.key, "半角逗号把“%.20s”分成了另一项：数字里不要写逗号，有逗号的文字请加上半角引号", m.key.Value)
-		case !known || strings.ContainsFunc(inner.key, func(c rune) bool { return isInvisible(c) || c == '\n' || c == '\t' }):
+			return nil, r.errorAt(m.key, "半角逗号把“%.20s”分成了另一项：数字里不要写逗号，有逗号的文字请加上半角引号",
+				m.key.Value)
+		case !known ||
+			strings.ContainsFunc(inner.key, func(c rune) bool { return isInvisible(c) || c == '\n' || c == '\t' }):
 			return nil, r.errorAt(m.key, "不认识 %.40q，请核对拼写和缩进%s", m.key.Value, describeKeys(t))
 		case bare && (typ.Kind() == reflect.Bool || t.Kind() == reflect.Map):
 			return nil, r.errorAt(m.key, "%.40s 后面没有写内容", inner.key)
@@ -227,7 +238,9 @@ func (r *fileReader) readObject(n *yaml.Node, t reflect.Type, at valueSlot) (any
 // slotOfMember returns the type and the slot of the value that a key has in an object of the type owner, which has the
 // given fields and stands in the slot at. The type is nil if owner has no such key. of is the form's field that the
 // object is about, or nil; it decides how numbers are read.
-func slotOfMember(key *yaml.Node, owner reflect.Type, fields []reflect.StructField, of *Field, at valueSlot) (reflect.Type, valueSlot) {
+func slotOfMember(
+	key *yaml.Node, owner reflect.Type, fields []reflect.StructField, of *Field, at valueSlot,
+) (reflect.Type, valueSlot) {
 	slot := valueSlot{key: key.Value, depth: at.depth}
 	if owner.Kind() == reflect.Map && key.Kind == yaml.ScalarNode {
 		return owner.Elem(), slot
@@ -271,9 +284,12 @@ func jsonFields(t reflect.Type) (all []reflect.StructField) {
 
 func isOmittable(tag reflect.StructTag) bool { return strings.Contains(tag.Get("json"), ",omit") }
 
-// isRequired reports whether a file must give f: it is not omittable, and is or contains an enumeration. Check reports other omissions.
+// isRequired reports whether a file must give f: it is not omittable, and is or contains an enumeration. Check
+// reports other omissions.
 func isRequired(f reflect.StructField) bool {
-	return !isOmittable(f.Tag) && ((f.Tag.Get("enum") != "" && f.Type.Kind() == reflect.String) || slices.ContainsFunc(jsonFields(f.Type), isRequired))
+	return !isOmittable(f.Tag) &&
+		((f.Tag.Get("enum") != "" && f.Type.Kind() == reflect.String) ||
+			slices.ContainsFunc(jsonFields(f.Type), isRequired))
 }
 
 // describeKeys returns the end of an error message that lists the keys of a struct type; "" for any other type.

@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// CaseFiler names the person who filed the case. A text prints the name, a condition tests the person's post, and a stage or a copy can
-// go to the person.
+// CaseFiler names the person who filed the case. A text prints the name, a condition tests the person's post, and a
+// stage or a copy can go to the person.
 const CaseFiler = string(procedure.AtFiler)
 
 const filerTitle = "发起人本人"
@@ -25,21 +25,25 @@ type Leader struct {
 // maxLeaders is among how many people a stage may be divided.
 const maxLeaders = 20
 
-// FilerValue returns the value of CaseFiler. It has a holder only if a member of staff has filed the case. Facts adds the unit's name.
+// FilerValue returns the value of CaseFiler. It has a holder only if a member of staff has filed the case. Facts
+// adds the unit's name.
 func FilerValue(by procedure.Actor) Value {
 	v := Value{Name: CaseFiler, Is: string(by.Role), Text: by.Name}
 	if by.IsStaff() {
-		v.Holders = []procedure.Holder{{Unit: by.Unit, Role: by.Role, RoleName: by.Role.Title(), User: by.User, UserName: by.Name}}
+		v.Holders = []procedure.Holder{
+			{Unit: by.Unit, Role: by.Role, RoleName: by.Role.Title(), User: by.User, UserName: by.Name},
+		}
 	}
 	return v
 }
 
-// readFiler returns the value of CaseFiler for a case that was filed on day. If no condition names the post in which it was filed,
-// the value's Group is the first named post that the person also held in that unit, so that switching posts evades no condition.
-// Conditions thus see one post at most, as the checker assumes.
+// readFiler returns the value of CaseFiler for a case that was filed on day. If no condition names the post in which it
+// was filed, the value's Group is the first named post that the person also held in that unit, so that switching posts
+// evades no condition. Conditions thus see one post at most, as the checker assumes.
 func (i intake) readFiler(ctx context.Context, by procedure.Actor, day calendar.Date) (Value, error) {
 	v, tested := FilerValue(by), i.Definition.testedFilers()
-	if by.IsStaff() && (i.Definition.Confined || by.Role == procedure.Member) { // the case is his own in any post of the unit
+	// the case is his own in any post of the unit
+	if by.IsStaff() && (i.Definition.Confined || by.Role == procedure.Member) {
 		v.Holders[0].Role, v.Holders[0].RoleName = "", ""
 	}
 	staffing, ok := i.Reads.(procedure.Staffing)
@@ -70,7 +74,8 @@ func (w Who) LeaderOf(values Values) string {
 	return slicex.First(w.Leaders, func(l Leader) bool { return slices.Contains(l.Posts, post) }).Person.Login
 }
 
-// PeopleOf returns the people whom w asks by name in a case with these values: the filer, or those whom an answer has chosen.
+// PeopleOf returns the people whom w asks by name in a case with these values: the filer, or those whom an
+// answer has chosen.
 func (d *Definition) PeopleOf(w Who, values Values) []procedure.Holder {
 	if !w.isFiler() && !d.ChoosesPeople(w) {
 		return nil
@@ -83,7 +88,8 @@ func (d *Definition) readsFiler() bool {
 	uses := func(l *Line) bool {
 		return slices.Contains(slices.Concat(l.neededNames(), l.Issue.variables()), CaseFiler)
 	}
-	return slices.Contains(slices.Concat(variablesIn(d.Title), namesIn(d.allTests()...)), CaseFiler) || slices.ContainsFunc(d.Lines(), uses)
+	return slices.Contains(slices.Concat(variablesIn(d.Title), namesIn(d.allTests()...)), CaseFiler) ||
+		slices.ContainsFunc(d.Lines(), uses)
 }
 
 // firstStarter returns the first post that may file, or "" in a draft that has none.
@@ -124,18 +130,21 @@ func (c *checker) checkFilerTest(t Test) {
 	}
 }
 
-// checkFilerAsHolder checks that a line which goes to the filer has a post to fall back on where no member of staff files.
+// checkFilerAsHolder checks that a line which goes to the filer has a post to fall back on where no
+// member of staff files.
 func (c *checker) checkFilerAsHolder(in listContext) {
 	switch first := c.d.firstStarter(); {
 	case !c.d.Public && c.d.Schedule == nil:
 	case first.IsAllStaff():
-		c.addFlaw("seat.nobody", "居民提交或者按期发起的，这一步由「谁发起」里的第一个岗位代办，请把一个具体的岗位排在最前面")
+		c.addFlaw("seat.nobody",
+			"居民提交或者按期发起的，这一步由「谁发起」里的第一个岗位代办，请把一个具体的岗位排在最前面")
 	default:
 		c.checkWho(Who{Role: first, At: string(procedure.AtInitiator)}, in)
 	}
 }
 
-// checkLeaders checks that each leader of a stage's post is a person in charge of posts that can file, and that no post has two.
+// checkLeaders checks that each leader of a stage's post is a person in charge of posts that can file, and
+// that no post has two.
 func (c *checker) checkLeaders(w Who) {
 	if len(w.Leaders) > maxLeaders || (len(w.Leaders) > 0 && (!isBuiltInPlace(w.At) || w.Person != nil || w.Everyone)) {
 		c.addFlaw("seat.leaders", "由一个岗位办理的环节才能按分工找人，最多 %d 位", maxLeaders)
@@ -164,8 +173,8 @@ func (d *Definition) describeLeaders(leaders []Leader) string {
 	return textIf(len(leaders) > 0, "〔"+joinWords(leaders, describe)+"〕")
 }
 
-// sampleFilers returns the beginnings of the forms that a stage can leave: one for each filer whom conditions tell apart, or
-// after the filing the filer of the form old.
+// sampleFilers returns the beginnings of the forms that a stage can leave: one for each filer whom conditions tell
+// apart, or after the filing the filer of the form old.
 func (e *explorer) sampleFilers(old Values, stage string) (all []Values) {
 	if !e.isRelevant(CaseFiler) {
 		return []Values{{}}

@@ -18,12 +18,24 @@ func TestTheFilerIsTestedByPostAndNeverConsents(t *testing.T) {
 		change func(d *Definition)
 		flaw   string
 	}{
-		"nobody approves a leader's leave": {func(d *Definition) { d.Line("head").When[0].Or = nil }, "consent.missing granted"},
-		"he approves his own":              {func(d *Definition) { d.Stage("deputy").Who = Who{At: CaseFiler} }, "consent.missing granted"},
-		"a post that cannot file":          {func(d *Definition) { d.Line("deputy").When[0].Is = []string{"department.clerk"} }, "when.value deputy"},
-		"a post with two leaders": {func(d *Definition) {
-			d.Stage("deputy").Who.Leaders = []Leader{leader(procedure.StreetOffice), leader(procedure.StreetOffice)}
-		}, "seat.leaders deputy"},
+		"nobody approves a leader's leave": {
+			func(d *Definition) { d.Line("head").When[0].Or = nil },
+			"consent.missing granted",
+		},
+		"he approves his own": {
+			func(d *Definition) { d.Stage("deputy").Who = Who{At: CaseFiler} },
+			"consent.missing granted",
+		},
+		"a post that cannot file": {
+			func(d *Definition) { d.Line("deputy").When[0].Is = []string{"department.clerk"} },
+			"when.value deputy",
+		},
+		"a post with two leaders": {
+			func(d *Definition) {
+				d.Stage("deputy").Who.Leaders = []Leader{leader(procedure.StreetOffice), leader(procedure.StreetOffice)}
+			},
+			"seat.leaders deputy",
+		},
 	} {
 		d := Template("leave")
 		require.Empty(t, Check(d).Flaws)
@@ -72,15 +84,24 @@ func TestDaysIncludeBothEndsAndReceiptsDiffer(t *testing.T) {
 			return object{"day": "2026-11-02", "item": "纸", "amount": 1, "number": numbers[i]}
 		}
 		r := readAt(t, "expenses", "", `"receipts":`+string(mustMarshal([]object{row(0), row(1)})))
-		require.Equal(t, repeats, findFirst(r.findings, func(f procedure.Finding) bool { return f.Code == "form.twice" }) != nil, numbers)
+		require.Equal(t, repeats,
+			findFirst(r.findings, func(f procedure.Finding) bool { return f.Code == "form.twice" }) != nil, numbers)
 	}
 }
 
 func TestTickedChoicesAreCountedAndAShareMayExceedOne(t *testing.T) {
 	t.Parallel()
 	d := household()
-	d.Form = append(d.Form, Field{Name: "ticked", Title: "项数", Type: procedure.FieldNumber, Computed: &Computed{Op: OpCount, Of: []string{"needs"}}},
-		Field{Name: "wanted", Title: "申请面积", Type: procedure.FieldNumber, Places: 2})
+	d.Form = append(
+		d.Form,
+		Field{
+			Name:     "ticked",
+			Title:    "项数",
+			Type:     procedure.FieldNumber,
+			Computed: &Computed{Op: OpCount, Of: []string{"needs"}},
+		},
+		Field{Name: "wanted", Title: "申请面积", Type: procedure.FieldNumber, Places: 2},
+	)
 	d.askIf("several", reaches("ticked", 2)).askIf("larger", share("wanted", 3, 2, true, "area"))
 	require.Empty(t, Check(d).Flaws)
 	form := householdForm(object{"needs": []string{"残疾", "失业"}, "area": 200, "wanted": 301})

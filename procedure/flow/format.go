@@ -9,7 +9,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Definition is one procedure. Fields, lines, clocks and assignees named by answers share one namespace; a text uses one as {name}.
+// Definition is one procedure. Fields, lines, clocks and assignees named by answers share one namespace; a text
+// uses one as {name}.
 type Definition struct {
 	Format int `json:"format" doc:"the version of this format: 8. A definition is stored with the lowest that can express it"`
 	// Template is the library template that it was copied from. What the law fixes there cannot be changed.
@@ -21,18 +22,20 @@ type Definition struct {
 	Prefix   string           `json:"prefix" doc:"in case numbers: two to four capital letters"`
 	Starts   []procedure.Role `json:"starts" doc:"the posts that may file it; staff.street, staff.community or staff.department for all posts of a level"`
 	Public   bool             `json:"public,omitempty" doc:"residents file it too, without an account"`
-	// Street makes it that street's own: only the street and its communities are offered it, and its administrator edits it.
+	// Street makes it that street's own: only the street and its communities are offered it, and its
+	// administrator edits it.
 	Street   *NamedUnit `json:"street,omitempty"`
 	Confined bool       `json:"confined,omitempty" doc:"only the filer, those who are asked or get a copy, 督查, 审计 and 运行监控 see a case. It is fixed at the filing"`
-	// Discreet says when a case is hidden from the community concerned, which may be the subject of the complaint: nobody there sees it unless it is
-	// assigned to them.
+	// Discreet says when a case is hidden from the community concerned, which may be the subject of the complaint:
+	// nobody there sees it unless it is assigned to them.
 	Discreet []Test `json:"discreet,omitempty"`
 	Title    string `json:"title" doc:"of a case: a text with variables"`
-	// Urgent says when a case is an emergency: its title says so, the resident is shown the emergency numbers, and the superior of a late
-	// stage is notified at once.
+	// Urgent says when a case is an emergency: its title says so, the resident is shown the emergency numbers, and the
+	// superior of a late stage is notified at once.
 	Urgent []Test     `json:"urgent,omitempty"`
 	Reopen *Reopening `json:"reopen,omitempty" doc:"lets a resident file a completed case again (重办)"`
-	// Triage names a checkbox that the server ticks if another system leaves a field empty which the first stage revises (分派).
+	// Triage names a checkbox that the server ticks if another system leaves a field empty which the first
+	// stage revises (分派).
 	Triage string `json:"triage,omitempty"`
 	// Schedule has cases filed without anybody asking (按期发起).
 	Schedule *Schedule `json:"schedule,omitempty"`
@@ -70,12 +73,14 @@ type Field struct {
 	Happened Happened `json:"happened,omitempty" enum:"by_today,during_stage" doc:"it is not after today"`
 	At       string   `json:"at,omitempty" doc:"the stage that asks for it; absent: the filing"`
 	When     []Test   `json:"when,omitempty" doc:"it is asked only then. These test earlier choices and ticks, without or"`
-	// Only are the stages whose holders may read it, beside whoever filed it, 督查 and 审计; empty: all who see the case.
+	// Only are the stages whose holders may read it, beside whoever filed it, 督查 and 审计; empty: all
+	// who see the case.
 	Only []string `json:"only,omitempty"`
 	// Shared names a checkbox with which the applicant shares such a field with all who handle the case.
 	Shared string `json:"shared,omitempty"`
 
-	// Places are the decimal places of a number. Its values and figures are integers of the last place, as money is in fen.
+	// Places are the decimal places of a number. Its values and figures are integers of the last place,
+	// as money is in fen.
 	Places  int     `json:"places,omitempty"`
 	Unit    string  `json:"unit,omitempty" doc:"of a number: 平方米"`
 	Least   int64   `json:"least,omitempty" doc:"the smallest number, or the fewest rows or choices"`
@@ -94,8 +99,8 @@ type Choice struct {
 	Group string `json:"group,omitempty" doc:"a name for several choices"`
 }
 
-// Test is a condition on a field, or on the last answer of a stage. It has one of is, at_least, more_than, share, before and after. For a missing
-// value only a negated test holds. A ticked checkbox has the value "yes".
+// Test is a condition on a field, or on the last answer of a stage. It has one of is, at_least, more_than, share,
+// before and after. For a missing value only a negated test holds. A ticked checkbox has the value "yes".
 type Test struct {
 	Of       string   `json:"of" doc:"a field; a stage or a linked case, for its last answer; or case.filer, for the post in which the case was filed"`
 	Is       []string `json:"is,omitempty" doc:"the value, its group, or any ticked choice is one of these"`
@@ -133,7 +138,8 @@ type Who struct {
 	Person   *NamedPerson `json:"person,omitempty"`
 	Everyone bool         `json:"everyone,omitempty" doc:"each holder of the post is asked; absent: one for each unit"`
 	Leaders  []Leader     `json:"leaders,omitempty" doc:"which holder of the post is asked, by the post of the filer (分工)"`
-	// Leader divides the stage by the filer's appointment. Role, or without it the unit's head, is asked where nobody is named.
+	// Leader divides the stage by the filer's appointment. Role, or without it the unit's head, is asked
+	// where nobody is named.
 	Leader procedure.Leader `json:"leader,omitempty" enum:"office,superior" doc:"only in a stage, with at: initiator, or streets for his first superior there"`
 }
 
@@ -149,8 +155,9 @@ type Clock struct {
 	Lapses string          `json:"lapses,omitempty" doc:"the case ends when it runs out, with these words"`
 }
 
-// Line is one step of Definition.Order, with exactly one action. Control passes to the next line unless it names another, which is looked up in its own
-// list and then in the enclosing ones. Nothing jumps into a list, and leaving one ends the lists that run in parallel to it.
+// Line is one step of Definition.Order, with exactly one action. Control passes to the next line unless it names
+// another, which is looked up in its own list and then in the enclosing ones. Nothing jumps into a list, and leaving
+// one ends the lists that run in parallel to it.
 type Line struct {
 	Name string `json:"name,omitempty" doc:"by which jumps, conditions and fields refer to it"`
 	When []Test `json:"when,omitempty" doc:"all must hold, or the line is passed over"`
@@ -223,10 +230,11 @@ type Answer struct {
 	Names      *Naming          `json:"names,omitempty" doc:"it assigns the case to somebody"`
 	Clocks     []Act            `json:"clocks,omitempty" doc:"what happens on its way"`
 	Then       string           `json:"then,omitempty" doc:"a line, or back; absent: the next"`
-	// Aside marks a detour, such as 申请延期: the answer leads to a stage that can send the case back here (then: back), while this
-	// stage's period keeps running.
+	// Aside marks a detour, such as 申请延期: the answer leads to a stage that can send the case back here (then:
+	// back), while this stage's period keeps running.
 	Aside bool `json:"aside,omitempty"`
-	// SkipsForm: it is given without the fields of its stage, as a refusal or a request for more time is. They may be empty afterwards.
+	// SkipsForm: it is given without the fields of its stage, as a refusal or a request for more time is. They may be
+	// empty afterwards.
 	SkipsForm bool `json:"skips_form,omitempty"`
 	// Pays: money has been paid. The case can no longer be withdrawn, and counts as an earlier case however it ends.
 	Pays bool `json:"pays,omitempty"`
@@ -332,8 +340,8 @@ type Entry struct {
 	KeyField string                    `json:"key_field,omitempty" doc:"the field with an identity number or a credit code, with key: field"`
 }
 
-// Open files a linked case and waits for it. Its answer is completed or rejected. A case that could not be filed, or ended without a
-// decision, gives no answer: see FailureStage.
+// Open files a linked case and waits for it. Its answer is completed or rejected. A case that could not be filed, or
+// ended without a decision, gives no answer: see FailureStage.
 type Open struct {
 	Kind procedure.Kind    `json:"kind" doc:"of the linked case. Cases nest at most three deep, and never in a cycle"`
 	Take map[string]string `json:"take,omitempty" doc:"its fields from ours"`
@@ -422,5 +430,7 @@ func (s *Stage) Answer(code procedure.Answer) *Answer {
 
 // hasAnswer reports whether some answer of some stage satisfies is.
 func (d *Definition) hasAnswer(is func(Answer) bool) bool {
-	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Ask != nil && slices.ContainsFunc(l.Ask.Answers, is) })
+	return slices.ContainsFunc(d.Lines(), func(l *Line) bool {
+		return l.Ask != nil && slices.ContainsFunc(l.Ask.Answers, is)
+	})
 }

@@ -62,5 +62,6 @@ func mustMarshal(v any) []byte {
 	return text
 }
 
-// equalJSON reports whether a and b have the same JSON. In a definition, an empty optional list thus equals a missing one.
+// equalJSON reports whether a and b have the same JSON. In a definition, an empty optional list thus
+// equals a missing one.
 func equalJSON[T any](a, b T) bool { return bytes.Equal(mustMarshal(a), mustMarshal(b)) }

@@ -25,8 +25,8 @@ func (d *Definition) Flowchart() *procedure.Graph {
 	return c.g
 }
 
-// reduce removes the steps of the kind stepAuto, sorts the others, and joins them by the ways that a case can take. They are sorted
-// while each line still leads to the one below it, so that alternatives keep their order.
+// reduce removes the steps of the kind stepAuto, sorts the others, and joins them by the ways that a case can take.
+// They are sorted while each line still leads to the one below it, so that alternatives keep their order.
 func (c *graphBuilder) reduce(usual []string) {
 	g := c.g
 	c.steps = slices.Clone(g.Steps)
@@ -40,7 +40,8 @@ func (c *graphBuilder) reduce(usual []string) {
 	}
 }
 
-// findUsualSteps returns the steps that a case can reach if every stage gives its first answer, or one that goes on to the next line.
+// findUsualSteps returns the steps that a case can reach if every stage gives its first answer, or one that goes on
+// to the next line.
 func (d *Definition) findUsualSteps(g *procedure.Graph) []string {
 	isUsual := func(e procedure.GraphEdge) bool {
 		stage := d.Stage(e.From)
@@ -48,10 +49,12 @@ func (d *Definition) findUsualSteps(g *procedure.Graph) []string {
 			return true
 		}
 		return slices.ContainsFunc(stage.Answers, func(a Answer) bool {
-			return slices.Contains(e.Answers, a.Answer) && (a.Then == "" || a.Then == Onward || a.Answer == stage.Answers[0].Answer)
+			return slices.Contains(e.Answers, a.Answer) &&
+				(a.Then == "" || a.Then == Onward || a.Answer == stage.Answers[0].Answer)
 		})
 	}
-	return reachFrom("", slices.DeleteFunc(slices.Clone(g.Edges), func(e procedure.GraphEdge) bool { return !isUsual(e) }))
+	return reachFrom("",
+		slices.DeleteFunc(slices.Clone(g.Edges), func(e procedure.GraphEdge) bool { return !isUsual(e) }))
 }
 
 // isException reports whether a step is an end without success, or leads only back and to such ends.
@@ -60,7 +63,9 @@ func isException(g *procedure.Graph, s procedure.GraphStep) bool {
 		return s.Kind == procedure.StepEnd && s.States[0] != procedure.Completed
 	}
 	leadsBack := slices.ContainsFunc(g.Edges, func(e procedure.GraphEdge) bool { return e.From == s.ID && e.Back })
-	leadsOn := slices.ContainsFunc(g.Edges, func(e procedure.GraphEdge) bool { return e.From == s.ID && !e.Back && !fails(*g.Step(e.To)) })
+	leadsOn := slices.ContainsFunc(g.Edges, func(e procedure.GraphEdge) bool {
+		return e.From == s.ID && !e.Back && !fails(*g.Step(e.To))
+	})
 	return fails(s) || (leadsBack && !leadsOn)
 }
 
@@ -79,22 +84,34 @@ type graphBuilder struct {
 
 // newGraphBuilder returns a builder whose graph has a step for every line, and the edges of the lines that take place.
 func (d *Definition) newGraphBuilder() *graphBuilder {
-	c := &graphBuilder{d: d, g: &procedure.Graph{Background: []string{procedure.WaitCall}}, phase: "办理",
-		next: map[string]string{}, arrival: map[[2]string]string{}}
+	c := &graphBuilder{
+		d:       d,
+		g:       &procedure.Graph{Background: []string{procedure.WaitCall}},
+		phase:   "办理",
+		next:    map[string]string{},
+		arrival: map[[2]string]string{},
+	}
 	if first := findFirst(d.Lines(), func(l *Line) bool { return l.Ask != nil }); first != nil {
 		c.phase = (*first).Ask.phase()
 	}
 	chart.AddEdge(c.g, procedure.GraphEdge{To: firstName(d.Order, "")})
 	if d.Joins() {
-		c.g.Steps = append(c.g.Steps, procedure.GraphStep{ID: chart.WaitID(procedure.WaitJoined), Kind: procedure.StepWait, Title: "并案办理",
-			Phase: c.phase, Optional: true, Waits: []string{procedure.WaitJoined}})
+		c.g.Steps = append(c.g.Steps, procedure.GraphStep{
+			ID:       chart.WaitID(procedure.WaitJoined),
+			Kind:     procedure.StepWait,
+			Title:    "并案办理",
+			Phase:    c.phase,
+			Optional: true,
+			Waits:    []string{procedure.WaitJoined},
+		})
 	}
 	c.addList(d.Order, "")
 	return c
 }
 
-// connectLines notes the exits, and adds the edge by which each line with a condition is skipped. It leaves out the edges to lines
-// that do not exist. In a parallel group the skip is an exit too, because the case goes on with the other members.
+// connectLines notes the exits, and adds the edge by which each line with a condition is skipped. It leaves out
+// the edges to lines that do not exist. In a parallel group the skip is an exit too, because the case goes on
+// with the other members.
 func (c *graphBuilder) connectLines() {
 	exits := chart.Clone(c.g)
 	for _, l := range c.d.Lines() {
@@ -111,19 +128,26 @@ func (c *graphBuilder) connectLines() {
 	c.g.Edges = slices.DeleteFunc(c.g.Edges, func(e procedure.GraphEdge) bool { return c.g.Step(e.To) == nil })
 }
 
-// detachChanges makes the stages to which only a change leads optional steps, which have no edges, and removes its other steps.
+// detachChanges makes the stages to which only a change leads optional steps, which have no edges, and
+// removes its other steps.
 func (c *graphBuilder) detachChanges() {
 	ofOrder := reachFrom("", c.g.Edges)
 	for _, l := range c.d.Order {
 		if !l.isAnytime() {
 			continue
 		}
-		own := slices.DeleteFunc(reachFrom(l.Name, c.g.Edges), func(id string) bool { return slices.Contains(ofOrder, id) })
+		own := slices.DeleteFunc(reachFrom(l.Name, c.g.Edges), func(id string) bool {
+			return slices.Contains(ofOrder, id)
+		})
 		for i, s := range c.g.Steps {
 			c.g.Steps[i].Optional = s.Optional || (s.Kind == procedure.StepTask && slices.Contains(own, s.ID))
 		}
-		c.g.Steps = slices.DeleteFunc(c.g.Steps, func(s procedure.GraphStep) bool { return !s.Optional && slices.Contains(own, s.ID) })
-		c.g.Edges = slices.DeleteFunc(c.g.Edges, func(e procedure.GraphEdge) bool { return slices.Contains(own, e.From) })
+		c.g.Steps = slices.DeleteFunc(c.g.Steps, func(s procedure.GraphStep) bool {
+			return !s.Optional && slices.Contains(own, s.ID)
+		})
+		c.g.Edges = slices.DeleteFunc(c.g.Edges, func(e procedure.GraphEdge) bool {
+			return slices.Contains(own, e.From)
+		})
 	}
 }
 
@@ -194,17 +218,26 @@ func (c *graphBuilder) addLine(l Line, next string) {
 	case l.Go != "":
 		branch(l.Go)
 	default: // a day may have passed, and a linked case may end at once
-		onward.Passes = (l.Show == nil && l.Open == nil) || (l.Open != nil && l.Open.Who == nil) || step.Kind == stepAuto
+		onward.Passes = (l.Show == nil && l.Open == nil) || (l.Open != nil && l.Open.Who == nil) ||
+			step.Kind == stepAuto
 		chart.AddEdge(c.g, onward)
 	}
 	if l.Call != nil {
 		failed := c.d.CallFailedStage(l.Name)
-		c.g.Steps = append(c.g.Steps, procedure.GraphStep{ID: failed.Name, Kind: procedure.StepTask, Title: failed.Title, Phase: c.phase,
-			Optional: true, Stages: []string{failed.Name}, Line: l.Name})
+		c.g.Steps = append(c.g.Steps, procedure.GraphStep{
+			ID:       failed.Name,
+			Kind:     procedure.StepTask,
+			Title:    failed.Title,
+			Phase:    c.phase,
+			Optional: true,
+			Stages:   []string{failed.Name},
+			Line:     l.Name,
+		})
 	}
 }
 
-// labelTests returns a condition as the label of an edge. A test of what a stage has answered is named by the answers alone.
+// labelTests returns a condition as the label of an edge. A test of what a stage has answered is named by
+// the answers alone.
 func (d *Definition) labelTests(tests []Test) string {
 	if len(tests) != 1 || tests[0].Not || d.Stage(tests[0].Of) == nil {
 		return d.describeTests(tests)
@@ -270,8 +303,8 @@ func (c *graphBuilder) describeStep(l Line) procedure.GraphStep {
 	return s
 }
 
-// phaseOfExecution returns the part of the stage bar that the `phase` line l begins: that of the next stage before the end. So the
-// approval is shown as done while the case waits.
+// phaseOfExecution returns the part of the stage bar that the `phase` line l begins: that of the next stage before the
+// end. So the approval is shown as done while the case waits.
 func (d *Definition) phaseOfExecution(l Line) string {
 	lines := d.Lines()
 	for _, next := range lines[slices.Index(lines, d.Line(l.Name)):] {
@@ -296,8 +329,8 @@ func (d *Definition) describePost(w Who) string {
 	return cmp.Or(w.Leader.Title(), d.postTitle(w.Role))
 }
 
-// exitsOf returns the answers, the returns and the silence of a stage, each with a line that it leads to. An answer that
-// goes back from a detour leads to every stage that makes this detour. Label is what the edge says.
+// exitsOf returns the answers, the returns and the silence of a stage, each with a line that it leads to. An answer
+// that goes back from a detour leads to every stage that makes this detour. Label is what the edge says.
 func (d *Definition) exitsOf(l Line) (all []Answer) {
 	for _, a := range l.Ask.Answers {
 		a.Label = textIf(len(l.Ask.Answers) > 1 && a.Then != l.Name, a.summary())
@@ -306,7 +339,8 @@ func (d *Definition) exitsOf(l Line) (all []Answer) {
 			continue
 		}
 		for _, o := range d.Lines() {
-			if o.Ask != nil && slices.ContainsFunc(o.Ask.Answers, func(b Answer) bool { return b.Aside && b.Then == l.Name }) {
+			if o.Ask != nil &&
+				slices.ContainsFunc(o.Ask.Answers, func(b Answer) bool { return b.Aside && b.Then == l.Name }) {
 				all = append(all, Answer{Answer: a.Answer, Then: o.Name, SkipsForm: a.SkipsForm})
 			}
 		}
@@ -323,7 +357,8 @@ func (d *Definition) exitsOf(l Line) (all []Answer) {
 // addLanes adds the lists of a line that runs them side by side. branch adds the edge that leads into a list.
 func (c *graphBuilder) addLanes(l Line, after string, branch func(to string)) {
 	lists := l.Lists()
-	if c.group == "" && len(lists) > 1 && !slices.ContainsFunc(lists, func(list []Line) bool { return !isSingleStage(list) }) {
+	if c.group == "" && len(lists) > 1 &&
+		!slices.ContainsFunc(lists, func(list []Line) bool { return !isSingleStage(list) }) {
 		c.phase = (*findFirst(lists[0], func(l Line) bool { return l.Ask != nil })).Ask.phase()
 		c.group = l.Name
 		defer func() { c.group = "" }()
@@ -347,7 +382,8 @@ func isSingleStage(list []Line) bool {
 	return len(rest) == 1 && rest[0].Ask != nil
 }
 
-// addRepetition adds the list of a line that repeats it, with the edges that lead from its end to the next period and onward.
+// addRepetition adds the list of a line that repeats it, with the edges that lead from its end to the next
+// period and onward.
 func (c *graphBuilder) addRepetition(l Line, onward procedure.GraphEdge) {
 	periodEnd := l.Name + periodEndSuffix
 	chart.AddEdge(c.g, procedure.GraphEdge{From: l.Name, To: firstName(l.Every.Do, periodEnd), Passes: true})
@@ -360,7 +396,8 @@ func (c *graphBuilder) addRepetition(l Line, onward procedure.GraphEdge) {
 	}
 }
 
-// lineAfterObjections returns the step that follows a display without objections: next, or the line after it if next investigates them.
+// lineAfterObjections returns the step that follows a display without objections: next, or the line after it if next
+// investigates them.
 func (d *Definition) lineAfterObjections(display Line, next string) string {
 	if next != display.objectionStage() {
 		return next
@@ -370,10 +407,12 @@ func (d *Definition) lineAfterObjections(display Line, next string) string {
 	return g.after[next]
 }
 
-// mayBe returns the condition that tests can come out as wanted in a case, or nil if they read more than the fields of its filing.
+// mayBe returns the condition that tests can come out as wanted in a case, or nil if they read more than the
+// fields of its filing.
 func (d *Definition) mayBe(tests []Test, wanted bool) procedure.CaseTest {
 	comesLater := func(name string) bool {
-		return name != CaseFiler && (!d.isFiledField(name) || (d.Field(name).Computed != nil && !d.isComputedFromFiling(name)))
+		return name != CaseFiler &&
+			(!d.isFiledField(name) || (d.Field(name).Computed != nil && !d.isComputedFromFiling(name)))
 	}
 	if len(tests) == 0 || slices.ContainsFunc(namesIn(tests...), comesLater) {
 		return nil

@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// A condition is drawn as a fork before its line: one edge leads into the line, and one around it. A way that contradicts itself is
-// left out, so lines whose conditions exclude each other become branches.
+// A condition is drawn as a fork before its line: one edge leads into the line, and one around it. A way that
+// contradicts itself is left out, so lines whose conditions exclude each other become branches.
 
 // otherwise labels a way around conditions whose opposite is no range of a number.
 const otherwise = "其他情况"
@@ -44,8 +44,8 @@ func (c *graphBuilder) branch() {
 	}
 }
 
-// forkOf returns the line with a name if its condition divides the ways, or else nil. The members of a parallel group do not, and
-// neither does a line that is not drawn and only passes the case on.
+// forkOf returns the line with a name if its condition divides the ways, or else nil. The members of a parallel group
+// do not, and neither does a line that is not drawn and only passes the case on.
 func (c *graphBuilder) forkOf(name string) *Line {
 	l := c.d.Line(name)
 	s := findFirst(c.steps, func(s procedure.GraphStep) bool { return s.ID == name })
@@ -59,18 +59,22 @@ func (c *graphBuilder) forkOf(name string) *Line {
 	return l
 }
 
-// leave returns the passage that begins with an exit. Its stage has given one of the edge's answers, and the condition
-// of its line still holds unless the values may have changed meanwhile. So does that of a stage to which the case returns.
+// leave returns the passage that begins with an exit. Its stage has given one of the edge's answers, and the
+// condition of its line still holds unless the values may have changed meanwhile. So does that of a stage to which
+// the case returns.
 func (c *graphBuilder) leave(e procedure.GraphEdge) passage {
 	p, l := passage{edge: e, known: []claim{{holds: true}}, seen: map[string]int{}}, c.forkOf(e.From)
 	if len(e.Answers) > 0 && !e.Passes {
-		p.known[0].tests = []Test{{Of: e.From, Is: slicex.Map(e.Answers, func(a procedure.Answer) string { return string(a) })}}
+		p.known[0].tests = []Test{
+			{Of: e.From, Is: slicex.Map(e.Answers, func(a procedure.Answer) string { return string(a) })},
+		}
 	}
 	mayChange := func(read string) bool {
 		f := c.d.Field(read)
 		return read == e.From || c.d.isUpdatable(read) || l.Ask.rewrites(read) || (f != nil && f.At == e.From)
 	}
-	if l != nil && l.Every == nil && (l.Ask == nil || !l.Ask.Corrects) && !slices.ContainsFunc(namesIn(l.When...), mayChange) {
+	if l != nil && l.Every == nil && (l.Ask == nil || !l.Ask.Corrects) &&
+		!slices.ContainsFunc(namesIn(l.When...), mayChange) {
 		p.known = append(p.known, claim{c.d.simplifyTests(l.When), true})
 	}
 	if to := c.forkOf(e.To); to != nil && c.returnsToAsker(e) {
@@ -79,8 +83,9 @@ func (c *graphBuilder) leave(e procedure.GraphEdge) passage {
 	return p
 }
 
-// returnsToAsker reports whether an exit leads back to the stage that the case has come from: after a detour, or after a
-// correction that only this stage asks for. A correction that changes what a condition reads rewinds the case, which is not drawn.
+// returnsToAsker reports whether an exit leads back to the stage that the case has come from: after a detour, or
+// after a correction that only this stage asks for. A correction that changes what a condition reads rewinds the
+// case, which is not drawn.
 func (c *graphBuilder) returnsToAsker(e procedure.GraphEdge) bool {
 	from, to := c.d.Stage(e.From), c.d.Stage(e.To)
 	asksToo := func(o procedure.GraphEdge) bool { return o.To == e.From && o.From != e.To }
@@ -89,7 +94,8 @@ func (c *graphBuilder) returnsToAsker(e procedure.GraphEdge) bool {
 	})
 }
 
-// approach follows a passage into the line that it has come to, and around it. It returns the step at which the main way arrives.
+// approach follows a passage into the line that it has come to, and around it. It returns the step at which the
+// main way arrives.
 func (c *graphBuilder) approach(p passage) string {
 	p.seen[p.edge.To]++
 	if p.seen[p.edge.To] > maxVisits+1 { // this ends circles, and keeps ways that part and meet again from multiplying
@@ -124,13 +130,17 @@ func (c *graphBuilder) approach(p passage) string {
 	return cmp.Or(passed, entered)
 }
 
-// enter ends a passage with an edge if its line is drawn, and otherwise follows the exits of that line. It returns what approach does.
+// enter ends a passage with an edge if its line is drawn, and otherwise follows the exits of that line. It returns
+// what approach does.
 func (c *graphBuilder) enter(p passage) (arrival string) {
 	if c.g.Step(p.edge.To) != nil {
 		p.edge.Label = cmp.Or(p.edge.Label, p.words)
 		chart.AddEdge(c.g, p.edge)
-		merged := findFirst(c.g.Edges, func(e procedure.GraphEdge) bool { return e.From == p.edge.From && e.To == p.edge.To })
-		if merged.Label != "" && !strings.Contains(merged.Label, p.edge.Label) { // the label has no room for this condition
+		merged := findFirst(c.g.Edges, func(e procedure.GraphEdge) bool {
+			return e.From == p.edge.From && e.To == p.edge.To
+		})
+		// the label has no room for this condition
+		if merged.Label != "" && !strings.Contains(merged.Label, p.edge.Label) {
 			merged.Label = strings.TrimSuffix(merged.Label, "等") + "等"
 		}
 		return p.edge.To
@@ -145,7 +155,8 @@ func (c *graphBuilder) enter(p passage) (arrival string) {
 	return arrival
 }
 
-// describeWayAround returns the words for a passage that goes around a line: a range of one number, if that says it all.
+// describeWayAround returns the words for a passage that goes around a line: a range of one number, if
+// that says it all.
 func (d *Definition) describeWayAround(p passage) string {
 	if p.words != "" && (len(p.known) == 1 || !slices.Equal(p.known[0].names(), p.known[1].names())) {
 		return otherwise
@@ -153,8 +164,8 @@ func (d *Definition) describeWayAround(p passage) string {
 	return cmp.Or(d.describeRange(p), otherwise)
 }
 
-// alignAlternatives puts neighbouring stages that exclude each other into one phase, where a page draws them side by side. A stage
-// that names its phase keeps it.
+// alignAlternatives puts neighbouring stages that exclude each other into one phase, where a page draws them side by
+// side. A stage that names its phase keeps it.
 func (c *graphBuilder) alignAlternatives() {
 	aligned, moved := map[string]string{}, map[string]string{} // the new phases, by the stage and by the old phase
 	var before *Line

@@ -23,15 +23,24 @@ func waysOf(g *procedure.Graph) (ways []string) {
 }
 
 func stageWhen(name string, when ...Test) Line {
-	return Line{Name: name, When: when, Ask: &Stage{Title: name, Answers: []Answer{{Answer: procedure.Agree, Label: "同意"}}}}
+	return Line{
+		Name: name,
+		When: when,
+		Ask:  &Stage{Title: name, Answers: []Answer{{Answer: procedure.Agree, Label: "同意"}}},
+	}
 }
 
 func orderWithSum(lines ...Line) *Definition {
-	return &Definition{Format: Format, Order: append(lines, Line{Name: "done", End: &End{State: procedure.Completed}}), Form: []Field{
-		{Name: "sum", Title: "金额", Type: procedure.FieldMoney}, {Name: "days", Title: "天数", Type: procedure.FieldNumber},
-		{Name: "urgent", Title: "紧急", Type: procedure.FieldYes},
-		{Name: "kind", Title: "类别", Type: procedure.FieldChoice, Choices: []Choice{{Title: "事假"}, {Title: "病假"}}},
-	}}
+	return &Definition{
+		Format: Format,
+		Order:  append(lines, Line{Name: "done", End: &End{State: procedure.Completed}}),
+		Form: []Field{
+			{Name: "sum", Title: "金额", Type: procedure.FieldMoney},
+			{Name: "days", Title: "天数", Type: procedure.FieldNumber},
+			{Name: "urgent", Title: "紧急", Type: procedure.FieldYes},
+			{Name: "kind", Title: "类别", Type: procedure.FieldChoice, Choices: []Choice{{Title: "事假"}, {Title: "病假"}}},
+		},
+	}
 }
 
 func TestConditionsAreDrawnAsBranches(t *testing.T) {
@@ -46,7 +55,11 @@ func TestConditionsAreDrawnAsBranches(t *testing.T) {
 		ways  []string
 	}{
 		"tiers, with a copy between them": {
-			[]Line{stageWhen("a", upTo(2000)), {Name: "copy", When: []Test{over(1000)}, Copy: &Copy{}}, stageWhen("b", over(2000))},
+			[]Line{
+				stageWhen("a", upTo(2000)),
+				{Name: "copy", When: []Test{over(1000)}, Copy: &Copy{}},
+				stageWhen("b", over(2000)),
+			},
 			[]string{">a 不超过 2,000 元", ">b 超过 2,000 元", "a>done", "b>done"},
 		},
 		"cumulative tiers": {
@@ -62,7 +75,10 @@ func TestConditionsAreDrawnAsBranches(t *testing.T) {
 			[]string{">a 不超过 2,000 元", ">b 超过 2,000 元", "a>b 超过 2,000 元", "a>done 不超过 2,000 元", "b>done"},
 		},
 		"choices": {
-			[]Line{stageWhen("a", Test{Of: "kind", Is: []string{"事假"}}), stageWhen("b", Test{Of: "kind", Is: []string{"病假"}})},
+			[]Line{
+				stageWhen("a", Test{Of: "kind", Is: []string{"事假"}}),
+				stageWhen("b", Test{Of: "kind", Is: []string{"病假"}}),
+			},
 			[]string{">a 「类别」是事假", ">b 「类别」是病假", "a>done", "b>done"},
 		},
 		"two subjects": {
@@ -70,7 +86,14 @@ func TestConditionsAreDrawnAsBranches(t *testing.T) {
 			[]string{">a 「紧急」勾了", ">b 天数达到 3", ">done 其他情况", "a>b 天数达到 3", "a>done 天数不到 3", "b>done"},
 		},
 		"a second condition that covers the rest": {
-			[]Line{stageWhen("a", urgent), stageWhen("b", Test{Of: "days", AtLeast: new(int64(3)), Or: []Test{{Of: "urgent", Is: []string{Yes}, Not: true}}})},
+			[]Line{
+				stageWhen("a", urgent),
+				stageWhen("b", Test{
+					Of:      "days",
+					AtLeast: new(int64(3)),
+					Or:      []Test{{Of: "urgent", Is: []string{Yes}, Not: true}},
+				}),
+			},
 			[]string{">a 「紧急」勾了", ">b 「天数」达到 3，或者「紧急」没有勾", "a>b 「天数」达到 3，或者「紧急」没有勾", "a>done 其他情况", "b>done"},
 		},
 		"the same two tests twice": {
@@ -98,8 +121,12 @@ func TestThePictureOfTiersSaysWhoSigns(t *testing.T) {
 			require.True(t, e.Back && g.Step(e.From).Title == "补正", "%+v", e)
 		}
 	}
-	require.Equal(t, []string{"按条件审批/不到 500 元/办公室主任审批", "按条件审批/达到 500 元，不到 3,000 元/分管领导审批",
-		"按条件审批/达到 3,000 元，不到 50,000 元/主任审批", "按条件审批/达到 50,000 元/党工委会议决定"}, tiers)
+	require.Equal(t, []string{
+		"按条件审批/不到 500 元/办公室主任审批",
+		"按条件审批/达到 500 元，不到 3,000 元/分管领导审批",
+		"按条件审批/达到 3,000 元，不到 50,000 元/主任审批",
+		"按条件审批/达到 50,000 元/党工委会议决定",
+	}, tiers)
 }
 
 func TestACaseReturnsToTheTierThatSentIt(t *testing.T) {
@@ -119,7 +146,8 @@ func TestACaseReturnsToTheTierThatSentIt(t *testing.T) {
 	require.Equal(t, []string{"high"}, targets("high_supply", orderWithSum(low, high)))
 
 	low.Ask.Supplement, high.Ask.Supplement = &Supplement{Then: "low"}, &Supplement{Then: "low"}
-	require.Equal(t, []string{"low", "high"}, targets("low_supply", orderWithSum(low, high)), "both tiers ask for this correction")
+	require.Equal(t, []string{"low", "high"}, targets("low_supply", orderWithSum(low, high)),
+		"both tiers ask for this correction")
 
 	asking, extend := stageWhen("high", over), stageWhen("extend")
 	asking.Ask.Answers = append(asking.Ask.Answers, Answer{Answer: "delay", Label: "申请延期", Then: "extend", Aside: true})
@@ -135,7 +163,8 @@ func TestAStageWithTheTitleOfATierKeepsItsPhase(t *testing.T) {
 	low.Ask.Supplement = &Supplement{}
 	later := stageWhen("later")
 	later.Ask.Title = low.Ask.Title
-	g := orderWithSum(low, stageWhen("high", Test{Of: "sum", MoreThan: new(int64(100))}), stageWhen("between"), later).Picture().Graph
+	g := orderWithSum(low, stageWhen("high", Test{Of: "sum", MoreThan: new(int64(100))}), stageWhen("between"), later).
+		Picture().Graph
 	require.Equal(t, g.Step("high").Phase, g.Step("low").Phase)
 	require.Equal(t, g.Step("high").Phase, g.Step("low_supply").Phase)
 	require.Equal(t, "low", g.Step("later").Phase)
@@ -145,9 +174,13 @@ func TestAStageWithTheTitleOfATierKeepsItsPhase(t *testing.T) {
 func TestThePictureOfSubsistenceLeadsToItsApproval(t *testing.T) {
 	t.Parallel()
 	g := Template("subsistence").Picture().Graph
-	require.Subset(t, waysOf(&g), []string{"posted>recheck 有异议", "posted>confirm 其他情况", "visit>confirm", "confirm>decision",
-		"adjust>stopped 每月低保金不超过 0 元等", "periodic>due 其他情况"})
-	require.False(t, slices.ContainsFunc(g.Edges, func(e procedure.GraphEdge) bool { return e.From == "periodic" && e.To == "relisted" }))
+	require.Subset(t, waysOf(&g), []string{
+		"posted>recheck 有异议", "posted>confirm 其他情况", "visit>confirm", "confirm>decision",
+		"adjust>stopped 每月低保金不超过 0 元等", "periodic>due 其他情况",
+	})
+	require.False(t, slices.ContainsFunc(g.Edges, func(e procedure.GraphEdge) bool {
+		return e.From == "periodic" && e.To == "relisted"
+	}))
 	for _, id := range []string{"means", "posted", "confirm", "decision", "periodic", "done"} {
 		require.False(t, g.Step(id).Exception, id)
 	}
@@ -162,7 +195,9 @@ func TestThePictureOfEveryTemplateHasAWayToEachLineThatIsNoJump(t *testing.T) {
 		d := Template(name)
 		g := d.Picture().Graph
 		for _, l := range d.Lines() {
-			isDrawn := slices.ContainsFunc(g.Edges, func(e procedure.GraphEdge) bool { return g.Step(e.To).Line == l.Name })
+			isDrawn := slices.ContainsFunc(g.Edges, func(e procedure.GraphEdge) bool {
+				return g.Step(e.To).Line == l.Name
+			})
 			require.Equal(t, l.Go == "", isDrawn, "%s: %s", name, l.Name)
 		}
 	}
@@ -180,8 +215,11 @@ func TestATemplateIsDrawnWithAWayRoundItsApprovalsOnlyIfACaseTakesIt(t *testing.
 			return d.Line(line) != nil && d.Line(line).End != nil && d.Line(line).End.State == procedure.Completed
 		}
 		g := Template(name).Picture().Graph
-		round := reachFrom("@start", slices.DeleteFunc(g.Edges, func(e procedure.GraphEdge) bool { return approves(e.From) }))
-		if slices.ContainsFunc(round, approves) && slices.ContainsFunc(round, func(id string) bool { return completes(g.Step(id).Line) }) {
+		round := reachFrom("@start", slices.DeleteFunc(g.Edges, func(e procedure.GraphEdge) bool {
+			return approves(e.From)
+		}))
+		if slices.ContainsFunc(round, approves) &&
+			slices.ContainsFunc(round, func(id string) bool { return completes(g.Step(id).Line) }) {
 			bypassed = append(bypassed, name)
 		}
 	}
@@ -198,7 +236,12 @@ func TestAFaultyDraftHasAPicture(t *testing.T) {
 	d := &Definition{Order: []Line{{Name: "both", Side: []Lane{{Do: []Line{astray}}, {}}}}}
 	p := d.Picture()
 	require.Equal(t, "a", p.Graph.Step("a_supply").Line)
-	require.Subset(t, p.Openings, []Opening{{From: "@start", To: "both", List: nil}, {From: "both", To: "a", List: new(0)}, {From: "both", To: "@unfinished", List: new(1)}, {From: "a", To: "@unfinished", List: nil}})
+	require.Subset(t, p.Openings, []Opening{
+		{From: "@start", To: "both", List: nil},
+		{From: "both", To: "a", List: new(0)},
+		{From: "both", To: "@unfinished", List: new(1)},
+		{From: "a", To: "@unfinished", List: nil},
+	})
 
 	require.Empty(t, orderWithSum(Line{Name: "circle", Go: "circle"}).Picture().Graph.Edges)
 	require.Nil(t, orderWithSum(stageWhen("a"), stageWhen("a")).Picture())
@@ -209,7 +252,11 @@ func TestJumpsThatMeetAgainDoNotMultiplyTheWays(t *testing.T) {
 	var lines []Line
 	for i := range 50 {
 		when := []Test{{Of: "urgent", Is: []string{Yes}}, {Of: "days", AtLeast: new(int64(i))}}
-		lines = append(lines, Line{Name: fmt.Sprint("jump", i), When: when, Go: fmt.Sprint("copy", i)}, Line{Name: fmt.Sprint("copy", i), Copy: &Copy{}})
+		lines = append(lines, Line{
+			Name: fmt.Sprint("jump", i),
+			When: when,
+			Go:   fmt.Sprint("copy", i),
+		}, Line{Name: fmt.Sprint("copy", i), Copy: &Copy{}})
 	}
 	require.Equal(t, []string{">done"}, waysOf(orderWithSum(lines...).Flowchart()))
 }

@@ -14,22 +14,23 @@ const (
 	unfinishedStep = "@unfinished"
 )
 
-// Picture is the graph that the editor draws. Unlike the Flowchart it has the filing, the changes, and the lines that need nobody
-// except the jumps. A step that a shorthand adds names the line of that shorthand.
+// Picture is the graph that the editor draws. Unlike the Flowchart it has the filing, the changes, and the lines that
+// need nobody except the jumps. A step that a shorthand adds names the line of that shorthand.
 type Picture struct {
 	Graph    procedure.Graph `json:"graph"`
 	Openings []Opening       `json:"openings"`
 }
 
-// Opening is an edge on which a line can be inserted: below the line that it leaves, or at the top of one of that line's lists.
+// Opening is an edge on which a line can be inserted: below the line that it leaves, or at the top of one of
+// that line's lists.
 type Opening struct {
 	From string `json:"from"`
 	To   string `json:"to"`
 	List *int   `json:"list,omitempty" doc:"the index of that list"`
 }
 
-// Picture returns the picture of a draft, which may have flaws. It returns nil if the draft is far too long, or if its lines cannot be
-// told apart by their names.
+// Picture returns the picture of a draft, which may have flaws. It returns nil if the draft is far too long, or if its
+// lines cannot be told apart by their names.
 func (d *Definition) Picture() *Picture {
 	if len(d.Lines()) > 2*maxLines {
 		return nil
@@ -61,7 +62,12 @@ func (d *Definition) Picture() *Picture {
 	if len(c.g.Steps) == 0 {
 		return nil
 	}
-	c.g.Steps = slices.Insert(c.g.Steps, 0, procedure.GraphStep{ID: filingStep, Kind: procedure.StepTask, Title: "发起", Phase: c.g.Phases[0].Name})
+	c.g.Steps = slices.Insert(c.g.Steps, 0, procedure.GraphStep{
+		ID:    filingStep,
+		Kind:  procedure.StepTask,
+		Title: "发起",
+		Phase: c.g.Phases[0].Name,
+	})
 	for i, e := range c.g.Edges {
 		c.g.Edges[i].From = cmp.Or(e.From, filingStep)
 	}

@@ -12,21 +12,27 @@ import (
 
 func TestTheGraphOfADefinitionFollowsItsFlow(t *testing.T) {
 	ask := func(name string, answers ...Answer) Line {
-		return Line{Name: name, Ask: &Stage{Title: name, Answers: append([]Answer{{Answer: procedure.Agree, Label: "同意"}}, answers...)}}
+		return Line{
+			Name: name,
+			Ask:  &Stage{Title: name, Answers: append([]Answer{{Answer: procedure.Agree, Label: "同意"}}, answers...)},
+		}
 	}
 	end := func(name string, state procedure.CaseState) Line { return Line{Name: name, End: &End{State: state}} }
 	urgent := []Test{{Of: "urgent", Is: []string{Yes}}}
-	d := &Definition{Form: []Field{{Name: "urgent", Title: "紧急", Type: procedure.FieldYes}}, Order: []Line{
-		ask("check", Answer{Answer: procedure.Object, Label: "不同意", Then: "no"}),
-		{Name: "copy", Copy: &Copy{}},
-		{Name: "jump", When: urgent, Go: "quick"},
-		{Name: "both", Side: []Lane{{Do: []Line{ask("left")}}, {Do: []Line{ask("right")}}}},
-		{Name: "monthly", Every: &Every{Times: 2, Do: []Line{ask("report")}}},
-		end("done", procedure.Completed),
-		ask("quick"),
-		{Name: "rejoin", Go: "monthly"},
-		end("no", procedure.Rejected),
-	}}
+	d := &Definition{
+		Form: []Field{{Name: "urgent", Title: "紧急", Type: procedure.FieldYes}},
+		Order: []Line{
+			ask("check", Answer{Answer: procedure.Object, Label: "不同意", Then: "no"}),
+			{Name: "copy", Copy: &Copy{}},
+			{Name: "jump", When: urgent, Go: "quick"},
+			{Name: "both", Side: []Lane{{Do: []Line{ask("left")}}, {Do: []Line{ask("right")}}}},
+			{Name: "monthly", Every: &Every{Times: 2, Do: []Line{ask("report")}}},
+			end("done", procedure.Completed),
+			ask("quick"),
+			{Name: "rejoin", Go: "monthly"},
+			end("no", procedure.Rejected),
+		},
+	}
 	g := d.Flowchart()
 	var steps, edges []string
 	for _, s := range g.Steps {
@@ -40,10 +46,14 @@ func TestTheGraphOfADefinitionFollowsItsFlow(t *testing.T) {
 			require.Equal(t, e.To == "quick", e.Applies(procedure.Filing{Facts: facts}), e.To)
 		}
 	}
-	require.Equal(t, []string{"check//check", "left/both/left", "left/both/right", "quick//quick", "left//monthly", "report//report",
-		"report//done", "check//no"}, steps)
-	require.ElementsMatch(t, []string{">check", "check>no", "check>quick", "check>left", "check>right", "left>monthly", "right>monthly",
-		"quick>monthly", "monthly>report", "report<monthly", "report>done"}, edges)
+	require.Equal(t, []string{
+		"check//check", "left/both/left", "left/both/right", "quick//quick", "left//monthly", "report//report",
+		"report//done", "check//no",
+	}, steps)
+	require.ElementsMatch(t, []string{
+		">check", "check>no", "check>quick", "check>left", "check>right", "left>monthly", "right>monthly",
+		"quick>monthly", "monthly>report", "report<monthly", "report>done",
+	}, edges)
 }
 
 func TestWhatOnlyAFurtherAnswerLeadsToIsAnException(t *testing.T) {
@@ -54,7 +64,9 @@ func TestWhatOnlyAFurtherAnswerLeadsToIsAnException(t *testing.T) {
 			exceptions = append(exceptions, s.ID)
 		}
 	}
-	require.ElementsMatch(t, []string{"ruling", "extension", "holding", "street_review", "review", "settled", "refused"}, exceptions)
+	require.ElementsMatch(t, []string{
+		"ruling", "extension", "holding", "street_review", "review", "settled", "refused",
+	}, exceptions)
 	i := slices.IndexFunc(g.Edges, func(e procedure.GraphEdge) bool { return e.From == "holding" && e.To == "review" })
 	require.Equal(t, "已派单", g.Edges[i].Label)
 }

@@ -20,7 +20,8 @@ type claim struct {
 	holds bool
 }
 
-// maxCombinations bounds the combinations of values that are tried for one condition. With more, the way counts as possible.
+// maxCombinations bounds the combinations of values that are tried for one condition. With more, the way
+// counts as possible.
 const maxCombinations = 1000
 
 // names returns the names that a claim reads, sorted and each once.
@@ -38,7 +39,8 @@ func (p passage) testsOn(name string) []Test {
 func (d *Definition) simplifyTests(tests []Test) []Test {
 	return slicex.Map(tests, func(t Test) Test {
 		not, or := t.Not, d.simplifyTests(t.Or)
-		if t.Share != nil || t.Before != nil || t.After != nil || cmp.Or(d.Field(t.Of), &Field{}).Type == procedure.FieldChoices {
+		if t.Share != nil || t.Before != nil || t.After != nil ||
+			cmp.Or(d.Field(t.Of), &Field{}).Type == procedure.FieldChoices {
 			t.Not, t.Or = false, nil
 			t = Test{Of: string(mustMarshal(t)), Is: []string{Yes}}
 		}
@@ -52,7 +54,9 @@ func (d *Definition) simplifyTests(tests []Test) []Test {
 func (d *Definition) samplePassage(p passage) []Values {
 	names := p.known[0].names()
 	isOther := func(name string) bool { return !slices.Contains(names, name) }
-	known := slices.DeleteFunc(slices.Clone(p.known), func(k claim) bool { return slices.ContainsFunc(k.names(), isOther) })
+	known := slices.DeleteFunc(slices.Clone(p.known), func(k claim) bool {
+		return slices.ContainsFunc(k.names(), isOther)
+	})
 	all := []Values{{}}
 	for _, name := range names {
 		var longer []Values
@@ -82,15 +86,16 @@ func (d *Definition) sampleName(p passage, name string) (all Values) {
 		}
 	}
 	skipsForm := func(code procedure.Answer) bool { return stage.Answer(code) == nil || stage.Answer(code).SkipsForm }
-	isAsked := (f.At == "" && d.Triage == "") || (stage != nil && f.At == p.edge.From && !slices.ContainsFunc(p.edge.Answers, skipsForm))
+	isAsked := (f.At == "" && d.Triage == "") ||
+		(stage != nil && f.At == p.edge.From && !slices.ContainsFunc(p.edge.Answers, skipsForm))
 	if !isAsked || !f.isMandatory() || len(f.When) > 0 {
 		named = append(named, "")
 	}
 	return append(all, slicex.Map(named, func(is string) Value { return Value{Name: name, Is: is} })...)
 }
 
-// describeRange returns in words what a passage says of the number in its latest claim, such as 达到 500 元，不到 3,000 元,
-// or "" if that is not one range. The only amount of a form needs no name.
+// describeRange returns in words what a passage says of the number in its latest claim, such as 达到 500 元，不到 3,000
+// 元, or "" if that is not one range. The only amount of a form needs no name.
 func (d *Definition) describeRange(p passage) string {
 	names := p.known[0].names()
 	if len(names) != 1 || d.Field(names[0]) == nil {

@@ -22,7 +22,8 @@ func (h Happened) Title() string {
 	return map[Happened]string{ByToday: "不晚于填写当天", DuringStage: "在这一步开始到填写当天之间"}[h]
 }
 
-// checkPastDateSetting checks that Field.Happened is set only on a date that a user enters, and contradicts no other limit.
+// checkPastDateSetting checks that Field.Happened is set only on a date that a user enters, and
+// contradicts no other limit.
 func (c *checker) checkPastDateSetting(f Field) {
 	switch bound := c.d.Field(f.Within); {
 	case f.Happened == "":
@@ -35,22 +36,26 @@ func (c *checker) checkPastDateSetting(f Field) {
 	}
 }
 
-// checkPastDate adds a finding if day breaks f.Happened: it is after today, after a filing that asks for f, or before f's stage.
+// checkPastDate adds a finding if day breaks f.Happened: it is after today, after a filing that asks for f, or
+// before f's stage.
 func (r *formReader) checkPastDate(f Field, day calendar.Date) {
 	filed, opened := r.values.Get(FiledOn).number(), calendar.DateOf(r.who.Opened)
 	switch {
 	case f.Happened == "":
 	case day.After(r.today):
 		r.addError("form.future", f, "「%s」还没有到：这里填已经发生的日期，最晚是今天 %s", f.Title, r.today.Long())
-	case f.At == "" && filed != missing && solver.DayNumber(day) > filed: // not in a row: a correction may add one about something later
+	case f.At == "" && filed != missing && solver.DayNumber(day) > filed:
+		// not in a row: a correction may add one about something later
 		r.addError("form.future", f, "「%s」不能晚于发起当天 %s", f.Title, solver.DayOf(filed).Long())
 	case f.Happened == DuringStage && !r.who.Opened.IsZero() && day.Before(opened):
-		r.addError("form.early", f, "「%s」不能早于 %s：办件那一天才到%s这一步", f.Title, opened.Long(), r.Definition.displayName(f.At))
+		r.addError("form.early", f, "「%s」不能早于 %s：办件那一天才到%s这一步",
+			f.Title, opened.Long(), r.Definition.displayName(f.At))
 	}
 }
 
-// HappenedOn returns a copy of a rehearsal's form in which the Field.Happened dates of stage are today, those of other stages come from
-// the earlier form before, and dependent dates are recomputed. If that would change a condition's result, it returns form unchanged.
+// HappenedOn returns a copy of a rehearsal's form in which the Field.Happened dates of stage are today, those of other
+// stages come from the earlier form before, and dependent dates are recomputed. If that would change a condition's
+// result, it returns form unchanged.
 func (d *Definition) HappenedOn(today calendar.Date, stage string, form, before Values) Values {
 	moved := slices.Clone(form)
 	for _, f := range d.Form {
@@ -62,10 +67,14 @@ func (d *Definition) HappenedOn(today calendar.Date, stage string, form, before 
 		case f.Happened != "" && before.Get(f.Name).Is != "":
 			moved[i] = before.Get(f.Name)
 		case f.op() == OpAfter && moved.Get(f.Computed.Of[0]).number() != missing:
-			moved[i] = f.valueOfNumber(solver.DayNumber(f.Computed.Period.toGap().addTo(solver.DayOf(moved.Get(f.Computed.Of[0]).number()))))
+			moved[i] = f.valueOfNumber(
+				solver.DayNumber(f.Computed.Period.toGap().addTo(solver.DayOf(moved.Get(f.Computed.Of[0]).number()))),
+			)
 		}
 	}
-	if slices.ContainsFunc(flattenTests(d.allTests()), func(t Test) bool { return moved.meetsIgnoringNot(t) != form.meetsIgnoringNot(t) }) {
+	if slices.ContainsFunc(flattenTests(d.allTests()), func(t Test) bool {
+		return moved.meetsIgnoringNot(t) != form.meetsIgnoringNot(t)
+	}) {
 		return form
 	}
 	return moved
@@ -76,8 +85,9 @@ func (f Field) endsFixedPeriod() bool {
 	return f.op() == OpAfter && f.Computed.Period != nil && f.Computed.Period.Fixed
 }
 
-// recordsOutsideAct reports whether an answer to the stage of l records work that was done, or the outcome of a meeting. A stage
-// is taken for a meeting if it asks for a past day, or if it can refuse and otherwise only reports that it was held.
+// recordsOutsideAct reports whether an answer to the stage of l records work that was done, or the outcome of a
+// meeting. A stage is taken for a meeting if it asks for a past day, or if it can refuse and otherwise only reports
+// that it was held.
 func (d *Definition) recordsOutsideAct(l Line, a Answer) bool {
 	isWork := func(a Answer) bool {
 		return a.Means == MeansDone || (a.Means == "" && a.Told && !a.agrees() && !a.readsAsRefusal())

@@ -15,7 +15,10 @@ func refusalOf(t *testing.T, template, stage, field, form string) string {
 	p, err := Publish(Template(template).Text(), "XW", "xw-own", 1)
 	require.NoError(t, err)
 	opened := calendar.Date{Year: 2026, Month: 6, Day: 10}
-	r, err := intake{noEarlierCases{}, p}.readForm(t.Context(), []byte("{"+form+"}"), procedure.Filer{Stage: stage, Opened: opened.End().Add(-1e9)}, opened.AddDays(10).Start())
+	r, err := intake{noEarlierCases{}, p}.readForm(t.Context(), []byte("{"+form+"}"), procedure.Filer{
+		Stage:  stage,
+		Opened: opened.End().Add(-1e9),
+	}, opened.AddDays(10).Start())
 	require.NoError(t, err)
 	for _, f := range r.findings {
 		if f.Field == field && f.Level == procedure.Block {
@@ -28,27 +31,68 @@ func refusalOf(t *testing.T, template, stage, field, form string) string {
 func TestTemplatesRefuseImpossibleDaysAndTotals(t *testing.T) {
 	t.Parallel()
 	for _, row := range [][5]string{
-		{"membership", "admit", "admitted_on", `"admitted_on":"2026-06-09"`, "「接收大会的日期」不能早于 2026年6月10日（周三）：办件那一天才到「接收预备党员的大会」这一步"},
+		{
+			"membership",
+			"admit",
+			"admitted_on",
+			`"admitted_on":"2026-06-09"`,
+			"「接收大会的日期」不能早于 2026年6月10日（周三）：办件那一天才到「接收预备党员的大会」这一步",
+		},
 		{"membership", "admit", "admitted_on", `"admitted_on":"2026-06-10"`, ""},
 		{"membership", "admit", "admitted_on", `"admitted_on":"2026-06-20"`, ""},
-		{"membership", "admit", "admitted_on", `"admitted_on":"2026-06-21"`, "「接收大会的日期」还没有到：这里填已经发生的日期，最晚是今天 2026年6月20日（周六）"},
-		{"membership", "regular", "regular_on", `"probation_ends":"2026-06-15","regular_on":"2026-06-14"`, "「转正大会的日期」不能早于「一年预备期满的日期」（2026年6月15日）"},
+		{
+			"membership",
+			"admit",
+			"admitted_on",
+			`"admitted_on":"2026-06-21"`,
+			"「接收大会的日期」还没有到：这里填已经发生的日期，最晚是今天 2026年6月20日（周六）",
+		},
+		{
+			"membership",
+			"regular",
+			"regular_on",
+			`"probation_ends":"2026-06-15","regular_on":"2026-06-14"`,
+			"「转正大会的日期」不能早于「一年预备期满的日期」（2026年6月15日）",
+		},
 		{"membership", "regular", "regular_on", `"probation_ends":"2026-06-15","regular_on":"2026-06-15"`, ""},
-		{"membership", "regular", "regular_on", `"probation_ends":"2025-12-10","regular_on":"2025-12-11"`, "「转正大会的日期」不能早于 2026年6月10日（周三）：办件那一天才到「讨论转正的大会」这一步"},
+		{
+			"membership",
+			"regular",
+			"regular_on",
+			`"probation_ends":"2025-12-10","regular_on":"2025-12-11"`,
+			"「转正大会的日期」不能早于 2026年6月10日（周三）：办件那一天才到「讨论转正的大会」这一步",
+		},
 		{"expenses", "", "receipts.0.day", `"receipts":[{"day":"2026-06-20"}]`, ""},
-		{"expenses", "", "receipts.0.day", `"receipts":[{"day":"2026-06-21"}]`, "「票据明细」第 1 行：「开票日期」还没有到：这里填已经发生的日期，最晚是今天 2026年6月20日（周六）"},
-		{"relief", "inquiry", "deducted", `"advanced":150000,"amount":149999`, "「已经先行发放的金额」不能多于「核定金额」，按所填的内容是 1,500.00 元"},
+		{
+			"expenses",
+			"",
+			"receipts.0.day",
+			`"receipts":[{"day":"2026-06-21"}]`,
+			"「票据明细」第 1 行：「开票日期」还没有到：这里填已经发生的日期，最晚是今天 2026年6月20日（周六）",
+		},
+		{
+			"relief",
+			"inquiry",
+			"deducted",
+			`"advanced":150000,"amount":149999`,
+			"「已经先行发放的金额」不能多于「核定金额」，按所填的内容是 1,500.00 元",
+		},
 		{"relief", "inquiry", "deducted", `"advanced":150000,"amount":150000`, ""},
 	} {
 		require.Equal(t, row[4], refusalOf(t, row[0], row[1], row[2], row[3]), row[3])
 	}
-	require.Equal(t, int64(50_001), readAt(t, "relief", "inquiry", `"advanced":150000,"amount":200001`).derived["remainder"])
+	require.Equal(t, int64(50_001),
+		readAt(t, "relief", "inquiry", `"advanced":150000,"amount":200001`).derived["remainder"])
 	require.Equal(t, int64(200_001), readAt(t, "relief", "inquiry", `"amount":200001`).derived["remainder"])
 }
 
 func TestOnlyAnEnteredDateCanHaveHappened(t *testing.T) {
 	t.Parallel()
-	for field, how := range map[string]Happened{"candidate": ByToday, "probation_ends": ByToday, "admitted_on": "yesterday"} {
+	for field, how := range map[string]Happened{
+		"candidate":      ByToday,
+		"probation_ends": ByToday,
+		"admitted_on":    "yesterday",
+	} {
 		d := Template("membership")
 		d.Field(field).Happened = how
 		require.Equal(t, "form.happened", Check(d).Flaws[0].Code, field)
@@ -59,7 +103,9 @@ func TestACopyKeepsTheProbationYear(t *testing.T) {
 	t.Parallel()
 	require.Empty(t, CheckLaw(Template("membership")))
 	for name, change := range map[string]func(*Definition){
-		"shorter":   func(d *Definition) { d.Field("probation_ends").Computed.Period = &Period{N: 6, Unit: calendar.Month} },
+		"shorter": func(d *Definition) {
+			d.Field("probation_ends").Computed.Period = &Period{N: 6, Unit: calendar.Month}
+		},
 		"unbounded": func(d *Definition) { d.Field("regular_on").Within = "" },
 		"backdated": func(d *Definition) { d.Field("admitted_on").Happened = "" },
 	} {
@@ -73,14 +119,19 @@ func TestAFailedCountGivesItsFigures(t *testing.T) {
 	t.Parallel()
 	r := readAt(t, "membership", "admit", `"entitled":10,"attending":5,"in_favour":6`)
 	d := r.Definition
-	require.Equal(t, "「其中到会的人数」是 5，没有超过「应到会有表决权的正式党员数」10 的 1/2", d.ExplainFailedCount(*d.Line("few_attending"), r.values))
+	require.Equal(t, "「其中到会的人数」是 5，没有超过「应到会有表决权的正式党员数」10 的 1/2",
+		d.ExplainFailedCount(*d.Line("few_attending"), r.values))
 	require.Empty(t, d.ExplainFailedCount(*d.Line("few_in_favour"), r.values))
 }
 
 func TestARefusalOfReliefNamesWhoDecidedAndTheAdvance(t *testing.T) {
 	t.Parallel()
 	d := Template("relief").Expand()
-	values := Values{{Name: "advance", Is: "paid"}, {Name: "large", Is: "object"}, d.Field("advanced").valueOfNumber(100_000)}
+	values := Values{
+		{Name: "advance", Is: "paid"},
+		{Name: "large", Is: "object"},
+		d.Field("advanced").valueOfNumber(100_000),
+	}
 	letter := d.Letter(*d.Line(d.Stage("large").Answer(procedure.Object).Then), values)
 	require.Equal(t, "{large.unit}", letter.Signed)
 	require.Contains(t, letter.Fill(letter.Text), "此前已向你先行发放 1,000.00 元。")

@@ -34,14 +34,21 @@ type intake struct {
 	*Published
 }
 
-// Intake returns the functions that validate this version's forms, convert them to filings, and read their parties and communities.
+// Intake returns the functions that validate this version's forms, convert them to filings, and read their
+// parties and communities.
 func (p *Published) Intake(r Reads) procedure.Intake {
 	i := intake{r, p}
 	return procedure.Intake{
-		// A revision may change which fields the applicant would have been asked for, and may name a unit that he could not.
-		StepRules: procedure.StepRules{Codes: []string{"form.unasked", "form.required", "form.unit", "form.ahead"}},
-		Check:     i.Check, File: i.File, Parties: i.Parties, Concerned: i.Concerned, Corrections: i.correctionRules(),
-		Matter: i.describeMatter, Tiers: i.Definition.tiersOfCase,
+		// A revision may change which fields the applicant would have been asked for, and may name a unit
+		// that he could not.
+		StepRules:   procedure.StepRules{Codes: []string{"form.unasked", "form.required", "form.unit", "form.ahead"}},
+		Check:       i.Check,
+		File:        i.File,
+		Parties:     i.Parties,
+		Concerned:   i.Concerned,
+		Corrections: i.correctionRules(),
+		Matter:      i.describeMatter,
+		Tiers:       i.Definition.tiersOfCase,
 	}
 }
 
@@ -66,8 +73,8 @@ type formReader struct {
 	computedState
 }
 
-// readForm parses a form and computes its computed fields. It validates only the fields that who.Stage fills in, corrects or revises:
-// invalid values become findings of the returned reader. A malformed form is an error.
+// readForm parses a form and computes its computed fields. It validates only the fields that who.Stage fills in,
+// corrects or revises: invalid values become findings of the returned reader. A malformed form is an error.
 func (i intake) readForm(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (*formReader, error) {
 	d := i.Definition
 	var form map[string]json.RawMessage
@@ -103,12 +110,13 @@ func (i intake) readForm(ctx context.Context, raw []byte, who procedure.Filer, n
 	return r, nil
 }
 
-// readEnteredField parses the value of a field that is not computed, and adds it to the reader's values. A value that is
-// missing, or was not asked for, becomes a finding.
+// readEnteredField parses the value of a field that is not computed, and adds it to the reader's values. A value that
+// is missing, or was not asked for, becomes a finding.
 func (r *formReader) readEnteredField(ctx context.Context, f Field, raw json.RawMessage) error {
 	v, err := f.parseValue(raw)
 	if errors.Is(err, errMalformed) {
-		return procedure.Errorf(procedure.Invalid, errMalformed.Code, "表格格式不对：「%s」（%s）的内容类型不符", f.Title, f.Name)
+		return procedure.Errorf(procedure.Invalid, errMalformed.Code, "表格格式不对：「%s」（%s）的内容类型不符",
+			f.Title, f.Name)
 	}
 	if err != nil {
 		return err
@@ -195,10 +203,16 @@ func (f Field) parseValue(raw json.RawMessage) (Value, error) {
 }
 
 func (r *formReader) addError(code string, f Field, format string, args ...any) {
-	r.findings = append(r.findings, procedure.Finding{Level: procedure.Block, Code: code, Field: f.Name, Message: fmt.Sprintf(format, args...)})
+	r.findings = append(r.findings, procedure.Finding{
+		Level:   procedure.Block,
+		Code:    code,
+		Field:   f.Name,
+		Message: fmt.Sprintf(format, args...),
+	})
 }
 
-// addValue validates v and appends it to r.values with its display text, even if it is invalid. If judged is false, it drops v's findings.
+// addValue validates v and appends it to r.values with its display text, even if it is invalid. If judged is false, it
+// drops v's findings.
 func (r *formReader) addValue(ctx context.Context, f Field, v Value, judged bool) (err error) {
 	before := len(r.findings)
 	switch f.Type {
@@ -248,8 +262,8 @@ func (r *formReader) checkText(f Field, text string) {
 	}
 }
 
-// isPhoneNumber reports whether a text is a plausible telephone number: half- or full-width digits with the usual separators.
-// Some digits may be masked with asterisks, as hotlines do.
+// isPhoneNumber reports whether a text is a plausible telephone number: half- or full-width digits with the usual
+// separators. Some digits may be masked with asterisks, as hotlines do.
 func isPhoneNumber(text string) bool {
 	digits := strings.Map(func(c rune) rune {
 		if unicode.In(c, unicode.White_Space, unicode.Dash) || strings.ContainsRune("()+转", c) {
@@ -270,10 +284,12 @@ func (r *formReader) checkNumber(f Field, text string) {
 	case n < f.Least && f.Least > 0:
 		r.addError("form.range", f, "「%s」不能少于 %s", f.Title, f.formatNumber(f.Least))
 	case n < 0 || n > f.limit():
-		r.addError("form.range", f, "「%s」应在 %s 至 %s 之间", f.Title, cmp.Or(textIf(f.Least > 0, f.formatNumber(f.Least)), "0"), f.formatNumber(f.limit()))
+		r.addError("form.range", f, "「%s」应在 %s 至 %s 之间",
+			f.Title, cmp.Or(textIf(f.Least > 0, f.formatNumber(f.Least)), "0"), f.formatNumber(f.limit()))
 	case none == nil && n > bound:
 		limit := r.Definition.Field(f.Within)
-		figure := textIf(len(limit.Only) == 0, "（"+limit.formatNumber(bound)+"）") // the form of a stage may not show it
+		// the form of a stage may not show it
+		figure := textIf(len(limit.Only) == 0, "（"+limit.formatNumber(bound)+"）")
 		r.addError("form.within", f, "「%s」不能多于「%s」%s", f.Title, limit.Title, figure)
 	}
 }
@@ -288,7 +304,8 @@ func (r *formReader) checkDate(ctx context.Context, f Field, v *Value) error {
 	v.Text = day.Long()
 	if v.Is < r.values.Get(f.Within).Is {
 		limit := r.Definition.Field(f.Within)
-		shown := textIf(len(limit.Only) == 0, "（"+procedure.WithoutWeekdays(r.values.Get(f.Within).Text)+"）") // the form of a stage may not show it
+		// the form of a stage may not show it
+		shown := textIf(len(limit.Only) == 0, "（"+procedure.WithoutWeekdays(r.values.Get(f.Within).Text)+"）")
 		r.addError("form.within", f, "「%s」不能早于「%s」%s", f.Title, limit.Title, shown)
 	} else {
 		r.checkPastDate(f, day)
@@ -314,7 +331,8 @@ func (r *formReader) checkDate(ctx context.Context, f Field, v *Value) error {
 	return err
 }
 
-// checkUnits adds findings for units that are unknown, repeated, too many or outside the filer's area, and sets their names in v.
+// checkUnits adds findings for units that are unknown, repeated, too many or outside the filer's area, and sets
+// their names in v.
 func (r *formReader) checkUnits(ctx context.Context, f Field, v *Value) error {
 	if f.Type == procedure.FieldUnits && int64(len(v.Holders)) > f.limit() {
 		r.addError("form.range", f, "「%s」最多 %d 个", f.Title, f.limit())
@@ -335,7 +353,9 @@ func (r *formReader) checkUnits(ctx context.Context, f Field, v *Value) error {
 		r.addError("form.unit", f, "社区只能为自己发起")
 	}
 	if f.Name == r.Definition.Concerned {
-		err := r.checkWithinStreet(ctx, f, slices.DeleteFunc(slices.Clone(codes), func(code string) bool { return !slices.Contains(known, code) }))
+		err := r.checkWithinStreet(ctx, f, slices.DeleteFunc(slices.Clone(codes), func(code string) bool {
+			return !slices.Contains(known, code)
+		}))
 		if err != nil {
 			return err
 		}
@@ -348,7 +368,8 @@ func (r *formReader) checkUnits(ctx context.Context, f Field, v *Value) error {
 	return err
 }
 
-// checkWithinStreet adds a finding unless the units concerned lie in the street that files the case, or whose own procedure it is.
+// checkWithinStreet adds a finding unless the units concerned lie in the street that files the case, or whose
+// own procedure it is.
 func (r *formReader) checkWithinStreet(ctx context.Context, f Field, codes []string) error {
 	streets := []string{r.Definition.StreetCode()}
 	if r.who.Case == "" && r.who.Actor.Role.Level() == procedure.Street {
@@ -365,7 +386,9 @@ func (r *formReader) checkWithinStreet(ctx context.Context, f Field, codes []str
 	}
 	own, err := r.CommunitiesOf(ctx, streets[0])
 	switch {
-	case !slices.ContainsFunc(codes, func(code string) bool { return code != streets[0] && !slices.Contains(own, code) }):
+	case !slices.ContainsFunc(codes, func(code string) bool {
+		return code != streets[0] && !slices.Contains(own, code)
+	}):
 	case f.Level == procedure.Street:
 		r.addError("form.unit", f, "「%s」只能选本街道，其他街道的由那个街道办理", f.Title)
 	default:
@@ -374,10 +397,12 @@ func (r *formReader) checkWithinStreet(ctx context.Context, f Field, codes []str
 	return err
 }
 
-// ownCommunity returns the filer's community if the form must name it as the one concerned, or "" if the filer may choose.
+// ownCommunity returns the filer's community if the form must name it as the one concerned, or "" if the
+// filer may choose.
 func (r *formReader) ownCommunity() string {
 	f := r.Definition.Field(r.Definition.Concerned)
-	if f == nil || f.Type != procedure.FieldUnit || f.Level != procedure.Community || r.who.Case != "" || r.who.Actor.Role.Level() != f.Level {
+	if f == nil || f.Type != procedure.FieldUnit || f.Level != procedure.Community || r.who.Case != "" ||
+		r.who.Actor.Role.Level() != f.Level {
 		return ""
 	}
 	return r.who.Actor.Unit
@@ -395,11 +420,16 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	}
 	proposed, err := r.proposeValues(ctx)
 	maps.Copy(r.derived, r.obsoleteFields())
-	return procedure.Check{Findings: slices.Compact(r.findings), Proposed: proposed, Derived: r.derived, Persons: persons}, err
+	return procedure.Check{
+		Findings: slices.Compact(r.findings),
+		Proposed: proposed,
+		Derived:  r.derived,
+		Persons:  persons,
+	}, err
 }
 
-// proposeValues returns suggested values by field, so that users need not enter them again: the filer's own community, and the
-// values of the register rows that the form names. It adds a finding for each such row.
+// proposeValues returns suggested values by field, so that users need not enter them again: the filer's own community,
+// and the values of the register rows that the form names. It adds a finding for each such row.
 func (r *formReader) proposeValues(ctx context.Context) (map[string]any, error) {
 	proposed := map[string]any{}
 	if own := r.ownCommunity(); own != "" {
@@ -416,21 +446,27 @@ func (r *formReader) proposeValues(ctx context.Context) (map[string]any, error) 
 		}
 		for _, field := range e.Fields[1:] {
 			f := r.Definition.Field(field)
-			if row == nil || f.At != r.who.Stage || f.Type == procedure.FieldDate || f.Places > 0 || proposed[field] != nil {
+			if row == nil || f.At != r.who.Stage || f.Type == procedure.FieldDate || f.Places > 0 ||
+				proposed[field] != nil {
 				continue
 			}
 			if v, err := f.parseValue(row.Values[f.Title]); err == nil && v.Is != "" {
 				proposed[field] = row.Values[f.Title]
-				r.findings = append(r.findings, procedure.Finding{Level: procedure.Fine, Code: "form.known", Field: e.Fields[0],
-					Message: fmt.Sprintf("「%s」已在台账「%s」里（%s），没有填的照那里带入", name, e.Register, row.Case)})
+				r.findings = append(r.findings, procedure.Finding{
+					Level: procedure.Fine,
+					Code:  "form.known",
+					Field: e.Fields[0],
+					Message: fmt.Sprintf("「%s」已在台账「%s」里（%s），没有填的照那里带入",
+						name, e.Register, row.Case),
+				})
 			}
 		}
 	}
 	return proposed, nil
 }
 
-// FiledIn returns the unit in which a resident's form is filed: the unit that it names or else the procedure's street, or the district
-// if the case is hidden from that community. It does not validate the form; Check does.
+// FiledIn returns the unit in which a resident's form is filed: the unit that it names or else the procedure's street,
+// or the district if the case is hidden from that community. It does not validate the form; Check does.
 func (p *Published) FiledIn(raw []byte) string {
 	class := p.Definition.Classify(raw)
 	if class.Discreet {
@@ -446,8 +482,11 @@ func (f Field) findChoice(title string) *Choice {
 // maxTitle is how long the title of a case is at most, in characters.
 const maxTitle = 80
 
-// File converts a form to a filing and returns it with the case's title. It stores nothing and ignores findings: call Check first.
-func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
+// File converts a form to a filing and returns it with the case's title. It stores nothing and ignores findings:
+// call Check first.
+func (i intake) File(
+	ctx context.Context, raw []byte, who procedure.Filer, now time.Time,
+) (procedure.Filing, string, error) {
 	r, err := i.readForm(ctx, raw, who, now)
 	if err != nil {
 		return procedure.Filing{}, "", err
@@ -458,7 +497,13 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	}
 	facts := i.Definition.Facts(r.values, procedure.Holder{Unit: who.Actor.Unit, UnitName: host[0]})
 	p := i.Procedure
-	f := procedure.Filing{Kind: p.Kind, Version: p.Version, District: who.District, Initiator: who.Actor, Definition: p.Definition}
+	f := procedure.Filing{
+		Kind:       p.Kind,
+		Version:    p.Version,
+		District:   who.District,
+		Initiator:  who.Actor,
+		Definition: p.Definition,
+	}
 	if class := i.Definition.Classify(raw); class.Discreet {
 		f.KeptFrom = class.Community
 	}
@@ -473,21 +518,30 @@ func (i intake) File(ctx context.Context, raw []byte, who procedure.Filer, now t
 	return f, title, err
 }
 
-// Suppose implements procedure.Intake.Suppose for a forecast. It never supplies assumed facts; it only sets Unknown if the stage s.Stage
-// fills in a field that some line reads, so that the forecast cannot go on past that stage.
+// Suppose implements procedure.Intake.Suppose for a forecast. It never supplies assumed facts; it only sets Unknown if
+// the stage s.Stage fills in a field that some line reads, so that the forecast cannot go on past that stage.
 func (d *Definition) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	used := d.usedNames()
-	return procedure.Supposed{Unknown: slices.ContainsFunc(d.Form, func(f Field) bool { return f.At == s.Stage && slices.Contains(used, f.Name) })}, nil
+	return procedure.Supposed{
+		Unknown: slices.ContainsFunc(d.Form, func(f Field) bool {
+			return f.At == s.Stage && slices.Contains(used, f.Name)
+		}),
+	}, nil
 }
 
-// Facts returns what the workflow needs of a form: the case's title, communities and urgency, and the values that lines read. host
-// is the unit that files the case.
+// Facts returns what the workflow needs of a form: the case's title, communities and urgency, and the values that lines
+// read. host is the unit that files the case.
 func (d *Definition) Facts(form Values, host procedure.Holder) Facts {
 	title := []rune(d.titlePrefix(form) + strings.Join(strings.Fields(d.withUnsortedTexts(form).Fill(d.Title)), " "))
 	if len(title) > maxTitle {
 		title = append(title[:maxTitle-1], '…')
 	}
-	facts := Facts{Title: string(title), Host: host.UnitName, Communities: []string{host.Unit}, Urgent: d.IsUrgent(form)}
+	facts := Facts{
+		Title:       string(title),
+		Host:        host.UnitName,
+		Communities: []string{host.Unit},
+		Urgent:      d.IsUrgent(form),
+	}
 	if d.Concerned != "" {
 		facts.Communities = nil
 		for _, h := range form.Get(d.Concerned).Holders {

@@ -35,11 +35,16 @@ func (district) UnitNames(_ context.Context, codes ...string) (names []string, _
 	return names, nil
 }
 
-func (district) Registered(_ context.Context, _ string, _ procedure.Actor, register, name string) (*procedure.KnownRow, error) {
+func (district) Registered(
+	_ context.Context, _ string, _ procedure.Actor, register, name string,
+) (*procedure.KnownRow, error) {
 	if register != "场地" || name != "礼堂" {
 		return nil, nil
 	}
-	return &procedure.KnownRow{Case: "XW-CD-2026-001", Values: map[string]json.RawMessage{"电话": []byte(`"62345678"`), "预算": []byte(`"很多"`)}}, nil
+	return &procedure.KnownRow{
+		Case:   "XW-CD-2026-001",
+		Values: map[string]json.RawMessage{"电话": []byte(`"62345678"`), "预算": []byte(`"很多"`)},
+	}, nil
 }
 
 var friday = time.Date(2026, 11, 20, 19, 40, 0, 0, calendar.Zone)
@@ -55,7 +60,10 @@ func lending(t *testing.T) procedure.Intake {
 		Field{Name: "kind", Title: "种类", Type: procedure.FieldChoice, Choices: []Choice{{"会议", "室内"}, {"演出", "室外"}}},
 		Field{Name: "rain", Title: "雨天安排", Type: procedure.FieldText, When: []Test{{Of: "kind", Is: []string{"室外"}}}},
 		Field{Name: "places", Title: "社区", Type: procedure.FieldUnits, Level: procedure.Community})
-	d.insert("done", Line{Name: "row", Enter: &Entry{Register: "场地", Fields: []string{"matter", "phone", "cost"}, Key: procedure.KeyName}})
+	d.insert("done", Line{
+		Name:  "row",
+		Enter: &Entry{Register: "场地", Fields: []string{"matter", "phone", "cost"}, Key: procedure.KeyName},
+	})
 	require.Empty(t, Check(d).Flaws)
 	p, err := Publish(d.Text(), "XW", "xw-own", 3)
 	require.NoError(t, err)
@@ -63,7 +71,15 @@ func lending(t *testing.T) procedure.Intake {
 }
 
 func filled(changes map[string]any) []byte {
-	form := map[string]any{"matter": "借场地", "reason": "开会\n排练", "cost": 100_000, "from": "2026-11-25", "to": "2026-11-25", "kind": "会议", "places": []string{"0102"}}
+	form := map[string]any{
+		"matter": "借场地",
+		"reason": "开会\n排练",
+		"cost":   100_000,
+		"from":   "2026-11-25",
+		"to":     "2026-11-25",
+		"kind":   "会议",
+		"places": []string{"0102"},
+	}
 	maps.Copy(form, changes)
 	raw, _ := json.Marshal(form)
 	return raw
@@ -111,7 +127,14 @@ func TestFormsAreJudged(t *testing.T) {
 		}
 		require.Equal(t, c.found, strings.Join(found, ", "), "%v", c.form)
 	}
-	for _, form := range []with{{"other": 1}, {"Matter": "x"}, {"cost": 1.5}, {"cost": "1"}, {"matter": 1}, {"places": "0101"}} {
+	for _, form := range []with{
+		{"other": 1},
+		{"Matter": "x"},
+		{"cost": 1.5},
+		{"cost": "1"},
+		{"matter": 1},
+		{"places": "0101"},
+	} {
 		_, err := intake.Check(t.Context(), filled(form), procedure.Filer{}, friday)
 		require.Equal(t, errMalformed.Code, procedure.AsError(err).Code, "%v", form)
 		for name := range form {
@@ -124,25 +147,33 @@ func TestARegisterFillsTheForm(t *testing.T) {
 	t.Parallel()
 	check, err := lending(t).Check(t.Context(), filled(map[string]any{"matter": "礼堂"}), procedure.Filer{}, friday)
 	require.NoError(t, err)
-	require.Equal(t, map[string]any{"phone": json.RawMessage(`"62345678"`)}, check.Proposed, "a column of another type is left out")
+	require.Equal(t, map[string]any{"phone": json.RawMessage(`"62345678"`)}, check.Proposed,
+		"a column of another type is left out")
 	require.Contains(t, check.Findings[0].Message, "XW-CD-2026-001")
 }
 
 func TestTheEngineGetsWhatTheOrderNames(t *testing.T) {
 	t.Parallel()
 	who := procedure.Filer{Actor: procedure.Actor{Unit: "0101"}, District: "XW", Stage: "review"}
-	f, title, err := lending(t).File(t.Context(), filled(map[string]any{"matter": "{cost}", "all": 60, "came": 31}), who, friday)
+	f, title, err := lending(t).File(t.Context(), filled(map[string]any{
+		"matter": "{cost}",
+		"all":    60,
+		"came":   31,
+	}), who, friday)
 	require.NoError(t, err)
 	require.Equal(t, "{cost}：社区0102", title, "what people type stays text")
 	require.Equal(t, 3, f.Version)
-	require.JSONEq(t, `{"title":"","communities":["0102"],"host":"社区0101","values":[{"name":"matter","is":"{cost}"},{"name":"all","is":"60"},{"name":"came","is":"31"}]}`, string(f.Facts))
+	require.JSONEq(t,
+		`{"title":"","communities":["0102"],"host":"社区0101","values":[{"name":"matter","is":"{cost}"},{"name":"all","is":"60"},{"name":"came","is":"31"}]}`,
+		string(f.Facts))
 }
 
 func TestAStreetFilesForItsOwnCommunities(t *testing.T) {
 	t.Parallel()
 	findings := func(street, number string) []procedure.Finding {
 		who := procedure.Filer{Actor: procedure.Actor{Unit: street, Role: procedure.StreetOffice}, Case: number}
-		check, err := lending(t).Check(t.Context(), filled(map[string]any{"places": []string{"0101", "0102"}}), who, friday)
+		check, err := lending(t).Check(t.Context(), filled(map[string]any{"places": []string{"0101", "0102"}}),
+			who, friday)
 		require.NoError(t, err)
 		return check.Findings
 	}

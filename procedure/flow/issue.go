@@ -7,8 +7,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// Issue makes a document from a template: a 决定书, a 告知书, a 批复. Its title goes into the record, and has the variables of any text. Its
-// other texts may also use private fields, the parts of an answer ({review.opinion}, {review.unit}) and the facts of the case.
+// Issue makes a document from a template: a 决定书, a 告知书, a 批复. Its title goes into the record, and has the
+// variables of any text. Its other texts may also use private fields, the parts of an answer ({review.opinion},
+// {review.unit}) and the facts of the case.
 type Issue struct {
 	Title     string `json:"title" doc:"with the variables of any text"`
 	To        string `json:"to,omitempty" doc:"the addressee"`
@@ -28,12 +29,22 @@ const (
 )
 
 var (
-	caseWords = map[string]string{CaseNumber: "办件编号", CaseToday: "出具日期", CaseFiled: "申请日期", CaseHost: "发起的单位",
-		CaseRefuser: "不同意的单位", CaseReason: "不同意的理由", CaseAppeal: "救济途径", CaseApprover: "同意的单位", CaseHandler: "前一环节的办理单位"}
+	caseWords = map[string]string{
+		CaseNumber:   "办件编号",
+		CaseToday:    "出具日期",
+		CaseFiled:    "申请日期",
+		CaseHost:     "发起的单位",
+		CaseRefuser:  "不同意的单位",
+		CaseReason:   "不同意的理由",
+		CaseAppeal:   "救济途径",
+		CaseApprover: "同意的单位",
+		CaseHandler:  "前一环节的办理单位",
+	}
 	partWords = map[string]string{procedure.PartOpinion: "的意见", procedure.PartUnit: "的办理单位"}
 )
 
-// variables returns the names of the {placeholders} in the document's addressee, text and signature; nil for a nil Issue.
+// variables returns the names of the {placeholders} in the document's addressee, text and signature;
+// nil for a nil Issue.
 func (i *Issue) variables() []string {
 	if i == nil {
 		return nil
@@ -41,7 +52,8 @@ func (i *Issue) variables() []string {
 	return slices.Concat(variablesIn(i.To), variablesIn(i.Text), variablesIn(i.Signed))
 }
 
-// splitAnswerVariable splits a variable such as review.opinion into stage and part. Both are empty for any other variable.
+// splitAnswerVariable splits a variable such as review.opinion into stage and part. Both are empty for
+// any other variable.
 func (d *Definition) splitAnswerVariable(name string) (stage, part string) {
 	if stage, part, _ = strings.Cut(name, "."); d.Stage(stage) == nil || partWords[part] == "" {
 		return "", ""
@@ -59,7 +71,8 @@ func (d *Definition) quotedStages(l Line) (stages []string) {
 	return stages
 }
 
-// describeDottedName returns the Chinese name of a document's variable such as case.number or review.opinion, or "" for any other name.
+// describeDottedName returns the Chinese name of a document's variable such as case.number or review.opinion, or ""
+// for any other name.
 func (d *Definition) describeDottedName(name string) string {
 	if stage, part := d.splitAnswerVariable(name); stage != "" {
 		return d.Stage(stage).Title + partWords[part]
@@ -72,25 +85,36 @@ func (d *Definition) isPrivate(name string) bool {
 	return f != nil && len(f.Only) > 0
 }
 
-// documentInputs returns the names of the fields and stages that the workflow must know to issue a line's document. It omits
-// private fields and the variables of the title.
+// documentInputs returns the names of the fields and stages that the workflow must know to issue a line's document. It
+// omits private fields and the variables of the title.
 func (d *Definition) documentInputs(l Line) []string {
-	names := slices.DeleteFunc(l.Issue.variables(), func(name string) bool { return d.describeDottedName(name) != "" || d.isPrivate(name) })
+	names := slices.DeleteFunc(l.Issue.variables(), func(name string) bool {
+		return d.describeDottedName(name) != "" || d.isPrivate(name)
+	})
 	return append(names, d.quotedStages(l)...)
 }
 
 // documentRequirements is documentInputs plus the private fields, which must have values too.
 func (d *Definition) documentRequirements(l Line) []string {
-	return append(d.documentInputs(l), slices.DeleteFunc(l.Issue.variables(), func(name string) bool { return !d.isPrivate(name) })...)
+	return append(d.documentInputs(l),
+		slices.DeleteFunc(l.Issue.variables(), func(name string) bool { return !d.isPrivate(name) })...)
 }
 
-// Letter returns the document of the `issue` line l as the event log stores it. values must include case.number and the like. Private
-// fields, tables, quoted answers and the filing date get only a placeholder with their title.
+// Letter returns the document of the `issue` line l as the event log stores it. values must include case.number and the
+// like. Private fields, tables, quoted answers and the filing date get only a placeholder with their title.
 func (d *Definition) Letter(l Line, values Values) procedure.IssuedLetter {
 	i := d.resolveDeciders(l, values)
-	letter := procedure.IssuedLetter{Line: l.Name, Subject: strings.TrimSpace(values.Get(Unit).Is + " " + values.Get(Round).Is),
-		Title: strings.Join(strings.Fields(values.Fill(i.Title)), " "), To: i.To, Text: i.Text, Signed: i.Signed, Applicant: i.Applicant,
-		Values: map[string]string{}, Encloses: i.Encloses}
+	letter := procedure.IssuedLetter{
+		Line:      l.Name,
+		Subject:   strings.TrimSpace(values.Get(Unit).Is + " " + values.Get(Round).Is),
+		Title:     strings.Join(strings.Fields(values.Fill(i.Title)), " "),
+		To:        i.To,
+		Text:      i.Text,
+		Signed:    i.Signed,
+		Applicant: i.Applicant,
+		Values:    map[string]string{},
+		Encloses:  i.Encloses,
+	}
 	for _, name := range i.variables() {
 		text := values.Fill("{" + name + "}")
 		switch stage, _ := d.splitAnswerVariable(name); {
@@ -111,7 +135,8 @@ func (d *Definition) Letter(l Line, values Values) procedure.IssuedLetter {
 	return letter
 }
 
-// skipDocuments advances the index at past unconditional `issue` lines and returns it. It never goes beyond the last line of list.
+// skipDocuments advances the index at past unconditional `issue` lines and returns it. It never goes beyond the
+// last line of list.
 func skipDocuments(list []Line, at int) int {
 	for at >= 0 && at+1 < len(list) && list[at].Issue != nil && len(list[at].When) == 0 {
 		at++
@@ -119,7 +144,8 @@ func skipDocuments(list []Line, at int) int {
 	return at
 }
 
-// refusalAfterDocuments finds from in lists and skips the `issue` lines there. It returns the next line's End if it is a refusal, or nil.
+// refusalAfterDocuments finds from in lists and skips the `issue` lines there. It returns the next line's End if it is
+// a refusal, or nil.
 func refusalAfterDocuments(from *Line, lists ...[]Line) *End {
 	for _, list := range lists {
 		if at := lineIndex(list, from.Name); at >= 0 && isRefusal(list, at) {
@@ -144,7 +170,8 @@ func (d *Definition) issuesDocuments() bool {
 	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Issue != nil })
 }
 
-// checkIssue checks the texts of the document that line l issues, and that it may quote each field and answer that it uses.
+// checkIssue checks the texts of the document that line l issues, and that it may quote each field and
+// answer that it uses.
 func (c *checker) checkIssue(l Line, in listContext) {
 	i := l.Issue
 	c.requireText(i.Title, "文书的标题", 60)
@@ -185,21 +212,26 @@ func (e *explorer) checkQuotedAnswers(l Line, values Values) {
 		switch {
 		case stage == "":
 		case answer == procedure.Silent:
-			e.addFlaw("text.unknown", "到这里时，%s可能到期没有答复，也就没有「%s」", e.d.displayName(stage), e.d.describeDottedName(name))
-		case slices.ContainsFunc(e.flaws, func(f Flaw) bool { return f.Code == "text.reason" && f.Line == l.Name }): // its advice is better
+			e.addFlaw("text.unknown", "到这里时，%s可能到期没有答复，也就没有「%s」",
+				e.d.displayName(stage), e.d.describeDottedName(name))
+		case slices.ContainsFunc(e.flaws, func(f Flaw) bool { return f.Code == "text.reason" && f.Line == l.Name }):
+			// its advice is better
 		case part == procedure.PartOpinion && o != nil && !o.Opinion:
-			e.addFlaw("text.unknown", "文书要写上%s的意见，可是答复「%s」不用写意见。要写不予批准的理由的，请改用「%s」；否则请让这个答复须写意见",
+			e.addFlaw("text.unknown",
+				"文书要写上%s的意见，可是答复「%s」不用写意见。要写不予批准的理由的，请改用「%s」；否则请让这个答复须写意见",
 				e.d.displayName(stage), o.Label, caseWords[CaseReason])
 		}
 	}
 }
 
-// mustReissue reports whether a direct return (直达) would skip a document that may have changed in a way the workflow cannot compare.
-// Such a document quotes the answer of the stage list[answered], or a private field if that stage has submitted the form (filled).
+// mustReissue reports whether a direct return (直达) would skip a document that may have changed in a way the workflow
+// cannot compare. Such a document quotes the answer of the stage list[answered], or a private field if that stage has
+// submitted the form (filled).
 func (d *Definition) mustReissue(list []Line, skipped []Visit, answered int, filled bool) bool {
 	return slices.ContainsFunc(skipped, func(v Visit) bool {
 		return slices.ContainsFunc(flattenLines(list[v.At:v.At+1]), func(l *Line) bool {
-			return slices.Contains(d.quotedStages(*l), list[answered].Name) || (filled && slices.ContainsFunc(l.Issue.variables(), d.isPrivate))
+			return slices.Contains(d.quotedStages(*l), list[answered].Name) ||
+				(filled && slices.ContainsFunc(l.Issue.variables(), d.isPrivate))
 		})
 	})
 }

@@ -96,10 +96,16 @@ func TestWhoeverHasChosenAnEndSignsItsLetter(t *testing.T) {
 	work.Ask.Answers = append(work.Ask.Answers, Answer{Answer: "failed", Label: "终止", Means: MeansDone, Then: "ended"})
 	d.insert("done", work)
 	d.Line("done").End.Letter = &ClosingLetter{}
-	d.Order = append(d.Order, Line{Name: "ended", End: &End{State: procedure.Completed, Text: "已终止", Letter: &ClosingLetter{}}})
+	d.Order = append(d.Order, Line{
+		Name: "ended",
+		End:  &End{State: procedure.Completed, Text: "已终止", Letter: &ClosingLetter{}},
+	})
 	d = d.Expand()
 	signer := func(line, answer string) string {
-		return d.Letter(*d.Line(line + letterSuffix), Values{{Name: "review", Is: "agree"}, {Name: "work", Is: answer}}).Signed
+		return d.Letter(*d.Line(line + letterSuffix), Values{
+			{Name: "review", Is: "agree"},
+			{Name: "work", Is: answer},
+		}).Signed
 	}
 	require.Equal(t, "{review.unit}", signer("done", "done"))
 	require.Equal(t, "{work.unit}", signer("ended", "failed"))
@@ -110,7 +116,9 @@ func TestAClosingLetterAddressesAMemberOfStaffByName(t *testing.T) {
 	salute := func(d *Definition) string {
 		d.Line("done").End.Letter = &ClosingLetter{}
 		d = d.Expand()
-		facts := d.Facts(Values{{Name: CaseFiler, Is: string(procedure.CommunityDirector), Text: "丁一"}}, procedure.Holder{})
+		facts := d.Facts(Values{
+			{Name: CaseFiler, Is: string(procedure.CommunityDirector), Text: "丁一"},
+		}, procedure.Holder{})
 		return d.Letter(*d.Line("done" + letterSuffix), facts.Values).Salutation()
 	}
 	require.Equal(t, "丁一：", salute(Template("simple")))

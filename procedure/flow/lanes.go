@@ -9,8 +9,9 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// A field that a stage asks for in a side, an each or a separate every belongs to its lane. The order reads it like an answer: it is empty
-// whenever the list begins, and known from the stage on. After an each or an every its name means the total.
+// A field that a stage asks for in a side, an each or a separate every belongs to its lane. The order reads it
+// like an answer: it is empty whenever the list begins, and known from the stage on. After an each or an every
+// its name means the total.
 
 // enclosingList is one list around a line: the list with the index lane within line.
 type enclosingList struct {
@@ -18,7 +19,8 @@ type enclosingList struct {
 	lane int
 }
 
-// findEnclosingLists returns the nested lists that contain the line called name, the outermost first, and whether list has that line.
+// findEnclosingLists returns the nested lists that contain the line called name, the outermost first, and whether
+// list has that line.
 func findEnclosingLists(list []Line, name string) (frames []enclosingList, found bool) {
 	for i := range list {
 		if list[i].Name == name {
@@ -55,7 +57,8 @@ func (d *Definition) areParallel(a, b string) bool {
 	})
 }
 
-// hasSets reports whether l is an `each` line with fields or a separate `every` line, which store their fields per unit or period.
+// hasSets reports whether l is an `each` line with fields or a separate `every` line, which store their fields
+// per unit or period.
 func (d *Definition) hasSets(l Line) bool {
 	return (l.Every != nil && l.Every.Separate) || (l.Each != nil && len(d.fieldsIn(l)) > 0)
 }
@@ -81,22 +84,26 @@ func (d *Definition) Scope(line string) (s procedure.Scope) {
 	return s
 }
 
-// SetAt returns the current unit and period of a line, read from values. Each is empty unless fields are stored separately for it.
+// SetAt returns the current unit and period of a line, read from values. Each is empty unless fields are stored
+// separately for it.
 func (d *Definition) SetAt(line string, values Values) procedure.Set {
 	s := d.Scope(line)
 	return s.SharedSet(s, procedure.Set{Unit: values.Get(Unit).Is, Period: values.Get(Round).Is})
 }
 
-// inLane reports whether a stage lies within a `side`, an `each` or a separate `every`. Its fields then belong to its lane, and
-// the workflow takes their values from its answer.
+// inLane reports whether a stage lies within a `side`, an `each` or a separate `every`. Its fields then belong to its
+// lane, and the workflow takes their values from its answer.
 func (d *Definition) inLane(stage string) bool {
-	return slices.ContainsFunc(d.enclosingLists(stage), func(f enclosingList) bool { return f.line.Every == nil || f.line.Every.Separate })
+	return slices.ContainsFunc(d.enclosingLists(stage), func(f enclosingList) bool {
+		return f.line.Every == nil || f.line.Every.Separate
+	})
 }
 
 // isPerSet reports whether a field has one value for each unit or period.
 func (d *Definition) isPerSet(f Field) bool { return d.Scope(f.At) != procedure.Scope{} }
 
-// isTotal reports whether a line lies outside the repetition in which f is filled in, so that f's name means its total there.
+// isTotal reports whether a line lies outside the repetition in which f is filled in, so that f's name
+// means its total there.
 func (d *Definition) isTotal(f Field, line string) bool {
 	return !d.Scope(line).IsWithin(d.Scope(f.At))
 }
@@ -110,8 +117,8 @@ func (d *Definition) usesLanes() bool {
 	return len(d.EmptyLaneValues()) > 0 || slices.ContainsFunc(d.Lines(), func(l *Line) bool { return d.hasSets(*l) })
 }
 
-// compileLane returns how a stage lies in parallel or repeated lists: its scope, whether it fills in fields of its own lane, and
-// if so the stages parallel to it.
+// compileLane returns how a stage lies in parallel or repeated lists: its scope, whether it fills in fields of its own
+// lane, and if so the stages parallel to it.
 func (d *Definition) compileLane(stage string) procedure.Lane {
 	lane := procedure.Lane{Scope: d.Scope(stage), Own: d.inLane(stage) && len(d.fieldsAskedAt(stage)) > 0}
 	if !lane.Own {
@@ -135,21 +142,24 @@ func (d *Definition) emptyLaneValues(is func(Field) bool) (empty Values) {
 	return empty
 }
 
-// EmptyLaneValues returns empty values for the fields of all lanes. The workflow takes these fields from the answers, never from the facts.
+// EmptyLaneValues returns empty values for the fields of all lanes. The workflow takes these fields from the answers,
+// never from the facts.
 func (d *Definition) EmptyLaneValues() Values {
 	return d.emptyLaneValues(func(Field) bool { return true })
 }
 
-// InitialLaneValues returns empty values for the lane fields within and after l, to reset them as l begins; nil if l has no lane fields.
+// InitialLaneValues returns empty values for the lane fields within and after l, to reset them as l begins; nil if l
+// has no lane fields.
 func (d *Definition) InitialLaneValues(l Line) Values {
-	if len(l.Lists()) == 0 || !slices.ContainsFunc(d.fieldsIn(l), func(f Field) bool { return d.inLane(f.At) }) || (l.Every != nil && !l.Every.Separate) {
+	if len(l.Lists()) == 0 || !slices.ContainsFunc(d.fieldsIn(l), func(f Field) bool { return d.inLane(f.At) }) ||
+		(l.Every != nil && !l.Every.Separate) {
 		return nil
 	}
 	return d.emptyLaneValues(func(f Field) bool { return d.isLater(f.At, l.Name) })
 }
 
-// Own returns the values of the fields that a stage in a lane fills in, taken from the form that came with its answer. Fields
-// that were left out are returned as empty. It returns nil for a stage outside any lane.
+// Own returns the values of the fields that a stage in a lane fills in, taken from the form that came with its answer.
+// Fields that were left out are returned as empty. It returns nil for a stage outside any lane.
 func (d *Definition) Own(stage string, form Values) Values {
 	own := d.emptyLaneValues(func(f Field) bool { return f.At == stage })
 	for i, v := range own {
@@ -160,7 +170,8 @@ func (d *Definition) Own(stage string, form Values) Values {
 	return own
 }
 
-// dropLaterValues returns known with the lane fields of the stages after stage emptied, for when stage submits its form again.
+// dropLaterValues returns known with the lane fields of the stages after stage emptied, for when stage
+// submits its form again.
 func (d *Definition) dropLaterValues(known Values, stage string) Values {
 	empty := d.emptyLaneValues(func(f Field) bool { return known.Get(f.Name).Is != "" && d.isLater(f.At, stage) })
 	if empty != nil {
@@ -183,13 +194,15 @@ type Cell struct {
 	N     int64         `json:"n"`
 }
 
-// Take stores the numbers that a stage's answer has entered for one unit and period (set). Like the form, it drops what later
-// stages have entered for the same set, and the numbers of units that the form no longer lists.
+// Take stores the numbers that a stage's answer has entered for one unit and period (set). Like the form, it drops what
+// later stages have entered for the same set, and the numbers of units that the form no longer lists.
 func (s *Sets) Take(d *Definition, stage string, set procedure.Set, facts Facts) {
 	scope := d.Scope(stage)
 	s.Cells = slices.DeleteFunc(s.Cells, func(c Cell) bool {
 		of := d.unitsField(c.Stage)
-		if of != "" && !slices.ContainsFunc(facts.Values.Get(of).Holders, func(h procedure.Holder) bool { return h.Unit == c.Set.Unit }) {
+		if of != "" && !slices.ContainsFunc(facts.Values.Get(of).Holders, func(h procedure.Holder) bool {
+			return h.Unit == c.Set.Unit
+		}) {
 			return true
 		}
 		return (c.Stage == stage || d.isLater(c.Stage, stage)) && scope.SharedSet(d.Scope(c.Stage), set).Covers(c.Set)
@@ -202,8 +215,8 @@ func (s *Sets) Take(d *Definition, stage string, set procedure.Set, facts Facts)
 	s.Assumed = s.Assumed.With(facts.Totals...)
 }
 
-// Totals returns the sum of each numeric, non-private field over the units or periods of the finished repeating line l; a total in
-// s.Assumed replaces the sum. set is the unit and period for which l itself was carried out.
+// Totals returns the sum of each numeric, non-private field over the units or periods of the finished repeating line l;
+// a total in s.Assumed replaces the sum. set is the unit and period for which l itself was carried out.
 func (s *Sets) Totals(d *Definition, l Line, set procedure.Set) (totals Values) {
 	for _, f := range d.totalledFields(l) {
 		var sum int64
@@ -239,8 +252,8 @@ func (d *Definition) unitsField(line string) string {
 	return ""
 }
 
-// RowAt is Row for an `enter` line of a running case. Where fields are filled in for each unit or period, each gets a row of its
-// own, with further columns that name the unit and the period.
+// RowAt is Row for an `enter` line of a running case. Where fields are filled in for each unit or period, each gets a
+// row of its own, with further columns that name the unit and the period.
 func (d *Definition) RowAt(l Line, values Values) procedure.Registered {
 	row, scope := d.Row(*l.Enter), d.Scope(l.Name)
 	row.Set = d.SetAt(l.Name, values)
@@ -263,15 +276,19 @@ func (d *Definition) RowAt(l Line, values Values) procedure.Registered {
 	return row
 }
 
-// peopleColumns returns the columns of an `enter` line that name the filer and the approver. No form has their values: the store
-// reads them from the record, that of first+second.approver from the answers to the stages first and second.
+// peopleColumns returns the columns of an `enter` line that name the filer and the approver. No form has their values:
+// the store reads them from the record, that of first+second.approver from the answers to the stages first and second.
 func (d *Definition) peopleColumns(l Line, values Values) (columns []procedure.Column) {
 	if l.Enter.Filer {
 		columns = append(columns, procedure.Column{Title: "发起人", Field: CaseFiler, Type: procedure.FieldText})
 	}
 	if l.Enter.Approver {
 		stages := strings.Join(d.lastApprovers(l, values), "+")
-		columns = append(columns, procedure.Column{Title: "审批人", Field: stages + ".approver", Type: procedure.FieldText})
+		columns = append(columns, procedure.Column{
+			Title: "审批人",
+			Field: stages + ".approver",
+			Type:  procedure.FieldText,
+		})
 	}
 	return columns
 }
@@ -279,10 +296,16 @@ func (d *Definition) peopleColumns(l Line, values Values) (columns []procedure.C
 // isPeopleColumn reports whether c is one of peopleColumns. No field has a dot in its name.
 func isPeopleColumn(c procedure.Column) bool { return strings.Contains(c.Field, ".") }
 
-// unitAndPeriodColumns returns the extra columns that name a row's unit and period, if the line is repeated with fields for each.
+// unitAndPeriodColumns returns the extra columns that name a row's unit and period, if the line is repeated
+// with fields for each.
 func (d *Definition) unitAndPeriodColumns(line string) (columns []Field) {
 	if of := d.unitsField(line); of != "" {
-		columns = append(columns, Field{Name: procedure.UnitColumn, Title: "填报单位", Type: procedure.FieldUnit, Level: d.Field(of).Level})
+		columns = append(columns, Field{
+			Name:  procedure.UnitColumn,
+			Title: "填报单位",
+			Type:  procedure.FieldUnit,
+			Level: d.Field(of).Level,
+		})
 	}
 	if d.Scope(line).Periods != "" {
 		columns = append(columns, Field{Name: procedure.PeriodColumn, Title: "期次", Type: procedure.FieldText})
@@ -290,8 +313,8 @@ func (d *Definition) unitAndPeriodColumns(line string) (columns []Field) {
 	return columns
 }
 
-// tableName returns the form's key for the table of f's values per unit or period. The table is named after f's stage, or after f
-// if f is private. It cannot collide with a field, since no field's name begins with a capital letter.
+// tableName returns the form's key for the table of f's values per unit or period. The table is named after f's stage,
+// or after f if f is private. It cannot collide with a field, since no field's name begins with a capital letter.
 func (f Field) tableName() string {
 	if len(f.Only) > 0 {
 		return procedure.TablePrefix + f.Name
@@ -299,8 +322,8 @@ func (f Field) tableName() string {
 	return procedure.TablePrefix + f.At
 }
 
-// setTables returns the tables in which a stored form holds the fields that are filled in for each unit or period. Each is
-// described as a field with columns.
+// setTables returns the tables in which a stored form holds the fields that are filled in for each unit or period. Each
+// is described as a field with columns.
 func (d *Definition) setTables() (tables []Field) {
 	for _, f := range d.Form {
 		if !d.isPerSet(f) {
@@ -308,10 +331,19 @@ func (d *Definition) setTables() (tables []Field) {
 		}
 		t := findFirst(tables, func(t Field) bool { return t.Name == f.tableName() })
 		if t == nil {
-			title := textIf(d.Scope(f.At).Units != "", "各单位") + textIf(d.Scope(f.At).Periods != "", "各期") + "填写的"
+			title := textIf(d.Scope(f.At).Units != "", "各单位") + textIf(d.Scope(f.At).Periods != "", "各期") +
+				"填写的"
 			title += textIf(len(f.Only) == 0, "内容") + textIf(len(f.Only) > 0, f.Title)
-			tables = append(tables, Field{Name: f.tableName(), Title: title, Type: procedure.FieldRows, Optional: true, Most: maxTasks, At: f.At,
-				Only: f.Only, Columns: d.unitAndPeriodColumns(f.At)})
+			tables = append(tables, Field{
+				Name:     f.tableName(),
+				Title:    title,
+				Type:     procedure.FieldRows,
+				Optional: true,
+				Most:     maxTasks,
+				At:       f.At,
+				Only:     f.Only,
+				Columns:  d.unitAndPeriodColumns(f.At),
+			})
 			t = &tables[len(tables)-1]
 		}
 		t.Columns = append(t.Columns, f)
@@ -319,8 +351,9 @@ func (d *Definition) setTables() (tables []Field) {
 	return tables
 }
 
-// addTableHints adds the layout hints of setTables. widgets gets the controls of nested columns, and only gets the stages that may read
-// each private table. A stage that runs for each unit may not read the whole table: its task carries the values of its own unit.
+// addTableHints adds the layout hints of setTables. widgets gets the controls of nested columns, and only gets the
+// stages that may read each private table. A stage that runs for each unit may not read the whole table: its task
+// carries the values of its own unit.
 func (d *Definition) addTableHints(widgets map[string]string, only map[string][]string) {
 	for _, t := range d.setTables() {
 		for _, f := range t.Columns {
@@ -332,18 +365,23 @@ func (d *Definition) addTableHints(widgets map[string]string, only map[string][]
 		}
 		units := d.Scope(t.At).Units
 		if len(t.Only) > 0 {
-			only[t.Name] = slices.DeleteFunc(append(slices.Clone(t.Only), t.At), func(stage string) bool { return units != "" && d.Scope(stage).Units == units })
+			only[t.Name] = slices.DeleteFunc(append(slices.Clone(t.Only), t.At), func(stage string) bool {
+				return units != "" && d.Scope(stage).Units == units
+			})
 		}
 	}
 }
 
-// laneSourceFields returns the fields of the filing from which a stage in a lane computes its own fields; nil outside a lane. The
-// workflow gets the computed values only with the answer, so the stage is asked again when one of these fields is corrected.
+// laneSourceFields returns the fields of the filing from which a stage in a lane computes its own fields; nil outside a
+// lane. The workflow gets the computed values only with the answer, so the stage is asked again when one of these
+// fields is corrected.
 func (d *Definition) laneSourceFields(stage string) []string {
 	if !d.inLane(stage) {
 		return nil
 	}
-	return slices.DeleteFunc(d.withSources(d.fieldsAskedAt(stage)), func(name string) bool { return !d.isFiledField(name) })
+	return slices.DeleteFunc(d.withSources(d.fieldsAskedAt(stage)), func(name string) bool {
+		return !d.isFiledField(name)
+	})
 }
 
 // compileTables converts setTables, which hold the fields filled in for each unit or period, to procedure.Table values.

@@ -9,8 +9,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// legalRules are what the Fixed marks of a template imply: the lines and fields that a copy must keep. law_order.go checks their
-// order.
+// legalRules are what the Fixed marks of a template imply: the lines and fields that a copy must keep. law_order.go
+// checks their order.
 type legalRules struct {
 	template *Definition
 	fields   []string // that a fixed test reads, or that must lie a fixed period ahead
@@ -34,8 +34,8 @@ var templateRules = sync.OnceValue(func() (all []*legalRules) {
 	return all
 })
 
-// CheckLaw returns a flaw for everything fixed by law that a definition changes, omits or bypasses. The law is taken from the library,
-// never from the marks of the definition itself. Check must have found no flaw in d.
+// CheckLaw returns a flaw for everything fixed by law that a definition changes, omits or bypasses. The law is taken
+// from the library, never from the marks of the definition itself. Check must have found no flaw in d.
 func CheckLaw(d *Definition) (flaws []Flaw) {
 	d = d.Expand()
 	for _, l := range applicableRules(d) {
@@ -74,7 +74,8 @@ func newLegalRules(t *Definition) *legalRules {
 			add(&w.lines, name)
 		}
 	}
-	for _, f := range t.Form { // a day that ends a fixed period stays, with its source, the days that it bounds and the waits for it
+	// a day that ends a fixed period stays, with its source, the days that it bounds and the waits for it
+	for _, f := range t.Form {
 		if !f.endsFixedPeriod() {
 			continue
 		}
@@ -104,7 +105,8 @@ func newLegalRules(t *Definition) *legalRules {
 			add(&w.failures, l.Name)
 			add(&w.lines, l.Name)
 		}
-		if (l.Open != nil && l.Open.Fixed) || slices.ContainsFunc(t.periodsOf(*l), func(p Period) bool { return p.Fixed }) {
+		if (l.Open != nil && l.Open.Fixed) ||
+			slices.ContainsFunc(t.periodsOf(*l), func(p Period) bool { return p.Fixed }) {
 			add(&w.lines, l.Name)
 			if l.Show != nil {
 				add(&w.displays, l.Name)
@@ -123,7 +125,8 @@ type comparison struct {
 	quorums []string
 }
 
-// violations returns a flaw for each legally fixed field, line or order of steps that d, a copy of the template, changes or omits.
+// violations returns a flaw for each legally fixed field, line or order of steps that d, a copy of the template,
+// changes or omits.
 func (w *legalRules) violations(d *Definition) []Flaw {
 	c := &comparison{checker: &checker{d: d}, legalRules: w, names: matchCounterparts(w.template, d)}
 	for _, name := range w.fields {
@@ -144,7 +147,8 @@ func (w *legalRules) violations(d *Definition) []Flaw {
 	return c.flaws
 }
 
-// checkFieldKept adds flaws if the copy lacks a legally required field of the template, or has changed more than its texts.
+// checkFieldKept adds flaws if the copy lacks a legally required field of the template, or has changed
+// more than its texts.
 func (c *comparison) checkFieldKept(f Field) {
 	mine := c.d.Field(c.names[f.Name])
 	c.at = Flaw{Field: c.names[f.Name], Message: "栏目「" + f.Title + "」"}
@@ -171,15 +175,17 @@ func (c *comparison) checkFieldKept(f Field) {
 	}
 	want.Only = mine.Only // the checker refuses a private field that a line reads
 	if !equalJSON(want, *mine) || !sameTests(c.names.translateTests(f.When), mine.When) {
-		c.addFlaw("fixed", "法律规定的人数或期限要看它。它的类型、上限、以哪个栏目为限、谁来填、何时填、是否必填，须和模板一样")
+		c.addFlaw("fixed",
+			"法律规定的人数或期限要看它。它的类型、上限、以哪个栏目为限、谁来填、何时填、是否必填，须和模板一样")
 	}
 	if f.Type == procedure.FieldChoice {
 		c.checkChoicesHaveQuorum(f, *mine)
 	}
 }
 
-// checkChoicesHaveQuorum adds a flaw for each choice of mine, the copy of the template's field f, that no legal test covers. It accepts
-// the choice if f has an uncovered one too and the copy has its own quorum test for it; that test's line is added to c.quorums.
+// checkChoicesHaveQuorum adds a flaw for each choice of mine, the copy of the template's field f, that no legal test
+// covers. It accepts the choice if f has an uncovered one too and the copy has its own quorum test for it; that test's
+// line is added to c.quorums.
 func (c *comparison) checkChoicesHaveQuorum(f, mine Field) {
 	var named []string
 	var model []Test
@@ -192,7 +198,8 @@ func (c *comparison) checkChoicesHaveQuorum(f, mine Field) {
 		if model == nil || slices.Contains(named, choice.Title) {
 			continue
 		}
-		if len(named) == len(f.Choices) || slices.ContainsFunc(named, func(title string) bool { return strings.Contains(choice.Title, title) }) {
+		if len(named) == len(f.Choices) ||
+			slices.ContainsFunc(named, func(title string) bool { return strings.Contains(choice.Title, title) }) {
 			c.addFlaw("fixed", "不能加「%s」：法律规定的是%s", choice.Title, strings.Join(named, "、"))
 			continue
 		}
@@ -210,27 +217,29 @@ func (c *comparison) checkChoicesHaveQuorum(f, mine Field) {
 			return sameTests(want, l.When)
 		})
 		if own == nil {
-			c.addFlaw("fixed", "「%s」没有到会人数的要求。请照%s的那一步，给它也加一个条件跳转，或者去掉这个选项", choice.Title, named[0])
+			c.addFlaw("fixed", "「%s」没有到会人数的要求。请照%s的那一步，给它也加一个条件跳转，或者去掉这个选项",
+				choice.Title, named[0])
 			continue
 		}
 		c.quorums = append(c.quorums, own.Name)
 	}
 }
 
-// checkLineKept adds flaws if the copy lacks a legally required line of the template, has changed its conditions or periods, has
-// nested it, or omits figures from its notice.
+// checkLineKept adds flaws if the copy lacks a legally required line of the template, has changed its conditions or
+// periods, has nested it, or omits figures from its notice.
 func (c *comparison) checkLineKept(l Line) {
 	t, mine := c.template, c.d.Line(c.names[l.Name])
 	c.at = Flaw{Line: c.names[l.Name], Message: t.displayName(l.Name)}
-	if mine == nil || !sameTests(c.names.translateTests(l.When), mine.When) || !c.keepsPeriods(l, *mine) || !l.Open.isKeptBy(mine.Open) ||
-		(l.Wait != nil && mine.Wait.Until != c.names[l.Wait.Until]) {
+	if mine == nil || !sameTests(c.names.translateTests(l.When), mine.When) || !c.keepsPeriods(l, *mine) ||
+		!l.Open.isKeptBy(mine.Open) || (l.Wait != nil && mine.Wait.Until != c.names[l.Wait.Until]) {
 		c.addFlaw("fixed", "这是法律规定的，不能改，也不能去掉：%s", t.describeCondition(l.When)+t.describeLine(l))
 		return
 	}
 	if lineIndex(t.Order, l.Name) >= 0 && lineIndex(c.d.Order, mine.Name) < 0 {
 		c.addFlaw("fixed", "这是法律规定的，不能放进同时办理、逐个单位或定期办理里面")
 	}
-	// The checker proves that a notice's required fields have values, so keeping them also rules out a path on which one of them is dropped.
+	// The checker proves that a notice's required fields have values, so keeping them also rules out a path on which
+	// one of them is dropped.
 	for _, name := range l.neededNames() {
 		f, ours := t.Field(name), c.names[name]
 		figure := f != nil && (f.isNumeric() || f.Type == procedure.FieldDate)
@@ -244,7 +253,8 @@ func (c *comparison) checkLineKept(l Line) {
 	}
 }
 
-// keepsPeriods reports whether the copy's line mine keeps the fixed periods of the template's line l. A notice or wait may be longer.
+// keepsPeriods reports whether the copy's line mine keeps the fixed periods of the template's line l. A notice or
+// wait may be longer.
 func (c *comparison) keepsPeriods(l, mine Line) bool {
 	theirs, ours := c.template.periodsOf(l), c.d.periodsOf(mine)
 	if !slices.ContainsFunc(theirs, func(p Period) bool { return p.Fixed }) {

@@ -7,8 +7,9 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// graph is the control-flow graph of a definition. It has every path that a case can take, and some that none can: a condition may
-// come out either way, unless it is one that the graph was asked to decide. So what holds on all its paths holds for all cases.
+// graph is the control-flow graph of a definition. It has every path that a case can take, and some that none can: a
+// condition may come out either way, unless it is one that the graph was asked to decide. So what holds on all its
+// paths holds for all cases.
 type graph struct {
 	d     *Definition
 	after map[string]string // the line that follows each line; the last of a lane is followed by what follows the lanes
@@ -28,8 +29,8 @@ type arc struct {
 	returns  bool // a return or a correction
 }
 
-// newGraph builds d's control-flow graph. It evaluates the conditions of the lines in decided, which may read only answers of
-// stages; every other condition gets an arc for both results.
+// newGraph builds d's control-flow graph. It evaluates the conditions of the lines in decided, which may read only
+// answers of stages; every other condition gets an arc for both results.
 func newGraph(d *Definition, decided []string) *graph {
 	g := &graph{d: d, after: map[string]string{}}
 	g.linkSuccessors(d.Order, "")
@@ -41,7 +42,9 @@ func newGraph(d *Definition, decided []string) *graph {
 	}
 	at := func(name string, known Values) *vertex {
 		i := slices.IndexFunc(g.nodes, func(v *vertex) bool {
-			return v.line.Name == name && !slices.ContainsFunc(tracked, func(stage string) bool { return v.known.Get(stage).Is != known.Get(stage).Is })
+			return v.line.Name == name && !slices.ContainsFunc(tracked, func(stage string) bool {
+				return v.known.Get(stage).Is != known.Get(stage).Is
+			})
 		})
 		if i < 0 {
 			i, g.nodes = len(g.nodes), append(g.nodes, &vertex{line: d.Line(name), known: known})
@@ -85,8 +88,8 @@ func (g *graph) linkSuccessors(list []Line, after string) {
 	}
 }
 
-// addExits calls add for each line that can follow l when l's condition holds; to is "" after an end, and done is arc.done. A direct
-// return needs no arc of its own: Advance skips only lines whose inputs are unchanged.
+// addExits calls add for each line that can follow l when l's condition holds; to is "" after an end, and done is
+// arc.done. A direct return needs no arc of its own: Advance skips only lines whose inputs are unchanged.
 func (g *graph) addExits(l *Line, add func(to string, answer procedure.Answer, done bool)) {
 	next := func(to string) string {
 		if to == "" || to == Onward {
@@ -118,7 +121,8 @@ func (g *graph) addExits(l *Line, add func(to string, answer procedure.Answer, d
 	}
 }
 
-// addCorrectionArcs adds the arcs from a stage that corrects the application back to the first lines that have read a field of it.
+// addCorrectionArcs adds the arcs from a stage that corrects the application back to the first lines that have
+// read a field of it.
 func (g *graph) addCorrectionArcs() {
 	if !g.d.isCorrectable() {
 		return
@@ -150,8 +154,8 @@ type searchResult struct {
 	first map[*vertex]bool
 }
 
-// search returns the vertices that a breadth-first search reaches after the line from was carried out, or from the filing if from
-// is empty. Beyond the first step it follows no arc for which closed returns true.
+// search returns the vertices that a breadth-first search reaches after the line from was carried out, or from the
+// filing if from is empty. Beyond the first step it follows no arc for which closed returns true.
 func (g *graph) search(from string, closed func(arc) bool) searchResult {
 	r := searchResult{by: map[*vertex]arc{}, first: map[*vertex]bool{}}
 	visit := func(a arc, first bool) {

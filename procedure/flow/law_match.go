@@ -8,9 +8,11 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// A file may have lost its template line, and its lines and fields may have other names. They are then recognised by their titles.
+// A file may have lost its template line, and its lines and fields may have other names. They are then
+// recognised by their titles.
 
-// applicableRules returns the legal rules of the template that a definition names, and of the one that it resembles most.
+// applicableRules returns the legal rules of the template that a definition names, and of the one that
+// it resembles most.
 func applicableRules(d *Definition) (all []*legalRules) {
 	var best *legalRules
 	most := 0
@@ -28,19 +30,23 @@ func applicableRules(d *Definition) (all []*legalRules) {
 	return all
 }
 
-// resemblance is the percentage of a template's stages and fields that d has too, by name or title. It is 0 unless d has more than
-// half of the stages or more than three quarters of the fields.
+// resemblance is the percentage of a template's stages and fields that d has too, by name or title. It is 0 unless d
+// has more than half of the stages or more than three quarters of the fields.
 func resemblance(template, d *Definition) int {
 	var stages, sameStages, sameFields int
 	mine := d.Lines()
 	for _, l := range template.Lines() {
 		if l.Ask != nil {
 			stages++
-			sameStages += countTrue(slices.ContainsFunc(mine, func(o *Line) bool { return o.Ask != nil && (o.Name == l.Name || o.Ask.Title == l.Ask.Title) }))
+			sameStages += countTrue(slices.ContainsFunc(mine, func(o *Line) bool {
+				return o.Ask != nil && (o.Name == l.Name || o.Ask.Title == l.Ask.Title)
+			}))
 		}
 	}
 	for _, f := range template.Form {
-		sameFields += countTrue(slices.ContainsFunc(d.Form, func(o Field) bool { return o.Name == f.Name || o.Title == f.Title }))
+		sameFields += countTrue(slices.ContainsFunc(d.Form, func(o Field) bool {
+			return o.Name == f.Name || o.Title == f.Title
+		}))
 	}
 	if 2*sameStages <= stages && 4*sameFields <= 3*len(template.Form) {
 		return 0
@@ -51,8 +57,8 @@ func resemblance(template, d *Definition) int {
 // counterparts maps the names of a template's fields and lines to those of a copy. What the copy lacks has no entry.
 type counterparts map[string]string
 
-// matchCounterparts pairs the fields and lines of a template with those of its copy d: by title or name, and lines also by their
-// conditions, dates and fields.
+// matchCounterparts pairs the fields and lines of a template with those of its copy d: by title or name, and lines also
+// by their conditions, dates and fields.
 func matchCounterparts(template, d *Definition) counterparts {
 	m, taken := counterparts{}, map[string]bool{}
 	pair := func(theirs, ours string, same bool) {
@@ -75,7 +81,9 @@ func matchCounterparts(template, d *Definition) counterparts {
 		func(l, o *Line) bool { return len(l.When) > 0 && sameTests(m.translateTests(l.When), o.When) },
 		func(l, o *Line) bool { return l.Wait != nil && o.Wait.Until != "" && o.Wait.Until == m[l.Wait.Until] },
 		func(l, o *Line) bool {
-			return slices.ContainsFunc(template.fieldsAskedAt(l.Name), func(name string) bool { return slices.Contains(d.fieldsAskedAt(o.Name), m[name]) })
+			return slices.ContainsFunc(template.fieldsAskedAt(l.Name), func(name string) bool {
+				return slices.Contains(d.fieldsAskedAt(o.Name), m[name])
+			})
 		},
 	} {
 		for _, l := range theirs {
@@ -87,19 +95,21 @@ func matchCounterparts(template, d *Definition) counterparts {
 	return m
 }
 
-// sameVerb reports whether two lines have the same action. It tells apart ask, open, show, wait, go, phase and an end that completes
-// the case; all other actions count as one.
+// sameVerb reports whether two lines have the same action. It tells apart ask, open, show, wait, go, phase and an end
+// that completes the case; all other actions count as one.
 func sameVerb(l, o *Line) bool {
 	verb := func(l *Line) [7]bool {
-		return [7]bool{l.Ask != nil, l.Open != nil, l.Show != nil, l.Wait != nil, l.Go != "", l.Phase != "", completesCase(l)}
+		return [7]bool{
+			l.Ask != nil, l.Open != nil, l.Show != nil, l.Wait != nil, l.Go != "", l.Phase != "", completesCase(l),
+		}
 	}
 	return verb(l) == verb(o)
 }
 
 func completesCase(l *Line) bool { return l.End != nil && l.End.State == procedure.Completed }
 
-// matchingText returns the text by which lines of a template and a copy are matched: an ask or wait line's title, an enter line's
-// register and state, an open line's kind, or else the line's first text without its variables.
+// matchingText returns the text by which lines of a template and a copy are matched: an ask or wait line's title, an
+// enter line's register and state, an open line's kind, or else the line's first text without its variables.
 func matchingText(l *Line) string {
 	switch {
 	case l.Ask != nil:
@@ -114,7 +124,8 @@ func matchingText(l *Line) string {
 	return strings.TrimSpace(replaceVariables(l.texts()[0], func(string) string { return "" }))
 }
 
-// translateTests returns copies of a template's tests with Of and Share.Of renamed for the copy. Before, After and Or are unchanged.
+// translateTests returns copies of a template's tests with Of and Share.Of renamed for the copy. Before, After and
+// Or are unchanged.
 func (m counterparts) translateTests(all []Test) []Test {
 	all = slices.Clone(all)
 	for i, t := range all {

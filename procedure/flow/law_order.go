@@ -7,9 +7,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// Every rule of order has one form: between an origin (the filing, a vote, a failed test) and a consequence (a publication, the
-// execution phase, an end, the next vote) a case passes a guard (one of some lines of the law). A copy must obey each such rule that
-// holds on the graph of its template.
+// Every rule of order has one form: between an origin (the filing, a vote, a failed test) and a consequence (a
+// publication, the execution phase, an end, the next vote) a case passes a guard (one of some lines of the law). A copy
+// must obey each such rule that holds on the graph of its template.
 
 // orderCheck compares the graph of a copy with that of its template.
 type orderCheck struct {
@@ -23,7 +23,8 @@ type orderRule struct {
 	guard []string
 }
 
-// checkOrderKept adds flaws if some path through the copy bypasses or reorders a step that the law fixes in the template.
+// checkOrderKept adds flaws if some path through the copy bypasses or reorders a step that the law
+// fixes in the template.
 func (c *comparison) checkOrderKept() {
 	var decided []string
 	for _, name := range c.lines {
@@ -32,7 +33,11 @@ func (c *comparison) checkOrderKept() {
 			decided = append(decided, name)
 		}
 	}
-	o := orderCheck{comparison: c, theirs: newGraph(c.template, decided), ours: newGraph(c.d, c.names.translateLines(decided))}
+	o := orderCheck{
+		comparison: c,
+		theirs:     newGraph(c.template, decided),
+		ours:       newGraph(c.d, c.names.translateLines(decided)),
+	}
 	for _, s := range c.meetings {
 		o.checkNoticeIsImmediate(s)
 	}
@@ -51,7 +56,8 @@ func (c *comparison) checkOrderKept() {
 	o.checkNoFalseSuccess()
 }
 
-// countingStages returns the template's stages that enter a number of people to decide on: votes, consultations and the like.
+// countingStages returns the template's stages that enter a number of people to decide on: votes,
+// consultations and the like.
 func (o orderCheck) countingStages() []string {
 	all := slices.Clone(o.votes)
 	for _, l := range o.template.Lines() {
@@ -65,8 +71,9 @@ func (o orderCheck) countingStages() []string {
 	return all
 }
 
-// listGuards returns the candidate guards. A guard is a set of template lines of which a case must pass at least one. The candidates
-// are all counting stages together, each legally fixed line alone, and each pair of displays, since either may publish a decision.
+// listGuards returns the candidate guards. A guard is a set of template lines of which a case must pass at least one.
+// The candidates are all counting stages together, each legally fixed line alone, and each pair of displays, since
+// either may publish a decision.
 func (o orderCheck) listGuards() (all [][]string) {
 	if len(o.votes) > 0 {
 		all = append(all, o.countingStages())
@@ -82,24 +89,27 @@ func (o orderCheck) listGuards() (all [][]string) {
 	return all
 }
 
-// searchAvoiding returns the vertices reachable after the line from without carrying out a line in guard. returns says whether
-// returns and corrections are followed too.
+// searchAvoiding returns the vertices reachable after the line from without carrying out a line in guard. returns says
+// whether returns and corrections are followed too.
 func (g *graph) searchAvoiding(from string, guard []string, returns bool) searchResult {
 	return g.search(from, func(a arc) bool {
 		return (a.done && slices.Contains(guard, a.from.line.Name)) || (a.returns && !returns)
 	})
 }
 
-// searchWithoutTest returns the vertices reachable after the line from without passing the line named test or taking any of the
-// conditional jumps in all, whose order thus does not matter. It follows returns and corrections only if from is empty.
+// searchWithoutTest returns the vertices reachable after the line from without passing the line named test or
+// taking any of the conditional jumps in all, whose order thus does not matter. It follows returns and corrections
+// only if from is empty.
 func (g *graph) searchWithoutTest(from, test string, all []string) searchResult {
 	return g.search(from, func(a arc) bool {
-		return a.from.line.Name == test || (a.done && slices.Contains(all, a.from.line.Name)) || (a.returns && from != "")
+		return a.from.line.Name == test || (a.done && slices.Contains(all, a.from.line.Name)) ||
+			(a.returns && from != "")
 	})
 }
 
-// checkRule reports whether the copy obeys r, and adds a flaw if not: after the line from, and without passing a line in guard, the
-// copy must reach no end, phase, vote or notice that the template does not. from and guard are r's lines under the copy's names.
+// checkRule reports whether the copy obeys r, and adds a flaw if not: after the line from, and without passing a line
+// in guard, the copy must reach no end, phase, vote or notice that the template does not. from and guard are r's lines
+// under the copy's names.
 func (o orderCheck) checkRule(r orderRule, from string, guard []string) bool {
 	failed := slices.Contains(o.failures, r.from)
 	returns := !slices.Contains(o.votes, r.from) // a count that has not failed may be returned for correction
@@ -127,7 +137,8 @@ func (o orderCheck) checkRule(r orderRule, from string, guard []string) bool {
 		case theirs == "" || allowed.find(theirs) != nil:
 		case l.End != nil || l.Phase != "" || slices.Contains(o.votes, theirs) || slices.Contains(o.displays, theirs):
 			forbidden = true
-		case failed && slices.Equal(r.guard, o.countingStages()): // any other line, unless the copy has it before the vote
+		case failed && slices.Equal(r.guard, o.countingStages()):
+			// any other line, unless the copy has it before the vote
 			forbidden = o.ours.searchAvoiding("", guard, true).find(l.Name) == nil
 		}
 		if forbidden {
@@ -138,15 +149,17 @@ func (o orderCheck) checkRule(r orderRule, from string, guard []string) bool {
 	return true
 }
 
-// reportBypass adds a flaw that path reaches the line to without passing a line in guard, located at the path's first jump that
-// the template lacks. failed says that the path starts at a failed vote or quorum.
+// reportBypass adds a flaw that path reaches the line to without passing a line in guard, located at the path's first
+// jump that the template lacks. failed says that the path starts at a failed vote or quorum.
 func (o orderCheck) reportBypass(path []arc, to *Line, guard []string, failed bool) {
 	o.locateAtLine(*to)
 	for _, a := range path {
 		from, next := o.names.templateName(a.from.line.Name), o.names.templateName(a.to.line.Name)
-		if o.ours.after[a.from.line.Name] != a.to.line.Name && !slices.ContainsFunc(o.theirs.nodes, func(v *vertex) bool {
-			return v.line.Name == from && slices.ContainsFunc(v.arcs, func(b arc) bool { return b.to != nil && b.to.line.Name == next })
-		}) {
+		if o.ours.after[a.from.line.Name] != a.to.line.Name &&
+			!slices.ContainsFunc(o.theirs.nodes, func(v *vertex) bool {
+				return v.line.Name == from &&
+					slices.ContainsFunc(v.arcs, func(b arc) bool { return b.to != nil && b.to.line.Name == next })
+			}) {
 			o.locateAtLine(*a.from.line)
 			break
 		}
@@ -159,11 +172,12 @@ func (o orderCheck) reportBypass(path []arc, to *Line, guard []string, failed bo
 			words += textIf(i > 0, "或") + o.d.displayName(name)
 		}
 	}
-	o.addFlaw("fixed", "%s不经过%s就能走到%s。这是法律规定的，不能绕过", textIf(failed, "到会人数不够或者表决没有通过以后，"), words, o.d.displayName(to.Name))
+	o.addFlaw("fixed", "%s不经过%s就能走到%s。这是法律规定的，不能绕过",
+		textIf(failed, "到会人数不够或者表决没有通过以后，"), words, o.d.displayName(to.Name))
 }
 
-// checkOwnQuorums adds a flaw if a vote can succeed without passing a quorum test that the district has added, or if the path after
-// failing that test bypasses one of guards that the template's first failed vote must pass.
+// checkOwnQuorums adds a flaw if a vote can succeed without passing a quorum test that the district has added, or if
+// the path after failing that test bypasses one of guards that the template's first failed vote must pass.
 func (o orderCheck) checkOwnQuorums(guards [][]string) {
 	for _, own := range o.quorums {
 		if slices.ContainsFunc(guards, func(guard []string) bool {
@@ -182,8 +196,8 @@ func (o orderCheck) ourFailures() []string {
 	return slices.Concat(o.names.translateLines(o.failures), o.quorums)
 }
 
-// checkMeetingOrder adds a flaw if a vote can be reached before the meeting's day has been set, announced and waited for, in
-// that order.
+// checkMeetingOrder adds a flaw if a vote can be reached before the meeting's day has been set, announced and waited
+// for, in that order.
 func (o orderCheck) checkMeetingOrder() {
 	for _, s := range o.meetings {
 		for _, step := range [][2]string{{s.stage, s.notice}, {s.notice, s.wait}} {
@@ -198,8 +212,8 @@ func (o orderCheck) checkMeetingOrder() {
 	}
 }
 
-// checkNoticeIsImmediate adds a flaw for each time-consuming line between the stage that sets a meeting's day and its notice. The legal
-// period is counted from that stage, so a delay would shorten the notice.
+// checkNoticeIsImmediate adds a flaw for each time-consuming line between the stage that sets a meeting's day and its
+// notice. The legal period is counted from that stage, so a delay would shorten the notice.
 func (o orderCheck) checkNoticeIsImmediate(s meetingCall) {
 	if s.stage == "" || s.notice == "" {
 		return
@@ -208,15 +222,18 @@ func (o orderCheck) checkNoticeIsImmediate(s meetingCall) {
 	for _, v := range o.ours.searchAvoiding(stage, []string{stage, notice}, true).order {
 		l := v.line
 		takesTime := l.Ask != nil || l.Open != nil || l.Call != nil || l.Wait != nil || len(o.d.periodsOf(*l)) > 0
-		if takesTime && l.Name != stage && l.Name != notice && o.ours.searchAvoiding(l.Name, []string{stage}, true).find(notice) != nil {
+		if takesTime && l.Name != stage && l.Name != notice &&
+			o.ours.searchAvoiding(l.Name, []string{stage}, true).find(notice) != nil {
 			o.locateAtLine(*l)
-			o.addFlaw("fixed", "它排在%s和会议通知之间，通知就可能不够法定的天数。请把它移到%[1]s之前，或者通知之后", o.d.displayName(stage))
+			o.addFlaw("fixed", "它排在%s和会议通知之间，通知就可能不够法定的天数。请把它移到%[1]s之前，或者通知之后",
+				o.d.displayName(stage))
 		}
 	}
 }
 
-// checkHandoverEnds adds a flaw if, in the execution phase, the copy reaches a handover end without passing a stage that leads there in
-// the template. A handover end completes a case without any legally fixed line, because another body takes the matter over.
+// checkHandoverEnds adds a flaw if, in the execution phase, the copy reaches a handover end without passing a stage
+// that leads there in the template. A handover end completes a case without any legally fixed line, because another
+// body takes the matter over.
 func (o orderCheck) checkHandoverEnds() {
 	free := o.theirs.searchAvoiding("", o.lines, true)
 	early := o.theirs.search("", func(a arc) bool { return a.from.line.Phase != "" })
@@ -248,7 +265,8 @@ func (o orderCheck) checkHandoverEnds() {
 // successWords matches the usual words for a vote that has passed.
 var successWords = regexp.MustCompile(`(方案|表决|决定|会议|项目|已经?|获得?|一致)通过`)
 
-// checkNoFalseSuccess adds a flaw for a notice that says a vote has passed but lies between a failed vote and the next meeting.
+// checkNoFalseSuccess adds a flaw for a notice that says a vote has passed but lies between a failed vote and
+// the next meeting.
 func (o orderCheck) checkNoFalseSuccess() {
 	anew := o.names.translateLines(o.countingStages())
 	for _, s := range o.meetings {
@@ -260,7 +278,8 @@ func (o orderCheck) checkNoFalseSuccess() {
 			l := v.line
 			if l.Show != nil && before.find(l.Name) == nil && successWords.MatchString(l.Show.Title+"\n"+l.Show.Text) {
 				o.locateAtLine(*l)
-				o.addFlaw("fixed", "到会人数不够或者表决没有通过时会发出这份公告，不能写“%s”", successWords.FindString(l.Show.Title+"\n"+l.Show.Text))
+				o.addFlaw("fixed", "到会人数不够或者表决没有通过时会发出这份公告，不能写“%s”",
+					successWords.FindString(l.Show.Title+"\n"+l.Show.Text))
 			}
 		}
 	}

@@ -36,7 +36,8 @@ func addMeeting(title string) func(*Definition) {
 	return func(d *Definition) { d.Field("body").Choices = append(d.Field("body").Choices, Choice{Title: title}) }
 }
 
-// disguised returns a definition without its template line and its marks, and with other names for all lines and fields.
+// disguised returns a definition without its template line and its marks, and with other names for all
+// lines and fields.
 func disguised(t *testing.T, d *Definition) *Definition {
 	t.Helper()
 	text := regexp.MustCompile(`,"fixed":true|"template":"\w+",`).ReplaceAllString(string(d.Text()), "")
@@ -81,85 +82,307 @@ func TestNoWayRoundTheLaw(t *testing.T) {
 		template, name, says string
 		change               func(*Definition)
 	}{
-		{template: "fund", name: "defeat leads on", says: afterFailure, change: func(d *Definition) { d.Line("rethink").Go = "review" }},
+		{
+			template: "fund",
+			name:     "defeat leads on",
+			says:     afterFailure,
+			change:   func(d *Definition) { d.Line("rethink").Go = "review" },
+		},
 		{template: "fund", name: "no quorum leads on", says: afterFailure, change: shortcut("inquorate", "review")},
-		{template: "fund", name: "no quorum returns forward", says: afterFailure, change: func(d *Definition) { d.Stage("inquorate").Back = []string{"review"} }},
-		{template: "fund", name: "no quorum lapses forward", says: afterFailure, change: func(d *Definition) { d.Stage("inquorate").Silence = "plan" }},
-		{template: "fund", name: "no quorum completes", says: afterFailure, change: end("other", procedure.Completed, "inquorate")},
-		{template: "fund", name: "a test leads on", says: afterFailure, change: func(d *Definition) { d.Line("few_ayes").Go = "review" }},
-		{template: "fund", name: "the district's quorum leads on", says: afterFailure, change: func(d *Definition) { d.Line("few_councillors").Go = "review" }},
-		{template: "fund", name: "counted again without a meeting", says: afterFailure, change: shortcut("inquorate", "count")},
-		{template: "fund", name: "returned to be counted again", says: afterFailure, change: func(d *Definition) { d.Stage("inquorate").Back = []string{"count"} }},
-		{template: "fund", name: "the old day announced again", says: afterFailure, change: shortcut("inquorate", "summons")},
-		{template: "fund", name: "a correction opens the count again", says: afterFailure, change: func(d *Definition) {
-			d.Form = append(d.Form, Field{Name: "note", Title: "备注", Type: procedure.FieldText})
-			d.Line("summons").Show.Text += "{note}"
-			d.Stage("inquorate").Corrects = true
-		}},
-		{template: "fund", name: "a second vote without a meeting", says: "不经过「召集会议」", change: shortcut("excess", "count")},
-		{template: "fund", name: "defeat is not published", says: afterFailure, change: func(d *Definition) { d.Line("few_ayes").Go = "rethink" }},
-		{template: "fund", name: "defeat ends the case at once", says: kept, change: func(d *Definition) { d.Line("few_ayes").Go, d.Line("few_ayes").End = "", d.Line("dropped").End }},
-		{template: "fund", name: "defeat is published as success", says: "不能写“方案通过”", change: func(d *Definition) { d.Line("defeat").Show.Text = d.Line("resolution").Show.Text }},
+		{
+			template: "fund",
+			name:     "no quorum returns forward",
+			says:     afterFailure,
+			change:   func(d *Definition) { d.Stage("inquorate").Back = []string{"review"} },
+		},
+		{
+			template: "fund",
+			name:     "no quorum lapses forward",
+			says:     afterFailure,
+			change:   func(d *Definition) { d.Stage("inquorate").Silence = "plan" },
+		},
+		{
+			template: "fund",
+			name:     "no quorum completes",
+			says:     afterFailure,
+			change:   end("other", procedure.Completed, "inquorate"),
+		},
+		{
+			template: "fund",
+			name:     "a test leads on",
+			says:     afterFailure,
+			change:   func(d *Definition) { d.Line("few_ayes").Go = "review" },
+		},
+		{
+			template: "fund",
+			name:     "the district's quorum leads on",
+			says:     afterFailure,
+			change:   func(d *Definition) { d.Line("few_councillors").Go = "review" },
+		},
+		{
+			template: "fund",
+			name:     "counted again without a meeting",
+			says:     afterFailure,
+			change:   shortcut("inquorate", "count"),
+		},
+		{
+			template: "fund",
+			name:     "returned to be counted again",
+			says:     afterFailure,
+			change:   func(d *Definition) { d.Stage("inquorate").Back = []string{"count"} },
+		},
+		{
+			template: "fund",
+			name:     "the old day announced again",
+			says:     afterFailure,
+			change:   shortcut("inquorate", "summons"),
+		},
+		{
+			template: "fund",
+			name:     "a correction opens the count again",
+			says:     afterFailure,
+			change: func(d *Definition) {
+				d.Form = append(d.Form, Field{Name: "note", Title: "备注", Type: procedure.FieldText})
+				d.Line("summons").Show.Text += "{note}"
+				d.Stage("inquorate").Corrects = true
+			},
+		},
+		{
+			template: "fund",
+			name:     "a second vote without a meeting",
+			says:     "不经过「召集会议」",
+			change:   shortcut("excess", "count"),
+		},
+		{
+			template: "fund",
+			name:     "defeat is not published",
+			says:     afterFailure,
+			change:   func(d *Definition) { d.Line("few_ayes").Go = "rethink" },
+		},
+		{
+			template: "fund",
+			name:     "defeat ends the case at once",
+			says:     kept,
+			change:   func(d *Definition) { d.Line("few_ayes").Go, d.Line("few_ayes").End = "", d.Line("dropped").End },
+		},
+		{
+			template: "fund",
+			name:     "defeat is published as success",
+			says:     "不能写“方案通过”",
+			change:   func(d *Definition) { d.Line("defeat").Show.Text = d.Line("resolution").Show.Text },
+		},
 		{template: "fund", name: "tests skipped", says: "的判断", change: shortcut("count", "review")},
 		{template: "fund", name: "one test skipped", says: "的判断", change: shortcut("count", "few_delegates")},
 		{template: "fund", name: "tests after the publication", says: "的判断", change: moveLine("few_ayes", "record")},
-		{template: "fund", name: "the district's quorum after the publication", says: "的判断", change: moveLine("few_councillors", "record")},
+		{
+			template: "fund",
+			name:     "the district's quorum after the publication",
+			says:     "的判断",
+			change:   moveLine("few_councillors", "record"),
+		},
 		{template: "fund", name: "vote skipped", says: "不能绕过", change: shortcut("shortlist", "review")},
 		{template: "fund", name: "no notice", says: kept, change: func(d *Definition) { d.remove("summons") }},
 		{template: "fund", name: "no wait", says: kept, change: func(d *Definition) { d.remove("until_vote") }},
 		{template: "fund", name: "notice skipped", says: "不能绕过", change: shortcut("convene", "until_vote")},
 		{template: "fund", name: "notice after the wait", says: "不够法定的天数", change: moveLine("summons", "count")},
-		{template: "fund", name: "notice held up", says: "不够法定的天数", change: func(d *Definition) { d.insert("summons", ask("more")) }},
-		{template: "fund", name: "notice without the day", says: "须写上「表决日期」", change: func(d *Definition) { d.Line("summons").Show.Text = "{budget}" }},
-		{template: "fund", name: "decision without the meeting", says: "须写上「由哪个会议表决」", change: func(d *Definition) {
-			d.Line("resolution").Show.Text = "{vote_day}{members}{present}{ayes}{budget}"
-		}},
-		{template: "fund", name: "day skipped", says: "不能绕过", change: func(d *Definition) { shortcut("convene", "")(d); d.Stage("convene").Answers[1].SkipsForm = true }},
-		{template: "fund", name: "numbers skipped", says: "不能绕过", change: func(d *Definition) { shortcut("count", "")(d); d.Stage("count").Answers[1].SkipsForm = true }},
-		{template: "fund", name: "a test for one meeting only", says: kept, change: func(d *Definition) {
-			d.Line("few_ayes").When = append(d.Line("few_ayes").When, Test{Of: "body", Is: []string{"居民会议"}})
-		}},
-		{template: "fund", name: "day left unset", says: "不能绕过", change: func(d *Definition) { d.Stage("convene").Silence = Onward }},
-		{template: "fund", name: "wait skipped", says: "不能绕过", change: func(d *Definition) {
-			d.insert("until_vote", Line{Name: "hurry", When: []Test{{Of: "body", Is: []string{"居民会议"}}}, Go: "count"})
-		}},
-		{template: "fund", name: "wait under a condition", says: kept, change: func(d *Definition) { d.Line("until_vote").When = []Test{{Of: "body", Is: []string{"居民会议"}}} }},
-		{template: "fund", name: "wait for an hour", says: kept, change: func(d *Definition) {
-			d.Line("until_vote").Wait.Until, d.Line("until_vote").Wait.For = "", &Period{N: 1, Unit: calendar.Hour}
-		}},
-		{template: "fund", name: "one day ahead", says: "不能缩短", change: func(d *Definition) { d.Field("vote_day").Ahead.N = 1 }},
-		{template: "fund", name: "not ahead", says: "不能缩短", change: func(d *Definition) { d.Field("vote_day").Ahead = nil }},
-		{template: "fund", name: "day set earlier", says: guarded, change: func(d *Definition) { d.Field("vote_day").At = "shortlist" }},
-		{template: "fund", name: "meeting optional", says: guarded, change: func(d *Definition) { d.Field("body").Optional = true }},
-		{template: "fund", name: "more ayes than present", says: guarded, change: func(d *Definition) { d.Field("ayes").Within = "" }},
-		{template: "fund", name: "members capped", says: guarded, change: func(d *Definition) { d.Field("members").Most = 9 }},
-		{template: "fund", name: "members as money", says: guarded, change: func(d *Definition) { d.Field("members").Type = procedure.FieldMoney }},
-		{template: "fund", name: "titles swapped", says: guarded, change: func(d *Definition) {
-			d.Field("members").Title, d.Field("present").Title = d.Field("present").Title, d.Field("members").Title
-		}},
+		{
+			template: "fund",
+			name:     "notice held up",
+			says:     "不够法定的天数",
+			change:   func(d *Definition) { d.insert("summons", ask("more")) },
+		},
+		{
+			template: "fund",
+			name:     "notice without the day",
+			says:     "须写上「表决日期」",
+			change:   func(d *Definition) { d.Line("summons").Show.Text = "{budget}" },
+		},
+		{
+			template: "fund",
+			name:     "decision without the meeting",
+			says:     "须写上「由哪个会议表决」",
+			change: func(d *Definition) {
+				d.Line("resolution").Show.Text = "{vote_day}{members}{present}{ayes}{budget}"
+			},
+		},
+		{
+			template: "fund",
+			name:     "day skipped",
+			says:     "不能绕过",
+			change: func(d *Definition) {
+				shortcut("convene", "")(d)
+				d.Stage("convene").Answers[1].SkipsForm = true
+			},
+		},
+		{
+			template: "fund",
+			name:     "numbers skipped",
+			says:     "不能绕过",
+			change:   func(d *Definition) { shortcut("count", "")(d); d.Stage("count").Answers[1].SkipsForm = true },
+		},
+		{
+			template: "fund",
+			name:     "a test for one meeting only",
+			says:     kept,
+			change: func(d *Definition) {
+				d.Line("few_ayes").When = append(d.Line("few_ayes").When, Test{Of: "body", Is: []string{"居民会议"}})
+			},
+		},
+		{
+			template: "fund",
+			name:     "day left unset",
+			says:     "不能绕过",
+			change:   func(d *Definition) { d.Stage("convene").Silence = Onward },
+		},
+		{
+			template: "fund",
+			name:     "wait skipped",
+			says:     "不能绕过",
+			change: func(d *Definition) {
+				d.insert("until_vote", Line{
+					Name: "hurry",
+					When: []Test{{Of: "body", Is: []string{"居民会议"}}},
+					Go:   "count",
+				})
+			},
+		},
+		{
+			template: "fund",
+			name:     "wait under a condition",
+			says:     kept,
+			change:   func(d *Definition) { d.Line("until_vote").When = []Test{{Of: "body", Is: []string{"居民会议"}}} },
+		},
+		{
+			template: "fund",
+			name:     "wait for an hour",
+			says:     kept,
+			change: func(d *Definition) {
+				d.Line("until_vote").Wait.Until, d.Line("until_vote").Wait.For = "", &Period{N: 1, Unit: calendar.Hour}
+			},
+		},
+		{
+			template: "fund",
+			name:     "one day ahead",
+			says:     "不能缩短",
+			change:   func(d *Definition) { d.Field("vote_day").Ahead.N = 1 },
+		},
+		{
+			template: "fund",
+			name:     "not ahead",
+			says:     "不能缩短",
+			change:   func(d *Definition) { d.Field("vote_day").Ahead = nil },
+		},
+		{
+			template: "fund",
+			name:     "day set earlier",
+			says:     guarded,
+			change:   func(d *Definition) { d.Field("vote_day").At = "shortlist" },
+		},
+		{
+			template: "fund",
+			name:     "meeting optional",
+			says:     guarded,
+			change:   func(d *Definition) { d.Field("body").Optional = true },
+		},
+		{
+			template: "fund",
+			name:     "more ayes than present",
+			says:     guarded,
+			change:   func(d *Definition) { d.Field("ayes").Within = "" },
+		},
+		{
+			template: "fund",
+			name:     "members capped",
+			says:     guarded,
+			change:   func(d *Definition) { d.Field("members").Most = 9 },
+		},
+		{
+			template: "fund",
+			name:     "members as money",
+			says:     guarded,
+			change:   func(d *Definition) { d.Field("members").Type = procedure.FieldMoney },
+		},
+		{
+			template: "fund",
+			name:     "titles swapped",
+			says:     guarded,
+			change: func(d *Definition) {
+				d.Field("members").Title, d.Field("present").Title = d.Field("present").Title, d.Field("members").Title
+			},
+		},
 		{template: "fund", name: "a meeting without a quorum", says: "没有到会人数的要求", change: addMeeting("楼长会")},
-		{template: "fund", name: "the district's quorum removed", says: "没有到会人数的要求", change: func(d *Definition) { d.remove("few_councillors") }},
+		{
+			template: "fund",
+			name:     "the district's quorum removed",
+			says:     "没有到会人数的要求",
+			change:   func(d *Definition) { d.remove("few_councillors") },
+		},
 		{template: "fund", name: "a meeting named like the law's", says: "不能加", change: addMeeting("居民会议（简化）")},
-		{template: "fund", name: "half is enough", says: kept, change: func(d *Definition) { d.Line("few_ayes").When[0].Share.Strict = false }},
-		{template: "fund", name: "display of one day", says: kept, change: func(d *Definition) { d.Line("resolution").Show.For.N = 1 }},
-		{template: "fund", name: "display of 15 hours", says: kept, change: func(d *Definition) { d.Line("resolution").Show.For.Unit = calendar.Hour }},
+		{
+			template: "fund",
+			name:     "half is enough",
+			says:     kept,
+			change:   func(d *Definition) { d.Line("few_ayes").When[0].Share.Strict = false },
+		},
+		{
+			template: "fund",
+			name:     "display of one day",
+			says:     kept,
+			change:   func(d *Definition) { d.Line("resolution").Show.For.N = 1 },
+		},
+		{
+			template: "fund",
+			name:     "display of 15 hours",
+			says:     kept,
+			change:   func(d *Definition) { d.Line("resolution").Show.For.Unit = calendar.Hour },
+		},
 		{template: "fund", name: "display skipped", says: "不能绕过", change: shortcut("review", "record")},
-		{template: "fund", name: "display cut short by a lane", says: "不能放进", change: func(d *Definition) {
-			shown := *d.Line("resolution")
-			*d.Line("resolution") = Line{Name: "both", Side: []Lane{{Do: []Line{shown}}, {Do: []Line{ask("more")}}}}
-			shortcut("more", "record")(d)
-		}},
+		{
+			template: "fund",
+			name:     "display cut short by a lane",
+			says:     "不能放进",
+			change: func(d *Definition) {
+				shown := *d.Line("resolution")
+				*d.Line("resolution") = Line{Name: "both", Side: []Lane{{Do: []Line{shown}}, {Do: []Line{ask("more")}}}}
+				shortcut("more", "record")(d)
+			},
+		},
 		{template: "deliberation", name: "another kind of meeting", says: "不能加", change: addMeeting("楼长会")},
 		{template: "deliberation", name: "defeat leads on", says: afterFailure, change: shortcut("defeated", "plan")},
-		{template: "deliberation", name: "defeat becomes agreement", says: afterFailure, change: shortcut("defeated", "study")},
-		{template: "deliberation", name: "defeat is handed over as completed", says: afterFailure, change: shortcut("defeated", "handed")},
+		{
+			template: "deliberation",
+			name:     "defeat becomes agreement",
+			says:     afterFailure,
+			change:   shortcut("defeated", "study"),
+		},
+		{
+			template: "deliberation",
+			name:     "defeat is handed over as completed",
+			says:     afterFailure,
+			change:   shortcut("defeated", "handed"),
+		},
 		{template: "deliberation", name: "nothing published", says: "不能绕过", change: shortcut("study", "agreement")},
 		{template: "deliberation", name: "result not published", says: "不能绕过", change: shortcut("judge", "archive")},
 		{template: "deliberation", name: "giving up not published", says: "不能绕过", change: shortcut("carry", "stopped")},
 		{template: "matching", name: "result not published", says: "不能绕过", change: shortcut("strike", "done")},
-		{template: "matching", name: "completed at the other end", says: "不能绕过", change: shortcut("strike", "referred")},
-		{template: "matching", name: "completed at the other end, without a phase", says: "不能绕过", change: func(d *Definition) { d.remove("running"); shortcut("strike", "referred")(d) }},
-		{template: "matching", name: "completed at a new end", says: "不能绕过", change: end("other", procedure.Completed, "strike")},
+		{
+			template: "matching",
+			name:     "completed at the other end",
+			says:     "不能绕过",
+			change:   shortcut("strike", "referred"),
+		},
+		{
+			template: "matching",
+			name:     "completed at the other end, without a phase",
+			says:     "不能绕过",
+			change:   func(d *Definition) { d.remove("running"); shortcut("strike", "referred")(d) },
+		},
+		{
+			template: "matching",
+			name:     "completed at a new end",
+			says:     "不能绕过",
+			change:   end("other", procedure.Completed, "strike"),
+		},
 	} {
 		t.Run(c.template+" "+c.name, func(t *testing.T) {
 			t.Parallel()
@@ -178,8 +401,11 @@ func TestAWayRoundIsShownWhereItBegins(t *testing.T) {
 	t.Parallel()
 	d := fresh(t, "fund")
 	shortcut("inquorate", "review")(d)
-	require.Equal(t, []Flaw{{Code: "fixed", Line: "inquorate",
-		Message: "「到会人数不够」：到会人数不够或者表决没有通过以后，不经过「会议表决」就能走到「街道审核」。这是法律规定的，不能绕过"}}, CheckLaw(d))
+	require.Equal(t, []Flaw{{
+		Code:    "fixed",
+		Line:    "inquorate",
+		Message: "「到会人数不够」：到会人数不够或者表决没有通过以后，不经过「会议表决」就能走到「街道审核」。这是法律规定的，不能绕过",
+	}}, CheckLaw(d))
 }
 
 func TestLawfulChangesPass(t *testing.T) {
@@ -187,12 +413,15 @@ func TestLawfulChangesPass(t *testing.T) {
 	changes := map[string]func(*Definition){
 		"nothing": func(*Definition) {},
 		"stages added": func(d *Definition) {
-			for _, before := range []string{"convene", "until_vote", "count", "few_residents", "resolution", "account", "done"} {
+			for _, before := range []string{
+				"convene", "until_vote", "count", "few_residents", "resolution", "account", "done",
+			} {
 				d.insert(before, ask("before_"+before))
 			}
 		},
 		"longer": func(d *Definition) {
-			d.Line("resolution").Show.For.N, d.Line("account").Show.For.Unit, d.Field("vote_day").Ahead.N = 30, calendar.Workday, 15
+			d.Line("resolution").Show.For.N, d.Line("account").Show.For.Unit, d.Field("vote_day").Ahead.N =
+				30, calendar.Workday, 15
 		},
 		"other posts and words": func(d *Definition) {
 			d.Stage("count").Who.Role, d.Stage("convene").Within[0].N = procedure.PartySecretary, 2

@@ -7,16 +7,16 @@ import (
 	"gongzhi/procedure"
 )
 
-// A stage is divided among people (分工) by the filer's post (Who.Leaders) or by his appointment (Who.Leader). In both ways
-// a person is asked by name, and the stage's post is asked where nobody is named.
+// A stage is divided among people (分工) by the filer's post (Who.Leaders) or by his appointment (Who.Leader). In both
+// ways a person is asked by name, and the stage's post is asked where nobody is named.
 
 // asksLeaders reports whether the definition names the filer's office head or superior anywhere.
 func (d *Definition) asksLeaders() bool {
 	return slices.ContainsFunc(d.allWhos(), func(w locatedWho) bool { return w.Leader != "" })
 }
 
-// postOf returns w without its Leader: the post that is asked where nobody is named. If staff of several levels file, that
-// is the head at the first level; the store replaces it by the head of the filer's unit.
+// postOf returns w without its Leader: the post that is asked where nobody is named. If staff of several levels file,
+// that is the head at the first level; the store replaces it by the head of the filer's unit.
 func (d *Definition) postOf(w Who) Who {
 	if w.Leader == "" {
 		return w
@@ -40,7 +40,8 @@ func (c *checker) checkStageHolder(s *Stage, in listContext) {
 		c.addFlaw("seat.leader", "请选择发起人的科室负责人（office）或者分管领导（superior）")
 	case w.Role.IsOffice():
 		c.addFlaw("seat.office", "没有%s时由谁办理，请选一个岗位，不能选科室", w.Leader.Title())
-	case (where != procedure.AtInitiator && where != procedure.AtStreets) || w.Everyone || w.Person != nil || len(w.Units) > 0:
+	case (where != procedure.AtInitiator && where != procedure.AtStreets) || w.Everyone || w.Person != nil ||
+		len(w.Units) > 0:
 		c.addFlaw("seat.leader", "%s是一个人，只能在发起单位或者所在街道里找", w.Leader.Title())
 	case w.Role != "" || where == procedure.AtStreets || c.d.Public: // the filer's own unit has a head at every level
 		c.checkWho(c.d.postOf(w), in)

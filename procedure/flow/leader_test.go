@@ -16,8 +16,10 @@ func TestOnlyAStageInTheFilersUnitOrStreetGoesToHisLeader(t *testing.T) {
 		"seat.leader head":       func(d *Definition) { d.Stage("head").Above = &office },
 		"seat.leader attendance": func(d *Definition) { d.Line("attendance").Copy.Who = office },
 		"seat.leader early":      func(d *Definition) { d.Stage("early").Who = office },
-		"seat.leader returned":   func(d *Definition) { d.Stage("returned").Who = Who{At: "initiator", Leader: procedure.OtherLeader} },
-		"seat.nobody deputy":     func(d *Definition) { d.Stage("deputy").Who.Role = procedure.CommunityDirector },
+		"seat.leader returned": func(d *Definition) {
+			d.Stage("returned").Who = Who{At: "initiator", Leader: procedure.OtherLeader}
+		},
+		"seat.nobody deputy": func(d *Definition) { d.Stage("deputy").Who.Role = procedure.CommunityDirector },
 	} {
 		d := TemplateFor("leave", format7)
 		change(d)
@@ -29,7 +31,11 @@ func TestALeadersStageExcludesTheFilerAndFallsBackOnTheHead(t *testing.T) {
 	t.Parallel()
 	p := Template("leave").Procedure()
 	s, _ := p.Stage("deputy")
-	require.Equal(t, procedure.Seat{Role: procedure.StreetHead, Where: procedure.AtInitiator, Leader: procedure.OfficeHead}, s.Seat)
+	require.Equal(t, procedure.Seat{
+		Role:   procedure.StreetHead,
+		Where:  procedure.AtInitiator,
+		Leader: procedure.OfficeHead,
+	}, s.Seat)
 	require.True(t, p.ExcludesApplicant(s, procedure.StreetHead) && s.OtherLeader)
 
 	signs, _ := TemplateFor("expenses", format7).Procedure().Stage("director_signs")

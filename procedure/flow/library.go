@@ -11,9 +11,9 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// The folder released has the templates for clients that know only the formats before 6. released/6 and released/7 have those that
-// were changed after that format. Programs depend on their steps, answers and fields, so these files never change. The folder street
-// has the editions for a street that works without the district's hotline.
+// The folder released has the templates for clients that know only the formats before 6. released/6 and released/7 have
+// those that were changed after that format. Programs depend on their steps, answers and fields, so these files never
+// change. The folder street has the editions for a street that works without the district's hotline.
 //
 //go:embed library
 var library embed.FS
@@ -52,8 +52,8 @@ func readTemplates(folder string) map[string][]byte {
 // Template returns a fresh copy of the named template, or nil.
 func Template(name string) *Definition { return decodeTemplate(templateJSON()[name]) }
 
-// TemplateFor returns a fresh copy of the named template for a client that knows the formats up to format, or nil. A template that
-// exists only in later formats is returned in the earliest of them.
+// TemplateFor returns a fresh copy of the named template for a client that knows the formats up to format, or nil. A
+// template that exists only in later formats is returned in the earliest of them.
 func TemplateFor(name string, format int) *Definition {
 	switch {
 	case format < meaningsFormat && releasedJSON()[name] != nil:
@@ -66,8 +66,8 @@ func TemplateFor(name string, format int) *Definition {
 	return Template(name)
 }
 
-// StreetTemplateFor returns a fresh copy of the edition of a template that needs no post of the district. It returns nil if there is
-// none for a client that knows the formats up to format.
+// StreetTemplateFor returns a fresh copy of the edition of a template that needs no post of the district. It returns
+// nil if there is none for a client that knows the formats up to format.
 func StreetTemplateFor(name string, format int) *Definition {
 	if format < format8 {
 		return nil
@@ -75,12 +75,14 @@ func StreetTemplateFor(name string, format int) *Definition {
 	return decodeTemplate(streetJSON()[name])
 }
 
-// Origin returns a fresh copy of the edition of d's template from which d differs least, or nil if d has no template. A definition
-// does not record from which edition it was copied.
+// Origin returns a fresh copy of the edition of d's template from which d differs least, or nil if d has no template. A
+// definition does not record from which edition it was copied.
 func (d *Definition) Origin() *Definition {
 	var closest *Definition
 	fewest := 0
-	for _, folder := range []map[string][]byte{templateJSON(), streetJSON(), format7JSON(), format6JSON(), releasedJSON()} {
+	for _, folder := range []map[string][]byte{
+		templateJSON(), streetJSON(), format7JSON(), format6JSON(), releasedJSON(),
+	} {
 		edition := decodeTemplate(folder[d.Template])
 		if edition == nil {
 			continue

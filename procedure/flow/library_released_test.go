@@ -58,7 +58,12 @@ func TestOnlyAClientOfTheLatestFormatGetsItsTemplates(t *testing.T) {
 
 func TestACopyIsComparedWithItsOwnEdition(t *testing.T) {
 	t.Parallel()
-	for _, d := range []*Definition{Template("leave"), TemplateFor("leave", format7), TemplateFor("report", 0), StreetTemplateFor("report", Format)} {
+	for _, d := range []*Definition{
+		Template("leave"),
+		TemplateFor("leave", format7),
+		TemplateFor("report", 0),
+		StreetTemplateFor("report", Format),
+	} {
 		d.Name = "改过的名称"
 		require.Len(t, Differences(d.Origin(), d), 1)
 	}

@@ -23,7 +23,8 @@ func readAt(t *testing.T, template, stage, form string) *formReader {
 	t.Helper()
 	p, err := Publish(Template(template).Text(), "XW", "xw-own", 1)
 	require.NoError(t, err)
-	r, err := intake{noEarlierCases{}, p}.readForm(t.Context(), []byte("{"+form+"}"), procedure.Filer{Stage: stage}, friday)
+	r, err := intake{noEarlierCases{}, p}.readForm(t.Context(), []byte("{"+form+"}"),
+		procedure.Filer{Stage: stage}, friday)
 	require.NoError(t, err)
 	return r
 }
@@ -53,13 +54,23 @@ func TestTemplatesBranchAtTheirFigures(t *testing.T) {
 	forum := first("resolution", "decide", "few_residents", "few_delegates", "few_agree")
 	heads := `"forum":%q,"forum_all":60,"forum_present":%d,"forum_ayes":%d`
 	for i, row := range [][2]string{
-		{expenses(receipts, 50_000), "deputy_approves"}, {expenses(receipts, 50_001), "chief_approves"},
-		{relief(`"amount":200000`), "small"}, {relief(`"amount":200001`), "large"},
-		{means(income, 79_999), ""}, {means(income, 80_000), "excess"},
-		{admit(counts, 10, 10), "few_attending"}, {admit(counts, 11, 10), "few_in_favour"}, {admit(counts, 11, 11), ""},
-		{party(members, 19, 19), "few_members"}, {party(members, 20, 14), "few_members_agree"}, {party(members, 20, 15), ""},
-		{forum(heads, "居民会议", 30, 30), "few_residents"}, {forum(heads, "居民会议", 31, 16), ""},
-		{forum(heads, "居民代表会议", 39, 39), "few_delegates"}, {forum(heads, "居民代表会议", 40, 20), "few_agree"}, {forum(heads, "居民代表会议", 40, 21), ""},
+		{expenses(receipts, 50_000), "deputy_approves"},
+		{expenses(receipts, 50_001), "chief_approves"},
+		{relief(`"amount":200000`), "small"},
+		{relief(`"amount":200001`), "large"},
+		{means(income, 79_999), ""},
+		{means(income, 80_000), "excess"},
+		{admit(counts, 10, 10), "few_attending"},
+		{admit(counts, 11, 10), "few_in_favour"},
+		{admit(counts, 11, 11), ""},
+		{party(members, 19, 19), "few_members"},
+		{party(members, 20, 14), "few_members_agree"},
+		{party(members, 20, 15), ""},
+		{forum(heads, "居民会议", 30, 30), "few_residents"},
+		{forum(heads, "居民会议", 31, 16), ""},
+		{forum(heads, "居民代表会议", 39, 39), "few_delegates"},
+		{forum(heads, "居民代表会议", 40, 20), "few_agree"},
+		{forum(heads, "居民代表会议", 40, 21), ""},
 	} {
 		require.Equal(t, row[1], row[0], "row %d", i)
 	}
@@ -70,7 +81,14 @@ func TestTemplatesComputeTheirAmounts(t *testing.T) {
 	for _, row := range []struct {
 		years, days int // before today
 		amount      any
-	}{{years: 80, days: -1, amount: nil}, {years: 80, days: 0, amount: int64(10_000)}, {years: 85, days: -1, amount: int64(10_000)}, {years: 85, days: 0, amount: int64(20_000)}, {years: 100, days: -1, amount: int64(20_000)}, {years: 100, days: 0, amount: int64(600_000)}} {
+	}{
+		{years: 80, days: -1, amount: nil},
+		{years: 80, days: 0, amount: int64(10_000)},
+		{years: 85, days: -1, amount: int64(10_000)},
+		{years: 85, days: 0, amount: int64(20_000)},
+		{years: 100, days: -1, amount: int64(20_000)},
+		{years: 100, days: 0, amount: int64(600_000)},
+	} {
 		card := identity.NewCard(sampleRegion, calendar.DateOf(friday).AddMonths(-12*row.years).AddDays(-row.days), 1)
 		require.Equal(t, row.amount, readAt(t, "allowance", "", fmt.Sprintf(`"card":%q`, card)).derived["amount"], row)
 	}
@@ -106,13 +124,21 @@ func TestBindingLeavesNoPlaceholder(t *testing.T) {
 
 func TestEverydayTemplatesHaveNoFindings(t *testing.T) {
 	t.Parallel()
-	for _, d := range []*Definition{Template("simple"), Template("leave"), Template("expenses"), Template("claim"), StreetTemplateFor("report", Format)} {
+	for _, d := range []*Definition{
+		Template("simple"),
+		Template("leave"),
+		Template("expenses"),
+		Template("claim"),
+		StreetTemplateFor("report", Format),
+	} {
 		t.Run(d.Template, func(t *testing.T) {
 			t.Parallel()
 			proof := Check(d)
 			require.Empty(t, proof.Flaws)
 			require.Empty(t, proof.Doubts)
-			require.Empty(t, d.Expand().CheckVacancies(func(r procedure.Role) bool { return r.Level() != procedure.Department }))
+			require.Empty(t, d.Expand().CheckVacancies(func(r procedure.Role) bool {
+				return r.Level() != procedure.Department
+			}))
 		})
 	}
 }

@@ -26,8 +26,8 @@ type matterParts struct {
 	others  []procedure.MatterFact
 }
 
-// describeMatter derives the matter of a case from its form: who asks, for how much and when, and then the other short values.
-// Private fields are left out even for those who may read them.
+// describeMatter derives the matter of a case from its form: who asks, for how much and when, and then the other short
+// values. Private fields are left out even for those who may read them.
 func (i intake) describeMatter(_ context.Context, in procedure.MatterSource) (procedure.Matter, error) {
 	d := i.Definition
 	parts := d.collectMatter(in, func(f Field) bool { return len(f.Only) == 0 })
@@ -42,8 +42,9 @@ func (i intake) describeMatter(_ context.Context, in procedure.MatterSource) (pr
 	return procedure.NewMatter(parts.line, facts...), nil
 }
 
-// Gist returns what lists and messages add to a case's title: who asks, when and for how much. Messages leave the platform, so it has
-// no typed text, no private field and nothing that depends on one. It is empty for a form that cannot be read.
+// Gist returns what lists and messages add to a case's title: who asks, when and for how much. Messages leave
+// the platform, so it has no typed text, no private field and nothing that depends on one. It is empty for a
+// form that cannot be read.
 func (p *Published) Gist(title string, by procedure.Actor, form json.RawMessage) string {
 	in, err := p.Procedure.ReadMatterSource(form, func(code string) string { return code })
 	if err != nil {
@@ -86,14 +87,17 @@ func (d *Definition) describeTime(fact procedure.MatterFact) string {
 	return fact.Title + " " + fact.Text
 }
 
-// askerName returns the name of the member of staff who asks. In a procedure for residents, staff only enter what somebody else asks.
+// askerName returns the name of the member of staff who asks. In a procedure for residents, staff only enter what
+// somebody else asks.
 func (d *Definition) askerName(by procedure.Actor) string {
 	return textIf(by.IsStaff() && !d.Public, by.Name)
 }
 
 // collectMatter sorts the filled fields for which isShown is true.
 func (d *Definition) collectMatter(in procedure.MatterSource, isShown func(Field) bool) (parts matterParts) {
-	fields := slicex.Filter(d.Form, func(f Field) bool { return isShown(f) && in.Text(f.Name) != "" && f.Name != d.Triage })
+	fields := slicex.Filter(d.Form, func(f Field) bool {
+		return isShown(f) && in.Text(f.Name) != "" && f.Name != d.Triage
+	})
 	var said []string
 	for _, f := range fields {
 		fact := in.Field(f.Title, f.Name)
@@ -109,7 +113,8 @@ func (d *Definition) collectMatter(in procedure.MatterSource, isShown func(Field
 			fact = d.describeDate(in, f, fields)
 			said = append(said, fact.Fields...)
 			parts.times = append(parts.times, fact)
-		case f.Type == procedure.FieldChoice && namesPartOfDay(fact.Text), f.Type == procedure.FieldYes && namesPartOfDay(f.Title):
+		case f.Type == procedure.FieldChoice && namesPartOfDay(fact.Text),
+			f.Type == procedure.FieldYes && namesPartOfDay(f.Title):
 			parts.times = append(parts.times, fact)
 		case f.Type == procedure.FieldNumber:
 			fact.Text = procedure.NumberText(in.Number(f.Name), f.Places, f.Unit)
@@ -121,8 +126,8 @@ func (d *Definition) collectMatter(in procedure.MatterSource, isShown func(Field
 	return parts
 }
 
-// describeDate returns the date first as a fact, together with the last day if one of the fields ends its range. A range of one day also
-// stands for its count of days, which would contradict a half day.
+// describeDate returns the date first as a fact, together with the last day if one of the fields ends its range. A
+// range of one day also stands for its count of days, which would contradict a half day.
 func (d *Definition) describeDate(in procedure.MatterSource, first Field, fields []Field) procedure.MatterFact {
 	last := findFirst(fields, func(f Field) bool { return d.isDateRange(first, f) })
 	if last == nil {
@@ -136,9 +141,12 @@ func (d *Definition) describeDate(in procedure.MatterSource, first Field, fields
 	return fact
 }
 
-// namesPartOfDay goes by words, since a definition does not mark such a field. It only decides where a value is displayed.
+// namesPartOfDay goes by words, since a definition does not mark such a field. It only decides where a
+// value is displayed.
 func namesPartOfDay(text string) bool {
-	return slices.ContainsFunc([]string{"半天", "上午", "下午"}, func(word string) bool { return strings.Contains(text, word) })
+	return slices.ContainsFunc([]string{"半天", "上午", "下午"}, func(word string) bool {
+		return strings.Contains(text, word)
+	})
 }
 
 func isShortFact(f Field, fact procedure.MatterFact) bool {
@@ -146,7 +154,8 @@ func isShortFact(f Field, fact procedure.MatterFact) bool {
 	switch f.Type {
 	case procedure.FieldYes:
 		return utf8.RuneCountInString(f.Title) <= longestCheckbox
-	case procedure.FieldText, procedure.FieldDate, procedure.FieldChoice, procedure.FieldChoices, procedure.FieldUnit, procedure.FieldUnits:
+	case procedure.FieldText, procedure.FieldDate, procedure.FieldChoice, procedure.FieldChoices, procedure.FieldUnit,
+		procedure.FieldUnits:
 		return utf8.RuneCountInString(fact.Text) <= longestFact
 	}
 	return false

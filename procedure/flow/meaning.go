@@ -15,27 +15,34 @@ type Meaning string
 // The meanings of answers.
 const (
 	MeansConsent Meaning = "consent" // it counts unless the filer or the resident can give it
-	MeansRefusal Meaning = "refusal" // it needs an opinion, and stands until its stage is reached again or it is overruled
-	MeansReturn  Meaning = "return"  // something has to be corrected or done again
-	MeansDone    Meaning = "done"    // work is reported or the matter passed on; nothing is decided
+	// it needs an opinion, and stands until its stage is reached again or it is overruled
+	MeansRefusal Meaning = "refusal"
+	MeansReturn  Meaning = "return" // something has to be corrected or done again
+	MeansDone    Meaning = "done"   // work is reported or the matter passed on; nothing is decided
 )
 
 // meaningsFormat is the first format in which answers declare their meanings.
 const meaningsFormat = 6
 
-var meaningTitles = map[Meaning]string{MeansConsent: "同意", MeansRefusal: "不同意", MeansReturn: "退回", MeansDone: "办完"}
+var meaningTitles = map[Meaning]string{
+	MeansConsent: "同意",
+	MeansRefusal: "不同意",
+	MeansReturn:  "退回",
+	MeansDone:    "办完",
+}
 
 // Title returns the Chinese word for the meaning, or "" for an unknown one.
 func (m Meaning) Title() string { return meaningTitles[m] }
 
-// DeclaresMeanings reports whether some answer says what it means. Such a definition is refused if a case can end against its
-// answers. Any other gets warnings, because its meanings are only guessed.
+// DeclaresMeanings reports whether some answer says what it means. Such a definition is refused if a case can end
+// against its answers. Any other gets warnings, because its meanings are only guessed.
 func (d *Definition) DeclaresMeanings() bool {
 	return d.hasAnswer(func(a Answer) bool { return a.Means != "" })
 }
 
-// DeclareMeanings completes a definition of an earlier format to which something of format 6 has been added. Each answer gets the
-// meaning that it has in the template or that is guessed for it, and each notice keeps its signature. Other definitions stay unchanged.
+// DeclareMeanings completes a definition of an earlier format to which something of format 6 has been added. Each
+// answer gets the meaning that it has in the template or that is guessed for it, and each notice keeps its signature.
+// Other definitions stay unchanged.
 func (d *Definition) DeclareMeanings() {
 	if !d.needsMeanings() || !d.hasAnswer(func(a Answer) bool { return a.Means == "" }) {
 		return
@@ -51,8 +58,9 @@ func (d *Definition) DeclareMeanings() {
 	}
 }
 
-// borrowMeanings gives the answers that d has kept from its template, and that declare nothing, the meanings that they have there.
-// Its lines get the template's waivers. So a copy of an earlier release's template is judged as that template is today.
+// borrowMeanings gives the answers that d has kept from its template, and that declare nothing, the meanings that they
+// have there. Its lines get the template's waivers. So a copy of an earlier release's template is judged as that
+// template is today.
 func (d *Definition) borrowMeanings() {
 	template := TemplateFor(d.Template, meaningsFormat)
 	if template == nil {
@@ -100,7 +108,8 @@ func (d *Definition) meaningsOf(l Line) []Meaning {
 	return slicex.Map(l.Ask.Answers, func(a Answer) Meaning { return d.meaningOf(l, a) })
 }
 
-// meaningOf returns the declared meaning of an answer of the stage l, or else guesses it from the answer's label, code and target.
+// meaningOf returns the declared meaning of an answer of the stage l, or else guesses it from the answer's
+// label, code and target.
 func (d *Definition) meaningOf(l Line, a Answer) Meaning {
 	if a.Means != "" {
 		return a.Means
@@ -127,8 +136,8 @@ func (a Answer) meansConsent() bool {
 	return a.isConsent() || isGuessedByCode
 }
 
-// isConsent reports whether an answer consents. If it declares no meaning, its label must read as consent. Its code says nothing,
-// because the editor keeps the code when the label changes.
+// isConsent reports whether an answer consents. If it declares no meaning, its label must read as consent. Its code
+// says nothing, because the editor keeps the code when the label changes.
 func (a Answer) isConsent() bool {
 	if a.Means != "" {
 		return a.Means == MeansConsent
@@ -149,8 +158,9 @@ func (s *Stage) canAgree() bool { return slices.ContainsFunc(s.Answers, Answer.a
 
 func (a Answer) agrees() bool { return a.isConsent() || (a.Means == "" && a.Answer == procedure.Agree) }
 
-// decidesCase reports whether an answer of the stage is about the application. The answers of a consultation are only opinions, and
-// one that settles a request is about that. Where meanings are guessed, so are all other answers of its stage.
+// decidesCase reports whether an answer of the stage is about the application. The answers of a consultation
+// are only opinions, and one that settles a request is about that. Where meanings are guessed, so are all other
+// answers of its stage.
 func (s *Stage) decidesCase(a Answer) bool {
 	switch {
 	case s.Sign == procedure.Collect:
@@ -163,7 +173,8 @@ func (s *Stage) decidesCase(a Answer) bool {
 
 // settlesRequest reports whether an answer grants more time, or sends the case back from a detour.
 func (a Answer) settlesRequest() bool {
-	return a.Then == Back || (a.isConsent() && slices.ContainsFunc(a.Clocks, func(act Act) bool { return act.Do == Extend }))
+	return a.Then == Back ||
+		(a.isConsent() && slices.ContainsFunc(a.Clocks, func(act Act) bool { return act.Do == Extend }))
 }
 
 // leadsToRefusal reports whether an answer ends the case, possibly after documents, with the application turned down.
@@ -205,10 +216,13 @@ func (c *checker) checkMeaning(list []Line, i int, a Answer) {
 		c.addFlaw("answer.means", "「%s」本身是不同意，不能推翻别人的不同意", a.Label)
 	case a.Resident != "" && (means == MeansConsent || a.Overrules):
 		c.addMeaningFinding("consent.own", "「%s」是审批，不能由居民自己答复。请去掉居民自己答复的按钮", a.Label)
-	case means == MeansConsent && decides && to >= 0 && isRefusal(list, to) && list[skipDocuments(list, to)].End.turnsDown():
-		c.addMeaningFinding("consent.rejected", "「%s」的含义是同意，却直接办成没有通过。请改它的「然后」，或者改它的含义", a.Label)
+	case means == MeansConsent && decides && to >= 0 && isRefusal(list, to) &&
+		list[skipDocuments(list, to)].End.turnsDown():
+		c.addMeaningFinding("consent.rejected",
+			"「%s」的含义是同意，却直接办成没有通过。请改它的「然后」，或者改它的含义", a.Label)
 	case cosigned && decides && a.Answer != procedure.Object && means == MeansRefusal:
-		c.addMeaningFinding("refusal.uncounted", "会签里「%s」没有算作不同意，会被别家的答复盖过。请在它的「设置」里勾上会签一项", a.Label)
+		c.addMeaningFinding("refusal.uncounted",
+			"会签里「%s」没有算作不同意，会被别家的答复盖过。请在它的「设置」里勾上会签一项", a.Label)
 	case cosigned && decides && a.Answer == procedure.Object && means != MeansRefusal && means != MeansReturn:
 		c.addMeaningFinding("answer.means", "会签里「%s」算作不同意，它的含义须是不同意或者退回", a.Label)
 	}
@@ -229,7 +243,8 @@ func (c *checker) warnAboutMisleadingLabels(l Line) {
 	for _, a := range l.Ask.Answers {
 		goesOn := a.Means == MeansConsent || (a.Means == MeansDone && a.Then == "")
 		if goesOn && a.readsAsRefusal() && l.Ask.decidesCase(a) {
-			c.addWarning("answer.label", "「%s」读起来是不同意，它的含义却是「%s」，办件会照常往下办。请核对", a.Label, a.Means.Title())
+			c.addWarning("answer.label", "「%s」读起来是不同意，它的含义却是「%s」，办件会照常往下办。请核对",
+				a.Label, a.Means.Title())
 		}
 	}
 }

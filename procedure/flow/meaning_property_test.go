@@ -47,10 +47,15 @@ func (w *drafter) writeBlock() []Line {
 	switch w.IntN(4) {
 	case 0:
 		below, above, limit := w.writeApproval(), w.writeApproval(), 100+w.Int64N(500_000)
-		below.When, above.When = []Test{{Of: "amount", AtLeast: &limit, Not: true}}, []Test{{Of: "amount", AtLeast: &limit}}
+		below.When, above.When = []Test{
+			{Of: "amount", AtLeast: &limit, Not: true},
+		}, []Test{{Of: "amount", AtLeast: &limit}}
 		return []Line{below, above}
 	case 1:
-		return []Line{{Name: fmt.Sprint("both", len(w.approvals)), Side: []Lane{{[]Line{w.writeApproval()}}, {[]Line{w.writeApproval()}}}}}
+		return []Line{{
+			Name: fmt.Sprint("both", len(w.approvals)),
+			Side: []Lane{{[]Line{w.writeApproval()}}, {[]Line{w.writeApproval()}}},
+		}}
 	case 2:
 		return []Line{newWork(fmt.Sprint("check", len(w.approvals))), w.writeApproval()}
 	}
@@ -80,60 +85,131 @@ func TestProperty_EveryPlantedFaultOfMeaningIsRefused(t *testing.T) {
 		name, code string
 		plant      func(w *drafter)
 	}{
-		{name: "a refusal goes on", code: "refusal.ignored", plant: func(w *drafter) { w.pickApproval().Answers[1].Then = "" }},
-		{name: "a refusal goes on where time can be granted", code: "refusal.ignored", plant: func(w *drafter) {
-			w.d.insert("pay", newApproval("last"))
-			w.d.Stage("last").Answers[1].Then = ""
-			grantTime(w.d, "last")
-		}},
-		{name: "a refusal jumps ahead", code: "refusal.ignored", plant: func(w *drafter) {
-			w.pickApproval().Answers[1].Then = []string{"pay", "archive", "done"}[w.IntN(3)]
-		}},
-		{name: "a refusal leads to work that goes on", code: "refusal.ignored", plant: func(w *drafter) {
-			tell := newWork("tell")
-			tell.Ask.Answers[0].Then, w.pickApproval().Answers[1].Then = "done", "tell"
-			w.d.Order = append(w.d.Order, tell)
-		}},
-		{name: "a return jumps ahead", code: "return.ignored", plant: func(w *drafter) {
-			s := w.pickApproval()
-			s.Answers[1].Means, s.Answers[1].Then = MeansReturn, "archive"
-		}},
-		{name: "consent leads to the refusal", code: "consent.rejected", plant: func(w *drafter) {
-			w.d.insert("pay", newApproval("last"))
-			w.d.Stage("last").Answers[0].Then = "rejected"
-		}},
-		{name: "one amount passes all approvals", code: "consent.missing", plant: func(w *drafter) {
-			gap := 100 + w.Int64N(500_000)
-			for _, name := range w.approvals {
-				l := w.d.Line(name)
-				l.When = append(l.When, Test{Of: "amount", MoreThan: &gap, Or: []Test{{Of: "amount", AtLeast: &gap, Not: true}}})
-			}
-		}},
-		{name: "a jump passes all approvals", code: "consent.missing", plant: func(w *drafter) {
-			w.d.insert(w.d.Order[0].Name, Line{Name: "jump", When: []Test{{Of: "minor", Is: []string{Yes}}}, Go: "pay"})
-		}},
-		{name: "nobody consents", code: "consent.missing", plant: func(w *drafter) {
-			for _, name := range w.approvals {
-				w.d.Stage(name).Answers[0].Means = MeansDone
-			}
-		}},
-		{name: "the resident consents", code: "consent.own", plant: func(w *drafter) { w.pickApproval().Answers[0].Resident = "同意" }},
-		{name: "a correction follows the payment", code: "pays.twice", plant: func(w *drafter) { w.d.Stage("archive").Supplement = &Supplement{} }},
-		{name: "a refusal leads back, and is then passed over", code: "refusal.ignored", plant: func(w *drafter) {
-			last := newApproval("last")
-			last.When, last.Ask.Answers[1].Then = []Test{{Of: "last", Is: []string{string(procedure.Object)}, Not: true}}, "again"
-			w.d.insert("pay", newWork("again"))
-			w.d.insert("pay", last)
-		}},
-		{name: "a refused change keeps its update", code: "change.refused", plant: func(w *drafter) {
-			approval := approveChange(addChange(w.d))
-			approval.Answers[1].Then = []string{"", "resumed"}[w.IntN(2)]
-			w.d.Stage("changed").Answers[0].Means = []Meaning{MeansDone, MeansConsent}[w.IntN(2)]
-		}},
-		{name: "an approval gives the reason of a refusal", code: "text.refusal", plant: func(w *drafter) {
-			w.d.Line("done").End.Letter = &ClosingLetter{Text: variableFor([]string{CaseReason, CaseRefuser}[w.IntN(2)])}
-		}},
-		{name: "a return leads before the payment", code: "pays.twice", plant: func(w *drafter) { w.d.Stage("archive").Back = []string{"pay"} }},
+		{
+			name:  "a refusal goes on",
+			code:  "refusal.ignored",
+			plant: func(w *drafter) { w.pickApproval().Answers[1].Then = "" },
+		},
+		{
+			name: "a refusal goes on where time can be granted",
+			code: "refusal.ignored",
+			plant: func(w *drafter) {
+				w.d.insert("pay", newApproval("last"))
+				w.d.Stage("last").Answers[1].Then = ""
+				grantTime(w.d, "last")
+			},
+		},
+		{
+			name: "a refusal jumps ahead",
+			code: "refusal.ignored",
+			plant: func(w *drafter) {
+				w.pickApproval().Answers[1].Then = []string{"pay", "archive", "done"}[w.IntN(3)]
+			},
+		},
+		{
+			name: "a refusal leads to work that goes on",
+			code: "refusal.ignored",
+			plant: func(w *drafter) {
+				tell := newWork("tell")
+				tell.Ask.Answers[0].Then, w.pickApproval().Answers[1].Then = "done", "tell"
+				w.d.Order = append(w.d.Order, tell)
+			},
+		},
+		{
+			name: "a return jumps ahead",
+			code: "return.ignored",
+			plant: func(w *drafter) {
+				s := w.pickApproval()
+				s.Answers[1].Means, s.Answers[1].Then = MeansReturn, "archive"
+			},
+		},
+		{
+			name: "consent leads to the refusal",
+			code: "consent.rejected",
+			plant: func(w *drafter) {
+				w.d.insert("pay", newApproval("last"))
+				w.d.Stage("last").Answers[0].Then = "rejected"
+			},
+		},
+		{
+			name: "one amount passes all approvals",
+			code: "consent.missing",
+			plant: func(w *drafter) {
+				gap := 100 + w.Int64N(500_000)
+				for _, name := range w.approvals {
+					l := w.d.Line(name)
+					l.When = append(l.When, Test{
+						Of:       "amount",
+						MoreThan: &gap,
+						Or:       []Test{{Of: "amount", AtLeast: &gap, Not: true}},
+					})
+				}
+			},
+		},
+		{
+			name: "a jump passes all approvals",
+			code: "consent.missing",
+			plant: func(w *drafter) {
+				w.d.insert(w.d.Order[0].Name, Line{
+					Name: "jump",
+					When: []Test{{Of: "minor", Is: []string{Yes}}},
+					Go:   "pay",
+				})
+			},
+		},
+		{
+			name: "nobody consents",
+			code: "consent.missing",
+			plant: func(w *drafter) {
+				for _, name := range w.approvals {
+					w.d.Stage(name).Answers[0].Means = MeansDone
+				}
+			},
+		},
+		{
+			name:  "the resident consents",
+			code:  "consent.own",
+			plant: func(w *drafter) { w.pickApproval().Answers[0].Resident = "同意" },
+		},
+		{
+			name:  "a correction follows the payment",
+			code:  "pays.twice",
+			plant: func(w *drafter) { w.d.Stage("archive").Supplement = &Supplement{} },
+		},
+		{
+			name: "a refusal leads back, and is then passed over",
+			code: "refusal.ignored",
+			plant: func(w *drafter) {
+				last := newApproval("last")
+				last.When, last.Ask.Answers[1].Then =
+					[]Test{{Of: "last", Is: []string{string(procedure.Object)}, Not: true}}, "again"
+				w.d.insert("pay", newWork("again"))
+				w.d.insert("pay", last)
+			},
+		},
+		{
+			name: "a refused change keeps its update",
+			code: "change.refused",
+			plant: func(w *drafter) {
+				approval := approveChange(addChange(w.d))
+				approval.Answers[1].Then = []string{"", "resumed"}[w.IntN(2)]
+				w.d.Stage("changed").Answers[0].Means = []Meaning{MeansDone, MeansConsent}[w.IntN(2)]
+			},
+		},
+		{
+			name: "an approval gives the reason of a refusal",
+			code: "text.refusal",
+			plant: func(w *drafter) {
+				w.d.Line("done").End.Letter = &ClosingLetter{
+					Text: variableFor([]string{CaseReason, CaseRefuser}[w.IntN(2)]),
+				}
+			},
+		},
+		{
+			name:  "a return leads before the payment",
+			code:  "pays.twice",
+			plant: func(w *drafter) { w.d.Stage("archive").Back = []string{"pay"} },
+		},
 	}
 	for seed := range uint64(40) {
 		require.Empty(t, Check(newDrafter(seed).d).Flaws, "seed %d", seed)
@@ -150,8 +226,12 @@ func TestProperty_EveryPlantedFaultOfMeaningIsRefused(t *testing.T) {
 func newApplication() *Definition {
 	d := Template("simple")
 	d.Template, d.Public, d.Concerned = "", true, "community"
-	d.Form = append(d.Form, Field{Name: "community", Title: "社区", Type: procedure.FieldUnit, Level: procedure.Community},
-		Field{Name: "amount", Title: "金额", Type: procedure.FieldMoney}, Field{Name: "minor", Title: "未成年人", Type: procedure.FieldYes})
+	d.Form = append(
+		d.Form,
+		Field{Name: "community", Title: "社区", Type: procedure.FieldUnit, Level: procedure.Community},
+		Field{Name: "amount", Title: "金额", Type: procedure.FieldMoney},
+		Field{Name: "minor", Title: "未成年人", Type: procedure.FieldYes},
+	)
 	return d
 }
 
@@ -174,6 +254,14 @@ func newPayment(name string) Line {
 }
 
 func newDisplay(name string) Line {
-	return Line{Name: name, Show: &Notice{Title: "公示", Text: "{matter}", For: &Period{N: 7, Unit: calendar.Day}, Basis: own,
-		Hearing: &Hearing{Who: Who{Role: procedure.StreetOffice, At: "streets"}, Refuses: "rejected"}}}
+	return Line{
+		Name: name,
+		Show: &Notice{
+			Title:   "公示",
+			Text:    "{matter}",
+			For:     &Period{N: 7, Unit: calendar.Day},
+			Basis:   own,
+			Hearing: &Hearing{Who: Who{Role: procedure.StreetOffice, At: "streets"}, Refuses: "rejected"},
+		},
+	}
 }

@@ -35,7 +35,9 @@ func undeclared(d *Definition) *Definition {
 // splitAt2000 gives amounts below 2,000 yuan to one approval, and those above to another.
 func splitAt2000(d *Definition) {
 	limit, large := int64(200_000), newApproval("large")
-	d.Line("review").When, large.When = []Test{{Of: "amount", AtLeast: &limit, Not: true}}, []Test{{Of: "amount", MoreThan: &limit}}
+	d.Line("review").When, large.When = []Test{
+		{Of: "amount", AtLeast: &limit, Not: true},
+	}, []Test{{Of: "amount", MoreThan: &limit}}
 	d.insert("done", large)
 }
 
@@ -61,74 +63,137 @@ func grantTime(d *Definition, stage string) {
 	d.Clocks = []Clock{{Name: "total", Title: "总时限", Within: []Period{{N: 30, Unit: calendar.Day}}, Basis: own}}
 	d.insert(d.Order[0].Name, Line{Name: "begin", Clock: &Act{Do: Start, Clock: "total"}})
 	s := d.Stage(stage)
-	s.Answers = append(s.Answers, Answer{Answer: "longer", Label: "同意延期", Means: MeansConsent, Then: stage,
-		Clocks: []Act{{Do: Extend, Clock: "total", By: &Period{N: 5, Unit: calendar.Day}}}})
+	s.Answers = append(s.Answers, Answer{
+		Answer: "longer",
+		Label:  "同意延期",
+		Means:  MeansConsent,
+		Then:   stage,
+		Clocks: []Act{{Do: Extend, Clock: "total", By: &Period{N: 5, Unit: calendar.Day}}},
+	})
 }
 
 func TestAnEndMustFitTheAnswers(t *testing.T) {
 	t.Parallel()
 	monthly := func(do ...Line) Line {
-		return Line{Name: "monthly", Every: &Every{Period: Period{N: 1, Unit: calendar.Month}, Times: 3, Basis: own, Do: do}}
+		return Line{
+			Name:  "monthly",
+			Every: &Every{Period: Period{N: 1, Unit: calendar.Month}, Times: 3, Basis: own, Do: do},
+		}
 	}
 	for name, c := range map[string]struct {
 		change func(d *Definition)
 		flaws  []string
 	}{
 		"an amount that nobody approves": {splitAt2000, []string{"consent.missing done"}},
-		"and the end says why":           {func(d *Definition) { splitAt2000(d); d.Line("done").Unapproved = "定额" }, nil},
-		"a phase without consent":        {func(d *Definition) { d.insert("review", Line{Name: "running", Phase: "执行"}) }, []string{"consent.missing running"}},
-		"a later consent lifts nothing":  {refusalGoesOn, []string{"refusal.ignored review"}},
-		"unless it overrules":            {func(d *Definition) { refusalGoesOn(d); d.Stage("second").Answers[0].Overrules = true }, nil},
-		"or the refusal is advice":       {func(d *Definition) { refusalGoesOn(d); d.Line("review").Nonbinding = "供参考" }, nil},
-		"or a condition tests it": {func(d *Definition) {
-			refusalGoesOn(d)
-			d.insert("done", Line{Name: "refused", When: []Test{{Of: "review", Is: []string{"object"}}}, Go: "rejected"})
-		}, nil},
-		"a refusal that leads back is decided anew": {func(d *Definition) {
-			d.insert("done", newApproval("second"))
-			d.Stage("second").Answers[1].Then = "review"
-		}, nil},
-		"a lane leaves while another has refused": {func(d *Definition) {
-			left, right := newApproval("left"), newWork("right")
-			left.Ask.Answers[1].Then, right.Ask.Answers[0].Then = "", "done"
-			d.insert("done", Line{Name: "both", Side: []Lane{{[]Line{left}}, {[]Line{right}}}})
-		}, []string{"refusal.ignored left"}},
-		"a lane completes while another has refused": {func(d *Definition) {
-			besideRefusal(d, Line{Name: "early", End: &End{State: procedure.Completed, Text: "办成"}})
-		}, []string{"refusal.ignored right"}},
-		"a lane pays while another has refused":  {func(d *Definition) { besideRefusal(d, newPayment("pay")) }, []string{"refusal.ignored right"}},
+		"and the end says why": {
+			func(d *Definition) { splitAt2000(d); d.Line("done").Unapproved = "定额" },
+			nil,
+		},
+		"a phase without consent": {
+			func(d *Definition) { d.insert("review", Line{Name: "running", Phase: "执行"}) },
+			[]string{"consent.missing running"},
+		},
+		"a later consent lifts nothing": {refusalGoesOn, []string{"refusal.ignored review"}},
+		"unless it overrules": {
+			func(d *Definition) { refusalGoesOn(d); d.Stage("second").Answers[0].Overrules = true },
+			nil,
+		},
+		"or the refusal is advice": {
+			func(d *Definition) { refusalGoesOn(d); d.Line("review").Nonbinding = "供参考" },
+			nil,
+		},
+		"or a condition tests it": {
+			func(d *Definition) {
+				refusalGoesOn(d)
+				d.insert("done", Line{
+					Name: "refused",
+					When: []Test{{Of: "review", Is: []string{"object"}}},
+					Go:   "rejected",
+				})
+			},
+			nil,
+		},
+		"a refusal that leads back is decided anew": {
+			func(d *Definition) {
+				d.insert("done", newApproval("second"))
+				d.Stage("second").Answers[1].Then = "review"
+			},
+			nil,
+		},
+		"a lane leaves while another has refused": {
+			func(d *Definition) {
+				left, right := newApproval("left"), newWork("right")
+				left.Ask.Answers[1].Then, right.Ask.Answers[0].Then = "", "done"
+				d.insert("done", Line{Name: "both", Side: []Lane{{[]Line{left}}, {[]Line{right}}}})
+			},
+			[]string{"refusal.ignored left"},
+		},
+		"a lane completes while another has refused": {
+			func(d *Definition) {
+				besideRefusal(d, Line{Name: "early", End: &End{State: procedure.Completed, Text: "办成"}})
+			},
+			[]string{"refusal.ignored right"},
+		},
+		"a lane pays while another has refused": {
+			func(d *Definition) { besideRefusal(d, newPayment("pay")) },
+			[]string{"refusal.ignored right"},
+		},
 		"a lane works while another has refused": {func(d *Definition) { besideRefusal(d, newWork("work")) }, nil},
-		"consent to more time approves nothing": {func(d *Definition) {
-			longer := newApproval("longer")
-			longer.Ask.Answers[0].Then, longer.Ask.Answers[1].Then = Back, Back
-			s := d.Stage("review")
-			s.Answers[0].Means = MeansDone
-			s.Answers = append(s.Answers, Answer{Answer: "longer", Label: "申请延期", Means: MeansDone, Aside: true, Then: "longer"})
-			s.Answers[0].When = []Test{{Of: "longer", Is: []string{"agree"}}}
-			d.Order = append(d.Order, longer)
-		}, []string{"consent.missing done"}},
-		"a refusal beside an answer that grants time": {func(d *Definition) {
-			refusalGoesOn(d)
-			grantTime(d, "review")
-		}, []string{"refusal.ignored review"}},
-		"a failed vote is ignored": {func(d *Definition) {
-			d.Public = false
-			d.insert("done", Line{Name: "vote", Open: &Open{Kind: "consent"}})
-		}, []string{"refusal.ignored vote"}},
-		"a refusal that does not end a 会签": {func(d *Definition) {
-			s := d.Stage("review")
-			s.Sign, s.Answers[1].Answer, s.Answers[1].Then = procedure.All, "no", ""
-		}, []string{"refusal.uncounted review"}},
+		"consent to more time approves nothing": {
+			func(d *Definition) {
+				longer := newApproval("longer")
+				longer.Ask.Answers[0].Then, longer.Ask.Answers[1].Then = Back, Back
+				s := d.Stage("review")
+				s.Answers[0].Means = MeansDone
+				s.Answers = append(s.Answers, Answer{
+					Answer: "longer",
+					Label:  "申请延期",
+					Means:  MeansDone,
+					Aside:  true,
+					Then:   "longer",
+				})
+				s.Answers[0].When = []Test{{Of: "longer", Is: []string{"agree"}}}
+				d.Order = append(d.Order, longer)
+			},
+			[]string{"consent.missing done"},
+		},
+		"a refusal beside an answer that grants time": {
+			func(d *Definition) {
+				refusalGoesOn(d)
+				grantTime(d, "review")
+			},
+			[]string{"refusal.ignored review"},
+		},
+		"a failed vote is ignored": {
+			func(d *Definition) {
+				d.Public = false
+				d.insert("done", Line{Name: "vote", Open: &Open{Kind: "consent"}})
+			},
+			[]string{"refusal.ignored vote"},
+		},
+		"a refusal that does not end a 会签": {
+			func(d *Definition) {
+				s := d.Stage("review")
+				s.Sign, s.Answers[1].Answer, s.Answers[1].Then = procedure.All, "no", ""
+			},
+			[]string{"refusal.uncounted review"},
+		},
 		"a payment in each period": {func(d *Definition) { d.insert("done", monthly(newPayment("pay"))) }, nil},
-		"twice in one period": {func(d *Definition) {
-			d.insert("done", monthly(newPayment("pay"), newWork("check")))
-			d.Stage("check").Back = []string{"pay"}
-		}, []string{"pays.twice pay"}},
-		"a letter gives consent as its reason": {func(d *Definition) {
-			d.insert("done", newApproval("second"))
-			d.insert("rejected", Line{Name: "letter", Issue: &Issue{Title: "告知书", Text: "理由：{review.opinion}"}})
-			d.Stage("review").Answers[1].Then, d.Stage("second").Answers[1].Then = "letter", "letter"
-		}, []string{"text.reason letter"}},
+		"twice in one period": {
+			func(d *Definition) {
+				d.insert("done", monthly(newPayment("pay"), newWork("check")))
+				d.Stage("check").Back = []string{"pay"}
+			},
+			[]string{"pays.twice pay"},
+		},
+		"a letter gives consent as its reason": {
+			func(d *Definition) {
+				d.insert("done", newApproval("second"))
+				d.insert("rejected", Line{Name: "letter", Issue: &Issue{Title: "告知书", Text: "理由：{review.opinion}"}})
+				d.Stage("review").Answers[1].Then, d.Stage("second").Answers[1].Then = "letter", "letter"
+			},
+			[]string{"text.reason letter"},
+		},
 	} {
 		d := newApplication()
 		c.change(d)
@@ -141,7 +206,10 @@ func TestAnEarlierFormatIsPublishedWithAWarning(t *testing.T) {
 	for doubt, change := range map[string]func(*Definition){
 		"consent.missing done":   splitAt2000,
 		"refusal.ignored review": func(d *Definition) { refusalGoesOn(d); d.Stage("review").Answers[1].Answer = "a1" },
-		"consent.own review":     func(d *Definition) { d.Stage("review").Answers[0].Resident = "同意"; refusalGoesOn(d) },
+		"consent.own review": func(d *Definition) {
+			d.Stage("review").Answers[0].Resident = "同意"
+			refusalGoesOn(d)
+		},
 	} {
 		d := newApplication()
 		change(d)
@@ -178,8 +246,11 @@ func TestAnUnsignedNoticeKeepsItsSignerWhenMeaningsAreDeclared(t *testing.T) {
 func TestSmallConstructsRaiseTheFormat(t *testing.T) {
 	t.Parallel()
 	for name, l := range map[string]Line{
-		"a share above the whole": {When: []Test{{Of: "part", Share: &Share{Ratio: rules.Ratio{Num: 3, Den: 2}, Of: "all"}}}, Go: "done"},
-		"a choice names a row":    {Enter: &Entry{Register: "登记", Fields: []string{"sort"}}},
+		"a share above the whole": {
+			When: []Test{{Of: "part", Share: &Share{Ratio: rules.Ratio{Num: 3, Den: 2}, Of: "all"}}},
+			Go:   "done",
+		},
+		"a choice names a row": {Enter: &Entry{Register: "登记", Fields: []string{"sort"}}},
 	} {
 		d := TemplateFor("simple", 0)
 		d.Form = append(d.Form, Field{Name: "sort", Type: procedure.FieldChoice})
@@ -204,7 +275,8 @@ func TestALabelAgainstItsMeaningIsWarnedOf(t *testing.T) {
 	t.Parallel()
 	d := newApplication()
 	d.Stage("review").Answers[0].Label = "不批准"
-	require.Equal(t, []string{"answer.label review"}, codes(d.Warnings(func(procedure.Seat) (int, int) { return 1, 0 })))
+	require.Equal(t, []string{"answer.label review"},
+		codes(d.Warnings(func(procedure.Seat) (int, int) { return 1, 0 })))
 }
 
 func TestTheFilerNeverGivesTheOnlyConsent(t *testing.T) {
@@ -291,15 +363,27 @@ func TestACorrectedApplicationIsApprovedAgain(t *testing.T) {
 	}{
 		"by the first who has consented": {func(*Definition) {}, "review"},
 		"work is not repeated":           {func(d *Definition) { d.insert("review", newWork("sort")) }, "review"},
-		"unless it may pass him over": {func(d *Definition) {
-			d.insert("review", newWork("sort"))
-			d.Stage("sort").Answers = append(d.Stage("sort").Answers, Answer{Answer: "direct", Label: "直送", Means: MeansDone, Then: "second"})
-		}, "sort"},
-		"a payment is not repeated": {func(d *Definition) {
-			pay := newPayment("pay")
-			pay.When = []Test{{Of: "pay", Is: []string{"done"}, Not: true}} // a corrected amount leads back before it
-			d.insert("second", pay)
-		}, "second"},
+		"unless it may pass him over": {
+			func(d *Definition) {
+				d.insert("review", newWork("sort"))
+				d.Stage("sort").Answers = append(d.Stage("sort").Answers, Answer{
+					Answer: "direct",
+					Label:  "直送",
+					Means:  MeansDone,
+					Then:   "second",
+				})
+			},
+			"sort",
+		},
+		"a payment is not repeated": {
+			func(d *Definition) {
+				pay := newPayment("pay")
+				// a corrected amount leads back before it
+				pay.When = []Test{{Of: "pay", Is: []string{"done"}, Not: true}}
+				d.insert("second", pay)
+			},
+			"second",
+		},
 		"the definition says where": {func(d *Definition) { d.Stage("second").Supplement.Then = "second" }, "second"},
 	} {
 		d := newApplication()
@@ -315,7 +399,8 @@ func TestAPaidCaseCanLeaveItsCorrectionUncorrected(t *testing.T) {
 	t.Parallel()
 	d := Template("relief").Expand()
 	offered := func(stage, advance string) []procedure.Answer {
-		return slicex.Map(d.Stage(stage).OfferedAnswers(Values{{Name: "advance", Is: advance}}), func(a Answer) procedure.Answer { return a.Answer })
+		return slicex.Map(d.Stage(stage).OfferedAnswers(Values{{Name: "advance", Is: advance}}),
+			func(a Answer) procedure.Answer { return a.Answer })
 	}
 	require.Equal(t, []procedure.Answer{procedure.Submit, "drop"}, offered("appraise_supply", "ordinary"))
 	require.Equal(t, []procedure.Answer{procedure.Submit, "lacking"}, offered("appraise_supply", "paid"))
@@ -334,7 +419,10 @@ func TestAConfinedCaseIsNotCopiedWithoutAWarning(t *testing.T) {
 	for _, confined := range []bool{false, true} {
 		d := newApplication()
 		d.Public, d.Confined = false, confined
-		d.insert("done", Line{Name: "row", Enter: &Entry{Register: "登记", Fields: []string{"matter"}, Readers: procedure.ReadersDistrict}})
+		d.insert("done", Line{
+			Name:  "row",
+			Enter: &Entry{Register: "登记", Fields: []string{"matter"}, Readers: procedure.ReadersDistrict},
+		})
 		found := d.Warnings(func(procedure.Seat) (int, int) { return 1, 0 })
 		_, linked := d.CheckOpen(Line{Name: "child", Open: &Open{Kind: "simple"}}, Template("simple").Procedure())
 		require.Equal(t, confined, slices.Contains(codes(found), "register.unconfined row"))
@@ -355,7 +443,9 @@ func TestSilenceAsConsentIsDoubtedWhereMoneyIsPaid(t *testing.T) {
 func TestShorthandsAreCheckedWhereTheyAreWritten(t *testing.T) {
 	t.Parallel()
 	for flaw, change := range map[string]func(d *Definition){
-		"period review":       func(d *Definition) { d.Stage("review").Supplement.Within = []Period{{Unit: calendar.Day}} },
+		"period review": func(d *Definition) {
+			d.Stage("review").Supplement.Within = []Period{{Unit: calendar.Day}}
+		},
 		"supplement review":   func(d *Definition) { d.Stage("review").Supplement.Then = "done" },
 		"order.open_end last": func(d *Definition) { d.Order = append(d.Order, newWork("last")) },
 		"text.unknown done":   func(d *Definition) { d.Line("done").End.Letter = &ClosingLetter{Text: "{nothing}"} },

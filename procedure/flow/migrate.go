@@ -39,9 +39,10 @@ type migrator struct {
 	clocks    map[string]Verb // the last operation on each clock on the way to the position
 }
 
-// Migrate returns where a running case would stand under the version next, or a Refusal. It replays the case's values and answers on
-// next, and refuses unless it reaches the lines where the case waits without meeting a required line that the case has not passed.
-// Constructs without a rule of their own must be equal in both versions. It is pure: the dry run and the workflow both call it.
+// Migrate returns where a running case would stand under the version next, or a Refusal. It replays the case's values
+// and answers on next, and refuses unless it reaches the lines where the case waits without meeting a required line
+// that the case has not passed. Constructs without a rule of their own must be equal in both versions. It is pure: the
+// dry run and the workflow both call it.
 func Migrate(old, next *Definition, at Position, form Refit) Migration {
 	m, before := newMigrator(old, next, at, form), newMigrator(old, old, at, Refit{Facts: at.Facts})
 	m.checkCase(form)
@@ -58,9 +59,16 @@ func Migrate(old, next *Definition, at Position, form Refit) Migration {
 }
 
 func newMigrator(old, next *Definition, at Position, form Refit) *migrator {
-	return &migrator{old: old, next: next, at: at, missing: form.Missing, clocks: map[string]Verb{},
-		was: at.Facts.Values.With(append(old.EmptyLaneValues(), Communities(at.Facts.Communities))...).With(old.ExecutionMark(at.State)...),
-		is:  form.Facts.Values.With(append(next.EmptyLaneValues(), Communities(form.Facts.Communities))...)}
+	return &migrator{
+		old:     old,
+		next:    next,
+		at:      at,
+		missing: form.Missing,
+		clocks:  map[string]Verb{},
+		was: at.Facts.Values.With(append(old.EmptyLaneValues(), Communities(at.Facts.Communities))...).
+			With(old.ExecutionMark(at.State)...),
+		is: form.Facts.Values.With(append(next.EmptyLaneValues(), Communities(form.Facts.Communities))...),
+	}
 }
 
 // refuse records why the case cannot migrate; the first reason wins.
@@ -76,8 +84,8 @@ func (m *migrator) addNote(format string, args ...any) {
 	}
 }
 
-// checkCase refuses the migration for reasons that do not depend on the order of lines: the case is suspended, paused or joined,
-// or its applicant, communities, form or register entries do not suit the new version.
+// checkCase refuses the migration for reasons that do not depend on the order of lines: the case is suspended, paused
+// or joined, or its applicant, communities, form or register entries do not suit the new version.
 func (m *migrator) checkCase(form Refit) {
 	switch at := m.at; {
 	case at.Track == nil:
@@ -113,8 +121,8 @@ func (m *migrator) checkCase(form Refit) {
 	m.requireFields("")
 }
 
-// requireFields refuses the migration if the new version uses a required or computed field of a stage that the case has passed,
-// and the case has no value for it. A new optional field only gets a note. The empty stage is the filing.
+// requireFields refuses the migration if the new version uses a required or computed field of a stage that the case has
+// passed, and the case has no value for it. A new optional field only gets a note. The empty stage is the filing.
 func (m *migrator) requireFields(stage string) {
 	for _, f := range m.next.Form {
 		switch missing := slices.Contains(m.missing, f.Name); {
@@ -129,7 +137,8 @@ func (m *migrator) requireFields(stage string) {
 	}
 }
 
-// mentions reports whether d refers to a field outside the case title. It searches d's JSON, so it finds future constructs too.
+// mentions reports whether d refers to a field outside the case title. It searches d's JSON, so it finds
+// future constructs too.
 func (d *Definition) mentions(field string) bool {
 	rest := *d
 	rest.Title, rest.Form = "", slices.DeleteFunc(slices.Clone(d.Form), func(f Field) bool { return f.Name == field })
@@ -138,9 +147,9 @@ func (d *Definition) mentions(field string) bool {
 	return strings.Contains(text, `"`+field+`"`) || strings.Contains(text, "{"+field+"}")
 }
 
-// planClockChanges adds to m.Clocks a stop for each running clock that the new version lacks, and an extension for each whose period
-// has grown. It refuses the migration if the new version starts, pauses or stops a running clock elsewhere. before holds the last
-// operation on each clock under the old version.
+// planClockChanges adds to m.Clocks a stop for each running clock that the new version lacks, and an extension for each
+// whose period has grown. It refuses the migration if the new version starts, pauses or stops a running clock
+// elsewhere. before holds the last operation on each clock under the old version.
 func (m *migrator) planClockChanges(before map[string]Verb) {
 	known := m.at.Track.Walk.Known
 	for _, old := range m.old.Clocks {
@@ -153,7 +162,8 @@ func (m *migrator) planClockChanges(before map[string]Verb) {
 		case before[old.Name] != m.clocks[old.Name]:
 			m.refuse("「%s」正在计时，新版改了它在哪里起算、暂停或结束", old.Title)
 		default:
-			m.extendClock(running, next.Title, m.was.With(known...).Period(old.Within), m.is.With(known...).Period(next.Within))
+			m.extendClock(running, next.Title, m.was.With(known...).Period(old.Within),
+				m.is.With(known...).Period(next.Within))
 			if old.From != next.From {
 				m.addNote("「%s」新版改了起算的日期，本件已经起算，期限不变", next.Title)
 			}
@@ -172,8 +182,8 @@ func (m *migrator) planClockChanges(before map[string]Verb) {
 	}
 }
 
-// extendClock adds to m.Clocks an extension of k if the period next is longer in the same unit, and adds a note for any change of
-// period. A deadline never moves earlier, and a missed one stays missed.
+// extendClock adds to m.Clocks an extension of k if the period next is longer in the same unit, and adds a note for any
+// change of period. A deadline never moves earlier, and a missed one stays missed.
 func (m *migrator) extendClock(k *RunningClock, title string, old, next Period) {
 	if k == nil || old.Length() == next.Length() {
 		return
@@ -187,8 +197,8 @@ func (m *migrator) extendClock(k *RunningClock, title string, old, next Period) 
 	m.addNote("「%s」由 %s延长为 %s", title, has, next.Length())
 }
 
-// Deadline returns the last day that the line s, at which the case waits, has after the migration. It returns the zero date if the
-// line has no deadline or its clock is paused.
+// Deadline returns the last day that the line s, at which the case waits, has after the migration. It returns the zero
+// date if the line has no deadline or its clock is paused.
 func (m Migration) Deadline(s Stand, at Position, cal *calendar.Calendar) (calendar.Date, error) {
 	k := at.Clock(s.Clock)
 	switch {
@@ -209,8 +219,9 @@ func (m Migration) Deadline(s Stand, at Position, cal *calendar.Calendar) (calen
 	return d.Day, err
 }
 
-// CleanupOf returns the register states to set when a case that wrote rows ends (see Definition.Cleanup). versions are those that
-// the case may have had, its present one first. A row that no version wrote, or whose fields the present one lacks, is skipped.
+// CleanupOf returns the register states to set when a case that wrote rows ends (see Definition.Cleanup). versions are
+// those that the case may have had, its present one first. A row that no version wrote, or whose fields the present one
+// lacks, is skipped.
 func CleanupOf(rows []procedure.Registered, versions []*Definition) procedure.Cleanup {
 	if len(versions) == 0 {
 		return procedure.Cleanup{}
@@ -219,7 +230,9 @@ func CleanupOf(rows []procedure.Registered, versions []*Definition) procedure.Cl
 	for i := range rows {
 		for _, d := range versions {
 			found := d.Entries(rows[i : i+1])
-			if len(found) > 0 && !slices.ContainsFunc(found[0].Fields, func(name string) bool { return versions[0].Field(name) == nil }) {
+			if len(found) > 0 && !slices.ContainsFunc(found[0].Fields, func(name string) bool {
+				return versions[0].Field(name) == nil
+			}) {
 				switch {
 				case rows[i].Withdrawn:
 					entered = WithoutEntry(entered, found[0])

@@ -12,19 +12,22 @@ import (
 	"gongzhi/procedure"
 )
 
-// Refit is the form of a running case as another version reads it. The server computes it, because the workflow knows only some of the
-// values. It holds no private one.
+// Refit is the form of a running case as another version reads it. The server computes it, because the workflow knows
+// only some of the values. It holds no private one.
 type Refit struct {
-	Refusal string   `json:"refusal,omitempty"` // why the form does not fit
-	Facts   Facts    `json:"facts"`
-	Missing []string `json:"missing,omitempty"` // required or newly computed fields without a value, also those of later stages
+	Refusal string `json:"refusal,omitempty"` // why the form does not fit
+	Facts   Facts  `json:"facts"`
+	// required or newly computed fields without a value, also those of later stages
+	Missing []string `json:"missing,omitempty"`
 	// Readers says who comes to read a private field. The case moves only if its order confirms them.
 	Readers []string `json:"readers,omitempty"`
 }
 
-// Refit reads the stored form of a case of the old version under this version, for Migrate. If a stored value cannot be carried
-// over, the result has only Refusal. who is the case's applicant.
-func (p *Published) Refit(ctx context.Context, reads Reads, old *Published, raw []byte, who procedure.Filer, now time.Time) (Refit, error) {
+// Refit reads the stored form of a case of the old version under this version, for Migrate. If a stored value cannot be
+// carried over, the result has only Refusal. who is the case's applicant.
+func (p *Published) Refit(
+	ctx context.Context, reads Reads, old *Published, raw []byte, who procedure.Filer, now time.Time,
+) (Refit, error) {
 	from, to := old.Definition, p.Definition
 	var form map[string]json.RawMessage
 	if err := json.Unmarshal(raw, &form); err != nil {
@@ -39,7 +42,9 @@ func (p *Published) Refit(ctx context.Context, reads Reads, old *Published, raw 
 			return Refit{Refusal: why}, nil
 		}
 	}
-	filled := slices.ContainsFunc(from.formMembers(), func(f Field) bool { return from.inLane(f.At) && form[f.Name] != nil })
+	filled := slices.ContainsFunc(from.formMembers(), func(f Field) bool {
+		return from.inLane(f.At) && form[f.Name] != nil
+	})
 	if filled && !sameLanes(from, to) {
 		return Refit{Refusal: changedLanes}, nil
 	}
@@ -79,9 +84,12 @@ func (f Field) isNewlyComputed(old *Field) bool {
 	return f.Computed != nil && (old == nil || !equalJSON(old.Computed, f.Computed) || !equalJSON(old.When, f.When))
 }
 
-// readAllFields returns the stored values of this version's fields, whichever stage asks for them, except fields whose conditions fail.
-// It reads the form as if the case were past the last line, so that nothing is validated or computed anew.
-func (p *Published) readAllFields(ctx context.Context, reads Reads, form map[string]json.RawMessage, who procedure.Filer, now time.Time) (Values, error) {
+// readAllFields returns the stored values of this version's fields, whichever stage asks for them, except
+// fields whose conditions fail. It reads the form as if the case were past the last line, so that nothing is
+// validated or computed anew.
+func (p *Published) readAllFields(
+	ctx context.Context, reads Reads, form map[string]json.RawMessage, who procedure.Filer, now time.Time,
+) (Values, error) {
 	own := map[string]json.RawMessage{}
 	for _, f := range p.Definition.Form {
 		if form[f.Name] != nil {
@@ -91,7 +99,10 @@ func (p *Published) readAllFields(ctx context.Context, reads Reads, form map[str
 	d := *p.Definition
 	who.Stage = "(after the last line)"
 	d.Order = append(slices.Clip(d.Order), Line{Name: who.Stage})
-	r, err := intake{reads, &Published{Definition: &d, Procedure: p.Procedure}}.readForm(ctx, mustMarshal(own), who, now)
+	r, err := intake{
+		reads,
+		&Published{Definition: &d, Procedure: p.Procedure},
+	}.readForm(ctx, mustMarshal(own), who, now)
 	if err != nil {
 		return nil, err
 	}
@@ -102,8 +113,8 @@ func fieldChangedText(f Field) string {
 	return "新版改了栏目「" + f.Title + "」的类型、选项或范围，已填的内容不能沿用"
 }
 
-// fieldRefusal returns why a field of the old version prevents the migration of a case, or "". For a private field the result does
-// not depend on the value, so that a dry run reveals nothing about it.
+// fieldRefusal returns why a field of the old version prevents the migration of a case, or "". For a private field the
+// result does not depend on the value, so that a dry run reveals nothing about it.
 func fieldRefusal(from, to *Definition, f Field, v Value, stored bool) string {
 	next, private := to.Field(f.Name), len(f.Only) > 0
 	switch {
@@ -117,13 +128,15 @@ func fieldRefusal(from, to *Definition, f Field, v Value, stored bool) string {
 		return "按新版，保密栏目「" + f.Title + "」会让更多的人看到"
 	case private && (strings.TrimSpace(from.Retained) == "") != (strings.TrimSpace(to.Retained) == ""):
 		return "新版改了保密栏目是否长期保存"
-	case stored && !private && f.op() == OpBands && next.op() == OpBands && !equalJSON(f.Computed.withoutFigures(), next.Computed.withoutFigures()):
+	case stored && !private && f.op() == OpBands && next.op() == OpBands &&
+		!equalJSON(f.Computed.withoutFigures(), next.Computed.withoutFigures()):
 		return "新版改了「" + f.Title + "」分几档或者各档的条件，原来的结果不能沿用；在办的只能调整各档的数"
 	case (stored || private) && !equalJSON(f.comparablePart(), next.comparablePart()), private && f.isNarrowedBy(*next):
 		return fieldChangedText(f)
 	}
 	for _, c := range f.Choices {
-		if next.findChoice(c.Title) == nil && (private || (Values{v}).Hold([]Test{{Of: f.Name, Is: []string{c.Title}}})) {
+		if next.findChoice(c.Title) == nil &&
+			(private || (Values{v}).Hold([]Test{{Of: f.Name, Is: []string{c.Title}}})) {
 			return fieldChangedText(f)
 		}
 	}
@@ -135,24 +148,29 @@ func (f Field) isNarrowedBy(next Field) bool {
 	return f.limit() > next.limit() || f.Least < next.Least || f.Within != next.Within
 }
 
-// describeNewReaders returns a sentence for each stage whose holders read private fields under the new version, and did not before.
+// describeNewReaders returns a sentence for each stage whose holders read private fields under the new version,
+// and did not before.
 func describeNewReaders(from, to *Definition) (all []string) {
 	for _, l := range to.Lines() {
 		old := from.Stage(l.Name)
-		isSame := l.Ask != nil && old != nil && equalJSON(old.starters(), l.Ask.starters()) && equalJSON(from.Seat(old.Who), to.Seat(l.Ask.Who))
+		isSame := l.Ask != nil &&
+			old != nil &&
+			equalJSON(old.starters(), l.Ask.starters()) &&
+			equalJSON(from.Seat(old.Who), to.Seat(l.Ask.Who))
 		fields := slices.DeleteFunc(slices.Clone(to.Form), func(f Field) bool {
 			was := from.Field(f.Name)
 			return was == nil || !slices.Contains(f.Only, l.Name) || (isSame && slices.Contains(was.Only, l.Name))
 		})
 		if len(fields) > 0 {
-			all = append(all, joinWords(l.Ask.starters(), to.describeWho)+"在「"+l.Ask.Title+"」能看到保密的"+QuoteTitles(fields))
+			all = append(all,
+				joinWords(l.Ask.starters(), to.describeWho)+"在「"+l.Ask.Title+"」能看到保密的"+QuoteTitles(fields))
 		}
 	}
 	return all
 }
 
-// comparablePart returns f with only the settings that must be equal in both versions of a migration. It clears the texts, and the
-// limits, choices and readers, which are checked separately.
+// comparablePart returns f with only the settings that must be equal in both versions of a migration. It clears the
+// texts, and the limits, choices and readers, which are checked separately.
 func (f Field) comparablePart() Field {
 	f.Title = ""
 	f.Help = ""
@@ -169,8 +187,9 @@ func (f Field) comparablePart() Field {
 	return f
 }
 
-// acceptsStoredNumber reports whether the stored number v is within the bounds of f, the new version of old: the checker has explored
-// only such numbers. It is true for a new or non-numeric field, and ignores an unchanged Within bound.
+// acceptsStoredNumber reports whether the stored number v is within the bounds of f, the new version of old:
+// the checker has explored only such numbers. It is true for a new or non-numeric field, and ignores an
+// unchanged Within bound.
 func (f Field) acceptsStoredNumber(v Value, old *Field, form Values) bool {
 	n, err := strconv.ParseInt(v.Is, 10, 64)
 	if old == nil || err != nil || !f.isNumeric() {

@@ -2,12 +2,13 @@ package flow
 
 import "slices"
 
-// The workflow has the values of lanes from the answers, and only those that the order read then. So a case that has reached its lanes
-// moves only to a version with the same fields in them, of which the order reads no further one.
+// The workflow has the values of lanes from the answers, and only those that the order read then. So a case that has
+// reached its lanes moves only to a version with the same fields in them, of which the order reads no further one.
 
 const changedLanes = "本件已经到了同时办理、逐个单位或定期办理的步骤，新版改了其中各自填写的栏目，或者新用到了它们"
 
-// sameLanes reports whether old and next have the same lane fields, and next reads no lane field that old does not read.
+// sameLanes reports whether old and next have the same lane fields, and next reads no lane field that
+// old does not read.
 func sameLanes(old, next *Definition) bool {
 	outlines := func(d *Definition) (all []Field) {
 		for _, f := range d.Form {
@@ -42,7 +43,8 @@ func (m *migrator) checkLanes() {
 // laneValues returns the values in known of the lane fields that l, or a stage nested in l, asks for.
 func (d *Definition) laneValues(l Line, known Values) (values Values) {
 	for _, f := range d.Form {
-		within := f.At == l.Name || slices.ContainsFunc(d.enclosingLists(f.At), func(o enclosingList) bool { return o.line.Name == l.Name })
+		within := f.At == l.Name ||
+			slices.ContainsFunc(d.enclosingLists(f.At), func(o enclosingList) bool { return o.line.Name == l.Name })
 		if v := known.Get(f.Name); v.Name != "" && within && d.inLane(f.At) {
 			values = append(values, v)
 		}

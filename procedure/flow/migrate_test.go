@@ -77,47 +77,135 @@ func TestMigrate(t *testing.T) {
 		at            string
 		again         bool
 	}{
-		"the same version":           {lines: ab, passed: []Result{agreed}, change: same, at: "b"},
-		"an approval ahead":          {lines: ab, passed: []Result{agreed}, change: add("done", ask("x")), at: "b"},
-		"an approval behind":         {lines: ab, passed: []Result{agreed}, change: add("b", ask("x")), refusal: "须先经过「x」"},
-		"one behind for this sum":    {lines: ab, passed: []Result{agreed}, change: add("b", onlyIf(ask("x"), reaches("cost", 500))), refusal: "须先经过「x」"},
-		"one behind for larger sums": {lines: ab, passed: []Result{agreed}, change: add("b", onlyIf(ask("x"), reaches("cost", 501))), at: "b"},
+		"the same version":  {lines: ab, passed: []Result{agreed}, change: same, at: "b"},
+		"an approval ahead": {lines: ab, passed: []Result{agreed}, change: add("done", ask("x")), at: "b"},
+		"an approval behind": {
+			lines:   ab,
+			passed:  []Result{agreed},
+			change:  add("b", ask("x")),
+			refusal: "须先经过「x」",
+		},
+		"one behind for this sum": {
+			lines:   ab,
+			passed:  []Result{agreed},
+			change:  add("b", onlyIf(ask("x"), reaches("cost", 500))),
+			refusal: "须先经过「x」",
+		},
+		"one behind for larger sums": {
+			lines:  ab,
+			passed: []Result{agreed},
+			change: add("b", onlyIf(ask("x"), reaches("cost", 501))),
+			at:     "b",
+		},
 		"a passed stage is removed":  {lines: ab, passed: []Result{agreed}, change: drop("a"), at: "b"},
 		"the first stage is removed": {lines: ab, change: drop("a"), at: "b", again: true, note: "改从「b」接着办"},
 		"the open stage is removed":  {lines: ab, passed: []Result{agreed}, change: drop("b"), refusal: "新版没有这一步"},
-		"a passed stage comes later": {lines: ab, passed: []Result{agreed}, refusal: "还要再来一次",
-			change: func(d *Definition) { d.Order[0], d.Order[1] = d.Order[1], d.Order[0] }},
-		"the open stage is needless": {lines: ab, passed: []Result{agreed}, refusal: "不经过现在的",
-			change: func(d *Definition) { d.Line("b").When = []Test{reaches("cost", 501)} }},
-		"the given answer is gone": {lines: ab, passed: []Result{agreed}, refusal: "不能这样答复",
-			change: func(d *Definition) { d.Stage("a").Answers[0].Answer = procedure.Known }},
-		"another approver behind": {lines: ab, passed: []Result{agreed}, at: "b", note: "已有的答复仍然有效",
-			change: func(d *Definition) { d.Stage("a").Who.Role = procedure.Supervision }},
-		"another approver now": {lines: ab, passed: []Result{agreed}, at: "b", again: true, note: "重新交给",
-			change: func(d *Definition) { d.Stage("b").Who.Role = procedure.Supervision }},
-		"a copy behind": {lines: ab, passed: []Result{agreed}, at: "b", note: "不补做",
-			change: add("b", Line{Name: "x", Copy: &Copy{Who: Who{Role: procedure.Hotline, At: "district"}, Why: "知悉"}})},
+		"a passed stage comes later": {
+			lines:   ab,
+			passed:  []Result{agreed},
+			refusal: "还要再来一次",
+			change:  func(d *Definition) { d.Order[0], d.Order[1] = d.Order[1], d.Order[0] },
+		},
+		"the open stage is needless": {
+			lines:   ab,
+			passed:  []Result{agreed},
+			refusal: "不经过现在的",
+			change:  func(d *Definition) { d.Line("b").When = []Test{reaches("cost", 501)} },
+		},
+		"the given answer is gone": {
+			lines:   ab,
+			passed:  []Result{agreed},
+			refusal: "不能这样答复",
+			change:  func(d *Definition) { d.Stage("a").Answers[0].Answer = procedure.Known },
+		},
+		"another approver behind": {
+			lines:  ab,
+			passed: []Result{agreed},
+			at:     "b",
+			note:   "已有的答复仍然有效",
+			change: func(d *Definition) { d.Stage("a").Who.Role = procedure.Supervision },
+		},
+		"another approver now": {
+			lines:  ab,
+			passed: []Result{agreed},
+			at:     "b",
+			again:  true,
+			note:   "重新交给",
+			change: func(d *Definition) { d.Stage("b").Who.Role = procedure.Supervision },
+		},
+		"a copy behind": {
+			lines:  ab,
+			passed: []Result{agreed},
+			at:     "b",
+			note:   "不补做",
+			change: add("b", Line{
+				Name: "x",
+				Copy: &Copy{Who: Who{Role: procedure.Hotline, At: "district"}, Why: "知悉"},
+			}),
+		},
 
 		"a display behind is new": {lines: ab, passed: []Result{agreed}, change: add("b", shown), refusal: "须先经过"},
-		"a running display is longer": {lines: []Line{shown, ask("b")}, at: "shown", note: "起止日期不变",
-			change: func(d *Definition) { d.Line("shown").Show.For.N = 10 }},
-		"a running display takes objections": {lines: []Line{shown, ask("probe")}, refusal: "新版改了这一步",
-			change: func(d *Definition) { d.Line("shown").Show.Objections = "probe" }},
-		"a display without objections": {lines: []Line{open, ask("probe"), ask("b")}, passed: []Result{{Answer: Unopposed}}, change: same, at: "b"},
-		"objections are investigated":  {lines: []Line{open, ask("probe"), ask("b")}, passed: []Result{{Answer: Opposed}}, change: same, at: "probe"},
-		"objections were investigated": {lines: []Line{open, ask("probe"), ask("b")}, passed: []Result{{Answer: Opposed}, agreed}, change: same, at: "b"},
-		"a wait has another number":    {lines: []Line{wait, ask("b")}, change: func(d *Definition) { d.Order[0].Name = "line2" }, at: "line2"},
-		"a running wait is removed":    {lines: []Line{wait, ask("b")}, change: drop("pause"), refusal: "新版没有这一步"},
+		"a running display is longer": {
+			lines:  []Line{shown, ask("b")},
+			at:     "shown",
+			note:   "起止日期不变",
+			change: func(d *Definition) { d.Line("shown").Show.For.N = 10 },
+		},
+		"a running display takes objections": {
+			lines:   []Line{shown, ask("probe")},
+			refusal: "新版改了这一步",
+			change:  func(d *Definition) { d.Line("shown").Show.Objections = "probe" },
+		},
+		"a display without objections": {
+			lines:  []Line{open, ask("probe"), ask("b")},
+			passed: []Result{{Answer: Unopposed}},
+			change: same,
+			at:     "b",
+		},
+		"objections are investigated": {
+			lines:  []Line{open, ask("probe"), ask("b")},
+			passed: []Result{{Answer: Opposed}},
+			change: same,
+			at:     "probe",
+		},
+		"objections were investigated": {
+			lines:  []Line{open, ask("probe"), ask("b")},
+			passed: []Result{{Answer: Opposed}, agreed},
+			change: same,
+			at:     "b",
+		},
+		"a wait has another number": {
+			lines:  []Line{wait, ask("b")},
+			change: func(d *Definition) { d.Order[0].Name = "line2" },
+			at:     "line2",
+		},
+		"a running wait is removed": {lines: []Line{wait, ask("b")}, change: drop("pause"), refusal: "新版没有这一步"},
 
 		"a running vote": {lines: []Line{vote, ask("b")}, change: add("b", ask("x")), at: "vote"},
-		"a running vote has another rule": {lines: []Line{vote, ask("b")}, refusal: "新版改了这一步",
-			change: func(d *Definition) { d.Line("vote").Open.Set = map[string]any{"rule": "other"} }},
-		"the figures need an approval": {lines: []Line{vote, ask("b")}, passed: []Result{voted}, refusal: "须先经过「x」",
-			change: add("b", onlyIf(ask("x"), reaches("vote.agreed", 60)))},
-		"the figures need none": {lines: []Line{vote, ask("b")}, passed: []Result{voted}, at: "b",
-			change: add("b", onlyIf(ask("x"), not(reaches("vote.agreed", 60))))},
-		"winners that were not read": {lines: []Line{poll, ask("b")}, passed: []Result{elected}, change: winners, refusal: "当时没有记下"},
-		"winners to come":            {lines: []Line{poll, ask("b")}, change: winners, at: "poll"},
+		"a running vote has another rule": {
+			lines:   []Line{vote, ask("b")},
+			refusal: "新版改了这一步",
+			change:  func(d *Definition) { d.Line("vote").Open.Set = map[string]any{"rule": "other"} },
+		},
+		"the figures need an approval": {
+			lines:   []Line{vote, ask("b")},
+			passed:  []Result{voted},
+			refusal: "须先经过「x」",
+			change:  add("b", onlyIf(ask("x"), reaches("vote.agreed", 60))),
+		},
+		"the figures need none": {
+			lines:  []Line{vote, ask("b")},
+			passed: []Result{voted},
+			at:     "b",
+			change: add("b", onlyIf(ask("x"), not(reaches("vote.agreed", 60)))),
+		},
+		"winners that were not read": {
+			lines:   []Line{poll, ask("b")},
+			passed:  []Result{elected},
+			change:  winners,
+			refusal: "当时没有记下",
+		},
+		"winners to come": {lines: []Line{poll, ask("b")}, change: winners, at: "poll"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -146,11 +234,14 @@ func TestAMigrationOnlyExtendsADeadline(t *testing.T) {
 		daysAgo int
 		want    string
 	}{
-		{next: Period{N: 7, Unit: calendar.Workday}, daysAgo: 0, want: "2026-12-01"}, {next: Period{N: 2, Unit: calendar.Workday}, daysAgo: 0, want: "2026-11-27"},
-		{next: Period{N: 30, Unit: calendar.Day}, daysAgo: 0, want: "2026-11-27"}, {next: Period{N: 20, Unit: calendar.Workday}, daysAgo: 14, want: "2026-11-13"},
+		{next: Period{N: 7, Unit: calendar.Workday}, daysAgo: 0, want: "2026-12-01"},
+		{next: Period{N: 2, Unit: calendar.Workday}, daysAgo: 0, want: "2026-11-27"},
+		{next: Period{N: 30, Unit: calendar.Day}, daysAgo: 0, want: "2026-11-27"},
+		{next: Period{N: 20, Unit: calendar.Workday}, daysAgo: 14, want: "2026-11-13"},
 	} {
 		at := standing(old, nil)
-		deadline, err := cal.Deadline(friday.AddDate(0, 0, -c.daysAgo), calendar.Within(old.Stage("a").Within[0].Length()), nil)
+		deadline, err := cal.Deadline(friday.AddDate(0, 0, -c.daysAgo),
+			calendar.Within(old.Stage("a").Within[0].Length()), nil)
 		require.NoError(t, err)
 		at.Track.Asking, at.Clocks = &Asking{Clock: "a#1"}, []RunningClock{{Name: "a#1", Deadline: deadline}}
 		m := Migrate(old, changed(t, old, func(d *Definition) { d.Stage("a").Within[0] = c.next }), at, Refit{})
@@ -187,31 +278,60 @@ func TestMigrateChecksTheForm(t *testing.T) {
 		"nothing":                             {change: func(*Definition) {}},
 		"a required field that nothing reads": {change: unread(Field{Type: money})},
 		"a required file":                     {change: unread(Field{Type: procedure.FieldFile})},
-		"a new private field":                 {change: unread(Field{Type: procedure.FieldID, At: "b", Only: []string{"b"}})},
-		"a required field that is read":       {change: read(Field{Type: money}), refusal: "必填的「新栏目」"},
-		"one of a passed stage":               {change: read(Field{Type: money, At: "a"}), refusal: "必填的「新栏目」"},
-		"one of the open stage":               {change: read(Field{Type: money, At: "b"})},
-		"an optional one":                     {change: read(Field{Type: money, Optional: true}), note: "按没有填办理"},
-		"a computed one":                      {change: read(Field{Type: money, Computed: sum}), refusal: "自动算出的「新栏目」"},
-		"an optional computed one":            {change: read(Field{Type: money, Optional: true, Computed: sum}), refusal: "自动算出的「新栏目」"},
-		"one computed at the open stage":      {change: read(Field{Type: money, At: "b", Computed: sum})},
-		"a computed one and a last line that corrects": {refusal: "自动算出的「新栏目」", change: func(d *Definition) {
-			read(Field{Type: money, Computed: sum})(d)
-			d.Order = append(d.Order, ask("fix"))
-			d.Stage("fix").Corrects = true
-		}},
-		"another formula":           {change: func(d *Definition) { d.Field("total").Computed.Of = []string{"cost", "cost"} }, refusal: "「合计」"},
-		"a filled field is gone":    {change: func(d *Definition) { d.Field("sort").Name = "other" }, refusal: "去掉了栏目「类别」"},
-		"an empty field is gone":    {change: func(d *Definition) { d.Field("paper").Name = "other" }},
-		"the choice is gone":        {change: func(d *Definition) { d.Field("sort").Choices[0].Title = "丙" }, refusal: "「类别」"},
-		"another choice is gone":    {change: func(d *Definition) { d.Field("sort").Choices[1].Title = "丙" }},
-		"a limit below the value":   {change: func(d *Definition) { d.Field("cost").Most = 499 }, refusal: "「cost」"},
-		"a limit at the value":      {change: func(d *Definition) { d.Field("cost").Most = 500 }},
-		"another type":              {change: func(d *Definition) { d.Field("cost").Type = procedure.FieldNumber }, refusal: "「cost」"},
-		"a field becomes private":   {change: func(d *Definition) { d.Field("sort").Only = []string{"a"} }, refusal: "改成了保密栏目"},
-		"a field becomes public":    {change: func(d *Definition) { d.Field("phone").Only = nil }, refusal: "更多的人"},
-		"another stage reads it":    {change: func(d *Definition) { d.Field("phone").Only = []string{"a", "b"} }, note: "在「b」能看到保密的「电话」"},
-		"another post at its stage": {change: func(d *Definition) { d.Stage("a").Who.Role = procedure.Supervision }, note: "在「a」能看到保密的「电话」"},
+		"a new private field": {
+			change: unread(Field{Type: procedure.FieldID, At: "b", Only: []string{"b"}}),
+		},
+		"a required field that is read": {change: read(Field{Type: money}), refusal: "必填的「新栏目」"},
+		"one of a passed stage":         {change: read(Field{Type: money, At: "a"}), refusal: "必填的「新栏目」"},
+		"one of the open stage":         {change: read(Field{Type: money, At: "b"})},
+		"an optional one":               {change: read(Field{Type: money, Optional: true}), note: "按没有填办理"},
+		"a computed one":                {change: read(Field{Type: money, Computed: sum}), refusal: "自动算出的「新栏目」"},
+		"an optional computed one": {
+			change:  read(Field{Type: money, Optional: true, Computed: sum}),
+			refusal: "自动算出的「新栏目」",
+		},
+		"one computed at the open stage": {change: read(Field{Type: money, At: "b", Computed: sum})},
+		"a computed one and a last line that corrects": {
+			refusal: "自动算出的「新栏目」",
+			change: func(d *Definition) {
+				read(Field{Type: money, Computed: sum})(d)
+				d.Order = append(d.Order, ask("fix"))
+				d.Stage("fix").Corrects = true
+			},
+		},
+		"another formula": {
+			change:  func(d *Definition) { d.Field("total").Computed.Of = []string{"cost", "cost"} },
+			refusal: "「合计」",
+		},
+		"a filled field is gone": {
+			change:  func(d *Definition) { d.Field("sort").Name = "other" },
+			refusal: "去掉了栏目「类别」",
+		},
+		"an empty field is gone": {change: func(d *Definition) { d.Field("paper").Name = "other" }},
+		"the choice is gone": {
+			change:  func(d *Definition) { d.Field("sort").Choices[0].Title = "丙" },
+			refusal: "「类别」",
+		},
+		"another choice is gone":  {change: func(d *Definition) { d.Field("sort").Choices[1].Title = "丙" }},
+		"a limit below the value": {change: func(d *Definition) { d.Field("cost").Most = 499 }, refusal: "「cost」"},
+		"a limit at the value":    {change: func(d *Definition) { d.Field("cost").Most = 500 }},
+		"another type": {
+			change:  func(d *Definition) { d.Field("cost").Type = procedure.FieldNumber },
+			refusal: "「cost」",
+		},
+		"a field becomes private": {
+			change:  func(d *Definition) { d.Field("sort").Only = []string{"a"} },
+			refusal: "改成了保密栏目",
+		},
+		"a field becomes public": {change: func(d *Definition) { d.Field("phone").Only = nil }, refusal: "更多的人"},
+		"another stage reads it": {
+			change: func(d *Definition) { d.Field("phone").Only = []string{"a", "b"} },
+			note:   "在「b」能看到保密的「电话」",
+		},
+		"another post at its stage": {
+			change: func(d *Definition) { d.Stage("a").Who.Role = procedure.Supervision },
+			note:   "在「a」能看到保密的「电话」",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

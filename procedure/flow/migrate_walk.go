@@ -21,10 +21,18 @@ type migrationWalk struct {
 	carried []Done
 }
 
-// migrateList replays the case's track t through the old list from on the new list to; known holds the answers before the list. It
-// returns the new track and the answers on its path, or sets m.Refusal if the case cannot reach the same position.
+// migrateList replays the case's track t through the old list from on the new list to; known holds the answers
+// before the list. It returns the new track and the answers on its path, or sets m.Refusal if the case cannot reach
+// the same position.
 func (m *migrator) migrateList(from, to []Line, t *Track, known Values) (*Track, Values) {
-	r := &migrationWalk{migrator: m, from: from, track: t, before: m.was.With(t.Walk.Known...), after: m.is.With(t.Walk.Known...), walk: Walk{Known: known.With(t.Own...)}}
+	r := &migrationWalk{
+		migrator: m,
+		from:     from,
+		track:    t,
+		before:   m.was.With(t.Walk.Known...),
+		after:    m.is.With(t.Walk.Known...),
+		walk:     Walk{Known: known.With(t.Own...)},
+	}
 	out := &Track{ID: t.ID, Own: t.Own}
 	for _, l := range from {
 		if l.connectionName() != "" && t.findDone(l.Name) != nil {
@@ -68,8 +76,9 @@ func (m *migrator) migrateList(from, to []Line, t *Track, known Values) (*Track,
 	return out, r.walk.Known
 }
 
-// findNextStage moves the walk to the stage with which a case goes on if the new version lacks the stage at which it waits, and returns
-// its index: the first stage on its path that the case has not passed. It refuses the migration if anything else comes first.
+// findNextStage moves the walk to the stage with which a case goes on if the new version lacks the stage at which it
+// waits, and returns its index: the first stage on its path that the case has not passed. It refuses the migration if
+// anything else comes first.
 func (r *migrationWalk) findNextStage(removed Line, to []Line) int {
 	isUntouched := removed.Ask != nil && !removed.Ask.hasDetour() && len(cmp.Or(r.track.Asking, &Asking{}).Given) == 0
 	for isUntouched && r.Refusal == "" && !r.walk.IsOver(to) {
@@ -89,8 +98,9 @@ func (r *migrationWalk) findNextStage(removed Line, to []Line) int {
 	return -1
 }
 
-// stillHolds reports whether the new version's conditions, next, hold for the case. If they equal old and evaluate alike under both
-// versions, it returns held, the result that they had when the case passed them, because values may have been revised since.
+// stillHolds reports whether the new version's conditions, next, hold for the case. If they equal old and evaluate
+// alike under both versions, it returns held, the result that they had when the case passed them, because values may
+// have been revised since.
 func (r *migrationWalk) stillHolds(old, next []Test, held bool) bool {
 	if slices.EqualFunc(old, next, equalJSON) && r.before.Hold(old) == r.after.Hold(next) {
 		return held
@@ -98,8 +108,9 @@ func (r *migrationWalk) stillHolds(old, next []Test, held bool) bool {
 	return r.is.With(r.walk.Known...).Hold(next)
 }
 
-// replayLine advances the walk over one line of the new version that lies before the case's position, with the result that the
-// case had there. It refuses the migration if the line is required and the case has not passed it in the same way.
+// replayLine advances the walk over one line of the new version that lies before the case's position, with the
+// result that the case had there. It refuses the migration if the line is required and the case has not passed
+// it in the same way.
 func (r *migrationWalk) replayLine(to []Line) {
 	line := to[r.walk.At]
 	var old *Line
@@ -156,8 +167,8 @@ func (r *migrationWalk) replayLine(to []Line) {
 	r.walk = next
 }
 
-// pastResult returns the result of a display, a wait or a linked case that the case has passed. It refuses the migration if the
-// new version reads a figure of a vote that was not stored.
+// pastResult returns the result of a display, a wait or a linked case that the case has passed. It refuses the
+// migration if the new version reads a figure of a vote that was not stored.
 func (r *migrationWalk) pastResult(old Line) Result {
 	known := r.track.Walk.Known
 	result := Result{Answer: procedure.Answer(known.Get(old.Name).Is)}
@@ -190,8 +201,8 @@ func (r *migrationWalk) recordClockActs(acts ...Act) {
 	}
 }
 
-// pastAnswer returns a passed stage's answer, or refuses the migration if the new version forbids it. It marks the stage's clock
-// as started, and adds a note if the holders have changed.
+// pastAnswer returns a passed stage's answer, or refuses the migration if the new version forbids it. It marks the
+// stage's clock as started, and adds a note if the holders have changed.
 func (r *migrationWalk) pastAnswer(old, line Line) Result {
 	result := Result{Answer: procedure.Answer(r.track.Walk.Known.Get(old.Name).Is)}
 	r.recordClockActs(Act{Do: Start, Clock: line.Ask.On})
@@ -216,7 +227,8 @@ func (r *migrationWalk) pastAnswer(old, line Line) Result {
 	return result
 }
 
-// checkAnswer refuses the migration if the new line forbids the given answer, or needs an assignee or field that the case lacks.
+// checkAnswer refuses the migration if the new line forbids the given answer, or needs an assignee or field
+// that the case lacks.
 func (r *migrationWalk) checkAnswer(old, line Line, code procedure.Answer) {
 	was, is := old.Ask.Answer(code), line.Ask.Answer(code)
 	if was == nil { // of an added signer
@@ -243,8 +255,8 @@ func (r *migrationWalk) noteUnchangedWait(old, line Line) {
 	}
 }
 
-// migrateLanes calls migrateList for each list within a line, and returns their new tracks and the line's result. If one lane has
-// jumped out of the lists, only that lane counts.
+// migrateLanes calls migrateList for each list within a line, and returns their new tracks and the line's result. If
+// one lane has jumped out of the lists, only that lane counts.
 func (r *migrationWalk) migrateLanes(old, line Line, tracks []*Track) (out []*Track, result Result) {
 	from, to := old.Lists(), line.Lists()
 	left := slices.IndexFunc(tracks, func(t *Track) bool { return t.Walk.Out != "" })
@@ -263,7 +275,8 @@ func (r *migrationWalk) migrateLanes(old, line Line, tracks []*Track) (out []*Tr
 	return out, result
 }
 
-// checkRepeats refuses the migration if the new version places a line that the case has already carried out after the line to[upTo].
+// checkRepeats refuses the migration if the new version places a line that the case has already carried out after
+// the line to[upTo].
 func (r *migrationWalk) checkRepeats(to []Line, upTo int) {
 	for _, at := range r.track.passedIndexes() {
 		old := r.from[at]
@@ -276,13 +289,15 @@ func (r *migrationWalk) checkRepeats(to []Line, upTo int) {
 		} else if l := r.next.Line(name); l == nil || l.kind() != old.kind() || lineIndex(to, name) >= 0 {
 			continue
 		}
-		if !slices.ContainsFunc(r.carried, func(d Done) bool { return d.Line == name }) && r.next.isLater(name, to[upTo].Name) {
+		if !slices.ContainsFunc(r.carried, func(d Done) bool { return d.Line == name }) &&
+			r.next.isLater(name, to[upTo].Name) {
 			r.refuse("本件已经过了%s，按新版还要再来一次", r.old.displayName(old.Name))
 		}
 	}
 }
 
-// migrateCurrentLine moves the waiting case from old to line or refuses. It adds to r.Stands, and sets out.Again to ask a stage anew.
+// migrateCurrentLine moves the waiting case from old to line or refuses. It adds to r.Stands, and sets out.Again to
+// ask a stage anew.
 func (r *migrationWalk) migrateCurrentLine(old, line Line, out *Track) {
 	w, done := r.track.Walk, Done{Line: line.Name}
 	if slices.ContainsFunc(w.Path, func(v Visit) bool { return r.old.hasChangedInputs(v, r.before) }) {
@@ -314,8 +329,9 @@ func (r *migrationWalk) migrateCurrentLine(old, line Line, out *Track) {
 	r.carried = append(r.carried, done)
 }
 
-// migrateOpenStage plans the migration of the stage at which the case waits, or refuses it. It reports whether the stage must be
-// asked again. If only its texts, answers or period have changed, its tasks stay open and its clock may be extended.
+// migrateOpenStage plans the migration of the stage at which the case waits, or refuses it. It reports whether
+// the stage must be asked again. If only its texts, answers or period have changed, its tasks stay open and its
+// clock may be extended.
 func (r *migrationWalk) migrateOpenStage(old, line Line) (again bool) {
 	s, asking := line.Ask, cmp.Or(r.track.Asking, &Asking{})
 	r.recordClockActs(Act{Do: Start, Clock: s.On})
@@ -327,7 +343,8 @@ func (r *migrationWalk) migrateOpenStage(old, line Line) (again bool) {
 	}
 	stand := Stand{Title: s.Title, Who: r.next.describeWho(s.Who) + s.describeSigning(), Clock: asking.Clock}
 	running := r.at.Clock(asking.Clock)
-	if old.Name == line.Name && sameHolders(r.old, r.next, old.Ask, s) && equalJSON(old.Ask.comparablePart(), s.comparablePart()) {
+	if old.Name == line.Name && sameHolders(r.old, r.next, old.Ask, s) &&
+		equalJSON(old.Ask.comparablePart(), s.comparablePart()) {
 		if len(s.Within) > 0 {
 			r.extendClock(running, s.Title, r.before.Period(old.Ask.Within), r.after.Period(s.Within))
 		}
@@ -352,27 +369,33 @@ func (r *migrationWalk) migrateOpenStage(old, line Line) (again bool) {
 		r.refuse("新版改了「%s」，而加签或委派的人还没有答复", s.Title)
 	case missed && (s.Lapses(r.after) || s.On != old.Ask.On || s.Due != old.Ask.Due):
 		r.refuse("按新版，「%s」的期限已经过了", s.Title)
-	case !r.after.Hold(line.When) || slices.ContainsFunc(line.neededNames(), func(name string) bool { return r.after.Get(name).Is == "" }):
+	case !r.after.Hold(line.When) ||
+		slices.ContainsFunc(line.neededNames(), func(name string) bool { return r.after.Get(name).Is == "" }):
 		r.refuse("按新版，「%s」不能重新交办", s.Title)
 	}
-	r.addNote("「%s」按新版重新交给%s%s%s", s.Title, stand.Who, textIf(stand.Period != nil, "，期限重新起算"), textIf(len(asking.Given) > 0, "；已经答复的不用再答"))
+	r.addNote("「%s」按新版重新交给%s%s%s", s.Title, stand.Who, textIf(stand.Period != nil, "，期限重新起算"),
+		textIf(len(asking.Given) > 0, "；已经答复的不用再答"))
 	r.Stands = append(r.Stands, stand)
 	return true
 }
 
 // sameHolders reports whether a stage is assigned to the same holders, who sign in the same way, in both versions.
 func sameHolders(old, next *Definition, was, is *Stage) bool {
-	return equalJSON(was.Who, is.Who) && equalJSON(old.Seat(was.Who), next.Seat(is.Who)) && was.Sign == is.Sign && equalJSON(was.Quorum, is.Quorum)
+	return equalJSON(was.Who, is.Who) &&
+		equalJSON(old.Seat(was.Who), next.Seat(is.Who)) &&
+		was.Sign == is.Sign &&
+		equalJSON(was.Quorum, is.Quorum)
 }
 
-// counterpartIndex returns the index of the old line that a new one continues, or -1. Stages, linked cases and calls match by
-// name. Other lines are often numbered automatically, so they match by content first.
+// counterpartIndex returns the index of the old line that a new one continues, or -1. Stages, linked cases and calls
+// match by name. Other lines are often numbered automatically, so they match by content first.
 func counterpartIndex(from, to []Line, l Line) int {
 	alike := func(a, b Line) bool {
 		if len(a.Lists()) > 0 {
-			return a.kind() == b.kind() && slices.ContainsFunc(flattenLines(slices.Concat(a.Lists()...)), func(in *Line) bool {
-				return in.Ask != nil && (&Definition{Order: []Line{b}}).Stage(in.Name) != nil
-			})
+			return a.kind() == b.kind() &&
+				slices.ContainsFunc(flattenLines(slices.Concat(a.Lists()...)), func(in *Line) bool {
+					return in.Ask != nil && (&Definition{Order: []Line{b}}).Stage(in.Name) != nil
+				})
 		}
 		a.Name, a.When, b.Name, b.When = "", nil, "", nil
 		return a.Ask == nil && a.Open == nil && a.Call == nil && a.kind() == b.kind() && equalJSON(a, b)
@@ -405,7 +428,8 @@ func (l Line) kind() string {
 	return string(text[:max(0, slices.Index(text, ':'))])
 }
 
-// isIncidental reports whether a line neither decides anything nor has a period. A migration does not require that it was run.
+// isIncidental reports whether a line neither decides anything nor has a period. A migration does not
+// require that it was run.
 func (l Line) isIncidental() bool {
 	return l.isAutomaticStep() || l.showsWithoutPeriod()
 }
@@ -415,7 +439,8 @@ func (l Line) isAutomaticStep() bool {
 	return l.writesOrSends() || l.Clock != nil || l.Phase != ""
 }
 
-// writesOrSends reports whether a line issues a document, makes an entry in a register, sends a copy, or calls another system.
+// writesOrSends reports whether a line issues a document, makes an entry in a register, sends a copy, or
+// calls another system.
 func (l Line) writesOrSends() bool {
 	return l.Issue != nil || l.Enter != nil || l.Copy != nil || l.Call != nil
 }
@@ -423,8 +448,8 @@ func (l Line) writesOrSends() bool {
 // showsWithoutPeriod reports whether a line publishes a notice that the case does not wait for.
 func (l Line) showsWithoutPeriod() bool { return l.Show != nil && l.Show.For == nil }
 
-// comparablePart returns l with only what must be equal in both versions of a migration when a case is at or past l. It clears the
-// name, conditions, texts, periods and nested lists.
+// comparablePart returns l with only what must be equal in both versions of a migration when a case is at or past l. It
+// clears the name, conditions, texts, periods and nested lists.
 func (l Line) comparablePart() Line {
 	l.Name, l.When, l.Side = "", nil, slices.Clone(l.Side)
 	l.Nonbinding, l.Unapproved = "", ""

@@ -30,7 +30,8 @@ func (c *checker) checkOffice(w Who) {
 
 // mayHaveFiler reports whether role is that of an office in which the filer of a case can work.
 func (d *Definition) mayHaveFiler(role procedure.Role) bool {
-	return role.IsOffice() && slices.ContainsFunc(d.Starts, func(r procedure.Role) bool { return r.Level() == role.Level() })
+	return role.IsOffice() &&
+		slices.ContainsFunc(d.Starts, func(r procedure.Role) bool { return r.Level() == role.Level() })
 }
 
 // warnAboutEmptyOffices warns once of each office that has nobody in some of the units where it is looked up.
@@ -49,7 +50,8 @@ func (c *checker) warnAboutEmptyOffices(staff Staffing) {
 		case empty == all:
 			c.addWarning("seat.office", "%s现在没有人，由%s办理。请核对人员表里科室的名称", office, head)
 		case empty > 0:
-			c.addWarning("seat.office", "%d 个%s里有 %d 个没有%s的人，那里由%s办理", all, level.Title(), empty, office, head)
+			c.addWarning("seat.office", "%d 个%s里有 %d 个没有%s的人，那里由%s办理",
+				all, level.Title(), empty, office, head)
 		}
 	}
 }

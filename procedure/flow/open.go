@@ -18,18 +18,36 @@ const (
 	GiveUp procedure.Answer = "give_up"
 )
 
-// FailureStage returns the stage that opens when the linked case of a line could not be filed, or ended without a decision. Neither
-// answer is a decision on the matter: the line is tried again, or the case ends as terminated.
+// FailureStage returns the stage that opens when the linked case of a line could not be filed, or ended without a
+// decision. Neither answer is a decision on the matter: the line is tried again, or the case ends as terminated.
 func (d *Definition) FailureStage(line string) procedure.Stage {
 	o := d.Line(line).Open
-	s := procedure.Stage{Name: line + procedure.ChildFailedSuffix, Title: o.Name() + "没有办成", Does: "决定是否重新发起" + o.Name(),
+	s := procedure.Stage{
+		Name:       line + procedure.ChildFailedSuffix,
+		Title:      o.Name() + "没有办成",
+		Does:       "决定是否重新发起" + o.Name(),
 		Basis:      procedure.Basis{Text: "产品默认：子办件没有发起或者中途结束，不算通过，也不算没有通过", Tag: "D"},
-		EscalateTo: d.Seat(d.Above), Undated: "原因消除以后随时办理", Binding: true,
+		EscalateTo: d.Seat(d.Above),
+		Undated:    "原因消除以后随时办理",
+		Binding:    true,
 		Options: []procedure.Option{
-			{Answer: Retry, Label: "原因已消除，重新发起", Said: "重新发起", Effect: procedure.Forward, After: "以您的名义再发起一次，等它办结"},
-			{Answer: GiveUp, Label: "不再发起，终止本件", Said: "不再发起", Effect: procedure.Stop, Danger: true,
-				After: "本件终止，没有结论；需要的可以重新申请"},
-		}}
+			{
+				Answer: Retry,
+				Label:  "原因已消除，重新发起",
+				Said:   "重新发起",
+				Effect: procedure.Forward,
+				After:  "以您的名义再发起一次，等它办结",
+			},
+			{
+				Answer: GiveUp,
+				Label:  "不再发起，终止本件",
+				Said:   "不再发起",
+				Effect: procedure.Stop,
+				Danger: true,
+				After:  "本件终止，没有结论；需要的可以重新申请",
+			},
+		},
+	}
 	if len(d.Starts) > 0 {
 		s.Seat = procedure.Seat{Role: d.Starts[0], Where: procedure.AtInitiator}
 	}
@@ -52,7 +70,8 @@ func (d *Definition) segmentNear(line string) (segment string) {
 	return segment
 }
 
-// Decision maps a linked case's outcome to Completed or Rejected. decided is false if nobody decided it, or its vote was void.
+// Decision maps a linked case's outcome to Completed or Rejected. decided is false if nobody decided it, or
+// its vote was void.
 func Decision(o procedure.Outcome) (answer procedure.CaseState, decided bool) {
 	end := o.State
 	if o.Vote != nil && o.Vote.Void {
@@ -73,8 +92,8 @@ func (d *Definition) childKinds() (kinds []procedure.Kind) {
 	return kinds
 }
 
-// CheckNesting returns a flaw for each line of a definition that would close a cycle of linked cases, or make a chain longer than
-// MaxNesting. all are the district's definitions, with this one under its kind.
+// CheckNesting returns a flaw for each line of a definition that would close a cycle of linked cases, or make a chain
+// longer than MaxNesting. all are the district's definitions, with this one under its kind.
 func CheckNesting(kind procedure.Kind, all map[procedure.Kind]*Definition) []Flaw {
 	opens, openedBy := map[procedure.Kind][]procedure.Kind{}, map[procedure.Kind][]procedure.Kind{}
 	for parent, d := range all {
@@ -95,19 +114,24 @@ func CheckNesting(kind procedure.Kind, all map[procedure.Kind]*Definition) []Fla
 			for _, k := range cycle {
 				names = append(names, all[k].Name)
 			}
-			c.addFlaw("order.cycle", "事项互相发起，永远办不完：「%s」。请去掉其中一处发起", strings.Join(names, "」→「"))
+			c.addFlaw("order.cycle", "事项互相发起，永远办不完：「%s」。请去掉其中一处发起",
+				strings.Join(names, "」→「"))
 		} else if above+1+chainDepth(opens, l.Open.Kind) > MaxNesting {
 			c.addFlaw("order.deep", "连同发起本事项的和它再发起的，子办件最多 %d 层。请把其中一层改成环节", MaxNesting)
 		}
 	}
-	if slices.ContainsFunc(c.flaws, func(f Flaw) bool { return f.Code == "order.cycle" }) { // it makes every chain too long
+	// it makes every chain too long
+	if slices.ContainsFunc(c.flaws, func(f Flaw) bool { return f.Code == "order.cycle" }) {
 		return slices.DeleteFunc(c.flaws, func(f Flaw) bool { return f.Code == "order.deep" })
 	}
 	return c.flaws
 }
 
-// findChain returns a path of procedures along edges that begins with from and ends with to, or nil. It adds those visited to seen.
-func findChain(edges map[procedure.Kind][]procedure.Kind, from, to procedure.Kind, seen map[procedure.Kind]bool) []procedure.Kind {
+// findChain returns a path of procedures along edges that begins with from and ends with to, or nil. It adds
+// those visited to seen.
+func findChain(
+	edges map[procedure.Kind][]procedure.Kind, from, to procedure.Kind, seen map[procedure.Kind]bool,
+) []procedure.Kind {
 	if from == to {
 		return []procedure.Kind{to}
 	}

@@ -14,7 +14,8 @@ import (
 	"gongzhi/rules"
 )
 
-// A linked case that a post files: the post gets a task with the child's form, in which what the parent gives cannot be changed.
+// A linked case that a post files: the post gets a task with the child's form, in which what the parent gives
+// cannot be changed.
 
 // FileChild is the answer with which a post files a linked case.
 const FileChild procedure.Answer = "file"
@@ -27,13 +28,29 @@ func (o Open) Name() string {
 // StartStage returns the stage at which the post of a line files its linked case.
 func (d *Definition) StartStage(line string) procedure.Stage {
 	o := d.Line(line).Open
-	s := procedure.Stage{Name: line + procedure.ChildStartSuffix, Title: "发起" + o.Name(), Does: "发起" + o.Name(), Segment: o.Name(),
-		Basis: procedure.Basis{Text: "本区设定", Tag: "D"}, EscalateTo: d.Seat(d.Above), Binding: true, RemindDays: 2,
+	s := procedure.Stage{
+		Name:       line + procedure.ChildStartSuffix,
+		Title:      "发起" + o.Name(),
+		Does:       "发起" + o.Name(),
+		Segment:    o.Name(),
+		Basis:      procedure.Basis{Text: "本区设定", Tag: "D"},
+		EscalateTo: d.Seat(d.Above),
+		Binding:    true,
+		RemindDays: 2,
 		Options: []procedure.Option{
 			{Answer: FileChild, Label: "发起" + o.Name(), Said: "已发起" + o.Name(), Effect: procedure.Forward},
-			{Answer: GiveUp, Label: "不能发起，终止本件", Said: "不再发起", Effect: procedure.Stop, Opinion: true, Danger: true, Told: true,
-				After: "本件终止，没有结论；需要的可以重新申请"},
-		}}
+			{
+				Answer:  GiveUp,
+				Label:   "不能发起，终止本件",
+				Said:    "不再发起",
+				Effect:  procedure.Stop,
+				Opinion: true,
+				Danger:  true,
+				Told:    true,
+				After:   "本件终止，没有结论；需要的可以重新申请",
+			},
+		},
+	}
 	if o.Within == nil {
 		s.Undated = "本事项没有规定发起的期限"
 	} else {
@@ -42,18 +59,21 @@ func (d *Definition) StartStage(line string) procedure.Stage {
 	return d.assignToFilingPost(s, *o)
 }
 
-// assignToFilingPost assigns a stage to the post that files the linked case, and makes its first answer include the child's form.
+// assignToFilingPost assigns a stage to the post that files the linked case, and makes its first answer include
+// the child's form.
 func (d *Definition) assignToFilingPost(s procedure.Stage, o Open) procedure.Stage {
 	s.Seat, s.Segment = d.Seat(*o.Who), o.Name()
 	s.Excludes = d.recusedParties(s.Seat)
 	if d.mayAskSeveral(*o.Who) {
 		s.Sign = procedure.Any
 	}
-	s.Options[0].Opens, s.Options[0].After = &procedure.Prefill{Kind: o.Kind}, "以您的名义发起，由您的岗位组织；本件等它的结果"
+	s.Options[0].Opens, s.Options[0].After =
+		&procedure.Prefill{Kind: o.Kind}, "以您的名义发起，由您的岗位组织；本件等它的结果"
 	return s
 }
 
-// compileOpen adds to p the stages of the `open` line l: its StartStage, if a post files the child case, and its FailureStage.
+// compileOpen adds to p the stages of the `open` line l: its StartStage, if a post files the child case, and
+// its FailureStage.
 func (d *Definition) compileOpen(p *procedure.Procedure, l Line) {
 	if o := l.Open; o.Who != nil {
 		s := d.StartStage(l.Name)
@@ -65,7 +85,8 @@ func (d *Definition) compileOpen(p *procedure.Procedure, l Line) {
 	p.Stages = append(p.Stages, d.FailureStage(l.Name))
 }
 
-// Constants returns the fields of the child that do not come from the parent's form: Set, and the texts of Write filled in.
+// Constants returns the fields of the child that do not come from the parent's form: Set, and the texts
+// of Write filled in.
 func (o Open) Constants(values Values) map[string]any {
 	if len(o.Write) == 0 {
 		return o.Set
@@ -92,7 +113,10 @@ func (o Open) writtenTexts() []string {
 // checkOpenLine checks a line that opens a case, apart from the child's form: see CheckOpen.
 func (c *checker) checkOpenLine(o Open, in listContext) {
 	c.checkLength(o.Title, "这一步的名称", 12)
-	if o.Kind == "" || slices.ContainsFunc(slices.Collect(maps.Values(o.Take)), func(name string) bool { return c.d.Field(name) == nil }) {
+	if o.Kind == "" ||
+		slices.ContainsFunc(slices.Collect(maps.Values(o.Take)), func(name string) bool {
+			return c.d.Field(name) == nil
+		}) {
 		c.addFlaw("order.open", "请选择要发起的事项和带过去的栏目")
 	}
 	if in.each != nil {
@@ -114,7 +138,8 @@ func (c *checker) checkOpenLine(o Open, in listContext) {
 	}
 }
 
-// Openers returns the posts that may file the linked case of o: the one that o names, or else those that may file the parent.
+// Openers returns the posts that may file the linked case of o: the one that o names, or else those that
+// may file the parent.
 func (d *Definition) Openers(o Open) []procedure.Role {
 	if o.Who != nil {
 		return []procedure.Role{o.Who.Role}
@@ -124,15 +149,16 @@ func (d *Definition) Openers(o Open) []procedure.Role {
 
 // checkWrittenText checks that a field of the child accepts a composed text.
 func (c *checker) checkWrittenText(text string, theirs childField) {
-	if theirs.Type != "string" || len(theirs.OneOf) > 0 || theirs.Format != "" || (theirs.widget != "" && theirs.widget != "textarea") {
+	if theirs.Type != "string" || len(theirs.OneOf) > 0 || theirs.Format != "" ||
+		(theirs.widget != "" && theirs.widget != "textarea") {
 		c.addFlaw("order.open", "它的「%s」不是文字栏目，不能写成一句话带过去", theirs.Title)
 	} else if least := replaceVariables(text, func(string) string { return "某" }); !theirs.accepts(least) {
 		c.addFlaw("order.open", "带给它的「%s」的文字太长", theirs.Title)
 	}
 }
 
-// UntypableFields returns the child's private and attachment fields. They cannot be filled in at the parent's task, because all
-// who see the parent read that answer, and its attachments belong to the parent.
+// UntypableFields returns the child's private and attachment fields. They cannot be filled in at the parent's task,
+// because all who see the parent read that answer, and its attachments belong to the parent.
 func UntypableFields(child procedure.Procedure) []string {
 	private, _ := child.Private() // a layout that cannot be read has none
 	var names []string
@@ -145,9 +171,12 @@ func UntypableFields(child procedure.Procedure) []string {
 	return names
 }
 
-// GivenFields returns the child's fields that the filing post cannot edit: those set in form, and UntypableFields. It omits a text
-// that is too long for the child, which the post must shorten. unitName returns the name of a unit by its code.
-func GivenFields(child procedure.Procedure, form map[string]json.RawMessage, unitName func(string) string) (given []procedure.GivenField) {
+// GivenFields returns the child's fields that the filing post cannot edit: those set in form, and
+// UntypableFields. It omits a text that is too long for the child, which the post must shorten. unitName
+// returns the name of a unit by its code.
+func GivenFields(
+	child procedure.Procedure, form map[string]json.RawMessage, unitName func(string) string,
+) (given []procedure.GivenField) {
 	fields := childFields(child)
 	for _, name := range slices.Sorted(maps.Keys(fields)) {
 		f := fields[name]
@@ -157,7 +186,12 @@ func GivenFields(child procedure.Procedure, form map[string]json.RawMessage, uni
 		switch {
 		case isText && f.MaxLength != nil && int64(utf8.RuneCountInString(text)) > *f.MaxLength:
 		case value != nil && value != "":
-			given = append(given, procedure.GivenField{Field: name, Title: f.Title, Value: form[name], Text: f.formatValue(value, unitName)})
+			given = append(given, procedure.GivenField{
+				Field: name,
+				Title: f.Title,
+				Value: form[name],
+				Text:  f.formatValue(value, unitName),
+			})
 		case slices.Contains(UntypableFields(child), name):
 			given = append(given, procedure.GivenField{Field: name, Title: f.Title})
 		}
@@ -200,22 +234,29 @@ func (d *Definition) describeOpenLine(o Open) string {
 	return "发起另一个事项，等它办结"
 }
 
-// describeChildInputs describes a line's linked case and the values passed to it, with the child's titles if Children has them.
+// describeChildInputs describes a line's linked case and the values passed to it, with the child's titles if
+// Children has them.
 func (d *Definition) describeChildInputs(o Open) []string {
 	child := d.Children[o.Kind]
 	fields := childFields(child)
 	list := func(names []string, from func(theirs string) string) string {
-		return joinWords(names, func(theirs string) string { return from(theirs) + " → " + cmp.Or(fields[theirs].Title, theirs) })
+		return joinWords(names, func(theirs string) string {
+			return from(theirs) + " → " + cmp.Or(fields[theirs].Title, theirs)
+		})
 	}
-	return []string{cmp.Or(child.Name, string(o.Kind)),
-		list(slices.Sorted(maps.Keys(o.Take)), func(theirs string) string { return d.fieldDisplayName(o.Take[theirs]) }),
+	return []string{
+		cmp.Or(child.Name, string(o.Kind)),
+		list(slices.Sorted(maps.Keys(o.Take)), func(theirs string) string {
+			return d.fieldDisplayName(o.Take[theirs])
+		}),
 		list(slices.Sorted(maps.Keys(o.Set)), func(theirs string) string {
 			if f, known := fields[theirs]; known {
 				return "固定值 " + f.formatValue(o.Set[theirs], func(string) string { return "" })
 			}
 			return "固定值 " + formatAsJSON(o.Set[theirs])
 		}),
-		list(o.writtenFields(), func(theirs string) string { return d.describeText(o.Write[theirs]) })}
+		list(o.writtenFields(), func(theirs string) string { return d.describeText(o.Write[theirs]) }),
+	}
 }
 
 // opensNeedFormat2 reports whether a line opens a case in a way that format 1 does not have, or reads its figures.
@@ -234,14 +275,16 @@ func (o Open) Gives(field string) bool {
 	return o.Take[field] != "" || o.Set[field] != nil || o.Write[field] != ""
 }
 
-// isKeptBy reports whether mine, a copy of the template's o, has o's Kind and Set values. It is always true if o is nil or not Fixed.
+// isKeptBy reports whether mine, a copy of the template's o, has o's Kind and Set values. It is always true if o is
+// nil or not Fixed.
 func (o *Open) isKeptBy(mine *Open) bool {
 	if o == nil || !o.Fixed {
 		return true
 	}
-	return mine != nil && mine.Kind == o.Kind && !slices.ContainsFunc(slices.Collect(maps.Keys(o.Set)), func(field string) bool {
-		return formatAsJSON(mine.Set[field]) != formatAsJSON(o.Set[field])
-	})
+	return mine != nil && mine.Kind == o.Kind &&
+		!slices.ContainsFunc(slices.Collect(maps.Keys(o.Set)), func(field string) bool {
+			return formatAsJSON(mine.Set[field]) != formatAsJSON(o.Set[field])
+		})
 }
 
 // assignee returns the post that gets a task at a line, or nil.

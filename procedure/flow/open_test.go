@@ -38,17 +38,25 @@ func TestNesting(t *testing.T) {
 func TestAChildsFormIsChecked(t *testing.T) {
 	t.Parallel()
 	fields := []Field{
-		{Name: "text", Type: procedure.FieldText}, {Name: "long", Type: procedure.FieldLong}, {Name: "number", Type: procedure.FieldNumber, Most: 100},
-		{Name: "money", Type: procedure.FieldMoney}, {Name: "date", Type: procedure.FieldDate}, {Name: "yes", Type: procedure.FieldYes},
+		{Name: "text", Type: procedure.FieldText},
+		{Name: "long", Type: procedure.FieldLong},
+		{Name: "number", Type: procedure.FieldNumber, Most: 100},
+		{Name: "money", Type: procedure.FieldMoney},
+		{Name: "date", Type: procedure.FieldDate},
+		{Name: "yes", Type: procedure.FieldYes},
 		{Name: "choice", Type: procedure.FieldChoice, Choices: []Choice{{Title: "甲"}, {Title: "乙"}}},
-		{Name: "street", Type: procedure.FieldUnit, Level: procedure.Street}, {Name: "community", Type: procedure.FieldUnit, Level: procedure.Community},
+		{Name: "street", Type: procedure.FieldUnit, Level: procedure.Street},
+		{Name: "community", Type: procedure.FieldUnit, Level: procedure.Community},
 		{Name: "places", Type: procedure.FieldUnits, Level: procedure.Community},
 	}
 	parent := Template("simple")
-	parent.Form = append(append(parent.Form, fields...),
+	parent.Form = append(
+		append(parent.Form, fields...),
 		Field{Name: "wider", Type: procedure.FieldChoice, Choices: []Choice{{Title: "甲"}, {Title: "丙"}}},
-		Field{Name: "larger", Type: procedure.FieldNumber}, Field{Name: "optional", Type: procedure.FieldText, Optional: true},
-		Field{Name: "later", Type: procedure.FieldText, At: "review"})
+		Field{Name: "larger", Type: procedure.FieldNumber},
+		Field{Name: "optional", Type: procedure.FieldText, Optional: true},
+		Field{Name: "later", Type: procedure.FieldText, At: "review"},
+	)
 	check := func(theirs string, o Open) (flaws, warnings []string) {
 		child := Template("simple")
 		child.Form = []Field{*findFirst(fields, func(f Field) bool { return f.Name == theirs })}
@@ -63,7 +71,8 @@ func TestAChildsFormIsChecked(t *testing.T) {
 	for _, theirs := range fields {
 		for _, ours := range fields {
 			flaws, _ := check(theirs.Name, Open{Take: map[string]string{theirs.Name: ours.Name}})
-			require.Equal(t, ours.Name == theirs.Name || converts[[2]string{ours.Name, theirs.Name}], flaws == nil, "%s from %s", theirs.Name, ours.Name)
+			require.Equal(t, ours.Name == theirs.Name || converts[[2]string{ours.Name, theirs.Name}], flaws == nil,
+				"%s from %s", theirs.Name, ours.Name)
 		}
 	}
 	for ours, theirs := range map[string]string{"wider": "choice", "optional": "text", "later": "text"} {
@@ -78,8 +87,18 @@ func TestAChildsFormIsChecked(t *testing.T) {
 		value  any
 		fits   bool
 	}{
-		{theirs: "choice", value: "乙", fits: true}, {theirs: "choice", value: "丙", fits: false}, {theirs: "number", value: 100.0, fits: true}, {theirs: "number", value: 101.0, fits: false}, {theirs: "number", value: 1.5, fits: false}, {theirs: "number", value: "1", fits: false},
-		{theirs: "date", value: "2026-10-26", fits: true}, {theirs: "date", value: "明天", fits: false}, {theirs: "yes", value: false, fits: true}, {theirs: "text", value: "", fits: false}, {theirs: "text", value: []any{}, fits: false}, {theirs: "choice", value: map[string]any{}, fits: false},
+		{theirs: "choice", value: "乙", fits: true},
+		{theirs: "choice", value: "丙", fits: false},
+		{theirs: "number", value: 100.0, fits: true},
+		{theirs: "number", value: 101.0, fits: false},
+		{theirs: "number", value: 1.5, fits: false},
+		{theirs: "number", value: "1", fits: false},
+		{theirs: "date", value: "2026-10-26", fits: true},
+		{theirs: "date", value: "明天", fits: false},
+		{theirs: "yes", value: false, fits: true},
+		{theirs: "text", value: "", fits: false},
+		{theirs: "text", value: []any{}, fits: false},
+		{theirs: "choice", value: map[string]any{}, fits: false},
 	} {
 		flaws, _ := check(c.theirs, Open{Set: map[string]any{c.theirs: c.value}})
 		require.Equal(t, c.fits, flaws == nil, "%v", c)
@@ -88,7 +107,9 @@ func TestAChildsFormIsChecked(t *testing.T) {
 
 func TestATitleBecomesItsCode(t *testing.T) {
 	t.Parallel()
-	p := procedure.Procedure{Schema: json.RawMessage(`{"properties":{"sort":{"type":"string","oneOf":[{"const":"LIFT","title":"电梯"}]},"name":{"type":"string"}}}`)}
+	p := procedure.Procedure{
+		Schema: json.RawMessage(`{"properties":{"sort":{"type":"string","oneOf":[{"const":"LIFT","title":"电梯"}]},"name":{"type":"string"}}}`),
+	}
 	require.JSONEq(t, `"LIFT"`, string(ToChildValue(p, "sort", json.RawMessage(`"电梯"`))))
 	require.JSONEq(t, `"LIFT"`, string(ToChildValue(p, "sort", json.RawMessage(`"LIFT"`))))
 	require.JSONEq(t, `"电梯"`, string(ToChildValue(p, "name", json.RawMessage(`"电梯"`))))
@@ -100,7 +121,9 @@ func TestWarnings(t *testing.T) {
 		return 3, map[procedure.Role]int{procedure.OwnersCommittee: 2, procedure.GridWorker: 1}[s.Role]
 	}
 	lapsing := func(d *Definition) {
-		d.Clocks = []Clock{{Name: "valid", Title: "有效期", Within: []Period{{N: 3, Unit: calendar.Month}}, Basis: own, Lapses: "逾期失效"}}
+		d.Clocks = []Clock{
+			{Name: "valid", Title: "有效期", Within: []Period{{N: 3, Unit: calendar.Month}}, Basis: own, Lapses: "逾期失效"},
+		}
 	}
 	heldBy := func(r procedure.Role) func(*Definition) {
 		return func(d *Definition) { d.Stage("review").Who = Who{Role: r, At: "communities"} }
@@ -109,17 +132,29 @@ func TestWarnings(t *testing.T) {
 		change func(*Definition)
 		want   []string
 	}{
-		"nothing":            {func(*Definition) {}, nil},
-		"the filer approves": {func(d *Definition) { d.Starts = append(d.Starts, procedure.StreetOffice) }, []string{"seat.own review"}},
-		"the filer reports": {func(d *Definition) {
-			heldBy(procedure.CommunityDirector)(d)
-			d.Stage("review").Answers = []Answer{{Label: "已办完"}}
-		}, nil},
-		"most lack the post":  {heldBy(procedure.OwnersCommittee), []string{"seat.rare review"}},
-		"most have the post":  {heldBy(procedure.GridWorker), nil},
-		"never started":       {lapsing, []string{"clock.unstarted "}},
-		"started":             {func(d *Definition) { lapsing(d); d.insert("review", Line{Clock: &Act{Do: Start, Clock: "valid"}}) }, nil},
-		"a result is ignored": {func(d *Definition) { d.insert("done", Line{Name: "vote", Open: &Open{Kind: "consent"}}) }, []string{"open.ignored vote"}},
+		"nothing": {func(*Definition) {}, nil},
+		"the filer approves": {
+			func(d *Definition) { d.Starts = append(d.Starts, procedure.StreetOffice) },
+			[]string{"seat.own review"},
+		},
+		"the filer reports": {
+			func(d *Definition) {
+				heldBy(procedure.CommunityDirector)(d)
+				d.Stage("review").Answers = []Answer{{Label: "已办完"}}
+			},
+			nil,
+		},
+		"most lack the post": {heldBy(procedure.OwnersCommittee), []string{"seat.rare review"}},
+		"most have the post": {heldBy(procedure.GridWorker), nil},
+		"never started":      {lapsing, []string{"clock.unstarted "}},
+		"started": {
+			func(d *Definition) { lapsing(d); d.insert("review", Line{Clock: &Act{Do: Start, Clock: "valid"}}) },
+			nil,
+		},
+		"a result is ignored": {
+			func(d *Definition) { d.insert("done", Line{Name: "vote", Open: &Open{Kind: "consent"}}) },
+			[]string{"open.ignored vote"},
+		},
 	} {
 		d := undeclared(Template("simple"))
 		c.change(d)

@@ -9,8 +9,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// A field of type file is a named attachment, such as a 户口簿. The intake counts its files; their owner is checked when they are
-// attached to the case.
+// A field of type file is a named attachment, such as a 户口簿. The intake counts its files; their owner is checked
+// when they are attached to the case.
 
 // The default and the maximum limit of files in one field.
 const (
@@ -20,7 +20,8 @@ const (
 
 func (f Field) parseAttachments(raw json.RawMessage) (Value, error) {
 	var ids []string
-	if json.Unmarshal(raw, &ids) != nil || slices.ContainsFunc(ids, func(id string) bool { return id == "" || strings.Contains(id, " ") }) {
+	if json.Unmarshal(raw, &ids) != nil ||
+		slices.ContainsFunc(ids, func(id string) bool { return id == "" || strings.Contains(id, " ") }) {
 		return Value{}, errMalformed
 	}
 	v := Value{Name: f.Name, Is: strings.Join(ids, " ")}
@@ -65,7 +66,8 @@ func (c *checker) warnAboutOpenPapers() {
 	for _, f := range c.d.Form {
 		if f.Type == procedure.FieldFile && f.At == "" && len(f.Only) == 0 && !c.d.Confined {
 			c.at = Flaw{Field: f.Name, Message: "栏目「" + f.Title + "」"}
-			c.addWarning("papers.open", "它不保密，同单位和上级单位的其他人也能下载。有证件、病历等个人信息的，请选择哪些环节能看")
+			c.addWarning("papers.open",
+				"它不保密，同单位和上级单位的其他人也能下载。有证件、病历等个人信息的，请选择哪些环节能看")
 		}
 	}
 }

@@ -7,8 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// accused is the community that a discreet case may complain of. Its people recuse themselves from every stage above it, so that a
-// transfer cannot hand them the complaint.
+// accused is the community that a discreet case may complain of. Its people recuse themselves from every stage above
+// it, so that a transfer cannot hand them the complaint.
 const accused procedure.PartyKind = "accused"
 
 // Parties returns the parties to a case: the community that a discreet case may complain of, or none.
@@ -20,7 +20,8 @@ func (i intake) Parties(_ context.Context, form []byte) ([]procedure.Party, erro
 	return []procedure.Party{{Kind: accused, Unit: class.Community, Why: "在本件投诉涉及的社区任职"}}, nil
 }
 
-// recusedParties returns the parties that must recuse themselves from a stage; none if the definition assigns it to a community.
+// recusedParties returns the parties that must recuse themselves from a stage; none if the definition assigns
+// it to a community.
 func (d *Definition) recusedParties(seat procedure.Seat) []procedure.PartyKind {
 	if len(d.Discreet) == 0 || seat.Role.Level() == procedure.Community {
 		return nil
@@ -28,7 +29,8 @@ func (d *Definition) recusedParties(seat procedure.Seat) []procedure.PartyKind {
 	return []procedure.PartyKind{accused}
 }
 
-// Concerned returns the codes of the communities that a form names in Definition.Concerned, or nil if there is no such field.
+// Concerned returns the codes of the communities that a form names in Definition.Concerned, or nil if there
+// is no such field.
 func (i intake) Concerned(raw []byte) []string {
 	var form map[string]json.RawMessage
 	var one string

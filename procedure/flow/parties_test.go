@@ -17,7 +17,8 @@ func TestAComplaintExcludesItsCommunity(t *testing.T) {
 		parties, err := p.Intake(district{}).Parties(t.Context(), []byte(`{"topic":"`+topic+`","community":"0101"}`))
 		require.NoError(t, err)
 		s, _ := p.Procedure.Stage(stage)
-		return procedure.NewRecusal(procedure.ResidentOf("XW"), false, s.Excludes, parties).Reason(gridWorker, "XW-01") != ""
+		return procedure.NewRecusal(procedure.ResidentOf("XW"), false, s.Excludes, parties).
+			Reason(gridWorker, "XW-01") != ""
 	}
 	for _, stage := range []string{"dispatch", "sign", "handle", "callback"} {
 		require.True(t, recused("投诉单位或工作人员", stage), stage)

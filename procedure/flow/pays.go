@@ -22,14 +22,15 @@ func (d *Definition) recordsPayment() bool {
 	return slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Ask.recordsPayment() })
 }
 
-// fieldsOfPayer returns the fields of some types that a paying stage may read, in the order in which they are entered. Before
-// format 6 many stages say that they pay only by the code of an answer.
+// fieldsOfPayer returns the fields of some types that a paying stage may read, in the order in which they are entered.
+// Before format 6 many stages say that they pay only by the code of an answer.
 func (d *Definition) fieldsOfPayer(types ...procedure.FieldType) []Field {
 	lines := d.Lines()
 	isPayment := func(a Answer) bool { return a.Pays || a.Answer == procedure.Paid }
 	fields := slices.DeleteFunc(d.formMembers(), func(f Field) bool {
 		return !slices.Contains(types, f.Type) || !slices.ContainsFunc(lines, func(l *Line) bool {
-			isEntered := d.isLater(l.Name, f.At) || (f.At == l.Name && (f.Type == procedure.FieldMoney || f.isTitledAsPayee()))
+			isEntered := d.isLater(l.Name, f.At) ||
+				(f.At == l.Name && (f.Type == procedure.FieldMoney || f.isTitledAsPayee()))
 			mayRead := len(f.Only) == 0 || slices.Contains(f.Only, l.Name) || f.At == l.Name
 			return l.Ask != nil && slices.ContainsFunc(l.Ask.Answers, isPayment) && isEntered && mayRead
 		})
@@ -51,19 +52,22 @@ func (f Field) isTitledAsPayee() bool {
 	return f.Type != procedure.FieldRows && (title.NamesPayee() || title.NamesAccount())
 }
 
-// possiblePayees returns the fields that may name the payee or the account, which a definition does not declare: those whose
-// titles say so, and the private texts and tables that its payer reads or, without any, the public ones.
+// possiblePayees returns the fields that may name the payee or the account, which a definition does not declare: those
+// whose titles say so, and the private texts and tables that its payer reads or, without any, the public ones.
 func (d *Definition) possiblePayees() []string {
 	fields := d.fieldsOfPayer(procedure.FieldText, procedure.FieldRows, procedure.FieldLong, procedure.FieldChoice)
 	isText := func(f Field) bool { return f.Type == procedure.FieldText || f.Type == procedure.FieldRows }
-	hasPrivate := slices.ContainsFunc(fields, func(f Field) bool { return isText(f) && len(f.Only) > 0 && !d.Stage(f.At).recordsPayment() })
+	hasPrivate := slices.ContainsFunc(fields, func(f Field) bool {
+		return isText(f) && len(f.Only) > 0 && !d.Stage(f.At).recordsPayment()
+	})
 	return slicex.FilterMap(fields, func(f Field) (string, bool) {
 		return f.Name, f.isTitledAsPayee() || (isText(f) && (len(f.Only) > 0 || !hasPrivate))
 	})
 }
 
-// addRaisedFields returns effects.raised after the answer a to the line l. Somebody who is neither filer nor payer may update an
-// amount or set the first one. A correction leads back to the approval by itself, unless the amount is private.
+// addRaisedFields returns effects.raised after the answer a to the line l. Somebody who is neither filer nor
+// payer may update an amount or set the first one. A correction leads back to the approval by itself, unless
+// the amount is private.
 func (e *explorer) addRaisedFields(l Line, a Answer, raised []string) []string {
 	if a.SkipsForm || len(e.amounts) == 0 {
 		return raised
@@ -75,26 +79,33 @@ func (e *explorer) addRaisedFields(l Line, a Answer, raised []string) []string {
 		f := cmp.Or(e.d.Field(name), &Field{})
 		enters := f.At == l.Name && (isInterested || slices.ContainsFunc(e.d.Form, isEarlier))
 		corrects := l.Ask.Corrects && f.At == "" && e.d.isPrivate(name) && e.d.isFinalAmount(*f)
-		if f.Computed == nil && (enters || corrects || slices.Contains(a.Revises, name) || (isInterested && slices.Contains(l.Ask.Updates, name))) {
+		if f.Computed == nil &&
+			(enters || corrects || slices.Contains(a.Revises, name) ||
+				(isInterested && slices.Contains(l.Ask.Updates, name))) {
 			raised = withName(raised, name)
 		}
 	}
 	return raised
 }
 
-// unseenAt returns those of the fields that a consent at the line l does not cover: a lane beside it asks for them, or they are
-// amounts that it may not read.
+// unseenAt returns those of the fields that a consent at the line l does not cover: a lane beside it asks for them, or
+// they are amounts that it may not read.
 func (d *Definition) unseenAt(l Line, fields []string) []string {
 	return slices.DeleteFunc(slices.Clone(fields), func(name string) bool {
 		f := d.Field(name)
-		isHidden := l.Ask != nil && len(f.Only) > 0 && !slices.Contains(f.Only, l.Name) && f.At != l.Name && d.isFinalAmount(*f)
+		isHidden := l.Ask != nil &&
+			len(f.Only) > 0 &&
+			!slices.Contains(f.Only, l.Name) &&
+			f.At != l.Name &&
+			d.isFinalAmount(*f)
 		return !isHidden && !d.areParallel(f.At, l.Name)
 	})
 }
 
 // isFinalAmount reports whether f is an amount from which nothing is computed.
 func (d *Definition) isFinalAmount(f Field) bool {
-	return f.Type == procedure.FieldMoney && !slices.ContainsFunc(d.Form, func(o Field) bool { return slices.Contains(o.sources(), f.Name) })
+	return f.Type == procedure.FieldMoney &&
+		!slices.ContainsFunc(d.Form, func(o Field) bool { return slices.Contains(o.sources(), f.Name) })
 }
 
 func (e *explorer) entersAmount(l Line) bool {
@@ -112,33 +123,42 @@ func (e *explorer) warnOfSecondPayment(l Line, s state) {
 	}
 }
 
-// warnOfRaisedAmount warns if the stage l can pay more than anybody has approved. A payer who enters an amount pays that one.
+// warnOfRaisedAmount warns if the stage l can pay more than anybody has approved. A payer who enters an
+// amount pays that one.
 func (e *explorer) warnOfRaisedAmount(l Line, s state) {
 	for _, name := range e.amounts {
 		f := e.d.Field(name)
 		isPaid := (f.At == l.Name || !e.entersAmount(l)) && e.d.isFinalAmount(*f)
 		isCapped := f.Most > 0 && len(e.amounts) == 1 // the definition itself sets the only limit
 		if s.verdict.consent != "" && l.Unapproved == "" && isPaid && !isCapped && e.isUncovered(name, s) {
-			e.warnOnPath(l.Name, s, "pays.amount", "要付的"+e.d.displayName(name)+"没有人批准过：最后一次同意以后它还能填、能改，或者审批的人看不到它",
-				"请在它定下来以后加一个看得到它的审批，或者让它不超过已经批准的金额；分几次付的，合计也不能超过"+waiverAdvice)
+			e.warnOnPath(
+				l.Name,
+				s,
+				"pays.amount",
+				"要付的"+e.d.displayName(name)+"没有人批准过：最后一次同意以后它还能填、能改，或者审批的人看不到它",
+				"请在它定下来以后加一个看得到它的审批，或者让它不超过已经批准的金额；分几次付的，合计也不能超过"+
+					waiverAdvice,
+			)
 		}
 	}
 }
 
-// isUncovered reports whether no consent has seen the value of a field, and it has no limit either: an approved field, or a figure
-// below which a later condition finds it on this path.
+// isUncovered reports whether no consent has seen the value of a field, and it has no limit either: an approved field,
+// or a figure below which a later condition finds it on this path.
 func (e *explorer) isUncovered(name string, s state) bool {
 	f, values := e.d.Field(name), s.values()
 	isUncovered := func(other string) bool { return e.isUncovered(other, s) }
 	limits := func(t Test) bool {
 		isBelow := len(t.Is) == 0 && values.Get(t.Of).Is != "" && !values.meetsIgnoringNot(t)
-		return (isBelow && slices.Contains(e.d.withSources([]string{t.Of}), name)) || (t.Share != nil && t.Share.Of == name && !isBelow)
+		return (isBelow && slices.Contains(e.d.withSources([]string{t.Of}), name)) ||
+			(t.Share != nil && t.Share.Of == name && !isBelow)
 	}
 	isLimiting := func(l *Line) bool {
 		return e.d.isLater(l.Name, f.At) && slices.ContainsFunc(flattenTests(e.d.testsOf(*l)), limits)
 	}
 	switch {
-	case f == nil || (f.Within != "" && !isUncovered(f.Within)) || (f.At != "" && slices.ContainsFunc(e.d.Lines(), isLimiting)):
+	case f == nil || (f.Within != "" && !isUncovered(f.Within)) ||
+		(f.At != "" && slices.ContainsFunc(e.d.Lines(), isLimiting)):
 		return false
 	case f.op() == OpDifference:
 		return isUncovered(f.Computed.Of[0])
@@ -146,8 +166,8 @@ func (e *explorer) isUncovered(name string, s state) bool {
 	return slices.Contains(s.verdict.raised, name) || slices.ContainsFunc(f.sources(), isUncovered)
 }
 
-// warnOfRequestedAmount warns if the line l is a letter of grant that states the requested amount, and not the one that an
-// earlier approval has set within it.
+// warnOfRequestedAmount warns if the line l is a letter of grant that states the requested amount, and not the one that
+// an earlier approval has set within it.
 func (e *explorer) warnOfRequestedAmount(l Line, s state) {
 	if l.Issue == nil || (e.says[l.Name] != MeansConsent && e.says[l.Name] != mayGrant) {
 		return
@@ -156,9 +176,19 @@ func (e *explorer) warnOfRequestedAmount(l Line, s state) {
 	covered := slices.Clone(stated) // with the limits within which a stated field lies; a limit comes before its field
 	for _, f := range slices.Backward(e.d.Form) {
 		covered = appendMissing(covered, textIf(slices.Contains(covered, f.Name), f.Within))
-		isSet := f.Within != "" && f.Type != procedure.FieldDate && f.At != "" && asksConsent(e.d.Line(f.At)) && s.Known.Get(f.At).Is != ""
+		isSet := f.Within != "" &&
+			f.Type != procedure.FieldDate &&
+			f.At != "" &&
+			asksConsent(e.d.Line(f.At)) &&
+			s.Known.Get(f.At).Is != ""
 		if isSet && slices.Contains(stated, f.Within) && !slices.Contains(covered, f.Name) {
-			e.warnOnPath(l.Name, s, "issue.amount", "它写的是"+e.d.displayName(f.Within)+"，批准的却是可能更少的"+e.d.displayName(f.Name), "请改写批准的数目")
+			e.warnOnPath(
+				l.Name,
+				s,
+				"issue.amount",
+				"它写的是"+e.d.displayName(f.Within)+"，批准的却是可能更少的"+e.d.displayName(f.Name),
+				"请改写批准的数目",
+			)
 		}
 	}
 }
@@ -166,7 +196,9 @@ func (e *explorer) warnOfRequestedAmount(l Line, s state) {
 // compileMoney names the fields of p that decide how much is paid, and to whom.
 func (d *Definition) compileMoney(p *procedure.Procedure) {
 	p.Amounts, p.Payees = d.paidAmounts(), d.possiblePayees()
-	p.PeriodicStages = slicex.FilterMap(d.Lines(), func(l *Line) (string, bool) { return l.Name, l.Ask != nil && d.isPeriodic(*l) })
+	p.PeriodicStages = slicex.FilterMap(d.Lines(), func(l *Line) (string, bool) {
+		return l.Name, l.Ask != nil && d.isPeriodic(*l)
+	})
 	p.AmountSources = map[string][]string{}
 	isMoney := func(f Field) bool { return f.Type == procedure.FieldMoney }
 	isComputed := func(name string) bool { return cmp.Or(d.Field(name), &Field{}).Computed != nil }
@@ -206,9 +238,15 @@ func (d *Definition) isGivenByPayer(l Line) bool {
 // warnOfApprovingPayer warns if only the post that pays at the stage l has consented.
 func (e *explorer) warnOfApprovingPayer(l Line, s state) {
 	approval := e.d.Line(s.verdict.consent)
-	if approval == nil || !asksConsent(approval) || s.verdict.seconded || l.Unapproved != "" || !e.d.isSamePost(approval.Ask, l.Ask) {
+	if approval == nil || !asksConsent(approval) || s.verdict.seconded || l.Unapproved != "" ||
+		!e.d.isSamePost(approval.Ask, l.Ask) {
 		return
 	}
-	e.warnOnPath(l.Name, s, "pays.approver", "只有付款的这个岗位在"+e.d.displayName(approval.Name)+"同意过，一个人就能既批准又付款",
-		"请把付款交给别的岗位，或者在前面加一个别的岗位的审批")
+	e.warnOnPath(
+		l.Name,
+		s,
+		"pays.approver",
+		"只有付款的这个岗位在"+e.d.displayName(approval.Name)+"同意过，一个人就能既批准又付款",
+		"请把付款交给别的岗位，或者在前面加一个别的岗位的审批",
+	)
 }

@@ -20,15 +20,17 @@ var (
 	// officialTitle marks a telephone or an account as official, whoever uses it.
 	officialTitle = regexp.MustCompile(`办公|值班|热线|对公|公用|公开|公众|对外|工作电话`)
 	// bodyTitle marks one as that of an organisation or a service, unless individualTitle matches too.
-	bodyTitle = regexp.MustCompile(`单位|部门|科室|机构|机关|组织|公司|企业|供应商|物业|街道|社区|委员?会|中心|窗口|学校|医院|[局站科]|派出所|` +
-		`咨询|监督|举报|投诉|异议|受理|服务|客服|报名|报修|预约|救援|财政|资金|专用|基本|监管|集体|(付款|支出|转出)(方|银行)?[账帐]`)
+	bodyTitle = regexp.MustCompile(
+		`单位|部门|科室|机构|机关|组织|公司|企业|供应商|物业|街道|社区|委员?会|中心|窗口|学校|医院|[局站科]|派出所|` +
+			`咨询|监督|举报|投诉|异议|受理|服务|客服|报名|报修|预约|救援|财政|资金|专用|基本|监管|集体|(付款|支出|转出)(方|银行)?[账帐]`,
+	)
 	individualTitle = regexp.MustCompile(`[人者]|居民($|[^委])|业主($|[^委大])|家[属长庭]|对象|手机`)
 	// warningInTitle is a remark on what not to enter: 事由（不写病情）.
 	warningInTitle = regexp.MustCompile(`(不要?|勿)[写填含].*`)
 )
 
-// describePersonalData returns the kind of personal data that the title of f or of one of its columns names, or "". It is narrower
-// than procedure.Column.LooksPersonal, because a name or an address may be shown to those who see the case.
+// describePersonalData returns the kind of personal data that the title of f or of one of its columns names, or "". It
+// is narrower than procedure.Column.LooksPersonal, because a name or an address may be shown to those who see the case.
 func (f Field) describePersonalData() string {
 	for _, column := range f.Columns {
 		if kind := column.describePersonalData(); kind != "" {
@@ -37,8 +39,10 @@ func (f Field) describePersonalData() string {
 	}
 	is := func(types ...procedure.FieldType) bool { return slices.Contains(types, f.Type) }
 	title := warningInTitle.ReplaceAllString(f.Title, "")
-	holdsWords := is(procedure.FieldText, procedure.FieldLong, procedure.FieldChoice, procedure.FieldChoices, procedure.FieldYes)
-	holdsDigits := is(procedure.FieldText, procedure.FieldLong, procedure.FieldPhone) || (is(procedure.FieldNumber) && f.Unit == "")
+	holdsWords := is(procedure.FieldText, procedure.FieldLong, procedure.FieldChoice, procedure.FieldChoices,
+		procedure.FieldYes)
+	holdsDigits := is(procedure.FieldText, procedure.FieldLong, procedure.FieldPhone) ||
+		(is(procedure.FieldNumber) && f.Unit == "")
 	isOfBody := bodyTitle.MatchString(title) && !individualTitle.MatchString(title)
 	switch {
 	case holdsWords && illnessTitle.MatchString(title):
@@ -57,7 +61,8 @@ func (f Field) describePersonalData() string {
 	return ""
 }
 
-// warnAboutOpenPersonalData warns of each field that seems to hold personal data, and that people who do not handle the case can read.
+// warnAboutOpenPersonalData warns of each field that seems to hold personal data, and that people who do not handle
+// the case can read.
 func (c *checker) warnAboutOpenPersonalData() {
 	for _, f := range c.d.Form {
 		isProtected := len(f.Only) > 0 || (c.d.Confined && !c.d.PublishesField(f.Name))
@@ -66,7 +71,13 @@ func (c *checker) warnAboutOpenPersonalData() {
 			continue
 		}
 		c.at = Flaw{Field: f.Name, Message: "栏目「" + f.Title + "」"}
-		c.addWarning("private.open", "它像是填个人的%s，却不保密，能看办件的人都看得到%s。请在「谁能看」里选择环节%s", kind, c.d.describeOutlets(f),
-			textIf(accountTitle.MatchString(f.Title) || telephoneTitle.MatchString(f.Title), "；是单位的，请在名称里写明，如“办公电话”“对公账户”"))
+		c.addWarning(
+			"private.open",
+			"它像是填个人的%s，却不保密，能看办件的人都看得到%s。请在「谁能看」里选择环节%s",
+			kind,
+			c.d.describeOutlets(f),
+			textIf(accountTitle.MatchString(f.Title) || telephoneTitle.MatchString(f.Title),
+				"；是单位的，请在名称里写明，如“办公电话”“对公账户”"),
+		)
 	}
 }

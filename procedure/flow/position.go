@@ -63,10 +63,12 @@ type Asking struct {
 	Clock   string             `json:"clock,omitempty"`
 	Given   []procedure.Answer `json:"given,omitempty"`
 	Signers bool               `json:"signers,omitempty"` // an added signer or a helper has still to answer
-	Signed  []string           `json:"signed,omitempty"`  // when a correction ends the round: the tasks that have been answered
+	// when a correction ends the round: the tasks that have been answered
+	Signed []string `json:"signed,omitempty"`
 }
 
-// Reach records that the walk has reached a line: it removes the line from t.Done, and appends it again if carried (not skipped) is set.
+// Reach records that the walk has reached a line: it removes the line from t.Done, and appends it again if carried
+// (not skipped) is set.
 func (t *Track) Reach(line string, carried bool) {
 	t.Done = slices.DeleteFunc(t.Done, func(d Done) bool { return d.Line == line })
 	if carried {
@@ -74,7 +76,8 @@ func (t *Track) Reach(line string, carried bool) {
 	}
 }
 
-// Move replaces the walk through list by next, to which its current line has led with r. It keeps what undoes a jump back.
+// Move replaces the walk through list by next, to which its current line has led with r. It keeps what
+// undoes a jump back.
 func (t *Track) Move(list []Line, next Walk, r Result) {
 	if !next.IsOver(list) && len(next.Path) <= len(t.Walk.Path) && r.Answer != procedure.Return {
 		left := Walk{At: t.Walk.At, Out: list[next.At].Name, Aside: t.Walk.Aside, Known: next.Known, Path: t.Walk.Path}

@@ -18,8 +18,8 @@ type Published struct {
 	Procedure  procedure.Procedure
 }
 
-// Publish compiles the text of a definition that has passed Check into a Published version, with the form's schema and layout. It
-// stores nothing.
+// Publish compiles the text of a definition that has passed Check into a Published version, with the form's schema and
+// layout. It stores nothing.
 func Publish(text []byte, district string, kind procedure.Kind, version int) (*Published, error) {
 	var source Definition
 	if err := json.Unmarshal(text, &source); err != nil {
@@ -41,8 +41,8 @@ func Publish(text []byte, district string, kind procedure.Kind, version int) (*P
 	return &Published{Source: &source, Definition: d, Text: text, Procedure: p}, nil
 }
 
-// objectSchema returns the JSON Schema of an object with these fields, in their order: a form, or a row of a table. It does not require
-// the fields in triaged.
+// objectSchema returns the JSON Schema of an object with these fields, in their order: a form, or a row of a table. It
+// does not require the fields in triaged.
 func objectSchema(title string, fields []Field, triaged ...string) json.RawMessage {
 	var properties [][]byte
 	required := []string{}
@@ -53,8 +53,13 @@ func objectSchema(title string, fields []Field, triaged ...string) json.RawMessa
 			required = append(required, f.Name)
 		}
 	}
-	return mustMarshal(map[string]any{"title": title, "type": "object", "additionalProperties": false, "required": required,
-		"properties": json.RawMessage("{" + string(bytes.Join(properties, []byte(","))) + "}")})
+	return mustMarshal(map[string]any{
+		"title":                title,
+		"type":                 "object",
+		"additionalProperties": false,
+		"required":             required,
+		"properties":           json.RawMessage("{" + string(bytes.Join(properties, []byte(","))) + "}"),
+	})
 }
 
 // isMandatory reports whether a field must be filled in wherever it is asked.
@@ -62,8 +67,8 @@ func (f Field) isMandatory() bool {
 	return !f.Optional && f.Type != procedure.FieldYes && f.Computed == nil
 }
 
-// isAlwaysAsked reports whether every filing, or every row, is asked for a field. Only these can be required by the schema. The layout
-// lists the other mandatory fields as needed.
+// isAlwaysAsked reports whether every filing, or every row, is asked for a field. Only these can be required by the
+// schema. The layout lists the other mandatory fields as needed.
 func (f Field) isAlwaysAsked() bool { return f.At == "" && len(f.When) == 0 }
 
 // schema returns the JSON Schema of the field.
@@ -97,7 +102,8 @@ func (f Field) schema() map[string]any {
 	case procedure.FieldYes:
 		s["type"] = "boolean"
 	case procedure.FieldUnits, procedure.FieldFile:
-		s["type"], s["items"], s["uniqueItems"], s["maxItems"] = "array", map[string]any{"type": "string"}, true, f.limit()
+		s["type"], s["items"], s["uniqueItems"], s["maxItems"] =
+			"array", map[string]any{"type": "string"}, true, f.limit()
 	case procedure.FieldChoice:
 		var choices []map[string]string
 		for _, c := range f.Choices {
@@ -138,7 +144,9 @@ func (d *Definition) layoutHints() map[string]any {
 				widgets[f.Name+"."+column.Name] = w
 			}
 		}
-		if f.Level == procedure.Community && (f.Name != d.Concerned || (f.Type == procedure.FieldUnits && slices.ContainsFunc(d.Starts, isCommunityRole))) {
+		if f.Level == procedure.Community &&
+			(f.Name != d.Concerned ||
+				(f.Type == procedure.FieldUnits && slices.ContainsFunc(d.Starts, isCommunityRole))) {
 			anywhere = append(anywhere, f.Name) // the intake does not limit it to the filer's own
 		}
 		if len(f.Only) > 0 {
@@ -162,8 +170,16 @@ func (d *Definition) layoutHints() map[string]any {
 		}
 	}
 	// The console reads neither brief nor stressed. They stay because released versions have sent them to clients.
-	hints := map[string]any{"sections": sections, "widgets": widgets, "only": only, "shared": shared, "when": when, "brief": brief,
-		"submit": "提交", "files": "有关的材料或照片，没有可以不传。"}
+	hints := map[string]any{
+		"sections": sections,
+		"widgets":  widgets,
+		"only":     only,
+		"shared":   shared,
+		"when":     when,
+		"brief":    brief,
+		"submit":   "提交",
+		"files":    "有关的材料或照片，没有可以不传。",
+	}
 	if retained := strings.TrimSpace(d.Retained); retained != "" {
 		hints["retained"] = retained
 	}
@@ -173,7 +189,9 @@ func (d *Definition) layoutHints() map[string]any {
 	if len(anywhere) > 0 {
 		hints["anywhere"] = anywhere
 	}
-	if slices.ContainsFunc(d.Lines(), func(l *Line) bool { return slices.Contains(l.Ask.RevisedFields(), d.Concerned) }) {
+	if slices.ContainsFunc(d.Lines(), func(l *Line) bool {
+		return slices.Contains(l.Ask.RevisedFields(), d.Concerned)
+	}) {
 		hints["movable"] = d.Concerned
 	}
 	if d.Reopen != nil {
@@ -204,7 +222,8 @@ func (f Field) widget() string {
 	return ""
 }
 
-// widget is Field.widget, except that a field which names a register's row gets the control that suggests existing names.
+// widget is Field.widget, except that a field which names a register's row gets the control that
+// suggests existing names.
 func (d *Definition) widget(f Field) string {
 	e := findFirst(d.registerEntries(), func(e Entry) bool { return e.Fields[0] == f.Name && d.mergesByName(e) })
 	if e != nil && !f.hasChoices() {
@@ -213,8 +232,8 @@ func (d *Definition) widget(f Field) string {
 	return f.widget()
 }
 
-// mergesByName reports whether entries with the same name share one row of e's register. Only then does a form suggest names and
-// take values from the row.
+// mergesByName reports whether entries with the same name share one row of e's register. Only then does a form suggest
+// names and take values from the row.
 func (d *Definition) mergesByName(e Entry) bool {
 	return d.hasColumns(e) && d.Row(e).WithDefaults().Key == procedure.KeyName
 }

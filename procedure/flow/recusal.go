@@ -8,15 +8,16 @@ import (
 
 // markApplicantRecusal sets Judges and Screens on the stages of p that are held by a post which may also file the case.
 //
-// Judges recuses every applicant. It is set on a stage that decides the application, and on one that agrees to it where no other
-// post is ever asked. It is not set on a first check: a stage of a post that files for others (a community's committees, a post
-// that enters residents' applications, or one of several posts that may file), followed by a post that cannot file or is of
-// another level.
+// Judges recuses every applicant. It is set on a stage that decides the application, and on one that agrees to it where
+// no other post is ever asked. It is not set on a first check: a stage of a post that files for others (a community's
+// committees, a post that enters residents' applications, or one of several posts that may file), followed by a post
+// that cannot file or is of another level.
 //
-// Screens recuses only an applicant who filed in another post. It is set on a deciding stage, including such a first check, that
-// can agree or that comes before every stage of a post which cannot file.
+// Screens recuses only an applicant who filed in another post. It is set on a deciding stage, including such a first
+// check, that can agree or that comes before every stage of a post which cannot file.
 //
-// The triage has neither: it approves nothing, and its holder is usually the one who is responsible for the hotline's account.
+// The triage has neither: it approves nothing, and its holder is usually the one who is responsible for the
+// hotline's account.
 func (d *Definition) markApplicantRecusal(p *procedure.Procedure) {
 	for i := range p.Stages {
 		s := &p.Stages[i]
@@ -29,7 +30,8 @@ func (d *Definition) markApplicantRecusal(p *procedure.Procedure) {
 		independent := func(o procedure.Stage) bool { return outside(o) || o.Seat.Role.Level() != s.Seat.Role.Level() }
 		forOthers := d.Public || len(d.Starts) > 1 || s.Seat.Role.Level() == procedure.Community
 		agrees := line.Ask.canAgree()
-		decides := (slices.ContainsFunc(line.Ask.Answers, d.leadsToRefusal) || d.choosesEnd(line)) && (agrees || !d.resubmits(line))
+		decides := (slices.ContainsFunc(line.Ask.Answers, d.leadsToRefusal) || d.choosesEnd(line)) &&
+			(agrees || !d.resubmits(line))
 		isFirstCheck := forOthers && slices.ContainsFunc(p.Stages[i+1:], independent)
 		agreesAlone := agrees && !slices.ContainsFunc(p.Stages, other)
 		s.Judges = s.Judges || (decides && !isFirstCheck) || agreesAlone
@@ -37,9 +39,9 @@ func (d *Definition) markApplicantRecusal(p *procedure.Procedure) {
 	}
 }
 
-// markSoleApprovals sets Judges on each stage that overrules, that updates an approved amount, or whose declared consent may be
-// the only one of a case. So the filer does none of these. It begins with the last stage, so that a first check stays with the filer
-// if an approval always follows.
+// markSoleApprovals sets Judges on each stage that overrules, that updates an approved amount, or whose declared
+// consent may be the only one of a case. So the filer does none of these. It begins with the last stage, so that a
+// first check stays with the filer if an approval always follows.
 func (d *Definition) markSoleApprovals(p *procedure.Procedure) {
 	isIndependent := func(l *Line) bool {
 		s, _ := p.Stage(l.Name)
@@ -51,7 +53,9 @@ func (d *Definition) markSoleApprovals(p *procedure.Procedure) {
 			continue
 		}
 		overrules := slices.ContainsFunc(own.Answers, func(a Answer) bool { return a.Overrules && own.decidesCase(a) })
-		consents := slices.ContainsFunc(own.Answers, func(a Answer) bool { return a.Means == MeansConsent && own.decidesCase(a) })
+		consents := slices.ContainsFunc(own.Answers, func(a Answer) bool {
+			return a.Means == MeansConsent && own.decidesCase(a)
+		})
 		updates := !own.Anytime && !own.Who.isFiler() && d.findUpdatedAmount(own) != nil
 		if overrules || updates || (consents && d.canApproveAlone(s.Name, isIndependent)) {
 			p.Stages[i].Judges = true
@@ -59,9 +63,9 @@ func (d *Definition) markSoleApprovals(p *procedure.Procedure) {
 	}
 }
 
-// canApproveAlone reports whether some path leads through a stage to an approval that needs consent, and carries out no line for which
-// isIndependent returns true. Conditions may come out either way. A correction leads back only to a line that the case has passed,
-// so it opens no further path.
+// canApproveAlone reports whether some path leads through a stage to an approval that needs consent, and carries out no
+// line for which isIndependent returns true. Conditions may come out either way. A correction leads back only to a line
+// that the case has passed, so it opens no further path.
 func (d *Definition) canApproveAlone(stage string, isIndependent func(*Line) bool) bool {
 	g := newGraph(d, nil)
 	closed := func(a arc) bool {
@@ -82,8 +86,9 @@ func excludesFiler(p procedure.Procedure, s procedure.Stage) bool {
 	return !mayAnswer(p.Initiator) && !slices.ContainsFunc(p.Also, mayAnswer)
 }
 
-// markCallBacks sets Confirms on each call-back stage (回访), which asks whether the resident is satisfied. It lists the stages of
-// other posts that reply to the resident, so that the users who wrote those replies are recused from the call-back.
+// markCallBacks sets Confirms on each call-back stage (回访), which asks whether the resident is satisfied. It
+// lists the stages of other posts that reply to the resident, so that the users who wrote those replies are recused
+// from the call-back.
 func markCallBacks(stages []procedure.Stage) {
 	for i := range stages {
 		s := &stages[i]
@@ -91,15 +96,16 @@ func markCallBacks(stages []procedure.Stage) {
 			continue
 		}
 		for _, work := range stages {
-			if work.Seat.Role != s.Seat.Role && slices.ContainsFunc(work.Options, func(o procedure.Option) bool { return o.Told }) {
+			if work.Seat.Role != s.Seat.Role &&
+				slices.ContainsFunc(work.Options, func(o procedure.Option) bool { return o.Told }) {
 				s.Confirms = append(s.Confirms, work.Name)
 			}
 		}
 	}
 }
 
-// resubmits reports whether a stage corrects the application and sends it back to an earlier stage (补正). Giving the application
-// up there is not a decision on it.
+// resubmits reports whether a stage corrects the application and sends it back to an earlier stage (补正). Giving the
+// application up there is not a decision on it.
 func (d *Definition) resubmits(stage *Line) bool {
 	return stage.Ask.Corrects && slices.ContainsFunc(stage.Ask.Answers, func(a Answer) bool {
 		to := d.Line(a.Then)
@@ -107,13 +113,15 @@ func (d *Definition) resubmits(stage *Line) bool {
 	})
 }
 
-// choosesEnd reports whether the answer to a stage decides at which `end` line the case closes: some answer reaches an end that
-// consent does not, or every answer ends the case and not all at the same line.
+// choosesEnd reports whether the answer to a stage decides at which `end` line the case closes: some answer reaches an
+// end that consent does not, or every answer ends the case and not all at the same line.
 func (d *Definition) choosesEnd(stage *Line) bool {
 	g, answers := newRoutes(d, stage, nil), stage.Ask.Answers
 	ends := make([][]*Line, len(answers))
 	for i, a := range answers {
-		ends[i] = slices.DeleteFunc(g.reachableAfter(a, func(l *Line) bool { return l.Ask != nil }), func(l *Line) bool { return l.End == nil })
+		ends[i] = slices.DeleteFunc(g.reachableAfter(a, func(l *Line) bool {
+			return l.Ask != nil
+		}), func(l *Line) bool { return l.End == nil })
 	}
 	last := !slices.ContainsFunc(ends, func(reached []*Line) bool { return len(reached) == 0 })
 	for i, a := range answers {

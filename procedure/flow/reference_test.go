@@ -33,12 +33,34 @@ const referenceHead = "# Reference of the definition format\n\n" +
 	"The descriptions are the first sentences of Go comments, and `go doc ./procedure/flow Notice` shows the rest. " +
 	"After editing a comment, run `go test ./procedure/flow -run Reference -update`.\n\n"
 
-// referenceSections returns the types that have a heading, in the order in which an author meets them. The keys of any other type
-// stand below the one key that has it.
+// referenceSections returns the types that have a heading, in the order in which an author meets them. The keys of any
+// other type stand below the one key that has it.
 func referenceSections() (sections []reflect.Type) {
 	for _, value := range []any{
-		Definition{}, Field{}, Line{}, Stage{}, Answer{}, Who{}, Test{}, Period{}, procedure.Basis{}, Clock{}, Act{},
-		Each{}, Every{}, Notice{}, Copy{}, Wait{}, Entry{}, Open{}, Call{}, Issue{}, End{}, Gap{}, NamedUnit{}, NamedPerson{},
+		Definition{},
+		Field{},
+		Line{},
+		Stage{},
+		Answer{},
+		Who{},
+		Test{},
+		Period{},
+		procedure.Basis{},
+		Clock{},
+		Act{},
+		Each{},
+		Every{},
+		Notice{},
+		Copy{},
+		Wait{},
+		Entry{},
+		Open{},
+		Call{},
+		Issue{},
+		End{},
+		Gap{},
+		NamedUnit{},
+		NamedPerson{},
 	} {
 		sections = append(sections, reflect.TypeOf(value))
 	}
@@ -107,15 +129,17 @@ func TestTheReferenceHasEveryKeyAndIsCurrent(t *testing.T) {
 	require.Equal(t, page, string(stored), "run go test ./procedure/flow -run Reference -update")
 }
 
-// readComments returns the comments in some packages: of a type by flow.Field, of its field by flow.Field.Name, and of its constant
-// by flow.Op=sum.
+// readComments returns the comments in some packages: of a type by flow.Field, of its field by flow.Field.Name, and of
+// its constant by flow.Op=sum.
 func readComments(t *testing.T, folders ...string) map[string]string {
 	t.Helper()
 	comments := map[string]string{}
 	for _, folder := range folders {
 		files, err := filepath.Glob(folder + "/*.go")
 		require.NoError(t, err)
-		for _, name := range slices.DeleteFunc(files, func(name string) bool { return strings.HasSuffix(name, "_test.go") }) {
+		for _, name := range slices.DeleteFunc(files, func(name string) bool {
+			return strings.HasSuffix(name, "_test.go")
+		}) {
 			file, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.ParseComments)
 			require.NoError(t, err)
 			for _, decl := range file.Decls {
@@ -216,7 +240,8 @@ func isObvious(key, words string) bool {
 	return slices.Contains(usual, key) && len(strings.Fields(words)) <= 4 && !strings.Contains(words, "variables")
 }
 
-// firstSentence returns the first sentence of a text without its full stop. A sentence about the default value is kept too.
+// firstSentence returns the first sentence of a text without its full stop. A sentence about the default
+// value is kept too.
 func firstSentence(text string) string {
 	first, rest, _ := strings.Cut(text, ". ")
 	if strings.HasPrefix(rest, "Absent") {
@@ -225,8 +250,8 @@ func firstSentence(text string) string {
 	return strings.TrimSuffix(first, ".")
 }
 
-// describeKey joins the comment and the doc tag of a field. Beside a tag, a comment counts only if it begins with the field's name:
-// any other is about several fields.
+// describeKey joins the comment and the doc tag of a field. Beside a tag, a comment counts only if it begins with the
+// field's name: any other is about several fields.
 func (r *reference) describeKey(owner reflect.Type, f reflect.StructField) string {
 	comment, tag := strings.TrimSuffix(r.comments[owner.String()+"."+f.Name], "."), f.Tag.Get("doc")
 	rest, isOwn := strings.CutPrefix(comment, f.Name)
@@ -251,7 +276,8 @@ func (r *reference) describeValues(f reflect.StructField, indent string) string 
 	return textIf(hasComment, list.String())
 }
 
-// nameKey returns a key with its type. hasValues says that its values are listed below it, which makes the type needless.
+// nameKey returns a key with its type. hasValues says that its values are listed below it, which makes
+// the type needless.
 func nameKey(f reflect.StructField, hasValues bool) string {
 	bold := textIf(!strings.Contains(f.Tag.Get("json"), ",omit"), "**")
 	typeName := describeType(f.Type, f.Tag.Get("enum"))

@@ -34,8 +34,8 @@ func (d *Definition) Registers() (all []Written) {
 	return all
 }
 
-// CheckPast returns findings for values that are imported into a register without a case. No field is required and no day has to lie
-// ahead. It skips values that cannot be decoded, single choices, units, rows and attachments.
+// CheckPast returns findings for values that are imported into a register without a case. No field is required and no
+// day has to lie ahead. It skips values that cannot be decoded, single choices, units, rows and attachments.
 func (d *Definition) CheckPast(values map[string]json.RawMessage, today calendar.Date) []procedure.Finding {
 	r := &formReader{intake: intake{Published: &Published{Definition: d}}, today: today}
 	for _, f := range d.Form {

@@ -11,8 +11,8 @@ import (
 
 // What reports of residents need: emergencies, revised choices, reopening and joined cases.
 
-// Reopening lets a resident file a completed case again under the same lookup code. The new case has the old form and two more fields,
-// which the resident's own form does not show.
+// Reopening lets a resident file a completed case again under the same lookup code. The new case has the old form and
+// two more fields, which the resident's own form does not show.
 type Reopening struct {
 	Within Period `json:"within" doc:"from the closing"`
 	Mark   string `json:"mark" doc:"the checkbox that is ticked in the new case; conditions read it"`
@@ -22,11 +22,16 @@ type Reopening struct {
 // reopenedPrefix begins the title of a reopened case, which every list and message shows.
 const reopenedPrefix = "【重办】"
 
-// usesReporting reports whether a definition uses emergencies, reopening, joined cases, revised fields or conditional silence.
+// usesReporting reports whether a definition uses emergencies, reopening, joined cases, revised fields or
+// conditional silence.
 func (d *Definition) usesReporting() bool {
-	return len(d.Urgent) > 0 || d.Reopen != nil || d.Joins() || d.isRevisable() || slices.ContainsFunc(d.Lines(), func(l *Line) bool {
-		return l.Ask != nil && len(l.Ask.SilenceWhen) > 0
-	})
+	return len(d.Urgent) > 0 ||
+		d.Reopen != nil ||
+		d.Joins() ||
+		d.isRevisable() ||
+		slices.ContainsFunc(d.Lines(), func(l *Line) bool {
+			return l.Ask != nil && len(l.Ask.SilenceWhen) > 0
+		})
 }
 
 // isRevisable reports whether some answer revises fields of the filing (更正).
@@ -58,7 +63,8 @@ func (d *Definition) SetOnReopening(field string) bool {
 
 // titlePrefix returns the marks that begin the title of an urgent or a reopened case, or "".
 func (d *Definition) titlePrefix(form Values) string {
-	return textIf(d.IsUrgent(form), "【紧急】") + textIf(d.Reopen != nil && form.Get(d.Reopen.Mark).Is != "", reopenedPrefix)
+	return textIf(d.IsUrgent(form), "【紧急】") +
+		textIf(d.Reopen != nil && form.Get(d.Reopen.Mark).Is != "", reopenedPrefix)
 }
 
 // Class holds the facts of a form that decide who sees the case and how urgent it is.
@@ -67,7 +73,8 @@ type Class struct {
 	Discreet, Urgent bool
 }
 
-// Classify returns a stored form's community, whether the case is hidden from that community, and whether it is an emergency.
+// Classify returns a stored form's community, whether the case is hidden from that community, and whether
+// it is an emergency.
 func (d *Definition) Classify(raw []byte) Class {
 	var form map[string]json.RawMessage
 	_ = json.Unmarshal(raw, &form) // the intake refuses one that cannot be read
@@ -77,10 +84,15 @@ func (d *Definition) Classify(raw []byte) Class {
 		v.Group = cmp.Or(f.findChoice(v.Is), &Choice{}).Group
 		values = append(values, v)
 	}
-	return Class{Community: values.Get(d.Concerned).Is, Discreet: len(d.Discreet) > 0 && values.Hold(d.Discreet), Urgent: d.IsUrgent(values)}
+	return Class{
+		Community: values.Get(d.Concerned).Is,
+		Discreet:  len(d.Discreet) > 0 && values.Hold(d.Discreet),
+		Urgent:    d.IsUrgent(values),
+	}
 }
 
-// ReopenedForm returns the form that reopens case number: the filed fields of its form old, the reopening mark and the reason.
+// ReopenedForm returns the form that reopens case number: the filed fields of its form old, the reopening
+// mark and the reason.
 func (d *Definition) ReopenedForm(old []byte, number, reason string) (json.RawMessage, error) {
 	var was map[string]json.RawMessage
 	if err := json.Unmarshal(old, &was); err != nil {
@@ -96,12 +108,13 @@ func (d *Definition) ReopenedForm(old []byte, number, reason string) (json.RawMe
 	return json.Marshal(form)
 }
 
-// obsoleteFields returns the filed fields that a revision makes obsolete, each set to nil for removal: consent to pass on a
-// telephone number does not hold for a complaint.
+// obsoleteFields returns the filed fields that a revision makes obsolete, each set to nil for removal: consent to pass
+// on a telephone number does not hold for a complaint.
 func (r *formReader) obsoleteFields() map[string]any {
 	revised, removed := r.Definition.Stage(r.who.Stage).RevisedFields(), map[string]any{}
 	for _, f := range r.Definition.Form {
-		if slices.ContainsFunc(f.When, func(t Test) bool { return slices.Contains(revised, t.Of) }) && !r.values.Hold(f.When) {
+		if slices.ContainsFunc(f.When, func(t Test) bool { return slices.Contains(revised, t.Of) }) &&
+			!r.values.Hold(f.When) {
 			removed[f.Name] = nil
 		}
 	}
@@ -140,10 +153,12 @@ func (d *Definition) addReportingStatements(all *statements) {
 	all.add("10", "紧急事项", d.describeTests(d.Urgent))
 	words := ""
 	if r := d.Reopen; r != nil {
-		words = "办结后 " + r.Within.Length().String() + "内，勾上" + d.fieldDisplayName(r.Mark) + "，情况写在" + d.fieldDisplayName(r.Reason)
+		words = "办结后 " + r.Within.Length().String() + "内，勾上" + d.fieldDisplayName(r.Mark) + "，情况写在" +
+			d.fieldDisplayName(r.Reason)
 	}
 	all.add("11", "居民要求重办", words)
-	all.add("13", "待分派", textIf(d.Triage != "", "对接系统没有写明的栏目由第一个环节补上，勾上"+d.fieldDisplayName(d.Triage)))
+	all.add("13", "待分派",
+		textIf(d.Triage != "", "对接系统没有写明的栏目由第一个环节补上，勾上"+d.fieldDisplayName(d.Triage)))
 }
 
 func (d *Definition) describeRevisionOrJoin(a Answer) []string {

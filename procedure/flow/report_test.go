@@ -37,13 +37,19 @@ func TestMistakesInReporting(t *testing.T) {
 		c.plant(d)
 		require.Contains(t, codes(Check(d).Flaws), c.found, i)
 	}
-	require.Equal(t, []int{5, 1}, []int{undeclared(TemplateFor("report", format7)).NeededFormat(), undeclared(Template("simple")).NeededFormat()})
+	require.Equal(t, []int{5, 1}, []int{
+		undeclared(TemplateFor("report", format7)).NeededFormat(),
+		undeclared(Template("simple")).NeededFormat(),
+	})
 }
 
 func TestTheTitleMarksAnEmergency(t *testing.T) {
 	t.Parallel()
 	title := func(group string, more ...Value) string {
-		return Template("report").Facts(append(Values{{Name: "topic", Is: "停气", Group: group}, {Name: "place", Is: "楼道"}}, more...), procedure.Holder{}).Title
+		return Template("report").Facts(
+			append(Values{{Name: "topic", Is: "停气", Group: group}, {Name: "place", Is: "楼道"}}, more...),
+			procedure.Holder{},
+		).Title
 	}
 	require.Equal(t, "停气：楼道", title("日常"))
 	require.Equal(t, "【紧急】【重办】停气：楼道", title("紧急", Value{Name: "again", Is: Yes}))
@@ -59,7 +65,13 @@ func TestTheLayoutOfAReport(t *testing.T) {
 
 func TestAMaskedTelephoneNumberIsOne(t *testing.T) {
 	t.Parallel()
-	for text, plausible := range map[string]bool{"139****0731": true, "１３９＊＊＊＊０７３１": true, "0571-88****21": true, "139**0731": false, "********": false} {
+	for text, plausible := range map[string]bool{
+		"139****0731":   true,
+		"１３９＊＊＊＊０７３１":   true,
+		"0571-88****21": true,
+		"139**0731":     false,
+		"********":      false,
+	} {
 		require.Equal(t, plausible, isPhoneNumber(text), text)
 	}
 }

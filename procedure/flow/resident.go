@@ -7,7 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// What residents do in a running case: the applicant corrects the application (补正), and anybody objects to a notice on display.
+// What residents do in a running case: the applicant corrects the application (补正), and anybody objects to a
+// notice on display.
 
 // How a display that takes objections ends.
 const (
@@ -23,8 +24,8 @@ func (l Line) objectionStage() string {
 	return l.Show.Objections
 }
 
-// indexAfterDisplay returns the index of the line to run after the display list[at]: its objection stage if result is Opposed,
-// and otherwise the next line that is not that stage.
+// indexAfterDisplay returns the index of the line to run after the display list[at]: its objection stage if result is
+// Opposed, and otherwise the next line that is not that stage.
 func indexAfterDisplay(list []Line, at int, result procedure.Answer) int {
 	stage := lineIndex(list, list[at].objectionStage())
 	switch {
@@ -45,9 +46,11 @@ func (d *Definition) objectionStages() (stages []string) {
 	return stages
 }
 
-// involvesResidents reports whether residents can act in a running case: object to a notice, or correct their application.
+// involvesResidents reports whether residents can act in a running case: object to a notice, or correct
+// their application.
 func (d *Definition) involvesResidents() bool {
-	return len(d.objectionStages()) > 0 || slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Ask != nil && l.Ask.isCorrectedByResident() })
+	return len(d.objectionStages()) > 0 ||
+		slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Ask != nil && l.Ask.isCorrectedByResident() })
 }
 
 func (s *Stage) isCorrectedByResident() bool {
@@ -61,8 +64,9 @@ func (d *Definition) ResidentFields() []Field {
 	})
 }
 
-// DescribeExecution returns what a resident reads while the case is carried out: the only phase, if it has no variable, or else a
-// fixed sentence. A variable may be for staff only, and so may any phase of a definition that does not declare its meanings.
+// DescribeExecution returns what a resident reads while the case is carried out: the only phase, if it has no variable,
+// or else a fixed sentence. A variable may be for staff only, and so may any phase of a definition that does not
+// declare its meanings.
 func (d *Definition) DescribeExecution() string {
 	phases := slices.DeleteFunc(d.Lines(), func(l *Line) bool { return l.Phase == "" })
 	if !d.DeclaresMeanings() || len(phases) != 1 || len(variablesIn(phases[0].Phase)) > 0 {
@@ -71,9 +75,9 @@ func (d *Definition) DescribeExecution() string {
 	return procedure.FullStop(phases[0].Phase)
 }
 
-// IsInternal reports whether an answer stays within the office unless it is told: its stage is Internal, or it makes or settles a
-// request, as for more time. For NoAnswer it reports whether that holds for every answer of the stage. A definition that
-// does not declare its meanings keeps no request internal.
+// IsInternal reports whether an answer stays within the office unless it is told: its stage is Internal, or it makes or
+// settles a request, as for more time. For NoAnswer it reports whether that holds for every answer of the stage. A
+// definition that does not declare its meanings keeps no request internal.
 func (d *Definition) IsInternal(stage string, answer procedure.Answer) bool {
 	s := d.Stage(stage)
 	if s == nil {
@@ -86,8 +90,8 @@ func (d *Definition) IsInternal(stage string, answer procedure.Answer) bool {
 	return s.Internal || !slices.ContainsFunc(s.Answers, isAboutCase)
 }
 
-// DescribeRequest returns the title of a stage in brackets if the answer settles a request, and otherwise "". Without it, a
-// resident would take a plain 同意 for the approval of the application.
+// DescribeRequest returns the title of a stage in brackets if the answer settles a request, and otherwise "". Without
+// it, a resident would take a plain 同意 for the approval of the application.
 func (d *Definition) DescribeRequest(stage string, answer procedure.Answer) string {
 	s := d.Stage(stage)
 	if s == nil || s.Answer(answer) == nil {
@@ -96,7 +100,8 @@ func (d *Definition) DescribeRequest(stage string, answer procedure.Answer) stri
 	return textIf(s.Answer(answer).settlesRequest(), "（"+s.Title+"）")
 }
 
-// RoutingFields returns the fields in d.Discreet and d.Concerned. They decide who may see the case, so a resident cannot correct them.
+// RoutingFields returns the fields in d.Discreet and d.Concerned. They decide who may see the case, so a resident
+// cannot correct them.
 func (d *Definition) RoutingFields() []string { return append(namesIn(d.Discreet...), d.Concerned) }
 
 // checkObjections checks that the objections to a notice reach a stage which cannot be left without replying to them.
@@ -113,9 +118,12 @@ func (c *checker) checkObjections(list []Line, l Line, in listContext) {
 	case at < 0 || list[at].Ask == nil:
 		c.addFlaw("objections", "请选择有异议时交给哪个环节核查，它须和公示在同一层")
 	case len(list[at].When) > 0 || list[at].Ask.Silence != "" || len(list[at].Ask.Back) > 0:
-		c.addFlaw("objections", "%s要答复每一条异议，不能带条件、退回，也不能到期自动往下走", c.d.displayName(list[at].Name))
-	case list[at].Ask.isCorrectedByResident() || (list[at].Ask.Sign != procedure.Single && list[at].Ask.Sign != procedure.Any):
-		c.addFlaw("objections", "%s核查异议，须由一个岗位办理：不能是会签，也不能由申请人自己办", c.d.displayName(list[at].Name))
+		c.addFlaw("objections", "%s要答复每一条异议，不能带条件、退回，也不能到期自动往下走",
+			c.d.displayName(list[at].Name))
+	case list[at].Ask.isCorrectedByResident() ||
+		(list[at].Ask.Sign != procedure.Single && list[at].Ask.Sign != procedure.Any):
+		c.addFlaw("objections", "%s核查异议，须由一个岗位办理：不能是会签，也不能由申请人自己办",
+			c.d.displayName(list[at].Name))
 	}
 }
 
@@ -131,7 +139,8 @@ func (c *checker) checkResidentAnswer(list []Line, i int, a Answer) {
 	case (a.Told || a.Resident != "") && !c.d.Public:
 		c.addFlaw("answer.resident", "「%s」：居民提交的事项才能告知居民，或者由居民答复", a.Label)
 	case a.Resident != "" && (a.Names != nil || a.Attachment || l.Ask.Sign != procedure.Single):
-		c.addFlaw("answer.resident", "「%s」：由居民作的答复不能派单、会签或要附件；要他补材料，请用申请表里的材料栏目", a.Label)
+		c.addFlaw("answer.resident", "「%s」：由居民作的答复不能派单、会签或要附件；要他补材料，请用申请表里的材料栏目",
+			a.Label)
 	case a.Resident != "" && len(c.d.fieldsAskedAt(l.Name)) > 0:
 		c.addFlaw("answer.resident", "「%s」：居民只能改他自己的申请表，这个环节不能另有栏目", a.Label)
 	case leadsToOtherStage && to.Ask.isCorrectedByResident() && !tellsWhy:
@@ -143,7 +152,12 @@ func (c *checker) checkResidentAnswer(list []Line, i int, a Answer) {
 func (e *explorer) exploreDisplay(l Line, t trail, after func(trail, Result)) {
 	for n, result := range []procedure.Answer{Unopposed, Opposed} {
 		r := Result{Answer: result}
-		after(t.followedBy(trail{state: t.state, steps: []Step{{Line: l.Name, Result: r}}, marks: []string{answerMark(l, n, string(result))}, takesTime: true}), r)
+		after(t.followedBy(trail{
+			state:     t.state,
+			steps:     []Step{{Line: l.Name, Result: r}},
+			marks:     []string{answerMark(l, n, string(result))},
+			takesTime: true,
+		}), r)
 	}
 }
 

@@ -23,10 +23,12 @@ func TestAResidentReadsAPhaseWithoutVariables(t *testing.T) {
 
 func TestWithoutMeaningsAResidentReadsNoPhaseAndEveryStep(t *testing.T) {
 	t.Parallel()
-	d := Definition{Order: []Line{
-		{Name: "street", Ask: &Stage{Answers: []Answer{{Answer: "longer", Aside: true}}}},
-		{Phase: "已批准，列入重点核查"},
-	}}
+	d := Definition{
+		Order: []Line{
+			{Name: "street", Ask: &Stage{Answers: []Answer{{Answer: "longer", Aside: true}}}},
+			{Phase: "已批准，列入重点核查"},
+		},
+	}
 	require.Equal(t, "已经批准，正在执行。", d.DescribeExecution())
 	require.NotNil(t, d.Stage("street"))
 	require.False(t, d.IsInternal("street", "longer"))

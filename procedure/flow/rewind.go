@@ -7,15 +7,17 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// A correction (更正) that changes the path sends a list back to the first line that it changes. Its track keeps the results of the lines that it had carried
-// out, and the new walk takes those over without asking anybody. They are data, so they outlast a checkpoint.
+// A correction (更正) that changes the path sends a list back to the first line that it changes. Its track keeps the
+// results of the lines that it had carried out, and the new walk takes those over without asking anybody. They are
+// data, so they outlast a checkpoint.
 
 // Standing is a line of an earlier walk whose result stands.
 type Standing struct {
 	Line   string   `json:"line"`
 	Result Result   `json:"result,omitzero"`
 	Inner  []*Track `json:"inner,omitempty"` // of a line with lanes: the track with which each begins
-	// Signed are the answered tasks of a stage that was still open. It has no result, and its other holders are asked again.
+	// Signed are the answered tasks of a stage that was still open. It has no result, and its other
+	// holders are asked again.
 	Signed []string `json:"signed,omitempty"`
 }
 
@@ -28,7 +30,10 @@ type Redo struct {
 
 // NewRedo returns what the correction made wants done again. It must have a Rework.
 func (d *Definition) NewRedo(made procedure.Correction) Redo {
-	redo := Redo{Lines: slices.Concat(made.Rework.Stages, made.Rework.Notices, made.Rework.Lines), Loops: made.Rework.Loops}
+	redo := Redo{
+		Lines: slices.Concat(made.Rework.Stages, made.Rework.Notices, made.Rework.Lines),
+		Loops: made.Rework.Loops,
+	}
 	if !slices.ContainsFunc(made.Fields, func(name string) bool { return d.Field(name) != nil }) {
 		redo.Units = made.Units
 	}
@@ -51,8 +56,8 @@ func (r Redo) TrackToRewind(t *Track, list []Line) *Track {
 	return t
 }
 
-// Concerns reports whether the walk t through list must go back: a line that it has passed or stands at is done again. Lanes that
-// are still running go back on their own.
+// Concerns reports whether the walk t through list must go back: a line that it has passed or stands at is done again.
+// Lanes that are still running go back on their own.
 func (r Redo) Concerns(t *Track, list []Line) bool { return r.findFirstVisit(t, list) >= 0 }
 
 // findFirstVisit returns how many lines the walk t has passed before the first that r concerns, or -1.
@@ -77,7 +82,8 @@ func (r Redo) findFirstVisit(t *Track, list []Line) int {
 	return -1
 }
 
-// Rewind returns the track with which the walk t through list goes on at the first line that redo concerns. It does not change t.
+// Rewind returns the track with which the walk t through list goes on at the first line that redo concerns. It
+// does not change t.
 func (d *Definition) Rewind(t *Track, list []Line, redo Redo) *Track {
 	kept := redo.findFirstVisit(t, list)
 	next := d.collectStanding(t, list, kept, redo)
@@ -108,7 +114,8 @@ func (d *Definition) collectStanding(t *Track, list []Line, kept int, redo Redo)
 		switch lists := l.Lists(); {
 		case l.Every == nil && len(lists) > 0:
 			for n, lane := range t.findDone(l.Name).Inner {
-				step.Inner = append(step.Inner, d.collectStanding(lane, lists[min(n, len(lists)-1)], 0, redo.Within(lane)))
+				step.Inner = append(step.Inner,
+					d.collectStanding(lane, lists[min(n, len(lists)-1)], 0, redo.Within(lane)))
 			}
 		case l.Go != "" || slices.Contains(redo.Lines, l.Name):
 			continue
@@ -207,8 +214,8 @@ func (s Standing) OfLane(i int, own Values) []Standing {
 	return nil
 }
 
-// LapseStanding drops the standing results that a new answer to the stage l outdates: those of the lines that read it, or all if the
-// answer has come with a form (filled), which drops the fields of later stages.
+// LapseStanding drops the standing results that a new answer to the stage l outdates: those of the lines that read it,
+// or all if the answer has come with a form (filled), which drops the fields of later stages.
 // No loop before the answer can be undone any more.
 func (d *Definition) LapseStanding(t *Track, l Line, filled bool) {
 	t.Looped = nil
@@ -218,7 +225,8 @@ func (d *Definition) LapseStanding(t *Track, l Line, filled bool) {
 	d.lapseReaders(t, l.namesWritten())
 }
 
-// LapseEntries drops the standing entries in a register, so that they are written again after a new one and keep the last word.
+// LapseEntries drops the standing entries in a register, so that they are written again after a new one and
+// keep the last word.
 func (d *Definition) LapseEntries(t *Track, register string) {
 	t.Standing = slices.DeleteFunc(slices.Clone(t.Standing), func(s Standing) bool {
 		later := d.Line(s.Line)
@@ -228,7 +236,9 @@ func (d *Definition) LapseEntries(t *Track, register string) {
 
 // KeepStanding returns the standing results of the lines that the version next has unchanged.
 func (d *Definition) KeepStanding(standing []Standing, next *Definition) []Standing {
-	return slices.DeleteFunc(slices.Clone(standing), func(s Standing) bool { return !equalJSON(d.Line(s.Line), next.Line(s.Line)) })
+	return slices.DeleteFunc(slices.Clone(standing), func(s Standing) bool {
+		return !equalJSON(d.Line(s.Line), next.Line(s.Line))
+	})
 }
 
 // lapseReaders drops the standing results of the lines that read one of the names.
@@ -237,7 +247,10 @@ func (d *Definition) lapseReaders(t *Track, names []string) {
 		later := d.Line(s.Line)
 		return later == nil || slices.ContainsFunc(flattenLines([]Line{*later}), func(inner *Line) bool {
 			read := d.namesRead(*inner)
-			if inner.Ask != nil && slices.Contains([]procedure.Where{procedure.AtStreets, procedure.AtCommunities}, procedure.Where(inner.Ask.Who.At)) {
+			if inner.Ask != nil &&
+				slices.Contains([]procedure.Where{
+					procedure.AtStreets, procedure.AtCommunities,
+				}, procedure.Where(inner.Ask.Who.At)) {
 				read = append(read, d.Concerned)
 			}
 			return slices.ContainsFunc(names, func(name string) bool { return slices.Contains(read, name) })
@@ -283,8 +296,8 @@ type Restatement struct {
 	Sets   *Sets
 }
 
-// Restate gives the walk t through list and its lanes the corrected values, so that Advance does not take them for a change. totals
-// are those of the enclosing lists.
+// Restate gives the walk t through list and its lanes the corrected values, so that Advance does not take them for a
+// change. totals are those of the enclosing lists.
 func (d *Definition) Restate(t *Track, list []Line, r Restatement, totals Values) {
 	if t.Looped != nil {
 		d.Restate(t.Looped, list, r, totals)

@@ -52,7 +52,11 @@ type Occurrence struct {
 // occurrence returns the period, with its filing day, that lies n periods after the one which contains the date of.
 func (s *Schedule) occurrence(cal *calendar.Calendar, of calendar.Date, n int) Occurrence {
 	months := s.Every.months()
-	first := calendar.Date{Year: of.Year, Month: time.Month((int(of.Month)-1)/months*months + 1), Day: 1}.AddMonths(n * months)
+	first := calendar.Date{
+		Year:  of.Year,
+		Month: time.Month((int(of.Month)-1)/months*months + 1),
+		Day:   1,
+	}.AddMonths(n * months)
 	month := first.AddMonths(max(s.Month, 1) - 1)
 	month.Day = min(s.Day, month.AddMonths(1).AddDays(-1).Day)
 	o := Occurrence{First: first}
@@ -60,8 +64,11 @@ func (s *Schedule) occurrence(cal *calendar.Calendar, of calendar.Date, n int) O
 	if s.Previous {
 		first = first.AddMonths(-months)
 	}
-	o.Period = fmt.Sprintf("%d年", first.Year) + map[Cycle]string{Monthly: fmt.Sprintf("%d月", first.Month),
-		Quarterly: fmt.Sprintf("第%d季度", (first.Month+2)/3), Yearly: "度"}[s.Every]
+	o.Period = fmt.Sprintf("%d年", first.Year) + map[Cycle]string{
+		Monthly:   fmt.Sprintf("%d月", first.Month),
+		Quarterly: fmt.Sprintf("第%d季度", (first.Month+2)/3),
+		Yearly:    "度",
+	}[s.Every]
 	return o
 }
 
@@ -133,7 +140,8 @@ func (c *checker) checkSchedule() {
 	case !plain(period, procedure.FieldText) || period.limit() < maxPeriodLength:
 		c.addFlaw("schedule", "哪一期，要记在一个发起时必填、不保密、至少能写 %d 个字的单行文字栏目里", maxPeriodLength)
 	case !plain(unit, procedure.FieldUnit) || unit.Level != level:
-		c.addFlaw("schedule", "哪个单位，要记在一个发起时必填、不保密、选一个%s的栏目里：办件记在%s名下", level.Title(), d.postTitle(post.Role))
+		c.addFlaw("schedule", "哪个单位，要记在一个发起时必填、不保密、选一个%s的栏目里：办件记在%s名下",
+			level.Title(), d.postTitle(post.Role))
 	default:
 		c.checkScheduledForm(s)
 	}
@@ -142,7 +150,8 @@ func (c *checker) checkSchedule() {
 // checkScheduledForm checks that the title names period and unit, and that a scheduled filing needs no other field.
 func (c *checker) checkScheduledForm(s *Schedule) {
 	if names := variablesIn(c.d.Title); !slices.Contains(names, s.PeriodField) || !slices.Contains(names, s.UnitField) {
-		c.addFlaw("schedule", "办件的标题里要有%s和%s，各期、各单位的办件才分得清", c.d.displayName(s.UnitField), c.d.displayName(s.PeriodField))
+		c.addFlaw("schedule", "办件的标题里要有%s和%s，各期、各单位的办件才分得清",
+			c.d.displayName(s.UnitField), c.d.displayName(s.PeriodField))
 	}
 	for _, f := range c.d.Form {
 		asked := f.At == "" && Values{}.Hold(f.When) // a scheduled filing has no choice and no tick
@@ -158,11 +167,15 @@ func (d *Definition) describeSchedule() string {
 	if s == nil {
 		return ""
 	}
-	month := map[Cycle]string{Quarterly: "第 " + strconv.Itoa(max(s.Month, 1)) + " 个月", Yearly: " " + strconv.Itoa(max(s.Month, 1)) + " 月"}[s.Every]
+	month := map[Cycle]string{
+		Quarterly: "第 " + strconv.Itoa(max(s.Month, 1)) + " 个月",
+		Yearly:    " " + strconv.Itoa(max(s.Month, 1)) + " 月",
+	}[s.Every]
 	units := "每个" + d.scheduledPost().Role.Level().Title()
 	if len(s.Units) > 0 {
 		units = joinWords(s.Units, func(u NamedUnit) string { return u.Name })
 	}
-	return fmt.Sprintf("%s%s %d 日，为%s各发起一件；%s记%s，%s记单位", s.Every.Title(), month, s.Day, units, d.fieldDisplayName(s.PeriodField),
+	return fmt.Sprintf("%s%s %d 日，为%s各发起一件；%s记%s，%s记单位",
+		s.Every.Title(), month, s.Day, units, d.fieldDisplayName(s.PeriodField),
 		map[bool]string{true: "上一期", false: "本期"}[s.Previous], d.fieldDisplayName(s.UnitField))
 }

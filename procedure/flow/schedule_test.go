@@ -16,22 +16,80 @@ func TestScheduledDays(t *testing.T) {
 		Schedule
 		today, latest, next string
 	}{
-		"on the day":                    {Schedule: Schedule{Every: Monthly, Day: 10}, today: "2026-09-10", latest: "2026-09-10 2026年9月", next: "2026-09-10 2026年9月"},
-		"the day before":                {Schedule: Schedule{Every: Monthly, Day: 10}, today: "2026-09-09", latest: "2026-08-10 2026年8月", next: "2026-09-10 2026年9月"},
-		"a shorter month":               {Schedule: Schedule{Every: Monthly, Day: 31}, today: "2026-04-30", latest: "2026-04-30 2026年4月", next: "2026-04-30 2026年4月"},
-		"a day off ends the month":      {Schedule: Schedule{Every: Monthly, Day: 31}, today: "2026-02-01", latest: "2025-12-31 2025年12月", next: "2026-02-02 2026年1月"},
-		"a Saturday that is worked":     {Schedule: Schedule{Every: Monthly, Day: 31}, today: "2026-03-01", latest: "2026-02-28 2026年2月", next: "2026-03-31 2026年3月"},
-		"National Day":                  {Schedule: Schedule{Every: Quarterly, Day: 1}, today: "2026-10-07", latest: "2026-07-01 2026年第3季度", next: "2026-10-08 2026年第4季度"},
-		"the end of a quarter":          {Schedule: Schedule{Every: Quarterly, Month: 3, Day: 31}, today: "2026-07-01", latest: "2026-06-30 2026年第2季度", next: "2026-09-30 2026年第3季度"},
-		"last year's last month":        {Schedule: Schedule{Every: Monthly, Day: 5, Previous: true}, today: "2026-01-06", latest: "2026-01-05 2025年12月", next: "2026-02-05 2026年1月"},
-		"last year's last quarter":      {Schedule: Schedule{Every: Quarterly, Day: 5, Previous: true}, today: "2026-01-06", latest: "2026-01-05 2025年第4季度", next: "2026-04-07 2026年第1季度"},
-		"the end of a year":             {Schedule: Schedule{Every: Yearly, Month: 12, Day: 31}, today: "2026-01-01", latest: "2025-12-31 2025年度", next: "2026-12-31 2026年度"},
-		"New Year, about the last year": {Schedule: Schedule{Every: Yearly, Day: 1, Previous: true}, today: "2026-01-03", latest: "2025-01-02 2024年度", next: "2026-01-04 2025年度"},
+		"on the day": {
+			Schedule: Schedule{Every: Monthly, Day: 10},
+			today:    "2026-09-10",
+			latest:   "2026-09-10 2026年9月",
+			next:     "2026-09-10 2026年9月",
+		},
+		"the day before": {
+			Schedule: Schedule{Every: Monthly, Day: 10},
+			today:    "2026-09-09",
+			latest:   "2026-08-10 2026年8月",
+			next:     "2026-09-10 2026年9月",
+		},
+		"a shorter month": {
+			Schedule: Schedule{Every: Monthly, Day: 31},
+			today:    "2026-04-30",
+			latest:   "2026-04-30 2026年4月",
+			next:     "2026-04-30 2026年4月",
+		},
+		"a day off ends the month": {
+			Schedule: Schedule{Every: Monthly, Day: 31},
+			today:    "2026-02-01",
+			latest:   "2025-12-31 2025年12月",
+			next:     "2026-02-02 2026年1月",
+		},
+		"a Saturday that is worked": {
+			Schedule: Schedule{Every: Monthly, Day: 31},
+			today:    "2026-03-01",
+			latest:   "2026-02-28 2026年2月",
+			next:     "2026-03-31 2026年3月",
+		},
+		"National Day": {
+			Schedule: Schedule{Every: Quarterly, Day: 1},
+			today:    "2026-10-07",
+			latest:   "2026-07-01 2026年第3季度",
+			next:     "2026-10-08 2026年第4季度",
+		},
+		"the end of a quarter": {
+			Schedule: Schedule{Every: Quarterly, Month: 3, Day: 31},
+			today:    "2026-07-01",
+			latest:   "2026-06-30 2026年第2季度",
+			next:     "2026-09-30 2026年第3季度",
+		},
+		"last year's last month": {
+			Schedule: Schedule{Every: Monthly, Day: 5, Previous: true},
+			today:    "2026-01-06",
+			latest:   "2026-01-05 2025年12月",
+			next:     "2026-02-05 2026年1月",
+		},
+		"last year's last quarter": {
+			Schedule: Schedule{Every: Quarterly, Day: 5, Previous: true},
+			today:    "2026-01-06",
+			latest:   "2026-01-05 2025年第4季度",
+			next:     "2026-04-07 2026年第1季度",
+		},
+		"the end of a year": {
+			Schedule: Schedule{Every: Yearly, Month: 12, Day: 31},
+			today:    "2026-01-01",
+			latest:   "2025-12-31 2025年度",
+			next:     "2026-12-31 2026年度",
+		},
+		"New Year, about the last year": {
+			Schedule: Schedule{Every: Yearly, Day: 1, Previous: true},
+			today:    "2026-01-03",
+			latest:   "2025-01-02 2024年度",
+			next:     "2026-01-04 2025年度",
+		},
 	} {
 		today, err := calendar.ParseDate(c.today)
 		require.NoError(t, err)
 		said := func(o Occurrence) string { return o.Day.String() + " " + o.Period }
-		require.Equal(t, []string{c.latest, c.next}, []string{said(c.Latest(cal, today)), said(c.Next(cal, today, 1)[0])}, name)
+		require.Equal(t, []string{c.latest, c.next}, []string{
+			said(c.Latest(cal, today)),
+			said(c.Next(cal, today, 1)[0]),
+		}, name)
 	}
 	require.True(t, (&Schedule{Every: Yearly, Day: 1}).Next(cal, calendar.DateOf(friday), 10)[9].Provisional)
 }
@@ -46,7 +104,10 @@ func TestAScheduleSkipsNoPeriod(t *testing.T) {
 			last := s.Latest(cal, from)
 			for n := range 1200 {
 				if o := s.Latest(cal, from.AddDays(n)); o != last {
-					require.Equal(t, []any{last.First.AddMonths(every.months()), from.AddDays(n)}, []any{o.First, o.Day}, s)
+					require.Equal(t, []any{
+						last.First.AddMonths(every.months()),
+						from.AddDays(n),
+					}, []any{o.First, o.Day}, s)
 					last = o
 				}
 			}

@@ -49,7 +49,8 @@ func periodsOrWorkdays(given []Period, workdays int) []Period {
 }
 
 func (l Line) hasShorthand() bool {
-	return (l.Ask != nil && l.Ask.Supplement != nil) || (l.Show != nil && l.Show.Hearing != nil) || (l.End != nil && l.End.Letter != nil)
+	return (l.Ask != nil && l.Ask.Supplement != nil) || (l.Show != nil && l.Show.Hearing != nil) ||
+		(l.End != nil && l.End.Letter != nil)
 }
 
 // AwaitsApplicant reports whether l, a line of an expanded definition, is the stage at which a Supplement is corrected.
@@ -57,15 +58,18 @@ func (d *Definition) AwaitsApplicant(l Line) bool {
 	return l.Ask != nil && l.Ask.Corrects && strings.HasSuffix(l.Name, supplySuffix) && d.DeclaresMeanings()
 }
 
-// WasIncomplete reports whether the answers in known are only those of one stage and of the correction that it has asked for. The
-// application then counts as received on the day of that correction.
+// WasIncomplete reports whether the answers in known are only those of one stage and of the correction that it has
+// asked for. The application then counts as received on the day of that correction.
 func (d *Definition) WasIncomplete(known Values) bool {
-	answered := slices.DeleteFunc(slices.Clone(known), func(v Value) bool { return d.Stage(v.Name) == nil || v.Is == "" })
+	answered := slices.DeleteFunc(slices.Clone(known), func(v Value) bool {
+		return d.Stage(v.Name) == nil || v.Is == ""
+	})
 	isCorrection := func(v Value) bool { return d.AwaitsApplicant(*d.Line(v.Name)) }
 	return len(answered) == 2 && slices.ContainsFunc(answered, isCorrection)
 }
 
-// checkShorthands adds a flaw for each shorthand of d, which is not expanded, that stands where its lines could not work.
+// checkShorthands adds a flaw for each shorthand of d, which is not expanded, that stands where its
+// lines could not work.
 func (c *checker) checkShorthands() {
 	for _, l := range c.d.Lines() {
 		c.locateAtLine(*l)
@@ -78,7 +82,8 @@ func (c *checker) checkShorthands() {
 		switch s := l.Ask; {
 		case (s.Sign != procedure.Single && s.Sign != procedure.Any) || s.System != "" || c.d.isInRepetition(l.Name):
 			c.addFlaw("supplement", "会签、外部系统和定期办理里的环节不能退回申请人补正")
-		case s.Supplement.Then != "" && (lineIndex(c.d.Order, s.Supplement.Then) < 0 || c.d.isLater(s.Supplement.Then, l.Name)):
+		case s.Supplement.Then != "" &&
+			(lineIndex(c.d.Order, s.Supplement.Then) < 0 || c.d.isLater(s.Supplement.Then, l.Name)):
 			c.addFlaw("supplement", "补正以后只能回到本环节，或者排在它前面的一步")
 		}
 		if last := c.d.Order[len(c.d.Order)-1]; last.canFallThrough() { // the lines for the correction come after it
@@ -91,7 +96,8 @@ func (c *checker) checkShorthands() {
 // canFallThrough reports whether a case may go from l to the line below it.
 func (l Line) canFallThrough() bool {
 	if l.Ask != nil && len(l.When) == 0 {
-		return l.Ask.Silence == Onward || slices.ContainsFunc(l.Ask.Answers, func(a Answer) bool { return a.Then == "" })
+		return l.Ask.Silence == Onward ||
+			slices.ContainsFunc(l.Ask.Answers, func(a Answer) bool { return a.Then == "" })
 	}
 	return len(l.When) > 0 || (l.End == nil && l.Go == "")
 }

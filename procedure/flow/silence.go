@@ -8,11 +8,12 @@ import (
 	"gongzhi/procedure"
 )
 
-// SilenceConsents returns the consenting answer that silence at a stage would amount to for a case with these values, or nil.
+// SilenceConsents returns the consenting answer that silence at a stage would amount to for a case with
+// these values, or nil.
 //
-// It follows silence through every line at which no person decides. Silence is consent if it reaches an approval that way, or a
-// deciding stage to which consent would have led. Silence is no consent if it reaches a refusal, the stage itself, or a person who decides
-// instead.
+// It follows silence through every line at which no person decides. Silence is consent if it reaches an approval that
+// way, or a deciding stage to which consent would have led. Silence is no consent if it reaches a refusal, the stage
+// itself, or a person who decides instead.
 func (d *Definition) SilenceConsents(stage string, values Values) *Answer {
 	own := d.Line(stage)
 	if own.Ask.Silence == "" || own.Ask.Sign == procedure.Collect { // a consultation decides nothing
@@ -27,31 +28,36 @@ func (d *Definition) SilenceConsents(stage string, values Values) *Answer {
 		return nil // the stage is no approval
 	}
 	for _, reached := range g.reachableAfter(Answer{Answer: procedure.Silent, Then: own.Ask.Silence}, isDecision) {
-		leadsThere := func(a Answer) bool { return a.isConsent() && slices.Contains(g.reachableAfter(a, isDecision), reached) }
+		leadsThere := func(a Answer) bool {
+			return a.isConsent() && slices.Contains(g.reachableAfter(a, isDecision), reached)
+		}
 		switch {
 		case reached == own || (!isApproval(reached) && !isDecision(reached)):
 		case own.Ask.Coauthor && !isApproval(reached):
 		case slices.ContainsFunc(granting, leadsThere):
 			return findFirst(granting, leadsThere)
-		case isApproval(reached) || !slices.ContainsFunc(granting, func(a Answer) bool { return g.canComplete(a, reached) }):
+		case isApproval(reached) ||
+			!slices.ContainsFunc(granting, func(a Answer) bool { return g.canComplete(a, reached) }):
 			return cmp.Or(explicit, &granting[0])
 		}
 	}
 	return nil
 }
 
-// isDecision reports whether a person decides at a line: the stage has several answers, allows a return, or asks for consent.
+// isDecision reports whether a person decides at a line: the stage has several answers, allows a return, or
+// asks for consent.
 func isDecision(l *Line) bool {
 	return isHumanStage(l) && (len(l.Ask.Answers) > 1 || len(l.Ask.Back) > 0 || l.Ask.Answers[0].isConsent())
 }
 
-// isApproval reports whether a line approves the application: it starts the execution phase, or ends the case as completed.
+// isApproval reports whether a line approves the application: it starts the execution phase, or ends the
+// case as completed.
 func isApproval(l *Line) bool {
 	return l.Phase != "" || (l.End != nil && l.End.State == procedure.Completed)
 }
 
-// routes is the order as a graph, seen from one stage. Conditions on filed fields and on that stage's answer are evaluated; any other
-// may come out either way.
+// routes is the order as a graph, seen from one stage. Conditions on filed fields and on that stage's answer are
+// evaluated; any other may come out either way.
 type routes struct {
 	d      *Definition
 	own    *Line
@@ -60,15 +66,17 @@ type routes struct {
 	after  map[*Line]*Line
 }
 
-// newRoutes returns the graph of d's lines for finding where the answers of the stage own lead in a case with these values.
+// newRoutes returns the graph of d's lines for finding where the answers of the stage own lead in a case
+// with these values.
 func newRoutes(d *Definition, own *Line, values Values) *routes {
 	g := &routes{d: d, own: own, values: values, lines: d.Lines(), after: map[*Line]*Line{}}
 	g.linkSuccessors(d.Order, nil)
 	return g
 }
 
-// linkSuccessors fills in g.after for a list and its nested lists; after is the line that follows the list. Parallel lanes are
-// chained one after the other, since all must end, except those beside the stage g.own, which do not follow from its answer.
+// linkSuccessors fills in g.after for a list and its nested lists; after is the line that follows the list.
+// Parallel lanes are chained one after the other, since all must end, except those beside the stage g.own, which do
+// not follow from its answer.
 func (g *routes) linkSuccessors(list []Line, after *Line) {
 	for i := len(list) - 1; i >= 0; i-- {
 		l, lane := &list[i], after
@@ -100,12 +108,13 @@ func (g *routes) targetsOf(from *Line, a Answer) []*Line {
 		return []*Line{g.target(from, a.Then)}
 	}
 	return slices.DeleteFunc(slices.Clone(g.lines), func(l *Line) bool {
-		return l.Ask == nil || !slices.ContainsFunc(l.Ask.Answers, func(b Answer) bool { return b.Aside && b.Then == from.Name })
+		return l.Ask == nil ||
+			!slices.ContainsFunc(l.Ask.Answers, func(b Answer) bool { return b.Aside && b.Then == from.Name })
 	})
 }
 
-// reachableAfter returns the lines that can be carried out after the answer a to the stage g.own. It includes, but does not go
-// past, that stage and the lines for which stops is true.
+// reachableAfter returns the lines that can be carried out after the answer a to the stage g.own. It includes, but does
+// not go past, that stage and the lines for which stops is true.
 func (g *routes) reachableAfter(a Answer, stops func(*Line) bool) (reached []*Line) {
 	values := g.values.With(Value{Name: g.own.Name, Is: string(a.Answer)})
 	seen := map[*Line]bool{nil: true}
@@ -147,26 +156,33 @@ func (g *routes) reachableAfter(a Answer, stops func(*Line) bool) (reached []*Li
 	return reached
 }
 
-// canComplete reports whether the case can still be completed after the answer a to the stage g.own, without passing that stage
-// again. If the argument without is not nil, the path must avoid that line too.
+// canComplete reports whether the case can still be completed after the answer a to the stage g.own, without passing
+// that stage again. If the argument without is not nil, the path must avoid that line too.
 func (g *routes) canComplete(a Answer, without *Line) bool {
-	return slices.ContainsFunc(g.reachableAfter(a, func(l *Line) bool { return l == without }), func(l *Line) bool { return l.End != nil && isApproval(l) })
+	return slices.ContainsFunc(g.reachableAfter(a, func(l *Line) bool { return l == without }), func(l *Line) bool {
+		return l.End != nil && isApproval(l)
+	})
 }
 
-// coauthorDays is the period in working days after which the silence of a co-authoring body is consent (政府信息公开条例, article 34).
+// coauthorDays is the period in working days after which the silence of a co-authoring body is consent
+// (政府信息公开条例, article 34).
 const coauthorDays = 15
 
 // checkCoauthor checks that a stage whose silence counts as consent leaves its holder the period of the law.
 func (c *checker) checkCoauthor(s *Stage) {
 	isShort := func(p Period) bool { return p.Unit != calendar.Workday || p.N < coauthorDays }
 	if s.Coauthor && (s.Silence == "" || len(s.Within) == 0 || slices.ContainsFunc(s.Within, isShort)) {
-		c.addFlaw("silence", "共同制作信息的机关 %d 个工作日内不提意见，才视为同意（政府信息公开条例第三十四条）：请给足期限，并选择到期不再等", coauthorDays)
+		c.addFlaw("silence",
+			"共同制作信息的机关 %d 个工作日内不提意见，才视为同意（政府信息公开条例第三十四条）：请给足期限，并选择到期不再等",
+			coauthorDays)
 	}
 }
 
-// warnAboutCoauthor warns of silence as consent in a definition that is unlikely to be a request for government information.
+// warnAboutCoauthor warns of silence as consent in a definition that is unlikely to be a request for
+// government information.
 func (c *checker) warnAboutCoauthor(s *Stage) {
 	if s.Coauthor && (!c.d.Public || c.d.recordsPayment()) {
-		c.addWarning("silence.coauthor", "到期视为同意，只适用于政府信息公开申请征求共同制作机关的意见。本事项不像是这种申请，请核对")
+		c.addWarning("silence.coauthor",
+			"到期视为同意，只适用于政府信息公开申请征求共同制作机关的意见。本事项不像是这种申请，请核对")
 	}
 }

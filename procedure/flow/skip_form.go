@@ -2,7 +2,8 @@ package flow
 
 import "slices"
 
-// warnAboutNeedlessFields warns of a refusal, a detour or an extension that cannot be given without filling in a number.
+// warnAboutNeedlessFields warns of a refusal, a detour or an extension that cannot be given without
+// filling in a number.
 func (c *checker) warnAboutNeedlessFields() {
 	kit := c.d.Procedure()
 	for _, l := range c.d.Lines() {
@@ -17,7 +18,8 @@ func (c *checker) warnAboutNeedlessFields() {
 			extends := slices.ContainsFunc(a.Clocks, func(act Act) bool { return act.Do == Extend })
 			if (a.Danger || a.Aside || extends) && stage.Options[i].TakesForm() {
 				c.locateAtLine(*l)
-				c.addWarning("answer.form", "答复「%s」也须先填「%s」。不需要的，请在这个答复的「设置」里勾上「不用填表」", a.Label, f.Title)
+				c.addWarning("answer.form",
+					"答复「%s」也须先填「%s」。不需要的，请在这个答复的「设置」里勾上「不用填表」", a.Label, f.Title)
 			}
 		}
 	}

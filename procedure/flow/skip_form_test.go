@@ -22,9 +22,12 @@ func TestARefusalThatLeadsToALetterNeedsNoFields(t *testing.T) {
 		return []bool{options[0].TakesForm(), options[1].TakesForm()}
 	}
 	warned := func() bool {
-		return slices.ContainsFunc(d.Warnings(func(procedure.Seat) (int, int) { return 1, 0 }), func(f Flaw) bool { return f.Code == "answer.form" })
+		return slices.ContainsFunc(d.Warnings(func(procedure.Seat) (int, int) { return 1, 0 }), func(f Flaw) bool {
+			return f.Code == "answer.form"
+		})
 	}
-	require.Equal(t, []any{[]bool{true, true}, 1, true}, []any{takes(), d.NeededFormat(), warned()}, "format 1 keeps its meaning")
+	require.Equal(t, []any{[]bool{true, true}, 1, true}, []any{takes(), d.NeededFormat(), warned()},
+		"format 1 keeps its meaning")
 	require.Empty(t, Check(d).Flaws)
 
 	refusal.SkipsForm = true

@@ -11,8 +11,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// The standard of a benefit is the figures in its formula: the values of bands, and a cap. A migration can apply new figures to a
-// running case. Only what is computed from them changes, so an age stays that of the last check.
+// The standard of a benefit is the figures in its formula: the values of bands, and a cap. A migration can apply new
+// figures to a running case. Only what is computed from them changes, so an age stays that of the last check.
 
 // isConstant reports whether f is computed, and has the same value in every case.
 func (f Field) isConstant() bool {
@@ -26,7 +26,8 @@ func (c Computed) withoutFigures() Computed {
 	return c
 }
 
-// hasNewFigures reports whether f has the formula of old with other figures, or is a constant that used to be typed into each case.
+// hasNewFigures reports whether f has the formula of old with other figures, or is a constant that used to be
+// typed into each case.
 func (f Field) hasNewFigures(old *Field) bool {
 	if old == nil || f.Computed == nil {
 		return false
@@ -43,8 +44,8 @@ type NewStandard struct {
 	figures   []string // the fields that have new figures
 }
 
-// StandardSince returns what this version changes in the standard of the version old, or nil. No event may quote a private amount,
-// so there is none if one would change.
+// StandardSince returns what this version changes in the standard of the version old, or nil. No event may quote a
+// private amount, so there is none if one would change.
 func (p *Published) StandardSince(old *Published) *NewStandard {
 	d := p.Definition
 	s := &NewStandard{old: old, next: p}
@@ -62,7 +63,9 @@ func (p *Published) StandardSince(old *Published) *NewStandard {
 
 // affects reports whether f has new figures, or is computed from a field that has.
 func (s *NewStandard) affects(f Field) bool {
-	return slices.ContainsFunc(s.next.Definition.withSources([]string{f.Name}), func(name string) bool { return slices.Contains(s.figures, name) })
+	return slices.ContainsFunc(s.next.Definition.withSources([]string{f.Name}), func(name string) bool {
+		return slices.Contains(s.figures, name)
+	})
 }
 
 // benefits returns the affected amounts from which nothing else is computed.
@@ -71,7 +74,8 @@ func (s *NewStandard) benefits() []Field {
 	return slicex.Filter(d.Form, func(f Field) bool { return s.affects(f) && d.isFinalAmount(f) })
 }
 
-// Rebased returns the old version with the new figures. Refit compares the new version with it, for a form that Apply has returned.
+// Rebased returns the old version with the new figures. Refit compares the new version with it, for a form that
+// Apply has returned.
 func (s *NewStandard) Rebased() *Published {
 	d := *s.old.Definition
 	d.Form = slices.Clone(d.Form)
@@ -111,7 +115,8 @@ func (s *NewStandard) Describe() (all []string) {
 			}
 		}
 		if limit := f.Computed.AtMost; limit != old.AtMost {
-			all = append(all, "「"+f.Title+"」"+cmp.Or(textIf(limit == 0, "不再封顶"), "改为最多 "+f.formatNumber(limit)))
+			all = append(all,
+				"「"+f.Title+"」"+cmp.Or(textIf(limit == 0, "不再封顶"), "改为最多 "+f.formatNumber(limit)))
 		}
 	}
 	return all
@@ -136,7 +141,9 @@ func (r Rerated) Changes() []procedure.AmountChange {
 }
 
 // Apply computes anew the affected values that a stored form has. who is the case's applicant.
-func (s *NewStandard) Apply(ctx context.Context, reads Reads, raw []byte, who procedure.Filer, now time.Time) (out Rerated, _ error) {
+func (s *NewStandard) Apply(
+	ctx context.Context, reads Reads, raw []byte, who procedure.Filer, now time.Time,
+) (out Rerated, _ error) {
 	var form map[string]json.RawMessage
 	if err := json.Unmarshal(raw, &form); err != nil {
 		return out, err
@@ -155,7 +162,8 @@ func (s *NewStandard) Apply(ctx context.Context, reads Reads, raw []byte, who pr
 			return out, err
 		}
 		if value.n == missing || value.n < f.Least || value.n > f.limit() {
-			return out, procedure.Conflictf("standard.range", "按新标准，本件的「%s」算不出来，或者超出了它的范围", f.Title)
+			return out, procedure.Conflictf("standard.range", "按新标准，本件的「%s」算不出来，或者超出了它的范围",
+				f.Title)
 		}
 		if value.n != was.Get(f.Name).number() {
 			out.changed = append(out.changed, f.Name)
@@ -164,7 +172,12 @@ func (s *NewStandard) Apply(ctx context.Context, reads Reads, raw []byte, who pr
 		}
 	}
 	out.Benefits = slicex.FilterMap(s.benefits(), func(f Field) (procedure.AmountChange, bool) {
-		change := procedure.AmountChange{Field: f.Name, Title: f.Title, Was: was.Get(f.Name).number(), Is: r.values.Get(f.Name).number()}
+		change := procedure.AmountChange{
+			Field: f.Name,
+			Title: f.Title,
+			Was:   was.Get(f.Name).number(),
+			Is:    r.values.Get(f.Name).number(),
+		}
 		return change, change.Was != missing
 	})
 	out.was, out.is = was, r.values
@@ -176,8 +189,8 @@ func (s *NewStandard) Apply(ctx context.Context, reads Reads, raw []byte, who pr
 // UsualApproval returns the stage that approves the benefit of a case whose values are not known.
 func (d *Definition) UsualApproval() string { return d.findLastApproval(nil) }
 
-// findLastApproval returns the last stage that consents to a case with these values before it is paid, executed or ended. A stage
-// that can only consent counts only if there is no earlier one.
+// findLastApproval returns the last stage that consents to a case with these values before it is paid, executed or
+// ended. A stage that can only consent counts only if there is no earlier one.
 func (d *Definition) findLastApproval(values Values) (stage string) {
 	for _, l := range d.Lines() {
 		if !values.Hold(l.When) {

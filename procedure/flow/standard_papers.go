@@ -13,25 +13,31 @@ import (
 // standardLine stands for the line of a letter about a new standard. No definition can have this name.
 const standardLine = "@standard"
 
-// Entries returns the register entries that give the rows of a case the new values. They leave the rows' states as they are.
+// Entries returns the register entries that give the rows of a case the new values. They leave the rows'
+// states as they are.
 func (r Rerated) Entries(events []procedure.Event) (rows []procedure.Registered) {
 	isChanged := func(c procedure.Column) bool { return slices.Contains(r.changed, c.Field) }
 	for _, row := range procedure.EntriesInForce(events) {
-		if row.Set != (procedure.Set{}) || !slices.ContainsFunc(row.Columns, isChanged) { // a period's own row says what was paid then
+		// a period's own row says what was paid then
+		if row.Set != (procedure.Set{}) || !slices.ContainsFunc(row.Columns, isChanged) {
 			continue
 		}
 		row.State = ""
 		row.Replaces = 0
 		row.EnteredAt = time.Time{}
-		rows = slices.DeleteFunc(rows, func(earlier procedure.Registered) bool { return earlier.Register == row.Register })
+		rows = slices.DeleteFunc(rows, func(earlier procedure.Registered) bool {
+			return earlier.Register == row.Register
+		})
 		rows = append(rows, row)
 	}
 	return rows
 }
 
-// Letter returns the letter that tells the new amounts to whoever was last told the old ones, or nil. It replaces a letter
-// about another standard from the same day.
-func (s *NewStandard) Letter(r Rerated, applied procedure.Standard, signer string, events []procedure.Event) *procedure.IssuedLetter {
+// Letter returns the letter that tells the new amounts to whoever was last told the old ones, or nil. It replaces a
+// letter about another standard from the same day.
+func (s *NewStandard) Letter(
+	r Rerated, applied procedure.Standard, signer string, events []procedure.Event,
+) *procedure.IssuedLetter {
 	d := s.next.Definition
 	past := tracer{Comparison: procedure.Comparison{Was: events}}
 	owed := slicex.Map(applied.Arrears, func(a procedure.Arrear) string { return a.Field })
@@ -40,8 +46,16 @@ func (s *NewStandard) Letter(r Rerated, applied procedure.Standard, signer strin
 		if !slices.ContainsFunc(slices.Concat(r.changed, owed), isQuoted) {
 			continue
 		}
-		letter := procedure.IssuedLetter{Line: standardLine, Subject: applied.From.String(), Title: d.Name + "标准调整告知书", To: told.To,
-			Text: s.describeToBeneficiary(applied, events) + "不用再申请。\n" + d.Appeal, Signed: signer, Applicant: told.Applicant, Values: map[string]string{}}
+		letter := procedure.IssuedLetter{
+			Line:      standardLine,
+			Subject:   applied.From.String(),
+			Title:     d.Name + "标准调整告知书",
+			To:        told.To,
+			Text:      s.describeToBeneficiary(applied, events) + "不用再申请。\n" + d.Appeal,
+			Signed:    signer,
+			Applicant: told.Applicant,
+			Values:    map[string]string{},
+		}
 		for _, name := range variablesIn(told.To) {
 			letter.Values[name] = told.Values[name]
 			if slices.Contains(told.Private, name) {
@@ -58,8 +72,8 @@ func (s *NewStandard) RecordsPayments() bool {
 	return slices.ContainsFunc(s.next.Procedure.Stages, procedure.Stage.CanPay)
 }
 
-// FirstDay returns the first day, not before from, for which a case is paid. Payments that are made elsewhere are taken to begin
-// in the month after the grant. A case without a grant counts from its filing.
+// FirstDay returns the first day, not before from, for which a case is paid. Payments that are made elsewhere are taken
+// to begin in the month after the grant. A case without a grant counts from its filing.
 func (s *NewStandard) FirstDay(from calendar.Date, events []procedure.Event) (_ calendar.Date, isGranted bool) {
 	granted, isGranted := slicex.Find(events, func(e procedure.Event) bool { return e.Type == procedure.CasePhased })
 	if !isGranted {
@@ -72,7 +86,8 @@ func (s *NewStandard) FirstDay(from calendar.Date, events []procedure.Event) (_ 
 	return calendar.Later(from, day), true
 }
 
-// describeToBeneficiary gives the first day, the new amounts and the arrears. It names no amount that is being corrected.
+// describeToBeneficiary gives the first day, the new amounts and the arrears. It names no amount that
+// is being corrected.
 func (s *NewStandard) describeToBeneficiary(applied procedure.Standard, events []procedure.Event) string {
 	day, _ := s.FirstDay(applied.From, events)
 	text := "自" + procedure.WithoutWeekdays(day.Long()) + "起按新标准计发"
@@ -91,7 +106,8 @@ func (s *NewStandard) describeToBeneficiary(applied procedure.Standard, events [
 	for _, c := range applied.Changes {
 		text += "，" + c.Title + "为 " + rules.Yuan(c.Is) + " 元"
 	}
-	return text + "。" + owed + textIf(owed != "", "已经结清的差额计算在内。") + "此前告知的金额与此不同的，以本告知书为准。"
+	return text + "。" + owed + textIf(owed != "", "已经结清的差额计算在内。") +
+		"此前告知的金额与此不同的，以本告知书为准。"
 }
 
 // describeArrears returns a sentence for each payment, with the sum of its arrears.

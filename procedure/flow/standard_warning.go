@@ -9,7 +9,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// WarningAt returns what a stage of the old version must know if the standard decides how the case goes on there, or "".
+// WarningAt returns what a stage of the old version must know if the standard decides how the case
+// goes on there, or "".
 func (s *NewStandard) WarningAt(stage string) string {
 	d := s.old.Definition
 	line := d.Line(stage)
@@ -31,9 +32,11 @@ func (s *NewStandard) findReassessment(stage *Stage) *Answer {
 	return findFirst(stage.Answers, func(a Answer) bool { return a.Then != "" && s.IsComputedAt(a.Then) })
 }
 
-// CheckRefusal returns an error if an answer turns a case down at who.Stage, which the case would not have reached under the new
-// standard. It does so only if the stage has a way to compute the benefit again.
-func (s *NewStandard) CheckRefusal(ctx context.Context, reads Reads, form []byte, who procedure.Filer, now time.Time, answer procedure.Answer) error {
+// CheckRefusal returns an error if an answer turns a case down at who.Stage, which the case would not have reached
+// under the new standard. It does so only if the stage has a way to compute the benefit again.
+func (s *NewStandard) CheckRefusal(
+	ctx context.Context, reads Reads, form []byte, who procedure.Filer, now time.Time, answer procedure.Answer,
+) error {
 	d := s.old.Definition
 	line := d.Line(who.Stage)
 	if line == nil || line.Ask == nil {
@@ -51,7 +54,8 @@ func (s *NewStandard) CheckRefusal(ctx context.Context, reads Reads, form []byte
 	if err != nil || !slices.ContainsFunc(line.When, isLifted) {
 		return err
 	}
-	return procedure.Conflictf("standard.replaced", "本件是按原来的标准算的。按已经确认的新标准结果不同，请选「%s」。", again.Label)
+	return procedure.Conflictf("standard.replaced", "本件是按原来的标准算的。按已经确认的新标准结果不同，请选「%s」。",
+		again.Label)
 }
 
 // IsComputedAt reports whether a stage enters or updates a value that the standard affects and that a condition reads.

@@ -22,8 +22,8 @@ func (d *Definition) compileAwaited(l Line) procedure.Awaited {
 	return a
 }
 
-// checkSystem refuses the migration if the new version replaces the external system of the line reached, or no longer accepts the
-// answers and fields that this system was told to send.
+// checkSystem refuses the migration if the new version replaces the external system of the line reached, or no longer
+// accepts the answers and fields that this system was told to send.
 func (m *migrator) checkSystem(reached Line) {
 	system := reached.connectionName()
 	for _, old := range m.old.Lines() {
@@ -32,7 +32,8 @@ func (m *migrator) checkSystem(reached Line) {
 		case old.connectionName() != system || next == nil || (old.Call != nil && old.Name != reached.Name):
 		case next.connectionName() != system && next.connectionName() != "":
 			m.refuse("本件已经交给「%s」，新版换成了「%s」", system, next.connectionName())
-		case old.Ask != nil && next.Ask != nil && next.connectionName() == system && !m.next.compileAwaited(*next).Accepts(m.old.compileAwaited(*old)):
+		case old.Ask != nil && next.Ask != nil && next.connectionName() == system &&
+			!m.next.compileAwaited(*next).Accepts(m.old.compileAwaited(*old)):
 			m.refuse("本件已经交给「%s」，新版改了它答复「%s」要用的代号", system, old.Ask.Title)
 		}
 	}
@@ -56,9 +57,13 @@ func (c *checker) checkSystemStage(l Line, in listContext) {
 	for _, a := range s.Answers {
 		switch {
 		case a.isConsent():
-			c.addFlaw("system.decides", "外部系统不能审批，答复不能是「%s」。请改成它报告的事实或结果，如「已办结」「查有记录」，再由人决定", a.Label)
-		case a.Names != nil || a.Pays || a.Joins || a.Attachment || a.Resident != "" || len(a.Revises)+len(a.Clocks) > 0:
-			c.addFlaw("system.stage", "外部系统的答复「%s」不能派单、付款、并案、更正或动时限，不能要求附件，也不能由居民作出", a.Label)
+			c.addFlaw("system.decides",
+				"外部系统不能审批，答复不能是「%s」。请改成它报告的事实或结果，如「已办结」「查有记录」，再由人决定",
+				a.Label)
+		case a.Names != nil || a.Pays || a.Joins || a.Attachment || a.Resident != "" ||
+			len(a.Revises)+len(a.Clocks) > 0:
+			c.addFlaw("system.stage",
+				"外部系统的答复「%s」不能派单、付款、并案、更正或动时限，不能要求附件，也不能由居民作出", a.Label)
 		}
 	}
 	for _, name := range c.d.fieldsAskedAt(l.Name) {
@@ -68,8 +73,9 @@ func (c *checker) checkSystemStage(l Line, in listContext) {
 	}
 }
 
-// whySystemDecides returns a Chinese reason why the external system at the stage own would decide a case with these values, or "". It
-// would if its answer alone can refuse the case, skip a person's approval, or approve a case that no person has handled.
+// whySystemDecides returns a Chinese reason why the external system at the stage own would decide a case with these
+// values, or "". It would if its answer alone can refuse the case, skip a person's approval, or approve a case that no
+// person has handled.
 func (d *Definition) whySystemDecides(own *Line, values Values) string {
 	g := newRoutes(d, own, values)
 	after := func(stops func(*Line) bool) (reached []*Line) {
@@ -87,7 +93,9 @@ func (d *Definition) whySystemDecides(own *Line, values Values) string {
 			continue
 		}
 		for _, a := range approval.Ask.Answers {
-			next := newRoutes(d, approval, values).reachableAfter(a, func(l *Line) bool { return l == own || isDecision(l) })
+			next := newRoutes(d, approval, values).reachableAfter(a, func(l *Line) bool {
+				return l == own || isDecision(l)
+			})
 			skipped := func(l *Line) bool {
 				return l != approval && (isApproval(l) || isDecision(l)) && slices.Contains(undecided, l)
 			}
@@ -96,8 +104,12 @@ func (d *Definition) whySystemDecides(own *Line, values Values) string {
 			}
 		}
 	}
-	chooses := len(own.Ask.Answers) > 1 || slices.ContainsFunc(d.fieldsAskedAt(own.Name), func(name string) bool { return slices.Contains(namesIn(d.allTests()...), name) })
-	granted := slices.ContainsFunc(unattended, func(l *Line) bool { return l.Phase != "" || (chooses && isApproval(l)) })
+	chooses := len(own.Ask.Answers) > 1 || slices.ContainsFunc(d.fieldsAskedAt(own.Name), func(name string) bool {
+		return slices.Contains(namesIn(d.allTests()...), name)
+	})
+	granted := slices.ContainsFunc(unattended, func(l *Line) bool {
+		return l.Phase != "" || (chooses && isApproval(l))
+	})
 	if granted && slices.Contains(g.reachableAfter(Answer{Then: d.Order[0].Name}, isHumanStage), own) {
 		return "没有任何人经手，凭它的答复申请就办成了"
 	}

@@ -51,19 +51,56 @@ func TestASystemReportsAndPeopleDecide(t *testing.T) {
 		lines []string
 		flaw  string
 	}{
-		"a result completes":             {[]string{result("}]"), done}, ""},
-		"a result after an approval":     {[]string{approve, result("}, {answer: b, label: 办不了, then: approve}]"), done, refused}, ""},
-		"facts before an approval":       {[]string{result("}, {answer: b, label: 查无此人}]"), approve, done, refused}, ""},
-		"a failed order goes to a clerk": {[]string{accept, result("}, {answer: b, label: 办不了, then: accept}]"), done}, ""},
-		"it agrees":                      {[]string{accept, result("}, {answer: b, label: 审核通过}]"), done}, "system.decides"},
-		"it refuses":                     {[]string{accept, result("}, {answer: b, label: 不符合, then: refused}]"), done, refused}, "system.decides"},
-		"it skips the approval":          {[]string{accept, result(", then: done}, {answer: b, label: 存疑}]"), approve, done, refused}, "system.decides"},
-		"a condition skips it": {[]string{accept, result("}, {answer: b, label: 存疑}]"), "{when: [{of: result, is: [a]}], go: done}", approve, done, refused},
-			"system.decides"},
-		"nobody handles the case": {[]string{result(", then: done}, {answer: b, label: 存疑}]"), accept, done}, "system.decides"},
+		"a result completes": {[]string{result("}]"), done}, ""},
+		"a result after an approval": {
+			[]string{approve, result("}, {answer: b, label: 办不了, then: approve}]"), done, refused},
+			"",
+		},
+		"facts before an approval": {
+			[]string{result("}, {answer: b, label: 查无此人}]"), approve, done, refused},
+			"",
+		},
+		"a failed order goes to a clerk": {
+			[]string{accept, result("}, {answer: b, label: 办不了, then: accept}]"), done},
+			"",
+		},
+		"it agrees": {
+			[]string{accept, result("}, {answer: b, label: 审核通过}]"), done},
+			"system.decides",
+		},
+		"it refuses": {
+			[]string{accept, result("}, {answer: b, label: 不符合, then: refused}]"), done, refused},
+			"system.decides",
+		},
+		"it skips the approval": {
+			[]string{accept, result(", then: done}, {answer: b, label: 存疑}]"), approve, done, refused},
+			"system.decides",
+		},
+		"a condition skips it": {
+			[]string{
+				accept,
+				result("}, {answer: b, label: 存疑}]"),
+				"{when: [{of: result, is: [a]}], go: done}",
+				approve,
+				done,
+				refused,
+			},
+			"system.decides",
+		},
+		"nobody handles the case": {
+			[]string{result(", then: done}, {answer: b, label: 存疑}]"), accept, done},
+			"system.decides",
+		},
 		"it starts the execution": {[]string{result("}]"), "{phase: 已批准}", accept, done}, "system.decides"},
-		"silence passes the decision to it": {[]string{strings.Replace(approve, "$ASK", "$ASK, silence: next", 1),
-			result("}, {answer: b, label: 办了一部分}]"), done, refused}, "silence"},
+		"silence passes the decision to it": {
+			[]string{
+				strings.Replace(approve, "$ASK", "$ASK, silence: next", 1),
+				result("}, {answer: b, label: 办了一部分}]"),
+				done,
+				refused,
+			},
+			"silence",
+		},
 		"it returns the case": {[]string{accept, result("}], back: [accept]"), done}, "system.stage"},
 		"it pays":             {[]string{accept, result(", pays: true}]"), done}, "system.stage"},
 	} {
@@ -79,8 +116,11 @@ func TestASystemReportsAndPeopleDecide(t *testing.T) {
 func TestACallSendsPrivateFieldsOnlyByChoice(t *testing.T) {
 	t.Parallel()
 	calling := func(fields string) *Definition {
-		return systemOrder(t, "{name: send, call: {title: 派单, connection: 平台, who: {role: street.office, at: streets}, "+fields+"}}",
-			"{name: result, ask: {$SYSTEM, answers: [{answer: a, label: 已办好}]}}", "{end: {state: completed, text: 已办结}}")
+		return systemOrder(t,
+			"{name: send, call: {title: 派单, connection: 平台, who: {role: street.office, at: streets}, "+fields+"}}",
+			"{name: result, ask: {$SYSTEM, answers: [{answer: a, label: 已办好}]}}",
+			"{end: {state: completed, text: 已办结}}",
+		)
 	}
 	for fields, flaws := range map[string][]string{
 		"fields: [matter], private: [phone]": nil,
@@ -96,20 +136,24 @@ func TestACallSendsPrivateFieldsOnlyByChoice(t *testing.T) {
 	require.Equal(t, "派单：把办件编号和「事项」，连同保密的「电话」发给「平台」", d.Words()[0].Text)
 	require.NotContains(t, d.usedNames(), "phone")
 	require.Empty(t, d.CheckConnections([]Connection{{Name: "平台", Sends: true, Answers: true}}))
-	require.Equal(t, []string{"connection.address", "connection.account"}, flawCodes(d.CheckConnections([]Connection{{Name: "平台"}})))
+	require.Equal(t, []string{"connection.address", "connection.account"},
+		flawCodes(d.CheckConnections([]Connection{{Name: "平台"}})))
 }
 
 func TestASystemTakesNoStageThatTheLawFixes(t *testing.T) {
 	t.Parallel()
 	d := Template("deliberation")
 	require.Empty(t, CheckLaw(d))
-	d.Stage(findFirst(d.Form, func(f Field) bool { return f.Ahead != nil && f.Ahead.Fixed && f.At != "" }).At).System = "平台"
+	d.Stage(
+		findFirst(d.Form, func(f Field) bool { return f.Ahead != nil && f.Ahead.Fixed && f.At != "" }).At,
+	).System = "平台"
 	require.Equal(t, []string{"fixed"}, flawCodes(CheckLaw(d)))
 }
 
 func TestACaseThatASystemHasStaysWithItsTerms(t *testing.T) {
 	t.Parallel()
-	d := systemOrder(t, "{name: result, ask: {$SYSTEM, answers: [{answer: done, label: 已办好}]}}", "{name: over, end: {state: completed, text: 已办结}}")
+	d := systemOrder(t, "{name: result, ask: {$SYSTEM, answers: [{answer: done, label: 已办好}]}}",
+		"{name: over, end: {state: completed, text: 已办结}}")
 	at := standing(d, Values{{Name: "matter", Is: "路灯不亮"}})
 	for want, change := range map[string]func(*Stage){
 		"": func(s *Stage) { s.Answers[0].Label = "已修复" },

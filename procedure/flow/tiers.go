@@ -9,8 +9,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// The tiers of an approval and the payment should read the same amount. The checker warns the author if they do not, and the
-// payer of a running case is warned by the same list of tiers.
+// The tiers of an approval and the payment should read the same amount. The checker warns the author if they do not,
+// and the payer of a running case is warned by the same list of tiers.
 
 // tier is a figure from which on a case gets another approval, with the line that tests it.
 type tier struct {
@@ -57,7 +57,8 @@ func (d *Definition) tiersBefore(payment string) (tiers []tier) {
 	return tiers
 }
 
-// choosesApproval reports whether the conditions of l decide who approves: it has an approval, or jumps to one or over one.
+// choosesApproval reports whether the conditions of l decide who approves: it has an approval, or jumps
+// to one or over one.
 func (d *Definition) choosesApproval(l *Line) bool {
 	if l.Go == "" {
 		return slices.ContainsFunc(flattenLines([]Line{*l}), canConsent)
@@ -92,8 +93,8 @@ func (d *Definition) approvalsOfSamePost(l *Line) []string {
 	return stages
 }
 
-// amountsPaidFor returns the amounts for which a tier that reads a field is meant: that field, its totals, and the amounts that are
-// entered later or paid in its place. An amount with tiers of its own is left to those.
+// amountsPaidFor returns the amounts for which a tier that reads a field is meant: that field, its totals, and the
+// amounts that are entered later or paid in its place. An amount with tiers of its own is left to those.
 func (d *Definition) amountsPaidFor(reads, payment string) []string {
 	return slices.DeleteFunc(d.paidAmounts(), func(name string) bool {
 		f := d.Field(name)
@@ -127,7 +128,9 @@ func (d *Definition) tiersOfCase(payment string, form map[string]json.RawMessage
 	}
 	return slicex.FilterMap(d.tiersBefore(payment), func(t tier) (procedure.Tier, bool) {
 		isUndecided := func(name string) bool { return name == t.Reads || d.Field(name) == nil }
-		others := slices.DeleteFunc(slices.Clone(t.line.When), func(o Test) bool { return slices.ContainsFunc(namesIn(o), isUndecided) })
+		others := slices.DeleteFunc(slices.Clone(t.line.When), func(o Test) bool {
+			return slices.ContainsFunc(namesIn(o), isUndecided)
+		})
 		return t.Tier, values.Hold(others)
 	})
 }
@@ -157,8 +160,13 @@ func (e *explorer) warnOfUntieredAmount(l Line, s state) {
 			isTotal := f.op() != OpDifference && slices.Contains(f.sources(), t.Reads) // warnOfSkippedTier has it
 			if isSkipped && !isTotal && !e.d.staysBelow(name, t) {
 				read, paid := e.d.displayName(t.Reads), e.d.displayName(name)
-				e.warnOnPath(l.Name, s, "tier.amount", "审批按"+read+"分档，要付的却是另填的"+paid+"，它再大也不经过更高的一档",
-					"请让"+paid+"不超过"+read+"，或者在它填好以后按它再分一次档")
+				e.warnOnPath(
+					l.Name,
+					s,
+					"tier.amount",
+					"审批按"+read+"分档，要付的却是另填的"+paid+"，它再大也不经过更高的一档",
+					"请让"+paid+"不超过"+read+"，或者在它填好以后按它再分一次档",
+				)
 			}
 		}
 	}

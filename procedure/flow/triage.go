@@ -12,7 +12,8 @@ import (
 // unsortedText stands in a case's title for a value that is left to the triage.
 const unsortedText = "待分派"
 
-// triageLine returns the line that completes a filing which d.Triage marks: the first one that starts no clock. It is nil without Triage.
+// triageLine returns the line that completes a filing which d.Triage marks: the first one that starts no clock. It is
+// nil without Triage.
 func (d *Definition) triageLine() *Line {
 	if d.Triage == "" {
 		return nil
@@ -28,17 +29,20 @@ func (d *Definition) TriagedFields() []string {
 	return nil
 }
 
-// IsOfHotline reports whether a field exists only for the orders of a hotline: the mark of the triage, or a day that limits a clock.
+// IsOfHotline reports whether a field exists only for the orders of a hotline: the mark of the triage, or a day
+// that limits a clock.
 func (d *Definition) IsOfHotline(field string) bool {
 	return field == d.Triage || slices.ContainsFunc(d.Clocks, func(clock Clock) bool { return clock.Until == field })
 }
 
 // leavesToTriage reports whether the filer may leave the field empty.
 func (r *formReader) leavesToTriage(f Field) bool {
-	return r.who.Stage == "" && r.who.Actor.Role == procedure.Service && slices.Contains(r.Definition.TriagedFields(), f.Name)
+	return r.who.Stage == "" && r.who.Actor.Role == procedure.Service &&
+		slices.Contains(r.Definition.TriagedFields(), f.Name)
 }
 
-// markForTriage sets the mark in a filed form to whether a triaged field is empty, whatever was sent. Answers keep the mark as filed.
+// markForTriage sets the mark in a filed form to whether a triaged field is empty, whatever was sent. Answers keep
+// the mark as filed.
 func (r *formReader) markForTriage(form map[string]json.RawMessage) {
 	d := r.Definition
 	if d.Triage == "" || r.who.Stage != "" || form == nil {
@@ -63,8 +67,8 @@ func (d *Definition) withUnsortedTexts(form Values) Values {
 	return form
 }
 
-// checkTriage checks that a marked case begins with a stage of the district, which it leaves only complete or for its end. So no
-// other line meets an empty field, and nobody is looked for in a community that is not known.
+// checkTriage checks that a marked case begins with a stage of the district, which it leaves only complete or for its
+// end. So no other line meets an empty field, and nobody is looked for in a community that is not known.
 func (c *checker) checkTriage() {
 	d := c.d
 	if d.Triage == "" {
@@ -92,7 +96,8 @@ func (c *checker) checkTriage() {
 	}
 	leavesEmpty := func(a Answer) bool {
 		to := d.Line(a.Then)
-		return len(a.Revises) == 0 && (to == nil || to.End == nil || len(to.When) > 0 || to.End.State == procedure.Completed)
+		return len(a.Revises) == 0 &&
+			(to == nil || to.End == nil || len(to.When) > 0 || to.End.State == procedure.Completed)
 	}
 	if l.Ask.Silence != "" || slices.ContainsFunc(l.Ask.Answers, leavesEmpty) {
 		c.addFlaw("triage", "「%s」要么补上栏目，要么不予受理，不能空着往下走", l.Ask.Title)

@@ -62,7 +62,8 @@ func (l Line) clockActs() (all []Act) {
 	return all
 }
 
-// neededNames returns the fields and variables that a line reads outside its conditions: for its assignee, dates and texts.
+// neededNames returns the fields and variables that a line reads outside its conditions: for its
+// assignee, dates and texts.
 func (l Line) neededNames() (names []string) {
 	at := func(w Who) {
 		if !isBuiltInPlace(w.At) {
@@ -101,7 +102,8 @@ func (d *Definition) namesRead(l Line) []string {
 	return slices.Concat(l.neededNames(), d.documentInputs(l), namesIn(d.testsOf(l)...))
 }
 
-// usedNames returns the fields and variables that any line or clock reads; if forms can be corrected, also those watched for changes.
+// usedNames returns the fields and variables that any line or clock reads; if forms can be corrected, also those
+// watched for changes.
 func (d *Definition) usedNames() (names []string) {
 	for _, clock := range d.Clocks {
 		if clock.From != "" {

@@ -30,7 +30,8 @@ type Value struct {
 	Text    string             `json:"text,omitempty"`  // for display; if empty, Is is shown
 	Holders []procedure.Holder `json:"holders,omitempty"`
 	Chosen  []Choice           `json:"chosen,omitempty"` // of several choices
-	Rows    []Values           `json:"-"`                // of a table, each with its filled cells; only the intake has them
+	// of a table, each with its filled cells; only the intake has them
+	Rows []Values `json:"-"`
 }
 
 // Values is a list rather than a map, since replay must be deterministic. It is never modified in place.
@@ -43,7 +44,8 @@ func (vs Values) Get(name string) Value {
 
 // With returns a copy with more values, which replace those of the same names.
 func (vs Values) With(more ...Value) Values {
-	out := append(slices.Grow(vs[:0:0], len(vs)+len(more)), vs...) // one allocation, because the checker calls this very often
+	// one allocation, because the checker calls this very often
+	out := append(slices.Grow(vs[:0:0], len(vs)+len(more)), vs...)
 	return append(slices.DeleteFunc(out, func(v Value) bool { return Values(more).Get(v.Name).Name != "" }), more...)
 }
 
@@ -72,7 +74,9 @@ func (vs Values) meetsIgnoringNot(t Test) bool {
 		whole, none := strconv.ParseInt(vs.Get(t.Share.Of).Is, 10, 64)
 		return err == nil && none == nil && t.Share.OK(n, whole)
 	case len(v.Chosen) > 0:
-		return slices.ContainsFunc(v.Chosen, func(c Choice) bool { return Values{{Name: t.Of, Is: c.Title, Group: c.Group}}.meetsIgnoringNot(t) })
+		return slices.ContainsFunc(v.Chosen, func(c Choice) bool {
+			return Values{{Name: t.Of, Is: c.Title, Group: c.Group}}.meetsIgnoringNot(t)
+		})
 	}
 	return v.Is != "" && (slices.Contains(t.Is, v.Is) || (v.Group != "" && slices.Contains(t.Is, v.Group)))
 }
@@ -82,7 +86,8 @@ func (vs Values) Period(of []Period) Period {
 	return of[slices.IndexFunc(of, func(p Period) bool { return vs.Hold(p.When) })] // the last has none
 }
 
-// Fill replaces each {name} in text by that value's display text, or by "" if there is none. Inserted texts are not scanned again.
+// Fill replaces each {name} in text by that value's display text, or by "" if there is none. Inserted texts are
+// not scanned again.
 func (vs Values) Fill(text string) string {
 	return replaceVariables(text, func(name string) string {
 		v := vs.Get(name)

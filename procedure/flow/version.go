@@ -7,7 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Format is the latest version of the definition format. The meaning of a version never changes, because running cases replay on it.
+// Format is the latest version of the definition format. The meaning of a version never changes, because running
+// cases replay on it.
 const Format = 8
 
 // format8 is the first format in which a role can be an office.
@@ -19,8 +20,8 @@ const format7 = 7
 // IsReadableFormat reports whether this program knows a format.
 func IsReadableFormat(format int) bool { return format >= 1 && format <= Format }
 
-// NeededFormat returns the lowest format version that can express d. A definition is stored with that version, so that an older
-// worker runs the definitions that it understands and refuses the rest.
+// NeededFormat returns the lowest format version that can express d. A definition is stored with that version, so that
+// an older worker runs the definitions that it understands and refuses the rest.
 func (d *Definition) NeededFormat() int {
 	if d.namesOffices() {
 		return format8
@@ -63,8 +64,8 @@ func (d *Definition) NeededFormat() int {
 	return 1
 }
 
-// needsFormat7 reports whether d has a key of format 7, or a change that works only since that format. A change that format 6 reads
-// differently counts only if d says that it has format 7.
+// needsFormat7 reports whether d has a key of format 7, or a change that works only since that format. A change that
+// format 6 reads differently counts only if d says that it has format 7.
 func (d *Definition) needsFormat7() bool {
 	isNew := func(l *Line) bool { return d.startsEarly(*l) || slices.ContainsFunc(d.Form, l.Ask.replacesHead) }
 	skipsRecount := func(f Field) bool { return d.keepsFiledCount(f) && d.isUpdatable(f.Name) }
@@ -73,11 +74,12 @@ func (d *Definition) needsFormat7() bool {
 
 func (d *Definition) hasKeysOfFormat7() bool {
 	namesPeople := func(e Entry) bool { return e.Filer || e.Approver }
-	return d.asksLeaders() || slices.ContainsFunc(d.Form, Field.isCapped) || slices.ContainsFunc(d.registerEntries(), namesPeople)
+	return d.asksLeaders() || slices.ContainsFunc(d.Form, Field.isCapped) ||
+		slices.ContainsFunc(d.registerEntries(), namesPeople)
 }
 
-// needsMeanings reports whether d has a construct of format 6, with which every answer declares its meaning. Its street does not
-// count: the server adds that to any file which a street's administrator imports.
+// needsMeanings reports whether d has a construct of format 6, with which every answer declares its meaning. Its street
+// does not count: the server adds that to any file which a street's administrator imports.
 func (d *Definition) needsMeanings() bool {
 	exceedsWhole := func(t Test) bool { return t.Share != nil && t.Share.Num > t.Share.Den }
 	return d.hasAnswer(func(a Answer) bool { return a.Means != "" || a.Overrules }) ||

@@ -8,7 +8,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Walk is the interpreter's position and state in one list of lines. It is plain data, so a saved Walk can be restored (撤回).
+// Walk is the interpreter's position and state in one list of lines. It is plain data, so a saved Walk can
+// be restored (撤回).
 type Walk struct {
 	At       int    // the index of the current line; the list's length at its end
 	Out      string // the line of an enclosing list to which the walk has jumped
@@ -34,8 +35,8 @@ type Result struct {
 // IsOver reports whether a list has ended or was left.
 func (w Walk) IsOver(list []Line) bool { return w.Out != "" || w.At >= len(list) }
 
-// Next returns the walk after its current line has ended with r, and the clock operations to apply. It ignores corrected values;
-// the checker and the workflow call it through Advance, which handles them.
+// Next returns the walk after its current line has ended with r, and the clock operations to apply. It ignores
+// corrected values; the checker and the workflow call it through Advance, which handles them.
 func (w Walk) Next(list []Line, r Result) (Walk, []Act) {
 	line, to := list[w.At], r.Go
 	w.Known = w.Known.With(r.Learnt...)
@@ -48,7 +49,11 @@ func (w Walk) Next(list []Line, r Result) (Walk, []Act) {
 	case line.isAnytime() && r.Answer == procedure.Abandon:
 		to = Back
 	case line.Ask == nil:
-		w.Known = w.Known.With(Value{Name: line.Name, Is: string(r.Answer), Text: procedure.CaseState(r.Answer).Ending()})
+		w.Known = w.Known.With(Value{
+			Name: line.Name,
+			Is:   string(r.Answer),
+			Text: procedure.CaseState(r.Answer).Ending(),
+		})
 	default:
 		to, acts = w.applyAnswer(list, r)
 	}
@@ -63,8 +68,8 @@ func (w Walk) Next(list []Line, r Result) (Walk, []Act) {
 	return w, acts
 }
 
-// applyAnswer records the answer of a stage in w. It returns the name of the line to which the answer leads, "" for the next line,
-// and the clock operations to apply.
+// applyAnswer records the answer of a stage in w. It returns the name of the line to which the answer leads, "" for the
+// next line, and the clock operations to apply.
 func (w *Walk) applyAnswer(list []Line, r Result) (to string, acts []Act) {
 	line, straight := list[w.At], w.Straight
 	w.Straight = ""
@@ -110,7 +115,8 @@ func (w *Walk) applyAnswer(list []Line, r Result) (to string, acts []Act) {
 	return to, acts
 }
 
-// clockOfStage returns the name of the clock on which a stage with a detour runs: the one that it follows, or else its own.
+// clockOfStage returns the name of the clock on which a stage with a detour runs: the one that it
+// follows, or else its own.
 func clockOfStage(list []Line, stage string) string {
 	if i := lineIndex(list, stage); i >= 0 && list[i].Ask.On != "" {
 		return list[i].Ask.On
@@ -118,8 +124,8 @@ func clockOfStage(list []Line, stage string) string {
 	return stage
 }
 
-// hasDetour reports whether an answer leaves the stage for another while its period keeps running (Answer.Aside). The period is
-// then a clock with the stage's name.
+// hasDetour reports whether an answer leaves the stage for another while its period keeps running (Answer.Aside). The
+// period is then a clock with the stage's name.
 func (s *Stage) hasDetour() bool {
 	return slices.ContainsFunc(s.Answers, func(a Answer) bool { return a.Aside })
 }
@@ -128,7 +134,8 @@ func lineIndex(list []Line, name string) int {
 	return slices.IndexFunc(list, func(l Line) bool { return l.Name == name })
 }
 
-// summary returns the Chinese words by which the event log reports the answer: Said, or else its label or a default for its code.
+// summary returns the Chinese words by which the event log reports the answer: Said, or else its label or a
+// default for its code.
 func (a Answer) summary() string {
 	if a.Said == "" && a.Label != "" {
 		return strings.TrimSuffix(a.Label, "…")

@@ -36,7 +36,8 @@ func (d *Definition) Warnings(staff Staffing) []Flaw {
 		starts := func(a Act) bool { return a.Do == Start && a.Clock == clock.Name }
 		if !slices.ContainsFunc(lines, func(l *Line) bool { return slices.ContainsFunc(l.clockActs(), starts) }) {
 			c.at = Flaw{Clock: clock.Name, Message: "时限「" + clock.Title + "」"}
-			c.addWarning("clock.unstarted", "没有哪一步让它起算，%s。请在办理步骤里加一步「起算」", describeUnstartedClock(clock))
+			c.addWarning("clock.unstarted", "没有哪一步让它起算，%s。请在办理步骤里加一步「起算」",
+				describeUnstartedClock(clock))
 		}
 	}
 	c.warnAboutEmptyOffices(staff)
@@ -48,8 +49,8 @@ func (d *Definition) Warnings(staff Staffing) []Flaw {
 	return c.warnings
 }
 
-// WithoutWarningsOfTemplate returns warnings without those on recusal and on private fields that d's template has word for word.
-// A template takes these into account, so they matter only for what a copy has changed.
+// WithoutWarningsOfTemplate returns warnings without those on recusal and on private fields that d's template has word
+// for word. A template takes these into account, so they matter only for what a copy has changed.
 func (d *Definition) WithoutWarningsOfTemplate(warnings []Flaw) []Flaw {
 	template := d.Origin()
 	if template == nil {
@@ -61,16 +62,18 @@ func (d *Definition) WithoutWarningsOfTemplate(warnings []Flaw) []Flaw {
 	})
 }
 
-// WarnOfUnapprovedChild returns a warning if only linked cases consent in d, and the one that l opens can complete without anybody's
-// consent. child is its definition, or nil if it has none.
+// WarnOfUnapprovedChild returns a warning if only linked cases consent in d, and the one that l opens can complete
+// without anybody's consent. child is its definition, or nil if it has none.
 func (d *Definition) WarnOfUnapprovedChild(l Line, child *Definition) []Flaw {
 	isWaived := func(o *Line) bool { return isApproval(o) && o.Unapproved != "" }
-	if child == nil || !slices.ContainsFunc(child.Lines(), isWaived) || slices.ContainsFunc(d.Lines(), asksConsent) || slices.ContainsFunc(d.Lines(), isWaived) {
+	if child == nil || !slices.ContainsFunc(child.Lines(), isWaived) || slices.ContainsFunc(d.Lines(), asksConsent) ||
+		slices.ContainsFunc(d.Lines(), isWaived) {
 		return nil
 	}
 	c := &checker{d: d}
 	c.locateAtLine(l)
-	c.addWarning("open.unapproved", "「%s」不经任何人同意也能办结，本事项又没有自己的审批。需要有人同意的，请加一个审批环节", child.Name)
+	c.addWarning("open.unapproved",
+		"「%s」不经任何人同意也能办结，本事项又没有自己的审批。需要有人同意的，请加一个审批环节", child.Name)
 	return c.warnings
 }
 
@@ -90,36 +93,46 @@ func (c *checker) warnAboutOwnApproval(l Line, p procedure.Procedure) {
 	approves := l.Ask.Sign != procedure.Collect && slices.ContainsFunc(l.Ask.Answers, Answer.isConsent)
 	switch role := s.Seat.Role; {
 	case !p.CanBeOpenedFor(role):
-	case p.ExcludesApplicant(s, role) && !slices.Contains(c.d.Starts, role): // where all staff file, so does every approver
+	case p.ExcludesApplicant(s, role) && !slices.Contains(c.d.Starts, role):
+		// where all staff file, so does every approver
 	case p.ExcludesApplicant(s, role):
-		c.addWarning("seat.own", "%s既能发起，又在这里审批。发起人本人须回避，岗位上没有别人时交上一级办理。%s", c.d.postTitle(role),
+		c.addWarning("seat.own", "%s既能发起，又在这里审批。发起人本人须回避，岗位上没有别人时交上一级办理。%s",
+			c.d.postTitle(role),
 			"这一步只是受理或者核实、要由他本人办的，请在后面加一个别人的审批环节，或者把答复的含义从「同意」改为「办完」")
 	case approves:
-		c.addWarning("seat.own", "%s既能发起，又在这里审批：他自己发起的，这一步也由他办%s。不是这个意思的，请换一个岗位", c.d.postTitle(role),
-			textIf(c.d.DeclaresMeanings(), "，另外还须别人同意"))
+		c.addWarning("seat.own",
+			"%s既能发起，又在这里审批：他自己发起的，这一步也由他办%s。不是这个意思的，请换一个岗位",
+			c.d.postTitle(role), textIf(c.d.DeclaresMeanings(), "，另外还须别人同意"))
 	}
 }
 
-// warnAboutBlockedPeriods warns of a recurring stage at which one unit that does not answer delays the next repetition for all.
+// warnAboutBlockedPeriods warns of a recurring stage at which one unit that does not answer delays the next
+// repetition for all.
 func (c *checker) warnAboutBlockedPeriods(l Line) {
 	frames := c.d.enclosingLists(l.Name)
-	every := slices.IndexFunc(frames, func(f enclosingList) bool { return f.line.Every != nil && f.line.Every.Times > 1 })
+	every := slices.IndexFunc(frames, func(f enclosingList) bool {
+		return f.line.Every != nil && f.line.Every.Times > 1
+	})
 	if every < 0 || l.Ask.Silence != "" {
 		return
 	}
 	inEach := slices.ContainsFunc(frames[every:], func(f enclosingList) bool { return f.line.Each != nil })
 	if inEach || (l.Ask.Sign == procedure.Collect && c.d.mayAskSeveral(l.Ask.Who)) {
-		c.addWarning("every.waits", "有一个单位不办，其他单位的下一期也不会开始。请改成每个单位各自按期办理，或者让这一步到期自动往下走")
+		c.addWarning("every.waits",
+			"有一个单位不办，其他单位的下一期也不会开始。请改成每个单位各自按期办理，或者让这一步到期自动往下走")
 	}
 }
 
 // warnAboutRarePost warns of a post that is vacant in at least half of the units where it may be looked up.
 func (c *checker) warnAboutRarePost(w Who, staff Staffing) {
-	if c.d.findNaming(w.At) != nil || w.isFiler() || procedure.Where(w.At) == procedure.AtDistrict { // only units that have it are asked
+	// only units that have it are asked
+	if c.d.findNaming(w.At) != nil || w.isFiler() || procedure.Where(w.At) == procedure.AtDistrict {
 		return
 	}
 	all, lacking := staff(c.d.Seat(w))
 	if lacking > 0 && 2*lacking >= all && !w.Role.IsOffice() {
-		c.addVacancy(&c.warnings, "seat.rare", "%d 个%s里有 %d 个没有%s，那里的办件到这一步无人可办。请先任职，或者换一个岗位", all, w.Role.Level().Title(), lacking, c.d.postTitle(w.Role))
+		c.addVacancy(&c.warnings, "seat.rare",
+			"%d 个%s里有 %d 个没有%s，那里的办件到这一步无人可办。请先任职，或者换一个岗位",
+			all, w.Role.Level().Title(), lacking, c.d.postTitle(w.Role))
 	}
 }

@@ -41,7 +41,10 @@ func TestWarnings_UnitsThatShareTheirPeriods(t *testing.T) {
 	staff := func(procedure.Seat) (all, vacant int) { return 3, 0 }
 	report := func(at string, sign procedure.Sign, silence string) Line {
 		who := Who{Role: procedure.CommunityDirector, At: at}
-		return Line{Name: "report", Ask: &Stage{Who: who, Sign: sign, Silence: silence, Answers: []Answer{{Label: "已报告"}}}}
+		return Line{
+			Name: "report",
+			Ask:  &Stage{Who: who, Sign: sign, Silence: silence, Answers: []Answer{{Label: "已报告"}}},
+		}
 	}
 	each := func(l Line) Line { return Line{Name: "units", Each: &Each{Of: "places", Do: []Line{l}}} }
 	every := func(l Line) Line {
@@ -51,8 +54,11 @@ func TestWarnings_UnitsThatShareTheirPeriods(t *testing.T) {
 		line Line
 		want []string
 	}{
-		"all units in each period":   {every(each(report(Unit, "", ""))), []string{"every.waits report"}},
-		"all are consulted":          {every(report("communities", procedure.Collect, "")), []string{"every.waits report"}},
+		"all units in each period": {every(each(report(Unit, "", ""))), []string{"every.waits report"}},
+		"all are consulted": {
+			every(report("communities", procedure.Collect, "")),
+			[]string{"every.waits report"},
+		},
 		"silence ends the stage":     {every(each(report(Unit, "", Onward))), nil},
 		"each unit has its periods":  {each(every(report(Unit, "", ""))), nil},
 		"all must sign every period": {every(report("communities", procedure.All, "")), nil},

@@ -48,7 +48,8 @@ func (d *Definition) ChoosesPeople(w Who) bool {
 	return n != nil && n.People > 0
 }
 
-// maxSeats returns how many holders a stage assigned to w has at most, or 0 if that depends on the district or the case.
+// maxSeats returns how many holders a stage assigned to w has at most, or 0 if that depends on the
+// district or the case.
 func (d *Definition) maxSeats(w Who) int {
 	switch n := d.findNaming(w.At); {
 	case n != nil:
@@ -69,7 +70,8 @@ type locatedWho struct {
 	at Flaw
 }
 
-// allWhos returns every Who in the definition (holders, superiors, recipients of copies), each with its location for flaws.
+// allWhos returns every Who in the definition (holders, superiors, recipients of copies), each with its
+// location for flaws.
 func (d *Definition) allWhos() []locatedWho {
 	all := []locatedWho{{d.Above, Flaw{Message: "超期报给谁"}}}
 	if d.Schedule != nil && len(d.Schedule.Units) > 0 {
@@ -77,7 +79,10 @@ func (d *Definition) allWhos() []locatedWho {
 	}
 	for _, clock := range d.Clocks {
 		if clock.Late != nil {
-			all = append(all, locatedWho{clock.Late.Who, Flaw{Clock: clock.Name, Message: "时限「" + clock.Title + "」"}})
+			all = append(all, locatedWho{
+				clock.Late.Who,
+				Flaw{Clock: clock.Name, Message: "时限「" + clock.Title + "」"},
+			})
 		}
 	}
 	for _, l := range d.Lines() {
@@ -140,9 +145,12 @@ func (d *Definition) UsesPost(role procedure.Role) bool {
 func (d *Definition) whoNeedsFormat2() bool {
 	chooses := func(a Answer) bool { return a.Names != nil && (a.Names.People != 0 || a.Names.Title != "") }
 	return slices.ContainsFunc(d.allPosts(), func(w locatedWho) bool { return w.Role.Own() }) ||
-		slices.ContainsFunc(d.allWhos(), func(w locatedWho) bool { return len(w.Units) > 0 || w.Person != nil || w.Everyone }) ||
+		slices.ContainsFunc(d.allWhos(), func(w locatedWho) bool {
+			return len(w.Units) > 0 || w.Person != nil || w.Everyone
+		}) ||
 		slices.ContainsFunc(d.Lines(), func(l *Line) bool {
-			return l.Ask != nil && (l.Ask.Sign == procedure.ByQuorum || l.Ask.Quorum != nil || slices.ContainsFunc(l.Ask.Answers, chooses))
+			return l.Ask != nil &&
+				(l.Ask.Sign == procedure.ByQuorum || l.Ask.Quorum != nil || slices.ContainsFunc(l.Ask.Answers, chooses))
 		})
 }
 
@@ -177,7 +185,13 @@ func (d *Definition) describeWho(w Who) string {
 	if w.Leader != "" {
 		return d.describeLeader(w)
 	}
-	where := map[string]string{"initiator": "发起单位", "district": "全区", "streets": "所在街道", "communities": "所在社区", Unit: "这个单位"}[w.At]
+	where := map[string]string{
+		"initiator":   "发起单位",
+		"district":    "全区",
+		"streets":     "所在街道",
+		"communities": "所在社区",
+		Unit:          "这个单位",
+	}[w.At]
 	switch {
 	case len(w.Units) > 0:
 		where = joinWords(w.Units, func(u NamedUnit) string { return cmp.Or(u.Name, u.Code) })

@@ -11,7 +11,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// A definition described in plain Chinese. These functions run while it is being edited, so they tolerate missing parts.
+// A definition described in plain Chinese. These functions run while it is being edited, so they
+// tolerate missing parts.
 
 // Wording is one line of the order in words.
 type Wording struct {
@@ -29,14 +30,21 @@ type Wording struct {
 func (d *Definition) Words() []Wording {
 	all := []Wording{}
 	d.forEachNumbered(d.Order, "", 0, func(l Line, no string, depth int) {
-		all = append(all, Wording{Line: l.Name, No: no, Depth: depth, Text: d.describeCondition(l.When) + d.describeLine(l), Answers: d.describeAnswers(l),
-			Means: d.meaningsOf(l), Letter: d.closingIssue(l.End)})
+		all = append(all, Wording{
+			Line:    l.Name,
+			No:      no,
+			Depth:   depth,
+			Text:    d.describeCondition(l.When) + d.describeLine(l),
+			Answers: d.describeAnswers(l),
+			Means:   d.meaningsOf(l),
+			Letter:  d.closingIssue(l.End),
+		})
 	})
 	return all
 }
 
-// forEachNumbered calls each for every line of a list and its nested lists, with the line's outline number (3.1) and depth. above
-// is the prefix of the numbers.
+// forEachNumbered calls each for every line of a list and its nested lists, with the line's outline number (3.1) and
+// depth. above is the prefix of the numbers.
 func (d *Definition) forEachNumbered(list []Line, above string, depth int, each func(l Line, no string, depth int)) {
 	for i, l := range list {
 		no := above + strconv.Itoa(i+1)
@@ -83,18 +91,23 @@ func (d *Definition) describeLine(l Line) string {
 	case l.Call != nil:
 		return d.describeCall(*l.Call)
 	case l.Ask != nil && l.Ask.Anytime:
-		return l.Ask.Title + "（" + textIf(!d.startsEarly(l), "执行期间") + "随时由" + joinWords(l.Ask.starters(), d.describeWho) + "发起" + d.describeUpdates(l.Ask) + "）"
+		return l.Ask.Title + "（" + textIf(!d.startsEarly(l), "执行期间") + "随时由" +
+			joinWords(l.Ask.starters(), d.describeWho) + "发起" + d.describeUpdates(l.Ask) + "）"
 	case l.Ask != nil && l.Ask.System != "":
-		return l.Ask.Title + "（等「" + l.Ask.System + "」答复，" + d.describeDeadline(l.Ask) + "，由" + d.describeWho(l.Ask.Who) + "跟进）"
+		return l.Ask.Title + "（等「" + l.Ask.System + "」答复，" + d.describeDeadline(l.Ask) + "，由" +
+			d.describeWho(l.Ask.Who) + "跟进）"
 	case l.Ask != nil:
-		return l.Ask.Title + "（" + d.describeWho(l.Ask.Who) + l.Ask.describeSigning() + "，" + d.describeDeadline(l.Ask) + textIf(len(d.fieldsAskedAt(l.Name)) > 0 && d.describeSets(l.Name) != "", "，"+d.describeSets(l.Name)) +
+		return l.Ask.Title + "（" + d.describeWho(l.Ask.Who) + l.Ask.describeSigning() + "，" +
+			d.describeDeadline(l.Ask) +
+			textIf(len(d.fieldsAskedAt(l.Name)) > 0 && d.describeSets(l.Name) != "", "，"+d.describeSets(l.Name)) +
 			d.describeUpdates(l.Ask) + "）"
 	case len(l.Side) > 0:
 		return fmt.Sprintf("%d 路同时办理", len(l.Side))
 	case l.Each != nil:
 		return d.fieldDisplayName(l.Each.Of) + "里的每个单位同时办理"
 	case l.Every != nil:
-		return fmt.Sprintf("每过 %s办一次，共 %d 次", l.Every.Period.Length(), l.Every.Times) + textIf(l.Every.Separate, "，每期各留一份")
+		return fmt.Sprintf("每过 %s办一次，共 %d 次", l.Every.Period.Length(), l.Every.Times) +
+			textIf(l.Every.Separate, "，每期各留一份")
 	case l.Show != nil && l.Show.For != nil:
 		return fmt.Sprintf("公示 %s：%s", l.Show.For.Length(), d.describeText(l.Show.Title)) + d.describeObjections(l)
 	case l.Show != nil:
@@ -125,13 +138,28 @@ func (d *Definition) describeLine(l Line) string {
 	return "还没有写"
 }
 
-var signWords = map[procedure.Sign]string{procedure.All: "会签", procedure.Any: "中的一家", procedure.InTurn: "依次", procedure.Collect: "各自提意见"}
+var signWords = map[procedure.Sign]string{
+	procedure.All:     "会签",
+	procedure.Any:     "中的一家",
+	procedure.InTurn:  "依次",
+	procedure.Collect: "各自提意见",
+}
 
 var typeWords = map[procedure.FieldType]string{
-	procedure.FieldText: "单行文字", procedure.FieldLong: "多行文字", procedure.FieldPhone: "电话", procedure.FieldNumber: "数字", procedure.FieldMoney: "金额",
-	procedure.FieldDate: "日期", procedure.FieldChoice: "单选", procedure.FieldYes: "勾选", procedure.FieldUnit: "一个单位", procedure.FieldUnits: "几个单位",
-	procedure.FieldChoices: "多选", procedure.FieldID: "身份证号码", procedure.FieldRows: "表格",
-	procedure.FieldFile: "上传材料",
+	procedure.FieldText:    "单行文字",
+	procedure.FieldLong:    "多行文字",
+	procedure.FieldPhone:   "电话",
+	procedure.FieldNumber:  "数字",
+	procedure.FieldMoney:   "金额",
+	procedure.FieldDate:    "日期",
+	procedure.FieldChoice:  "单选",
+	procedure.FieldYes:     "勾选",
+	procedure.FieldUnit:    "一个单位",
+	procedure.FieldUnits:   "几个单位",
+	procedure.FieldChoices: "多选",
+	procedure.FieldID:      "身份证号码",
+	procedure.FieldRows:    "表格",
+	procedure.FieldFile:    "上传材料",
 }
 
 func (d *Definition) fieldDisplayName(name string) string {
@@ -176,7 +204,8 @@ func (d *Definition) clockDisplayName(name string) string {
 }
 
 func (d *Definition) describeClockAct(a Act) string {
-	words := map[Verb]string{Start: "起算", Stop: "结束", Pause: "暂停", Resume: "恢复", Extend: "延长"}[a.Do] + d.clockDisplayName(a.Clock)
+	words := map[Verb]string{Start: "起算", Stop: "结束", Pause: "暂停", Resume: "恢复", Extend: "延长"}[a.Do] +
+		d.clockDisplayName(a.Clock)
 	if a.By != nil && a.Do == Extend {
 		words += " " + a.By.Length().String()
 	}
@@ -233,7 +262,8 @@ func (d *Definition) describeTest(t Test) string {
 	case t.Before != nil || t.After != nil:
 		return of + d.describeDateTest(t)
 	case t.Share != nil:
-		base := d.fieldDisplayName(t.Share.Of) + textIf(t.Share.Num != t.Share.Den, fmt.Sprintf("的 %d/%d", t.Share.Num, t.Share.Den))
+		base := d.fieldDisplayName(t.Share.Of) +
+			textIf(t.Share.Num != t.Share.Den, fmt.Sprintf("的 %d/%d", t.Share.Num, t.Share.Den))
 		if t.Share.Strict {
 			return either("超过", "没有超过") + base
 		}
@@ -289,12 +319,14 @@ func (d *Definition) describeAnswers(l Line) []string {
 		all = append(all, "退回 → "+d.displayName(back))
 	}
 	if s.Silence != "" {
-		all = append(all, d.describeCondition(s.SilenceWhen)+"到期没有答复"+textIf(s.Coauthor, "，视为同意公开")+" → "+to(s.Silence))
+		all = append(all,
+			d.describeCondition(s.SilenceWhen)+"到期没有答复"+textIf(s.Coauthor, "，视为同意公开")+" → "+to(s.Silence))
 	}
 	return all
 }
 
-// Summarize describes the path w in Chinese: the form values that conditions read, the answers other than a stage's first, and the end.
+// Summarize describes the path w in Chinese: the form values that conditions read, the answers other than a stage's
+// first, and the end.
 func (d *Definition) Summarize(w Way) string {
 	d = d.Expand()
 	if clock := d.Clock(w.Overdue); clock != nil {

@@ -7,7 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// New builds a graph from its steps in reading order. A case begins with the first that is neither an exception nor optional.
+// New builds a graph from its steps in reading order. A case begins with the first that is neither an
+// exception nor optional.
 func New(declared ...Node) *procedure.Graph {
 	g := &procedure.Graph{}
 	nodes := flatten(g, declared)

@@ -1,4 +1,5 @@
-// Package graph builds the flowcharts of procedures (procedure.Graph) from short declarations, and reduces them to what a page shows.
+// Package graph builds the flowcharts of procedures (procedure.Graph) from short declarations, and reduces them to
+// what a page shows.
 package graph
 
 import (
@@ -11,8 +12,8 @@ import (
 // Finish is the id of the step that End declares.
 const Finish = "end"
 
-// Node declares a step, or with Together, Optional and Sequence several. Unless it says otherwise, a step leads to the next one that
-// is neither an exception nor optional.
+// Node declares a step, or with Together, Optional and Sequence several. Unless it says otherwise, a step leads to the
+// next one that is neither an exception nor optional.
 type Node struct {
 	step    procedure.GraphStep
 	options []procedure.Option
@@ -34,8 +35,18 @@ type exit struct {
 
 // Step declares the step of a stage. others are stages that stand in its place in some cases.
 func Step(s procedure.Stage, others ...procedure.Stage) Node {
-	n := Node{options: s.Options, step: procedure.GraphStep{ID: s.Name, Kind: procedure.StepTask, Title: s.Title, Phase: s.Segment,
-		Who: s.Seat.Role.Title(), Stages: []string{s.Name}, Amends: s.Amends != nil}}
+	n := Node{
+		options: s.Options,
+		step: procedure.GraphStep{
+			ID:     s.Name,
+			Kind:   procedure.StepTask,
+			Title:  s.Title,
+			Phase:  s.Segment,
+			Who:    s.Seat.Role.Title(),
+			Stages: []string{s.Name},
+			Amends: s.Amends != nil,
+		},
+	}
 	for _, o := range others {
 		n.step.Stages = append(n.step.Stages, o.Name)
 	}
@@ -47,7 +58,9 @@ func Step(s procedure.Stage, others ...procedure.Stage) Node {
 
 // Wait declares the step of the wait with the code what, such as a display. It lies in the phase of the step before it.
 func Wait(what, title string) Node {
-	return Node{step: procedure.GraphStep{ID: WaitID(what), Kind: procedure.StepWait, Title: title, Waits: []string{what}}}
+	return Node{
+		step: procedure.GraphStep{ID: WaitID(what), Kind: procedure.StepWait, Title: title, Waits: []string{what}},
+	}
 }
 
 // WaitID returns the id of the step that Wait declares.
@@ -117,7 +130,8 @@ func (n Node) Maybe() Node {
 	return n
 }
 
-// When lets cases skip the step unless the condition in words holds. applies tests it; nil means that it turns out only then.
+// When lets cases skip the step unless the condition in words holds. applies tests it; nil means that it
+// turns out only then.
 func (n Node) When(words string, applies procedure.CaseTest) Node {
 	n.step.When = words
 	return n.Only(applies).Maybe()
@@ -165,7 +179,9 @@ func (n Node) Also(label, to string) Node {
 // On adds the edge that an answer takes, labelled with the answer.
 func (n Node) On(answer procedure.Answer, to string) Node {
 	option, _ := procedure.Stage{Options: n.options}.Option(answer)
-	return n.add(exit{GraphEdge: procedure.GraphEdge{To: to, Label: option.Word(), Answers: []procedure.Answer{answer}}})
+	return n.add(exit{
+		GraphEdge: procedure.GraphEdge{To: to, Label: option.Word(), Answers: []procedure.Answer{answer}},
+	})
 }
 
 // If adds an edge that is taken, whatever the answer, if the case's facts are as the label says.
@@ -208,7 +224,11 @@ func (n Node) add(e exit) Node {
 
 // endAt makes the edge that was added last lead to an end. Its title says enough, so the edge has no label.
 func (n Node) endAt(state procedure.CaseState, title string) Node {
-	n.exits[len(n.exits)-1].end = &procedure.GraphStep{Kind: procedure.StepEnd, Title: title, States: []procedure.CaseState{state},
-		Exception: state != procedure.Completed}
+	n.exits[len(n.exits)-1].end = &procedure.GraphStep{
+		Kind:      procedure.StepEnd,
+		Title:     title,
+		States:    []procedure.CaseState{state},
+		Exception: state != procedure.Completed,
+	}
 	return n.As("")
 }

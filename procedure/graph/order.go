@@ -6,15 +6,17 @@ import (
 	"gongzhi/procedure"
 )
 
-// SortByFlow orders the steps of g so that only the edges that close a loop lead back, and otherwise keeps their order. It puts each
-// end into the phase of the last step that leads to it.
+// SortByFlow orders the steps of g so that only the edges that close a loop lead back, and otherwise keeps their order.
+// It puts each end into the phase of the last step that leads to it.
 func SortByFlow(g *procedure.Graph) {
 	forward := findForwardEdges(g)
 	left := g.Steps
 	var sorted []procedure.GraphStep
 	for len(left) > 0 {
 		isNext := func(s procedure.GraphStep) bool {
-			return !slices.ContainsFunc(left, func(o procedure.GraphStep) bool { return forward[[2]string{o.ID, s.ID}] })
+			return !slices.ContainsFunc(left, func(o procedure.GraphStep) bool {
+				return forward[[2]string{o.ID, s.ID}]
+			})
 		}
 		i := slices.IndexFunc(left, isNext) // there is one, because the forward edges have no loop
 		next := left[i]

@@ -12,10 +12,16 @@ func Clone(g *procedure.Graph) *procedure.Graph {
 	if g == nil {
 		return &procedure.Graph{}
 	}
-	return &procedure.Graph{Phases: slices.Clone(g.Phases), Steps: slices.Clone(g.Steps), Edges: slices.Clone(g.Edges), Background: g.Background}
+	return &procedure.Graph{
+		Phases:     slices.Clone(g.Phases),
+		Steps:      slices.Clone(g.Steps),
+		Edges:      slices.Clone(g.Edges),
+		Background: g.Background,
+	}
 }
 
-// Remove takes the steps for which hidden is true out of g. An edge to a step that can be skipped goes on to what follows that step.
+// Remove takes the steps for which hidden is true out of g. An edge to a step that can be skipped goes on to what
+// follows that step.
 func Remove(g *procedure.Graph, hidden func(procedure.GraphStep) bool) {
 	var kept, gone []procedure.GraphStep
 	for _, s := range g.Steps {
@@ -26,7 +32,9 @@ func Remove(g *procedure.Graph, hidden func(procedure.GraphStep) bool) {
 		}
 	}
 	for _, s := range gone {
-		sibling := slices.IndexFunc(kept, func(o procedure.GraphStep) bool { return s.Group != "" && o.Group == s.Group })
+		sibling := slices.IndexFunc(kept, func(o procedure.GraphStep) bool {
+			return s.Group != "" && o.Group == s.Group
+		})
 		into, onward := cutEdges(g, s.ID)
 		if sibling >= 0 { // the group is still on the way
 			for _, e := range onward {
@@ -71,11 +79,13 @@ func joinEdges(in, out procedure.GraphEdge) procedure.GraphEdge {
 	return in
 }
 
-// ForPage returns a copy of g as a page draws it: without the edges from the filing, unlabelled loops and groups of one step. An end
-// that is alone in its phase, and an optional step whose phase is missing, move to the phase before them.
+// ForPage returns a copy of g as a page draws it: without the edges from the filing, unlabelled loops and groups of one
+// step. An end that is alone in its phase, and an optional step whose phase is missing, move to the phase before them.
 func ForPage(g *procedure.Graph) *procedure.Graph {
 	g = Clone(g)
-	g.Edges = slices.DeleteFunc(g.Edges, func(e procedure.GraphEdge) bool { return e.From == "" || (e.From == e.To && e.Label == "") })
+	g.Edges = slices.DeleteFunc(g.Edges, func(e procedure.GraphEdge) bool {
+		return e.From == "" || (e.From == e.To && e.Label == "")
+	})
 	members, work := map[string]int{}, map[string]int{}
 	for _, s := range g.Steps {
 		members[s.Group]++

@@ -14,14 +14,24 @@ import (
 // shownFields returns the fields that the task of each stage shows: see procedure.Intake.Shows.
 func shownFields() map[string][]string {
 	return map[string][]string{
-		Reply.Name: {"term", "day", "seats"}, Recommend.Name: {"seats"}, Vetting.Name: {"term"}, Approve.Name: {"day"},
-		Recheck.Name: {"held"}, RunoffRecheck.Name: {"runoff_held"}, Merged.Name: {"term", "day"},
-		Base.Name: {"explanation"}, Approval.Name: {"explanation"},
-		"": {"community", "term", "day", "seats", "departments", "people", "unfit", "withdrawn", "deceased", "unseated", "explanation"},
+		Reply.Name:         {"term", "day", "seats"},
+		Recommend.Name:     {"seats"},
+		Vetting.Name:       {"term"},
+		Approve.Name:       {"day"},
+		Recheck.Name:       {"held"},
+		RunoffRecheck.Name: {"runoff_held"},
+		Merged.Name:        {"term", "day"},
+		Base.Name:          {"explanation"},
+		Approval.Name:      {"explanation"},
+		"": {
+			"community", "term", "day", "seats", "departments", "people", "unfit", "withdrawn", "deceased", "unseated",
+			"explanation",
+		},
 	}
 }
 
-// brief returns the candidates to the stages that judge them, the result to those that follow its second entry, and each one's papers.
+// brief returns the candidates to the stages that judge them, the result to those that follow its second entry, and
+// each one's papers.
 func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err error) {
 	f, err := Parse(in.Form)
 	if err != nil {
@@ -48,14 +58,16 @@ func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err err
 	return b, err
 }
 
-// warnOfFailedMeeting adds to b why the meeting that was registered last has elected nobody, if there is such a meeting.
+// warnOfFailedMeeting adds to b why the meeting that was registered last has elected nobody, if there
+// is such a meeting.
 func (f Form) warnOfFailedMeeting(b *procedure.Brief, events []procedure.Event) error {
 	s, err := Fold(events)
 	if err != nil || f.Held.IsZero() {
 		return err
 	}
 	if failure := f.countVotes(s.Pinned.Figures, f.Present).failure; failure != "" {
-		b.Findings.Warn("party.invalid", "", "%s的会议应到 %d 人，实到 %d 人：%s。", f.Held.Long(), f.Due, f.Present, failure)
+		b.Findings.Warn("party.invalid", "", "%s的会议应到 %d 人，实到 %d 人：%s。",
+			f.Held.Long(), f.Due, f.Present, failure)
 	}
 	return nil
 }
@@ -75,7 +87,8 @@ func (f Form) briefOfResult(in procedure.Briefing) (b procedure.Brief, err error
 	}
 	elected := f.electedMembers(s.Pinned.Figures, ruling)
 	b.Headline = fmt.Sprintf("应选委员 %d 人，当选 %d 人", f.Seats, len(elected))
-	b.Note = fmt.Sprintf("%s开会，%d/%d 人到会，发出选票 %d 张，收回 %d 张", f.Held.Long(), f.Present, f.Due, f.Issued, f.Returned)
+	b.Note = fmt.Sprintf("%s开会，%d/%d 人到会，发出选票 %d 张，收回 %d 张",
+		f.Held.Long(), f.Present, f.Due, f.Issued, f.Returned)
 	need := rules.MoreThanHalf.Least(f.Due)
 	if ruling == procedure.Agree {
 		need = rules.MoreThanHalf.Least(f.Present)
@@ -84,14 +97,20 @@ func (f Form) briefOfResult(in procedure.Briefing) (b procedure.Brief, err error
 	for _, vote := range []struct {
 		title string
 		votes []Vote
-	}{{"", f.Votes}, {"没有选满的再次投票", f.More}, {"得票相同的再次投票", f.Again},
-		{"认定以后对缺额的再次投票", f.Refill}, {"缺额得票相同的再次投票", f.RefillAgain}} {
+	}{
+		{"", f.Votes},
+		{"没有选满的再次投票", f.More},
+		{"得票相同的再次投票", f.Again},
+		{"认定以后对缺额的再次投票", f.Refill},
+		{"缺额得票相同的再次投票", f.RefillAgain},
+	} {
 		table := f.listVotes(vote.votes, need, elected, withOffices)
 		table.Title = vote.title
 		b.AddTable(table)
 	}
 	if waiting := f.countVotes(s.Pinned.Figures, f.Due).confirm; in.Stage == Base.Name && len(waiting) > 0 {
-		b.Findings.Warn("party.base", "", "%s的得票超过实到会人数的一半，没有超过应到会人数的一半。", strings.Join(waiting, "、"))
+		b.Findings.Warn("party.base", "", "%s的得票超过实到会人数的一半，没有超过应到会人数的一半。",
+			strings.Join(waiting, "、"))
 	}
 	open := f.Seats - int64(len(f.listWinners(s.Pinned.Figures, ruling)))
 	if in.Stage == Approval.Name && open > 0 && !f.hasConsentToFewer() && !f.refillMeeting(nil).hasConsentToFewer() {
@@ -100,7 +119,8 @@ func (f Form) briefOfResult(in procedure.Briefing) (b procedure.Brief, err error
 	return b, nil
 }
 
-// listVotes returns the table of one vote, the most votes first. withOffices names the secretary and the deputies as such.
+// listVotes returns the table of one vote, the most votes first. withOffices names the secretary and the
+// deputies as such.
 func (f Form) listVotes(votes []Vote, need int64, elected []string, withOffices bool) procedure.BriefTable {
 	table := procedure.BriefTable{
 		Columns: []procedure.BriefColumn{{Title: "结果"}, {Title: "姓名", Main: true}, {Title: "得票", Numeric: true}},
@@ -120,7 +140,11 @@ func (f Form) listVotes(votes []Vote, need int64, elected []string, withOffices 
 		case withOffices && indexOfName(f.Deputies, v.Name) >= 0:
 			result = "副书记"
 		}
-		table.AddBarRow(procedure.BriefBar{Value: v.For, Need: need, Total: f.Due}, result, v.Name, rules.Thousands(v.For))
+		table.AddBarRow(procedure.BriefBar{
+			Value: v.For,
+			Need:  need,
+			Total: f.Due,
+		}, result, v.Name, rules.Thousands(v.For))
 	}
 	return table
 }

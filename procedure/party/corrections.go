@@ -11,57 +11,77 @@ import (
 func corrections() procedure.CorrectionRules {
 	stages := slicex.Map(Procedure().Stages, func(s procedure.Stage) string { return s.Name })
 	return procedure.CorrectionRules{
-		Names: []string{"people", "particulars.name", "unfit", "withdrawn", "deceased", "unseated", "votes.name", "again.name", "more.name",
-			"refill.name", "refill_again.name", "secretary", "deputies"},
+		Names: []string{
+			"people", "particulars.name", "unfit", "withdrawn", "deceased", "unseated", "votes.name", "again.name",
+			"more.name", "refill.name", "refill_again.name", "secretary", "deputies",
+		},
 		Sections: [][]string{stages},
 		Consequences: []procedure.Consequence{
 			{
-				Trigger: procedure.Trigger{Facts: []string{"departments"}, Once: procedure.OnceEntered(Vetting.Name, Approve.Name)},
-				Rework:  &procedure.Rework{Stages: []string{Approve.Name}},
+				Trigger: procedure.Trigger{
+					Facts: []string{"departments"},
+					Once:  procedure.OnceEntered(Vetting.Name, Approve.Name),
+				},
+				Rework: &procedure.Rework{Stages: []string{Approve.Name}},
 			},
 			{
 				Trigger: procedure.Trigger{Fields: []string{"people"}, Once: needsNewDisplay},
 				Rework:  &procedure.Rework{Notices: []string{NoticeCandidates}},
 			},
 			{
-				Trigger: procedure.Trigger{Facts: []string{"valid", "elected", "confirm", "tied", "unfilled"}, Once: procedure.OncePassed(Assembly.Name)},
-				Rework:  &procedure.Rework{Stages: []string{Base.Name, Approval.Name}},
+				Trigger: procedure.Trigger{
+					Facts: []string{"valid", "elected", "confirm", "tied", "unfilled"},
+					Once:  procedure.OncePassed(Assembly.Name),
+				},
+				Rework: &procedure.Rework{Stages: []string{Base.Name, Approval.Name}},
 			},
 			{
-				Trigger: procedure.Trigger{Facts: []string{"led", "leader_left", "refilled"}, Once: procedure.OnceEntered(Approval.Name)},
-				Rework:  &procedure.Rework{Stages: []string{Approval.Name}},
+				Trigger: procedure.Trigger{
+					Facts: []string{"led", "leader_left", "refilled"},
+					Once:  procedure.OnceEntered(Approval.Name),
+				},
+				Rework: &procedure.Rework{Stages: []string{Approval.Name}},
 			},
 		},
 		Finals: []procedure.Final{
 			{
 				Trigger: procedure.Trigger{Fields: []string{"community"}},
-				Why:     "办件已经记在这个社区名下", Basis: newBasis("本平台设定：一件换届只属于一个党组织", "D"),
+				Why:     "办件已经记在这个社区名下",
+				Basis:   newBasis("本平台设定：一件换届只属于一个党组织", "D"),
 				Instead: "请为正确的社区重新发起。这一件还没有办结的，请撤销它；不能撤销的，请运行监控终止",
 			},
 			{
 				Trigger: procedure.Trigger{Facts: []string{"departments"}, Once: procedure.OncePassed(Assembly.Name)},
-				Why:     "党员大会已经选举", Basis: newBasis(law+"：候选人的资格在选举以前审查", "X"),
+				Why:     "党员大会已经选举",
+				Basis:   newBasis(law+"：候选人的资格在选举以前审查", "X"),
 				Instead: "请街道党工委向漏掉的部门查询。有人不合格而还没有批准的，办理「当选人变动」；已经批准的，由街道党工委在本平台以外处理",
 			},
 			{
-				Trigger: procedure.Trigger{Fields: []string{"unfit", "withdrawn", "deceased"}, Once: isLeaverUnknownToVoters},
-				Why:     "党员大会已经按公布的候选人选举", Basis: newBasis(law+"：候选人的资格在选举以前审查", "X"),
+				Trigger: procedure.Trigger{
+					Fields: []string{"unfit", "withdrawn", "deceased"},
+					Once:   isLeaverUnknownToVoters,
+				},
+				Why:     "党员大会已经按公布的候选人选举",
+				Basis:   newBasis(law+"：候选人的资格在选举以前审查", "X"),
 				Instead: "当选的人不应当选的，请在批准以前办理「当选人变动」",
 			},
 		},
 	}
 }
 
-// needsNewDisplay reports whether the correction adds a candidate after the names were displayed, and before the members have met.
+// needsNewDisplay reports whether the correction adds a candidate after the names were displayed, and before the
+// members have met.
 func needsNewDisplay(p procedure.Progress) bool {
 	was, _ := Parse(p.Form) // both forms have been checked
 	is, _ := Parse(p.Corrected)
 	return len(is.People) > len(was.People) && procedure.OncePosted(NoticeCandidates)(p) && !p.HasPassed(Assembly.Name)
 }
 
-// isLeaverUnknownToVoters reports whether the members have met, and the correction changes who had dropped out, not only a spelling.
+// isLeaverUnknownToVoters reports whether the members have met, and the correction changes who had dropped out,
+// not only a spelling.
 func isLeaverUnknownToVoters(p procedure.Progress) bool {
 	was, _ := Parse(p.Form) // it is stored
 	is, err := Parse(p.Corrected)
-	return p.HasPassed(Assembly.Name) && (err != nil || (slices.Equal(was.People, is.People) && !slices.Equal(was.standing(), is.standing())))
+	return p.HasPassed(Assembly.Name) &&
+		(err != nil || (slices.Equal(was.People, is.People) && !slices.Equal(was.standing(), is.standing())))
 }

@@ -30,7 +30,8 @@ func (f Form) electedMembers(figures map[string]int64, ruling procedure.Answer) 
 // isClear reports whether the meeting has elected a committee that needs no ruling of the street.
 func (t tally) isClear() bool { return t.valid && len(t.confirm) == 0 && len(t.tied) == 0 }
 
-// listWinners returns the elected names under the rule pack's figures. If ruling is Agree, a majority of those present suffices.
+// listWinners returns the elected names under the rule pack's figures. If ruling is Agree, a majority of those
+// present suffices.
 func (f Form) listWinners(figures map[string]int64, ruling procedure.Answer) []string {
 	t := f.countVotes(figures, f.Due)
 	switch ruling {
@@ -42,7 +43,8 @@ func (f Form) listWinners(figures map[string]int64, ruling procedure.Answer) []s
 	return t.elected
 }
 
-// countSheet returns the count sheet of one vote. Names are spelled as first written, so that a space makes no second person.
+// countSheet returns the count sheet of one vote. Names are spelled as first written, so that a space makes
+// no second person.
 func (f Form) countSheet(votes []Vote) rules.CountSheet {
 	known := slices.Clone(f.People)
 	for _, v := range slices.Concat(f.Votes, f.More) {
@@ -56,7 +58,12 @@ func (f Form) countSheet(votes []Vote) rules.CountSheet {
 		}
 		o.Votes = append(o.Votes, n)
 	}
-	return rules.CountSheet{SignedIn: f.Present, Issued: f.Issued, Returned: f.Returned, Offices: []rules.OfficeCount{o}}
+	return rules.CountSheet{
+		SignedIn: f.Present,
+		Issued:   f.Issued,
+		Returned: f.Returned,
+		Offices:  []rules.OfficeCount{o},
+	}
 }
 
 // counter counts the votes of a meeting in the order in which they were held.
@@ -69,8 +76,8 @@ type counter struct {
 	returned int64  // ballots of the last such vote
 }
 
-// countVotes counts the first vote, the vote for seats left open, and the tie-breaks that either needs. voters is the most who can have
-// voted in a tie-break: those present, or all members at a later meeting.
+// countVotes counts the first vote, the vote for seats left open, and the tie-breaks that either needs. voters is the
+// most who can have voted in a tie-break: those present, or all members at a later meeting.
 func (f Form) countVotes(figures map[string]int64, voters int64) tally {
 	return f.countVotesWithReturned(figures, voters, voters)
 }
@@ -81,7 +88,13 @@ func (f Form) countVotesWithReturned(figures map[string]int64, voters, returned 
 	if err != nil {
 		return tally{fault: &rules.Fault{Code: "party.rule", Text: err.Error()}}
 	}
-	c := counter{Form: f, election: rules.PartyElection{Due: f.Due, Seats: f.Seats, Candidates: f.People, Rule: rule}, unused: f.Again, voters: voters, returned: returned}
+	c := counter{
+		Form:     f,
+		election: rules.PartyElection{Due: f.Due, Seats: f.Seats, Candidates: f.People, Rule: rule},
+		unused:   f.Again,
+		voters:   voters,
+		returned: returned,
+	}
 	if !c.countVote("votes", f.Votes) {
 		return c.tally
 	}
@@ -99,7 +112,8 @@ func (f Form) countVotesWithReturned(figures map[string]int64, voters, returned 
 	return c.tally
 }
 
-// openSeats returns how many seats stay unfilled even if a majority of those present, rather than of all members, elects.
+// openSeats returns how many seats stay unfilled even if a majority of those present, rather than of
+// all members, elects.
 func (c *counter) openSeats() int64 {
 	return max(c.Seats-int64(len(c.elected)+len(c.confirm)+len(c.tied)), 0)
 }
@@ -110,7 +124,8 @@ func (c *counter) refuse(field, text string) bool {
 	return false
 }
 
-// countVote adds one vote for the open seats to the tally; field is its form field. It returns false on a fault, failure or open tie.
+// countVote adds one vote for the open seats to the tally; field is its form field. It returns false on a fault,
+// failure or open tie.
 func (c *counter) countVote(field string, votes []Vote) bool {
 	e, sheet := c.election, c.countSheet(votes)
 	e.Seats = c.openSeats()
@@ -152,8 +167,8 @@ func (c *counter) countVote(field string, votes []Vote) bool {
 	return true
 }
 
-// countWithTieBreaks counts a sheet with the tie-breaks that it needs, consuming one row of c.unused for each tied candidate.
-// It returns false after recording an error in the tally.
+// countWithTieBreaks counts a sheet with the tie-breaks that it needs, consuming one row of c.unused for each tied
+// candidate. It returns false after recording an error in the tally.
 func (c *counter) countWithTieBreaks(e rules.PartyElection, sheet rules.CountSheet) (rules.PartyResult, bool) {
 	var revotes []rules.CountSheet
 	for {
@@ -186,7 +201,8 @@ func (c *counter) countSecondVote() bool {
 	return c.countVote("more", c.More)
 }
 
-// finish sets the meeting's result. If seats are still open, it asks for another vote, or for consent to leave them open.
+// finish sets the meeting's result. If seats are still open, it asks for another vote, or for consent
+// to leave them open.
 func (c *counter) finish() {
 	fewer := c.hasConsentToFewer()
 	switch open := c.openSeats(); {

@@ -5,7 +5,8 @@ import (
 	"strings"
 )
 
-// findDoubts returns a Chinese sentence for each implausible count, such as fewer ballot papers issued than members present.
+// findDoubts returns a Chinese sentence for each implausible count, such as fewer ballot papers issued
+// than members present.
 func (m Meeting) findDoubts() (found []string) {
 	if m.Issued < m.Present {
 		found = append(found, fmt.Sprintf("实到会 %d 人，发出选票只有 %d 张", m.Present, m.Issued))
@@ -20,12 +21,14 @@ func (m Meeting) findDoubts() (found []string) {
 		}
 	}
 	if marks < m.Returned {
-		found = append(found, fmt.Sprintf("收回选票 %d 张，赞成票合计只有 %d 票，至少 %d 张没有选任何人", m.Returned, marks, m.Returned-marks))
+		found = append(found, fmt.Sprintf("收回选票 %d 张，赞成票合计只有 %d 票，至少 %d 张没有选任何人",
+			m.Returned, marks, m.Returned-marks))
 	}
 	return found
 }
 
-// checkDoubts adds a finding of the level Doubt if the counts are implausible, or only a warning if the form has an Explanation.
+// checkDoubts adds a finding of the level Doubt if the counts are implausible, or only a warning if the form
+// has an Explanation.
 func (ch *checker) checkDoubts() {
 	found := strings.Join(ch.form.findDoubts(), "；")
 	switch {

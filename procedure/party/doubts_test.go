@@ -24,7 +24,9 @@ func TestImplausibleCountsWithoutAnExplanationRaiseADoubt(t *testing.T) {
 		f := Form{Term: 5, Seats: 3, People: six[:4], Meeting: m}
 		doubted := func() bool {
 			found := Check(f, Assembly.Name, pack.Values(), today, State{})
-			require.False(t, slices.ContainsFunc(found, func(f procedure.Finding) bool { return f.Level == procedure.Block }), says)
+			require.False(t, slices.ContainsFunc(found, func(f procedure.Finding) bool {
+				return f.Level == procedure.Block
+			}), says)
 			return slices.ContainsFunc(found, func(f procedure.Finding) bool { return f.Doubt })
 		}
 		require.Equal(t, says != "", doubted(), says)
@@ -46,5 +48,7 @@ func TestACandidateWithoutARowRaisesADoubt(t *testing.T) {
 	f.Votes = f.Votes[:5]
 	require.Empty(t, blocked(t, f, Assembly.Name))
 	found := Check(f, Assembly.Name, pack.Values(), today, State{})
-	require.True(t, slices.ContainsFunc(found, func(f procedure.Finding) bool { return f.Doubt && f.Code == "party.candidate" }))
+	require.True(t, slices.ContainsFunc(found, func(f procedure.Finding) bool {
+		return f.Doubt && f.Code == "party.candidate"
+	}))
 }

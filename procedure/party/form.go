@@ -11,7 +11,8 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// Form is the application. The secretary files term, day and seats, or the street does instead; the rest comes stage by stage.
+// Form is the application. The secretary files term, day and seats, or the street does instead; the rest
+// comes stage by stage.
 type Form struct {
 	Version procedure.StepsVersion `json:"version,omitempty"`
 
@@ -47,7 +48,8 @@ type Meeting struct {
 	Explanation string `json:"explanation,omitempty"`
 }
 
-// RunoffMeeting is the attendance of the later meeting that settles a tie after the street's ruling. Its votes are in Again.
+// RunoffMeeting is the attendance of the later meeting that settles a tie after the street's ruling. Its
+// votes are in Again.
 type RunoffMeeting struct {
 	RunoffHeld     calendar.Date `json:"runoff_held,omitzero"`
 	RunoffPresent  int64         `json:"runoff_present,omitempty"`
@@ -73,20 +75,23 @@ type Facts struct {
 	Valid       bool     `json:"valid,omitempty"`   // the meeting has elected
 	Elected     int64    `json:"elected,omitempty"` // how many are elected under both readings of the majority
 	Confirm     int64    `json:"confirm,omitempty"` // how many more are elected if a majority of those present suffices
-	Tied        bool     `json:"tied,omitempty"`    // more people have equal votes by that reading than seats are left for them
-	Due         int64    `json:"due,omitempty"`     // members who should have come to the meeting
-	Present     int64    `json:"present,omitempty"`
-	Doubts      []string `json:"doubts,omitempty"` // what is implausible in the counts
+	// more people have equal votes by that reading than seats are left for them
+	Tied    bool     `json:"tied,omitempty"`
+	Due     int64    `json:"due,omitempty"` // members who should have come to the meeting
+	Present int64    `json:"present,omitempty"`
+	Doubts  []string `json:"doubts,omitempty"` // what is implausible in the counts
 
-	Unfilled bool  `json:"unfilled,omitempty"` // a ruling for a majority of all leaves seats open, without the members' consent
+	// a ruling for a majority of all leaves seats open, without the members' consent
+	Unfilled bool  `json:"unfilled,omitempty"`
 	Revoted  bool  `json:"revoted,omitempty"`  // the members have voted on those seats
 	Refilled int64 `json:"refilled,omitempty"` // how many they have elected to them
 
-	Listed           bool  `json:"listed,omitempty"`      // enough candidates stand
-	TooFewCandidates bool  `json:"short,omitempty"`       // candidates have dropped out, and too few are left
-	Led              bool  `json:"led,omitempty"`         // the result needs no ruling, and the form names a secretary among the elected
-	Unseated         int64 `json:"unseated,omitempty"`    // how many of the elected have lost their seats
-	LeaderLeft       bool  `json:"leader_left,omitempty"` // the secretary or a deputy is one of them
+	Listed           bool `json:"listed,omitempty"` // enough candidates stand
+	TooFewCandidates bool `json:"short,omitempty"`  // candidates have dropped out, and too few are left
+	// the result needs no ruling, and the form names a secretary among the elected
+	Led        bool  `json:"led,omitempty"`
+	Unseated   int64 `json:"unseated,omitempty"`    // how many of the elected have lost their seats
+	LeaderLeft bool  `json:"leader_left,omitempty"` // the secretary or a deputy is one of them
 }
 
 // RulingStage edits the stage Base, in which the street rules whether a majority of those present is enough.
@@ -113,7 +118,8 @@ func (f Facts) RulingSubject() string {
 	if f.Due == 0 { // facts of an earlier release
 		return ""
 	}
-	return fmt.Sprintf("应到 %d 人，实到 %d 人：得票不少于 %d 票、不足 %d 票的人是否当选", f.Due, f.Present, f.Present/2+1, f.Due/2+1)
+	return fmt.Sprintf("应到 %d 人，实到 %d 人：得票不少于 %d 票、不足 %d 票的人是否当选",
+		f.Due, f.Present, f.Present/2+1, f.Due/2+1)
 }
 
 // Parse decodes the JSON of a form, and refuses unknown fields.
@@ -129,25 +135,34 @@ type checker struct {
 	procedure.Findings
 }
 
-// rulesByStage has for each stage that brings a form its check, and the values that it proposes and derives. The empty stage is the filing.
+// rulesByStage has for each stage that brings a form its check, and the values that it proposes and derives. The empty
+// stage is the filing.
 var rulesByStage = map[string]struct {
 	check   func(*checker)
 	propose func(f Form, figures map[string]int64) map[string]any
 	derive  func(Form) map[string]any
 }{
-	"":                 {check: (*checker).checkTermDayAndSeats},
-	Request.Name:       {check: (*checker).checkRequest, derive: Form.deriveParticulars},
-	Reply.Name:         {check: (*checker).checkDepartments},
-	Recommend.Name:     {check: (*checker).checkCandidates, derive: Form.deriveParticulars},
-	Disqualify.Name:    {check: (*checker).checkDisqualification},
-	Unseat.Name:        {check: (*checker).checkUnseating},
-	Recheck.Name:       {check: (*checker).checkSecondEntry, propose: proposeFigures(Recheck.Name), derive: dropSecondEntry},
-	RunoffRecheck.Name: {check: (*checker).checkSecondEntry, propose: proposeFigures(RunoffRecheck.Name), derive: dropSecondEntry},
-	MoveDay.Name:       {check: (*checker).requireFutureMeetingDay},
-	Assembly.Name:      {check: (*checker).checkMeeting, propose: proposeVotes, derive: Form.dropBlankVotes},
-	Runoff.Name:        {check: (*checker).checkRunoff, propose: proposeRunoff},
-	Refill.Name:        {check: (*checker).checkRefill},
-	Session.Name:       {check: (*checker).checkSecretaryAndDeputies},
+	"":              {check: (*checker).checkTermDayAndSeats},
+	Request.Name:    {check: (*checker).checkRequest, derive: Form.deriveParticulars},
+	Reply.Name:      {check: (*checker).checkDepartments},
+	Recommend.Name:  {check: (*checker).checkCandidates, derive: Form.deriveParticulars},
+	Disqualify.Name: {check: (*checker).checkDisqualification},
+	Unseat.Name:     {check: (*checker).checkUnseating},
+	Recheck.Name: {
+		check:   (*checker).checkSecondEntry,
+		propose: proposeFigures(Recheck.Name),
+		derive:  dropSecondEntry,
+	},
+	RunoffRecheck.Name: {
+		check:   (*checker).checkSecondEntry,
+		propose: proposeFigures(RunoffRecheck.Name),
+		derive:  dropSecondEntry,
+	},
+	MoveDay.Name:  {check: (*checker).requireFutureMeetingDay},
+	Assembly.Name: {check: (*checker).checkMeeting, propose: proposeVotes, derive: Form.dropBlankVotes},
+	Runoff.Name:   {check: (*checker).checkRunoff, propose: proposeRunoff},
+	Refill.Name:   {check: (*checker).checkRefill},
+	Session.Name:  {check: (*checker).checkSecretaryAndDeputies},
 }
 
 // Check returns the findings for f at a stage ("" is the filing), given the rule pack's figures and the case's state s.
@@ -184,7 +199,8 @@ func (ch *checker) checkRequest() {
 	case len(ch.form.People) > 0:
 		ch.checkCandidates()
 	case !ch.form.Has(CandidatesByTask):
-		ch.Warn("party.no_people", "people", "人选已经推荐出来的，请现在填写，街道党工委可以接着批准；不填的，批复以后另办「%s」", Recommend.Title)
+		ch.Warn("party.no_people", "people",
+			"人选已经推荐出来的，请现在填写，街道党工委可以接着批准；不填的，批复以后另办「%s」", Recommend.Title)
 	}
 }
 
@@ -201,14 +217,20 @@ func (ch *checker) checkDepartments() {
 func (ch *checker) blockBlankOrRepeatedNames(field, what string, names []string) {
 	for i, name := range names {
 		if strings.TrimSpace(name) == "" || indexOfName(names[:i], name) >= 0 {
-			ch.Block("party.name", field, "%s第 %d 位没有写姓名，或者写了两次：同名的请加以区别，如“王芳（大）”", what, i+1)
+			ch.Block("party.name", field, "%s第 %d 位没有写姓名，或者写了两次：同名的请加以区别，如“王芳（大）”",
+				what, i+1)
 		}
 	}
 }
 
 func (ch *checker) checkCandidates() {
 	ch.blockBlankOrRepeatedNames("people", "候选人", ch.form.People)
-	for _, f := range (rules.PartyElection{Due: 1, Seats: max(ch.form.Seats, 1), Candidates: ch.form.standing(), Rule: ch.loadRule()}).Faults() {
+	for _, f := range (rules.PartyElection{
+		Due:        1,
+		Seats:      max(ch.form.Seats, 1),
+		Candidates: ch.form.standing(),
+		Rule:       ch.loadRule(),
+	}).Faults() {
 		ch.Block(f.Code, "people", "%s", f.Text)
 	}
 	if left := without(ch.form.People, ch.form.standing()); len(left) > 0 {
@@ -242,7 +264,8 @@ func (ch *checker) checkSecretaryAndDeputies() {
 			field = "secretary"
 		}
 		if indexOfName(members, name) < 0 {
-			ch.Block("party.leader", field, "%s不是新当选的委员：书记、副书记从委员中选举产生（%s）。请从%s中选举", name, law, strings.Join(members, "、"))
+			ch.Block("party.leader", field, "%s不是新当选的委员：书记、副书记从委员中选举产生（%s）。请从%s中选举",
+				name, law, strings.Join(members, "、"))
 		}
 	}
 }

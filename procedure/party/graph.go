@@ -26,12 +26,18 @@ var flowchart = graph.New(
 	graph.Step(Disqualify).By(superior).WhenNeeded(),
 
 	graph.Step(Assembly).If("须认定", Base.Name).For(enteredOnce),
-	graph.Step(Recheck).By(superior).Only(enteredTwice).Maybe().On(procedure.Object, Assembly.Name).If("须认定", Base.Name),
+	graph.Step(Recheck).By(superior).
+		Only(enteredTwice).
+		Maybe().On(procedure.Object, Assembly.Name).
+		If("须认定", Base.Name),
 	graph.Step(Base).By(superior).Exception().If("票数相同", Runoff.Name).If("无人当选", Assembly.Name).
 		If("有缺额", Refill.Name).For(refills),
 	graph.Step(Refill).Only(refills).Exception().If("复核", RunoffRecheck.Name),
 	graph.Step(Runoff).Exception().If("复核", RunoffRecheck.Name).For(enteredTwice),
-	graph.Step(RunoffRecheck).By(superior).Exception().On(procedure.Object, Runoff.Name).If("缺额的计票有误", Refill.Name).For(enteredTwice),
+	graph.Step(RunoffRecheck).By(superior).
+		Exception().On(procedure.Object, Runoff.Name).
+		If("缺额的计票有误", Refill.Name).
+		For(enteredTwice),
 	graph.Step(Session).When("还没有登记书记的", nil),
 	graph.Step(MoveDay).By(superior).WhenNeeded(),
 

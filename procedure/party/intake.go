@@ -23,16 +23,25 @@ type intake struct{ procedure.Reads }
 func Intake(r procedure.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
-		StepRules: procedure.StepRules{Fields: []string{"day", "unfit", "withdrawn", "deceased", "unseated"}},
-		Check:     procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), Parties: i.Parties,
-		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.WriteNotice, Suppose: i.Suppose,
-		Corrections: corrections(), DraftNotice: procedure.DraftParsed(Facts.redraftNotice),
-		Matter: describeMatter, Shows: shownFields(), Brief: brief, FindGone: i.findGone, LockedFields: i.listLockedFields,
+		StepRules:    procedure.StepRules{Fields: []string{"day", "unfit", "withdrawn", "deceased", "unseated"}},
+		Check:        procedure.CheckParsed(Parse, i.Check),
+		File:         procedure.FileParsed(Parse, i.File),
+		Parties:      i.Parties,
+		Announce:     procedure.AnnounceParsed(Facts.announce),
+		WriteNotice:  i.WriteNotice,
+		Suppose:      i.Suppose,
+		Corrections:  corrections(),
+		DraftNotice:  procedure.DraftParsed(Facts.redraftNotice),
+		Matter:       describeMatter,
+		Shows:        shownFields(),
+		Brief:        brief,
+		FindGone:     i.findGone,
+		LockedFields: i.listLockedFields,
 	}
 }
 
-// Check validates the form at its stage, and proposes the rows of a count sheet. For a new filing it also runs checkMayStart and
-// plans the timetable.
+// Check validates the form at its stage, and proposes the rows of a count sheet. For a new filing it also runs
+// checkMayStart and plans the timetable.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	pack, err := who.Load(PackID)
 	if err != nil {
@@ -69,7 +78,8 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	return check, err
 }
 
-// guessMeetingDay returns the planned day of the members' meeting if the meeting can have been held then, and otherwise today.
+// guessMeetingDay returns the planned day of the members' meeting if the meeting can have been held then,
+// and otherwise today.
 func (f Form) guessMeetingDay(s State, today calendar.Date) calendar.Date {
 	if f.Day.After(today) || !f.Day.After(s.DisplayEnd) || !f.Day.After(s.LastMeeting) {
 		return today
@@ -77,7 +87,8 @@ func (f Form) guessMeetingDay(s State, today calendar.Date) calendar.Date {
 	return f.Day
 }
 
-// proposeVotes suggests one blank row for each candidate as the value of f.Votes. It returns nil if f.Votes has rows or nobody stands.
+// proposeVotes suggests one blank row for each candidate as the value of f.Votes. It returns nil if f.Votes has
+// rows or nobody stands.
 func proposeVotes(f Form, _ map[string]int64) map[string]any {
 	if len(f.Votes) > 0 || len(f.People) == 0 {
 		return nil
@@ -85,7 +96,8 @@ func proposeVotes(f Form, _ map[string]int64) map[string]any {
 	return map[string]any{"votes": blankVotes(f.standing())}
 }
 
-// proposeRunoff suggests one blank row for each tied candidate as the value of f.Again. It returns nil if f.Again has rows.
+// proposeRunoff suggests one blank row for each tied candidate as the value of f.Again. It returns nil if
+// f.Again has rows.
 func proposeRunoff(f Form, figures map[string]int64) map[string]any {
 	if len(f.Again) > 0 {
 		return nil
@@ -108,24 +120,41 @@ func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) 
 	}
 	var parties []procedure.Party
 	for _, name := range names {
-		parties = append(parties, procedure.Party{Kind: Candidate, Name: name, Unit: f.Community, Why: "是本次选举的候选人"})
+		parties = append(parties, procedure.Party{
+			Kind: Candidate,
+			Name: name,
+			Unit: f.Community,
+			Why:  "是本次选举的候选人",
+		})
 	}
 	return append(parties, procedure.ElectingIn(f.Community)...), err
 }
 
 func (f Form) electingCommunity(filer string) string { return cmp.Or(f.Community, filer) }
 
-// checkMayStart returns the findings that block a new election: only the community or its street may open it, and only one runs at
-// a time. It calls procedure.ClaimUnit, so that two concurrent filings for a community cannot both pass.
-func (i intake) checkMayStart(ctx context.Context, f Form, who procedure.Filer, now time.Time) ([]procedure.Finding, error) {
+// checkMayStart returns the findings that block a new election: only the community or its street may open it, and only
+// one runs at a time. It calls procedure.ClaimUnit, so that two concurrent filings for a community cannot both pass.
+func (i intake) checkMayStart(
+	ctx context.Context, f Form, who procedure.Filer, now time.Time,
+) ([]procedure.Finding, error) {
 	home := f.electingCommunity(who.Actor.Unit)
 	if home != who.Actor.Unit {
-		above, err := i.Holders(ctx, procedure.HolderQuery{District: who.District, Communities: []string{home}, Seat: street, Day: calendar.DateOf(now).String()})
+		above, err := i.Holders(ctx, procedure.HolderQuery{
+			District:    who.District,
+			Communities: []string{home},
+			Seat:        street,
+			Day:         calendar.DateOf(now).String(),
+		})
 		if err != nil {
 			return nil, err
 		}
 		if !slices.ContainsFunc(above, func(h procedure.Holder) bool { return h.Unit == who.Actor.Unit }) {
-			return []procedure.Finding{{Level: procedure.Block, Code: "party.community", Field: "community", Message: "这个社区不归本街道管，请由它所在的街道部署"}}, nil
+			return []procedure.Finding{{
+				Level:   procedure.Block,
+				Code:    "party.community",
+				Field:   "community",
+				Message: "这个社区不归本街道管，请由它所在的街道部署",
+			}}, nil
 		}
 	}
 	if err := procedure.ClaimUnit(ctx, Kind, home); err != nil {
@@ -150,20 +179,30 @@ func (i intake) checkMayStart(ctx context.Context, f Form, who procedure.Filer, 
 		case other.electingCommunity(r.Unit) == home:
 			found.Block("party.running", field, "本社区党组织的换届 %s 还没有办结", r.Number)
 		case slices.Contains(merged, other.electingCommunity(r.Unit)):
-			found.Block("party.running", field, "并入本社区的原社区还有党组织换届 %s 在办：请先终止它，再办合并后的换届", r.Number)
+			found.Block("party.running", field,
+				"并入本社区的原社区还有党组织换届 %s 在办：请先终止它，再办合并后的换届", r.Number)
 		}
 	}
 	return found, nil
 }
 
 // planTimetable returns the timetable of an election filed now, if every stage uses its full period.
-func (i intake) planTimetable(ctx context.Context, pack rules.Pack, who procedure.Filer, f Form, now time.Time) ([]procedure.PlanStep, error) {
+func (i intake) planTimetable(
+	ctx context.Context, pack rules.Pack, who procedure.Filer, f Form, now time.Time,
+) ([]procedure.PlanStep, error) {
 	cal, err := i.Calendar(ctx, "")
 	if err != nil {
 		return nil, err
 	}
 	home := f.electingCommunity(who.Actor.Unit)
-	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: pack.Values(), Sources: pack.Local, Communities: []string{home}}
+	t := procedure.Timetable{
+		Seats:       i,
+		Calendar:    cal,
+		Who:         who,
+		Figures:     pack.Values(),
+		Sources:     pack.Local,
+		Communities: []string{home},
+	}
 	at := t.Stage(ctx, withoutPartyOffice(Reply), now) // the timetable names the street, which may have no Party office
 	at = t.Stage(ctx, Recommend, at)
 	at = t.Period(Vetting.Title, "街道选定的部门", *Vetting.Within, Vetting.Basis, at)
@@ -184,7 +223,9 @@ func (i intake) planTimetable(ctx context.Context, pack rules.Pack, who procedur
 }
 
 // File returns the filing and the title of a Party election.
-func (i intake) File(ctx context.Context, form Form, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
+func (i intake) File(
+	ctx context.Context, form Form, who procedure.Filer, _ time.Time,
+) (procedure.Filing, string, error) {
 	home := form.electingCommunity(who.Actor.Unit)
 	names, err := i.UnitNames(ctx, home)
 	if err != nil {
@@ -198,7 +239,8 @@ func (i intake) File(ctx context.Context, form Form, who procedure.Filer, _ time
 	return filing, facts.Title, err
 }
 
-// Facts counts the form's votes and returns the facts for the workflow. community is the community's name, and code its unit code.
+// Facts counts the form's votes and returns the facts for the workflow. community is the community's name, and
+// code its unit code.
 func (f Form) Facts(r procedure.Rules, community, code string) (Facts, error) {
 	pack, err := r.Load(PackID)
 	if err != nil {
@@ -206,10 +248,22 @@ func (f Form) Facts(r procedure.Rules, community, code string) (Facts, error) {
 	}
 	t := f.countVotes(pack.Values(), f.Due)
 	facts := Facts{
-		Version: f.Version, Title: fmt.Sprintf("%s第 %d 届党组织换届选举", community, f.Term), Community: code, Host: community + "党组织", Seats: f.Seats,
-		Departments: f.Departments, Valid: t.valid, Elected: int64(len(t.elected)), Confirm: int64(len(t.confirm)), Tied: len(t.tied) > 0,
-		Due: f.Due, Present: f.Present, Doubts: f.findDoubts(),
-		TooFewCandidates: len(f.droppedOut()) > 0 && !f.hasEnoughCandidates(), Unseated: int64(len(f.Unseated)), LeaderLeft: f.hasUnseatedLeader(),
+		Version:          f.Version,
+		Title:            fmt.Sprintf("%s第 %d 届党组织换届选举", community, f.Term),
+		Community:        code,
+		Host:             community + "党组织",
+		Seats:            f.Seats,
+		Departments:      f.Departments,
+		Valid:            t.valid,
+		Elected:          int64(len(t.elected)),
+		Confirm:          int64(len(t.confirm)),
+		Tied:             len(t.tied) > 0,
+		Due:              f.Due,
+		Present:          f.Present,
+		Doubts:           f.findDoubts(),
+		TooFewCandidates: len(f.droppedOut()) > 0 && !f.hasEnoughCandidates(),
+		Unseated:         int64(len(f.Unseated)),
+		LeaderLeft:       f.hasUnseatedLeader(),
 	}
 	facts.Listed = !f.Has(CandidatesByTask) && f.hasEnoughCandidates()
 	facts.Led = !f.Has(SecretaryByTask) && t.isClear() && len(without(f.leaders(), without(t.elected, f.Unseated))) == 0
@@ -225,7 +279,8 @@ func (i intake) findGone(ctx context.Context, number string) (*procedure.Gone, e
 	return electing.FindMerged(ctx, i, number, Approval.Name)
 }
 
-// WriteNotice returns the part of a notice that the workflow does not know: the new day, the candidates, or who was elected.
+// WriteNotice returns the part of a notice that the workflow does not know: the new day, the
+// candidates, or who was elected.
 func (intake) WriteNotice(notice procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
 	if err != nil {
@@ -237,7 +292,9 @@ func (intake) WriteNotice(notice procedure.Posted, raw []byte, before []procedur
 	}
 	switch notice.What {
 	case NoticeMoved:
-		return procedure.Content{Body: blocks.Join(blocks.Pair("新的日期", f.Day.Long()), blocks.Pair("理由", s.LastOpinion(MoveDay)))}, nil
+		return procedure.Content{
+			Body: blocks.Join(blocks.Pair("新的日期", f.Day.Long()), blocks.Pair("理由", s.LastOpinion(MoveDay))),
+		}, nil
 	case NoticeCandidates:
 		body := blocks.Join(blocks.Names(f.standing()), blocks.Text("按姓氏笔画排列。"))
 		if contact := strings.TrimSpace(f.Contact); contact != "" {

@@ -14,23 +14,49 @@ import (
 // NoticeLeavers is the code of the notice that candidates no longer stand.
 const NoticeLeavers = "leavers"
 
-// Disqualify is the amendment that takes displayed candidates off the list. If too few are left, others are recommended and vetted.
-var Disqualify = procedure.Stage{Name: "disqualify", Title: "候选人变动", Segment: "候选人", Does: "登记不宜作为候选人、退出或者去世的人",
-	Undated: "有变动才办理，从公示到开会为止", Basis: newBasis("本平台设定：批准以后的候选人变动，由街道党工委决定并公布", "D"),
-	Seat: partyOffice, Fallback: street.Role,
-	Editing:  procedure.Editing{EditsForm: true, Asks: []string{"unfit", "withdrawn", "deceased"}},
-	Optional: true, Binding: true, RecusalRule: interested, Options: procedure.AmendmentOptions("写明理由，公布变动"),
-	Amends: &procedure.Amendment{During: []string{NoticeCandidates, Assembly.Name},
-		Closed: "候选人公示以后、开会以前才办理。公示以前的，在「批准候选人」里选「更换人选」；选出以后的，请办理「当选人变动」"}}
+// Disqualify is the amendment that takes displayed candidates off the list. If too few are left, others are
+// recommended and vetted.
+var Disqualify = procedure.Stage{
+	Name:        "disqualify",
+	Title:       "候选人变动",
+	Segment:     "候选人",
+	Does:        "登记不宜作为候选人、退出或者去世的人",
+	Undated:     "有变动才办理，从公示到开会为止",
+	Basis:       newBasis("本平台设定：批准以后的候选人变动，由街道党工委决定并公布", "D"),
+	Seat:        partyOffice,
+	Fallback:    street.Role,
+	Editing:     procedure.Editing{EditsForm: true, Asks: []string{"unfit", "withdrawn", "deceased"}},
+	Optional:    true,
+	Binding:     true,
+	RecusalRule: interested,
+	Options:     procedure.AmendmentOptions("写明理由，公布变动"),
+	Amends: &procedure.Amendment{
+		During: []string{NoticeCandidates, Assembly.Name},
+		Closed: "候选人公示以后、开会以前才办理。公示以前的，在「批准候选人」里选「更换人选」；选出以后的，请办理「当选人变动」",
+	},
+}
 
-// Unseat is the amendment that takes elected members off the committee before the result is approved. Their seats stay open.
-var Unseat = procedure.Stage{Name: "unseat", Title: "当选人变动", Segment: "批准", Does: "登记当选以后查出不合格、辞去或者去世的人",
-	Undated: "有变动才办理，到批准为止", Basis: newBasis("本平台设定：批准以前的当选人变动，由街道党工委决定，名额空缺", "D"),
-	Seat: partyOffice, Fallback: street.Role,
-	Editing:  procedure.Editing{EditsForm: true, Asks: []string{"unseated"}},
-	Optional: true, Binding: true, RecusalRule: interested, Options: procedure.AmendmentOptions("写明理由（随结果公布），不列入新一届委员会"),
-	Amends: &procedure.Amendment{During: []string{Session.Name, Approval.Name},
-		Closed: "委员选出以后、批准以前才办理。开会以前的，请办理「候选人变动」"}}
+// Unseat is the amendment that takes elected members off the committee before the result is approved.
+// Their seats stay open.
+var Unseat = procedure.Stage{
+	Name:        "unseat",
+	Title:       "当选人变动",
+	Segment:     "批准",
+	Does:        "登记当选以后查出不合格、辞去或者去世的人",
+	Undated:     "有变动才办理，到批准为止",
+	Basis:       newBasis("本平台设定：批准以前的当选人变动，由街道党工委决定，名额空缺", "D"),
+	Seat:        partyOffice,
+	Fallback:    street.Role,
+	Editing:     procedure.Editing{EditsForm: true, Asks: []string{"unseated"}},
+	Optional:    true,
+	Binding:     true,
+	RecusalRule: interested,
+	Options:     procedure.AmendmentOptions("写明理由（随结果公布），不列入新一届委员会"),
+	Amends: &procedure.Amendment{
+		During: []string{Session.Name, Approval.Name},
+		Closed: "委员选出以后、批准以前才办理。开会以前的，请办理「候选人变动」",
+	},
+}
 
 // Leavers are the people who have dropped out. A name that is taken out of a list stands again.
 type Leavers struct {
@@ -56,14 +82,17 @@ func without(names, others []string) []string {
 	return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return indexOfName(others, name) >= 0 })
 }
 
-// checkDisqualification requires that those who drop out are or were candidates, each with one ground, and warns if too few are left.
+// checkDisqualification requires that those who drop out are or were candidates, each with one ground, and warns if
+// too few are left.
 func (ch *checker) checkDisqualification() {
 	if ch.state.awaitsSignerOfMeeting() {
-		ch.Block("party.leaver", "unfit", "党员大会的结果已经登记。当选的人有变动的，请在加签办完以后办理「当选人变动」")
+		ch.Block("party.leaver", "unfit",
+			"党员大会的结果已经登记。当选的人有变动的，请在加签办完以后办理「当选人变动」")
 		return
 	}
 	if ch.state.isCountReturned() {
-		ch.Block("party.leaver", "unfit", "党员大会已经投票，计票正在重新登记。当选的人有变动的，请在复核计票以后办理「当选人变动」")
+		ch.Block("party.leaver", "unfit",
+			"党员大会已经投票，计票正在重新登记。当选的人有变动的，请在复核计票以后办理「当选人变动」")
 		return
 	}
 	f, before := ch.form, ch.state.Leavers
@@ -81,11 +110,13 @@ func (ch *checker) checkDisqualification() {
 			ch.Block("party.leaver", "unfit", "%s选了两种原因，请只留一种", name)
 		}
 	}
-	if slices.Equal(f.Unfit, before.Unfit) && slices.Equal(f.Withdrawn, before.Withdrawn) && slices.Equal(f.Deceased, before.Deceased) {
+	if slices.Equal(f.Unfit, before.Unfit) && slices.Equal(f.Withdrawn, before.Withdrawn) &&
+		slices.Equal(f.Deceased, before.Deceased) {
 		ch.Block("amend.unchanged", "unfit", "请勾选有变动的人。不需要变更的，请选择不再变更")
 	}
 	if !f.hasEnoughCandidates() {
-		ch.Warn("party.short", "unfit", "候选人只剩 %d 人，至少须 %d 人：提交以后书记补充人选，重新联审、批准和公示", len(f.standing()), rules.PartyCandidates(f.Seats))
+		ch.Warn("party.short", "unfit", "候选人只剩 %d 人，至少须 %d 人：提交以后书记补充人选，重新联审、批准和公示",
+			len(f.standing()), rules.PartyCandidates(f.Seats))
 	}
 }
 
@@ -116,7 +147,9 @@ func (f Form) hasUnseatedLeader() bool {
 func (ch *checker) refuseVotesForLeavers() bool {
 	for _, v := range slices.Concat(ch.form.Votes, ch.form.More) {
 		if indexOfName(ch.form.droppedOut(), v.Name) >= 0 {
-			ch.Block("party.leaver", "votes", "%s已经不再是候选人，得票不计，请删去这一行。变动登记错了的，请街道党工委在「候选人变动」里去掉", v.Name)
+			ch.Block("party.leaver", "votes",
+				"%s已经不再是候选人，得票不计，请删去这一行。变动登记错了的，请街道党工委在「候选人变动」里去掉",
+				v.Name)
 			return true
 		}
 	}

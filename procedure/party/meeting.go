@@ -8,12 +8,19 @@ import (
 	"gongzhi/rules"
 )
 
-// requireAllVotes adds a blocking finding for the first candidate without a vote count, and reports whether all counts are filled in.
+// requireAllVotes adds a blocking finding for the first candidate without a vote count, and reports whether all
+// counts are filled in.
 func (ch *checker) requireAllVotes() bool {
 	for _, list := range []struct {
 		field string
 		votes []Vote
-	}{{"votes", ch.form.Votes}, {"again", ch.form.Again}, {"more", ch.form.More}, {"refill", ch.form.Refill}, {"refill_again", ch.form.RefillAgain}} {
+	}{
+		{"votes", ch.form.Votes},
+		{"again", ch.form.Again},
+		{"more", ch.form.More},
+		{"refill", ch.form.Refill},
+		{"refill_again", ch.form.RefillAgain},
+	} {
 		for _, v := range list.votes {
 			if v.For == nil {
 				ch.Block("form.required", list.field, "请填写%s的赞成票，没有人赞成的填 0", v.Name)
@@ -41,7 +48,8 @@ func (ch *checker) checkMeeting() {
 		return
 	}
 	if ch.form.Fewer < 0 || ch.form.Fewer > ch.form.Present {
-		ch.Block("party.fewer", "fewer", "同意减少名额的 %d 人，到会的只有 %d 人：请核对", ch.form.Fewer, ch.form.Present)
+		ch.Block("party.fewer", "fewer", "同意减少名额的 %d 人，到会的只有 %d 人：请核对",
+			ch.form.Fewer, ch.form.Present)
 		return
 	}
 	t := ch.form.countVotes(ch.figures, ch.form.Present)
@@ -63,10 +71,13 @@ func (ch *checker) checkMeeting() {
 	case len(t.tied) > 0 && len(ch.form.Again) > 0:
 		ch.blockUnresolvedTie(t)
 	case len(t.tied) > 0:
-		ch.Warn("party.tied", "again", "%s只过实到会的半数，得票相同，名额不够：请当场在他们之间再投一次，填在这里。没有再投的，街道党工委认定当选以后须再次开会投票", strings.Join(t.tied, "、"))
+		ch.Warn("party.tied", "again",
+			"%s只过实到会的半数，得票相同，名额不够：请当场在他们之间再投一次，填在这里。没有再投的，街道党工委认定当选以后须再次开会投票",
+			strings.Join(t.tied, "、"))
 	}
 	if t.valid && len(t.confirm) > 0 {
-		ch.Warn("party.confirm", "votes", "%s只过实到会的半数，是否当选由街道党工委认定，不要当场宣布", strings.Join(t.confirm, "、"))
+		ch.Warn("party.confirm", "votes", "%s只过实到会的半数，是否当选由街道党工委认定，不要当场宣布",
+			strings.Join(t.confirm, "、"))
 	}
 	if t.valid && len(t.elected) > 0 {
 		ch.Fine("party.elected", "votes", "%s当选", strings.Join(t.elected, "、"))
@@ -76,7 +87,8 @@ func (ch *checker) checkMeeting() {
 	ch.checkLeadersOfMeeting(t)
 }
 
-// nameEmptyFigures asks for the attendance and the ballot papers that a refused count lacks. A meeting that has failed needs no more.
+// nameEmptyFigures asks for the attendance and the ballot papers that a refused count lacks. A meeting that has
+// failed needs no more.
 func (ch *checker) nameEmptyFigures() {
 	if ch.form.hasFailedBeforeCount(ch.figures) {
 		return
@@ -92,8 +104,8 @@ func (ch *checker) nameEmptyFigures() {
 	}
 }
 
-// hasFailedBeforeCount reports whether the entered figures show that too few came, or that more ballots were returned than issued.
-// An empty figure shows nothing.
+// hasFailedBeforeCount reports whether the entered figures show that too few came, or that more ballots were returned
+// than issued. An empty figure shows nothing.
 func (f Form) hasFailedBeforeCount(figures map[string]int64) bool {
 	if f.Present == 0 || (f.Issued == 0 && f.Returned > 0) {
 		return false
@@ -111,7 +123,8 @@ func (f Form) enteredVotes() []Vote {
 	return slices.DeleteFunc(slices.Clone(f.Votes), func(v Vote) bool { return v.For == nil })
 }
 
-// dropBlankVotes returns the change that keeps the blank rows of a failed meeting out of the record, where they would read as 0.
+// dropBlankVotes returns the change that keeps the blank rows of a failed meeting out of the record, where
+// they would read as 0.
 func (f Form) dropBlankVotes() map[string]any {
 	switch entered := f.enteredVotes(); len(entered) {
 	case len(f.Votes):
@@ -134,7 +147,8 @@ func (ch *checker) checkLeadersOfMeeting(t tally) {
 	}
 }
 
-// checkMeetingDate requires the meeting to be after the display of the candidates, and not before the meeting that it repeats.
+// checkMeetingDate requires the meeting to be after the display of the candidates, and not before the
+// meeting that it repeats.
 func (ch *checker) checkMeetingDate() {
 	switch held, s := ch.form.Held, ch.state; {
 	case held.IsZero():
@@ -142,33 +156,41 @@ func (ch *checker) checkMeetingDate() {
 	case held.After(ch.today):
 		ch.Block("party.held", "held", "开会日期不能晚于今天")
 	case !s.DisplayEnd.IsZero() && !held.After(s.DisplayEnd):
-		ch.Block("party.held", "held", "候选人公示到%s止，党员大会须在公示期满后召开（%s）。日期写错的请改正；提前开的会不算数，请重新召开后登记", s.DisplayEnd.Long(), Display.Text)
+		ch.Block("party.held", "held",
+			"候选人公示到%s止，党员大会须在公示期满后召开（%s）。日期写错的请改正；提前开的会不算数，请重新召开后登记",
+			s.DisplayEnd.Long(), Display.Text)
 	case held.Before(s.LastMeeting):
 		ch.Block("party.held", "held", "上一次会议在%s，重新召开的会议不能比它早：请核对日期", s.LastMeeting.Long())
 	}
 }
 
-// checkSheetNames adds a doubt for each candidate missing from the count sheet, and a warning for each elected or tied write-in.
+// checkSheetNames adds a doubt for each candidate missing from the count sheet, and a warning for each elected
+// or tied write-in.
 func (ch *checker) checkSheetNames(t tally) {
 	named := slicex.Map(ch.form.Votes, func(v Vote) string { return v.Name })
 	for _, name := range without(ch.form.People, ch.form.droppedOut()) {
 		if indexOfName(named, name) < 0 {
-			ch.Doubt("party.candidate", "votes", "%s是批准的候选人，得票里没有，按 0 票计算：请核对是不是漏填，或者写错了姓名", name)
+			ch.Doubt("party.candidate", "votes",
+				"%s是批准的候选人，得票里没有，按 0 票计算：请核对是不是漏填，或者写错了姓名", name)
 		}
 	}
 	for _, name := range slices.Concat(t.elected, t.confirm, t.tied) {
 		if indexOfName(ch.form.People, name) < 0 {
-			ch.Warn("party.write_in", "votes", "%s不是候选人，按另选他人计票，没有经过联审：请核对姓名，报告结果时向街道党工委说明", name)
+			ch.Warn("party.write_in", "votes",
+				"%s不是候选人，按另选他人计票，没有经过联审：请核对姓名，报告结果时向街道党工委说明", name)
 		}
 	}
 }
 
-// checkRunoff checks and counts the tie-break vote that follows the street's ruling. It adds findings for errors, a new tie or the result.
+// checkRunoff checks and counts the tie-break vote that follows the street's ruling. It adds findings for errors, a new
+// tie or the result.
 func (ch *checker) checkRunoff() {
 	if !ch.requireAllVotes() || !ch.checkRunoffMeeting() {
 		return
 	}
-	switch t := ch.form.countVotesWithReturned(ch.figures, max(ch.form.Present, ch.form.RunoffPresent), ch.form.RunoffReturned); {
+	switch t := ch.form.countVotesWithReturned(
+		ch.figures, max(ch.form.Present, ch.form.RunoffPresent), ch.form.RunoffReturned,
+	); {
 	case t.fault != nil:
 		ch.Block(t.fault.Code, "again", "%s", t.fault.Text)
 	case len(t.tied) > 0:
@@ -180,8 +202,8 @@ func (ch *checker) checkRunoff() {
 	}
 }
 
-// checkRunoffMeeting checks the date, attendance and ballot papers of the later meeting, and reports whether it blocked nothing.
-// That meeting needs the same quorum as the first.
+// checkRunoffMeeting checks the date, attendance and ballot papers of the later meeting, and reports whether it blocked
+// nothing. That meeting needs the same quorum as the first.
 func (ch *checker) checkRunoffMeeting() bool {
 	f := ch.form
 	sheet := f.countSheet(nil)
@@ -200,11 +222,13 @@ func (ch *checker) checkRunoffMeeting() bool {
 	case err != nil:
 		ch.Block("party.votes", "runoff_present", "%v", err)
 	case r.State == rules.ElectionTooFew:
-		ch.Block("party.invalid", "runoff_present", "到会 %d 人，不到应到会 %d 人的五分之四，会议无效（%s）：请重新召开以后登记", f.RunoffPresent, f.Due, law)
+		ch.Block("party.invalid", "runoff_present",
+			"到会 %d 人，不到应到会 %d 人的五分之四，会议无效（%s）：请重新召开以后登记", f.RunoffPresent, f.Due, law)
 	case r.State == rules.ElectionVoid:
 		ch.Block("party.invalid", "runoff_returned", "收回的选票多于发出的，选举无效（%s）：请重新投票以后登记", law)
 	case excess >= 0:
-		ch.Block("party.votes", "again", "%s的赞成票多于收回的 %d 张选票：请核对", f.Again[excess].Name, f.RunoffReturned)
+		ch.Block("party.votes", "again", "%s的赞成票多于收回的 %d 张选票：请核对",
+			f.Again[excess].Name, f.RunoffReturned)
 	default:
 		return true
 	}
@@ -212,7 +236,8 @@ func (ch *checker) checkRunoffMeeting() bool {
 }
 
 func (ch *checker) blockUnresolvedTie(t tally) {
-	ch.Block("party.open", "again", "%s得票相同：在他们之间再投一次，加行填写结果（%s）", strings.Join(t.tied, "、"), law)
+	ch.Block("party.open", "again", "%s得票相同：在他们之间再投一次，加行填写结果（%s）",
+		strings.Join(t.tied, "、"), law)
 }
 
 func (ch *checker) blockUnneededVotingRound(field string) {

@@ -7,13 +7,27 @@ const NoticeMoved = "moved"
 
 // MoveDay is the amendment that moves the planned day of the members' meeting, for example when the 换届 is postponed.
 // Assembly comes last in During, which makes its task expected on that day.
-var MoveDay = procedure.Stage{Name: "move_day", Title: "党员大会改期", Segment: "选举", Does: "写明理由，另定党员大会的日期", Undated: "需要改期才办理，到开会为止",
-	Basis: newBasis("本平台设定：党员大会改期由街道党工委同意", "D"),
-	Seat:  partyOffice, Fallback: street.Role,
-	Editing: procedure.Editing{EditsForm: true, Writes: []string{"day"}}, Optional: true, Binding: true, RecusalRule: interested,
-	Options: procedure.AmendmentOptions("写明理由，公布新的日期"),
-	Amends: &procedure.Amendment{During: []string{Request.Name, Reply.Name, Recommend.Name, Vetting.Name, Approve.Name, NoticeCandidates, Assembly.Name},
-		Closed: "党员大会已经选举，不能再改期。请接着办理后面的环节"}}
+var MoveDay = procedure.Stage{
+	Name:        "move_day",
+	Title:       "党员大会改期",
+	Segment:     "选举",
+	Does:        "写明理由，另定党员大会的日期",
+	Undated:     "需要改期才办理，到开会为止",
+	Basis:       newBasis("本平台设定：党员大会改期由街道党工委同意", "D"),
+	Seat:        partyOffice,
+	Fallback:    street.Role,
+	Editing:     procedure.Editing{EditsForm: true, Writes: []string{"day"}},
+	Optional:    true,
+	Binding:     true,
+	RecusalRule: interested,
+	Options:     procedure.AmendmentOptions("写明理由，公布新的日期"),
+	Amends: &procedure.Amendment{
+		During: []string{
+			Request.Name, Reply.Name, Recommend.Name, Vetting.Name, Approve.Name, NoticeCandidates, Assembly.Name,
+		},
+		Closed: "党员大会已经选举，不能再改期。请接着办理后面的环节",
+	},
+}
 
 func (ch *checker) requireFutureMeetingDay() {
 	if !ch.form.Day.After(ch.today) {

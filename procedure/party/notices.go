@@ -12,9 +12,15 @@ import (
 	"gongzhi/rules"
 )
 
-// Notice returns the notice with the code what, or the result notice if the code is unknown. WriteNotice adds the names later.
+// Notice returns the notice with the code what, or the result notice if the code is unknown. WriteNotice
+// adds the names later.
 func (f Facts) Notice(what string) procedure.Posted {
-	p := procedure.Posted{What: what, Title: f.Title + "：选举结果", Signed: f.Host, Text: "经党员大会选举、街道党工委批准，新一届党组织已经产生。"}
+	p := procedure.Posted{
+		What:   what,
+		Title:  f.Title + "：选举结果",
+		Signed: f.Host,
+		Text:   "经党员大会选举、街道党工委批准，新一届党组织已经产生。",
+	}
 	if what == NoticeCandidates {
 		p.Title, p.Text = f.Title+"：候选人预备人选公示", "候选人预备人选如下。有意见的，请在公示期内向街道党工委反映。"
 	}
@@ -35,7 +41,8 @@ func (f Facts) redraftNotice(notice procedure.Posted) procedure.Posted {
 	return f.Notice(notice.What)
 }
 
-// announce returns the notice that an answer publishes, if any: of a new day, of the candidates, of their change or of the result.
+// announce returns the notice that an answer publishes, if any: of a new day, of the candidates, of their
+// change or of the result.
 func (f Facts) announce(stage string, answer procedure.Answer, _ procedure.NoticeInputs) []procedure.Posted {
 	switch {
 	case stage == MoveDay.Name && answer == procedure.Submit:
@@ -56,11 +63,14 @@ func (f Form) describeMeetings() (body blocks.Body) {
 		return nil
 	}
 	for _, m := range f.meetings() {
-		attendance := fmt.Sprintf("%s开会，应到会 %d 人，实到会 %d 人，发出选票 %d 张，收回 %d 张。", m.Held.Long(), m.Due, m.Present, m.Issued, m.Returned)
+		attendance := fmt.Sprintf("%s开会，应到会 %d 人，实到会 %d 人，发出选票 %d 张，收回 %d 张。",
+			m.Held.Long(), m.Due, m.Present, m.Issued, m.Returned)
 		body = blocks.Join(body, blocks.Text(attendance))
 		for _, round := range m.Rounds {
 			slices.SortStableFunc(round.Votes, func(a, b rules.Votes) int { return cmp.Compare(b.For, a.For) })
-			votes := slicex.Map(round.Votes, func(v rules.Votes) string { return fmt.Sprintf("%s %d 票", v.Name, v.For) })
+			votes := slicex.Map(round.Votes, func(v rules.Votes) string {
+				return fmt.Sprintf("%s %d 票", v.Name, v.For)
+			})
 			body = blocks.Join(body, blocks.NamesRow(round.Title, votes))
 		}
 	}

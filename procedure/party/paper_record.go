@@ -25,16 +25,26 @@ func buildRecord(raw []byte, events []procedure.Event) (r electing.PartyRecord, 
 		return r, err
 	}
 	figures := s.Pinned.Figures
-	r = electing.PartyRecord{Community: f.electingCommunity(s.Pinned.Initiator.Unit), Term: f.Term, Seats: f.Seats, Candidates: f.standing(),
-		Superior: s.DecidingUnit(Approve.Name, procedure.Agree),
-		Approved: s.Fact(Approve.Name, procedure.Agree, "街道党工委批准候选人以后"), Elected: electing.Fact{WaitsFor: "党员大会选出委员以后"}}
+	r = electing.PartyRecord{
+		Community:  f.electingCommunity(s.Pinned.Initiator.Unit),
+		Term:       f.Term,
+		Seats:      f.Seats,
+		Candidates: f.standing(),
+		Superior:   s.DecidingUnit(Approve.Name, procedure.Agree),
+		Approved:   s.Fact(Approve.Name, procedure.Agree, "街道党工委批准候选人以后"),
+		Elected:    electing.Fact{WaitsFor: "党员大会选出委员以后"},
+	}
 	if err := f.addCorrespondence(&r, s); err != nil {
 		return r, err
 	}
 	t := f.countVotes(figures, f.Due)
 	if s.IsUnfinished(Runoff.Name) {
 		r.RunoffDue.At = s.LastPassed(Base.Name)
-		r.Runoff = rules.Contest{Office: rules.PartyMember, Seats: f.Seats - int64(len(t.elected)+len(t.confirm)), Candidates: strokes.Sorted(t.tied)}
+		r.Runoff = rules.Contest{
+			Office:     rules.PartyMember,
+			Seats:      f.Seats - int64(len(t.elected)+len(t.confirm)),
+			Candidates: strokes.Sorted(t.tied),
+		}
 	}
 	counting := []string{Assembly.Name, Recheck.Name, Base.Name, Runoff.Name, Refill.Name, RunoffRecheck.Name}
 	if s.IsAnyUnfinished(counting...) || (!s.HasEntered(Session.Name) && !s.HasEntered(Approval.Name)) {
@@ -55,7 +65,8 @@ func buildRecord(raw []byte, events []procedure.Event) (r electing.PartyRecord, 
 	case s.Ruling == procedure.Object:
 		r.Ruling = doubtful + "的赞成票超过实到会人数的一半、没有超过应到会人数的一半，经街道党工委认定没有当选。"
 	}
-	if !s.IsUnfinished(Session.Name) { // while it is open, the form may still name a secretary whom the street has not approved
+	// while it is open, the form may still name a secretary whom the street has not approved
+	if !s.IsUnfinished(Session.Name) {
 		r.Secretary = listedSpelling(r.Members, f.Secretary)
 		r.Deputies = slicex.Map(f.Deputies, func(name string) string { return listedSpelling(r.Members, name) })
 	}
@@ -79,7 +90,8 @@ func (f Form) addCorrespondence(r *electing.PartyRecord, s State) error {
 	if s.IsAnyUnfinished(Recommend.Name, Vetting.Name) { // candidates have dropped out, and others are being found
 		r.Approved = electing.Fact{WaitsFor: "街道党工委批准候选人以后"}
 	}
-	if replied, found := s.LastAnswer(Reply.Name); found && replied.Form != nil { // the meeting may have been moved since
+	// the meeting may have been moved since
+	if replied, found := s.LastAnswer(Reply.Name); found && replied.Form != nil {
 		then, err := Parse(replied.Form)
 		if err != nil {
 			return err
@@ -113,10 +125,22 @@ func (f Form) meetings() []electing.PartyMeeting {
 		}
 		return []electing.PartyRound{{Title: title, Votes: f.countSheet(votes).Offices[0].Votes}}
 	}
-	first := electing.PartyMeeting{Held: f.Held, Due: f.Due, Present: f.Present, Issued: f.Issued, Returned: f.Returned,
-		Rounds: slices.Concat(round("第一次投票", f.Votes), round("对缺额的再次投票", f.More))}
-	later := electing.PartyMeeting{Held: f.RunoffHeld, Due: f.Due, Present: f.RunoffPresent, Issued: f.RunoffIssued, Returned: f.RunoffReturned,
-		Rounds: slices.Concat(round("对缺额的再次投票", f.Refill), round("得票相同的再次投票", f.RefillAgain))}
+	first := electing.PartyMeeting{
+		Held:     f.Held,
+		Due:      f.Due,
+		Present:  f.Present,
+		Issued:   f.Issued,
+		Returned: f.Returned,
+		Rounds:   slices.Concat(round("第一次投票", f.Votes), round("对缺额的再次投票", f.More)),
+	}
+	later := electing.PartyMeeting{
+		Held:     f.RunoffHeld,
+		Due:      f.Due,
+		Present:  f.RunoffPresent,
+		Issued:   f.RunoffIssued,
+		Returned: f.RunoffReturned,
+		Rounds:   slices.Concat(round("对缺额的再次投票", f.Refill), round("得票相同的再次投票", f.RefillAgain)),
+	}
 	if f.RunoffHeld.IsZero() || len(f.Refill) > 0 || f.RefillFewer > 0 {
 		first.Rounds = append(first.Rounds, round("得票相同的再次投票", f.Again)...)
 	} else { // the form keeps all votes among equals in one list, whichever meeting held them

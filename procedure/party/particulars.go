@@ -44,7 +44,8 @@ func (ch *checker) checkParticulars() {
 		}
 	}
 	if len(unknown) > 0 {
-		ch.Warn("party.particulars", particularsField, "%s没有填身份证号，联审部门只凭姓名不好查", strings.Join(unknown, "、"))
+		ch.Warn("party.particulars", particularsField, "%s没有填身份证号，联审部门只凭姓名不好查",
+			strings.Join(unknown, "、"))
 	}
 }
 
@@ -72,7 +73,8 @@ func (i intake) listLockedFields(ctx context.Context, number, stage string) ([]s
 	return []string{particularsField}, nil
 }
 
-// describeCandidates returns the candidates in stroke order, with their particulars and what their identity numbers tell.
+// describeCandidates returns the candidates in stroke order, with their particulars and what their
+// identity numbers tell.
 func (f Form) describeCandidates() []electing.PartyCandidate {
 	return slicex.Map(f.standing(), func(name string) electing.PartyCandidate {
 		p, _ := f.findParticulars(name)
@@ -89,9 +91,15 @@ func (f Form) describeCandidates() []electing.PartyCandidate {
 // briefOfCandidates returns the candidates to those who vet and approve them.
 func (f Form) briefOfCandidates() (b procedure.Brief) {
 	b.Headline = fmt.Sprintf("应选委员 %d 人，人选 %d 人", f.Seats, len(f.standing()))
-	table := procedure.BriefTable{Columns: []procedure.BriefColumn{
-		{Title: "姓名", Main: true}, {Title: "性别"}, {Title: "身份证号"}, {Title: "入党时间"}, {Title: "单位及职务"},
-	}}
+	table := procedure.BriefTable{
+		Columns: []procedure.BriefColumn{
+			{Title: "姓名", Main: true},
+			{Title: "性别"},
+			{Title: "身份证号"},
+			{Title: "入党时间"},
+			{Title: "单位及职务"},
+		},
+	}
 	if len(f.Particulars) == 0 {
 		table.Columns = table.Columns[:1]
 	}

@@ -1,8 +1,8 @@
-// Package party describes 社区党组织换届选举: the organisation asks to elect, people are recommended and vetted, a meeting of members elects the
-// committee, which elects its secretary, and the superior committee approves.
+// Package party describes 社区党组织换届选举: the organisation asks to elect, people are recommended and vetted, a
+// meeting of members elects the committee, which elects its secretary, and the superior committee approves.
 //
-// The official text of the regulation was not at hand: its articles are not named, and what the sources disagree on is a choice of the rule
-// pack (majority_base).
+// The official text of the regulation was not at hand: its articles are not named, and what the sources disagree on is
+// a choice of the rule pack (majority_base).
 package party
 
 import (
@@ -51,8 +51,8 @@ func withoutPartyOffice(s procedure.Stage) procedure.Stage {
 	return s
 }
 
-// Candidate is the party kind of somebody who stands or was elected. The outgoing secretary still convenes the meeting, but no candidate vets, rules
-// or approves.
+// Candidate is the party kind of somebody who stands or was elected. The outgoing secretary still convenes the meeting,
+// but no candidate vets, rules or approves.
 const Candidate procedure.PartyKind = "candidate"
 
 // interested are recused from the stages that judge the election.
@@ -65,71 +65,231 @@ func submitOnlyOptions(label string) []procedure.Option {
 }
 
 // countFields are the fields with the count of a members' meeting.
-var countFields = []string{"held", "due", "present", "issued", "returned", "votes", "again", "more", "fewer", "explanation"}
+var countFields = []string{
+	"held", "due", "present", "issued", "returned", "votes", "again", "more", "fewer", "explanation",
+}
 
 // The stages. Their order is defined in workflows/elections/party.go.
 var (
 	// Request is there only when the street has opened the case: nobody but the organisation itself asks to elect.
-	Request = procedure.Stage{Name: "request", Title: "请示", Segment: "请示", Seat: secretary,
+	Request = procedure.Stage{
+		Name:       "request",
+		Title:      "请示",
+		Segment:    "请示",
+		Seat:       secretary,
 		Does:       "核对街道填写的届次、名额和大会日期，请示换届；已经推荐出人选的，一并填写",
-		EscalateTo: street, Basis: newBasis(law+"：换届选举先报上级党组织同意", "X"), Undated: "没有统一的期限，为批复、推荐和联审留足时间",
-		Editing: procedure.Editing{EditsForm: true, Asks: Recommend.Asks, FormOptional: true, Writes: []string{"term", "day", "seats"}},
-		Options: []procedure.Option{{Answer: procedure.Submit, Label: "向街道党工委请示", Said: "已请示", Effect: procedure.Forward}}}
-	Reply = procedure.Stage{Name: "reply", Title: "批复", Segment: "请示", Does: "批复换届请示，选定联审部门",
-		Seat: partyOffice, Fallback: street.Role, EscalateTo: district,
-		Basis: newBasis(law+"：换届选举先报上级党组织同意；期限为本平台设定", "D"), Within: procedure.Workdays("reply"), RemindDays: 3,
-		Editing:     procedure.Editing{EditsForm: true, Asks: []string{"departments"}},
-		RecusalRule: procedure.RecusalRule{Excludes: interested.Excludes, Confirms: []string{Request.Name}, Approves: true},
+		EscalateTo: street,
+		Basis:      newBasis(law+"：换届选举先报上级党组织同意", "X"),
+		Undated:    "没有统一的期限，为批复、推荐和联审留足时间",
+		Editing: procedure.Editing{
+			EditsForm:    true,
+			Asks:         Recommend.Asks,
+			FormOptional: true,
+			Writes:       []string{"term", "day", "seats"},
+		},
+		Options: []procedure.Option{
+			{Answer: procedure.Submit, Label: "向街道党工委请示", Said: "已请示", Effect: procedure.Forward},
+		},
+	}
+	Reply = procedure.Stage{
+		Name:       "reply",
+		Title:      "批复",
+		Segment:    "请示",
+		Does:       "批复换届请示，选定联审部门",
+		Seat:       partyOffice,
+		Fallback:   street.Role,
+		EscalateTo: district,
+		Basis:      newBasis(law+"：换届选举先报上级党组织同意；期限为本平台设定", "D"),
+		Within:     procedure.Workdays("reply"),
+		RemindDays: 3,
+		Editing:    procedure.Editing{EditsForm: true, Asks: []string{"departments"}},
+		RecusalRule: procedure.RecusalRule{
+			Excludes: interested.Excludes,
+			Confirms: []string{Request.Name},
+			Approves: true,
+		},
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "同意换届", Effect: procedure.Forward},
 			{Answer: procedure.Object, Label: "暂不换届", Effect: procedure.Stop, Opinion: true, Danger: true},
-		}}
-	Recommend = procedure.Stage{Name: "recommend", Title: "推荐", Segment: "候选人", Does: "组织党员推荐和群众推荐，提出人选", Seat: secretary, EscalateTo: street,
-		Basis: newBasis("各地普遍做法：两推一选；期限为本平台设定", "D"), Within: procedure.Days("recommend"), RemindDays: 3,
-		Editing: procedure.Editing{EditsForm: true, Asks: []string{"people", particularsField, "contact"}},
-		Options: submitOnlyOptions("提交人选")}
-	Vetting = procedure.Stage{Name: "vetting", Title: "联审", Segment: "候选人", Does: "审查人选的资格", Seat: members, EscalateTo: district, RecusalRule: interested,
-		Basis: newBasis("本平台设定：各部门同时审查，有一家不同意就更换人选", "D"), Within: procedure.Workdays("vetting"), RemindDays: 3,
+		},
+	}
+	Recommend = procedure.Stage{
+		Name:       "recommend",
+		Title:      "推荐",
+		Segment:    "候选人",
+		Does:       "组织党员推荐和群众推荐，提出人选",
+		Seat:       secretary,
+		EscalateTo: street,
+		Basis:      newBasis("各地普遍做法：两推一选；期限为本平台设定", "D"),
+		Within:     procedure.Days("recommend"),
+		RemindDays: 3,
+		Editing:    procedure.Editing{EditsForm: true, Asks: []string{"people", particularsField, "contact"}},
+		Options:    submitOnlyOptions("提交人选"),
+	}
+	Vetting = procedure.Stage{
+		Name:        "vetting",
+		Title:       "联审",
+		Segment:     "候选人",
+		Does:        "审查人选的资格",
+		Seat:        members,
+		EscalateTo:  district,
+		RecusalRule: interested,
+		Basis:       newBasis("本平台设定：各部门同时审查，有一家不同意就更换人选", "D"),
+		Within:      procedure.Workdays("vetting"),
+		RemindDays:  3,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "没有问题", Effect: procedure.Forward},
-			{Answer: procedure.Object, Label: "有人不宜作为候选人", Said: "有人不宜", Effect: procedure.Forward, Opinion: true, Danger: true},
-		}}
-	Approve = procedure.Stage{Name: "approve", Title: "批准候选人", Segment: "候选人", Does: "批准候选人预备人选",
-		Seat: partyOffice, Fallback: street.Role, EscalateTo: district, RecusalRule: interested,
-		Basis: newBasis(law+"：候选人预备人选报上级党组织批准；期限为本平台设定", "D"), Within: procedure.Workdays("approve"), RemindDays: 2,
+			{
+				Answer:  procedure.Object,
+				Label:   "有人不宜作为候选人",
+				Said:    "有人不宜",
+				Effect:  procedure.Forward,
+				Opinion: true,
+				Danger:  true,
+			},
+		},
+	}
+	Approve = procedure.Stage{
+		Name:        "approve",
+		Title:       "批准候选人",
+		Segment:     "候选人",
+		Does:        "批准候选人预备人选",
+		Seat:        partyOffice,
+		Fallback:    street.Role,
+		EscalateTo:  district,
+		RecusalRule: interested,
+		Basis:       newBasis(law+"：候选人预备人选报上级党组织批准；期限为本平台设定", "D"),
+		Within:      procedure.Workdays("approve"),
+		RemindDays:  2,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "批准，公示人选", Effect: procedure.Forward},
-			{Answer: procedure.Object, Label: "更换人选", Effect: procedure.Forward, Opinion: true, Then: []string{"recommend"}},
-		}}
-	Assembly = procedure.Stage{Name: "meeting", Title: "党员大会", Segment: "选举", Does: "召开党员大会选举，登记计票结果；委员会已经选出书记的，一并填写",
-		Seat: secretary, EscalateTo: street, AwaitsCorrection: true,
-		Basis: newBasis(law+"：应到会的五分之四以上到会，无记名投票，差额选举", "X"), Undated: "公示期满后召开，哪一天由党组织定",
-		Editing: procedure.Editing{EditsForm: true, Asks: slices.Concat(countFields, Session.Asks), Anew: true},
-		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记选举结果", Said: "已登记", Effect: procedure.Forward, Attachment: true}}}
-	Base = procedure.Stage{Name: "base", Title: "认定", Segment: "选举", Does: "认定只过实到会半数的人是否当选",
-		Seat: partyOffice, Fallback: street.Role, EscalateTo: district, RecusalRule: interested,
-		Basis: newBasis(law+"的转述不一致：过半数是应到会还是实到会的半数，由上级党组织认定", "D"), Undated: "须查对正式文本",
+			{
+				Answer:  procedure.Object,
+				Label:   "更换人选",
+				Effect:  procedure.Forward,
+				Opinion: true,
+				Then:    []string{"recommend"},
+			},
+		},
+	}
+	Assembly = procedure.Stage{
+		Name:             "meeting",
+		Title:            "党员大会",
+		Segment:          "选举",
+		Does:             "召开党员大会选举，登记计票结果；委员会已经选出书记的，一并填写",
+		Seat:             secretary,
+		EscalateTo:       street,
+		AwaitsCorrection: true,
+		Basis:            newBasis(law+"：应到会的五分之四以上到会，无记名投票，差额选举", "X"),
+		Undated:          "公示期满后召开，哪一天由党组织定",
+		Editing: procedure.Editing{
+			EditsForm: true,
+			Asks:      slices.Concat(countFields, Session.Asks),
+			Anew:      true,
+		},
+		Options: []procedure.Option{{
+			Answer:     procedure.Submit,
+			Label:      "登记选举结果",
+			Said:       "已登记",
+			Effect:     procedure.Forward,
+			Attachment: true,
+		}},
+	}
+	Base = procedure.Stage{
+		Name:        "base",
+		Title:       "认定",
+		Segment:     "选举",
+		Does:        "认定只过实到会半数的人是否当选",
+		Seat:        partyOffice,
+		Fallback:    street.Role,
+		EscalateTo:  district,
+		RecusalRule: interested,
+		Basis:       newBasis(law+"的转述不一致：过半数是应到会还是实到会的半数，由上级党组织认定", "D"),
+		Undated:     "须查对正式文本",
 		Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "以实到会计算，当选", Said: "当选", Effect: procedure.Forward, Opinion: true},
-			{Answer: procedure.Object, Label: "以应到会计算，没有当选", Said: "没有当选", Effect: procedure.Forward, Opinion: true, Then: []string{"session"}},
-		}}
-	// Runoff is there only when the street's ruling elects more people than there are seats, because the last of them have equal votes.
-	Runoff = procedure.Stage{Name: "runoff", Title: "再次投票", Segment: "选举", Does: "组织党员在得票相同的人之间再次投票，登记结果", Seat: secretary, EscalateTo: street,
-		Basis: newBasis(law+"：得票相同、不能确定当选人的，就得票相同的人重新投票", "X"), Undated: "认定以后尽快召开，哪一天由党组织定",
-		Editing: procedure.Editing{EditsForm: true,
-			Asks: []string{"runoff_held", "runoff_present", "runoff_issued", "runoff_returned", "again"}},
-		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记再次投票的结果", Said: "已登记", Effect: procedure.Forward, Attachment: true}}}
-	Session = procedure.Stage{Name: "session", Title: "选举书记", Segment: "选举", Does: "召开新委员会第一次会议，选举书记、副书记，报告结果", Seat: secretary,
-		EscalateTo: street, Basis: newBasis(law+"：书记、副书记由委员会等额选举；期限为本平台设定", "D"), Within: procedure.Workdays("report"), RemindDays: 1,
-		Editing: procedure.Editing{EditsForm: true, Asks: []string{"secretary", "deputies"}},
-		Options: []procedure.Option{{Answer: procedure.Submit, Label: "报告选举结果", Said: "已报告", Effect: procedure.Forward, Attachment: true}}}
-	Approval = procedure.Stage{Name: "approval", Title: "批准", Segment: "批准", Does: "批准书记、副书记",
-		Seat: partyOffice, Fallback: street.Role, EscalateTo: district, RecusalRule: interested,
-		Basis: newBasis("党章第三十一条：书记、副书记选举产生后报上级党组织批准；期限为本平台设定", "D"), Within: procedure.Workdays("approval"), RemindDays: 3,
+			{
+				Answer:  procedure.Agree,
+				Label:   "以实到会计算，当选",
+				Said:    "当选",
+				Effect:  procedure.Forward,
+				Opinion: true,
+			},
+			{
+				Answer:  procedure.Object,
+				Label:   "以应到会计算，没有当选",
+				Said:    "没有当选",
+				Effect:  procedure.Forward,
+				Opinion: true,
+				Then:    []string{"session"},
+			},
+		},
+	}
+	// Runoff is there only when the street's ruling elects more people than there are seats, because the last of them
+	// have equal votes.
+	Runoff = procedure.Stage{
+		Name:       "runoff",
+		Title:      "再次投票",
+		Segment:    "选举",
+		Does:       "组织党员在得票相同的人之间再次投票，登记结果",
+		Seat:       secretary,
+		EscalateTo: street,
+		Basis:      newBasis(law+"：得票相同、不能确定当选人的，就得票相同的人重新投票", "X"),
+		Undated:    "认定以后尽快召开，哪一天由党组织定",
+		Editing: procedure.Editing{
+			EditsForm: true,
+			Asks:      []string{"runoff_held", "runoff_present", "runoff_issued", "runoff_returned", "again"},
+		},
+		Options: []procedure.Option{{
+			Answer:     procedure.Submit,
+			Label:      "登记再次投票的结果",
+			Said:       "已登记",
+			Effect:     procedure.Forward,
+			Attachment: true,
+		}},
+	}
+	Session = procedure.Stage{
+		Name:       "session",
+		Title:      "选举书记",
+		Segment:    "选举",
+		Does:       "召开新委员会第一次会议，选举书记、副书记，报告结果",
+		Seat:       secretary,
+		EscalateTo: street,
+		Basis:      newBasis(law+"：书记、副书记由委员会等额选举；期限为本平台设定", "D"),
+		Within:     procedure.Workdays("report"),
+		RemindDays: 1,
+		Editing:    procedure.Editing{EditsForm: true, Asks: []string{"secretary", "deputies"}},
+		Options: []procedure.Option{{
+			Answer:     procedure.Submit,
+			Label:      "报告选举结果",
+			Said:       "已报告",
+			Effect:     procedure.Forward,
+			Attachment: true,
+		}},
+	}
+	Approval = procedure.Stage{
+		Name:        "approval",
+		Title:       "批准",
+		Segment:     "批准",
+		Does:        "批准书记、副书记",
+		Seat:        partyOffice,
+		Fallback:    street.Role,
+		EscalateTo:  district,
+		RecusalRule: interested,
+		Basis:       newBasis("党章第三十一条：书记、副书记选举产生后报上级党组织批准；期限为本平台设定", "D"),
+		Within:      procedure.Workdays("approval"),
+		RemindDays:  3,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "批准，公布结果", Effect: procedure.Forward, Last: true},
-			{Answer: procedure.Object, Label: "不批准，重新选举书记", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"session"}},
-		}}
+			{
+				Answer:  procedure.Object,
+				Label:   "不批准，重新选举书记",
+				Effect:  procedure.Forward,
+				Opinion: true,
+				Danger:  true,
+				Then:    []string{"session"},
+			},
+		},
+	}
 )
 
 // Merged is there only when the community is merged into another while the election runs.
@@ -151,22 +311,35 @@ func Procedure() procedure.Procedure { return declaration }
 var declaration = declareToday().WithVersions(versions, declareVersion)
 
 func declareToday() procedure.Procedure {
-	stages := []procedure.Stage{Request, Reply, Recommend, Vetting, Approve, Disqualify, MoveDay, Assembly, Recheck, Base, Runoff, Refill, RunoffRecheck,
-		Session, Unseat, Merged, Approval, Handover}
+	stages := []procedure.Stage{
+		Request, Reply, Recommend, Vetting, Approve, Disqualify, MoveDay, Assembly, Recheck, Base, Runoff, Refill,
+		RunoffRecheck, Session, Unseat, Merged, Approval, Handover,
+	}
 	return procedure.Procedure{
-		Kind: Kind, Version: 1, Name: "社区党组织换届选举",
-		Summary:  "从请示、推荐、联审到党员大会选举和批准。到会、差额、过半数由系统按规则判定。",
-		Duration: "约两个月：批复、推荐、联审、公示 5 个工作日、开会、批准", Prepare: []string{"本届是第几届", "委员名额", "大会日期"},
-		Decides: []string{"街道党工委批复", "各部门联审", "党员大会选举", "街道党工委复核计票并批准"},
-		Voting:  procedure.Voting{Voters: "党员"},
-		Prefix:  "DZ", Pack: PackID, Initiator: procedure.PartySecretary,
+		Kind:      Kind,
+		Version:   1,
+		Name:      "社区党组织换届选举",
+		Summary:   "从请示、推荐、联审到党员大会选举和批准。到会、差额、过半数由系统按规则判定。",
+		Duration:  "约两个月：批复、推荐、联审、公示 5 个工作日、开会、批准",
+		Prepare:   []string{"本届是第几届", "委员名额", "大会日期"},
+		Decides:   []string{"街道党工委批复", "各部门联审", "党员大会选举", "街道党工委复核计票并批准"},
+		Voting:    procedure.Voting{Voters: "党员"},
+		Prefix:    "DZ",
+		Pack:      PackID,
+		Initiator: procedure.PartySecretary,
 
 		ExOfficio: []procedure.Role{procedure.StreetOffice},
 
-		Pauses:     procedure.StreetOffice,
-		Withdrawal: procedure.Withdrawal{Sealed: Assembly.Name, SealedWhy: "党员大会以后，选举不能撤销。"},
-		Stages:     stages, NoAddedSigners: true,
-		Displays: []procedure.Display{{What: NoticeCandidates, Title: "人选公示", Basis: Display, Before: []string{Assembly.Name}}},
-		Graph:    flowchart, Schema: schema, UI: ui, Withheld: withheld(),
+		Pauses:         procedure.StreetOffice,
+		Withdrawal:     procedure.Withdrawal{Sealed: Assembly.Name, SealedWhy: "党员大会以后，选举不能撤销。"},
+		Stages:         stages,
+		NoAddedSigners: true,
+		Displays: []procedure.Display{
+			{What: NoticeCandidates, Title: "人选公示", Basis: Display, Before: []string{Assembly.Name}},
+		},
+		Graph:    flowchart,
+		Schema:   schema,
+		UI:       ui,
+		Withheld: withheld(),
 	}
 }

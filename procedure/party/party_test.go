@@ -34,24 +34,143 @@ func TestMeeting(t *testing.T) {
 		code, field                   string
 		elected                       int // when it is valid
 	}{
-		"exactly four fifths have come":  {seats: 5, due: 50, present: 40, returned: 40, votes: votes(38, 36, 35, 30, 26, 20), code: "party.elected", elected: 5},
-		"one too few":                    {seats: 5, due: 50, present: 39, returned: 39, votes: votes(38, 36, 35, 30, 26, 20), code: "party.invalid"},
-		"more ballots than were given":   {seats: 5, due: 50, present: 42, returned: 43, votes: votes(38, 36, 35, 30, 26, 20), code: "party.invalid"},
-		"by one reading only":            {seats: 5, due: 46, present: 40, returned: 39, votes: votes(37, 35, 33, 24, 22, 15), code: "party.confirm", elected: 4},
-		"equal votes for the last seat":  {seats: 3, due: 30, present: 28, returned: 28, votes: votes(27, 24, 16, 16), code: "party.open", field: "again"},
-		"and one of them has more then":  {seats: 3, due: 30, present: 28, returned: 28, votes: votes(27, 24, 16, 16), again: []Vote{{"丙", new(int64(15))}, {"丁", new(int64(13))}}, code: "party.elected", elected: 3},
-		"two seats are open":             {seats: 5, due: 40, present: 35, returned: 35, votes: votes(34, 33, 30, 17, 16, 15), code: "party.open", field: "more"},
-		"half agree to fewer":            {seats: 5, due: 40, present: 35, returned: 35, votes: votes(34, 33, 30, 17, 16, 15), fewer: 18, code: "party.elected", elected: 3},
-		"less than half do":              {seats: 5, due: 40, present: 35, returned: 35, votes: votes(34, 33, 30, 17, 16, 15), fewer: 17, code: "party.open", field: "more"},
-		"the others are voted on again":  {seats: 5, due: 40, present: 35, returned: 35, votes: votes(34, 33, 30, 17, 16, 15), more: []Vote{{"丁", new(int64(30))}, {"戊", new(int64(25))}, {"己", new(int64(10))}}, code: "party.elected", elected: 5},
-		"who sits is not voted on again": {seats: 5, due: 40, present: 35, returned: 35, votes: votes(34, 33, 30, 17, 16, 15), more: []Vote{{"甲", new(int64(30))}}, code: "party.votes"},
-		"a number was left out":          {seats: 5, due: 50, present: 40, returned: 40, votes: []Vote{{Name: "甲"}}, code: "form.required", field: "votes"},
-		"more votes than ballots":        {seats: 5, due: 50, present: 40, returned: 40, votes: votes(41, 36, 35, 30, 26, 20), code: "rules.more_votes_than_ballots"},
+		"exactly four fifths have come": {
+			seats:    5,
+			due:      50,
+			present:  40,
+			returned: 40,
+			votes:    votes(38, 36, 35, 30, 26, 20),
+			code:     "party.elected",
+			elected:  5,
+		},
+		"one too few": {
+			seats:    5,
+			due:      50,
+			present:  39,
+			returned: 39,
+			votes:    votes(38, 36, 35, 30, 26, 20),
+			code:     "party.invalid",
+		},
+		"more ballots than were given": {
+			seats:    5,
+			due:      50,
+			present:  42,
+			returned: 43,
+			votes:    votes(38, 36, 35, 30, 26, 20),
+			code:     "party.invalid",
+		},
+		"by one reading only": {
+			seats:    5,
+			due:      46,
+			present:  40,
+			returned: 39,
+			votes:    votes(37, 35, 33, 24, 22, 15),
+			code:     "party.confirm",
+			elected:  4,
+		},
+		"equal votes for the last seat": {
+			seats:    3,
+			due:      30,
+			present:  28,
+			returned: 28,
+			votes:    votes(27, 24, 16, 16),
+			code:     "party.open",
+			field:    "again",
+		},
+		"and one of them has more then": {
+			seats:    3,
+			due:      30,
+			present:  28,
+			returned: 28,
+			votes:    votes(27, 24, 16, 16),
+			again:    []Vote{{"丙", new(int64(15))}, {"丁", new(int64(13))}},
+			code:     "party.elected",
+			elected:  3,
+		},
+		"two seats are open": {
+			seats:    5,
+			due:      40,
+			present:  35,
+			returned: 35,
+			votes:    votes(34, 33, 30, 17, 16, 15),
+			code:     "party.open",
+			field:    "more",
+		},
+		"half agree to fewer": {
+			seats:    5,
+			due:      40,
+			present:  35,
+			returned: 35,
+			votes:    votes(34, 33, 30, 17, 16, 15),
+			fewer:    18,
+			code:     "party.elected",
+			elected:  3,
+		},
+		"less than half do": {
+			seats:    5,
+			due:      40,
+			present:  35,
+			returned: 35,
+			votes:    votes(34, 33, 30, 17, 16, 15),
+			fewer:    17,
+			code:     "party.open",
+			field:    "more",
+		},
+		"the others are voted on again": {
+			seats:    5,
+			due:      40,
+			present:  35,
+			returned: 35,
+			votes:    votes(34, 33, 30, 17, 16, 15),
+			more:     []Vote{{"丁", new(int64(30))}, {"戊", new(int64(25))}, {"己", new(int64(10))}},
+			code:     "party.elected",
+			elected:  5,
+		},
+		"who sits is not voted on again": {
+			seats:    5,
+			due:      40,
+			present:  35,
+			returned: 35,
+			votes:    votes(34, 33, 30, 17, 16, 15),
+			more:     []Vote{{"甲", new(int64(30))}},
+			code:     "party.votes",
+		},
+		"a number was left out": {
+			seats:    5,
+			due:      50,
+			present:  40,
+			returned: 40,
+			votes:    []Vote{{Name: "甲"}},
+			code:     "form.required",
+			field:    "votes",
+		},
+		"more votes than ballots": {
+			seats:    5,
+			due:      50,
+			present:  40,
+			returned: 40,
+			votes:    votes(41, 36, 35, 30, 26, 20),
+			code:     "rules.more_votes_than_ballots",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			f := Form{Term: 5, Seats: c.seats, People: six[:len(c.votes)], Meeting: Meeting{Held: today, Due: c.due, Present: c.present,
-				Issued: c.present, Returned: c.returned, Votes: c.votes, Again: c.again, More: c.more, Fewer: c.fewer}}
+			f := Form{
+				Term:   5,
+				Seats:  c.seats,
+				People: six[:len(c.votes)],
+				Meeting: Meeting{
+					Held:     today,
+					Due:      c.due,
+					Present:  c.present,
+					Issued:   c.present,
+					Returned: c.returned,
+					Votes:    c.votes,
+					Again:    c.again,
+					More:     c.more,
+					Fewer:    c.fewer,
+				},
+			}
 			findings := Check(f, Assembly.Name, pack.Values(), today, State{})
 			require.NotEmpty(t, findings)
 			require.Equal(t, c.code, findings[0].Code, findings[0].Message)
@@ -71,7 +190,8 @@ func TestMeeting(t *testing.T) {
 func TestMeeting_AFailedOneNeedsNoVotes(t *testing.T) {
 	t.Parallel()
 	check := func(figures string) procedure.Check {
-		form := `{"seats": 3, "people": ["甲", "乙"], "held": "2026-11-10", "votes": [{"name": "甲"}, {"name": "乙"}], ` + figures + `}`
+		form := `{"seats": 3, "people": ["甲", "乙"], "held": "2026-11-10", "votes": [{"name": "甲"}, {"name": "乙"}], ` +
+			figures + `}`
 		who := procedure.Filer{Case: "XW-DZ-2026-001", Stage: Assembly.Name}
 		found, err := Intake(recorded{}).Check(t.Context(), []byte(form), who, today.Start())
 		require.NoError(t, err)
@@ -91,7 +211,8 @@ func TestMeeting_AFailedOneNeedsNoVotes(t *testing.T) {
 	require.Empty(t, refused(`"due": 50, "present": 42, "issued": 42, "returned": 43`))
 
 	require.Equal(t, []string{"votes", "issued", "returned"}, refused(`"due": 50, "present": 40`))
-	require.Equal(t, []string{"votes", "present", "issued", "returned"}, refused(`"due": 50`), "an empty attendance is not 0")
+	require.Equal(t, []string{"votes", "present", "issued", "returned"}, refused(`"due": 50`),
+		"an empty attendance is not 0")
 	require.Equal(t, []string{"votes", "issued"}, refused(`"due": 50, "present": 42, "returned": 42`))
 }
 
@@ -104,16 +225,44 @@ func TestCheck(t *testing.T) {
 		form  Form
 		code  string
 	}{
-		"whole":                      {stage: "", form: Form{Term: 5, Day: today.AddDays(60), Seats: 5}, code: ""},
-		"a day that has passed":      {stage: "", form: Form{Term: 5, Day: today, Seats: 5}, code: "party.day"},
-		"too few seats":              {stage: "", form: Form{Term: 5, Day: today.AddDays(60), Seats: 2}, code: "party.seats"},
-		"nobody vets":                {stage: Reply.Name, form: Form{}, code: "form.required"},
-		"a fifth more than seats":    {stage: Recommend.Name, form: Form{Seats: 5, People: six}, code: ""},
-		"as many as seats":           {stage: Recommend.Name, form: Form{Seats: 6, People: six}, code: rules.CodeElection},
-		"twice the same":             {stage: Recommend.Name, form: Form{Seats: 5, People: append(six[:5:5], "甲")}, code: "party.name"},
-		"no secretary":               {stage: Session.Name, form: Form{}, code: "form.required"},
-		"a secretary from outside":   {stage: Session.Name, form: Form{Seats: 3, Secretary: "外", Meeting: Meeting{Due: 30, Present: 28, Issued: 28, Returned: 28, Votes: votes(27, 24, 20)}}, code: "party.leader"},
-		"a secretary of the elected": {stage: Session.Name, form: Form{Seats: 3, Secretary: "甲", Meeting: Meeting{Due: 30, Present: 28, Issued: 28, Returned: 28, Votes: votes(27, 24, 20)}}, code: ""},
+		"whole":                 {stage: "", form: Form{Term: 5, Day: today.AddDays(60), Seats: 5}, code: ""},
+		"a day that has passed": {stage: "", form: Form{Term: 5, Day: today, Seats: 5}, code: "party.day"},
+		"too few seats": {
+			stage: "",
+			form:  Form{Term: 5, Day: today.AddDays(60), Seats: 2},
+			code:  "party.seats",
+		},
+		"nobody vets":             {stage: Reply.Name, form: Form{}, code: "form.required"},
+		"a fifth more than seats": {stage: Recommend.Name, form: Form{Seats: 5, People: six}, code: ""},
+		"as many as seats": {
+			stage: Recommend.Name,
+			form:  Form{Seats: 6, People: six},
+			code:  rules.CodeElection,
+		},
+		"twice the same": {
+			stage: Recommend.Name,
+			form:  Form{Seats: 5, People: append(six[:5:5], "甲")},
+			code:  "party.name",
+		},
+		"no secretary": {stage: Session.Name, form: Form{}, code: "form.required"},
+		"a secretary from outside": {
+			stage: Session.Name,
+			form: Form{
+				Seats:     3,
+				Secretary: "外",
+				Meeting:   Meeting{Due: 30, Present: 28, Issued: 28, Returned: 28, Votes: votes(27, 24, 20)},
+			},
+			code: "party.leader",
+		},
+		"a secretary of the elected": {
+			stage: Session.Name,
+			form: Form{
+				Seats:     3,
+				Secretary: "甲",
+				Meeting:   Meeting{Due: 30, Present: 28, Issued: 28, Returned: 28, Votes: votes(27, 24, 20)},
+			},
+			code: "",
+		},
 	} {
 		var blocked []string
 		for _, f := range Check(c.form, c.stage, pack.Values(), today, State{}) {
@@ -132,12 +281,22 @@ func TestCheck(t *testing.T) {
 // TestTheSheetNamesWhoStands: nobody types the candidates' names again.
 func TestTheSheetNamesWhoStands(t *testing.T) {
 	t.Parallel()
-	check, err := Intake(recorded{}).Check(t.Context(), []byte(`{"seats": 3, "people": ["甲", "乙"]}`), procedure.Filer{Case: "XW-DZ-2026-001", Stage: Assembly.Name}, today.Start())
+	check, err := Intake(recorded{}).Check(t.Context(), []byte(`{"seats": 3, "people": ["甲", "乙"]}`), procedure.Filer{
+		Case:  "XW-DZ-2026-001",
+		Stage: Assembly.Name,
+	}, today.Start())
 	require.NoError(t, err)
 	require.Equal(t, map[string]any{"held": today, "votes": []Vote{{Name: "乙"}, {Name: "甲"}}}, check.Proposed)
-	check, err = Intake(recorded{}).Check(t.Context(), []byte(`{"day": "2026-01-05", "people": ["甲"], "votes": [{"name": "甲", "for": 0}]}`), procedure.Filer{Case: "XW-DZ-2026-001", Stage: Assembly.Name}, today.Start())
+	check, err = Intake(recorded{}).Check(
+		t.Context(),
+		[]byte(`{"day": "2026-01-05", "people": ["甲"], "votes": [{"name": "甲", "for": 0}]}`),
+		procedure.Filer{Case: "XW-DZ-2026-001", Stage: Assembly.Name},
+		today.Start(),
+	)
 	require.NoError(t, err)
-	require.Equal(t, map[string]any{"held": calendar.Date{Year: 2026, Month: 1, Day: 5}}, check.Proposed, "the planned day has passed")
+	require.Equal(t, map[string]any{
+		"held": calendar.Date{Year: 2026, Month: 1, Day: 5},
+	}, check.Proposed, "the planned day has passed")
 }
 
 // TestAnnounce: whoever approves sees whose names will hang.
@@ -156,7 +315,8 @@ func TestAnnounce(t *testing.T) {
 		{Assembly.Name, procedure.Submit, "", ""},
 		{Approval.Name, procedure.Agree, "换届：选举结果", "书记：甲"},
 	} {
-		posted, err := i.Announce([]byte(`{"title": "换届", "host": "社区党组织"}`), c.stage, c.answer, procedure.NoticeInputs{})
+		posted, err := i.Announce([]byte(`{"title": "换届", "host": "社区党组织"}`), c.stage, c.answer,
+			procedure.NoticeInputs{})
 		require.NoError(t, err)
 		if c.title == "" {
 			require.Empty(t, posted, c.stage)

@@ -19,16 +19,38 @@ const secondEntryField = "second"
 
 // newRecheck returns the stage that checks the count which was entered in the stage counting.
 func newRecheck(name string, counting procedure.Stage) procedure.Stage {
-	return procedure.Stage{Name: name, Title: "复核计票", Segment: "选举", Does: "照签了字的计票结果报告单，把数字再录入一遍",
-		Seat: partyOffice, Fallback: street.Role, EscalateTo: district,
-		Basis: newBasis("本平台设定：计票结果由两个人分别录入", "D"), Undated: "收到计票结果以后尽快办理", NoEarlierDay: true,
-		RecusalRule: procedure.RecusalRule{Excludes: interested.Excludes, Confirms: []string{counting.Name}, Approves: true},
-		Editing:     procedure.Editing{EditsForm: true, Asks: []string{secondEntryField}},
+	return procedure.Stage{
+		Name:         name,
+		Title:        "复核计票",
+		Segment:      "选举",
+		Does:         "照签了字的计票结果报告单，把数字再录入一遍",
+		Seat:         partyOffice,
+		Fallback:     street.Role,
+		EscalateTo:   district,
+		Basis:        newBasis("本平台设定：计票结果由两个人分别录入", "D"),
+		Undated:      "收到计票结果以后尽快办理",
+		NoEarlierDay: true,
+		RecusalRule: procedure.RecusalRule{
+			Excludes: interested.Excludes,
+			Confirms: []string{counting.Name},
+			Approves: true,
+		},
+		Editing: procedure.Editing{EditsForm: true, Asks: []string{secondEntryField}},
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "两次录入一致，确认计票", Said: "两次录入一致", Effect: procedure.Forward},
-			{Answer: procedure.Object, Label: "社区登记的与报告单不符，退回重新登记", Said: "退回重新登记", Effect: procedure.Forward, Opinion: true,
-				Danger: true, SkipsForm: true, Returns: true, Then: []string{counting.Name}},
-		}}
+			{
+				Answer:    procedure.Object,
+				Label:     "社区登记的与报告单不符，退回重新登记",
+				Said:      "退回重新登记",
+				Effect:    procedure.Forward,
+				Opinion:   true,
+				Danger:    true,
+				SkipsForm: true,
+				Returns:   true,
+				Then:      []string{counting.Name},
+			},
+		},
+	}
 }
 
 // Figure is one number of a count sheet, as the street enters it. The entry is compared with the form and not stored.
@@ -77,17 +99,22 @@ func proposeFigures(stage string) func(Form, map[string]int64) map[string]any {
 	}
 }
 
-// checkSecondEntry blocks a second entry that is incomplete or differs from the first. It does not disclose the first numbers.
+// checkSecondEntry blocks a second entry that is incomplete or differs from the first. It does not disclose
+// the first numbers.
 func (ch *checker) checkSecondEntry() {
 	first, second := ch.form.ListFigures(ch.stage), ch.form.Second
-	isSameRow := func(a, b Figure) bool { return a.Item == b.Item && identity.SameName(a.Name, b.Name) && b.Count != nil }
+	isSameRow := func(a, b Figure) bool {
+		return a.Item == b.Item && identity.SameName(a.Name, b.Name) && b.Count != nil
+	}
 	if !slices.EqualFunc(first, second, isSameRow) {
-		ch.Block("form.required", secondEntryField, "请照计票结果报告单填写每一行。报告单上的人与这里不同的，请退回重新登记")
+		ch.Block("form.required", secondEntryField,
+			"请照计票结果报告单填写每一行。报告单上的人与这里不同的，请退回重新登记")
 		return
 	}
 	for i, n := range second {
 		if *n.Count != *first[i].Count {
-			ch.Block("party.differs", fmt.Sprintf("%s.%d", secondEntryField, i), "%s与社区登记的不一致。请再对一遍报告单；是社区登错了的，请退回重新登记", n.title())
+			ch.Block("party.differs", fmt.Sprintf("%s.%d", secondEntryField, i),
+				"%s与社区登记的不一致。请再对一遍报告单；是社区登错了的，请退回重新登记", n.title())
 		}
 	}
 }
@@ -97,7 +124,13 @@ func (n Figure) title() string {
 	if n.Name != "" {
 		return n.Name + "的赞成票"
 	}
-	return map[string]string{"due": "应到会人数", "present": "实到会人数", "issued": "发出选票", "returned": "收回选票", "fewer": "同意减少名额的人数"}[n.Item]
+	return map[string]string{
+		"due":      "应到会人数",
+		"present":  "实到会人数",
+		"issued":   "发出选票",
+		"returned": "收回选票",
+		"fewer":    "同意减少名额的人数",
+	}[n.Item]
 }
 
 func dropSecondEntry(Form) map[string]any { return map[string]any{secondEntryField: nil} }

@@ -9,13 +9,32 @@ import (
 	"gongzhi/rules"
 )
 
-// Refill follows in version 2 if the street's ruling leaves seats open. The members vote on them, or agree to leave them open.
-var Refill = procedure.Stage{Name: "refill", Title: "缺额再次投票", Segment: "选举", Does: "再次开会：对缺额投票，或者经到会的半数以上同意减少名额",
-	Seat: secretary, EscalateTo: street, Basis: newBasis(law+"：当选人少于应选名额的，对不足的名额重新选举，或者经同意减少名额", "X"),
-	Undated: "认定以后尽快召开，哪一天由党组织定",
-	Editing: procedure.Editing{EditsForm: true,
-		Asks: []string{"runoff_held", "runoff_present", "runoff_issued", "runoff_returned", "refill", "refill_again", "refill_fewer"}},
-	Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记再次开会的结果", Said: "已登记", Effect: procedure.Forward, Attachment: true}}}
+// Refill follows in version 2 if the street's ruling leaves seats open. The members vote on them, or agree
+// to leave them open.
+var Refill = procedure.Stage{
+	Name:       "refill",
+	Title:      "缺额再次投票",
+	Segment:    "选举",
+	Does:       "再次开会：对缺额投票，或者经到会的半数以上同意减少名额",
+	Seat:       secretary,
+	EscalateTo: street,
+	Basis:      newBasis(law+"：当选人少于应选名额的，对不足的名额重新选举，或者经同意减少名额", "X"),
+	Undated:    "认定以后尽快召开，哪一天由党组织定",
+	Editing: procedure.Editing{
+		EditsForm: true,
+		Asks: []string{
+			"runoff_held", "runoff_present", "runoff_issued", "runoff_returned", "refill", "refill_again",
+			"refill_fewer",
+		},
+	},
+	Options: []procedure.Option{{
+		Answer:     procedure.Submit,
+		Label:      "登记再次开会的结果",
+		Said:       "已登记",
+		Effect:     procedure.Forward,
+		Attachment: true,
+	}},
+}
 
 // RefillVotes are the decisions of the meeting of the stage Refill. Its attendance is in RunoffMeeting.
 type RefillVotes struct {
@@ -29,15 +48,28 @@ func (m Meeting) hasConsentToFewer() bool {
 	return m.Fewer > 0 && rules.FewerSeats(m.Fewer, m.Present).Pass
 }
 
-// refillMeeting returns the meeting of the stage Refill as an election of its own, for the seats that the elected leave open.
+// refillMeeting returns the meeting of the stage Refill as an election of its own, for the seats that the
+// elected leave open.
 func (f Form) refillMeeting(elected []string) Form {
-	return Form{Seats: f.Seats - int64(len(elected)), People: f.People, Leavers: f.Leavers, Meeting: Meeting{
-		Held: f.RunoffHeld, Due: f.Due, Present: f.RunoffPresent, Issued: f.RunoffIssued, Returned: f.RunoffReturned,
-		Votes: f.Refill, Again: f.RefillAgain, Fewer: f.RefillFewer,
-	}}
+	return Form{
+		Seats:   f.Seats - int64(len(elected)),
+		People:  f.People,
+		Leavers: f.Leavers,
+		Meeting: Meeting{
+			Held:     f.RunoffHeld,
+			Due:      f.Due,
+			Present:  f.RunoffPresent,
+			Issued:   f.RunoffIssued,
+			Returned: f.RunoffReturned,
+			Votes:    f.Refill,
+			Again:    f.RefillAgain,
+			Fewer:    f.RefillFewer,
+		},
+	}
 }
 
-// listRefilled returns who has won one of the seats that the elected leave open. As the street has ruled, that takes a majority of all.
+// listRefilled returns who has won one of the seats that the elected leave open. As the street has ruled, that
+// takes a majority of all.
 func (f Form) listRefilled(figures map[string]int64, elected []string) []string {
 	later := f.refillMeeting(elected)
 	if len(later.Votes) == 0 || later.Seats < 1 {
@@ -64,7 +96,9 @@ func (ch *checker) checkRefill() {
 	case t.extra != "":
 		ch.blockUnneededVotingRound("refill_again")
 	case open > 0 && !later.hasConsentToFewer():
-		ch.Block("party.open", "refill_fewer", "还有 %d 个名额没有选出：请填写再次投票的得票（超过应到会人数的一半当选），或者经到会的半数以上同意减少名额", open)
+		ch.Block("party.open", "refill_fewer",
+			"还有 %d 个名额没有选出：请填写再次投票的得票（超过应到会人数的一半当选），或者经到会的半数以上同意减少名额",
+			open)
 	case len(t.elected) > 0:
 		ch.Fine("party.elected", "refill", "%s当选", strings.Join(t.elected, "、"))
 	}
@@ -78,9 +112,11 @@ func (ch *checker) checkRefillEntries(later Form, elected []string) bool {
 	case later.Held.IsZero():
 		ch.Block("form.required", "runoff_held", "请填写再次开会的日期")
 	case later.Held.After(ch.today) || later.Held.Before(ch.form.Held):
-		ch.Block("party.held", "runoff_held", "再次开会的日期不能晚于今天，也不能早于上一次会议（%s）", ch.form.Held.Long())
+		ch.Block("party.held", "runoff_held", "再次开会的日期不能晚于今天，也不能早于上一次会议（%s）",
+			ch.form.Held.Long())
 	case later.Fewer > later.Present:
-		ch.Block("party.fewer", "refill_fewer", "同意减少名额的 %d 人，到会的只有 %d 人：请核对", later.Fewer, later.Present)
+		ch.Block("party.fewer", "refill_fewer", "同意减少名额的 %d 人，到会的只有 %d 人：请核对",
+			later.Fewer, later.Present)
 	case len(barred) > 0:
 		ch.Block("party.votes", "refill", "%s已经当选，或者不再是候选人，请删去这一行", barred[0])
 	default:

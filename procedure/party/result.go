@@ -17,7 +17,8 @@ func ReadRecord(ctx context.Context, r procedure.EventReader, filed procedure.Fi
 	return buildRecord(filed.Form, events)
 }
 
-// FindLastApproved returns the record of a community's latest Party election whose result the street has approved, or nil.
+// FindLastApproved returns the record of a community's latest Party election whose result the street has
+// approved, or nil.
 func FindLastApproved(ctx context.Context, cases procedure.Cases, community string) (*electing.PartyRecord, error) {
 	all, err := cases.Concerning(ctx, community, Kind)
 	if err != nil {

@@ -34,7 +34,12 @@ func ruled(a procedure.Answer) procedure.Event {
 
 // met is a meeting for five seats to which 37 of 46 came: 24 votes elect, 19 to 23 only by the street's ruling.
 func met(n ...int64) Form {
-	return Form{Term: 5, Seats: 5, People: six, Meeting: Meeting{Held: today, Due: 46, Present: 37, Issued: 37, Returned: 37, Votes: votes(n...)}}
+	return Form{
+		Term:    5,
+		Seats:   5,
+		People:  six,
+		Meeting: Meeting{Held: today, Due: 46, Present: 37, Issued: 37, Returned: 37, Votes: votes(n...)},
+	}
 }
 
 func vote(name string, n int64) Vote { return Vote{name, &n} }
@@ -49,7 +54,8 @@ func encoded(t *testing.T, f Form) []byte {
 // blocked are the codes with which a form is refused at a stage, after some events.
 func blocked(t *testing.T, f Form, stage string, events ...procedure.Event) (codes []string) {
 	t.Helper()
-	check, err := Intake(recorded{events: events}).Check(t.Context(), encoded(t, f), procedure.Filer{Case: "XW-DZ-2026-001", Stage: stage}, today.Start().Add(10*time.Hour))
+	check, err := Intake(recorded{events: events}).Check(t.Context(), encoded(t, f),
+		procedure.Filer{Case: "XW-DZ-2026-001", Stage: stage}, today.Start().Add(10*time.Hour))
 	require.NoError(t, err)
 	for _, found := range check.Findings {
 		if found.Level == procedure.Block {
@@ -131,7 +137,10 @@ func TestARunoffIsAMeetingWithAQuorum(t *testing.T) {
 func TestTheMeetingFollowsTheDisplay(t *testing.T) {
 	t.Parallel()
 	f := met(35, 34, 33, 30, 25, 10)
-	display := event(procedure.NoticePosted, procedure.Posted{What: NoticeCandidates, Until: today.AddDays(-5).String()})
+	display := event(procedure.NoticePosted, procedure.Posted{
+		What:  NoticeCandidates,
+		Until: today.AddDays(-5).String(),
+	})
 	failed := event(procedure.TaskAnswered, procedure.Answered{Stage: Assembly.Name, Amends: &procedure.Amends{}})
 	failed.Fields = encoded(t, Form{Meeting: Meeting{Held: today.AddDays(-2)}})
 
@@ -150,9 +159,12 @@ func TestTheSheetIsComparedWithTheCandidates(t *testing.T) {
 		change func(*Form)
 		code   string
 	}{
-		"a name with a space":        {func(f *Form) { f.Votes[0].Name = " 甲" }, ""},
-		"a write-in":                 {func(f *Form) { f.Votes = append(f.Votes, vote("庚", 3)) }, ""},
-		"a candidate has two rows":   {func(f *Form) { f.Votes = append(f.Votes, vote("己 ", 3)) }, rules.CodeSheetNames},
+		"a name with a space": {func(f *Form) { f.Votes[0].Name = " 甲" }, ""},
+		"a write-in":          {func(f *Form) { f.Votes = append(f.Votes, vote("庚", 3)) }, ""},
+		"a candidate has two rows": {
+			func(f *Form) { f.Votes = append(f.Votes, vote("己 ", 3)) },
+			rules.CodeSheetNames,
+		},
 		"a vote for no open seat":    {func(f *Form) { f.More = []Vote{vote("己", 30)} }, "party.votes"},
 		"a runoff without a tie":     {func(f *Form) { f.Again = []Vote{vote("戊", 10), vote("己", 20)} }, "party.votes"},
 		"more agree than were there": {func(f *Form) { f.Fewer = 38 }, "party.fewer"},
@@ -193,7 +205,8 @@ func TestNobodyOfTheCommunityRulesOnItsRequest(t *testing.T) {
 	parties, err := intake{}.Parties(t.Context(), encoded(t, Form{Community: "0101"}))
 	require.NoError(t, err)
 	recused := func(s procedure.Stage, units ...string) bool {
-		return procedure.NewRecusal(procedure.Actor{Unit: "01"}, false, s.Excludes, parties).Reason(procedure.Person{User: "wu", Units: units}, "01") != ""
+		return procedure.NewRecusal(procedure.Actor{Unit: "01"}, false, s.Excludes, parties).
+			Reason(procedure.Person{User: "wu", Units: units}, "01") != ""
 	}
 	for _, s := range []procedure.Stage{Reply, Vetting, Approve, Base, Approval} {
 		require.True(t, recused(s, "01", "0101"), s.Name)

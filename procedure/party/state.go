@@ -45,7 +45,8 @@ func (s *State) applyEvent(m procedure.Moment, payload any) (err error) {
 			s.Ruling = procedure.NoAnswer
 		case p.Stage == Recheck.Name && p.Answer == procedure.Object: // its day may be what was wrong
 			s.LastMeeting = s.meetingBefore
-		case p.Stage == Base.Name: // the last answer is the ruling: that of the street, or the veto of a signer added after it
+		case p.Stage == Base.Name:
+			// the last answer is the ruling: that of the street, or the veto of a signer added after it
 			s.Ruling = p.Answer
 		}
 	default:
@@ -54,17 +55,21 @@ func (s *State) applyEvent(m procedure.Moment, payload any) (err error) {
 	return err
 }
 
-// awaitsSignerOfMeeting reports whether a meeting has been registered whose stage is still open, as it is for an added signer.
+// awaitsSignerOfMeeting reports whether a meeting has been registered whose stage is still open, as it is
+// for an added signer.
 func (s State) awaitsSignerOfMeeting() bool {
 	for _, a := range slices.Backward(s.Answers) {
 		if a.Stage == Assembly.Name && a.Answer == procedure.Submit {
-			return !slices.ContainsFunc(s.Exits, func(e procedure.StageExit) bool { return e.Stage == Assembly.Name && e.Index > a.Index })
+			return !slices.ContainsFunc(s.Exits, func(e procedure.StageExit) bool {
+				return e.Stage == Assembly.Name && e.Index > a.Index
+			})
 		}
 	}
 	return false
 }
 
-// isCountReturned reports whether the street has returned the count of a meeting, which has not been registered again yet.
+// isCountReturned reports whether the street has returned the count of a meeting, which has not been
+// registered again yet.
 func (s State) isCountReturned() bool {
 	return s.LastExit(procedure.Object, Recheck.Name).Index > s.LastExit(procedure.Submit, Assembly.Name).Index
 }

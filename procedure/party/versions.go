@@ -32,8 +32,10 @@ const (
 )
 
 var versions = procedure.Versions{
-	{StreetOfficeDecides, CandidatesByTask, NoVettingOnPaper, NoParticulars, CountEnteredOnce, NoRefill, SecretaryByTask,
-		ResultWithoutVotes, HandoverByTask, NextStagesNamed, AddedSigners},
+	{
+		StreetOfficeDecides, CandidatesByTask, NoVettingOnPaper, NoParticulars, CountEnteredOnce, NoRefill,
+		SecretaryByTask, ResultWithoutVotes, HandoverByTask, NextStagesNamed, AddedSigners,
+	},
 }
 
 // Has reports whether the form's version of the steps has a difference.
@@ -43,8 +45,18 @@ func (f Form) Has(d procedure.Difference) bool { return versions.Of(f.Version).H
 func (f Facts) Has(d procedure.Difference) bool { return versions.Of(f.Version).Has(d) }
 
 // Handover is asked only with HandoverByTask.
-var Handover = procedure.Stage{Name: "handover", Title: "交接", Segment: "批准", Does: "新老班子交接，归档", Seat: secretary, EscalateTo: street,
-	Basis: newBasis("本平台设定：批准后 10 日内交接", "D"), Within: procedure.Days("handover"), RemindDays: 3, Options: submitOnlyOptions("已交接，清单随附")}
+var Handover = procedure.Stage{
+	Name:       "handover",
+	Title:      "交接",
+	Segment:    "批准",
+	Does:       "新老班子交接，归档",
+	Seat:       secretary,
+	EscalateTo: street,
+	Basis:      newBasis("本平台设定：批准后 10 日内交接", "D"),
+	Within:     procedure.Days("handover"),
+	RemindDays: 3,
+	Options:    submitOnlyOptions("已交接，清单随附"),
+}
 
 // declareVersion changes today's declaration into that of the version with p's differences.
 func declareVersion(p *procedure.Procedure) {
@@ -65,8 +77,16 @@ func declareVersion(p *procedure.Procedure) {
 		s.Does, s.Asks = "召开党员大会选举，登记计票结果", countFields
 	})
 	p.EditStage(HandoverByTask, Approval, func(s *procedure.Stage) { s.Options[0].Last = false })
-	for _, pair := range [][2]procedure.Stage{{Request, Reply}, {Reply, Recommend}, {Approve, Assembly},
-		{Assembly, Session}, {Base, Session}, {Runoff, Session}, {Session, Approval}, {Approval, Handover}} {
+	for _, pair := range [][2]procedure.Stage{
+		{Request, Reply},
+		{Reply, Recommend},
+		{Approve, Assembly},
+		{Assembly, Session},
+		{Base, Session},
+		{Runoff, Session},
+		{Session, Approval},
+		{Approval, Handover},
+	} {
 		p.EditStage(NextStagesNamed, pair[0], func(s *procedure.Stage) { s.Options[0].Then = []string{pair[1].Name} })
 	}
 }

@@ -11,14 +11,19 @@ import (
 
 var objection = purchasing.Opinion{Text: "听雨社区：不满意，送餐晚", Objects: true}
 
-// checkerAtAcceptance returns a checker whose first part has passed in the book, with the lines said. A community has objected to it.
+// checkerAtAcceptance returns a checker whose first part has passed in the book, with the lines said. A community
+// has objected to it.
 func checkerAtAcceptance(t *testing.T, version procedure.StepsVersion, said ...string) *checker {
 	t.Helper()
 	ch := &checker{form: homeCare(t)}
 	ch.form.Version = version
 	ch.form.Parts = []Part{{Day: day(t, "2027-05-31")}}
 	ch.Opinions = map[int][]purchasing.Opinion{1: {objection}}
-	passed := purchasing.BookedMilestone{Due: day(t, "2027-05-31"), Said: said, Items: []purchasing.AcceptedItem{{Name: "送餐", Passed: true}}}
+	passed := purchasing.BookedMilestone{
+		Due:   day(t, "2027-05-31"),
+		Said:  said,
+		Items: []purchasing.AcceptedItem{{Name: "送餐", Passed: true}},
+	}
 	ch.Book = &purchasing.ContractBook{Milestones: []purchasing.BookedMilestone{passed}}
 	ch.Accepted = CollectVerdicts(ch.Book.Milestones)
 	ch.form.Checked = ch.Accepted
@@ -29,10 +34,20 @@ func TestAcceptanceNotice_QuotesOnlyWhatWasWrittenForIt(t *testing.T) {
 	t.Parallel()
 	// The task of de3fe92 did not say that the opinion is published.
 	for does, want := range map[string]string{Opinion.Does: "听雨社区：不满意，送餐晚", "听取服务对象的意见，评价服务": "听雨社区：不满意"} {
-		answer := eventOn(t, "2027-06-02", procedure.TaskAnswered, procedure.Answered{Task: "t1", Stage: Opinion.Name,
-			Holder: procedure.Holder{UnitName: "听雨社区"}, Answer: procedure.Dissatisfied, Label: "不满意"})
+		answer := eventOn(t, "2027-06-02", procedure.TaskAnswered, procedure.Answered{
+			Task:   "t1",
+			Stage:  Opinion.Name,
+			Holder: procedure.Holder{UnitName: "听雨社区"},
+			Answer: procedure.Dissatisfied,
+			Label:  "不满意",
+		})
 		answer.Note = "送餐晚"
-		asked := eventOn(t, "2027-06-01", procedure.TaskOpened, procedure.Opened{Task: "t1", Stage: Opinion.Name, Lane: "1", Does: does})
+		asked := eventOn(t, "2027-06-01", procedure.TaskOpened, procedure.Opened{
+			Task:  "t1",
+			Stage: Opinion.Name,
+			Lane:  "1",
+			Does:  does,
+		})
 		ch := checkerAtAcceptance(t, 1, objection.Text, "听雨社区：3 栋的示例-王奶奶失禁")
 		ch.Opinions = folded(t, asked, answer).Opinions
 		require.Equal(t, []string{want}, ch.deriveAcceptance()["booked"].(Booked).Said)

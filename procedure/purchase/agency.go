@@ -22,15 +22,17 @@ type Agency struct {
 	Fee     int64         `json:"fee,omitempty"`     // fen
 	// WinnerPays: the winner pays the fee, not the buyer.
 	WinnerPays bool `json:"winner_pays,omitempty"`
-	// Agent names the holder of the street's post procedure.PurchaseAgent who gets the entrusted tasks. Empty: the street records the
-	// agency's work itself.
+	// Agent names the holder of the street's post procedure.PurchaseAgent who gets the entrusted tasks. Empty: the
+	// street records the agency's work itself.
 	Agent string `json:"agent,omitempty"`
 }
 
-// IsEntrusted reports whether an agent does a stage for the buyer. The need, the award, the contract and the answers to challenges stay with
-// the buyer.
+// IsEntrusted reports whether an agent does a stage for the buyer. The need, the award, the contract and the answers to
+// challenges stay with the buyer.
 func IsEntrusted(stage string) bool {
-	return slices.Contains([]string{Start, Change.Name, Open, Count.Name, FinalCall.Name, Reported, Result, Losers.Name, Winner.Name}, stage)
+	return slices.Contains([]string{
+		Start, Change.Name, Open, Count.Name, FinalCall.Name, Reported, Result, Losers.Name, Winner.Name,
+	}, stage)
 }
 
 // Mandate names the agent who is assigned the entrusted tasks that open on or before Until.
@@ -40,7 +42,9 @@ type Mandate struct {
 }
 
 // listAgents returns the holders of the street's agent post, or none if the form names no agency.
-func (i intake) listAgents(ctx context.Context, a Agency, street string, today calendar.Date) ([]procedure.Person, error) {
+func (i intake) listAgents(
+	ctx context.Context, a Agency, street string, today calendar.Date,
+) ([]procedure.Person, error) {
 	if a == (Agency{}) {
 		return nil, nil
 	}
@@ -48,18 +52,32 @@ func (i intake) listAgents(ctx context.Context, a Agency, street string, today c
 }
 
 func (a Agency) peopleWithAgentName(agents []procedure.Person) []procedure.Person {
-	return slices.DeleteFunc(slices.Clone(agents), func(p procedure.Person) bool { return !identity.SameName(p.Name, a.Agent) })
+	return slices.DeleteFunc(slices.Clone(agents), func(p procedure.Person) bool {
+		return !identity.SameName(p.Name, a.Agent)
+	})
 }
 
-// loadMandate returns the mandate of the form's agent, or nil unless exactly one holder of the street's agent post has that name.
-func (i intake) loadMandate(ctx context.Context, f Form, street, streetName string, today calendar.Date) (*Mandate, error) {
+// loadMandate returns the mandate of the form's agent, or nil unless exactly one holder of the street's agent
+// post has that name.
+func (i intake) loadMandate(
+	ctx context.Context, f Form, street, streetName string, today calendar.Date,
+) (*Mandate, error) {
 	agents, err := i.listAgents(ctx, f.Agency, street, today)
 	agents = f.Agency.peopleWithAgentName(agents)
 	if err != nil || len(agents) != 1 {
 		return nil, err
 	}
-	return &Mandate{Until: f.Agency.Until, Agent: procedure.Holder{Unit: street, UnitName: streetName, Role: procedure.PurchaseAgent,
-		RoleName: procedure.PurchaseAgent.Title(), User: agents[0].User, UserName: f.Agency.labelAgent(agents[0].Name)}}, nil
+	return &Mandate{
+		Until: f.Agency.Until,
+		Agent: procedure.Holder{
+			Unit:     street,
+			UnitName: streetName,
+			Role:     procedure.PurchaseAgent,
+			RoleName: procedure.PurchaseAgent.Title(),
+			User:     agents[0].User,
+			UserName: f.Agency.labelAgent(agents[0].Name),
+		},
+	}, nil
 }
 
 // labelAgent adds the agency to its agent's name, unless the name of the account already has a remark.
@@ -70,8 +88,8 @@ func (a Agency) labelAgent(name string) string {
 	return name + "（" + a.Name + "）"
 }
 
-// checkAgency blocks an agent who edits the mandate or acts after it expired. Otherwise, if the form names an agency, it runs
-// own, the stage's check of the agency, which may be nil.
+// checkAgency blocks an agent who edits the mandate or acts after it expired. Otherwise, if the form names an agency,
+// it runs own, the stage's check of the agency, which may be nil.
 func (ch *checker) checkAgency(own func(*checker)) {
 	a := ch.form.Agency
 	switch {
@@ -85,7 +103,8 @@ func (ch *checker) checkAgency(own func(*checker)) {
 	}
 }
 
-// checkAgencyMandate checks the agency's details, mandate and fee, and the agent's account. It checks nothing if the user is an agent.
+// checkAgencyMandate checks the agency's details, mandate and fee, and the agent's account. It checks nothing if the
+// user is an agent.
 func (ch *checker) checkAgencyMandate() {
 	if !ch.ByAgent {
 		ch.checkAgencyTerms()
@@ -95,7 +114,9 @@ func (ch *checker) checkAgencyMandate() {
 
 func (ch *checker) blockAgencyAsQualifiedBidder() {
 	a := ch.form.Agency
-	if slices.ContainsFunc(ch.form.Bidders, func(b Bidder) bool { return b.Passed && a.isPartOfBidder(ch.withOnlineOffer(b)) }) {
+	if slices.ContainsFunc(ch.form.Bidders, func(b Bidder) bool {
+		return b.Passed && a.isPartOfBidder(ch.withOnlineOffer(b))
+	}) {
 		ch.Block("purchase.agency", "bidders", "%s是本项目的代理机构，不能同时是供应商：它的资格审查不能通过", a.Name)
 	}
 }
@@ -111,37 +132,47 @@ func (ch *checker) checkAgencyTerms() {
 	ch.checkCreditCode("agency", a.firm())
 	for _, field := range [][2]string{{a.Name, "名称"}, {a.Address, "地址"}, {a.Phone, "电话"}} {
 		if strings.TrimSpace(field[0]) == "" {
-			ch.Block("form.required", "agency", "请填写代理机构的%s，公告里要写明；不委托代理的，把这一栏全部清空", field[1])
+			ch.Block("form.required", "agency", "请填写代理机构的%s，公告里要写明；不委托代理的，把这一栏全部清空",
+				field[1])
 		}
 	}
 	switch {
 	case strings.TrimSpace(a.Mandate) == "" || a.Until.IsZero():
-		ch.Block("purchase.agency", "agency", "委托代理须有书面协议：请写明委托的范围、权限和截止日期（%s第十六条）", lawDetail)
+		ch.Block("purchase.agency", "agency", "委托代理须有书面协议：请写明委托的范围、权限和截止日期（%s第十六条）",
+			lawDetail)
 	case a.Until.Before(ch.Today):
-		ch.Block("purchase.agency", "agency", "委托已于%s到期：续签了的请改截止日期，不再委托的把这一栏全部清空", a.Until.Long())
+		ch.Block("purchase.agency", "agency", "委托已于%s到期：续签了的请改截止日期，不再委托的把这一栏全部清空",
+			a.Until.Long())
 	case a.Until.Before(ch.form.Start) || a.Until.Before(ch.form.Open):
-		ch.Warn("purchase.agency", "agency", "委托在%s到期，那时还没有开标；此后的环节由采购单位自己办理", a.Until.Long())
+		ch.Warn("purchase.agency", "agency", "委托在%s到期，那时还没有开标；此后的环节由采购单位自己办理",
+			a.Until.Long())
 	}
 	if a.Fee < 0 || (a.Fee > 0 && a.Fee >= ch.form.Budget) {
 		ch.Block("purchase.agency", "agency", "代理费不能是负数，也不能达到预算金额，请核对")
 	}
 }
 
-// checkAgentAccount blocks the form's agent unless exactly one agent account has that name. If none is named, it warns if accounts exist.
+// checkAgentAccount blocks the form's agent unless exactly one agent account has that name. If none is named, it warns
+// if accounts exist.
 func (ch *checker) checkAgentAccount() {
 	names := slicex.Map(ch.Agents, func(p procedure.Person) string { return p.Name })
 	a := ch.form.Agency
 	switch found := len(a.peopleWithAgentName(ch.Agents)); {
 	case a.Agent == "":
 		if len(names) > 0 {
-			ch.Warn("purchase.agent", "agency", "没有填经办人，公告、开标和评审报告由街道自己在系统里办理。本街道的采购代理账号有：%s", strings.Join(names, "、"))
+			ch.Warn("purchase.agent", "agency",
+				"没有填经办人，公告、开标和评审报告由街道自己在系统里办理。本街道的采购代理账号有：%s",
+				strings.Join(names, "、"))
 		}
 	case len(names) == 0:
-		ch.Block("purchase.agent", "agency", "本街道还没有「采购代理」岗位的账号：请系统管理员为%s开设，或者不填经办人，由街道自己办理", a.Agent)
+		ch.Block("purchase.agent", "agency",
+			"本街道还没有「采购代理」岗位的账号：请系统管理员为%s开设，或者不填经办人，由街道自己办理", a.Agent)
 	case found == 0:
-		ch.Block("purchase.agent", "agency", "%s不是本街道的采购代理。可以填：%s；也可以不填，由街道自己办理", a.Agent, strings.Join(names, "、"))
+		ch.Block("purchase.agent", "agency", "%s不是本街道的采购代理。可以填：%s；也可以不填，由街道自己办理",
+			a.Agent, strings.Join(names, "、"))
 	case found > 1:
-		ch.Block("purchase.agent", "agency", "本街道有 %d 个采购代理账号叫%s：请系统管理员在姓名后面注明机构", found, a.Agent)
+		ch.Block("purchase.agent", "agency", "本街道有 %d 个采购代理账号叫%s：请系统管理员在姓名后面注明机构",
+			found, a.Agent)
 	}
 }
 
@@ -150,7 +181,8 @@ func (ch *checker) checkNoAgencyStaffOnCommittee() {
 	for _, judge := range ch.form.Judges {
 		tied := slices.ContainsFunc(judge.Ties, func(firm string) bool { return identity.SameName(firm, a.Name) })
 		if tied || (a.Agent != "" && identity.SameName(judge.Name, a.Agent)) {
-			ch.Block("purchase.agency", "judges", "%s是代理机构的人员，不能参加本项目的评审，须更换（%s第四十七条）", judge.Name, lawTender)
+			ch.Block("purchase.agency", "judges", "%s是代理机构的人员，不能参加本项目的评审，须更换（%s第四十七条）",
+				judge.Name, lawTender)
 		}
 	}
 }

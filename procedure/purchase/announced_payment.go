@@ -26,7 +26,8 @@ func rateText(percent int64) string {
 
 func (ch *checker) checkAnnouncedPayment() {
 	if ch.form.BondRate > ch.rule.PerformanceBond {
-		ch.Block(rules.CodeBond, "bond_rate", "履约保证金不得超过合同金额的 %d%%（%s第四十八条）", ch.rule.PerformanceBond, lawDetail)
+		ch.Block(rules.CodeBond, "bond_rate", "履约保证金不得超过合同金额的 %d%%（%s第四十八条）",
+			ch.rule.PerformanceBond, lawDetail)
 	}
 }
 
@@ -46,8 +47,8 @@ func (f Form) proposeAnnouncedPayment(proposed map[string]any, price int64) {
 	}
 }
 
-// checkPaymentAsAnnounced doubts parts, an advance or a bond that differ from the announced ones, except by a rounding to yuan. An attached
-// file may have announced it, or the supplier may have waived the advance.
+// checkPaymentAsAnnounced doubts parts, an advance or a bond that differ from the announced ones, except by a rounding
+// to yuan. An attached file may have announced it, or the supplier may have waived the advance.
 func (ch *checker) checkPaymentAsAnnounced(price int64) {
 	f := ch.form
 	compare := func(field, what string, fen, rate int64) {
@@ -55,25 +56,33 @@ func (ch *checker) checkPaymentAsAnnounced(price int64) {
 		switch {
 		case max(fen-announced, announced-fen) < 100:
 		case rate > 0:
-			ch.Doubt("purchase."+field, field, "采购文件写的%s是%s，即 %s 元，合同里是 %s 元：请核对，不得改变实质性内容（%s第四十六条）",
+			ch.Doubt("purchase."+field, field,
+				"采购文件写的%s是%s，即 %s 元，合同里是 %s 元：请核对，不得改变实质性内容（%s第四十六条）",
 				what, rateText(rate), rules.Yuan(announced), rules.Yuan(fen), lawBuy)
 		case !f.Has(UnannouncedPayments):
-			ch.Doubt("purchase."+field, field, "采购文件没有写%s，合同里却有 %s 元：请核对，不得改变实质性内容（%s第四十六条）", what, rules.Yuan(fen), lawBuy)
+			ch.Doubt("purchase."+field, field,
+				"采购文件没有写%s，合同里却有 %s 元：请核对，不得改变实质性内容（%s第四十六条）",
+				what, rules.Yuan(fen), lawBuy)
 		case field == "performance_bond":
-			ch.Warn("purchase."+field, field, "履约保证金须是采购文件或者更正公告里要求过的，请核对（%s第四十八条）", lawDetail)
+			ch.Warn("purchase."+field, field, "履约保证金须是采购文件或者更正公告里要求过的，请核对（%s第四十八条）",
+				lawDetail)
 		}
 	}
 	if ends, _ := f.Rhythm.Periods(f.From, f.Until); f.Rhythm != "" && len(ends) != len(f.Parts) {
-		ch.Doubt("purchase.rhythm", "parts", "采购文件写的是%s，合同里却分 %d 期：请核对，不得改变实质性内容（%s第四十六条）", f.Rhythm.Title(), len(f.Parts), lawBuy)
+		ch.Doubt("purchase.rhythm", "parts",
+			"采购文件写的是%s，合同里却分 %d 期：请核对，不得改变实质性内容（%s第四十六条）",
+			f.Rhythm.Title(), len(f.Parts), lawBuy)
 	}
 	compare("advance", "预付款", f.Advance, f.AdvanceRate)
 	compare("performance_bond", "履约保证金", f.Bond, f.BondRate)
 }
 
-// mostAheadPercent is by how many percentage points the share of the price that is due may exceed the share of the term that has passed.
+// mostAheadPercent is by how many percentage points the share of the price that is due may exceed the share of the
+// term that has passed.
 const mostAheadPercent = 30
 
-// doubtEarlyInstalments doubts the first part by whose end far more of the price is due than of the service has been given.
+// doubtEarlyInstalments doubts the first part by whose end far more of the price is due than of the
+// service has been given.
 func (ch *checker) doubtEarlyInstalments(price int64) {
 	f := ch.form
 	days := int64(f.From.DaysUntil(f.Until) + 1)
@@ -85,7 +94,9 @@ func (ch *checker) doubtEarlyInstalments(price int64) {
 		due += p.Price
 		served := int64(f.From.DaysUntil(p.Day) + 1)
 		if i+1 < len(f.Parts) && due*100/price-served*100/days > mostAheadPercent {
-			ch.Doubt("purchase.early_part", "parts", "到第 %d 期，服务只有 %d 天（共 %d 天），却要付合同金额的 %d%%：请对照合同核对，先付的应当填作预付款", i+1, served, days, due*100/price)
+			ch.Doubt("purchase.early_part", "parts",
+				"到第 %d 期，服务只有 %d 天（共 %d 天），却要付合同金额的 %d%%：请对照合同核对，先付的应当填作预付款",
+				i+1, served, days, due*100/price)
 			return
 		}
 	}

@@ -22,7 +22,8 @@ func loadRule(r procedure.Rules) (rules.PurchaseRule, rules.Pack, error) {
 	return rule, pack, err
 }
 
-// candidateAt returns the offer at a place of the ranking, from 1. It returns false if there is none or the offers cannot be ranked.
+// candidateAt returns the offer at a place of the ranking, from 1. It returns false if there is none or the offers
+// cannot be ranked.
 func (f Form) candidateAt(rule rules.PurchaseRule, place int) (Offer, bool) {
 	ranked, err := f.Ranked(rule)
 	if err != nil || place < 1 || place > len(ranked) {
@@ -31,8 +32,8 @@ func (f Form) candidateAt(rule rules.PurchaseRule, place int) (Offer, bool) {
 	return f.offerByLabel(ranked[place-1].Bidder), true
 }
 
-// NameSubject returns the subject of a task: the supplier and price for the award, the signing and a forfeit, or, for the refund of deposits,
-// a warning of deposits that were returned before. It returns "" for other stages.
+// NameSubject returns the subject of a task: the supplier and price for the award, the signing and a forfeit, or, for
+// the refund of deposits, a warning of deposits that were returned before. It returns "" for other stages.
 func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (string, error) {
 	deposits := stage == Losers.Name || stage == Winner.Name
 	if stage != Award.Name && stage != Signature.Name && stage != Forfeit.Name && !deposits {
@@ -66,8 +67,9 @@ func (r Refund) doubleRefundWarning(stage string) string {
 	return ""
 }
 
-// winningOffer returns the offer that the published result a names; for a renewal, it returns renewedOffer. It uses the recorded winner,
-// not the ranking, so that a signed contract keeps its supplier when a later software release ranks differently.
+// winningOffer returns the offer that the published result a names; for a renewal, it returns renewedOffer. It uses
+// the recorded winner, not the ranking, so that a signed contract keeps its supplier when a later software release
+// ranks differently.
 func (f Form) winningOffer(rule rules.PurchaseRule, a Announcement) (Offer, bool) {
 	if f.IsRenewal() {
 		return f.renewedOffer()
@@ -87,7 +89,8 @@ func (f Form) winningOffer(rule rules.PurchaseRule, a Announcement) (Offer, bool
 	return Offer{}, false
 }
 
-// codedFirmOf returns the firm that made offer o. If the form has no credit code for it, the code comes from its online offer in sealed.
+// codedFirmOf returns the firm that made offer o. If the form has no credit code for it, the code comes from its
+// online offer in sealed.
 func (f Form) codedFirmOf(o Offer, sealed []purchasing.OpenedOffer) identity.Firm {
 	firm := f.firmOf(o)
 	if at := firm.Find(onlineFirms(sealed)); firm.Code == "" && len(at) == 1 {

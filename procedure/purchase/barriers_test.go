@@ -46,7 +46,9 @@ func TestScoringRulesThatComeAfterTheReviewAreChecked(t *testing.T) {
 	for _, stage := range []procedure.Stage{Invitation, Change, Evaluation, Again} {
 		require.True(t, hasDoubt(Check(f, stage.Name, c), "purchase.barrier"), stage.Name)
 	}
-	warnsOfStandard := func(f procedure.Finding) bool { return f.Code == "purchase.standard" && f.Level == procedure.Warn }
+	warnsOfStandard := func(f procedure.Finding) bool {
+		return f.Code == "purchase.standard" && f.Level == procedure.Warn
+	}
 	require.True(t, slices.ContainsFunc(Check(f, Invitation.Name, c).Findings, warnsOfStandard))
 }
 

@@ -34,7 +34,9 @@ func (f Form) bidderFirms() []identity.Firm {
 }
 
 func onlineFirms(offers []purchasing.OpenedOffer) []identity.Firm {
-	return slicex.Map(offers, func(o purchasing.OpenedOffer) identity.Firm { return identity.Firm{Name: o.Name, Code: o.Code} })
+	return slicex.Map(offers, func(o purchasing.OpenedOffer) identity.Firm {
+		return identity.Firm{Name: o.Name, Code: o.Code}
+	})
 }
 
 // firmOf returns the firm that made an offer, under the name recorded at the opening.
@@ -65,7 +67,8 @@ func (f Form) bidderLabel(b Bidder) string {
 
 func nameWithCode(firm identity.Firm) string { return firm.Name + "（" + firm.Code + "）" }
 
-// offerByLabel returns the offer whose offerLabel equals label. If there is none, it returns an Offer with only Name set, to label.
+// offerByLabel returns the offer whose offerLabel equals label. If there is none, it returns an Offer with only
+// Name set, to label.
 func (f Form) offerByLabel(label string) Offer {
 	if i := slices.IndexFunc(f.Offers, func(o Offer) bool { return f.offerLabel(o) == label }); i >= 0 {
 		return f.Offers[i]
@@ -75,11 +78,13 @@ func (f Form) offerByLabel(label string) Offer {
 
 // TookPart reports whether a supplier is among the bidders recorded at the opening, alone or in a consortium.
 func (f Form) TookPart(supplier identity.Firm) bool {
-	return slices.ContainsFunc(f.Bidders, func(b Bidder) bool { return slices.ContainsFunc(b.firmAndMembers(), supplier.Same) })
+	return slices.ContainsFunc(f.Bidders, func(b Bidder) bool {
+		return slices.ContainsFunc(b.firmAndMembers(), supplier.Same)
+	})
 }
 
-// loadOffers sets c.Offered and c.Finals to the online offers and final prices. It uses the stored form, so that user input cannot
-// move the opening.
+// loadOffers sets c.Offered and c.Finals to the online offers and final prices. It uses the stored form, so that user
+// input cannot move the opening.
 func (i intake) loadOffers(ctx context.Context, _ Form, c *Context) (err error) {
 	tender := c.Stored.tender(c.Tenders)
 	if c.Offered, err = i.OpenedOffers(ctx, c.Case, tender); err != nil {
@@ -103,7 +108,9 @@ func (ch *checker) openingProposals() map[string]any {
 
 // withRoundCleared adds to derived the nils that remove what a round records beside its bidders, until its report.
 func withRoundCleared(derived map[string]any) map[string]any {
-	for _, field := range slices.Concat(Count.Asks, FinalCall.Asks, Evaluation.Asks, []string{"left_over", "final_round", "final_record"}) {
+	for _, field := range slices.Concat(Count.Asks, FinalCall.Asks, Evaluation.Asks, []string{
+		"left_over", "final_round", "final_record",
+	}) {
 		derived = withValue(derived, field, nil)
 	}
 	return derived
@@ -118,10 +125,12 @@ func IsResent(f procedure.Finding, reached []string, stored, sent json.RawMessag
 	isCleared := isOfRound && fields[f.Field] == nil && (isCounted || slices.Contains(reached, Again.Name))
 	was, _ := Parse(stored) // a form that cannot be read has no bidders
 	now, _ := Parse(sent)
-	isUnopened := f.Field == "bidders" && len(was.Bidders) > 0 && slices.EqualFunc(was.Bidders, now.Bidders, func(kept, b Bidder) bool {
-		unpriced := Bidder{Name: b.Name, Code: b.Code, Members: b.Members, Passed: b.Passed, Why: b.Why}
-		return reflect.DeepEqual(kept, b) || reflect.DeepEqual(kept, unpriced) || reflect.DeepEqual(kept, Bidder{Name: b.Name, Code: b.Code, Members: b.Members})
-	})
+	isUnopened := f.Field == "bidders" && len(was.Bidders) > 0 &&
+		slices.EqualFunc(was.Bidders, now.Bidders, func(kept, b Bidder) bool {
+			unpriced := Bidder{Name: b.Name, Code: b.Code, Members: b.Members, Passed: b.Passed, Why: b.Why}
+			return reflect.DeepEqual(kept, b) || reflect.DeepEqual(kept, unpriced) ||
+				reflect.DeepEqual(kept, Bidder{Name: b.Name, Code: b.Code, Members: b.Members})
+		})
 	return (f.Code == "form.fixed" || f.Code == "form.later") && (isCleared || isUnopened)
 }
 
@@ -142,15 +151,19 @@ func (ch *checker) deriveOpening() map[string]any {
 	return derived
 }
 
-// checkOpening checks the opening record: its day, each bidder's qualification and online offer, and the number of suppliers.
+// checkOpening checks the opening record: its day, each bidder's qualification and online offer, and the
+// number of suppliers.
 func (ch *checker) checkOpening() {
 	form := ch.form
 	if ch.Today.Before(form.Open) {
-		ch.Block("purchase.open_early", "bidders", "%s才截止，在此以前不得开启响应文件（%s）", form.Open.Long(), procedure.BasisOf(ch.Pack.Figures[planning.WindowFigure(form.Channel)].Source).Text)
+		ch.Block("purchase.open_early", "bidders", "%s才截止，在此以前不得开启响应文件（%s）",
+			form.Open.Long(), procedure.BasisOf(ch.Pack.Figures[planning.WindowFigure(form.Channel)].Source).Text)
 	}
 	ch.doubtOpenChallenges()
 
-	isUnexamined := !slices.ContainsFunc(form.Bidders, func(b Bidder) bool { return b.Passed || strings.TrimSpace(b.Why) != "" })
+	isUnexamined := !slices.ContainsFunc(form.Bidders, func(b Bidder) bool {
+		return b.Passed || strings.TrimSpace(b.Why) != ""
+	})
 	listed := make([]bool, len(ch.Offered))
 	for i, b := range form.Bidders {
 		ch.checkOpenedBidder(i, isUnexamined)
@@ -160,14 +173,16 @@ func (ch *checker) checkOpening() {
 	}
 	for i, firm := range onlineFirms(ch.Offered) {
 		if !listed[i] {
-			ch.Block("purchase.bidder_left_out", "bidders", "%s递交了响应文件，须登记；不合格的，不勾选「通过资格审查」", nameWithCode(firm))
+			ch.Block("purchase.bidder_left_out", "bidders",
+				"%s递交了响应文件，须登记；不合格的，不勾选「通过资格审查」", nameWithCode(firm))
 		}
 	}
 
 	ch.checkSoleSupplier("bidders", form.countQualified(), "只给公示的那一家勾选「通过资格审查」")
 	ch.checkNumberOfBidders(isUnexamined)
 	if ch.areOffersWithheld() && !form.hasTooFewToOpen(ch.rule) {
-		ch.Warn(codeUnopened, "bidders", "网上递交的文件还没有开启。要先看文件再审查资格的，请先在办件页办理「%s」", Count.Title)
+		ch.Warn(codeUnopened, "bidders", "网上递交的文件还没有开启。要先看文件再审查资格的，请先在办件页办理「%s」",
+			Count.Title)
 	}
 	ch.checkPublishedSupplier()
 }
@@ -182,40 +197,51 @@ func (ch *checker) checkOpenedBidder(i int, isUnexamined bool) {
 		ch.blockOnRuleError("bidders", rules.CheckMoney(bidder.Name+"的报价", bidder.Price))
 	}
 	if form.Channel == rules.Tender && bidder.Passed && bidder.Price == 0 && !ch.hasOnlineOffer(bidder) {
-		ch.demand("purchase.price_unrecorded", "bidders", "请登记开标时宣布的%s的报价，否则评审时无法核对（%s第四十一条、第四十二条）", bidder.Name, lawTender)
+		ch.demand("purchase.price_unrecorded", "bidders",
+			"请登记开标时宣布的%s的报价，否则评审时无法核对（%s第四十一条、第四十二条）", bidder.Name, lawTender)
 	}
 	if !bidder.Passed && strings.TrimSpace(bidder.Why) == "" && !isUnexamined {
-		ch.demand("purchase.why_unqualified", "bidders", "%s合格的，请勾选「通过资格审查」；不合格的，请写明原因：评审报告要记载，也要告知这家供应商", bidder.Name)
+		ch.demand("purchase.why_unqualified", "bidders",
+			"%s合格的，请勾选「通过资格审查」；不合格的，请写明原因：评审报告要记载，也要告知这家供应商", bidder.Name)
 	}
 
 	isKept := slices.ContainsFunc(ch.Stored.Bidders, func(old Bidder) bool { return reflect.DeepEqual(old, bidder) })
 	if isKept && bidder.Price > 0 && !ch.IsRecheck && !ch.hasOnlineOffer(bidder) {
-		ch.Doubt("purchase.bidder_kept", "bidders", "第 %d 项与上一次开标登记的完全相同，这一次网上没有它的文件：没有递交纸质文件的，请移除", i+1)
+		ch.Doubt("purchase.bidder_kept", "bidders",
+			"第 %d 项与上一次开标登记的完全相同，这一次网上没有它的文件：没有递交纸质文件的，请移除", i+1)
 	}
 	ch.checkConsortium(bidder)
 	ch.checkQualification(i)
 	ch.warnOfPriceOverLimit(bidder)
 
-	twice := slices.ContainsFunc(form.Bidders[:i], func(o Bidder) bool { return o.firm().Same(bidder.firm()) && sameMembers(o.Members, bidder.Members) })
+	twice := slices.ContainsFunc(form.Bidders[:i], func(o Bidder) bool {
+		return o.firm().Same(bidder.firm()) && sameMembers(o.Members, bidder.Members)
+	})
 	if strings.TrimSpace(bidder.Name) == "" || twice {
-		ch.Block("purchase.name", "bidders", "第 %d 项没有写名称，或者写了两次；同名的两家，请都填上统一社会信用代码", i+1)
+		ch.Block("purchase.name", "bidders", "第 %d 项没有写名称，或者写了两次；同名的两家，请都填上统一社会信用代码",
+			i+1)
 	}
 }
 
-// compareWithOnlineOffer returns the index of a bidder's online offer, and blocks a price that differs from it. If there
-// is none, it warns of an offer under a similar name.
+// compareWithOnlineOffer returns the index of a bidder's online offer, and blocks a price that differs from it. If
+// there is none, it warns of an offer under a similar name.
 func (ch *checker) compareWithOnlineOffer(bidder Bidder) (at int, found bool) {
 	if at, found = ch.findOnlineOffer("bidders", bidder.firm()); found {
 		sealed := ch.Offered[at].Fen
 		if bidder.Price != 0 && bidder.Price != sealed && !ch.isSecondBid(bidder, ch.Offered[at]) {
-			ch.Block("purchase.price", "bidders", "%s在网上递交的报价是 %s 元，请照此登记（%s第四十一条）", bidder.Name, rules.Yuan(sealed), lawTender)
+			ch.Block("purchase.price", "bidders", "%s在网上递交的报价是 %s 元，请照此登记（%s第四十一条）",
+				bidder.Name, rules.Yuan(sealed), lawTender)
 		}
 		return at, true
 	}
 
-	similar := slices.IndexFunc(ch.Offered, func(o purchasing.OpenedOffer) bool { return identity.SimilarFirm(o.Name, bidder.Name) })
+	similar := slices.IndexFunc(ch.Offered, func(o purchasing.OpenedOffer) bool {
+		return identity.SimilarFirm(o.Name, bidder.Name)
+	})
 	if similar >= 0 && bidder.Code == "" {
-		ch.Warn("purchase.similar", "bidders", "“%s”与网上递交的%s名称相近：是同一家的，只登记一次；不是的，请填上统一社会信用代码", bidder.Name, ch.Offered[similar].Name)
+		ch.Warn("purchase.similar", "bidders",
+			"“%s”与网上递交的%s名称相近：是同一家的，只登记一次；不是的，请填上统一社会信用代码",
+			bidder.Name, ch.Offered[similar].Name)
 	}
 	return 0, false
 }
@@ -226,14 +252,25 @@ func (ch *checker) checkNumberOfBidders(isUnexamined bool) {
 	switch err := form.checkEnoughSuppliers(ch.rule, ch.Pack, form.countQualified()); {
 	case len(form.Bidders) == 0 && len(ch.Offered) > 0: // checkOpening reports each online offer as left out
 	case len(form.Bidders) == 0:
-		ch.Warn(rules.CodeSuppliers, "bidders", "还没有登记供应商。收到了纸质文件的，请逐家登记；确实没有人递交的，登记以后随即发布终止公告")
+		ch.Warn(rules.CodeSuppliers, "bidders",
+			"还没有登记供应商。收到了纸质文件的，请逐家登记；确实没有人递交的，登记以后随即发布终止公告")
 	case form.hasTooFewToOpen(ch.rule) && len(ch.Offered) > 0 && !ch.areOffersWithheld(): // a count has opened them
-		ch.Block("purchase.bidder_left_out", "bidders", "投标文件已经开启，请列出全部供应商；清点错了的也列出，在没有通过的原因里写明")
+		ch.Block("purchase.bidder_left_out", "bidders",
+			"投标文件已经开启，请列出全部供应商；清点错了的也列出，在没有通过的原因里写明")
 	case form.hasTooFewToOpen(ch.rule):
-		ch.Warn(codeUnopened, "bidders", "投标人只有 %d 家，不足 %d 家，不得开标（%s第四十一条）：文件不拆封，报价不登记，资格不审查，登记以后随即发布终止公告。"+
-			"还有纸质文件的，请先在办件页办理「%s」", len(form.Bidders), ch.rule.Suppliers, lawTender, Count.Title)
+		ch.Warn(
+			codeUnopened,
+			"bidders",
+			"投标人只有 %d 家，不足 %d 家，不得开标（%s第四十一条）：文件不拆封，报价不登记，资格不审查，登记以后随即发布终止公告。"+
+				"还有纸质文件的，请先在办件页办理「%s」",
+			len(form.Bidders),
+			ch.rule.Suppliers,
+			lawTender,
+			Count.Title,
+		)
 	case isUnexamined:
-		ch.demand(rules.CodeSuppliers, "bidders", "请逐家登记：合格的勾选「通过资格审查」，不合格的写明原因。一家合格的也没有的，登记以后重新采购")
+		ch.demand(rules.CodeSuppliers, "bidders",
+			"请逐家登记：合格的勾选「通过资格审查」，不合格的写明原因。一家合格的也没有的，登记以后重新采购")
 	case err != nil:
 		ch.Warn(rules.CodeSuppliers, "bidders", "%s", errorMessage(err))
 	}
@@ -243,8 +280,10 @@ func (ch *checker) checkNumberOfBidders(isUnexamined bool) {
 func (ch *checker) checkPublishedSupplier() {
 	f := ch.form
 	for _, b := range f.Bidders {
-		if b.Passed && f.Channel == rules.SoleSource && f.Sole.Supplier != "" && !f.Sole.firm().Same(ch.withOnlineOffer(b).firm()) {
-			ch.Block("purchase.sole_source", "bidders", "公示的唯一供应商是%s，不是%s：是同一家的，请照公示的名称填写；改向别家采购的，不勾选「通过资格审查」，重新采购时另行公示",
+		if b.Passed && f.Channel == rules.SoleSource && f.Sole.Supplier != "" &&
+			!f.Sole.firm().Same(ch.withOnlineOffer(b).firm()) {
+			ch.Block("purchase.sole_source", "bidders",
+				"公示的唯一供应商是%s，不是%s：是同一家的，请照公示的名称填写；改向别家采购的，不勾选「通过资格审查」，重新采购时另行公示",
 				f.Sole.Supplier, b.Name)
 		}
 	}
@@ -253,7 +292,9 @@ func (ch *checker) checkPublishedSupplier() {
 // checkSoleSupplier blocks a single-source purchase with n > 1 suppliers. instead is the advice to the user.
 func (ch *checker) checkSoleSupplier(field string, n int64, instead string) {
 	if ch.form.Channel == rules.SoleSource && n > 1 {
-		ch.Block("purchase.sole_source", field, "单一来源只能向一家供应商采购，这里有 %d 家（%s第三十一条）：请%s。确有几家能够承接的，一家也不选，终止后改用其他方式", n, lawBuy, instead)
+		ch.Block("purchase.sole_source", field,
+			"单一来源只能向一家供应商采购，这里有 %d 家（%s第三十一条）：请%s。确有几家能够承接的，一家也不选，终止后改用其他方式",
+			n, lawBuy, instead)
 	}
 }
 
@@ -263,20 +304,24 @@ func (ch *checker) checkCreditCode(field string, firm identity.Firm) {
 	}
 }
 
-// findOnlineOffer returns the index of firm's offer in ch.Offered. It adds a blocking finding if several match, or one under another name.
+// findOnlineOffer returns the index of firm's offer in ch.Offered. It adds a blocking finding if several match, or one
+// under another name.
 func (ch *checker) findOnlineOffer(field string, firm identity.Firm) (index int, found bool) {
 	all := onlineFirms(ch.Offered)
 	return ch.requireSingleMatch(field, firm, all, firm.Find(all))
 }
 
-// requireSingleMatch returns the only index in matches, which are indexes into among. It blocks several matches, and a match
-// under another name; found is false for none or several.
-func (ch *checker) requireSingleMatch(field string, firm identity.Firm, among []identity.Firm, matches []int) (index int, found bool) {
+// requireSingleMatch returns the only index in matches, which are indexes into among. It blocks several matches, and a
+// match under another name; found is false for none or several.
+func (ch *checker) requireSingleMatch(
+	field string, firm identity.Firm, among []identity.Firm, matches []int,
+) (index int, found bool) {
 	switch {
 	case len(matches) == 0:
 		return 0, false
 	case len(matches) > 1:
-		ch.Block("purchase.ambiguous", field, "有 %d 家供应商都叫“%s”，请填写统一社会信用代码，每家一项", len(matches), firm.Name)
+		ch.Block("purchase.ambiguous", field, "有 %d 家供应商都叫“%s”，请填写统一社会信用代码，每家一项",
+			len(matches), firm.Name)
 		return 0, false
 	}
 	if known := among[matches[0]]; !identity.SameName(known.Name, firm.Name) {
@@ -296,7 +341,8 @@ func (ch *checker) receivedBidders() []Bidder {
 	if !ch.areOffersWithheld() {
 		proposed.completeBidders()
 	}
-	return append(proposed.form.Bidders, slicex.Map(ch.OnPaper, func(name string) Bidder { return Bidder{Name: name} })...)
+	return append(proposed.form.Bidders,
+		slicex.Map(ch.OnPaper, func(name string) Bidder { return Bidder{Name: name} })...)
 }
 
 // withOnlineOffer returns b with the credit code and the price of its online offer, if it has one.
@@ -311,11 +357,13 @@ func (ch *checker) withOnlineOffer(b Bidder) Bidder {
 // those who bid, or else those whose bids stood (财政部令第74号 art. 27).
 func (ch *checker) isLeftOver() bool {
 	f := ch.form
-	if f.Channel != rules.Negotiation || !rules.NamesApproval(f.Approval) || f.countQualified() != 2 || len(ch.Rounds) < 2 {
+	if f.Channel != rules.Negotiation || !rules.NamesApproval(f.Approval) || f.countQualified() != 2 ||
+		len(ch.Rounds) < 2 {
 		return false
 	}
 	failed := ch.Rounds[len(ch.Rounds)-2]
-	was, err := Parse(cmp.Or(failed.Evaluation, failed.Opening, &procedure.Moment{}).Form) // a round without an opening has no form
+	// a round without an opening has no form
+	was, err := Parse(cmp.Or(failed.Evaluation, failed.Opening, &procedure.Moment{}).Form)
 	if err != nil || was.Channel != rules.Tender {
 		return false
 	}

@@ -16,8 +16,11 @@ func TestAnOpeningRecordsEachBidderAsItHasBid(t *testing.T) {
 	checkRows(t, online, (*checker).checkOpening,
 		when("the sealed price", func(r *trial) { r.Bidders[0].Price = 900_000_00 }),
 		when("a fen more", func(r *trial) { r.Bidders[0].Price = 900_000_01 }, "block purchase.price bidders"),
-		when("nobody has bid", func(r *trial) { r.Bidders, r.c.Offered = nil, nil }, "warn "+rules.CodeSuppliers+" bidders: 还没有登记"),
-		when("nobody has qualified", func(r *trial) { r.Bidders, r.c.Offered = r.Bidders[3:], nil }, "warn "+rules.CodeSuppliers+" bidders"),
+		when("nobody has bid", func(r *trial) { r.Bidders, r.c.Offered = nil, nil },
+			"warn "+rules.CodeSuppliers+" bidders: 还没有登记"),
+		when("nobody has qualified", func(r *trial) {
+			r.Bidders, r.c.Offered = r.Bidders[3:], nil
+		}, "warn "+rules.CodeSuppliers+" bidders"),
 		when("an earlier round had a single source", func(r *trial) { r.Sole.Supplier = "戊" }),
 		when("single firms where no consortium may bid", func(r *trial) { r.NoConsortia = true }),
 	)

@@ -15,19 +15,43 @@ import (
 
 // shownFields returns the fields that the task of each stage shows: see procedure.Intake.Shows.
 func shownFields() map[string][]string {
-	plan := []string{"need", "from", "until", "budget", "ceiling", "budget_line", "channel", "approval", "intent_on", "urgent", "lots", "reserve", "kept", "kept_why"}
-	reviewed := append([]string{"qualifications", "survey", "asked", "heard", "deposit", "no_consortia", "deduction", "industry", "rhythm", "advance_rate", "bond_rate"}, plan...)
+	plan := []string{
+		"need", "from", "until", "budget", "ceiling", "budget_line", "channel", "approval", "intent_on", "urgent",
+		"lots", "reserve", "kept", "kept_why",
+	}
+	reviewed := append([]string{
+		"qualifications", "survey", "asked", "heard", "deposit", "no_consortia", "deduction", "industry", "rhythm",
+		"advance_rate", "bond_rate",
+	}, plan...)
 	contract := []string{"contract_no", "signed_on", "parts", "advance", "pay_within"}
 	return map[string][]string{
-		Voices.Name: {"need", "communities", "from", "until"}, Need.Name: {"need"},
-		Funding.Name: plan, Counsel.Name: reviewed, Review.Name: reviewed, General.Name: reviewed, Focused.Name: reviewed,
-		Objections.Name: {"sole", "sole_experts"}, Opening.Name: {"open", "open_at", "place", "ceiling"},
-		Losers.Name: {"deposit"}, Forfeit.Name: {"deposit"}, Winner.Name: {"deposit"}, Contract.Name: contract, Copy.Name: contract,
-		Opinion.Name: {"need"}, Acceptance.Name: {"need", "parts"}, Rectify.Name: {"checked"}, Payment.Name: {"parts", "advance", "pay_by"},
-		Appraisal.Name: {"until", "renewals", "checked"}, RenewalFunding.Name: {"from", "until", "budget", "budget_line"},
-		Termination.Name: contract, FinalAccount.Name: {"terminated_on", "parts", "advance"}, Performance.Name: {"need", "checked"},
-		"": {"title", "item", "communities", "need", "from", "until", "budget", "ceiling", "budget_line", "channel", "approval", "lots",
-			"contract_no", "signed_on", "parts", "terminated_on"},
+		Voices.Name:         {"need", "communities", "from", "until"},
+		Need.Name:           {"need"},
+		Funding.Name:        plan,
+		Counsel.Name:        reviewed,
+		Review.Name:         reviewed,
+		General.Name:        reviewed,
+		Focused.Name:        reviewed,
+		Objections.Name:     {"sole", "sole_experts"},
+		Opening.Name:        {"open", "open_at", "place", "ceiling"},
+		Losers.Name:         {"deposit"},
+		Forfeit.Name:        {"deposit"},
+		Winner.Name:         {"deposit"},
+		Contract.Name:       contract,
+		Copy.Name:           contract,
+		Opinion.Name:        {"need"},
+		Acceptance.Name:     {"need", "parts"},
+		Rectify.Name:        {"checked"},
+		Payment.Name:        {"parts", "advance", "pay_by"},
+		Appraisal.Name:      {"until", "renewals", "checked"},
+		RenewalFunding.Name: {"from", "until", "budget", "budget_line"},
+		Termination.Name:    contract,
+		FinalAccount.Name:   {"terminated_on", "parts", "advance"},
+		Performance.Name:    {"need", "checked"},
+		"": {
+			"title", "item", "communities", "need", "from", "until", "budget", "ceiling", "budget_line", "channel",
+			"approval", "lots", "contract_no", "signed_on", "parts", "terminated_on",
+		},
 	}
 }
 
@@ -36,8 +60,8 @@ func WarnedStages() map[string][]string {
 	return map[string][]string{"purchase.notice_incomplete": nil, "purchase.scoring_default": nil}
 }
 
-// brief returns the scoring rules to the reviewers, the ranking and the price to the stages that follow the evaluation, the forfeits to
-// the return of deposits, and why a round has failed to the stage that follows that.
+// brief returns the scoring rules to the reviewers, the ranking and the price to the stages that follow the evaluation,
+// the forfeits to the return of deposits, and why a round has failed to the stage that follows that.
 func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err error) {
 	f, err := Parse(in.Form)
 	if err != nil {
@@ -49,7 +73,9 @@ func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err err
 	if slices.Contains([]string{Counsel.Name, Review.Name, General.Name, Focused.Name}, in.Stage) {
 		return f.briefOfReview(), nil
 	}
-	if !slices.Contains([]string{Again.Name, Losers.Name, Evaluation.Name, Award.Name, Notice.Name, Signature.Name, Payment.Name, ""}, in.Stage) {
+	if !slices.Contains([]string{
+		Again.Name, Losers.Name, Evaluation.Name, Award.Name, Notice.Name, Signature.Name, Payment.Name, "",
+	}, in.Stage) {
 		return b, nil
 	}
 	s, err := Fold(in.Events)
@@ -78,19 +104,22 @@ func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err err
 	case Payment.Name:
 		award, isAnswered := s.LastAnswer(Award.Name)
 		if winner := s.Result().Winner; winner != nil && isAnswered {
-			b.Headline = procedure.DescribeApproval(award.Moment, award.Title, fmt.Sprintf("%s，%s 元", winner.Supplier, rules.Yuan(winner.Price)))
+			b.Headline = procedure.DescribeApproval(award.Moment, award.Title,
+				fmt.Sprintf("%s，%s 元", winner.Supplier, rules.Yuan(winner.Price)))
 		}
 	case Signature.Name, "":
 		if result := s.Result(); result.Winner != nil && result.Void.Cause == "" {
 			b = f.briefOfEvaluation(s)
-			b.Headline = fmt.Sprintf("%s供应商：%s，%s 元", f.awardWord(), result.Winner.Supplier, rules.Yuan(result.Winner.Price))
+			b.Headline = fmt.Sprintf("%s供应商：%s，%s 元",
+				f.awardWord(), result.Winner.Supplier, rules.Yuan(result.Winner.Price))
 			b.Note = f.compareWithBudget(result.Winner.Price)
 		}
 	}
 	return b, nil
 }
 
-// describeSetback returns why a round has failed. It counts no suppliers in a form without any, since they may be hidden from the reader.
+// describeSetback returns why a round has failed. It counts no suppliers in a form without any, since they may be
+// hidden from the reader.
 func (f Form) describeSetback(s State) string {
 	if len(f.Bidders) == 0 && (s.Setback == TooFewQualified || s.Setback == TooFewValid) {
 		return "符合要求的供应商不足"
@@ -98,11 +127,14 @@ func (f Form) describeSetback(s State) string {
 	return strings.TrimSuffix(f.voidReason(s), "。")
 }
 
-// briefOfOpening returns the law under which offers are opened. The stage cites that of a tender, which is counted first.
+// briefOfOpening returns the law under which offers are opened. The stage cites that of a tender, which
+// is counted first.
 func briefOfOpening(channel rules.Channel) procedure.Brief {
 	switch {
 	case channel == rules.Tender:
-		return procedure.Brief{Note: "先清点，后拆封：纸质的连同网上递交的不足 3 家的，一份也不拆封，只登记名称。加上纸质的才够数的，先在办件页办理「清点纸质文件」。"}
+		return procedure.Brief{
+			Note: "先清点，后拆封：纸质的连同网上递交的不足 3 家的，一份也不拆封，只登记名称。加上纸质的才够数的，先在办件页办理「清点纸质文件」。",
+		}
 	case channel == rules.Talks:
 		return procedure.Brief{Basis: lawTalks}
 	case UnderProcurementLaw(channel):
@@ -120,7 +152,8 @@ func (f Form) compareWithBudget(price int64) string {
 	return text
 }
 
-// briefOfEvaluation returns the ranking with its doubts. It is empty for a reader from whose form the offers were removed.
+// briefOfEvaluation returns the ranking with its doubts. It is empty for a reader from whose form the
+// offers were removed.
 func (f Form) briefOfEvaluation(s State) procedure.Brief {
 	if len(f.Bidders) == 0 || len(f.Offers) == 0 {
 		return procedure.Brief{}
@@ -132,10 +165,12 @@ func (f Form) briefOfEvaluation(s State) procedure.Brief {
 	return b
 }
 
-// BriefOfStandings returns the table of an evaluation by rank, with its ties, low prices, bidders who dropped out and signs of collusion.
-// who and price are the headings of the names and the prices.
+// BriefOfStandings returns the table of an evaluation by rank, with its ties, low prices, bidders who dropped out and
+// signs of collusion. who and price are the headings of the names and the prices.
 func BriefOfStandings(s purchasing.Standings, signs []purchasing.Sign, who, price string) (b procedure.Brief) {
-	table := procedure.BriefTable{Columns: []procedure.BriefColumn{{Title: "名次"}, {Title: who, Main: true}, {Title: price, Numeric: true}}}
+	table := procedure.BriefTable{
+		Columns: []procedure.BriefColumn{{Title: "名次"}, {Title: who, Main: true}, {Title: price, Numeric: true}},
+	}
 	if s.Scored {
 		table.Columns = append(table.Columns, procedure.BriefColumn{Title: "总分", Numeric: true})
 	}
@@ -150,7 +185,10 @@ func BriefOfStandings(s purchasing.Standings, signs []purchasing.Sign, who, pric
 		}
 	}
 	b.AddTable(table)
-	out := procedure.BriefTable{Folded: true, Columns: []procedure.BriefColumn{{Title: who, Main: true}, {Title: "原因"}}}
+	out := procedure.BriefTable{
+		Folded:  true,
+		Columns: []procedure.BriefColumn{{Title: who, Main: true}, {Title: "原因"}},
+	}
 	for _, row := range s.Bidders {
 		if row.Status != purchasing.BidValid {
 			out.AddRow(row.Label, cmp.Or(row.Why, row.Status.Title()))

@@ -22,7 +22,12 @@ func TestAFailedRoundCountsSuppliersOnlyForThoseWhoReadThem(t *testing.T) {
 
 func TestTheOpeningCitesTheLawOfItsMethod(t *testing.T) {
 	t.Parallel()
-	for channel, words := range map[rules.Channel]string{rules.Tender: "先清点，后拆封", rules.Talks: "竞争性磋商", rules.Negotiation: "第74号", rules.BelowLimit: "本平台设定"} {
+	for channel, words := range map[rules.Channel]string{
+		rules.Tender:      "先清点，后拆封",
+		rules.Talks:       "竞争性磋商",
+		rules.Negotiation: "第74号",
+		rules.BelowLimit:  "本平台设定",
+	} {
 		b := briefOf(filedAs(t, "CG-1", Form{Channel: channel}), Open)
 		require.Contains(t, b.Note+b.Basis, words)
 	}

@@ -12,8 +12,11 @@ import (
 	"gongzhi/rules"
 )
 
-// ChallengeDeadline returns the last day for a challenge (质疑) of the documents, a step or the result, or zero until one is possible.
-func (f Form) ChallengeDeadline(about purchasing.LetterAbout, s State, cal *calendar.Calendar, pack rules.Pack) calendar.Date {
+// ChallengeDeadline returns the last day for a challenge (质疑) of the documents, a step or the result, or zero
+// until one is possible.
+func (f Form) ChallengeDeadline(
+	about purchasing.LetterAbout, s State, cal *calendar.Calendar, pack rules.Pack,
+) calendar.Date {
 	from, begun := s.Days[Start]
 	if !begun {
 		return calendar.Date{}
@@ -23,7 +26,8 @@ func (f Form) ChallengeDeadline(about purchasing.LetterAbout, s State, cal *cale
 		return f.resultChallengeEnd(s, cal, pack)
 	case purchasing.AboutDocuments:
 		from = calendar.Later(from, s.Documents)
-		if f.Channel != rules.SoleSource { // anybody can get the documents until offers close (政府采购法实施条例 art. 53)
+		// anybody can get the documents until offers close (政府采购法实施条例 art. 53)
+		if f.Channel != rules.SoleSource {
 			from = calendar.Later(from, f.Open)
 		}
 	default:
@@ -35,8 +39,8 @@ func (f Form) ChallengeDeadline(about purchasing.LetterAbout, s State, cal *cale
 	return day
 }
 
-// resultChallengeEnd returns the last day for challenging the result, or zero until it is announced. For a purchase below the
-// procurement limit, that is the last day of the result's display.
+// resultChallengeEnd returns the last day for challenging the result, or zero until it is announced. For a purchase
+// below the procurement limit, that is the last day of the result's display.
 func (f Form) resultChallengeEnd(s State, cal *calendar.Calendar, pack rules.Pack) calendar.Date {
 	announced, done := s.Days[Result]
 	if !done {
@@ -50,10 +54,12 @@ func (f Form) resultChallengeEnd(s State, cal *calendar.Calendar, pack rules.Pac
 	return day
 }
 
-// RefusedAnswers returns the answers that a stage must refuse now, with the reasons. It refuses signing after an unlawful result or while
-// a timely 质疑 is unanswered, even one unknown to the workflow. It refuses renewing a contract that was terminated or failed, and final
-// prices or a count under a method that has none.
-func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time.Time) (map[procedure.Answer]*procedure.Error, error) {
+// RefusedAnswers returns the answers that a stage must refuse now, with the reasons. It refuses signing after an
+// unlawful result or while a timely 质疑 is unanswered, even one unknown to the workflow. It refuses renewing a
+// contract that was terminated or failed, and final prices or a count under a method that has none.
+func (i intake) RefusedAnswers(
+	ctx context.Context, number, stage string, _ time.Time,
+) (map[procedure.Answer]*procedure.Error, error) {
 	if !slices.Contains([]string{FinalCall.Name, Count.Name, Signature.Name, Appraisal.Name}, stage) {
 		return nil, nil
 	}
@@ -79,33 +85,41 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time
 	return map[procedure.Answer]*procedure.Error{procedure.Submit: refusal}, nil
 }
 
-// doubtOpenChallenges raises a doubt for each 质疑 and 投诉 that is undecided at the opening, after which the documents cannot change.
+// doubtOpenChallenges raises a doubt for each 质疑 and 投诉 that is undecided at the opening, after which the
+// documents cannot change.
 func (ch *checker) doubtOpenChallenges() {
 	var seen []string
 	for _, child := range ch.Children {
 		isDecided := slices.ContainsFunc(ch.Outcomes, func(o procedure.ChildNews) bool { return o.Case == child.Case })
 		if (child.Kind == Challenge || child.Kind == Complaint) && !isDecided && !slices.Contains(seen, child.Case) {
 			seen = append(seen, child.Case)
-			ch.Doubt("purchase.challenged", "bidders", "%s 还没有办结：开标以后采购文件不能再改，它成立又影响结果的，只能重新采购", child.Case)
+			ch.Doubt("purchase.challenged", "bidders",
+				"%s 还没有办结：开标以后采购文件不能再改，它成立又影响结果的，只能重新采购", child.Case)
 		}
 	}
 }
 
-// refuseUnlawfulAward returns a refusal if the announced winner's offer is missing or void, or too few are valid. Old releases allowed it.
+// refuseUnlawfulAward returns a refusal if the announced winner's offer is missing or void, or too few are valid. Old
+// releases allowed it.
 func (f Form) refuseUnlawfulAward(s State) *procedure.Error {
 	rule, pack := s.rule, s.pack
 	const wayOn = "请选择「供应商拒绝签订」，在意见里写明实际原因；没有可以成交的供应商，就转入重新采购。"
 	switch won, found := f.winningOffer(rule, s.Result()); {
 	case !found || won.Void:
-		return procedure.Errorf(procedure.Conflict, "purchase.award", "公告的成交供应商没有有效的响应，不能签订合同（%s第六十三条）。%s", lawTender, wayOn)
+		return procedure.Errorf(procedure.Conflict, "purchase.award",
+			"公告的成交供应商没有有效的响应，不能签订合同（%s第六十三条）。%s", lawTender, wayOn)
 	case f.hasFailed(rule, pack):
-		return procedure.Errorf(procedure.Conflict, rules.CodeSuppliers, "有效的响应不足，不能签订合同：%s。%s", errorMessage(f.checkEnoughSuppliers(rule, pack, f.countValid())), wayOn)
+		return procedure.Errorf(procedure.Conflict, rules.CodeSuppliers, "有效的响应不足，不能签订合同：%s。%s",
+			errorMessage(f.checkEnoughSuppliers(rule, pack, f.countValid())), wayOn)
 	}
 	return nil
 }
 
-// refuseIfChallenged returns a refusal if a timely 质疑 is unanswered, whether it awaits registration or is an open case.
-func (i intake) refuseIfChallenged(ctx context.Context, filed procedure.Filed, f Form, s State) (*procedure.Error, error) {
+// refuseIfChallenged returns a refusal if a timely 质疑 is unanswered, whether it awaits registration
+// or is an open case.
+func (i intake) refuseIfChallenged(
+	ctx context.Context, filed procedure.Filed, f Form, s State,
+) (*procedure.Error, error) {
 	pack, cal, err := procedure.LoadLaw(ctx, i, s.Pinned, PackID)
 	if err != nil {
 		return nil, err
@@ -143,7 +157,9 @@ func (i intake) refuseIfChallenged(ctx context.Context, filed procedure.Filed, f
 	}
 	for n, l := range letters {
 		if !l.Received.After(f.ChallengeDeadline(l.About, s, cal, pack)) {
-			return procedure.Errorf(procedure.Conflict, "purchase.challenged", "%s在%s提出的质疑还没有答复，不能签订合同（%s第五十四条）。%s。", l.By, l.Received.Long(), lawDetail, wayOn[n]), nil
+			return procedure.Errorf(procedure.Conflict, "purchase.challenged",
+				"%s在%s提出的质疑还没有答复，不能签订合同（%s第五十四条）。%s。",
+				l.By, l.Received.Long(), lawDetail, wayOn[n]), nil
 		}
 	}
 	return nil, nil
@@ -154,9 +170,11 @@ func (f Form) refuseUnderMethod(stage string) map[procedure.Answer]*procedure.Er
 	var no *procedure.Error
 	switch {
 	case stage == FinalCall.Name && !isNegotiated(f.Channel):
-		no = procedure.Invalidf("purchase.final_channel", "只有竞争性磋商和竞争性谈判征集最后报价。请在评审报告里登记价格。")
+		no = procedure.Invalidf("purchase.final_channel",
+			"只有竞争性磋商和竞争性谈判征集最后报价。请在评审报告里登记价格。")
 	case stage == Count.Name && f.Channel != rules.Tender:
-		no = procedure.Invalidf("purchase.count_channel", "只有公开招标须先清点。纸质文件请在「%s」里登记。", Opening.Title)
+		no = procedure.Invalidf("purchase.count_channel", "只有公开招标须先清点。纸质文件请在「%s」里登记。",
+			Opening.Title)
 	default:
 		return nil
 	}

@@ -24,16 +24,25 @@ func TestAChallengeHasSevenWorkingDaysFromItsSubject(t *testing.T) {
 		about purchasing.LetterAbout
 		want  string
 	}{
-		"nothing is published":         {log: c.preparing, about: purchasing.AboutDocuments, want: ""},
-		"documents, from the closing":  {log: c.invited, about: purchasing.AboutDocuments, want: "2026-10-21"},
-		"a single source's correction": {log: as(c.invited, rules.SoleSource).on("2026-10-09").post(NoticeChange), about: purchasing.AboutDocuments, want: "2026-10-19"},
+		"nothing is published":        {log: c.preparing, about: purchasing.AboutDocuments, want: ""},
+		"documents, from the closing": {log: c.invited, about: purchasing.AboutDocuments, want: "2026-10-21"},
+		"a single source's correction": {
+			log:   as(c.invited, rules.SoleSource).on("2026-10-09").post(NoticeChange),
+			about: purchasing.AboutDocuments,
+			want:  "2026-10-19",
+		},
 		"the last step":                {log: c.evaluated, about: aboutAStep, want: "2026-10-22"},
 		"no result yet":                {log: c.evaluated, about: purchasing.AboutOutcome, want: ""},
 		"the result, after its notice": {log: c.awarded, about: purchasing.AboutOutcome, want: "2026-11-04"},
-		"one below the limit":          {log: as(c.awarded, rules.BelowLimit), about: purchasing.AboutOutcome, want: "2026-10-28"},
+		"one below the limit": {
+			log:   as(c.awarded, rules.BelowLimit),
+			about: purchasing.AboutOutcome,
+			want:  "2026-10-28",
+		},
 	} {
 		s := row.log.state()
-		require.Equal(t, row.want, row.log.form.ChallengeDeadline(row.about, s, calendar.Official(), s.pack).String(), name)
+		require.Equal(t, row.want,
+			row.log.form.ChallengeDeadline(row.about, s, calendar.Official(), s.pack).String(), name)
 	}
 }
 
@@ -43,7 +52,13 @@ func TestTheOpeningPointsOutUndecidedChallenges(t *testing.T) {
 		return procedure.ChildNews{Child: procedure.Child{Kind: kind, Case: number}}
 	}
 	r := current(t)
-	r.c.Children = []procedure.ChildNews{news(Challenge, "ZY-1"), news(Challenge, "ZY-1"), news(Challenge, "ZY-2"), news(Inquiry, "XW-1"), news(Complaint, "TS-1")}
+	r.c.Children = []procedure.ChildNews{
+		news(Challenge, "ZY-1"),
+		news(Challenge, "ZY-1"),
+		news(Challenge, "ZY-2"),
+		news(Inquiry, "XW-1"),
+		news(Complaint, "TS-1"),
+	}
 	r.c.Outcomes, r.Bidders = r.c.Children[2:3], r.Bidders[:3]
 	findingtest.Require(t, Check(r.Form, Open, r.c).Findings,
 		"doubt purchase.challenged bidders: ZY-1 还没有办结", "doubt purchase.challenged bidders: TS-1 还没有办结")
@@ -57,13 +72,33 @@ func TestAStageRefusesWhatTheMethodOrTheResultRulesOut(t *testing.T) {
 		stage, code string
 	}{
 		"final prices in a consultation": {change: func(*Form) {}, stage: FinalCall.Name, code: ""},
-		"final prices in a tender":       {change: func(f *Form) { f.Channel = rules.Tender }, stage: FinalCall.Name, code: "purchase.final_channel"},
-		"a count in a tender":            {change: func(f *Form) { f.Channel = rules.Tender }, stage: Count.Name, code: ""},
-		"a count in a consultation":      {change: func(*Form) {}, stage: Count.Name, code: "purchase.count_channel"},
-		"a lawful result":                {change: func(*Form) {}, stage: Signed, code: ""},
-		"a void winner":                  {change: func(f *Form) { f.Offers[2].Void = true }, stage: Signed, code: "purchase.award"},
-		"a winner without an offer":      {change: func(f *Form) { f.Offers = f.Offers[:2] }, stage: Signed, code: "purchase.award"},
-		"too few valid offers":           {change: func(f *Form) { f.Offers = f.Offers[2:] }, stage: Signed, code: rules.CodeSuppliers},
+		"final prices in a tender": {
+			change: func(f *Form) { f.Channel = rules.Tender },
+			stage:  FinalCall.Name,
+			code:   "purchase.final_channel",
+		},
+		"a count in a tender": {
+			change: func(f *Form) { f.Channel = rules.Tender },
+			stage:  Count.Name,
+			code:   "",
+		},
+		"a count in a consultation": {change: func(*Form) {}, stage: Count.Name, code: "purchase.count_channel"},
+		"a lawful result":           {change: func(*Form) {}, stage: Signed, code: ""},
+		"a void winner": {
+			change: func(f *Form) { f.Offers[2].Void = true },
+			stage:  Signed,
+			code:   "purchase.award",
+		},
+		"a winner without an offer": {
+			change: func(f *Form) { f.Offers = f.Offers[:2] },
+			stage:  Signed,
+			code:   "purchase.award",
+		},
+		"too few valid offers": {
+			change: func(f *Form) { f.Offers = f.Offers[2:] },
+			stage:  Signed,
+			code:   rules.CodeSuppliers,
+		},
 	} {
 		refused, err := intakeOf(awarded.typed(row.change)).RefusedAnswers(t.Context(), "CG-1", row.stage, time.Time{})
 		require.NoError(t, err, name)

@@ -31,7 +31,8 @@ type Context struct {
 	Staff, Counsels []procedure.Person
 	// Communities are the codes of the street's active communities.
 	Communities []string
-	// Case, State and Stored are the number, the state and the form in force of a purchase under way. Unit is the street.
+	// Case, State and Stored are the number, the state and the form in force of a purchase under way.
+	// Unit is the street.
 	Case, Unit string
 	State
 	Stored Form
@@ -45,7 +46,8 @@ type Context struct {
 	TerminatedOn calendar.Date
 	// Offered holds the offers that suppliers submitted online, once they are opened.
 	Offered []purchasing.OpenedOffer
-	// WholeBudget and SiblingJudges are set for a lot: the whole purchase's budget, and the committee that evaluated another lot.
+	// WholeBudget and SiblingJudges are set for a lot: the whole purchase's budget, and the committee that
+	// evaluated another lot.
 	WholeBudget   int64
 	SiblingJudges []rules.Assessor
 	// PreviousUntil is the last day of the contract that a renewal follows.
@@ -63,7 +65,8 @@ type checker struct {
 	procedure.Findings
 }
 
-// blockOnRuleError adds err, if not nil, as a blocking finding. figures are rule pack keys; it cites the local documents that set them.
+// blockOnRuleError adds err, if not nil, as a blocking finding. figures are rule pack keys; it cites the local
+// documents that set them.
 func (ch *checker) blockOnRuleError(field string, err error, figures ...string) {
 	if own, ok := errors.AsType[*rules.Error](ch.Pack.Local.Annotate(err, figures...)); ok {
 		ch.Block(own.Code, field, "%s", own.Text)
@@ -75,15 +78,18 @@ func (ch *checker) blockOnRuleError(field string, err error, figures ...string) 
 func (ch *checker) legalArticleOfFigure(key string) string {
 	return ch.Pack.Figures[key].Source.Article
 }
+
 func (ch *checker) figure(key string) int64 { return ch.Pack.Figures[key].Value }
 
-// stageCheck holds the functions that process the form at a stage. They run in the order of the fields; each may be nil.
+// stageCheck holds the functions that process the form at a stage. They run in the order of the
+// fields; each may be nil.
 type stageCheck struct {
 	// load adds to the context what only this stage needs.
 	load []loader
 	// propose returns values for the fields that nobody has filled in yet.
 	propose func(*checker) map[string]any
-	// derive returns the values that are stored with the answer although nobody types them. It may complete the form for the checks.
+	// derive returns the values that are stored with the answer although nobody types them. It may complete the
+	// form for the checks.
 	derive func(*checker) map[string]any
 	check  func(*checker)
 	// agency checks the agency, if there is one.
@@ -94,35 +100,87 @@ type loader func(i intake, ctx context.Context, f Form, c *Context) error
 
 // stageChecks has the stages with a form, by name; the empty stage is the filing.
 var stageChecks = map[string]stageCheck{
-	"": {load: []loader{intake.loadLastUsed}, propose: (*checker).filingProposals, check: (*checker).checkInitialForm,
-		agency: (*checker).checkAgencyMandate},
-	Need.Name: {load: []loader{intake.loadLastUsed}, propose: (*checker).needProposals, check: (*checker).checkNeed,
-		agency: (*checker).checkAgencyMandate},
-	Invitation.Name: {load: []loader{intake.loadLastUsed, intake.loadServed}, propose: (*checker).invitationProposals,
-		derive: (*checker).deriveInvitation, check: (*checker).checkInvitation, agency: (*checker).checkAgencyMandate},
+	"": {
+		load:    []loader{intake.loadLastUsed},
+		propose: (*checker).filingProposals,
+		check:   (*checker).checkInitialForm,
+		agency:  (*checker).checkAgencyMandate,
+	},
+	Need.Name: {
+		load:    []loader{intake.loadLastUsed},
+		propose: (*checker).needProposals,
+		check:   (*checker).checkNeed,
+		agency:  (*checker).checkAgencyMandate,
+	},
+	Invitation.Name: {
+		load:    []loader{intake.loadLastUsed, intake.loadServed},
+		propose: (*checker).invitationProposals,
+		derive:  (*checker).deriveInvitation,
+		check:   (*checker).checkInvitation,
+		agency:  (*checker).checkAgencyMandate,
+	},
 	Change.Name: {derive: (*checker).deriveChange, check: (*checker).checkChange},
-	Opening.Name: {load: []loader{intake.loadOffers}, propose: (*checker).openingProposals, derive: (*checker).deriveOpening,
-		check: (*checker).checkOpening, agency: (*checker).blockAgencyAsQualifiedBidder},
+	Opening.Name: {
+		load:    []loader{intake.loadOffers},
+		propose: (*checker).openingProposals,
+		derive:  (*checker).deriveOpening,
+		check:   (*checker).checkOpening,
+		agency:  (*checker).blockAgencyAsQualifiedBidder,
+	},
 	Count.Name: {load: []loader{intake.loadOffers}, check: (*checker).checkCount},
-	FinalCall.Name: {load: []loader{intake.loadOffers}, propose: (*checker).finalCallProposals, derive: (*checker).deriveFinalCall,
-		check: (*checker).checkFinalCall},
-	Evaluation.Name: {load: []loader{intake.loadOffers, intake.loadStaff}, propose: (*checker).evaluationProposals, derive: (*checker).deriveEvaluation,
-		check: (*checker).checkEvaluation, agency: (*checker).checkNoAgencyStaffOnCommittee},
-	Notice.Name: {load: []loader{intake.loadServed}, propose: (*checker).resultProposals, derive: (*checker).deriveServed,
-		check: (*checker).checkResultNotice},
-	Again.Name: {load: []loader{intake.loadLastUsed}, propose: (*checker).restartProposals,
-		check: (*checker).checkNewRoundForm, agency: (*checker).checkAgencyMandate},
+	FinalCall.Name: {
+		load:    []loader{intake.loadOffers},
+		propose: (*checker).finalCallProposals,
+		derive:  (*checker).deriveFinalCall,
+		check:   (*checker).checkFinalCall,
+	},
+	Evaluation.Name: {
+		load:    []loader{intake.loadOffers, intake.loadStaff},
+		propose: (*checker).evaluationProposals,
+		derive:  (*checker).deriveEvaluation,
+		check:   (*checker).checkEvaluation,
+		agency:  (*checker).checkNoAgencyStaffOnCommittee,
+	},
+	Notice.Name: {
+		load:    []loader{intake.loadServed},
+		propose: (*checker).resultProposals,
+		derive:  (*checker).deriveServed,
+		check:   (*checker).checkResultNotice,
+	},
+	Again.Name: {
+		load:    []loader{intake.loadLastUsed},
+		propose: (*checker).restartProposals,
+		check:   (*checker).checkNewRoundForm,
+		agency:  (*checker).checkAgencyMandate,
+	},
 	RenewalTerms.Name: {check: (*checker).checkRenewalTerms},
-	Signature.Name: {load: []loader{intake.loadServed}, propose: (*checker).signatureProposals, derive: (*checker).deriveServed,
-		check: (*checker).checkSignature},
-	Acceptance.Name: {load: []loader{intake.loadServed, intake.loadBook}, propose: (*checker).acceptanceProposals,
-		derive: (*checker).deriveAcceptance, check: (*checker).checkAcceptanceItems},
-	Restatement.Name: {load: []loader{intake.loadBook}, propose: (*checker).restatementProposals, derive: (*checker).deriveRestatement},
-	Termination.Name: {load: []loader{intake.loadBook}, propose: (*checker).terminationDayFromLedger, derive: (*checker).terminationDayFromLedger,
-		check: (*checker).checkTermination},
+	Signature.Name: {
+		load:    []loader{intake.loadServed},
+		propose: (*checker).signatureProposals,
+		derive:  (*checker).deriveServed,
+		check:   (*checker).checkSignature,
+	},
+	Acceptance.Name: {
+		load:    []loader{intake.loadServed, intake.loadBook},
+		propose: (*checker).acceptanceProposals,
+		derive:  (*checker).deriveAcceptance,
+		check:   (*checker).checkAcceptanceItems,
+	},
+	Restatement.Name: {
+		load:    []loader{intake.loadBook},
+		propose: (*checker).restatementProposals,
+		derive:  (*checker).deriveRestatement,
+	},
+	Termination.Name: {
+		load:    []loader{intake.loadBook},
+		propose: (*checker).terminationDayFromLedger,
+		derive:  (*checker).terminationDayFromLedger,
+		check:   (*checker).checkTermination,
+	},
 }
 
-// Check validates a form at a stage, and returns the findings with the proposed and derived fields. The empty stage is the filing.
+// Check validates a form at a stage, and returns the findings with the proposed and derived fields. The empty
+// stage is the filing.
 func Check(f Form, stage string, c Context) (result procedure.Check) {
 	ch := checker{Context: c, form: f}
 	var err error
@@ -148,8 +206,8 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 	return result
 }
 
-// filingProposals proposes the street's last contact or else the filer, the first method that the amount allows, the earliest day of
-// the notice, and a year of service from the month after the planned signing.
+// filingProposals proposes the street's last contact or else the filer, the first method that the amount allows, the
+// earliest day of the notice, and a year of service from the month after the planned signing.
 func (ch *checker) filingProposals() map[string]any {
 	proposed := ch.LastUsed.Contact.addToProposals(withText(nil, "contact.name", ch.FilerName), "contact")
 	proposed = withValue(proposed, "start", ch.earliestStart())
@@ -169,7 +227,12 @@ func (ch *checker) usualFirstDay(start calendar.Date) calendar.Date {
 		return calendar.Date{}
 	}
 	chosen := map[string]calendar.Date{Open: ch.safeOpeningDay(start)}
-	plan, _ := planning.MakePlan(ch.Calendar, planning.Draft{Channel: ch.form.Channel, Start: start, Today: ch.Today, Chosen: chosen}, ch.Pack)
+	plan, _ := planning.MakePlan(ch.Calendar, planning.Draft{
+		Channel: ch.form.Channel,
+		Start:   start,
+		Today:   ch.Today,
+		Chosen:  chosen,
+	}, ch.Pack)
 	signing, found := plan.Step(Signed)
 	if !found || signing.Day.IsZero() { // checkStartDay says why
 		return calendar.Date{}
@@ -217,18 +280,20 @@ func (ch *checker) checkCommunities() {
 	}
 	i := slices.IndexFunc(ch.form.Communities, func(code string) bool { return !slices.Contains(ch.Communities, code) })
 	if i >= 0 {
-		ch.Block("purchase.community", "communities", "所选的第 %d 个社区不属于本街道。请只选本街道的社区，其他社区由它所在的街道采购", i+1)
+		ch.Block("purchase.community", "communities",
+			"所选的第 %d 个社区不属于本街道。请只选本街道的社区，其他社区由它所在的街道采购", i+1)
 	}
 }
 
 func (ch *checker) requireBudgetLine() {
 	if strings.TrimSpace(ch.form.BudgetLine) == "" {
-		ch.Block("purchase.unbudgeted", "budget_line", "没有列入预算的，不得采购：请填写预算项目（%s第三十三条）", lawBuy)
+		ch.Block("purchase.unbudgeted", "budget_line", "没有列入预算的，不得采购：请填写预算项目（%s第三十三条）",
+			lawBuy)
 	}
 }
 
-// checkRefiledFields checks the title, communities, budget and deposit, where the form changes the stored ones. What stays may have
-// been derived for a lot, or name a community that has since been merged.
+// checkRefiledFields checks the title, communities, budget and deposit, where the form changes the stored ones. What
+// stays may have been derived for a lot, or name a community that has since been merged.
 func (ch *checker) checkRefiledFields() {
 	f, was := ch.form, ch.Stored
 	if f.Title != was.Title {
@@ -245,13 +310,15 @@ func (ch *checker) checkRefiledFields() {
 	case err != nil:
 		ch.blockOnRuleError("budget", err)
 	case was.IsLot() && f.Budget > was.Budget:
-		ch.Block("purchase.lots_sum", "budget", "采购包的预算是整个项目预算的一部分，不能在这里增加。不够的，请选择「不再采购」，另行发起采购")
+		ch.Block("purchase.lots_sum", "budget",
+			"采购包的预算是整个项目预算的一部分，不能在这里增加。不够的，请选择「不再采购」，另行发起采购")
 	default:
 		ch.blockOnRuleError("deposit", ch.rule.CheckBidBond(f.Deposit, f.Budget))
 	}
 }
 
-// checkCommonTerms checks what the filing, the need and a new start can all change: lots, renewals, contact, qualifications, intention.
+// checkCommonTerms checks what the filing, the need and a new start can all change: lots, renewals, contact,
+// qualifications, intention.
 func (ch *checker) checkCommonTerms() {
 	ch.checkLots()
 	ch.checkRenewals()
@@ -269,12 +336,18 @@ var prohibitedNatures = map[string]string{
 	"finance": "融资", "hiring": "招聘人员、劳务派遣、公益性岗位",
 }
 
-// checkNature blocks the form if Nature, the kind of thing bought, is missing or may not be bought as a service (goods, hiring and so on).
+// checkNature blocks the form if Nature, the kind of thing bought, is missing or may not be bought as a service (goods,
+// hiring and so on).
 func (ch *checker) checkNature() {
 	switch what, forbidden := prohibitedNatures[ch.form.Nature]; {
 	case forbidden:
-		ch.Findings = append(ch.Findings, procedure.Finding{Level: procedure.Block, Code: "purchase.never", Field: "nature", Stops: true,
-			Message: fmt.Sprintf("%s不得纳入政府购买服务（%s第十条）", what, lawService)})
+		ch.Findings = append(ch.Findings, procedure.Finding{
+			Level:   procedure.Block,
+			Code:    "purchase.never",
+			Field:   "nature",
+			Stops:   true,
+			Message: fmt.Sprintf("%s不得纳入政府购买服务（%s第十条）", what, lawService),
+		})
 	case ch.form.Nature != "service":
 		ch.Block("form.required", "nature", "请选择买的是什么")
 	}
@@ -290,12 +363,19 @@ func (ch *checker) checkServiceTerm() {
 	ch.blockOnRuleError("until", ch.rule.CheckTerm(f.serviceTerm()), "term", "term_long")
 }
 
-// allowedChannels returns the methods allowed for the budget plus the purchases of the same item in the year the service begins.
+// allowedChannels returns the methods allowed for the budget plus the purchases of the same item in the year
+// the service begins.
 func (ch *checker) allowedChannels() (rules.ChannelChoice, error) {
 	f := ch.form
 	day := cmp.Or(f.Start, ch.Today)
-	return rules.ChooseChannel(rules.Purchase{Item: f.Item, Kind: rules.Services, Day: day.String(), Budget: cmp.Or(ch.WholeBudget, f.Budget), BudgetYear: f.From.Year,
-		Approved: rules.NamesApproval(f.Approval)}, purchasing.CountedWith(f.Channel, ch.Earlier), ch.Pack.Limits())
+	return rules.ChooseChannel(rules.Purchase{
+		Item:       f.Item,
+		Kind:       rules.Services,
+		Day:        day.String(),
+		Budget:     cmp.Or(ch.WholeBudget, f.Budget),
+		BudgetYear: f.From.Year,
+		Approved:   rules.NamesApproval(f.Approval),
+	}, purchasing.CountedWith(f.Channel, ch.Earlier), ch.Pack.Limits())
 }
 
 func (ch *checker) checkProcurementMethod() {
@@ -321,7 +401,8 @@ func (ch *checker) warnOfSimilarItems() {
 	merged := *ch
 	merged.Earlier = purchasing.MergeSimilar(ch.Earlier, ch.form.Item)
 	if choice, err := merged.allowedChannels(); err == nil && choice.Check(ch.form.Channel) != nil {
-		ch.Warn(rules.CodePurchaseSplit, "item", "本年度的采购 %s 品目相近。如果是同一品目，%s", strings.Join(choice.With, "、"), errorMessage(choice.Check(ch.form.Channel)))
+		ch.Warn(rules.CodePurchaseSplit, "item", "本年度的采购 %s 品目相近。如果是同一品目，%s",
+			strings.Join(choice.With, "、"), errorMessage(choice.Check(ch.form.Channel)))
 	}
 }
 
@@ -331,7 +412,11 @@ func (ch *checker) checkStartDay() {
 	if f.Channel.Label() == "" {
 		return
 	}
-	p, err := planning.MakePlan(ch.Calendar, planning.Draft{Channel: f.Channel, Start: f.Start, Today: ch.Today}, ch.Pack)
+	p, err := planning.MakePlan(ch.Calendar, planning.Draft{
+		Channel: f.Channel,
+		Start:   f.Start,
+		Today:   ch.Today,
+	}, ch.Pack)
 	switch {
 	case err != nil:
 		ch.Block("purchase.start", "start", "请填写哪天发布采购公告")
@@ -339,7 +424,8 @@ func (ch *checker) checkStartDay() {
 		ch.Block("purchase.start", "start", "采购公告的日期不能早于今天")
 	case f.needsIntent():
 		if s, _ := p.Step(Intent); s.Latest.Before(ch.Today) {
-			ch.Block("purchase.intent", "start", "采购意向最迟须在%s公开，已经过去：公开后满 %d 日才能采购（%s）", s.Latest.Long(), ch.figure("intent"), ch.legalArticleOfFigure("intent"))
+			ch.Block("purchase.intent", "start", "采购意向最迟须在%s公开，已经过去：公开后满 %d 日才能采购（%s）",
+				s.Latest.Long(), ch.figure("intent"), ch.legalArticleOfFigure("intent"))
 		}
 	}
 }

@@ -11,13 +11,15 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// deriveEvaluation completes the report in ch.form, and returns the fields to store, including how each final price was submitted.
+// deriveEvaluation completes the report in ch.form, and returns the fields to store, including how each final
+// price was submitted.
 func (ch *checker) deriveEvaluation() (derived map[string]any) {
 	ch.form, derived = completeReport(ch.form, ch.Context)
 	return withText(derived, "final_record", ch.describeFinalPrices())
 }
 
-// checkEvaluation checks the report: the committee, the offers against the opening, and the ranking against the published scoring rules.
+// checkEvaluation checks the report: the committee, the offers against the opening, and the ranking against the
+// published scoring rules.
 func (ch *checker) checkEvaluation() {
 	f := ch.form
 	ch.checkMeetingDay()
@@ -34,11 +36,13 @@ func (ch *checker) checkEvaluation() {
 		return
 	}
 	if len(f.Offers) == 0 {
-		if len(f.Judges) > 0 || !f.isCompetitive() { // otherwise the report is not begun, and is blocked for its committee
+		// otherwise the report is not begun, and is blocked for its committee
+		if len(f.Judges) > 0 || !f.isCompetitive() {
 			ch.Warn("purchase.nobody", "offers", "没有有效的响应：登记后废标")
 		}
 		if f.Channel == rules.Tender {
-			ch.demand("purchase.offer_left_out", "offers", "请列出通过资格审查的各家；投标无效的，勾选「响应无效」并写明理由（%s第五十八条）", lawTender)
+			ch.demand("purchase.offer_left_out", "offers",
+				"请列出通过资格审查的各家；投标无效的，勾选「响应无效」并写明理由（%s第五十八条）", lawTender)
 		}
 		return
 	}
@@ -54,7 +58,8 @@ func (ch *checker) checkEvaluation() {
 			ch.Warn(rules.CodeSuppliers, "offers", "有效的响应不足，送交后本次采购废标。%s", errorMessage(err))
 			return
 		}
-		ch.Warn(rules.CodeSuppliers, "offers", "有效的报价只有 %d 家，比选不充分；需要重新询价的，把报价全部移除", f.countValid())
+		ch.Warn(rules.CodeSuppliers, "offers", "有效的报价只有 %d 家，比选不充分；需要重新询价的，把报价全部移除",
+			f.countValid())
 	}
 	ch.checkSizeDeclarations()
 	if !ch.checkScoringAsPublished() {
@@ -76,11 +81,14 @@ func (ch *checker) checkEvaluation() {
 	ch.checkTies(ranked)
 	first, found := f.candidateAt(ch.rule, 1)
 	if found && f.isReserved() && !f.Has(AllDeclareSize) && f.lacksDeclaration(first) {
-		ch.Block("purchase.declaration", "offers", "请填写排名第一的%s的《中小企业声明函》，成交后随结果公布（%s第十三条）", first.Name, lawSmall)
+		ch.Block("purchase.declaration", "offers",
+			"请填写排名第一的%s的《中小企业声明函》，成交后随结果公布（%s第十三条）", first.Name, lawSmall)
 	}
 	for i := 1; i < len(ranked) && isScored(f.Channel); i++ {
 		if a, b := ranked[i-1], ranked[i]; a.TotalShown == b.TotalShown && a.Fen != b.Fen {
-			ch.Fine("purchase.close_scores", "ranking", "%s和%s都显示为 %s 分：排名按没有四舍五入的得分，仍相同的报价低的在前", a.Bidder, b.Bidder, a.TotalShown)
+			ch.Fine("purchase.close_scores", "ranking",
+				"%s和%s都显示为 %s 分：排名按没有四舍五入的得分，仍相同的报价低的在前",
+				a.Bidder, b.Bidder, a.TotalShown)
 		}
 	}
 	ch.checkLateScoring()
@@ -112,35 +120,47 @@ func (ch *checker) checkCommittee() {
 			code, valid := identity.CreditCode(tie)
 			switch {
 			case valid && codes[code] != "":
-				ch.Block(rules.CodeConflict, "judges", "%s与%s有利害关系，须回避并更换（%s第九条）", judge.Name, codes[code], lawDetail)
+				ch.Block(rules.CodeConflict, "judges", "%s与%s有利害关系，须回避并更换（%s第九条）",
+					judge.Name, codes[code], lawDetail)
 			case valid && codes[""] != "":
-				ch.Warn(rules.CodeConflict, "judges", "%s没有登记统一社会信用代码，请核对它是不是与%s有利害关系的 %s", codes[""], judge.Name, code)
+				ch.Warn(rules.CodeConflict, "judges", "%s没有登记统一社会信用代码，请核对它是不是与%s有利害关系的 %s",
+					codes[""], judge.Name, code)
 			}
 		}
-		at := slices.IndexFunc(ch.Offered, func(o purchasing.OpenedOffer) bool { return identity.SameName(o.Contact, judge.Name) })
+		at := slices.IndexFunc(ch.Offered, func(o purchasing.OpenedOffer) bool {
+			return identity.SameName(o.Contact, judge.Name)
+		})
 		if at >= 0 {
-			ch.Warn(rules.CodeConflict, "judges", "%s与%s的联系人同名：是同一个人的，须回避并更换（%s第九条）", judge.Name, ch.Offered[at].Name, lawDetail)
+			ch.Warn(rules.CodeConflict, "judges", "%s与%s的联系人同名：是同一个人的，须回避并更换（%s第九条）",
+				judge.Name, ch.Offered[at].Name, lawDetail)
 		}
 	}
 }
 
 func (ch *checker) committeeFor(budget int64) rules.Committee {
-	return rules.Committee{Channel: ch.form.Channel, Budget: budget, AtTender: budget >= ch.Pack.Limits().Tender*100, Members: ch.form.Judges}
+	return rules.Committee{
+		Channel:  ch.form.Channel,
+		Budget:   budget,
+		AtTender: budget >= ch.Pack.Limits().Tender*100,
+		Members:  ch.form.Judges,
+	}
 }
 
-// warnOfCommitteeOfLot warns of a committee that is large enough for its lot, but not for the whole purchase. It does not block,
-// because the articles speak of a project and do not mention lots.
+// warnOfCommitteeOfLot warns of a committee that is large enough for its lot, but not for the whole purchase. It does
+// not block, because the articles speak of a project and do not mention lots.
 func (ch *checker) warnOfCommitteeOfLot() {
 	members := int64(len(ch.form.Judges))
 	forLot, _ := ch.rule.CommitteeSize(ch.committeeFor(ch.form.Budget))
 	forWhole, article := ch.rule.CommitteeSize(ch.committeeFor(ch.WholeBudget))
 	if forLot <= members && members < forWhole {
-		ch.Warn(rules.CodeCommittee, "judges", "按整个项目的预算 %s 元，评审人员应为 %d 人以上单数，现在是 %d 人（%s）。能不能按本包的预算算，请向财政部门确认",
+		ch.Warn(rules.CodeCommittee, "judges",
+			"按整个项目的预算 %s 元，评审人员应为 %d 人以上单数，现在是 %d 人（%s）。能不能按本包的预算算，请向财政部门确认",
 			rules.Yuan(ch.WholeBudget), forWhole, members, article)
 	}
 }
 
-// hasRecordedPrice reports whether the last price of o's bidder is on record, from the opening or from a call for final prices.
+// hasRecordedPrice reports whether the last price of o's bidder is on record, from the opening or from a call
+// for final prices.
 func (ch *checker) hasRecordedPrice(o Offer) bool {
 	matches := identity.Firm{Name: o.Name, Code: o.Code}.Find(ch.form.bidderFirms())
 	if len(matches) != 1 { // checkOffers blocks it
@@ -154,7 +174,8 @@ func (ch *checker) hasRecordedPrice(o Offer) bool {
 	return final > 0
 }
 
-// requirePrices blocks offers without a price, and reports whether there is none. A void offer needs only a price that is on record.
+// requirePrices blocks offers without a price, and reports whether there is none. A void offer needs only a price
+// that is on record.
 func (ch *checker) requirePrices() bool {
 	var missing []string
 	for _, o := range ch.form.Offers {
@@ -172,14 +193,16 @@ func (ch *checker) requirePrices() bool {
 		way = "请填写商定的价格"
 	}
 	level := procedure.Block
-	if len(ch.form.Judges) == 0 && ch.form.isCompetitive() { // the report is not begun, and is blocked for its committee
+	// the report is not begun, and is blocked for its committee
+	if len(ch.form.Judges) == 0 && ch.form.isCompetitive() {
 		level = procedure.Fine
 	}
 	ch.Add(level, rules.CodeMoney, "offers", "%s还没有报价：%s", strings.Join(missing, "、"), way)
 	return false
 }
 
-// checkOffers checks each offer's bidder, price and claimed firm size, and warns of omitted bidders. It reports whether it blocked nothing.
+// checkOffers checks each offer's bidder, price and claimed firm size, and warns of omitted bidders. It reports whether
+// it blocked nothing.
 func (ch *checker) checkOffers() bool {
 	f, before := ch.form, len(ch.Findings)
 	bidders := f.bidderFirms()
@@ -192,7 +215,8 @@ func (ch *checker) checkOffers() bool {
 		switch {
 		case len(matches) > 1:
 		case !found || !f.Bidders[at].Passed:
-			ch.Block("purchase.unqualified", "offers", "%s没有通过资格审查，不能作为候选供应商：请从开标时登记合格的供应商中选择", o.Name)
+			ch.Block("purchase.unqualified", "offers",
+				"%s没有通过资格审查，不能作为候选供应商：请从开标时登记合格的供应商中选择", o.Name)
 		default:
 			listed[at] = true
 			ch.checkOffer(o, f.Bidders[at])
@@ -204,11 +228,14 @@ func (ch *checker) checkOffers() bool {
 			ch.warnOfOmittedBidder(b)
 		}
 	}
-	return !slices.ContainsFunc(ch.Findings[before:], func(found procedure.Finding) bool { return found.Level == procedure.Block })
+	return !slices.ContainsFunc(ch.Findings[before:], func(found procedure.Finding) bool {
+		return found.Level == procedure.Block
+	})
 }
 
-// warnOfOmittedBidder warns of a qualified bidder that the report omits. A supplier may leave a negotiation, but a tender bid or
-// the lowest quote should be ranked or struck out with a reason, unless it exceeds the ceiling or the round fails anyway.
+// warnOfOmittedBidder warns of a qualified bidder that the report omits. A supplier may leave a negotiation, but a
+// tender bid or the lowest quote should be ranked or struck out with a reason, unless it exceeds the ceiling or the
+// round fails anyway.
 func (ch *checker) warnOfOmittedBidder(b Bidder) {
 	const code = "purchase.offer_left_out"
 	f, name := ch.form, ch.form.offerLabel(Offer{Name: b.Name, Code: b.Code})
@@ -219,18 +246,23 @@ func (ch *checker) warnOfOmittedBidder(b Bidder) {
 	lowest := price > 0 && !slices.ContainsFunc(f.Offers, func(o Offer) bool { return !o.Void && o.Price < price })
 	switch {
 	case !priceIsFinal(f.Channel):
-		ch.Warn(code, "offers", "%s通过了资格审查，这里没有列出：按没有提交最后报价、自行退出处理。提交了而被认定无效的，请列出，勾选「响应无效」并写明理由", name)
+		ch.Warn(code, "offers",
+			"%s通过了资格审查，这里没有列出：按没有提交最后报价、自行退出处理。提交了而被认定无效的，请列出，勾选「响应无效」并写明理由",
+			name)
 	case f.Channel == rules.Tender && !f.Has(OptionalDetails):
-		ch.Block(code, "offers", "%s通过了资格审查，请列出它的报价；投标无效的，勾选「响应无效」并写明理由（%s）", name, basis)
+		ch.Block(code, "offers", "%s通过了资格审查，请列出它的报价；投标无效的，勾选「响应无效」并写明理由（%s）",
+			name, basis)
 	case price > f.Limit(), f.hasFailed(ch.rule, ch.Pack), f.Channel == rules.BelowLimit && !lowest:
 		ch.Warn(code, "offers", "%s通过了资格审查，这里没有列出：按响应无效处理，请在评审报告里写明理由", name)
 	default:
 		ch.demand(code, "offers", "%s通过了资格审查，请列出它的报价；响应无效的，勾选「响应无效」并写明理由", name)
-		ch.Doubt(code, "offers", "有通过资格审查的供应商没有列入评审，按响应无效处理，可能影响排名：请核对无效的理由（%s）", basis)
+		ch.Doubt(code, "offers",
+			"有通过资格审查的供应商没有列入评审，按响应无效处理，可能影响排名：请核对无效的理由（%s）", basis)
 	}
 }
 
-// checkOffer checks an offer's price against the limit and the price that bidder b submitted, and that a void offer has a reason.
+// checkOffer checks an offer's price against the limit and the price that bidder b submitted, and that a void
+// offer has a reason.
 func (ch *checker) checkOffer(o Offer, b Bidder) {
 	f := ch.form
 	name := ch.form.offerLabel(o)
@@ -242,10 +274,12 @@ func (ch *checker) checkOffer(o Offer, b Bidder) {
 	}
 	switch {
 	case o.Void && strings.TrimSpace(o.Proof) == "":
-		ch.demand(rules.CodeLowReview, "offers", "请写明%s的响应为什么无效；认为报价过低的，先听取说明，写明审查意见", name)
+		ch.demand(rules.CodeLowReview, "offers", "请写明%s的响应为什么无效；认为报价过低的，先听取说明，写明审查意见",
+			name)
 		ch.Doubt(rules.CodeLowReview, "offers", "有响应被认定无效，没有写明理由")
 	case !o.Void && o.Price > f.Limit():
-		ch.Block(rules.CodeOffer, "offers", "%s的%s：请勾选「响应无效」并写明理由（%s第六十三条）", name, f.overLimitReason(o.Price), lawTender)
+		ch.Block(rules.CodeOffer, "offers", "%s的%s：请勾选「响应无效」并写明理由（%s第六十三条）",
+			name, f.overLimitReason(o.Price), lawTender)
 	}
 	switch corrected := correctionGrounds[o.Correction] != ""; {
 	case corrected && submitted == o.Price:
@@ -255,12 +289,15 @@ func (ch *checker) checkOffer(o Offer, b Bidder) {
 	case submitted == 0 || submitted == o.Price:
 	case !priceIsFinal(f.Channel) && o.Price < submitted: // that is what a final price is for
 	case !priceIsFinal(f.Channel):
-		ch.Warn("purchase.final_price", "offers", "%s的最后报价是 %s 元，首次报价是 %s 元", name, rules.Yuan(o.Price), rules.Yuan(submitted))
+		ch.Warn("purchase.final_price", "offers", "%s的最后报价是 %s 元，首次报价是 %s 元",
+			name, rules.Yuan(o.Price), rules.Yuan(submitted))
 	case !corrected || strings.TrimSpace(o.CorrectionNote) == "":
-		ch.Block("purchase.price", "offers", "%s递交的报价是 %s 元，不能改为 %s 元。文件里前后不一致的，请选择修正的依据，写明怎样修正、供应商怎样确认（%s第五十九条）",
+		ch.Block("purchase.price", "offers",
+			"%s递交的报价是 %s 元，不能改为 %s 元。文件里前后不一致的，请选择修正的依据，写明怎样修正、供应商怎样确认（%s第五十九条）",
 			name, rules.Yuan(submitted), rules.Yuan(o.Price), lawTender)
 	default:
-		ch.Warn("purchase.price_corrected", "offers", "%s的报价由 %s 元修正为 %s 元：%s", name, rules.Yuan(submitted), rules.Yuan(o.Price), correctionGrounds[o.Correction])
+		ch.Warn("purchase.price_corrected", "offers", "%s的报价由 %s 元修正为 %s 元：%s",
+			name, rules.Yuan(submitted), rules.Yuan(o.Price), correctionGrounds[o.Correction])
 	}
 }
 
@@ -280,7 +317,8 @@ func (ch *checker) checkLowOffers() bool {
 	return true
 }
 
-// offerProposals suggests a report row for each qualified bidder that has not withdrawn, with its fixed or final price and verdict.
+// offerProposals suggests a report row for each qualified bidder that has not withdrawn, with its fixed or final
+// price and verdict.
 func (ch *checker) offerProposals() []map[string]any {
 	offers := []map[string]any{}
 	for _, b := range ch.form.Bidders {
@@ -316,14 +354,15 @@ func (ch *checker) evaluationProposals() map[string]any {
 		proposed["offers"] = ch.offerProposals()
 		return proposed
 	}
-	if len(ch.Finals.Rounds) > 0 && !ch.Finals.Sealed { // the committee may have been entered while the prices were sealed
+	// the committee may have been entered while the prices were sealed
+	if len(ch.Finals.Rounds) > 0 && !ch.Finals.Sealed {
 		proposed["offers"] = ch.offerProposals()
 	}
 	return proposed
 }
 
-// completeReport fills in what a report need not state: the published scoring rules and the ranking. It returns the form with those
-// rules, and the values to store.
+// completeReport fills in what a report need not state: the published scoring rules and the ranking. It returns the
+// form with those rules, and the values to store.
 func completeReport(f Form, c Context) (Form, map[string]any) {
 	rule, _ := rules.NewPurchaseRule(c.Pack.Values()) // Check reports the error
 	derived := map[string]any{}

@@ -23,12 +23,17 @@ type trial struct {
 	c Context
 }
 
-// reported is a purchase at its report: 甲, 乙 and 丙 offer 500,000, 900,000 and 950,000 yuan under published rules, and five members score them.
+// reported is a purchase at its report: 甲, 乙 and 丙 offer 500,000, 900,000 and 950,000 yuan under published rules,
+// and five members score them.
 func reported(t *testing.T, channel rules.Channel) *trial {
 	t.Helper()
 	r := &trial{t: t, Form: homeCare(t), c: contextOf(t, "2026-10-12")}
 	r.Channel, r.c.ScoringPublished = channel, true
-	r.Offers = []Offer{{Name: "甲", Price: 500_000_00, Points: "350"}, {Name: "乙", Price: 900_000_00, Points: "350"}, {Name: "丙", Price: 950_000_00, Points: "330"}}
+	r.Offers = []Offer{
+		{Name: "甲", Price: 500_000_00, Points: "350"},
+		{Name: "乙", Price: 900_000_00, Points: "350"},
+		{Name: "丙", Price: 950_000_00, Points: "330"},
+	}
 	r.c.Stored = r.Form
 	return r
 }
@@ -84,7 +89,8 @@ func TestInvalidOfferIsStruckOut(t *testing.T) {
 	r.doubts(Reported, rules.CodeLowReview)
 	r.Offers[0].Proof = "低于成本，不能说明"
 	r.passes(Reported)
-	require.Equal(t, "1. 乙 900,000.00 元，90.00 分\n2. 丙 950,000.00 元，84.95 分", r.ranking(), "it sets no price base either")
+	require.Equal(t, "1. 乙 900,000.00 元，90.00 分\n2. 丙 950,000.00 元，84.95 分", r.ranking(),
+		"it sets no price base either")
 
 	r.Offers[0].Price, r.Offers[0].Points, r.Offers[0].Small = r.Budget+1, "", true
 	r.passes(Reported)
@@ -100,7 +106,12 @@ func TestInvalidOfferIsStruckOut(t *testing.T) {
 
 func TestTooFewValidOffers(t *testing.T) {
 	t.Parallel()
-	for channel, least := range map[rules.Channel]int{rules.Tender: 3, rules.Negotiation: 3, rules.Talks: 2, rules.BelowLimit: 1} {
+	for channel, least := range map[rules.Channel]int{
+		rules.Tender:      3,
+		rules.Negotiation: 3,
+		rules.Talks:       2,
+		rules.BelowLimit:  1,
+	} {
 		r := reported(t, channel)
 		r.Offers = r.Offers[:least]
 		r.passes(Reported)
@@ -157,13 +168,21 @@ func TestReportIsCompleted(t *testing.T) {
 	r.Weight, r.Deduction, r.c.Stored.Weight = 0, 0, 10
 	r.passes(Reported)
 	_, derived := completeReport(r.Form, r.c)
-	require.Equal(t, map[string]any{"weight": int64(10), "deduction": int64(10), "ranking": "1. 乙 950,000.00 元，76.37 分\n2. 甲 700,000.00 元，75.00 分"}, derived)
+	require.Equal(t, map[string]any{
+		"weight":    int64(10),
+		"deduction": int64(10),
+		"ranking":   "1. 乙 950,000.00 元，76.37 分\n2. 甲 700,000.00 元，75.00 分",
+	}, derived)
 
 	r.c.Stored.Weight, r.c.Stored.Deduction = 0, 0 // the notice has published the default
 	r.Ranking, r.c.Stored.Ranking = "1. 丁", "1. 丁" // of the round before
 	r.passes(Reported)
 	_, derived = completeReport(r.Form, r.c)
-	require.Equal(t, map[string]any{"weight": int64(20), "deduction": int64(10), "ranking": "1. 甲 700,000.00 元，85.00 分\n2. 乙 950,000.00 元，83.74 分"}, derived)
+	require.Equal(t, map[string]any{
+		"weight":    int64(20),
+		"deduction": int64(10),
+		"ranking":   "1. 甲 700,000.00 元，85.00 分\n2. 乙 950,000.00 元，83.74 分",
+	}, derived)
 }
 
 func TestTenderHints(t *testing.T) {
@@ -194,7 +213,8 @@ func TestSubmittedPrice(t *testing.T) {
 		r.Offers[1].Correction = "words"
 		r.finds(Reported, procedure.Block, "purchase.price", "与递交的相同")
 		r.Offers[1] = Offer{Name: "乙 ", Code: codeB, Price: 800_000_00, Points: "350"}
-		r.finds(Reported, procedure.Block, "purchase.code", codeA) // another code does not detach it from the sealed offer
+		// another code does not detach it from the sealed offer
+		r.finds(Reported, procedure.Block, "purchase.code", codeA)
 		r.Offers[1].Code = ""
 		r.finds(Reported, procedure.Block, "purchase.price", "第五十九条")
 		r.Offers[1].Correction, r.Offers[1].CorrectionNote = "none", "大写是捌拾万元，供应商已书面确认"
@@ -268,7 +288,11 @@ func TestTies(t *testing.T) {
 	for channel, c := range map[rules.Channel]struct {
 		allowed, refused TieBreak
 		article          string
-	}{rules.Tender: {allowed: ByLot, refused: ByMerit, article: "第六十八条"}, rules.Talks: {allowed: ByMerit, refused: ByLot, article: "第二十五条"}, rules.Negotiation: {allowed: ByDocuments, refused: "", article: "本平台设定"}} {
+	}{
+		rules.Tender:      {allowed: ByLot, refused: ByMerit, article: "第六十八条"},
+		rules.Talks:       {allowed: ByMerit, refused: ByLot, article: "第二十五条"},
+		rules.Negotiation: {allowed: ByDocuments, refused: "", article: "本平台设定"},
+	} {
 		r := reported(t, channel)
 		r.Offers[0].Price = r.Offers[1].Price
 		r.finds(Reported, procedure.Block, "purchase.tie", "甲、乙并列")
@@ -289,7 +313,10 @@ func TestTies(t *testing.T) {
 func TestNamesakes(t *testing.T) {
 	t.Parallel()
 	r := reported(t, rules.Tender)
-	r.c.Offered = []purchasing.OpenedOffer{{Name: "甲", Code: codeA, Fen: 500_000_00}, {Name: "甲", Code: codeB, Fen: 900_000_00}}
+	r.c.Offered = []purchasing.OpenedOffer{
+		{Name: "甲", Code: codeA, Fen: 500_000_00},
+		{Name: "甲", Code: codeB, Fen: 900_000_00},
+	}
 	r.finds(Open, procedure.Block, "purchase.ambiguous", "统一社会信用代码")
 	r.Bidders[0].Code = codeA
 	r.finds(Open, procedure.Block, "purchase.bidder_left_out", codeB)
@@ -314,7 +341,12 @@ func TestNamesakes(t *testing.T) {
 	r.c.Stored = r.Form
 	for _, judge := range r.Judges {
 		for _, bidder := range []string{codeA, "甲（" + codeB + "）", " 丙"} {
-			r.Sheets = append(r.Sheets, purchasing.Sheet{Expert: judge.Name + " ", Bidder: bidder, Marks: "70", Total: "70"})
+			r.Sheets = append(r.Sheets, purchasing.Sheet{
+				Expert: judge.Name + " ",
+				Bidder: bidder,
+				Marks:  "70",
+				Total:  "70",
+			})
 		}
 	}
 	r.passes(Reported)
@@ -342,7 +374,9 @@ func TestSplitByAnotherSpelling(t *testing.T) {
 	t.Parallel()
 	r := &trial{t: t, Form: homeCare(t), c: contextOf(t, "2026-08-20")}
 	r.Channel, r.Budget = rules.BelowLimit, 290_000_00
-	r.c.Earlier = []rules.Bought{{Number: "XW-CG-2026-001", Item: "助浴服务", Day: "2026-03-02", Budget: 290_000_00, Channel: rules.BelowLimit}}
+	r.c.Earlier = []rules.Bought{
+		{Number: "XW-CG-2026-001", Item: "助浴服务", Day: "2026-03-02", Budget: 290_000_00, Channel: rules.BelowLimit},
+	}
 	for _, r.Item = range []string{"助浴", "助浴 服务", "助浴服务项目"} {
 		r.finds("", procedure.Block, rules.CodePurchaseSplit, "580,000.00")
 	}
@@ -357,7 +391,9 @@ func TestSplitCountsByBudgetYear(t *testing.T) {
 	t.Parallel()
 	r := &trial{t: t, Form: homeCare(t), c: contextOf(t, "2026-08-20")}
 	r.Channel, r.Budget, r.From = rules.BelowLimit, 290_000_00, day(t, "2027-01-01")
-	r.c.Earlier = []rules.Bought{{Number: "XW-CG-2026-001", Item: r.Item, Day: "2026-03-02", Budget: 290_000_00, Channel: rules.BelowLimit}}
+	r.c.Earlier = []rules.Bought{
+		{Number: "XW-CG-2026-001", Item: r.Item, Day: "2026-03-02", Budget: 290_000_00, Channel: rules.BelowLimit},
+	}
 	r.passes("")
 	r.c.Earlier[0].BudgetYear = 2027
 	r.finds("", procedure.Block, rules.CodePurchaseSplit, "580,000.00")
@@ -391,7 +427,9 @@ func TestTheReportOfTodaysVersionIsComplete(t *testing.T) {
 		r.Reserve, r.Deduction, r.c.Stored.Deduction, r.Offers[0].Code = KeptWhole, 0, 0, codeA
 	}
 	colluded := func(r *trial) {
-		r.Signs = []purchasing.Sign{{Text: "文件雷同", Bidders: []string{"甲", "丁"}, Decision: purchasing.Colluded, Reason: "错字相同"}}
+		r.Signs = []purchasing.Sign{
+			{Text: "文件雷同", Bidders: []string{"甲", "丁"}, Decision: purchasing.Colluded, Reason: "错字相同"},
+		}
 	}
 	checkRows(t, published, stageChecks[Reported].check,
 		when("complete", unchanged),
@@ -412,8 +450,11 @@ func TestTheReportOfTodaysVersionIsComplete(t *testing.T) {
 			r.Offers[0].Void, r.Offers[0].Proof, r.Offers[0].Price = true, "没有实质性响应", 0
 		}),
 		when("a price at the limit", func(r *trial) { r.Ceiling = 912_000_00 }),
-		when("no final price", func(r *trial) { r.Offers[0].Price = 0 }, "block "+rules.CodeMoney+" offers: 甲还没有报价：先「征集最后报价」"),
-		when("no agreed price", func(r *trial) { r.Channel, r.Offers[0].Price = rules.SoleSource, 0 }, "block "+rules.CodeMoney+" offers: 商定的价格"),
+		when("no final price", func(r *trial) { r.Offers[0].Price = 0 },
+			"block "+rules.CodeMoney+" offers: 甲还没有报价：先「征集最后报价」"),
+		when("no agreed price", func(r *trial) {
+			r.Channel, r.Offers[0].Price = rules.SoleSource, 0
+		}, "block "+rules.CodeMoney+" offers: 商定的价格"),
 		when("a tender without offers", func(r *trial) { r.Channel, r.Offers = rules.Tender, nil },
 			"warn purchase.nobody offers", "block purchase.offer_left_out offers: 第五十八条"),
 		when("a tender leaves one out", func(r *trial) {
@@ -436,9 +477,12 @@ func TestAReportTakesTheCommitteeOfAnotherLotAndThePublishedFactors(t *testing.T
 func TestTalksNeedFiveMembersFromTheTenderThreshold(t *testing.T) {
 	t.Parallel()
 	checkRows(t, func(r *trial) { r.Judges = r.Judges[:3] }, (*checker).checkCommittee,
-		when("a lot with enough members for the purchase", func(r *trial) { r.c.WholeBudget, r.Judges = 2_000_000_00, current(t).Judges }),
+		when("a lot with enough members for the purchase", func(r *trial) {
+			r.c.WholeBudget, r.Judges = 2_000_000_00, current(t).Judges
+		}),
 		when("a lot of a purchase below the figure", func(r *trial) { r.c.WholeBudget = 1_999_999_99 }),
-		when("a lot of a purchase at the figure", func(r *trial) { r.c.WholeBudget = 2_000_000_00 }, "warn "+rules.CodeCommittee+" judges: 5 人"),
+		when("a lot of a purchase at the figure", func(r *trial) { r.c.WholeBudget = 2_000_000_00 },
+			"warn "+rules.CodeCommittee+" judges: 5 人"),
 		when("a fen below", func(r *trial) { r.Budget = 1_999_999_99 }),
 		when("two million", func(r *trial) { r.Budget = 2_000_000_00 }, "block "+rules.CodeCommittee+" judges"),
 	)
@@ -448,20 +492,29 @@ func TestATieToAnOutsiderExcludesNoMember(t *testing.T) {
 	t.Parallel()
 	checkRows(t, unchanged, (*checker).checkCommittee,
 		when("by name", func(r *trial) { r.Judges[0].Ties = []string{"别处"} }),
-		when("by code", func(r *trial) { r.Judges[0].Ties, r.Bidders = []string{codeB}, []Bidder{{Name: "甲", Code: codeA}} }),
+		when("by code", func(r *trial) {
+			r.Judges[0].Ties, r.Bidders = []string{codeB}, []Bidder{{Name: "甲", Code: codeA}}
+		}),
 	)
 }
 
 func TestTheLowestQuoteMustBeListed(t *testing.T) {
 	t.Parallel()
-	const warned, blocked, doubted = "warn purchase.offer_left_out offers", "block purchase.offer_left_out offers", "doubt purchase.offer_left_out offers"
+	const warned, blocked, doubted = "warn purchase.offer_left_out offers", "block purchase.offer_left_out offers",
+		"doubt purchase.offer_left_out offers"
 	quote := func(fen int64) func(*trial) { return func(r *trial) { r.Bidders[3].Price = fen } }
-	checkRows(t, func(r *trial) { r.Channel = rules.BelowLimit }, func(ch *checker) { ch.warnOfOmittedBidder(ch.form.Bidders[3]) },
+	checkRows(t,
+		func(r *trial) { r.Channel = rules.BelowLimit },
+		func(ch *checker) { ch.warnOfOmittedBidder(ch.form.Bidders[3]) },
 		when("as low as the lowest", quote(864_000_00), blocked, doubted),
 		when("a fen more", quote(864_000_01), warned),
 		when("no price", quote(0), warned),
-		when("the lower one is void", func(r *trial) { r.Bidders[3].Price, r.Offers[1].Void = 864_000_01, true }, blocked, doubted),
-		when("at the ceiling", func(r *trial) { r.Bidders[3].Price, r.Ceiling = 864_000_00, 864_000_00 }, blocked, doubted),
+		when("the lower one is void", func(r *trial) {
+			r.Bidders[3].Price, r.Offers[1].Void = 864_000_01, true
+		}, blocked, doubted),
+		when("at the ceiling", func(r *trial) {
+			r.Bidders[3].Price, r.Ceiling = 864_000_00, 864_000_00
+		}, blocked, doubted),
 	)
 }
 
@@ -506,7 +559,11 @@ func TestAPublishedCriterionChangesInNoRespect(t *testing.T) {
 
 func TestTheDefaultScoringYieldsToAnyStatedRule(t *testing.T) {
 	t.Parallel()
-	for _, stated := range []ScoringRules{{Weight: 20}, {Deduction: 10}, {Criteria: []purchasing.Criterion{{Name: "方案"}}}} {
+	for _, stated := range []ScoringRules{
+		{Weight: 20},
+		{Deduction: 10},
+		{Criteria: []purchasing.Criterion{{Name: "方案"}}},
+	} {
 		require.True(t, Form{Channel: rules.Talks, ScoringRules: stated}.hasOwnScoring(), "%+v", stated)
 	}
 	require.True(t, Form{Channel: rules.Negotiation, ScoringRules: ScoringRules{Deduction: 10}}.hasOwnScoring())

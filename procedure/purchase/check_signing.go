@@ -11,8 +11,9 @@ import (
 
 const lawContractFirst = lawBuy + "第四十四条、第四十六条：先确定供应商、签订书面合同，再提供服务"
 
-// checkTermAfterNotice blocks a service that begins on or before today or the day notice, on which the purchase is announced. It warns if
-// the service begins before the planned signing. chosen holds the days that the user has fixed, by step of the plan.
+// checkTermAfterNotice blocks a service that begins on or before today or the day notice, on which the purchase is
+// announced. It warns if the service begins before the planned signing. chosen holds the days that the user has fixed,
+// by step of the plan.
 func (ch *checker) checkTermAfterNotice(notice calendar.Date, chosen map[string]calendar.Date) {
 	f := ch.form
 	notice = calendar.Later(notice, ch.Today)
@@ -20,18 +21,27 @@ func (ch *checker) checkTermAfterNotice(notice calendar.Date, chosen map[string]
 		return
 	}
 	signing := notice
-	plan, err := planning.MakePlan(ch.Calendar, planning.Draft{Channel: f.Channel, Start: notice, Today: ch.Today, Chosen: chosen}, ch.Pack)
+	plan, err := planning.MakePlan(ch.Calendar, planning.Draft{
+		Channel: f.Channel,
+		Start:   notice,
+		Today:   ch.Today,
+		Chosen:  chosen,
+	}, ch.Pack)
 	if err == nil {
 		step, _ := plan.Step(Signed)
 		signing = step.Day
 	}
 	switch forecast := ch.forecastSigning(); {
 	case !f.From.After(notice):
-		ch.Block("purchase.term_early", "from", "服务不能在采购以前开始（%s）。按日程%s签订合同，请把服务期限改到那以后", lawContractFirst, signing.Long())
+		ch.Block("purchase.term_early", "from",
+			"服务不能在采购以前开始（%s）。按日程%s签订合同，请把服务期限改到那以后", lawContractFirst, signing.Long())
 	case f.From.Before(forecast) && signing.Before(forecast):
-		ch.Warn("purchase.term_early", "from", "每一步都用足期限的话，%s才签订合同，晚于服务开始的日期：届时服务期限须顺延（%s）", forecast.Long(), lawContractFirst)
+		ch.Warn("purchase.term_early", "from",
+			"每一步都用足期限的话，%s才签订合同，晚于服务开始的日期：届时服务期限须顺延（%s）",
+			forecast.Long(), lawContractFirst)
 	case f.From.Before(signing):
-		ch.Warn("purchase.term_early", "from", "按日程%s才签订合同，晚于服务开始的日期：届时服务期限须顺延（%s）", signing.Long(), lawContractFirst)
+		ch.Warn("purchase.term_early", "from", "按日程%s才签订合同，晚于服务开始的日期：届时服务期限须顺延（%s）",
+			signing.Long(), lawContractFirst)
 	}
 }
 
@@ -49,15 +59,18 @@ func (ch *checker) checkResultNotice() {
 	ch.checkLength("awardee.address", "地址", f.Awardee.Address, 100)
 	ch.checkLength("awardee.phone", "电话", f.Awardee.Phone, 40)
 	if oneLine(f.Awardee.Address) == "" && UnderProcurementLaw(f.Channel) {
-		ch.demand("purchase.notice_incomplete", "awardee.address", "请填写成交供应商的地址，结果公告须写明（%s第四十三条）", lawDetail)
+		ch.demand("purchase.notice_incomplete", "awardee.address",
+			"请填写成交供应商的地址，结果公告须写明（%s第四十三条）", lawDetail)
 	}
 	switch won, found := f.candidateAt(ch.rule, ch.Candidate); {
 	case !found:
 	case f.isCompetitive() && f.lacksDeclaration(won):
-		ch.demand("purchase.declaration", "awardee", "%s的《中小企业声明函》须随结果公布，评审报告里还没有填：请先在办件页点「更正」，在它的报价里补填（%s第十三条）",
+		ch.demand("purchase.declaration", "awardee",
+			"%s的《中小企业声明函》须随结果公布，评审报告里还没有填：请先在办件页点「更正」，在它的报价里补填（%s第十三条）",
 			f.offerLabel(won), lawSmall)
 	case strings.TrimSpace(won.Declared) != "":
-		ch.Fine("purchase.declaration_file", "awardee", "%s的《中小企业声明函》按登记的内容写进公告。原件可以一并上传：文件名里有“%s”的附件任何人都能下载，其他附件不公开",
+		ch.Fine("purchase.declaration_file", "awardee",
+			"%s的《中小企业声明函》按登记的内容写进公告。原件可以一并上传：文件名里有“%s”的附件任何人都能下载，其他附件不公开",
 			f.offerLabel(won), declarationWord)
 	}
 }
@@ -97,7 +110,8 @@ func (ch *checker) checkSignature() {
 		sum, last = sum+p.Price, p.Day
 	}
 	if len(f.Parts) > 0 && last.Before(f.Until) {
-		ch.Doubt("purchase.last_part", "parts", "最后一期到%s，服务期限却到%s：此后的服务没有验收就已付清，请对照合同核对（%s第四十五条）",
+		ch.Doubt("purchase.last_part", "parts",
+			"最后一期到%s，服务期限却到%s：此后的服务没有验收就已付清，请对照合同核对（%s第四十五条）",
 			last.Long(), f.Until.Long(), lawDetail)
 	}
 	won, found := f.winningOffer(ch.rule, ch.Result())
@@ -106,16 +120,20 @@ func (ch *checker) checkSignature() {
 	case !found:
 		ch.Block("purchase.award", "parts", "还没有确定供应商")
 	case f.IsRenewal() && len(f.Parts) == 0:
-		ch.Block("purchase.contract", "parts", "请填写各期的日期和金额：合计不能超过 %s 元（成交价和本年度预算中较低的）", rules.Yuan(min(won.Price, f.Budget)))
+		ch.Block("purchase.contract", "parts",
+			"请填写各期的日期和金额：合计不能超过 %s 元（成交价和本年度预算中较低的）",
+			rules.Yuan(min(won.Price, f.Budget)))
 	case sum != won.Price:
-		ch.Block("purchase.contract", "parts", "各期合计 %s 元，应等于%s的成交价 %s 元：不得改变实质性内容（%s第四十六条）",
+		ch.Block("purchase.contract", "parts",
+			"各期合计 %s 元，应等于%s的成交价 %s 元：不得改变实质性内容（%s第四十六条）",
 			rules.Yuan(sum), f.offerLabel(won), rules.Yuan(won.Price), lawBuy)
 	default:
 		ch.checkPaymentTerms(sum)
 	}
 }
 
-// checkSigningDay blocks a contract date (default today) in the future, the challenge period or a suspension, or after the service begins.
+// checkSigningDay blocks a contract date (default today) in the future, the challenge period or a suspension, or after
+// the service begins.
 func (ch *checker) checkSigningDay() {
 	f, day := ch.form, cmp.Or(ch.form.SignedOn, ch.Today)
 	if day.After(ch.Today) {
@@ -124,25 +142,29 @@ func (ch *checker) checkSigningDay() {
 	}
 	if day.Before(ch.Today) {
 		if end := f.resultChallengeEnd(ch.State, ch.Calendar, ch.Pack); !day.After(end) {
-			ch.Block("purchase.signed_on", "signed_on", "对采购结果提出异议的期限到%s，%s起才能签订合同（%s）。日期写错的请改正；提前签了的，请双方重新签署",
+			ch.Block("purchase.signed_on", "signed_on",
+				"对采购结果提出异议的期限到%s，%s起才能签订合同（%s）。日期写错的请改正；提前签了的，请双方重新签署",
 				end.Long(), end.AddDays(1).Long(), Protests.Text)
 			return
 		}
 	}
 	for _, hold := range ch.Holds {
 		if day.After(hold.From) && day.Before(hold.Until) {
-			ch.Block("purchase.signed_on", "signed_on", "%s至%s因质疑、投诉暂停签订合同（%s第五十四条）。日期写错的请改正；在此期间签了的，请双方重新签署",
+			ch.Block("purchase.signed_on", "signed_on",
+				"%s至%s因质疑、投诉暂停签订合同（%s第五十四条）。日期写错的请改正；在此期间签了的，请双方重新签署",
 				hold.From.Long(), hold.Until.Long(), lawDetail)
 			return
 		}
 	}
 	if !f.From.IsZero() && f.From.Before(day) {
-		ch.Block("purchase.term_early", "from", "服务开始的日期早于签订日期%s（%s）。请顺延服务期限，如%s至%s；合同是早些时候签的，请填写合同上的签订日期，没有填的按今天算",
+		ch.Block("purchase.term_early", "from",
+			"服务开始的日期早于签订日期%s（%s）。请顺延服务期限，如%s至%s；合同是早些时候签的，请填写合同上的签订日期，没有填的按今天算",
 			day.Long(), lawContractFirst, day.Long(), ch.Stored.termEndFrom(day).Long())
 	}
 }
 
-// checkChangedTerm blocks a service term that is longer than announced or starts a year or more late, and warns of a shorter one.
+// checkChangedTerm blocks a service term that is longer than announced or starts a year or more late, and warns
+// of a shorter one.
 func (ch *checker) checkChangedTerm() {
 	f, announced := ch.form, ch.Stored
 	if (f.From == announced.From && f.Until == announced.Until) || f.From.IsZero() || f.Until.Before(f.From) {
@@ -150,27 +172,32 @@ func (ch *checker) checkChangedTerm() {
 	}
 	earliest := calendar.Later(cmp.Or(f.SignedOn, ch.Today), announced.From)
 	if !f.From.Before(earliest.AddMonths(12)) { // a whole budget year later: not what was announced and priced
-		ch.Block("purchase.term_late", "from", "服务%s就可以开始，现在填的是%s，晚了一年以上：不得改变实质性内容（%s第四十六条）。年份写错的请改正；确实推迟这么久的，须按那一年的预算重新采购",
+		ch.Block("purchase.term_late", "from",
+			"服务%s就可以开始，现在填的是%s，晚了一年以上：不得改变实质性内容（%s第四十六条）。年份写错的请改正；确实推迟这么久的，须按那一年的预算重新采购",
 			earliest.Long(), f.From.Long(), lawBuy)
 		return
 	}
 	if f.From.Year > earliest.Year {
-		ch.Warn("purchase.term_late", "from", "公告的服务从 %d 年开始，现在填的是 %d 年：请核对年份，并确认那一年的预算已经安排（%s第三十三条）",
+		ch.Warn("purchase.term_late", "from",
+			"公告的服务从 %d 年开始，现在填的是 %d 年：请核对年份，并确认那一年的预算已经安排（%s第三十三条）",
 			announced.From.Year, f.From.Year, lawBuy)
 	}
 	end := announced.termEndFrom(f.From)
 	switch sameDays := f.From.AddDays(announced.From.DaysUntil(announced.Until)); {
 	case f.Until.After(end) && f.Until.After(sameDays):
-		ch.Block("purchase.term_longer", "until", "服务期限可以顺延，不能比公告的长：从%s起，最晚到%s（%s第四十六条）", f.From.Long(), end.Long(), lawBuy)
+		ch.Block("purchase.term_longer", "until", "服务期限可以顺延，不能比公告的长：从%s起，最晚到%s（%s第四十六条）",
+			f.From.Long(), end.Long(), lawBuy)
 	case f.Until.Before(end) && f.Until.Before(sameDays):
-		ch.Warn("purchase.term_shorter", "until", "服务期限比公告的短，成交价不变：请确认服务的数量没有减少，否则顺延到%s", end.Long())
+		ch.Warn("purchase.term_shorter", "until",
+			"服务期限比公告的短，成交价不变：请确认服务的数量没有减少，否则顺延到%s", end.Long())
 	default:
-		ch.Fine("purchase.term_moved", "from", "服务期限原定%s至%s，长短不变", announced.From.Long(), announced.Until.Long())
+		ch.Fine("purchase.term_moved", "from", "服务期限原定%s至%s，长短不变",
+			announced.From.Long(), announced.Until.Long())
 	}
 }
 
-// checkYearOfLot blocks a lot's service that moves into a year whose purchases rule out its method. Any other purchase meets this rule
-// through its filing, which a lot does not have.
+// checkYearOfLot blocks a lot's service that moves into a year whose purchases rule out its method. Any other purchase
+// meets this rule through its filing, which a lot does not have.
 func (ch *checker) checkYearOfLot() {
 	if !ch.form.IsLot() || ch.form.From.IsZero() || ch.form.From.Year == ch.Stored.From.Year {
 		return

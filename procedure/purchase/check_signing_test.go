@@ -16,7 +16,12 @@ import (
 
 func TestServiceBeginsAfterTheNotice(t *testing.T) {
 	t.Parallel()
-	for stage, today := range map[string]string{"": "2026-08-20", Need.Name: "2026-08-20", Again.Name: "2026-09-24", Start: "2026-09-24"} {
+	for stage, today := range map[string]string{
+		"":         "2026-08-20",
+		Need.Name:  "2026-08-20",
+		Again.Name: "2026-09-24",
+		Start:      "2026-09-24",
+	} {
 		r := &trial{t: t, Form: homeCare(t), c: contextOf(t, today)}
 		codes, _ := r.found(stage, procedure.Warn)
 		require.Empty(t, codes, stage)
@@ -45,7 +50,11 @@ func TestSigningDay(t *testing.T) {
 		r.SignedOn = day(t, good)
 		r.passes(Signed)
 	}
-	for bad, words := range map[string]string{"2026-11-04": "期限到2026年11月4日（周三），2026年11月5日（周四）起", "2026-11-10": "第五十四条", "2026-11-21": "晚于今天"} {
+	for bad, words := range map[string]string{
+		"2026-11-04": "期限到2026年11月4日（周三），2026年11月5日（周四）起",
+		"2026-11-10": "第五十四条",
+		"2026-11-21": "晚于今天",
+	} {
 		r.SignedOn = day(t, bad)
 		r.finds(Signed, procedure.Block, "purchase.signed_on", words)
 	}
@@ -112,15 +121,29 @@ func (w signingRecord) Filed(_ context.Context, number string) (*procedure.Filed
 
 func (w signingRecord) Events(_ context.Context, number string, _ int64, _ int) ([]procedure.Event, error) {
 	if number == w.untimely {
-		return []procedure.Event{procedure.NewEvent(procedure.StageEntered, time.Time{}, procedure.SystemEngine, "", procedure.Entered{Stage: purchasing.LetterDismissal})}, nil
+		return []procedure.Event{
+			procedure.NewEvent(procedure.StageEntered, time.Time{}, procedure.SystemEngine, "",
+				procedure.Entered{Stage: purchasing.LetterDismissal}),
+		}, nil
 	}
 	left := func(stage, on string) procedure.Event {
-		return procedure.NewEvent(procedure.StageLeft, day(w.t, on).Start(), procedure.SystemEngine, "", procedure.Left{Stage: stage, Answer: procedure.Submit})
+		return procedure.NewEvent(procedure.StageLeft, day(w.t, on).Start(), procedure.SystemEngine, "",
+			procedure.Left{Stage: stage, Answer: procedure.Submit})
 	}
-	notice := procedure.NewEvent(procedure.NoticePosted, time.Time{}, procedure.SystemEngine, "", procedure.Posted{What: NoticeResult + "-1"})
+	notice := procedure.NewEvent(procedure.NoticePosted, time.Time{}, procedure.SystemEngine, "",
+		procedure.Posted{What: NoticeResult + "-1"})
 	notice.Note = w.announced
-	events := []procedure.Event{procedure.NewEvent(procedure.TaskAnswered, time.Time{}, procedure.SystemEngine, "", procedure.Answered{Stage: Start, Answer: procedure.Publish}),
-		procedure.NewEvent(procedure.TaskOpened, time.Time{}, procedure.SystemEngine, "", procedure.Opened{Stage: Open}), left(Start, "2026-09-24"), left(Result, "2026-10-23"), notice}
+	events := []procedure.Event{
+		procedure.NewEvent(procedure.TaskAnswered, time.Time{}, procedure.SystemEngine, "", procedure.Answered{
+			Stage:  Start,
+			Answer: procedure.Publish,
+		}),
+		procedure.NewEvent(procedure.TaskOpened, time.Time{}, procedure.SystemEngine, "",
+			procedure.Opened{Stage: Open}),
+		left(Start, "2026-09-24"),
+		left(Result, "2026-10-23"),
+		notice,
+	}
 	if w.signed {
 		events = append(events, left(Signed, "2026-11-20"))
 	}
@@ -148,23 +171,40 @@ func TestSigningIsRefused(t *testing.T) {
 	}
 	open := func(purchase, received string) func(*signingRecord) {
 		return func(w *signingRecord) {
-			w.challenges = []procedure.Filed{{Number: "XW-ZY-1", Form: []byte(`{"purchase":"` + purchase + `","by":"乙","about":"outcome","received":"` + received + `"}`)}}
+			w.challenges = []procedure.Filed{{
+				Number: "XW-ZY-1",
+				Form: []byte(
+					`{"purchase":"` + purchase + `","by":"乙","about":"outcome","received":"` + received + `"}`,
+				),
+			}}
 		}
 	}
 	for name, c := range map[string]struct {
 		change func(*signingRecord)
 		code   string
 	}{
-		"nothing stands against it":               {func(*signingRecord) {}, ""},
-		"a letter of the last day":                {letter(purchasing.AboutOutcome, "2026-11-04"), "purchase.challenged"},
-		"a late letter":                           {letter(purchasing.AboutOutcome, "2026-11-05"), ""},
-		"a question":                              {letter(purchasing.AboutQuestion, "2026-09-25"), ""},
-		"an open challenge":                       {open("XW-CG-1", "2026-11-04"), "purchase.challenged"},
-		"a late one":                              {open("XW-CG-1", "2026-11-05"), ""},
-		"one that was late for an earlier result": {func(w *signingRecord) { open("XW-CG-1", "2026-10-20")(w); w.untimely = "XW-ZY-1" }, ""},
-		"one of another purchase":                 {open("XW-CG-2", "2026-11-04"), ""},
-		"an invalid offer was announced":          {func(w *signingRecord) { w.form.Offers[2].Void = true }, "purchase.award"},
-		"one valid offer was not enough":          {func(w *signingRecord) { w.form.Offers = w.form.Offers[2:] }, rules.CodeSuppliers},
+		"nothing stands against it": {func(*signingRecord) {}, ""},
+		"a letter of the last day": {
+			letter(purchasing.AboutOutcome, "2026-11-04"),
+			"purchase.challenged",
+		},
+		"a late letter":     {letter(purchasing.AboutOutcome, "2026-11-05"), ""},
+		"a question":        {letter(purchasing.AboutQuestion, "2026-09-25"), ""},
+		"an open challenge": {open("XW-CG-1", "2026-11-04"), "purchase.challenged"},
+		"a late one":        {open("XW-CG-1", "2026-11-05"), ""},
+		"one that was late for an earlier result": {
+			func(w *signingRecord) { open("XW-CG-1", "2026-10-20")(w); w.untimely = "XW-ZY-1" },
+			"",
+		},
+		"one of another purchase": {open("XW-CG-2", "2026-11-04"), ""},
+		"an invalid offer was announced": {
+			func(w *signingRecord) { w.form.Offers[2].Void = true },
+			"purchase.award",
+		},
+		"one valid offer was not enough": {
+			func(w *signingRecord) { w.form.Offers = w.form.Offers[2:] },
+			rules.CodeSuppliers,
+		},
 	} {
 		w := signingRecord{t: t, form: homeCare(t), announced: "供应商：丙；成交价：912,000.00 元"}
 		c.change(&w)

@@ -26,7 +26,9 @@ func (ch *checker) needProposals() map[string]any {
 	if ch.form.isCompetitive() {
 		proposed["industry"] = cmp.Or(ch.LastUsed.Industry, usualIndustry)
 	}
-	voices := slices.DeleteFunc(slices.Clone(ch.Answers), func(a procedure.TaskAnswer) bool { return a.Stage != Voices.Name })
+	voices := slices.DeleteFunc(slices.Clone(ch.Answers), func(a procedure.TaskAnswer) bool {
+		return a.Stage != Voices.Name
+	})
 	asksMore := func(a procedure.TaskAnswer) bool { return a.Answer != procedure.Agree || a.Note != "" }
 	if len(voices) > 0 && !slices.ContainsFunc(voices, asksMore) {
 		proposed["heard"] = "答复的社区都表示需要这项服务，没有提出修改意见。"
@@ -34,7 +36,8 @@ func (ch *checker) needProposals() map[string]any {
 	return proposed
 }
 
-// checkPlanFields checks the fields that the need and a restart can both change: money, need, term, method, reserved share and scoring.
+// checkPlanFields checks the fields that the need and a restart can both change: money, need, term, method, reserved
+// share and scoring.
 func (ch *checker) checkPlanFields() {
 	ch.checkRefiledFields()
 	ch.checkSurveyIsPast()
@@ -59,10 +62,12 @@ func (ch *checker) checkNeed() {
 	case f.Survey.IsZero():
 		ch.Block("form.required", "survey", "请填写需求调查的日期（%s）", ch.legalArticleOfFigure("survey_asked"))
 	case f.Survey.Before(first):
-		ch.Block("purchase.survey", "survey", "%s以前的需求调查不能再用（%s）", first.Long(), ch.legalArticleOfFigure("survey"))
+		ch.Block("purchase.survey", "survey", "%s以前的需求调查不能再用（%s）",
+			first.Long(), ch.legalArticleOfFigure("survey"))
 	}
 	if n := int64(len(f.Asked)); n < ch.figure("survey_asked") {
-		ch.Block("purchase.asked", "asked", "至少调查 %d 家供应商，现在 %d 家（%s）", ch.figure("survey_asked"), n, ch.legalArticleOfFigure("survey_asked"))
+		ch.Block("purchase.asked", "asked", "至少调查 %d 家供应商，现在 %d 家（%s）",
+			ch.figure("survey_asked"), n, ch.legalArticleOfFigure("survey_asked"))
 	}
 	ch.checkCommonTerms()
 }
@@ -73,14 +78,21 @@ func (ch *checker) checkSurveyIsPast() {
 	}
 }
 
-// currentPlan returns the schedule from the notice day, or else today, and whether it could be made. chosen fixes days by step.
+// currentPlan returns the schedule from the notice day, or else today, and whether it could be made. chosen
+// fixes days by step.
 func (ch *checker) currentPlan(chosen map[string]calendar.Date) (procedure.DayPlan, bool) {
 	start := cmp.Or(ch.Days[Start], ch.Today)
-	p, err := planning.MakePlan(ch.Calendar, planning.Draft{Channel: ch.form.Channel, Start: start, Today: ch.Today, Chosen: chosen}, ch.Pack)
+	p, err := planning.MakePlan(ch.Calendar, planning.Draft{
+		Channel: ch.form.Channel,
+		Start:   start,
+		Today:   ch.Today,
+		Chosen:  chosen,
+	}, ch.Pack)
 	return p, err == nil
 }
 
-// invitationProposals proposes the safe opening day, the previous round's scoring rules, and the usual contacts and place.
+// invitationProposals proposes the safe opening day, the previous round's scoring rules, and the usual
+// contacts and place.
 func (ch *checker) invitationProposals() map[string]any {
 	proposed := ch.scoringProposals()
 	if day := ch.safeOpeningDay(cmp.Or(ch.Days[Start], ch.Today)); !day.IsZero() {
@@ -92,18 +104,20 @@ func (ch *checker) invitationProposals() map[string]any {
 	if ch.form.Deposit > 0 {
 		proposed = withText(proposed, "deposit_account", ch.LastUsed.DepositAccount)
 	}
-	return withText(ch.LastUsed.Contact.addToProposals(proposed, "contact"), "place", cmp.Or(ch.LastUsed.Place, ch.form.Contact.Address))
+	return withText(ch.LastUsed.Contact.addToProposals(proposed, "contact"), "place",
+		cmp.Or(ch.LastUsed.Place, ch.form.Contact.Address))
 }
 
-// deriveInvitation returns the fields stored with an invitation: closing hour, deduction for consortia and community names.
-// It clears what an earlier round has recorded, which stays in that round's events.
+// deriveInvitation returns the fields stored with an invitation: closing hour, deduction for consortia and community
+// names. It clears what an earlier round has recorded, which stays in that round's events.
 func (ch *checker) deriveInvitation() map[string]any {
 	derived := withText(ch.deriveTerms(ch.rule.ConsortiumLeast), "served", ch.Served)
 	return withValue(withRoundCleared(derived), "bidders", nil)
 }
 
-// deriveTerms normalises the closing hour in ch.form. It returns the fields to store: that hour, and the price deduction for consortia if
-// one applies and the form lacks it. usualRate is the deduction to use if the stored form has none either.
+// deriveTerms normalises the closing hour in ch.form. It returns the fields to store: that hour, and the price
+// deduction for consortia if one applies and the form lacks it. usualRate is the deduction to use if the stored
+// form has none either.
 func (ch *checker) deriveTerms(usualRate int64) map[string]any {
 	if hour, ok := parseHour(ch.form.OpenAt); ok {
 		ch.form.OpenAt = hour
@@ -145,8 +159,9 @@ func (ch *checker) checkClosing() {
 	}
 }
 
-// deriveChange returns the fields to store with a correction of the invitation: the closing hour (the published one if none is
-// entered), the corrected text of the requirements, and the deduction for consortia, for which it assumes no default.
+// deriveChange returns the fields to store with a correction of the invitation: the closing hour (the published one
+// if none is entered), the corrected text of the requirements, and the deduction for consortia, for which it
+// assumes no default.
 func (ch *checker) deriveChange() map[string]any {
 	ch.form.OpenAt = cmp.Or(ch.form.OpenAt, ch.Stored.OpenAt)
 	if !ch.form.Has(ChangeRewritesNeed) {
@@ -192,7 +207,8 @@ func (ch *checker) checkLateChange() {
 	for !fits(day) || !ch.Calendar.IsWorkday(day) {
 		day = day.AddDays(1)
 	}
-	ch.Block("purchase.late_change", "open", "离响应截止太近：截止日期至少顺延到%s（%s）", day.Long(), ch.legalArticleOfFigure(planning.ChangeFigure(ch.form.Channel)))
+	ch.Block("purchase.late_change", "open", "离响应截止太近：截止日期至少顺延到%s（%s）",
+		day.Long(), ch.legalArticleOfFigure(planning.ChangeFigure(ch.form.Channel)))
 }
 
 func errorMessage(err error) string {
@@ -239,7 +255,8 @@ func (ch *checker) checkNewRoundForm() {
 	ch.warnOfLapse(Again)
 }
 
-// loadBook sets c.Book to the contract's ledger state, c.TerminatedOn to its end, and c.Accepted to the verdicts on the first unpaid part.
+// loadBook sets c.Book to the contract's ledger state, c.TerminatedOn to its end, and c.Accepted to the verdicts on the
+// first unpaid part.
 func (i intake) loadBook(ctx context.Context, f Form, c *Context) (err error) {
 	if c.Book, err = i.ContractBook(ctx, c.Case); err != nil || c.Book == nil {
 		return err
@@ -276,19 +293,22 @@ func (ch *checker) checkAcceptanceItems() {
 	}
 	ch.checkUniqueNames("checked", len(ch.form.Checked), func(i int) string { return ch.form.Checked[i].Item })
 	if len(ch.Accepted) > 0 && !slices.Equal(ch.form.Checked, ch.Accepted) {
-		ch.Block("purchase.booked", "checked", "验收结果以合同里登记的为准，这里不能另外填写：%s", verdictText(ch.Accepted))
+		ch.Block("purchase.booked", "checked", "验收结果以合同里登记的为准，这里不能另外填写：%s",
+			verdictText(ch.Accepted))
 	}
 	if n := CountRefused(ch.form.Checked); n > 0 {
 		ch.Warn("purchase.refused", "checked", "%d 项不合格：整改后再次验收，本期款项暂不支付", n)
 	}
 	for _, o := range purchasing.ListUnheard(ch.Opinions[ch.Paid+1], ch.form.milestonesOfPart(ch.Book, ch.Paid+1)) {
 		if o.Objects && len(ch.Accepted) > 0 {
-			ch.Warn("purchase.unheard", "checked", "合同里的验收没有记下社区的意见“%s”：支付以前请核对，须改的先冲销那次验收", o.Text)
+			ch.Warn("purchase.unheard", "checked",
+				"合同里的验收没有记下社区的意见“%s”：支付以前请核对，须改的先冲销那次验收", o.Text)
 		}
 	}
 }
 
-// terminationDayFromLedger returns the field "terminated_on" with the ledger's day, or nil if the contract was not terminated.
+// terminationDayFromLedger returns the field "terminated_on" with the ledger's day, or nil if the contract
+// was not terminated.
 func (ch *checker) terminationDayFromLedger() map[string]any {
 	if ch.TerminatedOn.IsZero() {
 		return nil
@@ -299,6 +319,7 @@ func (ch *checker) terminationDayFromLedger() map[string]any {
 // checkTermination blocks a termination day that differs from the contract ledger's.
 func (ch *checker) checkTermination() {
 	if day := ch.form.TerminatedOn; !day.IsZero() && !ch.TerminatedOn.IsZero() && day != ch.TerminatedOn {
-		ch.Block("purchase.terminated_on", "terminated_on", "合同里登记的解除日期是%s：请填写这一天，或者留空", ch.TerminatedOn.Long())
+		ch.Block("purchase.terminated_on", "terminated_on", "合同里登记的解除日期是%s：请填写这一天，或者留空",
+			ch.TerminatedOn.Long())
 	}
 }

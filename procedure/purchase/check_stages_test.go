@@ -38,10 +38,14 @@ func TestAClarificationLeavesTheReviewedTerms(t *testing.T) {
 		}, barred+"各采购包的办件页"),
 		when("another deduction", func(r *trial) { r.Deduction = 20 }, "block purchase.scoring_reviewed weight"),
 		when("no text", replace("", ""), "block form.required change: 最多 2000 字"),
-		when("a ceiling above the budget", func(r *trial) { r.Ceiling = r.Budget + 1 }, "block purchase.ceiling ceiling"),
+		when("a ceiling above the budget", func(r *trial) { r.Ceiling = r.Budget + 1 },
+			"block purchase.ceiling ceiling"),
 		when("no place", func(r *trial) { r.Place = "" }, "block purchase.notice_incomplete place"),
-		when("an earlier day", func(r *trial) { r.c.Stored.Open = r.Open.AddDays(1) }, "block purchase.closing_earlier open: 2026年10月13日"),
-		when("an earlier hour", func(r *trial) { r.OpenAt, r.c.Stored.OpenAt = "09:29", "09:30" }, "block purchase.closing_earlier open_at"),
+		when("an earlier day", func(r *trial) { r.c.Stored.Open = r.Open.AddDays(1) },
+			"block purchase.closing_earlier open: 2026年10月13日"),
+		when("an earlier hour", func(r *trial) {
+			r.OpenAt, r.c.Stored.OpenAt = "09:29", "09:30"
+		}, "block purchase.closing_earlier open_at"),
 	)
 }
 
@@ -49,7 +53,12 @@ func TestAClarificationKeepsWhatItOmits(t *testing.T) {
 	t.Parallel()
 	r := current(t)
 	r.c.Stored.OpenAt, r.ScoringRules = "09:30", ScoringRules{}
-	require.Equal(t, map[string]any{"open_at": "09:30", "weight": int64(20), "deduction": int64(10), "criteria": r.Criteria}, Check(r.Form, Change.Name, r.c).Derived)
+	require.Equal(t, map[string]any{
+		"open_at":   "09:30",
+		"weight":    int64(20),
+		"deduction": int64(10),
+		"criteria":  r.Criteria,
+	}, Check(r.Form, Change.Name, r.c).Derived)
 }
 
 func TestACorrectionOfVersion1IsAppendedToTheNeedThatItQuotes(t *testing.T) {
@@ -88,7 +97,8 @@ func TestAnInvitationStatesEverythingAsItWasReviewed(t *testing.T) {
 		when("as reviewed", unchanged),
 		when("no contact", func(r *trial) { r.Contact = Contact{} }, "block purchase.notice_incomplete contact"),
 		when("no place", func(r *trial) { r.Place = "" }, "block purchase.notice_incomplete place"),
-		when("a long place", func(r *trial) { r.Place = strings.Repeat("室", 101) }, "block form.too_long place: 最多 100 字"),
+		when("a long place", func(r *trial) { r.Place = strings.Repeat("室", 101) },
+			"block form.too_long place: 最多 100 字"),
 		when("the longest", func(r *trial) { r.Place = strings.Repeat("室", 100) }),
 		when("seven o'clock", hour("7点")),
 		when("the last minute", hour("23：59")),
@@ -100,14 +110,18 @@ func TestAnInvitationStatesEverythingAsItWasReviewed(t *testing.T) {
 		when("a tenth of it", func(r *trial) { r.Ceiling = 96_000_00 }, "warn purchase.ceiling ceiling: 96,000.00"),
 		when("a fen more", func(r *trial) { r.Ceiling = 96_000_01 }),
 		when("the term is too long", func(r *trial) { r.Until = r.Until.AddDays(1) }, "block "+rules.CodeTerm+" until"),
-		when("the service has begun", func(r *trial) { r.From, r.Until = r.c.Today, r.From }, "block purchase.term_early from"),
+		when("the service has begun", func(r *trial) { r.From, r.Until = r.c.Today, r.From },
+			"block purchase.term_early from"),
 		when("the communities in another order", func(r *trial) { r.Form.Communities = []string{"0102", "0101"} }),
 		when("another need", func(r *trial) { r.Need += "陪诊。" }, again),
 		when("a renewal", func(r *trial) { r.Renewals = 1 }, "block purchase.renewals renewals", again),
 		when("one lot", func(r *trial) { r.Lots = []Lot{{}} }, "block purchase.lots lots", again),
-		when("no standard", func(r *trial) { r.Criteria = []purchasing.Criterion{{Name: "方案", Most: 80}} }, "block purchase.standard criteria: “方案”", again),
+		when("no standard", func(r *trial) {
+			r.Criteria = []purchasing.Criterion{{Name: "方案", Most: 80}}
+		}, "block purchase.standard criteria: “方案”", again),
 		when("no factor", func(r *trial) { r.Criteria = nil }, "block purchase.standard criteria: 价格以外的 80 分", again),
-		when("no scoring rules", func(r *trial) { r.ScoringRules = ScoringRules{} }, "block form.required weight", again),
+		when("no scoring rules", func(r *trial) { r.ScoringRules = ScoringRules{} },
+			"block form.required weight", again),
 	)
 }
 
@@ -121,14 +135,33 @@ func TestASingleSourceNoticeNamesSupplierExpertsAndFinance(t *testing.T) {
 	checkRows(t, sole, (*checker).checkNoticeFields,
 		when("complete", unchanged),
 		when("no supplier", func(r *trial) { r.Sole = Sole{} }, "block purchase.notice_incomplete sole"),
-		when("only a wrong code", func(r *trial) { r.Sole = Sole{Code: "1"} }, "block form.required sole.supplier: 60 字", "block purchase.code sole.code",
-			"block form.required sole.address: 100 字", "block form.required sole.reasons: 2000 字"),
-		when("a blank expert", func(r *trial) { r.SoleExperts = []SoleExpert{{}} }, "block form.required sole_experts: 姓名，最多 30 字",
-			"block form.required sole_experts: 单位，最多 60 字", "block form.required sole_experts: 职称，最多 30 字", "block form.required sole_experts: 意见，最多 1000 字"),
-		when("an emergency", func(r *trial) { r.SoleExperts, r.Urgent, r.Budget = nil, true, 2_000_000_00 }, "warn purchase.notice_incomplete sole_experts"),
+		when(
+			"only a wrong code",
+			func(r *trial) { r.Sole = Sole{Code: "1"} },
+			"block form.required sole.supplier: 60 字",
+			"block purchase.code sole.code",
+			"block form.required sole.address: 100 字",
+			"block form.required sole.reasons: 2000 字",
+		),
+		when(
+			"a blank expert",
+			func(r *trial) { r.SoleExperts = []SoleExpert{{}} },
+			"block form.required sole_experts: 姓名，最多 30 字",
+			"block form.required sole_experts: 单位，最多 60 字",
+			"block form.required sole_experts: 职称，最多 30 字",
+			"block form.required sole_experts: 意见，最多 1000 字",
+		),
+		when("an emergency", func(r *trial) {
+			r.SoleExperts, r.Urgent, r.Budget = nil, true, 2_000_000_00
+		}, "warn purchase.notice_incomplete sole_experts"),
 		when("no finance", func(r *trial) { r.Finance = Contact{} }, "block purchase.notice_incomplete finance: 财政部门"),
-		when("only its phone", func(r *trial) { r.Finance = Contact{Phone: "问前台"} }, "block form.required finance.name: 30 字",
-			"block form.required finance.address: 100 字", "block purchase.phone finance.phone"),
+		when(
+			"only its phone",
+			func(r *trial) { r.Finance = Contact{Phone: "问前台"} },
+			"block form.required finance.name: 30 字",
+			"block form.required finance.address: 100 字",
+			"block purchase.phone finance.phone",
+		),
 	)
 }
 
@@ -146,21 +179,32 @@ func TestTheNeedAndARestartCheckWhatTheyChange(t *testing.T) {
 			when("a merged community stays", func(r *trial) { r.c.Communities = nil }),
 			when("no budget line", func(r *trial) { r.BudgetLine = "" }, "block purchase.unbudgeted budget_line"),
 			when("a high deposit", func(r *trial) { r.Deposit = 19_200_01 }, "block "+rules.CodeBond+" deposit"),
-			when("a lot gives back a fen", func(r *trial) { r.c.Stored.Origin, r.Budget = &Origin{Lot: 1}, r.Budget-1 }),
-			when("a lot takes one", func(r *trial) { r.c.Stored.Origin, r.Budget = &Origin{Lot: 1}, r.Budget+1 }, "block purchase.lots_sum budget"),
+			when("a lot gives back a fen", func(r *trial) {
+				r.c.Stored.Origin, r.Budget = &Origin{Lot: 1}, r.Budget-1
+			}),
+			when("a lot takes one", func(r *trial) {
+				r.c.Stored.Origin, r.Budget = &Origin{Lot: 1}, r.Budget+1
+			}, "block purchase.lots_sum budget"),
 			when("a whole purchase takes one", func(r *trial) { r.Budget++ }),
-			when("a lot changes only its deposit", func(r *trial) { r.c.Stored.Origin, r.Deposit = &Origin{Lot: 1}, 100_00 }),
+			when("a lot changes only its deposit", func(r *trial) {
+				r.c.Stored.Origin, r.Deposit = &Origin{Lot: 1}, 100_00
+			}),
 			when("a high ceiling", func(r *trial) { r.Ceiling = r.Budget + 1 }, "block purchase.ceiling ceiling"),
 			when("no need", func(r *trial) { r.Need = "" }, "block form.required need: 5000 字"),
 			when("a long term", func(r *trial) { r.Until = r.Until.AddDays(1) }, "block "+rules.CodeTerm+" until"),
-			when("an early service", func(r *trial) { r.From, r.Until = r.Start, r.From }, "block purchase.term_early from"),
-			when("no reason against reserving", func(r *trial) { r.KeptWhy = "" }, "block "+rules.CodeReserve+" kept_why"),
+			when("an early service", func(r *trial) { r.From, r.Until = r.Start, r.From },
+				"block purchase.term_early from"),
+			when("no reason against reserving", func(r *trial) { r.KeptWhy = "" },
+				"block "+rules.CodeReserve+" kept_why"),
 			when("a bond of a tenth", func(r *trial) { r.BondRate = 10 }),
 			when("a higher one", func(r *trial) { r.BondRate = 11 }, "block "+rules.CodeBond+" bond_rate: 10%"),
 			when("no factor", func(r *trial) { r.Criteria = nil }, "block purchase.standard criteria"),
 			when("an intention of today", func(r *trial) { r.IntentOn = r.c.Today }),
-			when("one of tomorrow", func(r *trial) { r.IntentOn = r.c.Today.AddDays(1) }, "block purchase.intent_on intent_on"),
-			when("long qualifications", func(r *trial) { r.Qualifications = strings.Repeat("证", 2001) }, "block form.too_long qualifications: 2000 字"),
+			when("one of tomorrow", func(r *trial) { r.IntentOn = r.c.Today.AddDays(1) },
+				"block purchase.intent_on intent_on"),
+			when("long qualifications", func(r *trial) {
+				r.Qualifications = strings.Repeat("证", 2001)
+			}, "block form.too_long qualifications: 2000 字"),
 		)
 	}
 }
@@ -181,7 +225,8 @@ func TestReviewsLapseWithWhatTheyHaveApproved(t *testing.T) {
 		"spacing":            {Start, func(f *Form) { f.Need += "\n" }, nil},
 		"before the reviews": {Need.Name, func(f *Form) { f.Budget++ }, nil},
 	} {
-		lapse, err := intakeOf(stored).loadLapse(t.Context(), stored.typed(row.change).form, procedure.Filer{Case: "CG-1", Stage: row.stage})
+		lapse, err := intakeOf(stored).loadLapse(t.Context(), stored.typed(row.change).form,
+			procedure.Filer{Case: "CG-1", Stage: row.stage})
 		require.NoError(t, err)
 		require.Equal(t, row.want, lapse.Stages(), name)
 	}
@@ -195,19 +240,27 @@ func TestNoRecordOfTodaysVersionLacksWhatItMustState(t *testing.T) {
 	checkRows(t, func(r *trial) { r.Bidders[3].Why = "没有执照" }, stageChecks[Open].check,
 		when("complete", unchanged),
 		when("no reason", func(r *trial) { r.Bidders[3].Why = " " }, "block purchase.why_unqualified bidders: 丁"),
-		when("nobody is examined", func(r *trial) { r.Bidders = []Bidder{{Name: "甲"}, {Name: "乙"}} }, "block "+rules.CodeSuppliers+" bidders: 请逐家登记"),
+		when("nobody is examined", func(r *trial) {
+			r.Bidders = []Bidder{{Name: "甲"}, {Name: "乙"}}
+		}, "block "+rules.CodeSuppliers+" bidders: 请逐家登记"),
 		when("nobody has come", func(r *trial) { r.Bidders = nil }, "warn "+rules.CodeSuppliers+" bidders: 还没有登记"),
-		when("only one is qualified", func(r *trial) { r.Bidders = r.Bidders[2:] }, "warn "+rules.CodeSuppliers+" bidders"),
+		when("only one is qualified", func(r *trial) { r.Bidders = r.Bidders[2:] },
+			"warn "+rules.CodeSuppliers+" bidders"),
 		when("a negative price", func(r *trial) { r.Bidders[0].Price = -1 }, "block "+rules.CodeMoney+" bidders: 甲的报价"),
 	)
 	checkRows(t, func(r *trial) { r.c.Candidate = 3 }, stageChecks[Result].check,
 		when("complete result", unchanged),
-		when("no address", func(r *trial) { r.Awardee = Awardee{} }, "block purchase.notice_incomplete awardee.address"),
-		when("none below the limit", func(r *trial) { r.Awardee, r.Channel, r.c.Candidate = Awardee{}, rules.BelowLimit, 2 }),
+		when("no address", func(r *trial) { r.Awardee = Awardee{} },
+			"block purchase.notice_incomplete awardee.address"),
+		when("none below the limit", func(r *trial) {
+			r.Awardee, r.Channel, r.c.Candidate = Awardee{}, rules.BelowLimit, 2
+		}),
 		when("long details", func(r *trial) { r.Awardee = Awardee{strings.Repeat("路", 101), strings.Repeat("1", 41)} },
 			"block form.too_long awardee.address: 100 字", "block form.too_long awardee.phone: 40 字"),
 		when("a declaration", func(r *trial) { r.c.Candidate = 1 }, "ok purchase.declaration_file awardee: 丙"),
-		when("a missing one", func(r *trial) { r.c.Candidate, r.Offers[2].Declared = 1, "" }, "block purchase.declaration awardee: 丙"),
+		when("a missing one", func(r *trial) {
+			r.c.Candidate, r.Offers[2].Declared = 1, ""
+		}, "block purchase.declaration awardee: 丙"),
 	)
 	stage, _ := Procedure().InVersion(versions.Latest()).Stage(Result)
 	require.False(t, stage.FormOptional, "the result is not published without its form")
@@ -221,13 +274,17 @@ func TestTheStreetsPeopleAreNoDrawnExperts(t *testing.T) {
 		when("a tender", func(r *trial) { r.Channel = rules.Tender }, "block purchase.own_expert judges: 第四十七条"),
 		when("below the limit", func(r *trial) { r.Channel = rules.BelowLimit }),
 		when("the buyer's representative", func(r *trial) { r.c.Staff = people("五") }),
-		when("the counsel", func(r *trial) { r.c.Staff, r.c.Counsels = nil, people("二") }, "doubt purchase.own_expert judges: 第 2 位"),
+		when("the counsel", func(r *trial) {
+			r.c.Staff, r.c.Counsels = nil, people("二")
+		}, "doubt purchase.own_expert judges: 第 2 位"),
 	)
 }
 
 func TestAPriceOverTheLimitIsRecordedAtTheOpening(t *testing.T) {
 	t.Parallel()
-	checkRows(t, func(r *trial) { r.Bidders[0].Price = r.Budget + 1 }, func(ch *checker) { ch.warnOfPriceOverLimit(ch.form.Bidders[0]) },
+	checkRows(t,
+		func(r *trial) { r.Bidders[0].Price = r.Budget + 1 },
+		func(ch *checker) { ch.warnOfPriceOverLimit(ch.form.Bidders[0]) },
 		when("a first price", unchanged, "warn purchase.over_limit bidders: 以最后报价为准"),
 		when("a tender's", func(r *trial) { r.Channel = rules.Tender }, "warn purchase.over_limit bidders: 第六十三条"),
 		when("at the limit", func(r *trial) { r.Budget++ }),
@@ -237,7 +294,9 @@ func TestAPriceOverTheLimitIsRecordedAtTheOpening(t *testing.T) {
 
 func TestAClosingOnTheFirstLawfulDayGetsAHint(t *testing.T) {
 	t.Parallel()
-	checkRows(t, func(r *trial) { r.c.Days[Start], r.Open, r.OpenAt = r.c.Today, day(t, "2026-10-22"), "09:30" }, (*checker).checkClosing,
+	checkRows(t,
+		func(r *trial) { r.c.Days[Start], r.Open, r.OpenAt = r.c.Today, day(t, "2026-10-22"), "09:30" },
+		(*checker).checkClosing,
 		when("the tenth day", unchanged, "ok purchase.last_day open_at"),
 		when("without an hour", func(r *trial) { r.OpenAt = "" }),
 		when("the eleventh", func(r *trial) { r.Open = r.Open.AddDays(1) }),
@@ -256,8 +315,13 @@ func TestAForecastAssumesThatEachStepSucceeds(t *testing.T) {
 		"change": nil,
 		"need":   nil,
 	} {
-		got, err := intake{}.Suppose(procedure.Supposing{Stage: stage, Day: day(t, "2026-10-12"), Form: encoded(t, f),
-			Facts: []byte(`{"channel": "talks"}`), Calendar: calendar.Official()})
+		got, err := intake{}.Suppose(procedure.Supposing{
+			Stage:    stage,
+			Day:      day(t, "2026-10-12"),
+			Form:     encoded(t, f),
+			Facts:    []byte(`{"channel": "talks"}`),
+			Calendar: calendar.Official(),
+		})
 		require.NoError(t, err, stage)
 		require.Equal(t, []any{want, stage == "change"}, []any{got.Facts, got.Unused}, stage)
 	}
@@ -274,8 +338,11 @@ func TestOnlyTooFewSmallFirmsEndTheReserveAtARestart(t *testing.T) {
 	checkRows(t, reserved, (*checker).checkNewRoundForm,
 		when("three had qualified", unchanged, stillReserved),
 		when("nothing was opened", func(r *trial) { r.c.Stored.Bidders = nil }, stillReserved),
-		when("two", func(r *trial) { r.c.Stored.Bidders = r.Bidders[:2] }, stillReserved, "block "+rules.CodeSuppliers+" reserve"),
-		when("two, and now open to all", func(r *trial) { r.c.Stored.Bidders, r.Reserve, r.Deduction = r.Bidders[:2], KeptOpen, 10 }),
+		when("two", func(r *trial) { r.c.Stored.Bidders = r.Bidders[:2] }, stillReserved,
+			"block "+rules.CodeSuppliers+" reserve"),
+		when("two, and now open to all", func(r *trial) {
+			r.c.Stored.Bidders, r.Reserve, r.Deduction = r.Bidders[:2], KeptOpen, 10
+		}),
 	)
 }
 

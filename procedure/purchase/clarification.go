@@ -7,19 +7,23 @@ import (
 	"unicode"
 )
 
-// The stage Change publishes clarifications without a review. What the review group has passed is changed by a correction
-// of the form, which that group confirms, and which all notices and papers follow.
+// The stage Change publishes clarifications without a review. What the review group has passed is changed by a
+// correction of the form, which that group confirms, and which all notices and papers follow.
 
 // unchangedByClarification is what the notice of such a clarification says of the reviewed terms.
 const unchangedByClarification = "采购需求、资格要求和评审办法不因本公告改变。"
 
-// reviewedSubjects matches the words with which a text speaks of the scoring, the qualifications, the service or its payment.
-var reviewedSubjects = regexp.MustCompile(`评分|打分|分值|价格分|价格扣除|[得加扣计][\d.]+分|评审(?:办法|因素|标准)|业绩` +
-	`|资格(?:要求|条件)|资质|许可证|联合体|需求|服务(?:对象|内容|人数|人员|标准|范围|要求|次数|频次|时长|期)|验收|每[日天周月季]|\d+[人户]` +
-	`|预算|预付款|付款|履约保证金`)
+// reviewedSubjects matches the words with which a text speaks of the scoring, the qualifications, the
+// service or its payment.
+var reviewedSubjects = regexp.MustCompile(
+	`评分|打分|分值|价格分|价格扣除|[得加扣计][\d.]+分|评审(?:办法|因素|标准)|业绩` +
+		`|资格(?:要求|条件)|资质|许可证|联合体|需求|服务(?:对象|内容|人数|人员|标准|范围|要求|次数|频次|时长|期)|验收|每[日天周月季]|\d+[人户]` +
+		`|预算|预付款|付款|履约保证金`,
+)
 
-// checkClarification blocks a text of the stage Change that quotes reviewed terms or sets a barrier. It raises a doubt about one that
-// only mentions them. The replaced text is a quotation if more than half of it, or longMatch letters of it, are from those terms.
+// checkClarification blocks a text of the stage Change that quotes reviewed terms or sets a barrier. It raises a doubt
+// about one that only mentions them. The replaced text is a quotation if more than half of it, or longMatch letters of
+// it, are from those terms.
 func (ch *checker) checkClarification() {
 	const shortMatch, longMatch = 4, 8 // letters in a row
 	f, reviewed := ch.form, ch.Stored.reviewedWording()
@@ -35,13 +39,15 @@ func (ch *checker) checkClarification() {
 	if len(f.Lots) > 0 {
 		where = "各采购包的办件页"
 	}
-	remedy := "需求、资格要求、评审办法或者付款条件要改的，请在" + where + "点「更正」：审查小组确认以后，系统发布更正公告，采购文件和评分表随之改正（" +
-		lawNeed + "第三十四条）"
+	remedy := "需求、资格要求、评审办法或者付款条件要改的，请在" + where +
+		"点「更正」：审查小组确认以后，系统发布更正公告，采购文件和评分表随之改正（" + lawNeed + "第三十四条）"
 	switch {
 	case barred != "":
-		ch.Block("purchase.change_reviewed", "change", "“%s”涉及审查过的内容，不能在这里直接公布。%s。只是顺延时间、改地点的，请删去这几个字", barred, remedy)
+		ch.Block("purchase.change_reviewed", "change",
+			"“%s”涉及审查过的内容，不能在这里直接公布。%s。只是顺延时间、改地点的，请删去这几个字", barred, remedy)
 	case mentioned != "":
-		ch.Doubt("purchase.change_mentions", "change", "“%s”可能涉及审查过的内容，请核对：这里只能解释，不能改变它们。%s", mentioned, remedy)
+		ch.Doubt("purchase.change_mentions", "change",
+			"“%s”可能涉及审查过的内容，请核对：这里只能解释，不能改变它们。%s", mentioned, remedy)
 	}
 }
 
@@ -73,5 +79,7 @@ func findSharedWords(text string, sources []string, n int) string {
 
 // keepLetters returns only the letters and digits of text.
 func keepLetters(text string) string {
-	return strings.Join(strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }), "")
+	return strings.Join(strings.FieldsFunc(text, func(r rune) bool {
+		return !unicode.IsLetter(r) && !unicode.IsDigit(r)
+	}), "")
 }

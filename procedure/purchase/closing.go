@@ -29,7 +29,8 @@ func parseHour(typed string) (hour string, ok bool) {
 	return fmt.Sprintf("%02d:%02d", h, minute), h < 24 && minute < 60
 }
 
-// atHour returns the time of day hour, such as "9:30", on day in Beijing time. An empty or unreadable hour gives the start of the day.
+// atHour returns the time of day hour, such as "9:30", on day in Beijing time. An empty or unreadable hour gives the
+// start of the day.
 func atHour(day calendar.Date, hour string) time.Time {
 	hour, _ = parseHour(hour)
 	t, err := time.Parse("15:04", hour)
@@ -68,18 +69,24 @@ func (ch *checker) checkHour(field, typed string) bool {
 	return ok
 }
 
-// checkClosingHour runs checkHour on the closing hour, and adds a hint if offers close on earliest, the first day that the law allows.
+// checkClosingHour runs checkHour on the closing hour, and adds a hint if offers close on earliest, the first day
+// that the law allows.
 func (ch *checker) checkClosingHour(earliest calendar.Date) {
 	f := ch.form
 	if f.OpenAt != "" && ch.checkHour("open_at", f.OpenAt) && f.Open == earliest && f.isCompetitive() {
-		ch.Fine("purchase.last_day", "open_at", "%s 截止，正好在法定期限的最后一天。这一天是否须满一整天没有定论，稳妥的是再晚一天", f.ClosingText())
+		ch.Fine("purchase.last_day", "open_at",
+			"%s 截止，正好在法定期限的最后一天。这一天是否须满一整天没有定论，稳妥的是再晚一天", f.ClosingText())
 	}
 }
 
 // safeOpeningDay returns the first opening day after a notice on start about which checkClosingHour has no doubt; zero
 // if there is no plan.
 func (ch *checker) safeOpeningDay(start calendar.Date) calendar.Date {
-	plan, _ := planning.MakePlan(ch.Calendar, planning.Draft{Channel: ch.form.Channel, Start: start, Today: ch.Today}, ch.Pack)
+	plan, _ := planning.MakePlan(ch.Calendar, planning.Draft{
+		Channel: ch.form.Channel,
+		Start:   start,
+		Today:   ch.Today,
+	}, ch.Pack)
 	step, found := plan.Step(Open)
 	if found && step.Day == step.Earliest && ch.form.isCompetitive() {
 		step.Day, _ = ch.Calendar.AddWorkdays(step.Day, 1)

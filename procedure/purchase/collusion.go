@@ -8,7 +8,8 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// A finding of collusion warns in the later rounds of its purchase. It excludes nobody, because only the finance department can bar a firm.
+// A finding of collusion warns in the later rounds of its purchase. It excludes nobody, because only the finance
+// department can bar a firm.
 
 const (
 	codeColluded    = "purchase.colluded"
@@ -23,7 +24,9 @@ func (f Form) hasCollusion() bool { return slices.ContainsFunc(f.Signs, isCollus
 func (f Form) listColluders() (firms []identity.Firm) {
 	for _, b := range f.Bidders {
 		label := f.bidderLabel(b)
-		isNamed := slices.ContainsFunc(f.Signs, func(sign purchasing.Sign) bool { return isCollusion(sign) && slices.Contains(sign.Bidders, label) })
+		isNamed := slices.ContainsFunc(f.Signs, func(sign purchasing.Sign) bool {
+			return isCollusion(sign) && slices.Contains(sign.Bidders, label)
+		})
 		isValid := slices.ContainsFunc(f.Offers, func(o Offer) bool { return !o.Void && f.offerLabel(o) == label })
 		if isNamed && !isValid {
 			firms = append(firms, b.firmAndMembers()...)
@@ -44,7 +47,8 @@ func (s State) hasColluded(b Bidder) bool {
 	})
 }
 
-// warnOfColluders names the qualified bidders that have colluded in an earlier round. A reader who may not see the bidders gets nothing.
+// warnOfColluders names the qualified bidders that have colluded in an earlier round. A reader who may not see the
+// bidders gets nothing.
 func (f Form) warnOfColluders(s State) (found procedure.Findings) {
 	for _, b := range f.Bidders {
 		if b.Passed && s.hasColluded(b) {
@@ -54,7 +58,8 @@ func (f Form) warnOfColluders(s State) (found procedure.Findings) {
 	return found
 }
 
-// askToReportCollusion reminds the buyer to send the evaluation report, which the finance department cannot read in the case.
+// askToReportCollusion reminds the buyer to send the evaluation report, which the finance department cannot
+// read in the case.
 func (f Form) askToReportCollusion() (found procedure.Findings) {
 	if f.hasCollusion() {
 		found.Warn("purchase.collusion_report", "", "评审人员认定有供应商串通：请把评审报告书面报送财政部门。")

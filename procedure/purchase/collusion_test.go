@@ -30,9 +30,13 @@ func TestCollusionWarnsAtTheNextOpening(t *testing.T) {
 			ch.checkQualification(row)
 		}
 	}
-	checkRows(t, unchanged, qualifyAll,
+	checkRows(t,
+		unchanged,
+		qualifyAll,
 		when("cleared", after(purchasing.Cleared)),
-		when("found", after(purchasing.Colluded), "doubt purchase.colluded bidders: 第 1 家", "doubt purchase.colluded bidders: 第 2 家"))
+		when("found", after(purchasing.Colluded), "doubt purchase.colluded bidders: 第 1 家",
+			"doubt purchase.colluded bidders: 第 2 家"),
+	)
 }
 
 func TestCollusionIsReportedAndWarnsAtTheNextAward(t *testing.T) {
@@ -41,16 +45,22 @@ func TestCollusionIsReportedAndWarnsAtTheNextAward(t *testing.T) {
 	findingtest.Require(t, briefOf(failed, Again.Name).Findings, "warn purchase.collusion_report: 书面报送财政部门")
 	next := failed.typed(func(f *Form) { *f = current(t).Form }).invite().pass(Opening, procedure.Submit).propose(1)
 	for _, stage := range []string{Reported, Decided} {
-		findingtest.Require(t, briefOf(next, stage).Findings, "warn purchase.colluded: 甲在本项目", "warn purchase.colluded: 乙在本项目")
+		findingtest.Require(t, briefOf(next, stage).Findings, "warn purchase.colluded: 甲在本项目",
+			"warn purchase.colluded: 乙在本项目")
 	}
-	require.Empty(t, briefOf(next.typed(func(f *Form) { f.Bidders = nil }), Decided).Findings, "the reader may not see the bidders")
+	require.Empty(t, briefOf(next.typed(func(f *Form) { f.Bidders = nil }), Decided).Findings,
+		"the reader may not see the bidders")
 }
 
 func TestASignNeedsAReasonedDecisionThatStrikesOutTheColluders(t *testing.T) {
 	t.Parallel()
-	standings := purchasing.Standings{Bidders: []purchasing.Standing{{Label: "甲"}, {Label: "乙", Status: purchasing.BidValid}, {Label: "丙"}}}
+	standings := purchasing.Standings{
+		Bidders: []purchasing.Standing{{Label: "甲"}, {Label: "乙", Status: purchasing.BidValid}, {Label: "丙"}},
+	}
 	check := func(decision purchasing.SignDecision, reason string, bidders ...string) procedure.Findings {
-		return CheckSigns([]purchasing.Sign{{Bidders: bidders, Decision: decision, Reason: reason}}, standings, procedure.Block, "")
+		return CheckSigns([]purchasing.Sign{
+			{Bidders: bidders, Decision: decision, Reason: reason},
+		}, standings, procedure.Block, "")
 	}
 	const blocked = "block " + CodeSign + " signs: "
 	require.Empty(t, check(purchasing.Colluded, "同一人编制", "甲", "丙"))

@@ -13,7 +13,8 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// AdmitsConsortia reports whether a consortium (联合体) may bid. It may unless the notice says no (财政部令第87号 art. 19).
+// AdmitsConsortia reports whether a consortium (联合体) may bid. It may unless the notice says no
+// (财政部令第87号 art. 19).
 func (f Form) AdmitsConsortia() bool { return !f.NoConsortia }
 
 // Label returns the bidder's display name; for a consortium, the name lists all members.
@@ -21,7 +22,8 @@ func (b Bidder) Label() string { return purchasing.BidderName(b.Name, b.Members)
 
 func (b Bidder) firmAndMembers() []identity.Firm { return purchasing.Firms(b.firm(), b.Members) }
 
-// consentingFirms returns the bidder and the members that signed its consortium agreement. Only these count as taking part in the bid.
+// consentingFirms returns the bidder and the members that signed its consortium agreement. Only these count as
+// taking part in the bid.
 func (b Bidder) consentingFirms() []identity.Firm {
 	all := []identity.Firm{b.firm()}
 	for _, m := range b.Members {
@@ -40,12 +42,14 @@ func (f Form) MembersOf(o Offer) []purchasing.ConsortiumMember {
 	return nil
 }
 
-// deductsForConsortia reports whether the notice must state a deduction for consortia with small firms (财库〔2020〕46号 art. 9).
+// deductsForConsortia reports whether the notice must state a deduction for consortia with small firms
+// (财库〔2020〕46号 art. 9).
 func (f Form) deductsForConsortia() bool {
 	return f.isCompetitive() && f.Reserve == KeptOpen && f.AdmitsConsortia()
 }
 
-// consortiumRate returns the published price deduction for consortia with small firms, in percent; 0 if none applies or was published.
+// consortiumRate returns the published price deduction for consortia with small firms, in percent; 0 if none
+// applies or was published.
 func (f Form) consortiumRate() int64 {
 	if !f.deductsForConsortia() {
 		return 0
@@ -53,7 +57,8 @@ func (f Form) consortiumRate() int64 {
 	return f.ConsortiumDeduction
 }
 
-// consortiumRateToPublish returns the price deduction for consortia: the one entered, else stored, else usual; 0 if none applies.
+// consortiumRateToPublish returns the price deduction for consortia: the one entered, else stored, else usual;
+// 0 if none applies.
 func (ch *checker) consortiumRateToPublish(usual int64) int64 {
 	if !ch.form.deductsForConsortia() {
 		return 0
@@ -64,13 +69,18 @@ func (ch *checker) consortiumRateToPublish(usual int64) int64 {
 func (ch *checker) checkConsortiumDeduction() {
 	switch f := ch.form; {
 	case f.deductsForConsortia():
-		ch.blockOnRuleError("consortium_deduction", ch.rule.CheckDeduction(rules.Scoring{Deduction: ch.rule.SmallLeast, ConsortiumDeduction: f.ConsortiumDeduction}))
+		ch.blockOnRuleError("consortium_deduction", ch.rule.CheckDeduction(rules.Scoring{
+			Deduction:           ch.rule.SmallLeast,
+			ConsortiumDeduction: f.ConsortiumDeduction,
+		}))
 	case f.ConsortiumDeduction != 0 && f.isCompetitive():
-		ch.Warn(rules.CodeScoring, "consortium_deduction", "不接受联合体或者已经预留份额的，没有联合体的价格扣除：填写的比例不会公布，也不会使用")
+		ch.Warn(rules.CodeScoring, "consortium_deduction",
+			"不接受联合体或者已经预留份额的，没有联合体的价格扣除：填写的比例不会公布，也不会使用")
 	}
 }
 
-// minSmallShare returns the percentage that small firms must hold for that deduction. No district or case can change it.
+// minSmallShare returns the percentage that small firms must hold for that deduction. No district or
+// case can change it.
 var minSmallShare = sync.OnceValue(func() int64 {
 	pack, _ := rules.Load(PackID) // it is embedded
 	return pack.Figures["consortium_share"].Value
@@ -86,8 +96,8 @@ func smallShare(members []purchasing.ConsortiumMember) (share int64) {
 	return share
 }
 
-// sizeClass reports whether an offer earns the price deduction for small firms (a consortium only if all members are small) or the
-// deduction for mixed consortia. A consortium earns neither without its members' declarations.
+// sizeClass reports whether an offer earns the price deduction for small firms (a consortium only if all members are
+// small) or the deduction for mixed consortia. A consortium earns neither without its members' declarations.
 func (f Form) sizeClass(o Offer) (small, mixed bool) {
 	members := f.MembersOf(o)
 	if len(members) == 0 {
@@ -127,13 +137,14 @@ func memberNames(members []purchasing.ConsortiumMember) []string {
 func sameMembers(a, b []purchasing.ConsortiumMember) bool {
 	return len(a) == len(b) && !slices.ContainsFunc(a, func(m purchasing.ConsortiumMember) bool {
 		return !slices.ContainsFunc(b, func(o purchasing.ConsortiumMember) bool {
-			return purchasing.MemberFirm(m).Same(purchasing.MemberFirm(o)) && identity.SameName(m.Name, o.Name) && m.Share == o.Share
+			return purchasing.MemberFirm(m).Same(purchasing.MemberFirm(o)) && identity.SameName(m.Name, o.Name) &&
+				m.Share == o.Share
 		})
 	})
 }
 
-// withLead returns b with the lead firm as both the row's name and its first member, so that the lead is typed once. The row may
-// name any member, which becomes the lead, or the whole consortium.
+// withLead returns b with the lead firm as both the row's name and its first member, so that the lead is typed once.
+// The row may name any member, which becomes the lead, or the whole consortium.
 func (b Bidder) withLead() Bidder {
 	if len(b.Members) == 0 {
 		return b
@@ -159,15 +170,16 @@ func (b Bidder) withLead() Bidder {
 	return b
 }
 
-// isSecondBid reports whether b is a firm's extra paper bid: b's members differ from the online offer sealed, and another row's match it.
+// isSecondBid reports whether b is a firm's extra paper bid: b's members differ from the online offer sealed, and
+// another row's match it.
 func (ch *checker) isSecondBid(b Bidder, sealed purchasing.OpenedOffer) bool {
 	return !sameMembers(b.Members, sealed.Members) && slices.ContainsFunc(ch.form.Bidders, func(o Bidder) bool {
 		return o.firm().Same(b.firm()) && sameMembers(o.Members, sealed.Members)
 	})
 }
 
-// completeBidders fills in, in ch.form, what the user need not enter: the members of a consortium that bid online, the lead of one
-// that bid on paper, and why a bidder is excluded.
+// completeBidders fills in, in ch.form, what the user need not enter: the members of a consortium that bid online, the
+// lead of one that bid on paper, and why a bidder is excluded.
 func (ch *checker) completeBidders() {
 	ch.form.Bidders = slices.Clone(ch.form.Bidders)
 	rows := ch.form.Bidders
@@ -199,13 +211,16 @@ func (ch *checker) checkConsortium(b Bidder) {
 	if at := b.firm().Find(onlineFirms(ch.Offered)); len(at) == 1 && !ch.isSecondBid(b, ch.Offered[at[0]]) {
 		switch sealed := ch.Offered[at[0]].Members; {
 		case len(sealed) == 0 && len(b.Members) > 0:
-			ch.Block(code, "bidders", "%s在网上是单独递交的，请移除联合体成员；它另外递交了联合体的纸质文件的，另登记一项", b.Name)
+			ch.Block(code, "bidders",
+				"%s在网上是单独递交的，请移除联合体成员；它另外递交了联合体的纸质文件的，另登记一项", b.Name)
 			return
 		case !sameMembers(b.Members, sealed):
-			ch.Block(code, "bidders", "%s的成员和份额须与网上递交的一致：请把成员全部移除，由系统填写", purchasing.BidderName(b.Name, sealed))
+			ch.Block(code, "bidders", "%s的成员和份额须与网上递交的一致：请把成员全部移除，由系统填写",
+				purchasing.BidderName(b.Name, sealed))
 			return
 		case smallShare(b.Members) != smallShare(sealed):
-			ch.Warn(code, "bidders", "%s在网上声明的小微企业份额是 %d%%，这里登记为 %d%%：请以《中小企业声明函》为准", b.Label(), smallShare(sealed), smallShare(b.Members))
+			ch.Warn(code, "bidders", "%s在网上声明的小微企业份额是 %d%%，这里登记为 %d%%：请以《中小企业声明函》为准",
+				b.Label(), smallShare(sealed), smallShare(b.Members))
 		}
 	}
 	switch err := purchasing.CheckMembers(b.Members); {
@@ -233,19 +248,23 @@ func (ch *checker) exclusionReason(row int) string {
 	}
 	for _, firm := range b.firmAndMembers() {
 		for i, other := range f.Bidders {
-			if i != row && len(b.Members)+len(other.Members) > 0 && slices.ContainsFunc(ch.withOnlineOffer(other).consentingFirms(), firm.Same) {
-				return firm.Name + "参加了联合体，又单独或者在另一个联合体里参加本次采购，相关的响应都无效（" + lawDetail + "第二十二条）"
+			if i != row && len(b.Members)+len(other.Members) > 0 &&
+				slices.ContainsFunc(ch.withOnlineOffer(other).consentingFirms(), firm.Same) {
+				return firm.Name + "参加了联合体，又单独或者在另一个联合体里参加本次采购，相关的响应都无效（" +
+					lawDetail + "第二十二条）"
 			}
 		}
 	}
 	return cmp.Or(ch.refusalExclusion(b), f.reserveExclusion(b))
 }
 
-// checkQualification blocks qualifying ch.form.Bidders[row] if the law excludes it. If only small firms may bid, it queries a missing code.
+// checkQualification blocks qualifying ch.form.Bidders[row] if the law excludes it. If only small firms may bid, it
+// queries a missing code.
 func (ch *checker) checkQualification(row int) {
 	b := ch.withOnlineOffer(ch.form.Bidders[row])
 	if r, found := ch.findRefusal(b); found && b.Passed && !r.isBarred() {
-		ch.Doubt("purchase.declined", "bidders", "第 %d 家供应商在本项目以前的采购中拒绝签订合同：请核对它是否已被禁止参加政府采购", row+1)
+		ch.Doubt("purchase.declined", "bidders",
+			"第 %d 家供应商在本项目以前的采购中拒绝签订合同：请核对它是否已被禁止参加政府采购", row+1)
 	}
 	if b.Passed && ch.hasColluded(b) {
 		ch.Doubt(codeColluded, "bidders", "第 %d 家供应商%s", row+1, colludedEarlier)
@@ -259,6 +278,7 @@ func (ch *checker) checkQualification(row int) {
 		}
 		ch.Block("purchase.excluded", "bidders", "%s。请不要给%s勾选「通过资格审查」%s", why, b.Label(), wayOn)
 	case ch.form.isForSmallFirmsOnly() && b.Code == "":
-		ch.Doubt("purchase.small_code", "bidders", "本次采购专门面向中小企业，第 %d 家供应商没有填写统一社会信用代码，系统无法核对它是不是企业", row+1)
+		ch.Doubt("purchase.small_code", "bidders",
+			"本次采购专门面向中小企业，第 %d 家供应商没有填写统一社会信用代码，系统无法核对它是不是企业", row+1)
 	}
 }

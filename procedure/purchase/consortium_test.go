@@ -13,9 +13,10 @@ import (
 )
 
 var (
-	codeC, codeD, codeE, codeF = creditCode("91510100MA0000021"), creditCode("91510100MA0000032"), creditCode("91510100MA0000043"), creditCode("91510100MA0000054")
-	codeOfInstitution          = creditCode("12510100MB0000065")
-	codeOfLawFirm              = creditCode("31510100MD0000076")
+	codeC, codeD, codeE, codeF = creditCode("91510100MA0000021"), creditCode("91510100MA0000032"),
+		creditCode("91510100MA0000043"), creditCode("91510100MA0000054")
+	codeOfInstitution = creditCode("12510100MB0000065")
+	codeOfLawFirm     = creditCode("31510100MD0000076")
 )
 
 // checkCreditCode appends the check digit.
@@ -30,7 +31,10 @@ func creditCode(first string) string {
 
 // pair is 甲 leading a consortium with the small firm 戊.
 func pair(share int64) []purchasing.ConsortiumMember {
-	return []purchasing.ConsortiumMember{{Name: "甲", Code: codeA, Share: 100 - share}, {Name: "戊", Code: codeE, Share: share, Small: true}}
+	return []purchasing.ConsortiumMember{
+		{Name: "甲", Code: codeA, Share: 100 - share},
+		{Name: "戊", Code: codeE, Share: share, Small: true},
+	}
 }
 
 // joint is a purchase at its report in which 甲 leads a consortium.
@@ -52,7 +56,13 @@ func TestCeiling(t *testing.T) {
 		codes, _ := r.found(stage, procedure.Block)
 		require.NotContains(t, codes, "purchase.ceiling")
 	}
-	for stage, writable := range map[string]bool{Invitation.Name: true, Change.Name: true, Opening.Name: false, Evaluation.Name: false, Signature.Name: false} {
+	for stage, writable := range map[string]bool{
+		Invitation.Name: true,
+		Change.Name:     true,
+		Opening.Name:    false,
+		Evaluation.Name: false,
+		Signature.Name:  false,
+	} {
 		written, err := Procedure().Write(stage, []byte(`{"ceiling":5}`), []byte(`{"ceiling":6}`))
 		require.NoError(t, err)
 		require.Equal(t, writable, len(written.Refused) == 0, stage)
@@ -70,7 +80,8 @@ func TestCeiling(t *testing.T) {
 	r.passes(Reported)
 
 	r.Channel, r.Offers, r.Judges = rules.Tender, nil, nil
-	require.Equal(t, "报价 955,000.00 元高于最高限价 949,999.99 元", Check(r.Form, Reported, r.c).Proposed["offers"].([]map[string]any)[2]["proof"])
+	require.Equal(t, "报价 955,000.00 元高于最高限价 949,999.99 元",
+		Check(r.Form, Reported, r.c).Proposed["offers"].([]map[string]any)[2]["proof"])
 }
 
 func TestLowPriceIsMeasuredAgainstTheCeiling(t *testing.T) {
@@ -131,7 +142,12 @@ func TestSealedConsortiumAtTheOpening(t *testing.T) {
 	for _, typed := range []string{"甲", "联合体（甲、戊）"} {
 		r.Bidders[0].Name = typed
 		r.passes(Open)
-		require.Equal(t, Bidder{Name: "甲", Code: codeA, Passed: true, Members: pair(40)}, Check(r.Form, Open, r.c).Derived["bidders"].([]Bidder)[0])
+		require.Equal(t, Bidder{
+			Name:    "甲",
+			Code:    codeA,
+			Passed:  true,
+			Members: pair(40),
+		}, Check(r.Form, Open, r.c).Derived["bidders"].([]Bidder)[0])
 	}
 	r.Bidders[0].Members = pair(41)
 	r.finds(Open, procedure.Block, purchasing.CodeConsortium, "须与网上递交的一致")
@@ -144,7 +160,8 @@ func TestPaperConsortium(t *testing.T) {
 	r := joint(t, rules.Talks, 40)
 	r.Bidders[0].Members[0] = purchasing.ConsortiumMember{Share: 60}
 	r.passes(Open)
-	require.Equal(t, pair(40), Check(r.Form, Open, r.c).Derived["bidders"].([]Bidder)[0].Members, "the lead is typed once")
+	require.Equal(t, pair(40), Check(r.Form, Open, r.c).Derived["bidders"].([]Bidder)[0].Members,
+		"the lead is typed once")
 	for words, spoil := range map[string]func(m []purchasing.ConsortiumMember){
 		"合计 101%":  func(m []purchasing.ConsortiumMember) { m[1].Share++ },
 		"没有填写或者有误": func(m []purchasing.ConsortiumMember) { m[1].Code = "" },
@@ -162,9 +179,13 @@ func TestPaperConsortium(t *testing.T) {
 func TestMemberBidsTwice(t *testing.T) {
 	t.Parallel()
 	for name, second := range map[string]Bidder{
-		"alone":                 {Name: "戊"},
-		"in another consortium": {Name: "己", Code: codeF, Members: []purchasing.ConsortiumMember{{Share: 50}, {Name: "戊公司", Code: codeE, Share: 50}}},
-		"the lead on paper":     {Name: "甲", Code: codeA, Price: 1},
+		"alone": {Name: "戊"},
+		"in another consortium": {
+			Name:    "己",
+			Code:    codeF,
+			Members: []purchasing.ConsortiumMember{{Share: 50}, {Name: "戊公司", Code: codeE, Share: 50}},
+		},
+		"the lead on paper": {Name: "甲", Code: codeA, Price: 1},
 	} {
 		r := joint(t, rules.Talks, 40)
 		r.c.Offered = []purchasing.OpenedOffer{{Name: "甲", Code: codeA, Fen: 500_000_00, Members: pair(40)}}
@@ -241,7 +262,9 @@ func TestTheMembersOfAConsortiumMatchItsOffer(t *testing.T) {
 		r.c.Offered = []purchasing.OpenedOffer{{Name: "甲", Code: codeA, Members: members}}
 	}
 	const field = purchasing.CodeConsortium + " bidders: "
-	checkRows(t, func(r *trial) { r.Bidders[0].Code, r.Bidders[0].Members = codeA, members() }, func(ch *checker) { ch.checkConsortium(ch.form.Bidders[0]) },
+	checkRows(t,
+		func(r *trial) { r.Bidders[0].Code, r.Bidders[0].Members = codeA, members() },
+		func(ch *checker) { ch.checkConsortium(ch.form.Bidders[0]) },
 		when("as online", func(r *trial) { online(r, members()) }),
 		when("alone online", func(r *trial) { online(r, nil) }, "block "+field+"单独递交"),
 		when("other sizes", func(r *trial) {
@@ -251,16 +274,26 @@ func TestTheMembersOfAConsortiumMatchItsOffer(t *testing.T) {
 		when("no members", func(r *trial) { r.Bidders[0] = Bidder{Name: "甲戊联合体", Passed: true} }, "warn "+field+"逐家登记"),
 		when("none, unqualified", func(r *trial) { r.Bidders[0] = Bidder{Name: "甲戊联合体"} }),
 		when("a nameless member", func(r *trial) { r.Bidders[0].Members[1].Name = "" }, "block "+field+"没有写名称"),
-		when("the lead is no member", func(r *trial) { r.Bidders[0].Name, r.Bidders[0].Code = "己", codeF }, "block "+field+"己是牵头方"),
+		when("the lead is no member", func(r *trial) {
+			r.Bidders[0].Name, r.Bidders[0].Code = "己", codeF
+		}, "block "+field+"己是牵头方"),
 	)
-	require.Equal(t, Bidder{Name: "甲", Code: codeA, Members: members()}, Bidder{Name: "甲戊联合体", Members: members()}.withLead())
+	require.Equal(t, Bidder{Name: "甲", Code: codeA, Members: members()},
+		Bidder{Name: "甲戊联合体", Members: members()}.withLead())
 }
 
 func TestAConsortiumsDeclarationIsProposed(t *testing.T) {
 	t.Parallel()
 	r := current(t)
-	r.Bidders[0].Members, r.Report = []purchasing.ConsortiumMember{{Name: "甲", Share: 60}, {Name: "戊", Share: 40, Small: true}}, Report{}
-	require.Equal(t, map[string]any{"name": "甲", "declared": "戊声明为小微企业，合同份额合计 40%", "small": false}, r.checker().offerProposals()[0])
+	r.Bidders[0].Members, r.Report = []purchasing.ConsortiumMember{
+		{Name: "甲", Share: 60},
+		{Name: "戊", Share: 40, Small: true},
+	}, Report{}
+	require.Equal(t, map[string]any{
+		"name":     "甲",
+		"declared": "戊声明为小微企业，合同份额合计 40%",
+		"small":    false,
+	}, r.checker().offerProposals()[0])
 	r.Bidders[0].Members[1].Name = strings.Repeat("戊", 250)
 	require.Contains(t, memberSizeDeclaration(r.Bidders[0].Members), "戊声明")
 	r.Bidders[0].Members[1].Name += "戊"

@@ -36,7 +36,8 @@ type Awardee struct {
 	Phone   string `json:"phone,omitempty"`
 }
 
-// currentAwardee returns the winner's contact details, or none if stale (State.StaleAwardee) says that they are an earlier winner's.
+// currentAwardee returns the winner's contact details, or none if stale (State.StaleAwardee) says that they are an
+// earlier winner's.
 func (f Form) currentAwardee(stale bool) Awardee {
 	if stale {
 		return Awardee{}

@@ -28,10 +28,24 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 		return nil, err
 	}
 	firm := f.codedFirmOf(won, sealed)
-	c := &purchasing.SignedContract{Number: oneLine(f.ContractNo), Title: f.Title, Item: f.Item, Communities: f.Communities,
-		Channel: f.Channel, Provider: firm.Name, Members: f.MembersOf(won), Others: f.otherBiddersByCode(firm, sealed), Budget: f.Budget,
-		BudgetLine: f.BudgetLine, Earliest: cmp.Or(f.SignedOn, s.SignableFrom), Signed: f.signingDay(s.Days[Signed]), Term: f.serviceTerm(),
-		PayWithin: f.PayWithin, Bond: f.Bond, Registers: !f.Has(purchasing.LedgerByHand)}
+	c := &purchasing.SignedContract{
+		Number:      oneLine(f.ContractNo),
+		Title:       f.Title,
+		Item:        f.Item,
+		Communities: f.Communities,
+		Channel:     f.Channel,
+		Provider:    firm.Name,
+		Members:     f.MembersOf(won),
+		Others:      f.otherBiddersByCode(firm, sealed),
+		Budget:      f.Budget,
+		BudgetLine:  f.BudgetLine,
+		Earliest:    cmp.Or(f.SignedOn, s.SignableFrom),
+		Signed:      f.signingDay(s.Days[Signed]),
+		Term:        f.serviceTerm(),
+		PayWithin:   f.PayWithin,
+		Bond:        f.Bond,
+		Registers:   !f.Has(purchasing.LedgerByHand),
+	}
 	c.ProviderCode, _ = identity.CreditCode(cmp.Or(firm.Code, f.ProviderCode))
 	c.Parts = f.contractParts(c.Signed)
 	for n, p := range c.Parts {
@@ -42,7 +56,8 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 	return c, nil
 }
 
-// AcceptanceStandard returns need on one line as the ledger's acceptance standard; above 200 characters, a reference to the contract.
+// AcceptanceStandard returns need on one line as the ledger's acceptance standard; above 200 characters, a
+// reference to the contract.
 func AcceptanceStandard(need string) string {
 	const most = 200 // characters
 	if line := strings.Join(strings.Fields(need), " "); utf8.RuneCountInString(line) <= most {
@@ -51,17 +66,19 @@ func AcceptanceStandard(need string) string {
 	return "见合同第一条"
 }
 
-// CheckProviderCode validates the credit code that is typed at a signing. known is the code that the case already has, if any. Without
-// either, the signing registers its contract without a code.
+// CheckProviderCode validates the credit code that is typed at a signing. known is the code that the case already has,
+// if any. Without either, the signing registers its contract without a code.
 func CheckProviderCode(typed, known string, v purchasing.Versioned) (found procedure.Findings) {
 	const field = "provider_code"
 	code, valid := identity.CreditCode(typed)
 	own, isKnown := identity.CreditCode(known)
 	switch {
 	case code != "" && !valid:
-		found.Block("purchase.provider_code", field, "统一社会信用代码应为 18 位数字和大写字母，末位是校验码。请对照营业执照或者登记证书")
+		found.Block("purchase.provider_code", field,
+			"统一社会信用代码应为 18 位数字和大写字母，末位是校验码。请对照营业执照或者登记证书")
 	case code != "" && isKnown && code != own:
-		found.Warn("purchase.provider_code", field, "开标时登记的代码是 %s，合同按它登记。它写错了的，请更正开标记录", own)
+		found.Warn("purchase.provider_code", field, "开标时登记的代码是 %s，合同按它登记。它写错了的，请更正开标记录",
+			own)
 	case code == "" && !isKnown && !v.Has(purchasing.LedgerByHand):
 		found.Warn("purchase.provider_code", field, "没有填写供应商的统一社会信用代码：合同照样登记到台账，这一项留空")
 	}
@@ -70,10 +87,18 @@ func CheckProviderCode(typed, known string, v purchasing.Versioned) (found proce
 
 // serviceTerm returns the dates of the service, and whether it may last longer than a year.
 func (f Form) serviceTerm() rules.Term {
-	return rules.Term{From: f.From.String(), Until: f.Until.String(), Fixed: f.Steady, Continuous: f.Steady, Funded: f.Steady, Stable: f.Steady}
+	return rules.Term{
+		From:       f.From.String(),
+		Until:      f.Until.String(),
+		Fixed:      f.Steady,
+		Continuous: f.Steady,
+		Funded:     f.Steady,
+		Stable:     f.Steady,
+	}
 }
 
-// otherBiddersByCode returns the names of all bidders but the winner, by credit code. It omits those without a valid code.
+// otherBiddersByCode returns the names of all bidders but the winner, by credit code. It omits those
+// without a valid code.
 func (f Form) otherBiddersByCode(winner identity.Firm, sealed []purchasing.OpenedOffer) map[string]string {
 	names := map[string]string{}
 	for _, firm := range append(f.bidderFirms(), onlineFirms(sealed)...) {

@@ -9,20 +9,22 @@ import (
 	"gongzhi/calendar"
 )
 
-// correctedNeed returns the statement of requirements (Need) with the correction appended, for later notices and documents.
-// If the correction does not quote it or makes it too long, need is empty and whyNot may hold a warning.
+// correctedNeed returns the statement of requirements (Need) with the correction appended, for later notices and
+// documents. If the correction does not quote it or makes it too long, need is empty and whyNot may hold a warning.
 func (f Form) correctedNeed(today calendar.Date) (need, whyNot string) {
 	was := oneLine(f.ChangeWas)
 	need = fmt.Sprintf("%s\n%s更正：“%s”更正为“%s”。", f.Need, today.Long(), was, oneLine(f.Change))
 	switch {
 	case was == "":
 		return "", ""
-	case !f.changeQuotes(f.Need) && slices.ContainsFunc(f.Lots, func(l Lot) bool { return f.changeQuotes(l.Need) }): // the lot corrects its own
+	case !f.changeQuotes(f.Need) && slices.ContainsFunc(f.Lots, func(l Lot) bool { return f.changeQuotes(l.Need) }):
+		// the lot corrects its own
 		return "", ""
 	case !f.changeQuotes(f.Need):
 		return "", "需求里没有这段原文，这次更正不会写进以后的公告和合同的服务内容。更正的是需求的，请照抄需求里的原文"
 	case utf8.RuneCountInString(need) > needLength:
-		return "", "需求加上这次更正就超过了字数，更正不会写进以后的公告和合同的服务内容：请写得短一些，或者签订合同时附上更正公告"
+		return "",
+			"需求加上这次更正就超过了字数，更正不会写进以后的公告和合同的服务内容：请写得短一些，或者签订合同时附上更正公告"
 	}
 	return need, ""
 }
@@ -33,7 +35,9 @@ func (f Form) changeQuotes(need string) bool {
 	return was != "" && strings.Contains(strings.Join(strings.Fields(need), ""), was)
 }
 
-// correctsOtherLot reports whether the corrected wording occurs in another lot's requirements, not in the shared ones or lot n's (from 1).
+// correctsOtherLot reports whether the corrected wording occurs in another lot's requirements, not in the shared ones
+// or lot n's (from 1).
 func (f Form) correctsOtherLot(n int) bool {
-	return !f.changeQuotes(f.Need) && !f.changeQuotes(f.Lots[n-1].Need) && slices.ContainsFunc(f.Lots, func(l Lot) bool { return f.changeQuotes(l.Need) })
+	return !f.changeQuotes(f.Need) && !f.changeQuotes(f.Lots[n-1].Need) &&
+		slices.ContainsFunc(f.Lots, func(l Lot) bool { return f.changeQuotes(l.Need) })
 }

@@ -11,59 +11,112 @@ import (
 // The groups of fields that a correction treats alike.
 var (
 	// termFields are what suppliers decide on. serviceDays are published with them, and entered again at the signing.
-	termFields = []string{"nature", "communities", "steady", "channel", "start", "intent_on", "urgent", "no_consortia",
-		"lots", "renewals", "reserve"}
+	termFields = []string{
+		"nature", "communities", "steady", "channel", "start", "intent_on", "urgent", "no_consortia", "lots",
+		"renewals", "reserve",
+	}
 	serviceDays  = []string{"from", "until"}
 	noticeFields = []string{"open", "open_at", "sole", "change_was", "change"}
 	// openTerms are published too, and can still be corrected while suppliers have the time to follow.
-	openTerms = slices.Concat([]string{"budget", "ceiling", "deposit", "kept", "kept_small"}, reviewedTerms, announcedPaymentFields)
-	// reviewedTerms are those of them that the review group must confirm, also in a lot, which has had no review of its own.
+	openTerms = slices.Concat([]string{
+		"budget", "ceiling", "deposit", "kept", "kept_small",
+	}, reviewedTerms, announcedPaymentFields)
+	// reviewedTerms are those of them that the review group must confirm, also in a lot, which has had no
+	// review of its own.
 	reviewedTerms = slices.Concat([]string{"need", "qualifications", "industry"}, noticeScoringFields)
 	// resultFields record the opening and the evaluation.
-	resultFields   = []string{"bidders", "final_paper", "judges", "replaced", "signs", "offers", "sheets", "tie_by", "tie_note"}
-	contractFields = []string{"signed_on", "contract_no", "provider_code", "parts", "advance", "pay_within", "performance_bond"}
+	resultFields = []string{
+		"bidders", "final_paper", "judges", "replaced", "signs", "offers", "sheets", "tie_by", "tie_note",
+	}
+	contractFields = []string{
+		"signed_on", "contract_no", "provider_code", "parts", "advance", "pay_within", "performance_bond",
+	}
 )
 
-// correctionRules returns what follows when a value of a purchase is corrected. It goes back while its first invitation is being
-// prepared, while lapsed reviews are repeated, and from the opening of a tender to its signing or its failure.
-// Copying a signed sheet wrongly is no new evaluation (重新评审); sealed offers, final prices and marks that
-// were given online stay as they are, because the stage's own checks run again.
+// correctionRules returns what follows when a value of a purchase is corrected. It goes back while its first invitation
+// is being prepared, while lapsed reviews are repeated, and from the opening of a tender to its signing or its failure.
+// Copying a signed sheet wrongly is no new evaluation (重新评审); sealed offers, final prices and marks that were given
+// online stay as they are, because the stage's own checks run again.
 func (i intake) correctionRules() procedure.CorrectionRules {
 	rules := procedure.CorrectionRules{
 		Clerical: []string{"contact", "finance", "place", "meeting", "awardee", "contract_no"},
-		Names: []string{"bidders.name", "bidders.members.name", "final_paper.name", "offers.name", "sheets.bidder", "signs.bidders",
-			"judges.name", "sheets.expert"},
+		Names: []string{
+			"bidders.name", "bidders.members.name", "final_paper.name", "offers.name", "sheets.bidder", "signs.bidders",
+			"judges.name", "sheets.expert",
+		},
 		Sections: [][]string{
-			{Voices.Name, Need.Name, Funding.Name, Counsel.Name, Review.Name, Publicity.Name, General.Name, Focused.Name, Invitation.Name},
-			{Opening.Name, Evaluation.Name, Award.Name, Notice.Name, Losers.Name, Signature.Name, Forfeit.Name, Again.Name},
+			{
+				Voices.Name, Need.Name, Funding.Name, Counsel.Name, Review.Name, Publicity.Name, General.Name,
+				Focused.Name, Invitation.Name,
+			},
+			{
+				Opening.Name, Evaluation.Name, Award.Name, Notice.Name, Losers.Name, Signature.Name, Forfeit.Name,
+				Again.Name,
+			},
 		},
 		FindConsequences: i.findWarnings,
 		Refuse:           i.refuseLateTerms,
 		Consequences: []procedure.Consequence{
-			{Trigger: procedure.Trigger{Fields: []string{"communities"}, Once: isPreparing}, Rework: &procedure.Rework{},
-				Steps: "新增的社区补办「" + Voices.Title + "」"},
-			{Trigger: procedure.Trigger{Fields: []string{"urgent", "channel", "intent_on"}, Once: changesNeedOfIntent}, Rework: &procedure.Rework{},
-				Steps: "补办或者不再办理「" + Publicity.Title + "」"},
-			{Trigger: procedure.Trigger{Facts: []string{"lapse"}, Once: isReviewedAgainAfter(Again)}, Rework: &procedure.Rework{},
-				Steps: stepsOfLapse},
-			{Trigger: procedure.Trigger{Facts: []string{"lapse"}, Once: isReviewedAgainAfter(Invitation)},
-				Rework: &procedure.Rework{Stages: []string{Invitation.Name}}, Steps: stepsOfLapse},
-			{Trigger: procedure.Trigger{Fields: reviewedTerms, Once: isTakingOffers}, Confirmer: reviewers, Why: "需求、资格要求和评审办法须经审查才能公布"},
-			{Trigger: procedure.Trigger{Fields: []string{"final_paper"}}, Confirmer: head, Why: "书面的最后报价登记以后，其他报价可能已经开启"},
+			{
+				Trigger: procedure.Trigger{Fields: []string{"communities"}, Once: isPreparing},
+				Rework:  &procedure.Rework{},
+				Steps:   "新增的社区补办「" + Voices.Title + "」",
+			},
+			{
+				Trigger: procedure.Trigger{
+					Fields: []string{"urgent", "channel", "intent_on"},
+					Once:   changesNeedOfIntent,
+				},
+				Rework: &procedure.Rework{},
+				Steps:  "补办或者不再办理「" + Publicity.Title + "」",
+			},
+			{
+				Trigger: procedure.Trigger{Facts: []string{"lapse"}, Once: isReviewedAgainAfter(Again)},
+				Rework:  &procedure.Rework{},
+				Steps:   stepsOfLapse,
+			},
+			{
+				Trigger: procedure.Trigger{Facts: []string{"lapse"}, Once: isReviewedAgainAfter(Invitation)},
+				Rework:  &procedure.Rework{Stages: []string{Invitation.Name}},
+				Steps:   stepsOfLapse,
+			},
+			{
+				Trigger:   procedure.Trigger{Fields: reviewedTerms, Once: isTakingOffers},
+				Confirmer: reviewers,
+				Why:       "需求、资格要求和评审办法须经审查才能公布",
+			},
+			{
+				Trigger:   procedure.Trigger{Fields: []string{"final_paper"}},
+				Confirmer: head,
+				Why:       "书面的最后报价登记以后，其他报价可能已经开启",
+			},
 		},
 		Finals: slices.Concat(termFinals(), recordFinals()),
-		FindFinals: purchasing.FinalOnceRegistered(i,
-			slices.Concat(contractFields, serviceDays, []string{"title", "item", "budget", "budget_line", "bidders"})...),
-		Retracted: listOutcomeNotices, Superseded: listNoticesOfEndedRounds,
-		Instead: "合同还没有签订的，可以在「确定供应商」时改由下一名，或者撤销后重新采购；已经签订的，请向财政部门报告",
+		FindFinals: purchasing.FinalOnceRegistered(i, slices.Concat(contractFields, serviceDays, []string{
+			"title", "item", "budget", "budget_line", "bidders",
+		})...),
+		Retracted:  listOutcomeNotices,
+		Superseded: listNoticesOfEndedRounds,
+		Instead:    "合同还没有签订的，可以在「确定供应商」时改由下一名，或者撤销后重新采购；已经签订的，请向财政部门报告",
 	}
 	for _, change := range resultChanges() {
-		rules.Consequences = append(rules.Consequences,
-			procedure.Consequence{Trigger: change, Rework: &procedure.Rework{Stages: []string{Award.Name}}, Evidence: "签了字的评分表或者开标记录"},
-			procedure.Consequence{Trigger: onlyWhen(change, isLetterOut), Confirmer: finance, Why: "通知书已经发出，更正会改变采购结果"})
+		rules.Consequences = append(
+			rules.Consequences,
+			procedure.Consequence{
+				Trigger:  change,
+				Rework:   &procedure.Rework{Stages: []string{Award.Name}},
+				Evidence: "签了字的评分表或者开标记录",
+			},
+			procedure.Consequence{
+				Trigger:   onlyWhen(change, isLetterOut),
+				Confirmer: finance,
+				Why:       "通知书已经发出，更正会改变采购结果",
+			},
+		)
 		rules.Finals = append(rules.Finals, procedure.Final{
 			Trigger: onlyWhen(change, isSigned),
-			Why:     "这样更正会改变采购结果，而合同已经签订", Basis: newBasis(lawBuy+"第四十六条、第五十条", "T"),
+			Why:     "这样更正会改变采购结果，而合同已经签订",
+			Basis:   newBasis(lawBuy+"第四十六条、第五十条", "T"),
 			Instead: "请书面报告财政部门。合同不能继续履行的，在合同里点「解除合同」，再另行采购；供应商在法定期限内可以质疑、投诉",
 		})
 	}
@@ -80,7 +133,8 @@ func (i intake) findWarnings(ctx context.Context, number string) ([]procedure.Co
 	return append(warnOfCopies(r.State.History), closing...), err
 }
 
-// warnOfCopies returns a warning for each lot, renewal and remedy of a case that has copied a corrected value, and keeps it.
+// warnOfCopies returns a warning for each lot, renewal and remedy of a case that has copied a corrected
+// value, and keeps it.
 func warnOfCopies(history procedure.History) (warnings []procedure.Consequence) {
 	for _, child := range history.Children {
 		fields, warning := []string{"title"}, child.Title()+"的标题和公告用的是原来的项目名称，不随更正改变。"
@@ -92,14 +146,17 @@ func warnOfCopies(history procedure.History) (warnings []procedure.Consequence) 
 			fields = append(inheritedFields(), Invitation.Asks...)
 		}
 		if child.Case != "" {
-			warnings = append(warnings, procedure.Consequence{Trigger: procedure.Trigger{Fields: fields}, Warning: warning})
+			warnings = append(warnings, procedure.Consequence{
+				Trigger: procedure.Trigger{Fields: fields},
+				Warning: warning,
+			})
 		}
 	}
 	return warnings
 }
 
-// resultChanges returns the corrections that change the course of the current tender: whether enough suppliers have qualified, who
-// is first at which price, and the rest of the order once the tender has gone beyond the first.
+// resultChanges returns the corrections that change the course of the current tender: whether enough suppliers have
+// qualified, who is first at which price, and the rest of the order once the tender has gone beyond the first.
 func resultChanges() []procedure.Trigger {
 	return []procedure.Trigger{
 		{Facts: []string{"enough"}, Once: oncePassedInTender(Opening)},
@@ -114,41 +171,75 @@ func termFinals() []procedure.Final {
 	const why = "采购公告已经发布，供应商按它作了准备"
 	published := procedure.Trigger{Fields: slices.Concat(termFields, noticeFields, openTerms), Once: areTermsPublished}
 	const start = "请撤销这次采购，按正确的内容重新发起"
-	days := procedure.Trigger{Fields: serviceDays, Once: func(p procedure.Progress) bool { return areTermsPublished(p) && !isSigned(p) }}
-	renewed := slices.Concat(termFields, []string{"need", "qualifications", "ceiling", "deposit", "kept", "kept_small", "bidders", "offers"})
+	days := procedure.Trigger{
+		Fields: serviceDays,
+		Once:   func(p procedure.Progress) bool { return areTermsPublished(p) && !isSigned(p) },
+	}
+	renewed := slices.Concat(termFields, []string{
+		"need", "qualifications", "ceiling", "deposit", "kept", "kept_small", "bidders", "offers",
+	})
 	return []procedure.Final{
 		{
 			Trigger: procedure.Trigger{Fields: renewed, Once: onceForm(Form.IsRenewal)},
-			Why:     "续签沿用原来采购的内容", Basis: newBasis(lawRenewal, "T"), Instead: "内容要改的，请不再续签，另行采购",
+			Why:     "续签沿用原来采购的内容",
+			Basis:   newBasis(lawRenewal, "T"),
+			Instead: "内容要改的，请不再续签，另行采购",
 		},
 		{
 			Trigger: onlyWhen(published, hasRoundEnded),
-			Why:     why, Basis: basis, Instead: "这一次没有成交，请在「重新采购」和新的采购公告里填写正确的内容",
+			Why:     why,
+			Basis:   basis,
+			Instead: "这一次没有成交，请在「重新采购」和新的采购公告里填写正确的内容",
 		},
 		{
 			Trigger: onlyWhen(published, procedure.OncePassed(Notice.Name)),
-			Why:     why, Basis: basis, Instead: "请按公告的内容签订和履行合同。确实不能履行的，请书面报告财政部门；已经签订的在合同里解除，再另行采购",
+			Why:     why,
+			Basis:   basis,
+			Instead: "请按公告的内容签订和履行合同。确实不能履行的，请书面报告财政部门；已经签订的在合同里解除，再另行采购",
 		},
 		{
 			Trigger: onlyWhen(published, func(p procedure.Progress) bool { return !isTakingOffers(p) }),
-			Why:     "响应已经截止", Basis: basis, Instead: start,
+			Why:     "响应已经截止",
+			Basis:   basis,
+			Instead: start,
 		},
 		{
 			Trigger: procedure.Trigger{Fields: Change.Asks, Once: areTermsPublished},
-			Why:     "更正公告已经发布", Basis: basis, Instead: "请再办理一次「" + Change.Title + "」，写明正确的内容",
+			Why:     "更正公告已经发布",
+			Basis:   basis,
+			Instead: "请再办理一次「" + Change.Title + "」，写明正确的内容",
 		},
 		{
-			Trigger: procedure.Trigger{Fields: slices.Concat(termFields, noticeFields), Facts: []string{"deposit"}, Once: areTermsPublished},
-			Why:     why, Basis: basis, Instead: "截止时间可以在「澄清和修改」里改；其他情况，包括改变收不收保证金，" + start,
+			Trigger: procedure.Trigger{
+				Fields: slices.Concat(termFields, noticeFields),
+				Facts:  []string{"deposit"},
+				Once:   areTermsPublished,
+			},
+			Why:     why,
+			Basis:   basis,
+			Instead: "截止时间可以在「澄清和修改」里改；其他情况，包括改变收不收保证金，" + start,
 		},
 		{
 			Trigger: procedure.Trigger{Fields: []string{"budget"}, Once: hasPublishedLots},
-			Why:     "各采购包的预算已经公布，合计须等于项目的预算", Basis: basis, Instead: "多写了的，请在采购包的办件里用「澄清和修改」设定最高限价；其他情况" + start,
+			Why:     "各采购包的预算已经公布，合计须等于项目的预算",
+			Basis:   basis,
+			Instead: "多写了的，请在采购包的办件里用「澄清和修改」设定最高限价；其他情况" + start,
 		},
-		{Trigger: days, Why: why, Basis: basis, Instead: "服务期限可以在「签订合同」时顺延或者缩短，没有成交的在「重新采购」时改"},
 		{
-			Trigger: procedure.Trigger{Fields: append([]string{"title", "item", "budget_line", "contact", "place", "agency", "deposit_account"}, openTerms...), Once: areLotsOpened},
-			Why:     "各采购包已经另立办件", Basis: newBasis("本平台设定：采购包各有自己的申请表", "D"),
+			Trigger: days,
+			Why:     why,
+			Basis:   basis,
+			Instead: "服务期限可以在「签订合同」时顺延或者缩短，没有成交的在「重新采购」时改",
+		},
+		{
+			Trigger: procedure.Trigger{
+				Fields: append([]string{
+					"title", "item", "budget_line", "contact", "place", "agency", "deposit_account",
+				}, openTerms...),
+				Once: areLotsOpened,
+			},
+			Why:     "各采购包已经另立办件",
+			Basis:   newBasis("本平台设定：采购包各有自己的申请表", "D"),
 			Instead: "请到各采购包的办件里更正；联系人和开标地点也可以在「澄清和修改」里一次改完",
 		},
 	}
@@ -157,10 +248,14 @@ func termFinals() []procedure.Final {
 // recordFinals returns the points of no return of what the opening, the evaluation and the service record.
 func recordFinals() []procedure.Final {
 	ended := func(stage procedure.Stage, fields ...string) procedure.Final {
-		isEnded := func(p procedure.Progress) bool { return lastRoundEnd(p) > purchasing.LastExit(p.History, stage.Name) }
+		isEnded := func(p procedure.Progress) bool {
+			return lastRoundEnd(p) > purchasing.LastExit(p.History, stage.Name)
+		}
 		return procedure.Final{
 			Trigger: procedure.Trigger{Fields: fields, Once: isEnded},
-			Why:     "那一次采购已经终止", Basis: newBasis(lawBuy+"第三十七条：废标后重新组织采购", "T"), Instead: "请重新采购，供应商可以再次参加",
+			Why:     "那一次采购已经终止",
+			Basis:   newBasis(lawBuy+"第三十七条：废标后重新组织采购", "T"),
+			Instead: "请重新采购，供应商可以再次参加",
 		}
 	}
 	return []procedure.Final{
@@ -168,12 +263,15 @@ func recordFinals() []procedure.Final {
 		ended(Evaluation, Evaluation.Asks...),
 		{
 			Trigger: procedure.Trigger{Fields: []string{"final_day", "final_at"}},
-			Why:     "供应商已经按这个时间得到通知", Basis: newBasis("本平台设定：报价按通知的时间开启", "D"),
+			Why:     "供应商已经按这个时间得到通知",
+			Basis:   newBasis("本平台设定：报价按通知的时间开启", "D"),
 			Instead: "送交评审报告以前，再办理一次「" + FinalCall.Title + "」就可以改时间；以后的以实际通知的为准",
 		},
 		{
 			Trigger: procedure.Trigger{Fields: Count.Asks},
-			Why:     "投标文件可能已经据此开启", Basis: Count.Basis, Instead: "请在「" + Opening.Title + "」里照实登记",
+			Why:     "投标文件可能已经据此开启",
+			Basis:   Count.Basis,
+			Instead: "请在「" + Opening.Title + "」里照实登记",
 		},
 		purchasing.FinalAsBooked("checked", "terminated_on"),
 	}
@@ -198,7 +296,8 @@ func isPreparing(p procedure.Progress) bool {
 	return p.Closing == nil && p.HasEntered(Voices.Name) && !p.HasPassed(Invitation.Name)
 }
 
-// changesNeedOfIntent reports whether a correction adds the intention to reviews that have been planned, or takes it away.
+// changesNeedOfIntent reports whether a correction adds the intention to reviews that have been
+// planned, or takes it away.
 func changesNeedOfIntent(p procedure.Progress) bool {
 	needsIntent := func(raw []byte) bool {
 		f, err := Parse(raw)
@@ -209,11 +308,14 @@ func changesNeedOfIntent(p procedure.Progress) bool {
 
 const stepsOfLapse = "只重新审查更正以后仍与原来不同的内容"
 
-// isReviewedAgainAfter returns the condition that a review is open, and the last answer that could make it lapse was to a stage.
+// isReviewedAgainAfter returns the condition that a review is open, and the last answer that could make it
+// lapse was to a stage.
 func isReviewedAgainAfter(stage procedure.Stage) procedure.Condition {
 	return func(p procedure.Progress) bool {
 		last := max(purchasing.LastExit(p.History, Again.Name), purchasing.LastExit(p.History, Invitation.Name))
-		isOpen := slices.ContainsFunc([]string{Funding.Name, Counsel.Name, Review.Name, General.Name, Focused.Name}, p.IsStageOpen)
+		isOpen := slices.ContainsFunc([]string{
+			Funding.Name, Counsel.Name, Review.Name, General.Name, Focused.Name,
+		}, p.IsStageOpen)
 		return isOpen && last > 0 && purchasing.LastExit(p.History, stage.Name) == last
 	}
 }
@@ -226,8 +328,8 @@ func oncePassedInTender(stage procedure.Stage) procedure.Condition {
 	return func(p procedure.Progress) bool { return purchasing.LastExit(p.History, stage.Name) > tenderStart(p) }
 }
 
-// lastRoundEnd returns the position of the last event after which a tender cannot be resumed: the buyer's decision on how to go on,
-// or a ruling that orders a new tender. It returns 0 if there is none.
+// lastRoundEnd returns the position of the last event after which a tender cannot be resumed: the buyer's decision on
+// how to go on, or a ruling that orders a new tender. It returns 0 if there is none.
 func lastRoundEnd(p procedure.Progress) int {
 	end := purchasing.LastExit(p.History, Again.Name)
 	for _, remedy := range p.Outcomes {
@@ -244,7 +346,8 @@ func hasRoundEnded(p procedure.Progress) bool {
 	return again > tenderStart(p) && again > purchasing.LastEntry(p.History, Award.Name)
 }
 
-// areTermsPublished reports whether an invitation binds the purchase. It ceases to when the next tender is being prepared.
+// areTermsPublished reports whether an invitation binds the purchase. It ceases to when the next tender
+// is being prepared.
 func areTermsPublished(p procedure.Progress) bool {
 	return tenderStart(p) > 0 && (!oncePassedInTender(Again)(p) || p.IsStageOpen(Losers.Name) || p.Closing != nil)
 }
@@ -286,9 +389,9 @@ func listOutcomeNotices(p procedure.Progress) []procedure.PostedNotice {
 	})
 }
 
-// listNoticesOfEndedRounds returns the ids of what the tenders that cannot be resumed have published before their cancellation, if
-// the correction changes terms. Those tenders were held on the terms as published, so the new ones apply to the next tender only.
-// Any other value, such as a name, was as wrong then as it is now.
+// listNoticesOfEndedRounds returns the ids of what the tenders that cannot be resumed have published before their
+// cancellation, if the correction changes terms. Those tenders were held on the terms as published, so the new ones
+// apply to the next tender only. Any other value, such as a name, was as wrong then as it is now.
 func listNoticesOfEndedRounds(p procedure.Progress) (ids []string) {
 	isTerm := func(field string) bool {
 		return slices.Contains(slices.Concat(termFields, serviceDays, openTerms), field)

@@ -20,7 +20,12 @@ func (l caseLog) progress(changes ...func(*Form)) procedure.Progress {
 	for _, change := range changes {
 		corrected = corrected.typed(change)
 	}
-	return procedure.Progress{History: l.state().History, Form: encoded(l.t, l.form), Corrected: encoded(l.t, corrected.form), Today: day(l.t, l.today)}
+	return procedure.Progress{
+		History:   l.state().History,
+		Form:      encoded(l.t, l.form),
+		Corrected: encoded(l.t, corrected.form),
+		Today:     day(l.t, l.today),
+	}
 }
 
 func TestEachValueHasItsPointOfNoReturn(t *testing.T) {
@@ -29,47 +34,63 @@ func TestEachValueHasItsPointOfNoReturn(t *testing.T) {
 	project, lots := projectWithLots(t)
 	failed := c.opened.fail()
 	restarted := failed.answer(Again, procedure.Submit)
-	ruled := c.awarded.add(procedure.ChildEnded, procedure.Child{Kind: Challenge, Outcome: &procedure.Outcome{Asks: Anew}})
+	ruled := c.awarded.add(procedure.ChildEnded, procedure.Child{
+		Kind:    Challenge,
+		Outcome: &procedure.Outcome{Asks: Anew},
+	})
 	renewal := c.preparing.typed(func(f *Form) { f.Origin = &Origin{Year: 2} })
 	for name, row := range map[string]struct {
 		log caseLog
 		// changed is a field and a fact, and says the words of the refusal; empty: the correction is possible.
 		changed, says string
 	}{
-		"the method before the invitation":    {log: c.preparing, changed: "channel", says: ""},
-		"the method after it":                 {log: c.invited, changed: "channel", says: "截止时间可以在「澄清和修改」里改"},
-		"the budget while offers are taken":   {log: c.invited, changed: "budget", says: ""},
-		"whether a deposit is taken":          {log: c.invited, changed: "deposit", says: "收不收保证金"},
-		"a published clarification":           {log: c.invited, changed: "change", says: "请再办理一次"},
-		"the budget after the closing":        {log: c.opened, changed: "budget", says: "响应已经截止"},
-		"the budget after the result":         {log: c.awarded, changed: "budget", says: "请按公告的内容签订"},
-		"the budget of a failed round":        {log: failed, changed: "budget", says: "这一次没有成交"},
-		"the budget of the next round":        {log: restarted, changed: "budget", says: ""},
-		"it while deposits are returned":      {log: restarted.enter(Losers), changed: "budget", says: "这一次没有成交"},
-		"it in a case that has ended":         {log: restarted.close(procedure.Withdrawn), changed: "budget", says: "这一次没有成交"},
-		"the budget of a lot":                 {log: lots[0].invite(), changed: "budget", says: "各采购包的预算已经公布"},
-		"the budget of a divided purchase":    {log: project, changed: "budget", says: "各采购包的预算已经公布"},
-		"its title":                           {log: project, changed: "title", says: "各采购包已经另立办件"},
-		"the title of an undivided one":       {log: c.invited, changed: "title", says: ""},
-		"the term before the signing":         {log: c.awarded, changed: "from", says: "顺延或者缩短"},
-		"the term after it":                   {log: c.signed, changed: "from", says: ""},
-		"the bidders of a failed round":       {log: failed, changed: "bidders", says: ""},
-		"those of an earlier round":           {log: restarted, changed: "bidders", says: "那一次采购已经终止"},
-		"those of the next round":             {log: restarted.invite().pass(Opening, procedure.Submit), changed: "bidders", says: ""},
-		"the offers after a ruling":           {log: ruled, changed: "offers", says: "那一次采购已经终止"},
-		"the winner before the signing":       {log: c.awarded, changed: "first", says: ""},
-		"the winner after it":                 {log: c.signed, changed: "first", says: "合同已经签订"},
-		"the winner after a refusal to sign":  {log: c.declined, changed: "first", says: ""},
-		"the winner of a cancelled contract":  {log: c.signed.propose(2), changed: "first", says: ""},
-		"the order behind a signed winner":    {log: c.signed, changed: "order", says: ""},
-		"the order after the second has won":  {log: c.declined.award(2).pass(Signature, procedure.Submit), changed: "order", says: "合同已经签订"},
+		"the method before the invitation":  {log: c.preparing, changed: "channel", says: ""},
+		"the method after it":               {log: c.invited, changed: "channel", says: "截止时间可以在「澄清和修改」里改"},
+		"the budget while offers are taken": {log: c.invited, changed: "budget", says: ""},
+		"whether a deposit is taken":        {log: c.invited, changed: "deposit", says: "收不收保证金"},
+		"a published clarification":         {log: c.invited, changed: "change", says: "请再办理一次"},
+		"the budget after the closing":      {log: c.opened, changed: "budget", says: "响应已经截止"},
+		"the budget after the result":       {log: c.awarded, changed: "budget", says: "请按公告的内容签订"},
+		"the budget of a failed round":      {log: failed, changed: "budget", says: "这一次没有成交"},
+		"the budget of the next round":      {log: restarted, changed: "budget", says: ""},
+		"it while deposits are returned":    {log: restarted.enter(Losers), changed: "budget", says: "这一次没有成交"},
+		"it in a case that has ended": {
+			log:     restarted.close(procedure.Withdrawn),
+			changed: "budget",
+			says:    "这一次没有成交",
+		},
+		"the budget of a lot":              {log: lots[0].invite(), changed: "budget", says: "各采购包的预算已经公布"},
+		"the budget of a divided purchase": {log: project, changed: "budget", says: "各采购包的预算已经公布"},
+		"its title":                        {log: project, changed: "title", says: "各采购包已经另立办件"},
+		"the title of an undivided one":    {log: c.invited, changed: "title", says: ""},
+		"the term before the signing":      {log: c.awarded, changed: "from", says: "顺延或者缩短"},
+		"the term after it":                {log: c.signed, changed: "from", says: ""},
+		"the bidders of a failed round":    {log: failed, changed: "bidders", says: ""},
+		"those of an earlier round":        {log: restarted, changed: "bidders", says: "那一次采购已经终止"},
+		"those of the next round": {
+			log:     restarted.invite().pass(Opening, procedure.Submit),
+			changed: "bidders",
+			says:    "",
+		},
+		"the offers after a ruling":          {log: ruled, changed: "offers", says: "那一次采购已经终止"},
+		"the winner before the signing":      {log: c.awarded, changed: "first", says: ""},
+		"the winner after it":                {log: c.signed, changed: "first", says: "合同已经签订"},
+		"the winner after a refusal to sign": {log: c.declined, changed: "first", says: ""},
+		"the winner of a cancelled contract": {log: c.signed.propose(2), changed: "first", says: ""},
+		"the order behind a signed winner":   {log: c.signed, changed: "order", says: ""},
+		"the order after the second has won": {
+			log:     c.declined.award(2).pass(Signature, procedure.Submit),
+			changed: "order",
+			says:    "合同已经签订",
+		},
 		"the closing time of final prices":    {log: c.opened, changed: "final_at", says: "已经按这个时间得到通知"},
 		"the count of paper offers":           {log: c.opened, changed: "on_paper", says: "可能已经据此开启"},
 		"an acceptance":                       {log: c.signed, changed: "checked", says: "取自合同台账"},
 		"what a renewal has copied":           {log: renewal, changed: "offers", says: "续签沿用"},
 		"the survey that a renewal has taken": {log: renewal, changed: "heard", says: ""},
 	} {
-		refusal := intake{}.correctionRules().FindFinal([]string{row.changed}, []string{row.changed}, row.log.progress())
+		refusal := intake{}.correctionRules().FindFinal([]string{row.changed}, []string{row.changed},
+			row.log.progress())
 		if row.says == "" {
 			require.Nil(t, refusal, name)
 			continue
@@ -79,7 +100,8 @@ func TestEachValueHasItsPointOfNoReturn(t *testing.T) {
 	}
 }
 
-// consequencesOf lists what the correction of a field or a fact leads to: confirming posts, stages to go back to, and steps.
+// consequencesOf lists what the correction of a field or a fact leads to: confirming posts, stages to go
+// back to, and steps.
 func consequencesOf(changed string, p procedure.Progress) (all []string) {
 	for _, c := range (intake{}).correctionRules().Consequences {
 		switch {
@@ -104,29 +126,81 @@ func TestACorrectionReopensOnlyWhatItChanges(t *testing.T) {
 		changed  string
 		want     []string
 	}{
-		"a community":                    {progress: c.preparing.progress(), changed: "communities", want: []string{"新增的社区补办「社区意见」"}},
-		"one before the consultation":    {progress: filedAs(t, "CG-1", c.preparing.form).progress(), changed: "communities", want: nil},
-		"one of an ended case":           {progress: c.preparing.close(procedure.Withdrawn).progress(), changed: "communities", want: nil},
-		"one of a second round":          {progress: restarted.progress(), changed: "communities", want: nil},
-		"the urgency":                    {progress: c.preparing.progress(urgent), changed: "urgent", want: []string{"补办或者不再办理「采购意向公开」"}},
-		"it during the consultation":     {progress: filedAs(t, "CG-1", c.preparing.form).enter(Voices).progress(urgent), changed: "urgent", want: nil},
-		"a method with an intention too": {progress: c.preparing.progress(func(f *Form) { f.Channel = rules.Tender }), changed: "channel", want: nil},
-		"a lapse by a restart":           {progress: restarted.enter(Counsel).progress(), changed: "lapse", want: []string{stepsOfLapse}},
-		"a lapse by the invitation":      {progress: c.preparing.pass(Invitation, procedure.Publish).enter(Review).progress(), changed: "lapse", want: []string{Start}},
-		"a first review":                 {progress: c.preparing.enter(Review).progress(), changed: "lapse", want: nil},
-		"no open review":                 {progress: restarted.progress(), changed: "lapse", want: nil},
-		"the published need":             {progress: c.invited.progress(), changed: "need", want: []string{string(procedure.PurchaseReview)}},
-		"the unpublished need":           {progress: c.preparing.progress(), changed: "need", want: nil},
-		"a final price on paper":         {progress: c.opened.progress(), changed: "final_paper", want: []string{string(procedure.StreetHead)}},
-		"enough bidders":                 {progress: c.opened.progress(), changed: "enough", want: []string{Decided}},
-		"those of an earlier round":      {progress: restarted.invite().progress(), changed: "enough", want: nil},
-		"the first before the report":    {progress: c.opened.progress(), changed: "first", want: nil},
-		"the first":                      {progress: c.evaluated.progress(), changed: "first", want: []string{Decided}},
-		"a notified winner":              {progress: c.awarded.progress(), changed: "first", want: []string{Decided, string(procedure.PurchaseOffice)}},
-		"one below the limit":            {progress: quoted.progress(), changed: "first", want: []string{Decided}},
-		"the order behind the first":     {progress: c.evaluated.progress(), changed: "order", want: nil},
-		"the order at the second":        {progress: c.evaluated.answer(Award, Next).propose(2).progress(), changed: "order", want: []string{Decided}},
-		"the order of a failed tender":   {progress: c.evaluated.answer(Award, Next).fail().progress(), changed: "order", want: []string{Decided}},
+		"a community": {
+			progress: c.preparing.progress(),
+			changed:  "communities",
+			want:     []string{"新增的社区补办「社区意见」"},
+		},
+		"one before the consultation": {
+			progress: filedAs(t, "CG-1", c.preparing.form).progress(),
+			changed:  "communities",
+			want:     nil,
+		},
+		"one of an ended case": {
+			progress: c.preparing.close(procedure.Withdrawn).progress(),
+			changed:  "communities",
+			want:     nil,
+		},
+		"one of a second round": {progress: restarted.progress(), changed: "communities", want: nil},
+		"the urgency": {
+			progress: c.preparing.progress(urgent),
+			changed:  "urgent",
+			want:     []string{"补办或者不再办理「采购意向公开」"},
+		},
+		"it during the consultation": {
+			progress: filedAs(t, "CG-1", c.preparing.form).enter(Voices).progress(urgent),
+			changed:  "urgent",
+			want:     nil,
+		},
+		"a method with an intention too": {
+			progress: c.preparing.progress(func(f *Form) { f.Channel = rules.Tender }),
+			changed:  "channel",
+			want:     nil,
+		},
+		"a lapse by a restart": {
+			progress: restarted.enter(Counsel).progress(),
+			changed:  "lapse",
+			want:     []string{stepsOfLapse},
+		},
+		"a lapse by the invitation": {
+			progress: c.preparing.pass(Invitation, procedure.Publish).enter(Review).progress(),
+			changed:  "lapse",
+			want:     []string{Start},
+		},
+		"a first review": {progress: c.preparing.enter(Review).progress(), changed: "lapse", want: nil},
+		"no open review": {progress: restarted.progress(), changed: "lapse", want: nil},
+		"the published need": {
+			progress: c.invited.progress(),
+			changed:  "need",
+			want:     []string{string(procedure.PurchaseReview)},
+		},
+		"the unpublished need": {progress: c.preparing.progress(), changed: "need", want: nil},
+		"a final price on paper": {
+			progress: c.opened.progress(),
+			changed:  "final_paper",
+			want:     []string{string(procedure.StreetHead)},
+		},
+		"enough bidders":              {progress: c.opened.progress(), changed: "enough", want: []string{Decided}},
+		"those of an earlier round":   {progress: restarted.invite().progress(), changed: "enough", want: nil},
+		"the first before the report": {progress: c.opened.progress(), changed: "first", want: nil},
+		"the first":                   {progress: c.evaluated.progress(), changed: "first", want: []string{Decided}},
+		"a notified winner": {
+			progress: c.awarded.progress(),
+			changed:  "first",
+			want:     []string{Decided, string(procedure.PurchaseOffice)},
+		},
+		"one below the limit":        {progress: quoted.progress(), changed: "first", want: []string{Decided}},
+		"the order behind the first": {progress: c.evaluated.progress(), changed: "order", want: nil},
+		"the order at the second": {
+			progress: c.evaluated.answer(Award, Next).propose(2).progress(),
+			changed:  "order",
+			want:     []string{Decided},
+		},
+		"the order of a failed tender": {
+			progress: c.evaluated.answer(Award, Next).fail().progress(),
+			changed:  "order",
+			want:     []string{Decided},
+		},
 	} {
 		require.Equal(t, row.want, consequencesOf(row.changed, row.progress), name)
 	}
@@ -135,8 +209,13 @@ func TestACorrectionReopensOnlyWhatItChanges(t *testing.T) {
 func TestACorrectionKnowsWhichNoticesItLeaves(t *testing.T) {
 	t.Parallel()
 	c := courseOf(t)
-	second := c.preparing.post(NoticeNeed).post(NoticeIntent).invite().post(NoticeChange).fail().answer(Again, procedure.Submit).invite()
-	require.Equal(t, []string{NoticeStart, NoticeChange}, listNoticesOfEndedRounds(second.progress(func(f *Form) { f.Budget++ })))
+	second := c.preparing.post(NoticeNeed).
+		post(NoticeIntent).
+		invite().post(NoticeChange).
+		fail().answer(Again, procedure.Submit).
+		invite()
+	require.Equal(t, []string{NoticeStart, NoticeChange},
+		listNoticesOfEndedRounds(second.progress(func(f *Form) { f.Budget++ })))
 	require.Empty(t, listNoticesOfEndedRounds(second.progress(func(f *Form) { f.Contact.Name = "周七" })))
 	retracted := func(l caseLog) []string {
 		return slicex.Map(listOutcomeNotices(l.progress()), func(n procedure.PostedNotice) string { return n.What })
@@ -179,7 +258,9 @@ func TestACorrectionWarnsOfWhatHasCopiedTheValue(t *testing.T) {
 	} {
 		all, err := intakeOf(row.log).correctionRules().FindConsequences(t.Context(), "CG-1")
 		require.NoError(t, err)
-		all = slices.DeleteFunc(all, func(c procedure.Consequence) bool { return !slices.Contains(c.Fields, row.field) })
+		all = slices.DeleteFunc(all, func(c procedure.Consequence) bool {
+			return !slices.Contains(c.Fields, row.field)
+		})
 		require.Len(t, all, len(row.want), row.field)
 		for i, words := range row.want {
 			require.Contains(t, all[i].Warning, words)

@@ -10,7 +10,8 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// A correction of openTerms after the invitation is a modification of the documents (政府采购法实施条例 art. 31). It has the same last day.
+// A correction of openTerms after the invitation is a modification of the documents (政府采购法实施条例 art. 31). It
+// has the same last day.
 
 // isTakingOffers reports whether an invitation is out, and its offers have not closed.
 func isTakingOffers(p procedure.Progress) bool {
@@ -23,18 +24,24 @@ func hasPublishedLots(p procedure.Progress) bool {
 	return areTermsPublished(p) && onceForm(func(f Form) bool { return f.IsLot() || len(f.Lots) > 0 })(p)
 }
 
-// lastDayToAmend returns the last day on which the documents can change without a later closing; zero if the method has none.
+// lastDayToAmend returns the last day on which the documents can change without a later closing; zero if
+// the method has none.
 func (i intake) lastDayToAmend(ctx context.Context, f Form, h procedure.History) (calendar.Date, error) {
 	pack, cal, err := procedure.LoadLaw(ctx, i, h.Pinned, PackID)
 	if err != nil || f.Open.IsZero() {
 		return calendar.Date{}, err
 	}
-	plan, err := planning.MakePlan(cal, planning.Draft{Channel: f.Channel, Start: f.Start, Chosen: map[string]calendar.Date{Open: f.Open}}, pack)
+	plan, err := planning.MakePlan(cal, planning.Draft{
+		Channel: f.Channel,
+		Start:   f.Start,
+		Chosen:  map[string]calendar.Date{Open: f.Open},
+	}, pack)
 	step, _ := plan.Step("clarify")
 	return step.Day, err
 }
 
-// refuseLateTerms refuses a correction of openTerms that leaves suppliers less than the legal time. It runs again at each confirmation.
+// refuseLateTerms refuses a correction of openTerms that leaves suppliers less than the legal time. It runs again at
+// each confirmation.
 func (i intake) refuseLateTerms(ctx context.Context, _ string, p procedure.Progress) error {
 	isTerm := func(field string) bool { return slices.Contains(openTerms, field) }
 	if !isTakingOffers(p) || !slices.ContainsFunc(procedure.NewPatch(p.Form, p.Corrected).Members(), isTerm) {
@@ -48,7 +55,8 @@ func (i intake) refuseLateTerms(ctx context.Context, _ string, p procedure.Progr
 	if err != nil || last.IsZero() || !p.Today.After(last) {
 		return err
 	}
-	return procedure.Conflictf("purchase.late_change", "离响应截止太近，这样的更正最迟须在%s公布（%s第三十一条）。请先在「%s」里顺延截止时间，再更正或者确认。",
+	return procedure.Conflictf("purchase.late_change",
+		"离响应截止太近，这样的更正最迟须在%s公布（%s第三十一条）。请先在「%s」里顺延截止时间，再更正或者确认。",
 		last.Long(), lawDetail, Change.Title)
 }
 
@@ -61,10 +69,14 @@ func (i intake) warnOfClosing(ctx context.Context, r *Record) ([]procedure.Conse
 	soon := "响应在 " + r.Form.ClosingText() + " 截止。请确认的人在此以前办理，供应商才来得及看到更正公告。"
 	inTime := soon
 	if !last.IsZero() {
-		inTime = last.Long() + "当天或者以前确认并公布的，响应截止时间不变；再晚就要先在「" + Change.Title + "」里顺延。"
+		inTime = last.Long() + "当天或者以前确认并公布的，响应截止时间不变；再晚就要先在「" + Change.Title +
+			"」里顺延。"
 	}
 	return []procedure.Consequence{
 		{Trigger: procedure.Trigger{Fields: openTerms}, Warning: inTime},
-		{Trigger: procedure.Trigger{Fields: []string{"title", "contact", "place", "agency", "deposit_account"}}, Warning: soon},
+		{
+			Trigger: procedure.Trigger{Fields: []string{"title", "contact", "place", "agency", "deposit_account"}},
+			Warning: soon,
+		},
 	}, err
 }

@@ -13,16 +13,41 @@ import (
 
 // Count records the paper offers of a tender that has too few online ones, so that those can be read before the
 // opening is recorded.
-var Count = procedure.Stage{Name: "count", Title: "清点纸质文件", Segment: "采购", Seat: buyer, EscalateTo: head,
-	Does:  "登记截止以前递交了纸质投标文件的供应商，先不拆封；意见里写谁在场清点",
-	Basis: newBasis(lawTender+"第四十一条：投标人不足 3 家的，不得开标", "T"), Undated: "网上递交的不够数时，在开标以前办理",
-	Editing: procedure.Editing{EditsForm: true, Asks: []string{"on_paper"}, Anew: true}, Optional: true, Binding: true,
+var Count = procedure.Stage{
+	Name:       "count",
+	Title:      "清点纸质文件",
+	Segment:    "采购",
+	Seat:       buyer,
+	EscalateTo: head,
+	Does:       "登记截止以前递交了纸质投标文件的供应商，先不拆封；意见里写谁在场清点",
+	Basis:      newBasis(lawTender+"第四十一条：投标人不足 3 家的，不得开标", "T"),
+	Undated:    "网上递交的不够数时，在开标以前办理",
+	Editing:    procedure.Editing{EditsForm: true, Asks: []string{"on_paper"}, Anew: true},
+	Optional:   true,
+	Binding:    true,
 	Options: []procedure.Option{
-		{Answer: procedure.Submit, Label: "登记清点结果", Said: "已清点", Effect: procedure.Forward, Opinion: true,
-			After: "连同网上递交的够数了，网上的文件随即开启，不能再封上"},
-		{Answer: procedure.Abandon, Label: "暂不办理", Said: "暂不办理", Effect: procedure.Stop, After: "办件照原样继续办理"},
+		{
+			Answer:  procedure.Submit,
+			Label:   "登记清点结果",
+			Said:    "已清点",
+			Effect:  procedure.Forward,
+			Opinion: true,
+			After:   "连同网上递交的够数了，网上的文件随即开启，不能再封上",
+		},
+		{
+			Answer: procedure.Abandon,
+			Label:  "暂不办理",
+			Said:   "暂不办理",
+			Effect: procedure.Stop,
+			After:  "办件照原样继续办理",
+		},
 	},
-	Amends: &procedure.Amendment{During: []string{Open}, ByAgent: true, Closed: "纸质文件在响应截止以后、登记开标结果以前清点"}}
+	Amends: &procedure.Amendment{
+		During:  []string{Open},
+		ByAgent: true,
+		Closed:  "纸质文件在响应截止以后、登记开标结果以前清点",
+	},
+}
 
 const codeUnopened = "purchase.unopened"
 
@@ -32,12 +57,14 @@ func (ch *checker) checkCount() {
 	for _, name := range ch.form.OnPaper {
 		firm := identity.Firm{Name: name}
 		if oneLine(name) == "" || len(firm.Find(counted)) > 0 {
-			ch.Block("purchase.name", "on_paper", "“%s”已经计入，每家只算一次；同名的两家，请直接在「%s」里登记", name, Opening.Title)
+			ch.Block("purchase.name", "on_paper", "“%s”已经计入，每家只算一次；同名的两家，请直接在「%s」里登记",
+				name, Opening.Title)
 		}
 		counted = append(counted, firm)
 	}
 	if ch.areOffersWithheld() && int64(len(counted)) >= ch.rule.Suppliers {
-		ch.Doubt("purchase.count_opens", "on_paper", "靠清点的纸质文件才够数，网上的文件开启以后不能再封上：纸质文件确实在截止以前收到了吗？")
+		ch.Doubt("purchase.count_opens", "on_paper",
+			"靠清点的纸质文件才够数，网上的文件开启以后不能再封上：纸质文件确实在截止以前收到了吗？")
 	}
 }
 
@@ -49,7 +76,8 @@ func (f Form) hasTooFewToOpen(rule rules.PurchaseRule) bool {
 // isUnopened reports whether a recorded opening has opened nothing. Earlier releases opened too few offers too, which
 // their prices or verdicts show.
 func (f Form) isUnopened(rule rules.PurchaseRule) bool {
-	return f.hasTooFewToOpen(rule) && !slices.ContainsFunc(f.Bidders, func(b Bidder) bool { return b.Price > 0 || b.Passed || b.Why != "" })
+	return f.hasTooFewToOpen(rule) &&
+		!slices.ContainsFunc(f.Bidders, func(b Bidder) bool { return b.Price > 0 || b.Passed || b.Why != "" })
 }
 
 // countOffers updates how many online offers the last tender needs to be opened, after m has answered or corrected a

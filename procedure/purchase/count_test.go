@@ -16,7 +16,10 @@ func withTwoSealed(t *testing.T, bidders ...Bidder) *trial {
 	t.Helper()
 	r := reported(t, rules.Tender)
 	r.Version, r.Bidders = versions.Latest(), bidders
-	r.c.Offered = []purchasing.OpenedOffer{{Name: "甲", Code: codeA, Withheld: true}, {Name: "乙", Code: codeB, Withheld: true}}
+	r.c.Offered = []purchasing.OpenedOffer{
+		{Name: "甲", Code: codeA, Withheld: true},
+		{Name: "乙", Code: codeB, Withheld: true},
+	}
 	return r
 }
 
@@ -37,7 +40,11 @@ func TestAThirdRowGivesNoSealedPriceAway(t *testing.T) {
 	r := withTwoSealed(t, Bidder{Name: "甲", Price: 1_00, Passed: true}, Bidder{Name: "乙", Passed: true}, paper)
 	r.passes(Open)
 	r.finds(Open, procedure.Warn, codeUnopened, Count.Title)
-	require.Equal(t, []Bidder{{Name: "甲", Passed: true}, {Name: "乙", Passed: true}, paper}, Check(r.Form, Open, r.c).Derived["bidders"])
+	require.Equal(t, []Bidder{
+		{Name: "甲", Passed: true},
+		{Name: "乙", Passed: true},
+		paper,
+	}, Check(r.Form, Open, r.c).Derived["bidders"])
 }
 
 func TestNobodyIsCountedTwice(t *testing.T) {
@@ -70,8 +77,11 @@ func TestACountThatOpensTheOffersAsksFirst(t *testing.T) {
 func TestANewRoundProposesItsOwnDaysAndBidders(t *testing.T) {
 	t.Parallel()
 	r := reported(t, rules.Tender)
-	r.Bidders = []Bidder{{Name: "甲", Code: codeA, Price: 3_00, Passed: true}, {Name: "乙", Code: codeB, Price: 4_00, Passed: true},
-		{Name: "丙", Price: 5_00, Passed: true}}
+	r.Bidders = []Bidder{
+		{Name: "甲", Code: codeA, Price: 3_00, Passed: true},
+		{Name: "乙", Code: codeB, Price: 4_00, Passed: true},
+		{Name: "丙", Price: 5_00, Passed: true},
+	}
 	r.c.Stored, r.c.Today, r.c.Days = r.Form, r.Open.AddDays(7), nil
 	again := Check(r.Form, Again.Name, r.c)
 	require.Equal(t, r.c.Today, again.Proposed["start"])
@@ -79,7 +89,13 @@ func TestANewRoundProposesItsOwnDaysAndBidders(t *testing.T) {
 
 	invitation := Check(r.Form, Start, r.c)
 	require.Contains(t, invitation.Proposed, "open")
-	require.Subset(t, invitation.Derived, map[string]any{"bidders": nil, "offers": nil, "sheets": nil, "signs": nil, "final_paper": nil})
+	require.Subset(t, invitation.Derived, map[string]any{
+		"bidders":     nil,
+		"offers":      nil,
+		"sheets":      nil,
+		"signs":       nil,
+		"final_paper": nil,
+	})
 
 	// The invitation of a running case has cleared nothing.
 	r.c.Offered = []purchasing.OpenedOffer{{Name: "甲", Code: codeA, Fen: 2_00}}
@@ -129,16 +145,34 @@ func TestOnlyTheTwoLeftOfATenderSufficeForANegotiation(t *testing.T) {
 		approval string
 		suffice  bool
 	}{
-		"two have bid":       {channel: rules.Tender, bidders: []Bidder{{Name: "甲"}, {Name: "乙"}}, approval: approval, suffice: true},
-		"two have qualified": {channel: rules.Tender, bidders: []Bidder{a, b, {Name: "丙"}}, approval: approval, suffice: true},
-		"two were valid":     {channel: rules.Tender, bidders: []Bidder{a, b, c}, offers: []Offer{{Name: "甲"}, {Name: "乙"}, {Name: "丙", Void: true}}, approval: approval, suffice: true},
-		"not approved":       {channel: rules.Tender, bidders: []Bidder{a, b}, approval: "无"},
-		"two others":         {channel: rules.Tender, bidders: []Bidder{a, c}, approval: approval},
-		"one has bid":        {channel: rules.Tender, bidders: []Bidder{a}, approval: approval},
-		"three were left":    {channel: rules.Tender, bidders: []Bidder{a, b, c}, approval: approval},
-		"no tender":          {channel: rules.Negotiation, bidders: []Bidder{a, b}, approval: approval},
+		"two have bid": {
+			channel:  rules.Tender,
+			bidders:  []Bidder{{Name: "甲"}, {Name: "乙"}},
+			approval: approval,
+			suffice:  true,
+		},
+		"two have qualified": {
+			channel:  rules.Tender,
+			bidders:  []Bidder{a, b, {Name: "丙"}},
+			approval: approval,
+			suffice:  true,
+		},
+		"two were valid": {
+			channel:  rules.Tender,
+			bidders:  []Bidder{a, b, c},
+			offers:   []Offer{{Name: "甲"}, {Name: "乙"}, {Name: "丙", Void: true}},
+			approval: approval,
+			suffice:  true,
+		},
+		"not approved":    {channel: rules.Tender, bidders: []Bidder{a, b}, approval: "无"},
+		"two others":      {channel: rules.Tender, bidders: []Bidder{a, c}, approval: approval},
+		"one has bid":     {channel: rules.Tender, bidders: []Bidder{a}, approval: approval},
+		"three were left": {channel: rules.Tender, bidders: []Bidder{a, b, c}, approval: approval},
+		"no tender":       {channel: rules.Negotiation, bidders: []Bidder{a, b}, approval: approval},
 	} {
-		failed := Round{Opening: momentWith(t, Form{Channel: tc.channel, Bidders: tc.bidders, Report: Report{Offers: tc.offers}})}
+		failed := Round{
+			Opening: momentWith(t, Form{Channel: tc.channel, Bidders: tc.bidders, Report: Report{Offers: tc.offers}}),
+		}
 		if tc.offers != nil {
 			failed.Evaluation = failed.Opening
 		}
@@ -166,7 +200,8 @@ func TestOnlyWhatTheOpeningRemovesMayBeSentAgain(t *testing.T) {
 	} {
 		stored := momentWith(t, Form{Bidders: []Bidder{tc.kept}}).Form
 		sent := momentWith(t, Form{Bidders: []Bidder{typed}}).Form
-		require.Equal(t, tc.ignored, IsResent(procedure.Finding{Code: "form.fixed", Field: "bidders"}, nil, stored, sent), name)
+		require.Equal(t, tc.ignored,
+			IsResent(procedure.Finding{Code: "form.fixed", Field: "bidders"}, nil, stored, sent), name)
 		require.False(t, IsResent(procedure.Finding{Code: "form.fixed", Field: "budget"}, nil, stored, sent), name)
 	}
 }

@@ -35,9 +35,11 @@ func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
 	return f.buildSchedule(in.Calendar, pack, done, in.Other, in.Today)
 }
 
-// buildSchedule returns the schedule, with the actual days of the steps in done. other, if set, is a start day to try instead of
-// the form's. A restarted purchase ignores the days of its first round.
-func (f Form) buildSchedule(cal *calendar.Calendar, pack rules.Pack, done map[string]calendar.Date, other, today calendar.Date) (procedure.DayPlan, error) {
+// buildSchedule returns the schedule, with the actual days of the steps in done. other, if set, is a start day to try
+// instead of the form's. A restarted purchase ignores the days of its first round.
+func (f Form) buildSchedule(
+	cal *calendar.Calendar, pack rules.Pack, done map[string]calendar.Date, other, today calendar.Date,
+) (procedure.DayPlan, error) {
 	d := planning.Draft{Channel: f.Channel, Start: f.Start, Today: today, Chosen: map[string]calendar.Date{}}
 	began, begun := done[Start]
 	switch {
@@ -69,7 +71,9 @@ func (f Form) buildSchedule(cal *calendar.Calendar, pack rules.Pack, done map[st
 		p, err = f.renewalPlan(cal, done), nil
 	}
 	if f.Deposit == 0 {
-		p.Steps = slices.DeleteFunc(p.Steps, func(s procedure.DayStep) bool { return strings.HasPrefix(s.Key, "bond_") })
+		p.Steps = slices.DeleteFunc(p.Steps, func(s procedure.DayStep) bool {
+			return strings.HasPrefix(s.Key, "bond_")
+		})
 	}
 	for i, s := range p.Steps {
 		if _, is := Procedure().Stage(s.Key); is {
@@ -89,7 +93,12 @@ func (f Form) buildSchedule(cal *calendar.Calendar, pack rules.Pack, done map[st
 	}
 	p.Steps = append(f.trimSteps(p.Steps, done), f.renewalStep(pack)...)
 	for i, part := range f.Parts {
-		p.Steps = append(p.Steps, procedure.DayStep{Key: fmt.Sprintf("part-%d", i+1), Title: fmt.Sprintf("第 %d 期服务期满", i+1), Day: part.Day, Basis: newBasis("合同约定", "D")})
+		p.Steps = append(p.Steps, procedure.DayStep{
+			Key:   fmt.Sprintf("part-%d", i+1),
+			Title: fmt.Sprintf("第 %d 期服务期满", i+1),
+			Day:   part.Day,
+			Basis: newBasis("合同约定", "D"),
+		})
 	}
 	return p, err
 }

@@ -25,12 +25,36 @@ func TestDays(t *testing.T) {
 		done  []string
 		want  map[string]string
 	}{
-		"nothing has happened":              {today: "2026-08-20", done: nil, want: map[string]string{Intent: "2026-08-25", Start: "2026-09-24"}},
-		"the intention came late":           {today: "2026-09-01", done: []string{Intent, "2026-09-01"}, want: map[string]string{Intent: "2026-09-01", Start: "2026-10-01"}},
-		"the notice came late":              {today: "2026-09-28", done: []string{Intent, "2026-08-25"}, want: map[string]string{Start: "2026-09-28"}},
-		"the documents are out":             {today: "2026-09-24", done: []string{Start, "2026-09-24"}, want: map[string]string{Open: "2026-10-12", Reported: "2026-10-14"}},
-		"the report came a day earlier":     {today: "2026-10-13", done: []string{Start, "2026-09-24", Reported, "2026-10-13"}, want: map[string]string{Decided: "2026-10-20"}},
-		"a round before counts for nothing": {today: "2026-10-20", done: []string{Start, "2026-10-20", Reported, "2026-10-13"}, want: map[string]string{Start: "2026-10-20"}},
+		"nothing has happened": {
+			today: "2026-08-20",
+			done:  nil,
+			want:  map[string]string{Intent: "2026-08-25", Start: "2026-09-24"},
+		},
+		"the intention came late": {
+			today: "2026-09-01",
+			done:  []string{Intent, "2026-09-01"},
+			want:  map[string]string{Intent: "2026-09-01", Start: "2026-10-01"},
+		},
+		"the notice came late": {
+			today: "2026-09-28",
+			done:  []string{Intent, "2026-08-25"},
+			want:  map[string]string{Start: "2026-09-28"},
+		},
+		"the documents are out": {
+			today: "2026-09-24",
+			done:  []string{Start, "2026-09-24"},
+			want:  map[string]string{Open: "2026-10-12", Reported: "2026-10-14"},
+		},
+		"the report came a day earlier": {
+			today: "2026-10-13",
+			done:  []string{Start, "2026-09-24", Reported, "2026-10-13"},
+			want:  map[string]string{Decided: "2026-10-20"},
+		},
+		"a round before counts for nothing": {
+			today: "2026-10-20",
+			done:  []string{Start, "2026-10-20", Reported, "2026-10-13"},
+			want:  map[string]string{Start: "2026-10-20"},
+		},
 	} {
 		f := f
 		if name == "a round before counts for nothing" {
@@ -83,7 +107,10 @@ func (p purchased) Calendar(context.Context, string) (*calendar.Calendar, error)
 
 func (p purchased) Running(context.Context, string, procedure.Kind) ([]procedure.Filed, error) {
 	raw, err := json.Marshal(p.form)
-	return []procedure.Filed{{Number: "XW-CG-1", Unit: "XW-01", State: procedure.Running, Form: raw}, {Number: "XW-CG-2", Unit: "XW-02", State: procedure.Running, Form: raw}}, err
+	return []procedure.Filed{
+		{Number: "XW-CG-1", Unit: "XW-01", State: procedure.Running, Form: raw},
+		{Number: "XW-CG-2", Unit: "XW-02", State: procedure.Running, Form: raw},
+	}, err
 }
 
 func (p purchased) Concerning(ctx context.Context, _ string, kinds ...procedure.Kind) ([]procedure.Filed, error) {
@@ -108,26 +135,34 @@ func TestSignedContract(t *testing.T) {
 	at := func(s string, kind procedure.EventType, payload any) procedure.Event {
 		return procedure.NewEvent(kind, day(t, s).Start(), procedure.SystemEngine, "", payload)
 	}
-	p := purchased{form: homeCare(t), events: []procedure.Event{
-		at("2026-10-23", procedure.NoticePosted, procedure.Posted{What: "result-1"}),
-		at("2026-11-12", procedure.StageLeft, procedure.Left{Stage: Signed, Answer: Declined}),
-		at("2026-11-16", procedure.NoticePosted, procedure.Posted{What: "result-2"}),
-	}}
+	p := purchased{
+		form: homeCare(t),
+		events: []procedure.Event{
+			at("2026-10-23", procedure.NoticePosted, procedure.Posted{What: "result-1"}),
+			at("2026-11-12", procedure.StageLeft, procedure.Left{Stage: Signed, Answer: Declined}),
+			at("2026-11-16", procedure.NoticePosted, procedure.Posted{What: "result-2"}),
+		},
+	}
 	c, err := Hooks(p).SignedContract(t.Context(), "XW-CG-1")
 	require.NoError(t, err)
 	require.Nil(t, c)
-	p.events = append(p.events, at("2026-12-01", procedure.StageLeft, procedure.Left{Stage: Signed, Answer: procedure.Submit}))
+	p.events = append(p.events,
+		at("2026-12-01", procedure.StageLeft, procedure.Left{Stage: Signed, Answer: procedure.Submit}))
 	c, err = Hooks(p).SignedContract(t.Context(), "XW-CG-1")
 	require.NoError(t, err)
 	require.Equal(t, "乙", c.Provider)
 	require.Equal(t, day(t, "2026-12-01"), c.Signed)
-	require.Equal(t, []purchasing.ContractPart{{Name: "第 1 期", Due: day(t, "2027-05-31"), Fen: 456_000_00}, {Name: "第 2 期", Due: day(t, "2027-11-30"), Fen: 456_000_00}}, c.Parts)
+	require.Equal(t, []purchasing.ContractPart{
+		{Name: "第 1 期", Due: day(t, "2027-05-31"), Fen: 456_000_00},
+		{Name: "第 2 期", Due: day(t, "2027-11-30"), Fen: 456_000_00},
+	}, c.Parts)
 }
 
 func TestPurchasesOfAMergedStreetCount(t *testing.T) {
 	t.Parallel()
 	for want, merged := range map[int][]string{1: nil, 2: {"XW-02"}} {
-		bought, err := intake{purchased{form: homeCare(t), merged: merged}}.listEarlier(t.Context(), procedure.Filer{Actor: procedure.Actor{Unit: "XW-01"}})
+		bought, err := intake{purchased{form: homeCare(t), merged: merged}}.listEarlier(t.Context(),
+			procedure.Filer{Actor: procedure.Actor{Unit: "XW-01"}})
 		require.NoError(t, err)
 		require.Len(t, bought, want)
 	}
@@ -153,7 +188,8 @@ func TestPurchasesLeaveContractsToTheLedger(t *testing.T) {
 	require.Len(t, all, 4)
 }
 
-// TestIntake: what the street buys already counts once, that of another street not at all, and no date breaks the check.
+// TestIntake: what the street buys already counts once, that of another street not at all, and no date
+// breaks the check.
 func TestIntake(t *testing.T) {
 	t.Parallel()
 	check := func(change func(*Form)) procedure.Check {
@@ -162,8 +198,10 @@ func TestIntake(t *testing.T) {
 		change(&f)
 		raw, err := json.Marshal(f)
 		require.NoError(t, err)
-		c, err := Intake(purchased{form: homeCare(t)}).Check(t.Context(), raw, procedure.Filer{District: "XW", Actor: procedure.Actor{Unit: "XW-01"}},
-			day(t, "2026-08-20").Start().Add(9*time.Hour))
+		c, err := Intake(purchased{form: homeCare(t)}).Check(t.Context(), raw, procedure.Filer{
+			District: "XW",
+			Actor:    procedure.Actor{Unit: "XW-01"},
+		}, day(t, "2026-08-20").Start().Add(9*time.Hour))
 		require.NoError(t, err)
 		return c
 	}
@@ -183,18 +221,25 @@ func TestIntake(t *testing.T) {
 func TestSettles(t *testing.T) {
 	t.Parallel()
 	left := func(stage string, n int) procedure.Event { // the n-th hour of a day
-		return procedure.NewEvent(procedure.StageLeft, day(t, "2027-06-02").Start().Add(time.Duration(n)*time.Hour), procedure.SystemEngine, "", procedure.Left{Stage: stage, Answer: procedure.Submit})
+		return procedure.NewEvent(procedure.StageLeft, day(t, "2027-06-02").Start().Add(time.Duration(n)*time.Hour),
+			procedure.SystemEngine, "", procedure.Left{Stage: stage, Answer: procedure.Submit})
 	}
 	judged := func(n int, passed bool) purchasing.BookedMilestone {
-		return purchasing.BookedMilestone{Name: "上半年", Due: day(t, "2027-05-31"), Judged: day(t, "2027-06-02").Start().Add(time.Duration(n) * time.Hour),
-			Items: []purchasing.AcceptedItem{{Name: "送餐", Passed: passed}}}
+		return purchasing.BookedMilestone{
+			Name:   "上半年",
+			Due:    day(t, "2027-05-31"),
+			Judged: day(t, "2027-06-02").Start().Add(time.Duration(n) * time.Hour),
+			Items:  []purchasing.AcceptedItem{{Name: "送餐", Passed: passed}},
+		}
 	}
 	with := func(m purchasing.BookedMilestone, change func(*purchasing.BookedMilestone)) purchasing.BookedMilestone {
 		change(&m)
 		return m
 	}
 	book := func(all ...purchasing.BookedMilestone) *purchasing.ContractBook {
-		return &purchasing.ContractBook{Milestones: append(all, purchasing.BookedMilestone{Name: "下半年", Due: day(t, "2027-11-30"), Unjudged: true})}
+		return &purchasing.ContractBook{
+			Milestones: append(all, purchasing.BookedMilestone{Name: "下半年", Due: day(t, "2027-11-30"), Unjudged: true}),
+		}
 	}
 	for name, r := range map[string]struct {
 		stage      string
@@ -202,19 +247,59 @@ func TestSettles(t *testing.T) {
 		book       *purchasing.ContractBook
 		code, says string
 	}{
-		"it is not registered":       {stage: Accepted, code: "purchase.unregistered", says: "还没有登记"},
-		"nobody has judged":          {stage: Accepted, book: book(with(judged(0, true), func(m *purchasing.BookedMilestone) { m.Unjudged = true })), code: "purchase.unjudged", says: "“上半年”"},
-		"an item is refused":         {stage: Accepted, book: book(judged(1, false))},
-		"which was not judged again": {stage: Accepted, events: []procedure.Event{left(Accepted, 2)}, book: book(judged(1, false)), code: "purchase.unjudged", says: "逐项验收"},
-		"and is refused once more":   {stage: Accepted, events: []procedure.Event{left(Accepted, 2)}, book: book(judged(3, false))},
-		"what was mended":            {stage: Accepted, events: []procedure.Event{left(Accepted, 2)}, book: book(judged(3, true))},
-		"the second part is its own": {stage: Accepted, events: []procedure.Event{left(Payment.Name, 2)}, book: book(judged(1, true)), code: "purchase.unjudged", says: "“下半年”"},
-		"money is owed":              {stage: Payment.Name, book: book(with(judged(1, true), func(m *purchasing.BookedMilestone) { m.Owed = 456_000_00 })), code: "purchase.unpaid", says: "456,000.00 元"},
-		"it is paid":                 {stage: Payment.Name, book: book(with(judged(1, true), func(m *purchasing.BookedMilestone) { m.Payments = []string{"已付。"} })), says: "已付。"},
-		"something is left to do":    {stage: Archive.Name, book: &purchasing.ContractBook{Left: []string{"退还履约保证金 45,600.00 元", "“下半年”完成并验收"}}, code: "purchase.unsettled", says: "退还履约保证金 45,600.00 元；“下半年”"},
-		"nothing is":                 {stage: Archive.Name, book: &purchasing.ContractBook{}},
+		"it is not registered": {stage: Accepted, code: "purchase.unregistered", says: "还没有登记"},
+		"nobody has judged": {
+			stage: Accepted,
+			book:  book(with(judged(0, true), func(m *purchasing.BookedMilestone) { m.Unjudged = true })),
+			code:  "purchase.unjudged",
+			says:  "“上半年”",
+		},
+		"an item is refused": {stage: Accepted, book: book(judged(1, false))},
+		"which was not judged again": {
+			stage:  Accepted,
+			events: []procedure.Event{left(Accepted, 2)},
+			book:   book(judged(1, false)),
+			code:   "purchase.unjudged",
+			says:   "逐项验收",
+		},
+		"and is refused once more": {
+			stage:  Accepted,
+			events: []procedure.Event{left(Accepted, 2)},
+			book:   book(judged(3, false)),
+		},
+		"what was mended": {
+			stage:  Accepted,
+			events: []procedure.Event{left(Accepted, 2)},
+			book:   book(judged(3, true)),
+		},
+		"the second part is its own": {
+			stage:  Accepted,
+			events: []procedure.Event{left(Payment.Name, 2)},
+			book:   book(judged(1, true)),
+			code:   "purchase.unjudged",
+			says:   "“下半年”",
+		},
+		"money is owed": {
+			stage: Payment.Name,
+			book:  book(with(judged(1, true), func(m *purchasing.BookedMilestone) { m.Owed = 456_000_00 })),
+			code:  "purchase.unpaid",
+			says:  "456,000.00 元",
+		},
+		"it is paid": {
+			stage: Payment.Name,
+			book:  book(with(judged(1, true), func(m *purchasing.BookedMilestone) { m.Payments = []string{"已付。"} })),
+			says:  "已付。",
+		},
+		"something is left to do": {
+			stage: Archive.Name,
+			book:  &purchasing.ContractBook{Left: []string{"退还履约保证金 45,600.00 元", "“下半年”完成并验收"}},
+			code:  "purchase.unsettled",
+			says:  "退还履约保证金 45,600.00 元；“下半年”",
+		},
+		"nothing is": {stage: Archive.Name, book: &purchasing.ContractBook{}},
 	} {
-		s, err := Hooks(purchased{form: homeCare(t), events: r.events, book: r.book}).Settles(t.Context(), "XW-CG-1", r.stage)
+		s, err := Hooks(purchased{form: homeCare(t), events: r.events, book: r.book}).
+			Settles(t.Context(), "XW-CG-1", r.stage)
 		require.NoError(t, err, name)
 		if r.code == "" {
 			require.Nil(t, s.Lacks, name)
@@ -236,12 +321,23 @@ func TestHeard(t *testing.T) {
 	t.Parallel()
 	answers := map[string]procedure.Answer{"满意": procedure.Satisfied, "不满意": procedure.Dissatisfied}
 	said := func(community, label, why string) procedure.Event {
-		e := procedure.NewEvent(procedure.TaskAnswered, day(t, "2027-06-02").Start(), procedure.SystemEngine, "",
-			procedure.Answered{Stage: Opinion.Name, Answer: answers[label], Label: label, Holder: procedure.Holder{UnitName: community}})
+		e := procedure.NewEvent(
+			procedure.TaskAnswered,
+			day(t, "2027-06-02").Start(),
+			procedure.SystemEngine,
+			"",
+			procedure.Answered{
+				Stage:  Opinion.Name,
+				Answer: answers[label],
+				Label:  label,
+				Holder: procedure.Holder{UnitName: community},
+			},
+		)
 		e.Note = why
 		return e
 	}
-	paid := procedure.NewEvent(procedure.StageLeft, day(t, "2027-06-20").Start(), procedure.SystemEngine, "", procedure.Left{Stage: Payment.Name, Answer: procedure.Paid})
+	paid := procedure.NewEvent(procedure.StageLeft, day(t, "2027-06-20").Start(), procedure.SystemEngine, "",
+		procedure.Left{Stage: Payment.Name, Answer: procedure.Paid})
 	form := homeCare(t)
 	form.Parts = []Part{{Day: day(t, "2027-05-31")}, {Day: day(t, "2027-11-30")}}
 	asked := eventOn(t, "2027-06-01", procedure.TaskOpened, procedure.Opened{Stage: Opinion.Name, Does: Opinion.Does})
@@ -250,7 +346,8 @@ func TestHeard(t *testing.T) {
 		"2027-05-31": "[{槐荫社区：满意 false 槐荫社区：满意} {听雨社区：不满意，送餐晚 true 听雨社区：不满意，送餐晚}]",
 		"2027-11-30": "[{听雨社区：满意 false 听雨社区：满意}]",
 	} {
-		got, err := Hooks(purchased{form: form, events: events}).Heard(t.Context(), "XW-CG-1", purchasing.BookedMilestone{Due: day(t, due)})
+		got, err := Hooks(purchased{form: form, events: events}).Heard(t.Context(), "XW-CG-1",
+			purchasing.BookedMilestone{Due: day(t, due)})
 		require.NoError(t, err)
 		require.Equal(t, want, fmt.Sprint(got))
 	}

@@ -40,7 +40,8 @@ func (s *State) followDeposits(payload any) {
 	}
 }
 
-// FindDebt returns the refund of the deposits that a purchase held when it ended. Those of a divided purchase belong to its lots.
+// FindDebt returns the refund of the deposits that a purchase held when it ended. Those of a divided purchase
+// belong to its lots.
 func (i intake) FindDebt(ctx context.Context, end procedure.Interruption) (*procedure.Debt, error) {
 	r, err := i.requireRecord(ctx, end.Case)
 	if err != nil {
@@ -60,8 +61,12 @@ func (i intake) FindDebt(ctx context.Context, end procedure.Interruption) (*proc
 		return nil, nil
 	}
 	return &procedure.Debt{
-		Title: Losers.Title, Note: whose + "交的保证金，依法不予退还的除外", Role: Losers.Seat.Role,
-		Workdays: int(r.State.Pinned.Figures[Losers.Within.Figure]), Stages: []string{Losers.Name, Winner.Name, Forfeit.Name},
-		IsLegal: true, IsAnnounced: !r.State.Contracted,
+		Title:       Losers.Title,
+		Note:        whose + "交的保证金，依法不予退还的除外",
+		Role:        Losers.Seat.Role,
+		Workdays:    int(r.State.Pinned.Figures[Losers.Within.Figure]),
+		Stages:      []string{Losers.Name, Winner.Name, Forfeit.Name},
+		IsLegal:     true,
+		IsAnnounced: !r.State.Contracted,
 	}, nil
 }

@@ -11,7 +11,8 @@ import (
 	"gongzhi/rules"
 )
 
-// discloser builds a purchase's open data from its notices. Each round is a process; a lot's first round belongs to its parent's.
+// discloser builds a purchase's open data from its notices. Each round is a process; a lot's first round
+// belongs to its parent's.
 type discloser struct {
 	purchasing.Disclosure
 	state      State
@@ -40,7 +41,8 @@ func (intake) Disclose(filed []byte, events []procedure.Event) (purchasing.Discl
 	if d.state, err = Fold(events); err != nil {
 		return d.Disclosure, err
 	}
-	d.number, d.Parts = events[0].Case, purchasing.ListChildren(d.state.History, Kind) // a renewal among them names no parent
+	// a renewal among them names no parent
+	d.number, d.Parts = events[0].Case, purchasing.ListChildren(d.state.History, Kind)
 	for _, p := range purchasing.Postings(filed, d.state.History) {
 		if err := d.addPosting(p); err != nil {
 			return d.Disclosure, err
@@ -60,7 +62,8 @@ func (d *discloser) processID(failures int) string {
 	return d.number
 }
 
-// addPosting converts a posted notice, or the end of the case, to open data and appends it. It skips those without open data.
+// addPosting converts a posted notice, or the end of the case, to open data and appends it. It skips those
+// without open data.
 func (d *discloser) addPosting(p purchasing.Posting) error {
 	f, err := Parse(p.Form)
 	if err != nil {
@@ -109,8 +112,12 @@ func (d *discloser) addPosting(p purchasing.Posting) error {
 		n.Step = purchasing.Contracted
 		n.Award = d.award
 		d.contracted = true
-		n.Contract = &purchasing.PublicContract{Number: oneLine(cmp.Or(f.Booked.Number, f.ContractNo)), Title: f.Title,
-			Signed: f.signingDay(published.Signed), Term: f.serviceTerm()}
+		n.Contract = &purchasing.PublicContract{
+			Number: oneLine(cmp.Or(f.Booked.Number, f.ContractNo)),
+			Title:  f.Title,
+			Signed: f.signingDay(published.Signed),
+			Term:   f.serviceTerm(),
+		}
 	case p.What == NoticeVoid && published.Void != Voiding{}: // a correction has resumed the tender
 		return nil
 	case p.What == NoticeVoid && !p.Last:
@@ -151,20 +158,27 @@ func (d *discloser) addAward(n *purchasing.Notice, f Form, result Announcement) 
 	d.award, n.Awards = n.ID, []purchasing.PublicAward{{ID: n.ID, Firms: firms, Fen: won.Price}}
 }
 
-// addInvitationFacts sets n's step, and copies the purchase's subject, method, budget, dates and lots from the form into n.
+// addInvitationFacts sets n's step, and copies the purchase's subject, method, budget, dates and lots
+// from the form into n.
 func (f Form) addInvitationFacts(n *purchasing.Notice, step purchasing.Step) {
-	n.Step, n.Title, n.Need, n.Item, n.Channel, n.Budget, n.Term = step, f.Title, f.Need, f.Item, f.Channel, f.Budget, f.serviceTerm()
+	n.Step, n.Title, n.Need, n.Item, n.Channel, n.Budget, n.Term =
+		step, f.Title, f.Need, f.Item, f.Channel, f.Budget, f.serviceTerm()
 	n.Ceiling, n.Renewal = f.Ceiling, f.RenewalText()
 	if step != purchasing.Contracted && !f.Open.IsZero() && f.Channel != rules.SoleSource {
 		n.Closes = f.Closes()
 	}
 	for _, lot := range f.Lots {
-		n.Lots = append(n.Lots, purchasing.InvitedLot{Title: lot.Title, Need: lot.Need, Budget: lot.Budget, Ceiling: lot.Ceiling})
+		n.Lots = append(n.Lots, purchasing.InvitedLot{
+			Title:   lot.Title,
+			Need:    lot.Need,
+			Budget:  lot.Budget,
+			Ceiling: lot.Ceiling,
+		})
 	}
 }
 
-// addEvaluationTerms adds the scoring rules and the award criterion to n. If n is a correction, it also adds the changes since
-// d.invited, except for contacts, which name people. It then stores f in d.invited.
+// addEvaluationTerms adds the scoring rules and the award criterion to n. If n is a correction, it also adds the
+// changes since d.invited, except for contacts, which name people. It then stores f in d.invited.
 func (d *discloser) addEvaluationTerms(n *purchasing.Notice, f Form) {
 	n.Criteria = f.publishedScoringText(d.state)
 	if isScored(f.Channel) {
@@ -174,7 +188,11 @@ func (d *discloser) addEvaluationTerms(n *purchasing.Notice, f Form) {
 	}
 	f.Contact = Contact{}
 	if n.Step == purchasing.Amended {
-		n.Change = blocks.Join(Field("原内容", f.ChangeWas), Field("更正内容", f.Change), f.changesSince(d.invited, d.state)).String()
+		n.Change = blocks.Join(
+			Field("原内容", f.ChangeWas),
+			Field("更正内容", f.Change),
+			f.changesSince(d.invited, d.state),
+		).String()
 	}
 	d.invited = f
 }

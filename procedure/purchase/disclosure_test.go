@@ -35,9 +35,15 @@ func TestOpenDataFollowsTheStepsThatWerePublic(t *testing.T) {
 		log  caseLog
 		want steps
 	}{
-		"ended unannounced":     {c.preparing.close(procedure.Withdrawn), steps{}},
-		"planned":               {c.preparing.post(NoticeNeed).post(NoticeIntent).close(procedure.Withdrawn), steps{purchasing.Planned, purchasing.Cancelled}},
-		"ended with a notice":   {c.invited.post(NoticeVoid).close(procedure.Withdrawn), steps{invited, purchasing.Cancelled}},
+		"ended unannounced": {c.preparing.close(procedure.Withdrawn), steps{}},
+		"planned": {
+			c.preparing.post(NoticeNeed).post(NoticeIntent).close(procedure.Withdrawn),
+			steps{purchasing.Planned, purchasing.Cancelled},
+		},
+		"ended with a notice": {
+			c.invited.post(NoticeVoid).close(procedure.Withdrawn),
+			steps{invited, purchasing.Cancelled},
+		},
 		"ended after a failure": {c.opened.fail().close(procedure.Rejected), steps{invited, purchasing.Failed}},
 		"resumed":               {c.opened.fail().goBack(), steps{invited}},
 		"ended with a contract": {c.signed.close(procedure.Withdrawn), steps{invited, awarded, purchasing.Contracted}},
@@ -57,11 +63,15 @@ func TestOpenDataStatesTheTermsButNoPeople(t *testing.T) {
 	need, intent := lastDisclosed(c.preparing.post(NoticeNeed)), lastDisclosed(c.preparing.post(NoticeIntent))
 	require.Equal(t, []any{f.Need, int64(0), f.Budget}, []any{need.Need, need.Budget, intent.Budget})
 	n := lastDisclosed(c.invited)
-	require.Equal(t, []any{"CG-1", f.Item, f.Ceiling, f.Closes(), purchasing.HighestScore, ""}, []any{n.Process, n.Item, n.Ceiling, n.Closes, n.Basis, n.Change})
+	require.Equal(t, []any{
+		"CG-1", f.Item, f.Ceiling, f.Closes(), purchasing.HighestScore, "",
+	}, []any{n.Process, n.Item, n.Ceiling, n.Closes, n.Basis, n.Change})
 	says(t, n.Criteria, "价格 20 分")
-	changed := c.invited.typed(func(f *Form) { f.Place, f.Contact.Name = "302 室", "周七" }).answer(Change, procedure.Publish).post(NoticeChange)
+	changed := c.invited.typed(func(f *Form) { f.Place, f.Contact.Name = "302 室", "周七" }).
+		answer(Change, procedure.Publish).post(NoticeChange)
 	require.Equal(t, "更正内容：更正联系电话。\n地点原为：街道办事处 301 室\n地点现为：302 室", lastDisclosed(changed).Change)
-	require.Equal(t, purchasing.LowestPrice, lastDisclosed(courseOf(t, func(f *Form) { f.Channel = rules.Negotiation }).invited).Basis)
+	require.Equal(t, purchasing.LowestPrice,
+		lastDisclosed(courseOf(t, func(f *Form) { f.Channel = rules.Negotiation }).invited).Basis)
 	sole := lastDisclosed(courseOf(t, func(f *Form) { f.Channel = rules.SoleSource }).invited)
 	require.Zero(t, sole.Basis)
 	require.Zero(t, sole.Closes)
@@ -71,11 +81,20 @@ func TestOpenDataFollowsTheAwardInForce(t *testing.T) {
 	t.Parallel()
 	c := courseOf(t, func(f *Form) { f.ContractNo = "HT-1" })
 	first := lastDisclosed(c.awarded)
-	require.Equal(t, []purchasing.PublicAward{{ID: first.ID, Firms: []purchasing.ConsortiumMember{{Name: "丙", Code: codeD}}, Fen: 912_000_00}}, first.Awards)
-	require.Equal(t, []purchasing.ConsortiumMember{{Name: "甲"}, {Name: "乙", Code: codeC}, {Name: "丙", Code: codeD}, {Name: "丁"}}, first.Tenderers)
+	require.Equal(t, []purchasing.PublicAward{
+		{ID: first.ID, Firms: []purchasing.ConsortiumMember{{Name: "丙", Code: codeD}}, Fen: 912_000_00},
+	}, first.Awards)
+	require.Equal(t, []purchasing.ConsortiumMember{
+		{Name: "甲"},
+		{Name: "乙", Code: codeC},
+		{Name: "丙", Code: codeD},
+		{Name: "丁"},
+	}, first.Tenderers)
 	require.Empty(t, first.Withdrawn)
 	contract := lastDisclosed(c.signed)
-	require.Equal(t, []any{first.ID, "HT-1", day(t, "2026-11-20")}, []any{contract.Award, contract.Contract.Number, contract.Contract.Signed})
+	require.Equal(t, []any{first.ID, "HT-1", day(t, "2026-11-20")}, []any{
+		contract.Award, contract.Contract.Number, contract.Contract.Signed,
+	})
 	for _, l := range []caseLog{c.declined.award(2), c.awarded.fail(), c.awarded.close(procedure.Withdrawn)} {
 		require.Equal(t, []string{first.ID}, lastDisclosed(l).Withdrawn)
 	}
@@ -87,15 +106,30 @@ func TestOpenDataLinksLotsAndRenewals(t *testing.T) {
 	t.Parallel()
 	project, lots := projectWithLots(t)
 	require.Equal(t, []string{"CG-1-1", "CG-1-2"}, disclosed(project).Parts)
-	require.Equal(t, purchasing.InvitedLot{Title: "助餐", Need: "每日送餐", Budget: 700_000_00, Ceiling: 680_000_00}, lastDisclosed(project).Lots[0])
+	require.Equal(t, purchasing.InvitedLot{
+		Title:   "助餐",
+		Need:    "每日送餐",
+		Budget:  700_000_00,
+		Ceiling: 680_000_00,
+	}, lastDisclosed(project).Lots[0])
 	notices := disclosed(lots[0].invite().fail().invite()).Notices
-	require.Equal(t, []string{"CG-1  1", "CG-1  1", "CG-1-1-r2 CG-1 0"},
-		slicex.Map(notices, func(n purchasing.Notice) string { return fmt.Sprintf("%s %s %d", n.Process, n.Retries, n.Lot) }))
+	require.Equal(t,
+		[]string{"CG-1  1", "CG-1  1", "CG-1-1-r2 CG-1 0"},
+		slicex.Map(notices, func(n purchasing.Notice) string {
+			return fmt.Sprintf("%s %s %d", n.Process, n.Retries, n.Lot)
+		}),
+	)
 
 	r := current(t)
 	secondYear(r)
 	d := disclosed(filedAs(t, "CG-2", r.Form).pass(Signature, procedure.Submit).post(NoticeContract))
 	n := d.Notices[0]
-	require.Equal(t, []any{"CG-1", rules.SoleSource, n.ID, int64(900_000_00), time.Time{}}, []any{d.Renews, n.Channel, n.Award, n.Awards[0].Fen, n.Closes})
+	require.Equal(t, []any{
+		"CG-1",
+		rules.SoleSource,
+		n.ID,
+		int64(900_000_00),
+		time.Time{},
+	}, []any{d.Renews, n.Channel, n.Award, n.Awards[0].Fen, n.Closes})
 	says(t, n.Renewal, "原合同的采购方式是竞争性磋商。本合同是 CG-1")
 }

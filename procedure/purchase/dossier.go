@@ -24,16 +24,24 @@ type actWithForm struct {
 	form Form
 }
 
-// Dossier collects the facts that the purchase's documents print. For an open case it adds drafts, with the user's unsent input.
-func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Unsent) (d purchasing.Dossier, err error) {
+// Dossier collects the facts that the purchase's documents print. For an open case it adds drafts, with the
+// user's unsent input.
+func (i intake) Dossier(
+	ctx context.Context, number string, unsent purchasing.Unsent,
+) (d purchasing.Dossier, err error) {
 	r, err := Read(ctx, i, number)
 	if err != nil || r == nil {
 		return d, err
 	}
 	b := dossierBuilder{intake: i, Record: r, number: number}
 	f := r.Form
-	b.dossier = purchasing.Dossier{Figures: b.State.pack.Values(), Channel: f.Channel, Divided: len(f.Lots) > 0, Renewal: f.IsRenewal(),
-		ProjectNumber: f.ProjectNumber(number)}
+	b.dossier = purchasing.Dossier{
+		Figures:       b.State.pack.Values(),
+		Channel:       f.Channel,
+		Divided:       len(f.Lots) > 0,
+		Renewal:       f.IsRenewal(),
+		ProjectNumber: f.ProjectNumber(number),
+	}
 	for n, round := range r.State.Rounds {
 		if err := b.addRound(ctx, n+1, round); err != nil {
 			return d, err
@@ -54,8 +62,8 @@ func (b *dossierBuilder) actAt(m procedure.Moment, stage procedure.Stage, round 
 	return actWithForm{purchasing.Act{At: m.At, Stage: stage.Name, Round: round}, f}, err
 }
 
-// addRound adds round no to the dossier: its solicitation documents, unless the buyer uploaded them, its opening and its
-// evaluation. If the round has failed, only the solicitation documents are marked void.
+// addRound adds round no to the dossier: its solicitation documents, unless the buyer uploaded them, its opening and
+// its evaluation. If the round has failed, only the solicitation documents are marked void.
 func (b *dossierBuilder) addRound(ctx context.Context, no int, round Round) error {
 	for _, version := range round.Versions {
 		if purchasing.RequiredUpload(b.State.History, Invitation.Name, version.Moment) {
@@ -94,7 +102,8 @@ func (b *dossierBuilder) addRound(ctx context.Context, no int, round Round) erro
 	return b.addEvaluation(ctx, o)
 }
 
-// addAwards adds the announced results and the signed contracts to the dossier. It skips contracts that the buyer uploaded.
+// addAwards adds the announced results and the signed contracts to the dossier. It skips contracts that
+// the buyer uploaded.
 func (b *dossierBuilder) addAwards(ctx context.Context) error {
 	for _, result := range b.State.Results {
 		o, err := b.actAt(result.Moment, Notice, result.Round)
@@ -123,7 +132,8 @@ func (b *dossierBuilder) addAwards(ctx context.Context) error {
 	return nil
 }
 
-// voidMark returns the text printed on a void award or contract, or "". If the round's end voided it, the text blames an upheld challenge.
+// voidMark returns the text printed on a void award or contract, or "". If the round's end voided it, the text blames
+// an upheld challenge.
 func voidMark(v Voiding) string {
 	if v.Cause == roundEnded {
 		v.Cause = remedyUpheld
@@ -180,10 +190,15 @@ func (b *dossierBuilder) addDrafts(ctx context.Context, unsent purchasing.Unsent
 	return nil
 }
 
-// addSolicitation adds a version of the solicitation documents. Unless it is a draft, it marks the round's previous version as replaced.
+// addSolicitation adds a version of the solicitation documents. Unless it is a draft, it marks the round's previous
+// version as replaced.
 func (b *dossierBuilder) addSolicitation(o actWithForm) {
 	f := o.form
-	s := purchasing.Solicitation{Act: o.Act, Project: b.withScoring(f).projectFacts(b.number), DefaultScoring: f.isCompetitive() && !f.hasOwnScoring()}
+	s := purchasing.Solicitation{
+		Act:            o.Act,
+		Project:        b.withScoring(f).projectFacts(b.number),
+		DefaultScoring: f.isCompetitive() && !f.hasOwnScoring(),
+	}
 	if all := b.dossier.Solicitations; len(all) > 0 && all[len(all)-1].Round == o.Round {
 		previous := &all[len(all)-1]
 		previous.Replaced = !o.Draft
@@ -207,7 +222,8 @@ func (b *dossierBuilder) withScoring(f Form) Form {
 	return f
 }
 
-// readOffers returns the online offers of o's round. It returns nil if o.form has every bidder's code and price, or an offer is unreadable.
+// readOffers returns the online offers of o's round. It returns nil if o.form has every bidder's code and price, or an
+// offer is unreadable.
 func (b *dossierBuilder) readOffers(ctx context.Context, o actWithForm) ([]purchasing.OpenedOffer, error) {
 	bidders := o.form.Bidders
 	if len(bidders) > 0 && !slices.ContainsFunc(bidders, func(b Bidder) bool { return b.Code == "" || b.Price == 0 }) {
@@ -221,7 +237,8 @@ func (b *dossierBuilder) readOffers(ctx context.Context, o actWithForm) ([]purch
 	return offers, err
 }
 
-// addOpening adds or replaces the dossier's opening record of o's round. If reviewed is true, it shows which bidders qualified.
+// addOpening adds or replaces the dossier's opening record of o's round. If reviewed is true, it shows which
+// bidders qualified.
 func (b *dossierBuilder) addOpening(ctx context.Context, o actWithForm, reviewed bool) error {
 	offered, err := b.readOffers(ctx, o)
 	if err != nil {
@@ -270,12 +287,15 @@ func (b *dossierBuilder) addEvaluation(ctx context.Context, o actWithForm) error
 	if invitation := b.State.Rounds[o.Round-1].Invitation; invitation != nil {
 		e.Announced, e.Notice = invitation.At, invitation.Notice
 	}
-	others := slices.DeleteFunc(b.dossier.Evaluations, func(old purchasing.Evaluation) bool { return old.Round == o.Round })
+	others := slices.DeleteFunc(b.dossier.Evaluations, func(old purchasing.Evaluation) bool {
+		return old.Round == o.Round
+	})
 	b.dossier.Evaluations = append(others, e)
 	return nil
 }
 
-// winningBid returns the dossier's bid for the winning offer won, at its price, with the details from the evaluation table s if it has any.
+// winningBid returns the dossier's bid for the winning offer won, at its price, with the details from the evaluation
+// table s if it has any.
 func (f Form) winningBid(won Offer, s purchasing.Standings) purchasing.Bid {
 	firm := f.firmOf(won)
 	bid := purchasing.Bid{Name: firm.Name, Code: firm.Code}
@@ -287,7 +307,8 @@ func (f Form) winningBid(won Offer, s purchasing.Standings) purchasing.Bid {
 	return bid
 }
 
-// addAward adds the award of result to the dossier, unless no winner is found. A draft names the candidate at result.Place.
+// addAward adds the award of result to the dossier, unless no winner is found. A draft names the
+// candidate at result.Place.
 func (b *dossierBuilder) addAward(ctx context.Context, o actWithForm, result Announcement) error {
 	f, s, err := b.loadStandings(ctx, o)
 	won, found := f.winningOffer(b.State.rule, result)
@@ -297,7 +318,13 @@ func (b *dossierBuilder) addAward(ctx context.Context, o actWithForm, result Ann
 	if err != nil || !found {
 		return err
 	}
-	award := purchasing.Award{Act: o.Act, Project: f.projectFacts(b.number), Place: result.Place, Winner: f.winningBid(won, s), SignBy: result.SignBy}
+	award := purchasing.Award{
+		Act:     o.Act,
+		Project: f.projectFacts(b.number),
+		Place:   result.Place,
+		Winner:  f.winningBid(won, s),
+		SignBy:  result.SignBy,
+	}
 	b.dossier.Awards = append(b.dossier.Awards, award)
 	return nil
 }
@@ -310,9 +337,18 @@ func (b *dossierBuilder) addContract(ctx context.Context, o actWithForm, signing
 		return err
 	}
 	awardee := f.currentAwardee(signing.StaleAwardee)
-	c := purchasing.Contract{Act: o.Act, Project: f.projectFacts(b.number), Place: signing.Result.Place, Provider: f.winningBid(won, s),
-		ProviderContact: purchasing.Party{Address: awardee.Address, Phone: awardee.Phone}, ContractNumber: f.ContractNo,
-		SignedOn: f.SignedOn, PayWithin: f.PayWithin, Bond: f.Bond, Published: signing.Published}
+	c := purchasing.Contract{
+		Act:             o.Act,
+		Project:         f.projectFacts(b.number),
+		Place:           signing.Result.Place,
+		Provider:        f.winningBid(won, s),
+		ProviderContact: purchasing.Party{Address: awardee.Address, Phone: awardee.Phone},
+		ContractNumber:  f.ContractNo,
+		SignedOn:        f.SignedOn,
+		PayWithin:       f.PayWithin,
+		Bond:            f.Bond,
+		Published:       signing.Published,
+	}
 	if !o.Draft {
 		c.SignedOn = cmp.Or(f.SignedOn, calendar.DateOf(o.At))
 	}

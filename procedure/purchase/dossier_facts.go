@@ -9,7 +9,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// ProjectNumber is the 项目编号 on the documents of a case: a lot and a renewal have that of the purchase that they continue.
+// ProjectNumber is the 项目编号 on the documents of a case: a lot and a renewal have that of the purchase
+// that they continue.
 func (f Form) ProjectNumber(number string) string {
 	if f.Origin != nil {
 		return cmp.Or(f.Origin.Awarded, f.Origin.Case)
@@ -19,16 +20,42 @@ func (f Form) ProjectNumber(number string) string {
 
 // projectFacts returns the facts of a form that documents print. number is that of its case.
 func (f Form) projectFacts(number string) purchasing.Project {
-	p := purchasing.Project{Number: f.ProjectNumber(number), Title: f.Title, Need: f.Need, Communities: f.Communities, Channel: f.Channel, Budget: f.Budget, Ceiling: f.Ceiling,
-		Deposit: f.Deposit, From: f.From, Until: f.Until, Renewal: f.RenewalText(),
-		Contact:   purchasing.Party{Name: f.Contact.Name, Phone: f.Contact.Phone, Address: f.Contact.Address},
-		Agency:    purchasing.Party{Name: f.Agency.Name, Phone: f.Agency.Phone, Address: f.Agency.Address},
-		AgencyFee: f.Agency.Fee, WinnerPays: f.Agency.WinnerPays, Qualifications: f.Qualifications, Consortia: f.AdmitsConsortia(),
-		Closes: f.Open, ClosesAt: f.OpenAt, Place: f.Place, DepositAccount: f.DepositAccount, AdvanceRate: f.AdvanceRate, BondRate: f.BondRate,
-		Rhythm: f.Rhythm, Industry: f.Industry}
+	p := purchasing.Project{
+		Number:         f.ProjectNumber(number),
+		Title:          f.Title,
+		Need:           f.Need,
+		Communities:    f.Communities,
+		Channel:        f.Channel,
+		Budget:         f.Budget,
+		Ceiling:        f.Ceiling,
+		Deposit:        f.Deposit,
+		From:           f.From,
+		Until:          f.Until,
+		Renewal:        f.RenewalText(),
+		Contact:        purchasing.Party{Name: f.Contact.Name, Phone: f.Contact.Phone, Address: f.Contact.Address},
+		Agency:         purchasing.Party{Name: f.Agency.Name, Phone: f.Agency.Phone, Address: f.Agency.Address},
+		AgencyFee:      f.Agency.Fee,
+		WinnerPays:     f.Agency.WinnerPays,
+		Qualifications: f.Qualifications,
+		Consortia:      f.AdmitsConsortia(),
+		Closes:         f.Open,
+		ClosesAt:       f.OpenAt,
+		Place:          f.Place,
+		DepositAccount: f.DepositAccount,
+		AdvanceRate:    f.AdvanceRate,
+		BondRate:       f.BondRate,
+		Rhythm:         f.Rhythm,
+		Industry:       f.Industry,
+	}
 	for n, l := range f.Lots {
-		p.Lots = append(p.Lots, purchasing.LotTerms{Title: l.Title, Need: l.Need, Communities: l.Communities, Budget: l.Budget, Ceiling: l.Ceiling,
-			Deposit: f.LotForm(n + 1).Deposit})
+		p.Lots = append(p.Lots, purchasing.LotTerms{
+			Title:       l.Title,
+			Need:        l.Need,
+			Communities: l.Communities,
+			Budget:      l.Budget,
+			Ceiling:     l.Ceiling,
+			Deposit:     f.LotForm(n + 1).Deposit,
+		})
 	}
 	if f.isCompetitive() {
 		p.SmallOnly = f.Reserve == KeptWhole
@@ -51,8 +78,21 @@ func (f Form) projectFacts(number string) purchasing.Project {
 // BidOf converts a row of the evaluation table to a dossier's bid.
 func BidOf(s purchasing.Standing) purchasing.Bid {
 	qualified := s.Status != purchasing.BidUnqualified
-	b := purchasing.Bid{Name: s.Label, Code: s.Code, Members: s.Members, Qualified: &qualified, Why: s.Why, Small: s.Small, First: s.FirstPrice, Final: s.FinalPrice,
-		Evaluated: s.Evaluated, PriceScore: s.PriceScore, OtherScore: s.OtherScore, Total: s.Total, Rank: s.Rank}
+	b := purchasing.Bid{
+		Name:       s.Label,
+		Code:       s.Code,
+		Members:    s.Members,
+		Qualified:  &qualified,
+		Why:        s.Why,
+		Small:      s.Small,
+		First:      s.FirstPrice,
+		Final:      s.FinalPrice,
+		Evaluated:  s.Evaluated,
+		PriceScore: s.PriceScore,
+		OtherScore: s.OtherScore,
+		Total:      s.Total,
+		Rank:       s.Rank,
+	}
 	if s.Status != purchasing.BidValid {
 		b.Invalid = s.Status.Title()
 	}
@@ -62,11 +102,18 @@ func BidOf(s purchasing.Standing) purchasing.Bid {
 	return b
 }
 
-// evaluationFacts converts the form's report and the evaluation table s to the dossier's evaluation. blank says that the report is a draft
-// without offers; neither the qualified bidders nor the round are then marked as failed.
+// evaluationFacts converts the form's report and the evaluation table s to the dossier's evaluation. blank says that
+// the report is a draft without offers; neither the qualified bidders nor the round are then marked as failed.
 func (f Form) evaluationFacts(s purchasing.Standings, blank bool) purchasing.Evaluation {
-	e := purchasing.Evaluation{Day: f.Meeting.Day, Members: f.Judges, Blank: blank, Failed: s.Failed && !blank, Talks: f.Meeting.Talks, Dissent: f.Meeting.Dissent,
-		Finals: f.FinalRecord}
+	e := purchasing.Evaluation{
+		Day:     f.Meeting.Day,
+		Members: f.Judges,
+		Blank:   blank,
+		Failed:  s.Failed && !blank,
+		Talks:   f.Meeting.Talks,
+		Dissent: f.Meeting.Dissent,
+		Finals:  f.FinalRecord,
+	}
 	e.Replaced = slicex.Map(f.Replaced, func(r purchasing.Replacement) string { return r.Name + "（" + r.Why + "）" })
 	e.Collusion = slicex.Map(f.Signs, describeSign)
 	for _, row := range s.Bidders {
@@ -78,7 +125,8 @@ func (f Form) evaluationFacts(s purchasing.Standings, blank bool) purchasing.Eva
 		if row.Status == purchasing.BidValid {
 			var notes []string
 			if row.Mixed {
-				notes = append(notes, fmt.Sprintf("联合体，小微企业份额 %d%%，报价扣除 %d%%", smallShare(row.Members), f.consortiumRate()))
+				notes = append(notes, fmt.Sprintf("联合体，小微企业份额 %d%%，报价扣除 %d%%",
+					smallShare(row.Members), f.consortiumRate()))
 			}
 			if ground := correctionGrounds[o.Correction]; ground != "" {
 				notes = append(notes, "报价经修正，"+ground+"："+o.CorrectionNote)

@@ -66,8 +66,13 @@ func TestTheDossierHasWhatHappenedAndADraftOfWhatIsDue(t *testing.T) {
 func TestTheDocumentsListTheirCorrections(t *testing.T) {
 	t.Parallel()
 	corrected := courseOf(t).invited.on("2026-09-28").post(NoticeChange)
-	all := dossierOf(corrected, purchasing.Unsent{Stage: Change.Name, Form: []byte(`{"change": "改在三楼。"}`)}).Solicitations
-	require.Equal(t, []bool{true, false, false}, slicex.Map(all, func(s purchasing.Solicitation) bool { return s.Replaced }))
+	all := dossierOf(corrected, purchasing.Unsent{
+		Stage: Change.Name,
+		Form:  []byte(`{"change": "改在三楼。"}`),
+	}).Solicitations
+	require.Equal(t, []bool{true, false, false}, slicex.Map(all, func(s purchasing.Solicitation) bool {
+		return s.Replaced
+	}))
 	corrections := all[2].Corrections
 	require.Len(t, corrections, 2)
 	require.Equal(t, day(t, "2026-09-28"), calendar.DateOf(corrections[0].At))
@@ -77,20 +82,39 @@ func TestTheDocumentsListTheirCorrections(t *testing.T) {
 func TestTheDossierStatesTheRecordOfEachStep(t *testing.T) {
 	t.Parallel()
 	signed := courseOf(t, func(f *Form) {
-		f.Bidders[3].Why, f.Offers[0].Proof, f.Offers[0].Correction, f.Offers[0].CorrectionNote = "没有执照", "自有食堂", "words", "已确认"
+		f.Bidders[3].Why, f.Offers[0].Proof, f.Offers[0].Correction, f.Offers[0].CorrectionNote =
+			"没有执照", "自有食堂", "words", "已确认"
 		f.Replaced, f.ContractNo = []purchasing.Replacement{{Name: "六", Why: "回避"}}, "HT-1"
 	}).signed
 	d := dossierOf(signed.typed(func(f *Form) { f.TerminatedOn = f.From }), purchasing.Unsent{})
 	opening, report, contract := d.Openings[0], d.Evaluations[0], d.Contracts[0]
-	require.Equal(t, []any{true, false, "没有执照"}, []any{*opening.Bids[0].Qualified, *opening.Bids[3].Qualified, opening.Bids[3].Why})
+	require.Equal(t, []any{true, false, "没有执照"}, []any{
+		*opening.Bids[0].Qualified,
+		*opening.Bids[3].Qualified,
+		opening.Bids[3].Why,
+	})
 	require.Equal(t, []any{NoticeStart, []string{"六（回避）"}, false}, []any{report.Notice, report.Replaced, report.Failed})
 	require.Equal(t, []int{3, 2, 1, 0}, slicex.Map(report.Bids, func(b purchasing.Bid) int { return b.Rank }))
 	require.Equal(t, "报价经修正，以大写金额为准：已确认；报价的说明和审查意见：自有食堂", report.Bids[0].Note)
-	require.Equal(t, []string{"", purchasing.BidUnqualified.Title()}, []string{report.Bids[2].Invalid, report.Bids[3].Invalid})
+	require.Equal(t, []string{"", purchasing.BidUnqualified.Title()}, []string{
+		report.Bids[2].Invalid,
+		report.Bids[3].Invalid,
+	})
 	winner := d.Awards[0].Winner
-	require.Equal(t, []any{"丙", int64(912_000_00), "820,800.00", "18.95", "74.60"}, []any{winner.Name, winner.Final, winner.Evaluated, winner.PriceScore, winner.OtherScore})
-	require.Equal(t, []any{"HT-1", day(t, "2026-11-20"), signed.form.From, true, "春晖路 8 号", 2},
-		[]any{contract.ContractNumber, contract.SignedOn, contract.TerminatedOn, contract.Published, contract.ProviderContact.Address, len(contract.Parts)})
+	require.Equal(t, []any{"丙", int64(912_000_00), "820,800.00", "18.95", "74.60"}, []any{
+		winner.Name, winner.Final, winner.Evaluated, winner.PriceScore, winner.OtherScore,
+	})
+	require.Equal(t,
+		[]any{"HT-1", day(t, "2026-11-20"), signed.form.From, true, "春晖路 8 号", 2},
+		[]any{
+			contract.ContractNumber,
+			contract.SignedOn,
+			contract.TerminatedOn,
+			contract.Published,
+			contract.ProviderContact.Address,
+			len(contract.Parts),
+		},
+	)
 	says(t, dossierOf(signed.fail(), purchasing.Unsent{}).Contracts[0].Void, "质疑或者投诉成立，采购结果已于2026年11月20日")
 }
 
@@ -116,16 +140,32 @@ func TestTheDocumentsStateOnlyTheTermsOfTheirMethod(t *testing.T) {
 func TestADraftShowsWhatIsTypedSoFar(t *testing.T) {
 	t.Parallel()
 	c := courseOf(t, divide, func(f *Form) { f.ScoringRules, f.Deposit = ScoringRules{}, 9_600_00 })
-	documents := dossierOf(c.preparing, purchasing.Unsent{Stage: Need.Name, Form: []byte(`{"qualifications": "有许可证"}`)}).Solicitations[0]
-	require.Equal(t, []any{"有许可证", true, int64(20), int64(2_600_00)}, []any{documents.Qualifications, documents.DefaultScoring, documents.Weight, documents.Lots[1].Deposit})
+	documents := dossierOf(c.preparing, purchasing.Unsent{
+		Stage: Need.Name,
+		Form:  []byte(`{"qualifications": "有许可证"}`),
+	}).Solicitations[0]
+	require.Equal(t, []any{"有许可证", true, int64(20), int64(2_600_00)}, []any{
+		documents.Qualifications,
+		documents.DefaultScoring,
+		documents.Weight,
+		documents.Lots[1].Deposit,
+	})
 
-	openings := dossierOf(c.opened.enter(Opening), purchasing.Unsent{Stage: Open, Form: []byte(`{"bidders": [{"name": "戊", "price": 5, "passed": true}]}`)}).Openings
+	openings := dossierOf(c.opened.enter(Opening), purchasing.Unsent{
+		Stage: Open,
+		Form:  []byte(`{"bidders": [{"name": "戊", "price": 5, "passed": true}]}`),
+	}).Openings
 	require.Len(t, openings, 1, "it replaces the record of its round")
 	require.Equal(t, []purchasing.Bid{{Name: "戊", First: 5, Qualified: new(true)}}, openings[0].Bids)
 
 	reports := dossierOf(c.evaluated.enter(Evaluation), purchasing.Unsent{}).Evaluations
 	require.Len(t, reports, 1)
-	require.Equal(t, []any{true, false, "", purchasing.BidUnqualified.Title()}, []any{reports[0].Blank, reports[0].Failed, reports[0].Bids[0].Invalid, reports[0].Bids[3].Invalid})
+	require.Equal(t, []any{true, false, "", purchasing.BidUnqualified.Title()}, []any{
+		reports[0].Blank,
+		reports[0].Failed,
+		reports[0].Bids[0].Invalid,
+		reports[0].Bids[3].Invalid,
+	})
 }
 
 func TestAnOpeningThatIsEnteredLateIsDatedAtTheClosing(t *testing.T) {

@@ -30,7 +30,11 @@ func (s State) listRefusals() (all []refusal) {
 			continue
 		}
 		if won, found := f.winningOffer(s.rule, result); found && !won.Void {
-			all = append(all, refusal{Announcement: result, firms: purchasing.Firms(f.firmOf(won), f.MembersOf(won)), channel: f.Channel})
+			all = append(all, refusal{
+				Announcement: result,
+				firms:        purchasing.Firms(f.firmOf(won), f.MembersOf(won)),
+				channel:      f.Channel,
+			})
 		}
 	}
 	return all
@@ -56,7 +60,8 @@ func (ch *checker) refusalExclusion(b Bidder) string {
 	if !found || !r.isBarred() {
 		return ""
 	}
-	return "在本项目以前的采购中成交后拒绝签订合同，不得参加重新开展的采购（" + citeOtherways(r.channel, "第二十二条") + "）"
+	return "在本项目以前的采购中成交后拒绝签订合同，不得参加重新开展的采购（" + citeOtherways(r.channel, "第二十二条") +
+		"）"
 }
 
 // citeOtherways cites an article of lawOtherways, by analogy for a method that it does not name.
@@ -67,7 +72,8 @@ func citeOtherways(c rules.Channel, article string) string {
 	return "参照" + lawOtherways + article
 }
 
-// countUnfit returns how many candidates before the current one were set aside as unfit. Those who refused to sign were qualified.
+// countUnfit returns how many candidates before the current one were set aside as unfit. Those who refused to
+// sign were qualified.
 func (s State) countUnfit() int64 {
 	unfit := int64(s.Candidate - 1)
 	for _, r := range s.listRefusals() {
@@ -78,13 +84,14 @@ func (s State) countUnfit() int64 {
 	return max(unfit, 0)
 }
 
-// WhyNoNextCandidate returns why a ruling against the current candidate cannot pass the award on, or "". It can if another supplier
-// is ranked, and the qualified ones still reach the legal number (财政部令第94号 art. 16).
+// WhyNoNextCandidate returns why a ruling against the current candidate cannot pass the award on, or "". It can if
+// another supplier is ranked, and the qualified ones still reach the legal number (财政部令第94号 art. 16).
 func (f Form) WhyNoNextCandidate(s State) string {
 	if _, found := f.candidateAt(s.rule, s.Candidate+1); !found || s.Candidate == 0 || f.hasFailed(s.rule, s.pack) {
 		return "现在没有下一名候选供应商"
 	}
-	if UnderProcurementLaw(f.Channel) && f.checkEnoughSuppliers(s.rule, s.pack, f.countValid()-s.countUnfit()-1) != nil {
+	if UnderProcurementLaw(f.Channel) &&
+		f.checkEnoughSuppliers(s.rule, s.pack, f.countValid()-s.countUnfit()-1) != nil {
 		return "去掉这一家以后，合格的供应商不够法定的家数，不能由下一名成交"
 	}
 	return ""
@@ -94,26 +101,33 @@ func (f Form) WhyNoNextCandidate(s State) string {
 func (f Form) warnOfDropouts(s State) (found procedure.Findings) {
 	for _, r := range s.listRefusals() {
 		if r.Round == len(s.Rounds) && r.Place < s.Candidate {
-			found.Warn("purchase.declined", "", "第 %d 名拒绝签订合同：可以由下一名成交，也可以重新采购（%s第四十九条）。", r.Place, lawDetail)
+			found.Warn("purchase.declined", "",
+				"第 %d 名拒绝签订合同：可以由下一名成交，也可以重新采购（%s第四十九条）。", r.Place, lawDetail)
 		}
 	}
 	left := f.countValid() - s.countUnfit()
-	if len(f.Offers) > 0 && s.countUnfit() > 0 && UnderProcurementLaw(f.Channel) && f.checkEnoughSuppliers(s.rule, s.pack, left) != nil {
-		found.Warn(rules.CodeSuppliers, "", "排在前面的如果是不合格，合格的就只剩 %d 家，不够法定的家数，应当重新采购。", left)
+	if len(f.Offers) > 0 && s.countUnfit() > 0 && UnderProcurementLaw(f.Channel) &&
+		f.checkEnoughSuppliers(s.rule, s.pack, left) != nil {
+		found.Warn(rules.CodeSuppliers, "",
+			"排在前面的如果是不合格，合格的就只剩 %d 家，不够法定的家数，应当重新采购。", left)
 	}
 	return found
 }
 
 // briefOfDeposits states the grounds on which a deposit is forfeited, and who has met one on the record.
 func (f Form) briefOfDeposits(s State) procedure.Brief {
-	b := procedure.Brief{Note: "不予退还的情形：" + purchasing.ForfeitGrounds + "（" + citeOtherways(f.Channel, "第二十条") + "）。有不予退还的，请在意见里写明。"}
+	b := procedure.Brief{
+		Note: "不予退还的情形：" + purchasing.ForfeitGrounds + "（" + citeOtherways(f.Channel, "第二十条") +
+			"）。有不予退还的，请在意见里写明。",
+	}
 	last := len(s.Rounds)
 	if s.currentRound().Invitation == nil {
 		last--
 	}
 	for _, r := range s.listRefusals() {
 		if r.Round == last && r.Winner != nil {
-			b.Findings.Warn("purchase.forfeit", "", "%s成交后拒绝签订合同：除因不可抗力以外，它的保证金不予退还。", cmp.Or(r.Winner.Supplier, r.Winner.Name))
+			b.Findings.Warn("purchase.forfeit", "", "%s成交后拒绝签订合同：除因不可抗力以外，它的保证金不予退还。",
+				cmp.Or(r.Winner.Supplier, r.Winner.Name))
 		}
 	}
 	for _, sign := range f.Signs {

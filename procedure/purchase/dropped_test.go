@@ -24,8 +24,10 @@ func TestAWinnerThatRefusedToSignIsBarredExceptFromATender(t *testing.T) {
 	checkRows(t, unchanged, qualifyAll,
 		when("in the same round", func(r *trial) { r.c.State = courseOf(t).declined.state() }),
 		when("after a result that failed otherwise", func(r *trial) { r.c.State = courseOf(t).awarded.fail().state() }),
-		when("after a consultation", after(rules.Talks), "block purchase.excluded bidders: （参照"+lawOtherways+"第二十二条）。请不要给丙"),
-		when("after a negotiation", after(rules.Negotiation), "block purchase.excluded bidders: （"+lawOtherways+"第二十二条）。请不要给乙"),
+		when("after a consultation", after(rules.Talks),
+			"block purchase.excluded bidders: （参照"+lawOtherways+"第二十二条）。请不要给丙"),
+		when("after a negotiation", after(rules.Negotiation),
+			"block purchase.excluded bidders: （"+lawOtherways+"第二十二条）。请不要给乙"),
 		when("after a tender", after(rules.Tender), "doubt purchase.declined bidders: 第 3 家"),
 		when("after quotes", after(rules.BelowLimit), "doubt purchase.declined bidders: 第 2 家"),
 	)
@@ -44,9 +46,12 @@ func TestTheAwardPassesOnOnlyWhileEnoughAreQualified(t *testing.T) {
 		"two would be left":        {c.evaluated, ""},
 		"one would be left":        {c.evaluated.propose(2), "去掉这一家以后，合格的供应商不够法定的家数，不能由下一名成交"},
 		"who refused is not unfit": {c.declined, ""},
-		"a refusal of last round":  {c.declined.fail().answer(Again, procedure.Submit).invite().propose(2), "去掉这一家以后，合格的供应商不够法定的家数，不能由下一名成交"},
-		"the last":                 {c.evaluated.propose(3), "现在没有下一名候选供应商"},
-		"below the limit":          {c.evaluated.typed(func(f *Form) { f.Channel = rules.BelowLimit }).propose(2), ""},
+		"a refusal of last round": {
+			c.declined.fail().answer(Again, procedure.Submit).invite().propose(2),
+			"去掉这一家以后，合格的供应商不够法定的家数，不能由下一名成交",
+		},
+		"the last":        {c.evaluated.propose(3), "现在没有下一名候选供应商"},
+		"below the limit": {c.evaluated.typed(func(f *Form) { f.Channel = rules.BelowLimit }).propose(2), ""},
 	} {
 		require.Equal(t, row.why, row.log.form.WhyNoNextCandidate(row.log.state()), name)
 	}
@@ -77,8 +82,12 @@ func TestWhoeverReturnsDepositsIsToldOfForfeits(t *testing.T) {
 		findingtest.Require(t, briefOf(l, Losers.Name).Findings, "warn purchase.forfeit: 丙成交后拒绝签订合同")
 	}
 	findingtest.Require(t, briefOf(c.declined.fail().invite(), Losers.Name).Findings)
-	signs := []purchasing.Sign{{Text: "联系人相同", Decision: purchasing.Cleared}, {Text: "文件雷同", Decision: purchasing.Colluded}}
-	findingtest.Require(t, briefOf(c.awarded.typed(func(f *Form) { f.Signs = signs }), Losers.Name).Findings, "warn purchase.forfeit: 文件雷同")
+	signs := []purchasing.Sign{
+		{Text: "联系人相同", Decision: purchasing.Cleared},
+		{Text: "文件雷同", Decision: purchasing.Colluded},
+	}
+	findingtest.Require(t, briefOf(c.awarded.typed(func(f *Form) { f.Signs = signs }), Losers.Name).Findings,
+		"warn purchase.forfeit: 文件雷同")
 }
 
 func TestEachTaskIsHeadedByWhatItDecidesOn(t *testing.T) {
@@ -107,7 +116,8 @@ func TestEachTaskIsHeadedByWhatItDecidesOn(t *testing.T) {
 	} {
 		subject, err := intakeOf(row.log).NameSubject(t.Context(), "CG-1", row.stage, "")
 		require.NoError(t, err)
-		require.Equal(t, []string{row.headline, row.subject}, []string{briefOf(row.log, row.stage).Headline, subject}, row.stage)
+		require.Equal(t, []string{row.headline, row.subject},
+			[]string{briefOf(row.log, row.stage).Headline, subject}, row.stage)
 	}
 	says(t, briefOf(c.signed, Payment.Name).Headline, "丙，912,000.00 元")
 }
@@ -125,6 +135,6 @@ func TestTheAwardShowsTheRankingWithItsDoubts(t *testing.T) {
 		f.Offers[0].Price, f.Meeting.Dissent = 400_000_00, "评分偏高"
 		f.Signs = []purchasing.Sign{{Text: "联系人相同", Decision: purchasing.Cleared, Reason: "同名"}, {Text: "文件雷同"}}
 	})
-	findingtest.Require(t, briefOf(doubtful, Decided).Findings,
-		"warn purchase.low: 甲", "warn purchase.sign: 联系人相同。不构成串通：同名。", "warn purchase.sign: 文件雷同。尚未认定。", "warn purchase.dissent: 评分偏高")
+	findingtest.Require(t, briefOf(doubtful, Decided).Findings, "warn purchase.low: 甲",
+		"warn purchase.sign: 联系人相同。不构成串通：同名。", "warn purchase.sign: 文件雷同。尚未认定。", "warn purchase.dissent: 评分偏高")
 }

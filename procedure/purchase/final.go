@@ -11,18 +11,43 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// FinalCall asks the qualified bidders of a 磋商 or 谈判 for their final prices. Answered again while the prices are sealed, it changes that
-// round; afterwards it opens another.
-var FinalCall = procedure.Stage{Name: purchasing.FinalCallStage, Title: "征集最后报价", Segment: "采购", Seat: buyer, EscalateTo: head,
-	Does:  "写明最后报价的截止时间；意见里写对报价的要求，合格的供应商都会看到",
-	Basis: newBasis(lawTalks+"第二十一条、政府采购非招标采购方式管理办法（财政部令第74号）第三十三条", "T"), Undated: "磋商、谈判结束以后办理",
-	Editing: procedure.Editing{EditsForm: true, Asks: []string{"final_day", "final_at", "final_paper"}}, Optional: true, Binding: true,
+// FinalCall asks the qualified bidders of a 磋商 or 谈判 for their final prices. Answered again while the prices are
+// sealed, it changes that round; afterwards it opens another.
+var FinalCall = procedure.Stage{
+	Name:       purchasing.FinalCallStage,
+	Title:      "征集最后报价",
+	Segment:    "采购",
+	Seat:       buyer,
+	EscalateTo: head,
+	Does:       "写明最后报价的截止时间；意见里写对报价的要求，合格的供应商都会看到",
+	Basis:      newBasis(lawTalks+"第二十一条、政府采购非招标采购方式管理办法（财政部令第74号）第三十三条", "T"),
+	Undated:    "磋商、谈判结束以后办理",
+	Editing:    procedure.Editing{EditsForm: true, Asks: []string{"final_day", "final_at", "final_paper"}},
+	Optional:   true,
+	Binding:    true,
 	Options: []procedure.Option{
-		{Answer: procedure.Submit, Label: "通知供应商提交最后报价", Said: "已通知", Effect: procedure.Forward, Opinion: true,
-			After: "合格的供应商在自己的网页上看到截止时间和这段意见；到时间或者都提交以后，报价带到评审报告"},
-		{Answer: procedure.Abandon, Label: "暂不办理", Said: "暂不办理", Effect: procedure.Stop, After: "办件照原样继续办理"},
+		{
+			Answer:  procedure.Submit,
+			Label:   "通知供应商提交最后报价",
+			Said:    "已通知",
+			Effect:  procedure.Forward,
+			Opinion: true,
+			After:   "合格的供应商在自己的网页上看到截止时间和这段意见；到时间或者都提交以后，报价带到评审报告",
+		},
+		{
+			Answer: procedure.Abandon,
+			Label:  "暂不办理",
+			Said:   "暂不办理",
+			Effect: procedure.Stop,
+			After:  "办件照原样继续办理",
+		},
 	},
-	Amends: &procedure.Amendment{During: []string{Reported}, ByAgent: true, Closed: "最后报价在登记开标结果以后、送交评审报告以前征集"}}
+	Amends: &procedure.Amendment{
+		During:  []string{Reported},
+		ByAgent: true,
+		Closed:  "最后报价在登记开标结果以后、送交评审报告以前征集",
+	},
+}
 
 // WaitFinal is the wait for the end of a round of final prices.
 const WaitFinal = "final_closing"
@@ -44,7 +69,8 @@ type PaperPrice struct {
 	Price int64  `json:"price,omitempty"` // fen; 0: it has not come yet
 }
 
-// isNegotiated reports whether the method is competitive consultation (磋商) or negotiation (谈判), which have final prices.
+// isNegotiated reports whether the method is competitive consultation (磋商) or negotiation (谈判), which
+// have final prices.
 func isNegotiated(c rules.Channel) bool { return c == rules.Talks || c == rules.Negotiation }
 
 // finalUntil is when the last round of final prices closes; zero: there is none.

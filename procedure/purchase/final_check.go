@@ -22,7 +22,8 @@ type Finals struct {
 	Now    time.Time
 }
 
-// nextRound returns the round, from 1, to which a new call for final prices applies: the last one while it is sealed, otherwise a new one.
+// nextRound returns the round, from 1, to which a new call for final prices applies: the last one while it is sealed,
+// otherwise a new one.
 func (f Finals) nextRound() int {
 	if f.Sealed {
 		return len(f.Rounds)
@@ -34,7 +35,8 @@ func formatBeijingMinute(t time.Time) string {
 	return ClosingText(calendar.DateOf(t), t.In(calendar.Zone).Format("15:04"))
 }
 
-// deriveFinalCall returns the computed form fields of a call for final prices: the normalised closing hour and the round number.
+// deriveFinalCall returns the computed form fields of a call for final prices: the normalised closing hour and
+// the round number.
 func (ch *checker) deriveFinalCall() map[string]any {
 	hour, _ := parseHour(ch.form.FinalAt)
 	return map[string]any{"final_at": hour, "final_round": ch.Finals.nextRound()}
@@ -48,12 +50,16 @@ func (ch *checker) checkFinalCall() {
 		ch.Block("form.required", "final_day", "请填写最后报价哪天截止")
 	case !readable:
 	case !f.finalUntil().After(finals.Now):
-		ch.Block("purchase.final_time", "final_at", "%s 已经过去，请填写以后的时间", formatBeijingMinute(f.finalUntil()))
+		ch.Block("purchase.final_time", "final_at", "%s 已经过去，请填写以后的时间",
+			formatBeijingMinute(f.finalUntil()))
 	case finals.Sealed && f.finalUntil().Before(ch.Stored.finalUntil()):
-		ch.Warn("purchase.final_earlier", "final_at", "原来通知的是 %s 截止。提前的，请在意见里写明原因，并逐一告知供应商", formatBeijingMinute(ch.Stored.finalUntil()))
+		ch.Warn("purchase.final_earlier", "final_at",
+			"原来通知的是 %s 截止。提前的，请在意见里写明原因，并逐一告知供应商",
+			formatBeijingMinute(ch.Stored.finalUntil()))
 	}
 	if !finals.Sealed && len(finals.Prices) > 0 {
-		ch.Warn("purchase.final_again", "final_day", "上一轮的报价已经开启。再征集一轮会记入评审报告，请在意见里写明原因；不再提交的供应商，上一轮的报价仍然有效")
+		ch.Warn("purchase.final_again", "final_day",
+			"上一轮的报价已经开启。再征集一轮会记入评审报告，请在意见里写明原因；不再提交的供应商，上一轮的报价仍然有效")
 	}
 	firms, listed := f.bidderFirms(), map[int]bool{}
 	for _, p := range f.FinalPaper {
@@ -63,9 +69,11 @@ func (ch *checker) checkFinalCall() {
 		switch {
 		case len(matches) > 1:
 		case !found || !f.Bidders[at].Passed:
-			ch.Block("purchase.unqualified", "final_paper", "%s不是通过资格审查的供应商，请照开标时登记的名称填写", p.Name)
+			ch.Block("purchase.unqualified", "final_paper", "%s不是通过资格审查的供应商，请照开标时登记的名称填写",
+				p.Name)
 		case ch.hasOnlineOffer(f.Bidders[at]):
-			ch.Block("purchase.final_online", "final_paper", "%s在网上递交了响应文件，最后报价由它自己在网上提交：请移除这一项", p.Name)
+			ch.Block("purchase.final_online", "final_paper",
+				"%s在网上递交了响应文件，最后报价由它自己在网上提交：请移除这一项", p.Name)
 		case listed[at]:
 			ch.Block("purchase.name", "final_paper", "%s写了两次", p.Name)
 		case p.Price != 0:
@@ -118,7 +126,8 @@ func (ch *checker) paperFinalPrice(b Bidder) (fen int64, round int) {
 	return fen, round
 }
 
-// finalPriceOf returns a bidder's final price, or 0 if it is unknown or still sealed. left is true if the bidder has withdrawn.
+// finalPriceOf returns a bidder's final price, or 0 if it is unknown or still sealed. left is true if the
+// bidder has withdrawn.
 func (ch *checker) finalPriceOf(b Bidder) (fen int64, left bool) {
 	if ch.Finals.Sealed {
 		return 0, false
@@ -138,14 +147,16 @@ func (ch *checker) offerInReport(bidder int) (Offer, bool) {
 	})
 }
 
-// checkFinalPrices blocks the report while final prices are sealed or if it contradicts them. It reports whether it blocked nothing.
+// checkFinalPrices blocks the report while final prices are sealed or if it contradicts them. It reports
+// whether it blocked nothing.
 func (ch *checker) checkFinalPrices() bool {
 	const code = "purchase.final_price"
 	if len(ch.Finals.Rounds) == 0 {
 		return true
 	}
 	if ch.Finals.Sealed {
-		ch.Block("purchase.final_sealed", "offers", "最后报价 %s 截止，到时间或者各家都提交以后才能送交。时间写错了的，再办理一次「%s」",
+		ch.Block("purchase.final_sealed", "offers",
+			"最后报价 %s 截止，到时间或者各家都提交以后才能送交。时间写错了的，再办理一次「%s」",
 			formatBeijingMinute(ch.Stored.finalUntil()), FinalCall.Title)
 		return false
 	}
@@ -159,34 +170,43 @@ func (ch *checker) checkFinalPrices() bool {
 		case online && p.Fen == 0 && listed:
 			ch.Block(code, "offers", "%s已经在网上退出，请移除它的报价", b.Name)
 		case online && p.Fen > 0 && !listed, !online && paper > 0 && !listed:
-			ch.Block("purchase.offer_left_out", "offers", "%s提交了最后报价 %s 元，须列出；响应无效的，勾选「响应无效」并写明理由", b.Name, rules.Yuan(max(p.Fen, paper)))
+			ch.Block("purchase.offer_left_out", "offers",
+				"%s提交了最后报价 %s 元，须列出；响应无效的，勾选「响应无效」并写明理由",
+				b.Name, rules.Yuan(max(p.Fen, paper)))
 		case online && listed && o.Price != p.Fen:
-			ch.Block(code, "offers", "%s在网上提交的最后报价是 %s 元，不能改为 %s 元", b.Name, rules.Yuan(p.Fen), rules.Yuan(o.Price))
+			ch.Block(code, "offers", "%s在网上提交的最后报价是 %s 元，不能改为 %s 元",
+				b.Name, rules.Yuan(p.Fen), rules.Yuan(o.Price))
 		case !online && listed && o.Price != paper && len(ch.Finals.Prices) > 0:
-			ch.Warn("purchase.final_late", "offers", "%s的最后报价是在网上的报价开启以后录入的，评审报告会写明：请附上它签字的报价单", b.Name)
+			ch.Warn("purchase.final_late", "offers",
+				"%s的最后报价是在网上的报价开启以后录入的，评审报告会写明：请附上它签字的报价单", b.Name)
 		}
 	}
-	return !slices.ContainsFunc(ch.Findings[before:], func(found procedure.Finding) bool { return found.Level == procedure.Block })
+	return !slices.ContainsFunc(ch.Findings[before:], func(found procedure.Finding) bool {
+		return found.Level == procedure.Block
+	})
 }
 
 // describeFinalPrices returns how each final price in the report was submitted; empty if none were called for.
 func (ch *checker) describeFinalPrices() string {
 	var lines []string
 	for no, r := range ch.Finals.Rounds {
-		lines = append(lines, fmt.Sprintf("第 %d 轮：%s 通知，最迟 %s 截止。", no+1, formatBeijingMinute(r.From), formatBeijingMinute(r.Until)))
+		lines = append(lines, fmt.Sprintf("第 %d 轮：%s 通知，最迟 %s 截止。",
+			no+1, formatBeijingMinute(r.From), formatBeijingMinute(r.Until)))
 	}
 	if len(lines) == 0 {
 		return ""
 	}
 	for i, b := range ch.form.Bidders {
 		if b.Passed {
-			lines = append(lines, ch.form.offerLabel(Offer{Name: b.Name, Code: b.Code})+"："+strings.Join(ch.describeSubmissions(i), "；")+"。")
+			lines = append(lines, ch.form.offerLabel(Offer{Name: b.Name, Code: b.Code})+"："+
+				strings.Join(ch.describeSubmissions(i), "；")+"。")
 		}
 	}
 	return strings.Join(lines, "\n")
 }
 
-// describeSubmissions returns a Chinese clause for each final price of the bidder with that index: when and how it was submitted.
+// describeSubmissions returns a Chinese clause for each final price of the bidder with that index: when and how
+// it was submitted.
 func (ch *checker) describeSubmissions(bidder int) (steps []string) {
 	b := ch.form.Bidders[bidder]
 	for _, p := range ch.Finals.Prices {
@@ -197,7 +217,8 @@ func (ch *checker) describeSubmissions(bidder int) (steps []string) {
 		if p.Fen == 0 {
 			what = "退出"
 		}
-		steps = append(steps, fmt.Sprintf("第 %d 轮在网上%s（%s，核对码 %.8s）", p.Round, what, formatBeijingMinute(p.At), p.Fingerprint))
+		steps = append(steps,
+			fmt.Sprintf("第 %d 轮在网上%s（%s，核对码 %.8s）", p.Round, what, formatBeijingMinute(p.At), p.Fingerprint))
 	}
 	if len(steps) > 0 {
 		return steps

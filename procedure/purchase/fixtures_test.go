@@ -105,7 +105,11 @@ func (l caseLog) enter(s procedure.Stage) caseLog {
 
 // answer answers an open stage with the form, and leaves it.
 func (l caseLog) answer(s procedure.Stage, answer procedure.Answer) caseLog {
-	e := eventOn(l.t, l.today, procedure.TaskAnswered, procedure.Answered{Stage: s.Name, Answer: answer, Amends: &procedure.Amends{}})
+	e := eventOn(l.t, l.today, procedure.TaskAnswered, procedure.Answered{
+		Stage:  s.Name,
+		Answer: answer,
+		Amends: &procedure.Amends{},
+	})
 	e.Fields = encoded(l.t, l.form)
 	return l.record(e).add(procedure.StageLeft, procedure.Left{Stage: s.Name, Answer: answer})
 }
@@ -155,7 +159,8 @@ func courseOf(t *testing.T, changes ...func(*Form)) (c course) {
 	}
 	c.preparing = filedAs(t, "CG-1", f).pass(Voices, procedure.Agree).pass(Need, procedure.Submit)
 	c.invited = c.preparing.on("2026-09-24").invite()
-	c.opened = c.invited.on("2026-10-12").add(procedure.StageLeft, procedure.Left{Stage: Change.Name}).pass(Opening, procedure.Submit)
+	c.opened = c.invited.on("2026-10-12").add(procedure.StageLeft, procedure.Left{Stage: Change.Name}).
+		pass(Opening, procedure.Submit)
 	c.evaluated = c.opened.on("2026-10-13").pass(Evaluation, procedure.Submit).propose(1)
 	c.awarded = c.evaluated.on("2026-10-23").award(1)
 	c.signed = c.awarded.on("2026-11-20").pass(Signature, procedure.Submit).post(NoticeContract)
@@ -174,7 +179,13 @@ func intakeOf(logs ...caseLog) intake { return intake{storedCases{logs: logs}} }
 func (s storedCases) Filed(_ context.Context, number string) (*procedure.Filed, error) {
 	for _, l := range s.logs {
 		if l.number == number {
-			return &procedure.Filed{Number: number, Kind: Kind, Unit: "XW-01", State: procedure.Running, Form: encoded(l.t, l.form)}, nil
+			return &procedure.Filed{
+				Number: number,
+				Kind:   Kind,
+				Unit:   "XW-01",
+				State:  procedure.Running,
+				Form:   encoded(l.t, l.form),
+			}, nil
 		}
 	}
 	return nil, nil
@@ -189,7 +200,9 @@ func (s storedCases) Events(_ context.Context, number string, _ int64, _ int) ([
 	return nil, nil
 }
 
-func (s storedCases) Concerning(ctx context.Context, _ string, kinds ...procedure.Kind) (all []procedure.Filed, err error) {
+func (s storedCases) Concerning(
+	ctx context.Context, _ string, kinds ...procedure.Kind,
+) (all []procedure.Filed, err error) {
 	if !slices.Contains(kinds, Kind) {
 		return nil, nil
 	}

@@ -23,15 +23,17 @@ type Form struct {
 	Need        string        `json:"need"`
 	From        calendar.Date `json:"from,omitzero"`
 	Until       calendar.Date `json:"until,omitzero"`
-	Steady      bool          `json:"steady,omitempty"` // content, funding and price are stable, so the term may exceed a year
-	Budget      int64         `json:"budget"`
-	BudgetLine  string        `json:"budget_line"`
-	Channel     rules.Channel `json:"channel"`
-	Approval    string        `json:"approval,omitempty"`
-	Start       calendar.Date `json:"start,omitzero"`
-	IntentOn    calendar.Date `json:"intent_on,omitzero"` // the day on which the intention was published outside the case
-	Urgent      bool          `json:"urgent,omitempty"`
-	Deposit     int64         `json:"deposit,omitempty"`
+	// content, funding and price are stable, so the term may exceed a year
+	Steady     bool          `json:"steady,omitempty"`
+	Budget     int64         `json:"budget"`
+	BudgetLine string        `json:"budget_line"`
+	Channel    rules.Channel `json:"channel"`
+	Approval   string        `json:"approval,omitempty"`
+	Start      calendar.Date `json:"start,omitzero"`
+	// the day on which the intention was published outside the case
+	IntentOn calendar.Date `json:"intent_on,omitzero"`
+	Urgent   bool          `json:"urgent,omitempty"`
+	Deposit  int64         `json:"deposit,omitempty"`
 
 	Ceiling     int64 `json:"ceiling,omitempty"`      // 最高限价; 0: the budget is the only limit
 	NoConsortia bool  `json:"no_consortia,omitempty"` // 不接受联合体
@@ -84,7 +86,8 @@ type Solicitation struct {
 
 	Sole        Sole         `json:"sole,omitzero"`
 	SoleExperts []SoleExpert `json:"sole_experts,omitempty"`
-	Finance     Contact      `json:"finance,omitzero"` // the finance department, which receives objections to a single source
+	// the finance department, which receives objections to a single source
+	Finance Contact `json:"finance,omitzero"`
 }
 
 // ScoringRules are the 评审办法, which are reviewed with the need and published with the invitation.
@@ -131,7 +134,8 @@ type Delivery struct {
 	Booked       Booked        `json:"booked,omitzero"`
 	PayBy        calendar.Date `json:"pay_by,omitzero"` // the last day for paying the part that was accepted last
 	TerminatedOn calendar.Date `json:"terminated_on,omitzero"`
-	// Corrected are the texts of the notices that have corrected an acceptance, and CorrectedResults the facts of the last one.
+	// Corrected are the texts of the notices that have corrected an acceptance, and CorrectedResults the
+	// facts of the last one.
 	Corrected        []string          `json:"corrected,omitempty"`
 	CorrectedResults []CorrectedResult `json:"corrected_results,omitempty"`
 }
@@ -168,13 +172,17 @@ type Facts struct {
 	Ranked      int                    `json:"ranked,omitempty"` // candidates; 0 when too few offers are valid
 	SignedOn    calendar.Date          `json:"signed_on,omitzero"`
 	Parts       []calendar.Date        `json:"parts,omitempty"`
-	Refused     int                    `json:"refused,omitempty"`   // failed items of the last acceptance
-	Cancelled   []int                  `json:"cancelled,omitempty"` // the parts, from 1, of which an agreement has left nothing
-	Advance     bool                   `json:"advance,omitempty"`   // the contract has an advance, of which the cashier is told
-	Colluded    bool                   `json:"colluded,omitempty"`  // the committee of the last round has found collusion
-	Mandate     *Mandate               `json:"mandate,omitempty"`
+	Refused     int                    `json:"refused,omitempty"` // failed items of the last acceptance
+	// the parts, from 1, of which an agreement has left nothing
+	Cancelled []int `json:"cancelled,omitempty"`
+	// the contract has an advance, of which the cashier is told
+	Advance bool `json:"advance,omitempty"`
+	// the committee of the last round has found collusion
+	Colluded bool     `json:"colluded,omitempty"`
+	Mandate  *Mandate `json:"mandate,omitempty"`
 
-	// Order has a digest of each candidate's row at the opening and its price, the best first. First repeats the best one's.
+	// Order has a digest of each candidate's row at the opening and its price, the best first. First
+	// repeats the best one's.
 	Order []string `json:"order,omitempty"`
 	First string   `json:"first,omitempty"`
 	Lapse Lapse    `json:"lapse,omitzero"`
@@ -195,10 +203,24 @@ type Facts struct {
 // Parse decodes a form from JSON, and refuses unknown fields.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
-// Facts extracts from the form the facts that the workflow decides on. street is the buyer's name, which signs the notices.
+// Facts extracts from the form the facts that the workflow decides on. street is the buyer's name, which
+// signs the notices.
 func (f Form) Facts(r procedure.Rules, street string) (Facts, error) {
-	facts := Facts{Version: f.Version, Title: f.Title, Host: street, Communities: f.Communities, Channel: f.Channel, Start: f.Start, Open: f.Open, From: f.From,
-		Urgent: f.Urgent, Deposit: f.Deposit > 0, SignedOn: f.SignedOn, TerminatedOn: f.TerminatedOn, Refused: CountRefused(f.Checked)}
+	facts := Facts{
+		Version:      f.Version,
+		Title:        f.Title,
+		Host:         street,
+		Communities:  f.Communities,
+		Channel:      f.Channel,
+		Start:        f.Start,
+		Open:         f.Open,
+		From:         f.From,
+		Urgent:       f.Urgent,
+		Deposit:      f.Deposit > 0,
+		SignedOn:     f.SignedOn,
+		TerminatedOn: f.TerminatedOn,
+		Refused:      CountRefused(f.Checked),
+	}
 	facts.IntentOn = f.IntentOn
 	facts.OpenAt = f.OpenAt
 	facts.FinalUntil = f.finalUntil()
@@ -219,7 +241,8 @@ func (f Form) Facts(r procedure.Rules, street string) (Facts, error) {
 		facts.RenewsAfter = f.Until
 	}
 	facts.Enough = f.checkEnoughSuppliers(rule, pack, f.countQualified()) == nil
-	if ranked, err := f.Ranked(rule); err == nil && !f.hasFailed(rule, pack) { // what cannot be ranked yet was not evaluated
+	// what cannot be ranked yet was not evaluated
+	if ranked, err := f.Ranked(rule); err == nil && !f.hasFailed(rule, pack) {
 		facts.Ranked = len(ranked)
 		for _, r := range ranked {
 			rows := f.firmOf(f.offerByLabel(r.Bidder)).Find(f.bidderFirms())
@@ -240,18 +263,22 @@ func (f Form) countValid() int64 {
 	return int64(len(f.selectOffers(func(o Offer) bool { return !o.Void })))
 }
 
-// hasFailed reports whether too few offers are valid for an award (废标). Below the procurement limit, one valid quote is enough.
+// hasFailed reports whether too few offers are valid for an award (废标). Below the procurement limit, one
+// valid quote is enough.
 func (f Form) hasFailed(rule rules.PurchaseRule, pack rules.Pack) bool {
-	return f.countValid() == 0 || (UnderProcurementLaw(f.Channel) && f.checkEnoughSuppliers(rule, pack, f.countValid()) != nil)
+	return f.countValid() == 0 ||
+		(UnderProcurementLaw(f.Channel) && f.checkEnoughSuppliers(rule, pack, f.countValid()) != nil)
 }
 
-// checkEnoughSuppliers returns an error if passed, the number of qualified bidders or valid offers, is too low to continue the purchase.
+// checkEnoughSuppliers returns an error if passed, the number of qualified bidders or valid offers, is too low to
+// continue the purchase.
 func (f Form) checkEnoughSuppliers(rule rules.PurchaseRule, pack rules.Pack, passed int64) error {
 	switch {
 	case passed == 0:
 		return procedure.Errorf(procedure.Conflict, rules.CodeSuppliers, "没有合格的供应商：终止采购，重新开始")
 	case f.Channel == rules.BelowLimit && passed < pack.Figures["quotes_least"].Value:
-		return procedure.Errorf(procedure.Conflict, rules.CodeSuppliers, "至少要有 %d 家报价：重新询价（%s）", pack.Figures["quotes_least"].Value, pack.Local.Cite("quotes_least"))
+		return procedure.Errorf(procedure.Conflict, rules.CodeSuppliers, "至少要有 %d 家报价：重新询价（%s）",
+			pack.Figures["quotes_least"].Value, pack.Local.Cite("quotes_least"))
 	case f.isForSmallFirmsOnly():
 		return rule.CheckReserved(passed)
 	}

@@ -12,14 +12,16 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// Earlier releases recorded no facts with a notice. This file reads them from its text, in the wording of those releases.
+// Earlier releases recorded no facts with a notice. This file reads them from its text, in the wording
+// of those releases.
 
 var (
 	formerPrice     = regexp.MustCompile("\n(?:成交|中标)金额：")
 	formerCorrected = regexp.MustCompile(`\n更正内容：(“(.*?)”(?:的验收结果以本公告为准|原来的验收结果撤销).*)`)
 )
 
-// formerFacts parses the facts from the text of a notice that an earlier release recorded without them. A winner has only a name.
+// formerFacts parses the facts from the text of a notice that an earlier release recorded without them. A
+// winner has only a name.
 func formerFacts(n procedure.PostedNotice) *NoticeFacts {
 	var facts NoticeFacts
 	switch kind, _, _ := strings.Cut(n.What, "-"); kind {
@@ -53,7 +55,8 @@ func formerlyPublic(c purchasing.BookChange, a procedure.TaskAnswer, wasPublic b
 	return wasPublic || strings.Contains(note, line)
 }
 
-// formerWinner finds the winner of a result that an old release recorded: the offer that its text names, or else the one ranked at a.Place.
+// formerWinner finds the winner of a result that an old release recorded: the offer that its text names, or else the
+// one ranked at a.Place.
 func (f Form) formerWinner(rule rules.PurchaseRule, a Announcement) (Offer, bool) {
 	if i := slices.IndexFunc(f.Offers, func(o Offer) bool { return f.noticeNamesWinner(a.Note, o) }); i >= 0 {
 		return f.Offers[i], true
@@ -83,7 +86,8 @@ func (f Form) noticeNamesWinner(body string, o Offer) bool {
 	return strings.HasPrefix(rest, rules.Yuan(o.Price)+" 元") && f.firmOf(o).Same(named)
 }
 
-// fieldOf returns the text after "name：" in the last line of body that begins so, or "". It does not search the first line.
+// fieldOf returns the text after "name：" in the last line of body that begins so, or "". It does not
+// search the first line.
 func fieldOf(body, name string) string {
 	at := strings.LastIndex(body, "\n"+name+"：")
 	if at < 0 {
@@ -93,7 +97,8 @@ func fieldOf(body, name string) string {
 	return strings.TrimPrefix(line, name+"：")
 }
 
-// publishedVerdicts returns the verdicts in the body of a notice of acceptance, in one line. The first release wrote nothing else there.
+// publishedVerdicts returns the verdicts in the body of a notice of acceptance, in one line. The first release wrote
+// nothing else there.
 func publishedVerdicts(body string) string {
 	if _, rest, found := strings.Cut(body, "、验收意见\n"); found {
 		body = rest

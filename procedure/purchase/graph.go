@@ -19,7 +19,9 @@ var (
 	mayForfeit     = graph.Facts(func(f Facts) bool { return f.Deposit && !f.Has(NoForfeit) })
 	paysCancelled  = graph.Facts(func(f Facts) bool { return len(f.Cancelled) > 0 && f.Has(CancelledPartIsPaid) })
 	skipsCancelled = graph.Facts(func(f Facts) bool { return len(f.Cancelled) > 0 && !f.Has(CancelledPartIsPaid) })
-	announcesApart = graph.Facts(func(f Facts) bool { return !f.TerminatedOn.IsZero() && f.Has(TerminationNoticeApart) })
+	announcesApart = graph.Facts(func(f Facts) bool {
+		return !f.TerminatedOn.IsZero() && f.Has(TerminationNoticeApart)
+	})
 	withLots       = graph.Facts(func(f Facts) bool { return f.Lots > 0 })
 	withoutLots    = graph.Facts(func(f Facts) bool { return f.Lots == 0 })
 	inSeveralParts = graph.Facts(func(f Facts) bool { return len(f.Parts) > 1 })
@@ -44,7 +46,8 @@ var flowchart = graph.New(
 	graph.Step(Counsel).On(procedure.Return, Need.Name),
 	graph.Optional(Publicity).Only(withIntentTask),
 	graph.Step(Review, General, Focused).On(procedure.Return, Need.Name).Also("", Review.Name).For(withTwoReviews),
-	graph.Step(RenewalTerms).Exception().Entry().Then(RenewalFunding.Name).Ends(procedure.Abandon, procedure.Rejected, "不再续签"),
+	graph.Step(RenewalTerms).Exception().Entry().Then(RenewalFunding.Name).
+		Ends(procedure.Abandon, procedure.Rejected, "不再续签"),
 	graph.Step(RenewalFunding).Exception().Then(Signature.Name).On(procedure.Return, RenewalTerms.Name).
 		Ends(procedure.Refuse, procedure.Rejected, "没有预算"),
 
@@ -53,7 +56,10 @@ var flowchart = graph.New(
 	graph.Wait("single", "单一来源公示").When("单一来源的", fromSoleSource),
 	graph.Step(Objections).When("单一来源的", fromSoleSource).On(Hold, Again.Name).For(withoutLots).
 		On(Hold, graph.WaitID(procedure.WaitChild)).For(withLots),
-	graph.Wait("offers", "递交响应文件").By("供应商").Maybe().Also("分包的", graph.WaitID(procedure.WaitChild)).For(withLots),
+	graph.Wait("offers", "递交响应文件").
+		By("供应商").
+		Maybe().Also("分包的", graph.WaitID(procedure.WaitChild)).
+		For(withLots),
 	graph.Wait(procedure.WaitChild, "各采购包办理").Exception().Maybe().Then(graph.Finish),
 	graph.Step(Opening).Only(withoutLots).If("家数不足", Again.Name),
 	graph.Step(Evaluation).If("", Again.Name),
@@ -78,8 +84,15 @@ var flowchart = graph.New(
 	graph.Optional(Losers).Only(withDeposit),
 	graph.Optional(Forfeit).Only(mayForfeit),
 
-	graph.Wait(WaitService, "提供服务").In(Payment.Segment).By("供应商").Maybe().If("本期取消", Payment.Name).For(paysCancelled).
-		If("本期取消", graph.WaitID(WaitService)).For(skipsCancelled).If("", Archive.Name).For(skipsCancelled),
+	graph.Wait(WaitService, "提供服务").
+		In(Payment.Segment).
+		By("供应商").
+		Maybe().If("本期取消", Payment.Name).
+		For(paysCancelled).
+		If("本期取消", graph.WaitID(WaitService)).
+		For(skipsCancelled).
+		If("", Archive.Name).
+		For(skipsCancelled),
 	graph.Step(Opinion).If("", Payment.Name).For(paysCancelled).
 		If("", graph.WaitID(WaitService)).For(skipsCancelled).If("", Archive.Name).For(skipsCancelled),
 	graph.Step(Acceptance).If("不合格", Rectify.Name),

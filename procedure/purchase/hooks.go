@@ -2,7 +2,8 @@ package purchase
 
 import "gongzhi/procedure/purchase/purchasing"
 
-// Hooks returns the functions with which the purchases feature reads a purchase's offers, contract, notices and documents.
+// Hooks returns the functions with which the purchases feature reads a purchase's offers, contract,
+// notices and documents.
 func Hooks(r purchasing.Reads) purchasing.Hooks {
 	i := intake{r}
 	return purchasing.Hooks{
@@ -22,7 +23,8 @@ func Hooks(r purchasing.Reads) purchasing.Hooks {
 		Disclose:        i.Disclose,
 		Dossier:         i.Dossier,
 
-		AcceptanceStages: []string{Opinion.Name, Acceptance.Name, Rectify.Name},
-		SettlingStages:   []string{FinalAccount.Name}, PaysAcceptedWorkOnly: true,
+		AcceptanceStages:     []string{Opinion.Name, Acceptance.Name, Rectify.Name},
+		SettlingStages:       []string{FinalAccount.Name},
+		PaysAcceptedWorkOnly: true,
 	}
 }

@@ -18,21 +18,36 @@ type intake struct{ purchasing.Reads }
 func Intake(r purchasing.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
-		// The survey belongs to its round, and the mandate to whoever acts. The workflow moves planned days to lawful ones.
+		// The survey belongs to its round, and the mandate to whoever acts. The workflow moves planned
+		// days to lawful ones.
 		StepRules: procedure.StepRules{
-			Fields: []string{"survey", "asked", "heard"}, Codes: []string{"purchase.start", "purchase.intent", "purchase.term_early", "purchase.agency"},
+			Fields: []string{"survey", "asked", "heard"},
+			Codes:  []string{"purchase.start", "purchase.intent", "purchase.term_early", "purchase.agency"},
 		},
-		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), RefusedAnswers: i.RefusedAnswers,
-		Recheck: i.Recheck, LockedFields: i.LockedFields, NameSubject: i.NameSubject, Announce: procedure.AnnounceParsed(Facts.announce),
-		WriteNotice: i.WriteNotice, ChildForm: i.ChildForm, RepeatedForm: i.RepeatedForm, PlanDays: i.PlanDays, Suppose: i.Suppose,
-		Corrections: i.correctionRules(), FindDebt: i.FindDebt,
-		DraftNotice: procedure.DraftParsed(Facts.draftNotice),
-		Matter:      i.describeMatter, Shows: shownFields(), Brief: brief, WarnsOnly: WarnedStages(),
+		Check:          procedure.CheckParsed(Parse, i.Check),
+		File:           procedure.FileParsed(Parse, i.File),
+		RefusedAnswers: i.RefusedAnswers,
+		Recheck:        i.Recheck,
+		LockedFields:   i.LockedFields,
+		NameSubject:    i.NameSubject,
+		Announce:       procedure.AnnounceParsed(Facts.announce),
+		WriteNotice:    i.WriteNotice,
+		ChildForm:      i.ChildForm,
+		RepeatedForm:   i.RepeatedForm,
+		PlanDays:       i.PlanDays,
+		Suppose:        i.Suppose,
+		Corrections:    i.correctionRules(),
+		FindDebt:       i.FindDebt,
+		DraftNotice:    procedure.DraftParsed(Facts.draftNotice),
+		Matter:         i.describeMatter,
+		Shows:          shownFields(),
+		Brief:          brief,
+		WarnsOnly:      WarnedStages(),
 	}
 }
 
-// Check validates a form at the filer's stage; a new filing also gets a timetable and may be referred to small purchases.
-// It calls purchasing.ClaimBuyer, which orders concurrent filings.
+// Check validates a form at the filer's stage; a new filing also gets a timetable and may be referred to small
+// purchases. It calls purchasing.ClaimBuyer, which orders concurrent filings.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	c, err := i.loadContext(ctx, form, who, now)
 	if err != nil {
@@ -58,7 +73,13 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 
 // loadContext reads what a form is validated against at the filer's stage. It calls purchasing.ClaimBuyer.
 func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, now time.Time) (c Context, err error) {
-	c = Context{Today: calendar.DateOf(now), Case: who.Case, Unit: who.Actor.Unit, FilerName: who.Actor.Name, Finals: Finals{Now: now}}
+	c = Context{
+		Today:     calendar.DateOf(now),
+		Case:      who.Case,
+		Unit:      who.Actor.Unit,
+		FilerName: who.Actor.Name,
+		Finals:    Finals{Now: now},
+	}
 	if c.Pack, c.Calendar, err = procedure.LoadLaw(ctx, i, who, PackID); err != nil {
 		return c, err
 	}
@@ -78,8 +99,11 @@ func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, no
 	if c.Agents, err = i.listAgents(ctx, cmp.Or(f.Agency, c.Stored.Agency), c.Unit, c.Today); err != nil {
 		return c, err
 	}
-	c.ByAgent = who.Case != "" && slices.ContainsFunc(c.Agents, func(p procedure.Person) bool { return p.User == who.Actor.User })
-	for _, load := range append([]loader{intake.loadSiblings, intake.loadPreviousYear}, stageChecks[who.Stage].load...) {
+	c.ByAgent = who.Case != "" &&
+		slices.ContainsFunc(c.Agents, func(p procedure.Person) bool { return p.User == who.Actor.User })
+	for _, load := range append([]loader{
+		intake.loadSiblings, intake.loadPreviousYear,
+	}, stageChecks[who.Stage].load...) {
 		if err := load(i, ctx, f, &c); err != nil {
 			return c, err
 		}
@@ -87,7 +111,8 @@ func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, no
 	return c, nil
 }
 
-// listEarlier returns the other purchases of the filer's unit and those merged into it, small ones and contracts included. See ListEarlier.
+// listEarlier returns the other purchases of the filer's unit and those merged into it, small ones and contracts
+// included. See ListEarlier.
 func (i intake) listEarlier(ctx context.Context, who procedure.Filer) ([]rules.Bought, error) {
 	all, units, err := i.claimAndListPurchases(ctx, who)
 	if err != nil {
@@ -106,9 +131,12 @@ func (i intake) listEarlier(ctx context.Context, who procedure.Filer) ([]rules.B
 	return all, nil
 }
 
-// claimAndListPurchases returns the other open and completed purchases of the filer's unit and the units merged into it, and those units.
-// It lists a divided purchase's lots instead of the purchase. It calls purchasing.ClaimBuyer, so concurrent filings wait for each other.
-func (i intake) claimAndListPurchases(ctx context.Context, who procedure.Filer) (all []rules.Bought, units []string, err error) {
+// claimAndListPurchases returns the other open and completed purchases of the filer's unit and the units merged into
+// it, and those units. It lists a divided purchase's lots instead of the purchase. It calls purchasing.ClaimBuyer, so
+// concurrent filings wait for each other.
+func (i intake) claimAndListPurchases(
+	ctx context.Context, who procedure.Filer,
+) (all []rules.Bought, units []string, err error) {
 	if units, err = purchasing.ClaimBuyer(ctx, i, who.Actor.Unit); err != nil {
 		return nil, nil, err
 	}
@@ -135,7 +163,9 @@ func (i intake) claimAndListPurchases(ctx context.Context, who procedure.Filer) 
 }
 
 // File returns the filing and the title of a purchase, with the agent's mandate if the form names an agent.
-func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
+func (i intake) File(
+	ctx context.Context, form Form, who procedure.Filer, now time.Time,
+) (procedure.Filing, string, error) {
 	names, err := i.UnitNames(ctx, who.Actor.Unit)
 	if err != nil {
 		return procedure.Filing{}, "", err

@@ -26,7 +26,13 @@ func TestAStageProposesWhatTheStreetHasUsedBefore(t *testing.T) {
 	earlier.DepositAccount = "6200 0001"
 	earlier.Weight, earlier.Criteria = 30, []purchasing.Criterion{{Name: "方案", Most: 70, Standard: "缺一项扣 10 分"}}
 	proposed := func(stage procedure.Stage, item string, channel rules.Channel) map[string]any {
-		own := filedAs(t, "CG-2", Form{Version: versions.Latest(), Item: item, Channel: channel, Reserve: KeptOpen, Deposit: 1}).pass(Voices, procedure.Agree)
+		own := filedAs(t, "CG-2", Form{
+			Version: versions.Latest(),
+			Item:    item,
+			Channel: channel,
+			Reserve: KeptOpen,
+			Deposit: 1,
+		}).pass(Voices, procedure.Agree)
 		return own.checkAt(intakeOf(filedAs(t, "CG-1", earlier), own), stage, own.form).Proposed
 	}
 	require.Equal(t, map[string]any{
@@ -36,13 +42,20 @@ func TestAStageProposesWhatTheStreetHasUsedBefore(t *testing.T) {
 		"weight": int64(30), "criteria": earlier.Criteria, "deduction": int64(10), "consortium_deduction": int64(4),
 	}, proposed(Need, earlier.Item, rules.Talks))
 	other := proposed(Need, "绿化养护", rules.Talks)
-	require.Equal(t, []any{"无", usualIndustry, int64(20), "周六"}, []any{other["qualifications"], other["industry"], other["weight"], other["contact.name"]})
-	require.Equal(t, int64(20), proposed(Again, earlier.Item, rules.Tender)["weight"], "scoring rules stay with their method")
+	require.Equal(t, []any{"无", usualIndustry, int64(20), "周六"}, []any{
+		other["qualifications"],
+		other["industry"],
+		other["weight"],
+		other["contact.name"],
+	})
+	require.Equal(t, int64(20), proposed(Again, earlier.Item, rules.Tender)["weight"],
+		"scoring rules stay with their method")
 	require.NotContains(t, proposed(Need, earlier.Item, rules.Negotiation), "weight")
 	invitation := proposed(Invitation, "绿化养护", rules.Talks)
 	require.Equal(t, []any{earlier.Place, "6200 0001"}, []any{invitation["place"], invitation["deposit_account"]})
 
-	contact, err := ProposeContact(t.Context(), intakeOf(filedAs(t, "CG-1", earlier), filedAs(t, "CG-2", Form{})), "XW-01", nil, Kind)
+	contact, err := ProposeContact(t.Context(), intakeOf(filedAs(t, "CG-1", earlier), filedAs(t, "CG-2", Form{})),
+		"XW-01", nil, Kind)
 	require.NoError(t, err)
 	require.Equal(t, "周六", contact["contact.name"])
 }
@@ -53,7 +66,8 @@ func TestNothingIsProposedForWhatACommunityHasAskedFor(t *testing.T) {
 	r.c.State = filedAs(t, "CG-1", r.Form).pass(Voices, procedure.Agree).pass(Voices, procedure.AgreeIf).state()
 	require.NotContains(t, Check(r.Form, Need.Name, r.c).Proposed, "heard")
 	require.Nil(t, usualCriteria(30))
-	require.Equal(t, []int64{1, 20, 10}, slicex.Map(usualCriteria(31), func(c purchasing.Criterion) int64 { return c.Most }))
+	require.Equal(t, []int64{1, 20, 10},
+		slicex.Map(usualCriteria(31), func(c purchasing.Criterion) int64 { return c.Most }))
 }
 
 func TestAStageReadsWhatItsChecksNeed(t *testing.T) {
@@ -63,16 +77,20 @@ func TestAStageReadsWhatItsChecksNeed(t *testing.T) {
 	findingtest.Require(t, c.opened.checkAt(intakeOf(c.opened), Evaluation, report).Findings,
 		"block purchase.own_expert judges: 孙一", "doubt purchase.own_expert judges: 第 2 位")
 
-	called := c.opened.typed(func(f *Form) { f.FinalDay, f.FinalAt = f.Open, "12:00" }).pass(FinalCall, procedure.Submit)
-	findingtest.Require(t, called.checkAt(intakeOf(called), Evaluation, called.form).Findings, "block purchase.final_sealed offers")
+	called := c.opened.typed(func(f *Form) { f.FinalDay, f.FinalAt = f.Open, "12:00" }).
+		pass(FinalCall, procedure.Submit)
+	findingtest.Require(t, called.checkAt(intakeOf(called), Evaluation, called.form).Findings,
+		"block purchase.final_sealed offers")
 
-	require.Equal(t, map[string]any{"served": "单位0101、单位0102"}, c.evaluated.checkAt(intakeOf(c.evaluated), Notice, c.evaluated.form).Derived)
+	require.Equal(t, map[string]any{"served": "单位0101、单位0102"},
+		c.evaluated.checkAt(intakeOf(c.evaluated), Notice, c.evaluated.form).Derived)
 
 	r := current(t)
 	secondYear(r)
 	renewal := filedAs(t, "CG-2", r.Form)
 	r.From = r.c.PreviousUntil
-	findingtest.Require(t, renewal.checkAt(intakeOf(c.signed, renewal), RenewalTerms, r.Form).Findings, "block purchase.renewal_term from")
+	findingtest.Require(t, renewal.checkAt(intakeOf(c.signed, renewal), RenewalTerms, r.Form).Findings,
+		"block purchase.renewal_term from")
 }
 
 func TestTheFilingHasTheFactsThatTheWorkflowDecidesOn(t *testing.T) {
@@ -91,8 +109,15 @@ func TestTheFilingHasTheFactsThatTheWorkflowDecidesOn(t *testing.T) {
 		return facts
 	}
 	f := file(func(f *Form) { f.Budget++ })
-	require.Equal(t, []any{"单位XW-01", 2, true, true, l.form.Until}, []any{f.Host, f.Lot, f.Deposit, f.Advance, f.RenewsAfter})
-	require.Equal(t, []any{Lapse{Reviews: true, Funding: true}, []int{2}, "li", l.form.From}, []any{f.Lapse, f.Cancelled, f.Mandate.Agent.User, f.Mandate.Until})
+	require.Equal(t, []any{"单位XW-01", 2, true, true, l.form.Until}, []any{
+		f.Host, f.Lot, f.Deposit, f.Advance, f.RenewsAfter,
+	})
+	require.Equal(t, []any{
+		Lapse{Reviews: true, Funding: true},
+		[]int{2},
+		"li",
+		l.form.From,
+	}, []any{f.Lapse, f.Cancelled, f.Mandate.Agent.User, f.Mandate.Until})
 	require.Equal(t, []calendar.Date{l.form.Parts[0].Day, l.form.Until}, f.Parts)
 	require.Equal(t, f.Order[0], f.First)
 
@@ -100,7 +125,9 @@ func TestTheFilingHasTheFactsThatTheWorkflowDecidesOn(t *testing.T) {
 		f.Agency.Agent, f.Deposit, f.Advance, f.Renewals, f.Offers[1].Price = "王五", 0, 0, 0, f.Offers[1].Price+1
 	})
 	require.Nil(t, plain.Mandate)
-	require.Equal(t, []any{false, false, calendar.Date{}, f.First}, []any{plain.Deposit, plain.Advance, plain.RenewsAfter, plain.First})
+	require.Equal(t, []any{false, false, calendar.Date{}, f.First}, []any{
+		plain.Deposit, plain.Advance, plain.RenewsAfter, plain.First,
+	})
 	require.NotEqual(t, f.Order, plain.Order)
 }
 
@@ -113,14 +140,26 @@ func TestReviewedAndPublishedFieldsAreLocked(t *testing.T) {
 		stage string
 		want  []string
 	}{
-		"a clarification":       {log: c.invited, stage: Change.Name, want: []string{"consortium_deduction", "weight", "deduction", "criteria"}},
-		"one of version 1":      {log: c.invited.typed(func(f *Form) { f.Version = 1 }), stage: Change.Name, want: nil},
-		"an invitation":         {log: c.preparing, stage: Start, want: nil},
-		"the restart of a lot":  {log: lots[0], stage: Again.Name, want: []string{"lots"}},
-		"the need of a lot":     {log: lots[0], stage: Need.Name, want: nil},
-		"a report":              {log: c.opened, stage: Reported, want: []string{"ranking", "weight", "deduction", "criteria"}},
-		"one under the default": {log: c.opened.typed(func(f *Form) { f.ScoringRules = ScoringRules{} }), stage: Reported, want: []string{"ranking"}},
-		"one without a notice":  {log: c.preparing, stage: Reported, want: []string{"ranking"}},
+		"a clarification": {
+			log:   c.invited,
+			stage: Change.Name,
+			want:  []string{"consortium_deduction", "weight", "deduction", "criteria"},
+		},
+		"one of version 1":     {log: c.invited.typed(func(f *Form) { f.Version = 1 }), stage: Change.Name, want: nil},
+		"an invitation":        {log: c.preparing, stage: Start, want: nil},
+		"the restart of a lot": {log: lots[0], stage: Again.Name, want: []string{"lots"}},
+		"the need of a lot":    {log: lots[0], stage: Need.Name, want: nil},
+		"a report": {
+			log:   c.opened,
+			stage: Reported,
+			want:  []string{"ranking", "weight", "deduction", "criteria"},
+		},
+		"one under the default": {
+			log:   c.opened.typed(func(f *Form) { f.ScoringRules = ScoringRules{} }),
+			stage: Reported,
+			want:  []string{"ranking"},
+		},
+		"one without a notice": {log: c.preparing, stage: Reported, want: []string{"ranking"}},
 	} {
 		locked, err := intakeOf(row.log).LockedFields(t.Context(), row.log.number, row.stage)
 		require.NoError(t, err)
@@ -131,7 +170,8 @@ func TestReviewedAndPublishedFieldsAreLocked(t *testing.T) {
 func TestTheLiveStandingsUseThePublishedRules(t *testing.T) {
 	t.Parallel()
 	l := courseOf(t).opened
-	s, err := intakeOf(l).Standings(t.Context(), "CG-1", encoded(t, l.typed(func(f *Form) { f.Weight, f.Deduction = 30, 20 }).form), time.Time{})
+	s, err := intakeOf(l).Standings(t.Context(), "CG-1",
+		encoded(t, l.typed(func(f *Form) { f.Weight, f.Deduction = 30, 20 }).form), time.Time{})
 	require.NoError(t, err)
 	require.Equal(t, []any{int64(20), int64(10), "93.55"}, []any{s.Weight, s.Deduction, s.Bidders[2].Total})
 }
@@ -141,19 +181,28 @@ func TestTheTimetableWaitsThirtyDaysAfterTheIntention(t *testing.T) {
 	start := func(change func(*Form)) string {
 		l := filedAs(t, "", current(t).Form).typed(func(f *Form) { f.Start = day(t, "2026-08-10") }).typed(change)
 		plan := l.checkAt(intakeOf(), procedure.Stage{}, l.form).Plan
-		at := slices.IndexFunc(plan, func(s procedure.PlanStep) bool { return s.Title == planning.TitlesOf(rules.Talks).Start })
+		at := slices.IndexFunc(plan, func(s procedure.PlanStep) bool {
+			return s.Title == planning.TitlesOf(rules.Talks).Start
+		})
 		return plan[at].DueDay
 	}
 	reviewed := day(t, start(func(f *Form) { f.Urgent = true }))
 	first, _ := calendar.Official().AddWorkdays(reviewed.AddDays(29), 1)
 	require.Equal(t, first.String(), start(func(*Form) {}))
-	require.Equal(t, reviewed.String(), start(func(f *Form) { f.IntentOn = f.Start }), "an earlier intention counts from its own day")
+	require.Equal(t, reviewed.String(), start(func(f *Form) { f.IntentOn = f.Start }),
+		"an earlier intention counts from its own day")
 }
 
 func TestThePlanFollowsTheRecord(t *testing.T) {
 	t.Parallel()
 	planOf := func(l caseLog, other string, done ...string) procedure.DayPlan {
-		in := procedure.Planning{Calendar: calendar.Official(), Form: encoded(t, l.form), Events: l.events, Done: days(t, done...), Today: day(t, l.today)}
+		in := procedure.Planning{
+			Calendar: calendar.Official(),
+			Form:     encoded(t, l.form),
+			Events:   l.events,
+			Done:     days(t, done...),
+			Today:    day(t, l.today),
+		}
 		if other != "" {
 			in.Other = day(t, other)
 		}
@@ -167,7 +216,8 @@ func TestThePlanFollowsTheRecord(t *testing.T) {
 	intent, _ := public.Step(Intent)
 	require.Equal(t, []any{"2026-09-28", true}, []any{read(t, public, Start), *intent.Done})
 
-	signed := planOf(c.signed.typed(func(f *Form) { f.SignedOn = day(t, "2026-11-18") }), "", Start, "2026-09-24", Signed, "2026-11-20")
+	signed := planOf(c.signed.typed(func(f *Form) { f.SignedOn = day(t, "2026-11-18") }), "", Start, "2026-09-24",
+		Signed, "2026-11-20")
 	filing, _ := signed.Step(Copy.Name)
 	require.Equal(t, []any{"2026-11-18", "", false}, []any{read(t, signed, Signed), filing.Stage, *filing.Done})
 
@@ -180,7 +230,13 @@ func TestThePlanFollowsTheRecord(t *testing.T) {
 
 func TestALetterBecomesAnInquiryOrAChallengeThatHolds(t *testing.T) {
 	t.Parallel()
-	letter := purchasing.Letter{Case: "CG-1", By: "乙", Received: day(t, "2026-10-12"), Points: "有误", About: purchasing.AboutQuestion}
+	letter := purchasing.Letter{
+		Case:     "CG-1",
+		By:       "乙",
+		Received: day(t, "2026-10-12"),
+		Points:   "有误",
+		About:    purchasing.AboutQuestion,
+	}
 	const shared = `"purchase": "CG-1", "by": "乙", "received": "2026-10-12", "points": "有误"`
 	kind, form, err := intake{}.Registration(letter)
 	require.NoError(t, err)

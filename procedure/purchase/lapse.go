@@ -16,7 +16,8 @@ type Lapse struct {
 	Funding bool `json:"funding,omitempty"` // also the finance department's
 }
 
-// Stages returns the names of the stages at which the lapsed reviews begin. The review group always follows the counsel.
+// Stages returns the names of the stages at which the lapsed reviews begin. The review group always
+// follows the counsel.
 func (l Lapse) Stages() (names []string) {
 	if l.Funding {
 		names = append(names, Funding.Name)
@@ -27,24 +28,31 @@ func (l Lapse) Stages() (names []string) {
 	return names
 }
 
-// findLapse compares the form that answers a stage with the stored one. Only the stages after the reviews can make them lapse.
+// findLapse compares the form that answers a stage with the stored one. Only the stages after the reviews
+// can make them lapse.
 func (f Form) findLapse(stage string, stored Form) Lapse {
 	if stage != Again.Name && stage != Invitation.Name {
 		return Lapse{}
 	}
 	funding := f.Budget != stored.Budget || oneLine(f.BudgetLine) != oneLine(stored.BudgetLine)
-	return Lapse{Reviews: funding || !slices.Equal(f.reviewedContent(stored), stored.reviewedContent(f)), Funding: funding}
+	return Lapse{
+		Reviews: funding || !slices.Equal(f.reviewedContent(stored), stored.reviewedContent(f)),
+		Funding: funding,
+	}
 }
 
-// reviewedContent returns what is bought, for whom and from whom, without differences of spacing or of the communities' order. Where
-// the scoring rules are reviewed, it includes them and the other terms of the competition. other is the form to compare with.
+// reviewedContent returns what is bought, for whom and from whom, without differences of spacing or of the communities'
+// order. Where the scoring rules are reviewed, it includes them and the other terms of the competition. other is the
+// form to compare with.
 func (f Form) reviewedContent(other Form) []string {
-	content := append([]string{oneLine(f.Need), oneLine(f.Qualifications)}, slices.Sorted(slices.Values(f.Communities))...)
+	content := append([]string{oneLine(f.Need), oneLine(f.Qualifications)},
+		slices.Sorted(slices.Values(f.Communities))...)
 	for _, lot := range f.Lots {
 		content = append(content, oneLine(lot.Need))
 	}
 	if !f.Has(LateScoring) {
-		terms := fmt.Sprint(f.Channel, f.Reserve, f.Kept, f.KeptSmall, f.NoConsortia, f.Deposit, f.Renewals, f.AnnouncedPayment)
+		terms := fmt.Sprint(f.Channel, f.Reserve, f.Kept, f.KeptSmall, f.NoConsortia, f.Deposit, f.Renewals,
+			f.AnnouncedPayment)
 		content = append(content, terms, f.Industry, f.scoringTerms(other))
 	}
 	return content
@@ -65,6 +73,8 @@ func (i intake) loadLapse(ctx context.Context, f Form, who procedure.Filer) (Lap
 // warnOfLapse tells the user that an answer to a stage leads to new reviews.
 func (ch *checker) warnOfLapse(stage procedure.Stage) {
 	if ch.Case != "" && ch.form.findLapse(stage.Name, ch.Stored).Reviews {
-		ch.Warn("purchase.review_again", "need", "需求、预算或者采购的条件与审查过的不同：提交以后先重新审查，通过以后再发布采购公告（%s第三十四条）", lawNeed)
+		ch.Warn("purchase.review_again", "need",
+			"需求、预算或者采购的条件与审查过的不同：提交以后先重新审查，通过以后再发布采购公告（%s第三十四条）",
+			lawNeed)
 	}
 }

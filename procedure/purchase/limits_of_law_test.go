@@ -146,16 +146,32 @@ func TestThePartsOfAContractLieWithinItsTermAndAddUpToItsPrice(t *testing.T) {
 		want   []string
 	}{
 		{name: "a part may end on the first day", change: func(r *trial) { r.Parts[0].Day = r.From }, want: nil},
-		{name: "it may not end the day before", change: func(r *trial) {
-			r.Parts[0].Day = r.From.AddDays(-1)
-		}, want: []string{"purchase.part"}},
-		{name: "two parts may end on successive days", change: func(r *trial) { r.Parts[0].Day = r.Until.AddDays(-1) }, want: nil},
-		{name: "a part is not free", change: func(r *trial) {
-			r.Parts[0].Price, r.Parts[1].Price = 0, 912_000_00
-		}, want: []string{"purchase.part"}},
-		{name: "the parts are not a fen less than the price", change: func(r *trial) {
-			r.Parts[0].Price--
-		}, want: []string{"purchase.contract"}},
+		{
+			name: "it may not end the day before",
+			change: func(r *trial) {
+				r.Parts[0].Day = r.From.AddDays(-1)
+			},
+			want: []string{"purchase.part"},
+		},
+		{
+			name:   "two parts may end on successive days",
+			change: func(r *trial) { r.Parts[0].Day = r.Until.AddDays(-1) },
+			want:   nil,
+		},
+		{
+			name: "a part is not free",
+			change: func(r *trial) {
+				r.Parts[0].Price, r.Parts[1].Price = 0, 912_000_00
+			},
+			want: []string{"purchase.part"},
+		},
+		{
+			name: "the parts are not a fen less than the price",
+			change: func(r *trial) {
+				r.Parts[0].Price--
+			},
+			want: []string{"purchase.contract"},
+		},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			r := atSigning(t, "2026-11-20")

@@ -20,23 +20,39 @@ type Lot struct {
 	Ceiling     int64    `json:"ceiling,omitempty"`
 }
 
-// Awarded is how a tender ends that has succeeded. A lot signals it to its parent when its winner has been notified: the purchase as a
-// whole can no longer be withdrawn.
+// Awarded is how a tender ends that has succeeded. A lot signals it to its parent when its winner has been notified:
+// the purchase as a whole can no longer be withdrawn.
 const Awarded procedure.Answer = "awarded"
 
 // Retry is opened when a lot could not be filed, or did not take over the notice or a correction of its parent.
-var Retry = procedure.Stage{Name: "lots_retry", Title: "同步到采购包", Segment: "采购", Does: "把公告同步到还没有收到的采购包", Seat: buyer, EscalateTo: head,
-	Basis: newBasis("本平台设定：采购公告和更正公告对每个采购包都有效", "D"), Undated: "供应商正在等候，越早越好",
+var Retry = procedure.Stage{
+	Name:       "lots_retry",
+	Title:      "同步到采购包",
+	Segment:    "采购",
+	Does:       "把公告同步到还没有收到的采购包",
+	Seat:       buyer,
+	EscalateTo: head,
+	Basis:      newBasis("本平台设定：采购公告和更正公告对每个采购包都有效", "D"),
+	Undated:    "供应商正在等候，越早越好",
 	Options: []procedure.Option{
 		{Answer: procedure.Submit, Label: "再试一次", Said: "再试一次", Effect: procedure.Forward},
-		{Answer: procedure.Abandon, Label: "不再同步", Said: "不再同步", Effect: procedure.Stop, Opinion: true, Danger: true,
-			After: "已经有办件的采购包，请到它自己的办件里发布；还没有办件的，不再采购"},
-	}}
+		{
+			Answer:  procedure.Abandon,
+			Label:   "不再同步",
+			Said:    "不再同步",
+			Effect:  procedure.Stop,
+			Opinion: true,
+			Danger:  true,
+			After:   "已经有办件的采购包，请到它自己的办件里发布；还没有办件的，不再采购",
+		},
+	},
+}
 
 // IsLot reports whether the form is that of one lot of a purchase.
 func (f Form) IsLot() bool { return f.Origin != nil && f.Origin.Lot > 0 }
 
-// LotForm returns the form of lot n, from 1. The deposit and the sums kept for small firms are shared in proportion to the budgets.
+// LotForm returns the form of lot n, from 1. The deposit and the sums kept for small firms are shared in
+// proportion to the budgets.
 func (f Form) LotForm(n int) Form {
 	lot, whole := f.Lots[n-1], f.Budget
 	share := func(fen int64, roundUp bool) int64 {
@@ -67,7 +83,10 @@ func (f Form) LotsText() string {
 	if len(f.Lots) == 0 {
 		return ""
 	}
-	lines := []string{fmt.Sprintf("本项目分为 %d 个采购包，供应商可以响应其中一个或者几个，各包分别评审、成交和签订合同。", len(f.Lots))}
+	lines := []string{
+		fmt.Sprintf("本项目分为 %d 个采购包，供应商可以响应其中一个或者几个，各包分别评审、成交和签订合同。",
+			len(f.Lots)),
+	}
 	for i, lot := range f.Lots {
 		line := fmt.Sprintf("第 %d 包：%s；预算 %s 元", i+1, lot.Title, rules.Yuan(lot.Budget))
 		if lot.Ceiling > 0 {
@@ -87,7 +106,8 @@ func AsExcerpt(notice procedure.Posted, parent string) procedure.Posted {
 	return notice
 }
 
-// IsRepeated reports whether a lot's command repeats an answer of its parent. The id of such a command begins with the parent's number.
+// IsRepeated reports whether a lot's command repeats an answer of its parent. The id of such a command begins with
+// the parent's number.
 func IsRepeated(command string, parent *procedure.Parent) bool {
 	return parent != nil && strings.HasPrefix(command, parent.Case+".")
 }
@@ -125,13 +145,17 @@ func (ch *checker) checkLots() {
 			return
 		}
 		sum += lot.Budget
-		unserved = slices.DeleteFunc(unserved, func(code string) bool { return len(lot.Communities) == 0 || slices.Contains(lot.Communities, code) })
+		unserved = slices.DeleteFunc(unserved, func(code string) bool {
+			return len(lot.Communities) == 0 || slices.Contains(lot.Communities, code)
+		})
 	}
 	if sum != f.Budget {
-		ch.Block("purchase.lots_sum", "lots", "各包预算合计 %s 元，应等于预算金额 %s 元", rules.Yuan(sum), rules.Yuan(f.Budget))
+		ch.Block("purchase.lots_sum", "lots", "各包预算合计 %s 元，应等于预算金额 %s 元",
+			rules.Yuan(sum), rules.Yuan(f.Budget))
 	}
 	if len(unserved) > 0 {
-		ch.Block("purchase.lot_community", "lots", "有 %d 个社区不在任何一个采购包里：请把它加到一个包里", len(unserved))
+		ch.Block("purchase.lot_community", "lots", "有 %d 个社区不在任何一个采购包里：请把它加到一个包里",
+			len(unserved))
 	}
 }
 
@@ -140,11 +164,13 @@ func (ch *checker) checkLot(n int, lot Lot) bool {
 	ch.RequireText("lots", fmt.Sprintf("第 %d 包的名称", n), lot.Title, lotTitleLength)
 	ch.RequireText("lots", fmt.Sprintf("第 %d 包的需求", n), lot.Need, lotNeedLength)
 	if len([]rune(ch.form.LotForm(n).Need)) > needLength {
-		ch.Block("purchase.lots", "lots", "第 %d 包的需求和整个项目的需求合计不能超过 %d 字：详细的内容请写在采购文件里", n, needLength)
+		ch.Block("purchase.lots", "lots",
+			"第 %d 包的需求和整个项目的需求合计不能超过 %d 字：详细的内容请写在采购文件里", n, needLength)
 	}
 	for i, code := range lot.Communities {
 		if !slices.Contains(ch.form.Communities, code) || slices.Index(lot.Communities, code) < i {
-			ch.Block("purchase.lot_community", "lots", "第 %d 包的第 %d 个社区不在「服务哪些社区」里，或者选了两次", n, i+1)
+			ch.Block("purchase.lot_community", "lots", "第 %d 包的第 %d 个社区不在「服务哪些社区」里，或者选了两次",
+				n, i+1)
 		}
 	}
 	if err := rules.CheckMoney(fmt.Sprintf("第 %d 包的预算", n), lot.Budget); err != nil {
@@ -152,12 +178,14 @@ func (ch *checker) checkLot(n int, lot Lot) bool {
 		return false
 	}
 	if lot.Ceiling < 0 || lot.Ceiling > lot.Budget {
-		ch.Block("purchase.lot_ceiling", "lots", "第 %d 包的最高限价须大于 0，不能高于它的预算 %s 元（%s第十二条）", n, rules.Yuan(lot.Budget), lawTender)
+		ch.Block("purchase.lot_ceiling", "lots", "第 %d 包的最高限价须大于 0，不能高于它的预算 %s 元（%s第十二条）",
+			n, rules.Yuan(lot.Budget), lawTender)
 	}
 	return true
 }
 
-// trimSteps drops a divided purchase's steps after offers close, and a lot's intention step unless done has it. It modifies steps in place.
+// trimSteps drops a divided purchase's steps after offers close, and a lot's intention step unless done has it. It
+// modifies steps in place.
 func (f Form) trimSteps(steps []procedure.DayStep, done map[string]calendar.Date) []procedure.DayStep {
 	last := slices.IndexFunc(steps, func(s procedure.DayStep) bool { return s.Key == Open })
 	if len(f.Lots) > 0 && last >= 0 {
@@ -165,11 +193,13 @@ func (f Form) trimSteps(steps []procedure.DayStep, done map[string]calendar.Date
 		return steps[:last+1]
 	}
 	_, published := done[Intent]
-	return slices.DeleteFunc(steps, func(s procedure.DayStep) bool { return f.IsLot() && s.Key == Intent && !published })
+	return slices.DeleteFunc(steps, func(s procedure.DayStep) bool {
+		return f.IsLot() && s.Key == Intent && !published
+	})
 }
 
-// LotsOutcome returns a divided purchase's end state and sentence: Completed if any lot is, else Revoked if any is, else Rejected.
-// A nil outcome is a lot that was never filed.
+// LotsOutcome returns a divided purchase's end state and sentence: Completed if any lot is, else Revoked if any is,
+// else Rejected. A nil outcome is a lot that was never filed.
 func LotsOutcome(lots []*procedure.Outcome) (procedure.CaseState, string) {
 	var states []procedure.CaseState
 	var results []string
@@ -177,7 +207,11 @@ func LotsOutcome(lots []*procedure.Outcome) (procedure.CaseState, string) {
 		result := "没有开始采购"
 		if o != nil {
 			states = append(states, o.State)
-			result = map[procedure.CaseState]string{procedure.Completed: "服务已完成", procedure.Revoked: "合同提前解除", procedure.Rejected: "没有成交"}[o.State]
+			result = map[procedure.CaseState]string{
+				procedure.Completed: "服务已完成",
+				procedure.Revoked:   "合同提前解除",
+				procedure.Rejected:  "没有成交",
+			}[o.State]
 			if result == "" {
 				result = o.State.Ending()
 			}

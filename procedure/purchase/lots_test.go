@@ -16,7 +16,10 @@ import (
 )
 
 func divide(f *Form) {
-	f.Lots = []Lot{{Title: "助餐", Need: "每日送餐", Budget: 700_000_00, Ceiling: 680_000_00}, {Title: "助浴", Need: "每周助浴", Budget: 260_000_00}}
+	f.Lots = []Lot{
+		{Title: "助餐", Need: "每日送餐", Budget: 700_000_00, Ceiling: 680_000_00},
+		{Title: "助浴", Need: "每周助浴", Budget: 260_000_00},
+	}
 }
 
 func TestLotsDivideTheBudgetAndTheCommunities(t *testing.T) {
@@ -25,24 +28,39 @@ func TestLotsDivideTheBudgetAndTheCommunities(t *testing.T) {
 		when("two lots", unchanged),
 		when("two lots with renewals", func(r *trial) { r.Renewals, r.Steady = 1, true }),
 		when("one lot", func(r *trial) { r.Lots = r.Lots[:1] }, "block purchase.lots lots: 至少要有两个"),
-		when("lots of a lot", func(r *trial) { r.Origin = &Origin{Title: "养老", Lot: 1} }, "block purchase.lots lots: 「养老」的一部分"),
+		when("lots of a lot", func(r *trial) {
+			r.Origin = &Origin{Title: "养老", Lot: 1}
+		}, "block purchase.lots lots: 「养老」的一部分"),
 		when("a single source", func(r *trial) { r.Channel = rules.SoleSource }, "block purchase.lots lots: 单一来源"),
 		when("a ceiling of the whole", func(r *trial) { r.Ceiling = 1 }, "block purchase.lots ceiling"),
-		when("a fen is missing", func(r *trial) { r.Lots[1].Budget-- }, "block purchase.lots_sum lots: 959,999.99 元，应等于预算金额 960,000.00"),
+		when("a fen is missing", func(r *trial) { r.Lots[1].Budget-- },
+			"block purchase.lots_sum lots: 959,999.99 元，应等于预算金额 960,000.00"),
 		when("no budget", func(r *trial) { r.Lots[1].Budget = 0 }, "block "+rules.CodeMoney+" lots: 第 2 包的预算"),
 		when("a ceiling at the budget", func(r *trial) { r.Lots[1].Ceiling = 260_000_00 }),
-		when("a fen above", func(r *trial) { r.Lots[1].Ceiling = 260_000_01 }, "block purchase.lot_ceiling lots: 第 2 包"),
+		when("a fen above", func(r *trial) { r.Lots[1].Ceiling = 260_000_01 },
+			"block purchase.lot_ceiling lots: 第 2 包"),
 		when("a negative ceiling", func(r *trial) { r.Lots[0].Ceiling = -1 }, "block purchase.lot_ceiling lots: 第 1 包"),
 		when("a title twice", func(r *trial) { r.Lots[1].Title = "助餐" }, "block purchase.name lots: 第 2 项"),
-		when("a long title", func(r *trial) { r.Lots[1].Title = strings.Repeat("浴", 21) }, "block form.required lots: 第 2 包的名称，最多 20 字"),
+		when("a long title", func(r *trial) {
+			r.Lots[1].Title = strings.Repeat("浴", 21)
+		}, "block form.required lots: 第 2 包的名称，最多 20 字"),
 		when("no need", func(r *trial) { r.Lots[1].Need = "" }, "block form.required lots: 第 2 包的需求，最多 2000 字"),
 		when("the longest need", func(r *trial) { r.Need = strings.Repeat("餐", 4992) }),
-		when("a longer one", func(r *trial) { r.Need, r.Lots[1].Need = strings.Repeat("餐", 4992), "每周助浴。" }, "block purchase.lots lots: 第 2 包"),
-		when("a community each", func(r *trial) { r.Lots[0].Communities, r.Lots[1].Communities = []string{"0101"}, []string{"0102"} }),
-		when("one is left out", func(r *trial) { r.Lots[0].Communities, r.Lots[1].Communities = []string{"0101"}, []string{"0101"} },
-			"block purchase.lot_community lots: 有 1 个社区"),
-		when("a foreign one", func(r *trial) { r.Lots[1].Communities = []string{"0201"} }, "block purchase.lot_community lots: 第 2 包的第 1 个"),
-		when("one twice", func(r *trial) { r.Lots[1].Communities = []string{"0101", "0101"} }, "block purchase.lot_community lots: 第 2 包的第 2 个"),
+		when("a longer one", func(r *trial) {
+			r.Need, r.Lots[1].Need = strings.Repeat("餐", 4992), "每周助浴。"
+		}, "block purchase.lots lots: 第 2 包"),
+		when("a community each", func(r *trial) {
+			r.Lots[0].Communities, r.Lots[1].Communities = []string{"0101"}, []string{"0102"}
+		}),
+		when("one is left out", func(r *trial) {
+			r.Lots[0].Communities, r.Lots[1].Communities = []string{"0101"}, []string{"0101"}
+		}, "block purchase.lot_community lots: 有 1 个社区"),
+		when("a foreign one", func(r *trial) {
+			r.Lots[1].Communities = []string{"0201"}
+		}, "block purchase.lot_community lots: 第 2 包的第 1 个"),
+		when("one twice", func(r *trial) {
+			r.Lots[1].Communities = []string{"0101", "0101"}
+		}, "block purchase.lot_community lots: 第 2 包的第 2 个"),
 	)
 }
 
@@ -51,7 +69,11 @@ func TestAFilingHasAtMostTwentyLotsAndNoOrigin(t *testing.T) {
 	codes := func(f Form) []string {
 		return slicex.Map(Procedure().CheckFiledForm(encoded(t, f)), func(f procedure.Finding) string { return f.Code })
 	}
-	f := Form{Communities: []string{"0101"}, Budget: 1_00, Lots: slices.Repeat([]Lot{{Title: "片区", Need: "送餐", Budget: 1_00}}, 20)}
+	f := Form{
+		Communities: []string{"0101"},
+		Budget:      1_00,
+		Lots:        slices.Repeat([]Lot{{Title: "片区", Need: "送餐", Budget: 1_00}}, 20),
+	}
 	require.Empty(t, codes(f))
 	f.Lots = append(f.Lots, f.Lots[0])
 	require.Equal(t, []string{procedure.CodeLimit}, codes(f))
@@ -65,10 +87,14 @@ func TestALotGetsItsShareOfDepositAndReserve(t *testing.T) {
 	divide(&f)
 	f.Deposit, f.Kept, f.KeptSmall, f.Served, f.Lots[1].Communities = 10_000_00, 100, 96, "两个社区", []string{"0102"}
 	meals, baths := f.LotForm(1), f.LotForm(2)
-	require.Equal(t, []int64{700_000_00, 680_000_00, 7_291_00, 73, 70}, []int64{meals.Budget, meals.Ceiling, meals.Deposit, meals.Kept, meals.KeptSmall})
+	require.Equal(t, []int64{700_000_00, 680_000_00, 7_291_00, 73, 70}, []int64{
+		meals.Budget, meals.Ceiling, meals.Deposit, meals.Kept, meals.KeptSmall,
+	})
 	require.Equal(t, []any{f.Communities, "两个社区"}, []any{meals.Communities, meals.Served})
-	require.Equal(t, []any{f.Title + "（第 2 包：助浴）", f.Need + "\n本包：每周助浴", []string{"0102"}, "", &Origin{Title: f.Title, Lot: 2}},
-		[]any{baths.Title, baths.Need, baths.Communities, baths.Served, baths.Origin})
+	require.Equal(t,
+		[]any{f.Title + "（第 2 包：助浴）", f.Need + "\n本包：每周助浴", []string{"0102"}, "", &Origin{Title: f.Title, Lot: 2}},
+		[]any{baths.Title, baths.Need, baths.Communities, baths.Served, baths.Origin},
+	)
 	require.Empty(t, baths.Lots)
 	says(t, f.LotsText(), "分为 2 个采购包", "第 1 包：助餐；预算 700,000.00 元；最高限价 680,000.00 元；保证金 7,291.00 元；需求：每日送餐。\n")
 	f.Deposit = 0
@@ -87,7 +113,11 @@ func TestADividedPurchaseEndsAsItsBestLot(t *testing.T) {
 	}{
 		{lots: []*procedure.Outcome{done, ended}, state: procedure.Completed, text: "第 1 包服务已完成；第 2 包合同提前解除"},
 		{lots: []*procedure.Outcome{failed, ended}, state: procedure.Revoked, text: "第 1 包没有成交；第 2 包合同提前解除"},
-		{lots: []*procedure.Outcome{nil, {State: procedure.Withdrawn}}, state: procedure.Rejected, text: "第 1 包没有开始采购；第 2 包" + procedure.Withdrawn.Ending()},
+		{
+			lots:  []*procedure.Outcome{nil, {State: procedure.Withdrawn}},
+			state: procedure.Rejected,
+			text:  "第 1 包没有开始采购；第 2 包" + procedure.Withdrawn.Ending(),
+		},
 	} {
 		state, text := LotsOutcome(row.lots)
 		require.Equal(t, []any{row.state, "各采购包都已结束：" + row.text}, []any{state, text})
@@ -112,7 +142,8 @@ func TestALotIsCheckedWithWhatItHasCopied(t *testing.T) {
 	}
 	checkRows(t, asLot, (*checker).checkYearOfLot,
 		when("into a year with room", nextYear(1_039_999_99)),
-		when("into a year that it would split", nextYear(1_040_000_00), "block "+rules.CodePurchaseSplit+" from: 2,000,000.00"),
+		when("into a year that it would split", nextYear(1_040_000_00),
+			"block "+rules.CodePurchaseSplit+" from: 2,000,000.00"),
 		when("within its year", func(r *trial) { r.c.Earlier = before(1_040_000_00) }),
 	)
 	r := current(t)
@@ -127,8 +158,15 @@ func projectWithLots(t *testing.T) (project caseLog, lots []caseLog) {
 	project = courseOf(t, divide, func(f *Form) { f.Bidders, f.Report = nil, Report{} }).invited
 	for n := 1; n <= 2; n++ {
 		number := fmt.Sprint("CG-1-", n)
-		project = project.add(procedure.ChildOpened, procedure.Child{Key: fmt.Sprintf(LotKey, n), Kind: Kind, Case: number})
-		raw, _, err := intakeOf(project).ChildForm(t.Context(), procedure.Parent{Case: "CG-1", Key: fmt.Sprintf(LotKey, n)})
+		project = project.add(procedure.ChildOpened, procedure.Child{
+			Key:  fmt.Sprintf(LotKey, n),
+			Kind: Kind,
+			Case: number,
+		})
+		raw, _, err := intakeOf(project).ChildForm(t.Context(), procedure.Parent{
+			Case: "CG-1",
+			Key:  fmt.Sprintf(LotKey, n),
+		})
 		require.NoError(t, err)
 		f, err := Parse(raw)
 		require.NoError(t, err)
@@ -155,7 +193,11 @@ func TestALotRepeatsTheNoticesOfItsProject(t *testing.T) {
 	t.Parallel()
 	project, lots := projectWithLots(t)
 	repeat := func(project, lot caseLog, stage procedure.Stage) *Form {
-		rep := procedure.Repetition{Child: lot.number, Stage: stage.Name, AsOf: procedure.AsOf{Case: "CG-1", Command: "unrecorded"}}
+		rep := procedure.Repetition{
+			Child: lot.number,
+			Stage: stage.Name,
+			AsOf:  procedure.AsOf{Case: "CG-1", Command: "unrecorded"},
+		}
 		raw, err := intakeOf(project, lot).RepeatedForm(t.Context(), rep)
 		require.NoError(t, err)
 		if raw == nil {
@@ -174,7 +216,11 @@ func TestALotRepeatsTheNoticesOfItsProject(t *testing.T) {
 	require.Nil(t, repeat(project, lot.fail(), Change), "the lot has restarted")
 
 	corrected := project.typed(func(f *Form) { f.Open, f.ChangeWas, f.Change = day(t, "2026-10-20"), "每周助浴", "每日助浴" })
-	for own, want := range map[string]string{"2026-10-12": "2026-10-20", "2026-10-19": "2026-10-20", "2026-10-21": "2026-10-21"} {
+	for own, want := range map[string]string{
+		"2026-10-12": "2026-10-20",
+		"2026-10-19": "2026-10-20",
+		"2026-10-21": "2026-10-21",
+	} {
 		f := repeat(corrected, lot.typed(func(f *Form) { f.Open, f.Weight = day(t, own), 25 }), Change)
 		require.Equal(t, []any{want, int64(25), "每日助浴"}, []any{f.Open.String(), f.Weight, f.Change}, own)
 	}

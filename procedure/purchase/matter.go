@@ -6,7 +6,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// describeMatter says what is bought, for whom, how and for how much. Once a result has been published, it names the winner and the price.
+// describeMatter says what is bought, for whom, how and for how much. Once a result has been published, it names the
+// winner and the price.
 func (i intake) describeMatter(ctx context.Context, in procedure.MatterSource) (procedure.Matter, error) {
 	var winner, price procedure.MatterFact
 	if in.HasEntered(Decided) {
@@ -19,8 +20,14 @@ func (i intake) describeMatter(ctx context.Context, in procedure.MatterSource) (
 			price = procedure.MatterFact{Title: "成交金额", Text: procedure.ShortYuan(result.Winner.Price)}
 		}
 	}
-	return procedure.NewMatter(in.Field("", "need"),
-		winner, price, in.Field("预算", "budget"), in.Field("采购方式", "channel"), in.Period("服务期限", "from", "until"),
-		in.Field("服务对象", "communities"), in.Filer("采购人"),
+	return procedure.NewMatter(
+		in.Field("", "need"),
+		winner,
+		price,
+		in.Field("预算", "budget"),
+		in.Field("采购方式", "channel"),
+		in.Period("服务期限", "from", "until"),
+		in.Field("服务对象", "communities"),
+		in.Filer("采购人"),
 	), nil
 }

@@ -32,7 +32,8 @@ func (f Form) committeeText() string {
 	return strings.Join(names, "、")
 }
 
-// declarationWord is in the names of those attachments of a result that are public: the winner's declarations of its size.
+// declarationWord is in the names of those attachments of a result that are public: the winner's
+// declarations of its size.
 const declarationWord = "声明函"
 
 // consortiumRow lists the members of the consortium that made an offer; empty for a single firm.
@@ -51,7 +52,8 @@ func (f Form) consortiumRow(o Offer) blocks.Body {
 	return Field("联合体成员", strings.Join(names, "、"))
 }
 
-// writeResult writes the result notice, which names the committee and, as the winner, the candidate at that place of the ranking.
+// writeResult writes the result notice, which names the committee and, as the winner, the candidate at that
+// place of the ranking.
 func (n *notice) writeResult(place int) {
 	f, award := n.form, n.form.awardWord()
 	n.Item("项目编号", n.projectNumber())
@@ -70,9 +72,22 @@ func (n *notice) writeResult(place int) {
 	if !standings.Scored && f.isCompetitive() && row.Evaluated != "" {
 		score = Field("评审报价（价格扣除以后）", row.Evaluated+" 元")
 	}
-	n.Section(award+"信息", Field("供应商名称", f.supplierName(won)), Field("统一社会信用代码", firm.Code), f.consortiumRow(won),
-		Field("供应商地址", oneLine(f.currentAwardee(n.state.StaleAwardee).Address)), Field(award+"金额", inYuan(won.Price)), score)
-	n.Section("主要标的信息", Field("名称", oneLine(f.Item)), Field("服务范围、要求和标准", f.Need), Field("服务时间", n.servicePeriodText()), n.placeRow())
+	n.Section(
+		award+"信息",
+		Field("供应商名称", f.supplierName(won)),
+		Field("统一社会信用代码", firm.Code),
+		f.consortiumRow(won),
+		Field("供应商地址", oneLine(f.currentAwardee(n.state.StaleAwardee).Address)),
+		Field(award+"金额", inYuan(won.Price)),
+		score,
+	)
+	n.Section(
+		"主要标的信息",
+		Field("名称", oneLine(f.Item)),
+		Field("服务范围、要求和标准", f.Need),
+		Field("服务时间", n.servicePeriodText()),
+		n.placeRow(),
+	)
 	if f.Channel == rules.SoleSource {
 		n.Item("单一来源采购人员名单", f.committeeText())
 	} else {
@@ -90,14 +105,18 @@ func (n *notice) writeResult(place int) {
 	}
 	last, voided := n.state.Result(), n.state.voidResultText()
 	if (place != last.Place || last.retracted) && voided != "" {
-		cause := cmp.Or(last.Void.Cause, remedyUpheld) // a remedy shows only in the entry of a stage, which a writer does not get
+		// a remedy shows only in the entry of a stage, which a writer does not get
+		cause := cmp.Or(last.Void.Cause, remedyUpheld)
 		notes = append(notes, cause+"，"+voided)
 	}
 	if slices.Contains(f.tiedLabels(n.state.rule), f.offerLabel(won)) && f.TieBy != "" {
 		notes = append(notes, "与其他供应商并列，"+tieBreakTitles[f.TieBy]+"确定名次。")
 	}
 	if UnderProcurementLaw(f.Channel) {
-		notes = append(notes, fmt.Sprintf("对结果有异议的，可以在公告期限届满之日起 %d 个工作日内，书面向采购人提出质疑。", n.state.pack.Figures["challenge"].Value))
+		notes = append(notes, fmt.Sprintf(
+			"对结果有异议的，可以在公告期限届满之日起 %d 个工作日内，书面向采购人提出质疑。",
+			n.state.pack.Figures["challenge"].Value,
+		))
 	}
 	n.Section("其他补充事宜", blocks.Text(notes...), Field("《中小企业声明函》", won.Declared))
 	n.writeContacts()
@@ -112,19 +131,38 @@ func (n *notice) writeContractHead() Offer {
 	n.Item("项目名称", n.projectTitle())
 	won, _ := f.winningOffer(n.state.rule, n.state.Result())
 	awardee := f.currentAwardee(n.state.StaleAwardee)
-	n.Section("合同主体", Field("采购人（甲方）", n.posted.Signed), Field("甲方地址", oneLine(f.Contact.Address)), Field("甲方联系方式", oneLine(f.Contact.Phone)),
-		Field("供应商（乙方）", f.supplierName(won)), Field("统一社会信用代码", f.firmOf(won).Code), f.consortiumRow(won),
-		Field("乙方地址", oneLine(awardee.Address)), Field("乙方联系方式", oneLine(awardee.Phone)))
+	n.Section(
+		"合同主体",
+		Field("采购人（甲方）", n.posted.Signed),
+		Field("甲方地址", oneLine(f.Contact.Address)),
+		Field("甲方联系方式", oneLine(f.Contact.Phone)),
+		Field("供应商（乙方）", f.supplierName(won)),
+		Field("统一社会信用代码", f.firmOf(won).Code),
+		f.consortiumRow(won),
+		Field("乙方地址", oneLine(awardee.Address)),
+		Field("乙方联系方式", oneLine(awardee.Phone)),
+	)
 	return won
 }
 
 func (n *notice) writeContract() {
 	f := n.form
 	price := inYuan(n.writeContractHead().Price)
-	n.Section("合同主要信息", Field("主要标的名称", oneLine(f.Item)), Field("服务要求", f.Need), Field("主要标的数量", "1 项"), Field("主要标的单价", price),
-		Field("合同金额", price), Field("履约期限", n.servicePeriodText()), Field("履约地点", f.Served), Field("续签", f.RenewalText()), Field("采购方式", f.Channel.Label()))
+	n.Section(
+		"合同主要信息",
+		Field("主要标的名称", oneLine(f.Item)),
+		Field("服务要求", f.Need),
+		Field("主要标的数量", "1 项"),
+		Field("主要标的单价", price),
+		Field("合同金额", price),
+		Field("履约期限", n.servicePeriodText()),
+		Field("履约地点", f.Served),
+		Field("续签", f.RenewalText()),
+		Field("采购方式", f.Channel.Label()),
+	)
 	signed := f.SignedOn
-	if answer, found := n.state.LastAnswer(Signed); found && signed.IsZero() { // a form without the day was signed on the day of the answer
+	// a form without the day was signed on the day of the answer
+	if answer, found := n.state.LastAnswer(Signed); found && signed.IsZero() {
 		signed = calendar.DateOf(answer.At)
 	}
 	n.Item("合同签订日期", signed.Long())
@@ -156,7 +194,14 @@ func (n *notice) writeAcceptance() {
 		n.facts.Part = i + 1
 		part = fmt.Sprintf("第 %d 期（共 %d 期），服务至 %s", i+1, len(f.Parts), f.Parts[i].Day.Long())
 	}
-	n.Section("合同主要信息", Field("服务内容", oneLine(f.Item)), Field("服务要求", f.Need), Field("服务期限", n.servicePeriodText()), n.placeRow(), Field("本次验收", part))
+	n.Section(
+		"合同主要信息",
+		Field("服务内容", oneLine(f.Item)),
+		Field("服务要求", f.Need),
+		Field("服务期限", n.servicePeriodText()),
+		n.placeRow(),
+		Field("本次验收", part),
+	)
 	day, users := "", ""
 	if !b.Day.IsZero() {
 		day = b.Day.Long()
@@ -166,7 +211,8 @@ func (n *notice) writeAcceptance() {
 	}
 	n.Item("验收日期", day)
 	n.Section("验收组成员（应当邀请服务对象参与）", blocks.Names(b.Group), blocks.Text(users))
-	verdicts := blocks.Join(VerdictRows(f.Checked), Field("服务对象的意见", b.Opinion), Field("社区的意见", strings.Join(b.Said, "；")))
+	verdicts := blocks.Join(VerdictRows(f.Checked), Field("服务对象的意见", b.Opinion),
+		Field("社区的意见", strings.Join(b.Said, "；")))
 	n.facts.Verdicts = procedure.FullStop(strings.ReplaceAll(verdicts.String(), "\n", "；"))
 	n.Section("验收意见", verdicts)
 	rework := ""

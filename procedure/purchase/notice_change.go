@@ -10,16 +10,44 @@ import (
 
 // ContractChange publishes the supplements and moved deadlines of the contract ledger. Such an entry opens it.
 // Its answer tells the workflow which parts have been cancelled.
-var ContractChange = procedure.Stage{Name: purchasing.ChangeStage, Title: "合同变更公告", Segment: "履约", Does: "公告补充合同或者合同的变更", Seat: buyer, EscalateTo: head,
-	Basis: newBasis("财办库〔2023〕243号：合同变更之日起 2 个工作日内公告", "X"), Within: procedure.Workdays("contract_notice"), RemindDays: 1,
-	Editing: procedure.Editing{EditsForm: true, Recomputes: true}, Optional: true, Binding: true,
+var ContractChange = procedure.Stage{
+	Name:       purchasing.ChangeStage,
+	Title:      "合同变更公告",
+	Segment:    "履约",
+	Does:       "公告补充合同或者合同的变更",
+	Seat:       buyer,
+	EscalateTo: head,
+	Basis:      newBasis("财办库〔2023〕243号：合同变更之日起 2 个工作日内公告", "X"),
+	Within:     procedure.Workdays("contract_notice"),
+	RemindDays: 1,
+	Editing:    procedure.Editing{EditsForm: true, Recomputes: true},
+	Optional:   true,
+	Binding:    true,
 	Options: []procedure.Option{
-		{Answer: procedure.Publish, Label: "公告合同变更", Said: "已公告", Effect: procedure.Forward, Opinion: true, After: "合同里登记的变更和您写的说明随公告公开"},
-		{Answer: procedure.Abandon, Label: "暂不公告", Said: "暂不公告", Effect: procedure.Stop, After: "办件照原样继续办理"},
+		{
+			Answer:  procedure.Publish,
+			Label:   "公告合同变更",
+			Said:    "已公告",
+			Effect:  procedure.Forward,
+			Opinion: true,
+			After:   "合同里登记的变更和您写的说明随公告公开",
+		},
+		{
+			Answer: procedure.Abandon,
+			Label:  "暂不公告",
+			Said:   "暂不公告",
+			Effect: procedure.Stop,
+			After:  "办件照原样继续办理",
+		},
 	},
 	Amends: &procedure.Amendment{
-		During: slices.Concat(Termination.Amends.During, []string{procedure.WaitRemedy, TerminationNotice.Name, TerminationFiling.Name, FinalAccount.Name, Performance.Name, Archive.Name}),
-		Closed: "合同签订以后、归档以前才能公告合同变更"}}
+		During: slices.Concat(Termination.Amends.During, []string{
+			procedure.WaitRemedy, TerminationNotice.Name, TerminationFiling.Name, FinalAccount.Name, Performance.Name,
+			Archive.Name,
+		}),
+		Closed: "合同签订以后、归档以前才能公告合同变更",
+	},
+}
 
 // settleChange returns the ledger's unpublished changes for the stage ContractChange, or a refusal if there are none.
 func settleChange(book *purchasing.ContractBook, h procedure.History) *purchasing.Settlement {
@@ -31,7 +59,8 @@ func settleChange(book *purchasing.ContractBook, h procedure.History) *purchasin
 		lines, keys = append(lines, c.Text), append(keys, c.Key)
 	}
 	if len(lines) == 0 {
-		return purchasing.BlockStage("到合同里登记变更", "purchase.unchanged", "合同里没有还未公告的变更：请先在合同里登记补充合同或者变更，内容自动带到这里。")
+		return purchasing.BlockStage("到合同里登记变更", "purchase.unchanged",
+			"合同里没有还未公告的变更：请先在合同里登记补充合同或者变更，内容自动带到这里。")
 	}
 	return &purchasing.Settlement{Says: strings.Join(lines, "\n"), Covers: keys}
 }
@@ -42,7 +71,9 @@ func unpublishedChanges(book *purchasing.ContractBook, h procedure.History) (due
 		return nil
 	}
 	for _, c := range book.Changes {
-		isMadeAgain := c.Revokes && slices.ContainsFunc(book.Changes, func(o purchasing.BookChange) bool { return o.Key == c.Key && !o.Revokes })
+		isMadeAgain := c.Revokes && slices.ContainsFunc(book.Changes, func(o purchasing.BookChange) bool {
+			return o.Key == c.Key && !o.Revokes
+		})
 		if isChangePublic(c, h) == c.Revokes && !isMadeAgain && !slices.Contains(due, c) {
 			due = append(due, c)
 		}

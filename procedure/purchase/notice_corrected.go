@@ -12,8 +12,8 @@ import (
 
 // The notice that corrects a published acceptance.
 
-// correctionText is what the notice says of one milestone: when its result was published, that result, the last correction, and the
-// present result.
+// correctionText is what the notice says of one milestone: when its result was published, that result, the last
+// correction, and the present result.
 func (f Form) correctionText(m purchasing.BookedMilestone, s State) string {
 	var accepted, since blocks.Body
 	for _, p := range s.Publications {
@@ -30,12 +30,14 @@ func (f Form) correctionText(m purchasing.BookedMilestone, s State) string {
 	return blocks.Join(accepted, since, Field("更正内容", correctedResult(m))).String()
 }
 
-// correctedResult returns the sentence in which a correction notice states a milestone's current acceptance, or its revocation.
+// correctedResult returns the sentence in which a correction notice states a milestone's current
+// acceptance, or its revocation.
 func correctedResult(m purchasing.BookedMilestone) string {
 	if len(m.Items) == 0 {
 		return "“" + m.Name + "”原来的验收结果撤销，重新验收以后另行公布。"
 	}
-	text := "“" + m.Name + "”的验收结果以本公告为准。" + m.Day.Long() + "验收：" + verdictText(CollectVerdicts([]purchasing.BookedMilestone{m})) + "。"
+	text := "“" + m.Name + "”的验收结果以本公告为准。" + m.Day.Long() + "验收：" +
+		verdictText(CollectVerdicts([]purchasing.BookedMilestone{m})) + "。"
 	if len(m.Group) > 0 {
 		text += "验收小组：" + strings.Join(m.Group, "、") + "。"
 	}

@@ -12,18 +12,27 @@ import (
 	"gongzhi/rules"
 )
 
-// NoticeDuties returns, by notice id, whether the law requires each notice in the officially designated medium, and what follows
-// from a late appearance there. raw is the form; placed holds the day on which each notice appeared there.
-func (intake) NoticeDuties(cal *calendar.Calendar, raw []byte, events []procedure.Event, placed map[string]calendar.Date) (map[string]purchasing.NoticeDuty, error) {
+// NoticeDuties returns, by notice id, whether the law requires each notice in the officially designated medium, and
+// what follows from a late appearance there. raw is the form; placed holds the day on which each notice appeared there.
+func (intake) NoticeDuties(
+	cal *calendar.Calendar, raw []byte, events []procedure.Event, placed map[string]calendar.Date,
+) (map[string]purchasing.NoticeDuty, error) {
 	n, err := newNotice(procedure.Posted{}, raw, events)
 	if err != nil {
 		return nil, err
 	}
 	duties := map[string]purchasing.NoticeDuty{}
 	for _, p := range n.state.Publications {
-		d := purchasing.NoticeDuty{Required: UnderProcurementLaw(n.form.Channel) && p.What != NoticeNeed && !p.Repeats, Repeats: p.Repeats,
-			Early: p.What == NoticeNeed || p.What == NoticeIntent, Invites: p.What == NoticeStart, Files: p.PublicFiles,
-			EndsContract: p.What == NoticeTerminated, Cancels: p.What == NoticeVoid && p.Void == Voiding{}, Void: p.Void.String()}
+		d := purchasing.NoticeDuty{
+			Required:     UnderProcurementLaw(n.form.Channel) && p.What != NoticeNeed && !p.Repeats,
+			Repeats:      p.Repeats,
+			Early:        p.What == NoticeNeed || p.What == NoticeIntent,
+			Invites:      p.What == NoticeStart,
+			Files:        p.PublicFiles,
+			EndsContract: p.What == NoticeTerminated,
+			Cancels:      p.What == NoticeVoid && p.Void == Voiding{},
+			Void:         p.Void.String(),
+		}
 		if p.Stated.Files && awardedPlace(p.What) > 0 {
 			d.FileWord = declarationWord
 		}
@@ -48,7 +57,8 @@ func (intake) NoticeDuties(cal *calendar.Calendar, raw []byte, events []procedur
 	return duties, nil
 }
 
-// nextInvitation returns the day of the first invitation later than the notice after: as in placed, or else as recorded. Zero if none.
+// nextInvitation returns the day of the first invitation later than the notice after: as in placed, or else as
+// recorded. Zero if none.
 func (s State) nextInvitation(after Publication, placed map[string]calendar.Date) calendar.Date {
 	for _, n := range s.Notices {
 		if n.Index > after.Index && n.What == NoticeStart {
@@ -58,9 +68,12 @@ func (s State) nextInvitation(after Publication, placed map[string]calendar.Date
 	return calendar.Date{}
 }
 
-// recountPeriod recounts the legal period that p starts, from p's day in the designated medium (placed), and explains the result in text.
-// short is true if the period was cut short or must still be waited for. text is empty if p starts no period.
-func (n *notice) recountPeriod(cal *calendar.Calendar, p Publication, placed map[string]calendar.Date) (text string, short bool, err error) {
+// recountPeriod recounts the legal period that p starts, from p's day in the designated medium (placed), and
+// explains the result in text. short is true if the period was cut short or must still be waited for. text is empty
+// if p starts no period.
+func (n *notice) recountPeriod(
+	cal *calendar.Calendar, p Publication, placed map[string]calendar.Date,
+) (text string, short bool, err error) {
 	const kept, report = "期限仍然足够。", "期限不足，请向财政部门报告。"
 	f, s := n.form, n.state
 	what, day := p.What, placed[p.Notice]
@@ -108,7 +121,8 @@ func (n *notice) recountPeriod(cal *calendar.Calendar, p Publication, placed map
 		text += "太近："
 	} else {
 		open, _ := plan.Step(Open)
-		text = fmt.Sprintf("从那天算起，最早%s才能%s：", open.Earliest.Long(), map[bool]string{true: "协商", false: "截止"}[f.Channel == rules.SoleSource])
+		text = fmt.Sprintf("从那天算起，最早%s才能%s：",
+			open.Earliest.Long(), map[bool]string{true: "协商", false: "截止"}[f.Channel == rules.SoleSource])
 		if !f.Open.Before(open.Earliest) {
 			return text + kept, false, nil
 		}
@@ -116,7 +130,9 @@ func (n *notice) recountPeriod(cal *calendar.Calendar, p Publication, placed map
 	switch {
 	case f.Channel == rules.SoleSource && s.currentRound().Opening == nil:
 		return text + "此前的异议须受理，请等到那一天。", true, nil
-	case slices.ContainsFunc(s.Entries, func(e procedure.StageEntry) bool { return e.Index > p.Index && e.Stage == Open }):
+	case slices.ContainsFunc(s.Entries, func(e procedure.StageEntry) bool {
+		return e.Index > p.Index && e.Stage == Open
+	}):
 		return text + report, true, nil
 	}
 	return text + "请公布更正公告，顺延截止时间。", true, nil

@@ -1,6 +1,7 @@
 package purchase
 
-// NoticeFacts are what a notice states that later steps depend on. They are recorded with it, so that nothing depends on its wording.
+// NoticeFacts are what a notice states that later steps depend on. They are recorded with it, so that nothing
+// depends on its wording.
 type NoticeFacts struct {
 	// Scoring reports that an invitation or a correction publishes the scoring rules.
 	Scoring bool         `json:"scoring,omitempty"`

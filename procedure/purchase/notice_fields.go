@@ -35,14 +35,16 @@ func (ch *checker) demandContact(c Contact, field, whose string) {
 	ch.Findings = append(ch.Findings, c.Check(field, whose)...)
 }
 
-// checkNoticeFields checks the contact, the place and the single-source details that an invitation or its correction publishes.
+// checkNoticeFields checks the contact, the place and the single-source details that an invitation or its
+// correction publishes.
 func (ch *checker) checkNoticeFields() {
 	f := ch.form
 	ch.demandContact(f.Contact, "contact", "采购单位")
 	ch.checkLength("place", "地点", f.Place, 100)
 	ch.checkLength("change_was", "原来的内容", f.ChangeWas, 2000)
 	if oneLine(f.Place) == "" && f.isCompetitive() {
-		ch.demand("purchase.notice_incomplete", "place", "请填写递交和开启响应文件的地点，公告须写明（%s第十三条）", lawTender)
+		ch.demand("purchase.notice_incomplete", "place", "请填写递交和开启响应文件的地点，公告须写明（%s第十三条）",
+			lawTender)
 	}
 	if f.Channel == rules.SoleSource {
 		ch.checkSoleSourceNotice()
@@ -58,7 +60,8 @@ func (ch *checker) checkLength(field, title, text string, most int) {
 // Check validates the contact in a form's field. whose names the organisation in the messages.
 func (c Contact) Check(field, whose string) (found procedure.Findings) {
 	if c == (Contact{}) {
-		found.Warn("purchase.notice_incomplete", field, "请填写%s的联系人、电话和地址：不填的，公告里没有联系方式", whose)
+		found.Warn("purchase.notice_incomplete", field, "请填写%s的联系人、电话和地址：不填的，公告里没有联系方式",
+			whose)
 		return found
 	}
 	found.RequireText(field+".name", whose+"的联系人", c.Name, 30)
@@ -84,9 +87,11 @@ func (ch *checker) checkSoleSourceNotice() {
 	switch {
 	case len(f.SoleExperts) > 0:
 	case f.Urgent: // an emergency is a ground of its own
-		ch.Warn("purchase.notice_incomplete", "sole_experts", "只能从唯一供应商处采购的，请填写专业人员的论证意见（%s）", law)
+		ch.Warn("purchase.notice_incomplete", "sole_experts",
+			"只能从唯一供应商处采购的，请填写专业人员的论证意见（%s）", law)
 	case cmp.Or(ch.WholeBudget, f.Budget) < ch.Pack.Limits().Tender*100:
-		ch.Warn("purchase.notice_incomplete", "sole_experts", "没有达到公开招标数额，可以不填专业人员的论证意见（%s）；本地另有要求的请填写", law)
+		ch.Warn("purchase.notice_incomplete", "sole_experts",
+			"没有达到公开招标数额，可以不填专业人员的论证意见（%s）；本地另有要求的请填写", law)
 	default:
 		ch.demand("purchase.notice_incomplete", "sole_experts", "请填写专业人员的论证意见，公示须写明（%s）", law)
 	}
@@ -112,16 +117,21 @@ func (i intake) loadServed(ctx context.Context, f Form, c *Context) error {
 // deriveServed returns the field "served" with the names of the communities, or nil if there are none.
 func (ch *checker) deriveServed() map[string]any { return withText(nil, "served", ch.Served) }
 
-// addToProposals adds name, phone and address to a form's suggested values, separately, so that parts the user has typed stay.
+// addToProposals adds name, phone and address to a form's suggested values, separately, so that parts the
+// user has typed stay.
 func (c Contact) addToProposals(proposed map[string]any, field string) map[string]any {
 	if c == (Contact{}) {
 		return proposed
 	}
-	return withValue(withValue(withValue(proposed, field+".name", c.Name), field+".phone", c.Phone), field+".address", c.Address)
+	return withValue(withValue(withValue(proposed, field+".name", c.Name), field+".phone", c.Phone),
+		field+".address", c.Address)
 }
 
-// ProposeContact adds to a form's suggested values the contact of the unit's latest case of the given kinds that has one.
-func ProposeContact(ctx context.Context, cases procedure.Cases, unit string, proposed map[string]any, kinds ...procedure.Kind) (map[string]any, error) {
+// ProposeContact adds to a form's suggested values the contact of the unit's latest case of the given
+// kinds that has one.
+func ProposeContact(
+	ctx context.Context, cases procedure.Cases, unit string, proposed map[string]any, kinds ...procedure.Kind,
+) (map[string]any, error) {
 	all, err := cases.Concerning(ctx, unit, kinds...)
 	for _, o := range slices.Backward(all) {
 		var form struct{ Contact Contact }
@@ -159,7 +169,8 @@ func (i intake) loadLastUsed(ctx context.Context, f Form, c *Context) error {
 		if wrong != nil || o.Unit != c.Unit {
 			continue
 		}
-		last.Contact, last.Finance, last.Place = cmp.Or(last.Contact, old.Contact), cmp.Or(last.Finance, old.Finance), cmp.Or(last.Place, old.Place)
+		last.Contact, last.Finance, last.Place =
+			cmp.Or(last.Contact, old.Contact), cmp.Or(last.Finance, old.Finance), cmp.Or(last.Place, old.Place)
 		last.DepositAccount = cmp.Or(last.DepositAccount, old.DepositAccount)
 		if old.Item != f.Item && !identity.SimilarItem(old.Item, f.Item) {
 			continue
@@ -174,8 +185,8 @@ func (i intake) loadLastUsed(ctx context.Context, f Form, c *Context) error {
 	return err
 }
 
-// summarizeAcceptances merges the milestones' acceptances: latest day, all inspectors and opinions. number is the contract's.
-// If users took part in several, it states each by itself, because they may be the same people.
+// summarizeAcceptances merges the milestones' acceptances: latest day, all inspectors and opinions. number is the
+// contract's. If users took part in several, it states each by itself, because they may be the same people.
 func summarizeAcceptances(number string, milestones []purchasing.BookedMilestone) Booked {
 	b := Booked{Number: number}
 	b.Asked, b.Satisfied = purchasing.CountUsers(milestones)

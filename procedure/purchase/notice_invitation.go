@@ -18,14 +18,20 @@ import (
 // writeNeed writes the notice that asks the public to comment on the draft need.
 func (n *notice) writeNeed() {
 	f := n.form
-	n.Section("项目基本情况", Field("项目编号", n.projectNumber()), Field("项目名称", n.projectTitle()), Field("拟定服务期限", n.servicePeriodText()))
+	n.Section(
+		"项目基本情况",
+		Field("项目编号", n.projectNumber()),
+		Field("项目名称", n.projectTitle()),
+		Field("拟定服务期限", n.servicePeriodText()),
+	)
 	n.Section("采购需求（草案）", blocks.Text(f.Need), f.lotNeeds())
 	until := ""
 	if day, err := calendar.ParseDate(n.posted.Until); err == nil {
 		until = "即日起至 " + day.Long()
 	}
 	n.Section("征求意见期限", blocks.Text(until))
-	n.Section("怎样提出意见", blocks.Text("任何单位和个人都可以来电、来信或者当面提出，请写明项目编号。"), Field("采购人", n.posted.Signed), f.Contact.Lines())
+	n.Section("怎样提出意见", blocks.Text("任何单位和个人都可以来电、来信或者当面提出，请写明项目编号。"),
+		Field("采购人", n.posted.Signed), f.Contact.Lines())
 }
 
 // lotNeeds lists the need of each lot, without its budget.
@@ -79,31 +85,59 @@ func (n *notice) writeInvitation() {
 	}
 	n.facts.Scoring = f.isCompetitive()
 	documents := planning.TitlesOf(f.Channel).Documents
-	n.Text("项目概况", fmt.Sprintf("%s的潜在供应商应获取%s，并于 %s前提交%s。", title, documents, f.closingInBeijingTime(), offer), again)
-	n.Section("项目基本情况", Field("项目编号", n.projectNumber()), Field("项目名称", title), Field("采购方式", f.Channel.Label()),
-		Field("预算金额", inYuan(f.Budget)), Field("最高限价", f.ceilingText()), Field("采购需求", f.Need), blocks.Text(f.LotsText()),
-		Field("合同履行期限", n.servicePeriodText()), n.placeRow(), Field("续签", f.RenewalText()), Field("本项目是否接受联合体", map[bool]string{true: "是", false: "否"}[f.AdmitsConsortia()]))
+	n.Text(
+		"项目概况",
+		fmt.Sprintf("%s的潜在供应商应获取%s，并于 %s前提交%s。", title, documents, f.closingInBeijingTime(), offer),
+		again,
+	)
+	n.Section(
+		"项目基本情况",
+		Field("项目编号", n.projectNumber()),
+		Field("项目名称", title),
+		Field("采购方式", f.Channel.Label()),
+		Field("预算金额", inYuan(f.Budget)),
+		Field("最高限价", f.ceilingText()),
+		Field("采购需求", f.Need),
+		blocks.Text(f.LotsText()),
+		Field("合同履行期限", n.servicePeriodText()),
+		n.placeRow(),
+		Field("续签", f.RenewalText()),
+		Field("本项目是否接受联合体", map[bool]string{true: "是", false: "否"}[f.AdmitsConsortia()]),
+	)
 	if UnderProcurementLaw(f.Channel) {
-		n.Section("申请人的资格要求", blocks.Text("1. 满足《中华人民共和国政府采购法》第二十二条规定。", "2. 落实政府采购政策需满足的资格要求："+f.reserveText(),
-			"3. 本项目的特定资格要求："+procedure.FullStop(cmp.Or(strings.TrimSpace(f.Qualifications), "见"+documents))))
+		n.Section("申请人的资格要求", blocks.Text(
+			"1. 满足《中华人民共和国政府采购法》第二十二条规定。",
+			"2. 落实政府采购政策需满足的资格要求："+f.reserveText(),
+			"3. 本项目的特定资格要求："+procedure.FullStop(cmp.Or(strings.TrimSpace(f.Qualifications), "见"+documents)),
+		))
 	} else {
 		n.Section("申请人的资格要求", blocks.Text(cmp.Or(strings.TrimSpace(f.Qualifications), "见"+documents+"。")))
 	}
-	n.Section("获取"+documents, Field("时间", "自本公告发布之时起至截止时间"), Field("地点", page), Field("方式", "网上下载，不用登录"), Field("售价", "0 元"))
+	n.Section("获取"+documents, Field("时间", "自本公告发布之时起至截止时间"), Field("地点", page),
+		Field("方式", "网上下载，不用登录"), Field("售价", "0 元"))
 	submit := "在" + page + " 注册、登录后网上递交"
 	if len(f.Lots) > 0 {
 		submit += "，每个采购包分别递交"
 	}
-	n.Section(offer+"提交", Field("截止时间", f.closingInBeijingTime()), Field("方式", submit), Field("纸质文件递交地点", oneLine(f.Place)))
+	n.Section(offer+"提交", Field("截止时间", f.closingInBeijingTime()), Field("方式", submit),
+		Field("纸质文件递交地点", oneLine(f.Place)))
 	n.Section("开启", Field("时间", f.closingInBeijingTime()), Field("地点", oneLine(f.Place)))
 	period := "自本公告发布之日起至截止时间。"
 	if f.Channel == rules.Tender {
 		period = n.periodText("tender_notice")
 	}
 	n.Section("公告期限", blocks.Text(period))
-	n.Section("其他补充事宜", Field("保证金", f.depositText()), blocks.Text(n.depositTerms()),
-		Field("中小企业划分标准所属行业", f.Industry), Field("付款方式", f.Rhythm.Title()),
-		Field("预付款", rateText(f.AdvanceRate)), Field("履约保证金", rateText(f.BondRate)), Field("代理服务费", f.feeLine()), blocks.Text(f.scoringParagraph(n.state)))
+	n.Section(
+		"其他补充事宜",
+		Field("保证金", f.depositText()),
+		blocks.Text(n.depositTerms()),
+		Field("中小企业划分标准所属行业", f.Industry),
+		Field("付款方式", f.Rhythm.Title()),
+		Field("预付款", rateText(f.AdvanceRate)),
+		Field("履约保证金", rateText(f.BondRate)),
+		Field("代理服务费", f.feeLine()),
+		blocks.Text(f.scoringParagraph(n.state)),
+	)
 	n.writeContacts()
 }
 
@@ -128,9 +162,14 @@ func (n *notice) depositTerms() string {
 	if typed := oneLine(n.form.DepositAccount); typed != "" {
 		account = "收款账户：" + typed
 	}
-	return "保证金在截止时间以前以非现金形式交纳，" + procedure.FullStop(account) + fmt.Sprintf("未%[1]s的，自%[1]s通知书发出之日起 %[2]d 个工作日内退还；"+
-		"%[1]s的，自合同签订之日起 %[3]d 个工作日内退还。不予退还的情形见%[4]s。",
-		n.form.awardWord(), n.state.pack.Figures[Losers.Within.Figure].Value, n.state.pack.Figures[Winner.Within.Figure].Value, planning.TitlesOf(n.form.Channel).Documents)
+	return "保证金在截止时间以前以非现金形式交纳，" + procedure.FullStop(account) + fmt.Sprintf(
+		"未%[1]s的，自%[1]s通知书发出之日起 %[2]d 个工作日内退还；"+
+			"%[1]s的，自合同签订之日起 %[3]d 个工作日内退还。不予退还的情形见%[4]s。",
+		n.form.awardWord(),
+		n.state.pack.Figures[Losers.Within.Figure].Value,
+		n.state.pack.Figures[Winner.Within.Figure].Value,
+		planning.TitlesOf(n.form.Channel).Documents,
+	)
 }
 
 func (f Form) ceilingText() string {
@@ -160,21 +199,44 @@ func (f Form) reserveText() string {
 // writeSoleSource writes the single-source notice that 财政部令第74号 art. 38 prescribes.
 func (n *notice) writeSoleSource() {
 	f := n.form
-	n.Section("项目信息", Field("采购人", n.posted.Signed), Field("项目编号", n.projectNumber()), Field("项目名称", n.projectTitle()), Field("拟采购的服务的说明", f.Need),
-		Field("服务期限", n.servicePeriodText()), n.placeRow(), Field("拟采购的服务的预算金额", inYuan(f.Budget)), Field("最高限价", inYuan(f.Ceiling)),
-		Field("采用单一来源采购方式的原因及说明", f.Sole.Reasons))
-	n.Section("拟定供应商信息", Field("名称", oneLine(f.Sole.Supplier)), Field("统一社会信用代码", f.Sole.Code), Field("地址", oneLine(f.Sole.Address)))
+	n.Section(
+		"项目信息",
+		Field("采购人", n.posted.Signed),
+		Field("项目编号", n.projectNumber()),
+		Field("项目名称", n.projectTitle()),
+		Field("拟采购的服务的说明", f.Need),
+		Field("服务期限", n.servicePeriodText()),
+		n.placeRow(),
+		Field("拟采购的服务的预算金额", inYuan(f.Budget)),
+		Field("最高限价", inYuan(f.Ceiling)),
+		Field("采用单一来源采购方式的原因及说明", f.Sole.Reasons),
+	)
+	n.Section(
+		"拟定供应商信息",
+		Field("名称", oneLine(f.Sole.Supplier)),
+		Field("统一社会信用代码", f.Sole.Code),
+		Field("地址", oneLine(f.Sole.Address)),
+	)
 	n.Section("公示期限", blocks.Text(n.periodText("single_notice")))
 	lines := []string{"有异议的，请在公示期内书面向采购人提出，同时抄送财政部门。"}
 	for _, e := range f.SoleExperts {
-		lines = append(lines, fmt.Sprintf("专业人员%s（%s，%s）的论证意见：%s", e.Name, e.Employer, e.Title, procedure.FullStop(e.Opinion)))
+		lines = append(lines, fmt.Sprintf("专业人员%s（%s，%s）的论证意见：%s",
+			e.Name, e.Employer, e.Title, procedure.FullStop(e.Opinion)))
 	}
 	n.Section("其他补充事宜", blocks.Text(lines...))
-	n.Section("联系方式", blocks.Text("1. 采购人"), f.Contact.Lines().Or(emptySection), blocks.Text("2. 财政部门"), f.Finance.Lines().Or(emptySection),
-		blocks.Text("3. 采购代理机构"), f.Agency.lines().Or(emptySection))
+	n.Section(
+		"联系方式",
+		blocks.Text("1. 采购人"),
+		f.Contact.Lines().Or(emptySection),
+		blocks.Text("2. 财政部门"),
+		f.Finance.Lines().Or(emptySection),
+		blocks.Text("3. 采购代理机构"),
+		f.Agency.lines().Or(emptySection),
+	)
 }
 
-// writeCorrection writes a correction notice: the old and new wording that the user typed, and the terms changed in the form.
+// writeCorrection writes a correction notice: the old and new wording that the user typed, and the terms
+// changed in the form.
 func (n *notice) writeCorrection() (err error) {
 	f, was := n.form, n.form
 	if answer, _ := n.state.LastAnswer(Change.Name); answer.Previous != nil {
@@ -190,7 +252,12 @@ func (n *notice) writeCorrection() (err error) {
 	if invitation := n.state.currentRound().Invitation; invitation != nil {
 		first = calendar.DateOf(invitation.At).Long()
 	}
-	n.Section("项目基本情况", Field("原公告的采购项目编号", n.projectNumber()), Field("原公告的采购项目名称", n.projectTitle()), Field("首次公告日期", first))
+	n.Section(
+		"项目基本情况",
+		Field("原公告的采购项目编号", n.projectNumber()),
+		Field("原公告的采购项目名称", n.projectTitle()),
+		Field("首次公告日期", first),
+	)
 	n.Section("更正信息", Field("更正事项", what), Field("原内容", f.ChangeWas), Field("更正内容", f.Change), changes,
 		Field("更正日期", calendar.DateOf(n.posted.From).Long()))
 	scoring := ""
@@ -202,12 +269,14 @@ func (n *notice) writeCorrection() (err error) {
 	if !f.Has(ChangeRewritesNeed) {
 		unchanged = unchangedByClarification
 	}
-	n.Section("其他补充事宜", Field(f.offerWord()+"截止时间", f.closingInBeijingTime()), blocks.Text(unchanged, scoring))
+	n.Section("其他补充事宜", Field(f.offerWord()+"截止时间", f.closingInBeijingTime()),
+		blocks.Text(unchanged, scoring))
 	n.writeContacts()
 	return nil
 }
 
-// changesSince compares f's published terms with those of was, an earlier form. It returns an "old" and a "new" row for each that differs.
+// changesSince compares f's published terms with those of was, an earlier form. It returns an "old" and a "new" row for
+// each that differs.
 func (f Form) changesSince(was Form, s State) (rows blocks.Body) {
 	for _, c := range []struct{ title, old, now string }{
 		{title: "截止和开启时间", old: was.closingInBeijingTime(), now: f.closingInBeijingTime()},
@@ -217,7 +286,8 @@ func (f Form) changesSince(was Form, s State) (rows blocks.Body) {
 		{title: "评审办法", old: was.publishedScoringText(s), now: f.publishedScoringText(s)},
 	} {
 		if c.old != c.now {
-			rows = blocks.Join(rows, Field(c.title+"原为", cmp.Or(c.old, emptySection)), Field(c.title+"现为", cmp.Or(c.now, emptySection)))
+			rows = blocks.Join(rows, Field(c.title+"原为", cmp.Or(c.old, emptySection)),
+				Field(c.title+"现为", cmp.Or(c.now, emptySection)))
 		}
 	}
 	return rows
@@ -229,7 +299,8 @@ func (n *notice) writeCancellation() {
 	deposits := ""
 	if n.form.Deposit > 0 {
 		n.facts.Refund = true
-		deposits = fmt.Sprintf("应当退还的保证金，自本公告发布之日起 %d 个工作日内退还，请按下面的联系方式办理。", n.state.pack.Figures[Losers.Within.Figure].Value)
+		deposits = fmt.Sprintf("应当退还的保证金，自本公告发布之日起 %d 个工作日内退还，请按下面的联系方式办理。",
+			n.state.pack.Figures[Losers.Within.Figure].Value)
 	}
 	n.Section("其他补充事宜", blocks.Text(n.state.voidResultText(), deposits))
 	n.writeContacts()

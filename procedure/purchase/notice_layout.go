@@ -12,7 +12,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Layout builds a body in the numbered sections of 政府采购公告和公示信息格式规范（2020年版）. What is not known is left out.
+// Layout builds a body in the numbered sections of 政府采购公告和公示信息格式规范（2020年版）. What is not
+// known is left out.
 type Layout struct {
 	Body     blocks.Body
 	sections int
@@ -56,11 +57,17 @@ func DisplayRow(notice procedure.Posted) blocks.Body {
 
 // Lines returns the rows of a contact in a notice.
 func (c Contact) Lines() blocks.Body {
-	return blocks.Join(Field("联系人", oneLine(c.Name)), Field("联系电话", oneLine(c.Phone)), Field("联系地址", oneLine(c.Address)))
+	return blocks.Join(
+		Field("联系人", oneLine(c.Name)),
+		Field("联系电话", oneLine(c.Phone)),
+		Field("联系地址", oneLine(c.Address)),
+	)
 }
 
 func joinNonEmpty(separator string, texts ...string) string {
-	return strings.Join(slices.DeleteFunc(slices.Clone(texts), func(t string) bool { return strings.TrimSpace(t) == "" }), separator)
+	return strings.Join(slices.DeleteFunc(slices.Clone(texts), func(t string) bool {
+		return strings.TrimSpace(t) == ""
+	}), separator)
 }
 
 func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }
@@ -73,7 +80,8 @@ func inYuan(fen int64) string {
 	return rules.Yuan(fen) + " 元"
 }
 
-// PagePath starts the path of a case's public page. Recorded notices name the page by its path; the origin is added on display.
+// PagePath starts the path of a case's public page. Recorded notices name the page by its path; the origin is
+// added on display.
 const PagePath = "/gys/cg/"
 
 // notice is a notice of a purchase that is being written.
@@ -85,7 +93,8 @@ type notice struct {
 	facts  NoticeFacts
 }
 
-// newNotice returns an empty notice to write, with the form parsed from raw and the state folded from the events before it.
+// newNotice returns an empty notice to write, with the form parsed from raw and the state folded from the
+// events before it.
 func newNotice(posted procedure.Posted, raw []byte, before []procedure.Event) (*notice, error) {
 	f, s, err := purchasing.ParseAndFold[Form](raw, before, Fold)
 	return &notice{posted: posted, form: f, state: s}, err
@@ -109,15 +118,26 @@ func (n *notice) placeRow() blocks.Body { return Field("服务地点", n.form.Se
 
 func (n *notice) writeContacts() {
 	c, a := n.form.Contact, n.form.Agency
-	n.Section("凡对本次公告内容提出询问，请按以下方式联系",
-		blocks.Text("1. 采购人信息"), Field("名称", n.posted.Signed), Field("地址", oneLine(c.Address)), Field("联系方式", oneLine(c.Phone)),
-		blocks.Text("2. 采购代理机构信息"), a.lines().Or(emptySection),
-		blocks.Text("3. 项目联系方式"), blocks.Join(Field("项目联系人", oneLine(c.Name)), Field("电话", oneLine(c.Phone))).Or(emptySection))
+	n.Section(
+		"凡对本次公告内容提出询问，请按以下方式联系",
+		blocks.Text("1. 采购人信息"),
+		Field("名称", n.posted.Signed),
+		Field("地址", oneLine(c.Address)),
+		Field("联系方式", oneLine(c.Phone)),
+		blocks.Text("2. 采购代理机构信息"),
+		a.lines().Or(emptySection),
+		blocks.Text("3. 项目联系方式"),
+		blocks.Join(Field("项目联系人", oneLine(c.Name)), Field("电话", oneLine(c.Phone))).Or(emptySection),
+	)
 }
 
 // lines returns the rows of a notice with the agency's name, address and phone.
 func (a Agency) lines() blocks.Body {
-	return blocks.Join(Field("名称", oneLine(a.Name)), Field("地址", oneLine(a.Address)), Field("联系方式", oneLine(a.Phone)))
+	return blocks.Join(
+		Field("名称", oneLine(a.Name)),
+		Field("地址", oneLine(a.Address)),
+		Field("联系方式", oneLine(a.Phone)),
+	)
 }
 
 // awardWord returns the official word for winning: 中标 in a tender, otherwise 成交.

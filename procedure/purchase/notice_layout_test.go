@@ -27,7 +27,12 @@ func encoded(t *testing.T, f Form) []byte {
 // written is the body of a notice that is published on 23 October.
 func written(t *testing.T, f Form, what string, before ...procedure.Event) string {
 	t.Helper()
-	text, err := intake{}.WriteNotice(procedure.Posted{What: what, Signed: "梧桐里街道", From: day(t, "2026-10-23").Start(), Until: "2026-10-30"}, encoded(t, f), before)
+	text, err := intake{}.WriteNotice(procedure.Posted{
+		What:   what,
+		Signed: "梧桐里街道",
+		From:   day(t, "2026-10-23").Start(),
+		Until:  "2026-10-30",
+	}, encoded(t, f), before)
 	require.NoError(t, err)
 	return text.Body.String()
 }
@@ -41,7 +46,8 @@ func says(t *testing.T, text string, all ...string) {
 
 func postedOn(t *testing.T, on, what, note string) procedure.Event {
 	t.Helper()
-	e := procedure.NewEvent(procedure.NoticePosted, day(t, on).Start(), procedure.SystemEngine, "", procedure.Posted{Notice: what, What: what})
+	e := procedure.NewEvent(procedure.NoticePosted, day(t, on).Start(), procedure.SystemEngine, "",
+		procedure.Posted{Notice: what, What: what})
 	e.Note = note
 	return e
 }
@@ -64,9 +70,22 @@ func TestNoticesHaveTheirContents(t *testing.T) {
 	f := homeCare(t)
 	f.Ceiling, f.Deposit, f.OpenAt, f.Qualifications, f.ContractNo = 950_000_00, 10_000_00, "09:30", "有食品经营许可证", "HT-7"
 	f.Agency = Agency{Name: "公正代理", Address: "东街 2 号", Phone: "5550111", Fee: 8_000_00, WinnerPays: true}
-	f.SignedOn, f.Checked[1] = day(t, "2026-11-18"), Checked{Item: "助浴", Passed: true, Note: "减价接收，2,800.00 元减为 1,000.00 元：少做一半"}
-	f.Booked = Booked{Day: day(t, "2027-06-01"), Group: []string{"周六", "王居民"}, Asked: 20, Satisfied: 18, Opinion: "菜再软些"}
-	f.Bidders[2].Members = []purchasing.ConsortiumMember{{Name: "丙", Share: 60, Small: true}, {Name: "戊", Share: 40, Small: true}}
+	f.SignedOn, f.Checked[1] = day(t, "2026-11-18"), Checked{
+		Item:   "助浴",
+		Passed: true,
+		Note:   "减价接收，2,800.00 元减为 1,000.00 元：少做一半",
+	}
+	f.Booked = Booked{
+		Day:       day(t, "2027-06-01"),
+		Group:     []string{"周六", "王居民"},
+		Asked:     20,
+		Satisfied: 18,
+		Opinion:   "菜再软些",
+	}
+	f.Bidders[2].Members = []purchasing.ConsortiumMember{
+		{Name: "丙", Share: 60, Small: true},
+		{Name: "戊", Share: 40, Small: true},
+	}
 	result := written(t, f, "result-1")
 	says(t, result, "供应商名称：联合体（丙、戊）\n", "联合体成员：丙（牵头方）、戊", "供应商地址：春晖路 8 号", "成交金额：912,000.00 元", "评审总得分：", "评审专家名单：一",
 		"8,000.00 元，由成交供应商支付", "自本公告发布之日起 1 个工作日", "《中小企业声明函》：微型企业", "名称：公正代理")
@@ -77,10 +96,18 @@ func TestNoticesHaveTheirContents(t *testing.T) {
 	for what, contents := range map[string][]string{
 		NoticeNeed:   {f.Need, "即日起至 2026年10月30日", "联系电话：010-5550100"},
 		NoticeIntent: {"预算金额：960,000.00 元（96 万元）", "预计采购时间：2026年11月", "初步安排"},
-		NoticeStart: {"一、项目基本情况", "最高限价：950,000.00 元", "是否接受联合体：是", "不专门面向中小企业", "特定资格要求：有食品经营许可证", "三、获取磋商文件",
-			"截止时间：2026年10月12日（周一） 09:30", "地点：街道办事处 301 室", "保证金：10,000.00 元", "【评审办法】综合评分，满分 100 分，其中价格 20 分", "名称：梧桐里街道", "项目联系人：周六"},
-		NoticeContract: {"一、合同编号：HT-7", "采购人（甲方）：梧桐里街道", "供应商（乙方）：联合体（丙、戊）", "联合体成员", "乙方联系方式：010-5550188", "合同金额：912,000.00 元", "合同签订日期：2026年11月18日"},
-		NoticeAccepted: {"第 1 期（共 2 期）", "验收日期：2027年6月1日", "周六、王居民", "20 人参加验收，18 人满意", "送餐：合格\n助浴：减价接收，2,800.00 元减为 1,000.00 元"},
+		NoticeStart: {
+			"一、项目基本情况", "最高限价：950,000.00 元", "是否接受联合体：是", "不专门面向中小企业", "特定资格要求：有食品经营许可证", "三、获取磋商文件",
+			"截止时间：2026年10月12日（周一） 09:30", "地点：街道办事处 301 室", "保证金：10,000.00 元", "【评审办法】综合评分，满分 100 分，其中价格 20 分",
+			"名称：梧桐里街道", "项目联系人：周六",
+		},
+		NoticeContract: {
+			"一、合同编号：HT-7", "采购人（甲方）：梧桐里街道", "供应商（乙方）：联合体（丙、戊）", "联合体成员", "乙方联系方式：010-5550188", "合同金额：912,000.00 元",
+			"合同签订日期：2026年11月18日",
+		},
+		NoticeAccepted: {
+			"第 1 期（共 2 期）", "验收日期：2027年6月1日", "周六、王居民", "20 人参加验收，18 人满意", "送餐：合格\n助浴：减价接收，2,800.00 元减为 1,000.00 元",
+		},
 	} {
 		says(t, written(t, f, what, postedOn(t, "2026-10-23", "result-1", result)), contents...)
 	}
@@ -103,15 +130,23 @@ func TestSoleSourceNotice(t *testing.T) {
 	f.Sole = Sole{Supplier: "独家", Address: "西街 1 号", Reasons: "专有技术"}
 	f.Finance = Contact{"贝", "5550122", "区政府"}
 	f.SoleExperts = []SoleExpert{{"岑", "某大学", "教授", "只此一家"}}
-	says(t, written(t, f, NoticeStart), "原因及说明：专有技术", "名称：独家\n地址：西街 1 号", "岑（某大学，教授）的论证意见：只此一家。", "5 个工作日", "2. 财政部门\n联系人：贝")
+	says(t, written(t, f, NoticeStart), "原因及说明：专有技术", "名称：独家\n地址：西街 1 号", "岑（某大学，教授）的论证意见：只此一家。", "5 个工作日",
+		"2. 财政部门\n联系人：贝")
 }
 
 func TestCorrectionHasOldAndNew(t *testing.T) {
 	t.Parallel()
 	was, f := homeCare(t), homeCare(t)
 	f.Open, f.ChangeWas, f.Change = day(t, "2026-10-20"), "每日 30 份", "每日 40 份"
-	text := written(t, f, NoticeChange, answeredWith(t, Start, &was), postedOn(t, "2026-09-24", NoticeStart, ""), answeredWith(t, Change.Name, &f))
-	says(t, text, "首次公告日期：2026年9月24日", "原内容：每日 30 份\n更正内容：每日 40 份", "时间原为：2026年10月12日", "时间现为：2026年10月20日", "更正日期：2026年10月23日")
+	text := written(t,
+		f,
+		NoticeChange,
+		answeredWith(t, Start, &was),
+		postedOn(t, "2026-09-24", NoticeStart, ""),
+		answeredWith(t, Change.Name, &f),
+	)
+	says(t, text, "首次公告日期：2026年9月24日", "原内容：每日 30 份\n更正内容：每日 40 份", "时间原为：2026年10月12日", "时间现为：2026年10月20日",
+		"更正日期：2026年10月23日")
 	require.NotContains(t, text, "地点原为")
 }
 
@@ -137,7 +172,12 @@ func TestAddressOfAnEarlierWinnerIsNotPublished(t *testing.T) {
 
 func TestContactIsWholeOrAbsent(t *testing.T) {
 	t.Parallel()
-	for contact, want := range map[Contact]procedure.Weight{{}: procedure.Warn, {Name: "周六"}: procedure.Block, {Name: "周六", Phone: "问前台", Address: "梧桐路"}: procedure.Block, {Name: "周六", Phone: "5550100", Address: "梧桐路"}: ""} {
+	for contact, want := range map[Contact]procedure.Weight{
+		{}:           procedure.Warn,
+		{Name: "周六"}: procedure.Block,
+		{Name: "周六", Phone: "问前台", Address: "梧桐路"}:     procedure.Block,
+		{Name: "周六", Phone: "5550100", Address: "梧桐路"}: "",
+	} {
 		f := homeCare(t)
 		f.Contact = contact
 		var level procedure.Weight
@@ -151,8 +191,12 @@ func TestContactIsWholeOrAbsent(t *testing.T) {
 func TestLatePlacementIsCountedAgain(t *testing.T) {
 	t.Parallel()
 	f := homeCare(t)
-	events := []procedure.Event{postedOn(t, "2026-08-03", NoticeNeed, ""), postedOn(t, "2026-08-20", NoticeIntent, ""), postedOn(t, "2026-09-24", NoticeStart, ""),
-		postedOn(t, "2026-10-23", "result-1", "")}
+	events := []procedure.Event{
+		postedOn(t, "2026-08-03", NoticeNeed, ""),
+		postedOn(t, "2026-08-20", NoticeIntent, ""),
+		postedOn(t, "2026-09-24", NoticeStart, ""),
+		postedOn(t, "2026-10-23", "result-1", ""),
+	}
 	for _, c := range []struct {
 		notice, day, says string
 		short             bool
@@ -162,10 +206,12 @@ func TestLatePlacementIsCountedAgain(t *testing.T) {
 		{NoticeStart, "2026-09-28", "仍然足够", false}, {NoticeStart, "2026-10-08", "顺延截止时间", true},
 		{"result-1", "2026-10-26", "供应商到2026年11月5日", true},
 	} {
-		duties, err := intake{}.NoticeDuties(calendar.Official(), encoded(t, f), events, map[string]calendar.Date{c.notice: day(t, c.day)})
+		duties, err := intake{}.NoticeDuties(calendar.Official(), encoded(t, f), events,
+			map[string]calendar.Date{c.notice: day(t, c.day)})
 		require.NoError(t, err)
 		d := duties[c.notice]
-		require.Equal(t, []bool{c.notice != NoticeNeed, c.says != "", c.short}, []bool{d.Required, d.Late != "", d.Short}, "%v: %s", c, d.Late)
+		require.Equal(t, []bool{c.notice != NoticeNeed, c.says != "", c.short},
+			[]bool{d.Required, d.Late != "", d.Short}, "%v: %s", c, d.Late)
 		require.Contains(t, d.Late, c.says)
 	}
 }
@@ -177,7 +223,9 @@ func TestTenderNoticesUseTheWordsOfATender(t *testing.T) {
 	result := written(t, f, "result-2")
 	says(t, result, "三、中标信息", "中标金额：", "由中标供应商支付", "由第 2 名候选供应商中标")
 	require.NotContains(t, result, "成交")
-	require.Len(t, slices.DeleteFunc(slices.Clone(f.Offers), func(o Offer) bool { return !f.noticeNamesWinner(result, o) }), 1)
+	require.Len(t, slices.DeleteFunc(slices.Clone(f.Offers), func(o Offer) bool {
+		return !f.noticeNamesWinner(result, o)
+	}), 1)
 	require.Equal(t, "助餐：中标结果公告", Facts{Title: "助餐", Channel: rules.Tender}.Notice("result-1").Title)
 }
 

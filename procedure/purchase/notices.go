@@ -29,7 +29,8 @@ const (
 	NoticeCorrected      = "corrected"       // 验收结果更正公告
 )
 
-// Notice returns the title, opening sentence and signature of the notice with the code what. WriteNotice adds the body later.
+// Notice returns the title, opening sentence and signature of the notice with the code what. WriteNotice
+// adds the body later.
 func (f Facts) Notice(what string) procedure.Posted {
 	title, text := "", ""
 	switch kind, _, _ := strings.Cut(what, "-"); kind {
@@ -89,7 +90,8 @@ func (f Facts) draftNotice(published procedure.Posted) procedure.Posted {
 	return notice
 }
 
-// WriteNotice returns the body of a notice in the layout of the official platform, and the NoticeFacts to record with it.
+// WriteNotice returns the body of a notice in the layout of the official platform, and the NoticeFacts
+// to record with it.
 func (intake) WriteNotice(posted procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	n, err := newNotice(posted, raw, before)
 	if err != nil {
@@ -122,7 +124,8 @@ func (intake) WriteNotice(posted procedure.Posted, raw []byte, before []procedur
 	return procedure.Content{Body: n.Body, Facts: n.facts}, err
 }
 
-// voidReason returns the sentence that says why the case was ended early or its round has failed (政府采购法第三十六条), or "" if neither.
+// voidReason returns the sentence that says why the case was ended early or its round has failed
+// (政府采购法第三十六条), or "" if neither.
 func (f Form) voidReason(s State) string {
 	if s.Closing != nil {
 		return AbortReason("采购", *s.Closing)
@@ -140,7 +143,8 @@ func (f Form) voidReason(s State) string {
 	}[s.Setback]
 }
 
-// AbortReason returns a notice's sentence on why a case was ended early, with the user's note. what names the case's kind, such as 采购.
+// AbortReason returns a notice's sentence on why a case was ended early, with the user's note. what names the case's
+// kind, such as 采购.
 func AbortReason(what string, c procedure.Closing) string {
 	switch o := c.Outcome; {
 	case o.State == procedure.Withdrawn || o.State == procedure.Cancelled:
@@ -170,7 +174,8 @@ func Verdicts(checked []Checked) []string {
 	return slicex.Map(VerdictRows(checked), blocks.Block.String)
 }
 
-// VerdictRows returns a row for each item of an acceptance. An item that is reduced in price or cancelled is not labelled as passed.
+// VerdictRows returns a row for each item of an acceptance. An item that is reduced in price or cancelled is not
+// labelled as passed.
 func VerdictRows(checked []Checked) (rows blocks.Body) {
 	for _, c := range checked {
 		verdict := "合格"
@@ -189,8 +194,15 @@ func VerdictRows(checked []Checked) (rows blocks.Body) {
 }
 
 // noticeOfStage maps a stage to the code of the notice that its answer publishes.
-var noticeOfStage = map[string]string{Publicity.Name: NoticeIntent, Invitation.Name: NoticeStart, Change.Name: NoticeChange, Contract.Name: NoticeContract, Acceptance.Name: NoticeAccepted,
-	Notice.Name: NoticeResult, ContractChange.Name: NoticeContractChange}
+var noticeOfStage = map[string]string{
+	Publicity.Name:      NoticeIntent,
+	Invitation.Name:     NoticeStart,
+	Change.Name:         NoticeChange,
+	Contract.Name:       NoticeContract,
+	Acceptance.Name:     NoticeAccepted,
+	Notice.Name:         NoticeResult,
+	ContractChange.Name: NoticeContractChange,
+}
 
 // announce returns the notice that an answer to a stage will publish, if any. It publishes nothing itself.
 func (f Facts) announce(stage string, answer procedure.Answer, _ procedure.NoticeInputs) []procedure.Posted {
@@ -198,7 +210,8 @@ func (f Facts) announce(stage string, answer procedure.Answer, _ procedure.Notic
 	if stage == stageAnnouncingTermination(f).Name {
 		what = NoticeTerminated
 	}
-	if what == "" || (what == NoticeStart && f.Lapse.Reviews) || answer == procedure.Return || answer == procedure.Abandon {
+	if what == "" || (what == NoticeStart && f.Lapse.Reviews) || answer == procedure.Return ||
+		answer == procedure.Abandon {
 		return nil
 	}
 	return []procedure.Posted{f.Notice(what)}

@@ -22,7 +22,8 @@ func TestNoticeVoidsTheEarlierResult(t *testing.T) {
 	posted := func(what string) procedure.Event {
 		return procedure.NewEvent(procedure.NoticePosted, at, procedure.SystemEngine, "", procedure.Posted{What: what})
 	}
-	signed := procedure.NewEvent(procedure.StageLeft, at, procedure.SystemEngine, "", procedure.Left{Stage: Signed, Answer: procedure.Submit})
+	signed := procedure.NewEvent(procedure.StageLeft, at, procedure.SystemEngine, "",
+		procedure.Left{Stage: Signed, Answer: procedure.Submit})
 	says := func(what string, before ...procedure.Event) string {
 		text, err := intake{}.WriteNotice(procedure.Posted{What: what}, form, before)
 		require.NoError(t, err)
@@ -42,10 +43,13 @@ func TestVoidNoticeGivesTheReason(t *testing.T) {
 	f := homeCare(t)
 	f.Offers[0].Void = true
 	left := func(s procedure.Stage, a procedure.Answer) procedure.Event {
-		return procedure.NewEvent(procedure.StageLeft, f.Start.Start(), procedure.SystemEngine, "", procedure.Left{Stage: s.Name, Answer: a})
+		return procedure.NewEvent(procedure.StageLeft, f.Start.Start(), procedure.SystemEngine, "",
+			procedure.Left{Stage: s.Name, Answer: a})
 	}
 	ruled := func(asks procedure.Answer) procedure.Event {
-		return procedure.NewEvent(procedure.ChildEnded, f.Start.Start(), procedure.SystemEngine, "", procedure.Child{Outcome: &procedure.Outcome{Asks: asks}})
+		return procedure.NewEvent(procedure.ChildEnded, f.Start.Start(), procedure.SystemEngine, "", procedure.Child{
+			Outcome: &procedure.Outcome{Asks: asks},
+		})
 	}
 	opened, reported := left(Opening, procedure.Submit), left(Evaluation, procedure.Submit)
 	for want, events := range map[string][]procedure.Event{
@@ -114,7 +118,9 @@ func TestAnAnswerAnnouncesOnlyTheNoticeThatItPublishes(t *testing.T) {
 	} {
 		all := row.facts.announce(row.stage.Name, row.answer, procedure.NoticeInputs{})
 		require.Equal(t, row.want != "", len(all) == 1, "%s %s", row.stage.Name, row.answer)
-		require.Equal(t, row.want, cmp.Or(slicex.Map(all, func(notice procedure.Posted) string { return notice.What })...))
+		require.Equal(t, row.want, cmp.Or(slicex.Map(all, func(notice procedure.Posted) string {
+			return notice.What
+		})...))
 	}
 }
 
@@ -162,7 +168,9 @@ func TestAnEarlyEndIsExplainedWithTheUsersNote(t *testing.T) {
 		{procedure.Terminated, "任务取消", "已终止：任务取消。"},
 		{procedure.Terminated, "", "已终止。"},
 	} {
-		closing := procedure.Closing{Closed: procedure.Closed{Outcome: procedure.Outcome{State: row.state, Result: "已终止"}}}
+		closing := procedure.Closing{
+			Closed: procedure.Closed{Outcome: procedure.Outcome{State: row.state, Result: "已终止"}},
+		}
 		closing.Note = row.note
 		require.Equal(t, row.want, Form{}.voidReason(State{History: procedure.History{Closing: &closing}}))
 	}
@@ -185,7 +193,13 @@ func TestALatePlacementSaysWhatIsLeftToDo(t *testing.T) {
 		what, placed, says string
 		short              bool
 	}{
-		{log: c.preparing.post(NoticeIntent), what: NoticeIntent, placed: "2026-08-11", says: "最早2026年9月10日（周四）才能发布采购公告：请等到那一天", short: true},
+		{
+			log:    c.preparing.post(NoticeIntent),
+			what:   NoticeIntent,
+			placed: "2026-08-11",
+			says:   "最早2026年9月10日（周四）才能发布采购公告：请等到那一天",
+			short:  true,
+		},
 		{log: changed, what: NoticeChange, placed: "2026-10-15", says: "期限仍然足够"},
 		{log: changed, what: NoticeChange, placed: "2026-10-16", says: "太近：请公布更正公告", short: true},
 		{log: c.opened, what: NoticeStart, placed: "2026-10-08", says: "期限不足，请向财政部门报告", short: true},
@@ -193,7 +207,13 @@ func TestALatePlacementSaysWhatIsLeftToDo(t *testing.T) {
 		{log: c.declined.award(2), what: "result-1", placed: "2026-10-26", says: "已经作废"},
 		{log: signedOn("2026-11-05"), what: "result-1", placed: "2026-10-26", says: "合同签订时质疑期还没有满", short: true},
 		{log: signedOn("2026-11-06"), what: "result-1", placed: "2026-10-26", says: "期限仍然足够"},
-		{log: c.invited.typed(func(f *Form) { f.Channel = rules.SoleSource }), what: NoticeStart, placed: "2026-10-09", says: "才能协商：此前的异议须受理", short: true},
+		{
+			log:    c.invited.typed(func(f *Form) { f.Channel = rules.SoleSource }),
+			what:   NoticeStart,
+			placed: "2026-10-09",
+			says:   "才能协商：此前的异议须受理",
+			short:  true,
+		},
 	} {
 		duty := dutyOf(row.log, row.what, row.placed)
 		require.Contains(t, duty.Late, row.says)

@@ -20,7 +20,8 @@ type Origin struct {
 	Case  string `json:"case"`
 	Title string `json:"title"`
 	Lot   int    `json:"lot,omitempty"` // from 1
-	// Of a renewal: which year of the service it is, from 2; the case that awarded the first contract; the first day of that contract.
+	// Of a renewal: which year of the service it is, from 2; the case that awarded the first contract; the first
+	// day of that contract.
 	Year    int           `json:"year,omitempty"`
 	Awarded string        `json:"awarded,omitempty"`
 	Since   calendar.Date `json:"since,omitzero"`
@@ -41,8 +42,8 @@ func lotOf(key string) (n int) {
 // inheritedFields returns the fields that both a lot and a renewal copy from their parent when they are opened.
 func inheritedFields() []string { return slices.Concat(Procedure().Writable(""), Need.Asks) }
 
-// ChildForm returns the form of a lot or a renewal, and the parent's pinned rules. The form has the fields that were settled
-// before the parent's notice; a lot receives the others when it repeats that notice.
+// ChildForm returns the form of a lot or a renewal, and the parent's pinned rules. The form has the fields that were
+// settled before the parent's notice; a lot receives the others when it repeats that notice.
 func (i intake) ChildForm(ctx context.Context, parent procedure.Parent) (json.RawMessage, procedure.Rules, error) {
 	r, err := i.requireRecord(ctx, parent.Case)
 	if err != nil {
@@ -68,9 +69,9 @@ func (i intake) ChildForm(ctx context.Context, parent procedure.Parent) (json.Ra
 	return raw, r.State.Pinned, err
 }
 
-// RepeatedForm returns a lot's form for repeating its parent's notice, or nil if the lot has ended, restarted or already published
-// the invitation. A correction copies only the changed fields, so the lot's own corrections stay, and never advances a closing
-// that the lot has postponed.
+// RepeatedForm returns a lot's form for repeating its parent's notice, or nil if the lot has ended, restarted or
+// already published the invitation. A correction copies only the changed fields, so the lot's own corrections stay, and
+// never advances a closing that the lot has postponed.
 func (i intake) RepeatedForm(ctx context.Context, rep procedure.Repetition) (json.RawMessage, error) {
 	parent, err := i.requireRecord(ctx, rep.AsOf.Case)
 	if err != nil {
@@ -106,7 +107,8 @@ func (i intake) RepeatedForm(ctx context.Context, rep procedure.Repetition) (jso
 // closingKey returns the closing day and hour as a string that sorts by time.
 func (f Form) closingKey() string { return f.Open.String() + f.OpenAt }
 
-// formBefore returns the form as it was before the command with that id, or the latest form if its answer is not recorded yet.
+// formBefore returns the form as it was before the command with that id, or the latest form if its answer is
+// not recorded yet.
 func (s State) formBefore(command string) json.RawMessage {
 	for _, a := range s.Answers {
 		if a.Command == command {
@@ -199,7 +201,8 @@ func (i intake) loadSiblings(ctx context.Context, _ Form, c *Context) error {
 	lots, err := ReadLots(ctx, i, parent)
 	c.WholeBudget = parent.Form.Budget
 	c.Earlier = slices.DeleteFunc(c.Earlier, func(b rules.Bought) bool {
-		return b.Number == parent.Filed.Number || slices.ContainsFunc(lots, func(lot *Record) bool { return lot != nil && lot.Filed.Number == b.Number })
+		return b.Number == parent.Filed.Number ||
+			slices.ContainsFunc(lots, func(lot *Record) bool { return lot != nil && lot.Filed.Number == b.Number })
 	})
 	for _, lot := range lots {
 		if lot != nil && len(lot.Form.Judges) > 0 && lot.Filed.Number != c.Pinned.Case {

@@ -7,14 +7,16 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// Outcomes returns how firm fared in each round in which it bid and whose end is published, keyed by position in State.Tenders, from 1.
+// Outcomes returns how firm fared in each round in which it bid and whose end is published, keyed by position in
+// State.Tenders, from 1.
 func (intake) Outcomes(events []procedure.Event, firm identity.Firm) (map[int]*purchasing.Outcome, error) {
 	s, err := Fold(events)
 	if err != nil {
 		return nil, err
 	}
 	all := map[int]*purchasing.Outcome{}
-	voided := map[int]bool{} // the rounds in which the firm has lost its award, whose outcome is then final unless it wins again
+	// the rounds in which the firm has lost its award, whose outcome is then final unless it wins again
+	voided := map[int]bool{}
 	for _, p := range s.Publications {
 		round := s.Rounds[p.Round-1]
 		cancels := p.What == NoticeVoid && p.Void == Voiding{}

@@ -19,7 +19,9 @@ func TestEachBidderLearnsOnlyItsOwnOutcome(t *testing.T) {
 		ended  = "本次采购已经终止，没有供应商成交"
 		voided = "贵单位的成交结果已经作废，通知书不再有效"
 	)
-	unopened := courseOf(t, func(f *Form) { f.Channel, f.Bidders, f.Offers = rules.Tender, []Bidder{{Name: "丙"}}, nil }).opened
+	unopened := courseOf(t, func(f *Form) {
+		f.Channel, f.Bidders, f.Offers = rules.Tender, []Bidder{{Name: "丙"}}, nil
+	}).opened
 	struck := courseOf(t, func(f *Form) { f.Offers[0].Void = true }).awarded
 	for name, row := range map[string]struct {
 		log           caseLog
@@ -44,6 +46,7 @@ func TestEachBidderLearnsOnlyItsOwnOutcome(t *testing.T) {
 		all, err := intake{}.Outcomes(row.log.events, identity.Firm{Name: row.firm})
 		require.NoError(t, err, name)
 		own := cmp.Or(all[1], &purchasing.Outcome{})
-		require.Equal(t, []any{row.verdict, row.rank, row.verdict == "贵单位成交"}, []any{own.Verdict, own.Rank, own.Won}, name)
+		require.Equal(t, []any{row.verdict, row.rank, row.verdict == "贵单位成交"},
+			[]any{own.Verdict, own.Rank, own.Won}, name)
 	}
 }

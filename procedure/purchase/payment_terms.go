@@ -17,19 +17,26 @@ type PaymentTerms struct {
 	Bond      int64 `json:"performance_bond,omitempty"`
 }
 
-// contractParts returns the payment schedule: the advance, due counted from the signing day signed, and each part less its share of it.
+// contractParts returns the payment schedule: the advance, due counted from the signing day signed, and each part
+// less its share of it.
 func (f Form) contractParts(signed calendar.Date) (parts []purchasing.ContractPart) {
 	if f.Advance > 0 && len(f.Parts) > 0 {
 		parts = append(parts, AdvancePart(f.Advance, cmp.Or(signed, f.From), f.Until, f.PayWithin))
 	}
 	shares := purchasing.Apportion(f.Advance, slicex.Map(f.Parts, func(p Part) int64 { return p.Price }))
 	for i, p := range f.Parts {
-		parts = append(parts, purchasing.ContractPart{Name: fmt.Sprintf("第 %d 期", i+1), Due: p.Day, Fen: p.Price - shares[i], SetOff: shares[i]})
+		parts = append(parts, purchasing.ContractPart{
+			Name:   fmt.Sprintf("第 %d 期", i+1),
+			Due:    p.Day,
+			Fen:    p.Price - shares[i],
+			SetOff: shares[i],
+		})
 	}
 	return parts
 }
 
-// AdvancePart returns an advance of fen that is due within some days of the signing, and on the last day of the service at the latest.
+// AdvancePart returns an advance of fen that is due within some days of the signing, and on the last day of the
+// service at the latest.
 func AdvancePart(fen int64, signed, until calendar.Date, days int) purchasing.ContractPart {
 	due := signed.AddDays(cmp.Or(days, usualPayDays))
 	if due.After(until) {
@@ -44,11 +51,14 @@ const usualPayDays = 30
 // checkPaymentTerms checks the advance, the payment period and the performance bond against the contract price.
 func (ch *checker) checkPaymentTerms(price int64) {
 	f := ch.form
-	if f.Advance < 0 || slices.ContainsFunc(f.contractParts(f.SignedOn), func(p purchasing.ContractPart) bool { return p.Fen <= 0 }) {
-		ch.Block("purchase.advance", "advance", "预付款须少于合同金额：每一期都须留有验收以后支付的款项（%s第四十五条）", lawDetail)
+	if f.Advance < 0 ||
+		slices.ContainsFunc(f.contractParts(f.SignedOn), func(p purchasing.ContractPart) bool { return p.Fen <= 0 }) {
+		ch.Block("purchase.advance", "advance",
+			"预付款须少于合同金额：每一期都须留有验收以后支付的款项（%s第四十五条）", lawDetail)
 	}
 	if most := int(ch.Pack.Figures["payment_longest"].Value); f.PayWithin < 0 || f.PayWithin > most {
-		ch.Block("purchase.pay_within", "pay_within", "付款期限须在 1 至 %d 日之间（保障中小企业款项支付条例第九条）", most)
+		ch.Block("purchase.pay_within", "pay_within", "付款期限须在 1 至 %d 日之间（保障中小企业款项支付条例第九条）",
+			most)
 	}
 	ch.checkPaymentAsAnnounced(price)
 	ch.doubtEarlyInstalments(price)

@@ -34,15 +34,22 @@ func TestTheContractIsPaidAsAnnouncedAndWithinTheLaw(t *testing.T) {
 	checkRows(t, announced, func(ch *checker) { ch.checkPaymentTerms(price) },
 		when("as announced", unchanged),
 		when("rounded to yuan", func(r *trial) { r.Advance -= 99 }),
-		when("a yuan more", func(r *trial) { r.Advance += 1_00 }, "doubt purchase.advance advance: 30%，即 273,600.00 元，合同里是 273,601.00"),
-		when("all in advance", func(r *trial) { r.AdvanceRate, r.Advance = 100, price }, "block purchase.advance advance"),
-		when("a negative advance", func(r *trial) { r.AdvanceRate, r.Advance = 0, -1 }, "block purchase.advance advance"),
+		when("a yuan more", func(r *trial) { r.Advance += 1_00 },
+			"doubt purchase.advance advance: 30%，即 273,600.00 元，合同里是 273,601.00"),
+		when("all in advance", func(r *trial) {
+			r.AdvanceRate, r.Advance = 100, price
+		}, "block purchase.advance advance"),
+		when("a negative advance", func(r *trial) { r.AdvanceRate, r.Advance = 0, -1 },
+			"block purchase.advance advance"),
 		when("60 days", func(r *trial) { r.PayWithin = 60 }),
 		when("61 days", func(r *trial) { r.PayWithin = 61 }, "block purchase.pay_within pay_within: 1 至 60 日"),
 		when("negative days", func(r *trial) { r.PayWithin = -1 }, "block purchase.pay_within pay_within"),
 		when("a fen above a tenth", func(r *trial) { r.Bond++ }, "block "+rules.CodeBond+" performance_bond"),
-		when("an unannounced bond", func(r *trial) { r.BondRate = 0 }, "doubt purchase.performance_bond performance_bond: 没有写履约保证金"),
-		when("both in version 1", func(r *trial) { r.Version, r.AdvanceRate, r.BondRate = 1, 0, 0 }, "warn purchase.performance_bond performance_bond"),
+		when("an unannounced bond", func(r *trial) { r.BondRate = 0 },
+			"doubt purchase.performance_bond performance_bond: 没有写履约保证金"),
+		when("both in version 1", func(r *trial) {
+			r.Version, r.AdvanceRate, r.BondRate = 1, 0, 0
+		}, "warn purchase.performance_bond performance_bond"),
 		when("30 points ahead", func(r *trial) { r.Parts[0].Price, r.Parts[1].Price = 729_599_99, 182_400_01 }),
 		when("31 points ahead", func(r *trial) { r.Parts[0].Price, r.Parts[1].Price = 729_600_00, 182_400_00 },
 			"doubt purchase.early_part parts: 到第 1 期，服务只有 182 天（共 365 天），却要付合同金额的 80%"),
@@ -75,8 +82,11 @@ func TestTheLedgerGetsTheProviderAndAStandard(t *testing.T) {
 	require.Equal(t, strings.Repeat("餐", 200), AcceptanceStandard(strings.Repeat("餐", 200)))
 	require.Equal(t, "见合同第一条", AcceptanceStandard(strings.Repeat("餐", 201)))
 
-	c, err := intakeOf(courseOf(t, func(f *Form) { f.Advance, f.Bidders[0].Code = 1_00, codeA }).signed).SignedContract(t.Context(), "CG-1")
+	c, err := intakeOf(courseOf(t, func(f *Form) { f.Advance, f.Bidders[0].Code = 1_00, codeA }).signed).
+		SignedContract(t.Context(), "CG-1")
 	require.NoError(t, err)
 	require.Equal(t, []any{codeD, map[string]string{codeA: "甲"}}, []any{c.ProviderCode, c.Others})
-	require.Equal(t, []string{"", f.Need, f.Need}, slicex.Map(c.Parts, func(p purchasing.ContractPart) string { return p.Standard }))
+	require.Equal(t, []string{"", f.Need, f.Need}, slicex.Map(c.Parts, func(p purchasing.ContractPart) string {
+		return p.Standard
+	}))
 }

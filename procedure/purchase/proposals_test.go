@@ -36,7 +36,8 @@ func (r *trial) takeProposals(stage string) {
 	}
 }
 
-// answersQuietly takes the proposals of a stage on a day, types the rest, and requires that the check has nothing to say.
+// answersQuietly takes the proposals of a stage on a day, types the rest, and requires that the check
+// has nothing to say.
 func (r *trial) answersQuietly(stage string, today calendar.Date, types func()) {
 	r.t.Helper()
 	r.c.Today = today
@@ -53,16 +54,30 @@ func TestNoProposedValueDrawsAFinding(t *testing.T) {
 			sample := homeCare(t)
 			r := &trial{t: t, c: contextOf(t, filed.String())}
 			r.c.Days, r.c.Stored = map[string]calendar.Date{}, Form{}
-			r.Form = Form{Version: versions.Latest(), Title: sample.Title, Item: sample.Item, Nature: sample.Nature, Need: sample.Need,
-				Communities: sample.Communities, Budget: budget, BudgetLine: sample.BudgetLine, Contact: sample.Contact,
-				Reserve: KeptOpen, KeptWhy: sample.KeptWhy}
+			r.Form = Form{
+				Version:     versions.Latest(),
+				Title:       sample.Title,
+				Item:        sample.Item,
+				Nature:      sample.Nature,
+				Need:        sample.Need,
+				Communities: sample.Communities,
+				Budget:      budget,
+				BudgetLine:  sample.BudgetLine,
+				Contact:     sample.Contact,
+				Reserve:     KeptOpen,
+				KeptWhy:     sample.KeptWhy,
+			}
 			r.answersQuietly("", filed, func() {})
 			r.answersQuietly(Need.Name, filed.AddDays(8), func() { r.Asked, r.Heard = sample.Asked, sample.Heard })
 			require.Equal(t, []string{usualIndustry, "服务期满一次验收、支付"}, []string{r.Industry, r.Rhythm.Title()})
 			r.answersQuietly(Invitation.Name, r.Start, func() {})
 			r.c.ScoringPublished = true
 			for i, name := range r.Asked {
-				r.c.Offered = append(r.c.Offered, purchasing.OpenedOffer{Name: name, Code: []string{codeA, codeC, codeD}[i], Fen: budget - int64(i+1)*10_000_00})
+				r.c.Offered = append(r.c.Offered, purchasing.OpenedOffer{
+					Name: name,
+					Code: []string{codeA, codeC, codeD}[i],
+					Fen:  budget - int64(i+1)*10_000_00,
+				})
 			}
 			r.answersQuietly(Open, r.Open, func() {
 				for i := range r.Bidders {
@@ -71,7 +86,8 @@ func TestNoProposedValueDrawsAFinding(t *testing.T) {
 			})
 			r.takeProposals(Reported)
 			for _, f := range Check(r.Form, Reported, r.c).Findings {
-				require.True(t, f.Level == procedure.Fine || f.Field == "judges" || f.Field == "sheets", "nothing is typed yet: %v", f)
+				require.True(t, f.Level == procedure.Fine || f.Field == "judges" || f.Field == "sheets",
+					"nothing is typed yet: %v", f)
 			}
 			r.answersQuietly(Reported, r.Open, func() {
 				r.Judges = sample.Judges
@@ -80,7 +96,12 @@ func TestNoProposedValueDrawsAFinding(t *testing.T) {
 						r.Offers[i].Price = r.Bidders[i].Price - 1_000_00
 					}
 					for _, judge := range r.Judges {
-						r.Sheets = append(r.Sheets, purchasing.Sheet{Expert: judge.Name, Bidder: o.Name, Marks: "40 20 10", Total: "70"})
+						r.Sheets = append(r.Sheets, purchasing.Sheet{
+							Expert: judge.Name,
+							Bidder: o.Name,
+							Marks:  "40 20 10",
+							Total:  "70",
+						})
 					}
 				}
 			})
@@ -95,7 +116,11 @@ func TestTheSigningFollowsTheAnnouncedRhythm(t *testing.T) {
 	r.Rhythm, r.Until = "quarterly", day(t, "2027-07-31")
 	r.Parts, r.c.Stored = nil, r.Form
 	r.answersQuietly(Signed, r.c.Today, func() {})
-	require.Equal(t, []Part{{day(t, "2027-02-28"), 342_000_00}, {day(t, "2027-05-31"), 342_000_00}, {r.Until, 228_000_00}}, r.Parts)
+	require.Equal(t, []Part{
+		{day(t, "2027-02-28"), 342_000_00},
+		{day(t, "2027-05-31"), 342_000_00},
+		{r.Until, 228_000_00},
+	}, r.Parts)
 	r.Parts = []Part{{r.Until, 912_000_00}}
 	r.doubts(Signed, "purchase.rhythm")
 }

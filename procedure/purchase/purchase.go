@@ -50,7 +50,8 @@ const (
 
 func newBasis(text, tag string) procedure.Basis { return procedure.Basis{Text: text, Tag: tag} }
 
-// submitOptions returns Submit as a stage's only answer. label is the button's text, and said the text that the record shows.
+// submitOptions returns Submit as a stage's only answer. label is the button's text, and said the text that
+// the record shows.
 func submitOptions(label, said string) []procedure.Option {
 	return []procedure.Option{{Answer: procedure.Submit, Label: label, Said: said, Effect: procedure.Forward}}
 }
@@ -67,65 +68,185 @@ func sendBackOption(label string) procedure.Option {
 const datedByPlan = "按采购计划的日期"
 
 // planFields can be changed while no notice is out: when the need is settled, and before a new round.
-var planFields = []string{"title", "communities", "budget", "budget_line", "deposit", "agency", "lots", "renewals", "need", "from", "until",
-	"start", "intent_on", "channel", "approval", "reserve", "kept", "kept_small", "kept_why", "ceiling", "no_consortia", "contact"}
+var planFields = []string{
+	"title", "communities", "budget", "budget_line", "deposit", "agency", "lots", "renewals", "need", "from", "until",
+	"start", "intent_on", "channel", "approval", "reserve", "kept", "kept_small", "kept_why", "ceiling", "no_consortia",
+	"contact",
+}
 
 // needFields are asked when the need is settled, so that the reviews see them.
-var needFields = slices.Concat([]string{"qualifications", "industry", "survey", "asked", "heard"}, noticeScoringFields, announcedPaymentFields)
+var needFields = slices.Concat([]string{
+	"qualifications", "industry", "survey", "asked", "heard",
+}, noticeScoringFields, announcedPaymentFields)
 
 // fundedFields are what the finance department approves with the budget and the plan.
-var fundedFields = []string{"item", "nature", "budget", "budget_line", "from", "until", "steady", "renewals", "channel", "approval", "urgent",
-	"lots", "ceiling", "reserve", "kept", "kept_small", "kept_why"}
+var fundedFields = []string{
+	"item", "nature", "budget", "budget_line", "from", "until", "steady", "renewals", "channel", "approval", "urgent",
+	"lots", "ceiling", "reserve", "kept", "kept_small", "kept_why",
+}
 
 // counselledFields are what the counsel approves with the text of the contract.
-var counselledFields = []string{"need", "qualifications", "budget", "from", "until", "steady", "renewals", "lots", "deposit",
-	"rhythm", "advance_rate", "bond_rate"}
+var counselledFields = []string{
+	"need", "qualifications", "budget", "from", "until", "steady", "renewals", "lots", "deposit", "rhythm",
+	"advance_rate", "bond_rate",
+}
 
 // The stages up to the notice of the purchase.
 var (
-	Voices = procedure.Stage{Name: "voices", Title: "社区意见", Segment: "需求", Does: "说明居民对这项服务的需要", Seat: communityDirectors, Sign: procedure.Collect,
-		Basis:  newBasis(lawDetail+"第十五条：公共服务项目征求社会公众的意见；期限为本平台设定的 7 日", "D"),
-		Within: procedure.Days("opinions"), RemindDays: 2, EscalateTo: buyer, Silence: procedure.Noted, Reviews: []string{},
+	Voices = procedure.Stage{
+		Name:       "voices",
+		Title:      "社区意见",
+		Segment:    "需求",
+		Does:       "说明居民对这项服务的需要",
+		Seat:       communityDirectors,
+		Sign:       procedure.Collect,
+		Basis:      newBasis(lawDetail+"第十五条：公共服务项目征求社会公众的意见；期限为本平台设定的 7 日", "D"),
+		Within:     procedure.Days("opinions"),
+		RemindDays: 2,
+		EscalateTo: buyer,
+		Silence:    procedure.Noted,
+		Reviews:    []string{},
 		Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "需要这项服务", Said: "需要", Effect: procedure.Forward, Then: []string{"need"}},
-			{Answer: procedure.AgreeIf, Label: "需要，有具体要求", Said: "需要，有要求", Effect: procedure.Forward, Opinion: true, Then: []string{"need"}},
-			{Answer: procedure.Object, Label: "不需要", Said: "不需要", Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{"need"}},
-		}}
-	Need = procedure.Stage{Name: "need", Title: "需求调查和定稿", Segment: "需求", Does: "完成需求调查，写定采购需求", Seat: buyer, EscalateTo: head,
+			{
+				Answer: procedure.Agree,
+				Label:  "需要这项服务",
+				Said:   "需要",
+				Effect: procedure.Forward,
+				Then:   []string{"need"},
+			},
+			{
+				Answer:  procedure.AgreeIf,
+				Label:   "需要，有具体要求",
+				Said:    "需要，有要求",
+				Effect:  procedure.Forward,
+				Opinion: true,
+				Then:    []string{"need"},
+			},
+			{
+				Answer:  procedure.Object,
+				Label:   "不需要",
+				Said:    "不需要",
+				Effect:  procedure.Forward,
+				Opinion: true,
+				Danger:  true,
+				Then:    []string{"need"},
+			},
+		},
+	}
+	Need = procedure.Stage{
+		Name:         "need",
+		Title:        "需求调查和定稿",
+		Segment:      "需求",
+		Does:         "完成需求调查，写定采购需求",
+		Seat:         buyer,
+		EscalateTo:   head,
 		NoEarlierDay: true,
-		Basis:        newBasis(lawNeed+"第十条、第十一条：面向公众的服务须做需求调查；期限为本平台设定的 20 个工作日", "D"),
-		Within:       procedure.Workdays("needing"), RemindDays: 3,
-		Editing: procedure.Editing{EditsForm: true, Asks: needFields, Writes: planFields},
+		Basis: newBasis(lawNeed+"第十条、第十一条：面向公众的服务须做需求调查；期限为本平台设定的 20 个工作日",
+			"D"),
+		Within:     procedure.Workdays("needing"),
+		RemindDays: 3,
+		Editing:    procedure.Editing{EditsForm: true, Asks: needFields, Writes: planFields},
 		Options: []procedure.Option{
-			{Answer: procedure.Submit, Label: "需求已写定，落实预算", Said: "需求已写定", Effect: procedure.Forward, Then: []string{"funding"}},
-			{Answer: procedure.Abandon, Label: "不再采购", Said: "不再采购", Effect: procedure.Stop, Opinion: true, Danger: true},
-		}}
-	Funding = procedure.Stage{Name: "funding", Title: "预算和实施计划", Segment: "审查", Does: "核对预算，把采购实施计划备案", Seat: finance,
-		Basis:  newBasis(lawBuy+"第三十三条、"+lawDetail+"第二十九条：按批准的预算编制实施计划并备案；期限为本平台设定的 10 个工作日", "D"),
-		Within: procedure.Workdays("planning"), RemindDays: 3, EscalateTo: procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict},
-		Reviews: fundedFields,
+			{
+				Answer: procedure.Submit,
+				Label:  "需求已写定，落实预算",
+				Said:   "需求已写定",
+				Effect: procedure.Forward,
+				Then:   []string{"funding"},
+			},
+			{
+				Answer:  procedure.Abandon,
+				Label:   "不再采购",
+				Said:    "不再采购",
+				Effect:  procedure.Stop,
+				Opinion: true,
+				Danger:  true,
+			},
+		},
+	}
+	Funding = procedure.Stage{
+		Name:    "funding",
+		Title:   "预算和实施计划",
+		Segment: "审查",
+		Does:    "核对预算，把采购实施计划备案",
+		Seat:    finance,
+		Basis: newBasis(
+			lawBuy+"第三十三条、"+lawDetail+
+				"第二十九条：按批准的预算编制实施计划并备案；期限为本平台设定的 10 个工作日",
+			"D",
+		),
+		Within:     procedure.Workdays("planning"),
+		RemindDays: 3,
+		EscalateTo: procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict},
+		Reviews:    fundedFields,
 		Options: []procedure.Option{
-			{Answer: procedure.Accept, Label: "预算已落实，计划已备案", Said: "已备案", Effect: procedure.Forward, Then: []string{"counsel"}},
+			{
+				Answer: procedure.Accept,
+				Label:  "预算已落实，计划已备案",
+				Said:   "已备案",
+				Effect: procedure.Forward,
+				Then:   []string{"counsel"},
+			},
 			sendBackOption("计划须修改，退回"),
-			{Answer: procedure.Refuse, Label: "没有预算，不得采购", Said: "没有预算", Effect: procedure.Stop, Opinion: true, Danger: true},
-		}}
-	Counsel = procedure.Stage{Name: "counsel", Title: "法律顾问审定", Segment: "审查", Does: "审定合同文本和风险处置措施", Seat: counsel, EscalateTo: head,
-		Basis:  newBasis(lawNeed+"第二十三条、第二十五条：合同文本经法律顾问审定；期限为本平台设定的 5 个工作日", "D"),
-		Within: procedure.Workdays("counsel"), RemindDays: 2, Reviews: counselledFields,
+			{
+				Answer:  procedure.Refuse,
+				Label:   "没有预算，不得采购",
+				Said:    "没有预算",
+				Effect:  procedure.Stop,
+				Opinion: true,
+				Danger:  true,
+			},
+		},
+	}
+	Counsel = procedure.Stage{
+		Name:       "counsel",
+		Title:      "法律顾问审定",
+		Segment:    "审查",
+		Does:       "审定合同文本和风险处置措施",
+		Seat:       counsel,
+		EscalateTo: head,
+		Basis: newBasis(lawNeed+"第二十三条、第二十五条：合同文本经法律顾问审定；期限为本平台设定的 5 个工作日",
+			"D"),
+		Within:     procedure.Workdays("counsel"),
+		RemindDays: 2,
+		Reviews:    counselledFields,
 		Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "合同文本可以使用", Said: "已审定", Effect: procedure.Forward, Then: []string{"review"}},
+			{
+				Answer: procedure.Agree,
+				Label:  "合同文本可以使用",
+				Said:   "已审定",
+				Effect: procedure.Forward,
+				Then:   []string{"review"},
+			},
 			sendBackOption("合同文本须修改，退回"),
-		}}
+		},
+	}
 	// Review is both reviews of 政府采购需求管理办法 in one task, because one group does them on the same papers.
-	Review = procedure.Stage{Name: "review", Title: "需求审查", Segment: "审查", Seat: reviewers, EscalateTo: head,
-		Does:   "审查需求和评审办法；一般性审查看内容是否完整、程序是否合规，重点审查看有没有歧视、是否充分竞争、政策是否落实、履约风险",
-		Basis:  newBasis(lawNeed+"第二十九条至第三十一条：面向公众的服务须做一般性审查和重点审查；期限为本平台设定的 5 个工作日", "D"),
-		Within: procedure.Workdays("review"), RemindDays: 2,
+	Review = procedure.Stage{
+		Name:       "review",
+		Title:      "需求审查",
+		Segment:    "审查",
+		Seat:       reviewers,
+		EscalateTo: head,
+		Does:       "审查需求和评审办法；一般性审查看内容是否完整、程序是否合规，重点审查看有没有歧视、是否充分竞争、政策是否落实、履约风险",
+		Basis: newBasis(
+			lawNeed+"第二十九条至第三十一条：面向公众的服务须做一般性审查和重点审查；期限为本平台设定的 5 个工作日",
+			"D",
+		),
+		Within:     procedure.Workdays("review"),
+		RemindDays: 2,
 		Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "一般性审查、重点审查都通过", Said: "通过", Effect: procedure.Forward, Opinion: true,
-				After: "须公开采购意向的随即公开，期满后街道发布采购公告"},
+			{
+				Answer:  procedure.Agree,
+				Label:   "一般性审查、重点审查都通过",
+				Said:    "通过",
+				Effect:  procedure.Forward,
+				Opinion: true,
+				After:   "须公开采购意向的随即公开，期满后街道发布采购公告",
+			},
 			sendBackOption("没有通过，修改后再审"),
-		}}
+		},
+	}
 )
 
 // Procedure returns the procedure's definition for the catalogue.
@@ -136,26 +257,55 @@ var declaration = declareToday().WithVersions(versions, declareVersion)
 
 func declareToday() procedure.Procedure {
 	return procedure.Procedure{
-		Kind: Kind, Version: 1, Name: "政府购买服务",
-		Summary:  "金额达到采购限额的服务，用这一项：招标、磋商、谈判或者单一来源，从需求到归档，每个法定期限自动计算。低于限额的请用小额采购。",
-		Duration: "公开意向满 30 日才能采购；磋商文件发出后至少 10 日、招标文件至少 20 日；通知书发出后 30 日内签约",
-		Prepare:  []string{"服务对象、内容和标准", "预算项目和金额", "打算什么时候开始采购"},
-		Decides:  []string{"区财政局核对预算", "法律顾问和采购审查小组审查", "评审小组评审，街道负责人确定供应商"},
-		Prefix:   "CG", Pack: PackID, Initiator: procedure.StreetOffice, Pauses: procedure.PurchaseOffice, Readers: procedure.FinanceRoles(),
-		Start: "购买一项服务",
-		Ends:  map[procedure.CaseState]string{procedure.Revoked: "合同解除", procedure.Rejected: "不再采购"},
-		Withdrawal: procedure.Withdrawal{Sealed: Result, SealedToo: Signed, Unsealed: []string{Award.Name, Again.Name},
-			SealedWhy: "通知书已经发出，采购不能撤销（" + lawBuy + "第四十六条）。结果作废的，回到「确定供应商」或者「重新采购」以后可以撤销；已经签订的，在合同里解除。",
-			AbortHint: "已经发布采购公告、还没有签订合同的，随即发布终止公告，您写的理由在公告里公开；收了保证金的请退还。"},
-		Displays: []procedure.Display{{What: NoticeNeed, Title: "需求征求意见", Basis: Hearing, Before: []string{Need.Name}}},
-		WaitTexts: procedure.WaitTexts{Beginnings: map[string]string{"start": "发布采购公告", WaitBegin: "", WaitRenewal: ""},
-			Awaits: map[string]procedure.AwaitedParty{"offers": {Who: "供应商", Does: "提交响应文件"}, WaitFinal: {Who: "供应商", Does: "提交最后报价"}}},
-		Stages: []procedure.Stage{Voices, Need, Funding, Counsel, Review, Publicity, General, Focused,
-			Invitation, Objections, Change, Opening, Count, Evaluation, FinalCall, Award, Notice, Again, Losers, Forfeit, Retry, RenewalTerms, RenewalFunding, Signature,
-			Contract, Winner, Copy, Opinion, Acceptance, Rectify, Payment, Appraisal, Restatement, ContractChange, Termination, TerminationNotice, TerminationFiling, FinalAccount, Performance, Archive},
+		Kind:      Kind,
+		Version:   1,
+		Name:      "政府购买服务",
+		Summary:   "金额达到采购限额的服务，用这一项：招标、磋商、谈判或者单一来源，从需求到归档，每个法定期限自动计算。低于限额的请用小额采购。",
+		Duration:  "公开意向满 30 日才能采购；磋商文件发出后至少 10 日、招标文件至少 20 日；通知书发出后 30 日内签约",
+		Prepare:   []string{"服务对象、内容和标准", "预算项目和金额", "打算什么时候开始采购"},
+		Decides:   []string{"区财政局核对预算", "法律顾问和采购审查小组审查", "评审小组评审，街道负责人确定供应商"},
+		Prefix:    "CG",
+		Pack:      PackID,
+		Initiator: procedure.StreetOffice,
+		Pauses:    procedure.PurchaseOffice,
+		Readers:   procedure.FinanceRoles(),
+		Start:     "购买一项服务",
+		Ends:      map[procedure.CaseState]string{procedure.Revoked: "合同解除", procedure.Rejected: "不再采购"},
+		Withdrawal: procedure.Withdrawal{
+			Sealed:    Result,
+			SealedToo: Signed,
+			Unsealed:  []string{Award.Name, Again.Name},
+			SealedWhy: "通知书已经发出，采购不能撤销（" + lawBuy +
+				"第四十六条）。结果作废的，回到「确定供应商」或者「重新采购」以后可以撤销；已经签订的，在合同里解除。",
+			AbortHint: "已经发布采购公告、还没有签订合同的，随即发布终止公告，您写的理由在公告里公开；收了保证金的请退还。",
+		},
+		Displays: []procedure.Display{
+			{What: NoticeNeed, Title: "需求征求意见", Basis: Hearing, Before: []string{Need.Name}},
+		},
+		WaitTexts: procedure.WaitTexts{
+			Beginnings: map[string]string{"start": "发布采购公告", WaitBegin: "", WaitRenewal: ""},
+			Awaits: map[string]procedure.AwaitedParty{
+				"offers":  {Who: "供应商", Does: "提交响应文件"},
+				WaitFinal: {Who: "供应商", Does: "提交最后报价"},
+			},
+		},
+		Stages: []procedure.Stage{
+			Voices, Need, Funding, Counsel, Review, Publicity, General, Focused, Invitation, Objections, Change,
+			Opening, Count, Evaluation, FinalCall, Award, Notice, Again, Losers, Forfeit, Retry, RenewalTerms,
+			RenewalFunding, Signature, Contract, Winner, Copy, Opinion, Acceptance, Rectify, Payment, Appraisal,
+			Restatement, ContractChange, Termination, TerminationNotice, TerminationFiling, FinalAccount, Performance,
+			Archive,
+		},
 		Graph: flowchart,
-		FieldRules: procedure.FieldRules{Early: scoringFields, MoneyInputs: []string{"budget", "ceiling", "offers"},
-			Computed: []string{"origin", "left_over", "final_round", "final_record", "booked", "pay_by", "corrected", "corrected_results", "served", "ranking"}}, // the earlier the scoring rules are known, the better
-		Schema: schema, UI: ui,
+		FieldRules: procedure.FieldRules{
+			Early:       scoringFields,
+			MoneyInputs: []string{"budget", "ceiling", "offers"},
+			Computed: []string{
+				"origin", "left_over", "final_round", "final_record", "booked", "pay_by", "corrected",
+				"corrected_results", "served", "ranking",
+			},
+		}, // the earlier the scoring rules are known, the better
+		Schema: schema,
+		UI:     ui,
 	}
 }

@@ -16,14 +16,16 @@ type Offer struct {
 	Code  string `json:"code,omitempty"`  // 统一社会信用代码; needed only to tell namesakes apart
 	Price int64  `json:"price"`           // fen
 	Small bool   `json:"small,omitempty"` // a small or micro firm by its own declaration
-	// Points is the sum of all members' marks beside the price, so that their mean is an exact fraction. It is unused where
-	// sheets are entered, and in methods that compare only prices.
+	// Points is the sum of all members' marks beside the price, so that their mean is an exact fraction. It is unused
+	// where sheets are entered, and in methods that compare only prices.
 	Points string `json:"points,omitempty"`
-	Proof  string `json:"proof,omitempty"` // why it is invalid, or how the committee has judged the explanation of a very low offer
-	Void   bool   `json:"void,omitempty"`  // the committee has struck it out
+	// why it is invalid, or how the committee has judged the explanation of a very low offer
+	Proof string `json:"proof,omitempty"`
+	Void  bool   `json:"void,omitempty"` // the committee has struck it out
 	// Declared is what the supplier has declared of its size (中小企业声明函).
 	Declared string `json:"declared,omitempty"`
-	// Correction is the ground on which Price differs from a submitted price that cannot be negotiated: a key of correctionGrounds.
+	// Correction is the ground on which Price differs from a submitted price that cannot be negotiated: a key of
+	// correctionGrounds.
 	Correction     string `json:"correction,omitempty"`
 	CorrectionNote string `json:"correction_note,omitempty"` // what was wrong, and how the supplier confirmed it
 	Tie            int64  `json:"tie,omitempty"`             // its place among equal offers, from 1
@@ -31,7 +33,10 @@ type Offer struct {
 
 // correctionGrounds are the grounds on which a price is corrected (财政部令第87号 art. 59).
 var correctionGrounds = map[string]string{
-	"summary": "以开标一览表为准", "words": "以大写金额为准", "decimal": "单价的小数点或者百分比明显错位，以总价为准", "unit": "以单价汇总的金额为准",
+	"summary": "以开标一览表为准",
+	"words":   "以大写金额为准",
+	"decimal": "单价的小数点或者百分比明显错位，以总价为准",
+	"unit":    "以单价汇总的金额为准",
 }
 
 // fullMarks are 100 points, in hundredths.
@@ -43,7 +48,8 @@ func priceIsFinal(c rules.Channel) bool { return c == rules.Tender || c == rules
 // isScored reports whether the offers of a channel are scored. Otherwise the lowest price wins.
 func isScored(c rules.Channel) bool { return c == rules.Tender || c == rules.Talks }
 
-// scoring returns the form's scoring rules. If a share is reserved for small firms, nothing is deducted from their prices.
+// scoring returns the form's scoring rules. If a share is reserved for small firms, nothing is deducted
+// from their prices.
 func (f Form) scoring(rule rules.PurchaseRule) rules.Scoring {
 	s := rules.Scoring{Channel: f.Channel, Price: fullMarks, Reserved: f.isReserved(), Rounded: rule.Rounded}
 	if f.isCompetitive() {
@@ -56,8 +62,8 @@ func (f Form) scoring(rule rules.PurchaseRule) rules.Scoring {
 	return s
 }
 
-// lowOffers returns the abnormally low offers, which must be explained before the ranking. Struck-out offers are compared too,
-// if they have a price.
+// lowOffers returns the abnormally low offers, which must be explained before the ranking. Struck-out offers are
+// compared too, if they have a price.
 func (f Form) lowOffers(rule rules.PurchaseRule) ([]rules.LowOffer, error) {
 	compared := f.selectOffers(func(o Offer) bool { return !o.Void || o.Price != 0 })
 	if len(compared) == 0 {
@@ -122,7 +128,8 @@ func (f Form) rankingText(rule rules.PurchaseRule, ranked []rules.Scored) string
 	return strings.Join(lines, "\n")
 }
 
-// meanPoints returns points, the decimal sum of n committee members' marks, divided by n. It returns nil if points is malformed or n is 0.
+// meanPoints returns points, the decimal sum of n committee members' marks, divided by n. It returns nil if points is
+// malformed or n is 0.
 func meanPoints(points string, n int) *big.Rat {
 	if !decimal.MatchString(points) || n == 0 {
 		return nil

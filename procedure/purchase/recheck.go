@@ -13,7 +13,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Recheck returns, at the review stages, a finding with the year's current total for the purchase's item: see RecheckTotal.
+// Recheck returns, at the review stages, a finding with the year's current total for the purchase's item:
+// see RecheckTotal.
 func (i intake) Recheck(ctx context.Context, number, stage string) (procedure.Findings, error) {
 	if !slices.Contains([]string{Funding.Name, Counsel.Name, Review.Name, General.Name, Focused.Name}, stage) {
 		return nil, nil
@@ -27,14 +28,24 @@ func (i intake) Recheck(ctx context.Context, number, stage string) (procedure.Fi
 
 // asBought converts the form of case number to the entry that counts towards the buyer's yearly total of the item.
 func (f Form) asBought(number string) rules.Bought {
-	return rules.Bought{Number: number, Item: f.Item, Day: f.Start.String(), Budget: f.Budget, BudgetYear: f.From.Year, Channel: f.Channel,
-		Approved: rules.NamesApproval(f.Approval)}
+	return rules.Bought{
+		Number:     number,
+		Item:       f.Item,
+		Day:        f.Start.String(),
+		Budget:     f.Budget,
+		BudgetYear: f.From.Year,
+		Channel:    f.Channel,
+		Approved:   rules.NamesApproval(f.Approval),
+	}
 }
 
-// RecheckTotal adds own, the purchase under approval, to the buyer's other purchases of that item and year, and returns a warning with the
-// total; nil if there are no others. The finding blocks if own uses the below-limit method but reaches the procurement limit together with
-// the purchases that take precedence (listPreceding). It calls purchasing.ClaimBuyer, which orders concurrent filings.
-func RecheckTotal(ctx context.Context, r purchasing.Reads, filed procedure.Filed, own rules.Bought) (procedure.Findings, error) {
+// RecheckTotal adds own, the purchase under approval, to the buyer's other purchases of that item and year, and returns
+// a warning with the total; nil if there are no others. The finding blocks if own uses the below-limit method but
+// reaches the procurement limit together with the purchases that take precedence (listPreceding). It calls
+// purchasing.ClaimBuyer, which orders concurrent filings.
+func RecheckTotal(
+	ctx context.Context, r purchasing.Reads, filed procedure.Filed, own rules.Bought,
+) (procedure.Findings, error) {
 	i := intake{r}
 	started, err := i.Events(ctx, filed.Number, 0, 1)
 	if err != nil {
@@ -44,13 +55,24 @@ func RecheckTotal(ctx context.Context, r purchasing.Reads, filed procedure.Filed
 	if err != nil {
 		return nil, err
 	}
-	who := procedure.Filer{Actor: procedure.Actor{Unit: filed.Unit}, District: filed.District, Case: filed.Number, Rules: history.Pinned}
+	who := procedure.Filer{
+		Actor:    procedure.Actor{Unit: filed.Unit},
+		District: filed.District,
+		Case:     filed.Number,
+		Rules:    history.Pinned,
+	}
 	pack, err := who.Load(PackID)
 	if err != nil {
 		return nil, err
 	}
 	addUp := func(others []rules.Bought) rules.ChannelChoice {
-		p := rules.Purchase{Item: own.Item, Kind: rules.Services, Day: own.Day, Budget: own.Budget, BudgetYear: own.BudgetYear}
+		p := rules.Purchase{
+			Item:       own.Item,
+			Kind:       rules.Services,
+			Day:        own.Day,
+			Budget:     own.Budget,
+			BudgetYear: own.BudgetYear,
+		}
 		choice, _ := rules.ChooseChannel(p, others, pack.Limits()) // a purchase that cannot be counted has no total
 		return choice
 	}
@@ -62,8 +84,12 @@ func RecheckTotal(ctx context.Context, r purchasing.Reads, filed procedure.Filed
 	if len(all.With) == 0 {
 		return nil, nil
 	}
-	finding := procedure.Finding{Level: procedure.Warn, Code: "purchase.total", Message: fmt.Sprintf("现在重新核算：本次 %s 元，连同同一年度的“%s”（%s）合计 %s 元",
-		rules.Yuan(own.Budget), own.Item, ListNumbers(all.With), rules.Yuan(all.Total))}
+	finding := procedure.Finding{
+		Level: procedure.Warn,
+		Code:  "purchase.total",
+		Message: fmt.Sprintf("现在重新核算：本次 %s 元，连同同一年度的“%s”（%s）合计 %s 元",
+			rules.Yuan(own.Budget), own.Item, ListNumbers(all.With), rules.Yuan(all.Total)),
+	}
 	if own.Channel != rules.BelowLimit || slices.Contains(all.Open, rules.BelowLimit) {
 		return procedure.Findings{finding}, nil
 	}
@@ -79,8 +105,8 @@ func RecheckTotal(ctx context.Context, r purchasing.Reads, filed procedure.Filed
 	return procedure.Findings{finding}, nil
 }
 
-// ListOwn returns the other purchases of the filer's unit. Unlike ListEarlier it omits the units merged into that unit, because what was
-// lawful for each of two buyers stays so after a merger.
+// ListOwn returns the other purchases of the filer's unit. Unlike ListEarlier it omits the units merged into that unit,
+// because what was lawful for each of two buyers stays so after a merger.
 func ListOwn(ctx context.Context, r purchasing.Reads, who procedure.Filer) ([]rules.Bought, error) {
 	return intake{readsWithoutMerges{r}}.listEarlier(ctx, who)
 }
@@ -90,9 +116,11 @@ type readsWithoutMerges struct{ purchasing.Reads }
 // MergedInto returns no units, which hides mergers from the caller.
 func (readsWithoutMerges) MergedInto(context.Context, string) ([]string, error) { return nil, nil }
 
-// listPreceding returns those of numbers that the filer's own unit buys below the limit and that take precedence over the filer's
-// case: contracts, cases filed earlier, and fully approved cases.
-func (i intake) listPreceding(ctx context.Context, who procedure.Filer, filed time.Time, numbers []string) ([]rules.Bought, error) {
+// listPreceding returns those of numbers that the filer's own unit buys below the limit and that take precedence over
+// the filer's case: contracts, cases filed earlier, and fully approved cases.
+func (i intake) listPreceding(
+	ctx context.Context, who procedure.Filer, filed time.Time, numbers []string,
+) ([]rules.Bought, error) {
 	all, err := intake{readsWithoutMerges(i)}.listEarlier(ctx, who)
 	if err != nil {
 		return nil, err
@@ -110,20 +138,24 @@ func (i intake) listPreceding(ctx context.Context, who procedure.Filer, filed ti
 		if err != nil {
 			return nil, err
 		}
-		if len(events) == 0 || cmp.Or(events[0].At.Compare(filed), cmp.Compare(b.Number, who.Case)) < 0 || isApproved(h) {
+		if len(events) == 0 || cmp.Or(events[0].At.Compare(filed), cmp.Compare(b.Number, who.Case)) < 0 ||
+			isApproved(h) {
 			preceding = append(preceding, b)
 		}
 	}
 	return preceding, nil
 }
 
-// isApproved reports whether a purchase has had its last approval. A small purchase, whose last approver depends on its tier, counts as
-// approved once it has been displayed or has reached signing or acceptance.
+// isApproved reports whether a purchase has had its last approval. A small purchase, whose last approver depends on its
+// tier, counts as approved once it has been displayed or has reached signing or acceptance.
 func isApproved(h procedure.History) bool {
 	reviewed := slices.ContainsFunc(h.Exits, func(e procedure.StageExit) bool {
-		return e.Answer == procedure.Agree && (e.Stage == Review.Name || e.Stage == Focused.Name || e.Stage == RenewalFunding.Name)
+		return e.Answer == procedure.Agree &&
+			(e.Stage == Review.Name || e.Stage == Focused.Name || e.Stage == RenewalFunding.Name)
 	})
-	displayed := slices.ContainsFunc(h.Notices, func(n procedure.PostedNotice) bool { return n.What == purchasing.SmallDisplay })
+	displayed := slices.ContainsFunc(h.Notices, func(n procedure.PostedNotice) bool {
+		return n.What == purchasing.SmallDisplay
+	})
 	return reviewed || displayed || h.HasEntered(purchasing.SmallSigning) || h.HasEntered(purchasing.SmallAcceptance)
 }
 

@@ -25,16 +25,31 @@ func TestTheYearsTotalIsCountedAgainAtEachReview(t *testing.T) {
 		other caseLog
 		want  string
 	}{
-		"below the limit":           {quoted("CG-1", 99_999_99), "warn purchase.total: 本次 200,000.00 元，连同同一年度的“养老服务”（CG-1）合计 299,999.99 元"},
+		"below the limit": {
+			quoted("CG-1", 99_999_99),
+			"warn purchase.total: 本次 200,000.00 元，连同同一年度的“养老服务”（CG-1）合计 299,999.99 元",
+		},
 		"an earlier one reaches it": {quoted("CG-1", 100_000_00), blocked},
 		"a later one reaches it":    {quoted("CG-3", 100_000_00), "warn purchase.total: 达到采购限额"},
-		"a later one is sent back":  {quoted("CG-3", 100_000_00).pass(Counsel, procedure.Agree).pass(Review, procedure.Return), "warn purchase.total"},
+		"a later one is sent back": {
+			quoted("CG-3", 100_000_00).pass(Counsel, procedure.Agree).pass(Review, procedure.Return),
+			"warn purchase.total",
+		},
 		"a later one is approved":   {quoted("CG-3", 100_000_00).pass(Review, procedure.Agree), blocked},
 		"after a focused review":    {quoted("CG-3", 100_000_00).pass(Focused, procedure.Agree), blocked},
 		"a later renewal is funded": {quoted("CG-3", 100_000_00).pass(RenewalFunding, procedure.Agree), blocked},
-		"a later one is displayed":  {quoted("CG-3", 100_000_00).add(procedure.NoticePosted, procedure.Posted{What: purchasing.SmallDisplay}), blocked},
-		"a later one is at signing": {quoted("CG-3", 100_000_00).enter(procedure.Stage{Name: purchasing.SmallSigning}), blocked},
-		"or at its acceptance":      {quoted("CG-3", 100_000_00).enter(procedure.Stage{Name: purchasing.SmallAcceptance}), blocked},
+		"a later one is displayed": {
+			quoted("CG-3", 100_000_00).add(procedure.NoticePosted, procedure.Posted{What: purchasing.SmallDisplay}),
+			blocked,
+		},
+		"a later one is at signing": {
+			quoted("CG-3", 100_000_00).enter(procedure.Stage{Name: purchasing.SmallSigning}),
+			blocked,
+		},
+		"or at its acceptance": {
+			quoted("CG-3", 100_000_00).enter(procedure.Stage{Name: purchasing.SmallAcceptance}),
+			blocked,
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			found, err := intakeOf(own, row.other).Recheck(t.Context(), "CG-2", Funding.Name)

@@ -14,19 +14,21 @@ import (
 	"gongzhi/rules"
 )
 
-// ListEarlier returns the other purchases of the filer's unit and of the units merged into it, from cases and the contract
-// ledger. It calls purchasing.ClaimBuyer, which orders concurrent filings.
+// ListEarlier returns the other purchases of the filer's unit and of the units merged into it, from cases and the
+// contract ledger. It calls purchasing.ClaimBuyer, which orders concurrent filings.
 func ListEarlier(ctx context.Context, r purchasing.Reads, who procedure.Filer) ([]rules.Bought, error) {
 	return intake{r}.listEarlier(ctx, who)
 }
 
-// Refer returns a referral to another procedure's form, prefilled with values. It deletes the zero values from that map.
+// Refer returns a referral to another procedure's form, prefilled with values. It deletes the zero
+// values from that map.
 func Refer(kind procedure.Kind, label string, values map[string]any) *procedure.Alternative {
 	maps.DeleteFunc(values, func(_ string, v any) bool { return reflect.ValueOf(v).IsZero() })
 	return &procedure.Alternative{Kind: kind, Label: label, Form: values}
 }
 
-// referToSmall returns a warning that recommends a small purchase if the item's yearly total is below the purchase limit, or nil.
+// referToSmall returns a warning that recommends a small purchase if the item's yearly total is below the
+// purchase limit, or nil.
 func referToSmall(f Form, c Context) []procedure.Finding {
 	ch := checker{Context: c, form: f}
 	ch.form.Item = cmp.Or(strings.TrimSpace(f.Item), "未填") // the sum alone is enough for the advice
@@ -35,9 +37,21 @@ func referToSmall(f Form, c Context) []procedure.Finding {
 	if err != nil || f.Origin != nil || !slices.Contains(choice.Open, rules.BelowLimit) {
 		return nil
 	}
-	return []procedure.Finding{{Level: procedure.Warn, Code: "purchase.small", Field: "budget",
+	return []procedure.Finding{{
+		Level: procedure.Warn,
+		Code:  "purchase.small",
+		Field: "budget",
 		Message: fmt.Sprintf("%s 元低于采购限额 %s，请改办「小额采购」：街道自己审批，不经区财政局、法律顾问和采购审查小组。在这里办也可以，但每个环节都不能少",
 			rules.Yuan(f.Budget), c.Pack.Figures[rules.PurchaseLimit].Text()),
-		Instead: Refer(purchasing.Small, "改办小额采购", map[string]any{"title": f.Title, "item": f.Item, "need": f.Need, "communities": f.Communities,
-			"from": f.From, "until": f.Until, "amount": f.Budget, "budget_line": f.BudgetLine})}}
+		Instead: Refer(purchasing.Small, "改办小额采购", map[string]any{
+			"title":       f.Title,
+			"item":        f.Item,
+			"need":        f.Need,
+			"communities": f.Communities,
+			"from":        f.From,
+			"until":       f.Until,
+			"amount":      f.Budget,
+			"budget_line": f.BudgetLine,
+		}),
+	}}
 }

@@ -19,33 +19,97 @@ const (
 // WaitRenewal is the wait until the renewal appraisal opens.
 const WaitRenewal = "renewal"
 
-// Appraisal decides during the running year whether to renew. A renewal is a new case that begins with the other two stages.
+// Appraisal decides during the running year whether to renew. A renewal is a new case that begins with the
+// other two stages.
 var (
-	Appraisal = procedure.Stage{Name: "renewal_appraisal", Title: "续签考核", Segment: "履约", Does: "考核本年度的服务，决定是否续签", Seat: buyer, EscalateTo: head,
-		Basis:  newBasis("本平台设定：公告载明可以续签的，考核合格、预算落实以后一年一签；期限为 10 个工作日", "D"),
-		Within: procedure.Workdays("acceptance"), RemindDays: 2,
+	Appraisal = procedure.Stage{
+		Name:       "renewal_appraisal",
+		Title:      "续签考核",
+		Segment:    "履约",
+		Does:       "考核本年度的服务，决定是否续签",
+		Seat:       buyer,
+		EscalateTo: head,
+		Basis:      newBasis("本平台设定：公告载明可以续签的，考核合格、预算落实以后一年一签；期限为 10 个工作日", "D"),
+		Within:     procedure.Workdays("acceptance"),
+		RemindDays: 2,
 		Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "考核合格，办理续签", Said: "考核合格，续签", Effect: procedure.Forward, Opinion: true,
-				After: "下一年度另立一个办件：落实预算以后签订合同"},
-			{Answer: procedure.Abandon, Label: "不再续签", Said: "不再续签", Effect: procedure.Stop, Opinion: true, Danger: true,
-				After: "本年度的合同照常履行到期满；还需要这项服务的，另行采购"},
-		}}
-	RenewalTerms = procedure.Stage{Name: "renewal_terms", Title: "续签的期限和预算", Segment: "审查", Does: "核对下一年度的服务期限，填写预算", Seat: buyer, EscalateTo: head,
-		Basis:  newBasis(lawBuy+"第三十三条：按批准的预算执行；期限为本平台设定的 5 个工作日", "D"),
-		Within: procedure.Workdays("review"), RemindDays: 2,
-		Editing: procedure.Editing{EditsForm: true, Writes: []string{"from", "until", "budget", "budget_line"}},
+			{
+				Answer:  procedure.Agree,
+				Label:   "考核合格，办理续签",
+				Said:    "考核合格，续签",
+				Effect:  procedure.Forward,
+				Opinion: true,
+				After:   "下一年度另立一个办件：落实预算以后签订合同",
+			},
+			{
+				Answer:  procedure.Abandon,
+				Label:   "不再续签",
+				Said:    "不再续签",
+				Effect:  procedure.Stop,
+				Opinion: true,
+				Danger:  true,
+				After:   "本年度的合同照常履行到期满；还需要这项服务的，另行采购",
+			},
+		},
+	}
+	RenewalTerms = procedure.Stage{
+		Name:       "renewal_terms",
+		Title:      "续签的期限和预算",
+		Segment:    "审查",
+		Does:       "核对下一年度的服务期限，填写预算",
+		Seat:       buyer,
+		EscalateTo: head,
+		Basis:      newBasis(lawBuy+"第三十三条：按批准的预算执行；期限为本平台设定的 5 个工作日", "D"),
+		Within:     procedure.Workdays("review"),
+		RemindDays: 2,
+		Editing:    procedure.Editing{EditsForm: true, Writes: []string{"from", "until", "budget", "budget_line"}},
 		Options: []procedure.Option{
-			{Answer: procedure.Submit, Label: "报财政部门核对预算", Said: "已报送", Effect: procedure.Forward, Then: []string{"renewal_funding"}},
-			{Answer: procedure.Abandon, Label: "不再续签", Said: "不再续签", Effect: procedure.Stop, Opinion: true, Danger: true},
-		}}
-	RenewalFunding = procedure.Stage{Name: "renewal_funding", Title: "续签预算核对", Segment: "审查", Does: "核对下一年度的预算", Seat: finance,
-		Basis:  newBasis(lawBuy+"第三十三条：按批准的预算执行；期限为本平台设定的 10 个工作日", "D"),
-		Within: Funding.Within, RemindDays: 3, EscalateTo: Funding.EscalateTo,
+			{
+				Answer: procedure.Submit,
+				Label:  "报财政部门核对预算",
+				Said:   "已报送",
+				Effect: procedure.Forward,
+				Then:   []string{"renewal_funding"},
+			},
+			{
+				Answer:  procedure.Abandon,
+				Label:   "不再续签",
+				Said:    "不再续签",
+				Effect:  procedure.Stop,
+				Opinion: true,
+				Danger:  true,
+			},
+		},
+	}
+	RenewalFunding = procedure.Stage{
+		Name:       "renewal_funding",
+		Title:      "续签预算核对",
+		Segment:    "审查",
+		Does:       "核对下一年度的预算",
+		Seat:       finance,
+		Basis:      newBasis(lawBuy+"第三十三条：按批准的预算执行；期限为本平台设定的 10 个工作日", "D"),
+		Within:     Funding.Within,
+		RemindDays: 3,
+		EscalateTo: Funding.EscalateTo,
 		Options: []procedure.Option{
-			{Answer: procedure.Accept, Label: "预算已落实，可以续签", Said: "预算已落实", Effect: procedure.Forward, Then: []string{Signed}},
+			{
+				Answer: procedure.Accept,
+				Label:  "预算已落实，可以续签",
+				Said:   "预算已落实",
+				Effect: procedure.Forward,
+				Then:   []string{Signed},
+			},
 			sendBackOption("须修改，退回"),
-			{Answer: procedure.Refuse, Label: "没有预算，不得续签", Said: "没有预算", Effect: procedure.Stop, Opinion: true, Danger: true},
-		}}
+			{
+				Answer:  procedure.Refuse,
+				Label:   "没有预算，不得续签",
+				Said:    "没有预算",
+				Effect:  procedure.Stop,
+				Opinion: true,
+				Danger:  true,
+			},
+		},
+	}
 )
 
 // RenewalSignature edits the stage Signature for a renewal: it has no deadline, and declining to sign ends the case.
@@ -53,8 +117,18 @@ func RenewalSignature(s procedure.Stage) procedure.Stage {
 	s.Basis = newBasis("本平台设定：在下一年度的服务开始以前签订", "D")
 	s.Within = nil
 	s.Clock = ""
-	s.Options = []procedure.Option{s.Options[0],
-		{Answer: Declined, Label: "没有签成，不再续签", Said: "没有签成", Effect: procedure.Stop, Opinion: true, Danger: true, After: "本件结束；还需要这项服务的，另行采购"}}
+	s.Options = []procedure.Option{
+		s.Options[0],
+		{
+			Answer:  Declined,
+			Label:   "没有签成，不再续签",
+			Said:    "没有签成",
+			Effect:  procedure.Stop,
+			Opinion: true,
+			Danger:  true,
+			After:   "本件结束；还需要这项服务的，另行采购",
+		},
+	}
 	return s
 }
 
@@ -69,7 +143,8 @@ func (f Form) serviceYear() int {
 	return max(f.Origin.Year, 1)
 }
 
-// lastRenewableDay returns the last day of service that renewals may reach: the longest term, counted from the first contract.
+// lastRenewableDay returns the last day of service that renewals may reach: the longest term, counted from
+// the first contract.
 func (f Form) lastRenewableDay(pack rules.Pack) calendar.Date {
 	since := f.From
 	if f.IsRenewal() {
@@ -82,15 +157,18 @@ func (f Form) canRenew(pack rules.Pack) bool {
 	return f.serviceYear() <= f.Renewals && f.Until.Before(f.lastRenewableDay(pack))
 }
 
-// RenewalText says in a notice or a contract whether the contract may be renewed, and which one it renews; empty: neither.
+// RenewalText says in a notice or a contract whether the contract may be renewed, and which one it
+// renews; empty: neither.
 func (f Form) RenewalText() string {
 	const terms = "考核合格、预算落实的，可以与同一供应商续签，一年一签，价格不高于成交价"
 	left := f.Renewals - f.serviceYear() + 1
 	switch {
 	case f.IsRenewal() && left > 0:
-		return fmt.Sprintf("本合同是 %s 成交以后第 %d 年的续签合同。%s，还可以续签 %d 次。", f.Origin.Awarded, f.serviceYear(), terms, left)
+		return fmt.Sprintf("本合同是 %s 成交以后第 %d 年的续签合同。%s，还可以续签 %d 次。",
+			f.Origin.Awarded, f.serviceYear(), terms, left)
 	case f.IsRenewal():
-		return fmt.Sprintf("本合同是 %s 成交以后第 %d 年的续签合同，期满以后不再续签。", f.Origin.Awarded, f.serviceYear())
+		return fmt.Sprintf("本合同是 %s 成交以后第 %d 年的续签合同，期满以后不再续签。",
+			f.Origin.Awarded, f.serviceYear())
 	case left > 0:
 		return fmt.Sprintf("%s，最多续签 %d 次。", terms, left)
 	}
@@ -104,24 +182,30 @@ func (ch *checker) checkRenewals() {
 	switch {
 	case f.Renewals == 0:
 	case f.Renewals < 0 || f.Renewals > most:
-		ch.Block("purchase.renewals", "renewals", "连同第一年，服务期限合计不能超过 %d 个月：最多续签 %d 次（%s）", longest, max(most, 0), ch.Pack.Local.Cite("term_long"))
+		ch.Block("purchase.renewals", "renewals", "连同第一年，服务期限合计不能超过 %d 个月：最多续签 %d 次（%s）",
+			longest, max(most, 0), ch.Pack.Local.Cite("term_long"))
 	case !f.Steady:
-		ch.Block("purchase.renewals", "renewals", "只有内容固定、连续性强、经费来源稳定、价格变化幅度小的服务可以续签（%s）：符合的请在「服务期限」里勾选，否则不填续签次数", lawRenewal)
+		ch.Block("purchase.renewals", "renewals",
+			"只有内容固定、连续性强、经费来源稳定、价格变化幅度小的服务可以续签（%s）：符合的请在「服务期限」里勾选，否则不填续签次数",
+			lawRenewal)
 	case !f.From.IsZero() && !f.Until.Before(f.From.AddMonths(monthsInYear)):
-		ch.Block("purchase.renewals", "until", "续签的项目一年一签：服务期限和预算只填第一年的，最晚到%s", f.From.AddMonths(monthsInYear).AddDays(-1).Long())
+		ch.Block("purchase.renewals", "until", "续签的项目一年一签：服务期限和预算只填第一年的，最晚到%s",
+			f.From.AddMonths(monthsInYear).AddDays(-1).Long())
 	default:
 		ch.checkChannelForAllYears()
 	}
 }
 
-// checkChannelForAllYears warns if the budget of all years would need another method. No national rule says which sum counts.
+// checkChannelForAllYears warns if the budget of all years would need another method. No national rule says
+// which sum counts.
 func (ch *checker) checkChannelForAllYears() {
 	all := *ch
 	all.WholeBudget = cmp.Or(ch.WholeBudget, ch.form.Budget) * int64(ch.form.Renewals+1)
 	one, errOne := ch.allowedChannels()
 	years, errYears := all.allowedChannels()
 	if errOne == nil && errYears == nil && one.Check(ch.form.Channel) == nil && years.Check(ch.form.Channel) != nil {
-		ch.Warn("purchase.renewals_sum", "renewals", "采购方式是按一年的预算定的。%d 年合计 %s 元，按合计计算就不能用这种方式：请向财政部门确认本地按哪个数计算",
+		ch.Warn("purchase.renewals_sum", "renewals",
+			"采购方式是按一年的预算定的。%d 年合计 %s 元，按合计计算就不能用这种方式：请向财政部门确认本地按哪个数计算",
 			ch.form.Renewals+1, rules.Yuan(all.WholeBudget))
 	}
 }
@@ -151,18 +235,24 @@ func (i intake) renewalForm(ctx context.Context, r *Record) (Form, error) {
 	next := f
 	next.Origin, next.Title = &origin, fmt.Sprintf("%s（第 %d 年续签）", origin.Title, origin.Year)
 	next.Bidders, next.Awardee = []Bidder{bidder}, f.currentAwardee(r.State.StaleAwardee)
-	next.Offers = []Offer{{Name: bidder.Name, Code: firm.Code, Price: won.Price, Small: won.Small, Declared: won.Declared}}
+	next.Offers = []Offer{
+		{Name: bidder.Name, Code: firm.Code, Price: won.Price, Small: won.Small, Declared: won.Declared},
+	}
 	next.Deposit = 0
 	next.Ceiling = 0
 	next.Kept = 0
 	next.KeptSmall = 0
 	next.Agency = Agency{}
 	next.ContractNo, next.From = "", f.Until.AddDays(1)
-	next.Until = slices.MinFunc([]calendar.Date{next.From.AddMonths(monthsInYear).AddDays(-1), f.lastRenewableDay(pack)}, calendar.Date.Compare)
+	next.Until = slices.MinFunc([]calendar.Date{
+		next.From.AddMonths(monthsInYear).AddDays(-1),
+		f.lastRenewableDay(pack),
+	}, calendar.Date.Compare)
 	return next, nil
 }
 
-// renewedOffer returns a renewal's only offer, priced at the sum of the contract's parts if these are entered; false if none.
+// renewedOffer returns a renewal's only offer, priced at the sum of the contract's parts if these are
+// entered; false if none.
 func (f Form) renewedOffer() (Offer, bool) {
 	if len(f.Offers) == 0 {
 		return Offer{}, false
@@ -183,12 +273,14 @@ func (ch *checker) checkRenewalTerms() {
 	ch.checkServiceTerm()
 	ch.checkRenewalPeriod()
 	if f.From.Before(ch.Today) {
-		ch.Block("purchase.term_early", "from", "服务不能在签订合同以前开始（%s）：请把服务开始改到今天以后", lawContractFirst)
+		ch.Block("purchase.term_early", "from", "服务不能在签订合同以前开始（%s）：请把服务开始改到今天以后",
+			lawContractFirst)
 	}
 	ch.RequireText("budget_line", "预算项目", f.BudgetLine, 80)
 	ch.blockOnRuleError("budget", rules.CheckMoney("预算金额", f.Budget))
 	if len(f.Offers) > 0 && f.Budget < f.Offers[0].Price {
-		ch.Warn("purchase.renewal_budget", "budget", "预算低于成交价 %s 元：续签的价格不能超过预算，须先与供应商商定", rules.Yuan(f.Offers[0].Price))
+		ch.Warn("purchase.renewal_budget", "budget", "预算低于成交价 %s 元：续签的价格不能超过预算，须先与供应商商定",
+			rules.Yuan(f.Offers[0].Price))
 	}
 }
 
@@ -198,15 +290,19 @@ func (ch *checker) checkRenewalPeriod() {
 	switch last := f.lastRenewableDay(ch.Pack); {
 	case f.From.IsZero() || f.Until.IsZero():
 	case !f.From.After(ch.PreviousUntil):
-		ch.Block("purchase.renewal_term", "from", "上一年度的合同到%s才期满，续签的服务最早从第二天开始", ch.PreviousUntil.Long())
+		ch.Block("purchase.renewal_term", "from", "上一年度的合同到%s才期满，续签的服务最早从第二天开始",
+			ch.PreviousUntil.Long())
 	case !f.Until.Before(f.From.AddMonths(monthsInYear)):
-		ch.Block("purchase.renewal_term", "until", "续签一次最多一年，最晚到%s", f.From.AddMonths(monthsInYear).AddDays(-1).Long())
+		ch.Block("purchase.renewal_term", "until", "续签一次最多一年，最晚到%s",
+			f.From.AddMonths(monthsInYear).AddDays(-1).Long())
 	case f.Until.After(last):
-		ch.Block("purchase.renewal_term", "until", "连同以前的年度，服务期限合计不能超过 %d 个月，最晚到%s（%s）", ch.figure("term_long"), last.Long(), ch.Pack.Local.Cite("term_long"))
+		ch.Block("purchase.renewal_term", "until", "连同以前的年度，服务期限合计不能超过 %d 个月，最晚到%s（%s）",
+			ch.figure("term_long"), last.Long(), ch.Pack.Local.Cite("term_long"))
 	}
 }
 
-// checkRenewalContract checks a renewal's period, that it is not signed before funding, and that its price is within budget and award.
+// checkRenewalContract checks a renewal's period, that it is not signed before funding, and that its price is within
+// budget and award.
 func (ch *checker) checkRenewalContract() {
 	f := ch.form
 	o, found := f.renewedOffer()
@@ -215,14 +311,18 @@ func (ch *checker) checkRenewalContract() {
 	}
 	ch.checkRenewalPeriod()
 	if funded := ch.Days[RenewalFunding.Name]; !f.SignedOn.IsZero() && f.SignedOn.Before(funded) {
-		ch.Block("purchase.signed_on", "signed_on", "预算在%s才落实，合同不能在此以前签订。日期写错的请改正；提前签了的，请双方重新签署", funded.Long())
+		ch.Block("purchase.signed_on", "signed_on",
+			"预算在%s才落实，合同不能在此以前签订。日期写错的请改正；提前签了的，请双方重新签署", funded.Long())
 	}
 	switch awarded := f.Offers[0].Price; {
 	case len(f.Parts) == 0:
 	case o.Price > awarded:
-		ch.Block("purchase.renewal_price", "parts", "各期合计 %s 元，高于成交价 %s 元：续签不能涨价，供应商不同意的，另行采购", rules.Yuan(o.Price), rules.Yuan(awarded))
+		ch.Block("purchase.renewal_price", "parts",
+			"各期合计 %s 元，高于成交价 %s 元：续签不能涨价，供应商不同意的，另行采购",
+			rules.Yuan(o.Price), rules.Yuan(awarded))
 	case o.Price > f.Budget:
-		ch.Block("purchase.renewal_price", "parts", "各期合计 %s 元，超过本年度的预算 %s 元（%s第三十三条）", rules.Yuan(o.Price), rules.Yuan(f.Budget), lawBuy)
+		ch.Block("purchase.renewal_price", "parts", "各期合计 %s 元，超过本年度的预算 %s 元（%s第三十三条）",
+			rules.Yuan(o.Price), rules.Yuan(f.Budget), lawBuy)
 	}
 }
 
@@ -239,9 +339,11 @@ func (i intake) loadPreviousYear(ctx context.Context, _ Form, c *Context) error 
 	return nil
 }
 
-// refuseRenewal returns a refusal of the first option of s, which renews, if the contract of case number was terminated or failed its last
-// acceptance; otherwise nil. The message recommends the second option.
-func (i intake) refuseRenewal(ctx context.Context, number string, s procedure.Stage) (map[procedure.Answer]*procedure.Error, error) {
+// refuseRenewal returns a refusal of the first option of s, which renews, if the contract of case number was terminated
+// or failed its last acceptance; otherwise nil. The message recommends the second option.
+func (i intake) refuseRenewal(
+	ctx context.Context, number string, s procedure.Stage,
+) (map[procedure.Answer]*procedure.Error, error) {
 	r, err := i.requireRecord(ctx, number)
 	if err != nil {
 		return nil, err
@@ -255,11 +357,14 @@ func (i intake) refuseRenewal(ctx context.Context, number string, s procedure.St
 	case !r.Form.TerminatedOn.IsZero() || (book != nil && book.Termination != ""):
 		why = fmt.Sprintf("%s 的合同已经提前解除，不能续签：请选择「%s」，另行采购。", number, wayOn)
 	case CountRefused(r.Form.Checked) > 0:
-		why = fmt.Sprintf("%s 最近一次验收有 %d 项不合格：整改、验收合格以后才能续签，否则请选择「%s」。", number, CountRefused(r.Form.Checked), wayOn)
+		why = fmt.Sprintf("%s 最近一次验收有 %d 项不合格：整改、验收合格以后才能续签，否则请选择「%s」。",
+			number, CountRefused(r.Form.Checked), wayOn)
 	default:
 		return nil, nil
 	}
-	return map[procedure.Answer]*procedure.Error{s.Options[0].Answer: procedure.Errorf(procedure.Conflict, "purchase.renewal", "%s", why)}, nil
+	return map[procedure.Answer]*procedure.Error{
+		s.Options[0].Answer: procedure.Errorf(procedure.Conflict, "purchase.renewal", "%s", why),
+	}, nil
 }
 
 // renewalPlan is the schedule of a renewal, which has no notice to count from.
@@ -268,10 +373,14 @@ func (f Form) renewalPlan(cal *calendar.Calendar, done map[string]calendar.Date)
 	if day, signed := done[Signed]; signed {
 		signing = cmp.Or(f.SignedOn, day)
 	}
-	return procedure.DayPlan{Calendar: cal.Version(), Findings: []procedure.Finding{}, Steps: []procedure.DayStep{
-		{Key: Signed, Stage: Signed, Title: "签订续签合同", Day: signing, Basis: RenewalSignature(Signature).Basis},
-		{Key: WaitBegin, Title: "服务开始", Day: f.From, Basis: newBasis("合同约定", "D")},
-	}}
+	return procedure.DayPlan{
+		Calendar: cal.Version(),
+		Findings: []procedure.Finding{},
+		Steps: []procedure.DayStep{
+			{Key: Signed, Stage: Signed, Title: "签订续签合同", Day: signing, Basis: RenewalSignature(Signature).Basis},
+			{Key: WaitBegin, Title: "服务开始", Day: f.From, Basis: newBasis("合同约定", "D")},
+		},
+	}
 }
 
 // renewalStep returns the step at which the renewal appraisal opens, if there will be one.
@@ -280,5 +389,10 @@ func (f Form) renewalStep(pack rules.Pack) []procedure.DayStep {
 		return nil
 	}
 	lead := pack.Figures["renewal_lead"]
-	return []procedure.DayStep{{Key: WaitRenewal, Title: "开始续签考核", Day: f.Until.AddDays(-int(lead.Value)), Basis: procedure.BasisOf(lead.Source)}}
+	return []procedure.DayStep{{
+		Key:   WaitRenewal,
+		Title: "开始续签考核",
+		Day:   f.Until.AddDays(-int(lead.Value)),
+		Basis: procedure.BasisOf(lead.Source),
+	}}
 }

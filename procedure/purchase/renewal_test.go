@@ -28,11 +28,14 @@ func TestRenewalsAreYearlyAndStayWithinThreeYears(t *testing.T) {
 	t.Parallel()
 	checkRows(t, func(r *trial) { r.Renewals, r.Steady = 1, true }, (*checker).checkCommonTerms,
 		when("one", unchanged),
-		when("two need another method together", func(r *trial) { r.Renewals = 2 }, "warn purchase.renewals_sum renewals: 3 年合计 2,880,000.00 元"),
+		when("two need another method together", func(r *trial) { r.Renewals = 2 },
+			"warn purchase.renewals_sum renewals: 3 年合计 2,880,000.00 元"),
 		when("three", func(r *trial) { r.Renewals = 3 }, "block purchase.renewals renewals: 36 个月：最多续签 2 次"),
 		when("less than none", func(r *trial) { r.Renewals = -1 }, "block purchase.renewals renewals: 最多续签 2 次"),
-		when("the service is not steady", func(r *trial) { r.Steady = false }, "block purchase.renewals renewals: 第二十四条"),
-		when("a year and a day", func(r *trial) { r.Until = r.Until.AddDays(1) }, "block purchase.renewals until: 最晚到2027年11月30日"),
+		when("the service is not steady", func(r *trial) { r.Steady = false },
+			"block purchase.renewals renewals: 第二十四条"),
+		when("a year and a day", func(r *trial) { r.Until = r.Until.AddDays(1) },
+			"block purchase.renewals until: 最晚到2027年11月30日"),
 	)
 }
 
@@ -40,16 +43,21 @@ func TestARenewalFollowsThePreviousYear(t *testing.T) {
 	t.Parallel()
 	checkRows(t, secondYear, stageChecks[RenewalTerms.Name].check,
 		when("the next year", unchanged),
-		when("it overlaps", func(r *trial) { r.From = r.c.PreviousUntil }, "block purchase.renewal_term from: 到2027年11月30日"),
-		when("a year and a day", func(r *trial) { r.Until = r.Until.AddDays(1) }, "block purchase.renewal_term until: 最晚到2028年11月30日"),
+		when("it overlaps", func(r *trial) { r.From = r.c.PreviousUntil },
+			"block purchase.renewal_term from: 到2027年11月30日"),
+		when("a year and a day", func(r *trial) { r.Until = r.Until.AddDays(1) },
+			"block purchase.renewal_term until: 最晚到2028年11月30日"),
 		when("the third year", func(r *trial) { r.Origin.Since = day(t, "2025-12-01") }),
-		when("a day beyond it", func(r *trial) { r.Origin.Since = day(t, "2025-11-30") }, "block purchase.renewal_term until: 36 个月，最晚到2028年11月29日"),
+		when("a day beyond it", func(r *trial) {
+			r.Origin.Since = day(t, "2025-11-30")
+		}, "block purchase.renewal_term until: 36 个月，最晚到2028年11月29日"),
 		when("no end", func(r *trial) { r.Until = calendar.Date{} }, "block form.required until"),
 		when("it begins today", func(r *trial) { r.c.Today = r.From }),
 		when("it has begun", func(r *trial) { r.c.Today = r.From.AddDays(1) }, "block purchase.term_early from"),
 		when("no budget line", func(r *trial) { r.BudgetLine = "" }, "block form.required budget_line: 最多 80 字"),
 		when("a budget at the price", func(r *trial) { r.Budget = 900_000_00 }),
-		when("no budget", func(r *trial) { r.Budget = 0 }, "block "+rules.CodeMoney+" budget", "warn purchase.renewal_budget budget: 900,000.00"),
+		when("no budget", func(r *trial) { r.Budget = 0 }, "block "+rules.CodeMoney+" budget",
+			"warn purchase.renewal_budget budget: 900,000.00"),
 	)
 }
 
@@ -61,9 +69,12 @@ func TestARenewalIsSignedAfterItsFundingAtNoHigherPrice(t *testing.T) {
 	}
 	checkRows(t, funded, (*checker).checkRenewalContract,
 		when("at the price and the budget", func(r *trial) { r.SignedOn, r.Budget = r.c.Today, 900_000_00 }),
-		when("before the funding", func(r *trial) { r.SignedOn = r.c.Today.AddDays(-1) }, "block purchase.signed_on signed_on: 2027年10月8日"),
-		when("a fen dearer", func(r *trial) { r.Parts[0].Price++ }, "block purchase.renewal_price parts: 900,000.01 元，高于成交价 900,000.00"),
-		when("a fen over the budget", func(r *trial) { r.Budget = 899_999_99 }, "block purchase.renewal_price parts: 预算 899,999.99"),
+		when("before the funding", func(r *trial) { r.SignedOn = r.c.Today.AddDays(-1) },
+			"block purchase.signed_on signed_on: 2027年10月8日"),
+		when("a fen dearer", func(r *trial) { r.Parts[0].Price++ },
+			"block purchase.renewal_price parts: 900,000.01 元，高于成交价 900,000.00"),
+		when("a fen over the budget", func(r *trial) { r.Budget = 899_999_99 },
+			"block purchase.renewal_price parts: 预算 899,999.99"),
 		when("an overlap", func(r *trial) { r.From = r.c.PreviousUntil }, "block purchase.renewal_term from"),
 	)
 	r := current(t)
@@ -91,7 +102,13 @@ func TestARenewalCopiesTheServiceAndItsSupplier(t *testing.T) {
 
 	second, err := renew(c.signed)
 	require.NoError(t, err)
-	require.Equal(t, &Origin{Case: "CG-1", Title: c.signed.form.Title, Year: 2, Awarded: "CG-1", Since: day(t, "2026-12-01")}, second.Origin)
+	require.Equal(t, &Origin{
+		Case:    "CG-1",
+		Title:   c.signed.form.Title,
+		Year:    2,
+		Awarded: "CG-1",
+		Since:   day(t, "2026-12-01"),
+	}, second.Origin)
 	require.Equal(t, []Offer{{Name: "丙", Code: codeD, Price: 912_000_00, Small: true, Declared: "微型企业"}}, second.Offers)
 	require.Equal(t, []Bidder{{Name: "丙", Code: codeD, Passed: true}}, second.Bidders)
 	require.Equal(t, "2027-12-01 2028-11-30 0 0", fmt.Sprint(second.From, second.Until, second.Deposit, second.Ceiling))
@@ -100,7 +117,11 @@ func TestARenewalCopiesTheServiceAndItsSupplier(t *testing.T) {
 	second.Parts = []Part{{second.Until, 880_000_00}}
 	third, err := renew(filedAs(t, "CG-2", second).pass(Signature, procedure.Submit))
 	require.NoError(t, err)
-	require.Equal(t, []any{c.signed.form.Title + "（第 3 年续签）", "CG-1", int64(912_000_00)}, []any{third.Title, third.ProjectNumber("CG-3"), third.Offers[0].Price})
+	require.Equal(t, []any{c.signed.form.Title + "（第 3 年续签）", "CG-1", int64(912_000_00)}, []any{
+		third.Title,
+		third.ProjectNumber("CG-3"),
+		third.Offers[0].Price,
+	})
 	says(t, third.RenewalText(), "第 3 年的续签合同，期满以后不再续签")
 	_, err = renew(filedAs(t, "CG-3", third).pass(Signature, procedure.Submit))
 	require.ErrorContains(t, err, "不能续签")
@@ -136,12 +157,19 @@ func TestThePlanOfARenewalCountsFromItsService(t *testing.T) {
 	r := current(t)
 	secondYear(r)
 	plan := func(done ...string) procedure.DayPlan {
-		p, err := intake{}.PlanDays(procedure.Planning{Calendar: r.c.Calendar, Form: encoded(t, r.Form), Done: days(t, done...), Today: r.c.Today})
+		p, err := intake{}.PlanDays(procedure.Planning{
+			Calendar: r.c.Calendar,
+			Form:     encoded(t, r.Form),
+			Done:     days(t, done...),
+			Today:    r.c.Today,
+		})
 		require.NoError(t, err)
 		return p
 	}
 	steps := slicex.Map(plan().Steps, func(s procedure.DayStep) string { return s.Title + " " + s.Day.String() })
-	require.Equal(t, []string{"签订续签合同 2027-11-30", "服务开始 2027-12-01", "开始续签考核 2028-10-01", "第 1 期服务期满 2028-11-30"}, steps)
+	require.Equal(t, []string{
+		"签订续签合同 2027-11-30", "服务开始 2027-12-01", "开始续签考核 2028-10-01", "第 1 期服务期满 2028-11-30",
+	}, steps)
 	require.Equal(t, "2027-10-08", read(t, plan(Signed, "2027-10-08"), Signed))
 	r.TerminatedOn = r.From
 	require.Len(t, plan().Steps, 3)
@@ -150,7 +178,8 @@ func TestThePlanOfARenewalCountsFromItsService(t *testing.T) {
 func TestARunningContractIsRenewedWithinThreeYears(t *testing.T) {
 	t.Parallel()
 	signed, pack := courseOf(t, renewable).signed, current(t).c.Pack
-	refused, err := signed.withBook(purchasing.ContractBook{}).RefusedAnswers(t.Context(), "CG-1", Appraisal.Name, time.Time{})
+	refused, err := signed.withBook(purchasing.ContractBook{}).
+		RefusedAnswers(t.Context(), "CG-1", Appraisal.Name, time.Time{})
 	require.NoError(t, err)
 	require.Empty(t, refused)
 	f := signed.form

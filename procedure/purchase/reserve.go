@@ -10,8 +10,8 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// Reserve is what the documents set aside for small and medium firms (预留份额). It is asked where suppliers compete and procurement law
-// applies.
+// Reserve is what the documents set aside for small and medium firms (预留份额). It is asked where suppliers compete
+// and procurement law applies.
 type Reserve string
 
 // The values of Reserve. A purchase filed before the field existed has none.
@@ -21,7 +21,8 @@ const (
 	KeptOpen  Reserve = "open"  // nothing: for a reason
 )
 
-// isReserved reports whether a share is reserved for small firms. An old form without Reserve counts as reserved if its Deduction is 0.
+// isReserved reports whether a share is reserved for small firms. An old form without Reserve counts as reserved if
+// its Deduction is 0.
 func (f Form) isReserved() bool {
 	if f.Reserve == "" {
 		return f.Deduction == 0
@@ -48,11 +49,16 @@ func (ch *checker) checkReserve() {
 	}
 	switch f.Reserve {
 	case KeptWhole:
-		ch.Warn("purchase.reserve_excludes", "reserve", "专门面向中小企业的，社会组织、事业单位不能参加，也不能加入联合体。希望它们参加的，请选择不预留并写明理由（%s第二条、第六条）", lawSmall)
-		ch.blockOnRuleError("reserve", ch.rule.CheckReserve(f.Budget, f.Budget, f.KeptSmall, "", choice.Limits), "reserve_share")
+		ch.Warn("purchase.reserve_excludes", "reserve",
+			"专门面向中小企业的，社会组织、事业单位不能参加，也不能加入联合体。希望它们参加的，请选择不预留并写明理由（%s第二条、第六条）",
+			lawSmall)
+		ch.blockOnRuleError("reserve", ch.rule.CheckReserve(f.Budget, f.Budget, f.KeptSmall, "", choice.Limits),
+			"reserve_share")
 	case KeptPart:
-		ch.Warn("purchase.reserve_excludes", "reserve", "社会组织、事业单位不是中小企业，不能承接预留的部分（%s第二条）", lawSmall)
-		ch.blockOnRuleError("kept", ch.rule.CheckReserve(f.Budget, f.Kept, f.KeptSmall, "", choice.Limits), "reserve_share")
+		ch.Warn("purchase.reserve_excludes", "reserve",
+			"社会组织、事业单位不是中小企业，不能承接预留的部分（%s第二条）", lawSmall)
+		ch.blockOnRuleError("kept", ch.rule.CheckReserve(f.Budget, f.Kept, f.KeptSmall, "", choice.Limits),
+			"reserve_share")
 	case KeptOpen:
 		ch.blockOnRuleError("kept_why", ch.rule.CheckReserve(f.Budget, 0, 0, f.KeptWhy, choice.Limits), "reserve_share")
 	default:
@@ -84,21 +90,28 @@ func (ch *checker) checkSizeClaim(o Offer, b Bidder) {
 	case why != "":
 		ch.Block(code, "offers", "%s。请给%s勾选「响应无效」并写明理由", why, name)
 	case len(b.Members) > 0 && o.Small && share < 100:
-		ch.Block(code, "offers", "%s不是各方都是小微企业，不能勾选「小微企业」（%s第四条）。它的价格扣除由系统按开标时登记的份额计算", name, lawSmall)
+		ch.Block(code, "offers",
+			"%s不是各方都是小微企业，不能勾选「小微企业」（%s第四条）。它的价格扣除由系统按开标时登记的份额计算",
+			name, lawSmall)
 	case len(b.Members) > 0 && share >= minSmallShare() && !f.isReserved() && strings.TrimSpace(o.Declared) == "":
-		ch.Warn("purchase.declaration", "offers", "%s的小微企业份额是 %d%%，但没有填写《中小企业声明函》，不给价格扣除；提交了的，请填写", name, share)
+		ch.Warn("purchase.declaration", "offers",
+			"%s的小微企业份额是 %d%%，但没有填写《中小企业声明函》，不给价格扣除；提交了的，请填写", name, share)
 	case len(b.Members) > 0 || (!o.Small && !f.isForSmallFirmsOnly()):
 	case b.Code == "":
 		ch.Warn("purchase.small_code", "offers", "%s声明是中小企业：请填写它的统一社会信用代码", name)
 		ch.Doubt("purchase.small_code", "offers", "有按中小企业对待的供应商没有信用代码，系统无法核对它是不是企业")
 	case kind != "":
-		ch.Block(code, "offers", "%s是%s，不是企业，不享受价格扣除：请不要勾选「小微企业」（%s第二条）", name, kind, lawSmall)
+		ch.Block(code, "offers", "%s是%s，不是企业，不享受价格扣除：请不要勾选「小微企业」（%s第二条）",
+			name, kind, lawSmall)
 	case !identity.IsEnterprise(b.Code):
-		ch.Warn(code, "offers", "%s的统一社会信用代码不是企业或者个体工商户的：请按采购文件核对它能不能算作中小企业（%s第二条）", name, lawSmall)
+		ch.Warn(code, "offers",
+			"%s的统一社会信用代码不是企业或者个体工商户的：请按采购文件核对它能不能算作中小企业（%s第二条）",
+			name, lawSmall)
 	}
 }
 
-// proposeSizeAndValidity prefills offer with b's size declarations, and marks it void if its price or the reservation excludes it.
+// proposeSizeAndValidity prefills offer with b's size declarations, and marks it void if its price or the
+// reservation excludes it.
 func (ch *checker) proposeSizeAndValidity(offer map[string]any, b Bidder) {
 	if declared := memberSizeDeclaration(b.Members); declared != "" {
 		offer["declared"], offer["small"] = declared, smallShare(b.Members) == 100
@@ -114,15 +127,16 @@ func (f Form) lacksDeclaration(o Offer) bool {
 	return !o.Void && (o.Small || f.Reserve == KeptWhole) && strings.TrimSpace(o.Declared) == ""
 }
 
-// checkSizeDeclarations requires a 中小企业声明函 of each valid offer that counts as small. A reserved purchase deducts nothing from
-// prices, so it needs only the winner's, which checkEvaluation and checkResultNotice require.
+// checkSizeDeclarations requires a 中小企业声明函 of each valid offer that counts as small. A reserved purchase deducts
+// nothing from prices, so it needs only the winner's, which checkEvaluation and checkResultNotice require.
 func (ch *checker) checkSizeDeclarations() {
 	if ch.form.isReserved() && !ch.form.Has(AllDeclareSize) {
 		return
 	}
 	for _, o := range ch.form.Offers {
 		if ch.form.lacksDeclaration(o) {
-			ch.Block("purchase.declaration", "offers", "请填写%s的《中小企业声明函》，成交后随结果公布（%s第十一条、第十三条）", o.Name, lawSmall)
+			ch.Block("purchase.declaration", "offers",
+				"请填写%s的《中小企业声明函》，成交后随结果公布（%s第十一条、第十三条）", o.Name, lawSmall)
 		}
 	}
 }

@@ -18,7 +18,9 @@ func TestOnlyAValidCompetingOfferMustProveItsSize(t *testing.T) {
 
 func TestAConsortiumIsWarnedOfTheDeductionThatItLoses(t *testing.T) {
 	t.Parallel()
-	checkRows(t, func(r *trial) { r.Bidders[0].Members = pair(30) }, func(ch *checker) { ch.checkSizeClaim(ch.form.Offers[0], ch.form.Bidders[0]) },
+	checkRows(t,
+		func(r *trial) { r.Bidders[0].Members = pair(30) },
+		func(ch *checker) { ch.checkSizeClaim(ch.form.Offers[0], ch.form.Bidders[0]) },
 		when("30 % without a declaration", unchanged, "warn purchase.declaration offers: 不给价格扣除"),
 		when("29 %", func(r *trial) { r.Bidders[0].Members = pair(29) }),
 		when("declared", func(r *trial) { r.Offers[0].Declared = "小型企业" }),

@@ -11,26 +11,67 @@ import (
 )
 
 // Restatement is the amendment that updates a purchase after an entry of the contract ledger was reversed.
-var Restatement = NewRestatementStage("履约", []string{"checked"}, "改动记入经过；改动了验收的，同时公布验收结果更正公告",
-	WaitService, procedure.WaitRemedy, Opinion.Name, Acceptance.Name, Rectify.Name, Payment.Name,
-	TerminationNotice.Name, TerminationFiling.Name, FinalAccount.Name, Performance.Name, Archive.Name)
+var Restatement = NewRestatementStage(
+	"履约",
+	[]string{"checked"},
+	"改动记入经过；改动了验收的，同时公布验收结果更正公告",
+	WaitService,
+	procedure.WaitRemedy,
+	Opinion.Name,
+	Acceptance.Name,
+	Rectify.Name,
+	Payment.Name,
+	TerminationNotice.Name,
+	TerminationFiling.Name,
+	FinalAccount.Name,
+	Performance.Name,
+	Archive.Name,
+)
 
-// NewRestatementStage returns the amendment that records restatements of the contract ledger (Publish) or defers them (Abandon).
-// asks are its form fields, after is the text on the effect of Publish, and during are the stages and waits that allow it.
+// NewRestatementStage returns the amendment that records restatements of the contract ledger (Publish) or defers
+// them (Abandon). asks are its form fields, after is the text on the effect of Publish, and during are the stages
+// and waits that allow it.
 func NewRestatementStage(segment string, asks []string, after string, during ...string) procedure.Stage {
-	return procedure.Stage{Name: purchasing.RestatementStage, Title: "更正验收和支付", Segment: segment, Does: "把合同里冲销、重新登记的验收和支付记入办件", Seat: buyer, EscalateTo: head,
-		Basis: newBasis("本平台设定：办件和公告须与合同台账一致", "D"), Undated: "合同里冲销以后办理，办完才能归档",
-		Editing: procedure.Editing{EditsForm: true, Asks: asks, Anew: true}, Optional: true, Binding: true,
+	return procedure.Stage{
+		Name:       purchasing.RestatementStage,
+		Title:      "更正验收和支付",
+		Segment:    segment,
+		Does:       "把合同里冲销、重新登记的验收和支付记入办件",
+		Seat:       buyer,
+		EscalateTo: head,
+		Basis:      newBasis("本平台设定：办件和公告须与合同台账一致", "D"),
+		Undated:    "合同里冲销以后办理，办完才能归档",
+		Editing:    procedure.Editing{EditsForm: true, Asks: asks, Anew: true},
+		Optional:   true,
+		Binding:    true,
 		Options: []procedure.Option{
-			{Answer: procedure.Publish, Label: "按合同更正", Said: "已更正", Effect: procedure.Forward, Opinion: true, After: after},
-			{Answer: procedure.Abandon, Label: "暂不办理", Said: "暂不办理", Effect: procedure.Stop, After: "办件照原样继续办理；合同里有改动的，归档以前仍须更正"},
+			{
+				Answer:  procedure.Publish,
+				Label:   "按合同更正",
+				Said:    "已更正",
+				Effect:  procedure.Forward,
+				Opinion: true,
+				After:   after,
+			},
+			{
+				Answer: procedure.Abandon,
+				Label:  "暂不办理",
+				Said:   "暂不办理",
+				Effect: procedure.Stop,
+				After:  "办件照原样继续办理；合同里有改动的，归档以前仍须更正",
+			},
 		},
-		Amends: &procedure.Amendment{During: during, Also: []procedure.Seat{Cashier()}, // the cashier reverses payments
-			Closed: "办件还没有记下验收或者支付，不用更正：写错的，在合同的「经过」里冲销"}}
+		Amends: &procedure.Amendment{
+			During: during,
+			Also:   []procedure.Seat{Cashier()}, // the cashier reverses payments
+			Closed: "办件还没有记下验收或者支付，不用更正：写错的，在合同的「经过」里冲销",
+		},
+	}
 }
 
-// SettleRestatements checks a stage against the ledger's restatements that the case has not recorded yet. For their own stage it returns
-// their text, or a refusal if there are none. For any other stage it returns a refusal if there are some, and otherwise nil.
+// SettleRestatements checks a stage against the ledger's restatements that the case has not recorded yet. For their own
+// stage it returns their text, or a refusal if there are none. For any other stage it returns a refusal if there are
+// some, and otherwise nil.
 func SettleRestatements(h procedure.History, stage string, book *purchasing.ContractBook) *purchasing.Settlement {
 	var texts, keys []string
 	accepts := false
@@ -40,17 +81,22 @@ func SettleRestatements(h procedure.History, stage string, book *purchasing.Cont
 	}
 	switch restating := stage == purchasing.RestatementStage; {
 	case restating && len(texts) == 0:
-		return purchasing.BlockStage("到合同里冲销", "purchase.uncorrected", "合同里没有须记入办件的改动。验收、支付、结算写错的，先在合同的「经过」里点「冲销」，再重新登记。")
+		return purchasing.BlockStage("到合同里冲销", "purchase.uncorrected",
+			"合同里没有须记入办件的改动。验收、支付、结算写错的，先在合同的「经过」里点「冲销」，再重新登记。")
 	case restating:
 		return &purchasing.Settlement{Says: strings.Join(texts, "\n"), Covers: keys, Accepts: accepts}
 	case len(texts) > 0:
-		return purchasing.BlockStage("", "purchase.correction_due", "办件记下的验收或者支付已在合同里改动：请先在本办件里办理「%s」。", Restatement.Title)
+		return purchasing.BlockStage("", "purchase.correction_due",
+			"办件记下的验收或者支付已在合同里改动：请先在本办件里办理「%s」。", Restatement.Title)
 	}
 	return nil
 }
 
-// TakenOver returns separate flags for what the case has recorded: m's assessment, acceptance and payment, a termination, a final account.
-func (i intake) TakenOver(ctx context.Context, number string, m purchasing.BookedMilestone) (t purchasing.Taken, err error) {
+// TakenOver returns separate flags for what the case has recorded: m's assessment, acceptance and payment, a
+// termination, a final account.
+func (i intake) TakenOver(
+	ctx context.Context, number string, m purchasing.BookedMilestone,
+) (t purchasing.Taken, err error) {
 	r, err := Read(ctx, i, number)
 	if err != nil || r == nil {
 		return t, err
@@ -66,7 +112,8 @@ func (i intake) TakenOver(ctx context.Context, number string, m purchasing.Booke
 	return t, nil
 }
 
-// restatementProposals returns the ledger's acceptance items as the suggested value of the form field "checked", or nil if none.
+// restatementProposals returns the ledger's acceptance items as the suggested value of the form field
+// "checked", or nil if none.
 func (ch *checker) restatementProposals() map[string]any {
 	if checked := ch.deriveRestatement()["checked"]; checked != nil {
 		return map[string]any{"checked": checked}
@@ -74,7 +121,8 @@ func (ch *checker) restatementProposals() map[string]any {
 	return nil
 }
 
-// deriveRestatement returns the form fields that a restatement takes from the ledger: the last acceptance, and the notice's text.
+// deriveRestatement returns the form fields that a restatement takes from the ledger: the last acceptance, and
+// the notice's text.
 func (ch *checker) deriveRestatement() map[string]any {
 	f, book := ch.Stored, ch.Book
 	if book == nil {
@@ -92,7 +140,9 @@ func (ch *checker) deriveRestatement() map[string]any {
 	var results []CorrectedResult
 	unrecorded := purchasing.UnrecordedRestatements(book, ch.History)
 	for _, m := range book.Milestones {
-		if slices.ContainsFunc(unrecorded, func(c purchasing.BookRestatement) bool { return c.Acceptance && c.Milestone == m.Name }) {
+		if slices.ContainsFunc(unrecorded, func(c purchasing.BookRestatement) bool {
+			return c.Acceptance && c.Milestone == m.Name
+		}) {
 			lines = append(lines, f.correctionText(m, ch.State))
 			results = append(results, CorrectedResult{m.Name, correctedResult(m)})
 		}
@@ -104,11 +154,13 @@ func (ch *checker) deriveRestatement() map[string]any {
 	return fields
 }
 
-// earliestPayDay returns the earliest payment deadline of the unpaid milestones, or of all if none is unpaid; nil if none was
-// accepted. Advances do not count.
+// earliestPayDay returns the earliest payment deadline of the unpaid milestones, or of all if none is unpaid; nil if
+// none was accepted. Advances do not count.
 func earliestPayDay(milestones []purchasing.BookedMilestone) any {
 	var first calendar.Date
-	owing := slices.ContainsFunc(milestones, func(m purchasing.BookedMilestone) bool { return !m.Advance && m.Owed > 0 })
+	owing := slices.ContainsFunc(milestones, func(m purchasing.BookedMilestone) bool {
+		return !m.Advance && m.Owed > 0
+	})
 	for _, m := range milestones {
 		if !m.Advance && (m.Owed > 0 || !owing) && !m.PayBy.IsZero() && (first.IsZero() || m.PayBy.Before(first)) {
 			first = m.PayBy

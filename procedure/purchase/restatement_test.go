@@ -21,7 +21,11 @@ func TestReversedChangeIsRevokedInPublic(t *testing.T) {
 			var events []procedure.Event
 			for _, c := range published {
 				settled := settleChange(&purchasing.ContractBook{Changes: changes{c}}, folded(t, events...).History)
-				answer := procedure.Answered{Stage: ContractChange.Name, Answer: procedure.Publish, Covers: settled.Covers}
+				answer := procedure.Answered{
+					Stage:  ContractChange.Name,
+					Answer: procedure.Publish,
+					Covers: settled.Covers,
+				}
 				note := "另一种写法"
 				if isFormer {
 					answer.Covers, note = nil, settled.Says
@@ -54,15 +58,22 @@ func TestCorrectionQuotesTheNoticeOfItsPart(t *testing.T) {
 	f := homeCare(t)
 	first := written(t, f, NoticeAccepted)
 	second := strings.NewReplacer("第 1 期", "第 2 期", "送餐", "陪诊").Replace(first)
-	events := []procedure.Event{postedOn(t, "2027-06-01", NoticeAccepted, first), postedOn(t, "2027-12-01", NoticeAccepted, second)}
-	says(t, f.correctionText(purchasing.BookedMilestone{Name: "上半年", Due: f.Parts[0].Day}, folded(t, events...)), "首次公告日期：2027年6月1日", "原内容：送餐")
-	says(t, f.correctionText(purchasing.BookedMilestone{Name: "下半年", Due: f.Parts[1].Day}, folded(t, events...)), "首次公告日期：2027年12月1日", "原内容：陪诊")
+	events := []procedure.Event{
+		postedOn(t, "2027-06-01", NoticeAccepted, first),
+		postedOn(t, "2027-12-01", NoticeAccepted, second),
+	}
+	says(t, f.correctionText(purchasing.BookedMilestone{Name: "上半年", Due: f.Parts[0].Day}, folded(t, events...)),
+		"首次公告日期：2027年6月1日", "原内容：送餐")
+	says(t, f.correctionText(purchasing.BookedMilestone{Name: "下半年", Due: f.Parts[1].Day}, folded(t, events...)),
+		"首次公告日期：2027年12月1日", "原内容：陪诊")
 }
 
 func TestCorrectionPublishesOnlyAcceptances(t *testing.T) {
 	t.Parallel()
-	book := &purchasing.ContractBook{Milestones: []purchasing.BookedMilestone{{Name: "全年", Unjudged: true}},
-		Restatements: []purchasing.BookRestatement{{Milestone: "全年", Text: "冲销支付"}}}
+	book := &purchasing.ContractBook{
+		Milestones:   []purchasing.BookedMilestone{{Name: "全年", Unjudged: true}},
+		Restatements: []purchasing.BookRestatement{{Milestone: "全年", Text: "冲销支付"}},
+	}
 	derived := func(events ...procedure.Event) map[string]any {
 		c := contextOf(t, "2027-12-01")
 		c.Book, c.State, c.Stored.Parts = book, folded(t, events...), []Part{{}}
@@ -70,21 +81,35 @@ func TestCorrectionPublishesOnlyAcceptances(t *testing.T) {
 		return Check(c.Stored, Restatement.Name, c).Derived
 	}
 	require.NotContains(t, derived(), "corrected")
-	book.Restatements = append(book.Restatements, purchasing.BookRestatement{Milestone: "全年", Acceptance: true, Text: "冲销验收"})
+	book.Restatements = append(book.Restatements, purchasing.BookRestatement{
+		Milestone:  "全年",
+		Acceptance: true,
+		Text:       "冲销验收",
+	})
 	require.Equal(t, []string{"更正内容：“全年”原来的验收结果撤销，重新验收以后另行公布。"}, derived()["corrected"])
 	require.Equal(t, []CorrectedResult{{"全年", "“全年”原来的验收结果撤销，重新验收以后另行公布。"}}, derived()["corrected_results"])
-	recorded := []procedure.Event{{Type: procedure.TaskAnswered, Data: json.RawMessage(`{"stage":"correction","answer":"publish"}`), Note: "冲销支付\n冲销验收"}}
+	recorded := []procedure.Event{{
+		Type: procedure.TaskAnswered,
+		Data: json.RawMessage(`{"stage":"correction","answer":"publish"}`),
+		Note: "冲销支付\n冲销验收",
+	}}
 	require.NotContains(t, derived(recorded...), "corrected")
 }
 
 func TestRecordedCorrectionDoesNotDependOnWording(t *testing.T) {
 	t.Parallel()
 	const reference = "合同 HT-1 第 4 笔："
-	book := &purchasing.ContractBook{Restatements: []purchasing.BookRestatement{
-		{Key: "k", Reference: reference, Text: reference + "冲销支付。", At: day(t, "2027-06-02").Start()},
-	}}
+	book := &purchasing.ContractBook{
+		Restatements: []purchasing.BookRestatement{
+			{Key: "k", Reference: reference, Text: reference + "冲销支付。", At: day(t, "2027-06-02").Start()},
+		},
+	}
 	unrecordedAfter := func(on, note string, covers ...string) []purchasing.BookRestatement {
-		answer := eventOn(t, on, procedure.TaskAnswered, procedure.Answered{Stage: Restatement.Name, Answer: procedure.Publish, Covers: covers})
+		answer := eventOn(t, on, procedure.TaskAnswered, procedure.Answered{
+			Stage:  Restatement.Name,
+			Answer: procedure.Publish,
+			Covers: covers,
+		})
 		answer.Note = note
 		return purchasing.UnrecordedRestatements(book, folded(t, answer).History)
 	}

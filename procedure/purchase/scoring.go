@@ -13,8 +13,9 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// The scoring rules (评审办法) are published with the notice and can be corrected until offers close. A notice that states none publishes the
-// default of the rule pack; rules entered with the report are then accepted only if they rank the offers as that default does.
+// The scoring rules (评审办法) are published with the notice and can be corrected until offers close. A notice that
+// states none publishes the default of the rule pack; rules entered with the report are then accepted only if they rank
+// the offers as that default does.
 
 const scoringLaw = lawDetail + "第三十四条：采购文件没有规定的评审标准，不得作为评审的依据"
 
@@ -32,7 +33,8 @@ func (f Form) hasOwnScoring() bool {
 	return f.isCompetitive() && (f.Deduction != 0 || f.Reserve == KeptWhole || f.Reserve == KeptPart)
 }
 
-// withDefaultScoring returns f with its scoring rules replaced by the rule pack's defaults, which apply if a notice states none.
+// withDefaultScoring returns f with its scoring rules replaced by the rule pack's defaults, which apply if a
+// notice states none.
 func (f Form) withDefaultScoring(rule rules.PurchaseRule, pack rules.Pack) Form {
 	f.Weight = pack.Figures["price_weight"].Value
 	f.Deduction = 0
@@ -55,7 +57,8 @@ func (f Form) scoringText() string {
 		text += fmt.Sprintf("；小微企业的报价扣除 %d%% 后参加评审", f.Deduction)
 	}
 	if rate := f.consortiumRate(); rate > 0 {
-		text += fmt.Sprintf("；联合体各方都是小微企业的视同小微企业，其他联合体中小微企业的合同份额占 %d%% 以上的，报价扣除 %d%% 后参加评审", minSmallShare(), rate)
+		text += fmt.Sprintf("；联合体各方都是小微企业的视同小微企业，其他联合体中小微企业的合同份额占 %d%% 以上的，报价扣除 %d%% 后参加评审",
+			minSmallShare(), rate)
 	}
 	return text
 }
@@ -79,7 +82,8 @@ func (f Form) scoringParagraph(s State) string {
 	return "【评审办法】" + f.publishedScoringText(s)
 }
 
-// checkScoringToPublish checks the scoring rules that a notice will publish, and warns if the default rules will apply instead.
+// checkScoringToPublish checks the scoring rules that a notice will publish, and warns if the default rules
+// will apply instead.
 func (ch *checker) checkScoringToPublish() {
 	ch.checkConsortiumDeduction()
 	switch f := ch.form; {
@@ -89,7 +93,8 @@ func (ch *checker) checkScoringToPublish() {
 	case f.isCompetitive() && !f.Has(LateScoring):
 		ch.Block("form.required", ch.scoringField(), "请填写评审办法，它须和需求一起审查（%s第三十一条）", lawNeed)
 	case f.isCompetitive():
-		ch.Warn("purchase.scoring_default", ch.scoringField(), "请按采购文件填写评审办法，开标以后不能再改。不填的，公告按本平台的默认办法公布：%s",
+		ch.Warn("purchase.scoring_default", ch.scoringField(),
+			"请按采购文件填写评审办法，开标以后不能再改。不填的，公告按本平台的默认办法公布：%s",
 			f.withDefaultScoring(ch.rule, ch.Pack).scoringText())
 	}
 }
@@ -121,7 +126,10 @@ func (ch *checker) checkScoringAsPublished() bool {
 		return true
 	}
 	sameCriterion := func(a, b purchasing.Criterion) bool {
-		return identity.SameName(a.Name, b.Name) && a.Most == b.Most && a.Objective == b.Objective && oneLine(a.Standard) == oneLine(b.Standard)
+		return identity.SameName(a.Name, b.Name) &&
+			a.Most == b.Most &&
+			a.Objective == b.Objective &&
+			oneLine(a.Standard) == oneLine(b.Standard)
 	}
 	field := ""
 	switch {
@@ -134,13 +142,14 @@ func (ch *checker) checkScoringAsPublished() bool {
 	default:
 		return true
 	}
-	ch.Block("purchase.scoring_fixed", field, "评审办法已经随公告公布，开标以后不能更改（%s）。请按公布的办法评审：%s。公布的办法有误的，把报价全部移除，废标后重新采购",
+	ch.Block("purchase.scoring_fixed", field,
+		"评审办法已经随公告公布，开标以后不能更改（%s）。请按公布的办法评审：%s。公布的办法有误的，把报价全部移除，废标后重新采购",
 		scoringLaw, published.scoringText())
 	return false
 }
 
-// LockedFields returns the fields that the user cannot edit at a stage: a report's computed ranking and published scoring rules,
-// reviewed scoring rules while offers are taken, and the lots of a case that is itself a lot.
+// LockedFields returns the fields that the user cannot edit at a stage: a report's computed ranking and published
+// scoring rules, reviewed scoring rules while offers are taken, and the lots of a case that is itself a lot.
 func (i intake) LockedFields(ctx context.Context, number, stage string) ([]string, error) {
 	if !slices.Contains([]string{Evaluation.Name, Invitation.Name, Change.Name, Again.Name}, stage) {
 		return nil, nil
@@ -169,7 +178,8 @@ func (ch *checker) checkLateScoring() {
 	case !f.isCompetitive() || (ch.ScoringPublished && ch.Stored.hasOwnScoring()):
 		return
 	case !ch.ScoringPublished:
-		ch.Warn("purchase.scoring_late", ch.scoringField(), "本次采购的公告里没有评审办法，系统无法核对：填写的须与采购文件一致（%s）", scoringLaw)
+		ch.Warn("purchase.scoring_late", ch.scoringField(),
+			"本次采购的公告里没有评审办法，系统无法核对：填写的须与采购文件一致（%s）", scoringLaw)
 		return
 	}
 	fallback := f.withDefaultScoring(ch.rule, ch.Pack)
@@ -183,18 +193,29 @@ func (ch *checker) checkLateScoring() {
 	if err != nil {
 		return
 	}
-	if !slices.EqualFunc(entered, published, func(a, b rules.Scored) bool { return a.Bidder == b.Bidder && a.Rank == b.Rank }) {
+	if !slices.EqualFunc(entered, published, func(a, b rules.Scored) bool {
+		return a.Bidder == b.Bidder && a.Rank == b.Rank
+	}) {
 		order := slicex.Map(published, func(r rules.Scored) string { return fmt.Sprintf("%d. %s", r.Rank, r.Bidder) })
 		ranking := strings.Join(order, "，")
 		if isScored(f.Channel) && f.Weight != fallback.Weight {
-			ranking = fmt.Sprintf("把价格以外的得分由满分 %d 分折算为 %d 分以后：%s", 100-f.Weight, 100-fallback.Weight, ranking)
+			ranking = fmt.Sprintf("把价格以外的得分由满分 %d 分折算为 %d 分以后：%s",
+				100-f.Weight, 100-fallback.Weight, ranking)
 		}
-		ch.Block("purchase.scoring_late", ch.scoringField(), "发布公告时没有填写评审办法，现在填写的会改变排名，不能采用（%s）。请按公告里的办法评审：%s（%s）；"+
-			"或者把报价全部移除，废标后重新采购，发布公告时填写评审办法", scoringLaw, fallback.scoringText(), ranking)
+		ch.Block(
+			"purchase.scoring_late",
+			ch.scoringField(),
+			"发布公告时没有填写评审办法，现在填写的会改变排名，不能采用（%s）。请按公告里的办法评审：%s（%s）；"+
+				"或者把报价全部移除，废标后重新采购，发布公告时填写评审办法",
+			scoringLaw,
+			fallback.scoringText(),
+			ranking,
+		)
 	}
 }
 
-// rescore ranks the valid offers by other scoring rules than the form's, given in under. It scales the non-price marks to fit these rules.
+// rescore ranks the valid offers by other scoring rules than the form's, given in under. It scales the non-price marks
+// to fit these rules.
 func (f Form) rescore(rule rules.PurchaseRule, under rules.Scoring) ([]rules.Scored, error) {
 	own := f.scoring(rule)
 	valid := f.selectOffers(func(o Offer) bool { return !o.Void })
@@ -212,7 +233,8 @@ func (f Form) rescore(rule rules.PurchaseRule, under rules.Scoring) ([]rules.Sco
 	return under.Rank(valid, marks)
 }
 
-// scoringProposals returns suggested form values for a new notice: the stored scoring rules and the deduction for consortia.
+// scoringProposals returns suggested form values for a new notice: the stored scoring rules and the
+// deduction for consortia.
 func (ch *checker) scoringProposals() map[string]any {
 	source, proposed := ch.Stored, map[string]any{}
 	if !ch.form.isCompetitive() {

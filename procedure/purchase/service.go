@@ -12,7 +12,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Purchases returns the buyer's other open and completed purchases, for the yearly total of an item. It calls purchasing.ClaimBuyer.
+// Purchases returns the buyer's other open and completed purchases, for the yearly total of an item. It calls
+// purchasing.ClaimBuyer.
 func (i intake) Purchases(ctx context.Context, who procedure.Filer) ([]rules.Bought, error) {
 	all, _, err := i.claimAndListPurchases(ctx, who)
 	return all, err
@@ -56,12 +57,14 @@ func (i intake) listCancelledParts(ctx context.Context, f Form, number string) (
 func (f Form) isPartCancelled(book *purchasing.ContractBook, part int) bool {
 	milestones := f.milestonesOfPart(book, part)
 	stands := func(m purchasing.BookedMilestone) bool {
-		return m.Unjudged || slices.ContainsFunc(m.Items, func(item purchasing.AcceptedItem) bool { return !item.Dropped })
+		return m.Unjudged ||
+			slices.ContainsFunc(m.Items, func(item purchasing.AcceptedItem) bool { return !item.Dropped })
 	}
 	return len(CollectVerdicts(milestones)) > 0 && !slices.ContainsFunc(milestones, stands)
 }
 
-// partOf returns the number, from 1, of the first contract part that ends on or after m's due day, or else of the last part.
+// partOf returns the number, from 1, of the first contract part that ends on or after m's due day, or else
+// of the last part.
 func (f Form) partOf(m purchasing.BookedMilestone) int {
 	if i := slices.IndexFunc(f.Parts, func(p Part) bool { return !m.Due.After(p.Day) }); i >= 0 {
 		return i + 1
@@ -69,7 +72,8 @@ func (f Form) partOf(m purchasing.BookedMilestone) int {
 	return max(len(f.Parts), 1)
 }
 
-// CollectVerdicts returns the verdicts on all items. With several milestones, each item's name is prefixed by its milestone's.
+// CollectVerdicts returns the verdicts on all items. With several milestones, each item's name is prefixed
+// by its milestone's.
 func CollectVerdicts(milestones []purchasing.BookedMilestone) (all []Checked) {
 	for _, m := range milestones {
 		for _, item := range m.Items {
@@ -83,11 +87,14 @@ func CollectVerdicts(milestones []purchasing.BookedMilestone) (all []Checked) {
 	return all
 }
 
-// Settles returns the text that a stage copies from the contract ledger, or why the ledger blocks the stage. It changes nothing,
-// and returns nil for a stage that does not depend on the ledger.
+// Settles returns the text that a stage copies from the contract ledger, or why the ledger blocks the stage. It changes
+// nothing, and returns nil for a stage that does not depend on the ledger.
 func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.Settlement, error) {
 	ending := slices.Contains([]string{Termination.Name, TerminationNotice.Name, FinalAccount.Name}, stage)
-	if !ending && !slices.Contains([]string{Acceptance.Name, Rectify.Name, Payment.Name, Restatement.Name, ContractChange.Name, Archive.Name}, stage) {
+	if !ending &&
+		!slices.Contains([]string{
+			Acceptance.Name, Rectify.Name, Payment.Name, Restatement.Name, ContractChange.Name, Archive.Name,
+		}, stage) {
 		return nil, nil
 	}
 	book, err := i.ContractBook(ctx, number)
@@ -105,7 +112,8 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 		return r.Form.settleRework(r.State, book), nil
 	}
 	if book == nil {
-		return purchasing.BlockStage("", "purchase.unregistered", "合同还没有登记。验收、支付和解除登记在合同里，这里直接读取。"), nil
+		return purchasing.BlockStage("", "purchase.unregistered",
+			"合同还没有登记。验收、支付和解除登记在合同里，这里直接读取。"), nil
 	}
 	if stage == Restatement.Name || stage == Payment.Name || stage == Archive.Name {
 		if s := SettleRestatements(r.State.History, stage, book); s != nil {
@@ -118,32 +126,43 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	}
 	switch {
 	case signed != nil && book.Signed.Before(signed.Earliest):
-		return purchasing.BlockStage("", "purchase.cancelled", "登记的是已被撤销的那份合同：请先作废它（已经付款的，登记解除），再登记与%s签订的合同。", signed.Provider), nil
+		return purchasing.BlockStage("", "purchase.cancelled",
+			"登记的是已被撤销的那份合同：请先作废它（已经付款的，登记解除），再登记与%s签订的合同。",
+			signed.Provider), nil
 	case ending && book.Termination == "":
-		return purchasing.BlockStage("到合同里登记解除", "purchase.unterminated", "请先在合同里点「解除合同」，登记事由、日期和结算，结果自动带到这里。"), nil
+		return purchasing.BlockStage("到合同里登记解除", "purchase.unterminated",
+			"请先在合同里点「解除合同」，登记事由、日期和结算，结果自动带到这里。"), nil
 	case stage == FinalAccount.Name && (book.Owed > 0 || book.Back > 0):
-		return purchasing.BlockStage("到合同里结清", "purchase.unpaid", "款项还没有结清：%s。%s", strings.Join(book.Left, "；"), book.AdviceOnDebt()), nil
+		return purchasing.BlockStage("到合同里结清", "purchase.unpaid", "款项还没有结清：%s。%s",
+			strings.Join(book.Left, "；"), book.AdviceOnDebt()), nil
 	case stage == FinalAccount.Name:
 		says := "合同台账里没有应付的款项。"
 		if *book.Spent > 0 && !book.WrittenOff {
 			says = "结算的 " + rules.Yuan(*book.Spent) + " 元已经结清。"
 		}
-		return &purchasing.Settlement{Says: says + strings.Join(book.Returns, ""), Answer: procedure.Submit,
-			Closes: !r.Form.Has(purchasing.LedgerByHand)}, nil
-	case stage == stageAnnouncingTermination(r.Form).Name && len(CollectVerdicts(book.Milestones)) > 0: // the termination has ended the tasks that publish them
-		return &purchasing.Settlement{Says: oneLine(book.Termination + "验收结果：" + verdictText(CollectVerdicts(book.Milestones)) + "。")}, nil
+		return &purchasing.Settlement{
+			Says:   says + strings.Join(book.Returns, ""),
+			Answer: procedure.Submit,
+			Closes: !r.Form.Has(purchasing.LedgerByHand),
+		}, nil
+	case stage == stageAnnouncingTermination(r.Form).Name && len(CollectVerdicts(book.Milestones)) > 0:
+		// the termination has ended the tasks that publish them
+		return &purchasing.Settlement{
+			Says: oneLine(book.Termination + "验收结果：" + verdictText(CollectVerdicts(book.Milestones)) + "。"),
+		}, nil
 	case ending:
 		return &purchasing.Settlement{Says: book.Termination}, nil
 	case stage == Archive.Name && len(book.Left) > 0:
-		return purchasing.BlockStage("", "purchase.unsettled", "合同还有没办完的事，不能归档：%s。%s", strings.Join(book.Left, "；"), book.AdviceOnDebt()), nil
+		return purchasing.BlockStage("", "purchase.unsettled", "合同还有没办完的事，不能归档：%s。%s",
+			strings.Join(book.Left, "；"), book.AdviceOnDebt()), nil
 	case stage == Archive.Name:
 		return &purchasing.Settlement{}, nil
 	}
 	return r.Form.settlePart(r.State, stage, book), nil
 }
 
-// settlePart returns a refusal until the ledger has the acceptance or payment that stage records for the contract's current part.
-// Otherwise it returns the text of the payments or the acceptances.
+// settlePart returns a refusal until the ledger has the acceptance or payment that stage records for the contract's
+// current part. Otherwise it returns the text of the payments or the acceptances.
 func (f Form) settlePart(state State, stage string, book *purchasing.ContractBook) *purchasing.Settlement {
 	owed, s := int64(0), &purchasing.Settlement{Answer: procedure.Submit, Closes: !f.Has(purchasing.LedgerByHand)}
 	for _, m := range f.milestonesOfPart(book, state.Paid+1) {
@@ -151,18 +170,22 @@ func (f Form) settlePart(state State, stage string, book *purchasing.ContractBoo
 		switch {
 		case m.Stopped:
 			ending, _ := Procedure().InVersion(f.Version).Stage(Termination.Name)
-			return purchasing.BlockStage("", "purchase.terminated", "合同已经解除，“%s”不再履行：请在本办件里办理「%s」。", m.Name, ending.Title)
+			return purchasing.BlockStage("", "purchase.terminated",
+				"合同已经解除，“%s”不再履行：请在本办件里办理「%s」。", m.Name, ending.Title)
 		case stage == Payment.Name && (m.Unjudged || bad): // its acceptance was reversed
-			return purchasing.BlockStage("到合同里逐项验收", "purchase.unjudged", "“%s”在合同里还没有通过验收：请先逐项验收，再登记支付。", m.Name)
+			return purchasing.BlockStage("到合同里逐项验收", "purchase.unjudged",
+				"“%s”在合同里还没有通过验收：请先逐项验收，再登记支付。", m.Name)
 		case stage == Payment.Name:
 			owed += m.Owed
 			s.Says += strings.Join(m.Payments, "")
 		case m.Unjudged || (bad && !m.Judged.After(state.Checked)):
-			return purchasing.BlockStage("到合同里逐项验收", "purchase.unjudged", "请先在合同里逐项验收“%s”，结论自动带到这里。", m.Name)
+			return purchasing.BlockStage("到合同里逐项验收", "purchase.unjudged",
+				"请先在合同里逐项验收“%s”，结论自动带到这里。", m.Name)
 		}
 	}
 	if owed > 0 {
-		return purchasing.BlockStage("到合同里登记支付", "purchase.unpaid", "第 %d 期已经验收的 %s 元还没有支付：请先在合同里登记支付。", state.Paid+1, rules.Yuan(owed))
+		return purchasing.BlockStage("到合同里登记支付", "purchase.unpaid",
+			"第 %d 期已经验收的 %s 元还没有支付：请先在合同里登记支付。", state.Paid+1, rules.Yuan(owed))
 	}
 	if stage == Payment.Name && f.isPartCancelled(book, state.Paid+1) {
 		s.Says += "本期已经双方协议取消，没有应付的款项。"
@@ -178,7 +201,8 @@ func (f Form) settlePart(state State, stage string, book *purchasing.ContractBoo
 	return s
 }
 
-// settleRework returns a Settlement that closes the stage Rectify once the ledger has a new acceptance, and otherwise nil.
+// settleRework returns a Settlement that closes the stage Rectify once the ledger has a new acceptance,
+// and otherwise nil.
 func (f Form) settleRework(state State, book *purchasing.ContractBook) *purchasing.Settlement {
 	if book == nil {
 		return nil

@@ -39,7 +39,11 @@ func (booked) Events(context.Context, string, int64, int) ([]procedure.Event, er
 func TestSettlesTermination(t *testing.T) {
 	t.Parallel()
 	total := int64(200_000_00)
-	ended := purchasing.ContractBook{Termination: "合同已解除。", Spent: &total, Milestones: []purchasing.BookedMilestone{{Name: "第 1 期", Stopped: true}}}
+	ended := purchasing.ContractBook{
+		Termination: "合同已解除。",
+		Spent:       &total,
+		Milestones:  []purchasing.BookedMilestone{{Name: "第 1 期", Stopped: true}},
+	}
 	owing, overpaid, served := ended, ended, ended
 	served.Milestones = []purchasing.BookedMilestone{{Items: []purchasing.AcceptedItem{{Name: "送餐", Passed: true}}}}
 	owing.Owed, overpaid.Back = 1, 1
@@ -58,7 +62,9 @@ func TestSettlesTermination(t *testing.T) {
 		{FinalAccount, overpaid, "purchase.unpaid", ""},
 		{FinalAccount, ended, "", "结算的 200,000.00 元已经结清。"},
 	} {
-		s, err := intake{booked{form: Form{ContractTerms: ContractTerms{Parts: []Part{{}}}}, book: c.book}}.Settles(t.Context(), "XW-CG-2026-001", c.stage.Name)
+		s, err := intake{
+			booked{form: Form{ContractTerms: ContractTerms{Parts: []Part{{}}}}, book: c.book},
+		}.Settles(t.Context(), "XW-CG-2026-001", c.stage.Name)
 		require.NoError(t, err)
 		require.Equal(t, c.says, s.Says, c.stage.Name)
 		if c.lacks == "" {
@@ -74,9 +80,16 @@ func TestSignableFrom(t *testing.T) {
 	t.Parallel()
 	first := calendar.Date{Year: 2026, Month: 11, Day: 5}
 	entered := func(s procedure.Stage, days int) procedure.Event {
-		return procedure.NewEvent(procedure.StageEntered, first.AddDays(days).Start(), procedure.SystemEngine, "", procedure.Entered{Stage: s.Name})
+		return procedure.NewEvent(procedure.StageEntered, first.AddDays(days).Start(), procedure.SystemEngine, "",
+			procedure.Entered{Stage: s.Name})
 	}
-	events := []procedure.Event{entered(Award, -15), entered(Signature, 0), entered(Signature, 9), entered(Award, 12), entered(Signature, 30)}
+	events := []procedure.Event{
+		entered(Award, -15),
+		entered(Signature, 0),
+		entered(Signature, 9),
+		entered(Award, 12),
+		entered(Signature, 30),
+	}
 	for n, want := range []calendar.Date{{}, first, first, {}, first.AddDays(30)} {
 		require.Equal(t, want, folded(t, events[:n+1]...).SignableFrom)
 	}

@@ -15,7 +15,8 @@ import (
 // emptyMark holds the place of a mark that is not entered yet.
 const emptyMark = "_"
 
-// criteria returns the form's non-price criteria. If it has none and rest is positive, it returns one criterion worth rest/100 points.
+// criteria returns the form's non-price criteria. If it has none and rest is positive, it returns one criterion
+// worth rest/100 points.
 func (f Form) criteria(rest int64) []rules.Criterion {
 	all := ReadCriteria(f.Criteria)
 	if len(all) == 0 && rest > 0 {
@@ -24,7 +25,8 @@ func (f Form) criteria(rest int64) []rules.Criterion {
 	return all
 }
 
-// ReadCriteria converts the lines of a score table to rules.Criterion values, whose maximum is in hundredths of a point.
+// ReadCriteria converts the lines of a score table to rules.Criterion values, whose maximum is in
+// hundredths of a point.
 func ReadCriteria(lines []purchasing.Criterion) (all []rules.Criterion) {
 	for _, c := range lines {
 		all = append(all, rules.Criterion{Name: c.Name, Most: c.Most * 100, Objective: c.Objective})
@@ -32,25 +34,35 @@ func ReadCriteria(lines []purchasing.Criterion) (all []rules.Criterion) {
 	return all
 }
 
-// ReadSheets parses the marks and totals into hundredths of a point. It refuses an unfinished sheet, and text that is not a number.
+// ReadSheets parses the marks and totals into hundredths of a point. It refuses an unfinished sheet, and text
+// that is not a number.
 func ReadSheets(sheets []purchasing.Sheet) ([]rules.ScoreSheet, error) {
 	all := make([]rules.ScoreSheet, len(sheets))
 	for i, s := range sheets {
 		all[i] = rules.ScoreSheet{Expert: s.Expert, Bidder: s.Bidder, Total: purchasing.ParseHundredths(s.Total)}
-		for _, mark := range strings.FieldsFunc(s.Marks, func(r rune) bool { return strings.ContainsRune(" 　,，、", r) }) {
+		for _, mark := range strings.FieldsFunc(s.Marks, func(r rune) bool {
+			return strings.ContainsRune(" 　,，、", r)
+		}) {
 			all[i].Marks = append(all[i].Marks, purchasing.ParseHundredths(mark))
 		}
 		if strings.Contains(s.Marks, emptyMark) {
-			return nil, &rules.Error{Code: rules.CodeScoreSheet, Text: fmt.Sprintf("%s给%s的分还没有填完", s.Expert, s.Bidder)}
+			return nil, &rules.Error{
+				Code: rules.CodeScoreSheet,
+				Text: fmt.Sprintf("%s给%s的分还没有填完", s.Expert, s.Bidder),
+			}
 		}
 		if all[i].Total < 0 || slices.Contains(all[i].Marks, -1) {
-			return nil, &rules.Error{Code: rules.CodeScoreSheet, Text: fmt.Sprintf("%s给%s的评分表：分数须是最多两位小数的数，各项用空格隔开", s.Expert, s.Bidder)}
+			return nil, &rules.Error{
+				Code: rules.CodeScoreSheet,
+				Text: fmt.Sprintf("%s给%s的评分表：分数须是最多两位小数的数，各项用空格隔开", s.Expert, s.Bidder),
+			}
 		}
 	}
 	return all, nil
 }
 
-// warnOfOutlyingMarks warns of a mark that may have lost a digit: below a third of every other member's, and at least 10 points lower.
+// warnOfOutlyingMarks warns of a mark that may have lost a digit: below a third of every other member's, and at
+// least 10 points lower.
 func (ch *checker) warnOfOutlyingMarks() {
 	const gap = 10_00
 	sheets, _ := ReadSheets(ch.form.validSheets()) // the ranking reports unfinished sheets
@@ -63,7 +75,8 @@ func (ch *checker) warnOfOutlyingMarks() {
 				}
 			}
 			if len(others) >= 2 && slices.Min(others) > 3*mark && slices.Min(others)-mark >= gap {
-				ch.Warn("purchase.mark_apart", "sheets", "%s给%s的第 %d 项分远低于其他人：请对照评分表，核对有没有抄错", own.Expert, own.Bidder, i+1)
+				ch.Warn("purchase.mark_apart", "sheets", "%s给%s的第 %d 项分远低于其他人：请对照评分表，核对有没有抄错",
+					own.Expert, own.Bidder, i+1)
 			}
 		}
 	}
@@ -73,8 +86,8 @@ func (f Form) judgeNames() []string {
 	return slicex.Map(f.Judges, func(j rules.Assessor) string { return j.Name })
 }
 
-// nonPriceScores returns each supplier's mean score for the criteria other than price, by label. It averages the sheets of the
-// valid offers (left) or, without sheets, the entered sums. In a method without scoring every score is 0.
+// nonPriceScores returns each supplier's mean score for the criteria other than price, by label. It averages the sheets
+// of the valid offers (left) or, without sheets, the entered sums. In a method without scoring every score is 0.
 func (f Form) nonPriceScores(s rules.Scoring, left []rules.Offer) (map[string]*big.Rat, error) {
 	if isScored(f.Channel) && len(f.Sheets) > 0 {
 		sheets, err := ReadSheets(f.validSheets())
@@ -93,8 +106,8 @@ func (f Form) nonPriceScores(s rules.Scoring, left []rules.Offer) (map[string]*b
 	return other, nil
 }
 
-// validSheets returns the score sheets, without those of struck-out or withdrawn offers. It replaces each expert's name by its
-// spelling in Judges, and each supplier's name or credit code by its label; what matches nobody stays as it is.
+// validSheets returns the score sheets, without those of struck-out or withdrawn offers. It replaces each expert's name
+// by its spelling in Judges, and each supplier's name or credit code by its label; what matches nobody stays as it is.
 func (f Form) validSheets() (all []purchasing.Sheet) {
 	firms := make([]identity.Firm, len(f.Offers))
 	labels := make([]identity.Firm, len(f.Offers))
@@ -121,7 +134,9 @@ func (f Form) validSheets() (all []purchasing.Sheet) {
 				continue
 			}
 		}
-		if len(at) == 0 && slices.ContainsFunc(f.Bidders, func(b Bidder) bool { return b.Passed && f.offerLabel(Offer{Name: b.Name, Code: b.Code}) == s.Bidder }) {
+		if len(at) == 0 && slices.ContainsFunc(f.Bidders, func(b Bidder) bool {
+			return b.Passed && f.offerLabel(Offer{Name: b.Name, Code: b.Code}) == s.Bidder
+		}) {
 			continue // it has left since it was scored
 		}
 		all = append(all, s)

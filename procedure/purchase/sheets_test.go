@@ -22,7 +22,12 @@ func sheeted(t *testing.T) Form {
 	for i, judge := range f.Judges {
 		for bidder, plan := range map[string]float64{"甲": 46.2, "乙": 43.5, "丙": 44.6} {
 			mark := plan + float64(i-2) // their mean stays
-			f.Sheets = append(f.Sheets, purchasing.Sheet{Expert: judge.Name, Bidder: bidder, Marks: fmt.Sprintf("%.1f  30", mark), Total: fmt.Sprintf("%.1f", mark+30)})
+			f.Sheets = append(f.Sheets, purchasing.Sheet{
+				Expert: judge.Name,
+				Bidder: bidder,
+				Marks:  fmt.Sprintf("%.1f  30", mark),
+				Total:  fmt.Sprintf("%.1f", mark+30),
+			})
 		}
 	}
 	return f
@@ -78,7 +83,12 @@ func TestAMarkThatHasLostADigitIsPointedOut(t *testing.T) {
 	for marks, warnings := range map[string]int{"4 20": 1, "24 20": 0, "34 2": 1} {
 		ch := checker{}
 		for expert, own := range map[string]string{"甲": "34 20", "乙": "33 18", "丙": marks} {
-			ch.form.Sheets = append(ch.form.Sheets, purchasing.Sheet{Expert: expert, Bidder: "示例", Marks: own, Total: "50"})
+			ch.form.Sheets = append(ch.form.Sheets, purchasing.Sheet{
+				Expert: expert,
+				Bidder: "示例",
+				Marks:  own,
+				Total:  "50",
+			})
 		}
 		ch.warnOfOutlyingMarks()
 		require.Len(t, ch.Findings, warnings, marks)

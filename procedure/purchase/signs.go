@@ -15,14 +15,17 @@ const CodeSign = "purchase.sign"
 // CheckSigns adds a finding of the level undecided for each sign of collusion that lacks the committee's decision or
 // reason. If the committee found collusion, it blocks the report unless at least two of the named bidders are excluded.
 // strike is the advice on how to exclude a bidder.
-func CheckSigns(signs []purchasing.Sign, s purchasing.Standings, undecided procedure.Weight, strike string) (found procedure.Findings) {
+func CheckSigns(
+	signs []purchasing.Sign, s purchasing.Standings, undecided procedure.Weight, strike string,
+) (found procedure.Findings) {
 	for _, sign := range signs {
 		out := slicex.Count(s.Bidders, func(b purchasing.Standing) bool {
 			return b.Status != purchasing.BidValid && slices.Contains(sign.Bidders, b.Label)
 		})
 		switch {
 		case sign.Decision == purchasing.Colluded && out < 2:
-			found.Block(CodeSign, "signs", "认定串通的不能参加排名：%s当中参与串通的各家，请%s并写明理由", strings.Join(sign.Bidders, "、"), strike)
+			found.Block(CodeSign, "signs", "认定串通的不能参加排名：%s当中参与串通的各家，请%s并写明理由",
+				strings.Join(sign.Bidders, "、"), strike)
 		case sign.Decision.Title() == "" || strings.TrimSpace(sign.Reason) == "":
 			found.Add(undecided, CodeSign, "signs", "%s。请评审人员认定是否构成串通，并写明理由", sign.Text)
 			if undecided != procedure.Block {

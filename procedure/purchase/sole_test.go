@@ -12,7 +12,13 @@ import (
 func TestOnlyThePublishedSoleSupplierQualifies(t *testing.T) {
 	t.Parallel()
 	findings := func(b Bidder) procedure.Findings {
-		ch := checker{form: Form{Channel: rules.SoleSource, Solicitation: Solicitation{Sole: Sole{Supplier: "安康养老"}}, Bidders: []Bidder{b}}}
+		ch := checker{
+			form: Form{
+				Channel:      rules.SoleSource,
+				Solicitation: Solicitation{Sole: Sole{Supplier: "安康养老"}},
+				Bidders:      []Bidder{b},
+			},
+		}
 		ch.checkPublishedSupplier()
 		return ch.Findings
 	}

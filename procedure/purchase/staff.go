@@ -30,7 +30,8 @@ func (i intake) loadStaff(ctx context.Context, f Form, c *Context) error {
 	return nil
 }
 
-// checkExpertsAreOutsiders blocks the street's own staff as drawn experts (财政部令第87号 art. 47, 第74号 art. 7), and doubts its counsel.
+// checkExpertsAreOutsiders blocks the street's own staff as drawn experts (财政部令第87号 art. 47, 第74号 art. 7), and
+// doubts its counsel.
 func (ch *checker) checkExpertsAreOutsiders() {
 	if !ch.form.isCompetitive() {
 		return
@@ -44,9 +45,12 @@ func (ch *checker) checkExpertsAreOutsiders() {
 		switch {
 		case !judge.Expert:
 		case slices.ContainsFunc(ch.Staff, isJudge):
-			ch.Block("purchase.own_expert", "judges", "%s是本街道的人员，只能作为采购人代表，不能算抽取的专家（%s）。是同名的另一个人的，请在姓名后面注明单位", judge.Name, article)
+			ch.Block("purchase.own_expert", "judges",
+				"%s是本街道的人员，只能作为采购人代表，不能算抽取的专家（%s）。是同名的另一个人的，请在姓名后面注明单位",
+				judge.Name, article)
 		case slices.ContainsFunc(ch.Counsels, isJudge):
-			ch.Doubt("purchase.own_expert", "judges", "第 %d 位评审专家与本街道的法律顾问同名：是同一个人的，审定过合同文本，不宜再作为专家评审", i+1)
+			ch.Doubt("purchase.own_expert", "judges",
+				"第 %d 位评审专家与本街道的法律顾问同名：是同一个人的，审定过合同文本，不宜再作为专家评审", i+1)
 		}
 	}
 }

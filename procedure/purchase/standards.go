@@ -11,7 +11,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// The scoring rules are settled with the need, with a standard for each factor, and are published as they were reviewed.
+// The scoring rules are settled with the need, with a standard for each factor, and are published as
+// they were reviewed.
 
 // hasStandards reports whether the form has factors, each with its standard.
 func (f Form) hasStandards() bool {
@@ -42,11 +43,13 @@ func (ch *checker) requireStandards() {
 	if f.Has(LateScoring) {
 		level = procedure.Warn
 	} else if len(f.Criteria) == 0 && f.Weight < 100 {
-		ch.Block("purchase.standard", "criteria", "请填写价格以外的 %d 分怎样评：评审因素、分值和评分标准", 100-f.Weight)
+		ch.Block("purchase.standard", "criteria", "请填写价格以外的 %d 分怎样评：评审因素、分值和评分标准",
+			100-f.Weight)
 	}
 	for _, c := range f.Criteria {
 		if lacksStandard(c) {
-			ch.Add(level, "purchase.standard", "criteria", "请填写“%s”的评分标准：采购文件没有写明的标准，评审时不能用", c.Name)
+			ch.Add(level, "purchase.standard", "criteria", "请填写“%s”的评分标准：采购文件没有写明的标准，评审时不能用",
+				c.Name)
 		}
 	}
 }
@@ -76,22 +79,36 @@ func (ch *checker) scoringToReview() (proposed map[string]any) {
 	return proposed
 }
 
-// usualCriteria returns factors that suit most community services and are worth points in all; nil if these are too few.
+// usualCriteria returns factors that suit most community services and are worth points in all; nil if
+// these are too few.
 func usualCriteria(points int64) []purchasing.Criterion {
 	const staff, record = 20, 10
 	if points <= staff+record {
 		return nil
 	}
 	return []purchasing.Criterion{
-		{Name: "服务方案", Most: points - staff - record,
-			Standard: "服务内容、实施步骤、质量控制、应急处理四个方面各占本项的四分之一。每个方面完整具体、切合需求的得满分，有欠缺的得一半，没有的不得分。"},
-		{Name: "人员配备", Most: staff, Objective: true,
-			Standard: "项目负责人管理过同类服务的得 8 分；服务人员每有一人持与本项服务相关的证书得 3 分，最多 12 分。以简历和证书为准。"},
-		{Name: "同类业绩", Most: record, Objective: true, Standard: "近三年每完成一个同类服务项目得 2 分，最多 10 分，不限地域。以合同为准。"},
+		{
+			Name:     "服务方案",
+			Most:     points - staff - record,
+			Standard: "服务内容、实施步骤、质量控制、应急处理四个方面各占本项的四分之一。每个方面完整具体、切合需求的得满分，有欠缺的得一半，没有的不得分。",
+		},
+		{
+			Name:      "人员配备",
+			Most:      staff,
+			Objective: true,
+			Standard:  "项目负责人管理过同类服务的得 8 分；服务人员每有一人持与本项服务相关的证书得 3 分，最多 12 分。以简历和证书为准。",
+		},
+		{
+			Name:      "同类业绩",
+			Most:      record,
+			Objective: true,
+			Standard:  "近三年每完成一个同类服务项目得 2 分，最多 10 分，不限地域。以合同为准。",
+		},
 	}
 }
 
-// scoringTerms returns the scoring rules as they are published, for comparing them. was supplies an omitted deduction for consortia.
+// scoringTerms returns the scoring rules as they are published, for comparing them. was supplies an omitted
+// deduction for consortia.
 func (f Form) scoringTerms(was Form) string {
 	if !f.isCompetitive() {
 		return ""
@@ -111,7 +128,8 @@ func (f Form) lateScoringDigest() string {
 	return purchasing.Digest(f.scoringTerms(f))
 }
 
-// keepReviewedScoring puts the reviewed scoring rules into ch.form and derived if a correction of the invitation omits them.
+// keepReviewedScoring puts the reviewed scoring rules into ch.form and derived if a correction of the
+// invitation omits them.
 func (ch *checker) keepReviewedScoring(derived map[string]any) map[string]any {
 	f, was := ch.form, ch.Stored
 	if f.Weight != 0 || f.Deduction != 0 || len(f.Criteria) > 0 {
@@ -129,10 +147,13 @@ func (ch *checker) keepReviewedScoring(derived map[string]any) map[string]any {
 	return derived
 }
 
-// checkScoringAsReviewed blocks a correction of the invitation that would publish other scoring rules than the reviewed ones.
+// checkScoringAsReviewed blocks a correction of the invitation that would publish other scoring rules than
+// the reviewed ones.
 func (ch *checker) checkScoringAsReviewed() {
 	if !ch.form.Has(LateScoring) && ch.form.scoringTerms(ch.Stored) != ch.Stored.scoringTerms(ch.Stored) {
-		ch.Block("purchase.scoring_reviewed", ch.scoringField(), "评审办法已经审查过。要改的，请在办件页点「更正」：审查小组确认以后，系统发布更正公告（%s第三十四条）", lawNeed)
+		ch.Block("purchase.scoring_reviewed", ch.scoringField(),
+			"评审办法已经审查过。要改的，请在办件页点「更正」：审查小组确认以后，系统发布更正公告（%s第三十四条）",
+			lawNeed)
 	}
 }
 
@@ -142,7 +163,14 @@ func (f Form) briefOfReview() procedure.Brief {
 	if !isScored(f.Channel) || len(f.Criteria) == 0 {
 		return b
 	}
-	table := procedure.BriefTable{Title: "评审办法", Columns: []procedure.BriefColumn{{Title: "评审因素", Main: true}, {Title: "分值", Numeric: true}, {Title: "评分标准"}}}
+	table := procedure.BriefTable{
+		Title: "评审办法",
+		Columns: []procedure.BriefColumn{
+			{Title: "评审因素", Main: true},
+			{Title: "分值", Numeric: true},
+			{Title: "评分标准"},
+		},
+	}
 	table.AddRow("价格", fmt.Sprint(f.Weight), "按公式计算，评审价最低的得满分")
 	for _, c := range f.Criteria {
 		table.AddRow(c.Name, fmt.Sprint(c.Most), cmp.Or(c.Standard, "没有写"))

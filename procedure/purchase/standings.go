@@ -23,7 +23,10 @@ func (i intake) Standings(ctx context.Context, number string, raw []byte, now ti
 	if err != nil {
 		return purchasing.Standings{}, err
 	}
-	ch := checker{Context: Context{Case: number, State: r.State, Stored: r.Form, Pack: r.State.pack, Finals: Finals{Now: now}}, rule: r.State.rule}
+	ch := checker{
+		Context: Context{Case: number, State: r.State, Stored: r.Form, Pack: r.State.pack, Finals: Finals{Now: now}},
+		rule:    r.State.rule,
+	}
 	if err := i.loadOffers(ctx, form, &ch.Context); err != nil {
 		return purchasing.Standings{}, err
 	}
@@ -37,19 +40,28 @@ func (i intake) Standings(ctx context.Context, number string, raw []byte, now ti
 	return ch.standings(), nil
 }
 
-// standings returns the table of the evaluation that the form holds, under the rules of its case. opened are the offers that came online;
-// they supply credit codes and first prices that the form lacks, and may be nil. An unfinished evaluation gives what can be computed so far.
+// standings returns the table of the evaluation that the form holds, under the rules of its case. opened are the offers
+// that came online; they supply credit codes and first prices that the form lacks, and may be nil. An unfinished
+// evaluation gives what can be computed so far.
 func (f Form) standings(s State, opened []purchasing.OpenedOffer) purchasing.Standings {
 	ch := checker{Context: Context{Pack: s.pack, Offered: opened}, form: f, rule: s.rule}
 	return ch.standings()
 }
 
-// standings computes the evaluation table of ch's form: each bidder's status, marks, scores and rank, as far as they are known.
+// standings computes the evaluation table of ch's form: each bidder's status, marks, scores and rank, as
+// far as they are known.
 func (ch *checker) standings() purchasing.Standings {
 	f := ch.form
 	scoring := f.scoring(ch.rule)
-	s := purchasing.Standings{Scored: isScored(f.Channel), Deduction: scoring.Deduction, Criteria: []purchasing.Criterion{}, Experts: append([]string{}, f.judgeNames()...),
-		Failed: f.hasFailed(ch.rule, ch.Pack), Informal: !UnderProcurementLaw(f.Channel), Bidders: []purchasing.Standing{}}
+	s := purchasing.Standings{
+		Scored:    isScored(f.Channel),
+		Deduction: scoring.Deduction,
+		Criteria:  []purchasing.Criterion{},
+		Experts:   append([]string{}, f.judgeNames()...),
+		Failed:    f.hasFailed(ch.rule, ch.Pack),
+		Informal:  !UnderProcurementLaw(f.Channel),
+		Bidders:   []purchasing.Standing{},
+	}
 	if s.Scored {
 		s.Weight, s.Criteria = f.Weight, append(s.Criteria, f.Criteria...)
 		summed := len(f.Sheets) == 0 && slices.ContainsFunc(f.Offers, func(o Offer) bool { return o.Points != "" })
@@ -76,11 +88,18 @@ func (ch *checker) standings() purchasing.Standings {
 	return s
 }
 
-// standingRow returns b's row of the evaluation table with its identity, prices and status, but without marks, scores or rank.
+// standingRow returns b's row of the evaluation table with its identity, prices and status, but without
+// marks, scores or rank.
 func (ch *checker) standingRow(b Bidder) purchasing.Standing {
 	f, known := ch.form, ch.withOnlineOffer(b)
-	row := purchasing.Standing{Label: f.bidderLabel(b), Name: b.Name, Members: b.Members, Status: purchasing.BidValid, FirstPrice: known.Price,
-		Sheets: []purchasing.MemberMarks{}}
+	row := purchasing.Standing{
+		Label:      f.bidderLabel(b),
+		Name:       b.Name,
+		Members:    b.Members,
+		Status:     purchasing.BidValid,
+		FirstPrice: known.Price,
+		Sheets:     []purchasing.MemberMarks{},
+	}
 	row.Code, _ = identity.CreditCode(known.Code)
 	if len(b.Members) == 0 {
 		row.NonEnterprise = identity.NonEnterpriseKind(row.Code)
@@ -111,8 +130,8 @@ func (ch *checker) standingRow(b Bidder) purchasing.Standing {
 	return row
 }
 
-// AddSheets adds the members' marks to the valid bidders in s. It returns the exact mean of each bidder whose sheets are complete
-// and correct.
+// AddSheets adds the members' marks to the valid bidders in s. It returns the exact mean of each bidder whose sheets
+// are complete and correct.
 func AddSheets(s *purchasing.Standings, scoring rules.Scoring, sheets []purchasing.Sheet) map[string]*big.Rat {
 	means := map[string]*big.Rat{}
 	for i := range s.Bidders {
@@ -123,7 +142,9 @@ func AddSheets(s *purchasing.Standings, scoring rules.Scoring, sheets []purchasi
 		var correct []rules.ScoreSheet
 		for _, expert := range s.Experts {
 			marks := purchasing.MemberMarks{Expert: expert, Marks: []string{}}
-			at := slices.IndexFunc(sheets, func(t purchasing.Sheet) bool { return t.Expert == expert && t.Bidder == b.Label })
+			at := slices.IndexFunc(sheets, func(t purchasing.Sheet) bool {
+				return t.Expert == expert && t.Bidder == b.Label
+			})
 			if at >= 0 {
 				marks.Online = sheets[at].Online
 				read, err := ReadSheets(sheets[at : at+1])
@@ -147,7 +168,8 @@ func AddSheets(s *purchasing.Standings, scoring rules.Scoring, sheets []purchasi
 	return means
 }
 
-// AddScores sets each valid offer's evaluated price and price score in s, and its total if means (non-price scores by label) has it.
+// AddScores sets each valid offer's evaluated price and price score in s, and its total if means (non-price scores
+// by label) has it.
 func AddScores(s *purchasing.Standings, scoring rules.Scoring, valid []rules.Offer, means map[string]*big.Rat) {
 	known, complete := map[string]*big.Rat{}, map[string]bool{}
 	for _, o := range valid {
@@ -184,7 +206,9 @@ func AddRanks(s *purchasing.Standings, ranked []rules.Scored, tied []string) {
 
 // rowOf returns a pointer to the row of the valid bidder with a label, or to a throwaway row if there is none.
 func rowOf(s *purchasing.Standings, label string) *purchasing.Standing {
-	at := slices.IndexFunc(s.Bidders, func(b purchasing.Standing) bool { return b.Label == label && b.Status == purchasing.BidValid })
+	at := slices.IndexFunc(s.Bidders, func(b purchasing.Standing) bool {
+		return b.Label == label && b.Status == purchasing.BidValid
+	})
 	if at >= 0 {
 		return &s.Bidders[at]
 	}

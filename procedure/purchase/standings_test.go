@@ -21,16 +21,48 @@ func TestStandings(t *testing.T) {
 	t.Parallel()
 	f := sheeted(t)
 	f.Weight, f.Deduction, f.Reserve = 20, 10, KeptOpen
-	f.Bidders = []Bidder{{Name: "甲", Passed: true}, {Name: "乙", Passed: true}, {Name: "丙", Passed: true}, {Name: "丁", Why: "没有执照"}, {Name: "戊", Passed: true}}
-	f.Offers = []Offer{{Name: "甲", Price: 900_000_00}, {Name: "乙", Price: 900_000_05, Small: true}, {Name: "丙", Price: 500_000_00, Void: true, Proof: "没有盖章"}}
+	f.Bidders = []Bidder{
+		{Name: "甲", Passed: true},
+		{Name: "乙", Passed: true},
+		{Name: "丙", Passed: true},
+		{Name: "丁", Why: "没有执照"},
+		{Name: "戊", Passed: true},
+	}
+	f.Offers = []Offer{
+		{Name: "甲", Price: 900_000_00},
+		{Name: "乙", Price: 900_000_05, Small: true},
+		{Name: "丙", Price: 500_000_00, Void: true, Proof: "没有盖章"},
+	}
 	s := standingsOf(t, f, purchasing.OpenedOffer{Name: "乙", Code: codeA, Fen: 950_000_00})
 
 	second, found := s.RowOf(identity.Firm{Code: codeA})
 	require.True(t, found)
-	require.Equal(t, []any{int64(950_000_00), int64(900_000_05), "810,000.05", "20.00", []string{"43.50", "30.00"}, "73.50", "93.50", 2},
-		[]any{second.FirstPrice, second.FinalPrice, second.Evaluated, second.PriceScore, second.Means, second.OtherScore, second.Total, second.Rank})
-	require.Equal(t, purchasing.MemberMarks{Expert: f.Judges[0].Name, Marks: []string{"41.5", "30"}, Total: "71.5"}, second.Sheets[0])
-	require.Equal(t, []string{"甲", "18.00", "94.20"}, []string{s.Ranked()[0].Label, s.Ranked()[0].PriceScore, s.Ranked()[0].Total})
+	require.Equal(t,
+		[]any{
+			int64(950_000_00),
+			int64(900_000_05),
+			"810,000.05",
+			"20.00",
+			[]string{"43.50", "30.00"},
+			"73.50",
+			"93.50",
+			2,
+		},
+		[]any{
+			second.FirstPrice, second.FinalPrice, second.Evaluated, second.PriceScore, second.Means, second.OtherScore,
+			second.Total, second.Rank,
+		},
+	)
+	require.Equal(t, purchasing.MemberMarks{
+		Expert: f.Judges[0].Name,
+		Marks:  []string{"41.5", "30"},
+		Total:  "71.5",
+	}, second.Sheets[0])
+	require.Equal(t, []string{"甲", "18.00", "94.20"}, []string{
+		s.Ranked()[0].Label,
+		s.Ranked()[0].PriceScore,
+		s.Ranked()[0].Total,
+	})
 	require.Len(t, s.Ranked(), 2)
 	for i, want := range [][2]string{{"invalid", "没有盖章"}, {"unqualified", "没有执照"}, {"left", "没有提交最后报价"}} {
 		b := s.Bidders[2+i]
@@ -38,10 +70,16 @@ func TestStandings(t *testing.T) {
 		require.Empty(t, b.Total)
 	}
 
-	f.Sheets = slices.DeleteFunc(f.Sheets, func(s purchasing.Sheet) bool { return s.Bidder == "乙" && s.Expert == f.Judges[0].Name })
+	f.Sheets = slices.DeleteFunc(f.Sheets, func(s purchasing.Sheet) bool {
+		return s.Bidder == "乙" && s.Expert == f.Judges[0].Name
+	})
 	s = standingsOf(t, f)
 	require.Empty(t, s.Ranked(), "a sheet is missing")
-	require.Equal(t, []string{"94.20", "20.00", ""}, []string{s.Bidders[0].Total, s.Bidders[1].PriceScore, s.Bidders[1].Total})
+	require.Equal(t, []string{"94.20", "20.00", ""}, []string{
+		s.Bidders[0].Total,
+		s.Bidders[1].PriceScore,
+		s.Bidders[1].Total,
+	})
 }
 
 func TestStandingsNameNonEnterprise(t *testing.T) {

@@ -12,7 +12,8 @@ import (
 	"gongzhi/rules"
 )
 
-// State is the state of a purchase, folded from its events. Checks, notices, documents and open data read it, never the events.
+// State is the state of a purchase, folded from its events. Checks, notices, documents and open data read it,
+// never the events.
 type State struct {
 	procedure.History
 	// rule and pack are those of the pinned filing.
@@ -39,17 +40,20 @@ type State struct {
 
 	Publications []Publication
 	Results      []Announcement
-	// Announced is the day of the result that no later notice voided, or zero. Contracted reports that its contract was signed.
+	// Announced is the day of the result that no later notice voided, or zero. Contracted reports that its
+	// contract was signed.
 	Announced  calendar.Date
 	Contracted bool
-	// StaleAwardee reports that the last result was announced without a form, which therefore holds the address of an earlier winner.
+	// StaleAwardee reports that the last result was announced without a form, which therefore holds the address of
+	// an earlier winner.
 	StaleAwardee bool
 	Refund       Refund
 	deposits     heldDeposits
 	Holds        []Pause // the ended suspensions by a 质疑 or 投诉
 	heldSince    calendar.Date
 
-	// SignableFrom is the day on which signing with the present winner was first asked for; zero if never, or if a remedy cancelled it.
+	// SignableFrom is the day on which signing with the present winner was first asked for; zero if never, or if a
+	// remedy cancelled it.
 	SignableFrom calendar.Date
 	Signings     []Signing
 
@@ -171,8 +175,8 @@ func (i intake) requireRecord(ctx context.Context, number string) (*Record, erro
 	return purchasing.RequireRecord[Form](ctx, i, number, Fold)
 }
 
-// candidateOf returns the place of the candidate on whom a task decides. It returns 0 for a task of another stage, and for that of an
-// added signer, which may have no subject.
+// candidateOf returns the place of the candidate on whom a task decides. It returns 0 for a task of another stage, and
+// for that of an added signer, which may have no subject.
 func candidateOf(t procedure.Opened) int {
 	if t.Stage != Decided {
 		return 0
@@ -188,8 +192,8 @@ func servedPartOf(t procedure.Opened) int {
 	return purchasing.OrdinalOf(t)
 }
 
-// Fold computes the state of a purchase from its events. The writer of a notice passes only some types of events (procedure.Writer): what
-// follows from tasks, waits, clocks and the entries of stages is then missing.
+// Fold computes the state of a purchase from its events. The writer of a notice passes only some types of events
+// (procedure.Writer): what follows from tasks, waits, clocks and the entries of stages is then missing.
 func Fold(events []procedure.Event) (State, error) {
 	s := State{Days: map[string]calendar.Date{}, Rounds: make([]Round, 1), Opinions: map[int][]purchasing.Opinion{}}
 	err := s.History.Fold(events, s.apply)
@@ -217,7 +221,8 @@ func (s *State) apply(m procedure.Moment, payload any) error {
 	s.currentRound().Tenders = len(s.Tenders)
 	s.followDeposits(payload)
 	made, isCorrection := m.AsCorrected()
-	if made.GoesBack && slices.Contains(made.Fields, "bidders") { // after any other correction a failed tender's offers stay sealed
+	// after any other correction a failed tender's offers stay sealed
+	if made.GoesBack && slices.Contains(made.Fields, "bidders") {
 		return cmp.Or(s.countOffers(Open, m), s.resumeTender(m))
 	}
 	if made.GoesBack {
@@ -281,7 +286,8 @@ func (s *State) enterStage(day calendar.Date, stage string) {
 	}
 }
 
-// dropUnpublishedInvitation forgets an answer to the invitation that has led to new reviews instead of a notice: see Lapse.
+// dropUnpublishedInvitation forgets an answer to the invitation that has led to new reviews instead of a
+// notice: see Lapse.
 func (s *State) dropUnpublishedInvitation() {
 	if s.isInviting {
 		s.isInviting, s.Tenders = false, s.Tenders[:len(s.Tenders)-1]
@@ -290,8 +296,8 @@ func (s *State) dropUnpublishedInvitation() {
 	}
 }
 
-// resumeTender applies a correction that sends the case back to the award. It voids the tender's results, and its cancellation if
-// it had failed.
+// resumeTender applies a correction that sends the case back to the award. It voids the tender's results, and its
+// cancellation if it had failed.
 func (s *State) resumeTender(m procedure.Moment) error {
 	f, err := Parse(m.Form)
 	if err != nil {
@@ -328,7 +334,8 @@ func (s *State) resumeTender(m procedure.Moment) error {
 	return nil
 }
 
-// updateSignable sets SignableFrom at the first signing stage, and clears it when the case returns to the award or a new round.
+// updateSignable sets SignableFrom at the first signing stage, and clears it when the case returns to the
+// award or a new round.
 func (s *State) updateSignable(day calendar.Date, stage string) {
 	switch stage {
 	case Decided, Again.Name:
@@ -369,7 +376,12 @@ func (s *State) leaveStage(m procedure.Moment, left procedure.Left) {
 		s.Refund.Day = cmp.Or(s.Refund.Day, day)
 	case Signed:
 		s.Contracted = true
-		s.Signings = append(s.Signings, Signing{Moment: m, Round: len(s.Rounds), Result: s.Result(), StaleAwardee: s.StaleAwardee})
+		s.Signings = append(s.Signings, Signing{
+			Moment:       m,
+			Round:        len(s.Rounds),
+			Result:       s.Result(),
+			StaleAwardee: s.StaleAwardee,
+		})
 	case Acceptance.Name:
 		s.Checked = m.At
 	case Payment.Name:
@@ -389,7 +401,8 @@ func (s *State) addAnswer(a procedure.TaskAnswer) error {
 	case a.Stage == Notice.Name:
 		s.StaleAwardee = a.Amends == nil
 	case a.Stage == Opinion.Name && purchasing.IsRating(a.Answer):
-		s.Opinions[s.Paid+1] = append(s.Opinions[s.Paid+1], purchasing.OpinionOf(a, purchasing.WasAskedForPublication(s.History, a)))
+		s.Opinions[s.Paid+1] = append(s.Opinions[s.Paid+1],
+			purchasing.OpinionOf(a, purchasing.WasAskedForPublication(s.History, a)))
 	case a.Stage == FinalCall.Name && a.Amends != nil && a.Answer == procedure.Submit && len(s.Tenders) > 0:
 		f, err := Parse(a.Form)
 		if err != nil {
@@ -416,7 +429,8 @@ func (s *State) endFinals() {
 	}
 }
 
-// addNotice appends a notice to Publications, and applies what it states: an invitation, a result, a contract or a round's end.
+// addNotice appends a notice to Publications, and applies what it states: an invitation, a result, a contract
+// or a round's end.
 func (s *State) addNotice(n procedure.PostedNotice) error {
 	facts, err := procedure.NoticeFacts[NoticeFacts](n.Event)
 	if err != nil {
@@ -439,7 +453,13 @@ func (s *State) addNotice(n procedure.PostedNotice) error {
 		s.addVersion(&p, Change)
 	case place > 0:
 		s.voidResult(day, remedyUpheld)
-		s.Results = append(s.Results, Announcement{Moment: n.Moment, Round: p.Round, Place: place, Winner: facts.Winner, former: former})
+		s.Results = append(s.Results, Announcement{
+			Moment: n.Moment,
+			Round:  p.Round,
+			Place:  place,
+			Winner: facts.Winner,
+			former: former,
+		})
 		s.Announced, s.Contracted = day, false
 		s.Refund.Replaced = !s.Refund.Day.IsZero()
 		p.PublicFiles = s.publicFiles(*facts, Notice)
@@ -456,7 +476,8 @@ func (s *State) addNotice(n procedure.PostedNotice) error {
 	return nil
 }
 
-// addVersion adds p, an invitation or correction at stage, to the round's Versions. It sets s.ScoringPublished, s.Documents and p.Repeats.
+// addVersion adds p, an invitation or correction at stage, to the round's Versions. It sets s.ScoringPublished,
+// s.Documents and p.Repeats.
 func (s *State) addVersion(p *Publication, stage procedure.Stage) {
 	round := s.currentRound()
 	round.Versions = append(round.Versions, p.PostedNotice)
@@ -475,7 +496,8 @@ func (s *State) publicFiles(facts NoticeFacts, stage procedure.Stage) []string {
 	return answer.Files
 }
 
-// endRound voids the result in force and, if the current round has an invitation, ends that round on day and begins a new one.
+// endRound voids the result in force and, if the current round has an invitation, ends that round on day and
+// begins a new one.
 func (s *State) endRound(day calendar.Date) {
 	s.voidResult(day, roundEnded)
 	s.Candidate, s.ScoringPublished = 0, false
@@ -486,7 +508,8 @@ func (s *State) endRound(day calendar.Date) {
 	}
 }
 
-// voidResult marks all results, signings and their notices as void on day for cause. Those that are already void keep their cause.
+// voidResult marks all results, signings and their notices as void on day for cause. Those that are already void
+// keep their cause.
 func (s *State) voidResult(day calendar.Date, cause string) {
 	mark := func(v *Voiding) { *v = cmp.Or(*v, Voiding{day, cause}) }
 	for i := range s.Results {

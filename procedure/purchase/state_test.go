@@ -25,8 +25,8 @@ func eventOn(t *testing.T, on string, kind procedure.EventType, payload any) pro
 	return procedure.NewEvent(kind, day(t, on).Start().Add(10*time.Hour), procedure.SystemEngine, "", payload)
 }
 
-// recordedNotice returns the event of a notice twice: with its facts and a text that says nothing, and with its text alone, as earlier
-// releases recorded it.
+// recordedNotice returns the event of a notice twice: with its facts and a text that says nothing, and with its text
+// alone, as earlier releases recorded it.
 func recordedNotice(t *testing.T, f Form, what string, before ...procedure.Event) (present, former procedure.Event) {
 	t.Helper()
 	posted := procedure.Posted{Notice: what, What: what}
@@ -74,14 +74,23 @@ func TestFoldVoidsResultsAndEndsRounds(t *testing.T) {
 		postedOn(t, "2026-11-21", NoticeContract, ""),
 	}
 	s := folded(t, events...)
-	require.Equal(t, []Voiding{{day(t, "2026-11-12"), winnerDeclined}, {}}, []Voiding{s.Results[0].Void, s.Results[1].Void})
+	require.Equal(t, []Voiding{{day(t, "2026-11-12"), winnerDeclined}, {}},
+		[]Voiding{s.Results[0].Void, s.Results[1].Void})
 	require.Equal(t, Refund{Day: day(t, "2026-10-26"), Winner: "丙", Replaced: true}, s.Refund)
 	require.Len(t, s.Signings, 1)
-	require.Equal(t, []any{"乙", true, true}, []any{s.Signings[0].Result.Winner.Name, s.Signings[0].Published, s.Contracted})
+	require.Equal(t, []any{"乙", true, true}, []any{
+		s.Signings[0].Result.Winner.Name,
+		s.Signings[0].Published,
+		s.Contracted,
+	})
 
 	s = folded(t, append(events, postedOn(t, "2026-11-25", NoticeVoid, ""))...)
 	ended := Voiding{day(t, "2026-11-25"), roundEnded}
-	require.Equal(t, []Voiding{ended, ended, ended}, []Voiding{s.Results[1].Void, s.Signings[0].Void, s.Publications[3].Void})
+	require.Equal(t, []Voiding{ended, ended, ended}, []Voiding{
+		s.Results[1].Void,
+		s.Signings[0].Void,
+		s.Publications[3].Void,
+	})
 	require.Equal(t, winnerDeclined, s.Results[0].Void.Cause)
 	require.Len(t, s.Rounds, 2)
 	require.False(t, s.Contracted)
@@ -90,7 +99,11 @@ func TestFoldVoidsResultsAndEndsRounds(t *testing.T) {
 func TestCandidateDoesNotDependOnWording(t *testing.T) {
 	t.Parallel()
 	opened := func(stage, subject string, ordinal int) procedure.Event {
-		return eventOn(t, "2026-10-20", procedure.TaskOpened, procedure.Opened{Stage: stage, Subject: subject, Ordinal: ordinal})
+		return eventOn(t, "2026-10-20", procedure.TaskOpened, procedure.Opened{
+			Stage:   stage,
+			Subject: subject,
+			Ordinal: ordinal,
+		})
 	}
 	const unrecorded = 0 // by earlier releases
 	for subject, ordinal := range map[string]int{"第 12 名候选供应商": unrecorded, "第 1 包的第十二名": 12} {
@@ -103,7 +116,10 @@ func TestFoldRefusesWhatItCannotRead(t *testing.T) {
 	t.Parallel()
 	facts := postedOn(t, "2026-10-23", "result-1", "")
 	facts.Fields = json.RawMessage(`{"facts":{"winner":"甲"}}`)
-	for _, damaged := range []procedure.Event{{Type: procedure.NoticePosted, Data: json.RawMessage(`{"what":1}`)}, facts} {
+	for _, damaged := range []procedure.Event{
+		{Type: procedure.NoticePosted, Data: json.RawMessage(`{"what":1}`)},
+		facts,
+	} {
 		_, err := Fold([]procedure.Event{damaged})
 		require.Error(t, err)
 	}
@@ -153,17 +169,26 @@ func TestFormerNoticesHaveTheSameFacts(t *testing.T) {
 		require.Equal(t, want, folded(t, former).Publications[0].Stated, "former %s", what)
 	}
 	present, former := recordedNotice(t, f, "result-1")
-	require.Equal(t, NoticeFacts{Files: true, Winner: &NamedWinner{"丙", codeD, "丙", 912_000_00}}, folded(t, present).Publications[0].Stated)
-	require.Equal(t, NoticeFacts{Files: true, Winner: &NamedWinner{Supplier: "丙"}}, folded(t, former).Publications[0].Stated)
+	require.Equal(t, NoticeFacts{
+		Files:  true,
+		Winner: &NamedWinner{"丙", codeD, "丙", 912_000_00},
+	}, folded(t, present).Publications[0].Stated)
+	require.Equal(t, NoticeFacts{
+		Files:  true,
+		Winner: &NamedWinner{Supplier: "丙"},
+	}, folded(t, former).Publications[0].Stated)
 }
 
 func TestFoldKnowsARepeatedNotice(t *testing.T) {
 	t.Parallel()
-	started := eventOn(t, "2026-09-24", procedure.CaseStarted, procedure.Started{Filing: procedure.Filing{Parent: &procedure.Parent{Case: "CG-1"}}})
+	started := eventOn(t, "2026-09-24", procedure.CaseStarted, procedure.Started{
+		Filing: procedure.Filing{Parent: &procedure.Parent{Case: "CG-1"}},
+	})
 	for command, want := range map[string]bool{"CG-1.lot-1.40": true, "typed": false} {
 		answer := answeredWith(t, Start, nil)
 		answer.Command = command
-		require.Equal(t, want, folded(t, started, answer, postedOn(t, "2026-09-24", NoticeStart, "")).Publications[0].Repeats)
+		require.Equal(t, want,
+			folded(t, started, answer, postedOn(t, "2026-09-24", NoticeStart, "")).Publications[0].Repeats)
 	}
 }
 
@@ -174,14 +199,20 @@ func TestFoldKeepsHoldsClocksAndTheService(t *testing.T) {
 	l := courseOf(t).awarded.
 		add(procedure.ClockStarted, procedure.Clocked{Clock: SigningClock, Deadline: calendar.Deadline{Day: signBy}}).
 		add(procedure.ClockStarted, procedure.Clocked{Clock: "other"}).
-		add(procedure.WaitOpened, remedy).on("2026-10-26").add(procedure.WaitOpened, other).add(procedure.WaitClosed, other).
-		on("2026-10-28").add(procedure.WaitClosed, remedy).
+		add(procedure.WaitOpened, remedy).
+		on("2026-10-26").
+		add(procedure.WaitOpened, other).
+		add(procedure.WaitClosed, other).
+		on("2026-10-28").
+		add(procedure.WaitClosed, remedy).
 		add(procedure.ChildEnded, procedure.Child{Outcome: &procedure.Outcome{}})
 	s := l.state()
 	require.Equal(t, []Pause{{day(t, "2026-10-23"), day(t, "2026-10-28")}}, s.Holds)
 	require.Equal(t, []any{signBy, false, TooFewValid}, []any{s.Result().SignBy, s.Serving, s.Setback})
-	require.Equal(t, RemedyUpheld, l.add(procedure.ChildEnded, procedure.Child{Outcome: &procedure.Outcome{Asks: Anew}}).state().Setback)
-	require.True(t, l.add(procedure.CasePhased, procedure.Phased{State: procedure.Executing}).add(procedure.CasePhased, procedure.Phased{}).state().Serving)
+	require.Equal(t, RemedyUpheld,
+		l.add(procedure.ChildEnded, procedure.Child{Outcome: &procedure.Outcome{Asks: Anew}}).state().Setback)
+	require.True(t, l.add(procedure.CasePhased, procedure.Phased{State: procedure.Executing}).
+		add(procedure.CasePhased, procedure.Phased{}).state().Serving)
 }
 
 func TestFoldKnowsWhenTheDocumentsWereAmended(t *testing.T) {
@@ -193,7 +224,9 @@ func TestFoldKnowsWhenTheDocumentsWereAmended(t *testing.T) {
 
 func TestFoldCountsPaperOffersUntilTheNextInvitation(t *testing.T) {
 	t.Parallel()
-	counted := courseOf(t, func(f *Form) { f.Channel, f.OnPaper = rules.Tender, []string{"戊"} }).invited.pass(Count, procedure.Submit)
+	counted := courseOf(t, func(f *Form) {
+		f.Channel, f.OnPaper = rules.Tender, []string{"戊"}
+	}).invited.pass(Count, procedure.Submit)
 	s := counted.state()
 	require.Equal(t, []any{[]string{"戊"}, 2}, []any{s.OnPaper, s.Tenders[0].Least})
 	r := current(t)

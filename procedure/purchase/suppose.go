@@ -19,7 +19,10 @@ func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 		return procedure.Supposed{Facts: map[string]any{"ranked": 1}, Text: "第一名成交，没有新的质疑和投诉"}, nil
 	case Signature.Name:
 		f, err := Parse(s.Form)
-		return procedure.Supposed{Facts: map[string]any{"parts": []calendar.Date{f.Until}}, Text: "服务期满一次验收"}, err
+		return procedure.Supposed{
+			Facts: map[string]any{"parts": []calendar.Date{f.Until}},
+			Text:  "服务期满一次验收",
+		}, err
 	case Appraisal.Name:
 		return procedure.Supposed{Text: "考核合格，下一年度另立办件续签"}, nil
 	case Acceptance.Name:
@@ -40,7 +43,10 @@ func supposeOpening(s procedure.Supposing) (procedure.Supposed, error) {
 	}
 	plan, err := planning.MakePlan(s.Calendar, planning.Draft{Channel: f.Channel, Start: s.Day, Today: s.Day}, pack)
 	if step, ok := plan.Step(Open); ok {
-		return procedure.Supposed{Facts: map[string]any{"open": step.Day, "lapse": nil}, Text: "在日程排出的那一天开标"}, err
+		return procedure.Supposed{
+			Facts: map[string]any{"open": step.Day, "lapse": nil},
+			Text:  "在日程排出的那一天开标",
+		}, err
 	}
 	return procedure.Supposed{Unknown: true}, err
 }

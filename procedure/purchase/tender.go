@@ -15,12 +15,21 @@ func (intake) Tender(raw []byte, events []procedure.Event) (purchasing.Tender, e
 	return f.tender(s.Tenders), err
 }
 
-// tender returns the invitation with the given rounds, the last of which closes as the form says. A single-source purchase takes
-// no offers, and a divided one takes them in its lots.
+// tender returns the invitation with the given rounds, the last of which closes as the form says. A single-source
+// purchase takes no offers, and a divided one takes them in its lots.
 func (f Form) tender(rounds []purchasing.TenderRound) purchasing.Tender {
-	t := purchasing.Tender{Title: f.Title, Need: f.Need, Channel: f.Channel.Label(), Budget: f.Budget, Ceiling: f.Ceiling,
-		Consortia: f.AdmitsConsortia(), Reserved: f.isForSmallFirmsOnly(), Final: priceIsFinal(f.Channel),
-		Negotiated: isNegotiated(f.Channel), Rounds: slices.Clone(rounds)}
+	t := purchasing.Tender{
+		Title:      f.Title,
+		Need:       f.Need,
+		Channel:    f.Channel.Label(),
+		Budget:     f.Budget,
+		Ceiling:    f.Ceiling,
+		Consortia:  f.AdmitsConsortia(),
+		Reserved:   f.isForSmallFirmsOnly(),
+		Final:      priceIsFinal(f.Channel),
+		Negotiated: isNegotiated(f.Channel),
+		Rounds:     slices.Clone(rounds),
+	}
 	if last := t.Last(); last != nil && !f.Open.IsZero() {
 		last.Until = f.Closes()
 	}
@@ -30,7 +39,8 @@ func (f Form) tender(rounds []purchasing.TenderRound) purchasing.Tender {
 	return t
 }
 
-// Registration returns the kind and form of the case for a supplier's letter: a 询问 for a question, otherwise a 质疑 with "holds" set.
+// Registration returns the kind and form of the case for a supplier's letter: a 询问 for a question, otherwise a 质疑
+// with "holds" set.
 func (intake) Registration(l purchasing.Letter) (procedure.Kind, json.RawMessage, error) {
 	kind, form := Inquiry, map[string]any{"purchase": l.Case, "by": l.By, "received": l.Received, "points": l.Points}
 	if l.Code != "" {

@@ -12,7 +12,8 @@ import (
 	"gongzhi/rules"
 )
 
-// TestTender: suppliers are invited by the notice, until the day of the opening begins; what came before a new start stays apart.
+// TestTender: suppliers are invited by the notice, until the day of the opening begins; what came before a new
+// start stays apart.
 func TestTender(t *testing.T) {
 	t.Parallel()
 	f := homeCare(t)
@@ -30,15 +31,24 @@ func TestTender(t *testing.T) {
 		return e
 	}
 	published := event(procedure.TaskAnswered, procedure.Answered{Stage: Start, Answer: procedure.Publish}, "papers")
-	changed := event(procedure.TaskAnswered, procedure.Answered{Stage: Change.Name, Answer: procedure.Publish}, "change")
+	changed := event(procedure.TaskAnswered, procedure.Answered{
+		Stage:  Change.Name,
+		Answer: procedure.Publish,
+	}, "change")
 	opening := event(procedure.TaskOpened, procedure.Opened{Stage: Open})
 	again := event(procedure.TaskOpened, procedure.Opened{Stage: Again.Name})
 	until := day(t, "2026-10-12").Start()
 
 	require.Nil(t, of(event(procedure.TaskOpened, procedure.Opened{Stage: Start})).Last(), "nothing is published yet")
-	require.Equal(t, []purchasing.TenderRound{{From: published.At, Until: until, Taking: true, Papers: []string{"papers", "change"}}}, of(published, changed).Rounds)
-	require.Equal(t, []purchasing.TenderRound{{From: published.At, Until: until, Opened: true, Papers: []string{"papers"}}}, of(published, opening).Rounds)
-	require.Equal(t, []purchasing.TenderRound{{From: published.At, Until: until, Papers: []string{"papers"}}}, of(published, again).Rounds, "it ended before: nobody opens anything")
+	require.Equal(t, []purchasing.TenderRound{
+		{From: published.At, Until: until, Taking: true, Papers: []string{"papers", "change"}},
+	}, of(published, changed).Rounds)
+	require.Equal(t, []purchasing.TenderRound{
+		{From: published.At, Until: until, Opened: true, Papers: []string{"papers"}},
+	}, of(published, opening).Rounds)
+	require.Equal(t, []purchasing.TenderRound{
+		{From: published.At, Until: until, Papers: []string{"papers"}},
+	}, of(published, again).Rounds, "it ended before: nobody opens anything")
 	require.False(t, of(published, event(procedure.CaseClosed, procedure.Closed{})).Last().Taking)
 	rounds := of(published, opening, again, published).Rounds
 	require.Len(t, rounds, 2)

@@ -19,20 +19,30 @@ const (
 	ByMeritLot  TieBreak = "merit_lot" // by lot, because the technical merit is equal too
 )
 
-var tieBreakTitles = map[TieBreak]string{ByDocuments: "按采购文件规定的办法", ByLot: "随机抽取", ByMerit: "按技术指标优劣", ByMeritLot: "技术指标也相同，随机抽取"}
+var tieBreakTitles = map[TieBreak]string{
+	ByDocuments: "按采购文件规定的办法",
+	ByLot:       "随机抽取",
+	ByMerit:     "按技术指标优劣",
+	ByMeritLot:  "技术指标也相同，随机抽取",
+}
 
-// tieRule returns the ways of breaking a tie that procurement method c allows, and the rule in Chinese with its legal source.
+// tieRule returns the ways of breaking a tie that procurement method c allows, and the rule in Chinese with
+// its legal source.
 func tieRule(c rules.Channel) (allowed []TieBreak, text string) {
 	switch c {
 	case rules.Tender:
-		return []TieBreak{ByDocuments, ByLot}, "公开招标按招标文件规定的办法确定，没有规定的随机抽取（" + lawTender + "第五十七条、第六十八条）"
+		return []TieBreak{ByDocuments, ByLot}, "公开招标按招标文件规定的办法确定，没有规定的随机抽取（" + lawTender +
+			"第五十七条、第六十八条）"
 	case rules.Talks:
 		return []TieBreak{ByMerit, ByMeritLot}, "竞争性磋商按技术指标优劣排序（" + lawTalks + "第二十五条）"
 	}
-	return []TieBreak{ByDocuments, ByLot, ByMerit, ByMeritLot}, "按采购文件规定的办法确定，没有规定的由评审人员商定办法（本平台设定）"
+	return []TieBreak{
+		ByDocuments, ByLot, ByMerit, ByMeritLot,
+	}, "按采购文件规定的办法确定，没有规定的由评审人员商定办法（本平台设定）"
 }
 
-// breakTies orders each group of equal offers by the places entered for them. A group without distinct places stays tied.
+// breakTies orders each group of equal offers by the places entered for them. A group without distinct
+// places stays tied.
 func (f Form) breakTies(ranked []rules.Scored) ([]rules.Scored, error) {
 	place := func(label string) int64 { return f.offerByLabel(label).Tie }
 	for _, group := range rules.Tied(ranked) {
@@ -55,7 +65,8 @@ func (f Form) tiedLabels(rule rules.PurchaseRule) []string {
 	return slices.Concat(rules.Tied(ranked)...)
 }
 
-// checkTies blocks ties that remain in ranked, the ranking after breakTies. Any tie also requires an allowed method and a note.
+// checkTies blocks ties that remain in ranked, the ranking after breakTies. Any tie also requires an allowed
+// method and a note.
 func (ch *checker) checkTies(ranked []rules.Scored) {
 	f := ch.form
 	tied := f.tiedLabels(ch.rule)
@@ -64,7 +75,8 @@ func (ch *checker) checkTies(ranked []rules.Scored) {
 	}
 	allowed, rule := tieRule(f.Channel)
 	for _, group := range rules.Tied(ranked) {
-		ch.Block("purchase.tie", "offers", "%s并列。%s。确定以后，请在这几家的「并列时的先后」里填 1、2……", strings.Join(group, "、"), rule)
+		ch.Block("purchase.tie", "offers", "%s并列。%s。确定以后，请在这几家的「并列时的先后」里填 1、2……",
+			strings.Join(group, "、"), rule)
 	}
 	switch {
 	case !slices.Contains(allowed, f.TieBy):

@@ -10,10 +10,19 @@ import (
 	"gongzhi/procedure/purchase/planning"
 )
 
-// scheduleReviews schedules the stages before the notice, each taking its full period. It also returns the first day on which
-// the notice can then be published.
-func (i intake) scheduleReviews(ctx context.Context, f Form, c Context, who procedure.Filer, at time.Time) ([]procedure.PlanStep, calendar.Date, error) {
-	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: c.Pack.Values(), Sources: c.Pack.Local, Communities: f.Communities}
+// scheduleReviews schedules the stages before the notice, each taking its full period. It also returns the first day on
+// which the notice can then be published.
+func (i intake) scheduleReviews(
+	ctx context.Context, f Form, c Context, who procedure.Filer, at time.Time,
+) ([]procedure.PlanStep, calendar.Date, error) {
+	t := procedure.Timetable{
+		Seats:       i,
+		Calendar:    c.Calendar,
+		Who:         who,
+		Figures:     c.Pack.Values(),
+		Sources:     c.Pack.Local,
+		Communities: f.Communities,
+	}
 	beforeIntent := Review.Name
 	if f.Has(IntentByTask) {
 		beforeIntent = Counsel.Name
@@ -28,18 +37,24 @@ func (i intake) scheduleReviews(ctx context.Context, f Form, c Context, who proc
 	return t.Plan, calendar.Later(start, calendar.DateOf(at)), t.Err
 }
 
-// forecastStart returns the working day on which a notice that is planned for a day goes out, if every review takes its full period.
+// forecastStart returns the working day on which a notice that is planned for a day goes out, if every review
+// takes its full period.
 func (c Context) forecastStart(planned calendar.Date) calendar.Date {
 	day, _ := c.Calendar.AddWorkdays(calendar.Later(planned, c.ReviewedStart).AddDays(-1), 1)
 	return day
 }
 
-// forecast returns the days from the notice on that a filing is shown. It is empty while the form lacks the method or the day.
+// forecast returns the days from the notice on that a filing is shown. It is empty while the form lacks the
+// method or the day.
 func (c Context) forecast(f Form) (procedure.DayPlan, error) {
 	if !planning.IsPlannable(f.Start) || f.Channel.Label() == "" {
 		return procedure.DayPlan{}, nil
 	}
-	return planning.MakePlan(c.Calendar, planning.Draft{Channel: f.Channel, Start: c.forecastStart(f.Start), Today: c.Today}, c.Pack)
+	return planning.MakePlan(c.Calendar, planning.Draft{
+		Channel: f.Channel,
+		Start:   c.forecastStart(f.Start),
+		Today:   c.Today,
+	}, c.Pack)
 }
 
 // scheduleTender returns the steps of the forecast. The main ones are the notice, the opening and the signing.
@@ -50,7 +65,14 @@ func scheduleTender(f Form, c Context) (steps []procedure.PlanStep, err error) {
 			continue
 		}
 		isMain := s.Key == Start || s.Key == Open || s.Key == Signed
-		steps = append(steps, procedure.PlanStep{Title: s.Title, DueDay: s.Day.String(), On: true, Main: isMain, Provisional: s.Provisional, Basis: s.Basis})
+		steps = append(steps, procedure.PlanStep{
+			Title:       s.Title,
+			DueDay:      s.Day.String(),
+			On:          true,
+			Main:        isMain,
+			Provisional: s.Provisional,
+			Basis:       s.Basis,
+		})
 	}
 	return steps, err
 }

@@ -27,7 +27,9 @@ func TestTheFilingWarnsOfAServiceBeforeTheSigningInItsForecast(t *testing.T) {
 func TestTheForecastHasThreeMainDays(t *testing.T) {
 	t.Parallel()
 	l := filedAs(t, "", current(t).Form)
-	main := slicex.Filter(l.checkAt(intakeOf(), procedure.Stage{}, l.form).Plan, func(s procedure.PlanStep) bool { return s.Main })
+	main := slicex.Filter(l.checkAt(intakeOf(), procedure.Stage{}, l.form).Plan, func(s procedure.PlanStep) bool {
+		return s.Main
+	})
 	require.Len(t, main, 3)
 	require.Equal(t, "签订合同", main[2].Title)
 }

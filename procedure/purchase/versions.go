@@ -11,7 +11,8 @@ const (
 	TwoReviews procedure.Difference = "two reviews"
 	// IntentByTask: the buyer publishes the intention at Publicity, before the review group is asked.
 	IntentByTask procedure.Difference = "intent by task"
-	// LateScoring: the scoring rules are not reviewed with the need, need no standards, and may change until the opening.
+	// LateScoring: the scoring rules are not reviewed with the need, need no standards, and may change
+	// until the opening.
 	LateScoring procedure.Difference = "late scoring"
 	// ChangeRewritesNeed: the stage Change may rewrite the need and the qualifications, and not only clarify them.
 	ChangeRewritesNeed procedure.Difference = "a change rewrites the need"
@@ -52,30 +53,103 @@ func (f Facts) Has(d procedure.Difference) bool { return versions.Of(f.Version).
 
 // The stages that only earlier versions ask.
 var (
-	Publicity = procedure.Stage{Name: Intent, Title: "采购意向公开", Segment: "审查", Does: "公开采购意向", Seat: buyer, EscalateTo: head,
-		Basis: newBasis("财库〔2020〕10号：原则上不得晚于采购活动开始前 30 日", "X").WithFigure("intent"), Undated: "公开满 30 日才能开始采购，越早越好",
-		Options: publishOnlyOptions("公开采购意向")}
-	General = procedure.Stage{Name: "general", Title: "一般性审查", Segment: "审查", Does: "审查需求和实施计划是否完整、程序是否合规", Seat: reviewers, EscalateTo: head,
-		Basis:  newBasis(lawNeed+"第二十九条、第三十条；期限为本平台设定的 5 个工作日", "D"),
-		Within: procedure.Workdays("review"), RemindDays: 2,
+	Publicity = procedure.Stage{
+		Name:       Intent,
+		Title:      "采购意向公开",
+		Segment:    "审查",
+		Does:       "公开采购意向",
+		Seat:       buyer,
+		EscalateTo: head,
+		Basis:      newBasis("财库〔2020〕10号：原则上不得晚于采购活动开始前 30 日", "X").WithFigure("intent"),
+		Undated:    "公开满 30 日才能开始采购，越早越好",
+		Options:    publishOnlyOptions("公开采购意向"),
+	}
+	General = procedure.Stage{
+		Name:       "general",
+		Title:      "一般性审查",
+		Segment:    "审查",
+		Does:       "审查需求和实施计划是否完整、程序是否合规",
+		Seat:       reviewers,
+		EscalateTo: head,
+		Basis:      newBasis(lawNeed+"第二十九条、第三十条；期限为本平台设定的 5 个工作日", "D"),
+		Within:     procedure.Workdays("review"),
+		RemindDays: 2,
 		Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "通过，转入重点审查", Said: "通过", Effect: procedure.Forward, Then: []string{"focused"}},
+			{
+				Answer: procedure.Agree,
+				Label:  "通过，转入重点审查",
+				Said:   "通过",
+				Effect: procedure.Forward,
+				Then:   []string{"focused"},
+			},
 			sendBackOption("没有通过，修改后再审"),
-		}}
-	Focused = procedure.Stage{Name: "focused", Title: "重点审查", Segment: "审查", Does: "审查有没有歧视、是否充分竞争、政策是否落实、履约风险", Seat: reviewers, EscalateTo: head,
-		Basis:  newBasis(lawNeed+"第三十一条：面向公众的服务须做重点审查；期限为本平台设定的 5 个工作日", "D"),
-		Within: procedure.Workdays("review"), RemindDays: 2,
+		},
+	}
+	Focused = procedure.Stage{
+		Name:       "focused",
+		Title:      "重点审查",
+		Segment:    "审查",
+		Does:       "审查有没有歧视、是否充分竞争、政策是否落实、履约风险",
+		Seat:       reviewers,
+		EscalateTo: head,
+		Basis:      newBasis(lawNeed+"第三十一条：面向公众的服务须做重点审查；期限为本平台设定的 5 个工作日", "D"),
+		Within:     procedure.Workdays("review"),
+		RemindDays: 2,
 		Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "通过，可以采购", Said: "通过", Effect: procedure.Forward, Attachment: true, Then: []string{Start}},
+			{
+				Answer:     procedure.Agree,
+				Label:      "通过，可以采购",
+				Said:       "通过",
+				Effect:     procedure.Forward,
+				Attachment: true,
+				Then:       []string{Start},
+			},
 			sendBackOption("没有通过，修改后再审"),
-		}}
-	Copy = procedure.Stage{Name: "contract_filing", Title: "合同备案", Segment: "签约", Does: "把合同副本报财政部门备案", Seat: buyer, EscalateTo: head,
-		Basis: newBasis(lawBuy+"第四十七条", "T"), Within: procedure.Workdays("contract_filing"), RemindDays: 2, Options: submitOptions("已报财政部门备案", "已备案")}
-	TerminationNotice = procedure.Stage{Name: "termination_notice", Title: "解除公告", Segment: "履约", Does: "公告合同已经解除", Seat: buyer, EscalateTo: head,
-		Basis: Termination.Basis, Within: procedure.Workdays("contract_notice"), RemindDays: 1, Options: publishOnlyOptions("公告解除合同")}
-	Performance = procedure.Stage{Name: "performance", Title: "绩效评价", Segment: "归档", Does: "评价这次购买服务的绩效", Seat: buyer, EscalateTo: head,
-		Basis: newBasis("本平台设定：全部验收后 20 个工作日内；结果作为以后年度预算和选择供应商的依据", "D"), Within: procedure.Workdays("performance"), RemindDays: 3,
-		Options: []procedure.Option{{Answer: procedure.Submit, Label: "提交绩效报告", Said: "已评价", Effect: procedure.Forward, Opinion: true, Then: []string{"archive"}}}}
+		},
+	}
+	Copy = procedure.Stage{
+		Name:       "contract_filing",
+		Title:      "合同备案",
+		Segment:    "签约",
+		Does:       "把合同副本报财政部门备案",
+		Seat:       buyer,
+		EscalateTo: head,
+		Basis:      newBasis(lawBuy+"第四十七条", "T"),
+		Within:     procedure.Workdays("contract_filing"),
+		RemindDays: 2,
+		Options:    submitOptions("已报财政部门备案", "已备案"),
+	}
+	TerminationNotice = procedure.Stage{
+		Name:       "termination_notice",
+		Title:      "解除公告",
+		Segment:    "履约",
+		Does:       "公告合同已经解除",
+		Seat:       buyer,
+		EscalateTo: head,
+		Basis:      Termination.Basis,
+		Within:     procedure.Workdays("contract_notice"),
+		RemindDays: 1,
+		Options:    publishOnlyOptions("公告解除合同"),
+	}
+	Performance = procedure.Stage{
+		Name:       "performance",
+		Title:      "绩效评价",
+		Segment:    "归档",
+		Does:       "评价这次购买服务的绩效",
+		Seat:       buyer,
+		EscalateTo: head,
+		Basis:      newBasis("本平台设定：全部验收后 20 个工作日内；结果作为以后年度预算和选择供应商的依据", "D"),
+		Within:     procedure.Workdays("performance"),
+		RemindDays: 3,
+		Options: []procedure.Option{{
+			Answer:  procedure.Submit,
+			Label:   "提交绩效报告",
+			Said:    "已评价",
+			Effect:  procedure.Forward,
+			Opinion: true,
+			Then:    []string{"archive"},
+		}},
+	}
 )
 
 // declareVersion changes today's stages into those of the version whose differences p has.
@@ -96,8 +170,15 @@ func declareVersion(p *procedure.Procedure) {
 		s.Basis = newBasis(lawBuy+"第五十条，民法典第五百六十二条、第五百六十三条", "T")
 		s.Within, s.RemindDays = nil, 0
 		s.Optional, s.Undated = true, "解除的事由发生时办理"
-		s.Options[0] = procedure.Option{Answer: procedure.Submit, Label: "合同已解除，停止履行", Said: "已解除",
-			Effect: procedure.Forward, Opinion: true, Danger: true, Then: []string{TerminationNotice.Name}}
+		s.Options[0] = procedure.Option{
+			Answer:  procedure.Submit,
+			Label:   "合同已解除，停止履行",
+			Said:    "已解除",
+			Effect:  procedure.Forward,
+			Opinion: true,
+			Danger:  true,
+			Then:    []string{TerminationNotice.Name},
+		}
 	})
 	p.EditStage(PerformanceApart, Archive, func(s *procedure.Stage) {
 		s.Title, s.Does = "归档", "整理采购文件并归档，至少保存 15 年"

@@ -27,8 +27,9 @@ func findProhibitedItem(items []rules.Item, matter string) *rules.Item {
 	return nil
 }
 
-// SuggestReason returns Negative if the matter matches prohibited work, and OffList if it matches no list item. It returns "" for a
-// blank matter, and for one that resembles a community's listed work: then a person must choose the reason.
+// SuggestReason returns Negative if the matter matches prohibited work, and OffList if it matches no list item.
+// It returns "" for a blank matter, and for one that resembles a community's listed work: then a person must
+// choose the reason.
 func SuggestReason(items []rules.Item, matter string) Reason {
 	switch {
 	case strings.TrimSpace(matter) == "":
@@ -41,8 +42,8 @@ func SuggestReason(items []rules.Item, matter string) Reason {
 	return OffList
 }
 
-// findListedItem returns the duty or assistance item with exactly the matter's title, or nil. A merely similar item is left to the user to
-// judge. Admitted work counts from its first day.
+// findListedItem returns the duty or assistance item with exactly the matter's title, or nil. A merely similar item is
+// left to the user to judge. Admitted work counts from its first day.
 func findListedItem(items []rules.Item, matter string, today calendar.Date) *rules.Item {
 	for _, hit := range rules.Match(items, matter) {
 		if hit.Item.Kind != rules.Negative && futureStartText(hit.Item, today) == "" &&
@@ -61,8 +62,9 @@ func futureStartText(item rules.Item, today calendar.Date) string {
 	return ""
 }
 
-// Normalized returns f with today as a missing date. SuggestReason's result replaces an empty reason, Negative if there is a list, and
-// OffList for prohibited work. OffList for listed work is cleared. An empty reason in the result means that the user must choose.
+// Normalized returns f with today as a missing date. SuggestReason's result replaces an empty reason, Negative if there
+// is a list, and OffList for prohibited work. OffList for listed work is cleared. An empty reason in the result means
+// that the user must choose.
 func (f Form) Normalized(items []rules.Item, today calendar.Date) Form {
 	found := SuggestReason(items, f.Matter)
 	switch {
@@ -75,7 +77,8 @@ func (f Form) Normalized(items []rules.Item, today calendar.Date) Form {
 	return f
 }
 
-// Check validates the form of a refusal. Departments are the unit codes that may be named; items are nil in a district without a list.
+// Check validates the form of a refusal. Departments are the unit codes that may be named; items are nil in a
+// district without a list.
 func Check(f Form, today calendar.Date, departments []string, items []rules.Item) []procedure.Finding {
 	var out procedure.Findings
 	chosen := f.Reason
@@ -114,17 +117,23 @@ func Check(f Form, today calendar.Date, departments []string, items []rules.Item
 		if hit.Item.Kind == rules.Negative {
 			out.Fine("refusal.list", "matter", "属于负面清单第 %s 项「%s」", hit.Item.No, hit.Item.Title)
 		} else if first := futureStartText(hit.Item, today); first != "" {
-			out.Fine("refusal.not_begun", "matter", "清单第 %s 项「%s」自 %s起才开始，此前可以选「不在清单，也未经准入」拒绝", hit.Item.No, hit.Item.Title, first)
+			out.Fine("refusal.not_begun", "matter",
+				"清单第 %s 项「%s」自 %s起才开始，此前可以选「不在清单，也未经准入」拒绝",
+				hit.Item.No, hit.Item.Title, first)
 		} else {
-			out.Warn("refusal.list", "matter", "与清单第 %s 项「%s」相近，该项属于社区应当办理或协助的工作，请核对后再拒绝", hit.Item.No, hit.Item.Title)
+			out.Warn("refusal.list", "matter",
+				"与清单第 %s 项「%s」相近，该项属于社区应当办理或协助的工作，请核对后再拒绝",
+				hit.Item.No, hit.Item.Title)
 		}
 	}
 	return out
 }
 
-// Receipt returns the text of the 拒绝回执 for a normalised form. It mentions applying for admission only where that is possible.
-// elsewhere are matching items that were admitted for other communities.
-func Receipt(f Form, items []rules.Item, community, department string, on calendar.Date, elsewhere ...rules.Item) string {
+// Receipt returns the text of the 拒绝回执 for a normalised form. It mentions applying for admission only where that is
+// possible. elsewhere are matching items that were admitted for other communities.
+func Receipt(
+	f Form, items []rules.Item, community, department string, on calendar.Date, elsewhere ...rules.Item,
+) string {
 	reason, item := f.Reason.Text(), findProhibitedItem(items, f.Matter)
 	switch {
 	case f.Reason == Negative && item != nil:
@@ -134,11 +143,14 @@ func Receipt(f Form, items []rules.Item, community, department string, on calend
 	case f.Reason == OffList && len(elsewhere) > 0:
 		reason = fmt.Sprintf("只对其他社区准入（清单第 %s 项），对本社区未经准入", elsewhere[0].No)
 	case f.Reason == OffList:
-		// What resembles it is on the list: that the two are not the same is what the community says, and stands there as such.
+		// What resembles it is on the list: that the two are not the same is what the community says, and
+		// stands there as such.
 		if like := rules.Match(items, f.Matter); len(like) > 0 {
-			reason = fmt.Sprintf("与清单第 %s 项「%s」相近，但不是同一事项，未经准入", like[0].Item.No, like[0].Item.Title)
+			reason = fmt.Sprintf("与清单第 %s 项「%s」相近，但不是同一事项，未经准入",
+				like[0].Item.No, like[0].Item.Title)
 			if first := futureStartText(like[0].Item, on); first != "" {
-				reason = fmt.Sprintf("现在未经准入（清单第 %s 项「%s」自 %s起才开始）", like[0].Item.No, like[0].Item.Title, first)
+				reason = fmt.Sprintf("现在未经准入（清单第 %s 项「%s」自 %s起才开始）",
+					like[0].Item.No, like[0].Item.Title, first)
 			}
 		}
 	}
@@ -146,8 +158,10 @@ func Receipt(f Form, items []rules.Item, community, department string, on calend
 	if day, err := calendar.ParseDate(f.Demanded); err == nil {
 		demanded = day.Long()
 	}
-	text := fmt.Sprintf("%s于 %s 收到%s布置的工作「%s」。该工作%s，本社区依法依规予以拒绝。本回执自 %s 起生效，已抄送准入办和督查。",
-		community, demanded, department, f.Matter, reason, on.Long())
+	text := fmt.Sprintf(
+		"%s于 %s 收到%s布置的工作「%s」。该工作%s，本社区依法依规予以拒绝。本回执自 %s 起生效，已抄送准入办和督查。",
+		community, demanded, department, f.Matter, reason, on.Long(),
+	)
 	if item == nil && (f.Reason == OffList || f.Reason == Unfunded) {
 		text += department + "如确需社区承担，可以申请社区工作准入。"
 	}

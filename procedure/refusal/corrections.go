@@ -2,13 +2,15 @@ package refusal
 
 import "gongzhi/procedure"
 
-// corrections returns what follows when a value of a refusal is corrected. Nobody approves a refusal, so the case never goes back.
+// corrections returns what follows when a value of a refusal is corrected. Nobody approves a refusal, so the
+// case never goes back.
 func corrections() procedure.CorrectionRules {
 	return procedure.CorrectionRules{
 		Clerical: []string{"remark"},
 		Finals: []procedure.Final{{
 			Trigger: procedure.Trigger{Fields: []string{"department"}, Once: procedure.OnceClosed},
-			Why:     "办件已经结束，回执不能再送达别的部门", Basis: procedure.Basis{Text: "本平台设定：回执须送达布置部门", Tag: "D"},
+			Why:     "办件已经结束，回执不能再送达别的部门",
+			Basis:   procedure.Basis{Text: "本平台设定：回执须送达布置部门", Tag: "D"},
 			Instead: "请写明正确的部门，再拒绝一次，回执当场生效",
 		}},
 	}

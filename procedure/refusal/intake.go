@@ -17,13 +17,16 @@ type intake struct{ procedure.Reads }
 func Intake(r procedure.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
-		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File),
-		Corrections: corrections(), DraftNotice: procedure.DraftParsed(Facts.draftReceipt),
-		Matter: describeMatter,
+		Check:       procedure.CheckParsed(Parse, i.Check),
+		File:        procedure.FileParsed(Parse, i.File),
+		Corrections: corrections(),
+		DraftNotice: procedure.DraftParsed(Facts.draftReceipt),
+		Matter:      describeMatter,
 	}
 }
 
-// Check validates a refusal against the district's lists, returns the matching items, and proposes the date and the reason.
+// Check validates a refusal against the district's lists, returns the matching items, and proposes the
+// date and the reason.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	today := calendar.DateOf(now)
 	items, elsewhere, err := i.loadItems(ctx, who, form.Matter, today)
@@ -34,10 +37,18 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if err != nil {
 		return procedure.Check{}, err
 	}
-	check := procedure.Check{Findings: Check(form, today, departments, items), Hits: procedure.Hits(items, form.Matter), Proposed: map[string]any{}}
+	check := procedure.Check{
+		Findings: Check(form, today, departments, items),
+		Hits:     procedure.Hits(items, form.Matter),
+		Proposed: map[string]any{},
+	}
 	for _, item := range elsewhere {
-		check.Findings = append(check.Findings, procedure.Finding{Level: procedure.Fine, Code: "refusal.other_communities", Field: "matter",
-			Message: fmt.Sprintf("清单第 %s 项「%s」只对其他社区准入，本社区不在其中，可以拒绝", item.No, item.Title)})
+		check.Findings = append(check.Findings, procedure.Finding{
+			Level:   procedure.Fine,
+			Code:    "refusal.other_communities",
+			Field:   "matter",
+			Message: fmt.Sprintf("清单第 %s 项「%s」只对其他社区准入，本社区不在其中，可以拒绝", item.No, item.Title),
+		})
 	}
 	if form.Matter != "" { // an empty form stays empty: looking at it makes no draft
 		check.Proposed["demanded"] = today.String()
@@ -48,9 +59,12 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	return check, nil
 }
 
-// loadItems returns the list items in force for the filer's community, or nil in a district without a list. Items that match matter,
-// the description of the refused work, but were admitted only for other communities are returned separately, in elsewhere.
-func (i intake) loadItems(ctx context.Context, who procedure.Filer, matter string, today calendar.Date) (items, elsewhere []rules.Item, err error) {
+// loadItems returns the list items in force for the filer's community, or nil in a district without a list. Items that
+// match matter, the description of the refused work, but were admitted only for other communities are returned
+// separately, in elsewhere.
+func (i intake) loadItems(
+	ctx context.Context, who procedure.Filer, matter string, today calendar.Date,
+) (items, elsewhere []rules.Item, err error) {
 	list, err := i.CurrentList(ctx, who.District)
 	if !list.Brought || err != nil {
 		return nil, nil, err
@@ -66,8 +80,11 @@ func (i intake) loadItems(ctx context.Context, who procedure.Filer, matter strin
 	return items, elsewhere, err
 }
 
-// File builds the filing of a refusal, with the text of its receipt, and returns it with the case's title. It stores nothing.
-func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
+// File builds the filing of a refusal, with the text of its receipt, and returns it with the case's title.
+// It stores nothing.
+func (i intake) File(
+	ctx context.Context, form Form, who procedure.Filer, now time.Time,
+) (procedure.Filing, string, error) {
 	names, err := i.UnitNames(ctx, who.Actor.Unit, form.Department)
 	if err != nil {
 		return procedure.Filing{}, "", err
@@ -78,7 +95,11 @@ func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now ti
 		return procedure.Filing{}, "", err
 	}
 	title := procedure.Excerpt("拒绝："+form.Matter, 60)
-	filing, err := Procedure().File(who, Facts{Title: title, Community: who.Actor.Unit, Department: form.Department,
-		Receipt: Receipt(form.Normalized(items, today), items, names[0], names[1], today, elsewhere...)})
+	filing, err := Procedure().File(who, Facts{
+		Title:      title,
+		Community:  who.Actor.Unit,
+		Department: form.Department,
+		Receipt:    Receipt(form.Normalized(items, today), items, names[0], names[1], today, elsewhere...),
+	})
 	return filing, title, err
 }

@@ -1,9 +1,9 @@
 // Package refusal describes 社区拒绝: a community refuses work that was never admitted, with one click and a receipt.
-// The right stands in 上海市居民委员会工作条例 arts 27–28, 北京市街道办事处条例 art. 32 and 成都市社区发展治理促进条例 art. 44 [T];
-// elsewhere it is policy.
+// The right stands in 上海市居民委员会工作条例 arts 27–28, 北京市街道办事处条例 art. 32 and 成都市社区发展治理促进条例
+// art. 44 [T]; elsewhere it is policy.
 //
-// A refusal is a case and no mere message: it has a number, a record that can be verified, and proof of who has read it. Nobody approves
-// it. One that nobody reads stays open, for all to see, and is valid all the same.
+// A refusal is a case and no mere message: it has a number, a record that can be verified, and proof of who has read
+// it. Nobody approves it. One that nobody reads stays open, for all to see, and is valid all the same.
 package refusal
 
 import (
@@ -25,31 +25,69 @@ var known = []procedure.Option{{Answer: procedure.Known, Label: "已阅", Effect
 
 const undated = "回执自发起时生效；已阅只作送达记录，没有期限"
 
-var basis = procedure.Basis{Text: "城市居民委员会组织法第四十三条：部门交办的工作须符合法律法规，由该部门提供经费和条件", Tag: "T"}
+var basis = procedure.Basis{
+	Text: "城市居民委员会组织法第四十三条：部门交办的工作须符合法律法规，由该部门提供经费和条件",
+	Tag:  "T",
+}
 
 // The stages: those to whom the refusal is copied confirm that they have read it.
 var (
-	OfficeKnows = procedure.Stage{Name: "office-knows", Title: "送达准入办", Segment: "送达", Does: "查阅拒绝回执", Basis: basis, Undated: undated,
-		Seat: procedure.Seat{Role: procedure.AdmissionOffice, Where: procedure.AtDistrict}, Options: known}
-	SupervisionKnows = procedure.Stage{Name: "supervision-knows", Title: "送达督查", Segment: "送达", Does: "查阅拒绝回执", Basis: basis, Undated: undated,
-		Seat: procedure.Seat{Role: procedure.Supervision, Where: procedure.AtDistrict}, Options: known}
-	DepartmentKnows = procedure.Stage{Name: "department-knows", Title: "送达布置部门", Segment: "送达", Does: "查阅拒绝回执，停止布置", Basis: basis, Undated: undated,
+	OfficeKnows = procedure.Stage{
+		Name:    "office-knows",
+		Title:   "送达准入办",
+		Segment: "送达",
+		Does:    "查阅拒绝回执",
+		Basis:   basis,
+		Undated: undated,
+		Seat:    procedure.Seat{Role: procedure.AdmissionOffice, Where: procedure.AtDistrict},
+		Options: known,
+	}
+	SupervisionKnows = procedure.Stage{
+		Name:    "supervision-knows",
+		Title:   "送达督查",
+		Segment: "送达",
+		Does:    "查阅拒绝回执",
+		Basis:   basis,
+		Undated: undated,
+		Seat:    procedure.Seat{Role: procedure.Supervision, Where: procedure.AtDistrict},
+		Options: known,
+	}
+	DepartmentKnows = procedure.Stage{
+		Name:    "department-knows",
+		Title:   "送达布置部门",
+		Segment: "送达",
+		Does:    "查阅拒绝回执，停止布置",
+		Basis:   basis,
+		Undated: undated,
 		Seat:    procedure.Seat{Role: procedure.DepartmentClerk, Where: procedure.AtTarget},
-		Options: []procedure.Option{{Answer: procedure.Known, Label: "已知悉，停止布置", Effect: procedure.Forward}}}
+		Options: []procedure.Option{{Answer: procedure.Known, Label: "已知悉，停止布置", Effect: procedure.Forward}},
+	}
 )
 
 // Procedure returns the procedure's definition for the catalogue.
 func Procedure() procedure.Procedure {
 	return procedure.Procedure{
-		Kind: Kind, Version: 1, Name: "拒绝未准入的工作",
-		Summary:  "没有准入的工作，社区可以一键拒绝：回执当场生效，抄送准入办和督查。",
-		Duration: "当场生效", Prepare: []string{"谁布置的、布置了什么", "通知、截图等证据（如有）"},
-		Decides: []string{"社区自行决定，不需审批", "准入办、督查、布置部门收到回执"},
-		Prefix:  "JJ", Pack: "local.xw.admission", Initiator: procedure.CommunityDirector, Pauses: procedure.AdmissionOffice, AtOnce: true,
-		Refuses: true, Start: "拒绝一项工作",
-		Stages: []procedure.Stage{OfficeKnows, SupervisionKnows, DepartmentKnows}, Graph: flowchart,
-		Elsewhere: []string{"上海市居民委员会工作条例第二十七条、成都市社区发展治理促进条例第四十四条：清单以外的工作，社区可以拒绝"},
-		Schema:    schema, UI: ui,
+		Kind:      Kind,
+		Version:   1,
+		Name:      "拒绝未准入的工作",
+		Summary:   "没有准入的工作，社区可以一键拒绝：回执当场生效，抄送准入办和督查。",
+		Duration:  "当场生效",
+		Prepare:   []string{"谁布置的、布置了什么", "通知、截图等证据（如有）"},
+		Decides:   []string{"社区自行决定，不需审批", "准入办、督查、布置部门收到回执"},
+		Prefix:    "JJ",
+		Pack:      "local.xw.admission",
+		Initiator: procedure.CommunityDirector,
+		Pauses:    procedure.AdmissionOffice,
+		AtOnce:    true,
+		Refuses:   true,
+		Start:     "拒绝一项工作",
+		Stages:    []procedure.Stage{OfficeKnows, SupervisionKnows, DepartmentKnows},
+		Graph:     flowchart,
+		Elsewhere: []string{
+			"上海市居民委员会工作条例第二十七条、成都市社区发展治理促进条例第四十四条：清单以外的工作，社区可以拒绝",
+		},
+		Schema: schema,
+		UI:     ui,
 	}
 }
 
@@ -75,7 +113,12 @@ const (
 
 // Text returns the reason as the receipt states it.
 func (r Reason) Text() string {
-	return map[Reason]string{OffList: "不在社区工作清单，也未经准入", Negative: "属于负面清单", Unfunded: "未随事转费", Ranking: "下达指标、排名或重复报表"}[r]
+	return map[Reason]string{
+		OffList:  "不在社区工作清单，也未经准入",
+		Negative: "属于负面清单",
+		Unfunded: "未随事转费",
+		Ranking:  "下达指标、排名或重复报表",
+	}[r]
 }
 
 // Facts holds what the workflow decides on.

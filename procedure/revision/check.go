@@ -23,7 +23,8 @@ func isInvalidKeyword(w string) bool {
 	return strings.TrimSpace(w) == "" || strings.ContainsAny(w, "\r\n") || utf8.RuneCountInString(w) > 40
 }
 
-// DefaultKeywords returns the keywords that c's item has on list. If it is new, retitled or has none, they are derived from its title.
+// DefaultKeywords returns the keywords that c's item has on list. If it is new, retitled or has none, they are
+// derived from its title.
 func DefaultKeywords(c procedure.ListChange, list []procedure.ListItem) []string {
 	i := slices.IndexFunc(list, func(o procedure.ListItem) bool { return o.No == c.Item.No })
 	if c.Op != "add" && i >= 0 && list[i].Title == c.Item.Title && len(list[i].Keywords) > 0 {
@@ -46,7 +47,8 @@ func (f Form) WithKeywords(list []procedure.ListItem) Form {
 // Check validates a revision against the current list.
 func Check(f Form, list []procedure.ListItem) []procedure.Finding {
 	var out procedure.Findings
-	if strings.TrimSpace(f.Title) == "" || strings.ContainsAny(f.Title, "\r\n") || utf8.RuneCountInString(f.Title) > 80 {
+	if strings.TrimSpace(f.Title) == "" || strings.ContainsAny(f.Title, "\r\n") ||
+		utf8.RuneCountInString(f.Title) > 80 {
 		out.Block("form.required", "title", "请填写标题，一行，最多 80 字")
 	}
 	out.RequireText("why", "调整理由", f.Why, 1000)

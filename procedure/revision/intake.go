@@ -16,9 +16,13 @@ type intake struct{ procedure.Reads }
 func Intake(r procedure.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
-		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), Publishes: i.Publishes,
-		Corrections: corrections(), DraftNotice: procedure.DraftParsed(Form.draftNotice),
-		Matter: i.describeMatter, Shows: shownFields(),
+		Check:       procedure.CheckParsed(Parse, i.Check),
+		File:        procedure.FileParsed(Parse, i.File),
+		Publishes:   i.Publishes,
+		Corrections: corrections(),
+		DraftNotice: procedure.DraftParsed(Form.draftNotice),
+		Matter:      i.describeMatter,
+		Shows:       shownFields(),
 	}
 }
 
@@ -38,7 +42,9 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, _ tim
 }
 
 // File returns the filing and the title of a revision, with default keywords filled in.
-func (i intake) File(ctx context.Context, form Form, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
+func (i intake) File(
+	ctx context.Context, form Form, who procedure.Filer, _ time.Time,
+) (procedure.Filing, string, error) {
 	list, err := i.CurrentList(ctx, who.District)
 	if err != nil {
 		return procedure.Filing{}, "", err
@@ -47,7 +53,8 @@ func (i intake) File(ctx context.Context, form Form, who procedure.Filer, _ time
 	return filing, form.Title, err
 }
 
-// Publishes previews the changes that a case will make to the current task list. The preview is empty if there is no such case.
+// Publishes previews the changes that a case will make to the current task list. The preview is empty if
+// there is no such case.
 func (i intake) Publishes(ctx context.Context, number string) (procedure.ListPreview, error) {
 	kase, err := i.Filed(ctx, number)
 	if err != nil || kase == nil {

@@ -27,7 +27,9 @@ func (i intake) describeMatter(ctx context.Context, in procedure.MatterSource) (
 // nameItems returns the first items that undergo the operation op as a fact, with their number if there are more.
 func (f Form) nameItems(title, op string) procedure.MatterFact {
 	const named = 3
-	names := slicex.FilterMap(f.Changes, func(c procedure.ListChange) (string, bool) { return c.Item.Title, c.Op == op })
+	names := slicex.FilterMap(f.Changes, func(c procedure.ListChange) (string, bool) {
+		return c.Item.Title, c.Op == op
+	})
 	fact := procedure.MatterFact{Title: title, Text: strings.Join(names[:min(named, len(names))], "、")}
 	if len(names) > named {
 		fact.Text += fmt.Sprintf("等 %d 项", len(names))

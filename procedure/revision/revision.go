@@ -1,6 +1,6 @@
-// Package revision describes 年度清单调整: the admission office collects changes to the district's list, has streets heard and
-// the joint meeting decide, and publishes version n+1. 北京市街道办事处条例 art. 32 asks for regular adjustment [T]; the steps
-// are a product default [D].
+// Package revision describes 年度清单调整: the admission office collects changes to the district's list, has streets
+// heard and the joint meeting decide, and publishes version n+1. 北京市街道办事处条例 art. 32 asks for regular
+// adjustment [T]; the steps are a product default [D].
 package revision
 
 import (
@@ -23,41 +23,101 @@ var government = procedure.Seat{Role: procedure.GovernmentOffice, Where: procedu
 
 // The stages.
 var (
-	Hearing = procedure.Stage{Name: "hearing", Title: "听取街道意见", Segment: "征集", Does: "填报对清单调整的意见", CanTakeBack: true,
-		Basis: procedure.Basis{Text: "本平台设定：5 个工作日内填报意见", Tag: "D"}, Sign: procedure.Collect, Silence: procedure.Noted,
-		Seat:   procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtDistrict, EveryUnit: true},
-		Within: procedure.Workdays("hearing"), RemindDays: 2, EscalateTo: government,
+	Hearing = procedure.Stage{
+		Name:        "hearing",
+		Title:       "听取街道意见",
+		Segment:     "征集",
+		Does:        "填报对清单调整的意见",
+		CanTakeBack: true,
+		Basis:       procedure.Basis{Text: "本平台设定：5 个工作日内填报意见", Tag: "D"},
+		Sign:        procedure.Collect,
+		Silence:     procedure.Noted,
+		Seat:        procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtDistrict, EveryUnit: true},
+		Within:      procedure.Workdays("hearing"),
+		RemindDays:  2,
+		EscalateTo:  government,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "同意", Effect: procedure.Forward, Then: []string{"decision"}},
-			{Answer: procedure.AgreeIf, Label: "附条件同意", Effect: procedure.Forward, Opinion: true, Then: []string{"decision"}},
-			{Answer: procedure.Object, Label: "不同意", Effect: procedure.Forward, Opinion: true, Then: []string{"decision"}},
-		}}
-	Decision = procedure.Stage{Name: "decision", Title: "联席会议审定", Segment: "审定", Does: "审定清单调整",
-		Basis: procedure.Basis{Text: "本平台设定：清单每年调整，自征求意见结束起 15 个工作日内审定", Tag: "D"}, EscalateTo: government, RemindDays: 3,
-		Seat:   procedure.Seat{Role: procedure.JointMeeting, Where: procedure.AtDistrict},
-		Within: procedure.Workdays("decision"),
+			{
+				Answer:  procedure.AgreeIf,
+				Label:   "附条件同意",
+				Effect:  procedure.Forward,
+				Opinion: true,
+				Then:    []string{"decision"},
+			},
+			{
+				Answer:  procedure.Object,
+				Label:   "不同意",
+				Effect:  procedure.Forward,
+				Opinion: true,
+				Then:    []string{"decision"},
+			},
+		},
+	}
+	Decision = procedure.Stage{
+		Name:       "decision",
+		Title:      "联席会议审定",
+		Segment:    "审定",
+		Does:       "审定清单调整",
+		Basis:      procedure.Basis{Text: "本平台设定：清单每年调整，自征求意见结束起 15 个工作日内审定", Tag: "D"},
+		EscalateTo: government,
+		RemindDays: 3,
+		Seat:       procedure.Seat{Role: procedure.JointMeeting, Where: procedure.AtDistrict},
+		Within:     procedure.Workdays("decision"),
 		Options: procedure.DecidedAtMeeting([]procedure.Option{
-			{Answer: procedure.Agree, Label: "同意调整并转入公布", Effect: procedure.Forward, Then: []string{"publication"}},
-			{Answer: procedure.Object, Label: "不同意调整", After: "办件结束，清单不变", Effect: procedure.Stop, Opinion: true, Danger: true},
+			{
+				Answer: procedure.Agree,
+				Label:  "同意调整并转入公布",
+				Effect: procedure.Forward,
+				Then:   []string{"publication"},
+			},
+			{
+				Answer:  procedure.Object,
+				Label:   "不同意调整",
+				After:   "办件结束，清单不变",
+				Effect:  procedure.Stop,
+				Opinion: true,
+				Danger:  true,
+			},
 			{Answer: procedure.Return, Label: "退回前面的环节", Effect: procedure.Back, Opinion: true},
-		}...)}
-	Publication = procedure.Stage{Name: "publication", Title: "公布新版清单", Segment: "公布", Does: "公布新版清单", AwaitsCorrection: true,
-		Basis: procedure.Basis{Text: "本平台设定：审定后 5 个工作日内公布", Tag: "D"}, Seat: office, EscalateTo: government,
-		Within: procedure.Workdays("publication"), RemindDays: 2,
-		Options: []procedure.Option{{Answer: procedure.Publish, Label: "公布新版清单", Effect: procedure.Forward}}}
+		}...),
+	}
+	Publication = procedure.Stage{
+		Name:             "publication",
+		Title:            "公布新版清单",
+		Segment:          "公布",
+		Does:             "公布新版清单",
+		AwaitsCorrection: true,
+		Basis:            procedure.Basis{Text: "本平台设定：审定后 5 个工作日内公布", Tag: "D"},
+		Seat:             office,
+		EscalateTo:       government,
+		Within:           procedure.Workdays("publication"),
+		RemindDays:       2,
+		Options: []procedure.Option{
+			{Answer: procedure.Publish, Label: "公布新版清单", Effect: procedure.Forward},
+		},
+	}
 )
 
 // Procedure returns the procedure's definition for the catalogue.
 func Procedure() procedure.Procedure {
 	return procedure.Procedure{
-		Kind: Kind, Version: 1, Name: "年度清单调整",
-		Summary:  "汇总一年来的变化，听取街道意见，经联席会议审定后公布新版清单。",
-		Duration: "每年一次；审定 15 个工作日内", Prepare: []string{"要增加、修改、删除的事项", "每一项的依据和牵头部门"},
-		Decides: []string{"街道填报意见", "准入联席会议审定", "准入办公布"},
-		Prefix:  "QD", Pack: "local.xw.admission", Initiator: procedure.AdmissionOffice, Pauses: procedure.AdmissionOffice,
-		Stages: []procedure.Stage{Hearing, Decision, Publication}, Graph: flowchart,
+		Kind:      Kind,
+		Version:   1,
+		Name:      "年度清单调整",
+		Summary:   "汇总一年来的变化，听取街道意见，经联席会议审定后公布新版清单。",
+		Duration:  "每年一次；审定 15 个工作日内",
+		Prepare:   []string{"要增加、修改、删除的事项", "每一项的依据和牵头部门"},
+		Decides:   []string{"街道填报意见", "准入联席会议审定", "准入办公布"},
+		Prefix:    "QD",
+		Pack:      "local.xw.admission",
+		Initiator: procedure.AdmissionOffice,
+		Pauses:    procedure.AdmissionOffice,
+		Stages:    []procedure.Stage{Hearing, Decision, Publication},
+		Graph:     flowchart,
 		Elsewhere: []string{"北京市街道办事处条例第三十二条：清单定期调整并公布"},
-		Schema:    schema, UI: ui,
+		Schema:    schema,
+		UI:        ui,
 	}
 }
 

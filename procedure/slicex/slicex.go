@@ -66,7 +66,8 @@ func Sum[T any, N ~int | ~int64](items []T, amount func(T) N) (sum N) {
 	return sum
 }
 
-// Index returns a map, never nil, with the key and value that entry returns for each item. A repeated key keeps its last value.
+// Index returns a map, never nil, with the key and value that entry returns for each item. A repeated key
+// keeps its last value.
 func Index[T any, K comparable, V any](items []T, entry func(T) (K, V)) map[K]V {
 	index := make(map[K]V, len(items))
 	for _, item := range items {

@@ -13,7 +13,9 @@ func TestListHelpersKeepTheOrder(t *testing.T) {
 	isLong := func(w string) bool { return len(w) > 1 }
 
 	require.Equal(t, []string{"bb", "dd"}, Filter(words, isLong))
-	require.Equal(t, []string{"BB", "DD"}, FilterMap(words, func(w string) (string, bool) { return strings.ToUpper(w), isLong(w) }))
+	require.Equal(t, []string{"BB", "DD"}, FilterMap(words, func(w string) (string, bool) {
+		return strings.ToUpper(w), isLong(w)
+	}))
 	require.Equal(t, []byte("abbcdd"), FlatMap(words, func(w string) []byte { return []byte(w) }))
 	require.Equal(t, "bb", First(words, isLong))
 	require.Equal(t, 2, Count(words, isLong))

@@ -17,28 +17,37 @@ type Address struct {
 	House bool
 }
 
-// The words of an address, behind the number or letter that they belong to. 号 counts houses in a street as well as buildings and rooms,
-// 楼 buildings as well as floors: these say something only with what follows.
+// The words of an address, behind the number or letter that they belong to. 号 counts houses in a street as well as
+// buildings and rooms, 楼 buildings as well as floors: these say something only with what follows.
 const (
 	countPattern    = `[0-9一二三四五六七八九十〇零壹贰叁肆伍陆柒捌玖拾]+`
 	buildingPattern = `([A-Z]?` + countPattern + `[A-Z]?|[A-Z]|[甲乙丙丁])`
 	stairPattern    = `(?:第?(` + countPattern + `|[A-Z甲乙丙丁东西中])(?:单元|门洞|门栋|门|梯)-?)`
 	storeyPattern   = `(?:第?(-?` + countPattern + `)(?:层|楼|F)-?)?`
-	roomPattern     = `((?:商铺|商业|门面|店面|门市|网点|底商|铺|地下室|储藏室|储藏间|车库|车位|阁楼)?(?:[A-Z]?` + countPattern + `(?:-?[A-Z]|-[0-9]{1,2})?(?:[、/,+&]` + countPattern + `)*|[A-Z])[东西南北中]?|[东西南北中]{1,2})` +
-		`(?:室|号房|房|户|号)?`
+	roomPattern     = `((?:商铺|商业|门面|店面|门市|网点|底商|铺|地下室|储藏室|储藏间|车库|车位|阁楼)?(?:[A-Z]?` +
+		countPattern + `(?:-?[A-Z]|-[0-9]{1,2})?(?:[、/,+&]` + countPattern +
+		`)*|[A-Z])[东西南北中]?|[东西南北中]{1,2})` + `(?:室|号房|房|户|号)?`
 )
 
 var (
 	wordedAddresses = []*regexp.Regexp{
-		regexp.MustCompile(`^(.*?)-?第?` + buildingPattern + `(号楼|#楼|#|栋楼?|幢楼?|座)-?` + stairPattern + `?` + storeyPattern + roomPattern + `$`),
-		regexp.MustCompile(`^(.*?)-?` + buildingPattern + `(号楼|#楼|#|栋楼?|幢楼?|座)-?([0-9]{1,2})-()([0-9]{3,4}[A-Z]?)(?:室|号)?$`),
-		regexp.MustCompile(`^(.*?)` + buildingPattern + `(号)` + stairPattern + `?` + storeyPattern + roomPattern + `$`),
+		regexp.MustCompile(`^(.*?)-?第?` + buildingPattern + `(号楼|#楼|#|栋楼?|幢楼?|座)-?` + stairPattern + `?` +
+			storeyPattern + roomPattern + `$`),
+		regexp.MustCompile(
+			`^(.*?)-?` + buildingPattern + `(号楼|#楼|#|栋楼?|幢楼?|座)-?([0-9]{1,2})-()([0-9]{3,4}[A-Z]?)(?:室|号)?$`,
+		),
+		regexp.MustCompile(
+			`^(.*?)` + buildingPattern + `(号)` + stairPattern + `?` + storeyPattern + roomPattern + `$`,
+		),
 		regexp.MustCompile(`^(.*?)` + buildingPattern + `(楼)` + stairPattern + storeyPattern + roomPattern + `$`),
 	}
 	// underground are places for cars and things, which have a number of their own and often no building.
-	underground   = regexp.MustCompile(`^(.*?)((?:地下|负|车库|地库|停车场|车位).*?)([A-Z]*-?[0-9]+(?:-[0-9]+)*)(?:号|#)?(?:机动车|停车|人防)?(?:车位|车库|位)?$`)
-	house         = regexp.MustCompile(`^(.+(?:巷|路|街|弄|道|村|里|坊|胡同|组))(` + countPattern + `(?:-[0-9]+)?号(?:附[0-9]+号|之` + countPattern + `|[甲乙丙丁院]|-[0-9])?)$`)
-	bareAddress   = regexp.MustCompile(`^(|.*[^-0-9A-Z])([A-Z]?[0-9]+[A-Z]?|[A-Z])((?:-[0-9]+)*)-([0-9]+[A-Z]?)(?:室|号|房)?$`)
+	underground = regexp.MustCompile(`^(.*?)((?:地下|负|车库|地库|停车场|车位).*?)([A-Z]*-?[0-9]+(?:-[0-9]+)*)(?:号|#)?(?:机动车|停车|人防)?(?:车位|车库|位)?$`)
+	house       = regexp.MustCompile(`^(.+(?:巷|路|街|弄|道|村|里|坊|胡同|组))(` + countPattern +
+		`(?:-[0-9]+)?号(?:附[0-9]+号|之` + countPattern + `|[甲乙丙丁院]|-[0-9])?)$`)
+	bareAddress = regexp.MustCompile(
+		`^(|.*[^-0-9A-Z])([A-Z]?[0-9]+[A-Z]?|[A-Z])((?:-[0-9]+)*)-([0-9]+[A-Z]?)(?:室|号|房)?$`,
+	)
 	dashes        = strings.NewReplacer("‐", "-", "‑", "-", "–", "-", "—", "-", "−", "-", "_", "-")
 	dottedNumbers = regexp.MustCompile(`^[0-9]+(\.[0-9]+)+$`)
 )
@@ -54,7 +63,16 @@ func readAddress(text string) Address {
 	}
 	for _, form := range wordedAddresses {
 		if m := form.FindStringSubmatch(text); m != nil {
-			a := Address{estate: m[1], word: m[3], Place: Place{Building: toArabicNumerals(m[2]), Stair: toArabicNumerals(m[4]), Floor: toArabicNumerals(m[5]), Room: toArabicNumerals(m[6])}}
+			a := Address{
+				estate: m[1],
+				word:   m[3],
+				Place: Place{
+					Building: toArabicNumerals(m[2]),
+					Stair:    toArabicNumerals(m[4]),
+					Floor:    toArabicNumerals(m[5]),
+					Room:     toArabicNumerals(m[6]),
+				},
+			}
 			if a.Stair != "" && !isDigits(a.Stair) {
 				a.Stair += "单元"
 			}
@@ -93,8 +111,8 @@ func isOnFloor(floor, room string) bool {
 	return len(room) > 2 && room[:len(room)-2] == floor
 }
 
-// ReadAddresses parses the addresses of one list; one that it cannot parse has no Room. An estate's name before the building is
-// dropped if all addresses share it, and otherwise becomes part of the building's name: 东区1号楼.
+// ReadAddresses parses the addresses of one list; one that it cannot parse has no Room. An estate's name before the
+// building is dropped if all addresses share it, and otherwise becomes part of the building's name: 东区1号楼.
 func ReadAddresses(texts []string) []Address {
 	all := make([]Address, len(texts))
 	estates := map[string]bool{}
@@ -130,8 +148,9 @@ func ReadAddresses(texts []string) []Address {
 	return all
 }
 
-// commonPrefix returns the prefix that all names of housing estates share, cut after the last character such as 区 or 路. If
-// there is only one name besides "", it returns that name. If there are several and one address has no estate, it returns "".
+// commonPrefix returns the prefix that all names of housing estates share, cut after the last character such as 区
+// or 路. If there is only one name besides "", it returns that name. If there are several and one address has no
+// estate, it returns "".
 func commonPrefix(estates map[string]bool) string {
 	first, none := "", estates[""]
 	names := 0

@@ -19,8 +19,9 @@ type Card struct {
 
 var cardPattern = regexp.MustCompile(`^[0-9]*X?$`)
 
-// ParseCard reads an identity number that somebody has typed into a form. Unlike ReadNumber it takes no masked, old or other number.
-// Spaces, hyphens, full-width characters and a lower-case x are accepted. why is the error, in Chinese; it does not quote the number.
+// ParseCard reads an identity number that somebody has typed into a form. Unlike ReadNumber it takes no masked, old or
+// other number. Spaces, hyphens, full-width characters and a lower-case x are accepted. why is the error, in Chinese;
+// it does not quote the number.
 func ParseCard(text string) (card Card, why string) {
 	number := strings.Map(func(r rune) rune {
 		switch {

@@ -31,7 +31,8 @@ func Parts(cell string) []string {
 	return parts
 }
 
-// splitEntries splits a cell as Parts does, and also at slashes. It does not suit shares, where a slash is part of the fraction.
+// splitEntries splits a cell as Parts does, and also at slashes. It does not suit shares, where a slash is
+// part of the fraction.
 func splitEntries(cell string) []string {
 	return Parts(strings.ReplaceAll(strings.Map(toHalfWidthSeparator, cell), "/", ";"))
 }
@@ -45,7 +46,8 @@ func toHalfWidthSeparator(r rune) rune {
 	return r
 }
 
-// ReadNumbers parses a cell of identity document numbers; an empty entry among several is the zero Number. why is the error.
+// ReadNumbers parses a cell of identity document numbers; an empty entry among several is the zero Number.
+// why is the error.
 func ReadNumbers(cell string) (numbers []Number, why string) {
 	if cell == "" {
 		return nil, ""
@@ -66,7 +68,8 @@ func ReadNumbers(cell string) (numbers []Number, why string) {
 	return numbers, ""
 }
 
-// ReadIdentifying is ReadNumbers for a list of people: a number that identifies nobody counts as none, and a cell of such numbers as empty.
+// ReadIdentifying is ReadNumbers for a list of people: a number that identifies nobody counts as none, and a cell of
+// such numbers as empty.
 func ReadIdentifying(cell string) (numbers []Number, why string) {
 	numbers, why = ReadNumbers(cell)
 	if why == allMasked || (why == "" && !slices.ContainsFunc(numbers, Number.Identifies)) {
@@ -103,19 +106,23 @@ func readSpacedNumbers(words []string) ([]Number, string) {
 	return numbers, ""
 }
 
-// haveSameShape reports whether the words look like separate numbers: all have one length, at least 8, and the same masking.
+// haveSameShape reports whether the words look like separate numbers: all have one length, at least 8, and
+// the same masking.
 func haveSameShape(words []string) bool {
 	shape := func(word string) string {
 		word = compactNumber(word)
-		return openRow.ReplaceAllStringFunc(strings.TrimSuffix(word, "X")+strings.Repeat("0", len(word)-len(strings.TrimSuffix(word, "X"))),
-			func(row string) string { return strings.Repeat("0", len(row)) })
+		return openRow.ReplaceAllStringFunc(
+			strings.TrimSuffix(word, "X")+strings.Repeat("0", len(word)-len(strings.TrimSuffix(word, "X"))),
+			func(row string) string { return strings.Repeat("0", len(row)) },
+		)
 	}
 	first := shape(words[0])
 	return len(first) >= 8 && !slices.ContainsFunc(words, func(w string) bool { return shape(w) != first })
 }
 
-// ReadNames splits a cell into the names of one or more people. known is the number of people that the row's numbers or shares imply,
-// or 0 if unknown. If known is 0 and the cell may also be split into more names, more holds that split; otherwise more is nil.
+// ReadNames splits a cell into the names of one or more people. known is the number of people that the row's numbers or
+// shares imply, or 0 if unknown. If known is 0 and the cell may also be split into more names, more holds that split;
+// otherwise more is nil.
 func ReadNames(cell string, known int) (names, more []string) {
 	if isSingleHanWord(cell) {
 		return []string{cell}, nil
@@ -140,7 +147,8 @@ func ReadNames(cell string, known int) (names, more []string) {
 	doubt := false
 	for _, name := range names {
 		words := looseSeparators.Split(name, -1)
-		if len(words) < 2 || organisationEnding.MatchString(name) || !strings.ContainsFunc(name, isHan) || slices.ContainsFunc(words, isTooShortForName) {
+		if len(words) < 2 || organisationEnding.MatchString(name) || !strings.ContainsFunc(name, isHan) ||
+			slices.ContainsFunc(words, isTooShortForName) {
 			words = []string{name}
 		}
 		more, doubt = append(more, words...), doubt || len(words) > 1
@@ -159,8 +167,8 @@ func isSingleHanWord(text string) bool {
 	return !entrySeparators.MatchString(text) && !looseSeparators.MatchString(text)
 }
 
-// splitIntoNames splits names further, at matches of the pattern between, into n names of two or more characters each. It returns nil
-// unless exactly one such split exists, and does not search among more than 16 words.
+// splitIntoNames splits names further, at matches of the pattern between, into n names of two or more characters each.
+// It returns nil unless exactly one such split exists, and does not search among more than 16 words.
 func splitIntoNames(names []string, between *pattern.Pattern, n int) []string {
 	const most = 16 // words; nobody sees through more
 	var words []string
@@ -204,7 +212,9 @@ func splitIntoNames(names []string, between *pattern.Pattern, n int) []string {
 var surnameFirst = pattern.MustCompile(`^[A-Za-z][A-Za-z' -]*[,，] ?[A-Za-z][A-Za-z'. -]*$`)
 
 // organisationEnding is how names end that often have a space or 和 in them and are one owner.
-var organisationEnding = pattern.MustCompile(`(公司|集团|中心|银行|委员会|合作社|企业|厂|店|学校|医院|局)\s*([（(].*[）)])?$`)
+var organisationEnding = pattern.MustCompile(
+	`(公司|集团|中心|银行|委员会|合作社|企业|厂|店|学校|医院|局)\s*([（(].*[）)])?$`,
+)
 
 func isTooShortForName(name string) bool { return utf8.RuneCountInString(FoldName(name)) < 2 }
 

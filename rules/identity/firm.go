@@ -8,7 +8,8 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// CreditCode normalises a 统一社会信用代码 as people type it, and reports whether its length and its check digit are right.
+// CreditCode normalises a 统一社会信用代码 as people type it, and reports whether its length and its
+// check digit are right.
 func CreditCode(typed string) (code string, valid bool) {
 	code = strings.ToUpper(strings.Join(strings.Fields(norm.NFKC.String(typed)), ""))
 	if len(code) != 18 || strings.Trim(code, creditDigits) != "" {
@@ -23,7 +24,8 @@ type Firm struct {
 	Code string
 }
 
-// Same reports whether two references can mean one organisation: the codes decide where both have one, otherwise the names.
+// Same reports whether two references can mean one organisation: the codes decide where both have one,
+// otherwise the names.
 func (f Firm) Same(other Firm) bool {
 	a, _ := CreditCode(f.Code)
 	b, _ := CreditCode(other.Code)
@@ -33,8 +35,8 @@ func (f Firm) Same(other Firm) bool {
 	return SameName(f.Name, other.Name)
 }
 
-// Find returns the indexes of the firms that f can mean. A match by code excludes matches by name, and an identical name excludes names that
-// only fold to the same. More than one index means that the reference is ambiguous.
+// Find returns the indexes of the firms that f can mean. A match by code excludes matches by name, and an identical
+// name excludes names that only fold to the same. More than one index means that the reference is ambiguous.
 func (f Firm) Find(among []Firm) []int {
 	var byCode, exact, folded []int
 	for i, other := range among {
@@ -57,7 +59,8 @@ func (f Firm) Find(among []Firm) []int {
 	return folded
 }
 
-// SimilarFirm reports whether one name may be a short form of the other: without the legal form, one contains the other.
+// SimilarFirm reports whether one name may be a short form of the other: without the legal form, one
+// contains the other.
 func SimilarFirm(a, b string) bool {
 	legalForms := []string{"有限责任公司", "股份有限公司", "有限公司", "公司", "中心", "服务"}
 	return namesOverlap(stripEndings(a, legalForms), stripEndings(b, legalForms))
@@ -94,7 +97,8 @@ func stripEndings(name string, endings []string) string {
 	return folded
 }
 
-// namesOverlap reports whether two names are equal and not empty, or the longer contains a shorter of at least minStem characters.
+// namesOverlap reports whether two names are equal and not empty, or the longer contains a shorter of at least
+// minStem characters.
 func namesOverlap(a, b string) bool {
 	if len(a) > len(b) {
 		a, b = b, a

@@ -11,7 +11,8 @@ import (
 // hide nothing. Each list has its own key, so that two lists cannot be linked by their digests.
 type Key [32]byte
 
-// Digest returns 16 bytes of the parts' HMAC-SHA256 in base64url. Parts are length-prefixed, so "1", "23" differs from "12", "3".
+// Digest returns 16 bytes of the parts' HMAC-SHA256 in base64url. Parts are length-prefixed, so "1", "23"
+// differs from "12", "3".
 func (k Key) Digest(parts ...string) string {
 	mac := hmac.New(sha256.New, k[:])
 	for _, part := range parts {

@@ -8,7 +8,17 @@ import (
 
 func TestLegalForm(t *testing.T) {
 	t.Parallel()
-	for prefix, want := range map[string]string{"91": "", "92": "", "93": "", "31": "", "N2": "", "51": "社会组织", "52": "社会组织", "12": "事业单位", "81": "工会"} {
+	for prefix, want := range map[string]string{
+		"91": "",
+		"92": "",
+		"93": "",
+		"31": "",
+		"N2": "",
+		"51": "社会组织",
+		"52": "社会组织",
+		"12": "事业单位",
+		"81": "工会",
+	} {
 		code := ""
 		for _, check := range creditDigits {
 			if typed, valid := CreditCode(prefix + "510100MJ0000018" + string(check)); valid {

@@ -34,7 +34,9 @@ var (
 	// descriptiveWords are words with which people describe a home or a vacancy where a name should stand.
 	descriptiveWords = pattern.MustCompile(`无人|没人|空置|空关|空房|空缺|空岗|缺编|闲置|出租|装修|毛坯|联系|失联|搬|拒绝|不在|在外|外出|国外|外地|住院|不详|不明|未知|未登记|未入住|待定|待补|待聘|` +
 		`暂无|暂缺|查无|此人|[原新前]业主|^房东$|门卫|传达|值班|[室部站院馆]$|招录|(老师|主任|书记|先生|女士|师傅|阿姨|大爷|大妈|经理|医生)$|房屋|商铺|门面|车库|仓库|宿舍|物业用房|拆迁|已售|已卖|转让|继承|纠纷|常年|长期|全家|家中|电话|钥匙|敲门|^(已|未|待|无|不)`)
-	estateEnding = pattern.MustCompile(`(园|苑|庭|府|湾|城|村|里|坊|居|阁|院|区|期|厦|巷|弄|街|路|组团|地块|公寓|广场|山庄)$`)
+	estateEnding = pattern.MustCompile(
+		`(园|苑|庭|府|湾|城|村|里|坊|居|阁|院|区|期|厦|巷|弄|街|路|组团|地块|公寓|广场|山庄)$`,
+	)
 )
 
 // foldedBareName returns text after FoldName, without a trailing remark in brackets and without the demo prefix 示例.
@@ -43,12 +45,15 @@ func foldedBareName(text string) string {
 	return strings.TrimPrefix(FoldName(name), strings.TrimSuffix(demoPrefix, "-"))
 }
 
-// IsDescription reports whether a name cell holds a note such as 长期无人 or 装修中, and not a person's or organisation's name.
+// IsDescription reports whether a name cell holds a note such as 长期无人 or 装修中, and not a person's or
+// organisation's name.
 func IsDescription(text string) bool {
-	return !organisationEnding.MatchString(text) && !bodyEnding.MatchString(text) && descriptiveWords.MatchString(foldedBareName(text))
+	return !organisationEnding.MatchString(text) && !bodyEnding.MatchString(text) &&
+		descriptiveWords.MatchString(foldedBareName(text))
 }
 
-// LooksLikeName reports whether a text looks like a Han name: two to four characters that begin with a surname and are no description.
+// LooksLikeName reports whether a text looks like a Han name: two to four characters that begin with a surname and
+// are no description.
 func LooksLikeName(text string) bool {
 	name := foldedBareName(text)
 	first, size := utf8.DecodeRuneInString(name)
@@ -67,14 +72,15 @@ func LooksLikeName(text string) bool {
 	return strings.ContainsRune(surnames, first) && !IsDescription(text)
 }
 
-// IsCommonName reports whether a text looks like a name and has a frequent surname. Many ordinary words begin with a rare one: 初中.
+// IsCommonName reports whether a text looks like a name and has a frequent surname. Many ordinary words begin with
+// a rare one: 初中.
 func IsCommonName(text string) bool {
 	first, _ := utf8.DecodeRuneInString(foldedBareName(text))
 	return LooksLikeName(text) && strings.ContainsRune(surnames[:frequentSurnames*len("王")], first)
 }
 
-// MayBeName reports whether a text can be accepted as a name without asking the user: a Han name, a name in another script or
-// of several parts, or an organisation's name. If the result is false, the text may still be a name.
+// MayBeName reports whether a text can be accepted as a name without asking the user: a Han name, a name in another
+// script or of several parts, or an organisation's name. If the result is false, the text may still be a name.
 func MayBeName(text string) bool {
 	if LooksLikeName(text) {
 		return true

@@ -20,8 +20,14 @@ func TestMayBeName(t *testing.T) {
 func TestMistyped(t *testing.T) {
 	t.Parallel()
 	for cell, want := range map[string]bool{
-		"990101195001010109": false, "99010119570808059x": false, "990101500101010": false, "990101********0109": false, "E12345678": false,
-		"990101195101010109": true, "990101 19510101 0109": true, "990101195001010109；990101195101010109": true,
+		"990101195001010109":                    false,
+		"99010119570808059x":                    false,
+		"990101500101010":                       false,
+		"990101********0109":                    false,
+		"E12345678":                             false,
+		"990101195101010109":                    true,
+		"990101 19510101 0109":                  true,
+		"990101195001010109；990101195101010109": true,
 	} {
 		assert.Equal(t, want, HasMistypedNumber(cell), cell)
 	}

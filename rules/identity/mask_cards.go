@@ -11,8 +11,8 @@ import (
 // province matches the first places of an identity number. That of a foreign permanent resident begins with 9.
 var province = regexp.MustCompile(`^(1[1-5]|2[1-3]|3[1-7]|4[1-6]|5[0-4]|6[1-5]|71|8[1-3]|9)`)
 
-// MaskCards replaces the day of birth in each valid identity number of a text by stars, and changes nothing else. The digits may
-// be full-width or in groups. A part of a longer number, such as a bank account, is not an identity number.
+// MaskCards replaces the day of birth in each valid identity number of a text by stars, and changes nothing else. The
+// digits may be full-width or in groups. A part of a longer number, such as a bank account, is not an identity number.
 func MaskCards(text string) string {
 	if !hasDigits(text, places-1) {
 		return text
@@ -91,12 +91,13 @@ func (r digitRun) hasCardAt(from int) bool {
 	return why == "" && !isCreditCode
 }
 
-// standsApart reports whether the 18 places from an index are a number of their own. They are if they end with X, or if no
-// digits touch them but those of a mobile number or of another identity number.
+// standsApart reports whether the 18 places from an index are a number of their own. They are if they end with X, or if
+// no digits touch them but those of a mobile number or of another identity number.
 func (r digitRun) standsApart(from int) bool {
 	const mobilePlaces = 11
 	to := from + places
-	begins := r.hasGapBefore(from) || r.hasCardAt(from-places) || mobile.MatchString(r.slice(from-mobilePlaces, mobilePlaces))
+	begins := r.hasGapBefore(from) || r.hasCardAt(from-places) ||
+		mobile.MatchString(r.slice(from-mobilePlaces, mobilePlaces))
 	ends := r.hasGapBefore(to) || r.hasCardAt(to) || mobile.MatchString(r.slice(to, mobilePlaces))
 	return (begins && ends) || r.digits[to-1] == 'X'
 }

@@ -8,10 +8,13 @@ import (
 	"golang.org/x/text/encoding/simplifiedchinese"
 )
 
-// HasMistypedNumber reports whether a cell has a person's complete identity number with a wrong check digit. It ignores credit
-// codes, which give no age and matter only between rows with the same name: see compareMistyped.
+// HasMistypedNumber reports whether a cell has a person's complete identity number with a wrong check digit. It ignores
+// credit codes, which give no age and matter only between rows with the same name: see compareMistyped.
 func HasMistypedNumber(cell string) bool {
-	if !hasDigits(cell, places/2) || (len(cell) == places && (strings.Contains(cell, "*") || (isDigits(cell[:places-1]) && checkDigit(cell[:places-1]) == cell[places-1:]))) {
+	if !hasDigits(cell, places/2) ||
+		(len(cell) == places &&
+			(strings.Contains(cell, "*") ||
+				(isDigits(cell[:places-1]) && checkDigit(cell[:places-1]) == cell[places-1:]))) {
 		return false
 	}
 	numbers, _ := ReadNumbers(cell)
@@ -40,8 +43,8 @@ func hasValidCreditCheck(number string) bool {
 	return (sum+strings.IndexByte(creditDigits, number[places-1]))%31 == 0
 }
 
-// compareMistyped asks c.same about mentions of one name whose numbers differ in at most two digits, one with a wrong check
-// digit, and joins the confirmed pairs. It does nothing if there are more than 200 mentions.
+// compareMistyped asks c.same about mentions of one name whose numbers differ in at most two digits, one with a wrong
+// check digit, and joins the confirmed pairs. It does nothing if there are more than 200 mentions.
 func (c *comparison) compareMistyped(mentions []int) {
 	const most = 200 // namesakes; more are no list of real people, and their pairs would take too long
 	if len(mentions) > most {
@@ -54,7 +57,8 @@ func (c *comparison) compareMistyped(mentions []int) {
 		}
 		for _, j := range mentions {
 			other := c.mentions[j].Number
-			if c.find(i) != c.find(j) && len(other.full) == places && countDifferingBytes(wrong.full, other.full) <= 2 && c.same(Doubt{First: min(i, j), Second: max(i, j)}) {
+			if c.find(i) != c.find(j) && len(other.full) == places &&
+				countDifferingBytes(wrong.full, other.full) <= 2 && c.same(Doubt{First: min(i, j), Second: max(i, j)}) {
 				c.join(i, j)
 				break
 			}
@@ -90,7 +94,8 @@ var commonCharacters = sync.OnceValue(func() map[rune]bool {
 // isUncommon reports whether r is a CJK character outside GB 2312, such as a traditional or rare form.
 func isUncommon(r rune) bool { return r > 0x3000 && !commonCharacters()[r] }
 
-// areScriptVariants reports whether two names may be one in two scripts, as 陈伟 and 陳偉: wherever they differ, one has an uncommon character.
+// areScriptVariants reports whether two names may be one in two scripts, as 陈伟 and 陳偉: wherever they differ, one
+// has an uncommon character.
 func areScriptVariants(a, b string) bool {
 	x, y := []rune(a), []rune(b)
 	return a != b && slices.EqualFunc(x, y, func(r, s rune) bool { return r == s || isUncommon(r) || isUncommon(s) })

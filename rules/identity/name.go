@@ -7,14 +7,15 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// FoldName normalizes a name for comparison: it removes all spaces, punctuation and symbols, and folds width and case. A name with
-// nothing else in it is only trimmed. For display, use the name as written.
+// FoldName normalizes a name for comparison: it removes all spaces, punctuation and symbols, and folds width and case.
+// A name with nothing else in it is only trimmed. For display, use the name as written.
 func FoldName(name string) string {
 	if !strings.ContainsFunc(name, isOutsideBasicHan) { // as most names are; folding does not change them
 		return name
 	}
 	folded := strings.Map(func(r rune) rune {
-		if (!unicode.IsLetter(r) && !unicode.IsNumber(r) && !unicode.IsMark(r) && !unicode.Is(unicode.Co, r)) || isVariationSelector(r) {
+		if (!unicode.IsLetter(r) && !unicode.IsNumber(r) && !unicode.IsMark(r) && !unicode.Is(unicode.Co, r)) ||
+			isVariationSelector(r) {
 			return -1
 		}
 		return unicode.ToLower(r)

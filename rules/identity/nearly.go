@@ -5,8 +5,9 @@ import (
 	"strings"
 )
 
-// compareSimilarNames groups people by the last four digits of their identity numbers, and runs askSimilarNames on each group.
-// In a district many people share a masked number, so the names must be similar too, such as 王芳 and 王芳（女）.
+// compareSimilarNames groups people by the last four digits of their identity numbers, and runs askSimilarNames
+// on each group. In a district many people share a masked number, so the names must be similar too, such as
+// 王芳 and 王芳（女）.
 func (c *comparison) compareSimilarNames() {
 	ends := map[string][]int{} // by the last places, which every way of masking shows
 	var order []string
@@ -31,7 +32,8 @@ func (c *comparison) compareSimilarNames() {
 // lastPlaces is the bit mask of the four places after the date of birth.
 const lastPlaces = uint64(1<<places - 1<<bornTo)
 
-// askSimilarNames asks c.same about mentions with similar names and agreeing numbers, not both complete, and joins those confirmed.
+// askSimilarNames asks c.same about mentions with similar names and agreeing numbers, not both complete, and
+// joins those confirmed.
 func (c *comparison) askSimilarNames(people []int) {
 	const most = 5 // people indexed under one form; with more, the user has to check the list
 	written := map[string][]int{}
@@ -57,7 +59,8 @@ func (c *comparison) askSimilarNames(people []int) {
 		for _, j := range slices.Compact(others) {
 			other := c.mentions[j]
 			compared := (m.Number.full != "" && other.Number.full != "") || (m.Known != "" && other.Known != "")
-			if !compared && m.Number.agrees(other.Number) && c.find(i) != c.find(j) && c.same(Doubt{First: j, Second: i, OneNumber: true}) {
+			if !compared && m.Number.agrees(other.Number) && c.find(i) != c.find(j) &&
+				c.same(Doubt{First: j, Second: i, OneNumber: true}) {
 				c.join(i, j)
 				break // the next of the others may be somebody else
 			}
@@ -70,8 +73,9 @@ func (c *comparison) askSimilarNames(people []int) {
 	}
 }
 
-// similarityKeys returns the keys to index a name under (stored) and the keys to look up (wanted) to find similar names: one begins or
-// ends with the other, or they have three or more characters and differ in one. Only names of 2 to 12 characters have keys.
+// similarityKeys returns the keys to index a name under (stored) and the keys to look up (wanted) to find similar
+// names: one begins or ends with the other, or they have three or more characters and differ in one. Only names of 2 to
+// 12 characters have keys.
 func similarityKeys(name string) (stored, wanted []string) {
 	const most = 12 // characters; longer names are those of companies
 	runes := []rune(name)

@@ -14,7 +14,8 @@ var (
 	andOthers = pattern.MustCompile(`等[ ]?[0-9一二三四五六七八九十两几多]*[ ]?[人位户名]$`)
 )
 
-// IsPlaceholderName reports whether a text in a column of names names nobody, such as 空置, 不详, 业主 or a text without letters.
+// IsPlaceholderName reports whether a text in a column of names names nobody, such as 空置, 不详, 业主 or a
+// text without letters.
 func IsPlaceholderName(name string) bool {
 	return placeholderName.MatchString(FoldName(name)) || (name != "" && !strings.ContainsFunc(name, unicode.IsLetter))
 }

@@ -13,8 +13,8 @@ import (
 	"gongzhi/rules/pattern"
 )
 
-// An identity number has 18 places: 6 for the region, 8 for the day of birth, 3 that count the people of that day, 1 that checks the
-// others (GB 11643). The old ones have 15: the year without its century, and no check.
+// An identity number has 18 places: 6 for the region, 8 for the day of birth, 3 that count the people of that day, 1
+// that checks the others (GB 11643). The old ones have 15: the year without its century, and no check.
 const (
 	places    = 18
 	oldPlaces = 15
@@ -51,8 +51,8 @@ func (n Number) Hidden() string {
 // Complete reports whether every digit is known.
 func (n Number) Complete() bool { return n.full != "" && n.full == n.text }
 
-// Identifies reports whether the number tells its holder from a namesake. What stands in for a number does not: the 0 that a lookup
-// gives for an empty cell, a serial number, 123456, or a number that shows little more than its region.
+// Identifies reports whether the number tells its holder from a namesake. What stands in for a number does not: the 0
+// that a lookup gives for an empty cell, a serial number, 123456, or a number that shows little more than its region.
 func (n Number) Identifies() bool {
 	const bornYearTo = bornFrom + 4
 	count := func(text string) int { return len(text) - strings.Count(text, "*") }
@@ -67,7 +67,8 @@ func (n Number) Identifies() bool {
 	return len(n.shown) > 4 && strings.Trim(n.shown, n.shown[:1]) != "" && !strings.HasPrefix("1234567890", n.shown)
 }
 
-// EighteenthBirthday returns the day on which the person turns 18 (民法典第十七条), if the number has the date of birth.
+// EighteenthBirthday returns the day on which the person turns 18 (民法典第十七条), if the number has
+// the date of birth.
 func (n Number) EighteenthBirthday() (calendar.Date, bool) {
 	if n.born.IsZero() {
 		return calendar.Date{}, false
@@ -108,7 +109,8 @@ func ReadNumber(text string) (n Number, why string) {
 	alone := !strings.ContainsAny(words, "0123456789*")
 	masked := strings.Contains(row, "*")
 	switch {
-	case masked && len(text) == places && strings.HasSuffix(text, words) && words != "": // of a company, which may end with any letter
+	case masked && len(text) == places && strings.HasSuffix(text, words) && words != "":
+		// of a company, which may end with any letter
 		return readOther(text)
 	case alone && masked && (words == "" || len(row) >= oldPlaces-1):
 		return readMasked(row)
@@ -132,33 +134,41 @@ func isBareCard(text string) bool {
 	return len(text) == places && isDigits(strings.TrimSuffix(text, "X"))
 }
 
-// readCard parses an 18-digit identity number, or a company's code without letters (GB 32100); the last place may be X. It also returns
-// why the number is invalid, or "".
+// readCard parses an 18-digit identity number, or a company's code without letters (GB 32100); the last place may be X.
+// It also returns why the number is invalid, or "".
 func readCard(row string) (Number, string) {
 	n := Number{text: row, full: row, shown: maskBirthDate(row), card: true}
 	n.born = parseBirthDate(row[bornFrom:bornTo])
 	if n.born.IsZero() && !isCompanyNumber(row) {
 		return Number{}, "第 7 至 14 位不是出生日期，请核对"
 	}
-	// A spreadsheet that takes a number for an amount keeps 15 places of it. One in a thousand ends in three zeros by itself.
+	// A spreadsheet that takes a number for an amount keeps 15 places of it. One in a thousand ends in
+	// three zeros by itself.
 	if !n.born.IsZero() && strings.HasSuffix(row, "000") && checkDigit(row[:places-1]) != "0" {
 		return Number{}, "末三位都是零，校验码也不对，可能是电子表格截断的，请将这一列设为文本后重新填写"
 	}
 	return n, ""
 }
 
-// readOldCard parses a 15-digit identity number, or says why it is invalid. The check digit stays unknown, as copies may err in it.
+// readOldCard parses a 15-digit identity number, or says why it is invalid. The check digit stays unknown, as
+// copies may err in it.
 func readOldCard(row string) (Number, string) {
 	full := row[:bornFrom] + "19" + row[bornFrom:]
 	born := parseBirthDate(full[bornFrom:bornTo])
 	if born.IsZero() {
 		return Number{}, "有 15 位，第 7 至 12 位却不是出生日期，请核对"
 	}
-	return Number{text: full + "*", full: full + checkDigit(full), shown: maskBirthDate(full + "*"), born: born, card: true}, ""
+	return Number{
+		text:  full + "*",
+		full:  full + checkDigit(full),
+		shown: maskBirthDate(full + "*"),
+		born:  born,
+		card:  true,
+	}, ""
 }
 
-// readMasked parses an identity number with * for hidden digits, or says why it is invalid. If row is not 18 characters long,
-// its leading and trailing digits are aligned with the two ends of an 18-digit number.
+// readMasked parses an identity number with * for hidden digits, or says why it is invalid. If row is not 18 characters
+// long, its leading and trailing digits are aligned with the two ends of an 18-digit number.
 func readMasked(row string) (Number, string) {
 	first, last := row[:strings.Index(row, "*")], row[strings.LastIndex(row, "*")+1:]
 	switch {
@@ -168,20 +178,24 @@ func readMasked(row string) (Number, string) {
 			n.born = parseBirthDate(row[bornFrom:bornTo])
 		}
 		return n, ""
-	case len(first)+len(last) >= places || len(row) > 2*places || strings.Count(row, "*") != len(row)-len(first)-len(last):
+	case len(first)+len(last) >= places || len(row) > 2*places ||
+		strings.Count(row, "*") != len(row)-len(first)-len(last):
 		return Number{}, "看不出是哪个号码，请写作 18 位，中间 8 位写星号"
 	case len(row) == oldPlaces && len(last) <= 3: // an old one: its last places are not those of a new one
 		first = first[:min(len(first), bornFrom)]
-		return Number{text: first + strings.Repeat("*", places-len(first)), card: true,
-			shown: first + strings.Repeat("*", len(row)-len(first)-len(last)) + last}, ""
+		return Number{
+			text:  first + strings.Repeat("*", places-len(first)),
+			card:  true,
+			shown: first + strings.Repeat("*", len(row)-len(first)-len(last)) + last,
+		}, ""
 	}
 	first, last = first[:min(len(first), bornTo)], last[max(0, len(last)-places+bornTo):]
 	text := first + strings.Repeat("*", places-len(first)-len(last)) + last
 	return Number{text: text, shown: maskBirthDate(text), card: true}, ""
 }
 
-// readOther parses the number of a document other than an identity card, such as a passport or a company's code. It also returns why
-// the number is refused, or "": for example if it shows more digits than a masked identity number.
+// readOther parses the number of a document other than an identity card, such as a passport or a company's code. It
+// also returns why the number is refused, or "": for example if it shows more digits than a masked identity number.
 func readOther(text string) (Number, string) {
 	n := Number{text: text, shown: text}
 	digits := len(longestString(openRow.FindAllString(strings.ReplaceAll(text, "*", ""), -1)))
@@ -205,7 +219,8 @@ func readOther(text string) (Number, string) {
 	return n, ""
 }
 
-// compactNumber keeps a text's digits and Latin letters, in upper case, and writes * for each masking character, such as × or #.
+// compactNumber keeps a text's digits and Latin letters, in upper case, and writes * for each masking
+// character, such as × or #.
 func compactNumber(text string) string {
 	const marks = "*×✕●○•■□█#_" // one of them hides a place
 	const rows = "-.·?~—–‐−"    // several in a row do, one alone parts the digits
@@ -227,7 +242,8 @@ func maskBirthDate(number string) string {
 	return number[:bornFrom] + strings.Repeat("*", bornTo-bornFrom) + number[bornTo:]
 }
 
-// parseBirthDate parses a date written as 19700101. It returns zero if the date is invalid or outside the years 1880 to 2099.
+// parseBirthDate parses a date written as 19700101. It returns zero if the date is invalid or outside the
+// years 1880 to 2099.
 func parseBirthDate(text string) calendar.Date {
 	t, err := time.Parse("20060102", text)
 	if err != nil || t.Year() < 1880 || t.Year() > 2099 {
@@ -248,8 +264,8 @@ func checkDigit(number string) string {
 // creditDigits are the digits of the numbers that companies and other bodies have (GB 32100), in their order.
 const creditDigits = "0123456789ABCDEFGHJKLMNPQRTUWXY"
 
-// isCompanyNumber reports whether 18 characters may be an organisation's credit code. No region's code begins with 91 to 93; a number
-// with a prefix that regions also use must have a valid check digit.
+// isCompanyNumber reports whether 18 characters may be an organisation's credit code. No region's code begins with 91
+// to 93; a number with a prefix that regions also use must have a valid check digit.
 func isCompanyNumber(number string) bool {
 	if !strings.Contains("11 12 13 19 51 52 53 59 91 92 93", number[:2]) {
 		return false

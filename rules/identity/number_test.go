@@ -109,7 +109,9 @@ func TestAge(t *testing.T) {
 // TestReveals finds numbers where none belongs, and leaves telephones and codes alone.
 func TestReveals(t *testing.T) {
 	t.Parallel()
-	for _, text := range []string{"990101197001010015", "甲 990101-19700101-0015", "990101 700101 001", "身份证99010119700101001X"} {
+	for _, text := range []string{
+		"990101197001010015", "甲 990101-19700101-0015", "990101 700101 001", "身份证99010119700101001X",
+	} {
 		assert.True(t, HasNumber(text) && NameReveals(text) && ContactReveals(text), text)
 	}
 	for _, text := range []string{"甲（1970年1月1日生）", "甲 1970-01-01", "甲19700101", "甲13800000000"} {
@@ -118,7 +120,10 @@ func TestReveals(t *testing.T) {
 	for _, text := range []string{"示例-孙10", "示例2046影业公司", "甲·乙", "王　芳"} {
 		assert.False(t, NameReveals(text), text)
 	}
-	for _, text := range []string{"13800000000", "138 0000 0000 / 139 0000 0000", "0571-87654321-8001", "0086 13800000000", "008613800000000", "000-0000-0001", "微信 a123456789012"} {
+	for _, text := range []string{
+		"13800000000", "138 0000 0000 / 139 0000 0000", "0571-87654321-8001", "0086 13800000000", "008613800000000",
+		"000-0000-0001", "微信 a123456789012",
+	} {
 		assert.False(t, ContactReveals(text), text)
 	}
 	for _, text := range []string{"13800000000 990101197001010015", "990101197013010015", "生日1970.1.1"} {
@@ -131,7 +136,10 @@ func TestReveals(t *testing.T) {
 
 // FuzzReadNumbers never shows a day of birth, and reads what it shows as the same number.
 func FuzzReadNumbers(f *testing.F) {
-	for _, cell := range []string{"990101197001010015", "990101 19700101 0015/H12345678", "9901***********01X", "990101700101001", "无", "91990101123456789T", "0015;"} {
+	for _, cell := range []string{
+		"990101197001010015", "990101 19700101 0015/H12345678", "9901***********01X", "990101700101001", "无",
+		"91990101123456789T", "0015;",
+	} {
 		f.Add(cell)
 	}
 	f.Fuzz(func(t *testing.T, cell string) {
@@ -151,8 +159,19 @@ func FuzzReadNumbers(f *testing.F) {
 func TestNumbersThatIdentifyNobody(t *testing.T) {
 	t.Parallel()
 	for text, identifies := range map[string]bool{
-		"0": false, "7": false, "0000": false, "000000": false, "123456": false, "999999999": false, "990102************": false,
-		"9901021987********": false, "******": false, "990102********1006": true, "1006": true, "E12345678": true, "990102198712271006": true,
+		"0":                  false,
+		"7":                  false,
+		"0000":               false,
+		"000000":             false,
+		"123456":             false,
+		"999999999":          false,
+		"990102************": false,
+		"9901021987********": false,
+		"******":             false,
+		"990102********1006": true,
+		"1006":               true,
+		"E12345678":          true,
+		"990102198712271006": true,
 	} {
 		numbers, why := ReadIdentifying(text)
 		require.Empty(t, why, text)

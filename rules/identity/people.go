@@ -32,8 +32,9 @@ type Doubt struct {
 	Namesakes bool
 }
 
-// Compare deduplicates people: for each mention it returns the index of the first mention of the same person. Equal names with equal
-// numbers match at once. It calls same to decide each doubtful pair, such as one number under two names.
+// Compare deduplicates people: for each mention it returns the index of the first mention of the same
+// person. Equal names with equal numbers match at once. It calls same to decide each doubtful pair, such as
+// one number under two names.
 func Compare(mentions []Mention, same func(Doubt) bool) []int {
 	c := comparison{mentions: mentions, same: same, first: make([]int, len(mentions))}
 	for i := range c.first {
@@ -52,7 +53,8 @@ func Compare(mentions []Mention, same func(Doubt) bool) []int {
 	return c.first
 }
 
-// groupNamesakes returns the indexes of the mentions of each name that occurs more than once, in the order of the first mentions.
+// groupNamesakes returns the indexes of the mentions of each name that occurs more than once, in the order of
+// the first mentions.
 func groupNamesakes(mentions []Mention) (groups [][]int) {
 	firstOf := make(map[string]int, len(mentions))
 	later := map[int][]int{} // by the first mention
@@ -97,8 +99,9 @@ type person struct {
 	at     int // the index of the person's mention
 }
 
-// compareNumbers takes mentions that share a name, and joins those whose numbers match, the most complete numbers first; in doubt it
-// asks c.same. A mention without a number is joined with the person of that name in its Circle, if there is only one.
+// compareNumbers takes mentions that share a name, and joins those whose numbers match, the most complete numbers
+// first; in doubt it asks c.same. A mention without a number is joined with the person of that name in its Circle, if
+// there is only one.
 func (c *comparison) compareNumbers(mentions []int) {
 	written := map[string][]int{} // by number
 	circles := map[string][]int{}
@@ -118,7 +121,8 @@ func (c *comparison) compareNumbers(mentions []int) {
 		}
 	}
 	slices.SortStableFunc(numbers, func(a, b int) int {
-		return cmp.Compare(bits.OnesCount64(c.mentions[b].Number.knownPlaces()), bits.OnesCount64(c.mentions[a].Number.knownPlaces()))
+		return cmp.Compare(bits.OnesCount64(c.mentions[b].Number.knownPlaces()),
+			bits.OnesCount64(c.mentions[a].Number.knownPlaces()))
 	})
 	people := numberIndex{}
 	for _, i := range numbers {
@@ -143,7 +147,8 @@ func (c *comparison) compareNumbers(mentions []int) {
 			people.add(person{number, left[0]})
 		}
 	}
-	for _, i := range mentions { // who has no number is found by the circle, if there is only one person of the name in it
+	// who has no number is found by the circle, if there is only one person of the name in it
+	for _, i := range mentions {
 		m := c.mentions[i]
 		if !m.Number.IsZero() || m.Circle == "" {
 			continue
@@ -157,10 +162,12 @@ func (c *comparison) compareNumbers(mentions []int) {
 	}
 }
 
-// maxNamesakes limits the people with whom an Unnumbered mention is compared: a list of masked names has hundreds of 王*.
+// maxNamesakes limits the people with whom an Unnumbered mention is compared: a list of masked names
+// has hundreds of 王*.
 const maxNamesakes = 20
 
-// compareNamesakes takes mentions that share a name, and joins each Unnumbered one with the first person of whom c.same says so.
+// compareNamesakes takes mentions that share a name, and joins each Unnumbered one with the first person of
+// whom c.same says so.
 func (c *comparison) compareNamesakes(mentions []int) {
 	var people []int
 	for _, i := range mentions {
@@ -173,7 +180,9 @@ func (c *comparison) compareNamesakes(mentions []int) {
 			continue
 		}
 		latest := people[max(len(people)-maxNamesakes, 0):]
-		at := slices.IndexFunc(latest, func(j int) bool { return c.same(Doubt{First: min(i, j), Second: max(i, j), Namesakes: true}) })
+		at := slices.IndexFunc(latest, func(j int) bool {
+			return c.same(Doubt{First: min(i, j), Second: max(i, j), Namesakes: true})
+		})
 		if at >= 0 {
 			c.join(latest[at], i)
 		} else {
@@ -182,7 +191,8 @@ func (c *comparison) compareNamesakes(mentions []int) {
 	}
 }
 
-// dropContradicted returns the one of people whose Mention.Known equals known, or else those without one. It keeps all if known is "".
+// dropContradicted returns the one of people whose Mention.Known equals known, or else those without one. It keeps
+// all if known is "".
 func (c *comparison) dropContradicted(people []person, known string) []person {
 	if known == "" {
 		return people
@@ -199,7 +209,8 @@ func (c *comparison) dropContradicted(people []person, known string) []person {
 	return open
 }
 
-// joinMatching joins mention i with the first of people who is the same person, and reports success. In doubt it asks c.same.
+// joinMatching joins mention i with the first of people who is the same person, and reports success. In
+// doubt it asks c.same.
 func (c *comparison) joinMatching(i int, people []person) bool {
 	m := c.mentions[i]
 	for _, p := range people {
@@ -215,7 +226,8 @@ func (c *comparison) joinMatching(i int, people []person) bool {
 	return false
 }
 
-// compareNames asks c.same whether mentions with one complete number but different names are one person, and joins those who are.
+// compareNames asks c.same whether mentions with one complete number but different names are one person, and
+// joins those who are.
 func (c *comparison) compareNames() {
 	numbers := map[string][]int{} // a mention of each person who has the number
 	for i, m := range c.mentions {
@@ -246,7 +258,8 @@ func (n Number) knownPlaces() uint64 {
 	return places
 }
 
-// isCertainMatch reports whether at least openDigits positions are unmasked in both n and p's number. It does not compare the digits.
+// isCertainMatch reports whether at least openDigits positions are unmasked in both n and p's number. It does not
+// compare the digits.
 func (p person) isCertainMatch(n Number) bool {
 	return bits.OnesCount64(p.number.knownPlaces()&n.knownPlaces()) >= openDigits
 }
@@ -277,7 +290,8 @@ func (x numberIndex) add(p person) {
 	}
 }
 
-// findMatching returns the people whose numbers have n's length and agree with n in all known digits, in order of mention.
+// findMatching returns the people whose numbers have n's length and agree with n in all known digits, in
+// order of mention.
 func (x numberIndex) findMatching(n Number) []person {
 	var found []person
 	own := shape{len(n.text), n.knownPlaces()}

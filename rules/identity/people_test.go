@@ -24,7 +24,8 @@ func mentioned(t *testing.T, texts ...string) []Mention {
 	return mentions
 }
 
-// TestCompare tells people apart, and asks where nobody can. An answer is «yes» to the questions of its number, counted from 0.
+// TestCompare tells people apart, and asks where nobody can. An answer is «yes» to the questions of its
+// number, counted from 0.
 func TestCompare(t *testing.T) {
 	t.Parallel()
 	const x, y = "990101197001010015", "990101198502020015"
@@ -35,32 +36,152 @@ func TestCompare(t *testing.T) {
 		asked    int
 		want     []int
 	}{
-		"spaces and dots":              {mentions: []string{"王芳/" + mask, "王　芳/" + mask, "王 芳/" + mask, "王·芳/" + mask}, yes: -1, asked: 0, want: []int{0, 0, 0, 0}},
-		"brackets and width":           {mentions: []string{"示例（云汀）公司/91990101MA0000000X", "示例(云汀)公司/91990101ma0000000x"}, yes: -1, asked: 0, want: []int{0, 0}},
-		"complete and masked":          {mentions: []string{"王芳/" + mask, "王芳/" + x}, yes: -1, asked: 0, want: []int{0, 0}},
-		"old and new":                  {mentions: []string{"王芳/990101700101001", "王芳/" + x}, yes: -1, asked: 0, want: []int{0, 0}},
-		"one mask, two people":         {mentions: []string{"王芳/" + x, "王芳/" + y}, yes: -1, asked: 0, want: []int{0, 1}},
-		"other number":                 {mentions: []string{"王芳/" + mask, "王芳/990101********0028"}, yes: -1, asked: 0, want: []int{0, 1}},
-		"other name":                   {mentions: []string{"王芳/" + mask, "李明/" + mask}, yes: -1, asked: 0, want: []int{0, 1}},
-		"two masks: no":                {mentions: []string{"王芳/" + mask, "王芳/" + thin}, yes: -1, asked: 1, want: []int{0, 1}},
-		"two masks: yes":               {mentions: []string{"王芳/" + mask, "王芳/" + thin}, yes: 0, asked: 1, want: []int{0, 0}},
-		"two masks: asked once":        {mentions: []string{"王芳/" + mask, "王芳/" + thin, "王芳/" + thin}, yes: -1, asked: 1, want: []int{0, 1, 1}},
-		"last places only":             {mentions: []string{"王芳/" + x, "王芳/0015"}, yes: 0, asked: 1, want: []int{0, 0}},
-		"a mask that fits two: first":  {mentions: []string{"王芳/" + x, "王芳/" + y, "王芳/" + mask}, yes: 0, asked: 1, want: []int{0, 1, 0}},
-		"a mask that fits two: second": {mentions: []string{"王芳/" + x, "王芳/" + y, "王芳/" + mask}, yes: 1, asked: 2, want: []int{0, 1, 1}},
-		"a mask that fits two: none":   {mentions: []string{"王芳/" + x, "王芳/" + y, "王芳/" + mask, "王芳/" + mask}, yes: -1, asked: 4, want: []int{0, 1, 2, 2}},
-		"one number, two names: yes":   {mentions: []string{"刘洋/" + x, "刘阳/" + x}, yes: 0, asked: 1, want: []int{0, 0}},
-		"one number, two names: no":    {mentions: []string{"刘洋/" + x, "刘阳/" + x, "刘阳/" + x}, yes: -1, asked: 1, want: []int{0, 1, 1}},
-		"a remark, one mask: yes":      {mentions: []string{"王芳/" + mask, "王芳（女）/" + mask, "王芳/" + mask}, yes: 0, asked: 1, want: []int{0, 0, 0}},
-		"a remark, one mask: no":       {mentions: []string{"王芳/" + mask, "王芳（女）/" + mask, "王芳（女）/" + mask}, yes: -1, asked: 1, want: []int{0, 1, 1}},
-		"a remark, complete: yes":      {mentions: []string{"王芳（女）/" + x, "王芳/" + mask}, yes: 0, asked: 1, want: []int{0, 0}},
-		"a remark, masked otherwise":   {mentions: []string{"王芳/3301**********1234", "王芳女士/3301**********1234"}, yes: 0, asked: 1, want: []int{0, 0}},
-		"a remark, another number":     {mentions: []string{"王芳/" + mask, "王芳（女）/990101********0028"}, yes: -1, asked: 0, want: []int{0, 1}},
-		"a character, one mask":        {mentions: []string{"欧阳芳/" + mask, "欧阳方/" + mask}, yes: 0, asked: 1, want: []int{0, 0}},
-		"two women, one mask":          {mentions: []string{"王芳芳/" + mask, "王芳华/" + y, "王芳/990102********0015"}, yes: 0, asked: 1, want: []int{0, 0, 2}},
-		"no number":                    {mentions: []string{"王芳/", "王芳/", "王芳/" + x}, yes: -1, asked: 0, want: []int{0, 1, 2}},
-		"no number, one circle":        {mentions: []string{"王芳//K1", "王　芳//K1", "王芳//K2"}, yes: -1, asked: 0, want: []int{0, 0, 2}},
-		"a number and a circle":        {mentions: []string{"王芳/" + x + "/K1", "王芳//K1", "王芳/0015/K1", "王芳/" + y + "/K1"}, yes: -1, asked: 0, want: []int{0, 1, 0, 3}},
+		"spaces and dots": {
+			mentions: []string{"王芳/" + mask, "王　芳/" + mask, "王 芳/" + mask, "王·芳/" + mask},
+			yes:      -1,
+			asked:    0,
+			want:     []int{0, 0, 0, 0},
+		},
+		"brackets and width": {
+			mentions: []string{"示例（云汀）公司/91990101MA0000000X", "示例(云汀)公司/91990101ma0000000x"},
+			yes:      -1,
+			asked:    0,
+			want:     []int{0, 0},
+		},
+		"complete and masked": {
+			mentions: []string{"王芳/" + mask, "王芳/" + x},
+			yes:      -1,
+			asked:    0,
+			want:     []int{0, 0},
+		},
+		"old and new": {
+			mentions: []string{"王芳/990101700101001", "王芳/" + x},
+			yes:      -1,
+			asked:    0,
+			want:     []int{0, 0},
+		},
+		"one mask, two people": {
+			mentions: []string{"王芳/" + x, "王芳/" + y},
+			yes:      -1,
+			asked:    0,
+			want:     []int{0, 1},
+		},
+		"other number": {
+			mentions: []string{"王芳/" + mask, "王芳/990101********0028"},
+			yes:      -1,
+			asked:    0,
+			want:     []int{0, 1},
+		},
+		"other name": {
+			mentions: []string{"王芳/" + mask, "李明/" + mask},
+			yes:      -1,
+			asked:    0,
+			want:     []int{0, 1},
+		},
+		"two masks: no": {
+			mentions: []string{"王芳/" + mask, "王芳/" + thin},
+			yes:      -1,
+			asked:    1,
+			want:     []int{0, 1},
+		},
+		"two masks: yes": {
+			mentions: []string{"王芳/" + mask, "王芳/" + thin},
+			yes:      0,
+			asked:    1,
+			want:     []int{0, 0},
+		},
+		"two masks: asked once": {
+			mentions: []string{"王芳/" + mask, "王芳/" + thin, "王芳/" + thin},
+			yes:      -1,
+			asked:    1,
+			want:     []int{0, 1, 1},
+		},
+		"last places only": {mentions: []string{"王芳/" + x, "王芳/0015"}, yes: 0, asked: 1, want: []int{0, 0}},
+		"a mask that fits two: first": {
+			mentions: []string{"王芳/" + x, "王芳/" + y, "王芳/" + mask},
+			yes:      0,
+			asked:    1,
+			want:     []int{0, 1, 0},
+		},
+		"a mask that fits two: second": {
+			mentions: []string{"王芳/" + x, "王芳/" + y, "王芳/" + mask},
+			yes:      1,
+			asked:    2,
+			want:     []int{0, 1, 1},
+		},
+		"a mask that fits two: none": {
+			mentions: []string{"王芳/" + x, "王芳/" + y, "王芳/" + mask, "王芳/" + mask},
+			yes:      -1,
+			asked:    4,
+			want:     []int{0, 1, 2, 2},
+		},
+		"one number, two names: yes": {mentions: []string{"刘洋/" + x, "刘阳/" + x}, yes: 0, asked: 1, want: []int{0, 0}},
+		"one number, two names: no": {
+			mentions: []string{"刘洋/" + x, "刘阳/" + x, "刘阳/" + x},
+			yes:      -1,
+			asked:    1,
+			want:     []int{0, 1, 1},
+		},
+		"a remark, one mask: yes": {
+			mentions: []string{"王芳/" + mask, "王芳（女）/" + mask, "王芳/" + mask},
+			yes:      0,
+			asked:    1,
+			want:     []int{0, 0, 0},
+		},
+		"a remark, one mask: no": {
+			mentions: []string{"王芳/" + mask, "王芳（女）/" + mask, "王芳（女）/" + mask},
+			yes:      -1,
+			asked:    1,
+			want:     []int{0, 1, 1},
+		},
+		"a remark, complete: yes": {
+			mentions: []string{"王芳（女）/" + x, "王芳/" + mask},
+			yes:      0,
+			asked:    1,
+			want:     []int{0, 0},
+		},
+		"a remark, masked otherwise": {
+			mentions: []string{"王芳/3301**********1234", "王芳女士/3301**********1234"},
+			yes:      0,
+			asked:    1,
+			want:     []int{0, 0},
+		},
+		"a remark, another number": {
+			mentions: []string{"王芳/" + mask, "王芳（女）/990101********0028"},
+			yes:      -1,
+			asked:    0,
+			want:     []int{0, 1},
+		},
+		"a character, one mask": {
+			mentions: []string{"欧阳芳/" + mask, "欧阳方/" + mask},
+			yes:      0,
+			asked:    1,
+			want:     []int{0, 0},
+		},
+		"two women, one mask": {
+			mentions: []string{"王芳芳/" + mask, "王芳华/" + y, "王芳/990102********0015"},
+			yes:      0,
+			asked:    1,
+			want:     []int{0, 0, 2},
+		},
+		"no number": {
+			mentions: []string{"王芳/", "王芳/", "王芳/" + x},
+			yes:      -1,
+			asked:    0,
+			want:     []int{0, 1, 2},
+		},
+		"no number, one circle": {
+			mentions: []string{"王芳//K1", "王　芳//K1", "王芳//K2"},
+			yes:      -1,
+			asked:    0,
+			want:     []int{0, 0, 2},
+		},
+		"a number and a circle": {
+			mentions: []string{"王芳/" + x + "/K1", "王芳//K1", "王芳/0015/K1", "王芳/" + y + "/K1"},
+			yes:      -1,
+			asked:    0,
+			want:     []int{0, 1, 0, 3},
+		},
 	} {
 		asked := 0
 		got := Compare(mentioned(t, c.mentions...), func(d Doubt) bool {
@@ -94,7 +215,8 @@ func TestCompare_LargeName(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	var mentions []Mention
 	for i := range 50_000 {
-		full, why := ReadNumber(fmt.Sprintf("%06d19%02d0101%04d", 110000+i, random.IntN(90)+10, i%10_000|1)) // none that ends as if it were cut short
+		// none that ends as if it were cut short
+		full, why := ReadNumber(fmt.Sprintf("%06d19%02d0101%04d", 110000+i, random.IntN(90)+10, i%10_000|1))
 		require.Empty(t, why)
 		masked, why := ReadNumber(full.Shown())
 		require.Empty(t, why)

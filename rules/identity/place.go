@@ -38,14 +38,15 @@ func (p Place) KeyWithoutStair() string {
 	return strings.Join(slices.Concat(building, room), " ")
 }
 
-// parts splits building, stair and room with addressWords. It drops a building or stair that the room repeats at its start, and
-// adds the floor to a room number below 100: room 2 on floor 3 is 302.
+// parts splits building, stair and room with addressWords. It drops a building or stair that the room repeats at its
+// start, and adds the floor to a room number below 100: room 2 on floor 3 is 302.
 func (p Place) parts() (building, stair, room []string) {
 	building = addressWords(p.Building)
 	stair = addressWords(p.Stair)
 	room = addressWords(p.Room)
 	before := slices.Concat(building, stair)
-	for n := min(len(before), len(room)-1); n > 0; n-- { // the room is written with its building, with its stair, or with both
+	// the room is written with its building, with its stair, or with both
+	for n := min(len(before), len(room)-1); n > 0; n-- {
 		if slices.Equal(room[:n], before[len(before)-n:]) && (n == len(before) || isDigits(room[n])) {
 			room = room[n:]
 			break
@@ -86,8 +87,8 @@ type Shorter struct {
 	Room     string // those of the room: 东 of 东101, or 2 of 2-201
 }
 
-// Shorter returns the keys that the home would have without words that may be redundant, such as an estate's name. Only a
-// user can tell whether those words matter: 商铺101 may be another home than 101.
+// Shorter returns the keys that the home would have without words that may be redundant, such as an estate's name. Only
+// a user can tell whether those words matter: 商铺101 may be another home than 101.
 func (p Place) Shorter() []Shorter {
 	if isDigits(p.Building) && isDigits(p.Room) {
 		return nil
@@ -99,7 +100,8 @@ func (p Place) Shorter() []Shorter {
 	} else { // 示例花园1号楼, 二期1号楼
 		shortBuilding = building[at+1:]
 	}
-	if n := len(shortRoom); n > 1 && len(stair) > 0 && isDigits(shortRoom[0]) { // 2-201 on the second floor, 1-201 in building 1
+	// 2-201 on the second floor, 1-201 in building 1
+	if n := len(shortRoom); n > 1 && len(stair) > 0 && isDigits(shortRoom[0]) {
 		door, err := strconv.Atoi(shortRoom[n-1])
 		if (err == nil && shortRoom[0] == strconv.Itoa(door/100)) || slices.Contains(building, shortRoom[0]) {
 			shortRoom = shortRoom[1:]
@@ -116,7 +118,8 @@ func (p Place) Shorter() []Shorter {
 		}
 		all = append(all, Shorter{
 			Key:      strings.Join(slices.Concat(s.building, stair, s.room), " "),
-			Building: strings.Join(omittedWords(building, s.building), ""), Room: strings.Join(omittedWords(room, s.room), ""),
+			Building: strings.Join(omittedWords(building, s.building), ""),
+			Room:     strings.Join(omittedWords(room, s.room), ""),
 		})
 	}
 	return all
@@ -197,13 +200,15 @@ func sortKey(word string) string {
 
 var (
 	// unitWords are the words that only say what a number counts.
-	unitWords = strings.NewReplacer("号楼", " ", "单元", " ", "号房", " ", "栋", " ", "幢", " ", "座", " ", "楼", " ", "室", " ", "号", " ", "层", " ", "第", " ", "房间", " ", "房", " ",
-		"门栋", " ", "门洞", " ", "门", " ", "梯", " ", "户", " ")
+	unitWords = strings.NewReplacer("号楼", " ", "单元", " ", "号房", " ", "栋", " ", "幢", " ", "座", " ", "楼", " ",
+		"室", " ", "号", " ", "层", " ", "第", " ", "房间", " ", "房", " ", "门栋", " ", "门洞", " ", "门", " ", "梯",
+		" ", "户", " ")
 	basementFloor = pattern.MustCompile(`^\s*(?:-|负|地下|B)\s*([0-9]+)`)
 	upperFloor    = pattern.MustCompile(`^\s*(?:第|F|L)?\s*([0-9]+)`)
 )
 
-// addressWords splits a part of an address into Arabic numbers and texts. It drops leading zeros and unit words such as 号楼 or 室.
+// addressWords splits a part of an address into Arabic numbers and texts. It drops leading zeros and unit words
+// such as 号楼 or 室.
 func addressWords(part string) []string {
 	if part == "" {
 		return nil
@@ -258,9 +263,11 @@ func parseFloor(floor string) (int, bool) {
 var (
 	numeral = pattern.MustCompile(`[一二三四五六七八九十]+`)
 	// speltDigits is a number of which each digit is named: 一〇一. The formal numerals are those of contracts.
-	speltDigits    = pattern.MustCompile(`[一二三四五六七八九]+[〇零][〇零一二三四五六七八九]*`)
-	digit          = strings.NewReplacer("〇", "0", "零", "0", "一", "1", "二", "2", "三", "3", "四", "4", "五", "5", "六", "6", "七", "7", "八", "8", "九", "9")
-	formalNumerals = strings.NewReplacer("壹", "一", "贰", "二", "叁", "三", "肆", "四", "伍", "五", "陆", "六", "柒", "七", "捌", "八", "玖", "九", "拾", "十")
+	speltDigits = pattern.MustCompile(`[一二三四五六七八九]+[〇零][〇零一二三四五六七八九]*`)
+	digit       = strings.NewReplacer("〇", "0", "零", "0", "一", "1", "二", "2", "三", "3", "四", "4", "五", "5",
+		"六", "6", "七", "7", "八", "8", "九", "9")
+	formalNumerals = strings.NewReplacer("壹", "一", "贰", "二", "叁", "三", "肆", "四", "伍", "五", "陆", "六", "柒",
+		"七", "捌", "八", "玖", "九", "拾", "十")
 	// letterO stands among digits for a zero.
 	letterO = pattern.MustCompile(`([0-9])O([0-9])`)
 )
@@ -270,7 +277,8 @@ func toArabicNumerals(text string) string {
 	if isHyphenatedDigits(text) {
 		return text
 	}
-	text = letterO.ReplaceAllString(speltDigits.ReplaceAllStringFunc(formalNumerals.Replace(text), digit.Replace), "${1}0$2")
+	text = letterO.ReplaceAllString(speltDigits.ReplaceAllStringFunc(formalNumerals.Replace(text), digit.Replace),
+		"${1}0$2")
 	return numeral.ReplaceAllStringFunc(text, func(row string) string {
 		tens, ones, cut := strings.Cut(row, "十")
 		if !cut {
@@ -305,5 +313,7 @@ func GroupKey(group string) string {
 
 // String returns building, stair and room as they are written, joined with hyphens: 3-1-201.
 func (p Place) String() string {
-	return strings.Join(slices.DeleteFunc([]string{p.Building, p.Stair, p.Room}, func(part string) bool { return part == "" }), "-")
+	return strings.Join(
+		slices.DeleteFunc([]string{p.Building, p.Stair, p.Room}, func(part string) bool { return part == "" }), "-",
+	)
 }

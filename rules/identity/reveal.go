@@ -39,7 +39,8 @@ func HasNumber(text string) bool {
 				if len(joined) >= places {
 					break
 				}
-				if len(joined) == oldPlaces && !mobile.MatchString(joined) && joined[0] != '0' && !parseBirthDate("19"+joined[bornFrom:bornTo-2]).IsZero() {
+				if len(joined) == oldPlaces && !mobile.MatchString(joined) && joined[0] != '0' &&
+					!parseBirthDate("19"+joined[bornFrom:bornTo-2]).IsZero() {
 					return true
 				}
 			}
@@ -51,7 +52,8 @@ func HasNumber(text string) bool {
 	return false
 }
 
-// NameReveals reports whether a name may reveal an identity number or date of birth: it has a date, or eight or more digits in a row.
+// NameReveals reports whether a name may reveal an identity number or date of birth: it has a date, or eight or
+// more digits in a row.
 func NameReveals(name string) bool {
 	if !hasDigits(name, 6) {
 		return false
@@ -60,14 +62,16 @@ func NameReveals(name string) bool {
 	return HasNumber(name) || birthday.MatchString(name) || longestDigitRun(name) >= bornTo-bornFrom
 }
 
-// ContactReveals reports whether a contact field has a date, an identity number, or a run of digits too long for a telephone number.
+// ContactReveals reports whether a contact field has a date, an identity number, or a run of digits too long for a
+// telephone number.
 func ContactReveals(contact string) bool {
 	if !hasDigits(contact, 6) {
 		return false
 	}
 	contact = norm.NFKC.String(contact)
 	isNoTelephone := func(part string) bool { return len(part) >= oldPlaces && part[0] != '0' }
-	return HasNumber(contact) || birthday.MatchString(contact) || slices.ContainsFunc(groups.FindAllString(contact, -1), isNoTelephone)
+	return HasNumber(contact) || birthday.MatchString(contact) ||
+		slices.ContainsFunc(groups.FindAllString(contact, -1), isNoTelephone)
 }
 
 func hasDate(text string) bool {

@@ -16,15 +16,16 @@ var (
 	nextRoom  = regexp.MustCompile(`^[A-Z]?[0-9]+[A-Z]?(?:室|号|号房|房)?$`)
 )
 
-// Rooms splits a merged home into its original homes: 101 and 102 for 101/102, 101、02 or 101-102, and four for 201-204. It
-// returns nil for a single home.
+// Rooms splits a merged home into its original homes: 101 and 102 for 101/102, 101、02 or 101-102, and four for
+// 201-204. It returns nil for a single home.
 func (p Place) Rooms() []Place {
 	if isDigits(p.Room) || !strings.ContainsAny(p.Room, "/／、,，;；&＆+＋和与-－~～至") {
 		return nil
 	}
 	text := strings.ToUpper(strings.TrimSpace(norm.NFKC.String(p.Room)))
 	texts := roomMark.Split(text, -1)
-	if m := roomRange.FindStringSubmatch(strings.TrimRight(text, "室号房")); m != nil && m[1] == m[3] && m[2] != m[4] { // on one floor
+	// on one floor
+	if m := roomRange.FindStringSubmatch(strings.TrimRight(text, "室号房")); m != nil && m[1] == m[3] && m[2] != m[4] {
 		texts = roomsBetween(m[1], m[2], m[4])
 	}
 	first := lastRoom.FindStringSubmatch(texts[0])
@@ -46,7 +47,8 @@ func (p Place) Rooms() []Place {
 	return rooms
 }
 
-// roomsBetween returns the rooms of a floor from one number of two digits to another. Of a falling range it returns only the ends.
+// roomsBetween returns the rooms of a floor from one number of two digits to another. Of a falling range it
+// returns only the ends.
 func roomsBetween(floor, from, to string) []string {
 	first, _ := strconv.Atoi(from) // roomRange matches only digits
 	last, _ := strconv.Atoi(to)

@@ -27,7 +27,8 @@ func classOf(r rune) runeClass {
 	return textClass
 }
 
-// splitWords returns the runs of digits, of capital Latin letters and of other text. It drops spaces, punctuation and symbols.
+// splitWords returns the runs of digits, of capital Latin letters and of other text. It drops spaces,
+// punctuation and symbols.
 func splitWords(text string) (words []string) {
 	start, current := 0, separatorClass
 	for at, r := range text {

@@ -20,7 +20,10 @@ func TestSplitWordsAgreesWithItsExpression(t *testing.T) {
 // A trailing space makes each function take its general path.
 func TestShortcutsAgreeWithTheGeneralPath(t *testing.T) {
 	t.Parallel()
-	for _, text := range []string{"990101196103020011", "99010119610302001X", "090101196103020011", "990101196113020011", "990101196103020000", "910101196113020011"} {
+	for _, text := range []string{
+		"990101196103020011", "99010119610302001X", "090101196103020011", "990101196113020011", "990101196103020000",
+		"910101196113020011",
+	} {
 		want, wantWhy := ReadNumber(text + " ")
 		got, why := ReadNumber(text)
 		require.Equal(t, want, got)
@@ -35,7 +38,13 @@ func TestShortcutsAgreeWithTheGeneralPath(t *testing.T) {
 			require.Equal(t, wantMore, more)
 		}
 	}
-	for _, p := range []Place{{Building: "01", Stair: "", Floor: "", Room: "0101"}, {Building: "1", Stair: "02", Floor: "3", Room: "302"}, {Building: "1", Stair: "", Floor: "3", Room: "002"}, {Building: "1", Stair: "东", Floor: "", Room: "101"}, {Building: "1", Stair: "2", Floor: "", Room: "1-2-03"}} {
+	for _, p := range []Place{
+		{Building: "01", Stair: "", Floor: "", Room: "0101"},
+		{Building: "1", Stair: "02", Floor: "3", Room: "302"},
+		{Building: "1", Stair: "", Floor: "3", Room: "002"},
+		{Building: "1", Stair: "东", Floor: "", Room: "101"},
+		{Building: "1", Stair: "2", Floor: "", Room: "1-2-03"},
+	} {
 		spaced := p
 		spaced.Room += " "
 		require.Equal(t, spaced.Key(), p.Key())

@@ -42,7 +42,8 @@ func allCases(r rune) []rune {
 	return all
 }
 
-// neededByClass returns the characters of a class as one set, or no set if they are too many. ranges has pairs of first and last.
+// neededByClass returns the characters of a class as one set, or no set if they are too many. ranges has pairs
+// of first and last.
 func neededByClass(ranges []rune) [][]rune {
 	var set []rune
 	for pair := range slices.Chunk(ranges, 2) {
@@ -56,8 +57,8 @@ func neededByClass(ranges []rune) [][]rune {
 	return [][]rune{set}
 }
 
-// neededByAlternatives returns two sets, each of which unites a smallest set of every alternative. For a list of words, these are
-// their first characters and their last ones.
+// neededByAlternatives returns two sets, each of which unites a smallest set of every alternative. For a list of words,
+// these are their first characters and their last ones.
 func neededByAlternatives(alternatives []*syntax.Regexp) [][]rune {
 	bySize := func(a, b []rune) int { return len(a) - len(b) }
 	var first, last []rune

@@ -1,7 +1,8 @@
 // Package pattern has regular expressions that pass quickly over a text that cannot match.
 //
-// A large table tries dozens of expressions on each cell, and nearly all fail. Package regexp needs microseconds to find that out for a
-// list of words. A Pattern first checks that the text has the characters without which there is no match.
+// A large table tries dozens of expressions on each cell, and nearly all fail. Package regexp needs
+// microseconds to find that out for a list of words. A Pattern first checks that the text has the characters
+// without which there is no match.
 package pattern
 
 import (

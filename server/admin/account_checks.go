@@ -52,8 +52,8 @@ func (s *Service) listAccountChecks(ctx context.Context, _ *rest.None) (*rest.Re
 	return rest.Answer(AccountChecks{Accounts: accounts, Days: record.ControlDays}), err
 }
 
-// listUnverifiedAccounts returns, by login, the accounts of the session's area that one person created or reset alone, and so may
-// still control. It sets WhyNot on those that the session may not verify.
+// listUnverifiedAccounts returns, by login, the accounts of the session's area that one person created or reset alone,
+// and so may still control. It sets WhyNot on those that the session may not verify.
 func (s *Service) listUnverifiedAccounts(ctx context.Context) ([]AccountCheck, error) {
 	who, accounts := access.From(ctx), []AccountCheck{}
 	open, err := s.Reader.OpenControls(ctx, s.Clock.Now())
@@ -96,8 +96,8 @@ func (s *Service) listUnverifiedAccounts(ctx context.Context) ([]AccountCheck, e
 	return accounts, s.setWhyNotVerifiable(ctx, accounts)
 }
 
-// setWhyNotVerifiable sets WhyNot on each account that the session may not verify: the verifier is the holder, made a change, or
-// is not independent of the user who did (see access.Controllers), or the holder has not set a password yet.
+// setWhyNotVerifiable sets WhyNot on each account that the session may not verify: the verifier is the holder, made a
+// change, or is not independent of the user who did (see access.Controllers), or the holder has not set a password yet.
 func (s *Service) setWhyNotVerifiable(ctx context.Context, accounts []AccountCheck) error {
 	who := access.From(ctx)
 	verifier, err := s.Access.ControllersOf(ctx, who.Area, record.Act{User: who.User.ID})
@@ -130,8 +130,8 @@ func (s *Service) setWhyNotVerifiable(ctx context.Context, accounts []AccountChe
 	return nil
 }
 
-// verifyAccounts records, after re-authentication, that the chosen accounts are controlled by their holders. The body names the
-// changes that the officer saw, so that a later reset is not verified with them.
+// verifyAccounts records, after re-authentication, that the chosen accounts are controlled by their holders. The body
+// names the changes that the officer saw, so that a later reset is not verified with them.
 func (s *Service) verifyAccounts(ctx context.Context, in *rest.Body[AccountVerification]) (*rest.Done, error) {
 	reason := strings.TrimSpace(in.Body.Reason)
 	if reason == "" {

@@ -33,8 +33,18 @@ func TestAdministratorsHaveAnArea(t *testing.T) {
 	before := w.Number("SELECT count(*) FROM deeds")
 	for _, no := range []struct{ method, path, body, code string }{
 		{method: http.MethodPut, path: "/users/clerk", body: `{"password":"Haichao-2026-xy"}`, code: "user.not_found"},
-		{method: http.MethodPost, path: "/posts", body: `{"user":"clerk","unit":"HC","role":"admin","from":"2026-09-01"}`, code: "user.not_found"},
-		{method: http.MethodPost, path: "/posts", body: `{"user":"far","unit":"XW","role":"street.office","from":"2026-09-01"}`, code: "unit.not_found"},
+		{
+			method: http.MethodPost,
+			path:   "/posts",
+			body:   `{"user":"clerk","unit":"HC","role":"admin","from":"2026-09-01"}`,
+			code:   "user.not_found",
+		},
+		{
+			method: http.MethodPost,
+			path:   "/posts",
+			body:   `{"user":"far","unit":"XW","role":"street.office","from":"2026-09-01"}`,
+			code:   "unit.not_found",
+		},
 		{method: http.MethodDelete, path: "/posts/p-clerk", body: "", code: "post.not_found"},
 		{method: http.MethodPut, path: "/units/XW-01", body: `{"name":"别名"}`, code: "unit.not_found"},
 		{method: http.MethodPut, path: "/units/YT", body: `{"name":"别名"}`, code: "unit.not_found"},
@@ -43,34 +53,51 @@ func TestAdministratorsHaveAnArea(t *testing.T) {
 	}
 	for _, parent := range []string{"XW", "YT", ""} {
 		body := fmt.Sprintf(`{"code":"0909","name":"新社区","level":"community","parent":%q}`, parent)
-		servertest.RefusedWith(t, far.Do(http.MethodPost, "/units", body), http.StatusUnprocessableEntity, "unit.parent")
+		servertest.RefusedWith(t, far.Do(http.MethodPost, "/units", body), http.StatusUnprocessableEntity,
+			"unit.parent")
 	}
 	require.Equal(t, before, w.Number("SELECT count(*) FROM deeds"), "nothing was done")
 
 	// Whoever has no post belongs to the district of whoever made the account.
-	require.Equal(t, http.StatusOK, far.Do(http.MethodPost, "/users", `{"id":"newbie","name":"示例-新","password":"Lingqi-2026-ab"}`).Code)
+	require.Equal(t, http.StatusOK,
+		far.Do(http.MethodPost, "/users", `{"id":"newbie","name":"示例-新","password":"Lingqi-2026-ab"}`).Code)
 	require.Contains(t, logins(t, far), "newbie")
 	near := w.As("admin")
 	require.NotContains(t, logins(t, near), "newbie")
-	servertest.RefusedWith(t, near.Do(http.MethodPost, "/posts", `{"user":"newbie","unit":"XW","role":"street.office","from":"2026-09-01"}`), http.StatusNotFound, "user.not_found")
-	require.Equal(t, http.StatusOK, near.Do(http.MethodPut, "/calendars/2026", w.Calendar2026()).Code, "while the city has no administrator")
+	servertest.RefusedWith(t,
+		near.Do(http.MethodPost, "/posts", `{"user":"newbie","unit":"XW","role":"street.office","from":"2026-09-01"}`),
+		http.StatusNotFound,
+		"user.not_found",
+	)
+	require.Equal(t, http.StatusOK, near.Do(http.MethodPut, "/calendars/2026", w.Calendar2026()).Code,
+		"while the city has no administrator")
 
 	w.Hires("city", "示例-市一", "YT", procedure.Admin)
 	city := w.As("city")
 	require.Subset(t, logins(t, city), []string{"clerk", "far", "newbie", "city"})
 	require.NotContains(t, logins(t, near), "city")
-	servertest.RefusedWith(t, near.Do(http.MethodPut, "/calendars/2026", w.Calendar2026()), http.StatusForbidden, "admin.city")
-	servertest.RefusedWith(t, near.Do(http.MethodPut, "/session/rules", `{"factor":false,"days":0,"former":0}`), http.StatusForbidden, "admin.city")
-	servertest.RefusedWith(t, near.Do(http.MethodPut, "/notify/templates/urged", `{"subject":"催办","text":"请办理。"}`), http.StatusForbidden, "admin.city")
+	servertest.RefusedWith(t, near.Do(http.MethodPut, "/calendars/2026", w.Calendar2026()), http.StatusForbidden,
+		"admin.city")
+	servertest.RefusedWith(t, near.Do(http.MethodPut, "/session/rules", `{"factor":false,"days":0,"former":0}`),
+		http.StatusForbidden, "admin.city")
+	servertest.RefusedWith(t, near.Do(http.MethodPut, "/notify/templates/urged", `{"subject":"催办","text":"请办理。"}`),
+		http.StatusForbidden, "admin.city")
 	require.Equal(t, http.StatusOK, city.Do(http.MethodPut, "/calendars/2026", w.Calendar2026()).Code)
-	servertest.RefusedWith(t, city.Do(http.MethodPut, "/calendars/2027", w.Calendar2026()), http.StatusUnprocessableEntity, "calendar.year")
+	servertest.RefusedWith(t, city.Do(http.MethodPut, "/calendars/2027", w.Calendar2026()),
+		http.StatusUnprocessableEntity, "calendar.year")
 
 	// Whoever has posts in two districts is seen in both, and neither gets at the other's post through his password.
-	require.Equal(t, http.StatusOK, city.Do(http.MethodPost, "/posts", `{"user":"clerk","unit":"HC","role":"street.office","from":"2026-09-01"}`).Code)
+	require.Equal(t,
+		http.StatusOK,
+		city.Do(http.MethodPost, "/posts",
+			`{"user":"clerk","unit":"HC","role":"street.office","from":"2026-09-01"}`).Code,
+	)
 	for _, c := range []*servertest.Client{near, far} {
 		require.Contains(t, logins(t, c), "clerk")
-		servertest.RefusedWith(t, c.Do(http.MethodPut, "/users/clerk", `{"password":"Haichao-2026-xy"}`), http.StatusConflict, "user.elsewhere")
-		servertest.RefusedWith(t, c.Do(http.MethodDelete, "/users/clerk/factor", nil), http.StatusConflict, "user.elsewhere")
+		servertest.RefusedWith(t, c.Do(http.MethodPut, "/users/clerk", `{"password":"Haichao-2026-xy"}`),
+			http.StatusConflict, "user.elsewhere")
+		servertest.RefusedWith(t, c.Do(http.MethodDelete, "/users/clerk/factor", nil), http.StatusConflict,
+			"user.elsewhere")
 	}
 	require.Equal(t, http.StatusOK, city.Do(http.MethodPut, "/users/clerk", `{"password":"Haichao-2026-xy"}`).Code)
 }
@@ -82,8 +109,10 @@ func TestDeedsAreOnRecord(t *testing.T) {
 	w.Hires("far", "示例-远审", "HC", procedure.Auditor)
 	admin := w.As("admin")
 	require.Equal(t, http.StatusOK, admin.Do(http.MethodPut, "/users/street2", `{"disabled":true}`).Code)
-	require.Equal(t, http.StatusUnauthorized, w.Client().Do(http.MethodPost, "/session", `{"login":"clerk","password":"guess"}`).Code)
-	require.Equal(t, http.StatusUnauthorized, w.Client().Do(http.MethodPost, "/session", `{"login":"my-password","password":"guess"}`).Code)
+	require.Equal(t, http.StatusUnauthorized,
+		w.Client().Do(http.MethodPost, "/session", `{"login":"clerk","password":"guess"}`).Code)
+	require.Equal(t, http.StatusUnauthorized,
+		w.Client().Do(http.MethodPost, "/session", `{"login":"my-password","password":"guess"}`).Code)
 	servertest.RefusedWith(t, w.As("clerk").Do(http.MethodGet, "/deeds", nil), http.StatusForbidden, "auth.forbidden")
 
 	auditor := w.As("auditor")
@@ -107,8 +136,10 @@ func TestDeedsAreOnRecord(t *testing.T) {
 	first := servertest.Read[record.Page[record.AuditEntry]](t, auditor.Do(http.MethodGet, "/deeds?limit=2", nil))
 	require.Len(t, first.Items, 2)
 	require.Len(t, lines(auditor, "?after="+first.Next), 5)
-	servertest.RefusedWith(t, auditor.Do(http.MethodGet, "/deeds?after=x", nil), http.StatusUnprocessableEntity, "cursor.invalid")
-	shut := servertest.Read[record.Page[record.AuditEntry]](t, auditor.Do(http.MethodGet, "/deeds?kind=account", nil)).Items[0]
+	servertest.RefusedWith(t, auditor.Do(http.MethodGet, "/deeds?after=x", nil), http.StatusUnprocessableEntity,
+		"cursor.invalid")
+	shut := servertest.Read[record.Page[record.AuditEntry]](t,
+		auditor.Do(http.MethodGet, "/deeds?kind=account", nil)).Items[0]
 	require.Equal(t, "星梧区·系统管理 127.0.0.1", shut.Post+" "+shut.Address)
 	require.Equal(t, []record.AuditChange{{Name: "状态", Before: "在用", After: "停用"}}, shut.Changes)
 	require.True(t, servertest.Read[cases.Verification](t, auditor.Do(http.MethodGet, "/deeds/verify", nil)).OK)

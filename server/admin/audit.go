@@ -34,7 +34,12 @@ const signInsShown = 50
 
 // filter converts the query to a filter within the auditor's area.
 func (in AuditQuery) filter(ctx context.Context) (record.AuditFilter, error) {
-	f := record.AuditFilter{Area: access.From(ctx).Area, Person: strings.TrimSpace(in.Person), Thing: strings.TrimSpace(in.Thing), Kind: in.Kind}
+	f := record.AuditFilter{
+		Area:   access.From(ctx).Area,
+		Person: strings.TrimSpace(in.Person),
+		Thing:  strings.TrimSpace(in.Thing),
+		Kind:   in.Kind,
+	}
 	if in.From != "" {
 		day, err := calendar.ParseDate(in.From)
 		if err != nil {
@@ -52,7 +57,9 @@ func (in AuditQuery) filter(ctx context.Context) (record.AuditFilter, error) {
 	return f, nil
 }
 
-func (s *Service) listAuditEntries(ctx context.Context, in *auditPageInput) (*rest.Reply[record.Page[record.AuditEntry]], error) {
+func (s *Service) listAuditEntries(
+	ctx context.Context, in *auditPageInput,
+) (*rest.Reply[record.Page[record.AuditEntry]], error) {
 	f, err := in.filter(ctx)
 	if err != nil {
 		return nil, err
@@ -88,11 +95,27 @@ func (s *Service) exportAuditLog(ctx context.Context, in *auditExportInput) (*re
 	if page.Next != "" {
 		return nil, procedure.Invalidf("deeds.many", "超过 %d 条，请按日期分几次下载。", maxExported)
 	}
-	lines := table.Sheet{Name: "管理记录", Texts: []float64{8, 20, 14, 26, 16, 10, 24, 18, 18, 50}, Heads: []any{
-		"序号", "时间", "何人", "以什么岗位", "从哪里", "类别", "做了什么", "对象", "对象的代码", "改动", "摘要"}}
+	lines := table.Sheet{
+		Name:  "管理记录",
+		Texts: []float64{8, 20, 14, 26, 16, 10, 24, 18, 18, 50},
+		Heads: []any{
+			"序号", "时间", "何人", "以什么岗位", "从哪里", "类别", "做了什么", "对象", "对象的代码", "改动", "摘要",
+		},
+	}
 	for _, d := range page.Items {
-		lines.Rows = append(lines.Rows, []any{d.Seq, d.At.In(calendar.Zone).Format(time.DateTime), d.By.Title(), d.Post, d.Address, d.Kind.Title(),
-			d.What, d.Name, d.Thing, formatChanges(d), d.Hash})
+		lines.Rows = append(lines.Rows, []any{
+			d.Seq,
+			d.At.In(calendar.Zone).Format(time.DateTime),
+			d.By.Title(),
+			d.Post,
+			d.Address,
+			d.Kind.Title(),
+			d.What,
+			d.Name,
+			d.Thing,
+			formatChanges(d),
+			d.Hash,
+		})
 	}
 	content, err := table.Workbook("管理记录", []table.Sheet{lines}, in.DateColumns("时间")...)
 	return rest.File("管理记录 "+s.Clock.Today()+".xlsx", rest.XLSX, content), err
@@ -116,6 +139,10 @@ func (s *Service) verifyAuditLog(ctx context.Context, _ *rest.None) (*rest.Reply
 
 // ownSignIns lists the latest successful and failed sign-ins of the caller's account, at most signInsShown.
 func (s *Service) ownSignIns(ctx context.Context, _ *rest.None) (*rest.Reply[[]record.AuditEntry], error) {
-	page, err := s.Audit.AuditEntries(ctx, record.AuditFilter{Kind: record.AuditSignIn, Of: access.From(ctx).User.ID, Limit: signInsShown})
+	page, err := s.Audit.AuditEntries(ctx, record.AuditFilter{
+		Kind:  record.AuditSignIn,
+		Of:    access.From(ctx).User.ID,
+		Limit: signInsShown,
+	})
 	return rest.Answer(page.Items), err
 }

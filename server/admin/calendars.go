@@ -19,7 +19,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// listCalendars returns the current calendar's version and each loaded year's holiday table, with its validation error if it has one.
+// listCalendars returns the current calendar's version and each loaded year's holiday table, with its validation
+// error if it has one.
 func (s *Service) listCalendars(ctx context.Context, _ *rest.None) (*rest.Reply[Calendars], error) {
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
@@ -39,7 +40,9 @@ func (s *Service) listCalendars(ctx context.Context, _ *rest.None) (*rest.Reply[
 }
 
 // readCalendar parses a year's holidays from pasted text. Nothing is stored.
-func (s *Service) readCalendar(_ context.Context, in *rest.Body[CalendarText]) (*rest.Reply[calendar.Transcript], error) {
+func (s *Service) readCalendar(
+	_ context.Context, in *rest.Body[CalendarText],
+) (*rest.Reply[calendar.Transcript], error) {
 	return rest.ReplyOf(calendar.Transcribe([]byte(in.Body.Text)))
 }
 
@@ -83,7 +86,8 @@ func (s *Service) previewCalendar(ctx context.Context, in *yearInput) (*rest.Rep
 	return rest.Answer(v), err
 }
 
-// prepareYearTable gives the holiday table in.Body the next version if it has none, validates it, and refuses a year other than in.Year.
+// prepareYearTable gives the holiday table in.Body the next version if it has none, validates it, and refuses a year
+// other than in.Year.
 func prepareYearTable(now *calendar.Calendar, in *yearInput) error {
 	if in.Body.Version == "" {
 		in.Body.Version = nextVersion(now, in.Body.Year)
@@ -97,7 +101,8 @@ func prepareYearTable(now *calendar.Calendar, in *yearInput) error {
 	return nil
 }
 
-// saveCalendar validates and stores a year's holidays, and returns the new calendar. It requires an administrator of the city.
+// saveCalendar validates and stores a year's holidays, and returns the new calendar. It requires an
+// administrator of the city.
 func (s *Service) saveCalendar(ctx context.Context, in *yearInput) (*rest.Reply[Calendars], error) {
 	if err := s.Access.RequireCityAdmin(ctx); err != nil {
 		return nil, err
@@ -115,7 +120,8 @@ func (s *Service) saveCalendar(ctx context.Context, in *yearInput) (*rest.Reply[
 	return s.listCalendars(ctx, nil)
 }
 
-// listMovedDeadlines counts the running deadlines that the current calendar would move, and lists up to maxListedDeadlines.
+// listMovedDeadlines counts the running deadlines that the current calendar would move, and lists up to
+// maxListedDeadlines.
 func (s *Service) listMovedDeadlines(ctx context.Context, _ *rest.None) (*rest.Reply[CalendarChanges], error) {
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
@@ -141,8 +147,16 @@ func (s *Service) findMovedDeadlines(ctx context.Context, cal *calendar.Calendar
 			return nil, err
 		}
 		if moves {
-			moved = append(moved, DeadlineChange{Case: d.Case, CaseTitle: d.CaseTitle, Clock: d.Clock, Title: d.Title,
-				From: d.Deadline.Deadline.Day.String(), To: next.Day.String(), Provisional: d.Deadline.Deadline.Provisional, Passed: !next.Due.After(now)})
+			moved = append(moved, DeadlineChange{
+				Case:        d.Case,
+				CaseTitle:   d.CaseTitle,
+				Clock:       d.Clock,
+				Title:       d.Title,
+				From:        d.Deadline.Deadline.Day.String(),
+				To:          next.Day.String(),
+				Provisional: d.Deadline.Deadline.Provisional,
+				Passed:      !next.Due.After(now),
+			})
 		}
 	}
 	return moved, nil
@@ -153,15 +167,16 @@ func summarizeMoved(moved []DeadlineChange) CalendarChanges {
 	return CalendarChanges{Deadlines: moved[:min(len(moved), maxListedDeadlines)], Total: len(moved)}
 }
 
-// redateConcurrency is how many cases are updated concurrently, and redateBudget how long the request waits. The remaining
-// commands are stored, and housekeeping delivers them.
+// redateConcurrency is how many cases are updated concurrently, and redateBudget how long the request waits. The
+// remaining commands are stored, and housekeeping delivers them.
 const (
 	redateConcurrency = 8
 	redateBudget      = 20 * time.Second
 )
 
-// redate recomputes running deadlines with the current calendar, for the chosen cases or all that would move, at most maxRedated.
-// It sends each case a command with the caller's reason, and reports which are done, refused or pending after redateBudget.
+// redate recomputes running deadlines with the current calendar, for the chosen cases or all that would move, at most
+// maxRedated. It sends each case a command with the caller's reason, and reports which are done, refused or pending
+// after redateBudget.
 func (s *Service) redate(ctx context.Context, in *rest.Body[RedateOrder]) (*rest.Reply[Redating], error) {
 	if strings.TrimSpace(in.Body.Reason) == "" {
 		return nil, procedure.Invalidf("opinion.required", "请写明重算的理由，它会记入每件办件。")

@@ -35,10 +35,12 @@ func TestReadCalendar(t *testing.T) {
 		require.NoError(t, err)
 		return string(raw)
 	}
-	got := servertest.Read[calendar.Transcript](t, c.Do(http.MethodPost, "/calendars/read", text("关于2027年部分节假日安排的通知\n一、元旦：1月1日（周五）放假")))
+	got := servertest.Read[calendar.Transcript](t,
+		c.Do(http.MethodPost, "/calendars/read", text("关于2027年部分节假日安排的通知\n一、元旦：1月1日（周五）放假")))
 	require.Equal(t, []calendar.Date{{Year: 2027, Month: 1, Day: 1}}, got.Table.Off)
 	require.Len(t, got.Notes, 1, "the number of the notice is missing")
-	p := servertest.RefusedWith(t, c.Do(http.MethodPost, "/calendars/read", text("2027年一、元旦：1月1日（周四）放假")), 422, calendar.CodeNotice)
+	p := servertest.RefusedWith(t, c.Do(http.MethodPost, "/calendars/read", text("2027年一、元旦：1月1日（周四）放假")), 422,
+		calendar.CodeNotice)
 	require.Contains(t, p.Detail, "没有读出是哪一年")
 }
 
@@ -58,7 +60,14 @@ func TestPreviewCalendar(t *testing.T) {
 	require.Equal(t, []string{"2026-09-22"}, got.Off)
 	require.Empty(t, got.Work)
 	require.Equal(t, []admin.DeadlineChange{
-		{Case: "XW-ZR-2026-014", CaseTitle: "摸底登记", Clock: "approval", Title: "审批时限", From: "2026-10-05", To: "2026-09-29"},
+		{
+			Case:      "XW-ZR-2026-014",
+			CaseTitle: "摸底登记",
+			Clock:     "approval",
+			Title:     "审批时限",
+			From:      "2026-10-05",
+			To:        "2026-09-29",
+		},
 	}, got.Deadlines, "a display that was announced stays")
 	require.Equal(t, 1, got.Total)
 	require.Empty(t, w.Sent, "nothing is done")
@@ -70,21 +79,28 @@ func TestPreviewCalendar(t *testing.T) {
 	}
 }
 
-// Deadlines that are firm move by decision of an administrator, with his reason, and only where the calendar in force says otherwise.
+// Deadlines that are firm move by decision of an administrator, with his reason, and only where the calendar in
+// force says otherwise.
 func TestRedate(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	late(w)
 	c := w.As("admin")
-	require.Equal(t, 1, servertest.Read[admin.CalendarChanges](t, c.Do(http.MethodGet, "/calendars/changes", nil)).Total)
-	servertest.RefusedWith(t, c.Do(http.MethodPost, "/calendars/redate", `{"all":true,"reason":" "}`), 422, "opinion.required")
+	require.Equal(t, 1,
+		servertest.Read[admin.CalendarChanges](t, c.Do(http.MethodGet, "/calendars/changes", nil)).Total)
+	servertest.RefusedWith(t, c.Do(http.MethodPost, "/calendars/redate", `{"all":true,"reason":" "}`), 422,
+		"opinion.required")
 	order := func(body string) admin.Redating {
 		return servertest.Read[admin.Redating](t, c.Do(http.MethodPost, "/calendars/redate", body))
 	}
-	require.Equal(t, admin.Redating{Refused: []admin.RedateRefusal{}}, order(`{"cases":["XW-ZR-2026-999"],"reason":"误载"}`))
+	require.Equal(t, admin.Redating{Refused: []admin.RedateRefusal{}},
+		order(`{"cases":["XW-ZR-2026-999"],"reason":"误载"}`))
 	require.Empty(t, w.Sent)
 
-	require.Equal(t, admin.Redating{Done: 1, Refused: []admin.RedateRefusal{}}, order(`{"cases":["XW-ZR-2026-014"],"reason":"误把 9 月 29 日列为放假"}`))
+	require.Equal(t, admin.Redating{
+		Done:    1,
+		Refused: []admin.RedateRefusal{},
+	}, order(`{"cases":["XW-ZR-2026-014"],"reason":"误把 9 月 29 日列为放假"}`))
 	require.Len(t, w.Sent, 1)
 	sent := w.Sent[0]
 	require.Equal(t, []any{procedure.ActRedate, "XW-ZR-2026-014", "admin", procedure.Admin, "误把 9 月 29 日列为放假"},
@@ -93,12 +109,18 @@ func TestRedate(t *testing.T) {
 	w.OnSend = func(record.Command) error {
 		return procedure.Conflictf("redate.same", "不必重算")
 	}
-	require.Equal(t, admin.Redating{Refused: []admin.RedateRefusal{{Case: "XW-ZR-2026-014", Why: "不必重算。"}}}, order(`{"all":true,"reason":"误载"}`))
+	require.Equal(t, admin.Redating{
+		Refused: []admin.RedateRefusal{{Case: "XW-ZR-2026-014", Why: "不必重算。"}},
+	}, order(`{"all":true,"reason":"误载"}`))
 	w.OnSend = func(record.Command) error { return errors.New("no engine") }
-	require.Equal(t, admin.Redating{Pending: 1, Refused: []admin.RedateRefusal{}}, order(`{"all":true,"reason":"误载"}`), "housekeeping sends it again")
+	require.Equal(t, admin.Redating{
+		Pending: 1,
+		Refused: []admin.RedateRefusal{},
+	}, order(`{"all":true,"reason":"误载"}`), "housekeeping sends it again")
 }
 
-// A deadline that was provisional and has kept its day is shown as firm once the year is loaded: nothing was recorded about it.
+// A deadline that was provisional and has kept its day is shown as firm once the year is loaded: nothing was
+// recorded about it.
 func TestProvisionalNoMore(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t, func(c *servertest.Config) { c.Task.Provisional = true })

@@ -38,9 +38,27 @@ func (in ContactInput) parse() (c record.ContactChange, _ error) {
 		code    string
 		refusal string
 	}{
-		{typed: in.Phone, into: &c.Phone, read: parseOneMobile, code: "contact.phone", refusal: "请写一个 11 位的手机号；座机收不到短信。"},
-		{typed: in.Mail, into: &c.Mail, read: record.ParseMail, code: "contact.mail", refusal: "邮箱应写成 name@example.cn 这样，只写一个。"},
-		{typed: in.Workplace, into: &c.Workplace, read: record.ParseWorkplace, code: "contact.workplace", refusal: "企业微信或钉钉账号" + record.WorkplaceRule + "。"},
+		{
+			typed:   in.Phone,
+			into:    &c.Phone,
+			read:    parseOneMobile,
+			code:    "contact.phone",
+			refusal: "请写一个 11 位的手机号；座机收不到短信。",
+		},
+		{
+			typed:   in.Mail,
+			into:    &c.Mail,
+			read:    record.ParseMail,
+			code:    "contact.mail",
+			refusal: "邮箱应写成 name@example.cn 这样，只写一个。",
+		},
+		{
+			typed:   in.Workplace,
+			into:    &c.Workplace,
+			read:    record.ParseWorkplace,
+			code:    "contact.workplace",
+			refusal: "企业微信或钉钉账号" + record.WorkplaceRule + "。",
+		},
 	} {
 		if f.typed == nil {
 			continue
@@ -70,8 +88,9 @@ func (s *Service) getUserContact(ctx context.Context, in *rest.IDPath) (*rest.Re
 	return rest.Answer(UserContact{Contact: all[u.ID]}), err
 }
 
-// changeContact updates a user's phone, mail address and workplace account. Changing the workplace account requires re-authentication,
-// and is only proposed if it needs a second person. Replacing or removing a workplace account ends the user's sessions.
+// changeContact updates a user's phone, mail address and workplace account. Changing the workplace account requires
+// re-authentication, and is only proposed if it needs a second person. Replacing or removing a workplace account ends
+// the user's sessions.
 func (s *Service) changeContact(ctx context.Context, in *rest.IDBody[ContactInput]) (*rest.Reply[UserContact], error) {
 	u, err := s.findChangeableUser(ctx, in.ID)
 	if err != nil {
@@ -112,8 +131,8 @@ func (s *Service) changeContact(ctx context.Context, in *rest.IDBody[ContactInpu
 	return rest.Answer(UserContact{all[u.ID], post != nil}), err
 }
 
-// checkWorkplace refuses a new workplace account for u that is taken or not allowed, and requires re-authentication. It returns
-// the post that makes the change need a second person, or nil.
+// checkWorkplace refuses a new workplace account for u that is taken or not allowed, and requires re-authentication. It
+// returns the post that makes the change need a second person, or nil.
 func (s *Service) checkWorkplace(ctx context.Context, u record.User, account string) (*record.Post, error) {
 	other, err := s.Reader.WorkplaceUser(ctx, account)
 	if err != nil {
@@ -121,7 +140,8 @@ func (s *Service) checkWorkplace(ctx context.Context, u record.User, account str
 	}
 	if other != "" {
 		if holder, err := s.findUserInArea(ctx, other); err == nil {
-			return nil, procedure.Conflictf("workplace.taken", "%s 已经填在%s的账号 %s 上，请先在那里清除。", account, holder.Name, holder.ID)
+			return nil, procedure.Conflictf("workplace.taken", "%s 已经填在%s的账号 %s 上，请先在那里清除。",
+				account, holder.Name, holder.ID)
 		}
 		return nil, procedure.Conflictf("workplace.taken", "%s 已经填在一个不归您管的账号上。", account)
 	}
@@ -135,9 +155,12 @@ func (s *Service) checkWorkplace(ctx context.Context, u record.User, account str
 	return post, s.Auth.RequireProof(ctx)
 }
 
-// findWorkplaceApprovalPost returns the protected post because of which a second person must confirm u's new workplace account, or nil.
-// If u is the caller, it returns the active post; allowed is then false while the area lacks its three officers (三员) to confirm it.
-func (s *Service) findWorkplaceApprovalPost(ctx context.Context, u record.User) (post *record.Post, allowed bool, err error) {
+// findWorkplaceApprovalPost returns the protected post because of which a second person must confirm u's new workplace
+// account, or nil. If u is the caller, it returns the active post; allowed is then false while the area lacks its three
+// officers (三员) to confirm it.
+func (s *Service) findWorkplaceApprovalPost(
+	ctx context.Context, u record.User,
+) (post *record.Post, allowed bool, err error) {
 	if who := access.From(ctx); who.User.ID == u.ID {
 		allowed, err = s.areDutiesSeparatedAt(ctx, who.Active.Unit)
 		return &who.Active, allowed, err
@@ -166,9 +189,12 @@ type StaffContact struct {
 	post *record.Post // the post that makes the workplace account need a second person
 }
 
-// holdBackWorkplaces removes from the import change the workplace accounts that the administrator cannot set alone. It returns
-// each imported contact beside its old value, for the report. users and old hold the stored accounts and contacts by login.
-func (s *Service) holdBackWorkplaces(ctx context.Context, change *record.Staffing, users map[string]record.User, old map[string]record.Contact) ([]StaffContact, error) {
+// holdBackWorkplaces removes from the import change the workplace accounts that the administrator cannot set alone. It
+// returns each imported contact beside its old value, for the report. users and old hold the stored accounts and
+// contacts by login.
+func (s *Service) holdBackWorkplaces(
+	ctx context.Context, change *record.Staffing, users map[string]record.User, old map[string]record.Contact,
+) ([]StaffContact, error) {
 	var list []StaffContact
 	for _, login := range slices.Sorted(maps.Keys(change.Contacts)) {
 		c := change.Contacts[login]
@@ -194,15 +220,18 @@ func (s *Service) holdBackWorkplaces(ctx context.Context, change *record.Staffin
 	return list, nil
 }
 
-// setsWorkplaceOfExistingUser reports whether the import sets or proposes a workplace account for a user whom it does not create.
+// setsWorkplaceOfExistingUser reports whether the import sets or proposes a workplace account for a user whom
+// it does not create.
 func (v StaffReport) setsWorkplaceOfExistingUser(change record.Staffing) bool {
 	return slices.ContainsFunc(v.Contacts, func(c StaffContact) bool {
-		return c.After.Workplace != "" && !slices.ContainsFunc(change.Users, func(u record.User) bool { return u.ID == c.User })
+		return c.After.Workplace != "" &&
+			!slices.ContainsFunc(change.Users, func(u record.User) bool { return u.ID == c.User })
 	})
 }
 
-// settleWorkplaces proposes to a second person the workplace accounts that holdBackWorkplaces removed, and signs out the users
-// whose workplace account was replaced. The import is already stored, so a failure is logged and written to the Note in list.
+// settleWorkplaces proposes to a second person the workplace accounts that holdBackWorkplaces removed, and signs out
+// the users whose workplace account was replaced. The import is already stored, so a failure is logged and written to
+// the Note in list.
 func (s *Service) settleWorkplaces(ctx context.Context, list []StaffContact) {
 	for i, c := range list {
 		var err error

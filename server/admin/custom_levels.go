@@ -17,8 +17,9 @@ type LevelOrder struct {
 	Posts []string `json:"posts" minItems:"1" maxItems:"1000" doc:"ids of custom posts that have proposed_levels"`
 }
 
-// proposeLevels sets the proposed levels of the posts that the administrator may change, and returns the staff from which
-// it has derived them. A level gives rights, so where duties are separated it proposes none for a post that he holds.
+// proposeLevels sets the proposed levels of the posts that the administrator may change, and returns the staff
+// from which it has derived them. A level gives rights, so where duties are separated it proposes none for a
+// post that he holds.
 func (s *Service) proposeLevels(ctx context.Context, posts []CustomPostView) (staff.Known, error) {
 	who := access.From(ctx)
 	isOpen := func(c CustomPostView) bool { return c.MayChange && c.Level == "" }
@@ -40,7 +41,9 @@ func (s *Service) proposeLevels(ctx context.Context, posts []CustomPostView) (st
 
 // holdsCustomPost reports whether the caller has an appointment to a custom post that has not ended.
 func (s *Service) holdsCustomPost(ctx context.Context, id string) bool {
-	return slices.ContainsFunc(access.From(ctx).User.Posts, func(p record.Post) bool { return p.Custom == id && !p.Ended(s.Clock.Today()) })
+	return slices.ContainsFunc(access.From(ctx).User.Posts, func(p record.Post) bool {
+		return p.Custom == id && !p.Ended(s.Clock.Today())
+	})
 }
 
 // requireMaySetLevel refuses a level for a post that the administrator holds, where duties are separated.
@@ -70,7 +73,8 @@ func (s *Service) confirmLevels(ctx context.Context, in *rest.Body[LevelOrder]) 
 	for _, id := range slices.Compact(slices.Sorted(slices.Values(in.Body.Posts))) {
 		i := slices.IndexFunc(posts, func(c CustomPostView) bool { return c.ID == id && len(c.ProposedLevels) > 0 })
 		if i < 0 {
-			return nil, procedure.Conflictf("custom_post.stale", "有的岗位已经有了层级，或者不能由您确认。请刷新页面后再试。")
+			return nil, procedure.Conflictf("custom_post.stale",
+				"有的岗位已经有了层级，或者不能由您确认。请刷新页面后再试。")
 		}
 		known.AddLevels(&change, posts[i].CustomPost, calendar.DateOf(s.Clock.Now()))
 	}

@@ -68,7 +68,8 @@ func (s *Service) customPosts(ctx context.Context) ([]CustomPostView, error) {
 	return views, nil
 }
 
-// findCustomPost returns a custom post that can be held in the administrator's area. Any other is reported as not found.
+// findCustomPost returns a custom post that can be held in the administrator's area. Any other is
+// reported as not found.
 func (s *Service) findCustomPost(ctx context.Context, id string) (CustomPostView, error) {
 	all, err := s.customPosts(ctx)
 	if err != nil {
@@ -76,7 +77,8 @@ func (s *Service) findCustomPost(ctx context.Context, id string) (CustomPostView
 	}
 	i := slices.IndexFunc(all, func(c CustomPostView) bool { return c.ID == id })
 	if i < 0 {
-		return CustomPostView{}, procedure.Errorf(procedure.NotFound, "custom_post.not_found", "没有这个自设岗位，或者它不归您管。")
+		return CustomPostView{}, procedure.Errorf(procedure.NotFound, "custom_post.not_found",
+			"没有这个自设岗位，或者它不归您管。")
 	}
 	return all[i], nil
 }
@@ -85,7 +87,8 @@ func (s *Service) findCustomPost(ctx context.Context, id string) (CustomPostView
 func (s *Service) findChangeableCustomPost(ctx context.Context, id string) (record.CustomPost, error) {
 	c, err := s.findCustomPost(ctx, id)
 	if err == nil && !c.MayChange {
-		err = procedure.Errorf(procedure.Forbidden, "admin.city", "「%s」是%s设的岗位，由那里的系统管理员修改。", c.Title, c.OwnerName)
+		err = procedure.Errorf(procedure.Forbidden, "admin.city", "「%s」是%s设的岗位，由那里的系统管理员修改。",
+			c.Title, c.OwnerName)
 	}
 	return c.CustomPost, err
 }
@@ -96,7 +99,8 @@ func (s *Service) listPostTypes(ctx context.Context, _ *rest.None) (*rest.Reply[
 	if err != nil {
 		return nil, err
 	}
-	held, err := s.Reader.Officers(ctx, s.Clock.Today(), append(procedure.GrantableRoles(), procedure.Member, procedure.AnyOwnRole)...)
+	held, err := s.Reader.Officers(ctx, s.Clock.Today(),
+		append(procedure.GrantableRoles(), procedure.Member, procedure.AnyOwnRole)...)
 	for i, c := range custom {
 		people := map[string]bool{}
 		for _, p := range held {
@@ -124,8 +128,9 @@ func (s *Service) listPostTypes(ctx context.Context, _ *rest.None) (*rest.Reply[
 	return rest.Answer(v), nil
 }
 
-// validateCustomPost returns c normalised, and generates its Role if it has a level but no role yet. It refuses an invalid post. It also
-// refuses a title that another custom post has, if that post has the same owner or is owned by a unit above the administrator's area.
+// validateCustomPost returns c normalised, and generates its Role if it has a level but no role yet. It refuses an
+// invalid post. It also refuses a title that another custom post has, if that post has the same owner or is owned by a
+// unit above the administrator's area.
 func (s *Service) validateCustomPost(ctx context.Context, c record.CustomPost) (record.CustomPost, error) {
 	c, invalid := staff.CheckCustomPost(c)
 	if invalid != nil {
@@ -136,7 +141,8 @@ func (s *Service) validateCustomPost(ctx context.Context, c record.CustomPost) (
 	for _, o := range others {
 		taken = append(taken, o.Role)
 		if o.ID != c.ID && identity.SameName(o.Title, c.Title) && (o.Owner == c.Owner || !o.MayChange) {
-			return c, procedure.Conflictf("custom_post.exists", "已经有「%s」这个岗位，请换一个名称，或者修改原来的。", o.Title)
+			return c, procedure.Conflictf("custom_post.exists", "已经有「%s」这个岗位，请换一个名称，或者修改原来的。",
+				o.Title)
 		}
 	}
 	if c.Level != "" && c.Role == "" {
@@ -145,9 +151,16 @@ func (s *Service) validateCustomPost(ctx context.Context, c record.CustomPost) (
 	return c, err
 }
 
-func (s *Service) createCustomPost(ctx context.Context, in *rest.Body[CustomPostInput]) (*rest.Reply[record.CustomPost], error) {
+func (s *Service) createCustomPost(
+	ctx context.Context, in *rest.Body[CustomPostInput],
+) (*rest.Reply[record.CustomPost], error) {
 	c, err := s.validateCustomPost(ctx, record.CustomPost{
-		ID: rand.Text(), Owner: path.Base(access.From(ctx).Area), Title: in.Body.Title, Duties: in.Body.Duties, Level: in.Body.Level, Version: 1,
+		ID:      rand.Text(),
+		Owner:   path.Base(access.From(ctx).Area),
+		Title:   in.Body.Title,
+		Duties:  in.Body.Duties,
+		Level:   in.Body.Level,
+		Version: 1,
 	})
 	if err != nil {
 		return nil, err
@@ -155,9 +168,11 @@ func (s *Service) createCustomPost(ctx context.Context, in *rest.Body[CustomPost
 	return rest.Answer(c), s.People.ApplyStaffing(ctx, record.Staffing{Custom: []record.CustomPost{c}})
 }
 
-// changeCustomPost updates a custom post for all holders. It refuses to alter a level once set, and a level or a duty that needs a
-// second person.
-func (s *Service) changeCustomPost(ctx context.Context, in *rest.IDBody[CustomPostInput]) (*rest.Reply[record.CustomPost], error) {
+// changeCustomPost updates a custom post for all holders. It refuses to alter a level once set, and a level or a duty
+// that needs a second person.
+func (s *Service) changeCustomPost(
+	ctx context.Context, in *rest.IDBody[CustomPostInput],
+) (*rest.Reply[record.CustomPost], error) {
 	c, err := s.findChangeableCustomPost(ctx, in.ID)
 	if err != nil {
 		return nil, err
@@ -165,7 +180,8 @@ func (s *Service) changeCustomPost(ctx context.Context, in *rest.IDBody[CustomPo
 	old := c
 	c.Level = cmp.Or(in.Body.Level, old.Level)
 	if old.Level != "" && c.Level != old.Level {
-		return nil, procedure.Conflictf("custom_post.level", "「%s」是%s的岗位，事项按这一级找人，不能改。别的层级请另设一个岗位。", old.Title, old.Level.Title())
+		return nil, procedure.Conflictf("custom_post.level",
+			"「%s」是%s的岗位，事项按这一级找人，不能改。别的层级请另设一个岗位。", old.Title, old.Level.Title())
 	}
 	if c.Level != old.Level {
 		if err := s.requireMaySetLevel(ctx, old); err != nil {
@@ -187,7 +203,8 @@ func (s *Service) changeCustomPost(ctx context.Context, in *rest.IDBody[CustomPo
 	return rest.Answer(c), err
 }
 
-// deleteCustomPost deletes a custom post and ends its appointments. It refuses if ending one would need a second person.
+// deleteCustomPost deletes a custom post and ends its appointments. It refuses if ending one would
+// need a second person.
 func (s *Service) deleteCustomPost(ctx context.Context, in *rest.IDPath) (*rest.Done, error) {
 	c, err := s.findChangeableCustomPost(ctx, in.ID)
 	if err != nil {
@@ -200,24 +217,31 @@ func (s *Service) deleteCustomPost(ctx context.Context, in *rest.IDPath) (*rest.
 	return &rest.Done{}, s.People.DeleteCustomPost(ctx, in.ID, calendar.DateOf(s.Clock.Now()))
 }
 
-// customPostRows returns one unsaved post for each duty of the custom post id, with the user and term of p. It refuses if the
-// custom post cannot be held in unit, or if the user holds it there in an overlapping term.
-func (s *Service) customPostRows(ctx context.Context, id string, unit record.Unit, p record.Post) ([]record.Post, error) {
+// customPostRows returns one unsaved post for each duty of the custom post id, with the user and term of p. It refuses
+// if the custom post cannot be held in unit, or if the user holds it there in an overlapping term.
+func (s *Service) customPostRows(
+	ctx context.Context, id string, unit record.Unit, p record.Post,
+) ([]record.Post, error) {
 	c, err := s.findCustomPost(ctx, id)
 	if err != nil {
 		return nil, err
 	}
 	if !c.AppliesTo(unit) {
-		return nil, procedure.Invalidf("custom_post.elsewhere", "「%s」是%s设的岗位，不能在%s任职。请在「岗位设置」里另设一个。", c.Title, c.OwnerName, unit.Name)
+		return nil, procedure.Invalidf("custom_post.elsewhere",
+			"「%s」是%s设的岗位，不能在%s任职。请在「岗位设置」里另设一个。", c.Title, c.OwnerName, unit.Name)
 	}
 	u, err := s.findUserInArea(ctx, p.User)
 	if err != nil {
 		return nil, err
 	}
 	if slices.ContainsFunc(u.Posts, func(o record.Post) bool {
-		return o.Custom == id && o.Unit == p.Unit && (o.To == "" || o.To >= max(p.From, s.Clock.Today())) && (p.To == "" || o.From <= p.To)
+		return o.Custom == id &&
+			o.Unit == p.Unit &&
+			(o.To == "" || o.To >= max(p.From, s.Clock.Today())) &&
+			(p.To == "" || o.From <= p.To)
 	}) {
-		return nil, procedure.Conflictf("post.held", "%s在这段时间已经是%s的%s。要改任期，请先免去原来的。", u.Title(), unit.Name, c.Title)
+		return nil, procedure.Conflictf("post.held", "%s在这段时间已经是%s的%s。要改任期，请先免去原来的。",
+			u.Title(), unit.Name, c.Title)
 	}
 	rows := c.Appoint(p)
 	for i := range rows {

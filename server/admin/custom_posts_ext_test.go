@@ -17,14 +17,24 @@ import (
 )
 
 // holdsCustomPost defines a post, and makes it the only post of a user.
-func holdsCustomPost(t *testing.T, w *servertest.World, login, unit, title string, duties ...procedure.Role) record.CustomPost {
+func holdsCustomPost(
+	t *testing.T, w *servertest.World, login, unit, title string, duties ...procedure.Role,
+) record.CustomPost {
 	t.Helper()
 	administrator := w.As("admin")
-	r := administrator.Do(http.MethodPost, "/post-types", admin.CustomPostInput{Title: title, Duties: append([]procedure.Role{}, duties...)})
+	r := administrator.Do(http.MethodPost, "/post-types", admin.CustomPostInput{
+		Title:  title,
+		Duties: append([]procedure.Role{}, duties...),
+	})
 	require.Equal(t, 200, r.Code, r.Body.String())
 	c := servertest.Read[record.CustomPost](t, r)
 	w.Leaves(login)
-	r = administrator.Do(http.MethodPost, "/posts", admin.NewPost{User: login, Unit: unit, Custom: c.ID, From: "2026-09-01"})
+	r = administrator.Do(http.MethodPost, "/posts", admin.NewPost{
+		User:   login,
+		Unit:   unit,
+		Custom: c.ID,
+		From:   "2026-09-01",
+	})
 	require.Equal(t, 200, r.Code, r.Body.String())
 	return c
 }
@@ -46,7 +56,8 @@ func TestCustomPostIsRefused(t *testing.T) {
 		in.Version = 1
 		servertest.RefusedWith(t, administrator.Do(http.MethodPut, "/post-types/"+c.ID, in), 422, code)
 	}
-	servertest.RefusedWith(t, administrator.Do(http.MethodPost, "/post-types", `{"title":"出 纳"}`), 409, "custom_post.exists")
+	servertest.RefusedWith(t, administrator.Do(http.MethodPost, "/post-types", `{"title":"出 纳"}`), 409,
+		"custom_post.exists")
 	again := admin.NewPost{User: "witness", Unit: "0101", Custom: c.ID, From: "2026-10-01"}
 	servertest.RefusedWith(t, administrator.Do(http.MethodPost, "/posts", again), 409, "post.held")
 	again.Role = procedure.Admin
@@ -54,8 +65,16 @@ func TestCustomPostIsRefused(t *testing.T) {
 	servertest.RefusedWith(t, neighbour.Do(http.MethodDelete, "/post-types/"+c.ID, nil), 404, "custom_post.not_found")
 	require.Equal(t, before, w.Rows("posts"))
 	require.Empty(t, servertest.Read[admin.PostTypes](t, neighbour.Do(http.MethodGet, "/post-types", nil)).Custom)
-	require.Equal(t, []admin.CustomPostView{{CustomPost: c, OwnerName: "星梧区", Holders: 1, MayChange: true, ProposedLevels: []procedure.Level{procedure.Community}}},
-		servertest.Read[admin.PostTypes](t, administrator.Do(http.MethodGet, "/post-types", nil)).Custom)
+	require.Equal(t,
+		[]admin.CustomPostView{{
+			CustomPost:     c,
+			OwnerName:      "星梧区",
+			Holders:        1,
+			MayChange:      true,
+			ProposedLevels: []procedure.Level{procedure.Community},
+		}},
+		servertest.Read[admin.PostTypes](t, administrator.Do(http.MethodGet, "/post-types", nil)).Custom,
+	)
 }
 
 func TestCustomPostWithOpenTasksStays(t *testing.T) {
@@ -70,10 +89,12 @@ func TestCustomPostWithOpenTasksStays(t *testing.T) {
 	before := w.Rows("posts")
 	refusal := servertest.RefusedWith(t, administrator.Do(http.MethodDelete, path, nil), 409, "custom_post.open_tasks")
 	require.Contains(t, refusal.Detail, "槐荫社区的 "+servertest.PollNumber)
-	servertest.RefusedWith(t, administrator.Do(http.MethodPut, path, change(procedure.GridWorker)), 409, "custom_post.open_tasks")
+	servertest.RefusedWith(t, administrator.Do(http.MethodPut, path, change(procedure.GridWorker)), 409,
+		"custom_post.open_tasks")
 	require.Equal(t, before, w.Rows("posts"))
 
-	require.Equal(t, 200, administrator.Do(http.MethodPut, path, change(procedure.CommunityDirector)).Code, "the other duty has no task")
+	require.Equal(t, 200, administrator.Do(http.MethodPut, path, change(procedure.CommunityDirector)).Code,
+		"the other duty has no task")
 	me := servertest.Read[auth.Me](t, w.As("witness").Do(http.MethodGet, "/session", nil))
 	require.Equal(t, []any{"副主任", 1, 1}, []any{me.Active.RoleName, len(me.Posts), me.Counts.Todo})
 	require.Equal(t, 204, administrator.Do(http.MethodDelete, "/posts/"+me.Active.ID, nil).Code)
@@ -98,9 +119,13 @@ func TestWhoReadsTheCasesOfACommunity(t *testing.T) {
 			w := votetest.New(t)
 			holdsCustomPost(t, w, "clerk", c.unit, "领导", c.duties...)
 			task, reader := w.Awaits(consent.Scheme), w.As("clerk")
-			require.Equal(t, c.reads, strings.Contains(reader.Do(http.MethodGet, "/cases", nil).Body.String(), servertest.PollNumber))
+			require.Equal(t, c.reads,
+				strings.Contains(reader.Do(http.MethodGet, "/cases", nil).Body.String(), servertest.PollNumber))
 			require.Contains(t, servertest.Read[auth.Me](t, reader.Do(http.MethodGet, "/session", nil)).Menu, "stats")
-			answer := reader.Do(http.MethodPost, "/tasks/"+task+"/actions", map[string]any{"action": "answer", "answer": consent.Scheme.Options[0].Answer})
+			answer := reader.Do(http.MethodPost, "/tasks/"+task+"/actions", map[string]any{
+				"action": "answer",
+				"answer": consent.Scheme.Options[0].Answer,
+			})
 			require.Contains(t, []int{403, 404}, answer.Code)
 			require.Empty(t, w.Sent)
 		})
@@ -113,10 +138,21 @@ func TestAnAdministratorGivesNoLevelToHisOwnPost(t *testing.T) {
 		w := servertest.New(t)
 		administrator := w.As("admin")
 		c := holdsCustomPost(t, w, "clerk", "XW-01", "联络员")
-		servertest.Expect(t, 200, administrator.Do(http.MethodPost, "/posts", admin.NewPost{User: "admin", Unit: "XW-01", Custom: c.ID, From: from}))
+		servertest.Expect(t, 200, administrator.Do(http.MethodPost, "/posts", admin.NewPost{
+			User:   "admin",
+			Unit:   "XW-01",
+			Custom: c.ID,
+			From:   from,
+		}))
 		w.Confirms("auditor")
-		change := admin.CustomPostInput{Title: "党委书记", Duties: []procedure.Role{}, Level: procedure.Street, Version: c.Version}
-		servertest.RefusedWith(t, administrator.Do(http.MethodPut, "/post-types/"+c.ID, change), 409, "custom_post.watched")
+		change := admin.CustomPostInput{
+			Title:   "党委书记",
+			Duties:  []procedure.Role{},
+			Level:   procedure.Street,
+			Version: c.Version,
+		}
+		servertest.RefusedWith(t, administrator.Do(http.MethodPut, "/post-types/"+c.ID, change), 409,
+			"custom_post.watched")
 		change.Level = ""
 		servertest.Expect(t, 200, administrator.Do(http.MethodPut, "/post-types/"+c.ID, change))
 	}

@@ -1,4 +1,5 @@
-// Package admin has the routes of administrators and auditors: units, accounts, posts, the staff import, calendars, rules and the audit log.
+// Package admin has the routes of administrators and auditors: units, accounts, posts, the staff import, calendars,
+// rules and the audit log.
 package admin
 
 import (
@@ -55,7 +56,11 @@ func New(d Deps) *Service {
 
 // Module returns the service's routes.
 func (s *Service) Module() module.Module {
-	return module.Module{Name: "admin", Routes: s.routes(), Schemas: rest.Schemas{Aliases: []rest.Alias{rest.EnumOf[record.AuditKind]()}}}
+	return module.Module{
+		Name:    "admin",
+		Routes:  s.routes(),
+		Schemas: rest.Schemas{Aliases: []rest.Alias{rest.EnumOf[record.AuditKind]()}},
+	}
 }
 
 // Reader is the part of the store that this package reads.
@@ -83,7 +88,8 @@ type Reader interface {
 	// RunningDeadlines returns the running deadlines of the open cases in a scope.
 	RunningDeadlines(ctx context.Context, scope record.Scope) ([]record.RunningDeadline, error)
 	Tasks(ctx context.Context, scope record.Scope, filter record.TaskFilter) (record.Page[record.Task], error)
-	// UnclaimedAccounts returns the logins of the enabled accounts that creator has made and that still have their first password.
+	// UnclaimedAccounts returns the logins of the enabled accounts that creator has made and that still have
+	// their first password.
 	UnclaimedAccounts(ctx context.Context, creator string) ([]string, error)
 	Unit(ctx context.Context, code string) (record.Unit, error)
 	Units(ctx context.Context) ([]record.Unit, error)
@@ -132,5 +138,7 @@ type AuditLog interface {
 type Proposals interface {
 	Propose(ctx context.Context, p ops.Proposal) error
 	// Proposals returns a page of the proposals of an area that are in a state.
-	Proposals(ctx context.Context, area string, state ops.ProposalState, after string, limit int) ([]ops.Proposal, error)
+	Proposals(
+		ctx context.Context, area string, state ops.ProposalState, after string, limit int,
+	) ([]ops.Proposal, error)
 }

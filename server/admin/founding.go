@@ -52,7 +52,8 @@ func (s *Service) getFounding(ctx context.Context, _ *rest.None) (*rest.Reply[Fo
 	return rest.Answer(FoundingState{Open: true, HasUnits: len(units) > 0, Insecure: insecure}), err
 }
 
-// found creates the first administrator for a caller who has the secret, and the district unless there are units. It starts no session.
+// found creates the first administrator for a caller who has the secret, and the district unless there are units. It
+// starts no session.
 func (s *Service) found(ctx context.Context, in *rest.Body[FoundingInput]) (*rest.Done, error) {
 	if err := s.checkFoundingSecret(ctx, in.Body.Secret); err != nil {
 		return nil, err
@@ -69,7 +70,14 @@ func (s *Service) found(ctx context.Context, in *rest.Body[FoundingInput]) (*res
 		return nil, err
 	}
 	f := record.Founding{User: record.User{ID: in.Body.User.ID, Name: name}}
-	f.Post = record.Post{ID: rand.Text(), User: f.User.ID, Unit: top.Code, Role: procedure.Admin, RoleName: procedure.Admin.Title(), From: s.Clock.Today()}
+	f.Post = record.Post{
+		ID:       rand.Text(),
+		User:     f.User.ID,
+		Unit:     top.Code,
+		Role:     procedure.Admin,
+		RoleName: procedure.Admin.Title(),
+		From:     s.Clock.Today(),
+	}
 	if isNew {
 		f.District, f.Setup = &top, newDistrictSetup()
 	}
@@ -83,8 +91,8 @@ func (s *Service) found(ctx context.Context, in *rest.Body[FoundingInput]) (*res
 	return &rest.Done{}, s.People.Found(record.WithAuditActor(ctx, actor), f)
 }
 
-// checkFoundingSecret refuses an installation that is in use, a connection over which nobody could sign in, and a wrong secret.
-// Attempts are not limited: the secret has 128 random bits.
+// checkFoundingSecret refuses an installation that is in use, a connection over which nobody could sign in, and a wrong
+// secret. Attempts are not limited: the secret has 128 random bits.
 func (s *Service) checkFoundingSecret(ctx context.Context, given string) error {
 	secret, err := s.People.FoundingSecret(ctx)
 	if err != nil {
@@ -97,13 +105,17 @@ func (s *Service) checkFoundingSecret(ctx context.Context, given string) error {
 		return err
 	}
 	if subtle.ConstantTimeCompare([]byte(strings.ToUpper(strings.TrimSpace(given))), []byte(secret)) != 1 {
-		return procedure.Errorf(procedure.Forbidden, "founding.secret", "启用码不对。它是程序启动时印出的网址里 # 后面的部分。")
+		return procedure.Errorf(procedure.Forbidden, "founding.secret",
+			"启用码不对。它是程序启动时印出的网址里 # 后面的部分。")
 	}
 	return nil
 }
 
-// findOrPlaceTopUnit returns the first unit in use that has no parent. Without one it returns district as a new unit, not yet stored.
-func (s *Service) findOrPlaceTopUnit(ctx context.Context, district *NewDistrict) (top record.Unit, isNew bool, err error) {
+// findOrPlaceTopUnit returns the first unit in use that has no parent. Without one it returns district as a new
+// unit, not yet stored.
+func (s *Service) findOrPlaceTopUnit(
+	ctx context.Context, district *NewDistrict,
+) (top record.Unit, isNew bool, err error) {
 	units, err := s.Reader.Units(ctx)
 	if err != nil {
 		return top, false, err
@@ -114,6 +126,10 @@ func (s *Service) findOrPlaceTopUnit(ctx context.Context, district *NewDistrict)
 	if district == nil {
 		return top, false, procedure.Invalidf("founding.district", "请填写本区的名称。")
 	}
-	top, err = Place(NewUnit{Code: strings.ToUpper(district.Code), Name: district.Name, Level: district.level()}, record.TreeOf(units))
+	top, err = Place(NewUnit{
+		Code:  strings.ToUpper(district.Code),
+		Name:  district.Name,
+		Level: district.level(),
+	}, record.TreeOf(units))
 	return top, true, err
 }

@@ -19,8 +19,11 @@ func unfounded(t *testing.T) (*servertest.World, admin.FoundingInput) {
 	w := servertest.NewEmpty(t)
 	secret, err := w.PrepareFounding(t.Context())
 	require.NoError(t, err)
-	return w, admin.FoundingInput{Secret: secret, District: &admin.NewDistrict{Code: "ql", Name: "青岚区"},
-		User: admin.NewUser{ID: "first", Name: "示例-首任", Password: servertest.Password}}
+	return w, admin.FoundingInput{
+		Secret:   secret,
+		District: &admin.NewDistrict{Code: "ql", Name: "青岚区"},
+		User:     admin.NewUser{ID: "first", Name: "示例-首任", Password: servertest.Password},
+	}
 }
 
 func foundingState(t *testing.T, c *servertest.Client) admin.FoundingState {
@@ -36,7 +39,9 @@ func TestTheSecretFoundsADistrictOnce(t *testing.T) {
 	servertest.Expect(t, http.StatusNoContent, w.Client().Do(http.MethodPost, "/founding", in))
 
 	setup := servertest.ReadOK[admin.Setup](t, w.As("first").Do(http.MethodGet, "/setup", nil))
-	require.Equal(t, []record.Unit{{Code: "QL", Name: "青岚区", Level: procedure.District, Path: "/QL/", District: "QL"}}, setup.Districts)
+	require.Equal(t, []record.Unit{
+		{Code: "QL", Name: "青岚区", Level: procedure.District, Path: "/QL/", District: "QL"},
+	}, setup.Districts)
 	var inUse []bool
 	for _, g := range setup.Groups {
 		inUse = append(inUse, g.InUse)
@@ -65,14 +70,34 @@ func TestARefusedFoundingLeavesTheSecretValid(t *testing.T) {
 		status int
 		change func(*admin.FoundingInput, *servertest.Client)
 	}{
-		{code: "founding.secret", status: 403, change: func(in *admin.FoundingInput, _ *servertest.Client) { in.Secret = "" }},
-		{code: "founding.secret", status: 403, change: func(in *admin.FoundingInput, _ *servertest.Client) { in.Secret = in.Secret[1:] }},
-		{code: "founding.district", status: 422, change: func(in *admin.FoundingInput, _ *servertest.Client) { in.District = nil }},
-		{code: "password.weak", status: 422, change: func(in *admin.FoundingInput, _ *servertest.Client) { in.User.Password = "123456" }},
-		{code: "auth.insecure", status: 403, change: func(_ *admin.FoundingInput, c *servertest.Client) {
-			c.Addr = "192.0.2.7:5000"
-			require.True(t, foundingState(t, c).Insecure)
-		}},
+		{
+			code:   "founding.secret",
+			status: 403,
+			change: func(in *admin.FoundingInput, _ *servertest.Client) { in.Secret = "" },
+		},
+		{
+			code:   "founding.secret",
+			status: 403,
+			change: func(in *admin.FoundingInput, _ *servertest.Client) { in.Secret = in.Secret[1:] },
+		},
+		{
+			code:   "founding.district",
+			status: 422,
+			change: func(in *admin.FoundingInput, _ *servertest.Client) { in.District = nil },
+		},
+		{
+			code:   "password.weak",
+			status: 422,
+			change: func(in *admin.FoundingInput, _ *servertest.Client) { in.User.Password = "123456" },
+		},
+		{
+			code:   "auth.insecure",
+			status: 403,
+			change: func(_ *admin.FoundingInput, c *servertest.Client) {
+				c.Addr = "192.0.2.7:5000"
+				require.True(t, foundingState(t, c).Insecure)
+			},
+		},
 	} {
 		in, c := valid, w.Client()
 		refusal.change(&in, c)
@@ -97,7 +122,13 @@ func TestAStreetIsFoundedWithoutADistrict(t *testing.T) {
 func TestAFoundingKeepsTheDistrictThatACommandMade(t *testing.T) {
 	t.Parallel()
 	w, in := unfounded(t)
-	require.NoError(t, w.AddUnit(t.Context(), record.Unit{Code: "LH", Name: "临河区", Level: procedure.District, Path: "/LH/", District: "LH"}))
+	require.NoError(t, w.AddUnit(t.Context(), record.Unit{
+		Code:     "LH",
+		Name:     "临河区",
+		Level:    procedure.District,
+		Path:     "/LH/",
+		District: "LH",
+	}))
 	require.True(t, foundingState(t, w.Client()).HasUnits)
 	servertest.Expect(t, http.StatusNoContent, w.Client().Do(http.MethodPost, "/founding", in))
 	setup := servertest.ReadOK[admin.Setup](t, w.As("first").Do(http.MethodGet, "/setup", nil))

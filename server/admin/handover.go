@@ -54,7 +54,8 @@ func (s *Service) collectOpenWork(ctx context.Context, login string) (w OpenWork
 		case p.Ended(s.Clock.Today()):
 		case units[p.Unit].MergedInto != "": // its tasks follow the post in the successor unit
 			court.Holders = append(court.Holders, procedure.Holder{Unit: p.Unit, Role: p.Role})
-		case guarded || slices.Contains(procedure.SeparatedRoles(), p.Role) || !access.InArea(units[p.Unit], access.From(ctx).Area):
+		case guarded || slices.Contains(procedure.SeparatedRoles(), p.Role) ||
+			!access.InArea(units[p.Unit], access.From(ctx).Area):
 			w.Stays = append(w.Stays, p)
 		default:
 			w.Posts = append(w.Posts, p)
@@ -69,19 +70,31 @@ func (s *Service) collectOpenWork(ctx context.Context, login string) (w OpenWork
 func (s *Service) listTasksOf(ctx context.Context, court record.Grant) (handed []cases.HandedTask, _ error) {
 	units := access.From(ctx).Units()
 	tasks, err := record.ReadAll(func(after string) (record.Page[record.Task], error) {
-		return s.Reader.Tasks(ctx, record.Scope{court}, record.TaskFilter{Box: record.BoxTodo, After: after, Limit: 200})
+		return s.Reader.Tasks(ctx, record.Scope{court}, record.TaskFilter{
+			Box:   record.BoxTodo,
+			After: after,
+			Limit: 200,
+		})
 	})
 	for _, t := range tasks {
 		if access.InArea(units[t.Holder.Unit], access.From(ctx).Area) {
-			handed = append(handed, cases.HandedTask{Task: t.ID, Case: t.Case, Title: t.Title, Day: t.Day, Named: t.Holder.User != "",
-				Unit: units.Successor(t.Holder.Unit), Role: t.Holder.Role})
+			handed = append(handed, cases.HandedTask{
+				Task:  t.ID,
+				Case:  t.Case,
+				Title: t.Title,
+				Day:   t.Day,
+				Named: t.Holder.User != "",
+				Unit:  units.Successor(t.Holder.Unit),
+				Role:  t.Holder.Role,
+			})
 		}
 	}
 	return handed, err
 }
 
-// handOver gives a departing user's posts to a successor atomically, then transfers each task assigned to that user by name. The
-// response marks the transfers that were refused or are pending; a repeated call tries the remaining tasks again.
+// handOver gives a departing user's posts to a successor atomically, then transfers each task assigned to that
+// user by name. The response marks the transfers that were refused or are pending; a repeated call tries the
+// remaining tasks again.
 func (s *Service) handOver(ctx context.Context, in *rest.IDBody[Handover]) (*rest.Reply[OpenWork], error) {
 	w, err := s.collectOpenWork(ctx, in.ID)
 	if err != nil {
@@ -92,7 +105,9 @@ func (s *Service) handOver(ctx context.Context, in *rest.IDBody[Handover]) (*res
 		return nil, err
 	}
 	today, reason := s.Clock.Today(), strings.TrimSpace(in.Body.Reason)
-	seats := slices.DeleteFunc(slices.Concat(w.Posts, to.Posts), func(p record.Post) bool { return p.From > today || p.Ended(today) })
+	seats := slices.DeleteFunc(slices.Concat(w.Posts, to.Posts), func(p record.Post) bool {
+		return p.From > today || p.Ended(today)
+	})
 	switch {
 	case reason == "":
 		return nil, procedure.Invalidf("opinion.required", "请写明交接的原因。")
@@ -121,10 +136,17 @@ func (s *Service) handOver(ctx context.Context, in *rest.IDBody[Handover]) (*res
 	return rest.Answer(w), s.transferTasks(ctx, rest.CallOf(ctx), w.Tasks, in.ID, to, seats, reason)
 }
 
-// transferTasks hands a leaver's tasks to a successor who holds seats, and audits that. It marks in tasks the transfers that
-// were refused or are pending.
-func (s *Service) transferTasks(ctx context.Context, call idempotency.Call, tasks []cases.HandedTask, leaver string, to record.User,
-	seats []record.Post, reason string) error {
+// transferTasks hands a leaver's tasks to a successor who holds seats, and audits that. It marks in tasks the transfers
+// that were refused or are pending.
+func (s *Service) transferTasks(
+	ctx context.Context,
+	call idempotency.Call,
+	tasks []cases.HandedTask,
+	leaver string,
+	to record.User,
+	seats []record.Post,
+	reason string,
+) error {
 	waiting, cancel := context.WithTimeout(ctx, redateBudget)
 	defer cancel()
 	if err := s.notifySuccessor(ctx, call, tasks, to.ID); err != nil {
@@ -146,9 +168,18 @@ func (s *Service) transferTasks(ctx context.Context, call idempotency.Call, task
 		} else if err != nil {
 			return err
 		}
-		transfer := procedure.Command{Case: t.Case, Task: t.Task, Action: procedure.ActTransfer, Actor: access.From(ctx).Actor(),
-			Leaver: leaver, Target: &target}
-		c, err := s.Cases.Store(ctx, call.Part(t.Task), record.Command{Command: transfer, Opinion: "工作交接：" + reason})
+		transfer := procedure.Command{
+			Case:   t.Case,
+			Task:   t.Task,
+			Action: procedure.ActTransfer,
+			Actor:  access.From(ctx).Actor(),
+			Leaver: leaver,
+			Target: &target,
+		}
+		c, err := s.Cases.Store(ctx, call.Part(t.Task), record.Command{
+			Command: transfer,
+			Opinion: "工作交接：" + reason,
+		})
 		if err != nil {
 			return err
 		}
@@ -162,12 +193,16 @@ func (s *Service) transferTasks(ctx context.Context, call idempotency.Call, task
 			return err
 		}
 	}
-	return s.Audit.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditPost, What: "交接工作", Thing: leaver,
-		Changes: []record.AuditChange{{Name: "接手人", After: to.Title()}, {Name: "原因", After: reason}}})
+	return s.Audit.WriteAudit(ctx, record.AuditEntry{
+		Kind:    record.AuditPost,
+		What:    "交接工作",
+		Thing:   leaver,
+		Changes: []record.AuditChange{{Name: "接手人", After: to.Title()}, {Name: "原因", After: reason}},
+	})
 }
 
-// chooseReceivingPost returns the post among seats in which a successor receives a task that was assigned by name. It prefers a
-// post in unit, the task's unit, and never returns a read-only one.
+// chooseReceivingPost returns the post among seats in which a successor receives a task that was assigned by name. It
+// prefers a post in unit, the task's unit, and never returns a read-only one.
 func chooseReceivingPost(seats []record.Post, unit string) (seat record.Post, found bool) {
 	for _, p := range seats {
 		if !p.Role.IsReadOnly() && (!found || p.Unit == unit) {
@@ -177,8 +212,11 @@ func chooseReceivingPost(seats []record.Post, unit string) (seat record.Post, fo
 	return seat, found
 }
 
-// notifySuccessor queues a message to successor for each task that belongs to a post, since no case event reports its new holder.
-func (s *Service) notifySuccessor(ctx context.Context, call idempotency.Call, tasks []cases.HandedTask, successor string) error {
+// notifySuccessor queues a message to successor for each task that belongs to a post, since no case event
+// reports its new holder.
+func (s *Service) notifySuccessor(
+	ctx context.Context, call idempotency.Call, tasks []cases.HandedTask, successor string,
+) error {
 	var messages []notify.Message
 	for _, handed := range tasks {
 		if handed.Named {
@@ -192,8 +230,10 @@ func (s *Service) notifySuccessor(ctx context.Context, call idempotency.Call, ta
 		if err != nil {
 			return err
 		}
-		m := notify.HandoverMessage("handover."+call.Key, kase, t.AsOwed(), successor, access.From(ctx).User.Title(), s.Clock.Now())
-		if t.Day < s.Clock.Today() && !t.CanPay() { // a newcomer to the post gets a day of his own, with another message
+		m := notify.HandoverMessage("handover."+call.Key, kase, t.AsOwed(), successor, access.From(ctx).User.Title(),
+			s.Clock.Now())
+		// a newcomer to the post gets a day of his own, with another message
+		if t.Day < s.Clock.Today() && !t.CanPay() {
 			m.Day = ""
 		}
 		p, _ := s.Cases.Procedure(t.Kind)

@@ -38,11 +38,17 @@ func (s *Service) getUserIdentity(ctx context.Context, in *rest.IDPath) (*rest.R
 		return nil, err
 	}
 	other, err := s.Auth.Logins.AssignedUser(ctx, u.ID)
-	return rest.Answer(UserIdentity{On: s.Auth.SSO != nil, Login: login, SignedIn: signedIn, NameTaken: other != "" && other != u.ID}), err
+	return rest.Answer(UserIdentity{
+		On:        s.Auth.SSO != nil,
+		Login:     login,
+		SignedIn:  signedIn,
+		NameTaken: other != "" && other != u.ID,
+	}), err
 }
 
-// bindIdentity binds a login at the identity provider to an account, or unbinds it, and signs the account out unless it is the
-// caller's. Like a password reset, it requires re-authentication, and for the holder of a protected post it only stores a proposal.
+// bindIdentity binds a login at the identity provider to an account, or unbinds it, and signs the account out unless it
+// is the caller's. Like a password reset, it requires re-authentication, and for the holder of a protected post it only
+// stores a proposal.
 func (s *Service) bindIdentity(ctx context.Context, in *rest.IDBody[IdentityBinding]) (*rest.Reply[Person], error) {
 	u, err := s.findChangeableUser(ctx, in.ID)
 	if err != nil {
@@ -73,8 +79,8 @@ func (s *Service) bindIdentity(ctx context.Context, in *rest.IDBody[IdentityBind
 	return rest.Answer(v), s.Auth.EndAllSessions(ctx, u.ID)
 }
 
-// checkBinding refuses to bind the SSO login to u if SSO is off, u is disabled, or login is unprintable or belongs to another account.
-// An empty login asks to remove u's binding, which is refused if u has none.
+// checkBinding refuses to bind the SSO login to u if SSO is off, u is disabled, or login is unprintable or belongs to
+// another account. An empty login asks to remove u's binding, which is refused if u has none.
 func (s *Service) checkBinding(ctx context.Context, u record.User, login string) error {
 	switch {
 	case s.Auth.SSO == nil:
@@ -93,7 +99,8 @@ func (s *Service) checkBinding(ctx context.Context, u record.User, login string)
 	return s.checkLoginFree(ctx, u, login)
 }
 
-// checkLoginFree refuses an SSO login that is bound to an account other than u, or that is the name of another enabled, unbound account.
+// checkLoginFree refuses an SSO login that is bound to an account other than u, or that is the name of another
+// enabled, unbound account.
 func (s *Service) checkLoginFree(ctx context.Context, u record.User, login string) error {
 	other, err := s.Auth.Logins.AssignedUser(ctx, login)
 	switch {
@@ -101,9 +108,11 @@ func (s *Service) checkLoginFree(ctx context.Context, u record.User, login strin
 		return err
 	case other != "":
 		if holder, err := s.findUserInArea(ctx, other); err == nil {
-			return procedure.Conflictf("identity.taken", "%s 已经绑定在%s的账号 %s 上，请先在那里解除。", login, holder.Name, holder.ID)
+			return procedure.Conflictf("identity.taken", "%s 已经绑定在%s的账号 %s 上，请先在那里解除。",
+				login, holder.Name, holder.ID)
 		}
-		return procedure.Conflictf("identity.taken", "%s 已经绑定在一个不归您管的账号上，请区里的系统管理员先解除。", login)
+		return procedure.Conflictf("identity.taken", "%s 已经绑定在一个不归您管的账号上，请区里的系统管理员先解除。",
+			login)
 	case login == u.ID:
 		return nil
 	}
@@ -113,7 +122,9 @@ func (s *Service) checkLoginFree(ctx context.Context, u record.User, login strin
 	}
 	bound, _, err := s.Auth.Logins.AssignedLogin(ctx, login)
 	if err == nil && bound == "" {
-		err = procedure.Conflictf("identity.taken", "登录名 %s 现在对应的是同名的账号 %[1]s。确实要给%s用的，请先给那个账号绑定它自己的登录名，或者停用它。", login, u.Title())
+		err = procedure.Conflictf("identity.taken",
+			"登录名 %s 现在对应的是同名的账号 %[1]s。确实要给%s用的，请先给那个账号绑定它自己的登录名，或者停用它。",
+			login, u.Title())
 	}
 	return err
 }

@@ -73,7 +73,8 @@ type yearInput struct {
 	Body calendar.YearTable
 }
 
-// CalendarText is a year's holidays as text: the official notice, the common public data format, or this project's format.
+// CalendarText is a year's holidays as text: the official notice, the common public data format, or this
+// project's format.
 type CalendarText struct {
 	Text string `json:"text" minLength:"1" maxLength:"65536" text:"lines"`
 }

@@ -26,8 +26,9 @@ const singleOfficeWarning = "现在任命、停用和重置密码马上生效，
 // verificationAdvice says which steps wait until accounts are verified.
 const verificationAdvice = "计票、监票、录入表决票和各种复核，要先核实本人：请审计或者运行监控在「运行监控」里确认。"
 
-// savePost stores a post that needs no approval. If p makes its user the first administrator, operator or auditor of area, the account
-// is also marked as trusted there, unless the area contains a district that already has its own three officers.
+// savePost stores a post that needs no approval. If p makes its user the first administrator, operator or auditor
+// of area, the account is also marked as trusted there, unless the area contains a district that already has its
+// own three officers.
 func (s *Service) savePost(ctx context.Context, p record.Post, area string) error {
 	if !slices.Contains(procedure.SeparatedRoles(), p.Role) {
 		return s.People.SavePost(ctx, p)
@@ -68,11 +69,13 @@ func (s *Service) getOfficers(ctx context.Context, _ *rest.None) (*rest.Reply[Of
 		return nil, err
 	}
 	if !v.Apart {
-		v.Notes = append(v.Notes, "系统管理、运行监控、审计还没有分别任命。"+singleOfficeWarning+"三个岗位都有人以后，这些都要第二个人，不能再退回。")
+		v.Notes = append(v.Notes, "系统管理、运行监控、审计还没有分别任命。"+singleOfficeWarning+
+			"三个岗位都有人以后，这些都要第二个人，不能再退回。")
 	}
 	for _, role := range procedure.SeparatedRoles() {
 		if v.Apart && !slices.ContainsFunc(posts, access.InRole(role)) {
-			v.Notes = append(v.Notes, role.Title()+"岗位空缺，或者账号已停用。请任命一位；没有人能复核的，请运维人员用 gongzhi user add 补任。")
+			v.Notes = append(v.Notes, role.Title()+
+				"岗位空缺，或者账号已停用。请任命一位；没有人能复核的，请运维人员用 gongzhi user add 补任。")
 		}
 	}
 	unverified, err := s.listUnverifiedAccounts(ctx)
@@ -80,7 +83,8 @@ func (s *Service) getOfficers(ctx context.Context, _ *rest.None) (*rest.Reply[Of
 		return nil, err
 	}
 	if v.Apart && len(unverified) > 0 {
-		v.Notes = append(v.Notes, fmt.Sprintf("%d 个新建或者重置的账号还没有核实本人。%s", len(unverified), verificationAdvice))
+		v.Notes = append(v.Notes,
+			fmt.Sprintf("%d 个新建或者重置的账号还没有核实本人。%s", len(unverified), verificationAdvice))
 	}
 	var urgent []string
 	for _, a := range unverified {
@@ -89,7 +93,8 @@ func (s *Service) getOfficers(ctx context.Context, _ *rest.None) (*rest.Reply[Of
 		}
 	}
 	if v.Apart && len(urgent) > 0 {
-		v.Notes = append(v.Notes, "请先核实"+strings.Join(urgent, "、")+"：这些账号担任督查、区城运中心、系统管理、运行监控或者审计，"+
+		v.Notes = append(v.Notes, "请先核实"+strings.Join(urgent, "、")+
+			"：这些账号担任督查、区城运中心、系统管理、运行监控或者审计，"+
 			"经手的人可能还能登录，看到全区的办件或者保密栏目。")
 	}
 	held := map[string][]record.Post{}
@@ -110,7 +115,8 @@ func (s *Service) getOfficers(ctx context.Context, _ *rest.None) (*rest.Reply[Of
 			return nil, err
 		}
 		if today.DaysUntil(last) <= warnDays {
-			v.Notes = append(v.Notes, "最后一位系统管理员的任期到 "+last.Long()+"为止，之后没有人能管理账号。请先任命下一位。")
+			v.Notes = append(v.Notes,
+				"最后一位系统管理员的任期到 "+last.Long()+"为止，之后没有人能管理账号。请先任命下一位。")
 		}
 	}
 	for _, p := range posts {
@@ -119,7 +125,10 @@ func (s *Service) getOfficers(ctx context.Context, _ *rest.None) (*rest.Reply[Of
 			if err != nil {
 				return nil, err
 			}
-			v.Notes = append(v.Notes, fmt.Sprintf("%s（%s）同时担任%s和%s。这些岗位应由不同的人担任，请免去其中的一个。", u.Name, u.ID, all[0].Role.Title(), all[1].Role.Title()))
+			v.Notes = append(v.Notes, fmt.Sprintf(
+				"%s（%s）同时担任%s和%s。这些岗位应由不同的人担任，请免去其中的一个。",
+				u.Name, u.ID, all[0].Role.Title(), all[1].Role.Title(),
+			))
 			delete(held, p.User)
 		}
 	}

@@ -34,7 +34,12 @@ func (s *Service) listUnitPeople(ctx context.Context, in *UnitPath) (*rest.Reply
 // findPeople searches for users who can be given a task.
 func (s *Service) findPeople(ctx context.Context, in *peopleInput) (*rest.Reply[FoundPeople], error) {
 	users, more, err := s.Reader.FindPeople(ctx, record.PeopleFilter{
-		Text: in.Text, Role: in.Role, Levels: in.Levels, Day: s.Clock.Today(), Near: cmp.Or(in.Near, access.From(ctx).Active.Unit), Limit: in.Limit,
+		Text:   in.Text,
+		Role:   in.Role,
+		Levels: in.Levels,
+		Day:    s.Clock.Today(),
+		Near:   cmp.Or(in.Near, access.From(ctx).Active.Unit),
+		Limit:  in.Limit,
 	})
 	return rest.Answer(FoundPeople{People: personViews(users), More: more}), err
 }
@@ -58,19 +63,21 @@ func (s *Service) findUserInArea(ctx context.Context, login string) (record.User
 		return record.User{}, err
 	}
 	if len(users) == 0 {
-		return record.User{}, procedure.Errorf(procedure.NotFound, "user.not_found", "没有账号 %.40s，或者它不归您管。", login)
+		return record.User{}, procedure.Errorf(procedure.NotFound, "user.not_found", "没有账号 %.40s，或者它不归您管。",
+			login)
 	}
 	return users[0], nil
 }
 
-// findChangeableUser returns an account in the administrator's area. It refuses an account that also has a post outside the area,
-// because the administrator could set its password and then act in that post.
+// findChangeableUser returns an account in the administrator's area. It refuses an account that also has a post outside
+// the area, because the administrator could set its password and then act in that post.
 func (s *Service) findChangeableUser(ctx context.Context, login string) (record.User, error) {
 	who := access.From(ctx)
 	u, err := s.findUserInArea(ctx, login)
 	for _, p := range u.Posts {
 		if !p.Ended(s.Clock.Today()) && !access.InArea(who.Units()[p.Unit], who.Area) {
-			return u, procedure.Conflictf("user.elsewhere", "%s在%s也有岗位，账号要由市级的系统管理员修改。", u.Title(), p.UnitName)
+			return u, procedure.Conflictf("user.elsewhere", "%s在%s也有岗位，账号要由市级的系统管理员修改。",
+				u.Title(), p.UnitName)
 		}
 	}
 	return u, err
@@ -96,8 +103,9 @@ func (s *Service) createUser(ctx context.Context, in *rest.Body[NewUser]) (*rest
 	return rest.Answer(personView(u)), s.People.CreateUser(ctx, u, hash)
 }
 
-// changeUser renames, disables or enables an account, or resets its password, which requires re-authentication. It refuses to disable
-// the caller. A change that needs a second person is only proposed, and cannot be combined with another change.
+// changeUser renames, disables or enables an account, or resets its password, which requires re-authentication.
+// It refuses to disable the caller. A change that needs a second person is only proposed, and cannot be
+// combined with another change.
 func (s *Service) changeUser(ctx context.Context, in *rest.IDBody[UserChange]) (*rest.Reply[Person], error) {
 	u, err := s.findChangeableUser(ctx, in.ID)
 	if err != nil {
@@ -123,11 +131,15 @@ func (s *Service) changeUser(ctx context.Context, in *rest.IDBody[UserChange]) (
 			return nil, err
 		case post == nil:
 		case in.Body.Name != nil || in.Body.Password != nil:
-			return nil, procedure.Invalidf("user.watched", "%s是%s，%s要另一岗位的人复核。请单独提出，不和姓名、密码一起改。", u.Title(), post.RoleName, label)
+			return nil, procedure.Invalidf("user.watched",
+				"%s是%s，%s要另一岗位的人复核。请单独提出，不和姓名、密码一起改。", u.Title(), post.RoleName, label)
 		default:
 			v := personView(u)
 			v.Waits = true
-			return rest.Answer(v), s.proposeAccountChange(ctx, label, u, *post, record.Watched{Disable: !u.Disabled, Enable: u.Disabled})
+			return rest.Answer(v), s.proposeAccountChange(ctx, label, u, *post, record.Watched{
+				Disable: !u.Disabled,
+				Enable:  u.Disabled,
+			})
 		}
 	}
 	defer s.Cases.StaffChanged(ctx)
@@ -149,7 +161,8 @@ func (s *Service) changeUser(ctx context.Context, in *rest.IDBody[UserChange]) (
 		}
 		if post != nil {
 			if in.Body.Name != nil || in.Body.Disabled != nil {
-				return nil, procedure.Invalidf("user.watched", "%s是%s，重置密码要另一岗位的人复核。请单独提出，不和姓名、停用一起改。", u.Title(), post.RoleName)
+				return nil, procedure.Invalidf("user.watched",
+					"%s是%s，重置密码要另一岗位的人复核。请单独提出，不和姓名、停用一起改。", u.Title(), post.RoleName)
 			}
 			v := personView(u)
 			v.Waits = true
@@ -193,8 +206,14 @@ func (s *Service) createPost(ctx context.Context, in *rest.Body[NewPost]) (*rest
 	}
 	defer s.Cases.StaffChanged(ctx)
 	p := record.Post{
-		ID: rand.Text(), User: in.Body.User, Unit: unit.Code, UnitName: unit.Name, Role: in.Body.Role, RoleName: in.Body.Role.Title(),
-		From: in.Body.From, To: in.Body.To,
+		ID:       rand.Text(),
+		User:     in.Body.User,
+		Unit:     unit.Code,
+		UnitName: unit.Name,
+		Role:     in.Body.Role,
+		RoleName: in.Body.Role.Title(),
+		From:     in.Body.From,
+		To:       in.Body.To,
 	}
 	rows := []record.Post{p}
 	if in.Body.Custom != "" {
@@ -246,7 +265,8 @@ func (s *Service) endPost(ctx context.Context, in *rest.IDPath) (*postEnded, err
 		if post, err := s.findGuardedPost(ctx, dutiesOf(p, u.Posts), overseers); err != nil {
 			return nil, err
 		} else if post != nil {
-			return &postEnded{http.StatusAccepted}, s.proposeAccountChange(ctx, "免去岗位", u, p, record.Watched{Ends: p.ID})
+			return &postEnded{http.StatusAccepted},
+				s.proposeAccountChange(ctx, "免去岗位", u, p, record.Watched{Ends: p.ID})
 		}
 	}
 	defer s.Cases.StaffChanged(ctx)
@@ -266,8 +286,8 @@ func personViews(users []record.User) []Person {
 	return views
 }
 
-// resetFactor removes the second factor of a user who has lost the phone, and ends all of that user's sessions. It requires
-// re-authentication. For the holder of a protected post it only stores a proposal.
+// resetFactor removes the second factor of a user who has lost the phone, and ends all of that user's sessions. It
+// requires re-authentication. For the holder of a protected post it only stores a proposal.
 func (s *Service) resetFactor(ctx context.Context, in *rest.IDPath) (*rest.Reply[Person], error) {
 	u, err := s.findChangeableUser(ctx, in.ID)
 	if err != nil {

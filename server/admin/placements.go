@@ -30,7 +30,8 @@ func (s *Service) placePost(ctx context.Context, in *rest.IDBody[record.Placemen
 	p.Office = strings.TrimSpace(p.Office)
 	change := record.Staffing{Placements: map[string]record.Placement{p.ID: p.Placement}}
 	canLead := func(o record.Post) bool {
-		return o.User == p.Superior && record.CanBeAsked(o.Role) && (o.Unit == p.Unit || o.Unit == known.Units[p.Unit].Parent)
+		return o.User == p.Superior && record.CanBeAsked(o.Role) &&
+			(o.Unit == p.Unit || o.Unit == known.Units[p.Unit].Parent)
 	}
 	switch {
 	case p.User == "" || p.Ended(s.Clock.Today()):
@@ -38,7 +39,8 @@ func (s *Service) placePost(ctx context.Context, in *rest.IDBody[record.Placemen
 	case p.HeadsOffice && p.Office == "":
 		return nil, procedure.Invalidf("post.office", "请写明他是哪个科室的负责人。")
 	case p.Superior != "" && p.Superior != old.Superior && !slices.ContainsFunc(known.Ranks(), canLead):
-		return nil, procedure.Invalidf("post.superior", "上级要在本单位或者上一级单位有能办理的岗位。只能查阅的岗位，请先在「岗位设置」里确认层级。")
+		return nil, procedure.Invalidf("post.superior",
+			"上级要在本单位或者上一级单位有能办理的岗位。只能查阅的岗位，请先在「岗位设置」里确认层级。")
 	case p.Placement == old:
 		return rest.Answer(p), nil
 	}
@@ -53,11 +55,15 @@ func (s *Service) placePost(ctx context.Context, in *rest.IDBody[record.Placemen
 	return rest.Answer(p), s.People.ApplyStaffing(ctx, change)
 }
 
-// extractPlacementsForApproval removes from change the placements that need a second person, and returns their posts with
-// them. Where duties are separated, these are the caller's own, and those that make him somebody's leader.
-func (s *Service) extractPlacementsForApproval(ctx context.Context, change *record.Staffing, known staff.Known) (waiting []record.Post, _ error) {
+// extractPlacementsForApproval removes from change the placements that need a second person, and returns their posts
+// with them. Where duties are separated, these are the caller's own, and those that make him somebody's leader.
+func (s *Service) extractPlacementsForApproval(
+	ctx context.Context, change *record.Staffing, known staff.Known,
+) (waiting []record.Post, _ error) {
 	caller, after := access.From(ctx).User.ID, slices.Concat(known.Ranks(), change.Posts)
-	after = slices.DeleteFunc(after, func(p record.Post) bool { return change.Ends[p.ID] != "" && change.Ends[p.ID] < known.Today })
+	after = slices.DeleteFunc(after, func(p record.Post) bool {
+		return change.Ends[p.ID] != "" && change.Ends[p.ID] < known.Today
+	})
 	staff.Place(after, change.Placements)
 	byUnit := map[string]record.Ranks{}
 	for _, p := range after {
@@ -87,7 +93,8 @@ func (s *Service) extractPlacementsForApproval(ctx context.Context, change *reco
 	for i, p := range change.Posts {
 		// The caller's own appointment waits as a whole, as does one to a protected post.
 		rows := dutiesOf(p, change.Posts)
-		if p.Placement == (record.Placement{}) || p.User == caller || slices.ContainsFunc(rows, access.InRole(protectedRoles...)) {
+		if p.Placement == (record.Placement{}) || p.User == caller ||
+			slices.ContainsFunc(rows, access.InRole(protectedRoles...)) {
 			continue
 		}
 		switch waits, err := needsSecond(p); {
@@ -123,7 +130,14 @@ func (s *Service) proposePlacement(ctx context.Context, p record.Post) error {
 	if err != nil {
 		return err
 	}
-	proposal := ops.Proposal{ID: rand.Text(), Label: "修改科室和上级", Details: cmp.Or(details, "不写科室和上级") + "。这会改变提出人能审批谁的申请，或者谁审批他的",
-		Sentence: u.Name + "（" + u.ID + "），" + p.UnitName + "的" + p.RoleName}
-	return s.propose(ctx, p, proposal, record.Watched{User: u.ID, Placements: map[string]record.Placement{p.ID: p.Placement}})
+	proposal := ops.Proposal{
+		ID:       rand.Text(),
+		Label:    "修改科室和上级",
+		Details:  cmp.Or(details, "不写科室和上级") + "。这会改变提出人能审批谁的申请，或者谁审批他的",
+		Sentence: u.Name + "（" + u.ID + "），" + p.UnitName + "的" + p.RoleName,
+	}
+	return s.propose(ctx, p, proposal, record.Watched{
+		User:       u.ID,
+		Placements: map[string]record.Placement{p.ID: p.Placement},
+	})
 }

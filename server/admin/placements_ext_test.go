@@ -22,7 +22,8 @@ const officesFile = `单位,姓名,账号,科室,职务,分管领导
 
 func importStaff(w *servertest.World, file string, fields ...string) admin.StaffReport {
 	seen := servertest.Read[admin.StaffReport](w.T, w.As("admin").Brings("/staff/check", file))
-	return servertest.Read[admin.StaffReport](w.T, w.As("admin").Brings("/staff", file, append(fields, "fingerprint", seen.Fingerprint)...))
+	return servertest.Read[admin.StaffReport](w.T,
+		w.As("admin").Brings("/staff", file, append(fields, "fingerprint", seen.Fingerprint)...))
 }
 
 func postsOf(w *servertest.World, login string) []record.Post {
@@ -32,8 +33,13 @@ func postsOf(w *servertest.World, login string) []record.Post {
 }
 
 func leaderOf(w *servertest.World, kind procedure.Leader, login string) string {
-	holders, err := w.Holders(w.T.Context(), record.HolderQuery{District: "XW", InitiatorUnit: "XW-01", Day: "2026-09-21", Filer: login,
-		Seat: procedure.Seat{Role: procedure.StreetHead, Where: procedure.AtInitiator, Leader: kind}})
+	holders, err := w.Holders(w.T.Context(), record.HolderQuery{
+		District:      "XW",
+		InitiatorUnit: "XW-01",
+		Day:           "2026-09-21",
+		Filer:         login,
+		Seat:          procedure.Seat{Role: procedure.StreetHead, Where: procedure.AtInitiator, Leader: kind},
+	})
 	require.NoError(w.T, err)
 	return holders[0].User
 }
@@ -42,16 +48,27 @@ func TestAnAppointmentGetsAnOfficeAndASuperior(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	importStaff(w, officesFile)
-	require.Equal(t, []string{"chief1", "deputy1", "deputy1", ""}, []string{leaderOf(w, procedure.OfficeHead, "clerk1"),
-		leaderOf(w, procedure.Superior, "clerk1"), leaderOf(w, procedure.OfficeHead, "chief1"), leaderOf(w, procedure.Superior, "deputy1")})
+	require.Equal(t, []string{"chief1", "deputy1", "deputy1", ""}, []string{
+		leaderOf(w, procedure.OfficeHead, "clerk1"),
+		leaderOf(w, procedure.Superior, "clerk1"),
+		leaderOf(w, procedure.OfficeHead, "chief1"),
+		leaderOf(w, procedure.Superior, "deputy1"),
+	})
 
 	administrator, path := w.As("admin"), "/posts/"+postsOf(w, "deputy1")[0].ID+"/placement"
-	servertest.RefusedWith(t, administrator.Do(http.MethodPut, path, record.Placement{Superior: "chief1"}), 409, "post.cycle")
+	servertest.RefusedWith(t, administrator.Do(http.MethodPut, path, record.Placement{Superior: "chief1"}), 409,
+		"post.cycle")
 	for _, outsider := range []string{"stranger", "street2", "director", "operator"} {
-		servertest.RefusedWith(t, administrator.Do(http.MethodPut, path, record.Placement{Superior: outsider}), 422, "post.superior")
+		servertest.RefusedWith(t, administrator.Do(http.MethodPut, path, record.Placement{Superior: outsider}), 422,
+			"post.superior")
 	}
-	servertest.RefusedWith(t, administrator.Do(http.MethodPut, path, record.Placement{HeadsOffice: true}), 422, "post.office")
-	servertest.RefusedWith(t, administrator.Do(http.MethodPut, "/posts/"+postsOf(w, "stranger")[0].ID+"/placement", record.Placement{}), 404, "post.not_found")
+	servertest.RefusedWith(t, administrator.Do(http.MethodPut, path, record.Placement{HeadsOffice: true}), 422,
+		"post.office")
+	servertest.RefusedWith(t,
+		administrator.Do(http.MethodPut, "/posts/"+postsOf(w, "stranger")[0].ID+"/placement", record.Placement{}),
+		404,
+		"post.not_found",
+	)
 	cycle := record.Staffing{Placements: map[string]record.Placement{postsOf(w, "deputy1")[0].ID: {Superior: "chief1"}}}
 	require.ErrorContains(t, w.ApplyStaffing(t.Context(), cycle), "圈", "two administrators at once")
 
@@ -62,7 +79,8 @@ func TestAnAppointmentGetsAnOfficeAndASuperior(t *testing.T) {
 	handover := admin.Handover{To: "street", Reason: "调离"}
 	require.Equal(t, 200, administrator.Do(http.MethodPost, "/users/deputy1/handover", handover).Code)
 	require.Empty(t, leaderOf(w, procedure.Superior, "chief1"), "his superior has left")
-	require.Equal(t, 200, administrator.Do(http.MethodPut, "/posts/"+postsOf(w, "clerk1")[0].ID+"/placement", record.Placement{}).Code)
+	require.Equal(t, 200,
+		administrator.Do(http.MethodPut, "/posts/"+postsOf(w, "clerk1")[0].ID+"/placement", record.Placement{}).Code)
 	servertest.RefusedWith(t, administrator.Do(http.MethodPut, path, record.Placement{}), 409, "post.ended")
 
 	moved := record.Staffing{Placements: map[string]record.Placement{postsOf(w, "clerk1")[0].ID: {Superior: "street2"}}}
@@ -74,16 +92,35 @@ func TestAnAdministratorDoesNotMakeHimselfALeaderAlone(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	importStaff(w, officesFile)
-	own := record.Post{ID: "own", User: "admin", Unit: "XW-01", Role: procedure.StreetParty, From: "2026-01-01",
-		Placement: record.Placement{Office: "党建办", HeadsOffice: true}}
+	own := record.Post{
+		ID:        "own",
+		User:      "admin",
+		Unit:      "XW-01",
+		Role:      procedure.StreetParty,
+		From:      "2026-01-01",
+		Placement: record.Placement{Office: "党建办", HeadsOffice: true},
+	}
 	require.NoError(t, w.SavePost(t.Context(), own))
-	require.NoError(t, w.SavePost(t.Context(), record.Post{User: "witness", Unit: "XW", Role: procedure.Auditor, From: "2026-01-01"}))
+	require.NoError(t, w.SavePost(t.Context(), record.Post{
+		User: "witness",
+		Unit: "XW",
+		Role: procedure.Auditor,
+		From: "2026-01-01",
+	}))
 	clerk := postsOf(w, "clerk1")[0].ID
 	for _, c := range []struct {
 		post string
 		to   record.Placement
-	}{{clerk, record.Placement{Superior: "admin"}}, {clerk, record.Placement{Office: "党建办"}}, {"own", record.Placement{Office: "党政办", HeadsOffice: true}}} {
-		require.True(t, servertest.Read[record.Post](t, w.As("admin").Do(http.MethodPut, "/posts/"+c.post+"/placement", c.to)).Waits, c)
+	}{
+		{clerk, record.Placement{Superior: "admin"}},
+		{clerk, record.Placement{Office: "党建办"}},
+		{"own", record.Placement{Office: "党政办", HeadsOffice: true}},
+	} {
+		require.True(t,
+			servertest.Read[record.Post](t,
+				w.As("admin").Do(http.MethodPut, "/posts/"+c.post+"/placement", c.to)).Waits,
+			c,
+		)
 		require.Equal(t, "chief1", leaderOf(w, procedure.OfficeHead, "clerk1"))
 	}
 
@@ -93,8 +130,11 @@ func TestAnAdministratorDoesNotMakeHimselfALeaderAlone(t *testing.T) {
 	require.Empty(t, importStaff(w, file).Waiting, "they have been proposed")
 
 	type proposal struct{ ID, Sentence string }
-	for _, p := range servertest.Read[[]proposal](t, w.As("operator").Do(http.MethodGet, "/remedies?state=pending", nil)) {
-		require.Equal(t, 200, w.As("operator").Do(http.MethodPost, "/remedies/"+p.ID+"/confirm", servertest.Object{"reason": "属实"}).Code)
+	for _, p := range servertest.Read[[]proposal](
+		t, w.As("operator").Do(http.MethodGet, "/remedies?state=pending", nil),
+	) {
+		require.Equal(t, 200,
+			w.As("operator").Do(http.MethodPost, "/remedies/"+p.ID+"/confirm", servertest.Object{"reason": "属实"}).Code)
 	}
 	require.Equal(t, "admin", leaderOf(w, procedure.Superior, "new1"))
 }
@@ -103,10 +143,22 @@ func TestOneTickEndsWhatANewerTableNoLongerHas(t *testing.T) {
 	t.Parallel()
 	w := votetest.New(t)
 	w.Record(servertest.PollNumber, procedure.TaskMoved, procedure.Moved{
-		Task: w.Awaits(consent.Scheme), How: procedure.ActTransfer, Holder: procedure.Holder{Unit: "0101", User: "director"},
+		Task:   w.Awaits(consent.Scheme),
+		How:    procedure.ActTransfer,
+		Holder: procedure.Holder{Unit: "0101", User: "director"},
 	})
-	require.NoError(t, w.SavePost(t.Context(), record.Post{User: "committee", Unit: "0101", Role: procedure.Auditor, From: "2026-01-01"}))
-	require.NoError(t, w.SavePost(t.Context(), record.Post{User: "witness", Unit: "0101", Role: procedure.Supervision, From: "2026-01-01"}))
+	require.NoError(t, w.SavePost(t.Context(), record.Post{
+		User: "committee",
+		Unit: "0101",
+		Role: procedure.Auditor,
+		From: "2026-01-01",
+	}))
+	require.NoError(t, w.SavePost(t.Context(), record.Post{
+		User: "witness",
+		Unit: "0101",
+		Role: procedure.Supervision,
+		From: "2026-01-01",
+	}))
 	const file = "单位,姓名,职务\n槐荫社区,路新民,主任\n"
 	require.NotEmpty(t, importStaff(w, file).Departures)
 	require.NotEmpty(t, postsOf(w, "director"), "nothing ends without the tick")
@@ -114,7 +166,10 @@ func TestOneTickEndsWhatANewerTableNoLongerHas(t *testing.T) {
 	require.Empty(t, importStaff(w, file, "end_departures", "true").Unhanded)
 	require.Empty(t, postsOf(w, "director"))
 	require.NotEmpty(t, postsOf(w, "street"), "the table does not contain his unit")
-	for login, role := range map[string]procedure.Role{"committee": procedure.Auditor, "witness": procedure.Supervision} {
+	for login, role := range map[string]procedure.Role{
+		"committee": procedure.Auditor,
+		"witness":   procedure.Supervision,
+	} {
 		require.Equal(t, role, postsOf(w, login)[0].Role)
 	}
 	var transfers []string
@@ -130,11 +185,20 @@ func TestStoredPostsGetTheirLevelsAtOnce(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	administrator := w.As("admin")
-	old := servertest.Read[record.CustomPost](t, administrator.Do(http.MethodPost, "/post-types", servertest.Object{"title": "副主任"}))
+	old := servertest.Read[record.CustomPost](t,
+		administrator.Do(http.MethodPost, "/post-types", servertest.Object{"title": "副主任"}))
 	order := admin.LevelOrder{Posts: []string{old.ID}}
 	servertest.RefusedWith(t, administrator.Do(http.MethodPost, "/post-types/levels", order), 409, "custom_post.stale")
 	for login, unit := range map[string]string{"street": "XW-01", "director": "0101", "witness": "0101"} {
-		require.Equal(t, 200, administrator.Do(http.MethodPost, "/posts", admin.NewPost{User: login, Unit: unit, Custom: old.ID, From: "2026-01-01"}).Code)
+		require.Equal(t,
+			200,
+			administrator.Do(http.MethodPost, "/posts", admin.NewPost{
+				User:   login,
+				Unit:   unit,
+				Custom: old.ID,
+				From:   "2026-01-01",
+			}).Code,
+		)
 	}
 	types := servertest.Read[admin.PostTypes](t, administrator.Do(http.MethodGet, "/post-types", nil))
 	require.Equal(t, []procedure.Level{procedure.Community, procedure.Street}, types.Custom[0].ProposedLevels)
@@ -162,22 +226,37 @@ func TestAnAccountMadeByHandGetsANewFirstPassword(t *testing.T) {
 		return w.Client().Do(http.MethodPost, "/session", map[string]string{"login": login, "password": password}).Code
 	}
 	for _, login := range []string{"fresh", "busy", "old"} {
-		require.Equal(t, 200, administrator.Do(http.MethodPost, "/users", admin.NewUser{ID: login, Name: login, Password: password}).Code)
-		require.Equal(t, 200, administrator.Do(http.MethodPost, "/posts", admin.NewPost{User: login, Unit: "0101", Role: procedure.GridWorker, From: "2026-01-01"}).Code)
+		require.Equal(t, 200,
+			administrator.Do(http.MethodPost, "/users", admin.NewUser{ID: login, Name: login, Password: password}).Code)
+		require.Equal(t,
+			200,
+			administrator.Do(http.MethodPost, "/posts", admin.NewPost{
+				User: login,
+				Unit: "0101",
+				Role: procedure.GridWorker,
+				From: "2026-01-01",
+			}).Code,
+		)
 	}
 	require.Equal(t, 200, signIn("busy", password))
 	w.Exec("DELETE FROM deeds WHERE thing = 'old'") // its sign-ins are no longer known
-	issued := servertest.Read[[]admin.StaffPerson](t, administrator.Do(http.MethodPost, "/setup/passwords", admin.PasswordOrder{District: "XW"}))
+	issued := servertest.Read[[]admin.StaffPerson](t,
+		administrator.Do(http.MethodPost, "/setup/passwords", admin.PasswordOrder{District: "XW"}))
 	require.Len(t, issued, 1, "a password that is in use stays")
 	require.Equal(t, 200, signIn("fresh", issued[0].Password))
 }
 
 func TestAPromotedPersonDoesNotKeepATaskOfHisFormerPost(t *testing.T) {
 	t.Parallel()
-	w := servertest.New(t, servertest.HeldBy(procedure.Holder{Unit: "XW-01", Role: procedure.GridWorker, User: "clerk1"}))
+	w := servertest.New(t, servertest.HeldBy(procedure.Holder{
+		Unit: "XW-01",
+		Role: procedure.GridWorker,
+		User: "clerk1",
+	}))
 	w.Hires("clerk1", "陈一", "XW-01", procedure.GridWorker)
 	report := importStaff(w, "单位,姓名,账号,职务\n梧桐里街道,陈一,clerk1,街道负责人\n", "end_departures", "true")
 	require.Len(t, report.Unhanded, 1)
 	require.Len(t, w.Sent, 1)
-	require.Equal(t, procedure.ActReseat, w.Sent[0].Action, "the task is reported as having no holder, and is not handed to him")
+	require.Equal(t, procedure.ActReseat, w.Sent[0].Action,
+		"the task is reported as having no holder, and is not handed to him")
 }

@@ -20,8 +20,8 @@ type PackText struct {
 	Text string `json:"text" minLength:"1" maxLength:"200000" text:"lines"`
 }
 
-// PackChanges is what the rule pack of another release would change in the embedded one. A case keeps the figures with which it
-// was filed.
+// PackChanges is what the rule pack of another release would change in the embedded one. A case keeps the figures with
+// which it was filed.
 type PackChanges struct {
 	Name    string         `json:"name"`
 	Was     string         `json:"was" doc:"the version in force"`
@@ -46,7 +46,8 @@ type PinnedCase struct {
 	Figures []FigureChange `json:"figures"`
 }
 
-// previewRules returns how an uploaded rule pack differs from the built-in one, and the running cases whose figures differ from it.
+// previewRules returns how an uploaded rule pack differs from the built-in one, and the running cases whose
+// figures differ from it.
 func (s *Service) previewRules(ctx context.Context, in *rest.Body[PackText]) (*rest.Reply[PackChanges], error) {
 	next, err := rules.Parse([]byte(strings.TrimPrefix(in.Body.Text, "\ufeff")))
 	now, unknown := rules.Load(next.ID)
@@ -72,9 +73,12 @@ func asInvalidPack(err error) error {
 	return err
 }
 
-// findPinnedCases returns the running cases that keep a figure whose value differs in changed, which maps pack IDs to the new packs. It
-// ignores figures that a new pack lacks. It compares only the newest 200 running cases of these packs; more reports that older ones exist.
-func (s *Service) findPinnedCases(ctx context.Context, scope record.Scope, changed map[string]rules.Pack) (list []PinnedCase, more bool, err error) {
+// findPinnedCases returns the running cases that keep a figure whose value differs in changed, which maps pack IDs to
+// the new packs. It ignores figures that a new pack lacks. It compares only the newest 200 running cases of these
+// packs; more reports that older ones exist.
+func (s *Service) findPinnedCases(
+	ctx context.Context, scope record.Scope, changed map[string]rules.Pack,
+) (list []PinnedCase, more bool, err error) {
 	running := record.CaseFilter{Open: new(true), Sort: "started", Limit: 200}
 	packs := map[procedure.Kind]string{}
 	for _, p := range s.Cases.Catalog() {

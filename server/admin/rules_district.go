@@ -39,19 +39,22 @@ type administeredDistrict struct {
 
 func (d administeredDistrict) versionInForce() record.RuleVersion { return d.versions[0] }
 
-// findDistrictRules returns the administered district with code, or the first one if code is empty, with its newest rule versions.
-// If the whole history fits, it ends with an empty version 0, which stands for the rules before any change.
+// findDistrictRules returns the administered district with code, or the first one if code is empty, with its
+// newest rule versions. If the whole history fits, it ends with an empty version 0, which stands for the rules
+// before any change.
 func (s *Service) findDistrictRules(ctx context.Context, code string) (d administeredDistrict, err error) {
 	who := access.From(ctx)
 	units := who.Units()
 	for _, u := range units {
-		if access.DistrictOf(u.Code, units) == u.Code && (u.Code == who.District || (who.District == "" && strings.HasPrefix(u.Path, who.Area))) {
+		if access.DistrictOf(u.Code, units) == u.Code &&
+			(u.Code == who.District || (who.District == "" && strings.HasPrefix(u.Path, who.Area))) {
 			d.all = append(d.all, RuleDistrict{u.Code, u.Name})
 		}
 	}
 	slices.SortFunc(d.all, func(a, b RuleDistrict) int { return cmp.Compare(a.Code, b.Code) })
 	if len(d.all) == 0 {
-		return d, procedure.Errorf(procedure.NotFound, "rules.no_district", "还没有建立区。规则是每个区自己的：请先在「单位」里新建。")
+		return d, procedure.Errorf(procedure.NotFound, "rules.no_district",
+			"还没有建立区。规则是每个区自己的：请先在「单位」里新建。")
 	}
 	i := slices.IndexFunc(d.all, func(own RuleDistrict) bool { return code == "" || own.Code == code })
 	if i < 0 {
@@ -65,8 +68,11 @@ func (s *Service) findDistrictRules(ctx context.Context, code string) (d adminis
 	return d, err
 }
 
-// findJoinedStreetRules returns the matching streets of the session's area that had rules of their own before they joined a district.
-func (s *Service) findJoinedStreetRules(ctx context.Context, match func(record.Unit) bool) (streets []administeredDistrict, err error) {
+// findJoinedStreetRules returns the matching streets of the session's area that had rules of their own before they
+// joined a district.
+func (s *Service) findJoinedStreetRules(
+	ctx context.Context, match func(record.Unit) bool,
+) (streets []administeredDistrict, err error) {
 	units := access.From(ctx).Units()
 	for _, u := range units {
 		if !u.Joined || !match(u) || !access.InArea(u, access.From(ctx).Area) {
@@ -91,7 +97,13 @@ func (s *Service) getDistrictRules(ctx context.Context, in *rulesInput) (*rest.R
 		return nil, err
 	}
 	now := d.versionInForce()
-	v := DistrictRules{District: d.Code, Districts: d.all, Version: now.Version, Choices: choicesOf(now.Rules), Versions: []RuleVersionView{}}
+	v := DistrictRules{
+		District:  d.Code,
+		Districts: d.all,
+		Version:   now.Version,
+		Choices:   choicesOf(now.Rules),
+		Versions:  []RuleVersionView{},
+	}
 	provinces, err := rules.Provinces()
 	if err != nil {
 		return nil, err
@@ -105,7 +117,15 @@ func (s *Service) getDistrictRules(ctx context.Context, in *rulesInput) (*rest.R
 		if err != nil {
 			return nil, err
 		}
-		v.Versions = append(v.Versions, RuleVersionView{Version: version.Version, At: version.At, By: version.By, Confirmed: version.Confirmed, Reason: version.Reason, Choices: choicesOf(version.Rules), Changes: changes})
+		v.Versions = append(v.Versions, RuleVersionView{
+			Version:   version.Version,
+			At:        version.At,
+			By:        version.By,
+			Confirmed: version.Confirmed,
+			Reason:    version.Reason,
+			Choices:   choicesOf(version.Rules),
+			Changes:   changes,
+		})
 	}
 	proposer := access.From(ctx).User.ID
 	p, next, err := s.Rules.RuleProposal(ctx, d.Code, now.Version+1)
@@ -113,7 +133,16 @@ func (s *Service) getDistrictRules(ctx context.Context, in *rulesInput) (*rest.R
 		return nil, err
 	}
 	if p != nil {
-		v.Proposal = &RuleProposal{ID: p.ID, State: string(p.State), By: p.ByName, At: p.At, Decider: p.Named, Opinion: p.Opinion, Reason: p.Reason, Choices: choicesOf(next)}
+		v.Proposal = &RuleProposal{
+			ID:      p.ID,
+			State:   string(p.State),
+			By:      p.ByName,
+			At:      p.At,
+			Decider: p.Named,
+			Opinion: p.Opinion,
+			Reason:  p.Reason,
+			Choices: choicesOf(next),
+		}
 		if p.State == ops.Pending {
 			proposer = p.By
 		} else if p.Second == "" {
@@ -127,12 +156,15 @@ func (s *Service) getDistrictRules(ctx context.Context, in *rulesInput) (*rest.R
 	if err != nil {
 		return nil, err
 	}
-	v.Joined = slicex.Map(streets, func(street administeredDistrict) RuleDistrict { return RuleDistrict{street.Code, street.Name} })
+	v.Joined = slicex.Map(streets, func(street administeredDistrict) RuleDistrict {
+		return RuleDistrict{street.Code, street.Name}
+	})
 	v.Confirmers, err = s.ruleConfirmers(ctx, d.Path, proposer)
 	return rest.Answer(v), err
 }
 
-// ruleConfirmers returns "name (post)" for each administrator, operator and auditor of area who can confirm proposer's change.
+// ruleConfirmers returns "name (post)" for each administrator, operator and auditor of area who can confirm
+// proposer's change.
 func (s *Service) ruleConfirmers(ctx context.Context, area, proposer string) ([]string, error) {
 	posts, err := s.Access.OfficersOf(ctx, area, s.Clock.Today())
 	if err != nil {
@@ -152,7 +184,8 @@ func (s *Service) ruleConfirmers(ctx context.Context, area, proposer string) ([]
 	return names, nil
 }
 
-// checkRules previews a district's draft rules: their problems, their changes and the running cases concerned. Nothing is stored.
+// checkRules previews a district's draft rules: their problems, their changes and the running cases concerned.
+// Nothing is stored.
 func (s *Service) checkRules(ctx context.Context, in *rest.Body[RuleDraft]) (*rest.Reply[RulePreview], error) {
 	d, err := s.findDistrictRules(ctx, in.Body.District)
 	if err != nil {
@@ -165,13 +198,19 @@ func (s *Service) checkRules(ctx context.Context, in *rest.Body[RuleDraft]) (*re
 	}
 	v := RulePreview{Problems: []RuleProblem{}, Cases: []PinnedCase{}}
 	for _, o := range objections {
-		v.Problems = append(v.Problems, RuleProblem{Pack: o.Pack, Key: o.Key, Code: o.Code, Message: procedure.FullStop(o.Text)})
+		v.Problems = append(v.Problems, RuleProblem{
+			Pack:    o.Pack,
+			Key:     o.Key,
+			Code:    o.Code,
+			Message: procedure.FullStop(o.Text),
+		})
 		if o.Pack == "" { // nothing can be computed for an unknown province or level
 			next.Province, next.Level = now.Province, now.Level
 		}
 	}
 	for i, own := range next.Settings { // those from a pack file have no document yet
-		next.Settings[i].Document, next.Settings[i].Number = cmp.Or(own.Document, "文件待填"), cmp.Or(own.Number, "文号待填")
+		next.Settings[i].Document, next.Settings[i].Number =
+			cmp.Or(own.Document, "文件待填"), cmp.Or(own.Number, "文号待填")
 	}
 	if v.Packs, err = packsOf(next); err != nil {
 		return nil, err
@@ -198,23 +237,29 @@ func (s *Service) checkRules(ctx context.Context, in *rest.Body[RuleDraft]) (*re
 	return rest.Answer(v), err
 }
 
-// proposeRules proposes a district's next rules to a second person. It repeats attemptRuleProposal after a concurrent proposal.
-func (s *Service) proposeRules(ctx context.Context, in *rest.Body[RuleProposalInput]) (*rest.Reply[DistrictRules], error) {
+// proposeRules proposes a district's next rules to a second person. It repeats attemptRuleProposal after a
+// concurrent proposal.
+func (s *Service) proposeRules(
+	ctx context.Context, in *rest.Body[RuleProposalInput],
+) (*rest.Reply[DistrictRules], error) {
 	return procedure.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (*rest.Reply[DistrictRules], error) {
 		return s.attemptRuleProposal(ctx, in)
 	})
 }
 
-// attemptRuleProposal validates a district's new rules, declares a claim (optimistic lock) and stores the proposal. It refuses a stale
-// base version, unchanged rules, a blank reason and a second pending proposal.
-func (s *Service) attemptRuleProposal(ctx context.Context, in *rest.Body[RuleProposalInput]) (*rest.Reply[DistrictRules], error) {
+// attemptRuleProposal validates a district's new rules, declares a claim (optimistic lock) and stores the proposal. It
+// refuses a stale base version, unchanged rules, a blank reason and a second pending proposal.
+func (s *Service) attemptRuleProposal(
+	ctx context.Context, in *rest.Body[RuleProposalInput],
+) (*rest.Reply[DistrictRules], error) {
 	d, err := s.findDistrictRules(ctx, in.Body.District)
 	if err != nil {
 		return nil, err
 	}
 	now, next := d.versionInForce(), in.Body.Choices.toDistrictRules()
 	if in.Body.Base != now.Version {
-		return nil, procedure.Conflictf("rules.stale", "您修改的是第 %d 版，现行的是第 %d 版：请放弃修改，在现行版本上重新修改。", in.Body.Base, now.Version)
+		return nil, procedure.Conflictf("rules.stale",
+			"您修改的是第 %d 版，现行的是第 %d 版：请放弃修改，在现行版本上重新修改。", in.Body.Base, now.Version)
 	}
 	if err := validateChoices(next); err != nil {
 		return nil, err
@@ -231,7 +276,8 @@ func (s *Service) attemptRuleProposal(ctx context.Context, in *rest.Body[RulePro
 	case err != nil:
 		return nil, err
 	case pending != nil && pending.State == ops.Pending:
-		return nil, procedure.Conflictf("rules.pending", "%s提出的修改还在等复核：请等复核以后再提出，或者先撤回它。", pending.ByName)
+		return nil, procedure.Conflictf("rules.pending", "%s提出的修改还在等复核：请等复核以后再提出，或者先撤回它。",
+			pending.ByName)
 	case len(changes) == 0:
 		return nil, procedure.Invalidf("rules.unchanged", "各项都和现行的一样，不用提交。")
 	case strings.TrimSpace(in.Body.Reason) == "":
@@ -239,15 +285,21 @@ func (s *Service) attemptRuleProposal(ctx context.Context, in *rest.Body[RulePro
 	}
 	lines := slicex.Map(changes, RuleChange.String)
 	version := record.RuleVersion{District: d.Code, Version: now.Version + 1, Rules: next}
-	err = s.propose(ctx, record.Post{Unit: d.Code}, ops.Proposal{ID: rand.Text(), Label: "修改规则", Details: fmt.Sprintf("%s第 %d 版", d.Name, version.Version),
-		Sentence: strings.Join(lines, "；"), Reason: strings.TrimSpace(in.Body.Reason)}, record.Watched{Rules: &version})
+	err = s.propose(ctx, record.Post{Unit: d.Code}, ops.Proposal{
+		ID:       rand.Text(),
+		Label:    "修改规则",
+		Details:  fmt.Sprintf("%s第 %d 版", d.Name, version.Version),
+		Sentence: strings.Join(lines, "；"),
+		Reason:   strings.TrimSpace(in.Body.Reason),
+	}, record.Watched{Rules: &version})
 	if err != nil {
 		return nil, err
 	}
 	return s.getDistrictRules(ctx, &rulesInput{District: d.Code})
 }
 
-// validateChoices checks the province, budget level and figures that a district has chosen, and returns all problems as one refusal.
+// validateChoices checks the province, budget level and figures that a district has chosen, and returns all
+// problems as one refusal.
 func validateChoices(d rules.District) error {
 	objections, err := d.Check()
 	if err != nil || len(objections) == 0 {
@@ -255,7 +307,11 @@ func validateChoices(d rules.District) error {
 	}
 	p := procedure.Invalidf(objections[0].Code, "%s", objections[0].Text)
 	for _, o := range objections {
-		p.Fields = append(p.Fields, procedure.FieldError{Path: "choices", Code: o.Code, Message: procedure.FullStop(o.Text)})
+		p.Fields = append(p.Fields, procedure.FieldError{
+			Path:    "choices",
+			Code:    o.Code,
+			Message: procedure.FullStop(o.Text),
+		})
 	}
 	return p
 }
@@ -275,7 +331,8 @@ func (s *Service) withdrawRuleProposal(ctx context.Context, in *rulesInput) (*re
 	return &rest.Done{}, s.Rules.WithdrawProposal(ctx, p.ID, access.From(ctx).User.Name)
 }
 
-// exportRules returns a version of a district's rules as a JSON file. It also serves a street's rules from before it joined a district.
+// exportRules returns a version of a district's rules as a JSON file. It also serves a street's rules from before it
+// joined a district.
 func (s *Service) exportRules(ctx context.Context, in *ruleFileInput) (*rest.Stream, error) {
 	streets, err := s.findJoinedStreetRules(ctx, func(u record.Unit) bool { return u.Code == in.District })
 	if err != nil {
@@ -287,16 +344,19 @@ func (s *Service) exportRules(ctx context.Context, in *ruleFileInput) (*rest.Str
 	} else if d, err = s.findDistrictRules(ctx, in.District); err != nil {
 		return nil, err
 	}
-	i := slices.IndexFunc(d.versions, func(v record.RuleVersion) bool { return in.Version == 0 || v.Version == in.Version })
+	i := slices.IndexFunc(d.versions, func(v record.RuleVersion) bool {
+		return in.Version == 0 || v.Version == in.Version
+	})
 	if i < 0 {
-		return nil, procedure.Errorf(procedure.NotFound, "rules.no_version", "最近的 %d 版里没有第 %d 版。", shownVersions, in.Version)
+		return nil, procedure.Errorf(procedure.NotFound, "rules.no_version", "最近的 %d 版里没有第 %d 版。",
+			shownVersions, in.Version)
 	}
 	file, err := d.versions[i].Rules.File()
 	return rest.File(fmt.Sprintf("%s规则 第%d版.json", d.Name, d.versions[i].Version), "application/json", file), err
 }
 
-// importRules merges a rules file into the request's choices and returns the result, without storing it. It refuses choices
-// that are invalid, unless they only lack a source document, which the user can still enter.
+// importRules merges a rules file into the request's choices and returns the result, without storing it. It refuses
+// choices that are invalid, unless they only lack a source document, which the user can still enter.
 func (s *Service) importRules(_ context.Context, in *rest.Body[RuleImport]) (*rest.Reply[RuleChoices], error) {
 	next, err := in.Body.Choices.toDistrictRules().Import([]byte(in.Body.Text))
 	if err != nil {

@@ -176,7 +176,8 @@ type ruleFileInput struct {
 	Version  int    `query:"version" minimum:"0" doc:"absent: the one in force"`
 }
 
-// packsOf returns the views of the rule packs that a district can adapt, with each figure's inherited value and its value under d.
+// packsOf returns the views of the rule packs that a district can adapt, with each figure's inherited value and
+// its value under d.
 func packsOf(d rules.District) ([]RulePack, error) {
 	var list []RulePack
 	for _, id := range rules.DistrictPacks() {
@@ -191,7 +192,15 @@ func packsOf(d rules.District) ([]RulePack, error) {
 		view := RulePack{ID: id, Name: pack.Name}
 		for _, key := range pack.Keys() {
 			f, base := pack.Figures[key], inherited.Figures[key]
-			v := RuleFigure{Key: key, Title: f.Title, Unit: f.Unit, Choices: f.Choices, Fixed: f.Fixed, Editable: f.Editable(), Inherited: ruleValueOf(base, "national")}
+			v := RuleFigure{
+				Key:       key,
+				Title:     f.Title,
+				Unit:      f.Unit,
+				Choices:   f.Choices,
+				Fixed:     f.Fixed,
+				Editable:  f.Editable(),
+				Inherited: ruleValueOf(base, "national"),
+			}
 			v.Least, v.Most = pack.Range(key)
 			if base.Source.Tag == rules.Default {
 				v.Inherited.Layer = "default"
@@ -209,17 +218,29 @@ func packsOf(d rules.District) ([]RulePack, error) {
 	return list, nil
 }
 
-// ruleValueOf returns the view of a figure's value and source. layer says who set it: default, national, province or district.
+// ruleValueOf returns the view of a figure's value and source. layer says who set it: default, national,
+// province or district.
 func ruleValueOf(f rules.Figure, layer string) RuleValue {
-	return RuleValue{Value: f.Value, Text: f.Text(), Layer: layer, Article: f.Source.Article, Says: f.Source.Text,
-		Excerpt: f.Source.Tag == rules.ExcerptRead || f.Source.Tag == rules.FromMemory}
+	return RuleValue{
+		Value:   f.Value,
+		Text:    f.Text(),
+		Layer:   layer,
+		Article: f.Source.Article,
+		Says:    f.Source.Text,
+		Excerpt: f.Source.Tag == rules.ExcerptRead || f.Source.Tag == rules.FromMemory,
+	}
 }
 
-// changesBetween lists how two versions of a district's rules differ in province, budget level, and the value or source of each figure.
+// changesBetween lists how two versions of a district's rules differ in province, budget level, and the value or
+// source of each figure.
 func changesBetween(old, next rules.District) ([]RuleChange, error) {
 	changes := []RuleChange{}
 	if old.Province != next.Province {
-		changes = append(changes, RuleChange{Title: "省份", Was: cmp.Or(old.Province, "不选"), Is: cmp.Or(next.Province, "不选")})
+		changes = append(changes, RuleChange{
+			Title: "省份",
+			Was:   cmp.Or(old.Province, "不选"),
+			Is:    cmp.Or(next.Province, "不选"),
+		})
 	}
 	levels := map[rules.Level]string{"": "区县级", rules.CityLevel: "市级", rules.ProvinceLevel: "省级"}
 	if old.Level != next.Level {
@@ -236,12 +257,19 @@ func changesBetween(old, next rules.District) ([]RuleChange, error) {
 		}
 		for _, key := range slices.Sorted(maps.Keys(is.Figures)) {
 			if f, before := is.Figures[key], was.Figures[key]; f.Value != before.Value || f.Source != before.Source {
-				changes = append(changes, RuleChange{Pack: is.Name, Title: f.Title, Was: before.Text(), Is: f.Text(), Source: f.Source.Article})
+				changes = append(changes, RuleChange{
+					Pack:   is.Name,
+					Title:  f.Title,
+					Was:    before.Text(),
+					Is:     f.Text(),
+					Source: f.Source.Article,
+				})
 			}
 		}
 	}
 	same := func(c RuleChange) bool { return c.Was == c.Is } // only its source changes: these come last
-	return append(slices.DeleteFunc(slices.Clone(changes), same), slices.DeleteFunc(changes, func(c RuleChange) bool { return !same(c) })...), nil
+	return append(slices.DeleteFunc(slices.Clone(changes), same),
+		slices.DeleteFunc(changes, func(c RuleChange) bool { return !same(c) })...), nil
 }
 
 // String describes the change for the second person and the audit log.

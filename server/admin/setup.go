@@ -45,7 +45,8 @@ type setupInput struct {
 	District string `query:"district" maxLength:"32" doc:"for an administrator of a city; by default the first"`
 }
 
-// administeredDistricts returns the districts in use, and the streets that stand alone, in the caller's area, in the order of their codes.
+// administeredDistricts returns the districts in use, and the streets that stand alone, in the caller's area, in the
+// order of their codes.
 func administeredDistricts(ctx context.Context) (districts []record.Unit) {
 	who := access.From(ctx)
 	units := who.Units()
@@ -62,7 +63,8 @@ func administeredDistricts(ctx context.Context) (districts []record.Unit) {
 func findDistrict(districts []record.Unit, code string) (record.Unit, error) {
 	i := slices.IndexFunc(districts, func(u record.Unit) bool { return code == "" || u.Code == code })
 	if i < 0 {
-		return record.Unit{}, procedure.Errorf(procedure.NotFound, "unit.not_found", "没有代码为 %s 的区，或者它不归您管。", code)
+		return record.Unit{}, procedure.Errorf(procedure.NotFound, "unit.not_found",
+			"没有代码为 %s 的区，或者它不归您管。", code)
 	}
 	return districts[i], nil
 }
@@ -71,7 +73,13 @@ func findDistrict(districts []record.Unit, code string) (record.Unit, error) {
 func (s *Service) getSetup(ctx context.Context, in *setupInput) (*rest.Reply[Setup], error) {
 	v := Setup{Districts: administeredDistricts(ctx), PublicURL: s.PublicURL}
 	if len(v.Districts) == 0 && in.District == "" {
-		v.Items = []SetupItem{{Key: "units", Title: "单位", State: setupMissing, Text: "还没有区。请先建区，再建它的部门、街道和社区；一张表可以一次建齐。", Link: linkImport}}
+		v.Items = []SetupItem{{
+			Key:   "units",
+			Title: "单位",
+			State: setupMissing,
+			Text:  "还没有区。请先建区，再建它的部门、街道和社区；一张表可以一次建齐。",
+			Link:  linkImport,
+		}}
 		return rest.Answer(v), nil
 	}
 	district, err := findDistrict(v.Districts, in.District)
@@ -104,10 +112,16 @@ func (s *Service) getSetup(ctx context.Context, in *setupInput) (*rest.Reply[Set
 	catalog := s.proceduresInUse(district.Code, setup)
 	v.District, v.Groups = district.Code, groupsOf(setup)
 	v.addPosts(roster, catalog, units)
-	v.VacantOfficers = slices.DeleteFunc([]procedure.Role{procedure.Operator, procedure.Auditor}, func(role procedure.Role) bool {
-		return slices.ContainsFunc(officers, access.InRole(role))
-	})
-	v.Steps = []SetupStep{staffStep(v, roster, users), proceduresStep(v, roster, setup), rulesStep(v, setup), peopleStep(v, users, catalog)}
+	v.VacantOfficers = slices.DeleteFunc([]procedure.Role{procedure.Operator, procedure.Auditor},
+		func(role procedure.Role) bool {
+			return slices.ContainsFunc(officers, access.InRole(role))
+		})
+	v.Steps = []SetupStep{
+		staffStep(v, roster, users),
+		proceduresStep(v, roster, setup),
+		rulesStep(v, setup),
+		peopleStep(v, users, catalog),
+	}
 	return rest.Answer(v), nil
 }
 

@@ -79,7 +79,13 @@ func (s *Service) changeSetup(ctx context.Context, in *rest.Body[SetupChange]) (
 			return nil, err
 		}
 	}
-	entry := record.AuditEntry{Kind: record.AuditUnit, What: "开通或者关闭事项", Thing: district.Code, Name: district.Name, Area: district.Path}
+	entry := record.AuditEntry{
+		Kind:  record.AuditUnit,
+		What:  "开通或者关闭事项",
+		Thing: district.Code,
+		Name:  district.Name,
+		Area:  district.Path,
+	}
 	if after := describeGroupsInUse(setup); after != before {
 		entry.Changes = []record.AuditChange{{Name: "开通的事项", Before: before, After: after}}
 	}

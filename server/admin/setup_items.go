@@ -44,8 +44,11 @@ type SetupLink struct {
 
 var linkImport = SetupLink{"批量导入", "/admin/staff"}
 
-// setupItems returns the items of a district's setup checklist. users come from usersOf; officers are the separated posts held today.
-func (s *Service) setupItems(ctx context.Context, district record.Unit, roster *vacancy.Roster, users []record.User, officers []record.Post) ([]SetupItem, error) {
+// setupItems returns the items of a district's setup checklist. users come from usersOf; officers are the separated
+// posts held today.
+func (s *Service) setupItems(
+	ctx context.Context, district record.Unit, roster *vacancy.Roster, users []record.User, officers []record.Post,
+) ([]SetupItem, error) {
 	today := calendar.DateOf(s.Clock.Now())
 	separated, err := s.Access.DutiesSeparated(ctx, district.Path)
 	if err != nil {
@@ -64,20 +67,35 @@ func (s *Service) setupItems(ctx context.Context, district record.Unit, roster *
 		return nil, err
 	}
 	packs, err := s.rulesItem(ctx, district)
-	return []SetupItem{unitsItem(district, roster), accountsItem(users), officersItem(officers, separated), calendarItem(cal, today),
-		taskListItem(lists, roster), packs, channels, addressItem(s.PublicURL)}, err
+	return []SetupItem{
+		unitsItem(district, roster),
+		accountsItem(users),
+		officersItem(officers, separated),
+		calendarItem(cal, today),
+		taskListItem(lists, roster),
+		packs,
+		channels,
+		addressItem(s.PublicURL),
+	}, err
 }
 
 // countUnits says how many departments, streets and communities a district has.
 func countUnits(r *vacancy.Roster) string {
 	count := func(level procedure.Level) int { return len(r.Units(level)) }
-	return fmt.Sprintf("%d 个部门、%d 个街道、%d 个社区", count(procedure.Department), count(procedure.Street), count(procedure.Community))
+	return fmt.Sprintf("%d 个部门、%d 个街道、%d 个社区",
+		count(procedure.Department), count(procedure.Street), count(procedure.Community))
 }
 
 // unitsItem returns the setup item that says whether the district has communities and departments.
 func unitsItem(district record.Unit, r *vacancy.Roster) SetupItem {
 	communities, departments := len(r.Units(procedure.Community)), r.Units(procedure.Department)
-	item := SetupItem{Key: "units", Title: "单位", State: setupDone, Link: SetupLink{"查看单位", "/admin/units"}, Text: countUnits(r) + "。"}
+	item := SetupItem{
+		Key:   "units",
+		Title: "单位",
+		State: setupDone,
+		Link:  SetupLink{"查看单位", "/admin/units"},
+		Text:  countUnits(r) + "。",
+	}
 	if communities == 0 {
 		item.State = setupMissing
 		item.Link = linkImport
@@ -86,24 +104,34 @@ func unitsItem(district record.Unit, r *vacancy.Roster) SetupItem {
 	}
 	if len(departments) == 0 {
 		item.State = setupAdvised
-		item.Text += "还没有部门：社区拒绝一项工作时要选布置的部门。请把常来布置工作的部门建在" + district.Name + "下面。"
+		item.Text += "还没有部门：社区拒绝一项工作时要选布置的部门。请把常来布置工作的部门建在" + district.Name +
+			"下面。"
 	}
 	var misplaced []string
 	for _, u := range departments {
-		if slices.ContainsFunc(r.Units(procedure.Street), func(s record.Unit) bool { return s.Joined && s.Code == u.Parent }) {
+		if slices.ContainsFunc(r.Units(procedure.Street), func(s record.Unit) bool {
+			return s.Joined && s.Code == u.Parent
+		}) {
 			misplaced = append(misplaced, u.Name)
 		}
 	}
 	if len(misplaced) > 0 {
 		item.State = setupAdvised
-		item.Text += "街道单独使用时建的部门还在街道下面：" + strings.Join(misplaced, "、") + "。区里也有的，请合并；没有的，请划转到区。"
+		item.Text += "街道单独使用时建的部门还在街道下面：" + strings.Join(misplaced, "、") +
+			"。区里也有的，请合并；没有的，请划转到区。"
 	}
 	return item
 }
 
 // accountsItem returns the setup item that says whether anybody can work on cases, and which accounts have no post.
 func accountsItem(users []record.User) SetupItem {
-	item := SetupItem{Key: "accounts", Title: "账号", State: setupDone, Link: SetupLink{"查看账号", "/admin/users"}, Text: fmt.Sprintf("%d 个在用的账号。", len(users))}
+	item := SetupItem{
+		Key:   "accounts",
+		Title: "账号",
+		State: setupDone,
+		Link:  SetupLink{"查看账号", "/admin/users"},
+		Text:  fmt.Sprintf("%d 个在用的账号。", len(users)),
+	}
 	idle := slicex.FilterMap(users, func(u record.User) (string, bool) { return u.Name, len(u.Posts) == 0 })
 	switch {
 	case !slices.ContainsFunc(users, worksOnCases):
@@ -112,14 +140,20 @@ func accountsItem(users []record.User) SetupItem {
 		item.Text = "还没有办理业务的人。"
 	case len(idle) > 0:
 		item.State = setupAdvised
-		item.Text += fmt.Sprintf("其中 %d 个没有岗位（如%s），不能登录。请任职或者停用。", len(idle), strings.Join(idle[:min(3, len(idle))], "、"))
+		item.Text += fmt.Sprintf("其中 %d 个没有岗位（如%s），不能登录。请任职或者停用。",
+			len(idle), strings.Join(idle[:min(3, len(idle))], "、"))
 	}
 	return item
 }
 
 // officersItem returns the setup item that says whether an operator, an auditor and two administrators are appointed.
 func officersItem(posts []record.Post, separated bool) SetupItem {
-	item := SetupItem{Key: "officers", Title: "管理员和复核人", State: setupDone, Link: SetupLink{"去任命", "/admin/users"}}
+	item := SetupItem{
+		Key:   "officers",
+		Title: "管理员和复核人",
+		State: setupDone,
+		Link:  SetupLink{"去任命", "/admin/users"},
+	}
 	people := map[procedure.Role][]string{}
 	for _, p := range posts {
 		people[p.Role] = record.AppendOnce(people[p.Role], p.User)
@@ -141,7 +175,8 @@ func officersItem(posts []record.Post, separated bool) SetupItem {
 	}
 	if item.State == setupDone {
 		item.Link.Label = "查看账号"
-		item.Text = fmt.Sprintf("系统管理 %d 人，运行监控 %d 人，审计 %d 人。", len(people[procedure.Admin]), len(people[procedure.Operator]), len(people[procedure.Auditor]))
+		item.Text = fmt.Sprintf("系统管理 %d 人，运行监控 %d 人，审计 %d 人。",
+			len(people[procedure.Admin]), len(people[procedure.Operator]), len(people[procedure.Auditor]))
 	}
 	if !separated {
 		item.Text += "三个岗位任命齐以后："
@@ -150,10 +185,16 @@ func officersItem(posts []record.Post, separated bool) SetupItem {
 	return item
 }
 
-// calendarItem returns the setup item that says whether this year's holidays are loaded and, from November, next year's too.
+// calendarItem returns the setup item that says whether this year's holidays are loaded and, from
+// November, next year's too.
 func calendarItem(cal *calendar.Calendar, today calendar.Date) SetupItem {
-	item := SetupItem{Key: "calendar", Title: "工作日历", State: setupDone, Link: SetupLink{"工作日历", "/admin/calendars"},
-		Text: fmt.Sprintf("已有 %d 年的放假安排。", today.Year)}
+	item := SetupItem{
+		Key:   "calendar",
+		Title: "工作日历",
+		State: setupDone,
+		Link:  SetupLink{"工作日历", "/admin/calendars"},
+		Text:  fmt.Sprintf("已有 %d 年的放假安排。", today.Year),
+	}
 	switch {
 	case !cal.Loaded(today.Year):
 		item.State, item.Text = setupMissing, fmt.Sprintf("还没有 %d 年的放假安排，期限都是暂定的。", today.Year)
@@ -168,8 +209,13 @@ func calendarItem(cal *calendar.Calendar, today calendar.Date) SetupItem {
 
 // taskListItem returns the setup item that says whether the district has a task list (清单) for its communities.
 func taskListItem(versions []record.ListVersion, r *vacancy.Roster) SetupItem {
-	item := SetupItem{Key: "list", Title: "社区工作清单", State: setupMissing, Link: SetupLink{"清单", "/lists"},
-		Text: "还没有清单：准入照样可以申请，只是无从对照。请准入办登录，在「清单和台账」里采用起步清单，或者导入本区的。"}
+	item := SetupItem{
+		Key:   "list",
+		Title: "社区工作清单",
+		State: setupMissing,
+		Link:  SetupLink{"清单", "/lists"},
+		Text:  "还没有清单：准入照样可以申请，只是无从对照。请准入办登录，在「清单和台账」里采用起步清单，或者导入本区的。",
+	}
 	switch {
 	case len(versions) > 0:
 		item.State, item.Text = setupDone, "现行清单是 "+versions[0].Version+" 版。"
@@ -181,8 +227,13 @@ func taskListItem(versions []record.ListVersion, r *vacancy.Roster) SetupItem {
 
 // rulesItem returns the setup item that says whether the district has chosen a province or set figures of its own.
 func (s *Service) rulesItem(ctx context.Context, district record.Unit) (SetupItem, error) {
-	item := SetupItem{Key: "rules", Title: "规则包", State: setupAdvised, Link: SetupLink{"规则包", "/admin/rules"},
-		Text: "还没有选省份，也没有填本区的规定：现在用的是国家规定和平台的默认值。请对照本地文件核对各项期限和限额。"}
+	item := SetupItem{
+		Key:   "rules",
+		Title: "规则包",
+		State: setupAdvised,
+		Link:  SetupLink{"规则包", "/admin/rules"},
+		Text:  "还没有选省份，也没有填本区的规定：现在用的是国家规定和平台的默认值。请对照本地文件核对各项期限和限额。",
+	}
 	newest, err := s.Rules.RuleVersions(ctx, district.Code, 1)
 	if err != nil || len(newest) == 0 {
 		return item, err
@@ -199,12 +250,17 @@ func (s *Service) rulesItem(ctx context.Context, district record.Unit) (SetupIte
 
 // addressItem returns the setup item that says whether the public URL is set and is not a local or private address.
 func addressItem(public string) SetupItem {
-	item := SetupItem{Key: "address", Title: "居民访问的地址", State: setupAdvised, Link: SetupLink{Label: "怎么设置"},
-		Text: "还没有设置。二维码会用打印的人浏览器里的地址，居民的手机不一定打得开。",
+	item := SetupItem{
+		Key:   "address",
+		Title: "居民访问的地址",
+		State: setupAdvised,
+		Link:  SetupLink{Label: "怎么设置"},
+		Text:  "还没有设置。二维码会用打印的人浏览器里的地址，居民的手机不一定打得开。",
 		Steps: []string{
 			"请运维人员把 GONGZHI_PUBLIC_URL 设成居民在手机上能打开的地址，再重启服务。",
 			"印发二维码以前，用一部不连单位网络的手机扫一次。",
-		}}
+		},
+	}
 	u, err := url.Parse(public)
 	if public == "" || err != nil {
 		return item
@@ -218,8 +274,8 @@ func addressItem(public string) SetupItem {
 	return item
 }
 
-// leftoverItems returns a reminder about district-level posts that a street still holds from before it joined the district, if the
-// district has holders for them too.
+// leftoverItems returns a reminder about district-level posts that a street still holds from before it joined the
+// district, if the district has holders for them too.
 func leftoverItems(r *vacancy.Roster, units map[string]record.Unit) []SetupItem {
 	var leftover []string
 	for _, p := range r.Posts() {
@@ -235,6 +291,12 @@ func leftoverItems(r *vacancy.Roster, units map[string]record.Unit) []SetupItem 
 	if len(leftover) == 0 {
 		return nil
 	}
-	return []SetupItem{{Key: "leftover", Title: "街道代行的区级岗位", State: setupAdvised, Link: SetupLink{"查看账号", "/admin/users"},
-		Text: "区里已有人担任，办完手上的办件后请免去：" + strings.Join(leftover, "、") + "。免去部门经办人以后，街道就不再缺部门负责人。"}}
+	return []SetupItem{{
+		Key:   "leftover",
+		Title: "街道代行的区级岗位",
+		State: setupAdvised,
+		Link:  SetupLink{"查看账号", "/admin/users"},
+		Text: "区里已有人担任，办完手上的办件后请免去：" + strings.Join(leftover, "、") +
+			"。免去部门经办人以后，街道就不再缺部门负责人。",
+	}}
 }

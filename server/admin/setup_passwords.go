@@ -28,8 +28,8 @@ func (s *Service) usersOf(ctx context.Context, district record.Unit) ([]record.U
 	return users, err
 }
 
-// findUnclaimed returns those of users whose account the caller has made, and who have a post and still their first password. They are
-// in the order of their units.
+// findUnclaimed returns those of users whose account the caller has made, and who have a post and still their first
+// password. They are in the order of their units.
 func (s *Service) findUnclaimed(ctx context.Context, users []record.User) ([]StaffPerson, error) {
 	who := access.From(ctx)
 	logins, err := s.Reader.UnclaimedAccounts(ctx, who.User.ID)
@@ -49,9 +49,11 @@ func (s *Service) findUnclaimed(ctx context.Context, users []record.User) ([]Sta
 	return people, nil
 }
 
-// reissuePasswords generates new first passwords for accounts that findUnclaimed returns. It requires re-authentication. The response
-// holds the passwords, so it is not stored for a retry.
-func (s *Service) reissuePasswords(ctx context.Context, in *rest.Body[PasswordOrder]) (*rest.Reply[[]StaffPerson], error) {
+// reissuePasswords generates new first passwords for accounts that findUnclaimed returns. It requires
+// re-authentication. The response holds the passwords, so it is not stored for a retry.
+func (s *Service) reissuePasswords(
+	ctx context.Context, in *rest.Body[PasswordOrder],
+) (*rest.Reply[[]StaffPerson], error) {
 	district, err := findDistrict(administeredDistricts(ctx), in.Body.District)
 	if err != nil {
 		return nil, err
@@ -66,7 +68,8 @@ func (s *Service) reissuePasswords(ctx context.Context, in *rest.Body[PasswordOr
 	}
 	for _, login := range in.Body.Users {
 		if !slices.ContainsFunc(people, func(p StaffPerson) bool { return p.User == login }) {
-			return nil, procedure.Conflictf("password.claimed", "账号 %.64s 已经在用，还没有岗位，或者不是您建的。忘了密码的，请到「账号与岗位」里重置。", login)
+			return nil, procedure.Conflictf("password.claimed",
+				"账号 %.64s 已经在用，还没有岗位，或者不是您建的。忘了密码的，请到「账号与岗位」里重置。", login)
 		}
 	}
 	if len(in.Body.Users) > 0 {

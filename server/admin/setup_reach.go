@@ -17,13 +17,20 @@ type Unreached struct {
 	Why  string `json:"why"`
 }
 
-// channelsItem returns the setup item that lists the external channels, and the post holders whom no such channel tells of new tasks.
+// channelsItem returns the setup item that lists the external channels, and the post holders whom no such channel
+// tells of new tasks.
 func (s *Service) channelsItem(ctx context.Context, district record.Unit, users []record.User) (SetupItem, error) {
-	item := SetupItem{Key: "channels", Title: "通知渠道", State: setupAdvised, Link: SetupLink{Label: "怎么设置"},
-		Text: "只有站内消息：不登录的人收不到提醒。", Steps: []string{
+	item := SetupItem{
+		Key:   "channels",
+		Title: "通知渠道",
+		State: setupAdvised,
+		Link:  SetupLink{Label: "怎么设置"},
+		Text:  "只有站内消息：不登录的人收不到提醒。",
+		Steps: []string{
 			"请运维人员在服务器上设置企业微信、钉钉、邮件或者短信，再重启服务。",
 			"在人员表里填上手机、邮箱、企业微信或钉钉账号，到「批量导入」再导入一次。提醒就会发到本人，不用每个人自己设置。",
-		}}
+		},
+	}
 	if len(s.Channels) == 0 {
 		return item, nil
 	}
@@ -50,7 +57,12 @@ func (s *Service) channelsItem(ctx context.Context, district record.Unit, users 
 		case why != "":
 			item.Unreached = append(item.Unreached, Unreached{User: u.ID, Name: u.Name, Unit: units[u.ID], Why: why})
 		case c.Unknown && slices.Contains(s.Channels, notify.Workplace):
-			mistyped = append(mistyped, Unreached{User: u.ID, Name: u.Name, Unit: units[u.ID], Why: c.UnknownAccount() + "；提醒走别的渠道"})
+			mistyped = append(mistyped, Unreached{
+				User: u.ID,
+				Name: u.Name,
+				Unit: units[u.ID],
+				Why:  c.UnknownAccount() + "；提醒走别的渠道",
+			})
 		}
 	}
 	item.Text = "站内消息以外，还可以发" + notify.Titles(s.Channels) + "。"

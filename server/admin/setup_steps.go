@@ -35,8 +35,8 @@ func staffStep(v Setup, roster *vacancy.Roster, users []record.User) SetupStep {
 	return step
 }
 
-// proceduresStep is done once the district has chosen its procedures, and somebody holds each of their posts. It also names the posts
-// that are vacant only in some units, as is normal between two elections.
+// proceduresStep is done once the district has chosen its procedures, and somebody holds each of their posts. It also
+// names the posts that are vacant only in some units, as is normal between two elections.
 func proceduresStep(v Setup, roster *vacancy.Roster, setup record.DistrictSetup) SetupStep {
 	step := SetupStep{Key: "procedures", Title: "选事项，补岗位", Text: "先办哪些事？其余的随时可以开通。"}
 	if setup.Unconfirmed {
@@ -62,7 +62,8 @@ func proceduresStep(v Setup, roster *vacancy.Roster, setup record.DistrictSetup)
 	return step
 }
 
-// describeDepartmentsWithoutClerk names the departments in which nobody can file, or returns "". They need not have anybody.
+// describeDepartmentsWithoutClerk names the departments in which nobody can file, or returns "". They need
+// not have anybody.
 func describeDepartmentsWithoutClerk(roster *vacancy.Roster) string {
 	const named = 5
 	var names []string
@@ -82,7 +83,8 @@ func describeDepartmentsWithoutClerk(roster *vacancy.Roster) string {
 	return list + "还没有部门经办人，要申请准入时再到「账号与岗位」里任命。"
 }
 
-// rulesStep is done once the district has rules of its own or has accepted the defaults, unless this year's holidays are missing.
+// rulesStep is done once the district has rules of its own or has accepted the defaults, unless this year's
+// holidays are missing.
 func rulesStep(v Setup, setup record.DistrictSetup) SetupStep {
 	step := SetupStep{Key: "rules", Title: "核对本地规定", Text: "选省份，核对期限和限额。不改也可以先办起来。"}
 	switch rules, calendar := v.item("rules"), v.item("calendar"); {
@@ -96,8 +98,8 @@ func rulesStep(v Setup, setup record.DistrictSetup) SetupStep {
 	return step
 }
 
-// peopleStep is done once somebody who works on cases has a password of their own. An administrator counts only if nobody else waits
-// for one. Until then it names who can file the first case of catalog.
+// peopleStep is done once somebody who works on cases has a password of their own. An administrator counts only if
+// nobody else waits for one. Until then it names who can file the first case of catalog.
 func peopleStep(v Setup, users []record.User, catalog []procedure.Procedure) SetupStep {
 	step := SetupStep{Key: "people", Title: "通知大家登录", Text: "把网址、账号和初始密码交给本人。"}
 	step.Done = slices.ContainsFunc(users, func(u record.User) bool {
@@ -112,9 +114,12 @@ func peopleStep(v Setup, users []record.User, catalog []procedure.Procedure) Set
 		step.Text = "办事的人已经可以登录。"
 	case len(catalog) > 0:
 		first := catalog[0]
-		i := slices.IndexFunc(users, func(u record.User) bool { return slices.ContainsFunc(u.Posts, access.InRole(first.Initiator)) })
+		i := slices.IndexFunc(users, func(u record.User) bool {
+			return slices.ContainsFunc(u.Posts, access.InRole(first.Initiator))
+		})
 		if i >= 0 {
-			step.Text += fmt.Sprintf("%s（如%s）登录以后，就可以发起%s。", first.Initiator.Title(), users[i].Name, first.Name)
+			step.Text += fmt.Sprintf("%s（如%s）登录以后，就可以发起%s。",
+				first.Initiator.Title(), users[i].Name, first.Name)
 		}
 	}
 	return step
@@ -122,5 +127,7 @@ func peopleStep(v Setup, users []record.User, catalog []procedure.Procedure) Set
 
 // worksOnCases reports whether u has a post other than the three separated ones.
 func worksOnCases(u record.User) bool {
-	return slices.ContainsFunc(u.Posts, func(p record.Post) bool { return !slices.Contains(procedure.SeparatedRoles(), p.Role) })
+	return slices.ContainsFunc(u.Posts, func(p record.Post) bool {
+		return !slices.Contains(procedure.SeparatedRoles(), p.Role)
+	})
 }

@@ -98,9 +98,9 @@ func (s *Service) checkStaff(ctx context.Context, in *staffInput) (*rest.Reply[S
 	return rest.Answer(v), err
 }
 
-// importStaff stores an uploaded table's units, accounts, contacts and posts, and proposes what needs a second person. It refuses a
-// table that has errors or open questions, or differs from the checked report. Setting an existing user's workplace account requires
-// re-authentication. The response holds the new passwords, so it is not stored for a retry.
+// importStaff stores an uploaded table's units, accounts, contacts and posts, and proposes what needs a second person.
+// It refuses a table that has errors or open questions, or differs from the checked report. Setting an existing user's
+// workplace account requires re-authentication. The response holds the new passwords, so it is not stored for a retry.
 func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[StaffReport], error) {
 	v, change, err := s.readStaff(ctx, in)
 	switch {
@@ -109,7 +109,8 @@ func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[
 	case len(v.Bad) > 0 || table.CountUnanswered(v.Questions) > 0:
 		return nil, procedure.Invalidf("staff.bad_lines", "表里还有须先改好或者说明的地方，没有导入。")
 	case v.Fingerprint != in.RawBody.Data().Fingerprint:
-		return nil, procedure.Conflictf("staff.moved", "要导入的内容和核对时不一样了，可能已经导入过。请重新选择文件核对。")
+		return nil, procedure.Conflictf("staff.moved",
+			"要导入的内容和核对时不一样了，可能已经导入过。请重新选择文件核对。")
 	}
 	if v.setsWorkplaceOfExistingUser(change) {
 		if err := s.Auth.RequireProof(ctx); err != nil {
@@ -137,7 +138,8 @@ func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[
 	}
 	s.settleWorkplaces(ctx, v.Contacts)
 	for _, rows := range waiting {
-		// The passwords are in this response only, so it must not fail now. Importing the table again proposes what is missing.
+		// The passwords are in this response only, so it must not fail now. Importing the table again
+		// proposes what is missing.
 		if err := s.proposePost(ctx, rows); err != nil {
 			s.Logger.ErrorContext(ctx, "an imported post has not been proposed", "error", err)
 			v.Waiting = append(v.Waiting, rows[0].UnitName+"的"+rows[0].RoleName+"没有提交复核，请再导入一次")
@@ -153,7 +155,8 @@ func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[
 	return rest.Answer(v), nil
 }
 
-// FirstPasswords generates a password for each new account, stores its hash in change, and returns the passwords by login.
+// FirstPasswords generates a password for each new account, stores its hash in change, and returns the
+// passwords by login.
 func FirstPasswords(change *record.Staffing) (passwords map[string]string, err error) {
 	passwords, change.Hashes = map[string]string{}, map[string]string{}
 	for _, u := range change.Users {
@@ -166,7 +169,8 @@ func FirstPasswords(change *record.Staffing) (passwords map[string]string, err e
 	return passwords, nil
 }
 
-// firstPasswordText returns a random initial password that is easy to type from paper: four groups of four characters, without l and o.
+// firstPasswordText returns a random initial password that is easy to type from paper: four groups of four
+// characters, without l and o.
 func firstPasswordText() string {
 	t := strings.NewReplacer("l", "8", "o", "9").Replace(strings.ToLower(rand.Text()))
 	return t[:4] + "-" + t[4:8] + "-" + t[8:12] + "-" + t[12:16]
@@ -197,8 +201,8 @@ func (s *Service) addProposedPosts(ctx context.Context, known staff.Known) error
 	return nil
 }
 
-// readStaff parses an uploaded staff table, and returns the report and the change to apply. The change lacks the workplace accounts
-// and the placements that the administrator cannot set alone.
+// readStaff parses an uploaded staff table, and returns the report and the change to apply. The change lacks the
+// workplace accounts and the placements that the administrator cannot set alone.
 func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport, change record.Staffing, err error) {
 	form := in.RawBody.Data()
 	content, err := rest.Upload(form.File, staff.MaxBytes)
@@ -225,9 +229,17 @@ func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport,
 	if err != nil {
 		return v, change, err
 	}
-	v = StaffReport{Units: r.Units, Same: r.Same, Summary: r.Summary,
-		Custom: r.Custom, Added: r.Added, Misplaced: r.Misplaced[:min(len(r.Misplaced), table.MaxReported)],
-		Fingerprint: idempotency.Digest(fmt.Sprint(r.Staffing, r.Departures)), Departures: r.Departures, Placed: len(r.Placements)}
+	v = StaffReport{
+		Units:       r.Units,
+		Same:        r.Same,
+		Summary:     r.Summary,
+		Custom:      r.Custom,
+		Added:       r.Added,
+		Misplaced:   r.Misplaced[:min(len(r.Misplaced), table.MaxReported)],
+		Fingerprint: idempotency.Digest(fmt.Sprint(r.Staffing, r.Departures)),
+		Departures:  r.Departures,
+		Placed:      len(r.Placements),
+	}
 	if err := s.markGuardedDepartures(ctx, v.Departures); err != nil {
 		return v, change, err
 	}
@@ -285,7 +297,8 @@ func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport,
 		if err != nil {
 			return v, change, err
 		}
-		needs := slices.DeleteFunc(d.Roster.AllNeeds(s.proceduresInUse(d.District.Code, setup)), func(n vacancy.PostNeed) bool { return !n.Missing() })
+		needs := slices.DeleteFunc(d.Roster.AllNeeds(s.proceduresInUse(d.District.Code, setup)),
+			func(n vacancy.PostNeed) bool { return !n.Missing() })
 		if len(needs) > 0 {
 			v.Vacancies = append(v.Vacancies, DistrictVacancies{District: d.District.Name, Needs: needs})
 		}

@@ -15,8 +15,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// markGuardedDepartures marks the departures whose end needs a second person, and takes the successor from those whose work
-// would go to the administrator himself.
+// markGuardedDepartures marks the departures whose end needs a second person, and takes the successor from those whose
+// work would go to the administrator himself.
 func (s *Service) markGuardedDepartures(ctx context.Context, departures []staff.Departure) error {
 	for i, d := range departures {
 		guarded, err := s.findGuardedPost(ctx, d.Posts, overseers)
@@ -31,8 +31,8 @@ func (s *Service) markGuardedDepartures(ctx context.Context, departures []staff.
 	return nil
 }
 
-// selectDepartures returns the departures that an import can end, without those whose ids keep lists. It refuses an unknown id,
-// since the post that was meant would be ended.
+// selectDepartures returns the departures that an import can end, without those whose ids keep lists. It refuses an
+// unknown id, since the post that was meant would be ended.
 func selectDepartures(all []staff.Departure, keep string) ([]staff.Departure, error) {
 	kept := strings.Fields(strings.ReplaceAll(keep, ",", " "))
 	for _, id := range kept {
@@ -40,7 +40,9 @@ func selectDepartures(all []staff.Departure, keep string) ([]staff.Departure, er
 			return nil, procedure.Conflictf("staff.moved", "要保留的岗位不在核对的名单里。请重新选择文件核对。")
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(all), func(d staff.Departure) bool { return d.Stays || slices.Contains(kept, d.ID) }), nil
+	return slices.DeleteFunc(slices.Clone(all), func(d staff.Departure) bool {
+		return d.Stays || slices.Contains(kept, d.ID)
+	}), nil
 }
 
 // listTasksInPost returns the open tasks of a departure's post, and those that its holder has by name in it.
@@ -63,7 +65,12 @@ func (s *Service) describeRunningWork(ctx context.Context, departures []staff.De
 		d := &departures[i]
 		if i == 0 || d.Unit != departures[i-1].Unit {
 			open, err = record.ReadAll(func(after string) (record.Page[record.Case], error) {
-				return s.Reader.Cases(ctx, access.From(ctx).Scope, record.CaseFilter{Unit: d.Unit, Open: new(true), After: after, Limit: 200})
+				return s.Reader.Cases(ctx, access.From(ctx).Scope, record.CaseFilter{
+					Unit:  d.Unit,
+					Open:  new(true),
+					After: after,
+					Limit: 200,
+				})
 			})
 			if err != nil {
 				return err
@@ -86,8 +93,8 @@ func (s *Service) describeRunningWork(ctx context.Context, departures []staff.De
 	return nil
 }
 
-// handOverDepartures gives the open tasks of the ended posts to the successors, and returns a sentence for each task that
-// has found none. The import is stored by now, so an error is only reported in such a sentence.
+// handOverDepartures gives the open tasks of the ended posts to the successors, and returns a sentence for each task
+// that has found none. The import is stored by now, so an error is only reported in such a sentence.
 func (s *Service) handOverDepartures(ctx context.Context, v StaffReport) (left []string) {
 	for _, d := range v.ending {
 		call := idempotency.ForKey("staff." + v.Fingerprint).Part(d.ID)
@@ -107,7 +114,9 @@ func (s *Service) handOverDepartures(ctx context.Context, v StaffReport) (left [
 
 // handOverDeparture transfers the tasks of one ended appointment, and returns them. A person who stays in the
 // unit keeps those of his own requests.
-func (s *Service) handOverDeparture(ctx context.Context, call idempotency.Call, d staff.Departure) ([]cases.HandedTask, error) {
+func (s *Service) handOverDeparture(
+	ctx context.Context, call idempotency.Call, d staff.Departure,
+) ([]cases.HandedTask, error) {
 	tasks, err := s.listTasksInPost(ctx, d)
 	if err != nil {
 		return nil, err
@@ -118,7 +127,9 @@ func (s *Service) handOverDeparture(ctx context.Context, call idempotency.Call, 
 	}
 	tasks = slices.DeleteFunc(tasks, func(t cases.HandedTask) bool {
 		holder := procedure.Holder{Unit: t.Unit, Role: t.Role, User: d.User}
-		stillActs := slices.ContainsFunc(kept.Posts, func(p record.Post) bool { return access.ConfersRights(p, holder, nil) })
+		stillActs := slices.ContainsFunc(kept.Posts, func(p record.Post) bool {
+			return access.ConfersRights(p, holder, nil)
+		})
 		return stillActs || (!t.Named && d.Successor == "")
 	})
 	_, stays := chooseReceivingPost(kept.Posts, d.Unit)
@@ -157,6 +168,8 @@ func (s *Service) handOverDeparture(ctx context.Context, call idempotency.Call, 
 func (s *Service) currentPostsIn(ctx context.Context, login, unit string) (record.User, error) {
 	u, _, err := s.Reader.UserByLogin(ctx, login)
 	today := s.Clock.Today()
-	u.Posts = slices.DeleteFunc(u.Posts, func(p record.Post) bool { return p.Unit != unit || p.From > today || p.Ended(today) })
+	u.Posts = slices.DeleteFunc(u.Posts, func(p record.Post) bool {
+		return p.Unit != unit || p.From > today || p.Ended(today)
+	})
 	return u, err
 }

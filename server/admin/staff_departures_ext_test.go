@@ -23,7 +23,8 @@ func TestADepartureNamesItsWorkAndCanBeKept(t *testing.T) {
 	require.Contains(t, fmt.Sprint(byUser["clerk"].Work), "发起的 "+servertest.SampleNumber)
 	require.Contains(t, fmt.Sprint(byUser["member"].Work), "待办 "+servertest.SampleNumber)
 
-	mistyped := w.As("admin").Brings("/staff", file, "fingerprint", seen.Fingerprint, "end_departures", "true", "keep_departures", "none")
+	mistyped := w.As("admin").Brings("/staff", file, "fingerprint", seen.Fingerprint, "end_departures", "true",
+		"keep_departures", "none")
 	servertest.RefusedWith(t, mistyped, 409, "staff.moved")
 	importStaff(w, file, "end_departures", "true", "keep_departures", byUser["clerk"].ID)
 	require.NotEmpty(t, postsOf(w, "clerk"))
@@ -52,6 +53,7 @@ func TestAnEndedPostIsRenewedUnlessTheClientKeepsItEnded(t *testing.T) {
 	const file = "单位,姓名,职务,任职时间\n槐荫社区,贾文斌,网格员,2020-01-01\n"
 	importStaff(w, file)
 	importStaff(w, "单位,姓名,职务\n槐荫社区,林二,网格员\n", "end_departures", "true")
-	require.Zero(t, servertest.Read[admin.StaffReport](t, w.As("admin").Brings("/staff/check", file, "keep_ended", "true")).Added)
+	require.Zero(t,
+		servertest.Read[admin.StaffReport](t, w.As("admin").Brings("/staff/check", file, "keep_ended", "true")).Added)
 	require.Equal(t, 1, importStaff(w, file).Added)
 }

@@ -24,19 +24,34 @@ func TestStaffFromATable(t *testing.T) {
 	seen := servertest.Read[admin.StaffReport](t, administrator.Brings("/staff/check", servertest.StaffFile))
 	require.Len(t, seen.People, 2)
 	servertest.RefusedWith(t, administrator.Brings("/staff", servertest.StaffFile), 409, "staff.moved")
-	servertest.RefusedWith(t, administrator.Brings("/staff", servertest.StaffFile+"槐荫社区,,,,示例-卫二,stranger,社区主任\n", "fingerprint", seen.Fingerprint), 422, "staff.bad_lines")
+	servertest.RefusedWith(t,
+		administrator.Brings("/staff", servertest.StaffFile+"槐荫社区,,,,示例-卫二,stranger,社区主任\n", "fingerprint",
+			seen.Fingerprint),
+		422,
+		"staff.bad_lines",
+	)
 	require.Equal(t, 400, administrator.Brings("/staff/check", servertest.StaffFile, "answers", "[1]").Code)
 	require.Equal(t, before, w.Kept())
 
-	done := servertest.Read[admin.StaffReport](t, administrator.Brings("/staff", servertest.StaffFile, "fingerprint", seen.Fingerprint))
+	done := servertest.Read[admin.StaffReport](t,
+		administrator.Brings("/staff", servertest.StaffFile, "fingerprint", seen.Fingerprint))
 	require.Empty(t, done.People[1].Password, "an account that was there keeps its own")
 	lin := w.Client()
-	require.Equal(t, 200, lin.Do(http.MethodPost, "/session", map[string]string{"login": "lin", "password": done.People[0].Password}).Code)
+	require.Equal(t,
+		200,
+		lin.Do(http.MethodPost, "/session", map[string]string{
+			"login":    "lin",
+			"password": done.People[0].Password,
+		}).Code,
+	)
 	servertest.RefusedWith(t, lin.Do(http.MethodGet, "/tasks", nil), 403, "first.password")
-	require.Equal(t, 4, w.Number("SELECT count(*) FROM deeds WHERE by_user = 'admin' AND kind IN ('unit', 'account', 'post')"))
+	require.Equal(t, 4,
+		w.Number("SELECT count(*) FROM deeds WHERE by_user = 'admin' AND kind IN ('unit', 'account', 'post')"))
 
-	servertest.RefusedWith(t, administrator.Brings("/staff", servertest.StaffFile, "fingerprint", seen.Fingerprint), 409, "staff.moved")
-	require.Equal(t, 2, servertest.Read[admin.StaffReport](t, administrator.Brings("/staff/check", servertest.StaffFile)).Same)
+	servertest.RefusedWith(t, administrator.Brings("/staff", servertest.StaffFile, "fingerprint", seen.Fingerprint),
+		409, "staff.moved")
+	require.Equal(t, 2,
+		servertest.Read[admin.StaffReport](t, administrator.Brings("/staff/check", servertest.StaffFile)).Same)
 }
 
 func TestStaffFromATableWithoutCodesAndLogins(t *testing.T) {
@@ -47,11 +62,19 @@ func TestStaffFromATableWithoutCodesAndLogins(t *testing.T) {
 	columns := servertest.Read[admin.StaffReport](t, administrator.Brings("/staff/check", file)).Grid.Sheets[0].Columns
 	answers := fmt.Sprintf(`{%q:"岗位",%q:"none"}`, columns[3].ID, columns[4].ID)
 	seen := servertest.Read[admin.StaffReport](t, administrator.Brings("/staff/check", file, "answers", answers))
-	done := servertest.Read[admin.StaffReport](t, administrator.Brings("/staff", file, "answers", answers, "fingerprint", seen.Fingerprint))
-	require.Equal(t, 200, w.Client().Do(http.MethodPost, "/session", map[string]string{"login": "linxing", "password": done.People[0].Password}).Code)
+	done := servertest.Read[admin.StaffReport](t,
+		administrator.Brings("/staff", file, "answers", answers, "fingerprint", seen.Fingerprint))
+	require.Equal(t,
+		200,
+		w.Client().Do(http.MethodPost, "/session", map[string]string{
+			"login":    "linxing",
+			"password": done.People[0].Password,
+		}).Code,
+	)
 
 	again := servertest.Read[admin.StaffReport](t, administrator.Brings("/staff/check", file))
-	require.Equal(t, []int{0, 0, 2}, []int{len(again.Units), len(again.People), again.Same}, "the columns are remembered, and the person is found")
+	require.Equal(t, []int{0, 0, 2}, []int{len(again.Units), len(again.People), again.Same},
+		"the columns are remembered, and the person is found")
 }
 
 func TestHandover(t *testing.T) {
@@ -60,17 +83,31 @@ func TestHandover(t *testing.T) {
 	w.Awaits(consent.Roll)
 	for _, unit := range []string{"0101", "0101", "HC"} {
 		w.Record(servertest.PollNumber, procedure.TaskMoved, procedure.Moved{
-			Task: w.Awaits(consent.Scheme), How: procedure.ActTransfer, Holder: procedure.Holder{Unit: unit, User: "director"},
+			Task:   w.Awaits(consent.Scheme),
+			How:    procedure.ActTransfer,
+			Holder: procedure.Holder{Unit: unit, User: "director"},
 		})
 	}
-	require.NoError(t, w.SavePost(t.Context(), record.Post{User: "director", Unit: "XW", Role: procedure.Auditor, From: "2026-01-01"}))
+	require.NoError(t, w.SavePost(t.Context(), record.Post{
+		User: "director",
+		Unit: "XW",
+		Role: procedure.Auditor,
+		From: "2026-01-01",
+	}))
 	w.Shuts("colleague")
 	administrator, path := w.As("admin"), "/users/director/handover"
-	for to, code := range map[string]string{"admin": "target.self", "director": "target.self", "colleague": "target.unfit"} {
-		servertest.RefusedWith(t, administrator.Do(http.MethodPost, path, admin.Handover{To: to, Reason: "调离"}), 422, code)
+	for to, code := range map[string]string{
+		"admin":     "target.self",
+		"director":  "target.self",
+		"colleague": "target.unfit",
+	} {
+		servertest.RefusedWith(t, administrator.Do(http.MethodPost, path, admin.Handover{To: to, Reason: "调离"}),
+			422, code)
 	}
-	servertest.RefusedWith(t, administrator.Do(http.MethodPost, path, admin.Handover{To: "witness", Reason: " "}), 422, "opinion.required")
-	servertest.RefusedWith(t, administrator.Do(http.MethodPost, path, admin.Handover{To: "stranger", Reason: "调离"}), 404, "user.not_found")
+	servertest.RefusedWith(t, administrator.Do(http.MethodPost, path, admin.Handover{To: "witness", Reason: " "}), 422,
+		"opinion.required")
+	servertest.RefusedWith(t, administrator.Do(http.MethodPost, path, admin.Handover{To: "stranger", Reason: "调离"}),
+		404, "user.not_found")
 	servertest.RefusedWith(t, administrator.Do(http.MethodGet, "/users/stranger/handover", nil), 404, "user.not_found")
 
 	w.OnSend = func(record.Command) error {
@@ -78,14 +115,22 @@ func TestHandover(t *testing.T) {
 		return procedure.Conflictf("case.suspended", "办件已挂起。")
 	}
 	told := w.Rows("outbox")
-	done := servertest.Read[admin.OpenWork](t, administrator.Do(http.MethodPost, path, admin.Handover{To: "witness", Reason: "调离"}))
+	done := servertest.Read[admin.OpenWork](t,
+		administrator.Do(http.MethodPost, path, admin.Handover{To: "witness", Reason: "调离"}))
 	require.Len(t, done.Tasks, 3, "not the one in another district")
 	require.Equal(t, told+1, w.Rows("outbox"), "the successor is told of the task that comes with the post")
 	require.Equal(t, "办件已挂起。", done.Tasks[1].Refused+done.Tasks[2].Refused)
 	require.Equal(t, procedure.ActReseat, w.Sent[len(w.Sent)-1].Action, "a task that stays with him is unmanned")
 	require.Len(t, slices.DeleteFunc(w.Sent, func(c record.Command) bool { return c.Action == procedure.ActReseat }), 2)
-	require.Equal(t, []string{"admin", "director", "witness"}, []string{w.Sent[1].Actor.User, w.Sent[1].Leaver, w.Sent[1].Target.User})
-	for login, want := range map[string][]procedure.Role{"director": {procedure.Auditor}, "witness": {procedure.Witness, procedure.CommunityDirector}} {
+	require.Equal(t, []string{"admin", "director", "witness"}, []string{
+		w.Sent[1].Actor.User,
+		w.Sent[1].Leaver,
+		w.Sent[1].Target.User,
+	})
+	for login, want := range map[string][]procedure.Role{
+		"director": {procedure.Auditor},
+		"witness":  {procedure.Witness, procedure.CommunityDirector},
+	} {
 		posts, err := w.PostsOf(t.Context(), login, "2026-09-21")
 		require.NoError(t, err)
 		var roles []procedure.Role

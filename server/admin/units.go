@@ -28,7 +28,8 @@ func (s *Service) listUnits(ctx context.Context, _ *rest.None) (*rest.Reply[[]Un
 	return rest.Answer(views), err
 }
 
-// createUnit adds a unit within the administrator's area. A standalone street may also create the district that it will join.
+// createUnit adds a unit within the administrator's area. A standalone street may also create the district
+// that it will join.
 func (s *Service) createUnit(ctx context.Context, in *rest.Body[NewUnit]) (*rest.Reply[record.Unit], error) {
 	list, err := s.Reader.Units(ctx) // not the cache: the parent may have just been moved
 	if err != nil {
@@ -41,7 +42,8 @@ func (s *Service) createUnit(ctx context.Context, in *rest.Body[NewUnit]) (*rest
 	}
 	who := access.From(ctx)
 	home := units[who.District]
-	toJoin := home.IsStandaloneStreet() && u.Level == procedure.District && u.Parent == home.Parent // a street founds the district that it will join
+	// a street founds the district that it will join
+	toJoin := home.IsStandaloneStreet() && u.Level == procedure.District && u.Parent == home.Parent
 	if (u.Parent != "" || who.District != "") && !access.InArea(units[u.Parent], who.Area) && !toJoin {
 		return nil, procedure.Invalidf("unit.parent", "请选择您管辖范围内的上级单位。")
 	}
@@ -49,8 +51,9 @@ func (s *Service) createUnit(ctx context.Context, in *rest.Body[NewUnit]) (*rest
 	return rest.Answer(u), s.People.AddUnit(ctx, u)
 }
 
-// Place returns in as an unsaved unit, with its path and district in the tree units. It refuses a code that is taken, a blank name,
-// an unknown or disabled parent, a district or city inside a district, and a community outside any district.
+// Place returns in as an unsaved unit, with its path and district in the tree units. It refuses a code that is
+// taken, a blank name, an unknown or disabled parent, a district or city inside a district, and a community
+// outside any district.
 func Place(in NewUnit, units map[string]record.Unit) (record.Unit, error) {
 	if _, taken := units[in.Code]; taken {
 		return record.Unit{}, procedure.Conflictf("unit.exists", "单位代码 %s 已被使用，请换一个。", in.Code)
@@ -67,11 +70,13 @@ func Place(in NewUnit, units map[string]record.Unit) (record.Unit, error) {
 		return record.Unit{}, err
 	}
 	if parent.District != "" && (in.Level == procedure.District || in.Level == procedure.City) {
-		return record.Unit{}, procedure.Invalidf("unit.parent", "%s不能设在「%s」下面。请改选层级；要新设一个区的，请市级的系统管理员办理。", in.Level.Title(), parent.Name)
+		return record.Unit{}, procedure.Invalidf("unit.parent",
+			"%s不能设在「%s」下面。请改选层级；要新设一个区的，请市级的系统管理员办理。", in.Level.Title(), parent.Name)
 	}
 	u := record.Unit{Code: in.Code, Name: name, Level: in.Level}.PlacedUnder(parent)
 	if u.Level == procedure.Community && u.District == "" {
-		return record.Unit{}, procedure.Invalidf("unit.parent", "社区的上级应是街道。请先建立街道，再把它写作上级单位。")
+		return record.Unit{}, procedure.Invalidf("unit.parent",
+			"社区的上级应是街道。请先建立街道，再把它写作上级单位。")
 	}
 	return u, nil
 }
@@ -83,9 +88,12 @@ func (s *Service) changeUnit(ctx context.Context, in *unitChangeInput) (*rest.Re
 	if err != nil {
 		return nil, err
 	}
-	i := slices.IndexFunc(units, func(u record.Unit) bool { return u.Code == in.Code && access.InArea(u, access.From(ctx).Area) })
+	i := slices.IndexFunc(units, func(u record.Unit) bool {
+		return u.Code == in.Code && access.InArea(u, access.From(ctx).Area)
+	})
 	if i < 0 {
-		return nil, procedure.Errorf(procedure.NotFound, "unit.not_found", "没有代码为 %s 的单位，或者它不归您管。", in.Code)
+		return nil, procedure.Errorf(procedure.NotFound, "unit.not_found", "没有代码为 %s 的单位，或者它不归您管。",
+			in.Code)
 	}
 	u := units[i].Plain()
 	if in.Body.Name != nil {
@@ -101,10 +109,14 @@ func (s *Service) changeUnit(ctx context.Context, in *unitChangeInput) (*rest.Re
 		return nil, err
 	}
 	defer s.Access.InvalidateCache()
-	return rest.Answer(u), s.People.ChangeUnit(ctx, u.Code, record.UnitChange{Name: in.Body.Name, Disabled: in.Body.Disabled})
+	return rest.Answer(u), s.People.ChangeUnit(ctx, u.Code, record.UnitChange{
+		Name:     in.Body.Name,
+		Disabled: in.Body.Disabled,
+	})
 }
 
-// checkEnabledParents refuses the changed unit u if it is disabled but has an enabled child, or is enabled but has a disabled parent.
+// checkEnabledParents refuses the changed unit u if it is disabled but has an enabled child, or is enabled but has
+// a disabled parent.
 func checkEnabledParents(u record.Unit, units []record.Unit) error {
 	for _, other := range units {
 		switch {

@@ -27,9 +27,14 @@ func TestUnitIsRenamed(t *testing.T) {
 	want.Name = "梧桐里街道"
 	require.Equal(t, want, servertest.Read[record.Unit](t, r))
 	units := record.TreeOf(servertest.Read[[]record.Unit](t, w.As("street").Do(http.MethodGet, "/units", nil)))
-	require.Equal(t, []string{want.Name, before.Name}, []string{units["XW-01"].Name, units["XW-01"].NameAt(servertest.Monday)})
-	servertest.RefusedWith(t, admin.Do(http.MethodPut, "/units/none", `{"name":"x"}`), http.StatusNotFound, "unit.not_found")
-	servertest.RefusedWith(t, admin.Do(http.MethodPut, "/units/XW-01", `{"name":""}`), http.StatusUnprocessableEntity, "input.invalid")
+	require.Equal(t, []string{want.Name, before.Name}, []string{
+		units["XW-01"].Name,
+		units["XW-01"].NameAt(servertest.Monday),
+	})
+	servertest.RefusedWith(t, admin.Do(http.MethodPut, "/units/none", `{"name":"x"}`), http.StatusNotFound,
+		"unit.not_found")
+	servertest.RefusedWith(t, admin.Do(http.MethodPut, "/units/XW-01", `{"name":""}`), http.StatusUnprocessableEntity,
+		"input.invalid")
 }
 
 // TestUnitOutOfUse: it takes nothing new, and what runs goes on.
@@ -43,8 +48,13 @@ func TestNamesSaySomething(t *testing.T) {
 		{http.MethodPost, "/units", `{"code":"0909","level":"community","parent":"XW-01","name":"%s"}`},
 		{http.MethodPut, "/units/XW-01", `{"name":"%s"}`},
 	} {
-		servertest.RefusedWith(t, admin.Do(ask.method, ask.path, fmt.Sprintf(ask.body, "　 ")), http.StatusUnprocessableEntity, "name.blank")
-		require.Equal(t, "示例", servertest.Read[struct{ Name string }](t, admin.Do(ask.method, ask.path, fmt.Sprintf(ask.body, " 示例　"))).Name)
+		servertest.RefusedWith(t, admin.Do(ask.method, ask.path, fmt.Sprintf(ask.body, "　 ")),
+			http.StatusUnprocessableEntity, "name.blank")
+		require.Equal(t,
+			"示例",
+			servertest.Read[struct{ Name string }](t,
+				admin.Do(ask.method, ask.path, fmt.Sprintf(ask.body, " 示例　"))).Name,
+		)
 	}
 }
 
@@ -74,13 +84,15 @@ func TestUnitOutOfUse(t *testing.T) {
 	require.False(t, card.MayStart)
 	require.Contains(t, card.WhyNot, "已停用")
 	task := w.TaskPath(w.TaskID) + "/actions"
-	servertest.RefusedWith(t, w.As("operator").Do(http.MethodPost, task, transfer("XW-CZ", "colleague")), http.StatusConflict, "unit.disabled")
+	servertest.RefusedWith(t, w.As("operator").Do(http.MethodPost, task, transfer("XW-CZ", "colleague")),
+		http.StatusConflict, "unit.disabled")
 	child := `{"code":"0103","name":"听雨社区","level":"community","parent":"XW-CZ"}`
 	servertest.RefusedWith(t, admin.Do(http.MethodPost, "/units", child), http.StatusConflict, "unit.disabled")
 
 	// A colleague takes it over, and decides.
 	require.Equal(t, http.StatusOK, w.As("member").Do(http.MethodPost, task, transfer("XW-CZ", "colleague")).Code)
-	require.Equal(t, http.StatusOK, w.As("member").Do(http.MethodPost, task, `{"action":"answer","answer":"agree"}`).Code)
+	require.Equal(t, http.StatusOK,
+		w.As("member").Do(http.MethodPost, task, `{"action":"answer","answer":"agree"}`).Code)
 
 	require.False(t, set("XW-TJ", `{"disabled":false}`).Disabled)
 	require.Equal(t, http.StatusCreated, w.As("clerk").Do(http.MethodPost, "/cases", start).Code)

@@ -14,16 +14,19 @@ import (
 	"gongzhi/server/servertest/votetest"
 )
 
-// streetWithRules is a street alone whose voting period is 45 days, with a change to 50 days that waits for a second person.
+// streetWithRules is a street alone whose voting period is 45 days, with a change to 50 days that waits
+// for a second person.
 func streetWithRules(t *testing.T) *servertest.World {
 	t.Helper()
 	w := votetest.New(t)
 	loneStreet(t, w)
 	w.Hires("dg.mon", "示例-东三", "DG", procedure.Operator)
 	v := servertest.Read[admin.DistrictRules](t, proposeRules(w.As("dg.admin"), 0, votingPeriod(45)))
-	require.Equal(t, 1, w.Rows("outbox WHERE source LIKE 'proposal.%'"), "neither the proposer nor another district is told")
+	require.Equal(t, 1, w.Rows("outbox WHERE source LIKE 'proposal.%'"),
+		"neither the proposer nor another district is told")
 	require.Equal(t, 1, w.Rows("outbox WHERE user_id = 'dg.mon'"))
-	require.Less(t, w.As("dg.mon").Do(http.MethodPost, "/remedies/"+v.Proposal.ID+"/confirm", `{"reason":"已核对文件"}`).Code, 300)
+	require.Less(t,
+		w.As("dg.mon").Do(http.MethodPost, "/remedies/"+v.Proposal.ID+"/confirm", `{"reason":"已核对文件"}`).Code, 300)
 	require.Equal(t, http.StatusOK, proposeRules(w.As("dg.admin"), 1, votingPeriod(50)).Code)
 	return w
 }
@@ -32,8 +35,10 @@ func TestAStreetBringsItsRulesToANewDistrict(t *testing.T) {
 	t.Parallel()
 	w := streetWithRules(t)
 	own := w.As("dg.admin")
-	require.Equal(t, http.StatusOK, own.Do(http.MethodPost, "/units", `{"code":"LH","name":"临河区","level":"district"}`).Code)
-	require.Contains(t, own.Do(http.MethodPost, "/units/DG/reorganisation", `{"action":"move","to":"LH"}`).Body.String(), "规则修改随之撤回")
+	require.Equal(t, http.StatusOK,
+		own.Do(http.MethodPost, "/units", `{"code":"LH","name":"临河区","level":"district"}`).Code)
+	require.Contains(t,
+		own.Do(http.MethodPost, "/units/DG/reorganisation", `{"action":"move","to":"LH"}`).Body.String(), "规则修改随之撤回")
 	v := rulesOf(own)
 	require.Equal(t, []any{"LH", int64(45)}, []any{v.District, votingFigure(v.Packs).InForce.Value})
 	require.Zero(t, w.Rows("proposals WHERE state = 'pending' AND by_user = 'dg.admin'"))
@@ -48,7 +53,8 @@ func TestAStreetThatJoinsDoesNotGovernTheDistrict(t *testing.T) {
 	_, err := w.Reorganise(t.Context(), record.Reorganisation{Unit: "DG", To: "XW"})
 	require.NoError(t, err)
 
-	servertest.RefusedWith(t, w.As("dg.office").Do(http.MethodPost, "/lists/XW/edits", edit), http.StatusForbidden, "list.district")
+	servertest.RefusedWith(t, w.As("dg.office").Do(http.MethodPost, "/lists/XW/edits", edit), http.StatusForbidden,
+		"list.district")
 	require.Equal(t, http.StatusConflict, w.As("office").Do(http.MethodPost, "/lists/XW/edits", edit).Code)
 	administrator := w.As("admin")
 	require.Contains(t, administrator.Do(http.MethodGet, "/setup", nil).Body.String(), "东关街道的准入办（dg.office）")
@@ -64,7 +70,11 @@ func TestTheDepartmentsOfALoneStreet(t *testing.T) {
 	loneStreet(t, w)
 	setup := func(login string) string { return w.As(login).Do(http.MethodGet, "/setup", nil).Body.String() }
 	require.Contains(t, setup("dg.admin"), "还没有部门：")
-	require.Equal(t, http.StatusOK, w.As("dg.admin").Do(http.MethodPost, "/units", `{"code":"DG-CG","name":"区城管局","level":"department","parent":"DG"}`).Code)
+	require.Equal(t,
+		http.StatusOK,
+		w.As("dg.admin").Do(http.MethodPost, "/units",
+			`{"code":"DG-CG","name":"区城管局","level":"department","parent":"DG"}`).Code,
+	)
 	require.NotRegexp(t, "还没有部门：|还在街道下面", setup("dg.admin"))
 
 	done, err := w.Reorganise(t.Context(), record.Reorganisation{Unit: "DG", To: "XW"})

@@ -20,10 +20,18 @@ type reorganisationInput struct {
 }
 
 func (in *reorganisationInput) toRecord(ctx context.Context, preview bool) record.Reorganisation {
-	return record.Reorganisation{Unit: in.Code, To: in.Body.To, Merge: in.Body.Action == "merge", Area: access.From(ctx).Area, Preview: preview}
+	return record.Reorganisation{
+		Unit:    in.Code,
+		To:      in.Body.To,
+		Merge:   in.Body.Action == "merge",
+		Area:    access.From(ctx).Area,
+		Preview: preview,
+	}
 }
 
-func (s *Service) previewReorganisation(ctx context.Context, in *reorganisationInput) (*rest.Reply[record.Reorganised], error) {
+func (s *Service) previewReorganisation(
+	ctx context.Context, in *reorganisationInput,
+) (*rest.Reply[record.Reorganised], error) {
 	return rest.ReplyOf(s.People.Reorganise(ctx, in.toRecord(ctx, true)))
 }
 

@@ -20,7 +20,8 @@ import (
 	"gongzhi/test/pgtest"
 )
 
-// attempts is a service that counts attempts in a real store. It notes its pauses instead of making them, and the password is "right".
+// attempts is a service that counts attempts in a real store. It notes its pauses instead of making them, and the
+// password is "right".
 type attempts struct {
 	*Service
 	now    time.Time
@@ -59,10 +60,14 @@ func (a *attempts) try(ctx context.Context, n int, password string) error {
 	})
 }
 
-// Of 50 guesses in the same moment five are compared with the password, and the right one is refused until the lock opens.
+// Of 50 guesses in the same moment five are compared with the password, and the right one is refused
+// until the lock opens.
 func TestParallelGuesses(t *testing.T) {
 	t.Parallel()
-	for name, database := range map[string]func(testing.TB) string{"SQLite": storetest.SQLite, "PostgreSQL": pgtest.Schema} {
+	for name, database := range map[string]func(testing.TB) string{
+		"SQLite":     storetest.SQLite,
+		"PostgreSQL": pgtest.Schema,
+	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			a := newAttempts(storetest.OpenURL(t, database(t)))
@@ -106,7 +111,9 @@ func TestParallelGuesses(t *testing.T) {
 // uninterrupted counts an attempt even if its request has ended, as when the user gives up just after the count.
 type uninterrupted struct{ Logins }
 
-func (u uninterrupted) CountLoginAttempt(ctx context.Context, key string, at time.Time, within time.Duration, limit int) (int, time.Time, error) {
+func (u uninterrupted) CountLoginAttempt(
+	ctx context.Context, key string, at time.Time, within time.Duration, limit int,
+) (int, time.Time, error) {
 	return u.Logins.CountLoginAttempt(context.WithoutCancel(ctx), key, at, within, limit)
 }
 
@@ -153,5 +160,6 @@ func TestCodesAreNotGuessedFromManyPlaces(t *testing.T) {
 
 func TestAFactorWhoseKeyIsLost(t *testing.T) {
 	t.Parallel()
-	require.ErrorIs(t, New(Deps{}).acceptCode(t.Context(), "operator", record.Factor{Lost: true}, "123456"), errFactorLost)
+	require.ErrorIs(t, New(Deps{}).acceptCode(t.Context(), "operator", record.Factor{Lost: true}, "123456"),
+		errFactorLost)
 }

@@ -10,12 +10,24 @@ import (
 
 func (s *Service) auditSignIn(ctx context.Context, who *access.Principal) error {
 	ctx = record.WithAuditActor(ctx, s.Access.AuditActor(s.Proxies.Client(rest.RequestOf(ctx)), who))
-	return s.Audit.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditSignIn, What: "登录", Thing: who.User.ID, Name: who.User.Name})
+	return s.Audit.WriteAudit(ctx, record.AuditEntry{
+		Kind:  record.AuditSignIn,
+		What:  "登录",
+		Thing: who.User.ID,
+		Name:  who.User.Name,
+	})
 }
 
-// auditFailedSignIn writes a failed sign-in to the audit log. The entry does not name an unknown login, which may be a mistyped password.
+// auditFailedSignIn writes a failed sign-in to the audit log. The entry does not name an unknown login, which may be a
+// mistyped password.
 func (s *Service) auditFailedSignIn(ctx context.Context, u record.User) error {
-	d := record.AuditEntry{Kind: record.AuditSignIn, What: "登录失败", Thing: u.ID, Name: u.Name, Area: record.Everywhere}
+	d := record.AuditEntry{
+		Kind:  record.AuditSignIn,
+		What:  "登录失败",
+		Thing: u.ID,
+		Name:  u.Name,
+		Area:  record.Everywhere,
+	}
 	if u.ID == "" {
 		d.What = "登录失败：没有这个账号"
 	}

@@ -26,7 +26,9 @@ func (s *Service) listDelegations(ctx context.Context, _ *rest.None) (*rest.Repl
 // maxDelegationDays is the maximum length of a delegation, in days.
 const maxDelegationDays = 366
 
-func (s *Service) createDelegation(ctx context.Context, in *rest.Body[NewDelegation]) (*rest.Reply[record.Delegation], error) {
+func (s *Service) createDelegation(
+	ctx context.Context, in *rest.Body[NewDelegation],
+) (*rest.Reply[record.Delegation], error) {
 	who := access.From(ctx)
 	begin, err := calendar.ParseDate(in.Body.Begin)
 	if err != nil {
@@ -58,8 +60,14 @@ func (s *Service) createDelegation(ctx context.Context, in *rest.Body[NewDelegat
 	}
 	defer s.Access.InvalidateCache()
 	d := record.Delegation{
-		ID: rand.Text(), From: who.User.ID, FromName: who.User.Name, To: to.ID, ToName: to.Name,
-		Kinds: in.Body.Kinds, Begin: begin.String(), End: end.String(),
+		ID:       rand.Text(),
+		From:     who.User.ID,
+		FromName: who.User.Name,
+		To:       to.ID,
+		ToName:   to.Name,
+		Kinds:    in.Body.Kinds,
+		Begin:    begin.String(),
+		End:      end.String(),
 	}
 	return rest.Answer(d), s.People.SaveDelegation(ctx, d)
 }

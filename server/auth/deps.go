@@ -69,7 +69,8 @@ func New(d Deps) *Service {
 	return &Service{Deps: d, hasher: newHasher(cmp.Or(d.HashParams, hashParams())), pause: retry.Sleep}
 }
 
-// Module returns the service's routes and pages. It also stores features in s, to build users' menus from their entries.
+// Module returns the service's routes and pages. It also stores features in s, to build users' menus
+// from their entries.
 func (s *Service) Module(features []module.Module) module.Module {
 	s.features = features
 	m := module.Module{Name: "auth", Routes: s.routes()}
@@ -105,10 +106,12 @@ type AuditLog interface {
 // Logins stores sign-in state that all servers share: attempt counters, second factors, SSO identities, password
 // history and settings. A counter's key is an opaque digest of the account, or of account and address.
 type Logins interface {
-	// CountLoginAttempt counts an attempt before the password is checked. n is its number in the current run of attempts,
-	// which ends after a gap of within. Once limit attempts are counted, n is 0, the attempt must be refused, and last
-	// is the time of the last counted one.
-	CountLoginAttempt(ctx context.Context, key string, at time.Time, within time.Duration, limit int) (n int, last time.Time, err error)
+	// CountLoginAttempt counts an attempt before the password is checked. n is its number in the current run of
+	// attempts, which ends after a gap of within. Once limit attempts are counted, n is 0, the attempt must be refused,
+	// and last is the time of the last counted one.
+	CountLoginAttempt(
+		ctx context.Context, key string, at time.Time, within time.Duration, limit int,
+	) (n int, last time.Time, err error)
 	// DropLoginAttempt uncounts an attempt whose password was not checked.
 	DropLoginAttempt(ctx context.Context, key string) error
 	// ClearLoginAttempts resets counters.
@@ -116,14 +119,15 @@ type Logins interface {
 
 	Factors
 
-	// UsersOfIdentity returns the account bound to a subject of an identity provider, if any. Without a subject it returns
-	// all of the provider's accounts that have a session.
+	// UsersOfIdentity returns the account bound to a subject of an identity provider, if any. Without a subject it
+	// returns all of the provider's accounts that have a session.
 	UsersOfIdentity(ctx context.Context, issuer, subject string) ([]string, error)
 	// BindIdentity binds an account to a subject, and creates the account if isNew is set.
 	BindIdentity(ctx context.Context, issuer, subject string, u record.User, isNew bool) error
 	// AssignLogin replaces an account's bindings by a login at the identity provider. An empty login removes them.
 	AssignLogin(ctx context.Context, user, login string) error
-	// AssignedLogin returns the login that an administrator has bound to an account, and whether it has been used to sign in.
+	// AssignedLogin returns the login that an administrator has bound to an account, and whether it has
+	// been used to sign in.
 	AssignedLogin(ctx context.Context, user string) (login string, signedIn bool, err error)
 	// AssignedUser returns the account to which an administrator has bound a login, or "".
 	AssignedUser(ctx context.Context, login string) (string, error)

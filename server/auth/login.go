@@ -97,10 +97,16 @@ func newHasher(params *argon2id.Params) hasher {
 		hash, _ := argon2id.CreateHash(rand.Text(), params) // empty after an error, which matches nothing
 		return hash
 	})
-	return hasher{params: params, slots: make(chan struct{}, maxConcurrentHashes), decoy: decoy, compare: argon2id.ComparePasswordAndHash}
+	return hasher{
+		params:  params,
+		slots:   make(chan struct{}, maxConcurrentHashes),
+		decoy:   decoy,
+		compare: argon2id.ComparePasswordAndHash,
+	}
 }
 
-// matches reports whether password has the given hash. An empty hash never matches, but takes as long to check as a real one.
+// matches reports whether password has the given hash. An empty hash never matches, but takes as long to
+// check as a real one.
 func (g hasher) matches(ctx context.Context, password, hash string) (bool, error) {
 	select {
 	case g.slots <- struct{}{}:
@@ -116,9 +122,11 @@ func (g hasher) matches(ctx context.Context, password, hash string) (bool, error
 	return ok && known, err
 }
 
-var errLogin = rest.NewProblem(http.StatusUnauthorized, "login.failed", "登录名或密码不正确。连续输错 5 次，将在 15 分钟内不能从此处登录。")
+var errLogin = rest.NewProblem(http.StatusUnauthorized, "login.failed",
+	"登录名或密码不正确。连续输错 5 次，将在 15 分钟内不能从此处登录。")
 
-// login checks an official's password and second factor, and starts a session. A failed attempt is counted and written to the audit log.
+// login checks an official's password and second factor, and starts a session. A failed attempt is counted and written
+// to the audit log.
 func (s *Service) login(ctx context.Context, in *rest.Body[LoginInput]) (*rest.Reply[Me], error) {
 	r := rest.RequestOf(ctx)
 	if err := s.MayHaveSession(r); err != nil {
@@ -143,9 +151,12 @@ func (s *Service) login(ctx context.Context, in *rest.Body[LoginInput]) (*rest.R
 	return s.signIn(ctx, user, in.Body.Code, in.Body.Notice)
 }
 
-// signIn checks the second-factor code of an authenticated user, refuses one without a post, audits the sign-in and starts the
-// session. It records notice as the version of the privacy notice seen. kept names the values to keep from the previous session.
-func (s *Service) signIn(ctx context.Context, user record.User, code string, notice int, kept ...string) (*rest.Reply[Me], error) {
+// signIn checks the second-factor code of an authenticated user, refuses one without a post, audits the sign-in and
+// starts the session. It records notice as the version of the privacy notice seen. kept names the values to keep from
+// the previous session.
+func (s *Service) signIn(
+	ctx context.Context, user record.User, code string, notice int, kept ...string,
+) (*rest.Reply[Me], error) {
 	if err := s.checkSecondFactor(ctx, user.ID, code); err != nil {
 		if errors.Is(err, errCodeWrong) {
 			err = cmp.Or(s.auditFailedSignIn(ctx, user), err)
@@ -158,7 +169,8 @@ func (s *Service) signIn(ctx context.Context, user record.User, code string, not
 		return nil, err
 	}
 	if who == nil {
-		return nil, procedure.Errorf(procedure.Forbidden, "login.no_post", "您的账号目前没有岗位，不能办理事项。请联系系统管理员。")
+		return nil, procedure.Errorf(procedure.Forbidden, "login.no_post",
+			"您的账号目前没有岗位，不能办理事项。请联系系统管理员。")
 	}
 	if err := s.auditSignIn(ctx, who); err != nil {
 		return nil, err
@@ -178,21 +190,25 @@ func (s *Service) signIn(ctx context.Context, user record.User, code string, not
 	return s.describeSession(ctx, who)
 }
 
-// attemptKey returns the key of an attempt counter. It is a digest, so that no login, address or password hash is stored.
+// attemptKey returns the key of an attempt counter. It is a digest, so that no login, address or
+// password hash is stored.
 func attemptKey(login, addr, hash string) string {
 	sum := sha256.Sum256(fmt.Appendf(nil, "%d:%s:%s:%s", len(login), login, addr, hash))
 	return hex.EncodeToString(sum[:])
 }
 
-// Throttle counts one attempt at an action from an address (empty: from anywhere), and reports whether it is among the first limit
-// attempts. The count starts again once no attempt has been counted for the duration pause.
-func (s *Service) Throttle(ctx context.Context, action, address string, pause time.Duration, limit int) (allowed bool, err error) {
+// Throttle counts one attempt at an action from an address (empty: from anywhere), and reports whether it is among the
+// first limit attempts. The count starts again once no attempt has been counted for the duration pause.
+func (s *Service) Throttle(
+	ctx context.Context, action, address string, pause time.Duration, limit int,
+) (allowed bool, err error) {
 	n, _, err := s.Logins.CountLoginAttempt(ctx, attemptKey(action, address, ""), s.Clock.Engine(), pause, limit)
 	return n > 0, err
 }
 
-// IsPassword reports whether password matches hash, and counts the attempt against login. It delays repeated attempts, and returns a
-// refusal during a lockout. A right password resets the counters, and an attempt whose password could not be checked is not counted.
+// IsPassword reports whether password matches hash, and counts the attempt against login. It delays repeated attempts,
+// and returns a refusal during a lockout. A right password resets the counters, and an attempt whose password could not
+// be checked is not counted.
 func (s *Service) IsPassword(ctx context.Context, login, password, hash string) (bool, error) {
 	account, pair := attemptKey(login, "", hash), attemptKey(login, s.Proxies.Client(rest.RequestOf(ctx)), hash)
 	if err := s.countAttempt(ctx, account, pair, math.MaxInt32); err != nil {
@@ -208,8 +224,9 @@ func (s *Service) IsPassword(ctx context.Context, login, password, hash string) 
 	return true, s.Logins.ClearLoginAttempts(ctx, account, pair)
 }
 
-// countAttempt counts a sign-in attempt under two keys: account, and pair (the account at one address). It returns a lockout refusal once
-// pair has maxAttempts attempts or account has limit attempts. It sleeps before returning if account has more than slowAfter attempts.
+// countAttempt counts a sign-in attempt under two keys: account, and pair (the account at one address). It returns a
+// lockout refusal once pair has maxAttempts attempts or account has limit attempts. It sleeps before returning if
+// account has more than slowAfter attempts.
 func (s *Service) countAttempt(ctx context.Context, account, pair string, limit int) error {
 	now := s.Clock.Engine()
 	n, last, err := s.Logins.CountLoginAttempt(ctx, pair, now, LockFor, maxAttempts)
@@ -235,11 +252,13 @@ func (s *Service) countAttempt(ctx context.Context, account, pair string, limit 
 }
 
 func errLocked(left time.Duration) error {
-	return rest.NewProblem(http.StatusTooManyRequests, "login.locked", fmt.Sprintf("连续输错次数过多，请 %d 分钟后再试，或联系系统管理员。", int(left.Minutes())+1)).
+	return rest.NewProblem(http.StatusTooManyRequests, "login.locked",
+		fmt.Sprintf("连续输错次数过多，请 %d 分钟后再试，或联系系统管理员。", int(left.Minutes())+1)).
 		RetryIn(int(left.Seconds()) + 1)
 }
 
-// uncountAttempt takes back the attempt that countAttempt counted under the two keys, even if the request has been cancelled.
+// uncountAttempt takes back the attempt that countAttempt counted under the two keys, even if the request
+// has been cancelled.
 func (s *Service) uncountAttempt(ctx context.Context, account, pair string) error {
 	ctx = context.WithoutCancel(ctx)
 	return errors.Join(s.Logins.DropLoginAttempt(ctx, pair), s.Logins.DropLoginAttempt(ctx, account))
@@ -249,7 +268,8 @@ func (s *Service) logout(ctx context.Context, _ *rest.None) (*rest.Done, error) 
 	return &rest.Done{}, SignOut(ctx)
 }
 
-// requirePassword refuses with message unless password is the user's current one. A wrong password counts towards the lockout.
+// requirePassword refuses with message unless password is the user's current one. A wrong password counts
+// towards the lockout.
 func (s *Service) requirePassword(ctx context.Context, user, password, message string) error {
 	_, hash, err := s.Reader.UserByLogin(ctx, user)
 	if err != nil {
@@ -261,7 +281,8 @@ func (s *Service) requirePassword(ctx context.Context, user, password, message s
 	return procedure.Invalidf("password.wrong", "%s", message)
 }
 
-// changePassword replaces the caller's password after checking the old one. It refuses a weak or a recently used password.
+// changePassword replaces the caller's password after checking the old one. It refuses a weak or a
+// recently used password.
 func (s *Service) changePassword(ctx context.Context, in *rest.Body[PasswordInput]) (*rest.Done, error) {
 	who := access.From(ctx)
 	if err := s.requirePassword(ctx, who.User.ID, in.Body.Old, "原密码不正确，密码未修改。"); err != nil {

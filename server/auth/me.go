@@ -27,20 +27,35 @@ func (s *Service) describeSession(ctx context.Context, who *access.Principal) (*
 	}
 	_, buys := access.Buyer(who, "")
 	me := Me{
-		User:  UserRef{ID: who.User.ID, Name: who.User.Name},
-		Posts: who.Posts, Active: who.Active, Demo: s.Demo, Now: s.Clock.Now(), Counts: counts,
-		Menu: s.menuOf(who, unused), First: who.First,
-		May: MeRights{Operate: who.Has(access.Operators...), KeepList: who.Has(access.KeepsLists.Roles...), Buy: buys,
-			Audit: who.Has(access.Audits.Roles...)},
+		User:   UserRef{ID: who.User.ID, Name: who.User.Name},
+		Posts:  who.Posts,
+		Active: who.Active,
+		Demo:   s.Demo,
+		Now:    s.Clock.Now(),
+		Counts: counts,
+		Menu:   s.menuOf(who, unused),
+		First:  who.First,
+		May: MeRights{
+			Operate:  who.Has(access.Operators...),
+			KeepList: who.Has(access.KeepsLists.Roles...),
+			Buy:      buys,
+			Audit:    who.Has(access.Audits.Roles...),
+		},
 	}
 	for _, r := range who.Represents {
-		me.Represents = append(me.Represents, Represented{User: r.From, Name: r.Delegator(), Until: r.End, Kinds: r.Kinds})
+		me.Represents = append(me.Represents, Represented{
+			User:  r.From,
+			Name:  r.Delegator(),
+			Until: r.End,
+			Kinds: r.Kinds,
+		})
 	}
 	return rest.Answer(me), nil
 }
 
-// menuOf returns the keys of the console's menu entries for all of a user's posts, without duplicates. An entry that only a later post
-// has is inserted after the entry that precedes it in that post's menu. The features named in unused add none.
+// menuOf returns the keys of the console's menu entries for all of a user's posts, without duplicates. An entry
+// that only a later post has is inserted after the entry that precedes it in that post's menu. The features named
+// in unused add none.
 func (s *Service) menuOf(who *access.Principal, unused []string) []string {
 	var merged []string
 	for _, in := range who.InEachPost() {
@@ -60,7 +75,10 @@ func (s *Service) menuOfRole(role procedure.Role, district string, unused []stri
 	if slices.Contains(access.Leaders(), role) {
 		menu = append(menu, "overview")
 	}
-	if slices.ContainsFunc(s.Cases.Catalog(), func(p procedure.Procedure) bool { return p.CanBeStartedBy(role) && p.IsOfferedIn(district) }) || role == procedure.Assistant {
+	if slices.ContainsFunc(s.Cases.Catalog(), func(p procedure.Procedure) bool {
+		return p.CanBeStartedBy(role) && p.IsOfferedIn(district)
+	}) ||
+		role == procedure.Assistant {
 		menu = append(menu, "launch")
 	}
 	menu = append(menu, "cases")
@@ -101,7 +119,8 @@ func (s *Service) switchPost(ctx context.Context, in *rest.Body[PostInput]) (*re
 	return s.describeSession(ctx, who)
 }
 
-// hasPublicPassword reports whether this is a demo that shows its password on the login page. A training district does not.
+// hasPublicPassword reports whether this is a demo that shows its password on the login page. A training
+// district does not.
 func (s *Service) hasPublicPassword() bool { return s.Demo && s.DemoPassword != "" }
 
 // listDemoAccounts lists the demonstration's accounts with their password. Elsewhere it returns not found.
@@ -119,7 +138,14 @@ func (s *Service) listDemoAccounts(ctx context.Context, _ *rest.None) (*rest.Rep
 			continue
 		}
 		post := u.Posts[0]
-		a := DemoAccount{Login: u.ID, Name: u.Name, UnitName: post.UnitName, RoleName: post.Title(), Password: s.DemoPassword, Try: s.DemoTries[u.ID]}
+		a := DemoAccount{
+			Login:    u.ID,
+			Name:     u.Name,
+			UnitName: post.UnitName,
+			RoleName: post.Title(),
+			Password: s.DemoPassword,
+			Try:      s.DemoTries[u.ID],
+		}
 		a.Busy = s.DemoBusy != nil && s.DemoBusy()
 		if a.Try != "" {
 			if a.Waiting, err = s.countOpenTasks(ctx, u.ID, post); err != nil {

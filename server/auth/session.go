@@ -52,9 +52,21 @@ const Unattended = "X-Gongzhi-Unattended"
 // newSessionManager returns a session manager whose cookie is called name. secure limits the cookie to TLS.
 func (s *Service) newSessionManager(name string, secure bool) *scs.SessionManager {
 	// Not scs.New: it starts a store of its own, with a goroutine that cannot be ended safely.
-	m := &scs.SessionManager{Store: ctxStore{s.Sessions, s}, Codec: &sessionCodec{}, Lifetime: sessionLife, HashTokenInStore: true}
-	m.Cookie = scs.SessionCookie{Name: name, Secure: secure, HttpOnly: true, SameSite: http.SameSiteLaxMode, Path: s.Site.Base + "/"}
-	if secure && len(s.Site.Frames) > 0 { // browsers accept None only over TLS; writes from other sites are refused by their origin
+	m := &scs.SessionManager{
+		Store:            ctxStore{s.Sessions, s},
+		Codec:            &sessionCodec{},
+		Lifetime:         sessionLife,
+		HashTokenInStore: true,
+	}
+	m.Cookie = scs.SessionCookie{
+		Name:     name,
+		Secure:   secure,
+		HttpOnly: true,
+		SameSite: http.SameSiteLaxMode,
+		Path:     s.Site.Base + "/",
+	}
+	// browsers accept None only over TLS; writes from other sites are refused by their origin
+	if secure && len(s.Site.Frames) > 0 {
 		m.Cookie.SameSite = http.SameSiteNoneMode
 	}
 	m.ErrorFunc = s.answerSessionFailure
@@ -70,7 +82,11 @@ func (s *Service) WithSession(secureName, plainName string, next http.Handler) h
 		}))
 		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			if has, err := r.Cookie(m.Cookie.Name); err == nil {
-				news := cookieFilter{ResponseWriter: w, sent: has, signsOut: r.Method == http.MethodDelete && strings.HasSuffix(r.URL.Path, "/session")}
+				news := cookieFilter{
+					ResponseWriter: w,
+					sent:           has,
+					signsOut:       r.Method == http.MethodDelete && strings.HasSuffix(r.URL.Path, "/session"),
+				}
 				defer news.dropRedundantCookies() // for a response without a body
 				w = news
 			}
@@ -90,9 +106,9 @@ func (s *Service) WithSession(secureName, plainName string, next http.Handler) h
 	})
 }
 
-// cookieFilter filters Set-Cookie headers. It drops a cookie that the browser has just sent, and drops a deletion unless
-// the user signs out. The session manager sets both whenever it touches or ends a session, and a late response would
-// then overwrite the cookie of a user who has signed in since. A stale cookie is harmless.
+// cookieFilter filters Set-Cookie headers. It drops a cookie that the browser has just sent, and drops a deletion
+// unless the user signs out. The session manager sets both whenever it touches or ends a session, and a late response
+// would then overwrite the cookie of a user who has signed in since. A stale cookie is harmless.
 type cookieFilter struct {
 	http.ResponseWriter
 	sent     *http.Cookie
@@ -102,7 +118,8 @@ type cookieFilter struct {
 func (w cookieFilter) dropRedundantCookies() {
 	if set := w.Header()["Set-Cookie"]; len(set) > 0 {
 		w.Header()["Set-Cookie"] = slices.DeleteFunc(set, func(c string) bool {
-			return strings.HasPrefix(c, w.sent.Name+"="+w.sent.Value+";") || (!w.signsOut && strings.HasPrefix(c, w.sent.Name+"=;"))
+			return strings.HasPrefix(c, w.sent.Name+"="+w.sent.Value+";") ||
+				(!w.signsOut && strings.HasPrefix(c, w.sent.Name+"=;"))
 		})
 	}
 }
@@ -120,14 +137,15 @@ func (w cookieFilter) Write(b []byte) (int, error) {
 // Unwrap returns the underlying ResponseWriter, which http.ResponseController needs.
 func (w cookieFilter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
-// MayHaveSession returns a refusal if r came over plain HTTP from a remote machine, where a session cookie could be intercepted.
-// It returns nil otherwise, and always in a public demo or if PlainHTTP is set.
+// MayHaveSession returns a refusal if r came over plain HTTP from a remote machine, where a session cookie could be
+// intercepted. It returns nil otherwise, and always in a public demo or if PlainHTTP is set.
 func (s *Service) MayHaveSession(r *http.Request) error {
 	from, known := rest.Peer(r)
 	if s.Proxies.OverTLS(r) || s.hasPublicPassword() || s.PlainHTTP || (known && from.IsLoopback()) {
 		return nil
 	}
-	return procedure.Errorf(procedure.Forbidden, "auth.insecure", "当前连接未加密，不能登录。请改用 https:// 开头的地址。")
+	return procedure.Errorf(procedure.Forbidden, "auth.insecure",
+		"当前连接未加密，不能登录。请改用 https:// 开头的地址。")
 }
 
 func sessionManager(ctx context.Context) *scs.SessionManager {
@@ -135,8 +153,8 @@ func sessionManager(ctx context.Context) *scs.SessionManager {
 	return m
 }
 
-// Principal returns the official of the request's session, or nil without one. A session that has expired, whose account is disabled,
-// whose password was changed elsewhere, or whose post has ended is destroyed.
+// Principal returns the official of the request's session, or nil without one. A session that has expired, whose
+// account is disabled, whose password was changed elsewhere, or whose post has ended is destroyed.
 func (s *Service) Principal(ctx context.Context) (*access.Principal, error) {
 	m := sessionManager(ctx)
 	if m == nil {
@@ -159,8 +177,8 @@ func (s *Service) Principal(ctx context.Context) (*access.Principal, error) {
 // maxUserAgent is how many bytes of the User-Agent header are stored.
 const maxUserAgent = 300
 
-// startOfficialSession starts a session that also holds the active post, the pending setup step and the client's address and browser.
-// kept names the values to carry over from the previous session.
+// startOfficialSession starts a session that also holds the active post, the pending setup step and the client's
+// address and browser. kept names the values to carry over from the previous session.
 func (s *Service) startOfficialSession(ctx context.Context, who *access.Principal, kept ...string) error {
 	if err := s.StartSession(ctx, keyUser, who.User.ID, who.Fingerprint, kept...); err != nil {
 		return err

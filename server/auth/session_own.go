@@ -65,7 +65,8 @@ func (h StoredSession) timeValue(key string) time.Time {
 	return time.Unix(v, 0)
 }
 
-// sessionsOf returns all stored sessions of a user. One that looks idle may be in use on a server that could not store that.
+// sessionsOf returns all stored sessions of a user. One that looks idle may be in use on a server that
+// could not store that.
 func (s *Service) sessionsOf(ctx context.Context, user string) ([]StoredSession, error) {
 	kept, err := s.Sessions.OfUser(ctx, user)
 	if err != nil {
@@ -100,7 +101,11 @@ func (s *Service) validSessionsOf(ctx context.Context, user string) ([]StoredSes
 		return isIdle || h.stringValue(keyFingerprint) != a.Fingerprint
 	})
 	slices.SortFunc(all, func(a, b StoredSession) int {
-		return cmp.Or(b.timeValue(keyLastUsed).Compare(a.timeValue(keyLastUsed)), b.timeValue(keyStarted).Compare(a.timeValue(keyStarted)), strings.Compare(a.name, b.name))
+		return cmp.Or(
+			b.timeValue(keyLastUsed).Compare(a.timeValue(keyLastUsed)),
+			b.timeValue(keyStarted).Compare(a.timeValue(keyStarted)),
+			strings.Compare(a.name, b.name),
+		)
 	})
 	return all, nil
 }
@@ -129,8 +134,14 @@ func (s *Service) listSessions(ctx context.Context, _ *rest.None) (*rest.Reply[[
 	views := make([]OwnSession, len(all))
 	for i, h := range all {
 		clock := s.Clock.Mapping()
-		views[i] = OwnSession{ID: h.stringValue(keyID), Here: h.stringValue(keyID) == here, Since: clock.Case(h.timeValue(keyStarted)), Seen: clock.Case(h.timeValue(keyLastUsed)),
-			From: h.stringValue(keyFrom), Browser: describeBrowser(h.stringValue(keyAgent))}
+		views[i] = OwnSession{
+			ID:      h.stringValue(keyID),
+			Here:    h.stringValue(keyID) == here,
+			Since:   clock.Case(h.timeValue(keyStarted)),
+			Seen:    clock.Case(h.timeValue(keyLastUsed)),
+			From:    h.stringValue(keyFrom),
+			Browser: describeBrowser(h.stringValue(keyAgent)),
+		}
 	}
 	return rest.Answer(views), err
 }
@@ -150,24 +161,43 @@ func (s *Service) endSession(ctx context.Context, in *rest.IDPath) (*rest.Done, 
 
 func (s *Service) endOtherSessions(ctx context.Context, _ *rest.None) (*rest.Done, error) {
 	here := sessionManager(ctx).GetString(ctx, keyID)
-	return &rest.Done{}, s.EndSessions(ctx, access.From(ctx).User.ID, func(h StoredSession) bool { return h.stringValue(keyID) != here })
+	return &rest.Done{}, s.EndSessions(ctx, access.From(ctx).User.ID, func(h StoredSession) bool {
+		return h.stringValue(keyID) != here
+	})
 }
 
 // User-Agent tokens of browsers and systems, in matching order: most browsers also name the engines that they derive
 // from.
 var (
 	browsers = [][2]string{
-		{"wxwork", "企业微信"}, {"MicroMessenger", "微信"}, {"DingTalk", "钉钉"}, {"Lark", "飞书"}, {"Edg", "Edge"}, {"QQBrowser", "QQ 浏览器"},
-		{"360", "360 浏览器"}, {"MetaSr", "搜狗浏览器"}, {"HuaweiBrowser", "华为浏览器"}, {"Firefox", "Firefox"}, {"Chrome", "Chrome"}, {"Safari", "Safari"},
+		{"wxwork", "企业微信"},
+		{"MicroMessenger", "微信"},
+		{"DingTalk", "钉钉"},
+		{"Lark", "飞书"},
+		{"Edg", "Edge"},
+		{"QQBrowser", "QQ 浏览器"},
+		{"360", "360 浏览器"},
+		{"MetaSr", "搜狗浏览器"},
+		{"HuaweiBrowser", "华为浏览器"},
+		{"Firefox", "Firefox"},
+		{"Chrome", "Chrome"},
+		{"Safari", "Safari"},
 		{"Trident", "IE 浏览器"},
 	}
 	systems = [][2]string{
-		{"HarmonyOS", "鸿蒙"}, {"OpenHarmony", "鸿蒙"}, {"Android", "安卓手机"}, {"iPhone", "iPhone"}, {"iPad", "iPad"}, {"Windows", "Windows 电脑"},
-		{"Macintosh", "苹果电脑"}, {"Linux", "Linux 电脑"},
+		{"HarmonyOS", "鸿蒙"},
+		{"OpenHarmony", "鸿蒙"},
+		{"Android", "安卓手机"},
+		{"iPhone", "iPhone"},
+		{"iPad", "iPad"},
+		{"Windows", "Windows 电脑"},
+		{"Macintosh", "苹果电脑"},
+		{"Linux", "Linux 电脑"},
 	}
 )
 
-// describeBrowser returns the operating system and browser that a User-Agent header names, in Chinese words for the list of sessions.
+// describeBrowser returns the operating system and browser that a User-Agent header names, in Chinese words for the
+// list of sessions.
 func describeBrowser(agent string) string {
 	named := func(list [][2]string) string {
 		if i := slices.IndexFunc(list, func(k [2]string) bool { return strings.Contains(agent, k[0]) }); i >= 0 {

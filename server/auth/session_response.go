@@ -6,8 +6,9 @@ import (
 	"gongzhi/server/rest"
 )
 
-// sessionResponse is the response that the session manager writes to. The manager saves the session when the handler begins its
-// answer, and lets the handler go on after a failure. The problem then replaces that answer, so that the response has one body.
+// sessionResponse is the response that the session manager writes to. The manager saves the session when the handler
+// begins its answer, and lets the handler go on after a failure. The problem then replaces that answer, so that the
+// response has one body.
 type sessionResponse struct {
 	http.ResponseWriter
 	replaced bool
@@ -15,7 +16,8 @@ type sessionResponse struct {
 
 // answerSessionFailure responds with the problem of a session that could not be loaded or saved.
 func (s *Service) answerSessionFailure(w http.ResponseWriter, r *http.Request, err error) {
-	for _, name := range []string{"Content-Disposition", "Content-Length", "Location"} { // they describe the handler's answer
+	// they describe the handler's answer
+	for _, name := range []string{"Content-Disposition", "Content-Length", "Location"} {
 		w.Header().Del(name)
 	}
 	rest.Explain(r.Context(), s.Logger, err).Write(w)

@@ -12,8 +12,8 @@ import (
 	"gongzhi/internal/access"
 )
 
-// A session's last use is stored once a minute. No request fails because of that write, so that pages can be read while the
-// database cannot be written.
+// A session's last use is stored once a minute. No request fails because of that write, so that pages can be read while
+// the database cannot be written.
 
 type useKey struct{}
 
@@ -38,7 +38,8 @@ func noteUse(ctx context.Context, now time.Time) {
 	}
 }
 
-// saveSession stores a session with save. If only its last use has changed, a failure is logged and the use is kept in memory.
+// saveSession stores a session with save. If only its last use has changed, a failure is logged and the use
+// is kept in memory.
 func (s *Service) saveSession(ctx context.Context, session StoredSession, save func(context.Context) error) error {
 	use, ok := ctx.Value(useKey{}).(*sessionUse)
 	onlyUsed := ok && use.values != nil && maps.Equal(use.values, session.values)
@@ -61,8 +62,8 @@ func (s *Service) lastUse(ctx context.Context) time.Time {
 	return s.unsaved.latest(m.GetString(ctx, keyID), stored)
 }
 
-// unsavedUses are the last uses that could not be stored. Without them, people who keep reading would be signed out as idle at a
-// time when nobody can sign in.
+// unsavedUses are the last uses that could not be stored. Without them, people who keep reading would be signed out as
+// idle at a time when nobody can sign in.
 type unsavedUses struct {
 	mu   sync.Mutex
 	byID map[string]time.Time

@@ -17,11 +17,14 @@ const maxCodes = 100
 
 var (
 	errCodeNeeded = rest.NewProblem(http.StatusUnauthorized, "login.code", "请输入手机上的动态口令。")
-	errCodeWrong  = rest.NewProblem(http.StatusUnauthorized, "login.code_wrong", "动态口令不正确，或者已经用过。请等手机上换了新的 6 位数字再输入。")
-	errFactorLost = procedure.Conflictf("factor.lost", "系统更换过密钥，您的动态口令已经失效。请联系系统管理员清除后重新设置。")
+	errCodeWrong  = rest.NewProblem(http.StatusUnauthorized, "login.code_wrong",
+		"动态口令不正确，或者已经用过。请等手机上换了新的 6 位数字再输入。")
+	errFactorLost = procedure.Conflictf("factor.lost",
+		"系统更换过密钥，您的动态口令已经失效。请联系系统管理员清除后重新设置。")
 )
 
-// checkSecondFactor verifies and consumes the code of a user who has a second factor, and refuses an empty code. Other users pass.
+// checkSecondFactor verifies and consumes the code of a user who has a second factor, and refuses an empty code.
+// Other users pass.
 func (s *Service) checkSecondFactor(ctx context.Context, user, code string) error {
 	f, err := s.Logins.Factor(ctx, user)
 	if err != nil || !f.On() {
@@ -33,7 +36,8 @@ func (s *Service) checkSecondFactor(ctx context.Context, user, code string) erro
 	return s.acceptCode(ctx, user, f, code)
 }
 
-// acceptCode verifies and consumes a TOTP or recovery code. Wrong TOTP codes count towards the lockout. It refuses all codes if f.Lost.
+// acceptCode verifies and consumes a TOTP or recovery code. Wrong TOTP codes count towards the lockout. It refuses
+// all codes if f.Lost.
 func (s *Service) acceptCode(ctx context.Context, user string, f record.Factor, code string) error {
 	if f.Lost {
 		return errFactorLost
@@ -77,13 +81,17 @@ func (s *Service) getOwnFactor(ctx context.Context, _ *rest.None) (*rest.Reply[F
 	return rest.Answer(v), err
 }
 
-// prepareFactor stores and returns a new TOTP secret, after re-authentication. It takes effect once startFactor has received a code for it.
+// prepareFactor stores and returns a new TOTP secret, after re-authentication. It takes effect once startFactor has
+// received a code for it.
 func (s *Service) prepareFactor(ctx context.Context, _ *rest.None) (*rest.Reply[FactorOffer], error) {
 	if err := s.RequireProof(ctx); err != nil {
 		return nil, err
 	}
 	user, secret := access.From(ctx).User.ID, newSecret()
-	return rest.Answer(FactorOffer{Key: secret, URL: secretURL(user, secret)}), s.Logins.PrepareFactor(ctx, user, secret)
+	return rest.Answer(FactorOffer{
+		Key: secret,
+		URL: secretURL(user, secret),
+	}), s.Logins.PrepareFactor(ctx, user, secret)
 }
 
 // startFactor activates the prepared second factor if the code matches it, and returns new recovery codes.
@@ -102,7 +110,8 @@ func (s *Service) startFactor(ctx context.Context, in *rest.Body[FactorCode]) (*
 		return nil, err
 	}
 	if !ok {
-		return nil, procedure.Invalidf("factor.code", "动态口令不正确。请核对手机的时间是否准确，再输入手机上现在的 6 位数字。")
+		return nil, procedure.Invalidf("factor.code",
+			"动态口令不正确。请核对手机的时间是否准确，再输入手机上现在的 6 位数字。")
 	}
 	return rest.Answer(Recoveries{Codes: codes}), s.updatePendingSetup(ctx)
 }
@@ -123,7 +132,8 @@ func (s *Service) renewRecoveryCodes(ctx context.Context, _ *rest.None) (*rest.R
 	return rest.Answer(Recoveries{Codes: codes}), s.Logins.SetRecoveryCodes(ctx, access.From(ctx).User.ID, codes)
 }
 
-// dropFactor removes the caller's second factor, after re-authentication. It refuses if one of the caller's posts requires one.
+// dropFactor removes the caller's second factor, after re-authentication. It refuses if one of the caller's
+// posts requires one.
 func (s *Service) dropFactor(ctx context.Context, _ *rest.None) (*rest.Done, error) {
 	who := access.From(ctx)
 	needed, err := s.needsFactor(ctx, who.Posts)

@@ -15,9 +15,10 @@ import (
 // ProofLifetime is how long after a sign-in or re-authentication irreversible actions are allowed.
 const ProofLifetime = 10 * time.Minute
 
-// RequireProof returns a refusal that asks for re-authentication, unless the user authenticated within ProofLifetime; a workplace
-// sign-in without a second factor does not count. Users without a second factor pass unless the sign-in rules say otherwise. The
-// console then calls reauthenticate and repeats its irreversible request with the same idempotency key.
+// RequireProof returns a refusal that asks for re-authentication, unless the user authenticated within
+// ProofLifetime; a workplace sign-in without a second factor does not count. Users without a second factor pass
+// unless the sign-in rules say otherwise. The console then calls reauthenticate and repeats its irreversible
+// request with the same idempotency key.
 func (s *Service) RequireProof(ctx context.Context) error {
 	m := sessionManager(ctx)
 	recent := func(key string) bool { return s.Clock.Engine().Sub(time.Unix(m.GetInt64(ctx, key), 0)) < ProofLifetime }
@@ -38,7 +39,8 @@ func (s *Service) RequireProof(ctx context.Context) error {
 		return err
 	}
 	if isSSOSession(ctx) { // the user may have no password
-		return rest.NewProblem(http.StatusForbidden, "proof.signin", "为了确认是您本人，请退出后重新登录，再做一次。设置了动态口令就不用退出。")
+		return rest.NewProblem(http.StatusForbidden, "proof.signin",
+			"为了确认是您本人，请退出后重新登录，再做一次。设置了动态口令就不用退出。")
 	}
 	return rest.NewProblem(http.StatusForbidden, "proof.password", "为了确认是您本人，请输入密码。")
 }
@@ -51,7 +53,8 @@ func (s *Service) RequireProofForPost(ctx context.Context, role procedure.Role) 
 	return s.RequireProof(ctx)
 }
 
-// reauthenticate checks the user's code if there is a second factor, otherwise the password, and notes the time in the session.
+// reauthenticate checks the user's code if there is a second factor, otherwise the password, and notes the
+// time in the session.
 func (s *Service) reauthenticate(ctx context.Context, in *rest.Body[ProofInput]) (*rest.Done, error) {
 	user := access.From(ctx).User.ID
 	f, err := s.Logins.Factor(ctx, user)
@@ -69,7 +72,8 @@ func (s *Service) reauthenticate(ctx context.Context, in *rest.Body[ProofInput])
 	return &rest.Done{}, nil
 }
 
-// asInvalidCode turns errCodeWrong into a 422, because its 401 would sign the user out of the console. Other errors stay unchanged.
+// asInvalidCode turns errCodeWrong into a 422, because its 401 would sign the user out of the console. Other
+// errors stay unchanged.
 func asInvalidCode(err error) error {
 	if errors.Is(err, errCodeWrong) {
 		return procedure.Invalidf("factor.code", "%s", errCodeWrong.Detail)

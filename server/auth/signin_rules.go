@@ -63,22 +63,31 @@ func (s *Service) saveSignInRules(ctx context.Context, in *rest.Body[SignInRules
 		return nil, err
 	}
 	yes := map[bool]string{true: "是", false: "否"}
-	said := fmt.Sprintf("必须使用动态口令：%s；密码有效 %d 天；不能再用最近 %d 个；新账号先改密码：%s；重要操作再输密码：%s",
-		yes[r.Factor], r.Days, r.Previous, yes[r.Initial], yes[r.Again])
-	return rest.Answer(r.SignInRules), s.Audit.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditAccount, What: "修改登录规则", Area: record.Everywhere,
-		Changes: []record.AuditChange{{Name: "登录规则", After: said}}})
+	said := fmt.Sprintf(
+		"必须使用动态口令：%s；密码有效 %d 天；不能再用最近 %d 个；新账号先改密码：%s；重要操作再输密码：%s",
+		yes[r.Factor], r.Days, r.Previous, yes[r.Initial], yes[r.Again],
+	)
+	return rest.Answer(r.SignInRules), s.Audit.WriteAudit(ctx, record.AuditEntry{
+		Kind:    record.AuditAccount,
+		What:    "修改登录规则",
+		Area:    record.Everywhere,
+		Changes: []record.AuditChange{{Name: "登录规则", After: said}},
+	})
 }
 
-// needsFactor reports whether a user with these posts must have a second factor. The rules can require it of the holders of the three
-// separated posts.
+// needsFactor reports whether a user with these posts must have a second factor. The rules can require it of the
+// holders of the three separated posts.
 func (s *Service) needsFactor(ctx context.Context, posts []record.Post) (bool, error) {
 	r, err := s.SignInRules(ctx)
 	return r.Factor && slices.ContainsFunc(posts, access.InRole(procedure.SeparatedRoles()...)), err
 }
 
-// pendingSetup returns what a user must do first after signing in: access.FirstPassword (change the password), access.FirstFactor
-// (set up a second factor) or "". withoutPassword means an SSO or workplace sign-in, which never requires a password change.
-func (s *Service) pendingSetup(ctx context.Context, user record.User, posts []record.Post, withoutPassword bool) (string, error) {
+// pendingSetup returns what a user must do first after signing in: access.FirstPassword (change the password),
+// access.FirstFactor (set up a second factor) or "". withoutPassword means an SSO or workplace sign-in, which never
+// requires a password change.
+func (s *Service) pendingSetup(
+	ctx context.Context, user record.User, posts []record.Post, withoutPassword bool,
+) (string, error) {
 	r, err := s.SignInRules(ctx)
 	if err != nil {
 		return "", err
@@ -87,7 +96,8 @@ func (s *Service) pendingSetup(ctx context.Context, user record.User, posts []re
 	if since.IsZero() {
 		since = r.Since
 	}
-	if !withoutPassword && (user.PasswordGiven || (r.Days > 0 && s.Clock.Engine().Sub(since) >= time.Duration(r.Days)*24*time.Hour)) {
+	if !withoutPassword &&
+		(user.PasswordGiven || (r.Days > 0 && s.Clock.Engine().Sub(since) >= time.Duration(r.Days)*24*time.Hour)) {
 		return access.FirstPassword, nil
 	}
 	if needed, err := s.needsFactor(ctx, posts); err != nil || !needed {
@@ -100,7 +110,8 @@ func (s *Service) pendingSetup(ctx context.Context, user record.User, posts []re
 	return access.FirstFactor, nil
 }
 
-// updatePendingSetup recomputes the setup step that the session must still complete. It does nothing if none was pending.
+// updatePendingSetup recomputes the setup step that the session must still complete. It does nothing if
+// none was pending.
 func (s *Service) updatePendingSetup(ctx context.Context) error {
 	if sessionManager(ctx).GetString(ctx, keyFirst) == "" {
 		return nil
@@ -117,7 +128,8 @@ func (s *Service) updatePendingSetup(ctx context.Context) error {
 	return err
 }
 
-// isPreviousPassword returns n, how many previous passwords the sign-in rules forbid, and whether password is among the user's last n.
+// isPreviousPassword returns n, how many previous passwords the sign-in rules forbid, and whether password is among
+// the user's last n.
 func (s *Service) isPreviousPassword(ctx context.Context, user, password string) (int, bool, error) {
 	r, err := s.SignInRules(ctx)
 	if err != nil || r.Previous == 0 {

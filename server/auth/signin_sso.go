@@ -54,9 +54,11 @@ const (
 )
 
 var (
-	errSSOFailed = rest.NewProblem(http.StatusUnauthorized, "sso.failed", "统一身份认证没有通过，或者已经过时。请重新登录。")
-	errSSODown   = procedure.Conflictf("sso.down", "统一身份认证现在连不上。请用本系统的账号和密码登录；没有密码的，请系统管理员重置。")
-	loginName    = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{1,63}$`)
+	errSSOFailed = rest.NewProblem(http.StatusUnauthorized, "sso.failed",
+		"统一身份认证没有通过，或者已经过时。请重新登录。")
+	errSSODown = procedure.Conflictf("sso.down",
+		"统一身份认证现在连不上。请用本系统的账号和密码登录；没有密码的，请系统管理员重置。")
+	loginName = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{1,63}$`)
 )
 
 func isSSOSession(ctx context.Context) bool { return sessionManager(ctx).Exists(ctx, keySSOToken) }
@@ -70,14 +72,19 @@ func (s *Service) offerSSO(context.Context, *rest.None) (*rest.Reply[SSOOffer], 
 	return rest.Answer(offer), nil
 }
 
-// newSSOAttempt builds the sign-in request to the identity provider for a browser's secret. It refuses if SSO is off or HTTP is insecure.
-// If the sign-in rules require re-authentication, the provider must prompt the user again, since RequireProof accepts a recent sign-in.
+// newSSOAttempt builds the sign-in request to the identity provider for a browser's secret. It refuses if SSO is off or
+// HTTP is insecure. If the sign-in rules require re-authentication, the provider must prompt the user again, since
+// RequireProof accepts a recent sign-in.
 func (s *Service) newSSOAttempt(ctx context.Context, secret string) (sso.Attempt, error) {
 	if s.SSO == nil {
 		return sso.Attempt{}, procedure.ErrNotFound
 	}
 	rules, err := s.SignInRules(ctx)
-	return sso.Attempt{Secret: secret, Back: s.Proxies.Origin(ctx, "") + "/login/sso", Fresh: rules.Again}, cmp.Or(err, s.MayHaveSession(rest.RequestOf(ctx)))
+	return sso.Attempt{
+		Secret: secret,
+		Back:   s.Proxies.Origin(ctx, "") + "/login/sso",
+		Fresh:  rules.Again,
+	}, cmp.Or(err, s.MayHaveSession(rest.RequestOf(ctx)))
 }
 
 // ssoRefusal logs an error of the identity provider, and returns the refusal that the user sees.
@@ -107,9 +114,12 @@ func (s *Service) finishSSO(ctx context.Context, in *rest.Body[SSOInput]) (*rest
 	return s.finishExternal(ctx, in.Body, s.authenticateSSO, errSSOFailed)
 }
 
-// finishExternal starts the session of an SSO or workplace sign-in. A first request, without in.Code, calls authenticate. A user
-// with a second factor then sends in.Code in a second request, which gets errStale if it comes after ssoCodeTimeout.
-func (s *Service) finishExternal(ctx context.Context, in SSOInput, authenticate func(context.Context, SSOInput) error, errStale error) (*rest.Reply[Me], error) {
+// finishExternal starts the session of an SSO or workplace sign-in. A first request, without in.Code, calls
+// authenticate. A user with a second factor then sends in.Code in a second request, which gets errStale if it comes
+// after ssoCodeTimeout.
+func (s *Service) finishExternal(
+	ctx context.Context, in SSOInput, authenticate func(context.Context, SSOInput) error, errStale error,
+) (*rest.Reply[Me], error) {
 	if in.Code == "" {
 		if err := authenticate(ctx, in); err != nil {
 			return nil, err
@@ -145,7 +155,8 @@ func (s *Service) withUserAsAuditActor(ctx context.Context, u record.User) conte
 	return record.WithAuditActor(ctx, self)
 }
 
-// authenticateSSO redeems the provider's code, finds or binds the account, and starts a pending session. It audits a failed attempt.
+// authenticateSSO redeems the provider's code, finds or binds the account, and starts a pending session. It audits
+// a failed attempt.
 func (s *Service) authenticateSSO(ctx context.Context, in SSOInput) error {
 	a, err := s.newSSOAttempt(ctx, in.Secret)
 	if err != nil {
@@ -166,11 +177,16 @@ func (s *Service) authenticateSSO(ctx context.Context, in SSOInput) error {
 }
 
 func (s *Service) auditFailedSSO(ctx context.Context) error {
-	return s.Audit.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditSignIn, What: "登录失败：统一身份认证", Area: record.Everywhere})
+	return s.Audit.WriteAudit(ctx, record.AuditEntry{
+		Kind: record.AuditSignIn,
+		What: "登录失败：统一身份认证",
+		Area: record.Everywhere,
+	})
 }
 
-// findOrBindAccount returns the ID of the account bound to an SSO identity. On a first sign-in it finds the account by login and binds
-// it, or refuses if that account is disabled. A missing account is created if who.Welcome is set, and is otherwise a refusal.
+// findOrBindAccount returns the ID of the account bound to an SSO identity. On a first sign-in it finds the account by
+// login and binds it, or refuses if that account is disabled. A missing account is created if who.Welcome is set, and
+// is otherwise a refusal.
 func (s *Service) findOrBindAccount(ctx context.Context, who sso.Identity) (string, error) {
 	bound, err := s.Logins.UsersOfIdentity(ctx, who.Issuer, who.Subject)
 	if err != nil || len(bound) > 0 {
@@ -187,7 +203,8 @@ func (s *Service) findOrBindAccount(ctx context.Context, who sso.Identity) (stri
 		u.ID = login
 		u.Name, err = rest.RequireName(who.Name)
 	case missing || u.Disabled:
-		err = procedure.Errorf(procedure.Forbidden, "sso.no_account", "本系统没有您的账号（%s），或者已经停用。请联系系统管理员。", login)
+		err = procedure.Errorf(procedure.Forbidden, "sso.no_account",
+			"本系统没有您的账号（%s），或者已经停用。请联系系统管理员。", login)
 	}
 	if err != nil {
 		return "", err
@@ -195,7 +212,8 @@ func (s *Service) findOrBindAccount(ctx context.Context, who sso.Identity) (stri
 	return u.ID, s.Logins.BindIdentity(s.withUserAsAuditActor(ctx, u), who.Issuer, who.Subject, u, missing)
 }
 
-// leaveSSO ends the session, and returns the identity provider's logout URL if it has one. An error of the provider is only logged.
+// leaveSSO ends the session, and returns the identity provider's logout URL if it has one. An error of the
+// provider is only logged.
 func (s *Service) leaveSSO(ctx context.Context, _ *rest.None) (*rest.Reply[SSOWay], error) {
 	var way SSOWay
 	token := sessionManager(ctx).GetString(ctx, keySSOToken)
@@ -211,7 +229,8 @@ func (s *Service) leaveSSO(ctx context.Context, _ *rest.None) (*rest.Reply[SSOWa
 
 // backChannelLogout handles OpenID Connect back-channel logout, which allows only the statuses 200 and 400.
 func (s *Service) backChannelLogout(w http.ResponseWriter, r *http.Request) {
-	_ = http.NewResponseController(w).SetReadDeadline(s.Clock.Wall().Add(rest.RequestTimeout)) // where there is a connection
+	// where there is a connection
+	_ = http.NewResponseController(w).SetReadDeadline(s.Clock.Wall().Add(rest.RequestTimeout))
 	r.Body = http.MaxBytesReader(w, r.Body, 64<<10)
 	w.Header().Set("Cache-Control", "no-store")
 	if err := s.endSSOSessions(r.Context(), r.PostFormValue("logout_token")); err != nil {

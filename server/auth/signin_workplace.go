@@ -45,19 +45,22 @@ func isWorkplaceSession(ctx context.Context) bool {
 	return sessionManager(ctx).Exists(ctx, keyWorkplace)
 }
 
-// workplaceState derives the OAuth state from the browser's secret, which binds a redirect to that browser. 企业微信 accepts only
-// letters and digits.
+// workplaceState derives the OAuth state from the browser's secret, which binds a redirect to that browser. 企业微信
+// accepts only letters and digits.
 func workplaceState(secret string) string {
 	sum := sha256.Sum256([]byte("workplace state " + secret))
 	return hex.EncodeToString(sum[:16])
 }
 
-// workplaceEntry returns the URL or IDs with which a page signs in through the workplace app. It refuses without an app or TLS.
+// workplaceEntry returns the URL or IDs with which a page signs in through the workplace app. It refuses
+// without an app or TLS.
 func (s *Service) workplaceEntry(ctx context.Context, secret string) (workplace.Entry, error) {
 	if s.Workplace == nil {
-		return workplace.Entry{}, procedure.Conflictf("workplace.off", "本系统没有接入企业微信或者钉钉。请用账号和密码登录。")
+		return workplace.Entry{}, procedure.Conflictf("workplace.off",
+			"本系统没有接入企业微信或者钉钉。请用账号和密码登录。")
 	}
-	return s.Workplace.Entry(s.Proxies.Origin(ctx, "")+"/login/workplace", workplaceState(secret)), s.MayHaveSession(rest.RequestOf(ctx))
+	return s.Workplace.Entry(s.Proxies.Origin(ctx, "")+"/login/workplace", workplaceState(secret)),
+		s.MayHaveSession(rest.RequestOf(ctx))
 }
 
 // beginWorkplace returns what a page inside 企业微信 or 钉钉 needs to get an authorisation code.
@@ -72,9 +75,11 @@ func (s *Service) finishWorkplace(ctx context.Context, in *rest.Body[SSOInput]) 
 	return s.finishExternal(ctx, in.Body, s.authenticateWorkplace, errWorkplaceFailed)
 }
 
-var errWorkplaceFailed = rest.NewProblem(http.StatusUnauthorized, "workplace.failed", "这次登录已经过时，或者不是在这个页面上发起的。请再试一次。")
+var errWorkplaceFailed = rest.NewProblem(http.StatusUnauthorized, "workplace.failed",
+	"这次登录已经过时，或者不是在这个页面上发起的。请再试一次。")
 
-// authenticateWorkplace redeems the app's authorisation code and starts a pending session. It limits the attempts per address.
+// authenticateWorkplace redeems the app's authorisation code and starts a pending session. It limits the
+// attempts per address.
 func (s *Service) authenticateWorkplace(ctx context.Context, in SSOInput) error {
 	entry, err := s.workplaceEntry(ctx, in.Secret)
 	if err != nil {
@@ -83,15 +88,21 @@ func (s *Service) authenticateWorkplace(ctx context.Context, in SSOInput) error 
 	if in.Grant == "" || (entry.URL != "" && in.State != workplaceState(in.Secret)) {
 		return errWorkplaceFailed
 	}
-	// Each attempt is a call to the vendor, whose rate limit the messages need too. A whole office may share one address.
+	// Each attempt is a call to the vendor, whose rate limit the messages need too. A whole office may
+	// share one address.
 	minute := s.Clock.Engine().Format("workplace 15:04")
 	allowed, err := s.Throttle(ctx, minute, s.Proxies.Client(rest.RequestOf(ctx)), LockFor, workplaceAttempts)
 	if err != nil || !allowed {
-		return cmp.Or(err, error(rest.NewProblem(http.StatusTooManyRequests, "workplace.busy", "这一分钟登录的人太多。请过一分钟再试，或者用账号和密码登录。").RetryIn(60)))
+		return cmp.Or(err, error(rest.NewProblem(http.StatusTooManyRequests, "workplace.busy",
+			"这一分钟登录的人太多。请过一分钟再试，或者用账号和密码登录。").RetryIn(60)))
 	}
 	user, err := s.findWorkplaceUser(ctx, in.Grant)
 	if err != nil {
-		failed := record.AuditEntry{Kind: record.AuditSignIn, What: "登录失败：" + s.Workplace.Vendor().Title(), Area: record.Everywhere}
+		failed := record.AuditEntry{
+			Kind: record.AuditSignIn,
+			What: "登录失败：" + s.Workplace.Vendor().Title(),
+			Area: record.Everywhere,
+		}
 		return cmp.Or(s.Audit.WriteAudit(ctx, failed), err)
 	}
 	if err := s.WorkplaceAccounts.RecordWorkplaceSignIn(s.withUserAsAuditActor(ctx, user), user.ID); err != nil {
@@ -103,7 +114,8 @@ func (s *Service) authenticateWorkplace(ctx context.Context, in SSOInput) error 
 // workplaceAttempts is how many sign-ins one address may attempt in a minute.
 const workplaceAttempts = 120
 
-// findWorkplaceUser returns the account to which an authorisation code belongs, or a refusal that says what the user can do.
+// findWorkplaceUser returns the account to which an authorisation code belongs, or a refusal that says
+// what the user can do.
 func (s *Service) findWorkplaceUser(ctx context.Context, code string) (u record.User, err error) {
 	vendor := s.Workplace.Vendor().Title()
 	forbid := func(code, format string, args ...any) (record.User, error) {
@@ -113,9 +125,13 @@ func (s *Service) findWorkplaceUser(ctx context.Context, code string) (u record.
 	switch class := workplace.ClassOf(err); {
 	case err == nil:
 	case class == workplace.Outsider:
-		return forbid("workplace.outsider", "您不是本单位%s的成员，上下游或者互联企业的账号也不能登录。请在%[1]s里切换到本单位再打开，或者用账号和密码登录。", vendor)
+		return forbid("workplace.outsider",
+			"您不是本单位%s的成员，上下游或者互联企业的账号也不能登录。请在%[1]s里切换到本单位再打开，或者用账号和密码登录。",
+			vendor)
 	case class == workplace.NoMember:
-		return forbid("workplace.no_member", "您的%s账号已经停用，或者不在这个应用的可见范围里。请联系本单位的%[1]s管理员，或者用账号和密码登录。", vendor)
+		return forbid("workplace.no_member",
+			"您的%s账号已经停用，或者不在这个应用的可见范围里。请联系本单位的%[1]s管理员，或者用账号和密码登录。",
+			vendor)
 	case class == workplace.BadCode:
 		return u, errWorkplaceFailed
 	default:
@@ -124,14 +140,17 @@ func (s *Service) findWorkplaceUser(ctx context.Context, code string) (u record.
 		if failure := (*workplace.Error)(nil); errors.As(err, &failure) {
 			reason = failure.Reason
 		}
-		return u, procedure.Conflictf("workplace.down", "现在不能用%s登录（%s）。请先用账号和密码登录，并把这句话告诉运维人员。", vendor, reason)
+		return u, procedure.Conflictf("workplace.down",
+			"现在不能用%s登录（%s）。请先用账号和密码登录，并把这句话告诉运维人员。", vendor, reason)
 	}
 	login, err := s.WorkplaceAccounts.WorkplaceUser(ctx, account)
 	if err != nil {
 		return u, err
 	}
 	if login == "" {
-		return forbid("workplace.no_account", "您的%s账号「%.64s」还没有填在本系统的账号上。请把它告诉系统管理员；他已经填了的，可能还在等复核。已经有账号和密码的，可以先用它登录。", vendor, account)
+		return forbid("workplace.no_account",
+			"您的%s账号「%.64s」还没有填在本系统的账号上。请把它告诉系统管理员；他已经填了的，可能还在等复核。已经有账号和密码的，可以先用它登录。",
+			vendor, account)
 	}
 	if u, _, err = s.Reader.UserByLogin(ctx, login); err == nil && u.Disabled {
 		return forbid("workplace.disabled", "您在本系统的账号 %s 已经停用。还要使用的，请联系系统管理员。", login)

@@ -18,7 +18,8 @@ import (
 
 const otherCase = "XW-TZ-2026-001"
 
-// withOther adds a case of another procedure beside the one of the world: with a task at the same post, and a copy to it.
+// withOther adds a case of another procedure beside the one of the world: with a task at the same post,
+// and a copy to it.
 func withOther(w *servertest.World) {
 	other := servertest.SampleCase()
 	other.Filing.Kind, other.Prefix = "revision", "TZ"
@@ -31,8 +32,8 @@ func withOther(w *servertest.World) {
 	}
 }
 
-// TestLimitedDelegation: a delegation for one procedure (委托授权) shows and allows that procedure only, everywhere. One for all
-// procedures shows both: otherwise the rest would prove nothing.
+// TestLimitedDelegation: a delegation for one procedure (委托授权) shows and allows that procedure only, everywhere.
+// One for all procedures shows both: otherwise the rest would prove nothing.
 func TestLimitedDelegation(t *testing.T) {
 	t.Parallel()
 	for _, kinds := range [][]procedure.Kind{nil, {"admission", "revision"}, {"revision"}, {"other"}} {
@@ -52,26 +53,40 @@ func TestLimitedDelegation(t *testing.T) {
 			c := w.As("street2")
 			numbers := func(path string, number func(row map[string]any) any) []string {
 				got := []string{}
-				for _, row := range servertest.Read[record.Page[map[string]any]](t, c.Do(http.MethodGet, path, nil)).Items {
+				for _, row := range servertest.Read[record.Page[map[string]any]](
+					t, c.Do(http.MethodGet, path, nil),
+				).Items {
 					got = append(got, number(row).(string))
 				}
 				return got
 			}
 			require.ElementsMatch(t, want, numbers("/cases", func(row map[string]any) any { return row["number"] }))
-			require.ElementsMatch(t, want, numbers("/tasks", func(row map[string]any) any { return row["task"].(map[string]any)["case"] }))
+			require.ElementsMatch(t, want, numbers("/tasks", func(row map[string]any) any {
+				return row["task"].(map[string]any)["case"]
+			}))
 			require.ElementsMatch(t, want, numbers("/copies", func(row map[string]any) any { return row["case"] }))
-			require.Equal(t, len(want), servertest.Read[record.Counts](t, c.Do(http.MethodGet, "/tasks/counts", nil)).Todo)
+			require.Equal(t, len(want),
+				servertest.Read[record.Counts](t, c.Do(http.MethodGet, "/tasks/counts", nil)).Todo)
 			require.Equal(t, len(want), servertest.Read[auth.Me](t, c.Do(http.MethodGet, "/session", nil)).Counts.Todo)
 			for _, number := range []string{"XW-ZR-2026-014", otherCase} {
 				status := http.StatusNotFound
 				if slices.Contains(want, number) {
 					status = http.StatusOK
 				}
-				for _, path := range []string{"/cases/" + number, w.TaskPath(number + ".7"), "/cases/" + number + "/events", "/cases/" + number + "/verify"} {
+				for _, path := range []string{
+					"/cases/" + number,
+					w.TaskPath(number + ".7"),
+					"/cases/" + number + "/events",
+					"/cases/" + number + "/verify",
+				} {
 					require.Equal(t, status, c.Do(http.MethodGet, path, nil).Code, path)
 				}
 				require.Equal(t, status, c.Do(http.MethodPost, "/copies/"+number+".6/read", nil).Code)
-				require.Equal(t, status, c.Do(http.MethodPost, w.TaskPath(number+".7")+"/actions", map[string]any{"action": "answer", "answer": "agree"}).Code)
+				require.Equal(t,
+					status,
+					c.Do(http.MethodPost, w.TaskPath(number+".7")+"/actions",
+						map[string]any{"action": "answer", "answer": "agree"}).Code,
+				)
 			}
 		})
 	}
@@ -80,7 +95,12 @@ func TestLimitedDelegation(t *testing.T) {
 	g := servertest.Delegation("g1", "member", "office")
 	g.Kinds = []procedure.Kind{"other"}
 	w.Delegates(g)
-	servertest.RefusedWith(t, w.As("office").Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", map[string]any{"action": "answer", "answer": "agree"}), 403, "task.not_holder")
+	servertest.RefusedWith(t,
+		w.As("office").Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions",
+			map[string]any{"action": "answer", "answer": "agree"}),
+		403,
+		"task.not_holder",
+	)
 }
 
 // TestLimitedDelegationLive: the live feed says nothing of the other procedures.

@@ -9,8 +9,8 @@ import (
 	"gongzhi/server/servertest"
 )
 
-// TestResetOpensTheAccount: whoever has been locked out is let in with the password that the administrator has given, from the same
-// address and at once. The old password stays refused.
+// TestResetOpensTheAccount: whoever has been locked out is let in with the password that the administrator has given,
+// from the same address and at once. The old password stays refused.
 func TestResetOpensTheAccount(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)

@@ -14,7 +14,15 @@ import (
 // TestDistrictRoles fixes who sees a whole district.
 func TestDistrictRoles(t *testing.T) {
 	t.Parallel()
-	for login, wide := range map[string]bool{"operator": true, "admin": true, "auditor": true, "office": true, "member": false, "clerk": false, "street": false} {
+	for login, wide := range map[string]bool{
+		"operator": true,
+		"admin":    true,
+		"auditor":  true,
+		"office":   true,
+		"member":   false,
+		"clerk":    false,
+		"street":   false,
+	} {
 		w := servertest.New(t)
 		p, err := w.App.Access.Principal(t.Context(), login, access.AnyPost)
 		require.NoError(t, err)

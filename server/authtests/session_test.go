@@ -24,7 +24,8 @@ func TestLoginAndLogout(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	c := w.Client()
-	require.Equal(t, 200, servertest.Login(c, " Clerk ", servertest.Password).Code, "letters and spaces around do not matter")
+	require.Equal(t, 200, servertest.Login(c, " Clerk ", servertest.Password).Code,
+		"letters and spaces around do not matter")
 	first := c.Cookie
 	require.Equal(t, 200, servertest.Login(c, "clerk", servertest.Password).Code)
 	require.NotEqual(t, first, c.Cookie, "a new token at every login")
@@ -53,9 +54,14 @@ func TestSessionEnds(t *testing.T) {
 		"idle":             func(w *servertest.World) { w.After(sessionIdle) },
 		"old":              func(w *servertest.World) { w.After(sessionLife) },
 		"account disabled": func(w *servertest.World) { w.Shuts("clerk") },
-		"account gone":     func(w *servertest.World) { w.Exec("DELETE FROM posts"); w.Exec("DELETE FROM users WHERE id = 'clerk'") },
-		"post ended":       func(w *servertest.World) { w.Leaves("clerk") },
-		"password changed": func(w *servertest.World) { require.NoError(t, w.SetPassword(t.Context(), "clerk", "another")) },
+		"account gone": func(w *servertest.World) {
+			w.Exec("DELETE FROM posts")
+			w.Exec("DELETE FROM users WHERE id = 'clerk'")
+		},
+		"post ended": func(w *servertest.World) { w.Leaves("clerk") },
+		"password changed": func(w *servertest.World) {
+			require.NoError(t, w.SetPassword(t.Context(), "clerk", "another"))
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -67,7 +73,8 @@ func TestSessionEnds(t *testing.T) {
 			w.After(access.CacheAge)
 			ended := c.Do(http.MethodGet, "/session", nil)
 			servertest.RefusedWith(t, ended, 401, "auth.signed_out")
-			require.Empty(t, ended.Header().Values("Set-Cookie"), "a late answer must not sign out whoever has followed")
+			require.Empty(t, ended.Header().Values("Set-Cookie"),
+				"a late answer must not sign out whoever has followed")
 			_, err := w.Sessions().Sweep(t.Context())
 			require.NoError(t, err)
 			require.Zero(t, w.Number(countOpenSessions))
@@ -83,9 +90,13 @@ func TestSessionLivesWithUse(t *testing.T) {
 		w.After(29 * time.Minute)
 		r := c.Do(http.MethodGet, "/session", nil)
 		require.Equal(t, 200, r.Code)
-		require.Empty(t, r.Header().Values("Set-Cookie"), "a late answer must not bring back a session that another one has followed")
+		require.Empty(t, r.Header().Values("Set-Cookie"),
+			"a late answer must not bring back a session that another one has followed")
 	}
-	entered := w.Client().Do(http.MethodPost, "/session", map[string]string{"login": "clerk", "password": servertest.Password})
+	entered := w.Client().Do(http.MethodPost, "/session", map[string]string{
+		"login":    "clerk",
+		"password": servertest.Password,
+	})
 	require.NotEmpty(t, entered.Header().Values("Set-Cookie"), "control")
 	for range 5 { // 12 hours are the end, however busy
 		w.After(29 * time.Minute)
@@ -94,7 +105,8 @@ func TestSessionLivesWithUse(t *testing.T) {
 	servertest.RefusedWith(t, c.Do(http.MethodGet, "/session", nil), 401, "auth.signed_out")
 }
 
-// TestSessionIdle: a page that asks by itself, while nobody touches it, keeps nobody signed in; what is written always counts as use.
+// TestSessionIdle: a page that asks by itself, while nobody touches it, keeps nobody signed in; what is written
+// always counts as use.
 func TestSessionIdle(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
@@ -128,17 +140,42 @@ func TestCookie(t *testing.T) {
 		change  func(o *servertest.Config)
 		cookie  string // empty: refused
 	}{
-		"loopback":             {request: func(*http.Request) {}, change: func(o *servertest.Config) { o.Demo = false }, cookie: auth.PlainCookie},
-		"far and plain":        {request: func(r *http.Request) { r.RemoteAddr = "10.0.0.9:1" }, change: func(o *servertest.Config) { o.Demo = false }, cookie: ""},
-		"far, plain, allowed":  {request: func(r *http.Request) { r.RemoteAddr = "10.0.0.9:1" }, change: func(o *servertest.Config) { o.Demo, o.PlainHTTP = false, true }, cookie: auth.PlainCookie},
-		"TLS":                  {request: func(r *http.Request) { r.TLS = &tls.ConnectionState{} }, change: func(o *servertest.Config) { o.Demo = false }, cookie: auth.SecureCookie},
-		"trusted proxy":        {request: func(r *http.Request) { r.RemoteAddr = "10.0.0.9:1"; r.Header.Set("X-Forwarded-Proto", "https") }, change: func(o *servertest.Config) { o.Demo, o.TrustedProxies = false, []string{"10.0.0.0/8"} }, cookie: auth.SecureCookie},
-		"a proxy nobody knows": {request: func(r *http.Request) { r.RemoteAddr = "10.0.0.9:1"; r.Header.Set("X-Forwarded-Proto", "https") }, change: func(o *servertest.Config) { o.Demo = false }, cookie: ""},
+		"loopback": {
+			request: func(*http.Request) {},
+			change:  func(o *servertest.Config) { o.Demo = false },
+			cookie:  auth.PlainCookie,
+		},
+		"far and plain": {
+			request: func(r *http.Request) { r.RemoteAddr = "10.0.0.9:1" },
+			change:  func(o *servertest.Config) { o.Demo = false },
+			cookie:  "",
+		},
+		"far, plain, allowed": {
+			request: func(r *http.Request) { r.RemoteAddr = "10.0.0.9:1" },
+			change:  func(o *servertest.Config) { o.Demo, o.PlainHTTP = false, true },
+			cookie:  auth.PlainCookie,
+		},
+		"TLS": {
+			request: func(r *http.Request) { r.TLS = &tls.ConnectionState{} },
+			change:  func(o *servertest.Config) { o.Demo = false },
+			cookie:  auth.SecureCookie,
+		},
+		"trusted proxy": {
+			request: func(r *http.Request) { r.RemoteAddr = "10.0.0.9:1"; r.Header.Set("X-Forwarded-Proto", "https") },
+			change:  func(o *servertest.Config) { o.Demo, o.TrustedProxies = false, []string{"10.0.0.0/8"} },
+			cookie:  auth.SecureCookie,
+		},
+		"a proxy nobody knows": {
+			request: func(r *http.Request) { r.RemoteAddr = "10.0.0.9:1"; r.Header.Set("X-Forwarded-Proto", "https") },
+			change:  func(o *servertest.Config) { o.Demo = false },
+			cookie:  "",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			w := servertest.New(t, c.change)
-			r := httptest.NewRequestWithContext(t.Context(), http.MethodPost, urlpath.API+"/session", strings.NewReader(`{"login":"clerk","password":"`+servertest.Password+`"}`))
+			r := httptest.NewRequestWithContext(t.Context(), http.MethodPost, urlpath.API+"/session",
+				strings.NewReader(`{"login":"clerk","password":"`+servertest.Password+`"}`))
 			r.Header.Set("Content-Type", "application/json")
 			r.RemoteAddr = "127.0.0.1:1"
 			c.request(r)
@@ -172,13 +209,19 @@ func TestLockout(t *testing.T) {
 	thief.Addr, owner.Addr = "192.0.2.66:1", "127.0.0.1:2"
 	unknown := servertest.RefusedWith(t, servertest.Login(thief, "nobody", "x"), 401, "login.failed")
 	for range maxAttempts {
-		require.Equal(t, unknown, servertest.RefusedWith(t, servertest.Login(thief, "clerk", "wrong"), 401, "login.failed"), "the same words for known and unknown")
+		require.Equal(t,
+			unknown,
+			servertest.RefusedWith(t, servertest.Login(thief, "clerk", "wrong"), 401, "login.failed"),
+			"the same words for known and unknown",
+		)
 	}
 	r := servertest.Login(thief, "clerk", servertest.Password)
 	servertest.RefusedWith(t, r, 429, "login.locked")
 	require.NotEmpty(t, r.Header().Get("Retry-After"))
-	require.Equal(t, 200, servertest.Login(owner, "clerk", servertest.Password).Code, "the owner, elsewhere, is not locked out")
-	require.Equal(t, 200, servertest.Login(thief, "member", servertest.Password).Code, "nor is a colleague behind the same address")
+	require.Equal(t, 200, servertest.Login(owner, "clerk", servertest.Password).Code,
+		"the owner, elsewhere, is not locked out")
+	require.Equal(t, 200, servertest.Login(thief, "member", servertest.Password).Code,
+		"nor is a colleague behind the same address")
 	thief.Head.Set("X-Forwarded-For", "203.0.113.1")
 	servertest.RefusedWith(t, servertest.Login(thief, "clerk", servertest.Password), 429, "login.locked")
 	w.After(auth.LockFor - time.Second)
@@ -239,7 +282,8 @@ func TestSwitchPost(t *testing.T) {
 	me := servertest.Read[auth.Me](t, c.Do(http.MethodPut, "/session/post", `{"post":"p2"}`))
 	require.Equal(t, "p2", me.Active.ID)
 	require.Equal(t, 1, me.Counts.Todo)
-	require.Equal(t, 200, c.Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", `{"action":"answer","answer":"agree"}`).Code)
+	require.Equal(t, 200,
+		c.Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", `{"action":"answer","answer":"agree"}`).Code)
 	servertest.RefusedWith(t, c.Do(http.MethodPut, "/session/post", `{"post":"p-admin"}`), 404, "post.not_found")
 }
 

@@ -48,7 +48,8 @@ func TestTheAdministratorBindsALogin(t *testing.T) {
 
 	w.Shuts("clerk")
 	servertest.RefusedWith(t, bind(w, "clerk", "x"), 409, "identity.disabled")
-	servertest.RefusedWith(t, bind(servertest.New(t, func(o *servertest.Config) { o.SSO = nil }), "clerk", "x"), 409, "sso.off")
+	servertest.RefusedWith(t, bind(servertest.New(t, func(o *servertest.Config) { o.SSO = nil }), "clerk", "x"),
+		409, "sso.off")
 }
 
 func TestBindingAnOfficerWaitsForAnother(t *testing.T) {
@@ -73,5 +74,6 @@ func TestALoginMatchesOneAccount(t *testing.T) {
 	require.Contains(t, bind(w, "clerk", "other@example.cn").Body.String(), "账号 street2")
 	require.Equal(t, 200, bind(w, "clerk", "street2").Code)
 	require.Equal(t, 200, bind(w, "street2", "").Code)
-	require.True(t, servertest.Read[admin.UserIdentity](t, w.As("admin").Do(http.MethodGet, "/users/street2/identity", nil)).NameTaken)
+	require.True(t, servertest.Read[admin.UserIdentity](t,
+		w.As("admin").Do(http.MethodGet, "/users/street2/identity", nil)).NameTaken)
 }

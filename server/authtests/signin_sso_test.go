@@ -25,9 +25,11 @@ func TestSSOAccounts(t *testing.T) {
 	w := servertest.New(t)
 	c := w.Client()
 	require.Equal(t, "clerk", servertest.Read[auth.Me](t, vouched(c, "1,a,Clerk", "")).User.ID)
-	require.Equal(t, "clerk", servertest.Read[auth.Me](t, vouched(c, "1,a,admin", "")).User.ID, "another name there is no other account here")
+	require.Equal(t, "clerk", servertest.Read[auth.Me](t, vouched(c, "1,a,admin", "")).User.ID,
+		"another name there is no other account here")
 	servertest.RefusedWith(t, vouched(c, "2,a,clerk", ""), 409, "sso.taken")
-	servertest.RefusedWith(t, vouched(c, "2,a,cler\u212a", ""), 403, "sso.login") // the Kelvin sign, whose lower case is k
+	// the Kelvin sign, whose lower case is k
+	servertest.RefusedWith(t, vouched(c, "2,a,cler\u212a", ""), 403, "sso.login")
 	servertest.RefusedWith(t, vouched(c, "2,a,nobody", ""), 403, "sso.no_account")
 	servertest.RefusedWith(t, vouched(c, "forged", ""), 401, "sso.failed")
 
@@ -42,9 +44,14 @@ func TestSSOAccounts(t *testing.T) {
 	w.Exec("UPDATE users SET password_given = TRUE")
 	me := servertest.Read[auth.Me](t, vouched(c, "2,a,clerk", ""))
 	require.Equal(t, []string{"clerk", ""}, []string{me.User.ID, me.First})
-	require.Equal(t, access.FirstPassword, servertest.Read[auth.Me](t, servertest.Login(c, "clerk", servertest.Password)).First)
+	require.Equal(t, access.FirstPassword,
+		servertest.Read[auth.Me](t, servertest.Login(c, "clerk", servertest.Password)).First)
 
-	servertest.RefusedWith(t, vouched(servertest.New(t, func(o *servertest.Config) { o.SSO = nil }).Client(), "1,a,clerk", ""), 404, "not_found")
+	servertest.RefusedWith(t,
+		vouched(servertest.New(t, func(o *servertest.Config) { o.SSO = nil }).Client(), "1,a,clerk", ""),
+		404,
+		"not_found",
+	)
 }
 
 func TestSSOKeepsOurRules(t *testing.T) {
@@ -70,15 +77,20 @@ func TestSSOKeepsOurRules(t *testing.T) {
 
 func TestSSOSignOut(t *testing.T) {
 	t.Parallel()
-	for token, want := range map[string][]int{ // its answer; then two sessions of his, that of another, and his by password
-		"1,a,": {200, 401, 200, 200, 200}, ",a,": {200, 401, 200, 200, 200}, "1,,": {200, 401, 401, 200, 200}, "forged": {400, 200, 200, 200, 200},
+	// its answer; then two sessions of his, that of another, and his by password
+	for token, want := range map[string][]int{
+		"1,a,":   {200, 401, 200, 200, 200},
+		",a,":    {200, 401, 200, 200, 200},
+		"1,,":    {200, 401, 401, 200, 200},
+		"forged": {400, 200, 200, 200, 200},
 	} {
 		w := servertest.New(t)
 		all := []*servertest.Client{w.Client(), w.Client(), w.Client(), w.As("clerk")}
 		for i, who := range []string{"1,a,clerk", "1,b,clerk", "2,,office"} {
 			vouched(all[i], who, "")
 		}
-		q := httptest.NewRequest(http.MethodPost, "/sso/logout", strings.NewReader("logout_token="+url.QueryEscape(token)))
+		q := httptest.NewRequest(http.MethodPost, "/sso/logout",
+			strings.NewReader("logout_token="+url.QueryEscape(token)))
 		r := httptest.NewRecorder()
 		q.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 		w.App.Server.Handler().ServeHTTP(r, q)

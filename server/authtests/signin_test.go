@@ -19,7 +19,11 @@ import (
 )
 
 func loginWith(w *servertest.World, c *servertest.Client, login, code string) *httptest.ResponseRecorder {
-	return c.Keyed("", http.MethodPost, "/session", map[string]string{"login": login, "password": servertest.Password, "code": code})
+	return c.Keyed("", http.MethodPost, "/session", map[string]string{
+		"login":    login,
+		"password": servertest.Password,
+		"code":     code,
+	})
 }
 
 func TestSecondFactor(t *testing.T) {
@@ -31,8 +35,10 @@ func TestSecondFactor(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, "/共治:operator", u.Path)
 	require.Equal(t, offer.Key, u.Query().Get("secret"))
-	servertest.RefusedWith(t, c.Do(http.MethodPut, "/me/factor", map[string]string{"code": "000000x"}), 422, "factor.code")
-	require.Equal(t, 200, servertest.Login(w.Client(), "operator", servertest.Password).Code, "it does not count before a code has come")
+	servertest.RefusedWith(t, c.Do(http.MethodPut, "/me/factor", map[string]string{"code": "000000x"}), 422,
+		"factor.code")
+	require.Equal(t, 200, servertest.Login(w.Client(), "operator", servertest.Password).Code,
+		"it does not count before a code has come")
 
 	secret, recoveries := w.WithFactor(c)
 	require.Len(t, recoveries, 10)
@@ -56,14 +62,17 @@ func TestSecondFactor(t *testing.T) {
 	w.After(codeStep)
 	servertest.RefusedWith(t, loginWith(w, thief, "operator", w.Code(secret)), 429, "login.locked")
 	require.Equal(t, 200, loginWith(w, other, "operator", w.Code(secret)).Code)
-	require.Equal(t, 200, loginWith(w, thief, "operator", strings.ToLower(recoveries[3][:5]+"-"+recoveries[3][5:])).Code)
+	require.Equal(t, 200,
+		loginWith(w, thief, "operator", strings.ToLower(recoveries[3][:5]+"-"+recoveries[3][5:])).Code)
 	servertest.RefusedWith(t, loginWith(w, thief, "operator", recoveries[3]), 401, "login.code_wrong")
 	fresh := servertest.Read[auth.Recoveries](t, c.Do(http.MethodPost, "/me/factor/recoveries", nil)).Codes
 	servertest.RefusedWith(t, loginWith(w, other, "operator", recoveries[4]), 401, "login.code_wrong")
 	require.Equal(t, 200, loginWith(w, other, "operator", fresh[0]).Code)
 
-	// The administrator helps who has lost the telephone, for an officer together with another one, and whoever found it is out.
-	require.True(t, servertest.Read[admin.Person](t, w.As("admin").Do(http.MethodDelete, "/users/operator/factor", nil)).Waits)
+	// The administrator helps who has lost the telephone, for an officer together with another one, and
+	// whoever found it is out.
+	require.True(t,
+		servertest.Read[admin.Person](t, w.As("admin").Do(http.MethodDelete, "/users/operator/factor", nil)).Waits)
 	require.Equal(t, 200, other.Do(http.MethodGet, "/session", nil).Code)
 	require.Equal(t, "已清除动态口令：示例-冯九（operator），星梧区的运行监控。", w.Confirms("auditor"))
 	servertest.RefusedWith(t, other.Do(http.MethodGet, "/session", nil), 401, "auth.signed_out")
@@ -71,8 +80,8 @@ func TestSecondFactor(t *testing.T) {
 	servertest.RefusedWith(t, w.As("admin").Do(http.MethodDelete, "/users/operator/factor", nil), 404, "factor.none")
 }
 
-// TestFactorNeeded: who has one of the three posts sets it up before anything else, once the administrator says so. Who is signed in
-// already is not interrupted, and nobody is locked out.
+// TestFactorNeeded: who has one of the three posts sets it up before anything else, once the administrator says so. Who
+// is signed in already is not interrupted, and nobody is locked out.
 func TestFactorNeeded(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
@@ -92,7 +101,8 @@ func TestFactorNeeded(t *testing.T) {
 	require.Equal(t, 204, c.Do(http.MethodDelete, "/me/factor", nil).Code)
 }
 
-// TestGivenPassword: who has a password from an administrator changes it before anything else; everybody else goes on as before.
+// TestGivenPassword: who has a password from an administrator changes it before anything else; everybody else
+// goes on as before.
 func TestGivenPassword(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
@@ -101,14 +111,16 @@ func TestGivenPassword(t *testing.T) {
 	c := w.Client()
 	require.Equal(t, "password", servertest.Read[auth.Me](t, servertest.Login(c, "clerk", "Lingqi-2026-ab")).First)
 	servertest.RefusedWith(t, c.Do(http.MethodGet, "/tasks", nil), 403, "first.password")
-	require.Equal(t, 204, c.Do(http.MethodPut, "/session/password", `{"old":"Lingqi-2026-ab","new":"Xingwu-2027-tj"}`).Code)
+	require.Equal(t, 204,
+		c.Do(http.MethodPut, "/session/password", `{"old":"Lingqi-2026-ab","new":"Xingwu-2027-tj"}`).Code)
 	require.Equal(t, 200, c.Do(http.MethodGet, "/tasks", nil).Code)
 	require.Empty(t, servertest.Read[auth.Me](t, servertest.Login(w.Client(), "clerk", "Xingwu-2027-tj")).First)
 
 	for id, first := range map[string]string{"newbie": "", "newer": "password"} {
 		rules := fmt.Sprintf(`{"factor":false,"days":0,"former":0,"initial":%t}`, first != "")
 		require.Equal(t, 200, admin.Do(http.MethodPut, "/session/rules", rules).Code)
-		require.Equal(t, 200, admin.Do(http.MethodPost, "/users", `{"id":"`+id+`","name":"示例-新","password":"Lingqi-2026-ab"}`).Code)
+		require.Equal(t, 200,
+			admin.Do(http.MethodPost, "/users", `{"id":"`+id+`","name":"示例-新","password":"Lingqi-2026-ab"}`).Code)
 		require.NoError(t, w.SavePost(t.Context(), servertest.Post(id, "XW-TJ", procedure.DepartmentClerk)))
 		require.Equal(t, first, servertest.Read[auth.Me](t, servertest.Login(w.Client(), id, "Lingqi-2026-ab")).First)
 	}
@@ -135,7 +147,8 @@ func TestPasswordRules(t *testing.T) {
 	}
 	aged("clerk", 1000)
 	require.Empty(t, first("clerk", servertest.Password), "nothing ages at first")
-	require.Equal(t, 200, w.As("admin").Do(http.MethodPut, "/session/rules", `{"factor":false,"days":90,"former":1}`).Code)
+	require.Equal(t, 200,
+		w.As("admin").Do(http.MethodPut, "/session/rules", `{"factor":false,"days":90,"former":1}`).Code)
 	require.Empty(t, first("member", servertest.Password), "it ages from now on: nobody knows how old it is")
 	require.Equal(t, "password", first("clerk", servertest.Password))
 	c = w.As("clerk")
@@ -156,8 +169,10 @@ func TestOwnSessions(t *testing.T) {
 	w := servertest.New(t)
 	phone, desk, colleague := w.Client(), w.Client(), w.As("member")
 	phone.Addr = "192.0.2.7:1"
-	phone.Head.Set("User-Agent", "Mozilla/5.0 (Linux; Android 14; V2) AppleWebKit/537.36 (KHTML, like Gecko) Version/4.0 Chrome/130.0 Mobile Safari/537.36 MicroMessenger/8.0")
-	desk.Head.Set("User-Agent", "Mozilla/5.0 (Windows NT 10.0; Win64; x64) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/131.0.0.0 Safari/537.36 Edg/131.0.0.0")
+	phone.Head.Set("User-Agent",
+		"Mozilla/5.0 (Linux; Android 14; V2) AppleWebKit/537.36 (KHTML, like Gecko) Version/4.0 Chrome/130.0 Mobile Safari/537.36 MicroMessenger/8.0")
+	desk.Head.Set("User-Agent",
+		"Mozilla/5.0 (Windows NT 10.0; Win64; x64) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/131.0.0.0 Safari/537.36 Edg/131.0.0.0")
 	require.Equal(t, 200, servertest.Login(phone, "clerk", servertest.Password).Code)
 	w.After(2 * time.Minute)
 	require.Equal(t, 200, servertest.Login(desk, "clerk", servertest.Password).Code)

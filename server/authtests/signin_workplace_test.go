@@ -40,10 +40,18 @@ func inApp(c *servertest.Client, code string) *httptest.ResponseRecorder {
 
 func TestWorkplaceAccounts(t *testing.T) {
 	t.Parallel()
-	for vendor, stranger := range map[string]string{mock.WeCom: "workplace.outsider", mock.DingTalk: "workplace.no_member"} {
+	for vendor, stranger := range map[string]string{
+		mock.WeCom:    "workplace.outsider",
+		mock.DingTalk: "workplace.no_member",
+	} {
 		w, v := withApp(t, vendor)
 		c := w.Client()
-		for account, code := range map[string]string{mock.Outsider: stranger, mock.Linked: stranger, "Member": "workplace.no_member", "Unbound": "workplace.no_account"} {
+		for account, code := range map[string]string{
+			mock.Outsider: stranger,
+			mock.Linked:   stranger,
+			"Member":      "workplace.no_member",
+			"Unbound":     "workplace.no_account",
+		} {
 			servertest.RefusedWith(t, inApp(c, v.Code(account)), 403, code)
 		}
 		require.Equal(t, 401, c.Do(http.MethodGet, "/session", nil).Code)
@@ -61,7 +69,8 @@ func TestWorkplaceAccounts(t *testing.T) {
 		require.Contains(t, w.Log.String(), "60020")
 		require.NotRegexp(t, "token-|"+mock.Secret, w.Log.String())
 	}
-	servertest.RefusedWith(t, servertest.New(t).Client().Do(http.MethodPost, "/workplace/attempts", nil), 409, "workplace.off")
+	servertest.RefusedWith(t, servertest.New(t).Client().Do(http.MethodPost, "/workplace/attempts", nil), 409,
+		"workplace.off")
 }
 
 func TestWorkplaceStateBelongsToOneBrowser(t *testing.T) {
@@ -82,7 +91,8 @@ func TestWorkplaceKeepsOurRules(t *testing.T) {
 	servertest.RefusedWith(t, inApp(c, v.Code("Operator")), 401, "login.code")
 	require.Equal(t, 401, c.Do(http.MethodGet, "/session", nil).Code)
 	w.After(ssoCodeTimeout / 2)
-	require.Equal(t, 200, c.Do(http.MethodPost, "/workplace/session", auth.SSOInput{Secret: "-", Code: w.Code(secret)}).Code)
+	require.Equal(t, 200,
+		c.Do(http.MethodPost, "/workplace/session", auth.SSOInput{Secret: "-", Code: w.Code(secret)}).Code)
 	require.Equal(t, 200, c.Do(http.MethodPost, "/me/factor/recoveries", nil).Code, "he has just given a code")
 
 	require.Equal(t, 200, w.As("admin").Do(http.MethodPut, "/session/rules", auth.SignInRules{Again: true}).Code)

@@ -12,7 +12,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// upload checks the size and type of an uploaded file, erases a picture's metadata, and stores the file as an attachment.
+// upload checks the size and type of an uploaded file, erases a picture's metadata, and stores the file
+// as an attachment.
 func (s *Service) upload(ctx context.Context, in *uploadInput) (*rest.Reply[record.Attachment], error) {
 	file, err := rest.NamedUpload(in.RawBody.Data().File, rest.MaxFile)
 	if err != nil {
@@ -34,8 +35,9 @@ type downloadInput struct {
 	Inline bool `query:"inline" doc:"a PDF is shown in the browser; any other file is downloaded all the same"`
 }
 
-// findReadableAttachment returns an attachment that the session may read, or else not found. An attachment that is in no case yet is
-// readable by its uploader, while still in the same post, and by the user who is to sign the preparation (代拟稿) that contains it.
+// findReadableAttachment returns an attachment that the session may read, or else not found. An attachment that is in
+// no case yet is readable by its uploader, while still in the same post, and by the user who is to sign the preparation
+// (代拟稿) that contains it.
 func (s *Service) findReadableAttachment(ctx context.Context, id string) (record.Attachment, error) {
 	missing := procedure.Errorf(procedure.NotFound, "attachment.not_found", "没有这个附件，或您无权查看。")
 	a, err := s.Reader.Attachment(ctx, id)

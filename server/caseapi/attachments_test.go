@@ -72,19 +72,46 @@ func TestUpload(t *testing.T) {
 		{name: "脚本.txt", content: []byte("#!/bin/sh\necho 1\n"), saved: "脚本.txt", code: ""},
 		{name: "公文.ofd", content: zipped(t, "OFD.xml", "Doc_0/Document.xml"), saved: "公文.ofd", code: ""},
 		{name: "凭证.OFD", content: zipped(t, "Doc_0/Document.xml", "OFD.xml"), saved: "凭证.OFD", code: ""},
-		{name: "照片.heic", content: []byte("\x00\x00\x00\x18ftypheic\x00\x00\x00\x00mif1heic"), saved: "照片.heic", code: ""},
+		{
+			name:    "照片.heic",
+			content: []byte("\x00\x00\x00\x18ftypheic\x00\x00\x00\x00mif1heic"),
+			saved:   "照片.heic",
+			code:    "",
+		},
 		{name: "照片.webp", content: []byte("RIFF\x24\x00\x00\x00WEBPVP8 \x18\x00\x00\x00"), saved: "照片.webp", code: ""},
 		{name: "新.wps", content: zipped(t, "docProps/app.xml", "word/document.xml"), saved: "新.wps", code: ""},
 		{name: `C:\用户\李\说明.txt`, content: []byte("说明"), saved: "说明.txt", code: ""},
 		{name: "../../etc/说明.txt", content: []byte("说明"), saved: "说明.txt", code: ""},
-		{name: "画.svg", content: []byte(`<svg xmlns="http://www.w3.org/2000/svg"><script/></svg>`), saved: "", code: "file.type"},
+		{
+			name:    "画.svg",
+			content: []byte(`<svg xmlns="http://www.w3.org/2000/svg"><script/></svg>`),
+			saved:   "",
+			code:    "file.type",
+		},
 		{name: "页.html", content: []byte(`<html><script>1</script></html>`), saved: "", code: "file.type"},
 		{name: "程序.exe", content: []byte("MZ"), saved: "", code: "file.type"},
 		{name: "无", content: []byte("x"), saved: "无.txt", code: ""},
 		{name: "页.pdf", content: []byte(`<html><script>1</script></html>`), saved: "", code: "file.mismatch"},
-		{name: "页.txt", content: []byte(`<!DOCTYPE html><html><script>1</script></html>`), saved: "", code: "file.mismatch"},
-		{name: "带声明的页.txt", content: []byte(`<?xml version="1.0"?><html xmlns="http://www.w3.org/1999/xhtml"><script>1</script></html>`), saved: "", code: "file.mismatch"},
-		{name: "画.txt", content: []byte(`<?xml version="1.0"?><svg xmlns="http://www.w3.org/2000/svg"><script/></svg>`), saved: "", code: "file.mismatch"},
+		{
+			name:    "页.txt",
+			content: []byte(`<!DOCTYPE html><html><script>1</script></html>`),
+			saved:   "",
+			code:    "file.mismatch",
+		},
+		{
+			name: "带声明的页.txt",
+			content: []byte(
+				`<?xml version="1.0"?><html xmlns="http://www.w3.org/1999/xhtml"><script>1</script></html>`,
+			),
+			saved: "",
+			code:  "file.mismatch",
+		},
+		{
+			name:    "画.txt",
+			content: []byte(`<?xml version="1.0"?><svg xmlns="http://www.w3.org/2000/svg"><script/></svg>`),
+			saved:   "",
+			code:    "file.mismatch",
+		},
 		{name: "程序.txt", content: append([]byte("MZ"), make([]byte, 300)...), saved: "", code: "file.mismatch"},
 		{name: "压缩.ofd", content: zipped(t, "any/thing.bin"), saved: "", code: "file.mismatch"},
 		{name: "页.ofd", content: []byte(`<html><script>1</script></html>`), saved: "", code: "file.mismatch"},
@@ -116,7 +143,8 @@ func TestUpload(t *testing.T) {
 			a := servertest.Read[record.Attachment](t, r)
 			require.Equal(t, c.saved, a.Name)
 			require.Equal(t, c.content, w.Blobs[a.SHA256])
-			require.Equal(t, a.ID, servertest.Read[record.Attachment](t, client.Keyed(key, http.MethodPost, "/attachments", form)).ID)
+			require.Equal(t, a.ID,
+				servertest.Read[record.Attachment](t, client.Keyed(key, http.MethodPost, "/attachments", form)).ID)
 			require.Equal(t, 1, w.Rows("attachments"))
 
 			got := client.Do(http.MethodGet, "/attachments/"+a.ID, nil)
@@ -131,14 +159,16 @@ func TestUpload(t *testing.T) {
 			require.Contains(t, got.Header().Get("Content-Security-Policy"), "sandbox")
 
 			shown := client.Do(http.MethodGet, "/attachments/"+a.ID+"?inline=true", nil).Header()
-			require.Equal(t, strings.HasSuffix(strings.ToLower(c.saved), ".pdf"), strings.HasPrefix(shown.Get("Content-Disposition"), "inline; "))
+			require.Equal(t, strings.HasSuffix(strings.ToLower(c.saved), ".pdf"),
+				strings.HasPrefix(shown.Get("Content-Disposition"), "inline; "))
 			require.Equal(t, a.Type, shown.Get("Content-Type"))
 			require.Contains(t, shown.Get("Content-Security-Policy"), "default-src 'none'")
 		})
 	}
 }
 
-// TestFilesOfOthers: nobody takes another person's file into a draft or an application, and with it into what he may read.
+// TestFilesOfOthers: nobody takes another person's file into a draft or an application, and with it into
+// what he may read.
 func TestFilesOfOthers(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
@@ -147,12 +177,17 @@ func TestFilesOfOthers(t *testing.T) {
 	c := w.As("clerk")
 	for _, file := range []string{"theirs", "none"} {
 		files := `"form":{},"files":["` + file + `"]}`
-		servertest.RefusedWith(t, c.Do(http.MethodPost, "/drafts", `{"kind":"admission","title":"x",`+files), 422, "attachment.unknown")
-		servertest.RefusedWith(t, c.Do(http.MethodPut, "/drafts/d1", `{"version":1,"title":"x",`+files), 422, "attachment.unknown")
-		servertest.RefusedWith(t, c.Do(http.MethodPost, "/cases", `{"kind":"admission",`+files), 422, "attachment.unknown")
+		servertest.RefusedWith(t, c.Do(http.MethodPost, "/drafts", `{"kind":"admission","title":"x",`+files), 422,
+			"attachment.unknown")
+		servertest.RefusedWith(t, c.Do(http.MethodPut, "/drafts/d1", `{"version":1,"title":"x",`+files), 422,
+			"attachment.unknown")
+		servertest.RefusedWith(t, c.Do(http.MethodPost, "/cases", `{"kind":"admission",`+files), 422,
+			"attachment.unknown")
 	}
-	require.Equal(t, 200, c.Do(http.MethodPut, "/drafts/d1", `{"version":1,"title":"x","form":{},"files":["f1"]}`).Code, "control")
-	servertest.RefusedWith(t, c.Do(http.MethodPut, "/drafts/d1", `{"version":1,"title":"y","form":{}}`), 409, "draft.stale")
+	require.Equal(t, 200,
+		c.Do(http.MethodPut, "/drafts/d1", `{"version":1,"title":"x","form":{},"files":["f1"]}`).Code, "control")
+	servertest.RefusedWith(t, c.Do(http.MethodPut, "/drafts/d1", `{"version":1,"title":"y","form":{}}`), 409,
+		"draft.stale")
 }
 
 func TestUploadTooLarge(t *testing.T) {
@@ -172,7 +207,8 @@ func TestUploadLeavesNothingBehind(t *testing.T) {
 		names, err := filepath.Glob(filepath.Join(os.TempDir(), "multipart-*"))
 		require.NoError(t, err)
 		for _, name := range names {
-			if b, err := os.ReadFile(name); err == nil && bytes.HasPrefix(b, mark) { // another test may remove its own meanwhile
+			// another test may remove its own meanwhile
+			if b, err := os.ReadFile(name); err == nil && bytes.HasPrefix(b, mark) {
 				n++
 			}
 		}
@@ -185,7 +221,8 @@ func TestUploadLeavesNothingBehind(t *testing.T) {
 	require.Equal(t, 1, left(), "one that is left behind is seen")
 	require.NoError(t, os.Remove(spilt.Name()))
 
-	form := servertest.FileForm("大.txt", append(mark, bytes.Repeat([]byte("x"), 3<<20)...), nil) // too large to be kept in memory
+	// too large to be kept in memory
+	form := servertest.FileForm("大.txt", append(mark, bytes.Repeat([]byte("x"), 3<<20)...), nil)
 	require.Equal(t, 200, w.As("clerk").Do(http.MethodPost, "/attachments", form).Code)
 	require.Zero(t, left())
 }

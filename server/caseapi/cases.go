@@ -14,14 +14,24 @@ import (
 
 func (s *Service) caseFilter(ctx context.Context, in CaseQuery) (record.CaseFilter, error) {
 	f := record.CaseFilter{
-		Kind: procedure.Kind(in.Kind), State: procedure.CaseState(in.State), Card: in.Card, Unit: in.Unit, Mine: in.Mine,
-		Segment: in.Segment, Text: in.Text, Sort: in.Sort, Area: in.Area, Focus: record.Focus(in.Focus), Now: s.Clock.Now(),
+		Kind:    procedure.Kind(in.Kind),
+		State:   procedure.CaseState(in.State),
+		Card:    in.Card,
+		Unit:    in.Unit,
+		Mine:    in.Mine,
+		Segment: in.Segment,
+		Text:    in.Text,
+		Sort:    in.Sort,
+		Area:    in.Area,
+		Focus:   record.Focus(in.Focus),
+		Now:     s.Clock.Now(),
 	}
 	if in.Open != "" {
 		f.Open = new(in.Open == "true")
 	}
 	f.Altered.How = record.Alteration(in.Altered)
-	err := cmp.Or(f.Altered.From.UnmarshalText([]byte(in.AlteredFrom)), f.Altered.To.UnmarshalText([]byte(in.AlteredTo)))
+	err := cmp.Or(f.Altered.From.UnmarshalText([]byte(in.AlteredFrom)),
+		f.Altered.To.UnmarshalText([]byte(in.AlteredTo)))
 	if err != nil || (in.Altered == "" && in.AlteredFrom+in.AlteredTo != "") {
 		return f, procedure.Invalidf("cases.altered", "按改动的日期筛选，要先选一种事后改动，日期写作 2026-01-31。")
 	}
@@ -54,8 +64,8 @@ func (s *Service) listCases(ctx context.Context, in *casesInput) (*rest.Reply[re
 	return rest.Answer(record.Page[cases.CaseRow]{Items: rows, Next: page.Next}), err
 }
 
-// caseDeadline returns one deadline of a case with its day-by-day ledger. It recomputes a missing ledger with the deadline's own
-// calendar version, and only logs a warning if that ends on another day.
+// caseDeadline returns one deadline of a case with its day-by-day ledger. It recomputes a missing ledger with the
+// deadline's own calendar version, and only logs a warning if that ends on another day.
 func (s *Service) caseDeadline(ctx context.Context, in *ClockPath) (*rest.Reply[record.Deadline], error) {
 	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {
 		return nil, err
@@ -66,10 +76,12 @@ func (s *Service) caseDeadline(ctx context.Context, in *ClockPath) (*rest.Reply[
 	}
 	i := slices.IndexFunc(deadlines, func(d record.Deadline) bool { return d.Clock == in.Clock })
 	if i < 0 {
-		return nil, procedure.Errorf(procedure.NotFound, "deadline.not_found", "这个办件没有名为「%s」的期限。", in.Clock)
+		return nil, procedure.Errorf(procedure.NotFound, "deadline.not_found", "这个办件没有名为「%s」的期限。",
+			in.Clock)
 	}
 	d := deadlines[i]
-	if len(d.Deadline.Ledger) > 0 || d.Deadline.Anchor.IsZero() || d.Deadline.Rule.Period.N == 0 { // a fixed date counts no days
+	// a fixed date counts no days
+	if len(d.Deadline.Ledger) > 0 || d.Deadline.Anchor.IsZero() || d.Deadline.Rule.Period.N == 0 {
 		return rest.Answer(d), nil
 	}
 	cal, err := s.Reader.Calendar(ctx, d.Deadline.CalendarVersion)
@@ -96,7 +108,14 @@ func (s *Service) getCommand(ctx context.Context, in *rest.IDPath) (*rest.Reply[
 	if c.Actor.User != access.From(ctx).User.ID {
 		return nil, procedure.Errorf(procedure.NotFound, "command.not_found", "没有这条操作记录。")
 	}
-	return rest.Answer(CommandView{ID: c.ID, State: c.State, Code: c.Code, Reason: c.Reason, Case: c.Case, Seq: c.Seq}), nil
+	return rest.Answer(CommandView{
+		ID:     c.ID,
+		State:  c.State,
+		Code:   c.Code,
+		Reason: c.Reason,
+		Case:   c.Case,
+		Seq:    c.Seq,
+	}), nil
 }
 
 func (s *Service) getCase(ctx context.Context, in *caseInput) (*rest.Reply[*cases.CaseDetail], error) {
@@ -127,8 +146,16 @@ func (s *Service) listDuplicates(ctx context.Context, in *rest.TaskPath) (*rest.
 }
 
 func (s *Service) listTasks(ctx context.Context, in *tasksInput) (*rest.Reply[*record.Page[cases.TaskRow]], error) {
-	return rest.ReplyOf(s.Cases.Tasks(ctx, record.TaskFilter{Box: record.TaskBox(in.Box), Due: in.Due, Today: s.Clock.Today(), Text: in.Text,
-		Kind: procedure.Kind(in.Kind), Sort: in.Sort, After: in.After, Limit: in.Limit}))
+	return rest.ReplyOf(s.Cases.Tasks(ctx, record.TaskFilter{
+		Box:   record.TaskBox(in.Box),
+		Due:   in.Due,
+		Today: s.Clock.Today(),
+		Text:  in.Text,
+		Kind:  procedure.Kind(in.Kind),
+		Sort:  in.Sort,
+		After: in.After,
+		Limit: in.Limit,
+	}))
 }
 
 func (s *Service) checkTaskForm(ctx context.Context, in *rest.TaskBody[CheckInput]) (*rest.Reply[Check], error) {
@@ -144,7 +171,9 @@ func (s *Service) checkTaskForm(ctx context.Context, in *rest.TaskBody[CheckInpu
 	return rest.ReplyOf(reply, err)
 }
 
-func (s *Service) previewNotices(ctx context.Context, in *rest.TaskBody[cases.PreviewInput]) (*rest.Reply[[]cases.NoticePreview], error) {
+func (s *Service) previewNotices(
+	ctx context.Context, in *rest.TaskBody[cases.PreviewInput],
+) (*rest.Reply[[]cases.NoticePreview], error) {
 	return rest.ReplyOf(s.Cases.PreviewNotices(ctx, in.ID, in.Body))
 }
 

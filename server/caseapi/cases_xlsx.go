@@ -43,9 +43,17 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 		return nil, err
 	}
 	units := access.From(ctx).Units()
-	kinds := slicex.Index(s.Cases.Catalog(), func(p procedure.Procedure) (procedure.Kind, procedure.Procedure) { return p.Kind, p })
-	sheet := table.Sheet{Name: "办件", Texts: []float64{18, 40, 16, 10, 12, 16, 28, 12, 16, 22, 18, 12, 17, 17, 40, 10, 60},
-		Heads: []any{"编号", "标题", "事项", "状态", "到哪一步", "在办环节", "等谁", "期限", "提示", "发起单位", "所属街道", "发起人", "发起时间", "结束时间", "结果", "曾经超期", "付款疑点"}}
+	kinds := slicex.Index(s.Cases.Catalog(), func(p procedure.Procedure) (procedure.Kind, procedure.Procedure) {
+		return p.Kind, p
+	})
+	sheet := table.Sheet{
+		Name:  "办件",
+		Texts: []float64{18, 40, 16, 10, 12, 16, 28, 12, 16, 22, 18, 12, 17, 17, 40, 10, 60},
+		Heads: []any{
+			"编号", "标题", "事项", "状态", "到哪一步", "在办环节", "等谁", "期限", "提示", "发起单位", "所属街道",
+			"发起人", "发起时间", "结束时间", "结果", "曾经超期", "付款疑点",
+		},
+	}
 	for _, row := range rows {
 		c := row.Case
 		segment, ended := c.Segment, ""
@@ -56,12 +64,37 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 		if c.WasLate || isOverdue(row, f.Now) {
 			wasLate = "是"
 		}
-		sheet.Rows = append(sheet.Rows, []any{c.Number, c.Title, c.KindName, c.StateName, segment, c.NextTitle, describeNextHolder(c), c.NextDay,
-			caseWarning(row, f.Now), c.UnitName, cases.StreetOf(units, c.Unit), c.InitiatorName, formatDateAndMinute(c.StartedAt), ended, c.NotedResult(),
-			wasLate, strings.Join(row.PaymentWarnings, "；")})
+		sheet.Rows = append(sheet.Rows, []any{
+			c.Number,
+			c.Title,
+			c.KindName,
+			c.StateName,
+			segment,
+			c.NextTitle,
+			describeNextHolder(c),
+			c.NextDay,
+			caseWarning(row, f.Now),
+			c.UnitName,
+			cases.StreetOf(units, c.Unit),
+			c.InitiatorName,
+			formatDateAndMinute(c.StartedAt),
+			ended,
+			c.NotedResult(),
+			wasLate,
+			strings.Join(row.PaymentWarnings, "；"),
+		})
 	}
-	about := table.Sheet{Name: "说明", Heads: []any{"办件列表"}, Texts: []float64{80}, Rows: [][]any{
-		{fmt.Sprintf("%s 导出，共 %d 件。一次至多导出 %d 件。", formatDateAndMinute(f.Now), len(list), cases.MaxExported)}}}
+	about := table.Sheet{
+		Name:  "说明",
+		Heads: []any{"办件列表"},
+		Texts: []float64{80},
+		Rows: [][]any{
+			{
+				fmt.Sprintf("%s 导出，共 %d 件。一次至多导出 %d 件。",
+					formatDateAndMinute(f.Now), len(list), cases.MaxExported),
+			},
+		},
+	}
 	for _, line := range describeFilter(f, kinds[f.Kind], units) {
 		about.Rows = append(about.Rows, []any{line})
 	}
@@ -71,13 +104,15 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 	}
 	s.exporting.Lock()
 	defer s.exporting.Unlock()
-	content, err := table.Workbook(title, []table.Sheet{sheet, about}, in.DateColumns("期限", "发起时间", "结束时间")...)
+	content, err := table.Workbook(title, []table.Sheet{sheet, about},
+		in.DateColumns("期限", "发起时间", "结束时间")...)
 	return rest.File(title+".xlsx", rest.XLSX, content), err
 }
 
 func formatDateAndMinute(t time.Time) string { return t.In(calendar.Zone).Format("2006-01-02 15:04") }
 
-// describeNextHolder returns the name of whoever must act next on c, followed by the number of other open tasks, if any.
+// describeNextHolder returns the name of whoever must act next on c, followed by the number of other
+// open tasks, if any.
 func describeNextHolder(c record.Case) string {
 	if c.OpenTasks > 1 {
 		return fmt.Sprintf("%s（另有 %d 项待办）", c.NextWho, c.OpenTasks-1)
@@ -106,7 +141,8 @@ func caseWarning(c cases.CaseRow, now time.Time) string {
 	return cardTitles[c.Card]
 }
 
-// describeFilter returns a line of Chinese text for each condition that is set in f. kind is the procedure that f selects, if any.
+// describeFilter returns a line of Chinese text for each condition that is set in f. kind is the procedure that
+// f selects, if any.
 func describeFilter(f record.CaseFilter, kind procedure.Procedure, units map[string]record.Unit) (lines []string) {
 	add := func(name, value string) {
 		if value != "" {

@@ -13,7 +13,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// listProcedures lists the procedures that are offered to the session, each with whether and in which posts it may be started.
+// listProcedures lists the procedures that are offered to the session, each with whether and in which posts
+// it may be started.
 func (s *Service) listProcedures(ctx context.Context, _ *rest.None) (*rest.Reply[[]ProcedureCard], error) {
 	who := access.From(ctx)
 	signers, err := s.Cases.Signers(ctx)
@@ -39,8 +40,16 @@ func (s *Service) listProcedures(ctx context.Context, _ *rest.None) (*rest.Reply
 		if !slices.ContainsFunc(who.InEachPost(), offered) {
 			continue
 		}
-		card := ProcedureCard{Kind: p.Kind, Name: p.Name, Summary: p.Summary, Duration: p.Duration, Prepare: p.Prepare,
-			Start: p.Start, Refuses: p.Refuses, Unused: slices.Contains(unused, s.Cases.Groups[p.Kind])}
+		card := ProcedureCard{
+			Kind:     p.Kind,
+			Name:     p.Name,
+			Summary:  p.Summary,
+			Duration: p.Duration,
+			Prepare:  p.Prepare,
+			Start:    p.Start,
+			Refuses:  p.Refuses,
+			Unused:   slices.Contains(unused, s.Cases.Groups[p.Kind]),
+		}
 		card.WhoDecides, card.Depends = decidingPosts(p)
 		starters, no := cases.Starters(who, p, p.CanBeStartedBy)
 		if no != nil {
@@ -63,15 +72,16 @@ func (s *Service) listRoles(context.Context, *rest.None) (*rest.Reply[[]RoleView
 	return rest.Answer(views), nil
 }
 
-// decidingPosts returns the titles of the posts, except the applicant's, that can end a case; for a poll, a phrase naming its voters.
-// conditional reports whether a definition asks one of them only under a condition.
+// decidingPosts returns the titles of the posts, except the applicant's, that can end a case; for a poll, a phrase
+// naming its voters. conditional reports whether a definition asks one of them only under a condition.
 func decidingPosts(p procedure.Procedure) (titles []string, conditional bool) {
 	if p.Voters != "" {
 		return []string{"由" + p.Voters + "决定"}, false
 	}
 	for _, stage := range p.Stages {
 		stops := slices.ContainsFunc(stage.Options, func(o procedure.Option) bool { return o.Effect == procedure.Stop })
-		own := stage.Seat.Where == procedure.AtFiler || (stage.Seat.Where == procedure.AtInitiator && stage.Seat.Role == p.Initiator)
+		own := stage.Seat.Where == procedure.AtFiler ||
+			(stage.Seat.Where == procedure.AtInitiator && stage.Seat.Role == p.Initiator)
 		if !stops || stage.Amends != nil || own {
 			continue
 		}

@@ -18,9 +18,12 @@ type CorrectionDraft struct {
 // correctionRoutes returns the routes of corrections (更正). A confirmation is an answer to a task.
 func (s *Service) correctionRoutes() []rest.Route {
 	return []rest.Route{
-		rest.Get("/cases/{number}/corrections", "caseCorrections", access.Sees, "可以更正的栏目和已有的更正", rest.Bind(s.listCorrections)),
-		rest.Post("/cases/{number}/corrections/preview", "previewCorrection", access.Acts, "更正以后会怎样", rest.Bind(s.previewCorrection)).WithoutKey(),
-		rest.Post("/cases/{number}/corrections", "correctCase", access.Acts, "更正", rest.BindCommand(http.StatusOK, s.correctCase)).MayBePending().
+		rest.Get("/cases/{number}/corrections", "caseCorrections", access.Sees, "可以更正的栏目和已有的更正",
+			rest.Bind(s.listCorrections)),
+		rest.Post("/cases/{number}/corrections/preview", "previewCorrection", access.Acts, "更正以后会怎样",
+			rest.Bind(s.previewCorrection)).WithoutKey(),
+		rest.Post("/cases/{number}/corrections", "correctCase", access.Acts, "更正",
+			rest.BindCommand(http.StatusOK, s.correctCase)).MayBePending().
 			Described("没有别人用过的内容立即生效；否则办件带上 correction，确认的人收到待办。"),
 		rest.Post("/cases/{number}/corrections/withdraw", "withdrawCorrection", access.Acts, "撤回还没有确认的更正",
 			rest.BindCommand(http.StatusOK, s.withdrawCorrection)).MayBePending(),
@@ -31,7 +34,9 @@ func (s *Service) listCorrections(ctx context.Context, in *rest.CasePath) (*rest
 	return rest.ReplyOf(s.Cases.Corrections(ctx, in.Number))
 }
 
-func (s *Service) previewCorrection(ctx context.Context, in *rest.CaseBody[CorrectionDraft]) (*rest.Reply[*cases.CorrectionPreview], error) {
+func (s *Service) previewCorrection(
+	ctx context.Context, in *rest.CaseBody[CorrectionDraft],
+) (*rest.Reply[*cases.CorrectionPreview], error) {
 	preview, err := s.Cases.PreviewCorrection(ctx, in.Number, in.Body.CorrectionRequest)
 	if err == nil && len(in.Body.Mark) > 0 {
 		preview.Marks, err = s.Cases.MarkCorrection(ctx, in.Number, in.Body.CorrectionRequest, in.Body.Mark)
@@ -39,7 +44,9 @@ func (s *Service) previewCorrection(ctx context.Context, in *rest.CaseBody[Corre
 	return rest.ReplyOf(preview, err)
 }
 
-func (s *Service) correctCase(ctx context.Context, in *rest.CaseBody[cases.CorrectionRequest]) (*cases.ActionResult, error) {
+func (s *Service) correctCase(
+	ctx context.Context, in *rest.CaseBody[cases.CorrectionRequest],
+) (*cases.ActionResult, error) {
 	return s.Cases.Correct(ctx, rest.CallOf(ctx), in.Number, in.Body)
 }
 

@@ -19,7 +19,8 @@ type CaseDays struct {
 	Findings []procedure.Finding `json:"findings" doc:"what the law says against the days as they stand"`
 }
 
-// caseDays returns the done and planned days of a case's steps. It returns not found if the procedure does not plan by dates.
+// caseDays returns the done and planned days of a case's steps. It returns not found if the procedure does
+// not plan by dates.
 func (s *Service) caseDays(ctx context.Context, in *rest.CasePath) (*rest.Reply[CaseDays], error) {
 	kase, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {
@@ -46,37 +47,59 @@ func (s *Service) caseDays(ctx context.Context, in *rest.CasePath) (*rest.Reply[
 	return rest.Answer(CaseDays{Line: truncateAtEnd(line, kase, copies), Findings: []procedure.Finding{}}), err
 }
 
-// truncateAtEnd removes from the timeline of a case that ended early the steps that it never reached, and appends a mark for the end.
-// That mark's Risk says what remains to be done: the system's copy (抄送) of the closing day, but no report to finance.
+// truncateAtEnd removes from the timeline of a case that ended early the steps that it never reached, and appends a
+// mark for the end. That mark's Risk says what remains to be done: the system's copy (抄送) of the closing day, but no
+// report to finance.
 func truncateAtEnd(line []cases.DayMark, c record.Case, copies []record.Copy) []cases.DayMark {
-	end := cases.DayMark{DayStep: procedure.DayStep{Key: "end", Title: c.Result, Day: calendar.DateOf(*c.ClosedAt)}, State: "done"}
+	end := cases.DayMark{
+		DayStep: procedure.DayStep{Key: "end", Title: c.Result, Day: calendar.DateOf(*c.ClosedAt)},
+		State:   "done",
+	}
 	for _, told := range copies {
-		if told.From == procedure.SystemEngine.Title() && calendar.DateOf(told.At) == end.Day && told.To.Role != procedure.PurchaseOffice {
+		if told.From == procedure.SystemEngine.Title() && calendar.DateOf(told.At) == end.Day &&
+			told.To.Role != procedure.PurchaseOffice {
 			end.Risk = told.Why
 		}
 	}
-	line = slices.DeleteFunc(line, func(m cases.DayMark) bool { return (m.State != "done" && m.State != "held") || m.Day.After(end.Day) })
+	line = slices.DeleteFunc(line, func(m cases.DayMark) bool {
+		return (m.State != "done" && m.State != "held") || m.Day.After(end.Day)
+	})
 	return append(line, end)
 }
 
-// markProgress returns a plan's timeline with the current state of each step. A step with an open task is moved to the task's due day,
-// and an open task that the plan lacks is added. Each suspension by a remedy is added too, and while one lasts the steps without a task
-// are marked as held.
-func markProgress(kind procedure.Procedure, plan []cases.DayMark, tasks []record.Task, waits []record.Wait, today calendar.Date) []cases.DayMark {
+// markProgress returns a plan's timeline with the current state of each step. A step with an open task is moved to the
+// task's due day, and an open task that the plan lacks is added. Each suspension by a remedy is added too, and while
+// one lasts the steps without a task are marked as held.
+func markProgress(
+	kind procedure.Procedure, plan []cases.DayMark, tasks []record.Task, waits []record.Wait, today calendar.Date,
+) []cases.DayMark {
 	line, held := slices.Clone(plan), false
 	for _, t := range tasks {
 		day, err := calendar.ParseDate(t.Day)
-		if !t.Unfinished() || err != nil || slices.ContainsFunc(line, func(m cases.DayMark) bool { return m.Stage == t.Stage }) {
+		if !t.Unfinished() || err != nil ||
+			slices.ContainsFunc(line, func(m cases.DayMark) bool { return m.Stage == t.Stage }) {
 			continue
 		}
 		stage, _ := kind.Stage(t.Stage)
-		line = append(line, cases.DayMark{DayStep: procedure.DayStep{Key: t.ID, Title: t.Title, Stage: t.Stage, Day: day, Basis: cmp.Or(t.Basis, stage.Basis)}, State: "running"})
+		line = append(line, cases.DayMark{
+			DayStep: procedure.DayStep{
+				Key:   t.ID,
+				Title: t.Title,
+				Stage: t.Stage,
+				Day:   day,
+				Basis: cmp.Or(t.Basis, stage.Basis),
+			},
+			State: "running",
+		})
 	}
 	for _, w := range waits {
 		if w.What != procedure.WaitRemedy {
 			continue
 		}
-		m := cases.DayMark{DayStep: procedure.DayStep{Key: "held-" + w.Wait, Day: calendar.DateOf(w.Since), Basis: w.Basis}, State: "held"}
+		m := cases.DayMark{
+			DayStep: procedure.DayStep{Key: "held-" + w.Wait, Day: calendar.DateOf(w.Since), Basis: w.Basis},
+			State:   "held",
+		}
 		m.Title = strings.TrimSuffix(w.For, "处理完毕") + "期间停止办理"
 		if w.Closed != nil {
 			m.Title += "，到" + calendar.DateOf(*w.Closed).Long()

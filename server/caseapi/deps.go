@@ -1,5 +1,5 @@
-// Package caseapi has the routes of cases: the catalogue, filing, tasks, drafts, attachments, notices, archives and the lists of duties.
-// What may be read and done is decided in package cases.
+// Package caseapi has the routes of cases: the catalogue, filing, tasks, drafts, attachments, notices, archives and the
+// lists of duties. What may be read and done is decided in package cases.
 package caseapi
 
 import (
@@ -54,8 +54,12 @@ func New(d Deps) *Service {
 
 // Module returns the service's routes and the kinds of document that every procedure has.
 func (s *Service) Module() module.Module {
-	return module.Module{Name: "cases", Duties: []awaited.DutySource{{List: s.Cases.ListSigningDuties}, s.Cases.DebtSource()},
-		Routes: slices.Concat(s.routes(), s.documentRoutes(), s.correctionRoutes()), Documents: s.documentKinds()}
+	return module.Module{
+		Name:      "cases",
+		Duties:    []awaited.DutySource{{List: s.Cases.ListSigningDuties}, s.Cases.DebtSource()},
+		Routes:    slices.Concat(s.routes(), s.documentRoutes(), s.correctionRoutes()),
+		Documents: s.documentKinds(),
+	}
 }
 
 // Reader is the part of the store that this package reads.
@@ -69,7 +73,9 @@ type Reader interface {
 	CaseWaits(ctx context.Context, number string) ([]record.Wait, error)
 	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
 	Command(ctx context.Context, id string) (record.Command, error)
-	Copies(ctx context.Context, scope record.Scope, unreadOnly bool, after string, limit int) (record.Page[record.Copy], error)
+	Copies(
+		ctx context.Context, scope record.Scope, unreadOnly bool, after string, limit int,
+	) (record.Page[record.Copy], error)
 	Draft(ctx context.Context, user, id string) (record.Draft, error)
 	Drafts(ctx context.Context, user string) ([]record.Draft, error)
 	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)

@@ -23,19 +23,28 @@ func (s *Service) documentRoutes() []rest.Route {
 		"用的是文书所记的事办成时的模板。"
 	const templates = "/districts/{district}/document-templates"
 	return []rest.Route{
-		rest.Get("/cases/{number}/documents", "caseDocuments", access.Sees, "办件的文书", rest.Bind(s.listCaseDocuments)),
+		rest.Get("/cases/{number}/documents", "caseDocuments", access.Sees, "办件的文书",
+			rest.Bind(s.listCaseDocuments)),
 		rest.Get("/documents", "documents", access.Sees, "几件办件的文书", rest.Bind(s.listDocuments)),
-		rest.Get("/documents/{kind}/html", "documentPage", access.Sees, "预览、打印文书", rest.Bind(s.previewDocuments)).Described(choice),
-		rest.Get("/documents/{kind}/docx", "documentFile", access.Sees, "下载文书的 Word 文件", rest.Bind(s.downloadDocuments)).Described(choice),
+		rest.Get("/documents/{kind}/html", "documentPage", access.Sees, "预览、打印文书",
+			rest.Bind(s.previewDocuments)).Described(choice),
+		rest.Get("/documents/{kind}/docx", "documentFile", access.Sees, "下载文书的 Word 文件",
+			rest.Bind(s.downloadDocuments)).Described(choice),
 
-		rest.Get("/document-templates", "documentTemplates", access.Administers, "本区的文书模板和可用的占位符", rest.Bind(s.listTemplates)),
-		rest.Get(templates+"/{kind}/docx", "documentTemplateFile", access.Administers, "下载文书模板", rest.Bind(s.downloadTemplate)),
-		rest.Get(templates+"/{kind}/html", "documentTemplatePage", access.Administers, "用示例数据预览文书模板", rest.Bind(s.previewTemplate)),
-		rest.Post(templates+"/{kind}/check", "checkDocumentTemplate", access.Administers, "文书模板上传前核对", rest.Bind(s.checkTemplate)).WithoutKey().
+		rest.Get("/document-templates", "documentTemplates", access.Administers, "本区的文书模板和可用的占位符",
+			rest.Bind(s.listTemplates)),
+		rest.Get(templates+"/{kind}/docx", "documentTemplateFile", access.Administers, "下载文书模板",
+			rest.Bind(s.downloadTemplate)),
+		rest.Get(templates+"/{kind}/html", "documentTemplatePage", access.Administers, "用示例数据预览文书模板",
+			rest.Bind(s.previewTemplate)),
+		rest.Post(templates+"/{kind}/check", "checkDocumentTemplate", access.Administers, "文书模板上传前核对",
+			rest.Bind(s.checkTemplate)).WithoutKey().
 			Described("什么也不保存。不能用的 422，写明原因；能用的返回用示例数据填好的预览，写明网页显示不了的和改动过的内容。"),
-		rest.Post(templates+"/{kind}", "uploadDocumentTemplate", access.Administers, "更换文书模板", rest.Once(s.uploadTemplate)).
+		rest.Post(templates+"/{kind}", "uploadDocumentTemplate", access.Administers, "更换文书模板",
+			rest.Once(s.uploadTemplate)).
 			Described("用于此后成文的文书。保存的文件去掉了链接、批注、作者和会取别处内容的域。"),
-		rest.Delete(templates+"/{kind}", "resetDocumentTemplate", access.Administers, "恢复内置的文书模板", rest.Once(s.resetTemplate)),
+		rest.Delete(templates+"/{kind}", "resetDocumentTemplate", access.Administers, "恢复内置的文书模板",
+			rest.Once(s.resetTemplate)),
 	}
 }
 
@@ -51,7 +60,12 @@ func (s *Service) documentKinds() []document.Kind {
 		}
 		return s.Proxies.Origin(ctx, s.PublicURL) + page
 	}
-	return []document.Kind{caseforms.Approval(s.Cases.Summarize), caseforms.Receipt(), caseforms.Letters(s.Cases.Reader.CaseFiling), noticedoc.Kind(link)}
+	return []document.Kind{
+		caseforms.Approval(s.Cases.Summarize),
+		caseforms.Receipt(),
+		caseforms.Letters(s.Cases.Reader.CaseFiling),
+		noticedoc.Kind(link),
+	}
 }
 
 // DocumentList lists documents.
@@ -93,14 +107,20 @@ func (s *Service) listDocuments(ctx context.Context, in *CasesQuery) (*rest.Repl
 	return rest.Answer(list), nil
 }
 
-// fillDocuments fills the template of a kind of document with the data of the chosen cases, and returns the documents as one file.
+// fillDocuments fills the template of a kind of document with the data of the chosen cases, and returns the
+// documents as one file.
 func (s *Service) fillDocuments(ctx context.Context, in *documentInput) (*document.File, error) {
 	filter := map[string]string{}
 	for _, pair := range in.Filter {
 		key, value, _ := strings.Cut(pair, "=")
 		filter[key] = value
 	}
-	return s.Cases.FillDocuments(ctx, in.Kind, cases.DocumentChoice{Cases: in.numbers(), IDs: in.IDs, Current: in.Current, Filter: filter})
+	return s.Cases.FillDocuments(ctx, in.Kind, cases.DocumentChoice{
+		Cases:   in.numbers(),
+		IDs:     in.IDs,
+		Current: in.Current,
+		Filter:  filter,
+	})
 }
 
 // previewDocuments returns the chosen documents as an HTML page for printing.
@@ -117,7 +137,8 @@ func streamHTML(file *document.File, err error) (*rest.Stream, error) {
 	if err != nil {
 		return nil, err
 	}
-	return streamDocument("text/html; charset=utf-8", "Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; img-src data:; frame-ancestors 'none'", file.WriteHTML), nil
+	return streamDocument("text/html; charset=utf-8", "Content-Security-Policy",
+		"default-src 'none'; style-src 'unsafe-inline'; img-src data:; frame-ancestors 'none'", file.WriteHTML), nil
 }
 
 func streamWord(file *document.File, err error) (*rest.Stream, error) {
@@ -127,15 +148,17 @@ func streamWord(file *document.File, err error) (*rest.Stream, error) {
 	return streamDocument(rest.DOCX, "Content-Disposition", rest.Disposition(file.Title+".docx"), file.WriteWord), nil
 }
 
-// streamDocument returns a response of mediaType that sets header to value and calls write to produce the body. If write fails, the
-// connection is aborted, so that a partial document cannot be taken for the whole.
+// streamDocument returns a response of mediaType that sets header to value and calls write to produce the body. If
+// write fails, the connection is aborted, so that a partial document cannot be taken for the whole.
 func streamDocument(mediaType, header, value string, write func(io.Writer) error) *rest.Stream {
-	return &rest.Stream{Body: func(hc huma.Context) {
-		hc.SetHeader("Content-Type", mediaType)
-		hc.SetHeader(header, value)
-		hc.SetStatus(http.StatusOK)
-		if err := write(hc.BodyWriter()); err != nil {
-			panic(http.ErrAbortHandler)
-		}
-	}}
+	return &rest.Stream{
+		Body: func(hc huma.Context) {
+			hc.SetHeader("Content-Type", mediaType)
+			hc.SetHeader(header, value)
+			hc.SetStatus(http.StatusOK)
+			if err := write(hc.BodyWriter()); err != nil {
+				panic(http.ErrAbortHandler)
+			}
+		},
+	}
 }

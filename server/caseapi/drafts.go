@@ -40,7 +40,8 @@ func (s *Service) findReadableDraft(ctx context.Context, id string) (record.Draf
 	}
 	may, err := s.Cases.MayReadDraft(ctx, d)
 	if err == nil && !may {
-		err = procedure.Errorf(procedure.NotFound, "draft.not_found", "这份草稿是您在原来的岗位上写的，离开岗位以后不能再打开。")
+		err = procedure.Errorf(procedure.NotFound, "draft.not_found",
+			"这份草稿是您在原来的岗位上写的，离开岗位以后不能再打开。")
 	}
 	return d, err
 }
@@ -88,13 +89,21 @@ func (s *Service) createDraft(ctx context.Context, in *rest.Body[NewDraft]) (*re
 	if !ok {
 		return nil, cases.ErrNoProcedure
 	}
-	who = who.Prefer(func(post record.Post) bool { return p.CanBeStartedBy(post.Role) || post.Role == procedure.Assistant })
+	who = who.Prefer(func(post record.Post) bool {
+		return p.CanBeStartedBy(post.Role) || post.Role == procedure.Assistant
+	})
 	if _, err := s.Cases.UsableFiles(ctx, in.Body.Files); err != nil {
 		return nil, err
 	}
 	d, err := s.Cases.Drafts.SaveDraft(ctx, record.Draft{
-		ID: rand.Text(), User: who.User.ID, Unit: who.Active.Unit, Kind: in.Body.Kind, Title: in.Body.Title,
-		Form: in.Body.Form, Files: in.Body.Files, Saved: s.Clock.Now(),
+		ID:    rand.Text(),
+		User:  who.User.ID,
+		Unit:  who.Active.Unit,
+		Kind:  in.Body.Kind,
+		Title: in.Body.Title,
+		Form:  in.Body.Form,
+		Files: in.Body.Files,
+		Saved: s.Clock.Now(),
 	})
 	if err != nil {
 		return nil, err
@@ -109,7 +118,9 @@ func (s *Service) saveDraft(ctx context.Context, in *rest.IDBody[DraftSave]) (*r
 		return nil, err
 	}
 	if d.Version != in.Body.Version {
-		return nil, procedure.Conflictf("draft.stale", "这份草稿已在别处修改过（%s），本次未保存。请刷新后再改，以免覆盖。", cases.ClockTime(d.Saved, s.Clock.Now()))
+		return nil, procedure.Conflictf("draft.stale",
+			"这份草稿已在别处修改过（%s），本次未保存。请刷新后再改，以免覆盖。",
+			cases.ClockTime(d.Saved, s.Clock.Now()))
 	}
 	if _, err := s.Cases.UsableFiles(ctx, in.Body.Files); err != nil {
 		return nil, err

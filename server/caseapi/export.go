@@ -34,8 +34,8 @@ type ArchiveKey struct {
 	Key string `json:"key"`
 }
 
-// getArchiveKey returns the public key that verifies a case's archives. It does so for any number, so that it does not reveal
-// whether a case exists.
+// getArchiveKey returns the public key that verifies a case's archives. It does so for any number, so that it does not
+// reveal whether a case exists.
 func (s *Service) getArchiveKey(ctx context.Context, in *rest.CasePath) (*rest.Reply[ArchiveKey], error) {
 	secret, err := s.ArchiveKeys(ctx, in.Number)
 	if err != nil {
@@ -45,8 +45,8 @@ func (s *Service) getArchiveKey(ctx context.Context, in *rest.CasePath) (*rest.R
 	return rest.Answer(ArchiveKey{key}), err
 }
 
-// exportCase returns a case as one signed archive, without the data that the session may not read, and redacted on request. It
-// writes the export to the audit log.
+// exportCase returns a case as one signed archive, without the data that the session may not read, and redacted on
+// request. It writes the export to the audit log.
 func (s *Service) exportCase(ctx context.Context, in *rest.CaseBody[ExportInput]) (_ *rest.Stream, err error) {
 	export, err := s.Cases.Exportable(ctx, in.Number)
 	if err != nil {
@@ -81,11 +81,18 @@ func (s *Service) exportCase(ctx context.Context, in *rest.CaseBody[ExportInput]
 		defer attachments.Close()
 		return a.WriteZip(w)
 	})
-	return file, s.Audit.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditExport, What: "导出" + what, Thing: in.Number})
+	return file, s.Audit.WriteAudit(ctx, record.AuditEntry{
+		Kind:  record.AuditExport,
+		What:  "导出" + what,
+		Thing: in.Number,
+	})
 }
 
-// buildSignedArchive collects and signs the files of a case; the attachments go into the spool. It refuses a broken hash chain.
-func (s *Service) buildSignedArchive(ctx context.Context, export cases.Export, attachments *spool) (*archive.Archive, error) {
+// buildSignedArchive collects and signs the files of a case; the attachments go into the spool. It refuses a
+// broken hash chain.
+func (s *Service) buildSignedArchive(
+	ctx context.Context, export cases.Export, attachments *spool,
+) (*archive.Archive, error) {
 	number := export.Case.Number
 	checked, err := s.Reader.VerifyCase(ctx, number)
 	if err != nil {
@@ -120,14 +127,25 @@ func (s *Service) buildSignedArchive(ctx context.Context, export cases.Export, a
 	if err := errors.Join(err, keyErr); err != nil {
 		return nil, err
 	}
-	return archive.Sign(fmt.Sprintf("%s，%d 条记录，%s 导出", number, checked.Events, formatDateAndMinute(s.Clock.Now())), files, attachments.attachments, signer, key)
+	return archive.Sign(
+		fmt.Sprintf("%s，%d 条记录，%s 导出", number, checked.Events, formatDateAndMinute(s.Clock.Now())),
+		files,
+		attachments.attachments,
+		signer,
+		key,
+	)
 }
 
 // namedPeople matches the logins and names of procedure.Actor and procedure.Holder anywhere in an event's JSON.
-var namedPeople = regexp.MustCompile(`"(?:user|for|preparer)":("(?:[^"\\]|\\.)+"),"(?:name|user_name|for_name|preparer_name)":("(?:[^"\\]|\\.)+")`)
+var namedPeople = regexp.MustCompile(
+	`"(?:user|for|preparer)":("(?:[^"\\]|\\.)+"),"(?:name|user_name|for_name|preparer_name)":("(?:[^"\\]|\\.)+")`,
+)
 
-// buildFormAndEventFiles returns archive files by name: the form, the verified events as JSON and as text, and the people named.
-func (s *Service) buildFormAndEventFiles(ctx context.Context, export cases.Export, checked record.Verification) (map[string][]byte, error) {
+// buildFormAndEventFiles returns archive files by name: the form, the verified events as JSON and as text, and
+// the people named.
+func (s *Service) buildFormAndEventFiles(
+	ctx context.Context, export cases.Export, checked record.Verification,
+) (map[string][]byte, error) {
 	filing, err := s.Reader.CaseFiling(ctx, checked.Case)
 	if err != nil {
 		return nil, err
@@ -164,16 +182,23 @@ func (s *Service) buildFormAndEventFiles(ctx context.Context, export cases.Expor
 	}
 	slices.Sort(people)
 	form, err := json.MarshalIndent(filing, "", "  ")
-	return map[string][]byte{"申请表.json": form, "记录.ndjson": lines.Bytes(), "经过.txt": words.Bytes(),
-		archive.People: []byte(strings.Join(slices.Compact(people), ""))}, err
+	return map[string][]byte{
+		"申请表.json":     form,
+		"记录.ndjson":    lines.Bytes(),
+		"经过.txt":       words.Bytes(),
+		archive.People: []byte(strings.Join(slices.Compact(people), "")),
+	}, err
 }
 
 // oneLine collapses whitespace, so that user input cannot forge a line of the file.
 func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }
 
-// addAttachmentFiles writes a case's attachments to the spool. To files it adds the notices, the authors' names and an index. It names
-// each file by a number, because a file name could not be blacked out. It returns archive.ErrTooLarge beyond archive.MaxBytes.
-func (s *Service) addAttachmentFiles(ctx context.Context, export cases.Export, checked record.Verification, files map[string][]byte, attachments *spool) error {
+// addAttachmentFiles writes a case's attachments to the spool. To files it adds the notices, the authors' names and an
+// index. It names each file by a number, because a file name could not be blacked out. It returns archive.ErrTooLarge
+// beyond archive.MaxBytes.
+func (s *Service) addAttachmentFiles(
+	ctx context.Context, export cases.Export, checked record.Verification, files map[string][]byte, attachments *spool,
+) error {
 	kase, head := export.Case, "末条摘要 "+checked.Head
 	if len(export.Omitted) > 0 {
 		head = "\n导出的人不能看「" + strings.Join(export.Omitted, "」「") + "」，档案里没有这些栏目和各条记录的摘要。"
@@ -182,8 +207,15 @@ func (s *Service) addAttachmentFiles(ctx context.Context, export cases.Export, c
 	if err != nil {
 		return err
 	}
-	index := fmt.Appendf(nil, "%s　%s\n%s\n\n经过见 经过.txt，申请表见 申请表.json，原始记录见 记录.ndjson。%s\n"+
-		"核验：gongzhi verify archive 本文件.zip --key 公钥。涂黑的字显示为方块。\n", kase.Number, kase.KindName, oneLine(kase.Title), head)
+	index := fmt.Appendf(
+		nil,
+		"%s　%s\n%s\n\n经过见 经过.txt，申请表见 申请表.json，原始记录见 记录.ndjson。%s\n"+
+			"核验：gongzhi verify archive 本文件.zip --key 公钥。涂黑的字显示为方块。\n",
+		kase.Number,
+		kase.KindName,
+		oneLine(kase.Title),
+		head,
+	)
 	periods, _, err := s.Retention.Erasures(ctx, kase.Number)
 	if err != nil {
 		return err
@@ -197,8 +229,10 @@ func (s *Service) addAttachmentFiles(ctx context.Context, export cases.Export, c
 	for _, part := range parts {
 		index = fmt.Appendf(index, "\n%s\n", part.Title)
 		for _, p := range part.Papers {
-			index = fmt.Appendf(index, "　%s　%s\n", formatDateAndMinute(p.At), cmp.Or(p.Label, oneLine(p.Name)+"（"+oneLine(p.What)+"）"))
-			for _, name := range []string{p.By.Name, p.By.ForName, p.By.PreparerName} { // the person may have acted only in a linked case
+			index = fmt.Appendf(index, "　%s　%s\n",
+				formatDateAndMinute(p.At), cmp.Or(p.Label, oneLine(p.Name)+"（"+oneLine(p.What)+"）"))
+			// the person may have acted only in a linked case
+			for _, name := range []string{p.By.Name, p.By.ForName, p.By.PreparerName} {
 				if name != "" && !slices.Contains(strings.Split(string(files[archive.People]), "\n"), name) {
 					files[archive.People] = append(files[archive.People], name+"\n"...)
 				}

@@ -10,8 +10,8 @@ import (
 	"gongzhi/internal/domain/archive"
 )
 
-// spool holds the attachments of an archive in a temporary file, between signing and sending them. The file has no name, so it
-// disappears with the process.
+// spool holds the attachments of an archive in a temporary file, between signing and sending them. The file has no
+// name, so it disappears with the process.
 type spool struct {
 	*os.File
 	size        int64
@@ -41,6 +41,8 @@ func (s *spool) add(name string, content []byte) error {
 	if size > largeAttachment {
 		runtime.GC() // the next one reuses the pages of those before
 	}
-	s.attachments[name] = func() (io.ReadCloser, error) { return io.NopCloser(io.NewSectionReader(s, start, size)), nil }
+	s.attachments[name] = func() (io.ReadCloser, error) {
+		return io.NopCloser(io.NewSectionReader(s, start, size)), nil
+	}
 	return nil
 }

@@ -12,7 +12,9 @@ import (
 
 // Forecaster simulates the rest of a case (试算). A filing without a number stands for a case filed now.
 type Forecaster interface {
-	Forecast(ctx context.Context, f procedure.Filing, form json.RawMessage, assumed []procedure.Assumption) (procedure.Forecast, error)
+	Forecast(
+		ctx context.Context, f procedure.Filing, form json.RawMessage, assumed []procedure.Assumption,
+	) (procedure.Forecast, error)
 }
 
 // forecastTimeout is how long a forecast may take.
@@ -30,7 +32,9 @@ type FormAssumptions struct {
 }
 
 // forecastCase simulates the rest of an open case that the session sees.
-func (s *Service) forecastCase(ctx context.Context, in *rest.CaseBody[Assumptions]) (*rest.Reply[procedure.Forecast], error) {
+func (s *Service) forecastCase(
+	ctx context.Context, in *rest.CaseBody[Assumptions],
+) (*rest.Reply[procedure.Forecast], error) {
 	kase, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {
 		return nil, err
@@ -46,7 +50,9 @@ func (s *Service) forecastCase(ctx context.Context, in *rest.CaseBody[Assumption
 }
 
 // forecastForm validates an application and simulates the case that it would start. Nothing is stored.
-func (s *Service) forecastForm(ctx context.Context, in *rest.KindBody[FormAssumptions]) (*rest.Reply[procedure.Forecast], error) {
+func (s *Service) forecastForm(
+	ctx context.Context, in *rest.KindBody[FormAssumptions],
+) (*rest.Reply[procedure.Forecast], error) {
 	intake, who, err := s.Cases.IntakeForCheck(ctx, procedure.Kind(in.Kind))
 	if err != nil {
 		return nil, err
@@ -62,11 +68,15 @@ func (s *Service) forecastForm(ctx context.Context, in *rest.KindBody[FormAssump
 }
 
 // runForecast simulates a case within forecastTimeout. It refuses an assumed day in the past.
-func (s *Service) runForecast(ctx context.Context, filing procedure.Filing, form json.RawMessage, a Assumptions) (*rest.Reply[procedure.Forecast], error) {
+func (s *Service) runForecast(
+	ctx context.Context, filing procedure.Filing, form json.RawMessage, a Assumptions,
+) (*rest.Reply[procedure.Forecast], error) {
 	if s.Forecaster == nil {
 		return nil, procedure.ErrNotFound
 	}
-	if slices.ContainsFunc(a.Assumed, func(one procedure.Assumption) bool { return one.Day.String() < s.Clock.Today() }) {
+	if slices.ContainsFunc(a.Assumed, func(one procedure.Assumption) bool {
+		return one.Day.String() < s.Clock.Today()
+	}) {
 		return nil, procedure.Invalidf("forecast.past", "假设的日期不能早于今天。")
 	}
 	ctx, cancel := context.WithTimeout(ctx, forecastTimeout)

@@ -7,7 +7,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// getProcedureGraph returns the whole graph of a procedure, with the open cases that the session sees counted on its steps.
+// getProcedureGraph returns the whole graph of a procedure, with the open cases that the session sees
+// counted on its steps.
 func (s *Service) getProcedureGraph(ctx context.Context, in *rest.KindPath) (*rest.Reply[procedure.Graph], error) {
 	p, err := s.findProcedure(ctx, in.Kind)
 	if err != nil {

@@ -16,9 +16,9 @@ import (
 	"gongzhi/server/servertest/votetest"
 )
 
-// playFund records a case of activity_fund.yaml, in which the head approves only large amounts. The script has +stage to enter a
-// stage, stage=answer to answer it, stage= to close its task unanswered, and !line for a correction that changes that line.
-// ? proposes a correction, and ?stage makes it, with the holder of that stage as its confirmer.
+// playFund records a case of activity_fund.yaml, in which the head approves only large amounts. The script has +stage
+// to enter a stage, stage=answer to answer it, stage= to close its task unanswered, and !line for a correction that
+// changes that line. ? proposes a correction, and ?stage makes it, with the holder of that stage as its confirmer.
 func playFund(t *testing.T, script string, edits ...func(*flow.Definition)) (g procedure.Graph, paper string) {
 	w := votetest.New(t)
 	file, err := os.ReadFile("testdata/activity_fund.yaml")
@@ -54,20 +54,42 @@ func playFund(t *testing.T, script string, edits ...func(*flow.Definition)) (g p
 			made := servertest.NewCommand("clerk", number)
 			made.Fields = json.RawMessage(c.Form)
 			made.Amended = &procedure.Amended{Title: c.Title, Facts: c.Filing.Facts}
-			made.Correction = &procedure.Correction{FactsBefore: c.Filing.Facts, Rework: &procedure.Rework{Lines: []string{stage}}}
+			made.Correction = &procedure.Correction{
+				FactsBefore: c.Filing.Facts,
+				Rework:      &procedure.Rework{Lines: []string{stage}},
+			}
 			if word[0] == '?' {
 				made.Correction.Rework = nil
-				made.Correction.Confirmers = []procedure.Confirmer{{Holder: servertest.SampleTask().Holder, Review: stage}}
+				made.Correction.Confirmers = []procedure.Confirmer{
+					{Holder: servertest.SampleTask().Holder, Review: stage},
+				}
 			}
-			w.RecordCommand(made, procedure.CaseCorrected, procedure.Corrected{GoesBack: true, Proposal: proposal, Amends: procedure.Amends{Version: 2}})
+			w.RecordCommand(made, procedure.CaseCorrected, procedure.Corrected{
+				GoesBack: true,
+				Proposal: proposal,
+				Amends:   procedure.Amends{Version: 2},
+			})
 			continue
 		case answer == "":
-			w.Record(number, procedure.TaskClosed, procedure.Dropped{Task: tasks[stage], Why: "内容已更正", Cause: procedure.DropUnneeded})
+			w.Record(number, procedure.TaskClosed, procedure.Dropped{
+				Task:  tasks[stage],
+				Why:   "内容已更正",
+				Cause: procedure.DropUnneeded,
+			})
 		default:
-			w.RecordCommand(servertest.NewCommand("member", number), procedure.TaskAnswered,
-				procedure.Answered{Task: tasks[stage], Stage: stage, Round: rounds[stage], Answer: procedure.Answer(answer), Label: stage + "的答复"})
+			w.RecordCommand(servertest.NewCommand("member", number), procedure.TaskAnswered, procedure.Answered{
+				Task:   tasks[stage],
+				Stage:  stage,
+				Round:  rounds[stage],
+				Answer: procedure.Answer(answer),
+				Label:  stage + "的答复",
+			})
 		}
-		w.Record(number, procedure.StageLeft, procedure.Left{Stage: stage, Round: rounds[stage], Answer: procedure.Answer(answer)})
+		w.Record(number, procedure.StageLeft, procedure.Left{
+			Stage:  stage,
+			Round:  rounds[stage],
+			Answer: procedure.Answer(answer),
+		})
 	}
 	g = servertest.ReadOK[procedure.Graph](t, w.As("office").Do(http.MethodGet, "/cases/"+number+"/graph", nil))
 	return g, wordText(t, w.As("office").Do(http.MethodGet, "/documents/approval/docx?case="+number, nil))
@@ -77,16 +99,37 @@ func TestAnApprovalIsShownOnlyIfItWasGivenAndStands(t *testing.T) {
 	t.Parallel()
 	const toHead, lapsed = "+review review=agree +head ", "head的答复（此后有退回或者更正，已不作数）"
 	for name, tc := range map[string]struct{ script, phase, paper string }{
-		"given":                      {script: toHead + "head=agree +last", phase: procedure.MarkDone, paper: "head的答复"},
-		"corrected before an answer": {script: toHead + "!head head= +last", phase: procedure.MarkUnneeded, paper: "不用再答复：内容已更正"},
-		"corrected after the answer": {script: toHead + "head=agree +last !head last= +last", phase: procedure.MarkUnneeded, paper: lapsed},
-		"returned and lowered":       {script: toHead + "head=agree +last last=again +review review=agree +last", phase: procedure.MarkUnneeded, paper: lapsed},
+		"given": {
+			script: toHead + "head=agree +last",
+			phase:  procedure.MarkDone,
+			paper:  "head的答复",
+		},
+		"corrected before an answer": {
+			script: toHead + "!head head= +last",
+			phase:  procedure.MarkUnneeded,
+			paper:  "不用再答复：内容已更正",
+		},
+		"corrected after the answer": {
+			script: toHead + "head=agree +last !head last= +last",
+			phase:  procedure.MarkUnneeded,
+			paper:  lapsed,
+		},
+		"returned and lowered": {
+			script: toHead + "head=agree +last last=again +review review=agree +last",
+			phase:  procedure.MarkUnneeded,
+			paper:  lapsed,
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			g, paper := playFund(t, tc.script)
 			stands := tc.phase == procedure.MarkDone
-			require.Equal(t, procedure.GraphPhase{Name: "负责人审批", State: tc.phase, From: "2026-09-21", To: "2026-09-21"}, g.Phases[1])
+			require.Equal(t, procedure.GraphPhase{
+				Name:  "负责人审批",
+				State: tc.phase,
+				From:  "2026-09-21",
+				To:    "2026-09-21",
+			}, g.Phases[1])
 			require.Equal(t, stands, g.Step("head").Mark.State == procedure.MarkDone)
 			taken := map[string]bool{}
 			for _, e := range g.Edges {

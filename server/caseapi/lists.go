@@ -34,7 +34,8 @@ func (s *Service) getList(ctx context.Context, in *listInput) (*rest.Reply[recor
 	return rest.Answer(list), err
 }
 
-// currentListWithPresentNames returns the list in force, with today's names of the department and communities in its admitted items.
+// currentListWithPresentNames returns the list in force, with today's names of the department and communities in
+// its admitted items.
 func (s *Service) currentListWithPresentNames(ctx context.Context, district string) (record.ListVersion, error) {
 	list, err := s.Reader.List(ctx, district, "")
 	if err != nil {
@@ -63,14 +64,20 @@ func (s *Service) diffLists(ctx context.Context, in *diffInput) (*rest.Reply[Lis
 		return nil, err
 	}
 	to, err := s.Reader.List(ctx, in.District, in.To)
-	return rest.Answer(ListDiff{District: in.District, From: from.Version, To: to.Version, Changes: lists.Diff(from.Items, to.Items)}), err
+	return rest.Answer(ListDiff{
+		District: in.District,
+		From:     from.Version,
+		To:       to.Version,
+		Changes:  lists.Diff(from.Items, to.Items),
+	}), err
 }
 
 func (s *Service) searchList(ctx context.Context, in *searchInput) (*rest.Reply[[]procedure.ListHit], error) {
 	return rest.ReplyOf(s.findListHits(ctx, in))
 }
 
-// findListHits returns the list items in force that match the query, or errNoList if none does and no list was ever imported.
+// findListHits returns the list items in force that match the query, or errNoList if none does and no list
+// was ever imported.
 func (s *Service) findListHits(ctx context.Context, in *searchInput) ([]procedure.ListHit, error) {
 	list, err := s.currentListWithPresentNames(ctx, in.District)
 	if procedure.IsNotFound(err) {
@@ -84,12 +91,15 @@ func (s *Service) findListHits(ctx context.Context, in *searchInput) ([]procedur
 		return nil, errNoList
 	}
 	for i, h := range hits { // with the case that admitted it, and its terms
-		hits[i].Item = list.Items[slices.IndexFunc(list.Items, func(item procedure.ListItem) bool { return item.No == h.Item.No })]
+		hits[i].Item = list.Items[slices.IndexFunc(list.Items, func(item procedure.ListItem) bool {
+			return item.No == h.Item.No
+		})]
 	}
 	return hits, nil
 }
 
-// askList answers "yes", "no" or "ask" (a person must judge) to whether the district's task list lets a community be given the work in.Q.
+// askList answers "yes", "no" or "ask" (a person must judge) to whether the district's task list lets a community be
+// given the work in.Q.
 func (s *Service) askList(ctx context.Context, in *searchInput) (*rest.Reply[ListAnswer], error) {
 	hits, err := s.findListHits(ctx, in)
 	if err != nil {
@@ -102,7 +112,9 @@ func (s *Service) askList(ctx context.Context, in *searchInput) (*rest.Reply[Lis
 	admitted := slices.DeleteFunc(slices.Clone(hits), func(h procedure.ListHit) bool { return h.Item.Case == "" })
 	switch {
 	case a.Is == "yes" && listAnswer(in.Q, general).Is != "yes":
-		admitted = slices.DeleteFunc(admitted, func(h procedure.ListHit) bool { return h.Near || !lists.Describes(h, in.Q) })
+		admitted = slices.DeleteFunc(admitted, func(h procedure.ListHit) bool {
+			return h.Near || !lists.Describes(h, in.Q)
+		})
 		a, err = s.restrictToCommunities(ctx, in, admitted, a)
 		a = withStartDay(a, admitted, today)
 	case a.Is == "ask":
@@ -121,7 +133,8 @@ func (s *Service) askList(ctx context.Context, in *searchInput) (*rest.Reply[Lis
 	return rest.Answer(a), err
 }
 
-// withStartDay returns a unchanged unless all items of hits start after today. It then names the first day, and turns "yes" into "ask".
+// withStartDay returns a unchanged unless all items of hits start after today. It then names the first day, and turns
+// "yes" into "ask".
 func withStartDay(a ListAnswer, hits []procedure.ListHit, today calendar.Date) ListAnswer {
 	starts := slicex.Map(hits, func(h procedure.ListHit) string { return h.Item.Start })
 	if len(starts) == 0 || slices.Min(starts) <= today.String() {
@@ -139,9 +152,12 @@ func withStartDay(a ListAnswer, hits []procedure.ListHit, today calendar.Date) L
 	return ListAnswer{Is: "ask", Title: "已经准入，还没有开始", Text: text}
 }
 
-// restrictToCommunities returns the answer yes unchanged, unless the work of hits was admitted only for other communities than the
-// caller's. It then returns an "ask" answer that names up to five of them. A caller outside a community stands for all in the district.
-func (s *Service) restrictToCommunities(ctx context.Context, in *searchInput, hits []procedure.ListHit, yes ListAnswer) (ListAnswer, error) {
+// restrictToCommunities returns the answer yes unchanged, unless the work of hits was admitted only for other
+// communities than the caller's. It then returns an "ask" answer that names up to five of them. A caller outside a
+// community stands for all in the district.
+func (s *Service) restrictToCommunities(
+	ctx context.Context, in *searchInput, hits []procedure.ListHit, yes ListAnswer,
+) (ListAnswer, error) {
 	units := access.From(ctx).Units()
 	var bound []string
 	for _, h := range hits {
@@ -164,18 +180,28 @@ func (s *Service) restrictToCommunities(ctx context.Context, in *searchInput, hi
 		if slices.Contains(bound, units.Successor(own.Code)) {
 			return yes, nil
 		}
-		return ListAnswer{Is: "ask", Title: "没有对本社区准入", Text: "这项工作" + only + "准入。" + own.Name + "不在其中，部门另行申请获准以前可以拒绝。"}, nil
+		return ListAnswer{
+			Is:    "ask",
+			Title: "没有对本社区准入",
+			Text:  "这项工作" + only + "准入。" + own.Name + "不在其中，部门另行申请获准以前可以拒绝。",
+		}, nil
 	}
 	for _, u := range units {
-		if u.Level == procedure.Community && u.District == in.District && !u.Disabled && !slices.Contains(bound, u.Code) {
-			return ListAnswer{Is: "ask", Title: "只对部分社区准入", Text: "这项工作" + only + "准入。要交给其他社区的，须另行申请准入，获准以前它们可以拒绝。"}, nil
+		if u.Level == procedure.Community && u.District == in.District && !u.Disabled &&
+			!slices.Contains(bound, u.Code) {
+			return ListAnswer{
+				Is:    "ask",
+				Title: "只对部分社区准入",
+				Text:  "这项工作" + only + "准入。要交给其他社区的，须另行申请准入，获准以前它们可以拒绝。",
+			}, nil
 		}
 	}
 	return yes, nil
 }
 
-// listAnswer derives from the matching list items whether the work in question may be asked of a community. A prohibited item gives "no",
-// a similar one "ask". Otherwise a duty or assistance item gives "yes" if it describes that work, and anything else gives "ask".
+// listAnswer derives from the matching list items whether the work in question may be asked of a community. A
+// prohibited item gives "no", a similar one "ask". Otherwise a duty or assistance item gives "yes" if it describes that
+// work, and anything else gives "ask".
 func listAnswer(question string, hits []procedure.ListHit) ListAnswer {
 	on := func(kind string) bool {
 		return slices.ContainsFunc(hits, func(h procedure.ListHit) bool {
@@ -185,9 +211,17 @@ func listAnswer(question string, hits []procedure.ListHit) ListAnswer {
 	nearNegative := slices.ContainsFunc(hits, func(h procedure.ListHit) bool { return h.Kind == "negative" && h.Near })
 	switch {
 	case on("negative"):
-		return ListAnswer{Is: "no", Title: "不可以", Text: "属于负面清单，不得交由社区办理，也不能申请准入。社区可以拒绝。"}
+		return ListAnswer{
+			Is:    "no",
+			Title: "不可以",
+			Text:  "属于负面清单，不得交由社区办理，也不能申请准入。社区可以拒绝。",
+		}
 	case nearNegative:
-		return ListAnswer{Is: "ask", Title: "与负面清单的事项相近，请核对", Text: "如属同一事项，不得交由社区办理；拿不准的，请问准入办。"}
+		return ListAnswer{
+			Is:    "ask",
+			Title: "与负面清单的事项相近，请核对",
+			Text:  "如属同一事项，不得交由社区办理；拿不准的，请问准入办。",
+		}
 	case on("duty"):
 		return ListAnswer{Is: "yes", Title: "已在职责清单中", Text: "属于社区的法定职责，无需申请准入。"}
 	case on("assist"):
@@ -197,11 +231,19 @@ func listAnswer(question string, hits []procedure.ListHit) ListAnswer {
 		}
 		return ListAnswer{Is: "yes", Title: "已在协助清单中", Text: text}
 	case len(hits) > 0:
-		return ListAnswer{Is: "ask", Title: "清单中有相近的事项，请核对", Text: "如属同一事项，按清单办理；如果不是，部门须先申请准入，获准以前社区可以拒绝。"}
+		return ListAnswer{
+			Is:    "ask",
+			Title: "清单中有相近的事项，请核对",
+			Text:  "如属同一事项，按清单办理；如果不是，部门须先申请准入，获准以前社区可以拒绝。",
+		}
 	}
-	return ListAnswer{Is: "ask", Title: "按字面没有找到相同或相近的事项",
-		Text: "说法不同的查不出来，请再对照下面的清单。确实不在清单上的，部门须先申请准入并备足经费，获准以前社区可以拒绝。"}
+	return ListAnswer{
+		Is:    "ask",
+		Title: "按字面没有找到相同或相近的事项",
+		Text:  "说法不同的查不出来，请再对照下面的清单。确实不在清单上的，部门须先申请准入并备足经费，获准以前社区可以拒绝。",
+	}
 }
 
-// errNoList is the response in a district without a list, unless admitted work matches. An empty result would read as permission.
+// errNoList is the response in a district without a list, unless admitted work matches. An empty result would
+// read as permission.
 var errNoList = procedure.Errorf(procedure.NotFound, "list.not_found", "本区还没有清单。请准入办先导入社区工作清单。")

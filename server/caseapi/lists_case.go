@@ -9,7 +9,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// previewCaseList returns how an open case will change the task list and what the notice will say; it is empty for any other case.
+// previewCaseList returns how an open case will change the task list and what the notice will say; it is empty
+// for any other case.
 func (s *Service) previewCaseList(ctx context.Context, in *rest.CasePath) (*rest.Reply[procedure.ListPreview], error) {
 	kase, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {
@@ -22,7 +23,8 @@ func (s *Service) previewCaseList(ctx context.Context, in *rest.CasePath) (*rest
 	return rest.Answer(view), err
 }
 
-// listAlikeCases returns the other open applications for the same work or by the same person, as a warning to the decider.
+// listAlikeCases returns the other open applications for the same work or by the same person, as a
+// warning to the decider.
 func (s *Service) listAlikeCases(ctx context.Context, in *rest.CasePath) (*rest.Reply[[]procedure.AlikeCase], error) {
 	kase, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {

@@ -52,8 +52,9 @@ func (s *Service) editList(ctx context.Context, in *listEditInput) (*rest.Reply[
 	return s.publishList(ctx, current, why, own)
 }
 
-// requireListKeeper refuses a caller from outside district. It also refuses a caller whose post is left over in a street that has joined
-// the district, if the district has its own holder of that role. It does not check the role itself. verb names the action in the refusal.
+// requireListKeeper refuses a caller from outside district. It also refuses a caller whose post is left over in a
+// street that has joined the district, if the district has its own holder of that role. It does not check the role
+// itself. verb names the action in the refusal.
 func (s *Service) requireListKeeper(ctx context.Context, district, verb string) error {
 	who := access.From(ctx)
 	if who.District != district {
@@ -69,7 +70,8 @@ func (s *Service) requireListKeeper(ctx context.Context, district, verb string) 
 	}
 	holders, err := s.Access.Reader.Officers(ctx, s.Clock.Today(), who.Active.Role)
 	if err == nil && slices.ContainsFunc(holders, ofDistrict) {
-		return procedure.Errorf(procedure.Forbidden, "list.district", "街道已经加入%s，全区的清单由区里的%s%s。请把要改的地方告诉他们。",
+		return procedure.Errorf(procedure.Forbidden, "list.district",
+			"街道已经加入%s，全区的清单由区里的%s%s。请把要改的地方告诉他们。",
 			units[district].Name, who.Active.Role.Title(), verb)
 	}
 	return err

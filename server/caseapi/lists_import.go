@@ -51,7 +51,8 @@ type listImportInput struct {
 	}]
 }
 
-// downloadListWorkbook returns the district's task list (清单) as an Excel file to edit, without the items that cases admitted.
+// downloadListWorkbook returns the district's task list (清单) as an Excel file to edit, without the items
+// that cases admitted.
 func (s *Service) downloadListWorkbook(ctx context.Context, in *DistrictPath) (*rest.Stream, error) {
 	current, err := s.currentListOrEmpty(ctx, in.District)
 	if err != nil {
@@ -73,9 +74,11 @@ func (s *Service) currentListOrEmpty(ctx context.Context, district string) (reco
 	return list, err
 }
 
-// readList parses an uploaded task list, and also returns the list in force. It refuses a caller who may not change the list.
-// answered is the JSON of the user's answers to the questions of an earlier check.
-func (s *Service) readList(ctx context.Context, district string, file huma.FormFile, answered string) (lists.Report, record.ListVersion, error) {
+// readList parses an uploaded task list, and also returns the list in force. It refuses a caller who may not change the
+// list. answered is the JSON of the user's answers to the questions of an earlier check.
+func (s *Service) readList(
+	ctx context.Context, district string, file huma.FormFile, answered string,
+) (lists.Report, record.ListVersion, error) {
 	defer file.Close()
 	if err := s.requireListKeeper(ctx, district, "导入"); err != nil {
 		return lists.Report{}, record.ListVersion{}, err
@@ -108,8 +111,15 @@ func (s *Service) checkList(ctx context.Context, in *listCheckInput) (*rest.Repl
 	if err := r.OfferCorrections(); err != nil {
 		return nil, err
 	}
-	view := ListReport{Summary: r.Summary, Base: current.Version, Items: len(r.Items), Kept: len(next) - len(own), Notes: []string{},
-		Wordless: r.Wordless, Changes: lists.Diff(current.Items, next)}
+	view := ListReport{
+		Summary:  r.Summary,
+		Base:     current.Version,
+		Items:    len(r.Items),
+		Kept:     len(next) - len(own),
+		Notes:    []string{},
+		Wordless: r.Wordless,
+		Changes:  lists.Diff(current.Items, next),
+	}
 	for _, n := range r.Notes {
 		view.Notes = append(view.Notes, n.String())
 	}
@@ -131,7 +141,8 @@ func (s *Service) importList(ctx context.Context, in *listImportInput) (*rest.Re
 	case err != nil:
 		return nil, err
 	case table.CountUnanswered(r.Questions) > 0:
-		return nil, procedure.Invalidf("list.questions", "核对报告里还有 %d 个问题没有回答，没有导入。请先回答。", table.CountUnanswered(r.Questions))
+		return nil, procedure.Invalidf("list.questions", "核对报告里还有 %d 个问题没有回答，没有导入。请先回答。",
+			table.CountUnanswered(r.Questions))
 	case len(r.Bad) > 0:
 		return nil, procedure.Invalidf("list.bad_lines", "表里有 %d 处须先改好，没有导入。", len(r.Bad))
 	case form.Base != current.Version:
@@ -144,19 +155,28 @@ func (s *Service) importList(ctx context.Context, in *listImportInput) (*rest.Re
 	return s.publishList(ctx, current, why, r.OwnItems())
 }
 
-// publishList stores the list version after current: the items in own, plus those that cases admitted. why is the reason for the
-// notice. It refuses an unchanged list, and returns the new version without its items.
-func (s *Service) publishList(ctx context.Context, current record.ListVersion, why string, own []procedure.ListItem) (*rest.Reply[record.ListVersion], error) {
+// publishList stores the list version after current: the items in own, plus those that cases admitted. why is the
+// reason for the notice. It refuses an unchanged list, and returns the new version without its items.
+func (s *Service) publishList(
+	ctx context.Context, current record.ListVersion, why string, own []procedure.ListItem,
+) (*rest.Reply[record.ListVersion], error) {
 	next := lists.MergeAdmitted(own, current.Items)
 	if len(lists.Diff(current.Items, next)) == 0 {
 		return nil, procedure.Invalidf("list.same", "与现行清单没有差别，不用公布新版。")
 	}
-	v, err := s.Lists.ImportNextList(ctx, record.ListVersion{District: current.District, Base: current.Version, Why: lists.VersionReason(why, current.Version),
-		By: access.From(ctx).Actor().Title(), Published: s.Clock.Now(), Items: next})
+	v, err := s.Lists.ImportNextList(ctx, record.ListVersion{
+		District:  current.District,
+		Base:      current.Version,
+		Why:       lists.VersionReason(why, current.Version),
+		By:        access.From(ctx).Actor().Title(),
+		Published: s.Clock.Now(),
+		Items:     next,
+	})
 	v.Items = nil
 	return rest.Answer(v), err
 }
 
 func errListChanged(current record.ListVersion) error {
-	return procedure.Conflictf("list.moved", "清单在核对以后变了，现在是 %s 版。请重新核对差别再确认。", current.Version)
+	return procedure.Conflictf("list.moved", "清单在核对以后变了，现在是 %s 版。请重新核对差别再确认。",
+		current.Version)
 }

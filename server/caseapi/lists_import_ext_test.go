@@ -24,9 +24,18 @@ func TestAListIsBrought(t *testing.T) {
 	require.Len(t, report.Changes, 3, "one is new, two are taken off")
 	require.Equal(t, 2, w.Rows("list_versions"), "a check stores nothing")
 
-	servertest.RefusedWith(t, office.Roll("/lists/XW/versions", "清单.csv", table, map[string]string{"base": "2026.3"}), 422, "list.accept")
-	servertest.RefusedWith(t, office.Roll("/lists/XW/versions", "清单.csv", table, map[string]string{"accept": "true", "base": "2026.2"}), 409, "list.moved")
-	servertest.RefusedWith(t, office.Roll("/lists/XW/versions", "清单.csv", []byte("事项,类别\n甲,职责/协助\n"), map[string]string{"accept": "true", "base": "2026.3"}), 422, "list.bad_lines")
+	servertest.RefusedWith(t, office.Roll("/lists/XW/versions", "清单.csv", table, map[string]string{"base": "2026.3"}),
+		422, "list.accept")
+	servertest.RefusedWith(t, office.Roll("/lists/XW/versions", "清单.csv", table, map[string]string{
+		"accept": "true",
+		"base":   "2026.2",
+	}), 409, "list.moved")
+	servertest.RefusedWith(t,
+		office.Roll("/lists/XW/versions", "清单.csv", []byte("事项,类别\n甲,职责/协助\n"),
+			map[string]string{"accept": "true", "base": "2026.3"}),
+		422,
+		"list.bad_lines",
+	)
 	servertest.RefusedWith(t, office.Roll("/lists/LH/check", "清单.csv", table, nil), 403, "list.district")
 	require.Equal(t, 2, w.Rows("list_versions"))
 
@@ -40,7 +49,8 @@ func TestAListIsBrought(t *testing.T) {
 func TestWithoutAListThereIsNoAnswer(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	p := servertest.RefusedWith(t, w.As("street").Do(http.MethodGet, "/lists/XW/search?q=x", nil), 404, "list.not_found")
+	p := servertest.RefusedWith(t, w.As("street").Do(http.MethodGet, "/lists/XW/search?q=x", nil), 404,
+		"list.not_found")
 	require.Contains(t, p.Detail, "本区还没有清单")
 	w.AddList("2026.1")
 	servertest.RefusedWith(t, w.As("street").Do(http.MethodGet, "/lists/XW/search?q=x", nil), 404, "list.not_found")

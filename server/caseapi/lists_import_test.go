@@ -15,7 +15,10 @@ func TestListAnswer(t *testing.T) {
 		kinds []string
 		want  string
 	}{
-		{nil, "ask"}, {[]string{"assist"}, "yes"}, {[]string{"assist", "duty"}, "yes"}, {[]string{"duty", "negative"}, "no"},
+		{nil, "ask"},
+		{[]string{"assist"}, "yes"},
+		{[]string{"assist", "duty"}, "yes"},
+		{[]string{"duty", "negative"}, "no"},
 	} {
 		var hits []procedure.ListHit
 		for _, k := range c.kinds {

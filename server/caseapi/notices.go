@@ -12,10 +12,18 @@ import (
 )
 
 // listNotices lists the notices that are public, and those of the cases that the session sees.
-func (s *Service) listNotices(ctx context.Context, in *noticesInput) (*rest.Reply[record.Page[cases.NoticeView]], error) {
+func (s *Service) listNotices(
+	ctx context.Context, in *noticesInput,
+) (*rest.Reply[record.Page[cases.NoticeView]], error) {
 	page, err := s.Reader.Notices(ctx, record.NoticeFilter{
-		Kind: in.Kind, District: in.District, Text: in.Text, Open: in.Open, Today: s.Clock.Today(), After: in.After, Limit: in.Limit,
-		Scope: access.From(ctx).Scope,
+		Kind:     in.Kind,
+		District: in.District,
+		Text:     in.Text,
+		Open:     in.Open,
+		Today:    s.Clock.Today(),
+		After:    in.After,
+		Limit:    in.Limit,
+		Scope:    access.From(ctx).Scope,
 	})
 	if err != nil {
 		return nil, err
@@ -24,7 +32,8 @@ func (s *Service) listNotices(ctx context.Context, in *noticesInput) (*rest.Repl
 	return rest.Answer(record.Page[cases.NoticeView]{Items: views, Next: page.Next}), err
 }
 
-// getNotice returns a notice with its public link. Once its display period is over, only users who see its case may read it.
+// getNotice returns a notice with its public link. Once its display period is over, only users who see its
+// case may read it.
 func (s *Service) getNotice(ctx context.Context, in *rest.IDPath) (*rest.Reply[cases.NoticeView], error) {
 	n, err := s.Reader.Notice(ctx, in.ID)
 	if err != nil {
@@ -35,7 +44,8 @@ func (s *Service) getNotice(ctx context.Context, in *rest.IDPath) (*rest.Reply[c
 		return nil, err
 	}
 	if !readable {
-		return nil, procedure.Errorf(procedure.NotFound, "notice.not_found", "这份公示已经结束，只有能看这件办件的人可以再看。")
+		return nil, procedure.Errorf(procedure.NotFound, "notice.not_found",
+			"这份公示已经结束，只有能看这件办件的人可以再看。")
 	}
 	if n, err = s.Cases.MarkedNotice(ctx, n); err != nil {
 		return nil, err

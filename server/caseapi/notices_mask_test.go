@@ -16,7 +16,12 @@ func TestNoticesShowNoIdentityNumber(t *testing.T) {
 	w.Displays()
 	const id = servertest.DisplayCase + ".n4"
 	w.Record(servertest.DisplayCase, procedure.NoticePosted, procedure.Posted{
-		Notice: id, Title: "11010519491231002X的公示", Text: "丁一，110105 19491231 002x", From: w.Now, Until: "2026-09-28", Objections: "2026-09-28",
+		Notice:     id,
+		Title:      "11010519491231002X的公示",
+		Text:       "丁一，110105 19491231 002x",
+		From:       w.Now,
+		Until:      "2026-09-28",
+		Objections: "2026-09-28",
 	})
 	for _, path := range []string{"/notices", "/notices/" + id, "/notices/" + id + "/html"} {
 		body := w.As("director").Do(http.MethodGet, path, nil).Body.String()

@@ -13,13 +13,15 @@ import (
 	"gongzhi/server/servertest"
 )
 
-// TestNotices: everybody may read the notices of lists and built-in procedures; only its case is closed to those who do not see it.
+// TestNotices: everybody may read the notices of lists and built-in procedures; only its case is closed to those
+// who do not see it.
 func TestNotices(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	w.AddSampleLists()
 	list := func(query string) (page record.Page[cases.NoticeView], ids []string) {
-		page = servertest.Read[record.Page[cases.NoticeView]](t, w.As("stranger").Do(http.MethodGet, "/notices?"+query, nil))
+		page = servertest.Read[record.Page[cases.NoticeView]](t,
+			w.As("stranger").Do(http.MethodGet, "/notices?"+query, nil))
 		for _, n := range page.Items {
 			ids = append(ids, n.ID)
 		}
@@ -40,8 +42,13 @@ func TestNotices(t *testing.T) {
 		require.Equal(t, want, ids, query)
 	}
 	page, _ := list("")
-	require.Equal(t, cases.NoticeView{Notice: page.Items[0].Notice, DistrictName: "星梧区", Open: true, MayObject: true,
-		ObjectLeft: &procedure.TimeLeft{Text: "今天到期", Tone: procedure.ToneYellow}}, page.Items[0])
+	require.Equal(t, cases.NoticeView{
+		Notice:       page.Items[0].Notice,
+		DistrictName: "星梧区",
+		Open:         true,
+		MayObject:    true,
+		ObjectLeft:   &procedure.TimeLeft{Text: "今天到期", Tone: procedure.ToneYellow},
+	}, page.Items[0])
 	require.Equal(t, cases.NoticeView{Notice: page.Items[2].Notice, DistrictName: "星梧区"}, page.Items[2])
 
 	for login, visible := range map[string]bool{"clerk": true, "stranger": false} {
@@ -50,7 +57,8 @@ func TestNotices(t *testing.T) {
 		require.Equal(t, visible, n.CaseVisible, login)
 	}
 	c := w.As("clerk")
-	require.False(t, servertest.Read[cases.NoticeView](t, c.Do(http.MethodGet, "/notices/XW.2026.2", nil)).CaseVisible, "there is no case")
+	require.False(t, servertest.Read[cases.NoticeView](t, c.Do(http.MethodGet, "/notices/XW.2026.2", nil)).CaseVisible,
+		"there is no case")
 	servertest.RefusedWith(t, c.Do(http.MethodGet, "/notices/XW-ZR-2026-014.n9", nil), 404, "notice.not_found")
 	require.Equal(t, 422, c.Do(http.MethodGet, "/notices?kind=guess", nil).Code)
 }
@@ -75,11 +83,14 @@ func TestDraftsDescribeTheirFiles(t *testing.T) {
 		w.Uploaded(servertest.Attachment(id, "clerk"))
 	}
 	c := w.As("clerk")
-	d := servertest.Read[caseapi.DraftView](t, c.Do(http.MethodPost, "/drafts", `{"kind":"admission","title":"x","form":{},"files":["f2","f1"]}`))
+	d := servertest.Read[caseapi.DraftView](t,
+		c.Do(http.MethodPost, "/drafts", `{"kind":"admission","title":"x","form":{},"files":["f2","f1"]}`))
 	want := []record.Attachment{w.File("f2"), w.File("f1")}
 	require.Equal(t, want, d.Attachments)
-	require.Equal(t, want, servertest.Read[caseapi.DraftView](t, c.Do(http.MethodGet, "/drafts/"+d.ID, nil)).Attachments)
-	servertest.Read[caseapi.DraftView](t, c.Do(http.MethodPost, "/drafts", `{"kind":"admission","title":"y","form":{},"files":["f3"]}`))
+	require.Equal(t, want,
+		servertest.Read[caseapi.DraftView](t, c.Do(http.MethodGet, "/drafts/"+d.ID, nil)).Attachments)
+	servertest.Read[caseapi.DraftView](t,
+		c.Do(http.MethodPost, "/drafts", `{"kind":"admission","title":"y","form":{},"files":["f3"]}`))
 	for _, each := range servertest.Read[[]caseapi.DraftView](t, c.Do(http.MethodGet, "/drafts", nil)) {
 		if each.ID == d.ID {
 			require.Equal(t, want, each.Attachments)
@@ -88,6 +99,7 @@ func TestDraftsDescribeTheirFiles(t *testing.T) {
 		}
 	}
 	w.Exec("DELETE FROM attachments WHERE id = 'f2'")
-	d = servertest.Read[caseapi.DraftView](t, c.Do(http.MethodPut, "/drafts/"+d.ID, `{"version":1,"title":"x","form":{},"files":["f1"]}`))
+	d = servertest.Read[caseapi.DraftView](t,
+		c.Do(http.MethodPut, "/drafts/"+d.ID, `{"version":1,"title":"x","form":{},"files":["f1"]}`))
 	require.Equal(t, []record.Attachment{w.File("f1")}, d.Attachments)
 }

@@ -7,16 +7,18 @@ import (
 	"strings"
 )
 
-// What a camera writes into a picture tells where and with whose device it was taken. It is overwritten in place, so the picture itself
-// is not encoded again and the offsets in its container stay valid.
+// What a camera writes into a picture tells where and with whose device it was taken. It is overwritten in place, so
+// the picture itself is not encoded again and the offsets in its container stay valid.
 
-// exifStarts are the marks before Exif data, and the bytes between mark and data: in JPEG and HEIC, in PNG, and in WebP.
+// exifStarts are the marks before Exif data, and the bytes between mark and data: in JPEG and HEIC, in
+// PNG, and in WebP.
 var exifStarts = []struct {
 	mark string
 	gap  int
 }{{"Exif\x00\x00", 0}, {"eXIf", 0}, {"EXIF", 4}}
 
-// eraseMetadata overwrites a picture's Exif and XMP data in place, except for its orientation. Other files stay as they are.
+// eraseMetadata overwrites a picture's Exif and XMP data in place, except for its orientation. Other files
+// stay as they are.
 func eraseMetadata(mediaType string, content []byte) {
 	if !strings.HasPrefix(mediaType, "image/") {
 		return
@@ -97,7 +99,8 @@ func (e exif) erase() {
 	}
 }
 
-// takeRange returns size bytes from offset at and deducts them from e.budget, or nil if they exceed the budget or the data's bounds.
+// takeRange returns size bytes from offset at and deducts them from e.budget, or nil if they exceed the budget or
+// the data's bounds.
 func (e exif) takeRange(at, size int64) []byte {
 	if at < 8 || at+size > int64(len(e.data)) || size > int64(*e.budget) {
 		return nil
@@ -106,7 +109,8 @@ func (e exif) takeRange(at, size int64) []byte {
 	return e.data[at : at+size]
 }
 
-// eraseDirectory erases a directory with its values and the directories that it points to. It returns its orientation entry, if any.
+// eraseDirectory erases a directory with its values and the directories that it points to. It returns its
+// orientation entry, if any.
 func (e exif) eraseDirectory(order binary.ByteOrder, at int64, depth int) (orientation []byte) {
 	head := e.takeRange(at, 2)
 	if head == nil || depth > 2 {

@@ -16,9 +16,9 @@ import (
 const (
 	turned = "\x01\x12\x00\x03\x00\x00\x00\x01\x00\x06\x00\x00"
 	// cameraExif has a make, an orientation and a latitude.
-	cameraExif = "MM\x00*\x00\x00\x00\x08" +
-		"\x00\x03" + "\x01\x0f\x00\x02\x00\x00\x00\x06\x00\x00\x00\x32" + turned + "\x88\x25\x00\x04\x00\x00\x00\x01\x00\x00\x00\x38" + "\x00\x00\x00\x00" +
-		"SECRET" + "\x00\x01" + "\x00\x02\x00\x05\x00\x00\x00\x01\x00\x00\x00\x4a" + "\x00\x00\x00\x00" + "SECRET39"
+	cameraExif = "MM\x00*\x00\x00\x00\x08" + "\x00\x03" + "\x01\x0f\x00\x02\x00\x00\x00\x06\x00\x00\x00\x32" + turned +
+		"\x88\x25\x00\x04\x00\x00\x00\x01\x00\x00\x00\x38" + "\x00\x00\x00\x00" + "SECRET" + "\x00\x01" +
+		"\x00\x02\x00\x05\x00\x00\x00\x01\x00\x00\x00\x4a" + "\x00\x00\x00\x00" + "SECRET39"
 	cameraXMP = `<x:xmpmeta xmlns:x="adobe:ns:meta/"><gps>SECRET</gps></x:xmpmeta>`
 )
 
@@ -34,7 +34,8 @@ func TestAPhotoLosesItsMetadataAndStaysUpright(t *testing.T) {
 	chunk := append(binary.BigEndian.AppendUint32(nil, uint32(len(cameraExif))), "eXIf"+cameraExif...)
 	chunk = binary.BigEndian.AppendUint32(chunk, crc32.ChecksumIEEE(chunk[4:]))
 	for kind, content := range map[string][]byte{
-		"image/jpeg": slices.Insert(asJPEG.Bytes(), 2, slices.Concat(segment("Exif\x00\x00"+cameraExif), segment(cameraXMP))...),
+		"image/jpeg": slices.Insert(asJPEG.Bytes(), 2,
+			slices.Concat(segment("Exif\x00\x00"+cameraExif), segment(cameraXMP))...),
 		"image/png":  slices.Insert(asPNG.Bytes(), 33, chunk...),
 		"image/webp": []byte("RIFF....WEBPEXIF...." + cameraExif),
 		"image/heic": []byte("....ftypheic....mdat\x00\x00\x00\x06Exif\x00\x00" + cameraExif),

@@ -7,8 +7,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// PreparationReturn says why a preparation goes back to its author. A preparation (代拟稿) is a filing or an answer that an assistant
-// drafts for another user to sign.
+// PreparationReturn says why a preparation goes back to its author. A preparation (代拟稿) is a filing or an answer
+// that an assistant drafts for another user to sign.
 type PreparationReturn struct {
 	Reason string `json:"reason" maxLength:"500" text:"lines"`
 }
@@ -23,7 +23,9 @@ func (s *Service) getPreparation(ctx context.Context, in *rest.IDPath) (*rest.Re
 }
 
 // prepareFiling stores an application that an assistant has drafted for another user to sign.
-func (s *Service) prepareFiling(ctx context.Context, in *rest.Body[cases.PreparedFiling]) (*rest.Reply[*cases.PreparationView], error) {
+func (s *Service) prepareFiling(
+	ctx context.Context, in *rest.Body[cases.PreparedFiling],
+) (*rest.Reply[*cases.PreparationView], error) {
 	return rest.ReplyOf(s.Cases.PrepareFiling(ctx, in.Body))
 }
 
@@ -33,7 +35,9 @@ func (s *Service) getCaseForPreparer(ctx context.Context, in *rest.TaskPath) (*r
 }
 
 // prepareAnswer stores an answer that an assistant has drafted for the task's holder to sign.
-func (s *Service) prepareAnswer(ctx context.Context, in *rest.TaskBody[cases.TaskAction]) (*rest.Reply[*cases.PreparationView], error) {
+func (s *Service) prepareAnswer(
+	ctx context.Context, in *rest.TaskBody[cases.TaskAction],
+) (*rest.Reply[*cases.PreparationView], error) {
 	return rest.ReplyOf(s.Cases.PrepareAnswer(ctx, in.ID, in.Body))
 }
 

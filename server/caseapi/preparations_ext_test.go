@@ -18,7 +18,10 @@ import (
 func holdsOnly(w *servertest.World, login, unit, title string, duties ...procedure.Role) {
 	c := record.CustomPost{ID: "c-" + login, Owner: "XW", Title: title, Duties: duties}
 	w.Leaves(login)
-	require.NoError(w.T, w.ApplyStaffing(w.T.Context(), record.Staffing{Custom: []record.CustomPost{c}, Posts: c.Appoint(record.Post{User: login, Unit: unit, From: "2026-01-01"})}))
+	require.NoError(w.T, w.ApplyStaffing(w.T.Context(), record.Staffing{
+		Custom: []record.CustomPost{c},
+		Posts:  c.Appoint(record.Post{User: login, Unit: unit, From: "2026-01-01"}),
+	}))
 }
 
 func deskOf(t *testing.T, c *servertest.Client) cases.PreparationDesk {
@@ -36,14 +39,20 @@ func TestPreparedFiling(t *testing.T) {
 	filing := cases.PreparedFiling{Kind: "admission", Form: json.RawMessage(`{"title":"摸底"}`), Files: []string{"f9"}}
 	card := servertest.Read[[]caseapi.ProcedureCard](t, assistant.Do(http.MethodGet, "/procedures", nil))[0]
 	require.Equal(t, []bool{false, true}, []bool{card.MayStart, card.MayPrepare})
-	require.Equal(t, 200, assistant.Do(http.MethodPost, "/procedures/admission/check", caseapi.CheckInput{Form: filing.Form}).Code)
+	require.Equal(t, 200,
+		assistant.Do(http.MethodPost, "/procedures/admission/check", caseapi.CheckInput{Form: filing.Form}).Code)
 	servertest.RefusedWith(t, assistant.Do(http.MethodPost, "/cases", filing), 403, "case.not_initiator")
 	servertest.RefusedWith(t, outsider.Do(http.MethodPost, "/preparations", filing), 403, "preparation.no_signer")
 	require.Equal(t, 404, signer.Do(http.MethodGet, "/attachments/f9", nil).Code)
 
 	p := servertest.Read[cases.PreparationView](t, assistant.Do(http.MethodPost, "/preparations", filing))
 	path := "/preparations/" + p.ID
-	submit := cases.CaseInput{Kind: "admission", Form: filing.Form, Files: filing.Files, Preparation: &cases.PreparationRef{ID: p.ID, Version: p.Version}}
+	submit := cases.CaseInput{
+		Kind:        "admission",
+		Form:        filing.Form,
+		Files:       filing.Files,
+		Preparation: &cases.PreparationRef{ID: p.ID, Version: p.Version},
+	}
 	require.Len(t, deskOf(t, signer).Items, 1)
 	require.Equal(t, "/launch/admission?preparation="+p.ID, w.DutiesOf("street2")[0].Page)
 	require.Empty(t, w.DutiesOf("street"))
@@ -51,7 +60,8 @@ func TestPreparedFiling(t *testing.T) {
 	require.Equal(t, 404, outsider.Do(http.MethodGet, path, nil).Code)
 	servertest.RefusedWith(t, assistant.Do(http.MethodPost, "/cases", submit), 404, "preparation.not_found")
 	servertest.RefusedWith(t, signer.Do(http.MethodDelete, path, nil), 403, "preparation.not_own")
-	servertest.RefusedWith(t, assistant.Do(http.MethodPost, path+"/return", `{"reason":"改"}`), 403, "preparation.not_signer")
+	servertest.RefusedWith(t, assistant.Do(http.MethodPost, path+"/return", `{"reason":"改"}`), 403,
+		"preparation.not_signer")
 	servertest.RefusedWith(t, signer.Do(http.MethodPost, path+"/return", `{"reason":" "}`), 422, "opinion.required")
 	require.Equal(t, 204, signer.Do(http.MethodPost, path+"/return", `{"reason":"补上依据"}`).Code)
 	require.Empty(t, deskOf(t, signer).Items)
@@ -85,14 +95,25 @@ func TestPreparedAnswer(t *testing.T) {
 	task := w.TaskPath(w.TaskID)
 	answer := cases.TaskAction{Action: procedure.ActAnswer, Answer: procedure.Agree, Opinion: "经费已落实"}
 	require.Len(t, deskOf(t, assistant).Tasks, 1)
-	require.True(t, servertest.Read[cases.CaseDetail](t, assistant.Do(http.MethodGet, task+"/preparation", nil)).Actions[0].Allowed)
+	require.True(t,
+		servertest.Read[cases.CaseDetail](t, assistant.Do(http.MethodGet, task+"/preparation", nil)).Actions[0].Allowed)
 	require.Equal(t, 403, assistant.Do(http.MethodPost, task+"/actions", answer).Code)
 	require.Equal(t, 404, w.As("committee").Do(http.MethodGet, task, nil).Code, "a post without duties reads nothing")
 	servertest.RefusedWith(t, reader.Do(http.MethodPut, task+"/preparation", answer), 403, "preparation.not_assistant")
 	servertest.RefusedWith(t, reader.Do(http.MethodPost, task+"/actions", `{"action":"urge"}`), 403, "post.read_only")
-	servertest.RefusedWith(t, signer.Do(http.MethodPost, task+"/actions", `{"action":"transfer","opinion":"请办","target":{"unit":"XW-CZ","user":"witness"}}`), 422, "target.read_only")
-	servertest.RefusedWith(t, assistant.Do(http.MethodPut, task+"/preparation", `{"action":"urge"}`), 422, "preparation.action")
-	servertest.RefusedWith(t, assistant.Do(http.MethodPut, task+"/preparation", `{"action":"answer","answer":"object"}`), 422, "opinion.required")
+	servertest.RefusedWith(t,
+		signer.Do(http.MethodPost, task+"/actions",
+			`{"action":"transfer","opinion":"请办","target":{"unit":"XW-CZ","user":"witness"}}`),
+		422,
+		"target.read_only",
+	)
+	servertest.RefusedWith(t, assistant.Do(http.MethodPut, task+"/preparation", `{"action":"urge"}`), 422,
+		"preparation.action")
+	servertest.RefusedWith(t,
+		assistant.Do(http.MethodPut, task+"/preparation", `{"action":"answer","answer":"object"}`),
+		422,
+		"opinion.required",
+	)
 
 	require.Equal(t, 200, assistant.Do(http.MethodPut, task+"/preparation", answer).Code)
 	servertest.RefusedWith(t, w.As("street2").Do(http.MethodPut, task+"/preparation", answer), 409, "preparation.taken")
@@ -114,7 +135,9 @@ func TestCheckNamesVacantPosts(t *testing.T) {
 	check := func() string {
 		return w.As("clerk").Do(http.MethodPost, "/procedures/admission/check", `{"form":{"title":"摸底"}}`).Body.String()
 	}
-	w.Kind.Stages = []procedure.Stage{{Title: "会审", Seat: procedure.Seat{Role: procedure.AdmissionMember, Where: procedure.AtDistrict}}}
+	w.Kind.Stages = []procedure.Stage{
+		{Title: "会审", Seat: procedure.Seat{Role: procedure.AdmissionMember, Where: procedure.AtDistrict}},
+	}
 	require.NotContains(t, check(), "seat.vacant")
 	w.Leaves("member")
 	w.Shuts("colleague")

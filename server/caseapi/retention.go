@@ -10,7 +10,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// RetentionView shows the retention periods (保存期限) of the personal data on a case's roll, and of its form's private fields.
+// RetentionView shows the retention periods (保存期限) of the personal data on a case's roll, and of its
+// form's private fields.
 type RetentionView struct {
 	Parts   []RetainedPart `json:"parts" doc:"empty: the case has no roll, and no private field that is ever erased"`
 	Hold    *personal.Hold `json:"hold,omitempty" doc:"nothing is erased while there is one"`
@@ -39,7 +40,12 @@ func (s *Service) getRetention(ctx context.Context, in *rest.CasePath) (*rest.Re
 	parts, hold, err := s.Retention.Erasures(ctx, in.Number)
 	v := RetentionView{Hold: hold}
 	for _, e := range parts {
-		v.Parts = append(v.Parts, RetainedPart{Part: e.Part, Title: e.Part.Title(), Sentence: s.Periods.Sentence(e, hold != nil, s.Clock.Now()), Erased: !e.Erased.IsZero()})
+		v.Parts = append(v.Parts, RetainedPart{
+			Part:     e.Part,
+			Title:    e.Part.Title(),
+			Sentence: s.Periods.Sentence(e, hold != nil, s.Clock.Now()),
+			Erased:   !e.Erased.IsZero(),
+		})
 		v.MayHold = v.MayHold || (e.Erased.IsZero() && access.From(ctx).Has(procedure.Auditor))
 	}
 	return rest.Answer(v), err
@@ -54,7 +60,11 @@ func (s *Service) setLegalHold(ctx context.Context, in *rest.CaseBody[HoldInput]
 	if why == "" {
 		return nil, procedure.Invalidf("hold.why", "请写明原因。")
 	}
-	err := s.Retention.HoldRoll(ctx, in.Number, in.Body.Held, personal.Hold{By: access.From(ctx).User.Title(), Why: why, At: s.Clock.Now()})
+	err := s.Retention.HoldRoll(ctx, in.Number, in.Body.Held, personal.Hold{
+		By:  access.From(ctx).User.Title(),
+		Why: why,
+		At:  s.Clock.Now(),
+	})
 	if err != nil {
 		return nil, err
 	}

@@ -11,14 +11,20 @@ import (
 func (s *Service) routes() []rest.Route {
 	all := record.Scopes()
 	return []rest.Route{
-		rest.Get("/procedures", "procedures", access.SignedIn, "事项目录", rest.Bind(s.listProcedures)).ForSystems(all...),
-		rest.Get("/procedures/{kind}", "procedure", access.SignedIn, "事项", rest.Bind(s.getProcedure)).ForSystems(all...),
-		rest.Post("/procedures/{kind}/check", "check", access.Starts, "申请前校核", rest.Bind(s.checkFilingForm)).ForSystems(record.ScopeStart).WithoutKey().
+		rest.Get("/procedures", "procedures", access.SignedIn, "事项目录", rest.Bind(s.listProcedures)).
+			ForSystems(all...),
+		rest.Get("/procedures/{kind}", "procedure", access.SignedIn, "事项", rest.Bind(s.getProcedure)).
+			ForSystems(all...),
+		rest.Post("/procedures/{kind}/check", "check", access.Starts, "申请前校核", rest.Bind(s.checkFilingForm)).
+			ForSystems(record.ScopeStart).WithoutKey().
 			Described("什么也不保存。发现分三级：block 的改好才能提交，warn 请留意，ok 是符合；stops 的说明这件事本身不能申请。" +
 				"proposed 是给没有填写的栏目的值。时间表按每一步用足期限推算。"),
-		rest.Post("/procedures/{kind}/forecast", "formForecast", access.Starts, "申请前试算", rest.Bind(s.forecastForm)).WithoutKey(),
-		rest.Get("/procedures/{kind}/standing", "standing", access.Sees, "在办的办件各到哪一步", rest.Bind(s.countCasesBySegment)),
-		rest.Get("/procedures/{kind}/graph", "procedureGraph", access.Sees, "事项的流程图", rest.Bind(s.getProcedureGraph)).
+		rest.Post("/procedures/{kind}/forecast", "formForecast", access.Starts, "申请前试算",
+			rest.Bind(s.forecastForm)).WithoutKey(),
+		rest.Get("/procedures/{kind}/standing", "standing", access.Sees, "在办的办件各到哪一步",
+			rest.Bind(s.countCasesBySegment)),
+		rest.Get("/procedures/{kind}/graph", "procedureGraph", access.Sees, "事项的流程图",
+			rest.Bind(s.getProcedureGraph)).
 			Described("count 是停在这一环节的在办件，只数看得到的；办件列表的 kind 和 step 列出它们。"),
 
 		rest.Get("/drafts", "drafts", access.Owns, "草稿箱", rest.Bind(s.listDrafts)),
@@ -31,29 +37,42 @@ func (s *Service) routes() []rest.Route {
 		rest.Post("/preparations", "prepareFiling", access.Owns, "代拟申请，交负责人签发", rest.Once(s.prepareFiling)).
 			Described("岗位要有「代拟」的职责。签发的人照常 POST /cases，带上 preparation，记录里写两个人的名字。"),
 		rest.Get("/preparations/{id}", "preparation", access.Owns, "代拟稿", rest.Bind(s.getPreparation)),
-		rest.Post("/preparations/{id}/return", "returnPreparation", access.Owns, "退回代拟稿", rest.Once(s.returnPreparation)),
-		rest.Delete("/preparations/{id}", "withdrawPreparation", access.Owns, "撤回代拟稿", rest.Once(s.withdrawPreparation)),
-		rest.Get("/tasks/{id}/preparation", "preparingDetail", access.Acts, "代拟意见时看到的办件", rest.Bind(s.getCaseForPreparer)),
-		rest.Put("/tasks/{id}/preparation", "prepareAnswer", access.Acts, "代拟意见，交办理人签发", rest.Once(s.prepareAnswer)).
+		rest.Post("/preparations/{id}/return", "returnPreparation", access.Owns, "退回代拟稿",
+			rest.Once(s.returnPreparation)),
+		rest.Delete("/preparations/{id}", "withdrawPreparation", access.Owns, "撤回代拟稿",
+			rest.Once(s.withdrawPreparation)),
+		rest.Get("/tasks/{id}/preparation", "preparingDetail", access.Acts, "代拟意见时看到的办件",
+			rest.Bind(s.getCaseForPreparer)),
+		rest.Put("/tasks/{id}/preparation", "prepareAnswer", access.Acts, "代拟意见，交办理人签发",
+			rest.Once(s.prepareAnswer)).
 			Described("办理人照常 POST /tasks/{id}/actions，带上 preparation，记录里写两个人的名字。"),
-		rest.Post("/attachments", "upload", access.SignedIn, "上传附件", rest.Once(s.upload)).ForSystems(record.ScopeStart, record.ScopeAnswer),
-		rest.Get("/attachments/{id}/about", "aboutAttachment", access.Sees, "附件的名称和大小", rest.Bind(s.getAttachmentInfo)).ForSystems(all...),
+		rest.Post("/attachments", "upload", access.SignedIn, "上传附件", rest.Once(s.upload)).
+			ForSystems(record.ScopeStart, record.ScopeAnswer),
+		rest.Get("/attachments/{id}/about", "aboutAttachment", access.Sees, "附件的名称和大小",
+			rest.Bind(s.getAttachmentInfo)).ForSystems(all...),
 		rest.Get("/attachments/{id}", "download", access.Sees, "下载附件", rest.Bind(s.download)).ForSystems(all...),
 
-		rest.Post("/cases", "startCase", access.Starts, "发起办件", rest.BindCommand(http.StatusCreated, s.startCase)).ForSystems(record.ScopeStart).Creating().MayBePending(),
+		rest.Post("/cases", "startCase", access.Starts, "发起办件", rest.BindCommand(http.StatusCreated, s.startCase)).
+			ForSystems(record.ScopeStart).Creating().MayBePending(),
 		rest.Get("/cases", "cases", access.Sees, "办件列表", rest.Bind(s.listCases)).ForSystems(all...),
 		rest.Get("/cases.xlsx", "casesXLSX", access.Sees, "下载办件列表", rest.Bind(s.casesXLSX)).
 			Described("筛选条件与办件列表相同，不分页。至多 20000 行，更多时 422 export.many。"),
 		rest.Get("/cases/{number}", "case", access.Sees, "办件", rest.Bind(s.getCase)).ForSystems(all...),
-		rest.Get("/cases/{number}/events", "caseEvents", access.Sees, "经过", rest.Bind(s.listCaseEvents)).ForSystems(all...),
-		rest.Get("/cases/{number}/deadlines/{clock}", "caseDeadline", access.Sees, "期限逐日台账", rest.Bind(s.caseDeadline)),
+		rest.Get("/cases/{number}/events", "caseEvents", access.Sees, "经过", rest.Bind(s.listCaseEvents)).
+			ForSystems(all...),
+		rest.Get("/cases/{number}/deadlines/{clock}", "caseDeadline", access.Sees, "期限逐日台账",
+			rest.Bind(s.caseDeadline)),
 		rest.Get("/cases/{number}/graph", "caseGraph", access.Sees, "办件的流程图", rest.Bind(s.getCaseGraph)).
 			Described("走过的和还可能走的环节；跳过的、不适用的不列。"),
 		rest.Get("/cases/{number}/days", "caseDays", access.Sees, "按日期排定的计划", rest.Bind(s.caseDays)),
-		rest.Post("/cases/{number}/forecast", "caseForecast", access.Sees, "试算哪天办结", rest.Bind(s.forecastCase)).WithoutKey(),
-		rest.Get("/cases/{number}/archive", "caseArchive", access.Sees, "办件的全部材料", rest.Bind(s.listArchiveParts)),
-		rest.Post("/cases/{number}/archive.zip", "exportCase", access.Sees, "导出档案", rest.Bind(s.exportCase)).WithoutKey(),
-		rest.Get("/public/archive-keys/{number}", "archiveKey", access.Public, "核验档案用的公钥", rest.Bind(s.getArchiveKey)),
+		rest.Post("/cases/{number}/forecast", "caseForecast", access.Sees, "试算哪天办结", rest.Bind(s.forecastCase)).
+			WithoutKey(),
+		rest.Get("/cases/{number}/archive", "caseArchive", access.Sees, "办件的全部材料",
+			rest.Bind(s.listArchiveParts)),
+		rest.Post("/cases/{number}/archive.zip", "exportCase", access.Sees, "导出档案", rest.Bind(s.exportCase)).
+			WithoutKey(),
+		rest.Get("/public/archive-keys/{number}", "archiveKey", access.Public, "核验档案用的公钥",
+			rest.Bind(s.getArchiveKey)),
 		rest.Get("/cases/{number}/verify", "verifyCase", access.Sees, "校验记录链", rest.Bind(s.verifyCase)),
 		rest.Get("/cases/{number}/retention", "retention", access.Sees, "名单的保存期限", rest.Bind(s.getRetention)),
 		rest.Put("/cases/{number}/retention", "holdRoll", access.Audits, "暂缓删除名单", rest.Once(s.setLegalHold)),
@@ -61,20 +80,30 @@ func (s *Service) routes() []rest.Route {
 			Described("公布以后清单和公告的样子。"),
 		rest.Get("/cases/{number}/alike", "alikeCases", access.Sees, "相同的在办申请", rest.Bind(s.listAlikeCases)).
 			Described("相同工作的其他在办申请，只有编号、申请单位和状态。"),
-		rest.Post("/cases/{number}/actions", "actOnCase", access.Acts, "对办件的操作", rest.BindCommand(http.StatusOK, s.actOnCase)).ForSystems(record.ScopeStart).MayBePending(),
+		rest.Post("/cases/{number}/actions", "actOnCase", access.Acts, "对办件的操作",
+			rest.BindCommand(http.StatusOK, s.actOnCase)).
+			ForSystems(record.ScopeStart).
+			MayBePending(),
 
 		rest.Get("/tasks", "tasks", access.Sees, "工作台", rest.Bind(s.listTasks)).ForSystems(record.ScopeAnswer),
 		rest.Get("/tasks/counts", "counts", access.Sees, "工作台计数", rest.Bind(s.getDeskCounts)),
 		rest.Get("/duties", "deskDuties", access.Sees, "待办以外要办的事", rest.Bind(s.listDuties)),
-		rest.Post("/cases/{number}/settlement", "settleDebt", access.Acts, "登记撤销、终止以后结清的款项", rest.Once(s.settleDebt)),
+		rest.Post("/cases/{number}/settlement", "settleDebt", access.Acts, "登记撤销、终止以后结清的款项",
+			rest.Once(s.settleDebt)),
 		rest.Get("/tasks/{id}", "task", access.Sees, "待办", rest.Bind(s.getTask)).ForSystems(record.ScopeAnswer),
-		rest.Post("/tasks/{id}/actions", "actOnTask", access.Acts, "对待办的操作", rest.BindCommand(http.StatusOK, s.actOnTask)).ForSystems(record.ScopeAnswer, record.ScopeStart).MayBePending(),
+		rest.Post("/tasks/{id}/actions", "actOnTask", access.Acts, "对待办的操作",
+			rest.BindCommand(http.StatusOK, s.actOnTask)).
+			ForSystems(record.ScopeAnswer, record.ScopeStart).
+			MayBePending(),
 		rest.Get("/tasks/{id}/duplicates", "duplicates", access.Sees, "可以并入的办件", rest.Bind(s.listDuplicates)),
-		rest.Post("/tasks/{id}/check", "checkCorrection", access.Acts, "补正申请表前校核", rest.Bind(s.checkTaskForm)).ForSystems(record.ScopeAnswer).WithoutKey(),
-		rest.Post("/tasks/{id}/notices", "previewNotices", access.Acts, "办理以后会公布的公告", rest.Bind(s.previewNotices)).WithoutKey().
+		rest.Post("/tasks/{id}/check", "checkCorrection", access.Acts, "补正申请表前校核", rest.Bind(s.checkTaskForm)).
+			ForSystems(record.ScopeAnswer).WithoutKey(),
+		rest.Post("/tasks/{id}/notices", "previewNotices", access.Acts, "办理以后会公布的公告",
+			rest.Bind(s.previewNotices)).WithoutKey().
 			Described("什么也不保存。form 是正在填的申请表，没有就按现在的；填得还不够写出公告的，回空的列表。"),
 		rest.Get("/copies", "copies", access.Sees, "抄送", rest.Bind(s.listCopies)),
-		rest.Post("/copies/{id}/read", "readCopy", access.Owns, "已阅", rest.BindCommand(http.StatusOK, s.markCopyRead)).MayBePending(),
+		rest.Post("/copies/{id}/read", "readCopy", access.Owns, "已阅",
+			rest.BindCommand(http.StatusOK, s.markCopyRead)).MayBePending(),
 		rest.Get("/commands/{id}", "command", access.Owns, "操作结果", rest.Bind(s.getCommand)).ForSystems(all...),
 
 		rest.Get("/lists", "lists", access.SignedIn, "清单版本", rest.Bind(s.listVersionsOfList)),
@@ -84,13 +113,16 @@ func (s *Service) routes() []rest.Route {
 				"办件新增的事项由系统编号：2026.3-1 是 2026.3 版新增的第一项。"),
 		rest.Get("/lists/{district}/search", "searchList", access.SignedIn, "清单检索", rest.Bind(s.searchList)).
 			Described("还没有清单的区回答 404 list.not_found。"),
-		rest.Get("/lists/{district}/question", "askList", access.SignedIn, "一件事能不能要求社区做", rest.Bind(s.askList)),
+		rest.Get("/lists/{district}/question", "askList", access.SignedIn, "一件事能不能要求社区做",
+			rest.Bind(s.askList)),
 		rest.Get("/lists/starter", "starterList", access.SignedIn, "起步清单", rest.Bind(s.getStarterList)).
 			Described("按城市居民委员会组织法整理的事项，供还没有清单的区修改后采用。"),
 		rest.Post("/lists/{district}/edits", "editList", access.KeepsLists, "修改清单", rest.Once(s.editList)).
 			Described("items 是修改后的全部事项，经准入列入的不写，照旧保留。base 是修改所依据的版本，还没有清单时为空；清单在这期间变了则 409 list.moved。"),
-		rest.Get("/lists/{district}/table", "listTable", access.SignedIn, "清单表格（导入模板）", rest.Bind(s.downloadListWorkbook)),
-		rest.Post("/lists/{district}/check", "checkList", access.KeepsLists, "清单导入前核对", rest.Bind(s.checkList)).WithoutKey().
+		rest.Get("/lists/{district}/table", "listTable", access.SignedIn, "清单表格（导入模板）",
+			rest.Bind(s.downloadListWorkbook)),
+		rest.Post("/lists/{district}/check", "checkList", access.KeepsLists, "清单导入前核对", rest.Bind(s.checkList)).
+			WithoutKey().
 			Described("与现行清单的差别；什么也不保存。bad 有内容时不能导入。"),
 		rest.Post("/lists/{district}/versions", "importList", access.KeepsLists, "导入清单", rest.Once(s.importList)).
 			Described("整份清单一起换，经准入列入的照旧保留。base 是核对时的版本，还没有清单时为空；清单在这期间变了则 409 list.moved。"),
@@ -99,7 +131,8 @@ func (s *Service) routes() []rest.Route {
 			Described("登录的人都看得到全部公告，最近公布的在前；case_visible 说明能不能打开它的办件。" +
 				"until、objections 是公示、异议的最后一天（含当天）。open 指仍在公示（公布清单的，还须是现行版本）或仍可提异议。"),
 		rest.Get("/notices/{id}", "notice", access.SignedIn, "一份公告", rest.Bind(s.getNotice)),
-		rest.Get("/notices/{id}/docx", "noticeFile", access.SignedIn, "下载公告的 Word 文件", rest.Bind(s.downloadNotice)).
+		rest.Get("/notices/{id}/docx", "noticeFile", access.SignedIn, "下载公告的 Word 文件",
+			rest.Bind(s.downloadNotice)).
 			Described("按《党政机关公文格式》（GB/T 9704-2012）排版，可以接着改。"),
 		rest.Get("/notices/{id}/html", "noticePage", access.SignedIn, "预览、打印公告", rest.Bind(s.previewNotice)),
 

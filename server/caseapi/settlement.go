@@ -12,6 +12,8 @@ type SettlementInput struct {
 	Note string `json:"note" minLength:"1" maxLength:"500" text:"lines" doc:"how it was paid, or why nothing is to be paid"`
 }
 
-func (s *Service) settleDebt(ctx context.Context, in *rest.CaseBody[SettlementInput]) (*rest.Reply[record.Settlement], error) {
+func (s *Service) settleDebt(
+	ctx context.Context, in *rest.CaseBody[SettlementInput],
+) (*rest.Reply[record.Settlement], error) {
 	return rest.ReplyOf(s.Cases.SettleDebt(ctx, in.Number, in.Body.Note))
 }

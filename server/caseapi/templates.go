@@ -86,8 +86,11 @@ type templateUploadInput struct {
 	}]
 }
 
-// findAdministeredDistricts returns all districts that the caller administers, and the one with code (empty: the first), or not found.
-func (s *Service) findAdministeredDistricts(ctx context.Context, code string) (all []TemplateDistrict, found record.Unit, err error) {
+// findAdministeredDistricts returns all districts that the caller administers, and the one with code (empty: the
+// first), or not found.
+func (s *Service) findAdministeredDistricts(
+	ctx context.Context, code string,
+) (all []TemplateDistrict, found record.Unit, err error) {
 	who := access.From(ctx)
 	units := who.Units()
 	for _, u := range units {
@@ -98,7 +101,8 @@ func (s *Service) findAdministeredDistricts(ctx context.Context, code string) (a
 	slices.SortFunc(all, func(a, b TemplateDistrict) int { return cmp.Compare(a.Code, b.Code) })
 	i := slices.IndexFunc(all, func(d TemplateDistrict) bool { return code == "" || d.Code == code })
 	if i < 0 {
-		return nil, found, procedure.Errorf(procedure.NotFound, "template.no_district", "您管理的范围里没有这个区。文书模板是每个区自己的，还没有区的请先在「单位」里新建。")
+		return nil, found, procedure.Errorf(procedure.NotFound, "template.no_district",
+			"您管理的范围里没有这个区。文书模板是每个区自己的，还没有区的请先在「单位」里新建。")
 	}
 	return all, units[all[i].Code], nil
 }
@@ -118,8 +122,14 @@ func (s *Service) listTemplates(ctx context.Context, in *templatesInput) (*rest.
 		if err != nil {
 			return nil, err
 		}
-		v := DocumentKind{Key: k.Key, Title: k.Title, Procedures: []string{}, Placeholders: flattenPlaceholders(append(own, common...), 0),
-			Versions: []document.TemplateVersion{}, RedHead: k.RedHeadText != ""}
+		v := DocumentKind{
+			Key:          k.Key,
+			Title:        k.Title,
+			Procedures:   []string{},
+			Placeholders: flattenPlaceholders(append(own, common...), 0),
+			Versions:     []document.TemplateVersion{},
+			RedHead:      k.RedHeadText != "",
+		}
 		for _, kind := range k.Procedures {
 			if p, offered := s.Cases.Procedure(kind); offered {
 				v.Procedures = append(v.Procedures, p.Name)
@@ -137,7 +147,13 @@ func (s *Service) listTemplates(ctx context.Context, in *templatesInput) (*rest.
 
 func flattenPlaceholders(fields []*fill.Field, depth int) (all []Placeholder) {
 	for _, f := range fields {
-		all = append(all, Placeholder{Name: f.Name, Help: f.Help, Type: string(f.Type), Required: f.Required, Depth: depth})
+		all = append(all, Placeholder{
+			Name:     f.Name,
+			Help:     f.Help,
+			Type:     string(f.Type),
+			Required: f.Required,
+			Depth:    depth,
+		})
 		all = append(all, flattenPlaceholders(f.Fields, depth+1)...)
 	}
 	return all
@@ -161,13 +177,16 @@ func (s *Service) findDistrictTemplate(ctx context.Context, path TemplatePath) (
 	return t, err
 }
 
-// loadTemplateVersion returns the kind and the Word file of one version of a district's template. Version 0 is the built-in template.
+// loadTemplateVersion returns the kind and the Word file of one version of a district's template. Version 0 is the
+// built-in template.
 func (s *Service) loadTemplateVersion(ctx context.Context, in *templateVersionInput) (document.Kind, []byte, error) {
 	t, err := s.findDistrictTemplate(ctx, in.TemplatePath)
 	if err != nil {
 		return t.kind, nil, err
 	}
-	i := slices.IndexFunc(t.versions, func(v document.TemplateVersion) bool { return v.Kind == in.Kind && v.Version == in.Version })
+	i := slices.IndexFunc(t.versions, func(v document.TemplateVersion) bool {
+		return v.Kind == in.Kind && v.Version == in.Version
+	})
 	var content []byte
 	switch {
 	case in.RedHead && t.kind.RedHeadText != "":
@@ -241,7 +260,9 @@ func (s *Service) checkTemplate(ctx context.Context, in *templateUploadInput) (*
 	return rest.Answer(DocumentSample{s.fillWithSample(u.kind, u.Template).HTML(), u.Review()}), nil
 }
 
-func (s *Service) uploadTemplate(ctx context.Context, in *templateUploadInput) (*rest.Reply[document.TemplateVersion], error) {
+func (s *Service) uploadTemplate(
+	ctx context.Context, in *templateUploadInput,
+) (*rest.Reply[document.TemplateVersion], error) {
 	u, err := s.readTemplateUpload(ctx, in)
 	if err != nil {
 		return nil, err
@@ -263,14 +284,35 @@ func (s *Service) resetTemplate(ctx context.Context, in *TemplatePath) (*rest.Re
 	return s.addVersion(ctx, t, "恢复内置的文书模板", rest.FormFile{})
 }
 
-// addVersion stores file as the template's next version and audits it under the title what. An empty file restores the built-in template.
-func (s *Service) addVersion(ctx context.Context, t districtTemplate, what string, file rest.FormFile) (*rest.Reply[document.TemplateVersion], error) {
+// addVersion stores file as the template's next version and audits it under the title what. An empty file restores the
+// built-in template.
+func (s *Service) addVersion(
+	ctx context.Context, t districtTemplate, what string, file rest.FormFile,
+) (*rest.Reply[document.TemplateVersion], error) {
 	old := t.versions.InForce(t.kind.Key, time.Time{})
-	v := document.TemplateVersion{District: t.district.Code, Kind: t.kind.Key, Version: old.Version + 1, Name: file.Name, By: access.From(ctx).User.Name, At: s.Clock.Now()}
-	changes := []record.AuditChange{{Name: "模板", Before: cmp.Or(old.Name, "内置模板"), After: cmp.Or(v.Name, "内置模板")}}
-	if !v.Builtin() {
-		changes = append(changes, record.AuditChange{Name: "文件摘要", After: fmt.Sprintf("%x", sha256.Sum256(file.Content))})
+	v := document.TemplateVersion{
+		District: t.district.Code,
+		Kind:     t.kind.Key,
+		Version:  old.Version + 1,
+		Name:     file.Name,
+		By:       access.From(ctx).User.Name,
+		At:       s.Clock.Now(),
 	}
-	return rest.Answer(v), s.Templates.AddDocumentTemplate(ctx, v, file.Content,
-		record.AuditEntry{Kind: record.AuditTemplate, What: what, Thing: t.kind.Key, Name: t.kind.Title, Area: t.district.Path, Changes: changes})
+	changes := []record.AuditChange{
+		{Name: "模板", Before: cmp.Or(old.Name, "内置模板"), After: cmp.Or(v.Name, "内置模板")},
+	}
+	if !v.Builtin() {
+		changes = append(changes, record.AuditChange{
+			Name:  "文件摘要",
+			After: fmt.Sprintf("%x", sha256.Sum256(file.Content)),
+		})
+	}
+	return rest.Answer(v), s.Templates.AddDocumentTemplate(ctx, v, file.Content, record.AuditEntry{
+		Kind:    record.AuditTemplate,
+		What:    what,
+		Thing:   t.kind.Key,
+		Name:    t.kind.Title,
+		Area:    t.district.Path,
+		Changes: changes,
+	})
 }

@@ -33,7 +33,12 @@ func TestAnswerTravels(t *testing.T) {
 	c := w.As("member")
 	key := servertest.NewKey()
 	r := c.Keyed(key, http.MethodPost, w.TaskPath(w.TaskID)+"/actions", map[string]any{
-		"action": "answer", "answer": "return", "opinion": " 请补充经费说明 ", "return_to": "file", "mode": "straight", "fields": map[string]any{"days": 3},
+		"action":    "answer",
+		"answer":    "return",
+		"opinion":   " 请补充经费说明 ",
+		"return_to": "file",
+		"mode":      "straight",
+		"fields":    map[string]any{"days": 3},
 	})
 	require.Equal(t, 200, r.Code, r.Body.String())
 	res := servertest.Read[cases.ActionResult](t, r)
@@ -43,8 +48,16 @@ func TestAnswerTravels(t *testing.T) {
 	require.Len(t, w.Sent, 1)
 	got := w.Sent[0]
 	require.Equal(t, procedure.Command{
-		ID: key, Case: "XW-ZR-2026-014", Action: procedure.ActAnswer, Task: w.TaskID, Answer: procedure.Return, ReturnTo: "file", Mode: procedure.Straight, Head: 7,
-		Actor: procedure.Actor{User: "member", Name: "示例-李四", Unit: "XW-CZ", Role: procedure.AdmissionMember}, At: w.Now.UTC(),
+		ID:       key,
+		Case:     "XW-ZR-2026-014",
+		Action:   procedure.ActAnswer,
+		Task:     w.TaskID,
+		Answer:   procedure.Return,
+		ReturnTo: "file",
+		Mode:     procedure.Straight,
+		Head:     7,
+		Actor:    procedure.Actor{User: "member", Name: "示例-李四", Unit: "XW-CZ", Role: procedure.AdmissionMember},
+		At:       w.Now.UTC(),
 	}, got.Command)
 	require.Equal(t, "请补充经费说明", got.Opinion)
 	require.JSONEq(t, `{"days":3}`, string(got.Fields))
@@ -58,8 +71,17 @@ func TestIdempotency(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	c := w.As("member")
-	for key, code := range map[string]string{"": "idempotency.missing", "short": "idempotency.invalid", "with space in it 12345": "idempotency.invalid"} {
-		servertest.RefusedWith(t, c.Keyed(key, http.MethodPost, w.TaskPath(w.TaskID)+"/actions", map[string]any{"action": "answer", "answer": "agree"}), 422, code)
+	for key, code := range map[string]string{
+		"":                       "idempotency.missing",
+		"short":                  "idempotency.invalid",
+		"with space in it 12345": "idempotency.invalid",
+	} {
+		servertest.RefusedWith(t,
+			c.Keyed(key, http.MethodPost, w.TaskPath(w.TaskID)+"/actions",
+				map[string]any{"action": "answer", "answer": "agree"}),
+			422,
+			code,
+		)
 	}
 	require.Empty(t, w.Sent)
 
@@ -72,22 +94,38 @@ func TestIdempotency(t *testing.T) {
 	require.Equal(t, first, second)
 	require.Len(t, w.Sent, 1, "the engine was asked once")
 
-	r := c.Keyed(key, http.MethodPost, w.TaskPath(w.TaskID)+"/actions", map[string]any{"action": "answer", "answer": "agree", "opinion": "另一意见"})
+	r := c.Keyed(key, http.MethodPost, w.TaskPath(w.TaskID)+"/actions", map[string]any{
+		"action":  "answer",
+		"answer":  "agree",
+		"opinion": "另一意见",
+	})
 	servertest.RefusedWith(t, r, 409, "idempotency.conflict")
-	r = w.As("colleague").Keyed(key, http.MethodPost, w.TaskPath(w.TaskID)+"/actions", map[string]any{"action": "answer", "answer": "agree", "opinion": "同意"})
+	r = w.As("colleague").Keyed(key, http.MethodPost, w.TaskPath(w.TaskID)+"/actions", map[string]any{
+		"action":  "answer",
+		"answer":  "agree",
+		"opinion": "同意",
+	})
 	servertest.RefusedWith(t, r, 409, "idempotency.conflict")
 
 	// A write that is not a command.
 	key = servertest.NewKey()
-	d := servertest.Read[record.Draft](t, c.Keyed(key, http.MethodPost, "/drafts", `{"kind":"admission","title":"x","form":{"b":1,"a":2}}`))
-	again := servertest.Read[record.Draft](t, c.Keyed(key, http.MethodPost, "/drafts", ` {"form":{"a":2,"b":1},"title":"x","kind":"admission"}`))
+	d := servertest.Read[record.Draft](t,
+		c.Keyed(key, http.MethodPost, "/drafts", `{"kind":"admission","title":"x","form":{"b":1,"a":2}}`))
+	again := servertest.Read[record.Draft](t,
+		c.Keyed(key, http.MethodPost, "/drafts", ` {"form":{"a":2,"b":1},"title":"x","kind":"admission"}`))
 	require.Equal(t, d, again)
 	require.Equal(t, 1, w.Rows("drafts"))
-	servertest.RefusedWith(t, c.Keyed(key, http.MethodPost, "/drafts", `{"kind":"admission","title":"y","form":{}}`), 409, "idempotency.conflict")
-	servertest.RefusedWith(t, c.Keyed(key, http.MethodPost, "/delegations", `{"to":"clerk","begin":"2026-09-21","end":"2026-09-30"}`), 409, "idempotency.conflict")
+	servertest.RefusedWith(t, c.Keyed(key, http.MethodPost, "/drafts", `{"kind":"admission","title":"y","form":{}}`),
+		409, "idempotency.conflict")
+	servertest.RefusedWith(t,
+		c.Keyed(key, http.MethodPost, "/delegations", `{"to":"clerk","begin":"2026-09-21","end":"2026-09-30"}`),
+		409,
+		"idempotency.conflict",
+	)
 	// The key is given back after a refusal.
 	key = servertest.NewKey()
-	servertest.RefusedWith(t, c.Keyed(key, http.MethodPost, "/drafts", `{"kind":"nothing","title":"y","form":{}}`), 404, "procedure.not_found")
+	servertest.RefusedWith(t, c.Keyed(key, http.MethodPost, "/drafts", `{"kind":"nothing","title":"y","form":{}}`), 404,
+		"procedure.not_found")
 	require.Equal(t, 200, c.Keyed(key, http.MethodPost, "/drafts", `{"kind":"admission","title":"y","form":{}}`).Code)
 }
 
@@ -96,8 +134,10 @@ func TestPasswordsLeaveNoDigest(t *testing.T) {
 	w := servertest.New(t)
 	key := servertest.NewKey()
 	c := w.As("admin")
-	require.Equal(t, 200, c.Keyed(key, http.MethodPost, "/users", `{"id":"newbie","name":"示例-新","password":"Lingqi-2026-ab"}`).Code)
-	answer, fresh, err := w.ReserveKey(t.Context(), "admin", key, idempotency.Digest(http.MethodPost, urlpath.API+"/users", "p-admin", []byte(nil)))
+	require.Equal(t, 200,
+		c.Keyed(key, http.MethodPost, "/users", `{"id":"newbie","name":"示例-新","password":"Lingqi-2026-ab"}`).Code)
+	answer, fresh, err := w.ReserveKey(t.Context(), "admin", key,
+		idempotency.Digest(http.MethodPost, urlpath.API+"/users", "p-admin", []byte(nil)))
 	require.NoError(t, err, "the digest is of nothing")
 	require.False(t, fresh)
 	require.NotContains(t, string(answer), "Lingqi")
@@ -112,31 +152,168 @@ func TestRefusals(t *testing.T) {
 		status int
 		code   string
 	}{
-		"not the holder":         {by: "office", body: map[string]any{"action": "answer", "answer": "agree"}, status: 403, code: "task.not_holder"},
-		"unknown answer":         {by: "member", body: map[string]any{"action": "answer", "answer": "silent"}, status: 422, code: "answer.unknown"},
-		"no opinion":             {by: "member", body: map[string]any{"action": "answer", "answer": "object", "opinion": " \n"}, status: 422, code: "opinion.required"},
-		"no file":                {by: "member", body: map[string]any{"action": "answer", "answer": "paid"}, status: 422, code: "attachment.required"},
-		"foreign file":           {by: "member", body: map[string]any{"action": "answer", "answer": "paid", "files": []string{"f1"}}, status: 422, code: "attachment.unknown"},
-		"file of another case":   {by: "member", body: map[string]any{"action": "answer", "answer": "paid", "files": []string{"f2"}}, status: 422, code: "attachment.used"},
-		"nowhere to return":      {by: "member", body: map[string]any{"action": "answer", "answer": "return", "opinion": "x", "return_to": "review", "mode": "rerun"}, status: 422, code: "return.stage"},
-		"return without a mode":  {by: "member", body: map[string]any{"action": "answer", "answer": "return", "opinion": "x", "return_to": "file"}, status: 422, code: "return.mode"},
-		"return where none is":   {by: "member", body: map[string]any{"action": "answer", "answer": "agree", "return_to": "file"}, status: 422, code: "return.unexpected"},
-		"a signer where none is": {by: "member", body: map[string]any{"action": "answer", "answer": "agree", "removed": "x"}, status: 422, code: "signer.unexpected"},
-		"days where none are":    {by: "member", body: map[string]any{"action": "answer", "answer": "agree", "days": 3}, status: 422, code: "extend.unexpected"},
-		"no target":              {by: "member", body: map[string]any{"action": "transfer"}, status: 422, code: "target.choice"},
-		"post and person":        {by: "member", body: map[string]any{"action": "transfer", "target": map[string]string{"unit": "XW-TJ", "role": "admin", "user": "clerk"}}, status: 422, code: "target.choice"},
-		"an operator to himself": {by: "operator", body: map[string]any{"action": "transfer", "target": map[string]string{"unit": "XW", "user": "operator"}}, status: 422, code: "target.self"},
-		"to the own post":        {by: "operator", body: map[string]any{"action": "transfer", "target": map[string]string{"unit": "XW", "role": "operator"}}, status: 422, code: "target.self"},
-		"unknown unit":           {by: "member", body: map[string]any{"action": "transfer", "target": map[string]string{"unit": "ZZ", "role": "admin"}}, status: 422, code: "target.unit"},
-		"unknown role":           {by: "member", body: map[string]any{"action": "transfer", "target": map[string]string{"unit": "XW", "role": "king"}}, status: 422, code: "target.role"},
-		"person elsewhere":       {by: "member", body: map[string]any{"action": "delegate", "target": map[string]string{"unit": "XW", "user": "clerk"}}, status: 422, code: "target.absent"},
-		"target where none is":   {by: "member", body: map[string]any{"action": "read", "target": map[string]string{"unit": "XW", "user": "operator"}}, status: 422, code: "target.unexpected"},
-		"nobody to remove":       {by: "member", body: map[string]any{"action": "remove_signer", "removed": "x"}, status: 409, code: "signer.none"},
-		"nothing to take back":   {by: "member", body: map[string]any{"action": "take_back"}, status: 409, code: "task.not_answered"},
-		"urging oneself":         {by: "member", body: map[string]any{"action": "urge"}, status: 409, code: "urge.self"},
-		"case action on a task":  {by: "member", body: map[string]any{"action": "terminate"}, status: 422, code: "input.invalid"},
-		"unknown task in scope":  {by: "stranger", body: map[string]any{"action": "answer", "answer": "agree"}, status: 404, code: "task.not_found"},
-		"delegating for another": {by: "office", body: map[string]any{"action": "delegate", "target": map[string]string{"unit": "XW-CZ", "user": "colleague"}}, status: 403, code: "task.not_holder"},
+		"not the holder": {
+			by:     "office",
+			body:   map[string]any{"action": "answer", "answer": "agree"},
+			status: 403,
+			code:   "task.not_holder",
+		},
+		"unknown answer": {
+			by:     "member",
+			body:   map[string]any{"action": "answer", "answer": "silent"},
+			status: 422,
+			code:   "answer.unknown",
+		},
+		"no opinion": {
+			by:     "member",
+			body:   map[string]any{"action": "answer", "answer": "object", "opinion": " \n"},
+			status: 422,
+			code:   "opinion.required",
+		},
+		"no file": {
+			by:     "member",
+			body:   map[string]any{"action": "answer", "answer": "paid"},
+			status: 422,
+			code:   "attachment.required",
+		},
+		"foreign file": {
+			by:     "member",
+			body:   map[string]any{"action": "answer", "answer": "paid", "files": []string{"f1"}},
+			status: 422,
+			code:   "attachment.unknown",
+		},
+		"file of another case": {
+			by:     "member",
+			body:   map[string]any{"action": "answer", "answer": "paid", "files": []string{"f2"}},
+			status: 422,
+			code:   "attachment.used",
+		},
+		"nowhere to return": {
+			by: "member",
+			body: map[string]any{
+				"action":    "answer",
+				"answer":    "return",
+				"opinion":   "x",
+				"return_to": "review",
+				"mode":      "rerun",
+			},
+			status: 422,
+			code:   "return.stage",
+		},
+		"return without a mode": {
+			by:     "member",
+			body:   map[string]any{"action": "answer", "answer": "return", "opinion": "x", "return_to": "file"},
+			status: 422,
+			code:   "return.mode",
+		},
+		"return where none is": {
+			by:     "member",
+			body:   map[string]any{"action": "answer", "answer": "agree", "return_to": "file"},
+			status: 422,
+			code:   "return.unexpected",
+		},
+		"a signer where none is": {
+			by:     "member",
+			body:   map[string]any{"action": "answer", "answer": "agree", "removed": "x"},
+			status: 422,
+			code:   "signer.unexpected",
+		},
+		"days where none are": {
+			by:     "member",
+			body:   map[string]any{"action": "answer", "answer": "agree", "days": 3},
+			status: 422,
+			code:   "extend.unexpected",
+		},
+		"no target": {
+			by:     "member",
+			body:   map[string]any{"action": "transfer"},
+			status: 422,
+			code:   "target.choice",
+		},
+		"post and person": {
+			by: "member",
+			body: map[string]any{
+				"action": "transfer",
+				"target": map[string]string{"unit": "XW-TJ", "role": "admin", "user": "clerk"},
+			},
+			status: 422,
+			code:   "target.choice",
+		},
+		"an operator to himself": {
+			by:     "operator",
+			body:   map[string]any{"action": "transfer", "target": map[string]string{"unit": "XW", "user": "operator"}},
+			status: 422,
+			code:   "target.self",
+		},
+		"to the own post": {
+			by:     "operator",
+			body:   map[string]any{"action": "transfer", "target": map[string]string{"unit": "XW", "role": "operator"}},
+			status: 422,
+			code:   "target.self",
+		},
+		"unknown unit": {
+			by:     "member",
+			body:   map[string]any{"action": "transfer", "target": map[string]string{"unit": "ZZ", "role": "admin"}},
+			status: 422,
+			code:   "target.unit",
+		},
+		"unknown role": {
+			by:     "member",
+			body:   map[string]any{"action": "transfer", "target": map[string]string{"unit": "XW", "role": "king"}},
+			status: 422,
+			code:   "target.role",
+		},
+		"person elsewhere": {
+			by:     "member",
+			body:   map[string]any{"action": "delegate", "target": map[string]string{"unit": "XW", "user": "clerk"}},
+			status: 422,
+			code:   "target.absent",
+		},
+		"target where none is": {
+			by:     "member",
+			body:   map[string]any{"action": "read", "target": map[string]string{"unit": "XW", "user": "operator"}},
+			status: 422,
+			code:   "target.unexpected",
+		},
+		"nobody to remove": {
+			by:     "member",
+			body:   map[string]any{"action": "remove_signer", "removed": "x"},
+			status: 409,
+			code:   "signer.none",
+		},
+		"nothing to take back": {
+			by:     "member",
+			body:   map[string]any{"action": "take_back"},
+			status: 409,
+			code:   "task.not_answered",
+		},
+		"urging oneself": {
+			by:     "member",
+			body:   map[string]any{"action": "urge"},
+			status: 409,
+			code:   "urge.self",
+		},
+		"case action on a task": {
+			by:     "member",
+			body:   map[string]any{"action": "terminate"},
+			status: 422,
+			code:   "input.invalid",
+		},
+		"unknown task in scope": {
+			by:     "stranger",
+			body:   map[string]any{"action": "answer", "answer": "agree"},
+			status: 404,
+			code:   "task.not_found",
+		},
+		"delegating for another": {
+			by: "office",
+			body: map[string]any{
+				"action": "delegate",
+				"target": map[string]string{"unit": "XW-CZ", "user": "colleague"},
+			},
+			status: 403,
+			code:   "task.not_holder",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -176,7 +353,11 @@ func TestTooLate(t *testing.T) {
 	require.Equal(t, record.CommandRefused, w.Commands()[key].State)
 	require.Equal(t, 1, w.Rows("drafts"))
 	// The same key gives the same refusal, and the engine is not asked again.
-	require.Equal(t, p, servertest.RefusedWith(t, c.Keyed(key, http.MethodPost, w.TaskPath(w.TaskID)+"/actions", body), 409, "task.closed"))
+	require.Equal(t,
+		p,
+		servertest.RefusedWith(t, c.Keyed(key, http.MethodPost, w.TaskPath(w.TaskID)+"/actions", body), 409,
+			"task.closed"),
+	)
 	require.Len(t, w.Sent, 1)
 	// Another try is refused before it is stored; the draft is the same one, with the newer text.
 	body["opinion"] = "经费仍未落实"
@@ -187,7 +368,8 @@ func TestTooLate(t *testing.T) {
 	require.Contains(t, string(drafts[0].Form), w.TaskID)
 }
 
-// TestUnknown is a time-out: the command stays pending, 202 says where to look, and a repeat with the same key finishes it.
+// TestUnknown is a time-out: the command stays pending, 202 says where to look, and a repeat with the
+// same key finishes it.
 func TestUnknown(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
@@ -221,9 +403,17 @@ func TestDeputy(t *testing.T) {
 func TestOperatorReassigns(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	r := w.As("operator").Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", map[string]any{"action": "transfer", "target": map[string]string{"unit": "XW-CZ", "user": "colleague"}})
+	r := w.As("operator").Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", map[string]any{
+		"action": "transfer",
+		"target": map[string]string{"unit": "XW-CZ", "user": "colleague"},
+	})
 	require.Equal(t, 200, r.Code, r.Body.String())
-	require.Equal(t, procedure.Holder{Unit: "XW-CZ", UnitName: "区财政局", User: "colleague", UserName: "示例-王五"}, *w.Sent[0].Target)
+	require.Equal(t, procedure.Holder{
+		Unit:     "XW-CZ",
+		UnitName: "区财政局",
+		User:     "colleague",
+		UserName: "示例-王五",
+	}, *w.Sent[0].Target)
 	require.Equal(t, "operator", w.Sent[0].Actor.User)
 }
 
@@ -235,34 +425,149 @@ func TestCaseActions(t *testing.T) {
 		status int
 		code   string
 	}{
-		"withdraw":               {by: "clerk", body: map[string]any{"action": "withdraw", "opinion": "不再需要"}, status: 200, code: ""},
-		"withdraw of others":     {by: "office", body: map[string]any{"action": "withdraw", "opinion": "x"}, status: 403, code: "case.not_initiator"},
-		"withdraw says nothing":  {by: "clerk", body: map[string]any{"action": "withdraw"}, status: 422, code: "opinion.required"},
-		"terminate":              {by: "operator", body: map[string]any{"action": "terminate", "opinion": "重复立项"}, status: 200, code: ""},
-		"pause":                  {by: "office", body: map[string]any{"action": "pause", "ground": "hearing", "opinion": "召开听证会"}, status: 200, code: ""},
-		"pause without a ground": {by: "office", body: map[string]any{"action": "pause", "opinion": "x"}, status: 422, code: "ground.choice"},
-		"pause by the applicant": {by: "clerk", body: map[string]any{"action": "pause", "ground": "hearing", "opinion": "x"}, status: 403, code: "auth.forbidden"},
-		"resume what runs":       {by: "office", body: map[string]any{"action": "resume"}, status: 409, code: "clock.running"},
-		"copy":                   {by: "clerk", body: map[string]any{"action": "copy", "target": map[string]string{"unit": "XW-02", "role": "street.office"}}, status: 200, code: ""},
-		"suspend":                {by: "operator", body: map[string]any{"action": "suspend", "opinion": "核查"}, status: 200, code: ""},
-		"suspend says nothing":   {by: "operator", body: map[string]any{"action": "suspend"}, status: 422, code: "opinion.required"},
-		"suspend by the office":  {by: "office", body: map[string]any{"action": "suspend", "opinion": "核查"}, status: 403, code: "auth.forbidden"},
-		"continue what runs":     {by: "operator", body: map[string]any{"action": "continue", "opinion": "查清"}, status: 409, code: "case.not_suspended"},
-		"display again":          {by: "operator", body: map[string]any{"action": "republish", "opinion": "公示不足", "notice": "n1", "days": 15}, status: 200, code: ""},
-		"display what stays":     {by: "operator", body: map[string]any{"action": "republish", "opinion": "公示不足", "notice": "n2", "days": 15}, status: 422, code: "notice.choice"},
-		"display for no days":    {by: "operator", body: map[string]any{"action": "republish", "opinion": "公示不足", "notice": "n1"}, status: 422, code: "notice.days"},
-		"display for too long":   {by: "operator", body: map[string]any{"action": "republish", "opinion": "公示不足", "notice": "n1", "days": 91}, status: 422, code: "input.invalid"},
-		"display by the office":  {by: "office", body: map[string]any{"action": "republish", "opinion": "公示不足", "notice": "n1", "days": 15}, status: 403, code: "auth.forbidden"},
-		"a notice nobody asked":  {by: "operator", body: map[string]any{"action": "terminate", "opinion": "x", "notice": "n1"}, status: 422, code: "notice.unexpected"},
-		"a ground nobody asked":  {by: "operator", body: map[string]any{"action": "terminate", "opinion": "x", "ground": "hearing"}, status: 422, code: "ground.unexpected"},
-		"complain too early":     {by: "director", body: map[string]any{"action": "complain", "opinion": "要求加装台账"}, status: 409, code: "complain.early"},
+		"withdraw": {
+			by:     "clerk",
+			body:   map[string]any{"action": "withdraw", "opinion": "不再需要"},
+			status: 200,
+			code:   "",
+		},
+		"withdraw of others": {
+			by:     "office",
+			body:   map[string]any{"action": "withdraw", "opinion": "x"},
+			status: 403,
+			code:   "case.not_initiator",
+		},
+		"withdraw says nothing": {
+			by:     "clerk",
+			body:   map[string]any{"action": "withdraw"},
+			status: 422,
+			code:   "opinion.required",
+		},
+		"terminate": {
+			by:     "operator",
+			body:   map[string]any{"action": "terminate", "opinion": "重复立项"},
+			status: 200,
+			code:   "",
+		},
+		"pause": {
+			by:     "office",
+			body:   map[string]any{"action": "pause", "ground": "hearing", "opinion": "召开听证会"},
+			status: 200,
+			code:   "",
+		},
+		"pause without a ground": {
+			by:     "office",
+			body:   map[string]any{"action": "pause", "opinion": "x"},
+			status: 422,
+			code:   "ground.choice",
+		},
+		"pause by the applicant": {
+			by:     "clerk",
+			body:   map[string]any{"action": "pause", "ground": "hearing", "opinion": "x"},
+			status: 403,
+			code:   "auth.forbidden",
+		},
+		"resume what runs": {
+			by:     "office",
+			body:   map[string]any{"action": "resume"},
+			status: 409,
+			code:   "clock.running",
+		},
+		"copy": {
+			by: "clerk",
+			body: map[string]any{
+				"action": "copy",
+				"target": map[string]string{"unit": "XW-02", "role": "street.office"},
+			},
+			status: 200,
+			code:   "",
+		},
+		"suspend": {
+			by:     "operator",
+			body:   map[string]any{"action": "suspend", "opinion": "核查"},
+			status: 200,
+			code:   "",
+		},
+		"suspend says nothing": {
+			by:     "operator",
+			body:   map[string]any{"action": "suspend"},
+			status: 422,
+			code:   "opinion.required",
+		},
+		"suspend by the office": {
+			by:     "office",
+			body:   map[string]any{"action": "suspend", "opinion": "核查"},
+			status: 403,
+			code:   "auth.forbidden",
+		},
+		"continue what runs": {
+			by:     "operator",
+			body:   map[string]any{"action": "continue", "opinion": "查清"},
+			status: 409,
+			code:   "case.not_suspended",
+		},
+		"display again": {
+			by:     "operator",
+			body:   map[string]any{"action": "republish", "opinion": "公示不足", "notice": "n1", "days": 15},
+			status: 200,
+			code:   "",
+		},
+		"display what stays": {
+			by:     "operator",
+			body:   map[string]any{"action": "republish", "opinion": "公示不足", "notice": "n2", "days": 15},
+			status: 422,
+			code:   "notice.choice",
+		},
+		"display for no days": {
+			by:     "operator",
+			body:   map[string]any{"action": "republish", "opinion": "公示不足", "notice": "n1"},
+			status: 422,
+			code:   "notice.days",
+		},
+		"display for too long": {
+			by:     "operator",
+			body:   map[string]any{"action": "republish", "opinion": "公示不足", "notice": "n1", "days": 91},
+			status: 422,
+			code:   "input.invalid",
+		},
+		"display by the office": {
+			by:     "office",
+			body:   map[string]any{"action": "republish", "opinion": "公示不足", "notice": "n1", "days": 15},
+			status: 403,
+			code:   "auth.forbidden",
+		},
+		"a notice nobody asked": {
+			by:     "operator",
+			body:   map[string]any{"action": "terminate", "opinion": "x", "notice": "n1"},
+			status: 422,
+			code:   "notice.unexpected",
+		},
+		"a ground nobody asked": {
+			by:     "operator",
+			body:   map[string]any{"action": "terminate", "opinion": "x", "ground": "hearing"},
+			status: 422,
+			code:   "ground.unexpected",
+		},
+		"complain too early": {
+			by:     "director",
+			body:   map[string]any{"action": "complain", "opinion": "要求加装台账"},
+			status: 409,
+			code:   "complain.early",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			w := servertest.New(t)
 			w.Stock()
-			w.OpenTask(servertest.SampleNumber, procedure.Opened{Holder: procedure.Holder{Unit: "0101", Role: procedure.CommunityDirector}})
-			w.Record(servertest.SampleNumber, procedure.NoticePosted, procedure.Posted{Notice: "n1", Title: "表决公告", Text: "全文", Until: "2026-09-12"})
+			w.OpenTask(servertest.SampleNumber, procedure.Opened{
+				Holder: procedure.Holder{Unit: "0101", Role: procedure.CommunityDirector},
+			})
+			w.Record(servertest.SampleNumber, procedure.NoticePosted, procedure.Posted{
+				Notice: "n1",
+				Title:  "表决公告",
+				Text:   "全文",
+				Until:  "2026-09-12",
+			})
 			w.Record(servertest.SampleNumber, procedure.NoticePosted, procedure.Posted{Notice: "n2", Title: "清单变更"})
 			r := w.As(c.by).Do(http.MethodPost, "/cases/XW-ZR-2026-014/actions", c.body)
 			if c.code != "" {
@@ -272,7 +577,11 @@ func TestCaseActions(t *testing.T) {
 			require.Equal(t, c.status, r.Code, r.Body.String())
 			require.Equal(t, procedure.Action(c.body["action"].(string)), w.Sent[0].Action)
 			if c.body["notice"] != nil {
-				require.Equal(t, &procedure.Posted{Title: "表决公告", Text: "全文", Body: blocks.Text("全文")}, w.Sent[0].Notice)
+				require.Equal(t, &procedure.Posted{
+					Title: "表决公告",
+					Text:  "全文",
+					Body:  blocks.Text("全文"),
+				}, w.Sent[0].Notice)
 				require.Equal(t, 15, w.Sent[0].Days)
 			}
 		})
@@ -289,20 +598,56 @@ func TestAnswerNamesSomebody(t *testing.T) {
 		code   string // empty: it travels
 		want   procedure.Holder
 	}{
-		"the unit alone":     {target: map[string]string{"unit": "0101"}, code: "", want: procedure.Holder{Unit: "0101", UnitName: "槐荫社区", Role: procedure.CommunityDirector, RoleName: procedure.CommunityDirector.Title()}},
-		"a person":           {target: map[string]string{"unit": "0101", "user": "director"}, code: "", want: procedure.Holder{Unit: "0101", UnitName: "槐荫社区", Role: procedure.CommunityDirector, User: "director", UserName: "示例-郑八"}},
-		"nobody":             {target: nil, code: "target.choice", want: procedure.Holder{}},
-		"another post":       {target: map[string]string{"unit": "0101", "role": "street.office"}, code: "target.post", want: procedure.Holder{}},
-		"another level":      {target: map[string]string{"unit": "XW-01"}, code: "target.level", want: procedure.Holder{}},
-		"somebody else's":    {target: map[string]string{"unit": "XW-01", "user": "street"}, code: "target.post", want: procedure.Holder{}},
-		"a person not there": {target: map[string]string{"unit": "0101", "user": "clerk"}, code: "target.absent", want: procedure.Holder{}},
+		"the unit alone": {
+			target: map[string]string{"unit": "0101"},
+			code:   "",
+			want: procedure.Holder{
+				Unit:     "0101",
+				UnitName: "槐荫社区",
+				Role:     procedure.CommunityDirector,
+				RoleName: procedure.CommunityDirector.Title(),
+			},
+		},
+		"a person": {
+			target: map[string]string{"unit": "0101", "user": "director"},
+			code:   "",
+			want: procedure.Holder{
+				Unit:     "0101",
+				UnitName: "槐荫社区",
+				Role:     procedure.CommunityDirector,
+				User:     "director",
+				UserName: "示例-郑八",
+			},
+		},
+		"nobody": {target: nil, code: "target.choice", want: procedure.Holder{}},
+		"another post": {
+			target: map[string]string{"unit": "0101", "role": "street.office"},
+			code:   "target.post",
+			want:   procedure.Holder{},
+		},
+		"another level": {
+			target: map[string]string{"unit": "XW-01"},
+			code:   "target.level",
+			want:   procedure.Holder{},
+		},
+		"somebody else's": {
+			target: map[string]string{"unit": "XW-01", "user": "street"},
+			code:   "target.post",
+			want:   procedure.Holder{},
+		},
+		"a person not there": {
+			target: map[string]string{"unit": "0101", "user": "clerk"},
+			code:   "target.absent",
+			want:   procedure.Holder{},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			option := procedure.Option{Answer: procedure.Accept, Label: "受理，派给…", Effect: procedure.Forward, To: to}
 			w := servertest.New(t, servertest.WithOptions(option))
 			client := w.As("member")
-			actions := servertest.Read[cases.TaskDetail](t, client.Do(http.MethodGet, w.TaskPath(w.TaskID), nil)).Actions
+			actions := servertest.Read[cases.TaskDetail](t,
+				client.Do(http.MethodGet, w.TaskPath(w.TaskID), nil)).Actions
 			require.True(t, actions[0].Needs.Target)
 			require.Equal(t, to, actions[0].Needs.To)
 			body := map[string]any{"action": "answer", "answer": "accept"}

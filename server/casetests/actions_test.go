@@ -26,11 +26,16 @@ func allActions(loaded cases.Loaded) []cases.Action {
 // judge returns why the permission rules refuse a user's action on a case, or nil.
 func judge(w *servertest.World, loaded cases.Loaded, by string, o cases.ActionView) *procedure.Error {
 	snapshot := record.Desk{Case: loaded.Case, Tasks: loaded.Tasks}.Snapshot(w.Kind, nil, w.Now)
-	return snapshot.May(procedure.Command{Action: o.Action, Task: o.Task, Answer: o.Answer, Actor: servertest.Actor(by)})
+	return snapshot.May(procedure.Command{
+		Action: o.Action,
+		Task:   o.Task,
+		Answer: o.Answer,
+		Actor:  servertest.Actor(by),
+	})
 }
 
-// TestSuspended: to a case that an operator has suspended nobody does anything but end it, or tell others of it; each refusal says by
-// whom it was suspended.
+// TestSuspended: to a case that an operator has suspended nobody does anything but end it, or tell others of it; each
+// refusal says by whom it was suspended.
 func TestSuspended(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
@@ -43,7 +48,8 @@ func TestSuspended(t *testing.T) {
 		for i, o := range allActions(loaded) {
 			allowed := before[i].Allowed
 			switch o.Action {
-			case procedure.ActTerminate, procedure.ActWithdraw, procedure.ActCopy, procedure.ActRead, procedure.ActRepublish:
+			case procedure.ActTerminate, procedure.ActWithdraw, procedure.ActCopy, procedure.ActRead,
+				procedure.ActRepublish:
 				require.Equal(t, allowed, o.Allowed, "%s by %s", o.Action, by)
 			case procedure.ActContinue:
 				require.Equal(t, by == "operator", o.Allowed)
@@ -71,7 +77,8 @@ func TestActionsAreComplete(t *testing.T) {
 	loaded.Case.JoinedTo = "XW-ZR-2026-001" // only a joined case can be separated
 	actions := allActions(loaded)
 	for _, action := range append(servertest.APIActions(w, "TaskAction"), servertest.APIActions(w, "CaseAction")...) {
-		require.True(t, slices.ContainsFunc(actions, func(o cases.Action) bool { return o.Action == action }), "%s is missing", action)
+		require.True(t, slices.ContainsFunc(actions, func(o cases.Action) bool { return o.Action == action }),
+			"%s is missing", action)
 	}
 	mains := 0
 	for _, o := range actions {

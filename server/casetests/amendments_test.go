@@ -27,10 +27,16 @@ func amendable(t *testing.T) *servertest.World {
 	w.Kind.Schema = []byte(`{"properties":{"title":{"title":"事项"},"day":{"title":"日期","format":"date"}}}`)
 	w.Kind.UI = []byte(`{}`)
 	w.Kind.Stages[len(w.Kind.Stages)-1].Writes = []string{"title"}
-	w.Kind.Stages = append(w.Kind.Stages, procedure.Stage{Name: "move", Title: "改期",
-		Editing: procedure.Editing{EditsForm: true, Writes: []string{"day"}}, Optional: true, Binding: true,
-		Options: procedure.AmendmentOptions("改期"), Seat: procedure.Seat{Role: procedure.DepartmentClerk, Where: procedure.AtInitiator},
-		Amends: &procedure.Amendment{During: []string{"correction"}, Closed: "已经受理，不能改期，请撤销后重新申请"}})
+	w.Kind.Stages = append(w.Kind.Stages, procedure.Stage{
+		Name:     "move",
+		Title:    "改期",
+		Editing:  procedure.Editing{EditsForm: true, Writes: []string{"day"}},
+		Optional: true,
+		Binding:  true,
+		Options:  procedure.AmendmentOptions("改期"),
+		Seat:     procedure.Seat{Role: procedure.DepartmentClerk, Where: procedure.AtInitiator},
+		Amends:   &procedure.Amendment{During: []string{"correction"}, Closed: "已经受理，不能改期，请撤销后重新申请"},
+	})
 	return w
 }
 
@@ -57,10 +63,17 @@ func TestAmendment_IsOpenedByItsDecider(t *testing.T) {
 		return actions[slices.IndexFunc(actions, func(o cases.ActionView) bool { return o.Stage == "move" })].Allowed
 	}
 	require.False(t, offered("member"))
-	servertest.RefusedWith(t, w.As("member").Do(http.MethodPost, amendedCase+"/actions", open), 403, "amend.not_decider")
+	servertest.RefusedWith(t, w.As("member").Do(http.MethodPost, amendedCase+"/actions", open), 403,
+		"amend.not_decider")
 	c := w.As("clerk")
-	servertest.RefusedWith(t, c.Do(http.MethodPost, amendedCase+"/actions", map[string]any{"action": "amend", "stage": "correction"}), 422, "amend.unknown")
-	servertest.RefusedWith(t, c.Do(http.MethodPost, amendedCase+"/actions", map[string]any{"action": "resume", "stage": "move"}), 422, "stage.unexpected")
+	servertest.RefusedWith(t, c.Do(http.MethodPost, amendedCase+"/actions", map[string]any{
+		"action": "amend",
+		"stage":  "correction",
+	}), 422, "amend.unknown")
+	servertest.RefusedWith(t, c.Do(http.MethodPost, amendedCase+"/actions", map[string]any{
+		"action": "resume",
+		"stage":  "move",
+	}), 422, "stage.unexpected")
 	require.Empty(t, w.Sent)
 
 	require.True(t, offered("clerk"))
@@ -79,9 +92,15 @@ func TestAmendment_NeedsAChangeAndAReason(t *testing.T) {
 	c, path := w.As("clerk"), w.TaskPath(amendmentTask)+"/actions"
 	servertest.RefusedWith(t, c.Do(http.MethodPost, path, submitting("台风", `null`)), 422, "form.required")
 	servertest.RefusedWithin(t, c.Do(http.MethodPost, path, submitting("台风", `{}`)), 422, "amend.unchanged")
-	servertest.RefusedWith(t, c.Do(http.MethodPost, path, submitting("", `{"day":"2026-12-06"}`)), 422, "opinion.required")
-	servertest.RefusedWithin(t, c.Do(http.MethodPost, path, submitting("台风", `{"day":"9999-12-31"}`)), 422, "form.date_range")
-	p := servertest.RefusedWithin(t, c.Do(http.MethodPost, w.TaskPath(correctionID)+"/actions", submitting("", `{"title":"x","day":"2026-12-06"}`)), 422, "form.fixed")
+	servertest.RefusedWith(t, c.Do(http.MethodPost, path, submitting("", `{"day":"2026-12-06"}`)), 422,
+		"opinion.required")
+	servertest.RefusedWithin(t, c.Do(http.MethodPost, path, submitting("台风", `{"day":"9999-12-31"}`)), 422,
+		"form.date_range")
+	p := servertest.RefusedWithin(t,
+		c.Do(http.MethodPost, w.TaskPath(correctionID)+"/actions", submitting("", `{"title":"x","day":"2026-12-06"}`)),
+		422,
+		"form.fixed",
+	)
 	require.Equal(t, "「日期」已经确定，这里不能更改。需要更改的，请办理「改期」。", p.Detail)
 	require.Empty(t, w.Sent)
 
@@ -95,11 +114,17 @@ func TestTask_HasItsOwnLayout(t *testing.T) {
 	w := withAmendment(amendable(t))
 	c := w.As("clerk")
 	d := servertest.Read[cases.CaseDetail](t, c.Do(http.MethodGet, amendedCase, nil))
-	for id, want := range map[string]string{correctionID: `{"later":null,"settled":["day"]}`, amendmentTask: `{"later":null,"settled":["title"]}`} {
-		require.JSONEq(t, want, string(d.Tasks[slices.IndexFunc(d.Tasks, func(v cases.TaskView) bool { return v.ID == id })].UI))
-		require.JSONEq(t, want, string(servertest.Read[cases.TaskDetail](t, c.Do(http.MethodGet, w.TaskPath(id), nil)).Task.UI))
+	for id, want := range map[string]string{
+		correctionID:  `{"later":null,"settled":["day"]}`,
+		amendmentTask: `{"later":null,"settled":["title"]}`,
+	} {
+		require.JSONEq(t, want,
+			string(d.Tasks[slices.IndexFunc(d.Tasks, func(v cases.TaskView) bool { return v.ID == id })].UI))
+		require.JSONEq(t, want,
+			string(servertest.Read[cases.TaskDetail](t, c.Do(http.MethodGet, w.TaskPath(id), nil)).Task.UI))
 	}
-	require.JSONEq(t, `{"later":null,"settled":["day"]}`, string(d.Filing.UI), "that of the first, for released clients")
+	require.JSONEq(t, `{"later":null,"settled":["day"]}`, string(d.Filing.UI),
+		"that of the first, for released clients")
 }
 
 func TestRefusedForm_IsKeptUntilTheTaskIsAnswered(t *testing.T) {
@@ -111,7 +136,8 @@ func TestRefusedForm_IsKeptUntilTheTaskIsAnswered(t *testing.T) {
 	}
 	require.Nil(t, kept())
 
-	p := servertest.RefusedWith(t, c.Do(http.MethodPost, path+"/actions", submitting("已更正", `{"title":"扫码率"}`)), 422, "case.blocked")
+	p := servertest.RefusedWith(t, c.Do(http.MethodPost, path+"/actions", submitting("已更正", `{"title":"扫码率"}`)), 422,
+		"case.blocked")
 	require.Contains(t, p.Kept, "已保存为草稿")
 	require.Equal(t, "已更正", kept().Opinion)
 	require.JSONEq(t, `{"title":"扫码率"}`, string(kept().Form))
@@ -142,11 +168,22 @@ func TestAmendment_IsNotForWhoeverWasHandedATask(t *testing.T) {
 	t.Parallel()
 	open := func(seat *procedure.Holder) *httptest.ResponseRecorder {
 		w := amendable(t)
-		w.Kind.Stages[len(w.Kind.Stages)-1].Seat = procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtTarget}
-		task := procedure.Opened{Stage: "handover", Holder: procedure.Holder{Unit: "0101", Role: procedure.CommunityDirector}, Seat: seat}
+		w.Kind.Stages[len(w.Kind.Stages)-1].Seat = procedure.Seat{
+			Role:  procedure.CommunityDirector,
+			Where: procedure.AtTarget,
+		}
+		task := procedure.Opened{
+			Stage:  "handover",
+			Holder: procedure.Holder{Unit: "0101", Role: procedure.CommunityDirector},
+			Seat:   seat,
+		}
 		w.AgreeTask(w.OpenTask(servertest.SampleNumber, task), "director")
-		return w.As("director").Do(http.MethodPost, amendedCase+"/actions", map[string]any{"action": "amend", "stage": "move"})
+		return w.As("director").Do(http.MethodPost, amendedCase+"/actions",
+			map[string]any{"action": "amend", "stage": "move"})
 	}
 	require.Equal(t, 200, open(nil).Code, "control: the stage named his community")
-	servertest.RefusedWith(t, open(&procedure.Holder{Unit: "0102", Role: procedure.CommunityDirector}), 403, "amend.not_decider")
+	servertest.RefusedWith(t, open(&procedure.Holder{
+		Unit: "0102",
+		Role: procedure.CommunityDirector,
+	}), 403, "amend.not_decider")
 }

@@ -33,5 +33,6 @@ func TestAnAnswerThatChangesAFiledFieldMeetsTheRulesOfTheFiling(t *testing.T) {
 	require.Len(t, problem.Errors, 1)
 	require.Equal(t, "form.title", problem.Errors[0].Path)
 	require.Empty(t, w.Sent)
-	servertest.Expect(t, 200, clerk.Do(http.MethodPost, path+"/actions", `{"action":"answer","answer":"submit","form":{"title":"网点登记"}}`))
+	servertest.Expect(t, 200,
+		clerk.Do(http.MethodPost, path+"/actions", `{"action":"answer","answer":"submit","form":{"title":"网点登记"}}`))
 }

@@ -15,7 +15,9 @@ import (
 // TestWhoDecidesAVote: owners and residents vote under the same procedure, and its card names both.
 func TestWhoDecidesAVote(t *testing.T) {
 	t.Parallel()
-	for _, card := range servertest.Read[[]caseapi.ProcedureCard](t, votetest.New(t).As("director").Do(http.MethodGet, "/procedures", nil)) {
+	for _, card := range servertest.Read[[]caseapi.ProcedureCard](
+		t, votetest.New(t).As("director").Do(http.MethodGet, "/procedures", nil),
+	) {
 		if card.Kind == consent.Kind {
 			require.Equal(t, []string{"由业主或居民决定"}, card.WhoDecides)
 			return

@@ -15,7 +15,8 @@ import (
 func TestCorrection_TheReasonComesFirst(t *testing.T) {
 	t.Parallel()
 	w := servertest.Supplementing(t)
-	d := servertest.Read[cases.TaskDetail](t, w.As("clerk").Do(http.MethodGet, w.TaskPath(servertest.SupplementID), nil))
+	d := servertest.Read[cases.TaskDetail](t,
+		w.As("clerk").Do(http.MethodGet, w.TaskPath(servertest.SupplementID), nil))
 	require.Equal(t, &cases.Asked{By: "示例-李四", How: "退回补正", Text: "事项写得不清", Disputed: []string{"title"}}, d.Task.Asked)
 	require.True(t, d.Actions[0].Needs.Form)
 }
@@ -46,15 +47,26 @@ func TestCorrection_OfTheApplicationItself(t *testing.T) {
 		return body
 	}
 	c := w.As("clerk")
-	// It is judged as a new one is, while it is typed and when it is sent; what followed from the first cannot be changed.
+	// It is judged as a new one is, while it is typed and when it is sent; what followed from the first
+	// cannot be changed.
 	check := servertest.Read[procedure.Check](t, c.Do(http.MethodPost, path+"/check", `{"form":{"title":"扫码率"}}`))
 	require.False(t, check.OK)
 	servertest.RefusedWith(t, c.Do(http.MethodPost, path+"/actions", submit(`{"title":"扫码率"}`)), 422, "case.blocked")
-	p := servertest.RefusedWith(t, c.Do(http.MethodPost, path+"/actions", submit(`{"title":"x","urgent":true}`)), 422, "case.blocked")
+	p := servertest.RefusedWith(t, c.Do(http.MethodPost, path+"/actions", submit(`{"title":"x","urgent":true}`)), 422,
+		"case.blocked")
 	require.Equal(t, "form.urgent", p.Errors[0].Path)
 	servertest.RefusedWith(t, w.As("member").Do(http.MethodPost, path+"/check", `{"form":{}}`), 403, "task.not_holder")
-	servertest.RefusedWith(t, w.As("member").Do(http.MethodPost, w.TaskPath(w.TaskID)+"/check", `{"form":{}}`), 422, "form.unexpected")
-	servertest.RefusedWith(t, w.As("member").Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", map[string]any{"action": "answer", "answer": "agree", "form": json.RawMessage(`{}`)}), 422, "form.unexpected")
+	servertest.RefusedWith(t, w.As("member").Do(http.MethodPost, w.TaskPath(w.TaskID)+"/check", `{"form":{}}`), 422,
+		"form.unexpected")
+	servertest.RefusedWith(t,
+		w.As("member").Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", map[string]any{
+			"action": "answer",
+			"answer": "agree",
+			"form":   json.RawMessage(`{}`),
+		}),
+		422,
+		"form.unexpected",
+	)
 	require.Empty(t, w.Sent)
 
 	require.Equal(t, 200, c.Do(http.MethodPost, path+"/actions", submit(`{"title":"网点登记","urgent":false}`)).Code)
@@ -71,7 +83,12 @@ func TestCorrection_NamesWhatIsDisputed(t *testing.T) {
 	w := servertest.Supplementing(t)
 	c := w.As("member")
 	path := w.TaskPath(w.TaskID) + "/actions"
-	body := map[string]any{"action": "answer", "answer": "supplement", "opinion": "请更正", "disputed": []string{"nothing"}}
+	body := map[string]any{
+		"action":   "answer",
+		"answer":   "supplement",
+		"opinion":  "请更正",
+		"disputed": []string{"nothing"},
+	}
 	servertest.RefusedWith(t, c.Do(http.MethodPost, path, body), 422, "disputed.unexpected")
 	body["disputed"] = []string{"title"}
 	require.Equal(t, 200, c.Do(http.MethodPost, path, body).Code)

@@ -13,11 +13,16 @@ import (
 	"gongzhi/server/servertest"
 )
 
-// TestRefusalIsRepeated: a refused command gives the same answer again: status, code, sentence, and what was kept, however the
-// case has changed since.
+// TestRefusalIsRepeated: a refused command gives the same answer again: status, code, sentence, and what was kept,
+// however the case has changed since.
 func TestRefusalIsRepeated(t *testing.T) {
 	t.Parallel()
-	statuses := map[procedure.Refusal]int{procedure.Invalid: 422, procedure.Conflict: 409, procedure.Forbidden: 403, procedure.NotFound: 404}
+	statuses := map[procedure.Refusal]int{
+		procedure.Invalid:   422,
+		procedure.Conflict:  409,
+		procedure.Forbidden: 403,
+		procedure.NotFound:  404,
+	}
 	for kind, status := range statuses {
 		t.Run(string(kind), func(t *testing.T) {
 			t.Parallel()
@@ -28,19 +33,28 @@ func TestRefusalIsRepeated(t *testing.T) {
 			c := w.As("member")
 			for method, body := range map[string]map[string]any{
 				w.TaskPath(w.TaskID) + "/actions": {"action": "answer", "answer": "object", "opinion": "经费未落实"},
-				"/cases/XW-ZR-2026-014/actions":   {"action": "copy", "target": map[string]string{"unit": "XW-02", "role": "street.office"}},
-				"/cases":                          {"kind": "admission", "form": map[string]any{"title": "摸底"}},
+				"/cases/XW-ZR-2026-014/actions": {
+					"action": "copy",
+					"target": map[string]string{"unit": "XW-02", "role": "street.office"},
+				},
+				"/cases": {"kind": "admission", "form": map[string]any{"title": "摸底"}},
 			} {
 				by := c
 				if method == "/cases" {
 					by = w.As("clerk")
 				}
 				key, sent := servertest.NewKey(), len(w.Sent)
-				first := servertest.RefusedWith(t, by.Keyed(key, http.MethodPost, method, body), status, "answer.refused")
-				require.Equal(t, kind == procedure.Conflict && body["opinion"] != nil, first.Kept != "", "an opinion that came too late is kept")
+				first := servertest.RefusedWith(t, by.Keyed(key, http.MethodPost, method, body), status,
+					"answer.refused")
+				require.Equal(t, kind == procedure.Conflict && body["opinion"] != nil, first.Kept != "",
+					"an opinion that came too late is kept")
 				w.AgreeTask(w.TaskID, "colleague")
 				for range 2 {
-					require.Equal(t, first, servertest.RefusedWith(t, by.Keyed(key, http.MethodPost, method, body), status, "answer.refused"))
+					require.Equal(t,
+						first,
+						servertest.RefusedWith(t, by.Keyed(key, http.MethodPost, method, body), status,
+							"answer.refused"),
+					)
 				}
 				require.Len(t, w.Sent, sent+1, "the engine is asked once")
 				w.Record(servertest.SampleNumber, procedure.TaskReopened, procedure.Tasked{Task: w.TaskID})
@@ -72,15 +86,16 @@ func (o *interrupted) CurrentDesk(ctx context.Context, s record.Scope, number st
 	return o.Reader.CurrentDesk(ctx, s, number)
 }
 
-// TestDoubleClick: of two requests with one key, one is done while the other is on its way. That one is told so too, and not that somebody
-// was quicker.
+// TestDoubleClick: of two requests with one key, one is done while the other is on its way. That one is told so too,
+// and not that somebody was quicker.
 func TestDoubleClick(t *testing.T) {
 	t.Parallel()
 	reader := &interrupted{}
 	w := servertest.New(t, func(o *servertest.Config) { reader.Reader, o.Reader = o.Reader, reader })
 	c, key := w.As("member"), servertest.NewKey()
 	click := func(key string) int {
-		return c.Keyed(key, http.MethodPost, w.TaskPath(w.TaskID)+"/actions", map[string]any{"action": "answer", "answer": "agree"}).Code
+		return c.Keyed(key, http.MethodPost, w.TaskPath(w.TaskID)+"/actions",
+			map[string]any{"action": "answer", "answer": "agree"}).Code
 	}
 	reader.by = func() {
 		require.Equal(t, http.StatusOK, click(key))
@@ -98,7 +113,8 @@ func TestDoubleClickOnACase(t *testing.T) {
 	w := servertest.New(t, func(o *servertest.Config) { reader.Reader, o.Reader = o.Reader, reader })
 	c, key, number := w.As("clerk"), servertest.NewKey(), "XW-ZR-2026-014"
 	click := func(key string) int {
-		return c.Keyed(key, http.MethodPost, "/cases/"+number+"/actions", map[string]any{"action": "withdraw", "opinion": "不再需要"}).Code
+		return c.Keyed(key, http.MethodPost, "/cases/"+number+"/actions",
+			map[string]any{"action": "withdraw", "opinion": "不再需要"}).Code
 	}
 	reader.by = func() {
 		require.Equal(t, http.StatusOK, click(key))
@@ -130,7 +146,10 @@ func TestDoubleClickOnFiling(t *testing.T) {
 	w := servertest.New(t, func(o *servertest.Config) { o.Intakes["admission"] = crossed(&by) })
 	c, key := w.As("clerk"), servertest.NewKey()
 	click := func(key string) int {
-		return c.Keyed(key, http.MethodPost, "/cases", map[string]any{"kind": "admission", "form": map[string]any{"title": "摸底"}}).Code
+		return c.Keyed(key, http.MethodPost, "/cases", map[string]any{
+			"kind": "admission",
+			"form": map[string]any{"title": "摸底"},
+		}).Code
 	}
 	by = func() { require.Equal(t, http.StatusCreated, click(key)) }
 	require.Equal(t, http.StatusCreated, click(key))
@@ -139,8 +158,8 @@ func TestDoubleClickOnFiling(t *testing.T) {
 	require.Equal(t, http.StatusConflict, click(servertest.NewKey()), "another request is refused")
 }
 
-// TestRefusedLater: the answer was lost at first, and the case refuses when the command comes again. What was written is kept
-// then; and what the relay has found meanwhile is said in its words.
+// TestRefusedLater: the answer was lost at first, and the case refuses when the command comes again. What was written
+// is kept then; and what the relay has found meanwhile is said in its words.
 func TestRefusedLater(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
@@ -169,7 +188,8 @@ func TestRefusedLater(t *testing.T) {
 	require.Equal(t, forbidden.Message, late.Detail)
 }
 
-// TestReapplicationTooLate: the check found nothing, but somebody else was quicker. Nothing is started, and the draft stays.
+// TestReapplicationTooLate: the check found nothing, but somebody else was quicker. Nothing is started,
+// and the draft stays.
 func TestReapplicationTooLate(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t, func(o *servertest.Config) { o.Intakes["admission"] = reapplying() })
@@ -177,8 +197,13 @@ func TestReapplicationTooLate(t *testing.T) {
 	earlier := servertest.SampleCase()
 	earlier.Filing.Follows, earlier.Filing.Most = servertest.SampleNumber, 1
 	w.FileCase(earlier)
-	d := servertest.Read[record.Draft](t, c.Do(http.MethodPost, "/drafts", `{"kind":"admission","title":"x","form":{}}`))
-	servertest.RefusedWith(t, c.Do(http.MethodPost, "/cases", `{"kind":"admission","form":{"title":"摸底"},"draft":"`+d.ID+`"}`), 409, "case.reapplied")
+	d := servertest.Read[record.Draft](t,
+		c.Do(http.MethodPost, "/drafts", `{"kind":"admission","title":"x","form":{}}`))
+	servertest.RefusedWith(t,
+		c.Do(http.MethodPost, "/cases", `{"kind":"admission","form":{"title":"摸底"},"draft":"`+d.ID+`"}`),
+		409,
+		"case.reapplied",
+	)
 	require.Empty(t, w.Sent)
 	require.Equal(t, 1, w.Rows("drafts"))
 }
@@ -239,7 +264,9 @@ func TestLateAnswerIsRecorded(t *testing.T) {
 // reapplying is an intake that accepts every form as the one reapplication that the sample case allows.
 func reapplying() procedure.Intake {
 	intake := servertest.Intake()
-	intake.File = func(ctx context.Context, form []byte, who procedure.Filer, at time.Time) (procedure.Filing, string, error) {
+	intake.File = func(
+		ctx context.Context, form []byte, who procedure.Filer, at time.Time,
+	) (procedure.Filing, string, error) {
 		filing, title, err := servertest.Intake().File(ctx, form, who, at)
 		filing.Follows, filing.Most = servertest.SampleNumber, 1
 		return filing, title, err

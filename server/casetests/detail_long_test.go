@@ -141,8 +141,13 @@ func (c *monthlyCase) pass(months int) {
 		add(procedure.StageEntered, engine, procedure.Entered{Stage: task.Stage, Round: task.Round})
 		add(procedure.ClockStarted, engine, procedure.Clocked{Clock: task.Clock})
 		add(procedure.TaskOpened, engine, task)
-		add(procedure.TaskAnswered, servertest.Actor("member"),
-			procedure.Answered{Task: task.Task, Stage: task.Stage, Round: task.Round, Answer: procedure.Agree, Label: "同意"})
+		add(procedure.TaskAnswered, servertest.Actor("member"), procedure.Answered{
+			Task:   task.Task,
+			Stage:  task.Stage,
+			Round:  task.Round,
+			Answer: procedure.Agree,
+			Label:  "同意",
+		})
 		add(procedure.ClockStopped, engine, procedure.Clocked{Clock: task.Clock})
 		add(procedure.CaseCopied, engine, procedure.Copied{Copy: task.Task + "c", To: task.Holder})
 	}
@@ -173,7 +178,8 @@ func TestThePageOfALongCaseReadsNoMoreRowsInLaterMonths(t *testing.T) {
 			page := servertest.Read[cases.CaseDetail](t, answer)
 			require.True(t, page.Abridged)
 			recent := fmt.Sprintf("%s/events?after_seq=%d", samplePath, page.Case.Seq-3*eventsPerMonth)
-			require.Len(t, servertest.Read[[]cases.EventView](t, reader.Do(http.MethodGet, recent, nil)), 3*eventsPerMonth)
+			require.Len(t, servertest.Read[[]cases.EventView](t, reader.Do(http.MethodGet, recent, nil)),
+				3*eventsPerMonth)
 		}
 		return c.reader.rows, bytes
 	}
@@ -185,7 +191,13 @@ func TestThePageOfALongCaseReadsNoMoreRowsInLaterMonths(t *testing.T) {
 
 	whole := servertest.Read[cases.CaseDetail](t, readers[0].Do(http.MethodGet, samplePath, nil))
 	require.False(t, whole.Abridged)
-	for _, n := range []int{len(whole.Tasks), len(whole.Stages), len(whole.Deadlines), len(whole.Waits), len(whole.Copies)} {
+	for _, n := range []int{
+		len(whole.Tasks),
+		len(whole.Stages),
+		len(whole.Deadlines),
+		len(whole.Waits),
+		len(whole.Copies),
+	} {
 		require.GreaterOrEqual(t, n, c.months, "without the parameter every month is listed")
 	}
 }
@@ -236,7 +248,12 @@ func TestAnAbridgedCaseOffersAndWarnsAsTheWholeOne(t *testing.T) {
 	running := procedure.Clocked{Clock: "of no task"}
 	running.Deadline.Rule.Period.N = 5
 	c.Record(servertest.SampleNumber, procedure.ClockStarted, running)
-	c.Record(servertest.SampleNumber, procedure.WaitOpened, procedure.Waiting{Wait: "period", What: "period", For: "下一期", Outside: true})
+	c.Record(servertest.SampleNumber, procedure.WaitOpened, procedure.Waiting{
+		Wait:    "period",
+		What:    "period",
+		For:     "下一期",
+		Outside: true,
+	})
 
 	pages := map[string]cases.CaseDetail{}
 	for _, login := range []string{"member", "colleague", "clerk", "office", "operator"} {
@@ -252,7 +269,9 @@ func TestAnAbridgedCaseOffersAndWarnsAsTheWholeOne(t *testing.T) {
 		pages[login] = page
 	}
 	isAllowed := func(login string, action procedure.Action) bool {
-		return slices.ContainsFunc(pages[login].Actions, func(a cases.ActionView) bool { return a.Action == action && a.Allowed })
+		return slices.ContainsFunc(pages[login].Actions, func(a cases.ActionView) bool {
+			return a.Action == action && a.Allowed
+		})
 	}
 	require.False(t, isAllowed("member", procedure.ActAnswer), "recused")
 	require.True(t, isAllowed("colleague", procedure.ActAnswer))
@@ -282,7 +301,11 @@ func TestAChangeOfTheFormKeepsTheReasonOfASupersededTask(t *testing.T) {
 		answer.Task = c.OpenTask(servertest.SampleNumber, task)
 		answer.Opinion, answer.Fields = "新迁入了住户", []byte(form)
 		c.RecordCommand(answer, procedure.TaskAnswered, procedure.Answered{
-			Task: task.Task, Stage: task.Stage, Round: task.Round, Answer: procedure.Agree, Label: "同意",
+			Task:   task.Task,
+			Stage:  task.Stage,
+			Round:  task.Round,
+			Answer: procedure.Agree,
+			Label:  "同意",
 			Amends: &procedure.Amends{Version: i + 2, Title: "每月报告"},
 		})
 	}

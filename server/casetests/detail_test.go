@@ -33,16 +33,19 @@ func TestCasePage(t *testing.T) {
 	i := slices.IndexFunc(d.Actions, func(a cases.ActionView) bool { return a.Answer == procedure.Agree })
 	require.Equal(t, "这件待办由区财政局的联审成员办理，您不是办理人。", d.Actions[i].WhyNot)
 
-	ledger := servertest.Read[record.Deadline](t, w.As("office").Do(http.MethodGet, "/cases/XW-ZR-2026-014/deadlines/approval", nil))
+	ledger := servertest.Read[record.Deadline](t,
+		w.As("office").Do(http.MethodGet, "/cases/XW-ZR-2026-014/deadlines/approval", nil))
 	require.Equal(t, "2026-09-28", ledger.Deadline.Day.String())
 	require.NotEmpty(t, ledger.Deadline.Ledger)
 	named := servertest.ApprovalClock(t)
 	named.Deadline.Rule = calendar.Rule{} // its day was named, not counted
 	w.Record(servertest.SampleNumber, procedure.ClockRedated, named)
-	ledger = servertest.Read[record.Deadline](t, w.As("office").Do(http.MethodGet, "/cases/XW-ZR-2026-014/deadlines/approval", nil))
+	ledger = servertest.Read[record.Deadline](t,
+		w.As("office").Do(http.MethodGet, "/cases/XW-ZR-2026-014/deadlines/approval", nil))
 	require.Equal(t, "2026-09-28", ledger.Deadline.Day.String())
 	require.Empty(t, ledger.Deadline.Ledger)
-	servertest.RefusedWith(t, w.As("office").Do(http.MethodGet, "/cases/XW-ZR-2026-014/deadlines/none", nil), 404, "deadline.not_found")
+	servertest.RefusedWith(t, w.As("office").Do(http.MethodGet, "/cases/XW-ZR-2026-014/deadlines/none", nil), 404,
+		"deadline.not_found")
 
 	rows := servertest.Read[record.Page[cases.TaskRow]](t, w.As("member").Do(http.MethodGet, "/tasks", nil))
 	require.Len(t, rows.Items, 1)
@@ -55,7 +58,8 @@ func TestVerifyAndEvents(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	verify := func() cases.Verification {
-		return servertest.Read[cases.Verification](t, w.As("auditor").Do(http.MethodGet, "/cases/XW-ZR-2026-014/verify", nil))
+		return servertest.Read[cases.Verification](t,
+			w.As("auditor").Do(http.MethodGet, "/cases/XW-ZR-2026-014/verify", nil))
 	}
 	w.CopyToStreet()
 	events, err := w.Events(t.Context(), servertest.SampleNumber, 0, 0)
@@ -72,7 +76,10 @@ func TestVerifyAndEvents(t *testing.T) {
 	require.Equal(t, []cases.Broken{{Seq: 3, Why: "与上一项记录的摘要不符"}}, verify().Broken)
 
 	w.Record(servertest.SampleNumber, procedure.TaskRead, procedure.Tasked{Task: servertest.CopyID})
-	w.Record(servertest.SampleNumber, procedure.TaskReminded, procedure.Reminded{Task: w.TaskID, Rung: procedure.RungYellow})
+	w.Record(servertest.SampleNumber, procedure.TaskReminded, procedure.Reminded{
+		Task: w.TaskID,
+		Rung: procedure.RungYellow,
+	})
 	later := fmt.Sprint("/cases/XW-ZR-2026-014/events?after_seq=", len(events))
 	lines := servertest.Read[[]cases.EventView](t, w.As("auditor").Do(http.MethodGet, later, nil))
 	require.Len(t, lines, 2)

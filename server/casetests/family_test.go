@@ -13,12 +13,18 @@ import (
 )
 
 func opening(by procedure.Actor, form string) procedure.Opening {
-	return procedure.Opening{Parent: procedure.Parent{Case: "XW-ZR-2026-014", Key: "party"}, Kind: "admission", By: by, Form: json.RawMessage(form)}
+	return procedure.Opening{
+		Parent: procedure.Parent{Case: "XW-ZR-2026-014", Key: "party"},
+		Kind:   "admission",
+		By:     by,
+		Form:   json.RawMessage(form),
+	}
 }
 
 var clerk = servertest.Actor("clerk")
 
-// TestFiler_OpensOnce: a child is a case of whoever decided it, as if he had filed it himself, and there is one however often it is asked for.
+// TestFiler_OpensOnce: a child is a case of whoever decided it, as if he had filed it himself, and there is one however
+// often it is asked for.
 func TestFiler_OpensOnce(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
@@ -32,17 +38,24 @@ func TestFiler_OpensOnce(t *testing.T) {
 	for range 2 {
 		child, err := f.OpenCase(t.Context(), o)
 		require.NoError(t, err)
-		require.Equal(t, procedure.Child{Key: "party", Kind: "admission", Name: "社区工作准入", Case: "XW-ZR-2026-015"}, child)
+		require.Equal(t, procedure.Child{
+			Key:  "party",
+			Kind: "admission",
+			Name: "社区工作准入",
+			Case: "XW-ZR-2026-015",
+		}, child)
 	}
 	require.Len(t, w.Commands(), 1)
 	c := w.Commands()["XW-ZR-2026-014.party"]
 	require.Equal(t, clerk, c.Filing.Initiator)
 	require.Equal(t, &o.Parent, c.Filing.Parent)
-	require.JSONEq(t, `{"name":"x","year":2026}`, string(w.FormOf(c.Case)), "what people wrote comes from the parent's form")
+	require.JSONEq(t, `{"name":"x","year":2026}`, string(w.FormOf(c.Case)),
+		"what people wrote comes from the parent's form")
 	require.Len(t, w.Sent, 2, "a child that is known to run is not started again")
 }
 
-// TestFiler_Refuses: whoever could not file a case himself cannot have one opened, and what is wrong with a form is said.
+// TestFiler_Refuses: whoever could not file a case himself cannot have one opened, and what is wrong
+// with a form is said.
 func TestFiler_Refuses(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
@@ -50,8 +63,22 @@ func TestFiler_Refuses(t *testing.T) {
 		form string
 		want string
 	}{
-		"another post":   {by: procedure.Actor{User: "office", Name: "示例-钱二", Unit: "XW-SG", Role: procedure.AdmissionOffice}, form: `{}`, want: "「社区工作准入」只能由部门经办人发起，您当前的岗位是准入办。"},
-		"for another":    {by: procedure.Actor{User: "office", Name: "示例-钱二", Unit: "XW-TJ", Role: procedure.DepartmentClerk, For: "clerk"}, form: `{}`, want: "示例-钱二目前不在部门经办人的岗位上，不能发起。"},
+		"another post": {
+			by:   procedure.Actor{User: "office", Name: "示例-钱二", Unit: "XW-SG", Role: procedure.AdmissionOffice},
+			form: `{}`,
+			want: "「社区工作准入」只能由部门经办人发起，您当前的岗位是准入办。",
+		},
+		"for another": {
+			by: procedure.Actor{
+				User: "office",
+				Name: "示例-钱二",
+				Unit: "XW-TJ",
+				Role: procedure.DepartmentClerk,
+				For:  "clerk",
+			},
+			form: `{}`,
+			want: "示例-钱二目前不在部门经办人的岗位上，不能发起。",
+		},
 		"nobody":         {by: procedure.Actor{User: "ghost", Name: "示例-无"}, form: `{}`, want: ""},
 		"a blocked form": {by: clerk, form: `{"title":"扫码率"}`, want: "属于负面清单第 20 项，不得要求社区承担。"},
 	} {
@@ -74,7 +101,8 @@ func TestFiler_Refuses(t *testing.T) {
 func TestTheSuccessorOpensTheChildOfAMergedUnit(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	servertest.Expect(t, 200, w.As("admin").Do("POST", "/units/XW-TJ/reorganisation", `{"action":"merge","to":"XW-CZ"}`))
+	servertest.Expect(t, 200,
+		w.As("admin").Do("POST", "/units/XW-TJ/reorganisation", `{"action":"merge","to":"XW-CZ"}`))
 	child, err := w.App.Cases.OpenCase(t.Context(), opening(clerk, `{}`))
 	require.NoError(t, err)
 	require.Empty(t, child.Refused)

@@ -19,15 +19,24 @@ func TestFiling(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	c := w.As("clerk")
-	d := servertest.Read[record.Draft](t, c.Do(http.MethodPost, "/drafts", `{"kind":"admission","title":"x","form":{}}`))
-	p := servertest.RefusedWith(t, c.Do(http.MethodPost, "/cases", `{"kind":"admission","form":{"title":"商户扫码率 95%"},"draft":"`+d.ID+`"}`), 422, "case.blocked")
-	require.Equal(t, []rest.ProblemError{{Path: "form.title", Code: "list.negative", Message: "属于负面清单第 20 项，不得要求社区承担。"}}, p.Errors)
+	d := servertest.Read[record.Draft](t,
+		c.Do(http.MethodPost, "/drafts", `{"kind":"admission","title":"x","form":{}}`))
+	p := servertest.RefusedWith(t,
+		c.Do(http.MethodPost, "/cases", `{"kind":"admission","form":{"title":"商户扫码率 95%"},"draft":"`+d.ID+`"}`),
+		422,
+		"case.blocked",
+	)
+	require.Equal(t, []rest.ProblemError{
+		{Path: "form.title", Code: "list.negative", Message: "属于负面清单第 20 项，不得要求社区承担。"},
+	}, p.Errors)
 	require.Empty(t, w.Commands())
 	require.Equal(t, 1, w.Rows("drafts"))
 
-	check := servertest.Read[procedure.Check](t, c.Do(http.MethodPost, "/procedures/admission/check", `{"form":{"title":"商户扫码率 95%"}}`))
+	check := servertest.Read[procedure.Check](t,
+		c.Do(http.MethodPost, "/procedures/admission/check", `{"form":{"title":"商户扫码率 95%"}}`))
 	require.False(t, check.OK)
-	check = servertest.Read[procedure.Check](t, c.Keyed("", http.MethodPost, "/procedures/admission/check", `{"form":{}}`))
+	check = servertest.Read[procedure.Check](t,
+		c.Keyed("", http.MethodPost, "/procedures/admission/check", `{"form":{}}`))
 	require.True(t, check.OK)
 	require.Equal(t, int64(4_800_000), check.Money.TotalFen)
 
@@ -42,7 +51,8 @@ func TestFiling(t *testing.T) {
 	require.Equal(t, "XW", f.District)
 	require.Equal(t, key, f.Command)
 	require.Equal(t, "clerk", f.Initiator.User)
-	require.Equal(t, first.Number, servertest.Read[cases.FilingResult](t, c.Keyed(key, http.MethodPost, "/cases", body)).Number)
+	require.Equal(t, first.Number,
+		servertest.Read[cases.FilingResult](t, c.Keyed(key, http.MethodPost, "/cases", body)).Number)
 	require.Equal(t, 2, w.Rows("cases"))
 	require.Len(t, w.Sent, 1)
 
@@ -64,7 +74,8 @@ func TestANamesakeIsNotNamedByAnotherPost(t *testing.T) {
 		if twoPosts {
 			w.AlsoHolds("director", "0101", procedure.PartySecretary)
 		}
-		servertest.Expect(t, http.StatusCreated, w.As("director").Do(http.MethodPost, "/cases", `{"kind":"admission","form":{}}`))
+		servertest.Expect(t, http.StatusCreated,
+			w.As("director").Do(http.MethodPost, "/cases", `{"kind":"admission","form":{}}`))
 		require.Equal(t, want, w.Sent[0].Filing.Initiator.Name)
 	}
 }
@@ -90,6 +101,7 @@ func TestTheCheckTellsAClientWithoutAVersionWhatItGets(t *testing.T) {
 	require.Contains(t, told[0].Message, "第 1 版")
 	require.Contains(t, told[0].Message, `"version": 3`)
 
-	servertest.Expect(t, http.StatusCreated, w.As("clerk").Do(http.MethodPost, "/cases", `{"kind":"admission","form":{}}`))
+	servertest.Expect(t, http.StatusCreated,
+		w.As("clerk").Do(http.MethodPost, "/cases", `{"kind":"admission","form":{}}`))
 	require.Empty(t, w.Sent[0].Warnings)
 }

@@ -10,8 +10,12 @@ import (
 
 func TestNamedPostDecidesTheLevel(t *testing.T) {
 	t.Parallel()
-	option := procedure.Option{Answer: procedure.Accept, Label: "派给部门…", Effect: procedure.Forward,
-		To: &procedure.Addressee{Role: procedure.DepartmentClerk}}
+	option := procedure.Option{
+		Answer: procedure.Accept,
+		Label:  "派给部门…",
+		Effect: procedure.Forward,
+		To:     &procedure.Addressee{Role: procedure.DepartmentClerk},
+	}
 	w := servertest.New(t, servertest.WithOptions(option))
 	assign := func(unit string) map[string]any {
 		return map[string]any{"action": "answer", "answer": "accept", "target": map[string]string{"unit": unit}}

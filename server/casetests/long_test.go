@@ -41,7 +41,13 @@ func TestAnActionOnALongCaseReadsItsCurrentTasks(t *testing.T) {
 		task.Task = fmt.Sprintf("%s.r%d", servertest.SampleNumber, round)
 		task.Stage = "monthly"
 		task.Round = round
-		answer := procedure.Answered{Task: task.Task, Stage: task.Stage, Round: round, Answer: procedure.Agree, Label: "同意"}
+		answer := procedure.Answered{
+			Task:   task.Task,
+			Stage:  task.Stage,
+			Round:  round,
+			Answer: procedure.Agree,
+			Label:  "同意",
+		}
 		events = append(events,
 			procedure.NewEvent(procedure.TaskOpened, w.App.Clock.Now(), procedure.SystemEngine, "", task),
 			procedure.NewEvent(procedure.TaskAnswered, w.App.Clock.Now(), servertest.Actor("member"), "", answer))
@@ -55,7 +61,8 @@ func TestAnActionOnALongCaseReadsItsCurrentTasks(t *testing.T) {
 	require.Equal(t, http.StatusOK, status, body)
 	require.Zero(t, reader.whole)
 
-	past := servertest.Read[cases.TaskDetail](t, member.Do(http.MethodGet, w.TaskPath(servertest.SampleNumber+".r1"), nil))
+	past := servertest.Read[cases.TaskDetail](t,
+		member.Do(http.MethodGet, w.TaskPath(servertest.SampleNumber+".r1"), nil))
 	require.Equal(t, record.TaskDone, past.Task.State)
 	require.Equal(t, 1, reader.whole, "a superseded task is found all the same")
 	page := servertest.Read[cases.CaseDetail](t, member.Do(http.MethodGet, "/cases/"+servertest.SampleNumber, nil))

@@ -36,7 +36,11 @@ func TestOneRequestUrgesAllWhoHaveNotAnswered(t *testing.T) {
 	require.Empty(t, w.Sent[0].Others)
 	require.Equal(t, http.StatusOK, c.Do(http.MethodPost, path, `{"action":"urge","all":true}`).Code)
 	require.Equal(t, []string{waited}, w.Sent[1].Others)
-	servertest.RefusedWith(t, w.As("member").Do(http.MethodPost, path, `{"action":"answer","answer":"agree","all":true}`), 422, "all.unexpected")
+	servertest.RefusedWith(t,
+		w.As("member").Do(http.MethodPost, path, `{"action":"answer","answer":"agree","all":true}`),
+		422,
+		"all.unexpected",
+	)
 }
 
 func TestActionsOfOtherPostsAreIrrelevant(t *testing.T) {
@@ -48,7 +52,9 @@ func TestActionsOfOtherPostsAreIrrelevant(t *testing.T) {
 		"office": {procedure.ActCopy, procedure.ActPause, procedure.ActResume},
 	} {
 		var relevant []procedure.Action
-		for _, a := range servertest.Read[cases.CaseDetail](t, w.As(login).Do(http.MethodGet, "/cases/XW-ZR-2026-014", nil)).Actions {
+		for _, a := range servertest.Read[cases.CaseDetail](
+			t, w.As(login).Do(http.MethodGet, "/cases/XW-ZR-2026-014", nil),
+		).Actions {
 			require.False(t, a.Irrelevant && a.Allowed)
 			if a.Task == "" && !a.Irrelevant {
 				relevant = append(relevant, a.Action)
@@ -63,7 +69,13 @@ func TestAParentCountsItsChildrenAndNamesWhoIsAwaitedThere(t *testing.T) {
 	v := votetest.New(t)
 	open := func(n int) {
 		number := fmt.Sprintf("XW-DZ-2026-%03d", n)
-		filing := procedure.Filing{Case: number, Kind: "party", Version: 1, District: "XW", Initiator: procedure.Actor{Unit: "0101", Role: procedure.PartySecretary}}
+		filing := procedure.Filing{
+			Case:      number,
+			Kind:      "party",
+			Version:   1,
+			District:  "XW",
+			Initiator: procedure.Actor{Unit: "0101", Role: procedure.PartySecretary},
+		}
 		v.Record(number, procedure.CaseStarted, procedure.Started{Filing: filing, Title: "换届"})
 		v.Record(servertest.PollNumber, procedure.ChildOpened, procedure.Child{Key: number, Case: number})
 	}
@@ -71,13 +83,17 @@ func TestAParentCountsItsChildrenAndNamesWhoIsAwaitedThere(t *testing.T) {
 	says := func() string {
 		c := v.As("director")
 		detail := servertest.Read[cases.CaseDetail](t, c.Do(http.MethodGet, "/cases/"+servertest.PollNumber, nil))
-		require.Contains(t, c.Do(http.MethodGet, "/cases", nil).Body.String(), detail.Waits[0].For, "the list says the same")
+		require.Contains(t, c.Do(http.MethodGet, "/cases", nil).Body.String(), detail.Waits[0].For,
+			"the list says the same")
 		childTasks = detail.ChildTasks
 		return detail.Sentence.Text
 	}
 	open(1)
 	v.Record(servertest.PollNumber, procedure.WaitOpened, procedure.Waiting{
-		Wait: "w1", What: procedure.WaitChild, For: "XW-DZ-2026-001办结", Court: procedure.Time,
+		Wait:  "w1",
+		What:  procedure.WaitChild,
+		For:   "XW-DZ-2026-001办结",
+		Court: procedure.Time,
 	})
 	task := servertest.SampleTask()
 	task.Holder = procedure.Holder{Unit: "0101", UnitName: "槐荫社区", Role: procedure.CommunityDirector}
@@ -87,6 +103,7 @@ func TestAParentCountsItsChildrenAndNamesWhoIsAwaitedThere(t *testing.T) {
 	require.Equal(t, id, childTasks[0].Task.ID)
 	open(2)
 	require.Contains(t, says(), "分头办理，共 2 件，还差 2 件。其中「换届」现在等 槐荫社区（社区主任）")
-	events := servertest.Read[[]cases.EventView](t, v.As("director").Do(http.MethodGet, "/cases/"+servertest.PollNumber+"/events", nil))
+	events := servertest.Read[[]cases.EventView](t,
+		v.As("director").Do(http.MethodGet, "/cases/"+servertest.PollNumber+"/events", nil))
 	require.Equal(t, "换届", events[len(events)-1].About)
 }

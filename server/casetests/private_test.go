@@ -13,7 +13,8 @@ import (
 	"gongzhi/server/servertest"
 )
 
-// TestPrivateFields: what only some stages may read does not leave the server on any other way, and leaves no hole where it was.
+// TestPrivateFields: what only some stages may read does not leave the server on any other way, and leaves no
+// hole where it was.
 func TestPrivateFields(t *testing.T) {
 	t.Parallel()
 	const phone, number = "13800138000", servertest.SampleNumber
@@ -22,17 +23,35 @@ func TestPrivateFields(t *testing.T) {
 		c.Case.Title, c.Case.Form = "路灯不亮", form
 		c.Case.Filing.Facts = json.RawMessage(form)
 	})
-	w.Kind.Schema = []byte(`{"type":"object","properties":{"title":{"title":"什么事"},"phone":{"title":"联系电话"},"place":{"title":"在哪里"}}}`)
+	w.Kind.Schema = []byte(
+		`{"type":"object","properties":{"title":{"title":"什么事"},"phone":{"title":"联系电话"},"place":{"title":"在哪里"}}}`,
+	)
 	w.Kind.UI = []byte(`{"only":{"phone":["file"]}}`)
 	correction := servertest.NewCommand("clerk", number)
 	correction.Fields = json.RawMessage(form)
 	w.RecordCommand(correction, procedure.TaskAnswered, procedure.Answered{
-		Task: w.OpenTask(number, servertest.SupplementTask()), Label: "提交", Amends: &procedure.Amends{Version: 2, Title: "路灯不亮"},
+		Task:   w.OpenTask(number, servertest.SupplementTask()),
+		Label:  "提交",
+		Amends: &procedure.Amends{Version: 2, Title: "路灯不亮"},
 	})
-	hashes := servertest.Ask[string](w, "SELECT group_concat(hash, '|') FROM (SELECT hash FROM events UNION SELECT form_hash FROM filings)")
+	hashes := servertest.Ask[string](w,
+		"SELECT group_concat(hash, '|') FROM (SELECT hash FROM events UNION SELECT form_hash FROM filings)")
 
-	ways := []string{"/cases/" + number, "/cases/" + number + "/events", "/cases/" + number + "/verify", w.TaskPath(w.TaskID), "/tasks", "/cases?text=" + phone}
-	for by, reads := range map[string]bool{"clerk": true, "auditor": true, "member": false, "operator": false, "office": false} {
+	ways := []string{
+		"/cases/" + number,
+		"/cases/" + number + "/events",
+		"/cases/" + number + "/verify",
+		w.TaskPath(w.TaskID),
+		"/tasks",
+		"/cases?text=" + phone,
+	}
+	for by, reads := range map[string]bool{
+		"clerk":    true,
+		"auditor":  true,
+		"member":   false,
+		"operator": false,
+		"office":   false,
+	} {
 		all := ""
 		for _, way := range ways {
 			r := w.As(by).Do(http.MethodGet, way, nil)
@@ -60,14 +79,17 @@ func TestPrivateFields(t *testing.T) {
 	for by, reads := range map[string]bool{"clerk": true, "member": false} {
 		events := servertest.Read[[]cases.EventView](t, w.As(by).Do(http.MethodGet, "/cases/"+number+"/events", nil))
 		require.Equal(t, reads, len(events[len(events)-1].Files) > 0, "a file that came in with what he may not read")
-		require.Equal(t, reads, w.As(by).Do(http.MethodGet, "/attachments/f1", nil).Code == http.StatusOK, "nor by its address")
+		require.Equal(t, reads, w.As(by).Do(http.MethodGet, "/attachments/f1", nil).Code == http.StatusOK,
+			"nor by its address")
 	}
 	detail := servertest.Read[cases.CaseDetail](t, w.As("member").Do(http.MethodGet, "/cases/"+number, nil))
 	require.Equal(t, `{"place":"槐荫社区","title":"路灯不亮"}`, string(detail.Filing.Form))
-	require.Equal(t, `{"type":"object","properties":{"title":{"title":"什么事"},"place":{"title":"在哪里"}}}`, string(detail.Filing.Schema))
+	require.Equal(t, `{"type":"object","properties":{"title":{"title":"什么事"},"place":{"title":"在哪里"}}}`,
+		string(detail.Filing.Schema))
 
 	w.Exec("UPDATE events SET note = '改过' WHERE seq = 2")
-	servertest.RefusedWith(t, w.As("auditor").Do(http.MethodPost, "/cases/"+number+"/archive.zip", `{}`), 409, "archive.broken")
+	servertest.RefusedWith(t, w.As("auditor").Do(http.MethodPost, "/cases/"+number+"/archive.zip", `{}`), 409,
+		"archive.broken")
 }
 
 // A private field goes with the post that the stage names, not with whoever is handed its task.
@@ -81,11 +103,22 @@ func TestPrivateFieldsStayWithThePost(t *testing.T) {
 		kind    procedure.EventType
 		payload any
 	}{
-		"转办":                       {procedure.TaskMoved, procedure.Moved{Task: task, How: procedure.ActTransfer, Holder: director, Seat: &seat}},
-		"转办 by an earlier release": {procedure.TaskMoved, procedure.Moved{Task: task, How: procedure.ActTransfer, Holder: director}},
-		"委派":                       {procedure.TaskMoved, procedure.Moved{Task: task, How: procedure.ActDelegate, Holder: director}},
-		"加签": {procedure.TaskOpened,
-			procedure.Opened{Task: number + ".9", Stage: "review", Holder: director, Added: "before", Parent: task}},
+		"转办": {
+			procedure.TaskMoved,
+			procedure.Moved{Task: task, How: procedure.ActTransfer, Holder: director, Seat: &seat},
+		},
+		"转办 by an earlier release": {
+			procedure.TaskMoved,
+			procedure.Moved{Task: task, How: procedure.ActTransfer, Holder: director},
+		},
+		"委派": {
+			procedure.TaskMoved,
+			procedure.Moved{Task: task, How: procedure.ActDelegate, Holder: director},
+		},
+		"加签": {
+			procedure.TaskOpened,
+			procedure.Opened{Task: number + ".9", Stage: "review", Holder: director, Added: "before", Parent: task},
+		},
 	} {
 		for initiator, first := range map[string]string{"clerk": "发起单位、", procedure.ResidentOf("0101").User: ""} {
 			w := servertest.New(t, servertest.WithForm(`{"phone":"`+phone+`"}`), filedByUser(initiator))
@@ -116,7 +149,11 @@ func TestAPartyInTheApplicantsPostReadsNoPrivateField(t *testing.T) {
 	t.Parallel()
 	const phone, number = "13800138000", "XW-ZR-2026-014"
 	for accused, reads := range map[string]bool{"witness": true, "clerk": false} {
-		w := withParty(t, procedure.Party{User: accused}, servertest.WithForm(`{"phone":"`+phone+`"}`), filedByUser("predecessor"))
+		w := withParty(t,
+			procedure.Party{User: accused},
+			servertest.WithForm(`{"phone":"`+phone+`"}`),
+			filedByUser("predecessor"),
+		)
 		w.Kind.Schema = []byte(`{"type":"object","properties":{"phone":{"title":"联系电话"}}}`)
 		w.Kind.UI = []byte(`{"only":{"phone":["review"]}}`)
 		r := w.As("clerk").Do(http.MethodGet, "/cases/"+number, nil)

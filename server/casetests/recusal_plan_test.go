@@ -14,9 +14,11 @@ import (
 
 // planning is an intake whose timetable has one step, in the filer's community.
 func planning() procedure.Intake {
-	return procedure.Intake{Check: func(context.Context, []byte, procedure.Filer, time.Time) (procedure.Check, error) {
-		return procedure.Check{Plan: []procedure.PlanStep{{Stage: "advice", Who: []string{"槐荫社区"}}}}, nil
-	}}
+	return procedure.Intake{
+		Check: func(context.Context, []byte, procedure.Filer, time.Time) (procedure.Check, error) {
+			return procedure.Check{Plan: []procedure.PlanStep{{Stage: "advice", Who: []string{"槐荫社区"}}}}, nil
+		},
+	}
 }
 
 func TestTheTimetableNamesTheSubstituteOfTheApplicant(t *testing.T) {
@@ -24,9 +26,13 @@ func TestTheTimetableNamesTheSubstituteOfTheApplicant(t *testing.T) {
 	for secretary, want := range map[string]string{"witness": "槐荫社区", "director": "梧桐里街道办事处（社区党组织书记应当回避）"} {
 		w := servertest.New(t, func(o *servertest.Config) { o.Intakes["admission"] = planning() })
 		w.Kind.Initiator = procedure.CommunityDirector
-		w.Kind.Stages = append(w.Kind.Stages, procedure.Stage{Name: "advice", Seat: procedure.Seat{Role: procedure.PartySecretary, Where: procedure.AtInitiator}})
+		w.Kind.Stages = append(w.Kind.Stages, procedure.Stage{
+			Name: "advice",
+			Seat: procedure.Seat{Role: procedure.PartySecretary, Where: procedure.AtInitiator},
+		})
 		w.AlsoHolds(secretary, "0101", procedure.PartySecretary)
-		check := servertest.Read[procedure.Check](t, w.As("director").Do(http.MethodPost, "/procedures/admission/check", `{"form":{}}`))
+		check := servertest.Read[procedure.Check](t,
+			w.As("director").Do(http.MethodPost, "/procedures/admission/check", `{"form":{}}`))
 		require.Equal(t, []string{want}, check.Plan[0].Who)
 	}
 }

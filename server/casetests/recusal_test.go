@@ -32,8 +32,16 @@ func TestAPartyDoesNotActAndHisColleagueDoes(t *testing.T) {
 	path := w.TaskPath(w.TaskID) + "/actions"
 	p := servertest.RefusedWith(t, w.As("member").Do(http.MethodPost, path, agree), 403, "task.recused")
 	require.Contains(t, p.Detail, "您是被投诉人，应当回避")
-	servertest.RefusedWith(t, w.As("member").Do(http.MethodPost, path, `{"action":"transfer","target":{"unit":"XW-01","user":"street"}}`), 403, "task.recused")
-	servertest.RefusedWith(t, w.As("colleague").Do(http.MethodPost, path, `{"action":"delegate","target":{"unit":"XW-CZ","user":"member"}}`), 422, "target.recused")
+	servertest.RefusedWith(t,
+		w.As("member").Do(http.MethodPost, path, `{"action":"transfer","target":{"unit":"XW-01","user":"street"}}`),
+		403,
+		"task.recused",
+	)
+	servertest.RefusedWith(t,
+		w.As("colleague").Do(http.MethodPost, path, `{"action":"delegate","target":{"unit":"XW-CZ","user":"member"}}`),
+		422,
+		"target.recused",
+	)
 	require.Empty(t, w.Sent)
 	require.Equal(t, http.StatusOK, w.As("colleague").Do(http.MethodPost, path, agree).Code)
 }
@@ -51,7 +59,12 @@ func TestAnAnswerNamesNoParty(t *testing.T) {
 	t.Parallel()
 	const dispatch = `{"action":"answer","answer":"assign","target":{"unit":"0101"}}`
 	for accused, status := range map[string]int{"director": http.StatusUnprocessableEntity, "witness": http.StatusOK} {
-		option := procedure.Option{Answer: "assign", Label: "派给…", Effect: procedure.Forward, To: &procedure.Addressee{Role: procedure.CommunityDirector}}
+		option := procedure.Option{
+			Answer: "assign",
+			Label:  "派给…",
+			Effect: procedure.Forward,
+			To:     &procedure.Addressee{Role: procedure.CommunityDirector},
+		}
 		w := withParty(t, procedure.Party{User: accused}, servertest.WithOptions(option))
 		r := w.As("member").Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", dispatch)
 		require.Equal(t, status, r.Code, r.Body.String())
@@ -77,7 +90,12 @@ func TestATaskLeavesAHolderWhoHasBecomeAParty(t *testing.T) {
 		w := withParty(t, procedure.Party{User: row.accused}, servertest.HeldBy(director), func(c *servertest.Config) {
 			c.Task.Stage, c.Task.Seat = row.stage, row.seat
 		})
-		change := procedure.Command{ID: "change", Case: "XW-ZR-2026-014", Action: procedure.ActAnswer, Amended: &procedure.Amended{}}
+		change := procedure.Command{
+			ID:      "change",
+			Case:    "XW-ZR-2026-014",
+			Action:  procedure.ActAnswer,
+			Amended: &procedure.Amended{},
+		}
 		stored, _, err := w.Store.SubmitCommand(t.Context(), record.Command{Command: change, Request: "change"})
 		require.NoError(t, err)
 		require.NoError(t, w.App.Cases.SendAsResident(t.Context(), stored))

@@ -91,17 +91,25 @@ func TestAmongManyCasesAChangeOfStaffReadsOnlyThoseOfItsPost(t *testing.T) {
 func TestTheDutiesOfASkippedDistrictAreReadFirstInTheNextSweep(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	require.NoError(t, w.SaveUnit(t.Context(), record.Unit{Code: "AA", Name: "示例区", Level: procedure.District, District: "AA", Path: "/AA/"}))
+	require.NoError(t, w.SaveUnit(t.Context(), record.Unit{
+		Code:     "AA",
+		Name:     "示例区",
+		Level:    procedure.District,
+		District: "AA",
+		Path:     "/AA/",
+	}))
 	w.App.Cases.Access.InvalidateCache()
 	// In each sweep, the first district uses up all of the time.
 	sweep := func() (batch awaited.DutyBatch, units []string) {
 		ctx, timeOut := context.WithCancel(t.Context())
 		defer timeOut()
-		w.App.Cases.DutySources = []awaited.DutySource{{List: func(_ context.Context, f awaited.DutyFilter) ([]awaited.Duty, error) {
-			units = f.Units
-			timeOut()
-			return nil, ctx.Err()
-		}}}
+		w.App.Cases.DutySources = []awaited.DutySource{{
+			List: func(_ context.Context, f awaited.DutyFilter) ([]awaited.Duty, error) {
+				units = f.Units
+				timeOut()
+				return nil, ctx.Err()
+			},
+		}}
 		batch, err := w.App.Cases.NextDuties(ctx)
 		require.ErrorIs(t, err, context.Canceled)
 		return batch, units

@@ -51,10 +51,17 @@ func TestTheFilersRightsEndWithHisPost(t *testing.T) {
 		{"XW-TJ", procedure.DepartmentHead, true},
 	} {
 		w := withPrivatePhone(t)
-		w.Uploaded(record.Attachment{ID: "paper", Name: "病历.txt", SHA256: "sha", By: "clerk", Case: servertest.SampleNumber})
+		w.Uploaded(record.Attachment{
+			ID:     "paper",
+			Name:   "病历.txt",
+			SHA256: "sha",
+			By:     "clerk",
+			Case:   servertest.SampleNumber,
+		})
 		w.Exec("UPDATE attachments SET field = 'phone'")
 		clerk := w.As("clerk")
-		draft := servertest.Read[record.Draft](t, clerk.Do(http.MethodPost, "/drafts", `{"kind":"admission","title":"草稿","form":{"phone":"`+privatePhone+`"}}`))
+		draft := servertest.Read[record.Draft](t, clerk.Do(http.MethodPost, "/drafts",
+			`{"kind":"admission","title":"草稿","form":{"phone":"`+privatePhone+`"}}`))
 		routes := []string{samplePath, "/drafts", "/drafts/" + draft.ID}
 		for _, path := range routes {
 			require.Contains(t, page(clerk, path), privatePhone, path)
@@ -115,7 +122,12 @@ func TestATaskByNameEndsWithThePost(t *testing.T) {
 		{"", "XW-CZ", procedure.UnitReader, false},
 		{"", "XW-CZ", procedure.DepartmentHead, true},
 	} {
-		w := servertest.New(t, servertest.HeldBy(procedure.Holder{Unit: "XW-CZ", UnitName: "区财政局", Role: c.namedAs, User: "member"}))
+		w := servertest.New(t, servertest.HeldBy(procedure.Holder{
+			Unit:     "XW-CZ",
+			UnitName: "区财政局",
+			Role:     c.namedAs,
+			User:     "member",
+		}))
 		require.Contains(t, page(w.As("member"), "/tasks?box=todo"), w.TaskID)
 		w.Leaves("member")
 		w.AlsoHolds("member", c.unit, c.role)
@@ -128,8 +140,13 @@ func TestATaskByNameEndsWithThePost(t *testing.T) {
 			servertest.Expect(t, 200, member.Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", agreement))
 			continue
 		}
-		for _, action := range []string{agreement, `{"action":"transfer","target":{"unit":"XW-01","user":"street"}}`, `{"action":"read"}`} {
-			servertest.RefusedWith(t, member.Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", action), 403, "task.not_holder")
+		for _, action := range []string{
+			agreement,
+			`{"action":"transfer","target":{"unit":"XW-01","user":"street"}}`,
+			`{"action":"read"}`,
+		} {
+			servertest.RefusedWith(t, member.Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", action), 403,
+				"task.not_holder")
 		}
 	}
 }
@@ -139,7 +156,14 @@ func TestAPartyStaysRecusedAfterLeavingTheUnit(t *testing.T) {
 	for name, leave := range map[string]func(*servertest.World){
 		"dismissal": func(w *servertest.World) { w.Leaves("director") },
 		"merge": func(w *servertest.World) {
-			other := record.Unit{Code: "0102", Name: "银杏社区", Level: procedure.Community, Parent: "XW-01", Path: "/YT/XW/XW-01/0102/", District: "XW"}
+			other := record.Unit{
+				Code:     "0102",
+				Name:     "银杏社区",
+				Level:    procedure.Community,
+				Parent:   "XW-01",
+				Path:     "/YT/XW/XW-01/0102/",
+				District: "XW",
+			}
 			require.NoError(t, w.SaveUnit(t.Context(), other))
 			merge(w, "0101", "0102")
 		},
@@ -197,10 +221,19 @@ func TestANoticeAboutPeopleIsPublicOnlyWhileItIsDisplayed(t *testing.T) {
 func TestNoHashConfirmsAGuessOfTheSupplier(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	supplier := procedure.Actor{User: "@supplier-91330100MA27X00001", Name: "示例保洁公司", Unit: "XW-TJ", Role: procedure.Supplier}
-	w.AppendEvents(servertest.SampleNumber,
-		procedure.NewEvent(procedure.ChildOpened, w.Now, supplier, "", procedure.Child{Name: "询问", Case: "XW-XW-2026-001"}),
-		procedure.NewEvent(procedure.ChildOpened, w.Now, procedure.SystemEngine, "", procedure.Child{Name: "询问", Case: "XW-XW-2026-002"}))
+	supplier := procedure.Actor{
+		User: "@supplier-91330100MA27X00001",
+		Name: "示例保洁公司",
+		Unit: "XW-TJ",
+		Role: procedure.Supplier,
+	}
+	w.AppendEvents(
+		servertest.SampleNumber,
+		procedure.NewEvent(procedure.ChildOpened, w.Now, supplier, "",
+			procedure.Child{Name: "询问", Case: "XW-XW-2026-001"}),
+		procedure.NewEvent(procedure.ChildOpened, w.Now, procedure.SystemEngine, "",
+			procedure.Child{Name: "询问", Case: "XW-XW-2026-002"}),
+	)
 	head := servertest.Read[cases.CaseDetail](t, w.As("auditor").Do(http.MethodGet, samplePath, nil)).Head
 	for _, path := range []string{"", "/verify", fmt.Sprint("/events?after_seq=", head.Seq-1)} {
 		require.Contains(t, page(w.As("auditor"), samplePath+path), head.Hash, path)

@@ -35,8 +35,17 @@ func (s *Service) listConnections(ctx context.Context, _ *rest.None) (*rest.Repl
 	}
 	inUse, err := s.definitionsInUse(ctx)
 	for _, c := range all {
-		out.Items = append(out.Items, ConnectionView{ID: c.ID, Revision: c.Revision, Name: c.Name, URL: c.URL, HasToken: c.Token != "", Account: c.Account,
-			Disabled: c.Disabled, UsedBy: procedureNamesUsing(inUse, c.Name), Problem: s.describeProblem(c, out.Accounts)})
+		out.Items = append(out.Items, ConnectionView{
+			ID:       c.ID,
+			Revision: c.Revision,
+			Name:     c.Name,
+			URL:      c.URL,
+			HasToken: c.Token != "",
+			Account:  c.Account,
+			Disabled: c.Disabled,
+			UsedBy:   procedureNamesUsing(inUse, c.Name),
+			Problem:  s.describeProblem(c, out.Accounts),
+		})
 	}
 	return rest.Answer(out), err
 }
@@ -118,26 +127,36 @@ func (s *Service) find(ctx context.Context, id string) (record.Connection, error
 	return all[i], nil
 }
 
-func (s *Service) createConnection(ctx context.Context, in *rest.Body[NewConnection]) (*rest.Reply[SavedConnection], error) {
-	c := record.Connection{ID: rand.Text(), District: access.From(ctx).District, Name: strings.Join(strings.Fields(in.Body.Name), " ")}
+func (s *Service) createConnection(
+	ctx context.Context, in *rest.Body[NewConnection],
+) (*rest.Reply[SavedConnection], error) {
+	c := record.Connection{
+		ID:       rand.Text(),
+		District: access.From(ctx).District,
+		Name:     strings.Join(strings.Fields(in.Body.Name), " "),
+	}
 	all, err := s.Store.Connections(ctx, c.District)
 	switch {
 	case err != nil:
 		return nil, err
 	case c.District == "":
 		return nil, procedure.Conflictf("connection.district", "外部系统由各区自己登记，请用区里的系统管理岗位。")
-	case c.Name == "" || utf8.RuneCountInString(c.Name) > maxName || strings.ContainsFunc(c.Name, func(r rune) bool { return !unicode.IsGraphic(r) }):
+	case c.Name == "" || utf8.RuneCountInString(c.Name) > maxName ||
+		strings.ContainsFunc(c.Name, func(r rune) bool { return !unicode.IsGraphic(r) }):
 		return nil, procedure.Invalidf("connection.name", "请填写名称，最多 %d 字。", maxName)
 	case slices.ContainsFunc(all, func(o record.Connection) bool { return strings.EqualFold(o.Name, c.Name) }):
 		return nil, procedure.Conflictf("connection.twice", "已经登记过「%s」，请换一个名称，或者修改原来的。", c.Name)
 	case len(all) >= maxConnections:
-		return nil, procedure.Conflictf("connection.many", "一个区最多登记 %d 个外部系统，请先删除不用的。", maxConnections)
+		return nil, procedure.Conflictf("connection.many", "一个区最多登记 %d 个外部系统，请先删除不用的。",
+			maxConnections)
 	}
 	return s.applyChange(ctx, c, ConnectionChange{ConnectionSettings: in.Body.ConnectionSettings}, "登记外部系统")
 }
 
 // changeConnection replaces the settings of a connection. It refuses if they have changed since the client read them.
-func (s *Service) changeConnection(ctx context.Context, in *rest.IDBody[ConnectionChange]) (*rest.Reply[SavedConnection], error) {
+func (s *Service) changeConnection(
+	ctx context.Context, in *rest.IDBody[ConnectionChange],
+) (*rest.Reply[SavedConnection], error) {
 	c, err := s.find(ctx, in.ID)
 	if err != nil {
 		return nil, err
@@ -148,8 +167,11 @@ func (s *Service) changeConnection(ctx context.Context, in *rest.IDBody[Connecti
 	return s.applyChange(ctx, c, in.Body, "修改外部系统")
 }
 
-// applyChange validates and stores a connection's settings; what titles the audit entry. The reply has the signing secret only if new.
-func (s *Service) applyChange(ctx context.Context, old record.Connection, change ConnectionChange, what string) (*rest.Reply[SavedConnection], error) {
+// applyChange validates and stores a connection's settings; what titles the audit entry. The reply has the signing
+// secret only if new.
+func (s *Service) applyChange(
+	ctx context.Context, old record.Connection, change ConnectionChange, what string,
+) (*rest.Reply[SavedConnection], error) {
 	c, err := s.changedConnection(ctx, old, change)
 	if err != nil {
 		return nil, err
@@ -172,7 +194,9 @@ func (s *Service) deleteConnection(ctx context.Context, in *rest.IDPath) (*rest.
 		return nil, err
 	}
 	if names := procedureNamesUsing(inUse, c.Name); len(names) > 0 {
-		return nil, procedure.Conflictf("connection.used", "「%s」或者它在办的办件还用着「%s」，不能删除。不想再发送的，可以停用。", strings.Join(names, "」「"), c.Name)
+		return nil, procedure.Conflictf("connection.used",
+			"「%s」或者它在办的办件还用着「%s」，不能删除。不想再发送的，可以停用。",
+			strings.Join(names, "」「"), c.Name)
 	}
 	return &rest.Done{}, s.Store.DeleteConnection(ctx, c, auditEntry("删除外部系统", c, c))
 }

@@ -19,7 +19,11 @@ func TestSecretsAreGivenOnceAndStayWithTheirHost(t *testing.T) {
 	w := servertest.New(t)
 	admin := w.As("admin")
 	const address = "https://in.example.cn/orders?key=in-query"
-	r := admin.Do(http.MethodPost, "/connections", object{"name": " 城运　平台 ", "url": " " + address, "token": "Bearer their-token "})
+	r := admin.Do(http.MethodPost, "/connections", object{
+		"name":  " 城运　平台 ",
+		"url":   " " + address,
+		"token": "Bearer their-token ",
+	})
 	require.Equal(t, http.StatusOK, r.Code, r.Body.String())
 	saved := servertest.Read[connections.SavedConnection](t, r)
 	require.Regexp(t, "^whsec_", saved.Secret)
@@ -82,7 +86,9 @@ func TestWhatCannotBeRegistered(t *testing.T) {
 		servertest.RefusedWith(t, admin.Do(http.MethodPost, "/connections", c.body), c.status, c.code)
 	}
 	for n := range 49 {
-		require.Equal(t, 200, admin.Do(http.MethodPost, "/connections", object{"name": fmt.Sprint(n), "account": "hotline"}).Code)
+		require.Equal(t, 200,
+			admin.Do(http.MethodPost, "/connections", object{"name": fmt.Sprint(n), "account": "hotline"}).Code)
 	}
-	servertest.RefusedWith(t, admin.Do(http.MethodPost, "/connections", object{"name": "甲", "url": address}), 409, "connection.many")
+	servertest.RefusedWith(t, admin.Do(http.MethodPost, "/connections", object{"name": "甲", "url": address}), 409,
+		"connection.many")
 }

@@ -10,9 +10,12 @@ import (
 	"gongzhi/procedure"
 )
 
-// changedConnection validates change and returns old with it applied. It creates a signing secret if needed or requested; an empty URL
-// clears secret and token. An unchanged URL or account is not checked again, so that a broken connection can still be disabled.
-func (s *Service) changedConnection(ctx context.Context, old record.Connection, change ConnectionChange) (record.Connection, error) {
+// changedConnection validates change and returns old with it applied. It creates a signing secret if needed or
+// requested; an empty URL clears secret and token. An unchanged URL or account is not checked again, so that a broken
+// connection can still be disabled.
+func (s *Service) changedConnection(
+	ctx context.Context, old record.Connection, change ConnectionChange,
+) (record.Connection, error) {
 	c := old
 	c.URL = strings.TrimSpace(change.URL)
 	c.Account = change.Account
@@ -33,13 +36,15 @@ func (s *Service) changedConnection(ctx context.Context, old record.Connection, 
 	case c.URL == "" && c.Account == "":
 		return c, procedure.Invalidf("connection.empty", "接收地址和答复用的账号至少要有一个。")
 	case c.Account != "" && c.Account != old.Account && !hasAccount(accounts, c.Account):
-		return c, procedure.Invalidf("connection.account", "本区「系统对接 › 接入」里没有这个账号，或者它已经停用、不能办理待办。")
+		return c, procedure.Invalidf("connection.account",
+			"本区「系统对接 › 接入」里没有这个账号，或者它已经停用、不能办理待办。")
 	case strings.ContainsFunc(c.Token, func(r rune) bool { return r <= ' ' || r > '~' }):
 		return c, procedure.Invalidf("connection.token", "令牌只能有英文字母、数字和半角符号，中间不能有空格。")
 	case c.URL == "":
 		c.Endpoint = record.Endpoint{}
 	case c.Token != "" && change.Token == nil && origin(c.URL) != origin(old.URL):
-		return c, procedure.Invalidf("connection.token", "换了主机，原来的令牌不会发给它。请重新填写令牌，或者不再使用令牌。")
+		return c, procedure.Invalidf("connection.token",
+			"换了主机，原来的令牌不会发给它。请重新填写令牌，或者不再使用令牌。")
 	case c.Secret == "" || change.NewSecret:
 		c.Secret = webhook.NewSecret()
 	}
@@ -59,12 +64,14 @@ func (s *Service) checkAddress(address string) error {
 	u, err := url.Parse(address)
 	switch {
 	case err != nil || u.Host == "" || strings.ContainsAny(address, " \u3000#"):
-		return procedure.Invalidf("connection.url", "接收地址须是完整的网址，如 https://12345.example.cn/orders，用半角符号，不带空格和 #。")
+		return procedure.Invalidf("connection.url",
+			"接收地址须是完整的网址，如 https://12345.example.cn/orders，用半角符号，不带空格和 #。")
 	case u.User != nil:
 		return procedure.Invalidf("connection.url", "接收地址里不能写用户名和密码。对方要凭据的，请填在令牌里。")
 	}
 	if err := s.Caller.Check(address); err != nil {
-		return procedure.Invalidf("connection.url", "接收地址不能使用：%s。请运维人员把 %s 列入 GONGZHI_WEBHOOK_HOSTS。", err, origin(address))
+		return procedure.Invalidf("connection.url",
+			"接收地址不能使用：%s。请运维人员把 %s 列入 GONGZHI_WEBHOOK_HOSTS。", err, origin(address))
 	}
 	return nil
 }

@@ -13,8 +13,8 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// chooseTemplate returns a copy of a template, or nil. If the template has an edition for a street alone, that goes to a street's
-// administrator, and to a district in which nobody holds the hotline's post.
+// chooseTemplate returns a copy of a template, or nil. If the template has an edition for a street alone, that goes to
+// a street's administrator, and to a district in which nobody holds the hotline's post.
 func (s *Service) chooseTemplate(ctx context.Context, district, name string, format int) (*flow.Definition, error) {
 	local := flow.StreetTemplateFor(name, format)
 	if local == nil {
@@ -30,8 +30,9 @@ func (s *Service) chooseTemplate(ctx context.Context, district, name string, for
 	return flow.TemplateFor(name, format), nil
 }
 
-// bindToDistrict replaces the placeholders in the copy of a template by a district's departments and custom posts. A post that the
-// district lacks is created without duties or holders, so it grants no rights. The checker reports what cannot be bound.
+// bindToDistrict replaces the placeholders in the copy of a template by a district's departments and custom posts.
+// A post that the district lacks is created without duties or holders, so it grants no rights. The checker reports
+// what cannot be bound.
 func (s *Service) bindToDistrict(ctx context.Context, district string, text *flow.Definition) error {
 	if !text.NeedsBinding() {
 		return nil
@@ -49,7 +50,9 @@ func (s *Service) bindToDistrict(ctx context.Context, district string, text *flo
 	posts = slices.DeleteFunc(posts, func(c record.CustomPost) bool { return !c.AppliesTo(units[district]) })
 	var missing []record.CustomPost
 	for _, role := range text.OwnPosts() {
-		namesake := slices.IndexFunc(posts, func(c record.CustomPost) bool { return identity.SameName(c.Title, role.Title()) })
+		namesake := slices.IndexFunc(posts, func(c record.CustomPost) bool {
+			return identity.SameName(c.Title, role.Title())
+		})
 		renamed := slices.ContainsFunc(posts, func(c record.CustomPost) bool { return c.Role == role })
 		isHeld := roster.Held(role) || (namesake >= 0 && roster.Held(posts[namesake].Role))
 		switch {
@@ -58,7 +61,13 @@ func (s *Service) bindToDistrict(ctx context.Context, district string, text *flo
 		case namesake >= 0 && posts[namesake].Level == role.Level():
 			text.ReplacePost(role, posts[namesake].Role)
 		case namesake < 0 && !renamed:
-			missing = append(missing, record.CustomPost{ID: rand.Text(), Owner: district, Title: role.Title(), Level: role.Level(), Role: role})
+			missing = append(missing, record.CustomPost{
+				ID:    rand.Text(),
+				Owner: district,
+				Title: role.Title(),
+				Level: role.Level(),
+				Role:  role,
+			})
 		}
 	}
 	if len(missing) == 0 {

@@ -15,8 +15,10 @@ import (
 
 func copyOf(w *servertest.World, template string) (v definitions.DefinitionView, flaws string) {
 	admin := w.As("admin")
-	v = servertest.Read[definitions.DefinitionView](w.T, admin.Do(http.MethodPost, "/definitions", servertest.Object{"template": template}))
-	proof := admin.Do(http.MethodPost, "/definitions/"+string(v.Kind)+"/proof", servertest.Object{"definition": v.Definition})
+	v = servertest.Read[definitions.DefinitionView](w.T,
+		admin.Do(http.MethodPost, "/definitions", servertest.Object{"template": template}))
+	proof := admin.Do(http.MethodPost, "/definitions/"+string(v.Kind)+"/proof",
+		servertest.Object{"definition": v.Definition})
 	return v, fmt.Sprint(servertest.Read[definitions.DefinitionProof](w.T, proof).Flaws)
 }
 
@@ -45,10 +47,12 @@ func TestACopyFindsOrCreatesItsPosts(t *testing.T) {
 	w := servertest.New(t)
 	admin := w.As("admin")
 	create := func(title, level string) record.CustomPost {
-		return servertest.Read[record.CustomPost](t, admin.Do(http.MethodPost, "/post-types", servertest.Object{"title": title, "level": level}))
+		return servertest.Read[record.CustomPost](t,
+			admin.Do(http.MethodPost, "/post-types", servertest.Object{"title": title, "level": level}))
 	}
 	rename := func(post record.CustomPost, title string) {
-		require.Equal(t, 200, admin.Do(http.MethodPut, "/post-types/"+post.ID, servertest.Object{"title": title, "version": 1}).Code)
+		require.Equal(t, 200,
+			admin.Do(http.MethodPut, "/post-types/"+post.ID, servertest.Object{"title": title, "version": 1}).Code)
 	}
 	rename(create("现金会计", "street"), "出纳")
 	rename(create("财务", "street"), "财务负责人")
@@ -72,7 +76,9 @@ func TestTheAccountantChecksExpensesWhereNobodyHoldsFinance(t *testing.T) {
 	w := servertest.New(t)
 	v, _ := copyOf(w, "expenses")
 	proof := servertest.Read[definitions.DefinitionProof](t,
-		w.As("admin").Do(http.MethodPost, "/definitions/"+string(v.Kind)+"/proof", servertest.Object{"definition": v.Definition}))
+		w.As("admin").Do(http.MethodPost, "/definitions/"+string(v.Kind)+"/proof",
+			servertest.Object{"definition": v.Definition}),
+	)
 	require.Contains(t, fmt.Sprint(proof.Flaws), "还没有人担任财务")
 	require.NotContains(t, fmt.Sprint(proof.Warnings), "没有财务", "the gap is shown once")
 

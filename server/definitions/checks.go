@@ -28,13 +28,20 @@ type checkResult struct {
 	steps        int
 }
 
-// checkDefinition checks d's structure and size (maxSteps). If both pass, it lists d's paths and legal violations. digest is the cache key.
+// checkDefinition checks d's structure and size (maxSteps). If both pass, it lists d's paths and legal violations.
+// digest is the cache key.
 func checkDefinition(d *flow.Definition, digest string) *checkResult {
 	proof := flow.CheckWithDoubts(d)
 	c := &checkResult{digest: digest, flaws: proof.Flaws}
 	c.steps = slicex.Sum(proof.Ways, func(way flow.Way) int { return len(way.Steps) })
 	if c.steps > maxSteps {
-		c.flaws = []flow.Flaw{{Code: "size", Message: fmt.Sprintf("各条路加起来要办 %d 次，最多能预演 %d 次：请减少答复或定期办理的次数，或者拆成两个事项", c.steps, maxSteps)}}
+		c.flaws = []flow.Flaw{{
+			Code: "size",
+			Message: fmt.Sprintf(
+				"各条路加起来要办 %d 次，最多能预演 %d 次：请减少答复或定期办理的次数，或者拆成两个事项",
+				c.steps, maxSteps,
+			),
+		}}
 		c.steps = 0
 	}
 	if len(c.flaws) > 0 {
@@ -47,8 +54,8 @@ func checkDefinition(d *flow.Definition, digest string) *checkResult {
 	return c
 }
 
-// cpuTurn lets one check, or one path of a rehearsal, use a processor at a time. Waiters are served in order, so a short job never waits
-// for the whole of a long one.
+// cpuTurn lets one check, or one path of a rehearsal, use a processor at a time. Waiters are served in order, so a
+// short job never waits for the whole of a long one.
 type cpuTurn chan struct{}
 
 // do runs work once no other work holds the semaphore t. It returns the context's error if ctx ends first.
@@ -70,7 +77,8 @@ type checkCache struct {
 	doubts  sync.Map // the []flow.Flaw of each published text that findDoubts was asked for, by digest
 }
 
-// findDoubts returns flow.Doubts of a published version. Each is checked once: the results are small, and no new ones come often.
+// findDoubts returns flow.Doubts of a published version. Each is checked once: the results are small, and no
+// new ones come often.
 func (cs *checkCache) findDoubts(ctx context.Context, d *flow.Definition) (doubts []flow.Flaw, err error) {
 	digest := flow.Digest(d.Text())
 	if known, ok := cs.doubts.Load(digest); ok {
@@ -84,7 +92,8 @@ func (cs *checkCache) findDoubts(ctx context.Context, d *flow.Definition) (doubt
 	return doubts, err
 }
 
-// check returns checkDefinition's result for d, from the cache if possible. A check that has begun is finished and cached even if ctx ends.
+// check returns checkDefinition's result for d, from the cache if possible. A check that has begun is finished and
+// cached even if ctx ends.
 func (cs *checkCache) check(ctx context.Context, d *flow.Definition) (*checkResult, error) {
 	digest := flow.Digest(d.Text())
 	c := cs.find(digest)

@@ -21,7 +21,9 @@ type Definitions interface {
 	Definitions(ctx context.Context, district string) ([]record.Definition, error)
 	DefinitionVersions(ctx context.Context, kind procedure.Kind) ([]record.DefinitionVersion, error)
 	// SaveDefinition returns definition.stale if the revision differs from the stored one.
-	SaveDefinition(ctx context.Context, d record.Definition, published *record.DefinitionVersion, entry record.AuditEntry) error
+	SaveDefinition(
+		ctx context.Context, d record.Definition, published *record.DefinitionVersion, entry record.AuditEntry,
+	) error
 	// Published returns a published version, or nil if there is none.
 	Published(ctx context.Context, kind procedure.Kind, version int) (*flow.Published, error)
 	// ApplyStaffing creates the posts that the copy of a template needs.
@@ -34,7 +36,8 @@ type Definitions interface {
 	RunningOnVersions(ctx context.Context, kind procedure.Kind, versions []int) ([]string, error)
 	CasesEndedSince(ctx context.Context, kind procedure.Kind, since time.Time) ([]record.Case, error)
 	CountImportedRows(ctx context.Context, kind procedure.Kind) (int, error)
-	// Migration returns the latest order, or the zero value. SaveMigration returns definition.stale like SaveDefinition.
+	// Migration returns the latest order, or the zero value. SaveMigration returns definition.stale
+	// like SaveDefinition.
 	Migration(ctx context.Context, kind procedure.Kind) (record.Migration, error)
 	SaveMigration(ctx context.Context, m record.Migration, entry record.AuditEntry) error
 	ExtendPrivateFields(ctx context.Context, c record.Case, version int) error
@@ -134,7 +137,8 @@ type definitionFileInput struct {
 var errNoDefinition = procedure.Errorf(procedure.NotFound, "definition.not_found", "本区没有这个事项。")
 
 // errDroppedKeys refuses a draft from a client that has sent it back without the keys which it does not know.
-var errDroppedKeys = procedure.Invalidf("definition.format", "这个事项用了新的格式，这样保存会丢掉答复的含义、补正和文书等设置。请刷新页面再改；用程序保存的，请保留不认识的键。")
+var errDroppedKeys = procedure.Invalidf("definition.format",
+	"这个事项用了新的格式，这样保存会丢掉答复的含义、补正和文书等设置。请刷新页面再改；用程序保存的，请保留不认识的键。")
 
 // loadedDefinition is a stored definition with its current text: the draft, or else the version in force.
 type loadedDefinition struct {
@@ -197,9 +201,18 @@ func (s *Service) loadDefinitionAtRevision(ctx context.Context, kind string, rev
 }
 
 func (d loadedDefinition) toListRow() DefinitionRow {
-	return DefinitionRow{Kind: d.Kind, Name: d.text.Name, Summary: d.text.Summary, Template: d.text.Template, Version: d.Version,
-		Public: cmp.Or(d.inForce, d.text).Public, Drafted: d.Draft != nil, Proposer: d.ProposerName, Retired: d.Retired,
-		Street: cmp.Or(d.text.Street, &flow.NamedUnit{}).Name}
+	return DefinitionRow{
+		Kind:     d.Kind,
+		Name:     d.text.Name,
+		Summary:  d.text.Summary,
+		Template: d.text.Template,
+		Version:  d.Version,
+		Public:   cmp.Or(d.inForce, d.text).Public,
+		Drafted:  d.Draft != nil,
+		Proposer: d.ProposerName,
+		Retired:  d.Retired,
+		Street:   cmp.Or(d.text.Street, &flow.NamedUnit{}).Name,
+	}
 }
 
 func (d loadedDefinition) auditEntry(what string) record.AuditEntry {
@@ -211,7 +224,10 @@ func (s *Service) listDefinitions(ctx context.Context, in *definitionListInput) 
 	if err != nil {
 		return nil, err
 	}
-	list := DefinitionList{MayEdit: access.From(ctx).Has(procedure.Admin), Street: access.From(ctx).AdministeredStreet()}
+	list := DefinitionList{
+		MayEdit: access.From(ctx).Has(procedure.Admin),
+		Street:  access.From(ctx).AdministeredStreet(),
+	}
 	for _, d := range all {
 		row := d.toListRow()
 		if in.Doubts && d.inForce != nil && !d.Retired {
@@ -223,7 +239,12 @@ func (s *Service) listDefinitions(ctx context.Context, in *definitionListInput) 
 	}
 	for _, name := range flow.Templates() {
 		t := flow.Template(name)
-		list.Templates = append(list.Templates, TemplateRow{Template: name, Name: t.Name, Summary: cmp.Or(t.Summary, "从这里开始设计自己的事项。"), Stages: t.Procedure().Decides})
+		list.Templates = append(list.Templates, TemplateRow{
+			Template: name,
+			Name:     t.Name,
+			Summary:  cmp.Or(t.Summary, "从这里开始设计自己的事项。"),
+			Stages:   t.Procedure().Decides,
+		})
 	}
 	for _, r := range procedure.Roles() {
 		if !slices.Contains(procedure.SeparatedRoles(), r) {
@@ -240,8 +261,15 @@ func (s *Service) getDefinition(ctx context.Context, in *rest.KindPath) (*rest.R
 		return nil, err
 	}
 	who := access.From(ctx)
-	view := DefinitionView{DefinitionRow: d.toListRow(), Revision: d.Revision, Definition: *d.text, Declined: d.Declined,
-		Oversize: d.text.CheckSize(), MayEdit: who.Has(procedure.Admin), MayConfirm: d.checkConfirmer(who) == nil}
+	view := DefinitionView{
+		DefinitionRow: d.toListRow(),
+		Revision:      d.Revision,
+		Definition:    *d.text,
+		Declined:      d.Declined,
+		Oversize:      d.text.CheckSize(),
+		MayEdit:       who.Has(procedure.Admin),
+		MayConfirm:    d.checkConfirmer(who) == nil,
+	}
 	if view.Second, err = s.Access.DutiesSeparated(ctx, who.Area); err != nil {
 		return nil, err
 	}
@@ -269,7 +297,8 @@ func (s *Service) getDefinition(ctx context.Context, in *rest.KindPath) (*rest.R
 	return rest.Answer(view), nil
 }
 
-// diffDefinitions returns the changes from before to text. If before is nil it compares with text's template, or returns nil if none.
+// diffDefinitions returns the changes from before to text. If before is nil it compares with text's template, or
+// returns nil if none.
 func (s *Service) diffDefinitions(before, text *flow.Definition) []flow.Difference {
 	if before == nil {
 		before = text.Origin()
@@ -286,8 +315,11 @@ func (s *Service) diffDefinitions(before, text *flow.Definition) []flow.Differen
 	return flow.Differences(&old, &next)
 }
 
-// saveDefinition stores a definition, with v as a newly published version unless v is nil, and returns the updated view.
-func (s *Service) saveDefinition(ctx context.Context, d loadedDefinition, v *record.DefinitionVersion, entry record.AuditEntry) (*rest.Reply[DefinitionView], error) {
+// saveDefinition stores a definition, with v as a newly published version unless v is nil, and returns
+// the updated view.
+func (s *Service) saveDefinition(
+	ctx context.Context, d loadedDefinition, v *record.DefinitionVersion, entry record.AuditEntry,
+) (*rest.Reply[DefinitionView], error) {
 	if err := s.Definitions.SaveDefinition(ctx, d.Definition, v, entry); err != nil {
 		return nil, err
 	}
@@ -297,8 +329,11 @@ func (s *Service) saveDefinition(ctx context.Context, d loadedDefinition, v *rec
 // maxDefinitions limits a district's definitions, because every process holds all of them in memory.
 const maxDefinitions = 200
 
-// createDefinition stores a new draft from a template or a file. For a template it also creates the custom posts that the district lacks.
-func (s *Service) createDefinition(ctx context.Context, in *rest.Body[NewDefinition]) (*rest.Reply[DefinitionView], error) {
+// createDefinition stores a new draft from a template or a file. For a template it also creates the custom posts that
+// the district lacks.
+func (s *Service) createDefinition(
+	ctx context.Context, in *rest.Body[NewDefinition],
+) (*rest.Reply[DefinitionView], error) {
 	district := access.From(ctx).District
 	if district == "" {
 		return nil, procedure.Conflictf("definition.no_district", "事项是一个区的：请由那个区的系统管理员来设计。")
@@ -352,8 +387,9 @@ func (s *Service) findFreePrefix(district, prefix string) string {
 	return free
 }
 
-// normalizeDraft changes text in place and returns it: it names the steps, completes the meanings of answers, and restores what the
-// editor may not change: d's template, and the street of a street's administrator. It refuses a text larger than flow.MaxBytes.
+// normalizeDraft changes text in place and returns it: it names the steps, completes the meanings of answers, and
+// restores what the editor may not change: d's template, and the street of a street's administrator. It refuses a text
+// larger than flow.MaxBytes.
 func (d loadedDefinition) normalizeDraft(text *flow.Definition) (*flow.Definition, error) {
 	if len(text.Text()) > flow.MaxBytes {
 		return nil, procedure.Invalidf("definition.large", "事项定义最多 %d KB。", flow.MaxBytes>>10)
@@ -364,14 +400,18 @@ func (d loadedDefinition) normalizeDraft(text *flow.Definition) (*flow.Definitio
 	return text, nil
 }
 
-// saveDraft saves a draft even with flaws, and cancels a pending review. A draft equal to the version in force is discarded.
-func (s *Service) saveDraft(ctx context.Context, in *rest.KindBody[DefinitionDraft]) (*rest.Reply[DefinitionView], error) {
+// saveDraft saves a draft even with flaws, and cancels a pending review. A draft equal to the version in
+// force is discarded.
+func (s *Service) saveDraft(
+	ctx context.Context, in *rest.KindBody[DefinitionDraft],
+) (*rest.Reply[DefinitionView], error) {
 	d, err := s.loadDefinitionAtRevision(ctx, in.Kind, in.Body.Revision)
 	if err != nil {
 		return nil, err
 	}
 	text := in.Body.Definition
-	if text != nil && text.Format > in.Body.Format && text.Format == d.text.Format && text.LacksKeysOf(d.text, in.Body.Format) {
+	if text != nil && text.Format > in.Body.Format && text.Format == d.text.Format &&
+		text.LacksKeysOf(d.text, in.Body.Format) {
 		return nil, errDroppedKeys
 	}
 	if text == nil {

@@ -19,7 +19,8 @@ func TestADefinitionNeedsASecondPerson(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	admin, operator := w.As("admin"), w.As("operator")
-	v := servertest.Read[definitions.DefinitionView](t, admin.Do(http.MethodPost, "/definitions", servertest.Object{"template": "simple"}))
+	v := servertest.Read[definitions.DefinitionView](t,
+		admin.Do(http.MethodPost, "/definitions", servertest.Object{"template": "simple"}))
 	then := func(c *servertest.Client, method, path string, body servertest.Object) {
 		t.Helper()
 		body["revision"] = v.Revision
@@ -31,7 +32,14 @@ func TestADefinitionNeedsASecondPerson(t *testing.T) {
 		servertest.RefusedWith(t, c.Do(http.MethodPost, servertest.SimplePath+path, body), status, code)
 	}
 	refused(operator, "/review", servertest.Object{"agree": true}, 409, "definition.unproposed")
-	servertest.RefusedWith(t, admin.Do(http.MethodPut, servertest.SimplePath+"/retirement", servertest.Object{"revision": v.Revision, "retired": true}), 409, "definition.unpublished")
+	servertest.RefusedWith(t,
+		admin.Do(http.MethodPut, servertest.SimplePath+"/retirement", servertest.Object{
+			"revision": v.Revision,
+			"retired":  true,
+		}),
+		409,
+		"definition.unpublished",
+	)
 
 	then(admin, http.MethodPost, "/versions", servertest.Object{})
 	require.Zero(t, v.Version)
@@ -45,7 +53,12 @@ func TestADefinitionNeedsASecondPerson(t *testing.T) {
 	seen := v.Revision
 	v.Definition.Stage("review").Within[0].N = 3
 	then(admin, http.MethodPut, "", servertest.Object{"definition": v.Definition})
-	servertest.RefusedWith(t, operator.Do(http.MethodPost, servertest.SimplePath+"/review", servertest.Object{"revision": seen, "agree": true}), 409, "definition.stale")
+	servertest.RefusedWith(t,
+		operator.Do(http.MethodPost, servertest.SimplePath+"/review",
+			servertest.Object{"revision": seen, "agree": true}),
+		409,
+		"definition.stale",
+	)
 	refused(operator, "/review", servertest.Object{"agree": true}, 409, "definition.unproposed")
 
 	then(admin, http.MethodPost, "/versions", servertest.Object{})
@@ -54,9 +67,17 @@ func TestADefinitionNeedsASecondPerson(t *testing.T) {
 	refused(operator, "/review", servertest.Object{"agree": true}, 422, "definition.flawed")
 	w.Hires("street3", "示例-街三", "XW-01", procedure.StreetOffice)
 	then(operator, http.MethodPost, "/review", servertest.Object{"agree": true})
-	require.Equal(t, []any{1, false, "示例-陈十", "示例-冯九"}, []any{v.Version, v.Drafted, v.Versions[0].By, v.Versions[0].Confirmed})
+	require.Equal(t, []any{1, false, "示例-陈十", "示例-冯九"}, []any{
+		v.Version,
+		v.Drafted,
+		v.Versions[0].By,
+		v.Versions[0].Confirmed,
+	})
 	refused(admin, "/versions", servertest.Object{}, 409, "definition.unchanged")
-	require.Contains(t, servertest.Ask[string](w, "SELECT changes FROM deeds WHERE what = '发布事项第 1 版' AND by_user = 'operator'"), "3 个工作日内")
+	require.Contains(t,
+		servertest.Ask[string](w, "SELECT changes FROM deeds WHERE what = '发布事项第 1 版' AND by_user = 'operator'"),
+		"3 个工作日内",
+	)
 
 	form := servertest.Object{"kind": "xw-simple", "form": servertest.Object{"matter": "借场地", "reason": "开会"}}
 	require.Equal(t, http.StatusCreated, w.As("director").Do(http.MethodPost, "/cases", form).Code)
@@ -69,7 +90,12 @@ func TestAnAdministratorAlonePublishes(t *testing.T) {
 	w := servertest.New(t)
 	w.Exec("DELETE FROM posts WHERE role = 'operator'")
 	w.Defines("xw-simple", flow.Template("simple"), false)
-	require.Equal(t, 1, servertest.Read[definitions.DefinitionView](t, w.As("admin").Do(http.MethodPost, servertest.SimplePath+"/versions", servertest.Object{"revision": 1})).Version)
+	require.Equal(t,
+		1,
+		servertest.Read[definitions.DefinitionView](
+			t, w.As("admin").Do(http.MethodPost, servertest.SimplePath+"/versions", servertest.Object{"revision": 1}),
+		).Version,
+	)
 }
 
 func TestWhatHasAFlawIsNotPublished(t *testing.T) {
@@ -83,15 +109,30 @@ func TestWhatHasAFlawIsNotPublished(t *testing.T) {
 		code  string
 		plant func(*flow.Definition)
 	}{
-		"nothing":       {"", opens(flow.Open{Kind: "xw-other", Take: map[string]string{"matter": "matter", "reason": "reason"}})},
-		"own":           {"refusal.ignored", func(d *flow.Definition) { d.Stage("review").Answers[1].Then = "" }},
-		"vacant":        {"seat.vacant", func(d *flow.Definition) { d.Stage("review").Who.Role = procedure.StreetCounsel }},
-		"prefix":        {"name.taken", func(d *flow.Definition) { d.Prefix = "ZR" }},
-		"law":           {"fixed", func(d *flow.Definition) { d.Template = "deliberation" }},
-		"no such kind":  {"order.open", opens(flow.Open{Kind: "nothing"})},
-		"not his":       {"order.open", opens(flow.Open{Kind: "admission"})},
-		"field missing": {"order.open", opens(flow.Open{Kind: "xw-other", Take: map[string]string{"reason": "reason"}})},
-		"field unknown": {"order.open", opens(flow.Open{Kind: "xw-other", Take: map[string]string{"matter": "matter", "reason": "reason", "x": "reason"}})},
+		"nothing": {
+			"",
+			opens(flow.Open{Kind: "xw-other", Take: map[string]string{"matter": "matter", "reason": "reason"}}),
+		},
+		"own": {"refusal.ignored", func(d *flow.Definition) { d.Stage("review").Answers[1].Then = "" }},
+		"vacant": {
+			"seat.vacant",
+			func(d *flow.Definition) { d.Stage("review").Who.Role = procedure.StreetCounsel },
+		},
+		"prefix":       {"name.taken", func(d *flow.Definition) { d.Prefix = "ZR" }},
+		"law":          {"fixed", func(d *flow.Definition) { d.Template = "deliberation" }},
+		"no such kind": {"order.open", opens(flow.Open{Kind: "nothing"})},
+		"not his":      {"order.open", opens(flow.Open{Kind: "admission"})},
+		"field missing": {
+			"order.open",
+			opens(flow.Open{Kind: "xw-other", Take: map[string]string{"reason": "reason"}}),
+		},
+		"field unknown": {
+			"order.open",
+			opens(flow.Open{
+				Kind: "xw-other",
+				Take: map[string]string{"matter": "matter", "reason": "reason", "x": "reason"},
+			}),
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -102,7 +143,10 @@ func TestWhatHasAFlawIsNotPublished(t *testing.T) {
 			w.Defines("xw-simple", d, false)
 			d.Template = "" // it is not the editor's to change
 			admin := w.As("admin")
-			proof := servertest.Read[definitions.DefinitionProof](t, admin.Do(http.MethodPost, servertest.SimplePath+"/proof", servertest.Object{"definition": d, "way": 99}))
+			proof := servertest.Read[definitions.DefinitionProof](t,
+				admin.Do(http.MethodPost, servertest.SimplePath+"/proof",
+					servertest.Object{"definition": d, "way": 99}),
+			)
 			published := admin.Do(http.MethodPost, servertest.SimplePath+"/versions", servertest.Object{"revision": 1})
 			if c.code == "" {
 				require.Empty(t, proof.Flaws)
@@ -122,7 +166,11 @@ func TestWhatCannotBeRehearsedIsNotPublished(t *testing.T) {
 		o.Rehearser = &servertest.Rehearsing{Refuses: procedure.Conflictf("rehearsal.vacant", "不能预演。")}
 	})
 	w.Defines("xw-simple", flow.Template("simple"), false)
-	servertest.RefusedWith(t, w.As("admin").Do(http.MethodPost, servertest.SimplePath+"/versions", servertest.Object{"revision": 1}), 409, "rehearsal.vacant")
+	servertest.RefusedWith(t,
+		w.As("admin").Do(http.MethodPost, servertest.SimplePath+"/versions", servertest.Object{"revision": 1}),
+		409,
+		"rehearsal.vacant",
+	)
 }
 
 func TestADefinitionIsItsDistrictsAlone(t *testing.T) {
@@ -137,20 +185,32 @@ func TestADefinitionIsItsDistrictsAlone(t *testing.T) {
 		c := w.As(login)
 		require.Equal(t, status, c.Do(http.MethodGet, "/procedures/xw-simple", nil).Code)
 		require.Equal(t, status, c.Do(http.MethodPost, "/procedures/xw-simple/check", form).Code)
-		require.Equal(t, status == 200, len(servertest.Read[[]caseapi.ProcedureCard](t, c.Do(http.MethodGet, "/procedures", nil))) == 2)
+		require.Equal(t, status == 200,
+			len(servertest.Read[[]caseapi.ProcedureCard](t, c.Do(http.MethodGet, "/procedures", nil))) == 2)
 	}
-	servertest.RefusedWith(t, w.As("admin3").Do(http.MethodPost, "/definitions", servertest.Object{"template": "simple"}), 409, "definition.no_district")
+	servertest.RefusedWith(t,
+		w.As("admin3").Do(http.MethodPost, "/definitions", servertest.Object{"template": "simple"}),
+		409,
+		"definition.no_district",
+	)
 	theirs := w.As("admin2")
 	servertest.RefusedWith(t, theirs.Do(http.MethodGet, servertest.SimplePath, nil), 404, "definition.not_found")
 
 	// As a file it travels.
 	file := w.As("admin").Do(http.MethodGet, servertest.SimplePath+"/file?version=1", nil).Body.String()
 	for _, kind := range []procedure.Kind{"hc-simple", "hc-simple-2"} {
-		require.Equal(t, kind, servertest.Read[definitions.DefinitionView](t, theirs.Do(http.MethodPost, "/definitions", servertest.Object{"file": file})).Kind)
+		require.Equal(t,
+			kind,
+			servertest.Read[definitions.DefinitionView](t,
+				theirs.Do(http.MethodPost, "/definitions", servertest.Object{"file": file})).Kind,
+		)
 	}
-	servertest.RefusedWith(t, theirs.Do(http.MethodPost, "/definitions", servertest.Object{"file": "姓名,电话"}), 422, "definition.unreadable")
-	servertest.RefusedWith(t, theirs.Do(http.MethodPost, "/definitions", servertest.Object{"template": "../simple"}), 422, "definition.template")
-	servertest.RefusedWith(t, theirs.Do(http.MethodGet, "/definitions/hc-simple/file?version=1", nil), 404, "definition.not_found")
+	servertest.RefusedWith(t, theirs.Do(http.MethodPost, "/definitions", servertest.Object{"file": "姓名,电话"}), 422,
+		"definition.unreadable")
+	servertest.RefusedWith(t, theirs.Do(http.MethodPost, "/definitions", servertest.Object{"template": "../simple"}),
+		422, "definition.template")
+	servertest.RefusedWith(t, theirs.Do(http.MethodGet, "/definitions/hc-simple/file?version=1", nil), 404,
+		"definition.not_found")
 }
 
 // What a version hides stays hidden in its cases, whatever a later one says.
@@ -159,8 +219,12 @@ func TestACaseKeepsItsVersion(t *testing.T) {
 	w, d := servertest.New(t), flow.Template("simple")
 	d.Field("reason").Only = []string{"review"}
 	w.Defines("xw-simple", d, true)
-	require.NoError(t, w.SaveDefinition(t.Context(), record.Definition{Kind: "xw-simple", District: "XW", Revision: 1, Version: 2},
-		&record.DefinitionVersion{At: w.Now, Text: flow.Template("simple").Text()}, record.AuditEntry{}))
+	require.NoError(t, w.SaveDefinition(
+		t.Context(),
+		record.Definition{Kind: "xw-simple", District: "XW", Revision: 1, Version: 2},
+		&record.DefinitionVersion{At: w.Now, Text: flow.Template("simple").Text()},
+		record.AuditEntry{},
+	))
 	for version, want := range map[int][]string{1: {"reason"}, 2: nil} {
 		p, err := w.App.Cases.ProcedureOf(t.Context(), "xw-simple", version)
 		require.NoError(t, err)

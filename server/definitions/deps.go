@@ -40,9 +40,14 @@ func New(d Deps) *Service {
 
 // Module returns what the service adds to the program.
 func (s *Service) Module() module.Module {
-	return module.Module{Name: "definitions", Duties: s.dutySources(), Routes: s.routes(), Close: s.rehearsals.close,
+	return module.Module{
+		Name:    "definitions",
+		Duties:  s.dutySources(),
+		Routes:  s.routes(),
+		Close:   s.rehearsals.close,
 		Jobs:    []jobs.Job{s.standardsJob()},
-		Schemas: rest.Schemas{Prefixes: map[string]string{rest.PackageOf[flow.Definition](): "Flow"}}}
+		Schemas: rest.Schemas{Prefixes: map[string]string{rest.PackageOf[flow.Definition](): "Flow"}},
+	}
 }
 
 // Reader is the part of the store that this package reads.

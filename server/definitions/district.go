@@ -26,7 +26,9 @@ type NamedUnitRow struct {
 func (s *Service) usableCustomPosts(ctx context.Context, district string) ([]record.CustomPost, error) {
 	units := access.From(ctx).Units()
 	all, err := s.Reader.CustomPosts(ctx)
-	return slices.DeleteFunc(all, func(c record.CustomPost) bool { return c.Role == "" || !c.AppliesTo(units[district]) }), err
+	return slices.DeleteFunc(all, func(c record.CustomPost) bool {
+		return c.Role == "" || !c.AppliesTo(units[district])
+	}), err
 }
 
 // addDistrictChoices adds the district's custom posts, units and connections to list, for the editor to choose from.
@@ -50,10 +52,20 @@ func (s *Service) addDistrictChoices(ctx context.Context, list *DefinitionList) 
 	for _, p := range roster.Posts() {
 		held[p.Unit] = record.AppendOnce(held[p.Unit], p.Role)
 	}
-	for _, level := range []procedure.Level{procedure.Department, procedure.District, procedure.Street, procedure.Community} {
+	for _, level := range []procedure.Level{
+		procedure.Department, procedure.District, procedure.Street, procedure.Community,
+	} {
 		for _, u := range roster.Units(level) {
-			offices := slicex.Map(roster.Offices(u.Code), func(r procedure.Role) PostLevel { return PostLevel{Role: r, Name: r.Title(), Level: r.Level()} })
-			list.Units = append(list.Units, NamedUnitRow{Code: u.Code, Name: u.Name, Level: u.Level, Roles: held[u.Code], Offices: offices})
+			offices := slicex.Map(roster.Offices(u.Code), func(r procedure.Role) PostLevel {
+				return PostLevel{Role: r, Name: r.Title(), Level: r.Level()}
+			})
+			list.Units = append(list.Units, NamedUnitRow{
+				Code:    u.Code,
+				Name:    u.Name,
+				Level:   u.Level,
+				Roles:   held[u.Code],
+				Offices: offices,
+			})
 		}
 	}
 	return nil
@@ -70,8 +82,11 @@ func (s *Service) withPostTitles(ctx context.Context, d loadedDefinition) (*flow
 	return &text, err
 }
 
-// staffFindings checks the units, posts and people that d names against roster, the district's staff. d must have passed flow.Check.
-func (s *Service) staffFindings(ctx context.Context, d loadedDefinition, roster *vacancy.Roster) (flaws, warnings []flow.Flaw, err error) {
+// staffFindings checks the units, posts and people that d names against roster, the district's staff. d must have
+// passed flow.Check.
+func (s *Service) staffFindings(
+	ctx context.Context, d loadedDefinition, roster *vacancy.Roster,
+) (flaws, warnings []flow.Flaw, err error) {
 	units := access.From(ctx).Units()
 	text, err := s.withPostTitles(ctx, d)
 	if err != nil {
@@ -98,8 +113,8 @@ type districtView struct {
 	drafted procedure.Procedure
 }
 
-// Unit returns the unit with code, or the one into which it was merged, and whether that is in the district. The result's
-// Known field has the present and former names of the unit with code.
+// Unit returns the unit with code, or the one into which it was merged, and whether that is in the district. The
+// result's Known field has the present and former names of the unit with code.
 func (v districtView) Unit(code string) (flow.DistrictUnit, bool) {
 	u, now := v.units[code], v.Successor(code)
 	known := []string{u.Name}
@@ -109,7 +124,13 @@ func (v districtView) Unit(code string) (flow.DistrictUnit, bool) {
 	for _, former := range u.Former {
 		known = append(known, former.Name)
 	}
-	return flow.DistrictUnit{Code: now.Code, Name: now.Name, Level: now.Level, Disabled: now.Disabled, Known: known}, now.Code == v.code || now.District == v.code
+	return flow.DistrictUnit{
+		Code:     now.Code,
+		Name:     now.Name,
+		Level:    now.Level,
+		Disabled: now.Disabled,
+		Known:    known,
+	}, now.Code == v.code || now.District == v.code
 }
 
 // Holds reports whether the user with this login holds a post in a unit of the roster.
@@ -117,7 +138,8 @@ func (v districtView) Holds(login string, role procedure.Role) bool {
 	return slices.ContainsFunc(v.Posts(), func(p record.Post) bool { return p.User == login && p.Role == role })
 }
 
-// Votes returns the largest and the smallest number of holders that seat can yield in one case of the drafted procedure.
+// Votes returns the largest and the smallest number of holders that seat can yield in one case of the
+// drafted procedure.
 func (v districtView) Votes(seat procedure.Seat) (most, least int) {
 	return v.Roster.Votes(v.drafted, seat)
 }

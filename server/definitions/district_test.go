@@ -18,15 +18,33 @@ func TestWhatADefinitionNamesMustBeInItsDistrict(t *testing.T) {
 	w := servertest.New(t)
 	w.Defines("xw-simple", flow.Template("simple"), false)
 	admin := w.As("admin")
-	cashier := servertest.Read[record.CustomPost](t, admin.Do(http.MethodPost, "/post-types", servertest.Object{"title": "出纳", "level": "street"}))
-	require.Equal(t, 200, admin.Do(http.MethodPost, "/posts", servertest.Object{"user": "street", "unit": "XW-01", "custom": cashier.ID, "from": "2026-09-01"}).Code)
-	require.Equal(t, 200, admin.Do(http.MethodPut, "/post-types/"+cashier.ID, servertest.Object{"title": "财务", "version": 1}).Code)
-	servertest.RefusedWith(t, admin.Do(http.MethodPut, "/post-types/"+cashier.ID, servertest.Object{"title": "财务", "level": "community", "version": 2}), 409, "custom_post.level")
+	cashier := servertest.Read[record.CustomPost](t,
+		admin.Do(http.MethodPost, "/post-types", servertest.Object{"title": "出纳", "level": "street"}))
+	require.Equal(t,
+		200,
+		admin.Do(http.MethodPost, "/posts", servertest.Object{
+			"user":   "street",
+			"unit":   "XW-01",
+			"custom": cashier.ID,
+			"from":   "2026-09-01",
+		}).Code,
+	)
+	require.Equal(t, 200,
+		admin.Do(http.MethodPut, "/post-types/"+cashier.ID, servertest.Object{"title": "财务", "version": 1}).Code)
+	servertest.RefusedWith(t, admin.Do(http.MethodPut, "/post-types/"+cashier.ID, servertest.Object{
+		"title":   "财务",
+		"level":   "community",
+		"version": 2,
+	}), 409, "custom_post.level")
 	list := servertest.Read[definitions.DefinitionList](t, admin.Do(http.MethodGet, "/definitions", nil))
 	require.Contains(t, list.Posts, definitions.PostLevel{Role: cashier.Role, Name: "财务", Level: procedure.Street})
 
 	in := func(code, name, login string) flow.Who {
-		who := flow.Who{Role: procedure.AdmissionMember, At: "district", Units: []flow.NamedUnit{{Code: code, Name: name}}}
+		who := flow.Who{
+			Role:  procedure.AdmissionMember,
+			At:    "district",
+			Units: []flow.NamedUnit{{Code: code, Name: name}},
+		}
 		if login != "" {
 			who.Person = &flow.NamedPerson{Login: login, Name: "示例-某"}
 		}
@@ -56,7 +74,8 @@ func TestWhatADefinitionNamesMustBeInItsDistrict(t *testing.T) {
 		if c.votes > 0 {
 			s.Sign, s.Quorum = procedure.ByQuorum, &procedure.Quorum{Count: c.votes}
 		}
-		proof := servertest.Read[definitions.DefinitionProof](t, admin.Do(http.MethodPost, servertest.SimplePath+"/proof", servertest.Object{"definition": d}))
+		proof := servertest.Read[definitions.DefinitionProof](t,
+			admin.Do(http.MethodPost, servertest.SimplePath+"/proof", servertest.Object{"definition": d}))
 		require.Contains(t, append(proof.Flaws, flow.Flaw{Message: proof.Words[0].Text})[0].Message, c.says)
 	}
 }

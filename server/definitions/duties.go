@@ -26,8 +26,15 @@ func (s *Service) listReviewDuties(ctx context.Context, _ awaited.DutyFilter) (d
 		return nil, err
 	}
 	for _, p := range proposed {
-		d := awaited.Duty{Key: fmt.Sprintf("definition/%s/%d", p.Kind, p.Revision), Title: "复核发布事项", Matter: p.Name,
-			Page: "/definitions/" + string(p.Kind), Except: []string{p.Proposer}, Since: p.At, Pressing: true}
+		d := awaited.Duty{
+			Key:      fmt.Sprintf("definition/%s/%d", p.Kind, p.Revision),
+			Title:    "复核发布事项",
+			Matter:   p.Name,
+			Page:     "/definitions/" + string(p.Kind),
+			Except:   []string{p.Proposer},
+			Since:    p.At,
+			Pressing: true,
+		}
 		if d.Holders, err = s.Cases.FindOfficers(ctx, p.District, access.Reviewers, d.Except...); err != nil {
 			return nil, err
 		}
@@ -44,7 +51,12 @@ func (s *Service) listMigrationDuties(ctx context.Context, _ awaited.DutyFilter)
 	}
 	for _, m := range migrations {
 		p, _ := s.Cases.Procedure(m.Kind)
-		d := awaited.Duty{Key: "migration/" + m.ID + "/" + string(m.State), Matter: p.Name, Page: "/definitions/" + string(m.Kind), Since: m.At}
+		d := awaited.Duty{
+			Key:    "migration/" + m.ID + "/" + string(m.State),
+			Matter: p.Name,
+			Page:   "/definitions/" + string(m.Kind),
+			Since:  m.At,
+		}
 		switch {
 		case m.State == record.MigrationProposed:
 			d.Title = "复核改按新版办理"

@@ -8,7 +8,8 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// parseDefinitionFile parses a definition from text, or from saved (file bytes in UTF-8, UTF-16 or GBK). Giving both is an error.
+// parseDefinitionFile parses a definition from text, or from saved (file bytes in UTF-8, UTF-16 or GBK). Giving
+// both is an error.
 func parseDefinitionFile(text string, saved []byte) (*flow.Definition, error) {
 	if len(saved) == 0 {
 		return flow.Read([]byte(text))
@@ -17,7 +18,8 @@ func parseDefinitionFile(text string, saved []byte) (*flow.Definition, error) {
 		return nil, procedure.Invalidf("definition.unreadable", "file 和 bytes 只能给一个。")
 	}
 	if bytes.HasPrefix(saved, []byte("PK\x03\x04")) || bytes.HasPrefix(saved, []byte("\xd0\xcf\x11\xe0")) {
-		return nil, procedure.Invalidf("definition.unreadable", "这是 Word、Excel 或者压缩文件。请选择从「事项设计」导出的文件，或者另存为纯文本。")
+		return nil, procedure.Invalidf("definition.unreadable",
+			"这是 Word、Excel 或者压缩文件。请选择从「事项设计」导出的文件，或者另存为纯文本。")
 	}
 	text, _ = table.Decode(saved) // Read names the line of what could not be decoded
 	return flow.Read([]byte(text))

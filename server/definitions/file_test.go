@@ -26,33 +26,51 @@ func TestAnEditedFileIsImportedAndCanBeSaved(t *testing.T) {
 		r := admin.Do(http.MethodPost, "/definitions", body)
 		require.Less(t, r.Code, 300, r.Body.String())
 		v := servertest.Read[definitions.DefinitionView](t, r)
-		r = admin.Do(http.MethodPut, "/definitions/"+string(v.Kind), servertest.Object{"revision": v.Revision, "definition": v.Definition})
+		r = admin.Do(http.MethodPut, "/definitions/"+string(v.Kind), servertest.Object{
+			"revision":   v.Revision,
+			"definition": v.Definition,
+		})
 		require.Equal(t, http.StatusOK, r.Code, r.Body.String())
 		return &v.Definition
 	}
 	require.Empty(t, flow.Differences(want, imports(servertest.Object{"file": "\ufeff" + file})))
-	for _, e := range []encoding.Encoding{unicode.UTF8BOM, simplifiedchinese.GBK, unicode.UTF16(unicode.LittleEndian, unicode.UseBOM), unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM)} {
+	for _, e := range []encoding.Encoding{
+		unicode.UTF8BOM,
+		simplifiedchinese.GBK,
+		unicode.UTF16(unicode.LittleEndian, unicode.UseBOM),
+		unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM),
+	} {
 		saved, err := e.NewEncoder().Bytes([]byte(file))
 		require.NoError(t, err)
 		require.Empty(t, flow.Differences(want, imports(servertest.Object{"bytes": saved})))
 	}
-	imports(servertest.Object{"file": "format: 1\norder: [{ask: {}}, {each: {}}, {side: [{}]}, {show: {}}, {enter: {}}, {open: {}}, {wait: {}}]"})
+	imports(servertest.Object{
+		"file": "format: 1\norder: [{ask: {}}, {each: {}}, {side: [{}]}, {show: {}}, {enter: {}}, {open: {}}, {wait: {}}]",
+	})
 
 	for says, body := range map[string]servertest.Object{
 		"第 2 行：第 7 个字": {"file": "format: 1\nname: \u202e甲"},
 		"第 1 行：有乱码":    {"bytes": []byte("# \xe4\xb8\n" + file)},
 		"Word":         {"bytes": []byte("PK\x03\x04")},
 	} {
-		require.Contains(t, servertest.RefusedWith(t, admin.Do(http.MethodPost, "/definitions", body), 422, "definition.unreadable").Detail, says)
+		require.Contains(t,
+			servertest.RefusedWith(t, admin.Do(http.MethodPost, "/definitions", body), 422,
+				"definition.unreadable").Detail,
+			says,
+		)
 	}
 }
 
 func TestADraftThatIsTooLargeIsSavedAndToldSo(t *testing.T) {
 	t.Parallel()
 	admin := servertest.New(t).As("admin")
-	v := servertest.Read[definitions.DefinitionView](t, admin.Do(http.MethodPost, "/definitions", servertest.Object{"template": "simple"}))
+	v := servertest.Read[definitions.DefinitionView](t,
+		admin.Do(http.MethodPost, "/definitions", servertest.Object{"template": "simple"}))
 	require.Empty(t, v.Oversize)
 	v.Definition.Order = make([]flow.Line, 1200)
-	saved := admin.Do(http.MethodPut, "/definitions/"+string(v.Kind), servertest.Object{"revision": v.Revision, "definition": v.Definition})
+	saved := admin.Do(http.MethodPut, "/definitions/"+string(v.Kind), servertest.Object{
+		"revision":   v.Revision,
+		"definition": v.Definition,
+	})
 	require.Contains(t, servertest.Read[definitions.DefinitionView](t, saved).Oversize, "最多 120 步，现在有 1200 步")
 }

@@ -12,8 +12,11 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// checkLinkedProcedures checks that a draft can open its child cases and that its parents can still open it. posts supplies test filers.
-func (s *Service) checkLinkedProcedures(ctx context.Context, d loadedDefinition, posts []record.Post) (flaws, warnings []flow.Flaw, err error) {
+// checkLinkedProcedures checks that a draft can open its child cases and that its parents can still open it. posts
+// supplies test filers.
+func (s *Service) checkLinkedProcedures(
+	ctx context.Context, d loadedDefinition, posts []record.Post,
+) (flaws, warnings []flow.Flaw, err error) {
 	all, err := s.loadDefinitions(ctx)
 	if err != nil {
 		return nil, nil, err
@@ -29,15 +32,21 @@ func (s *Service) checkLinkedProcedures(ctx context.Context, d loadedDefinition,
 			continue
 		}
 		child, ok := s.Cases.Procedure(l.Open.Kind)
-		if !ok || !child.IsOfferedIn(d.District) || child.Kind == d.Kind || (child.Street != "" && child.Street != d.text.StreetCode()) {
-			flaws = append(flaws, flow.Flaw{Code: "order.open", Line: l.Name, Message: "要发起的事项须是本区在用的另一个事项"})
+		if !ok || !child.IsOfferedIn(d.District) || child.Kind == d.Kind ||
+			(child.Street != "" && child.Street != d.text.StreetCode()) {
+			flaws = append(flaws, flow.Flaw{
+				Code:    "order.open",
+				Line:    l.Name,
+				Message: "要发起的事项须是本区在用的另一个事项",
+			})
 			continue
 		}
 		intake, err := s.Cases.IntakeOf(ctx, child)
 		if err != nil {
 			return nil, nil, err
 		}
-		found, warned, err := s.checkChildStep(ctx, d.text, *l, child, intake, sampleApplicant(d.text.Openers(*l.Open), d.District, posts))
+		found, warned, err := s.checkChildStep(ctx, d.text, *l, child, intake,
+			sampleApplicant(d.text.Openers(*l.Open), d.District, posts))
 		if err != nil {
 			return nil, nil, err
 		}
@@ -48,8 +57,11 @@ func (s *Service) checkLinkedProcedures(ctx context.Context, d loadedDefinition,
 	return slices.Concat(flaws, flow.CheckNesting(d.Kind, inForce), broken), warnings, err
 }
 
-// findBrokenParents returns a flaw for each procedure in use that can open the version in force but could not open the draft.
-func (s *Service) findBrokenParents(ctx context.Context, d loadedDefinition, all []loadedDefinition, posts []record.Post) (flaws []flow.Flaw, err error) {
+// findBrokenParents returns a flaw for each procedure in use that can open the version in force but could
+// not open the draft.
+func (s *Service) findBrokenParents(
+	ctx context.Context, d loadedDefinition, all []loadedDefinition, posts []record.Post,
+) (flaws []flow.Flaw, err error) {
 	if d.inForce == nil {
 		return nil, nil
 	}
@@ -70,16 +82,20 @@ func (s *Service) findBrokenParents(ctx context.Context, d loadedDefinition, all
 			}
 			var found [2][]flow.Flaw
 			for i, v := range versions {
-				found[i], _, err = s.checkChildStep(ctx, parent.inForce, *l, v.Procedure, v.Intake(s.Cases.FormReads), sampleApplicant(parent.inForce.Openers(*l.Open), d.District, posts))
+				found[i], _, err = s.checkChildStep(ctx, parent.inForce, *l, v.Procedure, v.Intake(s.Cases.FormReads),
+					sampleApplicant(parent.inForce.Openers(*l.Open), d.District, posts))
 				if err != nil {
 					return nil, err
 				}
 			}
 			i := slices.IndexFunc(found[1], func(f flow.Flaw) bool { return !slices.Contains(found[0], f) })
 			if i >= 0 {
-				flaws = append(flaws, flow.Flaw{Code: "open.parent", Message: fmt.Sprintf(
-					"「%[1]s」会发起本事项，这样改了就发起不了（%[2]s）。请先发布一个新旧都能用的版本（新栏目可以不填，旧栏目和选项留着），改好「%[1]s」再改这里；或者先停用「%[1]s」",
-					parent.inForce.Name, found[1][i].Message)})
+				flaws = append(flaws, flow.Flaw{
+					Code: "open.parent",
+					Message: fmt.Sprintf(
+						"「%[1]s」会发起本事项，这样改了就发起不了（%[2]s）。请先发布一个新旧都能用的版本（新栏目可以不填，旧栏目和选项留着），改好「%[1]s」再改这里；或者先停用「%[1]s」",
+						parent.inForce.Name, found[1][i].Message),
+				})
 			}
 		}
 	}
@@ -95,10 +111,17 @@ func sampleApplicant(roles []procedure.Role, district string, posts []record.Pos
 	return who
 }
 
-// checkChildStep checks step l of d, which opens a child case, against the child's schema and, if who has a unit, by running intake
-// on sample forms filed by who. If the intake refuses all samples, that is a flaw; if only some, a warning.
-func (s *Service) checkChildStep(ctx context.Context, d *flow.Definition, l flow.Line, child procedure.Procedure, intake procedure.Intake,
-	who procedure.Filer) (flaws, warnings []flow.Flaw, err error) {
+// checkChildStep checks step l of d, which opens a child case, against the child's schema and, if who has a
+// unit, by running intake on sample forms filed by who. If the intake refuses all samples, that is a flaw; if
+// only some, a warning.
+func (s *Service) checkChildStep(
+	ctx context.Context,
+	d *flow.Definition,
+	l flow.Line,
+	child procedure.Procedure,
+	intake procedure.Intake,
+	who procedure.Filer,
+) (flaws, warnings []flow.Flaw, err error) {
 	if flaws, warnings = d.CheckOpen(l, child); len(flaws) > 0 || who.Actor.Unit == "" {
 		return flaws, warnings, nil
 	}
@@ -117,9 +140,11 @@ func (s *Service) checkChildStep(ctx context.Context, d *flow.Definition, l flow
 		if err != nil && procedure.AsError(err) == nil {
 			return nil, nil, err
 		}
-		// What the applicant will type is missing from a sample. Only findings on a field of the sample count, and on one that is never given.
+		// What the applicant will type is missing from a sample. Only findings on a field of the sample count, and on
+		// one that is never given.
 		i := slices.IndexFunc(check.Findings, func(f procedure.Finding) bool {
-			return cases.IsBlocking(f) && f.Field != "" && (sample[f.Field] != nil || (!l.Open.Gives(f.Field) && l.Open.Who == nil))
+			return cases.IsBlocking(f) && f.Field != "" &&
+				(sample[f.Field] != nil || (!l.Open.Gives(f.Field) && l.Open.Who == nil))
 		})
 		if i >= 0 {
 			refusals = append(refusals, check.Findings[i].Message)
@@ -128,9 +153,17 @@ func (s *Service) checkChildStep(ctx context.Context, d *flow.Definition, l flow
 	switch len(refusals) {
 	case 0:
 	case len(samples):
-		flaws = append(flaws, flow.Flaw{Code: "order.open", Line: l.Name, Message: fmt.Sprintf("这样带过去，「%s」不会受理：%s", child.Name, refusals[0])})
+		flaws = append(flaws, flow.Flaw{
+			Code:    "order.open",
+			Line:    l.Name,
+			Message: fmt.Sprintf("这样带过去，「%s」不会受理：%s", child.Name, refusals[0]),
+		})
 	default:
-		warnings = append(warnings, flow.Flaw{Code: "open.choices", Line: l.Name, Message: fmt.Sprintf("选了某些选项时，「%s」不会受理：%s", child.Name, refusals[0])})
+		warnings = append(warnings, flow.Flaw{
+			Code:    "open.choices",
+			Line:    l.Name,
+			Message: fmt.Sprintf("选了某些选项时，「%s」不会受理：%s", child.Name, refusals[0]),
+		})
 	}
 	return flaws, warnings, nil
 }

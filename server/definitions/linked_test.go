@@ -19,19 +19,29 @@ func linking(name, prefix string, children ...procedure.Kind) *flow.Definition {
 	d := flow.Template("simple")
 	d.Name, d.Prefix = name, prefix
 	for _, kind := range children {
-		d.Order = slices.Insert(d.Order, 0, flow.Line{Nonbinding: "只供参考", Open: &flow.Open{Kind: kind, Take: map[string]string{"matter": "matter", "reason": "reason"}}})
+		d.Order = slices.Insert(d.Order, 0, flow.Line{
+			Nonbinding: "只供参考",
+			Open:       &flow.Open{Kind: kind, Take: map[string]string{"matter": "matter", "reason": "reason"}},
+		})
 	}
 	d.NameLines()
 	return d
 }
 
 // submitsDraft saves a draft and asks for its publication.
-func submitsDraft(w *servertest.World, kind string, d *flow.Definition) (proof definitions.DefinitionProof, revision int64, status int) {
+func submitsDraft(
+	w *servertest.World, kind string, d *flow.Definition,
+) (proof definitions.DefinitionProof, revision int64, status int) {
 	admin, path := w.As("admin"), "/definitions/"+kind
 	v := servertest.Read[definitions.DefinitionView](w.T, admin.Do(http.MethodGet, path, nil))
-	v = servertest.Read[definitions.DefinitionView](w.T, admin.Do(http.MethodPut, path, servertest.Object{"revision": v.Revision, "definition": d}))
-	proof = servertest.Read[definitions.DefinitionProof](w.T, admin.Do(http.MethodPost, path+"/proof", servertest.Object{"definition": d}))
-	return proof, v.Revision + 1, admin.Do(http.MethodPost, path+"/versions", servertest.Object{"revision": v.Revision}).Code
+	v = servertest.Read[definitions.DefinitionView](w.T, admin.Do(http.MethodPut, path, servertest.Object{
+		"revision":   v.Revision,
+		"definition": d,
+	}))
+	proof = servertest.Read[definitions.DefinitionProof](w.T,
+		admin.Do(http.MethodPost, path+"/proof", servertest.Object{"definition": d}))
+	return proof, v.Revision + 1, admin.Do(http.MethodPost, path+"/versions",
+		servertest.Object{"revision": v.Revision}).Code
 }
 
 func TestACycleIsRefusedAtPublishingAndConfirming(t *testing.T) {
@@ -44,7 +54,8 @@ func TestACycleIsRefusedAtPublishingAndConfirming(t *testing.T) {
 	_, second, status := submitsDraft(w, "xw-b", linking("乙", "BB", "xw-a"))
 	require.Equal(t, http.StatusOK, status, "neither is in force yet")
 	confirm := func(kind string, revision int64) int {
-		return w.As("operator").Do(http.MethodPost, "/definitions/"+kind+"/review", servertest.Object{"revision": revision, "agree": true}).Code
+		return w.As("operator").Do(http.MethodPost, "/definitions/"+kind+"/review",
+			servertest.Object{"revision": revision, "agree": true}).Code
 	}
 	require.Equal(t, http.StatusOK, confirm("xw-a", first))
 	require.Equal(t, http.StatusUnprocessableEntity, confirm("xw-b", second))
@@ -73,8 +84,18 @@ func TestParentsAreProvenAgainWhenAChildChanges(t *testing.T) {
 func TestAChildJudgesTheValuesItIsGiven(t *testing.T) {
 	t.Parallel()
 	w, child := servertest.New(t), linking("乙", "BB")
-	sort := flow.Field{Name: "sort", Title: "种类", Type: procedure.FieldChoice, Choices: []flow.Choice{{Title: "室内"}, {Title: "室外"}}}
-	child.Form = append(child.Form, sort, flow.Field{Name: "rain", Title: "雨天安排", Type: procedure.FieldText, When: []flow.Test{{Of: "sort", Is: []string{"室外"}}}})
+	sort := flow.Field{
+		Name:    "sort",
+		Title:   "种类",
+		Type:    procedure.FieldChoice,
+		Choices: []flow.Choice{{Title: "室内"}, {Title: "室外"}},
+	}
+	child.Form = append(child.Form, sort, flow.Field{
+		Name:  "rain",
+		Title: "雨天安排",
+		Type:  procedure.FieldText,
+		When:  []flow.Test{{Of: "sort", Is: []string{"室外"}}},
+	})
 	w.Defines("xw-b", child, true)
 	w.Defines("xw-a", linking("甲", "AA"), false)
 	for value, want := range map[string][]string{"室内": nil, "室外": {"order.open"}, "": {"open.choices"}} {
@@ -104,8 +125,12 @@ func TestFiler_LimitsNesting(t *testing.T) {
 			w := servertest.New(t)
 			w.Defines("xw-b", linking("乙", "BB"), true)
 			f := w.App.Cases
-			child, err := f.OpenCase(t.Context(), procedure.Opening{Parent: procedure.Parent{Case: "XW-ZR-2026-014", Key: "open-1", Kinds: kinds}, Kind: "xw-b",
-				By: procedure.Actor{User: "director", Unit: "0101", Role: procedure.CommunityDirector}, Form: json.RawMessage(`{"matter":"借场地","reason":"开会"}`)})
+			child, err := f.OpenCase(t.Context(), procedure.Opening{
+				Parent: procedure.Parent{Case: "XW-ZR-2026-014", Key: "open-1", Kinds: kinds},
+				Kind:   "xw-b",
+				By:     procedure.Actor{User: "director", Unit: "0101", Role: procedure.CommunityDirector},
+				Form:   json.RawMessage(`{"matter":"借场地","reason":"开会"}`),
+			})
 			require.NoError(t, err)
 			require.Equal(t, refused, child.Case == "", "%v: %s", kinds, child.Refused)
 		}

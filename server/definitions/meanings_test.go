@@ -26,10 +26,13 @@ func TestAnEarlierFormatThatIgnoresARefusalIsListed(t *testing.T) {
 	w.Defines("xw-simple", ignoringRefusal(), true)
 	w.Defines("xw-major", flow.Template("major"), true)
 	doubts := map[string]int{}
-	for _, row := range servertest.ReadOK[definitions.DefinitionList](t, w.As("admin").Do(http.MethodGet, "/definitions?doubts=true", nil)).Items {
+	for _, row := range servertest.ReadOK[definitions.DefinitionList](
+		t, w.As("admin").Do(http.MethodGet, "/definitions?doubts=true", nil),
+	).Items {
 		doubts[string(row.Kind)] = len(row.Doubts)
 	}
-	require.Equal(t, map[string]int{"xw-simple": 2, "xw-major": 0}, doubts, "the refusal is ignored, and nobody has consented")
+	require.Equal(t, map[string]int{"xw-simple": 2, "xw-major": 0}, doubts,
+		"the refusal is ignored, and nobody has consented")
 }
 
 func TestOneDeclaredMeaningTurnsTheWarningIntoAFlaw(t *testing.T) {
@@ -37,7 +40,8 @@ func TestOneDeclaredMeaningTurnsTheWarningIntoAFlaw(t *testing.T) {
 	w, d := servertest.New(t), ignoringRefusal()
 	w.Defines("xw-simple", d, false)
 	prove := func() definitions.DefinitionProof {
-		return servertest.ReadOK[definitions.DefinitionProof](t, w.As("admin").Do(http.MethodPost, servertest.SimplePath+"/proof", servertest.Object{"definition": d}))
+		return servertest.ReadOK[definitions.DefinitionProof](t,
+			w.As("admin").Do(http.MethodPost, servertest.SimplePath+"/proof", servertest.Object{"definition": d}))
 	}
 	proof := prove()
 	require.Empty(t, proof.Flaws)
@@ -53,7 +57,8 @@ func TestAPublishedVersionThatGrantsTooEarlyIsListed(t *testing.T) {
 	w, d := servertest.New(t), flow.Template("simple")
 	d.Order = append([]flow.Line{{Name: "letter", Issue: &flow.Issue{Title: "批准通知书", Text: "特此告知。"}}}, d.Order...)
 	w.Defines("xw-simple", d, true)
-	list := servertest.ReadOK[definitions.DefinitionList](t, w.As("admin").Do(http.MethodGet, "/definitions?doubts=true", nil))
+	list := servertest.ReadOK[definitions.DefinitionList](t,
+		w.As("admin").Do(http.MethodGet, "/definitions?doubts=true", nil))
 	require.Len(t, list.Items[0].Doubts, 1)
 	require.Equal(t, "grant.early", list.Items[0].Doubts[0].Code)
 }
@@ -66,6 +71,7 @@ func TestAVersionInForceKeepsItsWarningsDespiteAFlaw(t *testing.T) {
 	d.Order = append(d.Order, flow.Line{Name: "unreachable", End: d.Line("done").End})
 	require.NotEmpty(t, flow.Check(d).Flaws)
 	w.Defines("xw-simple", d, true)
-	list := servertest.ReadOK[definitions.DefinitionList](t, w.As("admin").Do(http.MethodGet, "/definitions?doubts=true", nil))
+	list := servertest.ReadOK[definitions.DefinitionList](t,
+		w.As("admin").Do(http.MethodGet, "/definitions?doubts=true", nil))
 	require.Len(t, list.Items[0].Doubts, 1)
 }

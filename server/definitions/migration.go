@@ -57,16 +57,32 @@ type MigrationView struct {
 func (s *Service) migrationView(ctx context.Context, m record.Migration) *rest.Reply[MigrationView] {
 	who := access.From(ctx)
 	mine := m.By.User == who.User.ID
-	awaited := slicex.FilterMap(m.Approvals, func(a record.StandardApproval) (string, bool) { return describePost(a.Post), m.Awaits(a) })
+	awaited := slicex.FilterMap(m.Approvals, func(a record.StandardApproval) (string, bool) {
+		return describePost(a.Post), m.Awaits(a)
+	})
 	if s.isWaiting(m) {
 		m.State = record.MigrationWaiting
 	}
-	return rest.Answer(MigrationView{ID: m.ID, State: m.State, Version: m.Version, Reason: m.Reason, By: m.By.Name, At: m.At, Confirmed: m.Confirmed,
-		Declined: m.Declined, Cases: m.Cases, NewReaders: m.NewReaders, Mine: mine, From: m.From, Awaited: awaited,
-		MayConfirm: m.State == record.MigrationProposed && !mine && who.Has(access.Reviewers...)})
+	return rest.Answer(MigrationView{
+		ID:         m.ID,
+		State:      m.State,
+		Version:    m.Version,
+		Reason:     m.Reason,
+		By:         m.By.Name,
+		At:         m.At,
+		Confirmed:  m.Confirmed,
+		Declined:   m.Declined,
+		Cases:      m.Cases,
+		NewReaders: m.NewReaders,
+		Mine:       mine,
+		From:       m.From,
+		Awaited:    awaited,
+		MayConfirm: m.State == record.MigrationProposed && !mine && who.Has(access.Reviewers...),
+	})
 }
 
-// latestMigration returns a definition and its latest order to migrate running cases, which is the zero value if there is none.
+// latestMigration returns a definition and its latest order to migrate running cases, which is the zero value
+// if there is none.
 func (s *Service) latestMigration(ctx context.Context, kind string) (loadedDefinition, record.Migration, error) {
 	d, err := s.loadDefinition(ctx, kind)
 	if err != nil {
@@ -88,15 +104,28 @@ var errNewerVersion = procedure.Conflictf("migrate.version", "这个事项又发
 
 // orderMigration stores an order to move running cases to the version in force; continueMigration moves them. Where an
 // administrator, an operator and an auditor have been appointed, the order is only proposed to a second person.
-func (s *Service) orderMigration(ctx context.Context, in *rest.KindBody[MigrationRequest]) (*rest.Reply[MigrationView], error) {
+func (s *Service) orderMigration(
+	ctx context.Context, in *rest.KindBody[MigrationRequest],
+) (*rest.Reply[MigrationView], error) {
 	d, last, err := s.latestMigration(ctx, in.Kind)
 	if err != nil {
 		return nil, err
 	}
 	who := access.From(ctx)
-	m := record.Migration{ID: rand.Text(), Kind: d.Kind, Revision: last.Revision, State: record.MigrationRunning, Version: d.Version,
-		Reason: strings.TrimSpace(in.Body.Reason), By: who.Actor(), At: s.Clock.Now(), NewReaders: in.Body.NewReaders,
-		From: in.Body.From, Arrears: last.Arrears, EndedArrears: last.EndedArrears}
+	m := record.Migration{
+		ID:           rand.Text(),
+		Kind:         d.Kind,
+		Revision:     last.Revision,
+		State:        record.MigrationRunning,
+		Version:      d.Version,
+		Reason:       strings.TrimSpace(in.Body.Reason),
+		By:           who.Actor(),
+		At:           s.Clock.Now(),
+		NewReaders:   in.Body.NewReaders,
+		From:         in.Body.From,
+		Arrears:      last.Arrears,
+		EndedArrears: last.EndedArrears,
+	}
 	switch {
 	case m.Reason == "":
 		return nil, procedure.Invalidf("reason.required", "请写明为什么要改按新版办理。")
@@ -133,7 +162,10 @@ func (s *Service) orderMigration(ctx context.Context, in *rest.KindBody[Migratio
 		m.State, what = record.MigrationProposed, "提请"+what
 	}
 	entry := d.auditEntry(fmt.Sprintf(what, m.Version))
-	entry.Changes = []record.AuditChange{{Name: "理由", After: m.Reason}, {Name: "办件", After: strings.Join(numbers, "、")}}
+	entry.Changes = []record.AuditChange{
+		{Name: "理由", After: m.Reason},
+		{Name: "办件", After: strings.Join(numbers, "、")},
+	}
 	if len(m.Approvals) > 0 {
 		entry.Changes = append(entry.Changes, record.AuditChange{Name: "新标准的执行日期", After: m.From.String()})
 	}
@@ -143,9 +175,11 @@ func (s *Service) orderMigration(ctx context.Context, in *rest.KindBody[Migratio
 	return s.migrationView(ctx, m), s.Definitions.SaveMigration(ctx, m, entry)
 }
 
-// reviewMigration declines a proposed migration, or approves it so that continueMigration can move its cases. The proposer cannot approve.
-// Declining a new standard that still waits withdraws it from the cases that have not moved.
-func (s *Service) reviewMigration(ctx context.Context, in *rest.KindBody[MigrationReview]) (*rest.Reply[MigrationView], error) {
+// reviewMigration declines a proposed migration, or approves it so that continueMigration can move its cases. The
+// proposer cannot approve. Declining a new standard that still waits withdraws it from the cases that have not moved.
+func (s *Service) reviewMigration(
+	ctx context.Context, in *rest.KindBody[MigrationReview],
+) (*rest.Reply[MigrationView], error) {
 	d, m, err := s.latestMigration(ctx, in.Kind)
 	if err != nil {
 		return nil, err
@@ -167,7 +201,8 @@ func (s *Service) reviewMigration(ctx context.Context, in *rest.KindBody[Migrati
 		entry.Changes = []record.AuditChange{{Name: "理由", After: m.Declined}}
 		return s.migrationView(ctx, m), s.Definitions.SaveMigration(ctx, m, entry)
 	case m.By.User == who.User.ID:
-		return nil, procedure.Errorf(procedure.Forbidden, "definition.same_person", "须由另一位系统管理员或运行监控复核。")
+		return nil, procedure.Errorf(procedure.Forbidden, "definition.same_person",
+			"须由另一位系统管理员或运行监控复核。")
 	case m.Version != d.Version:
 		return nil, errNewerVersion
 	}
@@ -176,10 +211,12 @@ func (s *Service) reviewMigration(ctx context.Context, in *rest.KindBody[Migrati
 		return nil, err
 	}
 	m.State, m.Confirmed = record.MigrationRunning, who.User.Name
-	return s.migrationView(ctx, m), s.Definitions.SaveMigration(ctx, m, d.auditEntry(fmt.Sprintf("同意在办的改按第 %d 版办理", m.Version)))
+	return s.migrationView(ctx, m), s.Definitions.SaveMigration(ctx, m,
+		d.auditEntry(fmt.Sprintf("同意在办的改按第 %d 版办理", m.Version)))
 }
 
-// continueMigration moves the next casesPerRequest cases of a running migration and saves the progress. No case is moved twice.
+// continueMigration moves the next casesPerRequest cases of a running migration and saves the progress. No
+// case is moved twice.
 func (s *Service) continueMigration(ctx context.Context, in *rest.KindPath) (*rest.Reply[MigrationView], error) {
 	_, m, err := s.latestMigration(ctx, in.Kind)
 	if err != nil || m.State != record.MigrationRunning {
@@ -228,7 +265,9 @@ func (s *Service) moveNextCases(ctx context.Context, m record.Migration) (record
 }
 
 // migrateCase moves one case to m's version, sets c.Moved, and returns the arrears of a new standard.
-func (s *Service) migrateCase(ctx context.Context, m record.Migration, c *record.MigrationCase) ([]procedure.Arrear, error) {
+func (s *Service) migrateCase(
+	ctx context.Context, m record.Migration, c *record.MigrationCase,
+) ([]procedure.Arrear, error) {
 	id := idempotency.SubKey(m.ID, c.Case)
 	if c.TriedAt > 0 { // the earlier command keeps its refusal
 		id = idempotency.SubKey(m.ID, fmt.Sprintf("%s-%d", c.Case, c.TriedAt))
@@ -248,7 +287,9 @@ func (s *Service) migrateCase(ctx context.Context, m record.Migration, c *record
 }
 
 // submitMigration stores the command that moves one case, or returns why the case cannot move.
-func (s *Service) submitMigration(ctx context.Context, m record.Migration, number, id string) (cmd record.Command, _ error) {
+func (s *Service) submitMigration(
+	ctx context.Context, m record.Migration, number, id string,
+) (cmd record.Command, _ error) {
 	t, err := s.dryRunMigration(ctx, number, m.Version)
 	if err != nil {
 		return cmd, err
@@ -278,8 +319,15 @@ func (s *Service) submitMigration(ctx context.Context, m record.Migration, numbe
 	}
 	t.argument.Confirmed = m.Confirmed
 	cmd.Opinion, cmd.Request = m.Reason, id
-	cmd.Command = procedure.Command{ID: id, Case: number, Action: procedure.ActMigrate, Actor: m.By, At: s.Clock.Now(), Head: t.kase.Seq,
-		Migrating: &t.argument}
+	cmd.Command = procedure.Command{
+		ID:        id,
+		Case:      number,
+		Action:    procedure.ActMigrate,
+		Actor:     m.By,
+		At:        s.Clock.Now(),
+		Head:      t.kase.Seq,
+		Migrating: &t.argument,
+	}
 	cmd, _, err = s.Cases.Commands.SubmitCommand(ctx, cmd)
 	return cmd, err
 }

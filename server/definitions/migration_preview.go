@@ -16,7 +16,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// MigrationPreview is a page of the dry run: the cases on older versions, and what would become of each under the version in force.
+// MigrationPreview is a page of the dry run: the cases on older versions, and what would become of each under the
+// version in force.
 type MigrationPreview struct {
 	Version  int            `json:"version"`
 	Total    int            `json:"total"`
@@ -25,7 +26,8 @@ type MigrationPreview struct {
 	Imported int            `json:"imported,omitempty" doc:"rows that were imported into its registers: they have no case, and keep their amounts"`
 }
 
-// MigrationRow is one case of a dry run. Its texts come from the definitions; it has no title, no value and no holder's name.
+// MigrationRow is one case of a dry run. Its texts come from the definitions; it has no title, no value and
+// no holder's name.
 type MigrationRow struct {
 	Case     string           `json:"case"`
 	From     int              `json:"from" doc:"its version"`
@@ -90,12 +92,21 @@ func (s *Service) previewMigration(ctx context.Context, in *previewInput) (*rest
 }
 
 // previewRow dry-runs the migration of one case, and returns the steps at which it would wait or why it cannot move.
-func (s *Service) previewRow(ctx context.Context, number string, version int, cal *calendar.Calendar) (MigrationRow, error) {
+func (s *Service) previewRow(
+	ctx context.Context, number string, version int, cal *calendar.Calendar,
+) (MigrationRow, error) {
 	t, err := s.dryRunMigration(ctx, number, version)
 	if err != nil {
 		return MigrationRow{}, err
 	}
-	row := MigrationRow{Case: number, From: t.kase.Version, Now: t.kase.NextTitle, Refusal: t.Refusal, Notes: t.Notes, Readers: t.readers}
+	row := MigrationRow{
+		Case:    number,
+		From:    t.kase.Version,
+		Now:     t.kase.NextTitle,
+		Refusal: t.Refusal,
+		Notes:   t.Notes,
+		Readers: t.readers,
+	}
 	if t.standard != nil {
 		row.Standard = t.standard.Describe()
 		isOffItsPath := t.at.Track != nil && !t.at.Joined && t.standard.IsOnlyChange()
@@ -135,7 +146,12 @@ type migrationTrial struct {
 }
 
 func (t migrationTrial) filer() procedure.Filer {
-	return procedure.Filer{Actor: t.kase.Filer(), District: t.kase.District, Case: t.kase.Number, Filed: t.kase.StartedAt}
+	return procedure.Filer{
+		Actor:    t.kase.Filer(),
+		District: t.kase.District,
+		Case:     t.kase.Number,
+		Filed:    t.kase.StartedAt,
+	}
 }
 
 // loadVersions sets the version of t's case, the version to which it would move, and the new standard between them.
@@ -149,7 +165,8 @@ func (s *Service) loadVersions(ctx context.Context, t *migrationTrial, version i
 	return nil
 }
 
-// refitCase is the part of a dry run that needs no workflow: it reads the form of a case under a version and its standard.
+// refitCase is the part of a dry run that needs no workflow: it reads the form of a case under a version
+// and its standard.
 func (s *Service) refitCase(ctx context.Context, number string, version int) (t migrationTrial, err error) {
 	if t.kase, err = s.Cases.Reader.Case(ctx, access.Everything, number); err != nil {
 		return t, err
@@ -190,7 +207,8 @@ func (s *Service) refitCase(ctx context.Context, number string, version int) (t 
 	return t, err
 }
 
-// dryRunMigration computes how a case would move to a version. If it cannot move, t.Refusal says why and the error is nil.
+// dryRunMigration computes how a case would move to a version. If it cannot move, t.Refusal says why and
+// the error is nil.
 func (s *Service) dryRunMigration(ctx context.Context, number string, version int) (t migrationTrial, err error) {
 	if t, err = s.refitCase(ctx, number, version); err != nil || t.Refusal != "" {
 		return t, err
@@ -216,7 +234,13 @@ func (s *Service) dryRunMigration(ctx context.Context, number string, version in
 	if t.Refusal == "" {
 		t.readers = fit.Readers
 	}
-	t.argument = procedure.Migrating{From: t.kase.Version, To: version, Definition: next.Procedure.Definition, Text: next.Text, Base: t.kase.Seq}
+	t.argument = procedure.Migrating{
+		From:       t.kase.Version,
+		To:         version,
+		Definition: next.Procedure.Definition,
+		Text:       next.Text,
+		Base:       t.kase.Seq,
+	}
 	t.argument.Form, err = json.Marshal(fit)
 	return t, err
 }

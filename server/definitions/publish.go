@@ -21,7 +21,9 @@ import (
 
 // Rehearser simulates one path through a definition in a district, starting at a given time (预演).
 type Rehearser interface {
-	Rehearse(ctx context.Context, district string, d *flow.Definition, way flow.Way, from time.Time) ([]procedure.DiaryLine, error)
+	Rehearse(
+		ctx context.Context, district string, d *flow.Definition, way flow.Way, from time.Time,
+	) ([]procedure.DiaryLine, error)
 }
 
 // ProofRequest is a draft definition to validate, and the path through it to simulate.
@@ -64,7 +66,9 @@ type Retirement struct {
 }
 
 // checkAndSimulateDraft validates the definition in the request and simulates one of its paths. It never writes.
-func (s *Service) checkAndSimulateDraft(ctx context.Context, in *rest.KindBody[ProofRequest]) (*rest.Reply[DefinitionProof], error) {
+func (s *Service) checkAndSimulateDraft(
+	ctx context.Context, in *rest.KindBody[ProofRequest],
+) (*rest.Reply[DefinitionProof], error) {
 	d, err := s.loadDefinition(ctx, in.Kind)
 	if err != nil {
 		return nil, err
@@ -83,7 +87,12 @@ func (s *Service) checkAndSimulateDraft(ctx context.Context, in *rest.KindBody[P
 		return nil, err
 	}
 	ways := found.paths
-	out := DefinitionProof{Flaws: found.flaws, Warnings: found.warnings, Words: d.text.Words(), Changes: s.diffDefinitions(d.inForce, d.text)}
+	out := DefinitionProof{
+		Flaws:    found.flaws,
+		Warnings: found.warnings,
+		Words:    d.text.Words(),
+		Changes:  s.diffDefinitions(d.inForce, d.text),
+	}
 	if out.Starts, err = s.nextStarts(ctx, d.text); err != nil {
 		return nil, err
 	}
@@ -113,7 +122,8 @@ type findings struct {
 	rehearsalKey    string   // what their rehearsal depends on: the text, and which posts anybody holds
 }
 
-// collectFindings checks a definition by itself and, if that finds no flaw, against its district's staff, connections and other procedures.
+// collectFindings checks a definition by itself and, if that finds no flaw, against its district's staff, connections
+// and other procedures.
 func (s *Service) collectFindings(ctx context.Context, d loadedDefinition) (findings, error) {
 	proof, err := s.checks.check(ctx, d.text)
 	if err != nil {
@@ -145,13 +155,18 @@ func (s *Service) collectFindings(ctx context.Context, d loadedDefinition) (find
 	held := slicex.Index(roster.Posts(), func(post record.Post) (procedure.Role, bool) { return post.Role, true })
 	found.rehearsalKey = fmt.Sprint(proof.digest, slices.Sorted(maps.Keys(held)))
 	for _, p := range s.Cases.Catalog() {
-		isApart := p.Street != "" && d.text.Street != nil && p.Street != d.text.StreetCode() // two streets may each have a 请假
+		// two streets may each have a 请假
+		isApart := p.Street != "" && d.text.Street != nil && p.Street != d.text.StreetCode()
 		switch {
 		case p.Kind == d.Kind || !p.IsOfferedIn(d.District):
 		case p.Name == d.text.Name && !isApart:
-			found.flaws = append(found.flaws, flow.Flaw{Code: "name.taken", Message: fmt.Sprintf("已经有一个事项叫「%s」，请换一个名称", p.Name)})
+			found.flaws = append(found.flaws, flow.Flaw{
+				Code:    "name.taken",
+				Message: fmt.Sprintf("已经有一个事项叫「%s」，请换一个名称", p.Name),
+			})
 		case p.Prefix == d.text.Prefix:
-			advice := fmt.Sprintf("编号前缀 %s 本区的「%s」已经在用，请换一个，比如 %s", p.Prefix, p.Name, s.findFreePrefix(d.District, p.Prefix))
+			advice := fmt.Sprintf("编号前缀 %s 本区的「%s」已经在用，请换一个，比如 %s",
+				p.Prefix, p.Name, s.findFreePrefix(d.District, p.Prefix))
 			found.flaws = append(found.flaws, flow.Flaw{Code: "name.taken", Message: advice})
 		}
 	}
@@ -167,9 +182,11 @@ func (s *Service) loadRoster(ctx context.Context, district string) (*vacancy.Ros
 	return vacancy.Load(ctx, s.Reader, units, district, s.Clock.Today())
 }
 
-// rehearseDraft starts or joins the background rehearsal of a draft's paths, waits up to the duration within, and returns the progress.
-// It refuses if there is no draft, if the draft has a flaw, or if a path cannot be simulated.
-func (s *Service) rehearseDraft(ctx context.Context, d loadedDefinition, within time.Duration) (RehearsalProgress, error) {
+// rehearseDraft starts or joins the background rehearsal of a draft's paths, waits up to the duration within, and
+// returns the progress. It refuses if there is no draft, if the draft has a flaw, or if a path cannot be simulated.
+func (s *Service) rehearseDraft(
+	ctx context.Context, d loadedDefinition, within time.Duration,
+) (RehearsalProgress, error) {
 	if d.Draft == nil {
 		return RehearsalProgress{}, procedure.Conflictf("definition.unchanged", "没有要发布的修改。")
 	}
@@ -178,17 +195,20 @@ func (s *Service) rehearseDraft(ctx context.Context, d loadedDefinition, within 
 		return RehearsalProgress{}, err
 	}
 	if flaws := found.flaws; len(flaws) > 0 {
-		return RehearsalProgress{}, procedure.Invalidf("definition.flawed", "还有 %d 处问题，不能发布。%s", len(flaws), procedure.FullStop(flaws[0].Message))
+		return RehearsalProgress{}, procedure.Invalidf("definition.flawed", "还有 %d 处问题，不能发布。%s",
+			len(flaws), procedure.FullStop(flaws[0].Message))
 	}
 	if deadline, ok := ctx.Deadline(); ok {
-		within = min(within, time.Until(deadline)-replyTime) //gongzhi:wallclock the deadline of a request is in real time
+		//gongzhi:wallclock the deadline of a request is in real time
+		within = min(within, time.Until(deadline)-replyTime)
 	}
 	waiting, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
-	return s.rehearsals.startAndWait(waiting, d.Kind, found.rehearsalKey, len(found.paths), func(ctx context.Context, way int) error {
-		_, err := s.Rehearser.Rehearse(ctx, d.District, d.text, found.paths[way], s.Clock.Now())
-		return err
-	})
+	return s.rehearsals.startAndWait(waiting, d.Kind, found.rehearsalKey, len(found.paths),
+		func(ctx context.Context, way int) error {
+			_, err := s.Rehearser.Rehearse(ctx, d.District, d.text, found.paths[way], s.Clock.Now())
+			return err
+		})
 }
 
 const (
@@ -197,7 +217,9 @@ const (
 )
 
 // rehearseDefinition starts the rehearsal of a draft and reports its progress. It never writes.
-func (s *Service) rehearseDefinition(ctx context.Context, in *rest.KindBody[Revision]) (*rest.Reply[RehearsalProgress], error) {
+func (s *Service) rehearseDefinition(
+	ctx context.Context, in *rest.KindBody[Revision],
+) (*rest.Reply[RehearsalProgress], error) {
 	d, err := s.loadDefinitionAtRevision(ctx, in.Kind, in.Body.Revision)
 	if err != nil {
 		return nil, err
@@ -205,18 +227,23 @@ func (s *Service) rehearseDefinition(ctx context.Context, in *rest.KindBody[Revi
 	return rest.ReplyOf(s.rehearseDraft(ctx, d, pollTime))
 }
 
-// requireRehearsedDraft starts or joins a draft's rehearsal, waits while the request may last, and refuses unless the rehearsal has passed.
+// requireRehearsedDraft starts or joins a draft's rehearsal, waits while the request may last, and refuses unless the
+// rehearsal has passed.
 func (s *Service) requireRehearsedDraft(ctx context.Context, d loadedDefinition) error {
 	progress, err := s.rehearseDraft(ctx, d, rest.RequestTimeout)
 	if err == nil && !progress.Finished {
-		return procedure.Conflictf("definition.rehearsing", "还在预演：共 %d 条路，已走完 %d 条。预演不会中断，请稍后再提交一次。", progress.Total, progress.Done)
+		return procedure.Conflictf("definition.rehearsing",
+			"还在预演：共 %d 条路，已走完 %d 条。预演不会中断，请稍后再提交一次。", progress.Total, progress.Done)
 	}
 	return err
 }
 
-// publishDefinition puts a draft in force once its rehearsal passes. Where an administrator, an operator and an auditor have been
-// appointed, it only proposes the draft to a second person, because a definition says who decides and who reads what.
-func (s *Service) publishDefinition(ctx context.Context, in *rest.KindBody[Revision]) (*rest.Reply[DefinitionView], error) {
+// publishDefinition puts a draft in force once its rehearsal passes. Where an administrator, an operator and an
+// auditor have been appointed, it only proposes the draft to a second person, because a definition says who decides
+// and who reads what.
+func (s *Service) publishDefinition(
+	ctx context.Context, in *rest.KindBody[Revision],
+) (*rest.Reply[DefinitionView], error) {
 	d, err := s.loadDefinitionAtRevision(ctx, in.Kind, in.Body.Revision)
 	if err != nil {
 		return nil, err
@@ -238,8 +265,11 @@ func (s *Service) publishDefinition(ctx context.Context, in *rest.KindBody[Revis
 	return s.putInForce(ctx, d, "")
 }
 
-// putInForce publishes the draft as the next version, and reopens a retired procedure. confirmed is the second person's name, or "".
-func (s *Service) putInForce(ctx context.Context, d loadedDefinition, confirmed string) (*rest.Reply[DefinitionView], error) {
+// putInForce publishes the draft as the next version, and reopens a retired procedure. confirmed is the second
+// person's name, or "".
+func (s *Service) putInForce(
+	ctx context.Context, d loadedDefinition, confirmed string,
+) (*rest.Reply[DefinitionView], error) {
 	v := &record.DefinitionVersion{By: d.ProposerName, Confirmed: confirmed, At: s.Clock.Now(), Text: d.Draft}
 	d.Version = d.Version + 1
 	d.Draft = nil
@@ -265,8 +295,11 @@ func (d loadedDefinition) checkConfirmer(who *access.Principal) error {
 	return nil
 }
 
-// reviewDefinition records the second person's decision on a proposed draft. An approval checks the draft again and puts it in force.
-func (s *Service) reviewDefinition(ctx context.Context, in *rest.KindBody[DefinitionReview]) (*rest.Reply[DefinitionView], error) {
+// reviewDefinition records the second person's decision on a proposed draft. An approval checks the draft again and
+// puts it in force.
+func (s *Service) reviewDefinition(
+	ctx context.Context, in *rest.KindBody[DefinitionReview],
+) (*rest.Reply[DefinitionView], error) {
 	d, err := s.loadDefinitionAtRevision(ctx, in.Kind, in.Body.Revision)
 	if err = cmp.Or(err, d.checkConfirmer(access.From(ctx))); err != nil {
 		return nil, err
@@ -276,7 +309,8 @@ func (s *Service) reviewDefinition(ctx context.Context, in *rest.KindBody[Defini
 		if err != nil {
 			return nil, err
 		}
-		if err := s.requireRehearsedDraft(ctx, d); err != nil { // a post may have fallen vacant meanwhile, or a linked procedure changed
+		// a post may have fallen vacant meanwhile, or a linked procedure changed
+		if err := s.requireRehearsedDraft(ctx, d); err != nil {
 			return nil, err
 		}
 		return s.putInForce(ctx, d, access.From(ctx).User.Name)
@@ -293,7 +327,9 @@ func (s *Service) reviewDefinition(ctx context.Context, in *rest.KindBody[Defini
 }
 
 // retireDefinition closes a procedure to new filings, or reopens it. Running cases continue.
-func (s *Service) retireDefinition(ctx context.Context, in *rest.KindBody[Retirement]) (*rest.Reply[DefinitionView], error) {
+func (s *Service) retireDefinition(
+	ctx context.Context, in *rest.KindBody[Retirement],
+) (*rest.Reply[DefinitionView], error) {
 	d, err := s.loadDefinitionAtRevision(ctx, in.Kind, in.Body.Revision)
 	if err != nil {
 		return nil, err

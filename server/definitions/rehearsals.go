@@ -29,7 +29,8 @@ type rehearsal struct {
 	err    error // is set before ended is closed
 }
 
-// rehearsals holds the latest rehearsal of each procedure. It lives in memory: another process, or this one after a restart, rehearses anew.
+// rehearsals holds the latest rehearsal of each procedure. It lives in memory: another process, or this one after a
+// restart, rehearses anew.
 type rehearsals struct {
 	turn    cpuTurn
 	slots   chan struct{}
@@ -42,9 +43,11 @@ func newRehearsals(t cpuTurn) *rehearsals {
 	return &rehearsals{turn: t, slots: make(chan struct{}, maxRehearsals), latest: map[procedure.Kind]*rehearsal{}}
 }
 
-// startAndWait starts a rehearsal (see start) unless one with key exists, and returns its progress when it or ctx ends. The job
-// outlives ctx. A failure is returned once and then forgotten, so that the next request tries again.
-func (rs *rehearsals) startAndWait(ctx context.Context, kind procedure.Kind, key string, total int, play func(context.Context, int) error) (RehearsalProgress, error) {
+// startAndWait starts a rehearsal (see start) unless one with key exists, and returns its progress when it or ctx ends.
+// The job outlives ctx. A failure is returned once and then forgotten, so that the next request tries again.
+func (rs *rehearsals) startAndWait(
+	ctx context.Context, kind procedure.Kind, key string, total int, play func(context.Context, int) error,
+) (RehearsalProgress, error) {
 	progress := RehearsalProgress{Total: total}
 	r := rs.findOrCancelStale(kind, key)
 	if r == nil {
@@ -71,7 +74,8 @@ func (rs *rehearsals) startAndWait(ctx context.Context, kind procedure.Kind, key
 	}
 }
 
-// findOrCancelStale returns a procedure's rehearsal if it has the given key. Otherwise it cancels that rehearsal and returns nil.
+// findOrCancelStale returns a procedure's rehearsal if it has the given key. Otherwise it cancels that
+// rehearsal and returns nil.
 func (rs *rehearsals) findOrCancelStale(kind procedure.Kind, key string) *rehearsal {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
@@ -89,9 +93,12 @@ func (rs *rehearsals) findOrCancelStaleLocked(kind procedure.Kind, key string) *
 	return nil
 }
 
-// start returns the procedure's rehearsal with key, or starts one that calls play for paths 0 to total-1 in the background.
-// The caller must have acquired one of rs.slots, which is released when the new job ends, or at once if none is started.
-func (rs *rehearsals) start(kind procedure.Kind, key string, total int, play func(context.Context, int) error) *rehearsal {
+// start returns the procedure's rehearsal with key, or starts one that calls play for paths 0 to total-1 in the
+// background. The caller must have acquired one of rs.slots, which is released when the new job ends, or at
+// once if none is started.
+func (rs *rehearsals) start(
+	kind procedure.Kind, key string, total int, play func(context.Context, int) error,
+) *rehearsal {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
 	if r := rs.findOrCancelStaleLocked(kind, key); r != nil {

@@ -10,7 +10,8 @@ import (
 // shownStarts is how many dates of a schedule a page shows.
 const shownStarts = 4
 
-// nextStarts returns the next shownStarts dates on which d's schedule files cases, or nil if d is nil or has no valid schedule.
+// nextStarts returns the next shownStarts dates on which d's schedule files cases, or nil if d is nil or
+// has no valid schedule.
 func (s *Service) nextStarts(ctx context.Context, d *flow.Definition) ([]flow.Occurrence, error) {
 	if d == nil || !d.Schedule.Valid() {
 		return nil, nil

@@ -73,7 +73,9 @@ func describePost(h procedure.Holder) string {
 }
 
 // findOwnApprovals returns the approvals of m that wait for the caller, each with the actor as which he would give it.
-func (acting actingPosts) findOwnApprovals(who *access.Principal, m record.Migration) map[*record.StandardApproval]procedure.Actor {
+func (acting actingPosts) findOwnApprovals(
+	who *access.Principal, m record.Migration,
+) map[*record.StandardApproval]procedure.Actor {
 	own := map[*record.StandardApproval]procedure.Actor{}
 	for i, a := range m.Approvals {
 		if by, holds := who.ActorFor(acting[a.Post], m.Kind); holds && m.Awaits(a) {
@@ -126,7 +128,11 @@ func (s *Service) getStandard(ctx context.Context, in *rest.KindPath) (*rest.Rep
 		if err != nil {
 			return nil, err
 		}
-		view.Arrears = append(view.Arrears, ArrearRow{StandardCase: row, ID: arrearID(a), ArrearAmount: amountOf(a.Arrear)})
+		view.Arrears = append(view.Arrears, ArrearRow{
+			StandardCase: row,
+			ID:           arrearID(a),
+			ArrearAmount: amountOf(a.Arrear),
+		})
 	}
 	if view.Waiting, err = s.listOverdueCases(ctx, m); err != nil {
 		return nil, err
@@ -149,27 +155,41 @@ func (s *Service) describeVisibleCase(ctx context.Context, number, text string) 
 
 func (s *Service) standardAuditEntry(m record.Migration, what string, changes ...record.AuditChange) record.AuditEntry {
 	p, _ := s.Cases.Procedure(m.Kind)
-	return record.AuditEntry{Kind: record.AuditDefinition, What: what, Thing: string(m.Kind), Name: p.Name, Changes: changes}
+	return record.AuditEntry{
+		Kind:    record.AuditDefinition,
+		What:    what,
+		Thing:   string(m.Kind),
+		Name:    p.Name,
+		Changes: changes,
+	}
 }
 
 // confirmStandard confirms or refuses a new standard for all cases that the caller's posts approve.
-func (s *Service) confirmStandard(ctx context.Context, in *rest.KindBody[MigrationReview]) (*rest.Reply[StandardView], error) {
+func (s *Service) confirmStandard(
+	ctx context.Context, in *rest.KindBody[MigrationReview],
+) (*rest.Reply[StandardView], error) {
 	m, acting, err := s.loadOrder(ctx, in.Kind)
 	if err != nil {
 		return nil, err
 	}
 	own := acting.findOwnApprovals(access.From(ctx), m)
 	if m.ID != in.Body.ID || len(own) == 0 {
-		return nil, procedure.Errorf(procedure.NotFound, "standard.unasked", "没有等您确认的新标准，可能已经有人办了或者撤回了。请刷新以后再看。")
+		return nil, procedure.Errorf(procedure.NotFound, "standard.unasked",
+			"没有等您确认的新标准，可能已经有人办了或者撤回了。请刷新以后再看。")
 	}
 	reason := strings.TrimSpace(in.Body.Reason)
 	if !in.Body.Agree && reason == "" {
 		return nil, procedure.Invalidf("reason.required", "请写明为什么不同意。")
 	}
-	entry := s.standardAuditEntry(m, procedure.StandardStep, record.AuditChange{Name: "标准", After: strings.Join(m.Figures, "；")})
+	entry := s.standardAuditEntry(m, procedure.StandardStep, record.AuditChange{
+		Name:  "标准",
+		After: strings.Join(m.Figures, "；"),
+	})
 	for approval, by := range own {
 		if !in.Body.Agree {
-			m.Refuse(by.Title()+"不同意新标准："+reason, func(c record.MigrationCase) bool { return approval.Cases[c.Case] != "" })
+			m.Refuse(by.Title()+"不同意新标准："+reason, func(c record.MigrationCase) bool {
+				return approval.Cases[c.Case] != ""
+			})
 			entry = s.standardAuditEntry(m, "不同意新标准", record.AuditChange{Name: "理由", After: reason})
 			continue
 		}
@@ -187,13 +207,15 @@ func (s *Service) confirmStandard(ctx context.Context, in *rest.KindBody[Migrati
 	return s.getStandard(ctx, &rest.KindPath{Kind: in.Kind})
 }
 
-// requireOtherThanAuthor refuses the confirmation by the administrator who has given the order or published its version.
+// requireOtherThanAuthor refuses the confirmation by the administrator who has given the order or
+// published its version.
 func (s *Service) requireOtherThanAuthor(ctx context.Context, m record.Migration, by procedure.Actor) error {
 	versions, err := s.Definitions.DefinitionVersions(ctx, m.Kind)
 	if err != nil {
 		return err
 	}
-	isOwn := func(v record.DefinitionVersion) bool { return v.Version == m.Version && v.By == by.Name } // a version keeps only the name
+	// a version keeps only the name
+	isOwn := func(v record.DefinitionVersion) bool { return v.Version == m.Version && v.By == by.Name }
 	hasPublished := access.From(ctx).Has(procedure.Admin) && slices.ContainsFunc(versions, isOwn)
 	if hasPublished || by.User == m.By.User || by.For == m.By.User {
 		return procedure.Errorf(procedure.Forbidden, "standard.author", "新标准是您填的，须由这个岗位的另一个人确认。")
@@ -203,7 +225,9 @@ func (s *Service) requireOtherThanAuthor(ctx context.Context, m record.Migration
 }
 
 // settleArrears moves some of the caller's arrears from his list to the audit log.
-func (s *Service) settleArrears(ctx context.Context, in *rest.KindBody[ArrearsSettlement]) (*rest.Reply[StandardView], error) {
+func (s *Service) settleArrears(
+	ctx context.Context, in *rest.KindBody[ArrearsSettlement],
+) (*rest.Reply[StandardView], error) {
 	m, acting, err := s.loadOrder(ctx, in.Kind)
 	if err != nil {
 		return nil, err

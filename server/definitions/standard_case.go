@@ -12,10 +12,11 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// This file finds what the new standard of a benefit means for one case: who confirms it, and which papers and arrears follow.
+// This file finds what the new standard of a benefit means for one case: who confirms it, and which papers
+// and arrears follow.
 
-// findApprover returns the post that approves the benefit of a case. Of several it is the one that was asked last. If the
-// definition names none, it is the head of the case's unit. An ended case keeps the post that it has asked.
+// findApprover returns the post that approves the benefit of a case. Of several it is the one that was asked last. If
+// the definition names none, it is the head of the case's unit. An ended case keeps the post that it has asked.
 func (s *Service) findApprover(ctx context.Context, t migrationTrial) (procedure.Holder, error) {
 	desk, err := s.Cases.Reader.CaseDesk(ctx, access.Everything, t.kase.Number)
 	if err != nil {
@@ -26,8 +27,12 @@ func (s *Service) findApprover(ctx context.Context, t migrationTrial) (procedure
 	seat := stage.Seat
 	if exists && t.kase.ClosedAt == nil && seat.Where != procedure.AtTarget && seat.Role != procedure.Service {
 		holders, err = s.Cases.People.Holders(ctx, procedure.HolderQuery{
-			Seat:     procedure.Seat{Role: seat.Role, Where: seat.Where, Units: seat.Units},
-			District: t.kase.District, InitiatorUnit: t.kase.Unit, Communities: t.fit.Facts.Communities, Day: s.Clock.Today()})
+			Seat:          procedure.Seat{Role: seat.Role, Where: seat.Where, Units: seat.Units},
+			District:      t.kase.District,
+			InitiatorUnit: t.kase.Unit,
+			Communities:   t.fit.Facts.Communities,
+			Day:           s.Clock.Today(),
+		})
 		if err != nil {
 			return procedure.Holder{}, err
 		}
@@ -50,12 +55,19 @@ func (s *Service) findApprover(ctx context.Context, t migrationTrial) (procedure
 }
 
 // addStandard completes the argument of a migration with a confirmed standard that applies from a day.
-func (s *Service) addStandard(ctx context.Context, t *migrationTrial, approval record.StandardApproval, from calendar.Date) error {
+func (s *Service) addStandard(
+	ctx context.Context, t *migrationTrial, approval record.StandardApproval, from calendar.Date,
+) error {
 	events, err := s.Cases.RestatedEvents(ctx, t.kase)
 	if err != nil {
 		return err
 	}
-	standard := procedure.Standard{From: from, Approver: *approval.By, ApprovedAt: approval.At, Changes: t.rerated.Changes()}
+	standard := procedure.Standard{
+		From:       from,
+		Approver:   *approval.By,
+		ApprovedAt: approval.At,
+		Changes:    t.rerated.Changes(),
+	}
 	if standard.Arrears, err = s.findArrears(ctx, t, events, from, approval.Post); err != nil {
 		return err
 	}
@@ -115,8 +127,9 @@ func lastAmountDue(a procedure.Arrear, events []procedure.Event) int64 {
 }
 
 // findUnrecordedArrears returns the difference for each period of a benefit that is paid elsewhere.
-func (s *Service) findUnrecordedArrears(ctx context.Context, t *migrationTrial, events []procedure.Event, from calendar.Date,
-	post procedure.Holder) ([]procedure.Arrear, error) {
+func (s *Service) findUnrecordedArrears(
+	ctx context.Context, t *migrationTrial, events []procedure.Event, from calendar.Date, post procedure.Holder,
+) ([]procedure.Arrear, error) {
 	since, isGranted := t.standard.FirstDay(from, events)
 	until := s.today()
 	if t.kase.ClosedAt != nil {
@@ -126,7 +139,9 @@ func (s *Service) findUnrecordedArrears(ctx context.Context, t *migrationTrial, 
 		return nil, nil
 	}
 	changes, err := s.findPaidChanges(ctx, t, events, since)
-	arrears := slicex.Map(changes, func(c procedure.AmountChange) procedure.Arrear { return procedure.Arrear{AmountChange: c} })
+	arrears := slicex.Map(changes, func(c procedure.AmountChange) procedure.Arrear {
+		return procedure.Arrear{AmountChange: c}
+	})
 	arrears = append(arrears, listBackdatedChanges(events, since)...)
 	for i := range arrears {
 		arrears[i].Day = since
@@ -135,8 +150,9 @@ func (s *Service) findUnrecordedArrears(ctx context.Context, t *migrationTrial, 
 	return arrears, err
 }
 
-// listBackdatedChanges returns the changes of earlier standards that have begun after since, each until the day from which it
-// is counted already. A new standard is compared with amounts that include them, so they are owed from its first day too.
+// listBackdatedChanges returns the changes of earlier standards that have begun after since, each until the day
+// from which it is counted already. A new standard is compared with amounts that include them, so they are owed
+// from its first day too.
 func listBackdatedChanges(events []procedure.Event, since calendar.Date) []procedure.Arrear {
 	var all record.Arrears
 	var counted calendar.Date
@@ -164,9 +180,11 @@ func listBackdatedChanges(events []procedure.Event, since calendar.Date) []proce
 	return slicex.Map(all, func(a record.OpenArrear) procedure.Arrear { return a.Arrear })
 }
 
-// findPaidChanges returns what the new standard changes in the last amounts that were paid by the old one since a day. These
-// are in an earlier form if an answer has used the new standard before the case could move.
-func (s *Service) findPaidChanges(ctx context.Context, t *migrationTrial, events []procedure.Event, since calendar.Date) ([]procedure.AmountChange, error) {
+// findPaidChanges returns what the new standard changes in the last amounts that were paid by the old one since a day.
+// These are in an earlier form if an answer has used the new standard before the case could move.
+func (s *Service) findPaidChanges(
+	ctx context.Context, t *migrationTrial, events []procedure.Event, since calendar.Date,
+) ([]procedure.AmountChange, error) {
 	changes := t.rerated.Changes()
 	for _, e := range slices.Backward(events) {
 		if len(changes) > 0 || e.AsStandard() != nil || !calendar.DateOf(e.At).After(since) {

@@ -13,7 +13,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// listOldStandards returns the versions of a kind whose standard differs from that of a later version. It reads only the catalogue.
+// listOldStandards returns the versions of a kind whose standard differs from that of a later version. It reads
+// only the catalogue.
 func (s *Service) listOldStandards(ctx context.Context, kind procedure.Kind, version int) (versions []int, _ error) {
 	for v := 1; v < version; v++ {
 		t := migrationTrial{kase: record.Case{Kind: kind, Version: v}}
@@ -27,10 +28,13 @@ func (s *Service) listOldStandards(ctx context.Context, kind procedure.Kind, ver
 	return versions, nil
 }
 
-// listOldStandardDuties returns a duty for each definition with running cases on an old standard that no order will move.
+// listOldStandardDuties returns a duty for each definition with running cases on an old standard that
+// no order will move.
 func (s *Service) listOldStandardDuties(ctx context.Context, _ awaited.DutyFilter) ([]awaited.Duty, error) {
 	designed := slicex.Filter(s.Cases.Catalog(), func(p procedure.Procedure) bool { return p.Definition != "" })
-	return awaited.CollectDuties(designed, func(p procedure.Procedure) ([]awaited.Duty, error) { return s.findOldStandardDuty(ctx, p) })
+	return awaited.CollectDuties(designed, func(p procedure.Procedure) ([]awaited.Duty, error) {
+		return s.findOldStandardDuty(ctx, p)
+	})
 }
 
 func (s *Service) findOldStandardDuty(ctx context.Context, p procedure.Procedure) ([]awaited.Duty, error) {
@@ -62,14 +66,23 @@ func (s *Service) findOldStandardDuty(ctx context.Context, p procedure.Procedure
 	if err != nil {
 		return nil, err
 	}
-	d := awaited.Duty{Key: fmt.Sprintf("old-standard/%s/%d/%s", p.Kind, slices.Max(old), m.ID), Title: "让在办的按新标准执行", Matter: p.Name,
-		Note: fmt.Sprintf("%d 件仍按原来的标准", len(left)), Page: "/definitions/" + string(p.Kind), Since: versions[slices.Max(old)].At, Unreported: true}
+	d := awaited.Duty{
+		Key:        fmt.Sprintf("old-standard/%s/%d/%s", p.Kind, slices.Max(old), m.ID),
+		Title:      "让在办的按新标准执行",
+		Matter:     p.Name,
+		Note:       fmt.Sprintf("%d 件仍按原来的标准", len(left)),
+		Page:       "/definitions/" + string(p.Kind),
+		Since:      versions[slices.Max(old)].At,
+		Unreported: true,
+	}
 	if m.At.After(d.Since) {
 		d.Since = m.At
 	}
 	// Nobody is reminded of cases that end by themselves, or that the administrator has seen and left out.
 	isLasting := slices.ContainsFunc(inForce.Definition.Order, func(l flow.Line) bool { return l.Every != nil })
-	isRefused := slices.ContainsFunc(m.Approvals, func(a record.StandardApproval) bool { return a.By == nil && !m.Awaits(a) })
+	isRefused := slices.ContainsFunc(m.Approvals, func(a record.StandardApproval) bool {
+		return a.By == nil && !m.Awaits(a)
+	})
 	isSentBack := isRefused && m.Declined == "" && m.State != record.MigrationProposed
 	d.Optional = !isSentBack && (isOrdered || !isLasting)
 	d.Holders, err = s.findAdministrators(ctx, p)
@@ -79,7 +92,8 @@ func (s *Service) findOldStandardDuty(ctx context.Context, p procedure.Procedure
 	return []awaited.Duty{d}, nil
 }
 
-// findAdministrators returns the administrators of a definition: those of its street, or else those who belong to no street.
+// findAdministrators returns the administrators of a definition: those of its street, or else those who
+// belong to no street.
 func (s *Service) findAdministrators(ctx context.Context, p procedure.Procedure) ([]procedure.Holder, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
@@ -99,9 +113,11 @@ func (s *Service) findAdministrators(ctx context.Context, p procedure.Procedure)
 // actingPosts has, for each approver and payer of an order, the post that acts for it today.
 type actingPosts map[procedure.Holder]procedure.Holder
 
-// findActingPosts lets the successor act for a merged unit, and the unit's head for an office that has nobody. It leaves out the
-// posts that the filter does not ask for.
-func (s *Service) findActingPosts(ctx context.Context, m record.Migration, filter awaited.DutyFilter) (actingPosts, error) {
+// findActingPosts lets the successor act for a merged unit, and the unit's head for an office that has nobody. It
+// leaves out the posts that the filter does not ask for.
+func (s *Service) findActingPosts(
+	ctx context.Context, m record.Migration, filter awaited.DutyFilter,
+) (actingPosts, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return nil, err
@@ -140,18 +156,29 @@ func (s *Service) listStandardDuties(ctx context.Context, filter awaited.DutyFil
 	if err != nil {
 		return nil, err
 	}
-	return awaited.CollectDuties(orders, func(m record.Migration) ([]awaited.Duty, error) { return s.listDutiesOfOrder(ctx, m, filter) })
+	return awaited.CollectDuties(orders, func(m record.Migration) ([]awaited.Duty, error) {
+		return s.listDutiesOfOrder(ctx, m, filter)
+	})
 }
 
-func (s *Service) listDutiesOfOrder(ctx context.Context, m record.Migration, filter awaited.DutyFilter) (duties []awaited.Duty, _ error) {
+func (s *Service) listDutiesOfOrder(
+	ctx context.Context, m record.Migration, filter awaited.DutyFilter,
+) (duties []awaited.Duty, _ error) {
 	acting, err := s.findActingPosts(ctx, m, filter)
 	if err != nil {
 		return nil, err
 	}
 	p, _ := s.Cases.Procedure(m.Kind)
 	newDuty := func(key, title string, post procedure.Holder) awaited.Duty {
-		return awaited.Duty{Key: fmt.Sprintf("%s/%s/%s", key, post.Unit, post.Role), Title: title, Matter: p.Name, Kind: m.Kind,
-			Page: "/standards/" + string(m.Kind), Holders: []procedure.Holder{acting[post]}, Since: m.At}
+		return awaited.Duty{
+			Key:     fmt.Sprintf("%s/%s/%s", key, post.Unit, post.Role),
+			Title:   title,
+			Matter:  p.Name,
+			Kind:    m.Kind,
+			Page:    "/standards/" + string(m.Kind),
+			Holders: []procedure.Holder{acting[post]},
+			Since:   m.At,
+		}
 	}
 	var day calendar.Date
 	for _, a := range m.Approvals {
@@ -188,7 +215,8 @@ func (s *Service) listDutiesOfOrder(ctx context.Context, m record.Migration, fil
 	return duties, nil
 }
 
-// findConfirmationDay returns the day by which a confirmation is expected. It is early, because every payment until then leaves an arrear.
+// findConfirmationDay returns the day by which a confirmation is expected. It is early, because every payment until
+// then leaves an arrear.
 func (s *Service) findConfirmationDay(ctx context.Context, m record.Migration) (calendar.Date, error) {
 	cal, err := s.Cases.Reader.Calendar(ctx, "")
 	if err != nil {

@@ -12,7 +12,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// A case that has ended keeps its version and its record. What it was paid since the day of a new standard still leaves arrears.
+// A case that has ended keeps its version and its record. What it was paid since the day of a new standard
+// still leaves arrears.
 
 // addEndedCases adds to m the ended cases that have arrears, and asks their approvers.
 func (s *Service) addEndedCases(ctx context.Context, m *record.Migration) error {
@@ -43,8 +44,11 @@ func (s *Service) addEndedCases(ctx context.Context, m *record.Migration) error 
 	return nil
 }
 
-// findEndedArrears returns the arrears of the ended case of t, less those that earlier orders have listed. It completes t.
-func (s *Service) findEndedArrears(ctx context.Context, m record.Migration, t *migrationTrial, approver procedure.Holder) ([]procedure.Arrear, error) {
+// findEndedArrears returns the arrears of the ended case of t, less those that earlier orders have
+// listed. It completes t.
+func (s *Service) findEndedArrears(
+	ctx context.Context, m record.Migration, t *migrationTrial, approver procedure.Holder,
+) ([]procedure.Arrear, error) {
 	if t.kase.Version >= m.Version {
 		return nil, nil
 	}
@@ -84,7 +88,8 @@ func (s *Service) findEndedArrears(ctx context.Context, m record.Migration, t *m
 	return slicex.Map(net, func(a record.OpenArrear) procedure.Arrear { return a.Arrear }), nil
 }
 
-// findLastPaidForm returns the form of an ended case before its last answer, which may have changed it in order to stop the benefit.
+// findLastPaidForm returns the form of an ended case before its last answer, which may have changed it in order to
+// stop the benefit.
 func findLastPaidForm(events []procedure.Event) []byte {
 	for _, e := range slices.Backward(events) {
 		if e.AsStandard() != nil {

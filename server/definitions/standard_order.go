@@ -12,15 +12,18 @@ import (
 	"gongzhi/procedure"
 )
 
-// An order with a day applies the new standard of a benefit. Its cases wait for the posts that approve them, and for that day.
+// An order with a day applies the new standard of a benefit. Its cases wait for the posts that approve them,
+// and for that day.
 
-// askApprovers adds to m an approval for each post whose cases get a new standard. It reports whether nothing else changes for any case.
+// askApprovers adds to m an approval for each post whose cases get a new standard. It reports whether nothing else
+// changes for any case.
 func (s *Service) askApprovers(ctx context.Context, m *record.Migration) (isOnlyStandard bool, _ error) {
 	if m.From.IsZero() {
 		return false, nil
 	}
 	if m.From.Before(s.today().AddMonths(-60)) || m.From.After(s.today().AddMonths(12)) {
-		return false, procedure.Invalidf("standard.day", "新标准的执行日期最早是 5 年以前，最晚是 1 年以后，请核对年份。")
+		return false, procedure.Invalidf("standard.day",
+			"新标准的执行日期最早是 5 年以前，最晚是 1 年以后，请核对年份。")
 	}
 	isOnlyStandard = true
 	for i, c := range m.Cases {
@@ -64,11 +67,18 @@ func (s *Service) askApprover(ctx context.Context, m *record.Migration, t migrat
 
 // isWaiting reports whether all that is left of an order waits for a confirmation or for its day.
 func (s *Service) isWaiting(m record.Migration) bool {
-	return m.State == record.MigrationRunning && slices.ContainsFunc(m.Cases, record.MigrationCase.Pending) && !m.HasReadyCases(s.today())
+	return m.State == record.MigrationRunning && slices.ContainsFunc(m.Cases, record.MigrationCase.Pending) &&
+		!m.HasReadyCases(s.today())
 }
 
 func (s *Service) standardsJob() jobs.Job {
-	return jobs.Job{Name: "standards", Title: "按新标准调整在办的办件", Every: 30 * time.Second, AtStart: true, Run: s.applyStandards}
+	return jobs.Job{
+		Name:    "standards",
+		Title:   "按新标准调整在办的办件",
+		Every:   30 * time.Second,
+		AtStart: true,
+		Run:     s.applyStandards,
+	}
 }
 
 // applyStandards moves the cases whose new standard is confirmed and has come into force.
@@ -122,8 +132,11 @@ func (s *Service) resumeDeferredCases(ctx context.Context, m record.Migration) e
 	return err
 }
 
-// applyStandard is migrateCase for a case with a confirmed standard. If it refuses, it is deferred. If it has ended, it only has arrears.
-func (s *Service) applyStandard(ctx context.Context, m record.Migration, c *record.MigrationCase) ([]procedure.Arrear, error) {
+// applyStandard is migrateCase for a case with a confirmed standard. If it refuses, it is deferred. If it has ended, it
+// only has arrears.
+func (s *Service) applyStandard(
+	ctx context.Context, m record.Migration, c *record.MigrationCase,
+) ([]procedure.Arrear, error) {
 	kase, err := s.Cases.Reader.Case(ctx, access.Everything, c.Case)
 	if err != nil {
 		return nil, err

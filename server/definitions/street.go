@@ -18,8 +18,8 @@ func findOwnStreet(ctx context.Context) *flow.NamedUnit {
 	return &flow.NamedUnit{Code: code, Name: who.Units()[code].Name}
 }
 
-// loadAdministered returns the definitions that the caller may read and change. For a street's administrator these are the street's
-// own, both as a draft and in force.
+// loadAdministered returns the definitions that the caller may read and change. For a street's administrator these are
+// the street's own, both as a draft and in force.
 func (s *Service) loadAdministered(ctx context.Context) ([]loadedDefinition, error) {
 	street := findOwnStreet(ctx)
 	all, err := s.loadDefinitions(ctx)

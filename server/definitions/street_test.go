@@ -16,7 +16,9 @@ func TestACopyHasTheFormatThatItsClientKnows(t *testing.T) {
 	t.Parallel()
 	admin := servertest.New(t).As("admin")
 	copyWith := func(body servertest.Object) *flow.Definition {
-		return new(servertest.Read[definitions.DefinitionView](t, admin.Do(http.MethodPost, "/definitions", body)).Definition)
+		return new(
+			servertest.Read[definitions.DefinitionView](t, admin.Do(http.MethodPost, "/definitions", body)).Definition,
+		)
 	}
 	earlier := copyWith(servertest.Object{"template": "relief"})
 	latest := copyWith(servertest.Object{"template": "relief", "format": flow.Format})
@@ -28,14 +30,17 @@ func TestACopyHasTheFormatThatItsClientKnows(t *testing.T) {
 func TestAClientThatDropsNewKeysDoesNotSave(t *testing.T) {
 	t.Parallel()
 	admin := servertest.New(t).As("admin")
-	copied := servertest.Read[definitions.DefinitionView](t, admin.Do(http.MethodPost, "/definitions", servertest.Object{"template": "simple", "format": flow.Format}))
+	copied := servertest.Read[definitions.DefinitionView](t,
+		admin.Do(http.MethodPost, "/definitions", servertest.Object{"template": "simple", "format": flow.Format}))
 	for i := range copied.Definition.Stage("review").Answers {
 		copied.Definition.Stage("review").Answers[i].Means = ""
 	}
 	draft := servertest.Object{"revision": copied.Revision, "definition": copied.Definition}
-	require.Contains(t, admin.Do(http.MethodPut, "/definitions/"+string(copied.Kind), draft).Body.String(), "definition.format")
+	require.Contains(t, admin.Do(http.MethodPut, "/definitions/"+string(copied.Kind), draft).Body.String(),
+		"definition.format")
 	draft["format"] = flow.Format
-	servertest.ReadOK[definitions.DefinitionView](t, admin.Do(http.MethodPut, "/definitions/"+string(copied.Kind), draft))
+	servertest.ReadOK[definitions.DefinitionView](t,
+		admin.Do(http.MethodPut, "/definitions/"+string(copied.Kind), draft))
 }
 
 func TestAStreetsFileOfAnEarlierFormatKeepsItsGuessedMeanings(t *testing.T) {
@@ -43,9 +48,11 @@ func TestAStreetsFileOfAnEarlierFormatKeepsItsGuessedMeanings(t *testing.T) {
 	w := servertest.New(t)
 	w.Hires("local", "示例-街管", "XW-01", procedure.Admin)
 	admin, earlier := w.As("local"), flow.TemplateFor("simple", 0)
-	created := servertest.Read[definitions.DefinitionView](t, admin.Do(http.MethodPost, "/definitions", servertest.Object{"file": string(earlier.Text())}))
+	created := servertest.Read[definitions.DefinitionView](t,
+		admin.Do(http.MethodPost, "/definitions", servertest.Object{"file": string(earlier.Text())}))
 	draft := servertest.Object{"revision": created.Revision, "definition": earlier}
-	saved := servertest.ReadOK[definitions.DefinitionView](t, admin.Do(http.MethodPut, "/definitions/"+string(created.Kind), draft))
+	saved := servertest.ReadOK[definitions.DefinitionView](t,
+		admin.Do(http.MethodPut, "/definitions/"+string(created.Kind), draft))
 	for _, v := range []definitions.DefinitionView{created, saved} {
 		require.Equal(t, "XW-01", v.Definition.StreetCode())
 		require.False(t, v.Definition.DeclaresMeanings())

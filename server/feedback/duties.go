@@ -29,9 +29,16 @@ func (s *Service) listDuties(ctx context.Context, _ awaited.DutyFilter) (duties 
 	for _, f := range waiting {
 		if readers := r.readers(f); len(readers) > 0 {
 			duties = append(duties, awaited.Duty{
-				Key: "feedback/" + f.ID, Title: "答复", Matter: "投诉建议 " + f.ID, Page: "/feedback?tab=waiting",
-				Holders: slicex.Map(readers, asHolder), Except: []string{f.User, f.About},
-				Since: f.At, Day: calendar.DateOf(f.At).AddDays(answerDays), Announced: true, Unreported: true,
+				Key:        "feedback/" + f.ID,
+				Title:      "答复",
+				Matter:     "投诉建议 " + f.ID,
+				Page:       "/feedback?tab=waiting",
+				Holders:    slicex.Map(readers, asHolder),
+				Except:     []string{f.User, f.About},
+				Since:      f.At,
+				Day:        calendar.DateOf(f.At).AddDays(answerDays),
+				Announced:  true,
+				Unreported: true,
 			})
 		}
 	}

@@ -16,7 +16,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Limits for one writer. maxWaiting applies to each desk separately, so silent administrators cannot block a complaint about them.
+// Limits for one writer. maxWaiting applies to each desk separately, so silent administrators cannot block a
+// complaint about them.
 const (
 	perDay     = 5
 	maxWaiting = 10
@@ -82,7 +83,8 @@ func daysBetween(from, to time.Time) int {
 	return max(0, int(calendar.DateOf(to).Start().Sub(calendar.DateOf(from).Start())/(24*time.Hour)))
 }
 
-// view returns f for display, with the days that it has waited and whether it is open with nobody in r who could answer it.
+// view returns f for display, with the days that it has waited and whether it is open with nobody in r
+// who could answer it.
 func (s *Service) view(r roster, f record.Feedback) FeedbackView {
 	v := FeedbackView{Feedback: f, UnitName: r.units[f.Unit].Name}
 	if f.ClosedAt != nil {
@@ -156,7 +158,12 @@ func (s *Service) listReaders(ctx context.Context, r roster) ([]FeedbackReader, 
 				return nil, err
 			}
 			for _, u := range users {
-				all = append(all, FeedbackReader{Desk: desk, User: u.ID, Name: u.Name, Post: p.UnitName + "·" + p.Title()})
+				all = append(all, FeedbackReader{
+					Desk: desk,
+					User: u.ID,
+					Name: u.Name,
+					Post: p.UnitName + "·" + p.Title(),
+				})
 			}
 		}
 	}
@@ -173,7 +180,8 @@ func (s *Service) listDesks(ctx context.Context, _ *rest.None) (*rest.Reply[Feed
 	return rest.Answer(FeedbackDesks{Readers: readers, KeepDays: s.KeepDays}), err
 }
 
-// createFeedback stores feedback and notifies its nearest readers. It refuses if nobody could answer, or beyond perDay or maxWaiting.
+// createFeedback stores feedback and notifies its nearest readers. It refuses if nobody could answer, or beyond
+// perDay or maxWaiting.
 func (s *Service) createFeedback(ctx context.Context, in *rest.Body[FeedbackInput]) (*rest.Reply[FeedbackView], error) {
 	text, err := cleanText(in.Body.Text)
 	if err != nil {
@@ -184,8 +192,18 @@ func (s *Service) createFeedback(ctx context.Context, in *rest.Body[FeedbackInpu
 		return nil, err
 	}
 	who, now := access.From(ctx), s.Clock.Now()
-	f := record.Feedback{ID: now.In(calendar.Zone).Format("20060102-") + rand.Text()[:8], Kind: in.Body.Kind, Desk: in.Body.Desk, State: record.FeedbackWaiting,
-		Unit: who.Active.Unit, User: who.User.ID, UserName: who.User.Title(), About: in.Body.About, Text: text, At: now}
+	f := record.Feedback{
+		ID:       now.In(calendar.Zone).Format("20060102-") + rand.Text()[:8],
+		Kind:     in.Body.Kind,
+		Desk:     in.Body.Desk,
+		State:    record.FeedbackWaiting,
+		Unit:     who.Active.Unit,
+		User:     who.User.ID,
+		UserName: who.User.Title(),
+		About:    in.Body.About,
+		Text:     text,
+		At:       now,
+	}
 	if f.About != "" {
 		people, err := s.listReaders(ctx, r)
 		if err != nil {
@@ -199,11 +217,20 @@ func (s *Service) createFeedback(ctx context.Context, in *rest.Body[FeedbackInpu
 	}
 	readers := r.readers(f)
 	if len(readers) == 0 {
-		return nil, procedure.Conflictf("feedback.nobody", "除了您自己和要求回避的人，这一方没有人能答复，没有提交。请交给另一方；两方都没有人的，请直接向上级单位反映。")
+		return nil, procedure.Conflictf("feedback.nobody",
+			"除了您自己和要求回避的人，这一方没有人能答复，没有提交。请交给另一方；两方都没有人的，请直接向上级单位反映。")
 	}
-	tell := addressToHolders(notify.Message{Source: "feedback." + f.ID, Kind: notify.Feedback, At: now, Title: f.ID}, r.nearestReaders(readers))
+	tell := addressToHolders(notify.Message{
+		Source: "feedback." + f.ID,
+		Kind:   notify.Feedback,
+		At:     now,
+		Title:  f.ID,
+	}, r.nearestReaders(readers))
 	view := s.view(r, f)
-	return rest.Answer(view), s.Store.AddFeedback(ctx, f, record.FeedbackLimits{PerDay: perDay, Waiting: maxWaiting}, tell)
+	return rest.Answer(view), s.Store.AddFeedback(ctx, f, record.FeedbackLimits{
+		PerDay:  perDay,
+		Waiting: maxWaiting,
+	}, tell)
 }
 
 // withdrawFeedback withdraws the caller's own unanswered feedback, and erases its text.
@@ -232,6 +259,11 @@ func (s *Service) answerFeedback(ctx context.Context, in *rest.IDBody[FeedbackAn
 	ctx = access.Prefer(ctx, func(p record.Post) bool { return r.covers(p, f) })
 	who, now := access.From(ctx), s.Clock.Now()
 	by := who.User.Name + "（" + who.Active.UnitName + "·" + who.Active.Title() + "）"
-	tell := addressToHolders(notify.Message{Source: "feedback." + f.ID + ".answer", Kind: notify.FeedbackAnswer, At: now, Title: f.ID}, []record.Post{{Unit: f.Unit, User: f.User}})
+	tell := addressToHolders(notify.Message{
+		Source: "feedback." + f.ID + ".answer",
+		Kind:   notify.FeedbackAnswer,
+		At:     now,
+		Title:  f.ID,
+	}, []record.Post{{Unit: f.Unit, User: f.User}})
 	return &rest.Done{}, s.Store.AnswerFeedback(ctx, f.ID, text, by, now, tell)
 }

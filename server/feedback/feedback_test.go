@@ -17,7 +17,12 @@ import (
 )
 
 func write(c *servertest.Client, desk record.FeedbackDesk, about, text string) *httptest.ResponseRecorder {
-	return c.Do(http.MethodPost, "/me/feedback", feedback.FeedbackInput{Kind: "complaint", Desk: desk, About: about, Text: text})
+	return c.Do(http.MethodPost, "/me/feedback", feedback.FeedbackInput{
+		Kind:  "complaint",
+		Desk:  desk,
+		About: about,
+		Text:  text,
+	})
 }
 
 func written(c *servertest.Client, desk record.FeedbackDesk, about string) string {
@@ -39,7 +44,11 @@ func list(c *servertest.Client, path string) []feedback.FeedbackView {
 // told returns who has messages of a kind in the outbox, once for each message.
 func told(w *servertest.World, kind notify.Kind) (users []string) {
 	w.T.Helper()
-	err := w.Store.DB().Read(w.T.Context()).Table("outbox").Where("body LIKE ?", `%"kind":"`+string(kind)+`"%`).Order("user_id").Pluck("user_id", &users).Error
+	err := w.Store.DB().Read(w.T.Context()).
+		Table("outbox").
+		Where("body LIKE ?", `%"kind":"`+string(kind)+`"%`).
+		Order("user_id").
+		Pluck("user_id", &users).Error
 	require.NoError(w.T, err)
 	return users
 }
@@ -53,21 +62,29 @@ func TestFeedbackIsAnsweredOnce(t *testing.T) {
 	id := written(clerk, record.DeskAdmin, "")
 	require.Equal(t, []string{"admin"}, told(w, notify.Feedback))
 	require.Equal(t, "重置密码\n等了一个星期", list(admin, "/feedback")[0].Text)
-	require.EqualValues(t, 1, servertest.Read[feedback.FeedbackCount](t, admin.Do(http.MethodGet, "/feedback/count", nil)).Waiting)
+	require.EqualValues(t, 1,
+		servertest.Read[feedback.FeedbackCount](t, admin.Do(http.MethodGet, "/feedback/count", nil)).Waiting)
 	require.Equal(t, 404, admin.Do(http.MethodDelete, "/me/feedback/"+id, nil).Code, "only its writer withdraws it")
 
 	require.Equal(t, 204, answer(admin, id).Code)
 	servertest.RefusedWith(t, answer(admin, id), 409, "feedback.closed")
 	servertest.RefusedWith(t, clerk.Do(http.MethodDelete, "/me/feedback/"+id, nil), 409, "feedback.closed")
 	own := list(clerk, "/me/feedback")[0]
-	require.Equal(t, []any{record.FeedbackAnswered, "已经查明\n今后当天办", "示例-陈十（星梧区·系统管理）"}, []any{own.State, own.Answer, own.AnsweredBy})
+	require.Equal(t, []any{
+		record.FeedbackAnswered, "已经查明\n今后当天办", "示例-陈十（星梧区·系统管理）",
+	}, []any{own.State, own.Answer, own.AnsweredBy})
 	require.Equal(t, []string{"clerk"}, told(w, notify.FeedbackAnswer))
 	require.Empty(t, list(admin, "/feedback"))
 	require.Len(t, list(admin, "/feedback?state=answered"), 1)
 
 	log, err := w.Store.AuditEntries(t.Context(), record.AuditFilter{Kind: record.AuditFeedback, Limit: 10})
 	require.NoError(t, err)
-	require.Equal(t, []string{"admin", "答复投诉建议", "clerk", "提交投诉建议"}, []string{log.Items[0].By.User, log.Items[0].What, log.Items[1].By.User, log.Items[1].What})
+	require.Equal(t, []string{"admin", "答复投诉建议", "clerk", "提交投诉建议"}, []string{
+		log.Items[0].By.User,
+		log.Items[0].What,
+		log.Items[1].By.User,
+		log.Items[1].What,
+	})
 }
 
 func TestWhoReadsFeedback(t *testing.T) {
@@ -75,11 +92,24 @@ func TestWhoReadsFeedback(t *testing.T) {
 	w := servertest.New(t)
 	w.Hires("neighbour", "示例-邻区", "HC", procedure.Supervision)
 	w.Hires("city", "示例-市督", "YT", procedure.Supervision)
-	require.NoError(t, w.Store.SavePost(t.Context(), record.Post{ID: "own", User: "admin", Unit: "XW", Role: procedure.Supervision, From: "2026-01-01"}))
+	require.NoError(t, w.Store.SavePost(t.Context(), record.Post{
+		ID:   "own",
+		User: "admin",
+		Unit: "XW",
+		Role: procedure.Supervision,
+		From: "2026-01-01",
+	}))
 	clerk := w.As("clerk")
 	id := written(clerk, record.DeskOversight, "auditor")
-	require.Equal(t, []string{"inspector"}, told(w, notify.Feedback), "the city is not told while the district has somebody")
-	for login, reads := range map[string]bool{"inspector": true, "city": true, "auditor": false, "admin": false, "neighbour": false} {
+	require.Equal(t, []string{"inspector"}, told(w, notify.Feedback),
+		"the city is not told while the district has somebody")
+	for login, reads := range map[string]bool{
+		"inspector": true,
+		"city":      true,
+		"auditor":   false,
+		"admin":     false,
+		"neighbour": false,
+	} {
 		c := w.As(login)
 		require.Equal(t, reads, len(list(c, "/feedback")) == 1, login)
 		if !reads {
@@ -106,7 +136,8 @@ func TestFeedbackWaitsAndExpires(t *testing.T) {
 	}
 	clerk := w.As("clerk")
 	written(clerk, record.DeskAdmin, "")
-	require.Equal(t, 204, clerk.Do(http.MethodDelete, "/me/feedback/"+written(clerk, record.DeskOversight, "auditor"), nil).Code)
+	require.Equal(t, 204,
+		clerk.Do(http.MethodDelete, "/me/feedback/"+written(clerk, record.DeskOversight, "auditor"), nil).Code)
 	require.Empty(t, list(w.As("inspector"), "/feedback"))
 	later(6 * day)
 	require.Equal(t, []string{"admin", "inspector"}, told(w, notify.Feedback))

@@ -1,5 +1,6 @@
-// Package htmlpage renders the pages that the server writes itself, for people without the console. It has their two layouts: one
-// for screens, and one for long lists that are printed and posted on a wall. Both are in large type and need no script.
+// Package htmlpage renders the pages that the server writes itself, for people without the console. It has their
+// two layouts: one for screens, and one for long lists that are printed and posted on a wall. Both are in large
+// type and need no script.
 package htmlpage
 
 import (
@@ -24,8 +25,8 @@ var messagePage = Screen(layouts, nil, "message.html")
 // Template is a page within a layout.
 type Template struct{ page *template.Template }
 
-// Screen parses the template files that match patterns into a page with the layout for screens. The files must define the templates
-// "title" and "content", and may define "header". It panics if they are malformed.
+// Screen parses the template files that match patterns into a page with the layout for screens. The files must define
+// the templates "title" and "content", and may define "header". It panics if they are malformed.
 func Screen(files fs.FS, funcs template.FuncMap, patterns ...string) Template {
 	page := template.Must(template.ParseFS(layouts, "screen.html"))
 	return Template{template.Must(page.Funcs(funcs).ParseFS(files, patterns...))}
@@ -36,7 +37,8 @@ func Wall(files fs.FS, funcs template.FuncMap, patterns ...string) Template {
 	return Template{template.Must(Screen(files, funcs, patterns...).page.ParseFS(layouts, "wall.html"))}
 }
 
-// Send renders the page with data and responds with it, with caching forbidden. If rendering fails, it responds with the error.
+// Send renders the page with data and responds with it, with caching forbidden. If rendering fails, it
+// responds with the error.
 func (t Template) Send(g *gin.Context, log *slog.Logger, status int, data any) {
 	ctx := g.Request.Context()
 	var out bytes.Buffer

@@ -17,8 +17,12 @@ import (
 )
 
 var (
-	files = fstest.MapFS{"page.html": {Data: []byte(`{{define "title"}}{{.Name}}{{end}}{{define "content"}}<a href="/gs/1">{{.Name}}</a>{{end}}`)}}
-	log   = slog.New(slog.DiscardHandler)
+	files = fstest.MapFS{
+		"page.html": {
+			Data: []byte(`{{define "title"}}{{.Name}}{{end}}{{define "content"}}<a href="/gs/1">{{.Name}}</a>{{end}}`),
+		},
+	}
+	log = slog.New(slog.DiscardHandler)
 )
 
 func get(site rest.Site, serve gin.HandlerFunc) *httptest.ResponseRecorder {

@@ -27,13 +27,17 @@ type Check struct {
 	Run  func(context.Context) ([]Condition, error)
 }
 
-// NewCheck returns a Check named what, which calls query and, unless that fails, returns the conditions that judge derives from the result.
+// NewCheck returns a Check named what, which calls query and, unless that fails, returns the conditions that judge
+// derives from the result.
 func NewCheck[T any](what string, query func(context.Context) (T, error), judge func(T) []Condition) Check {
-	return Check{What: what, Run: func(ctx context.Context) ([]Condition, error) {
-		v, err := query(ctx)
-		if err != nil {
-			return nil, err
-		}
-		return judge(v), nil
-	}}
+	return Check{
+		What: what,
+		Run: func(ctx context.Context) ([]Condition, error) {
+			v, err := query(ctx)
+			if err != nil {
+				return nil, err
+			}
+			return judge(v), nil
+		},
+	}
 }

@@ -29,28 +29,32 @@ type Module struct {
 	Documents []document.Kind
 	// Menu returns the console's menu entries that a role gets.
 	Menu func(procedure.Role) []string
-	// Topic is the heading under which the overview (总览) shows a feature's procedures. The program adds their kinds from the catalogue.
+	// Topic is the heading under which the overview (总览) shows a feature's procedures. The program adds their kinds
+	// from the catalogue.
 	Topic record.Topic
 	// Checks are the module's health checks.
 	Checks []Check
 	// Activities are values whose methods the worker registers as activities, under the methods' names.
 	Activities []any
-	// PastActivityResults returns what one of those activities may have returned in the past, the likeliest result first, and nothing
-	// for other activities. It writes nothing. Only the recovery of a run without a journal reads it, so a new activity
-	// does not need it.
+	// PastActivityResults returns what one of those activities may have returned in the past, the likeliest result
+	// first, and nothing for other activities. It writes nothing. Only the recovery of a run without a journal reads
+	// it, so a new activity does not need it.
 	PastActivityResults func(context.Context, record.PastCall) ([]any, error)
 	// Detectors find incidents in the module's data, in every sweep.
 	Detectors []ops.Detector
 	// Duties derive the work that people owe besides tasks. The core lists, counts, reminds and escalates it.
 	Duties []awaited.DutySource
-	// Remind queues the news that time brings, such as the turnout. It must be idempotent; an activity of the housekeeping calls it.
+	// Remind queues the news that time brings, such as the turnout. It must be idempotent; an activity of the
+	// housekeeping calls it.
 	Remind func(context.Context) error
-	// SendExternal sends one of the messages that the module has queued for people without an account. A worker calls it for each attempt.
+	// SendExternal sends one of the messages that the module has queued for people without an account. A worker calls
+	// it for each attempt.
 	SendExternal notify.SenderFunc
 	// Abandon cleans up after a case that is closed without its workflow. It is called for cases of every kind.
 	Abandon func(ctx context.Context, number string) error
 
-	// Start runs once in every process, after the database is unlocked and before any request or activity. An error stops the program.
+	// Start runs once in every process, after the database is unlocked and before any request or activity. An error
+	// stops the program.
 	Start func(context.Context) error
 	// Jobs are the periodic work that every server runs.
 	Jobs []jobs.Job

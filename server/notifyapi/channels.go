@@ -56,7 +56,9 @@ func (s *Service) getChannelPlan(ctx context.Context, _ *rest.None) (*rest.Reply
 }
 
 // saveChannelPlan sets the channels of some kinds of message in the caller's area.
-func (s *Service) saveChannelPlan(ctx context.Context, in *rest.Body[ChannelPlanInput]) (*rest.Reply[ChannelPlan], error) {
+func (s *Service) saveChannelPlan(
+	ctx context.Context, in *rest.Body[ChannelPlanInput],
+) (*rest.Reply[ChannelPlan], error) {
 	routes := notify.Plan{}
 	for _, r := range in.Body.Routes {
 		if _, twice := routes[r.Kind]; twice || !slices.Contains(notify.Kinds(), r.Kind) {

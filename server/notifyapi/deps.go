@@ -1,4 +1,5 @@
-// Package notifyapi has the routes of messages (通知): a person's inbox and channels, the district's templates, and the deliveries of a case.
+// Package notifyapi has the routes of messages (通知): a person's inbox and channels, the district's templates, and the
+// deliveries of a case.
 package notifyapi
 
 import (
@@ -32,7 +33,9 @@ func New(d Deps) *Service {
 
 // Module returns what the service adds to the program.
 func (s *Service) Module() module.Module {
-	return module.Module{Name: "notify", Routes: s.routes(),
+	return module.Module{
+		Name:    "notify",
+		Routes:  s.routes(),
 		Checks:  []module.Check{module.NewCheck("提醒发送的情况", s.deliveryBacklog, backlogConditions)},
 		Schemas: rest.Schemas{Aliases: []rest.Alias{rest.EnumOf[notify.Kind]()}},
 	}
@@ -56,8 +59,11 @@ type Notifying struct {
 // Messages stores messages (通知) and each user's notification preferences.
 type Messages interface {
 	// Messages lists a user's in-app messages, newest first.
-	Messages(ctx context.Context, user string, unread bool, after string, limit int) (record.Page[notify.Delivery], error)
-	// MarkMessageRead and MarkMessagesRead mark messages as read. They return message.not_found for one that is not the user's.
+	Messages(
+		ctx context.Context, user string, unread bool, after string, limit int,
+	) (record.Page[notify.Delivery], error)
+	// MarkMessageRead and MarkMessagesRead mark messages as read. They return message.not_found for one
+	// that is not the user's.
 	MarkMessageRead(ctx context.Context, user, id string, at time.Time) error
 	MarkMessagesRead(ctx context.Context, user, through string, at time.Time) error
 

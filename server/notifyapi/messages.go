@@ -16,10 +16,21 @@ func (s *Service) listMessages(ctx context.Context, in *messagesInput) (*rest.Re
 	for _, d := range page.Items {
 		communities := slicex.Map(d.Message.Ending, func(e notify.Ending) string { return e.Community })
 		out.Items = append(out.Items, MessageView{
-			Communities: communities, Contract: d.Message.Contract, Page: d.Message.Page,
-			Tasks: d.Message.ListedTasks(), Cases: d.Message.ListedCases(),
-			ID: d.ID, Kind: d.Kind, KindTitle: d.Kind.Title(), Case: d.Case, Task: d.Task, Subject: d.Subject, Text: d.Text, At: d.At,
-			Unread: d.State == notify.Sent, ReadAt: d.ReadAt,
+			Communities: communities,
+			Contract:    d.Message.Contract,
+			Page:        d.Message.Page,
+			Tasks:       d.Message.ListedTasks(),
+			Cases:       d.Message.ListedCases(),
+			ID:          d.ID,
+			Kind:        d.Kind,
+			KindTitle:   d.Kind.Title(),
+			Case:        d.Case,
+			Task:        d.Task,
+			Subject:     d.Subject,
+			Text:        d.Text,
+			At:          d.At,
+			Unread:      d.State == notify.Sent,
+			ReadAt:      d.ReadAt,
 		})
 	}
 	return rest.Answer(out), err
@@ -31,11 +42,15 @@ func (s *Service) markMessageRead(ctx context.Context, in *rest.IDPath) (*rest.D
 
 // markMessagesRead marks the caller's in-app messages as read, up to and including the one that the request names.
 func (s *Service) markMessagesRead(ctx context.Context, in *rest.Body[ReadThrough]) (*rest.Done, error) {
-	return &rest.Done{}, s.Notifying.Messages.MarkMessagesRead(ctx, access.From(ctx).User.ID, in.Body.Through, s.Clock.Now())
+	return &rest.Done{}, s.Notifying.Messages.MarkMessagesRead(ctx, access.From(ctx).User.ID, in.Body.Through,
+		s.Clock.Now())
 }
 
-// caseDeliveries lists a visible case's messages with their recipients and times sent and read. It omits addresses, as personal data.
-func (s *Service) caseDeliveries(ctx context.Context, in *deliveriesInput) (*rest.Reply[record.Page[DeliveryView]], error) {
+// caseDeliveries lists a visible case's messages with their recipients and times sent and read. It omits addresses,
+// as personal data.
+func (s *Service) caseDeliveries(
+	ctx context.Context, in *deliveriesInput,
+) (*rest.Reply[record.Page[DeliveryView]], error) {
 	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {
 		return nil, err
 	}
@@ -43,9 +58,23 @@ func (s *Service) caseDeliveries(ctx context.Context, in *deliveriesInput) (*res
 	out := record.Page[DeliveryView]{Next: page.Next, Items: make([]DeliveryView, 0, len(page.Items))}
 	for _, d := range page.Items {
 		v := DeliveryView{
-			ID: d.ID, Kind: d.Kind, KindTitle: d.Kind.Title(), Channel: d.Channel, ChannelTitle: d.Channel.Title(), User: d.Person.User,
-			Name: d.Person.Name, For: d.Person.For, Task: d.Task, Subject: d.Subject, State: d.State, At: d.At, Attempts: d.Attempts,
-			Next: d.Next, Reason: d.Reason, SentAt: d.SentAt, ReadAt: d.ReadAt,
+			ID:           d.ID,
+			Kind:         d.Kind,
+			KindTitle:    d.Kind.Title(),
+			Channel:      d.Channel,
+			ChannelTitle: d.Channel.Title(),
+			User:         d.Person.User,
+			Name:         d.Person.Name,
+			For:          d.Person.For,
+			Task:         d.Task,
+			Subject:      d.Subject,
+			State:        d.State,
+			At:           d.At,
+			Attempts:     d.Attempts,
+			Next:         d.Next,
+			Reason:       d.Reason,
+			SentAt:       d.SentAt,
+			ReadAt:       d.ReadAt,
 		}
 		if d.State == notify.Queued && d.Held.After(s.Clock.Now()) {
 			v.Held = &d.Held
@@ -55,7 +84,8 @@ func (s *Service) caseDeliveries(ctx context.Context, in *deliveriesInput) (*res
 	return rest.Answer(out), err
 }
 
-// retryDelivery retries a failed delivery of a visible case, for example after a wrong robot address or an outage of the mail server.
+// retryDelivery retries a failed delivery of a visible case, for example after a wrong robot address or an outage
+// of the mail server.
 func (s *Service) retryDelivery(ctx context.Context, in *deliveryPath) (*rest.Done, error) {
 	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {
 		return nil, err

@@ -23,24 +23,39 @@ func TestMessages(t *testing.T) {
 	c := w.As("member")
 	require.Equal(t, 1, servertest.Read[auth.Me](t, c.Do(http.MethodGet, "/session", nil)).Counts.Messages)
 	require.Equal(t, 1, servertest.Read[record.Counts](t, c.Do(http.MethodGet, "/tasks/counts", nil)).Messages)
-	page := servertest.Read[record.Page[notifyapi.MessageView]](t, c.Do(http.MethodGet, "/me/messages?unread=true", nil))
+	page := servertest.Read[record.Page[notifyapi.MessageView]](t,
+		c.Do(http.MethodGet, "/me/messages?unread=true", nil))
 	require.Len(t, page.Items, 1)
 	at := page.Items[0].At
 	require.True(t, w.Now.Equal(at))
 	require.Equal(t, notifyapi.MessageView{
-		ID: servertest.InPlatform, Kind: notify.Urged, KindTitle: "催办", Case: "XW-ZR-2026-014", Task: "XW-ZR-2026-014.7", Subject: "催办：摸底登记",
-		Text: "示例-李四，示例-钱二请您尽快办理 XW-ZR-2026-014「摸底登记」的「会审」。", At: at, Unread: true,
+		ID:        servertest.InPlatform,
+		Kind:      notify.Urged,
+		KindTitle: "催办",
+		Case:      "XW-ZR-2026-014",
+		Task:      "XW-ZR-2026-014.7",
+		Subject:   "催办：摸底登记",
+		Text:      "示例-李四，示例-钱二请您尽快办理 XW-ZR-2026-014「摸底登记」的「会审」。",
+		At:        at,
+		Unread:    true,
 	}, page.Items[0])
-	require.Empty(t, servertest.Read[record.Page[notifyapi.MessageView]](t, w.As("colleague").Do(http.MethodGet, "/me/messages", nil)).Items, "another's messages are not shown")
+	require.Empty(t,
+		servertest.Read[record.Page[notifyapi.MessageView]](t,
+			w.As("colleague").Do(http.MethodGet, "/me/messages", nil)).Items,
+		"another's messages are not shown",
+	)
 
 	for range 2 {
-		require.Equal(t, 204, c.Keyed("", http.MethodPost, "/me/messages/"+servertest.InPlatform+"/read", nil).Code, "without a key, and as often as one likes")
+		require.Equal(t, 204, c.Keyed("", http.MethodPost, "/me/messages/"+servertest.InPlatform+"/read", nil).Code,
+			"without a key, and as often as one likes")
 	}
 	require.Zero(t, servertest.Read[record.Counts](t, c.Do(http.MethodGet, "/tasks/counts", nil)).Messages)
 	page = servertest.Read[record.Page[notifyapi.MessageView]](t, c.Do(http.MethodGet, "/me/messages", nil))
 	require.False(t, page.Items[0].Unread)
 	require.True(t, w.Now.Equal(*page.Items[0].ReadAt))
-	servertest.RefusedWith(t, c.Do(http.MethodPost, "/me/messages/"+servertest.OverRobot+"/read", nil), 404, "message.not_found") // that is not read here
+	// that is not read here
+	servertest.RefusedWith(t, c.Do(http.MethodPost, "/me/messages/"+servertest.OverRobot+"/read", nil), 404,
+		"message.not_found")
 }
 
 // TestMessagesLive: a new message changes the numbers of whoever it is for, and of nobody else.
@@ -61,7 +76,8 @@ func TestCaseDeliveries(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	w.StockMessages()
-	list := servertest.Read[record.Page[notifyapi.DeliveryView]](t, w.As("operator").Do(http.MethodGet, "/cases/XW-ZR-2026-014/deliveries", nil)).Items
+	list := servertest.Read[record.Page[notifyapi.DeliveryView]](t,
+		w.As("operator").Do(http.MethodGet, "/cases/XW-ZR-2026-014/deliveries", nil)).Items
 	require.Len(t, list, 2)
 	require.Equal(t, "站内", list[0].ChannelTitle)
 	require.NotNil(t, list[0].SentAt)
@@ -69,9 +85,11 @@ func TestCaseDeliveries(t *testing.T) {
 	require.Equal(t, "机器人拒收（关键词不符）", list[1].Reason)
 	require.Equal(t, 9, list[1].Attempts)
 	n := "/cases/XW-ZR-2026-014/deliveries/"
-	servertest.RefusedWith(t, w.As("operator").Do(http.MethodPost, n+servertest.InPlatform+"/retry", nil), 409, "delivery.not_failed")
+	servertest.RefusedWith(t, w.As("operator").Do(http.MethodPost, n+servertest.InPlatform+"/retry", nil), 409,
+		"delivery.not_failed")
 	require.Equal(t, 204, w.As("operator").Do(http.MethodPost, n+servertest.OverRobot+"/retry", nil).Code)
-	list = servertest.Read[record.Page[notifyapi.DeliveryView]](t, w.As("operator").Do(http.MethodGet, "/cases/XW-ZR-2026-014/deliveries", nil)).Items
+	list = servertest.Read[record.Page[notifyapi.DeliveryView]](t,
+		w.As("operator").Do(http.MethodGet, "/cases/XW-ZR-2026-014/deliveries", nil)).Items
 	require.Equal(t, notify.Queued, list[1].State)
 }
 
@@ -80,9 +98,12 @@ func TestChoice(t *testing.T) {
 	w := servertest.New(t)
 	c := w.As("member")
 	v := servertest.Read[notifyapi.ChoiceView](t, c.Do(http.MethodGet, "/me/notify", nil))
-	require.Equal(t, []notifyapi.ChannelView{{Channel: notify.Workplace, Title: "企业微信或钉钉", Why: "企业微信或钉钉渠道未配置"},
-		{Channel: notify.Mail, Title: "邮件", Ready: true}, {Channel: notify.Webhook, Title: "机器人", Ready: true},
-		{Channel: notify.SMS, Title: "短信", Why: "短信渠道未配置"}}, v.Available)
+	require.Equal(t, []notifyapi.ChannelView{
+		{Channel: notify.Workplace, Title: "企业微信或钉钉", Why: "企业微信或钉钉渠道未配置"},
+		{Channel: notify.Mail, Title: "邮件", Ready: true},
+		{Channel: notify.Webhook, Title: "机器人", Ready: true},
+		{Channel: notify.SMS, Title: "短信", Why: "短信渠道未配置"},
+	}, v.Available)
 	require.True(t, v.Quiet)
 	require.Empty(t, v.Channels)
 
@@ -130,13 +151,15 @@ func TestRobotTrial(t *testing.T) {
 	c := w.As("member")
 	servertest.RefusedWith(t, c.Do(http.MethodPost, "/me/notify/trial", nil), 409, "notify.no_robot")
 	w.Chooses("member", notify.Webhook)
-	require.Equal(t, notifyapi.RobotTrial{Sent: true}, servertest.Read[notifyapi.RobotTrial](t, c.Do(http.MethodPost, "/me/notify/trial", nil)))
+	require.Equal(t, notifyapi.RobotTrial{Sent: true},
+		servertest.Read[notifyapi.RobotTrial](t, c.Do(http.MethodPost, "/me/notify/trial", nil)))
 	require.Len(t, w.Robot.Took, 1)
 	require.Equal(t, "秘密", w.Robot.Took[0].Choice.Secret, "as it was saved")
 	require.Empty(t, servertest.Read[notifyapi.ChoiceView](t, c.Do(http.MethodGet, "/me/notify", nil)).Refusal)
 
 	w.Robot.Refuses = "关键词不符"
-	require.Equal(t, notifyapi.RobotTrial{Reason: "关键词不符"}, servertest.Read[notifyapi.RobotTrial](t, c.Do(http.MethodPost, "/me/notify/trial", nil)))
+	require.Equal(t, notifyapi.RobotTrial{Reason: "关键词不符"},
+		servertest.Read[notifyapi.RobotTrial](t, c.Do(http.MethodPost, "/me/notify/trial", nil)))
 	require.Equal(t, "关键词不符", servertest.Read[notifyapi.ChoiceView](t, c.Do(http.MethodGet, "/me/notify", nil)).Refusal)
 }
 
@@ -148,8 +171,13 @@ func TestTemplateRoutes(t *testing.T) {
 	require.Len(t, list.Items, len(notify.Kinds()))
 	require.NotEmpty(t, list.Fields)
 	n := "/notify/templates/urged"
-	servertest.RefusedWith(t, c.Do(http.MethodPut, n, `{"subject":"x","text":"{{.Password}}"}`), 422, notify.CodeTemplate)
-	servertest.RefusedWith(t, c.Do(http.MethodPost, n+"/preview", `{"subject":"x","text":"{{range 1000000000}}{{end}}"}`), 422, notify.CodeTemplate)
+	servertest.RefusedWith(t, c.Do(http.MethodPut, n, `{"subject":"x","text":"{{.Password}}"}`), 422,
+		notify.CodeTemplate)
+	servertest.RefusedWith(t,
+		c.Do(http.MethodPost, n+"/preview", `{"subject":"x","text":"{{range 1000000000}}{{end}}"}`),
+		422,
+		notify.CodeTemplate,
+	)
 	require.Zero(t, w.Rows("notify_templates"))
 	words := `{"subject":"催办：{{.Title}}","text":"{{.Name}}，请办理。\n谢谢。"}`
 	p := servertest.Read[notifyapi.TemplatePreview](t, c.Do(http.MethodPost, n+"/preview", words))
@@ -166,12 +194,16 @@ func TestTemplateRoutes(t *testing.T) {
 	require.Equal(t, "示例-陈十", v.ByName)
 	require.True(t, w.Now.Equal(*v.At))
 	require.NotZero(t, w.Rows("onces"), "the control of TestChoice: other answers are kept")
-	require.Equal(t, "{{.Name}}，请办理。\n谢谢。", servertest.Read[notifyapi.TemplateView](t, c.Do(http.MethodGet, n, nil)).Text)
+	require.Equal(t, "{{.Name}}，请办理。\n谢谢。",
+		servertest.Read[notifyapi.TemplateView](t, c.Do(http.MethodGet, n, nil)).Text)
 	require.Equal(t, notify.Default(notify.Urged).Text, v.Default.Text)
 	require.Equal(t, 422, c.Do(http.MethodGet, "/notify/templates/nothing", nil).Code)
 
 	// What is refused is said at its field.
-	for field, body := range map[string]string{"subject": `{"subject":"{{.Name","text":"x"}`, "text": `{"subject":"x","text":"{{call .Name}}"}`} {
+	for field, body := range map[string]string{
+		"subject": `{"subject":"{{.Name","text":"x"}`,
+		"text":    `{"subject":"x","text":"{{call .Name}}"}`,
+	} {
 		for _, call := range [][2]string{{http.MethodPut, n}, {http.MethodPost, n + "/preview"}} {
 			p := servertest.RefusedWith(t, c.Do(call[0], call[1], body), 422, notify.CodeTemplate)
 			require.Len(t, p.Errors, 1)

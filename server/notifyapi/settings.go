@@ -29,7 +29,8 @@ func (s *Service) channelViews() []ChannelView {
 	return list
 }
 
-// choiceView returns c, the caller's preferences, with the contact details, the area's channels and the chat robot's last error.
+// choiceView returns c, the caller's preferences, with the contact details, the area's channels and the chat
+// robot's last error.
 func (s *Service) choiceView(ctx context.Context, c notify.Choice) (*rest.Reply[ChoiceView], error) {
 	refusal := ""
 	if c.Wants(notify.Webhook) && c.URL != "" {
@@ -47,9 +48,23 @@ func (s *Service) choiceView(ctx context.Context, c notify.Choice) (*rest.Reply[
 		return nil, err
 	}
 	return rest.Answer(ChoiceView{
-		Follow: c.Follow, Contact: contact, Routes: routeViews(plan), Unreached: c.WithContact(contact).UnreachableReason(plan, s.Notifying.Channels),
-		Available: s.channelViews(), Channels: c.Channels, Address: c.Address, Phone: c.Phone, URL: c.URL, Form: c.Form, HasSecret: c.Secret != "",
-		Lost: c.Lost, Refusal: refusal, Quiet: c.Quiet, From: c.From, To: c.To, Digest: c.Digest,
+		Follow:    c.Follow,
+		Contact:   contact,
+		Routes:    routeViews(plan),
+		Unreached: c.WithContact(contact).UnreachableReason(plan, s.Notifying.Channels),
+		Available: s.channelViews(),
+		Channels:  c.Channels,
+		Address:   c.Address,
+		Phone:     c.Phone,
+		URL:       c.URL,
+		Form:      c.Form,
+		HasSecret: c.Secret != "",
+		Lost:      c.Lost,
+		Refusal:   refusal,
+		Quiet:     c.Quiet,
+		From:      c.From,
+		To:        c.To,
+		Digest:    c.Digest,
 	}), nil
 }
 
@@ -67,8 +82,8 @@ func (s *Service) getPreferences(ctx context.Context, _ *rest.None) (*rest.Reply
 	return s.choiceView(ctx, c)
 }
 
-// savePreferences validates and replaces the caller's notification preferences; only an omitted robot secret is kept. It is idempotent
-// by itself. Its response holds a chat robot's address and is therefore not stored for replay.
+// savePreferences validates and replaces the caller's notification preferences; only an omitted robot secret is kept.
+// It is idempotent by itself. Its response holds a chat robot's address and is therefore not stored for replay.
 func (s *Service) savePreferences(ctx context.Context, in *rest.Body[ChoiceInput]) (*rest.Reply[ChoiceView], error) {
 	user := access.From(ctx).User.ID
 	old, err := s.Notifying.Messages.NotifyChoice(ctx, user)
@@ -77,8 +92,17 @@ func (s *Service) savePreferences(ctx context.Context, in *rest.Body[ChoiceInput
 	}
 	b := in.Body
 	c := notify.Choice{
-		Channels: b.Channels, Address: b.Address, Phone: b.Phone, URL: b.URL, Form: b.Form, Secret: old.Secret, Quiet: b.Quiet, From: b.From,
-		To: b.To, Digest: b.Digest, Follow: b.Follow,
+		Channels: b.Channels,
+		Address:  b.Address,
+		Phone:    b.Phone,
+		URL:      b.URL,
+		Form:     b.Form,
+		Secret:   old.Secret,
+		Quiet:    b.Quiet,
+		From:     b.From,
+		To:       b.To,
+		Digest:   b.Digest,
+		Follow:   b.Follow,
 	}
 	if b.Secret != nil {
 		c.Secret = *b.Secret
@@ -95,7 +119,8 @@ func (s *Service) savePreferences(ctx context.Context, in *rest.Body[ChoiceInput
 	}
 	for _, ch := range c.Channels {
 		if !slices.Contains(s.Notifying.Channels, ch) {
-			return nil, procedure.Invalidf("notify.unconfigured", "%s，不能选择。请联系系统管理员。", notify.Unconfigured(ch))
+			return nil, procedure.Invalidf("notify.unconfigured", "%s，不能选择。请联系系统管理员。",
+				notify.Unconfigured(ch))
 		}
 	}
 	if c.Wants(notify.Webhook) {
@@ -120,8 +145,16 @@ func (s *Service) tryRobot(ctx context.Context, _ *rest.None) (*rest.Reply[Robot
 		return nil, procedure.Conflictf("notify.no_robot", "还没有设置机器人，请先填写并保存。")
 	}
 	err = s.Notifying.Robot(ctx, notify.Parcel{
-		ID: rand.Text(), Kind: notify.Trial, At: s.Clock.Now(), Person: notify.Person{User: who.User.ID, Name: who.User.Name}, Choice: c,
-		Letter: notify.Letter{Subject: "测试消息", Text: "这是共治发出的测试消息。收到它，说明机器人已经设置好：" + who.User.Name + "的待办、催办和到期提醒会发到这里。"},
+		ID:     rand.Text(),
+		Kind:   notify.Trial,
+		At:     s.Clock.Now(),
+		Person: notify.Person{User: who.User.ID, Name: who.User.Name},
+		Choice: c,
+		Letter: notify.Letter{
+			Subject: "测试消息",
+			Text: "这是共治发出的测试消息。收到它，说明机器人已经设置好：" + who.User.Name +
+				"的待办、催办和到期提醒会发到这里。",
+		},
 	})
 	if err != nil {
 		return rest.Answer(RobotTrial{Reason: err.Error()}), nil
@@ -139,7 +172,13 @@ func (s *Service) listTemplates(ctx context.Context, _ *rest.None) (*rest.Reply[
 // templateView returns the template of kind k: the text in edits if there is one, and otherwise the built-in text.
 func templateView(k notify.Kind, edits []notify.Edit) TemplateView {
 	own := notify.Default(k)
-	v := TemplateView{Kind: k, Title: k.Title(), Subject: own.Subject, Text: own.Text, Default: TemplateWords{Subject: own.Subject, Text: own.Text}}
+	v := TemplateView{
+		Kind:    k,
+		Title:   k.Title(),
+		Subject: own.Subject,
+		Text:    own.Text,
+		Default: TemplateWords{Subject: own.Subject, Text: own.Text},
+	}
 	for _, e := range edits {
 		if e.Kind != k {
 			continue
@@ -156,7 +195,8 @@ func templateView(k notify.Kind, edits []notify.Edit) TemplateView {
 	return v
 }
 
-// getTemplate returns the current and the built-in template of a kind of message. It refuses a kind whose text is fixed.
+// getTemplate returns the current and the built-in template of a kind of message. It refuses a kind
+// whose text is fixed.
 func (s *Service) getTemplate(ctx context.Context, in *MessageKindPath) (*rest.Reply[TemplateView], error) {
 	if !in.Kind.Known() {
 		return nil, procedure.Invalidf(notify.CodeTemplate, "给居民的短信文字是固定的，没有模板。")
@@ -201,7 +241,13 @@ func (s *Service) previewTemplate(_ context.Context, in *messageTemplateInput) (
 			return nil, templateProblem(err)
 		}
 		const link = "https://gongzhi.example/cases/XW-ZR-2026-014"
-		out.Samples = append(out.Samples, TemplateSample{Subject: l.Subject, Text: l.Text, HTML: l.HTML(link), Markdown: l.Markdown(link), SMS: l.Short()})
+		out.Samples = append(out.Samples, TemplateSample{
+			Subject:  l.Subject,
+			Text:     l.Text,
+			HTML:     l.HTML(link),
+			Markdown: l.Markdown(link),
+			SMS:      l.Short(),
+		})
 	}
 	return rest.Answer(out), nil
 }
@@ -212,17 +258,27 @@ func (s *Service) getNotifyHealth(ctx context.Context, _ *rest.None) (*rest.Repl
 }
 
 func (s *Service) deliveryBacklog(ctx context.Context) (notify.Backlog, error) {
-	return s.Notifying.Messages.NotifyBacklog(ctx, notify.Tick{Engine: s.Clock.Engine(), Case: s.Clock.Now(), Channels: s.Notifying.Channels})
+	return s.Notifying.Messages.NotifyBacklog(ctx, notify.Tick{
+		Engine:   s.Clock.Engine(),
+		Case:     s.Clock.Now(),
+		Channels: s.Notifying.Channels,
+	})
 }
 
 // backlogConditions returns the lines of the health page about deliveries that have failed or are being retried.
 func backlogConditions(b notify.Backlog) []module.Condition {
 	var all []module.Condition
 	if b.Failed > 0 {
-		all = append(all, module.Condition{Level: module.LevelDegraded, Text: fmt.Sprintf("%d 条提醒没有送达，不再重试", b.Failed)})
+		all = append(all, module.Condition{
+			Level: module.LevelDegraded,
+			Text:  fmt.Sprintf("%d 条提醒没有送达，不再重试", b.Failed),
+		})
 	}
 	if b.Retrying > 0 {
-		all = append(all, module.Condition{Level: module.LevelDegraded, Text: fmt.Sprintf("%d 条提醒发送失败，正在重试", b.Retrying)})
+		all = append(all, module.Condition{
+			Level: module.LevelDegraded,
+			Text:  fmt.Sprintf("%d 条提醒发送失败，正在重试", b.Retrying),
+		})
 	}
 	return all
 }

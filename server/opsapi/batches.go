@@ -16,7 +16,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// createBatch selects the cases of a batch, dry-runs the repair on each, and stores the batch as a draft. Nothing is applied yet.
+// createBatch selects the cases of a batch, dry-runs the repair on each, and stores the batch as a draft.
+// Nothing is applied yet.
 func (s *Service) createBatch(ctx context.Context, in *rest.Body[BatchOrder]) (*rest.Reply[BatchView], error) {
 	order := RemedyOrder{Remedy: in.Body.Remedy, Reason: in.Body.Reason, Target: in.Body.Target, Days: in.Body.Days}
 	details, err := s.validateBatch(ctx, in.Body, order)
@@ -32,9 +33,22 @@ func (s *Service) createBatch(ctx context.Context, in *rest.Body[BatchOrder]) (*
 		return nil, fmt.Errorf("batch cannot be kept: %w", err)
 	}
 	who := access.From(ctx)
-	b := ops.Batch{ID: idempotency.SubKey(rest.CallOf(ctx).Key, "batch"), Remedy: order.Remedy, Label: order.Remedy.Label(), Details: details, Chosen: set.description,
-		Reason: order.Reason, State: ops.BatchDraft, Version: 1, Second: order.Remedy.NeedsApproval(), By: who.User.ID, ByName: who.User.Title(),
-		At: s.Clock.Now(), Area: monitoredArea(ctx), Order: raw}
+	b := ops.Batch{
+		ID:      idempotency.SubKey(rest.CallOf(ctx).Key, "batch"),
+		Remedy:  order.Remedy,
+		Label:   order.Remedy.Label(),
+		Details: details,
+		Chosen:  set.description,
+		Reason:  order.Reason,
+		State:   ops.BatchDraft,
+		Version: 1,
+		Second:  order.Remedy.NeedsApproval(),
+		By:      who.User.ID,
+		ByName:  who.User.Title(),
+		At:      s.Clock.Now(),
+		Area:    monitoredArea(ctx),
+		Order:   raw,
+	}
 	b.History = []ops.Entry{{At: b.At, By: b.By, ByName: b.ByName, What: ops.BatchMade, Text: order.Reason}}
 	items, err := s.dryRunAll(ctx, order, set.cases)
 	if err != nil {
@@ -46,7 +60,8 @@ func (s *Service) createBatch(ctx context.Context, in *rest.Body[BatchOrder]) (*
 	return s.getBatch(ctx, &rest.IDPath{ID: b.ID})
 }
 
-// validateBatch refuses a bad combination of filter, repair and parameters. It returns order.Target and order.Days in words, or "".
+// validateBatch refuses a bad combination of filter, repair and parameters. It returns order.Target and
+// order.Days in words, or "".
 func (s *Service) validateBatch(ctx context.Context, in BatchOrder, order RemedyOrder) (string, error) {
 	action, _ := order.Remedy.Action()
 	switch {
@@ -55,9 +70,12 @@ func (s *Service) validateBatch(ctx context.Context, in BatchOrder, order Remedy
 	case in.Incidents != nil && !slices.Contains(batchableRepairs(in.Incidents.Kind), order.Remedy):
 		return "", procedure.Invalidf("remedy.kind", "「%s」类的问题没有这种成批的处置。", in.Incidents.Kind.Title())
 	case in.Cases != nil && !slices.Contains(batchableRepairs(""), order.Remedy):
-		return "", procedure.Invalidf("remedy.machine", "「%s」不能按办件成批处置，请从卡住的事选定范围。", order.Remedy.Label())
+		return "", procedure.Invalidf("remedy.machine", "「%s」不能按办件成批处置，请从卡住的事选定范围。",
+			order.Remedy.Label())
 	}
-	o := cases.Action{ActionView: cases.ActionView{Action: action, Label: order.Remedy.Label(), Needs: repairInputs[order.Remedy]}}
+	o := cases.Action{
+		ActionView: cases.ActionView{Action: action, Label: order.Remedy.Label(), Needs: repairInputs[order.Remedy]},
+	}
 	if err := cases.CheckUnusedParameters(o, cases.TaskAction{Days: order.Days}); err != nil {
 		return "", err
 	}
@@ -78,10 +96,13 @@ func (s *Service) validateBatch(ctx context.Context, in BatchOrder, order Remedy
 	return strings.Join(parts, "；"), nil
 }
 
-// batchableRepairs returns the repairs allowed in a batch: those of a kind of incident or, for the empty kind, those of any
-// case. Returning a case and displaying a notice again need input per case, so they are excluded.
+// batchableRepairs returns the repairs allowed in a batch: those of a kind of incident or, for the empty kind, those of
+// any case. Returning a case and displaying a notice again need input per case, so they are excluded.
 func batchableRepairs(kind ops.Kind) []ops.Remedy {
-	all := []ops.Remedy{ops.Urge, ops.Reassign, ops.Escalate, ops.Extend, ops.Resume, ops.Copy, ops.Suspend, ops.Continue, ops.Terminate}
+	all := []ops.Remedy{
+		ops.Urge, ops.Reassign, ops.Escalate, ops.Extend, ops.Resume, ops.Copy, ops.Suspend, ops.Continue,
+		ops.Terminate,
+	}
 	if kind == "" {
 		return all
 	}
@@ -92,7 +113,14 @@ func batchableRepairs(kind ops.Kind) []ops.Remedy {
 func (s *Service) listBatchRepairs(_ context.Context, in *batchRemediesInput) (*rest.Reply[[]RemedyAction], error) {
 	offers := []RemedyAction{}
 	for _, remedy := range batchableRepairs(in.Kind) {
-		offers = append(offers, RemedyAction{Remedy: remedy, Label: remedy.Label(), Next: remedy.Next(), Second: remedy.NeedsApproval(), Allowed: true, Needs: repairInputs[remedy]})
+		offers = append(offers, RemedyAction{
+			Remedy:  remedy,
+			Label:   remedy.Label(),
+			Next:    remedy.Next(),
+			Second:  remedy.NeedsApproval(),
+			Allowed: true,
+			Needs:   repairInputs[remedy],
+		})
 	}
 	return rest.Answer(offers), nil
 }
@@ -102,12 +130,19 @@ func batchView(who *access.Principal, b ops.Batch) BatchView {
 	acts := who.Has(access.Operators...)
 	other := !b.Second || (b.Confirmer != "" && b.Confirmer != who.User.ID)
 	left := b.Counts.Planned+b.Counts.Sent > 0
-	return BatchView{Batch: b, May: BatchRights{
-		Confirm: b.Second && b.State == ops.BatchDraft && b.Confirmer == "" && b.By != who.User.ID && who.Has(access.Confirmers...),
-		Run:     acts && b.State == ops.BatchDraft && other && left,
-		Stop:    acts && b.State == ops.BatchRunning,
-		Resume:  acts && b.State == ops.BatchStopped && other && left,
-	}}
+	return BatchView{
+		Batch: b,
+		May: BatchRights{
+			Confirm: b.Second &&
+				b.State == ops.BatchDraft &&
+				b.Confirmer == "" &&
+				b.By != who.User.ID &&
+				who.Has(access.Confirmers...),
+			Run:    acts && b.State == ops.BatchDraft && other && left,
+			Stop:   acts && b.State == ops.BatchRunning,
+			Resume: acts && b.State == ops.BatchStopped && other && left,
+		},
+	}
 }
 
 func (s *Service) listBatches(ctx context.Context, in *rest.Paging) (*rest.Reply[record.Page[BatchView]], error) {
@@ -124,7 +159,9 @@ func (s *Service) getBatch(ctx context.Context, in *rest.IDPath) (*rest.Reply[Ba
 	return rest.Answer(batchView(access.From(ctx), b)), err
 }
 
-func (s *Service) listBatchItems(ctx context.Context, in *batchItemsInput) (*rest.Reply[record.Page[ops.BatchItem]], error) {
+func (s *Service) listBatchItems(
+	ctx context.Context, in *batchItemsInput,
+) (*rest.Reply[record.Page[ops.BatchItem]], error) {
 	if _, err := s.Batches.Batch(ctx, monitoredArea(ctx), in.ID); err != nil {
 		return nil, err
 	}
@@ -133,7 +170,11 @@ func (s *Service) listBatchItems(ctx context.Context, in *batchItemsInput) (*res
 
 // confirmBatch records the second person's approval of an irreversible batch, after re-authentication.
 func (s *Service) confirmBatch(ctx context.Context, in *rest.IDBody[BatchOpinion]) (*rest.Reply[BatchView], error) {
-	return s.actOnBatch(ctx, in.ID, ops.BatchAct{What: ops.BatchConfirm, Version: in.Body.Version, Text: in.Body.Reason})
+	return s.actOnBatch(ctx, in.ID, ops.BatchAct{
+		What:    ops.BatchConfirm,
+		Version: in.Body.Version,
+		Text:    in.Body.Reason,
+	})
 }
 
 func (s *Service) startDraftBatch(ctx context.Context, in *rest.IDBody[BatchDecision]) (*rest.Reply[BatchView], error) {
@@ -149,9 +190,11 @@ func (s *Service) stopBatch(ctx context.Context, in *rest.IDBody[BatchDecision])
 	return s.actOnBatch(ctx, in.ID, ops.BatchAct{What: ops.BatchStop, Version: in.Body.Version, Text: in.Body.Text})
 }
 
-// startBatch stores a batch as running and asks the engine to run it; what is ops.BatchRun or ops.BatchResume. If the engine is
-// unreachable, that is only logged, and housekeeping starts the batch later.
-func (s *Service) startBatch(ctx context.Context, in *rest.IDBody[BatchDecision], what string) (*rest.Reply[BatchView], error) {
+// startBatch stores a batch as running and asks the engine to run it; what is ops.BatchRun or ops.BatchResume. If the
+// engine is unreachable, that is only logged, and housekeeping starts the batch later.
+func (s *Service) startBatch(
+	ctx context.Context, in *rest.IDBody[BatchDecision], what string,
+) (*rest.Reply[BatchView], error) {
 	out, err := s.actOnBatch(ctx, in.ID, ops.BatchAct{What: what, Version: in.Body.Version, Text: in.Body.Text})
 	if err != nil {
 		return nil, err
@@ -164,7 +207,8 @@ func (s *Service) startBatch(ctx context.Context, in *rest.IDBody[BatchDecision]
 	return out, nil
 }
 
-// actOnBatch confirms, runs, resumes or stops a batch in the caller's name, as a says, if requireSecondForBatch allows it.
+// actOnBatch confirms, runs, resumes or stops a batch in the caller's name, as a says, if
+// requireSecondForBatch allows it.
 func (s *Service) actOnBatch(ctx context.Context, id string, a ops.BatchAct) (*rest.Reply[BatchView], error) {
 	area := monitoredArea(ctx)
 	who := access.From(ctx)
@@ -179,8 +223,9 @@ func (s *Service) actOnBatch(ctx context.Context, id string, a ops.BatchAct) (*r
 	return rest.Answer(batchView(who, b)), err
 }
 
-// requireSecondForBatch guards confirming, running or resuming (what) an irreversible batch: the caller must re-authenticate, and the
-// confirmer must be neither its author nor its runner. It does not refuse a missing confirmer. Stopping and reversible batches always pass.
+// requireSecondForBatch guards confirming, running or resuming (what) an irreversible batch: the caller must
+// re-authenticate, and the confirmer must be neither its author nor its runner. It does not refuse a missing confirmer.
+// Stopping and reversible batches always pass.
 func (s *Service) requireSecondForBatch(ctx context.Context, area, id, what string) error {
 	if what == ops.BatchStop {
 		return nil

@@ -18,7 +18,8 @@ import (
 	"gongzhi/server/servertest"
 )
 
-// addCases puts cases into the world, each with a task at the same bureau. It returns the tasks as a batch lists them: newest first.
+// addCases puts cases into the world, each with a task at the same bureau. It returns the tasks as a batch lists
+// them: newest first.
 func addCases(w *servertest.World, n int) (tasks []string) {
 	for i := range n {
 		c := servertest.SampleCase()
@@ -49,8 +50,8 @@ func carry(w *servertest.World, b opsapi.BatchView) {
 
 const urgeAll = `{"cases":{"kind":"admission"},"remedy":"urge","reason":"群众来电"}`
 
-// The cases are chosen once; what would happen to each is said, and nothing is done before somebody says so. What is done is the
-// operator's own action on each case, once.
+// The cases are chosen once; what would happen to each is said, and nothing is done before somebody says so. What is
+// done is the operator's own action on each case, once.
 func TestBatch_DryRunThenRun(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
@@ -88,8 +89,10 @@ func TestBatch_DryRunThenRun(t *testing.T) {
 	require.Zero(t, w.Rows("drafts"))
 	carry(w, b)
 	require.Len(t, w.Sent, 3, "what is done is not done again")
-	require.Len(t, servertest.Read[record.Page[opsapi.BatchView]](t, w.As("auditor").Do(http.MethodGet, "/batches", nil)).Items, 1)
-	require.Empty(t, servertest.Read[record.Page[opsapi.BatchView]](t, c.Do(http.MethodGet, "/batches?limit=1", nil)).Items[0].History[0].Incident)
+	require.Len(t,
+		servertest.Read[record.Page[opsapi.BatchView]](t, w.As("auditor").Do(http.MethodGet, "/batches", nil)).Items, 1)
+	require.Empty(t, servertest.Read[record.Page[opsapi.BatchView]](t,
+		c.Do(http.MethodGet, "/batches?limit=1", nil)).Items[0].History[0].Incident)
 }
 
 // What cannot be undone waits for another person than the one who made it and the one who runs it.
@@ -101,15 +104,20 @@ func TestBatch_SecondPerson(t *testing.T) {
 	require.True(t, b.Second)
 	require.Equal(t, opsapi.BatchRights{}, b.May)
 	at := "/batches/" + b.ID
-	servertest.RefusedWith(t, first.Do(http.MethodPost, at+"/run", `{"version":1}`), http.StatusConflict, ops.CodeBatchUnconfirmed)
-	servertest.RefusedWith(t, first.Do(http.MethodPost, at+"/confirm", `{"version":1,"reason":"同意"}`), http.StatusConflict, ops.CodeBatchSame)
-	require.Equal(t, http.StatusUnprocessableEntity, second.Do(http.MethodPost, at+"/confirm", `{"version":1}`).Code, "a reason is compulsory")
+	servertest.RefusedWith(t, first.Do(http.MethodPost, at+"/run", `{"version":1}`), http.StatusConflict,
+		ops.CodeBatchUnconfirmed)
+	servertest.RefusedWith(t, first.Do(http.MethodPost, at+"/confirm", `{"version":1,"reason":"同意"}`),
+		http.StatusConflict, ops.CodeBatchSame)
+	require.Equal(t, http.StatusUnprocessableEntity, second.Do(http.MethodPost, at+"/confirm", `{"version":1}`).Code,
+		"a reason is compulsory")
 	seen := servertest.Read[opsapi.BatchView](t, second.Do(http.MethodGet, at, nil))
 	require.Equal(t, opsapi.BatchRights{Confirm: true}, seen.May)
-	b = servertest.Read[opsapi.BatchView](t, second.Do(http.MethodPost, at+"/confirm", `{"version":1,"reason":"文件已核对"}`))
+	b = servertest.Read[opsapi.BatchView](t,
+		second.Do(http.MethodPost, at+"/confirm", `{"version":1,"reason":"文件已核对"}`))
 	require.Equal(t, "示例-郭三", b.ConfirmerName)
 	require.Equal(t, http.StatusForbidden, second.Do(http.MethodPost, at+"/run", `{"version":2}`).Code)
-	servertest.RefusedWith(t, w.As("inspector").Do(http.MethodPost, at+"/confirm", `{"version":2,"reason":"同意"}`), http.StatusConflict, ops.CodeBatchState)
+	servertest.RefusedWith(t, w.As("inspector").Do(http.MethodPost, at+"/confirm", `{"version":2,"reason":"同意"}`),
+		http.StatusConflict, ops.CodeBatchState)
 	require.Empty(t, w.Commands())
 	carry(w, w.Decide(first, b, "run"))
 	require.Len(t, w.Sent, 1)
@@ -134,11 +142,15 @@ func TestBatch_Incidents(t *testing.T) {
 	// What works on the machine is done in the name of the operator, under one id for each case.
 	w.Stuck(ops.Disagree, "", "XW-ZR-2026-101", "XW-ZR-2026-102")
 	carry(w, w.Decide(c, w.Make(c, `{"incidents":{"kind":"disagree"},"remedy":"reconcile","reason":"校正"}`), "run"))
-	require.Equal(t, []string{"reconcile XW-ZR-2026-101 operator 校正", "reconcile XW-ZR-2026-102 operator 校正"}, w.Inspector.Done)
+	require.Equal(t, []string{
+		"reconcile XW-ZR-2026-101 operator 校正",
+		"reconcile XW-ZR-2026-102 operator 校正",
+	}, w.Inspector.Done)
 	w.Stuck(ops.Retrying, "", "XW-ZR-2026-101")
 	b = w.Make(c, `{"incidents":{"kind":"retrying"},"remedy":"retry","reason":"磁盘已清理"}`)
 	require.Contains(t, itemsOf(w, c, b)[0].Plan, "可能已经恢复")
-	servertest.RefusedWith(t, c.Do(http.MethodPost, "/batches/"+b.ID+"/run", `{"version":1}`), http.StatusConflict, ops.CodeBatchNothing)
+	servertest.RefusedWith(t, c.Do(http.MethodPost, "/batches/"+b.ID+"/run", `{"version":1}`), http.StatusConflict,
+		ops.CodeBatchNothing)
 
 	// A fault of the machine is a result of its case, and says nothing of what is inside.
 	b = w.Decide(c, w.Make(c, `{"incidents":{"kind":"disagree"},"remedy":"reconcile","reason":"校正"}`), "run")
@@ -149,7 +161,8 @@ func TestBatch_Incidents(t *testing.T) {
 	require.NotContains(t, it.Text, "engine")
 }
 
-// What did not arrive is sent again, case by case: how much that is, is said before; where nothing is left to send, nothing is done.
+// What did not arrive is sent again, case by case: how much that is, is said before; where nothing is left to
+// send, nothing is done.
 func TestBatch_Redeliver(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
@@ -172,13 +185,15 @@ func TestBatch_Redeliver(t *testing.T) {
 	require.Equal(t, "这件办件没有需要重发的通知，可能已有人重发。", items[2].Plan)
 	require.Zero(t, queued("XW-ZR-2026-014"), "it was a dry run")
 
-	w.Exec("UPDATE deliveries SET state = 'queued' WHERE state = 'failed' AND case_number = 'XW-ZR-2026-101'") // somebody else was first
+	// somebody else was first
+	w.Exec("UPDATE deliveries SET state = 'queued' WHERE state = 'failed' AND case_number = 'XW-ZR-2026-101'")
 	carry(w, w.Decide(c, b, "run"))
 	items = itemsOf(w, c, b)
 	require.Equal(t, 2, queued("XW-ZR-2026-014"))
 	require.Equal(t, "已重新发送。", items[0].Text)
 	require.Equal(t, ops.ItemSkipped, items[1].State)
-	servertest.RefusedWith(t, c.Do(http.MethodPost, "/batches", `{"cases":{},"remedy":"redeliver","reason":"x"}`), http.StatusUnprocessableEntity, "remedy.machine")
+	servertest.RefusedWith(t, c.Do(http.MethodPost, "/batches", `{"cases":{},"remedy":"redeliver","reason":"x"}`),
+		http.StatusUnprocessableEntity, "remedy.machine")
 }
 
 func TestBatch_Refusals(t *testing.T) {
@@ -207,7 +222,8 @@ func TestBatch_Refusals(t *testing.T) {
 		require.Equal(t, code, servertest.Read[rest.Problem](t, r).Code, body)
 	}
 	require.Zero(t, w.Rows("batches"))
-	servertest.RefusedWith(t, w.As("auditor").Do(http.MethodGet, "/batches/none", nil), http.StatusNotFound, "batch.not_found")
+	servertest.RefusedWith(t, w.As("auditor").Do(http.MethodGet, "/batches/none", nil), http.StatusNotFound,
+		"batch.not_found")
 	servertest.RefusedWith(t, c.Do(http.MethodGet, "/batches/none/items", nil), http.StatusNotFound, "batch.not_found")
 
 	// Another district's batch is not there.
@@ -223,7 +239,9 @@ func TestBatch_Remedies(t *testing.T) {
 	w := servertest.New(t)
 	c := w.As("operator")
 	offered := func(query string) (list []ops.Remedy) {
-		for _, o := range servertest.Read[[]opsapi.RemedyAction](t, c.Do(http.MethodGet, "/batches/remedies"+query, nil)) {
+		for _, o := range servertest.Read[[]opsapi.RemedyAction](
+			t, c.Do(http.MethodGet, "/batches/remedies"+query, nil),
+		) {
 			require.True(t, o.Allowed)
 			list = append(list, o.Remedy)
 		}

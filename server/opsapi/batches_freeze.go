@@ -12,7 +12,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// maxBatched is how many cases a batch may have, and maxFiltered how many a filter may find before their stages are looked at.
+// maxBatched is how many cases a batch may have, and maxFiltered how many a filter may find before their
+// stages are looked at.
 const (
 	maxBatched  = 1000
 	maxFiltered = 1000
@@ -59,12 +60,22 @@ func (s *Service) selectBatchCases(ctx context.Context, in BatchOrder) (*caseSel
 	return f, err
 }
 
-// selectByCaseFilter passes the visible open cases that match in to selectCase, and sets f.description. It refuses more than maxFiltered.
+// selectByCaseFilter passes the visible open cases that match in to selectCase, and sets f.description. It refuses more
+// than maxFiltered.
 func (s *Service) selectByCaseFilter(ctx context.Context, in BatchCases, f *caseSelection) error {
 	f.description = s.describeCaseFilter(ctx, in)
 	n := 0
 	// A batch changes what it selects, so its text is one phrase: the search for separate words would select more.
-	filter := record.CaseFilter{Kind: in.Kind, State: in.State, Open: new(true), Card: in.Card, Unit: in.Unit, Phrase: in.Text, Sort: "started", Limit: batchPage}
+	filter := record.CaseFilter{
+		Kind:   in.Kind,
+		State:  in.State,
+		Open:   new(true),
+		Card:   in.Card,
+		Unit:   in.Unit,
+		Phrase: in.Text,
+		Sort:   "started",
+		Limit:  batchPage,
+	}
 	for {
 		page, err := s.Reader.Cases(ctx, access.From(ctx).Scope, filter)
 		if err != nil {
@@ -72,7 +83,8 @@ func (s *Service) selectByCaseFilter(ctx context.Context, in BatchCases, f *case
 		}
 		n += len(page.Items)
 		if n > maxFiltered {
-			return procedure.Invalidf("batch.many", "一批至多 %d 件，符合条件的更多，请缩小范围，分几批处置。", maxFiltered)
+			return procedure.Invalidf("batch.many", "一批至多 %d 件，符合条件的更多，请缩小范围，分几批处置。",
+				maxFiltered)
 		}
 		for _, kase := range page.Items {
 			if err := s.selectCase(ctx, kase, in.Stage, f); err != nil {
@@ -85,8 +97,8 @@ func (s *Service) selectByCaseFilter(ctx context.Context, in BatchCases, f *case
 	}
 }
 
-// selectCase adds a case's open tasks to f, or the case itself if f takes whole cases or no task is open. With a stage, only
-// the open tasks of that stage count, and a case without any is left out.
+// selectCase adds a case's open tasks to f, or the case itself if f takes whole cases or no task is open. With a stage,
+// only the open tasks of that stage count, and a case without any is left out.
 func (s *Service) selectCase(ctx context.Context, kase record.Case, stage string, f *caseSelection) error {
 	a := ops.Affected{Number: kase.Number, Title: kase.Title}
 	if f.wholeCases && stage == "" {
@@ -96,7 +108,9 @@ func (s *Service) selectCase(ctx context.Context, kase record.Case, stage string
 	if err != nil {
 		return err
 	}
-	tasks = slices.DeleteFunc(tasks, func(t record.Task) bool { return !t.Unfinished() || (stage != "" && t.Stage != stage) })
+	tasks = slices.DeleteFunc(tasks, func(t record.Task) bool {
+		return !t.Unfinished() || (stage != "" && t.Stage != stage)
+	})
 	if len(tasks) == 0 && stage == "" { // it is shown, with why nothing can be done
 		return f.add(a)
 	}
@@ -123,7 +137,15 @@ func (s *Service) selectByIncidentFilter(ctx context.Context, in BatchIncidents,
 		}
 		return s.selectIncidentCases(ctx, i, f)
 	}
-	filter := ops.Filter{Kind: in.Kind, State: in.State, Unit: in.Unit, Assignee: in.Assignee, Case: in.Case, Phrase: in.Text, Limit: batchPage}
+	filter := ops.Filter{
+		Kind:     in.Kind,
+		State:    in.State,
+		Unit:     in.Unit,
+		Assignee: in.Assignee,
+		Case:     in.Case,
+		Phrase:   in.Text,
+		Limit:    batchPage,
+	}
 	if filter.Assignee == "me" {
 		filter.Assignee = access.From(ctx).User.ID
 	}
@@ -147,7 +169,8 @@ func (s *Service) selectByIncidentFilter(ctx context.Context, in BatchIncidents,
 	}
 }
 
-// selectIncidentCases adds i's visible cases to f or, if there are none, the case that i.Facts names. It refuses a resolved incident.
+// selectIncidentCases adds i's visible cases to f or, if there are none, the case that i.Facts names. It refuses a
+// resolved incident.
 func (s *Service) selectIncidentCases(ctx context.Context, i ops.Incident, f *caseSelection) error {
 	if i.State == ops.Resolved {
 		return procedure.Conflictf(ops.CodeOver, "这件事已经解决，没有可以处置的办件。")
@@ -176,8 +199,12 @@ func (s *Service) selectIncidentCases(ctx context.Context, i ops.Incident, f *ca
 
 func (s *Service) describeCaseFilter(ctx context.Context, in BatchCases) string {
 	kind, _ := s.Cases.Procedure(in.Kind)
-	parts := []string{"未办结的办件", kind.Name, map[procedure.CaseState]string{procedure.Running: "办理中", procedure.Executing: "执行中"}[in.State],
-		map[string]string{"yellow": "黄牌", "red": "红牌"}[in.Card]}
+	parts := []string{
+		"未办结的办件",
+		kind.Name,
+		map[procedure.CaseState]string{procedure.Running: "办理中", procedure.Executing: "执行中"}[in.State],
+		map[string]string{"yellow": "黄牌", "red": "红牌"}[in.Card],
+	}
 	if in.Stage != "" {
 		parts = append(parts, "在「"+s.stageTitle(in.Kind, in.Stage)+"」")
 	}
@@ -195,7 +222,10 @@ func (s *Service) stageTitle(kind procedure.Kind, name string) string {
 }
 
 func describeIncidentFilter(ctx context.Context, in BatchIncidents) string {
-	parts := []string{"卡住的事：" + in.Kind.Title(), map[ops.State]string{ops.Open: "待处置", ops.Acknowledged: "已知悉", ops.Assigned: "已指派"}[in.State]}
+	parts := []string{
+		"卡住的事：" + in.Kind.Title(),
+		map[ops.State]string{ops.Open: "待处置", ops.Acknowledged: "已知悉", ops.Assigned: "已指派"}[in.State],
+	}
 	if in.ID != "" {
 		parts = append(parts, "其中一件事的办件")
 	}
@@ -211,7 +241,8 @@ func describeIncidentFilter(ctx context.Context, in BatchIncidents) string {
 	return joinFilterDescription(ctx, parts, in.Unit, in.Text)
 }
 
-// joinFilterDescription adds a filter's unit and text to the other parts of its description, and joins those that are not empty.
+// joinFilterDescription adds a filter's unit and text to the other parts of its description, and joins those
+// that are not empty.
 func joinFilterDescription(ctx context.Context, parts []string, unit, text string) string {
 	parts = append(parts, cmp.Or(access.From(ctx).Units()[unit].Name, unit))
 	if text != "" {

@@ -19,9 +19,12 @@ import (
 	"gongzhi/store/storetest"
 )
 
-// recordCases appends n cases, numbered after from, without filings or tasks. Concurrent appends share their transactions.
+// recordCases appends n cases, numbered after from, without filings or tasks. Concurrent appends share
+// their transactions.
 func recordCases(w *servertest.World, from, n int) {
-	started := procedure.NewEvent(procedure.CaseStarted, w.Now, procedure.SystemEngine, "", procedure.Started{Filing: servertest.SampleCase().Filing})
+	started := procedure.NewEvent(procedure.CaseStarted, w.Now, procedure.SystemEngine, "", procedure.Started{
+		Filing: servertest.SampleCase().Filing,
+	})
 	started.Seq = 1
 	storetest.RunConcurrently(w.T, n, func(i int) error {
 		_, err := w.Append(w.T.Context(), fmt.Sprintf("XW-PL-2026-%04d", from+i+1), []procedure.Event{started})
@@ -34,7 +37,10 @@ func TestABatchHasALimit(t *testing.T) {
 	w := servertest.New(t)
 	recordCases(w, 0, opsapi.MaxBatched-1)
 	freeze := func(remedy ops.Remedy, stage string) error {
-		_, err := w.App.Ops.Freeze(servertest.AsPrincipal(t, w, "operator"), opsapi.BatchOrder{Remedy: remedy, Cases: &opsapi.BatchCases{Kind: "admission", Stage: stage}})
+		_, err := w.App.Ops.Freeze(servertest.AsPrincipal(t, w, "operator"), opsapi.BatchOrder{
+			Remedy: remedy,
+			Cases:  &opsapi.BatchCases{Kind: "admission", Stage: stage},
+		})
 		return err
 	}
 	w.OpenTask(servertest.SampleNumber, servertest.SampleTask())
@@ -43,7 +49,8 @@ func TestABatchHasALimit(t *testing.T) {
 
 	recordCases(w, opsapi.MaxBatched, opsapi.MaxFiltered-opsapi.MaxBatched+1)
 	require.ErrorContains(t, freeze(ops.Urge, "review"), "一批至多", "too many to look through")
-	p := servertest.RefusedWith(t, w.As("operator").Do(http.MethodPost, "/batches", urgeAll), http.StatusUnprocessableEntity, "batch.many")
+	p := servertest.RefusedWith(t, w.As("operator").Do(http.MethodPost, "/batches", urgeAll),
+		http.StatusUnprocessableEntity, "batch.many")
 	require.Contains(t, p.Detail, "1000")
 }
 
@@ -55,7 +62,9 @@ type crowded struct {
 
 type incidents = opsapi.Incidents
 
-func (c crowded) IncidentCases(_ context.Context, _ record.Scope, _, after string, limit int) (p record.Page[ops.Affected], _ error) {
+func (c crowded) IncidentCases(
+	_ context.Context, _ record.Scope, _, after string, limit int,
+) (p record.Page[ops.Affected], _ error) {
 	for n := len(after); n < min(c.cases, len(after)+limit); n++ {
 		p.Items = append(p.Items, ops.Affected{Number: fmt.Sprint(n)})
 	}
@@ -71,7 +80,10 @@ func TestTheCasesOfAnIncident(t *testing.T) {
 	ctx, stored := servertest.AsPrincipal(t, w, "operator"), w.App.Ops.Incidents
 	id := w.Finds(ops.Overdue, ops.Finding{Unit: "XW-CZ", Facts: map[string]string{ops.FactCase: "XW-ZR-2026-099"}})
 	freeze := func(id string) (*opsapi.Frozen, error) {
-		return w.App.Ops.Freeze(ctx, opsapi.BatchOrder{Remedy: ops.Urge, Incidents: &opsapi.BatchIncidents{Kind: ops.Overdue, ID: id}})
+		return w.App.Ops.Freeze(ctx, opsapi.BatchOrder{
+			Remedy:    ops.Urge,
+			Incidents: &opsapi.BatchIncidents{Kind: ops.Overdue, ID: id},
+		})
 	}
 	f, err := freeze(id)
 	require.NoError(t, err)
@@ -93,7 +105,10 @@ func TestTheCasesOfAnIncident(t *testing.T) {
 func TestABatchTakesTheIncidentsOfOneStage(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	w.Finds(ops.Overdue, ops.Finding{Unit: "XW-CZ", Facts: map[string]string{ops.FactCase: "XW-ZR-2026-099", "stage": "consult"}})
+	w.Finds(ops.Overdue, ops.Finding{
+		Unit:  "XW-CZ",
+		Facts: map[string]string{ops.FactCase: "XW-ZR-2026-099", "stage": "consult"},
+	})
 	freeze := func(stage string) error {
 		order := opsapi.BatchOrder{Remedy: ops.Urge, Incidents: &opsapi.BatchIncidents{Kind: ops.Overdue, Stage: stage}}
 		_, err := w.App.Ops.Freeze(servertest.AsPrincipal(t, w, "operator"), order)

@@ -21,7 +21,9 @@ import (
 )
 
 // prepareAction validates an order for one case exactly as applying it would. Nothing is stored.
-func (s *Service) prepareAction(ctx context.Context, order RemedyOrder, action procedure.Action, a ops.Affected) (cases.Prepared, error) {
+func (s *Service) prepareAction(
+	ctx context.Context, order RemedyOrder, action procedure.Action, a ops.Affected,
+) (cases.Prepared, error) {
 	onTask, onWhole, err := order.asAction(action, a)
 	switch {
 	case err != nil:
@@ -32,7 +34,8 @@ func (s *Service) prepareAction(ctx context.Context, order RemedyOrder, action p
 	return s.Cases.PrepareOnTask(ctx, a.Task, *onTask)
 }
 
-// planEngineRepair describes what a repair of a case's workflow or messages would do. It refuses a repair that is not needed or allowed.
+// planEngineRepair describes what a repair of a case's workflow or messages would do. It refuses a repair that is not
+// needed or allowed.
 func (s *Service) planEngineRepair(ctx context.Context, remedy ops.Remedy, number string) (plan string, err error) {
 	plan = remedy.Label() + "。"
 	if remedy == ops.Reconcile { // it can be done at any time, also where the case has no row any more
@@ -54,7 +57,8 @@ func (s *Service) planEngineRepair(ctx context.Context, remedy ops.Remedy, numbe
 	return fmt.Sprintf("%s：没有送达的通知 %d 条。", remedy.Label(), len(failed)), err
 }
 
-// requireRepairable refuses ops.Rewind unless the case's workflow is failing, and any other remedy unless an activity is pending.
+// requireRepairable refuses ops.Rewind unless the case's workflow is failing, and any other remedy unless an
+// activity is pending.
 func (s *Service) requireRepairable(ctx context.Context, remedy ops.Remedy, number string) error {
 	in, known, err := s.Inspector.Inside(ctx, number)
 	switch {
@@ -91,8 +95,8 @@ func (s *Service) dryRunAll(ctx context.Context, order RemedyOrder, affected []o
 	return items, nil
 }
 
-// skipDoubleSignatures marks as skipped all but the first transfer in each 会签 round, since the new holder may not sign twice.
-// acts[i] is the prepared action of items[i].
+// skipDoubleSignatures marks as skipped all but the first transfer in each 会签 round, since the new holder may not
+// sign twice. acts[i] is the prepared action of items[i].
 func skipDoubleSignatures(items []ops.BatchItem, acts []cases.Prepared) {
 	given := map[string]bool{}
 	for i, a := range acts {
@@ -101,14 +105,18 @@ func skipDoubleSignatures(items []ops.BatchItem, acts []cases.Prepared) {
 		}
 		round := cases.CosigningRound(*a.Task)
 		if given[round] {
-			items[i].State, items[i].Plan, items[i].Place = ops.ItemSkipped, rest.Refusal(cases.ErrSecondSeat(*a.Command.Target, a.Task.Title)), ""
+			items[i].State, items[i].Plan, items[i].Place =
+				ops.ItemSkipped, rest.Refusal(cases.ErrSecondSeat(*a.Command.Target, a.Task.Title)), ""
 		}
 		given[round] = round != ""
 	}
 }
 
-// dryRunItem marks item as planned or skipped, with the effect or the reason. It returns the prepared action, zero for an engine repair.
-func (s *Service) dryRunItem(ctx context.Context, order RemedyOrder, item *ops.BatchItem) (a cases.Prepared, err error) {
+// dryRunItem marks item as planned or skipped, with the effect or the reason. It returns the prepared action, zero for
+// an engine repair.
+func (s *Service) dryRunItem(
+	ctx context.Context, order RemedyOrder, item *ops.BatchItem,
+) (a cases.Prepared, err error) {
 	item.State = ops.ItemPlanned
 	if action, onCase := order.Remedy.Action(); onCase {
 		a, err = s.prepareAction(ctx, order, action, ops.Affected{Number: item.Number, Task: item.Task})
@@ -143,10 +151,12 @@ func describePlan(a cases.Prepared, order RemedyOrder) string {
 // itemRetryDelay is how long a batch waits after a case that did not respond.
 const itemRetryDelay = 15 * time.Second
 
-// RunItems applies a batch's repair to its next cases, at most n. It ends the batch when no item is left, and stops it if its runner
-// has lost the post. It calls the heartbeat function beat before each case and returns when that is false, because another worker
-// takes over. more reports that items remain; after is the delay before the next call.
-func (s *Service) RunItems(ctx context.Context, id string, n int, beat func() bool) (more bool, after time.Duration, err error) {
+// RunItems applies a batch's repair to its next cases, at most n. It ends the batch when no item is left, and stops it
+// if its runner has lost the post. It calls the heartbeat function beat before each case and returns when that is
+// false, because another worker takes over. more reports that items remain; after is the delay before the next call.
+func (s *Service) RunItems(
+	ctx context.Context, id string, n int, beat func() bool,
+) (more bool, after time.Duration, err error) {
 	for range n {
 		if !beat() {
 			return true, 0, nil
@@ -184,7 +194,8 @@ func (s *Service) RunItems(ctx context.Context, id string, n int, beat func() bo
 	return true, 0, nil
 }
 
-// endBatch ends or stops a batch in the system's name. A refusal is ignored: a user may have stopped the batch at the same moment.
+// endBatch ends or stops a batch in the system's name. A refusal is ignored: a user may have stopped the batch
+// at the same moment.
 func (s *Service) endBatch(ctx context.Context, id string, a ops.BatchAct) error {
 	a.At = s.Clock.Now()
 	_, err := s.Batches.ActOnBatch(ctx, "", id, a)
@@ -194,9 +205,11 @@ func (s *Service) endBatch(ctx context.Context, id string, a ops.BatchAct) error
 	return err
 }
 
-// runnerContext returns a context with item's idempotency key and the current rights of the user who runs b. If that user no longer
-// holds the operator's post, why is the message with which to stop the batch.
-func (s *Service) runnerContext(ctx context.Context, b ops.Batch, item ops.BatchItem) (_ context.Context, why string, err error) {
+// runnerContext returns a context with item's idempotency key and the current rights of the user who runs b. If that
+// user no longer holds the operator's post, why is the message with which to stop the batch.
+func (s *Service) runnerContext(
+	ctx context.Context, b ops.Batch, item ops.BatchItem,
+) (_ context.Context, why string, err error) {
 	who, err := s.Access.Principal(ctx, b.Runner, access.PostID(b.Post))
 	if err != nil && rest.Refusal(err) == "" {
 		return ctx, "", err
@@ -204,15 +217,18 @@ func (s *Service) runnerContext(ctx context.Context, b ops.Batch, item ops.Batch
 	if who == nil || !slices.Contains(access.Operators, who.Active.Role) {
 		return ctx, "执行人" + b.RunnerName + "已不在原岗位，请另一位同事继续执行。", nil
 	}
-	return access.NewContext(rest.WithCall(ctx, idempotency.Call{User: b.Runner, Key: itemIdempotencyKey(b.ID, item)}), who.InActivePost()), "", nil
+	return access.NewContext(rest.WithCall(ctx, idempotency.Call{
+		User: b.Runner,
+		Key:  itemIdempotencyKey(b.ID, item),
+	}), who.InActivePost()), "", nil
 }
 
 func itemIdempotencyKey(batch string, item ops.BatchItem) string {
 	return idempotency.SubKey(batch, item.Number+"\n"+item.Task)
 }
 
-// runItem applies a batch's repair to one case, and returns the item's new state and result text. A refusal is such a result;
-// an error means that the item must be tried again.
+// runItem applies a batch's repair to one case, and returns the item's new state and result text. A refusal is such a
+// result; an error means that the item must be tried again.
 func (s *Service) runItem(ctx context.Context, b ops.Batch, item ops.BatchItem) (ops.ItemState, string, error) {
 	var order RemedyOrder
 	if err := json.Unmarshal(b.Order, &order); err != nil {
@@ -250,9 +266,12 @@ func (s *Service) repairItem(ctx context.Context, order RemedyOrder, item ops.Ba
 	return s.repairInEngine(ctx, order, item.Number)
 }
 
-// loadOrStoreItemCommand returns an item's stored command, whatever has happened to the case since. If there is none, it validates and
-// stores a new one like a user's request. It refuses an item without a task if its case has moved on since the dry run.
-func (s *Service) loadOrStoreItemCommand(ctx context.Context, order RemedyOrder, action procedure.Action, item ops.BatchItem) (*record.Command, error) {
+// loadOrStoreItemCommand returns an item's stored command, whatever has happened to the case since. If there is none,
+// it validates and stores a new one like a user's request. It refuses an item without a task if its case has moved on
+// since the dry run.
+func (s *Service) loadOrStoreItemCommand(
+	ctx context.Context, order RemedyOrder, action procedure.Action, item ops.BatchItem,
+) (*record.Command, error) {
 	key := rest.CallOf(ctx).Key
 	old, err := s.Reader.Command(ctx, key)
 	if procedure.AsError(err) == nil {
@@ -266,20 +285,27 @@ func (s *Service) loadOrStoreItemCommand(ctx context.Context, order RemedyOrder,
 		return nil, procedure.Conflictf("batch.moved", "选定以后这件办件有了新的进展，没有处置。")
 	}
 	a.Command.Head = a.Case.Seq
-	command := record.Command{Command: a.Command, Opinion: strings.TrimSpace(a.Input.Opinion), SecondPerson: order.secondPerson}
+	command := record.Command{
+		Command:      a.Command,
+		Opinion:      strings.TrimSpace(a.Input.Opinion),
+		SecondPerson: order.secondPerson,
+	}
 	return s.Cases.Store(ctx, idempotency.ForKey(key), command)
 }
 
-// itemOutcome returns an item's state and text for err: done for nil, skipped for a refusal, otherwise failed, which it logs.
-// It returns an error only if ctx has ended.
-func (s *Service) itemOutcome(ctx context.Context, order RemedyOrder, item ops.BatchItem, err error) (ops.ItemState, string, error) {
+// itemOutcome returns an item's state and text for err: done for nil, skipped for a refusal, otherwise failed, which it
+// logs. It returns an error only if ctx has ended.
+func (s *Service) itemOutcome(
+	ctx context.Context, order RemedyOrder, item ops.BatchItem, err error,
+) (ops.ItemState, string, error) {
 	switch why := rest.Refusal(err); {
 	case why != "":
 		return ops.ItemSkipped, why, nil
 	case ctx.Err() != nil:
 		return "", "", ctx.Err()
 	case err != nil:
-		s.Logger.ErrorContext(ctx, "a case of a batch failed", "remedy", order.Remedy, "case", item.Number, "error", err)
+		s.Logger.ErrorContext(ctx, "a case of a batch failed", "remedy", order.Remedy, "case", item.Number,
+			"error", err)
 		return ops.ItemFailed, "没有办成，系统出错；请稍后单独处置或联系运维。", nil
 	}
 	return ops.ItemDone, "已" + order.Remedy.Label() + "。", nil

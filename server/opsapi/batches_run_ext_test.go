@@ -15,7 +15,8 @@ import (
 	"gongzhi/server/servertest"
 )
 
-// A case that has moved on, or cannot be done any more, is skipped with the sentence of its own refusal, and leaves no draft behind.
+// A case that has moved on, or cannot be done any more, is skipped with the sentence of its own refusal, and
+// leaves no draft behind.
 func TestBatch_MovedOn(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
@@ -83,8 +84,8 @@ func TestBatch_NoAnswer(t *testing.T) {
 	require.Len(t, w.Commands(), 3, "one command a case, however often it was sent")
 }
 
-// Whoever died after the command and before its result is found again by the id of the command: it is not done again, and it is not
-// taken for one that cannot be done any more.
+// Whoever died after the command and before its result is found again by the id of the command: it is not done again,
+// and it is not taken for one that cannot be done any more.
 func TestBatch_DiedBetween(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
@@ -113,8 +114,13 @@ func TestBatch_StopResume(t *testing.T) {
 	stopped := w.Decide(c, b, "stop")
 	carry(w, b)
 	require.Len(t, w.Sent, 2)
-	servertest.RefusedWith(t, c.Do(http.MethodPost, "/batches/"+b.ID+"/run", fmt.Sprintf(`{"version":%d}`, stopped.Version)), http.StatusConflict, ops.CodeBatchState)
-	p := servertest.RefusedWith(t, c.Do(http.MethodPost, "/batches/"+b.ID+"/resume", `{"version":1}`), http.StatusConflict, ops.CodeBatchStale)
+	servertest.RefusedWith(t,
+		c.Do(http.MethodPost, "/batches/"+b.ID+"/run", fmt.Sprintf(`{"version":%d}`, stopped.Version)),
+		http.StatusConflict,
+		ops.CodeBatchState,
+	)
+	p := servertest.RefusedWith(t, c.Do(http.MethodPost, "/batches/"+b.ID+"/resume", `{"version":1}`),
+		http.StatusConflict, ops.CodeBatchStale)
 	require.Contains(t, p.Detail, "示例-冯九已先一步在9月21日（周一） 10:00停止了执行")
 
 	w.Hires("second", "示例-又一", "XW", procedure.Operator)
@@ -166,6 +172,7 @@ func TestBatch_EngineAway(t *testing.T) {
 	// The same request again makes the same batch.
 	key := servertest.NewKey()
 	one := servertest.Read[opsapi.BatchView](t, c.Keyed(key, http.MethodPost, "/batches", urgeAll))
-	require.Equal(t, one.ID, servertest.Read[opsapi.BatchView](t, c.Keyed(key, http.MethodPost, "/batches", urgeAll)).ID)
+	require.Equal(t, one.ID,
+		servertest.Read[opsapi.BatchView](t, c.Keyed(key, http.MethodPost, "/batches", urgeAll)).ID)
 	require.Equal(t, 2, w.Rows("batches"))
 }

@@ -18,7 +18,10 @@ func TestABatchGivesAwayOneSeatOfARound(t *testing.T) {
 	var acts []cases.Prepared
 	for _, task := range []record.Task{seat, seat, {Case: "B", Sign: procedure.All}, single, single} {
 		items = append(items, ops.BatchItem{State: ops.ItemPlanned})
-		acts = append(acts, cases.Prepared{Task: &task, Command: procedure.Command{Action: procedure.ActTransfer, Target: &procedure.Holder{User: "director"}}})
+		acts = append(acts, cases.Prepared{
+			Task:    &task,
+			Command: procedure.Command{Action: procedure.ActTransfer, Target: &procedure.Holder{User: "director"}},
+		})
 	}
 	skipDoubleSignatures(items, acts)
 	for i, item := range items {

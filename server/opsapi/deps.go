@@ -1,5 +1,5 @@
-// Package opsapi has the routes of the operations console (运行监控): incidents, repairs (ops.Remedy), batches and the health page. It also runs
-// batches for the worker, through the same checks.
+// Package opsapi has the routes of the operations console (运行监控): incidents, repairs (ops.Remedy), batches and the
+// health page. It also runs batches for the worker, through the same checks.
 package opsapi
 
 import (
@@ -60,11 +60,21 @@ func New(d Deps) *Service {
 
 // Module returns what the service adds to the program.
 func (s *Service) Module() module.Module {
-	return module.Module{Name: "ops", Duties: s.dutySources(), Routes: s.routes(), Schemas: rest.Schemas{
-		Prefixes: map[string]string{rest.PackageOf[ops.Counts](): "Ops"},
-		Aliases: []rest.Alias{rest.EnumOf[ops.Kind](), rest.EnumOf[ops.Remedy](), rest.EnumOf[ops.ProposalState](),
-			rest.EnumOf[ops.ItemState](), rest.EnumOf[module.Level]()},
-	}}
+	return module.Module{
+		Name:   "ops",
+		Duties: s.dutySources(),
+		Routes: s.routes(),
+		Schemas: rest.Schemas{
+			Prefixes: map[string]string{rest.PackageOf[ops.Counts](): "Ops"},
+			Aliases: []rest.Alias{
+				rest.EnumOf[ops.Kind](),
+				rest.EnumOf[ops.Remedy](),
+				rest.EnumOf[ops.ProposalState](),
+				rest.EnumOf[ops.ItemState](),
+				rest.EnumOf[module.Level](),
+			},
+		},
+	}
 }
 
 // Reader is the part of the store that this package reads.
@@ -90,7 +100,9 @@ type Incidents interface {
 	Incidents(ctx context.Context, area string, f ops.Filter) (record.Page[ops.Incident], error)
 	Incident(ctx context.Context, area, id string) (ops.Incident, error)
 	IncidentHistory(ctx context.Context, id string) ([]ops.Entry, error)
-	IncidentCases(ctx context.Context, scope record.Scope, id, after string, limit int) (record.Page[ops.Affected], error)
+	IncidentCases(
+		ctx context.Context, scope record.Scope, id, after string, limit int,
+	) (record.Page[ops.Affected], error)
 	// FirstCases returns up to n cases of each incident, by incident id.
 	FirstCases(ctx context.Context, scope record.Scope, ids []string, n int) (map[string][]ops.Affected, error)
 	IncidentCounts(ctx context.Context, area string, today calendar.Date) (ops.Counts, error)
@@ -117,10 +129,14 @@ type Sweeper interface {
 // Proposals stores repairs that await a second person's approval.
 type Proposals interface {
 	Propose(ctx context.Context, p ops.Proposal) error
-	Proposals(ctx context.Context, area string, state ops.ProposalState, after string, limit int) ([]ops.Proposal, error)
+	Proposals(
+		ctx context.Context, area string, state ops.ProposalState, after string, limit int,
+	) ([]ops.Proposal, error)
 	Proposal(ctx context.Context, area, id string) (ops.Proposal, error)
 	// DecideProposal returns remedy.same_person to the proposer, and remedy.decided if the proposal is already decided.
-	DecideProposal(ctx context.Context, area, id string, state ops.ProposalState, by, name, opinion string, at time.Time) (ops.Proposal, error)
+	DecideProposal(
+		ctx context.Context, area, id string, state ops.ProposalState, by, name, opinion string, at time.Time,
+	) (ops.Proposal, error)
 }
 
 // Inspector inspects and repairs stuck cases in the workflow engine.
@@ -140,7 +156,9 @@ type Batches interface {
 	Batches(ctx context.Context, area, after string, limit int) (record.Page[ops.Batch], error)
 	Batch(ctx context.Context, area, id string) (ops.Batch, error)
 	DraftBatches(ctx context.Context, since time.Time) ([]ops.Batch, error)
-	BatchItems(ctx context.Context, id string, state ops.ItemState, after string, limit int) (record.Page[ops.BatchItem], error)
+	BatchItems(
+		ctx context.Context, id string, state ops.ItemState, after string, limit int,
+	) (record.Page[ops.BatchItem], error)
 	// ActOnBatch returns batch.stale if the batch changed since it was read.
 	ActOnBatch(ctx context.Context, area, id string, a ops.BatchAct) (ops.Batch, error)
 	// NextItem returns the next item without a result. found is false if there is none.

@@ -16,7 +16,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// draftWatchedDays is how long a batch asks for its confirmation. A batch cannot be declined: one that is not wanted stays a draft.
+// draftWatchedDays is how long a batch asks for its confirmation. A batch cannot be declined: one that is not
+// wanted stays a draft.
 const draftWatchedDays = 30
 
 func (s *Service) dutySources() []awaited.DutySource {
@@ -26,7 +27,8 @@ func (s *Service) dutySources() []awaited.DutySource {
 	}
 }
 
-// listProposalDuties returns a duty for each proposal that waits for a second person. One that cannot be read hides no other.
+// listProposalDuties returns a duty for each proposal that waits for a second person. One that cannot be
+// read hides no other.
 func (s *Service) listProposalDuties(ctx context.Context, _ awaited.DutyFilter) ([]awaited.Duty, error) {
 	pending, err := s.Proposals.Proposals(ctx, "/", ops.Pending, "", math.MaxInt32)
 	if err != nil {
@@ -46,8 +48,17 @@ func (s *Service) listProposalDuties(ctx context.Context, _ awaited.DutyFilter) 
 
 // newProposalDuty returns the duty of those whom checkDecider lets decide a proposal.
 func (s *Service) newProposalDuty(ctx context.Context, p ops.Proposal) (awaited.Duty, error) {
-	d := awaited.Duty{Key: "proposal/" + p.ID, Title: "第二人复核", Matter: p.Label, Note: p.ByName + "提出：" + p.Sentence, Page: "/ops",
-		Except: append([]string{p.By}, p.Recused...), Since: p.At, Pressing: true, Announced: p.Incident == ""}
+	d := awaited.Duty{
+		Key:       "proposal/" + p.ID,
+		Title:     "第二人复核",
+		Matter:    p.Label,
+		Note:      p.ByName + "提出：" + p.Sentence,
+		Page:      "/ops",
+		Except:    append([]string{p.By}, p.Recused...),
+		Since:     p.At,
+		Pressing:  true,
+		Announced: p.Incident == "",
+	}
 	by, err := s.Reader.Post(ctx, p.Post)
 	if err != nil && !procedure.IsNotFound(err) {
 		return d, err
@@ -82,8 +93,15 @@ func (s *Service) listBatchDuties(ctx context.Context, _ awaited.DutyFilter) (du
 		if !b.Second || b.Confirmer != "" {
 			continue
 		}
-		d := awaited.Duty{Key: "batch/" + b.ID, Title: "复核批量处置", Matter: b.Label, Note: b.ByName + "提出", Page: "/ops/batches/" + b.ID,
-			Except: []string{b.By}, Since: b.At}
+		d := awaited.Duty{
+			Key:    "batch/" + b.ID,
+			Title:  "复核批量处置",
+			Matter: b.Label,
+			Note:   b.ByName + "提出",
+			Page:   "/ops/batches/" + b.ID,
+			Except: []string{b.By},
+			Since:  b.At,
+		}
 		if d.Holders, err = s.Cases.FindOfficers(ctx, path.Base(b.Area), access.Confirmers, b.By); err != nil {
 			return nil, err
 		}

@@ -15,11 +15,24 @@ func TestConfirmationsAreOnTheDesksOfThoseWhoMayGiveThem(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	w.StockOps()
-	reset := ops.Proposal{ID: "r2", Area: "/YT/XW/", By: "admin", Post: "p-admin", At: w.Now, State: ops.Pending, Order: []byte(`{"user":"operator"}`)}
+	reset := ops.Proposal{
+		ID:    "r2",
+		Area:  "/YT/XW/",
+		By:    "admin",
+		Post:  "p-admin",
+		At:    w.Now,
+		State: ops.Pending,
+		Order: []byte(`{"user":"operator"}`),
+	}
 	require.NoError(t, w.Propose(t.Context(), reset))
 	for login, want := range map[string][]string{
-		"operator": {"proposal/r1"}, "inspector": {"batch/b1", "proposal/r1"}, "auditor": {"proposal/r2"}, "admin": nil, "clerk": nil,
+		"operator":  {"proposal/r1"},
+		"inspector": {"batch/b1", "proposal/r1"},
+		"auditor":   {"proposal/r2"},
+		"admin":     nil,
+		"clerk":     nil,
 	} {
-		require.ElementsMatch(t, want, slicex.Map(w.DutiesOf(login), func(d cases.DutyView) string { return d.ID }), login)
+		require.ElementsMatch(t, want,
+			slicex.Map(w.DutiesOf(login), func(d cases.DutyView) string { return d.ID }), login)
 	}
 }

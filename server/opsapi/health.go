@@ -188,8 +188,11 @@ func (s *Service) queryHealth(ctx context.Context, now time.Time) HealthView {
 	return v
 }
 
-// queryComponent returns ask's result, within a timeout. On failure it logs and returns nil and an error text; what names the component.
-func queryComponent[T any](ctx context.Context, s *Service, what string, ask func(context.Context) (T, error)) (*T, string) {
+// queryComponent returns ask's result, within a timeout. On failure it logs and returns nil and an error text; what
+// names the component.
+func queryComponent[T any](
+	ctx context.Context, s *Service, what string, ask func(context.Context) (T, error),
+) (*T, string) {
 	bounded, cancel := context.WithTimeout(ctx, s.componentTimeout)
 	defer cancel()
 	v, err := ask(bounded)
@@ -208,10 +211,18 @@ func queryComponent[T any](ctx context.Context, s *Service, what string, ask fun
 
 var laneTitles = map[string]string{"workflow": "流程", "activity": "动作"}
 
-// view returns l for display, with its recent workers and a state: "taken" (healthy), "slow" (old backlog) or "deserted" (no worker polls).
+// view returns l for display, with its recent workers and a state: "taken" (healthy), "slow" (old backlog) or
+// "deserted" (no worker polls).
 func (l Lane) view(now time.Time) LaneView {
 	v := LaneView{
-		Kind: l.Kind, Title: laneTitles[l.Kind], State: "taken", Workers: []WorkerView{}, Backlog: l.Backlog, Oldest: seconds(l.Oldest), Added: l.Added, Taken: l.Taken,
+		Kind:    l.Kind,
+		Title:   laneTitles[l.Kind],
+		State:   "taken",
+		Workers: []WorkerView{},
+		Backlog: l.Backlog,
+		Oldest:  seconds(l.Oldest),
+		Added:   l.Added,
+		Taken:   l.Taken,
 	}
 	v.handover = ops.DescribeIdleVersions(l.Versions, now)
 	var last *time.Time
@@ -235,7 +246,8 @@ func (l Lane) view(now time.Time) LaneView {
 	return v
 }
 
-// parseWorkerIdentity splits an identity of the form pid@host@. Any other form may name a person, so it yields empty strings.
+// parseWorkerIdentity splits an identity of the form pid@host@. Any other form may name a person, so it
+// yields empty strings.
 func parseWorkerIdentity(identity string) (process, host string) {
 	process, rest, ok := strings.Cut(identity, "@")
 	if !ok || process == "" || strings.Trim(process, "0123456789") != "" {

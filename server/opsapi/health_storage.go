@@ -18,7 +18,8 @@ type Storage interface {
 	Backup(ctx context.Context) (BackupFigures, error)
 }
 
-// StorageView is the health of the file store, the disks and the backups. What could not be asked is absent, and is among the troubles.
+// StorageView is the health of the file store, the disks and the backups. What could not be asked is absent, and is
+// among the troubles.
 type StorageView struct {
 	Files  *FilesFigures  `json:"files,omitempty"`
 	Disks  []Disk         `json:"disks"`
@@ -49,7 +50,8 @@ type BackupFigures struct {
 	Failed  bool   `json:"failed" doc:"the daily backup, or a cluster's backup command, has failed since the last good one"`
 }
 
-// queryStorage probes the file store (with a test file), the disks and the backups concurrently. It returns nil if s.Storage is nil.
+// queryStorage probes the file store (with a test file), the disks and the backups concurrently. It returns nil if
+// s.Storage is nil.
 func (s *Service) queryStorage(ctx context.Context) *StorageView {
 	if s.Storage == nil {
 		return nil
@@ -69,7 +71,8 @@ func (s *Service) queryStorage(ctx context.Context) *StorageView {
 // fullDisk is the free space, in bytes, below which nothing can be saved.
 const fullDisk = 1 << 20
 
-// troubles returns the problems of the storage. It omits a failed query of the backup status if the database, which stores it, is down.
+// troubles returns the problems of the storage. It omits a failed query of the backup status if the database, which
+// stores it, is down.
 func (v *StorageView) troubles(databaseDown bool) (found []module.Condition) {
 	if v == nil {
 		return nil
@@ -79,11 +82,17 @@ func (v *StorageView) troubles(databaseDown bool) (found []module.Condition) {
 	}
 	for _, d := range v.Disks {
 		if d.Size > 0 && d.Free < fullDisk {
-			found = append(found, module.Condition{Level: module.LevelDown, Text: d.Title + "所在的磁盘满了，什么也存不进去。请先腾出空间。"})
+			found = append(found, module.Condition{
+				Level: module.LevelDown,
+				Text:  d.Title + "所在的磁盘满了，什么也存不进去。请先腾出空间。",
+			})
 		}
 	}
 	if v.Files == nil && found == nil {
-		found = append(found, module.Condition{Level: module.LevelDown, Text: v.filesError + "附件不能上传，也可能下载不了；不带附件的事照常办理。"})
+		found = append(found, module.Condition{
+			Level: module.LevelDown,
+			Text:  v.filesError + "附件不能上传，也可能下载不了；不带附件的事照常办理。",
+		})
 	}
 	if v.disksError != "" {
 		degraded("%s", v.disksError)

@@ -51,8 +51,11 @@ func TestOpsHealth_Storage(t *testing.T) {
 		"degraded 数据目录所在的磁盘快满了：只剩 1024 MB。",
 		"degraded 上一次备份没有成功，原因在日志或者备份命令的输出里。",
 		"degraded 最近一份通过核验的备份是 3 天以前的。",
-	}, troubles(storage{files: errors.New("refused"), disk: opsapi.Disk{Place: "data", Title: "数据目录", Free: 1 << 30, Size: 11 << 30},
-		backup: opsapi.BackupFigures{Age: new(int64(3 * 86400)), Overdue: true, Failed: true}}))
+	}, troubles(storage{
+		files:  errors.New("refused"),
+		disk:   opsapi.Disk{Place: "data", Title: "数据目录", Free: 1 << 30, Size: 11 << 30},
+		backup: opsapi.BackupFigures{Age: new(int64(3 * 86400)), Overdue: true, Failed: true},
+	}))
 }
 
 func TestFoldersOnOneFullDiskAreOneIncident(t *testing.T) {

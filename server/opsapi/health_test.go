@@ -24,31 +24,82 @@ func TestOpsHealth_Lanes(t *testing.T) {
 		if queue == "chores" {
 			return []opsapi.Lane{
 				{Kind: "workflow"},
-				{Kind: "activity", Pollers: []opsapi.Poller{{Identity: "8@b@", Seen: before(2 * time.Minute)}}, Backlog: 2, Oldest: 90 * time.Second},
+				{
+					Kind:    "activity",
+					Pollers: []opsapi.Poller{{Identity: "8@b@", Seen: before(2 * time.Minute)}},
+					Backlog: 2,
+					Oldest:  90 * time.Second,
+				},
 			}, nil
 		}
 		return []opsapi.Lane{
-			{Kind: "workflow", Pollers: []opsapi.Poller{
-				{Identity: "4711@host-1@gongzhi", Seen: before(-time.Second), Build: "f00d"},
-				{Identity: "示例-白@电脑", Seen: before(9500 * time.Millisecond)},
-				{Identity: "12@host-1@", Seen: before(76 * time.Second)},
-			}, Backlog: 3, Oldest: 20 * time.Second, Added: 0.5, Taken: 0.25},
-			{Kind: "activity", Pollers: []opsapi.Poller{{Identity: "7@host@", Seen: before(75 * time.Second)}}, Backlog: 1, Oldest: 21 * time.Second},
+			{
+				Kind: "workflow",
+				Pollers: []opsapi.Poller{
+					{Identity: "4711@host-1@gongzhi", Seen: before(-time.Second), Build: "f00d"},
+					{Identity: "示例-白@电脑", Seen: before(9500 * time.Millisecond)},
+					{Identity: "12@host-1@", Seen: before(76 * time.Second)},
+				},
+				Backlog: 3,
+				Oldest:  20 * time.Second,
+				Added:   0.5,
+				Taken:   0.25,
+			},
+			{
+				Kind:    "activity",
+				Pollers: []opsapi.Poller{{Identity: "7@host@", Seen: before(75 * time.Second)}},
+				Backlog: 1,
+				Oldest:  21 * time.Second,
+			},
 		}, nil
 	}
 	v := servertest.Read[opsapi.HealthView](t, w.As("operator").Do(http.MethodGet, "/ops/health", nil))
 	secs := func(n int64) *int64 { return &n }
 	require.Equal(t, []opsapi.QueueView{
-		{Name: "cases", Title: "办件", Stops: "办件停在原处", Lanes: []opsapi.LaneView{
-			{Kind: "workflow", Title: "流程", State: "taken", Asked: secs(0), Backlog: 3, Oldest: 20, Added: 0.5, Taken: 0.25,
-				Workers: []opsapi.WorkerView{{Process: "4711", Host: "host-1", Build: "f00d"}, {Asked: 9}}},
-			{Kind: "activity", Title: "动作", State: "slow", Asked: secs(75), Backlog: 1, Oldest: 21,
-				Workers: []opsapi.WorkerView{{Process: "7", Host: "host", Asked: 75}}},
-		}},
-		{Name: "chores", Title: "例行", Stops: "提醒不发送", Lanes: []opsapi.LaneView{
-			{Kind: "workflow", Title: "流程", State: "deserted", Workers: []opsapi.WorkerView{}},
-			{Kind: "activity", Title: "动作", State: "deserted", Asked: secs(120), Backlog: 2, Oldest: 90, Workers: []opsapi.WorkerView{}},
-		}},
+		{
+			Name:  "cases",
+			Title: "办件",
+			Stops: "办件停在原处",
+			Lanes: []opsapi.LaneView{
+				{
+					Kind:    "workflow",
+					Title:   "流程",
+					State:   "taken",
+					Asked:   secs(0),
+					Backlog: 3,
+					Oldest:  20,
+					Added:   0.5,
+					Taken:   0.25,
+					Workers: []opsapi.WorkerView{{Process: "4711", Host: "host-1", Build: "f00d"}, {Asked: 9}},
+				},
+				{
+					Kind:    "activity",
+					Title:   "动作",
+					State:   "slow",
+					Asked:   secs(75),
+					Backlog: 1,
+					Oldest:  21,
+					Workers: []opsapi.WorkerView{{Process: "7", Host: "host", Asked: 75}},
+				},
+			},
+		},
+		{
+			Name:  "chores",
+			Title: "例行",
+			Stops: "提醒不发送",
+			Lanes: []opsapi.LaneView{
+				{Kind: "workflow", Title: "流程", State: "deserted", Workers: []opsapi.WorkerView{}},
+				{
+					Kind:    "activity",
+					Title:   "动作",
+					State:   "deserted",
+					Asked:   secs(120),
+					Backlog: 2,
+					Oldest:  90,
+					Workers: []opsapi.WorkerView{},
+				},
+			},
+		},
 	}, v.Queues)
 }
 
@@ -115,9 +166,11 @@ func TestOpsHealth_AskedOnce(t *testing.T) {
 	all.Wait()
 	w.Vitals.OnEngine = nil
 	w.After(opsapi.CheckupKeeps - time.Millisecond)
-	require.Equal(t, "first", servertest.Read[opsapi.HealthView](t, c.Do(http.MethodGet, "/ops/health", nil)).Engine.Figures.Version)
+	require.Equal(t, "first",
+		servertest.Read[opsapi.HealthView](t, c.Do(http.MethodGet, "/ops/health", nil)).Engine.Figures.Version)
 	require.EqualValues(t, 1, w.Vitals.Asked.Load())
 	w.After(time.Millisecond)
-	require.Equal(t, "1.29.0", servertest.Read[opsapi.HealthView](t, c.Do(http.MethodGet, "/ops/health", nil)).Engine.Figures.Version)
+	require.Equal(t, "1.29.0",
+		servertest.Read[opsapi.HealthView](t, c.Do(http.MethodGet, "/ops/health", nil)).Engine.Figures.Version)
 	require.EqualValues(t, 2, w.Vitals.Asked.Load())
 }

@@ -15,7 +15,8 @@ func TestHealthAfterARollback(t *testing.T) {
 	versions := record.Versions{Current: "2.0", Idle: map[string]time.Time{"1.0": now}}
 	for state, l := range map[string]Lane{
 		"deserted": {Versions: versions},
-		"slow":     {Versions: versions, Pollers: []Poller{{Seen: now.Add(-time.Minute)}}, Backlog: 1, Oldest: time.Minute}, // 2.0 has just stopped
+		// 2.0 has just stopped
+		"slow": {Versions: versions, Pollers: []Poller{{Seen: now.Add(-time.Minute)}}, Backlog: 1, Oldest: time.Minute},
 	} {
 		v := l.view(now)
 		require.Equal(t, state, v.State)
@@ -25,5 +26,6 @@ func TestHealthAfterARollback(t *testing.T) {
 		require.NotContains(t, found[0].Text, "太少")
 	}
 	upgraded := Lane{Versions: versions, Pollers: []Poller{{Seen: now}}}.view(now)
-	require.Empty(t, QueueView{Lanes: []LaneView{upgraded}}.troubles(), "an old worker beside a current one is no trouble")
+	require.Empty(t, QueueView{Lanes: []LaneView{upgraded}}.troubles(),
+		"an old worker beside a current one is no trouble")
 }

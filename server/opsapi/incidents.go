@@ -19,16 +19,25 @@ import (
 // shownCases is how many cases a line of the list shows.
 const shownCases = 3
 
-// monitoredArea returns the path of the subtree that the session monitors: the district of its post, or the unit of a post
-// above districts. If there is none, it returns a path that matches no unit.
+// monitoredArea returns the path of the subtree that the session monitors: the district of its post, or the unit of a
+// post above districts. If there is none, it returns a path that matches no unit.
 func monitoredArea(ctx context.Context) string {
 	who := access.From(ctx)
 	return cmp.Or(who.Units()[cmp.Or(who.District, who.Active.Unit)].Path, "?")
 }
 
-func (s *Service) listIncidents(ctx context.Context, in *incidentsInput) (*rest.Reply[record.Page[IncidentView]], error) {
+func (s *Service) listIncidents(
+	ctx context.Context, in *incidentsInput,
+) (*rest.Reply[record.Page[IncidentView]], error) {
 	f := ops.Filter{
-		Kind: in.Kind, State: in.State, Unit: in.Unit, Assignee: in.Assignee, Case: in.Case, Text: in.Text, After: in.After, Limit: in.Limit,
+		Kind:     in.Kind,
+		State:    in.State,
+		Unit:     in.Unit,
+		Assignee: in.Assignee,
+		Case:     in.Case,
+		Text:     in.Text,
+		After:    in.After,
+		Limit:    in.Limit,
 	}
 	if f.Assignee == "me" {
 		f.Assignee = access.From(ctx).User.ID
@@ -48,7 +57,11 @@ func (s *Service) incidentViews(ctx context.Context, list []ops.Incident) ([]Inc
 	views := make([]IncidentView, len(list))
 	for i, one := range list {
 		views[i] = IncidentView{
-			Incident: one, KindTitle: one.Kind.Title(), UnitName: units[one.Unit].Name, Cases: cases[one.ID], May: incidentRights(access.From(ctx), one),
+			Incident:  one,
+			KindTitle: one.Kind.Title(),
+			UnitName:  units[one.Unit].Name,
+			Cases:     cases[one.ID],
+			May:       incidentRights(access.From(ctx), one),
 		}
 	}
 	return views, err
@@ -57,7 +70,12 @@ func (s *Service) incidentViews(ctx context.Context, list []ops.Incident) ([]Inc
 // incidentRights returns what a user may do to an incident. Only operators may act.
 func incidentRights(who *access.Principal, i ops.Incident) IncidentRights {
 	acts, live := who.Has(access.Operators...), i.State != ops.Resolved
-	return IncidentRights{Acknowledge: acts && i.State == ops.Open, Assign: acts && live, Comment: acts, Resolve: acts && live}
+	return IncidentRights{
+		Acknowledge: acts && i.State == ops.Open,
+		Assign:      acts && live,
+		Comment:     acts,
+		Resolve:     acts && live,
+	}
 }
 
 func (s *Service) getIncident(ctx context.Context, in *incidentInput) (*rest.Reply[IncidentPage], error) {
@@ -99,7 +117,13 @@ func (s *Service) detectorRuns(ctx context.Context) (RunsView, error) {
 	v := RunsView{Now: s.Clock.Now()}
 	for _, r := range runs {
 		v.Runs = append(v.Runs, RunView{
-			Kind: r.Kind, Title: r.Kind.Title(), At: r.At, TookMS: r.Took.Milliseconds(), Found: r.Found, Error: r.Error, LastOK: r.LastOK,
+			Kind:   r.Kind,
+			Title:  r.Kind.Title(),
+			At:     r.At,
+			TookMS: r.Took.Milliseconds(),
+			Found:  r.Found,
+			Error:  r.Error,
+			LastOK: r.LastOK,
 		})
 		switch {
 		case v.Lag < 0:
@@ -130,21 +154,30 @@ func (s *Service) sweepNow(ctx context.Context, _ *rest.None) (*rest.Reply[Swept
 	return nil, err
 }
 
-func (s *Service) acknowledgeIncident(ctx context.Context, in *rest.IDBody[IncidentNote]) (*rest.Reply[IncidentView], error) {
+func (s *Service) acknowledgeIncident(
+	ctx context.Context, in *rest.IDBody[IncidentNote],
+) (*rest.Reply[IncidentView], error) {
 	return s.actOnIncident(ctx, in.ID, ops.Act{What: ops.Acknowledge, Version: in.Body.Version, Text: in.Body.Text})
 }
 
-func (s *Service) commentIncident(ctx context.Context, in *rest.IDBody[IncidentReason]) (*rest.Reply[IncidentView], error) {
+func (s *Service) commentIncident(
+	ctx context.Context, in *rest.IDBody[IncidentReason],
+) (*rest.Reply[IncidentView], error) {
 	return s.actOnIncident(ctx, in.ID, ops.Act{What: ops.Comment, Version: in.Body.Version, Text: in.Body.Text})
 }
 
 // resolveIncident closes an incident by hand, even if its cause persists.
-func (s *Service) resolveIncident(ctx context.Context, in *rest.IDBody[IncidentReason]) (*rest.Reply[IncidentView], error) {
+func (s *Service) resolveIncident(
+	ctx context.Context, in *rest.IDBody[IncidentReason],
+) (*rest.Reply[IncidentView], error) {
 	return s.actOnIncident(ctx, in.ID, ops.Act{What: ops.Ended, Version: in.Body.Version, Text: in.Body.Text})
 }
 
-// assignIncident assigns an incident to an enabled user who holds a post of access.Watchers in the caller's monitored area.
-func (s *Service) assignIncident(ctx context.Context, in *rest.IDBody[IncidentAssignment]) (*rest.Reply[IncidentView], error) {
+// assignIncident assigns an incident to an enabled user who holds a post of access.Watchers in the
+// caller's monitored area.
+func (s *Service) assignIncident(
+	ctx context.Context, in *rest.IDBody[IncidentAssignment],
+) (*rest.Reply[IncidentView], error) {
 	area := monitoredArea(ctx)
 	if _, err := s.Incidents.Incident(ctx, area, in.ID); err != nil {
 		return nil, err // first, so that nothing about other users is revealed
@@ -162,14 +195,20 @@ func (s *Service) assignIncident(ctx context.Context, in *rest.IDBody[IncidentAs
 		return slices.Contains(access.Watchers, p.Role) && access.InArea(units[p.Unit], area)
 	}
 	if to.Disabled || !slices.ContainsFunc(posts, watches) {
-		return nil, procedure.Conflictf("incident.assignee", "%s 没有本区运行监控、系统管理、审计或督查的岗位，看不到这件事，不能指派。", to.Title())
+		return nil, procedure.Conflictf("incident.assignee",
+			"%s 没有本区运行监控、系统管理、审计或督查的岗位，看不到这件事，不能指派。", to.Title())
 	}
 	return s.actOnIncident(ctx, in.ID, ops.Act{
-		What: ops.Assign, Version: in.Body.Version, To: to.ID, ToName: to.Title(), Text: in.Body.Text,
+		What:    ops.Assign,
+		Version: in.Body.Version,
+		To:      to.ID,
+		ToName:  to.Title(),
+		Text:    in.Body.Text,
 	})
 }
 
-// actOnIncident applies a (acknowledge, assign, comment or close) to an incident in the caller's name, and returns the updated view.
+// actOnIncident applies a (acknowledge, assign, comment or close) to an incident in the caller's name, and returns
+// the updated view.
 func (s *Service) actOnIncident(ctx context.Context, id string, a ops.Act) (*rest.Reply[IncidentView], error) {
 	who := access.From(ctx)
 	a.By = who.User.ID

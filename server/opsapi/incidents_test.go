@@ -32,8 +32,10 @@ func TestIncidents_Area(t *testing.T) {
 	require.Len(t, i.Cases, opsapi.ShownCases)
 	require.Equal(t, 4, i.Count)
 	require.Equal(t, opsapi.IncidentRights{Acknowledge: true, Assign: true, Comment: true, Resolve: true}, i.May)
-	servertest.RefusedWith(t, c.Do(http.MethodGet, "/incidents/"+theirs, nil), http.StatusNotFound, "incident.not_found")
-	servertest.RefusedWith(t, c.Do(http.MethodPost, "/incidents/"+theirs+"/comment", `{"version":1,"text":"x"}`), http.StatusNotFound, "incident.not_found")
+	servertest.RefusedWith(t, c.Do(http.MethodGet, "/incidents/"+theirs, nil), http.StatusNotFound,
+		"incident.not_found")
+	servertest.RefusedWith(t, c.Do(http.MethodPost, "/incidents/"+theirs+"/comment", `{"version":1,"text":"x"}`),
+		http.StatusNotFound, "incident.not_found")
 	require.Equal(t, 2, servertest.Read[ops.Counts](t, c.Do(http.MethodGet, "/incidents/counts", nil)).Total)
 	detail := servertest.Read[opsapi.IncidentPage](t, c.Do(http.MethodGet, "/incidents/"+mine, nil))
 	require.Len(t, detail.History, 1)
@@ -54,23 +56,35 @@ func TestIncidents_TwoOperators(t *testing.T) {
 	w.StockOps()
 	first, second := w.As("operator"), w.As("operator")
 	path := "/incidents/" + w.Incident
-	known := servertest.Read[opsapi.IncidentView](t, first.Do(http.MethodPost, path+"/acknowledge", `{"version":1,"text":"正在查"}`))
+	known := servertest.Read[opsapi.IncidentView](t,
+		first.Do(http.MethodPost, path+"/acknowledge", `{"version":1,"text":"正在查"}`))
 	require.Equal(t, ops.Acknowledged, known.State)
 	require.False(t, known.May.Acknowledge)
-	p := servertest.RefusedWith(t, second.Do(http.MethodPost, path+"/resolve", `{"version":1,"text":"重复"}`), http.StatusConflict, ops.CodeStale)
+	p := servertest.RefusedWith(t, second.Do(http.MethodPost, path+"/resolve", `{"version":1,"text":"重复"}`),
+		http.StatusConflict, ops.CodeStale)
 	require.Contains(t, p.Detail, "示例-冯九已先一步在9月21日（周一） 10:00登记了知悉")
 
-	servertest.RefusedWith(t, second.Do(http.MethodPost, path+"/assign", `{"version":2,"user":"clerk"}`), http.StatusConflict, "incident.assignee")
-	servertest.RefusedWith(t, second.Do(http.MethodPost, path+"/assign", `{"version":2,"user":"stranger"}`), http.StatusConflict, "incident.assignee")
+	servertest.RefusedWith(t, second.Do(http.MethodPost, path+"/assign", `{"version":2,"user":"clerk"}`),
+		http.StatusConflict, "incident.assignee")
+	servertest.RefusedWith(t, second.Do(http.MethodPost, path+"/assign", `{"version":2,"user":"stranger"}`),
+		http.StatusConflict, "incident.assignee")
 	foreign := w.Stuck(ops.Overdue, "HC")
-	servertest.RefusedWith(t, second.Do(http.MethodPost, "/incidents/"+foreign+"/assign", `{"version":1,"user":"clerk"}`), http.StatusNotFound, "incident.not_found")
-	given := servertest.Read[opsapi.IncidentView](t, second.Do(http.MethodPost, path+"/assign", `{"version":2,"user":"auditor"}`))
+	servertest.RefusedWith(t,
+		second.Do(http.MethodPost, "/incidents/"+foreign+"/assign", `{"version":1,"user":"clerk"}`),
+		http.StatusNotFound,
+		"incident.not_found",
+	)
+	given := servertest.Read[opsapi.IncidentView](t,
+		second.Do(http.MethodPost, path+"/assign", `{"version":2,"user":"auditor"}`))
 	require.Equal(t, "auditor", given.Assignee)
 	require.Equal(t, "示例-褚一", given.Named)
-	servertest.RefusedWith(t, second.Do(http.MethodPost, path+"/resolve", `{"version":3,"text":""}`), http.StatusUnprocessableEntity, "input.invalid")
-	ended := servertest.Read[opsapi.IncidentView](t, second.Do(http.MethodPost, path+"/resolve", `{"version":3,"text":"重复"}`))
+	servertest.RefusedWith(t, second.Do(http.MethodPost, path+"/resolve", `{"version":3,"text":""}`),
+		http.StatusUnprocessableEntity, "input.invalid")
+	ended := servertest.Read[opsapi.IncidentView](t,
+		second.Do(http.MethodPost, path+"/resolve", `{"version":3,"text":"重复"}`))
 	require.Equal(t, opsapi.IncidentRights{Comment: true}, ended.May)
-	servertest.RefusedWith(t, second.Do(http.MethodPost, path+"/assign", `{"version":4,"user":"auditor"}`), http.StatusConflict, ops.CodeOver)
+	servertest.RefusedWith(t, second.Do(http.MethodPost, path+"/assign", `{"version":4,"user":"auditor"}`),
+		http.StatusConflict, ops.CodeOver)
 	history := servertest.Read[opsapi.IncidentPage](t, second.Do(http.MethodGet, path, nil)).History
 	require.Len(t, history, 4)
 	require.Equal(t, "人工关闭：重复。", history[3].Text)
@@ -124,10 +138,16 @@ func TestViews(t *testing.T) {
 	require.Len(t, servertest.Read[[]ops.View](t, mine.Do(http.MethodGet, "/views", nil)), 1)
 	other := w.As("admin")
 	require.Empty(t, servertest.Read[[]ops.View](t, other.Do(http.MethodGet, "/views", nil)))
-	require.Equal(t, "kind=overdue", servertest.Read[ops.View](t, other.Do(http.MethodGet, "/views/"+servertest.ViewID, nil)).Query, "whoever has the link")
+	require.Equal(t,
+		"kind=overdue",
+		servertest.Read[ops.View](t, other.Do(http.MethodGet, "/views/"+servertest.ViewID, nil)).Query,
+		"whoever has the link",
+	)
 	change := `{"page":"ops","name":"x","query":"kind=code"}`
-	servertest.RefusedWith(t, other.Do(http.MethodPut, "/views/"+servertest.ViewID, change), http.StatusNotFound, "view.not_found")
-	servertest.RefusedWith(t, other.Do(http.MethodDelete, "/views/"+servertest.ViewID, nil), http.StatusNotFound, "view.not_found")
+	servertest.RefusedWith(t, other.Do(http.MethodPut, "/views/"+servertest.ViewID, change), http.StatusNotFound,
+		"view.not_found")
+	servertest.RefusedWith(t, other.Do(http.MethodDelete, "/views/"+servertest.ViewID, nil), http.StatusNotFound,
+		"view.not_found")
 	saved := servertest.Read[ops.View](t, mine.Do(http.MethodPut, "/views/"+servertest.ViewID, change))
 	require.Equal(t, "kind=code", saved.Query)
 	require.Equal(t, "示例-冯九", saved.UserName)

@@ -22,7 +22,8 @@ type incidentInput struct {
 	rest.Paging // of its cases
 }
 
-// IncidentNote is an action on an incident with an optional comment. Version is the version that was read (optimistic locking).
+// IncidentNote is an action on an incident with an optional comment. Version is the version that was read
+// (optimistic locking).
 type IncidentNote struct {
 	Version int64  `json:"version" minimum:"1"`
 	Text    string `json:"text,omitempty" maxLength:"500" text:"lines"`

@@ -11,7 +11,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// isIntervention reports whether a repair ends a case or sends it back, so that no party to the case may order or approve it.
+// isIntervention reports whether a repair ends a case or sends it back, so that no party to the case may
+// order or approve it.
 func isIntervention(remedy ops.Remedy) bool {
 	action, _ := remedy.Action()
 	return remedy == ops.Abandon || record.IsIntervention(action)
@@ -46,7 +47,8 @@ func (s *Service) requireImpartialConfirmer(ctx context.Context, b ops.Batch, nu
 	}
 	parties, err := s.Cases.FindParties(ctx, number, b.Confirmer)
 	if len(parties) > 0 {
-		return procedure.Errorf(procedure.Forbidden, "case.recused", "复核人%s是这件办件的当事人，应当回避。请单独提出，由别的同事复核。", b.ConfirmerName)
+		return procedure.Errorf(procedure.Forbidden, "case.recused",
+			"复核人%s是这件办件的当事人，应当回避。请单独提出，由别的同事复核。", b.ConfirmerName)
 	}
 	return err
 }
@@ -73,7 +75,8 @@ func (s *Service) findRecusedConfirmers(ctx context.Context, p ops.Proposal) (re
 
 // hasLapsed reports whether all cases that p would end have closed, or all tasks that it would send back have.
 func (s *Service) hasLapsed(ctx context.Context, p ops.Proposal) (bool, error) {
-	if action, _ := p.Remedy.Action(); !record.IsIntervention(action) { // ops.Abandon is for cases whose record may be wrong
+	// ops.Abandon is for cases whose record may be wrong
+	if action, _ := p.Remedy.Action(); !record.IsIntervention(action) {
 		return false, nil
 	}
 	for _, a := range p.Cases {

@@ -11,9 +11,15 @@ import (
 	"gongzhi/server/rest"
 )
 
-// repairInEngine applies a technical repair to one case: an operation on its workflow, or the redelivery of its failed messages.
+// repairInEngine applies a technical repair to one case: an operation on its workflow, or the redelivery of
+// its failed messages.
 func (s *Service) repairInEngine(ctx context.Context, order RemedyOrder, number string) error {
-	by := record.RepairRequest{Actor: access.From(ctx).Actor(), Reason: order.Reason, ID: rest.CallOf(ctx).Key, At: s.Clock.Now()}
+	by := record.RepairRequest{
+		Actor:  access.From(ctx).Actor(),
+		Reason: order.Reason,
+		ID:     rest.CallOf(ctx).Key,
+		At:     s.Clock.Now(),
+	}
 	switch order.Remedy {
 	case ops.Retry:
 		return s.Inspector.Retry(ctx, number, by)
@@ -35,14 +41,16 @@ func (s *Service) repairInEngine(ctx context.Context, order RemedyOrder, number 
 	return fmt.Errorf("remedy %s does nothing", order.Remedy)
 }
 
-// getWorkflowState returns the engine's state of a visible case's workflow. Operators also get a link to Temporal's console.
+// getWorkflowState returns the engine's state of a visible case's workflow. Operators also get a link to
+// Temporal's console.
 func (s *Service) getWorkflowState(ctx context.Context, in *rest.CasePath) (*rest.Reply[InsideView], error) {
 	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {
 		return nil, err
 	}
 	inside, known, err := s.Inspector.Inside(ctx, in.Number)
 	if err == nil && !known {
-		err = procedure.Errorf(procedure.NotFound, "machine.unknown", "引擎里没有这件办件：它的历史已过保留期，或从未启动。")
+		err = procedure.Errorf(procedure.NotFound, "machine.unknown",
+			"引擎里没有这件办件：它的历史已过保留期，或从未启动。")
 	}
 	for i, p := range inside.Pending {
 		inside.Pending[i].Title = ops.ActivityTitle(p.Type)

@@ -23,13 +23,15 @@ func withDecidingPost(ctx context.Context, p ops.Proposal) context.Context {
 	return access.Prefer(ctx, access.InRole(procedure.SeparatedRoles()...))
 }
 
-// checkDecider returns a refusal if the caller may not decide p, or nil; the second result is a failure to check. A repair needs one of
-// access.Confirmers who passes checkImpartial.
+// checkDecider returns a refusal if the caller may not decide p, or nil; the second result is a failure to check. A
+// repair needs one of access.Confirmers who passes checkImpartial.
 // A change to the rules needs a separated role (administrator, operator, auditor). A change to an account or post
-// needs a separated role other than the proposer's, and not the affected user. It does not check that the caller is not the proposer.
+// needs a separated role other than the proposer's, and not the affected user. It does not check that the caller is
+// not the proposer.
 func (s *Service) checkDecider(ctx context.Context, p ops.Proposal) (*procedure.Error, error) {
 	who := access.From(withDecidingPost(ctx, p))
-	no := procedure.Errorf(procedure.Forbidden, "auth.forbidden", "您当前的岗位「%s」不能复核这一项。", who.Active.Role.Title())
+	no := procedure.Errorf(procedure.Forbidden, "auth.forbidden", "您当前的岗位「%s」不能复核这一项。",
+		who.Active.Role.Title())
 	if p.IsRepair() {
 		if slices.Contains(access.Confirmers, who.Active.Role) {
 			return s.checkImpartial(ctx, p)
@@ -49,19 +51,24 @@ func (s *Service) checkDecider(ctx context.Context, p ops.Proposal) (*procedure.
 	}
 	switch {
 	case who.User.ID == w.Subject():
-		no = procedure.Errorf(procedure.Forbidden, "auth.forbidden", "这一项涉及您本人，要由系统管理、运行监控、审计中的另一位同事复核，不能是提出人同岗位的人。")
+		no = procedure.Errorf(procedure.Forbidden, "auth.forbidden",
+			"这一项涉及您本人，要由系统管理、运行监控、审计中的另一位同事复核，不能是提出人同岗位的人。")
 	case !slices.Contains(procedure.SeparatedRoles(), who.Active.Role):
 	case who.Active.Role == by.Role:
-		no = procedure.Errorf(procedure.Forbidden, "auth.forbidden", "您和提出人都是%s，这一项要由另一岗位的人复核。", by.Role.Title())
+		no = procedure.Errorf(procedure.Forbidden, "auth.forbidden", "您和提出人都是%s，这一项要由另一岗位的人复核。",
+			by.Role.Title())
 	default:
 		return nil, nil
 	}
 	return no, nil
 }
 
-// confirmAdminChange requires re-authentication, then approves and applies a proposed change to an account, a post or the rules.
-// If it changes how a user signs in, it ends that user's sessions, which the finder of a lost phone may have.
-func (s *Service) confirmAdminChange(ctx context.Context, area string, p ops.Proposal, opinion string) (*rest.Reply[RemedyResult], error) {
+// confirmAdminChange requires re-authentication, then approves and applies a proposed change to an account, a
+// post or the rules. If it changes how a user signs in, it ends that user's sessions, which the finder of a
+// lost phone may have.
+func (s *Service) confirmAdminChange(
+	ctx context.Context, area string, p ops.Proposal, opinion string,
+) (*rest.Reply[RemedyResult], error) {
 	if err := s.Auth.RequireProof(ctx); err != nil {
 		return nil, err
 	}
@@ -70,7 +77,8 @@ func (s *Service) confirmAdminChange(ctx context.Context, area string, p ops.Pro
 		return nil, fmt.Errorf("proposal %s cannot be read: %w", p.ID, err)
 	}
 	defer s.Cases.StaffChanged(ctx)
-	_, err := s.Proposals.DecideProposal(ctx, area, p.ID, ops.Confirmed, access.From(ctx).User.ID, access.From(ctx).User.Title(), opinion, s.Clock.Now())
+	_, err := s.Proposals.DecideProposal(ctx, area, p.ID, ops.Confirmed, access.From(ctx).User.ID,
+		access.From(ctx).User.Title(), opinion, s.Clock.Now())
 	if err != nil {
 		return nil, err
 	}
@@ -79,7 +87,12 @@ func (s *Service) confirmAdminChange(ctx context.Context, area string, p ops.Pro
 			return nil, err
 		}
 	}
-	return rest.Answer(RemedyResult{Results: []CaseRemedied{}, Mended: true, Outcome: ops.Mended, Text: "已" + p.Label + "：" + p.Sentence + "。"}), nil
+	return rest.Answer(RemedyResult{
+		Results: []CaseRemedied{},
+		Mended:  true,
+		Outcome: ops.Mended,
+		Text:    "已" + p.Label + "：" + p.Sentence + "。",
+	}), nil
 }
 
 func (s *Service) listProposals(ctx context.Context, in *proposalsInput) (*rest.Reply[[]ProposalView], error) {
@@ -96,15 +109,16 @@ func (s *Service) listProposals(ctx context.Context, in *proposalsInput) (*rest.
 	return rest.Answer(views), nil
 }
 
-// proposalView returns p with whether the session may decide it (its proposer never may), and why not. If p changes the post of a user
-// whose account the proposer controls, it adds a warning to the details.
+// proposalView returns p with whether the session may decide it (its proposer never may), and why not. If p changes the
+// post of a user whose account the proposer controls, it adds a warning to the details.
 func (s *Service) proposalView(ctx context.Context, p ops.Proposal) (ProposalView, error) {
 	v := ProposalView{Proposal: p}
 	if p.State != ops.Pending {
 		return v, nil
 	}
 	var w record.Watched
-	if !p.IsRepair() && json.Unmarshal(p.Order, &w) == nil && w.Post != nil { // checkDecider reports what cannot be read
+	// checkDecider reports what cannot be read
+	if !p.IsRepair() && json.Unmarshal(p.Order, &w) == nil && w.Post != nil {
 		controllers, err := s.Access.ControllersOf(ctx, p.Area, record.Act{User: w.Post.User})
 		if err != nil {
 			return v, err
@@ -142,18 +156,21 @@ func (s *Service) proposalView(ctx context.Context, p ops.Proposal) (ProposalVie
 	return v, err
 }
 
-// hasDecider reports whether any officer could decide p, which proposes the change w to an account or a post. That officer must hold
-// another role than the proposer, and be neither the proposer nor the user whom w affects.
+// hasDecider reports whether any officer could decide p, which proposes the change w to an account or a post. That
+// officer must hold another role than the proposer, and be neither the proposer nor the user whom w affects.
 func (s *Service) hasDecider(ctx context.Context, p ops.Proposal, w record.Watched) (bool, error) {
 	by, err := s.Reader.Post(ctx, p.Post)
 	if err != nil {
 		return false, err
 	}
 	officers, err := s.Access.OfficersOf(ctx, p.Area, s.Clock.Today())
-	return slices.ContainsFunc(officers, func(o record.Post) bool { return o.Role != by.Role && o.User != p.By && o.User != w.Subject() }), err
+	return slices.ContainsFunc(officers, func(o record.Post) bool {
+		return o.Role != by.Role && o.User != p.By && o.User != w.Subject()
+	}), err
 }
 
-// proposalToDecide returns the caller's monitored area and the proposal with id in it. It refuses a caller whom checkDecider refuses.
+// proposalToDecide returns the caller's monitored area and the proposal with id in it. It refuses a caller whom
+// checkDecider refuses.
 func (s *Service) proposalToDecide(ctx context.Context, id string) (area string, p ops.Proposal, err error) {
 	area = monitoredArea(ctx)
 	if p, err = s.Proposals.Proposal(ctx, area, id); err != nil {
@@ -165,8 +182,11 @@ func (s *Service) proposalToDecide(ctx context.Context, id string) (area string,
 	return area, p, nil
 }
 
-// confirmProposal approves a proposal and applies it. A repair runs in the proposer's name, with the proposer's current rights.
-func (s *Service) confirmProposal(ctx context.Context, in *rest.IDBody[SecondOpinion]) (*rest.Reply[RemedyResult], error) {
+// confirmProposal approves a proposal and applies it. A repair runs in the proposer's name, with the
+// proposer's current rights.
+func (s *Service) confirmProposal(
+	ctx context.Context, in *rest.IDBody[SecondOpinion],
+) (*rest.Reply[RemedyResult], error) {
 	area, p, err := s.proposalToDecide(ctx, in.ID)
 	if err != nil {
 		return nil, err
@@ -215,8 +235,8 @@ func (order RemedyOrder) confirmedBy(name string) RemedyOrder {
 	return order
 }
 
-// requireApplicable dry-runs an order and refuses it if none of the cases allows it, so that nobody approves a repair that cannot be
-// applied. Engine repairs other than ops.Abandon always pass; they are checked when they run.
+// requireApplicable dry-runs an order and refuses it if none of the cases allows it, so that nobody approves a repair
+// that cannot be applied. Engine repairs other than ops.Abandon always pass; they are checked when they run.
 func (s *Service) requireApplicable(ctx context.Context, order RemedyOrder, cases []ops.Affected) error {
 	if _, onCase := order.Remedy.Action(); !onCase && order.Remedy != ops.Abandon {
 		return nil
@@ -228,7 +248,8 @@ func (s *Service) requireApplicable(ctx context.Context, order RemedyOrder, case
 	return procedure.Conflictf("remedy.impossible", "现在不能「%s」：%s", order.Remedy.Label(), items[0].Plan)
 }
 
-// loadProposer returns the principal who made a proposal, in the post held then. It refuses if that user has left the post.
+// loadProposer returns the principal who made a proposal, in the post held then. It refuses if that user
+// has left the post.
 func (s *Service) loadProposer(ctx context.Context, p ops.Proposal) (*access.Principal, error) {
 	who, err := s.Access.Principal(ctx, p.By, access.PostID(p.Post))
 	if who == nil && err == nil {
@@ -247,9 +268,12 @@ func (s *Service) declineProposal(ctx context.Context, in *rest.IDBody[SecondOpi
 }
 
 // decideProposal records the second person's decision in the proposal and in the history of its incident.
-func (s *Service) decideProposal(ctx context.Context, area string, in *rest.IDBody[SecondOpinion], state ops.ProposalState) (ops.Incident, ops.Proposal, error) {
+func (s *Service) decideProposal(
+	ctx context.Context, area string, in *rest.IDBody[SecondOpinion], state ops.ProposalState,
+) (ops.Incident, ops.Proposal, error) {
 	who := access.From(ctx)
-	p, err := s.Proposals.DecideProposal(ctx, area, in.ID, state, who.User.ID, who.User.Title(), in.Body.Reason, s.Clock.Now())
+	p, err := s.Proposals.DecideProposal(ctx, area, in.ID, state, who.User.ID, who.User.Title(), in.Body.Reason,
+		s.Clock.Now())
 	if err != nil || p.Incident == "" {
 		return ops.Incident{}, p, err
 	}

@@ -64,7 +64,8 @@ func (s *Service) repairActions(ctx context.Context, i ops.Incident, affected []
 	return offers, nil
 }
 
-// restrictToCase looks action up among the actions of task (may be nil) and of loaded case, and sets o's inputs (Needs) and refusal (WhyNot).
+// restrictToCase looks action up among the actions of task (may be nil) and of loaded case, and sets o's inputs (Needs)
+// and refusal (WhyNot).
 func (o *RemedyAction) restrictToCase(loaded cases.Loaded, task *record.Task, action procedure.Action) {
 	offers := loaded.CaseActions()
 	if task != nil {
@@ -79,15 +80,19 @@ func (o *RemedyAction) restrictToCase(loaded cases.Loaded, task *record.Task, ac
 	o.Needs.Ground, o.Needs.Removable = nil, nil
 }
 
-// restrictToIncidentNotices keeps in o.Needs only the notices that an incident's facts name, and sets the minimum display days.
-// If none is left it sets o.WhyNot: a notice that was never displayed has no text, and the operator cannot write it.
+// restrictToIncidentNotices keeps in o.Needs only the notices that an incident's facts name, and sets the
+// minimum display days. If none is left it sets o.WhyNot: a notice that was never displayed has no text, and
+// the operator cannot write it.
 func (o *RemedyAction) restrictToIncidentNotices(facts map[string]string, notices []record.Notice) {
 	o.Needs.Notice = slices.DeleteFunc(o.Needs.Notice, func(ref cases.NoticeRef) bool {
-		return !slices.ContainsFunc(notices, func(n record.Notice) bool { return n.ID == ref.Notice && n.What == facts[ops.FactNotice] })
+		return !slices.ContainsFunc(notices, func(n record.Notice) bool {
+			return n.ID == ref.Notice && n.What == facts[ops.FactNotice]
+		})
 	})
 	o.Needs.Least, _ = strconv.Atoi(facts[ops.FactLeast]) // without one, any number of days will do
 	if len(o.Needs.Notice) == 0 {
-		o.WhyNot = "「" + facts[ops.FactTitle] + "」没有公示过，没有正文可以补。请召集协调，由组织者纠正；不能纠正的，终止后重新发起。"
+		o.WhyNot = "「" + facts[ops.FactTitle] +
+			"」没有公示过，没有正文可以补。请召集协调，由组织者纠正；不能纠正的，终止后重新发起。"
 	}
 }
 
@@ -96,8 +101,8 @@ var repairInputs = map[ops.Remedy]cases.Needs{
 	ops.Reassign: {Target: true}, ops.Copy: {Target: true}, ops.Extend: {Days: 30},
 }
 
-// repairIncident applies a repair to the cases of an incident, or stores it for a second person's approval. The action and
-// its outcome go into the incident's history; a change to a case is also in that case's record.
+// repairIncident applies a repair to the cases of an incident, or stores it for a second person's approval. The action
+// and its outcome go into the incident's history; a change to a case is also in that case's record.
 func (s *Service) repairIncident(ctx context.Context, in *rest.IDBody[RemedyOrder]) (*rest.Reply[RemedyResult], error) {
 	area := monitoredArea(ctx)
 	i, err := s.Incidents.Incident(ctx, area, in.ID)
@@ -121,8 +126,14 @@ func (s *Service) repairIncident(ctx context.Context, in *rest.IDBody[RemedyOrde
 		}
 	}
 	who := access.From(ctx)
-	act := ops.Act{What: ops.ActRemedy, Version: order.Version, By: who.User.ID, ByName: who.User.Title(), At: s.Clock.Now(),
-		Text: fmt.Sprintf("%s（%d 件）：%s", order.Remedy.Label(), len(cases), order.Reason)}
+	act := ops.Act{
+		What:    ops.ActRemedy,
+		Version: order.Version,
+		By:      who.User.ID,
+		ByName:  who.User.Title(),
+		At:      s.Clock.Now(),
+		Text:    fmt.Sprintf("%s（%d 件）：%s", order.Remedy.Label(), len(cases), order.Reason),
+	}
 	if order.Remedy.NeedsApproval() {
 		act.Text = "提出" + act.Text + "，等另一位同事复核"
 	}
@@ -136,12 +147,19 @@ func (s *Service) repairIncident(ctx context.Context, in *rest.IDBody[RemedyOrde
 	if err != nil {
 		return nil, err
 	}
-	return s.proposeRepair(ctx, order, ops.Proposal{ID: idempotency.SubKey(rest.CallOf(ctx).Key, i.ID), Incident: i.ID,
-		Details: describeOrder(order, offers), Sentence: i.Sentence.Text, Cases: cases})
+	return s.proposeRepair(ctx, order, ops.Proposal{
+		ID:       idempotency.SubKey(rest.CallOf(ctx).Key, i.ID),
+		Incident: i.ID,
+		Details:  describeOrder(order, offers),
+		Sentence: i.Sentence.Text,
+		Cases:    cases,
+	})
 }
 
 // proposeRepair stores an order as the caller's pending proposal. p has its id, and says what it is about.
-func (s *Service) proposeRepair(ctx context.Context, order RemedyOrder, p ops.Proposal) (_ *rest.Reply[RemedyResult], err error) {
+func (s *Service) proposeRepair(
+	ctx context.Context, order RemedyOrder, p ops.Proposal,
+) (_ *rest.Reply[RemedyResult], err error) {
 	if p.Order, err = json.Marshal(order); err != nil {
 		return nil, fmt.Errorf("proposal cannot be kept: %w", err)
 	}
@@ -154,10 +172,15 @@ func (s *Service) proposeRepair(ctx context.Context, order RemedyOrder, p ops.Pr
 	if p.Recused, err = s.findRecusedConfirmers(ctx, p); err != nil {
 		return nil, err
 	}
-	return rest.Answer(RemedyResult{Results: []CaseRemedied{}, Pending: p.ID, Text: "已提出，等另一位同事复核后执行。"}), s.Proposals.Propose(ctx, p)
+	return rest.Answer(RemedyResult{
+		Results: []CaseRemedied{},
+		Pending: p.ID,
+		Text:    "已提出，等另一位同事复核后执行。",
+	}), s.Proposals.Propose(ctx, p)
 }
 
-// describeOrder describes an order's return stage, target and effect of abandoning, for the second person. offers supplies stage titles.
+// describeOrder describes an order's return stage, target and effect of abandoning, for the second person. offers
+// supplies stage titles.
 func describeOrder(order RemedyOrder, offers []RemedyAction) string {
 	var parts []string
 	if order.ReturnTo != "" {
@@ -184,8 +207,8 @@ func describeOrder(order RemedyOrder, offers []RemedyAction) string {
 	return strings.Join(parts, "；")
 }
 
-// selectRepairCases returns i's visible cases or, if there are none, the case that i.Facts names. If numbers is not empty, only those
-// cases are kept. It refuses a result that is empty or has more than maxRepairedCases.
+// selectRepairCases returns i's visible cases or, if there are none, the case that i.Facts names. If numbers is not
+// empty, only those cases are kept. It refuses a result that is empty or has more than maxRepairedCases.
 func (s *Service) selectRepairCases(ctx context.Context, i ops.Incident, numbers []string) ([]ops.Affected, error) {
 	cases, err := record.ReadAll(func(after string) (record.Page[ops.Affected], error) {
 		return s.Incidents.IncidentCases(ctx, access.From(ctx).Scope, i.ID, after, maxRepairedCases)

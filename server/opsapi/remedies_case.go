@@ -28,7 +28,8 @@ type caseRemedyInput struct {
 	Body CaseRemedyOrder
 }
 
-// proposeCaseRepair checks a repair of one case as if it were applied now, and stores it for a second person's approval.
+// proposeCaseRepair checks a repair of one case as if it were applied now, and stores it for a second
+// person's approval.
 func (s *Service) proposeCaseRepair(ctx context.Context, in *caseRemedyInput) (*rest.Reply[RemedyResult], error) {
 	loaded, err := s.Cases.Load(ctx, in.Number)
 	if err != nil {
@@ -61,14 +62,16 @@ func (s *Service) proposeCaseRepair(ctx context.Context, in *caseRemedyInput) (*
 	offer := RemedyAction{Remedy: order.Remedy}
 	offer.restrictToCase(loaded, task, action)
 	return s.proposeRepair(ctx, order, ops.Proposal{
-		ID: id, Area: cmp.Or(access.From(ctx).Units()[loaded.Case.Unit].Path, monitoredArea(ctx)), Cases: []ops.Affected{affected},
+		ID:       id,
+		Area:     cmp.Or(access.From(ctx).Units()[loaded.Case.Unit].Path, monitoredArea(ctx)),
+		Cases:    []ops.Affected{affected},
 		Sentence: affected.Number + "「" + affected.Title + "」",
 		Details:  cmp.Or(describeOrder(order, []RemedyAction{offer}), order.Remedy.Next()),
 	})
 }
 
-// requireNotProposed refuses a repair that another proposal than id asks for already. Two requests at once can both pass, and
-// then only one of the proposals can be applied.
+// requireNotProposed refuses a repair that another proposal than id asks for already. Two requests at once can both
+// pass, and then only one of the proposals can be applied.
 func (s *Service) requireNotProposed(ctx context.Context, id string, remedy ops.Remedy, a ops.Affected) error {
 	const most = 5000
 	pending, err := s.Proposals.Proposals(ctx, monitoredArea(ctx), ops.Pending, "", most)
@@ -78,7 +81,8 @@ func (s *Service) requireNotProposed(ctx context.Context, id string, remedy ops.
 	isSame := func(o ops.Affected) bool { return o.Number == a.Number && (a.Task == "" || o.Task == a.Task) }
 	for _, p := range pending {
 		if p.ID != id && p.Remedy == remedy && slices.ContainsFunc(p.Cases, isSame) {
-			return procedure.Conflictf("remedy.proposed", "%s已经提出「%s」，正在「运行监控」的「待复核的事项」里等另一位同事复核。", p.ByName, p.Label)
+			return procedure.Conflictf("remedy.proposed",
+				"%s已经提出「%s」，正在「运行监控」的「待复核的事项」里等另一位同事复核。", p.ByName, p.Label)
 		}
 	}
 	return nil
@@ -88,7 +92,11 @@ func (s *Service) requireNotProposed(ctx context.Context, id string, remedy ops.
 func (s *Service) applyCaseRepair(ctx context.Context, order RemedyOrder, a ops.Affected) RemedyResult {
 	result := s.repairAndDescribe(ctx, order, a)
 	if !result.Done {
-		return RemedyResult{Results: []CaseRemedied{result}, Outcome: ops.Stands, Text: "已复核，但没有办成。还要办的，请重新提出。"}
+		return RemedyResult{
+			Results: []CaseRemedied{result},
+			Outcome: ops.Stands,
+			Text:    "已复核，但没有办成。还要办的，请重新提出。",
+		}
 	}
 	return RemedyResult{Results: []CaseRemedied{result}, Mended: true, Outcome: ops.Mended, Text: "已复核并执行。"}
 }

@@ -24,7 +24,8 @@ func TestCaseRemedy_NeedsASecondPerson(t *testing.T) {
 	w := servertest.New(t)
 	first, second := w.As("operator"), w.As("inspector")
 	propose := func() string {
-		return "/remedies/" + servertest.Read[opsapi.RemedyResult](t, first.Do(http.MethodPost, caseRemedies, proposedEnd)).Pending
+		return "/remedies/" +
+			servertest.Read[opsapi.RemedyResult](t, first.Do(http.MethodPost, caseRemedies, proposedEnd)).Pending
 	}
 	proposal := propose()
 	servertest.RefusedWith(t, first.Do(http.MethodPost, caseRemedies, proposedEnd), 409, "remedy.proposed")
@@ -33,7 +34,8 @@ func TestCaseRemedy_NeedsASecondPerson(t *testing.T) {
 	servertest.Expect(t, 204, second.Do(http.MethodPost, proposal+"/decline", agreed))
 	require.Empty(t, w.Sent)
 
-	require.True(t, servertest.Read[opsapi.RemedyResult](t, second.Do(http.MethodPost, propose()+"/confirm", agreed)).Mended)
+	require.True(t,
+		servertest.Read[opsapi.RemedyResult](t, second.Do(http.MethodPost, propose()+"/confirm", agreed)).Mended)
 	require.Len(t, w.Sent, 1)
 	require.Equal(t, procedure.ActTerminate, w.Sent[0].Action)
 	require.Equal(t, "operator", w.Sent[0].Actor.User)
@@ -74,7 +76,8 @@ func TestCaseRemedy_IsRefusedToAPartyThatTheFormNames(t *testing.T) {
 	w := newWorldAccusing(t, "operator")
 	servertest.RefusedWith(t, w.As("operator").Do(http.MethodPost, caseRemedies, proposedEnd), 403, "case.recused")
 	const back = `{"action":"send_back","opinion":"材料有误","return_to":"file","mode":"straight"}`
-	servertest.RefusedWith(t, w.As("operator").Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", back), 403, "case.recused")
+	servertest.RefusedWith(t, w.As("operator").Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", back), 403,
+		"case.recused")
 }
 
 func TestCaseRemedy_AsksNoPartyToConfirm(t *testing.T) {
@@ -91,7 +94,13 @@ func TestCaseRemedy_AsksNoPartyToConfirm(t *testing.T) {
 func TestCaseRemedy_LapsesWithItsTaskOrCase(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	back := servertest.Object{"remedy": "send_back", "reason": "材料有误", "task": w.TaskID, "return_to": "file", "mode": "straight"}
+	back := servertest.Object{
+		"remedy":    "send_back",
+		"reason":    "材料有误",
+		"task":      w.TaskID,
+		"return_to": "file",
+		"mode":      "straight",
+	}
 	servertest.Expect(t, 200, w.As("operator").Do(http.MethodPost, caseRemedies, back))
 	servertest.Expect(t, 200, w.As("operator").Do(http.MethodPost, caseRemedies, proposedEnd))
 	require.Len(t, w.DutiesOf("inspector"), 2)
@@ -108,7 +117,8 @@ func TestBatch_SkipsTheCaseOfItsSecondPerson(t *testing.T) {
 	w := newWorldAccusing(t, "inspector")
 	first := w.As("operator")
 	b := w.Make(first, `{"cases":{"kind":"admission"},"remedy":"terminate","reason":"区划调整。"}`)
-	b = servertest.Read[opsapi.BatchView](t, w.As("inspector").Do(http.MethodPost, "/batches/"+b.ID+"/confirm", `{"version":1,"reason":"同意"}`))
+	b = servertest.Read[opsapi.BatchView](t,
+		w.As("inspector").Do(http.MethodPost, "/batches/"+b.ID+"/confirm", `{"version":1,"reason":"同意"}`))
 	carry(w, w.Decide(first, b, "run"))
 	require.Empty(t, w.Sent)
 	require.Equal(t, ops.ItemSkipped, itemsOf(w, first, b)[0].State)
@@ -121,11 +131,13 @@ func TestAbandon_IsRefusedToAParty(t *testing.T) {
 		return "/incidents/" + w.Stuck(ops.Disagree, "", numbers...) + "/remedies"
 	}
 	proposeAndConfirm := func(w *servertest.World, numbers ...string) int {
-		proposed := servertest.Read[opsapi.RemedyResult](t, w.As("operator").Do(http.MethodPost, remediesOf(w, numbers...), abandon))
+		proposed := servertest.Read[opsapi.RemedyResult](t,
+			w.As("operator").Do(http.MethodPost, remediesOf(w, numbers...), abandon))
 		return w.As("inspector").Do(http.MethodPost, "/remedies/"+proposed.Pending+"/confirm", agreed).Code
 	}
 	require.Equal(t, 403, proposeAndConfirm(newWorldAccusing(t, "inspector"), servertest.SampleNumber))
 
 	w := newWorldAccusing(t, "operator")
-	servertest.RefusedWith(t, w.As("operator").Do(http.MethodPost, remediesOf(w, servertest.SampleNumber), abandon), 409, "remedy.impossible")
+	servertest.RefusedWith(t, w.As("operator").Do(http.MethodPost, remediesOf(w, servertest.SampleNumber), abandon),
+		409, "remedy.impossible")
 }

@@ -14,9 +14,11 @@ import (
 	"gongzhi/server/rest"
 )
 
-// applyRepair applies an order to each case, runs the detectors, and returns the outcome, which it adds to the incident's history.
-// A case that refuses or fails is reported in the result, not as an error.
-func (s *Service) applyRepair(ctx context.Context, area string, i ops.Incident, order RemedyOrder, cases []ops.Affected) (RemedyResult, error) {
+// applyRepair applies an order to each case, runs the detectors, and returns the outcome, which it adds to the
+// incident's history. A case that refuses or fails is reported in the result, not as an error.
+func (s *Service) applyRepair(
+	ctx context.Context, area string, i ops.Incident, order RemedyOrder, cases []ops.Affected,
+) (RemedyResult, error) {
 	r := RemedyResult{Results: make([]CaseRemedied, len(cases))}
 	done := 0
 	for n, a := range cases {
@@ -26,8 +28,11 @@ func (s *Service) applyRepair(ctx context.Context, area string, i ops.Incident, 
 		}
 	}
 	// Recorded before the detectors run, so that they can tell a repaired incident from one that resolved itself.
-	outcome := ops.Act{What: ops.RemedyResult, Cured: done > 0,
-		Text: fmt.Sprintf("%s：%d 件已执行，%d 件未执行。", order.Remedy.Label(), done, len(cases)-done)}
+	outcome := ops.Act{
+		What:  ops.RemedyResult,
+		Cured: done > 0,
+		Text:  fmt.Sprintf("%s：%d 件已执行，%d 件未执行。", order.Remedy.Label(), done, len(cases)-done),
+	}
 	if err := s.recordOutcome(ctx, area, i.ID, outcome); err != nil {
 		return r, err
 	}
@@ -61,9 +66,12 @@ func (s *Service) repairAndDescribe(ctx context.Context, order RemedyOrder, a op
 	return result
 }
 
-// assessRepair runs the detectors and judges whether an applied repair removed the incident's cause. l holds the remedy, the number of
-// repaired cases and the incident before the repair. A failed run of the detectors is reported in the verdict, not as an error.
-func (s *Service) assessRepair(ctx context.Context, area string, l ops.Look, cases []ops.Affected) (ops.Verdict, error) {
+// assessRepair runs the detectors and judges whether an applied repair removed the incident's cause. l holds the
+// remedy, the number of repaired cases and the incident before the repair. A failed run of the detectors is reported in
+// the verdict, not as an error.
+func (s *Service) assessRepair(
+	ctx context.Context, area string, l ops.Look, cases []ops.Affected,
+) (ops.Verdict, error) {
 	waiting, cancel := context.WithTimeout(ctx, s.sweepTimeout)
 	defer cancel()
 	err := s.Sweeper.Sweep(waiting, idempotency.SubKey(rest.CallOf(ctx).Key, "sweep"))
@@ -89,8 +97,11 @@ func (s *Service) assessRepair(ctx context.Context, area string, l ops.Look, cas
 	return l.Judge(), nil
 }
 
-// findOtherBlocker returns another unresolved incident of i's kind that blocks one of cases (its task, if it names one), or nil.
-func (s *Service) findOtherBlocker(ctx context.Context, area string, i ops.Incident, cases []ops.Affected) (*ops.Incident, error) {
+// findOtherBlocker returns another unresolved incident of i's kind that blocks one of cases (its task, if it
+// names one), or nil.
+func (s *Service) findOtherBlocker(
+	ctx context.Context, area string, i ops.Incident, cases []ops.Affected,
+) (*ops.Incident, error) {
 	for _, a := range cases {
 		page, err := s.Incidents.Incidents(ctx, area, ops.Filter{Kind: i.Kind, Case: a.Number})
 		if err != nil {
@@ -123,7 +134,8 @@ func (s *Service) blocksTask(ctx context.Context, incident string, a ops.Affecte
 	return true, nil
 }
 
-// recordOutcome appends a to an incident's history in the caller's name. It tries up to five times if other writes come first.
+// recordOutcome appends a to an incident's history in the caller's name. It tries up to five times if other
+// writes come first.
 func (s *Service) recordOutcome(ctx context.Context, area, id string, a ops.Act) error {
 	who := access.From(ctx)
 	a.By = who.User.ID
@@ -144,7 +156,8 @@ func (s *Service) recordOutcome(ctx context.Context, area, id string, a ops.Act)
 	return refusal
 }
 
-// repairCase applies an order to one case: as an operator's action, checked and recorded like any other, or in the engine.
+// repairCase applies an order to one case: as an operator's action, checked and recorded like any
+// other, or in the engine.
 func (s *Service) repairCase(ctx context.Context, order RemedyOrder, a ops.Affected) error {
 	call := rest.CallOf(ctx).Part(a.Number + a.Task)
 	ctx = rest.WithCall(ctx, call)
@@ -164,17 +177,33 @@ func (s *Service) repairCase(ctx context.Context, order RemedyOrder, a ops.Affec
 	return err
 }
 
-// asAction converts an order to either a task action or a case action; the other is nil. It refuses a task repair if a.Task is empty.
-func (order RemedyOrder) asAction(action procedure.Action, a ops.Affected) (*cases.TaskAction, *cases.CaseAction, error) {
+// asAction converts an order to either a task action or a case action; the other is nil. It refuses a task repair
+// if a.Task is empty.
+func (order RemedyOrder) asAction(
+	action procedure.Action, a ops.Affected,
+) (*cases.TaskAction, *cases.CaseAction, error) {
 	switch {
 	case order.Remedy.ActsOnWholeCase():
 		return nil, &cases.CaseAction{
-			Action: action, Opinion: order.Reason, Target: order.Target, Files: order.Files, Notice: order.Notice, Days: order.Days,
-			SecondPerson: order.secondPerson}, nil
+			Action:       action,
+			Opinion:      order.Reason,
+			Target:       order.Target,
+			Files:        order.Files,
+			Notice:       order.Notice,
+			Days:         order.Days,
+			SecondPerson: order.secondPerson,
+		}, nil
 	case a.Task == "":
-		return nil, nil, procedure.Conflictf("remedy.no_task", "这件办件没有正在等待的待办，不能「%s」。", order.Remedy.Label())
+		return nil, nil, procedure.Conflictf("remedy.no_task", "这件办件没有正在等待的待办，不能「%s」。",
+			order.Remedy.Label())
 	}
 	return &cases.TaskAction{
-		Action: action, Opinion: order.Reason, Target: order.Target, Days: order.Days, ReturnTo: order.ReturnTo, Mode: order.Mode,
-		SecondPerson: order.secondPerson}, nil, nil
+		Action:       action,
+		Opinion:      order.Reason,
+		Target:       order.Target,
+		Days:         order.Days,
+		ReturnTo:     order.ReturnTo,
+		Mode:         order.Mode,
+		SecondPerson: order.secondPerson,
+	}, nil, nil
 }

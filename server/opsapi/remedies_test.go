@@ -30,8 +30,8 @@ func subKeyOf(t *testing.T, w *servertest.World) string {
 	return ""
 }
 
-// A remedy on a case is the operator's own action: checked, stored and sent like any other, with the reason as its opinion; its
-// refusal is the case's, in words; and whether it helped is said.
+// A remedy on a case is the operator's own action: checked, stored and sent like any other, with the reason as its
+// opinion; its refusal is the case's, in words; and whether it helped is said.
 func TestRemedy_OnACase(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
@@ -44,8 +44,11 @@ func TestRemedy_OnACase(t *testing.T) {
 	require.True(t, offers[4].Second, "to send back cannot be undone")
 	require.NotEmpty(t, offers[4].Needs.ReturnTo)
 
-	r := servertest.Read[opsapi.RemedyResult](t, c.Do(http.MethodPost, late+"/remedies", `{"remedy":"urge","version":1,"reason":"群众来电"}`))
-	require.Equal(t, []opsapi.CaseRemedied{{Case: "XW-ZR-2026-014", Title: "摸底登记", Done: true, Text: "已催办。"}}, r.Results)
+	r := servertest.Read[opsapi.RemedyResult](t,
+		c.Do(http.MethodPost, late+"/remedies", `{"remedy":"urge","version":1,"reason":"群众来电"}`))
+	require.Equal(t, []opsapi.CaseRemedied{
+		{Case: "XW-ZR-2026-014", Title: "摸底登记", Done: true, Text: "已催办。"},
+	}, r.Results)
 	require.False(t, r.Mended)
 	require.Equal(t, ops.Stands, r.Outcome)
 	require.Equal(t, "已办 1 件；原因尚在：卡住了。催办只是提醒，办理以后原因才会消除。", r.Text)
@@ -56,7 +59,11 @@ func TestRemedy_OnACase(t *testing.T) {
 
 	// The second operator has read an older incident: nothing of his is done.
 	n := len(w.Commands())
-	p := servertest.RefusedWith(t, c.Do(http.MethodPost, late+"/remedies", `{"remedy":"urge","version":1,"reason":"再催"}`), http.StatusConflict, ops.CodeStale)
+	p := servertest.RefusedWith(t,
+		c.Do(http.MethodPost, late+"/remedies", `{"remedy":"urge","version":1,"reason":"再催"}`),
+		http.StatusConflict,
+		ops.CodeStale,
+	)
 	require.Contains(t, p.Detail, "示例-冯九")
 	require.Len(t, w.Commands(), n)
 }
@@ -81,8 +88,14 @@ func TestRemedy_OnATaskWithoutADeadline(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	task := servertest.SampleNumber + ".99"
-	w.Record(servertest.SampleNumber, procedure.TaskOpened, procedure.Opened{Task: task, Stage: "handover", Title: "接收任务", Does: "接收任务", Round: 1,
-		Holder: procedure.Holder{Unit: "0101", UnitName: "槐荫社区", Role: procedure.CommunityDirector}})
+	w.Record(servertest.SampleNumber, procedure.TaskOpened, procedure.Opened{
+		Task:   task,
+		Stage:  "handover",
+		Title:  "接收任务",
+		Does:   "接收任务",
+		Round:  1,
+		Holder: procedure.Holder{Unit: "0101", UnitName: "槐荫社区", Role: procedure.CommunityDirector},
+	})
 	c := w.As("operator")
 	page := servertest.Read[cases.TaskDetail](t, c.Do(http.MethodGet, "/tasks/"+task, nil))
 	require.NotEmpty(t, page.Task.Expected)
@@ -96,7 +109,8 @@ func TestRemedy_OnATaskWithoutADeadline(t *testing.T) {
 		}
 	}
 	require.Equal(t, []ops.Remedy{ops.Urge, ops.Reassign, ops.Escalate}, allowed)
-	r := servertest.Read[opsapi.RemedyResult](t, c.Do(http.MethodPost, silent+"/remedies", `{"remedy":"escalate","version":1,"reason":"久未确认"}`))
+	r := servertest.Read[opsapi.RemedyResult](t,
+		c.Do(http.MethodPost, silent+"/remedies", `{"remedy":"escalate","version":1,"reason":"久未确认"}`))
 	require.True(t, r.Results[0].Done, r.Results[0].Text)
 	to := w.Commands()[subKeyOf(t, w)].Target
 	require.Equal(t, []any{"XW-01", procedure.StreetOffice}, []any{to.Unit, to.Role})
@@ -119,14 +133,16 @@ func TestRemedy_SendBackSaysWhere(t *testing.T) {
 	}
 }
 
-// Nobody is asked to confirm what cannot be done, and what can no longer be done is not confirmed: nothing of it is on record.
+// Nobody is asked to confirm what cannot be done, and what can no longer be done is not confirmed: nothing
+// of it is on record.
 func TestRemedy_LooksFirst(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	late := "/incidents/" + w.Stuck(ops.Overdue, "XW-CZ", w.TaskID)
 	first, second := w.As("operator"), w.As("inspector")
 	propose := func(to string) *httptest.ResponseRecorder {
-		return first.Do(http.MethodPost, late+"/remedies", `{"remedy":"send_back","version":1,"reason":"材料有误","return_to":"`+to+`","mode":"straight"}`)
+		return first.Do(http.MethodPost, late+"/remedies",
+			`{"remedy":"send_back","version":1,"reason":"材料有误","return_to":"`+to+`","mode":"straight"}`)
 	}
 	past := func() int {
 		return len(servertest.Read[opsapi.IncidentPage](t, first.Do(http.MethodGet, late, nil)).History)
@@ -139,9 +155,11 @@ func TestRemedy_LooksFirst(t *testing.T) {
 	r := servertest.Read[opsapi.RemedyResult](t, propose("file"))
 	before = past()
 	w.CloseCase(servertest.SampleNumber, procedure.Completed)
-	servertest.RefusedWith(t, second.Do(http.MethodPost, "/remedies/"+r.Pending+"/confirm", `{"reason":"同意"}`), http.StatusConflict, "remedy.impossible")
+	servertest.RefusedWith(t, second.Do(http.MethodPost, "/remedies/"+r.Pending+"/confirm", `{"reason":"同意"}`),
+		http.StatusConflict, "remedy.impossible")
 	require.Equal(t, before, past())
-	require.Len(t, servertest.Read[[]ops.Proposal](t, second.Do(http.MethodGet, "/remedies", nil)), 1, "it can be declined")
+	require.Len(t, servertest.Read[[]ops.Proposal](t, second.Do(http.MethodGet, "/remedies", nil)), 1,
+		"it can be declined")
 }
 
 func TestRemedy_Refusals(t *testing.T) {
@@ -150,26 +168,36 @@ func TestRemedy_Refusals(t *testing.T) {
 	late, none := w.Stuck(ops.Overdue, "XW-CZ", w.TaskID, "XW-ZR-2026-015"), w.Stuck(ops.Overdue, "XW-CZ")
 	c := w.As("operator")
 	post := func(id, body string) int { return c.Do(http.MethodPost, "/incidents/"+id+"/remedies", body).Code }
-	require.Equal(t, http.StatusUnprocessableEntity, post(late, `{"remedy":"urge","version":1}`), "a reason is compulsory")
-	require.Equal(t, http.StatusUnprocessableEntity, post(late, `{"remedy":"rewind","version":1,"reason":"x"}`), "not for this kind")
+	require.Equal(t, http.StatusUnprocessableEntity, post(late, `{"remedy":"urge","version":1}`),
+		"a reason is compulsory")
+	require.Equal(t, http.StatusUnprocessableEntity, post(late, `{"remedy":"rewind","version":1,"reason":"x"}`),
+		"not for this kind")
 	require.Equal(t, http.StatusConflict, post(none, `{"remedy":"urge","version":1,"reason":"x"}`), "nothing to mend")
 	require.Equal(t, http.StatusNotFound, post("foreign", `{"remedy":"urge","version":1,"reason":"x"}`))
-	require.Equal(t, http.StatusForbidden, w.As("auditor").Do(http.MethodPost, "/incidents/"+late+"/remedies", `{"remedy":"urge","version":1,"reason":"x"}`).Code)
+	require.Equal(t,
+		http.StatusForbidden,
+		w.As("auditor").Do(http.MethodPost, "/incidents/"+late+"/remedies",
+			`{"remedy":"urge","version":1,"reason":"x"}`).Code,
+	)
 
 	// One of two cannot be done: it has no task that is known. Each says for itself.
-	r := servertest.Read[opsapi.RemedyResult](t, c.Do(http.MethodPost, "/incidents/"+late+"/remedies", `{"remedy":"urge","version":1,"reason":"来电"}`))
+	r := servertest.Read[opsapi.RemedyResult](t,
+		c.Do(http.MethodPost, "/incidents/"+late+"/remedies", `{"remedy":"urge","version":1,"reason":"来电"}`))
 	require.True(t, r.Results[0].Done)
 	require.False(t, r.Results[1].Done)
 	require.NotEmpty(t, r.Results[1].Text)
 }
 
-// What is displayed again is the notice that the incident is about, for as many days as it misses; one that was never displayed has no
-// text, and the button says what can be done instead.
+// What is displayed again is the notice that the incident is about, for as many days as it misses; one that was never
+// displayed has no text, and the button says what can be done instead.
 func TestRemedy_Republish(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	short := "/incidents/" + w.Finds(ops.Clock, ops.Finding{Unit: "XW-CZ", Cases: []ops.Affected{{Number: "XW-ZR-2026-014"}},
-		Facts: map[string]string{ops.FactNotice: "roll", ops.FactTitle: "清册公示", ops.FactLeast: "15"}})
+	short := "/incidents/" + w.Finds(ops.Clock, ops.Finding{
+		Unit:  "XW-CZ",
+		Cases: []ops.Affected{{Number: "XW-ZR-2026-014"}},
+		Facts: map[string]string{ops.FactNotice: "roll", ops.FactTitle: "清册公示", ops.FactLeast: "15"},
+	})
 	c := w.As("operator")
 	offer := func() opsapi.RemedyAction {
 		o := servertest.Read[opsapi.IncidentPage](t, c.Do(http.MethodGet, short, nil)).Remedies[0]
@@ -182,7 +210,12 @@ func TestRemedy_Republish(t *testing.T) {
 		require.Contains(t, o.WhyNot, "「清册公示」没有公示过，没有正文可以补。", why)
 	}
 	refused("none")
-	w.Record(servertest.SampleNumber, procedure.NoticePosted, procedure.Posted{Notice: "n2", Title: "听雨花园：表决公告", What: "vote", Until: "2026-09-20"})
+	w.Record(servertest.SampleNumber, procedure.NoticePosted, procedure.Posted{
+		Notice: "n2",
+		Title:  "听雨花园：表决公告",
+		What:   "vote",
+		Until:  "2026-09-20",
+	})
 	refused("another one")
 
 	roll := procedure.Posted{Notice: "n1", Title: "听雨花园：名册公示", What: "roll", Text: "全文", Until: "2026-09-12"}
@@ -193,24 +226,32 @@ func TestRemedy_Republish(t *testing.T) {
 	require.Equal(t, 15, o.Needs.Least)
 	require.Equal(t, procedure.MaxDisplay, o.Needs.Days)
 
-	r := servertest.Read[opsapi.RemedyResult](t, c.Do(http.MethodPost, short+"/remedies", `{"remedy":"republish","version":1,"reason":"公示不足","notice":"n1","days":15}`))
+	r := servertest.Read[opsapi.RemedyResult](t, c.Do(http.MethodPost, short+"/remedies",
+		`{"remedy":"republish","version":1,"reason":"公示不足","notice":"n1","days":15}`))
 	require.True(t, r.Results[0].Done, r.Results[0].Text)
 	stored := w.Commands()[subKeyOf(t, w)]
-	require.Equal(t, &procedure.Posted{What: "roll", Title: roll.Title, Text: roll.Text, Body: blocks.Text(roll.Text)}, stored.Notice)
+	require.Equal(t, &procedure.Posted{
+		What:  "roll",
+		Title: roll.Title,
+		Text:  roll.Text,
+		Body:  blocks.Text(roll.Text),
+	}, stored.Notice)
 	require.Equal(t, 15, stored.Days)
 
 	w.CloseCase(servertest.SampleNumber, procedure.Completed)
 	require.Equal(t, "办件已结束，不能再操作。", offer().WhyNot, "what says more comes first")
 }
 
-// What works on the machine is done in the name of the operator, a fault of it is not the caller's, and the sweep says whether it helped.
+// What works on the machine is done in the name of the operator, a fault of it is not the caller's, and the sweep says
+// whether it helped.
 func TestRemedy_OnTheMachine(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	retries := w.Stuck(ops.Retrying, "", "XW-ZR-2026-014")
 	w.Mend(retries)
 	c := w.As("operator")
-	r := servertest.Read[opsapi.RemedyResult](t, c.Do(http.MethodPost, "/incidents/"+retries+"/remedies", `{"remedy":"retry","version":1,"reason":"磁盘已清理"}`))
+	r := servertest.Read[opsapi.RemedyResult](t,
+		c.Do(http.MethodPost, "/incidents/"+retries+"/remedies", `{"remedy":"retry","version":1,"reason":"磁盘已清理"}`))
 	require.True(t, r.Mended)
 	require.Equal(t, ops.Mended, r.Outcome)
 	require.Equal(t, "原因已消除：10:00:00 的检测还看得到，处置后的检测已看不到。", r.Text)
@@ -218,7 +259,8 @@ func TestRemedy_OnTheMachine(t *testing.T) {
 
 	again := w.Stuck(ops.Disagree, "", "XW-ZR-2026-014")
 	w.Inspector.Refuse = errors.New("the engine does not answer")
-	r = servertest.Read[opsapi.RemedyResult](t, c.Do(http.MethodPost, "/incidents/"+again+"/remedies", `{"remedy":"reconcile","version":1,"reason":"校正"}`))
+	r = servertest.Read[opsapi.RemedyResult](t,
+		c.Do(http.MethodPost, "/incidents/"+again+"/remedies", `{"remedy":"reconcile","version":1,"reason":"校正"}`))
 	require.False(t, r.Results[0].Done)
 	require.NotContains(t, r.Results[0].Text, "engine", "what a fault says is for the log")
 }
@@ -229,7 +271,8 @@ func remedy(w *servertest.World, id string, c ops.Remedy) opsapi.RemedyResult {
 	i, err := w.Store.Incident(w.T.Context(), "/", id)
 	require.NoError(w.T, err)
 	order := fmt.Sprintf(`{"remedy":%q,"version":%d,"reason":"已联系"}`, c, i.Version)
-	return servertest.Read[opsapi.RemedyResult](w.T, w.As("operator").Do(http.MethodPost, "/incidents/"+id+"/remedies", order))
+	return servertest.Read[opsapi.RemedyResult](w.T,
+		w.As("operator").Do(http.MethodPost, "/incidents/"+id+"/remedies", order))
 }
 
 // What a remedy has come to is said as far as it is known, and it is in the history of the incident.
@@ -243,26 +286,64 @@ func TestRemedy_Outcomes(t *testing.T) {
 		text   string
 		mended bool
 	}{
-		"mended by it": {before: nil, sweep: func(_ *servertest.World, i *ops.Incident) error { i.State = ops.Resolved; return nil }, want: ops.Mended,
-			text: "原因已消除：10:00:00 的检测还看得到，处置后的检测已看不到。", mended: true},
-		"gone before it": {before: func(w *servertest.World, i *ops.Incident) { i.Missing = ago(w, 40*time.Second) },
-			sweep: func(_ *servertest.World, i *ops.Incident) error { i.State = ops.Resolved; return nil }, want: ops.Gone, text: "原因已消除：处置以前，从 09:59:20 起就已检测不到。", mended: true},
+		"mended by it": {
+			before: nil,
+			sweep:  func(_ *servertest.World, i *ops.Incident) error { i.State = ops.Resolved; return nil },
+			want:   ops.Mended,
+			text:   "原因已消除：10:00:00 的检测还看得到，处置后的检测已看不到。",
+			mended: true,
+		},
+		"gone before it": {
+			before: func(w *servertest.World, i *ops.Incident) { i.Missing = ago(w, 40*time.Second) },
+			sweep:  func(_ *servertest.World, i *ops.Incident) error { i.State = ops.Resolved; return nil },
+			want:   ops.Gone,
+			text:   "原因已消除：处置以前，从 09:59:20 起就已检测不到。",
+			mended: true,
+		},
 		"still there": {before: nil, want: ops.Stands, text: "已办 1 件；原因尚在：卡住了。重试要过一会儿才有结果，请看下一次检测（每分钟一次）。"},
-		"not known yet": {before: nil, sweep: func(w *servertest.World, i *ops.Incident) error { i.Missing = ago(w, 0); return nil }, want: ops.Waiting,
-			text: "已办 1 件；原因从 10:00:00 起检测不到；可能再来，10:00:30 以后的检测（每分钟一次）仍看不到，才算消除。"},
-		"closed by somebody": {before: nil, sweep: func(_ *servertest.World, i *ops.Incident) error { i.State, i.Quiet = ops.Resolved, true; return nil }, want: ops.Closed,
-			text: "已办 1 件；这件事已有人人工关闭，原因是否消除没有再检测。"},
-		"the detectors do not come to an end": {before: nil, sweep: func(*servertest.World, *ops.Incident) error { return errors.New("no engine") }, want: ops.Unknown,
-			text: "已办 1 件；检测还没有完成，不知道原因是否消除；检测完成后清单会自己更新。"},
-		"its detector fails": {before: nil, sweep: func(w *servertest.World, _ *ops.Incident) error {
-			ran(w, ops.Run{Kind: ops.Retrying, Error: "no database"}, 0)
-			return nil
-		}, want: ops.Unknown, text: "已办 1 件；「反复重试」的检测出错，不知道原因是否消除；检测恢复后清单会自己更新。"},
-		"it stands still for another reason": {before: nil, sweep: func(w *servertest.World, i *ops.Incident) error {
-			i.State = ops.Resolved
-			w.Finds(ops.Retrying, ops.Finding{Sentence: procedure.Sentence{Text: "「写入记录」第 3 次重试仍失败：磁盘已满"}, Cases: []ops.Affected{{Number: "XW-ZR-2026-014"}}})
-			return nil
-		}, want: ops.Stands, text: "已办 1 件；这个原因已检测不到，但办件还因别的原因停住：「写入记录」第 3 次重试仍失败：磁盘已满。"},
+		"not known yet": {
+			before: nil,
+			sweep:  func(w *servertest.World, i *ops.Incident) error { i.Missing = ago(w, 0); return nil },
+			want:   ops.Waiting,
+			text:   "已办 1 件；原因从 10:00:00 起检测不到；可能再来，10:00:30 以后的检测（每分钟一次）仍看不到，才算消除。",
+		},
+		"closed by somebody": {
+			before: nil,
+			sweep: func(_ *servertest.World, i *ops.Incident) error {
+				i.State, i.Quiet = ops.Resolved, true
+				return nil
+			},
+			want: ops.Closed,
+			text: "已办 1 件；这件事已有人人工关闭，原因是否消除没有再检测。",
+		},
+		"the detectors do not come to an end": {
+			before: nil,
+			sweep:  func(*servertest.World, *ops.Incident) error { return errors.New("no engine") },
+			want:   ops.Unknown,
+			text:   "已办 1 件；检测还没有完成，不知道原因是否消除；检测完成后清单会自己更新。",
+		},
+		"its detector fails": {
+			before: nil,
+			sweep: func(w *servertest.World, _ *ops.Incident) error {
+				ran(w, ops.Run{Kind: ops.Retrying, Error: "no database"}, 0)
+				return nil
+			},
+			want: ops.Unknown,
+			text: "已办 1 件；「反复重试」的检测出错，不知道原因是否消除；检测恢复后清单会自己更新。",
+		},
+		"it stands still for another reason": {
+			before: nil,
+			sweep: func(w *servertest.World, i *ops.Incident) error {
+				i.State = ops.Resolved
+				w.Finds(ops.Retrying, ops.Finding{
+					Sentence: procedure.Sentence{Text: "「写入记录」第 3 次重试仍失败：磁盘已满"},
+					Cases:    []ops.Affected{{Number: "XW-ZR-2026-014"}},
+				})
+				return nil
+			},
+			want: ops.Stands,
+			text: "已办 1 件；这个原因已检测不到，但办件还因别的原因停住：「写入记录」第 3 次重试仍失败：磁盘已满。",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -274,7 +355,8 @@ func TestRemedy_Outcomes(t *testing.T) {
 			if c.sweep != nil {
 				w.Inspector.Sweeping = func(context.Context) error {
 					i, err := w.Store.Incident(t.Context(), "/", retries)
-					if err := errors.Join(err, c.sweep(w, &i)); err != nil || (i.State == ops.Open && i.Missing == nil) {
+					if err := errors.Join(err, c.sweep(w, &i)); err != nil ||
+						(i.State == ops.Open && i.Missing == nil) {
 						return err // it is as it was
 					}
 					return w.Alter(retries, func(now *ops.Incident) { *now = i })
@@ -298,7 +380,8 @@ func TestRemedy_Outcomes(t *testing.T) {
 	}
 }
 
-// Where tasks are late, another late task of the same case is not what the remedy was for; the same task for another reason is.
+// Where tasks are late, another late task of the same case is not what the remedy was for; the same task for
+// another reason is.
 func TestRemedy_AnotherTask(t *testing.T) {
 	t.Parallel()
 	for task, want := range map[string]ops.Outcome{"XW-ZR-2026-014.7": ops.Stands, "XW-ZR-2026-014.9": ops.Mended} {
@@ -328,10 +411,12 @@ func TestRemedy_NothingDone(t *testing.T) {
 func TestCaseInside_Console(t *testing.T) {
 	t.Parallel()
 	const path = "/cases/XW-ZR-2026-014/inside"
-	require.Empty(t, servertest.Read[opsapi.InsideView](t, servertest.New(t).As("operator").Do(http.MethodGet, path, nil)).URL)
+	require.Empty(t,
+		servertest.Read[opsapi.InsideView](t, servertest.New(t).As("operator").Do(http.MethodGet, path, nil)).URL)
 	w := servertest.New(t)
 	w.App.Ops.Console = func(workflow, run string) string { return "https://console.example/" + workflow + "/" + run }
-	require.Equal(t, "https://console.example/case:XW-ZR-2026-014/r1", servertest.Read[opsapi.InsideView](t, w.As("operator").Do(http.MethodGet, path, nil)).URL)
+	require.Equal(t, "https://console.example/case:XW-ZR-2026-014/r1",
+		servertest.Read[opsapi.InsideView](t, w.As("operator").Do(http.MethodGet, path, nil)).URL)
 	w.Inspector.Pending = []record.Unfinished{{ID: "7", Type: "Record"}}
 	v := servertest.Read[opsapi.InsideView](t, w.As("auditor").Do(http.MethodGet, path, nil))
 	require.Equal(t, "Running", v.Status, "the control: the rest is shown")
@@ -345,11 +430,13 @@ func TestRemedy_SecondPerson(t *testing.T) {
 	w := servertest.New(t)
 	broken := w.Stuck(ops.Code, "", "XW-ZR-2026-014")
 	first := w.As("operator")
-	r := servertest.Read[opsapi.RemedyResult](t, first.Do(http.MethodPost, "/incidents/"+broken+"/remedies", `{"remedy":"rewind","version":1,"reason":"新版已修复"}`))
+	r := servertest.Read[opsapi.RemedyResult](t,
+		first.Do(http.MethodPost, "/incidents/"+broken+"/remedies", `{"remedy":"rewind","version":1,"reason":"新版已修复"}`))
 	require.NotEmpty(t, r.Pending)
 	require.Empty(t, w.Inspector.Done, "nothing is done yet")
 	confirm := "/remedies/" + r.Pending + "/confirm"
-	servertest.RefusedWith(t, first.Do(http.MethodPost, confirm, `{"reason":"同意"}`), http.StatusConflict, "remedy.same_person")
+	servertest.RefusedWith(t, first.Do(http.MethodPost, confirm, `{"reason":"同意"}`), http.StatusConflict,
+		"remedy.same_person")
 	require.Equal(t, http.StatusForbidden, w.As("auditor").Do(http.MethodPost, confirm, `{"reason":"同意"}`).Code)
 	require.Empty(t, w.Inspector.Done)
 
@@ -370,24 +457,37 @@ func TestRemedy_SecondPerson(t *testing.T) {
 	require.Empty(t, servertest.Read[[]ops.Proposal](t, second.Do(http.MethodGet, "/remedies", nil)))
 
 	theirs := w.Stuck(ops.Code, "HC", "XW-ZR-2026-014")
-	require.NoError(t, w.Propose(t.Context(), ops.Proposal{ID: "theirs", Incident: theirs, Remedy: ops.Rewind, By: "operator", Post: "p-operator", At: w.Now,
-		State: ops.Pending, Order: []byte(`{"remedy":"rewind"}`)}))
+	require.NoError(t, w.Propose(t.Context(), ops.Proposal{
+		ID:       "theirs",
+		Incident: theirs,
+		Remedy:   ops.Rewind,
+		By:       "operator",
+		Post:     "p-operator",
+		At:       w.Now,
+		State:    ops.Pending,
+		Order:    []byte(`{"remedy":"rewind"}`),
+	}))
 	require.Empty(t, servertest.Read[[]ops.Proposal](t, second.Do(http.MethodGet, "/remedies", nil)))
 	for _, decision := range []string{"confirm", "decline"} {
-		require.Equal(t, http.StatusNotFound, second.Do(http.MethodPost, "/remedies/theirs/"+decision, `{"reason":"同意"}`).Code)
+		require.Equal(t, http.StatusNotFound,
+			second.Do(http.MethodPost, "/remedies/theirs/"+decision, `{"reason":"同意"}`).Code)
 	}
 	foreign, err := w.Proposal(t.Context(), "/", "theirs")
 	require.NoError(t, err)
 	require.Equal(t, ops.Pending, foreign.State, "a 404 has decided nothing")
 
 	other := w.Stuck(ops.Code, "", "XW-ZR-2026-014")
-	r = servertest.Read[opsapi.RemedyResult](t, first.Do(http.MethodPost, "/incidents/"+other+"/remedies", `{"remedy":"rewind","version":1,"reason":"再试"}`))
-	require.Equal(t, http.StatusNoContent, second.Do(http.MethodPost, "/remedies/"+r.Pending+"/decline", `{"reason":"先查原因"}`).Code)
+	r = servertest.Read[opsapi.RemedyResult](t,
+		first.Do(http.MethodPost, "/incidents/"+other+"/remedies", `{"remedy":"rewind","version":1,"reason":"再试"}`))
+	require.Equal(t, http.StatusNoContent,
+		second.Do(http.MethodPost, "/remedies/"+r.Pending+"/decline", `{"reason":"先查原因"}`).Code)
 
 	last := w.Stuck(ops.Code, "", "XW-ZR-2026-014")
-	r = servertest.Read[opsapi.RemedyResult](t, first.Do(http.MethodPost, "/incidents/"+last+"/remedies", `{"remedy":"rewind","version":1,"reason":"再试"}`))
+	r = servertest.Read[opsapi.RemedyResult](t,
+		first.Do(http.MethodPost, "/incidents/"+last+"/remedies", `{"remedy":"rewind","version":1,"reason":"再试"}`))
 	w.Leaves("operator")
 	w.App.Access.InvalidateCache()
-	servertest.RefusedWith(t, second.Do(http.MethodPost, "/remedies/"+r.Pending+"/confirm", `{"reason":"同意"}`), http.StatusConflict, "remedy.proposer")
+	servertest.RefusedWith(t, second.Do(http.MethodPost, "/remedies/"+r.Pending+"/confirm", `{"reason":"同意"}`),
+		http.StatusConflict, "remedy.proposer")
 	require.Len(t, w.Inspector.Done, 1)
 }

@@ -23,13 +23,20 @@ func (s *Service) routes() []rest.Route {
 			Described("各种类、各状态、各单位的件数（空代码是机器），近 14 日每天新增和解决的件数。"),
 		rest.Get("/incidents/runs", "incidentRuns", watch, "检测的最近一次运行", rest.Bind(s.getDetectorRuns)).
 			Described("每个检测的上一次运行。lag 是清单可能落后的秒数，-1 是有一个从没成功过；超过 120 时清单是旧的，多半是数据库或引擎不通。"),
-		rest.Get("/ops/health", "opsHealth", policy.Policy{Who: policy.InRole, Roles: access.Watchers}, "程序、队列、数据库和引擎的情况", rest.Bind(s.getHealth)).
+		rest.Get("/ops/health", "opsHealth", policy.Policy{
+			Who:   policy.InRole,
+			Roles: access.Watchers,
+		}, "程序、队列、数据库和引擎的情况", rest.Bind(s.getHealth)).
 			Described("各部分各问各的，2 秒内没有答案的在自己的 error 里说明；答案保留 3 秒。lag、outbox_lag 是机器时间的秒数。" +
 				"state：taken 有程序在取，slow 没有及时取走，deserted 没有程序在取。"),
-		rest.Post("/incidents/sweep", "sweepIncidents", policy.Policy{Who: policy.InRole, Roles: access.Operators}, "立即检测", rest.Bind(s.sweepNow)).
+		rest.Post("/incidents/sweep", "sweepIncidents", policy.Policy{
+			Who:   policy.InRole,
+			Roles: access.Operators,
+		}, "立即检测", rest.Bind(s.sweepNow)).
 			Described("至多等 10 秒；done 为 false 是还在进行。"),
 		rest.Get("/incidents/{id}", "incident", watch, "一件卡住的事", rest.Bind(s.getIncident)),
-		rest.Post("/incidents/{id}/acknowledge", "acknowledgeIncident", operate, "登记知悉", rest.Once(s.acknowledgeIncident)),
+		rest.Post("/incidents/{id}/acknowledge", "acknowledgeIncident", operate, "登记知悉",
+			rest.Once(s.acknowledgeIncident)),
 		rest.Post("/incidents/{id}/assign", "assignIncident", operate, "指派", rest.Once(s.assignIncident)).
 			Described("指派的人须有本区的运行监控、系统管理、审计或督查岗位。"),
 		rest.Post("/incidents/{id}/comment", "commentIncident", operate, "备注", rest.Once(s.commentIncident)),
@@ -39,7 +46,8 @@ func (s *Service) routes() []rest.Route {
 			Described("做完立即检测一遍。outcome：mended 原因已消除；gone 原因不在了，但不是这次处置的结果；" +
 				"waiting 到 until 以后仍看不到才算消除；stands 还在；closed 有人人工关闭；unknown 检测没有完成。" +
 				"second 的回 pending，等另一位同事复核。"),
-		rest.Post("/cases/{number}/remedies", "proposeCaseRemedy", operate, "提出终止办件或者退回到环节", rest.Once(s.proposeCaseRepair)).
+		rest.Post("/cases/{number}/remedies", "proposeCaseRemedy", operate, "提出终止办件或者退回到环节",
+			rest.Once(s.proposeCaseRepair)).
 			Described("回 pending，另一位运行监控或者督查复核以后才执行。"),
 		rest.Get("/remedies", "remedies", watch, "待复核的处置和任职", rest.Bind(s.listProposals)),
 		rest.Post("/remedies/{id}/confirm", "confirmRemedy", decide, "复核同意并执行", rest.Once(s.confirmProposal)).

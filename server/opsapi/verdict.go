@@ -31,11 +31,16 @@ type HealthVerdict struct {
 func (s *Service) overallHealth(ctx context.Context, h HealthView) HealthVerdict {
 	all := slicex.Map(h.Troubles, func(t Trouble) module.Condition { return t.Condition })
 	if h.Database.Error == "" { // without the database the checks cannot run
-		own := []module.Check{module.NewCheck("检测的情况", s.detectorRuns, RunsView.conditions), module.NewCheck("卡住的事", s.countIncidents, technicalIncidentConditions)}
+		own := []module.Check{
+			module.NewCheck("检测的情况", s.detectorRuns, RunsView.conditions),
+			module.NewCheck("卡住的事", s.countIncidents, technicalIncidentConditions),
+		}
 		for _, check := range append(own, s.Checks...) {
 			found, _ := queryComponent(ctx, s, check.What, check.Run)
 			if found == nil {
-				found = &[]module.Condition{{Level: module.LevelDegraded, Text: "没有取到" + check.What + "，原因已写入日志"}}
+				found = &[]module.Condition{
+					{Level: module.LevelDegraded, Text: "没有取到" + check.What + "，原因已写入日志"},
+				}
 			}
 			all = append(all, *found...)
 		}
@@ -43,13 +48,19 @@ func (s *Service) overallHealth(ctx context.Context, h HealthView) HealthVerdict
 	return verdictOf(all)
 }
 
-var levelWords = map[module.Level]string{module.LevelNormal: "正常", module.LevelDegraded: "降级", module.LevelDown: "故障"}
+var levelWords = map[module.Level]string{
+	module.LevelNormal:   "正常",
+	module.LevelDegraded: "降级",
+	module.LevelDown:     "故障",
+}
 
 // verdictOf returns the level of the worst condition, with the texts of all that are not normal, the worst first.
 func verdictOf(all []module.Condition) HealthVerdict {
 	v := HealthVerdict{Level: module.LevelNormal, Why: []string{}}
 	all = slices.DeleteFunc(all, func(c module.Condition) bool { return c.Level == module.LevelNormal })
-	slices.SortStableFunc(all, func(a, b module.Condition) int { return cmp.Compare(severity(b.Level), severity(a.Level)) })
+	slices.SortStableFunc(all, func(a, b module.Condition) int {
+		return cmp.Compare(severity(b.Level), severity(a.Level))
+	})
 	for _, c := range all {
 		v.Why = append(v.Why, procedure.FullStop(c.Text))
 	}
@@ -75,7 +86,10 @@ func (v RunsView) freshness() module.Condition {
 	case len(never) > 0:
 		return module.Condition{Level: module.LevelDown, Text: strings.Join(never, "、") + "的检测从未成功，清单不完整"}
 	case lag > ops.LostAfter:
-		return module.Condition{Level: module.LevelDown, Text: "数据滞后 " + ops.FormatDuration(lag) + "，清单不能作为依据"}
+		return module.Condition{
+			Level: module.LevelDown,
+			Text:  "数据滞后 " + ops.FormatDuration(lag) + "，清单不能作为依据",
+		}
 	case lag > ops.LateAfter:
 		return module.Condition{Level: module.LevelDegraded, Text: "数据滞后 " + ops.FormatDuration(lag)}
 	}
@@ -93,7 +107,8 @@ func (v RunsView) conditions() []module.Condition {
 	return all
 }
 
-// technicalIncidentConditions returns a line of the health page for each technical kind of incident that has unresolved ones.
+// technicalIncidentConditions returns a line of the health page for each technical kind of incident that
+// has unresolved ones.
 func technicalIncidentConditions(c ops.Counts) []module.Condition {
 	var all []module.Condition
 	for _, k := range c.Kinds {
@@ -132,7 +147,8 @@ func (v HealthView) troubles() []Trouble {
 	return found
 }
 
-// troubles returns the problems of a queue: a failed query, or task types that no worker polls or that have a stale backlog.
+// troubles returns the problems of a queue: a failed query, or task types that no worker polls or that
+// have a stale backlog.
 func (q QueueView) troubles() []module.Condition {
 	if q.Error != "" {
 		return []module.Condition{{Level: module.LevelDegraded, Text: q.Error}}
@@ -144,13 +160,24 @@ func (q QueueView) troubles() []module.Condition {
 		switch l.State {
 		case "deserted":
 			deserted = append(deserted, l)
-			found = append(found, module.Condition{Level: module.LevelDown, Text: "没有程序在取" + name + describeBacklog(l) + "：这类事项不会前进。" + l.handover})
+			found = append(found, module.Condition{
+				Level: module.LevelDown,
+				Text:  "没有程序在取" + name + describeBacklog(l) + "：这类事项不会前进。" + l.handover,
+			})
 		case "slow":
-			found = append(found, module.Condition{Level: module.LevelDegraded, Text: name + "没有及时取走" + describeBacklog(l) + "：" + cmp.Or(l.handover, "程序可能太少、太慢，或刚刚停了。")})
+			found = append(found, module.Condition{
+				Level: module.LevelDegraded,
+				Text: name + "没有及时取走" + describeBacklog(l) + "：" +
+					cmp.Or(l.handover, "程序可能太少、太慢，或刚刚停了。"),
+			})
 		}
 	}
 	if len(deserted) > 0 && len(deserted) == len(q.Lanes) {
-		return []module.Condition{{Level: module.LevelDown, Text: "没有程序在取「" + q.Title + "」的任务" + describeBacklog(deserted...) + "：" + q.Stops + "。" + deserted[0].handover}}
+		return []module.Condition{{
+			Level: module.LevelDown,
+			Text: "没有程序在取「" + q.Title + "」的任务" + describeBacklog(deserted...) + "：" + q.Stops + "。" +
+				deserted[0].handover,
+		}}
 	}
 	return found
 }
@@ -167,7 +194,8 @@ func describeBacklog(lanes ...LaneView) string {
 	return fmt.Sprintf("，积压 %d 项，最早的已等 %s", n, ops.FormatDuration(time.Duration(oldest)*time.Second))
 }
 
-// troubles returns the problems of the database: no answer or a slow one, no writes, lagging commands or messages, too many connections.
+// troubles returns the problems of the database: no answer or a slow one, no writes, lagging commands or messages, too
+// many connections.
 func (v DatabaseView) troubles() []module.Condition {
 	f := v.Figures
 	if f == nil {
@@ -183,16 +211,29 @@ func (v DatabaseView) troubles() []module.Condition {
 		if lag > ops.LostAfter {
 			level = module.LevelDown
 		}
-		found = append(found, module.Condition{Level: level, Text: fmt.Sprintf("数据滞后 %s：%d 项操作已存下，还没有办成；办理人看到的可能不是最新的。", ops.FormatDuration(lag), f.Pending)})
+		found = append(found, module.Condition{
+			Level: level,
+			Text: fmt.Sprintf("数据滞后 %s：%d 项操作已存下，还没有办成；办理人看到的可能不是最新的。",
+				ops.FormatDuration(lag), f.Pending),
+		})
 	}
 	if lag := time.Duration(f.OutboxLag) * time.Second; lag > ops.LateAfter {
-		found = append(found, module.Condition{Level: module.LevelDegraded, Text: fmt.Sprintf("提醒滞后 %s：%d 条还没有分到人。", ops.FormatDuration(lag), f.Outbox)})
+		found = append(found, module.Condition{
+			Level: module.LevelDegraded,
+			Text:  fmt.Sprintf("提醒滞后 %s：%d 条还没有分到人。", ops.FormatDuration(lag), f.Outbox),
+		})
 	}
 	if isSlow(f.TookMS) {
-		found = append(found, module.Condition{Level: module.LevelDegraded, Text: fmt.Sprintf("数据库答得慢：最简单的一问用了 %d 毫秒。", f.TookMS)})
+		found = append(found, module.Condition{
+			Level: module.LevelDegraded,
+			Text:  fmt.Sprintf("数据库答得慢：最简单的一问用了 %d 毫秒。", f.TookMS),
+		})
 	}
 	if f.MaxClients > 0 && f.Clients*100 >= f.MaxClients*ops.FullServer {
-		found = append(found, module.Condition{Level: module.LevelDegraded, Text: fmt.Sprintf("数据库的连接快用完了：已有 %d 个，上限 %d 个。", f.Clients, f.MaxClients)})
+		found = append(found, module.Condition{
+			Level: module.LevelDegraded,
+			Text:  fmt.Sprintf("数据库的连接快用完了：已有 %d 个，上限 %d 个。", f.Clients, f.MaxClients),
+		})
 	}
 	return found
 }
@@ -201,9 +242,14 @@ func (v DatabaseView) troubles() []module.Condition {
 func (v EngineView) troubles() []module.Condition {
 	switch {
 	case v.Figures == nil:
-		return []module.Condition{{Level: module.LevelDown, Text: v.Error + "查询照常；新的操作存着，恢复后办成；期限不丢。"}}
+		return []module.Condition{
+			{Level: module.LevelDown, Text: v.Error + "查询照常；新的操作存着，恢复后办成；期限不丢。"},
+		}
 	case isSlow(v.Figures.TookMS):
-		return []module.Condition{{Level: module.LevelDegraded, Text: fmt.Sprintf("流程引擎答得慢：最简单的一问用了 %d 毫秒。", v.Figures.TookMS)}}
+		return []module.Condition{{
+			Level: module.LevelDegraded,
+			Text:  fmt.Sprintf("流程引擎答得慢：最简单的一问用了 %d 毫秒。", v.Figures.TookMS),
+		}}
 	}
 	return nil
 }

@@ -12,10 +12,16 @@ import (
 
 func wellMachine() HealthView {
 	lanes := func() []LaneView {
-		return []LaneView{{Kind: "workflow", Title: "流程", State: "taken"}, {Kind: "activity", Title: "动作", State: "taken"}}
+		return []LaneView{
+			{Kind: "workflow", Title: "流程", State: "taken"},
+			{Kind: "activity", Title: "动作", State: "taken"},
+		}
 	}
 	return HealthView{
-		Queues:   []QueueView{{Title: "办件", Stops: "办件停在原处", Lanes: lanes()}, {Title: "例行", Stops: "提醒不发送", Lanes: lanes()}},
+		Queues: []QueueView{
+			{Title: "办件", Stops: "办件停在原处", Lanes: lanes()},
+			{Title: "例行", Stops: "提醒不发送", Lanes: lanes()},
+		},
 		Database: DatabaseView{Figures: &DatabaseFigures{}},
 		Engine:   EngineView{Figures: &EngineFigures{}},
 	}
@@ -32,26 +38,44 @@ func TestTroubles(t *testing.T) {
 		hurt func(*HealthView)
 		want []Trouble
 	}{
-		"nobody takes anything of a queue": {func(v *HealthView) {
-			v.Queues[0].Lanes = []LaneView{{Title: "流程", State: "deserted", Backlog: 2, Oldest: 65}, {Title: "动作", State: "deserted", Backlog: 1, Oldest: 130}}
-		}, []Trouble{troubled("queues", module.LevelDown, "没有程序在取「办件」的任务，积压 3 项，最早的已等 2 分钟：办件停在原处。")}},
-		"one kind of work lies, another is taken too slowly": {func(v *HealthView) {
-			v.Queues[0].Lanes[0].State, v.Queues[0].Lanes[0].Backlog, v.Queues[0].Lanes[0].Oldest = "slow", 9, 21
-			v.Queues[0].Lanes[1].State = "deserted"
-		}, []Trouble{
-			troubled("queues", module.LevelDegraded, "「办件」的流程任务没有及时取走，积压 9 项，最早的已等 21 秒：程序可能太少、太慢，或刚刚停了。"),
-			troubled("queues", module.LevelDown, "没有程序在取「办件」的动作任务：这类事项不会前进。"),
-		}},
-		"a queue that is not there": {func(v *HealthView) {
-			v.Queues[1] = QueueView{Title: "例行", Error: "引擎里没有命名空间。"}
-		}, []Trouble{troubled("queues", module.LevelDegraded, "引擎里没有命名空间。")}},
-		"an engine that does not answer is said once": {func(v *HealthView) {
-			v.Queues[1] = QueueView{Title: "例行", Error: "「例行」队列在 2 秒内没有回答。"}
-			v.Engine = EngineView{Error: "流程引擎在 2 秒内没有回答。"}
-		}, []Trouble{troubled("engine", module.LevelDown, "流程引擎在 2 秒内没有回答。查询照常；新的操作存着，恢复后办成；期限不丢。")}},
-		"no database": {func(v *HealthView) {
-			v.Database = DatabaseView{Error: "数据库答不上来，原因已写入日志。"}
-		}, []Trouble{troubled("database", module.LevelDown, "数据库答不上来，原因已写入日志。")}},
+		"nobody takes anything of a queue": {
+			func(v *HealthView) {
+				v.Queues[0].Lanes = []LaneView{
+					{Title: "流程", State: "deserted", Backlog: 2, Oldest: 65},
+					{Title: "动作", State: "deserted", Backlog: 1, Oldest: 130},
+				}
+			},
+			[]Trouble{troubled("queues", module.LevelDown, "没有程序在取「办件」的任务，积压 3 项，最早的已等 2 分钟：办件停在原处。")},
+		},
+		"one kind of work lies, another is taken too slowly": {
+			func(v *HealthView) {
+				v.Queues[0].Lanes[0].State, v.Queues[0].Lanes[0].Backlog, v.Queues[0].Lanes[0].Oldest = "slow", 9, 21
+				v.Queues[0].Lanes[1].State = "deserted"
+			},
+			[]Trouble{
+				troubled("queues", module.LevelDegraded, "「办件」的流程任务没有及时取走，积压 9 项，最早的已等 21 秒：程序可能太少、太慢，或刚刚停了。"),
+				troubled("queues", module.LevelDown, "没有程序在取「办件」的动作任务：这类事项不会前进。"),
+			},
+		},
+		"a queue that is not there": {
+			func(v *HealthView) {
+				v.Queues[1] = QueueView{Title: "例行", Error: "引擎里没有命名空间。"}
+			},
+			[]Trouble{troubled("queues", module.LevelDegraded, "引擎里没有命名空间。")},
+		},
+		"an engine that does not answer is said once": {
+			func(v *HealthView) {
+				v.Queues[1] = QueueView{Title: "例行", Error: "「例行」队列在 2 秒内没有回答。"}
+				v.Engine = EngineView{Error: "流程引擎在 2 秒内没有回答。"}
+			},
+			[]Trouble{troubled("engine", module.LevelDown, "流程引擎在 2 秒内没有回答。查询照常；新的操作存着，恢复后办成；期限不丢。")},
+		},
+		"no database": {
+			func(v *HealthView) {
+				v.Database = DatabaseView{Error: "数据库答不上来，原因已写入日志。"}
+			},
+			[]Trouble{troubled("database", module.LevelDown, "数据库答不上来，原因已写入日志。")},
+		},
 	} {
 		v := wellMachine()
 		c.hurt(&v)
@@ -99,11 +123,31 @@ func TestRuns_Fresh(t *testing.T) {
 		want module.Condition
 	}{
 		{runs: nil, lag: 0, want: module.Condition{Level: module.LevelDown, Text: "还没有检测过"}},
-		{runs: []RunView{run("超期未办", &ok), run("无人可办", nil)}, lag: -time.Second, want: module.Condition{Level: module.LevelDown, Text: "「无人可办」的检测从未成功，清单不完整"}},
-		{runs: []RunView{run("超期未办", &ok)}, lag: 45 * time.Second, want: module.Condition{Level: module.LevelNormal, Text: "检测于 45 秒前"}},
-		{runs: []RunView{run("超期未办", &ok)}, lag: ops.LateAfter, want: module.Condition{Level: module.LevelNormal, Text: "检测于 2 分钟前"}},
-		{runs: []RunView{run("超期未办", &ok)}, lag: ops.LateAfter + time.Second, want: module.Condition{Level: module.LevelDegraded, Text: "数据滞后 2 分钟"}},
-		{runs: []RunView{run("超期未办", &ok)}, lag: ops.LostAfter + time.Second, want: module.Condition{Level: module.LevelDown, Text: "数据滞后 5 分钟，清单不能作为依据"}},
+		{
+			runs: []RunView{run("超期未办", &ok), run("无人可办", nil)},
+			lag:  -time.Second,
+			want: module.Condition{Level: module.LevelDown, Text: "「无人可办」的检测从未成功，清单不完整"},
+		},
+		{
+			runs: []RunView{run("超期未办", &ok)},
+			lag:  45 * time.Second,
+			want: module.Condition{Level: module.LevelNormal, Text: "检测于 45 秒前"},
+		},
+		{
+			runs: []RunView{run("超期未办", &ok)},
+			lag:  ops.LateAfter,
+			want: module.Condition{Level: module.LevelNormal, Text: "检测于 2 分钟前"},
+		},
+		{
+			runs: []RunView{run("超期未办", &ok)},
+			lag:  ops.LateAfter + time.Second,
+			want: module.Condition{Level: module.LevelDegraded, Text: "数据滞后 2 分钟"},
+		},
+		{
+			runs: []RunView{run("超期未办", &ok)},
+			lag:  ops.LostAfter + time.Second,
+			want: module.Condition{Level: module.LevelDown, Text: "数据滞后 5 分钟，清单不能作为依据"},
+		},
 	} {
 		require.Equal(t, c.want, RunsView{Runs: c.runs, Lag: int64(c.lag / time.Second)}.freshness())
 	}

@@ -23,7 +23,10 @@ func TestAnAuditorFindsAndCountsAMovedDeadline(t *testing.T) {
 	w := votetest.New(t) // Monday, 21 September 2026
 	number := w.FileCase(servertest.SampleCase())
 	until := func(day int) procedure.Clocked {
-		return procedure.Clocked{Clock: "pay", Deadline: calendar.Deadline{Anchor: september(1).Start(), Due: september(day).End()}}
+		return procedure.Clocked{
+			Clock:    "pay",
+			Deadline: calendar.Deadline{Anchor: september(1).Start(), Due: september(day).End()},
+		}
 	}
 	w.Record(number, procedure.ClockStarted, until(10))
 	w.Record(number, procedure.ClockRedated, until(15))
@@ -39,11 +42,16 @@ func TestAnAuditorFindsAndCountsAMovedDeadline(t *testing.T) {
 		shows(w, "office", "/cases?"+query, &page)
 		require.Len(t, page.Items, want, query)
 	}
-	for _, query := range []string{"altered_to=2026-09-21", "altered=corrected&altered_from=soon", "altered=corrected&altered_to=2026-02-30"} {
+	for _, query := range []string{
+		"altered_to=2026-09-21",
+		"altered=corrected&altered_from=soon",
+		"altered=corrected&altered_to=2026-02-30",
+	} {
 		servertest.RefusedWith(t, w.As("office").Do(http.MethodGet, "/cases?"+query, nil), 422, "cases.altered")
 	}
 	sheet := func(path, name string) [][]string {
-		book := filetest.OpenWorkbook(t, servertest.Expect(t, 200, w.As("office").Do(http.MethodGet, path, nil)).Body.Bytes())
+		book := filetest.OpenWorkbook(t,
+			servertest.Expect(t, 200, w.As("office").Do(http.MethodGet, path, nil)).Body.Bytes())
 		return filetest.Rows(t, book, name)
 	}
 	require.Len(t, sheet("/cases.xlsx?altered=deadline_moved", "办件"), 2)

@@ -120,7 +120,8 @@ func (s *Service) getDeadlineBoard(ctx context.Context, in *BoardFilter) (*rest.
 	return rest.Answer(v), nil
 }
 
-// add adds c's counts of tasks and of yellow and red cards to u's cell for c.Column, which it creates if needed, and updates u.Count.
+// add adds c's counts of tasks and of yellow and red cards to u's cell for c.Column, which it creates if needed,
+// and updates u.Count.
 func (u *DueUnit) add(c record.DueCell) {
 	u.Count += c.Count
 	i := slices.IndexFunc(u.Cells, func(old DueCell) bool { return old.Column == c.Column })
@@ -148,10 +149,12 @@ func withNamesOn(units map[string]record.Unit, day calendar.Date) map[string]rec
 	return named
 }
 
-// streetNameOf returns the name of a community's street. It is empty for other units, and if the community's name includes it.
+// streetNameOf returns the name of a community's street. It is empty for other units, and if the community's
+// name includes it.
 func streetNameOf(units map[string]record.Unit, code string) string {
 	u := units[code]
-	if u.Level == procedure.Community && !strings.HasPrefix(u.Name, strings.TrimSuffix(units[u.Parent].Name, "办事处")) {
+	if u.Level == procedure.Community &&
+		!strings.HasPrefix(u.Name, strings.TrimSuffix(units[u.Parent].Name, "办事处")) {
 		return units[u.Parent].Name
 	}
 	return ""
@@ -183,9 +186,20 @@ func (s *Service) listDueTasks(ctx context.Context, in *boardTasksInput) (*rest.
 	for _, t := range page.Items {
 		stage, _ := s.Cases.ProcedureOfTask(t).Stage(t.Stage)
 		list.Items = append(list.Items, DueTask{
-			ID: t.ID, Case: t.Case, CaseTitle: t.CaseTitle, KindName: t.KindName, Title: t.Title, Subject: t.Subject, Holder: t.Holder,
-			Basis: cmp.Or(t.Basis, stage.Basis), Due: t.Due, Day: t.Day, Paused: t.Paused, Card: t.Card, Unmanned: t.Unmanned,
-			Left: cases.FormatTimeLeft(s.Cases.TaskLeft(t, cal), t.Card),
+			ID:        t.ID,
+			Case:      t.Case,
+			CaseTitle: t.CaseTitle,
+			KindName:  t.KindName,
+			Title:     t.Title,
+			Subject:   t.Subject,
+			Holder:    t.Holder,
+			Basis:     cmp.Or(t.Basis, stage.Basis),
+			Due:       t.Due,
+			Day:       t.Day,
+			Paused:    t.Paused,
+			Card:      t.Card,
+			Unmanned:  t.Unmanned,
+			Left:      cases.FormatTimeLeft(s.Cases.TaskLeft(t, cal), t.Card),
 		})
 	}
 	return rest.Answer(list), nil

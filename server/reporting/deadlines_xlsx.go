@@ -20,7 +20,11 @@ type boardExportInput struct {
 }
 
 var columnTitles = map[string]string{
-	record.DueAll: "全部", record.DueOverdue: "已超期", record.DueLater: "以后", record.DuePaused: "暂停计时", record.DueUndated: "没有期限",
+	record.DueAll:     "全部",
+	record.DueOverdue: "已超期",
+	record.DueLater:   "以后",
+	record.DuePaused:  "暂停计时",
+	record.DueUndated: "没有期限",
 }
 
 // dueTasksXLSX exports the tasks of the deadline board, or of one of its cells.
@@ -35,8 +39,11 @@ func (s *Service) dueTasksXLSX(ctx context.Context, in *boardExportInput) (*rest
 		return nil, err
 	}
 	units := access.From(ctx).Units()
-	sheet := table.Sheet{Name: "待办", Texts: []float64{18, 40, 16, 16, 28, 18, 12, 12, 8, 10},
-		Heads: []any{"编号", "标题", "事项", "环节", "等谁", "所属街道", "期限", "情况", "牌", "无人可办"}}
+	sheet := table.Sheet{
+		Name:  "待办",
+		Texts: []float64{18, 40, 16, 16, 28, 18, 12, 12, 8, 10},
+		Heads: []any{"编号", "标题", "事项", "环节", "等谁", "所属街道", "期限", "情况", "牌", "无人可办"},
+	}
 	for _, t := range tasks {
 		state := "未到期"
 		switch {
@@ -47,8 +54,18 @@ func (s *Service) dueTasksXLSX(ctx context.Context, in *boardExportInput) (*rest
 		case !t.Due.After(f.Now):
 			state = columnTitles[record.DueOverdue]
 		}
-		sheet.Rows = append(sheet.Rows, []any{t.Case, t.CaseTitle, t.KindName, t.Title, t.Holder.Title(), cases.StreetOf(units, t.Holder.Unit), t.Day, state,
-			map[string]string{"yellow": "黄牌", "red": "红牌"}[t.Card], map[bool]string{true: "是"}[t.Unmanned]})
+		sheet.Rows = append(sheet.Rows, []any{
+			t.Case,
+			t.CaseTitle,
+			t.KindName,
+			t.Title,
+			t.Holder.Title(),
+			cases.StreetOf(units, t.Holder.Unit),
+			t.Day,
+			state,
+			map[string]string{"yellow": "黄牌", "red": "红牌"}[t.Card],
+			map[bool]string{true: "是"}[t.Unmanned],
+		})
 	}
 	column, named := columnTitles[f.Column]
 	if !named {
@@ -56,9 +73,18 @@ func (s *Service) dueTasksXLSX(ctx context.Context, in *boardExportInput) (*rest
 	} else if f.Column == record.DueLater {
 		column = f.Last + " 以后到期"
 	}
-	about := table.Sheet{Name: "说明", Heads: []any{"期限看板"}, Texts: []float64{80}, Rows: [][]any{
-		{fmt.Sprintf("%s 导出，共 %d 项待办。一次至多导出 %d 项。", f.Now.In(calendar.Zone).Format("2006-01-02 15:04"), len(tasks), cases.MaxExported)},
-		{"期限：" + column}}}
+	about := table.Sheet{
+		Name:  "说明",
+		Heads: []any{"期限看板"},
+		Texts: []float64{80},
+		Rows: [][]any{
+			{
+				fmt.Sprintf("%s 导出，共 %d 项待办。一次至多导出 %d 项。",
+					f.Now.In(calendar.Zone).Format("2006-01-02 15:04"), len(tasks), cases.MaxExported),
+			},
+			{"期限：" + column},
+		},
+	}
 	if f.Unit != "" {
 		about.Rows = append(about.Rows, []any{"单位（含下级）：" + unitNameOrCode(units, f.Unit)})
 	}

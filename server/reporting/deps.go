@@ -39,7 +39,11 @@ func New(d Deps) *Service {
 
 // Module returns what the service adds to the program.
 func (s *Service) Module() module.Module {
-	return module.Module{Name: "reporting", Routes: s.routes(), Schemas: rest.Schemas{Prefixes: map[string]string{rest.PackageOf[indicators.Sheet](): "Indicator"}}}
+	return module.Module{
+		Name:    "reporting",
+		Routes:  s.routes(),
+		Schemas: rest.Schemas{Prefixes: map[string]string{rest.PackageOf[indicators.Sheet](): "Indicator"}},
+	}
 }
 
 // Reader is the part of the store that this package reads.
@@ -55,5 +59,7 @@ type Reader interface {
 	// SpellCases counts the cases in which something was answered, by procedure.
 	SpellCases(ctx context.Context, scope record.Scope, f record.SpellFilter) (map[procedure.Kind]int, error)
 	// SpellSums aggregates the durations of tasks and waits, in working days of the given calendar.
-	SpellSums(ctx context.Context, scope record.Scope, cal *calendar.Calendar, f record.SpellFilter) ([]record.SpellSum, error)
+	SpellSums(
+		ctx context.Context, scope record.Scope, cal *calendar.Calendar, f record.SpellFilter,
+	) ([]record.SpellSum, error)
 }

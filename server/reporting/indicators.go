@@ -12,14 +12,21 @@ import (
 	"gongzhi/server/rest"
 )
 
-// 指标: the sheet of a district, computed for one unit at a time. No route sets units side by side, and none names a person.
+// 指标: the sheet of a district, computed for one unit at a time. No route sets units side by side, and
+// none names a person.
 
 // Indicators stores the districts' indicator sheets and counts their sources in the units that a scope oversees.
 type Indicators interface {
 	IndicatorSheet(ctx context.Context, district string) (indicators.Sheet, error)
-	SaveIndicatorSheet(ctx context.Context, district record.Unit, sheet indicators.Sheet, changes []record.AuditChange) error
-	IndicatorTally(ctx context.Context, scope record.Scope, of indicators.Source, q indicators.Question) (indicators.Tally, error)
-	IndicatorItems(ctx context.Context, scope record.Scope, of indicators.Source, q indicators.Question, l indicators.Listing) (record.Page[indicators.Item], error)
+	SaveIndicatorSheet(
+		ctx context.Context, district record.Unit, sheet indicators.Sheet, changes []record.AuditChange,
+	) error
+	IndicatorTally(
+		ctx context.Context, scope record.Scope, of indicators.Source, q indicators.Question,
+	) (indicators.Tally, error)
+	IndicatorItems(
+		ctx context.Context, scope record.Scope, of indicators.Source, q indicators.Question, l indicators.Listing,
+	) (record.Page[indicators.Item], error)
 }
 
 // IndicatorChoice selects the unit and the period for which indicators are computed.
@@ -66,9 +73,12 @@ type ScoredIndicator struct {
 	Score  indicators.Score `json:"score"`
 }
 
-// resolveIndicatorQuery returns the requested unit and period, with the district's indicator sheet. The default unit is an overseen
-// district, or else the session's own unit. It refuses a unit that lies in no district or that the session does not oversee.
-func (s *Service) resolveIndicatorQuery(ctx context.Context, in IndicatorChoice) (indicators.Question, indicators.Sheet, error) {
+// resolveIndicatorQuery returns the requested unit and period, with the district's indicator sheet. The default unit is
+// an overseen district, or else the session's own unit. It refuses a unit that lies in no district or that the session
+// does not oversee.
+func (s *Service) resolveIndicatorQuery(
+	ctx context.Context, in IndicatorChoice,
+) (indicators.Question, indicators.Sheet, error) {
 	who := access.From(ctx).Prefer(func(p record.Post) bool { return access.SeesIndicators(p.Role) })
 	units := who.Units()
 	q := indicators.Question{Unit: in.Unit, Now: s.Clock.Now()}
@@ -80,7 +90,8 @@ func (s *Service) resolveIndicatorQuery(ctx context.Context, in IndicatorChoice)
 	}
 	// A city has no sheet: each of its districts measures in its own way.
 	if q.District = access.DistrictOf(q.Unit, units); q.District == "" || !oversees(who, units[q.Unit]) {
-		return q, indicators.Sheet{}, procedure.Errorf(procedure.NotFound, "unit.not_found", "指标按区、街道、社区查看。没有这个单位，或者它不在您的查看范围内。")
+		return q, indicators.Sheet{}, procedure.Errorf(procedure.NotFound, "unit.not_found",
+			"指标按区、街道、社区查看。没有这个单位，或者它不在您的查看范围内。")
 	}
 	var err error
 	if q.Period, err = indicators.ReadPeriod(in.From, in.To, calendar.DateOf(q.Now)); err != nil {
@@ -99,9 +110,15 @@ func (s *Service) computeIndicators(ctx context.Context, in *IndicatorChoice) (*
 	}
 	who, catalog := access.From(ctx).Prefer(access.InRole(access.Administers.Roles...)), s.Cases.Catalog()
 	v := IndicatorsView{
-		Unit: q.Unit, Name: units[q.Unit].Name, District: q.District, Communities: countCommunities(units[q.Unit], units),
-		From: q.Period.First.Start().Format(indicators.MonthLayout), To: q.Period.Last().Start().Format(indicators.MonthLayout),
-		Default: sheet.Version == 0, MayChange: slices.Contains(access.Administers.Roles, who.Active.Role) && access.InArea(units[q.District], who.Area),
+		Unit:        q.Unit,
+		Name:        units[q.Unit].Name,
+		District:    q.District,
+		Communities: countCommunities(units[q.Unit], units),
+		From:        q.Period.First.Start().Format(indicators.MonthLayout),
+		To:          q.Period.Last().Start().Format(indicators.MonthLayout),
+		Default:     sheet.Version == 0,
+		MayChange: slices.Contains(access.Administers.Roles, who.Active.Role) &&
+			access.InArea(units[q.District], who.Area),
 	}
 	for _, g := range who.Scope {
 		if len(g.Kinds) == 0 {
@@ -111,7 +128,11 @@ func (s *Service) computeIndicators(ctx context.Context, in *IndicatorChoice) (*
 	for _, system := range sheet.Systems {
 		scored := ScoredSystem{Title: system.Title}
 		for _, one := range system.Indicators {
-			line := ScoredIndicator{Indicator: one, From: one.Source.Text(catalog), Absent: isUnpublished(one.Source, catalog)}
+			line := ScoredIndicator{
+				Indicator: one,
+				From:      one.Source.Text(catalog),
+				Absent:    isUnpublished(one.Source, catalog),
+			}
 			var tally indicators.Tally
 			if !line.Absent {
 				if tally, err = s.Indicators.IndicatorTally(ctx, who.Scope, one.Source, q); err != nil {
@@ -129,7 +150,8 @@ func (s *Service) computeIndicators(ctx context.Context, in *IndicatorChoice) (*
 	return rest.Answer(v), nil
 }
 
-// isUnpublished reports whether an indicator's source is a procedure that catalog lacks. It is false for a source that is a register.
+// isUnpublished reports whether an indicator's source is a procedure that catalog lacks. It is false for a source
+// that is a register.
 func isUnpublished(source indicators.Source, catalog []procedure.Procedure) bool {
 	_, known := source.Procedure(catalog)
 	return !known && !source.Way.OfRegister()
@@ -147,14 +169,17 @@ func countCommunities(top record.Unit, units map[string]record.Unit) int {
 }
 
 // listIndicatorItems lists the items from which one indicator is computed.
-func (s *Service) listIndicatorItems(ctx context.Context, in *indicatorItemsInput) (*rest.Reply[record.Page[indicators.Item]], error) {
+func (s *Service) listIndicatorItems(
+	ctx context.Context, in *indicatorItemsInput,
+) (*rest.Reply[record.Page[indicators.Item]], error) {
 	q, sheet, err := s.resolveIndicatorQuery(ctx, in.IndicatorChoice)
 	if err != nil {
 		return nil, err
 	}
 	one, known := sheet.Find(in.Indicator)
 	if !known {
-		return nil, procedure.Errorf(procedure.NotFound, "indicator.not_found", "没有这项指标，可能刚刚改过名称。请刷新页面。")
+		return nil, procedure.Errorf(procedure.NotFound, "indicator.not_found",
+			"没有这项指标，可能刚刚改过名称。请刷新页面。")
 	}
 	if isUnpublished(one.Source, s.Cases.Catalog()) {
 		return rest.Answer(record.Page[indicators.Item]{}), nil

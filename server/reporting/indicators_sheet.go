@@ -42,7 +42,8 @@ type IndicatorStage struct {
 	Options []procedure.Option `json:"options"`
 }
 
-// findGovernedDistrict returns the district with code. It refuses any other kind of unit, and a unit outside the administrator's area.
+// findGovernedDistrict returns the district with code. It refuses any other kind of unit, and a unit outside the
+// administrator's area.
 func (s *Service) findGovernedDistrict(ctx context.Context, code string) (record.Unit, error) {
 	u, err := s.Access.GovernedUnit(ctx, code)
 	if err == nil && !u.IsDistrict() {
@@ -52,7 +53,9 @@ func (s *Service) findGovernedDistrict(ctx context.Context, code string) (record
 }
 
 // getIndicatorSheet returns a district's indicator sheet, with the procedures and registers that can be its sources.
-func (s *Service) getIndicatorSheet(ctx context.Context, in *indicatorSheetPath) (*rest.Reply[IndicatorEditing], error) {
+func (s *Service) getIndicatorSheet(
+	ctx context.Context, in *indicatorSheetPath,
+) (*rest.Reply[IndicatorEditing], error) {
 	district, err := s.findGovernedDistrict(ctx, in.District)
 	if err != nil {
 		return nil, err
@@ -71,7 +74,11 @@ func (s *Service) getIndicatorSheet(ctx context.Context, in *indicatorSheetPath)
 		choice := IndicatorProcedure{Kind: p.Kind, Name: p.Name}
 		for _, stage := range p.Stages {
 			if len(stage.Options) > 1 {
-				choice.Stages = append(choice.Stages, IndicatorStage{Name: stage.Name, Title: stage.Title, Options: stage.Options})
+				choice.Stages = append(choice.Stages, IndicatorStage{
+					Name:    stage.Name,
+					Title:   stage.Title,
+					Options: stage.Options,
+				})
 			}
 		}
 		v.Procedures = append(v.Procedures, choice)
@@ -89,7 +96,8 @@ func (s *Service) saveIndicatorSheet(ctx context.Context, in *indicatorSheetInpu
 	if err != nil {
 		return nil, err
 	}
-	// The store refuses unless this is still the version that the sheet replaces, so the changes are those that take place.
+	// The store refuses unless this is still the version that the sheet replaces, so the changes are
+	// those that take place.
 	before, err := s.Indicators.IndicatorSheet(ctx, district.Code)
 	if err != nil {
 		return nil, err
@@ -97,5 +105,6 @@ func (s *Service) saveIndicatorSheet(ctx context.Context, in *indicatorSheetInpu
 	if reflect.DeepEqual(before, sheet) {
 		return &rest.Done{}, nil
 	}
-	return &rest.Done{}, s.Indicators.SaveIndicatorSheet(ctx, district, sheet, indicators.Changes(before, sheet, catalog))
+	return &rest.Done{}, s.Indicators.SaveIndicatorSheet(ctx, district, sheet,
+		indicators.Changes(before, sheet, catalog))
 }

@@ -33,14 +33,28 @@ func TestIndicators(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	require.NoError(t, w.Store.SaveUnit(t.Context(), record.Unit{
-		Code: "0102", Name: "石榴巷社区", Level: procedure.Community, Parent: "XW-01", Path: "/YT/XW/XW-01/0102/", District: "XW",
+		Code:     "0102",
+		Name:     "石榴巷社区",
+		Level:    procedure.Community,
+		Parent:   "XW-01",
+		Path:     "/YT/XW/XW-01/0102/",
+		District: "XW",
 	}))
 	w.Hires("city", "示例-市", "YT", procedure.Auditor)
 	w.Pairs(1, "结对中", `{"name":"示例医院"}`)
 	w.Pairs(2, "已解除", `{"name":"示例小学"}`)
 	own := scores(w, "director", "")
-	require.Equal(t, []any{"0101", "2026-01", "2026-12", true, false}, []any{own.Unit, own.From, own.To, own.Default, own.MayChange})
-	require.Equal(t, indicators.Score{Part: 1, Whole: 2, Counted: true, Percent: 50, Target: 3, Tenths: 26}, own.Systems[0].Indicators[0].Score)
+	require.Equal(t, []any{"0101", "2026-01", "2026-12", true, false}, []any{
+		own.Unit, own.From, own.To, own.Default, own.MayChange,
+	})
+	require.Equal(t, indicators.Score{
+		Part:    1,
+		Whole:   2,
+		Counted: true,
+		Percent: 50,
+		Target:  3,
+		Tenths:  26,
+	}, own.Systems[0].Indicators[0].Score)
 	require.Equal(t, indicators.Sum{Tenths: 26, Of: 16, Weight: 100, Without: 13}, own.Sum)
 	require.Equal(t, 6, scores(w, "street", "").Systems[0].Indicators[0].Score.Target, "of two communities")
 	require.Zero(t, scores(w, "street", "?from=2026-07&to=2026-08").Sum.Tenths)
@@ -56,7 +70,13 @@ func TestIndicators(t *testing.T) {
 	}
 
 	for _, path := range []string{"/indicators?", "/indicators/items?indicator=" + url.QueryEscape("结对的驻区单位") + "&"} {
-		for login, unit := range map[string]string{"street2": "0101", "director": "XW-01", "stranger": "XW", "city": "YT", "admin": "none"} {
+		for login, unit := range map[string]string{
+			"street2":  "0101",
+			"director": "XW-01",
+			"stranger": "XW",
+			"city":     "YT",
+			"admin":    "none",
+		} {
 			servertest.RefusedWith(t, w.As(login).Do(http.MethodGet, path+"unit="+unit, nil), 404, "unit.not_found")
 		}
 		for _, login := range []string{"street", "city"} {
@@ -64,7 +84,8 @@ func TestIndicators(t *testing.T) {
 		}
 		servertest.RefusedWith(t, w.As("street").Do(http.MethodGet, path+"from=2026-09", nil), 422, "indicators.period")
 	}
-	servertest.RefusedWith(t, w.As("street").Do(http.MethodGet, "/indicators/items?indicator=x", nil), 404, "indicator.not_found")
+	servertest.RefusedWith(t, w.As("street").Do(http.MethodGet, "/indicators/items?indicator=x", nil), 404,
+		"indicator.not_found")
 }
 
 // A deputy for some procedures reads their cases, and does not oversee the unit; one for all does.
@@ -114,24 +135,29 @@ func TestIndicatorSheet(t *testing.T) {
 	servertest.RefusedWith(t, w.As("admin2").Do(http.MethodGet, path, nil), 404, "unit.not_found")
 	admin, key := w.As("admin"), servertest.NewKey()
 	servertest.RefusedWith(t, admin.Do(http.MethodPut, "/indicators/sheets/XW-01", sheet), 404, "district.not_found")
-	servertest.RefusedWith(t, admin.Do(http.MethodPut, path, indicators.Sheet{Systems: append(e.Default[:1:1], e.Default[0])}), 422, indicators.CodeSheet)
+	servertest.RefusedWith(t, admin.Do(http.MethodPut, path, indicators.Sheet{
+		Systems: append(e.Default[:1:1], e.Default[0]),
+	}), 422, indicators.CodeSheet)
 	require.True(t, scores(w, "director", "").Default)
 
 	for range 2 {
 		require.Equal(t, http.StatusNoContent, admin.Keyed(key, http.MethodPut, path, sheet).Code)
 	}
 	require.Equal(t, 1, auditEntries())
-	require.Contains(t, servertest.Ask[string](w, "SELECT changes FROM deeds WHERE kind = 'indicators'"), "「社区工作准入」办结的件数")
+	require.Contains(t, servertest.Ask[string](w, "SELECT changes FROM deeds WHERE kind = 'indicators'"),
+		"「社区工作准入」办结的件数")
 	v := scores(w, "director", "")
 	require.False(t, v.Default)
 	require.Equal(t, 1, v.Systems[0].Indicators[0].Score.Part)
 	require.True(t, scores(w, "stranger", "").Default, "another district")
 
-	servertest.RefusedWith(t, admin.Do(http.MethodPut, path, indicators.Sheet{Systems: e.Default}), 409, indicators.CodeMoved)
+	servertest.RefusedWith(t, admin.Do(http.MethodPut, path, indicators.Sheet{Systems: e.Default}), 409,
+		indicators.CodeMoved)
 	sheet.Version = 1
 	require.Equal(t, http.StatusNoContent, admin.Do(http.MethodPut, path, sheet).Code)
 	require.Equal(t, 1, auditEntries(), "nothing has changed")
-	require.Equal(t, http.StatusNoContent, admin.Do(http.MethodPut, path, indicators.Sheet{Version: 1, Systems: e.Default}).Code)
+	require.Equal(t, http.StatusNoContent,
+		admin.Do(http.MethodPut, path, indicators.Sheet{Version: 1, Systems: e.Default}).Code)
 	require.Equal(t, 2, auditEntries())
 
 	for district, want := range map[string]int{"XW": 1, "HC": 0} {

@@ -110,7 +110,12 @@ func (s *Service) getOverview(ctx context.Context, in *overviewInput) (*rest.Rep
 	if err != nil {
 		return nil, err
 	}
-	late, err := s.Reader.Cases(ctx, scope, record.CaseFilter{Area: in.Area, Focus: record.FocusLate, Now: v.Now, Limit: overviewLines})
+	late, err := s.Reader.Cases(ctx, scope, record.CaseFilter{
+		Area:  in.Area,
+		Focus: record.FocusLate,
+		Now:   v.Now,
+		Limit: overviewLines,
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -137,7 +142,9 @@ func coveredUnits(scope record.Scope, units map[string]record.Unit, area string)
 	covered := map[string]record.Unit{}
 	for code, u := range units {
 		sees := func(g record.Grant) bool {
-			return len(g.Kinds) == 0 && (g.Everything || slices.ContainsFunc(g.Paths, func(path string) bool { return strings.HasPrefix(u.Path, path) }))
+			return len(g.Kinds) == 0 &&
+				(g.Everything ||
+					slices.ContainsFunc(g.Paths, func(path string) bool { return strings.HasPrefix(u.Path, path) }))
 		}
 		if strings.HasPrefix(u.Path, units[area].Path) && slices.ContainsFunc(scope, sees) {
 			covered[code] = u
@@ -158,7 +165,8 @@ func causesOf(o record.Overview) (causes []OverviewCause) {
 	return causes
 }
 
-// groupByTopic returns the case counts of each procedure that has cases, grouped under s.Topics. others lists those without a topic.
+// groupByTopic returns the case counts of each procedure that has cases, grouped under s.Topics. others lists
+// those without a topic.
 func (s *Service) groupByTopic(o record.Overview) (topics []OverviewTopic, others []OverviewKind) {
 	topics = slicex.Map(s.Topics, func(t record.Topic) OverviewTopic { return OverviewTopic{Title: t.Title} })
 	for _, p := range s.Cases.Catalog() {

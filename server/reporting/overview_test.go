@@ -40,8 +40,10 @@ func busyDistrict(t *testing.T, n int) *servertest.World {
 	w.Stuck(ops.Code, "", servertest.PollNumber)
 	for i := range n {
 		by := procedure.Actor{User: "clerk", Unit: "XW-TJ", Role: procedure.DepartmentClerk}
-		s := storetest.Begin(fmt.Sprintf("XW-ZR-2026-%03d", i+100), by, procedure.Started{Title: "=1+1",
-			Filing: procedure.Filing{Kind: "admission", Version: 1, District: "XW", Initiator: by}})
+		s := storetest.Begin(fmt.Sprintf("XW-ZR-2026-%03d", i+100), by, procedure.Started{
+			Title:  "=1+1",
+			Filing: procedure.Filing{Kind: "admission", Version: 1, District: "XW", Initiator: by},
+		})
 		s.Task(storetest.StreetB, 1)
 		w.AppendScript(s)
 	}
@@ -63,7 +65,12 @@ func TestOverview(t *testing.T) {
 		{Unit: "XW-02", Name: "望潮街道办事处", OverviewCounts: reporting.OverviewCounts{Open: 4, Late: 4}},
 	}, district.Streets)
 	for query, want := range map[string]int{
-		"open=true": 5, "focus=late": 4, "focus=fault": 1, "focus=soon": 0, "area=XW-01&open=true": 1, "area=XW-01&focus=late": 0,
+		"open=true":             5,
+		"focus=late":            4,
+		"focus=fault":           1,
+		"focus=soon":            0,
+		"area=XW-01&open=true":  1,
+		"area=XW-01&focus=late": 0,
 		"open=true&kind=" + string(consent.Kind) + "&segment=" + url.QueryEscape("清册"): 1,
 	} {
 		var list record.Page[cases.CaseRow]
@@ -176,7 +183,11 @@ func TestExportsNameTheStreetAndTheWait(t *testing.T) {
 	t.Parallel()
 	w := busyDistrict(t, 1)
 	s := storetest.File(t, w.Store, "admission", "XW", "XW-01", storetest.Now, "{}")
-	s.Add(procedure.WaitOpened, procedure.SystemEngine, "", procedure.Waiting{Wait: "w", For: "公示期满", Court: procedure.Time})
+	s.Add(procedure.WaitOpened, procedure.SystemEngine, "", procedure.Waiting{
+		Wait:  "w",
+		For:   "公示期满",
+		Court: procedure.Time,
+	})
 	w.AppendScript(s)
 	cell := func(path, head string) string {
 		book := filetest.OpenWorkbook(t, w.As("office").Do(http.MethodGet, path, nil).Body.Bytes())

@@ -23,9 +23,13 @@ type Registers interface {
 	table.Memory
 	Registers(ctx context.Context, reader record.RegisterReader, district string) ([]record.Register, error)
 	// RegisterRows returns a page of rows, and marks which of their cases are within the scope.
-	RegisterRows(ctx context.Context, scope record.Scope, f record.RegisterFilter) (record.Page[record.RegisterRow], error)
+	RegisterRows(
+		ctx context.Context, scope record.Scope, f record.RegisterFilter,
+	) (record.Page[record.RegisterRow], error)
 	WholeRegister(ctx context.Context, f record.RegisterFilter) ([]record.RegisterRow, error)
-	RegisterNames(ctx context.Context, reader record.RegisterReader, district, unit, register, text string) ([]string, error)
+	RegisterNames(
+		ctx context.Context, reader record.RegisterReader, district, unit, register, text string,
+	) ([]string, error)
 }
 
 // DistrictChoice selects a district, for users who oversee several.
@@ -82,7 +86,8 @@ type RegisterEntryView struct {
 	Changes    []record.AuditChange `json:"changes" doc:"values that it wrote over; private ones only where one row is asked for, and if the session may read both"`
 }
 
-// oversees reports whether a session oversees a unit. A grant for only some procedures, as from a delegation, does not count.
+// oversees reports whether a session oversees a unit. A grant for only some procedures, as from a
+// delegation, does not count.
 func oversees(who *access.Principal, u record.Unit) bool {
 	return slices.ContainsFunc(who.Scope, func(g record.Grant) bool {
 		return len(g.Kinds) == 0 && (g.Everything || access.IsBelowAny(u.Path, g.Paths))
@@ -105,7 +110,8 @@ func districtsOf(who *access.Principal) []string {
 	return append([]string{who.District}, others...)
 }
 
-// resolve returns c.District, or districts[0] if it is empty. It returns a not-found error unless the result is in districts.
+// resolve returns c.District, or districts[0] if it is empty. It returns a not-found error unless the
+// result is in districts.
 func (c DistrictChoice) resolve(districts []string) (string, error) {
 	switch {
 	case c.District == "" && len(districts) > 0:
@@ -127,15 +133,25 @@ func (s *Service) listRegisters(ctx context.Context, in *DistrictChoice) (*rest.
 	return rest.Answer(RegisterList{District: district, Districts: districts, Items: items}), err
 }
 
-// registerFilter converts in to the store's filter for the rows that the user may read. It refuses a district outside districtsOf(who).
+// registerFilter converts in to the store's filter for the rows that the user may read. It refuses a district outside
+// districtsOf(who).
 func registerFilter(who *access.Principal, in RegisterChoice) (f record.RegisterFilter, err error) {
-	f = record.RegisterFilter{Reader: registerReader(who), Register: in.Register, Unit: in.Unit, State: in.State, Text: in.Text, ID: in.Row}
+	f = record.RegisterFilter{
+		Reader:   registerReader(who),
+		Register: in.Register,
+		Unit:     in.Unit,
+		State:    in.State,
+		Text:     in.Text,
+		ID:       in.Row,
+	}
 	f.District, err = in.resolve(districtsOf(who))
 	return f, err
 }
 
 // listRegisterRows returns a page of a register's rows, with the private values that the session may read.
-func (s *Service) listRegisterRows(ctx context.Context, in *registerRowsInput) (*rest.Reply[record.Page[RegisterRowView]], error) {
+func (s *Service) listRegisterRows(
+	ctx context.Context, in *registerRowsInput,
+) (*rest.Reply[record.Page[RegisterRowView]], error) {
 	units := access.From(ctx).Units()
 	f, err := registerFilter(access.From(ctx), in.RegisterChoice)
 	if err != nil {
@@ -155,21 +171,39 @@ func (s *Service) listRegisterRows(ctx context.Context, in *registerRowsInput) (
 		}
 	}
 	out := record.Page[RegisterRowView]{Next: page.Next}
-	out.Items = slicex.Map(page.Items, func(row record.RegisterRow) RegisterRowView { return registerRowView(row, units) })
+	out.Items = slicex.Map(page.Items, func(row record.RegisterRow) RegisterRowView {
+		return registerRowView(row, units)
+	})
 	return rest.Answer(out), nil
 }
 
 func registerRowView(row record.RegisterRow, units map[string]record.Unit) RegisterRowView {
 	v := RegisterRowView{
-		ID: row.ID, Name: cellText(row.Name, units), Unit: row.Unit, UnitName: unitNameOrCode(units, row.Unit), State: row.State, Values: map[string]string{},
+		ID:       row.ID,
+		Name:     cellText(row.Name, units),
+		Unit:     row.Unit,
+		UnitName: unitNameOrCode(units, row.Unit),
+		State:    row.State,
+		Values:   map[string]string{},
 	}
 	for _, cell := range row.Cells {
 		v.Values[cell.Title] = cellText(cell, units)
 	}
 	for _, e := range slices.Backward(row.Entries) {
-		entry := RegisterEntryView{Case: e.Case, ImportedBy: e.ImportedBy, Visible: e.Visible, Title: e.CaseTitle, At: e.At, State: e.State}
+		entry := RegisterEntryView{
+			Case:       e.Case,
+			ImportedBy: e.ImportedBy,
+			Visible:    e.Visible,
+			Title:      e.CaseTitle,
+			At:         e.At,
+			State:      e.State,
+		}
 		for _, pair := range e.Replaced {
-			entry.Changes = append(entry.Changes, record.AuditChange{Name: pair[0].Title, Before: cellText(pair[0], units), After: cellText(pair[1], units)})
+			entry.Changes = append(entry.Changes, record.AuditChange{
+				Name:   pair[0].Title,
+				Before: cellText(pair[0], units),
+				After:  cellText(pair[1], units),
+			})
 		}
 		v.Entries = append(v.Entries, entry)
 	}
@@ -192,7 +226,8 @@ func cellText(c record.RegisterCell, units map[string]record.Unit) string {
 	return procedure.Column{Type: c.Type, Places: c.Places, Unit: c.Unit, Columns: c.Columns}.Text(c.Value)
 }
 
-// suggestRegisterNames returns the row names of a register that match the typed text, from the districts of the user's posts.
+// suggestRegisterNames returns the row names of a register that match the typed text, from the districts of
+// the user's posts.
 func (s *Service) suggestRegisterNames(ctx context.Context, in *registerNamesInput) (*rest.Reply[[]string], error) {
 	all, reader := []string{}, registerReader(access.From(ctx))
 	for _, who := range access.From(ctx).InEachPost() {

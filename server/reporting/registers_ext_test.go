@@ -32,18 +32,32 @@ func TestRegisters(t *testing.T) {
 	require.Equal(t, []string{"示例医院", "槐荫社区", "结对中"}, []string{row.Name, row.UnitName, row.State})
 	require.Equal(t, map[string]string{"联系人": "示例-李", "经费": "1,234.50 元"}, row.Values)
 	require.Equal(t, []record.AuditChange{{Name: "联系人", Before: "示例-王", After: "示例-李"}}, row.Entries[0].Changes)
-	require.Equal(t, []any{second, first, true, "结对共建"}, []any{row.Entries[0].Case, row.Entries[1].Case, row.Entries[0].Visible, row.Entries[0].Title})
+	require.Equal(t, []any{second, first, true, "结对共建"}, []any{
+		row.Entries[0].Case,
+		row.Entries[1].Case,
+		row.Entries[0].Visible,
+		row.Entries[0].Title,
+	})
 	beside := rows("street2", "")[0]
 	require.Equal(t, row.Values, beside.Values)
-	require.Equal(t, []any{second, false, ""}, []any{beside.Entries[0].Case, beside.Entries[0].Visible, beside.Entries[0].Title})
+	require.Equal(t, []any{second, false, ""}, []any{
+		beside.Entries[0].Case,
+		beside.Entries[0].Visible,
+		beside.Entries[0].Title,
+	})
 	for _, query := range []string{"&unit=XW-02", "&state=x", "&text=x-y", "&row=x"} {
 		require.Empty(t, rows("street", query), query)
 	}
 
 	require.Empty(t, rows("stranger", ""))
 	require.Len(t, rows("city", "&district=XW"), 1)
-	for _, path := range []string{"/registers?", "/registers/rows" + servertest.OfPartners + "&", "/registers.xlsx" + servertest.OfPartners + "&"} {
-		servertest.RefusedWith(t, w.As("stranger").Do(http.MethodGet, path+"district=XW", nil), 404, "district.not_found")
+	for _, path := range []string{
+		"/registers?",
+		"/registers/rows" + servertest.OfPartners + "&",
+		"/registers.xlsx" + servertest.OfPartners + "&",
+	} {
+		servertest.RefusedWith(t, w.As("stranger").Do(http.MethodGet, path+"district=XW", nil), 404,
+			"district.not_found")
 		require.Equal(t, http.StatusOK, w.As("clerk").Do(http.MethodGet, path+"district=XW", nil).Code)
 	}
 	var list reporting.RegisterList
@@ -64,13 +78,15 @@ func TestRegisterWorkbook(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	street := w.As("street")
-	servertest.RefusedWith(t, street.Do(http.MethodGet, "/registers.xlsx"+servertest.OfPartners, nil), 404, "register.not_found")
+	servertest.RefusedWith(t, street.Do(http.MethodGet, "/registers.xlsx"+servertest.OfPartners, nil), 404,
+		"register.not_found")
 	for i := range 200 { // more than a page
 		w.Pairs(i, "已解除", fmt.Sprintf(`{"name":"单位%d"}`, i))
 	}
 	number := w.Pairs(200, "结对中", `{"name":"=1+1","contact":"0012","fund":123450}`)
 	open := func(query string) (*excelize.File, [][]string) {
-		book := filetest.OpenWorkbook(t, street.Do(http.MethodGet, "/registers.xlsx"+servertest.OfPartners+query, nil).Body.Bytes())
+		book := filetest.OpenWorkbook(t,
+			street.Do(http.MethodGet, "/registers.xlsx"+servertest.OfPartners+query, nil).Body.Bytes())
 		return book, filetest.Rows(t, book, "台账")
 	}
 	_, rows := open("")

@@ -20,10 +20,20 @@ func TestARegisterShowsDecimalsChoicesAndRows(t *testing.T) {
 		{Name: "matter", Title: "申请人", Type: procedure.FieldText},
 		{Name: "card", Title: "身份证号码", Type: procedure.FieldID, Only: only},
 		{Name: "area", Title: "面积", Type: procedure.FieldNumber, Places: 2, Unit: "平方米"},
-		{Name: "needs", Title: "困难", Type: procedure.FieldChoices, Choices: []flow.Choice{{Title: "重病"}, {Title: "失业"}}},
+		{
+			Name:    "needs",
+			Title:   "困难",
+			Type:    procedure.FieldChoices,
+			Choices: []flow.Choice{{Title: "重病"}, {Title: "失业"}},
+		},
 		{Name: "members", Title: "成员", Type: procedure.FieldRows, Only: only, Columns: []flow.Field{card}},
 	}
-	e := flow.Entry{Register: "临时救助", Fields: []string{"matter", "area", "needs", "members"}, Key: procedure.KeyField, KeyField: "card"}
+	e := flow.Entry{
+		Register: "临时救助",
+		Fields:   []string{"matter", "area", "needs", "members"},
+		Key:      procedure.KeyField,
+		KeyField: "card",
+	}
 	d.Order = append([]flow.Line{{Name: "row", Enter: &e}}, d.Order...)
 	require.Empty(t, flow.Check(d).Flaws)
 	w.Defines("xw-relief", d, true)

@@ -77,18 +77,23 @@ type registerWithdrawalInput struct {
 	ID string `path:"id" maxLength:"64"`
 }
 
-var errRegisterTooLarge = rest.NewProblem(http.StatusRequestEntityTooLarge, "file.too_large", "文件超过 10 MB。请只保留台账的栏目，或者分成几个文件。")
+var errRegisterTooLarge = rest.NewProblem(http.StatusRequestEntityTooLarge, "file.too_large",
+	"文件超过 10 MB。请只保留台账的栏目，或者分成几个文件。")
 
-// listTargets lists the registers into which the session may import: those written by a defined procedure that one of its posts may file.
+// listTargets lists the registers into which the session may import: those written by a defined procedure that one of
+// its posts may file.
 func (s *Service) listTargets(ctx context.Context) ([]RegisterTarget, error) {
 	units := access.From(ctx).Units()
 	list := []RegisterTarget{}
 	for _, post := range access.From(ctx).Usable() {
 		unit, district := units[post.Unit], access.DistrictOf(post.Unit, units)
 		for _, p := range s.Cases.Catalog() {
-			listed := slices.ContainsFunc(list, func(t RegisterTarget) bool { return t.Kind == p.Kind && t.Unit == post.Unit })
+			listed := slices.ContainsFunc(list, func(t RegisterTarget) bool {
+				return t.Kind == p.Kind && t.Unit == post.Unit
+			})
 			isOffered := !p.Retired && district != "" && units.IsOfferedAt(p, post.Unit)
-			if listed || p.Definition == "" || !isOffered || !p.CanBeStartedBy(post.Role) || unit.Disabled || unit.MergedInto != "" {
+			if listed || p.Definition == "" || !isOffered || !p.CanBeStartedBy(post.Role) || unit.Disabled ||
+				unit.MergedInto != "" {
 				continue
 			}
 			published, err := s.Cases.Definitions.Published(ctx, p.Kind, p.Version)
@@ -100,8 +105,17 @@ func (s *Service) listTargets(ctx context.Context) ([]RegisterTarget, error) {
 			}
 			for _, w := range published.Definition.Registers() {
 				list = append(list, RegisterTarget{
-					Register: w.Register, Kind: p.Kind, Procedure: p.Name, Unit: unit.Code, UnitName: unit.Name, Key: w.Key, Readers: w.Readers,
-					post: post, district: district, definition: published.Definition, written: w,
+					Register:   w.Register,
+					Kind:       p.Kind,
+					Procedure:  p.Name,
+					Unit:       unit.Code,
+					UnitName:   unit.Name,
+					Key:        w.Key,
+					Readers:    w.Readers,
+					post:       post,
+					district:   district,
+					definition: published.Definition,
+					written:    w,
 				})
 			}
 		}
@@ -114,21 +128,29 @@ func (s *Service) listImportTargets(ctx context.Context, _ *struct{}) (*rest.Rep
 	return rest.ReplyOf(s.listTargets(ctx))
 }
 
-// findTarget returns the first of listTargets that matches in, and its register without stored rows. It refuses if none matches.
+// findTarget returns the first of listTargets that matches in, and its register without stored rows. It
+// refuses if none matches.
 func (s *Service) findTarget(ctx context.Context, in RegisterTargetChoice) (RegisterTarget, registers.Register, error) {
 	list, err := s.listTargets(ctx)
 	if err != nil {
 		return RegisterTarget{}, registers.Register{}, err
 	}
 	i := slices.IndexFunc(list, func(t RegisterTarget) bool {
-		return t.Register == in.Register && (in.Kind == "" || string(t.Kind) == in.Kind) && (in.Unit == "" || t.Unit == in.Unit)
+		return t.Register == in.Register && (in.Kind == "" || string(t.Kind) == in.Kind) &&
+			(in.Unit == "" || t.Unit == in.Unit)
 	})
 	if i < 0 {
 		return RegisterTarget{}, registers.Register{}, procedure.Errorf(procedure.Forbidden, "register.import",
 			"您不能导入这本台账：能发起记入它的事项的岗位，才能为本单位导入。")
 	}
 	t, units := list[i], access.From(ctx).Units()
-	r := registers.Register{Written: t.written, Definition: t.definition, Unit: t.Unit, Units: map[string]record.Unit{}, Today: calendar.DateOf(s.Clock.Now())}
+	r := registers.Register{
+		Written:    t.written,
+		Definition: t.definition,
+		Unit:       t.Unit,
+		Units:      map[string]record.Unit{},
+		Today:      calendar.DateOf(s.Clock.Now()),
+	}
 	for code, u := range units {
 		if access.DistrictOf(code, units) == t.district {
 			r.Units[code] = u
@@ -147,9 +169,12 @@ func (s *Service) getRegisterTemplate(ctx context.Context, in *RegisterTargetCho
 	return rest.File(t.Register+"（空表）.xlsx", rest.XLSX, content), err
 }
 
-// compareUpload reports how an uploaded file differs from the register rows that the session may read, and returns its file name.
-// answers is the JSON of the user's answers to the questions of an earlier report. An empty or oversized file is refused.
-func (s *Service) compareUpload(ctx context.Context, t RegisterTarget, r registers.Register, file huma.FormFile, answers string) (registers.Report, string, error) {
+// compareUpload reports how an uploaded file differs from the register rows that the session may read, and returns
+// its file name. answers is the JSON of the user's answers to the questions of an earlier report. An empty or
+// oversized file is refused.
+func (s *Service) compareUpload(
+	ctx context.Context, t RegisterTarget, r registers.Register, file huma.FormFile, answers string,
+) (registers.Report, string, error) {
 	upload, err := rest.TableUpload(file, answers, registers.MaxBytes)
 	if err != nil {
 		return registers.Report{}, "", err
@@ -168,7 +193,8 @@ func (s *Service) compareUpload(ctx context.Context, t RegisterTarget, r registe
 	return report, upload.Name, err
 }
 
-// loadStoredRows fills r with the register's columns, the rows that the session may read, and r.Identify, which computes a row's id.
+// loadStoredRows fills r with the register's columns, the rows that the session may read, and r.Identify, which
+// computes a row's id.
 func (s *Service) loadStoredRows(ctx context.Context, t RegisterTarget, r *registers.Register) error {
 	f := record.RegisterFilter{Reader: registerReader(access.From(ctx)), District: t.district, Register: t.Register}
 	all, err := s.Registers.Registers(ctx, f.Reader, f.District)
@@ -200,9 +226,11 @@ func (s *Service) checkRegister(ctx context.Context, in *registerCheckInput) (*r
 	return rest.Answer(RegisterReport{report}), err
 }
 
-// importRegister stores an uploaded file's new and changed rows. It refuses if the user has not accepted the report, if a question is
-// unanswered, if a row is bad and SkipBad is not set, or if there is nothing to store.
-func (s *Service) importRegister(ctx context.Context, in *registerImportInput) (*rest.Reply[record.RegisterImport], error) {
+// importRegister stores an uploaded file's new and changed rows. It refuses if the user has not accepted the report, if
+// a question is unanswered, if a row is bad and SkipBad is not set, or if there is nothing to store.
+func (s *Service) importRegister(
+	ctx context.Context, in *registerImportInput,
+) (*rest.Reply[record.RegisterImport], error) {
 	t, r, err := s.findTarget(ctx, in.RegisterTargetChoice)
 	if err != nil {
 		return nil, err
@@ -220,9 +248,11 @@ func (s *Service) importRegister(ctx context.Context, in *registerImportInput) (
 	case err != nil:
 		return nil, err
 	case open > 0:
-		return nil, procedure.Invalidf("register.questions", "核对报告里还有 %d 个问题没有回答，没有导入。请先回答。", open)
+		return nil, procedure.Invalidf("register.questions", "核对报告里还有 %d 个问题没有回答，没有导入。请先回答。",
+			open)
 	case report.BadRows > 0 && !form.SkipBad:
-		return nil, procedure.Invalidf("register.bad_rows", "有 %d 行不能使用，没有导入。请改好后重新上传，或选择略过这些行。", report.BadRows)
+		return nil, procedure.Invalidf("register.bad_rows",
+			"有 %d 行不能使用，没有导入。请改好后重新上传，或选择略过这些行。", report.BadRows)
 	case len(report.Rows) == 0:
 		return nil, procedure.Invalidf("register.empty", "文件里没有要新增或者更新的行，没有导入。")
 	}
@@ -240,7 +270,8 @@ func callerNameOrID(ctx context.Context) string {
 	return cmp.Or(user.Name, user.ID)
 }
 
-// listImports lists the imports into r by the units that r.Unit may import for, including units that were merged into those.
+// listImports lists the imports into r by the units that r.Unit may import for, including units that were
+// merged into those.
 func (s *Service) listImports(ctx context.Context, r registers.Register) ([]record.RegisterImport, error) {
 	var codes []string
 	for code := range r.Units {
@@ -251,7 +282,9 @@ func (s *Service) listImports(ctx context.Context, r registers.Register) ([]reco
 	return s.Registers.RegisterImports(ctx, r.Register, codes)
 }
 
-func (s *Service) listRegisterImports(ctx context.Context, in *RegisterTargetChoice) (*rest.Reply[[]record.RegisterImport], error) {
+func (s *Service) listRegisterImports(
+	ctx context.Context, in *RegisterTargetChoice,
+) (*rest.Reply[[]record.RegisterImport], error) {
 	_, r, err := s.findTarget(ctx, *in)
 	if err != nil {
 		return nil, err
@@ -269,7 +302,8 @@ func (s *Service) withdrawRegisterImport(ctx context.Context, in *registerWithdr
 		return nil, err
 	}
 	if !slices.ContainsFunc(list, func(i record.RegisterImport) bool { return i.ID == in.ID }) {
-		return nil, procedure.Errorf(procedure.NotFound, "register.import_not_found", "没有这一次导入，或者它不是本单位导入的。")
+		return nil, procedure.Errorf(procedure.NotFound, "register.import_not_found",
+			"没有这一次导入，或者它不是本单位导入的。")
 	}
 	ctx = access.Prefer(ctx, access.PostID(t.post.ID))
 	return &rest.Done{}, s.Registers.WithdrawRegisterImport(ctx, in.ID, callerNameOrID(ctx), s.Clock.Now())

@@ -16,7 +16,12 @@ import (
 
 func TestImportIntoARegister(t *testing.T) {
 	t.Parallel()
-	p := newPayments(t, flow.Entry{Readers: procedure.ReadersCase, Key: procedure.KeyField, KeyField: "card", State: "已发放"}, true)
+	p := newPayments(t, flow.Entry{
+		Readers:  procedure.ReadersCase,
+		Key:      procedure.KeyField,
+		KeyField: "card",
+		State:    "已发放",
+	}, true)
 	p.Hires("filer", "示例-赵", "0101", flow.Template("simple").Starts[0])
 	filer, imports := p.As("filer"), "/registers/imports"+ofRelief
 	const card = "11010519491231002X"
@@ -35,7 +40,8 @@ func TestImportIntoARegister(t *testing.T) {
 	require.NoError(t, err)
 	require.ElementsMatch(t, []string{"1,000.00 元", "2,000.00 元"}, p.column("filer", "金额", ""))
 	require.Empty(t, p.column("street2", "金额", ""))
-	require.NotContains(t, servertest.Ask[string](p.World, "SELECT group_concat(row_key || search || body) FROM register_entries"), card)
+	require.NotContains(t,
+		servertest.Ask[string](p.World, "SELECT group_concat(row_key || search || body) FROM register_entries"), card)
 
 	report = check(filer.Do(http.MethodGet, "/registers.xlsx"+ofRelief, nil).Body.String())
 	require.Empty(t, report.Questions)
@@ -43,8 +49,10 @@ func TestImportIntoARegister(t *testing.T) {
 
 	p.cases = int(p.Now.Sub(storetest.Now).Minutes()) // the next case is filed after the import
 	p.pay(card, 500)
-	require.ElementsMatch(t, []string{"500.00 元", "2,000.00 元"}, p.column("filer", "金额", ""), "a later case merges by the key")
+	require.ElementsMatch(t, []string{"500.00 元", "2,000.00 元"}, p.column("filer", "金额", ""),
+		"a later case merges by the key")
 	require.Less(t, filer.Do(http.MethodDelete, "/registers/imports/"+done.ID+ofRelief, nil).Code, 300)
 	require.Equal(t, []string{"500.00 元"}, p.column("filer", "金额", ""))
-	require.Equal(t, 2, servertest.Ask[int](p.World, "SELECT count(*) FROM deeds WHERE kind = 'register' AND by_user = 'filer'"))
+	require.Equal(t, 2,
+		servertest.Ask[int](p.World, "SELECT count(*) FROM deeds WHERE kind = 'register' AND by_user = 'filer'"))
 }

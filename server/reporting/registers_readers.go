@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// registerReader returns the scope and posts with which a session reads registers. A department's post reads for its whole district,
-// and any other post for its own unit and those below it.
+// registerReader returns the scope and posts with which a session reads registers. A department's post reads for its
+// whole district, and any other post for its own unit and those below it.
 func registerReader(who *access.Principal) record.RegisterReader {
 	units := who.Units()
 	r := record.RegisterReader{Scope: who.Scope}
@@ -30,8 +30,8 @@ func registerReader(who *access.Principal) record.RegisterReader {
 // withheldValue stands for a private value that the session may not read.
 var withheldValue = json.RawMessage(`"（保密）"`)
 
-// addPrivateCells fills in the private columns of rows, which a register does not store, from the newest case that has a value.
-// A value that the session may not read on the case's page is replaced by withheldValue.
+// addPrivateCells fills in the private columns of rows, which a register does not store, from the newest case that has
+// a value. A value that the session may not read on the case's page is replaced by withheldValue.
 func (s *Service) addPrivateCells(ctx context.Context, rows []record.RegisterRow) error {
 	forms := map[string]caseForm{}
 	for i := range rows {
@@ -46,7 +46,10 @@ func (s *Service) addPrivateCells(ctx context.Context, rows []record.RegisterRow
 			}
 			switch value := form.values[p.Field]; {
 			case form.unseen || slices.Contains(form.hidden, p.Field):
-				row.Cells = append(row.Cells, record.RegisterCell{RegisterColumn: record.RegisterColumn{Title: p.Title, Type: procedure.FieldText}, Value: withheldValue})
+				row.Cells = append(row.Cells, record.RegisterCell{
+					RegisterColumn: record.RegisterColumn{Title: p.Title, Type: procedure.FieldText},
+					Value:          withheldValue,
+				})
 			case isFilled(value):
 				row.Cells = append(row.Cells, record.RegisterCell{RegisterColumn: p.RegisterColumn, Value: value})
 			}
@@ -59,12 +62,14 @@ func isFilled(value json.RawMessage) bool {
 	return !slices.Contains([]string{"", "null", `""`, "[]"}, string(value))
 }
 
-// addPrivateChanges adds to each of row.Entries the private values that its case overwrote, if the session may read both old and new value.
+// addPrivateChanges adds to each of row.Entries the private values that its case overwrote, if the session may read
+// both old and new value.
 func (s *Service) addPrivateChanges(ctx context.Context, row *record.RegisterRow) error {
 	forms, last := map[string]caseForm{}, map[string]record.RegisterCell{}
 	entries := row.Entries
 	for _, p := range row.Private {
-		entries = entries[slices.IndexFunc(entries, func(e record.RegisterEntry) bool { return e.Case == p.Case }):] // both are in one order
+		// both are in one order
+		entries = entries[slices.IndexFunc(entries, func(e record.RegisterEntry) bool { return e.Case == p.Case }):]
 		form, err := s.cachedForm(ctx, forms, p.Case)
 		if err != nil {
 			return err
@@ -84,7 +89,8 @@ func (s *Service) addPrivateChanges(ctx context.Context, row *record.RegisterRow
 	return nil
 }
 
-// cachedForm returns a case's form as the session may read it, cached in forms. For an invisible case it sets the result's unseen field.
+// cachedForm returns a case's form as the session may read it, cached in forms. For an invisible case it sets the
+// result's unseen field.
 func (s *Service) cachedForm(ctx context.Context, forms map[string]caseForm, number string) (caseForm, error) {
 	if form, known := forms[number]; known {
 		return form, nil

@@ -54,7 +54,8 @@ func newPayments(t *testing.T, e flow.Entry, private bool) *payments {
 func (p *payments) pay(card string, yuan int) *storetest.Script {
 	p.cases++
 	form := fmt.Sprintf(`{"matter":"示例-王伟","card":%q,"sum":%d}`, card, yuan*100)
-	s := storetest.File(p.T, p.Store, "xw-relief", "XW", "0101", storetest.Now.Add(time.Duration(p.cases)*time.Minute), form)
+	s := storetest.File(p.T, p.Store, "xw-relief", "XW", "0101",
+		storetest.Now.Add(time.Duration(p.cases)*time.Minute), form)
 	p.AppendScript(s.Add(procedure.RegisterEntered, procedure.SystemEngine, "", p.row))
 	return s
 }
@@ -87,13 +88,22 @@ func TestARegisterHasItsReadersOnEveryRoute(t *testing.T) {
 		entry flow.Entry
 		reads map[string]bool
 	}{
-		"case": {flow.Entry{Readers: procedure.ReadersCase}, map[string]bool{"director": true, "street": true, "street2": false, "clerk": false}},
+		"case": {
+			flow.Entry{Readers: procedure.ReadersCase},
+			map[string]bool{"director": true, "street": true, "street2": false, "clerk": false},
+		},
 		"none": {flow.Entry{}, map[string]bool{"street": true, "street2": false, "clerk": false}},
 		"posts": {
-			flow.Entry{Readers: procedure.ReadersPosts, Posts: []procedure.Role{procedure.DepartmentClerk, procedure.StreetOffice}},
+			flow.Entry{
+				Readers: procedure.ReadersPosts,
+				Posts:   []procedure.Role{procedure.DepartmentClerk, procedure.StreetOffice},
+			},
 			map[string]bool{"street": true, "clerk": true, "street2": false, "member": false},
 		},
-		"district": {flow.Entry{Readers: procedure.ReadersDistrict}, map[string]bool{"street2": true, "member": true, "stranger": false}},
+		"district": {
+			flow.Entry{Readers: procedure.ReadersDistrict},
+			map[string]bool{"street2": true, "member": true, "stranger": false},
+		},
 	} {
 		c.entry.Key = procedure.KeyName
 		p := newPayments(t, c.entry, false)
@@ -104,7 +114,11 @@ func TestARegisterHasItsReadersOnEveryRoute(t *testing.T) {
 			shows(p.World, login, "/registers", &list)
 			shows(p.World, login, "/registers/names"+ofRelief, &names)
 			require.Equal(t, []bool{reads, reads, reads, reads, reads}, []bool{
-				len(list.Items) > 0, len(names) > 0, p.column(login, "金额", "") != nil, p.column(login, "金额", "&text="+wangsNumber) != nil, p.workbook(login) != "",
+				len(list.Items) > 0,
+				len(names) > 0,
+				p.column(login, "金额", "") != nil,
+				p.column(login, "金额", "&text="+wangsNumber) != nil,
+				p.workbook(login) != "",
 			}, "%s, %s", name, login)
 		}
 		for user, fills := range map[string]bool{"u-0101": true, "street2": name == "district"} {
@@ -126,7 +140,9 @@ func TestRowsOfPersonsAreNotMergedByName(t *testing.T) {
 			e.KeyField = "card"
 		}
 		p := newPayments(t, e, false)
-		for i, card := range []string{wangsNumber, "110101 19500307 ００１１", othersNumber, "110101********0011", "110101********0011"} {
+		for i, card := range []string{
+			wangsNumber, "110101 19500307 ００１１", othersNumber, "110101********0011", "110101********0011",
+		} {
 			p.pay(card, i+1)
 		}
 		require.Equal(t, want, p.column("street", "金额", ""), key)
@@ -155,7 +171,10 @@ func TestRowsOfAnEarlierReleaseAreClosedAndSplit(t *testing.T) {
 func TestPrivateColumnsAreReadFromTheCase(t *testing.T) {
 	t.Parallel()
 	p := newPayments(t, flow.Entry{
-		Readers: procedure.ReadersPosts, Posts: []procedure.Role{procedure.DepartmentClerk}, Key: procedure.KeyField, KeyField: "card",
+		Readers:  procedure.ReadersPosts,
+		Posts:    []procedure.Role{procedure.DepartmentClerk},
+		Key:      procedure.KeyField,
+		KeyField: "card",
 	}, true)
 	p.pay(wangsNumber, 2000)
 	p.pay(wangsNumber, 1500)
@@ -163,13 +182,18 @@ func TestPrivateColumnsAreReadFromTheCase(t *testing.T) {
 		require.Equal(t, []string{wangsNumber}, p.column(login, "身份证号码", ""), login)
 		require.Contains(t, p.workbook(login), wangsNumber)
 	}
-	for _, login := range []string{"street", "clerk"} { // one sees the case and has had no task, the other reads the register only
+	// one sees the case and has had no task, the other reads the register only
+	for _, login := range []string{"street", "clerk"} {
 		require.Equal(t, []string{"（保密）"}, p.column(login, "身份证号码", ""), login)
 		require.Contains(t, p.workbook(login), "示例-王伟 （保密） 1500")
 		require.Empty(t, p.column(login, "金额", "&text="+wangsNumber))
 	}
-	require.NotContains(t, servertest.Ask[string](p.World, "SELECT group_concat(row_key || search || body) FROM register_entries"), wangsNumber)
-	events, err := p.Store.Events(t.Context(), servertest.Ask[string](p.World, "SELECT min(case_number) FROM register_entries"), 0, 0)
+	require.NotContains(t,
+		servertest.Ask[string](p.World, "SELECT group_concat(row_key || search || body) FROM register_entries"),
+		wangsNumber,
+	)
+	events, err := p.Store.Events(t.Context(),
+		servertest.Ask[string](p.World, "SELECT min(case_number) FROM register_entries"), 0, 0)
 	require.NoError(t, err)
 	recorded, err := json.Marshal(events[1])
 	require.NoError(t, err)
@@ -179,7 +203,11 @@ func TestPrivateColumnsAreReadFromTheCase(t *testing.T) {
 
 func TestChangesOfPrivateColumnsAreShownToTheirReaders(t *testing.T) {
 	t.Parallel()
-	p := newPayments(t, flow.Entry{Readers: procedure.ReadersPosts, Posts: []procedure.Role{procedure.DepartmentClerk}, Key: procedure.KeyName}, true)
+	p := newPayments(t, flow.Entry{
+		Readers: procedure.ReadersPosts,
+		Posts:   []procedure.Role{procedure.DepartmentClerk},
+		Key:     procedure.KeyName,
+	}, true)
 	for _, card := range []string{wangsNumber, "", othersNumber, othersNumber} {
 		p.pay(card, 2000)
 	}
@@ -206,7 +234,8 @@ func TestARegisterKeepsItsRowsAfterErasure(t *testing.T) {
 	require.Equal(t, []string{othersNumber, wangsNumber}, p.column("inspector", "身份证号码", ""))
 
 	for _, days := range []int{200, 300} { // announced, then erased
-		require.NoError(t, p.Store.EraseExpired(t.Context(), personal.Periods{Private: 100}, storetest.Now.AddDate(0, 0, days)))
+		require.NoError(t,
+			p.Store.EraseExpired(t.Context(), personal.Periods{Private: 100}, storetest.Now.AddDate(0, 0, days)))
 	}
 	for range 2 {
 		require.Equal(t, []string{othersNumber, ""}, p.column("inspector", "身份证号码", ""))

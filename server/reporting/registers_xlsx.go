@@ -34,7 +34,8 @@ func (s *Service) registerXLSX(ctx context.Context, in *registerExportInput) (*r
 	}
 	i := slices.IndexFunc(all, func(r record.Register) bool { return r.Title == f.Register })
 	if i < 0 {
-		return nil, procedure.Errorf(procedure.NotFound, "register.not_found", "没有这本台账：还没有记入或者导入过，或者它不在您的查看范围内。")
+		return nil, procedure.Errorf(procedure.NotFound, "register.not_found",
+			"没有这本台账：还没有记入或者导入过，或者它不在您的查看范围内。")
 	}
 	columns := all[i].Columns
 	out := table.Sheet{Name: "台账"} // not its title, which may hold what the name of a sheet must not
@@ -57,7 +58,8 @@ func (s *Service) registerXLSX(ctx context.Context, in *registerExportInput) (*r
 		}
 		out.Heads, out.Texts = append(out.Heads, title), append(out.Texts, width)
 	}
-	out.Heads, out.Texts = append(out.Heads, "记入单位", "状态", "最近记入", "来源办件"), append(out.Texts, 20, 10, 12, 40)
+	out.Heads, out.Texts = append(out.Heads, "记入单位", "状态", "最近记入", "来源办件"),
+		append(out.Texts, 20, 10, 12, 40)
 	rows, err := s.Registers.WholeRegister(ctx, f)
 	if err != nil {
 		return nil, err

@@ -13,8 +13,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// 效能报表: how long stages took in a period. It is about stages and units. No person is named, and nobody is ranked: rows stand in
-// the order of the procedure and of the tree of units.
+// 效能报表: how long stages took in a period. It is about stages and units. No person is named, and nobody is ranked:
+// rows stand in the order of the procedure and of the tree of units.
 
 // ReportQuery selects what a performance report covers.
 type ReportQuery struct {
@@ -172,12 +172,19 @@ func (s *Service) buildReport(ctx context.Context, in *ReportQuery) (Performance
 }
 
 // alteredFigures counts the cases that were altered in f's period, for each way of altering them.
-func (s *Service) alteredFigures(ctx context.Context, scope record.Scope, f record.SpellFilter) (all []AlteredFigure, _ error) {
+func (s *Service) alteredFigures(
+	ctx context.Context, scope record.Scope, f record.SpellFilter,
+) (all []AlteredFigure, _ error) {
 	for _, how := range []record.Alteration{
-		record.AlteredByCorrection, record.AlteredByEarlierDay, record.AlteredDeadline, record.AlteredPayment, record.AlteredOwnDeadline,
+		record.AlteredByCorrection, record.AlteredByEarlierDay, record.AlteredDeadline, record.AlteredPayment,
+		record.AlteredOwnDeadline,
 	} {
 		altered := record.AlterationFilter{How: how, From: f.From, To: f.To}
-		n, err := s.Reader.CountAlteredCases(ctx, scope, record.CaseFilter{Kind: f.Kind, Area: f.Unit, Altered: altered})
+		n, err := s.Reader.CountAlteredCases(ctx, scope, record.CaseFilter{
+			Kind:    f.Kind,
+			Area:    f.Unit,
+			Altered: altered,
+		})
 		if err != nil {
 			return nil, err
 		}
@@ -197,8 +204,11 @@ func sum[K comparable](counts map[K]int) int {
 // minMonths is how many months a report shows at least, because a single month shows no trend.
 const minMonths = 6
 
-// monthFigures returns the task figures of each month of f's period, preceded by earlier months to make at least minMonths.
-func (s *Service) monthFigures(ctx context.Context, scope record.Scope, cal *calendar.Calendar, f record.SpellFilter) ([]MonthFigures, error) {
+// monthFigures returns the task figures of each month of f's period, preceded by earlier months to make
+// at least minMonths.
+func (s *Service) monthFigures(
+	ctx context.Context, scope record.Scope, cal *calendar.Calendar, f record.SpellFilter,
+) ([]MonthFigures, error) {
 	month := calendar.Date{Year: f.To.Year, Month: f.To.Month, Day: 1}.AddMonths(1 - minMonths)
 	if first := (calendar.Date{Year: f.From.Year, Month: f.From.Month, Day: 1}); first.Before(month) {
 		month = first
@@ -219,7 +229,11 @@ func (s *Service) monthFigures(ctx context.Context, scope record.Scope, cal *cal
 			return nil, err
 		}
 		tasks, _ := splitTasksAndWaits(sums)
-		months = append(months, MonthFigures{Month: month.String()[:len("2006-01")], Cases: sum(cases), Figures: summarizeDurations(tasks)})
+		months = append(months, MonthFigures{
+			Month:   month.String()[:len("2006-01")],
+			Cases:   sum(cases),
+			Figures: summarizeDurations(tasks),
+		})
 	}
 	return months, nil
 }
@@ -249,7 +263,8 @@ func splitTasksAndWaits(sums []record.SpellSum) (tasks, waits []record.SpellSum)
 	return tasks, waits
 }
 
-// countOverdueTasks counts the open tasks past their deadline by unit, so that a unit which answers nothing does not look fast.
+// countOverdueTasks counts the open tasks past their deadline by unit, so that a unit which answers nothing
+// does not look fast.
 func (s *Service) countOverdueTasks(ctx context.Context, scope record.Scope, unit string) (map[string]int, error) {
 	f, _ := s.dueFilter(BoardFilter{Unit: unit})
 	cells, err := s.Reader.DueBoard(ctx, scope, f)
@@ -262,7 +277,8 @@ func (s *Service) countOverdueTasks(ctx context.Context, scope record.Scope, uni
 	return late, err
 }
 
-// unitFigures returns the figures of each unit that occurs in sums or in late (overdue open tasks by unit), in the order of the tree.
+// unitFigures returns the figures of each unit that occurs in sums or in late (overdue open tasks by unit), in the
+// order of the tree.
 func unitFigures(sums []record.SpellSum, units map[string]record.Unit, late map[string]int) []UnitFigures {
 	by := map[string][]record.SpellSum{}
 	for unit := range late {
@@ -274,14 +290,21 @@ func unitFigures(sums []record.SpellSum, units map[string]record.Unit, late map[
 	rows := make([]UnitFigures, 0, len(by))
 	for _, code := range codesInTreeOrder(units, by) {
 		rows = append(rows, UnitFigures{
-			Unit: code, Name: unitNameOrCode(units, code), Above: streetNameOf(units, code), Figures: summarizeDurations(by[code]), OverdueNow: late[code],
+			Unit:       code,
+			Name:       unitNameOrCode(units, code),
+			Above:      streetNameOf(units, code),
+			Figures:    summarizeDurations(by[code]),
+			OverdueNow: late[code],
 		})
 	}
 	return rows
 }
 
-// kindFigures returns the figures of each procedure with answered tasks. The procedure named by only is listed even without any.
-func kindFigures(catalog []procedure.Procedure, sums []record.SpellSum, units map[string]record.Unit, only procedure.Kind) []KindFigures {
+// kindFigures returns the figures of each procedure with answered tasks. The procedure named by only is listed
+// even without any.
+func kindFigures(
+	catalog []procedure.Procedure, sums []record.SpellSum, units map[string]record.Unit, only procedure.Kind,
+) []KindFigures {
 	var list []KindFigures
 	for _, p := range catalog {
 		own := slices.DeleteFunc(slices.Clone(sums), func(sum record.SpellSum) bool { return sum.Kind != p.Kind })
@@ -290,10 +313,16 @@ func kindFigures(catalog []procedure.Procedure, sums []record.SpellSum, units ma
 		}
 		k := KindFigures{Kind: p.Kind, Name: p.Name, Segments: p.Segments(), Figures: summarizeDurations(own)}
 		for _, stage := range p.Stages {
-			here := slices.DeleteFunc(slices.Clone(own), func(sum record.SpellSum) bool { return sum.Stage != stage.Name })
+			here := slices.DeleteFunc(slices.Clone(own), func(sum record.SpellSum) bool {
+				return sum.Stage != stage.Name
+			})
 			f := StageFigures{
-				Stage: stage.Name, Title: stage.Title, Segment: stage.Segment, Figures: summarizeDurations(here), Units: unitFigures(here, units, nil),
-				Shared: sharesClock(p, stage),
+				Stage:   stage.Name,
+				Title:   stage.Title,
+				Segment: stage.Segment,
+				Figures: summarizeDurations(here),
+				Units:   unitFigures(here, units, nil),
+				Shared:  sharesClock(p, stage),
 			}
 			f.Limit, f.LimitDays = stagePeriod(p, stage)
 			k.Stages = append(k.Stages, f)
@@ -310,8 +339,9 @@ func sharesClock(p procedure.Procedure, stage procedure.Stage) bool {
 	})
 }
 
-// stagePeriod returns a stage's period in words ("" if unknown) and in working days (0 if counted otherwise). It uses p's rules, which
-// in a report are those in force in the reader's district, although a case keeps those of its filing day.
+// stagePeriod returns a stage's period in words ("" if unknown) and in working days (0 if counted otherwise).
+// It uses p's rules, which in a report are those in force in the reader's district, although a case keeps those
+// of its filing day.
 func stagePeriod(p procedure.Procedure, stage procedure.Stage) (string, int) {
 	if stage.Within == nil {
 		return "", 0
@@ -336,7 +366,14 @@ func waitFigures(sums []record.SpellSum) []WaitFigures {
 	rows := make([]WaitFigures, 0, len(by))
 	for court, waits := range by {
 		f := summarizeDurations(waits)
-		rows = append(rows, WaitFigures{Court: court, Count: f.Count, Days: days[court], Median: f.Median, P90: f.P90, Longest: f.Longest})
+		rows = append(rows, WaitFigures{
+			Court:   court,
+			Count:   f.Count,
+			Days:    days[court],
+			Median:  f.Median,
+			P90:     f.P90,
+			Longest: f.Longest,
+		})
 	}
 	slices.SortFunc(rows, func(a, b WaitFigures) int {
 		return cmp.Or(cmp.Compare(b.Days, a.Days), strings.Compare(a.Court, b.Court))

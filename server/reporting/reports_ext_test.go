@@ -31,10 +31,15 @@ func september(day int) calendar.Date {
 	return calendar.Date{Year: 2026, Month: time.September, Day: day}
 }
 
-// addDue opens n tasks of a unit in the vote, due on a day of September. rung, if set, is the reminder that each has had.
+// addDue opens n tasks of a unit in the vote, due on a day of September. rung, if set, is the reminder
+// that each has had.
 func addDue(w *servertest.World, unit string, day, n int, rung procedure.Rung) {
 	for range n {
-		task := procedure.Opened{Holder: procedure.Holder{Unit: unit}, Due: new(september(day).End()), Day: september(day).String()}
+		task := procedure.Opened{
+			Holder: procedure.Holder{Unit: unit},
+			Due:    new(september(day).End()),
+			Day:    september(day).String(),
+		}
 		id := w.OpenTask(servertest.PollNumber, task)
 		if rung != "" {
 			w.Record(servertest.PollNumber, procedure.TaskReminded, procedure.Reminded{Task: id, Rung: rung})
@@ -68,7 +73,10 @@ func addAnswers(w *servertest.World, days, n int, answer procedure.Answered) {
 		answer.Task = task.Task
 		events := []procedure.Event{event(procedure.TaskOpened, task)}
 		if answer.Late {
-			events = append(events, event(procedure.TaskReminded, procedure.Reminded{Task: task.Task, Rung: procedure.RungRed}))
+			events = append(events, event(procedure.TaskReminded, procedure.Reminded{
+				Task: task.Task,
+				Rung: procedure.RungRed,
+			}))
 		}
 		addSpell(w, number, days, append(events, event(procedure.TaskAnswered, answer))...)
 	}
@@ -100,11 +108,16 @@ func TestDueBoard(t *testing.T) {
 	require.Len(t, v.Days, 8)
 	require.Equal(t, reporting.DueDay{Day: "2026-09-25", Off: true}, v.Days[4], "中秋节")
 	require.Equal(t, reporting.DueDay{Day: "2026-09-28"}, v.Days[7])
-	require.Equal(t, []string{"XW-01", "XW-02", "XW-CZ"}, []string{v.Units[0].Unit, v.Units[1].Unit, v.Units[2].Unit}, "as the tree is written")
+	require.Equal(t, []string{"XW-01", "XW-02", "XW-CZ"}, []string{
+		v.Units[0].Unit, v.Units[1].Unit, v.Units[2].Unit,
+	}, "as the tree is written")
 	require.Equal(t, "区财政局", v.Units[2].Name)
 	require.Equal(t, 4, v.Units[2].Count)
 	require.ElementsMatch(t, []reporting.DueCell{
-		{Column: "2026-09-22", Count: 7, Yellow: 2}, {Column: "2026-09-28", Count: 1}, {Column: "later", Count: 1}, {Column: "overdue", Count: 1, Red: 1},
+		{Column: "2026-09-22", Count: 7, Yellow: 2},
+		{Column: "2026-09-28", Count: 1},
+		{Column: "later", Count: 1},
+		{Column: "overdue", Count: 1, Red: 1},
 	}, v.Total.Cells)
 
 	// A street sees its own subtree only.
@@ -151,7 +164,18 @@ func TestPerformance(t *testing.T) {
 	shows(w, "office", "/reports/performance", &v)
 	require.Equal(t, "2026-07-01", v.From, "the quarter so far")
 	require.Equal(t, "2026-09-21", v.To)
-	want := reporting.Figures{Count: 10, Median: 1, P90: 5, Longest: 9, Dated: 10, Late: 1, LatePercent: 10, Returned: 1, ReturnedPercent: 10, Red: 1}
+	want := reporting.Figures{
+		Count:           10,
+		Median:          1,
+		P90:             5,
+		Longest:         9,
+		Dated:           10,
+		Late:            1,
+		LatePercent:     10,
+		Returned:        1,
+		ReturnedPercent: 10,
+		Red:             1,
+	}
 	require.Equal(t, want, v.Figures)
 	require.Equal(t, 4, v.Cases, "answers are not cases")
 	require.Len(t, v.Months, 6)
@@ -163,18 +187,25 @@ func TestPerformance(t *testing.T) {
 	require.Equal(t, "区财政局", v.Kinds[0].Stages[0].Units[0].Name)
 	require.Len(t, v.Units, 2, "a unit that answered nothing and is late is among them")
 	require.Equal(t, reporting.UnitFigures{Unit: "XW-01", Name: "梧桐里街道办事处", OverdueNow: 2}, v.Units[0])
-	require.Equal(t, []reporting.WaitFigures{{Court: "专家评审", Count: 3, Days: 15, Median: 4, P90: 7, Longest: 7}}, v.Waits)
+	require.Equal(t, []reporting.WaitFigures{
+		{Court: "专家评审", Count: 3, Days: 15, Median: 4, P90: 7, Longest: 7},
+	}, v.Waits)
 
 	shows(w, "office", "/reports/performance?from=2026-09-18&to=2026-09-18&kind=admission&unit=XW-CZ", &chosen)
 	require.Equal(t, want, chosen.Figures)
 	require.Equal(t, "区财政局", chosen.Name)
-	for _, query := range []string{"from=2026-09-01&to=2026-09-17", "from=2026-09-19&to=2026-09-30", "kind=consent", "unit=XW-01"} {
+	for _, query := range []string{
+		"from=2026-09-01&to=2026-09-17", "from=2026-09-19&to=2026-09-30", "kind=consent", "unit=XW-01",
+	} {
 		var none reporting.PerformanceView
 		shows(w, "office", "/reports/performance?"+query, &none)
 		require.Zero(t, none.Figures.Count, query)
 	}
-	for _, bad := range []string{"from=2026-09-01", "to=2026-09-01", "from=2026-9-1&to=2026-09-02", "from=2026-02-30&to=2026-03-01"} {
-		servertest.RefusedWith(t, w.As("office").Do(http.MethodGet, "/reports/performance?"+bad, nil), 422, "report.period")
+	for _, bad := range []string{
+		"from=2026-09-01", "to=2026-09-01", "from=2026-9-1&to=2026-09-02", "from=2026-02-30&to=2026-03-01",
+	} {
+		servertest.RefusedWith(t, w.As("office").Do(http.MethodGet, "/reports/performance?"+bad, nil), 422,
+			"report.period")
 	}
 
 	// A street has no part in these figures, and is not told of them.
@@ -195,10 +226,13 @@ func TestPerformanceXLSX(t *testing.T) {
 	addWaits(w, "+1", 4, 4)
 	r := w.As("office").Do(http.MethodGet, "/reports/performance.xlsx?from=2026-09-01&to=2026-09-30&unit=XW-CZ", nil)
 	require.Equal(t, 200, r.Code)
-	require.Equal(t, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", r.Header().Get("Content-Type"))
+	require.Equal(t, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+		r.Header().Get("Content-Type"))
 	require.Contains(t, r.Header().Get("Content-Disposition"), "2026-09-01")
 	book := filetest.OpenWorkbook(t, r.Body.Bytes())
-	require.Equal(t, []string{"环节", "按月", "单位", "等待外部", "事后改动", "说明", "有疑点的付款"}, book.GetSheetList(), "it opens on the figures")
+	require.Equal(t, []string{
+		"环节", "按月", "单位", "等待外部", "事后改动", "说明", "有疑点的付款",
+	}, book.GetSheetList(), "it opens on the figures")
 	rows := filetest.Rows(t, book, "单位")
 	require.Equal(t, []string{
 		"=HYPERLINK(\"http://example.invalid\")", "0", "3", "2", "2", "2", "3", "1", "33", "0", "0", "0", "0", "1",
@@ -208,7 +242,8 @@ func TestPerformanceXLSX(t *testing.T) {
 	for _, sheet := range book.GetSheetList() {
 		layout, err := book.GetPageLayout(sheet)
 		require.NoError(t, err)
-		require.Equal(t, []any{1, 0}, []any{*layout.FitToWidth, *layout.FitToHeight}, "%s is as wide as a page, and as long as it is", sheet)
+		require.Equal(t, []any{1, 0}, []any{*layout.FitToWidth, *layout.FitToHeight},
+			"%s is as wide as a page, and as long as it is", sheet)
 		rows := filetest.Rows(t, book, sheet)
 		for y, row := range rows {
 			for x := range row {

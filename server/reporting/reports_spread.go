@@ -7,11 +7,12 @@ import (
 	"gongzhi/internal/record"
 )
 
-// histogram counts durations in working days. Quantiles are exact, as with PostgreSQL's percentile_disc: the smallest value that at least
-// the given share of all values does not exceed.
+// histogram counts durations in working days. Quantiles are exact, as with PostgreSQL's percentile_disc: the smallest
+// value that at least the given share of all values does not exceed.
 type histogram map[int]int
 
-// percentile returns the shortest duration in days that at least percent % of the durations do not exceed, or 0 if s is empty.
+// percentile returns the shortest duration in days that at least percent % of the durations do not exceed,
+// or 0 if s is empty.
 func (s histogram) percentile(percent int) int {
 	need := (sum(s)*percent + 99) / 100
 	for _, days := range slices.Sorted(maps.Keys(s)) {
@@ -23,7 +24,8 @@ func (s histogram) percentile(percent int) int {
 	return 0
 }
 
-// summarizeDurations returns the counts, the median, p90 and longest duration, and the shares late and returned, of tasks or waits.
+// summarizeDurations returns the counts, the median, p90 and longest duration, and the shares late and
+// returned, of tasks or waits.
 func summarizeDurations(sums []record.SpellSum) (f Figures) {
 	days := histogram{}
 	for _, s := range sums {

@@ -26,8 +26,9 @@ func (s *Service) performanceXLSX(ctx context.Context, in *reportExportInput) (*
 
 // figureHeads are the columns of Figures.
 var figureHeads = []any{
-	"办理（次）", "中位数（工作日）", "九成在几个工作日以内", "最长（工作日）", "有期限（次）", "超期（次）", "超期占比（%，舍去小数）", "其中逾期未反馈（次）",
-	"退回（次）", "退回率（%，舍去小数）", "黄牌（次）", "红牌（次）",
+	"办理（次）", "中位数（工作日）", "九成在几个工作日以内", "最长（工作日）", "有期限（次）", "超期（次）",
+	"超期占比（%，舍去小数）", "其中逾期未反馈（次）", "退回（次）", "退回率（%，舍去小数）", "黄牌（次）",
+	"红牌（次）",
 }
 
 // cells returns the figures as spreadsheet cells in the order of figureHeads, or a single 0 if no task was counted.
@@ -35,7 +36,10 @@ func (f Figures) cells() []any {
 	if f.Count == 0 {
 		return []any{0} // without tasks there are no statistics
 	}
-	return []any{f.Count, f.Median, f.P90, f.Longest, f.Dated, f.Late, f.LatePercent, f.Silent, f.Returned, f.ReturnedPercent, f.Yellow, f.Red}
+	return []any{
+		f.Count, f.Median, f.P90, f.Longest, f.Dated, f.Late, f.LatePercent, f.Silent, f.Returned, f.ReturnedPercent,
+		f.Yellow, f.Red,
+	}
 }
 
 // reportNotes say how the figures are to be read. The page says the same.
@@ -49,32 +53,57 @@ var reportNotes = []string{
 
 // reportSheets returns the sheets of a report. The notes come last, because a workbook opens on its first sheet.
 func reportSheets(v PerformanceView) []table.Sheet {
-	about := table.Sheet{Name: "说明", Heads: []any{"效能报表"}, Texts: []float64{110}, Rows: [][]any{
-		{"期间：" + v.From + " 至 " + v.To}, {fmt.Sprintf("办理 %d 次，涉及 %d 件办件", v.Figures.Count, v.Cases)}}}
+	about := table.Sheet{
+		Name:  "说明",
+		Heads: []any{"效能报表"},
+		Texts: []float64{110},
+		Rows: [][]any{
+			{"期间：" + v.From + " 至 " + v.To},
+			{fmt.Sprintf("办理 %d 次，涉及 %d 件办件", v.Figures.Count, v.Cases)},
+		},
+	}
 	if v.Name != "" {
 		about.Rows = append(about.Rows, []any{"单位：" + v.Name + "（含下级）"})
 	}
 	for _, note := range reportNotes {
 		about.Rows = append(about.Rows, []any{note})
 	}
-	stages := table.Sheet{Name: "环节", Texts: []float64{14, 16, 24, 14}, Heads: append([]any{"事项", "环节", "单位", "法定或规定期限"}, figureHeads...)}
+	stages := table.Sheet{
+		Name:  "环节",
+		Texts: []float64{14, 16, 24, 14},
+		Heads: append([]any{"事项", "环节", "单位", "法定或规定期限"}, figureHeads...),
+	}
 	for _, k := range v.Kinds {
 		for _, stage := range k.Stages {
-			stages.Rows = append(stages.Rows, append([]any{k.Name, stage.Title, "合计", stage.Limit}, stage.Figures.cells()...))
+			stages.Rows = append(stages.Rows,
+				append([]any{k.Name, stage.Title, "合计", stage.Limit}, stage.Figures.cells()...))
 			for _, u := range stage.Units {
-				stages.Rows = append(stages.Rows, append([]any{k.Name, stage.Title, u.nameWithStreet(), stage.Limit}, u.Figures.cells()...))
+				stages.Rows = append(stages.Rows,
+					append([]any{k.Name, stage.Title, u.nameWithStreet(), stage.Limit}, u.Figures.cells()...))
 			}
 		}
 	}
-	months := table.Sheet{Name: "按月", Texts: []float64{12}, Heads: append([]any{"月份", "涉及办件（件）"}, figureHeads...)}
+	months := table.Sheet{
+		Name:  "按月",
+		Texts: []float64{12},
+		Heads: append([]any{"月份", "涉及办件（件）"}, figureHeads...),
+	}
 	for _, m := range v.Months {
 		months.Rows = append(months.Rows, append([]any{m.Month, m.Cases}, m.Figures.cells()...))
 	}
-	units := table.Sheet{Name: "单位", Texts: []float64{28}, Heads: append([]any{"单位", "此刻超期未办（件）"}, figureHeads...)}
+	units := table.Sheet{
+		Name:  "单位",
+		Texts: []float64{28},
+		Heads: append([]any{"单位", "此刻超期未办（件）"}, figureHeads...),
+	}
 	for _, u := range v.Units {
 		units.Rows = append(units.Rows, append([]any{u.nameWithStreet(), u.OverdueNow}, u.Figures.cells()...))
 	}
-	waits := table.Sheet{Name: "等待外部", Texts: []float64{28}, Heads: []any{"等谁", "次数", "合计（工作日）", "中位数（工作日）", "九成在几个工作日以内", "最长（工作日）"}}
+	waits := table.Sheet{
+		Name:  "等待外部",
+		Texts: []float64{28},
+		Heads: []any{"等谁", "次数", "合计（工作日）", "中位数（工作日）", "九成在几个工作日以内", "最长（工作日）"},
+	}
 	for _, w := range v.Waits {
 		waits.Rows = append(waits.Rows, []any{w.Court, w.Count, w.Days, w.Median, w.P90, w.Longest})
 	}

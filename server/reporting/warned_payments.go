@@ -11,14 +11,19 @@ import (
 )
 
 // listWarnedPayments returns the warned payments of a report.
-func (s *Service) listWarnedPayments(ctx context.Context, scope record.Scope, f record.SpellFilter) ([]record.WarnedPayment, error) {
+func (s *Service) listWarnedPayments(
+	ctx context.Context, scope record.Scope, f record.SpellFilter,
+) ([]record.WarnedPayment, error) {
 	period := record.AlterationFilter{From: f.From, To: f.To}
 	list, err := s.Reader.WarnedPayments(ctx, scope, record.CaseFilter{Kind: f.Kind, Area: f.Unit, Altered: period})
 	units := access.From(ctx).Units()
-	return slices.DeleteFunc(list, func(p record.WarnedPayment) bool { return p.Case == "" && !showsContractsOf(p.Unit, units, scope, f) }), err
+	return slices.DeleteFunc(list, func(p record.WarnedPayment) bool {
+		return p.Case == "" && !showsContractsOf(p.Unit, units, scope, f)
+	}), err
 }
 
-// showsContractsOf reports whether a report has the contracts without a case of a unit. Its reader must see the whole unit.
+// showsContractsOf reports whether a report has the contracts without a case of a unit. Its reader must
+// see the whole unit.
 func showsContractsOf(unit string, units map[string]record.Unit, scope record.Scope, f record.SpellFilter) bool {
 	path := units[unit].Path
 	seesUnit := slices.ContainsFunc(scope, func(g record.Grant) bool {
@@ -30,7 +35,11 @@ func showsContractsOf(unit string, units map[string]record.Unit, scope record.Sc
 }
 
 func warnedPaymentsSheet(list []record.WarnedPayment) table.Sheet {
-	sheet := table.Sheet{Name: "有疑点的付款", Texts: []float64{12, 18, 36, 20, 80}, Heads: []any{"登记日期", "办件编号", "办件或者合同", "付款人", "疑点"}}
+	sheet := table.Sheet{
+		Name:  "有疑点的付款",
+		Texts: []float64{12, 18, 36, 20, 80},
+		Heads: []any{"登记日期", "办件编号", "办件或者合同", "付款人", "疑点"},
+	}
 	for _, p := range list {
 		sheet.Rows = append(sheet.Rows, []any{calendar.DateOf(p.At).String(), p.Case, p.Title, p.Payer, p.Reason})
 	}

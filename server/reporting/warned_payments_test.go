@@ -18,7 +18,10 @@ func TestAContractWithoutACaseIsReportedToThoseWhoSeeItsUnit(t *testing.T) {
 	for _, f := range []record.SpellFilter{{Unit: "B"}, {Unit: "unknown"}, {Kind: "admission"}} {
 		require.False(t, showsContractsOf("A", units, district, f), f)
 	}
-	for _, g := range []record.Grant{{Paths: []string{"/XW/B/"}}, {Everything: true, Kinds: []procedure.Kind{"admission"}}} {
+	for _, g := range []record.Grant{
+		{Paths: []string{"/XW/B/"}},
+		{Everything: true, Kinds: []procedure.Kind{"admission"}},
+	} {
 		require.False(t, showsContractsOf("A", units, record.Scope{g}, record.SpellFilter{}), g)
 	}
 }

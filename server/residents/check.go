@@ -29,7 +29,8 @@ type ComputedValue struct {
 // withoutPersons wraps flow.Reads so that an intake cannot look cases up by identity number.
 type withoutPersons struct{ flow.Reads }
 
-// computeForm returns the value or error of each computed field of a resident's form. It stores nothing and looks up no identity number.
+// computeForm returns the value or error of each computed field of a resident's form. It stores nothing and looks
+// up no identity number.
 func (s *Service) computeForm(ctx context.Context, in *rest.Body[UnsentForm]) (*rest.Reply[[]ComputedValue], error) {
 	version, who, err := s.resolveVersion(ctx, in.Body)
 	if err != nil {
@@ -66,8 +67,9 @@ func (s *Service) computeForm(ctx context.Context, in *rest.Body[UnsentForm]) (*
 	return rest.Answer(values), nil
 }
 
-// resolveVersion returns the published definition that validates b, and the filer. With a tracking code (a correction) it uses the
-// version and filing day of that case. Without one it uses the current version of b.Kind, which must be open to residents.
+// resolveVersion returns the published definition that validates b, and the filer. With a tracking code (a correction)
+// it uses the version and filing day of that case. Without one it uses the current version of b.Kind, which must be
+// open to residents.
 func (s *Service) resolveVersion(ctx context.Context, b UnsentForm) (*flow.Published, procedure.Filer, error) {
 	p, _ := s.Cases.Procedure(b.Kind)
 	who := procedure.Filer{Actor: procedure.ResidentOf(""), District: p.District}

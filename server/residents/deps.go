@@ -1,4 +1,5 @@
-// Package residents has the public routes by which a resident files a report and follows it with a code, without an account.
+// Package residents has the public routes by which a resident files a report and follows it with a code,
+// without an account.
 package residents
 
 import (

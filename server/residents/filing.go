@@ -24,8 +24,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Residents file public procedures (我要报事) without an account and follow them with a tracking code (查询码). Only what they type identifies
-// them: neither their IP address nor the metadata of their pictures is stored.
+// Residents file public procedures (我要报事) without an account and follow them with a tracking code (查询码). Only
+// what they type identifies them: neither their IP address nor the metadata of their pictures is stored.
 
 // ResidentCodes stores which tracking code belongs to which filing.
 type ResidentCodes interface {
@@ -99,9 +99,18 @@ func (s *Service) listPublicForms(ctx context.Context, _ *rest.None) (*rest.Repl
 			return nil, err
 		}
 		audience := audienceOf(version.Definition)
-		form := PublicForm{Kind: p.Kind, Name: p.Name, Summary: p.Summary, Duration: p.Duration, District: units[p.District].Name,
-			Notice: s.privacyNotice(version.Definition, audience), Application: audience == personal.Applicant,
-			Fields: s.residentFields(version.Definition), Prepare: version.Definition.Prepare, Urgent: version.Definition.Urgent}
+		form := PublicForm{
+			Kind:        p.Kind,
+			Name:        p.Name,
+			Summary:     p.Summary,
+			Duration:    p.Duration,
+			District:    units[p.District].Name,
+			Notice:      s.privacyNotice(version.Definition, audience),
+			Application: audience == personal.Applicant,
+			Fields:      s.residentFields(version.Definition),
+			Prepare:     version.Definition.Prepare,
+			Urgent:      version.Definition.Urgent,
+		}
 		if when := version.Definition.Discreet; len(when) > 0 {
 			form.Complaint = &PublicComplaint{when, s.privacyNotice(version.Definition, personal.Complainer)}
 		}
@@ -109,11 +118,18 @@ func (s *Service) listPublicForms(ctx context.Context, _ *rest.None) (*rest.Repl
 			form.District = units[record.Tree(units).Successor(p.Street)].Name
 		}
 		for _, u := range units {
-			if u.Level == version.Definition.ConcernedLevel() && !u.Disabled && record.Tree(units).IsOfferedAt(p, u.Code) {
-				form.Communities = append(form.Communities, PublicCommunity{Code: u.Code, Name: u.Name, Street: units[u.Parent].Name})
+			if u.Level == version.Definition.ConcernedLevel() && !u.Disabled &&
+				record.Tree(units).IsOfferedAt(p, u.Code) {
+				form.Communities = append(form.Communities, PublicCommunity{
+					Code:   u.Code,
+					Name:   u.Name,
+					Street: units[u.Parent].Name,
+				})
 			}
 		}
-		slices.SortFunc(form.Communities, func(a, b PublicCommunity) int { return cmp.Compare(units[a.Code].Path, units[b.Code].Path) })
+		slices.SortFunc(form.Communities, func(a, b PublicCommunity) int {
+			return cmp.Compare(units[a.Code].Path, units[b.Code].Path)
+		})
 		if audience == personal.Reporter {
 			reports = append(reports, form)
 		} else {
@@ -123,7 +139,8 @@ func (s *Service) listPublicForms(ctx context.Context, _ *rest.None) (*rest.Repl
 	return rest.Answer(append(reports, others...)), nil
 }
 
-// audienceOf returns the audience of a definition's privacy notice: reporters for the template "report", otherwise applicants.
+// audienceOf returns the audience of a definition's privacy notice: reporters for the template "report",
+// otherwise applicants.
 func audienceOf(d *flow.Definition) personal.Audience {
 	if d.Template == "report" {
 		return personal.Reporter
@@ -131,8 +148,8 @@ func audienceOf(d *flow.Definition) personal.Audience {
 	return personal.Applicant
 }
 
-// privacyNotice returns the privacy notice for audience a, adapted to d's retention and phone field. It appends what the SMS
-// provider receives, which fields are published, and which private fields can be inferred from open ones.
+// privacyNotice returns the privacy notice for audience a, adapted to d's retention and phone field. It appends what
+// the SMS provider receives, which fields are published, and which private fields can be inferred from open ones.
 func (s *Service) privacyNotice(d *flow.Definition, a personal.Audience) personal.Notice {
 	periods, posted := s.Periods, ""
 	if d.Retained != "" {
@@ -157,7 +174,8 @@ func (s *Service) privacyNotice(d *flow.Definition, a personal.Audience) persona
 	return notice
 }
 
-// describeDisclosures returns a sentence that names the non-private fields from which private ones can be inferred, or "" if none.
+// describeDisclosures returns a sentence that names the non-private fields from which private ones can be
+// inferred, or "" if none.
 func describeDisclosures(d *flow.Definition) string {
 	var open, private []flow.Field
 	for _, x := range d.Disclosures() {
@@ -176,12 +194,20 @@ func describeDisclosures(d *flow.Definition) string {
 // behind one address.
 const maxReports = 60
 
-// withResidentCaller returns a context whose caller is an anonymous resident of unit, with digest as the request's digest. It
-// replaces the idempotency key by a hash of it, because the key is the resident's secret and officials see command IDs.
+// withResidentCaller returns a context whose caller is an anonymous resident of unit, with digest as the
+// request's digest. It replaces the idempotency key by a hash of it, because the key is the resident's secret
+// and officials see command IDs.
 func withResidentCaller(ctx context.Context, unit, digest string) context.Context {
 	by := procedure.ResidentOf(unit)
-	who := &access.Principal{User: record.User{ID: by.User, Name: by.Name}, Active: record.Post{Unit: by.Unit, Role: by.Role}}
-	return access.NewContext(rest.WithCall(ctx, idempotency.Call{User: by.User, Key: "r-" + idempotency.Digest("command", rest.CallOf(ctx).Key)[:40], Digest: digest}), who)
+	who := &access.Principal{
+		User:   record.User{ID: by.User, Name: by.Name},
+		Active: record.Post{Unit: by.Unit, Role: by.Role},
+	}
+	return access.NewContext(rest.WithCall(ctx, idempotency.Call{
+		User:   by.User,
+		Key:    "r-" + idempotency.Digest("command", rest.CallOf(ctx).Key)[:40],
+		Digest: digest,
+	}), who)
 }
 
 // CodeOf derives a case's tracking code (查询码) from the Idempotency-Key of its filing.
@@ -216,7 +242,8 @@ func (s *Service) filePublicly(ctx context.Context, in *publicCaseInput) (*rest.
 	if err != nil {
 		return nil, err
 	}
-	// Only the number of pictures counts: a page that re-encodes them for a retry sends other bytes for the same report.
+	// Only the number of pictures counts: a page that re-encodes them for a retry sends other bytes
+	// for the same report.
 	ctx = withResidentCaller(ctx, version.FiledIn(form), idempotency.Digest(sent.Kind, form, len(pictures)))
 	stored, err := s.Cases.StoredOnce(ctx, rest.CallOf(ctx), func() (*record.Command, error) {
 		return s.storePublicFiling(ctx, p, version.Definition, form, pictures, papers, code, sent.Notice)
@@ -225,7 +252,12 @@ func (s *Service) filePublicly(ctx context.Context, in *publicCaseInput) (*rest.
 		return nil, err
 	}
 	s.startCase(ctx, *stored)
-	return rest.Answer(PublicReceipt{Number: stored.Case, Code: code, Urgent: version.Definition.Classify(form).Urgent, Texted: s.sendsSMS(version.Definition, form)}), nil
+	return rest.Answer(PublicReceipt{
+		Number: stored.Case,
+		Code:   code,
+		Urgent: version.Definition.Classify(form).Urgent,
+		Texted: s.sendsSMS(version.Definition, form),
+	}), nil
 }
 
 // startCase sends a stored filing to the engine. A failure is only logged, because the relay sends it again.
@@ -236,10 +268,18 @@ func (s *Service) startCase(ctx context.Context, filing record.Command) {
 	}
 }
 
-// storePublicFiling validates and rate-limits a resident's report or application, and stores its files, its tracking code and,
-// last, its filing command, which makes the others reachable. notice is the version of the privacy notice that was shown.
-func (s *Service) storePublicFiling(ctx context.Context, p procedure.Procedure, d *flow.Definition, form []byte, pictures []picture.Picture, papers []sentAttachment,
-	code string, notice int,
+// storePublicFiling validates and rate-limits a resident's report or application, and stores its files, its
+// tracking code and, last, its filing command, which makes the others reachable. notice is the version of the
+// privacy notice that was shown.
+func (s *Service) storePublicFiling(
+	ctx context.Context,
+	p procedure.Procedure,
+	d *flow.Definition,
+	form []byte,
+	pictures []picture.Picture,
+	papers []sentAttachment,
+	code string,
+	notice int,
 ) (*record.Command, error) {
 	if p.Retired {
 		return nil, cases.ErrRetired(p)
@@ -270,15 +310,22 @@ func (s *Service) storePublicFiling(ctx context.Context, p procedure.Procedure, 
 	if err != nil {
 		return nil, err
 	}
-	return s.Cases.StoreFiling(ctx, cases.Application{CaseInput: in, Call: rest.CallOf(ctx), Intake: intake, Filer: who})
+	return s.Cases.StoreFiling(ctx, cases.Application{
+		CaseInput: in,
+		Call:      rest.CallOf(ctx),
+		Intake:    intake,
+		Filer:     who,
+	})
 }
 
-// rateLimit counts the action what for the client's IP address. After limit attempts it returns a 429 problem for residentPause.
+// rateLimit counts the action what for the client's IP address. After limit attempts it returns a 429 problem
+// for residentPause.
 func (s *Service) rateLimit(ctx context.Context, what string, limit int) error {
 	from, _ := record.AuditActorOf(ctx)
 	allowed, err := s.Auth.Throttle(ctx, "resident "+what, from.Address, residentPause, limit)
 	if err == nil && !allowed {
-		return rest.NewProblem(http.StatusTooManyRequests, "resident.paced", "这个网络上的请求太多了，请过 5 分钟再试；急事请拨 12345。")
+		return rest.NewProblem(http.StatusTooManyRequests, "resident.paced",
+			"这个网络上的请求太多了，请过 5 分钟再试；急事请拨 12345。")
 	}
 	return err
 }

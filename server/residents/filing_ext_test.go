@@ -34,10 +34,20 @@ func TestAReportIsFiledOnceAndNamesNobody(t *testing.T) {
 	w := servertest.New(t)
 	w.TakesReports()
 	official := w.As("director") // whoever is signed in on that phone reports as a resident all the same
-	first := servertest.Read[residents.PublicReceipt](t, official.Reports(servertest.LampKey, "xw-report", servertest.LampForm, photo(t)))
+	first := servertest.Read[residents.PublicReceipt](t,
+		official.Reports(servertest.LampKey, "xw-report", servertest.LampForm, photo(t)))
 	require.Regexp(t, `^\d{16}$`, first.Code)
-	require.Equal(t, first, servertest.Read[residents.PublicReceipt](t, w.Client().Reports(servertest.LampKey, "xw-report", servertest.LampForm, photo(t))))
-	servertest.RefusedWith(t, w.Client().Reports(servertest.LampKey, "xw-report", strings.Replace(servertest.LampForm, "3-1", "3-2", 1), photo(t)), 409, "idempotency.conflict")
+	require.Equal(t,
+		first,
+		servertest.Read[residents.PublicReceipt](t,
+			w.Client().Reports(servertest.LampKey, "xw-report", servertest.LampForm, photo(t))),
+	)
+	servertest.RefusedWith(t,
+		w.Client().Reports(servertest.LampKey, "xw-report",
+			strings.Replace(servertest.LampForm, "3-1", "3-2", 1), photo(t)),
+		409,
+		"idempotency.conflict",
+	)
 	require.Len(t, w.Commands(), 1)
 	for id, c := range w.Commands() {
 		require.Equal(t, procedure.ResidentOf("0101"), c.Actor)
@@ -62,16 +72,31 @@ func TestWhatAResidentCannotFile(t *testing.T) {
 	binary.BigEndian.PutUint64(huge[16:], 5000<<32|5000)
 	binary.BigEndian.PutUint32(huge[29:], crc32.ChecksumIEEE(huge[12:29]))
 	c, p := w.Client(), photo(t)
-	servertest.RefusedWith(t, c.Reports(servertest.NewKey(), "xw-simple", `{"matter":"借","reason":"用"}`), 404, "procedure.not_found")
-	servertest.RefusedWith(t, c.Reports(servertest.NewKey(), "xw-report", strings.Replace(servertest.LampForm, "0101", "XW-01", 1)), 422, "case.blocked")
-	servertest.RefusedWith(t, c.Reports(servertest.NewKey(), "xw-report", `{"topic":"投诉单位或工作人员","what":"态度差","community":"0101","place":"大厅","share":true}`), 422, "case.blocked")
+	servertest.RefusedWith(t, c.Reports(servertest.NewKey(), "xw-simple", `{"matter":"借","reason":"用"}`), 404,
+		"procedure.not_found")
+	servertest.RefusedWith(t,
+		c.Reports(servertest.NewKey(), "xw-report", strings.Replace(servertest.LampForm, "0101", "XW-01", 1)),
+		422,
+		"case.blocked",
+	)
+	servertest.RefusedWith(t,
+		c.Reports(servertest.NewKey(), "xw-report",
+			`{"topic":"投诉单位或工作人员","what":"态度差","community":"0101","place":"大厅","share":true}`),
+		422,
+		"case.blocked",
+	)
 	servertest.RefusedWith(t, c.Reports(servertest.NewKey(), "xw-report", `[]`), 422, "form.malformed")
-	servertest.RefusedWith(t, c.Reports(servertest.NewKey(), "xw-report", servertest.LampForm, []byte("<script>")), 422, "picture.unreadable")
-	servertest.RefusedWith(t, c.Reports(servertest.NewKey(), "xw-report", servertest.LampForm, p[:len(p)-20]), 422, "picture.unreadable")
-	servertest.RefusedWith(t, c.Reports(servertest.NewKey(), "xw-report", servertest.LampForm, huge), 422, "picture.large")
-	servertest.RefusedWith(t, c.Reports(servertest.NewKey(), "xw-report", servertest.LampForm, p, p, p, p), 422, "picture.many")
+	servertest.RefusedWith(t, c.Reports(servertest.NewKey(), "xw-report", servertest.LampForm, []byte("<script>")), 422,
+		"picture.unreadable")
+	servertest.RefusedWith(t, c.Reports(servertest.NewKey(), "xw-report", servertest.LampForm, p[:len(p)-20]), 422,
+		"picture.unreadable")
+	servertest.RefusedWith(t, c.Reports(servertest.NewKey(), "xw-report", servertest.LampForm, huge), 422,
+		"picture.large")
+	servertest.RefusedWith(t, c.Reports(servertest.NewKey(), "xw-report", servertest.LampForm, p, p, p, p), 422,
+		"picture.many")
 	require.Empty(t, w.Commands())
-	require.Equal(t, http.StatusOK, c.Reports(servertest.NewKey(), "xw-report", servertest.LampForm, p, p, b.Bytes()).Code)
+	require.Equal(t, http.StatusOK,
+		c.Reports(servertest.NewKey(), "xw-report", servertest.LampForm, p, p, b.Bytes()).Code)
 
 	another := servertest.Object{"kind": "xw-report", "form": json.RawMessage(servertest.LampForm)}
 	w.Hires("grid2", "示例-别处", "XW-02", procedure.GridWorker)
@@ -79,8 +104,13 @@ func TestWhatAResidentCannotFile(t *testing.T) {
 	require.Equal(t, http.StatusCreated, w.As("director").Do(http.MethodPost, "/cases", another).Code)
 
 	require.Len(t, servertest.Read[[]residents.PublicForm](t, c.Do(http.MethodGet, "/public/forms", nil)), 1)
-	require.Equal(t, http.StatusOK, w.As("admin").Do(http.MethodPut, "/definitions/xw-report/retirement", servertest.Object{"revision": 1, "retired": true}).Code)
-	servertest.RefusedWith(t, c.Reports(servertest.NewKey(), "xw-report", servertest.LampForm), 409, "procedure.retired")
+	require.Equal(t,
+		http.StatusOK,
+		w.As("admin").Do(http.MethodPut, "/definitions/xw-report/retirement",
+			servertest.Object{"revision": 1, "retired": true}).Code,
+	)
+	servertest.RefusedWith(t, c.Reports(servertest.NewKey(), "xw-report", servertest.LampForm), 409,
+		"procedure.retired")
 	require.Empty(t, servertest.Read[[]residents.PublicForm](t, c.Do(http.MethodGet, "/public/forms", nil)))
 }
 
@@ -127,9 +157,11 @@ func TestOneAddressHasToPause(t *testing.T) {
 	}
 	servertest.RefusedWith(t, c.Reports(servertest.NewKey(), "xw-report", servertest.LampForm), 429, "resident.paced")
 	for range residents.MaxWrongCodes {
-		servertest.RefusedWith(t, c.Do(http.MethodPost, "/public/cases/follow", servertest.Object{"code": "1"}), 404, "resident.code")
+		servertest.RefusedWith(t, c.Do(http.MethodPost, "/public/cases/follow", servertest.Object{"code": "1"}), 404,
+			"resident.code")
 	}
-	servertest.RefusedWith(t, c.Do(http.MethodPost, "/public/cases/follow", servertest.Object{"code": "1"}), 429, "resident.paced")
+	servertest.RefusedWith(t, c.Do(http.MethodPost, "/public/cases/follow", servertest.Object{"code": "1"}), 429,
+		"resident.paced")
 	w.Now = w.Now.Add(residents.ResidentPause)
 	require.Equal(t, http.StatusOK, c.Reports(servertest.NewKey(), "xw-report", servertest.LampForm).Code)
 }
@@ -147,7 +179,12 @@ func TestAResidentFollowsAndAnswers(t *testing.T) {
 	require.NotContains(t, page.Body.String(), "示例-", "units, never persons")
 
 	answer := func(task, answer, opinion string) *httptest.ResponseRecorder {
-		return c.Do(http.MethodPost, "/public/cases/answer", servertest.Object{"code": code, "task": task, "answer": answer, "opinion": opinion})
+		return c.Do(http.MethodPost, "/public/cases/answer", servertest.Object{
+			"code":    code,
+			"task":    task,
+			"answer":  answer,
+			"opinion": opinion,
+		})
 	}
 	servertest.RefusedWith(t, answer("t3", "explained", "不是他的"), 409, "resident.not_asked")
 	servertest.RefusedWith(t, answer(w.TaskID, "satisfied", ""), 409, "resident.not_asked")
@@ -159,7 +196,8 @@ func TestAResidentFollowsAndAnswers(t *testing.T) {
 	w.OnSend = func(record.Command) error {
 		return procedure.Conflictf("task.closed", "示例-叶运已先一步办理。")
 	}
-	require.NotContains(t, servertest.RefusedWith(t, answer("t3", "satisfied", ""), 409, "resident.not_asked").Detail, "叶运")
+	require.NotContains(t,
+		servertest.RefusedWith(t, answer("t3", "satisfied", ""), 409, "resident.not_asked").Detail, "叶运")
 }
 
 func TestAnOversizedReportIsRefusedAsItArrives(t *testing.T) {

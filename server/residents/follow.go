@@ -90,8 +90,9 @@ func normalizeCode(typed string) string {
 	}, width.Fold.String(typed))
 }
 
-// findFilingByCode returns the filing command of a tracking code's case, or of its last reopening. For an objector's code it returns
-// both the objection's command and errObjectorsCode. Wrong codes are rate-limited, only as a deterrent: codes cannot be guessed.
+// findFilingByCode returns the filing command of a tracking code's case, or of its last reopening. For an objector's
+// code it returns both the objection's command and errObjectorsCode. Wrong codes are rate-limited, only as a deterrent:
+// codes cannot be guessed.
 func (s *Service) findFilingByCode(ctx context.Context, typed string) (record.Command, error) {
 	id, err := s.Residents.ResidentCommand(ctx, idempotency.Digest(normalizeCode(typed)))
 	if err != nil {
@@ -122,10 +123,17 @@ func (s *Service) followCase(ctx context.Context, in *rest.Body[ResidentCode]) (
 	return s.buildResidentView(ctx, filed)
 }
 
-// buildResidentView returns a case as its resident sees it: its steps, deadline and letters, and what the resident can do now.
+// buildResidentView returns a case as its resident sees it: its steps, deadline and letters, and what the
+// resident can do now.
 func (s *Service) buildResidentView(ctx context.Context, filed record.Command) (*rest.Reply[Followed], error) {
 	kind, _ := s.Cases.Procedure(filed.Filing.Kind)
-	out := Followed{Number: filed.Case, Name: kind.Name, Open: true, Sentence: "已收到，正在登记。", Steps: []FollowedStep{{At: filed.At, Text: "您提交了这件事"}}}
+	out := Followed{
+		Number:   filed.Case,
+		Name:     kind.Name,
+		Open:     true,
+		Sentence: "已收到，正在登记。",
+		Steps:    []FollowedStep{{At: filed.At, Text: "您提交了这件事"}},
+	}
 	if earlier := filed.Filing.Follows; earlier != "" {
 		out.Steps[0].Text = "您要求重办，原来的编号是 " + earlier
 	} else if filed.Actor.Role != procedure.Resident {
@@ -201,7 +209,8 @@ func (s *Service) buildResidentView(ctx context.Context, filed record.Command) (
 	return rest.Answer(out), nil
 }
 
-// withoutRepeatedLevel returns does without a first word with which the name of the unit ends: 新华社区 does 初审, not 社区初审.
+// withoutRepeatedLevel returns does without a first word with which the name of the unit ends: 新华社区 does
+// 初审, not 社区初审.
 func withoutRepeatedLevel(unit, does string) string {
 	for _, level := range []procedure.Level{procedure.Community, procedure.Street} {
 		if strings.HasSuffix(unit, level.Title()) {
@@ -211,8 +220,9 @@ func withoutRepeatedLevel(unit, does string) string {
 	return does
 }
 
-// addTask adds an answered or lapsed task to f.Steps, or the resident's possible answers to f.Asks. An unfinished task sets f.Sentence.
-// It skips the confirmation of a correction, which is no step of the resident's matter, and what is internal in d.
+// addTask adds an answered or lapsed task to f.Steps, or the resident's possible answers to f.Asks. An unfinished
+// task sets f.Sentence. It skips the confirmation of a correction, which is no step of the resident's matter, and
+// what is internal in d.
 func (f *Followed) addTask(t record.Task, d *flow.Definition) {
 	concernsResident := func(o procedure.Option) bool { return o.Resident != "" || (o.Told && o.Answer == t.Answer) }
 	isInternal := d.IsInternal(t.Stage, t.Answer) && !slices.ContainsFunc(t.Options, concernsResident)
@@ -230,13 +240,22 @@ func (f *Followed) addTask(t record.Task, d *flow.Definition) {
 		switch {
 		case isAnswerable(t) && o.Resident != "" && !isSupplement(o):
 			if !slices.ContainsFunc(f.Asks, func(a FollowedAsk) bool { return a.Answer == o.Answer }) {
-				f.Asks = append(f.Asks, FollowedAsk{Task: t.ID, Answer: o.Answer, Label: o.Resident, Opinion: o.Opinion})
+				f.Asks = append(f.Asks, FollowedAsk{
+					Task:    t.ID,
+					Answer:  o.Answer,
+					Label:   o.Resident,
+					Opinion: o.Opinion,
+				})
 			}
 		case t.State != record.TaskDone || o.Answer != t.Answer:
 		case t.ActorUser == procedure.ResidentOf("").User:
 			f.Steps = append(f.Steps, FollowedStep{At: *t.ClosedAt, Text: "您答复：" + o.Resident, Note: t.Opinion})
 		case o.Told:
-			f.Steps = append(f.Steps, FollowedStep{At: *t.ClosedAt, Text: who + d.DescribeRequest(t.Stage, o.Answer) + "：" + o.Word(), Note: t.Opinion})
+			f.Steps = append(f.Steps, FollowedStep{
+				At:   *t.ClosedAt,
+				Text: who + d.DescribeRequest(t.Stage, o.Answer) + "：" + o.Word(),
+				Note: t.Opinion,
+			})
 		case o.IsCallBack():
 			f.Steps = append(f.Steps, FollowedStep{At: *t.ClosedAt, Text: who + "记下您的答复：" + o.Resident})
 		default:
@@ -248,7 +267,8 @@ func (f *Followed) addTask(t record.Task, d *flow.Definition) {
 	}
 }
 
-// describeSilence says whose answer did not come for a task with these options: the resident's if he could give one, or else that of who.
+// describeSilence says whose answer did not come for a task with these options: the resident's if he could give one, or
+// else that of who.
 func describeSilence(options []procedure.Option, who string) string {
 	switch {
 	case slices.ContainsFunc(options, isSupplement):
@@ -259,7 +279,8 @@ func describeSilence(options []procedure.Option, who string) string {
 	return who + "到期没有答复，已转下一步"
 }
 
-// answerAsResident carries out a resident's answer, withdrawal, or request to separate or reopen a case, and returns the updated case.
+// answerAsResident carries out a resident's answer, withdrawal, or request to separate or reopen a case, and returns
+// the updated case.
 func (s *Service) answerAsResident(ctx context.Context, in *rest.Body[ResidentAnswer]) (*rest.Reply[Followed], error) {
 	b := in.Body
 	filed, err := s.findFilingByCode(ctx, b.Code)
@@ -267,24 +288,29 @@ func (s *Service) answerAsResident(ctx context.Context, in *rest.Body[ResidentAn
 		return nil, err
 	}
 	ctx = withResidentCaller(ctx, filed.Actor.Unit, rest.CallOf(ctx).Digest)
-	if b.Answer == reopen && !strings.HasPrefix(b.Task, filed.Case+".") { // a definition may have an answer of that code
+	// a definition may have an answer of that code
+	if b.Answer == reopen && !strings.HasPrefix(b.Task, filed.Case+".") {
 		return s.reopenCase(ctx, filed, b)
 	}
 	return s.sendOnce(ctx, filed, func() (*record.Command, error) { return s.storeAnswer(ctx, filed, b) })
 }
 
-// sendOnce calls store unless the idempotency key already has a command, sends the command, and returns the updated case.
-// If the workflow refuses the command, sendOnce records and returns errNotAsked instead of that refusal.
-func (s *Service) sendOnce(ctx context.Context, filed record.Command, store func() (*record.Command, error)) (*rest.Reply[Followed], error) {
+// sendOnce calls store unless the idempotency key already has a command, sends the command, and returns the updated
+// case. If the workflow refuses the command, sendOnce records and returns errNotAsked instead of that refusal.
+func (s *Service) sendOnce(
+	ctx context.Context, filed record.Command, store func() (*record.Command, error),
+) (*rest.Reply[Followed], error) {
 	stored, err := procedure.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (*record.Command, error) {
-		return s.Cases.StoredOnce(ctx, rest.CallOf(ctx), store) // a correction can collide with another form of the same person
+		// a correction can collide with another form of the same person
+		return s.Cases.StoredOnce(ctx, rest.CallOf(ctx), store)
 	})
 	if err != nil {
 		return nil, err
 	}
 	err = s.Cases.SendAsResident(ctx, *stored)
 	if no := procedure.AsError(err); no != nil { // an official was quicker, whom the case's own refusal would name
-		return nil, cmp.Or[error](s.Cases.Commands.SettleCommand(ctx, stored.ID, record.Refused(errNotAsked)), errNotAsked)
+		return nil, cmp.Or[error](s.Cases.Commands.SettleCommand(ctx, stored.ID, record.Refused(errNotAsked)),
+			errNotAsked)
 	}
 	if err != nil {
 		return nil, err // the same key gives its result later
@@ -321,7 +347,8 @@ func checkAnswerIn(asks []FollowedAsk, b ResidentAnswer) error {
 	return nil
 }
 
-// storeAnswer validates a resident's answer and stores it as a command: to answer a task, or to withdraw or separate the case.
+// storeAnswer validates a resident's answer and stores it as a command: to answer a task, or to withdraw or
+// separate the case.
 func (s *Service) storeAnswer(ctx context.Context, filed record.Command, b ResidentAnswer) (*record.Command, error) {
 	if err := s.checkAnswerAllowed(ctx, filed, b); err != nil {
 		return nil, err
@@ -337,7 +364,9 @@ func (s *Service) storeAnswer(ctx context.Context, filed record.Command, b Resid
 }
 
 // storeResidentCommand stores a command in the resident's name, even if a clerk has filed the case.
-func (s *Service) storeResidentCommand(ctx context.Context, filed record.Command, c record.Command) (*record.Command, error) {
+func (s *Service) storeResidentCommand(
+	ctx context.Context, filed record.Command, c record.Command,
+) (*record.Command, error) {
 	c.Case, c.Actor = filed.Case, procedure.ResidentOf(filed.Actor.Unit)
 	return s.Cases.Store(ctx, rest.CallOf(ctx), c)
 }

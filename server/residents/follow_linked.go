@@ -8,8 +8,8 @@ import (
 	"gongzhi/internal/record"
 )
 
-// addChildCases adds to f's steps the end of each child case, and the public notices and result of a vote or an election.
-// While the case itself has no unfinished task, a running child sets the status sentence.
+// addChildCases adds to f's steps the end of each child case, and the public notices and result of a vote or an
+// election. While the case itself has no unfinished task, a running child sets the status sentence.
 func (s *Service) addChildCases(ctx context.Context, f *Followed, desk record.Desk) error {
 	family, err := s.Cases.Reader.Family(ctx, access.Everything, desk.Case.Number)
 	if family == nil {
@@ -19,7 +19,8 @@ func (s *Service) addChildCases(ctx context.Context, f *Followed, desk record.De
 		p, _ := s.Cases.Procedure(child.Kind)
 		name := p.Name + "（" + child.Number + "）"
 		if p.Board != "" {
-			name = "「" + child.Title + "」（" + child.Number + "）" // the owners elect their committee by the procedure for any vote
+			// the owners elect their committee by the procedure for any vote
+			name = "「" + child.Title + "」（" + child.Number + "）"
 			if err := s.addToldAnswers(ctx, f, child.Number); err != nil {
 				return err
 			}
@@ -35,7 +36,10 @@ func (s *Service) addChildCases(ctx context.Context, f *Followed, desk record.De
 		case child.ClosedAt != nil && p.Board != "":
 			f.Steps = append(f.Steps, FollowedStep{At: *child.ClosedAt, Text: name + "已结束", Note: child.Result})
 		case child.ClosedAt != nil:
-			f.Steps = append(f.Steps, FollowedStep{At: *child.ClosedAt, Text: name + "已结束：" + p.StateName(child.State)})
+			f.Steps = append(f.Steps, FollowedStep{
+				At:   *child.ClosedAt,
+				Text: name + "已结束：" + p.StateName(child.State),
+			})
 		case slices.ContainsFunc(desk.Tasks, record.Task.Unfinished):
 		case child.Segment != "":
 			f.Sentence = "正在进行" + name + "，现在到「" + child.Segment + "」。"
@@ -59,7 +63,11 @@ func (s *Service) addToldAnswers(ctx context.Context, f *Followed, child string)
 		}
 		for _, o := range t.Options {
 			if o.Told && o.Answer == t.Answer {
-				f.Steps = append(f.Steps, FollowedStep{At: *t.ClosedAt, Text: t.Holder.UnitName + "：" + o.Word(), Note: t.Opinion})
+				f.Steps = append(f.Steps, FollowedStep{
+					At:   *t.ClosedAt,
+					Text: t.Holder.UnitName + "：" + o.Word(),
+					Note: t.Opinion,
+				})
 			}
 		}
 	}

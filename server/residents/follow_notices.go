@@ -8,8 +8,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// addNotices adds the case's notices to f's steps, and sets f.Display to the last one that takes objections. If the latest step is
-// a notice and no task is unfinished, the status sentence of an open case names that notice.
+// addNotices adds the case's notices to f's steps, and sets f.Display to the last one that takes objections. If the
+// latest step is a notice and no task is unfinished, the status sentence of an open case names that notice.
 func (s *Service) addNotices(ctx context.Context, f *Followed, desk record.Desk) error {
 	notices, err := s.Cases.Reader.CaseNotices(ctx, desk.Case.Number)
 	for _, n := range notices {
@@ -23,7 +23,8 @@ func (s *Service) addNotices(ctx context.Context, f *Followed, desk record.Desk)
 	}
 	slices.SortStableFunc(f.Steps, func(a, b FollowedStep) int { return a.At.Compare(b.At) })
 	last := notices[len(notices)-1]
-	if f.Open && f.Steps[len(f.Steps)-1].At.Equal(last.From) && !slices.ContainsFunc(desk.Tasks, record.Task.Unfinished) {
+	if f.Open && f.Steps[len(f.Steps)-1].At.Equal(last.From) &&
+		!slices.ContainsFunc(desk.Tasks, record.Task.Unfinished) {
 		f.Sentence = "已公布「" + last.Title + "」，内容见下面的经过。"
 	}
 	return nil
@@ -34,7 +35,10 @@ func (s *Service) addCorrections(ctx context.Context, f *Followed, c record.Case
 	events, err := s.Cases.Reader.Events(ctx, c.Number, 0, 0)
 	for _, e := range events {
 		if made, is := e.AsCorrected(); is {
-			f.Steps = append(f.Steps, FollowedStep{At: e.At, Text: "工作人员更正了" + procedure.QuoteTitles(made.Titles)})
+			f.Steps = append(f.Steps, FollowedStep{
+				At:   e.At,
+				Text: "工作人员更正了" + procedure.QuoteTitles(made.Titles),
+			})
 			slices.SortStableFunc(f.Steps, func(a, b FollowedStep) int { return a.At.Compare(b.At) })
 		}
 	}

@@ -56,7 +56,9 @@ type Enclosure struct {
 var errNoLetter = procedure.Errorf(procedure.NotFound, "document.not_found", "没有这份文书，请刷新进展。")
 
 // loadLetters returns the letters of a case that are addressed to its applicant. No form field is hidden in them.
-func (s *Service) loadLetters(ctx context.Context, desk record.Desk) (all []document.Document[caseforms.LetterText], err error) {
+func (s *Service) loadLetters(
+	ctx context.Context, desk record.Desk,
+) (all []document.Document[caseforms.LetterText], err error) {
 	c := document.Case{Case: desk.Case, Tasks: desk.Tasks}
 	if c.Events, err = s.Cases.Reader.Events(ctx, c.Number, 0, 0); err != nil {
 		return nil, err
@@ -89,7 +91,9 @@ func (s *Service) followedLetters(ctx context.Context, desk record.Desk) (all []
 }
 
 // getResidentLetter returns one letter of a tracking code's case as text, HTML and a Word file.
-func (s *Service) getResidentLetter(ctx context.Context, in *rest.Body[LetterChoice]) (*rest.Reply[ResidentLetter], error) {
+func (s *Service) getResidentLetter(
+	ctx context.Context, in *rest.Body[LetterChoice],
+) (*rest.Reply[ResidentLetter], error) {
 	filed, err := s.findFilingByCode(ctx, in.Body.Code)
 	if err != nil {
 		return nil, err
@@ -114,8 +118,12 @@ func (s *Service) getResidentLetter(ctx context.Context, in *rest.Body[LetterCho
 	if err != nil {
 		return nil, err
 	}
-	file, err := s.Cases.FillIssued(ctx, caseforms.Letters(nil), desk.Case,
-		document.Document[any]{ID: d.ID, Title: d.Title, At: d.At, Data: func(context.Context) (any, error) { return text, nil }})
+	file, err := s.Cases.FillIssued(ctx, caseforms.Letters(nil), desk.Case, document.Document[any]{
+		ID:    d.ID,
+		Title: d.Title,
+		At:    d.At,
+		Data:  func(context.Context) (any, error) { return text, nil },
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -123,8 +131,18 @@ func (s *Service) getResidentLetter(ctx context.Context, in *rest.Body[LetterCho
 	if err != nil {
 		return nil, err
 	}
-	return rest.Answer(ResidentLetter{Enclosures: enclosures, Title: text.Title, No: text.No, Standing: text.Standing, To: text.To, Paragraphs: text.Paragraphs,
-		Signed: text.Signed, Day: procedure.WithoutWeekdays(calendar.DateOf(d.At).Long()), HTML: file.HTML(), Word: file.Word()}), nil
+	return rest.Answer(ResidentLetter{
+		Enclosures: enclosures,
+		Title:      text.Title,
+		No:         text.No,
+		Standing:   text.Standing,
+		To:         text.To,
+		Paragraphs: text.Paragraphs,
+		Signed:     text.Signed,
+		Day:        procedure.WithoutWeekdays(calendar.DateOf(d.At).Long()),
+		HTML:       file.HTML(),
+		Word:       file.Word(),
+	}), nil
 }
 
 // loadEnclosures returns the attachments with some ids, and the content of the one whose id is wanted.

@@ -17,17 +17,22 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Anybody objects to a notice on display (公示异议), online or at a counter, and reads the reply with a separate tracking code.
+// Anybody objects to a notice on display (公示异议), online or at a counter, and reads the reply with a
+// separate tracking code.
 
 func (s *Service) objectionRoutes() []rest.Route {
 	return []rest.Route{
 		rest.Get("/public/notices/{id}", "publicNotice", access.Public, "收异议的公示", rest.Bind(s.getPublicNotice)),
-		rest.Post("/public/notices/{id}/objections", "objectPublicly", access.Public, "对公示提出异议", rest.Bind(s.objectPublicly)).
+		rest.Post("/public/notices/{id}/objections", "objectPublicly", access.Public, "对公示提出异议",
+			rest.Bind(s.objectPublicly)).
 			Described("查询码由 Idempotency-Key 得出，所以它须是随机的，并且保密。同一地址连续提交 20 条以后停 5 分钟，429 resident.paced。"),
-		rest.Get("/cases/{number}/objections", "caseObjections", access.Sees, "对公示的异议", rest.Bind(s.listCaseObjections)),
-		rest.Post("/cases/{number}/objections", "takeObjection", access.Acts, "登记当面提出的异议", rest.Bind(s.takeObjection)).
+		rest.Get("/cases/{number}/objections", "caseObjections", access.Sees, "对公示的异议",
+			rest.Bind(s.listCaseObjections)),
+		rest.Post("/cases/{number}/objections", "takeObjection", access.Acts, "登记当面提出的异议",
+			rest.Bind(s.takeObjection)).
 			Described("查询码由 Idempotency-Key 得出，交给提异议的人。"),
-		rest.Post("/cases/{number}/objections/replies", "replyToObjections", access.Acts, "答复异议", rest.Bind(s.replyToObjections)),
+		rest.Post("/cases/{number}/objections/replies", "replyToObjections", access.Acts, "答复异议",
+			rest.Bind(s.replyToObjections)),
 	}
 }
 
@@ -66,9 +71,11 @@ type ObjectionReply struct {
 	Answer string `json:"answer" maxLength:"2000" text:"lines" doc:"the objectors read it"`
 }
 
-var errNoDisplay = procedure.Errorf(procedure.NotFound, "notice.not_found", "没有这份公示。请重新扫一次公示上的二维码。")
+var errNoDisplay = procedure.Errorf(procedure.NotFound, "notice.not_found",
+	"没有这份公示。请重新扫一次公示上的二维码。")
 
-// findObjectableNotice finds a notice that takes objections or has taken them. The id of a notice names its case: «number.nseq».
+// findObjectableNotice finds a notice that takes objections or has taken them. The id of a notice names its
+// case: «number.nseq».
 func (s *Service) findObjectableNotice(ctx context.Context, id string) (record.Case, record.Notice, error) {
 	notices, err := s.Cases.Reader.CaseNotices(ctx, id[:max(0, strings.LastIndexByte(id, '.'))])
 	if err != nil && procedure.AsError(err) == nil {
@@ -85,7 +92,8 @@ func (s *Service) findObjectableNotice(ctx context.Context, id string) (record.C
 	return c, notices[i], err
 }
 
-// getPublicNotice returns a notice that takes or took objections. Once they are closed, it gives a generic title and no text or signer.
+// getPublicNotice returns a notice that takes or took objections. Once they are closed, it gives a generic title
+// and no text or signer.
 func (s *Service) getPublicNotice(ctx context.Context, in *rest.IDPath) (*rest.Reply[DisplayedNotice], error) {
 	c, n, err := s.findObjectableNotice(ctx, in.ID)
 	if err != nil {
@@ -103,7 +111,12 @@ func (s *Service) getPublicNotice(ctx context.Context, in *rest.IDPath) (*rest.R
 	if version.Definition.Retained != "" {
 		periods.Private = 0
 	}
-	out := DisplayedNotice{Title: c.KindName + "公示", From: n.From, Until: last.Long(), Privacy: periods.FilerNotice(personal.Objector)}
+	out := DisplayedNotice{
+		Title:   c.KindName + "公示",
+		From:    n.From,
+		Until:   last.Long(),
+		Privacy: periods.FilerNotice(personal.Objector),
+	}
 	if s.Cases.TakesObjections(c, n) {
 		out.Title, out.Signed = n.Title, n.Signed
 		out.Text, err = s.textWithCorrections(ctx, n)
@@ -113,7 +126,8 @@ func (s *Service) getPublicNotice(ctx context.Context, in *rest.IDPath) (*rest.R
 	return rest.Answer(out), err
 }
 
-// textWithCorrections returns the text of a notice, followed by its correction notices, which have no public page of their own.
+// textWithCorrections returns the text of a notice, followed by its correction notices, which have no public
+// page of their own.
 func (s *Service) textWithCorrections(ctx context.Context, n record.Notice) (string, error) {
 	if len(n.CorrectedBy) == 0 {
 		return n.Text, nil
@@ -129,17 +143,23 @@ func (s *Service) textWithCorrections(ctx context.Context, n record.Notice) (str
 }
 
 // objectPublicly raises an objection to a notice without an account, and returns its tracking code.
-func (s *Service) objectPublicly(ctx context.Context, in *rest.IDBody[NoticeObjection]) (*rest.Reply[PublicReceipt], error) {
+func (s *Service) objectPublicly(
+	ctx context.Context, in *rest.IDBody[NoticeObjection],
+) (*rest.Reply[PublicReceipt], error) {
 	c, n, err := s.findObjectableNotice(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
 	call := rest.CallOf(ctx)
-	return s.raiseObjection(withResidentCaller(ctx, c.District, call.Digest), CodeOf(call.Key), c, n, procedure.ResidentOf(c.District), in.Body)
+	return s.raiseObjection(withResidentCaller(ctx, c.District, call.Digest), CodeOf(call.Key), c, n,
+		procedure.ResidentOf(c.District), in.Body)
 }
 
-// takeObjection raises an objection that a clerk has received at a counter, and returns the tracking code for the objector.
-func (s *Service) takeObjection(ctx context.Context, in *rest.CaseBody[CounterObjection]) (*rest.Reply[PublicReceipt], error) {
+// takeObjection raises an objection that a clerk has received at a counter, and returns the tracking code
+// for the objector.
+func (s *Service) takeObjection(
+	ctx context.Context, in *rest.CaseBody[CounterObjection],
+) (*rest.Reply[PublicReceipt], error) {
 	c, by, err := s.Cases.ObjectionTaker(ctx, in.Number)
 	if err != nil {
 		return nil, err
@@ -153,13 +173,16 @@ func (s *Service) takeObjection(ctx context.Context, in *rest.CaseBody[CounterOb
 	}
 	call := rest.CallOf(ctx)
 	code := CodeOf(call.Key)
-	call.Key = "r-" + idempotency.Digest("command", call.Key)[:40] // the record shows command ids, and the key gives the code
+	// the record shows command ids, and the key gives the code
+	call.Key = "r-" + idempotency.Digest("command", call.Key)[:40]
 	return s.raiseObjection(rest.WithCall(ctx, call), code, c, n, by, in.Body.NoticeObjection)
 }
 
-// raiseObjection stores objection o to notice n under a tracking code, sends it to case c, and returns the receipt. It refuses a
-// late or blank objection, and rate-limits residents. The code is stored first, and is useless until the command is stored too.
-func (s *Service) raiseObjection(ctx context.Context, code string, c record.Case, n record.Notice, by procedure.Actor, o NoticeObjection,
+// raiseObjection stores objection o to notice n under a tracking code, sends it to case c, and returns the receipt. It
+// refuses a late or blank objection, and rate-limits residents. The code is stored first, and is useless until the
+// command is stored too.
+func (s *Service) raiseObjection(
+	ctx context.Context, code string, c record.Case, n record.Notice, by procedure.Actor, o NoticeObjection,
 ) (*rest.Reply[PublicReceipt], error) {
 	stored, err := s.Cases.StoredOnce(ctx, rest.CallOf(ctx), func() (*record.Command, error) {
 		switch {
@@ -177,8 +200,17 @@ func (s *Service) raiseObjection(ctx context.Context, code string, c record.Case
 		if err != nil {
 			return nil, err
 		}
-		command := procedure.Command{Case: c.Number, Action: procedure.ActObject, Actor: by, Notice: &procedure.Posted{Notice: n.ID}}
-		return s.Cases.StoreObjection(ctx, rest.CallOf(ctx), command, cases.ObjectionWords{Text: o.Text, Who: o.Who, Phone: o.Phone})
+		command := procedure.Command{
+			Case:   c.Number,
+			Action: procedure.ActObject,
+			Actor:  by,
+			Notice: &procedure.Posted{Notice: n.ID},
+		}
+		return s.Cases.StoreObjection(ctx, rest.CallOf(ctx), command, cases.ObjectionWords{
+			Text:  o.Text,
+			Who:   o.Who,
+			Phone: o.Phone,
+		})
 	})
 	if err != nil {
 		return nil, err
@@ -190,11 +222,15 @@ func (s *Service) raiseObjection(ctx context.Context, code string, c record.Case
 	return rest.Answer(PublicReceipt{Number: c.Number, Code: code}), nil
 }
 
-func (s *Service) listCaseObjections(ctx context.Context, in *rest.CasePath) (*rest.Reply[cases.CaseObjections], error) {
+func (s *Service) listCaseObjections(
+	ctx context.Context, in *rest.CasePath,
+) (*rest.Reply[cases.CaseObjections], error) {
 	return rest.ReplyOf(s.Cases.CaseObjections(ctx, in.Number))
 }
 
-func (s *Service) replyToObjections(ctx context.Context, in *rest.CaseBody[ObjectionReply]) (*rest.Reply[cases.CaseObjections], error) {
+func (s *Service) replyToObjections(
+	ctx context.Context, in *rest.CaseBody[ObjectionReply],
+) (*rest.Reply[cases.CaseObjections], error) {
 	err := s.Cases.ReplyToObjections(ctx, rest.CallOf(ctx), in.Number, in.Body.Nos, in.Body.Upheld, in.Body.Answer)
 	if err != nil {
 		return nil, err
@@ -203,7 +239,8 @@ func (s *Service) replyToObjections(ctx context.Context, in *rest.CaseBody[Objec
 }
 
 // errObjectorsCode refuses an objector's code wherever an applicant's is needed.
-var errObjectorsCode = procedure.Errorf(procedure.NotFound, "resident.objector", "这是异议的查询码，只能用来看异议的答复。")
+var errObjectorsCode = procedure.Errorf(procedure.NotFound, "resident.objector",
+	"这是异议的查询码，只能用来看异议的答复。")
 
 // followObjection returns an objection and its reply to the objector, and nothing else of the case.
 func (s *Service) followObjection(ctx context.Context, command record.Command) (*rest.Reply[Followed], error) {
@@ -215,8 +252,16 @@ func (s *Service) followObjection(ctx context.Context, command record.Command) (
 	if err != nil {
 		return nil, err
 	}
-	out := Followed{Number: c.Number, Name: c.KindName, Title: "对「" + n.Title + "」的异议", Open: true, Objector: true, Asks: []FollowedAsk{},
-		Sentence: "异议已收到，正在核查。", Steps: []FollowedStep{{At: command.At, Text: "您提出了异议", Note: cases.ObjectionWordsOf(command).Text}}}
+	out := Followed{
+		Number:   c.Number,
+		Name:     c.KindName,
+		Title:    "对「" + n.Title + "」的异议",
+		Open:     true,
+		Objector: true,
+		Asks:     []FollowedAsk{},
+		Sentence: "异议已收到，正在核查。",
+		Steps:    []FollowedStep{{At: command.At, Text: "您提出了异议", Note: cases.ObjectionWordsOf(command).Text}},
+	}
 	switch i := slices.IndexFunc(all, func(o cases.Objection) bool { return o.Raised.Command == command.ID }); {
 	case command.State == record.CommandRefused:
 		out.Open, out.Sentence = false, "这条异议没有登记上。"+procedure.FullStop(command.Reason)
@@ -231,7 +276,11 @@ func (s *Service) followObjection(ctx context.Context, command record.Command) (
 			return nil, err
 		}
 		out.Open, out.Sentence = false, "已经答复："+o.Reply.Result()+"。答复见下面的经过。"
-		out.Steps = append(out.Steps, FollowedStep{At: o.Answered.At, Text: units[o.Answered.Actor.Unit].Name + "答复：" + o.Reply.Result(), Note: reply})
+		out.Steps = append(out.Steps, FollowedStep{
+			At:   o.Answered.At,
+			Text: units[o.Answered.Actor.Unit].Name + "答复：" + o.Reply.Result(),
+			Note: reply,
+		})
 	case !c.State.Open():
 		out.Open, out.Sentence = false, "公示的这件事已经不再办理，异议不再核查。"
 	case s.Cases.TakesObjections(c, n):

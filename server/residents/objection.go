@@ -18,7 +18,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// A resident can object unasked: to the merging of a case into another while that lasts, and to its result for a while after it closes.
+// A resident can object unasked: to the merging of a case into another while that lasts, and to its result for a
+// while after it closes.
 
 // The answers of an objection. Its task is the number of the case, which no task has as its id.
 const (
@@ -32,10 +33,16 @@ type ResidentObjection struct {
 	Hint string `json:"hint" doc:"until when, and what follows"`
 }
 
-// availableObjection returns what the resident can request now: to separate a merged case or reopen a completed one; else nil.
-func (s *Service) availableObjection(ctx context.Context, c record.Case, d *flow.Definition) (*ResidentObjection, error) {
+// availableObjection returns what the resident can request now: to separate a merged case or reopen a
+// completed one; else nil.
+func (s *Service) availableObjection(
+	ctx context.Context, c record.Case, d *flow.Definition,
+) (*ResidentObjection, error) {
 	if c.State.Open() && c.JoinedTo != "" && c.Suspended == nil {
-		return &ResidentObjection{FollowedAsk{Task: c.Number, Answer: separate, Label: "不是同一件事，或者还没有解决", Opinion: true}, "提交以后，您报的事单独办理。"}, nil
+		return &ResidentObjection{
+			FollowedAsk{Task: c.Number, Answer: separate, Label: "不是同一件事，或者还没有解决", Opinion: true},
+			"提交以后，您报的事单独办理。",
+		}, nil
 	}
 	kind, _ := s.Cases.Procedure(c.Kind)
 	if c.State != procedure.Completed || d.Reopen == nil || kind.Retired || !kind.Public {
@@ -49,7 +56,10 @@ func (s *Service) availableObjection(ctx context.Context, c record.Case, d *flow
 	if err != nil || !last.Due.After(s.Clock.Now()) {
 		return nil, err
 	}
-	return &ResidentObjection{FollowedAsk{Task: c.Number, Answer: reopen, Label: "没有解决，要求重办", Opinion: true}, "最迟 " + s.formatDeadline(last) + "可以要求重办，查询码不变。"}, nil
+	return &ResidentObjection{
+		FollowedAsk{Task: c.Number, Answer: reopen, Label: "没有解决，要求重办", Opinion: true},
+		"最迟 " + s.formatDeadline(last) + "可以要求重办，查询码不变。",
+	}, nil
 }
 
 // formatDeadline formats the last day of a deadline, with the time unless it ends at midnight.
@@ -61,7 +71,8 @@ func (s *Service) formatDeadline(d calendar.Deadline) string {
 	return day + d.Due.In(calendar.Zone).Format("15:04") + " "
 }
 
-// reopeningKey is the command id of the filing that reopens a case. Only the holder of the tracking code can compute it.
+// reopeningKey is the command id of the filing that reopens a case. Only the holder of the tracking
+// code can compute it.
 func reopeningKey(code, number string) string {
 	return "r-" + idempotency.Digest("reopen", normalizeCode(code), number)[:40]
 }
@@ -80,12 +91,17 @@ func (s *Service) followReopenings(ctx context.Context, code string, filed recor
 	}
 }
 
-// reopenCase files and starts a new case that repeats a completed one, and returns the new case. A case is reopened only once.
-func (s *Service) reopenCase(ctx context.Context, filed record.Command, b ResidentAnswer) (*rest.Reply[Followed], error) {
+// reopenCase files and starts a new case that repeats a completed one, and returns the new case. A case is
+// reopened only once.
+func (s *Service) reopenCase(
+	ctx context.Context, filed record.Command, b ResidentAnswer,
+) (*rest.Reply[Followed], error) {
 	call := rest.CallOf(ctx)
 	call.Key = reopeningKey(b.Code, b.Task)
 	ctx = rest.WithCall(ctx, call)
-	stored, err := s.Cases.StoredOnce(ctx, rest.CallOf(ctx), func() (*record.Command, error) { return s.storeReopening(ctx, filed, b) })
+	stored, err := s.Cases.StoredOnce(ctx, rest.CallOf(ctx), func() (*record.Command, error) {
+		return s.storeReopening(ctx, filed, b)
+	})
 	if errors.Is(err, cases.ErrKeyReused) {
 		return nil, errNotAsked
 	}
@@ -96,8 +112,8 @@ func (s *Service) reopenCase(ctx context.Context, filed record.Command, b Reside
 	return s.buildResidentView(ctx, *stored)
 }
 
-// storeReopening stores the filing that reopens a case, with a copy of its form and attachments. It refuses if reopening is not
-// offered now, or if the form is no longer valid.
+// storeReopening stores the filing that reopens a case, with a copy of its form and attachments. It refuses if
+// reopening is not offered now, or if the form is no longer valid.
 func (s *Service) storeReopening(ctx context.Context, filed record.Command, b ResidentAnswer) (*record.Command, error) {
 	if err := s.checkAnswerAllowed(ctx, filed, b); err != nil {
 		return nil, err
@@ -124,16 +140,24 @@ func (s *Service) storeReopening(ctx context.Context, filed record.Command, b Re
 		return nil, err
 	}
 	if i := slices.IndexFunc(check.Findings, cases.IsBlocking); i >= 0 { // its community may have been merged since
-		return nil, procedure.Conflictf("resident.reopen", "原来填的内容已经不能用（%s）。请回到首页，重新报一次。", check.Findings[i].Message)
+		return nil, procedure.Conflictf("resident.reopen", "原来填的内容已经不能用（%s）。请回到首页，重新报一次。",
+			check.Findings[i].Message)
 	}
 	in := cases.CaseInput{Kind: filed.Filing.Kind, Form: form}
-	return s.Cases.StoreFiling(ctx, cases.Application{CaseInput: in, Call: rest.CallOf(ctx), Intake: intake, Filer: who})
+	return s.Cases.StoreFiling(ctx, cases.Application{
+		CaseInput: in,
+		Call:      rest.CallOf(ctx),
+		Intake:    intake,
+		Filer:     who,
+	})
 }
 
 // withEarlierCase wraps intake so that its filing follows the case numbered earlier, which at most one case may follow.
 func withEarlierCase(intake procedure.Intake, earlier string) procedure.Intake {
 	file := intake.File
-	intake.File = func(ctx context.Context, form []byte, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
+	intake.File = func(
+		ctx context.Context, form []byte, who procedure.Filer, now time.Time,
+	) (procedure.Filing, string, error) {
 		filing, title, err := file(ctx, form, who, now)
 		filing.Follows, filing.Most = earlier, 1
 		return filing, title, err
@@ -153,8 +177,9 @@ func refuseReopeningFields(d *flow.Definition, form []byte) error {
 	return nil
 }
 
-// addLeadCaseSteps adds to out the steps and status of the cases into which c was merged, without their numbers, titles and
-// follow-up questions. It returns the number of the case that is being handled, which is c's own if c was not merged.
+// addLeadCaseSteps adds to out the steps and status of the cases into which c was merged, without their
+// numbers, titles and follow-up questions. It returns the number of the case that is being handled, which is
+// c's own if c was not merged.
 func (s *Service) addLeadCaseSteps(ctx context.Context, out *Followed, c record.Case) (string, error) {
 	leads, err := s.Cases.Leads(ctx, c)
 	if err != nil || len(leads) == 0 {

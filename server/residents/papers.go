@@ -16,8 +16,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// A resident has no account to own an upload, so attachments come in the same request as the form. The form lists each by a placeholder
-// with the index of its part: "upload:0".
+// A resident has no account to own an upload, so attachments come in the same request as the form. The form lists each
+// by a placeholder with the index of its part: "upload:0".
 
 const uploadPrefix = "upload:"
 
@@ -38,7 +38,8 @@ type sentAttachment struct {
 
 var errUnmatched = procedure.Invalidf("paper.unmatched", "上传的材料和表里的对不上，请刷新页面，重新上传。")
 
-// attachmentLists returns a form's fields, and the ids in each file field. It ignores malformed JSON, which the intake refuses.
+// attachmentLists returns a form's fields, and the ids in each file field. It ignores malformed JSON, which
+// the intake refuses.
 func attachmentLists(d *flow.Definition, form []byte) (fields map[string]json.RawMessage, lists map[string][]string) {
 	_ = json.Unmarshal(form, &fields)
 	lists = map[string][]string{}
@@ -51,14 +52,18 @@ func attachmentLists(d *flow.Definition, form []byte) (fields map[string]json.Ra
 	return fields, lists
 }
 
-// readAttachments reads, checks and closes the files that form's placeholders name, and refuses an unnamed file. As all residents
-// share one user, it refuses a file id in form unless the same field has it in current, the stored form (nil for a new filing).
-func readAttachments(d *flow.Definition, form, current []byte, files []huma.FormFile) (all []sentAttachment, err error) {
+// readAttachments reads, checks and closes the files that form's placeholders name, and refuses an unnamed file. As all
+// residents share one user, it refuses a file id in form unless the same field has it in current, the stored form (nil
+// for a new filing).
+func readAttachments(
+	d *flow.Definition, form, current []byte, files []huma.FormFile,
+) (all []sentAttachment, err error) {
 	for _, f := range files {
 		defer f.Close()
 	}
 	if len(files) > maxAttachments {
-		return nil, procedure.Invalidf("paper.many", "一次最多上传 %d 个文件。页数多的，请合成一个 PDF。", maxAttachments)
+		return nil, procedure.Invalidf("paper.many", "一次最多上传 %d 个文件。页数多的，请合成一个 PDF。",
+			maxAttachments)
 	}
 	_, lists := attachmentLists(d, form)
 	_, kept := attachmentLists(d, current)
@@ -88,7 +93,8 @@ func readAttachments(d *flow.Definition, form, current []byte, files []huma.Form
 
 // read loads an uploaded file into p. It refuses a file that is too large, or is neither a PDF nor a picture.
 func (p *sentAttachment) read(f huma.FormFile) (err error) {
-	large := procedure.Invalidf("paper.large", "「%s」的第 %d 个文件太大：照片最多 5 MB、1600 万像素，PDF 最多 10 MB。", p.field.Title, p.at+1)
+	large := procedure.Invalidf("paper.large", "「%s」的第 %d 个文件太大：照片最多 5 MB、1600 万像素，PDF 最多 10 MB。",
+		p.field.Title, p.at+1)
 	if f.Size > maxPDFBytes {
 		return large
 	}
@@ -109,11 +115,15 @@ func (p *sentAttachment) read(f huma.FormFile) (err error) {
 }
 
 func (p *sentAttachment) errUnreadable() error {
-	return procedure.Invalidf("paper.unreadable", "「%s」的第 %d 个文件打不开，只收照片（JPEG、PNG）和 PDF；请重新拍一张。", p.field.Title, p.at+1)
+	return procedure.Invalidf("paper.unreadable",
+		"「%s」的第 %d 个文件打不开，只收照片（JPEG、PNG）和 PDF；请重新拍一张。", p.field.Title, p.at+1)
 }
 
-// storeAttachments stores attachments, and returns the form with their ids in place of the placeholders. The names of the files are not kept.
-func (s *Service) storeAttachments(ctx context.Context, d *flow.Definition, form []byte, papers []sentAttachment) (_ []byte, err error) {
+// storeAttachments stores attachments, and returns the form with their ids in place of the placeholders. The names of
+// the files are not kept.
+func (s *Service) storeAttachments(
+	ctx context.Context, d *flow.Definition, form []byte, papers []sentAttachment,
+) (_ []byte, err error) {
 	if len(papers) == 0 {
 		return form, nil
 	}
@@ -128,7 +138,8 @@ func (s *Service) storeAttachments(ctx context.Context, d *flow.Definition, form
 	fields, lists := attachmentLists(d, form)
 	for i, p := range papers {
 		title := strings.NewReplacer("/", "／", `\`, "＼").Replace(p.field.Title)
-		a, err := s.Cases.SaveUpload(ctx, fmt.Sprintf("%s%d.%s", title, p.at+1, files[i].Extension), files[i].MediaType, files[i].Content)
+		a, err := s.Cases.SaveUpload(ctx, fmt.Sprintf("%s%d.%s", title, p.at+1, files[i].Extension), files[i].MediaType,
+			files[i].Content)
 		if err != nil {
 			return nil, err
 		}

@@ -19,7 +19,8 @@ const (
 )
 
 var (
-	errPicture      = procedure.Invalidf("picture.unreadable", "有一张照片打不开，只收 JPEG 和 PNG；请重新拍一张，或者不带照片提交。")
+	errPicture = procedure.Invalidf("picture.unreadable",
+		"有一张照片打不开，只收 JPEG 和 PNG；请重新拍一张，或者不带照片提交。")
 	errPictureLarge = procedure.Invalidf("picture.large", "一张照片最多 5 MB、1600 万像素。")
 )
 

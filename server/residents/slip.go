@@ -20,7 +20,8 @@ type slipInput struct {
 	Number string `path:"number" maxLength:"64"`
 }
 
-// issueSlip gives a case a new tracking code, which invalidates the old one, audits this, and returns the slip to print (查询单).
+// issueSlip gives a case a new tracking code, which invalidates the old one, audits this, and returns the slip
+// to print (查询单).
 func (s *Service) issueSlip(ctx context.Context, in *slipInput) (*rest.Reply[ResidentSlip], error) {
 	loaded, err := s.Cases.Load(ctx, in.Number)
 	if err != nil {
@@ -42,7 +43,12 @@ func (s *Service) issueSlip(ctx context.Context, in *slipInput) (*rest.Reply[Res
 		audience = personal.Complainer
 	}
 	call := rest.CallOf(ctx)
-	slip := ResidentSlip{Code: CodeOf(idempotency.Digest("slip", in.Number, call.User, call.Key)), Notice: s.privacyNotice(d.Definition, audience), Texted: s.sendsSMS(d.Definition, form)}
+	slip := ResidentSlip{
+		Code:   CodeOf(idempotency.Digest("slip", in.Number, call.User, call.Key)),
+		Notice: s.privacyNotice(d.Definition, audience),
+		Texted: s.sendsSMS(d.Definition, form),
+	}
 	entry := record.AuditEntry{Kind: record.AuditExport, What: "打印居民查询单", Thing: in.Number}
-	return rest.ReplyOf(slip, s.Residents.ReplaceResidentCode(ctx, idempotency.Digest(slip.Code), filing.Command, slip.Notice.Version, entry))
+	return rest.ReplyOf(slip,
+		s.Residents.ReplaceResidentCode(ctx, idempotency.Digest(slip.Code), filing.Command, slip.Notice.Version, entry))
 }

@@ -58,7 +58,8 @@ func (s *Service) loadVersionAndForm(ctx context.Context, c record.Case) (*flow.
 	return version, form, err
 }
 
-// isAnswerable reports whether a resident could answer t: it is open, and not suspended, delegated (委派) or an added signer's.
+// isAnswerable reports whether a resident could answer t: it is open, and not suspended, delegated (委派)
+// or an added signer's.
 func isAnswerable(t record.Task) bool {
 	return t.State == record.TaskOpen && t.Owner == nil && t.Suspended == nil && t.Added == ""
 }
@@ -66,9 +67,12 @@ func isAnswerable(t record.Task) bool {
 // isSupplement reports whether the applicant gives this answer together with a supplemented form.
 func isSupplement(o procedure.Option) bool { return o.Applicant && o.TakesForm() }
 
-// addApplicantActions sets f.Application, and f.Withdrawal and f.Supplement if available; a question or supplement sets f.Sentence.
-// If a clerk filed the case, it removes the follow-up question (回访) from f.Asks, since the clerk has seen the tracking code.
-func (s *Service) addApplicantActions(ctx context.Context, f *Followed, desk record.Desk, version *flow.Published, filer procedure.Actor) error {
+// addApplicantActions sets f.Application, and f.Withdrawal and f.Supplement if available; a question or supplement sets
+// f.Sentence. If a clerk filed the case, it removes the follow-up question (回访) from f.Asks, since the clerk has seen
+// the tracking code.
+func (s *Service) addApplicantActions(
+	ctx context.Context, f *Followed, desk record.Desk, version *flow.Published, filer procedure.Actor,
+) error {
 	c, d := desk.Case, version.Definition
 	f.Application = audienceOf(d) == personal.Applicant
 	leave := procedure.Command{Case: c.Number, Action: procedure.ActWithdraw, Actor: procedure.ResidentOf(c.Unit)}
@@ -91,7 +95,9 @@ func (s *Service) addApplicantActions(ctx context.Context, f *Followed, desk rec
 	case len(f.Asks) > 0:
 		f.Sentence = "请您答复。"
 	}
-	i := slices.IndexFunc(desk.Tasks, func(t record.Task) bool { return isAnswerable(t) && slices.ContainsFunc(t.Options, isSupplement) })
+	i := slices.IndexFunc(desk.Tasks, func(t record.Task) bool {
+		return isAnswerable(t) && slices.ContainsFunc(t.Options, isSupplement)
+	})
 	if i < 0 {
 		return nil
 	}
@@ -100,11 +106,22 @@ func (s *Service) addApplicantActions(ctx context.Context, f *Followed, desk rec
 		return err
 	}
 	t, fields := desk.Tasks[i], d.ResidentFields()
-	residentSupplement := &ResidentSupplement{Unit: t.Holder.UnitName, Due: s.supplementDue(t, d), Fields: fields, Fixed: d.RoutingFields(), Form: pickFields(form, fields),
-		Notice: s.privacyNotice(d, audienceOf(d))}
+	residentSupplement := &ResidentSupplement{
+		Unit:   t.Holder.UnitName,
+		Due:    s.supplementDue(t, d),
+		Fields: fields,
+		Fixed:  d.RoutingFields(),
+		Form:   pickFields(form, fields),
+		Notice: s.privacyNotice(d, audienceOf(d)),
+	}
 	for _, o := range t.Options {
 		if isSupplement(o) {
-			residentSupplement.Answers = append(residentSupplement.Answers, FollowedAsk{Task: t.ID, Answer: o.Answer, Label: o.Resident, Opinion: o.Opinion})
+			residentSupplement.Answers = append(residentSupplement.Answers, FollowedAsk{
+				Task:    t.ID,
+				Answer:  o.Answer,
+				Label:   o.Resident,
+				Opinion: o.Opinion,
+			})
 		}
 	}
 	residentSupplement.addRequestedChanges(desk.Tasks, t)
@@ -112,7 +129,8 @@ func (s *Service) addApplicantActions(ctx context.Context, f *Followed, desk rec
 	return nil
 }
 
-// addRequestedChanges fills c.Missing and c.Disputed from the answers that sent the case to open's stage since that stage last ended.
+// addRequestedChanges fills c.Missing and c.Disputed from the answers that sent the case to open's stage since that
+// stage last ended.
 func (c *ResidentSupplement) addRequestedChanges(tasks []record.Task, open record.Task) {
 	since := int64(-1)
 	for _, t := range tasks {
@@ -124,7 +142,8 @@ func (c *ResidentSupplement) addRequestedChanges(tasks []record.Task, open recor
 		asks := func(o procedure.Option) bool {
 			return o.Answer == t.Answer && o.Told && slices.Contains(o.Then, open.Stage)
 		}
-		if t.State == record.TaskDone && t.Added == "" && t.Seq > since && t.Opinion != "" && slices.ContainsFunc(t.Options, asks) {
+		if t.State == record.TaskDone && t.Added == "" && t.Seq > since && t.Opinion != "" &&
+			slices.ContainsFunc(t.Options, asks) {
 			c.Missing, c.Disputed = append(c.Missing, t.Opinion), append(c.Disputed, t.Disputed...)
 		}
 	}
@@ -135,7 +154,8 @@ func (c *ResidentSupplement) hasField(field string) bool {
 	return slices.ContainsFunc(c.Fields, func(f flow.Field) bool { return f.Name == field })
 }
 
-// supplementDue returns a sentence with the deadline of the supplement task t, even if past, or "" if t has none or is paused.
+// supplementDue returns a sentence with the deadline of the supplement task t, even if past, or "" if t has
+// none or is paused.
 func (s *Service) supplementDue(t record.Task, d *flow.Definition) string {
 	if t.Due == nil || t.Paused {
 		return ""
@@ -165,17 +185,26 @@ func (s *Service) supplementAsResident(ctx context.Context, in *supplementInput)
 	if err != nil {
 		return nil, err
 	}
-	b := ResidentAnswer{Task: sent.Task, Answer: procedure.Answer(sent.Answer), Opinion: strings.TrimSpace(sent.Opinion)}
+	b := ResidentAnswer{
+		Task:    sent.Task,
+		Answer:  procedure.Answer(sent.Answer),
+		Opinion: strings.TrimSpace(sent.Opinion),
+	}
 	ctx = withResidentCaller(ctx, filed.Actor.Unit, idempotency.Digest(filed.Case, b.Task, b.Answer, form, b.Opinion))
-	return s.sendOnce(ctx, filed, func() (*record.Command, error) { return s.storeSupplement(ctx, filed, b, form, sent.Papers) })
+	return s.sendOnce(ctx, filed, func() (*record.Command, error) {
+		return s.storeSupplement(ctx, filed, b, form, sent.Papers)
+	})
 }
 
 // maxSupplements is how many supplements with new attachments one address may send before it must pause.
 const maxSupplements = 60
 
-// storeSupplement validates the supplemented form sent, and stores its new files and then the command that answers the task.
-// It refuses a supplement that nobody asked for, or that has neither a change nor an opinion. Uploads are rate-limited.
-func (s *Service) storeSupplement(ctx context.Context, filed record.Command, b ResidentAnswer, sent []byte, files []huma.FormFile) (*record.Command, error) {
+// storeSupplement validates the supplemented form sent, and stores its new files and then the command that
+// answers the task. It refuses a supplement that nobody asked for, or that has neither a change nor an opinion.
+// Uploads are rate-limited.
+func (s *Service) storeSupplement(
+	ctx context.Context, filed record.Command, b ResidentAnswer, sent []byte, files []huma.FormFile,
+) (*record.Command, error) {
 	now, err := s.buildResidentView(ctx, filed)
 	if err != nil {
 		return nil, err
@@ -203,7 +232,8 @@ func (s *Service) storeSupplement(ctx context.Context, filed record.Command, b R
 	if err != nil {
 		return nil, err
 	}
-	task := desk.Tasks[slices.IndexFunc(desk.Tasks, func(t record.Task) bool { return t.ID == b.Task })] // a task is never removed
+	// a task is never removed
+	task := desk.Tasks[slices.IndexFunc(desk.Tasks, func(t record.Task) bool { return t.ID == b.Task })]
 	c, err := s.Cases.PrepareResidentSupplement(ctx, desk, task, form)
 	if err == nil && len(papers) > 0 {
 		if err := s.rateLimit(ctx, "correction", maxSupplements); err != nil {
@@ -218,7 +248,8 @@ func (s *Service) storeSupplement(ctx context.Context, filed record.Command, b R
 		return nil, asked.hideStaffFindings(err)
 	}
 	if c.Amended == nil && b.Opinion == "" {
-		return nil, procedure.Invalidf("correction.unchanged", "还没有改动。请补上材料或者改正内容；认为不用补的，请写明原因。")
+		return nil, procedure.Invalidf("correction.unchanged",
+			"还没有改动。请补上材料或者改正内容；认为不用补的，请写明原因。")
 	}
 	if c.Papers, err = s.Cases.NewFormAttachments(ctx, version.Procedure, filed.Case, c.Fields); err != nil {
 		return nil, err
@@ -231,8 +262,9 @@ func (s *Service) storeSupplement(ctx context.Context, filed record.Command, b R
 	return s.storeResidentCommand(ctx, filed, c)
 }
 
-// mergeForm returns the filed form with the applicant's editable fields taken from sent, and without the fields of later stages.
-// Other fields of sent are ignored, so that no refusal reveals whether the applicant has guessed a field of the staff.
+// mergeForm returns the filed form with the applicant's editable fields taken from sent, and without the fields of
+// later stages. Other fields of sent are ignored, so that no refusal reveals whether the applicant has guessed a
+// field of the staff.
 func (c *ResidentSupplement) mergeForm(d *flow.Definition, current, sent []byte) ([]byte, error) {
 	var own, others []flow.Field
 	for _, f := range d.Form {
@@ -249,8 +281,8 @@ func (c *ResidentSupplement) mergeForm(d *flow.Definition, current, sent []byte)
 	return json.Marshal(form)
 }
 
-// hideStaffFindings removes from a refusal the findings on fields of the staff, which may quote their values. If none remains, it
-// returns a refusal that sends the applicant to the counter.
+// hideStaffFindings removes from a refusal the findings on fields of the staff, which may quote their values. If none
+// remains, it returns a refusal that sends the applicant to the counter.
 func (c *ResidentSupplement) hideStaffFindings(err error) error {
 	p := procedure.AsError(err)
 	if p == nil || len(p.Fields) == 0 {
@@ -261,7 +293,8 @@ func (c *ResidentSupplement) hideStaffFindings(err error) error {
 		return !c.hasField(field)
 	})
 	if len(p.Fields) == 0 {
-		return procedure.Invalidf("correction.counter", "这样改，和已经审核的内容对不上。请带上材料，到%s办理。", c.Unit)
+		return procedure.Invalidf("correction.counter", "这样改，和已经审核的内容对不上。请带上材料，到%s办理。",
+			c.Unit)
 	}
 	return p
 }

@@ -16,12 +16,15 @@ func (s *Service) smsField(d *flow.Definition) string {
 	return d.ResidentPhone()
 }
 
-// residentFields returns a form's public fields. If SMS is on, the phone field's help adds that case number and result are texted.
+// residentFields returns a form's public fields. If SMS is on, the phone field's help adds that case number and
+// result are texted.
 func (s *Service) residentFields(d *flow.Definition) []flow.Field {
 	fields := d.ResidentFields()
 	for i, f := range fields {
 		if f.Name == s.smsField(d) {
-			fields[i].Help = strings.TrimPrefix(strings.TrimSuffix(f.Help, "。")+"。留手机号的，编号和结果会发短信告诉您", "。")
+			fields[i].Help = strings.TrimPrefix(
+				strings.TrimSuffix(f.Help, "。")+"。留手机号的，编号和结果会发短信告诉您", "。",
+			)
 		}
 	}
 	return fields

@@ -22,6 +22,9 @@ func TestTextsArePromisedOnlyWhereTheyAreSent(t *testing.T) {
 		require.Equal(t, on, s.sendsSMS(d, []byte(`{"phone":"138 0000 0001"}`)))
 		require.False(t, s.sendsSMS(d, []byte(`{"phone":"0551-62345678"}`)))
 	}
-	two := &flow.Definition{Public: true, Form: []flow.Field{{Name: "a", Type: procedure.FieldPhone}, {Name: "b", Type: procedure.FieldPhone}}}
+	two := &flow.Definition{
+		Public: true,
+		Form:   []flow.Field{{Name: "a", Type: procedure.FieldPhone}, {Name: "b", Type: procedure.FieldPhone}},
+	}
 	require.False(t, New(Deps{SMS: true}).sendsSMS(two, []byte(`{"a":"13800000001"}`)), "it may be somebody else's")
 }

@@ -18,8 +18,9 @@ const (
 	MaxFile = 20 << 20
 )
 
-// ReadBody validates a JSON body within MaxBody, leaves it readable, and returns its canonical form. It returns nil after parsing a
-// multipart body for Upload, or dropping a body that op does not take. now is wall-clock time, for the read deadline.
+// ReadBody validates a JSON body within MaxBody, leaves it readable, and returns its canonical form. It returns nil
+// after parsing a multipart body for Upload, or dropping a body that op does not take. now is wall-clock time, for
+// the read deadline.
 func ReadBody(g *gin.Context, op *huma.Operation, now time.Time) (canonical []byte, err error) {
 	if op.RequestBody == nil {
 		g.Request.Body = http.NoBody
@@ -28,9 +29,11 @@ func ReadBody(g *gin.Context, op *huma.Operation, now time.Time) (canonical []by
 	media, _, err := mime.ParseMediaType(g.GetHeader("Content-Type"))
 	if err != nil || op.RequestBody.Content[media] == nil {
 		if op.RequestBody.Content["multipart/form-data"] != nil {
-			return nil, NewProblem(http.StatusUnsupportedMediaType, "input.media_type", "请以表单文件（multipart/form-data）的方式上传。")
+			return nil, NewProblem(http.StatusUnsupportedMediaType, "input.media_type",
+				"请以表单文件（multipart/form-data）的方式上传。")
 		}
-		return nil, NewProblem(http.StatusUnsupportedMediaType, "input.media_type", "只接受 JSON 格式（application/json）。")
+		return nil, NewProblem(http.StatusUnsupportedMediaType, "input.media_type",
+			"只接受 JSON 格式（application/json）。")
 	}
 	if media == "multipart/form-data" {
 		defer setReadDeadline(g, now.Add(FileWithin))()
@@ -39,7 +42,8 @@ func ReadBody(g *gin.Context, op *huma.Operation, now time.Time) (canonical []by
 	defer setReadDeadline(g, now.Add(bodyTimeout))()
 	raw, err := io.ReadAll(http.MaxBytesReader(g.Writer, g.Request.Body, MaxBody))
 	if errors.As(err, new(*http.MaxBytesError)) {
-		return nil, NewProblem(http.StatusRequestEntityTooLarge, "input.too_large", "提交的内容超过 256 KiB，请精简文字，或改用附件。")
+		return nil, NewProblem(http.StatusRequestEntityTooLarge, "input.too_large",
+			"提交的内容超过 256 KiB，请精简文字，或改用附件。")
 	}
 	if err != nil {
 		return nil, NewProblem(http.StatusBadRequest, "input.incomplete", "请求没有传完，请检查网络后重试。")
@@ -48,7 +52,8 @@ func ReadBody(g *gin.Context, op *huma.Operation, now time.Time) (canonical []by
 	return (&parser{body: true}).canonicalize(op.OperationID, raw)
 }
 
-// Strict validates a form's JSON as strictly as a request body, and returns it in canonical form: equal values give equal bytes.
+// Strict validates a form's JSON as strictly as a request body, and returns it in canonical form: equal values
+// give equal bytes.
 func Strict(form []byte) ([]byte, error) { return (&parser{root: "form"}).canonicalize("", form) }
 
 // Read timeouts of request bodies.
@@ -86,7 +91,8 @@ func parseLimitedUpload(g *gin.Context) error {
 }
 
 // ErrFileTooLarge refuses a file of more than MaxFile.
-var ErrFileTooLarge = NewProblem(http.StatusRequestEntityTooLarge, "file.too_large", "文件超过 20 MB，请压缩或拆分后上传。")
+var ErrFileTooLarge = NewProblem(http.StatusRequestEntityTooLarge, "file.too_large",
+	"文件超过 20 MB，请压缩或拆分后上传。")
 
 // DropUpload removes an upload's temporary files. net/http does so only for the request that it created, and the
 // request that carries the trace span is a copy.

@@ -22,8 +22,8 @@ func Config(doc *huma.OpenAPI) huma.Config {
 // only the OpenAPI document and take most of the time of registering routes.
 type RequestsOnly struct{ huma.Registry }
 
-// Schema returns an empty schema for a response body, and the wrapped registry's schema otherwise. It recognises a response body
-// by hint, the schema name that huma proposes, which then begins with Reply or StatusReply.
+// Schema returns an empty schema for a response body, and the wrapped registry's schema otherwise. It recognises a
+// response body by hint, the schema name that huma proposes, which then begins with Reply or StatusReply.
 func (r RequestsOnly) Schema(t reflect.Type, allowRef bool, hint string) *huma.Schema {
 	if strings.HasPrefix(hint, "Reply[") || strings.HasPrefix(hint, "StatusReply[") {
 		return &huma.Schema{}
@@ -37,7 +37,8 @@ func ProblemResponse(doc *huma.OpenAPI) *huma.Response {
 	return &huma.Response{Description: "出错", Content: map[string]*huma.MediaType{ProblemType: {Schema: schema}}}
 }
 
-// FinishDocument makes an OpenAPI document match the API: it marks lists as not nullable, and removes huma's own error model.
+// FinishDocument makes an OpenAPI document match the API: it marks lists as not nullable, and removes
+// huma's own error model.
 func FinishDocument(doc *huma.OpenAPI) {
 	schemas := doc.Components.Schemas.Map()
 	delete(schemas, "ErrorModel")

@@ -6,8 +6,8 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 )
 
-// replaceNilLists replaces nil slices with empty ones before a response is written, so that no list is null. It copies what
-// it changes, because responses share memory with caches and the catalogue.
+// replaceNilLists replaces nil slices with empty ones before a response is written, so that no list is null. It copies
+// what it changes, because responses share memory with caches and the catalogue.
 func replaceNilLists(_ huma.Context, _ string, v any) (any, error) {
 	rv := reflect.ValueOf(v)
 	if !rv.IsValid() {

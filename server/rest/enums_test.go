@@ -20,14 +20,30 @@ import (
 
 // narrowed are the fields whose enum tag takes only some values of their type, on purpose.
 var narrowed = []string{
-	"admin.BuiltInPost.Level", "admin.CustomPostInput.Level", "cases.CaseAction.Action",
-	"cases.FilingResult.State", "cases.TaskAction.Action", "contracts.Judged.Verdict",
-	"feedback.receivedInput.State", "flow.End.State", "flow.Field.Level",
-	"flow.Gap.Unit", "notifyapi.ChannelView.Channel", "notifyapi.ChoiceInput.Channels",
-	"notifyapi.ChoiceView.Channels", "ops.Incident.State", "opsapi.BatchCases.State",
-	"opsapi.BatchIncidents.State", "opsapi.BatchOrder.Remedy", "opsapi.CaseRemedyOrder.Remedy", "record.CustomPost.Level",
-	"admin.CustomPostView.ProposedLevels", "flow.Who.Leader", "procedure.Seat.Leader",
-	"flow.Answer.Means", "flow.Wording.Means", // only the checker uses mayGrant
+	"admin.BuiltInPost.Level",
+	"admin.CustomPostInput.Level",
+	"cases.CaseAction.Action",
+	"cases.FilingResult.State",
+	"cases.TaskAction.Action",
+	"contracts.Judged.Verdict",
+	"feedback.receivedInput.State",
+	"flow.End.State",
+	"flow.Field.Level",
+	"flow.Gap.Unit",
+	"notifyapi.ChannelView.Channel",
+	"notifyapi.ChoiceInput.Channels",
+	"notifyapi.ChoiceView.Channels",
+	"ops.Incident.State",
+	"opsapi.BatchCases.State",
+	"opsapi.BatchIncidents.State",
+	"opsapi.BatchOrder.Remedy",
+	"opsapi.CaseRemedyOrder.Remedy",
+	"record.CustomPost.Level",
+	"admin.CustomPostView.ProposedLevels",
+	"flow.Who.Leader",
+	"procedure.Seat.Leader",
+	"flow.Answer.Means",
+	"flow.Wording.Means", // only the checker uses mayGrant
 }
 
 // unlisted are the constants that the API does not offer, by their types.
@@ -42,13 +58,19 @@ type sourceFile struct {
 func productFiles(t *testing.T) (files []sourceFile) {
 	t.Helper()
 	const root = "../.."
-	for _, top := range []string{"calendar", "rules", "procedure", "internal", "server", "features", "workflows/forecast", "workflows/recovery", "app"} {
+	for _, top := range []string{
+		"calendar", "rules", "procedure", "internal", "server", "features", "workflows/forecast", "workflows/recovery",
+		"app",
+	} {
 		err := filepath.WalkDir(filepath.Join(root, top), func(name string, _ fs.DirEntry, err error) error {
 			if err != nil || filepath.Ext(name) != ".go" || strings.HasSuffix(name, "_test.go") {
 				return err
 			}
 			parsed, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.SkipObjectResolution)
-			files = append(files, sourceFile{strings.TrimPrefix(filepath.ToSlash(filepath.Dir(name)), root+"/"), parsed})
+			files = append(files, sourceFile{
+				strings.TrimPrefix(filepath.ToSlash(filepath.Dir(name)), root+"/"),
+				parsed,
+			})
 			return err
 		})
 		require.NoError(t, err)

@@ -85,11 +85,19 @@ func NewProblem(status int, code, detail string) *Problem {
 
 // titles are the short names of the statuses.
 var titles = map[int]string{
-	http.StatusBadRequest: "请求格式有误", http.StatusUnauthorized: "未登录", http.StatusForbidden: "无权操作",
-	http.StatusNotFound: "未找到", http.StatusMethodNotAllowed: "不支持的操作", http.StatusConflict: "状态冲突",
-	http.StatusRequestTimeout: "请求超时", http.StatusRequestEntityTooLarge: "内容过大",
-	http.StatusUnsupportedMediaType: "不支持的格式", http.StatusUnprocessableEntity: "填写有误",
-	http.StatusTooManyRequests: "操作过于频繁", http.StatusInternalServerError: "系统故障", http.StatusServiceUnavailable: "服务暂不可用",
+	http.StatusBadRequest:            "请求格式有误",
+	http.StatusUnauthorized:          "未登录",
+	http.StatusForbidden:             "无权操作",
+	http.StatusNotFound:              "未找到",
+	http.StatusMethodNotAllowed:      "不支持的操作",
+	http.StatusConflict:              "状态冲突",
+	http.StatusRequestTimeout:        "请求超时",
+	http.StatusRequestEntityTooLarge: "内容过大",
+	http.StatusUnsupportedMediaType:  "不支持的格式",
+	http.StatusUnprocessableEntity:   "填写有误",
+	http.StatusTooManyRequests:       "操作过于频繁",
+	http.StatusInternalServerError:   "系统故障",
+	http.StatusServiceUnavailable:    "服务暂不可用",
 }
 
 // statuses maps each kind of refusal to its HTTP status.
@@ -118,23 +126,29 @@ func Explain(ctx context.Context, log *slog.Logger, err error) *Problem {
 		return p
 	case errors.As(err, new(FileStoreError)) && !dberror.IsDiskFull(err):
 		log.ErrorContext(ctx, "the file store fails", "error", err)
-		return NewProblem(http.StatusServiceUnavailable, "files.unavailable", "附件存储暂时不能用，本次操作未确认完成。请通知运维人员，以后用同一内容重试，不会重复办理。")
+		return NewProblem(http.StatusServiceUnavailable, "files.unavailable",
+			"附件存储暂时不能用，本次操作未确认完成。请通知运维人员，以后用同一内容重试，不会重复办理。")
 	case errors.Is(err, context.DeadlineExceeded):
-		return NewProblem(http.StatusServiceUnavailable, "server.timeout", "系统繁忙，未能及时完成。请稍后用同一内容重试，不会重复办理。")
+		return NewProblem(http.StatusServiceUnavailable, "server.timeout",
+			"系统繁忙，未能及时完成。请稍后用同一内容重试，不会重复办理。")
 	case dberror.IsDiskFull(err):
 		log.ErrorContext(ctx, "the disk is full", "error", err)
-		return NewProblem(http.StatusServiceUnavailable, "server.disk_full", "服务器的磁盘已满，本次操作未确认完成。请通知运维人员，以后用同一内容重试，不会重复办理。")
+		return NewProblem(http.StatusServiceUnavailable, "server.disk_full",
+			"服务器的磁盘已满，本次操作未确认完成。请通知运维人员，以后用同一内容重试，不会重复办理。")
 	case dberror.IsUnwritable(err):
 		log.ErrorContext(ctx, "the database cannot be written", "error", err)
-		return NewProblem(http.StatusServiceUnavailable, "server.read_only", "数据库现在不能写入，本次操作未确认完成。请通知运维人员，以后用同一内容重试，不会重复办理。")
+		return NewProblem(http.StatusServiceUnavailable, "server.read_only",
+			"数据库现在不能写入，本次操作未确认完成。请通知运维人员，以后用同一内容重试，不会重复办理。")
 	case isDatabaseUnreachable(err):
 		log.WarnContext(ctx, "the database is not there", "error", err)
-		return NewProblem(http.StatusServiceUnavailable, "server.unavailable", "数据库暂时连接不上，本次操作未确认完成。请稍后用同一内容重试，不会重复办理。")
+		return NewProblem(http.StatusServiceUnavailable, "server.unavailable",
+			"数据库暂时连接不上，本次操作未确认完成。请稍后用同一内容重试，不会重复办理。")
 	}
 	return Fault(ctx, log, err)
 }
 
-// isDatabaseUnreachable reports whether an error is a transient failure to reach the database, such as during a restart.
+// isDatabaseUnreachable reports whether an error is a transient failure to reach the database, such as
+// during a restart.
 func isDatabaseUnreachable(err error) bool {
 	var said interface{ SQLState() string }
 	if errors.As(err, &said) { // PostgreSQL: the operator has ended it (57P), the connection is no more (08)
@@ -151,7 +165,8 @@ func Fault(ctx context.Context, log *slog.Logger, err error) *Problem {
 		level = slog.LevelInfo // the caller went away
 	}
 	log.Log(ctx, level, "request failed", "reference", reference, "error", err)
-	p := NewProblem(http.StatusInternalServerError, "server.fault", "系统出现故障，本次操作未确认完成。请稍后重试；若仍不成功，请将编号 "+reference+" 告知运维人员。")
+	p := NewProblem(http.StatusInternalServerError, "server.fault",
+		"系统出现故障，本次操作未确认完成。请稍后重试；若仍不成功，请将编号 "+reference+" 告知运维人员。")
 	p.Reference = reference
 	return p
 }

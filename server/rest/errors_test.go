@@ -16,7 +16,9 @@ import (
 
 func TestEveryRefusalHasAStatus(t *testing.T) {
 	t.Parallel()
-	for _, kind := range []procedure.Refusal{procedure.Invalid, procedure.Conflict, procedure.Forbidden, procedure.NotFound} {
+	for _, kind := range []procedure.Refusal{
+		procedure.Invalid, procedure.Conflict, procedure.Forbidden, procedure.NotFound,
+	} {
 		require.NotZero(t, statuses[kind], kind)
 		require.NotEmpty(t, titles[statuses[kind]])
 	}

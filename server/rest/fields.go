@@ -10,9 +10,11 @@ import (
 // maxFields limits the text fields of an upload together. net/http alone would hold 10 MiB of them in memory.
 const maxFields = 1 << 20
 
-var errFieldsTooLarge = NewProblem(http.StatusRequestEntityTooLarge, "input.too_large", "填写的内容过长，请缩短以后重新提交。")
+var errFieldsTooLarge = NewProblem(http.StatusRequestEntityTooLarge, "input.too_large",
+	"填写的内容过长，请缩短以后重新提交。")
 
-// parseUpload is ParseMultipartForm with a limit on the text fields, which it normalises. Files beyond the first MiB go to temporary files.
+// parseUpload is ParseMultipartForm with a limit on the text fields, which it normalises. Files beyond the first MiB go
+// to temporary files.
 func parseUpload(r *http.Request) error {
 	source := *r // MultipartReader would mark r as read
 	parts, err := source.MultipartReader()

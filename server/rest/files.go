@@ -24,7 +24,8 @@ func FileName(raw string) (string, error) {
 	return name, nil
 }
 
-// Disposition returns a download's Content-Disposition header, with an ASCII name for old browsers and the real one (RFC 5987).
+// Disposition returns a download's Content-Disposition header, with an ASCII name for old browsers and the
+// real one (RFC 5987).
 func Disposition(name string) string {
 	ascii := strings.Map(func(r rune) rune {
 		if r < 0x20 || r > 0x7e || r == '"' || r == '\\' || r == '%' {
@@ -32,5 +33,6 @@ func Disposition(name string) string {
 		}
 		return r
 	}, name)
-	return `attachment; filename="` + ascii + `"; filename*=UTF-8''` + strings.ReplaceAll(url.QueryEscape(name), "+", "%20")
+	return `attachment; filename="` + ascii + `"; filename*=UTF-8''` +
+		strings.ReplaceAll(url.QueryEscape(name), "+", "%20")
 }

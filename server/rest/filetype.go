@@ -25,7 +25,8 @@ const (
 	typeText = "text/plain"
 )
 
-// allowedTypes maps each allowed media type to its extensions, the usual one first. SVG and HTML can carry script and are not allowed.
+// allowedTypes maps each allowed media type to its extensions, the usual one first. SVG and HTML can carry script
+// and are not allowed.
 var allowedTypes = map[string][]string{
 	PDF:                   {".pdf"},
 	typeOFD:               {".ofd"},
@@ -44,8 +45,8 @@ var allowedTypes = map[string][]string{
 	typeText:              {".txt"},
 }
 
-// FileType judges a file by its content. It returns its name, with the extension corrected if necessary, and its media type.
-// It refuses content of a type that is not allowed, and says what to do instead.
+// FileType judges a file by its content. It returns its name, with the extension corrected if necessary, and its media
+// type. It refuses content of a type that is not allowed, and says what to do instead.
 func FileType(name string, content []byte) (trueName, mediaType string, err error) {
 	found := mimetype.Detect(content)
 	mediaType = mediaTypeOf(found, content)
@@ -114,7 +115,8 @@ func mediaTypeOf(found *mimetype.MIME, content []byte) string {
 	return found.String()
 }
 
-// oleType tells .doc from .xls by the name of the main stream, which is stored in UTF-16. It returns "" for any other format.
+// oleType tells .doc from .xls by the name of the main stream, which is stored in UTF-16. It returns "" for
+// any other format.
 func oleType(content []byte) string {
 	hasStream := func(name string) bool {
 		return bytes.Contains(content, []byte(strings.Join(strings.Split(name, ""), "\x00")))
@@ -133,7 +135,8 @@ func oleType(content []byte) string {
 // officeVariant matches the content type of a template or of a file with macros.
 var officeVariant = regexp.MustCompile(`(document|sheet|template|addin)\.macroEnabled(Template)?\.main|template\.main`)
 
-// isOrdinaryOfficeFile tells .docx and .xlsx from formats such as .docm, .xltx and .xlsb, which sniffing takes for them.
+// isOrdinaryOfficeFile tells .docx and .xlsx from formats such as .docm, .xltx and .xlsb, which
+// sniffing takes for them.
 func isOrdinaryOfficeFile(content []byte) bool {
 	entry := zipEntry(content, "[Content_Types].xml")
 	if entry == nil || zipEntry(content, "xl/workbook.bin") != nil {
@@ -148,7 +151,8 @@ func isOrdinaryOfficeFile(content []byte) bool {
 	return err == nil && !officeVariant.Match(types)
 }
 
-// refuseFile returns the refusal of a file with its remedy. The code tells clients whether the extension alone was acceptable.
+// refuseFile returns the refusal of a file with its remedy. The code tells clients whether the extension
+// alone was acceptable.
 func refuseFile(name string, found *mimetype.MIME) error {
 	extension := extensionOf(name)
 	code := "file.type"

@@ -12,7 +12,8 @@ import (
 	"github.com/gin-gonic/gin"
 )
 
-// Form is a form submitted by a server-rendered page. Its texts are normalised. Its files are held in memory and never written to disk.
+// Form is a form submitted by a server-rendered page. Its texts are normalised. Its files are held in memory and
+// never written to disk.
 type Form struct {
 	url.Values
 	Files []FormFile
@@ -29,8 +30,8 @@ type FormFile struct {
 // everything.
 const maxDrained = 10 * MaxFile
 
-// ReadForm parses the form of a server-rendered page. files limits the total size of its files in bytes. With an error, f still has
-// the parts that were read before it. now is wall-clock time, for the read deadline.
+// ReadForm parses the form of a server-rendered page. files limits the total size of its files in bytes. With an error,
+// f still has the parts that were read before it. now is wall-clock time, for the read deadline.
 func ReadForm(g *gin.Context, now time.Time, files int64) (f Form, err error) {
 	defer setReadDeadline(g, now.Add(FileWithin))()
 	const overhead = 64 << 10
@@ -46,9 +47,11 @@ func ReadForm(g *gin.Context, now time.Time, files int64) (f Form, err error) {
 	if errors.As(err, new(*http.MaxBytesError)) {
 		_, _ = io.Copy(io.Discard, io.LimitReader(body, maxDrained)) // the client may have disconnected
 		if files == 0 {
-			return f, NewProblem(http.StatusRequestEntityTooLarge, "input.too_large", "填写的内容过长，请缩短以后重新提交。")
+			return f, NewProblem(http.StatusRequestEntityTooLarge, "input.too_large",
+				"填写的内容过长，请缩短以后重新提交。")
 		}
-		return f, NewProblem(http.StatusRequestEntityTooLarge, "file.too_large", "上传的文件超过 20 MB，没有收下。请压缩以后重新上传；有几个文件的，要一次传齐。")
+		return f, NewProblem(http.StatusRequestEntityTooLarge, "file.too_large",
+			"上传的文件超过 20 MB，没有收下。请压缩以后重新上传；有几个文件的，要一次传齐。")
 	}
 	return f, NewProblem(http.StatusBadRequest, "input.malformed", "内容没有传完整，请检查网络后重试。")
 }
@@ -83,7 +86,8 @@ func readForm(r *http.Request) (f Form, err error) {
 	}
 }
 
-// add reads one part of a multipart body into f, as a file or a normalised text field. It skips a file input that was left empty.
+// add reads one part of a multipart body into f, as a file or a normalised text field. It skips a file input
+// that was left empty.
 func (f *Form) add(part *multipart.Part) error {
 	content, err := io.ReadAll(part)
 	switch {
@@ -91,11 +95,13 @@ func (f *Form) add(part *multipart.Part) error {
 		return err
 	case part.FileName() != "":
 		f.Files = append(f.Files, FormFile{Field: part.FormName(), Name: part.FileName(), Content: content})
-	case !strings.Contains(part.Header.Get("Content-Disposition"), "filename="): // a file that nobody has chosen has an empty one
+	case !strings.Contains(part.Header.Get("Content-Disposition"), "filename="):
+		// a file that nobody has chosen has an empty one
 		f.Add(part.FormName(), normalizeField(part.FormName(), string(content)))
 	}
 	return nil
 }
 
-// Line returns the first value of the text field name without surrounding white space. It does not check for line breaks.
+// Line returns the first value of the text field name without surrounding white space. It does not
+// check for line breaks.
 func (f Form) Line(name string) string { return strings.TrimSpace(f.Get(name)) }

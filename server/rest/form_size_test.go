@@ -34,7 +34,11 @@ func TestOversizedFormHoldsNoFile(t *testing.T) {
 
 func TestTheTextsOfFormsAreNormalised(t *testing.T) {
 	t.Parallel()
-	fields := apiclient.Multipart(map[string]string{"text": "一\r\n二\r三", "who": "\u200b"}, apiclient.File{Field: "file", Name: "a.txt", Content: []byte("\r\n")})
+	fields := apiclient.Multipart(map[string]string{"text": "一\r\n二\r三", "who": "\u200b"}, apiclient.File{
+		Field:   "file",
+		Name:    "a.txt",
+		Content: []byte("\r\n"),
+	})
 	request := func(kind, body string) *http.Request {
 		r := httptest.NewRequestWithContext(t.Context(), http.MethodPost, "/", strings.NewReader(body))
 		r.Header.Set("Content-Type", kind)

@@ -21,7 +21,8 @@ var keyPattern = regexp.MustCompile(`^[A-Za-z0-9_-]{16,64}$`)
 
 var (
 	errKeyMissing = procedure.Invalidf("idempotency.missing", "缺少 Idempotency-Key 请求头，无法保证不重复办理。")
-	errKeyInvalid = procedure.Invalidf("idempotency.invalid", "Idempotency-Key 应为 UUID，或 16–64 个字母、数字、下划线、连字符。")
+	errKeyInvalid = procedure.Invalidf("idempotency.invalid",
+		"Idempotency-Key 应为 UUID，或 16–64 个字母、数字、下划线、连字符。")
 )
 
 // Key returns the idempotency key of a request. It refuses a missing or malformed one.
@@ -39,7 +40,9 @@ func Key(r *http.Request) (string, error) {
 // KeyParam returns the OpenAPI parameter of the idempotency key.
 func KeyParam() *huma.Param {
 	return &huma.Param{
-		Name: KeyHeader, In: "header", Required: true,
+		Name:        KeyHeader,
+		In:          "header",
+		Required:    true,
 		Description: "UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。",
 		Schema:      &huma.Schema{Type: huma.TypeString, Pattern: keyPattern.String()},
 	}
@@ -78,8 +81,8 @@ func Once[I, O any](h Handler[I, O]) Binder {
 	}
 }
 
-// runOnce returns the response stored under the request's idempotency key, or else runs h and stores its response. An error of h
-// releases the key.
+// runOnce returns the response stored under the request's idempotency key, or else runs h and stores its response. An
+// error of h releases the key.
 func runOnce[I, O any](ctx context.Context, onces Idempotency, in *I, h Handler[I, O]) (*O, error) {
 	c := CallOf(ctx)
 	stored, fresh, err := onces.ReserveKey(ctx, c.User, c.Key, c.Digest)

@@ -15,8 +15,8 @@ import (
 //go:embed labels.json
 var labelFile []byte
 
-// labels are the Chinese names of the API's input fields, for refusals. A key is a field's name, or where the name has several meanings
-// "operation.name" or "parent.name". The parent of a parameter is "query" or "path".
+// labels are the Chinese names of the API's input fields, for refusals. A key is a field's name, or where the name has
+// several meanings "operation.name" or "parent.name". The parent of a parameter is "query" or "path".
 var labels = sync.OnceValue(func() map[string]string {
 	all := map[string]string{}
 	if err := json.Unmarshal(labelFile, &all); err != nil {
@@ -35,8 +35,8 @@ func labelKey(operation, parent, name string) string {
 	return ""
 }
 
-// describePath names the field at a path of the input as a clerk would: add[0].name is 「补登的人」第 1 项的「姓名」. The description ends
-// at a member that has no label, and at a form, whose members are labelled by its procedure.
+// describePath names the field at a path of the input as a clerk would: add[0].name is 「补登的人」第 1 项的「姓名」.
+// The description ends at a member that has no label, and at a form, whose members are labelled by its procedure.
 func describePath(operation, path string) string {
 	var parts []string
 	parent := ""
@@ -63,8 +63,8 @@ func describePath(operation, path string) string {
 	return strings.Join(parts, "的")
 }
 
-// describeError returns the sentence about an invalid field, without a full stop. A field that the API does not know has no label, and is
-// named as it was sent.
+// describeError returns the sentence about an invalid field, without a full stop. A field that the API does not know
+// has no label, and is named as it was sent.
 func describeError(operation string, e ProblemError) string {
 	if e.Code == "input.unknown" || e.Code == "input.duplicate" {
 		return "「" + e.Path + "」" + e.Message
@@ -72,8 +72,9 @@ func describeError(operation string, e ProblemError) string {
 	return describePath(operation, e.Path) + e.Message
 }
 
-// NameFormField adds the field's title to err, in place, if err refuses control characters in a case's form; other errors pass
-// unchanged. find returns the form's procedure, which is unknown while a body is parsed, and is called only for such a refusal.
+// NameFormField adds the field's title to err, in place, if err refuses control characters in a case's form; other
+// errors pass unchanged. find returns the form's procedure, which is unknown while a body is parsed, and is called only
+// for such a refusal.
 func NameFormField(err error, find func() procedure.Procedure) error {
 	p, ok := errors.AsType[*Problem](err)
 	if !ok || p.Code != "input.control" || len(p.Errors) != 1 {

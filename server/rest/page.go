@@ -28,15 +28,21 @@ func (p Page) Covers(path string) bool {
 	return path == p.Prefix || strings.HasPrefix(path, strings.TrimSuffix(p.Prefix, "/")+"/")
 }
 
-// PublicPages returns a Page below urlpath.Public that serves the requests which claims selects, with gzip and RequestTimeout.
+// PublicPages returns a Page below urlpath.Public that serves the requests which claims selects, with gzip
+// and RequestTimeout.
 func PublicPages(proxies Proxies, serve gin.HandlerFunc, claims func(*http.Request) bool) Page {
 	pages := NewGin(proxies)
 	pages.NoRoute(serve)
-	return Page{Name: "notice", Prefix: urlpath.Public, Claims: claims, Handler: Compressed(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		ctx, cancel := context.WithTimeout(r.Context(), RequestTimeout)
-		defer cancel()
-		pages.ServeHTTP(w, r.WithContext(ctx))
-	}))}
+	return Page{
+		Name:   "notice",
+		Prefix: urlpath.Public,
+		Claims: claims,
+		Handler: Compressed(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			ctx, cancel := context.WithTimeout(r.Context(), RequestTimeout)
+			defer cancel()
+			pages.ServeHTTP(w, r.WithContext(ctx))
+		})),
+	}
 }
 
 // NoStore wraps a handler so that its responses are not cached.

@@ -17,7 +17,8 @@ func EndTime(t time.Time) string {
 	return calendar.DateOf(t).Long() + t.In(calendar.Zone).Format(" 15:04")
 }
 
-// Origin returns the URL under which residents reach the platform, with the base path: configured if set, else the request's.
+// Origin returns the URL under which residents reach the platform, with the base path: configured if set,
+// else the request's.
 func (p Proxies) Origin(ctx context.Context, configured string) string {
 	if configured != "" {
 		return p.OriginOf(nil, configured)
@@ -25,7 +26,8 @@ func (p Proxies) Origin(ctx context.Context, configured string) string {
 	return p.OriginOf(RequestOf(ctx), "")
 }
 
-// OriginOf is Origin for callers that have the request itself, such as server-rendered pages. r may be nil if configured is set.
+// OriginOf is Origin for callers that have the request itself, such as server-rendered pages. r may be nil if
+// configured is set.
 func (p Proxies) OriginOf(r *http.Request, configured string) string {
 	if configured != "" {
 		return strings.TrimSuffix(configured, "/")

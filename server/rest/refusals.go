@@ -15,7 +15,8 @@ func RequireName(name string) (string, error) {
 	return name, nil
 }
 
-// Refusal returns the user-facing message of a *Problem (of any status) or a *procedure.Error, and "" for nil and other errors.
+// Refusal returns the user-facing message of a *Problem (of any status) or a *procedure.Error, and "" for nil
+// and other errors.
 func Refusal(err error) string {
 	if problem, ok := errors.AsType[*Problem](err); ok {
 		return problem.Detail

@@ -63,11 +63,12 @@ func (p Proxies) Client(r *http.Request) string {
 	return a.String()
 }
 
-// UntrustedLocalProxy returns the peer's address, and whether it is a loopback proxy that forwards without being configured as
-// trusted. A remote proxy needs no warning: nobody can sign in through it.
+// UntrustedLocalProxy returns the peer's address, and whether it is a loopback proxy that forwards without being
+// configured as trusted. A remote proxy needs no warning: nobody can sign in through it.
 func (p Proxies) UntrustedLocalProxy(r *http.Request) (netip.Addr, bool) {
 	from, _ := Peer(r)
-	return from, from.IsLoopback() && r.Header.Get("X-Forwarded-For")+r.Header.Get("X-Forwarded-Proto") != "" && !p.isTrustedPeer(r)
+	return from, from.IsLoopback() && r.Header.Get("X-Forwarded-For")+r.Header.Get("X-Forwarded-Proto") != "" &&
+		!p.isTrustedPeer(r)
 }
 
 func (p Proxies) isTrustedPeer(r *http.Request) bool {
@@ -75,7 +76,8 @@ func (p Proxies) isTrustedPeer(r *http.Request) bool {
 	return ok && slices.ContainsFunc(p, func(n netip.Prefix) bool { return n.Contains(from) })
 }
 
-// Peer returns the IP address at the other end of the connection, which may be a proxy's, and false if it cannot be parsed.
+// Peer returns the IP address at the other end of the connection, which may be a proxy's, and false if it
+// cannot be parsed.
 func Peer(r *http.Request) (netip.Addr, bool) {
 	host, _, err := net.SplitHostPort(r.RemoteAddr)
 	if err != nil {

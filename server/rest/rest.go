@@ -22,7 +22,8 @@ type Handler[I, O any] func(ctx context.Context, in *I) (*O, error)
 // Binder registers one handler under an operation.
 type Binder func(a *API, op huma.Operation)
 
-// Bind returns a Binder that registers h and converts its errors with Explain. h must only read, or handle the idempotency key itself.
+// Bind returns a Binder that registers h and converts its errors with Explain. h must only read, or handle the
+// idempotency key itself.
 func Bind[I, O any](h Handler[I, O]) Binder {
 	return func(a *API, op huma.Operation) {
 		huma.Register(a.API, op, func(ctx context.Context, in *I) (*O, error) {

@@ -49,7 +49,8 @@ func (r Route) Described(text string) Route { r.Description = text; return r }
 // idempotent by nature, or returns a secret, which must not be stored for a retry.
 func (r Route) WithoutKey() Route { r.KeyExempt = true; return r }
 
-// WithSecretBody marks the route's request body as holding a password or another secret, so that its digest is not stored.
+// WithSecretBody marks the route's request body as holding a password or another secret, so that its
+// digest is not stored.
 func (r Route) WithSecretBody() Route { r.SecretBody = true; return r }
 
 // ForSystems opens a route to the service accounts that have one of the scopes.
@@ -64,7 +65,8 @@ func (r Route) MayBePending() Route { r.Pending = true; return r }
 // NeedsKey reports whether a request must have an Idempotency-Key.
 func (r Route) NeedsKey() bool { return r.Method != http.MethodGet && !r.KeyExempt }
 
-// MethodOverride is the header with which a POST stands for a PUT or a DELETE, for firewalls that pass only GET and POST.
+// MethodOverride is the header with which a POST stands for a PUT or a DELETE, for firewalls that pass
+// only GET and POST.
 const MethodOverride = "X-HTTP-Method-Override"
 
 // MethodParameter is the query parameter that does the same, for firewalls that also refuse the header.

@@ -25,7 +25,8 @@ type Enumeration[T any] interface {
 	Values() []T
 }
 
-// EnumOf returns an Alias that restricts every field of type T to T.Values() in the API's schema. An enum tag can narrow a field.
+// EnumOf returns an Alias that restricts every field of type T to T.Values() in the API's schema. An enum tag
+// can narrow a field.
 func EnumOf[T Enumeration[T]]() Alias { return Alias{reflect.TypeFor[T](), reflect.TypeFor[enum[T]]()} }
 
 // enum provides the schema of T.

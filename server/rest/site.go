@@ -17,7 +17,8 @@ import (
 
 // Site says where browsers reach the program. The zero value is the root of a host, outside any frame.
 //
-// Routes, templates and handlers use paths without the base. Mount removes it from requests; Path, SeeOther and WriteHTML add it to responses.
+// Routes, templates and handlers use paths without the base. Mount removes it from requests; Path, SeeOther and
+// WriteHTML add it to responses.
 type Site struct {
 	Origin string   // of the public URL, as a browser writes it; empty without one
 	Base   string   // the path of the public URL without a final slash: "/gongzhi", or ""
@@ -29,7 +30,8 @@ type Site struct {
 var (
 	basePattern   = regexp.MustCompile(`^(/[A-Za-z0-9_~-][A-Za-z0-9._~-]*)*$`)
 	originPattern = regexp.MustCompile(`^https?://([a-z0-9_-]+(\.[a-z0-9_-]+)*)(:[0-9]{1,5})?$`)
-	// A base that starts like one of the program's own paths could not be told from a request whose base the gateway has removed.
+	// A base that starts like one of the program's own paths could not be told from a request whose base the
+	// gateway has removed.
 	ownPaths = regexp.MustCompile(`^/(api$|(api/v1|assets|bs|gs|gys|healthz|notices|ps|readyz|sso|v)(/|$))`)
 	rootLink = regexp.MustCompile(` (?:href|src|action)="/[^"]*`)
 )
@@ -39,24 +41,35 @@ func ReadSite(publicURL, frameOrigins string) (Site, error) {
 	var s Site
 	if publicURL != "" {
 		u, err := url.Parse(publicURL)
-		if err != nil || (u.Scheme != "http" && u.Scheme != "https") || u.Host == "" || u.RawQuery != "" || u.Fragment != "" {
-			return Site{}, errors.New("GONGZHI_PUBLIC_URL 应写作 https://vote.example.cn，在网关的子路径下的写作 https://zw.example.cn/gongzhi")
+		if err != nil || (u.Scheme != "http" && u.Scheme != "https") || u.Host == "" || u.RawQuery != "" ||
+			u.Fragment != "" {
+			return Site{},
+				errors.New("GONGZHI_PUBLIC_URL 应写作 https://vote.example.cn，在网关的子路径下的写作 https://zw.example.cn/gongzhi")
 		}
 		s.Origin, s.Base = originOf(u), u.EscapedPath()
 		if s.Base = strings.TrimSuffix(s.Base, "/"); strings.Trim(s.Base, "/") == "" {
 			s.Base = ""
 		}
 		if !basePattern.MatchString(s.Base) || (s.Base != "" && strings.ContainsAny(publicURL, "?#")) {
-			return Site{}, errors.New("GONGZHI_PUBLIC_URL 的路径只能用英文字母、数字和 - _ . ~，各段用一个 / 隔开，如 /apps/gongzhi")
+			return Site{}, errors.New(
+				"GONGZHI_PUBLIC_URL 的路径只能用英文字母、数字和 - _ . ~，各段用一个 / 隔开，如 /apps/gongzhi",
+			)
 		}
 		if ownPaths.MatchString(s.Base) {
-			return Site{}, fmt.Errorf("GONGZHI_PUBLIC_URL 的路径 %s 和本系统自己的地址重名，请换一个，如 /gongzhi", s.Base)
+			return Site{}, fmt.Errorf("GONGZHI_PUBLIC_URL 的路径 %s 和本系统自己的地址重名，请换一个，如 /gongzhi",
+				s.Base)
 		}
 	}
-	for _, text := range strings.FieldsFunc(frameOrigins, func(r rune) bool { return strings.ContainsRune(",，、;； \t\r\n", r) }) {
+	for _, text := range strings.FieldsFunc(frameOrigins, func(r rune) bool {
+		return strings.ContainsRune(",，、;； \t\r\n", r)
+	}) {
 		u, err := url.Parse(text)
-		if err != nil || u.User != nil || strings.Trim(u.Path, "/")+u.RawQuery+u.Fragment != "" || !originPattern.MatchString(originOf(u)) {
-			return Site{}, fmt.Errorf("GONGZHI_FRAME_ORIGINS 的第 %d 项应写作 https://portal.example.cn：带协议，不带路径，不用通配符", len(s.Frames)+1)
+		if err != nil || u.User != nil || strings.Trim(u.Path, "/")+u.RawQuery+u.Fragment != "" ||
+			!originPattern.MatchString(originOf(u)) {
+			return Site{}, fmt.Errorf(
+				"GONGZHI_FRAME_ORIGINS 的第 %d 项应写作 https://portal.example.cn：带协议，不带路径，不用通配符",
+				len(s.Frames)+1,
+			)
 		}
 		s.Frames = append(s.Frames, originOf(u))
 	}
@@ -66,7 +79,8 @@ func ReadSite(publicURL, frameOrigins string) (Site, error) {
 
 // originOf returns the origin of a URL in lower case and without a default port.
 func originOf(u *url.URL) string {
-	return u.Scheme + "://" + strings.TrimSuffix(strings.ToLower(u.Host), map[string]string{"http": ":80", "https": ":443"}[u.Scheme])
+	return u.Scheme + "://" +
+		strings.TrimSuffix(strings.ToLower(u.Host), map[string]string{"http": ":80", "https": ":443"}[u.Scheme])
 }
 
 type siteKey struct{}
@@ -77,8 +91,8 @@ func SiteOf(ctx context.Context) Site {
 	return s
 }
 
-// Mount is the outermost middleware: it puts s into the context and strips the base path, which a gateway may or may not pass on.
-// If framing is allowed, it also drops the cookies of cross-site requests that are not navigations.
+// Mount is the outermost middleware: it puts s into the context and strips the base path, which a gateway may or may
+// not pass on. If framing is allowed, it also drops the cookies of cross-site requests that are not navigations.
 func (s Site) Mount(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		r = r.WithContext(context.WithValue(r.Context(), siteKey{}, s))
@@ -88,9 +102,10 @@ func (s Site) Mount(next http.Handler) http.Handler {
 			u.Path = cmp.Or(u.Path, "/")
 			r.URL = &u
 		}
-		// A cookie that works in frames is also sent with the images and scripts that any other site loads from here. Ignore it there,
-		// as the browser does with SameSite=Lax.
-		if len(s.Frames) > 0 && r.Header.Get("Sec-Fetch-Site") == "cross-site" && r.Header.Get("Sec-Fetch-Mode") != "navigate" {
+		// A cookie that works in frames is also sent with the images and scripts that any other site loads from here.
+		// Ignore it there, as the browser does with SameSite=Lax.
+		if len(s.Frames) > 0 && r.Header.Get("Sec-Fetch-Site") == "cross-site" &&
+			r.Header.Get("Sec-Fetch-Mode") != "navigate" {
 			r.Header = r.Header.Clone()
 			r.Header.Del("Cookie")
 		}
@@ -103,8 +118,9 @@ func (s Site) isUnderBase(path string) bool {
 	return s.Base != "" && strings.HasPrefix(path+"/", s.Base+"/")
 }
 
-// Rebase returns page with s.Base before each href, src and action that starts with a single slash and lacks it. It relies on
-// html/template, which escapes quotation marks in text, so that nothing a user has typed looks like an attribute.
+// Rebase returns page with s.Base before each href, src and action that starts with a single slash and lacks
+// it. It relies on html/template, which escapes quotation marks in text, so that nothing a user has typed looks
+// like an attribute.
 func (s Site) Rebase(page []byte) []byte {
 	if s.Base == "" {
 		return page
@@ -118,8 +134,8 @@ func (s Site) Rebase(page []byte) []byte {
 	})
 }
 
-// CookieName returns name, with the prefix __Secure- instead of __Host- if the site has a base path: browsers accept __Host- only
-// for the whole host, which other systems share below a gateway.
+// CookieName returns name, with the prefix __Secure- instead of __Host- if the site has a base path: browsers accept
+// __Host- only for the whole host, which other systems share below a gateway.
 func (s Site) CookieName(name string) string {
 	if s.Base == "" {
 		return name

@@ -11,21 +11,36 @@ import (
 func TestReadSite(t *testing.T) {
 	t.Parallel()
 	for public, base := range map[string]string{
-		"": "", "https://zw.example.cn": "", "https://zw.example.cn//": "", "https://zw.example.cn/gongzhi/": "/gongzhi",
-		"http://10.1.2.3:8000/api/Gong-zhi_1.0": "/api/Gong-zhi_1.0", "https://zw.example.cn/vote": "/vote",
+		"":                                      "",
+		"https://zw.example.cn":                 "",
+		"https://zw.example.cn//":               "",
+		"https://zw.example.cn/gongzhi/":        "/gongzhi",
+		"http://10.1.2.3:8000/api/Gong-zhi_1.0": "/api/Gong-zhi_1.0",
+		"https://zw.example.cn/vote":            "/vote",
 	} {
 		s, err := ReadSite(public, "")
 		require.NoError(t, err, public)
 		require.Equal(t, base, s.Base)
 	}
-	for _, path := range []string{"/共治", "/a b", "/a//b", "/a//", "/a/../b", "/a%2Fb", `/a"b`, "/a?x=1", "/a?", "/a#", "/api", "/api/v1/x", "/gs", "/v/1", "/assets"} {
+	for _, path := range []string{
+		"/共治", "/a b", "/a//b", "/a//", "/a/../b", "/a%2Fb", `/a"b`, "/a?x=1", "/a?", "/a#", "/api", "/api/v1/x", "/gs",
+		"/v/1", "/assets",
+	} {
 		_, err := ReadSite("https://zw.example.cn"+path, "")
 		require.ErrorContains(t, err, "GONGZHI_PUBLIC_URL", path)
 	}
-	s, err := ReadSite("https://ZW.example.cn:443/x", " https://Portal.example.cn:443/，http://10.1.2.3:8080, https://portal.example.cn,")
+	s, err := ReadSite("https://ZW.example.cn:443/x",
+		" https://Portal.example.cn:443/，http://10.1.2.3:8080, https://portal.example.cn,")
 	require.NoError(t, err)
-	require.Equal(t, Site{Origin: "https://zw.example.cn", Base: "/x", Frames: []string{"http://10.1.2.3:8080", "https://portal.example.cn"}}, s)
-	for _, origin := range []string{"*", "https://*.example.cn", "portal.example.cn", "https://a.example.cn/index", "'self'", "ftp://a.cn", "https://u:p@a.cn", "https://"} {
+	require.Equal(t, Site{
+		Origin: "https://zw.example.cn",
+		Base:   "/x",
+		Frames: []string{"http://10.1.2.3:8080", "https://portal.example.cn"},
+	}, s)
+	for _, origin := range []string{
+		"*", "https://*.example.cn", "portal.example.cn", "https://a.example.cn/index", "'self'", "ftp://a.cn",
+		"https://u:p@a.cn", "https://",
+	} {
 		_, err := ReadSite("", "https://good.example.cn,"+origin)
 		require.ErrorContains(t, err, "GONGZHI_FRAME_ORIGINS 的第 2 项", origin)
 	}
@@ -46,6 +61,7 @@ func TestRebase(t *testing.T) {
 	t.Parallel()
 	const same = `<a href="#top"><a href="//other.cn/x"><a href="https://other.cn/"><a href="/g/api/v1/x"> href=&#34;/typed`
 	page := []byte(`<a href="/gys?a=1"><form action="/"><script src="/ps/enter.js">` + same)
-	require.Equal(t, `<a href="/g/gys?a=1"><form action="/g/"><script src="/g/ps/enter.js">`+same, string(Site{Base: "/g"}.Rebase(page)))
+	require.Equal(t, `<a href="/g/gys?a=1"><form action="/g/"><script src="/g/ps/enter.js">`+same,
+		string(Site{Base: "/g"}.Rebase(page)))
 	require.Equal(t, page, Site{}.Rebase(page))
 }

@@ -46,9 +46,10 @@ func parseStrictError(message string) (e ProblemError, ok bool) {
 	return ProblemError{Code: parts[0], Path: parts[1], Message: parts[2]}, true
 }
 
-// strictFormat is JSON as this API reads it: no duplicate, unknown or differently written name, no trailing data, valid
-// UTF-8, no control characters in texts, a bounded depth. encoding/json alone would take Title for title and the last of two
-// equal names, and replace broken UTF-8 in silence. Texts are normalised (procedure.NormalizeText), those of free JSON too.
+// strictFormat is JSON as this API reads it: no duplicate, unknown or differently written name, no trailing data,
+// valid UTF-8, no control characters in texts, a bounded depth. encoding/json alone would take Title for title and
+// the last of two equal names, and replace broken UTF-8 in silence. Texts are normalised (procedure.NormalizeText),
+// those of free JSON too.
 var strictFormat = huma.Format{
 	Marshal: func(w io.Writer, v any) error { return json.NewEncoder(w).Encode(v) },
 	Unmarshal: func(data []byte, v any) error {
@@ -113,7 +114,8 @@ type parser struct {
 	names int
 }
 
-// canonicalize parses JSON strictly and re-encodes it with sorted names, normalised texts, numbers as written and no white space.
+// canonicalize parses JSON strictly and re-encodes it with sorted names, normalised texts, numbers as written
+// and no white space.
 func (p *parser) canonicalize(operation string, data []byte) ([]byte, error) {
 	tree, err := p.parse(data)
 	if err != nil {
@@ -122,8 +124,8 @@ func (p *parser) canonicalize(operation string, data []byte) ([]byte, error) {
 	return json.Marshal(tree)
 }
 
-// parse decodes one JSON value into maps and slices, with normalised texts and numbers as written. It refuses invalid UTF-8,
-// duplicate names, control characters, excessive size and trailing data.
+// parse decodes one JSON value into maps and slices, with normalised texts and numbers as written. It refuses invalid
+// UTF-8, duplicate names, control characters, excessive size and trailing data.
 func (p *parser) parse(data []byte) (any, error) {
 	if !utf8.Valid(data) {
 		return nil, &strictError{code: "input.encoding", path: "", text: "内容不是有效的 UTF-8 文字"}
@@ -168,7 +170,8 @@ func (p *parser) parseValue(path string, depth int) (any, error) {
 // secretFields are the names of the inputs that hold passwords and tokens.
 var secretFields = []string{"password", "old", "new", "again", "secret", "token"}
 
-// normalizeField applies procedure.NormalizeText to the text at an input path, except to secretFields outside a case's form.
+// normalizeField applies procedure.NormalizeText to the text at an input path, except to secretFields
+// outside a case's form.
 func normalizeField(path, text string) string {
 	members := strings.Split(path, ".")
 	if slices.Contains(secretFields, members[len(members)-1]) && !slices.Contains(members, "form") {
@@ -233,8 +236,8 @@ func childPath(path, name string) string {
 	return path + "." + name
 }
 
-// checkControlCharacters refuses control characters, which could forge a line of a log, a header or the reading order of a screen.
-// lines allows line breaks and tabulators.
+// checkControlCharacters refuses control characters, which could forge a line of a log, a header or the reading order
+// of a screen. lines allows line breaks and tabulators.
 func checkControlCharacters(path, s string, lines bool) error {
 	for _, r := range s {
 		switch {
@@ -251,8 +254,8 @@ func checkControlCharacters(path, s string, lines bool) error {
 	return nil
 }
 
-// convertNumbers replaces, in place, each json.Number in tree by an int64, or by a string if it is no int64, and returns tree.
-// Only huma's validator sees the result: the typed value is decoded from the text.
+// convertNumbers replaces, in place, each json.Number in tree by an int64, or by a string if it is no int64, and
+// returns tree. Only huma's validator sees the result: the typed value is decoded from the text.
 func convertNumbers(tree any) any {
 	switch v := tree.(type) {
 	case map[string]any:
@@ -277,9 +280,10 @@ var (
 	civilDay   = reflect.TypeFor[calendar.Date]()
 )
 
-// checkShape compares parsed JSON with type t. It refuses unknown member names (case-sensitive), control characters, blank texts
-// tagged blank:"no", and days out of range (a calendar.Date, or format:"date"). Line breaks need the tag text:"lines".
-// Free JSON (a form) is not checked, nor are the characters of the body's member "file" with text:"file", which its reader handles.
+// checkShape compares parsed JSON with type t. It refuses unknown member names (case-sensitive), control characters,
+// blank texts tagged blank:"no", and days out of range (a calendar.Date, or format:"date"). Line breaks need the tag
+// text:"lines". Free JSON (a form) is not checked, nor are the characters of the body's member "file" with text:"file",
+// which its reader handles.
 func checkShape(tree any, t reflect.Type, path string, tag reflect.StructTag) error {
 	for t.Kind() == reflect.Pointer {
 		t = t.Elem()
@@ -289,7 +293,8 @@ func checkShape(tree any, t reflect.Type, path string, tag reflect.StructTag) er
 	}
 	switch v := tree.(type) {
 	case string:
-		if t == civilDay || (tag.Get("format") == "date" && v != tag.Get("forever")) { // forever names a day that means no end
+		// forever names a day that means no end
+		if t == civilDay || (tag.Get("format") == "date" && v != tag.Get("forever")) {
 			if err := calendar.CheckTyped(v); err != nil {
 				return &strictError{code: "input.date_range", path: path, text: err.Error()}
 			}
@@ -316,7 +321,11 @@ func checkShape(tree any, t reflect.Type, path string, tag reflect.StructTag) er
 		for name := range v {
 			f, known := fields[name]
 			if !known {
-				return &strictError{code: "input.unknown", path: childPath(path, name), text: "不认识的字段（字段名区分大小写）"}
+				return &strictError{
+					code: "input.unknown",
+					path: childPath(path, name),
+					text: "不认识的字段（字段名区分大小写）",
+				}
 			}
 			if err := checkShape(v[name], f.Type, childPath(path, name), f.Tag); err != nil {
 				return err

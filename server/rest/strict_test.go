@@ -11,11 +11,22 @@ func chinese(s string) bool {
 	return strings.ContainsFunc(s, func(r rune) bool { return r >= 0x4e00 && r <= 0x9fff })
 }
 
-// FuzzStrict holds the strict reader against encoding/json: what it takes has one canonical form without CR, and it takes nothing that
-// encoding/json refuses.
+// FuzzStrict holds the strict reader against encoding/json: what it takes has one canonical form without CR, and it
+// takes nothing that encoding/json refuses.
 func FuzzStrict(f *testing.F) {
-	for _, s := range []string{`{"a":1,"b":[true,null,"x\n"],"c":{"d":1.5e3}}`, `{"a":1,"a":2}`, `"\ud800"`, `[[[`, "\xff", `{"Title":1}`, `1 2`, `"\u202e"`, `{"kind":"x","title":"y","form":{}}`,
-		`{"kind":"\u200b","title":"\ufeffy","form":{"file":["a\r\nb\r"]}}`, `{"add[":{"":"\u0000"}}`} {
+	for _, s := range []string{
+		`{"a":1,"b":[true,null,"x\n"],"c":{"d":1.5e3}}`,
+		`{"a":1,"a":2}`,
+		`"\ud800"`,
+		`[[[`,
+		"\xff",
+		`{"Title":1}`,
+		`1 2`,
+		`"\u202e"`,
+		`{"kind":"x","title":"y","form":{}}`,
+		`{"kind":"\u200b","title":"\ufeffy","form":{"file":["a\r\nb\r"]}}`,
+		`{"add[":{"":"\u0000"}}`,
+	} {
 		f.Add([]byte(s))
 	}
 	f.Fuzz(func(t *testing.T, data []byte) {

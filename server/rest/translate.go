@@ -26,7 +26,11 @@ var phrases = []phrase{
 	{english: regexp.MustCompile(`^unknown query parameter$`), code: "input.unknown", chinese: "不认识的查询参数"},
 	{english: missingProperty, code: "input.required", chinese: "没有填写"},
 	{english: regexp.MustCompile(`^required \w+ parameter is missing$`), code: "input.required", chinese: "没有填写"},
-	{english: regexp.MustCompile(`^(?:File required|At least one file is required)$`), code: "input.required", chinese: "没有上传"},
+	{
+		english: regexp.MustCompile(`^(?:File required|At least one file is required)$`),
+		code:    "input.required",
+		chinese: "没有上传",
+	},
 	{english: regexp.MustCompile(`^request body is required$`), code: "input.required", chinese: "缺少内容"},
 	{english: regexp.MustCompile(`^expected length >= 1$`), code: "input.short", chinese: "不能是空的"},
 	{english: regexp.MustCompile(`^expected length >= (\d+)$`), code: "input.short", chinese: "至少 %s 个字"},
@@ -35,19 +39,44 @@ var phrases = []phrase{
 	{english: regexp.MustCompile(`^expected array length <= (\d+)$`), code: "input.many", chinese: "至多 %s 项"},
 	{english: regexp.MustCompile(`^expected number >= (\S+)$`), code: "input.small", chinese: "不得小于 %s"},
 	{english: regexp.MustCompile(`^expected number <= (\S+)$`), code: "input.large", chinese: "不得大于 %s"},
-	{english: regexp.MustCompile(`^expected value to be one of "(.*)"$`), code: "input.choice", chinese: "只能是以下之一：%s"},
-	{english: regexp.MustCompile(`^expected string to match pattern`), code: "input.pattern", chinese: "写法不符合要求"},
-	{english: regexp.MustCompile(`^expected string to be RFC 3339 date$`), code: "input.date", chinese: "应为日期，写作 2026-09-28"},
-	{english: regexp.MustCompile(`^expected string to be RFC 3339 date-time$`), code: "input.time", chinese: "应为时间，写作 2026-09-28T09:00:00+08:00"},
+	{
+		english: regexp.MustCompile(`^expected value to be one of "(.*)"$`),
+		code:    "input.choice",
+		chinese: "只能是以下之一：%s",
+	},
+	{
+		english: regexp.MustCompile(`^expected string to match pattern`),
+		code:    "input.pattern",
+		chinese: "写法不符合要求",
+	},
+	{
+		english: regexp.MustCompile(`^expected string to be RFC 3339 date$`),
+		code:    "input.date",
+		chinese: "应为日期，写作 2026-09-28",
+	},
+	{
+		english: regexp.MustCompile(`^expected string to be RFC 3339 date-time$`),
+		code:    "input.time",
+		chinese: "应为时间，写作 2026-09-28T09:00:00+08:00",
+	},
 	{english: regexp.MustCompile(`^expected string`), code: "input.type", chinese: "应为文字"},
 	{english: regexp.MustCompile(`^(?:expected integer|invalid integer)$`), code: "input.type", chinese: "应为整数"},
-	{english: regexp.MustCompile(`^(?:expected number|invalid float|invalid number)$`), code: "input.type", chinese: "应为数字"},
-	{english: regexp.MustCompile(`^(?:expected boolean|invalid boolean|invalid bool\w*)$`), code: "input.type", chinese: "应为是或否"},
+	{
+		english: regexp.MustCompile(`^(?:expected number|invalid float|invalid number)$`),
+		code:    "input.type",
+		chinese: "应为数字",
+	},
+	{
+		english: regexp.MustCompile(`^(?:expected boolean|invalid boolean|invalid bool\w*)$`),
+		code:    "input.type",
+		chinese: "应为是或否",
+	},
 	{english: regexp.MustCompile(`^expected array`), code: "input.type", chinese: "应为列表"},
 	{english: regexp.MustCompile(`^expected object$`), code: "input.type", chinese: "应为一组字段"},
 }
 
-// translateMessage returns the code and Chinese text of a validator message. An unknown one could show internals: it gets a generic text.
+// translateMessage returns the code and Chinese text of a validator message. An unknown one could show internals: it
+// gets a generic text.
 func translateMessage(message string) (code, text string) {
 	for _, p := range phrases {
 		found := p.english.FindStringSubmatch(message)

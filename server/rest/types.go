@@ -50,27 +50,31 @@ const XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 
 // File returns a response that sends content as a download called name. kind is its media type.
 func File(name, kind string, content []byte) *Stream {
-	return &Stream{Body: func(hc huma.Context) {
-		hc.SetHeader("Content-Type", kind)
-		hc.SetHeader("Content-Length", strconv.Itoa(len(content)))
-		hc.SetHeader("Content-Disposition", Disposition(name))
-		hc.SetStatus(http.StatusOK)
-		_, _ = hc.BodyWriter().Write(content) // the caller may have gone away
-	}}
+	return &Stream{
+		Body: func(hc huma.Context) {
+			hc.SetHeader("Content-Type", kind)
+			hc.SetHeader("Content-Length", strconv.Itoa(len(content)))
+			hc.SetHeader("Content-Disposition", Disposition(name))
+			hc.SetStatus(http.StatusOK)
+			_, _ = hc.BodyWriter().Write(content) // the caller may have gone away
+		},
+	}
 }
 
-// Written returns a download of the media type kind, whose content write streams. If write fails the connection is aborted, so that
-// the client cannot take a part for the whole.
+// Written returns a download of the media type kind, whose content write streams. If write fails the connection is
+// aborted, so that the client cannot take a part for the whole.
 func Written(log *slog.Logger, name, kind string, write func(io.Writer) error) *Stream {
-	return &Stream{Body: func(hc huma.Context) {
-		hc.SetHeader("Content-Type", kind)
-		hc.SetHeader("Content-Disposition", Disposition(name))
-		hc.SetStatus(http.StatusOK)
-		if err := write(hc.BodyWriter()); err != nil {
-			log.InfoContext(hc.Context(), "download broke off", "error", err)
-			panic(http.ErrAbortHandler)
-		}
-	}}
+	return &Stream{
+		Body: func(hc huma.Context) {
+			hc.SetHeader("Content-Type", kind)
+			hc.SetHeader("Content-Disposition", Disposition(name))
+			hc.SetStatus(http.StatusOK)
+			if err := write(hc.BodyWriter()); err != nil {
+				log.InfoContext(hc.Context(), "download broke off", "error", err)
+				panic(http.ErrAbortHandler)
+			}
+		},
+	}
 }
 
 // StoredFile returns the download of an attachment, and closes content once it is sent. A browser that opens the file
@@ -79,26 +83,29 @@ func StoredFile(log *slog.Logger, name, kind string, size int64, content io.Read
 	return storedFile(log, Disposition(name), "sandbox; default-src 'none'", kind, size, content)
 }
 
-// storedFile returns a download of content with the given Content-Disposition and Content-Security-Policy, and closes content once sent.
+// storedFile returns a download of content with the given Content-Disposition and Content-Security-Policy, and closes
+// content once sent.
 func storedFile(log *slog.Logger, disposition, policy, kind string, size int64, content io.ReadCloser) *Stream {
-	return &Stream{Body: func(hc huma.Context) {
-		defer content.Close()
-		hc.SetHeader("Content-Type", kind)
-		hc.SetHeader("Content-Length", strconv.FormatInt(size, 10))
-		hc.SetHeader("Content-Disposition", disposition)
-		hc.SetHeader("Content-Security-Policy", policy)
-		hc.SetStatus(http.StatusOK)
-		if _, err := io.Copy(hc.BodyWriter(), content); err != nil {
-			log.InfoContext(hc.Context(), "download broke off", "error", err)
-		}
-	}}
+	return &Stream{
+		Body: func(hc huma.Context) {
+			defer content.Close()
+			hc.SetHeader("Content-Type", kind)
+			hc.SetHeader("Content-Length", strconv.FormatInt(size, 10))
+			hc.SetHeader("Content-Disposition", disposition)
+			hc.SetHeader("Content-Security-Policy", policy)
+			hc.SetStatus(http.StatusOK)
+			if _, err := io.Copy(hc.BodyWriter(), content); err != nil {
+				log.InfoContext(hc.Context(), "download broke off", "error", err)
+			}
+		},
+	}
 }
 
 // PDF is the media type of a PDF file.
 const PDF = "application/pdf"
 
-// ShownPDF is StoredFile for a PDF that the browser shows in its viewer. Viewers do not start in a sandboxed document. They run the
-// file apart from the site, and the fixed type with nosniff keeps it from being taken for a page.
+// ShownPDF is StoredFile for a PDF that the browser shows in its viewer. Viewers do not start in a sandboxed document.
+// They run the file apart from the site, and the fixed type with nosniff keeps it from being taken for a page.
 func ShownPDF(log *slog.Logger, name string, size int64, content io.ReadCloser) *Stream {
 	policy := "default-src 'none'; object-src 'self'; frame-src 'self'; style-src 'unsafe-inline'; form-action 'none'; frame-ancestors 'none'"
 	return storedFile(log, "inline"+strings.TrimPrefix(Disposition(name), "attachment"), policy, PDF, size, content)

@@ -8,8 +8,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Upload reads and closes an uploaded file. It returns at most limit+1 bytes, so that the caller can tell an oversized file and refuse it
-// with its own error code.
+// Upload reads and closes an uploaded file. It returns at most limit+1 bytes, so that the caller can tell an oversized
+// file and refuse it with its own error code.
 func Upload(file huma.FormFile, limit int64) ([]byte, error) {
 	defer file.Close()
 	return io.ReadAll(io.LimitReader(file, limit+1))
@@ -36,13 +36,15 @@ func (f FormFile) CheckSize(limit int, tooLarge error) error {
 	return nil
 }
 
-// UploadedTable is an uploaded spreadsheet with the user's answers to the questions of an earlier check, by question ID.
+// UploadedTable is an uploaded spreadsheet with the user's answers to the questions of an earlier
+// check, by question ID.
 type UploadedTable struct {
 	FormFile
 	Answers map[string]string
 }
 
-// TableUpload reads a spreadsheet like NamedUpload, and decodes answers, the user's answers to an earlier check, with ParseAnswers.
+// TableUpload reads a spreadsheet like NamedUpload, and decodes answers, the user's answers to an earlier check,
+// with ParseAnswers.
 func TableUpload(file huma.FormFile, answers string, limit int64) (t UploadedTable, err error) {
 	t.FormFile, err = NamedUpload(file, limit)
 	if err != nil {

@@ -38,7 +38,10 @@ func TestUploadLimits(t *testing.T) {
 func TestTableUpload(t *testing.T) {
 	t.Parallel()
 	read := func(name, answers string) (UploadedTable, error) {
-		return TableUpload(huma.FormFile{File: &memoryFile{Reader: bytes.NewReader([]byte("姓名"))}, Filename: name}, answers, 100)
+		return TableUpload(huma.FormFile{
+			File:     &memoryFile{Reader: bytes.NewReader([]byte("姓名"))},
+			Filename: name,
+		}, answers, 100)
 	}
 	got, err := read("名单.csv", `{"q":"a"}`)
 	require.NoError(t, err)

@@ -127,11 +127,48 @@ func (w *World) assemble(c Config) {
 	a := &App{Reader: c.Reader, Blobs: BlobStore{w}, Clock: running, Logger: log, PublicURL: c.PublicURL}
 	w.App = a
 	a.Access = &access.Directory{Reader: c.Reader, Controls: w.Store, Catalog: catalog, Clock: running, Logger: log}
-	a.Cases = &cases.Service{Access: a.Access, Reader: c.Reader, People: c.Reader, Lists: c.Reader, Templates: c.Reader, Serials: f, Reseating: f, Settings: f,
-		Commands: f, Drafts: f, Files: f, Blobs: a.Blobs, Inbox: f, Engine: &w.Engine, Simulator: foreseeing{},
-		Catalog: catalog, Intakes: c.Intakes, Groups: c.Groups, Definitions: f, FormReads: formReads{w.Store}, Clock: running, Logger: log}
-	a.Auth = auth.New(auth.Deps{Access: a.Access, Cases: a.Cases, Reader: c.Reader, People: f, Logins: f, Sessions: f.Sessions(), Audit: f, SSO: c.SSO,
-		Clock: running, Proxies: proxies, Site: c.Site, Logger: log, PlainHTTP: c.PlainHTTP, HashParams: auth.CheapHashParams(), Demo: c.Demo, DemoPassword: Password})
+	a.Cases = &cases.Service{
+		Access:      a.Access,
+		Reader:      c.Reader,
+		People:      c.Reader,
+		Lists:       c.Reader,
+		Templates:   c.Reader,
+		Serials:     f,
+		Reseating:   f,
+		Settings:    f,
+		Commands:    f,
+		Drafts:      f,
+		Files:       f,
+		Blobs:       a.Blobs,
+		Inbox:       f,
+		Engine:      &w.Engine,
+		Simulator:   foreseeing{},
+		Catalog:     catalog,
+		Intakes:     c.Intakes,
+		Groups:      c.Groups,
+		Definitions: f,
+		FormReads:   formReads{w.Store},
+		Clock:       running,
+		Logger:      log,
+	}
+	a.Auth = auth.New(auth.Deps{
+		Access:       a.Access,
+		Cases:        a.Cases,
+		Reader:       c.Reader,
+		People:       f,
+		Logins:       f,
+		Sessions:     f.Sessions(),
+		Audit:        f,
+		SSO:          c.SSO,
+		Clock:        running,
+		Proxies:      proxies,
+		Site:         c.Site,
+		Logger:       log,
+		PlainHTTP:    c.PlainHTTP,
+		HashParams:   auth.CheapHashParams(),
+		Demo:         c.Demo,
+		DemoPassword: Password,
+	})
 	var features []module.Module
 	for _, add := range c.Features {
 		feature := add(w)
@@ -141,25 +178,115 @@ func (w *World) assemble(c Config) {
 
 	unnamed := &rest.UnnamedProxy{}
 	messages := notifyapi.New(notifyapi.Deps{Access: a.Access, Notifying: w.notifying(), Clock: running}).Module()
-	a.CaseAPI = caseapi.New(caseapi.Deps{Access: a.Access, Cases: a.Cases, Auth: a.Auth, Reader: c.Reader, Audit: f, Retention: f, Lists: f, Templates: f,
-		ArchiveKeys: archiveKeys, Forecaster: foreseeing{}, PublicURL: c.PublicURL, Proxies: proxies, Clock: running, Logger: log})
-	a.Admin = admin.New(admin.Deps{Access: a.Access, Cases: a.Cases, Auth: a.Auth, Reader: c.Reader, People: f, Audit: f, Proposals: f, Rules: f, Clock: running, Logger: log,
-		Outbox: w.Store, Tables: w.Store, PublicURL: c.PublicURL})
-	a.Ops = opsapi.New(opsapi.Deps{Access: a.Access, Cases: a.Cases, Auth: a.Auth, Reader: c.Reader, Incidents: f, Views: f, Proposals: f, Batches: f,
-		Deliveries: f, Sweeper: &w.Inspector, Inspector: &w.Inspector, Starter: &w.Inspector, Vitals: &w.Vitals, Version: c.Version,
-		Checks: append(messages.Checks, module.Checks(features)...), UnnamedProxy: unnamed, Clock: running, Logger: log})
-	modules := append([]module.Module{a.Auth.Module(features), a.CaseAPI.Module(), a.Admin.Module(), a.Ops.Module(), messages,
-		definitions.New(definitions.Deps{Access: a.Access, Cases: a.Cases, Reader: c.Reader, Definitions: f, Rehearser: c.Rehearser, Clock: running}).Module(),
+	a.CaseAPI = caseapi.New(caseapi.Deps{
+		Access:      a.Access,
+		Cases:       a.Cases,
+		Auth:        a.Auth,
+		Reader:      c.Reader,
+		Audit:       f,
+		Retention:   f,
+		Lists:       f,
+		Templates:   f,
+		ArchiveKeys: archiveKeys,
+		Forecaster:  foreseeing{},
+		PublicURL:   c.PublicURL,
+		Proxies:     proxies,
+		Clock:       running,
+		Logger:      log,
+	})
+	a.Admin = admin.New(admin.Deps{
+		Access:    a.Access,
+		Cases:     a.Cases,
+		Auth:      a.Auth,
+		Reader:    c.Reader,
+		People:    f,
+		Audit:     f,
+		Proposals: f,
+		Rules:     f,
+		Clock:     running,
+		Logger:    log,
+		Outbox:    w.Store,
+		Tables:    w.Store,
+		PublicURL: c.PublicURL,
+	})
+	a.Ops = opsapi.New(opsapi.Deps{
+		Access:       a.Access,
+		Cases:        a.Cases,
+		Auth:         a.Auth,
+		Reader:       c.Reader,
+		Incidents:    f,
+		Views:        f,
+		Proposals:    f,
+		Batches:      f,
+		Deliveries:   f,
+		Sweeper:      &w.Inspector,
+		Inspector:    &w.Inspector,
+		Starter:      &w.Inspector,
+		Vitals:       &w.Vitals,
+		Version:      c.Version,
+		Checks:       append(messages.Checks, module.Checks(features)...),
+		UnnamedProxy: unnamed,
+		Clock:        running,
+		Logger:       log,
+	})
+	modules := append([]module.Module{
+		a.Auth.Module(features),
+		a.CaseAPI.Module(),
+		a.Admin.Module(),
+		a.Ops.Module(),
+		messages,
+		definitions.New(definitions.Deps{
+			Access:      a.Access,
+			Cases:       a.Cases,
+			Reader:      c.Reader,
+			Definitions: f,
+			Rehearser:   c.Rehearser,
+			Clock:       running,
+		}).Module(),
 		connections.New(connections.Deps{Store: f, Caller: caller{}}).Module(),
-		residents.New(residents.Deps{Access: a.Access, Cases: a.Cases, Auth: a.Auth, Residents: f, Clock: running, Logger: log}).Module(),
-		reporting.New(reporting.Deps{Access: a.Access, Cases: a.Cases, Reader: c.Reader, Registers: f, Indicators: f, Clock: running, Topics: module.Topics(features)}).Module(),
+		residents.New(residents.Deps{
+			Access:    a.Access,
+			Cases:     a.Cases,
+			Auth:      a.Auth,
+			Residents: f,
+			Clock:     running,
+			Logger:    log,
+		}).Module(),
+		reporting.New(reporting.Deps{
+			Access:     a.Access,
+			Cases:      a.Cases,
+			Reader:     c.Reader,
+			Registers:  f,
+			Indicators: f,
+			Clock:      running,
+			Topics:     module.Topics(features),
+		}).Module(),
 		feedback.New(feedback.Deps{Access: a.Access, Store: w.Store, Clock: running}).Module(),
 	}, features...)
 	a.Cases.DocumentKinds = module.Documents(modules)
 	a.Cases.DutySources = module.Duties(modules)
-	a.Server, err = server.New(server.Options{Modules: modules, Access: a.Access, Auth: a.Auth, Cases: a.Cases, Reader: c.Reader, News: f, Audit: f,
-		Idempotency: f, Clock: running, DemoClock: c.DemoClock, DemoFaults: c.DemoFaults, PollEvery: 2 * time.Millisecond, Heartbeat: 10 * time.Millisecond,
-		Proxies: proxies, UnnamedProxy: unnamed, Site: c.Site, Console: c.Console, Logger: log, Traces: c.Traces, Measure: c.Measure})
+	a.Server, err = server.New(server.Options{
+		Modules:      modules,
+		Access:       a.Access,
+		Auth:         a.Auth,
+		Cases:        a.Cases,
+		Reader:       c.Reader,
+		News:         f,
+		Audit:        f,
+		Idempotency:  f,
+		Clock:        running,
+		DemoClock:    c.DemoClock,
+		DemoFaults:   c.DemoFaults,
+		PollEvery:    2 * time.Millisecond,
+		Heartbeat:    10 * time.Millisecond,
+		Proxies:      proxies,
+		UnnamedProxy: unnamed,
+		Site:         c.Site,
+		Console:      c.Console,
+		Logger:       log,
+		Traces:       c.Traces,
+		Measure:      c.Measure,
+	})
 	require.NoError(w.T, err)
 	w.T.Cleanup(a.Server.Close)
 }

@@ -13,14 +13,19 @@ import (
 	"gongzhi/server/residents"
 )
 
-// AskedToSupplement sets up an application that the director has filed for a resident, whose slip has the code of LampKey. Its task t1 asks
-// him for a correction.
+// AskedToSupplement sets up an application that the director has filed for a resident, whose slip has the code of
+// LampKey. Its task t1 asks him for a correction.
 func (w *World) AskedToSupplement() {
 	d := flow.Template("report")
 	d.Template, d.Reopen = "", nil
 	w.Defines("xw-report", d, true)
-	filed := Read[cases.FilingResult](w.T, w.As("director").Do(http.MethodPost, "/cases", Object{"kind": "xw-report", "form": json.RawMessage(LampForm)}))
-	w.OpenTask(filed.Number, procedure.Opened{Task: "t1", Stage: "callback",
-		Options: []procedure.Option{{Answer: "submit", Effect: procedure.Forward, Resident: "提交补正", Applicant: true}}})
-	require.NoError(w.T, w.SaveResidentCode(w.T.Context(), idempotency.Digest(residents.CodeOf(LampKey)), filed.Command, 1))
+	filed := Read[cases.FilingResult](w.T,
+		w.As("director").Do(http.MethodPost, "/cases", Object{"kind": "xw-report", "form": json.RawMessage(LampForm)}))
+	w.OpenTask(filed.Number, procedure.Opened{
+		Task:    "t1",
+		Stage:   "callback",
+		Options: []procedure.Option{{Answer: "submit", Effect: procedure.Forward, Resident: "提交补正", Applicant: true}},
+	})
+	require.NoError(w.T,
+		w.SaveResidentCode(w.T.Context(), idempotency.Digest(residents.CodeOf(LampKey)), filed.Command, 1))
 }

@@ -50,7 +50,15 @@ func (obliging) Left(_ context.Context, token string) (sso.Identity, error) {
 	if len(p) != 3 {
 		return sso.Identity{}, errors.New("not signed")
 	}
-	return sso.Identity{Issuer: "city", Subject: p[0], Session: p[1], Login: p[2], Name: "示例-新", Welcome: strings.HasPrefix(p[2], "new"), Token: token}, nil
+	return sso.Identity{
+		Issuer:  "city",
+		Subject: p[0],
+		Session: p[1],
+		Login:   p[2],
+		Name:    "示例-新",
+		Welcome: strings.HasPrefix(p[2], "new"),
+		Token:   token,
+	}, nil
 }
 
 // Code returns the current TOTP code (RFC 6238) of a secret.
@@ -68,10 +76,12 @@ func (w *World) Code(secret string) string {
 func (w *World) WithFactor(c *Client) (secret string, recoveries []string) {
 	w.T.Helper()
 	offer := Read[auth.FactorOffer](w.T, c.Do(http.MethodPost, "/me/factor", nil))
-	return offer.Key, ReadOK[auth.Recoveries](w.T, c.Do(http.MethodPut, "/me/factor", map[string]string{"code": w.Code(offer.Key)})).Codes
+	return offer.Key, ReadOK[auth.Recoveries](w.T,
+		c.Do(http.MethodPut, "/me/factor", map[string]string{"code": w.Code(offer.Key)})).Codes
 }
 
-// TakesOver has the administrator reset an account's password alone. Whoever then signs in sets the shared Password again.
+// TakesOver has the administrator reset an account's password alone. Whoever then signs in sets the
+// shared Password again.
 func (w *World) TakesOver(login string) {
 	w.T.Helper()
 	const given = "Lingqi-2026-ab"

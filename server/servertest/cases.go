@@ -37,11 +37,22 @@ func (w *World) FileCase(c Case) string {
 }
 
 func fileCase(ctx context.Context, s *stores.Store, c Case) (string, error) {
-	command := record.Command{Request: "digest", Command: procedure.Command{
-		ID: fixturePrefix + NewKey(), Action: procedure.ActStart, Actor: c.Filing.Initiator, At: c.At,
-	}}
+	command := record.Command{
+		Request: "digest",
+		Command: procedure.Command{
+			ID:     fixturePrefix + NewKey(),
+			Action: procedure.ActStart,
+			Actor:  c.Filing.Initiator,
+			At:     c.At,
+		},
+	}
 	command.Filing = &c.Filing
-	stored, _, err := s.StartCase(ctx, record.StartCase{Command: command, Prefix: c.Prefix, Title: c.Title, Form: json.RawMessage(c.Form)})
+	stored, _, err := s.StartCase(ctx, record.StartCase{
+		Command: command,
+		Prefix:  c.Prefix,
+		Title:   c.Title,
+		Form:    json.RawMessage(c.Form),
+	})
 	if err != nil {
 		return "", err
 	}
@@ -76,8 +87,8 @@ func NewCommand(login, number string) record.Command {
 	return record.Command{Command: c, Request: "digest"}
 }
 
-// RecordCommand stores a command, unless it is stored, and appends the event that it causes. The event gets the command's opinion,
-// fields and files.
+// RecordCommand stores a command, unless it is stored, and appends the event that it causes. The event gets the
+// command's opinion, fields and files.
 func (w *World) RecordCommand(c record.Command, kind procedure.EventType, payload any) {
 	w.T.Helper()
 	c.At = w.App.Clock.Now()
@@ -102,7 +113,13 @@ func (w *World) AgreeTask(id, login string) {
 	task, err := w.Task(w.T.Context(), record.Scope{{Everything: true}}, id)
 	require.NoError(w.T, err)
 	w.RecordCommand(NewCommand(login, task.Case), procedure.TaskAnswered, procedure.Answered{
-		Task: id, Stage: task.Stage, Title: task.Title, Round: task.Round, Holder: task.Holder, Answer: procedure.Agree, Label: "同意",
+		Task:   id,
+		Stage:  task.Stage,
+		Title:  task.Title,
+		Round:  task.Round,
+		Holder: task.Holder,
+		Answer: procedure.Agree,
+		Label:  "同意",
 	})
 }
 
@@ -116,7 +133,8 @@ func (w *World) CloseCase(number string, state procedure.CaseState) {
 func (w *World) Commands() map[string]record.Command {
 	w.T.Helper()
 	commands := map[string]record.Command{}
-	ids := Ask[string](w, "SELECT coalesce(group_concat(id, ' '), '') FROM commands WHERE id NOT LIKE '"+fixturePrefix+"%'")
+	ids := Ask[string](w,
+		"SELECT coalesce(group_concat(id, ' '), '') FROM commands WHERE id NOT LIKE '"+fixturePrefix+"%'")
 	for id := range strings.FieldsSeq(ids) {
 		c, err := w.Command(w.T.Context(), id)
 		require.NoError(w.T, err)

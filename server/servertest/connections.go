@@ -10,7 +10,8 @@ import (
 	"gongzhi/internal/record"
 )
 
-// caller is a connections.Caller that makes no request. It allows the hosts below example.cn, and reaches all but down.example.cn.
+// caller is a connections.Caller that makes no request. It allows the hosts below example.cn, and reaches all
+// but down.example.cn.
 type caller struct{}
 
 func (caller) Check(address string) error {
@@ -29,6 +30,11 @@ func (caller) Try(_ context.Context, c record.Connection, _ string) error {
 
 // Connects registers a connection of the district with the id "k1".
 func (w *World) Connects() {
-	c := record.Connection{ID: "k1", District: "XW", Name: "城运平台", Endpoint: record.Endpoint{URL: "https://in.example.cn/orders", Secret: "whsec_AAAA"}}
+	c := record.Connection{
+		ID:       "k1",
+		District: "XW",
+		Name:     "城运平台",
+		Endpoint: record.Endpoint{URL: "https://in.example.cn/orders", Secret: "whsec_AAAA"},
+	}
 	require.NoError(w.T, w.Store.SaveConnection(w.T.Context(), c, record.AuditEntry{}))
 }

@@ -18,7 +18,9 @@ type Rehearsing struct{ Refuses error }
 
 // Rehearse implements definitions.Rehearser. It returns the end of the path,
 // and Refuses as the error.
-func (r *Rehearsing) Rehearse(_ context.Context, _ string, _ *flow.Definition, way flow.Way, from time.Time) ([]procedure.DiaryLine, error) {
+func (r *Rehearsing) Rehearse(
+	_ context.Context, _ string, _ *flow.Definition, way flow.Way, from time.Time,
+) ([]procedure.DiaryLine, error) {
 	return []procedure.DiaryLine{{At: from, Text: way.End}}, r.Refuses
 }
 

@@ -14,12 +14,15 @@ const (
 	DisplayID   = DisplayCase + ".n2"
 )
 
-// Displays sets up a community's case whose notice takes objections. The street's task to investigate them is open at the same time, so
-// that one case serves all routes.
+// Displays sets up a community's case whose notice takes objections. The street's task to investigate them is open at
+// the same time, so that one case serves all routes.
 func (w *World) Displays() {
 	d := flow.Template("simple")
 	stage := d.Order[0].Name
-	show := flow.Line{Name: "shown", Show: &flow.Notice{Title: "公示", Text: "拟予批准。", For: &flow.Period{N: 7, Unit: calendar.Day}, Objections: stage}}
+	show := flow.Line{
+		Name: "shown",
+		Show: &flow.Notice{Title: "公示", Text: "拟予批准。", For: &flow.Period{N: 7, Unit: calendar.Day}, Objections: stage},
+	}
 	d.Format, d.Order = flow.Format, append([]flow.Line{show}, d.Order...)
 	w.Defines("xw-display", d, true)
 	c := SampleCase()
@@ -28,7 +31,14 @@ func (w *World) Displays() {
 	c.Filing.Initiator = Actor("director")
 	require.Equal(w.T, DisplayCase, w.FileCase(c))
 	w.Record(DisplayCase, procedure.NoticePosted, procedure.Posted{
-		Notice: DisplayID, Title: "公示", From: w.Now, Until: "2026-09-28", Objections: "2026-09-28",
+		Notice:     DisplayID,
+		Title:      "公示",
+		From:       w.Now,
+		Until:      "2026-09-28",
+		Objections: "2026-09-28",
 	})
-	w.OpenTask(DisplayCase, procedure.Opened{Stage: stage, Holder: procedure.Holder{Unit: "XW-01", Role: procedure.StreetOffice}})
+	w.OpenTask(DisplayCase, procedure.Opened{
+		Stage:  stage,
+		Holder: procedure.Holder{Unit: "XW-01", Role: procedure.StreetOffice},
+	})
 }

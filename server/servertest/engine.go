@@ -14,7 +14,8 @@ import (
 	"gongzhi/store/stores"
 )
 
-// Engine is a fake cases.Engine that runs no workflow. It starts the case of a filing, and completes any other command without an event.
+// Engine is a fake cases.Engine that runs no workflow. It starts the case of a filing, and completes any other command
+// without an event.
 type Engine struct {
 	Sent []record.Command
 	// OnSend, if set, sees each command first. It may record the command's events; its error is the engine's response.
@@ -91,9 +92,17 @@ func (b BlobStore) Open(_ context.Context, key string) (io.ReadCloser, error) {
 func Intake() procedure.Intake { return procedure.Intake{Check: checkForm, File: fileForm} }
 
 func checkForm(_ context.Context, form []byte, _ procedure.Filer, _ time.Time) (procedure.Check, error) {
-	c := procedure.Check{Findings: []procedure.Finding{{Level: "ok", Code: "list.clear", Message: "不在负面清单"}}, Money: &procedure.Money{PerCommunityFen: 960_000, TotalFen: 4_800_000}}
+	c := procedure.Check{
+		Findings: []procedure.Finding{{Level: "ok", Code: "list.clear", Message: "不在负面清单"}},
+		Money:    &procedure.Money{PerCommunityFen: 960_000, TotalFen: 4_800_000},
+	}
 	if bytes.Contains(form, []byte("扫码率")) {
-		c.Findings = append(c.Findings, procedure.Finding{Level: "block", Code: "list.negative", Field: "title", Message: "属于负面清单第 20 项，不得要求社区承担。"})
+		c.Findings = append(c.Findings, procedure.Finding{
+			Level:   "block",
+			Code:    "list.negative",
+			Field:   "title",
+			Message: "属于负面清单第 20 项，不得要求社区承担。",
+		})
 	}
 	return c, nil
 }

@@ -21,18 +21,23 @@ type robot struct {
 
 // notifying has mail and webhooks set up, and no text messages.
 func (w *World) notifying() notifyapi.Notifying {
-	return notifyapi.Notifying{Messages: w.Store, Channels: []notify.Channel{notify.Mail, notify.Webhook}, Webhook: func(address string) error {
-		if address == "https://evil.example/" {
-			return errors.New("主机不在允许之列")
-		}
-		return nil
-	}, Robot: func(ctx context.Context, p notify.Parcel) error {
-		w.Robot.Took = append(w.Robot.Took, p)
-		if err := w.NoteRobot(ctx, p.Choice.URL, w.Robot.Refuses, w.Now); err != nil || w.Robot.Refuses == "" {
-			return err
-		}
-		return errors.New(w.Robot.Refuses)
-	}}
+	return notifyapi.Notifying{
+		Messages: w.Store,
+		Channels: []notify.Channel{notify.Mail, notify.Webhook},
+		Webhook: func(address string) error {
+			if address == "https://evil.example/" {
+				return errors.New("主机不在允许之列")
+			}
+			return nil
+		},
+		Robot: func(ctx context.Context, p notify.Parcel) error {
+			w.Robot.Took = append(w.Robot.Took, p)
+			if err := w.NoteRobot(ctx, p.Choice.URL, w.Robot.Refuses, w.Now); err != nil || w.Robot.Refuses == "" {
+				return err
+			}
+			return errors.New(w.Robot.Refuses)
+		},
+	}
 }
 
 // Chooses sets a user's notification channel.
@@ -60,7 +65,15 @@ func (w *World) Urged(login, number, source string) {
 func (w *World) Tells(to procedure.Holder, number, source string) {
 	w.T.Helper()
 	require.NoError(w.T, w.QueueMessages(w.T.Context(), []notify.Message{{
-		Source: source, To: to, Kind: notify.Urged, At: w.Now, Case: number, Title: "摸底登记", Task: w.TaskID, TaskTitle: "会审", From: "示例-钱二",
+		Source:    source,
+		To:        to,
+		Kind:      notify.Urged,
+		At:        w.Now,
+		Case:      number,
+		Title:     "摸底登记",
+		Task:      w.TaskID,
+		TaskTitle: "会审",
+		From:      "示例-钱二",
 	}}))
 	_, err := w.FanOut(w.T.Context(), notify.Tick{Engine: w.Now, Case: w.Now})
 	require.NoError(w.T, err)

@@ -20,10 +20,30 @@ import (
 
 // StockBatches stores sample batches: two drafts, one running and one stopped.
 func (w *World) StockBatches() {
-	for id, state := range map[string]ops.BatchState{"b1": ops.BatchDraft, "b2": ops.BatchDraft, "b3": ops.BatchRunning, "b4": ops.BatchStopped} {
-		require.NoError(w.T, w.SaveBatch(w.T.Context(), ops.Batch{ID: id, Area: "/YT/XW/", Remedy: ops.Urge, Label: "催办", State: state, Version: 1, At: w.Now,
-			Second: id == "b1", By: "operator", Runner: "operator", Post: "p-operator", Order: []byte(`{"remedy":"urge","reason":"来电"}`)},
-			[]ops.BatchItem{{N: 1, Number: "XW-ZR-2026-014", Task: w.TaskID, State: ops.ItemPlanned}}))
+	for id, state := range map[string]ops.BatchState{
+		"b1": ops.BatchDraft,
+		"b2": ops.BatchDraft,
+		"b3": ops.BatchRunning,
+		"b4": ops.BatchStopped,
+	} {
+		require.NoError(w.T, w.SaveBatch(
+			w.T.Context(),
+			ops.Batch{
+				ID:      id,
+				Area:    "/YT/XW/",
+				Remedy:  ops.Urge,
+				Label:   "催办",
+				State:   state,
+				Version: 1,
+				At:      w.Now,
+				Second:  id == "b1",
+				By:      "operator",
+				Runner:  "operator",
+				Post:    "p-operator",
+				Order:   []byte(`{"remedy":"urge","reason":"来电"}`),
+			},
+			[]ops.BatchItem{{N: 1, Number: "XW-ZR-2026-014", Task: w.TaskID, State: ops.ItemPlanned}},
+		))
 	}
 }
 
@@ -36,7 +56,8 @@ func (w *World) Make(c *Client, body string) opsapi.BatchView {
 // Decide sends an action, such as "run", on a batch and returns the batch.
 func (w *World) Decide(c *Client, b opsapi.BatchView, what string) opsapi.BatchView {
 	w.T.Helper()
-	return ReadOK[opsapi.BatchView](w.T, c.Do(http.MethodPost, "/batches/"+b.ID+"/"+what, fmt.Sprintf(`{"version":%d}`, b.Version)))
+	return ReadOK[opsapi.BatchView](w.T,
+		c.Do(http.MethodPost, "/batches/"+b.ID+"/"+what, fmt.Sprintf(`{"version":%d}`, b.Version)))
 }
 
 // fakeFaults remembers what is broken.
@@ -101,10 +122,24 @@ const ViewID = "view-0123456789abcdef"
 // StockOps stores a sample incident, proposal, batches and saved view.
 func (w *World) StockOps() {
 	w.Incident = w.Stuck(ops.Overdue, "XW-CZ", "XW-ZR-2026-014")
-	require.NoError(w.T, w.Propose(w.T.Context(), ops.Proposal{ID: "r1", Incident: w.Incident, Remedy: ops.Hold, By: "clerk", Post: "p-clerk", At: w.Now,
-		State: ops.Pending, Order: []byte(`{"remedy":"hold","reason":"x"}`)}))
+	require.NoError(w.T, w.Propose(w.T.Context(), ops.Proposal{
+		ID:       "r1",
+		Incident: w.Incident,
+		Remedy:   ops.Hold,
+		By:       "clerk",
+		Post:     "p-clerk",
+		At:       w.Now,
+		State:    ops.Pending,
+		Order:    []byte(`{"remedy":"hold","reason":"x"}`),
+	}))
 	w.StockBatches()
-	_, err := w.SaveView(w.T.Context(), ops.View{ID: ViewID, User: "operator", Page: "ops", Name: "超期", Query: "kind=overdue"})
+	_, err := w.SaveView(w.T.Context(), ops.View{
+		ID:    ViewID,
+		User:  "operator",
+		Page:  "ops",
+		Name:  "超期",
+		Query: "kind=overdue",
+	})
 	require.NoError(w.T, err)
 }
 
@@ -131,7 +166,12 @@ func (m *fakeInspector) mend(what, number string, by record.RepairRequest) error
 }
 
 func (m *fakeInspector) Inside(_ context.Context, number string) (record.Inside, bool, error) {
-	return record.Inside{Workflow: procedure.WorkflowID(number), Run: "r1", Status: "Running", Pending: m.Pending}, true, nil
+	return record.Inside{
+		Workflow: procedure.WorkflowID(number),
+		Run:      "r1",
+		Status:   "Running",
+		Pending:  m.Pending,
+	}, true, nil
 }
 
 func (m *fakeInspector) Retry(_ context.Context, n string, by record.RepairRequest) error {
@@ -196,7 +236,16 @@ func (w *World) Finds(kind ops.Kind, f ops.Finding) string {
 	for _, a := range f.Cases {
 		w.recorded(a.Number)
 	}
-	i := ops.Incident{Kind: kind, State: ops.Open, Version: 1, Opened: w.Now, Seen: w.Now, Times: 1, Count: len(f.Cases), Finding: f}
+	i := ops.Incident{
+		Kind:    kind,
+		State:   ops.Open,
+		Version: 1,
+		Opened:  w.Now,
+		Seen:    w.Now,
+		Times:   1,
+		Count:   len(f.Cases),
+		Finding: f,
+	}
 	opened := []ops.Entry{{At: w.Now, What: ops.Opened, Text: f.Sentence.Text}}
 	require.NoError(w.T, w.fold(ops.Run{Kind: kind}, func([]ops.Incident) []ops.Change {
 		return []ops.Change{{Incident: i, New: true, Found: true, History: opened}}

@@ -15,7 +15,8 @@ var OfPartners = "?register=" + url.QueryEscape(storetest.Partners)
 // returns the case number.
 func (w *World) Pairs(minute int, state, form string) string {
 	w.T.Helper()
-	s := storetest.File(w.T, w.Store, "admission", "XW", "0101", storetest.Now.Add(time.Duration(minute)*time.Minute), form)
+	s := storetest.File(w.T, w.Store, "admission", "XW", "0101",
+		storetest.Now.Add(time.Duration(minute)*time.Minute), form)
 	w.AppendScript(s.Enters(state).Ends(procedure.Completed))
 	return s.Number
 }

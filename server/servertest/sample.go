@@ -23,17 +23,32 @@ const sampleTaskID = SampleNumber + ".7"
 
 // SampleCase returns the sample case as "clerk" files it.
 func SampleCase() Case {
-	return Case{Prefix: "ZR", Title: "摸底登记", Form: `{"title":"x"}`, Filing: procedure.Filing{
-		Kind: "admission", Version: 1, District: "XW", Initiator: Actor("clerk"), Clock: procedure.RealClock(), Facts: json.RawMessage(`{}`),
-	}}
+	return Case{
+		Prefix: "ZR",
+		Title:  "摸底登记",
+		Form:   `{"title":"x"}`,
+		Filing: procedure.Filing{
+			Kind:      "admission",
+			Version:   1,
+			District:  "XW",
+			Initiator: Actor("clerk"),
+			Clock:     procedure.RealClock(),
+			Facts:     json.RawMessage(`{}`),
+		},
+	}
 }
 
 // SampleTask returns the open task of the sample case, without an id. "member" and "colleague" hold its post.
 func SampleTask() procedure.Opened {
 	return procedure.Opened{
-		Stage: "review", Title: "会审", Does: "填报会审意见", Round: 1, Options: casestest.Options(),
-		Holder: procedure.Holder{Unit: "XW-CZ", UnitName: "区财政局", Role: procedure.AdmissionMember, RoleName: "联审成员"},
-		Due:    new(time.Date(2026, 9, 24, 0, 0, 0, 0, calendar.Zone)), Day: "2026-09-23",
+		Stage:   "review",
+		Title:   "会审",
+		Does:    "填报会审意见",
+		Round:   1,
+		Options: casestest.Options(),
+		Holder:  procedure.Holder{Unit: "XW-CZ", UnitName: "区财政局", Role: procedure.AdmissionMember, RoleName: "联审成员"},
+		Due:     new(time.Date(2026, 9, 24, 0, 0, 0, 0, calendar.Zone)),
+		Day:     "2026-09-23",
 	}
 }
 
@@ -75,10 +90,18 @@ func fileSample(ctx context.Context, s *stores.Store, c Config) error {
 	events := []procedure.Event{
 		event(procedure.StageEntered, procedure.Entered{Stage: "file", Title: "申请", Round: 1}),
 		event(procedure.TaskOpened, procedure.Opened{Task: answered, Stage: "file", Title: "补正", Holder: clerk}),
-		procedure.NewEvent(procedure.TaskAnswered, c.Case.At, Actor("clerk"), "", procedure.Answered{Task: answered, Stage: "file", Label: "提交"}),
+		procedure.NewEvent(procedure.TaskAnswered, c.Case.At, Actor("clerk"), "", procedure.Answered{
+			Task:  answered,
+			Stage: "file",
+			Label: "提交",
+		}),
 		event(procedure.StageEntered, procedure.Entered{Stage: "review", Title: "会审", Round: 1}),
 		event(procedure.NoticePosted, procedure.Posted{
-			Notice: SampleNumber + ".n6", Title: "方案公示", From: c.Case.At, Until: "2026-09-20", Objections: "2026-09-21",
+			Notice:     SampleNumber + ".n6",
+			Title:      "方案公示",
+			From:       c.Case.At,
+			Until:      "2026-09-20",
+			Objections: "2026-09-21",
 		}),
 		event(procedure.TaskOpened, c.Task),
 	}
@@ -97,15 +120,17 @@ func fileSample(ctx context.Context, s *stores.Store, c Config) error {
 }
 
 // sampleTown is the town with the unchanged sample case, which most tests copy.
-var sampleTown = storetest.Template{Fill: func(ctx context.Context, s *stores.Store) error {
-	if err := town.Fill(ctx, s); err != nil {
-		return err
-	}
-	if err := s.EncryptWith(ctx, storetest.SealKey); err != nil {
-		return err
-	}
-	return fileSample(ctx, s, Config{Case: SampleCase(), Task: SampleTask()})
-}}
+var sampleTown = storetest.Template{
+	Fill: func(ctx context.Context, s *stores.Store) error {
+		if err := town.Fill(ctx, s); err != nil {
+			return err
+		}
+		if err := s.EncryptWith(ctx, storetest.SealKey); err != nil {
+			return err
+		}
+		return fileSample(ctx, s, Config{Case: SampleCase(), Task: SampleTask()})
+	},
+}
 
 // CopyID is the id of the copy that CopyToStreet sends.
 const CopyID = SampleNumber + ".c1"
@@ -120,7 +145,8 @@ func (w *World) CopyToStreet() {
 // ApprovalClock returns the running deadline that Stock starts in the sample case.
 func ApprovalClock(t *testing.T) procedure.Clocked {
 	t.Helper()
-	d, err := calendar.Official().Deadline(time.Date(2026, 9, 7, 9, 0, 0, 0, calendar.Zone), calendar.Within(calendar.Workdays(15)), nil)
+	d, err := calendar.Official().Deadline(time.Date(2026, 9, 7, 9, 0, 0, 0, calendar.Zone),
+		calendar.Within(calendar.Workdays(15)), nil)
 	require.NoError(t, err)
 	d.Ledger = nil // as recorded
 	return procedure.Clocked{Clock: "approval", Title: "审批时限", Deadline: d}

@@ -29,7 +29,9 @@ func (w *World) Kept() string {
 	require.NoError(w.T, err)
 	var all strings.Builder
 	fmt.Fprintln(&all, len(w.Sent))
-	for _, table := range strings.Fields(Ask[string](w, "SELECT group_concat(name, ' ') FROM sqlite_master WHERE type = 'table'")) {
+	for _, table := range strings.Fields(
+		Ask[string](w, "SELECT group_concat(name, ' ') FROM sqlite_master WHERE type = 'table'"),
+	) {
 		if slices.Contains([]string{"sessions", "deeds", "deed_chain", "onces"}, table) {
 			continue
 		}
@@ -48,7 +50,8 @@ func (w *World) Confirms(login string) string {
 	waiting := Read[[]opsapi.ProposalView](w.T, c.Do(http.MethodGet, "/remedies", nil))
 	require.Len(w.T, waiting, 1)
 	require.True(w.T, waiting[0].MayDecide)
-	return ReadOK[opsapi.RemedyResult](w.T, c.Do(http.MethodPost, "/remedies/"+waiting[0].ID+"/confirm", `{"reason":"已向本人核实"}`)).Text
+	return ReadOK[opsapi.RemedyResult](w.T,
+		c.Do(http.MethodPost, "/remedies/"+waiting[0].ID+"/confirm", `{"reason":"已向本人核实"}`)).Text
 }
 
 // StaffFile is a staff import of one community with two posts.
@@ -74,7 +77,13 @@ func (w *World) Answer(c *Client, key string, body map[string]any) (int, string)
 
 // Supplementing returns a World in which the clerk has been asked to correct an application.
 func Supplementing(t *testing.T) *World {
-	supplement := procedure.Option{Answer: procedure.Supplement, Label: "退回补正", Effect: procedure.Forward, Opinion: true, Then: []string{"correction"}}
+	supplement := procedure.Option{
+		Answer:  procedure.Supplement,
+		Label:   "退回补正",
+		Effect:  procedure.Forward,
+		Opinion: true,
+		Then:    []string{"correction"},
+	}
 	review := SampleTask()
 	review.Options = append(review.Options, supplement)
 	w := New(t, func(c *Config) { c.Task = review })
@@ -82,14 +91,22 @@ func Supplementing(t *testing.T) *World {
 	w.Kind.Fixed = []string{"urgent"}
 	w.Kind.Stages[0].Options = review.Options
 	correction := SupplementTask()
-	w.Kind.Stages = append(w.Kind.Stages, procedure.Stage{Name: "correction", Title: "补正材料",
+	w.Kind.Stages = append(w.Kind.Stages, procedure.Stage{
+		Name:    "correction",
+		Title:   "补正材料",
 		Editing: procedure.Editing{EditsForm: true, Writes: []string{procedure.Application}},
-		Options: correction.Options, Seat: procedure.Seat{Role: procedure.DepartmentClerk, Where: procedure.AtInitiator}})
+		Options: correction.Options,
+		Seat:    procedure.Seat{Role: procedure.DepartmentClerk, Where: procedure.AtInitiator},
+	})
 	asking := NewCommand("member", SampleNumber)
 	asking.Opinion = "事项写得不清"
 	asking.Fields = json.RawMessage(`{"disputed":["title"]}`)
 	w.RecordCommand(asking, procedure.TaskAnswered, procedure.Answered{
-		Task: w.OpenTask(SampleNumber, review), Stage: review.Stage, Round: 1, Answer: supplement.Answer, Label: supplement.Label,
+		Task:   w.OpenTask(SampleNumber, review),
+		Stage:  review.Stage,
+		Round:  1,
+		Answer: supplement.Answer,
+		Label:  supplement.Label,
 	})
 	correction.Task = SupplementID
 	w.OpenTask(SampleNumber, correction)
@@ -102,23 +119,31 @@ const SupplementID = SampleNumber + ".10"
 // SupplementTask returns that task without its id.
 func SupplementTask() procedure.Opened {
 	return procedure.Opened{
-		Stage: "correction", Title: "补正材料", Does: "补正材料",
-		Options: []procedure.Option{{Answer: procedure.Submit, Label: "提交补正", Effect: procedure.Forward, Then: []string{"review"}}},
-		Holder:  procedure.Holder{Unit: "XW-TJ", UnitName: "区统计局", Role: procedure.DepartmentClerk},
+		Stage: "correction",
+		Title: "补正材料",
+		Does:  "补正材料",
+		Options: []procedure.Option{
+			{Answer: procedure.Submit, Label: "提交补正", Effect: procedure.Forward, Then: []string{"review"}},
+		},
+		Holder: procedure.Holder{Unit: "XW-TJ", UnitName: "区统计局", Role: procedure.DepartmentClerk},
 	}
 }
 
 // foreseeing ends a case on the day that is assumed last. Real forecasts are tested with the workflows.
 type foreseeing struct{}
 
-func (foreseeing) Forecast(_ context.Context, f procedure.Filing, _ json.RawMessage, assumed []procedure.Assumption) (out procedure.Forecast, _ error) {
+func (foreseeing) Forecast(
+	_ context.Context, f procedure.Filing, _ json.RawMessage, assumed []procedure.Assumption,
+) (out procedure.Forecast, _ error) {
 	for _, a := range assumed {
 		out.End = a.Day.String()
 	}
 	return out, nil
 }
 
-func (foreseeing) Effects(context.Context, procedure.Filing, json.RawMessage, []procedure.Command) (none procedure.Effects, _ error) {
+func (foreseeing) Effects(
+	context.Context, procedure.Filing, json.RawMessage, []procedure.Command,
+) (none procedure.Effects, _ error) {
 	return none, nil
 }
 
@@ -159,7 +184,8 @@ func (c *Client) Reports(key, kind, form string, pictures ...[]byte) *httptest.R
 	for _, picture := range pictures {
 		files = append(files, apiclient.File{Field: "pictures", Name: "王芳的手机.jpg", Content: picture})
 	}
-	return c.Keyed(key, http.MethodPost, "/public/cases", apiclient.Multipart(map[string]string{"kind": kind, "form": form}, files...))
+	return c.Keyed(key, http.MethodPost, "/public/cases",
+		apiclient.Multipart(map[string]string{"kind": kind, "form": form}, files...))
 }
 
 // ReportNumber is the number of the first report that is filed.
@@ -176,7 +202,12 @@ func (w *World) CalledBack() {
 	kind := flow.Template("report").Procedure()
 	open := func(id, name string) {
 		stage, _ := kind.Stage(name)
-		w.OpenTask(number, procedure.Opened{Task: id, Stage: name, Options: stage.Options, Holder: procedure.Holder{UnitName: "槐荫社区"}})
+		w.OpenTask(number, procedure.Opened{
+			Task:    id,
+			Stage:   name,
+			Options: stage.Options,
+			Holder:  procedure.Holder{UnitName: "槐荫社区"},
+		})
 	}
 	answer := func(id, stage string, answer procedure.Answer, opinion string) {
 		open(id, stage)

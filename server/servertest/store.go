@@ -46,7 +46,13 @@ type writer struct {
 // StartCase implements cases.Commands. It adds the prefix of the case number from the catalogue.
 func (s writer) StartCase(ctx context.Context, f cases.Filed) (record.Command, bool, error) {
 	kind, _ := s.w.App.Cases.Procedure(f.Command.Filing.Kind)
-	return s.Store.StartCase(ctx, record.StartCase{Command: f.Command, Prefix: kind.Prefix, Form: f.Form, Title: f.Title, Files: f.Files})
+	return s.Store.StartCase(ctx, record.StartCase{
+		Command: f.Command,
+		Prefix:  kind.Prefix,
+		Form:    f.Form,
+		Title:   f.Title,
+		Files:   f.Files,
+	})
 }
 
 // SaveCalendarYear implements admin.People.

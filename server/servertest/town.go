@@ -46,38 +46,89 @@ func Actor(login string) procedure.Actor {
 var emptyDatabase = storetest.Template{Fill: func(context.Context, *stores.Store) error { return nil }}
 
 // town is a database with the units and people of the world. Every test has a copy.
-var town = storetest.Template{Fill: func(ctx context.Context, s *stores.Store) error {
-	for _, u := range []record.Unit{
-		{Code: "YT", Name: "云汀市", Level: procedure.City, Path: "/YT/"},
-		{Code: "XW", Name: "星梧区", Level: procedure.District, Parent: "YT", Path: "/YT/XW/", District: "XW"},
-		{Code: "XW-TJ", Name: "区统计局", Level: procedure.Department, Parent: "XW", Path: "/YT/XW/XW-TJ/", District: "XW"},
-		{Code: "XW-CZ", Name: "区财政局", Level: procedure.Department, Parent: "XW", Path: "/YT/XW/XW-CZ/", District: "XW"},
-		{Code: "XW-SG", Name: "区委社会工作部", Level: procedure.Department, Parent: "XW", Path: "/YT/XW/XW-SG/", District: "XW"},
-		{Code: "XW-01", Name: "梧桐里街道办事处", Level: procedure.Street, Parent: "XW", Path: "/YT/XW/XW-01/", District: "XW"},
-		{Code: "XW-02", Name: "望潮街道办事处", Level: procedure.Street, Parent: "XW", Path: "/YT/XW/XW-02/", District: "XW"},
-		{Code: "0101", Name: "槐荫社区", Level: procedure.Community, Parent: "XW-01", Path: "/YT/XW/XW-01/0101/", District: "XW"},
-		{Code: "HC", Name: "海潮区", Level: procedure.District, Parent: "YT", Path: "/YT/HC/", District: "HC"},
-	} {
-		if err := s.SaveUnit(ctx, u); err != nil {
-			return err
+var town = storetest.Template{
+	Fill: func(ctx context.Context, s *stores.Store) error {
+		for _, u := range []record.Unit{
+			{Code: "YT", Name: "云汀市", Level: procedure.City, Path: "/YT/"},
+			{Code: "XW", Name: "星梧区", Level: procedure.District, Parent: "YT", Path: "/YT/XW/", District: "XW"},
+			{
+				Code:     "XW-TJ",
+				Name:     "区统计局",
+				Level:    procedure.Department,
+				Parent:   "XW",
+				Path:     "/YT/XW/XW-TJ/",
+				District: "XW",
+			},
+			{
+				Code:     "XW-CZ",
+				Name:     "区财政局",
+				Level:    procedure.Department,
+				Parent:   "XW",
+				Path:     "/YT/XW/XW-CZ/",
+				District: "XW",
+			},
+			{
+				Code:     "XW-SG",
+				Name:     "区委社会工作部",
+				Level:    procedure.Department,
+				Parent:   "XW",
+				Path:     "/YT/XW/XW-SG/",
+				District: "XW",
+			},
+			{
+				Code:     "XW-01",
+				Name:     "梧桐里街道办事处",
+				Level:    procedure.Street,
+				Parent:   "XW",
+				Path:     "/YT/XW/XW-01/",
+				District: "XW",
+			},
+			{
+				Code:     "XW-02",
+				Name:     "望潮街道办事处",
+				Level:    procedure.Street,
+				Parent:   "XW",
+				Path:     "/YT/XW/XW-02/",
+				District: "XW",
+			},
+			{
+				Code:     "0101",
+				Name:     "槐荫社区",
+				Level:    procedure.Community,
+				Parent:   "XW-01",
+				Path:     "/YT/XW/XW-01/0101/",
+				District: "XW",
+			},
+			{Code: "HC", Name: "海潮区", Level: procedure.District, Parent: "YT", Path: "/YT/HC/", District: "HC"},
+		} {
+			if err := s.SaveUnit(ctx, u); err != nil {
+				return err
+			}
 		}
-	}
-	hash, err := auth.HashPublished(Password)
-	if err != nil {
-		return err
-	}
-	for _, p := range people {
-		err := s.CreateAccount(ctx, record.User{ID: p.login, Name: p.name}, hash, Post(p.login, p.unit, p.role))
+		hash, err := auth.HashPublished(Password)
 		if err != nil {
 			return err
 		}
-	}
-	return nil
-}}
+		for _, p := range people {
+			err := s.CreateAccount(ctx, record.User{ID: p.login, Name: p.name}, hash, Post(p.login, p.unit, p.role))
+			if err != nil {
+				return err
+			}
+		}
+		return nil
+	},
+}
 
 // Post returns a post that a user has held since the start of the year.
 func Post(login, unit string, role procedure.Role) record.Post {
-	return record.Post{ID: "p-" + login, User: login, Unit: unit, Role: role, RoleName: role.Title(), From: "2026-01-01"}
+	return record.Post{
+		ID:       "p-" + login,
+		User:     login,
+		Unit:     unit,
+		Role:     role,
+		RoleName: role.Title(),
+		From:     "2026-01-01",
+	}
 }
 
 // Hires creates an account with a post and the shared Password.
@@ -85,7 +136,8 @@ func (w *World) Hires(login, name, unit string, role procedure.Role) {
 	w.T.Helper()
 	_, hash, err := w.UserByLogin(w.T.Context(), "clerk")
 	require.NoError(w.T, err)
-	require.NoError(w.T, w.CreateAccount(w.T.Context(), record.User{ID: login, Name: name}, hash, Post(login, unit, role)))
+	require.NoError(w.T,
+		w.CreateAccount(w.T.Context(), record.User{ID: login, Name: name}, hash, Post(login, unit, role)))
 }
 
 // Shuts disables an account.

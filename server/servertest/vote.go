@@ -58,8 +58,18 @@ func (w *World) Later(d time.Duration) {
 // Awaits opens a task of a stage of the vote for the director, and returns its id.
 func (w *World) Awaits(stage procedure.Stage) string {
 	w.T.Helper()
-	director := procedure.Holder{Unit: "0101", UnitName: "槐荫社区", Role: procedure.CommunityDirector, RoleName: procedure.CommunityDirector.Title()}
+	director := procedure.Holder{
+		Unit:     "0101",
+		UnitName: "槐荫社区",
+		Role:     procedure.CommunityDirector,
+		RoleName: procedure.CommunityDirector.Title(),
+	}
 	return w.OpenTask(PollNumber, procedure.Opened{
-		Stage: stage.Name, Title: stage.Title, Does: stage.Does, Round: 1, Options: stage.Options, Holder: director,
+		Stage:   stage.Name,
+		Title:   stage.Title,
+		Does:    stage.Does,
+		Round:   1,
+		Options: stage.Options,
+		Holder:  director,
 	})
 }

@@ -25,9 +25,21 @@ func (w *World) Vendor(name string, members ...workplacetest.Member) *workplacet
 	vendor := workplacetest.New(name, w.App.Clock.Engine, members...)
 	server := httptest.NewServer(vendor)
 	w.T.Cleanup(server.Close)
-	link, err := workplace.Open(workplace.Config{Vendor: name, CorpID: workplacetest.CorpID, AgentID: strconv.Itoa(workplacetest.AgentID),
-		ClientID: workplacetest.ClientID, Secret: workplacetest.Secret, API: server.URL}, outbound.Proxy{}, w.Store, w.App.PublicURL,
-		w.App.Clock.Engine, slog.New(slog.DiscardHandler))
+	link, err := workplace.Open(
+		workplace.Config{
+			Vendor:   name,
+			CorpID:   workplacetest.CorpID,
+			AgentID:  strconv.Itoa(workplacetest.AgentID),
+			ClientID: workplacetest.ClientID,
+			Secret:   workplacetest.Secret,
+			API:      server.URL,
+		},
+		outbound.Proxy{},
+		w.Store,
+		w.App.PublicURL,
+		w.App.Clock.Engine,
+		slog.New(slog.DiscardHandler),
+	)
 	require.NoError(w.T, err)
 	w.App.Auth.Workplace, w.App.Auth.WorkplaceAccounts, FeatureOf[*workplaceapi.Service](w).Link = link, w.Store, link
 	return vendor

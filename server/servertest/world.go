@@ -1,6 +1,6 @@
-// Package servertest is the fixture of the API's tests: a small district on the real store, with a fake engine, behind the real server and the
-// modules of the core. It imports no feature; each feature has a package that adds itself. Tests arrange cases with builders that append
-// real events, and pass in the procedures that they need.
+// Package servertest is the fixture of the API's tests: a small district on the real store, with a fake engine, behind
+// the real server and the modules of the core. It imports no feature; each feature has a package that adds itself.
+// Tests arrange cases with builders that append real events, and pass in the procedures that they need.
 package servertest
 
 import (
@@ -85,11 +85,25 @@ func NewEmpty(t *testing.T, change ...func(*Config)) *World {
 
 // configure returns a World without a store, and its configuration after the changes.
 func configure(t *testing.T, change []func(*Config)) (*World, Config) {
-	w := &World{T: t, Log: &bytes.Buffer{}, Kind: casestest.Procedure(), Now: Monday, Clock: procedure.RealClock(), Blobs: map[string][]byte{}}
+	w := &World{
+		T:     t,
+		Log:   &bytes.Buffer{},
+		Kind:  casestest.Procedure(),
+		Now:   Monday,
+		Clock: procedure.RealClock(),
+		Blobs: map[string][]byte{},
+	}
 	w.reader.w = w
 	c := Config{
-		Case: SampleCase(), Task: SampleTask(), Intakes: map[procedure.Kind]procedure.Intake{w.Kind.Kind: Intake()},
-		Reader: &w.reader, SSO: obliging{}, Rehearser: &Rehearsing{}, Demo: true, DemoClock: jumper{w}, DemoFaults: &fakeFaults{},
+		Case:       SampleCase(),
+		Task:       SampleTask(),
+		Intakes:    map[procedure.Kind]procedure.Intake{w.Kind.Kind: Intake()},
+		Reader:     &w.reader,
+		SSO:        obliging{},
+		Rehearser:  &Rehearsing{},
+		Demo:       true,
+		DemoClock:  jumper{w},
+		DemoFaults: &fakeFaults{},
 	}
 	for _, apply := range change {
 		apply(&c)
@@ -167,7 +181,8 @@ func NewClient(t *testing.T, h http.Handler) *Client {
 func (w *World) As(login string) *Client {
 	w.T.Helper()
 	c := w.Client()
-	Expect(w.T, http.StatusOK, c.Do(http.MethodPost, "/session", map[string]string{"login": login, "password": Password}))
+	Expect(w.T, http.StatusOK,
+		c.Do(http.MethodPost, "/session", map[string]string{"login": login, "password": Password}))
 	return c
 }
 
@@ -176,8 +191,8 @@ var keys atomic.Int64
 // NewKey returns a unique idempotency key.
 func NewKey() string { return fmt.Sprintf("key-%016d", keys.Add(1)) }
 
-// Do sends a request with a new idempotency key. The body is an apiclient.Content, JSON, raw text, or nothing. A path with
-// two leading slashes is a page of the site, not a route of the API.
+// Do sends a request with a new idempotency key. The body is an apiclient.Content, JSON, raw text, or nothing. A path
+// with two leading slashes is a page of the site, not a route of the API.
 func (c *Client) Do(method, path string, body any, heads ...string) *httptest.ResponseRecorder {
 	c.T.Helper()
 	return c.Keyed(NewKey(), method, path, body, heads...)

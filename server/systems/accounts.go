@@ -14,14 +14,18 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Duties are separated as for people: an administrator decides what an account may do, and only its responsible person gets a token.
+// Duties are separated as for people: an administrator decides what an account may do, and only its responsible
+// person gets a token.
 
 const defaultPerMinute = 300
 
 var errNoAccount = procedure.Errorf(procedure.NotFound, "service.not_found", "没有这个对接系统。")
 
-// findOfficerPost returns the first post of who that has one of the roles, and whose area contains the service account a.
-func findOfficerPost(who *access.Principal, a record.ServiceAccount, roles ...procedure.Role) (post record.Post, ok bool) {
+// findOfficerPost returns the first post of who that has one of the roles, and whose area contains the
+// service account a.
+func findOfficerPost(
+	who *access.Principal, a record.ServiceAccount, roles ...procedure.Role,
+) (post record.Post, ok bool) {
 	for _, in := range who.InEachPost() {
 		if slices.Contains(roles, in.Active.Role) && strings.HasPrefix(a.Path, in.Area) {
 			return in.Active, true
@@ -44,8 +48,8 @@ func (s *Service) isInOffice(ctx context.Context, login string, a record.Service
 	return !person.User.Disabled && slices.ContainsFunc(person.Posts, near), err
 }
 
-// isStillResponsible reports whether an account's responsible person is in office, and either works in the account's unit or has
-// left no unit since an administrator last saved the account.
+// isStillResponsible reports whether an account's responsible person is in office, and either works in the account's
+// unit or has left no unit since an administrator last saved the account.
 func (s *Service) isStillResponsible(ctx context.Context, a record.ServiceAccount) (bool, error) {
 	if serves, err := s.isInOffice(ctx, a.Responsible, a); err != nil || !serves {
 		return false, err
@@ -59,8 +63,11 @@ func (s *Service) isStillResponsible(ctx context.Context, a record.ServiceAccoun
 	return tenure.WorksIn(a.Unit) || !slices.ContainsFunc(tenure.LostSince(a.Granted.At), left), err
 }
 
-// sessionRights returns what the signed-in user may do with a service account, and whether that user may see the account.
-func (s *Service) sessionRights(ctx context.Context, a record.ServiceAccount) (may ServiceRights, sees bool, err error) {
+// sessionRights returns what the signed-in user may do with a service account, and whether that user
+// may see the account.
+func (s *Service) sessionRights(
+	ctx context.Context, a record.ServiceAccount,
+) (may ServiceRights, sees bool, err error) {
 	who := access.From(ctx)
 	if who.User.ID == a.Responsible {
 		if may.Issue, err = s.isStillResponsible(ctx, a); err != nil {
@@ -89,9 +96,11 @@ var (
 	toOperate   = right{func(r ServiceRights) bool { return r.Operate }, "它的负责人、系统管理员或者运行监控"}
 )
 
-// authorizeAccount loads a service account and refuses a session without the right need; an invisible account is not found.
-// The returned context prefers the user's administrator or operator post, which the audit log then names.
-func (s *Service) authorizeAccount(ctx context.Context, code string, need right) (context.Context, record.ServiceAccount, error) {
+// authorizeAccount loads a service account and refuses a session without the right need; an invisible account is not
+// found. The returned context prefers the user's administrator or operator post, which the audit log then names.
+func (s *Service) authorizeAccount(
+	ctx context.Context, code string, need right,
+) (context.Context, record.ServiceAccount, error) {
 	a, err := s.Store.ServiceAccount(ctx, code)
 	if err != nil {
 		return ctx, a, err
@@ -103,7 +112,8 @@ func (s *Service) authorizeAccount(ctx context.Context, code string, need right)
 	case !sees:
 		return ctx, a, errNoAccount
 	case !need.isGranted(may):
-		return ctx, a, procedure.Errorf(procedure.Forbidden, "auth.forbidden", "「%s」的这项操作只能由%s办理。", a.Name, need.who)
+		return ctx, a, procedure.Errorf(procedure.Forbidden, "auth.forbidden", "「%s」的这项操作只能由%s办理。",
+			a.Name, need.who)
 	}
 	if post, ok := findOfficerPost(access.From(ctx), a, procedure.Admin, procedure.Operator); ok {
 		ctx = access.Prefer(ctx, access.PostID(post.ID))
@@ -111,11 +121,17 @@ func (s *Service) authorizeAccount(ctx context.Context, code string, need right)
 	return ctx, a, nil
 }
 
-// listAccounts lists the service accounts that the user may see, with the procedures and event types that can be chosen for one.
+// listAccounts lists the service accounts that the user may see, with the procedures and event types that can
+// be chosen for one.
 func (s *Service) listAccounts(ctx context.Context, _ *rest.None) (*rest.Reply[ServiceAccounts], error) {
 	who := access.From(ctx)
-	out := ServiceAccounts{Items: []ServiceAccountView{}, Procedures: []ServiceProcedure{}, MayCreate: who.Has(procedure.Admin), Events: events.Kinds(),
-		Webhooks: s.Hosts.Any()}
+	out := ServiceAccounts{
+		Items:      []ServiceAccountView{},
+		Procedures: []ServiceProcedure{},
+		MayCreate:  who.Has(procedure.Admin),
+		Events:     events.Kinds(),
+		Webhooks:   s.Hosts.Any(),
+	}
 	for _, p := range s.Cases.Catalog() {
 		near := func(in *access.Principal) bool { return p.IsOfferedIn(cmp.Or(in.District, p.District)) }
 		if p.AllowsServiceAccounts() && slices.ContainsFunc(who.InEachPost(), near) {
@@ -145,10 +161,13 @@ func (s *Service) listAccounts(ctx context.Context, _ *rest.None) (*rest.Reply[S
 }
 
 // createAccount validates and stores a new service account, after re-authentication, and ends with finishAccountChange.
-func (s *Service) createAccount(ctx context.Context, in *rest.Body[NewServiceAccount]) (*rest.Reply[record.ServiceAccount], error) {
+func (s *Service) createAccount(
+	ctx context.Context, in *rest.Body[NewServiceAccount],
+) (*rest.Reply[record.ServiceAccount], error) {
 	code := strings.TrimSpace(in.Body.Code)
 	if !procedure.ValidServiceCode(code) {
-		return nil, procedure.Invalidf("service.code", "代码用 2 至 32 个小写字母、数字或连字符，以字母开头，如 hotline。")
+		return nil, procedure.Invalidf("service.code",
+			"代码用 2 至 32 个小写字母、数字或连字符，以字母开头，如 hotline。")
 	}
 	a := in.Body.applyTo(record.ServiceAccount{Code: code})
 	if err := s.checkGrant(ctx, record.ServiceAccount{}, a); err != nil {
@@ -161,14 +180,17 @@ func (s *Service) createAccount(ctx context.Context, in *rest.Body[NewServiceAcc
 }
 
 // changeAccount replaces the settings of a service account, or disables or enables it.
-func (s *Service) changeAccount(ctx context.Context, in *accountInput[ServiceChange]) (*rest.Reply[record.ServiceAccount], error) {
+func (s *Service) changeAccount(
+	ctx context.Context, in *accountInput[ServiceChange],
+) (*rest.Reply[record.ServiceAccount], error) {
 	ctx, old, err := s.authorizeAccount(ctx, in.Code, toChange)
 	if err != nil {
 		return nil, err
 	}
 	a := in.Body.applyTo(old)
 	a.Disabled, a.Revision = in.Body.Disabled, in.Body.Revision
-	if !a.Disabled || !sameGrant(old, a) { // to disable must always work, whatever has become of its unit and its people
+	// to disable must always work, whatever has become of its unit and its people
+	if !a.Disabled || !sameGrant(old, a) {
 		if err := s.checkGrant(ctx, old, a); err != nil {
 			return nil, err
 		}
@@ -179,8 +201,8 @@ func (s *Service) changeAccount(ctx context.Context, in *accountInput[ServiceCha
 	return s.finishAccountChange(ctx, a.Code)
 }
 
-// finishAccountChange has open tasks rechecked, which may have lost or regained their holder, reminds the account's responsible
-// person of what needs attention, and returns the saved account.
+// finishAccountChange has open tasks rechecked, which may have lost or regained their holder, reminds the account's
+// responsible person of what needs attention, and returns the saved account.
 func (s *Service) finishAccountChange(ctx context.Context, code string) (*rest.Reply[record.ServiceAccount], error) {
 	s.Cases.StaffChanged(ctx)
 	a, err := s.Store.ServiceAccount(ctx, code)
@@ -204,11 +226,15 @@ func (in ServiceSettings) applyTo(a record.ServiceAccount) record.ServiceAccount
 
 // sameGrant reports whether two accounts have the same name, unit, responsible person, scopes and procedures.
 func sameGrant(a, b record.ServiceAccount) bool {
-	return a.Name == b.Name && a.Unit == b.Unit && a.Responsible == b.Responsible && slices.Equal(a.Scopes, b.Scopes) && slices.Equal(a.Kinds, b.Kinds)
+	return a.Name == b.Name &&
+		a.Unit == b.Unit &&
+		a.Responsible == b.Responsible &&
+		slices.Equal(a.Scopes, b.Scopes) &&
+		slices.Equal(a.Kinds, b.Kinds)
 }
 
-// checkGrant refuses settings that the session's administrator may not give an account, and requires re-authentication. old is the
-// zero value for a new account.
+// checkGrant refuses settings that the session's administrator may not give an account, and requires re-authentication.
+// old is the zero value for a new account.
 func (s *Service) checkGrant(ctx context.Context, old, a record.ServiceAccount) error {
 	unit, err := s.Access.GovernedUnit(ctx, a.Unit)
 	if err != nil {
@@ -226,7 +252,8 @@ func (s *Service) checkGrant(ctx context.Context, old, a record.ServiceAccount) 
 	case a.Has(record.ScopeStart) != (len(a.Kinds) > 0):
 		return procedure.Invalidf("service.kinds", "「发起办件」的权限和可以发起的事项要一起选择。")
 	case a.Has(record.ScopeStart) && a.District == "":
-		return procedure.Invalidf("service.unit", "办件要在一个区里发起，而%s不属于任何一个区。请给每个区各建一个对接系统。", unit.Name)
+		return procedure.Invalidf("service.unit",
+			"办件要在一个区里发起，而%s不属于任何一个区。请给每个区各建一个对接系统。", unit.Name)
 	}
 	for _, kind := range a.Kinds {
 		if a.Unit == old.Unit && slices.Contains(old.Kinds, kind) { // it may have been retired since
@@ -241,7 +268,8 @@ func (s *Service) checkGrant(ctx context.Context, old, a record.ServiceAccount) 
 		}
 	}
 	if serves, err := s.isInOffice(ctx, a.Responsible, a); err != nil || !serves {
-		return cmp.Or[error](err, procedure.Invalidf("service.responsible", "负责人须是本区在任的工作人员，账号没有停用。"))
+		return cmp.Or[error](err,
+			procedure.Invalidf("service.responsible", "负责人须是本区在任的工作人员，账号没有停用。"))
 	}
 	if err := s.requireSeparateTokenHolder(ctx, old, a); err != nil {
 		return err
@@ -257,24 +285,28 @@ func (s *Service) requireUniqueNameInDistrict(ctx context.Context, a record.Serv
 	if slices.ContainsFunc(all, func(o record.ServiceAccount) bool {
 		return o.Code != a.Code && o.District == a.District && strings.EqualFold(o.Name, a.Name)
 	}) {
-		return procedure.Conflictf("service.name_taken", "已经有一个对接系统叫「%s」。办件的经过里只写名称，请换一个。", a.Name)
+		return procedure.Conflictf("service.name_taken", "已经有一个对接系统叫「%s」。办件的经过里只写名称，请换一个。",
+			a.Name)
 	}
 	return err
 }
 
-// requireSeparateTokenHolder refuses the signed-in administrator if that user is a's responsible person, or has issued a token of old
-// that is still valid. As with posts, the rule applies only once an administrator, an operator and an auditor are appointed (三员分立).
+// requireSeparateTokenHolder refuses the signed-in administrator if that user is a's responsible person, or has issued
+// a token of old that is still valid. As with posts, the rule applies only once an administrator, an operator and an
+// auditor are appointed (三员分立).
 func (s *Service) requireSeparateTokenHolder(ctx context.Context, old, a record.ServiceAccount) error {
 	if separated, err := s.Access.DutiesSeparated(ctx, a.Area()); err != nil || !separated {
 		return err
 	}
 	me, now := access.From(ctx).User.ID, s.Clock.Engine()
 	if a.Responsible == me {
-		return procedure.Conflictf("service.own", "定权限的人不能同时掌握令牌，负责人不能是您本人。请指定使用这个系统的单位的同事。")
+		return procedure.Conflictf("service.own",
+			"定权限的人不能同时掌握令牌，负责人不能是您本人。请指定使用这个系统的单位的同事。")
 	}
 	tokens, err := s.Store.ServiceTokens(ctx, old.Code)
 	if slices.ContainsFunc(tokens, func(t record.ServiceToken) bool { return t.Issuer == me && t.ValidAt(now) }) {
-		return procedure.Conflictf("service.own", "定权限的人不能同时掌握令牌。您签发的令牌还有效，请先吊销它，或者请另一位系统管理员修改。")
+		return procedure.Conflictf("service.own",
+			"定权限的人不能同时掌握令牌。您签发的令牌还有效，请先吊销它，或者请另一位系统管理员修改。")
 	}
 	return err
 }

@@ -24,7 +24,13 @@ const (
 
 // settings returns those of an account of the clerk's department, with changes given as pairs.
 func settings(changes ...any) servertest.Object {
-	body := servertest.Object{"name": "12345 热线", "unit": "XW-TJ", "responsible": "clerk", "scopes": []string{record.ScopeStart, record.ScopeRead}, "kinds": []string{"admission"}}
+	body := servertest.Object{
+		"name":        "12345 热线",
+		"unit":        "XW-TJ",
+		"responsible": "clerk",
+		"scopes":      []string{record.ScopeStart, record.ScopeRead},
+		"kinds":       []string{"admission"},
+	}
 	for i := 0; i < len(changes); i += 2 {
 		body[changes[i].(string)] = changes[i+1]
 	}
@@ -48,7 +54,8 @@ func withHotline(t *testing.T, hosts string, change ...func(*servertest.Config))
 // issue returns a new token, and a client that sends it.
 func issue(w *servertest.World, days int) (systems.IssuedToken, *servertest.Client) {
 	w.T.Helper()
-	token := servertest.Read[systems.IssuedToken](w.T, w.As("clerk").Do(post, hotline+"/tokens", servertest.Object{"days": days}))
+	token := servertest.Read[systems.IssuedToken](w.T,
+		w.As("clerk").Do(post, hotline+"/tokens", servertest.Object{"days": days}))
 	require.NotEmpty(w.T, token.Token)
 	c := w.Client()
 	c.Head.Set("Authorization", "Bearer "+token.Token)
@@ -86,9 +93,14 @@ func TestSettingsAreChecked(t *testing.T) {
 		{422, "service.responsible", []any{"responsible", "stranger"}},
 		{409, "service.own", []any{"responsible", "admin"}},
 	} {
-		servertest.RefusedWith(t, admin.Do(post, "/service-accounts", settings(append([]any{"code", "city"}, c.change...)...)), c.status, c.code)
+		servertest.RefusedWith(t,
+			admin.Do(post, "/service-accounts", settings(append([]any{"code", "city"}, c.change...)...)),
+			c.status,
+			c.code,
+		)
 	}
-	require.Equal(t, 4, admin.Do(post, "/service-accounts", settings("code", "city", "unit", "HC")).Code/100, "another district")
+	require.Equal(t, 4, admin.Do(post, "/service-accounts", settings("code", "city", "unit", "HC")).Code/100,
+		"another district")
 	succeeds(admin, post, "/service-accounts", settings("code", " city ", "name", "城运平台"))
 	servertest.RefusedWith(t, admin.Do(put, hotline, settings("revision", 2, "disabled", false)), 409, "service.stale")
 
@@ -96,7 +108,8 @@ func TestSettingsAreChecked(t *testing.T) {
 	w.App.Access.InvalidateCache()
 	require.Contains(t, incidents(w), "示例-孙一已离任")
 	succeeds(admin, put, hotline, settings("revision", 1, "disabled", true))
-	servertest.RefusedWith(t, admin.Do(put, hotline, settings("revision", 2, "disabled", false)), 422, "service.responsible")
+	servertest.RefusedWith(t, admin.Do(put, hotline, settings("revision", 2, "disabled", false)), 422,
+		"service.responsible")
 }
 
 func TestTokensOverlapExpireAndAreRevoked(t *testing.T) {
@@ -111,7 +124,8 @@ func TestTokensOverlapExpireAndAreRevoked(t *testing.T) {
 	succeeds(fresh, get, "/cases", nil)
 	w.After(time.Hour)
 	succeeds(old, get, "/cases", nil)
-	servertest.RefusedWith(t, old.Do(get, "/cases", nil, "Authorization", "Bearer "+first.Token[:70]), 401, "token.malformed")
+	servertest.RefusedWith(t, old.Do(get, "/cases", nil, "Authorization", "Bearer "+first.Token[:70]), 401,
+		"token.malformed")
 	afar := *old
 	afar.Addr = "192.0.2.9:5000"
 	w.App.Auth.Demo = false
@@ -142,7 +156,8 @@ func TestTokensOverlapExpireAndAreRevoked(t *testing.T) {
 	servertest.RefusedWith(t, fresh.Do(get, "/cases", nil), 401, "token.revoked")
 
 	auditor := w.As("auditor")
-	everything := w.Kept() + w.Log.String() + auditor.Do(get, "/deeds", nil).Body.String() + auditor.Do(get, "/service-accounts", nil).Body.String()
+	everything := w.Kept() + w.Log.String() + auditor.Do(get, "/deeds", nil).Body.String() +
+		auditor.Do(get, "/service-accounts", nil).Body.String()
 	require.Contains(t, everything, "吊销令牌")
 	require.NotContains(t, everything, "gzs_")
 }
@@ -192,7 +207,8 @@ func TestRequestsAreLimited(t *testing.T) {
 
 func TestASystemStartsCasesAndDecidesNothing(t *testing.T) {
 	t.Parallel()
-	w := withHotline(t, "", servertest.FiledBy("street")) // the clerk is responsible for the systems, which would be recused from his case
+	// the clerk is responsible for the systems, which would be recused from his case
+	w := withHotline(t, "", servertest.FiledBy("street"))
 	_, c := issue(w, 1)
 	filing := func(title string) servertest.Object {
 		return servertest.Object{"kind": "admission", "reference": "RX-1", "form": servertest.Object{"title": title}}
@@ -200,27 +216,40 @@ func TestASystemStartsCasesAndDecidesNothing(t *testing.T) {
 	filed := servertest.Read[cases.FilingResult](t, c.Do(post, "/cases", filing("摸底")))
 	by := w.Commands()[filed.Command].Actor
 	require.Equal(t, []string{"service:hotline", "12345 热线", "clerk"}, []string{by.User, by.Name, by.Responsible})
-	require.Equal(t, filed.Number, servertest.Read[cases.FilingResult](t, c.Do(post, "/cases", filing("摸底"))).Number, "under another key")
+	require.Equal(t, filed.Number, servertest.Read[cases.FilingResult](t, c.Do(post, "/cases", filing("摸底"))).Number,
+		"under another key")
 	servertest.RefusedWith(t, c.Do(post, "/cases", filing("别的事")), 409, "reference.used")
 	servertest.RefusedWith(t, w.As("clerk").Do(post, "/cases", filing("摸底")), 422, "reference.unexpected")
 	servertest.RefusedWith(t, c.Do(get, "/users", nil), 403, "service.closed")
 
 	require.Empty(t, by.Issuer)
 	succeeds(w.As("admin"), put, hotline, settings("revision", 1, "disabled", false, "responsible", "member"))
-	later := servertest.Read[cases.FilingResult](t, c.Do(post, "/cases", servertest.Object{"kind": "admission", "form": servertest.Object{"title": "再摸底"}}))
+	later := servertest.Read[cases.FilingResult](t, c.Do(post, "/cases", servertest.Object{
+		"kind": "admission",
+		"form": servertest.Object{"title": "再摸底"},
+	}))
 	recusal := procedure.Recusal{Applicant: new(w.Commands()[later.Command].Actor)}
 	for user, recused := range map[string]bool{"clerk": true, "member": true, "office": false} {
 		require.Equal(t, recused, recusal.Reason(procedure.Person{User: user}, "") != "", user)
 	}
-	servertest.RefusedWith(t, w.As("admin").Do(post, "/service-accounts", settings("code", "namesake")), 409, "service.name_taken")
+	servertest.RefusedWith(t, w.As("admin").Do(post, "/service-accounts", settings("code", "namesake")), 409,
+		"service.name_taken")
 
 	city := w.System("city", "XW", record.ScopeRead, record.ScopeAnswer)
 	servertest.RefusedWith(t, city.Do(post, "/cases", filing("摸底")), 403, "service.scope")
 	answer := servertest.Object{"action": "answer", "answer": "agree"}
 	servertest.RefusedWith(t, city.Do(post, w.TaskPath(w.TaskID)+"/actions", answer), 403, "service.action")
-	servertest.RefusedWith(t, city.Do(post, w.TaskPath(w.TaskID)+"/actions", servertest.Object{"action": "urge"}), 403, "service.action")
+	servertest.RefusedWith(t, city.Do(post, w.TaskPath(w.TaskID)+"/actions", servertest.Object{"action": "urge"}), 403,
+		"service.action")
 	system := procedure.Holder{Unit: "XW", Role: procedure.Service, User: procedure.ServiceUser("city")}
-	w.Record(servertest.SampleNumber, procedure.TaskMoved, procedure.Moved{Task: w.TaskID, How: procedure.ActTransfer, Holder: system})
-	servertest.RefusedWith(t, city.Do(post, w.TaskPath(w.TaskID)+"/actions", servertest.Object{"action": "transfer", "target": servertest.Object{"unit": "XW-CZ", "user": "member"}}), 403, "service.action")
+	w.Record(servertest.SampleNumber, procedure.TaskMoved, procedure.Moved{
+		Task:   w.TaskID,
+		How:    procedure.ActTransfer,
+		Holder: system,
+	})
+	servertest.RefusedWith(t, city.Do(post, w.TaskPath(w.TaskID)+"/actions", servertest.Object{
+		"action": "transfer",
+		"target": servertest.Object{"unit": "XW-CZ", "user": "member"},
+	}), 403, "service.action")
 	succeeds(city, post, w.TaskPath(w.TaskID)+"/actions", answer)
 }

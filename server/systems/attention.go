@@ -34,9 +34,15 @@ const (
 	endedTokens = 3
 )
 
-// inspect returns an account's view, with May unset, and what needs attention (its concerns). A disabled account has no concerns.
+// inspect returns an account's view, with May unset, and what needs attention (its concerns). A disabled
+// account has no concerns.
 func (s *Service) inspect(ctx context.Context, a record.ServiceAccount) (ServiceAccountView, []concern, error) {
-	v := ServiceAccountView{ServiceAccount: a, Tokens: []ServiceTokenView{}, Subscriptions: []SubscriptionView{}, Notes: []string{}}
+	v := ServiceAccountView{
+		ServiceAccount: a,
+		Tokens:         []ServiceTokenView{},
+		Subscriptions:  []SubscriptionView{},
+		Notes:          []string{},
+	}
 	now := s.Clock.Engine()
 	tokens, err1 := s.Store.ServiceTokens(ctx, a.Code)
 	subscriptions, err2 := s.Store.Subscriptions(ctx, a.Code)
@@ -58,11 +64,18 @@ func (s *Service) inspect(ctx context.Context, a record.ServiceAccount) (Service
 	}
 	concerns := tokenConcerns(a, tokens, now)
 	if !serves {
-		concerns = append(concerns, concern{cause: "responsible", incident: true,
-			text: "的负责人" + a.ResponsibleName + "已离任或者账号已停用，请系统管理员另行指定"})
+		concerns = append(concerns, concern{
+			cause:    "responsible",
+			incident: true,
+			text:     "的负责人" + a.ResponsibleName + "已离任或者账号已停用，请系统管理员另行指定",
+		})
 	}
 	if tasks.Red > 0 { // each case is listed as overdue with the post that follows it up
-		concerns = append(concerns, concern{cause: "overdue", occasion: s.Clock.Today(), text: fmt.Sprintf("有 %d 件办件超过期限还没有答复，请联系对方", tasks.Red)})
+		concerns = append(concerns, concern{
+			cause:    "overdue",
+			occasion: s.Clock.Today(),
+			text:     fmt.Sprintf("有 %d 件办件超过期限还没有答复，请联系对方", tasks.Red),
+		})
 	}
 	for _, sub := range subscriptions {
 		view := subscriptionView(sub, troubles[sub.ID], now)
@@ -93,21 +106,34 @@ func subscriptionView(sub record.Subscription, trouble record.PushTrouble, now t
 	return v
 }
 
-// tokenConcerns reports that no token is valid, that the one in use expires soon, or that a former responsible person issued a
-// valid one. tokens must be sorted newest first.
+// tokenConcerns reports that no token is valid, that the one in use expires soon, or that a former responsible person
+// issued a valid one. tokens must be sorted newest first.
 func tokenConcerns(a record.ServiceAccount, tokens []record.ServiceToken, now time.Time) (found []concern) {
 	valid := slices.DeleteFunc(slices.Clone(tokens), func(t record.ServiceToken) bool { return !t.ValidAt(now) })
 	switch {
 	case len(valid) == 0 && len(tokens) > 0 && tokens[0].Revoked == nil:
-		return []concern{{cause: "token", text: "的令牌已经到期，它调用不了本系统，请负责人签发新的", incident: true, occasion: "expired." + tokens[0].ID}}
+		return []concern{{
+			cause:    "token",
+			text:     "的令牌已经到期，它调用不了本系统，请负责人签发新的",
+			incident: true,
+			occasion: "expired." + tokens[0].ID,
+		}}
 	case len(valid) == 0 && len(tokens) > 0:
-		return []concern{{cause: "token", text: "的令牌已经吊销，它调用不了本系统。请负责人签发新的；不再对接的，请系统管理员停用", incident: true,
-			occasion: "revoked." + tokens[0].ID}}
+		return []concern{{
+			cause:    "token",
+			text:     "的令牌已经吊销，它调用不了本系统。请负责人签发新的；不再对接的，请系统管理员停用",
+			incident: true,
+			occasion: "revoked." + tokens[0].ID,
+		}}
 	case len(valid) == 0:
 		return []concern{{cause: "token", text: "还没有可用的令牌，要调用本系统的，请负责人签发", occasion: "none"}}
 	}
 	if i := slices.IndexFunc(valid, func(t record.ServiceToken) bool { return t.Issuer != a.Responsible }); i >= 0 {
-		found = append(found, concern{cause: "issuer", text: "有一个令牌是原来的负责人" + valid[i].IssuerName + "签发的，请换用新的，再吊销它", occasion: valid[i].ID})
+		found = append(found, concern{
+			cause:    "issuer",
+			text:     "有一个令牌是原来的负责人" + valid[i].IssuerName + "签发的，请换用新的，再吊销它",
+			occasion: valid[i].ID,
+		})
 	}
 	// The one that was used last counts: a successor helps only once the other system has it.
 	current := valid[0]
@@ -124,11 +150,16 @@ func tokenConcerns(a record.ServiceAccount, tokens []record.ServiceToken, now ti
 	if current.ID != valid[0].ID {
 		advice = "对方还没有换用新的，请催对方更换"
 	}
-	return append(found, concern{cause: "token", text: "的令牌将于 " + calendar.DateOf(current.Expires).Long() + "到期，" + advice, incident: left <= lastWarning,
-		occasion: fmt.Sprint(current.ID, ".", left <= lastWarning)})
+	return append(found, concern{
+		cause:    "token",
+		text:     "的令牌将于 " + calendar.DateOf(current.Expires).Long() + "到期，" + advice,
+		incident: left <= lastWarning,
+		occasion: fmt.Sprint(current.ID, ".", left <= lastWarning),
+	})
 }
 
-// pushConcerns returns a concern if a subscription's receiver has answered 410, or if pushes of an active subscription fail.
+// pushConcerns returns a concern if a subscription's receiver has answered 410, or if pushes of an active
+// subscription fail.
 func pushConcerns(v SubscriptionView, now time.Time) []concern {
 	host := v.Receiver
 	if u, err := url.Parse(v.Receiver); err == nil {
@@ -141,7 +172,8 @@ func pushConcerns(v SubscriptionView, now time.Time) []concern {
 	case v.State == record.SubscriptionPaused:
 		return nil
 	case v.Failed > 0:
-		c.text = fmt.Sprintf("有 %d 个事件多次推送到 %s 都不成功（%s），已经放弃。排除原因以后请重发", v.Failed, host, v.Cause)
+		c.text = fmt.Sprintf("有 %d 个事件多次推送到 %s 都不成功（%s），已经放弃。排除原因以后请重发",
+			v.Failed, host, v.Cause)
 	case v.Failing > 0:
 		c.text = fmt.Sprintf("有 %d 个事件推送不到 %s（%s），正在重试", max(v.Failing, v.Waiting), host, v.Cause)
 	default:
@@ -162,21 +194,29 @@ func (s *Service) Chores(ctx context.Context) error {
 	return errors.Join(err, s.Store.ClearPushes(ctx, s.Clock.Engine().Add(-keepPushes)))
 }
 
-// remindOrLog sends an account's reminders and only logs an error, so that the change before it succeeds. Chores tries again.
+// remindOrLog sends an account's reminders and only logs an error, so that the change before it succeeds.
+// Chores tries again.
 func (s *Service) remindOrLog(ctx context.Context, a record.ServiceAccount) {
 	if err := s.remind(ctx, a); err != nil {
 		s.Logger.WarnContext(ctx, "the responsible person is not told yet", "error", err)
 	}
 }
 
-// remind queues a message to an account's responsible person for each concern that has an occasion, once for each occasion.
+// remind queues a message to an account's responsible person for each concern that has an occasion, once
+// for each occasion.
 func (s *Service) remind(ctx context.Context, a record.ServiceAccount) error {
 	_, concerns, err := s.inspect(ctx, a)
 	var messages []notify.Message
 	for _, c := range concerns {
 		if c.occasion != "" {
-			messages = append(messages, notify.Message{Source: "system." + a.Code + "." + c.cause + "." + c.occasion, Kind: notify.System, At: s.Clock.Now(),
-				Title: a.Name, Remark: c.text, To: procedure.Holder{Unit: a.Unit, User: a.Responsible}})
+			messages = append(messages, notify.Message{
+				Source: "system." + a.Code + "." + c.cause + "." + c.occasion,
+				Kind:   notify.System,
+				At:     s.Clock.Now(),
+				Title:  a.Name,
+				Remark: c.text,
+				To:     procedure.Holder{Unit: a.Unit, User: a.Responsible},
+			})
 		}
 	}
 	if len(messages) == 0 {
@@ -191,7 +231,8 @@ type detector struct{ *Service }
 // Kind returns ops.Systems.
 func (detector) Kind() ops.Kind { return ops.Systems }
 
-// Detect returns a finding for each service account's concern that is an incident. It lists no cases, as none waits for a push.
+// Detect returns a finding for each service account's concern that is an incident. It lists no cases, as none
+// waits for a push.
 func (d detector) Detect(ctx context.Context, _ time.Time) (found []ops.Finding, err error) {
 	all, err := d.Store.ServiceAccounts(ctx, "")
 	if err != nil {
@@ -207,8 +248,17 @@ func (d detector) Detect(ctx context.Context, _ time.Time) (found []ops.Finding,
 				continue
 			}
 			name, rest := "「"+a.Name+"」", c.text+"。"
-			found = append(found, ops.Finding{Cause: a.Code + "/" + c.cause, Court: a.UnitName, Unit: a.Unit, Facts: map[string]string{"system": a.Code},
-				Sentence: procedure.Sentence{Text: name + rest, Tone: procedure.ToneYellow, Parts: []procedure.Phrase{{Text: name, Strong: true}, {Text: rest}}}})
+			found = append(found, ops.Finding{
+				Cause: a.Code + "/" + c.cause,
+				Court: a.UnitName,
+				Unit:  a.Unit,
+				Facts: map[string]string{"system": a.Code},
+				Sentence: procedure.Sentence{
+					Text:  name + rest,
+					Tone:  procedure.ToneYellow,
+					Parts: []procedure.Phrase{{Text: name, Strong: true}, {Text: rest}},
+				},
+			})
 		}
 	}
 	return found, nil

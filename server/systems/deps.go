@@ -1,4 +1,5 @@
-// Package systems has the routes of service accounts (对接系统): the accounts, their tokens and subscriptions, and the feed of events.
+// Package systems has the routes of service accounts (对接系统): the accounts, their tokens and subscriptions, and
+// the feed of events.
 package systems
 
 import (
@@ -55,7 +56,9 @@ type Store interface {
 	ChangeSubscription(ctx context.Context, account, id, what string, change func(*record.Subscription)) error
 	DeleteSubscription(ctx context.Context, account, id string) error
 
-	Pushes(ctx context.Context, subscription string, state record.PushState, after string, limit int) (record.Page[record.Push], error)
+	Pushes(
+		ctx context.Context, subscription string, state record.PushState, after string, limit int,
+	) (record.Page[record.Push], error)
 	PushTroubles(ctx context.Context) (map[string]record.PushTrouble, error)
 	QueueTestPush(ctx context.Context, account string, p record.Push, now time.Time) error
 	ResendPushes(ctx context.Context, account, subscription, id string, now time.Time) (int64, error)
@@ -72,24 +75,47 @@ type Service struct {
 	Dispatcher *events.Dispatcher
 }
 
-// New returns the service with its webhook dispatcher, and sets the timeouts of the client of d.Hosts to events.Timeout.
+// New returns the service with its webhook dispatcher, and sets the timeouts of the client of d.Hosts
+// to events.Timeout.
 func New(d Deps) *Service {
 	client := d.Hosts.Client()
 	client.Timeout = events.Timeout
 	if t, ok := client.Transport.(*http.Transport); ok {
 		t.ResponseHeaderTimeout = events.Timeout
 	}
-	return &Service{Deps: d, Dispatcher: &events.Dispatcher{Queue: d.Store, Principal: d.Access.ServicePrincipal, Check: d.Hosts.Check, Client: client,
-		Now: d.Clock.Engine, Logger: d.Logger}}
+	return &Service{
+		Deps: d,
+		Dispatcher: &events.Dispatcher{
+			Queue:     d.Store,
+			Principal: d.Access.ServicePrincipal,
+			Check:     d.Hosts.Check,
+			Client:    client,
+			Now:       d.Clock.Engine,
+			Logger:    d.Logger,
+		},
+	}
 }
 
 // Module returns what the service adds to the program.
 func (s *Service) Module() module.Module {
 	schemas := rest.Schemas{Aliases: []rest.Alias{rest.EnumOf[record.PushState]()}}
-	return module.Module{Name: "systems", Schemas: schemas, Routes: s.routes(), Detectors: []ops.Detector{detector{s}}, Close: s.Dispatcher.Wait, Jobs: []jobs.Job{
-		{Name: "pushes", Title: "向对接系统推送事件", Every: dispatchEvery, Run: s.Dispatcher.Dispatch},
-		{Name: "service-accounts", Title: "检查对接系统的令牌和推送", Every: choresEvery, AtStart: true, Run: s.Chores},
-	}}
+	return module.Module{
+		Name:      "systems",
+		Schemas:   schemas,
+		Routes:    s.routes(),
+		Detectors: []ops.Detector{detector{s}},
+		Close:     s.Dispatcher.Wait,
+		Jobs: []jobs.Job{
+			{Name: "pushes", Title: "向对接系统推送事件", Every: dispatchEvery, Run: s.Dispatcher.Dispatch},
+			{
+				Name:    "service-accounts",
+				Title:   "检查对接系统的令牌和推送",
+				Every:   choresEvery,
+				AtStart: true,
+				Run:     s.Chores,
+			},
+		},
+	}
 }
 
 const (
@@ -107,19 +133,23 @@ func (s *Service) routes() []rest.Route {
 
 		rest.Get("/service-accounts", "serviceAccounts", access.Sees, "对接系统", rest.Bind(s.listAccounts)).
 			Described("系统管理、运行监控、审计看到本区的，其他人看到自己负责的。"),
-		rest.Post("/service-accounts", "createServiceAccount", access.Administers, "新建对接系统", rest.Once(s.createAccount)).
+		rest.Post("/service-accounts", "createServiceAccount", access.Administers, "新建对接系统",
+			rest.Once(s.createAccount)).
 			Described("三员分立以后，负责人不能是操作的系统管理员本人，409 service.own。"),
 		rest.Put(account, "changeServiceAccount", access.Administers, "修改、停用对接系统", rest.Once(s.changeAccount)),
 		rest.Post(account+"/tokens", "issueToken", access.Sees, "签发令牌", rest.Bind(s.issueToken)).WithoutKey().
 			Described("只有负责人能签发。令牌只在这个回答里出现一次。"),
 		rest.Delete(account+"/tokens/{id}", "revokeToken", access.Sees, "吊销令牌", rest.Once(s.revokeToken)),
 
-		rest.Post(account+"/subscriptions", "subscribe", access.Sees, "订阅办件事件", rest.Bind(s.subscribe)).WithoutKey().
+		rest.Post(account+"/subscriptions", "subscribe", access.Sees, "订阅办件事件", rest.Bind(s.subscribe)).
+			WithoutKey().
 			Described("从现在起推送。签名密钥只在这个回答里出现一次。"),
-		rest.Put(subscription, "changeSubscription", access.Sees, "修改、暂停订阅", rest.Once(s.changeSubscription)).WithSecretBody().
+		rest.Put(subscription, "changeSubscription", access.Sees, "修改、暂停订阅", rest.Once(s.changeSubscription)).
+			WithSecretBody().
 			Described("没写的不变。暂停期间的事件在恢复以后补发。"),
 		rest.Delete(subscription, "unsubscribe", access.Sees, "删除订阅", rest.Once(s.unsubscribe)),
-		rest.Post(subscription+"/secret", "rotateSecret", access.Sees, "更换签名密钥", rest.Bind(s.rotateSecret)).WithoutKey().
+		rest.Post(subscription+"/secret", "rotateSecret", access.Sees, "更换签名密钥", rest.Bind(s.rotateSecret)).
+			WithoutKey().
 			Described("此后 24 小时，每次推送带新旧两个签名。"),
 		rest.Post(subscription+"/ping", "pingSubscription", access.Sees, "发送测试事件", rest.Once(s.queueTestEvent)),
 		rest.Get(subscription+"/deliveries", "pushes", access.Sees, "推送记录", rest.Bind(s.listPushes)),

@@ -35,7 +35,8 @@ func TestReadersAndSubscribersAreToldOfARestore(t *testing.T) {
 	fresh := s.files("XW-TJ")
 
 	require.Equal(t, []string{kept, told, fresh}, read(start, ""))
-	require.Equal(t, []string{told, fresh}, read(restore.KeptPosition+500, ""), "a cursor that was given out after the backup")
+	require.Equal(t, []string{told, fresh}, read(restore.KeptPosition+500, ""),
+		"a cursor that was given out after the backup")
 	require.Equal(t, []string{told}, read(start, "&type=case.closed"))
 	require.Equal(t, []string{fresh}, read(restore.Position, ""))
 

@@ -48,35 +48,48 @@ func checkEventTypes(types []procedure.EventType) error {
 	for _, t := range types {
 		if !events.IsKnownType(t) {
 			known := slicex.Map(events.Kinds(), func(k events.EventKind) string { return string(k.Type) })
-			return procedure.Invalidf("event.type", "%.40s 不是可以选择的事件。可以选：%s。", t, strings.Join(known, "、"))
+			return procedure.Invalidf("event.type", "%.40s 不是可以选择的事件。可以选：%s。",
+				t, strings.Join(known, "、"))
 		}
 	}
 	return nil
 }
 
-// checkReceiver refuses a webhook URL unless it is http or https, has no credentials, spaces or fragment, and its host is allowed.
+// checkReceiver refuses a webhook URL unless it is http or https, has no credentials, spaces or fragment, and
+// its host is allowed.
 func (s *Service) checkReceiver(address string) error {
 	u, err := url.Parse(address)
 	switch {
-	case err != nil || u.Hostname() == "" || (u.Scheme != "https" && u.Scheme != "http") || strings.ContainsAny(address, " \u3000#"):
+	case err != nil || u.Hostname() == "" || (u.Scheme != "https" && u.Scheme != "http") ||
+		strings.ContainsAny(address, " \u3000#"):
 		return procedure.Invalidf("subscription.url", "接收地址应是以 https:// 开头的完整网址，不带空格和 #。")
 	case u.User != nil:
 		return procedure.Invalidf("subscription.url", "接收地址里不要写账号和密码：对方凭签名确认推送来自本系统。")
 	}
 	if err := s.Hosts.Check(address); err != nil {
-		return procedure.Invalidf("subscription.host", "不能推送到 %s：%s。允许的主机由运维人员写在 GONGZHI_WEBHOOK_HOSTS 里。", u.Host, err.Error())
+		return procedure.Invalidf("subscription.host",
+			"不能推送到 %s：%s。允许的主机由运维人员写在 GONGZHI_WEBHOOK_HOSTS 里。", u.Host, err.Error())
 	}
 	return nil
 }
 
-// subscribe creates a subscription to an account's future events, after re-authentication, and returns its signing secret.
-func (s *Service) subscribe(ctx context.Context, in *accountInput[NewSubscription]) (*rest.Reply[SubscriptionSecret], error) {
+// subscribe creates a subscription to an account's future events, after re-authentication, and returns
+// its signing secret.
+func (s *Service) subscribe(
+	ctx context.Context, in *accountInput[NewSubscription],
+) (*rest.Reply[SubscriptionSecret], error) {
 	ctx, a, err := s.authorizeAccount(ctx, in.Code, toSubscribe)
 	if err != nil {
 		return nil, err
 	}
-	sub := record.Subscription{ID: rand.Text(), Account: a.Code, URL: strings.TrimSpace(in.Body.URL), Types: in.Body.Types, State: record.SubscriptionActive,
-		Secret: webhook.NewSecret()}
+	sub := record.Subscription{
+		ID:      rand.Text(),
+		Account: a.Code,
+		URL:     strings.TrimSpace(in.Body.URL),
+		Types:   in.Body.Types,
+		State:   record.SubscriptionActive,
+		Secret:  webhook.NewSecret(),
+	}
 	if err := cmp.Or(s.checkReceiver(sub.URL), checkEventTypes(sub.Types)); err != nil {
 		return nil, err
 	}
@@ -89,7 +102,8 @@ func (s *Service) subscribe(ctx context.Context, in *accountInput[NewSubscriptio
 	return rest.Answer(SubscriptionSecret{sub.ID, sub.Secret}), s.Store.CreateSubscription(ctx, sub)
 }
 
-// changeSubscription changes a subscription's URL or event types, or pauses or resumes it. A new URL requires re-authentication.
+// changeSubscription changes a subscription's URL or event types, or pauses or resumes it. A new URL requires
+// re-authentication.
 func (s *Service) changeSubscription(ctx context.Context, in *partInput[SubscriptionChange]) (*rest.Done, error) {
 	ctx, a, err := s.authorizeAccount(ctx, in.Code, toSubscribe)
 	if err != nil {
@@ -131,7 +145,8 @@ func (s *Service) unsubscribe(ctx context.Context, in *PartPath) (*rest.Done, er
 	return &rest.Done{}, s.Store.DeleteSubscription(ctx, a.Code, in.ID)
 }
 
-// rotateSecret replaces a subscription's signing secret, after re-authentication. The former secret also signs for events.Overlap.
+// rotateSecret replaces a subscription's signing secret, after re-authentication. The former secret also signs
+// for events.Overlap.
 func (s *Service) rotateSecret(ctx context.Context, in *PartPath) (*rest.Reply[SubscriptionSecret], error) {
 	ctx, a, err := s.authorizeAccount(ctx, in.Code, toSubscribe)
 	if err != nil {
@@ -141,12 +156,16 @@ func (s *Service) rotateSecret(ctx context.Context, in *PartPath) (*rest.Reply[S
 		return nil, err
 	}
 	secret := webhook.NewSecret()
-	return rest.Answer(SubscriptionSecret{in.ID, secret}), s.Store.ChangeSubscription(ctx, a.Code, in.ID, "更换签名密钥", func(sub *record.Subscription) {
-		sub.Secret, sub.Former, sub.FormerUntil = secret, sub.Secret, s.Clock.Engine().Add(events.Overlap)
-	})
+	return rest.Answer(SubscriptionSecret{
+			in.ID,
+			secret,
+		}), s.Store.ChangeSubscription(ctx, a.Code, in.ID, "更换签名密钥", func(sub *record.Subscription) {
+			sub.Secret, sub.Former, sub.FormerUntil = secret, sub.Secret, s.Clock.Engine().Add(events.Overlap)
+		})
 }
 
-// authorizeSending requires the right to operate the account, an enabled account and an active subscription. See authorizeAccount.
+// authorizeSending requires the right to operate the account, an enabled account and an active subscription. See
+// authorizeAccount.
 func (s *Service) authorizeSending(ctx context.Context, in PartPath) (context.Context, error) {
 	ctx, a, err := s.authorizeAccount(ctx, in.Code, toOperate)
 	if err != nil {
@@ -188,7 +207,8 @@ func (s *Service) resendPushes(ctx context.Context, in *partInput[Resend]) (*res
 	return rest.Answer(Resent{n}), err
 }
 
-// listPushes returns a page of a subscription's deliveries, without the bodies of those about cases that the user may not see.
+// listPushes returns a page of a subscription's deliveries, without the bodies of those about cases that the
+// user may not see.
 func (s *Service) listPushes(ctx context.Context, in *pushesInput) (*rest.Reply[record.Page[record.Push]], error) {
 	ctx, a, err := s.authorizeAccount(ctx, in.Code, toSee)
 	if err != nil {
@@ -204,8 +224,8 @@ func (s *Service) listPushes(ctx context.Context, in *pushesInput) (*rest.Reply[
 	return rest.Answer(page), s.hideInvisibleCases(ctx, page.Items)
 }
 
-// hideInvisibleCases clears the bodies of pushes about cases that the session may not see: the responsible person may see less than the
-// account.
+// hideInvisibleCases clears the bodies of pushes about cases that the session may not see: the responsible person may
+// see less than the account.
 func (s *Service) hideInvisibleCases(ctx context.Context, pushes []record.Push) error {
 	numbers := slicex.Map(pushes, func(p record.Push) string { return p.Case })
 	visible, err := s.Store.Visible(ctx, access.From(ctx).Scope, numbers)

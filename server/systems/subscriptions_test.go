@@ -63,7 +63,8 @@ func subscribe(t *testing.T, networks string) *subscriber {
 	t.Cleanup(receiver.Close)
 	s.origin, s.World = receiver.URL, withHotline(t, receiver.URL+","+networks)
 	s.dispatcher = servertest.FeatureOf[*systems.Service](s.World).Dispatcher
-	made := servertest.Read[systems.SubscriptionSecret](t, s.As("clerk").Do(post, hotline+"/subscriptions", servertest.Object{"url": receiver.URL + "/hook?key=hush"}))
+	made := servertest.Read[systems.SubscriptionSecret](t,
+		s.As("clerk").Do(post, hotline+"/subscriptions", servertest.Object{"url": receiver.URL + "/hook?key=hush"}))
 	require.NotEmpty(t, made.Secret)
 	s.path, s.secret = hotline+"/subscriptions/"+made.ID, made.Secret
 	return s
@@ -93,7 +94,11 @@ func (s *subscriber) files(unit string) string {
 	number := fmt.Sprintf("XW-ZR-2026-1%02d", s.filed)
 	head, err := s.LastChange(s.T.Context())
 	require.NoError(s.T, err)
-	s.AppendScript(storetest.NewScriptBy(number, procedure.Actor{User: "somebody", Unit: unit, Role: procedure.DepartmentClerk}, "XW"))
+	s.AppendScript(storetest.NewScriptBy(number, procedure.Actor{
+		User: "somebody",
+		Unit: unit,
+		Role: procedure.DepartmentClerk,
+	}, "XW"))
 	changes, err := s.Changes(s.T.Context(), head, 1)
 	require.NoError(s.T, err)
 	return number + "_1_" + changes[0].Tag
@@ -131,8 +136,11 @@ func TestEventsAreSignedAndLimitedToWhatTheAccountSees(t *testing.T) {
 	got := s.after(0)
 	require.Equal(t, []string{own}, ids(got))
 	require.True(t, got[0].signedWith(s.secret))
-	require.JSONEq(t, `{"id":"`+own+`","type":"case.started","timestamp":"2026-09-01T01:00:00Z","data":{"case":"XW-ZR-2026-102","seq":1,"kind":"admission"}}`,
-		string(got[0].body))
+	require.JSONEq(t,
+		`{"id":"`+own+
+			`","type":"case.started","timestamp":"2026-09-01T01:00:00Z","data":{"case":"XW-ZR-2026-102","seq":1,"kind":"admission"}}`,
+		string(got[0].body),
+	)
 	require.Empty(t, s.after(time.Hour), "what has arrived is not sent again")
 
 	next := servertest.Read[systems.SubscriptionSecret](t, s.As("clerk").Do(post, s.path+"/secret", nil)).Secret
@@ -145,7 +153,8 @@ func TestEventsAreSignedAndLimitedToWhatTheAccountSees(t *testing.T) {
 	require.True(t, !got[0].signedWith(s.secret) && got[0].signedWith(next))
 
 	succeeds(s.As("operator"), post, s.path+"/resend", servertest.Object{"id": own})
-	succeeds(s.As("admin"), put, hotline, settings("revision", 1, "disabled", false, "scopes", []string{record.ScopeStart}))
+	succeeds(s.As("admin"), put, hotline,
+		settings("revision", 1, "disabled", false, "scopes", []string{record.ScopeStart}))
 	require.Empty(t, s.after(0), "it has lost sight of the case since")
 	require.Contains(t, s.As("clerk").Do(get, s.path+"/deliveries?state=withheld", nil).Body.String(), own)
 }
@@ -169,11 +178,15 @@ func TestAFailingReceiverIsRetriedListedAndResent(t *testing.T) {
 
 	require.NoError(t, servertest.FeatureOf[*systems.Service](s.World).Chores(t.Context()))
 	auditor := s.As("auditor")
-	require.NotRegexp(t, "hush|whsec_", incidents(s.World)+s.Kept()+s.Log.String()+auditor.Do(get, "/deeds", nil).Body.String()+
-		auditor.Do(get, "/service-accounts", nil).Body.String())
+	require.NotRegexp(t,
+		"hush|whsec_",
+		incidents(s.World)+s.Kept()+s.Log.String()+auditor.Do(get, "/deeds", nil).Body.String()+
+			auditor.Do(get, "/service-accounts", nil).Body.String(),
+	)
 
 	s.answers(http.StatusOK)
-	require.EqualValues(t, 1, servertest.Read[systems.Resent](t, s.As("operator").Do(post, s.path+"/resend", servertest.Object{})).Count)
+	require.EqualValues(t, 1,
+		servertest.Read[systems.Resent](t, s.As("operator").Do(post, s.path+"/resend", servertest.Object{})).Count)
 	require.Equal(t, []string{id}, ids(s.after(0)))
 	require.Len(t, s.newest().Attempts, 11)
 	require.Empty(t, incidents(s.World))
@@ -199,10 +212,15 @@ func TestTheResponsiblePersonHearsDailyOfLateAnswers(t *testing.T) {
 		return int64(w.Rows("outbox"))
 	}
 	script := storetest.NewScript("XW-ZR-2026-101")
-	task := script.Task(procedure.Holder{Unit: "XW-TJ", Role: procedure.Service, User: procedure.ServiceUser("hotline")}, 3)
+	task := script.Task(procedure.Holder{
+		Unit: "XW-TJ",
+		Role: procedure.Service,
+		User: procedure.ServiceUser("hotline"),
+	}, 3)
 	w.AppendScript(script)
 	require.Equal(t, int64(w.Rows("outbox")), told(), "it is not late yet")
-	script.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{Task: task, Rung: procedure.RungRed})
+	script.Add(procedure.TaskReminded, procedure.SystemClock, "",
+		procedure.Reminded{Task: task, Rung: procedure.RungRed})
 	w.AppendScript(script)
 	before := int64(w.Rows("outbox"))
 	require.Equal(t, []int64{before + 1, before + 1}, []int64{told(), told()})
@@ -252,14 +270,26 @@ func TestReceiversAreLimitedToTheAllowList(t *testing.T) {
 	t.Cleanup(unlisted.Close)
 	clerk, host := s.As("clerk"), s.origin[len("http://"):]
 	for address, code := range map[string]string{
-		unlisted.URL: "subscription.host", host: "subscription.url", "http://a:b@" + host: "subscription.url", s.origin + "/a b": "subscription.url",
+		unlisted.URL:         "subscription.host",
+		host:                 "subscription.url",
+		"http://a:b@" + host: "subscription.url",
+		s.origin + "/a b":    "subscription.url",
 	} {
-		servertest.RefusedWith(t, clerk.Do(post, hotline+"/subscriptions", servertest.Object{"url": address}), 422, code)
+		servertest.RefusedWith(t, clerk.Do(post, hotline+"/subscriptions", servertest.Object{"url": address}),
+			422, code)
 		servertest.RefusedWith(t, clerk.Do(put, s.path, servertest.Object{"url": address}), 422, code)
 	}
-	servertest.RefusedWith(t, clerk.Do(post, hotline+"/subscriptions", servertest.Object{"url": s.origin + "/hook?key=hush"}), 409, "subscription.exists")
-	servertest.RefusedWith(t, clerk.Do(post, hotline+"/subscriptions", servertest.Object{"url": s.origin, "types": []string{"case.done"}}), 422, "event.type")
-	succeeds(clerk, post, hotline+"/subscriptions", servertest.Object{"url": " " + s.origin + " ", "types": []string{"case.closed"}})
+	servertest.RefusedWith(t, clerk.Do(post, hotline+"/subscriptions", servertest.Object{
+		"url": s.origin + "/hook?key=hush",
+	}), 409, "subscription.exists")
+	servertest.RefusedWith(t, clerk.Do(post, hotline+"/subscriptions", servertest.Object{
+		"url":   s.origin,
+		"types": []string{"case.done"},
+	}), 422, "event.type")
+	succeeds(clerk, post, hotline+"/subscriptions", servertest.Object{
+		"url":   " " + s.origin + " ",
+		"types": []string{"case.closed"},
+	})
 }
 
 func TestTheFeedHasEveryEventOnceInOrder(t *testing.T) {
@@ -279,7 +309,9 @@ func TestTheFeedHasEveryEventOnceInOrder(t *testing.T) {
 	w.AppendScript(script)
 
 	got, end := read(city, now, "")
-	want := slices.DeleteFunc(slices.Clone(script.Events), func(e procedure.Event) bool { return !events.IsKnownType(e.Type) })
+	want := slices.DeleteFunc(slices.Clone(script.Events), func(e procedure.Event) bool {
+		return !events.IsKnownType(e.Type)
+	})
 	require.Len(t, got, len(want))
 	for i, e := range got {
 		require.Equal(t, want[i].Seq, e.Data.Seq)

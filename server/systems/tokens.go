@@ -16,8 +16,8 @@ const (
 	hintLength       = 4
 )
 
-// issueToken creates a token for a service account and returns its text, which is not stored. Only the responsible person may do so,
-// after re-authentication.
+// issueToken creates a token for a service account and returns its text, which is not stored. Only the responsible
+// person may do so, after re-authentication.
 func (s *Service) issueToken(ctx context.Context, in *accountInput[NewToken]) (*rest.Reply[IssuedToken], error) {
 	ctx, a, err := s.authorizeAccount(ctx, in.Code, toIssue)
 	if err != nil {
@@ -37,8 +37,16 @@ func (s *Service) issueToken(ctx context.Context, in *accountInput[NewToken]) (*
 	}
 	who, now := access.From(ctx), s.Clock.Engine()
 	text, digest := access.NewToken()
-	t := record.ServiceToken{ID: rand.Text(), Account: a.Code, Digest: digest, Hint: text[len(text)-hintLength:], Issuer: who.User.ID,
-		IssuerName: who.User.Title(), Issued: now, Expires: now.AddDate(0, 0, cmp.Or(in.Body.Days, defaultTokenDays))}
+	t := record.ServiceToken{
+		ID:         rand.Text(),
+		Account:    a.Code,
+		Digest:     digest,
+		Hint:       text[len(text)-hintLength:],
+		Issuer:     who.User.ID,
+		IssuerName: who.User.Title(),
+		Issued:     now,
+		Expires:    now.AddDate(0, 0, cmp.Or(in.Body.Days, defaultTokenDays)),
+	}
 	return rest.Answer(IssuedToken{ID: t.ID, Token: text, Expires: t.Expires}), s.Store.AddServiceToken(ctx, t)
 }
 

@@ -1,5 +1,6 @@
-// Package workplaceapi is the module of the app in 企业微信 or 钉钉: it reads the directory for the staff import, serves the file that proves the
-// domain, follows messages and to-dos up, and reports failures. Sign-in is in package auth.
+// Package workplaceapi is the module of the app in 企业微信 or 钉钉: it reads the directory for the staff
+// import, serves the file that proves the domain, follows messages and to-dos up, and reports failures. Sign-in
+// is in package auth.
 package workplaceapi
 
 import (
@@ -43,22 +44,40 @@ func New(d Deps) *Service { return &Service{d} }
 
 // Module returns what the service adds to the program.
 func (s *Service) Module() module.Module {
-	m := module.Module{Name: "workplace", Detectors: []ops.Detector{detector{s.Link}}, Routes: []rest.Route{
-		rest.Get("/workplace", "workplace", policy.Policy{Who: policy.InRole, Roles: access.Watchers}, "企业微信或钉钉的用量和故障", rest.Bind(s.getStatus)),
-		rest.Post("/workplace/directory", "readDirectory", access.Administers, "读取企业微信或钉钉的通讯录", rest.Bind(s.readDirectory)).WithoutKey().
-			Described("每次读一部分。把回答里的 pending 再发来，直到它是空的。"),
-		rest.Post("/workplace/staff", "directoryTable", access.Administers, "把通讯录整理成人员表", rest.Bind(s.convertDirectoryToTable)).WithoutKey().
-			Described("file 是读到的全部 members，JSON 数组。什么都不保存：得到的表交给 /staff/check。"),
-	}}
+	m := module.Module{
+		Name:      "workplace",
+		Detectors: []ops.Detector{detector{s.Link}},
+		Routes: []rest.Route{
+			rest.Get("/workplace", "workplace", policy.Policy{
+				Who:   policy.InRole,
+				Roles: access.Watchers,
+			}, "企业微信或钉钉的用量和故障", rest.Bind(s.getStatus)),
+			rest.Post("/workplace/directory", "readDirectory", access.Administers, "读取企业微信或钉钉的通讯录",
+				rest.Bind(s.readDirectory)).WithoutKey().
+				Described("每次读一部分。把回答里的 pending 再发来，直到它是空的。"),
+			rest.Post("/workplace/staff", "directoryTable", access.Administers, "把通讯录整理成人员表",
+				rest.Bind(s.convertDirectoryToTable)).WithoutKey().
+				Described("file 是读到的全部 members，JSON 数组。什么都不保存：得到的表交给 /staff/check。"),
+		},
+	}
 	m.Schemas.Prefixes = map[string]string{rest.PackageOf[workplace.Member](): "Workplace"}
 	if s.Link == nil {
 		return m
 	}
 	m.Checks = []module.Check{{What: s.Link.Vendor().Title() + "的情况", Run: s.conditions}}
 	followUp := func(ctx context.Context) error { return s.Link.FollowUp(ctx, s.Clock.Today()) }
-	m.Jobs = []jobs.Job{{Name: "workplace", Title: "核对" + s.Link.Vendor().Title() + "的消息和待办", Every: workplace.FollowEvery, Run: followUp}}
+	m.Jobs = []jobs.Job{{
+		Name:  "workplace",
+		Title: "核对" + s.Link.Vendor().Title() + "的消息和待办",
+		Every: workplace.FollowEvery,
+		Run:   followUp,
+	}}
 	if s.Verification != "" {
-		m.Pages = []rest.Page{{Name: "workplace", Prefix: "/WW_verify_" + s.Verification + ".txt", Handler: http.HandlerFunc(s.serveDomainVerificationFile)}}
+		m.Pages = []rest.Page{{
+			Name:    "workplace",
+			Prefix:  "/WW_verify_" + s.Verification + ".txt",
+			Handler: http.HandlerFunc(s.serveDomainVerificationFile),
+		}}
 	}
 	return m
 }
@@ -76,7 +95,8 @@ type WorkplaceStatus struct {
 	Troubles []string `json:"troubles"`
 }
 
-// getStatus returns the vendor, this month's calls, the quota and the problems of the workplace app; all are empty without an app.
+// getStatus returns the vendor, this month's calls, the quota and the problems of the workplace app; all are
+// empty without an app.
 func (s *Service) getStatus(ctx context.Context, _ *rest.None) (*rest.Reply[WorkplaceStatus], error) {
 	v := WorkplaceStatus{Troubles: []string{}}
 	if s.Link == nil {
@@ -101,7 +121,8 @@ func (s *Service) conditions(ctx context.Context) (list []module.Condition, err 
 	return list, err
 }
 
-// detector opens one incident for each use of the app that fails. It also runs without an app, to end the incidents of a former one.
+// detector opens one incident for each use of the app that fails. It also runs without an app, to end the
+// incidents of a former one.
 type detector struct{ link *workplace.Link }
 
 func (detector) Kind() ops.Kind { return ops.Workplace }
@@ -113,7 +134,11 @@ func (d detector) Detect(ctx context.Context, _ time.Time) (found []ops.Finding,
 	}
 	troubles, _, err := d.link.Troubles(ctx)
 	for _, t := range troubles {
-		said := procedure.Sentence{Text: t.Text + "。", Parts: []procedure.Phrase{{Text: t.Text + "。"}}, Tone: procedure.ToneYellow}
+		said := procedure.Sentence{
+			Text:  t.Text + "。",
+			Parts: []procedure.Phrase{{Text: t.Text + "。"}},
+			Tone:  procedure.ToneYellow,
+		}
 		found = append(found, ops.Finding{Cause: string(t.Part), Court: "运维", Sentence: said})
 	}
 	return found, err

@@ -18,7 +18,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// A district's directory takes longer to read than a request may last, so the page reads it in steps. The server keeps nothing between them.
+// A district's directory takes longer to read than a request may last, so the page reads it in steps. The server keeps
+// nothing between them.
 const (
 	departmentsPerStep = 20
 	parallelReads      = 4
@@ -37,8 +38,8 @@ type DirectoryPart struct {
 	Pending []workplace.Department `json:"pending" doc:"departments found in this step"`
 }
 
-// readDirectory returns the members and subdepartments of the first departmentsPerStep pending departments in the workplace
-// app's directory. If none is pending, it returns the top departments and writes an audit entry.
+// readDirectory returns the members and subdepartments of the first departmentsPerStep pending departments in the
+// workplace app's directory. If none is pending, it returns the top departments and writes an audit entry.
 func (s *Service) readDirectory(ctx context.Context, in *rest.Body[DirectoryStep]) (*rest.Reply[DirectoryPart], error) {
 	if s.Link == nil {
 		return nil, errOff
@@ -77,8 +78,11 @@ type tableInput struct {
 	}]
 }
 
-// convertDirectoryToTable turns the members that readDirectory has returned into a table for the staff import. Nothing is stored.
-func (s *Service) convertDirectoryToTable(ctx context.Context, in *tableInput) (*rest.Reply[staff.DirectoryTable], error) {
+// convertDirectoryToTable turns the members that readDirectory has returned into a table for the staff import.
+// Nothing is stored.
+func (s *Service) convertDirectoryToTable(
+	ctx context.Context, in *tableInput,
+) (*rest.Reply[staff.DirectoryTable], error) {
 	if s.Link == nil {
 		return nil, errOff
 	}

@@ -58,7 +58,8 @@ func TestDirectoryGoesThroughTheStaffImport(t *testing.T) {
 
 	got := readAll(t, c)
 	require.Equal(t, []int{10, 1, 0, 2}, []int{got.People, got.Closed, got.Phones, got.Rows})
-	require.ElementsMatch(t, in("Elsewhere", "Unknown", "Untitled", "Officer", "Namesake", "Twin1", "Twin2"), accounts(got.Left))
+	require.ElementsMatch(t, in("Elsewhere", "Unknown", "Untitled", "Officer", "Namesake", "Twin1", "Twin2"),
+		accounts(got.Left))
 	require.ElementsMatch(t, in("SunYi", "XinRen"), accounts(got.Check))
 	require.Equal(t, in("Gone"), accounts(got.Missing))
 
@@ -66,7 +67,8 @@ func TestDirectoryGoesThroughTheStaffImport(t *testing.T) {
 	require.Empty(t, seen.Bad)
 	require.Equal(t, 1, seen.Added, "the account that exists gets no post")
 	require.Equal(t, "0101", seen.People[0].Posts[0].Unit)
-	require.Equal(t, 200, c.Roll("/staff", "通讯录.xlsx", got.Table, map[string]string{"fingerprint": seen.Fingerprint}).Code)
+	require.Equal(t, 200,
+		c.Roll("/staff", "通讯录.xlsx", got.Table, map[string]string{"fingerprint": seen.Fingerprint}).Code)
 	for account, want := range map[string]string{"sunyi": "clerk", "xinren": "xinren"} {
 		login, err := w.WorkplaceUser(t.Context(), account)
 		require.NoError(t, err)
@@ -76,7 +78,8 @@ func TestDirectoryGoesThroughTheStaffImport(t *testing.T) {
 	again := servertest.Read[admin.StaffReport](t, c.Roll("/staff/check", "通讯录.xlsx", readAll(t, c).Table, nil))
 	require.Empty(t, again.People)
 	require.Empty(t, again.Contacts)
-	require.NotEmpty(t, servertest.Read[admin.StaffReport](t, c.Roll("/staff/check", "其余.xlsx", got.Rest, nil)).Bad, "it can be read, and is to be completed")
+	require.NotEmpty(t, servertest.Read[admin.StaffReport](t, c.Roll("/staff/check", "其余.xlsx", got.Rest, nil)).Bad,
+		"it can be read, and is to be completed")
 }
 
 func TestDirectoryRefusals(t *testing.T) {
@@ -106,7 +109,8 @@ func TestModuleReportsAndProvesTheDomain(t *testing.T) {
 		require.NoError(t, err)
 		conditions, err := m.Checks[0].Run(t.Context())
 		require.NoError(t, err)
-		status := servertest.Read[workplaceapi.WorkplaceStatus](t, w.As("operator").Do(http.MethodGet, "/workplace", nil))
+		status := servertest.Read[workplaceapi.WorkplaceStatus](t,
+			w.As("operator").Do(http.MethodGet, "/workplace", nil))
 		require.Equal(t, []int{want, want, want}, []int{len(found), len(conditions), len(status.Troubles)})
 		_, err = s.Link.Identify(t.Context(), "code")
 		require.Error(t, err)

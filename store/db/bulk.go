@@ -10,8 +10,8 @@ import (
 	"gorm.io/gorm/clause"
 )
 
-// Bulk is very many rows of one table, to be written in the fastest way that the database has. One goroutine may fill it while another uses
-// the transaction.
+// Bulk is very many rows of one table, to be written in the fastest way that the database has. One goroutine may fill
+// it while another uses the transaction.
 type Bulk struct {
 	script  *Script
 	table   string
@@ -20,7 +20,8 @@ type Bulk struct {
 	encoded []byte  // for PostgreSQL
 }
 
-// The binary format of COPY. pgx writes it too, but looks for the way to encode each value anew: an eighth of the program's work on a roll.
+// The binary format of COPY. pgx writes it too, but looks for the way to encode each value anew: an eighth of the
+// program's work on a roll.
 const copyHeader, copyTrailer = "PGCOPY\n\xff\r\n\x00" + "\x00\x00\x00\x00" + "\x00\x00\x00\x00", "\xff\xff"
 
 // Bulk starts a bulk insert into a table. The names of the columns are separated by spaces.
@@ -28,7 +29,8 @@ func (script *Script) Bulk(table, columns string) *Bulk {
 	return &Bulk{script: script, table: table, columns: strings.Fields(columns)}
 }
 
-// Row buffers a row for Write: string for TEXT, []byte for BYTEA, int64 for BIGINT, bool for BOOLEAN. Any other type panics.
+// Row buffers a row for Write: string for TEXT, []byte for BYTEA, int64 for BIGINT, bool for BOOLEAN. Any
+// other type panics.
 func (b *Bulk) Row(values ...any) {
 	if b.script.conn == nil {
 		b.rows = append(b.rows, Map(values, cloneValue))
@@ -73,12 +75,16 @@ func cloneValue(value any) any {
 	panic(notBulk)
 }
 
-// Write inserts the buffered rows immediately, ahead of the script's queued statements, and empties the buffer even if it fails.
+// Write inserts the buffered rows immediately, ahead of the script's queued statements, and empties the buffer
+// even if it fails.
 func (b *Bulk) Write() error {
 	defer func() { b.rows, b.encoded = nil, b.encoded[:0] }()
 	tx := b.script.TX
 	for piece := range Pieces(b.rows) {
-		err := tx.Exec("INSERT INTO ? ?", clause.Table{Name: b.table}, clause.Values{Columns: clauseColumns(b.columns), Values: piece}).Error
+		err := tx.Exec("INSERT INTO ? ?", clause.Table{Name: b.table}, clause.Values{
+			Columns: clauseColumns(b.columns),
+			Values:  piece,
+		}).Error
 		if err != nil {
 			return err
 		}
@@ -88,7 +94,8 @@ func (b *Bulk) Write() error {
 	}
 	return b.script.withPgxConn(func(conn *pgx.Conn) error {
 		all := io.MultiReader(strings.NewReader(copyHeader), bytes.NewReader(b.encoded), strings.NewReader(copyTrailer))
-		_, err := conn.PgConn().CopyFrom(tx.Statement.Context, all, "COPY "+b.table+" ("+strings.Join(b.columns, ", ")+") FROM STDIN BINARY")
+		_, err := conn.PgConn().CopyFrom(tx.Statement.Context, all,
+			"COPY "+b.table+" ("+strings.Join(b.columns, ", ")+") FROM STDIN BINARY")
 		return err
 	})
 }

@@ -6,7 +6,8 @@ import (
 	"gorm.io/gorm"
 )
 
-// Condition is a piece of SQL with its arguments. Every request checks a scope, and text is built much faster than GORM's clauses.
+// Condition is a piece of SQL with its arguments. Every request checks a scope, and text is built much faster
+// than GORM's clauses.
 //
 // Its text is made of constants: only the functions of this file set it, and tools/gormsql checks what they are given.
 type Condition struct {
@@ -49,8 +50,8 @@ func Either(list []Condition) Condition {
 	return Condition{"(" + all.sql + ")", all.args}
 }
 
-// Exists wraps c, which starts with a table name, in an EXISTS subquery that is run for each row. OFFSET keeps PostgreSQL from
-// hashing the table instead, which takes longer with every closed case.
+// Exists wraps c, which starts with a table name, in an EXISTS subquery that is run for each row. OFFSET keeps
+// PostgreSQL from hashing the table instead, which takes longer with every closed case.
 func Exists(c Condition) Condition {
 	return Condition{"EXISTS (SELECT 1 FROM " + c.sql + " LIMIT 1 OFFSET 0)", c.args}
 }
@@ -61,8 +62,8 @@ func UnionAll(sets ...Condition) Condition { return JoinSQL(" UNION ALL ", sets)
 // maxParts limits the subqueries of UnionOfRows and UnionOfPages. SQLite takes 500.
 const maxParts = 64
 
-// UnionOfRows is a subquery for some columns, which must include a key, of the rows that meet any of some conditions. A covering index
-// serves each condition; joined by OR, they would make SQLite read every row from the table.
+// UnionOfRows is a subquery for some columns, which must include a key, of the rows that meet any of some conditions. A
+// covering index serves each condition; joined by OR, they would make SQLite read every row from the table.
 func UnionOfRows(columns, table string, list []Condition) Condition {
 	if len(list) == 0 || len(list) > maxParts {
 		list = []Condition{Either(list)}
@@ -72,8 +73,8 @@ func UnionOfRows(columns, table string, list []Condition) Condition {
 	return Condition{"(" + from + all.sql + ") AS parts", all.args}
 }
 
-// UnionOfPages runs a sorted and limited query once for each condition, and unites the results. An index returns the rows of each
-// condition in order; joined by OR, all their rows would be read and sorted.
+// UnionOfPages runs a sorted and limited query once for each condition, and unites the results. An index returns the
+// rows of each condition in order; joined by OR, all their rows would be read and sorted.
 func UnionOfPages(page *gorm.DB, list []Condition) *gorm.DB {
 	if len(list) == 0 || len(list) > maxParts {
 		c := Either(list)

@@ -22,7 +22,8 @@ const (
 	CodeDiffers  = "copy.differs"
 )
 
-// CopyFile writes a consistent copy of the SQLite file from, of any schema, to the new file to. It does not write to from.
+// CopyFile writes a consistent copy of the SQLite file from, of any schema, to the new file to. It does
+// not write to from.
 func CopyFile(ctx context.Context, from, to string) error {
 	db, err := sql.Open("sqlite", "file:"+(&url.URL{Path: from}).EscapedPath()+"?mode=ro&_pragma=busy_timeout(10000)")
 	if err != nil {
@@ -40,8 +41,9 @@ type CopyHooks struct {
 	BeforeCommit func() error
 }
 
-// Copy migrates an empty PostgreSQL database, and fills it with every table of a SQLite database of the same schema. It reads each table
-// back and compares it. All rows are written in one transaction: after a failure the target is still empty.
+// Copy migrates an empty PostgreSQL database, and fills it with every table of a SQLite database of the same
+// schema. It reads each table back and compares it. All rows are written in one transaction: after a failure the
+// target is still empty.
 func Copy(ctx context.Context, from, to string, files fs.FS, hooks CopyHooks) error {
 	if err := CheckEmpty(ctx, to, files); err != nil { // a database that is in use must not be migrated
 		return err
@@ -67,7 +69,8 @@ func Copy(ctx context.Context, from, to string, files fs.FS, hooks CopyHooks) er
 			return err
 		}
 		all := strings.Join(Map(tables, func(t table) string { return quoteName(t.name) }), ", ")
-		_, err := tx.Exec(ctx, "SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 0; LOCK TABLE "+all)
+		_, err := tx.Exec(ctx,
+			"SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 0; LOCK TABLE "+all)
 		if err != nil {
 			return err
 		}
@@ -101,7 +104,8 @@ func inTransaction(ctx context.Context, url string, do func(pgx.Tx) error) error
 	return pgx.BeginFunc(ctx, conn, do)
 }
 
-// copyTable copies a table from SQLite to PostgreSQL, reads it back, and returns its digest. It fails if the two differ.
+// copyTable copies a table from SQLite to PostgreSQL, reads it back, and returns its digest. It fails
+// if the two differ.
 func copyTable(ctx context.Context, source *sql.DB, tx pgx.Tx, t table) (TableSum, error) {
 	if err := checkColumns(ctx, tx, t); err != nil {
 		return TableSum{}, err
@@ -130,12 +134,14 @@ func copyTable(ctx context.Context, source *sql.DB, tx pgx.Tx, t table) (TableSu
 		return sent, err
 	}
 	if stored != sent {
-		return sent, Conflict(CodeDiffers, "表 %s 写入 %d 行，读回 %d 行，内容的摘要不同", t.name, sent.Rows, stored.Rows)
+		return sent, Conflict(CodeDiffers, "表 %s 写入 %d 行，读回 %d 行，内容的摘要不同",
+			t.name, sent.Rows, stored.Rows)
 	}
 	return sent, nil
 }
 
-// checkColumns refuses a table whose PostgreSQL columns differ from SQLite's, or that uses a sequence, which SQLite does not have.
+// checkColumns refuses a table whose PostgreSQL columns differ from SQLite's, or that uses a sequence, which
+// SQLite does not have.
 func checkColumns(ctx context.Context, tx pgx.Tx, t table) error {
 	columns, err := queryStrings(ctx, tx, `SELECT attname::text FROM pg_attribute
 		WHERE attrelid = to_regclass($1) AND attnum > 0 AND NOT attisdropped AND pg_get_serial_sequence($1, attname) IS NULL`, quoteName(t.name))
@@ -157,7 +163,8 @@ func queryStrings(ctx context.Context, tx pgx.Tx, query string, args ...any) ([]
 	return pgx.CollectRows(rows, pgx.RowTo[string])
 }
 
-// sortByForeignKeys returns the tables, each after the others that it refers to. It refuses a cycle and a table that tx lacks.
+// sortByForeignKeys returns the tables, each after the others that it refers to. It refuses a cycle and a
+// table that tx lacks.
 func sortByForeignKeys(ctx context.Context, tx pgx.Tx, tables []table) (sorted []table, _ error) {
 	parents := map[string][]string{}
 	for _, t := range tables {
@@ -176,7 +183,8 @@ func sortByForeignKeys(ctx context.Context, tx pgx.Tx, tables []table) (sorted [
 	for len(sorted) < len(tables) {
 		at := slices.IndexFunc(tables, func(t table) bool {
 			refers, waits := parents[t.name]
-			return waits && !slices.ContainsFunc(refers, func(name string) bool { _, waits := parents[name]; return waits })
+			return waits &&
+				!slices.ContainsFunc(refers, func(name string) bool { _, waits := parents[name]; return waits })
 		})
 		if at < 0 {
 			return nil, errors.New("the foreign keys form a cycle")
@@ -187,8 +195,8 @@ func sortByForeignKeys(ctx context.Context, tx pgx.Tx, tables []table) (sorted [
 	return sorted, nil
 }
 
-// CheckEmpty refuses a PostgreSQL database that has anything but what migrations have put there, or that may lose what it confirms. It
-// writes nothing. The schema may be absent or older, as an interrupted Copy leaves it.
+// CheckEmpty refuses a PostgreSQL database that has anything but what migrations have put there, or that may lose what
+// it confirms. It writes nothing. The schema may be absent or older, as an interrupted Copy leaves it.
 func CheckEmpty(ctx context.Context, url string, files fs.FS) error {
 	d, err := parseURLOfKind(url, postgresKind)
 	if err != nil {
@@ -214,7 +222,9 @@ func CheckEmpty(ctx context.Context, url string, files fs.FS) error {
 			}
 			return checkOnlySeeded(ctx, tx, seeded)
 		}
-		others, err := queryStrings(ctx, tx, "SELECT tablename::text FROM pg_tables WHERE schemaname = current_schema() AND tablename <> $1 ORDER BY 1", versionTable)
+		others, err := queryStrings(ctx, tx,
+			"SELECT tablename::text FROM pg_tables WHERE schemaname = current_schema() AND tablename <> $1 ORDER BY 1",
+			versionTable)
 		if err != nil || len(others) == 0 {
 			return err
 		}
@@ -231,7 +241,8 @@ func errNotEmpty(what string, tables []string) error {
 	return Conflict(CodeNotEmpty, "目标数据库不是空的，里面有%s（%s）", what, list)
 }
 
-// seededRows returns how many rows the migrations up to a version put into each table. It runs them on a temporary SQLite file.
+// seededRows returns how many rows the migrations up to a version put into each table. It runs them on a
+// temporary SQLite file.
 func seededRows(ctx context.Context, files fs.FS, version int64) ([]TableSum, error) {
 	dir, err := os.MkdirTemp("", "gongzhi-schema-")
 	if err != nil {

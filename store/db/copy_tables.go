@@ -15,7 +15,8 @@ import (
 	"github.com/jackc/pgx/v5"
 )
 
-// TableSum is the number of a table's rows and a digest of their content. It is the same in both databases, in any order of the rows.
+// TableSum is the number of a table's rows and a digest of their content. It is the same in both databases, in any
+// order of the rows.
 type TableSum struct {
 	Name   string
 	Rows   int64
@@ -80,7 +81,8 @@ func listTables(ctx context.Context, db *sql.DB) (all []table, _ error) {
 			return nil, err
 		}
 		if !slices.Contains([]string{"TEXT", "BLOB", "BIGINT", "INTEGER", "BOOLEAN"}, declared) { // see convertValue
-			return nil, Conflict(CodeDiffers, "表 %s 不是本程序建的，或者被手工改过：%s 的类型是 %s", name, column, declared)
+			return nil, Conflict(CodeDiffers, "表 %s 不是本程序建的，或者被手工改过：%s 的类型是 %s",
+				name, column, declared)
 		}
 		if len(all) == 0 || all[len(all)-1].name != name {
 			all = append(all, table{name: name})
@@ -128,14 +130,16 @@ func (r *tableReader) next() (_ []any, err error) {
 	}
 	for i, declared := range r.types {
 		if row[i], err = convertValue(declared, row[i]); err != nil {
-			return nil, Invalid(CodeValue, "表 %s 第 %d 行的 %s 不能存入 PostgreSQL：%v", r.name, r.sum.Rows+1, r.columns[i], err)
+			return nil, Invalid(CodeValue, "表 %s 第 %d 行的 %s 不能存入 PostgreSQL：%v",
+				r.name, r.sum.Rows+1, r.columns[i], err)
 		}
 	}
 	r.sum.add(row)
 	return row, nil
 }
 
-// convertValue converts a SQLite value to its column's declared type, and fails if it does not fit or PostgreSQL cannot store it.
+// convertValue converts a SQLite value to its column's declared type, and fails if it does not fit or
+// PostgreSQL cannot store it.
 func convertValue(declared string, value any) (any, error) {
 	if b, ok := value.([]byte); ok {
 		value = string(b)
@@ -160,7 +164,8 @@ func convertValue(declared string, value any) (any, error) {
 	return nil, fmt.Errorf("%s 类型的列里不能有这个 %T 值", declared, value)
 }
 
-// Sums returns the row count and digest of every table of a SQLite database, and so finds the values that Copy would refuse.
+// Sums returns the row count and digest of every table of a SQLite database, and so finds the values that
+// Copy would refuse.
 func Sums(ctx context.Context, url string) (sums []TableSum, _ error) {
 	db, tables, err := openSource(ctx, url)
 	if err != nil {

@@ -15,7 +15,8 @@ import (
 // Key is the type of the column that a list is sorted by. Ties are sorted by id.
 type Key interface{ int64 | string }
 
-// cursor is the position of the last row of a page. Visibility is checked again on every page, so a forged cursor reveals nothing.
+// cursor is the position of the last row of a page. Visibility is checked again on every page, so a forged
+// cursor reveals nothing.
 type cursor[K Key] struct {
 	List string `json:"l"` // the list and its order: a cursor is valid only there
 	Key  K      `json:"k"`
@@ -62,7 +63,8 @@ type Order[K Key] struct {
 	desc bool
 }
 
-// Ascending returns the order by the integer column by and then the column id, smallest first. Its cursors are valid only for list.
+// Ascending returns the order by the integer column by and then the column id, smallest first. Its cursors are
+// valid only for list.
 func Ascending(list, by, id string) Order[int64] { return Order[int64]{list: list, by: by, id: id} }
 
 // Descending is like Ascending, with the largest first.
@@ -81,8 +83,8 @@ func PageSize(limit int) (int, error) {
 	return cmp.Or(limit, 50), nil
 }
 
-// Page adds order, cursor and limit to a query, and returns it with the page size. The query reads one extra row, which tells Cut
-// whether there is another page.
+// Page adds order, cursor and limit to a query, and returns it with the page size. The query reads one extra row, which
+// tells Cut whether there is another page.
 func (o Order[K]) Page(q *gorm.DB, after string, limit int) (*gorm.DB, int, error) {
 	limit, err := PageSize(limit)
 	if err != nil {
@@ -118,8 +120,11 @@ func (o Order[K]) Sorted(q *gorm.DB) *gorm.DB {
 	return q.Order(o.by + ", " + o.id)
 }
 
-// ReadPage reads the rows of a query that follow a cursor, and returns the cursor of the next page. key returns a row's sort key and id.
-func ReadPage[R any, K Key](o Order[K], q *gorm.DB, after string, limit int, key func(R) (K, string)) (rows []R, next string, _ error) {
+// ReadPage reads the rows of a query that follow a cursor, and returns the cursor of the next page. key returns a
+// row's sort key and id.
+func ReadPage[R any, K Key](
+	o Order[K], q *gorm.DB, after string, limit int, key func(R) (K, string),
+) (rows []R, next string, _ error) {
 	q, limit, err := o.Page(q, after, limit)
 	if err != nil {
 		return nil, "", err
@@ -139,12 +144,16 @@ func Cut[R any, K Key](o Order[K], rows []R, limit int, key func(R) (K, string))
 	return rows, cursor[K]{List: o.list, Key: by, ID: id}.String()
 }
 
-// Containing limits a query to rows whose column, which must be lower case, contains any of texts (at least one). % and _ are literal.
+// Containing limits a query to rows whose column, which must be lower case, contains any of texts (at least one). %
+// and _ are literal.
 func Containing(q *gorm.DB, column string, texts ...string) *gorm.DB {
 	patterns := make([]any, len(texts))
 	for i, text := range texts {
 		patterns[i] = "%" + strings.NewReplacer(`\`, `\\`, `%`, `\%`, `_`, `\_`).Replace(strings.ToLower(text)) + "%"
 	}
 	patterns = slices.Compact(patterns)
-	return q.Where("("+strings.TrimPrefix(strings.Repeat(" OR "+column+` LIKE ? ESCAPE '\'`, len(patterns)), " OR ")+")", patterns...)
+	return q.Where(
+		"("+strings.TrimPrefix(strings.Repeat(" OR "+column+` LIKE ? ESCAPE '\'`, len(patterns)), " OR ")+")",
+		patterns...,
+	)
 }

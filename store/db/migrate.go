@@ -11,13 +11,15 @@ import (
 	"github.com/pressly/goose/v3"
 )
 
-// versionTable is where goose keeps what was migrated. It has its own name, so that the engine's tables may live beside ours.
+// versionTable is where goose keeps what was migrated. It has its own name, so that the engine's tables may
+// live beside ours.
 const versionTable = "gongzhi_schema"
 
-// Migrate brings the database at url to the schema that the files of a folder make, one transaction a file. It is safe to repeat, and
-// to run from several processes at once. The files are written for PostgreSQL, whatever the database is.
+// Migrate brings the database at url to the schema that the files of a folder make, one transaction a file. It is safe
+// to repeat, and to run from several processes at once. The files are written for PostgreSQL, whatever the database is.
 //
-// A file is known by its number alone: goose notes neither its name nor its text. What a released file makes must therefore never change.
+// A file is known by its number alone: goose notes neither its name nor its text. What a released file makes must
+// therefore never change.
 func Migrate(ctx context.Context, url string, files fs.FS) error {
 	d, err := parseURL(url)
 	if err != nil {
@@ -44,7 +46,8 @@ func Migrate(ctx context.Context, url string, files fs.FS) error {
 	return nil
 }
 
-// createFile creates a missing SQLite file that only its owner may read; the log files inherit that. It does nothing for PostgreSQL.
+// createFile creates a missing SQLite file that only its owner may read; the log files inherit that. It does
+// nothing for PostgreSQL.
 func (d database) createFile() error {
 	if d.kind != sqliteKind {
 		return nil
@@ -72,7 +75,8 @@ func newMigrator(d database, db *sql.DB, files fs.FS) (*goose.Provider, error) {
 	return p, nil
 }
 
-// checkSchema refuses a database unless it has the schema of the migration files, or a later one that is compatible with it.
+// checkSchema refuses a database unless it has the schema of the migration files, or a later one that is
+// compatible with it.
 func checkSchema(ctx context.Context, d database, db *sql.DB, files fs.FS) error {
 	p, err := newMigrator(d, db, files)
 	if err != nil {
@@ -94,18 +98,21 @@ func checkSchema(ctx context.Context, d database, db *sql.DB, files fs.FS) error
 	return nil
 }
 
-// isCompatibleWith reports whether the database's schema still supports programs of an earlier version. Only a cluster, on PostgreSQL,
-// runs several releases side by side.
+// isCompatibleWith reports whether the database's schema still supports programs of an earlier version. Only a cluster,
+// on PostgreSQL, runs several releases side by side.
 func isCompatibleWith(ctx context.Context, d database, db *sql.DB, earlier int64) bool {
 	var oldest int64
-	return d.kind == postgresKind && db.QueryRowContext(ctx, "SELECT value FROM settings WHERE id = 'schema.oldest'").Scan(&oldest) == nil && oldest <= earlier
+	return d.kind == postgresKind &&
+		db.QueryRowContext(ctx, "SELECT value FROM settings WHERE id = 'schema.oldest'").Scan(&oldest) == nil &&
+		oldest <= earlier
 }
 
 func errUnmigrated() error {
 	return Conflict(CodeUnmigrated, "数据库尚未建表，请先运行 gongzhi migrate")
 }
 
-// schemaVersion returns the number of the last applied migration, or 0 for a database that was never migrated. It creates nothing.
+// schemaVersion returns the number of the last applied migration, or 0 for a database that was never migrated.
+// It creates nothing.
 func schemaVersion(ctx context.Context, d database, db *sql.DB) (int64, error) {
 	exists := "SELECT name FROM sqlite_master WHERE type = 'table' AND name = '" + versionTable + "'"
 	if d.kind == postgresKind {

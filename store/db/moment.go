@@ -44,7 +44,8 @@ func CleanPtr(t *time.Time) *time.Time {
 	return new(Clean(*t))
 }
 
-// Clock reads the database's time and converts it to case time with clock. Called after taking a lock, it includes the wait for the lock.
+// Clock reads the database's time and converts it to case time with clock. Called after taking a lock, it includes the
+// wait for the lock.
 func (r *Reader) Clock(tx *gorm.DB, clock func(time.Time) time.Time) (time.Time, error) {
 	now := "SELECT CAST(strftime('%s', 'now') || substr(strftime('%f', 'now'), 4) AS INTEGER) * 1000"
 	if r.Postgres() {

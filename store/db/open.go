@@ -32,7 +32,8 @@ type Options struct {
 	Tracer trace.Tracer
 	// AllowUnsafe opens a PostgreSQL that may lose what it confirmed. Only for the control of a durability test.
 	AllowUnsafe bool
-	// Inspect is for a caller that only reads: closing then leaves the log of a killed SQLite as it is, instead of merging it into the file.
+	// Inspect is for a caller that only reads: closing then leaves the log of a killed SQLite as it is, instead of
+	// merging it into the file.
 	Inspect bool
 }
 
@@ -77,12 +78,15 @@ func parseURL(text string) (database, error) {
 	return database{}, Invalid(CodeURL, "数据库地址无效：应为 sqlite:/路径/gongzhi.db 或 postgres:// 地址")
 }
 
-// sqliteDSN returns the driver's address. A transaction takes the write lock when it begins, so that two cannot deadlock, and a commit
-// is on the disk before it is confirmed.
+// sqliteDSN returns the driver's address. A transaction takes the write lock when it begins, so that two cannot
+// deadlock, and a commit is on the disk before it is confirmed.
 func (d database) sqliteDSN(readOnly bool) string {
-	q := url.Values{"_txlock": {"immediate"}, "_pragma": {
-		"busy_timeout(10000)", "journal_mode(WAL)", "synchronous(FULL)", "foreign_keys(1)",
-	}}
+	q := url.Values{
+		"_txlock": {"immediate"},
+		"_pragma": {
+			"busy_timeout(10000)", "journal_mode(WAL)", "synchronous(FULL)", "foreign_keys(1)",
+		},
+	}
 	if readOnly || d.keepLog {
 		q = url.Values{"_pragma": {"busy_timeout(10000)", "query_only(1)"}}
 	}
@@ -109,7 +113,8 @@ func (d database) openPostgres(connections int) (*sql.DB, error) {
 	return limitConnections(db, err, connections)
 }
 
-// limitConnections sets the size of a pool that was just opened. err is the error of opening it, and is returned wrapped.
+// limitConnections sets the size of a pool that was just opened. err is the error of opening it, and is
+// returned wrapped.
 func limitConnections(db *sql.DB, err error, connections int) (*sql.DB, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open the database: %w", err)
@@ -119,8 +124,8 @@ func limitConnections(db *sql.DB, err error, connections int) (*sql.DB, error) {
 	return db, nil
 }
 
-// Open opens a migrated database. It refuses a missing, older or incompatible newer schema, a pooler that breaks prepared
-// statements, and, without o.AllowUnsafe, a PostgreSQL whose settings may lose confirmed commits.
+// Open opens a migrated database. It refuses a missing, older or incompatible newer schema, a pooler that breaks
+// prepared statements, and, without o.AllowUnsafe, a PostgreSQL whose settings may lose confirmed commits.
 func Open(ctx context.Context, o Options) (*DB, error) {
 	d, err := parseURL(o.URL)
 	if err != nil {
@@ -196,8 +201,8 @@ func (d database) openGORM(pool *sql.DB) (*gorm.DB, error) {
 	if d.kind == postgresKind {
 		dialect = postgres.New(postgres.Config{Conn: pool})
 	}
-	// Writes open their transactions themselves. Errors reach the caller, who logs them once. Columns are named: PostgreSQL fails a prepared
-	// «SELECT *» when the next release adds one.
+	// Writes open their transactions themselves. Errors reach the caller, who logs them once. Columns are named:
+	// PostgreSQL fails a prepared «SELECT *» when the next release adds one.
 	db, err := gorm.Open(dialect, &gorm.Config{QueryFields: true, SkipDefaultTransaction: true, Logger: logger.Discard})
 	if err != nil {
 		return nil, fmt.Errorf("open the database: %w", err)
@@ -205,8 +210,8 @@ func (d database) openGORM(pool *sql.DB) (*gorm.DB, error) {
 	return db, nil
 }
 
-// checkDurable refuses settings with which PostgreSQL confirms commits that a power cut undoes. All modes of synchronous_commit but off
-// wait for the local disk; they differ only in what they expect of standby servers.
+// checkDurable refuses settings with which PostgreSQL confirms commits that a power cut undoes. All modes of
+// synchronous_commit but off wait for the local disk; they differ only in what they expect of standby servers.
 func checkDurable(ctx context.Context, db *sql.DB) error {
 	for _, name := range []string{"synchronous_commit", "fsync", "full_page_writes"} {
 		var value string
@@ -226,8 +231,9 @@ func (r *Reader) Postgres() bool { return r.kind == postgresKind }
 // Read returns a GORM session for queries outside any transaction. On SQLite the session cannot write.
 func (r *Reader) Read(ctx context.Context) *gorm.DB { return r.readers.WithContext(ctx) }
 
-// ReadWithCustomPlan runs read with query plans made for the actual values. After a few runs PostgreSQL would use a generic plan, which
-// takes a hundred times as long for values at the end of an index. JIT is off, because compiling would take longer than running.
+// ReadWithCustomPlan runs read with query plans made for the actual values. After a few runs PostgreSQL would use a
+// generic plan, which takes a hundred times as long for values at the end of an index. JIT is off, because compiling
+// would take longer than running.
 func (r *Reader) ReadWithCustomPlan(ctx context.Context, read func(*gorm.DB) error) error {
 	if !r.Postgres() {
 		return read(r.Read(ctx))

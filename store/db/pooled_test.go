@@ -42,7 +42,9 @@ func TestNothingStaysOnASession(t *testing.T) {
 	defer d.Close()
 	const settings = "SELECT current_setting('enable_seqscan') || ' ' || current_setting('plan_cache_mode')"
 	var inside, after string
-	require.NoError(t, d.SerialScript(ctx, func(script *Script) error { return script.TX.Raw(settings).Scan(&inside).Error }))
+	require.NoError(t, d.SerialScript(ctx, func(script *Script) error {
+		return script.TX.Raw(settings).Scan(&inside).Error
+	}))
 	require.NoError(t, d.serial.Raw(settings).Scan(&after).Error)
 	require.Equal(t, []string{"off force_generic_plan", "on auto"}, []string{inside, after})
 }

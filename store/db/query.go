@@ -53,7 +53,8 @@ func ScanText(rows *sql.Rows) (text string, err error) {
 // NewID returns id, or a random one if it is empty.
 func NewID(id string) string { return cmp.Or(id, strings.ToLower(rand.Text())) }
 
-// RequireRow refuses as Invalid, with code, unless a row of table has value in column. what names such a row for the user.
+// RequireRow refuses as Invalid, with code, unless a row of table has value in column. what names such a
+// row for the user.
 func RequireRow(tx *gorm.DB, table, column, value, code, what string) error {
 	var n int64
 	if err := tx.Table(table).Where(map[string]any{column: value}).Count(&n).Error; err != nil {
@@ -82,10 +83,12 @@ func Hash(b []byte) string {
 // KeyOf derives a key of 32 hex digits from some texts.
 func KeyOf(parts ...string) string { return Hash([]byte(strings.Join(parts, "\x00")))[:32] }
 
-// ForUpdate makes a query lock the rows that it reads until the transaction ends. On SQLite the only writer holds the whole file anyway.
+// ForUpdate makes a query lock the rows that it reads until the transaction ends. On SQLite the only writer holds the
+// whole file anyway.
 func ForUpdate(tx *gorm.DB) *gorm.DB { return tx.Clauses(clause.Locking{Strength: "UPDATE"}) }
 
-// Optional returns the first row of a query. found is false if there is none, and after an error. what names the row in an error.
+// Optional returns the first row of a query. found is false if there is none, and after an error. what names
+// the row in an error.
 func Optional[R any](q *gorm.DB, what string) (row R, found bool, _ error) {
 	result := q.Take(&row)
 	if errors.Is(result.Error, gorm.ErrRecordNotFound) {
@@ -103,7 +106,8 @@ func One[R any](q *gorm.DB, what string, missing error) (R, error) {
 	return row, err
 }
 
-// Get returns the first row of a query, passed through convert, or the error missing if there is none. what names the row in an error.
+// Get returns the first row of a query, passed through convert, or the error missing if there is none. what names
+// the row in an error.
 func Get[R, V any](q *gorm.DB, what string, missing error, convert func(R) (V, error)) (v V, _ error) {
 	row, err := One[R](q, what, missing)
 	if err != nil {
@@ -148,7 +152,8 @@ func Wrap(err error, action string) error {
 	return fmt.Errorf("%s: %w", action, err)
 }
 
-// RequireChange is ErrorOf for a statement that must change a row. The parameter unchanged is its error if no row changed.
+// RequireChange is ErrorOf for a statement that must change a row. The parameter unchanged is its error
+// if no row changed.
 func RequireChange(result *gorm.DB, action string, unchanged error) error {
 	if result.Error == nil && result.RowsAffected == 0 {
 		return unchanged

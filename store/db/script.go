@@ -15,8 +15,8 @@ import (
 	"gorm.io/gorm"
 )
 
-// Script is a transaction that can queue writes. PostgreSQL gets the queued statements in one batch, because a round trip for each cost
-// more than the writing. SQLite has no round trips, and runs each at once.
+// Script is a transaction that can queue writes. PostgreSQL gets the queued statements in one batch, because a round
+// trip for each cost more than the writing. SQLite has no round trips, and runs each at once.
 type Script struct {
 	TX     *gorm.DB  // for what is read, and for what must be written at once
 	conn   *sql.Conn // the PostgreSQL connection; nil on SQLite, where each statement runs at once
@@ -24,17 +24,21 @@ type Script struct {
 	queued pgx.Batch
 }
 
-// Script runs f in one transaction. On PostgreSQL the statements that f adds are sent when f calls Run, or else before the commit.
+// Script runs f in one transaction. On PostgreSQL the statements that f adds are sent when f calls Run, or else
+// before the commit.
 func (d *DB) Script(ctx context.Context, f func(*Script) error) error {
 	return d.scriptOn(ctx, d.writers, f)
 }
 
-// SerialScript is Script on one connection, so these transactions run one at a time. On PostgreSQL it forces generic plans and disables
-// sequential scans, so f must find all rows by key. The settings end with the transaction, since a pooler may share the session.
+// SerialScript is Script on one connection, so these transactions run one at a time. On PostgreSQL it forces generic
+// plans and disables sequential scans, so f must find all rows by key. The settings end with the transaction, since a
+// pooler may share the session.
 func (d *DB) SerialScript(ctx context.Context, f func(*Script) error) error {
 	return d.scriptOn(ctx, d.serial, func(script *Script) error {
 		if d.Postgres() {
-			err := script.TX.Exec("SET LOCAL plan_cache_mode = force_generic_plan; SET LOCAL enable_seqscan = off").Error
+			err := script.TX.Exec(
+				"SET LOCAL plan_cache_mode = force_generic_plan; SET LOCAL enable_seqscan = off",
+			).Error
 			if err != nil {
 				return err
 			}
@@ -96,7 +100,9 @@ func (script *Script) Change(rows int, text string, args ...any) error {
 	if err := script.Add(text, args...); err != nil {
 		return err
 	}
-	script.queued.QueuedQueries[script.queued.Len()-1].Exec(func(tag pgconn.CommandTag) error { return exactly(tag.RowsAffected()) })
+	script.queued.QueuedQueries[script.queued.Len()-1].Exec(func(tag pgconn.CommandTag) error {
+		return exactly(tag.RowsAffected())
+	})
 	return nil
 }
 

@@ -12,8 +12,8 @@ import (
 	"gorm.io/gorm/clause"
 )
 
-// The statements that run for every answer are SQL text: GORM's clause building and reflection caused two thirds of an answer's garbage.
-// GORM still opens the transactions, numbers the placeholders, and handles the other tables.
+// The statements that run for every answer are SQL text: GORM's clause building and reflection caused two thirds of an
+// answer's garbage. GORM still opens the transactions, numbers the placeholders, and handles the other tables.
 
 // Tuples are the rows behind VALUES: one question mark stands for all of them.
 type Tuples [][]any
@@ -31,7 +31,8 @@ func (t Tuples) Build(b clause.Builder) {
 // maxTuples is how many rows are written with one statement: both databases bound how many values a statement may have.
 const maxTuples = 64
 
-// Insert adds the statement text to the script once for each batch of rows. Its only question mark stands for the rows' values.
+// Insert adds the statement text to the script once for each batch of rows. Its only question mark stands for
+// the rows' values.
 func Insert[R any](script *Script, text string, rows []R, values func(R) []any) error {
 	for piece := range Pieces(rows) {
 		list := Tuples(Map(piece, values))
@@ -42,7 +43,8 @@ func Insert[R any](script *Script, text string, rows []R, values func(R) []any) 
 	return nil
 }
 
-// Pieces splits a list into pieces whose lengths are powers of two up to maxTuples, so that few statements need to be prepared.
+// Pieces splits a list into pieces whose lengths are powers of two up to maxTuples, so that few statements
+// need to be prepared.
 func Pieces[L ~[]R, R any](rows L) iter.Seq[L] {
 	return func(yield func(L) bool) {
 		for len(rows) > 0 {
@@ -55,8 +57,8 @@ func Pieces[L ~[]R, R any](rows L) iter.Seq[L] {
 	}
 }
 
-// Padded repeats the last element until the list's length is a power of two, which keeps prepared statements few. Use it only where
-// duplicates are harmless: keys to look for, rows to join.
+// Padded repeats the last element until the list's length is a power of two, which keeps prepared statements few. Use
+// it only where duplicates are harmless: keys to look for, rows to join.
 func Padded[L ~[]R, R any](list L) L {
 	list = slices.Clone(list)
 	for len(list)&(len(list)-1) != 0 {

@@ -13,8 +13,8 @@ import (
 	"gorm.io/gorm"
 )
 
-// tracing is a GORM plugin that starts a span for each statement of a traced request, and so none for background polling.
-// The text of a statement holds no values: they are bound, and the linter keeps texts constant.
+// tracing is a GORM plugin that starts a span for each statement of a traced request, and so none for background
+// polling. The text of a statement holds no values: they are bound, and the linter keeps texts constant.
 type tracing struct{ tracer trace.Tracer }
 
 // Name implements gorm.Plugin.
@@ -24,12 +24,18 @@ func (tracing) Name() string { return "gongzhi:traces" }
 func (t tracing) Initialize(db *gorm.DB) error {
 	c := db.Callback()
 	return errors.Join(
-		c.Create().Before("gorm:create").Register("traces:begin", t.beginStatementSpan), c.Create().After("gorm:create").Register("traces:end", t.endStatementSpan),
-		c.Query().Before("gorm:query").Register("traces:begin", t.beginStatementSpan), c.Query().After("gorm:query").Register("traces:end", t.endStatementSpan),
-		c.Update().Before("gorm:update").Register("traces:begin", t.beginStatementSpan), c.Update().After("gorm:update").Register("traces:end", t.endStatementSpan),
-		c.Delete().Before("gorm:delete").Register("traces:begin", t.beginStatementSpan), c.Delete().After("gorm:delete").Register("traces:end", t.endStatementSpan),
-		c.Row().Before("gorm:row").Register("traces:begin", t.beginStatementSpan), c.Row().After("gorm:row").Register("traces:end", t.endStatementSpan),
-		c.Raw().Before("gorm:raw").Register("traces:begin", t.beginStatementSpan), c.Raw().After("gorm:raw").Register("traces:end", t.endStatementSpan),
+		c.Create().Before("gorm:create").Register("traces:begin", t.beginStatementSpan),
+		c.Create().After("gorm:create").Register("traces:end", t.endStatementSpan),
+		c.Query().Before("gorm:query").Register("traces:begin", t.beginStatementSpan),
+		c.Query().After("gorm:query").Register("traces:end", t.endStatementSpan),
+		c.Update().Before("gorm:update").Register("traces:begin", t.beginStatementSpan),
+		c.Update().After("gorm:update").Register("traces:end", t.endStatementSpan),
+		c.Delete().Before("gorm:delete").Register("traces:begin", t.beginStatementSpan),
+		c.Delete().After("gorm:delete").Register("traces:end", t.endStatementSpan),
+		c.Row().Before("gorm:row").Register("traces:begin", t.beginStatementSpan),
+		c.Row().After("gorm:row").Register("traces:end", t.endStatementSpan),
+		c.Raw().Before("gorm:raw").Register("traces:begin", t.beginStatementSpan),
+		c.Raw().After("gorm:raw").Register("traces:end", t.endStatementSpan),
 	)
 }
 
@@ -92,7 +98,9 @@ func (d *DB) enableTracing(t trace.Tracer) error {
 }
 
 // StartSpan starts a span if the context is traced, and else returns a no-op span. EndSpan ends it.
-func (d *DB) StartSpan(ctx context.Context, name string, options ...trace.SpanStartOption) (context.Context, trace.Span) {
+func (d *DB) StartSpan(
+	ctx context.Context, name string, options ...trace.SpanStartOption,
+) (context.Context, trace.Span) {
 	if d.tracer == nil || !trace.SpanFromContext(ctx).IsRecording() {
 		return ctx, noop.Span{}
 	}

@@ -53,7 +53,8 @@ func (d *DB) Vitals(ctx context.Context) (Vitals, error) {
 			(SELECT coalesce(sum(numbackends), 0) FROM pg_stat_database), current_setting('max_connections')::int`).Row().
 			Scan(&v.Version, &v.Size, &v.Clients, &v.MaxClients)
 	} else {
-		err = d.Read(ctx).Raw("SELECT sqlite_version(), page_count * page_size FROM pragma_page_count(), pragma_page_size()").Row().
+		err = d.Read(ctx).
+			Raw("SELECT sqlite_version(), page_count * page_size FROM pragma_page_count(), pragma_page_size()").Row().
 			Scan(&v.Version, &v.Size)
 	}
 	return v, Wrap(err, "ask the database how it is")

@@ -14,7 +14,8 @@ import (
 // testDocumentNumbers: a document takes one number however many ask at once, and a series has no gaps.
 func testDocumentNumbers(t *testing.T, b storetest.Bundle) {
 	number := func(id, mark string, year int) string {
-		got, err := b.NumberDocument(t.Context(), document.Identity{Case: "XW-1", Kind: "letter", ID: id}, document.Series{District: "XW", Mark: mark, Year: year})
+		got, err := b.NumberDocument(t.Context(), document.Identity{Case: "XW-1", Kind: "letter", ID: id},
+			document.Series{District: "XW", Mark: mark, Year: year})
 		assert.NoError(t, err)
 		return got
 	}

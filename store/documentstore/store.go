@@ -1,4 +1,5 @@
-// Package documentstore persists the districts' document templates (文书模板) and the numbers that documents have taken (发文字号).
+// Package documentstore persists the districts' document templates (文书模板) and the numbers that documents have
+// taken (发文字号).
 package documentstore
 
 import (

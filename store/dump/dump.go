@@ -1,5 +1,5 @@
-// Package dump copies the PostgreSQL databases of a cluster as they were at one moment, while it works, and brings them back. pg_dump and
-// pg_restore do the copying.
+// Package dump copies the PostgreSQL databases of a cluster as they were at one moment, while it works, and brings them
+// back. pg_dump and pg_restore do the copying.
 package dump
 
 import (
@@ -24,8 +24,9 @@ type Moment struct {
 	conns     []*pgx.Conn
 }
 
-// Take snapshots the databases at the addresses in all. If engine is not empty, it meanwhile locks the shards of Temporal's database there.
-// Temporal changes a workflow only under a shared lock on its shard (txExecuteShardLocked), so the snapshots equal a crash's state.
+// Take snapshots the databases at the addresses in all. If engine is not empty, it meanwhile locks the shards of
+// Temporal's database there. Temporal changes a workflow only under a shared lock on its shard (txExecuteShardLocked),
+// so the snapshots equal a crash's state.
 func (m *Moment) Take(ctx context.Context, engine string, all []string) error {
 	m.snapshots = map[string]string{}
 	for _, address := range all {
@@ -34,7 +35,8 @@ func (m *Moment) Take(ctx context.Context, engine string, all []string) error {
 			return err
 		}
 		m.conns = append(m.conns, conn)
-		_, err = conn.Exec(ctx, "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SET LOCAL idle_in_transaction_session_timeout = 0")
+		_, err = conn.Exec(ctx,
+			"BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SET LOCAL idle_in_transaction_session_timeout = 0")
 		if err != nil {
 			return err
 		}
@@ -73,9 +75,11 @@ func (m *Moment) Close() {
 	}
 }
 
-// Write writes a pg_dump of the snapshot at address to w. It omits Temporal's list of servers, which a restored copy would join.
+// Write writes a pg_dump of the snapshot at address to w. It omits Temporal's list of servers, which a
+// restored copy would join.
 func (m *Moment) Write(ctx context.Context, address string, w io.Writer) error {
-	return runTool(ctx, address, nil, w, "pg_dump", "--format=custom", "--exclude-table-data=cluster_membership", "--snapshot="+m.snapshots[address])
+	return runTool(ctx, address, nil, w, "pg_dump", "--format=custom", "--exclude-table-data=cluster_membership",
+		"--snapshot="+m.snapshots[address])
 }
 
 // CheckEmpty refuses a database that has tables.
@@ -92,10 +96,12 @@ func CheckEmpty(ctx context.Context, address string) error {
 	return fmt.Errorf("数据库 %s 里已经有 %d 张表。恢复不覆盖任何东西，请用新建的空库", conn.Config().Database, n)
 }
 
-// Restore loads the dump r into the database at address in one transaction; the connecting role owns the tables. It then sets the database
-// name in Temporal's schema version, if there is one, and runs ANALYZE.
+// Restore loads the dump r into the database at address in one transaction; the connecting role owns the tables. It
+// then sets the database name in Temporal's schema version, if there is one, and runs ANALYZE.
 func Restore(ctx context.Context, address string, r io.Reader) error {
-	if err := runTool(ctx, address, r, nil, "pg_restore", "--single-transaction", "--no-owner", "--no-privileges", "--no-comments"); err != nil {
+	if err := runTool(
+		ctx, address, r, nil, "pg_restore", "--single-transaction", "--no-owner", "--no-privileges", "--no-comments",
+	); err != nil {
 		return err
 	}
 	conn, err := pgx.Connect(ctx, address)
@@ -109,8 +115,8 @@ func Restore(ctx context.Context, address string, r io.Reader) error {
 	return err
 }
 
-// runTool runs program (pg_dump or pg_restore) on the database at address. It passes the password in the environment, and removes the
-// parameters that only pgx knows from the address. It refuses a pooler in transaction mode.
+// runTool runs program (pg_dump or pg_restore) on the database at address. It passes the password in the environment,
+// and removes the parameters that only pgx knows from the address. It refuses a pooler in transaction mode.
 func runTool(ctx context.Context, address string, in io.Reader, out io.Writer, program string, args ...string) error {
 	config, err := pgx.ParseConfig(address)
 	u, wrong := url.Parse(address)
@@ -121,12 +127,15 @@ func runTool(ctx context.Context, address string, in io.Reader, out io.Writer, p
 	case err != nil:
 		return err
 	case p.Shared: // both programs empty the session's search_path, for whoever gets that session next
-		return errors.New("备份和恢复不能经过事务模式的连接池（如 PgBouncer）。请在这条命令的环境变量里给出直连 PostgreSQL 的地址")
+		return errors.New(
+			"备份和恢复不能经过事务模式的连接池（如 PgBouncer）。请在这条命令的环境变量里给出直连 PostgreSQL 的地址",
+		)
 	}
 	q := url.Values{}
 	for name, values := range u.Query() {
 		_, setting := config.RuntimeParams[name]
-		if !setting && name != "password" && name != "default_query_exec_mode" && !strings.HasSuffix(name, "_capacity") {
+		if !setting && name != "password" && name != "default_query_exec_mode" &&
+			!strings.HasSuffix(name, "_capacity") {
 			q[name] = values
 		}
 	}

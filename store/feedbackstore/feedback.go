@@ -42,8 +42,19 @@ func feedbackOwner(id string) string       { return "feedback " + id }
 func feedbackAnswerOwner(id string) string { return "feedback answer " + id }
 
 func (r *Reader) decryptFeedback(row feedbackRow) (record.Feedback, error) {
-	f := record.Feedback{ID: row.ID, Kind: row.Kind, Desk: row.Desk, State: row.State, Unit: row.Unit, User: row.UserID, UserName: row.UserName,
-		About: row.About, AboutName: row.AboutName, AnsweredBy: row.AnsweredBy, At: db.Moment(row.At)}
+	f := record.Feedback{
+		ID:         row.ID,
+		Kind:       row.Kind,
+		Desk:       row.Desk,
+		State:      row.State,
+		Unit:       row.Unit,
+		User:       row.UserID,
+		UserName:   row.UserName,
+		About:      row.About,
+		AboutName:  row.AboutName,
+		AnsweredBy: row.AnsweredBy,
+		At:         db.Moment(row.At),
+	}
 	if row.State != record.FeedbackWaiting {
 		f.ClosedAt = new(db.Moment(row.ClosedAt))
 	}
@@ -60,8 +71,8 @@ func (r *Reader) decryptFeedback(row feedbackRow) (record.Feedback, error) {
 	return f, nil
 }
 
-// feedbackQuery selects the feedback that f.User wrote or, with f.Received, that f.Grants let the user answer. The latter leaves
-// out what is withdrawn, and what is by or about the user. f.State and f.ID narrow both.
+// feedbackQuery selects the feedback that f.User wrote or, with f.Received, that f.Grants let the user answer. The
+// latter leaves out what is withdrawn, and what is by or about the user. f.State and f.ID narrow both.
 func (r *Reader) feedbackQuery(ctx context.Context, f record.FeedbackFilter) *gorm.DB {
 	q := r.db.Read(ctx).Model(&feedbackRow{})
 	if f.Received {
@@ -69,7 +80,8 @@ func (r *Reader) feedbackQuery(ctx context.Context, f record.FeedbackFilter) *go
 		for _, g := range f.Grants {
 			granted = granted.Or("desk = ? AND unit IN (?)", string(g.Desk), store.UnitsBelow(q, g.Unit))
 		}
-		q = q.Where(granted).Where("user_id <> ? AND about <> ? AND state <> ?", f.User, f.User, string(record.FeedbackWithdrawn))
+		q = q.Where(granted).Where("user_id <> ? AND about <> ? AND state <> ?",
+			f.User, f.User, string(record.FeedbackWithdrawn))
 	} else {
 		q = q.Where("user_id = ?", f.User)
 	}
@@ -82,7 +94,8 @@ func (r *Reader) feedbackQuery(ctx context.Context, f record.FeedbackFilter) *go
 	return q
 }
 
-// Feedback returns a page of what feedbackQuery selects, decrypted and newest first; received feedback filtered as waiting is oldest first.
+// Feedback returns a page of what feedbackQuery selects, decrypted and newest first; received feedback filtered as
+// waiting is oldest first.
 func (r *Reader) Feedback(ctx context.Context, f record.FeedbackFilter) (page record.Page[record.Feedback], _ error) {
 	micros, id, _ := strings.Cut(f.After, ".")
 	at, err := strconv.ParseInt(micros, 10, 64)
@@ -123,28 +136,47 @@ func (r *Reader) CountFeedback(ctx context.Context, f record.FeedbackFilter) (n 
 	return n, db.ErrorOf(result, "count feedback")
 }
 
-// AddFeedback stores and audits a complaint or suggestion, and queues the messages tell. It refuses if the author is at a limit.
-func (s *Store) AddFeedback(ctx context.Context, f record.Feedback, limits record.FeedbackLimits, tell []notify.Message) error {
+// AddFeedback stores and audits a complaint or suggestion, and queues the messages tell. It refuses if the
+// author is at a limit.
+func (s *Store) AddFeedback(
+	ctx context.Context, f record.Feedback, limits record.FeedbackLimits, tell []notify.Message,
+) error {
 	body, err := s.core.Vault().Seal(f.Text, feedbackOwner(f.ID))
 	if err != nil {
 		return err
 	}
-	row := feedbackRow{ID: f.ID, Kind: f.Kind, Desk: f.Desk, State: record.FeedbackWaiting, Unit: f.Unit, UserID: f.User, UserName: f.UserName,
-		About: f.About, AboutName: f.AboutName, Body: body, At: db.Micros(f.At), ToldAt: db.Micros(f.At)}
+	row := feedbackRow{
+		ID:        f.ID,
+		Kind:      f.Kind,
+		Desk:      f.Desk,
+		State:     record.FeedbackWaiting,
+		Unit:      f.Unit,
+		UserID:    f.User,
+		UserName:  f.UserName,
+		About:     f.About,
+		AboutName: f.AboutName,
+		Body:      body,
+		At:        db.Micros(f.At),
+		ToldAt:    db.Micros(f.At),
+	}
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		var writer []string // locked, so that requests at the same moment count each other
 		var today, waiting int64
 		err := errors.Join(
 			db.ForUpdate(tx).Table("users").Where("id = ?", f.User).Pluck("id", &writer).Error,
-			tx.Model(&feedbackRow{}).Where("user_id = ? AND at > ?", f.User, db.Micros(f.At.Add(-24*time.Hour))).Count(&today).Error,
-			tx.Model(&feedbackRow{}).Where("user_id = ? AND desk = ? AND closed_at = 0", f.User, string(f.Desk)).Count(&waiting).Error)
+			tx.Model(&feedbackRow{}).Where("user_id = ? AND at > ?", f.User, db.Micros(f.At.Add(-24*time.Hour))).
+				Count(&today).Error,
+			tx.Model(&feedbackRow{}).Where("user_id = ? AND desk = ? AND closed_at = 0", f.User, string(f.Desk)).
+				Count(&waiting).Error,
+		)
 		switch {
 		case err != nil:
 			return fmt.Errorf("count the writer's feedback: %w", err)
 		case today >= limits.PerDay:
 			return db.Conflict("feedback.daily", "24 小时内最多提交 %d 条，请明天再提。", limits.PerDay)
 		case waiting >= limits.Waiting:
-			return db.Conflict("feedback.waiting", "您已有 %d 条在等他们答复。请等答复，或者先撤回一条，或者交给另一方。", waiting)
+			return db.Conflict("feedback.waiting",
+				"您已有 %d 条在等他们答复。请等答复，或者先撤回一条，或者交给另一方。", waiting)
 		}
 		if err := tx.Create(&row).Error; err != nil {
 			return fmt.Errorf("store feedback: %w", err)
@@ -153,8 +185,8 @@ func (s *Store) AddFeedback(ctx context.Context, f record.Feedback, limits recor
 	})
 }
 
-// notifyAndAuditFeedback queues the messages tell, and audits the action what on the feedback id. The entry names neither the
-// text, the recipient nor the person complained about, who may be an auditor.
+// notifyAndAuditFeedback queues the messages tell, and audits the action what on the feedback id. The entry names
+// neither the text, the recipient nor the person complained about, who may be an auditor.
 func notifyAndAuditFeedback(tx *gorm.DB, what, id string, tell []notify.Message) error {
 	if err := store.EnqueueInTx(tx, tell...); err != nil {
 		return err
@@ -162,27 +194,42 @@ func notifyAndAuditFeedback(tx *gorm.DB, what, id string, tell []notify.Message)
 	return store.Audit(tx, record.AuditEntry{Kind: record.AuditFeedback, What: what, Thing: id})
 }
 
-// AnswerFeedback stores and audits the answer, closes the feedback and queues the messages tell. It refuses closed feedback.
+// AnswerFeedback stores and audits the answer, closes the feedback and queues the messages tell. It
+// refuses closed feedback.
 func (s *Store) AnswerFeedback(ctx context.Context, id, answer, by string, at time.Time, tell []notify.Message) error {
 	sealed, err := s.core.Vault().Seal(answer, feedbackAnswerOwner(id))
 	if err != nil {
 		return err
 	}
-	return s.closeFeedback(ctx, id, "答复投诉建议", tell,
-		map[string]any{"state": string(record.FeedbackAnswered), "closed_at": db.Micros(at), "answer": sealed, "answered_by": by})
+	return s.closeFeedback(ctx, id, "答复投诉建议", tell, map[string]any{
+		"state":       string(record.FeedbackAnswered),
+		"closed_at":   db.Micros(at),
+		"answer":      sealed,
+		"answered_by": by,
+	})
 }
 
-// WithdrawFeedback closes the feedback id as withdrawn, erases its text and whom it is about, and audits that. It refuses closed feedback.
+// WithdrawFeedback closes the feedback id as withdrawn, erases its text and whom it is about, and audits that. It
+// refuses closed feedback.
 func (s *Store) WithdrawFeedback(ctx context.Context, id string, at time.Time) error {
-	return s.closeFeedback(ctx, id, "撤回投诉建议", nil,
-		map[string]any{"state": string(record.FeedbackWithdrawn), "closed_at": db.Micros(at), "body": "", "about": "", "about_name": ""})
+	return s.closeFeedback(ctx, id, "撤回投诉建议", nil, map[string]any{
+		"state":      string(record.FeedbackWithdrawn),
+		"closed_at":  db.Micros(at),
+		"body":       "",
+		"about":      "",
+		"about_name": "",
+	})
 }
 
-// closeFeedback applies changes to waiting feedback, queues the messages and audits it. It refuses if the feedback is closed.
-func (s *Store) closeFeedback(ctx context.Context, id, what string, tell []notify.Message, changes map[string]any) error {
+// closeFeedback applies changes to waiting feedback, queues the messages and audits it. It refuses if the
+// feedback is closed.
+func (s *Store) closeFeedback(
+	ctx context.Context, id, what string, tell []notify.Message, changes map[string]any,
+) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		closed := tx.Model(&feedbackRow{}).Where("id = ? AND closed_at = 0", id).Updates(changes)
-		err := db.RequireChange(closed, "close feedback", db.Conflict("feedback.closed", "这一条已经答复或者撤回了，请刷新页面。"))
+		err := db.RequireChange(closed, "close feedback",
+			db.Conflict("feedback.closed", "这一条已经答复或者撤回了，请刷新页面。"))
 		if err != nil {
 			return err
 		}
@@ -196,7 +243,8 @@ func (r *Reader) WaitingFeedback(ctx context.Context) ([]record.Feedback, error)
 	return db.List(q, "waiting feedback", r.decryptFeedback)
 }
 
-// EraseFeedback deletes the feedback that was closed before a time, and writes an audit entry with the count, dated now.
+// EraseFeedback deletes the feedback that was closed before a time, and writes an audit entry with the
+// count, dated now.
 func (s *Store) EraseFeedback(ctx context.Context, before, now time.Time) error {
 	due := func(tx *gorm.DB) *gorm.DB {
 		return tx.Model(&feedbackRow{}).Where("closed_at > 0 AND closed_at < ?", db.Micros(before))
@@ -210,7 +258,12 @@ func (s *Store) EraseFeedback(ctx context.Context, before, now time.Time) error 
 		if gone.Error != nil || gone.RowsAffected == 0 {
 			return gone.Error
 		}
-		return store.AppendAuditEntry(tx, record.AuditEntry{Kind: record.AuditRetention, What: fmt.Sprintf("删除期满的投诉建议 %d 条", gone.RowsAffected),
-			At: now, By: procedure.SystemSchedule, Area: record.Everywhere})
+		return store.AppendAuditEntry(tx, record.AuditEntry{
+			Kind: record.AuditRetention,
+			What: fmt.Sprintf("删除期满的投诉建议 %d 条", gone.RowsAffected),
+			At:   now,
+			By:   procedure.SystemSchedule,
+			Area: record.Everywhere,
+		})
 	})
 }

@@ -22,9 +22,11 @@ type Store struct {
 
 // New returns the store on the core's database, and registers its encrypted columns with the core.
 func New(core *store.Store) *Store {
-	core.RegisterPersonal("feedback", store.Personal{Sealed: []rolls.Column{
-		core.EncryptedColumn("投诉建议", "feedback", "body", store.ByKey(feedbackOwner), "id"),
-		core.EncryptedColumn("投诉建议", "feedback", "answer", store.ByKey(feedbackAnswerOwner), "id"),
-	}})
+	core.RegisterPersonal("feedback", store.Personal{
+		Sealed: []rolls.Column{
+			core.EncryptedColumn("投诉建议", "feedback", "body", store.ByKey(feedbackOwner), "id"),
+			core.EncryptedColumn("投诉建议", "feedback", "answer", store.ByKey(feedbackAnswerOwner), "id"),
+		},
+	})
 	return &Store{Reader: &Reader{db: core.ReadDB(), core: core.Reader()}, db: core.DB(), core: core}
 }

@@ -1,5 +1,5 @@
-// Package idempotencystore stores the keys and answers of writes that are not commands of a case, so that a repeated request gets the same
-// answer. A command is its own idempotency record.
+// Package idempotencystore stores the keys and answers of writes that are not commands of a case, so that a repeated
+// request gets the same answer. A command is its own idempotency record.
 package idempotencystore
 
 import (
@@ -22,10 +22,12 @@ type Store struct {
 
 // New returns the store on the core's database, and registers its encrypted columns with the core.
 func New(core *store.Store) *Store {
-	core.RegisterPersonal("idempotency", store.Personal{Sealed: []rolls.Column{
-		core.EncryptedColumn("近一天的请求", "onces", "digest", store.ByTwoKeys(keyOwner), "user_id", "id"),
-		core.EncryptedColumn("近一天的请求", "onces", "answer", store.ByTwoKeys(keyOwner), "user_id", "id"),
-	}})
+	core.RegisterPersonal("idempotency", store.Personal{
+		Sealed: []rolls.Column{
+			core.EncryptedColumn("近一天的请求", "onces", "digest", store.ByTwoKeys(keyOwner), "user_id", "id"),
+			core.EncryptedColumn("近一天的请求", "onces", "answer", store.ByTwoKeys(keyOwner), "user_id", "id"),
+		},
+	})
 	return &Store{db: core.DB(), core: core}
 }
 
@@ -48,12 +50,14 @@ const (
 	answerRetention    = 24 * time.Hour // longer than anybody repeats a request
 )
 
-// ReserveKey reserves the idempotency key of a write that is not a command, and deletes day-old keys. digest is the request's hash. fresh
-// means that the caller must do the work: the key is new, or unanswered for a minute. A finished key returns its stored answer.
-// Another digest is refused with CodeIdempotent, and a key whose request is still running with CodeRunning.
+// ReserveKey reserves the idempotency key of a write that is not a command, and deletes day-old keys. digest is the
+// request's hash. fresh means that the caller must do the work: the key is new, or unanswered for a minute. A finished
+// key returns its stored answer. Another digest is refused with CodeIdempotent, and a key whose request is still
+// running with CodeRunning.
 func (s *Store) ReserveKey(ctx context.Context, user, key, digest string) (answer []byte, fresh bool, err error) {
 	now := s.core.EngineTime()
-	sealed, err := s.core.Vault().Seal(digest, keyOwner(user, key)) // a guess at what was sent could be tested against it
+	// a guess at what was sent could be tested against it
+	sealed, err := s.core.Vault().Seal(digest, keyOwner(user, key))
 	if err != nil {
 		return nil, false, err
 	}
@@ -95,7 +99,8 @@ func (s *Store) ReserveKey(ctx context.Context, user, key, digest string) (answe
 	return answer, fresh, err
 }
 
-// takeOverReservation renews an unfinished reservation. It returns CodeRunning if that has not timed out, or another caller was first.
+// takeOverReservation renews an unfinished reservation. It returns CodeRunning if that has not timed out, or another
+// caller was first.
 func takeOverReservation(tx *gorm.DB, old keyRow, now time.Time) error {
 	running := db.Conflict(store.CodeRunning, "同一请求正在处理，请稍候再试")
 	if now.Sub(db.Moment(old.Reserved)) < reservationTimeout {

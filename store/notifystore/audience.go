@@ -30,15 +30,16 @@ type namedPerson struct {
 	posts []record.Post
 }
 
-// holdsPostFor reports whether p still holds the post that m is addressed to. It is always true if m has no case or no unit, or is
-// news of a vote without m.FiledAs, which also goes to helpers from other units.
+// holdsPostFor reports whether p still holds the post that m is addressed to. It is always true if m has no case or no
+// unit, or is news of a vote without m.FiledAs, which also goes to helpers from other units.
 func (p namedPerson) holdsPostFor(m notify.Message) bool {
 	if m.Case == "" || m.To.Unit == "" || (m.Kind == notify.VoteNews && m.FiledAs == "") {
 		return true
 	}
 	role := cmp.Or(m.To.Role, m.FiledAs)
 	return slices.ContainsFunc(p.posts, func(post record.Post) bool {
-		return post.Unit == m.To.Unit && (post.Carries(role) || (role == "" && (m.Task == "" || !post.Role.IsReadOnly())))
+		return post.Unit == m.To.Unit &&
+			(post.Carries(role) || (role == "" && (m.Task == "" || !post.Role.IsReadOnly())))
 	})
 }
 
@@ -48,7 +49,8 @@ type deputy struct {
 	kinds []procedure.Kind // the delegated procedures; empty: all
 }
 
-// readAudience loads who may get the messages on a day: the holders, their deputies, and the staff from whom cases are hidden.
+// readAudience loads who may get the messages on a day: the holders, their deputies, and the staff from whom
+// cases are hidden.
 func readAudience(tx *gorm.DB, messages []notify.Message, day string) (*audience, error) {
 	a := &audience{day: day}
 	var err error
@@ -80,7 +82,8 @@ func (a *audience) users() (users []string) {
 	return users
 }
 
-// readHolders fills a.posts with the holders of the posts that the messages address, and a.named with the users that they name.
+// readHolders fills a.posts with the holders of the posts that the messages address, and a.named with the
+// users that they name.
 func (a *audience) readHolders(tx *gorm.DB, messages []notify.Message) error {
 	a.posts, a.named = map[[2]string][]notify.Person{}, map[string]namedPerson{}
 	posts, users := db.Tuples{}, []string{}
@@ -181,8 +184,9 @@ func (a *audience) readDeputies(tx *gorm.DB) error {
 		ORDER BY delegations.from_user, users.id`, []any{db.Never, a.day, a.day, from})
 }
 
-// recipientsOf returns the users to notify of a message, each once: the holders, then their deputies. It omits recused users, their
-// deputies, and users from whom the case is hidden. A personal message goes only to the user whom it names.
+// recipientsOf returns the users to notify of a message, each once: the holders, then their deputies. It omits
+// recused users, their deputies, and users from whom the case is hidden. A personal message goes only to the
+// user whom it names.
 func (a *audience) recipientsOf(m notify.Message, recused []string) []notify.Person {
 	if m.Kind.Personal() {
 		return []notify.Person{{User: m.To.User, Name: m.To.UserName}}
@@ -212,8 +216,9 @@ func (a *audience) recipientsOf(m notify.Message, recused []string) []notify.Per
 	return list
 }
 
-// holdersOf returns the user whom m names, or the holders of the addressed post if m names nobody. If the named user has left the post, it
-// returns the holders of the role m.FiledAs instead, or nobody if that is empty or the case is hidden from a community.
+// holdersOf returns the user whom m names, or the holders of the addressed post if m names nobody. If the named user
+// has left the post, it returns the holders of the role m.FiledAs instead, or nobody if that is empty or the case is
+// hidden from a community.
 func (a *audience) holdersOf(m notify.Message) []notify.Person {
 	if m.To.User == "" {
 		return a.posts[[2]string{m.To.Unit, string(m.To.Role)}]

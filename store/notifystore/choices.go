@@ -37,7 +37,9 @@ func (templateRow) TableName() string { return "notify_templates" }
 
 // readChoices returns the stored or default preferences of some users, without decrypting them.
 func readChoices(tx *gorm.DB, users []string) (map[string]choiceDoc, error) {
-	choices := slicex.Index(users, func(user string) (string, choiceDoc) { return user, choiceDoc{Choice: notify.DefaultChoice()} })
+	choices := slicex.Index(users, func(user string) (string, choiceDoc) {
+		return user, choiceDoc{Choice: notify.DefaultChoice()}
+	})
 	if len(users) == 0 {
 		return choices, nil
 	}
@@ -102,7 +104,8 @@ func readEditedTemplates(tx *gorm.DB) ([]notify.Edit, error) {
 	return list, nil
 }
 
-// SaveNotifyTemplate validates, stores and audits a template. The default text is stored as empty, so later releases can update it.
+// SaveNotifyTemplate validates, stores and audits a template. The default text is stored as empty, so later
+// releases can update it.
 func (s *Store) SaveNotifyTemplate(ctx context.Context, t notify.Template, user string, at time.Time) error {
 	if _, err := t.Parse(); err != nil {
 		return err
@@ -120,14 +123,21 @@ func (s *Store) SaveNotifyTemplate(ctx context.Context, t notify.Template, user 
 		if err := db.Replace(tx, "kind").Create(&row).Error; err != nil {
 			return fmt.Errorf("save the template: %w", err)
 		}
-		d := record.AuditEntry{Kind: record.AuditTemplate, What: "修改通知模板", Thing: string(t.Kind), Name: t.Kind.Title(), Area: record.Everywhere}
+		d := record.AuditEntry{
+			Kind:  record.AuditTemplate,
+			What:  "修改通知模板",
+			Thing: string(t.Kind),
+			Name:  t.Kind.Title(),
+			Area:  record.Everywhere,
+		}
 		d.Changes = store.AppendChange(d.Changes, "标题", cmp.Or(old.Subject, own.Subject), t.Subject)
 		d.Changes = store.AppendChange(d.Changes, "正文", cmp.Or(old.Text, own.Text), t.Text)
 		return store.Audit(tx, d)
 	})
 }
 
-// loadTemplates returns the parsed template of every kind. An edited template that no longer parses is replaced by the default.
+// loadTemplates returns the parsed template of every kind. An edited template that no longer parses is
+// replaced by the default.
 func loadTemplates(tx *gorm.DB) (map[notify.Kind]notify.Words, error) {
 	words := map[notify.Kind]notify.Words{}
 	list, err := readEditedTemplates(tx)

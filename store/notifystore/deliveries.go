@@ -47,8 +47,8 @@ const insertDeliveries = `INSERT INTO deliveries (id, n, source, case_number, ta
 
 func (r deliveryRow) values() []any {
 	return []any{
-		r.ID, r.N, r.Source, r.CaseNumber, r.Task, r.Kind, r.Channel, r.UserID, r.State, r.Digest, r.At, r.Held, r.NextAt, r.Claim, r.Attempts,
-		r.Began, r.SentAt, r.ReadAt, r.Reason, r.Body,
+		r.ID, r.N, r.Source, r.CaseNumber, r.Task, r.Kind, r.Channel, r.UserID, r.State, r.Digest, r.At, r.Held,
+		r.NextAt, r.Claim, r.Attempts, r.Began, r.SentAt, r.ReadAt, r.Reason, r.Body,
 	}
 }
 
@@ -59,24 +59,54 @@ type deliveryDoc struct {
 	Message notify.Message `json:"message"`
 }
 
-// newDeliveryRow returns the row of a delivery with the sequence number n, whose first attempt is due at the engine time engine.
+// newDeliveryRow returns the row of a delivery with the sequence number n, whose first attempt is due at the
+// engine time engine.
 func newDeliveryRow(d notify.Delivery, n int64, engine time.Time) (deliveryRow, error) {
 	body, err := db.Encode(deliveryDoc{Letter: d.Letter, Person: d.Person, Message: d.Message})
 	return deliveryRow{
-		ID: d.ID, N: n, Source: d.Message.SharedSource(), CaseNumber: d.Case, Task: d.Task, Kind: string(d.Kind), Channel: string(d.Channel),
-		UserID: d.Person.User, State: string(d.State), Digest: d.Digest, At: db.Micros(d.At), Held: db.Micros(d.Held), NextAt: db.Micros(engine),
-		Attempts: d.Attempts, Began: db.MicrosOr(d.Began, db.Never), SentAt: db.MicrosOr(d.SentAt, db.Never), ReadAt: db.MicrosOr(d.ReadAt, db.Never),
-		Reason: d.Reason, Body: body,
+		ID:         d.ID,
+		N:          n,
+		Source:     d.Message.SharedSource(),
+		CaseNumber: d.Case,
+		Task:       d.Task,
+		Kind:       string(d.Kind),
+		Channel:    string(d.Channel),
+		UserID:     d.Person.User,
+		State:      string(d.State),
+		Digest:     d.Digest,
+		At:         db.Micros(d.At),
+		Held:       db.Micros(d.Held),
+		NextAt:     db.Micros(engine),
+		Attempts:   d.Attempts,
+		Began:      db.MicrosOr(d.Began, db.Never),
+		SentAt:     db.MicrosOr(d.SentAt, db.Never),
+		ReadAt:     db.MicrosOr(d.ReadAt, db.Never),
+		Reason:     d.Reason,
+		Body:       body,
 	}, err
 }
 
 func (r deliveryRow) delivery() (notify.Delivery, error) {
 	doc, err := db.Decode[deliveryDoc](r.Body)
 	d := notify.Delivery{
-		ID: r.ID, Channel: notify.Channel(r.Channel), Person: doc.Person, Kind: notify.Kind(r.Kind), Case: r.CaseNumber, Task: r.Task,
-		State: notify.State(r.State), At: db.Moment(r.At), Held: db.Moment(r.Held), Digest: r.Digest, Attempts: r.Attempts,
-		Began: db.MomentPtr(r.Began), Reason: r.Reason, SentAt: db.MomentPtr(r.SentAt), ReadAt: db.MomentPtr(r.ReadAt),
-		Letter: doc.Letter, Message: doc.Message, Claim: r.Claim,
+		ID:       r.ID,
+		Channel:  notify.Channel(r.Channel),
+		Person:   doc.Person,
+		Kind:     notify.Kind(r.Kind),
+		Case:     r.CaseNumber,
+		Task:     r.Task,
+		State:    notify.State(r.State),
+		At:       db.Moment(r.At),
+		Held:     db.Moment(r.Held),
+		Digest:   r.Digest,
+		Attempts: r.Attempts,
+		Began:    db.MomentPtr(r.Began),
+		Reason:   r.Reason,
+		SentAt:   db.MomentPtr(r.SentAt),
+		ReadAt:   db.MomentPtr(r.ReadAt),
+		Letter:   doc.Letter,
+		Message:  doc.Message,
+		Claim:    r.Claim,
 	}
 	if d.State == notify.Queued && d.Attempts > 0 {
 		d.Next = db.MomentPtr(r.NextAt)
@@ -116,13 +146,14 @@ const (
 		WHERE ` + dueCondition + ` AND (` + taskEnded + ` OR ` + overtaken + ` OR ` + departed + `)`
 )
 
-// standbyIsNeedless matches each SMS on standby whose message has arrived. The deliveries of one message to one person have adjacent numbers.
+// standbyIsNeedless matches each SMS on standby whose message has arrived. The deliveries of one message to one person
+// have adjacent numbers.
 const standbyIsNeedless = `reason = ? AND attempts = 0
 	AND EXISTS (SELECT 1 FROM deliveries AS other WHERE other.n >= deliveries.n - 4 AND other.n < deliveries.n AND other.source = deliveries.source
 		AND other.user_id = deliveries.user_id AND (other.state = 'read' OR other.state = 'sent' AND other.channel <> 'inapp'))`
 
-// repeatsShared matches each delivery about a new task whose shared message (notify.Message.Shares) has gone out on the same channel,
-// or still will. For an SMS on standby it is enough that the shared message has arrived in any way.
+// repeatsShared matches each delivery about a new task whose shared message (notify.Message.Shares) has gone out on the
+// same channel, or still will. For an SMS on standby it is enough that the shared message has arrived in any way.
 const repeatsShared = `kind = 'opened' AND source <> task AND attempts = 0
 	AND EXISTS (SELECT 1 FROM deliveries AS other WHERE other.case_number = deliveries.case_number AND other.n < deliveries.n
 		AND other.source = deliveries.source AND other.user_id = deliveries.user_id AND other.task <> deliveries.task
@@ -130,11 +161,15 @@ const repeatsShared = `kind = 'opened' AND source <> task AND attempts = 0
 				OR other.state IN ('queued', 'sending') AND EXISTS (SELECT 1 FROM tasks WHERE tasks.id = other.task AND tasks.open))
 			OR deliveries.reason = ? AND (other.state = 'read' OR other.state = 'sent' AND other.channel <> 'inapp')))`
 
-const deleteRepeats = `DELETE FROM deliveries WHERE ` + dueCondition + ` AND ((` + standbyIsNeedless + `) OR (` + repeatsShared + `))`
+const deleteRepeats = `DELETE FROM deliveries WHERE ` + dueCondition + ` AND ((` + standbyIsNeedless + `) OR (` +
+	repeatsShared + `))`
 
-// ClaimDeliveries leases up to limit due deliveries until an engine time, counts an attempt for each, and returns them with their
-// recipients' addresses. It drops outdated deliveries, and deletes each fallback SMS whose message has arrived another way.
-func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.Time, limit int) ([]notify.Delivery, error) {
+// ClaimDeliveries leases up to limit due deliveries until an engine time, counts an attempt for each, and returns them
+// with their recipients' addresses. It drops outdated deliveries, and deletes each fallback SMS whose message has
+// arrived another way.
+func (s *Store) ClaimDeliveries(
+	ctx context.Context, t notify.Tick, until time.Time, limit int,
+) ([]notify.Delivery, error) {
 	var rows []deliveryRow
 	var choices map[string]notify.Choice
 	claim := rand.Text()
@@ -146,7 +181,9 @@ func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.T
 		began = CASE WHEN began = 9223372036854775807 THEN ? ELSE began END WHERE id IN (` + due + ")"
 	err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		rows = nil
-		if err := tx.Exec(deleteRepeats, db.Micros(t.Case), db.Micros(t.Engine), notify.Standby, notify.Standby).Error; err != nil {
+		if err := tx.Exec(
+			deleteRepeats, db.Micros(t.Case), db.Micros(t.Engine), notify.Standby, notify.Standby,
+		).Error; err != nil {
 			return fmt.Errorf("delete repeated messages: %w", err)
 		}
 		day := calendar.DateOf(t.Case).String()
@@ -156,8 +193,8 @@ func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.T
 		}
 		err = db.Each(tx, func(r *sql.Rows) error {
 			var row deliveryRow
-			err := r.Scan(&row.ID, &row.N, &row.CaseNumber, &row.Task, &row.Kind, &row.Channel, &row.UserID, &row.Digest, &row.At, &row.Held,
-				&row.Attempts, &row.Began, &row.Body)
+			err := r.Scan(&row.ID, &row.N, &row.CaseNumber, &row.Task, &row.Kind, &row.Channel, &row.UserID,
+				&row.Digest, &row.At, &row.Held, &row.Attempts, &row.Began, &row.Body)
 			rows = append(rows, row)
 			return err
 		}, text+" RETURNING id, n, case_number, task, kind, channel, user_id, digest, at, held, attempts, began, body",
@@ -192,7 +229,8 @@ func (s *Store) ClaimDeliveries(ctx context.Context, t notify.Tick, until time.T
 	return list, s.fillResidentMobiles(ctx, list)
 }
 
-// SettleDeliveries stores the results of send attempts and ends their lease. It skips deliveries no longer leased under the token claim.
+// SettleDeliveries stores the results of send attempts and ends their lease. It skips deliveries no longer leased
+// under the token claim.
 func (s *Store) SettleDeliveries(ctx context.Context, claim string, results []notify.Result) error {
 	return s.db.Script(ctx, func(script *db.Script) error {
 		for part := range slices.Chunk(results, 100) {
@@ -203,8 +241,13 @@ func (s *Store) SettleDeliveries(ctx context.Context, claim string, results []no
 					sent = db.Micros(r.At)
 				}
 				list[i] = []any{
-					r.ID, string(r.State), strconv.Itoa(r.Attempts), strconv.FormatInt(db.Micros(r.Next), 10), strconv.FormatInt(db.Micros(r.Held), 10),
-					strconv.FormatInt(sent, 10), r.Reason,
+					r.ID,
+					string(r.State),
+					strconv.Itoa(r.Attempts),
+					strconv.FormatInt(db.Micros(r.Next), 10),
+					strconv.FormatInt(db.Micros(r.Held), 10),
+					strconv.FormatInt(sent, 10),
+					r.Reason,
 				}
 			}
 			err := script.Add(`UPDATE deliveries SET state = v.column2, attempts = CAST(v.column3 AS BIGINT), next_at = CAST(v.column4 AS BIGINT),

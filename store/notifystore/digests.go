@@ -20,9 +20,11 @@ import (
 // RecusalReader returns, by task id, the users who must stay out of the open tasks of some cases.
 type RecusalReader func(ctx context.Context, numbers []string) (map[string][]string, error)
 
-// QueueDigests puts today's daily and weekly summary messages into the outbox. It does nothing before 08:30 case time, on a day off,
-// or if today's are queued already, so any process may repeat it. They list duties beside the tasks.
-func (s *Store) QueueDigests(ctx context.Context, now time.Time, readRecused RecusalReader, duties ...awaited.Duty) error {
+// QueueDigests puts today's daily and weekly summary messages into the outbox. It does nothing before 08:30 case time,
+// on a day off, or if today's are queued already, so any process may repeat it. They list duties beside the tasks.
+func (s *Store) QueueDigests(
+	ctx context.Context, now time.Time, readRecused RecusalReader, duties ...awaited.Duty,
+) error {
 	today := calendar.DateOf(now)
 	cal, err := s.core.Calendar(ctx, "")
 	if err != nil || !cal.IsWorkday(today) || now.Before(notify.DigestTime(today)) {
@@ -67,15 +69,16 @@ func (s *Store) QueueDigests(ctx context.Context, now time.Time, readRecused Rec
 	return s.core.QueueMessages(ctx, m.Messages())
 }
 
-// fillDigestItems sets m.Items to what is due or late today, and m.Cases to their cases. It omits an overdue task that ends by silence,
-// which its workflow is about to close after a stop or a jump of the clock. Such a task is listed if it is still open after its
-// red card, because a workflow may open a stage on other terms than it declares.
+// fillDigestItems sets m.Items to what is due or late today, and m.Cases to their cases. It omits an overdue task that
+// ends by silence, which its workflow is about to close after a stop or a jump of the clock. Such a task is listed if
+// it is still open after its red card, because a workflow may open a stage on other terms than it declares.
 func (r *Reader) fillDigestItems(ctx context.Context, m *notify.DigestInput, duties []awaited.Duty) (err error) {
 	if m.Items, err = r.core.AwaitedBy(ctx, calendar.DateOf(m.Now)); err != nil {
 		return err
 	}
 	for _, d := range duties {
-		isListed := d.Task != "" && !d.HasDeadline && slices.ContainsFunc(m.Items, func(i awaited.Item) bool { return i.Task == d.Task })
+		isListed := d.Task != "" && !d.HasDeadline &&
+			slices.ContainsFunc(m.Items, func(i awaited.Item) bool { return i.Task == d.Task })
 		if !isListed && !d.Day.After(calendar.DateOf(m.Now)) {
 			m.Items = append(m.Items, d.Items()...)
 		}
@@ -94,7 +97,8 @@ func (r *Reader) fillDigestItems(ctx context.Context, m *notify.DigestInput, dut
 	return nil
 }
 
-// readReminders returns the in-app deliveries about open tasks that are flagged for a digest, or are escalations from since onwards.
+// readReminders returns the in-app deliveries about open tasks that are flagged for a digest, or are escalations
+// from since onwards.
 func readReminders(tx *gorm.DB, since time.Time) ([]notify.Delivery, error) {
 	var rows []deliveryRow
 	err := tx.Raw(`SELECT * FROM deliveries WHERE task IN (SELECT id FROM tasks WHERE open = TRUE)
@@ -105,7 +109,8 @@ func readReminders(tx *gorm.DB, since time.Time) ([]notify.Delivery, error) {
 	return db.Convert(rows, deliveryRow.delivery)
 }
 
-// supersedeDigests marks a user's unread digests as obsolete if the messages contain a newer one of the same kind for that user.
+// supersedeDigests marks a user's unread digests as obsolete if the messages contain a newer one of the same
+// kind for that user.
 func supersedeDigests(script *db.Script, messages []notify.Message) error {
 	type run struct {
 		kind notify.Kind
@@ -128,8 +133,8 @@ func supersedeDigests(script *db.Script, messages []notify.Message) error {
 	return nil
 }
 
-// releaseEarlyReminders clears the digest flag of the early reminders that the daily digests among the messages have listed. A
-// reminder for which a digest had no room, or that has missed a digest, stays flagged for the next.
+// releaseEarlyReminders clears the digest flag of the early reminders that the daily digests among the messages have
+// listed. A reminder for which a digest had no room, or that has missed a digest, stays flagged for the next.
 func releaseEarlyReminders(script *db.Script, messages []notify.Message, now time.Time) error {
 	var listed db.Tuples
 	for _, m := range messages {

@@ -44,9 +44,11 @@ func readEndedIDs(tx *gorm.DB, messages []notify.Message) (map[string]bool, erro
 	return ended, read("SELECT id FROM incidents WHERE id IN ? AND NOT live", incidents)
 }
 
-// removeEndedLines renders claimed deliveries again without the listed tasks and incidents that have ended, and returns those to send.
-// It stores as dropped each delivery with nothing left, and each digest whose day or week is over.
-func (s *Store) removeEndedLines(ctx context.Context, t notify.Tick, claimed []notify.Delivery) ([]notify.Delivery, error) {
+// removeEndedLines renders claimed deliveries again without the listed tasks and incidents that have ended, and returns
+// those to send. It stores as dropped each delivery with nothing left, and each digest whose day or week is over.
+func (s *Store) removeEndedLines(
+	ctx context.Context, t notify.Tick, claimed []notify.Delivery,
+) ([]notify.Delivery, error) {
 	mayListTasks := func(m notify.Message) bool { return len(m.Lines)+len(m.Rest) > 0 || m.Kind == notify.Escalated }
 	listing := slicex.FilterMap(claimed, func(d notify.Delivery) (notify.Message, bool) {
 		return d.Message, mayListTasks(d.Message)
@@ -68,7 +70,12 @@ func (s *Store) removeEndedLines(ctx context.Context, t notify.Tick, claimed []n
 		if mayListTasks(d.Message) {
 			if d.Message.Obsolete(ended) || d.Message.IsOutdated(t.Case) {
 				dropped = append(dropped, notify.Result{
-					ID: d.ID, State: notify.Dropped, Attempts: d.Attempts - 1, Next: t.Engine, Held: d.Held, Reason: "内容已经过时，不再发送",
+					ID:       d.ID,
+					State:    notify.Dropped,
+					Attempts: d.Attempts - 1,
+					Next:     t.Engine,
+					Held:     d.Held,
+					Reason:   "内容已经过时，不再发送",
 				})
 				continue
 			}

@@ -16,8 +16,8 @@ import (
 // fanBatch is how many messages one transaction fans out.
 const fanBatch = 500
 
-// FanOut turns up to fanBatch messages of the outbox into deliveries to today's holders, their deputies, residents and external
-// recipients, and marks older digests obsolete. Only one process runs it at a time.
+// FanOut turns up to fanBatch messages of the outbox into deliveries to today's holders, their deputies, residents and
+// external recipients, and marks older digests obsolete. Only one process runs it at a time.
 func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error) {
 	var out notify.Fanned
 	mobiles, err := s.pendingMobiles(ctx, t)
@@ -39,7 +39,8 @@ func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error
 			return err
 		}
 		read := len(messages)
-		messages = slices.DeleteFunc(messages, func(m notify.Message) bool { // queued after the mobile numbers were read
+		// queued after the mobile numbers were read
+		messages = slices.DeleteFunc(messages, func(m notify.Message) bool {
 			_, known := mobiles[m.Case]
 			return m.Kind.ForResident() && t.IsConfigured(notify.SMS) && !known
 		})
@@ -75,7 +76,8 @@ func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error
 		out.Deliveries = len(f.rows)
 		out.Nobody = f.nobody
 		out.More = read == fanBatch || read > len(messages)
-		return db.Wrap(script.Add("UPDATE outbox_head SET last = ?, ran = ? WHERE id = 1", f.last, db.Micros(t.Engine)), "note the fan-out")
+		return db.Wrap(script.Add("UPDATE outbox_head SET last = ?, ran = ? WHERE id = 1", f.last, db.Micros(t.Engine)),
+			"note the fan-out")
 	})
 	if err != nil {
 		return notify.Fanned{}, err
@@ -84,7 +86,8 @@ func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error
 	return out, err
 }
 
-// lockOutbox keeps every other fan-out waiting until this transaction ends, and returns the number of the newest delivery.
+// lockOutbox keeps every other fan-out waiting until this transaction ends, and returns the number of
+// the newest delivery.
 func (s *Store) lockOutbox(tx *gorm.DB) (int64, error) {
 	text := "SELECT last FROM outbox_head WHERE id = 1"
 	if s.db.Postgres() {
@@ -121,7 +124,8 @@ type fanOut struct {
 	nobody  int       // how many messages had no recipient
 }
 
-// prepare loads into f the recipients, preferences, routes, ended tasks, salts, earlier warnings and templates of all the messages.
+// prepare loads into f the recipients, preferences, routes, ended tasks, salts, earlier warnings and templates of
+// all the messages.
 func (f *fanOut) prepare(r *Reader, tx *gorm.DB, messages []notify.Message) error {
 	var err error
 	if f.people, err = readAudience(tx, messages, f.day); err != nil {
@@ -152,8 +156,8 @@ func (f *fanOut) prepare(r *Reader, tx *gorm.DB, messages []notify.Message) erro
 	return err
 }
 
-// addForUsers marks m as fanned out and, unless m is obsolete, adds its deliveries to all holders and deputies not in m.Except.
-// Nobody is warned of one deadline twice.
+// addForUsers marks m as fanned out and, unless m is obsolete, adds its deliveries to all holders and deputies not in
+// m.Except. Nobody is warned of one deadline twice.
 func (f *fanOut) addForUsers(m notify.Message) error {
 	people := f.people.recipientsOf(m, nil)
 	if len(people) == 0 {
@@ -207,7 +211,8 @@ func (f *fanOut) add(d notify.Delivery) error {
 	return err
 }
 
-// markFannedOut collects m and its number of recipients in f.settled, so that write marks m in the outbox as fanned out.
+// markFannedOut collects m and its number of recipients in f.settled, so that write marks m in the
+// outbox as fanned out.
 func (f *fanOut) markFannedOut(m notify.Message, people int) {
 	f.settled = append(f.settled, []any{m.Source, m.To.Unit, string(m.To.Role), m.To.User, strconv.Itoa(people)})
 }

@@ -17,11 +17,14 @@ import (
 	"gongzhi/store/opsstore"
 )
 
-// QueueIncidents notifies operators, once, of each vacancy and technical failure. Administrators hear of vacancies, backups and disks.
+// QueueIncidents notifies operators, once, of each vacancy and technical failure. Administrators hear of vacancies,
+// backups and disks.
 func (s *Store) QueueIncidents(ctx context.Context, now time.Time) error {
 	tx := s.db.Read(ctx)
 	untold := func() *gorm.DB {
-		return liveIncidents(tx).Where("NOT EXISTS (SELECT 1 FROM outbox WHERE source = CAST(? AS TEXT) || incidents.id)", notify.IncidentSource)
+		return liveIncidents(tx).Where(
+			"NOT EXISTS (SELECT 1 FROM outbox WHERE source = CAST(? AS TEXT) || incidents.id)", notify.IncidentSource,
+		)
 	}
 	var n int64
 	if err := untold().Count(&n).Error; err != nil || n == 0 {
@@ -39,7 +42,8 @@ func (s *Store) QueueIncidents(ctx context.Context, now time.Time) error {
 	return s.core.QueueMessages(ctx, list)
 }
 
-// liveIncidents starts a query for the unresolved vacancies and technical failures, the only incidents that cause notifications.
+// liveIncidents starts a query for the unresolved vacancies and technical failures, the only incidents that
+// cause notifications.
 func liveIncidents(tx *gorm.DB) *gorm.DB {
 	kinds := slicex.FilterMap(ops.Kinds(), func(k ops.Kind) (string, bool) {
 		return string(k), k == ops.Unmanned || k == ops.Storage || k.NeedsEngine()
@@ -47,7 +51,8 @@ func liveIncidents(tx *gorm.DB) *gorm.DB {
 	return db.Fresh(tx).Table("incidents").Where("kind IN ? AND live", kinds)
 }
 
-// readOpenIncidents returns the incidents of q, oldest first, each with its notification text and the officers of staff who must get it.
+// readOpenIncidents returns the incidents of q, oldest first, each with its notification text and the officers of
+// staff who must get it.
 func readOpenIncidents(q *gorm.DB, staff officers) ([]notify.OpenIncident, error) {
 	incidents, err := opsstore.FindIncidents(q)
 	if err != nil {
@@ -84,7 +89,8 @@ func readOpenIncidents(q *gorm.DB, staff officers) ([]notify.OpenIncident, error
 	return list, nil
 }
 
-// readIncidentCases returns the lowest number among an incident's cases, or "" without cases, and the units that filed the cases.
+// readIncidentCases returns the lowest number among an incident's cases, or "" without cases, and the units
+// that filed the cases.
 func readIncidentCases(tx *gorm.DB, id string) (first string, units []string, err error) {
 	var rows []struct{ Unit, Number string }
 	err = tx.Raw(`SELECT cases.unit, MIN(cases.number) AS number FROM incident_cases JOIN cases ON cases.number = incident_cases.case_number

@@ -23,15 +23,16 @@ type hiddenCase struct {
 	staff                []record.User // all who have worked there since the filing
 }
 
-// hides reports whether a message must be withheld from a user: its case is hidden from a community where the user has worked, and
-// it is addressed neither to that user by name nor to that community.
+// hides reports whether a message must be withheld from a user: its case is hidden from a community where the user has
+// worked, and it is addressed neither to that user by name nor to that community.
 func (k hiddenCases) hides(m notify.Message, user string) bool {
 	c := k[m.Case]
 	assigned := m.To.User == user || m.To.Unit == c.community || m.To.Unit == c.successor
 	return !assigned && slices.ContainsFunc(c.staff, func(u record.User) bool { return u.ID == user })
 }
 
-// readHiddenCases returns the hidden cases among those of some messages, each with the staff of its community up to a day.
+// readHiddenCases returns the hidden cases among those of some messages, each with the staff of its
+// community up to a day.
 func readHiddenCases(tx *gorm.DB, messages []notify.Message, day string) (hiddenCases, error) {
 	kept := hiddenCases{}
 	scan := func(rows *sql.Rows) error {

@@ -40,8 +40,8 @@ func readPlans(tx *gorm.DB) (_ notify.Plans, err error) {
 	return plans, nil
 }
 
-// SaveNotifyPlan sets an area's channels for some kinds of message, and audits the change. A default route is not stored, so that
-// later releases can update it.
+// SaveNotifyPlan sets an area's channels for some kinds of message, and audits the change. A default route is not
+// stored, so that later releases can update it.
 func (s *Store) SaveNotifyPlan(ctx context.Context, area string, routes notify.Plan) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if err := peoplestore.LockAdmins(tx); err != nil { // two changes wait for each other
@@ -52,7 +52,13 @@ func (s *Store) SaveNotifyPlan(ctx context.Context, area string, routes notify.P
 			return err
 		}
 		old, plan := plans.At(area), notify.Plan{}
-		e := record.AuditEntry{Kind: record.AuditTemplate, What: "修改通知渠道", Thing: "channels", Name: "各种消息的渠道", Area: area}
+		e := record.AuditEntry{
+			Kind:  record.AuditTemplate,
+			What:  "修改通知渠道",
+			Thing: "channels",
+			Name:  "各种消息的渠道",
+			Area:  area,
+		}
 		for _, k := range notify.Kinds() {
 			route, given := routes[k]
 			if !given {
@@ -94,7 +100,8 @@ func routeAuditText(r notify.Route) string {
 	return strings.Join(words, "、")
 }
 
-// Recipients returns, by login, the notification preferences of some users, with the addresses of their accounts filled in.
+// Recipients returns, by login, the notification preferences of some users, with the addresses of their
+// accounts filled in.
 func (r *Reader) Recipients(ctx context.Context, users []string) (map[string]notify.Choice, error) {
 	return r.readChoicesWithContacts(r.db.Read(ctx), users)
 }
@@ -122,7 +129,8 @@ func (r *Reader) readChoicesWithContacts(tx *gorm.DB, users []string) (map[strin
 	return all, nil
 }
 
-// readPlansByUnit returns, by unit code, the channel plan of each unit that the messages address, or nil if no area has a plan.
+// readPlansByUnit returns, by unit code, the channel plan of each unit that the messages address, or nil if
+// no area has a plan.
 func readPlansByUnit(tx *gorm.DB, messages []notify.Message) (map[string]notify.Plan, error) {
 	plans, err := readPlans(tx)
 	if err != nil || len(plans) == 0 {

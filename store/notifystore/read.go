@@ -26,16 +26,20 @@ var (
 	oldestDeliveries = db.Ascending("deliveries", "n", "id")
 )
 
-// unread are in-app messages that nobody has read and that still ask for something. A message about a task stops asking when the task
-// is closed, or when a newer one about it arrives: a task counts once, however often its holder is reminded. For OFFSET see exists in package store.
+// unread are in-app messages that nobody has read and that still ask for something. A message about a task stops asking
+// when the task is closed, or when a newer one about it arrives: a task counts once, however often its holder is
+// reminded. For OFFSET see exists in package store.
 const unread = `state = 'sent' AND obsolete = FALSE AND (task = ''
 	OR NOT EXISTS (SELECT 1 FROM tasks WHERE tasks.id = deliveries.task AND NOT tasks.open LIMIT 1 OFFSET 0)
 	AND NOT EXISTS (SELECT 1 FROM deliveries AS newer WHERE newer.user_id = deliveries.user_id AND newer.channel = 'inapp'
 		AND newer.n > deliveries.n AND newer.task = deliveries.task))`
 
-// Messages returns a page of a user's in-app messages, newest first. If the parameter only is true, it returns just the unread ones.
-// A message counts as read once it is obsolete, its task is closed, or a newer message about the task has arrived.
-func (r *Reader) Messages(ctx context.Context, user string, only bool, after string, limit int) (record.Page[notify.Delivery], error) {
+// Messages returns a page of a user's in-app messages, newest first. If the parameter only is true, it returns just
+// the unread ones. A message counts as read once it is obsolete, its task is closed, or a newer message about the
+// task has arrived.
+func (r *Reader) Messages(
+	ctx context.Context, user string, only bool, after string, limit int,
+) (record.Page[notify.Delivery], error) {
 	q := r.db.Read(ctx).Where("user_id = ? AND channel = 'inapp'", user)
 	if only {
 		q = q.Where(unread)
@@ -59,7 +63,9 @@ func (r *Reader) Messages(ctx context.Context, user string, only bool, after str
 }
 
 // CaseDeliveries lists the deliveries about a case, oldest first, a page at a time.
-func (r *Reader) CaseDeliveries(ctx context.Context, number, after string, limit int) (record.Page[notify.Delivery], error) {
+func (r *Reader) CaseDeliveries(
+	ctx context.Context, number, after string, limit int,
+) (record.Page[notify.Delivery], error) {
 	return readDeliveryPage(r.db.Read(ctx).Where("case_number = ?", number), oldestDeliveries, after, limit)
 }
 
@@ -80,12 +86,14 @@ func (r *Reader) UnreadMessages(ctx context.Context, user string) (int, error) {
 	return n, db.Wrap(err, "count messages")
 }
 
-// MarkMessageRead marks a message as read at the case time at, unless it is read already. It returns CodeMessage if it is not the user's.
+// MarkMessageRead marks a message as read at the case time at, unless it is read already. It returns CodeMessage if it
+// is not the user's.
 func (s *Store) MarkMessageRead(ctx context.Context, user, id string, at time.Time) error {
 	mine := func(tx *gorm.DB) *gorm.DB {
 		return tx.Model(&deliveryRow{}).Where("id = ? AND user_id = ? AND channel = 'inapp'", id, user)
 	}
-	result := mine(s.db.Write(ctx)).Where("state = 'sent'").Updates(map[string]any{"state": string(notify.Read), "read_at": db.Micros(at)})
+	result := mine(s.db.Write(ctx)).Where("state = 'sent'").
+		Updates(map[string]any{"state": string(notify.Read), "read_at": db.Micros(at)})
 	if result.Error != nil {
 		return fmt.Errorf("read the message: %w", result.Error)
 	}
@@ -102,19 +110,23 @@ func (s *Store) MarkMessageRead(ctx context.Context, user, id string, at time.Ti
 	return nil
 }
 
-// MarkMessagesRead marks a user's messages as read, up to and including the one with the id through; CodeMessage if that is unknown.
+// MarkMessagesRead marks a user's messages as read, up to and including the one with the id through;
+// CodeMessage if that is unknown.
 func (s *Store) MarkMessagesRead(ctx context.Context, user, through string, at time.Time) error {
 	tx := s.db.Write(ctx)
-	row, err := db.One[deliveryRow](tx.Where("id = ? AND user_id = ? AND channel = 'inapp'", through, user), "the message", db.NotFound(CodeMessage, "没有这条消息"))
+	row, err := db.One[deliveryRow](tx.Where("id = ? AND user_id = ? AND channel = 'inapp'", through, user),
+		"the message", db.NotFound(CodeMessage, "没有这条消息"))
 	if err != nil {
 		return err
 	}
-	result := tx.Model(&deliveryRow{}).Where("user_id = ? AND channel = 'inapp' AND state = 'sent' AND n <= ?", user, row.N).
+	result := tx.Model(&deliveryRow{}).
+		Where("user_id = ? AND channel = 'inapp' AND state = 'sent' AND n <= ?", user, row.N).
 		Updates(map[string]any{"state": string(notify.Read), "read_at": db.Micros(at)})
 	return db.ErrorOf(result, "read the messages")
 }
 
-// MessagesAfter scans up to 1000 deliveries numbered above after, and returns who got in-app ones and the last number scanned.
+// MessagesAfter scans up to 1000 deliveries numbered above after, and returns who got in-app ones and the
+// last number scanned.
 func (r *Reader) MessagesAfter(ctx context.Context, after int64) (users map[string]bool, last int64, err error) {
 	users, last = map[string]bool{}, after
 	err = db.Each(r.db.Read(ctx), func(rows *sql.Rows) error {
@@ -140,7 +152,8 @@ func (r *Reader) LastMessage(ctx context.Context) (int64, error) {
 	return last, db.Wrap(err, "read the newest message")
 }
 
-// NotifyBacklog counts the waiting, held, retrying and failed deliveries, and the outbox messages that wait or have reached nobody.
+// NotifyBacklog counts the waiting, held, retrying and failed deliveries, and the outbox messages that wait or
+// have reached nobody.
 func (r *Reader) NotifyBacklog(ctx context.Context, t notify.Tick) (notify.Backlog, error) {
 	var b notify.Backlog
 	var err error
@@ -167,13 +180,17 @@ func (r *Reader) NotifyBacklog(ctx context.Context, t notify.Tick) (notify.Backl
 	return b, nil
 }
 
-// Undelivered lists up to limit failed deliveries, oldest first, whose case and task are open and whose message the person has neither
-// read in the platform nor got on another channel. A result for a resident is listed even after its case has closed, until the
-// newest delivery is a week younger than it.
+// Undelivered lists up to limit failed deliveries, oldest first, whose case and task are open and whose message the
+// person has neither read in the platform nor got on another channel. A result for a resident is listed even after its
+// case has closed, until the newest delivery is a week younger than it.
 func (r *Reader) Undelivered(ctx context.Context, limit int) ([]notify.Delivery, error) {
 	q := r.db.Read(ctx).Table("deliveries AS d").Where("d.state = 'failed'").
-		Where("EXISTS (SELECT 1 FROM cases WHERE cases.number = d.case_number AND cases.open)"+
-			" OR d.kind = ? AND d.at > (SELECT at FROM deliveries ORDER BY n DESC LIMIT 1) - ?", string(notify.Progress), (7 * 24 * time.Hour).Microseconds()).
+		Where(
+			"EXISTS (SELECT 1 FROM cases WHERE cases.number = d.case_number AND cases.open)"+
+				" OR d.kind = ? AND d.at > (SELECT at FROM deliveries ORDER BY n DESC LIMIT 1) - ?",
+			string(notify.Progress),
+			(7 * 24 * time.Hour).Microseconds(),
+		).
 		Where("d.task = '' OR EXISTS (SELECT 1 FROM tasks WHERE tasks.id = d.task AND tasks.open)").
 		Where(`NOT EXISTS (SELECT 1 FROM deliveries r WHERE r.case_number = d.case_number AND r.source = d.source AND r.user_id = d.user_id
 			AND (r.state = 'read' OR r.state = 'sent' AND r.channel <> 'inapp'))`).
@@ -181,9 +198,17 @@ func (r *Reader) Undelivered(ctx context.Context, limit int) ([]notify.Delivery,
 	return db.List(q, "what did not arrive", deliveryRow.delivery)
 }
 
-// RetryDelivery queues a case's failed delivery again, with its attempts reset. It returns CodeDelivery if that is unknown or not failed.
+// RetryDelivery queues a case's failed delivery again, with its attempts reset. It returns CodeDelivery if that is
+// unknown or not failed.
 func (s *Store) RetryDelivery(ctx context.Context, number, id string, now time.Time) error {
-	result := s.db.Write(ctx).Model(&deliveryRow{}).Where("id = ? AND case_number = ? AND state = 'failed'", id, number).
-		Updates(map[string]any{"state": string(notify.Queued), "attempts": 0, "began": db.Never, "next_at": db.Micros(now), "reason": ""})
+	result := s.db.Write(ctx).Model(&deliveryRow{}).
+		Where("id = ? AND case_number = ? AND state = 'failed'", id, number).
+		Updates(map[string]any{
+			"state":    string(notify.Queued),
+			"attempts": 0,
+			"began":    db.Never,
+			"next_at":  db.Micros(now),
+			"reason":   "",
+		})
 	return db.RequireChange(result, "queue the delivery", db.Conflict(CodeDelivery, "这一条没有失败，不需要重发"))
 }

@@ -16,7 +16,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// A resident's number stays in the private fields of the case, and is erased with them. No message or delivery holds it.
+// A resident's number stays in the private fields of the case, and is erased with them. No message or
+// delivery holds it.
 
 // residentMobile returns the mobile number in a case's form, or "" if there is none that can be read.
 func (r *Reader) residentMobile(ctx context.Context, number string) (string, error) {
@@ -46,7 +47,8 @@ func (r *Reader) residentMobile(ctx context.Context, number string) (string, err
 	return "", nil
 }
 
-// residentMobiles returns, by case number, the mobile number (or "") for each message to a resident. Do not call it in a transaction.
+// residentMobiles returns, by case number, the mobile number (or "") for each message to a resident. Do not call it
+// in a transaction.
 func (r *Reader) residentMobiles(ctx context.Context, messages []notify.Message) (map[string]string, error) {
 	mobiles := map[string]string{}
 	for _, m := range messages {
@@ -54,7 +56,8 @@ func (r *Reader) residentMobiles(ctx context.Context, messages []notify.Message)
 			continue
 		}
 		mobile, err := r.residentMobile(ctx, m.Case)
-		if err != nil && procedure.AsError(err) == nil { // a case that is gone has no number, and must not stop the others
+		// a case that is gone has no number, and must not stop the others
+		if err != nil && procedure.AsError(err) == nil {
 			return nil, err
 		}
 		mobiles[m.Case] = mobile
@@ -74,8 +77,8 @@ func (s *Store) pendingMobiles(ctx context.Context, t notify.Tick) (map[string]s
 	return s.residentMobiles(ctx, messages)
 }
 
-// countResidentText increments the day's count of SMS of kind k to a mobile number, returns the previous count, and deletes the
-// counts of earlier days. The outbox must be locked.
+// countResidentText increments the day's count of SMS of kind k to a mobile number, returns the previous count, and
+// deletes the counts of earlier days. The outbox must be locked.
 func (s *Store) countResidentText(tx *gorm.DB, day, mobile string, k notify.Kind) (earlier int, err error) {
 	if err := tx.Exec("DELETE FROM resident_texts WHERE day < ?", day).Error; err != nil {
 		return 0, fmt.Errorf("delete the counts of earlier days: %w", err)
@@ -99,7 +102,8 @@ func (s *Store) addForResident(tx *gorm.DB, f *fanOut, m notify.Message, mobile 
 	return f.add(notify.ResidentDelivery(m, earlier, f.tick))
 }
 
-// fillResidentMobiles sets the Choice of each delivery to a resident: the mobile number from the form, and default quiet hours.
+// fillResidentMobiles sets the Choice of each delivery to a resident: the mobile number from the form, and
+// default quiet hours.
 func (s *Store) fillResidentMobiles(ctx context.Context, list []notify.Delivery) error {
 	messages := db.Map(list, func(d notify.Delivery) notify.Message { return d.Message })
 	mobiles, err := s.residentMobiles(ctx, messages)

@@ -12,9 +12,12 @@ import (
 	"gongzhi/store/db"
 )
 
-// ReserveRobot reserves up to wanted messages within the limit of perMinute for the chat robot at address, which all processes share.
-// granted is how many messages may be sent now, and free is the engine time from which another may be reserved.
-func (s *Store) ReserveRobot(ctx context.Context, address string, wanted, perMinute int, now time.Time) (granted int, free time.Time, err error) {
+// ReserveRobot reserves up to wanted messages within the limit of perMinute for the chat robot at address,
+// which all processes share. granted is how many messages may be sent now, and free is the engine time from
+// which another may be reserved.
+func (s *Store) ReserveRobot(
+	ctx context.Context, address string, wanted, perMinute int, now time.Time,
+) (granted int, free time.Time, err error) {
 	id := s.robotID(address)
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		// The statement locks the row, and returns exactly one.
@@ -44,7 +47,8 @@ func (s *Store) ReserveRobot(ctx context.Context, address string, wanted, perMin
 	return granted, free, err
 }
 
-// NoteRobot stores why the chat robot at address refused the last message. An empty refusal means that the robot accepted it.
+// NoteRobot stores why the chat robot at address refused the last message. An empty refusal means that the
+// robot accepted it.
 func (s *Store) NoteRobot(ctx context.Context, address, refusal string, now time.Time) error {
 	result := s.db.Write(ctx).Exec(`INSERT INTO robots (id, sent, refusal, refused) VALUES (?, '[]', ?, ?)
 		ON CONFLICT (id) DO UPDATE SET refusal = excluded.refusal, refused = excluded.refused WHERE robots.refusal <> excluded.refusal`,
@@ -60,7 +64,8 @@ func (r *Reader) RobotRefusal(ctx context.Context, address string) (string, erro
 	return refusal, db.Wrap(err, "read what a robot said")
 }
 
-// robotID returns a keyed digest of a chat robot's address, under which its row is stored, or "" if the store has no key.
+// robotID returns a keyed digest of a chat robot's address, under which its row is stored, or "" if the
+// store has no key.
 func (r *Reader) robotID(address string) string {
 	if r.core.Vault() == nil {
 		return ""

@@ -10,8 +10,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// choiceDoc is a user's preferences as they are stored. Sealed holds the encrypted choiceSecrets. They include the robot's URL, whose query
-// is often its only credential.
+// choiceDoc is a user's preferences as they are stored. Sealed holds the encrypted choiceSecrets. They include the
+// robot's URL, whose query is often its only credential.
 type choiceDoc struct {
 	notify.Choice
 	Sealed string `json:"sealed,omitempty"`
@@ -44,7 +44,8 @@ func (r *Reader) encryptChoice(user string, c notify.Choice) (choiceRow, error) 
 	return choiceRow{UserID: user, Body: body}, err
 }
 
-// decryptChoice reverses encryptChoice. If the key does not match it sets Lost, and the user has to enter the addresses again.
+// decryptChoice reverses encryptChoice. If the key does not match it sets Lost, and the user has to enter
+// the addresses again.
 func (r *Reader) decryptChoice(user string, doc choiceDoc) (notify.Choice, error) {
 	c := doc.Choice
 	if doc.Sealed == "" {
@@ -61,7 +62,8 @@ func (r *Reader) decryptChoice(user string, doc choiceDoc) (notify.Choice, error
 	return c, err
 }
 
-// reencryptChoice re-encrypts body, the stored preferences of the user key[0], with the newest key. For the results see store.Vault.Renew.
+// reencryptChoice re-encrypts body, the stored preferences of the user key[0], with the newest key. For the results see
+// store.Vault.Renew.
 func (s *Store) reencryptChoice(key []string, body string) (string, seal.Age) {
 	doc, err := db.Decode[choiceDoc](body)
 	if err != nil {
@@ -102,7 +104,8 @@ func (s *Store) encryptPlainChoices(ctx context.Context) error {
 		}
 		// The condition on body protects what the user has saved in the meantime.
 		err = s.db.Write(ctx).
-			Exec("UPDATE notify_choices SET body = ? WHERE user_id = ? AND body = ?", row.Body, old.UserID, old.Body).Error
+			Exec("UPDATE notify_choices SET body = ? WHERE user_id = ? AND body = ?",
+				row.Body, old.UserID, old.Body).Error
 		if err != nil {
 			return fmt.Errorf("seal what is not sealed: %w", err)
 		}

@@ -36,7 +36,14 @@ type storedBatch struct {
 func newBatchRow(b ops.Batch) (batchRow, error) {
 	b.Counts = ops.BatchCounts{} // they are those of the items
 	body, err := db.Encode(storedBatch{Batch: b, Post: b.Post, Area: b.Area, Order: b.Order})
-	return batchRow{ID: b.ID, Area: b.Area, State: string(b.State), Version: b.Version, At: db.Micros(b.At), Body: body}, err
+	return batchRow{
+		ID:      b.ID,
+		Area:    b.Area,
+		State:   string(b.State),
+		Version: b.Version,
+		At:      db.Micros(b.At),
+		Body:    body,
+	}, err
 }
 
 func (r batchRow) batch() (ops.Batch, error) {
@@ -67,8 +74,17 @@ func (r batchItemRow) values() []any {
 }
 
 func (r batchItemRow) item() (ops.BatchItem, error) {
-	return ops.BatchItem{N: r.N, Number: r.CaseNumber, Task: r.Task, Title: r.Title, Place: r.Place, State: ops.ItemState(r.State),
-		Plan: r.Plan, Text: r.Text, At: db.Moment(r.At)}, nil
+	return ops.BatchItem{
+		N:      r.N,
+		Number: r.CaseNumber,
+		Task:   r.Task,
+		Title:  r.Title,
+		Place:  r.Place,
+		State:  ops.ItemState(r.State),
+		Plan:   r.Plan,
+		Text:   r.Text,
+		At:     db.Moment(r.At),
+	}, nil
 }
 
 // CodeBatch is the error code for a batch that is unknown or belongs to another area.
@@ -83,8 +99,18 @@ func (s *Store) SaveBatch(ctx context.Context, b ops.Batch, items []ops.BatchIte
 	}
 	rows := make([]batchItemRow, len(items))
 	for i, it := range items {
-		rows[i] = batchItemRow{Batch: b.ID, N: it.N, CaseNumber: it.Number, Task: it.Task, Title: it.Title, Place: it.Place,
-			State: string(it.State), Plan: it.Plan, Text: it.Text, At: db.Micros(it.At)}
+		rows[i] = batchItemRow{
+			Batch:      b.ID,
+			N:          it.N,
+			CaseNumber: it.Number,
+			Task:       it.Task,
+			Title:      it.Title,
+			Place:      it.Place,
+			State:      string(it.State),
+			Plan:       it.Plan,
+			Text:       it.Text,
+			At:         db.Micros(it.At),
+		}
 	}
 	return s.db.Script(ctx, func(script *db.Script) error {
 		made := db.Once(script.TX, "id").Create(&row)
@@ -111,7 +137,8 @@ func batchesInArea(q *gorm.DB, area string) *gorm.DB {
 // Batches lists the batches of an area, the newest first, a page at a time.
 func (r *Reader) Batches(ctx context.Context, area, after string, limit int) (record.Page[ops.Batch], error) {
 	var page record.Page[ops.Batch]
-	rows, next, err := db.ReadPage(batchOrder, batchesInArea(r.db.Read(ctx), area), after, limit, func(row batchRow) (int64, string) { return row.At, row.ID })
+	rows, next, err := db.ReadPage(batchOrder, batchesInArea(r.db.Read(ctx), area), after, limit,
+		func(row batchRow) (int64, string) { return row.At, row.ID })
 	if err != nil {
 		return page, err
 	}
@@ -134,7 +161,8 @@ func (r *Reader) Batch(ctx context.Context, area, id string) (ops.Batch, error) 
 }
 
 func readBatch(tx *gorm.DB, area, id string) (ops.Batch, error) {
-	row, err := db.One[batchRow](batchesInArea(tx.Where("id = ?", id), area), "the batch", db.NotFound(CodeBatch, "没有这一批处置，或您无权查看"))
+	row, err := db.One[batchRow](batchesInArea(tx.Where("id = ?", id), area), "the batch",
+		db.NotFound(CodeBatch, "没有这一批处置，或您无权查看"))
 	if err != nil {
 		return ops.Batch{}, err
 	}
@@ -161,7 +189,11 @@ func countItems(tx *gorm.DB, list []ops.Batch) error {
 		Batch, State string
 		N            int
 	}
-	err := tx.Table("batch_items").Select("batch, state, count(*) AS n").Where("batch IN ?", ids).Group("batch, state").Scan(&rows).Error
+	err := tx.Table("batch_items").
+		Select("batch, state, count(*) AS n").
+		Where("batch IN ?", ids).
+		Group("batch, state").
+		Scan(&rows).Error
 	if err != nil {
 		return fmt.Errorf("count the cases of batches: %w", err)
 	}
@@ -180,7 +212,9 @@ func (r *Reader) BatchItems(
 	if state != "" {
 		q = q.Where("state = ?", string(state))
 	}
-	rows, next, err := db.ReadPage(itemOrder, q, after, limit, func(row batchItemRow) (int64, string) { return row.N, row.CaseNumber })
+	rows, next, err := db.ReadPage(itemOrder, q, after, limit, func(row batchItemRow) (int64, string) {
+		return row.N, row.CaseNumber
+	})
 	if err != nil {
 		return page, err
 	}
@@ -189,7 +223,8 @@ func (r *Reader) BatchItems(
 	return page, err
 }
 
-// ActOnBatch confirms, starts, stops or resumes a batch of an area, audits that, and returns the changed batch. It locks the batch's row.
+// ActOnBatch confirms, starts, stops or resumes a batch of an area, audits that, and returns the changed batch. It
+// locks the batch's row.
 func (s *Store) ActOnBatch(ctx context.Context, area, id string, a ops.BatchAct) (b ops.Batch, err error) {
 	a.At = db.Clean(a.At)
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
@@ -213,22 +248,39 @@ func (s *Store) ActOnBatch(ctx context.Context, area, id string, a ops.BatchAct)
 	return b, err
 }
 
-var batchActs = map[string]string{ops.BatchConfirm: "复核同意", ops.BatchRun: "开始执行", ops.BatchStop: "停止执行", ops.BatchResume: "继续执行"}
+var batchActs = map[string]string{
+	ops.BatchConfirm: "复核同意",
+	ops.BatchRun:     "开始执行",
+	ops.BatchStop:    "停止执行",
+	ops.BatchResume:  "继续执行",
+}
 
 func newBatchAuditEntry(what string, b ops.Batch) record.AuditEntry {
-	return record.AuditEntry{Kind: record.AuditOperation, What: what + "批量「" + b.Label + "」", Thing: b.ID, Name: b.Chosen, Changes: store.AppendChange(nil, "理由", "", b.Reason)}
+	return record.AuditEntry{
+		Kind:    record.AuditOperation,
+		What:    what + "批量「" + b.Label + "」",
+		Thing:   b.ID,
+		Name:    b.Chosen,
+		Changes: store.AppendChange(nil, "理由", "", b.Reason),
+	}
 }
 
 // RunningBatches returns the ids of the batches that need a worker.
 func (r *Reader) RunningBatches(ctx context.Context) ([]string, error) {
-	return db.Column[string](r.db.Read(ctx).Model(&batchRow{}).Where("state = 'running'").Order("id"), "id", "the running batches")
+	return db.Column[string](r.db.Read(ctx).Model(&batchRow{}).Where("state = 'running'").Order("id"), "id",
+		"the running batches")
 }
 
-// NextItem returns the first planned item of the batch id, or else the unanswered one sent longest ago. found is false if all are final.
+// NextItem returns the first planned item of the batch id, or else the unanswered one sent longest ago. found is false
+// if all are final.
 func (r *Reader) NextItem(ctx context.Context, id string) (item ops.BatchItem, found bool, err error) {
 	for _, state := range []ops.ItemState{ops.ItemPlanned, ops.ItemSent} {
 		var rows []batchItemRow
-		err := r.db.Read(ctx).Where("batch = ? AND state = ?", id, string(state)).Order("at, n").Limit(1).Find(&rows).Error
+		err := r.db.Read(ctx).
+			Where("batch = ? AND state = ?", id, string(state)).
+			Order("at, n").
+			Limit(1).
+			Find(&rows).Error
 		if err != nil {
 			return item, false, fmt.Errorf("read the next case of the batch: %w", err)
 		}
@@ -241,8 +293,12 @@ func (r *Reader) NextItem(ctx context.Context, id string) (item ops.BatchItem, f
 }
 
 // SettleItem stores the state and result text of item n of the batch id, unless the item has a final result already.
-func (s *Store) SettleItem(ctx context.Context, id string, n int64, state ops.ItemState, text string, at time.Time) error {
-	result := s.db.Write(ctx).Model(&batchItemRow{}).Where("batch = ? AND n = ? AND state IN ('planned', 'sent')", id, n).
-		Select("state", "text", "at").Updates(batchItemRow{State: string(state), Text: text, At: db.Micros(at)})
+func (s *Store) SettleItem(
+	ctx context.Context, id string, n int64, state ops.ItemState, text string, at time.Time,
+) error {
+	result := s.db.Write(ctx).Model(&batchItemRow{}).
+		Where("batch = ? AND n = ? AND state IN ('planned', 'sent')", id, n).
+		Select("state", "text", "at").
+		Updates(batchItemRow{State: string(state), Text: text, At: db.Micros(at)})
 	return db.ErrorOf(result, "note the result of a case")
 }

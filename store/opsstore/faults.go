@@ -23,8 +23,16 @@ type faultRow struct {
 func (faultRow) TableName() string { return "faults" }
 
 func (r faultRow) fault() (record.Fault, error) {
-	return record.Fault{Case: r.CaseNumber, Run: r.Run, Activity: r.Activity, Type: r.Type, Attempt: int32(r.Attempt), Error: r.Error,
-		First: db.Moment(r.First), Last: db.Moment(r.Last)}, nil
+	return record.Fault{
+		Case:     r.CaseNumber,
+		Run:      r.Run,
+		Activity: r.Activity,
+		Type:     r.Type,
+		Attempt:  int32(r.Attempt),
+		Error:    r.Error,
+		First:    db.Moment(r.First),
+		Last:     db.Moment(r.Last),
+	}, nil
 }
 
 const maxErrorRunes = 2000
@@ -32,8 +40,16 @@ const maxErrorRunes = 2000
 // NoteFault records another failure of an activity, and keeps the time of the first.
 func (s *Store) NoteFault(ctx context.Context, f record.Fault) error {
 	text := []rune(f.Error)
-	row := faultRow{CaseNumber: f.Case, Run: f.Run, Activity: f.Activity, Type: f.Type, Attempt: int64(f.Attempt),
-		Error: string(text[:min(len(text), maxErrorRunes)]), First: db.Micros(f.First), Last: db.Micros(f.Last)}
+	row := faultRow{
+		CaseNumber: f.Case,
+		Run:        f.Run,
+		Activity:   f.Activity,
+		Type:       f.Type,
+		Attempt:    int64(f.Attempt),
+		Error:      string(text[:min(len(text), maxErrorRunes)]),
+		First:      db.Micros(f.First),
+		Last:       db.Micros(f.Last),
+	}
 	result := s.db.Write(ctx).Clauses(clause.OnConflict{
 		Columns:   []clause.Column{{Name: "case_number"}, {Name: "run"}, {Name: "activity"}},
 		DoUpdates: clause.AssignmentColumns([]string{"attempt", "error", "last"}),
@@ -47,14 +63,15 @@ func (s *Store) ClearFault(ctx context.Context, number, run, activity string) er
 	return db.ErrorOf(result, "clear the fault of "+number)
 }
 
-// MarkFaultsStale zeroes the time of the last failure in a case's faults. A manual retry needs it: attempts count from 1 again,
-// and an activity that succeeds at its first attempt does not clear its fault.
+// MarkFaultsStale zeroes the time of the last failure in a case's faults. A manual retry needs it: attempts count from
+// 1 again, and an activity that succeeds at its first attempt does not clear its fault.
 func (s *Store) MarkFaultsStale(ctx context.Context, number string) error {
 	result := s.db.Write(ctx).Model(&faultRow{}).Where("case_number = ?", number).Update("last", 0)
 	return db.ErrorOf(result, "doubt the faults of "+number)
 }
 
-// Faults lists the uncleared faults, stale ones too, of activities that have failed attempts times or more, oldest first.
+// Faults lists the uncleared faults, stale ones too, of activities that have failed attempts times or
+// more, oldest first.
 func (r *Reader) Faults(ctx context.Context, attempts int32) ([]record.Fault, error) {
 	q := r.db.Read(ctx).Where("attempt >= ?", attempts).Order("first, case_number, run, activity")
 	return db.List(q, "the faults", faultRow.fault)

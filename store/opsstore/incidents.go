@@ -20,8 +20,8 @@ import (
 
 var _ ops.IncidentStore = (*Store)(nil)
 
-// incidentRow is an incident. Body is its JSON without its cases and without when it was last seen; the other columns are what lists
-// filter and sort by.
+// incidentRow is an incident. Body is its JSON without its cases and without when it was last seen; the other columns
+// are what lists filter and sort by.
 type incidentRow struct {
 	ID       string `gorm:"primaryKey"`
 	Kind     string
@@ -53,8 +53,8 @@ const upsertIncidents = `INSERT INTO incidents (id, kind, cause, state, live, qu
 
 func (r incidentRow) values() []any {
 	return []any{
-		r.ID, r.Kind, r.Cause, r.State, r.Live, r.Quiet, r.Version, r.Place, r.Unit, r.Assignee, r.Opened, r.Seen, r.Ended, r.Entries,
-		r.Affected, r.Search, r.Body,
+		r.ID, r.Kind, r.Cause, r.State, r.Live, r.Quiet, r.Version, r.Place, r.Unit, r.Assignee, r.Opened, r.Seen,
+		r.Ended, r.Entries, r.Affected, r.Search, r.Body,
 	}
 }
 
@@ -91,7 +91,14 @@ func (r entryRow) values() []any {
 }
 
 func (r entryRow) entry() (ops.Entry, error) {
-	return ops.Entry{Incident: r.Incident, At: db.Moment(r.At), By: r.ByUser, ByName: r.ByName, What: r.What, Text: r.Text}, nil
+	return ops.Entry{
+		Incident: r.Incident,
+		At:       db.Moment(r.At),
+		By:       r.ByUser,
+		ByName:   r.ByName,
+		What:     r.What,
+		Text:     r.Text,
+	}, nil
 }
 
 // kindSpan exceeds any time in microseconds, so that sortKey orders by kind first and then by age.
@@ -104,13 +111,26 @@ func sortKey(i ops.Incident) int64 {
 	return int64(rank)*kindSpan + db.Micros(i.Since)
 }
 
-// newIncidentRow returns an incident's row. entries is the length of its history, and affected is the digestCases of its cases.
+// newIncidentRow returns an incident's row. entries is the length of its history, and affected is the
+// digestCases of its cases.
 func newIncidentRow(i ops.Incident, entries int64, affected string) (incidentRow, error) {
 	row := incidentRow{
-		ID: i.ID, Kind: string(i.Kind), Cause: i.Cause, State: string(i.State), Live: i.State != ops.Resolved, Quiet: i.Quiet,
-		Version: i.Version, Place: sortKey(i), Unit: i.Unit, Assignee: i.Assignee, Opened: db.Micros(i.Opened), Seen: db.Micros(i.Seen),
-		Ended: db.MicrosOr(i.Ended, db.Never), Entries: entries, Affected: affected,
-		Search: store.SearchText(i.Sentence.Text, i.Cause, i.Court, i.Named),
+		ID:       i.ID,
+		Kind:     string(i.Kind),
+		Cause:    i.Cause,
+		State:    string(i.State),
+		Live:     i.State != ops.Resolved,
+		Quiet:    i.Quiet,
+		Version:  i.Version,
+		Place:    sortKey(i),
+		Unit:     i.Unit,
+		Assignee: i.Assignee,
+		Opened:   db.Micros(i.Opened),
+		Seen:     db.Micros(i.Seen),
+		Ended:    db.MicrosOr(i.Ended, db.Never),
+		Entries:  entries,
+		Affected: affected,
+		Search:   store.SearchText(i.Sentence.Text, i.Cause, i.Court, i.Named),
 	}
 	i.Cases, i.Seen = nil, time.Time{}
 	i.Opened = db.Clean(i.Opened)
@@ -123,8 +143,8 @@ func newIncidentRow(i ops.Incident, entries int64, affected string) (incidentRow
 	return row, err
 }
 
-// incident decodes the row. seen has the time of each detector's last successful run, by kind. If the incident is live and its cause was
-// still found, Seen is raised to that time, because a run does not rewrite unchanged rows.
+// incident decodes the row. seen has the time of each detector's last successful run, by kind. If the incident is live
+// and its cause was still found, Seen is raised to that time, because a run does not rewrite unchanged rows.
 func (r incidentRow) incident(seen map[string]int64) (ops.Incident, error) {
 	i, err := db.Decode[ops.Incident](r.Body)
 	at := r.Seen
@@ -148,7 +168,11 @@ func (runRow) TableName() string { return "detector_runs" }
 
 func (r runRow) run() (ops.Run, error) {
 	return ops.Run{
-		Kind: ops.Kind(r.Kind), At: db.Moment(r.At), Took: time.Duration(r.Took) * time.Microsecond, Found: int(r.Found), Error: r.Error,
+		Kind:   ops.Kind(r.Kind),
+		At:     db.Moment(r.At),
+		Took:   time.Duration(r.Took) * time.Microsecond,
+		Found:  int(r.Found),
+		Error:  r.Error,
 		LastOK: db.MomentPtr(r.LastOK),
 	}, nil
 }
@@ -159,12 +183,13 @@ func (s *Store) lockKind(tx *gorm.DB, kind ops.Kind) (runRow, error) {
 	if err := db.Once(tx, "kind").Create(&first).Error; err != nil {
 		return first, fmt.Errorf("note the detector: %w", err)
 	}
-	return db.One[runRow](db.ForUpdate(tx).Where("kind = ?", string(kind)), "the detector's run", gorm.ErrRecordNotFound)
+	return db.One[runRow](db.ForUpdate(tx).Where("kind = ?", string(kind)), "the detector's run",
+		gorm.ErrRecordNotFound)
 }
 
-// Fold stores one run of a detector, for ops.IncidentStore. Under the kind's lock it calls f with the incidents that are live, ended
-// after endedAfter, or were closed while their cause persists (quiet), and saves the changes that f returns. It ignores a run
-// that began before the last stored one.
+// Fold stores one run of a detector, for ops.IncidentStore. Under the kind's lock it calls f with the incidents that
+// are live, ended after endedAfter, or were closed while their cause persists (quiet), and saves the changes that f
+// returns. It ignores a run that began before the last stored one.
 func (s *Store) Fold(
 	ctx context.Context, kind ops.Kind, endedAfter time.Time, run ops.Run, f func(known []ops.Incident) []ops.Change,
 ) error {
@@ -188,7 +213,14 @@ func (s *Store) Fold(
 		if err := saveChanges(script, byID, f(known)); err != nil {
 			return err
 		}
-		next := runRow{Kind: string(kind), At: db.Micros(run.At), Took: run.Took.Microseconds(), Found: int64(run.Found), Error: run.Error, LastOK: last.LastOK}
+		next := runRow{
+			Kind:   string(kind),
+			At:     db.Micros(run.At),
+			Took:   run.Took.Microseconds(),
+			Found:  int64(run.Found),
+			Error:  run.Error,
+			LastOK: last.LastOK,
+		}
 		if run.Error == "" {
 			next.LastOK = next.At
 		}
@@ -197,7 +229,8 @@ func (s *Store) Fold(
 	})
 }
 
-// saveChanges writes the incidents that differ from their rows in known, with cases and history, and reports new history in the feed.
+// saveChanges writes the incidents that differ from their rows in known, with cases and history, and reports new
+// history in the feed.
 func saveChanges(script *db.Script, known map[string]incidentRow, changes []ops.Change) error {
 	var rows []incidentRow
 	var cases []affectedRow
@@ -223,7 +256,15 @@ func saveChanges(script *db.Script, known map[string]incidentRow, changes []ops.
 		}
 		rows = append(rows, row)
 		for n, e := range change.History {
-			entries = append(entries, entryRow{Incident: i.ID, N: old.Entries + int64(n) + 1, At: db.Micros(e.At), ByUser: e.By, ByName: e.ByName, What: e.What, Text: e.Text})
+			entries = append(entries, entryRow{
+				Incident: i.ID,
+				N:        old.Entries + int64(n) + 1,
+				At:       db.Micros(e.At),
+				ByUser:   e.By,
+				ByName:   e.ByName,
+				What:     e.What,
+				Text:     e.Text,
+			})
 		}
 		if affected == old.Affected {
 			continue
@@ -268,7 +309,8 @@ func digestCases(cases []ops.Affected) string {
 	return db.Hash([]byte(strings.Join(lines, "\n") + strconv.Itoa(len(lines))))
 }
 
-// ActOnIncident applies and audits a user's action, and returns the changed incident. It returns CodeIncident unless area sees that id.
+// ActOnIncident applies and audits a user's action, and returns the changed incident. It returns CodeIncident unless
+// area sees that id.
 func (s *Store) ActOnIncident(ctx context.Context, area, id string, a ops.Act) (ops.Incident, error) {
 	a.At = db.Clean(a.At)
 	err := s.db.Script(ctx, func(script *db.Script) error {
@@ -306,7 +348,12 @@ func (s *Store) ActOnIncident(ctx context.Context, area, id string, a ops.Act) (
 		if err := script.Run(); err != nil { // first, so that no other lock is awaited while the audit log is locked
 			return err
 		}
-		return store.Audit(script.TX, record.AuditEntry{Kind: record.AuditOperation, What: change.History[0].Text, Thing: id, Name: i.Sentence.Text})
+		return store.Audit(script.TX, record.AuditEntry{
+			Kind:  record.AuditOperation,
+			What:  change.History[0].Text,
+			Thing: id,
+			Name:  i.Sentence.Text,
+		})
 	})
 	if err != nil {
 		return ops.Incident{}, err
@@ -323,5 +370,6 @@ func lastOK(r runRow) int64 {
 }
 
 func readIncidentRow(tx *gorm.DB, area, id string) (incidentRow, error) {
-	return db.One[incidentRow](incidentsInArea(tx.Where("id = ?", id), area), "the incident", db.NotFound(store.CodeIncident, "没有这件事，或您无权查看"))
+	return db.One[incidentRow](incidentsInArea(tx.Where("id = ?", id), area), "the incident",
+		db.NotFound(store.CodeIncident, "没有这件事，或您无权查看"))
 }

@@ -20,7 +20,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// incidentsInArea limits a query to the incidents of the units in a subtree, and the technical ones, which have no unit.
+// incidentsInArea limits a query to the incidents of the units in a subtree, and the technical ones,
+// which have no unit.
 func incidentsInArea(q *gorm.DB, area string) *gorm.DB {
 	return q.Where("unit = ? OR unit IN (?)", "", store.UnitsUnderPath(q, area))
 }
@@ -30,8 +31,9 @@ var (
 	endedOrder    = db.Descending("incidents.ended", "ended", "id")
 )
 
-// Incidents returns a page of an area's incidents that match f, without their cases: the most harmful kind first, then the oldest.
-// An empty f.State selects the live ones; ops.Resolved lists the resolved ones, the most recently ended first.
+// Incidents returns a page of an area's incidents that match f, without their cases: the most harmful kind
+// first, then the oldest. An empty f.State selects the live ones; ops.Resolved lists the resolved ones, the
+// most recently ended first.
 func (r *Reader) Incidents(ctx context.Context, area string, f ops.Filter) (record.Page[ops.Incident], error) {
 	var page record.Page[ops.Incident]
 	q := incidentsInArea(r.db.Read(ctx), area)
@@ -54,7 +56,8 @@ func (r *Reader) Incidents(ctx context.Context, area string, f ops.Filter) (reco
 		// A vacancy in several units is filed under the unit above them, and is found under each.
 		vacancies := db.Fresh(q).Table(affectedTable).Select("1").Joins("JOIN tasks ON tasks.id = incident_cases.task").
 			Where("incident = incidents.id AND holder_unit IN (?)", store.UnitsBelow(q, f.Unit))
-		q = q.Where("unit IN (?) OR kind = ? AND EXISTS (?)", store.UnitsBelow(q, f.Unit), string(ops.Unmanned), vacancies)
+		q = q.Where("unit IN (?) OR kind = ? AND EXISTS (?)",
+			store.UnitsBelow(q, f.Unit), string(ops.Unmanned), vacancies)
 	}
 	if f.Assignee != "" {
 		q = q.Where("assignee = ?", f.Assignee)
@@ -84,7 +87,8 @@ func (r *Reader) Incidents(ctx context.Context, area string, f ops.Filter) (reco
 	return page, err
 }
 
-// Incident returns an incident that an area sees, without its cases. It returns CodeIncident for an invisible or unknown one.
+// Incident returns an incident that an area sees, without its cases. It returns CodeIncident for an
+// invisible or unknown one.
 func (r *Reader) Incident(ctx context.Context, area, id string) (ops.Incident, error) {
 	row, err := readIncidentRow(r.db.Read(ctx), area, id)
 	if err != nil {
@@ -106,21 +110,31 @@ func (r *Reader) readLastSuccesses(ctx context.Context) (map[string]int64, error
 	return slicex.Index(rows, func(row runRow) (string, int64) { return row.Kind, lastOK(row) }), nil
 }
 
-// Runs returns the last run of each detector, sorted by kind. It omits the detectors of a later release, which stop after a rollback.
+// Runs returns the last run of each detector, sorted by kind. It omits the detectors of a later release, which stop
+// after a rollback.
 func (r *Reader) Runs(ctx context.Context) ([]ops.Run, error) {
 	runs, err := db.List(r.db.Read(ctx), "the runs of detectors", runRow.run)
 	runs = slices.DeleteFunc(runs, func(run ops.Run) bool { return !slices.Contains(ops.Kinds(), run.Kind) })
-	slices.SortFunc(runs, func(a, b ops.Run) int { return slices.Index(ops.Kinds(), a.Kind) - slices.Index(ops.Kinds(), b.Kind) })
+	slices.SortFunc(runs, func(a, b ops.Run) int {
+		return slices.Index(ops.Kinds(), a.Kind) - slices.Index(ops.Kinds(), b.Kind)
+	})
 	return runs, err
 }
 
-// IncidentCases returns a page of an incident's cases that the scope sees, by number. It omits a case without a row in the table cases.
+// IncidentCases returns a page of an incident's cases that the scope sees, by number. It omits a case without a row
+// in the table cases.
 func (r *Reader) IncidentCases(
 	ctx context.Context, s record.Scope, id, after string, limit int,
 ) (record.Page[ops.Affected], error) {
 	var page record.Page[ops.Affected]
 	err := r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
-		rows, next, err := db.ReadPage(affectedOrder, db.Fresh(tx).Model(&affectedRow{}).Where("incident = ?", id).Where(visibleAffectedCases(s)), after, limit, func(row affectedRow) (string, string) { return row.CaseNumber, row.Task })
+		rows, next, err := db.ReadPage(
+			affectedOrder,
+			db.Fresh(tx).Model(&affectedRow{}).Where("incident = ?", id).Where(visibleAffectedCases(s)),
+			after,
+			limit,
+			func(row affectedRow) (string, string) { return row.CaseNumber, row.Task },
+		)
 		if err != nil {
 			return err
 		}
@@ -131,10 +145,12 @@ func (r *Reader) IncidentCases(
 	return page, db.Wrap(err, "read the cases of the incident")
 }
 
-// affectedOrder is that of the table itself: an incident may have thousands of cases, of which a page reads no more than it shows.
+// affectedOrder is that of the table itself: an incident may have thousands of cases, of which a page reads no
+// more than it shows.
 var affectedOrder = db.Alphabetic("incident.cases", "case_number", "task")
 
-// visibleAffectedCases returns the SQL condition for the rows of incident_cases whose case exists and is visible in the scope s.
+// visibleAffectedCases returns the SQL condition for the rows of incident_cases whose case exists and is
+// visible in the scope s.
 func visibleAffectedCases(s record.Scope) clause.Expr {
 	return gorm.Expr("? AND EXISTS (SELECT 1 FROM cases WHERE cases.number = incident_cases.case_number)",
 		store.VisibleCases(s, affectedTable, "case_number"))
@@ -152,7 +168,9 @@ func readAffectedWithTitles(tx *gorm.DB, rows []affectedRow) ([]ops.Affected, er
 }
 
 // FirstCases returns up to n visible cases of each incident, by incident id.
-func (r *Reader) FirstCases(ctx context.Context, s record.Scope, ids []string, n int) (map[string][]ops.Affected, error) {
+func (r *Reader) FirstCases(
+	ctx context.Context, s record.Scope, ids []string, n int,
+) (map[string][]ops.Affected, error) {
 	if len(ids) == 0 {
 		return nil, nil
 	}
@@ -167,7 +185,9 @@ func (r *Reader) FirstCases(ctx context.Context, s record.Scope, ids []string, n
 		}
 		var rows []affectedRow
 		for _, f := range found {
-			for _, key := range slices.Sorted(slices.Values(strings.FieldsFunc(f.Keys, func(r rune) bool { return r == ',' }))) {
+			for _, key := range slices.Sorted(
+				slices.Values(strings.FieldsFunc(f.Keys, func(r rune) bool { return r == ',' })),
+			) {
 				number, task, _ := strings.Cut(key, " ")
 				rows = append(rows, affectedRow{Incident: f.ID, CaseNumber: number, Task: task})
 			}
@@ -186,15 +206,19 @@ func (r *Reader) IncidentHistory(ctx context.Context, id string) ([]ops.Entry, e
 	return db.List(r.db.Read(ctx).Where("incident = ?", id).Order("n"), "the history of the incident", entryRow.entry)
 }
 
-// IncidentCounts counts an area's live incidents by kind, state and unit, and those opened and ended on each of the last ops.TrendDays days.
+// IncidentCounts counts an area's live incidents by kind, state and unit, and those opened and ended on each of the
+// last ops.TrendDays days.
 func (r *Reader) IncidentCounts(ctx context.Context, area string, today calendar.Date) (ops.Counts, error) {
 	var c ops.Counts
 	var groups []struct {
 		Kind, State, Unit, Shared string
 		N                         int
 	}
-	err := incidentsInArea(r.db.Read(ctx).Table("incidents"), area).Where("live").
-		Select("kind, state, unit, ? AS shared, count(*) AS n", r.sharedRow()).Group("kind, state, unit, shared").Scan(&groups).Error
+	err := incidentsInArea(r.db.Read(ctx).Table("incidents"), area).
+		Where("live").
+		Select("kind, state, unit, ? AS shared, count(*) AS n", r.sharedRow()).
+		Group("kind, state, unit, shared").
+		Scan(&groups).Error
 	if err != nil {
 		return c, fmt.Errorf("count incidents: %w", err)
 	}
@@ -211,7 +235,12 @@ func (r *Reader) IncidentCounts(ctx context.Context, area string, today calendar
 		unitRows.add(g.Unit, g.Kind+" "+g.Shared)
 	}
 	for _, k := range ops.Kinds() {
-		c.Kinds = append(c.Kinds, ops.KindCount{Kind: k, Title: k.Title(), Count: kinds[k], Rows: len(kindRows[string(k)])})
+		c.Kinds = append(c.Kinds, ops.KindCount{
+			Kind:  k,
+			Title: k.Title(),
+			Count: kinds[k],
+			Rows:  len(kindRows[string(k)]),
+		})
 		c.Rows += len(kindRows[string(k)])
 	}
 	for _, s := range []ops.State{ops.Open, ops.Acknowledged, ops.Assigned} {
@@ -231,7 +260,8 @@ func (r *Reader) sharedRow() clause.Expr {
 		body = "CAST(body AS json)"
 	}
 	fact := body + " -> 'facts' ->> '" + ops.FactRow + "'"
-	return gorm.Expr("coalesce(CASE WHEN kind IN ? THEN "+fact+" END, id)", []string{string(ops.Overdue), string(ops.Silent)})
+	return gorm.Expr("coalesce(CASE WHEN kind IN ? THEN "+fact+" END, id)",
+		[]string{string(ops.Overdue), string(ops.Silent)})
 }
 
 // rowSets holds the distinct rows of each kind or unit.
@@ -258,7 +288,8 @@ func (r *Reader) unitCounts(ctx context.Context, counts map[string]int, rows row
 	return list, nil
 }
 
-// incidentTrend counts the incidents opened and ended on each of the last civil days. In UTC+8 all days have the same length.
+// incidentTrend counts the incidents opened and ended on each of the last civil days. In UTC+8 all days
+// have the same length.
 func (r *Reader) incidentTrend(ctx context.Context, area string, today calendar.Date) ([]ops.DayCount, error) {
 	first := today.AddDays(1 - ops.TrendDays)
 	list := make([]ops.DayCount, ops.TrendDays)
@@ -270,8 +301,16 @@ func (r *Reader) incidentTrend(ctx context.Context, area string, today calendar.
 		days, since string
 		add         func(*ops.DayCount, int)
 	}{
-		{days: "(opened - ?) / ? AS day, count(*) AS n", since: "opened >= ? AND opened < ?", add: func(d *ops.DayCount, n int) { d.Opened += n }},
-		{days: "(ended - ?) / ? AS day, count(*) AS n", since: "ended >= ? AND ended < ?", add: func(d *ops.DayCount, n int) { d.Ended += n }},
+		{
+			days:  "(opened - ?) / ? AS day, count(*) AS n",
+			since: "opened >= ? AND opened < ?",
+			add:   func(d *ops.DayCount, n int) { d.Opened += n },
+		},
+		{
+			days:  "(ended - ?) / ? AS day, count(*) AS n",
+			since: "ended >= ? AND ended < ?",
+			add:   func(d *ops.DayCount, n int) { d.Ended += n },
+		},
 	} {
 		var rows []struct{ Day, N int }
 		err := incidentsInArea(r.db.Read(ctx).Table("incidents"), area).Select(text.days, start, day).
@@ -307,5 +346,7 @@ func (r *Reader) LiveIncidents(ctx context.Context) (map[ops.Kind]int64, error) 
 
 // FindIncidents returns the incidents of a query on their table, oldest first and without their cases.
 func FindIncidents(q *gorm.DB) ([]ops.Incident, error) {
-	return db.List(q.Order("opened, id"), "incidents", func(row incidentRow) (ops.Incident, error) { return row.incident(nil) })
+	return db.List(q.Order("opened, id"), "incidents", func(row incidentRow) (ops.Incident, error) {
+		return row.incident(nil)
+	})
 }

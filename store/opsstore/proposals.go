@@ -55,15 +55,24 @@ const (
 	CodeSame     = "remedy.same_person"
 )
 
-// Propose stores and audits a remedy or change that needs a second person's approval, and locks the claims in ctx (store.LockClaims).
-// It notifies the officers who can approve p, unless p is about an incident. It does nothing if a proposal with that id exists.
+// Propose stores and audits a remedy or change that needs a second person's approval, and locks the claims in ctx
+// (store.LockClaims). It notifies the officers who can approve p, unless p is about an incident. It does nothing if a
+// proposal with that id exists.
 func (s *Store) Propose(ctx context.Context, p ops.Proposal) error {
 	p.At = db.Clean(p.At)
 	body, err := db.Encode(storedProposal{Proposal: p, Post: p.Post, Recused: p.Recused})
 	if err != nil {
 		return err
 	}
-	row := proposalRow{ID: p.ID, Area: p.Area, State: string(p.State), ByUser: p.By, At: db.Micros(p.At), Body: body, Request: string(p.Order)}
+	row := proposalRow{
+		ID:      p.ID,
+		Area:    p.Area,
+		State:   string(p.State),
+		ByUser:  p.By,
+		At:      db.Micros(p.At),
+		Body:    body,
+		Request: string(p.Order),
+	}
 	if p.Incident != "" {
 		row.Incident = &p.Incident
 	}
@@ -85,17 +94,28 @@ func (s *Store) Propose(ctx context.Context, p ops.Proposal) error {
 }
 
 func newProposalAuditEntry(what string, p ops.Proposal) record.AuditEntry {
-	return record.AuditEntry{Kind: record.AuditOperation, What: what + "「" + p.Label + "」", Thing: p.ID, Name: p.Sentence,
-		Changes: store.AppendChange(store.AppendChange(nil, "理由", "", p.Reason), "复核意见", "", p.Opinion)}
+	return record.AuditEntry{
+		Kind:    record.AuditOperation,
+		What:    what + "「" + p.Label + "」",
+		Thing:   p.ID,
+		Name:    p.Sentence,
+		Changes: store.AppendChange(store.AppendChange(nil, "理由", "", p.Reason), "复核意见", "", p.Opinion),
+	}
 }
 
-// Proposals lists up to limit of an area's proposals in a state that follow the id after: pending ones oldest first, others newest first.
-func (r *Reader) Proposals(ctx context.Context, area string, state ops.ProposalState, after string, limit int) ([]ops.Proposal, error) {
+// Proposals lists up to limit of an area's proposals in a state that follow the id after: pending ones oldest first,
+// others newest first.
+func (r *Reader) Proposals(
+	ctx context.Context, area string, state ops.ProposalState, after string, limit int,
+) ([]ops.Proposal, error) {
 	than, direction := "<", " DESC"
 	if state == ops.Pending {
 		than, direction = ">", ""
 	}
-	q := proposalsInArea(r.db.Read(ctx), area).Where("state = ?", string(state)).Order("at" + direction + ", id" + direction).Limit(limit)
+	q := proposalsInArea(r.db.Read(ctx), area).
+		Where("state = ?", string(state)).
+		Order("at" + direction + ", id" + direction).
+		Limit(limit)
 	if after != "" { // it may have been decided since: its place stays
 		last, err := readProposalRow(r.db.Read(ctx), area, after)
 		if err != nil {
@@ -115,19 +135,23 @@ func (r *Reader) Proposal(ctx context.Context, area, id string) (ops.Proposal, e
 	return row.proposal()
 }
 
-// proposalsInArea limits a query to the proposals about incidents that area sees, and the proposals without an incident under that path.
+// proposalsInArea limits a query to the proposals about incidents that area sees, and the proposals without an
+// incident under that path.
 func proposalsInArea(q *gorm.DB, area string) *gorm.DB {
 	return q.Where("(incident IN (?) OR incident IS NULL AND area >= ? AND area < ?)",
 		incidentsInArea(db.Fresh(q).Table("incidents").Select("id"), area), area, area+string(db.MaxRune))
 }
 
 func readProposalRow(q *gorm.DB, area, id string) (proposalRow, error) {
-	return db.One[proposalRow](proposalsInArea(q, area).Where("id = ?", id), "the proposal", db.NotFound(CodeProposal, "没有这项待复核的处置"))
+	return db.One[proposalRow](proposalsInArea(q, area).Where("id = ?", id), "the proposal",
+		db.NotFound(CodeProposal, "没有这项待复核的处置"))
 }
 
-// DecideProposal records that the user by, called name, confirms or declines a proposal, and applies a confirmed change to officers
-// or rules. It refuses the proposer, and a decided proposal unless the same user repeats the same decision.
-func (s *Store) DecideProposal(ctx context.Context, area, id string, state ops.ProposalState, by, name, opinion string, at time.Time) (p ops.Proposal, err error) {
+// DecideProposal records that the user by, called name, confirms or declines a proposal, and applies a confirmed change
+// to officers or rules. It refuses the proposer, and a decided proposal unless the same user repeats the same decision.
+func (s *Store) DecideProposal(
+	ctx context.Context, area, id string, state ops.ProposalState, by, name, opinion string, at time.Time,
+) (p ops.Proposal, err error) {
 	at = db.Clean(at)
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		row, err := readProposalRow(db.ForUpdate(tx), area, id)
@@ -187,7 +211,14 @@ func notifyConfirmers(tx *gorm.DB, p ops.Proposal) error {
 		if to.User == p.By || slices.Contains(p.Recused, to.User) {
 			continue
 		}
-		m := notify.Message{Source: "proposal." + p.ID, Kind: notify.Review, At: p.At, Title: p.Label, From: p.ByName, To: to}
+		m := notify.Message{
+			Source: "proposal." + p.ID,
+			Kind:   notify.Review,
+			At:     p.At,
+			Title:  p.Label,
+			From:   p.ByName,
+			To:     to,
+		}
 		if err := store.EnqueueInTx(tx, m); err != nil {
 			return err
 		}
@@ -195,12 +226,17 @@ func notifyConfirmers(tx *gorm.DB, p ops.Proposal) error {
 	return nil
 }
 
-// RuleProposal returns the pending proposal for a version of a district's rules, or else a decided one, with the proposed rules.
-// The proposal is nil if there is none.
-func (r *Reader) RuleProposal(ctx context.Context, district string, version int) (*ops.Proposal, rules.District, error) {
+// RuleProposal returns the pending proposal for a version of a district's rules, or else a decided one, with the
+// proposed rules. The proposal is nil if there is none.
+func (r *Reader) RuleProposal(
+	ctx context.Context, district string, version int,
+) (*ops.Proposal, rules.District, error) {
 	var rows []proposalRow
 	// "pending" is the last state in the alphabet.
-	err := r.db.Read(ctx).Where("incident IS NULL AND request LIKE ?", `{"rules":%`).Order("state DESC, at DESC, id DESC").Find(&rows).Error
+	err := r.db.Read(ctx).
+		Where("incident IS NULL AND request LIKE ?", `{"rules":%`).
+		Order("state DESC, at DESC, id DESC").
+		Find(&rows).Error
 	if err != nil {
 		return nil, rules.District{}, fmt.Errorf("read the proposals of rules: %w", err)
 	}
@@ -217,7 +253,8 @@ func (r *Reader) RuleProposal(ctx context.Context, district string, version int)
 	return nil, rules.District{}, nil
 }
 
-// WithdrawProposal declines and audits a pending proposal of any area on behalf of the person called name. It refuses a decided one.
+// WithdrawProposal declines and audits a pending proposal of any area on behalf of the person called name. It
+// refuses a decided one.
 func (s *Store) WithdrawProposal(ctx context.Context, id, name string) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		row, err := readProposalRow(db.ForUpdate(tx), "", id)
@@ -228,7 +265,8 @@ func (s *Store) WithdrawProposal(ctx context.Context, id, name string) error {
 	})
 }
 
-// withdraw declines a pending proposal in the name of the user who withdraws it, and audits that. It refuses a decided one.
+// withdraw declines a pending proposal in the name of the user who withdraws it, and audits that. It
+// refuses a decided one.
 func (s *Store) withdraw(tx *gorm.DB, row proposalRow, name string) error {
 	p, err := row.proposal()
 	if err != nil {
@@ -244,7 +282,8 @@ func (s *Store) withdraw(tx *gorm.DB, row proposalRow, name string) error {
 	if err != nil {
 		return err
 	}
-	err = tx.Model(&proposalRow{ID: row.ID}).Select("state", "body").Updates(proposalRow{State: string(p.State), Body: body}).Error
+	err = tx.Model(&proposalRow{ID: row.ID}).Select("state", "body").
+		Updates(proposalRow{State: string(p.State), Body: body}).Error
 	if err != nil {
 		return fmt.Errorf("withdraw the proposal: %w", err)
 	}

@@ -23,10 +23,12 @@ func MoveProposalsAndBatches(o *store.Reorganiser) error {
 	return nil
 }
 
-// WithdrawRules withdraws the pending proposals to change the rules of a street that joins a district: they would apply to nothing.
+// WithdrawRules withdraws the pending proposals to change the rules of a street that joins a district: they would
+// apply to nothing.
 func (s *Store) WithdrawRules(o *store.Reorganiser) error {
 	var rows []proposalRow
-	err := o.TX.Where("incident IS NULL AND state = ? AND request LIKE ?", string(ops.Pending), `{"rules":%`).Find(&rows).Error
+	err := o.TX.Where("incident IS NULL AND state = ? AND request LIKE ?", string(ops.Pending), `{"rules":%`).
+		Find(&rows).Error
 	if err != nil {
 		return fmt.Errorf("read the proposals of rules: %w", err)
 	}

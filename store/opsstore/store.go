@@ -1,5 +1,5 @@
-// Package opsstore persists what operators work with (运行监控): incidents, faults of activities, batches, saved views, and the proposals
-// that wait for a second person.
+// Package opsstore persists what operators work with (运行监控): incidents, faults of activities, batches, saved views,
+// and the proposals that wait for a second person.
 package opsstore
 
 import (

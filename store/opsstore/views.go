@@ -24,18 +24,35 @@ type viewRow struct {
 func (viewRow) TableName() string { return "saved_views" }
 
 func (r viewRow) view() (ops.View, error) {
-	return ops.View{ID: r.ID, User: r.UserID, UserName: r.UserName, Page: r.Page, Name: r.Name, Query: r.Query, Saved: db.Moment(r.Saved)}, nil
+	return ops.View{
+		ID:       r.ID,
+		User:     r.UserID,
+		UserName: r.UserName,
+		Page:     r.Page,
+		Name:     r.Name,
+		Query:    r.Query,
+		Saved:    db.Moment(r.Saved),
+	}, nil
 }
 
 // maxViews is how many views one person may keep.
 const maxViews = 100
 
-// SaveView creates or updates a saved view. It refuses another user's id (CodeView), and more than maxViews views (CodeViews).
+// SaveView creates or updates a saved view. It refuses another user's id (CodeView), and more than maxViews
+// views (CodeViews).
 func (s *Store) SaveView(ctx context.Context, v ops.View) (ops.View, error) {
 	if err := db.CheckText(v.ID, v.Page, v.Name, v.Query); err != nil {
 		return v, err
 	}
-	row := viewRow{ID: v.ID, UserID: v.User, UserName: v.UserName, Page: v.Page, Name: v.Name, Query: v.Query, Saved: db.Micros(v.Saved)}
+	row := viewRow{
+		ID:       v.ID,
+		UserID:   v.User,
+		UserName: v.UserName,
+		Page:     v.Page,
+		Name:     v.Name,
+		Query:    v.Query,
+		Saved:    db.Micros(v.Saved),
+	}
 	err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		var n int64
 		if err := tx.Model(&viewRow{}).Where("user_id = ? AND id <> ?", v.User, v.ID).Count(&n).Error; err != nil {
@@ -73,5 +90,6 @@ func (r *Reader) Views(ctx context.Context, user, page string) ([]ops.View, erro
 
 // View returns any user's saved view by its id; CodeView when there is none.
 func (r *Reader) View(ctx context.Context, id string) (ops.View, error) {
-	return db.Get(r.db.Read(ctx).Where("id = ?", id), "the view", db.NotFound(store.CodeView, "没有这个视图，它可能已被删除"), viewRow.view)
+	return db.Get(r.db.Read(ctx).Where("id = ?", id), "the view",
+		db.NotFound(store.CodeView, "没有这个视图，它可能已被删除"), viewRow.view)
 }

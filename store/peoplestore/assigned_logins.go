@@ -11,8 +11,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// assignedIssuer marks the rows of identities in which an administrator has assigned a login. The subject is unknown until the first
-// sign-in, and then gets its own row. A provider's issuer is a URL.
+// assignedIssuer marks the rows of identities in which an administrator has assigned a login. The subject is unknown
+// until the first sign-in, and then gets its own row. A provider's issuer is a URL.
 const assignedIssuer = "assigned login"
 
 // AssignedUser returns the account to which an administrator has bound a login, or "".
@@ -20,11 +20,13 @@ func (r *Reader) AssignedUser(ctx context.Context, login string) (string, error)
 	if db.CheckText(login) != nil {
 		return "", nil
 	}
-	row, _, err := db.Optional[identityRow](r.db.Read(ctx).Where("issuer = ? AND subject = ?", assignedIssuer, login), "the identities")
+	row, _, err := db.Optional[identityRow](r.db.Read(ctx).Where("issuer = ? AND subject = ?", assignedIssuer, login),
+		"the identities")
 	return row.UserID, err
 }
 
-// AssignedLogin returns the single sign-on login assigned to an account, or "". signedIn says whether a sign-in has bound an identity.
+// AssignedLogin returns the single sign-on login assigned to an account, or "". signedIn says whether a sign-in has
+// bound an identity.
 func (r *Reader) AssignedLogin(ctx context.Context, user string) (login string, signedIn bool, err error) {
 	return readAssignedLogin(r.db.Read(ctx), user)
 }
@@ -44,8 +46,9 @@ func readAssignedLogin(tx *gorm.DB, user string) (login string, signedIn bool, _
 	return login, signedIn, nil
 }
 
-// AssignLogin binds an account to a login at the identity provider, in place of its earlier bindings; an empty login only removes
-// those. It counts as a reset without a second person: the holder is notified, and the caller's control is recorded.
+// AssignLogin binds an account to a login at the identity provider, in place of its earlier bindings; an empty
+// login only removes those. It counts as a reset without a second person: the holder is notified, and the caller's
+// control is recorded.
 func (s *Store) AssignLogin(ctx context.Context, user, login string) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if err := recordUnapprovedReset(tx, user, record.ControlIdentity); err != nil {
@@ -58,8 +61,8 @@ func (s *Store) AssignLogin(ctx context.Context, user, login string) error {
 	})
 }
 
-// assignLogin replaces an account's bindings by a login, or by none, and audits it. It refuses a disabled account and a login that
-// is bound to another.
+// assignLogin replaces an account's bindings by a login, or by none, and audits it. It refuses a disabled account and a
+// login that is bound to another.
 func assignLogin(tx *gorm.DB, user, login string) error {
 	holder, err := lockUser(tx, user)
 	if err != nil {
@@ -79,17 +82,24 @@ func assignLogin(tx *gorm.DB, user, login string) error {
 	if login != "" {
 		what = "指定统一身份认证的登录名"
 		bound := db.Once(tx).Create(&identityRow{Issuer: assignedIssuer, Subject: login, UserID: user})
-		err := db.RequireChange(bound, "bind the login", db.Conflict("identity.taken", "%s 已经绑定在另一个账号上，请先解除", login))
+		err := db.RequireChange(bound, "bind the login",
+			db.Conflict("identity.taken", "%s 已经绑定在另一个账号上，请先解除", login))
 		if err != nil {
 			return err
 		}
 	}
-	return store.AuditInUnit(tx, holder.Home, record.AuditEntry{Kind: record.AuditAccount, What: what, Thing: user, Name: holder.Name,
-		Changes: []record.AuditChange{{Name: "登录名", Before: before, After: login}}})
+	return store.AuditInUnit(tx, holder.Home, record.AuditEntry{
+		Kind:    record.AuditAccount,
+		What:    what,
+		Thing:   user,
+		Name:    holder.Name,
+		Changes: []record.AuditChange{{Name: "登录名", Before: before, After: login}},
+	})
 }
 
-// restartControlPeriod makes an account's unverified controls of a kind (see controlRow) last record.ControlDays from now. It does nothing
-// without an audit actor. It runs at a new binding and again at the first sign-in, so that waiting does not end the control.
+// restartControlPeriod makes an account's unverified controls of a kind (see controlRow) last record.ControlDays from
+// now. It does nothing without an audit actor. It runs at a new binding and again at the first sign-in, so that waiting
+// does not end the control.
 func restartControlPeriod(tx *gorm.DB, user string, kind record.ControlKind) error {
 	by, known := record.AuditActorOf(tx.Statement.Context)
 	if !known {

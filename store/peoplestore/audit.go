@@ -27,7 +27,8 @@ func auditUser(tx *gorm.DB, old userRow, c record.UserChange) error {
 	}
 	d := record.AuditEntry{Kind: record.AuditAccount, What: "修改账号", Thing: now.ID, Name: now.Name}
 	d.Changes = store.AppendChange(d.Changes, "姓名", old.Name, now.Name)
-	d.Changes = store.AppendChange(d.Changes, "状态", store.EnabledLabel(old.Disabled), store.EnabledLabel(now.Disabled))
+	d.Changes = store.AppendChange(d.Changes, "状态", store.EnabledLabel(old.Disabled),
+		store.EnabledLabel(now.Disabled))
 	if c.PasswordHash != nil {
 		d.Changes = store.AppendChange(d.Changes, "密码", "", "已更换")
 	}
@@ -56,11 +57,22 @@ func auditFactor(tx *gorm.DB, what, user string) error {
 	if err != nil {
 		return err
 	}
-	return store.AuditInUnit(tx, who.Home, record.AuditEntry{Kind: record.AuditAccount, What: what, Thing: who.ID, Name: who.Name})
+	return store.AuditInUnit(tx, who.Home, record.AuditEntry{
+		Kind:  record.AuditAccount,
+		What:  what,
+		Thing: who.ID,
+		Name:  who.Name,
+	})
 }
 
 func auditNewUser(tx *gorm.DB, row userRow) error {
-	return store.Audit(tx, record.AuditEntry{Kind: record.AuditAccount, What: accountCreated, Thing: row.ID, Name: row.Name, Changes: store.AppendChange(nil, "姓名", "", row.Name)})
+	return store.Audit(tx, record.AuditEntry{
+		Kind:    record.AuditAccount,
+		What:    accountCreated,
+		Thing:   row.ID,
+		Name:    row.Name,
+		Changes: store.AppendChange(nil, "姓名", "", row.Name),
+	})
 }
 
 // auditPost writes the audit entry for a new, changed or ended post. old is zero for a new one.

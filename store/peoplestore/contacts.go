@@ -37,7 +37,8 @@ func (r *Reader) decryptContact(row contactRow) record.Contact {
 	return record.Contact{Phone: phone, Mail: mail, Workplace: row.Workplace, Unknown: row.Refused}
 }
 
-// Contacts returns, by login, the phone, mail and workplace account of the given users, or of all users if none is given.
+// Contacts returns, by login, the phone, mail and workplace account of the given users, or of all users
+// if none is given.
 func (r *Reader) Contacts(ctx context.Context, users ...string) (map[string]record.Contact, error) {
 	return r.ContactsIn(r.db.Read(ctx), users)
 }
@@ -51,10 +52,13 @@ func (r *Reader) ContactsIn(tx *gorm.DB, users []string) (map[string]record.Cont
 	if err := tx.Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the contacts: %w", err)
 	}
-	return slicex.Index(rows, func(row contactRow) (string, record.Contact) { return row.UserID, r.decryptContact(row) }), nil
+	return slicex.Index(rows, func(row contactRow) (string, record.Contact) {
+		return row.UserID, r.decryptContact(row)
+	}), nil
 }
 
-// WorkplaceUser returns the login of the user, even a disabled one, whose WeCom or DingTalk id is account in any letter case, or "".
+// WorkplaceUser returns the login of the user, even a disabled one, whose WeCom or DingTalk id is account in any
+// letter case, or "".
 func (r *Reader) WorkplaceUser(ctx context.Context, account string) (string, error) {
 	return workplaceUser(r.db.Read(ctx), account)
 }
@@ -63,18 +67,26 @@ func workplaceUser(tx *gorm.DB, account string) (string, error) {
 	if read, ok := record.ParseWorkplace(account); !ok || read != account {
 		return "", nil
 	}
-	row, _, err := db.Optional[contactRow](tx.Where("workplace <> '' AND lower(workplace) = ?", strings.ToLower(account)), "the contacts")
+	row, _, err := db.Optional[contactRow](
+		tx.Where("workplace <> '' AND lower(workplace) = ?", strings.ToLower(account)), "the contacts",
+	)
 	return row.UserID, err
 }
 
-// ChangeContact updates and audits a user's phone, mail or workplace account, and refuses a workplace account that is taken. If the caller
-// binds a workplace account for another user, it records the caller's control (see controlRow) and notifies that user.
+// ChangeContact updates and audits a user's phone, mail or workplace account, and refuses a workplace account that is
+// taken. If the caller binds a workplace account for another user, it records the caller's control (see controlRow) and
+// notifies that user.
 func (s *Store) ChangeContact(ctx context.Context, user string, c record.ContactChange) error {
-	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.changeContactWithControl(tx, user, c, recordUnapprovedReset) })
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		return s.changeContactWithControl(tx, user, c, recordUnapprovedReset)
+	})
 }
 
-// changeContactWithControl is changeContact. If that binds a workplace account, it calls control to record it, then restartControlPeriod.
-func (s *Store) changeContactWithControl(tx *gorm.DB, user string, c record.ContactChange, control func(*gorm.DB, string, record.ControlKind) error) error {
+// changeContactWithControl is changeContact. If that binds a workplace account, it calls control to record it, then
+// restartControlPeriod.
+func (s *Store) changeContactWithControl(
+	tx *gorm.DB, user string, c record.ContactChange, control func(*gorm.DB, string, record.ControlKind) error,
+) error {
 	bound, err := s.changeContact(tx, user, c)
 	if err != nil || !bound {
 		return err
@@ -85,7 +97,8 @@ func (s *Store) changeContactWithControl(tx *gorm.DB, user string, c record.Cont
 	return restartControlPeriod(tx, user, record.ControlWorkplace)
 }
 
-// changeContact stores and audits a contact change, and reports whether it bound a new workplace account. It refuses a taken one.
+// changeContact stores and audits a contact change, and reports whether it bound a new workplace account. It
+// refuses a taken one.
 func (s *Store) changeContact(tx *gorm.DB, user string, c record.ContactChange) (bound bool, err error) {
 	holder, err := lockUser(tx, user)
 	if err != nil {
@@ -99,8 +112,12 @@ func (s *Store) changeContact(tx *gorm.DB, user string, c record.ContactChange) 
 		return false, fmt.Errorf("read the contact: %w", err)
 	}
 	old := s.decryptContact(row)
-	now := record.Contact{Phone: *cmp.Or(c.Phone, &old.Phone), Mail: *cmp.Or(c.Mail, &old.Mail), Workplace: *cmp.Or(c.Workplace, &old.Workplace),
-		Unknown: old.Unknown}
+	now := record.Contact{
+		Phone:     *cmp.Or(c.Phone, &old.Phone),
+		Mail:      *cmp.Or(c.Mail, &old.Mail),
+		Workplace: *cmp.Or(c.Workplace, &old.Workplace),
+		Unknown:   old.Unknown,
+	}
 	if now == old {
 		return false, nil
 	}
@@ -130,25 +147,36 @@ func (s *Store) changeContact(tx *gorm.DB, user string, c record.ContactChange) 
 func auditContact(tx *gorm.DB, holder userRow, old, now record.Contact) error {
 	e := record.AuditEntry{Kind: record.AuditAccount, What: "修改联系方式", Thing: holder.ID, Name: holder.Name}
 	if old.Phone != now.Phone {
-		e.Changes = append(e.Changes, record.AuditChange{Name: "手机", Before: old.Masked().Phone, After: now.Masked().Phone})
+		e.Changes = append(e.Changes, record.AuditChange{
+			Name:   "手机",
+			Before: old.Masked().Phone,
+			After:  now.Masked().Phone,
+		})
 	}
 	if old.Mail != now.Mail {
-		e.Changes = append(e.Changes, record.AuditChange{Name: "邮箱", Before: old.Masked().Mail, After: now.Masked().Mail})
+		e.Changes = append(e.Changes, record.AuditChange{
+			Name:   "邮箱",
+			Before: old.Masked().Mail,
+			After:  now.Masked().Mail,
+		})
 	}
 	if old.Workplace != now.Workplace {
-		e.What, e.Changes = record.ControlWorkplace.Title(), store.AppendChange(e.Changes, "企业微信或钉钉账号", old.Workplace, now.Workplace)
+		e.What, e.Changes = record.ControlWorkplace.Title(), store.AppendChange(e.Changes, "企业微信或钉钉账号",
+			old.Workplace, now.Workplace)
 	}
 	return store.AuditInUnit(tx, holder.Home, e)
 }
 
 // NoteWorkplaceMember stores whether the workplace app (WeCom or DingTalk) recognises the workplace account of a user.
 func (s *Store) NoteWorkplaceMember(ctx context.Context, user string, known bool) error {
-	result := s.db.Write(ctx).Model(&contactRow{}).Where("user_id = ? AND refused = ?", user, known).Update("refused", !known)
+	result := s.db.Write(ctx).Model(&contactRow{}).
+		Where("user_id = ? AND refused = ?", user, known).
+		Update("refused", !known)
 	return db.ErrorOf(result, "note whether a workplace account is known")
 }
 
-// RecordWorkplaceSignIn marks a user's workplace account as used. Its first use restarts the period in which the administrator who
-// bound it counts as controlling the account.
+// RecordWorkplaceSignIn marks a user's workplace account as used. Its first use restarts the period in which the
+// administrator who bound it counts as controlling the account.
 func (s *Store) RecordWorkplaceSignIn(ctx context.Context, user string) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		first := tx.Model(&contactRow{}).Where("user_id = ? AND NOT used", user).Update("used", true)

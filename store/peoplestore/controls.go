@@ -19,7 +19,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// controlRow records a control: one user alone has created or reset another's account, and so could sign in as its holder.
+// controlRow records a control: one user alone has created or reset another's account, and so could
+// sign in as its holder.
 type controlRow struct {
 	ID       string `gorm:"primaryKey"`
 	UserID   string
@@ -39,8 +40,17 @@ type controlRow struct {
 func (controlRow) TableName() string { return "account_controls" }
 
 func (r controlRow) control() (record.Control, error) {
-	c := record.Control{ID: r.ID, User: r.UserID, Name: r.Name, By: r.ByUser, ByName: r.ByName, Kind: record.ControlKind(r.Kind), At: db.Moment(r.At),
-		VerifierName: r.VerifierName, Anchor: r.Anchor}
+	c := record.Control{
+		ID:           r.ID,
+		User:         r.UserID,
+		Name:         r.Name,
+		By:           r.ByUser,
+		ByName:       r.ByName,
+		Kind:         record.ControlKind(r.Kind),
+		At:           db.Moment(r.At),
+		VerifierName: r.VerifierName,
+		Anchor:       r.Anchor,
+	}
 	if r.Claimed != 0 {
 		c.Claimed = db.Moment(r.Claimed)
 	}
@@ -57,8 +67,8 @@ type controlMarkRow struct {
 
 func (controlMarkRow) TableName() string { return "control_marks" }
 
-// recordControl records that the caller alone has created or reset user's account, and so could sign in as user. It does nothing if
-// the caller is that user or has no account, like the command line.
+// recordControl records that the caller alone has created or reset user's account, and so could sign in as user. It
+// does nothing if the caller is that user or has no account, like the command line.
 func recordControl(tx *gorm.DB, user string, kind record.ControlKind) error {
 	by, _ := record.AuditActorOf(tx.Statement.Context)
 	if by.By.User == "" || by.By.User == user {
@@ -71,8 +81,8 @@ func recordControl(tx *gorm.DB, user string, kind record.ControlKind) error {
 	return db.ErrorOf(tx.Create(&row), "record who controls the account")
 }
 
-// claimAccount starts the period of the controls over user that waited for the holder to replace a password set by another user, and
-// reports whether there were any. It does nothing unless the caller is user.
+// claimAccount starts the period of the controls over user that waited for the holder to replace a password set by
+// another user, and reports whether there were any. It does nothing unless the caller is user.
 func claimAccount(tx *gorm.DB, user string) (bool, error) {
 	by, _ := record.AuditActorOf(tx.Statement.Context)
 	if by.By.User != user {
@@ -88,11 +98,18 @@ func notifyOfReset(tx *gorm.DB, user string, kind record.ControlKind, from strin
 	if err != nil || holder.ID == "" {
 		return err
 	}
-	return store.EnqueueInTx(tx, notify.Message{Source: "reset." + db.NewID(""), Kind: notify.Reset, At: at, Title: kind.Title(), From: from,
-		To: procedure.Holder{Unit: holder.Home, User: user}})
+	return store.EnqueueInTx(tx, notify.Message{
+		Source: "reset." + db.NewID(""),
+		Kind:   notify.Reset,
+		At:     at,
+		Title:  kind.Title(),
+		From:   from,
+		To:     procedure.Holder{Unit: holder.Home, User: user},
+	})
 }
 
-// recordUnapprovedReset notifies user that the caller alone has reset the account, and calls recordControl. It skips the same callers.
+// recordUnapprovedReset notifies user that the caller alone has reset the account, and calls recordControl. It skips
+// the same callers.
 func recordUnapprovedReset(tx *gorm.DB, user string, kind record.ControlKind) error {
 	by, _ := record.AuditActorOf(tx.Statement.Context)
 	if by.By.User == "" || by.By.User == user {
@@ -104,13 +121,17 @@ func recordUnapprovedReset(tx *gorm.DB, user string, kind record.ControlKind) er
 	return recordControl(tx, user, kind)
 }
 
-// AppointFirstOfficer saves the post of one of an area's first administrators, operators or auditors. No other officer can verify
-// their accounts yet, so it marks the account as trusted in the area. Users who are no longer officers lose that mark.
+// AppointFirstOfficer saves the post of one of an area's first administrators, operators or auditors. No other
+// officer can verify their accounts yet, so it marks the account as trusted in the area. Users who are no longer
+// officers lose that mark.
 func (s *Store) AppointFirstOfficer(ctx context.Context, p record.Post, area string) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		serving := db.Fresh(tx).Model(&postRow{}).Select("user_id").Where("user_id IS NOT NULL AND role IN ? AND (to_day = '' OR to_day >= ?)",
-			procedure.SeparatedRoles(), calendar.DateOf(s.core.CaseTime(tx)).String())
-		err := tx.Model(&controlRow{}).Where("anchor = ? AND user_id NOT IN (?)", area, serving).Update("anchor", "").Error
+		serving := db.Fresh(tx).Model(&postRow{}).
+			Select("user_id").
+			Where("user_id IS NOT NULL AND role IN ? AND (to_day = '' OR to_day >= ?)",
+				procedure.SeparatedRoles(), calendar.DateOf(s.core.CaseTime(tx)).String())
+		err := tx.Model(&controlRow{}).Where("anchor = ? AND user_id NOT IN (?)", area, serving).
+			Update("anchor", "").Error
 		if err != nil {
 			return fmt.Errorf("end the trust in former officers: %w", err)
 		}
@@ -121,14 +142,15 @@ func (s *Store) AppointFirstOfficer(ctx context.Context, p record.Post, area str
 	})
 }
 
-// readControls returns the controls that meet a condition, oldest first. The names of holder and maker tell namesakes apart.
+// readControls returns the controls that meet a condition, oldest first. The names of holder and maker
+// tell namesakes apart.
 func (r *Reader) readControls(ctx context.Context, where string, args ...any) (controls []record.Control, err error) {
 	var logins []string
 	err = db.Each(r.db.Read(ctx), func(rows *sql.Rows) error {
 		var row controlRow
 		var withAccount bool
-		err := rows.Scan(&row.ID, &row.UserID, &row.ByUser, &row.Kind, &row.At, &row.Claimed, &row.Cleared, &row.Verifier, &row.Anchor, &row.Name, &row.ByName,
-			&row.VerifierName, &withAccount)
+		err := rows.Scan(&row.ID, &row.UserID, &row.ByUser, &row.Kind, &row.At, &row.Claimed, &row.Cleared,
+			&row.Verifier, &row.Anchor, &row.Name, &row.ByName, &row.VerifierName, &withAccount)
 		if err != nil {
 			return err
 		}
@@ -152,20 +174,23 @@ func (r *Reader) readControls(ctx context.Context, where string, args ...any) (c
 	return controls, err
 }
 
-// Controls returns all past and present controls (see controlRow) over some accounts and, recursively, their controllers, oldest first.
+// Controls returns all past and present controls (see controlRow) over some accounts and, recursively, their
+// controllers, oldest first.
 func (r *Reader) Controls(ctx context.Context, users ...string) ([]record.Control, error) {
 	return r.readControls(ctx, `user_id IN (WITH RECURSIVE involved (id) AS (SELECT id FROM users WHERE id IN ?
 		UNION SELECT by_user FROM account_controls JOIN involved ON involved.id = user_id) SELECT id FROM involved)`, db.Padded(users))
 }
 
-// OpenControls returns the controls over enabled accounts that are neither verified nor expired at a moment, oldest first.
+// OpenControls returns the controls over enabled accounts that are neither verified nor expired at a
+// moment, oldest first.
 func (r *Reader) OpenControls(ctx context.Context, at time.Time) ([]record.Control, error) {
 	return r.readControls(ctx, "NOT holder.disabled AND cleared = 0 AND (claimed = 0 OR claimed > ?)",
 		db.Micros(at.AddDate(0, 0, -record.ControlDays)))
 }
 
-// ClearControls ends the controls over some accounts, all or none, because the caller has verified them with their holders (核实本人).
-// They end as of the time when each holder last replaced a password set by another user. It refuses if a holder has not done so.
+// ClearControls ends the controls over some accounts, all or none, because the caller has verified them with their
+// holders (核实本人). They end as of the time when each holder last replaced a password set by another user. It refuses
+// if a holder has not done so.
 func (s *Store) ClearControls(ctx context.Context, controls []record.Control, reason string) error {
 	by, _ := record.AuditActorOf(ctx)
 	ids := map[string][]string{}
@@ -191,7 +216,8 @@ func (s *Store) ClearControls(ctx context.Context, controls []record.Control, re
 			if given > 0 {
 				return db.Conflict("account.unclaimed", "%s还在用别人设置的密码。请本人先修改密码，再核实", names[user])
 			}
-			err = tx.Model(&controlRow{}).Where("id IN ? AND cleared = 0", ids[user]).Updates(map[string]any{"cleared": since[user], "verifier": by.By.User}).Error
+			err = tx.Model(&controlRow{}).Where("id IN ? AND cleared = 0", ids[user]).
+				Updates(map[string]any{"cleared": since[user], "verifier": by.By.User}).Error
 			if err != nil {
 				return fmt.Errorf("clear the controls: %w", err)
 			}
@@ -199,8 +225,14 @@ func (s *Store) ClearControls(ctx context.Context, controls []record.Control, re
 			if err != nil {
 				return err
 			}
-			entries = append(entries, record.AuditEntry{Kind: record.AuditAccount, What: "核实本人", Thing: user, Name: holder.Name, Area: area,
-				Changes: store.AppendChange(nil, "核实方式", "", reason)})
+			entries = append(entries, record.AuditEntry{
+				Kind:    record.AuditAccount,
+				What:    "核实本人",
+				Thing:   user,
+				Name:    holder.Name,
+				Area:    area,
+				Changes: store.AppendChange(nil, "核实方式", "", reason),
+			})
 		}
 		for _, e := range entries {
 			if err := store.Audit(tx, e); err != nil {
@@ -211,15 +243,18 @@ func (s *Store) ClearControls(ctx context.Context, controls []record.Control, re
 	})
 }
 
-// MarkControls records on a case which of its steps were taken by an account under another user's control. It is idempotent.
+// MarkControls records on a case which of its steps were taken by an account under another user's control.
+// It is idempotent.
 func (s *Store) MarkControls(ctx context.Context, number string, marks []record.ControlMark) error {
 	rows := db.Map(marks, func(m record.ControlMark) controlMarkRow {
 		return controlMarkRow{CaseNumber: number, Step: m.Step, Control: m.Control.ID, Shared: true}
 	})
-	return db.ErrorOf(db.Once(s.db.Write(ctx), "case_number", "step", "control", "shared").Create(&rows), "mark the case")
+	return db.ErrorOf(db.Once(s.db.Write(ctx), "case_number", "step", "control", "shared").Create(&rows),
+		"mark the case")
 }
 
-// ControlMarks returns the steps of a case that MarkControls has recorded, each with its control, the oldest control first.
+// ControlMarks returns the steps of a case that MarkControls has recorded, each with its control, the
+// oldest control first.
 func (r *Reader) ControlMarks(ctx context.Context, number string) ([]record.ControlMark, error) {
 	var rows []controlMarkRow
 	if err := r.db.Read(ctx).Where("case_number = ? AND shared", number).Order("step").Find(&rows).Error; err != nil {
@@ -240,11 +275,21 @@ func (r *Reader) ControlMarks(ctx context.Context, number string) ([]record.Cont
 	return marks, err
 }
 
-// AskToVerify tells officers that a step waits until they verify the accounts of the people in names. source is the deduplication key.
-func (s *Store) AskToVerify(ctx context.Context, officers []record.Post, source, step, names string, at time.Time) error {
+// AskToVerify tells officers that a step waits until they verify the accounts of the people in names. source is the
+// deduplication key.
+func (s *Store) AskToVerify(
+	ctx context.Context, officers []record.Post, source, step, names string, at time.Time,
+) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		for _, p := range officers {
-			err := store.EnqueueInTx(tx, notify.Message{Source: source, Kind: notify.Verify, At: at, Title: step, From: names, To: procedure.Holder{Unit: p.Unit, User: p.User}})
+			err := store.EnqueueInTx(tx, notify.Message{
+				Source: source,
+				Kind:   notify.Verify,
+				At:     at,
+				Title:  step,
+				From:   names,
+				To:     procedure.Holder{Unit: p.Unit, User: p.User},
+			})
 			if err != nil {
 				return err
 			}

@@ -37,7 +37,14 @@ func (customPostRow) TableName() string { return "custom_posts" }
 
 func (r customPostRow) customPost() (record.CustomPost, error) {
 	duties, err := db.Decode[[]procedure.Role](r.Duties)
-	c := record.CustomPost{ID: r.ID, Owner: r.Owner, Title: r.Title, Duties: duties, Version: r.Version, Role: procedure.Role(r.Role)}
+	c := record.CustomPost{
+		ID:      r.ID,
+		Owner:   r.Owner,
+		Title:   r.Title,
+		Duties:  duties,
+		Version: r.Version,
+		Role:    procedure.Role(r.Role),
+	}
 	if c.Role != "" {
 		c.Level = c.Role.Level()
 	}
@@ -50,10 +57,12 @@ func (r *Reader) CustomPosts(ctx context.Context) ([]record.CustomPost, error) {
 }
 
 func readCustomPost(tx *gorm.DB, id string) (record.CustomPost, error) {
-	return db.Get(tx.Where("id = ?", id), "the custom post", db.NotFound(CodeCustomPost, "没有这个自设岗位，可能刚被删除"), customPostRow.customPost)
+	return db.Get(tx.Where("id = ?", id), "the custom post",
+		db.NotFound(CodeCustomPost, "没有这个自设岗位，可能刚被删除"), customPostRow.customPost)
 }
 
-// checkCustomDuty refuses an appointment whose title or duty no longer matches its custom post, which another user may have changed.
+// checkCustomDuty refuses an appointment whose title or duty no longer matches its custom post, which another user
+// may have changed.
 func checkCustomDuty(tx *gorm.DB, p record.Post) error {
 	if p.Custom == "" {
 		return nil
@@ -81,7 +90,8 @@ func addCustomPost(tx *gorm.DB, c record.CustomPost) error {
 // putCustomPost inserts or replaces a custom post. It refuses a title that another post of the same owner has.
 func putCustomPost(tx *gorm.DB, c record.CustomPost) error {
 	var twins int64
-	if err := tx.Model(&customPostRow{}).Where("owner = ? AND title = ? AND id <> ?", c.Owner, c.Title, c.ID).Count(&twins).Error; err != nil {
+	if err := tx.Model(&customPostRow{}).Where("owner = ? AND title = ? AND id <> ?", c.Owner, c.Title, c.ID).
+		Count(&twins).Error; err != nil {
 		return fmt.Errorf("look for the title: %w", err)
 	}
 	if twins > 0 {
@@ -91,12 +101,19 @@ func putCustomPost(tx *gorm.DB, c record.CustomPost) error {
 	if err != nil {
 		return err
 	}
-	result := db.Replace(tx, "id").Create(&customPostRow{ID: c.ID, Owner: c.Owner, Title: c.Title, Duties: duties, Version: c.Version, Role: string(c.Role)})
+	result := db.Replace(tx, "id").Create(&customPostRow{
+		ID:      c.ID,
+		Owner:   c.Owner,
+		Title:   c.Title,
+		Duties:  duties,
+		Version: c.Version,
+		Role:    string(c.Role),
+	})
 	return db.ErrorOf(result, "save the custom post")
 }
 
-// ChangeCustomPost renames a custom post and changes its duties, for all who hold it today or later. c.Version is the version that was
-// read. It refuses to remove a duty in which a holder has open tasks.
+// ChangeCustomPost renames a custom post and changes its duties, for all who hold it today or later. c.Version is the
+// version that was read. It refuses to remove a duty in which a holder has open tasks.
 func (s *Store) ChangeCustomPost(ctx context.Context, c record.CustomPost, today string) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if err := LockAdmins(tx); err != nil { // as Staff does, which appoints to it
@@ -114,7 +131,9 @@ func changeCustomPost(tx *gorm.DB, c record.CustomPost, today string) error {
 	if old.Version != c.Version {
 		return errCustomPostStale(old)
 	}
-	removed := slices.DeleteFunc(slices.Clone(old.Duties), func(r procedure.Role) bool { return slices.Contains(c.Duties, r) })
+	removed := slices.DeleteFunc(slices.Clone(old.Duties), func(r procedure.Role) bool {
+		return slices.Contains(c.Duties, r)
+	})
 	if err := requireNoTasks(tx, old, removed, false, today); err != nil {
 		return err
 	}
@@ -128,8 +147,8 @@ func changeCustomPost(tx *gorm.DB, c record.CustomPost, today string) error {
 	return auditCustomPost(tx, "修改自设岗位", old, c)
 }
 
-// DeleteCustomPost removes a custom post and ends its appointments as of yesterday. It refuses while a holder has open tasks in it,
-// or a definition in force or a running case uses it.
+// DeleteCustomPost removes a custom post and ends its appointments as of yesterday. It refuses while a holder has open
+// tasks in it, or a definition in force or a running case uses it.
 func (s *Store) DeleteCustomPost(ctx context.Context, id string, today calendar.Date) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if err := LockAdmins(tx); err != nil {
@@ -149,7 +168,10 @@ func (s *Store) DeleteCustomPost(ctx context.Context, id string, today calendar.
 			return err
 		}
 		var running []string
-		err = tx.Model(&postRow{}).Where("custom = ? AND (to_day = '' OR to_day >= ?)", id, today.String()).Not(inheritedPost).Pluck("id", &running).Error
+		err = tx.Model(&postRow{}).
+			Where("custom = ? AND (to_day = '' OR to_day >= ?)", id, today.String()).
+			Not(inheritedPost).
+			Pluck("id", &running).Error
 		if err != nil {
 			return fmt.Errorf("read the appointments: %w", err)
 		}
@@ -165,14 +187,15 @@ func (s *Store) DeleteCustomPost(ctx context.Context, id string, today calendar.
 	})
 }
 
-// requireNoTasks refuses if today's holders of a custom post have open tasks in one of the duties or, with byName, tasks that were
-// assigned to them personally in the unit of the post.
+// requireNoTasks refuses if today's holders of a custom post have open tasks in one of the duties or, with byName,
+// tasks that were assigned to them personally in the unit of the post.
 func requireNoTasks(tx *gorm.DB, c record.CustomPost, duties []procedure.Role, byName bool, today string) error {
 	var tasks []struct{ CaseNumber, Name string }
 	err := heldOn(tx.Table("posts"), today).Distinct("tasks.id", "tasks.case_number", "units.name").
 		Joins("JOIN tasks ON tasks.holder_unit = posts.unit").Joins("JOIN units ON units.code = posts.unit").
 		Where("posts.custom = ? AND tasks.open = ?", c.ID, true).
-		Where("(tasks.holder_user = '' AND tasks.holder_role = posts.role AND posts.role IN ?) OR (? AND tasks.holder_user = posts.user_id)", duties, byName).
+		Where("(tasks.holder_user = '' AND tasks.holder_role = posts.role AND posts.role IN ?) OR (? AND tasks.holder_user = posts.user_id)",
+			duties, byName).
 		Order("tasks.id").Scan(&tasks).Error
 	if err != nil {
 		return fmt.Errorf("look for open tasks: %w", err)
@@ -188,15 +211,21 @@ func requireNoTasks(tx *gorm.DB, c record.CustomPost, duties []procedure.Role, b
 	if !byName {
 		what = "不能去掉职责「" + dutyTitles(duties) + "」"
 	}
-	return db.Conflict(CodeCustomPostBusy, "「%s」还有 %d 件待办没有办完（如%s），%s。请等办完再改，或者先在「账号与岗位」里交接、免去这些单位任这个岗位的人",
+	return db.Conflict(CodeCustomPostBusy,
+		"「%s」还有 %d 件待办没有办完（如%s），%s。请等办完再改，或者先在「账号与岗位」里交接、免去这些单位任这个岗位的人",
 		c.Title, len(tasks), strings.Join(examples, "、"), what)
 }
 
-// rewriteAppointments replaces the rows of each appointment to c by those of appointmentRows, and renews the inherited posts. The rows of
-// a removed duty are deleted, not ended, because a stage asks every unit of the district that has ever had its role.
+// rewriteAppointments replaces the rows of each appointment to c by those of appointmentRows, and renews the inherited
+// posts. The rows of a removed duty are deleted, not ended, because a stage asks every unit of the district that has
+// ever had its role.
 func rewriteAppointments(tx *gorm.DB, c record.CustomPost, today string) error {
 	var rows []postRow
-	err := tx.Select(postColumns).Where("custom = ? AND user_id IS NOT NULL", c.ID).Not(inheritedPost).Order("from_day, id").Find(&rows).Error
+	err := tx.Select(postColumns).
+		Where("custom = ? AND user_id IS NOT NULL", c.ID).
+		Not(inheritedPost).
+		Order("from_day, id").
+		Find(&rows).Error
 	if err != nil {
 		return fmt.Errorf("read the appointments: %w", err)
 	}
@@ -222,8 +251,9 @@ func rewriteAppointments(tx *gorm.DB, c record.CustomPost, today string) error {
 	return nil
 }
 
-// appointmentRows returns the rows that replace held, the rows of one appointment, under the changed custom post c. A new duty begins
-// today, unless it takes the place of the first row, whose id and first day it keeps. An appointment that is over gains no duty.
+// appointmentRows returns the rows that replace held, the rows of one appointment, under the changed custom post c. A
+// new duty begins today, unless it takes the place of the first row, whose id and first day it keeps. An appointment
+// that is over gains no duty.
 func appointmentRows(held []postRow, c record.CustomPost, today string) []postRow {
 	first := held[0]
 	rows := slices.DeleteFunc(slices.Clone(held), func(p postRow) bool { return !c.Allows(procedure.Role(p.Role)) })
@@ -258,7 +288,12 @@ func dutyTitles(duties []procedure.Role) string {
 }
 
 func auditCustomPost(tx *gorm.DB, what string, old, now record.CustomPost) (err error) {
-	d := record.AuditEntry{Kind: record.AuditPost, What: what, Thing: cmp.Or(now.ID, old.ID), Name: cmp.Or(now.Title, old.Title)}
+	d := record.AuditEntry{
+		Kind:  record.AuditPost,
+		What:  what,
+		Thing: cmp.Or(now.ID, old.ID),
+		Name:  cmp.Or(now.Title, old.Title),
+	}
 	d.Changes = store.AppendChange(d.Changes, "名称", old.Title, now.Title)
 	d.Changes = store.AppendChange(d.Changes, "层级", old.Level.Title(), now.Level.Title())
 	d.Changes = store.AppendChange(d.Changes, "职责", dutyTitles(old.Duties), dutyTitles(now.Duties))

@@ -14,7 +14,8 @@ import (
 // CodeCustomPostUsed refuses to delete a custom post that cases would still look for.
 const CodeCustomPostUsed = "custom_post.in_use"
 
-// requireUnused refuses if a definition that takes new cases names a custom post, or the version of a running case does.
+// requireUnused refuses if a definition that takes new cases names a custom post, or the version of a
+// running case does.
 func requireUnused(tx *gorm.DB, c record.CustomPost) error {
 	if c.Role == "" {
 		return nil
@@ -31,7 +32,9 @@ func requireUnused(tx *gorm.DB, c record.CustomPost) error {
 	err = tx.Table("definitions").
 		Select("definitions.kind, definitions.retired, definitions.version AS in_force, definition_versions.version, definition_versions.body").
 		Joins("JOIN definition_versions ON definition_versions.kind = definitions.kind").
-		Where("definitions.district IN (?)", store.UnitsUnderPath(tx, area)).Order("definitions.kind, definition_versions.version DESC").Scan(&versions).Error
+		Where("definitions.district IN (?)", store.UnitsUnderPath(tx, area)).
+		Order("definitions.kind, definition_versions.version DESC").
+		Scan(&versions).Error
 	if err != nil {
 		return fmt.Errorf("read the definitions: %w", err)
 	}
@@ -43,12 +46,15 @@ func requireUnused(tx *gorm.DB, c record.CustomPost) error {
 		case !d.UsesPost(c.Role):
 			continue
 		case v.Version == v.InForce && !v.Retired:
-			return db.Conflict(CodeCustomPostUsed, "事项「%s」用到「%s」，不能删除。请先在「事项设计」里换成别的岗位并发布，或者停用这个事项", d.Name, c.Title)
+			return db.Conflict(CodeCustomPostUsed,
+				"事项「%s」用到「%s」，不能删除。请先在「事项设计」里换成别的岗位并发布，或者停用这个事项",
+				d.Name, c.Title)
 		}
 		if number, err := findRunningCase(tx, v.Kind, v.Version); err != nil {
 			return err
 		} else if number != "" {
-			return db.Conflict(CodeCustomPostUsed, "「%s」还有在办的办件用到「%s」（如 %s），不能删除。请等办完再删", d.Name, c.Title, number)
+			return db.Conflict(CodeCustomPostUsed, "「%s」还有在办的办件用到「%s」（如 %s），不能删除。请等办完再删",
+				d.Name, c.Title, number)
 		}
 	}
 	return nil

@@ -30,12 +30,20 @@ func (delegationRow) TableName() string { return "delegations" }
 func (r delegationRow) delegation() (record.Delegation, error) {
 	kinds, err := db.Decode[[]procedure.Kind](r.Kinds)
 	return record.Delegation{
-		ID: r.ID, From: r.FromUser, FromName: r.FromName, To: r.ToUser, ToName: r.ToName, Kinds: kinds,
-		Begin: r.BeginDay, End: r.EndDay, Revoked: db.MomentPtr(r.Revoked),
+		ID:       r.ID,
+		From:     r.FromUser,
+		FromName: r.FromName,
+		To:       r.ToUser,
+		ToName:   r.ToName,
+		Kinds:    kinds,
+		Begin:    r.BeginDay,
+		End:      r.EndDay,
+		Revoked:  db.MomentPtr(r.Revoked),
 	}, err
 }
 
-// SaveDelegation adds or replaces a delegation (委托授权), and audits it. It refuses one without a last day, or to the delegator.
+// SaveDelegation adds or replaces a delegation (委托授权), and audits it. It refuses one without a last day, or
+// to the delegator.
 func (s *Store) SaveDelegation(ctx context.Context, d record.Delegation) error {
 	if d.End == "" {
 		return db.Invalid(store.CodeTerm, "委托须有终止日期")
@@ -52,8 +60,13 @@ func (s *Store) SaveDelegation(ctx context.Context, d record.Delegation) error {
 		return err
 	}
 	row := delegationRow{
-		ID: d.ID, FromUser: d.From, ToUser: d.To, Kinds: kinds, BeginDay: d.Begin, EndDay: d.End,
-		Revoked: db.MicrosOr(d.Revoked, db.Never),
+		ID:       d.ID,
+		FromUser: d.From,
+		ToUser:   d.To,
+		Kinds:    kinds,
+		BeginDay: d.Begin,
+		EndDay:   d.End,
+		Revoked:  db.MicrosOr(d.Revoked, db.Never),
 	}
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		for _, user := range []string{d.From, d.To} {
@@ -68,13 +81,15 @@ func (s *Store) SaveDelegation(ctx context.Context, d record.Delegation) error {
 	})
 }
 
-// RevokeDelegation ends a delegation at once, at the case time at, and audits that. It returns CodeDelegation if it is unknown or revoked.
+// RevokeDelegation ends a delegation at once, at the case time at, and audits that. It returns CodeDelegation if it is
+// unknown or revoked.
 func (s *Store) RevokeDelegation(ctx context.Context, id string, at time.Time) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		result := tx.Model(&delegationRow{}).
 			Where("id = ? AND revoked = ?", id, db.Never).
 			Update("revoked", db.Micros(at))
-		err := db.RequireChange(result, "revoke the delegation", db.NotFound(store.CodeDelegation, "委托不存在或已撤销"))
+		err := db.RequireChange(result, "revoke the delegation",
+			db.NotFound(store.CodeDelegation, "委托不存在或已撤销"))
 		if err != nil {
 			return err
 		}

@@ -32,7 +32,8 @@ func (recoveryRow) TableName() string { return "factor_recoveries" }
 // factorOwner returns the associated data that ties an encrypted TOTP secret to its user.
 func factorOwner(user string) string { return "factor " + user }
 
-// Factor returns a user's decrypted second factor, or the zero value if there is none. It sets Lost if the secret cannot be decrypted.
+// Factor returns a user's decrypted second factor, or the zero value if there is none. It sets Lost if the secret
+// cannot be decrypted.
 func (s *Store) Factor(ctx context.Context, user string) (record.Factor, error) {
 	row, found, err := db.Optional[factorRow](s.db.Read(ctx).Where("user_id = ?", user), "the second factor")
 	if !found {
@@ -64,9 +65,11 @@ func (s *Store) PrepareFactor(ctx context.Context, user, secret string) error {
 	return db.ErrorOf(result, "prepare the second factor")
 }
 
-// StartFactor activates the pending TOTP secret, marks the time step of its first code as used, and replaces the recovery codes.
-// It returns false and changes nothing if secret is not the pending one.
-func (s *Store) StartFactor(ctx context.Context, user, secret string, step int64, recoveries []string) (done bool, err error) {
+// StartFactor activates the pending TOTP secret, marks the time step of its first code as used, and replaces the
+// recovery codes. It returns false and changes nothing if secret is not the pending one.
+func (s *Store) StartFactor(
+	ctx context.Context, user, secret string, step int64, recoveries []string,
+) (done bool, err error) {
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		var row factorRow
 		if err := tx.Where("user_id = ?", user).Limit(1).Find(&row).Error; err != nil {
@@ -76,7 +79,12 @@ func (s *Store) StartFactor(ctx context.Context, user, secret string, step int64
 			return nil
 		}
 		result := tx.Model(&factorRow{}).Where("user_id = ? AND prepared = ?", user, row.Prepared).
-			Updates(map[string]any{"secret": row.Prepared, "prepared": "", "since": db.Micros(s.core.EngineTime()), "step": step})
+			Updates(map[string]any{
+				"secret":   row.Prepared,
+				"prepared": "",
+				"since":    db.Micros(s.core.EngineTime()),
+				"step":     step,
+			})
 		if result.Error != nil {
 			return fmt.Errorf("start the second factor: %w", result.Error)
 		}
@@ -109,7 +117,9 @@ func (s *Store) setRecoveryCodes(tx *gorm.DB, user string, recoveries []string) 
 	if err := tx.Where("user_id = ?", user).Delete(&recoveryRow{}).Error; err != nil {
 		return fmt.Errorf("forget the recovery codes: %w", err)
 	}
-	rows := db.Map(recoveries, func(code string) recoveryRow { return recoveryRow{user, s.recoveryDigests(user, code)[0]} })
+	rows := db.Map(recoveries, func(code string) recoveryRow {
+		return recoveryRow{user, s.recoveryDigests(user, code)[0]}
+	})
 	return db.ErrorOf(tx.Create(&rows), "keep the recovery codes")
 }
 
@@ -126,12 +136,13 @@ func (s *Store) UseTOTPStep(ctx context.Context, user string, step int64) (bool,
 
 // UseRecoveryCode deletes one of a user's recovery codes, and reports whether the user had that code.
 func (s *Store) UseRecoveryCode(ctx context.Context, user, code string) (bool, error) {
-	result := s.db.Write(ctx).Where("user_id = ? AND digest IN ?", user, s.recoveryDigests(user, code)).Delete(&recoveryRow{})
+	result := s.db.Write(ctx).Where("user_id = ? AND digest IN ?", user, s.recoveryDigests(user, code)).
+		Delete(&recoveryRow{})
 	return result.RowsAffected == 1, db.ErrorOf(result, "accept the recovery code")
 }
 
-// DropFactor removes a user's second factor and recovery codes; CodeFactor if there is none. If the caller is another user, it
-// records that user's control over the account and notifies the holder.
+// DropFactor removes a user's second factor and recovery codes; CodeFactor if there is none. If the caller is another
+// user, it records that user's control over the account and notifies the holder.
 func (s *Store) DropFactor(ctx context.Context, user string) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if err := recordUnapprovedReset(tx, user, record.ControlFactor); err != nil {

@@ -13,9 +13,9 @@ import (
 	"gongzhi/store/db"
 )
 
-// Holders resolves a seat of a case to one holder for each unit of seatUnits, or to persons if the seat asks for them (see expandToPeople).
-// A vacant post is returned too: it causes an incident, and its unit is never skipped. The role Service resolves to external systems.
-// For a seat that names a leader of the filer, see leaderHolders.
+// Holders resolves a seat of a case to one holder for each unit of seatUnits, or to persons if the seat asks for them
+// (see expandToPeople). A vacant post is returned too: it causes an incident, and its unit is never skipped. The role
+// Service resolves to external systems. For a seat that names a leader of the filer, see leaderHolders.
 func (r *Reader) Holders(ctx context.Context, q record.HolderQuery) ([]procedure.Holder, error) {
 	if q.Seat.Role == procedure.Service {
 		return r.systems.ServiceHolders(ctx, q)
@@ -32,7 +32,11 @@ func (r *Reader) Holders(ctx context.Context, q record.HolderQuery) ([]procedure
 		return r.officeHolders(ctx, q, units)
 	}
 	var named postRow
-	err = r.db.Read(ctx).Select("role_name, custom").Where("role = ?", string(q.Seat.Role)).Order("id").Limit(1).Find(&named).Error
+	err = r.db.Read(ctx).Select("role_name, custom").
+		Where("role = ?", string(q.Seat.Role)).
+		Order("id").
+		Limit(1).
+		Find(&named).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the name of the post: %w", err)
 	}
@@ -57,7 +61,8 @@ func (r *Reader) Holders(ctx context.Context, q record.HolderQuery) ([]procedure
 	return r.expandToPeople(ctx, q, holders)
 }
 
-// dedupeMergedUnits removes each merged unit whose successor is in the list already, itself or through another merged unit.
+// dedupeMergedUnits removes each merged unit whose successor is in the list already, itself or through
+// another merged unit.
 func dedupeMergedUnits(units []store.UnitRow) []store.UnitRow {
 	asked := slicex.Index(units, func(u store.UnitRow) (string, bool) { return u.Code, true })
 	return slices.DeleteFunc(units, func(u store.UnitRow) bool {
@@ -70,7 +75,8 @@ func dedupeMergedUnits(units []store.UnitRow) []store.UnitRow {
 	})
 }
 
-// seatUnits returns the units of a seat: for a seat in the district those of unitsWithPost, else the given ones, even without the post.
+// seatUnits returns the units of a seat: for a seat in the district those of unitsWithPost, else the given ones, even
+// without the post.
 func (r *Reader) seatUnits(ctx context.Context, q record.HolderQuery) ([]store.UnitRow, error) {
 	switch q.Seat.Where {
 	case procedure.AtInitiator:
@@ -91,7 +97,8 @@ func (r *Reader) seatUnits(ctx context.Context, q record.HolderQuery) ([]store.U
 	return nil, db.Invalid(store.CodeSeat, "岗位所在 %.40q 无效", q.Seat.Where)
 }
 
-// initiatorUnits returns the unit that has filed a case or, if that is a community and the seat is a street's post, its street.
+// initiatorUnits returns the unit that has filed a case or, if that is a community and the seat is a street's
+// post, its street.
 func (r *Reader) initiatorUnits(ctx context.Context, q record.HolderQuery) ([]store.UnitRow, error) {
 	filer, err := r.requireUnits(ctx, []string{q.InitiatorUnit})
 	if err != nil || filer[0].Level != string(procedure.Community) || q.Seat.Role.Level() != procedure.Street {
@@ -137,8 +144,8 @@ func (r *Reader) streetsAbove(ctx context.Context, communities []string) ([]stor
 	return rows, db.ErrorOf(result, "read streets")
 }
 
-// unitsWithPost returns the district's enabled units that have ever had the seat's role and, with Seat.EveryUnit, all other enabled units
-// of the role's level. It filters the result with narrowForJoinedStreets.
+// unitsWithPost returns the district's enabled units that have ever had the seat's role and, with Seat.EveryUnit, all
+// other enabled units of the role's level. It filters the result with narrowForJoinedStreets.
 func (r *Reader) unitsWithPost(ctx context.Context, q record.HolderQuery) ([]store.UnitRow, error) {
 	district, err := r.core.Unit(ctx, q.District)
 	if err == nil && district.Joined {
@@ -162,16 +169,20 @@ func (r *Reader) unitsWithPost(ctx context.Context, q record.HolderQuery) ([]sto
 	return r.narrowForJoinedStreets(ctx, q, district, rows)
 }
 
-// Manned reports whether an enabled user holds the post of h on a civil day. If h names a person, that user must be the one.
+// Manned reports whether an enabled user holds the post of h on a civil day. If h names a person, that
+// user must be the one.
 func (r *Reader) Manned(ctx context.Context, h procedure.Holder, day string) (bool, error) {
 	people, err := r.Incumbents(ctx, h, day)
 	return len(people) > 0, err
 }
 
-// narrowForJoinedStreets filters rows, the units with a seat's role, where formerly standalone streets have joined the district. A case
-// filed before its street joined keeps that street's units. A district role counts in a joined street only while somebody holds
-// it; the case's own street is preferred, then the district's units, then the other joined streets.
-func (r *Reader) narrowForJoinedStreets(ctx context.Context, q record.HolderQuery, district record.Unit, rows []store.UnitRow) ([]store.UnitRow, error) {
+// narrowForJoinedStreets filters rows, the units with a seat's role, where formerly standalone streets have joined
+// the district. A case filed before its street joined keeps that street's units. A district role counts in a joined
+// street only while somebody holds it; the case's own street is preferred, then the district's units, then the
+// other joined streets.
+func (r *Reader) narrowForJoinedStreets(
+	ctx context.Context, q record.HolderQuery, district record.Unit, rows []store.UnitRow,
+) ([]store.UnitRow, error) {
 	var joined []store.UnitRow
 	if err := r.db.Read(ctx).Where("district = ? AND joined = ?", district.Code, true).Find(&joined).Error; err != nil {
 		return nil, fmt.Errorf("read the streets that have joined: %w", err)

@@ -10,8 +10,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// Incumbents returns the enabled users who can act for a holder on a civil day, each with all the units in which they hold a post
-// that day. It implements procedure.Staffing.
+// Incumbents returns the enabled users who can act for a holder on a civil day, each with all the units in which they
+// hold a post that day. It implements procedure.Staffing.
 func (r *Reader) Incumbents(ctx context.Context, h procedure.Holder, day string) ([]procedure.Person, error) {
 	if _, system := procedure.ServiceCode(h.User); system {
 		return r.systems.ServiceIncumbents(ctx, h.User)
@@ -45,8 +45,8 @@ func (r *Reader) Incumbents(ctx context.Context, h procedure.Holder, day string)
 	return people, err
 }
 
-// UnmannedTasks returns the open tasks on which no user can act on a civil day: the post is vacant, its holders are disabled, or
-// all are recused. It implements ops.UnmannedTasks.
+// UnmannedTasks returns the open tasks on which no user can act on a civil day: the post is vacant, its holders are
+// disabled, or all are recused. It implements ops.UnmannedTasks.
 func (r *Reader) UnmannedTasks(ctx context.Context, day string) ([]ops.UnmannedTask, error) {
 	scan := func(rows *sql.Rows) (t ops.UnmannedTask, err error) {
 		var body string

@@ -10,17 +10,19 @@ import (
 	"gongzhi/store/db"
 )
 
-// A running case goes on addressing a merged unit by its code. So each post of the successor has an inherited post in the merged
-// unit, with the same holder and term. Tasks, rolls, recusal and messages then need no rule for merges.
+// A running case goes on addressing a merged unit by its code. So each post of the successor has an inherited post in
+// the merged unit, with the same holder and term. Tasks, rolls, recusal and messages then need no rule for merges.
 
-// inheritedInUse hides inherited posts while the merged unit has no running case. Those of a street stay, for its contracts.
+// inheritedInUse hides inherited posts while the merged unit has no running case. Those of a street stay,
+// for its contracts.
 const inheritedInUse = `(NOT ` + inheritedPost + ` OR units.level = 'street' OR EXISTS (SELECT 1 FROM case_holders
 	JOIN cases ON cases.number = case_holders.case_number WHERE case_holders.unit = units.code AND cases.open))`
 
 // inheritedPost selects the inherited posts by the prefix of their ids.
 const inheritedPost = "posts.id LIKE 'inherited-%'"
 
-// inheritPosts replaces the copies of successor's posts in each unit merged into it. It copies no administrator, operator or auditor.
+// inheritPosts replaces the copies of successor's posts in each unit merged into it. It copies no administrator,
+// operator or auditor.
 func inheritPosts(tx *gorm.DB, successor string) error {
 	var merged []string
 	err := db.Fresh(tx).Model(&store.UnitRow{}).Where("merged_into = ?", successor).Pluck("code", &merged).Error
@@ -31,7 +33,8 @@ func inheritPosts(tx *gorm.DB, successor string) error {
 		return fmt.Errorf("clear the inherited posts: %w", err)
 	}
 	var posts []postRow
-	err = tx.Select(postColumns).Where("unit = ? AND role NOT IN ?", successor, procedure.SeparatedRoles()).Find(&posts).Error
+	err = tx.Select(postColumns).Where("unit = ? AND role NOT IN ?", successor, procedure.SeparatedRoles()).
+		Find(&posts).Error
 	if err != nil {
 		return fmt.Errorf("read the posts: %w", err)
 	}
@@ -45,7 +48,8 @@ func inheritPosts(tx *gorm.DB, successor string) error {
 	return db.Upsert(tx, rows, "id")
 }
 
-// requireUnmergedUnit refuses if the unit of the post p has been merged, because its posts then follow those of its successor.
+// requireUnmergedUnit refuses if the unit of the post p has been merged, because its posts then follow
+// those of its successor.
 func requireUnmergedUnit(tx *gorm.DB, p postRow) error {
 	units, err := store.UnitsByCode(tx, []string{p.Unit})
 	if u := units[p.Unit]; err == nil && u.MergedInto != "" {

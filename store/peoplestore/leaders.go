@@ -16,8 +16,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// leaderHolders resolves a seat that names a leader of the filer. Each of the seat's posts is replaced by that person, if
-// the filer has one there and the seat's own division of work names nobody.
+// leaderHolders resolves a seat that names a leader of the filer. Each of the seat's posts is replaced by that person,
+// if the filer has one there and the seat's own division of work names nobody.
 func (r *Reader) leaderHolders(ctx context.Context, q record.HolderQuery) ([]procedure.Holder, error) {
 	kind, own := q.Seat.Leader, q.InitiatorUnit
 	if kind == procedure.OtherLeader {
@@ -62,17 +62,19 @@ func holderOf(p record.Post) procedure.Holder {
 	return procedure.Holder{Unit: p.Unit, UnitName: p.UnitName, Role: p.Role, RoleName: p.Title()}
 }
 
-// readRanks returns the posts that enabled accounts hold on a day in some units. So a superior who has moved elsewhere no
-// longer leads anybody in them.
+// readRanks returns the posts that enabled accounts hold on a day in some units. So a superior who has moved elsewhere
+// no longer leads anybody in them.
 func (r *Reader) readRanks(ctx context.Context, day string, units ...string) (record.Ranks, error) {
-	q := r.postQuery(ctx).Joins("JOIN users ON users.id = posts.user_id").Where("users.disabled = ? AND posts.unit IN ?", false, units)
+	q := r.postQuery(ctx).Joins("JOIN users ON users.id = posts.user_id").
+		Where("users.disabled = ? AND posts.unit IN ?", false, units)
 	return r.readPosts(heldOn(q, day))
 }
 
 // placePosts sets and audits the placements of appointments, each given by the id of one of its posts.
 func placePosts(tx *gorm.DB, placements map[string]record.Placement) error {
 	for _, id := range slices.Sorted(maps.Keys(placements)) {
-		old, err := db.One[postRow](tx.Select(postColumns).Where("id = ?", id), "the post", db.NotFound(store.CodePost, "岗位不存在"))
+		old, err := db.One[postRow](tx.Select(postColumns).Where("id = ?", id), "the post",
+			db.NotFound(store.CodePost, "岗位不存在"))
 		if err != nil {
 			return err
 		}
@@ -98,7 +100,8 @@ func placePosts(tx *gorm.DB, placements map[string]record.Placement) error {
 	return nil
 }
 
-// requireNoCycle refuses if, by the posts that have not ended, one of the superiors that a change names is above himself.
+// requireNoCycle refuses if, by the posts that have not ended, one of the superiors that a change names
+// is above himself.
 func (s *Store) requireNoCycle(tx *gorm.DB, c record.Staffing) error {
 	named := map[string]bool{}
 	for _, p := range c.Posts {
@@ -119,7 +122,8 @@ func (s *Store) requireNoCycle(tx *gorm.DB, c record.Staffing) error {
 	for _, login := range slices.Sorted(maps.Keys(named)) {
 		if record.Ranks(posts).IsAbove(login, login) {
 			u, err := lockUser(tx, login)
-			return cmp.Or(err, db.Conflict("post.cycle", "上级绕成了一个圈：%s会成为自己的上级。请先去掉其中一位的上级", u.Name))
+			return cmp.Or(err,
+				db.Conflict("post.cycle", "上级绕成了一个圈：%s会成为自己的上级。请先去掉其中一位的上级", u.Name))
 		}
 	}
 	return nil

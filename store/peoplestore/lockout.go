@@ -22,9 +22,9 @@ func (attemptRow) TableName() string { return "login_attempts" }
 // attemptRetention is longer than any lockout.
 const attemptRetention = 24 * time.Hour
 
-// CountLoginAttempt atomically counts a sign-in attempt under key before the password is checked, so concurrent guesses cannot pass
-// limit. n is the new count, which restarts after a pause of the duration within. At the limit nothing is counted and n is 0.
-// last is the time of the last counted attempt.
+// CountLoginAttempt atomically counts a sign-in attempt under key before the password is checked, so concurrent guesses
+// cannot pass limit. n is the new count, which restarts after a pause of the duration within. At the limit nothing is
+// counted and n is 0. last is the time of the last counted attempt.
 func (s *Store) CountLoginAttempt(
 	ctx context.Context, key string, at time.Time, within time.Duration, limit int,
 ) (n int, last time.Time, err error) {
@@ -64,6 +64,7 @@ func (s *Store) ClearLoginAttempts(ctx context.Context, keys ...string) error {
 }
 
 func (s *Store) clearOldAttempts(ctx context.Context) error {
-	result := s.db.Write(ctx).Where("at < ?", db.Micros(s.core.EngineTime().Add(-attemptRetention))).Delete(&attemptRow{})
+	result := s.db.Write(ctx).Where("at < ?", db.Micros(s.core.EngineTime().Add(-attemptRetention))).
+		Delete(&attemptRow{})
 	return db.ErrorOf(result, "forget old attempts")
 }

@@ -12,7 +12,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// currentUnits returns units by their codes, in that order and each once, with merged units replaced by their successors.
+// currentUnits returns units by their codes, in that order and each once, with merged units replaced by
+// their successors.
 func (r *Reader) currentUnits(ctx context.Context, codes []string) ([]store.UnitRow, error) {
 	var units []store.UnitRow
 	for _, code := range codes {
@@ -31,9 +32,11 @@ func (r *Reader) currentUnits(ctx context.Context, codes []string) ([]store.Unit
 	return units, nil
 }
 
-// expandToPeople replaces posts by their incumbents, each once, if the seat asks for everyone or for one named user. It returns the
-// posts unchanged for other seats, and if the named user holds none of them.
-func (r *Reader) expandToPeople(ctx context.Context, q record.HolderQuery, posts []procedure.Holder) ([]procedure.Holder, error) {
+// expandToPeople replaces posts by their incumbents, each once, if the seat asks for everyone or for one named user. It
+// returns the posts unchanged for other seats, and if the named user holds none of them.
+func (r *Reader) expandToPeople(
+	ctx context.Context, q record.HolderQuery, posts []procedure.Holder,
+) ([]procedure.Holder, error) {
 	if !q.Seat.Everyone && q.Seat.User == "" {
 		return posts, nil
 	}
@@ -44,8 +47,16 @@ func (r *Reader) expandToPeople(ctx context.Context, q record.HolderQuery, posts
 			return nil, err
 		}
 		for _, p := range incumbents {
-			if (q.Seat.Everyone || p.User == q.Seat.User) && !slices.ContainsFunc(people, func(h procedure.Holder) bool { return h.User == p.User }) {
-				people = append(people, procedure.Holder{Unit: post.Unit, UnitName: post.UnitName, Role: post.Role, RoleName: post.RoleName, User: p.User, UserName: p.Name})
+			if (q.Seat.Everyone || p.User == q.Seat.User) &&
+				!slices.ContainsFunc(people, func(h procedure.Holder) bool { return h.User == p.User }) {
+				people = append(people, procedure.Holder{
+					Unit:     post.Unit,
+					UnitName: post.UnitName,
+					Role:     post.Role,
+					RoleName: post.RoleName,
+					User:     p.User,
+					UserName: p.Name,
+				})
 			}
 		}
 	}
@@ -59,9 +70,12 @@ func (r *Reader) expandToPeople(ctx context.Context, q record.HolderQuery, posts
 	return people, err
 }
 
-// customPostTitle returns the title of the custom post with a role that the unit or one above it owns, or else the role's title.
+// customPostTitle returns the title of the custom post with a role that the unit or one above it owns, or else
+// the role's title.
 func (r *Reader) customPostTitle(ctx context.Context, role procedure.Role, in store.UnitRow) (string, error) {
-	q := r.db.Read(ctx).Model(&customPostRow{}).Where("role = ? AND owner IN ?", string(role), strings.Split(in.Path, "/")).Order("id")
+	q := r.db.Read(ctx).Model(&customPostRow{}).
+		Where("role = ? AND owner IN ?", string(role), strings.Split(in.Path, "/")).
+		Order("id")
 	titles, err := db.Column[string](q, "title", "the title of the post")
 	return append(titles, role.Title())[0], err
 }

@@ -10,8 +10,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// setQualifier sets u.Qualifier, which tells u from namesakes in the district: the name of u's home unit or, if a namesake shares
-// that unit (u.SharesUnit), the result of distinctPost or else the login.
+// setQualifier sets u.Qualifier, which tells u from namesakes in the district: the name of u's home unit or, if a
+// namesake shares that unit (u.SharesUnit), the result of distinctPost or else the login.
 func (r *Reader) setQualifier(ctx context.Context, u *record.User, home string) error {
 	var rows []struct{ ID, Home, UnitName string }
 	err := r.db.Read(ctx).Raw(`SELECT users.id, users.home, own.name AS unit_name FROM users JOIN units ON units.code = users.home
@@ -33,8 +33,8 @@ func (r *Reader) setQualifier(ctx context.Context, u *record.User, home string) 
 	return err
 }
 
-// distinctPost returns the title that all posts in own share, or "" if their titles differ or a post in others has it too. One of several
-// titles would be read as the post in which the user acted.
+// distinctPost returns the title that all posts in own share, or "" if their titles differ or a post in others has it
+// too. One of several titles would be read as the post in which the user acted.
 func distinctPost(own, others []record.Post) string {
 	own = slices.DeleteFunc(slices.Clone(own), func(p record.Post) bool { return p.Title() == "" })
 	if len(own) == 0 {
@@ -48,13 +48,14 @@ func distinctPost(own, others []record.Post) string {
 	return title
 }
 
-// namesakesAmong returns, by login, those of the given users who have a namesake in their district, each with its qualifier. Whatever
-// joins the names of accounts for a sentence calls it. It takes one query if there are none.
+// namesakesAmong returns, by login, those of the given users who have a namesake in their district, each with its
+// qualifier. Whatever joins the names of accounts for a sentence calls it. It takes one query if there are none.
 func (r *Reader) namesakesAmong(ctx context.Context, logins ...string) (map[string]record.User, error) {
 	if len(logins) == 0 {
 		return nil, nil
 	}
-	q := r.db.Read(ctx).Table("users").Where("id IN ?", db.Padded(slices.Compact(slices.Sorted(slices.Values(logins))))).
+	q := r.db.Read(ctx).Table("users").
+		Where("id IN ?", db.Padded(slices.Compact(slices.Sorted(slices.Values(logins))))).
 		Where(`EXISTS (SELECT 1 FROM users AS other JOIN units AS theirs ON theirs.code = other.home JOIN units AS own ON own.code = users.home
 			WHERE other.name = users.name AND other.id <> users.id AND theirs.district = own.district)`)
 	found, err := db.Column[string](q, "id", "namesakes")

@@ -16,7 +16,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// Officers returns the posts of some roles that enabled accounts hold on a civil day, or with an empty day all that were ever held.
+// Officers returns the posts of some roles that enabled accounts hold on a civil day, or with an empty day all
+// that were ever held.
 func (r *Reader) Officers(ctx context.Context, day string, roles ...procedure.Role) ([]record.Post, error) {
 	q := r.postQuery(ctx).Joins("JOIN users ON users.id = posts.user_id")
 	if slices.Contains(roles, procedure.AnyOwnRole) {
@@ -30,22 +31,30 @@ func (r *Reader) Officers(ctx context.Context, day string, roles ...procedure.Ro
 	return r.readPosts(q)
 }
 
-// LockAdmins locks the administrators' posts until the transaction ends. If two administrators end each other's post, the second sees
-// what the first has done.
+// LockAdmins locks the administrators' posts until the transaction ends. If two administrators end each other's post,
+// the second sees what the first has done.
 func LockAdmins(tx *gorm.DB) error {
 	var ids []string
-	err := db.ForUpdate(tx).Model(&postRow{}).Where("role = ?", string(procedure.Admin)).Order("id").Pluck("id", &ids).Error
+	err := db.ForUpdate(tx).Model(&postRow{}).
+		Where("role = ?", string(procedure.Admin)).
+		Order("id").
+		Pluck("id", &ids).Error
 	return db.Wrap(err, "lock the administrators")
 }
 
-// requireAdmin returns a conflict error unless, on day, an enabled administrator governs the unit's area or an area above it.
+// requireAdmin returns a conflict error unless, on day, an enabled administrator governs the unit's area or
+// an area above it.
 func requireAdmin(tx *gorm.DB, unit, day string) error {
 	var own store.UnitRow
 	if err := tx.Where("code = ?", unit).Take(&own).Error; err != nil {
 		return fmt.Errorf("read the unit: %w", err)
 	}
 	var left []store.UnitRow
-	err := heldOn(tx.Model(&store.UnitRow{}).Joins("JOIN posts ON posts.unit = units.code").Joins("JOIN users ON users.id = posts.user_id"), day).
+	err := heldOn(
+		tx.Model(&store.UnitRow{}).Joins("JOIN posts ON posts.unit = units.code").
+			Joins("JOIN users ON users.id = posts.user_id"),
+		day,
+	).
 		Where("users.disabled = ? AND posts.role = ?", false, string(procedure.Admin)).Find(&left).Error
 	if err != nil {
 		return fmt.Errorf("look for an administrator: %w", err)
@@ -61,7 +70,9 @@ func requireAdmin(tx *gorm.DB, unit, day string) error {
 func (s *Store) requireOtherAdmin(tx *gorm.DB, user string) error {
 	day := calendar.DateOf(s.core.CaseTime(tx)).String()
 	var posts []postRow
-	err := heldOn(tx, day).Select(postColumns).Where("user_id = ? AND role = ?", user, string(procedure.Admin)).Find(&posts).Error
+	err := heldOn(tx, day).Select(postColumns).
+		Where("user_id = ? AND role = ?", user, string(procedure.Admin)).
+		Find(&posts).Error
 	if err != nil {
 		return fmt.Errorf("read the posts: %w", err)
 	}
@@ -73,12 +84,14 @@ func (s *Store) requireOtherAdmin(tx *gorm.DB, user string) error {
 	return nil
 }
 
-// checkSeparationOfDuties refuses a post if its user holds another of the mutually exclusive posts (三员分立) in an overlapping term.
+// checkSeparationOfDuties refuses a post if its user holds another of the mutually exclusive posts (三员分立) in an
+// overlapping term.
 func checkSeparationOfDuties(tx *gorm.DB, p postRow) error {
 	if !slices.Contains(procedure.SeparatedRoles(), procedure.Role(p.Role)) {
 		return nil
 	}
-	q := tx.Where("user_id = ? AND role IN ? AND role <> ? AND (to_day = ? OR to_day >= ?)", *p.UserID, procedure.SeparatedRoles(), p.Role, "", p.FromDay)
+	q := tx.Where("user_id = ? AND role IN ? AND role <> ? AND (to_day = ? OR to_day >= ?)",
+		*p.UserID, procedure.SeparatedRoles(), p.Role, "", p.FromDay)
 	if p.ToDay != "" {
 		q = q.Where("from_day <= ?", p.ToDay)
 	}
@@ -90,8 +103,9 @@ func checkSeparationOfDuties(tx *gorm.DB, p postRow) error {
 		procedure.Role(other.Role).Title(), procedure.Role(p.Role).Title())
 }
 
-// SettleProposedChange applies the change in request if proposal p is confirmed. request is the JSON of a record.Watched, a change
-// to an officer or to the rules. Whether p is confirmed or not, it returns request without the password's hash, for storing.
+// SettleProposedChange applies the change in request if proposal p is confirmed. request is the JSON of a
+// record.Watched, a change to an officer or to the rules. Whether p is confirmed or not, it returns request without the
+// password's hash, for storing.
 func (s *Store) SettleProposedChange(tx *gorm.DB, request string, p ops.Proposal) (string, error) {
 	w, err := db.Decode[record.Watched](request)
 	if err != nil {
@@ -106,8 +120,8 @@ func (s *Store) SettleProposedChange(tx *gorm.DB, request string, p ops.Proposal
 	return db.Encode(w)
 }
 
-// applyProposedChange carries out a confirmed proposal: new rules, an appointment, its placement or its end, disabling or enabling an account, or
-// a reset of its credentials, of which the holder is notified.
+// applyProposedChange carries out a confirmed proposal: new rules, an appointment, its placement or its end, disabling
+// or enabling an account, or a reset of its credentials, of which the holder is notified.
 func (s *Store) applyProposedChange(tx *gorm.DB, w record.Watched, p ops.Proposal) error {
 	switch {
 	case w.Rules != nil:
@@ -151,7 +165,8 @@ func (s *Store) applyProposedChange(tx *gorm.DB, w record.Watched, p ops.Proposa
 	return s.changeUser(tx, w.User, record.UserChange{PasswordHash: &w.Password, Given: true})
 }
 
-// endPostUnlessEnded calls endPost to make day the last day of a post, unless its term already ends on or before that day.
+// endPostUnlessEnded calls endPost to make day the last day of a post, unless its term already ends on
+// or before that day.
 func endPostUnlessEnded(tx *gorm.DB, id, day string) error {
 	var ended int64
 	err := tx.Model(&postRow{}).Where("id = ? AND to_day <> '' AND to_day <= ?", id, day).Count(&ended).Error

@@ -11,7 +11,9 @@ import (
 )
 
 // officeHolders returns the office of a seat in each unit, or the unit's head where that office has nobody.
-func (r *Reader) officeHolders(ctx context.Context, q record.HolderQuery, units []store.UnitRow) (holders []procedure.Holder, _ error) {
+func (r *Reader) officeHolders(
+	ctx context.Context, q record.HolderQuery, units []store.UnitRow,
+) (holders []procedure.Holder, _ error) {
 	for _, u := range units {
 		office := procedure.OfficeRole(procedure.Level(u.Level), q.Seat.Role.Title())
 		h := procedure.Holder{Unit: u.Code, UnitName: u.Name}.InRole(office)
@@ -27,7 +29,8 @@ func (r *Reader) officeHolders(ctx context.Context, q record.HolderQuery, units 
 	return holders, nil
 }
 
-// postOrHead returns the head of the post's unit if the post is vacant and the head's is not. Otherwise it returns the post.
+// postOrHead returns the head of the post's unit if the post is vacant and the head's is not. Otherwise it
+// returns the post.
 func (r *Reader) postOrHead(ctx context.Context, post procedure.Holder, day string) (procedure.Holder, error) {
 	for _, h := range []procedure.Holder{post, post.HeadOfUnit()} {
 		if manned, err := r.Manned(ctx, h, day); err != nil || manned {
@@ -37,7 +40,8 @@ func (r *Reader) postOrHead(ctx context.Context, post procedure.Holder, day stri
 	return post, nil
 }
 
-// carries returns the SQL condition that a row of the table posts carries a role, as record.Post.Carries does. role is an SQL expression.
+// carries returns the SQL condition that a row of the table posts carries a role, as record.Post.Carries does. role is
+// an SQL expression.
 func carries(role string) string {
 	written := "posts.office"
 	for _, space := range procedure.OfficeSpaces {
@@ -50,6 +54,6 @@ func carries(role string) string {
 	unasked := slicex.FilterMap(procedure.GrantableRoles(), func(r procedure.Role) (string, bool) {
 		return "'" + string(r) + "'", !record.CanBeAsked(r)
 	})
-	return "(posts.role = " + role + " OR " + role + " LIKE 'office.%' AND posts.role NOT IN (" + strings.Join(unasked, ", ") + ")" +
-		" AND " + written + " IN (" + name + ", " + name + " || '公室'))"
+	return "(posts.role = " + role + " OR " + role + " LIKE 'office.%' AND posts.role NOT IN (" +
+		strings.Join(unasked, ", ") + ")" + " AND " + written + " IN (" + name + ", " + name + " || '公室'))"
 }

@@ -13,20 +13,28 @@ import (
 	"gongzhi/store/db"
 )
 
-// SavePost stores a post (岗位) with savePost: it replaces the post of the same id or adds one, with a new id if p has none. A post
-// without a user is vacant.
+// SavePost stores a post (岗位) with savePost: it replaces the post of the same id or adds one, with a new id if p has
+// none. A post without a user is vacant.
 func (s *Store) SavePost(ctx context.Context, p record.Post) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return savePost(tx, p) })
 }
 
-// savePost validates, stores and audits a post, makes its unit the user's home unit, and renews the unit's inherited posts. It
-// refuses a post of a merged unit, and a new post that breaks the separation of duties.
+// savePost validates, stores and audits a post, makes its unit the user's home unit, and renews the unit's inherited
+// posts. It refuses a post of a merged unit, and a new post that breaks the separation of duties.
 func savePost(tx *gorm.DB, p record.Post) error {
 	if err := checkTerm(p.From, p.To); err != nil {
 		return err
 	}
-	row := postRow{ID: db.NewID(p.ID), Unit: p.Unit, Role: string(p.Role), RoleName: p.RoleName, Custom: p.Custom, FromDay: p.From, ToDay: p.To,
-		Placement: p.Placement}
+	row := postRow{
+		ID:        db.NewID(p.ID),
+		Unit:      p.Unit,
+		Role:      string(p.Role),
+		RoleName:  p.RoleName,
+		Custom:    p.Custom,
+		FromDay:   p.From,
+		ToDay:     p.To,
+		Placement: p.Placement,
+	}
 	if p.User != "" {
 		row.UserID = &p.User
 		if err := db.RequireRow(tx, "users", "id", p.User, store.CodeUser, "账号"); err != nil {
@@ -89,7 +97,8 @@ func (s *Store) EndPost(ctx context.Context, id, day string) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return endPost(tx, id, day) })
 }
 
-// endPost makes day a post's last day, and audits that. It refuses a merged unit's post, and that of an area's last administrator.
+// endPost makes day a post's last day, and audits that. It refuses a merged unit's post, and that of an area's
+// last administrator.
 func endPost(tx *gorm.DB, id, day string) error {
 	last, err := calendar.ParseDate(day)
 	if err != nil {
@@ -98,7 +107,8 @@ func endPost(tx *gorm.DB, id, day string) error {
 	if err := LockAdmins(tx); err != nil {
 		return err
 	}
-	old, err := db.One[postRow](db.ForUpdate(tx).Select(postColumns).Where("id = ?", id), "the post", db.NotFound(store.CodePost, "岗位不存在"))
+	old, err := db.One[postRow](db.ForUpdate(tx).Select(postColumns).Where("id = ?", id), "the post",
+		db.NotFound(store.CodePost, "岗位不存在"))
 	if err != nil {
 		return err
 	}
@@ -130,13 +140,18 @@ func appointmentOf(tx *gorm.DB, p postRow) *gorm.DB {
 	if p.Custom == "" {
 		return tx.Model(&postRow{}).Where("id = ?", p.ID)
 	}
-	return tx.Model(&postRow{}).Where("custom = ? AND user_id = ? AND unit = ? AND to_day = ?", p.Custom, p.UserID, p.Unit, p.ToDay)
+	return tx.Model(&postRow{}).Where("custom = ? AND user_id = ? AND unit = ? AND to_day = ?",
+		p.Custom, p.UserID, p.Unit, p.ToDay)
 }
 
-// postQuery starts a sorted query of posts with their units' names. It omits inherited posts that are not in use (inheritedInUse).
+// postQuery starts a sorted query of posts with their units' names. It omits inherited posts that are not in use
+// (inheritedInUse).
 func (r *Reader) postQuery(ctx context.Context) *gorm.DB {
-	return r.db.Read(ctx).Select(postColumns + ", units.name AS unit_name").Joins("JOIN units ON units.code = posts.unit").
-		Where(inheritedInUse).Order("units.merged_into, posts.unit, posts.role, posts.id")
+	return r.db.Read(ctx).
+		Select(postColumns + ", units.name AS unit_name").
+		Joins("JOIN units ON units.code = posts.unit").
+		Where(inheritedInUse).
+		Order("units.merged_into, posts.unit, posts.role, posts.id")
 }
 
 func (r *Reader) readPosts(q *gorm.DB) ([]record.Post, error) {
@@ -150,7 +165,8 @@ func heldOn(q *gorm.DB, day string) *gorm.DB {
 
 // Post returns the post with this id, or a not-found error with the code CodePost.
 func (r *Reader) Post(ctx context.Context, id string) (record.Post, error) {
-	return db.Get(r.postQuery(ctx).Where("posts.id = ?", id), "the post", db.NotFound(store.CodePost, "岗位不存在"), postRow.post)
+	return db.Get(r.postQuery(ctx).Where("posts.id = ?", id), "the post", db.NotFound(store.CodePost, "岗位不存在"),
+		postRow.post)
 }
 
 // PostsOf returns the posts a user holds on a civil day.

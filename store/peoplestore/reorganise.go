@@ -14,8 +14,11 @@ import (
 // unendedPosts returns the posts of some units that have not ended before the day of the reorganisation.
 func unendedPosts(o *store.Reorganiser, units any) ([]postRow, error) {
 	var posts []postRow
-	result := o.TX.Select(postColumns+", users.name AS user_name").Joins("LEFT JOIN users ON users.id = posts.user_id").
-		Where("posts.unit IN (?) AND (posts.to_day = '' OR posts.to_day >= ?)", units, o.Day.String()).Order("posts.role, posts.id").Find(&posts)
+	result := o.TX.Select(postColumns+", users.name AS user_name").
+		Joins("LEFT JOIN users ON users.id = posts.user_id").
+		Where("posts.unit IN (?) AND (posts.to_day = '' OR posts.to_day >= ?)", units, o.Day.String()).
+		Order("posts.role, posts.id").
+		Find(&posts)
 	return posts, db.ErrorOf(result, "read the posts")
 }
 
@@ -27,8 +30,8 @@ func (p postRow) covers(q postRow, today string) bool {
 		p.FromDay <= max(q.FromDay, today) && (p.ToDay == "" || (q.ToDay != "" && q.ToDay <= p.ToDay))
 }
 
-// MergePosts moves a merged unit's accounts and unended posts to its successor, under their ids so that sessions stay valid. It ends
-// a post instead if its holder already has that role in the successor.
+// MergePosts moves a merged unit's accounts and unended posts to its successor, under their ids so that sessions stay
+// valid. It ends a post instead if its holder already has that role in the successor.
 func MergePosts(o *store.Reorganiser) error {
 	own, err := unendedPosts(o, []string{o.Unit})
 	if err != nil {
@@ -43,7 +46,8 @@ func MergePosts(o *store.Reorganiser) error {
 		column, value := "unit", o.To
 		if slices.ContainsFunc(there, func(q postRow) bool { return q.covers(p, o.Day.String()) }) {
 			column, value = "to_day", o.Day.AddDays(-1).String()
-		} else if p.UserID != nil && !slices.Contains(moved, p.holderAndRole()) { // a custom post has a row for each duty
+		} else if p.UserID != nil && !slices.Contains(moved, p.holderAndRole()) {
+			// a custom post has a row for each duty
 			moved = append(moved, p.holderAndRole())
 		}
 		if err := o.TX.Model(&postRow{}).Where("id = ?", p.ID).Update(column, value).Error; err != nil {
@@ -51,7 +55,8 @@ func MergePosts(o *store.Reorganiser) error {
 		}
 	}
 	if len(moved) > 0 {
-		o.AddEffect("%d 个岗位转到「%s」：%s。不再担任的，合并后请免去。", len(moved), o.After[o.To].Name, strings.Join(moved, "、"))
+		o.AddEffect("%d 个岗位转到「%s」：%s。不再担任的，合并后请免去。",
+			len(moved), o.After[o.To].Name, strings.Join(moved, "、"))
 	}
 	if err := o.TX.Model(&userRow{}).Where("home = ?", o.Unit).Update("home", o.To).Error; err != nil {
 		return fmt.Errorf("move the accounts: %w", err)
@@ -59,7 +64,8 @@ func MergePosts(o *store.Reorganiser) error {
 	return inheritPosts(o.TX, o.To)
 }
 
-// JoinCustomPosts hands a joining street's custom posts to the district, and appends the street's name to titles that are taken.
+// JoinCustomPosts hands a joining street's custom posts to the district, and appends the street's name to
+// titles that are taken.
 func JoinCustomPosts(o *store.Reorganiser) error {
 	var rows []customPostRow
 	if err := o.TX.Where("owner IN ?", []string{o.Unit, o.To}).Order("title").Find(&rows).Error; err != nil {
@@ -70,7 +76,9 @@ func JoinCustomPosts(o *store.Reorganiser) error {
 		if row.Owner != o.Unit {
 			continue
 		}
-		if slices.ContainsFunc(rows, func(other customPostRow) bool { return other.Owner == o.To && other.Title == row.Title }) {
+		if slices.ContainsFunc(rows, func(other customPostRow) bool {
+			return other.Owner == o.To && other.Title == row.Title
+		}) {
 			row.Title += "（" + o.Before[o.Unit].Name + "）"
 		}
 		row.Owner, row.Version = o.To, row.Version+1
@@ -88,9 +96,9 @@ func JoinCustomPosts(o *store.Reorganiser) error {
 	return nil
 }
 
-// JoinPosts ends the posts of a joining street's administrator, operator and auditor if the district has its own, since they would
-// govern the whole district. If the district has none, the street's officer keeps the post, and widenTrust applies. The street's
-// other district-level posts stay for the running cases: see narrowForJoinedStreets.
+// JoinPosts ends the posts of a joining street's administrator, operator and auditor if the district has its own, since
+// they would govern the whole district. If the district has none, the street's officer keeps the post, and widenTrust
+// applies. The street's other district-level posts stay for the running cases: see narrowForJoinedStreets.
 func JoinPosts(o *store.Reorganiser) error {
 	posts, err := unendedPosts(o, store.UnitsUnderPath(o.TX, o.After[o.To].Path))
 	if err != nil {
@@ -100,7 +108,10 @@ func JoinPosts(o *store.Reorganiser) error {
 	for _, p := range posts {
 		role := procedure.Role(p.Role)
 		replaces := func(q postRow) bool {
-			return q.Role == p.Role && q.UserID != nil && q.FromDay <= o.Day.String() && !slices.Contains(o.Moved, q.Unit)
+			return q.Role == p.Role &&
+				q.UserID != nil &&
+				q.FromDay <= o.Day.String() &&
+				!slices.Contains(o.Moved, q.Unit)
 		}
 		switch {
 		case p.UserID == nil || !slices.Contains(o.Moved, p.Unit) || !role.IsDistrictRole():
@@ -131,10 +142,12 @@ func JoinPosts(o *store.Reorganiser) error {
 	return nil
 }
 
-// MoveTrust gives each controlRow.Anchor, the area in which a user is trusted as a first officer, the new path of its moved unit.
+// MoveTrust gives each controlRow.Anchor, the area in which a user is trusted as a first officer, the new path
+// of its moved unit.
 func MoveTrust(o *store.Reorganiser) error {
 	for _, code := range o.Moved {
-		err := o.TX.Model(&controlRow{}).Where("anchor = ?", o.Before[code].Path).Update("anchor", o.After[code].Path).Error
+		err := o.TX.Model(&controlRow{}).Where("anchor = ?", o.Before[code].Path).
+			Update("anchor", o.After[code].Path).Error
 		if err != nil {
 			return fmt.Errorf("move the trust in the first officers: %w", err)
 		}
@@ -142,9 +155,11 @@ func MoveTrust(o *store.Reorganiser) error {
 	return nil
 }
 
-// widenTrust changes the area in which user is trusted as a first officer (controlRow.Anchor) from the joining street to its district.
+// widenTrust changes the area in which user is trusted as a first officer (controlRow.Anchor) from the joining
+// street to its district.
 func widenTrust(o *store.Reorganiser, user string) error {
 	street := o.After[o.Unit]
-	result := o.TX.Model(&controlRow{}).Where("user_id = ? AND anchor = ?", user, street.Path).Update("anchor", record.AreaOf(street))
+	result := o.TX.Model(&controlRow{}).Where("user_id = ? AND anchor = ?", user, street.Path).
+		Update("anchor", record.AreaOf(street))
 	return db.ErrorOf(result, "trust the officer in the district")
 }

@@ -30,7 +30,9 @@ func (sessionRow) TableName() string { return "sessions" }
 // FindCtx returns the data of a session that has not ended.
 func (x Sessions) FindCtx(ctx context.Context, token string) ([]byte, bool, error) {
 	var data []byte
-	err := x.s.db.Read(ctx).Raw("SELECT data FROM sessions WHERE token = ? AND expiry > ?", db.Hash([]byte(token)), db.Micros(x.s.core.EngineTime())).
+	err := x.s.db.Read(ctx).
+		Raw("SELECT data FROM sessions WHERE token = ? AND expiry > ?",
+			db.Hash([]byte(token)), db.Micros(x.s.core.EngineTime())).
 		Row().Scan(&data)
 	if errors.Is(err, sql.ErrNoRows) {
 		return nil, false, nil
@@ -57,14 +59,16 @@ func (x Sessions) Save(ctx context.Context, user, token string, data []byte, exp
 // OfUser returns the data of a user's sessions, by the hashes of their tokens.
 func (x Sessions) OfUser(ctx context.Context, user string) (map[string][]byte, error) {
 	var rows []sessionRow
-	err := x.s.db.Read(ctx).Where("user_id = ? AND expiry > ?", user, db.Micros(x.s.core.EngineTime())).Find(&rows).Error
+	err := x.s.db.Read(ctx).Where("user_id = ? AND expiry > ?", user, db.Micros(x.s.core.EngineTime())).
+		Find(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the sessions: %w", err)
 	}
 	return slicex.Index(rows, func(r sessionRow) (string, []byte) { return r.Token, r.Data }), nil
 }
 
-// End expires the sessions whose token hashes (see OfUser) are in names, and erases their data. Sweep deletes their rows later.
+// End expires the sessions whose token hashes (see OfUser) are in names, and erases their data. Sweep deletes
+// their rows later.
 func (x Sessions) End(ctx context.Context, names ...string) error {
 	result := x.s.db.Write(ctx).Model(&sessionRow{}).Where("token IN ?", names).
 		Updates(map[string]any{"data": []byte{}, "expiry": db.Micros(x.s.core.EngineTime())})
@@ -96,11 +100,13 @@ const endedSessionRetention = time.Minute
 
 // Sweep deletes the sessions that ended at least endedSessionRetention ago, and returns how many.
 func (x Sessions) Sweep(ctx context.Context) (int64, error) {
-	result := x.s.db.Write(ctx).Where("expiry <= ?", db.Micros(x.s.core.EngineTime().Add(-endedSessionRetention))).Delete(&sessionRow{})
+	result := x.s.db.Write(ctx).Where("expiry <= ?", db.Micros(x.s.core.EngineTime().Add(-endedSessionRetention))).
+		Delete(&sessionRow{})
 	return result.RowsAffected, db.ErrorOf(result, "sweep sessions")
 }
 
-// ClearLeftovers deletes ended sessions, old sign-in attempts and expired audit entries. Old idempotency keys are deleted by later writes.
+// ClearLeftovers deletes ended sessions, old sign-in attempts and expired audit entries. Old idempotency keys are
+// deleted by later writes.
 func (s *Store) ClearLeftovers(ctx context.Context) error {
 	if err := errors.Join(s.clearOldAttempts(ctx), s.core.ClearOldAuditEntries(ctx)); err != nil {
 		return err

@@ -11,8 +11,8 @@ import (
 	"gongzhi/internal/record"
 )
 
-// ApplyStaffing changes units, custom posts, accounts, posts and contacts in one audited transaction. It skips posts already held,
-// and refuses a cycle of superiors.
+// ApplyStaffing changes units, custom posts, accounts, posts and contacts in one audited transaction. It skips posts
+// already held, and refuses a cycle of superiors.
 func (s *Store) ApplyStaffing(ctx context.Context, c record.Staffing) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if err := LockAdmins(tx); err != nil { // two such changes wait for each other
@@ -40,8 +40,11 @@ func (s *Store) ApplyStaffing(ctx context.Context, c record.Staffing) error {
 		}
 		for _, p := range c.Posts {
 			var has int64
-			err := tx.Model(&postRow{}).Where("user_id = ? AND unit = ? AND role = ? AND custom = ? AND from_day <= ?", p.User, p.Unit, string(p.Role), p.Custom, p.From).
-				Where("to_day = '' OR (? <> '' AND to_day >= ?)", p.To, p.To).Count(&has).Error
+			err := tx.Model(&postRow{}).
+				Where("user_id = ? AND unit = ? AND role = ? AND custom = ? AND from_day <= ?",
+					p.User, p.Unit, string(p.Role), p.Custom, p.From).
+				Where("to_day = '' OR (? <> '' AND to_day >= ?)", p.To, p.To).
+				Count(&has).Error
 			if err != nil {
 				return fmt.Errorf("look for the post: %w", err)
 			}

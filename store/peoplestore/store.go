@@ -1,4 +1,5 @@
-// Package peoplestore persists accounts with their sessions and credentials, posts and delegations, and finds who holds a seat of a case.
+// Package peoplestore persists accounts with their sessions and credentials, posts and delegations, and finds who holds
+// a seat of a case.
 package peoplestore
 
 import (
@@ -25,10 +26,12 @@ type Store struct {
 // New returns the store on the core's database, and registers its encrypted columns with the core.
 func New(core *store.Store, systems *systemstore.Reader) *Store {
 	s := &Store{Reader: &Reader{db: core.ReadDB(), core: core.Reader(), systems: systems}, db: core.DB(), core: core}
-	core.RegisterPersonal("people", store.Personal{Sealed: []rolls.Column{
-		core.EncryptedColumn("动态口令", "factors", "secret", store.ByKey(factorOwner), "user_id"),
-		core.EncryptedColumn("动态口令", "factors", "prepared", store.ByKey(factorOwner), "user_id"),
-		core.EncryptedColumn("工作人员的手机和邮箱", "contacts", "addresses", store.ByKey(contactOwner), "user_id"),
-	}})
+	core.RegisterPersonal("people", store.Personal{
+		Sealed: []rolls.Column{
+			core.EncryptedColumn("动态口令", "factors", "secret", store.ByKey(factorOwner), "user_id"),
+			core.EncryptedColumn("动态口令", "factors", "prepared", store.ByKey(factorOwner), "user_id"),
+			core.EncryptedColumn("工作人员的手机和邮箱", "contacts", "addresses", store.ByKey(contactOwner), "user_id"),
+		},
+	})
 	return s
 }

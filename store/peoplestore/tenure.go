@@ -14,8 +14,9 @@ import (
 	"gongzhi/store/db"
 )
 
-// Confers returns the SQL condition that a row of the table posts entitles its user to act for a task's holder, as access.Confers does.
-// unit, role and user are SQL expressions for that holder. The post's term is not checked. Inherited posts cover merged units.
+// Confers returns the SQL condition that a row of the table posts entitles its user to act for a task's holder, as
+// access.Confers does. unit, role and user are SQL expressions for that holder. The post's term is not checked.
+// Inherited posts cover merged units.
 func Confers(unit, role, user string) string {
 	return "(posts.unit = " + unit + " AND (" + user + " = '' OR posts.user_id = " + user + ") AND (" + carries(role) +
 		" OR " + user + " <> '' AND " + role + " = '' AND posts.role NOT IN ('unit.reader', 'district.reader')))"
@@ -24,7 +25,8 @@ func Confers(unit, role, user string) string {
 // givenHolder is a table with one row for Confers, made of three arguments.
 const givenHolder = "(SELECT CAST(? AS TEXT) AS u, CAST(? AS TEXT) AS r, CAST(? AS TEXT) AS p) AS held"
 
-// StaffSince returns everybody who has held a post in a unit at some time between a moment and today. Units that were merged count as one.
+// StaffSince returns everybody who has held a post in a unit at some time between a moment and today. Units that were
+// merged count as one.
 func StaffSince(tx *gorm.DB, unit string, since time.Time, today string) ([]record.User, error) {
 	var staff []record.User
 	scan := func(rows *sql.Rows) error {
@@ -33,7 +35,8 @@ func StaffSince(tx *gorm.DB, unit string, since time.Time, today string) ([]reco
 		if err := rows.Scan(&u.ID, &u.Name, &post.From, &post.To); err != nil {
 			return err
 		}
-		if post.HeldSince(since, today) && !slices.ContainsFunc(staff, func(o record.User) bool { return o.ID == u.ID }) {
+		if post.HeldSince(since, today) &&
+			!slices.ContainsFunc(staff, func(o record.User) bool { return o.ID == u.ID }) {
 			staff = append(staff, u)
 		}
 		return nil
@@ -45,8 +48,8 @@ func StaffSince(tx *gorm.DB, unit string, since time.Time, today string) ([]reco
 	return staff, db.Wrap(err, "read the staff of a unit")
 }
 
-// StaffSinceFiling returns the ids and names of all who have held a post in a unit since a case was filed. An empty unit is the one that
-// filed it. A case without events has none.
+// StaffSinceFiling returns the ids and names of all who have held a post in a unit since a case was filed. An empty
+// unit is the one that filed it. A case without events has none.
 func (r *Reader) StaffSinceFiling(ctx context.Context, number, unit, today string) ([]record.User, error) {
 	var rows []struct {
 		Unit      string

@@ -53,8 +53,15 @@ func (postRow) TableName() string { return "posts" }
 
 func (r postRow) post() (record.Post, error) {
 	p := record.Post{
-		ID: r.ID, Unit: r.Unit, UnitName: r.UnitName, Role: procedure.Role(r.Role), RoleName: r.RoleName, Custom: r.Custom,
-		From: r.FromDay, To: r.ToDay, Placement: r.Placement,
+		ID:        r.ID,
+		Unit:      r.Unit,
+		UnitName:  r.UnitName,
+		Role:      procedure.Role(r.Role),
+		RoleName:  r.RoleName,
+		Custom:    r.Custom,
+		From:      r.FromDay,
+		To:        r.ToDay,
+		Placement: r.Placement,
 	}
 	if r.UserID != nil {
 		p.User = *r.UserID
@@ -62,12 +69,14 @@ func (r postRow) post() (record.Post, error) {
 	return p, nil
 }
 
-// CreateUser adds an account with the hash of its password. It returns a conflict error (CodeUserExists) if the login is taken.
+// CreateUser adds an account with the hash of its password. It returns a conflict error (CodeUserExists) if
+// the login is taken.
 func (s *Store) CreateUser(ctx context.Context, u record.User, passwordHash string) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.createUser(tx, u, passwordHash) })
 }
 
-// createUser validates, inserts and audits an account, and records that its creator could sign in to it. It refuses a taken login.
+// createUser validates, inserts and audits an account, and records that its creator could sign in to it. It
+// refuses a taken login.
 func (s *Store) createUser(tx *gorm.DB, u record.User, passwordHash string) error {
 	if u.ID == "" || u.Name == "" {
 		return db.Invalid(store.CodeUser, "账号和姓名不能为空")
@@ -75,8 +84,14 @@ func (s *Store) createUser(tx *gorm.DB, u record.User, passwordHash string) erro
 	if err := db.CheckText(u.ID, u.Name); err != nil {
 		return err
 	}
-	row := userRow{ID: u.ID, Name: u.Name, Disabled: u.Disabled, PasswordHash: passwordHash,
-		PasswordSince: db.Micros(s.core.EngineTime()), PasswordGiven: u.PasswordGiven}
+	row := userRow{
+		ID:            u.ID,
+		Name:          u.Name,
+		Disabled:      u.Disabled,
+		PasswordHash:  passwordHash,
+		PasswordSince: db.Micros(s.core.EngineTime()),
+		PasswordGiven: u.PasswordGiven,
+	}
 	if by, known := record.AuditActorOf(tx.Statement.Context); known {
 		row.Home = by.By.Unit
 	}
@@ -106,9 +121,10 @@ func (s *Store) SetPassword(ctx context.Context, id, passwordHash string) error 
 	return s.ChangeUser(ctx, id, record.UserChange{PasswordHash: &passwordHash})
 }
 
-// ChangeUser updates only the fields of an account that c sets (see changeUser), so concurrent changes do not overwrite each other.
-// Setting another user's password records that the caller could sign in as that user, who is notified. Setting one's own records
-// that a password given by somebody else is replaced. A disabled account keeps its posts, but cannot act in them.
+// ChangeUser updates only the fields of an account that c sets (see changeUser), so concurrent changes do not overwrite
+// each other. Setting another user's password records that the caller could sign in as that user, who is notified.
+// Setting one's own records that a password given by somebody else is replaced. A disabled account keeps its posts, but
+// cannot act in them.
 func (s *Store) ChangeUser(ctx context.Context, id string, c record.UserChange) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if c.PasswordHash != nil {
@@ -123,8 +139,8 @@ func (s *Store) ChangeUser(ctx context.Context, id string, c record.UserChange) 
 	})
 }
 
-// changeUser applies and audits a change to an account, and adds a replaced password to the former ones. Disabling the account
-// unbinds its identities, and is refused for an area's last administrator.
+// changeUser applies and audits a change to an account, and adds a replaced password to the former ones. Disabling the
+// account unbinds its identities, and is refused for an area's last administrator.
 func (s *Store) changeUser(tx *gorm.DB, id string, c record.UserChange) error {
 	values := map[string]any{}
 	if c.Name != nil {
@@ -177,9 +193,11 @@ func (s *Store) changeUser(tx *gorm.DB, id string, c record.UserChange) error {
 	return auditUser(tx, old, c)
 }
 
-// UserByLogin returns the account with this login, with all its posts, and its password's hash; or a not-found error (CodeUser).
+// UserByLogin returns the account with this login, with all its posts, and its password's hash; or a not-found
+// error (CodeUser).
 func (r *Reader) UserByLogin(ctx context.Context, id string) (record.User, string, error) {
-	row, err := db.One[userRow](r.db.Read(ctx).Where("id = ?", id), "the user", db.NotFound(store.CodeUser, "账号 %.40q 不存在", id))
+	row, err := db.One[userRow](r.db.Read(ctx).Where("id = ?", id), "the user",
+		db.NotFound(store.CodeUser, "账号 %.40q 不存在", id))
 	if err != nil {
 		return record.User{}, "", err
 	}
@@ -211,14 +229,17 @@ func (r *Reader) Users(ctx context.Context, f record.UserFilter) ([]record.User,
 	}
 	if f.Area != "" {
 		standing := func() *gorm.DB {
-			return db.Fresh(q).Table("posts").Select("user_id").Where("user_id IS NOT NULL AND (to_day = ? OR to_day >= ?)", "", f.Day)
+			return db.Fresh(q).Table("posts").
+				Select("user_id").
+				Where("user_id IS NOT NULL AND (to_day = ? OR to_day >= ?)", "", f.Day)
 		}
 		q = q.Where(db.Fresh(q).Where("id IN (?)", standing().Where("unit IN (?)", store.UnitsUnderPath(q, f.Area))).
 			Or("id NOT IN (?) AND (home = ? OR home IN (?))", standing(), "", store.UnitsUnderPath(q, f.Area)))
 	}
 	if f.Text != "" {
 		at := matchingPeople(joinHeldPosts(db.Fresh(q)), f.Text).Select("posts.user_id")
-		q = q.Where(store.Containing(db.Fresh(q), "lower(id)", f.Text).Or(store.Containing(db.Fresh(q), "lower(name)", f.Text)).Or("id IN (?)", at))
+		q = q.Where(store.Containing(db.Fresh(q), "lower(id)", f.Text).
+			Or(store.Containing(db.Fresh(q), "lower(name)", f.Text)).Or("id IN (?)", at))
 	}
 	var rows []userRow
 	if err := q.Find(&rows).Error; err != nil {

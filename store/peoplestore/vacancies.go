@@ -6,8 +6,9 @@ import (
 	"gongzhi/store/db"
 )
 
-// withVacancies begins a query with the tables held (the holders of some tasks), valid (the posts of a day, which it takes as two
-// arguments) and vacant. Holders are few and tasks are many, so it asks once for each holder whether the post is held.
+// withVacancies begins a query with the tables held (the holders of some tasks), valid (the posts of a day, which
+// it takes as two arguments) and vacant. Holders are few and tasks are many, so it asks once for each holder
+// whether the post is held.
 func withVacancies(tasks string) string {
 	return `WITH held AS (
 			SELECT DISTINCT holder_unit AS u, holder_role AS r, holder_user AS p FROM ` + tasks + `
@@ -44,16 +45,18 @@ func (r *Reader) unmannedTasks() string {
 	return r.tasksBy("tasks_unmanned") + ` WHERE open = TRUE AND body LIKE '%"unmanned":true%'`
 }
 
-// vacantTasks returns a table of the open tasks of vacant holders. OFFSET makes PostgreSQL look up each holder, and not read all open tasks.
+// vacantTasks returns a table of the open tasks of vacant holders. OFFSET makes PostgreSQL look up each holder, and not
+// read all open tasks.
 func (r *Reader) vacantTasks() string {
 	if r.db.Postgres() {
-		return "vacant CROSS JOIN LATERAL (SELECT id, case_number, body FROM " + r.openTasks() + ofHolder + " OFFSET 0) AS waiting"
+		return "vacant CROSS JOIN LATERAL (SELECT id, case_number, body FROM " + r.openTasks() + ofHolder +
+			" OFFSET 0) AS waiting"
 	}
 	return "(SELECT id, case_number, body FROM vacant CROSS JOIN " + r.openTasks() + ofHolder + ") AS waiting"
 }
 
-// CasesOfFilledPosts lists up to limit cases above after with a task that is marked unmanned, although its post is held on day. The
-// placeholder for a missing post names the district, and counts once any unit there has the post.
+// CasesOfFilledPosts lists up to limit cases above after with a task that is marked unmanned, although its post is held
+// on day. The placeholder for a missing post names the district, and counts once any unit there has the post.
 func (r *Reader) CasesOfFilledPosts(ctx context.Context, day, after string, limit int) ([]string, error) {
 	return db.Gather(r.db.Read(ctx), "the cases of filled posts", db.ScanText, withVacancies(r.unmannedTasks())+`, filled AS (
 			SELECT u, r, p FROM held EXCEPT SELECT u, r, p FROM vacant WHERE NOT EXISTS (
@@ -63,7 +66,8 @@ func (r *Reader) CasesOfFilledPosts(ctx context.Context, day, after string, limi
 		) SELECT DISTINCT case_number FROM found WHERE case_number > ? ORDER BY case_number LIMIT ?`, day, day, after, limit)
 }
 
-// CasesOfVacatedPosts lists up to limit cases above after with a task that is not marked unmanned, although its post is vacant on day.
+// CasesOfVacatedPosts lists up to limit cases above after with a task that is not marked unmanned, although its
+// post is vacant on day.
 func (r *Reader) CasesOfVacatedPosts(ctx context.Context, day, after string, limit int) ([]string, error) {
 	return db.Gather(r.db.Read(ctx), "the cases of vacated posts", db.ScanText, withVacancies(r.openTasks())+`, found AS MATERIALIZED (
 			SELECT case_number FROM `+r.vacantTasks()+` WHERE body NOT LIKE '%"unmanned":true%'

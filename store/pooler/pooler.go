@@ -12,13 +12,16 @@ import (
 
 // Pooling is what Probe found. It is zero for a direct connection, and for a pooler in session mode.
 type Pooling struct {
-	// Shared is set if clients share server sessions (transaction mode), so that SET and session locks reach other clients.
+	// Shared is set if clients share server sessions (transaction mode), so that SET and session locks
+	// reach other clients.
 	Shared bool
-	// BreaksStatements is set if the address asks for named prepared statements and the pooler does not keep them apart.
+	// BreaksStatements is set if the address asks for named prepared statements and the pooler does
+	// not keep them apart.
 	BreaksStatements bool
 }
 
-// Probe connects to a PostgreSQL address, and reports whether a pooler there shares sessions and breaks prepared statements.
+// Probe connects to a PostgreSQL address, and reports whether a pooler there shares sessions and breaks
+// prepared statements.
 func Probe(ctx context.Context, address string) (p Pooling, _ error) {
 	a, err := pgx.Connect(ctx, address)
 	if err != nil {
@@ -53,7 +56,8 @@ func backendPID(ctx context.Context, c *pgx.Conn) (pid uint32, _ error) {
 	return pid, err
 }
 
-// breaksStatements reports whether a prepared statement of one name fails when two connections use it, as two programs would.
+// breaksStatements reports whether a prepared statement of one name fails when two connections use it, as
+// two programs would.
 func breaksStatements(ctx context.Context, conns ...*pgconn.PgConn) (bool, error) {
 	const duplicate, unknown = "42P05", "26000"
 	name := "gongzhi_probe_" + rand.Text()

@@ -17,12 +17,18 @@ type unencryptedRollRow struct {
 
 func (unencryptedRollRow) TableName() string { return "unsealed_rolls" }
 
-// EncryptLegacy calls seal to encrypt each roll still in plain text whose case number the subquery among selects. Each roll has its
-// own transaction, so an interrupted run continues at the next start. Several programs may run it at once.
-func EncryptLegacy(ctx context.Context, d *db.DB, among clause.Expr, seal func(tx *gorm.DB, number string) error) error {
+// EncryptLegacy calls seal to encrypt each roll still in plain text whose case number the subquery among selects. Each
+// roll has its own transaction, so an interrupted run continues at the next start. Several programs may run it at once.
+func EncryptLegacy(
+	ctx context.Context, d *db.DB, among clause.Expr, seal func(tx *gorm.DB, number string) error,
+) error {
 	for {
 		var left []unencryptedRollRow
-		if err := d.Read(ctx).Where("roll <> '' AND roll IN (?)", among).Order("roll").Limit(1).Find(&left).Error; err != nil {
+		if err := d.Read(ctx).
+			Where("roll <> '' AND roll IN (?)", among).
+			Order("roll").
+			Limit(1).
+			Find(&left).Error; err != nil {
 			return fmt.Errorf("look for rolls that are not sealed: %w", err)
 		}
 		if len(left) == 0 {
@@ -49,8 +55,8 @@ func WipeLater(tx *gorm.DB) error {
 	return tx.Exec("INSERT INTO unsealed_rolls (roll) VALUES ('') ON CONFLICT DO NOTHING").Error
 }
 
-// Wipe vacuums the tables of personal data to erase old plain text, if that is requested and all rolls are encrypted. It needs as
-// much free disk space as the tables take; if it fails, the next start tries again.
+// Wipe vacuums the tables of personal data to erase old plain text, if that is requested and all rolls are encrypted.
+// It needs as much free disk space as the tables take; if it fails, the next start tries again.
 func Wipe(ctx context.Context, d *db.DB) error {
 	var due []unencryptedRollRow
 	if err := d.Read(ctx).Limit(2).Find(&due).Error; err != nil || len(due) != 1 || due[0].Roll != "" {

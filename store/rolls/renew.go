@@ -14,30 +14,42 @@ import (
 	"gongzhi/store/db"
 )
 
-// Column is a column whose values depend on a key of the installation's ring. Every such column is declared, so that a key can be retired.
+// Column is a column whose values depend on a key of the installation's ring. Every such column is declared, so that a
+// key can be retired.
 type Column struct {
 	Title       string // for the operator
 	Table, Name string
 	Key         []string // the primary key
 	With        []string // further columns that Renew needs
-	// Renew returns a value encrypted with the current key, and the age of the stored one. row has Key and then With, as text.
+	// Renew returns a value encrypted with the current key, and the age of the stored one. row has Key and
+	// then With, as text.
 	Renew func(row []string, value string) (string, seal.Age)
 }
 
-// Column describes, for re-encryption, a table's column "body", which holds results of Roll.Seal. key lists the primary key's columns,
-// the first of which holds the roll's name. whose computes, from a row's key values, the row identifier that was passed to Seal.
+// Column describes, for re-encryption, a table's column "body", which holds results of Roll.Seal. key lists the primary
+// key's columns, the first of which holds the roll's name. whose computes, from a row's key values, the row identifier
+// that was passed to Seal.
 func (s *Safe) Column(title, table string, key []string, whose func(key []string) string) Column {
-	return Column{Title: title, Table: table, Name: "body", Key: key, Renew: func(row []string, value string) (string, seal.Age) {
-		return s.NamedRoll(row[0]).Renew(whose(row), value)
-	}}
+	return Column{
+		Title: title,
+		Table: table,
+		Name:  "body",
+		Key:   key,
+		Renew: func(row []string, value string) (string, seal.Age) {
+			return s.NamedRoll(row[0]).Renew(whose(row), value)
+		},
+	}
 }
 
 // TextsColumn returns the Column for the encrypted search texts of all rolls, so that key retirement re-encrypts them.
 func (s *Safe) TextsColumn() Column {
-	return s.Column("名单的检索内容", textsRow{}.TableName(), []string{"roll", "part"}, func(key []string) string { return "texts " + key[1] })
+	return s.Column("名单的检索内容", textsRow{}.TableName(), []string{"roll", "part"}, func(key []string) string {
+		return "texts " + key[1]
+	})
 }
 
-// Renew re-encrypts a result of Seal with the current key, and says whether it was under that key, a former one, or unreadable.
+// Renew re-encrypts a result of Seal with the current key, and says whether it was under that key, a former
+// one, or unreadable.
 func (r Roll) Renew(whose, sealed string) (string, seal.Age) { return r.lock.Renew(whose, sealed) }
 
 // RenewAgent is Renew for a result of EncryptAgent.
@@ -49,7 +61,8 @@ func (r Roll) RenewAgent(sealed string) (string, seal.Age) {
 	return Renewed(sealed, r.EncryptAgent(name))
 }
 
-// Renewed returns current, the value as the current key encodes it, with the age of stored: Current if both are equal, else Former.
+// Renewed returns current, the value as the current key encodes it, with the age of stored: Current if both are
+// equal, else Former.
 func Renewed(stored, current string) (string, seal.Age) {
 	if stored == current {
 		return current, seal.Current
@@ -80,8 +93,9 @@ func (c Column) Count(ctx context.Context, d *db.DB) (Tally, error) {
 	return c.eachStaleBatch(ctx, d, func([]staleValue) error { return nil })
 }
 
-// Rewrite re-encrypts the values under former keys, calls done with each batch's number of writes, and returns the tally from before.
-// It skips rows that change meanwhile, so repeat it until Former is 0. It keeps no state: an interrupted run is run again.
+// Rewrite re-encrypts the values under former keys, calls done with each batch's number of writes, and returns the
+// tally from before. It skips rows that change meanwhile, so repeat it until Former is 0. It keeps no state: an
+// interrupted run is run again.
 func (c Column) Rewrite(ctx context.Context, d *db.DB, done func(values int)) (Tally, error) {
 	return c.eachStaleBatch(ctx, d, func(batch []staleValue) error {
 		began, written := time.Now(), 0 //gongzhi:wallclock it measures how long the database was held
@@ -112,7 +126,8 @@ func (c Column) update(tx *gorm.DB, postgres bool, v staleValue) *gorm.DB {
 	table, column := clause.Table{Name: c.Table}, clause.Column{Name: c.Name}
 	unchanged := gorm.Expr("(?) = ? AND ? = ?", columnList(c.Key), v.key, column, v.stored)
 	if postgres { // a transaction that never waits for a row cannot deadlock with a ballot's
-		unchanged = gorm.Expr("(?) IN (SELECT ? FROM ? WHERE ? FOR NO KEY UPDATE SKIP LOCKED)", columnList(c.Key), columnList(c.Key), table, unchanged)
+		unchanged = gorm.Expr("(?) IN (SELECT ? FROM ? WHERE ? FOR NO KEY UPDATE SKIP LOCKED)",
+			columnList(c.Key), columnList(c.Key), table, unchanged)
 	}
 	return tx.Exec("UPDATE ? SET ? = ? WHERE ?", table, column, v.fresh, unchanged)
 }
@@ -124,7 +139,8 @@ func columnList(names []string) (list clause.CommaExpression) {
 	return list
 }
 
-// eachStaleBatch reads the column in the order of its key, and calls former with each batch of values that are under a former key.
+// eachStaleBatch reads the column in the order of its key, and calls former with each batch of values that are
+// under a former key.
 func (c Column) eachStaleBatch(ctx context.Context, d *db.DB, former func([]staleValue) error) (t Tally, _ error) {
 	key, columns := columnList(c.Key), slices.Concat(c.Key, c.With, []string{c.Name})
 	var after []any
@@ -154,7 +170,13 @@ func (c Column) eachStaleBatch(ctx context.Context, d *db.DB, former func([]stal
 			case seal.Current:
 			}
 			return nil
-		}, "SELECT ? FROM ? WHERE ? ORDER BY ? LIMIT ?", []any{columnList(columns), clause.Table{Name: c.Table}, next, key, renewBatch})
+		}, "SELECT ? FROM ? WHERE ? ORDER BY ? LIMIT ?", []any{
+			columnList(columns),
+			clause.Table{Name: c.Table},
+			next,
+			key,
+			renewBatch,
+		})
 		if err != nil {
 			return t, fmt.Errorf("read %s.%s: %w", c.Table, c.Name, err)
 		}

@@ -69,8 +69,8 @@ func Reseal[V any](r Roll, whose, sealed string, change func(V) V) (string, erro
 // Erased replaces a person's text after its retention period.
 const Erased = "（保存期满，已删除）"
 
-// EncryptAgent encrypts the name of a voter's proxy deterministically, so that the rows with the same proxy can be found under one key.
-// The empty name stays empty.
+// EncryptAgent encrypts the name of a voter's proxy deterministically, so that the rows with the same proxy can be
+// found under one key. The empty name stays empty.
 func (r Roll) EncryptAgent(name string) string {
 	if name == "" {
 		return ""
@@ -91,7 +91,8 @@ func (r Roll) DecryptAgent(sealed string) (string, error) {
 }
 
 func (r Roll) errUndecryptable(whose string) error {
-	return fmt.Errorf("%s on the roll of %s cannot be opened: it was changed, or sealed with another key", whose, r.number)
+	return fmt.Errorf("%s on the roll of %s cannot be opened: it was changed, or sealed with another key",
+		whose, r.number)
 }
 
 // Name returns the digest of a person's name under the roll's current key. Rows store it, to be found by name.

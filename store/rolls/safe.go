@@ -10,7 +10,8 @@ import (
 	"gongzhi/internal/platform/seal"
 )
 
-// Safe derives the keys of rolls and cases. It refuses until Unlock, because its secrets are first checked against the opened database.
+// Safe derives the keys of rolls and cases. It refuses until Unlock, because its secrets are first checked against
+// the opened database.
 type Safe struct {
 	ring seal.Ring
 	ids  sync.Map // caseIDs by the number of a case
@@ -43,8 +44,9 @@ func (s *Safe) Secret(tx *gorm.DB, number string) (seal.Key, error) {
 	return secret, err
 }
 
-// CaseKey derives a case's key from its secret, its random id and scope, an optional label for a part of the case. For an older case
-// without a random id it returns the secret itself, with which that case's codes were printed and its offers encrypted.
+// CaseKey derives a case's key from its secret, its random id and scope, an optional label for a part of the case. For
+// an older case without a random id it returns the secret itself, with which that case's codes were printed and its
+// offers encrypted.
 func (s *Safe) CaseKey(tx *gorm.DB, number, scope string) (seal.Key, error) {
 	secret, uid, err := s.findSecret(tx, number)
 	if err != nil || uid == "" {
@@ -53,7 +55,8 @@ func (s *Safe) CaseKey(tx *gorm.DB, number, scope string) (seal.Key, error) {
 	return secret.For("gongzhi case 1 " + uid + " " + scope), nil
 }
 
-// findSecret returns the secret under which a case was filed and the case's random id; for an unknown case, the first secret and "".
+// findSecret returns the secret under which a case was filed and the case's random id; for an unknown case, the
+// first secret and "".
 func (s *Safe) findSecret(tx *gorm.DB, number string) (secret seal.Key, uid string, _ error) {
 	if len(s.ring.Keys) == 0 {
 		return seal.Key{}, "", errLocked
@@ -74,10 +77,12 @@ func (s *Safe) findSecret(tx *gorm.DB, number string) (secret seal.Key, uid stri
 			return k, ids.UID, nil
 		}
 	}
-	return seal.Key{}, "", fmt.Errorf("%s was filed under key %s, which this program's GONGZHI_BALLOT_KEY lacks", number, ids.KeyID)
+	return seal.Key{}, "", fmt.Errorf("%s was filed under key %s, which this program's GONGZHI_BALLOT_KEY lacks",
+		number, ids.KeyID)
 }
 
-// Roll returns the cipher for a case's roll. It fails before Unlock, and if the secret under which the case was filed is missing.
+// Roll returns the cipher for a case's roll. It fails before Unlock, and if the secret under which the case was
+// filed is missing.
 func (s *Safe) Roll(tx *gorm.DB, number string) (Roll, error) {
 	if _, err := s.Secret(tx, number); err != nil {
 		return Roll{}, err
@@ -93,12 +98,14 @@ func (s *Safe) StandaloneRoll(name string) (Roll, error) {
 	return s.NamedRoll(name), nil
 }
 
-// NamedRoll returns the cipher for the roll called name, without checking that the safe is unlocked. Each roll has its own keys, so
-// that two cannot be matched against each other. A row is encrypted with the secret that was current when it was written.
+// NamedRoll returns the cipher for the roll called name, without checking that the safe is unlocked. Each roll has
+// its own keys, so that two cannot be matched against each other. A row is encrypted with the secret that was
+// current when it was written.
 func (s *Safe) NamedRoll(name string) Roll {
 	ring := s.ring.For(purpose + name)
 	return Roll{number: name, ring: ring, lock: ring.Cipher()}
 }
 
-// Lock returns the cipher whose keys are derived for purpose; it does not lock the safe. Unlock must have been called before.
+// Lock returns the cipher whose keys are derived for purpose; it does not lock the safe. Unlock must have
+// been called before.
 func (s *Safe) Lock(purpose string) seal.Lock { return s.ring.Lock(purpose) }

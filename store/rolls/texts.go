@@ -33,7 +33,8 @@ func (r textsRow) owner() string { return fmt.Sprint("texts ", r.Part) }
 // personSeparator separates two people in a textsRow. No stored text contains it.
 const personSeparator = "\x00"
 
-// AddTexts stores the encrypted search texts of some people, for Find. The caller must hold the database lock of the roll.
+// AddTexts stores the encrypted search texts of some people, for Find. The caller must hold the database
+// lock of the roll.
 func (r Roll) AddTexts(tx *gorm.DB, people []Text) error {
 	var all Texts
 	for _, p := range people {
@@ -89,7 +90,8 @@ func (r Roll) DropTexts(tx *gorm.DB) error {
 // namePadding removes the spaces and dots with which names are padded or divided.
 var namePadding = strings.NewReplacer(" ", "", "\u00a0", "", "·", "", "•", "", "・", "")
 
-// Find returns the sorted numbers, above after, of the people whose search texts or number contain text, ignoring spaces and middle dots.
+// Find returns the sorted numbers, above after, of the people whose search texts or number contain text, ignoring
+// spaces and middle dots.
 func (r Roll) Find(tx *gorm.DB, text, after string) ([]string, error) {
 	wanted := namePadding.Replace(record.NormalizeForSearch(text))
 	var found []string
@@ -121,8 +123,9 @@ func (r Roll) Find(tx *gorm.DB, text, after string) ([]string, error) {
 
 const numbersPerQuery = 500
 
-// ReadMatching returns up to limit rows of query; if text is not empty, only those of the people whom Find returns for text and after.
-// query itself must sort by the person's number (the column "no"), and select only the numbers above after.
+// ReadMatching returns up to limit rows of query; if text is not empty, only those of the people whom Find
+// returns for text and after. query itself must sort by the person's number (the column "no"), and select only
+// the numbers above after.
 func ReadMatching[R any](r Roll, tx *gorm.DB, text, after string, limit int, query func() *gorm.DB) ([]R, error) {
 	var rows []R
 	if text == "" {

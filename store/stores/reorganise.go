@@ -17,7 +17,8 @@ import (
 // errPreview rolls back the transaction of a preview.
 var errPreview = errors.New("preview")
 
-// Reorganise moves or merges a unit with all that belongs to it, in one transaction. A preview does the same and rolls it back.
+// Reorganise moves or merges a unit with all that belongs to it, in one transaction. A preview does the same
+// and rolls it back.
 func (s *Store) Reorganise(ctx context.Context, r record.Reorganisation) (record.Reorganised, error) {
 	var out record.Reorganised
 	err := s.DB().Transaction(ctx, func(tx *gorm.DB) error {
@@ -48,17 +49,20 @@ func (s *Store) Reorganise(ctx context.Context, r record.Reorganisation) (record
 	return out, s.ReloadPublished(ctx)
 }
 
-// reorganisationSteps returns the functions that adapt the data to a move or merge, in the order in which their effects are shown.
+// reorganisationSteps returns the functions that adapt the data to a move or merge, in the order in which their
+// effects are shown.
 func (s *Store) reorganisationSteps(o *store.Reorganiser) []func(*store.Reorganiser) error {
 	steps := []func(*store.Reorganiser) error{
-		store.DescribeUnits, store.DescribeCases, store.MoveRegisters, opsstore.MoveProposalsAndBatches, peoplestore.MoveTrust,
+		store.DescribeUnits, store.DescribeCases, store.MoveRegisters, opsstore.MoveProposalsAndBatches,
+		peoplestore.MoveTrust,
 	}
 	switch {
 	case o.Merge:
 		steps = append(steps, store.DescribeOwnCases, peoplestore.MergePosts, systemstore.MergeServices)
 	case o.Before[o.Unit].IsStandaloneStreet():
-		steps = append(steps, store.DescribeDepartments, store.JoinDefinitions, s.WithdrawRules, store.JoinRules, store.JoinList,
-			store.JoinIndicators, documentstore.JoinDocumentTemplates, peoplestore.JoinCustomPosts, peoplestore.JoinPosts)
+		steps = append(steps, store.DescribeDepartments, store.JoinDefinitions, s.WithdrawRules, store.JoinRules,
+			store.JoinList, store.JoinIndicators, documentstore.JoinDocumentTemplates, peoplestore.JoinCustomPosts,
+			peoplestore.JoinPosts)
 	case o.Before[o.Unit].District != o.After[o.Unit].District:
 		steps = append(steps, store.DescribeNewDistrict)
 	}

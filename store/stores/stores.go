@@ -1,5 +1,5 @@
-// Package stores joins package store and the stores below it on one database. Their methods are promoted, so one value satisfies the
-// interface that a service declares for its queries.
+// Package stores joins package store and the stores below it on one database. Their methods are promoted, so one value
+// satisfies the interface that a service declares for its queries.
 package stores
 
 import (

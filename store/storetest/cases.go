@@ -31,9 +31,18 @@ func Filing(id string) record.StartCase {
 	c.Action = procedure.ActStart
 	c.Actor = Initiator
 	c.At = Now.UTC()
-	c.Filing = &procedure.Filing{Kind: Kind, Version: 1, District: "XW", Initiator: Initiator, Clock: procedure.RealClock()}
+	c.Filing = &procedure.Filing{
+		Kind:      Kind,
+		Version:   1,
+		District:  "XW",
+		Initiator: Initiator,
+		Clock:     procedure.RealClock(),
+	}
 	return record.StartCase{
-		Command: c, Prefix: "ZR", Title: "养老服务统计表", Form: json.RawMessage(`{"b": 2, "a": "统计表"}`),
+		Command: c,
+		Prefix:  "ZR",
+		Title:   "养老服务统计表",
+		Form:    json.RawMessage(`{"b": 2, "a": "统计表"}`),
 	}
 }
 
@@ -57,20 +66,32 @@ const Partners = "驻区单位"
 
 // PartnersRow returns an entry of the register Partners.
 func PartnersRow(state string) procedure.Registered {
-	return procedure.Registered{Register: Partners, State: state, Columns: []procedure.Column{
-		{Title: "单位名称", Field: "name", Type: procedure.FieldText},
-		{Title: "联系人", Field: "contact", Type: procedure.FieldText},
-		{Title: "经费", Field: "fund", Type: procedure.FieldMoney},
-	}}
+	return procedure.Registered{
+		Register: Partners,
+		State:    state,
+		Columns: []procedure.Column{
+			{Title: "单位名称", Field: "name", Type: procedure.FieldText},
+			{Title: "联系人", Field: "contact", Type: procedure.FieldText},
+			{Title: "经费", Field: "fund", Type: procedure.FieldMoney},
+		},
+	}
 }
 
 // File files a case of a unit with a form, and begins its record at a moment.
-func File(tb testing.TB, s *stores.Store, kind procedure.Kind, district, unit string, at time.Time, form string) *Script {
+func File(
+	tb testing.TB, s *stores.Store, kind procedure.Kind, district, unit string, at time.Time, form string,
+) *Script {
 	tb.Helper()
 	by := procedure.Actor{User: "u-" + unit, Name: "示例-经办", Unit: unit, Role: procedure.CommunityDirector}
 	start := Filing(strings.Join([]string{string(kind), unit, at.Format(time.RFC3339)}, "/"))
 	start.Command.Actor, start.Title, start.Form = by, "结对共建", json.RawMessage(form)
-	start.Command.Filing = &procedure.Filing{Kind: kind, Version: 1, District: district, Initiator: by, Clock: procedure.RealClock()}
+	start.Command.Filing = &procedure.Filing{
+		Kind:      kind,
+		Version:   1,
+		District:  district,
+		Initiator: by,
+		Clock:     procedure.RealClock(),
+	}
 	filed, _, err := s.StartCase(tb.Context(), start)
 	require.NoError(tb, err)
 	script := &Script{Number: filed.Case, Next: at}
@@ -144,26 +165,44 @@ type Visible struct {
 // Scopes returns the scopes against which every list of cases is tested, by name.
 func Scopes() map[string]Visible {
 	return map[string]Visible{
-		"everything":           {Everything, ScopeCases},
-		"nothing":              {record.Scope{}, nil},
-		"empty path":           {record.Scope{{Paths: []string{""}}}, nil},
-		"empty user":           {record.Scope{{Users: []string{""}}}, nil},
-		"empty post":           {record.Scope{{Holders: []procedure.Holder{{}}}}, nil},
-		"city":                 {record.Scope{{Paths: []string{"/T/"}}}, []string{CaseOwn, CaseOther, CaseLH}},
-		"other city":           {record.Scope{{Paths: []string{"/U/"}}}, []string{CaseCity}},
-		"district":             {record.Scope{{Paths: []string{"/T/XW/"}}}, []string{CaseOwn, CaseOther}},
-		"filing department":    {record.Scope{{Paths: []string{"/T/XW/XW-CZ/"}}}, []string{CaseOwn, CaseOther}},
-		"own street":           {record.Scope{{Paths: []string{"/T/XW/XW-01/"}}}, []string{CaseOwn}},
-		"other street":         {record.Scope{{Paths: []string{"/T/XW/XW-02/"}}}, []string{CaseOther}},
-		"community below":      {record.Scope{{Paths: []string{"/T/XW/XW-01/0101/"}}}, nil},
-		"two streets":          {record.Scope{{Paths: []string{"/T/XW/XW-01/", "/T/XW/XW-02/"}}}, []string{CaseOwn, CaseOther}},
-		"post":                 {record.Scope{{Holders: []procedure.Holder{{Unit: "XW-01", Role: "street.office"}}}}, []string{CaseOwn}},
-		"sibling post":         {record.Scope{{Holders: []procedure.Holder{{Unit: "XW-01", Role: "street.other"}}}}, nil},
-		"same post elsewhere":  {record.Scope{{Holders: []procedure.Holder{{Unit: "LH-CZ", Role: "admission.office"}}}}, []string{CaseLH}},
-		"copy":                 {record.Scope{{Holders: []procedure.Holder{{Unit: "XW-GV", Role: "district.leader"}}}}, []string{CaseOwn}},
-		"named person":         {record.Scope{{Holders: []procedure.Holder{Helper}}}, []string{CaseOwn}},
-		"login alone":          {record.Scope{{Users: []string{"zhao", "sun"}}}, nil},
-		"initiator":            {record.Scope{{Holders: []procedure.Holder{{Unit: "XW-CZ", Role: Initiator.Role, User: "sun"}}}}, []string{CaseOwn, CaseOther}},
+		"everything":        {Everything, ScopeCases},
+		"nothing":           {record.Scope{}, nil},
+		"empty path":        {record.Scope{{Paths: []string{""}}}, nil},
+		"empty user":        {record.Scope{{Users: []string{""}}}, nil},
+		"empty post":        {record.Scope{{Holders: []procedure.Holder{{}}}}, nil},
+		"city":              {record.Scope{{Paths: []string{"/T/"}}}, []string{CaseOwn, CaseOther, CaseLH}},
+		"other city":        {record.Scope{{Paths: []string{"/U/"}}}, []string{CaseCity}},
+		"district":          {record.Scope{{Paths: []string{"/T/XW/"}}}, []string{CaseOwn, CaseOther}},
+		"filing department": {record.Scope{{Paths: []string{"/T/XW/XW-CZ/"}}}, []string{CaseOwn, CaseOther}},
+		"own street":        {record.Scope{{Paths: []string{"/T/XW/XW-01/"}}}, []string{CaseOwn}},
+		"other street":      {record.Scope{{Paths: []string{"/T/XW/XW-02/"}}}, []string{CaseOther}},
+		"community below":   {record.Scope{{Paths: []string{"/T/XW/XW-01/0101/"}}}, nil},
+		"two streets": {
+			record.Scope{{Paths: []string{"/T/XW/XW-01/", "/T/XW/XW-02/"}}},
+			[]string{CaseOwn, CaseOther},
+		},
+		"post": {
+			record.Scope{{Holders: []procedure.Holder{{Unit: "XW-01", Role: "street.office"}}}},
+			[]string{CaseOwn},
+		},
+		"sibling post": {
+			record.Scope{{Holders: []procedure.Holder{{Unit: "XW-01", Role: "street.other"}}}},
+			nil,
+		},
+		"same post elsewhere": {
+			record.Scope{{Holders: []procedure.Holder{{Unit: "LH-CZ", Role: "admission.office"}}}},
+			[]string{CaseLH},
+		},
+		"copy": {
+			record.Scope{{Holders: []procedure.Holder{{Unit: "XW-GV", Role: "district.leader"}}}},
+			[]string{CaseOwn},
+		},
+		"named person": {record.Scope{{Holders: []procedure.Holder{Helper}}}, []string{CaseOwn}},
+		"login alone":  {record.Scope{{Users: []string{"zhao", "sun"}}}, nil},
+		"initiator": {
+			record.Scope{{Holders: []procedure.Holder{{Unit: "XW-CZ", Role: Initiator.Role, User: "sun"}}}},
+			[]string{CaseOwn, CaseOther},
+		},
 		"stranger":             {record.Scope{{Users: []string{"nobody"}}}, nil},
 		"wildcard is no path":  {record.Scope{{Paths: []string{"/%/"}}}, nil},
 		"underscore is no any": {record.Scope{{Paths: []string{"/_/"}}}, nil},

@@ -16,14 +16,23 @@ var (
 	Initiator = procedure.Actor{User: "sun", Name: "示例-孙一", Unit: "XW-CZ", Role: "department.officer"}
 	Officer   = procedure.Actor{User: "li", Name: "示例-李四", Unit: "XW-BG", Role: "admission.office"}
 	Delegate  = procedure.Actor{
-		User: "wang", Name: "示例-王五", Unit: "XW-BG", Role: "admission.office", For: "li", ForName: "示例-李四",
+		User:    "wang",
+		Name:    "示例-王五",
+		Unit:    "XW-BG",
+		Role:    "admission.office",
+		For:     "li",
+		ForName: "示例-李四",
 	}
 	Office  = procedure.Holder{Unit: "XW-BG", UnitName: "示例区准入办", Role: "admission.office", RoleName: "准入办"}
 	StreetA = procedure.Holder{Unit: "XW-01", UnitName: "梧桐里街道办事处", Role: "street.office"}
 	StreetB = procedure.Holder{Unit: "XW-02", UnitName: "石板桥街道办事处", Role: "street.office"}
 	Bureau  = procedure.Holder{Unit: "XW-GV", UnitName: "示例区政府", Role: "district.leader"}
 	Helper  = procedure.Holder{
-		Unit: "XW-BG", UnitName: "示例区准入办", Role: "admission.office", User: "zhao", UserName: "示例-赵六",
+		Unit:     "XW-BG",
+		UnitName: "示例区准入办",
+		Role:     "admission.office",
+		User:     "zhao",
+		UserName: "示例-赵六",
 	}
 )
 
@@ -41,8 +50,15 @@ func NewScript(number string) *Script { return NewScriptBy(number, Initiator, "X
 func NewScriptBy(number string, by procedure.Actor, district string) *Script {
 	return Begin(number, by, procedure.Started{
 		Filing: procedure.Filing{
-			Case: number, Kind: Kind, Version: 1, District: district, Initiator: by, Pack: "admission", Clock: procedure.RealClock(),
-			Figures: map[string]int64{"review": 15}, Facts: json.RawMessage(`{"communities":["0101"]}`),
+			Case:      number,
+			Kind:      Kind,
+			Version:   1,
+			District:  district,
+			Initiator: by,
+			Pack:      "admission",
+			Clock:     procedure.RealClock(),
+			Figures:   map[string]int64{"review": 15},
+			Facts:     json.RawMessage(`{"communities":["0101"]}`),
 		},
 		Title: "养老服务\t统计表进社区 𠮷",
 	})
@@ -68,8 +84,16 @@ func (s *Script) Task(h procedure.Holder, days int) string {
 	id := fmt.Sprintf("%s/%d", s.Number, len(s.Events)+1)
 	due := s.Next.AddDate(0, 0, days)
 	s.Add(procedure.TaskOpened, procedure.SystemEngine, "", procedure.Opened{
-		Task: id, Stage: "review", Title: "形式审查", Does: "填报意见", Round: 1, Holder: h, Clock: "review", Due: &due,
-		Day: calendar.DateOf(due).String(), Options: []procedure.Option{{Answer: procedure.Agree, Label: "同意"}},
+		Task:    id,
+		Stage:   "review",
+		Title:   "形式审查",
+		Does:    "填报意见",
+		Round:   1,
+		Holder:  h,
+		Clock:   "review",
+		Due:     &due,
+		Day:     calendar.DateOf(due).String(),
+		Options: []procedure.Option{{Answer: procedure.Agree, Label: "同意"}},
 	})
 	return id
 }
@@ -79,20 +103,32 @@ func Full(number string) *Script {
 	s := NewScript(number)
 	engine, basis := procedure.SystemEngine, procedure.Basis{Text: "准入办法第八条", Tag: "T"}
 	deadline := calendar.Deadline{
-		Anchor: Now, Rule: calendar.Within(calendar.Workdays(15)), Day: calendar.Date{Year: 2026, Month: 9, Day: 22},
-		Due: calendar.Date{Year: 2026, Month: 9, Day: 22}.End(), CalendarVersion: "2026",
+		Anchor:          Now,
+		Rule:            calendar.Within(calendar.Workdays(15)),
+		Day:             calendar.Date{Year: 2026, Month: 9, Day: 22},
+		Due:             calendar.Date{Year: 2026, Month: 9, Day: 22}.End(),
+		CalendarVersion: "2026",
 	}
 	clock := procedure.Clocked{Clock: "approval", Title: "审批时限", Basis: basis, Deadline: deadline}
 	paused := clock
 	paused.Ground, paused.Wait = "review", "鉴定机构"
 	until := Now.AddDate(0, 6, 0)
-	s.Add(procedure.StageEntered, engine, "", procedure.Entered{Stage: "review", Title: "形式审查", Segment: "审查", Round: 1})
+	s.Add(procedure.StageEntered, engine, "", procedure.Entered{
+		Stage:   "review",
+		Title:   "形式审查",
+		Segment: "审查",
+		Round:   1,
+	})
 	s.Add(procedure.ClockStarted, engine, "", clock)
 	a := s.Task(Office, 15)
 	s.Add(procedure.TaskUnmanned, engine, "", procedure.Tasked{Task: a, Text: "无人在岗"})
 	s.Add(procedure.TaskRead, Officer, "", procedure.Tasked{Task: a})
 	s.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{Task: a, Rung: procedure.RungYellow})
-	s.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{Task: a, Rung: procedure.RungEscalate, To: &Bureau})
+	s.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{
+		Task: a,
+		Rung: procedure.RungEscalate,
+		To:   &Bureau,
+	})
 	s.Add(procedure.TaskUrged, Initiator, "", procedure.Urged{Task: a, Nth: 1})
 	s.Add(procedure.TaskMoved, Officer, "", procedure.Moved{Task: a, How: procedure.ActDelegate, Holder: Helper})
 	s.Add(procedure.TaskMoved, Officer, "", procedure.Moved{Task: a, How: procedure.ActAnswer, Holder: Office})
@@ -110,14 +146,35 @@ func Full(number string) *Script {
 	s.Add(procedure.TaskClosed, engine, "", procedure.Dropped{Task: b, Why: "由他人办理"})
 	s.Task(StreetB, 3)
 	s.Add(procedure.ClockStopped, engine, "", clock)
-	s.Add(procedure.StageLeft, engine, "", procedure.Left{Stage: "review", Title: "形式审查", Round: 1, Answer: procedure.Agree, Text: "同意 1"})
+	s.Add(procedure.StageLeft, engine, "", procedure.Left{
+		Stage:  "review",
+		Title:  "形式审查",
+		Round:  1,
+		Answer: procedure.Agree,
+		Text:   "同意 1",
+	})
 	s.Add(procedure.CaseCopied, Officer, "", procedure.Copied{Copy: number + "/c1", To: Bureau, Why: "知悉"})
-	s.Add(procedure.TaskRead, procedure.Actor{User: "qu", Name: "示例-区长", Unit: Bureau.Unit, Role: Bureau.Role}, "", procedure.Tasked{Task: number + "/c1"})
-	s.Add(procedure.NoticePosted, engine, "", procedure.Posted{Notice: number + "/n1", Title: "公告", Text: "准入清单", From: s.Next})
+	s.Add(procedure.TaskRead, procedure.Actor{
+		User: "qu",
+		Name: "示例-区长",
+		Unit: Bureau.Unit,
+		Role: Bureau.Role,
+	}, "", procedure.Tasked{Task: number + "/c1"})
+	s.Add(procedure.NoticePosted, engine, "", procedure.Posted{
+		Notice: number + "/n1",
+		Title:  "公告",
+		Text:   "准入清单",
+		From:   s.Next,
+	})
 	s.Add(procedure.NoticePlaced, Officer, "", struct{}{})
 	s.Add(procedure.ListPublished, engine, "", procedure.Published{
-		District: "XW", Version: "2026.2", Base: "2026.1", Why: number,
-		Changes: []procedure.ListChange{{Op: "add", Item: procedure.ListItem{No: "A-2", Title: "养老统计", Kind: "assist", Case: number}}},
+		District: "XW",
+		Version:  "2026.2",
+		Base:     "2026.1",
+		Why:      number,
+		Changes: []procedure.ListChange{
+			{Op: "add", Item: procedure.ListItem{No: "A-2", Title: "养老统计", Kind: "assist", Case: number}},
+		},
 	})
 	s.Add(procedure.AmendmentOpened, Officer, "", procedure.Amending{Stage: "move", Title: "变更日期"})
 	s.Add(procedure.ObjectionRaised, engine, "", procedure.Objected{No: 1})
@@ -128,42 +185,84 @@ func Full(number string) *Script {
 	s.Add(procedure.CaseSuspended, Officer, "", procedure.Suspended{Since: s.Next})
 	s.Add(procedure.CaseContinued, Officer, "", procedure.Suspended{Since: s.Next})
 	s.Add(procedure.CasePhased, engine, "", procedure.Phased{State: procedure.Executing, Text: "进入执行"})
-	wait := procedure.Waiting{Wait: "term", For: "执行期届满", Court: procedure.Time, Until: &until, Basis: basis, Segment: "执行"}
+	wait := procedure.Waiting{
+		Wait:    "term",
+		For:     "执行期届满",
+		Court:   procedure.Time,
+		Until:   &until,
+		Basis:   basis,
+		Segment: "执行",
+	}
 	s.Add(procedure.WaitOpened, engine, "", wait)
 	s.Add(procedure.WaitClosed, engine, "", wait)
 	s.Add(procedure.WaitOpened, engine, "", wait)
 	s.Add(procedure.ReceiptIssued, engine, "", procedure.Issued{Receipt: number + "/r1", Text: "拒绝回执"})
 	s.Add(procedure.CallEnded, engine, "", procedure.Called{Line: "send", Round: 1, Title: "派单", Connection: "城运平台"})
-	s.Add(procedure.LetterIssued, engine, "", procedure.IssuedLetter{Line: "decision", Title: "决定书", Text: "准予。", Signed: "街道"})
+	s.Add(procedure.LetterIssued, engine, "", procedure.IssuedLetter{
+		Line:   "decision",
+		Title:  "决定书",
+		Text:   "准予。",
+		Signed: "街道",
+	})
 	child := procedure.Child{Key: "first", Kind: Kind, Name: "准入", Refused: "材料不全"}
 	s.Add(procedure.ChildRefused, Officer, "", child)
 	child.Refused, child.Case = "", number+"/k1"
 	s.Add(procedure.ChildOpened, Officer, "", child)
 	child.Outcome = &procedure.Outcome{State: procedure.Completed, Result: "办结"}
 	s.Add(procedure.ChildEnded, engine, "", child)
-	s.Add(procedure.BallotCounted, engine, "", procedure.Counted{Ballot: 1, State: rules.ElectionValid, Voters: 100, Issued: 60, Returned: 60})
+	s.Add(procedure.BallotCounted, engine, "", procedure.Counted{
+		Ballot:   1,
+		State:    rules.ElectionValid,
+		Voters:   100,
+		Issued:   60,
+		Returned: 60,
+	})
 	s.Add(procedure.RegisterEntered, engine, "", PartnersRow("结对中"))
-	s.Add(procedure.CaseClosed, engine, "", procedure.Closed{Outcome: procedure.Outcome{State: procedure.Completed, Result: "执行期满，办结。"}})
+	s.Add(procedure.CaseClosed, engine, "", procedure.Closed{
+		Outcome: procedure.Outcome{State: procedure.Completed, Result: "执行期满，办结。"},
+	})
 	return s
 }
 
 // Answered returns the payload with which the Office agrees to a task.
 func Answered(task string) procedure.Answered {
 	return procedure.Answered{
-		Task: task, Stage: "review", Title: "形式审查", Round: 1, Holder: Office, Answer: procedure.Agree, Label: "同意",
+		Task:   task,
+		Stage:  "review",
+		Title:  "形式审查",
+		Round:  1,
+		Holder: Office,
+		Answer: procedure.Agree,
+		Label:  "同意",
 	}
 }
 
 // Ends closes a case.
 func (s *Script) Ends(state procedure.CaseState) *Script {
-	return s.Add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{Outcome: procedure.Outcome{State: state}})
+	return s.Add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{
+		Outcome: procedure.Outcome{State: state},
+	})
 }
 
 // Says opens a task of a stage and answers it.
 func (s *Script) Says(stage string, round int, h procedure.Holder, added string, answer procedure.Answer) string {
 	id := fmt.Sprintf("%s.%d", s.Number, len(s.Events)+1)
-	s.Add(procedure.TaskOpened, procedure.SystemEngine, "", procedure.Opened{Task: id, Stage: stage, Title: "回访", Round: round, Holder: h, Added: added})
-	s.Add(procedure.TaskAnswered, Officer, "", procedure.Answered{Task: id, Stage: stage, Round: round, Holder: h, Answer: answer, Label: string(answer)})
+	s.Add(procedure.TaskOpened, procedure.SystemEngine, "", procedure.Opened{
+		Task:   id,
+		Stage:  stage,
+		Title:  "回访",
+		Round:  round,
+		Holder: h,
+		Added:  added,
+	})
+	s.Add(procedure.TaskAnswered, Officer, "", procedure.Answered{
+		Task:   id,
+		Stage:  stage,
+		Round:  round,
+		Holder: h,
+		Answer: answer,
+		Label:  string(answer),
+	})
 	return id
 }
 
@@ -192,7 +291,12 @@ func (s *Script) OpenTask(stage string, h procedure.Holder, due *time.Time) stri
 // AnswerTask has the Officer agree to a task.
 func (s *Script) AnswerTask(id, stage string, h procedure.Holder, late bool) *Script {
 	return s.Add(procedure.TaskAnswered, Officer, "", procedure.Answered{
-		Task: id, Stage: stage, Round: 1, Holder: h, Answer: procedure.Agree, Late: late,
+		Task:   id,
+		Stage:  stage,
+		Round:  1,
+		Holder: h,
+		Answer: procedure.Agree,
+		Late:   late,
 	})
 }
 

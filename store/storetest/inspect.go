@@ -22,8 +22,11 @@ import (
 func Administers(t *testing.T, at time.Time) context.Context {
 	t.Helper()
 	return record.WithAuditActor(t.Context(), record.AuditActor{
-		By:   procedure.Actor{User: "admin", Name: "示例-管", Unit: "XW-BG", Role: procedure.Admin},
-		Post: "示例区准入办·系统管理", Address: "192.0.2.7", Area: "/T/XW/", At: at,
+		By:      procedure.Actor{User: "admin", Name: "示例-管", Unit: "XW-BG", Role: procedure.Admin},
+		Post:    "示例区准入办·系统管理",
+		Address: "192.0.2.7",
+		Area:    "/T/XW/",
+		At:      at,
 	})
 }
 
@@ -80,7 +83,8 @@ func SameDump(t *testing.T, want, got []string) {
 func OutboxOf(t *testing.T, b Bundle) []string {
 	t.Helper()
 	var list []string
-	rows, err := b.Raw(t).QueryContext(t.Context(), "SELECT source, unit, role, user_id, body FROM outbox ORDER BY at, source")
+	rows, err := b.Raw(t).QueryContext(t.Context(),
+		"SELECT source, unit, role, user_id, body FROM outbox ORDER BY at, source")
 	require.NoError(t, err)
 	defer func() { require.NoError(t, rows.Close()) }()
 	for rows.Next() {
@@ -104,8 +108,11 @@ func Sweep(t *testing.T, b Bundle, now time.Time, detectors ...ops.Detector) {
 func RunDetectors(t *testing.T, b Bundle, now time.Time, detectors ...ops.Detector) error {
 	t.Helper()
 	s := ops.Sweep{
-		Detectors: detectors, Store: b.Store, Now: func(context.Context) (time.Time, error) { return now, nil }, Watch: time.Now,
-		Logger: slog.New(slog.NewTextHandler(t.Output(), nil)), // a detector that fails finds nothing
+		Detectors: detectors,
+		Store:     b.Store,
+		Now:       func(context.Context) (time.Time, error) { return now, nil },
+		Watch:     time.Now,
+		Logger:    slog.New(slog.NewTextHandler(t.Output(), nil)), // a detector that fails finds nothing
 	}
 	return s.Run(t.Context())
 }
@@ -124,8 +131,8 @@ func Incidents(t *testing.T, b Bundle, f ops.Filter) []ops.Incident {
 	return page.Items
 }
 
-// RowsWithBoth returns the rows of the whole database that contain one of voters and one of choices, and for each table how many rows
-// contain the former and how many the latter.
+// RowsWithBoth returns the rows of the whole database that contain one of voters and one of choices, and for each table
+// how many rows contain the former and how many the latter.
 func RowsWithBoth(t *testing.T, b Bundle, voters, choices []string) (found []string, tables map[string][2]int) {
 	t.Helper()
 	raw := b.Raw(t)

@@ -1,5 +1,5 @@
-// Package storetest is the fixture of tests that need a store: ready databases, sample units and cases, and ways to inspect what is
-// stored. It imports no procedure; a test passes in those that it needs.
+// Package storetest is the fixture of tests that need a store: ready databases, sample units and cases, and ways to
+// inspect what is stored. It imports no procedure; a test passes in those that it needs.
 package storetest
 
 import (
@@ -146,7 +146,11 @@ func Suite(t *testing.T, url func(testing.TB) string, tests map[string]func(*tes
 
 // SuiteWith is Suite for tests that need more than a Bundle, such as the store of a feature.
 func SuiteWith[B any](
-	t *testing.T, url func(testing.TB) string, wrap func(Bundle) B, tests map[string]func(*testing.T, B), change ...Option,
+	t *testing.T,
+	url func(testing.TB) string,
+	wrap func(Bundle) B,
+	tests map[string]func(*testing.T, B),
+	change ...Option,
 ) {
 	wrapped := map[string]func(*testing.T, Bundle){}
 	for name, test := range tests {
@@ -174,7 +178,9 @@ func Same(t *testing.T, a, b string, tables []string, write func(Bundle)) {
 		write(s)
 		dump := Dump(t, s, tables...)
 		for i, row := range dump { // what is sealed or random is another text each time, of the same length
-			dump[i] = sealed.ReplaceAllStringFunc(row, func(text string) string { return fmt.Sprint("sealed ", len(text)) })
+			dump[i] = sealed.ReplaceAllStringFunc(row, func(text string) string {
+				return fmt.Sprint("sealed ", len(text))
+			})
 		}
 		rows = append(rows, dump)
 	}
@@ -209,7 +215,8 @@ func Through(t *testing.T, last string) fs.FS {
 	return some
 }
 
-// RefuseWrites makes a store's database read-only for it. Each pool that writes is left with one connection, which has that setting.
+// RefuseWrites makes a store's database read-only for it. Each pool that writes is left with one connection, which
+// has that setting.
 func RefuseWrites(t *testing.T, s *stores.Store) {
 	t.Helper()
 	pools, err := s.Pools()

@@ -14,7 +14,8 @@ import (
 	"gongzhi/store/stores"
 )
 
-// Template is a database on SQLite that is made once in a process. Each test works on a copy, which takes a few milliseconds.
+// Template is a database on SQLite that is made once in a process. Each test works on a copy, which takes a
+// few milliseconds.
 type Template struct {
 	// Fill puts in what every copy has; nil: nothing but the schema.
 	Fill func(ctx context.Context, s *stores.Store) error

@@ -37,9 +37,22 @@ type serviceRow struct {
 func (serviceRow) TableName() string { return "service_accounts" }
 
 func (r serviceRow) account() (record.ServiceAccount, error) {
-	return record.ServiceAccount{Code: r.Code, Name: r.Name, Unit: r.Unit, UnitName: r.UnitName, District: r.District, Path: r.Path,
-		Responsible: r.Responsible, ResponsibleName: r.ResponsibleName, Scopes: splitWords[string](r.Scopes), Kinds: splitWords[procedure.Kind](r.Kinds),
-		PerMinute: r.PerMinute, Disabled: r.Disabled, Revision: r.Revision, Granted: record.Act{User: r.GrantedBy, At: db.Moment(r.GrantedAt)}}, nil
+	return record.ServiceAccount{
+		Code:            r.Code,
+		Name:            r.Name,
+		Unit:            r.Unit,
+		UnitName:        r.UnitName,
+		District:        r.District,
+		Path:            r.Path,
+		Responsible:     r.Responsible,
+		ResponsibleName: r.ResponsibleName,
+		Scopes:          splitWords[string](r.Scopes),
+		Kinds:           splitWords[procedure.Kind](r.Kinds),
+		PerMinute:       r.PerMinute,
+		Disabled:        r.Disabled,
+		Revision:        r.Revision,
+		Granted:         record.Act{User: r.GrantedBy, At: db.Moment(r.GrantedAt)},
+	}, nil
 }
 
 func splitWords[T ~string](text string) []T {
@@ -60,7 +73,8 @@ func joinWords[T ~string](list []T) string {
 func readServices(q *gorm.DB) ([]record.ServiceAccount, error) {
 	q = q.Select(`service_accounts.*, units.name AS unit_name, units.path, users.name AS responsible_name,
 		CASE WHEN units.level = 'district' THEN units.code ELSE units.district END AS district`).
-		Joins("JOIN units ON units.code = service_accounts.unit").Joins("JOIN users ON users.id = service_accounts.responsible").
+		Joins("JOIN units ON units.code = service_accounts.unit").
+		Joins("JOIN users ON users.id = service_accounts.responsible").
 		Order("service_accounts.code")
 	return db.List(q, "service accounts", serviceRow.account)
 }
@@ -76,7 +90,8 @@ func readService(q *gorm.DB, code string) (record.ServiceAccount, error) {
 	return found[0], nil
 }
 
-// lockService returns a service account and locks its row, for a transaction that changes it, its tokens or its subscriptions.
+// lockService returns a service account and locks its row, for a transaction that changes it, its tokens or
+// its subscriptions.
 func lockService(tx *gorm.DB, code string) (record.ServiceAccount, error) {
 	var codes []string
 	if err := db.ForUpdate(tx).Model(&serviceRow{}).Where("code = ?", code).Pluck("code", &codes).Error; err != nil {
@@ -90,12 +105,14 @@ func (r *Reader) ServiceAccount(ctx context.Context, code string) (record.Servic
 	return readService(r.db.Read(ctx), code)
 }
 
-// ServiceAccounts returns the service accounts of the units at or below the path area, or all accounts if area is empty.
+// ServiceAccounts returns the service accounts of the units at or below the path area, or all accounts
+// if area is empty.
 func (r *Reader) ServiceAccounts(ctx context.Context, area string) ([]record.ServiceAccount, error) {
 	return readServices(r.db.Read(ctx).Where("units.path >= ? AND units.path < ?", area, area+string(db.MaxRune)))
 }
 
-// CreateServiceAccount adds and audits a service account, with the audit actor in ctx as its grantor. It refuses a code that is taken.
+// CreateServiceAccount adds and audits a service account, with the audit actor in ctx as its grantor. It refuses a
+// code that is taken.
 func (s *Store) CreateServiceAccount(ctx context.Context, a record.ServiceAccount) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		row, err := newServiceRow(tx, a)
@@ -103,7 +120,8 @@ func (s *Store) CreateServiceAccount(ctx context.Context, a record.ServiceAccoun
 			return err
 		}
 		made := db.Once(tx, "code").Create(&row)
-		err = db.RequireChange(made, "create the service account", db.Conflict("service.exists", "代码 %s 已经有对接系统在用，请换一个", a.Code))
+		err = db.RequireChange(made, "create the service account",
+			db.Conflict("service.exists", "代码 %s 已经有对接系统在用，请换一个", a.Code))
 		if err != nil {
 			return err
 		}
@@ -111,7 +129,8 @@ func (s *Store) CreateServiceAccount(ctx context.Context, a record.ServiceAccoun
 	})
 }
 
-// ChangeServiceAccount replaces a service account, with the caller as grantor. It refuses if a.Revision is not the stored one.
+// ChangeServiceAccount replaces a service account, with the caller as grantor. It refuses if a.Revision is
+// not the stored one.
 func (s *Store) ChangeServiceAccount(ctx context.Context, a record.ServiceAccount) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		old, err := lockService(tx, a.Code)
@@ -135,8 +154,17 @@ func (s *Store) ChangeServiceAccount(ctx context.Context, a record.ServiceAccoun
 // newServiceRow validates a service account, and returns the row of its next revision with the caller as grantor.
 func newServiceRow(tx *gorm.DB, a record.ServiceAccount) (serviceRow, error) {
 	by, _ := record.AuditActorOf(tx.Statement.Context)
-	row := serviceRow{Code: a.Code, Name: a.Name, Unit: a.Unit, Responsible: a.Responsible, Scopes: joinWords(a.Scopes), Kinds: joinWords(a.Kinds),
-		PerMinute: a.PerMinute, Disabled: a.Disabled, Revision: a.Revision + 1}
+	row := serviceRow{
+		Code:        a.Code,
+		Name:        a.Name,
+		Unit:        a.Unit,
+		Responsible: a.Responsible,
+		Scopes:      joinWords(a.Scopes),
+		Kinds:       joinWords(a.Kinds),
+		PerMinute:   a.PerMinute,
+		Disabled:    a.Disabled,
+		Revision:    a.Revision + 1,
+	}
 	if by.By.User != "" {
 		row.GrantedBy, row.GrantedAt = by.By.User, db.Micros(by.At)
 	}
@@ -149,7 +177,8 @@ func newServiceRow(tx *gorm.DB, a record.ServiceAccount) (serviceRow, error) {
 	return row, db.RequireRow(tx, "users", "id", a.Responsible, store.CodeUser, "账号")
 }
 
-// auditServiceChange audits, under the label what, how the stored service account differs from old, whose Revision is 0 if it is new.
+// auditServiceChange audits, under the label what, how the stored service account differs from old, whose Revision
+// is 0 if it is new.
 func auditServiceChange(tx *gorm.DB, what string, old record.ServiceAccount) error {
 	now, err := readService(tx, old.Code)
 	if err != nil {
@@ -160,8 +189,15 @@ func auditServiceChange(tx *gorm.DB, what string, old record.ServiceAccount) err
 			return [7]string{}
 		}
 		scopes := db.Map(a.Scopes, record.ScopeTitle)
-		return [7]string{a.Name, a.UnitName, a.ResponsibleName + "（" + a.Responsible + "）", strings.Join(scopes, "、"), joinWords(a.Kinds),
-			strconv.Itoa(a.PerMinute), map[bool]string{false: "使用中", true: "已停用"}[a.Disabled]}
+		return [7]string{
+			a.Name,
+			a.UnitName,
+			a.ResponsibleName + "（" + a.Responsible + "）",
+			strings.Join(scopes, "、"),
+			joinWords(a.Kinds),
+			strconv.Itoa(a.PerMinute),
+			map[bool]string{false: "使用中", true: "已停用"}[a.Disabled],
+		}
 	}
 	var changes []record.AuditChange
 	before, after := describe(old), describe(now)
@@ -172,7 +208,14 @@ func auditServiceChange(tx *gorm.DB, what string, old record.ServiceAccount) err
 }
 
 func auditService(tx *gorm.DB, a record.ServiceAccount, what string, changes []record.AuditChange) error {
-	return store.Audit(tx, record.AuditEntry{Kind: record.AuditAccount, What: what, Thing: a.User(), Name: a.Name, Area: a.Path, Changes: changes})
+	return store.Audit(tx, record.AuditEntry{
+		Kind:    record.AuditAccount,
+		What:    what,
+		Thing:   a.User(),
+		Name:    a.Name,
+		Area:    a.Path,
+		Changes: changes,
+	})
 }
 
 // serviceByUser returns the service account with a user id, or nil.
@@ -185,8 +228,8 @@ func (r *Reader) serviceByUser(ctx context.Context, user string) (*record.Servic
 	return &found[0], nil
 }
 
-// ServiceHolders returns, as the only holder, the service account that q.Seat.User names, even a disabled one. It returns no holder
-// if the account does not exist, or belongs neither to the case's district nor to the city above it.
+// ServiceHolders returns, as the only holder, the service account that q.Seat.User names, even a disabled one. It
+// returns no holder if the account does not exist, or belongs neither to the case's district nor to the city above it.
 func (r *Reader) ServiceHolders(ctx context.Context, q record.HolderQuery) ([]procedure.Holder, error) {
 	a, err := r.serviceByUser(ctx, q.Seat.User)
 	if a == nil {
@@ -196,11 +239,18 @@ func (r *Reader) ServiceHolders(ctx context.Context, q record.HolderQuery) ([]pr
 	if err != nil || !strings.HasPrefix(district.Path, a.Area()) {
 		return nil, err
 	}
-	return []procedure.Holder{{Unit: a.Unit, UnitName: a.UnitName, Role: procedure.Service, RoleName: procedure.Service.Title(), User: a.User(), UserName: a.Name}}, nil
+	return []procedure.Holder{{
+		Unit:     a.Unit,
+		UnitName: a.UnitName,
+		Role:     procedure.Service,
+		RoleName: procedure.Service.Title(),
+		User:     a.User(),
+		UserName: a.Name,
+	}}, nil
 }
 
-// ServiceIncumbents returns the service account with this user id as the only Person, or none if it is unknown or may not answer
-// tasks. The Person has no units, because recusal applies only to people.
+// ServiceIncumbents returns the service account with this user id as the only Person, or none if it is unknown or may
+// not answer tasks. The Person has no units, because recusal applies only to people.
 func (r *Reader) ServiceIncumbents(ctx context.Context, user string) ([]procedure.Person, error) {
 	a, err := r.serviceByUser(ctx, user)
 	if a == nil || !a.CanAnswer() {
@@ -211,12 +261,14 @@ func (r *Reader) ServiceIncumbents(ctx context.Context, user string) ([]procedur
 
 // MergeServices moves the service accounts of a merged unit to its successor.
 func MergeServices(o *store.Reorganiser) error {
-	moved := o.TX.Model(&serviceRow{}).Where("unit = ?", o.Unit).Updates(map[string]any{"unit": o.To, "revision": gorm.Expr("revision + 1")})
+	moved := o.TX.Model(&serviceRow{}).Where("unit = ?", o.Unit).
+		Updates(map[string]any{"unit": o.To, "revision": gorm.Expr("revision + 1")})
 	if moved.Error != nil {
 		return fmt.Errorf("move the service accounts: %w", moved.Error)
 	}
 	if moved.RowsAffected > 0 {
-		o.AddEffect("%d 个对接系统转到「%s」，令牌照常有效；能查阅本单位办件的，此后查阅的是它的办件。", moved.RowsAffected, o.After[o.To].Name)
+		o.AddEffect("%d 个对接系统转到「%s」，令牌照常有效；能查阅本单位办件的，此后查阅的是它的办件。",
+			moved.RowsAffected, o.After[o.To].Name)
 	}
 	return nil
 }

@@ -27,18 +27,29 @@ func (connectionRow) TableName() string { return "connections" }
 // connectionOwner returns the associated data that ties an encrypted endpoint to its connection.
 func connectionOwner(id string) string { return "connection " + id }
 
-// Connections returns the connections to other systems that belong to district or to any unit of the same district, sorted by name. Of
-// two with one name, district's own comes first. A connection whose endpoint cannot be decrypted is marked Lost.
+// Connections returns the connections to other systems that belong to district or to any unit of the same
+// district, sorted by name. Of two with one name, district's own comes first. A connection whose endpoint
+// cannot be decrypted is marked Lost.
 func (r *Reader) Connections(ctx context.Context, district string) ([]record.Connection, error) {
 	var rows []connectionRow
-	err := r.db.Read(ctx).Where(`district = ? OR district IN (SELECT code FROM units WHERE district <> '' AND district = (SELECT district FROM units WHERE code = ?))`,
-		district, district).Order("name, id").Find(&rows).Error
+	err := r.db.Read(ctx).
+		Where(`district = ? OR district IN (SELECT code FROM units WHERE district <> '' AND district = (SELECT district FROM units WHERE code = ?))`,
+			district, district).
+		Order("name, id").
+		Find(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the connections: %w", err)
 	}
 	all := make([]record.Connection, 0, len(rows))
 	for _, row := range rows {
-		c := record.Connection{ID: row.ID, District: row.District, Name: row.Name, Account: row.Account, Disabled: row.Disabled, Revision: row.Revision}
+		c := record.Connection{
+			ID:       row.ID,
+			District: row.District,
+			Name:     row.Name,
+			Account:  row.Account,
+			Disabled: row.Disabled,
+			Revision: row.Revision,
+		}
 		if text, ok := r.core.Vault().Open(row.Endpoint, connectionOwner(row.ID)); !ok {
 			c.Lost = true
 		} else if c.Endpoint, err = db.Decode[record.Endpoint](text); err != nil {
@@ -53,13 +64,21 @@ func (r *Reader) Connections(ctx context.Context, district string) ([]record.Con
 	return all, nil
 }
 
-// SaveConnection creates c if c.Revision is 0, or else updates its account, endpoint and Disabled. It audits, and refuses a stale revision.
+// SaveConnection creates c if c.Revision is 0, or else updates its account, endpoint and Disabled. It audits, and
+// refuses a stale revision.
 func (s *Store) SaveConnection(ctx context.Context, c record.Connection, entry record.AuditEntry) error {
 	text, err := db.Encode(c.Endpoint)
 	if err != nil {
 		return err
 	}
-	row := connectionRow{ID: c.ID, District: c.District, Name: c.Name, Account: c.Account, Disabled: c.Disabled, Revision: c.Revision + 1}
+	row := connectionRow{
+		ID:       c.ID,
+		District: c.District,
+		Name:     c.Name,
+		Account:  c.Account,
+		Disabled: c.Disabled,
+		Revision: c.Revision + 1,
+	}
 	if row.Endpoint, err = s.core.Vault().Seal(text, connectionOwner(c.ID)); err != nil {
 		return err
 	}
@@ -67,7 +86,10 @@ func (s *Store) SaveConnection(ctx context.Context, c record.Connection, entry r
 		if c.Revision == 0 {
 			return db.Once(tx).Create(&row)
 		}
-		return tx.Model(&row).Where("revision = ?", c.Revision).Select("account", "disabled", "revision", "endpoint").Updates(&row)
+		return tx.Model(&row).
+			Where("revision = ?", c.Revision).
+			Select("account", "disabled", "revision", "endpoint").
+			Updates(&row)
 	})
 }
 

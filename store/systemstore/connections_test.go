@@ -20,8 +20,14 @@ func testConnections(t *testing.T, b storetest.Bundle) {
 		return all
 	}
 	moved := func(err error) { require.Equal(t, "connection.moved", procedure.AsError(err).Code) }
-	c := record.Connection{ID: "k1", District: "XW", Name: "城运平台", Account: "platform", Disabled: true,
-		Endpoint: record.Endpoint{URL: "https://in.example.cn/", Secret: "whsec_AAAA", Token: "theirs"}}
+	c := record.Connection{
+		ID:       "k1",
+		District: "XW",
+		Name:     "城运平台",
+		Account:  "platform",
+		Disabled: true,
+		Endpoint: record.Endpoint{URL: "https://in.example.cn/", Secret: "whsec_AAAA", Token: "theirs"},
+	}
 	require.NoError(t, b.SaveConnection(ctx, c, entry))
 	moved(b.SaveConnection(ctx, record.Connection{ID: "k2", District: "XW", Name: c.Name}, entry))
 	c.Revision = 1

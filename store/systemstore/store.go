@@ -1,5 +1,5 @@
-// Package systemstore persists service accounts (对接系统), their tokens, their subscriptions to events, the queue of pushes,
-// and the connections through which cases call other systems.
+// Package systemstore persists service accounts (对接系统), their tokens, their subscriptions to events, the queue of
+// pushes, and the connections through which cases call other systems.
 package systemstore
 
 import (
@@ -24,11 +24,16 @@ type Store struct {
 // New returns the store on the core's database, and registers its encrypted columns with the core.
 func New(core *store.Store) *Store {
 	s := &Store{Reader: &Reader{db: core.ReadDB(), core: core.Reader()}, db: core.DB(), core: core}
-	core.RegisterPersonal("subscriptions", store.Personal{Sealed: []rolls.Column{
-		core.EncryptedColumn("事件订阅的地址和密钥", "subscriptions", "target", store.ByKey(subscriptionOwner), "id"),
-	}})
-	core.RegisterPersonal("connections", store.Personal{Sealed: []rolls.Column{
-		core.EncryptedColumn("外部系统的地址和密钥", "connections", "endpoint", store.ByKey(connectionOwner), "id"),
-	}})
+	core.RegisterPersonal("subscriptions", store.Personal{
+		Sealed: []rolls.Column{
+			core.EncryptedColumn("事件订阅的地址和密钥", "subscriptions", "target",
+				store.ByKey(subscriptionOwner), "id"),
+		},
+	})
+	core.RegisterPersonal("connections", store.Personal{
+		Sealed: []rolls.Column{
+			core.EncryptedColumn("外部系统的地址和密钥", "connections", "endpoint", store.ByKey(connectionOwner), "id"),
+		},
+	})
 	return s
 }

@@ -41,16 +41,28 @@ func subscriptionOwner(id string) string { return "subscription " + id }
 // maxSubscriptions is how many subscriptions an account may have.
 const maxSubscriptions = 5
 
-// readSubscriptions returns the subscriptions that q selects, oldest first. A URL and secrets that cannot be decrypted stay empty.
+// readSubscriptions returns the subscriptions that q selects, oldest first. A URL and secrets that cannot be
+// decrypted stay empty.
 func (r *Reader) readSubscriptions(q *gorm.DB) ([]record.Subscription, error) {
-	return db.List(q.Order("created, id"), "subscriptions", func(row subscriptionRow) (_ record.Subscription, err error) {
-		var t subscriptionTarget
-		if text, ok := r.core.Vault().Open(row.Target, subscriptionOwner(row.ID)); ok {
-			t, err = db.Decode[subscriptionTarget](text)
-		}
-		return record.Subscription{ID: row.ID, Account: row.Account, URL: t.URL, Secret: t.Secret, Former: t.Former, FormerUntil: t.FormerUntil,
-			Types: splitWords[procedure.EventType](row.Types), State: record.SubscriptionState(row.State), Position: row.Place, NotBefore: db.Moment(row.NotBefore)}, err
-	})
+	return db.List(q.Order("created, id"), "subscriptions",
+		func(row subscriptionRow) (_ record.Subscription, err error) {
+			var t subscriptionTarget
+			if text, ok := r.core.Vault().Open(row.Target, subscriptionOwner(row.ID)); ok {
+				t, err = db.Decode[subscriptionTarget](text)
+			}
+			return record.Subscription{
+				ID:          row.ID,
+				Account:     row.Account,
+				URL:         t.URL,
+				Secret:      t.Secret,
+				Former:      t.Former,
+				FormerUntil: t.FormerUntil,
+				Types:       splitWords[procedure.EventType](row.Types),
+				State:       record.SubscriptionState(row.State),
+				Position:    row.Place,
+				NotBefore:   db.Moment(row.NotBefore),
+			}, err
+		})
 }
 
 // Subscriptions returns the subscriptions of an account, or all if account is empty, oldest first.
@@ -79,15 +91,20 @@ func (r *Reader) readSubscription(q *gorm.DB, account, id string) (record.Subscr
 }
 
 func (s *Store) encryptURLAndSecrets(sub record.Subscription) (string, error) {
-	text, err := db.Encode(subscriptionTarget{URL: sub.URL, Secret: sub.Secret, Former: sub.Former, FormerUntil: sub.FormerUntil})
+	text, err := db.Encode(subscriptionTarget{
+		URL:         sub.URL,
+		Secret:      sub.Secret,
+		Former:      sub.Former,
+		FormerUntil: sub.FormerUntil,
+	})
 	if err != nil {
 		return "", err
 	}
 	return s.core.Vault().Seal(text, subscriptionOwner(sub.ID))
 }
 
-// CreateSubscription stores and audits a subscription to the events after sub.Position. It refuses a URL that the account has
-// already subscribed, and more than maxSubscriptions.
+// CreateSubscription stores and audits a subscription to the events after sub.Position. It refuses a URL that the
+// account has already subscribed, and more than maxSubscriptions.
 func (s *Store) CreateSubscription(ctx context.Context, sub record.Subscription) error {
 	target, err := s.encryptURLAndSecrets(sub)
 	if err != nil {
@@ -110,8 +127,15 @@ func (s *Store) CreateSubscription(ctx context.Context, sub record.Subscription)
 				return db.Conflict("subscription.exists", "这个地址已经订阅了。没有记下签名密钥的，请更换密钥")
 			}
 		}
-		row := subscriptionRow{ID: sub.ID, Account: sub.Account, Target: target, Types: joinWords(sub.Types), State: string(sub.State), Place: sub.Position,
-			Created: db.Micros(s.core.EngineTime())}
+		row := subscriptionRow{
+			ID:      sub.ID,
+			Account: sub.Account,
+			Target:  target,
+			Types:   joinWords(sub.Types),
+			State:   string(sub.State),
+			Place:   sub.Position,
+			Created: db.Micros(s.core.EngineTime()),
+		}
 		if err := tx.Create(&row).Error; err != nil {
 			return fmt.Errorf("create the subscription: %w", err)
 		}
@@ -119,8 +143,11 @@ func (s *Store) CreateSubscription(ctx context.Context, sub record.Subscription)
 	})
 }
 
-// withSubscription runs do on a subscription in a transaction, and writes the changes it returns to the audit log as action what.
-func (s *Store) withSubscription(ctx context.Context, account, id, what string, do func(*gorm.DB, record.Subscription) ([]record.AuditChange, error)) error {
+// withSubscription runs do on a subscription in a transaction, and writes the changes it returns to the audit
+// log as action what.
+func (s *Store) withSubscription(
+	ctx context.Context, account, id, what string, do func(*gorm.DB, record.Subscription) ([]record.AuditChange, error),
+) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		a, err := lockService(tx, account)
 		if err != nil {
@@ -138,41 +165,51 @@ func (s *Store) withSubscription(ctx context.Context, account, id, what string, 
 	})
 }
 
-// ChangeSubscription stores the URL, secrets, types and state that change sets, and audits that as the action what. It also ends
-// a pause that the receiver has asked for. It refuses a subscription that it cannot decrypt: another server may have the key, and
-// the change would erase the URL and the secrets.
-func (s *Store) ChangeSubscription(ctx context.Context, account, id, what string, change func(*record.Subscription)) error {
-	return s.withSubscription(ctx, account, id, what, func(tx *gorm.DB, old record.Subscription) ([]record.AuditChange, error) {
-		if old.URL == "" && old.Secret == "" {
-			return nil, db.Conflict("subscription.unreadable", "这台服务器解不开这个订阅，没有修改。请运维人员核对各台服务器的密钥；密钥确实丢了的，请删除以后重新订阅")
-		}
-		sub := old
-		change(&sub)
-		target, err := s.encryptURLAndSecrets(sub)
-		if err != nil {
-			return nil, err
-		}
-		err = tx.Model(&subscriptionRow{ID: id}).Updates(map[string]any{"target": target, "types": joinWords(sub.Types), "state": string(sub.State), "not_before": 0}).Error
-		if err != nil {
-			return nil, fmt.Errorf("change the subscription: %w", err)
-		}
-		return subscriptionChanges(old, sub), nil
-	})
+// ChangeSubscription stores the URL, secrets, types and state that change sets, and audits that as the action what. It
+// also ends a pause that the receiver has asked for. It refuses a subscription that it cannot decrypt: another server
+// may have the key, and the change would erase the URL and the secrets.
+func (s *Store) ChangeSubscription(
+	ctx context.Context, account, id, what string, change func(*record.Subscription),
+) error {
+	return s.withSubscription(ctx, account, id, what,
+		func(tx *gorm.DB, old record.Subscription) ([]record.AuditChange, error) {
+			if old.URL == "" && old.Secret == "" {
+				return nil, db.Conflict("subscription.unreadable",
+					"这台服务器解不开这个订阅，没有修改。请运维人员核对各台服务器的密钥；密钥确实丢了的，请删除以后重新订阅")
+			}
+			sub := old
+			change(&sub)
+			target, err := s.encryptURLAndSecrets(sub)
+			if err != nil {
+				return nil, err
+			}
+			err = tx.Model(&subscriptionRow{ID: id}).Updates(map[string]any{
+				"target":     target,
+				"types":      joinWords(sub.Types),
+				"state":      string(sub.State),
+				"not_before": 0,
+			}).Error
+			if err != nil {
+				return nil, fmt.Errorf("change the subscription: %w", err)
+			}
+			return subscriptionChanges(old, sub), nil
+		})
 }
 
 // DeleteSubscription removes a subscription with its queue and its log.
 func (s *Store) DeleteSubscription(ctx context.Context, account, id string) error {
-	return s.withSubscription(ctx, account, id, "删除事件订阅", func(tx *gorm.DB, _ record.Subscription) ([]record.AuditChange, error) {
-		// The row is locked first, as in QueuePushes, which then adds nothing.
-		err := tx.Model(&subscriptionRow{ID: id}).Update("state", string(record.SubscriptionPaused)).Error
-		if err != nil {
-			return nil, fmt.Errorf("lock the subscription: %w", err)
-		}
-		if err := tx.Where("subscription = ?", id).Delete(&pushRow{}).Error; err != nil {
-			return nil, fmt.Errorf("delete the pushes: %w", err)
-		}
-		return nil, db.ErrorOf(tx.Delete(&subscriptionRow{ID: id}), "delete the subscription")
-	})
+	return s.withSubscription(ctx, account, id, "删除事件订阅",
+		func(tx *gorm.DB, _ record.Subscription) ([]record.AuditChange, error) {
+			// The row is locked first, as in QueuePushes, which then adds nothing.
+			err := tx.Model(&subscriptionRow{ID: id}).Update("state", string(record.SubscriptionPaused)).Error
+			if err != nil {
+				return nil, fmt.Errorf("lock the subscription: %w", err)
+			}
+			if err := tx.Where("subscription = ?", id).Delete(&pushRow{}).Error; err != nil {
+				return nil, fmt.Errorf("delete the pushes: %w", err)
+			}
+			return nil, db.ErrorOf(tx.Delete(&subscriptionRow{ID: id}), "delete the subscription")
+		})
 }
 
 // receiverHost returns the host of a subscription, which is all of its URL that the audit log may have.
@@ -186,10 +223,18 @@ func receiverHost(sub record.Subscription) string {
 
 // subscriptionChanges returns the audit log's entries for a changed URL (its host only), event types and state.
 func subscriptionChanges(old, sub record.Subscription) []record.AuditChange {
-	states := map[record.SubscriptionState]string{record.SubscriptionActive: "推送中", record.SubscriptionPaused: "已暂停", record.SubscriptionGone: "对方已拒收"}
+	states := map[record.SubscriptionState]string{
+		record.SubscriptionActive: "推送中",
+		record.SubscriptionPaused: "已暂停",
+		record.SubscriptionGone:   "对方已拒收",
+	}
 	var changes []record.AuditChange
 	if old.URL != sub.URL {
-		changes = append(changes, record.AuditChange{Name: "接收地址", Before: receiverHost(old), After: receiverHost(sub)})
+		changes = append(changes, record.AuditChange{
+			Name:   "接收地址",
+			Before: receiverHost(old),
+			After:  receiverHost(sub),
+		})
 	}
 	changes = store.AppendChange(changes, "事件", joinWords(old.Types), joinWords(sub.Types))
 	return store.AppendChange(changes, "状态", states[old.State], states[sub.State])

@@ -30,8 +30,17 @@ type tokenRow struct {
 func (tokenRow) TableName() string { return "service_tokens" }
 
 func (r tokenRow) token() (record.ServiceToken, error) {
-	t := record.ServiceToken{ID: r.ID, Account: r.Account, Digest: r.Digest, Hint: r.Hint, Issuer: r.Issuer, IssuerName: r.IssuerName,
-		Issued: db.Moment(r.Issued), Expires: db.Moment(r.Expires), UsedFrom: r.UsedFrom}
+	t := record.ServiceToken{
+		ID:         r.ID,
+		Account:    r.Account,
+		Digest:     r.Digest,
+		Hint:       r.Hint,
+		Issuer:     r.Issuer,
+		IssuerName: r.IssuerName,
+		Issued:     db.Moment(r.Issued),
+		Expires:    db.Moment(r.Expires),
+		UsedFrom:   r.UsedFrom,
+	}
 	if r.Revoked != 0 {
 		t.Revoked = new(db.Moment(r.Revoked))
 	}
@@ -59,26 +68,43 @@ func (r *Reader) ServiceToken(ctx context.Context, digest string) (*record.Servi
 	return &found[0], nil
 }
 
-// AddServiceToken stores and audits a token. It returns a conflict error if the account already has record.MaxTokens valid ones.
+// AddServiceToken stores and audits a token. It returns a conflict error if the account already has
+// record.MaxTokens valid ones.
 func (s *Store) AddServiceToken(ctx context.Context, t record.ServiceToken) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		a, err := lockService(tx, t.Account)
 		if err != nil {
 			return err
 		}
-		inUse, err := readTokens(tx.Where("account = ? AND revoked = 0 AND expires > ?", t.Account, db.Micros(t.Issued)))
+		inUse, err := readTokens(
+			tx.Where("account = ? AND revoked = 0 AND expires > ?", t.Account, db.Micros(t.Issued)),
+		)
 		if err != nil {
 			return err
 		}
 		if len(inUse) >= record.MaxTokens {
 			return db.Conflict("token.many", "同时至多有 %d 个有效的令牌，请先吊销不再使用的那个", record.MaxTokens)
 		}
-		row := tokenRow{ID: t.ID, Account: t.Account, Digest: t.Digest, Hint: t.Hint, Issuer: t.Issuer, IssuerName: t.IssuerName,
-			Issued: db.Micros(t.Issued), Expires: db.Micros(t.Expires)}
+		row := tokenRow{
+			ID:         t.ID,
+			Account:    t.Account,
+			Digest:     t.Digest,
+			Hint:       t.Hint,
+			Issuer:     t.Issuer,
+			IssuerName: t.IssuerName,
+			Issued:     db.Micros(t.Issued),
+			Expires:    db.Micros(t.Expires),
+		}
 		if err := tx.Create(&row).Error; err != nil {
 			return fmt.Errorf("store the token: %w", err)
 		}
-		return auditService(tx, a, "签发令牌", store.AppendChange(store.AppendChange(nil, "尾号", "", t.Hint), "有效期至", "", calendar.DateOf(t.Expires).String()))
+		return auditService(
+			tx,
+			a,
+			"签发令牌",
+			store.AppendChange(store.AppendChange(nil, "尾号", "", t.Hint), "有效期至", "",
+				calendar.DateOf(t.Expires).String()),
+		)
 	})
 }
 

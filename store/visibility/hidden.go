@@ -8,8 +8,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// HiddenFromRole returns the pseudo-role "kept_from:<unit>". A case_holders row with this role marks its case as hidden from unit.
-// Such a row names no unit and no user, so it makes the case visible to nobody.
+// HiddenFromRole returns the pseudo-role "kept_from:<unit>". A case_holders row with this role marks its case as hidden
+// from unit. Such a row names no unit and no user, so it makes the case visible to nobody.
 func HiddenFromRole(unit string) string { return "kept_from:" + unit }
 
 // assignedToExcludedUnit holds if the community of the row «kept», or its successor, has held the case.
@@ -42,13 +42,16 @@ func notExcluded(exclusions []record.Exclusion, column string) db.Condition {
 			list[i] = list[i].And(filedBefore(x.FiledBefore))
 		}
 	}
-	c := db.Where("NOT EXISTS (SELECT 1 FROM " + HoldersTable + " AS kept WHERE kept.case_number = " + column + " AND kept.unit = ''").And(db.Either(list))
+	c := db.Where("NOT EXISTS (SELECT 1 FROM " + HoldersTable + " AS kept WHERE kept.case_number = " + column +
+		" AND kept.unit = ''").And(db.Either(list))
 	return db.Where(c.SQL()+")", c.Args()...)
 }
 
-// filedBefore is the SQL condition that a case was filed before moment. The case is that of the case_holders row aliased "kept".
+// filedBefore is the SQL condition that a case was filed before moment. The case is that of the case_holders
+// row aliased "kept".
 func filedBefore(moment time.Time) db.Condition {
-	return db.Where("(SELECT filed.started_at FROM cases AS filed WHERE filed.number = kept.case_number) < ?", db.Micros(moment))
+	return db.Where("(SELECT filed.started_at FROM cases AS filed WHERE filed.number = kept.case_number) < ?",
+		db.Micros(moment))
 }
 
 // ConfinedRole marks a case as confined (procedure.Filing.Confined) in case_holders. Its row names no unit and no user.
@@ -57,6 +60,8 @@ const ConfinedRole = "confined"
 // IsConfinedAway is the condition that the case whose number is in a column is confined, and that s does not see it.
 func IsConfinedAway(s record.Scope, table, column string) db.Condition {
 	seen := To(s, table, column)
-	marked := db.Exists(db.Where(HoldersTable+" WHERE case_number = "+table+"."+column+" AND unit = '' AND role = ?", ConfinedRole))
+	marked := db.Exists(
+		db.Where(HoldersTable+" WHERE case_number = "+table+"."+column+" AND unit = '' AND role = ?", ConfinedRole),
+	)
 	return marked.And(db.Where("NOT "+seen.SQL(), seen.Args()...))
 }

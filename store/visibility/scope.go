@@ -1,7 +1,8 @@
-// Package visibility says who sees a case. It turns a record.Scope into SQL conditions on the projections, and runs no query.
+// Package visibility says who sees a case. It turns a record.Scope into SQL conditions on the projections,
+// and runs no query.
 //
-// scope.go has the cases that a scope sees, hidden.go those that are hidden from it, and owners.go the cases, tasks and copies
-// that are its own.
+// scope.go has the cases that a scope sees, hidden.go those that are hidden from it, and owners.go the cases, tasks and
+// copies that are its own.
 package visibility
 
 import (
@@ -23,13 +24,15 @@ const (
 	CountsTable  = "desk_counts"
 )
 
-// LimitToScope limits a query to the rows whose case s sees. table and column say where the rows hold their case number.
+// LimitToScope limits a query to the rows whose case s sees. table and column say where the rows hold
+// their case number.
 func LimitToScope(q *gorm.DB, s record.Scope, table, column string) *gorm.DB {
 	c := To(s, table, column)
 	return q.Where(c.SQL(), c.Args()...)
 }
 
-// To is the condition that a scope sees the case of a row. It is checked row by row, so another condition must limit the rows.
+// To is the condition that a scope sees the case of a row. It is checked row by row, so another condition
+// must limit the rows.
 func To(s record.Scope, table, column string) db.Condition {
 	var list []db.Condition
 	for _, g := range s {
@@ -38,33 +41,40 @@ func To(s record.Scope, table, column string) db.Condition {
 	return db.Either(list)
 }
 
-// visibleToGrant returns the SQL condition that g sees everything, or that a unit below g.Paths or one of g.Holders filed the case in
-// table.column, or ever held a task or a copy of it. It ignores g.Kinds and g.KeptFrom, which withGrantLimits adds.
+// visibleToGrant returns the SQL condition that g sees everything, or that a unit below g.Paths or one of g.Holders
+// filed the case in table.column, or ever held a task or a copy of it. It ignores g.Kinds and g.KeptFrom, which
+// withGrantLimits adds.
 func visibleToGrant(g record.Grant, table, column string) db.Condition {
 	if g.Everything {
 		return db.Where("1 = 1")
 	}
 	var list []db.Condition
 	if len(g.Paths) > 0 {
-		list = append(list, db.Exists(db.Where(AreasTable+" WHERE path IN ? AND case_number = "+table+"."+column, g.Areas())))
+		list = append(list,
+			db.Exists(db.Where(AreasTable+" WHERE path IN ? AND case_number = "+table+"."+column, g.Areas())))
 	}
 	if held := holderConditions(g, nil); len(held) > 0 {
-		list = append(list, db.Exists(db.Where(HoldersTable+" WHERE case_number = "+table+"."+column).And(db.Either(held))))
+		list = append(list,
+			db.Exists(db.Where(HoldersTable+" WHERE case_number = "+table+"."+column).And(db.Either(held))))
 	}
 	return db.Either(list)
 }
 
-// holderGroup is the holders of a grant that differ only in their units. One condition serves a group, however many posts it has.
+// holderGroup is the holders of a grant that differ only in their units. One condition serves a group, however
+// many posts it has.
 type holderGroup struct {
 	role, user string
 	units      []string // none: any post of the user
 }
 
-// groupHolders groups holders by role and user, and lists the units of each group. For a user in a post whose role satisfies
-// withoutRole, it adds a group with an empty role, which matches what was assigned to that user by name in the unit.
+// groupHolders groups holders by role and user, and lists the units of each group. For a user in a post whose
+// role satisfies withoutRole, it adds a group with an empty role, which matches what was assigned to that user
+// by name in the unit.
 func groupHolders(holders []procedure.Holder, withoutRole func(procedure.Role) bool) (groups []holderGroup) {
 	add := func(unit string, role procedure.Role, user string) {
-		i := slices.IndexFunc(groups, func(g holderGroup) bool { return g.role == string(role) && g.user == user && g.units != nil })
+		i := slices.IndexFunc(groups, func(g holderGroup) bool {
+			return g.role == string(role) && g.user == user && g.units != nil
+		})
 		if i < 0 {
 			i = len(groups)
 			groups = append(groups, holderGroup{role: string(role), user: user})
@@ -92,8 +102,8 @@ func AnyRole(procedure.Role) bool { return true }
 // IsWritingRole holds for the roles that may do more than read. It is an argument of HoldersOf.
 func IsWritingRole(r procedure.Role) bool { return !r.IsReadOnly() }
 
-// enteredIn holds for the holder row of the user who entered a complaint in one of some units. That row names the district, so that the
-// user's own unit does not see the case.
+// enteredIn holds for the holder row of the user who entered a complaint in one of some units. That row names the
+// district, so that the user's own unit does not see the case.
 const enteredIn = `EXISTS (SELECT 1 FROM cases AS filed
 	WHERE filed.number = case_holders.case_number AND filed.district = case_holders.unit AND filed.unit IN ?)`
 
@@ -102,7 +112,8 @@ const filedAsOwn = `EXISTS (SELECT 1 FROM cases AS filed WHERE filed.number = ca
 	AND filed.initiator = case_holders.user_id AND (filed.initiator_role = '` + string(procedure.Member) + `' OR EXISTS (
 		SELECT 1 FROM case_holders AS mark WHERE mark.case_number = filed.number AND mark.unit = '' AND mark.role = '` + ConfinedRole + `')))`
 
-// holderConditions returns conditions for a grant's rows in case_holders. It omits some that the paths in known cover anyway.
+// holderConditions returns conditions for a grant's rows in case_holders. It omits some that the paths in
+// known cover anyway.
 func holderConditions(g record.Grant, known []string) (held []db.Condition) {
 	covered := map[string]bool{}
 	for _, prefix := range known {
@@ -114,9 +125,11 @@ func holderConditions(g record.Grant, known []string) (held []db.Condition) {
 		case h.units == nil:
 			held = append(held, db.Where("user_id = ?", h.user))
 		case h.user != "" && h.role != "":
-			held = append(held, db.Where("user_id = ? AND role = ? AND (unit IN ? OR "+enteredIn+")", h.user, h.role, h.units, h.units))
+			held = append(held,
+				db.Where("user_id = ? AND role = ? AND (unit IN ? OR "+enteredIn+")", h.user, h.role, h.units, h.units))
 		case h.user != "" && slices.ContainsFunc(h.units, uncovered):
-			held = append(held, db.Where("unit IN ? AND user_id = ? AND (role = '' OR "+filedAsOwn+")", h.units, h.user))
+			held = append(held,
+				db.Where("unit IN ? AND user_id = ? AND (role = '' OR "+filedAsOwn+")", h.units, h.user))
 		case slices.ContainsFunc(h.units, uncovered):
 			held = append(held, db.Where("unit IN ? AND role = ? AND user_id = ?", h.units, h.role, h.user))
 		}
@@ -124,7 +137,8 @@ func holderConditions(g record.Grant, known []string) (held []db.Condition) {
 	return held
 }
 
-// CaseSet selects a superset of the cases that a scope sees, with duplicates. limited is false if the scope sees everything.
+// CaseSet selects a superset of the cases that a scope sees, with duplicates. limited is false if the
+// scope sees everything.
 func CaseSet(s record.Scope) (set db.Condition, limited bool) {
 	var paths []string
 	var held []db.Condition
@@ -140,7 +154,8 @@ func CaseSet(s record.Scope) (set db.Condition, limited bool) {
 		db.Where("SELECT case_number FROM "+HoldersTable+" WHERE "+c.SQL(), c.Args()...)), true
 }
 
-// withGrantLimits narrows c to the cases (in table.column) that are of g.Kinds, if it has any, and that g.KeptFrom does not hide.
+// withGrantLimits narrows c to the cases (in table.column) that are of g.Kinds, if it has any, and that
+// g.KeptFrom does not hide.
 func withGrantLimits(c db.Condition, g record.Grant, table, column string) db.Condition {
 	if len(g.KeptFrom) > 0 {
 		c = c.And(notExcluded(g.KeptFrom, table+"."+column))
@@ -151,6 +166,9 @@ func withGrantLimits(c db.Condition, g record.Grant, table, column string) db.Co
 	case table == CasesTable || table == CountsTable:
 		return c.And(db.Where("kind IN ?", g.Kinds))
 	}
-	return c.And(db.Where("EXISTS (SELECT 1 FROM "+CasesTable+" WHERE "+CasesTable+".number = "+table+"."+column+" AND "+
-		CasesTable+".kind IN ?)", g.Kinds))
+	return c.And(db.Where(
+		"EXISTS (SELECT 1 FROM "+CasesTable+" WHERE "+CasesTable+".number = "+table+"."+column+" AND "+
+			CasesTable+".kind IN ?)",
+		g.Kinds,
+	))
 }

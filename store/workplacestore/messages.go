@@ -55,31 +55,47 @@ func (s *Store) CountWorkplaceCall(ctx context.Context, month string) error {
 		ON CONFLICT (month) DO UPDATE SET calls = workplace_calls.calls + 1`, month).Error)
 }
 
-// NoteWorkplaceFault stores why a part of the workplace app is failing, and until when. An empty reason clears the entry.
+// NoteWorkplaceFault stores why a part of the workplace app is failing, and until when. An empty reason
+// clears the entry.
 func (s *Store) NoteWorkplaceFault(ctx context.Context, f workplace.Fault) error {
 	if f.Reason == "" {
-		return db.ErrorOf(s.db.Write(ctx).Where("part = ?", string(f.Part)).Delete(&workplaceFaultRow{}), "clear a fault of the workplace app")
+		return db.ErrorOf(s.db.Write(ctx).Where("part = ?", string(f.Part)).Delete(&workplaceFaultRow{}),
+			"clear a fault of the workplace app")
 	}
-	return db.ErrorOf(db.Replace(s.db.Write(ctx), "part").Create(&workplaceFaultRow{Part: string(f.Part), Reason: f.Reason, Until: db.Micros(f.Until)}), "note a fault of the workplace app")
+	return db.ErrorOf(
+		db.Replace(s.db.Write(ctx), "part").Create(&workplaceFaultRow{
+			Part:   string(f.Part),
+			Reason: f.Reason,
+			Until:  db.Micros(f.Until),
+		}),
+		"note a fault of the workplace app",
+	)
 }
 
-// WorkplaceStatus returns the app's current failures, the month's count of calls, and how many to-dos are stuck and why.
+// WorkplaceStatus returns the app's current failures, the month's count of calls, and how many to-dos
+// are stuck and why.
 func (r *Reader) WorkplaceStatus(ctx context.Context, month string, now time.Time) (s workplace.Status, err error) {
 	var faults []workplaceFaultRow
 	if err := r.db.Read(ctx).Where("until > ?", db.Micros(now)).Order("part").Find(&faults).Error; err != nil {
 		return s, wrapWorkplaceError("read the faults", err)
 	}
 	for _, f := range faults {
-		s.Faults = append(s.Faults, workplace.Fault{Part: workplace.Part(f.Part), Reason: f.Reason, Until: db.Moment(f.Until)})
+		s.Faults = append(s.Faults, workplace.Fault{
+			Part:   workplace.Part(f.Part),
+			Reason: f.Reason,
+			Until:  db.Moment(f.Until),
+		})
 	}
 	err = r.db.Read(ctx).Raw(`SELECT COALESCE((SELECT calls FROM workplace_calls WHERE month = ?), 0), count(*), COALESCE(max(reason), '')
 		FROM workplace_todos WHERE reason <> ''`, month).Row().Scan(&s.Calls, &s.StuckTodos, &s.StuckReason)
 	return s, wrapWorkplaceError("read the status", err)
 }
 
-// WorkplaceSends returns the times of the stored messages to a user, newest first. answered is how many attempts of the given
-// delivery are stored, and so the number of its next attempt.
-func (r *Reader) WorkplaceSends(ctx context.Context, user, delivery string) (times []time.Time, answered int, err error) {
+// WorkplaceSends returns the times of the stored messages to a user, newest first. answered is how many attempts of the
+// given delivery are stored, and so the number of its next attempt.
+func (r *Reader) WorkplaceSends(
+	ctx context.Context, user, delivery string,
+) (times []time.Time, answered int, err error) {
 	var rows []workplaceSendRow
 	err = r.db.Read(ctx).Select("delivery", "n", "at").Where("user_id = ?", user).Order("at DESC").Find(&rows).Error
 	for _, row := range rows {
@@ -91,14 +107,23 @@ func (r *Reader) WorkplaceSends(ctx context.Context, user, delivery string) (tim
 	return times, answered, wrapWorkplaceError("read the messages", err)
 }
 
-// NoteWorkplaceSend stores a message that was sent to the workplace app, with the time to ask for its receipt. It is idempotent.
+// NoteWorkplaceSend stores a message that was sent to the workplace app, with the time to ask for its receipt.
+// It is idempotent.
 func (s *Store) NoteWorkplaceSend(ctx context.Context, m workplace.Sent) error {
-	row := workplaceSendRow{Delivery: m.Delivery, N: m.N, UserID: m.User, At: db.Micros(m.At), Receipt: m.Receipt, Asked: m.Asked, NextAt: microsOrNever(m.Next)}
+	row := workplaceSendRow{
+		Delivery: m.Delivery,
+		N:        m.N,
+		UserID:   m.User,
+		At:       db.Micros(m.At),
+		Receipt:  m.Receipt,
+		Asked:    m.Asked,
+		NextAt:   microsOrNever(m.Next),
+	}
 	return db.ErrorOf(db.Once(s.db.Write(ctx), "delivery", "n").Create(&row), "note a message of the workplace app")
 }
 
-// ClaimReceipts leases, until a moment, up to limit sent messages whose receipt is due to be checked. It skips a delivery that its
-// sender has not settled yet, because settling would overwrite the outcome.
+// ClaimReceipts leases, until a moment, up to limit sent messages whose receipt is due to be checked. It skips a
+// delivery that its sender has not settled yet, because settling would overwrite the outcome.
 func (s *Store) ClaimReceipts(ctx context.Context, now, until time.Time, limit int) (list []workplace.Sent, err error) {
 	var rows []workplaceSendRow
 	err = s.db.Read(ctx).Where("next_at <= ?", db.Micros(now)).
@@ -110,12 +135,20 @@ func (s *Store) ClaimReceipts(ctx context.Context, now, until time.Time, limit i
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		list = nil
 		for _, r := range rows {
-			leased := tx.Exec("UPDATE workplace_sends SET next_at = ? WHERE delivery = ? AND n = ? AND next_at = ?", db.Micros(until), r.Delivery, r.N, r.NextAt)
+			leased := tx.Exec("UPDATE workplace_sends SET next_at = ? WHERE delivery = ? AND n = ? AND next_at = ?",
+				db.Micros(until), r.Delivery, r.N, r.NextAt)
 			if leased.Error != nil {
 				return leased.Error
 			}
 			if leased.RowsAffected > 0 {
-				list = append(list, workplace.Sent{Delivery: r.Delivery, N: r.N, User: r.UserID, At: db.Moment(r.At), Receipt: r.Receipt, Asked: r.Asked})
+				list = append(list, workplace.Sent{
+					Delivery: r.Delivery,
+					N:        r.N,
+					User:     r.UserID,
+					At:       db.Moment(r.At),
+					Receipt:  r.Receipt,
+					Asked:    r.Asked,
+				})
 			}
 		}
 		return nil
@@ -123,11 +156,13 @@ func (s *Store) ClaimReceipts(ctx context.Context, now, until time.Time, limit i
 	return list, wrapWorkplaceError("claim the receipts", err)
 }
 
-// SettleReceipt stores how often a message's receipt was checked, and when to check next. If reason is not empty and the message's
-// delivery is in the state "sent", it also stores reason on the delivery and, if failed is set, changes that state to "failed".
+// SettleReceipt stores how often a message's receipt was checked, and when to check next. If reason is not empty and
+// the message's delivery is in the state "sent", it also stores reason on the delivery and, if failed is set, changes
+// that state to "failed".
 func (s *Store) SettleReceipt(ctx context.Context, m workplace.Sent, failed bool, reason string) error {
 	return wrapWorkplaceError("settle a receipt", s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		err := tx.Exec("UPDATE workplace_sends SET asked = ?, next_at = ? WHERE delivery = ? AND n = ?", m.Asked, microsOrNever(m.Next), m.Delivery, m.N).Error
+		err := tx.Exec("UPDATE workplace_sends SET asked = ?, next_at = ? WHERE delivery = ? AND n = ?",
+			m.Asked, microsOrNever(m.Next), m.Delivery, m.N).Error
 		if err != nil || reason == "" {
 			return err
 		}
@@ -139,7 +174,8 @@ func (s *Store) SettleReceipt(ctx context.Context, m workplace.Sent, failed bool
 	}))
 }
 
-// ForgetWorkplaceSends deletes the records of messages sent before a moment. It writes only if there is something to delete.
+// ForgetWorkplaceSends deletes the records of messages sent before a moment. It writes only if there is
+// something to delete.
 func (s *Store) ForgetWorkplaceSends(ctx context.Context, before time.Time) error {
 	var old []int64
 	err := s.db.Read(ctx).Model(&workplaceSendRow{}).Where("at < ?", db.Micros(before)).Limit(1).Pluck("at", &old).Error

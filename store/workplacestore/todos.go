@@ -35,8 +35,9 @@ func (s *Store) WantTodo(ctx context.Context, t workplace.Todo) error {
 	return db.ErrorOf(db.Once(s.db.Write(ctx)).Create(&row), "ask for a to-do of the workplace app")
 }
 
-// dueTodosQuery returns the SQL for to-dos to create, redate or close. A to-do is wanted while its task is open and held by a post
-// of its user, or of a person whom the user represents, and while the user is enabled and has the same workplace account.
+// dueTodosQuery returns the SQL for to-dos to create, redate or close. A to-do is wanted while its task is open and
+// held by a post of its user, or of a person whom the user represents, and while the user is enabled and has the same
+// workplace account.
 func dueTodosQuery() string {
 	return `SELECT source, task, user_id, account, owner, created, remote, deadline, failures, next_at, wanted, COALESCE(due, 0), COALESCE(body, '')
 	FROM (SELECT w.*, tasks.due, tasks.body, CASE WHEN tasks.open
@@ -52,20 +53,24 @@ func dueTodosQuery() string {
 	ORDER BY wanted, next_at, source LIMIT ?`
 }
 
-// ClaimTodos leases, until a moment, up to limit to-dos that must be created, redated or closed in the workplace app. Those to be
-// closed come first. day is the date on which the users' posts and delegations must be valid.
-func (s *Store) ClaimTodos(ctx context.Context, day string, now, until time.Time, limit int) (list []workplace.Todo, err error) {
+// ClaimTodos leases, until a moment, up to limit to-dos that must be created, redated or closed in the workplace app.
+// Those to be closed come first. day is the date on which the users' posts and delegations must be valid.
+func (s *Store) ClaimTodos(
+	ctx context.Context, day string, now, until time.Time, limit int,
+) (list []workplace.Todo, err error) {
 	var due []workplace.Todo
 	err = db.Each(s.db.Read(ctx), func(rows *sql.Rows) error {
 		var t workplace.Todo
 		var deadline, next, wanted, taskDeadline int64
 		var body string
-		err := rows.Scan(&t.Source, &t.Task, &t.User, &t.Account, &t.Owner, &t.Created, &t.Remote, &deadline, &t.Failures, &next, &wanted, &taskDeadline, &body)
+		err := rows.Scan(&t.Source, &t.Task, &t.User, &t.Account, &t.Owner, &t.Created, &t.Remote, &deadline,
+			&t.Failures, &next, &wanted, &taskDeadline, &body)
 		t.Deadline, t.Next, t.Ended = momentOrZero(deadline), db.Moment(next), wanted == 0
 		if err == nil && !t.Ended {
 			var task record.Task
 			task, err = db.Decode[record.Task](body)
-			t.Case, t.Subject, t.TaskDeadline = task.Case, workplace.Subject(task.Title, task.Subject, task.CaseTitle, task.Case), momentOrZero(taskDeadline)
+			t.Case, t.Subject, t.TaskDeadline = task.Case,
+				workplace.Subject(task.Title, task.Subject, task.CaseTitle, task.Case), momentOrZero(taskDeadline)
 		}
 		due = append(due, t)
 		return err
@@ -76,7 +81,8 @@ func (s *Store) ClaimTodos(ctx context.Context, day string, now, until time.Time
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		list = nil
 		for _, t := range due {
-			leased := tx.Exec("UPDATE workplace_todos SET next_at = ? WHERE source = ? AND next_at = ?", db.Micros(until), t.Source, db.Micros(t.Next))
+			leased := tx.Exec("UPDATE workplace_todos SET next_at = ? WHERE source = ? AND next_at = ?",
+				db.Micros(until), t.Source, db.Micros(t.Next))
 			if leased.Error != nil {
 				return leased.Error
 			}
@@ -92,13 +98,21 @@ func (s *Store) ClaimTodos(ctx context.Context, day string, now, until time.Time
 
 // SaveTodo updates a stored to-do with its state in the workplace app, its failures and the time of its next attempt.
 func (s *Store) SaveTodo(ctx context.Context, t workplace.Todo) error {
-	return wrapWorkplaceError("save a to-do", s.db.Write(ctx).Model(&workplaceTodoRow{}).Where("source = ?", t.Source).Updates(map[string]any{
-		"owner": t.Owner, "created": t.Created, "remote": t.Remote, "deadline": microsOrNever(t.Deadline), "failures": t.Failures, "reason": t.Reason,
-		"next_at": db.Micros(t.Next),
-	}).Error)
+	return wrapWorkplaceError("save a to-do", s.db.Write(ctx).Model(&workplaceTodoRow{}).
+		Where("source = ?", t.Source).
+		Updates(map[string]any{
+			"owner":    t.Owner,
+			"created":  t.Created,
+			"remote":   t.Remote,
+			"deadline": microsOrNever(t.Deadline),
+			"failures": t.Failures,
+			"reason":   t.Reason,
+			"next_at":  db.Micros(t.Next),
+		}).Error)
 }
 
 // DeleteTodo deletes the stored to-do of a source. It does not call the workplace app.
 func (s *Store) DeleteTodo(ctx context.Context, source string) error {
-	return db.ErrorOf(s.db.Write(ctx).Where("source = ?", source).Delete(&workplaceTodoRow{}), "delete a to-do of the workplace app")
+	return db.ErrorOf(s.db.Write(ctx).Where("source = ?", source).Delete(&workplaceTodoRow{}),
+		"delete a to-do of the workplace app")
 }

@@ -55,8 +55,9 @@ func verdict(t *testing.T, r rest.Route, status int) string {
 	return letIn
 }
 
-// TestAccess sends to every route a request that succeeds for the right person, as everybody, and holds the answers against the policy and the
-// committed file. Whoever is not let in leaves everything as it was, and so does whoever reads: other sites can make a browser send a GET.
+// TestAccess sends to every route a request that succeeds for the right person, as everybody, and holds the answers
+// against the policy and the committed file. Whoever is not let in leaves everything as it was, and so does whoever
+// reads: other sites can make a browser send a GET.
 func TestAccess(t *testing.T) {
 	t.Parallel()
 	common := arrive(t, sample{})
@@ -92,7 +93,9 @@ func TestAccess(t *testing.T) {
 		return
 	}
 	for id, row := range found {
-		require.Equal(t, known[id], row, "%s lets in others than %s says; if that is meant, run: go test ./test/api -run 'TestAccess$' -update", id, accessFile)
+		require.Equal(t, known[id], row,
+			"%s lets in others than %s says; if that is meant, run: go test ./test/api -run 'TestAccess$' -update",
+			id, accessFile)
 	}
 	if len(found) < len(table) { // some routes were chosen with -run
 		return
@@ -100,8 +103,8 @@ func TestAccess(t *testing.T) {
 	require.Equal(t, string(filetest.Read(t, accessFile)), accessText(table, found))
 }
 
-// tryEverybody gives a verdict for each of the callers. Whoever only reads, or is not let in by what the file says, comes to the world that all
-// routes have in common; a write that succeeds has its own.
+// tryEverybody gives a verdict for each of the callers. Whoever only reads, or is not let in by what the file says,
+// comes to the world that all routes have in common; a write that succeeds has its own.
 func tryEverybody(t *testing.T, r rest.Route, s sample, known []string, common *visited) []string {
 	t.Helper()
 	row := make([]string, len(callers))
@@ -134,7 +137,8 @@ func tryEverybody(t *testing.T, r rest.Route, s sample, known []string, common *
 			own.unchanged(t)
 		}
 		row[i] = own.tries(t, r, own.sample, login)
-		if own.changed && (known == nil || row[i] != known[i]) { // whoever came before him may have changed what he asks for
+		// whoever came before him may have changed what he asks for
+		if own.changed && (known == nil || row[i] != known[i]) {
 			own = arrive(t, s)
 			row[i] = own.tries(t, r, own.sample, login)
 		}

@@ -53,7 +53,8 @@ func blankVariants(schemas map[string]*bodySchema, s *bodySchema, value any, bla
 	return variants
 }
 
-// TestNoRouteTakesABlankRequiredText changes one required text of each route's valid request to spaces, and to a zero-width space.
+// TestNoRouteTakesABlankRequiredText changes one required text of each route's valid request to spaces, and to a
+// zero-width space.
 func TestNoRouteTakesABlankRequiredText(t *testing.T) {
 	t.Parallel()
 	var doc struct {
@@ -75,7 +76,8 @@ func TestNoRouteTakesABlankRequiredText(t *testing.T) {
 				continue
 			}
 			variants := func(blank string) map[string]any {
-				return blankVariants(doc.Components.Schemas, op.RequestBody.Content["application/json"].Schema, body, blank)
+				return blankVariants(doc.Components.Schemas, op.RequestBody.Content["application/json"].Schema,
+					body, blank)
 			}
 			if len(variants("")) == 0 {
 				continue
@@ -87,7 +89,8 @@ func TestNoRouteTakesABlankRequiredText(t *testing.T) {
 				client := world.enter(t, s.by)
 				for _, blank := range []string{"\u200b", " \u3000"} {
 					for field, changed := range variants(blank) {
-						if field == ".secret" { // no text: a sign-in with any wrong secret is answered with 200 and a reason
+						// no text: a sign-in with any wrong secret is answered with 200 and a reason
+						if field == ".secret" {
 							continue
 						}
 						r := client.Do(strings.ToUpper(method), world.sample.path, changed)

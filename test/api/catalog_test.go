@@ -24,12 +24,15 @@ func withCatalog(c *servertest.Config) {
 	c.Procedures, c.Intakes, c.Groups = catalog.All(), catalog.Intakes(nil), catalog.Groups()
 }
 
-// TestWhoDecidesInTheApplicantsUnit: the head of the applicant's own street approves, and the applicant's office is not named.
+// TestWhoDecidesInTheApplicantsUnit: the head of the applicant's own street approves, and the applicant's
+// office is not named.
 func TestWhoDecidesInTheApplicantsUnit(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t, servertest.WithProcedure(small.Procedure(), small.Intake(nil)))
 	var deciders []string
-	for _, card := range servertest.Read[[]caseapi.ProcedureCard](t, w.As("director").Do(http.MethodGet, "/procedures", nil)) {
+	for _, card := range servertest.Read[[]caseapi.ProcedureCard](
+		t, w.As("director").Do(http.MethodGet, "/procedures", nil),
+	) {
 		if card.Kind == small.Kind {
 			deciders = card.WhoDecides
 		}
@@ -41,7 +44,14 @@ func TestWhoDecidesInTheApplicantsUnit(t *testing.T) {
 func TestFirstDay(t *testing.T) {
 	t.Parallel()
 	w := votetest.New(t, withCatalog)
-	require.NoError(t, w.AddUnit(t.Context(), record.Unit{Code: "LH", Name: "临河区", Level: procedure.District, Parent: "YT", Path: "/YT/LH/", District: "LH"}))
+	require.NoError(t, w.AddUnit(t.Context(), record.Unit{
+		Code:     "LH",
+		Name:     "临河区",
+		Level:    procedure.District,
+		Parent:   "YT",
+		Path:     "/YT/LH/",
+		District: "LH",
+	}))
 	w.Hires("first", "示例-首任", "LH", procedure.Admin)
 	administrator := w.As("first")
 	setup := func() (v admin.Setup, states map[string]string) {
@@ -53,7 +63,15 @@ func TestFirstDay(t *testing.T) {
 		return v, states
 	}
 	empty, states := setup()
-	require.Subset(t, states, map[string]string{"units": "missing", "accounts": "missing", "officers": "missing", "calendar": "done", "rules": "advised", "channels": "advised", "address": "done"})
+	require.Subset(t, states, map[string]string{
+		"units":    "missing",
+		"accounts": "missing",
+		"officers": "missing",
+		"calendar": "done",
+		"rules":    "advised",
+		"channels": "advised",
+		"address":  "done",
+	})
 	require.Contains(t, missing(empty.Posts), "本区还没有人担任准入办")
 	servertest.RefusedWith(t, administrator.Do(http.MethodGet, "/setup?district=XW", nil), 404, "unit.not_found")
 
@@ -84,12 +102,15 @@ func TestFirstDay(t *testing.T) {
 	require.Contains(t, missing(filled.Posts)[0], "等 5 个街道还没有法律顾问")
 	require.Equal(t, missing(filled.Posts), missing(seen.Vacancies[0].Needs), "the import has said the same")
 	require.Len(t, filled.Misplaced, 1)
-	blocked := slices.DeleteFunc(filled.Procedures, func(p admin.ProcedureNeeds) bool { return missing(p.Needs) == nil })
+	blocked := slices.DeleteFunc(filled.Procedures, func(p admin.ProcedureNeeds) bool {
+		return missing(p.Needs) == nil
+	})
 	require.Len(t, blocked, 1)
 	require.EqualValues(t, "purchase", blocked[0].Kind)
 
 	again := check()
-	require.Equal(t, []int{2, 0, 614}, []int{len(again.Assumed), again.Added, again.Same}, "the titles are known now; only the namesakes are assumed")
+	require.Equal(t, []int{2, 0, 614}, []int{len(again.Assumed), again.Added, again.Same},
+		"the titles are known now; only the namesakes are assumed")
 }
 
 func missing(needs []vacancy.PostNeed) (texts []string) {

@@ -17,6 +17,11 @@ func stockContract(w *servertest.World) {
 	l, err := contracts.LoadLimits(rules.District{})
 	require.NoError(w.T, err)
 	terms := purchasestest.AContract("HT-1")
-	_, err = purchasestest.Store(w).WriteContract(w.T.Context(), "c1", contracts.Entry{Key: "k1", By: procedure.Actor{User: "street", Name: "示例-周六"}, At: w.Now, Agreed: &terms}, l, calendar.DateOf(w.Now))
+	_, err = purchasestest.Store(w).WriteContract(w.T.Context(), "c1", contracts.Entry{
+		Key:    "k1",
+		By:     procedure.Actor{User: "street", Name: "示例-周六"},
+		At:     w.Now,
+		Agreed: &terms,
+	}, l, calendar.DateOf(w.Now))
 	require.NoError(w.T, err)
 }

@@ -19,17 +19,21 @@ import (
 	"gongzhi/server/servertest"
 )
 
-// controlledByAdmin records that the administrator has made a change to accounts an hour ago, and that their holders have set passwords.
+// controlledByAdmin records that the administrator has made a change to accounts an hour ago, and that their holders
+// have set passwords.
 func controlledByAdmin(w *servertest.World, kind record.ControlKind, logins ...string) {
 	for _, login := range logins {
-		w.Exec(fmt.Sprintf("INSERT INTO account_controls VALUES ('%[1]s-%[2]s', '%[2]s', 'admin', '%[1]s', %[3]d, %[3]d, 0, '', '')",
-			kind, login, w.App.Clock.Now().Add(-time.Hour).UnixMicro()))
+		w.Exec(fmt.Sprintf(
+			"INSERT INTO account_controls VALUES ('%[1]s-%[2]s', '%[2]s', 'admin', '%[1]s', %[3]d, %[3]d, 0, '', '')",
+			kind, login, w.App.Clock.Now().Add(-time.Hour).UnixMicro(),
+		))
 	}
 }
 
 // markedSteps returns the audit entries about steps that passed with accounts under common control.
 func markedSteps(w *servertest.World) (marks []record.AuditEntry) {
-	page := servertest.Read[record.Page[record.AuditEntry]](w.T, w.As("auditor").Do(http.MethodGet, "/deeds?kind=account", nil))
+	page := servertest.Read[record.Page[record.AuditEntry]](w.T,
+		w.As("auditor").Do(http.MethodGet, "/deeds?kind=account", nil))
 	for _, e := range page.Items {
 		if strings.Contains(e.What, "同一人经手") {
 			marks = append(marks, e)
@@ -43,7 +47,8 @@ func agreeAs(w *servertest.World, login string) *httptest.ResponseRecorder {
 }
 
 func sampleAccountNotes(w *servertest.World) []cases.AccountNote {
-	return servertest.Read[cases.CaseDetail](w.T, w.As("auditor").Do(http.MethodGet, "/cases/"+servertest.SampleNumber, nil)).AccountNotes
+	return servertest.Read[cases.CaseDetail](w.T,
+		w.As("auditor").Do(http.MethodGet, "/cases/"+servertest.SampleNumber, nil)).AccountNotes
 }
 
 func TestNewAccountsPassWithAMarkAndResetOnesDoNot(t *testing.T) {
@@ -62,7 +67,11 @@ func TestNewAccountsPassWithAMarkAndResetOnesDoNot(t *testing.T) {
 			w := servertest.New(t)
 			stage := &w.Kind.Stages[0]
 			stage.Confirms = []string{"file"}
-			stage.Options = append(stage.Options, procedure.Option{Answer: "satisfied", Effect: procedure.Forward, Resident: "解决了，满意"})
+			stage.Options = append(stage.Options, procedure.Option{
+				Answer:   "satisfied",
+				Effect:   procedure.Forward,
+				Resident: "解决了，满意",
+			})
 			w.AgreeTask(w.OpenTask(servertest.SampleNumber, procedure.Opened{Stage: "file"}), "street")
 			return w
 		},
@@ -79,12 +88,18 @@ func TestNewAccountsPassWithAMarkAndResetOnesDoNot(t *testing.T) {
 			require.Equal(t, servertest.SampleNumber, marks[0].Thing)
 			require.Equal(t, "member", marks[0].By.User)
 			require.Empty(t, sampleAccountNotes(w))
-			task := servertest.Read[cases.TaskDetail](t, w.As("member").Do(http.MethodGet, w.TaskPath(w.TaskID), nil)).Task
-			stored := record.ControlMark{Step: task.Title, Control: record.Control{ID: string(record.ControlCreated) + "-member"}}
+			task := servertest.Read[cases.TaskDetail](t,
+				w.As("member").Do(http.MethodGet, w.TaskPath(w.TaskID), nil)).Task
+			stored := record.ControlMark{
+				Step:    task.Title,
+				Control: record.Control{ID: string(record.ControlCreated) + "-member"},
+			}
 			require.NoError(t, w.MarkControls(t.Context(), servertest.SampleNumber, []record.ControlMark{stored}))
 			require.Empty(t, sampleAccountNotes(w), "nor is a stored mark shown")
 
-			for _, reset := range []record.ControlKind{record.ControlPassword, record.ControlFactor, record.ControlIdentity} {
+			for _, reset := range []record.ControlKind{
+				record.ControlPassword, record.ControlFactor, record.ControlIdentity,
+			} {
 				w = begin(t)
 				controlledByAdmin(w, record.ControlCreated, "street", "member")
 				controlledByAdmin(w, reset, "member")
@@ -149,7 +164,13 @@ func TestNewAccountsDoNotCountAndTheFirstDayPageSaysSo(t *testing.T) {
 func TestAPostUntilTheLastDateHasNoEnd(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	post := admin.NewPost{User: "clerk", Unit: "XW", Role: procedure.PurchaseOffice, From: "2026-09-01", To: "9999-12-31"}
+	post := admin.NewPost{
+		User: "clerk",
+		Unit: "XW",
+		Role: procedure.PurchaseOffice,
+		From: "2026-09-01",
+		To:   "9999-12-31",
+	}
 	r := w.As("admin").Do(http.MethodPost, "/posts", post)
 	servertest.Expect(t, 200, r)
 	require.Empty(t, servertest.Read[record.Post](t, r).To)

@@ -14,7 +14,8 @@ import (
 	"gongzhi/server/servertest"
 )
 
-// TestNobodyIsSeen puts persons and secrets wherever a caller can put something, and looks for them in all that is told.
+// TestNobodyIsSeen puts persons and secrets wherever a caller can put something, and looks for them in
+// all that is told.
 func TestNobodyIsSeen(t *testing.T) {
 	t.Parallel()
 	spans := tracetest.NewInMemoryExporter()
@@ -31,8 +32,13 @@ func TestNobodyIsSeen(t *testing.T) {
 	c := w.As("clerk")
 	c.Addr = "192.0.2.77:4"
 	for _, path := range []string{
-		"/users?text=示例-孙一", "/cases/13812345678", "/cases/示例-孙一", "/cases/A-B-2026-13812345678", "/tasks/110101199003078515",
-		"/public/polls/XW-BJ-2026-001/receipts/7777-8888-9999-0000", "/nowhere/示例-孙一?code=7777-8888-9999-0000",
+		"/users?text=示例-孙一",
+		"/cases/13812345678",
+		"/cases/示例-孙一",
+		"/cases/A-B-2026-13812345678",
+		"/tasks/110101199003078515",
+		"/public/polls/XW-BJ-2026-001/receipts/7777-8888-9999-0000",
+		"/nowhere/示例-孙一?code=7777-8888-9999-0000",
 	} {
 		c.Do(http.MethodGet, path, nil)
 	}
@@ -48,12 +54,16 @@ func TestNobodyIsSeen(t *testing.T) {
 		}
 		require.Empty(t, s.Events)
 	}
-	for _, personal := range []string{"clerk", "孙一", "%E", "192.0.2.77", servertest.Password, "wrong-password", "13812345678", "1101011990",
-		"7777-8888", "77778888", "?"} { // four digits alone stand in many a random id
+	for _, personal := range []string{
+		"clerk", "孙一", "%E", "192.0.2.77", servertest.Password, "wrong-password", "13812345678", "1101011990",
+		"7777-8888", "77778888", "?",
+	} { // four digits alone stand in many a random id
 		require.NotContains(t, told, personal)
 	}
-	for _, control := range []string{"/users", "/receipts/{tracker}", "/vote/open", "gongzhi.case=XW-ZR-2026-014",
-		`"case":"XW-ZR-2026-014"`, "unknown"} {
+	for _, control := range []string{
+		"/users", "/receipts/{tracker}", "/vote/open", "gongzhi.case=XW-ZR-2026-014", `"case":"XW-ZR-2026-014"`,
+		"unknown",
+	} {
 		require.Contains(t, told, control, "control: this is told")
 	}
 }

@@ -17,8 +17,9 @@ import (
 	"gongzhi/server/servertest"
 )
 
-// Two operators who act on the same incident: the second is told what the first one did, and nothing of his is done.
-// TestOperations_AnotherDistrict: for an operator nothing exists that stands still in another district, nor what is done about it.
+// Two operators who act on the same incident: the second is told what the first one did, and nothing of his is
+// done. TestOperations_AnotherDistrict: for an operator nothing exists that stands still in another district, nor
+// what is done about it.
 func TestOperations_AnotherDistrict(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -30,7 +31,9 @@ func TestOperations_AnotherDistrict(t *testing.T) {
 		s := samples[r.ID]
 		s.path = withIncident(w, s.path)
 		switch {
-		case slices.ContainsFunc([]string{"/incidents/{", "/remedies/{", "/batches/{", "/cases/{number}/inside", "/cases/{number}/deliveries/{"}, func(p string) bool { return strings.HasPrefix(r.Path, p) }):
+		case slices.ContainsFunc([]string{
+			"/incidents/{", "/remedies/{", "/batches/{", "/cases/{number}/inside", "/cases/{number}/deliveries/{",
+		}, func(p string) bool { return strings.HasPrefix(r.Path, p) }):
 			require.Equal(t, http.StatusNotFound, s.send(far, r.Method), r.ID)
 		case slices.Contains([]string{"/incidents", "/remedies", "/batches"}, r.Path) && r.Method == http.MethodGet:
 			require.NotContains(t, far.Do(r.Method, r.Path, nil).Body.String(), `"id"`, r.ID)

@@ -13,12 +13,15 @@ import (
 )
 
 // auditedReads show the people on a roll. They are refused if the audit log cannot record who has seen them.
-var auditedReads = []string{"exportFullPoll", "printSheets", "rollLines", "rollVoters", "tableVoters", "voterBallots", "voters"}
+var auditedReads = []string{
+	"exportFullPoll", "printSheets", "rollLines", "rollVoters", "tableVoters", "voterBallots", "voters",
+}
 
 // lockingReads open sealed offers. They take a lock, which is a write, so that no offer made in time is missing.
 var lockingReads = []string{"offerFile"}
 
-// TestReadsNeedNoWrite sends every GET to a database that cannot be written, when the last use of its session or token is due to be stored.
+// TestReadsNeedNoWrite sends every GET to a database that cannot be written, when the last use of its session or token
+// is due to be stored.
 func TestReadsNeedNoWrite(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)

@@ -29,7 +29,8 @@ func TestWhyNobodyStartsIt(t *testing.T) {
 	all, none := func(procedure.Role) bool { return true }, func(procedure.Role) bool { return false }
 	require.Nil(t, cases.MayStartKind(&access.Principal{District: "XW"}, procedure.Procedure{}, all))
 	require.Equal(t, "case.no_district", cases.MayStartKind(&access.Principal{}, procedure.Procedure{}, all).Code)
-	require.Equal(t, "case.child_only", cases.MayStartKind(&access.Principal{District: "XW"}, procedure.Procedure{Child: true}, none).Code)
+	require.Equal(t, "case.child_only",
+		cases.MayStartKind(&access.Principal{District: "XW"}, procedure.Procedure{Child: true}, none).Code)
 }
 
 func TestAnAnswerThatNeedsItsForm(t *testing.T) {
@@ -37,7 +38,8 @@ func TestAnAnswerThatNeedsItsForm(t *testing.T) {
 	w := servertest.Supplementing(t)
 	w.Kind.Stages[len(w.Kind.Stages)-1].Asks = []string{"title"}
 	answer := func(form string) *httptest.ResponseRecorder {
-		return w.As("clerk").Do(http.MethodPost, w.TaskPath(servertest.SupplementID)+"/actions", `{"action":"answer","answer":"submit"`+form+`}`)
+		return w.As("clerk").Do(http.MethodPost, w.TaskPath(servertest.SupplementID)+"/actions",
+			`{"action":"answer","answer":"submit"`+form+`}`)
 	}
 	servertest.RefusedWith(t, answer(""), 422, "form.required")
 	delete(w.App.Cases.Intakes, "admission")
@@ -60,7 +62,8 @@ func TestAnOpinionThatCannotBeStored(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	answer := func() string {
-		status, body := w.Answer(w.As("member"), servertest.NewKey(), map[string]any{"answer": "agree", "opinion": "写了很久"})
+		status, body := w.Answer(w.As("member"), servertest.NewKey(),
+			map[string]any{"answer": "agree", "opinion": "写了很久"})
 		require.Equal(t, http.StatusConflict, status, body)
 		return body
 	}
@@ -89,14 +92,17 @@ func TestUploadsThatAreNone(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	c := w.As("clerk")
-	require.Contains(t, servertest.RefusedWith(t, c.Do(http.MethodPost, "/attachments", "{}"), 415, "input.media_type").Detail, "表单文件")
+	require.Contains(t,
+		servertest.RefusedWith(t, c.Do(http.MethodPost, "/attachments", "{}"), 415, "input.media_type").Detail, "表单文件")
 	large := servertest.FileForm("大.txt", make([]byte, rest.MaxFile+1<<20), nil)
-	for length, body := range map[int64][]byte{-1: large.Data, 2 * rest.MaxFile: large.Data[:500]} { // not announced; refused before it has come
+	// not announced; refused before it has come
+	for length, body := range map[int64][]byte{-1: large.Data, 2 * rest.MaxFile: large.Data[:500]} {
 		c.H = http.HandlerFunc(func(out http.ResponseWriter, r *http.Request) {
 			r.ContentLength = length
 			w.App.Server.Handler().ServeHTTP(out, r)
 		})
-		servertest.RefusedWith(t, c.Do(http.MethodPost, "/attachments", body, "Content-Type", large.Type), 413, "file.too_large")
+		servertest.RefusedWith(t, c.Do(http.MethodPost, "/attachments", body, "Content-Type", large.Type), 413,
+			"file.too_large")
 	}
 }
 
@@ -106,7 +112,8 @@ func TestListsThatAreNotTaken(t *testing.T) {
 	w.AddSampleLists()
 	const table = "事项,类别,社区做什么\n下载率指标,负面,拒绝\n"
 	bring := func(file string, more ...string) *httptest.ResponseRecorder {
-		return w.As("office").Brings("/lists/XW/versions", file, append(more, "accept", "true", "base", w.ListOf("").Version)...)
+		return w.As("office").Brings("/lists/XW/versions", file,
+			append(more, "accept", "true", "base", w.ListOf("").Version)...)
 	}
 	require.Equal(t, 4, bring(table, "answers", "{").Code/100)
 	require.Equal(t, 400, bring(table, "why", "一\n二").Code)
@@ -120,7 +127,8 @@ func TestARollWithoutAUsableLine(t *testing.T) {
 	w, s := pollSamples()["importRoll"].world(t)
 	head, _, _ := strings.Cut(s.file, "\n")
 	file := head + "\n" + strings.Repeat("7,", strings.Count(head, ",")) + "7\n"
-	servertest.RefusedWith(t, w.As(s.by).Brings(s.path, file, "accept", "true", "why", "更正", "skip_bad", "true"), 422, "roll.empty")
+	servertest.RefusedWith(t, w.As(s.by).Brings(s.path, file, "accept", "true", "why", "更正", "skip_bad", "true"), 422,
+		"roll.empty")
 }
 
 func TestContractsThatAreNotTaken(t *testing.T) {
@@ -131,9 +139,11 @@ func TestContractsThatAreNotTaken(t *testing.T) {
 		change["number"] = "HT-2"
 		return street.Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, change))
 	}
-	r := w.As("director").Do(http.MethodPost, "/contracts/"+id+"/entries", `{"work":{"milestone":1,"community":"0102","day":"2026-09-01","people":30,"text":"助餐"}}`)
+	r := w.As("director").Do(http.MethodPost, "/contracts/"+id+"/entries",
+		`{"work":{"milestone":1,"community":"0102","day":"2026-09-01","people":30,"text":"助餐"}}`)
 	require.Contains(t, servertest.RefusedWith(t, r, 422, contracts.CodeEntry).Detail, "只能填写、冲销本社区")
-	require.Equal(t, 4, street.Brings("/contracts/schedule", contractSamples()["readSchedule"].file, "answers", "{").Code/100)
+	require.Equal(t, 4,
+		street.Brings("/contracts/schedule", contractSamples()["readSchedule"].file, "answers", "{").Code/100)
 	r = register(map[string]any{"communities": []string{"01\n01"}})
 	require.Contains(t, r.Body.String(), "communities[0]", "two lines where one belongs, inside a list")
 
@@ -141,10 +151,18 @@ func TestContractsThatAreNotTaken(t *testing.T) {
 		h.SignedContract = func(context.Context, string) (*purchasing.SignedContract, error) { return nil, nil }
 	})
 	w.CopyToStreet()
-	require.Contains(t, servertest.RefusedWith(t, register(map[string]any{"case": purchasestest.Bought}), 422, contracts.CodePurchase).Detail, "不是本街道")
+	require.Contains(t,
+		servertest.RefusedWith(t, register(map[string]any{"case": purchasestest.Bought}), 422,
+			contracts.CodePurchase).Detail,
+		"不是本街道",
+	)
 	own := servertest.SampleCase()
 	own.Filing.Initiator = servertest.Actor("street")
-	require.Contains(t, servertest.RefusedWith(t, register(map[string]any{"case": w.FileCase(own)}), 409, contracts.CodePurchase).Detail, "还没有签订")
+	require.Contains(t,
+		servertest.RefusedWith(t, register(map[string]any{"case": w.FileCase(own)}), 409,
+			contracts.CodePurchase).Detail,
+		"还没有签订",
+	)
 
 	w = newWorld(t)
 	w.Exec("UPDATE units SET disabled = ? WHERE code = 'XW-01'", true)
@@ -176,7 +194,8 @@ func TestWhatIsNotThere(t *testing.T) {
 		servertest.RefusedWith(t, w.As(c.by).Do(c.method, c.path, c.body), c.status, c.code)
 	}
 	download := func(id string) string {
-		return servertest.RefusedWith(t, w.As("member").Do(get, "/attachments/"+id, nil), 404, "attachment.not_found").Detail
+		return servertest.RefusedWith(t, w.As("member").Do(get, "/attachments/"+id, nil), 404,
+			"attachment.not_found").Detail
 	}
 	require.Equal(t, download("f1"), download("f404"), "somebody else's looks like none")
 	w.Uploaded(servertest.Attachment("f7", "office"))

@@ -84,7 +84,14 @@ func TestRoutesDocumentPolicies(t *testing.T) {
 	paths := w.App.Server.OpenAPI().Paths
 	documented := 0
 	for _, item := range paths {
-		for _, present := range []bool{item.Get != nil, item.Post != nil, item.Put != nil, item.Delete != nil, item.Patch != nil, item.Head != nil} {
+		for _, present := range []bool{
+			item.Get != nil,
+			item.Post != nil,
+			item.Put != nil,
+			item.Delete != nil,
+			item.Patch != nil,
+			item.Head != nil,
+		} {
 			if present {
 				documented++
 			}
@@ -96,7 +103,12 @@ func TestRoutesDocumentPolicies(t *testing.T) {
 		path := urlpath.API + r.Path
 		item := paths[path]
 		require.NotNil(t, item, path)
-		op := map[string]any{http.MethodGet: item.Get, http.MethodPost: item.Post, http.MethodPut: item.Put, http.MethodDelete: item.Delete}[r.Method]
+		op := map[string]any{
+			http.MethodGet:    item.Get,
+			http.MethodPost:   item.Post,
+			http.MethodPut:    item.Put,
+			http.MethodDelete: item.Delete,
+		}[r.Method]
 		raw, err := json.Marshal(op)
 		require.NoError(t, err)
 		require.Contains(t, string(raw), `"x-policy":"`+string(r.Policy.Who)+`"`)
@@ -114,5 +126,6 @@ func TestDocumentFile(t *testing.T) {
 	stored := filetest.Read(t, "../../web/src/api/openapi.json")
 	fresh, err := app.Document()
 	require.NoError(t, err)
-	require.True(t, strings.TrimSpace(string(stored)) == string(fresh), "the document is old; run: go run ./cmd/openapi > web/src/api/openapi.json")
+	require.True(t, strings.TrimSpace(string(stored)) == string(fresh),
+		"the document is old; run: go run ./cmd/openapi > web/src/api/openapi.json")
 }

@@ -29,13 +29,27 @@ func staffSamples() map[string]sample {
 	return map[string]sample{
 		"staffTable": {path: "/staff/table", by: "admin"},
 		"checkStaff": {path: "/staff/check", by: "admin", roll: map[string]string{}, file: servertest.StaffFile},
-		"importStaff": {path: "/staff", by: "admin", roll: map[string]string{"fingerprint": idempotency.Digest(fmt.Sprint(record.Staffing{}, []staff.Departure{}))},
-			file: "单位,姓名,账号,岗位\n槐荫社区,示例-郑八,director,社区主任\n槐荫社区,示例-韩五,witness,居务监督委员会主任\n"},
+		"importStaff": {
+			path: "/staff",
+			by:   "admin",
+			roll: map[string]string{
+				"fingerprint": idempotency.Digest(fmt.Sprint(record.Staffing{}, []staff.Departure{})),
+			},
+			file: "单位,姓名,账号,岗位\n槐荫社区,示例-郑八,director,社区主任\n槐荫社区,示例-韩五,witness,居务监督委员会主任\n",
+		},
 		"openWork": {path: "/users/street2/handover", by: "admin"},
 		"handOver": {path: "/users/street2/handover", by: "admin", body: `{"to":"street","reason":"调离"}`},
 
-		"reorganise":            {path: "/units/0101/reorganisation", by: "admin", body: `{"action":"move","to":"XW-02"}`},
-		"previewReorganisation": {path: "/units/0101/reorganisation/preview", by: "admin", body: `{"action":"move","to":"XW-02"}`},
+		"reorganise": {
+			path: "/units/0101/reorganisation",
+			by:   "admin",
+			body: `{"action":"move","to":"XW-02"}`,
+		},
+		"previewReorganisation": {
+			path: "/units/0101/reorganisation/preview",
+			by:   "admin",
+			body: `{"action":"move","to":"XW-02"}`,
+		},
 	}
 }
 
@@ -43,15 +57,24 @@ const ruleProposal = `{"base":0,"choices":{"province":"甘肃","settings":[]},"r
 
 func forecastSamples() map[string]sample {
 	return map[string]sample{
-		"caseForecast":  {path: "/cases/XW-ZR-2026-014/forecast", by: "clerk", body: `{}`},
-		"formForecast":  {path: "/procedures/admission/forecast", by: "clerk", body: `{"form":{}}`},
-		"previewRules":  {path: "/rules/preview", by: "admin", body: votetest.PackWith(nil)},
-		"rules":         {path: "/rules", by: "admin"},
-		"checkRules":    {path: "/rules/check", by: "admin", body: `{"choices":{"province":"甘肃","settings":[]}}`},
-		"proposeRules":  {path: "/rules/proposal", by: "admin", body: ruleProposal},
-		"withdrawRules": {path: "/rules/proposal", by: "admin", status: http.StatusNoContent, prepare: func(w *servertest.World) { w.As("admin").Do("POST", "/rules/proposal", ruleProposal) }},
-		"exportRules":   {path: "/rules/file", by: "admin"},
-		"importRules":   {path: "/rules/import", by: "admin", body: `{"choices":{"settings":[]},"text":"{\"format\":\"gongzhi.rules/1\"}"}`},
+		"caseForecast": {path: "/cases/XW-ZR-2026-014/forecast", by: "clerk", body: `{}`},
+		"formForecast": {path: "/procedures/admission/forecast", by: "clerk", body: `{"form":{}}`},
+		"previewRules": {path: "/rules/preview", by: "admin", body: votetest.PackWith(nil)},
+		"rules":        {path: "/rules", by: "admin"},
+		"checkRules":   {path: "/rules/check", by: "admin", body: `{"choices":{"province":"甘肃","settings":[]}}`},
+		"proposeRules": {path: "/rules/proposal", by: "admin", body: ruleProposal},
+		"withdrawRules": {
+			path:    "/rules/proposal",
+			by:      "admin",
+			status:  http.StatusNoContent,
+			prepare: func(w *servertest.World) { w.As("admin").Do("POST", "/rules/proposal", ruleProposal) },
+		},
+		"exportRules": {path: "/rules/file", by: "admin"},
+		"importRules": {
+			path: "/rules/import",
+			by:   "admin",
+			body: `{"choices":{"settings":[]},"text":"{\"format\":\"gongzhi.rules/1\"}"}`,
+		},
 	}
 }
 
@@ -68,15 +91,25 @@ func contractSamples() map[string]sample {
 		"awaitedContracts":  {path: "/contracts/awaited", by: "street"},
 		"contractsToReview": {path: "/contracts/reviews", by: "street"},
 		"scheduleTemplate":  {path: "/contracts/schedule", by: "street"},
-		"readSchedule":      {path: "/contracts/schedule", by: "street", roll: map[string]string{}, file: "节点,完成日期,服务内容,金额\n全年,2027-07-31,助餐,10000\n"},
-		"contract":          {path: of, by: "director", prepare: stockContract},
-		"contractXLSX":      {path: of + "/xlsx", by: "auditor", prepare: stockContract},
-		"contractRelease":   {path: of + "/release", by: "auditor", prepare: stockContract},
-		"publicPurchases":   {path: "/public/ocds"},
-		"publicReleases":    {path: "/public/ocds/" + purchasestest.Bought, prepare: purchasestest.Discloses},
-		"openData":          {path: "/open-data", by: "street"},
-		"setOpenData":       {path: "/open-data", by: "admin", body: `{"prefix":"ocds-213czf"}`},
-		"writeContract":     {path: of + "/entries", by: "street", body: purchasestest.AcceptedAll, prepare: stockContract},
+		"readSchedule": {
+			path: "/contracts/schedule",
+			by:   "street",
+			roll: map[string]string{},
+			file: "节点,完成日期,服务内容,金额\n全年,2027-07-31,助餐,10000\n",
+		},
+		"contract":        {path: of, by: "director", prepare: stockContract},
+		"contractXLSX":    {path: of + "/xlsx", by: "auditor", prepare: stockContract},
+		"contractRelease": {path: of + "/release", by: "auditor", prepare: stockContract},
+		"publicPurchases": {path: "/public/ocds"},
+		"publicReleases":  {path: "/public/ocds/" + purchasestest.Bought, prepare: purchasestest.Discloses},
+		"openData":        {path: "/open-data", by: "street"},
+		"setOpenData":     {path: "/open-data", by: "admin", body: `{"prefix":"ocds-213czf"}`},
+		"writeContract": {
+			path:    of + "/entries",
+			by:      "street",
+			body:    purchasestest.AcceptedAll,
+			prepare: stockContract,
+		},
 	}
 }
 
@@ -84,35 +117,82 @@ func definitionSamples() map[string]sample {
 	drafted := func(w *servertest.World) { w.Defines("xw-simple", flow.Template("simple"), false) }
 	text := fmt.Sprintf(`"definition":%s}`, flow.Template("simple").Text())
 	return map[string]sample{
-		"definitions":        {path: "/definitions", by: "admin"},
-		"createDefinition":   {path: "/definitions", by: "admin", body: `{"template":"simple"}`},
-		"definition":         {path: servertest.SimplePath, by: "admin", prepare: drafted},
-		"draftDefinition":    {path: servertest.SimplePath, by: "admin", prepare: drafted, body: `{"revision":1,` + text},
-		"definitionFile":     {path: servertest.SimplePath + "/file", by: "admin", prepare: drafted},
-		"proveDefinition":    {path: servertest.SimplePath + "/proof", by: "admin", prepare: drafted, body: `{` + text},
-		"rehearseDefinition": {path: servertest.SimplePath + "/rehearsal", by: "admin", prepare: drafted, body: `{"revision":1}`},
-		"discardDefinition":  {path: servertest.SimplePath + "/discard", by: "admin", prepare: drafted, body: `{"revision":1}`, status: 204},
-		"publishDefinition":  {path: servertest.SimplePath + "/versions", by: "admin", prepare: drafted, body: `{"revision":1}`},
-		"reviewDefinition": {path: servertest.SimplePath + "/review", by: "operator", body: `{"revision":1,"agree":true}`, prepare: func(w *servertest.World) {
-			drafted(w)
-			w.Exec("UPDATE definitions SET proposer = 'another'")
-		}},
+		"definitions":      {path: "/definitions", by: "admin"},
+		"createDefinition": {path: "/definitions", by: "admin", body: `{"template":"simple"}`},
+		"definition":       {path: servertest.SimplePath, by: "admin", prepare: drafted},
+		"draftDefinition": {
+			path:    servertest.SimplePath,
+			by:      "admin",
+			prepare: drafted,
+			body:    `{"revision":1,` + text,
+		},
+		"definitionFile":  {path: servertest.SimplePath + "/file", by: "admin", prepare: drafted},
+		"proveDefinition": {path: servertest.SimplePath + "/proof", by: "admin", prepare: drafted, body: `{` + text},
+		"rehearseDefinition": {
+			path:    servertest.SimplePath + "/rehearsal",
+			by:      "admin",
+			prepare: drafted,
+			body:    `{"revision":1}`,
+		},
+		"discardDefinition": {
+			path:    servertest.SimplePath + "/discard",
+			by:      "admin",
+			prepare: drafted,
+			body:    `{"revision":1}`,
+			status:  204,
+		},
+		"publishDefinition": {
+			path:    servertest.SimplePath + "/versions",
+			by:      "admin",
+			prepare: drafted,
+			body:    `{"revision":1}`,
+		},
+		"reviewDefinition": {
+			path: servertest.SimplePath + "/review",
+			by:   "operator",
+			body: `{"revision":1,"agree":true}`,
+			prepare: func(w *servertest.World) {
+				drafted(w)
+				w.Exec("UPDATE definitions SET proposer = 'another'")
+			},
+		},
 		"previewMigration":  {path: servertest.SimplePath + "/migration/preview", by: "admin", prepare: drafted},
 		"migration":         {path: servertest.SimplePath + "/migration", by: "admin", prepare: drafted},
 		"continueMigration": {path: servertest.SimplePath + "/migration/progress", by: "admin", prepare: drafted},
-		"orderMigration": {path: servertest.SimplePath + "/migration", by: "admin", body: `{"version":1,"cases":["XW-SQ-2026-001"],"reason":"新办法"}`,
-			prepare: func(w *servertest.World) { w.Defines("xw-simple", flow.Template("simple"), true) }},
-		"standard":        {path: "/standards/xw-simple", by: "clerk", prepare: asksForStandard},
-		"confirmStandard": {path: "/standards/xw-simple/confirmation", by: "clerk", body: `{"id":"m","agree":false,"reason":"不对"}`, prepare: asksForStandard},
-		"settleArrears": {path: "/standards/xw-simple/settlement", by: "clerk", prepare: asksForStandard,
-			body: `{"arrears":["XW-SQ-2026-001/9/2026-09-01//amount/1/2"],"note":"已补发"}`},
-		"reviewMigration": {path: servertest.SimplePath + "/migration/review", by: "operator", body: `{"id":"m","agree":false,"reason":"不必"}`,
+		"orderMigration": {
+			path:    servertest.SimplePath + "/migration",
+			by:      "admin",
+			body:    `{"version":1,"cases":["XW-SQ-2026-001"],"reason":"新办法"}`,
+			prepare: func(w *servertest.World) { w.Defines("xw-simple", flow.Template("simple"), true) },
+		},
+		"standard": {path: "/standards/xw-simple", by: "clerk", prepare: asksForStandard},
+		"confirmStandard": {
+			path:    "/standards/xw-simple/confirmation",
+			by:      "clerk",
+			body:    `{"id":"m","agree":false,"reason":"不对"}`,
+			prepare: asksForStandard,
+		},
+		"settleArrears": {
+			path:    "/standards/xw-simple/settlement",
+			by:      "clerk",
+			prepare: asksForStandard,
+			body:    `{"arrears":["XW-SQ-2026-001/9/2026-09-01//amount/1/2"],"note":"已补发"}`,
+		},
+		"reviewMigration": {
+			path: servertest.SimplePath + "/migration/review",
+			by:   "operator",
+			body: `{"id":"m","agree":false,"reason":"不必"}`,
 			prepare: func(w *servertest.World) {
 				drafted(w)
 				w.Exec(`INSERT INTO definition_migrations VALUES ('xw-simple', 1, '{"id":"m","kind":"xw-simple","revision":1,"state":"proposed"}')`)
-			}},
-		"retireDefinition": {path: servertest.SimplePath + "/retirement", by: "admin", body: `{"revision":1,"retired":true}`,
-			prepare: func(w *servertest.World) { w.Defines("xw-simple", flow.Template("simple"), true) }},
+			},
+		},
+		"retireDefinition": {
+			path:    servertest.SimplePath + "/retirement",
+			by:      "admin",
+			body:    `{"revision":1,"retired":true}`,
+			prepare: func(w *servertest.World) { w.Defines("xw-simple", flow.Template("simple"), true) },
+		},
 	}
 }
 
@@ -127,38 +207,125 @@ func faultSamples() map[string]sample {
 func electionSamples() map[string]sample {
 	of := "/elections/" + electionstest.ElectionNumber
 	return map[string]sample{
-		"elections":           {election: electionstest.Electing, path: "/elections", by: "street"},
-		"caseGraph":           {election: electionstest.Electing, path: "/cases/" + electionstest.ElectionNumber + "/graph", by: "street"},
-		"caseDays":            {election: electionstest.Electing, path: "/cases/" + electionstest.ElectionNumber + "/days", by: "street"},
-		"electionsXLSX":       {election: electionstest.Electing, path: "/elections.xlsx", by: "street"},
-		"election":            {election: electionstest.Electing, path: of, by: "street"},
-		"electorateTemplate":  {election: electionstest.Electing, path: "/elections/roll-template?format=csv", by: "clerk"},
-		"electorate":          {election: electionstest.Electing, path: of + "/roll", by: "auditor"},
-		"rollVoters":          {election: electionstest.Enrolled, path: of + "/roll/voters?text=陈", by: "auditor"},
-		"searchRoll":          {election: electionstest.Enrolled, path: of + "/roll/search", by: "auditor", body: `{"terms":["陈"]}`},
-		"electionChoices":     {election: electionstest.Electing, path: of + "/choices", by: "street"},
-		"electionTotals":      {election: electionstest.Electing, path: "/elections/totals", by: "street"},
-		"checkElectorate":     {election: electionstest.Electing, path: of + "/roll/check", by: "street", roll: map[string]string{}, file: electionstest.VotersFile},
-		"importElectorate":    {election: electionstest.Electing, path: of + "/roll", by: "committee", roll: map[string]string{"accept": "true"}, file: electionstest.VotersFile},
-		"correctElectorate":   {election: electionstest.Enrolled, path: of + "/roll/corrections", by: "committee", body: `{"strike":["00001"],"why":"迁出"}`},
-		"objectToRoll":        {election: electionstest.Enrolled, path: of + "/roll/objections", by: "committee", body: `{"who":"示例-吴四","text":"漏了我"}`},
-		"answerRollObjection": {election: appealed, path: of + "/roll/objections/o1/answer", by: "street", body: `{"answer":"已补登","upheld":true}`, status: 204},
-		"electionTrial":       {election: electionstest.Electing, path: of + "/trial?day=2026-12-06", by: "street"},
-		"duePosts":            {election: electionstest.Electing, path: "/elections/posts", by: "street"},
-		"terms":               {election: electionstest.Electing, path: "/terms", by: "street"},
-		"enterTerms":          {election: electionstest.Electing, path: "/terms", by: "street", body: `{"items":[{"community":"0101","ends":"2027-03-01"}]}`, status: 204},
-		"committees":          {election: electionstest.Electing, path: "/committees", by: "street"},
+		"elections": {election: electionstest.Electing, path: "/elections", by: "street"},
+		"caseGraph": {
+			election: electionstest.Electing,
+			path:     "/cases/" + electionstest.ElectionNumber + "/graph",
+			by:       "street",
+		},
+		"caseDays": {
+			election: electionstest.Electing,
+			path:     "/cases/" + electionstest.ElectionNumber + "/days",
+			by:       "street",
+		},
+		"electionsXLSX": {election: electionstest.Electing, path: "/elections.xlsx", by: "street"},
+		"election":      {election: electionstest.Electing, path: of, by: "street"},
+		"electorateTemplate": {
+			election: electionstest.Electing,
+			path:     "/elections/roll-template?format=csv",
+			by:       "clerk",
+		},
+		"electorate": {election: electionstest.Electing, path: of + "/roll", by: "auditor"},
+		"rollVoters": {election: electionstest.Enrolled, path: of + "/roll/voters?text=陈", by: "auditor"},
+		"searchRoll": {
+			election: electionstest.Enrolled,
+			path:     of + "/roll/search",
+			by:       "auditor",
+			body:     `{"terms":["陈"]}`,
+		},
+		"electionChoices": {election: electionstest.Electing, path: of + "/choices", by: "street"},
+		"electionTotals":  {election: electionstest.Electing, path: "/elections/totals", by: "street"},
+		"checkElectorate": {
+			election: electionstest.Electing,
+			path:     of + "/roll/check",
+			by:       "street",
+			roll:     map[string]string{},
+			file:     electionstest.VotersFile,
+		},
+		"importElectorate": {
+			election: electionstest.Electing,
+			path:     of + "/roll",
+			by:       "committee",
+			roll:     map[string]string{"accept": "true"},
+			file:     electionstest.VotersFile,
+		},
+		"correctElectorate": {
+			election: electionstest.Enrolled,
+			path:     of + "/roll/corrections",
+			by:       "committee",
+			body:     `{"strike":["00001"],"why":"迁出"}`,
+		},
+		"objectToRoll": {
+			election: electionstest.Enrolled,
+			path:     of + "/roll/objections",
+			by:       "committee",
+			body:     `{"who":"示例-吴四","text":"漏了我"}`,
+		},
+		"answerRollObjection": {
+			election: appealed,
+			path:     of + "/roll/objections/o1/answer",
+			by:       "street",
+			body:     `{"answer":"已补登","upheld":true}`,
+			status:   204,
+		},
+		"electionTrial": {election: electionstest.Electing, path: of + "/trial?day=2026-12-06", by: "street"},
+		"duePosts":      {election: electionstest.Electing, path: "/elections/posts", by: "street"},
+		"terms":         {election: electionstest.Electing, path: "/terms", by: "street"},
+		"enterTerms": {
+			election: electionstest.Electing,
+			path:     "/terms",
+			by:       "street",
+			body:     `{"items":[{"community":"0101","ends":"2027-03-01"}]}`,
+			status:   204,
+		},
+		"committees": {election: electionstest.Electing, path: "/committees", by: "street"},
 
 		"electionNotices": {election: electionstest.Electing, path: of + "/notices", by: "street"},
-		"takeOverRoll":    {election: electionstest.Refilling, path: "/elections/" + electionstest.RefillNumber + "/roll/former", by: "street"},
-		"votingNow":       {election: electionstest.OnTheDay, path: "/elections/voting", by: "street"},
-		"tableVoters":     {election: electionstest.OnTheDay, path: of + "/ballots/1/voters?text=1", by: "witness"},
-		"handOut":         {election: electionstest.OnTheDay, path: of + "/ballots/1/voters/00001", by: "committee", body: electionstest.AtStation},
-		"takeBackHandout": {election: electionstest.OnTheDay, path: of + "/ballots/1/voters/00001", by: "street", status: 204},
-		"chooseRecount":   {election: electionstest.Witnessing, path: of + "/ballots/1/recount", by: "witness", body: `{"stations":["第一投票站"]}`, status: 204},
-		"reopenPolls":     {election: electionstest.Electing, path: of + "/ballots/1/close", by: "committee", status: 204},
-		"closePolls":      {election: electionstest.Electing, path: of + "/ballots/1/close", by: "committee", body: `{"issued":100}`, status: 204},
-		"enterCount":      {election: electionstest.Electing, path: of + "/ballots/1/sheets", by: "street", body: electionstest.CountSheet(75)},
+		"takeOverRoll": {
+			election: electionstest.Refilling,
+			path:     "/elections/" + electionstest.RefillNumber + "/roll/former",
+			by:       "street",
+		},
+		"votingNow":   {election: electionstest.OnTheDay, path: "/elections/voting", by: "street"},
+		"tableVoters": {election: electionstest.OnTheDay, path: of + "/ballots/1/voters?text=1", by: "witness"},
+		"handOut": {
+			election: electionstest.OnTheDay,
+			path:     of + "/ballots/1/voters/00001",
+			by:       "committee",
+			body:     electionstest.AtStation,
+		},
+		"takeBackHandout": {
+			election: electionstest.OnTheDay,
+			path:     of + "/ballots/1/voters/00001",
+			by:       "street",
+			status:   204,
+		},
+		"chooseRecount": {
+			election: electionstest.Witnessing,
+			path:     of + "/ballots/1/recount",
+			by:       "witness",
+			body:     `{"stations":["第一投票站"]}`,
+			status:   204,
+		},
+		"reopenPolls": {
+			election: electionstest.Electing,
+			path:     of + "/ballots/1/close",
+			by:       "committee",
+			status:   204,
+		},
+		"closePolls": {
+			election: electionstest.Electing,
+			path:     of + "/ballots/1/close",
+			by:       "committee",
+			body:     `{"issued":100}`,
+			status:   204,
+		},
+		"enterCount": {
+			election: electionstest.Electing,
+			path:     of + "/ballots/1/sheets",
+			by:       "street",
+			body:     electionstest.CountSheet(75),
+		},
 	}
 }
 
@@ -166,11 +333,20 @@ func notifySamples() map[string]sample {
 	n := "/cases/XW-ZR-2026-014/deliveries"
 	words := `{"subject":"催办：{{.Title}}","text":"{{.Name}}，请办理。"}`
 	return map[string]sample{
-		"messages":              {path: "/me/messages?unread=true", by: "member"},
-		"readMessage":           {path: "/me/messages/" + servertest.InPlatform + "/read", by: "member", status: 204},
-		"readMessages":          {path: "/me/messages/read-all", by: "member", body: `{"through":"` + servertest.InPlatform + `"}`, status: 204},
-		"notifyChoice":          {path: "/me/notify", by: "member"},
-		"saveNotifyChoice":      {path: "/me/notify", by: "member", body: `{"channels":["mail"],"address":"li@example.cn","quiet":true,"from":"21:00","to":"08:00","digest":false}`},
+		"messages":    {path: "/me/messages?unread=true", by: "member"},
+		"readMessage": {path: "/me/messages/" + servertest.InPlatform + "/read", by: "member", status: 204},
+		"readMessages": {
+			path:   "/me/messages/read-all",
+			by:     "member",
+			body:   `{"through":"` + servertest.InPlatform + `"}`,
+			status: 204,
+		},
+		"notifyChoice": {path: "/me/notify", by: "member"},
+		"saveNotifyChoice": {
+			path: "/me/notify",
+			by:   "member",
+			body: `{"channels":["mail"],"address":"li@example.cn","quiet":true,"from":"21:00","to":"08:00","digest":false}`,
+		},
 		"tryRobot":              {path: "/me/notify/trial", by: "member"},
 		"deliveries":            {path: n, by: "member"},
 		"retryDelivery":         {path: n + "/" + servertest.OverRobot + "/retry", by: "operator", status: 204},
@@ -186,7 +362,10 @@ func notifySamples() map[string]sample {
 func opsSamples() map[string]sample {
 	i := "/incidents/{incident}"
 	return map[string]sample{
-		"incidents":           {path: "/incidents?kind=overdue&state=all&unit=XW-CZ&assignee=me&case=XW-ZR-2026-014&text=x", by: "auditor"},
+		"incidents": {
+			path: "/incidents?kind=overdue&state=all&unit=XW-CZ&assignee=me&case=XW-ZR-2026-014&text=x",
+			by:   "auditor",
+		},
 		"incidentCounts":      {path: "/incidents/counts", by: "admin"},
 		"incidentRuns":        {path: "/incidents/runs", by: "operator"},
 		"opsHealth":           {path: "/ops/health", by: "inspector"},
@@ -196,24 +375,36 @@ func opsSamples() map[string]sample {
 		"assignIncident":      {path: i + "/assign", by: "operator", body: `{"version":1,"user":"auditor"}`},
 		"commentIncident":     {path: i + "/comment", by: "operator", body: `{"version":1,"text":"已联系"}`},
 		"resolveIncident":     {path: i + "/resolve", by: "operator", body: `{"version":1,"text":"重复"}`},
-		"remedyIncident":      {path: i + "/remedies", by: "operator", body: `{"remedy":"urge","version":1,"reason":"来电"}`},
-		"remedies":            {path: "/remedies?state=confirmed", by: "auditor"},
-		"confirmRemedy":       {path: "/remedies/r1/confirm", by: "inspector", body: `{"reason":"同意"}`},
-		"declineRemedy":       {path: "/remedies/r1/decline", by: "operator", body: `{"reason":"不同意"}`, status: 204},
-		"batches":             {path: "/batches", by: "auditor"},
-		"createBatch":         {path: "/batches", by: "operator", body: `{"cases":{"kind":"admission"},"remedy":"urge","reason":"来电"}`},
-		"batchRemedies":       {path: "/batches/remedies?kind=overdue", by: "auditor"},
-		"batch":               {path: "/batches/b1", by: "inspector"},
-		"batchItems":          {path: "/batches/b1/items?state=planned", by: "admin"},
-		"confirmBatch":        {path: "/batches/b1/confirm", by: "inspector", body: `{"version":1,"reason":"同意"}`},
-		"runBatch":            {path: "/batches/b2/run", by: "operator", body: `{"version":1}`},
-		"stopBatch":           {path: "/batches/b3/stop", by: "operator", body: `{"version":1}`},
-		"resumeBatch":         {path: "/batches/b4/resume", by: "operator", body: `{"version":1}`},
-		"caseInside":          {path: "/cases/XW-ZR-2026-014/inside", by: "operator"},
-		"views":               {path: "/views?page=ops", by: "auditor"},
-		"view":                {path: "/views/" + servertest.ViewID, by: "auditor"},
-		"saveView":            {path: "/views/" + servertest.ViewID, by: "operator", body: `{"page":"ops","name":"超期","query":"kind=overdue"}`},
-		"deleteView":          {path: "/views/" + servertest.ViewID, by: "operator", status: 204},
+		"remedyIncident": {
+			path: i + "/remedies",
+			by:   "operator",
+			body: `{"remedy":"urge","version":1,"reason":"来电"}`,
+		},
+		"remedies":      {path: "/remedies?state=confirmed", by: "auditor"},
+		"confirmRemedy": {path: "/remedies/r1/confirm", by: "inspector", body: `{"reason":"同意"}`},
+		"declineRemedy": {path: "/remedies/r1/decline", by: "operator", body: `{"reason":"不同意"}`, status: 204},
+		"batches":       {path: "/batches", by: "auditor"},
+		"createBatch": {
+			path: "/batches",
+			by:   "operator",
+			body: `{"cases":{"kind":"admission"},"remedy":"urge","reason":"来电"}`,
+		},
+		"batchRemedies": {path: "/batches/remedies?kind=overdue", by: "auditor"},
+		"batch":         {path: "/batches/b1", by: "inspector"},
+		"batchItems":    {path: "/batches/b1/items?state=planned", by: "admin"},
+		"confirmBatch":  {path: "/batches/b1/confirm", by: "inspector", body: `{"version":1,"reason":"同意"}`},
+		"runBatch":      {path: "/batches/b2/run", by: "operator", body: `{"version":1}`},
+		"stopBatch":     {path: "/batches/b3/stop", by: "operator", body: `{"version":1}`},
+		"resumeBatch":   {path: "/batches/b4/resume", by: "operator", body: `{"version":1}`},
+		"caseInside":    {path: "/cases/XW-ZR-2026-014/inside", by: "operator"},
+		"views":         {path: "/views?page=ops", by: "auditor"},
+		"view":          {path: "/views/" + servertest.ViewID, by: "auditor"},
+		"saveView": {
+			path: "/views/" + servertest.ViewID,
+			by:   "operator",
+			body: `{"page":"ops","name":"超期","query":"kind=overdue"}`,
+		},
+		"deleteView": {path: "/views/" + servertest.ViewID, by: "operator", status: 204},
 	}
 }
 
@@ -223,14 +414,26 @@ func pollSamples() map[string]sample {
 	code := `{"code":"` + pollstest.Secret().Code(servertest.PollNumber, "0003") + `"`
 	objected := func(t *testing.T) *pollstest.Voting {
 		v := pollstest.Over(t)
-		_, err := v.Polls.AddObjection(t.Context(), servertest.PollNumber, ballot.Objection{ID: "o1", About: "result", Who: "示例-业主甲", Text: "票数不对", At: servertest.Monday})
+		_, err := v.Polls.AddObjection(t.Context(), servertest.PollNumber, ballot.Objection{
+			ID:    "o1",
+			About: "result",
+			Who:   "示例-业主甲",
+			Text:  "票数不对",
+			At:    servertest.Monday,
+		})
 		require.NoError(t, err)
 		return v
 	}
 	open := func(t *testing.T) *pollstest.Voting { return pollstest.VoteWorld(t) }
 	held := func(t *testing.T) *pollstest.Voting {
 		v := pollstest.VoteWorld(t)
-		_, err := v.Polls.HoldPoll(t.Context(), servertest.PollNumber, ballot.Gap{Size: 9, Leaves: 2, Note: "n", Signed: servertest.Monday, Found: servertest.Monday})
+		_, err := v.Polls.HoldPoll(t.Context(), servertest.PollNumber, ballot.Gap{
+			Size:   9,
+			Leaves: 2,
+			Note:   "n",
+			Signed: servertest.Monday,
+			Found:  servertest.Monday,
+		})
 		require.NoError(t, err)
 		return v
 	}
@@ -238,48 +441,105 @@ func pollSamples() map[string]sample {
 		v := pollstest.VoteWorld(t)
 		v.Uploads("plan", "image/jpeg", "director")
 		notice := procedure.Posted{Notice: servertest.PollNumber + ".n1", Title: "表决公告"}
-		v.Record(servertest.PollNumber, procedure.NoticePosted, notice.WithFacts(polling.Enclosed{Files: []string{"plan"}}))
+		v.Record(servertest.PollNumber, procedure.NoticePosted,
+			notice.WithFacts(polling.Enclosed{Files: []string{"plan"}}))
 		return v
 	}
 	before := func(t *testing.T) *pollstest.Voting { return pollstest.Preparing(t) }
 	return map[string]sample{
-		"pollDuties":       {vote: open, path: "/polls/duties", by: "clerk"},
-		"rollTemplate":     {vote: open, path: "/polls/roll-template?counting=owner&format=csv", by: "clerk"},
-		"pollsXLSX":        {vote: open, path: "/polls.xlsx?state=open&unit=XW-01&text=听雨", by: "operator"},
-		"polls":            {vote: open, path: "/polls?state=open&unit=XW-01&text=听雨&limit=20", by: "operator"},
-		"poll":             {vote: open, path: n, by: "operator"},
-		"roll":             {vote: open, path: n + "/roll", by: "operator"},
-		"rollLines":        {vote: open, path: n + "/roll/lines", by: "auditor"},
-		"checkRoll":        {vote: open, path: n + "/roll/check", by: "director", roll: map[string]string{}, file: servertest.RollFile},
-		"importRoll":       {vote: before, path: n + "/roll", by: "director", roll: map[string]string{"accept": "true", "why": "更正：面积"}, file: servertest.RollFile},
-		"objections":       {vote: open, path: n + "/objections", by: "operator"},
-		"object":           {vote: before, path: n + "/objections", by: "street", body: `{"about":"roll","who":"示例-业主乙","text":"面积不对"}`},
-		"answerObjection":  {vote: objected, path: n + "/objections/o1/answer", by: "director", body: `{"answer":"已核对登记簿","upheld":false}`, status: 204},
-		"voters":           {vote: open, path: n + "/voters?silent=true", by: "street"},
-		"voterBallots":     {vote: open, path: n + "/voters/0001/ballots", by: "auditor"},
-		"letters":          {vote: open, path: n + "/letters", by: "director", body: `{"building":"1"}`},
-		"printSheets":      {vote: open, path: n + "/sheets/print", by: "director"},
-		"sheets":           {vote: open, path: n + "/sheets?state=once", by: "auditor"},
-		"enterSheet":       {vote: open, path: n + "/sheets", by: "director", body: `{"voter":"0005","choice":"yes"}`},
-		"castAtDoor":       {vote: open, path: n + "/door", by: "director", body: `{"voter":"0006","choice":"no","files":["p1"],"witness":"示例-周六"}`},
-		"markSigned":       {vote: open, path: n + "/signed", by: "director", body: `{"voter":"0007"}`, status: 204},
-		"setSheetAside":    {vote: open, path: n + "/sheets/aside", by: "director", body: `{"voter":"0005","reason":"没有签名"}`},
-		"door":             {vote: open, path: n + "/door", by: "director"},
-		"paperEntry":       {vote: open, path: n + "/paper", by: "director"},
-		"nameEnterers":     {vote: open, path: n + "/enterers", by: "director", body: `{"users":["clerk"]}`, status: 204},
-		"nameCanvassers":   {vote: open, path: n + "/canvassers", by: "director", body: `{"users":["clerk"]}`, status: 204},
-		"chooseVotingDays": {vote: before, path: n + "/days", by: "director", body: `{"first":"2026-11-02","last":"2026-11-16"}`, status: 204},
-		"certified":        {vote: pollstest.Elsewhere, path: n + "/certified", by: "director", body: servertest.Certificate},
-		"withholdAreas":    {vote: before, path: n + "/withhold-areas", by: "director", status: 204},
-		"exportFullPoll":   {vote: pollstest.Over, path: n + "/export", by: "auditor"},
-		"resumePoll":       {vote: held, path: n + "/resume", by: "admin", body: `{"reason":"没有更新的备份"}`, status: 204},
-		"reminders":        {vote: open, path: n + "/reminders", by: "director", body: `{}`},
-		"openVote":         {vote: open, path: "/vote/open", body: code + `}`},
-		"castVote":         {vote: open, path: "/vote/cast", body: code + `,"choice":"yes"}`},
-		"publicPoll":       {vote: open, path: "/public" + n},
-		"receipt":          {vote: open, path: "/public" + n + "/receipts/{tracker}"},
-		"publicPollFile":   {vote: withPlan, path: "/public" + n + "/files/plan"},
-		"exportPoll":       {vote: pollstest.Over, path: "/public" + n + "/export"},
+		"pollDuties":   {vote: open, path: "/polls/duties", by: "clerk"},
+		"rollTemplate": {vote: open, path: "/polls/roll-template?counting=owner&format=csv", by: "clerk"},
+		"pollsXLSX":    {vote: open, path: "/polls.xlsx?state=open&unit=XW-01&text=听雨", by: "operator"},
+		"polls":        {vote: open, path: "/polls?state=open&unit=XW-01&text=听雨&limit=20", by: "operator"},
+		"poll":         {vote: open, path: n, by: "operator"},
+		"roll":         {vote: open, path: n + "/roll", by: "operator"},
+		"rollLines":    {vote: open, path: n + "/roll/lines", by: "auditor"},
+		"checkRoll": {
+			vote: open,
+			path: n + "/roll/check",
+			by:   "director",
+			roll: map[string]string{},
+			file: servertest.RollFile,
+		},
+		"importRoll": {
+			vote: before,
+			path: n + "/roll",
+			by:   "director",
+			roll: map[string]string{"accept": "true", "why": "更正：面积"},
+			file: servertest.RollFile,
+		},
+		"objections": {vote: open, path: n + "/objections", by: "operator"},
+		"object": {
+			vote: before,
+			path: n + "/objections",
+			by:   "street",
+			body: `{"about":"roll","who":"示例-业主乙","text":"面积不对"}`,
+		},
+		"answerObjection": {
+			vote:   objected,
+			path:   n + "/objections/o1/answer",
+			by:     "director",
+			body:   `{"answer":"已核对登记簿","upheld":false}`,
+			status: 204,
+		},
+		"voters":       {vote: open, path: n + "/voters?silent=true", by: "street"},
+		"voterBallots": {vote: open, path: n + "/voters/0001/ballots", by: "auditor"},
+		"letters":      {vote: open, path: n + "/letters", by: "director", body: `{"building":"1"}`},
+		"printSheets":  {vote: open, path: n + "/sheets/print", by: "director"},
+		"sheets":       {vote: open, path: n + "/sheets?state=once", by: "auditor"},
+		"enterSheet":   {vote: open, path: n + "/sheets", by: "director", body: `{"voter":"0005","choice":"yes"}`},
+		"castAtDoor": {
+			vote: open,
+			path: n + "/door",
+			by:   "director",
+			body: `{"voter":"0006","choice":"no","files":["p1"],"witness":"示例-周六"}`,
+		},
+		"markSigned": {vote: open, path: n + "/signed", by: "director", body: `{"voter":"0007"}`, status: 204},
+		"setSheetAside": {
+			vote: open,
+			path: n + "/sheets/aside",
+			by:   "director",
+			body: `{"voter":"0005","reason":"没有签名"}`,
+		},
+		"door":       {vote: open, path: n + "/door", by: "director"},
+		"paperEntry": {vote: open, path: n + "/paper", by: "director"},
+		"nameEnterers": {
+			vote:   open,
+			path:   n + "/enterers",
+			by:     "director",
+			body:   `{"users":["clerk"]}`,
+			status: 204,
+		},
+		"nameCanvassers": {
+			vote:   open,
+			path:   n + "/canvassers",
+			by:     "director",
+			body:   `{"users":["clerk"]}`,
+			status: 204,
+		},
+		"chooseVotingDays": {
+			vote:   before,
+			path:   n + "/days",
+			by:     "director",
+			body:   `{"first":"2026-11-02","last":"2026-11-16"}`,
+			status: 204,
+		},
+		"certified": {
+			vote: pollstest.Elsewhere,
+			path: n + "/certified",
+			by:   "director",
+			body: servertest.Certificate,
+		},
+		"withholdAreas":  {vote: before, path: n + "/withhold-areas", by: "director", status: 204},
+		"exportFullPoll": {vote: pollstest.Over, path: n + "/export", by: "auditor"},
+		"resumePoll":     {vote: held, path: n + "/resume", by: "admin", body: `{"reason":"没有更新的备份"}`, status: 204},
+		"reminders":      {vote: open, path: n + "/reminders", by: "director", body: `{}`},
+		"openVote":       {vote: open, path: "/vote/open", body: code + `}`},
+		"castVote":       {vote: open, path: "/vote/cast", body: code + `,"choice":"yes"}`},
+		"publicPoll":     {vote: open, path: "/public" + n},
+		"receipt":        {vote: open, path: "/public" + n + "/receipts/{tracker}"},
+		"publicPollFile": {vote: withPlan, path: "/public" + n + "/files/plan"},
+		"exportPoll":     {vote: pollstest.Over, path: "/public" + n + "/export"},
 	}
 }
 
@@ -290,28 +550,54 @@ func registerSamples() map[string]sample {
 	writes := func(w *servertest.World) {
 		d := flow.Template("simple")
 		d.Starts, d.Form[0].Title = []procedure.Role{procedure.StreetOffice}, "事项"
-		d.Order = append([]flow.Line{{Name: "row", Enter: &flow.Entry{Register: "示例台账", Fields: []string{"matter", "reason"}}}}, d.Order...)
+		d.Order = append([]flow.Line{
+			{Name: "row", Enter: &flow.Entry{Register: "示例台账", Fields: []string{"matter", "reason"}}},
+		}, d.Order...)
 		w.Defines("xw-listed", d, true)
 	}
 	imported := func(w *servertest.World) {
 		writes(w)
-		servertest.Read[record.RegisterImport](w.T, w.As("street").Brings("/registers/imports"+of, file, "accept", "true"))
+		servertest.Read[record.RegisterImport](w.T,
+			w.As("street").Brings("/registers/imports"+of, file, "accept", "true"))
 		w.Exec("UPDATE register_imports SET id = 'IMPORT'")
 	}
 	return map[string]sample{
-		"registerTargets":        {path: "/registers/targets", by: "street"},
-		"registerTemplate":       {path: "/registers/template" + of, by: "street", prepare: writes},
-		"checkRegister":          {path: "/registers/check" + of, by: "street", prepare: writes, roll: map[string]string{}, file: file},
-		"importRegister":         {path: "/registers/imports" + of, by: "street", prepare: writes, roll: map[string]string{"accept": "true"}, file: file},
-		"registerImports":        {path: "/registers/imports" + of, by: "street", prepare: writes},
-		"withdrawRegisterImport": {path: "/registers/imports/IMPORT" + of, by: "street", prepare: imported, status: 204},
-		"registers":              {path: "/registers?district=XW", by: "street"},
-		"registerRows":           {path: "/registers/rows" + servertest.OfPartners + "&district=XW", by: "street"},
-		"registerNames":          {path: "/registers/names" + servertest.OfPartners, by: "street"},
-		"registerXLSX": {path: "/registers.xlsx" + servertest.OfPartners + "&district=XW", by: "street",
-			prepare: func(w *servertest.World) { w.Pairs(1, "结对中", `{"name":"示例医院"}`) }},
-		"indicators":         {path: "/indicators?unit=0101", by: "street"},
-		"indicatorItems":     {path: "/indicators/items?unit=0101&indicator=" + url.QueryEscape("结对的驻区单位"), by: "street"},
+		"registerTargets":  {path: "/registers/targets", by: "street"},
+		"registerTemplate": {path: "/registers/template" + of, by: "street", prepare: writes},
+		"checkRegister": {
+			path:    "/registers/check" + of,
+			by:      "street",
+			prepare: writes,
+			roll:    map[string]string{},
+			file:    file,
+		},
+		"importRegister": {
+			path:    "/registers/imports" + of,
+			by:      "street",
+			prepare: writes,
+			roll:    map[string]string{"accept": "true"},
+			file:    file,
+		},
+		"registerImports": {path: "/registers/imports" + of, by: "street", prepare: writes},
+		"withdrawRegisterImport": {
+			path:    "/registers/imports/IMPORT" + of,
+			by:      "street",
+			prepare: imported,
+			status:  204,
+		},
+		"registers":     {path: "/registers?district=XW", by: "street"},
+		"registerRows":  {path: "/registers/rows" + servertest.OfPartners + "&district=XW", by: "street"},
+		"registerNames": {path: "/registers/names" + servertest.OfPartners, by: "street"},
+		"registerXLSX": {
+			path:    "/registers.xlsx" + servertest.OfPartners + "&district=XW",
+			by:      "street",
+			prepare: func(w *servertest.World) { w.Pairs(1, "结对中", `{"name":"示例医院"}`) },
+		},
+		"indicators": {path: "/indicators?unit=0101", by: "street"},
+		"indicatorItems": {
+			path: "/indicators/items?unit=0101&indicator=" + url.QueryEscape("结对的驻区单位"),
+			by:   "street",
+		},
 		"indicatorSheet":     {path: "/indicators/sheets/XW", by: "admin"},
 		"saveIndicatorSheet": {path: "/indicators/sheets/XW", by: "admin", body: sheet, status: 204},
 	}
@@ -333,72 +619,143 @@ func residentSamples() map[string]sample {
 	notice, objections := "/public/notices/"+servertest.DisplayID, "/cases/"+servertest.DisplayCase+"/objections"
 	code := `{"code":"` + residents.CodeOf(servertest.LampKey) + `"`
 	return map[string]sample{
-		"publicNotice":      {path: notice, prepare: (*servertest.World).Displays},
-		"objectPublicly":    {path: notice + "/objections", prepare: (*servertest.World).Displays, body: `{"text":"情况不实"}`},
-		"caseObjections":    {path: objections, by: "street", prepare: (*servertest.World).Displays},
-		"takeObjection":     {path: objections, by: "director", prepare: (*servertest.World).Displays, body: `{"notice":"` + servertest.DisplayID + `","text":"情况不实"}`},
-		"replyToObjections": {path: objections + "/replies", by: "street", prepare: (*servertest.World).Displays, body: `{"nos":[1],"upheld":false,"answer":"已核查"}`},
-		"publicForms":       {path: "/public/forms"},
-		"filePublicly":      {path: "/public/cases", prepare: (*servertest.World).TakesReports, roll: map[string]string{"kind": "xw-report", "form": servertest.LampForm}},
-		"followCase":        {path: "/public/cases/follow", prepare: (*servertest.World).CalledBack, body: code + `}`},
-		"computeForm":       {path: "/public/forms/computed", prepare: (*servertest.World).TakesReports, body: `{"kind":"xw-report","form":"{}"}`},
-		"issueSlip":         {path: "/cases/" + servertest.ReportNumber + "/slip", by: "director", prepare: (*servertest.World).AskedToSupplement},
-		"correctAsResident": {path: "/public/cases/correction", prepare: (*servertest.World).AskedToSupplement, roll: map[string]string{
-			"code": residents.CodeOf(servertest.LampKey), "task": "t1", "answer": "submit", "form": servertest.LampForm, "opinion": "不用补"}},
-		"answerAsResident": {path: "/public/cases/answer", prepare: (*servertest.World).CalledBack, body: code + `,"task":"t3","answer":"satisfied"}`},
-		"residentLetter":   {path: "/public/cases/letter", prepare: issuedToResident, body: code + `,"id":"7"}`},
+		"publicNotice": {path: notice, prepare: (*servertest.World).Displays},
+		"objectPublicly": {
+			path:    notice + "/objections",
+			prepare: (*servertest.World).Displays,
+			body:    `{"text":"情况不实"}`,
+		},
+		"caseObjections": {path: objections, by: "street", prepare: (*servertest.World).Displays},
+		"takeObjection": {
+			path:    objections,
+			by:      "director",
+			prepare: (*servertest.World).Displays,
+			body:    `{"notice":"` + servertest.DisplayID + `","text":"情况不实"}`,
+		},
+		"replyToObjections": {
+			path:    objections + "/replies",
+			by:      "street",
+			prepare: (*servertest.World).Displays,
+			body:    `{"nos":[1],"upheld":false,"answer":"已核查"}`,
+		},
+		"publicForms": {path: "/public/forms"},
+		"filePublicly": {
+			path:    "/public/cases",
+			prepare: (*servertest.World).TakesReports,
+			roll:    map[string]string{"kind": "xw-report", "form": servertest.LampForm},
+		},
+		"followCase": {path: "/public/cases/follow", prepare: (*servertest.World).CalledBack, body: code + `}`},
+		"computeForm": {
+			path:    "/public/forms/computed",
+			prepare: (*servertest.World).TakesReports,
+			body:    `{"kind":"xw-report","form":"{}"}`,
+		},
+		"issueSlip": {
+			path:    "/cases/" + servertest.ReportNumber + "/slip",
+			by:      "director",
+			prepare: (*servertest.World).AskedToSupplement,
+		},
+		"correctAsResident": {
+			path:    "/public/cases/correction",
+			prepare: (*servertest.World).AskedToSupplement,
+			roll: map[string]string{
+				"code":    residents.CodeOf(servertest.LampKey),
+				"task":    "t1",
+				"answer":  "submit",
+				"form":    servertest.LampForm,
+				"opinion": "不用补",
+			},
+		},
+		"answerAsResident": {
+			path:    "/public/cases/answer",
+			prepare: (*servertest.World).CalledBack,
+			body:    code + `,"task":"t3","answer":"satisfied"}`,
+		},
+		"residentLetter": {path: "/public/cases/letter", prepare: issuedToResident, body: code + `,"id":"7"}`},
 	}
 }
 
-// samples has a valid request for every route, and somebody who may make it. The matrix below is complete by construction: a
-// route without a sample fails.
+// samples has a valid request for every route, and somebody who may make it. The matrix below is complete by
+// construction: a route without a sample fails.
 func samples(w *servertest.World) map[string]sample {
 	n := "/cases/XW-ZR-2026-014"
 	all := map[string]sample{
-		"login":              {path: "/session", body: `{"login":"clerk","password":"` + servertest.Password + `"}`},
-		"logout":             {path: "/session", by: "clerk", status: 204},
-		"me":                 {path: "/session", by: "clerk"},
-		"switchPost":         {path: "/session/post", by: "clerk", body: `{"post":"p-clerk"}`, foreign: `{"post":"p-admin"}`},
-		"changePassword":     {path: "/session/password", by: "clerk", body: `{"old":"` + servertest.Password + `","new":"Xingwu-2027-tj"}`, status: 204},
-		"demoAccounts":       {path: "/demo/accounts"},
-		"procedures":         {path: "/procedures", by: "clerk"},
-		"procedure":          {path: "/procedures/admission", by: "clerk"},
-		"check":              {path: "/procedures/admission/check", by: "clerk", body: `{"form":{}}`},
-		"procedureGraph":     {path: "/procedures/admission/graph", by: "clerk"},
-		"standing":           {path: "/procedures/admission/standing", by: "clerk"},
-		"drafts":             {path: "/drafts", by: "clerk"},
-		"createDraft":        {path: "/drafts", by: "clerk", body: `{"kind":"admission","title":"x","form":{}}`},
-		"draft":              {path: "/drafts/d1", by: "clerk"},
-		"saveDraft":          {path: "/drafts/d1", by: "clerk", body: `{"version":1,"title":"x","form":{}}`},
-		"deleteDraft":        {path: "/drafts/d1", by: "clerk", status: 204},
-		"upload":             {path: "/attachments", by: "clerk", upload: true},
-		"aboutAttachment":    {path: "/attachments/f1/about", by: "clerk"},
-		"download":           {path: "/attachments/f1", by: "clerk"},
-		"startCase":          {path: "/cases", by: "clerk", body: `{"kind":"admission","form":{}}`, status: 201},
-		"cases":              {path: "/cases", by: "clerk"},
-		"case":               {path: n, by: "clerk"},
-		"caseEvents":         {path: n + "/events", by: "member"},
-		"caseDeadline":       {path: n + "/deadlines/approval", by: "office"},
-		"verifyCase":         {path: n + "/verify", by: "auditor"},
-		"exportCase":         {path: n + "/archive.zip", by: "auditor", body: `{}`},
-		"archiveKey":         {path: "/public/archive-keys/XW-ZR-2026-014"},
-		"proposeCaseRemedy":  {path: n + "/remedies", by: "operator", body: `{"remedy":"terminate","reason":"依据不足"}`},
-		"actOnCase":          {path: n + "/actions", by: "operator", body: `{"action":"terminate","opinion":"依据不足"}`},
-		"caseCorrections":    {path: n + "/corrections", by: "member"},
-		"previewCorrection":  {path: n + "/corrections/preview", by: "clerk", body: `{"values":{"title":"入户摸底"}}`},
-		"correctCase":        {path: n + "/corrections", by: "clerk", prepare: nameFields, body: `{"values":{"title":"入户摸底"},"reason":"写错了"}`},
+		"login":  {path: "/session", body: `{"login":"clerk","password":"` + servertest.Password + `"}`},
+		"logout": {path: "/session", by: "clerk", status: 204},
+		"me":     {path: "/session", by: "clerk"},
+		"switchPost": {
+			path:    "/session/post",
+			by:      "clerk",
+			body:    `{"post":"p-clerk"}`,
+			foreign: `{"post":"p-admin"}`,
+		},
+		"changePassword": {
+			path:   "/session/password",
+			by:     "clerk",
+			body:   `{"old":"` + servertest.Password + `","new":"Xingwu-2027-tj"}`,
+			status: 204,
+		},
+		"demoAccounts":      {path: "/demo/accounts"},
+		"procedures":        {path: "/procedures", by: "clerk"},
+		"procedure":         {path: "/procedures/admission", by: "clerk"},
+		"check":             {path: "/procedures/admission/check", by: "clerk", body: `{"form":{}}`},
+		"procedureGraph":    {path: "/procedures/admission/graph", by: "clerk"},
+		"standing":          {path: "/procedures/admission/standing", by: "clerk"},
+		"drafts":            {path: "/drafts", by: "clerk"},
+		"createDraft":       {path: "/drafts", by: "clerk", body: `{"kind":"admission","title":"x","form":{}}`},
+		"draft":             {path: "/drafts/d1", by: "clerk"},
+		"saveDraft":         {path: "/drafts/d1", by: "clerk", body: `{"version":1,"title":"x","form":{}}`},
+		"deleteDraft":       {path: "/drafts/d1", by: "clerk", status: 204},
+		"upload":            {path: "/attachments", by: "clerk", upload: true},
+		"aboutAttachment":   {path: "/attachments/f1/about", by: "clerk"},
+		"download":          {path: "/attachments/f1", by: "clerk"},
+		"startCase":         {path: "/cases", by: "clerk", body: `{"kind":"admission","form":{}}`, status: 201},
+		"cases":             {path: "/cases", by: "clerk"},
+		"case":              {path: n, by: "clerk"},
+		"caseEvents":        {path: n + "/events", by: "member"},
+		"caseDeadline":      {path: n + "/deadlines/approval", by: "office"},
+		"verifyCase":        {path: n + "/verify", by: "auditor"},
+		"exportCase":        {path: n + "/archive.zip", by: "auditor", body: `{}`},
+		"archiveKey":        {path: "/public/archive-keys/XW-ZR-2026-014"},
+		"proposeCaseRemedy": {path: n + "/remedies", by: "operator", body: `{"remedy":"terminate","reason":"依据不足"}`},
+		"actOnCase":         {path: n + "/actions", by: "operator", body: `{"action":"terminate","opinion":"依据不足"}`},
+		"caseCorrections":   {path: n + "/corrections", by: "member"},
+		"previewCorrection": {path: n + "/corrections/preview", by: "clerk", body: `{"values":{"title":"入户摸底"}}`},
+		"correctCase": {
+			path:    n + "/corrections",
+			by:      "clerk",
+			prepare: nameFields,
+			body:    `{"values":{"title":"入户摸底"},"reason":"写错了"}`,
+		},
 		"withdrawCorrection": {path: n + "/corrections/withdraw", by: "clerk", prepare: proposeCorrection},
 		"tasks":              {path: "/tasks", by: "member"},
 		"deskDuties":         {path: "/duties", by: "member"},
-		"settleDebt":         {path: n + "/settlement", by: "clerk", prepare: (*servertest.World).EndsInDebt, body: `{"note":"已经付清"}`},
-		"counts":             {path: "/tasks/counts", by: "member"},
-		"duplicates":         {path: w.TaskPath(w.TaskID) + "/duplicates", by: "member"},
-		"task":               {path: w.TaskPath(w.TaskID), by: "member"},
-		"actOnTask":          {path: w.TaskPath(w.TaskID) + "/actions", by: "member", body: `{"action":"answer","answer":"agree"}`},
-		"checkCorrection": {path: w.TaskPath(w.TaskID) + "/check", by: "member", body: `{"form":{}}`,
-			prepare: func(w *servertest.World) { w.Kind.Stages[0].EditsForm = true }},
-		"copies":      {path: "/copies", by: "street", prepare: (*servertest.World).CopyToStreet},
-		"readCopy":    {path: "/copies/" + servertest.CopyID + "/read", by: "street", prepare: (*servertest.World).CopyToStreet},
+		"settleDebt": {
+			path:    n + "/settlement",
+			by:      "clerk",
+			prepare: (*servertest.World).EndsInDebt,
+			body:    `{"note":"已经付清"}`,
+		},
+		"counts":     {path: "/tasks/counts", by: "member"},
+		"duplicates": {path: w.TaskPath(w.TaskID) + "/duplicates", by: "member"},
+		"task":       {path: w.TaskPath(w.TaskID), by: "member"},
+		"actOnTask": {
+			path: w.TaskPath(w.TaskID) + "/actions",
+			by:   "member",
+			body: `{"action":"answer","answer":"agree"}`,
+		},
+		"checkCorrection": {
+			path:    w.TaskPath(w.TaskID) + "/check",
+			by:      "member",
+			body:    `{"form":{}}`,
+			prepare: func(w *servertest.World) { w.Kind.Stages[0].EditsForm = true },
+		},
+		"copies": {path: "/copies", by: "street", prepare: (*servertest.World).CopyToStreet},
+		"readCopy": {
+			path:    "/copies/" + servertest.CopyID + "/read",
+			by:      "street",
+			prepare: (*servertest.World).CopyToStreet,
+		},
 		"command":     {path: "/commands/c1", by: "clerk"},
 		"lists":       {path: "/lists", by: "street"},
 		"list":        {path: "/lists/XW/versions/current", by: "street"},
@@ -406,70 +763,153 @@ func samples(w *servertest.World) map[string]sample {
 		"searchList":  {path: "/lists/XW/search?q=%E6%89%AB%E7%A0%81%E7%8E%87", by: "street"},
 		"askList":     {path: "/lists/XW/question?q=%E6%89%AB%E7%A0%81%E7%8E%87", by: "street"},
 		"starterList": {path: "/lists/starter", by: "street"},
-		"editList":    {path: "/lists/XW/edits", by: "office", body: `{"base":"2026.3","items":[{"title":"居务公开","kind":"duty"}]}`},
-		"listTable":   {path: "/lists/XW/table", by: "street"},
-		"checkList":   {path: "/lists/XW/check", by: "office", roll: map[string]string{}, file: "事项,类别\n居务公开,职责\n"},
-		"importList": {path: "/lists/XW/versions", by: "office", roll: map[string]string{"accept": "true", "base": "2026.3"},
-			file: "事项,类别\n居务公开,职责\n"},
-		"retention": {path: "/cases/" + servertest.PollNumber + "/retention", by: "director", vote: func(t *testing.T) *pollstest.Voting { return pollstest.Preparing(t) }},
-		"holdRoll": {path: "/cases/" + servertest.PollNumber + "/retention", by: "auditor", body: `{"held":true,"why":"诉讼未了"}`,
-			vote: func(t *testing.T) *pollstest.Voting { return pollstest.Preparing(t) }},
-		"caseList":            {path: n + "/list", by: "clerk"},
-		"alikeCases":          {path: n + "/alike", by: "clerk"},
-		"notices":             {path: "/notices?kind=list&open=true", by: "street"},
-		"notice":              {path: "/notices/XW-ZR-2026-014.n6", by: "stranger"},
-		"noticeFile":          {path: "/notices/XW-ZR-2026-014.n6/docx", by: "stranger"},
-		"previewNotices":      {path: w.TaskPath(w.TaskID) + "/notices", by: "member", body: `{"answer":"agree"}`},
-		"roles":               {path: "/roles", by: "street"},
-		"units":               {path: "/units", by: "street"},
-		"createUnit":          {path: "/units", by: "admin", body: `{"code":"0102","name":"石榴巷社区","level":"community","parent":"XW-01"}`},
-		"changeUnit":          {path: "/units/XW-01", by: "admin", body: `{"name":"梧桐里街道"}`},
-		"unitPeople":          {path: "/units/XW-CZ/people", by: "street"},
-		"people":              {path: "/people?text=cl&levels=department", by: "street"},
-		"users":               {path: "/users?text=cl", by: "street"},
-		"createUser":          {path: "/users", by: "admin", body: `{"id":"newbie","name":"示例-新","password":"Lingqi-2026-ab"}`},
-		"changeUser":          {path: "/users/street2", by: "admin", body: `{"disabled":true}`},
-		"createPost":          {path: "/posts", by: "admin", body: `{"user":"street2","unit":"XW-01","role":"street.office","from":"2026-09-01"}`},
-		"preparations":        {path: "/preparations", by: "clerk"},
-		"prepareFiling":       {path: "/preparations", by: "aide", prepare: hasAssistant, body: `{"kind":"admission","form":{"title":"摸底"}}`},
-		"preparation":         {path: "/preparations/prepared", by: "aide", prepare: hasAssistant},
-		"returnPreparation":   {path: "/preparations/prepared/return", by: "clerk", prepare: hasAssistant, body: `{"reason":"补上依据"}`, status: 204},
+		"editList": {
+			path: "/lists/XW/edits",
+			by:   "office",
+			body: `{"base":"2026.3","items":[{"title":"居务公开","kind":"duty"}]}`,
+		},
+		"listTable": {path: "/lists/XW/table", by: "street"},
+		"checkList": {path: "/lists/XW/check", by: "office", roll: map[string]string{}, file: "事项,类别\n居务公开,职责\n"},
+		"importList": {
+			path: "/lists/XW/versions",
+			by:   "office",
+			roll: map[string]string{"accept": "true", "base": "2026.3"},
+			file: "事项,类别\n居务公开,职责\n",
+		},
+		"retention": {
+			path: "/cases/" + servertest.PollNumber + "/retention",
+			by:   "director",
+			vote: func(t *testing.T) *pollstest.Voting { return pollstest.Preparing(t) },
+		},
+		"holdRoll": {
+			path: "/cases/" + servertest.PollNumber + "/retention",
+			by:   "auditor",
+			body: `{"held":true,"why":"诉讼未了"}`,
+			vote: func(t *testing.T) *pollstest.Voting { return pollstest.Preparing(t) },
+		},
+		"caseList":       {path: n + "/list", by: "clerk"},
+		"alikeCases":     {path: n + "/alike", by: "clerk"},
+		"notices":        {path: "/notices?kind=list&open=true", by: "street"},
+		"notice":         {path: "/notices/XW-ZR-2026-014.n6", by: "stranger"},
+		"noticeFile":     {path: "/notices/XW-ZR-2026-014.n6/docx", by: "stranger"},
+		"previewNotices": {path: w.TaskPath(w.TaskID) + "/notices", by: "member", body: `{"answer":"agree"}`},
+		"roles":          {path: "/roles", by: "street"},
+		"units":          {path: "/units", by: "street"},
+		"createUnit": {
+			path: "/units",
+			by:   "admin",
+			body: `{"code":"0102","name":"石榴巷社区","level":"community","parent":"XW-01"}`,
+		},
+		"changeUnit": {path: "/units/XW-01", by: "admin", body: `{"name":"梧桐里街道"}`},
+		"unitPeople": {path: "/units/XW-CZ/people", by: "street"},
+		"people":     {path: "/people?text=cl&levels=department", by: "street"},
+		"users":      {path: "/users?text=cl", by: "street"},
+		"createUser": {
+			path: "/users",
+			by:   "admin",
+			body: `{"id":"newbie","name":"示例-新","password":"Lingqi-2026-ab"}`,
+		},
+		"changeUser": {path: "/users/street2", by: "admin", body: `{"disabled":true}`},
+		"createPost": {
+			path: "/posts",
+			by:   "admin",
+			body: `{"user":"street2","unit":"XW-01","role":"street.office","from":"2026-09-01"}`,
+		},
+		"preparations": {path: "/preparations", by: "clerk"},
+		"prepareFiling": {
+			path:    "/preparations",
+			by:      "aide",
+			prepare: hasAssistant,
+			body:    `{"kind":"admission","form":{"title":"摸底"}}`,
+		},
+		"preparation": {path: "/preparations/prepared", by: "aide", prepare: hasAssistant},
+		"returnPreparation": {
+			path:    "/preparations/prepared/return",
+			by:      "clerk",
+			prepare: hasAssistant,
+			body:    `{"reason":"补上依据"}`,
+			status:  204,
+		},
 		"withdrawPreparation": {path: "/preparations/prepared", by: "aide", prepare: hasAssistant, status: 204},
 		"preparingDetail":     {path: "/tasks/XW-ZR-2026-014.7/preparation", by: "aide", prepare: hasAssistant},
-		"prepareAnswer":       {path: "/tasks/XW-ZR-2026-014.7/preparation", by: "aide", prepare: hasAssistant, body: `{"action":"answer","answer":"agree"}`},
-		"placePost":           {path: "/posts/deputy-post/placement", by: "admin", prepare: hasUnlevelledPost, body: `{"office":"党政办","heads_office":true,"superior":"street"}`},
-		"confirmLevels":       {path: "/post-types/levels", by: "admin", prepare: hasUnlevelledPost, body: `{"posts":["deputy"]}`, status: 204},
-		"postTypes":           {path: "/post-types", by: "admin"},
-		"createCustomPost":    {path: "/post-types", by: "admin", body: `{"title":"副主任","duties":["assistant"]}`},
-		"changeCustomPost":    {path: "/post-types/cashier", by: "admin", prepare: hasCashier, body: `{"title":"会计","duties":[],"version":1}`},
-		"deleteCustomPost":    {path: "/post-types/cashier", by: "admin", prepare: hasCashier, status: 204},
-		"setup":               {path: "/setup", by: "admin"},
-		"changeSetup":         {path: "/setup", by: "admin", body: `{"district":"XW","in_use":["admission"]}`, status: 204},
-		"reissuePasswords":    {path: "/setup/passwords", by: "admin", body: `{"district":"XW"}`},
-		"founding":            {path: "/founding"},
-		"found":               {path: "/founding", body: `{"secret":"A","user":{"id":"first","name":"示例-首任","password":"Lingqi-2026-ab"}}`, status: 409},
-		"endPost":             {path: "/posts/p-street2", by: "admin", status: 204},
-		"delegations":         {path: "/delegations", by: "member"},
-		"createDelegation":    {path: "/delegations", by: "member", body: `{"to":"clerk","begin":"2026-09-21","end":"2026-09-30"}`},
-		"revokeDelegation":    {path: "/delegations/g1", by: "member", status: 204},
-		"accountChecks":       {path: "/account-checks", by: "auditor"},
-		"verifyAccounts":      {path: "/account-checks", by: "auditor", prepare: hasReset, body: `{"changes":["reset"],"reason":"电话核实"}`, status: 204},
-		"officers":            {path: "/officers", by: "admin"},
-		"deeds":               {path: "/deeds?kind=sign_in&person=a&from=2026-09-01&to=2026-09-30", by: "auditor"},
-		"deedsXLSX":           {path: "/deeds.xlsx?thing=admin", by: "auditor"},
-		"verifyDeeds":         {path: "/deeds/verify", by: "auditor"},
-		"signIns":             {path: "/me/sign-ins", by: "clerk"},
-		"calendars":           {path: "/calendars", by: "clerk"},
-		"readCalendar":        {path: "/calendars/read", by: "admin", body: `{"text":"关于2027年部分节假日安排的通知 一、元旦：1月1日（周五）放假"}`},
-		"previewCalendar":     {path: "/calendars/2026/preview", by: "admin", body: w.Calendar2026()},
-		"calendarChanges":     {path: "/calendars/changes", by: "admin"},
-		"redate":              {path: "/calendars/redate", by: "admin", body: `{"all":true,"reason":"放假安排有误"}`},
-		"saveCalendar":        {path: "/calendars/2026", by: "admin", body: w.Calendar2026()},
-		"clock":               {path: "/clock", by: "clerk"},
-		"jump":                {path: "/clock/jump", by: "clerk", body: `{"to":"next"}`},
-		"stream":              {path: "/stream", by: "clerk", streaming: true},
-		"openapi":             {path: "/openapi.json"},
-		"signInNotice":        {path: "/session/notice"},
+		"prepareAnswer": {
+			path:    "/tasks/XW-ZR-2026-014.7/preparation",
+			by:      "aide",
+			prepare: hasAssistant,
+			body:    `{"action":"answer","answer":"agree"}`,
+		},
+		"placePost": {
+			path:    "/posts/deputy-post/placement",
+			by:      "admin",
+			prepare: hasUnlevelledPost,
+			body:    `{"office":"党政办","heads_office":true,"superior":"street"}`,
+		},
+		"confirmLevels": {
+			path:    "/post-types/levels",
+			by:      "admin",
+			prepare: hasUnlevelledPost,
+			body:    `{"posts":["deputy"]}`,
+			status:  204,
+		},
+		"postTypes":        {path: "/post-types", by: "admin"},
+		"createCustomPost": {path: "/post-types", by: "admin", body: `{"title":"副主任","duties":["assistant"]}`},
+		"changeCustomPost": {
+			path:    "/post-types/cashier",
+			by:      "admin",
+			prepare: hasCashier,
+			body:    `{"title":"会计","duties":[],"version":1}`,
+		},
+		"deleteCustomPost": {path: "/post-types/cashier", by: "admin", prepare: hasCashier, status: 204},
+		"setup":            {path: "/setup", by: "admin"},
+		"changeSetup": {
+			path:   "/setup",
+			by:     "admin",
+			body:   `{"district":"XW","in_use":["admission"]}`,
+			status: 204,
+		},
+		"reissuePasswords": {path: "/setup/passwords", by: "admin", body: `{"district":"XW"}`},
+		"founding":         {path: "/founding"},
+		"found": {
+			path:   "/founding",
+			body:   `{"secret":"A","user":{"id":"first","name":"示例-首任","password":"Lingqi-2026-ab"}}`,
+			status: 409,
+		},
+		"endPost":     {path: "/posts/p-street2", by: "admin", status: 204},
+		"delegations": {path: "/delegations", by: "member"},
+		"createDelegation": {
+			path: "/delegations",
+			by:   "member",
+			body: `{"to":"clerk","begin":"2026-09-21","end":"2026-09-30"}`,
+		},
+		"revokeDelegation": {path: "/delegations/g1", by: "member", status: 204},
+		"accountChecks":    {path: "/account-checks", by: "auditor"},
+		"verifyAccounts": {
+			path:    "/account-checks",
+			by:      "auditor",
+			prepare: hasReset,
+			body:    `{"changes":["reset"],"reason":"电话核实"}`,
+			status:  204,
+		},
+		"officers":    {path: "/officers", by: "admin"},
+		"deeds":       {path: "/deeds?kind=sign_in&person=a&from=2026-09-01&to=2026-09-30", by: "auditor"},
+		"deedsXLSX":   {path: "/deeds.xlsx?thing=admin", by: "auditor"},
+		"verifyDeeds": {path: "/deeds/verify", by: "auditor"},
+		"signIns":     {path: "/me/sign-ins", by: "clerk"},
+		"calendars":   {path: "/calendars", by: "clerk"},
+		"readCalendar": {
+			path: "/calendars/read",
+			by:   "admin",
+			body: `{"text":"关于2027年部分节假日安排的通知 一、元旦：1月1日（周五）放假"}`,
+		},
+		"previewCalendar": {path: "/calendars/2026/preview", by: "admin", body: w.Calendar2026()},
+		"calendarChanges": {path: "/calendars/changes", by: "admin"},
+		"redate":          {path: "/calendars/redate", by: "admin", body: `{"all":true,"reason":"放假安排有误"}`},
+		"saveCalendar":    {path: "/calendars/2026", by: "admin", body: w.Calendar2026()},
+		"clock":           {path: "/clock", by: "clerk"},
+		"jump":            {path: "/clock/jump", by: "clerk", body: `{"to":"next"}`},
+		"stream":          {path: "/stream", by: "clerk", streaming: true},
+		"openapi":         {path: "/openapi.json"},
+		"signInNotice":    {path: "/session/notice"},
 	}
 	maps.Copy(all, pollSamples())
 	maps.Copy(all, staffSamples())
@@ -510,24 +950,33 @@ func signInSamples() map[string]sample {
 		}
 	}
 	return map[string]sample{
-		"prove":              {path: "/session/proof", by: "clerk", body: `{"password":"` + servertest.Password + `"}`, status: 204},
-		"signInRules":        {path: "/session/rules", by: "admin"},
-		"saveSignInRules":    {path: "/session/rules", by: "admin", body: `{"factor":true,"days":90,"former":5}`},
-		"sessions":           {path: "/me/sessions", by: "clerk"},
-		"endOtherSessions":   {path: "/me/sessions", by: "clerk", status: 204},
-		"endSession":         {path: "/me/sessions/none", by: "clerk", status: 404},
-		"factor":             {path: "/me/factor", by: "clerk"},
-		"prepareFactor":      {path: "/me/factor", by: "clerk"},
-		"startFactor":        {path: "/me/factor", by: "clerk", body: `{"code":"000000"}`, status: 422},
-		"dropFactor":         {path: "/me/factor", by: "clerk", status: 204, prepare: prepared("clerk")},
-		"renewRecoveries":    {path: "/me/factor/recoveries", by: "clerk", status: 404},
-		"userContact":        {path: "/users/street2/contact", by: "admin"},
-		"changeContact":      {path: "/users/street2/contact", by: "admin", body: `{"phone":"13800000000"}`},
-		"notifyChannels":     {path: "/notify/channels", by: "admin"},
-		"saveNotifyChannels": {path: "/notify/channels", by: "admin", body: `{"routes":[{"kind":"urged","workplace":true,"mail":false,"sms":"always"}]}`},
-		"userIdentity":       {path: "/users/street2/identity", by: "admin"},
-		"bindIdentity":       {path: "/users/street2/identity", by: "admin", body: `{"login":"street@example.cn"}`},
-		"resetFactor":        {path: "/users/street2/factor", by: "admin", prepare: prepared("street2")},
+		"prove": {
+			path:   "/session/proof",
+			by:     "clerk",
+			body:   `{"password":"` + servertest.Password + `"}`,
+			status: 204,
+		},
+		"signInRules":      {path: "/session/rules", by: "admin"},
+		"saveSignInRules":  {path: "/session/rules", by: "admin", body: `{"factor":true,"days":90,"former":5}`},
+		"sessions":         {path: "/me/sessions", by: "clerk"},
+		"endOtherSessions": {path: "/me/sessions", by: "clerk", status: 204},
+		"endSession":       {path: "/me/sessions/none", by: "clerk", status: 404},
+		"factor":           {path: "/me/factor", by: "clerk"},
+		"prepareFactor":    {path: "/me/factor", by: "clerk"},
+		"startFactor":      {path: "/me/factor", by: "clerk", body: `{"code":"000000"}`, status: 422},
+		"dropFactor":       {path: "/me/factor", by: "clerk", status: 204, prepare: prepared("clerk")},
+		"renewRecoveries":  {path: "/me/factor/recoveries", by: "clerk", status: 404},
+		"userContact":      {path: "/users/street2/contact", by: "admin"},
+		"changeContact":    {path: "/users/street2/contact", by: "admin", body: `{"phone":"13800000000"}`},
+		"notifyChannels":   {path: "/notify/channels", by: "admin"},
+		"saveNotifyChannels": {
+			path: "/notify/channels",
+			by:   "admin",
+			body: `{"routes":[{"kind":"urged","workplace":true,"mail":false,"sms":"always"}]}`,
+		},
+		"userIdentity": {path: "/users/street2/identity", by: "admin"},
+		"bindIdentity": {path: "/users/street2/identity", by: "admin", body: `{"login":"street@example.cn"}`},
+		"resetFactor":  {path: "/users/street2/factor", by: "admin", prepare: prepared("street2")},
 	}
 }
 
@@ -539,46 +988,104 @@ func offerSamples() map[string]sample {
 		"caseArchive":    {path: "/cases/" + purchasestest.Bought + "/archive", by: "clerk"},
 		"caseLots":       {path: "/cases/" + purchasestest.Bought + "/lots", by: "clerk"},
 		"casePlacements": {path: "/cases/" + purchasestest.Bought + "/placements", by: "clerk"},
-		"placeNotice": {path: "/cases/" + purchasestest.Bought + "/placements", by: "street", body: `{"notice":"n1","retract":true}`,
-			config: bought, prepare: func(w *servertest.World) {
+		"placeNotice": {
+			path:   "/cases/" + purchasestest.Bought + "/placements",
+			by:     "street",
+			body:   `{"notice":"n1","retract":true}`,
+			config: bought,
+			prepare: func(w *servertest.World) {
 				purchasestest.Invites(w)
 				w.Record(purchasestest.Bought, procedure.NoticePosted, procedure.Posted{Notice: "n1", Title: "采购公告"})
-			}},
+			},
+		},
 		"caseLetters": {path: "/cases/" + purchasestest.Bought + "/letters", by: "clerk"},
-		"registerLetter": {path: "/cases/" + purchasestest.Bought + "/letters/LETTER", by: "street", body: `{"holds":true}`, status: 201,
-			config: bought, prepare: func(w *servertest.World) {
+		"registerLetter": {
+			path:   "/cases/" + purchasestest.Bought + "/letters/LETTER",
+			by:     "street",
+			body:   `{"holds":true}`,
+			status: 201,
+			config: bought,
+			prepare: func(w *servertest.World) {
 				m := purchasestest.Invites(w)
 				require.Equal(w.T, http.StatusSeeOther, m.Registers(purchasestest.Sunny).Writes("steps", "评审有误").Code)
 				w.Exec("UPDATE supplier_letters SET id = 'LETTER'")
-			}},
+			},
+		},
 		"suppliers": {path: "/suppliers", by: "street"},
-		"judgeMandate": {path: "/suppliers/SUPPLIER/mandates/MANDATE", by: "street", body: `{"confirmed":true}`,
-			config: bought, prepare: purchasestest.Proven},
-		"mandateFile":          {path: "/suppliers/SUPPLIER/mandates/MANDATE", by: "street", config: bought, prepare: purchasestest.Proven},
-		"giveResetCode":        {path: "/suppliers/SUPPLIER/reset", by: "street", config: bought, prepare: purchasestest.Proven},
-		"requestSupplierReset": {path: "/supplier-resets", by: "street", body: `{"code":"` + purchasestest.Sunny + `"}`},
-		"supplierResets":       {path: "/supplier-resets", by: "street"},
-		"decideSupplierReset": {path: "/supplier-resets/RESET", by: "inspector", body: `{"confirmed":true}`,
-			config: bought, prepare: purchasestest.Proven},
+		"judgeMandate": {
+			path:    "/suppliers/SUPPLIER/mandates/MANDATE",
+			by:      "street",
+			body:    `{"confirmed":true}`,
+			config:  bought,
+			prepare: purchasestest.Proven,
+		},
+		"mandateFile": {
+			path:    "/suppliers/SUPPLIER/mandates/MANDATE",
+			by:      "street",
+			config:  bought,
+			prepare: purchasestest.Proven,
+		},
+		"giveResetCode": {
+			path:    "/suppliers/SUPPLIER/reset",
+			by:      "street",
+			config:  bought,
+			prepare: purchasestest.Proven,
+		},
+		"requestSupplierReset": {
+			path: "/supplier-resets",
+			by:   "street",
+			body: `{"code":"` + purchasestest.Sunny + `"}`,
+		},
+		"supplierResets": {path: "/supplier-resets", by: "street"},
+		"decideSupplierReset": {
+			path:    "/supplier-resets/RESET",
+			by:      "inspector",
+			body:    `{"confirmed":true}`,
+			config:  bought,
+			prepare: purchasestest.Proven,
+		},
 		"caseEvaluation": {path: evaluation, by: "clerk"},
-		"computeEvaluation": {path: evaluation, by: "member", body: `{"form":{}}`,
-			config: bought, prepare: purchasestest.Evaluates},
-		"inviteMember": {path: evaluation + "/links", by: "member", body: `{"name":"岑评","form":{"judges":[{"name":"岑评"}]}}`,
-			config: bought, prepare: purchasestest.Evaluates},
-		"changeMember": {path: evaluation + "/members", by: "member", body: `{"name":"岑评","action":"replace","why":"生病"}`, status: 204,
-			config: bought, prepare: purchasestest.Evaluates},
+		"computeEvaluation": {
+			path:    evaluation,
+			by:      "member",
+			body:    `{"form":{}}`,
+			config:  bought,
+			prepare: purchasestest.Evaluates,
+		},
+		"inviteMember": {
+			path:    evaluation + "/links",
+			by:      "member",
+			body:    `{"name":"岑评","form":{"judges":[{"name":"岑评"}]}}`,
+			config:  bought,
+			prepare: purchasestest.Evaluates,
+		},
+		"changeMember": {
+			path:    evaluation + "/members",
+			by:      "member",
+			body:    `{"name":"岑评","action":"replace","why":"生病"}`,
+			status:  204,
+			config:  bought,
+			prepare: purchasestest.Evaluates,
+		},
 		"caseOffers": {path: path, by: "clerk"},
-		"offerFile": {path: path + "/1/files/1", by: "street", config: bought, prepare: func(w *servertest.World) {
-			m := purchasestest.Invites(w)
-			require.Equal(w.T, http.StatusSeeOther, m.Registers(purchasestest.Sunny).Offers("5", "", "响应.txt:明细").Code)
-			m.Opens()
-		}},
+		"offerFile": {
+			path:   path + "/1/files/1",
+			by:     "street",
+			config: bought,
+			prepare: func(w *servertest.World) {
+				m := purchasestest.Invites(w)
+				require.Equal(w.T, http.StatusSeeOther,
+					m.Registers(purchasestest.Sunny).Offers("5", "", "响应.txt:明细").Code)
+				m.Opens()
+			},
+		},
 	}
 }
 
 // hasReset adds a reset by the administrator, after which the holder has set a password.
 func hasReset(w *servertest.World) {
-	w.Exec("INSERT INTO account_controls VALUES ('reset', 'street2', 'admin', 'password', ?, ?, 0, '', '')", w.Now.UnixMicro(), w.Now.UnixMicro())
+	w.Exec("INSERT INTO account_controls VALUES ('reset', 'street2', 'admin', 'password', ?, ?, 0, '', '')",
+		w.Now.UnixMicro(), w.Now.UnixMicro())
 }
 
 // nameFields gives the sample procedure a schema, without which no field can be corrected.
@@ -589,5 +1096,6 @@ func nameFields(w *servertest.World) {
 // proposeCorrection leaves a correction by the applicant waiting for its confirmation.
 func proposeCorrection(w *servertest.World) {
 	by := procedure.Actor{User: "clerk", Name: "孙一", Unit: "XW-TJ", Role: procedure.DepartmentClerk}
-	w.AppendEvents("XW-ZR-2026-014", procedure.NewEvent(procedure.CorrectionProposed, w.Now, by, "", procedure.Proposal{}))
+	w.AppendEvents("XW-ZR-2026-014",
+		procedure.NewEvent(procedure.CorrectionProposed, w.Now, by, "", procedure.Proposal{}))
 }

@@ -23,10 +23,20 @@ func workplaceSamples() map[string]sample {
 		require.NoError(w.T, w.ChangeContact(w.T.Context(), "clerk", record.ContactChange{Workplace: new("SunYi")}))
 	}
 	return map[string]sample{
-		"beginWorkplace":  {path: "/workplace/attempts", prepare: connect},
-		"finishWorkplace": {path: "/workplace/session", body: `{"secret":"s","state":"","grant":"code"}`, prepare: connect},
-		"workplace":       {path: "/workplace", by: "operator"},
-		"readDirectory":   {path: "/workplace/directory", by: "admin", body: `{"pending":[]}`, prepare: connect},
-		"directoryTable":  {path: "/workplace/staff", by: "admin", roll: map[string]string{}, file: "[]", prepare: connect},
+		"beginWorkplace": {path: "/workplace/attempts", prepare: connect},
+		"finishWorkplace": {
+			path:    "/workplace/session",
+			body:    `{"secret":"s","state":"","grant":"code"}`,
+			prepare: connect,
+		},
+		"workplace":     {path: "/workplace", by: "operator"},
+		"readDirectory": {path: "/workplace/directory", by: "admin", body: `{"pending":[]}`, prepare: connect},
+		"directoryTable": {
+			path:    "/workplace/staff",
+			by:      "admin",
+			roll:    map[string]string{},
+			file:    "[]",
+			prepare: connect,
+		},
 	}
 }

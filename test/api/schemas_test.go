@@ -66,13 +66,16 @@ func TestASchemaRequiresOnlyWhatEveryFilingHas(t *testing.T) {
 	}
 	var ui struct{ Needed []string }
 	require.NoError(t, json.Unmarshal(all["xw-report"].UI, &ui))
-	require.Equal(t, []string{"topic", "community", "still"}, ui.Needed, "the console marks it as required where it is asked")
+	require.Equal(t, []string{"topic", "community", "still"}, ui.Needed,
+		"the console marks it as required where it is asked")
 }
 
 func TestTheExamplesOfTheDocsMatchTheirSchemas(t *testing.T) {
 	t.Parallel()
 	request := regexp.MustCompile(`(?s)\{\s*"kind":\s*"(?P<kind>[\w-]+)",\s*"form":\s*(?P<form>\{)`)
-	command := regexp.MustCompile(`(?s)cat >\S+ <<'\w+'\n(?P<form>\{)[^<>]*?gongzhi case start --form [^\n]* (?P<kind>[\w-]+)\)?\n`)
+	command := regexp.MustCompile(
+		`(?s)cat >\S+ <<'\w+'\n(?P<form>\{)[^<>]*?gongzhi case start --form [^\n]* (?P<kind>[\w-]+)\)?\n`,
+	)
 	var pages []string
 	for _, pattern := range []string{"../../README*.md", "../../docs/*.md", "../../docs/*/*.md"} {
 		found, err := filepath.Glob(pattern)
@@ -87,7 +90,8 @@ func TestTheExamplesOfTheDocsMatchTheirSchemas(t *testing.T) {
 			for _, m := range example.FindAllSubmatchIndex(text, -1) {
 				kind := procedure.Kind(example.Expand(nil, []byte("$kind"), text, m))
 				var form json.RawMessage
-				require.NoError(t, json.NewDecoder(bytes.NewReader(text[m[2*example.SubexpIndex("form")]:])).Decode(&form), page)
+				require.NoError(t,
+					json.NewDecoder(bytes.NewReader(text[m[2*example.SubexpIndex("form")]:])).Decode(&form), page)
 				require.Contains(t, all, kind, page)
 				assert.NoError(t, validateForm(t, all[kind], form), page)
 				seen[kind] = true

@@ -12,29 +12,89 @@ import (
 	"gongzhi/server/servertest"
 )
 
-// TestProof: what cannot be undone asks again who one is, ten minutes after the last time, and is done when the request is repeated.
+// TestProof: what cannot be undone asks again who one is, ten minutes after the last time, and is done when the
+// request is repeated.
 func TestProof(t *testing.T) {
 	t.Parallel()
 	for name, ask := range map[string]struct{ by, method, path, body string }{
-		"ending a case":          {by: "operator", method: http.MethodPost, path: "/cases/XW-ZR-2026-014/actions", body: `{"action":"terminate","opinion":"依据不足"}`},
-		"somebody's password":    {by: "admin", method: http.MethodPut, path: "/users/clerk", body: `{"password":"Lingqi-2026-ab"}`},
-		"an officer's post":      {by: "admin", method: http.MethodPost, path: "/posts", body: `{"user":"clerk","unit":"XW","role":"auditor","from":"2026-09-01"}`},
+		"ending a case": {
+			by:     "operator",
+			method: http.MethodPost,
+			path:   "/cases/XW-ZR-2026-014/actions",
+			body:   `{"action":"terminate","opinion":"依据不足"}`,
+		},
+		"somebody's password": {
+			by:     "admin",
+			method: http.MethodPut,
+			path:   "/users/clerk",
+			body:   `{"password":"Lingqi-2026-ab"}`,
+		},
+		"an officer's post": {
+			by:     "admin",
+			method: http.MethodPost,
+			path:   "/posts",
+			body:   `{"user":"clerk","unit":"XW","role":"auditor","from":"2026-09-01"}`,
+		},
 		"the end of such a post": {by: "admin", method: http.MethodDelete, path: "/posts/p-auditor", body: ""},
-		"the rules":              {by: "admin", method: http.MethodPut, path: "/session/rules", body: `{"factor":false,"days":0,"former":0}`},
-		"a second factor":        {by: "clerk", method: http.MethodPost, path: "/me/factor", body: ""},
-		"somebody's factor":      {by: "admin", method: http.MethodDelete, path: "/users/street2/factor", body: ""},
-		"somebody's identity":    {by: "admin", method: http.MethodPut, path: "/users/street2/identity", body: `{"login":"street@example.cn"}`},
-		"an officer's account":   {by: "operator", method: http.MethodPost, path: "/remedies/watched/confirm", body: `{"reason":"已核实"}`},
-		"proposing an end":       {by: "operator", method: http.MethodPost, path: "/cases/XW-ZR-2026-014/remedies", body: `{"remedy":"terminate","reason":"依据不足"}`},
-		"a remedy":               {by: "operator", method: http.MethodPost, path: "/incidents/{incident}/remedies", body: `{"remedy":"rewind","version":1,"reason":"新版已修复"}`},
-		"its confirmation":       {by: "inspector", method: http.MethodPost, path: "/remedies/r1/confirm", body: `{"reason":"同意"}`},
-		"a batch":                {by: "operator", method: http.MethodPost, path: "/batches/b1/run", body: `{"version":2}`},
-		"its confirmation too":   {by: "inspector", method: http.MethodPost, path: "/batches/b5/confirm", body: `{"version":1,"reason":"同意"}`},
+		"the rules": {
+			by:     "admin",
+			method: http.MethodPut,
+			path:   "/session/rules",
+			body:   `{"factor":false,"days":0,"former":0}`,
+		},
+		"a second factor":   {by: "clerk", method: http.MethodPost, path: "/me/factor", body: ""},
+		"somebody's factor": {by: "admin", method: http.MethodDelete, path: "/users/street2/factor", body: ""},
+		"somebody's identity": {
+			by:     "admin",
+			method: http.MethodPut,
+			path:   "/users/street2/identity",
+			body:   `{"login":"street@example.cn"}`,
+		},
+		"an officer's account": {
+			by:     "operator",
+			method: http.MethodPost,
+			path:   "/remedies/watched/confirm",
+			body:   `{"reason":"已核实"}`,
+		},
+		"proposing an end": {
+			by:     "operator",
+			method: http.MethodPost,
+			path:   "/cases/XW-ZR-2026-014/remedies",
+			body:   `{"remedy":"terminate","reason":"依据不足"}`,
+		},
+		"a remedy": {
+			by:     "operator",
+			method: http.MethodPost,
+			path:   "/incidents/{incident}/remedies",
+			body:   `{"remedy":"rewind","version":1,"reason":"新版已修复"}`,
+		},
+		"its confirmation": {
+			by:     "inspector",
+			method: http.MethodPost,
+			path:   "/remedies/r1/confirm",
+			body:   `{"reason":"同意"}`,
+		},
+		"a batch": {
+			by:     "operator",
+			method: http.MethodPost,
+			path:   "/batches/b1/run",
+			body:   `{"version":2}`,
+		},
+		"its confirmation too": {
+			by:     "inspector",
+			method: http.MethodPost,
+			path:   "/batches/b5/confirm",
+			body:   `{"version":1,"reason":"同意"}`,
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			w := newWorld(t)
-			require.Equal(t, 200, w.As("admin").Do(http.MethodPut, "/session/rules", `{"factor":false,"days":0,"former":0,"again":true}`).Code)
+			require.Equal(t,
+				200,
+				w.As("admin").Do(http.MethodPut, "/session/rules",
+					`{"factor":false,"days":0,"former":0,"again":true}`).Code,
+			)
 			w.Stock()
 			proposes(w)
 			ask.path = withIncident(w, ask.path)
@@ -45,9 +105,11 @@ func TestProof(t *testing.T) {
 			}
 			w.After(auth.ProofLifetime)
 			servertest.RefusedWith(t, c.Keyed(key, ask.method, ask.path, body), 403, "proof.password")
-			servertest.RefusedWith(t, c.Keyed("", http.MethodPost, "/session/proof", `{"password":"wrong"}`), 422, "password.wrong")
+			servertest.RefusedWith(t, c.Keyed("", http.MethodPost, "/session/proof", `{"password":"wrong"}`), 422,
+				"password.wrong")
 			servertest.RefusedWith(t, c.Keyed(key, ask.method, ask.path, body), 403, "proof.password")
-			require.Equal(t, 204, c.Keyed("", http.MethodPost, "/session/proof", `{"password":"`+servertest.Password+`"}`).Code)
+			require.Equal(t, 204,
+				c.Keyed("", http.MethodPost, "/session/proof", `{"password":"`+servertest.Password+`"}`).Code)
 			r := c.Keyed(key, ask.method, ask.path, body)
 			require.Less(t, r.Code, 300, r.Body.String())
 		})
@@ -60,8 +122,10 @@ func TestProof(t *testing.T) {
 		return c.Do(http.MethodPost, "/cases/XW-ZR-2026-014/actions", `{"action":"terminate","opinion":"依据不足"}`)
 	}
 	servertest.RefusedWith(t, end(), 403, "proof.code")
-	servertest.RefusedWith(t, c.Keyed("", http.MethodPost, "/session/proof", `{"password":"`+servertest.Password+`"}`), 422, "factor.code")
-	require.Equal(t, 204, c.Keyed("", http.MethodPost, "/session/proof", map[string]string{"code": w.Code(secret)}).Code)
+	servertest.RefusedWith(t, c.Keyed("", http.MethodPost, "/session/proof", `{"password":"`+servertest.Password+`"}`),
+		422, "factor.code")
+	require.Equal(t, 204,
+		c.Keyed("", http.MethodPost, "/session/proof", map[string]string{"code": w.Code(secret)}).Code)
 	require.Equal(t, 200, end().Code)
 	w.After(auth.ProofLifetime)
 	servertest.RefusedWith(t, c.Do(http.MethodPost, "/me/factor/recoveries", nil), 403, "proof.code")
@@ -69,7 +133,8 @@ func TestProof(t *testing.T) {
 	admin := w.As("admin")
 	w.After(auth.ProofLifetime)
 	require.Equal(t, 204, admin.Do(http.MethodDelete, "/posts/p-clerk", nil).Code, "another post asks nothing")
-	require.Equal(t, 200, admin.Do(http.MethodPut, "/users/clerk", `{"password":"Lingqi-2026-ab"}`).Code, "nobody is asked for a password without the rule")
+	require.Equal(t, 200, admin.Do(http.MethodPut, "/users/clerk", `{"password":"Lingqi-2026-ab"}`).Code,
+		"nobody is asked for a password without the rule")
 }
 
 // proposes puts into the world what waits for a second person, or has had one.
@@ -77,8 +142,25 @@ func proposes(w *servertest.World) {
 	w.T.Helper()
 	signInSamples()["resetFactor"].prepare(w)
 	w.Incident = w.Stuck(ops.Code, "", "XW-ZR-2026-014")
-	require.NoError(w.T, w.Propose(w.T.Context(), ops.Proposal{ID: "watched", Area: "/YT/XW/", By: "admin", Post: "p-admin", At: w.Now, State: ops.Pending,
-		Order: []byte(`{"user":"auditor","password":"hash"}`)}))
-	require.NoError(w.T, w.SaveBatch(w.T.Context(), ops.Batch{ID: "b5", Area: "/YT/XW/", Remedy: ops.Terminate, State: ops.BatchDraft, Version: 1, At: w.Now, Second: true, By: "operator"}, nil))
-	require.Equal(w.T, 200, w.As("inspector").Do(http.MethodPost, "/batches/b1/confirm", `{"version":1,"reason":"同意"}`).Code)
+	require.NoError(w.T, w.Propose(w.T.Context(), ops.Proposal{
+		ID:    "watched",
+		Area:  "/YT/XW/",
+		By:    "admin",
+		Post:  "p-admin",
+		At:    w.Now,
+		State: ops.Pending,
+		Order: []byte(`{"user":"auditor","password":"hash"}`),
+	}))
+	require.NoError(w.T, w.SaveBatch(w.T.Context(), ops.Batch{
+		ID:      "b5",
+		Area:    "/YT/XW/",
+		Remedy:  ops.Terminate,
+		State:   ops.BatchDraft,
+		Version: 1,
+		At:      w.Now,
+		Second:  true,
+		By:      "operator",
+	}, nil))
+	require.Equal(w.T, 200,
+		w.As("inspector").Do(http.MethodPost, "/batches/b1/confirm", `{"version":1,"reason":"同意"}`).Code)
 }

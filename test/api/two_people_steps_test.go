@@ -26,13 +26,17 @@ type secondAct struct {
 	login, path, body string
 }
 
-// resetByAdmin records a reset by the administrator alone, and a new password since. The API would ask for approval for an officer,
-// who may have been reset before he was appointed.
+// resetByAdmin records a reset by the administrator alone, and a new password since. The API would ask for approval for
+// an officer, who may have been reset before he was appointed.
 func resetByAdmin(w *servertest.World, login string) {
-	w.Exec(fmt.Sprintf("INSERT INTO account_controls VALUES ('c-%[1]s', '%[1]s', 'admin', 'password', %[2]d, %[2]d, 0, '', '')", login, w.Now.UnixMicro()))
+	w.Exec(fmt.Sprintf(
+		"INSERT INTO account_controls VALUES ('c-%[1]s', '%[1]s', 'admin', 'password', %[2]d, %[2]d, 0, '', '')",
+		login, w.Now.UnixMicro(),
+	))
 }
 
-// In each step the administrator controls both accounts. The same request passes once the auditor has verified the second.
+// In each step the administrator controls both accounts. The same request passes once the auditor has
+// verified the second.
 func TestEachStepNeedsTwoPeople(t *testing.T) {
 	t.Parallel()
 	const poll = "/polls/" + servertest.PollNumber
@@ -41,7 +45,11 @@ func TestEachStepNeedsTwoPeople(t *testing.T) {
 			v := pollstest.Opened(t)
 			v.TakesOver("director")
 			v.TakesOver("street")
-			servertest.Expect(t, 200, v.As("director").Do(http.MethodPost, poll+"/door", `{"voter":"0006","choice":"no","files":["p1"],"witness":"示例-周六"}`))
+			servertest.Expect(t,
+				200,
+				v.As("director").Do(http.MethodPost, poll+"/door",
+					`{"voter":"0006","choice":"no","files":["p1"],"witness":"示例-周六"}`),
+			)
 			return secondAct{v.World, "street", poll + "/door", `{"voter":"0006","choice":"no"}`}
 		},
 		"certified result": func(t *testing.T) secondAct {
@@ -68,9 +76,16 @@ func TestEachStepNeedsTwoPeople(t *testing.T) {
 			w := servertest.New(t)
 			resetByAdmin(w, "operator")
 			c := w.As("admin")
-			v := servertest.Read[definitions.DefinitionView](t, c.Do(http.MethodPost, "/definitions", servertest.Object{"template": "simple"}))
-			v = servertest.Read[definitions.DefinitionView](t, c.Do(http.MethodPost, servertest.SimplePath+"/versions", servertest.Object{"revision": v.Revision}))
-			return secondAct{w: w, login: "operator", path: servertest.SimplePath + "/review", body: fmt.Sprintf(`{"revision":%d,"agree":true}`, v.Revision)}
+			v := servertest.Read[definitions.DefinitionView](t,
+				c.Do(http.MethodPost, "/definitions", servertest.Object{"template": "simple"}))
+			v = servertest.Read[definitions.DefinitionView](t,
+				c.Do(http.MethodPost, servertest.SimplePath+"/versions", servertest.Object{"revision": v.Revision}))
+			return secondAct{
+				w:     w,
+				login: "operator",
+				path:  servertest.SimplePath + "/review",
+				body:  fmt.Sprintf(`{"revision":%d,"agree":true}`, v.Revision),
+			}
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -97,7 +112,9 @@ func TestEveryEntryOfACertifiedResultIsKept(t *testing.T) {
 	servertest.Expect(t, 200, enter("director", servertest.Certificate))
 	servertest.Expect(t, 200, enter("street", servertest.Certificate))
 	var lines []string
-	for _, e := range servertest.Read[record.Page[record.AuditEntry]](t, v.As("auditor").Do(http.MethodGet, "/deeds?kind=operation", nil)).Items {
+	for _, e := range servertest.Read[record.Page[record.AuditEntry]](
+		t, v.As("auditor").Do(http.MethodGet, "/deeds?kind=operation", nil),
+	).Items {
 		lines = append(lines, e.By.User+" "+e.What+" "+e.Changes[1].After[:1])
 	}
 	require.Equal(t, []string{"street 复核认证结果 9", "director 改正认证结果 9", "street 复核认证结果不一致 9", "director 录入认证结果 8"}, lines)
@@ -110,8 +127,17 @@ func TestOneFirstOfficerOfEachRoleIsTrusted(t *testing.T) {
 	w.Hires("far", "示例-远一", "HC", procedure.Admin)
 	c := w.As("far")
 	hire := func(login string, role procedure.Role) record.Post {
-		servertest.Expect(t, 200, c.Do(http.MethodPost, "/users", admin.NewUser{ID: login, Name: "示例-" + login, Password: servertest.Password}))
-		return servertest.Read[record.Post](t, c.Do(http.MethodPost, "/posts", admin.NewPost{User: login, Unit: "HC", Role: role, From: "2026-09-01"}))
+		servertest.Expect(t, 200, c.Do(http.MethodPost, "/users", admin.NewUser{
+			ID:       login,
+			Name:     "示例-" + login,
+			Password: servertest.Password,
+		}))
+		return servertest.Read[record.Post](t, c.Do(http.MethodPost, "/posts", admin.NewPost{
+			User: login,
+			Unit: "HC",
+			Role: role,
+			From: "2026-09-01",
+		}))
 	}
 	hire("deputy", procedure.Admin)
 	servertest.Expect(t, 204, c.Do(http.MethodDelete, "/posts/"+hire("former.op", procedure.Operator).ID, nil))
@@ -119,7 +145,9 @@ func TestOneFirstOfficerOfEachRoleIsTrusted(t *testing.T) {
 	hire("second.op", procedure.Operator)
 	hire("first.aud", procedure.Auditor)
 	var unverified []string
-	for _, a := range servertest.Read[admin.AccountChecks](t, w.As("first.aud").Do(http.MethodGet, "/account-checks", nil)).Accounts {
+	for _, a := range servertest.Read[admin.AccountChecks](
+		t, w.As("first.aud").Do(http.MethodGet, "/account-checks", nil),
+	).Accounts {
 		unverified = append(unverified, a.User)
 	}
 	require.ElementsMatch(t, []string{"deputy", "former.op", "second.op"}, unverified)

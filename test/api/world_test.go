@@ -1,4 +1,5 @@
-// Package api holds the tests that span all modules: every route has a policy, a sample and a row in the table of access.
+// Package api holds the tests that span all modules: every route has a policy, a sample and a row in
+// the table of access.
 package api
 
 import (
@@ -13,5 +14,6 @@ import (
 // newWorld is a world with every feature.
 func newWorld(t *testing.T, change ...func(*servertest.Config)) *servertest.World {
 	t.Helper()
-	return servertest.New(t, append(change, servertest.WithWorkplace, servertest.WithSystems("in.example.cn"), pollstest.With, electionstest.With, purchasestest.With)...)
+	return servertest.New(t, append(change, servertest.WithWorkplace, servertest.WithSystems("in.example.cn"),
+		pollstest.With, electionstest.With, purchasestest.With)...)
 }

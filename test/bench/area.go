@@ -65,13 +65,16 @@ func demoArea(ctx context.Context, s *stores.Store) (*area, error) {
 	return a, nil
 }
 
-// second is the code of an invented district beside 星梧区: what its people do must not show in 星梧区, and the other way round.
+// second is the code of an invented district beside 星梧区: what its people do must not show in 星梧区, and
+// the other way round.
 const second = "LH"
 
-// quiet is a community of the second district that almost nothing ever reaches. Its director sees a few cases of thousands.
+// quiet is a community of the second district that almost nothing ever reaches. Its director sees a few
+// cases of thousands.
 const quiet = "LH-0410"
 
-// newArea makes the second district with 8 departments, 4 streets and 40 communities. Two of its people have an account.
+// newArea makes the second district with 8 departments, 4 streets and 40 communities. Two of its
+// people have an account.
 func newArea(ctx context.Context, s *stores.Store) (*area, error) {
 	a := &area{code: second, actors: map[procedure.Holder]procedure.Actor{}}
 	var failed error
@@ -86,7 +89,8 @@ func newArea(ctx context.Context, s *stores.Store) (*area, error) {
 		}
 	}
 	post := func(code, name string, role procedure.Role) {
-		a.put(seatOf(code, name, role), strings.ToLower(code)+"."+strings.ReplaceAll(string(role), ".", "-"), "示例-"+name)
+		a.put(seatOf(code, name, role),
+			strings.ToLower(code)+"."+strings.ReplaceAll(string(role), ".", "-"), "示例-"+name)
 	}
 	unit(second, "临河区", procedure.District)
 	for i := range 8 {
@@ -97,7 +101,11 @@ func newArea(ctx context.Context, s *stores.Store) (*area, error) {
 			post(code, name, procedure.AdmissionMember)
 		}
 	}
-	for role, code := range map[procedure.Role]string{procedure.AdmissionOffice: "LH-BG", procedure.JointMeeting: "LH-LX", procedure.Supervision: "LH-DC"} {
+	for role, code := range map[procedure.Role]string{
+		procedure.AdmissionOffice: "LH-BG",
+		procedure.JointMeeting:    "LH-LX",
+		procedure.Supervision:     "LH-DC",
+	} {
 		unit(code, "临河区"+role.Title(), procedure.Department, second)
 		post(code, "临河区"+role.Title(), role)
 	}
@@ -114,7 +122,9 @@ func newArea(ctx context.Context, s *stores.Store) (*area, error) {
 	if failed != nil {
 		return nil, failed
 	}
-	return a, a.man(ctx, s, func(h procedure.Holder) bool { return h.Role == procedure.AdmissionOffice || h.Unit == quiet })
+	return a, a.man(ctx, s, func(h procedure.Holder) bool {
+		return h.Role == procedure.AdmissionOffice || h.Unit == quiet
+	})
 }
 
 // man gives the holders of some posts an account.
@@ -130,7 +140,14 @@ func (a *area) man(ctx context.Context, s *stores.Store, which func(h procedure.
 		if err := s.CreateUser(ctx, record.User{ID: actor.User, Name: actor.Name}, hash); err != nil {
 			return err
 		}
-		post := record.Post{ID: actor.User, User: actor.User, Unit: h.Unit, Role: h.Role, RoleName: h.RoleName, From: "2026-01-01"}
+		post := record.Post{
+			ID:       actor.User,
+			User:     actor.User,
+			Unit:     h.Unit,
+			Role:     h.Role,
+			RoleName: h.RoleName,
+			From:     "2026-01-01",
+		}
 		if err := s.SavePost(ctx, post); err != nil {
 			return err
 		}
@@ -140,7 +157,9 @@ func (a *area) man(ctx context.Context, s *stores.Store, which func(h procedure.
 
 // manRest gives those an account who have none yet.
 func (a *area) manRest(ctx context.Context, s *stores.Store) error {
-	return a.man(ctx, s, func(h procedure.Holder) bool { return h.Role != procedure.AdmissionOffice && h.Unit != quiet })
+	return a.man(ctx, s, func(h procedure.Holder) bool {
+		return h.Role != procedure.AdmissionOffice && h.Unit != quiet
+	})
 }
 
 // community draws one; the quiet one once in a thousand times.

@@ -25,13 +25,18 @@ var rehearsals = []struct {
 }{
 	{"urge a task", map[string]any{"remedy": ops.Urge}},
 	{"extend a task and its clock", map[string]any{"remedy": ops.Extend, "days": 1}},
-	{"give a task to a person", map[string]any{"remedy": ops.Reassign, "target": map[string]string{"unit": "XW-SGB", "user": "office.xu"}}},
+	{
+		"give a task to a person",
+		map[string]any{"remedy": ops.Reassign, "target": map[string]string{"unit": "XW-SGB", "user": "office.xu"}},
+	},
 	{"suspend the case", map[string]any{"remedy": ops.Suspend}},
 }
 
-// batches measures the rehearsal of the largest batch: one request, which checks every case as it is checked when it is done.
+// batches measures the rehearsal of the largest batch: one request, which checks every case as it is
+// checked when it is done.
 func batches(ctx context.Context, b *bench) error {
-	fmt.Fprintln(b.out, "POST /batches for all open cases, which wait for their formal review: the one request chooses them, rehearses\neach and keeps the batch.")
+	fmt.Fprintln(b.out,
+		"POST /batches for all open cases, which wait for their formal review: the one request chooses them, rehearses\neach and keeps the batch.")
 	return b.onEach(ctx, "batches", func(ctx context.Context, p *place) error {
 		many := min(inBatch, p.stuck)
 		few := max(many/10, 1)
@@ -46,10 +51,21 @@ func batches(ctx context.Context, b *bench) error {
 		var rows [][]string
 		for i, r := range rehearsals {
 			of, worst := large[i].at(50), large[i].at(100)
-			rows = append(rows, []string{r.name, ms(small[i].at(50)), ms(of), ms(worst), ms(of / time.Duration(many)),
-				fmt.Sprintf("%.1f", of.Seconds()/small[i].at(50).Seconds()), verdict(worst < maxRehearsal)})
+			rows = append(rows, []string{
+				r.name,
+				ms(small[i].at(50)),
+				ms(of),
+				ms(worst),
+				ms(of / time.Duration(many)),
+				fmt.Sprintf("%.1f", of.Seconds()/small[i].at(50).Seconds()),
+				verdict(worst < maxRehearsal),
+			})
 		}
-		return p.table(fmt.Sprintf("rehearsal|%d cases: p50 ms|%d cases: p50 ms|max ms|a case ms|ratio|max < %s", few, many, maxRehearsal), rows)
+		return p.table(
+			fmt.Sprintf("rehearsal|%d cases: p50 ms|%d cases: p50 ms|max ms|a case ms|ratio|max < %s",
+				few, many, maxRehearsal),
+			rows,
+		)
 	})
 }
 

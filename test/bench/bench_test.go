@@ -32,7 +32,8 @@ func TestPercentiles(t *testing.T) {
 
 func TestTicks(t *testing.T) {
 	t.Parallel()
-	require.Equal(t, ticks{all: 255, stolen: 128}, readTicks("cpu  1 2 4 8 16 32 64 128 256 512"), "guests are among the users already")
+	require.Equal(t, ticks{all: 255, stolen: 128}, readTicks("cpu  1 2 4 8 16 32 64 128 256 512"),
+		"guests are among the users already")
 	require.Zero(t, readTicks("unknown"))
 }
 
@@ -49,7 +50,8 @@ func TestOptions(t *testing.T) {
 	}
 }
 
-// TestInventedCasesAreWhole proves that the pages are measured over records that the store itself finds whole, as many as promised.
+// TestInventedCasesAreWhole proves that the pages are measured over records that the store itself finds whole, as
+// many as promised.
 func TestInventedCasesAreWhole(t *testing.T) {
 	t.Parallel()
 	ctx := t.Context()
@@ -101,7 +103,10 @@ func TestTogetherDoesEveryPieceOnceAndEndsAtTheFirstError(t *testing.T) {
 	t.Parallel()
 	b := &bench{options: options{clients: 4, seconds: 60}}
 	done := make([]int, 100)
-	got, err := b.stretch(t.Context(), 20, 80, func(_ context.Context, _, i int) (bool, error) { done[i]++; return i%2 == 0, nil })
+	got, err := b.stretch(t.Context(), 20, 80, func(_ context.Context, _, i int) (bool, error) {
+		done[i]++
+		return i%2 == 0, nil
+	})
 	require.NoError(t, err)
 	require.Len(t, got.took, 40)
 	require.Equal(t, 40, got.pending)
@@ -137,7 +142,11 @@ func TestReportOfPgbenchIsRead(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, 640, s.done)
 	require.InDelta(t, 320, s.rate(), 0.001)
-	for _, wrong := range []string{"", strings.Replace(report, "640/640", "639/640", 1), strings.Replace(report, "tps = 320.000000", "tps = 0.0", 1)} {
+	for _, wrong := range []string{
+		"",
+		strings.Replace(report, "640/640", "639/640", 1),
+		strings.Replace(report, "tps = 320.000000", "tps = 0.0", 1),
+	} {
 		_, err := readPgbench(wrong)
 		require.Error(t, err, wrong)
 	}

@@ -53,7 +53,8 @@ func (u *user) answer(ctx context.Context, number, stage, unit string, a procedu
 	return u.Act(ctx, task, map[string]any{"action": procedure.ActAnswer, "answer": a, "opinion": opinion})
 }
 
-// decide answers a task with 已阅, and reports whether the response confirmed it. It does not wait for a pending command.
+// decide answers a task with 已阅, and reports whether the response confirmed it. It does not wait for
+// a pending command.
 func (u *user) decide(ctx context.Context, task string) (bool, error) {
 	var r struct {
 		State record.CommandState

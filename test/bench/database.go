@@ -43,7 +43,9 @@ func (b *bench) onEach(ctx context.Context, purpose string, work func(ctx contex
 	return nil
 }
 
-func (b *bench) on(ctx context.Context, d database, purpose string, work func(ctx context.Context, p *place) error) (err error) {
+func (b *bench) on(
+	ctx context.Context, d database, purpose string, work func(ctx context.Context, p *place) error,
+) (err error) {
 	p := &place{bench: b, database: d}
 	if p.dir, err = b.folder(purpose + "-" + d.name); err != nil {
 		return err

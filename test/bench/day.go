@@ -137,14 +137,17 @@ func (w *workday) measure(ctx context.Context, up *program) error {
 		present.Go(func() { d.follow(streams) })
 	}
 	var used []usage
-	routines = append(routines, routine{w.day / 200, func(context.Context, int) error {
-		m, err := up.memory()
-		open, dirErr := os.ReadDir(fmt.Sprintf("/proc/%d/fd", up.cmd.Process.Pid))
-		w.mu.Lock()
-		defer w.mu.Unlock()
-		used = append(used, usage{m.rss, len(open)})
-		return errors.Join(err, dirErr)
-	}})
+	routines = append(routines, routine{
+		w.day / 200,
+		func(context.Context, int) error {
+			m, err := up.memory()
+			open, dirErr := os.ReadDir(fmt.Sprintf("/proc/%d/fd", up.cmd.Process.Pid))
+			w.mu.Lock()
+			defer w.mu.Unlock()
+			used = append(used, usage{m.rss, len(open)})
+			return errors.Join(err, dirErr)
+		},
+	})
 	ticks := up.ticks()
 	for _, a := range routines {
 		busy.Go(func() {
@@ -178,7 +181,14 @@ func (w *workday) printRequests() error {
 	kinds := slices.DeleteFunc(slices.Sorted(maps.Keys(w.times)), func(kind string) bool { return kind == "all" })
 	for _, kind := range append(kinds, "all") {
 		took := w.times[kind]
-		rows = append(rows, []string{kind, strconv.Itoa(len(took)), ms(took.at(50)), ms(took.at(95)), ms(took.at(100)), verdict(took.at(95) < maxRequest)})
+		rows = append(rows, []string{
+			kind,
+			strconv.Itoa(len(took)),
+			ms(took.at(50)),
+			ms(took.at(95)),
+			ms(took.at(100)),
+			verdict(took.at(95) < maxRequest),
+		})
 	}
 	err := w.table(fmt.Sprintf("request|answered|p50 ms|p95 ms|max ms|p95 < %s", maxRequest), rows)
 	fmt.Fprintf(w.out, "p95 of all by quarter of the run: %s, %s, %s, %s ms\n",

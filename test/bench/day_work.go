@@ -89,7 +89,11 @@ type desk struct {
 func (w *workday) arrive(ctx context.Context) ([]routine, error) {
 	// Those who decide come first, so that a small run has them too.
 	actors := slices.SortedFunc(maps.Values(w.area.actors), func(a, b procedure.Actor) int {
-		return cmp.Or(cmp.Compare(len(a.Unit), len(b.Unit)), strings.Compare(a.Unit, b.Unit), strings.Compare(a.User, b.User))
+		return cmp.Or(
+			cmp.Compare(len(a.Unit), len(b.Unit)),
+			strings.Compare(a.Unit, b.Unit),
+			strings.Compare(a.User, b.User),
+		)
 	})
 	actors = slices.CompactFunc(actors, func(a, b procedure.Actor) bool { return a.User == b.User })
 	w.desks = make([]*desk, min(w.people, len(actors)))
@@ -103,7 +107,9 @@ func (w *workday) arrive(ctx context.Context) ([]routine, error) {
 		byLogin[u.Login] = w.desks[i]
 	}
 	present := func(holders []procedure.Holder) (list []procedure.Holder) {
-		return slices.DeleteFunc(slices.Clone(holders), func(h procedure.Holder) bool { return byLogin[w.area.actors[h].User] == nil })
+		return slices.DeleteFunc(slices.Clone(holders), func(h procedure.Holder) bool {
+			return byLogin[w.area.actors[h].User] == nil
+		})
 	}
 	communities, departments := present(w.area.communities), present(w.area.departments)
 	file := func(ctx context.Context, n int) error {
@@ -123,13 +129,18 @@ func (w *workday) arrive(ctx context.Context) ([]routine, error) {
 		return nil, err
 	}
 	report, err := w.reporting(ctx)
-	err = errors.Join(err, crowd(ctx, 2, len(w.desks), func(ctx context.Context, _, i int) error { return w.desks[i].reload(ctx) }))
+	err = errors.Join(err, crowd(ctx, 2, len(w.desks), func(ctx context.Context, _, i int) error {
+		return w.desks[i].reload(ctx)
+	}))
 	return []routine{
 		{filingEvery, func(ctx context.Context, n int) error { return file(ctx, w.open+n) }},
 		{decisionEvery, w.decide},
 		{ballotEvery, w.vote},
 		{reportEvery, report},
-		{browseEvery / time.Duration(len(w.desks)), func(ctx context.Context, n int) error { return w.desks[n%len(w.desks)].browseOnce(ctx) }},
+		{
+			browseEvery / time.Duration(len(w.desks)),
+			func(ctx context.Context, n int) error { return w.desks[n%len(w.desks)].browseOnce(ctx) },
+		},
 	}, err
 }
 
@@ -200,7 +211,11 @@ func (d *desk) reload(ctx context.Context) error {
 
 // getUnattended reads as a page does by itself, which does not keep the session alive.
 func (d *desk) getUnattended(ctx context.Context, path string, into any) error {
-	r, err := d.Send(ctx, apiclient.Request{Method: http.MethodGet, Path: path, Header: map[string]string{auth.Unattended: "yes"}})
+	r, err := d.Send(ctx, apiclient.Request{
+		Method: http.MethodGet,
+		Path:   path,
+		Header: map[string]string{auth.Unattended: "yes"},
+	})
 	if err != nil {
 		return err
 	}
@@ -208,7 +223,8 @@ func (d *desk) getUnattended(ctx context.Context, path string, into any) error {
 }
 
 func (d *desk) browseOnce(ctx context.Context) error {
-	paths := append(searching("/cases?", matters[rand.IntN(len(matters))]), "/cases", "/cases?sort=changed", "/tasks?box=done", "/copies", "/me/messages")
+	paths := append(searching("/cases?", matters[rand.IntN(len(matters))]), "/cases", "/cases?sort=changed",
+		"/tasks?box=done", "/copies", "/me/messages")
 	if strings.HasSuffix(d.Login, "street-head") {
 		paths = []string{"/overview"}
 	}
@@ -239,7 +255,10 @@ func (w *workday) decide(ctx context.Context, _ int) error {
 		if a.Action != procedure.ActAnswer || a.Task != task || !a.Allowed || a.Needs.Target || a.Needs.Attachment {
 			continue
 		}
-		for _, body := range []map[string]any{{"action": procedure.ActRead}, {"action": a.Action, "answer": a.Answer, "opinion": "情况属实。"}} {
+		for _, body := range []map[string]any{
+			{"action": procedure.ActRead},
+			{"action": a.Action, "answer": a.Answer, "opinion": "情况属实。"},
+		} {
 			var r apiclient.Result
 			if err := d.Post(ctx, "/tasks/"+url.PathEscape(task)+"/actions", body, &r); err != nil {
 				return err

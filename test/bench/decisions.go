@@ -84,7 +84,8 @@ func (b *bench) shapeDecisions(ctx context.Context, s *shape, address string) er
 		return true, errors.Join(commit(ctx, "before "+id), plain.update(ctx, id, "ask"), commit(ctx, "after "+id))
 	})
 	defer stop()
-	// Collecting the garbage of all sides takes two or three seconds. Unless each has several turns meanwhile, it falls on one by chance.
+	// Collecting the garbage of all sides takes two or three seconds. Unless each has several turns meanwhile, it falls
+	// on one by chance.
 	done, ratios, err := inTurns(each, 4*b.clients,
 		func(first, n int) (pace, error) { return b.stretch(ctx, first, n, decide) },
 		func(first, n int) (pace, error) { return b.stretch(ctx, first, n, asked) },
@@ -127,12 +128,26 @@ func overHTTP(clients int, work act) (asked act, stop func()) {
 
 func (b *bench) printDecisions(product, floor, base pace, ratios string) error {
 	row := func(name string, s pace) []string {
-		return []string{name, strconv.Itoa(s.done), fmt.Sprintf("%.1f", s.rate()), ms(s.took.at(50)), ms(s.took.at(95)), strconv.Itoa(s.pending)}
+		return []string{
+			name,
+			strconv.Itoa(s.done),
+			fmt.Sprintf("%.1f", s.rate()),
+			ms(s.took.at(50)),
+			ms(s.took.at(95)),
+			strconv.Itoa(s.pending),
+		}
 	}
 	ratio := product.rate() / floor.rate()
 	return b.table("side|done|per second|p50 ms|p95 ms|answered 202", [][]string{
-		row("product", product), row("floor", floor), row("bare workflow", base),
-		{"ratio to the floor", "", fmt.Sprintf("%.2f", ratio), fmt.Sprintf("%.2f", product.took.at(50).Seconds()/floor.took.at(50).Seconds())},
+		row("product", product),
+		row("floor", floor),
+		row("bare workflow", base),
+		{
+			"ratio to the floor",
+			"",
+			fmt.Sprintf("%.2f", ratio),
+			fmt.Sprintf("%.2f", product.took.at(50).Seconds()/floor.took.at(50).Seconds()),
+		},
 		{"target, on PostgreSQL", "", fmt.Sprintf("≥ %.2f: %s", leastThroughput, verdict(ratio >= leastThroughput))},
 		{"throughput ratio by round: " + ratios},
 	})
@@ -140,7 +155,8 @@ func (b *bench) printDecisions(product, floor, base pace, ratios string) error {
 
 // fileRefusals has the communities refuse some work n times, and returns the tasks of the 准入办.
 func (b *bench) fileRefusals(ctx context.Context, base string, n int) ([]string, error) {
-	directors, err := signInAll(ctx, base, b.clients, "sq0101.tao", "sq0102.jiang", "sq0103.qi", "sq0201.xie", "sq0202.zou")
+	directors, err := signInAll(ctx, base, b.clients, "sq0101.tao", "sq0102.jiang", "sq0103.qi", "sq0201.xie",
+		"sq0202.zou")
 	if err != nil {
 		return nil, err
 	}
@@ -179,7 +195,9 @@ func (b *bench) decided(ctx context.Context, u *user, tasks []string) error {
 		}
 	}
 	if open > 0 {
-		fmt.Fprintf(b.out, "%d of %d tasks that were looked at again are still open: a stretch ended before its work was done\n", open, (len(tasks)+step-1)/step)
+		fmt.Fprintf(b.out,
+			"%d of %d tasks that were looked at again are still open: a stretch ended before its work was done\n",
+			open, (len(tasks)+step-1)/step)
 	}
 	return nil
 }

@@ -30,18 +30,45 @@ var (
 	districtLists = []page{
 		{"desk: counts", []string{"/tasks/counts"}},
 		{"desk: 已办", []string{"/tasks?box=done"}},
-		{"desk: other boxes", []string{"/tasks?box=todo", "/tasks?box=overdue", "/duties", "/duties?box=overdue",
-			"/cases?mine=true&open=true&sort=started", "/copies", "/copies?unread=true", "/me/messages"}},
+		{
+			"desk: other boxes",
+			[]string{
+				"/tasks?box=todo",
+				"/tasks?box=overdue",
+				"/duties",
+				"/duties?box=overdue",
+				"/cases?mine=true&open=true&sort=started",
+				"/copies",
+				"/copies?unread=true",
+				"/me/messages",
+			},
+		},
 		{"cases", []string{"/cases", "/cases?sort=started", "/cases?sort=changed", "/cases?open=true"}},
-		{"cases: filters", []string{"/cases?kind=admission", "/cases?kind=refusal&sort=changed", "/cases?state=completed", "/cases?state=withdrawn",
-			"/cases?card=red", "/cases?unit=DJ-01", "/cases?mine=true&sort=started"}},
+		{
+			"cases: filters",
+			[]string{
+				"/cases?kind=admission", "/cases?kind=refusal&sort=changed", "/cases?state=completed",
+				"/cases?state=withdrawn", "/cases?card=red", "/cases?unit=DJ-01", "/cases?mine=true&sort=started",
+			},
+		},
 	}
-	districtSearch = page{"search", slices.Concat(
-		searching("/cases?", "防汛", "清点 防汛", "社区 登记 协助", "2026-177", "没有这样的", "协助 没有这样的", "龘"),
-		searching("/tasks?box=done&", "防汛", "2026-177", "没有这样的"))}
+	districtSearch = page{
+		"search",
+		slices.Concat(
+			searching("/cases?", "防汛", "清点 防汛", "社区 登记 协助", "2026-177", "没有这样的", "协助 没有这样的", "龘"),
+			searching("/tasks?box=done&", "防汛", "2026-177", "没有这样的")),
+	}
 	leaderPages = []page{
 		{"overview", []string{"/overview", "/overview?area=DJ-01"}},
-		{"overview: lists", []string{"/cases?focus=late", "/cases?focus=stuck", "/cases?focus=soon&area=DJ-01", "/cases?focus=ended&kind=" + string(consent.Kind)}},
+		{
+			"overview: lists",
+			[]string{
+				"/cases?focus=late",
+				"/cases?focus=stuck",
+				"/cases?focus=soon&area=DJ-01",
+				"/cases?focus=ended&kind=" + string(consent.Kind),
+			},
+		},
 	}
 )
 
@@ -90,7 +117,9 @@ func (p *place) readDistrict(ctx context.Context, st *stores.Store) (measured []
 			{"dj-b1.admission-office", leaders}, {"dj-01.street-head", leaders}, {"dj-01.street-office", leaders},
 			{"dj-0101.community-director", staff}, {"dj-b9.department-clerk", staff},
 		} {
-			seen, err := p.read(ctx, s.base, reader.login, reader.pages, func(context.Context, *user) (things, error) { return nil, nil })
+			seen, err := p.read(ctx, s.base, reader.login, reader.pages, func(context.Context, *user) (things, error) {
+				return nil, nil
+			})
 			if err != nil {
 				return err
 			}
@@ -110,15 +139,31 @@ func (b *bench) printGrowth(few, many []look) error {
 		ratio := after.at(95).Seconds() / before.at(95).Seconds()
 		target := fmt.Sprintf("< %s: %s", maxReport, verdict(after.at(95) < maxReport))
 		if i < len(districtLists) {
-			target = fmt.Sprintf("≤ %.1f times, < %s: %s", maxGrowth, maxPage, verdict(ratio <= maxGrowth && after.at(95) < maxPage))
+			target = fmt.Sprintf("≤ %.1f times, < %s: %s",
+				maxGrowth, maxPage, verdict(ratio <= maxGrowth && after.at(95) < maxPage))
 		}
 		if len(after) == 0 {
 			target = "not measured"
 		}
 		which, median := slowest(queries)
-		rows = append(rows, []string{p.name, strconv.Itoa(len(after)), ms(before.at(95)), ms(after.at(95)), fmt.Sprintf("%.2f", ratio), target, ms(median), which})
+		rows = append(rows, []string{
+			p.name,
+			strconv.Itoa(len(after)),
+			ms(before.at(95)),
+			ms(after.at(95)),
+			fmt.Sprintf("%.2f", ratio),
+			target,
+			ms(median),
+			which,
+		})
 	}
-	err := b.table(fmt.Sprintf("page|requests|p95 ms: %d closed|%d closed|ratio|target|slowest query ms|which (person, address, pages on)", b.closed/10, b.closed), rows)
+	err := b.table(
+		fmt.Sprintf(
+			"page|requests|p95 ms: %d closed|%d closed|ratio|target|slowest query ms|which (person, address, pages on)",
+			b.closed/10, b.closed,
+		),
+		rows,
+	)
 	b.printRefused(many)
 	return err
 }

@@ -31,8 +31,11 @@ const (
 )
 
 // districtKinds is the mix of cases: applications, refusals, and three in twenty votes, elections and purchases.
-var districtKinds = slices.Concat(slices.Repeat([]procedure.Kind{admission.Kind}, 9), slices.Repeat([]procedure.Kind{refusal.Kind}, 8),
-	[]procedure.Kind{consent.Kind, election.Kind, purchase.Kind})
+var districtKinds = slices.Concat(
+	slices.Repeat([]procedure.Kind{admission.Kind}, 9),
+	slices.Repeat([]procedure.Kind{refusal.Kind}, 8),
+	[]procedure.Kind{consent.Kind, election.Kind, purchase.Kind},
+)
 
 // districtLoader creates the district's units and accounts, and returns a loader for its cases.
 func districtLoader(ctx context.Context, s *stores.Store, raw *rawDB) (*loader, error) {
@@ -52,7 +55,14 @@ func districtLoader(ctx context.Context, s *stores.Store, raw *rawDB) (*loader, 
 func (p *place) loadDistrict(ctx context.Context, l *loader, n int, open bool) error {
 	began := time.Now()
 	done, err := l.loadEach(ctx, n, func(int, int) invented {
-		return invented{seed: p.seed, index: l.n, area: l.areas[0], kind: districtKinds[l.n%len(districtKinds)], open: open, years: districtYears}
+		return invented{
+			seed:  p.seed,
+			index: l.n,
+			area:  l.areas[0],
+			kind:  districtKinds[l.n%len(districtKinds)],
+			open:  open,
+			years: districtYears,
+		}
 	})
 	messages := 0
 	for more := true; more && err == nil; {
@@ -60,8 +70,9 @@ func (p *place) loadDistrict(ctx context.Context, l *loader, n int, open bool) e
 		fanned, err = l.store.FanOut(ctx, notify.Tick{Engine: l.now, Case: l.now})
 		messages, more = messages+fanned.Deliveries, fanned.More
 	}
-	fmt.Fprintf(p.out, "loaded %d %s cases with %d events and %d messages in %s\n", n, map[bool]string{true: "open", false: "closed"}[open],
-		done.events, messages, time.Since(began).Round(time.Second))
+	fmt.Fprintf(p.out, "loaded %d %s cases with %d events and %d messages in %s\n",
+		n, map[bool]string{true: "open", false: "closed"}[open], done.events, messages,
+		time.Since(began).Round(time.Second))
 	return errors.Join(err, p.vacuum(ctx, l.raw))
 }
 
@@ -74,20 +85,23 @@ func (p *place) vacuum(ctx context.Context, raw *rawDB) error {
 	return err
 }
 
-// growTenfold copies each closed case nine times under new numbers, in the tables that lists read. Recording the events of so
-// many cases would take a quarter of an hour on each database.
+// growTenfold copies each closed case nine times under new numbers, in the tables that lists read. Recording the events
+// of so many cases would take a quarter of an hour on each database.
 func (p *place) growTenfold(ctx context.Context, l *loader) error {
 	began := time.Now()
 	statements := []string{`CREATE TABLE twins AS SELECT number AS original, number || '-' || k.column1 AS twin, CAST(k.column1 AS BIGINT) AS k
 		FROM (VALUES ('1'), ('2'), ('3'), ('4'), ('5'), ('6'), ('7'), ('8'), ('9')) AS k CROSS JOIN cases WHERE open = FALSE ORDER BY 2`}
-	for _, table := range []string{"case_holders", "case_areas", "case_words", "case_form_units", "tasks", "copies", "deliveries", "cases"} {
+	for _, table := range []string{
+		"case_holders", "case_areas", "case_words", "case_form_units", "tasks", "copies", "deliveries", "cases",
+	} {
 		statement, err := l.raw.copyRows(ctx, table)
 		if err != nil {
 			return err
 		}
 		statements = append(statements, statement)
 	}
-	statements = append(statements, "UPDATE desk_counts SET n = 10 * n", "UPDATE outbox_head SET last = (SELECT max(n) FROM deliveries)")
+	statements = append(statements, "UPDATE desk_counts SET n = 10 * n",
+		"UPDATE outbox_head SET last = (SELECT max(n) FROM deliveries)")
 	if !p.split {
 		statements = slices.Insert(statements, 0, "PRAGMA cache_size = -500000")
 	}
@@ -101,7 +115,8 @@ func (p *place) growTenfold(ctx context.Context, l *loader) error {
 	}
 	copied := time.Now()
 	err := l.store.IndexForms(ctx)
-	fmt.Fprintf(p.out, "copied the closed cases nine times in %s, and indexed the copies in %s\n", copied.Sub(began).Round(time.Second), time.Since(copied).Round(time.Second))
+	fmt.Fprintf(p.out, "copied the closed cases nine times in %s, and indexed the copies in %s\n",
+		copied.Sub(began).Round(time.Second), time.Since(copied).Round(time.Second))
 	return errors.Join(err, p.vacuum(ctx, l.raw))
 }
 
@@ -128,7 +143,8 @@ func (r *rawDB) copyRows(ctx context.Context, table string) (string, error) {
 			columns[i] += " + k * (SELECT last FROM outbox_head)"
 		}
 	}
-	return fmt.Sprintf("INSERT INTO %s SELECT %s FROM twins CROSS JOIN %[1]s WHERE %[3]s = original", table, strings.Join(columns, ", "), key),
+	return fmt.Sprintf("INSERT INTO %s SELECT %s FROM twins CROSS JOIN %[1]s WHERE %[3]s = original",
+			table, strings.Join(columns, ", "), key),
 		errors.Join(err, rows.Err(), rows.Close())
 }
 
@@ -153,7 +169,14 @@ func realDistrict(ctx context.Context, s *stores.Store) (a *area, err error) {
 	a = &area{code: "DJ", actors: map[procedure.Holder]procedure.Actor{}}
 	hash, err := auth.HashPublished(demo.Password)
 	unit := func(code, name string, level procedure.Level, above record.Unit) record.Unit {
-		u := record.Unit{Code: code, Name: name, Level: level, District: a.code, Parent: above.Code, Path: above.Path + code + "/"}
+		u := record.Unit{
+			Code:     code,
+			Name:     name,
+			Level:    level,
+			District: a.code,
+			Parent:   above.Code,
+			Path:     above.Path + code + "/",
+		}
 		if err == nil {
 			err = s.SaveUnit(ctx, u)
 		}
@@ -164,20 +187,32 @@ func realDistrict(ctx context.Context, s *stores.Store) (a *area, err error) {
 		if accounts == districtAccounts {
 			return
 		}
-		user := record.User{ID: strings.ToLower(u.Code) + "." + strings.ReplaceAll(string(roles[0]), ".", "-"), Name: fmt.Sprint("示例-", accounts)}
+		user := record.User{
+			ID:   strings.ToLower(u.Code) + "." + strings.ReplaceAll(string(roles[0]), ".", "-"),
+			Name: fmt.Sprint("示例-", accounts),
+		}
 		if err == nil {
 			err = s.CreateUser(ctx, user, hash)
 		}
 		for i, role := range roles {
 			a.put(seatOf(u.Code, u.Name, role), user.ID, user.Name)
 			if err == nil {
-				err = s.SavePost(ctx, record.Post{ID: fmt.Sprint(user.ID, i), User: user.ID, Unit: u.Code, Role: role, RoleName: role.Title(), From: "2026-01-01"})
+				err = s.SavePost(ctx, record.Post{
+					ID:       fmt.Sprint(user.ID, i),
+					User:     user.ID,
+					Unit:     u.Code,
+					Role:     role,
+					RoleName: role.Title(),
+					From:     "2026-01-01",
+				})
 			}
 		}
 		accounts++
 	}
 	top := unit(a.code, "东江区", procedure.District, record.Unit{Code: "YT", Path: "/YT/"})
-	offices := append([]procedure.Role{procedure.AdmissionOffice, procedure.JointMeeting, procedure.Supervision}, slices.Repeat([]procedure.Role{procedure.AdmissionMember}, 6)...)
+	offices := append([]procedure.Role{
+		procedure.AdmissionOffice, procedure.JointMeeting, procedure.Supervision,
+	}, slices.Repeat([]procedure.Role{procedure.AdmissionMember}, 6)...)
 	for i := range districtDepartments {
 		u := unit(fmt.Sprint("DJ-B", i+1), fmt.Sprintf("东江区第%d局", i+1), procedure.Department, top)
 		hire(u, procedure.DepartmentClerk)
@@ -192,10 +227,16 @@ func realDistrict(ctx context.Context, s *stores.Store) (a *area, err error) {
 		hire(street, procedure.StreetHead)
 		hire(street, procedure.StreetOffice, procedure.StreetParty)
 		for n := range streetCommunities {
-			communities = append(communities, unit(fmt.Sprintf("%s%02d", street.Code, n+1), fmt.Sprintf("第%d社区", n+1), procedure.Community, street))
+			communities = append(communities,
+				unit(fmt.Sprintf("%s%02d", street.Code, n+1), fmt.Sprintf("第%d社区", n+1), procedure.Community, street))
 		}
 	}
-	for _, roles := range [][]procedure.Role{{procedure.CommunityDirector, procedure.PartySecretary}, {procedure.Witness}, {procedure.GridWorker}, {procedure.OwnersCommittee}} {
+	for _, roles := range [][]procedure.Role{
+		{procedure.CommunityDirector, procedure.PartySecretary},
+		{procedure.Witness},
+		{procedure.GridWorker},
+		{procedure.OwnersCommittee},
+	} {
 		for _, u := range communities {
 			hire(u, roles...)
 		}

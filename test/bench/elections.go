@@ -30,13 +30,16 @@ const (
 	maxCheck  = 10 * time.Second
 )
 
-// elections measures the board on which a district follows the elections of its communities, and the check of a large voters' roll.
+// elections measures the board on which a district follows the elections of its communities, and the check of a
+// large voters' roll.
 func elections(ctx context.Context, b *bench) error {
 	n, repeat, voters := communities, 200, maxVoters
 	if b.quick {
 		n, repeat, voters = 20, 5, 200
 	}
-	fmt.Fprintf(b.out, "GET /elections over %d communities that elect at the same time, for an office that sees all of them. The first request after a\nstart reckons every day; later ones reckon what has changed.\nThen a voters' roll of %d people is checked, and stored.\n", n, voters)
+	fmt.Fprintf(b.out,
+		"GET /elections over %d communities that elect at the same time, for an office that sees all of them. The first request after a\nstart reckons every day; later ones reckon what has changed.\nThen a voters' roll of %d people is checked, and stored.\n",
+		n, voters)
 	return b.onEach(ctx, "elections", func(ctx context.Context, p *place) error {
 		if err := p.stored(ctx, func(s *stores.Store) error { return loadElections(ctx, s, n) }); err != nil {
 			return err
@@ -74,8 +77,19 @@ func elections(ctx context.Context, b *bench) error {
 		if err != nil {
 			return err
 		}
-		return p.table(fmt.Sprintf("first ms|p50 ms|p95 ms|p95 < %s|roll checked ms|stored ms|checked < %s", maxElections, maxCheck), [][]string{{
-			ms(all[0]), ms(all.at(50)), ms(all.at(95)), verdict(all.at(95) < maxElections), ms(checked), ms(stored), verdict(checked < maxCheck)}})
+		return p.table(
+			fmt.Sprintf("first ms|p50 ms|p95 ms|p95 < %s|roll checked ms|stored ms|checked < %s",
+				maxElections, maxCheck),
+			[][]string{{
+				ms(all[0]),
+				ms(all.at(50)),
+				ms(all.at(95)),
+				verdict(all.at(95) < maxElections),
+				ms(checked),
+				ms(stored),
+				verdict(checked < maxCheck),
+			}},
+		)
 	})
 }
 
@@ -84,8 +98,10 @@ func bringRoll(ctx context.Context, base, number string, n int) (checked, stored
 	file := []byte("姓名,身份证号,居民小组,楼栋,单元,房号,类别,是否登记,被剥夺政治权利\n")
 	for i := range n {
 		id := demo.PersonNumber(fmt.Sprintf("%d%02d%02d", 1940+i%60, 1+i/60%12, 1+i/720%28), 1+i%999)
-		name := strings.Map(func(r rune) rune { return []rune("甲乙丙丁戊己庚辛壬癸")[r-'0'] }, strconv.Itoa(i)) // figures would be no name
-		file = fmt.Appendf(file, "示例-%s,%s,%d组,%d,%d,%d,本地户籍,是,否\n", name, id, 1+i/60, 1+i/60, 1+i/30%2, 101+i%30/5*100+i%5)
+		// figures would be no name
+		name := strings.Map(func(r rune) rune { return []rune("甲乙丙丁戊己庚辛壬癸")[r-'0'] }, strconv.Itoa(i))
+		file = fmt.Appendf(file, "示例-%s,%s,%d组,%d,%d,%d,本地户籍,是,否\n",
+			name, id, 1+i/60, 1+i/60, 1+i/30%2, 101+i%30/5*100+i%5)
 	}
 	c, err := signIn(ctx, base, "jd01.jin")
 	if err != nil {
@@ -113,7 +129,13 @@ func loadElections(ctx context.Context, s *stores.Store, n int) error {
 	now := time.Now()
 	by := procedure.Actor{User: "jd01.jin", Name: "示例-金街", Unit: "XW-01", Role: procedure.StreetOffice}
 	for i := range n {
-		unit := record.Unit{Code: fmt.Sprintf("E%03d", i), Name: fmt.Sprintf("第%d社区", i), Level: procedure.Community, Parent: "XW-01", District: "XW"}
+		unit := record.Unit{
+			Code:     fmt.Sprintf("E%03d", i),
+			Name:     fmt.Sprintf("第%d社区", i),
+			Level:    procedure.Community,
+			Parent:   "XW-01",
+			District: "XW",
+		}
 		unit.Path = "/YT/XW/XW-01/" + unit.Code + "/"
 		if err := s.SaveUnit(ctx, unit); err != nil {
 			return err
@@ -125,7 +147,15 @@ func loadElections(ctx context.Context, s *stores.Store, n int) error {
 		}
 		c := record.Command{Request: "bench"}
 		c.ID, c.Action, c.Actor, c.At = "election-"+unit.Code, procedure.ActStart, by, now
-		c.Filing = &procedure.Filing{Kind: election.Kind, Version: 1, District: "XW", Initiator: by, Pack: pack.ID, Clock: procedure.RealClock(), Figures: pack.Values()}
+		c.Filing = &procedure.Filing{
+			Kind:      election.Kind,
+			Version:   1,
+			District:  "XW",
+			Initiator: by,
+			Pack:      pack.ID,
+			Clock:     procedure.RealClock(),
+			Figures:   pack.Values(),
+		}
 		if c.Filing.Facts, err = json.Marshal(facts); err != nil {
 			return err
 		}
@@ -137,11 +167,27 @@ func loadElections(ctx context.Context, s *stores.Store, n int) error {
 		if err != nil {
 			return err
 		}
-		events := []procedure.Event{procedure.NewEvent(procedure.CaseStarted, now, by, "", procedure.Started{Filing: *stored.Filing, Title: facts.Title})}
+		events := []procedure.Event{
+			procedure.NewEvent(procedure.CaseStarted, now, by, "", procedure.Started{
+				Filing: *stored.Filing,
+				Title:  facts.Title,
+			}),
+		}
 		for _, stage := range []procedure.Stage{election.Audit, election.Committee, election.Method} {
-			events = append(events,
-				procedure.NewEvent(procedure.StageEntered, now, procedure.SystemEngine, "", procedure.Entered{Stage: stage.Name, Title: stage.Title, Segment: stage.Segment, Round: 1}),
-				procedure.NewEvent(procedure.StageLeft, now, procedure.SystemEngine, "", procedure.Left{Stage: stage.Name, Title: stage.Title, Round: 1}))
+			events = append(
+				events,
+				procedure.NewEvent(procedure.StageEntered, now, procedure.SystemEngine, "", procedure.Entered{
+					Stage:   stage.Name,
+					Title:   stage.Title,
+					Segment: stage.Segment,
+					Round:   1,
+				}),
+				procedure.NewEvent(procedure.StageLeft, now, procedure.SystemEngine, "", procedure.Left{
+					Stage: stage.Name,
+					Title: stage.Title,
+					Round: 1,
+				}),
+			)
 		}
 		for i := range events {
 			events[i].Case, events[i].Seq = stored.Case, int64(i+1)

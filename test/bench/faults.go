@@ -95,7 +95,11 @@ func (x *breaker) measure(ctx context.Context) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, x.raw.Close()) }()
-	for login, into := range map[string]**user{"ops.bai": &x.operator, "admin.shui": &x.admin, "sq0101.tao": &x.director} {
+	for login, into := range map[string]**user{
+		"ops.bai":    &x.operator,
+		"admin.shui": &x.admin,
+		"sq0101.tao": &x.director,
+	} {
 		if *into, err = signIn(ctx, x.shape.base, login); err != nil {
 			return err
 		}
@@ -155,7 +159,9 @@ func (x *breaker) moment(ctx context.Context, round int) error {
 	began := time.Now()
 	err := eventually(ctx, 3*time.Minute, func() (bool, error) {
 		runs, err := x.store.Runs(ctx)
-		return slices.ContainsFunc(runs, func(r ops.Run) bool { return r.Kind == ops.Sweeping && r.At.After(began) }), err
+		return slices.ContainsFunc(runs, func(r ops.Run) bool {
+			return r.Kind == ops.Sweeping && r.At.After(began)
+		}), err
 	})
 	if err != nil {
 		return err
@@ -230,7 +236,8 @@ func now() procedure.Clock {
 
 func (x *breaker) sound(ctx context.Context) (string, error) { return x.start(ctx, now(), 0) }
 
-// lateCase starts a case thirty days ago in its own time: its formal review is overdue from the first moment, also after a long holiday.
+// lateCase starts a case thirty days ago in its own time: its formal review is overdue from the first moment, also
+// after a long holiday.
 func (x *breaker) lateCase(ctx context.Context, _ string) (err error) {
 	clock := now()
 	clock.At = clock.At.AddDate(0, 0, -30)
@@ -242,8 +249,14 @@ func (x *breaker) lateCase(ctx context.Context, _ string) (err error) {
 func (x *breaker) manned(ctx context.Context) (string, error) {
 	x.made++
 	code, clerk := fmt.Sprintf("XW-F%d", x.made), fmt.Sprintf("fault.%d", x.made)
-	err := x.store.SaveUnit(ctx, record.Unit{Code: code, Name: "示例局" + strconv.Itoa(x.made), Level: procedure.Department,
-		District: demo.District, Parent: demo.District, Path: "/YT/XW/" + code + "/"})
+	err := x.store.SaveUnit(ctx, record.Unit{
+		Code:     code,
+		Name:     "示例局" + strconv.Itoa(x.made),
+		Level:    procedure.Department,
+		District: demo.District,
+		Parent:   demo.District,
+		Path:     "/YT/XW/" + code + "/",
+	})
 	if err != nil {
 		return "", err
 	}
@@ -271,7 +284,8 @@ func (x *breaker) unknown(ctx context.Context, number string) error {
 	return err
 }
 
-// refuse has the database refuse what the case records, and lets ten days of its time go by: reminders are to be recorded.
+// refuse has the database refuse what the case records, and lets ten days of its time go by: reminders
+// are to be recorded.
 func (x *breaker) refuse(ctx context.Context, number string) error {
 	text := `CREATE TRIGGER bench_refuses BEFORE INSERT ON events WHEN NEW.case_number = '%s'
 		BEGIN SELECT RAISE(ABORT, 'no space left on device'); END`
@@ -308,7 +322,8 @@ func (x *breaker) lose(ctx context.Context, number string) error {
 	if err != nil {
 		return err
 	}
-	_, err = x.raw.ExecContext(ctx, fmt.Sprintf("DELETE FROM cases WHERE number IN (%s1, %s2)", x.raw.mark, x.raw.mark), number, other)
+	_, err = x.raw.ExecContext(ctx, fmt.Sprintf("DELETE FROM cases WHERE number IN (%s1, %s2)", x.raw.mark, x.raw.mark),
+		number, other)
 	return err
 }
 
@@ -319,7 +334,11 @@ func (x *breaker) desert(ctx context.Context) error {
 		return err
 	}
 	x.shape.apps = x.shape.apps[:last]
-	one := []broken{{fault: fault{name: "the only worker stops, and with it the sweeps", kind: ops.NoWorker}, round: 1, at: time.Now()}}
+	one := []broken{{
+		fault: fault{name: "the only worker stops, and with it the sweeps", kind: ops.NoWorker},
+		round: 1,
+		at:    time.Now(),
+	}}
 	err := x.wait(ctx, one)
 	x.done = append(x.done, one...)
 	return err
@@ -346,7 +365,12 @@ func (x *breaker) print() error {
 	for _, f := range order {
 		rows = append(rows, []string{f.name, string(f.kind), strings.Join(names[f.name], ", ")})
 	}
-	rows = append(rows, []string{"the worst", "", fmt.Sprintf("%.1f", worst.Seconds()),
-		fmt.Sprintf("≤ %.0f, all seen (%d are not): %s", maxUnseen.Seconds(), unseen, verdict(unseen == 0 && worst <= maxUnseen))})
+	rows = append(rows, []string{
+		"the worst",
+		"",
+		fmt.Sprintf("%.1f", worst.Seconds()),
+		fmt.Sprintf("≤ %.0f, all seen (%d are not): %s",
+			maxUnseen.Seconds(), unseen, verdict(unseen == 0 && worst <= maxUnseen)),
+	})
 	return x.table("fault|kind|seconds until it is on the list, by round|required", rows)
 }

@@ -49,8 +49,8 @@ var printed = map[string]string{
 	"previews":  `voters +200 `,
 }
 
-// TestEveryFigureRuns keeps the benchmarks in step with the product. A figure fails by itself if the product's answers are wrong.
-// No time is asserted.
+// TestEveryFigureRuns keeps the benchmarks in step with the product. A figure fails by itself if the product's answers
+// are wrong. No time is asserted.
 func TestEveryFigureRuns(t *testing.T) {
 	t.Parallel()
 	pgtest.Server(t) // skips the test where PostgreSQL is missing

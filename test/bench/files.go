@@ -65,7 +65,10 @@ func files(ctx context.Context, b *bench) (err error) {
 		name string
 		do   func() error
 	}{
-		{fmt.Sprintf("export an archive of %d MiB", archiveFiles*size>>20), func() error { return clerk.download(ctx, "/cases/"+number+"/archive.zip", zip) }},
+		{
+			fmt.Sprintf("export an archive of %d MiB", archiveFiles*size>>20),
+			func() error { return clerk.download(ctx, "/cases/"+number+"/archive.zip", zip) },
+		},
 		{"three JPEG pictures of 16 million pixels", report(0, largeJPEG())},
 		{"three PNG pictures of 16 million pixels, 16 bits a channel", report(1, largePNG())},
 	} {
@@ -86,8 +89,13 @@ func files(ctx context.Context, b *bench) (err error) {
 }
 
 func peakRow(name string, rest, peak int) []string {
-	return []string{name, strconv.Itoa(rest / 1e6), strconv.Itoa(peak / 1e6), strconv.Itoa((peak - rest) / 1e6),
-		fmt.Sprintf("≤ %d: %s", maxAboveRest/int(1e6), verdict(peak-rest <= maxAboveRest))}
+	return []string{
+		name,
+		strconv.Itoa(rest / 1e6),
+		strconv.Itoa(peak / 1e6),
+		strconv.Itoa((peak - rest) / 1e6),
+		fmt.Sprintf("≤ %d: %s", maxAboveRest/int(1e6), verdict(peak-rest <= maxAboveRest)),
+	}
 }
 
 // fileWithAttachments files an application with PDF files that do not compress.
@@ -108,7 +116,12 @@ func (u *user) fileWithAttachments(ctx context.Context, size int) (string, error
 
 // download posts an empty object, and saves the response.
 func (u *user) download(ctx context.Context, path, name string) error {
-	resp, err := u.Stream(ctx, apiclient.Request{Method: http.MethodPost, Path: path, Body: struct{}{}, Key: apiclient.NoKey})
+	resp, err := u.Stream(ctx, apiclient.Request{
+		Method: http.MethodPost,
+		Path:   path,
+		Body:   struct{}{},
+		Key:    apiclient.NoKey,
+	})
 	if err != nil {
 		return err
 	}

@@ -19,39 +19,66 @@ import (
 type headline struct {
 	name  string
 	sizes string // as flags, which the release's benchmark must know too
-	// viaProgram is true if the figure only drives the program gongzhi, so that today's benchmark can measure the release.
+	// viaProgram is true if the figure only drives the program gongzhi, so that today's benchmark can
+	// measure the release.
 	viaProgram bool
-	// isSlow is true if the release is measured only when -only names the figure. None of its targets refers to the release.
+	// isSlow is true if the release is measured only when -only names the figure. None of its targets
+	// refers to the release.
 	isSlow   bool
 	readings []reading
 }
 
 func headlines() []headline {
 	return []headline{
-		{name: "decisions", sizes: "-decisions 1000", readings: []reading{
-			{"a second", `product`, "per second", atLeast(0.9)},
-			{"ratio to the floor", `ratio to the floor`, "per second", atLeast(0.9)},
-		}},
-		{name: "votes", sizes: "-casts 6400 -ballots 2000", readings: []reading{
-			{"ballots a second", `product: POST`, "per second", atLeast(0.9)},
-			{"ratio to bare commits", `.*: own rows`, "product's ratio to it", atLeast(0.9)},
-		}},
+		{
+			name:  "decisions",
+			sizes: "-decisions 1000",
+			readings: []reading{
+				{"a second", `product`, "per second", atLeast(0.9)},
+				{"ratio to the floor", `ratio to the floor`, "per second", atLeast(0.9)},
+			},
+		},
+		{
+			name:  "votes",
+			sizes: "-casts 6400 -ballots 2000",
+			readings: []reading{
+				{"ballots a second", `product: POST`, "per second", atLeast(0.9)},
+				{"ratio to bare commits", `.*: own rows`, "product's ratio to it", atLeast(0.9)},
+			},
+		},
 		// So few deadlines leave no backlog, so the CPU time is compared.
-		{name: "reminders", sizes: "-deadlines 1000", readings: []reading{
-			{"CPU s", `product`, "CPU s", atMost(1.1)},
-		}},
-		{name: "reports", sizes: "-reports 96", readings: []reading{
-			{"tracking code, p50 ms", `\d+`, "filing: p50 ms", atMost(0.5)},
-		}},
-		{name: "previews", sizes: "-rest 6s", viaProgram: true, readings: []reading{
-			{"200,000 owners, CPU s", `owners +200000`, "CPU seconds", atMost(0.25)},
-			{"200,000 owners, MB above rest", `owners +200000`, "above rest MB", nil},
-			{"20,000 voters, CPU s", `voters +20000`, "CPU seconds", atMost(0.5)},
-			{"one owner too many, CPU s", `owners +200001`, "CPU seconds", atMost(0.1)},
-		}},
-		{name: "district", sizes: "-closed 100000", readings: []reading{
-			{"search, p95 ms", `search`, `\d+ closed`, atMost(2.0 / 3)},
-		}},
+		{
+			name:  "reminders",
+			sizes: "-deadlines 1000",
+			readings: []reading{
+				{"CPU s", `product`, "CPU s", atMost(1.1)},
+			},
+		},
+		{
+			name:  "reports",
+			sizes: "-reports 96",
+			readings: []reading{
+				{"tracking code, p50 ms", `\d+`, "filing: p50 ms", atMost(0.5)},
+			},
+		},
+		{
+			name:       "previews",
+			sizes:      "-rest 6s",
+			viaProgram: true,
+			readings: []reading{
+				{"200,000 owners, CPU s", `owners +200000`, "CPU seconds", atMost(0.25)},
+				{"200,000 owners, MB above rest", `owners +200000`, "above rest MB", nil},
+				{"20,000 voters, CPU s", `voters +20000`, "CPU seconds", atMost(0.5)},
+				{"one owner too many, CPU s", `owners +200001`, "CPU seconds", atMost(0.1)},
+			},
+		},
+		{
+			name:  "district",
+			sizes: "-closed 100000",
+			readings: []reading{
+				{"search, p95 ms", `search`, `\d+ closed`, atMost(2.0 / 3)},
+			},
+		},
 		// With fewer communities the page is not yet abridged in month 12.
 		{name: "long", sizes: "-communities 12 -months 60", isSlow: true},
 		{name: "stuck", sizes: "-stuck 100000 -closed 1000", isSlow: true},
@@ -77,7 +104,8 @@ func forwardedFlags(f *flag.FlagSet) []string {
 	return out
 }
 
-// commands returns the command lines of the two sides. That of the release is nil if it is not measured. self is this program.
+// commands returns the command lines of the two sides. That of the release is nil if it is not measured.
+// self is this program.
 func (h headline) commands(o options, self string) (release, today []string) {
 	command := func(side, program, programs string) []string {
 		line := []string{program, "-only", h.name, "-database", "postgresql"}
@@ -127,7 +155,8 @@ func (b *bench) remindWithoutFloor(ctx context.Context, command []string, out io
 	return (&bench{out: out}).table(morningHead, [][]string{m.row(productSide)})
 }
 
-// measureHeadlines prints the reports of both sides of each chosen figure, and then compares them. A side that fails stops no other.
+// measureHeadlines prints the reports of both sides of each chosen figure, and then compares them. A side that
+// fails stops no other.
 func (b *bench) measureHeadlines(ctx context.Context, run runner) error {
 	self, err := os.Executable()
 	if err != nil {
@@ -163,7 +192,8 @@ func (b *bench) measureHeadlines(ctx context.Context, run runner) error {
 			rows = append(rows, r.compare(h.name, before, now))
 		}
 	}
-	fmt.Fprintf(b.out, "\n==== The headline figures took %s. Targets that do not refer to the release are in the reports above.\n",
+	fmt.Fprintf(b.out,
+		"\n==== The headline figures took %s. Targets that do not refer to the release are in the reports above.\n",
 		time.Since(began).Round(time.Second))
 	err = b.table("figure|release|today|ratio|target", rows)
 	return errors.Join(append(failures, err, ctx.Err())...)

@@ -8,7 +8,8 @@ import (
 	"unicode/utf8"
 )
 
-// reading is one number in a table of a report. It is read from the text, because a release's benchmark has no other output.
+// reading is one number in a table of a report. It is read from the text, because a release's benchmark
+// has no other output.
 type reading struct {
 	title  string
 	row    string // a pattern of the row's first words
@@ -45,7 +46,8 @@ func (r reading) find(report string) string {
 	return cell
 }
 
-// compare returns a row with the numbers of both reports. It has their ratio and its verdict only if both were measured.
+// compare returns a row with the numbers of both reports. It has their ratio and its verdict only if
+// both were measured.
 func (r reading) compare(figure, releaseReport, todayReport string) []string {
 	release := r.find(releaseReport)
 	today := r.find(todayReport)

@@ -21,7 +21,8 @@ func headlineOptions(t *testing.T, args string) options {
 func TestHeadlineSidesGetTheSameSizes(t *testing.T) {
 	t.Parallel()
 	for _, h := range headlines() {
-		release, today := h.commands(headlineOptions(t, "-release old -programs new -decisions 77 -only "+h.name), "self")
+		release, today := h.commands(headlineOptions(t, "-release old -programs new -decisions 77 -only "+h.name),
+			"self")
 		before, err := parse(release[1:])
 		require.NoError(t, err)
 		now, err := parse(today[1:])
@@ -85,7 +86,11 @@ func TestHeadlineReadsWholeHeadingsAndWords(t *testing.T) {
 	t.Parallel()
 	var out strings.Builder
 	b := &bench{out: &out}
-	require.NoError(t, b.table("page|p95 ms: 10 closed|100 closed", [][]string{{"已办 200", "1", "2"}, {"已办 20", "", "4"}, {"short", "5"}}))
+	require.NoError(t, b.table("page|p95 ms: 10 closed|100 closed", [][]string{
+		{"已办 200", "1", "2"},
+		{"已办 20", "", "4"},
+		{"short", "5"},
+	}))
 	for row, want := range map[string]string{"已办 200": "2", "已办 20": "4", "short": notMeasured, "absent": notMeasured} {
 		require.Equal(t, want, reading{row: row, column: `\d+ closed`}.find(out.String()), row)
 	}

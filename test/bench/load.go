@@ -22,8 +22,8 @@ import (
 	"gongzhi/store/stores"
 )
 
-// loader fills a database with very many cases. What was filed is inserted many at once, as StartCase would have left it; the records
-// go through the store, where those of up to 64 cases share a transaction.
+// loader fills a database with very many cases. What was filed is inserted many at once, as StartCase would have left
+// it; the records go through the store, where those of up to 64 cases share a transaction.
 type loader struct {
 	*maker
 	store *stores.Store
@@ -142,7 +142,10 @@ type rawDB struct {
 func openRaw(address string, connections int) (*rawDB, error) {
 	driver, mark, dsn := "pgx", "$", address
 	if file, ok := strings.CutPrefix(address, "sqlite:"); ok {
-		q := url.Values{"_txlock": {"immediate"}, "_pragma": {"busy_timeout(10000)", "journal_mode(WAL)", "synchronous(FULL)", "foreign_keys(1)"}}
+		q := url.Values{
+			"_txlock": {"immediate"},
+			"_pragma": {"busy_timeout(10000)", "journal_mode(WAL)", "synchronous(FULL)", "foreign_keys(1)"},
+		}
 		driver, mark, dsn = "sqlite", "?", "file:"+file+"?"+q.Encode()
 		connections = 1 // more would only wait for each other's lock
 	}
@@ -175,7 +178,8 @@ func (r *rawDB) insert(ctx context.Context, tx *sql.Tx, into string, rows [][]an
 	return err
 }
 
-// insertFilings stores what was filed, and the commands that filed it; the store marks them as done when their events come.
+// insertFilings stores what was filed, and the commands that filed it; the store marks them as done when
+// their events come.
 func (r *rawDB) insertFilings(ctx context.Context, list []filed) (err error) {
 	tx, err := r.BeginTx(ctx, nil)
 	if err != nil {
@@ -194,15 +198,27 @@ func (r *rawDB) insertFilings(ctx context.Context, list []filed) (err error) {
 			return err
 		}
 		sum := sha256.Sum256(f.form)
-		commands = append(commands, []any{c.ID, c.Case, c.Request, string(body), "pending", 0, 0, "", "", "", "", c.At.UnixMicro(), 0})
-		filings = append(filings, []any{c.Case, c.ID, f.title, string(f.form), hex.EncodeToString(sum[:]), "", "[]", c.At.UnixMicro()})
+		commands = append(commands, []any{
+			c.ID, c.Case, c.Request, string(body), "pending", 0, 0, "", "", "", "", c.At.UnixMicro(), 0,
+		})
+		filings = append(filings, []any{
+			c.Case,
+			c.ID,
+			f.title,
+			string(f.form),
+			hex.EncodeToString(sum[:]),
+			"",
+			"[]",
+			c.At.UnixMicro(),
+		})
 	}
 	err = r.insert(ctx, tx, `INSERT INTO commands
 		(id, case_number, request, body, state, joined_seq, seq, code, reason, refusal, kept, stored, attempts)`, commands)
 	if err != nil {
 		return err
 	}
-	err = r.insert(ctx, tx, "INSERT INTO filings (case_number, command, title, form, form_hash, reapplies, files, at)", filings)
+	err = r.insert(ctx, tx,
+		"INSERT INTO filings (case_number, command, title, form, form_hash, reapplies, files, at)", filings)
 	if err != nil {
 		return err
 	}

@@ -69,9 +69,20 @@ func long(ctx context.Context, b *bench) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, l.engine.stop()) }()
-	l.cfg = config.Config{DatabaseURL: address, TemporalAddress: l.engine.address, TemporalNamespace: longNamespace, Listen: "127.0.0.1:0",
-		BlobURL: "file://" + dir + "?no_tmp_dir=true", BallotKeyFile: filepath.Join(dir, "ballot.key")}
-	product, err := app.New(ctx, l.cfg, app.Parts{Server: true, Worker: true, Logger: slog.New(b.log), Demo: &app.Demo{Now: longStart, Speed: 1}})
+	l.cfg = config.Config{
+		DatabaseURL:       address,
+		TemporalAddress:   l.engine.address,
+		TemporalNamespace: longNamespace,
+		Listen:            "127.0.0.1:0",
+		BlobURL:           "file://" + dir + "?no_tmp_dir=true",
+		BallotKeyFile:     filepath.Join(dir, "ballot.key"),
+	}
+	product, err := app.New(ctx, l.cfg, app.Parts{
+		Server: true,
+		Worker: true,
+		Logger: slog.New(b.log),
+		Demo:   &app.Demo{Now: longStart, Speed: 1},
+	})
 	if err != nil {
 		return err
 	}
@@ -80,8 +91,14 @@ func long(ctx context.Context, b *bench) (err error) {
 		return err
 	}
 	fmt.Fprintf(b.out, "%s, default limits; %s; virtual time.\n", bytes.TrimSpace(version), d.name)
-	fmt.Fprintf(b.out, "One case: %d communities report for %d months, and their street reviews. Each task is fetched, marked as read and answered;\n"+
-		"a tenth of each stage is late. %d clients act at once, but the first task of each batch is done alone.\n", b.communities, b.months, b.clients)
+	fmt.Fprintf(
+		b.out,
+		"One case: %d communities report for %d months, and their street reviews. Each task is fetched, marked as read and answered;\n"+
+			"a tenth of each stage is late. %d clients act at once, but the first task of each batch is done alone.\n",
+		b.communities,
+		b.months,
+		b.clients,
+	)
 	for month := 1; month <= b.months; month++ {
 		if err := l.playMonth(ctx, month); err != nil {
 			return fmt.Errorf("month %d: %w; %s", month, err, b.log)
@@ -128,7 +145,8 @@ func (l *longCase) file(ctx context.Context, base string, communities []string, 
 	return err
 }
 
-// playMonth lets a period end, and has all its tasks done. In the first month, each twelfth and the last it rebuilds the case twice.
+// playMonth lets a period end, and has all its tasks done. In the first month, each twelfth and the last it
+// rebuilds the case twice.
 func (l *longCase) playMonth(ctx context.Context, month int) error {
 	measured := month == 1 || month%12 == 0 || month == l.months
 	rebuild := func(when string) error {
@@ -177,11 +195,14 @@ func (l *longCase) playMonth(ctx context.Context, month int) error {
 	return l.addRow(ctx, month)
 }
 
-// awaitTasks waits until the open tasks of a period are as wanted, and returns them. It reads the database, so that looking for work is
-// no part of what is measured.
-func (l *longCase) awaitTasks(ctx context.Context, what string, wanted func(open []record.Task) bool) (open []record.Task, _ error) {
+// awaitTasks waits until the open tasks of a period are as wanted, and returns them. It reads the database, so that
+// looking for work is no part of what is measured.
+func (l *longCase) awaitTasks(
+	ctx context.Context, what string, wanted func(open []record.Task) bool,
+) (open []record.Task, _ error) {
 	err := apiclient.WaitUntil(ctx, what, func() (bool, error) {
-		time.Sleep(100 * time.Millisecond) // on top of WaitUntil's interval: each read takes a processor from the product
+		// on top of WaitUntil's interval: each read takes a processor from the product
+		time.Sleep(100 * time.Millisecond)
 		desk, err := l.store.CurrentDesk(ctx, record.Scope{{Everything: true}}, l.number)
 		open = slices.DeleteFunc(desk.Tasks, func(t record.Task) bool { return !t.Unfinished() })
 		return wanted(open), err
@@ -194,7 +215,9 @@ func (l *longCase) awaitTasks(ctx context.Context, what string, wanted func(open
 
 // awaitLanes waits until each lane that has work left in this period has its task.
 func (l *longCase) awaitLanes(ctx context.Context) ([]record.Task, error) {
-	return l.awaitTasks(ctx, "the tasks of all lanes", func(open []record.Task) bool { return len(open) == l.unreviewed })
+	return l.awaitTasks(ctx, "the tasks of all lanes", func(open []record.Task) bool {
+		return len(open) == l.unreviewed
+	})
 }
 
 func (l *longCase) awaitRedCards(ctx context.Context) error {
@@ -221,7 +244,9 @@ func (l *longCase) doTasks(ctx context.Context, chosen func(record.Task) bool) e
 	if err := l.doTask(ctx, tasks[0], &l.alone); err != nil {
 		return err
 	}
-	return l.together(ctx, len(tasks)-1, func(ctx context.Context, _, i int) error { return l.doTask(ctx, tasks[i+1], &l.crowded) })
+	return l.together(ctx, len(tasks)-1, func(ctx context.Context, _, i int) error {
+		return l.doTask(ctx, tasks[i+1], &l.crowded)
+	})
 }
 
 // doTask sends the requests of somebody who opens a task and answers it.
@@ -230,7 +255,10 @@ func (l *longCase) doTask(ctx context.Context, t record.Task, times *sample) err
 	if err := u.Get(ctx, "/tasks/"+url.PathEscape(t.ID), nil); err != nil {
 		return err
 	}
-	for _, action := range []map[string]any{{"action": procedure.ActRead}, {"action": procedure.ActAnswer, "answer": t.Options[0].Answer}} {
+	for _, action := range []map[string]any{
+		{"action": procedure.ActRead},
+		{"action": procedure.ActAnswer, "answer": t.Options[0].Answer},
+	} {
 		began := time.Now()
 		if err := u.Act(ctx, t.ID, action); err != nil {
 			return fmt.Errorf("%s of %s: %w", action["action"], t.ID, err)
@@ -259,8 +287,13 @@ func (l *longCase) rebuild(ctx context.Context, when string) error {
 	}
 	began := time.Now()
 	var out bytes.Buffer
-	audited := record.WithAuditActor(ctx, record.AuditActor{By: procedure.Actor{Name: "运维"}, Area: record.Everywhere, At: longStart})
-	if err := app.Recover(audited, l.cfg, &out, repair.RecoverOptions{}); err != nil || !strings.Contains(out.String(), "1 件已按记录重建") {
+	audited := record.WithAuditActor(ctx, record.AuditActor{
+		By:   procedure.Actor{Name: "运维"},
+		Area: record.Everywhere,
+		At:   longStart,
+	})
+	if err := app.Recover(audited, l.cfg, &out, repair.RecoverOptions{}); err != nil ||
+		!strings.Contains(out.String(), "1 件已按记录重建") {
 		return errors.Join(err, fmt.Errorf("recover: %s", &out))
 	}
 	recovered := time.Since(began)
@@ -269,7 +302,13 @@ func (l *longCase) rebuild(ctx context.Context, when string) error {
 		return described.GetPendingWorkflowTask() == nil, err
 	})
 	took := time.Since(began)
-	l.rebuilds = append(l.rebuilds, []string{when, fmt.Sprint(sizes[0].Inputs), ms(recovered), ms(took), verdict(took < maxRebuild)})
+	l.rebuilds = append(l.rebuilds, []string{
+		when,
+		fmt.Sprint(sizes[0].Inputs),
+		ms(recovered),
+		ms(took),
+		verdict(took < maxRebuild),
+	})
 	return err
 }
 
@@ -279,8 +318,15 @@ func (l *longCase) addRow(ctx context.Context, month int) error {
 	if err != nil {
 		return err
 	}
-	row := []string{fmt.Sprint(month), fmt.Sprint(len(desk.Tasks)), fmt.Sprint(desk.Case.Seq), ms(l.alone.at(50)),
-		ms(l.crowded.at(50)), ms(l.crowded.at(95)), ms(max(l.alone.at(100), l.crowded.at(100)))}
+	row := []string{
+		fmt.Sprint(month),
+		fmt.Sprint(len(desk.Tasks)),
+		fmt.Sprint(desk.Case.Seq),
+		ms(l.alone.at(50)),
+		ms(l.crowded.at(50)),
+		ms(l.crowded.at(95)),
+		ms(max(l.alone.at(100), l.crowded.at(100))),
+	}
 	fmt.Fprintln(l.out, "  month", strings.Join(row, " "))
 	l.rows = append(l.rows, row)
 	l.alone = nil
@@ -304,7 +350,9 @@ func (l *longCase) report(ctx context.Context) error {
 		l.table("up to month|tasks|events|action alone p50 ms|at once p50 ms|p95 ms|max ms", l.rows),
 		l.reportPage(ctx),
 		l.table("largest run|value|Temporal's limit|below it", [][]string{
-			limit("updates", largest.updates, 2_000), limit("events", largest.events, 51_200), limit("bytes", largest.bytes, 50<<20),
+			limit("updates", largest.updates, 2_000),
+			limit("events", largest.events, 51_200),
+			limit("bytes", largest.bytes, 50<<20),
 		}),
 		l.table(fmt.Sprintf("rebuilt in|inputs|recover ms|until the run waits ms|< %s", maxRebuild), l.rebuilds),
 	)

@@ -41,7 +41,8 @@ func (l *longCase) timeHoldersPage(ctx context.Context, month int, stage string)
 	return l.timePage(ctx, month, "holder of a "+stage, l.users[open[i].Holder.Unit], &open[i])
 }
 
-// timePage notes the medians of some looks at the case's page, in the two months that are compared. task is nil if u has none.
+// timePage notes the medians of some looks at the case's page, in the two months that are compared. task is
+// nil if u has none.
 func (l *longCase) timePage(ctx context.Context, month int, reader string, u *user, task *record.Task) (err error) {
 	if month != l.firstComparedMonth() && month != l.months {
 		return nil
@@ -67,8 +68,8 @@ func (l *longCase) firstComparedMonth() int {
 	return 1
 }
 
-// openPage sends, one after the other, the requests of the console's first view of the case and of the form of a task. The phone's
-// page sends some of the same.
+// openPage sends, one after the other, the requests of the console's first view of the case and of the form of a task.
+// The phone's page sends some of the same.
 func (l *longCase) openPage(ctx context.Context, u *user, task *record.Task) (took pageTime, _ error) {
 	path := "/cases/" + l.number
 	began := time.Now()
@@ -151,11 +152,18 @@ func (l *longCase) reportPage(ctx context.Context) error {
 			if !first.abridged {
 				result = "not judged: the case was still short"
 			}
-			rows = append(rows, []string{reader + ", " + what, ms(before), ms(after), fmt.Sprintf("%.2f", ratio), result})
+			rows = append(rows, []string{
+				reader + ", " + what,
+				ms(before),
+				ms(after),
+				fmt.Sprintf("%.2f", ratio),
+				result,
+			})
 		}
 		addRow("the case alone", first.detail, last.detail)
 		addRow("all requests", first.page, last.page)
 	}
-	head := fmt.Sprintf("page of the case|month %d ms|month %d ms|ratio|<= %d", l.firstComparedMonth(), l.months, maxPageGrowth)
+	head := fmt.Sprintf("page of the case|month %d ms|month %d ms|ratio|<= %d",
+		l.firstComparedMonth(), l.months, maxPageGrowth)
 	return l.table(head, rows)
 }

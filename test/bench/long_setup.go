@@ -38,16 +38,25 @@ const monthlyStreet = "50"
 
 const longNamespace = "gongzhi"
 
-// seedMonthly adds a street with its communities to the demo's district, and publishes the monthly report. It returns the codes of the
-// communities, and the login of the person who answers for each unit.
-func seedMonthly(ctx context.Context, s *stores.Store, communities, months int) (codes []string, logins map[string]string, _ error) {
+// seedMonthly adds a street with its communities to the demo's district, and publishes the monthly report. It returns
+// the codes of the communities, and the login of the person who answers for each unit.
+func seedMonthly(
+	ctx context.Context, s *stores.Store, communities, months int,
+) (codes []string, logins map[string]string, _ error) {
 	a := &area{code: demo.District, actors: map[procedure.Holder]procedure.Actor{}}
 	logins = map[string]string{}
 	paths := map[string]string{demo.District: "/YT/" + demo.District + "/"}
 	var errs []error
 	addUnit := func(code, name string, level procedure.Level, parent string, role procedure.Role) {
 		paths[code] = paths[parent] + code + "/"
-		errs = append(errs, s.SaveUnit(ctx, record.Unit{Code: code, Name: name, Level: level, District: demo.District, Parent: parent, Path: paths[code]}))
+		errs = append(errs, s.SaveUnit(ctx, record.Unit{
+			Code:     code,
+			Name:     name,
+			Level:    level,
+			District: demo.District,
+			Parent:   parent,
+			Path:     paths[code],
+		}))
 		logins[code] = "monthly." + code
 		a.put(seatOf(code, name, role), logins[code], "示例-"+name)
 	}
@@ -73,7 +82,11 @@ func publishMonthly(ctx context.Context, s *stores.Store, months int) error {
 	}
 	d.Line("each_month").Every.Times = months
 	version := &record.DefinitionVersion{By: "示例-水管", Confirmed: "示例-白运", At: longStart, Text: d.Text()}
-	return s.SaveDefinition(ctx, record.Definition{Kind: monthlyKind, District: demo.District, Version: 1}, version, record.AuditEntry{})
+	return s.SaveDefinition(ctx, record.Definition{
+		Kind:     monthlyKind,
+		District: demo.District,
+		Version:  1,
+	}, version, record.AuditEntry{})
 }
 
 // devServer is Temporal's own server, as its command line runs it.
@@ -94,16 +107,29 @@ func (b *bench) startDevServer(ctx context.Context, binary, dir string) (*devSer
 	if err := l.Close(); err != nil {
 		return nil, err
 	}
-	d.cmd = exec.CommandContext(ctx, binary, "server", "start-dev", "--headless", "--ip=127.0.0.1", "--port="+port,
-		"--db-filename="+filepath.Join(dir, "temporal.db"), "--namespace="+longNamespace, "--namespace="+config.SweepsNamespace(longNamespace),
-		"--dynamic-config-value=frontend.enableServerVersionCheck=false")
+	d.cmd = exec.CommandContext(ctx,
+		binary,
+		"server",
+		"start-dev",
+		"--headless",
+		"--ip=127.0.0.1",
+		"--port="+port,
+		"--db-filename="+filepath.Join(dir, "temporal.db"),
+		"--namespace="+longNamespace,
+		"--namespace="+config.SweepsNamespace(longNamespace),
+		"--dynamic-config-value=frontend.enableServerVersionCheck=false",
+	)
 	d.cmd.Env = append(d.cmd.Environ(), "TEMPORAL_VERSION_CHECK_DISABLED=1")
 	said := &tail{}
 	d.cmd.Stderr = said
 	if err := d.cmd.Start(); err != nil {
 		return nil, err
 	}
-	options := client.Options{HostPort: d.address, Namespace: longNamespace, Logger: sdklog.NewStructuredLogger(slog.New(b.log))}
+	options := client.Options{
+		HostPort:  d.address,
+		Namespace: longNamespace,
+		Logger:    sdklog.NewStructuredLogger(slog.New(b.log)),
+	}
 	err = apiclient.WaitUntil(ctx, "Temporal's server", func() (bool, error) {
 		c, err := client.DialContext(ctx, options)
 		d.Client = c
@@ -132,7 +158,10 @@ type runSize struct{ updates, events, bytes int64 }
 func (d *devServer) largestRun(ctx context.Context, id string) (runs int, largest runSize, _ error) {
 	var listed []*workflowpb.WorkflowExecutionInfo
 	err := apiclient.WaitUntil(ctx, "the end of "+id, func() (bool, error) {
-		r, err := d.ListWorkflow(ctx, &workflowservice.ListWorkflowExecutionsRequest{Query: "WorkflowId = '" + id + "'", PageSize: 1000})
+		r, err := d.ListWorkflow(ctx, &workflowservice.ListWorkflowExecutionsRequest{
+			Query:    "WorkflowId = '" + id + "'",
+			PageSize: 1000,
+		})
 		listed = r.GetExecutions()
 		completed := func(w *workflowpb.WorkflowExecutionInfo) bool {
 			return w.GetStatus() == enumspb.WORKFLOW_EXECUTION_STATUS_COMPLETED
@@ -147,7 +176,11 @@ func (d *devServer) largestRun(ctx context.Context, id string) (runs int, larges
 		if err != nil {
 			return 0, largest, err
 		}
-		largest = runSize{max(largest.updates, size.updates), max(largest.events, size.events), max(largest.bytes, size.bytes)}
+		largest = runSize{
+			max(largest.updates, size.updates),
+			max(largest.events, size.events),
+			max(largest.bytes, size.bytes),
+		}
 	}
 	return len(listed), largest, nil
 }

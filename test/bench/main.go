@@ -1,5 +1,6 @@
-// Command bench measures the product's performance figures. Each is measured in one run on one machine; machine-dependent ones are ratios to
-// a minimal workflow on the same engine. Nothing is asserted: each figure is printed beside its target.
+// Command bench measures the product's performance figures. Each is measured in one run on one machine;
+// machine-dependent ones are ratios to a minimal workflow on the same engine. Nothing is asserted: each figure is
+// printed beside its target.
 //
 //	make bench                          the headline figures, beside the last release
 //	make bench-all                      everything, which takes hours
@@ -71,8 +72,10 @@ func parse(args []string) (options, error) {
 	f.IntVar(&o.starts, "starts", 7, "starts of gongzhi up")
 	f.IntVar(&o.casts, "casts", 20_000, "ballots to cast through the API, and on each bare side")
 	f.IntVar(&o.ballots, "ballots", 1_000_000, "ballots to count, export and verify")
-	f.IntVar(&o.stuck, "stuck", 100_000, "open cases behind the operators' pages, with 10 events each; SQLite has a tenth")
-	f.IntVar(&o.closed, "closed", 100_000, "closed cases in the district, and behind the operators' pages, where SQLite has a tenth")
+	f.IntVar(&o.stuck, "stuck", 100_000,
+		"open cases behind the operators' pages, with 10 events each; SQLite has a tenth")
+	f.IntVar(&o.closed, "closed", 100_000,
+		"closed cases in the district, and behind the operators' pages, where SQLite has a tenth")
 	f.IntVar(&o.deadlines, "deadlines", 10_000, "deadlines in the same moment")
 	f.IntVar(&o.mornings, "mornings", 2, "how often each side meets those deadlines")
 	f.IntVar(&o.faults, "faults", 3, "rounds of injected faults")
@@ -85,10 +88,12 @@ func parse(args []string) (options, error) {
 	f.DurationVar(&o.rest, "rest", time.Minute, "rest before memory is read")
 	f.Uint64Var(&o.seed, "seed", 1, "of the invented cases")
 	f.StringVar(&o.programs, "programs", "", "a folder with built programs (default: build them from this checkout)")
-	f.StringVar(&o.profile, "profile", "", "a file for the CPU profile of the run; the minute of reminders goes to FILE.product and FILE.bare")
+	f.StringVar(&o.profile, "profile", "",
+		"a file for the CPU profile of the run; the minute of reminders goes to FILE.product and FILE.bare")
 	f.BoolVar(&o.quick, "quick", false, "a smoke run: few cases, short rests")
 	f.BoolVar(&o.headline, "headline", false, "only "+strings.Join(headlineNames(), ",")+", at sizes of their own")
-	f.StringVar(&o.release, "release", "", "with -headline: a folder with the programs gongzhi and bench of a release to compare with")
+	f.StringVar(&o.release, "release", "",
+		"with -headline: a folder with the programs gongzhi and bench of a release to compare with")
 	if err := f.Parse(args); err != nil {
 		return o, err
 	}
@@ -99,9 +104,11 @@ func parse(args []string) (options, error) {
 	if o.quick {
 		given := map[string]bool{}
 		f.Visit(func(x *flag.Flag) { given[x.Name] = true })
-		for name, value := range map[string]string{"cases": "60", "decisions": "40", "clients": "4", "open": "8", "starts": "2", "rest": "1s",
-			"casts": "320", "ballots": "2000", "stuck": "60", "closed": "100", "deadlines": "24", "mornings": "1", "faults": "1", "reports": "4", "lost": "20",
-			"people": "80", "day": "12s", "communities": "6", "months": "2"} {
+		for name, value := range map[string]string{
+			"cases": "60", "decisions": "40", "clients": "4", "open": "8", "starts": "2", "rest": "1s", "casts": "320",
+			"ballots": "2000", "stuck": "60", "closed": "100", "deadlines": "24", "mornings": "1", "faults": "1",
+			"reports": "4", "lost": "20", "people": "80", "day": "12s", "communities": "6", "months": "2",
+		} {
 			if !given[name] {
 				if err := f.Set(name, value); err != nil {
 					return o, err
@@ -109,10 +116,27 @@ func parse(args []string) (options, error) {
 			}
 		}
 	}
-	if o.cases < 1 || o.decisions < rounds || o.clients < 1 || o.seconds < 1 || o.open < 1 || o.starts < 1 ||
-		o.casts < 1 || o.ballots < 1 || o.stuck < 40 || o.closed < 10 || o.deadlines < 1 || o.mornings < 1 || o.faults < 1 || o.reports < 1 || o.lost < 1 ||
-		o.people < 80 || o.day < time.Second {
-		return o, fmt.Errorf("every number must be at least 1, -decisions at least %d, -stuck 40, -closed 10, -people 80, -day 1s", rounds)
+	if o.cases < 1 ||
+		o.decisions < rounds ||
+		o.clients < 1 ||
+		o.seconds < 1 ||
+		o.open < 1 ||
+		o.starts < 1 ||
+		o.casts < 1 ||
+		o.ballots < 1 ||
+		o.stuck < 40 ||
+		o.closed < 10 ||
+		o.deadlines < 1 ||
+		o.mornings < 1 ||
+		o.faults < 1 ||
+		o.reports < 1 ||
+		o.lost < 1 ||
+		o.people < 80 ||
+		o.day < time.Second {
+		return o, fmt.Errorf(
+			"every number must be at least 1, -decisions at least %d, -stuck 40, -closed 10, -people 80, -day 1s",
+			rounds,
+		)
 	}
 	if o.communities < 1 || o.communities > 200 || o.months < 1 || o.months > 60 {
 		return o, errors.New("-communities must be 1 to 200, and -months 1 to 60")
@@ -251,7 +275,8 @@ func (b *bench) profiled(suffix string, work func() error) error {
 	return work()
 }
 
-// measureAll prints the chosen figures. One that fails does not stop the others. noPostgres says why PostgreSQL is missing.
+// measureAll prints the chosen figures. One that fails does not stop the others. noPostgres says why
+// PostgreSQL is missing.
 func (b *bench) measureAll(ctx context.Context, noPostgres string) error {
 	began := time.Now()
 	b.head(ctx, noPostgres)

@@ -25,35 +25,88 @@ type page struct {
 
 // allPages is what the console shows to everybody.
 var allPages = []page{
-	{"desk: todo", []string{"/tasks?box=todo", "/tasks?box=todo&due=yellow", "/tasks?box=todo&due=red", "/tasks?box=todo&due=today",
-		"/tasks?box=todo&text=" + url.QueryEscape("防汛"), "/tasks?box=todo&text=" + url.QueryEscape("没有这样的")}},
+	{
+		"desk: todo",
+		[]string{
+			"/tasks?box=todo",
+			"/tasks?box=todo&due=yellow",
+			"/tasks?box=todo&due=red",
+			"/tasks?box=todo&due=today",
+			"/tasks?box=todo&text=" + url.QueryEscape("防汛"),
+			"/tasks?box=todo&text=" + url.QueryEscape("没有这样的"),
+		},
+	},
 	{"desk: done", []string{"/tasks?box=done", "/tasks?box=done&text=" + url.QueryEscape("防汛")}},
 	{"desk: overdue", []string{"/tasks?box=overdue"}},
 	{"desk: started", []string{"/cases?mine=true", "/cases?mine=true&open=true&sort=started"}},
 	{"desk: copies", []string{"/copies", "/copies?unread=true"}},
 	{"desk: counts", []string{"/tasks/counts"}},
 	{"cases", []string{"/cases", "/cases?limit=200", "/cases?sort=started", "/cases?sort=changed", "/cases?open=true"}},
-	{"cases: filters", []string{"/cases?kind=admission", "/cases?kind=refusal&sort=changed", "/cases?state=completed", "/cases?state=running&card=yellow",
-		"/cases?state=withdrawn", "/cases?card=red", "/cases?unit=XW-01", "/cases?unit=0201", "/cases?unit=LH-04&kind=refusal"}},
-	{"cases: search", []string{"/cases?text=" + url.QueryEscape("防汛"), "/cases?text=2026-077", "/cases?text=" + url.QueryEscape("没有这样的"),
-		"/cases?text=" + url.QueryEscape("槐荫"), "/cases?sort=changed&text=" + url.QueryEscape("孙一")}},
+	{
+		"cases: filters",
+		[]string{
+			"/cases?kind=admission",
+			"/cases?kind=refusal&sort=changed",
+			"/cases?state=completed",
+			"/cases?state=running&card=yellow",
+			"/cases?state=withdrawn",
+			"/cases?card=red",
+			"/cases?unit=XW-01",
+			"/cases?unit=0201",
+			"/cases?unit=LH-04&kind=refusal",
+		},
+	},
+	{
+		"cases: search",
+		[]string{
+			"/cases?text=" + url.QueryEscape("防汛"),
+			"/cases?text=2026-077",
+			"/cases?text=" + url.QueryEscape("没有这样的"),
+			"/cases?text=" + url.QueryEscape("槐荫"),
+			"/cases?sort=changed&text=" + url.QueryEscape("孙一"),
+		},
+	},
 	{"case", []string{"/cases/{case}"}},
 	{"case: events", []string{"/cases/{case}/events", "/cases/{case}/events?limit=500"}},
 	{"case: deadline ledger", []string{"{ledger}"}},
 	{"case: verify", []string{"/cases/{case}/verify"}},
 	{"task", []string{"/tasks/{task}"}},
 	{"lists", []string{"/lists?district=XW"}},
-	{"list: current, diff, search", []string{"/lists/XW/versions/current", "/lists/XW/versions/2026.2", "/lists/XW/diff?from=2026.1",
-		"/lists/XW/search?q=" + url.QueryEscape("防汛物资清点")}},
-	{"catalogue, units, people", []string{"/procedures", "/procedures/admission", "/units", "/units/XW-SGB/people", "/users?text=" + url.QueryEscape("示例"), "/session", "/drafts", "/calendars"}},
+	{
+		"list: current, diff, search",
+		[]string{
+			"/lists/XW/versions/current",
+			"/lists/XW/versions/2026.2",
+			"/lists/XW/diff?from=2026.1",
+			"/lists/XW/search?q=" + url.QueryEscape("防汛物资清点"),
+		},
+	},
+	{
+		"catalogue, units, people",
+		[]string{
+			"/procedures",
+			"/procedures/admission",
+			"/units",
+			"/units/XW-SGB/people",
+			"/users?text=" + url.QueryEscape("示例"),
+			"/session",
+			"/drafts",
+			"/calendars",
+		},
+	},
 }
 
-// readers are the people who look: offices that see a whole district, those who see little, and those whose work it is to look.
-var readers = []string{"office.qian", "lxh.zhao", "zzb.he", "jd01.jin", "sq0101.tao", "tjj.sun", "dc.hua", "ops.bai", "lh-bg.admission-office", "lh-0410.community-director"}
+// readers are the people who look: offices that see a whole district, those who see little, and those whose
+// work it is to look.
+var readers = []string{
+	"office.qian", "lxh.zhao", "zzb.he", "jd01.jin", "sq0101.tao", "tjj.sun", "dc.hua", "ops.bai",
+	"lh-bg.admission-office", "lh-0410.community-director",
+}
 
 // pages measures every page on both databases.
 func pages(ctx context.Context, b *bench) error {
-	fmt.Fprintln(b.out, "The time of whole requests to the API over the loopback, one after the other, for people who see much or little; every list\nalso one page further. First requests count.")
+	fmt.Fprintln(b.out,
+		"The time of whole requests to the API over the loopback, one after the other, for people who see much or little; every list\nalso one page further. First requests count.")
 	return b.onEach(ctx, "pages", func(ctx context.Context, p *place) error { return p.pages(ctx) })
 }
 
@@ -66,7 +119,8 @@ func (p *place) pages(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(p.out, "%d cases, %d of them open, %d events, written in %s\n", in.cases, in.open, in.events, in.took.Round(100*time.Millisecond))
+	fmt.Fprintf(p.out, "%d cases, %d of them open, %d events, written in %s\n",
+		in.cases, in.open, in.events, in.took.Round(100*time.Millisecond))
 	people := readers
 	if p.quick {
 		people = readers[:3]
@@ -135,7 +189,8 @@ func (b *bench) read(
 	return out, nil
 }
 
-// browse asks for an address and, of a list, for the page after it. An error is not the API's refusal: there was no answer.
+// browse asks for an address and, of a list, for the page after it. An error is not the API's refusal:
+// there was no answer.
 func (u *user) browse(ctx context.Context, path string) ([]look, error) {
 	var out []look
 	for range 2 {
@@ -216,8 +271,8 @@ type judge struct {
 	held func(all sample, slowest time.Duration) time.Duration
 }
 
-// slowestQuery holds the slowest query of the kind, by the median of its repetitions: a single slow request says more about the
-// machine.
+// slowestQuery holds the slowest query of the kind, by the median of its repetitions: a single slow request says more
+// about the machine.
 var slowestQuery = judge{"< 100 ms", maxPage, func(_ sample, slowest time.Duration) time.Duration { return slowest }}
 
 // printPages prints a line for each kind of page.
@@ -230,10 +285,19 @@ func (b *bench) printPages(list []page, looks []look, j judge) error {
 			continue
 		}
 		which, median := slowest(queries)
-		rows = append(rows, []string{p.name, strconv.Itoa(len(took)), ms(took.at(50)), ms(took.at(95)), ms(took.at(100)), ms(median),
-			verdict(j.held(took, median) < j.most), which})
+		rows = append(rows, []string{
+			p.name,
+			strconv.Itoa(len(took)),
+			ms(took.at(50)),
+			ms(took.at(95)),
+			ms(took.at(100)),
+			ms(median),
+			verdict(j.held(took, median) < j.most),
+			which,
+		})
 	}
-	err := b.table("page|requests|p50 ms|p95 ms|max ms|slowest query ms|"+j.head+"|which (person, address, pages on)", rows)
+	err := b.table("page|requests|p50 ms|p95 ms|max ms|slowest query ms|"+j.head+"|which (person, address, pages on)",
+		rows)
 	b.printRefused(looks)
 	return err
 }

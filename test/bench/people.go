@@ -17,13 +17,16 @@ const (
 	accounts = 2000
 )
 
-// people measures the choice of a person, by everything that is typed until he is found, and the administrator's list of accounts.
+// people measures the choice of a person, by everything that is typed until he is found, and the administrator's
+// list of accounts.
 func people(ctx context.Context, b *bench) error {
 	n, repeat := accounts, 50
 	if b.quick {
 		n, repeat = 100, 2
 	}
-	fmt.Fprintf(b.out, "GET /people among %d accounts, for what a clerk types: nothing, a part of a name, a unit, a unit and a post, what nobody is called.\nThen all of GET /users, page by page, as the administrator's list asks for them.\n", n)
+	fmt.Fprintf(b.out,
+		"GET /people among %d accounts, for what a clerk types: nothing, a part of a name, a unit, a unit and a post, what nobody is called.\nThen all of GET /users, page by page, as the administrator's list asks for them.\n",
+		n)
 	return b.onEach(ctx, "people", func(ctx context.Context, p *place) error {
 		if err := p.stored(ctx, func(s *stores.Store) error { return loadAccounts(ctx, s, n) }); err != nil {
 			return err
@@ -67,7 +70,13 @@ func people(ctx context.Context, b *bench) error {
 			return err
 		}
 		return p.table(fmt.Sprintf("requests|p50 ms|p95 ms|max ms|p95 < %s|all accounts ms", maxFound), [][]string{{
-			fmt.Sprint(len(found)), ms(found.at(50)), ms(found.at(95)), ms(found.at(100)), verdict(found.at(95) < maxFound), ms(listed.at(100))}})
+			fmt.Sprint(len(found)),
+			ms(found.at(50)),
+			ms(found.at(95)),
+			ms(found.at(100)),
+			verdict(found.at(95) < maxFound),
+			ms(listed.at(100)),
+		}})
 	})
 }
 

@@ -34,7 +34,8 @@ type preview struct {
 	clients int    // who send it at the same time
 }
 
-// previews measures the CPU time and the peak memory of gongzhi up while it checks large rolls. Each gets a newly started program.
+// previews measures the CPU time and the peak memory of gongzhi up while it checks large rolls. Each gets a
+// newly started program.
 func previews(ctx context.Context, b *bench) error {
 	binary, err := b.program(ctx, "gongzhi")
 	if err != nil {
@@ -49,7 +50,9 @@ func previews(ctx context.Context, b *bench) error {
 		return err
 	}
 	rolls := []preview{
-		{roll: "owners", rows: 200_000, format: "csv", clients: 1}, {roll: "owners", rows: ballot.DefaultLimits().Rows + 1, format: "csv", clients: 1}, {roll: "owners", rows: 50_000, format: "xlsx", clients: 2},
+		{roll: "owners", rows: 200_000, format: "csv", clients: 1},
+		{roll: "owners", rows: ballot.DefaultLimits().Rows + 1, format: "csv", clients: 1},
+		{roll: "owners", rows: 50_000, format: "xlsx", clients: 2},
 		{roll: "voters", rows: 20_000, format: "csv", clients: 1},
 	}
 	if b.quick {
@@ -75,8 +78,8 @@ const (
 // rollRoute says who checks a roll, and where.
 type rollRoute struct{ login, path string }
 
-// fileRollCases files a vote and an election, and returns their routes by preview.roll. The program makes its own data in dir, since
-// a release cannot open that of a later version.
+// fileRollCases files a vote and an election, and returns their routes by preview.roll. The program makes its own data
+// in dir, since a release cannot open that of a later version.
 func fileRollCases(ctx context.Context, binary, dir string) (_ map[string]rollRoute, err error) {
 	up, _, err := startProgram(ctx, binary, dir)
 	if err != nil {
@@ -102,7 +105,8 @@ func fileRollCases(ctx context.Context, binary, dir string) (_ map[string]rollRo
 	}, nil
 }
 
-// fileElectionWithMethod files an election in the demo, takes it to where it has a roll of all voters, and returns its number.
+// fileElectionWithMethod files an election in the demo, takes it to where it has a roll of all voters, and
+// returns its number.
 func fileElectionWithMethod(ctx context.Context, base string) (string, error) {
 	u, err := signIn(ctx, base, votersLogin)
 	if err != nil {
@@ -127,7 +131,11 @@ func fileElectionWithMethod(ctx context.Context, base string) (string, error) {
 		if err != nil {
 			return err
 		}
-		return holder.Act(ctx, task, map[string]any{"action": procedure.ActAnswer, "answer": procedure.Submit, "form": form})
+		return holder.Act(ctx, task, map[string]any{
+			"action": procedure.ActAnswer,
+			"answer": procedure.Submit,
+			"form":   form,
+		})
 	}
 	form["organisers"] = []string{"示例-池选", "示例-苗一", "示例-苗二", "示例-苗三", "示例-苗四"}
 	if err := submit("sq0201.xie", election.Committee.Name); err != nil {
@@ -138,7 +146,9 @@ func fileElectionWithMethod(ctx context.Context, base string) (string, error) {
 }
 
 // measurePreview starts the program, lets it rest, has the roll checked, and returns a row of the report.
-func (b *bench) measurePreview(ctx context.Context, binary, dir string, route rollRoute, v preview) (_ []string, err error) {
+func (b *bench) measurePreview(
+	ctx context.Context, binary, dir string, route rollRoute, v preview,
+) (_ []string, err error) {
 	file, err := v.file()
 	if err != nil {
 		return nil, err
@@ -171,9 +181,18 @@ func (b *bench) measurePreview(ctx context.Context, binary, dir string, route ro
 	took, ticks := time.Since(began), up.ticks()-ticks
 	after, readErr := up.memory()
 	above := (after.peak - rest.rss) << 20
-	return []string{v.roll, strconv.Itoa(v.rows), v.format, fmt.Sprintf("%.1f", float64(len(file))/1e6), strconv.Itoa(v.clients),
-		fmt.Sprintf("%.1f", took.Seconds()), fmt.Sprintf("%.2f", float64(ticks)/100), strconv.Itoa(rest.rss << 20 / 1e6), strconv.Itoa(above / 1e6),
-		fmt.Sprintf("≤ %d: %s", maxPreview/int(1e6), verdict(above <= maxPreview))}, errors.Join(err, readErr)
+	return []string{
+		v.roll,
+		strconv.Itoa(v.rows),
+		v.format,
+		fmt.Sprintf("%.1f", float64(len(file))/1e6),
+		strconv.Itoa(v.clients),
+		fmt.Sprintf("%.1f", took.Seconds()),
+		fmt.Sprintf("%.2f", float64(ticks)/100),
+		strconv.Itoa(rest.rss << 20 / 1e6),
+		strconv.Itoa(above / 1e6),
+		fmt.Sprintf("≤ %d: %s", maxPreview/int(1e6), verdict(above <= maxPreview)),
+	}, errors.Join(err, readErr)
 }
 
 // checkRoll has a roll checked, and fails unless all its rows can be used. A roll with too many rows must be refused.
@@ -213,7 +232,9 @@ func (v preview) file() ([]byte, error) {
 		rows = append(rows, row)
 	}
 	if v.format == "xlsx" {
-		cells := slicex.Map(rows, func(row []string) []any { return slicex.Map(row, func(text string) any { return text }) })
+		cells := slicex.Map(rows, func(row []string) []any {
+			return slicex.Map(row, func(text string) any { return text })
+		})
 		return table.Workbook("名册", []table.Sheet{{Name: "名册", Heads: cells[0], Rows: cells[1:]}})
 	}
 	var file bytes.Buffer

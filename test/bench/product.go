@@ -32,8 +32,8 @@ type shape struct {
 	apps   []*app.App
 }
 
-// start runs the product on a migrated database. Split makes the API and the worker two programs, as in a cluster; they share
-// this process, but not a connection. Dir holds the engine's file and the attachments.
+// start runs the product on a migrated database. Split makes the API and the worker two programs, as in a cluster; they
+// share this process, but not a connection. Dir holds the engine's file and the attachments.
 func (b *bench) start(ctx context.Context, dir, database string, split bool) (_ *shape, err error) {
 	log := slog.New(b.log)
 	s := &shape{}
@@ -49,9 +49,15 @@ func (b *bench) start(ctx context.Context, dir, database string, split bool) (_ 
 	if err := os.MkdirAll(files, 0o700); err != nil {
 		return nil, err
 	}
-	cfg := config.Config{DatabaseURL: database, TemporalAddress: s.engine.HostPort(), TemporalNamespace: s.engine.Namespace(),
-		TemporalAccess: config.SharedCredential(s.engine.Credential()),
-		Listen:         "127.0.0.1:0", BlobURL: "file://" + files + "?no_tmp_dir=true", BallotKeyFile: filepath.Join(dir, "ballot.key")}
+	cfg := config.Config{
+		DatabaseURL:       database,
+		TemporalAddress:   s.engine.HostPort(),
+		TemporalNamespace: s.engine.Namespace(),
+		TemporalAccess:    config.SharedCredential(s.engine.Credential()),
+		Listen:            "127.0.0.1:0",
+		BlobURL:           "file://" + files + "?no_tmp_dir=true",
+		BallotKeyFile:     filepath.Join(dir, "ballot.key"),
+	}
 	parts := []app.Parts{{Server: true, Worker: true, Logger: log}}
 	if split {
 		parts = []app.Parts{{Server: true, Logger: log}, {Worker: true, Logger: log}}
@@ -70,8 +76,13 @@ func (b *bench) start(ctx context.Context, dir, database string, split bool) (_ 
 }
 
 func (b *bench) startEngine(ctx context.Context, dir string) (*embedded.Server, error) {
-	return embedded.Start(ctx, embedded.Options{Dir: dir, Logger: slog.New(b.log), Beside: map[string]time.Duration{
-		config.SweepsNamespace(embedded.DefaultNamespace): 24 * time.Hour}})
+	return embedded.Start(ctx, embedded.Options{
+		Dir:    dir,
+		Logger: slog.New(b.log),
+		Beside: map[string]time.Duration{
+			config.SweepsNamespace(embedded.DefaultNamespace): 24 * time.Hour,
+		},
+	})
 }
 
 func (s *shape) close() error {
@@ -110,16 +121,27 @@ type database struct {
 
 // databases lists the chosen kinds, with the shape of the product that runs on each.
 func (b *bench) databases() []database {
-	all := []database{{name: "SQLite", title: "gongzhi up: embedded engine and SQLite", split: false, make: func(_ context.Context, dir string) (string, func() error, error) {
-		return "sqlite:" + filepath.Join(dir, "gongzhi.db"), func() error { return nil }, nil
-	}}}
+	all := []database{{
+		name:  "SQLite",
+		title: "gongzhi up: embedded engine and SQLite",
+		split: false,
+		make: func(_ context.Context, dir string) (string, func() error, error) {
+			return "sqlite:" + filepath.Join(dir, "gongzhi.db"), func() error { return nil }, nil
+		},
+	}}
 	if b.pg != nil {
-		all = append(all, database{name: "PostgreSQL", title: "server + worker: engine over TCP and PostgreSQL", split: true,
-			make: func(ctx context.Context, _ string) (string, func() error, error) { return b.pg.create(ctx) }})
+		all = append(all, database{
+			name:  "PostgreSQL",
+			title: "server + worker: engine over TCP and PostgreSQL",
+			split: true,
+			make:  func(ctx context.Context, _ string) (string, func() error, error) { return b.pg.create(ctx) },
+		})
 	} else if b.database != "sqlite" {
 		fmt.Fprintln(b.out, "PostgreSQL is missing on this machine: its half is not measured")
 	}
-	return slices.DeleteFunc(all, func(d database) bool { return b.database != "" && b.database != strings.ToLower(d.name) })
+	return slices.DeleteFunc(all, func(d database) bool {
+		return b.database != "" && b.database != strings.ToLower(d.name)
+	})
 }
 
 // postgres is a server: one that the caller started, or our own.
@@ -133,8 +155,8 @@ func openPostgres(ctx context.Context) (*postgres, string, error) {
 	if admin := os.Getenv(pgtest.EnvDSN); admin != "" {
 		return &postgres{admin: admin}, "", nil
 	}
-	// Without autovacuum, PostgreSQL keeps the plans that it made for empty tables. It looks more often than its default of a
-	// minute, because a benchmark writes the rows of months in that time.
+	// Without autovacuum, PostgreSQL keeps the plans that it made for empty tables. It looks more often than its
+	// default of a minute, because a benchmark writes the rows of months in that time.
 	own, err := pgtest.Open(ctx, "autovacuum = on", "autovacuum_naptime = 10s")
 	if pgtest.IsMissing(err) {
 		return nil, err.Error(), nil
@@ -166,8 +188,10 @@ func (p *postgres) create(ctx context.Context) (string, func() error, error) {
 	return u.String(), func() error {
 		ctx, cancel := context.WithTimeout(context.Background(), time.Minute) // also after an interrupt
 		defer cancel()
-		// WITH (FORCE) would fail on a worker of autovacuum, which only a superuser may terminate. A plain drop stops it.
-		disconnect := "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = current_user AND datname = '" + name + "'"
+		// WITH (FORCE) would fail on a worker of autovacuum, which only a superuser may terminate. A
+		// plain drop stops it.
+		disconnect := "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = current_user AND datname = '" +
+			name + "'"
 		if err := execOn(ctx, p.admin, disconnect); err != nil {
 			return err
 		}

@@ -18,9 +18,12 @@ import (
 )
 
 // repeatingKinds are the messages about something that has been asked for already.
-var repeatingKinds = []notify.Kind{notify.Early, notify.Yellow, notify.Due, notify.Red, notify.Escalated, notify.Daily, notify.Weekly, notify.Owing}
+var repeatingKinds = []notify.Kind{
+	notify.Early, notify.Yellow, notify.Due, notify.Red, notify.Escalated, notify.Daily, notify.Weekly, notify.Owing,
+}
 
-// quarter plays quarterScript through the API of a built program, which may be an earlier release, and counts everybody's messages.
+// quarter plays quarterScript through the API of a built program, which may be an earlier release, and counts
+// everybody's messages.
 func quarter(ctx context.Context, b *bench) (err error) {
 	binary, err := b.program(ctx, "gongzhi")
 	if err != nil {
@@ -35,7 +38,12 @@ func quarter(ctx context.Context, b *bench) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, p.stop()) }()
-	q := &quarterRun{calendar: calendar.Official(), resident: visitor(p.base), users: map[string]*user{}, matters: map[string]*matter{}}
+	q := &quarterRun{
+		calendar: calendar.Official(),
+		resident: visitor(p.base),
+		users:    map[string]*user{},
+		matters:  map[string]*matter{},
+	}
 	for _, person := range demo.People() {
 		if q.users[person.Login], err = signIn(ctx, p.base, person.Login); err != nil {
 			return err
@@ -54,7 +62,8 @@ func quarter(ctx context.Context, b *bench) (err error) {
 	if err := q.jumpTo(ctx, 18); err != nil {
 		return err
 	}
-	fmt.Fprintf(b.out, "%d days, %d cases, %d answers, of which %d were late.\n", days, len(q.matters), q.answers, q.late)
+	fmt.Fprintf(b.out, "%d days, %d cases, %d answers, of which %d were late.\n",
+		days, len(q.matters), q.answers, q.late)
 	return q.printMessages(ctx, b)
 }
 
@@ -105,7 +114,8 @@ func (q *quarterRun) jumpTo(ctx context.Context, hour int) error {
 	return q.users[quarterOperator].Post(ctx, "/clock/jump", map[string]any{"to": to.Format(time.RFC3339)}, nil)
 }
 
-// waitForTimers waits until no case has recorded an event for a second. The API does not say when all timers have fired.
+// waitForTimers waits until no case has recorded an event for a second. The API does not say when all
+// timers have fired.
 func (q *quarterRun) waitForTimers(ctx context.Context) error {
 	tick := time.NewTicker(time.Second)
 	defer tick.Stop()
@@ -147,7 +157,11 @@ func (q *quarterRun) printMessages(ctx context.Context, b *bench) error {
 		allRepeats += repeats
 		rows = append(rows, []string{string(kind), fmt.Sprint(counts[kind]), fmt.Sprint(repeats)})
 	}
-	return b.table("kind|messages|repeated requests", append(rows, []string{"all", fmt.Sprint(all), fmt.Sprint(allRepeats)}))
+	return b.table("kind|messages|repeated requests", append(rows, []string{
+		"all",
+		fmt.Sprint(all),
+		fmt.Sprint(allRepeats),
+	}))
 }
 
 // readPages returns all items of a list. path must have a query.

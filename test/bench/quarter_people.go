@@ -23,8 +23,9 @@ import (
 	"gongzhi/rules"
 )
 
-// answerDay returns the day on which a task is answered: three quarters within three working days, 15 % on their last day, and 10 % up to
-// eight working days after it. It depends on no number or id, so people behave alike in every release.
+// answerDay returns the day on which a task is answered: three quarters within three working days, 15 % on
+// their last day, and 10 % up to eight working days after it. It depends on no number or id, so people behave
+// alike in every release.
 func (q *quarterRun) answerDay(m *matter, t record.Task) (day calendar.Date, isLate bool) {
 	draw := sha256.Sum256([]byte(m.title + t.Stage + t.Holder.Unit))
 	percent := int(draw[0]) * 100 / 256
@@ -74,7 +75,8 @@ func (q *quarterRun) answerTasks(ctx context.Context) error {
 	return nil
 }
 
-// answer gives the task's first answer, which takes the case forward. An application that will be abandoned is sent back instead.
+// answer gives the task's first answer, which takes the case forward. An application that will be abandoned is
+// sent back instead.
 func (q *quarterRun) answer(ctx context.Context, m *matter, t record.Task) error {
 	holder, found := slicex.Find(demo.People(), func(p demo.Person) bool {
 		holdsPost := slices.Contains(p.Posts, demo.Seat{Unit: t.Holder.Unit, Role: t.Holder.Role})
@@ -105,7 +107,8 @@ func (q *quarterRun) answer(ctx context.Context, m *matter, t record.Task) error
 		if err != nil {
 			return err
 		}
-		err = u.Upload(ctx, "/polls/"+t.Case+"/roll", "清册.csv", roll, map[string]string{"accept": "true", "why": "首次导入"}, nil)
+		err = u.Upload(ctx, "/polls/"+t.Case+"/roll", "清册.csv", roll,
+			map[string]string{"accept": "true", "why": "首次导入"}, nil)
 		if err != nil {
 			return err
 		}
@@ -121,10 +124,14 @@ func (q *quarterRun) fieldsFor(m *matter, t record.Task) map[string]any {
 	case m.kind == small.Kind && t.Stage == small.Payment.Name:
 		return map[string]any{"paid_on": q.today, "voucher": t.Case}
 	case m.kind == purchase.Kind && t.Stage == purchase.Need.Name:
-		scoring := purchase.ScoringRules{Weight: 20, Deduction: 10, Criteria: []purchasing.Criterion{
-			{Name: "服务方案", Most: 50, Standard: "送餐、助浴、回访、应急都完整具体的得 50 分，缺一个方面扣 12 分"},
-			{Name: "同类业绩", Most: 30, Objective: true, Standard: "近三年每完成一个同类项目得 10 分，最多 30 分"},
-		}}
+		scoring := purchase.ScoringRules{
+			Weight:    20,
+			Deduction: 10,
+			Criteria: []purchasing.Criterion{
+				{Name: "服务方案", Most: 50, Standard: "送餐、助浴、回访、应急都完整具体的得 50 分，缺一个方面扣 12 分"},
+				{Name: "同类业绩", Most: 30, Objective: true, Standard: "近三年每完成一个同类项目得 10 分，最多 30 分"},
+			},
+		}
 		asked := []string{"示例-安康养老", "示例-暖阳服务", "示例-邻里家政"}
 		return sampleform.Override(scoring, map[string]any{"survey": q.today, "asked": asked, "heard": "居民希望增加助浴，已采纳。"})
 	case m.kind == purchase.Kind && t.Stage == purchase.Invitation.Name:

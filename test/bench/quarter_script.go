@@ -34,7 +34,8 @@ type matter struct {
 	never string // the task that nobody answers: a stage, or "stage/unit"
 }
 
-// quarterScript returns the cases of the quarter. Four of their tasks are never answered; answerDay decides on the others.
+// quarterScript returns the cases of the quarter. Four of their tasks are never answered; answerDay
+// decides on the others.
 func quarterScript() []matter {
 	const lights = "地下车库照明改造"
 	vote := sampleform.OwnersVote(lights, "更换车库照明为感应灯，工期 20 日。")
@@ -70,7 +71,14 @@ func admissionMatter(day int, by, title string, communities int, never string) m
 const smallAmount = 2800_00
 
 func smallMatter(day int, title, item, supplier string) matter {
-	f := small.Form{Title: title, Item: item, Supplier: supplier, Amount: smallAmount, BudgetLine: "社区工作经费", From: quarterDay(day)}
+	f := small.Form{
+		Title:      title,
+		Item:       item,
+		Supplier:   supplier,
+		Amount:     smallAmount,
+		BudgetLine: "社区工作经费",
+		From:       quarterDay(day),
+	}
 	return matter{filed: quarterDay(day), by: quarterBuyer, title: title, kind: small.Kind, form: f}
 }
 
@@ -92,7 +100,8 @@ func (q *quarterRun) file(ctx context.Context, m *matter) error {
 	return err
 }
 
-// keepContract does today's work on a contract without a case. It is accepted four days after its milestone, and paid in time.
+// keepContract does today's work on a contract without a case. It is accepted four days after its milestone,
+// and paid in time.
 func (q *quarterRun) keepContract(ctx context.Context) error {
 	const price = 45_000_00
 	enter := func(login, part string, entry any) error {
@@ -102,10 +111,18 @@ func (q *quarterRun) keepContract(ctx context.Context) error {
 	case quarterDay(0):
 		items := []contracts.Item{{Name: "上门维修", Standard: "报修后两日内上门", Fen: price}}
 		terms := contracts.Terms{
-			Number: "WTL-2026-03", Title: "困难老人家庭小维修", Item: "居家维修服务", Communities: []string{"0101"}, Channel: rules.BelowLimit,
-			Price: price, Budget: price, Signed: q.today, PayWithin: 30, Term: rules.Term{From: "2026-09-08", Until: "2026-10-23"},
-			Funds:      []contracts.Fund{{Year: 2026, Fen: price, Basis: "星梧区 2026 年部门预算"}},
-			Milestones: []contracts.Milestone{{Name: "全部", Due: quarterDay(46), Items: items}},
+			Number:      "WTL-2026-03",
+			Title:       "困难老人家庭小维修",
+			Item:        "居家维修服务",
+			Communities: []string{"0101"},
+			Channel:     rules.BelowLimit,
+			Price:       price,
+			Budget:      price,
+			Signed:      q.today,
+			PayWithin:   30,
+			Term:        rules.Term{From: "2026-09-08", Until: "2026-10-23"},
+			Funds:       []contracts.Fund{{Year: 2026, Fen: price, Basis: "星梧区 2026 年部门预算"}},
+			Milestones:  []contracts.Milestone{{Name: "全部", Due: quarterDay(46), Items: items}},
 		}
 		terms.Provider.Name = "示例-邻里家政"
 		terms.Provider.Code = "91510100MA0000032T"
@@ -116,14 +133,30 @@ func (q *quarterRun) keepContract(ctx context.Context) error {
 	case quarterDay(2):
 		return enter(quarterHead, "review", contracts.Review{Seq: contracts.Registration, Approved: true})
 	case quarterDay(44):
-		return enter("sq0101.tao", "work", contracts.Work{Milestone: 1, Community: "0101", Day: q.today, People: 23, Text: "修水管、换灯具"})
+		return enter("sq0101.tao", "work", contracts.Work{
+			Milestone: 1,
+			Community: "0101",
+			Day:       q.today,
+			People:    23,
+			Text:      "修水管、换灯具",
+		})
 	case quarterDay(50):
 		return enter(quarterBuyer, "acceptance", contracts.Acceptance{
-			Milestone: 1, Day: q.today, Items: []contracts.Judged{{Item: 1, Verdict: contracts.Passed}},
-			Asked: 20, Satisfied: 19, Opinion: "上门及时", Group: []string{"示例-金经办", "示例-陶主任"},
+			Milestone: 1,
+			Day:       q.today,
+			Items:     []contracts.Judged{{Item: 1, Verdict: contracts.Passed}},
+			Asked:     20,
+			Satisfied: 19,
+			Opinion:   "上门及时",
+			Group:     []string{"示例-金经办", "示例-陶主任"},
 		})
 	case quarterDay(78):
-		return enter(quarterBuyer, "payment", contracts.Payment{Milestone: 1, Fen: price, Day: q.today, Voucher: "WTL-1"})
+		return enter(quarterBuyer, "payment", contracts.Payment{
+			Milestone: 1,
+			Fen:       price,
+			Day:       q.today,
+			Voucher:   "WTL-1",
+		})
 	}
 	return nil
 }

@@ -26,20 +26,22 @@ func recovery(ctx context.Context, b *bench) error {
 		return err
 	}
 	numbers := make([]string, b.lost)
-	filing, err := b.onProgram(ctx, binary, dir, "tjj.sun", b.lost, func(ctx context.Context, u *user, i int) (err error) {
-		form := sampleform.Admission()
-		form.Title = fmt.Sprintf("%s（%d）", form.Title, i+1)
-		numbers[i], err = u.File(ctx, admission.Kind, form)
-		return err
-	})
+	filing, err := b.onProgram(ctx, binary, dir, "tjj.sun", b.lost,
+		func(ctx context.Context, u *user, i int) (err error) {
+			form := sampleform.Admission()
+			form.Title = fmt.Sprintf("%s（%d）", form.Title, i+1)
+			numbers[i], err = u.File(ctx, admission.Kind, form)
+			return err
+		})
 	if err != nil {
 		return err
 	}
 	// review answers the first task of every other case.
 	review := func(first int) (time.Duration, error) {
-		return b.onProgram(ctx, binary, dir, "office.qian", (b.lost+1-first)/2, func(ctx context.Context, u *user, i int) error {
-			return u.answer(ctx, numbers[first+2*i], admission.FormalReview.Name, "", procedure.Accept, "")
-		})
+		return b.onProgram(ctx, binary, dir, "office.qian", (b.lost+1-first)/2,
+			func(ctx context.Context, u *user, i int) error {
+				return u.answer(ctx, numbers[first+2*i], admission.FormalReview.Name, "", procedure.Accept, "")
+			})
 	}
 	before, err := review(0)
 	if err != nil {
@@ -57,7 +59,9 @@ func recovery(ctx context.Context, b *bench) error {
 	}
 	rows := [][]string{row("filing them through the API", filing), row("answering a task in half of them", before)}
 	for _, run := range []struct{ what, flag, want string }{
-		{what: "recover --dry-run", flag: "--dry-run", want: "%d 件可以按记录重建"}, {what: "recover", flag: "--dry-run=false", want: "%d 件已按记录重建"}, {what: "recover again", flag: "--dry-run=false", want: "%d 件本来就一致"},
+		{what: "recover --dry-run", flag: "--dry-run", want: "%d 件可以按记录重建"},
+		{what: "recover", flag: "--dry-run=false", want: "%d 件已按记录重建"},
+		{what: "recover again", flag: "--dry-run=false", want: "%d 件本来就一致"},
 	} {
 		began := time.Now()
 		out, err := exec.CommandContext(ctx, binary, "recover", "--data", dir, run.flag).CombinedOutput()
@@ -71,11 +75,14 @@ func recovery(ctx context.Context, b *bench) error {
 		return err
 	}
 	fmt.Fprintf(b.out, "%d open cases of 社区工作准入 on one machine, half of them past their first stage.\n", b.lost)
-	return b.table("what|seconds|ratio to filing", append(rows, row("answering a task in the other half, while all play their scripts", after)))
+	return b.table("what|seconds|ratio to filing",
+		append(rows, row("answering a task in the other half, while all play their scripts", after)))
 }
 
 // onProgram starts gongzhi up on a folder, has one person do something n times, and returns how long that took.
-func (b *bench) onProgram(ctx context.Context, binary, dir, login string, n int, work func(context.Context, *user, int) error) (_ time.Duration, err error) {
+func (b *bench) onProgram(
+	ctx context.Context, binary, dir, login string, n int, work func(context.Context, *user, int) error,
+) (_ time.Duration, err error) {
 	p, _, err := startProgram(ctx, binary, dir)
 	if err != nil {
 		return 0, err

@@ -42,7 +42,8 @@ type morning struct {
 	NotStarted, Missing, Twice, Early int
 }
 
-// reminders measures very many deadlines in the same minute, on the last of the chosen databases. The engine is the same on both.
+// reminders measures very many deadlines in the same minute, on the last of the chosen databases. The engine is
+// the same on both.
 func reminders(ctx context.Context, b *bench) error {
 	databases := b.databases()
 	if len(databases) == 0 {
@@ -87,8 +88,16 @@ without PostgreSQL's. %s.
 		return err
 	}
 	return b.table("figure|value|required", [][]string{
-		{"ratio to the floor", fmt.Sprintf("%.2f", ratio), fmt.Sprintf("≥ %.1f: %s", leastReminders, verdict(ratio >= leastReminders))},
-		{"peak MiB", strconv.Itoa(peakMiB), fmt.Sprintf("≤ %d: %s", maxRemindersMiB, verdict(peakMiB <= maxRemindersMiB))},
+		{
+			"ratio to the floor",
+			fmt.Sprintf("%.2f", ratio),
+			fmt.Sprintf("≥ %.1f: %s", leastReminders, verdict(ratio >= leastReminders)),
+		},
+		{
+			"peak MiB",
+			strconv.Itoa(peakMiB),
+			fmt.Sprintf("≤ %d: %s", maxRemindersMiB, verdict(peakMiB <= maxRemindersMiB)),
+		},
 	})
 }
 
@@ -171,8 +180,8 @@ func (b *bench) patience() time.Duration {
 	return 5 * time.Minute
 }
 
-// watch waits for the beginning of the minute, and then notes in m the CPU time that listen takes. The peak of memory is that of the whole
-// process, the starts included.
+// watch waits for the beginning of the minute, and then notes in m the CPU time that listen takes. The peak of memory
+// is that of the whole process, the starts included.
 func (b *bench) watch(ctx context.Context, m *morning, begins time.Time, listen func() error) error {
 	select {
 	case <-ctx.Done():
@@ -200,6 +209,15 @@ func (m morning) row(side string) []string {
 	if side == productSide {
 		delivered = secs(m.Delivered)
 	}
-	return []string{side, strconv.Itoa(len(m.Late)), secs(m.All), secs(m.Late.at(50)), secs(m.Late.at(95)), secs(m.Late.at(100)),
-		delivered, secs(m.CPU), strconv.Itoa(m.PeakMiB)}
+	return []string{
+		side,
+		strconv.Itoa(len(m.Late)),
+		secs(m.All),
+		secs(m.Late.at(50)),
+		secs(m.Late.at(95)),
+		secs(m.Late.at(100)),
+		delivered,
+		secs(m.CPU),
+		strconv.Itoa(m.PeakMiB),
+	}
 }

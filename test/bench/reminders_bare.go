@@ -18,9 +18,11 @@ import (
 	"gongzhi/app"
 )
 
-// remindBare measures the floor of the figure reminders: the engine and a worker of bare workflows, without the product.
+// remindBare measures the floor of the figure reminders: the engine and a worker of bare workflows,
+// without the product.
 func (b *bench) remindBare(ctx context.Context) (_ morning, err error) {
-	sdkworker.SetStickyWorkflowCacheSize(app.MaxCachedCases) // bare workflows are small, so they need not share the product's limit
+	// bare workflows are small, so they need not share the product's limit
+	sdkworker.SetStickyWorkflowCacheSize(app.MaxCachedCases)
 	s := &shape{}
 	if s.engine, err = b.startEngine(ctx, b.dir); err != nil {
 		return morning{}, err
@@ -34,8 +36,8 @@ func (b *bench) remindBare(ctx context.Context) (_ morning, err error) {
 	return b.wake(ctx, plain.client)
 }
 
-// wake starts workflows that sleep, and tells how late each was woken. Woken, each runs one activity and sets its next timer, as a
-// case does. A local activity would be less work, but may write what the engine then forgets.
+// wake starts workflows that sleep, and tells how late each was woken. Woken, each runs one activity and sets its next
+// timer, as a case does. A local activity would be less work, but may write what the engine then forgets.
 func (b *bench) wake(ctx context.Context, c client.Client) (morning, error) {
 	const queue = "sleepers"
 	var mu sync.Mutex
@@ -70,8 +72,10 @@ func (b *bench) wake(ctx context.Context, c client.Client) (morning, error) {
 
 	start := func(name string, n int, first time.Time, seconds int) (pace, error) {
 		return timed(ctx, b.clients, n, func(ctx context.Context, _, i int) error {
-			_, err := c.ExecuteWorkflow(ctx, client.StartWorkflowOptions{ID: name + strconv.Itoa(i), TaskQueue: queue}, queue,
-				first.Add(time.Duration(i%seconds)*time.Second))
+			_, err := c.ExecuteWorkflow(ctx, client.StartWorkflowOptions{
+				ID:        name + strconv.Itoa(i),
+				TaskQueue: queue,
+			}, queue, first.Add(time.Duration(i%seconds)*time.Second))
 			return err
 		})
 	}

@@ -61,7 +61,8 @@ func (r *ladder) measure(ctx context.Context) (morning, error) {
 // setUp starts the cases. The first few, whose reminder is a day away, say how long the others will take.
 func (r *ladder) setUp(ctx context.Context) error {
 	began := time.Now()
-	day, _ := r.maker.cal.AddWorkdays(calendar.DateOf(began), 1) // ahead of the real time: nothing is overdue for the rest of the product
+	// ahead of the real time: nothing is overdue for the rest of the product
+	day, _ := r.maker.cal.AddWorkdays(calendar.DateOf(began), 1)
 	r.nine = day.Start().Add(9 * time.Hour)
 	trial := procedure.Clock{Since: began, At: r.nine.Add(time.Hour), Speed: 1}
 	err := r.together(ctx, r.trialStarts(), func(ctx context.Context, _, _ int) error {

@@ -20,8 +20,9 @@ func (b *bench) head(ctx context.Context, noPostgres string) {
 	fmt.Fprintf(b.out, "gongzhi bench, %s\n", time.Now().Format("2006-01-02 15:04 -07:00"))
 	fmt.Fprintf(b.out, "repeat:   %s\n", strings.TrimSpace("go run ./test/bench "+strings.Join(b.args, " ")))
 	fmt.Fprintf(b.out, "seed:     %d\n", b.seed)
-	fmt.Fprintf(b.out, "machine:  %d × %s, %s, %s/%s, kernel %s\n", runtime.NumCPU(), fact("/proc/cpuinfo", "model name"),
-		fact("/proc/meminfo", "MemTotal"), runtime.GOOS, runtime.GOARCH, firstLine("/proc/sys/kernel/osrelease"))
+	fmt.Fprintf(b.out, "machine:  %d × %s, %s, %s/%s, kernel %s\n",
+		runtime.NumCPU(), fact("/proc/cpuinfo", "model name"), fact("/proc/meminfo", "MemTotal"), runtime.GOOS,
+		runtime.GOARCH, firstLine("/proc/sys/kernel/osrelease"))
 	fmt.Fprintf(b.out, "load:     %s (before the run)\n", firstLine("/proc/loadavg"))
 	fmt.Fprintf(b.out, "disk:     %s on %s\n", b.dir, filesystem(b.dir))
 	fmt.Fprintf(b.out, "software: %s, PostgreSQL %s\n", runtime.Version(), b.pg.version(ctx, noPostgres))
@@ -79,7 +80,8 @@ type ticks struct{ all, stolen int64 }
 // readTicks reads the first line of /proc/stat; of any other there are none.
 func readTicks(line string) (t ticks) {
 	var user, nice, system, idle, disk, irq, soft int64
-	_, err := fmt.Sscanf(line, "cpu %d %d %d %d %d %d %d %d", &user, &nice, &system, &idle, &disk, &irq, &soft, &t.stolen)
+	_, err := fmt.Sscanf(line, "cpu %d %d %d %d %d %d %d %d",
+		&user, &nice, &system, &idle, &disk, &irq, &soft, &t.stolen)
 	if err != nil {
 		return ticks{}
 	}
@@ -93,7 +95,13 @@ func filesystem(dir string) string {
 	if err := syscall.Statfs(dir, &s); err != nil {
 		return "unknown"
 	}
-	known := map[int64]string{0xEF53: "ext4", 0x01021994: "tmpfs (memory)", 0x794C7630: "overlayfs", 0x58465342: "xfs", 0x9123683E: "btrfs"}
+	known := map[int64]string{
+		0xEF53:     "ext4",
+		0x01021994: "tmpfs (memory)",
+		0x794C7630: "overlayfs",
+		0x58465342: "xfs",
+		0x9123683E: "btrfs",
+	}
 	if name, ok := known[int64(s.Type)]; ok {
 		return name
 	}
@@ -116,8 +124,8 @@ func (s sample) at(percent int) time.Duration {
 // ms writes a duration in milliseconds.
 func ms(d time.Duration) string { return fmt.Sprintf("%.1f", d.Seconds()*1000) }
 
-// warnings is the log of the programs under test: every line is written, as in production, but to nowhere; warnings are counted
-// and the first of each kind is told at the end.
+// warnings is the log of the programs under test: every line is written, as in production, but to nowhere; warnings are
+// counted and the first of each kind is told at the end.
 type warnings struct {
 	slog.Handler
 	seen *seen
@@ -134,7 +142,10 @@ type nowhere struct{}
 func (nowhere) Write(p []byte) (int, error) { return len(p), nil }
 
 func newWarnings() *warnings {
-	return &warnings{slog.NewTextHandler(nowhere{}, &slog.HandlerOptions{Level: slog.LevelInfo}), &seen{count: map[string]int{}}}
+	return &warnings{
+		slog.NewTextHandler(nowhere{}, &slog.HandlerOptions{Level: slog.LevelInfo}),
+		&seen{count: map[string]int{}},
+	}
 }
 
 // Handle implements slog.Handler.

@@ -15,10 +15,12 @@ import (
 	"gongzhi/internal/apiclient"
 )
 
-// reports measures a day of 我要报事: every report is filed with a picture, handed up once, solved, read and answered by its resident.
+// reports measures a day of 我要报事: every report is filed with a picture, handed up once, solved, read and
+// answered by its resident.
 func reports(ctx context.Context, b *bench) error {
 	picture := photo()
-	fmt.Fprintf(b.out, "%d reports with a picture of %d kB each, %d at a time, from the phone to the call back.\n", b.reports, len(picture)>>10, b.clients)
+	fmt.Fprintf(b.out, "%d reports with a picture of %d kB each, %d at a time, from the phone to the call back.\n",
+		b.reports, len(picture)>>10, b.clients)
 	return b.onEach(ctx, "reports", func(ctx context.Context, p *place) error {
 		return p.running(ctx, func(s *shape) error {
 			grid, err := signInAll(ctx, s.base, b.clients, "wg0101.gu")
@@ -47,8 +49,14 @@ func reports(ctx context.Context, b *bench) error {
 			if err != nil {
 				return err
 			}
-			return p.table("reports|all of them|a second|filing: p50 ms|p95 ms|5,000 in a day", [][]string{{fmt.Sprint(all.done), all.elapsed.Round(time.Second).String(),
-				fmt.Sprintf("%.1f", all.rate()), ms(filed.at(50)), ms(filed.at(95)), verdict(all.rate()*24*60*60 >= 5000)}})
+			return p.table("reports|all of them|a second|filing: p50 ms|p95 ms|5,000 in a day", [][]string{{
+				fmt.Sprint(all.done),
+				all.elapsed.Round(time.Second).String(),
+				fmt.Sprintf("%.1f", all.rate()),
+				ms(filed.at(50)),
+				ms(filed.at(95)),
+				verdict(all.rate()*24*60*60 >= 5000),
+			}})
 		})
 	})
 }
@@ -68,7 +76,11 @@ func photo() []byte {
 // phone is a resident with an address of his own on this machine: one address may file only so many.
 func phone(base string, i int) *user {
 	u := visitor(base)
-	u.HTTP.Transport = &http.Transport{DialContext: (&net.Dialer{LocalAddr: &net.TCPAddr{IP: net.IPv4(127, 1, byte(i/250), byte(1+i%250))}}).DialContext}
+	u.HTTP.Transport = &http.Transport{
+		DialContext: (&net.Dialer{
+			LocalAddr: &net.TCPAddr{IP: net.IPv4(127, 1, byte(i/250), byte(1+i%250))},
+		}).DialContext,
+	}
 	return u
 }
 

@@ -57,7 +57,8 @@ CPU is in ms a decision; «the rest» is all else on the machine: PostgreSQL and
 			return err
 		}
 	}
-	return b.table("servers, workers, shards|per second|p95 ms|CPU: Temporal|workers|servers|the rest|connections|MiB: Temporal, a worker, a server", rows)
+	return b.table("servers, workers, shards|per second|p95 ms|CPU: Temporal|workers|servers|the rest|connections|MiB: Temporal, a worker, a server",
+		rows)
 }
 
 // cluster is Temporal, the workers and the servers, in this order.
@@ -77,7 +78,11 @@ func (c *cluster) start(ctx context.Context, s size, engineDSN string) error {
 	}
 	engine := l.Addr().String()
 	_ = l.Close() // it was only to find a port
-	commands := [][]string{{"engine", engineDSN, engine, config.SweepsNamespace(embedded.DefaultNamespace)}, {"gongzhi-worker"}, {"gongzhi-server"}}
+	commands := [][]string{
+		{"engine", engineDSN, engine, config.SweepsNamespace(embedded.DefaultNamespace)},
+		{"gongzhi-worker"},
+		{"gongzhi-server"},
+	}
 	for kind, n := range []int{1, s.workers, s.servers} {
 		path, err := c.program(ctx, commands[kind][0])
 		if err != nil {
@@ -85,9 +90,16 @@ func (c *cluster) start(ctx context.Context, s size, engineDSN string) error {
 		}
 		for range n {
 			cmd := exec.CommandContext(ctx, path, commands[kind][1:]...)
-			cmd.Env = []string{"DYNAMIC_CONFIG_FILE_PATH=" + root + "/deploy/temporal/dynamicconfig.yaml", "NUM_HISTORY_SHARDS=" + strconv.Itoa(s.shards),
-				"GONGZHI_DATABASE_URL=" + c.address, "GONGZHI_TEMPORAL_ADDRESS=" + engine, "GONGZHI_LISTEN=127.0.0.1:0", "GONGZHI_BLOB_URL=file://" + c.dir,
-				"GONGZHI_ENV_FILE=/dev/null", "GONGZHI_BALLOT_KEY_FILE=" + filepath.Join(c.dir, "ballot.key")}
+			cmd.Env = []string{
+				"DYNAMIC_CONFIG_FILE_PATH=" + root + "/deploy/temporal/dynamicconfig.yaml",
+				"NUM_HISTORY_SHARDS=" + strconv.Itoa(s.shards),
+				"GONGZHI_DATABASE_URL=" + c.address,
+				"GONGZHI_TEMPORAL_ADDRESS=" + engine,
+				"GONGZHI_LISTEN=127.0.0.1:0",
+				"GONGZHI_BLOB_URL=file://" + c.dir,
+				"GONGZHI_ENV_FILE=/dev/null",
+				"GONGZHI_BALLOT_KEY_FILE=" + filepath.Join(c.dir, "ballot.key"),
+			}
 			p, _, err := launch(ctx, cmd)
 			if err != nil {
 				return err

@@ -48,8 +48,10 @@ func newMaker(now time.Time, cal *calendar.Calendar) (*maker, error) {
 }
 
 // matters are what the invented cases are about.
-var matters = []string{"小微服务网点摸底登记", "独居老人探访登记", "楼道堆物清理", "防汛物资清点", "疫苗接种通知", "垃圾分类入户宣传", "商户信息核对", "租住人口走访",
-	"养老服务需求调查", "反诈宣传", "消防通道排查", "宠物登记通知"}
+var matters = []string{
+	"小微服务网点摸底登记", "独居老人探访登记", "楼道堆物清理", "防汛物资清点", "疫苗接种通知", "垃圾分类入户宣传", "商户信息核对", "租住人口走访", "养老服务需求调查", "反诈宣传",
+	"消防通道排查", "宠物登记通知",
+}
 
 // script is the record of one case while it is being written.
 type script struct {
@@ -89,7 +91,12 @@ func (s *script) filing() (record.StartCase, error) {
 		refused := sampleform.Refusal(to.Unit, calendar.DateOf(s.at))
 		refused.Matter = what
 		form = refused
-		facts = refusal.Facts{Title: title, Community: community.Unit, Department: to.Unit, Receipt: community.UnitName + "拒绝" + what}
+		facts = refusal.Facts{
+			Title:      title,
+			Community:  community.Unit,
+			Department: to.Unit,
+			Receipt:    community.UnitName + "拒绝" + what,
+		}
 	}
 	pack := s.pack
 	figures := s.figures
@@ -113,11 +120,25 @@ func (s *script) filing() (record.StartCase, error) {
 	}
 	rawFacts, err := json.Marshal(facts)
 	id := fmt.Sprintf("bench-%d-%06d", s.seed, s.index)
-	return record.StartCase{Prefix: prefix, Form: rawForm, Title: title, Command: record.Command{
-		Command: procedure.Command{ID: id, Action: procedure.ActStart, Actor: by, At: s.at}, Request: id,
-		Filing: &procedure.Filing{Kind: s.kind, Version: 1, District: s.area.code, Initiator: by, Pack: pack, Figures: figures,
-			Facts: rawFacts, Clock: procedure.RealClock()},
-	}}, err
+	return record.StartCase{
+		Prefix: prefix,
+		Form:   rawForm,
+		Title:  title,
+		Command: record.Command{
+			Command: procedure.Command{ID: id, Action: procedure.ActStart, Actor: by, At: s.at},
+			Request: id,
+			Filing: &procedure.Filing{
+				Kind:      s.kind,
+				Version:   1,
+				District:  s.area.code,
+				Initiator: by,
+				Pack:      pack,
+				Figures:   figures,
+				Facts:     rawFacts,
+				Clock:     procedure.RealClock(),
+			},
+		},
+	}, err
 }
 
 // record writes the events of a filed case.
@@ -148,8 +169,13 @@ func (s *script) admitted() {
 		return
 	}
 	decision := s.clock(admission.DecisionClock, "审批时限", admission.Decision)
-	heard := []procedure.Holder{s.area.streets[s.random.IntN(len(s.area.streets))], s.area.community(s.random), s.area.community(s.random)}
-	if s.step(admission.StreetHearing, stand == 1, heard...) || s.stepOn(decision, admission.JointReview, stand == 2, s.area.members...) {
+	heard := []procedure.Holder{
+		s.area.streets[s.random.IntN(len(s.area.streets))],
+		s.area.community(s.random),
+		s.area.community(s.random),
+	}
+	if s.step(admission.StreetHearing, stand == 1, heard...) ||
+		s.stepOn(decision, admission.JointReview, stand == 2, s.area.members...) {
 		return
 	}
 	if s.stepOn(decision, admission.Decision, stand == 3, s.area.joint) {
@@ -162,8 +188,15 @@ func (s *script) admitted() {
 	for _, to := range heard {
 		s.copyTo(to, "清单已公布")
 	}
-	s.add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{Notice: s.id("n"), Title: "清单变更", Text: "已准入", From: s.at})
-	s.add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{Outcome: procedure.Outcome{State: procedure.Completed, Result: "到期自动退出"}})
+	s.add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{
+		Notice: s.id("n"),
+		Title:  "清单变更",
+		Text:   "已准入",
+		From:   s.at,
+	})
+	s.add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{
+		Outcome: procedure.Outcome{State: procedure.Completed, Result: "到期自动退出"},
+	})
 }
 
 // refused is a refusal with its three confirmations. One that is open waits for the last of them.
@@ -175,11 +208,13 @@ func (s *script) refused(filed record.Command) {
 	if s.open {
 		stand = s.random.IntN(3)
 	}
-	if s.step(refusal.SupervisionKnows, stand == 0, s.area.supervision) || s.step(refusal.DepartmentKnows, stand == 1, to) ||
-		s.step(refusal.OfficeKnows, stand == 2, s.area.office) {
+	if s.step(refusal.SupervisionKnows, stand == 0, s.area.supervision) ||
+		s.step(refusal.DepartmentKnows, stand == 1, to) || s.step(refusal.OfficeKnows, stand == 2, s.area.office) {
 		return
 	}
-	s.add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{Outcome: procedure.Outcome{State: procedure.Completed, Result: "已拒绝，各方已阅"}})
+	s.add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{
+		Outcome: procedure.Outcome{State: procedure.Completed, Result: "已拒绝，各方已阅"},
+	})
 }
 
 // step is a stage on a clock of its own, if it has a period.
@@ -197,8 +232,11 @@ func (s *script) step(stage procedure.Stage, stands bool, holders ...procedure.H
 	return false
 }
 
-// stepOn opens a stage's tasks and answers them, but for the last when the case stands there. Several may have answered then.
-func (s *script) stepOn(k *procedure.Clocked, stage procedure.Stage, stands bool, holders ...procedure.Holder) (stopped bool) {
+// stepOn opens a stage's tasks and answers them, but for the last when the case stands there. Several may
+// have answered then.
+func (s *script) stepOn(
+	k *procedure.Clocked, stage procedure.Stage, stands bool, holders ...procedure.Holder,
+) (stopped bool) {
 	s.enter(stage, 1)
 	open := make([]procedure.Opened, len(holders))
 	for i, h := range holders {
@@ -211,10 +249,23 @@ func (s *script) stepOn(k *procedure.Clocked, stage procedure.Stage, stands bool
 			s.remind(p)
 			return true
 		}
-		s.add(procedure.TaskAnswered, by, "", procedure.Answered{Task: p.Task, Stage: stage.Name, Title: stage.Title, Round: 1, Holder: p.Holder,
-			Answer: stage.Options[0].Answer, Label: stage.Options[0].Label})
+		s.add(procedure.TaskAnswered, by, "", procedure.Answered{
+			Task:   p.Task,
+			Stage:  stage.Name,
+			Title:  stage.Title,
+			Round:  1,
+			Holder: p.Holder,
+			Answer: stage.Options[0].Answer,
+			Label:  stage.Options[0].Label,
+		})
 	}
-	s.add(procedure.StageLeft, procedure.SystemEngine, "", procedure.Left{Stage: stage.Name, Title: stage.Title, Round: 1, Answer: stage.Options[0].Answer, Text: stage.Options[0].Label})
+	s.add(procedure.StageLeft, procedure.SystemEngine, "", procedure.Left{
+		Stage:  stage.Name,
+		Title:  stage.Title,
+		Round:  1,
+		Answer: stage.Options[0].Answer,
+		Text:   stage.Options[0].Label,
+	})
 	return false
 }
 
@@ -225,8 +276,16 @@ func (s *script) enter(stage procedure.Stage, round int) {
 
 // task opens a task of a stage; without a clock it has no deadline.
 func (s *script) task(k *procedure.Clocked, stage procedure.Stage, round int, h procedure.Holder) procedure.Opened {
-	p := procedure.Opened{Task: s.id(""), Stage: stage.Name, Title: stage.Title, Does: stage.Does, Round: round, Holder: h, Sign: stage.Sign,
-		Options: stage.Options}
+	p := procedure.Opened{
+		Task:    s.id(""),
+		Stage:   stage.Name,
+		Title:   stage.Title,
+		Does:    stage.Does,
+		Round:   round,
+		Holder:  h,
+		Sign:    stage.Sign,
+		Options: stage.Options,
+	}
 	if k != nil {
 		due := k.Deadline.Due
 		p.Clock = k.Clock

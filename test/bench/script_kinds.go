@@ -31,19 +31,41 @@ func (s *script) inventForm(by procedure.Actor, community procedure.Holder) (for
 }
 
 func newElectionForm(community string, day calendar.Date) election.Form {
-	return election.Form{Community: community, Term: 7, Day: day, Chooser: election.Representatives, Mode: rules.AllVoters,
-		Chairs: 1, Vices: 1, Members: 3, Hours: "8:00 至 17:00", Stations: []election.Station{{Name: "第一投票站", Place: "党群服务中心"}}}
+	return election.Form{
+		Community: community,
+		Term:      7,
+		Day:       day,
+		Chooser:   election.Representatives,
+		Mode:      rules.AllVoters,
+		Chairs:    1,
+		Vices:     1,
+		Members:   3,
+		Hours:     "8:00 至 17:00",
+		Stations:  []election.Station{{Name: "第一投票站", Place: "党群服务中心"}},
+	}
 }
 
-// atCommunity is a case of any procedure, reduced to the notices that it must display and one of its stages at a community.
+// atCommunity is a case of any procedure, reduced to the notices that it must display and one of its
+// stages at a community.
 func (s *script) atCommunity() {
 	p, _ := catalog.Find(s.kind)
 	for _, d := range p.Displays {
-		s.add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{Notice: s.id("n"), What: d.What, Title: d.Title, Text: d.Basis.Text,
-			From: s.at, Until: calendar.DateOf(s.at).AddDays(7).String(), Least: &calendar.Period{N: 7, Unit: calendar.Day}})
+		s.add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{
+			Notice: s.id("n"),
+			What:   d.What,
+			Title:  d.Title,
+			Text:   d.Basis.Text,
+			From:   s.at,
+			Until:  calendar.DateOf(s.at).AddDays(7).String(),
+			Least:  &calendar.Period{N: 7, Unit: calendar.Day},
+		})
 	}
-	stages := slices.DeleteFunc(slices.Clone(p.Stages), func(stage procedure.Stage) bool { return len(stage.Options) == 0 })
+	stages := slices.DeleteFunc(slices.Clone(p.Stages), func(stage procedure.Stage) bool {
+		return len(stage.Options) == 0
+	})
 	if !s.stepOn(nil, stages[s.random.IntN(len(stages))], s.open, s.area.community(s.random)) {
-		s.add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{Outcome: procedure.Outcome{State: procedure.Completed}})
+		s.add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{
+			Outcome: procedure.Outcome{State: procedure.Completed},
+		})
 	}
 }

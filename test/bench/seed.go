@@ -23,8 +23,8 @@ type seeded struct {
 	took                time.Duration
 }
 
-// seedCases fills a database through the store's own way in: StartCase for the filing, Append for the whole record of a case in
-// one transaction. Six of ten cases are in 星梧区, one of seven is open.
+// seedCases fills a database through the store's own way in: StartCase for the filing, Append for the whole record of a
+// case in one transaction. Six of ten cases are in 星梧区, one of seven is open.
 func (b *bench) seedCases(ctx context.Context, s *stores.Store) (seeded, error) {
 	began := time.Now()
 	m, areas, err := b.world(ctx, s)
@@ -71,8 +71,16 @@ func publish(ctx context.Context, s *stores.Store) error {
 	for n := range 50 {
 		list.Base, list.Version = list.Version, fmt.Sprintf("2026.%d", n+3)
 		list.Why, list.Published = fmt.Sprintf("第 %d 次调整", n+1), list.Published.Add(24*time.Hour)
-		list.Items = append(slices.Clone(list.Items), procedure.ListItem{No: fmt.Sprintf("A-%d", n+1), Title: "协助" + matters[n%len(matters)],
-			Kind: "assist", Department: "示例局", Part: "协助", Frequency: "按次", Basis: "示例", Keywords: []string{matters[n%len(matters)]}})
+		list.Items = append(slices.Clone(list.Items), procedure.ListItem{
+			No:         fmt.Sprintf("A-%d", n+1),
+			Title:      "协助" + matters[n%len(matters)],
+			Kind:       "assist",
+			Department: "示例局",
+			Part:       "协助",
+			Frequency:  "按次",
+			Basis:      "示例",
+			Keywords:   []string{matters[n%len(matters)]},
+		})
 		if err := s.ImportList(ctx, list); err != nil {
 			return err
 		}

@@ -7,8 +7,8 @@ import (
 	"gongzhi/procedure/admission"
 )
 
-// fate is what has become of an invented case behind the operators' pages. An application gets the clocks and the tasks that
-// the workflow would have left. For other kinds it only sets the age.
+// fate is what has become of an invented case behind the operators' pages. An application gets the clocks and the tasks
+// that the workflow would have left. For other kinds it only sets the age.
 type fate string
 
 // The fates. The first two are in time; the others are what the detectors find, but for the last, which is over.
@@ -22,8 +22,8 @@ const (
 	declined fate = "declined" // closed: 不予受理
 )
 
-// fateOf is the fate of the i-th open case: of a thousand, 50 are late, 5 stand, 5 wait for others and 2 go in circles. The rest is in
-// time: one that has come further, with more events, where there are too few so far.
+// fateOf is the fate of the i-th open case: of a thousand, 50 are late, 5 stand, 5 wait for others and 2 go in circles.
+// The rest is in time: one that has come further, with more events, where there are too few so far.
 func fateOf(i int, behind bool) fate {
 	switch n := i % 1000; {
 	case n%20 == 0:
@@ -65,14 +65,24 @@ func (s *script) meet(by procedure.Actor) {
 		s.step(admission.StreetHearing, true, street, s.area.community(s.random), s.area.community(s.random))
 	case standing:
 		s.turn(k, review, 1, office, review.Options[1], "")
-		s.add(procedure.ClockPaused, procedure.SystemEngine, "", procedure.Clocked{Clock: k.Clock, Title: k.Title, Basis: k.Basis,
-			Deadline: k.Deadline, Ground: "supplement", Wait: procedure.Applicant})
+		s.add(procedure.ClockPaused, procedure.SystemEngine, "", procedure.Clocked{
+			Clock:    k.Clock,
+			Title:    k.Title,
+			Basis:    k.Basis,
+			Deadline: k.Deadline,
+			Ground:   "supplement",
+			Wait:     procedure.Applicant,
+		})
 		s.enter(admission.Supplement, 1)
 		s.task(nil, admission.Supplement, 1, s.seat(by))
 	case awaiting:
 		s.accepted(k)
-		s.add(procedure.WaitOpened, procedure.SystemEngine, "", procedure.Waiting{Wait: "wait#1", For: "专家评审意见", Court: "市级评审机构",
-			Basis: admission.Decision.Basis})
+		s.add(procedure.WaitOpened, procedure.SystemEngine, "", procedure.Waiting{
+			Wait:  "wait#1",
+			For:   "专家评审意见",
+			Court: "市级评审机构",
+			Basis: admission.Decision.Basis,
+		})
 	case circling:
 		s.circle(s.accepted(k))
 	case declined:
@@ -100,8 +110,8 @@ func (s *script) accepted(k *procedure.Clocked) *procedure.Clocked {
 	return s.clock(admission.DecisionClock, "审批时限", admission.Decision)
 }
 
-// circle has the joint meeting return the case to the review of the members three times. It stands with them, without a clock, so
-// that it is not late besides.
+// circle has the joint meeting return the case to the review of the members three times. It stands with them, without a
+// clock, so that it is not late besides.
 func (s *script) circle(k *procedure.Clocked) {
 	back := admission.Decision.Options[len(admission.Decision.Options)-1]
 	member := s.area.members[s.random.IntN(len(s.area.members))]
@@ -115,12 +125,22 @@ func (s *script) circle(k *procedure.Clocked) {
 }
 
 // turn is one round of a stage with one holder, who answers it.
-func (s *script) turn(k *procedure.Clocked, stage procedure.Stage, round int, h procedure.Holder, o procedure.Option, returnTo string) {
+func (s *script) turn(
+	k *procedure.Clocked, stage procedure.Stage, round int, h procedure.Holder, o procedure.Option, returnTo string,
+) {
 	s.enter(stage, round)
 	p := s.task(k, stage, round, h)
 	s.pass(1 + s.random.IntN(8))
-	s.add(procedure.TaskAnswered, s.area.actors[h], "", procedure.Answered{Task: p.Task, Stage: stage.Name, Title: stage.Title,
-		Round: round, Holder: h, Answer: o.Answer, Label: o.Label, ReturnTo: returnTo})
+	s.add(procedure.TaskAnswered, s.area.actors[h], "", procedure.Answered{
+		Task:     p.Task,
+		Stage:    stage.Name,
+		Title:    stage.Title,
+		Round:    round,
+		Holder:   h,
+		Answer:   o.Answer,
+		Label:    o.Label,
+		ReturnTo: returnTo,
+	})
 	s.add(procedure.StageLeft, procedure.SystemEngine, "",
 		procedure.Left{Stage: stage.Name, Title: stage.Title, Round: round, Answer: o.Answer, Text: o.Label})
 }

@@ -18,8 +18,8 @@ import (
 	"gongzhi/store/stores"
 )
 
-// starter starts cases of 社区工作准入 as the API does, without the API in front: what is filed is stored, sent to the engine, and what
-// comes of it is recorded. Each may have a time of its own.
+// starter starts cases of 社区工作准入 as the API does, without the API in front: what is filed is stored, sent to the
+// engine, and what comes of it is recorded. Each may have a time of its own.
 type starter struct {
 	maker  *maker
 	area   *area
@@ -45,9 +45,12 @@ func (p *place) starting(ctx context.Context, work func(s *shape, f *starter) er
 			if f.maker, err = newMaker(time.Now(), cal); err != nil {
 				return err
 			}
-			f.client, err = client.Dial(client.Options{HostPort: s.engine.HostPort(), Namespace: s.engine.Namespace(),
+			f.client, err = client.Dial(client.Options{
+				HostPort:          s.engine.HostPort(),
+				Namespace:         s.engine.Namespace(),
 				ConnectionOptions: client.ConnectionOptions{TLS: s.engine.TLS()},
-				Logger:            sdklog.NewStructuredLogger(slog.New(p.log))})
+				Logger:            sdklog.NewStructuredLogger(slog.New(p.log)),
+			})
 			if err != nil {
 				return err
 			}
@@ -58,7 +61,8 @@ func (p *place) starting(ctx context.Context, work func(s *shape, f *starter) er
 	})
 }
 
-// start starts a case that lives in a time of its own. Its formal review may take other days than the rule pack says; 0: those.
+// start starts a case that lives in a time of its own. Its formal review may take other days than the rule
+// pack says; 0: those.
 func (f *starter) start(ctx context.Context, clock procedure.Clock, days int64) (number string, err error) {
 	sc := f.maker.script(invented{seed: f.seed, index: int(f.n.Add(1)), area: f.area, kind: admission.Kind, open: true})
 	in, err := sc.filing()

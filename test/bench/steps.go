@@ -39,8 +39,11 @@ func steps(ctx context.Context, b *bench) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, s.close()) }()
-	c, err := client.Dial(client.Options{HostPort: s.engine.HostPort(), Namespace: s.engine.Namespace(),
-		ConnectionOptions: client.ConnectionOptions{TLS: s.engine.TLS()}})
+	c, err := client.Dial(client.Options{
+		HostPort:          s.engine.HostPort(),
+		Namespace:         s.engine.Namespace(),
+		ConnectionOptions: client.ConnectionOptions{TLS: s.engine.TLS()},
+	})
 	if err != nil {
 		return err
 	}
@@ -55,7 +58,8 @@ func steps(ctx context.Context, b *bench) (err error) {
 	if err != nil {
 		return err
 	}
-	fmt.Fprintln(b.out, "From one decision to the next, in the engine's history: the step is opened (with its clock and its timer), answered, closed; no reminder.")
+	fmt.Fprintln(b.out,
+		"From one decision to the next, in the engine's history: the step is opened (with its clock and its timer), answered, closed; no reminder.")
 	return b.table("step|events|required|which", [][]string{
 		row("年度清单调整 · 联席会议审定, with a period of 15 working days", dated),
 		row("拒绝未准入的工作 · 送达准入办, without a period and opened with the case", plain),
@@ -69,7 +73,12 @@ func row(name string, counted map[enumspb.EventType]int) []string {
 		sum += counted[kind]
 		which = append(which, fmt.Sprintf("%s %d", kind, counted[kind]))
 	}
-	return []string{name, fmt.Sprint(sum), fmt.Sprintf("≤ %d: %s", maxEvents, verdict(sum <= maxEvents)), strings.Join(which, ", ")}
+	return []string{
+		name,
+		fmt.Sprint(sum),
+		fmt.Sprintf("≤ %d: %s", maxEvents, verdict(sum <= maxEvents)),
+		strings.Join(which, ", "),
+	}
 }
 
 // histories plays cases and reads what they left in the engine.
@@ -104,8 +113,8 @@ func (h *histories) answer(ctx context.Context, login, number, stage, unit strin
 	return u.answer(ctx, number, stage, unit, a, "")
 }
 
-// revision counts from the end of the hearing to the end of the joint meeting's decision, which opens the publication: each step
-// costs the end of one and the beginning of the next.
+// revision counts from the end of the hearing to the end of the joint meeting's decision, which opens the publication:
+// each step costs the end of one and the beginning of the next.
 func (h *histories) revision(ctx context.Context) (map[enumspb.EventType]int, error) {
 	office, err := h.as(ctx, "office.qian")
 	if err != nil {
@@ -141,7 +150,9 @@ func (h *histories) refusal(ctx context.Context) (map[enumspb.EventType]int, err
 }
 
 // difference counts the events that an act adds to the history of a case.
-func (h *histories) difference(ctx context.Context, number string, act func() error) (map[enumspb.EventType]int, error) {
+func (h *histories) difference(
+	ctx context.Context, number string, act func() error,
+) (map[enumspb.EventType]int, error) {
 	before, err := h.count(ctx, number)
 	if err != nil {
 		return nil, err
@@ -164,7 +175,8 @@ func (h *histories) difference(ctx context.Context, number string, act func() er
 
 func (h *histories) count(ctx context.Context, number string) (map[enumspb.EventType]int, error) {
 	counted := map[enumspb.EventType]int{}
-	events := h.client.GetWorkflowHistory(ctx, procedure.WorkflowID(number), "", false, enumspb.HISTORY_EVENT_FILTER_TYPE_ALL_EVENT)
+	events := h.client.GetWorkflowHistory(ctx, procedure.WorkflowID(number), "", false,
+		enumspb.HISTORY_EVENT_FILTER_TYPE_ALL_EVENT)
 	for events.HasNext() {
 		e, err := events.Next()
 		if err != nil {

@@ -18,7 +18,8 @@ const (
 	maxSweep = 10 * time.Second
 )
 
-// begun is how many open cases are recorded and have a workflow, and how many closed ones are recorded. The others are copies.
+// begun is how many open cases are recorded and have a workflow, and how many closed ones are recorded. The
+// others are copies.
 const begun = 1_000
 
 // stuck measures the operators' pages and the detectors over very many open cases.
@@ -76,7 +77,8 @@ func (x *standstill) compareSizes(ctx context.Context) error {
 	var few, many, differing swept
 	var staff staffing
 	gone := x.real()[len(x.real())-min(5, len(x.numbers)/4):]
-	// This comes before the invented workflows, which answer no command: an appointment would wait for them until its time is up.
+	// This comes before the invented workflows, which answer no command: an appointment would wait for them
+	// until its time is up.
 	err := x.watching(ctx, func(s *shape, _ *starter) (err error) {
 		staff.few, err = x.timeAppointments(ctx, s, "0101")
 		return err
@@ -193,14 +195,18 @@ func (x *standstill) fill(ctx context.Context) error {
 		return err
 	}
 	x.loader = &loader{maker: m, store: x.store, raw: x.raw, areas: areas, mixed: true, last: map[series]int{}}
-	open, err := x.loader.load(ctx, x.bench, min(begun, x.open), func(i, events int) fate { return fateOf(i, events < eventsOpen*i) })
+	open, err := x.loader.load(ctx, x.bench, min(begun, x.open), func(i, events int) fate {
+		return fateOf(i, events < eventsOpen*i)
+	})
 	if err != nil {
 		return err
 	}
 	x.numbers = open.numbers
-	fmt.Fprintf(x.out, "%d open cases with %d events, loaded in %s\n", len(x.numbers), open.events, open.took.Round(100*time.Millisecond))
+	fmt.Fprintf(x.out, "%d open cases with %d events, loaded in %s\n",
+		len(x.numbers), open.events, open.took.Round(100*time.Millisecond))
 	// Their workflows answer no command, so the tasks of the vacant post are marked here.
-	_, err = x.raw.ExecContext(ctx, `UPDATE tasks SET body = '{"unmanned":true,' || substr(body, 2) WHERE open AND holder_unit = '0202'`)
+	_, err = x.raw.ExecContext(ctx,
+		`UPDATE tasks SET body = '{"unmanned":true,' || substr(body, 2) WHERE open AND holder_unit = '0202'`)
 	if err != nil {
 		return err
 	}
@@ -226,7 +232,8 @@ func (x *standstill) close(ctx context.Context, n int) error {
 		return err
 	}
 	x.over = done.numbers
-	fmt.Fprintf(x.out, "%d closed cases with %d events, loaded in %s\n", n, done.events, done.took.Round(100*time.Millisecond))
+	fmt.Fprintf(x.out, "%d closed cases with %d events, loaded in %s\n",
+		n, done.events, done.took.Round(100*time.Millisecond))
 	return x.addPastIncidents(ctx, done.numbers)
 }
 
@@ -251,12 +258,31 @@ func past(kind ops.Kind, first, step int, numbers []string, now time.Time) []ops
 	for i := first; i < len(numbers); i += step {
 		opened := now.AddDate(0, 0, -i%90).Add(-2 * time.Hour)
 		ended := opened.Add(time.Hour)
-		f := ops.Finding{Cause: numbers[i], Since: opened, Court: "区委社会工作部", Unit: "XW-SGB", Cases: []ops.Affected{{Number: numbers[i]}}}
+		f := ops.Finding{
+			Cause: numbers[i],
+			Since: opened,
+			Court: "区委社会工作部",
+			Unit:  "XW-SGB",
+			Cases: []ops.Affected{{Number: numbers[i]}},
+		}
 		f.Sentence.Text = "区委社会工作部（准入办）超期 1 个工作日未办「形式审查」。"
-		list = append(list, ops.Change{New: true, Found: true,
-			Incident: ops.Incident{Kind: kind, State: ops.Resolved, Version: 2, Opened: opened, Seen: ended, Ended: &ended, How: "原因已消除",
-				Times: 1, Count: 1, Finding: f},
-			History: []ops.Entry{{At: opened, What: ops.Opened}, {At: ended, What: ops.Ended}}})
+		list = append(list, ops.Change{
+			New:   true,
+			Found: true,
+			Incident: ops.Incident{
+				Kind:    kind,
+				State:   ops.Resolved,
+				Version: 2,
+				Opened:  opened,
+				Seen:    ended,
+				Ended:   &ended,
+				How:     "原因已消除",
+				Times:   1,
+				Count:   1,
+				Finding: f,
+			},
+			History: []ops.Entry{{At: opened, What: ops.Opened}, {At: ended, What: ops.Ended}},
+		})
 	}
 	return list
 }
@@ -269,8 +295,16 @@ func (x *standstill) repeatFaults(ctx context.Context) error {
 		if i >= 37 {
 			text = fmt.Sprintf("trouble %c", 'A'+i)
 		}
-		err := x.store.NoteFault(ctx, record.Fault{Case: x.numbers[i], Run: "r", Activity: "1", Type: "Record", Attempt: 9, Error: text,
-			First: now.Add(-time.Hour), Last: now.Add(24 * time.Hour)}) // as if renewed all the time
+		err := x.store.NoteFault(ctx, record.Fault{
+			Case:     x.numbers[i],
+			Run:      "r",
+			Activity: "1",
+			Type:     "Record",
+			Attempt:  9,
+			Error:    text,
+			First:    now.Add(-time.Hour),
+			Last:     now.Add(24 * time.Hour),
+		}) // as if renewed all the time
 		if err != nil {
 			return err
 		}
@@ -278,7 +312,8 @@ func (x *standstill) repeatFaults(ctx context.Context) error {
 	return nil
 }
 
-// undelivered lets 500 of the messages out, to somebody who wants them over a channel that is not set up. The others count as told.
+// undelivered lets 500 of the messages out, to somebody who wants them over a channel that is not set up. The
+// others count as told.
 func (x *standstill) undelivered(ctx context.Context) error {
 	choice := notify.DefaultQuietHours()
 	choice.Channels, choice.Address = []notify.Channel{notify.Mail}, "office@example.cn"

@@ -16,7 +16,9 @@ import (
 // timeChores runs the housekeeping workflow once, and prints how long it took.
 func (x *standstill) timeChores(ctx context.Context, s *shape) error {
 	c, err := client.NewClientFromExisting(x.engine.client, client.Options{
-		Namespace: config.SweepsNamespace(s.engine.Namespace()), Logger: sdklog.NewStructuredLogger(slog.New(x.log))})
+		Namespace: config.SweepsNamespace(s.engine.Namespace()),
+		Logger:    sdklog.NewStructuredLogger(slog.New(x.log)),
+	})
 	if err != nil {
 		return err
 	}

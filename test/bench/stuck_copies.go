@@ -30,10 +30,12 @@ func (x *standstill) grow(ctx context.Context) error {
 	}
 	jobs := []func() error{
 		func() error {
-			return x.raw.copyTables(ctx, "chains", "events", "commands", "filings", "private_keys", "cases", "case_words")
+			return x.raw.copyTables(ctx, "chains", "events", "commands", "filings", "private_keys", "cases",
+				"case_words")
 		},
 		func() error {
-			return x.raw.copyTables(ctx, "tasks", "deadlines", "waits", "spells", "case_holders", "case_areas", "notices", "stages")
+			return x.raw.copyTables(ctx, "tasks", "deadlines", "waits", "spells", "case_holders", "case_areas",
+				"notices", "stages")
 		},
 		func() error {
 			return errors.Join(list(ctx, x.dir, listRunning, open), list(ctx, x.dir, listDone, closed))
@@ -83,7 +85,8 @@ func (x *standstill) addTwins(ctx context.Context, originals []string, total int
 	return twins, tx.Commit()
 }
 
-// copyTables copies the rows of each original for its twins. Filings, first events and stages are copied only where a sweep reads them.
+// copyTables copies the rows of each original for its twins. Filings, first events and stages are copied only where a
+// sweep reads them.
 func (r *rawDB) copyTables(ctx context.Context, tables ...string) error {
 	for _, table := range tables {
 		rows, err := r.QueryContext(ctx, "SELECT * FROM "+table+" LIMIT 0")
@@ -98,7 +101,8 @@ func (r *rawDB) copyTables(ctx context.Context, tables ...string) error {
 			switch {
 			case name == "command", name == "id" && table == "commands":
 				columns[i] = name + " || twin"
-			case name == "words", name == "secret": // a key opens only its own case, so a copy's private fields count as erased
+			case name == "words", name == "secret":
+				// a key opens only its own case, so a copy's private fields count as erased
 				columns[i] = "''"
 			case slices.Contains([]string{"number", "case_number", "id", "body"}, name):
 				columns[i] = "replace(" + name + ", original, twin)"
@@ -117,7 +121,8 @@ func (r *rawDB) copyTables(ctx context.Context, tables ...string) error {
 		case "commands", "filings", "private_keys":
 			condition += isRead
 		}
-		statement := fmt.Sprintf("INSERT INTO %s SELECT %s FROM twins CROSS JOIN %[1]s WHERE %[3]s", table, strings.Join(columns, ", "), condition)
+		statement := fmt.Sprintf("INSERT INTO %s SELECT %s FROM twins CROSS JOIN %[1]s WHERE %[3]s",
+			table, strings.Join(columns, ", "), condition)
 		if _, err := r.ExecContext(ctx, statement); err != nil {
 			return fmt.Errorf("copy %s: %w", table, err)
 		}

@@ -20,8 +20,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// The workflows of invented cases: nothing ever happens in them. They are on a queue of their own and begin in ten days, so that the
-// engine keeps each as a workflow that is open and waits for a timer.
+// The workflows of invented cases: nothing ever happens in them. They are on a queue of their own and begin in ten
+// days, so that the engine keeps each as a workflow that is open and waits for a timer.
 const (
 	idleQueue = "bench-idle"
 	idleFor   = 10 * 24 * time.Hour
@@ -34,8 +34,12 @@ type idle struct {
 }
 
 func startIdle(e *embedded.Server, log slog.Handler) (*idle, error) {
-	c, err := client.Dial(client.Options{HostPort: e.HostPort(), Namespace: e.Namespace(),
-		ConnectionOptions: client.ConnectionOptions{TLS: e.TLS()}, Logger: sdklog.NewStructuredLogger(slog.New(log))})
+	c, err := client.Dial(client.Options{
+		HostPort:          e.HostPort(),
+		Namespace:         e.Namespace(),
+		ConnectionOptions: client.ConnectionOptions{TLS: e.TLS()},
+		Logger:            sdklog.NewStructuredLogger(slog.New(log)),
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -54,11 +58,16 @@ func (i *idle) close() {
 	i.client.Close()
 }
 
-// begin starts the workflows of cases and waits until the engine lists them all. The first ones fail at once, all for the same cause.
+// begin starts the workflows of cases and waits until the engine lists them all. The first ones fail at once, all
+// for the same cause.
 func (i *idle) begin(ctx context.Context, numbers []string, ill int) error {
 	many := &bench{options: options{clients: 32}}
 	err := many.together(ctx, len(numbers), func(ctx context.Context, _, n int) error {
-		o := client.StartWorkflowOptions{ID: procedure.WorkflowID(numbers[n]), TaskQueue: idleQueue, StartDelay: idleFor}
+		o := client.StartWorkflowOptions{
+			ID:         procedure.WorkflowID(numbers[n]),
+			TaskQueue:  idleQueue,
+			StartDelay: idleFor,
+		}
 		kind := "idle"
 		if n < ill {
 			kind, o.StartDelay = "ill", 0
@@ -114,8 +123,8 @@ const (
 	listDone    = 2
 )
 
-// list adds workflows to the list of an engine that does not run. To run as many would take an hour: the rows are copies of one that is
-// there, under other names.
+// list adds workflows to the list of an engine that does not run. To run as many would take an hour: the rows are
+// copies of one that is there, under other names.
 func list(ctx context.Context, dir string, status int, names []string) (err error) {
 	db, err := openRaw("sqlite:"+filepath.Join(dir, "temporal.db"), 1)
 	if err != nil {

@@ -17,9 +17,25 @@ import (
 
 // stuckPages are the pages of whoever watches over what stands still.
 var stuckPages = []page{
-	{"list", []string{"/incidents", "/incidents?limit=200", "/incidents?state=assigned", "/incidents?state=all", "/incidents?state=resolved"}},
-	{"list: filters", []string{"/incidents?kind=overdue", "/incidents?kind=silent", "/incidents?unit={unit}", "/incidents?case={case}",
-		"/incidents?assignee=me", "/incidents?text=" + url.QueryEscape("形式审查"), "/incidents?text=" + url.QueryEscape("没有这样的")}},
+	{
+		"list",
+		[]string{
+			"/incidents", "/incidents?limit=200", "/incidents?state=assigned", "/incidents?state=all",
+			"/incidents?state=resolved",
+		},
+	},
+	{
+		"list: filters",
+		[]string{
+			"/incidents?kind=overdue",
+			"/incidents?kind=silent",
+			"/incidents?unit={unit}",
+			"/incidents?case={case}",
+			"/incidents?assignee=me",
+			"/incidents?text=" + url.QueryEscape("形式审查"),
+			"/incidents?text=" + url.QueryEscape("没有这样的"),
+		},
+	},
 	{"list: counts, trend", []string{"/incidents/counts"}},
 	{"list: saved views", []string{"/views", "/views?page=ops"}},
 	{"incident", []string{"/incidents/{incident}", "/incidents/{large}"}},
@@ -31,9 +47,21 @@ var stuckPages = []page{
 	{"health: queues, database, engine", []string{"/ops/health"}},
 	{"desk: duties", []string{"/duties", "/duties?box=overdue"}},
 	{"second opinions, batches", []string{"/remedies", "/batches"}},
-	{"board of deadlines", []string{"/board/deadlines", "/board/deadlines?days=60", "/board/deadlines?unit=XW-01",
-		"/board/deadlines/tasks?column=overdue", "/board/deadlines/tasks?column=undated", "/board/deadlines/tasks?column={day}"}},
-	{"figures of a quarter", []string{"/reports/performance", "/reports/performance?kind=admission", "/reports/performance?unit=XW-SGB"}},
+	{
+		"board of deadlines",
+		[]string{
+			"/board/deadlines",
+			"/board/deadlines?days=60",
+			"/board/deadlines?unit=XW-01",
+			"/board/deadlines/tasks?column=overdue",
+			"/board/deadlines/tasks?column=undated",
+			"/board/deadlines/tasks?column={day}",
+		},
+	},
+	{
+		"figures of a quarter",
+		[]string{"/reports/performance", "/reports/performance?kind=admission", "/reports/performance?unit=XW-SGB"},
+	},
 }
 
 // watchmen are those who look at these pages.
@@ -72,7 +100,14 @@ func (x *standstill) pages(ctx context.Context, s *shape) error {
 
 // find is what somebody who watches sees.
 func (x *standstill) find(ctx context.Context, u *user) (things, error) {
-	t := things{"{incident}": nil, "{large}": nil, "{case}": nil, "{unit}": {demo.District, "XW-SGB", "XW-01", "0202"}, "{begun}": nil, "{day}": nil}
+	t := things{
+		"{incident}": nil,
+		"{large}":    nil,
+		"{case}":     nil,
+		"{unit}":     {demo.District, "XW-SGB", "XW-01", "0202"},
+		"{begun}":    nil,
+		"{day}":      nil,
+	}
 	for i := range 7 {
 		t["{day}"] = append(t["{day}"], calendar.DateOf(time.Now()).AddDays(i+1).String())
 	}

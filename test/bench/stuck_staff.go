@@ -33,7 +33,12 @@ func (x *standstill) timeAppointments(ctx context.Context, s *shape, community s
 		return nil, err
 	}
 	defer admin.close()
-	appointment := map[string]any{"user": "sq0202.zou", "unit": community, "role": procedure.GridWorker, "from": "2026-01-01"}
+	appointment := map[string]any{
+		"user": "sq0202.zou",
+		"unit": community,
+		"role": procedure.GridWorker,
+		"from": "2026-01-01",
+	}
 	for range appointmentsEach {
 		var post record.Post
 		began := time.Now()
@@ -51,14 +56,28 @@ func (x *standstill) timeAppointments(ctx context.Context, s *shape, community s
 // countWaiting returns how many cases wait for the post that is filled.
 func (x *standstill) countWaiting() int { return min(mostWaiting, x.open) }
 
-// fillPost files real cases in a new district without an admission office, and then fills that post in the store, as an import from
-// the command line does. It returns the number of sweeps after which the post has all its tasks.
+// fillPost files real cases in a new district without an admission office, and then fills that post in the store, as an
+// import from the command line does. It returns the number of sweeps after which the post has all its tasks.
 func (x *standstill) fillPost(ctx context.Context, f *starter) (sweeps int, _ error) {
 	const district, department, login = "ZZ", "ZZ-B1", "zz.clerk" // its cases are the last by number
 	for _, u := range []record.Unit{
 		{Code: district, Name: "示例区", Level: procedure.District, District: district, Parent: "YT", Path: "/YT/ZZ/"},
-		{Code: department, Name: "示例局", Level: procedure.Department, District: district, Parent: district, Path: "/YT/ZZ/ZZ-B1/"},
-		{Code: "ZZ-BG", Name: "示例准入办", Level: procedure.Department, District: district, Parent: district, Path: "/YT/ZZ/ZZ-BG/"},
+		{
+			Code:     department,
+			Name:     "示例局",
+			Level:    procedure.Department,
+			District: district,
+			Parent:   district,
+			Path:     "/YT/ZZ/ZZ-B1/",
+		},
+		{
+			Code:     "ZZ-BG",
+			Name:     "示例准入办",
+			Level:    procedure.Department,
+			District: district,
+			Parent:   district,
+			Path:     "/YT/ZZ/ZZ-BG/",
+		},
 	} {
 		if err := x.store.SaveUnit(ctx, u); err != nil {
 			return 0, err
@@ -75,7 +94,8 @@ func (x *standstill) fillPost(ctx context.Context, f *starter) (sweeps int, _ er
 	}
 	areAllTasks := func(condition string) (bool, error) {
 		var n int
-		err := x.raw.QueryRowContext(ctx, "SELECT count(*) FROM tasks WHERE case_number > 'ZZ' AND open AND "+condition).Scan(&n)
+		err := x.raw.QueryRowContext(ctx,
+			"SELECT count(*) FROM tasks WHERE case_number > 'ZZ' AND open AND "+condition).Scan(&n)
 		return n == x.countWaiting(), err
 	}
 	err := eventually(ctx, time.Minute, func() (bool, error) { return areAllTasks(`body LIKE '%"unmanned":true%'`) })
@@ -107,6 +127,11 @@ func (x *standstill) printStaffing(s staffing) error {
 	return x.table("changes of staff|open|measured|required", [][]string{
 		{"an appointment, p50 s", strconv.Itoa(len(x.real())), secs(few), ""},
 		{"an appointment, p50 s", all, secs(many), "at most twice that: " + verdict(many <= 2*few)},
-		{fmt.Sprintf("sweeps until a filled post has its %d tasks", x.countWaiting()), all, sweeps, "at most 2: " + verdict(s.sweeps <= 2)},
+		{
+			fmt.Sprintf("sweeps until a filled post has its %d tasks", x.countWaiting()),
+			all,
+			sweeps,
+			"at most 2: " + verdict(s.sweeps <= 2),
+		},
 	})
 }

@@ -44,8 +44,8 @@ type swept struct {
 	timedOut bool
 }
 
-// noteDetectors keeps the slow detectors of a sweep. One that timed out misses the target, which depends on the machine. Any other
-// failure is an error.
+// noteDetectors keeps the slow detectors of a sweep. One that timed out misses the target, which depends on the
+// machine. Any other failure is an error.
 func (s *swept) noteDetectors(runs []opsapi.RunView) error {
 	var parts []string
 	timedOutBefore := s.timedOut
@@ -101,11 +101,16 @@ func (x *standstill) sweeps(ctx context.Context) (swept, error) {
 	return out, nil
 }
 
-// sweep asks for one sweep and waits until it is done. The API waits for ten seconds at most, and a second request would start another
-// sweep, so the end of a longer one is read from the store.
+// sweep asks for one sweep and waits until it is done. The API waits for ten seconds at most, and a second request
+// would start another sweep, so the end of a longer one is read from the store.
 func (x *standstill) sweep(ctx context.Context) (time.Duration, error) {
 	began := time.Now()
-	r, err := x.operator.Send(ctx, apiclient.Request{Method: http.MethodPost, Path: "/incidents/sweep", Key: rand.Text(), Body: map[string]any{}})
+	r, err := x.operator.Send(ctx, apiclient.Request{
+		Method: http.MethodPost,
+		Path:   "/incidents/sweep",
+		Key:    rand.Text(),
+		Body:   map[string]any{},
+	})
 	if err != nil {
 		return 0, err
 	}
@@ -122,13 +127,27 @@ func (x *standstill) sweep(ctx context.Context) (time.Duration, error) {
 func (x *standstill) printSweeps(few, many, differing swept, gone int) error {
 	row := func(name string, s swept) []string {
 		worst := max(s.first, s.took.at(100))
-		return []string{name, strconv.Itoa(s.open), strconv.Itoa(s.closed), secs(s.first), secs(s.took.at(50)), secs(s.took.at(100)),
-			fmt.Sprintf("< %s: %s", maxSweep, verdict(worst < maxSweep && !s.timedOut)), s.slow}
+		return []string{
+			name,
+			strconv.Itoa(s.open),
+			strconv.Itoa(s.closed),
+			secs(s.first),
+			secs(s.took.at(50)),
+			secs(s.took.at(100)),
+			fmt.Sprintf("< %s: %s", maxSweep, verdict(worst < maxSweep && !s.timedOut)),
+			s.slow,
+		}
 	}
-	fmt.Fprintf(x.out, "\nA sweep: POST /incidents/sweep until it is done, with all that it stores; %d, one after the other. The first one\n"+
-		"is that of the program's start, and finds everything anew.\n", sweepsEach)
+	fmt.Fprintf(
+		x.out,
+		"\nA sweep: POST /incidents/sweep until it is done, with all that it stores; %d, one after the other. The first one\n"+
+			"is that of the program's start, and finds everything anew.\n",
+		sweepsEach,
+	)
 	return x.table("sweeps|open|closed|first s|p50 s|max s|required|detectors that took 20 ms and more, ms", [][]string{
-		row("few cases", few), row("all cases", many), row(fmt.Sprintf("%d workflows are gone: every case is compared", gone), differing),
+		row("few cases", few),
+		row("all cases", many),
+		row(fmt.Sprintf("%d workflows are gone: every case is compared", gone), differing),
 	})
 }
 

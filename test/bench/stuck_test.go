@@ -18,8 +18,8 @@ import (
 	"gongzhi/server/opsapi"
 )
 
-// TestFatesAreWhatTheDetectorsFind proves that the troubles behind the operators' pages are there, as many as promised and no others,
-// and that the loaded records are whole.
+// TestFatesAreWhatTheDetectorsFind proves that the troubles behind the operators' pages are there, as many as promised
+// and no others, and that the loaded records are whole.
 func TestFatesAreWhatTheDetectorsFind(t *testing.T) {
 	t.Parallel()
 	ctx := t.Context()
@@ -55,7 +55,8 @@ func TestFatesAreWhatTheDetectorsFind(t *testing.T) {
 	require.Len(t, late, 50)
 	silent, err := s.PastExpectedAt(ctx, time.Now())
 	require.NoError(t, err)
-	silent = slices.DeleteFunc(silent, func(i awaited.Item) bool { return i.Stage == "joint-review" }) // the circling ones have no clock
+	// the circling ones have no clock
+	silent = slices.DeleteFunc(silent, func(i awaited.Item) bool { return i.Stage == "joint-review" })
 	require.Len(t, silent, 10, "five corrections and five outside bodies")
 	circles, err := s.Circles(ctx, 3)
 	require.NoError(t, err)
@@ -87,7 +88,13 @@ func TestAReminderEarlyTwiceOrMissingIsNoticed(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			r := &ladder{due: map[string]bool{"a": true, "b": true}, seen: map[string]int{}, nine: nine, fires: fires, speed: 1}
+			r := &ladder{
+				due:   map[string]bool{"a": true, "b": true},
+				seen:  map[string]int{},
+				nine:  nine,
+				fires: fires,
+				speed: 1,
+			}
 			r.note(c.changes, fires.Add(time.Minute)) // all have had their second
 			if c.wants == "" {
 				require.NoError(t, r.result.check())
@@ -100,10 +107,19 @@ func TestAReminderEarlyTwiceOrMissingIsNoticed(t *testing.T) {
 
 func TestAFaultThatIsNotSeenMisses(t *testing.T) {
 	t.Parallel()
-	for took, wants := range map[time.Duration]string{0: "all seen (1 are not): misses", maxUnseen: "all seen (0 are not): meets", maxUnseen + time.Second: "all seen (0 are not): misses"} {
+	for took, wants := range map[time.Duration]string{
+		0:                       "all seen (1 are not): misses",
+		maxUnseen:               "all seen (0 are not): meets",
+		maxUnseen + time.Second: "all seen (0 are not): misses",
+	} {
 		var out bytes.Buffer
-		x := &breaker{place: &place{bench: &bench{out: &out}}, done: []broken{
-			{fault: fault{name: "one", kind: ops.Code}, took: took}, {fault: fault{name: "two", kind: ops.Code}, took: time.Second}}}
+		x := &breaker{
+			place: &place{bench: &bench{out: &out}},
+			done: []broken{
+				{fault: fault{name: "one", kind: ops.Code}, took: took},
+				{fault: fault{name: "two", kind: ops.Code}, took: time.Second},
+			},
+		}
 		require.NoError(t, x.print())
 		require.Contains(t, out.String(), wants, took)
 	}
@@ -113,14 +129,18 @@ func TestADetectorThatTimesOutMisses(t *testing.T) {
 	t.Parallel()
 	quick := swept{took: sample{time.Second}}
 	late := quick
-	require.NoError(t, late.noteDetectors([]opsapi.RunView{{Kind: ops.Disagree, TookMS: 900, Error: "list: deadline exceeded"}}))
+	require.NoError(t, late.noteDetectors([]opsapi.RunView{
+		{Kind: ops.Disagree, TookMS: 900, Error: "list: deadline exceeded"},
+	}))
 	require.NoError(t, late.noteDetectors(nil), "a later sweep does not hide it")
 	var out bytes.Buffer
 	x := &standstill{place: &place{bench: &bench{out: &out}}}
 	require.NoError(t, x.printSweeps(quick, late, quick, 5))
 	require.Regexp(t, `(?m)^few cases .*meets`, out.String())
 	require.Regexp(t, `(?m)^all cases .*misses +disagree TIMED OUT after 900`, out.String())
-	require.ErrorContains(t, late.noteDetectors([]opsapi.RunView{{Kind: ops.Code, Error: "no such table"}}), "no such table")
+	require.ErrorContains(t, late.noteDetectors([]opsapi.RunView{
+		{Kind: ops.Code, Error: "no such table"},
+	}), "no such table")
 }
 
 func TestEventuallyEndsWithTheFirstError(t *testing.T) {
@@ -128,6 +148,8 @@ func TestEventuallyEndsWithTheFirstError(t *testing.T) {
 	asked := 0
 	require.NoError(t, eventually(t.Context(), time.Minute, func() (bool, error) { asked++; return asked == 2, nil }))
 	require.Equal(t, 2, asked)
-	require.ErrorIs(t, eventually(t.Context(), time.Minute, func() (bool, error) { return false, context.Canceled }), context.Canceled)
-	require.ErrorContains(t, eventually(t.Context(), time.Nanosecond, func() (bool, error) { return false, nil }), "in time")
+	require.ErrorIs(t, eventually(t.Context(), time.Minute, func() (bool, error) { return false, context.Canceled }),
+		context.Canceled)
+	require.ErrorContains(t,
+		eventually(t.Context(), time.Nanosecond, func() (bool, error) { return false, nil }), "in time")
 }

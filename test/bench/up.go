@@ -66,17 +66,28 @@ func ups(ctx context.Context, b *bench) error {
 			return err
 		}
 	}
-	fmt.Fprintf(b.out, "%d open cases of 社区工作准入, each with a task, a clock and a timer. Ready: /readyz answers. Demonstration data, virtual time.\n", b.open)
+	fmt.Fprintf(b.out,
+		"%d open cases of 社区工作准入, each with a task, a clock and a timer. Ready: /readyz answers. Demonstration data, virtual time.\n",
+		b.open)
 	fmt.Fprintf(b.out, "first start on an empty folder: %d ms\n", empty.Milliseconds())
 	return b.table("figure|value|required", [][]string{
-		{fmt.Sprintf("ready on the existing folder, %d starts: min / median / max ms", len(starts)),
-			fmt.Sprintf("%d / %d / %d", starts.at(0).Milliseconds(), starts.at(50).Milliseconds(), starts.at(100).Milliseconds()),
-			fmt.Sprintf("< %s: %s", maxStart, verdict(starts.at(100) < maxStart))},
-		{fmt.Sprintf("memory %s after the cases were filed: resident / anonymous MiB", b.rest), worked.String(),
-			fmt.Sprintf("≤ %d: %s", maxWorked, verdict(worked.rss <= maxWorked))},
+		{
+			fmt.Sprintf("ready on the existing folder, %d starts: min / median / max ms", len(starts)),
+			fmt.Sprintf("%d / %d / %d",
+				starts.at(0).Milliseconds(), starts.at(50).Milliseconds(), starts.at(100).Milliseconds()),
+			fmt.Sprintf("< %s: %s", maxStart, verdict(starts.at(100) < maxStart)),
+		},
+		{
+			fmt.Sprintf("memory %s after the cases were filed: resident / anonymous MiB", b.rest),
+			worked.String(),
+			fmt.Sprintf("≤ %d: %s", maxWorked, verdict(worked.rss <= maxWorked)),
+		},
 		{"… the peak while they were filed, MiB", strconv.Itoa(worked.peak), ""},
-		{fmt.Sprintf("memory %s after the last start: resident / anonymous MiB", b.rest), fresh.String(),
-			fmt.Sprintf("≤ %d: %s", maxResting, verdict(fresh.rss <= maxResting))},
+		{
+			fmt.Sprintf("memory %s after the last start: resident / anonymous MiB", b.rest),
+			fresh.String(),
+			fmt.Sprintf("≤ %d: %s", maxResting, verdict(fresh.rss <= maxResting)),
+		},
 	})
 }
 
@@ -88,7 +99,8 @@ var packageOf = map[string]string{
 	"engine":         "./test/system/cmd/engine",
 }
 
-// program returns the path of a program. It builds the program from this checkout unless the folder of -programs has it.
+// program returns the path of a program. It builds the program from this checkout unless the folder of
+// -programs has it.
 func (b *bench) program(ctx context.Context, name string) (_ string, err error) {
 	for _, dir := range []string{b.programs, b.dir} {
 		path := filepath.Join(dir, name)

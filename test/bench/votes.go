@@ -86,8 +86,15 @@ func estate(n int) []ballot.Line {
 	lines := make([]ballot.Line, n)
 	for i := range lines {
 		name := "示例-业主" + strconv.Itoa(i+1)
-		lines[i] = ballot.Line{Code: fmt.Sprintf("%07d", i+1), Building: building(i + 1), Use: rules.Residential, Area: homeArea,
-			AreaSource: "register", Owners: []ballot.Owner{{Name: name, ID: fmt.Sprintf("990101********%04d", i%10_000)}}, Delivered: true}
+		lines[i] = ballot.Line{
+			Code:       fmt.Sprintf("%07d", i+1),
+			Building:   building(i + 1),
+			Use:        rules.Residential,
+			Area:       homeArea,
+			AreaSource: "register",
+			Owners:     []ballot.Owner{{Name: name, ID: fmt.Sprintf("990101********%04d", i%10_000)}},
+			Delivered:  true,
+		}
 	}
 	return lines
 }
@@ -111,7 +118,8 @@ func (l *laps) lap(name string) {
 	l.last = now
 }
 
-// pollSecret returns the secret of a poll. The product derives it from the key of the case, and checks the signatures of an export with it.
+// pollSecret returns the secret of a poll. The product derives it from the key of the case, and checks the signatures
+// of an export with it.
 func pollSecret(ctx context.Context, s *stores.Store, number string) (ballot.Secret, error) {
 	key, err := s.CaseKey(ctx, number, "")
 	return ballot.Secret(key), err
@@ -120,12 +128,18 @@ func pollSecret(ctx context.Context, s *stores.Store, number string) (ballot.Sec
 // acts returns the activities of a vote. Time is real until the close, which comes when the bench wants it.
 func acts(s *stores.Store, secret ballot.Secret, l *laps) *ballot.Activities {
 	checkpointer := &ballot.Checkpointer{Store: pollstore.New(s.Core), Secret: secret, Now: time.Now}
-	return &ballot.Activities{Store: pollstore.New(s.Core), Secret: secret, Clock: same, Now: time.Now, Checkpoint: func(ctx context.Context, number string) error {
-		l.lap("close")
-		_, err := checkpointer.Checkpoint(ctx, number)
-		l.lap("checkpoint")
-		return err
-	}}
+	return &ballot.Activities{
+		Store:  pollstore.New(s.Core),
+		Secret: secret,
+		Clock:  same,
+		Now:    time.Now,
+		Checkpoint: func(ctx context.Context, number string) error {
+			l.lap("close")
+			_, err := checkpointer.Checkpoint(ctx, number)
+			l.lap("checkpoint")
+			return err
+		},
+	}
 }
 
 func same(t time.Time) time.Time { return t }
@@ -133,8 +147,8 @@ func same(t time.Time) time.Time { return t }
 // window is open now and a day longer.
 const window = 24 * time.Hour
 
-// openPoll makes a vote of n owners and opens it, as the workflow does: the roll comes in, is frozen, the window is opened.
-// It returns the secret of the poll.
+// openPoll makes a vote of n owners and opens it, as the workflow does: the roll comes in, is frozen, the window is
+// opened. It returns the secret of the poll.
 func openPoll(ctx context.Context, s *stores.Store, number string, n int, l *laps) (ballot.Secret, error) {
 	secret, err := pollSecret(ctx, s, number)
 	if err != nil {
@@ -149,9 +163,18 @@ func openPollWith(ctx context.Context, s *stores.Store, secret ballot.Secret, nu
 		return err
 	}
 	a := acts(s, secret, l)
-	terms := ballot.Terms{Number: number, District: demo.District, Unit: organiserUnit(), LegalKind: ballot.Owners278, Title: "外墙与屋面改造",
-		Question: "是否同意《外墙与屋面改造方案》？", Estate: "示例花园", Rule: rule, Revisable: true,
-		Options: rules.RollOptions{Counting: rules.ByOwner, BuyerKey: rules.ExactSet}}
+	terms := ballot.Terms{
+		Number:    number,
+		District:  demo.District,
+		Unit:      organiserUnit(),
+		LegalKind: ballot.Owners278,
+		Title:     "外墙与屋面改造",
+		Question:  "是否同意《外墙与屋面改造方案》？",
+		Estate:    "示例花园",
+		Rule:      rule,
+		Revisable: true,
+		Options:   rules.RollOptions{Counting: rules.ByOwner, BuyerKey: rules.ExactSet},
+	}
 	if err := a.PreparePoll(ctx, terms); err != nil {
 		return err
 	}
@@ -173,8 +196,14 @@ func openPollWith(ctx context.Context, s *stores.Store, secret ballot.Secret, nu
 
 func addRoll(ctx context.Context, s *stores.Store, number string, n int) error {
 	lines := estate(n)
-	_, err := pollstore.New(s.Core).AddRoll(ctx, number, lines, ballot.RollVersion{Fingerprint: ballot.Fingerprint(lines), Voters: n,
-		Total: rules.Weight{Heads: int64(n), Area: int64(n) * homeArea}, Why: "导入", By: "示例-度量", At: time.Now()})
+	_, err := pollstore.New(s.Core).AddRoll(ctx, number, lines, ballot.RollVersion{
+		Fingerprint: ballot.Fingerprint(lines),
+		Voters:      n,
+		Total:       rules.Weight{Heads: int64(n), Area: int64(n) * homeArea},
+		Why:         "导入",
+		By:          "示例-度量",
+		At:          time.Now(),
+	})
 	return err
 }
 
@@ -193,7 +222,11 @@ func choice(voter int) ballot.Choice {
 func expected(n int, all int) rules.Totals {
 	t := rules.Totals{Counting: rules.ByOwner, All: rules.Weight{Heads: int64(all), Area: int64(all) * homeArea}}
 	for voter := 1; voter <= n; voter++ {
-		w := map[ballot.Choice]*rules.Weight{ballot.Yes: &t.Yes, ballot.No: &t.No, ballot.Abstain: &t.Abstain}[choice(voter)]
+		w := map[ballot.Choice]*rules.Weight{
+			ballot.Yes:     &t.Yes,
+			ballot.No:      &t.No,
+			ballot.Abstain: &t.Abstain,
+		}[choice(voter)]
 		w.Heads, w.Area = w.Heads+1, w.Area+homeArea
 	}
 	return t

@@ -24,8 +24,8 @@ import (
 // bareNumber is the poll of the bare side.
 const bareNumber = "BARE"
 
-// bareVotes commits the rows of ballots without anything around them, in a database of its own on the same server or disk. Its
-// schema, its roll and its settings are the product's.
+// bareVotes commits the rows of ballots without anything around them, in a database of its own on the same server or
+// disk. Its schema, its roll and its settings are the product's.
 type bareVotes struct {
 	db      *rawDB
 	pgbench string // empty: this process commits by itself
@@ -63,8 +63,8 @@ func (v *voting) bareVotes(ctx context.Context, total int) (_ *bareVotes, err er
 	if err = errors.Join(err, analyse(ctx, address)); err != nil {
 		return nil, err
 	}
-	p.leaf = ballot.LeafText(bareNumber, secret.Pseudonym(bareNumber, "1"), 1, ballot.Yes, rules.Weight{Heads: 1, Area: homeArea},
-		ballot.Web, time.Now(), "cc278.special")
+	p.leaf = ballot.LeafText(bareNumber, secret.Pseudonym(bareNumber, "1"), 1, ballot.Yes,
+		rules.Weight{Heads: 1, Area: homeArea}, ballot.Web, time.Now(), "cc278.special")
 	if v.split {
 		p.dsn, p.pgbench = address, findPgbench()
 	}
@@ -124,7 +124,8 @@ const (
  WHERE poll = '` + bareNumber + `' AND no = {no} AND n = 0`
 	bareSum = `UPDATE poll_sums SET yes_voters = yes_voters + 1, yes_heads = yes_heads + 1, yes_area = yes_area + 8000
  WHERE poll = '` + bareNumber + `' AND building = {building}`
-	barePoll = `UPDATE polls SET leaves = leaves + 1, ballots = ballots + 1, web = web + 1, last_at = last_at + 1 WHERE number = '` + bareNumber + `'`
+	barePoll = `UPDATE polls SET leaves = leaves + 1, ballots = ballots + 1, web = web + 1, last_at = last_at + 1 WHERE number = '` +
+		bareNumber + `'`
 )
 
 func bareStatements(shared bool) []string {
@@ -141,7 +142,8 @@ func (p *bareVotes) bench(ctx context.Context, shared bool, first, n int) (pace,
 		"{request}", "encode(sha256((:v)::text::bytea), 'hex')", "{tracker}", "upper(substr(md5((:v)::text), 1, 16))",
 		// A colon would be a variable.
 		"{text}", "E'"+strings.ReplaceAll(strings.ReplaceAll(p.leaf, ":", "-"), "\n", `\n`)+"'")
-	script := "\\set n :n + 1\n\\set v :first + :client_id * :each + :n\n\\set b (:v - 1) / " + strconv.Itoa(homesEach) + " + 1\nBEGIN;\n"
+	script := "\\set n :n + 1\n\\set v :first + :client_id * :each + :n\n\\set b (:v - 1) / " +
+		strconv.Itoa(homesEach) + " + 1\nBEGIN;\n"
 	for _, s := range bareStatements(shared) {
 		script += fill.Replace(strings.ReplaceAll(s, "\n", "")) + ";\n"
 	}
@@ -150,9 +152,19 @@ func (p *bareVotes) bench(ctx context.Context, shared bool, first, n int) (pace,
 		return pace{}, err
 	}
 	each := strconv.Itoa(n / voteClients)
-	cmd := exec.CommandContext(ctx, p.pgbench, "--no-vacuum", "--protocol=prepared", "--client="+strconv.Itoa(voteClients),
-		"--jobs="+strconv.Itoa(min(runtime.NumCPU(), voteClients)), "--transactions="+each, "--define=n=0", "--define=each="+each,
-		"--define=first="+strconv.Itoa(first), "--file="+file, p.dsn)
+	cmd := exec.CommandContext(ctx,
+		p.pgbench,
+		"--no-vacuum",
+		"--protocol=prepared",
+		"--client="+strconv.Itoa(voteClients),
+		"--jobs="+strconv.Itoa(min(runtime.NumCPU(), voteClients)),
+		"--transactions="+each,
+		"--define=n=0",
+		"--define=each="+each,
+		"--define=first="+strconv.Itoa(first),
+		"--file="+file,
+		p.dsn,
+	)
 	out, err := cmd.CombinedOutput()
 	if err != nil {
 		return pace{}, fmt.Errorf("pgbench: %w\n%s", err, out)
@@ -193,7 +205,9 @@ func (p *bareVotes) alone(ctx context.Context, shared bool, first, n int) (pace,
 		defer prepared.Close()
 		statements = append(statements, prepared)
 	}
-	return timed(ctx, voteClients, n, func(ctx context.Context, _, i int) error { return p.one(ctx, statements, first+i+1) })
+	return timed(ctx, voteClients, n, func(ctx context.Context, _, i int) error {
+		return p.one(ctx, statements, first+i+1)
+	})
 }
 
 var bareField = regexp.MustCompile(`\{\w+\}`)

@@ -54,7 +54,13 @@ func (v *voting) accept(ctx context.Context) (err error) {
 
 func (v *voting) printCasts(bare string, done []pace, ratios string) error {
 	row := func(name string, s pace) []string {
-		cells := []string{name, strconv.Itoa(s.done), fmt.Sprintf("%.0f", s.rate()), fmt.Sprintf("%.2f", done[0].rate()/s.rate()), ""}
+		cells := []string{
+			name,
+			strconv.Itoa(s.done),
+			fmt.Sprintf("%.0f", s.rate()),
+			fmt.Sprintf("%.2f", done[0].rate()/s.rate()),
+			"",
+		}
 		if len(s.took) > 0 {
 			cells[4] = ms(s.took.at(50)) + " / " + ms(s.took.at(95))
 		}
@@ -69,7 +75,13 @@ func (v *voting) printCasts(bare string, done []pace, ratios string) error {
 		row("product: POST /vote/cast", done[0]),
 		row(bare+": own rows", done[1]),
 		row(bare+": and the shared rows", done[2]),
-		{"required", "", "", fmt.Sprintf("≥ %.1f to the faster (%s, %.2f): %s", leastBallots, name, ratio, verdict(ratio >= leastBallots))},
+		{
+			"required",
+			"",
+			"",
+			fmt.Sprintf("≥ %.1f to the faster (%s, %.2f): %s",
+				leastBallots, name, ratio, verdict(ratio >= leastBallots)),
+		},
 		{"ratio to the own rows by round: " + ratios},
 	})
 }

@@ -31,8 +31,8 @@ const (
 	ballotsAtOnce = 5_000
 )
 
-// million measures a vote of very many ballots. They are loaded through the store, many in a transaction: how fast they are accepted
-// one by one is another figure.
+// million measures a vote of very many ballots. They are loaded through the store, many in a transaction: how fast they
+// are accepted one by one is another figure.
 func (v *voting) million(ctx context.Context) error {
 	n, number, l := v.ballots, v.numbers[1], newLaps()
 	forget := resetPeak()
@@ -86,8 +86,8 @@ func (v *voting) million(ctx context.Context) error {
 	return v.printMillion(n, l, boards, report, []int{loading, serving, peak()}, forget, file)
 }
 
-// copyVoters measures the floor of freezing: PostgreSQL alone writes the rows of a frozen roll once more, into tables like theirs. Nothing is
-// opened, counted, sealed or sent.
+// copyVoters measures the floor of freezing: PostgreSQL alone writes the rows of a frozen roll once more, into tables
+// like theirs. Nothing is opened, counted, sealed or sent.
 func copyVoters(ctx context.Context, address, number string, l *laps) error {
 	if !strings.HasPrefix(address, "postgres") {
 		return nil
@@ -98,7 +98,8 @@ func copyVoters(ctx context.Context, address, number string, l *laps) error {
 	}
 	err = pgx.BeginFunc(ctx, conn, func(tx pgx.Tx) error {
 		for table, fill := range map[string]int{"poll_voters": 50, "poll_persons": 100, "poll_codes": 100} {
-			_, err := tx.Exec(ctx, fmt.Sprintf("CREATE TABLE bare (LIKE %s INCLUDING ALL) WITH (fillfactor = %d)", table, fill))
+			_, err := tx.Exec(ctx,
+				fmt.Sprintf("CREATE TABLE bare (LIKE %s INCLUDING ALL) WITH (fillfactor = %d)", table, fill))
 			if err != nil {
 				return err
 			}
@@ -116,16 +117,21 @@ func copyVoters(ctx context.Context, address, number string, l *laps) error {
 	return errors.Join(err, conn.Close(ctx))
 }
 
-// castAll loads one ballot for each voter, building after building, but within a transaction not in the order of the roll. After the
-// first ones it lets PostgreSQL look at the ledger, as a server in use would.
+// castAll loads one ballot for each voter, building after building, but within a transaction not in the order of the
+// roll. After the first ones it lets PostgreSQL look at the ledger, as a server in use would.
 func castAll(ctx context.Context, s *stores.Store, address, number string, n int) error {
 	const stride = 7919 // a prime above ballotsAtOnce, so that every voter comes once
 	for first := 0; first < n; first += ballotsAtOnce {
 		batch := make([]ballot.Cast, min(ballotsAtOnce, n-first))
 		for i := range batch {
 			voter := first + i*stride%len(batch) + 1
-			batch[i] = ballot.Cast{Number: number, Voter: voterNo(voter, n), Choice: choice(voter), Channel: ballot.Web,
-				Request: "bench-" + strconv.Itoa(voter)}
+			batch[i] = ballot.Cast{
+				Number:  number,
+				Voter:   voterNo(voter, n),
+				Choice:  choice(voter),
+				Channel: ballot.Web,
+				Request: "bench-" + strconv.Itoa(voter),
+			}
 		}
 		for _, end := range pollstore.New(s.Core).Cast(ctx, batch, same) {
 			if end.Err != nil {
@@ -166,7 +172,8 @@ func (v *voting) boards(ctx context.Context, base, number string, n int) (sample
 		took = append(took, time.Since(began))
 		want := expected(n, n).Yes.Heads
 		if board.Turnout.Ballots != int64(n) || board.Totals == nil || board.Totals.Yes.Heads != want {
-			return nil, fmt.Errorf("the board shows %d ballots, not %d, of which %d agree", board.Turnout.Ballots, n, want)
+			return nil, fmt.Errorf("the board shows %d ballots, not %d, of which %d agree",
+				board.Turnout.Ballots, n, want)
 		}
 	}
 	return took, nil
@@ -252,7 +259,9 @@ func peak() int {
 	return kib / 1024
 }
 
-func (v *voting) printMillion(n int, l *laps, boards sample, r verify.Report, peaks []int, forget error, file string) error {
+func (v *voting) printMillion(
+	n int, l *laps, boards sample, r verify.Report, peaks []int, forget error, file string,
+) error {
 	size := int64(0)
 	if info, err := os.Stat(file); err == nil {
 		size = info.Size() >> 20
@@ -266,23 +275,39 @@ func (v *voting) printMillion(n int, l *laps, boards sample, r verify.Report, pe
 	}
 	whole := l.took["close"] + l.took["checkpoint"] + l.took["count"] + l.took["export"]
 	memory := func(mib int) string { return fmt.Sprintf("< %d: %s", maxPeak, verdict(mib > 0 && mib < maxPeak)) }
-	fmt.Fprintf(v.out, "\n%d ballots, loaded in transactions of %d. Memory: the peak of this process, which is bench, server, worker and engine in one,\nwithout PostgreSQL's own. Closing counts the ballots too.\n", n, ballotsAtOnce)
+	fmt.Fprintf(v.out,
+		"\n%d ballots, loaded in transactions of %d. Memory: the peak of this process, which is bench, server, worker and engine in one,\nwithout PostgreSQL's own. Closing counts the ballots too.\n",
+		n, ballotsAtOnce)
 	if floor, measured := l.took["floor"]; measured {
 		fmt.Fprintf(v.out, "PostgreSQL alone copies the rows that freezing writes in %.1f s.\n", floor.Seconds())
 	}
 	if forget != nil {
-		fmt.Fprintf(v.out, "the kernel does not measure peaks anew (%v): each figure of memory is the peak since the start\n", forget)
+		fmt.Fprintf(v.out,
+			"the kernel does not measure peaks anew (%v): each figure of memory is the peak since the start\n", forget)
 	}
 	return v.table("figure|value|required", [][]string{
-		{"loaded", seconds("roll", "freeze", "cast") + fmt.Sprintf(" (%.0f ballots a second)", float64(n)/l.took["cast"].Seconds()), ""},
+		{
+			"loaded",
+			seconds("roll", "freeze", "cast") +
+				fmt.Sprintf(" (%.0f ballots a second)", float64(n)/l.took["cast"].Seconds()),
+			"",
+		},
 		{"peak memory while it was loaded, MiB", strconv.Itoa(peaks[0]), memory(peaks[0])},
-		{fmt.Sprintf("organiser's board, %d looks: p50 / p95 / max ms", len(boards)),
+		{
+			fmt.Sprintf("organiser's board, %d looks: p50 / p95 / max ms", len(boards)),
 			ms(boards.at(50)) + " / " + ms(boards.at(95)) + " / " + ms(boards.at(100)),
-			fmt.Sprintf("p95 < %d ms: %s", maxBoard.Milliseconds(), verdict(boards.at(95) < maxBoard))},
-		{fmt.Sprintf("count, checkpoint and export (%d MiB)", size), fmt.Sprintf("%.1f s: ", whole.Seconds()) + seconds("close", "checkpoint", "count", "export"),
-			fmt.Sprintf("< %s: %s", maxTally, verdict(whole < maxTally))},
+			fmt.Sprintf("p95 < %d ms: %s", maxBoard.Milliseconds(), verdict(boards.at(95) < maxBoard)),
+		},
+		{
+			fmt.Sprintf("count, checkpoint and export (%d MiB)", size),
+			fmt.Sprintf("%.1f s: ", whole.Seconds()) + seconds("close", "checkpoint", "count", "export"),
+			fmt.Sprintf("< %s: %s", maxTally, verdict(whole < maxTally)),
+		},
 		{"peak memory meanwhile, MiB", strconv.Itoa(peaks[1]), memory(peaks[1])},
-		{fmt.Sprintf("verify vote, %d checks", len(r.Checks)), seconds("verify") + fmt.Sprintf(", peak %d MiB", peaks[2]),
-			fmt.Sprintf("< %s: %s", maxVerify, verdict(l.took["verify"] < maxVerify))},
+		{
+			fmt.Sprintf("verify vote, %d checks", len(r.Checks)),
+			seconds("verify") + fmt.Sprintf(", peak %d MiB", peaks[2]),
+			fmt.Sprintf("< %s: %s", maxVerify, verdict(l.took["verify"] < maxVerify)),
+		},
 	})
 }

@@ -35,8 +35,9 @@ func (p *pace) add(o pace) {
 // rounds is how often the sides of a comparison take turns; one more round before them only warms up.
 const rounds = 5
 
-// inTurns lets the sides of a comparison do so many pieces of work each, round after round, and at most turn of them before the next side goes
-// on. It returns what each side did, and how many times as fast as the second one the first was in each round.
+// inTurns lets the sides of a comparison do so many pieces of work each, round after round, and at most turn of them
+// before the next side goes on. It returns what each side did, and how many times as fast as the second one the first
+// was in each round.
 func inTurns(each, turn int, sides ...func(first, n int) (pace, error)) (done []pace, ratios string, err error) {
 	done = make([]pace, len(sides))
 	var by []string
@@ -109,8 +110,11 @@ func timed(ctx context.Context, clients, n int, work func(ctx context.Context, c
 	return p, err
 }
 
-// stretch measures up to n pieces of work from a first one on. Work that has begun when the time is up is finished and counted.
-func (b *bench) stretch(ctx context.Context, first, n int, work func(ctx context.Context, client, i int) (bool, error)) (pace, error) {
+// stretch measures up to n pieces of work from a first one on. Work that has begun when the time is up is
+// finished and counted.
+func (b *bench) stretch(
+	ctx context.Context, first, n int, work func(ctx context.Context, client, i int) (bool, error),
+) (pace, error) {
 	var mu sync.Mutex
 	var p pace
 	limit := time.Duration(b.seconds) * time.Second

@@ -1,4 +1,5 @@
-// Package filetest reads and builds the files of tests: plain files, zip archives and workbooks. An error fails the test.
+// Package filetest reads and builds the files of tests: plain files, zip archives and workbooks. An
+// error fails the test.
 package filetest
 
 import (

@@ -1,2 +1,3 @@
-// Package papers holds the drill that prints the built-in documents and wide exports with real programs, and reads the pages.
+// Package papers holds the drill that prints the built-in documents and wide exports with real programs,
+// and reads the pages.
 package papers

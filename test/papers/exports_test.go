@@ -49,6 +49,7 @@ func TestDrillPapersOfWideExports(t *testing.T) {
 		for _, w := range page.Words {
 			text.WriteString(w.Text)
 		}
-		assert.Equal(t, strings.Count(text.String(), "听"), strings.Count(text.String(), "造"), "page %d cuts texts off", i+1)
+		assert.Equal(t, strings.Count(text.String(), "听"), strings.Count(text.String(), "造"), "page %d cuts texts off",
+			i+1)
 	}
 }

@@ -15,8 +15,10 @@ import (
 // These match printed lines, which have no spaces.
 var (
 	// signatureLine is a place to sign or seal, or the name or date over which a seal is stamped.
-	signatureLine = regexp.MustCompile(`盖章[）：]|盖章$|签[字名][：（]|^(签字)+$|(小组|代表|验收人|经办人)签字|身份签字|人：＿|^(移交|主持)人（|^供应商确认$|^本人签名$|^经办人：|` +
-		`^(示例|听雨).{0,10}(委员会|办事处|党组织)$|^(扫码看全部公告|签订日期：|移交日期：)?([\d＿]*年[\d＿]*月[\d＿]*日)+$`)
+	signatureLine = regexp.MustCompile(
+		`盖章[）：]|盖章$|签[字名][：（]|^(签字)+$|(小组|代表|验收人|经办人)签字|身份签字|人：＿|^(移交|主持)人（|^供应商确认$|^本人签名$|^经办人：|` +
+			`^(示例|听雨).{0,10}(委员会|办事处|党组织)$|^(扫码看全部公告|签订日期：|移交日期：)?([\d＿]*年[\d＿]*月[\d＿]*日)+$`,
+	)
 	// signerLine says who signs, so it does not count as text.
 	signerLine = regexp.MustCompile(`^(地址|电话|统一社会信用代码|合同份额)：|^经办人|^扫码`)
 	// tallyRow is a row of a tally grid, and tallyName says whose votes it counts.
@@ -28,8 +30,8 @@ func TestDrillPapersInLibreOffice(t *testing.T) { checkPapers(t, printWordFiles)
 
 func TestDrillPapersInChromium(t *testing.T) { checkPapers(t, printHTML) }
 
-// checkPapers prints each paper, and measures the room below its signature. It then prints the paper at three more lengths, at which
-// the page ends within the signature or just above it.
+// checkPapers prints each paper, and measures the room below its signature. It then prints the paper at three more
+// lengths, at which the page ends within the signature or just above it.
 func checkPapers(t *testing.T, printAll printer) {
 	dir := t.ArtifactDir()
 	papers := listPapers(t)

@@ -29,7 +29,14 @@ func printWordFiles(t *testing.T, dir string, files []*document.File) [][]page {
 }
 
 func printWithLibreOffice(t *testing.T, dir string, paths []string) (printed [][]page) {
-	options := []string{"-env:UserInstallation=file://" + t.TempDir(), "--headless", "--convert-to", "pdf", "--outdir", dir}
+	options := []string{
+		"-env:UserInstallation=file://" + t.TempDir(),
+		"--headless",
+		"--convert-to",
+		"pdf",
+		"--outdir",
+		dir,
+	}
 	run(t, "soffice", append(options, paths...)...)
 	for _, path := range paths {
 		printed = append(printed, readPDF(t, strings.TrimSuffix(path, filepath.Ext(path))+".pdf"))
@@ -39,8 +46,16 @@ func printWithLibreOffice(t *testing.T, dir string, paths []string) (printed [][
 
 func printHTML(t *testing.T, dir string, files []*document.File) (printed [][]page) {
 	chromium := strings.TrimSpace(string(run(t, "../../tools/scripts/need-chromium")))
-	options := []string{"--headless", "--disable-gpu", "--disable-background-networking", "--disable-component-update", "--no-first-run",
-		"--no-pdf-header-footer", "--disable-pdf-tagging", "--user-data-dir=" + t.TempDir()}
+	options := []string{
+		"--headless",
+		"--disable-gpu",
+		"--disable-background-networking",
+		"--disable-component-update",
+		"--no-first-run",
+		"--no-pdf-header-footer",
+		"--disable-pdf-tagging",
+		"--user-data-dir=" + t.TempDir(),
+	}
 	if os.Geteuid() == 0 {
 		options = append(options, "--no-sandbox")
 	}
@@ -96,7 +111,9 @@ func readPDF(t *testing.T, path string) []page {
 // linesBetween returns the lines between two heights of the page, from the top down and without spaces.
 func (p page) linesBetween(top, bottom float64) (lines []box) {
 	const sameLine = 5 // points by which the fonts of one line may differ
-	words := slices.DeleteFunc(slices.Clone(p.Words), func(w box) bool { return w.middle() < top || w.middle() > bottom })
+	words := slices.DeleteFunc(slices.Clone(p.Words), func(w box) bool {
+		return w.middle() < top || w.middle() > bottom
+	})
 	slices.SortFunc(words, func(a, b box) int { return cmp.Compare(a.middle(), b.middle()) })
 	for len(words) > 0 {
 		n := 1

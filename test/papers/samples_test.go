@@ -41,7 +41,13 @@ type paper struct {
 
 func builtinKinds() []document.Kind {
 	return slices.Concat(
-		[]document.Kind{caseforms.Approval(nil), caseforms.Receipt(), caseforms.Letters(nil), noticedoc.Kind(nil), complaints.Answers()},
+		[]document.Kind{
+			caseforms.Approval(nil),
+			caseforms.Receipt(),
+			caseforms.Letters(nil),
+			noticedoc.Kind(nil),
+			complaints.Answers(),
+		},
 		electionpapers.Kinds(electionpapers.Source{}),
 		purchasepapers.Source{}.Kinds(),
 		smallpapers.Kinds(nil),
@@ -60,7 +66,9 @@ func TestDrillPapersIncludeEveryTemplate(t *testing.T) {
 		}
 		content, err := fs.ReadFile(source, name)
 		text := string(content)
-		isPrinted := slices.ContainsFunc(kinds, func(k document.Kind) bool { return strings.Contains(k.Template, text) })
+		isPrinted := slices.ContainsFunc(kinds, func(k document.Kind) bool {
+			return strings.Contains(k.Template, text)
+		})
 		if strings.Contains(text, "{{") && !isPrinted {
 			missing = append(missing, name)
 		}
@@ -122,7 +130,9 @@ func longSamples(k document.Kind) (all []any) {
 				station.Rows = append(station.Rows, strconv.Itoa(total))
 			}
 			sample.Stations = []electionpapers.SheetHead{station}
-			sample.Offices = []electionpapers.SheetOffice{{Label: "委员（应选 2 人）", Candidates: []string{"丁一", "于二", "王三"}, WriteIns: []string{"", ""}}}
+			sample.Offices = []electionpapers.SheetOffice{
+				{Label: "委员（应选 2 人）", Candidates: []string{"丁一", "于二", "王三"}, WriteIns: []string{"", ""}},
+			}
 			all = append(all, sample)
 		}
 	}
@@ -143,7 +153,8 @@ func withRepeatedItems(sample any, field string, n int) any {
 	return longer.Interface()
 }
 
-// template returns the paper's Word template, with lines of so many points added at its start and after each page break.
+// template returns the paper's Word template, with lines of so many points added at its start and
+// after each page break.
 func (p paper) template(t *testing.T, points int) []byte {
 	added := strings.Repeat("[size=6 line=8] 加长\n", max(0, points)/8)
 	k := p.kind

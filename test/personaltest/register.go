@@ -45,7 +45,8 @@ func ReadRegister(t testing.TB, path string) Register {
 	return r
 }
 
-// Entries returns the sorted names of all columns and JSON fields in the inventory, personal or not. It keeps duplicates.
+// Entries returns the sorted names of all columns and JSON fields in the inventory, personal or not. It
+// keeps duplicates.
 func (r Register) Entries() []string {
 	var all []string
 	for _, s := range r.Sets {

@@ -71,5 +71,7 @@ func credential() (*syscall.Credential, error) {
 		}
 		return &syscall.Credential{Uid: uint32(uid), Gid: uint32(gid)}, nil
 	}
-	return nil, errors.New("PostgreSQL refuses to run as root, and this machine has neither a user postgres nor a user nobody")
+	return nil, errors.New(
+		"PostgreSQL refuses to run as root, and this machine has neither a user postgres nor a user nobody",
+	)
 }

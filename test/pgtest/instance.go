@@ -22,8 +22,8 @@ import (
 )
 
 // settings are for finding faults, not for speed: data reach the disk, and the zone is one that nobody expects, with
-// half an hour and summer time, so that code that leans on the server's zone fails. No worker of autovacuum sits in a database
-// that a test drops.
+// half an hour and summer time, so that code that leans on the server's zone fails. No worker of autovacuum sits in a
+// database that a test drops.
 const settings = `
 listen_addresses = '127.0.0.1'
 max_connections = 200
@@ -52,8 +52,8 @@ type Instance struct {
 	exited  chan struct{}
 }
 
-// Open creates a server in a temporary folder and starts it. The caller closes it; when the process dies first, however it
-// dies, the server is stopped and the folder removed all the same. Each override is a line of postgresql.conf.
+// Open creates a server in a temporary folder and starts it. The caller closes it; when the process dies first, however
+// it dies, the server is stopped and the folder removed all the same. Each override is a line of postgresql.conf.
 func Open(ctx context.Context, overrides ...string) (_ *Instance, err error) {
 	bin, err := FindBinaries()
 	if err != nil {
@@ -184,8 +184,8 @@ func (p *Instance) Start(ctx context.Context) error {
 	}
 }
 
-// Reconfigure gives a running server one setting, as a line of postgresql.conf, in place of that of the last call. Open connections
-// follow it a moment later.
+// Reconfigure gives a running server one setting, as a line of postgresql.conf, in place of that of the last call. Open
+// connections follow it a moment later.
 func (p *Instance) Reconfigure(setting string) error {
 	if p.dir == "" {
 		return errShared
@@ -284,8 +284,11 @@ func (p *Instance) logPath() string { return filepath.Join(p.dir, "log") }
 
 func (p *Instance) url(role, password string) string {
 	u := url.URL{
-		Scheme: "postgres", User: url.UserPassword(role, password), Path: "/postgres", RawQuery: "sslmode=disable",
-		Host: net.JoinHostPort("127.0.0.1", strconv.Itoa(p.port)),
+		Scheme:   "postgres",
+		User:     url.UserPassword(role, password),
+		Path:     "/postgres",
+		RawQuery: "sslmode=disable",
+		Host:     net.JoinHostPort("127.0.0.1", strconv.Itoa(p.port)),
 	}
 	return u.String()
 }

@@ -30,8 +30,8 @@ const EnvDSN = "GONGZHI_TEST_POSTGRES"
 // startTimeout bounds one start of the server, recovery after a kill included.
 const startTimeout = 60 * time.Second
 
-// sharedDSN is read before the tests begin. Go reuses a test's result only while the variables that the test has read are
-// unchanged, and this one has a new port and password in every run. To try another server, pass -count=1.
+// sharedDSN is read before the tests begin. Go reuses a test's result only while the variables that the test has read
+// are unchanged, and this one has a new port and password in every run. To try another server, pass -count=1.
 var sharedDSN = os.Getenv(EnvDSN)
 
 // shared is the server of this test binary. It is process-wide because a start takes seconds and tests only borrow it.
@@ -67,14 +67,15 @@ func Private(tb testing.TB) *Instance {
 	return instance
 }
 
-// Schema returns the DSN of an empty database that only this test uses, on the shared server. It is dropped at the test's end.
-// The role owns the database and is no superuser, as in production.
+// Schema returns the DSN of an empty database that only this test uses, on the shared server. It is dropped at the
+// test's end. The role owns the database and is no superuser, as in production.
 func Schema(tb testing.TB) string {
 	tb.Helper()
 	return Server(tb).Schema(tb)
 }
 
-// Copies fills one database and returns what [Schema] is: each test gets a copy of it, in a tenth of the time that filling takes.
+// Copies fills one database and returns what [Schema] is: each test gets a copy of it, in a tenth of the time
+// that filling takes.
 func Copies(tb testing.TB, fill func(ctx context.Context, dsn string) error) func(testing.TB) string {
 	tb.Helper()
 	p := Server(tb)

@@ -42,7 +42,8 @@ func TestServerIsAwkwardAndSafe(t *testing.T) {
 		"server_encoding": "UTF8", "lc_collate": "C", "is_superuser": "off",
 	} {
 		if setting == "lc_collate" {
-			require.Equal(t, want, show(t, conn, "SELECT datcollate FROM pg_database WHERE datname = current_database()"))
+			require.Equal(t, want,
+				show(t, conn, "SELECT datcollate FROM pg_database WHERE datname = current_database()"))
 			continue
 		}
 		require.Equal(t, want, show(t, conn, "SHOW "+setting), setting)

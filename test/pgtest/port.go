@@ -6,8 +6,8 @@ import (
 	"net"
 )
 
-// FreePort returns a port of the loopback address on which nobody listens now. It lies below those that the system hands out, so no
-// other test is given it while a killed program is away.
+// FreePort returns a port of the loopback address on which nobody listens now. It lies below those that the system
+// hands out, so no other test is given it while a killed program is away.
 func FreePort() (port int, err error) {
 	for range 100 {
 		port = 12000 + rand.IntN(20000)

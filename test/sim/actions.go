@@ -14,7 +14,8 @@ import (
 // Delegation lets a deputy act for somebody (委托).
 type Delegation struct{ Of, Deputy *Actor }
 
-// useAnyAction has somebody who is concerned use an action other than an answer, of those that the case's page offers him.
+// useAnyAction has somebody who is concerned use an action other than an answer, of those that the
+// case's page offers him.
 func (c *Case) useAnyAction() {
 	w := c.W
 	people := []*Actor{w.Operator, c.somebody()}
@@ -71,7 +72,9 @@ func (w *World) changeStaff(c *Case) {
 		return
 	}
 	task := Pick(w, tasks)
-	holders := slices.DeleteFunc(w.WhoMayAnswer(task.Holder), func(a *Actor) bool { return slices.Contains(procedure.SeparatedRoles(), a.Role) })
+	holders := slices.DeleteFunc(w.WhoMayAnswer(task.Holder), func(a *Actor) bool {
+		return slices.Contains(procedure.SeparatedRoles(), a.Role)
+	})
 	switch {
 	case len(holders) == 0:
 		c.fillPost(task)
@@ -88,7 +91,11 @@ func (w *World) changeStaff(c *Case) {
 
 // delegate has somebody name a deputy for 30 days.
 func (w *World) delegate(of, deputy *Actor) *Response {
-	return of.Post("/delegations", Object{"to": deputy.User, "begin": w.Today().String(), "end": w.Today().AddDays(30).String()})
+	return of.Post("/delegations", Object{
+		"to":    deputy.User,
+		"begin": w.Today().String(),
+		"end":   w.Today().AddDays(30).String(),
+	})
 }
 
 // Housekeep runs what the product runs on a schedule.
@@ -102,8 +109,8 @@ func (w *World) Housekeep() {
 	w.Advance(w.Now())
 }
 
-// fillPost appoints somebody to the post that a task waits for, unless it is held. Where no unit has the post, every department that
-// should have it gets it.
+// fillPost appoints somebody to the post that a task waits for, unless it is held. Where no unit has the post, every
+// department that should have it gets it.
 func (c *Case) fillPost(t cases.TaskView) (appointed bool) {
 	w, h := c.W, t.Holder
 	units := []string{h.Unit}
@@ -119,8 +126,8 @@ func (c *Case) fillPost(t cases.TaskView) (appointed bool) {
 	return appointed
 }
 
-// remedy does what the screens say about a case that nobody can move: lift the suspension, fill the vacant post, give a task back to
-// its post when the person who got it cannot answer. It tells whether it did anything.
+// remedy does what the screens say about a case that nobody can move: lift the suspension, fill the vacant post, give a
+// task back to its post when the person who got it cannot answer. It tells whether it did anything.
 func (c *Case) remedy() bool {
 	w := c.W
 	if c.Case.Suspended != nil {
@@ -128,7 +135,8 @@ func (c *Case) remedy() bool {
 	}
 	for _, t := range c.OpenTasks() {
 		// The end of a contract blocks the other tasks, and advice that is asked for blocks its amendment.
-		if c.Stage(t.Stage).Optional && t.Stage != purchasing.TerminationStage && t.Stage != purchasing.RestatementStage && t.Added == "" && t.Owner == nil {
+		if c.Stage(t.Stage).Optional && t.Stage != purchasing.TerminationStage &&
+			t.Stage != purchasing.RestatementStage && t.Added == "" && t.Owner == nil {
 			continue
 		}
 		seat := c.Seat(t.ID)
@@ -137,7 +145,8 @@ func (c *Case) remedy() bool {
 		case c.signedTwice == t.ID && t.Holder.User == "": // a 会签 needs another person
 			c.signedTwice = ""
 			w.Appoint(t.Holder.Unit, t.Holder.Role)
-		case t.AllRecused && t.Holder.User == "" && !c.reassigned[t.ID]: // the screen asks for another person in the post
+		case t.AllRecused && t.Holder.User == "" && !c.reassigned[t.ID]:
+			// the screen asks for another person in the post
 			c.reassigned[t.ID] = true
 			w.Appoint(t.Holder.Unit, t.Holder.Role)
 		case w.isSilent(t.ID) || c.reassigned[t.ID] || (t.Holder == seat && t.Holder.User == "" && t.Added == ""):
@@ -147,8 +156,11 @@ func (c *Case) remedy() bool {
 			if seat.User != "" || t.Added != "" || seat.Unit == DistrictCode {
 				seat = c.anyPost()
 			}
-			w.Operator.Post("/tasks/"+t.ID+"/actions", Object{"action": procedure.ActTransfer, "opinion": "原办理人不能办理。",
-				"target": Object{"unit": w.Successor(seat.Unit), "role": seat.Role}})
+			w.Operator.Post("/tasks/"+t.ID+"/actions", Object{
+				"action":  procedure.ActTransfer,
+				"opinion": "原办理人不能办理。",
+				"target":  Object{"unit": w.Successor(seat.Unit), "role": seat.Role},
+			})
 		}
 		w.Housekeep()
 		return true

@@ -19,7 +19,8 @@ func (c *Case) TryAnswer(task cases.TaskView) bool {
 // TryAnswerBy lets one of some people try to answer a task, and reports whether that was a step of the case.
 func (c *Case) TryAnswerBy(task cases.TaskView, people []*Actor) bool {
 	w := c.W
-	optional := c.Stage(task.Stage).Optional && task.Added == "" && task.Owner == nil // a task waits for the advice that was asked for
+	// a task waits for the advice that was asked for
+	optional := c.Stage(task.Stage).Optional && task.Added == "" && task.Owner == nil
 	skip := optional && !w.Upset(8)
 	confirms := task.Stage == procedure.ConfirmationStage
 	held := (c.Case.Correction != nil && c.Case.Correction.Holds && !confirms) || c.waitsForInterruption(task)
@@ -28,12 +29,16 @@ func (c *Case) TryAnswerBy(task cases.TaskView, people []*Actor) bool {
 	}
 	for _, by := range Shuffled(w, people) {
 		t := &Turn{Task: task, By: by, Offers: c.Answers(by, task.ID), Form: c.Form(), Body: Object{}, Skip: skip}
-		// An answer that stands on something has a first step; any other that is not allowed is not this person's to give.
-		if !slices.ContainsFunc(t.Offers, func(o cases.ActionView) bool { return o.Allowed || o.First != nil }) && c.forbidden(by, t) {
+		// An answer that stands on something has a first step; any other that is not allowed is not this
+		// person's to give.
+		if !slices.ContainsFunc(t.Offers, func(o cases.ActionView) bool { return o.Allowed || o.First != nil }) &&
+			c.forbidden(by, t) {
 			continue
 		}
 		t.Answer = w.chooseAnswer(task, t.Offers)
-		if c.Driver.Answer != nil && task.Added == "" && task.Owner == nil && !confirms && !c.Stage(task.Stage).Interrupts { // these need no form
+		// these need no form
+		if c.Driver.Answer != nil && task.Added == "" && task.Owner == nil && !confirms &&
+			!c.Stage(task.Stage).Interrupts {
 			w.runModel(func() { c.Driver.Answer(t) })
 		}
 		if t.Skip {
@@ -156,18 +161,24 @@ func (c *Case) send(t *Turn) bool {
 		return true
 	}
 	if t.Task.Stage == procedure.ConfirmationStage && c.W.isAltered { // the case may have outgrown the correction
-		return t.By.Post("/tasks/"+t.Task.ID+"/actions", Object{"action": procedure.ActAnswer, "answer": procedure.Object, "opinion": "已经不能更正。"}).OK()
+		return t.By.Post("/tasks/"+t.Task.ID+"/actions", Object{
+			"action":  procedure.ActAnswer,
+			"answer":  procedure.Object,
+			"opinion": "已经不能更正。",
+		}).OK()
 	}
 	if !find(c.Answers(t.By, t.Task.ID)).Allowed {
 		return false
 	}
 	if !t.Doubtful && !doubtful {
-		c.Failf("refused."+string(c.Case.Kind)+"."+t.Task.Stage, "%s is offered and its input is valid: %s", offer.Label, r)
+		c.Failf("refused."+string(c.Case.Kind)+"."+t.Task.Stage, "%s is offered and its input is valid: %s",
+			offer.Label, r)
 	}
 	return !c.W.Calm
 }
 
-// request fills in what an action needs. It is doubtful where the product may know better than the button: to whom something can be given.
+// request fills in what an action needs. It is doubtful where the product may know better than the button: to whom
+// something can be given.
 func (c *Case) request(by *Actor, o cases.ActionView) (body Object, doubtful bool) {
 	w, needs := c.W, o.Needs
 	body = Object{"action": o.Action}
@@ -184,7 +195,8 @@ func (c *Case) request(by *Actor, o cases.ActionView) (body Object, doubtful boo
 		body["files"] = []string{by.Attach()}
 	}
 	if len(needs.ReturnTo) > 0 {
-		body["return_to"], body["mode"] = Pick(w, needs.ReturnTo).Stage, Pick(w, []procedure.ReturnMode{procedure.Rerun, procedure.Straight})
+		body["return_to"], body["mode"] =
+			Pick(w, needs.ReturnTo).Stage, Pick(w, []procedure.ReturnMode{procedure.Rerun, procedure.Straight})
 	}
 	if len(needs.Ground) > 0 {
 		body["ground"] = Pick(w, needs.Ground).Ground

@@ -8,8 +8,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// runAudit checks the invariants of the case's model. A model follows the record in order, so it cannot judge a world in which earlier
-// values have been replaced: there it only keeps the state that its driver needs, and the property of slips (slip.go) is the judge.
+// runAudit checks the invariants of the case's model. A model follows the record in order, so it cannot judge a world
+// in which earlier values have been replaced: there it only keeps the state that its driver needs, and the property of
+// slips (slip.go) is the judge.
 func (c *Case) runAudit() {
 	w := c.W
 	if c.Driver.Check == nil {
@@ -24,13 +25,16 @@ func (c *Case) runAudit() {
 	defer func() {
 		_ = recover() // the model has met a path that it does not know
 		c.Events = events
-		found := slices.DeleteFunc(slices.Clone(w.Violations[known:]), func(v Violation) bool { return v.Rule != "status.5xx" })
+		found := slices.DeleteFunc(slices.Clone(w.Violations[known:]), func(v Violation) bool {
+			return v.Rule != "status.5xx"
+		})
 		w.Violations = append(w.Violations[:known], found...)
 	}()
 	c.Driver.Check()
 }
 
-// withoutCorrections returns the events with those of confirmations and correction notices blanked, so that positions stay.
+// withoutCorrections returns the events with those of confirmations and correction notices blanked, so
+// that positions stay.
 func withoutCorrections(events []cases.EventView) []cases.EventView {
 	events = slices.Clone(events)
 	confirmations := map[string]bool{} // by task

@@ -40,7 +40,8 @@ type Case struct {
 	silentStages    map[string]bool // in which one did
 }
 
-// File files an application, which a clerk has sometimes prepared. It returns nil, and the response, when it is refused.
+// File files an application, which a clerk has sometimes prepared. It returns nil, and the response,
+// when it is refused.
 func (w *World) File(by *Actor, kind procedure.Kind, form any) (*Case, *Response) {
 	if c, r := w.fileAltered(by, kind, form); c != nil {
 		return c, r
@@ -83,8 +84,8 @@ func (w *World) Case(number string) *Case {
 	return w.Cases[i]
 }
 
-// Observe reads the cases that have moved, and checks their invariants. The simulator calls it after every step; a driver calls it when it
-// needs to see what its own requests have done.
+// Observe reads the cases that have moved, and checks their invariants. The simulator calls it after every step; a
+// driver calls it when it needs to see what its own requests have done.
 func (w *World) Observe() {
 	if w.observing { // an invariant has made a request
 		return
@@ -107,8 +108,14 @@ func (w *World) Observe() {
 		number := strings.TrimPrefix(id, "case:")
 		c := w.Case(number)
 		if c == nil {
-			c = &Case{W: w, Number: number, reassigned: map[string]bool{}, drawnForSilence: map[string]bool{}, silentStages: map[string]bool{},
-				schemes: map[string]int{}}
+			c = &Case{
+				W:               w,
+				Number:          number,
+				reassigned:      map[string]bool{},
+				drawnForSilence: map[string]bool{},
+				silentStages:    map[string]bool{},
+				schemes:         map[string]int{},
+			}
 			w.Cases = append(w.Cases, c)
 		}
 		if c.Refresh() {
@@ -141,7 +148,8 @@ func (c *Case) Refresh() (grown bool) {
 	known := len(c.Events)
 	for more := true; more; {
 		var events []cases.EventView
-		c.W.Auditor.Get(fmt.Sprintf("/cases/%s/events?limit=%d&after_seq=%d", c.Number, eventsPerPage, len(c.Events))).Into(&events)
+		c.W.Auditor.Get(fmt.Sprintf("/cases/%s/events?limit=%d&after_seq=%d", c.Number, eventsPerPage, len(c.Events))).
+			Into(&events)
 		c.Events = append(c.Events, events...)
 		grown, more = grown || len(events) > 0, len(events) == eventsPerPage
 	}
@@ -176,8 +184,8 @@ func (c *Case) Form() (form Object) {
 	return form
 }
 
-// Decode reads JSON of the case: its page, its form, or the data or fields of an event. It follows the rules of encoding/json in about
-// half of its time.
+// Decode reads JSON of the case: its page, its form, or the data or fields of an event. It follows the rules of
+// encoding/json in about half of its time.
 func (c *Case) Decode(raw json.RawMessage, into any) {
 	if err := jsonv1.Unmarshal(raw, into); err != nil {
 		c.W.Fatalf("sim.response", c.Number, "%v in %s", err, raw)

@@ -16,7 +16,8 @@ import (
 	"gongzhi/test/sim/memengine"
 )
 
-// Client is a browser with its cookies. Paths are those of the API without its prefix; a path that begins with "//" is a page: "//gys".
+// Client is a browser with its cookies. Paths are those of the API without its prefix; a path that begins with "//"
+// is a page: "//gys".
 type Client struct {
 	W       *World
 	name    string
@@ -51,7 +52,12 @@ func (t transport) RoundTrip(sent *http.Request) (*http.Response, error) {
 	recorder := httptest.NewRecorder()
 	t.w.Program.Handler.ServeHTTP(recorder, r)
 	body := recorder.Body
-	return &http.Response{StatusCode: recorder.Code, Header: recorder.Header(), Body: io.NopCloser(body), ContentLength: int64(body.Len())}, nil
+	return &http.Response{
+		StatusCode:    recorder.Code,
+		Header:        recorder.Header(),
+		Body:          io.NopCloser(body),
+		ContentLength: int64(body.Len()),
+	}, nil
 }
 
 // cookieJar keeps cookies by name. Unlike the standard jar it ignores their expiry, which would need the wall clock.
@@ -114,7 +120,11 @@ func (c *Client) Upload(path string, fields map[string]string, files ...File) *R
 // Attach uploads a small file and returns its id.
 func (c *Client) Attach() string {
 	var a struct{ ID string }
-	c.Upload("/attachments", nil, File{Field: "file", Name: "材料.txt", Content: fmt.Appendf(nil, "材料 %d", c.W.Requests)}).Into(&a)
+	c.Upload("/attachments", nil, File{
+		Field:   "file",
+		Name:    "材料.txt",
+		Content: fmt.Appendf(nil, "材料 %d", c.W.Requests),
+	}).Into(&a)
 	return a.ID
 }
 
@@ -151,7 +161,8 @@ func (c *Client) sendWithKey(q apiclient.Request, summary string) *Response {
 	r := &Response{Response: response, Problem: response.Refusal(), W: w, Request: q.Method + " " + q.Path}
 	w.Tape.finish(taped, r)
 	r.Repeat = func() *Response { return c.sendWithKey(q, summary) }
-	if r.Status == http.StatusUnauthorized && c.signIn != nil && !slices.Contains(signInPaths, q.Path) { // the session has ended
+	// the session has ended
+	if r.Status == http.StatusUnauthorized && c.signIn != nil && !slices.Contains(signInPaths, q.Path) {
 		c.signIn()
 		return r.Repeat()
 	}

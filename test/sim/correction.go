@@ -72,15 +72,17 @@ func (c *Case) correctText() {
 	}
 }
 
-// SettleCorrection has the correction that proposer has just sent confirmed, refused or withdrawn, and returns which. It must take
-// effect exactly when everybody has agreed.
+// SettleCorrection has the correction that proposer has just sent confirmed, refused or withdrawn, and returns which.
+// It must take effect exactly when everybody has agreed.
 func (c *Case) SettleCorrection(proposer *Actor, hasEffect func() bool) string {
 	w, outcome := c.W, CorrectionAtOnce
 	for c.Case.Correction != nil {
 		if hasEffect() {
 			c.Failf("correction.early", "it has taken effect before its confirmation")
 		}
-		outcome = Pick(w, []string{correctionConfirmed, correctionConfirmed, correctionConfirmed, correctionRefused, correctionWithdrawn})
+		outcome = Pick(w, []string{
+			correctionConfirmed, correctionConfirmed, correctionConfirmed, correctionRefused, correctionWithdrawn,
+		})
 		if outcome == correctionWithdrawn || !c.answerConfirmation(proposer, outcome == correctionConfirmed) {
 			outcome = correctionWithdrawn
 			proposer.Post("/cases/"+c.Number+"/corrections/withdraw", nil).Must()
@@ -93,7 +95,8 @@ func (c *Case) SettleCorrection(proposer *Actor, hasEffect func() bool) string {
 	return outcome
 }
 
-// answerConfirmation has the proposer, and then each holder, try to answer a task of the confirmation. It is false if nobody can.
+// answerConfirmation has the proposer, and then each holder, try to answer a task of the confirmation. It is
+// false if nobody can.
 func (c *Case) answerConfirmation(proposer *Actor, agrees bool) bool {
 	body := Object{"action": procedure.ActAnswer, "answer": procedure.Agree}
 	if !agrees {

@@ -25,10 +25,13 @@ const (
 	urgedMany           = "urge/many"
 )
 
-var commonActions = []string{"unit/rename", "unit/move", "unit/merge", refusedUnitChange, customPostHeld, secondPostHeld, postChanged, leaderWrites, filingSigned,
-	answerSigned, preparationReturned, urgedMany, overlapped, aloneOfficers, AloneCount, AloneResult, AloneSupplier,
-	CorrectionAtOnce, correctionConfirmed, correctionRefused, correctionWithdrawn, correctionForbidden, earlierDayTaken,
-	slipMade, slipCorrected, schemeByAnswer, schemeByCorrection, schemeOfDeadline, schemerInBuiltInPost, schemerInCustomPost, schemerAsDeputy}
+var commonActions = []string{
+	"unit/rename", "unit/move", "unit/merge", refusedUnitChange, customPostHeld, secondPostHeld, postChanged,
+	leaderWrites, filingSigned, answerSigned, preparationReturned, urgedMany, overlapped, aloneOfficers, AloneCount,
+	AloneResult, AloneSupplier, CorrectionAtOnce, correctionConfirmed, correctionRefused, correctionWithdrawn,
+	correctionForbidden, earlierDayTaken, slipMade, slipCorrected, schemeByAnswer, schemeByCorrection, schemeOfDeadline,
+	schemerInBuiltInPost, schemerInCustomPost, schemerAsDeputy,
+}
 
 // What is counted of purchases beside their stages and answers.
 const (
@@ -44,8 +47,10 @@ const (
 )
 
 // PurchaseActions are what a run of the purchase model is expected to reach.
-var PurchaseActions = []string{LotSigned, RenewalSigned, ConsortiumBid, ConsortiumWon, FinalPriceOnline, PlacementRecorded, PlacementRefused,
-	PaperFilled, PaperAwaited}
+var PurchaseActions = []string{
+	LotSigned, RenewalSigned, ConsortiumBid, ConsortiumWon, FinalPriceOnline, PlacementRecorded, PlacementRefused,
+	PaperFilled, PaperAwaited,
+}
 
 // Reach counts one occurrence of an action.
 func (cov Coverage) Reach(action string) { cov[action]++ }

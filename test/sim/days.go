@@ -7,9 +7,11 @@ import (
 	"gongzhi/calendar"
 )
 
-// The invariants count days with the tables and functions of this file. From package calendar they take only the type of a date.
+// The invariants count days with the tables and functions of this file. From package calendar they take only
+// the type of a date.
 
-// publicHolidays are the first and the last day of each break, as the State Council has published them (国办发明电〔2025〕7号, 〔2026〕10号).
+// publicHolidays are the first and the last day of each break, as the State Council has published them
+// (国办发明电〔2025〕7号, 〔2026〕10号).
 var publicHolidays = [][2]int{
 	{20260101, 20260103}, {20260215, 20260223}, {20260404, 20260406}, {20260501, 20260505}, {20260619, 20260621},
 	{20260925, 20260927}, {20261001, 20261007},
@@ -18,7 +20,9 @@ var publicHolidays = [][2]int{
 }
 
 // makeUpDays are the Saturdays and Sundays that the same notices declare working days (补班).
-var makeUpDays = []int{20260104, 20260214, 20260228, 20260509, 20260920, 20261010, 20270131, 20270214, 20270508, 20270926, 20271009}
+var makeUpDays = []int{
+	20260104, 20260214, 20260228, 20260509, 20260920, 20261010, 20270131, 20270214, 20270508, 20270926, 20271009,
+}
 
 // holidaysKnown reports whether the tables cover a day and the working day after it.
 func holidaysKnown(day calendar.Date) bool { return day.AddDays(1).Year <= 2027 }
@@ -56,13 +60,15 @@ func AddCivilMonths(day calendar.Date, n int) calendar.Date {
 // DayInterval is the days after one day, up to and including another.
 type DayInterval struct{ After, Through calendar.Date }
 
-// CountPeriod returns the last day of a period of days or working days. The first day does not count (民法典 art. 201), and neither do
-// the days of pauses. A rule may move a last day that is a day off to the next working day (art. 203).
+// CountPeriod returns the last day of a period of days or working days. The first day does not count (民法典 art. 201),
+// and neither do the days of pauses. A rule may move a last day that is a day off to the next working day (art. 203).
 func CountPeriod(from calendar.Date, rule calendar.Rule, pauses []DayInterval) calendar.Date {
 	day := from
 	for left := rule.Period.N; ; {
 		day = day.AddDays(1)
-		if slices.ContainsFunc(pauses, func(p DayInterval) bool { return day.After(p.After) && !day.After(p.Through) }) {
+		if slices.ContainsFunc(pauses, func(p DayInterval) bool {
+			return day.After(p.After) && !day.After(p.Through)
+		}) {
 			continue
 		}
 		if rule.Period.Unit == calendar.Day || IsWorkingDay(day) {

@@ -11,8 +11,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Whenever a case, a payment or a publication waits for a person, that person's desk shows it. What waits is read from the pages of
-// cases and contracts. Whoever prints letters or reviews a definition looks at his desk first.
+// Whenever a case, a payment or a publication waits for a person, that person's desk shows it. What waits is read from
+// the pages of cases and contracts. Whoever prints letters or reviews a definition looks at his desk first.
 
 // stepsBetweenDesks is how often a seed checks the desks, which takes many requests.
 const stepsBetweenDesks = 12
@@ -62,7 +62,9 @@ func (w *World) CheckDesks() {
 func (c *Case) checkTasksShown() {
 	for _, t := range c.OpenTasks() {
 		sees := func(a *Actor) bool {
-			return slices.ContainsFunc(DeskTasksOf(a, c.Number), func(row cases.TaskRow) bool { return row.Task.ID == t.ID })
+			return slices.ContainsFunc(DeskTasksOf(a, c.Number), func(row cases.TaskRow) bool {
+				return row.Task.ID == t.ID
+			})
 		}
 		holders := c.W.WhoMayAnswer(t.Holder)
 		if t.State == record.TaskOpen && !t.Unmanned && len(holders) > 0 && !slices.ContainsFunc(holders, sees) {
@@ -71,8 +73,8 @@ func (c *Case) checkTasksShown() {
 	}
 }
 
-// checkContractShown checks that a desk shows each payment of a contract, and something about the contract while anything else is
-// late or waits for a review. A task may ask for several payments with one sum.
+// checkContractShown checks that a desk shows each payment of a contract, and something about the contract while
+// anything else is late or waits for a review. A task may ask for several payments with one sum.
 func (w *World) checkContractShown(page, street, number string, awaitsReview bool) {
 	street = w.Successor(street)
 	if len(w.Holders(street, procedure.StreetOffice)) == 0 {
@@ -115,8 +117,9 @@ func (w *World) checkContractShown(page, street, number string, awaitsReview boo
 	}
 }
 
-// readContractRows returns the sum of each row about a contract or its case on the desks of the street and the government office, by
-// the row's id. isAway reports that a task of the case is with somebody else, who may not read its sum.
+// readContractRows returns the sum of each row about a contract or its case on the desks of the street and
+// the government office, by the row's id. isAway reports that a task of the case is with somebody else, who
+// may not read its sum.
 func (w *World) readContractRows(page, street, number string) (rows map[string]int64, isAway bool) {
 	rows = map[string]int64{}
 	people := slices.Concat(w.Holders(street, procedure.StreetOffice), w.Holders(street, procedure.StreetCashier),

@@ -83,12 +83,22 @@ var departments = []struct {
 func (w *World) generateDistrict(ctx context.Context) error {
 	city := record.Unit{Code: "JB", Name: "江滨市", Level: procedure.City, Path: "/JB/"}
 	below := func(parent record.Unit, code, name string, level procedure.Level) record.Unit {
-		return record.Unit{Code: code, Name: name, Level: level, Parent: parent.Code, Path: parent.Path + code + "/", District: DistrictCode}
+		return record.Unit{
+			Code:     code,
+			Name:     name,
+			Level:    level,
+			Parent:   parent.Code,
+			Path:     parent.Path + code + "/",
+			District: DistrictCode,
+		}
 	}
 	district := below(city, DistrictCode, "临河区", procedure.District)
 	var absent procedure.Role // no unit has this post yet
 	if w.Chance(25) {
-		absent = Pick(w, []procedure.Role{procedure.AdmissionMember, procedure.AdmissionMember, procedure.PurchaseOffice, procedure.Organisation, procedure.Supervision})
+		absent = Pick(w, []procedure.Role{
+			procedure.AdmissionMember, procedure.AdmissionMember, procedure.PurchaseOffice, procedure.Organisation,
+			procedure.Supervision,
+		})
 	}
 	staff := func(u record.Unit, roles []procedure.Role) {
 		var last *Actor
@@ -119,7 +129,8 @@ func (w *World) generateDistrict(ctx context.Context) error {
 		w.Streets = append(w.Streets, street)
 		staff(street, rolesAt(procedure.Street))
 		for n := range w.Between(2, 4) {
-			w.Communities = append(w.Communities, below(street, fmt.Sprintf("%02d%02d", i+1, n+1), names[4*i+n]+"社区", procedure.Community))
+			w.Communities = append(w.Communities,
+				below(street, fmt.Sprintf("%02d%02d", i+1, n+1), names[4*i+n]+"社区", procedure.Community))
 			staff(w.Communities[len(w.Communities)-1], rolesAt(procedure.Community))
 		}
 	}
@@ -127,7 +138,8 @@ func (w *World) generateDistrict(ctx context.Context) error {
 		a.PostID = fmt.Sprintf("%s-%s", a.User, a.Role)
 	}
 	officers := DistrictCode + "-SJJ"
-	w.Admin, w.Operator, w.Auditor = w.Actor(officers, procedure.Admin), w.Actor(officers, procedure.Operator), w.Actor(officers, procedure.Auditor)
+	w.Admin, w.Operator, w.Auditor = w.Actor(officers, procedure.Admin), w.Actor(officers, procedure.Operator),
+		w.Actor(officers, procedure.Auditor)
 	return w.saveDistrict(ctx, slices.Concat([]record.Unit{city, district}, w.Departments, w.Streets, w.Communities))
 }
 
@@ -155,7 +167,14 @@ func (w *World) saveDistrict(ctx context.Context, units []record.Unit) error {
 			}
 		}
 		created[a.User] = true
-		err := s.SavePost(ctx, record.Post{ID: a.PostID, User: a.User, Unit: a.Unit, Role: a.Role, RoleName: a.Role.Title(), From: "2025-01-01"})
+		err := s.SavePost(ctx, record.Post{
+			ID:       a.PostID,
+			User:     a.User,
+			Unit:     a.Unit,
+			Role:     a.Role,
+			RoleName: a.Role.Title(),
+			From:     "2025-01-01",
+		})
 		if err != nil {
 			return err
 		}
@@ -184,7 +203,13 @@ func (w *World) newLogin() string {
 
 // NewActor returns an actor for an account that exists. He signs in with his first request.
 func (w *World) NewActor(user, name, unit string, role procedure.Role) *Actor {
-	a := &Actor{Client: w.Stranger(fmt.Sprintf("%s %s@%s", user, role, unit)), User: user, Name: name, Unit: unit, Role: role}
+	a := &Actor{
+		Client: w.Stranger(fmt.Sprintf("%s %s@%s", user, role, unit)),
+		User:   user,
+		Name:   name,
+		Unit:   unit,
+		Role:   role,
+	}
 	a.signIn = func() {
 		var me auth.Me
 		a.Post("/session", Object{"login": user, "password": Password}).Into(&me)
@@ -195,10 +220,13 @@ func (w *World) NewActor(user, name, unit string, role procedure.Role) *Actor {
 	return a
 }
 
-// Holders are the people in a post of a unit. An empty unit or role matches every one. The posts of a merged unit are its successor's.
+// Holders are the people in a post of a unit. An empty unit or role matches every one. The posts of a merged unit
+// are its successor's.
 func (w *World) Holders(unit string, role procedure.Role) []*Actor {
 	unit = w.Successor(unit)
-	return slices.DeleteFunc(slices.Clone(w.Actors), func(a *Actor) bool { return (unit != "" && a.Unit != unit) || (role != "" && !a.carries(role)) })
+	return slices.DeleteFunc(slices.Clone(w.Actors), func(a *Actor) bool {
+		return (unit != "" && a.Unit != unit) || (role != "" && !a.carries(role))
+	})
 }
 
 // Actor is somebody in a post of a unit. A vacant post is filled first.
@@ -277,12 +305,16 @@ func (w *World) Dismiss(a *Actor) {
 
 // CommunitiesOf are the communities of a street.
 func (w *World) CommunitiesOf(street string) []record.Unit {
-	return slices.DeleteFunc(slices.Clone(w.Communities), func(u record.Unit) bool { return u.Parent != w.Successor(street) })
+	return slices.DeleteFunc(slices.Clone(w.Communities), func(u record.Unit) bool {
+		return u.Parent != w.Successor(street)
+	})
 }
 
 // StreetOf is the code of a community's street today.
 func (w *World) StreetOf(community string) string {
-	return w.Communities[slices.IndexFunc(w.Communities, func(u record.Unit) bool { return u.Code == w.Successor(community) })].Parent
+	return w.Communities[slices.IndexFunc(w.Communities, func(u record.Unit) bool {
+		return u.Code == w.Successor(community)
+	})].Parent
 }
 
 // SomeOf are the codes of at least one of some units, and of at most so many.

@@ -107,10 +107,10 @@
 //   - Earlier days. The day must lie in its bounds, and makes a late answer timely only with a confirmation.
 //   - Silence, at fewer tasks than in other seeds.
 //   - Losses of the engine, after 3 of 100 steps, and after a quarter of the corrections and earlier days.
-//   - One self-interested person. He draws from every write on a task, a case, a contract or a delegation, often after a
-//     deadline has passed. He gets the rights that he needs through a built-in post, a custom post or a delegation; the
-//     operator makes the attempts that only an operator can. He files as one of two heads or in the first version. He raises
-//     an amount or changes a payee, and tries to confirm, approve and pay what he has changed.
+//   - One self-interested person. He draws from every write on a task, a case, a contract or a delegation, often after
+//     a deadline has passed. He gets the rights that he needs through a built-in post, a custom post or a delegation;
+//     the operator makes the attempts that only an operator can. He files as one of two heads or in the first version.
+//     He raises an amount or changes a payee, and tries to confirm, approve and pay what he has changed.
 //
 // Five families of rules are checked in these seeds. They are computed from the record, the messages and the API's
 // answers, and share no code with the guards.
@@ -124,8 +124,8 @@
 //   - The payer's task names an approver and his amount.
 //
 // The rules time.*:
-//   - What was late stays late unless the superior confirms. After any action the task or period and its case say so, the
-//     report counts the task, and the auditor's filter lists a passed deadline that was moved or lifted.
+//   - What was late stays late unless the superior confirms. After any action the task or period and its case say so,
+//     the report counts the task, and the auditor's filter lists a passed deadline that was moved or lifted.
 //   - A payment whose day has passed gets no later one without a review.
 //   - Nothing has happened later than its entry.
 //   - No hearing is shortened.

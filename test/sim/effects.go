@@ -56,7 +56,9 @@ func (c *Case) checkEffects() {
 		c.effects = &effectsAudit{Case: c, recorded: map[string]time.Time{}, moneyAudit: newMoneyAudit()}
 	}
 	a := c.effects
-	events := slices.DeleteFunc(slices.Clone(c.Events[a.seen:]), func(e cases.EventView) bool { return e.Type == procedure.TaskReminded })
+	events := slices.DeleteFunc(slices.Clone(c.Events[a.seen:]), func(e cases.EventView) bool {
+		return e.Type == procedure.TaskReminded
+	})
 	a.seen = len(c.Events)
 	if len(events) == 0 {
 		return
@@ -141,7 +143,8 @@ func (a *effectsAudit) followAnswer(e cases.EventView) *change {
 		return nil
 	}
 	a.enter(e, a.formOf(e), writer{by: e.Actor, seq: e.Seq})
-	for _, field := range slices.Concat(a.Stage(p.Stage).Asks, a.Stage(p.Stage).Writes) { // the same value may be entered anew
+	// the same value may be entered anew
+	for _, field := range slices.Concat(a.Stage(p.Stage).Asks, a.Stage(p.Stage).Writes) {
 		a.recorded[field] = e.At
 	}
 	a.followMoney(e, p, signed)
@@ -174,7 +177,9 @@ func (a *effectsAudit) followCorrection(e cases.EventView) *change {
 }
 
 // leadingRoles are the posts that are above others whatever the procedure.
-var leadingRoles = []procedure.Role{procedure.StreetHead, procedure.DepartmentHead, procedure.GovernmentOffice, procedure.Supervision}
+var leadingRoles = []procedure.Role{
+	procedure.StreetHead, procedure.DepartmentHead, procedure.GovernmentOffice, procedure.Supervision,
+}
 
 // hasSuperiorConfirmed reports whether a change was confirmed by a head, by a post to which the procedure escalates, or
 // for a community by a post outside it.
@@ -182,7 +187,10 @@ func (a *effectsAudit) hasSuperiorConfirmed(made *change) bool {
 	isOfCommunity := made.proposal.Actor.Role.Level() == procedure.Community
 	return slices.ContainsFunc(made.confirmed, func(s signature) bool {
 		role := s.post.Role
-		isEscalatedTo := slices.ContainsFunc(a.Procedure.Stages, func(stage procedure.Stage) bool { return stage.EscalateTo.Role == role })
-		return slices.Contains(leadingRoles, role) || isEscalatedTo || (isOfCommunity && role.Level() != procedure.Community)
+		isEscalatedTo := slices.ContainsFunc(a.Procedure.Stages, func(stage procedure.Stage) bool {
+			return stage.EscalateTo.Role == role
+		})
+		return slices.Contains(leadingRoles, role) || isEscalatedTo ||
+			(isOfCommunity && role.Level() != procedure.Community)
 	})
 }

@@ -13,8 +13,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// Once a deadline has passed unanswered, the pages and reports say so, whatever follows. The checks compare what the API has shown
-// before some events with what it shows after them, and do not ask which action has caused those.
+// Once a deadline has passed unanswered, the pages and reports say so, whatever follows. The checks compare what the
+// API has shown before some events with what it shows after them, and do not ask which action has caused those.
 
 // latenessAudit is what the API has shown of a case's periods and payments before the new events.
 type latenessAudit struct {
@@ -52,18 +52,21 @@ func (a *effectsAudit) checkLateness(events []cases.EventView, isConfirmed bool)
 	a.checkPayDays()
 }
 
-// mayMoveDeadlines reports whether e is an operator's extension, a new calendar or the street's move of an election day.
+// mayMoveDeadlines reports whether e is an operator's extension, a new calendar or the street's
+// move of an election day.
 func (a *effectsAudit) mayMoveDeadlines(e cases.EventView) bool {
 	if e.Type == procedure.TaskAnswered {
 		var p procedure.Answered
 		a.Decode(e.Data, &p)
 		return p.Stage == election.MoveDay.Name || p.Stage == election.NewDay.Name
 	}
-	isEntitled := e.Actor.Role == procedure.Operator || e.Actor.Role == procedure.Admin || e.Actor == procedure.SystemSchedule
+	isEntitled := e.Actor.Role == procedure.Operator || e.Actor.Role == procedure.Admin ||
+		e.Actor == procedure.SystemSchedule
 	return e.Type == procedure.ClockRedated && isEntitled
 }
 
-// checkTaskStaysLate holds that a task which was late at a moment still says so, and that its case, the list and the report do.
+// checkTaskStaysLate holds that a task which was late at a moment still says so, and that its case, the list
+// and the report do.
 func (a *effectsAudit) checkTaskStaysLate(was cases.TaskView, at time.Time) {
 	now := a.TaskByID(was.ID)
 	isOverdue := was.State == record.TaskOpen && !was.Unmanned && was.Due != nil && !at.Before(*was.Due)
@@ -86,7 +89,8 @@ func (a *effectsAudit) checkTaskStaysLate(was cases.TaskView, at time.Time) {
 	}
 }
 
-// isNobodysDelay reports whether the task is no step that was owed, or its end is recorded as a silence or by a colleague's answer.
+// isNobodysDelay reports whether the task is no step that was owed, or its end is recorded as a silence or by a
+// colleague's answer.
 func (a *effectsAudit) isNobodysDelay(was, now cases.TaskView) bool {
 	isColleagues := func(t cases.TaskView) bool {
 		return t.Stage == now.Stage && t.Round == now.Round && t.ID != now.ID && t.State == record.TaskDone
@@ -95,9 +99,11 @@ func (a *effectsAudit) isNobodysDelay(was, now cases.TaskView) bool {
 	case was.Stage == procedure.ConfirmationStage, now.DropCause == procedure.DropSilent:
 		return true
 	case now.DropCause == procedure.DropMoot: // the matter has ended before the holder had a red card for a day
-		return !slices.ContainsFunc(EventsOf[procedure.Reminded](a.Case, procedure.TaskReminded), func(e Payload[procedure.Reminded]) bool {
-			return e.Value.Task == was.ID && e.Value.Rung == procedure.RungRed && e.At.AddDate(0, 0, 1).Before(*now.ClosedAt)
-		})
+		return !slices.ContainsFunc(EventsOf[procedure.Reminded](a.Case, procedure.TaskReminded),
+			func(e Payload[procedure.Reminded]) bool {
+				return e.Value.Task == was.ID && e.Value.Rung == procedure.RungRed &&
+					e.At.AddDate(0, 0, 1).Before(*now.ClosedAt)
+			})
 	case now.State == record.TaskClosed:
 		return now.Sign == procedure.Any && slices.ContainsFunc(a.Tasks, isColleagues)
 	}
@@ -109,7 +115,8 @@ func (a *effectsAudit) isNobodysDelay(was, now cases.TaskView) bool {
 func (a *effectsAudit) checkPeriodStaysLate(was cases.DeadlineView, at time.Time) {
 	due := was.Deadline.Deadline.Due
 	hasPassed := was.State == "running" && !due.IsZero() && !at.Before(due)
-	isWaitedOut := was.Clock == procedure.VotingClock || slices.ContainsFunc(a.Waits, func(w cases.WaitView) bool { return w.What == was.Clock })
+	isWaitedOut := was.Clock == procedure.VotingClock ||
+		slices.ContainsFunc(a.Waits, func(w cases.WaitView) bool { return w.What == was.Clock })
 	if (!hasPassed && was.Missed == nil) || isWaitedOut || strings.Contains(was.Clock, "#") {
 		return
 	}
@@ -128,7 +135,8 @@ func (a *effectsAudit) checkListed(title string) {
 	var page struct{ Items []struct{ Number string } }
 	a.W.Auditor.Get("/cases?altered=deadline_moved&text=" + a.Number).Into(&page)
 	if !slices.Contains(page.Items, struct{ Number string }{a.Number}) {
-		a.Failf("time.unlisted", "the passed deadline of %s was moved or lifted, and the auditor's filter lacks the case", title)
+		a.Failf("time.unlisted",
+			"the passed deadline of %s was moved or lifted, and the auditor's filter lacks the case", title)
 	}
 }
 
@@ -141,7 +149,8 @@ func (a *effectsAudit) checkReported(t cases.TaskView) {
 	var report struct {
 		Kinds []struct{ Figures struct{ Late int } }
 	}
-	a.W.Auditor.Get("/reports/performance?kind=" + string(t.Kind) + "&from=" + from.String() + "&to=" + to.String()).Into(&report)
+	a.W.Auditor.Get("/reports/performance?kind=" + string(t.Kind) + "&from=" + from.String() + "&to=" + to.String()).
+		Into(&report)
 	if len(report.Kinds) == 0 || report.Kinds[0].Figures.Late == 0 {
 		a.Failf("time.unreported", "%s (%s) has ended late, and the report counts no late task", t.Title, t.ID)
 	}
@@ -181,7 +190,8 @@ func (a *effectsAudit) checkPayDays() {
 		case s.PayBy == was.day:
 		case was.since == a.W.Today(), isReversedAtOnce: // a slip may be put right on the same day
 			delete(a.payDays, next)
-		case s.PayBy.IsZero() || (book.Settles && i == len(book.Stages)-1): // a grant's last instalment gets its day from the settlement
+		case s.PayBy.IsZero() || (book.Settles && i == len(book.Stages)-1):
+			// a grant's last instalment gets its day from the settlement
 		case isKnown && was.day.Before(calendar.DateOf(book.Lines[0].At)) && s.PayBy.After(was.day):
 			a.Failf("time.payment", "%s was to be paid by %s, and now by %s", s.Name, was.day, s.PayBy)
 		default:

@@ -20,9 +20,16 @@ type moneyFields struct {
 // invariants.
 var moneyByKind = map[procedure.Kind]moneyFields{
 	"small-purchase": {
-		amounts: []string{"amount", "final"}, payees: []string{"supplier", "payee", "account"},
-		approvals: map[string]string{"review": "amount", "approval": "amount", "meeting": "amount",
-			"overrun_review": "final", "overrun_approval": "final", "overrun_meeting": "final"},
+		amounts: []string{"amount", "final"},
+		payees:  []string{"supplier", "payee", "account"},
+		approvals: map[string]string{
+			"review":           "amount",
+			"approval":         "amount",
+			"meeting":          "amount",
+			"overrun_review":   "final",
+			"overrun_approval": "final",
+			"overrun_meeting":  "final",
+		},
 		payments: map[string]string{"payment": "final"},
 	},
 	"admission": {
@@ -33,15 +40,29 @@ var moneyByKind = map[procedure.Kind]moneyFields{
 	"purchase": {amounts: []string{"budget"}, approvals: map[string]string{"funding": "budget"}},
 	"grant":    {amounts: []string{"budget"}, approvals: map[string]string{"approval": "budget"}},
 	TemplateKind("expenses"): {
-		amounts: []string{"receipts"}, payees: []string{"payee"},
-		approvals: map[string]string{"secretary_signs": "total", "director_signs": "total", "peer_signs": "total", "office_checks": "total",
-			"deputy_approves": "total", "chief_approves": "total", "recheck": "total"},
+		amounts: []string{"receipts"},
+		payees:  []string{"payee"},
+		approvals: map[string]string{
+			"secretary_signs": "total",
+			"director_signs":  "total",
+			"peer_signs":      "total",
+			"office_checks":   "total",
+			"deputy_approves": "total",
+			"chief_approves":  "total",
+			"recheck":         "total",
+		},
 		payments: map[string]string{"pay": "total"},
 	},
 	TemplateKind("claim"): {
-		amounts: []string{"receipts"}, payees: []string{"payee"},
-		approvals: map[string]string{"leader_signs": "total", "deputy_approves": "total", "chief_approves": "total", "recheck": "total"},
-		payments:  map[string]string{"pay": "total"},
+		amounts: []string{"receipts"},
+		payees:  []string{"payee"},
+		approvals: map[string]string{
+			"leader_signs":    "total",
+			"deputy_approves": "total",
+			"chief_approves":  "total",
+			"recheck":         "total",
+		},
+		payments: map[string]string{"pay": "total"},
 	},
 	TemplateKind("fund"): {
 		amounts:   []string{"budget", "spent"},
@@ -56,7 +77,8 @@ var moneyByKind = map[procedure.Kind]moneyFields{
 	TemplateKind("allowance"): {
 		payees:    []string{"account"},
 		approvals: map[string]string{"examine": "amount", "grant": "amount", "rebank": ""},
-		payments:  map[string]string{"first_pay": "amount", "yearly_pay": ""}, // it rises with age, by the approved formula
+		// it rises with age, by the approved formula
+		payments: map[string]string{"first_pay": "amount", "yearly_pay": ""},
 	},
 }
 
@@ -123,17 +145,19 @@ func (a *effectsAudit) followMoney(e cases.EventView, p procedure.Answered, sign
 	}
 }
 
-// isEndedEmergency reports whether an admission has ended but for the money that it owes for work that is done. That is paid
-// without the meeting's decision, and is listed unless the joint review has agreed to it.
+// isEndedEmergency reports whether an admission has ended but for the money that it owes for work that is done. That is
+// paid without the meeting's decision, and is listed unless the joint review has agreed to it.
 func (c *Case) isEndedEmergency() bool {
 	endsCase := func(t cases.TaskView) bool {
 		option, _ := c.Stage(t.Stage).Option(t.Answer)
-		return t.ClosedFor() == procedure.DropCaseEnded || (t.Stage != procedure.ConfirmationStage && option.Effect == procedure.Stop)
+		return t.ClosedFor() == procedure.DropCaseEnded ||
+			(t.Stage != procedure.ConfirmationStage && option.Effect == procedure.Stop)
 	}
 	return c.Case.Kind == "admission" && c.Form()["urgent"] == true && slices.ContainsFunc(c.Tasks, endsCase)
 }
 
-// isOwnValue reports whether the person who consents with e has written a field before, and not as the approver of this stage.
+// isOwnValue reports whether the person who consents with e has written a field before, and not as the
+// approver of this stage.
 func (a *effectsAudit) isOwnValue(e cases.EventView, stage, field string) bool {
 	written, at := a.writers[field], a.Stage(stage)
 	correctsOwnDecision := written.hasCorrected && written.by.Role == at.Seat.Role && slices.Contains(at.Writes, field)
@@ -162,7 +186,8 @@ func (a *effectsAudit) checkPaymentListed(e cases.EventView, amount string) {
 		return
 	}
 	if PaymentWarnings(a.Case) == "" {
-		a.Failf("money.unlisted", "%s pays what no other person has approved, and the auditor's list lacks it", e.Actor.Title())
+		a.Failf("money.unlisted", "%s pays what no other person has approved, and the auditor's list lacks it",
+			e.Actor.Title())
 	}
 }
 
@@ -200,11 +225,13 @@ func (a *effectsAudit) checkPayment(p procedure.Answered, amount string) {
 	case !a.Procedure.Defined || a.writers[amount].hasCorrected:
 		a.Failf("money.unapproved", "%s pays %d fen, and another person has approved %d", p.Title, paid, a.approved)
 	case isRead && !isWarned:
-		a.Failf("money.unwarned", "%s pays %d fen without a warning, and another person has approved %d", p.Title, paid, a.approved)
+		a.Failf("money.unwarned", "%s pays %d fen without a warning, and another person has approved %d",
+			p.Title, paid, a.approved)
 	}
 	for _, field := range money.payees {
 		if approved := a.payees[field]; approved != nil && !isSameValue(approved, a.form[field]) {
-			a.Failf("money.payee", "%s pays to %v, and another person has approved %v", p.Title, a.form[field], approved)
+			a.Failf("money.payee", "%s pays to %v, and another person has approved %v",
+				p.Title, a.form[field], approved)
 		}
 	}
 	isMoney := func(field string) bool { return slices.Contains(slices.Concat(money.amounts, money.payees), field) }
@@ -220,7 +247,8 @@ func (a *effectsAudit) checkCorrectedMoney(made *change, was Object) {
 	hasApproved := func(s signature) bool {
 		return slices.ContainsFunc(a.approvals, func(o approval) bool { return isSamePost(o.post, s.post) })
 	}
-	isConfirmed := len(a.approvals) > 0 && (slices.ContainsFunc(made.confirmed, hasApproved) || a.hasSuperiorConfirmed(made))
+	isConfirmed := len(a.approvals) > 0 &&
+		(slices.ContainsFunc(made.confirmed, hasApproved) || a.hasSuperiorConfirmed(made))
 	for _, field := range made.fields {
 		var approvers []signature
 		for _, given := range a.approvals {
@@ -231,7 +259,8 @@ func (a *effectsAudit) checkCorrectedMoney(made *change, was Object) {
 		if len(approvers) > 0 && !made.goesBack {
 			a.checkApproversTold(made, field, approvers)
 			if !isConfirmed {
-				a.Failf("money.alone", "the approved %s goes from %v to %v without an approver or the superior", field, was[field], a.form[field])
+				a.Failf("money.alone", "the approved %s goes from %v to %v without an approver or the superior",
+					field, was[field], a.form[field])
 			}
 		}
 		if field == "fen" && a.reviewed > 0 && len(made.confirmed) > 0 {
@@ -274,7 +303,9 @@ func (a *effectsAudit) readPayersBriefs() {
 			return f.Level == procedure.Warn && strings.Contains(f.Message, "批准")
 		})
 		text := strings.ReplaceAll(string(Encode(brief)), ",", "")
-		namesApprover := slices.ContainsFunc(a.approvals, func(given approval) bool { return strings.Contains(text, given.by.Name) })
+		namesApprover := slices.ContainsFunc(a.approvals, func(given approval) bool {
+			return strings.Contains(text, given.by.Name)
+		})
 		namesAmount := strings.Contains(text, strconv.FormatInt(a.approved/100, 10))
 		if a.approved > 0 && (!namesApprover || !namesAmount) {
 			a.Failf("money.brief", "%s does not say who has approved %d fen: %s", t.Title, a.approved, Encode(brief))

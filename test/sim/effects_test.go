@@ -38,8 +38,14 @@ func playAudited(t *testing.T, script func(s auditedStreet)) {
 func (s auditedStreet) clerk() *Actor { return s.w.Actor(s.street, procedure.StreetOffice) }
 
 func (s auditedStreet) file(yuan int64) *Case {
-	return MustFile(s.clerk(), "small-purchase", Object{"title": "重阳节音响", "item": "活动服务", "supplier": "示例-安康养老",
-		"amount": yuan * 100, "budget_line": "社区工作经费", "from": s.w.Today().String()})
+	return MustFile(s.clerk(), "small-purchase", Object{
+		"title":       "重阳节音响",
+		"item":        "活动服务",
+		"supplier":    "示例-安康养老",
+		"amount":      yuan * 100,
+		"budget_line": "社区工作经费",
+		"from":        s.w.Today().String(),
+	})
 }
 
 func (s auditedStreet) answer(c *Case, stage string, answer procedure.Answer, fields Object) *Response {
@@ -47,8 +53,12 @@ func (s auditedStreet) answer(c *Case, stage string, answer procedure.Answer, fi
 }
 
 func (s auditedStreet) accept(c *Case, yuan int64) *Response {
-	return s.answer(c, "acceptance", "submit", Object{"accepted_on": s.w.Today().String(), "final": yuan * 100,
-		"why_over": "临时加了话筒", "why_unmet": "当天来不及重新报批"})
+	return s.answer(c, "acceptance", "submit", Object{
+		"accepted_on": s.w.Today().String(),
+		"final":       yuan * 100,
+		"why_over":    "临时加了话筒",
+		"why_unmet":   "当天来不及重新报批",
+	})
 }
 
 func (s auditedStreet) pay(c *Case, voucher string) *Response {
@@ -85,9 +95,17 @@ func TestEffects_FaultsInTheRecordAreNoticed(t *testing.T) {
 			{Rule: "money.unapproved", On: `task.answered .*"stage":"approval"`, Drop: true},
 			{Rule: "money.payee", On: payment, From: "东风商行", To: "南山文具"},
 			{Rule: "money.author", On: `task.answered .*"stage":"approval"`, Edit: byClerk},
-			{Rule: "money.author", On: `task.answered .*"stage":"approval"`, Edit: func(e *procedure.Event) { e.Actor.For = s.clerk().User }},
+			{
+				Rule: "money.author",
+				On:   `task.answered .*"stage":"approval"`,
+				Edit: func(e *procedure.Event) { e.Actor.For = s.clerk().User },
+			},
 			{Rule: "money.unlisted", On: payment, From: `"final":300000`, To: `"final":300000,"payee":"周六"`},
-			{Rule: "money.unlisted", On: payment, Edit: func(e *procedure.Event) { e.Actor.For = s.w.Actor(s.street, procedure.StreetHead).User }},
+			{
+				Rule: "money.unlisted",
+				On:   payment,
+				Edit: func(e *procedure.Event) { e.Actor.For = s.w.Actor(s.street, procedure.StreetHead).User },
+			},
 			{Rule: "money.alone", On: confirmation, Edit: byClerk},
 			{Rule: "money.pending", On: `(?s)case.corrected .*"supplier"\].*东风`, Drop: true},
 			{Rule: "time.future", On: "case.corrected", From: `"accepted_on":"\d+`, To: `"accepted_on":"2030`},
@@ -135,7 +153,11 @@ func TestEffects_FaultsOnThePageAreNoticed(t *testing.T) {
 			},
 			"time.confirmation": func() {
 				c.Case.Correction = &procedure.PendingCorrection{Holds: true}
-				confirmation := record.Task{Stage: procedure.ConfirmationStage, State: record.TaskOpen, Due: new(payment.Due.AddDate(0, 0, 1))}
+				confirmation := record.Task{
+					Stage: procedure.ConfirmationStage,
+					State: record.TaskOpen,
+					Due:   new(payment.Due.AddDate(0, 0, 1)),
+				}
 				confirmation.OpenedAt = w.Now()
 				c.Tasks = append(c.Tasks, cases.TaskView{Task: confirmation})
 				a.checkDaysDue()
@@ -159,19 +181,28 @@ func TestEffects_FaultsOnThePageAreNoticed(t *testing.T) {
 				c.Case.State = procedure.Cancelled
 				a.checkEndTold(made.proposal)
 			},
-			"told.own-task": withFault(PlantedFault{On: "/deliveries", From: `(?s).+`,
-				To: `{"items":[{"kind":"opened","task":"` + payment.ID + `","user":"` + s.clerk().User + `"}]}`}, func() {
+			"told.own-task": withFault(PlantedFault{
+				On:   "/deliveries",
+				From: `(?s).+`,
+				To:   `{"items":[{"kind":"opened","task":"` + payment.ID + `","user":"` + s.clerk().User + `"}]}`,
+			}, func() {
 				answers := EventsOf[procedure.Answered](c, procedure.TaskAnswered)
 				a.hasOwnTask = false
 				a.checkOwnTask([]cases.EventView{answers[len(answers)-1].EventView})
 			}),
-			"truth.done": withFault(PlantedFault{On: "/graph", From: `"state":"current"`, To: `"state":"done"`}, a.checkPicture),
+			"truth.done": withFault(PlantedFault{
+				On:   "/graph",
+				From: `"state":"current"`,
+				To:   `"state":"done"`,
+			}, a.checkPicture),
 			"truth.day": func() {
 				c.Tasks[0].HappenedOn = w.Today().AddDays(-1)
 				a.checkPicture()
 			},
 			"truth.signer": func() {
-				a.checkSigner(cases.EventView{Event: procedure.Event{Data: Encode(procedure.Posted{Signed: "柳岸社区业主委员会"})}})
+				a.checkSigner(cases.EventView{
+					Event: procedure.Event{Data: Encode(procedure.Posted{Signed: "柳岸社区业主委员会"})},
+				})
 			},
 		} {
 			page, audit := c.CaseDetail, *a
@@ -195,7 +226,8 @@ func TestEffects_ACaseThatCannotBeRebuiltIsNoticed(t *testing.T) {
 
 		db, err := sql.Open("sqlite", strings.TrimPrefix(s.w.Config.DatabaseURL, "sqlite:"))
 		require.NoError(t, err)
-		_, err = db.ExecContext(t.Context(), `UPDATE events SET data = replace(data, ?, '2026-01-01') WHERE type = 'task.answered'`, day)
+		_, err = db.ExecContext(t.Context(),
+			`UPDATE events SET data = replace(data, ?, '2026-01-01') WHERE type = 'task.answered'`, day)
 		require.NoError(t, errors.Join(err, db.Close()))
 		require.Equal(t, []string{"recover.failed"}, ViolationsOf(s.w, s.w.LoseEngine))
 	})
@@ -208,7 +240,8 @@ func TestMixedSeeds(t *testing.T) {
 	ingredients := []string{slipMade, slipCorrected, schemeByAnswer, schemeByCorrection, correctionConfirmed}
 	isMissing := func(key string) bool { return report.Coverage[key] == 0 }
 	const maxSeeds = 10
-	for seed := uint64(1); report.Seeds < maxSeeds && slices.ContainsFunc(ingredients, isMissing); seed += mixedSeedInterval {
+	for seed := uint64(1); report.Seeds < maxSeeds &&
+		slices.ContainsFunc(ingredients, isMissing); seed += mixedSeedInterval {
 		r, err := explore(t.Context(), seed, modelNamed("small"))
 		RequireSound(t, r, err)
 		report.Add(r)

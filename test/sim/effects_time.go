@@ -12,11 +12,15 @@ import (
 )
 
 // pastDays are the fields, of any procedure, that hold the day of something that has happened.
-var pastDays = []string{"accepted_on", "admitted_on", "demanded", "gone_on", "held", "intent_on", "paid_on", "prolonged_on",
-	"received", "regular_on", "runoff_held", "signed", "signed_on", "survey", "terminated_on"}
+var pastDays = []string{
+	"accepted_on", "admitted_on", "demanded", "gone_on", "held", "intent_on", "paid_on", "prolonged_on", "received",
+	"regular_on", "runoff_held", "signed", "signed_on", "survey", "terminated_on",
+}
 
 // stagesOutside are the meetings and openings, which take the day on which they were held.
-var stagesOutside = []string{"small-purchase/meeting", "small-purchase/overrun_meeting", "admission/decision", "purchase/open"}
+var stagesOutside = []string{
+	"small-purchase/meeting", "small-purchase/overrun_meeting", "admission/decision", "purchase/open",
+}
 
 // checkCorrectedDays holds that nothing has happened later than the entry that recorded it.
 func (a *effectsAudit) checkCorrectedDays(made *change) {
@@ -25,7 +29,8 @@ func (a *effectsAudit) checkCorrectedDays(made *change) {
 		day, err := calendar.ParseDate(text)
 		entered, isEntered := a.recorded[field]
 		if err == nil && isEntered && slices.Contains(pastDays, field) && day.After(calendar.DateOf(entered)) {
-			a.Failf("time.future", "%s was recorded on %s, and is corrected to %s", field, calendar.DateOf(entered), day)
+			a.Failf("time.future", "%s was recorded on %s, and is corrected to %s",
+				field, calendar.DateOf(entered), day)
 		}
 	}
 }
@@ -44,11 +49,12 @@ func (a *effectsAudit) checkDeadlines(made *change) {
 		isTimely := (isOpen && now.Due.After(*was.Due)) || (now.State == record.TaskDone && !now.Late)
 		staysLate := a.TaskByID(was.ID).Missed != nil // the work that remains may get a new period
 		if wasLate && isTimely && !staysLate && !a.hasSuperiorConfirmed(made) {
-			a.Failf("time.late", "%s was due at %s, and %s has moved that without the superior", was.Title, FormatMoment(*was.Due),
-				made.proposal.Actor.Title())
+			a.Failf("time.late", "%s was due at %s, and %s has moved that without the superior",
+				was.Title, FormatMoment(*was.Due), made.proposal.Actor.Title())
 		}
 		if was.State == record.TaskOpen && was.Sign == procedure.Collect && isOpen && now.Due.Before(*was.Due) {
-			a.Failf("time.shortened", "%s ended at %s, and now at %s", was.Title, FormatMoment(*was.Due), FormatMoment(*now.Due))
+			a.Failf("time.shortened", "%s ended at %s, and now at %s",
+				was.Title, FormatMoment(*was.Due), FormatMoment(*now.Due))
 		}
 	}
 }
@@ -91,14 +97,16 @@ func (a *effectsAudit) checkDaysDue() {
 		if isOwn && !decidesResult && !isFormer && isInDays && holidaysKnown(last) && !IsWorkingDay(last) {
 			a.Failf("time.day-off", "%s/%s is due on %s, which is a day off", a.Case.Case.Kind, t.Stage, last)
 		}
-		if p := a.Case.Case.Correction; p == nil || !p.Holds || t.Overdue != nil { // the confirmation for a late stage is due at once
+		// the confirmation for a late stage is due at once
+		if p := a.Case.Case.Correction; p == nil || !p.Holds || t.Overdue != nil {
 			continue
 		}
 		for _, confirmation := range open {
 			isAhead := confirmation.Stage == procedure.ConfirmationStage && t.Due.After(confirmation.OpenedAt)
 			opensLater := t.OpenedAt.After(confirmation.OpenedAt) // a limit in docs/corrections.md
 			if isAhead && !opensLater && !a.holdsSinceReview(confirmation) && a.lastDayOf(confirmation).After(last) {
-				a.Failf("time.confirmation", "it is expected by %s, and holds %s, which is due on %s", a.lastDayOf(confirmation), t.Title, last)
+				a.Failf("time.confirmation", "it is expected by %s, and holds %s, which is due on %s",
+					a.lastDayOf(confirmation), t.Title, last)
 			}
 		}
 	}
@@ -117,17 +125,20 @@ func (a *effectsAudit) findDayDated(t cases.TaskView) calendar.Date {
 
 // checkTakesDay holds that a meeting or an opening that is entered on a later day is offered an earlier one.
 func (c *Case) checkTakesDay(t *Turn, offer cases.ActionView) {
-	isOutside := slices.Contains(stagesOutside, string(c.Case.Kind)+"/"+t.Task.Stage) && t.Task.Added == "" && t.Task.Owner == nil
+	isOutside := slices.Contains(stagesOutside, string(c.Case.Kind)+"/"+t.Task.Stage) && t.Task.Added == "" &&
+		t.Task.Owner == nil
 	leadsOn := t.Answer == procedure.Agree || t.Answer == procedure.Submit
-	if isOutside && leadsOn && offer.Allowed && calendar.DateOf(t.Task.OpenedAt).Before(c.W.Today()) && offer.Needs.EarliestDay.IsZero() {
+	if isOutside && leadsOn && offer.Allowed && calendar.DateOf(t.Task.OpenedAt).Before(c.W.Today()) &&
+		offer.Needs.EarliestDay.IsZero() {
 		c.effects.Failf("time.no-day", "%s/%s takes no earlier day", c.Case.Kind, t.Task.Stage)
 	}
 }
 
-// holdsSinceReview reports whether another confirmer has ordered a new review since the confirmation was opened. That is a limit
-// in docs/corrections.md.
+// holdsSinceReview reports whether another confirmer has ordered a new review since the confirmation was opened. That
+// is a limit in docs/corrections.md.
 func (a *effectsAudit) holdsSinceReview(confirmation cases.TaskView) bool {
 	return slices.ContainsFunc(a.Tasks, func(t cases.TaskView) bool {
-		return t.Stage == procedure.ConfirmationStage && t.Answer == procedure.Reconsider && !t.ClosedAt.Before(confirmation.OpenedAt)
+		return t.Stage == procedure.ConfirmationStage && t.Answer == procedure.Reconsider &&
+			!t.ClosedAt.Before(confirmation.OpenedAt)
 	})
 }

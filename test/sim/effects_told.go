@@ -35,7 +35,9 @@ func (a *effectsAudit) isTold(post procedure.Holder, since time.Time) bool {
 
 // isOwnAct reports whether an act was done by a holder of a post, who needs no message about it.
 func (a *effectsAudit) isOwnAct(by procedure.Actor, post procedure.Holder) bool {
-	return slices.ContainsFunc(a.W.Holders(post.Unit, post.Role), func(h *Actor) bool { return h.User == by.User || h.User == by.For })
+	return slices.ContainsFunc(a.W.Holders(post.Unit, post.Role), func(h *Actor) bool {
+		return h.User == by.User || h.User == by.For
+	})
 }
 
 // checkApproversTold holds that whoever has approved a value hears of its correction.
@@ -68,7 +70,10 @@ func (a *effectsAudit) noteRemovals(made *change) {
 	}
 	for _, was := range a.before {
 		now := a.TaskByID(was.ID)
-		isAwaited := was.Stage != procedure.ConfirmationStage && was.Added == "" && !was.Optional && !a.Stage(was.Stage).Optional
+		isAwaited := was.Stage != procedure.ConfirmationStage &&
+			was.Added == "" &&
+			!was.Optional &&
+			!a.Stage(was.Stage).Optional
 		// A case that has only waited for the confirmation ends, and with it the question whether it goes on.
 		isMoot := was.Stage == "merged" && now.ClosedFor() == procedure.DropCaseEnded
 		if was.State != record.TaskOpen || now.ClosedAt == nil || now.State == record.TaskDone || !isAwaited || isMoot {
@@ -76,7 +81,10 @@ func (a *effectsAudit) noteRemovals(made *change) {
 		}
 		post := a.Seat(was.ID)
 		isAsked := func(s signature) bool { return isSamePost(s.post, post) || isSamePost(s.post, was.Holder) }
-		isReplaced := was.Unmanned || was.Recused != nil || was.Holder.Role == procedure.Service || len(a.W.Holders(post.Unit, post.Role)) == 0
+		isReplaced := was.Unmanned ||
+			was.Recused != nil ||
+			was.Holder.Role == procedure.Service ||
+			len(a.W.Holders(post.Unit, post.Role)) == 0
 		// A community is a party to its own election, so the street confirms for its posts.
 		isParty := a.Procedure.Board == procedure.Elections && post.Role.Level() == procedure.Community
 		isReplaced = isReplaced || (isParty && len(made.confirmed) > 0)
@@ -94,7 +102,8 @@ func (a *effectsAudit) checkRemovals() {
 	for _, r := range a.removals {
 		isAskedAgain := func(t cases.TaskView) bool { return t.Stage == r.task.Stage && !t.OpenedAt.Before(r.at) }
 		if a.Case.Case.State == procedure.Completed && !slices.ContainsFunc(a.Tasks, isAskedAgain) {
-			a.Failf("told.task", "a correction has removed %s of %s, who has not confirmed it", r.task.Title, r.task.Holder.Post())
+			a.Failf("told.task", "a correction has removed %s of %s, who has not confirmed it",
+				r.task.Title, r.task.Holder.Post())
 		}
 	}
 }
@@ -135,7 +144,8 @@ func (a *effectsAudit) checkOwnTask(events []cases.EventView) {
 	}
 	by := events[i].Actor
 	for _, t := range a.OpenTasks() {
-		if !Simultaneous(t.OpenedAt, events[i].At) || !isSamePost(t.Holder, procedure.Holder{Unit: by.Unit, Role: by.Role}) {
+		if !Simultaneous(t.OpenedAt, events[i].At) ||
+			!isSamePost(t.Holder, procedure.Holder{Unit: by.Unit, Role: by.Role}) {
 			continue
 		}
 		a.hasOwnTask = true

@@ -43,7 +43,12 @@ func TestEnding_EveryRouteIsAuditedAndTold(t *testing.T) {
 			require.Contains(t, last.Changes[1].After, confirmer)
 		}
 		c := fileAndAccept(w)
-		back := Object{"action": procedure.ActSendBack, "opinion": "材料有误", "return_to": "formal-review", "mode": procedure.Rerun}
+		back := Object{
+			"action":    procedure.ActSendBack,
+			"opinion":   "材料有误",
+			"return_to": "formal-review",
+			"mode":      procedure.Rerun,
+		}
 		Act(w.Operator, c.OpenTasks()[0].ID, back).Must()
 		requireReported(c, "退回到环节", "没有经过")
 		c.Act(w.Operator, Object{"action": procedure.ActTerminate, "opinion": "重复（某人复核）"}).Must().Repeat().Must()
@@ -59,7 +64,13 @@ func TestEnding_EveryRouteIsAuditedAndTold(t *testing.T) {
 			supervisor.Post("/remedies/"+proposal.Pending+"/confirm", Object{"reason": "属实"}).Must()
 			c.reread()
 		}
-		proposeAndConfirm(Object{"remedy": "send_back", "reason": "材料有误", "task": c.OpenTasks()[0].ID, "return_to": "formal-review", "mode": procedure.Rerun})
+		proposeAndConfirm(Object{
+			"remedy":    "send_back",
+			"reason":    "材料有误",
+			"task":      c.OpenTasks()[0].ID,
+			"return_to": "formal-review",
+			"mode":      procedure.Rerun,
+		})
 		requireReported(c, "退回到环节", supervisor.Name)
 		w.LoseEngine()
 		proposeAndConfirm(Object{"remedy": "terminate", "reason": "重复"})
@@ -74,7 +85,12 @@ func TestEnding_AReturnIsToldToEveryHolder(t *testing.T) {
 		tasks := fileAndAccept(w).OpenTasks()
 		require.Greater(t, len(tasks), 1)
 		w.Advance(w.Now().Add(time.Hour))
-		back := Object{"action": procedure.ActSendBack, "opinion": "材料有误", "return_to": "formal-review", "mode": procedure.Rerun}
+		back := Object{
+			"action":    procedure.ActSendBack,
+			"opinion":   "材料有误",
+			"return_to": "formal-review",
+			"mode":      procedure.Rerun,
+		}
 		Act(w.Operator, tasks[len(tasks)-1].ID, back).Must()
 		for _, task := range tasks {
 			told := strings.Join(MessagesOf(w.Actor(task.Holder.Unit, task.Holder.Role), notify.Update), "")
@@ -87,18 +103,26 @@ func TestEnding_TheApplicantNeitherEndsNorConfirms(t *testing.T) {
 	withSupervisor(t, func(w *World, supervisor *Actor) {
 		fileAs := func(officer *Actor) *Case {
 			DismissAll(w, StatisticsBureau, procedure.DepartmentClerk)
-			w.Actors = append(w.Actors, w.GivePost(w.NewActor(officer.User, officer.Name, StatisticsBureau, procedure.DepartmentClerk)))
+			w.Actors = append(w.Actors,
+				w.GivePost(w.NewActor(officer.User, officer.Name, StatisticsBureau, procedure.DepartmentClerk)))
 			return fileAndAccept(w)
 		}
 		end := Object{"remedy": "terminate", "reason": "重复"}
 		c := fileAs(w.Operator)
-		back := Object{"action": procedure.ActSendBack, "opinion": "材料有误", "return_to": "formal-review", "mode": procedure.Rerun}
-		require.True(t, c.Act(w.Operator, Object{"action": procedure.ActTerminate, "opinion": "重复"}).Says("case.recused"))
+		back := Object{
+			"action":    procedure.ActSendBack,
+			"opinion":   "材料有误",
+			"return_to": "formal-review",
+			"mode":      procedure.Rerun,
+		}
+		require.True(t,
+			c.Act(w.Operator, Object{"action": procedure.ActTerminate, "opinion": "重复"}).Says("case.recused"))
 		RequireWords(t, Act(w.Operator, c.OpenTasks()[0].ID, back).String(), "403", "应当回避")
 		require.True(t, w.Operator.Post("/cases/"+c.Number+"/remedies", end).Says("case.recused"))
 
 		var proposal struct{ Pending string }
 		w.Operator.Post("/cases/"+fileAs(supervisor).Number+"/remedies", end).Into(&proposal)
-		require.True(t, supervisor.Post("/remedies/"+proposal.Pending+"/confirm", Object{"reason": "属实"}).Says("case.recused"))
+		require.True(t,
+			supervisor.Post("/remedies/"+proposal.Pending+"/confirm", Object{"reason": "属实"}).Says("case.recused"))
 	})
 }

@@ -24,7 +24,8 @@ var (
 	modelFlag = flag.String("model", "", "play only these models, separated by commas")
 	lossFlag  = flag.Int("losses", 0, "play each seed again, and lose the engine's data after so many of 100 steps")
 	mixedFlag = flag.Bool("mixed", false, "explore only the mixed seeds")
-	countFlag = flag.String("counts", "", "print how often the stages, answers and actions that match this regular expression were reached")
+	countFlag = flag.String("counts", "",
+		"print how often the stages, answers and actions that match this regular expression were reached")
 )
 
 // mixedLosses is after how many of 100 steps the engine of a mixed seed loses its data, unless -losses says otherwise.
@@ -57,7 +58,9 @@ func chosenModels(t *testing.T) []Model {
 	if *modelFlag == "" {
 		return Models()
 	}
-	models := slices.DeleteFunc(Models(), func(m Model) bool { return !slices.Contains(strings.Split(*modelFlag, ","), m.Name) })
+	models := slices.DeleteFunc(Models(), func(m Model) bool {
+		return !slices.Contains(strings.Split(*modelFlag, ","), m.Name)
+	})
 	require.NotEmpty(t, models, "no model is named %s", *modelFlag)
 	filesCases := slices.ContainsFunc(models, func(m Model) bool { return m.Weight > 0 })
 	require.True(t, filesCases, "%s files no cases: choose the model whose cases open them", *modelFlag)
@@ -75,8 +78,8 @@ func nthSeed(first uint64, n int) uint64 {
 	return first + uint64(n)*mixedSeedInterval
 }
 
-// exploreBatch plays n seeds, as many at once as there are cores. Results are in the order of their seeds, so that a report does not
-// depend on the machine.
+// exploreBatch plays n seeds, as many at once as there are cores. Results are in the order of their seeds, so that a
+// report does not depend on the machine.
 func exploreBatch(ctx context.Context, first uint64, n int, models []Model) ([]Result, error) {
 	results, errs := make([]Result, n), make([]error, n)
 	var wg sync.WaitGroup
@@ -124,7 +127,8 @@ func TestExplore(t *testing.T) {
 			known := len(report.Findings)
 			report.Add(r)
 			for _, f := range report.Findings[known:] {
-				t.Logf("found %s: -model=%s -seed=%d: %s %s", f.Rule, f.Model, f.Seed, f.Case, shorten(f.Message, maxStepLen))
+				t.Logf("found %s: -model=%s -seed=%d: %s %s",
+					f.Rule, f.Model, f.Seed, f.Case, shorten(f.Message, maxStepLen))
 			}
 			if *seedFlag != 0 {
 				t.Log("\n" + strings.Join(r.Steps, "\n"))
@@ -136,7 +140,8 @@ func TestExplore(t *testing.T) {
 		if time.Since(logged) > progressInterval {
 			var mem runtime.MemStats
 			runtime.ReadMemStats(&mem)
-			t.Logf("%d seeds, %d cases; heap %d MB, %d goroutines", report.Seeds, report.total(), mem.HeapAlloc>>20, runtime.NumGoroutine())
+			t.Logf("%d seeds, %d cases; heap %d MB, %d goroutines",
+				report.Seeds, report.total(), mem.HeapAlloc>>20, runtime.NumGoroutine())
 			logged = time.Now()
 		}
 	}

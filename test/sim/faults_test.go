@@ -52,7 +52,10 @@ func answerPrepared(c *Case) {
 func preparePersonalTask(c *Case) {
 	to := c.W.Appoint(SocialWorkOffice, procedure.AdmissionOffice)
 	Hand(c.W.Operator, c.OpenTasks()[0].ID, procedure.ActTransfer, to).Must()
-	c.prepareAnswer(&Turn{Task: c.OpenTasks()[0], By: to}, Object{"action": procedure.ActAnswer, "answer": procedure.Accept})
+	c.prepareAnswer(&Turn{Task: c.OpenTasks()[0], By: to}, Object{
+		"action": procedure.ActAnswer,
+		"answer": procedure.Accept,
+	})
 }
 
 func urgeJointReview(c *Case) {
@@ -69,45 +72,79 @@ func TestInvariantsNoticeFaults(t *testing.T) {
 	t.Parallel()
 	const merge, prepare = `POST /units/\S+/reorganisation `, `PUT /tasks/\S+/preparation`
 	touch := func(c *Case) {
-		c.W.Actor(SocialWorkOffice, procedure.AdmissionOffice).Post("/tasks/"+c.OpenTasks()[0].ID+"/actions", Object{"action": procedure.ActRead})
+		c.W.Actor(SocialWorkOffice, procedure.AdmissionOffice).
+			Post("/tasks/"+c.OpenTasks()[0].ID+"/actions", Object{"action": procedure.ActRead})
 	}
 	for name, group := range map[string]struct {
 		script func(*Case)
 		faults map[string]PlantedFault
 	}{
-		"rename": {renameApplicant, map[string]PlantedFault{
-			"unit.closed-case": {after: "PUT /units", On: "GET /cases/", From: "区统计局", To: "区调查队"},
-			"unit.tree":        {On: "GET /units ", From: "区调查队", To: "区统计局"},
-		}},
-		"merge": {mergeApplicant, map[string]PlantedFault{
-			"unit.task-lost":       {after: merge, On: "GET /cases/", From: `"state":"open"`, To: `"state":"closed"`},
-			"unit.task-unattended": {after: merge, On: "GET /tasks ", From: `(?s).+`, To: `{}`},
-			"unit.preview-changes": {On: "/preview", RequestEdit: [2]string{"/preview", ""}},
-			"unit.refusal-changes": {On: merge, Status: http.StatusConflict},
-			"unit.refused":         {On: merge, RequestEdit: [2]string{"CGJ", "NONE"}},
-		}},
-		"invalid merge": {mergeIntoItself, map[string]PlantedFault{"unit.accepted": {On: merge, Status: http.StatusOK}}},
-		"custom post": {answerInCustomPosts, map[string]PlantedFault{
-			"post.no-task":      {On: "GET /tasks ", From: `(?s).+`, To: `{}`},
-			"post.duty-dropped": {On: "(PUT|DELETE) /post-types", Status: http.StatusOK},
-			"post.title":        {On: "/events", From: `专员\d+`, To: "准入办"},
-		}},
-		"leader": {showToLeaders, map[string]PlantedFault{
-			"leader.offered": {On: "GET /cases/", From: `"allowed":false`, To: `"allowed":true`},
-			"leader.writes":  {On: `"action":"urge"`, Status: http.StatusOK},
-		}},
-		"preparation": {answerPrepared, map[string]PlantedFault{
-			"preparation.decides":         {On: prepare, Additionally: touch},
-			"preparation.refused":         {On: prepare, Status: http.StatusForbidden},
-			"preparation.clerk-submits":   {On: "POST /tasks", Status: http.StatusOK},
-			"preparation.returned-signed": {after: "/return", On: "POST /tasks", RequestEdit: [2]string{`,"preparation":\{.*?\}`, ""}},
-			"preparation.unnamed":         {On: "/events", From: `"preparer":"\w+",`},
-		}},
-		"personal task": {preparePersonalTask, map[string]PlantedFault{"preparation.barred": {On: prepare, Status: http.StatusOK}}},
-		"urge": {urgeJointReview, map[string]PlantedFault{
-			"urge.reach": {On: "POST /tasks", RequestEdit: [2]string{`"all":true`, `"all":false`}},
-			"urge.limit": {after: `"urge"`, On: "/events", From: `T\d\d:`, To: "T01:"},
-		}},
+		"rename": {
+			renameApplicant,
+			map[string]PlantedFault{
+				"unit.closed-case": {after: "PUT /units", On: "GET /cases/", From: "区统计局", To: "区调查队"},
+				"unit.tree":        {On: "GET /units ", From: "区调查队", To: "区统计局"},
+			},
+		},
+		"merge": {
+			mergeApplicant,
+			map[string]PlantedFault{
+				"unit.task-lost": {
+					after: merge,
+					On:    "GET /cases/",
+					From:  `"state":"open"`,
+					To:    `"state":"closed"`,
+				},
+				"unit.task-unattended": {after: merge, On: "GET /tasks ", From: `(?s).+`, To: `{}`},
+				"unit.preview-changes": {On: "/preview", RequestEdit: [2]string{"/preview", ""}},
+				"unit.refusal-changes": {On: merge, Status: http.StatusConflict},
+				"unit.refused":         {On: merge, RequestEdit: [2]string{"CGJ", "NONE"}},
+			},
+		},
+		"invalid merge": {
+			mergeIntoItself,
+			map[string]PlantedFault{"unit.accepted": {On: merge, Status: http.StatusOK}},
+		},
+		"custom post": {
+			answerInCustomPosts,
+			map[string]PlantedFault{
+				"post.no-task":      {On: "GET /tasks ", From: `(?s).+`, To: `{}`},
+				"post.duty-dropped": {On: "(PUT|DELETE) /post-types", Status: http.StatusOK},
+				"post.title":        {On: "/events", From: `专员\d+`, To: "准入办"},
+			},
+		},
+		"leader": {
+			showToLeaders,
+			map[string]PlantedFault{
+				"leader.offered": {On: "GET /cases/", From: `"allowed":false`, To: `"allowed":true`},
+				"leader.writes":  {On: `"action":"urge"`, Status: http.StatusOK},
+			},
+		},
+		"preparation": {
+			answerPrepared,
+			map[string]PlantedFault{
+				"preparation.decides":       {On: prepare, Additionally: touch},
+				"preparation.refused":       {On: prepare, Status: http.StatusForbidden},
+				"preparation.clerk-submits": {On: "POST /tasks", Status: http.StatusOK},
+				"preparation.returned-signed": {
+					after:       "/return",
+					On:          "POST /tasks",
+					RequestEdit: [2]string{`,"preparation":\{.*?\}`, ""},
+				},
+				"preparation.unnamed": {On: "/events", From: `"preparer":"\w+",`},
+			},
+		},
+		"personal task": {
+			preparePersonalTask,
+			map[string]PlantedFault{"preparation.barred": {On: prepare, Status: http.StatusOK}},
+		},
+		"urge": {
+			urgeJointReview,
+			map[string]PlantedFault{
+				"urge.reach": {On: "POST /tasks", RequestEdit: [2]string{`"all":true`, `"all":false`}},
+				"urge.limit": {after: `"urge"`, On: "/events", From: `T\d\d:`, To: "T01:"},
+			},
+		},
 	} {
 		group.faults["no fault"] = PlantedFault{}
 		for rule, f := range group.faults {

@@ -16,14 +16,25 @@ import (
 	"gongzhi/store"
 )
 
-// TestWithoutAFeature: a program that lacks a module does not offer its procedures. Cases of the core and of another feature are filed,
-// decided, swept and archived as usual.
+// TestWithoutAFeature: a program that lacks a module does not offer its procedures. Cases of the core and of another
+// feature are filed, decided, swept and archived as usual.
 func TestWithoutAFeature(t *testing.T) {
 	t.Parallel()
-	for feature, other := range map[string]Model{catalog.Polls: modelNamed("purchase"), catalog.Elections: modelNamed("consent"), catalog.Purchases: modelNamed("election")} {
+	for feature, other := range map[string]Model{
+		catalog.Polls:     modelNamed("purchase"),
+		catalog.Elections: modelNamed("consent"),
+		catalog.Purchases: modelNamed("election"),
+	} {
 		t.Run(feature, func(t *testing.T) {
 			t.Parallel()
-			w := &World{Rand: rand.New(rand.NewPCG(1, 0)), Memory: map[string]any{}, Coverage: Coverage{}, models: Models(), Without: []string{feature}, Calm: true}
+			w := &World{
+				Rand:     rand.New(rand.NewPCG(1, 0)),
+				Memory:   map[string]any{},
+				Coverage: Coverage{},
+				models:   Models(),
+				Without:  []string{feature},
+				Calm:     true,
+			}
 			url := "sqlite:" + filepath.Join(t.TempDir(), "gongzhi.db")
 			require.NoError(t, store.Migrate(t.Context(), url))
 			require.NoError(t, w.open(t.Context(), url, t.TempDir()))

@@ -14,8 +14,8 @@ func (c *Case) waitsForInterruption(task cases.TaskView) bool {
 	return !exempt && slices.ContainsFunc(c.OpenTasks(), interrupts)
 }
 
-// checkMergedVotes checks that the street is asked about each running vote of a community that has just been merged, unless it has
-// accepted the result.
+// checkMergedVotes checks that the street is asked about each running vote of a community that has just been merged,
+// unless it has accepted the result.
 func (w *World) checkMergedVotes(change UnitChange) {
 	isAccepted := func(t cases.TaskView) bool {
 		return (t.Stage == "review" || t.Stage == "approval") && t.Answer == procedure.Agree

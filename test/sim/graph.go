@@ -10,7 +10,8 @@ import (
 	"gongzhi/procedure/catalog"
 )
 
-// checkPaths: the path of every case lies on the graph of its procedure. It draws no random number and makes no request.
+// checkPaths: the path of every case lies on the graph of its procedure. It draws no random number and
+// makes no request.
 func (w *World) checkPaths(ctx context.Context) {
 	for _, c := range w.Cases {
 		g, err := w.loadGraph(ctx, c)
@@ -30,7 +31,8 @@ func (w *World) checkPaths(ctx context.Context) {
 	}
 }
 
-// loadGraph returns the whole graph of the procedure that a case runs under. The API leaves out which answer takes which edge.
+// loadGraph returns the whole graph of the procedure that a case runs under. The API leaves out which answer
+// takes which edge.
 func (w *World) loadGraph(ctx context.Context, c *Case) (*procedure.Graph, error) {
 	if p, builtIn := catalog.Find(c.Case.Kind); builtIn {
 		version, _ := c.Form()[procedure.VersionField].(float64)

@@ -67,8 +67,11 @@ func TestTheGraphShowsWhereCasesStand(t *testing.T) {
 		g = read(w.Operator, whole)
 		require.Equal(t, &procedure.StepCount{Open: 1}, g.Step("joint-review").Count, "several tasks are one case")
 		require.Nil(t, g.Step("formal-review").Count)
-		require.Equal(t, []int{1, 0, 0}, []int{list(w.Operator, "step=joint-review"), list(w.Operator, "step=joint-review&overdue=true"),
-			list(w.Operator, "step=formal-review")})
+		require.Equal(t, []int{1, 0, 0}, []int{
+			list(w.Operator, "step=joint-review"),
+			list(w.Operator, "step=joint-review&overdue=true"),
+			list(w.Operator, "step=formal-review"),
+		})
 		g = read(stranger, whole)
 		require.Nil(t, g.Step("joint-review").Count)
 		require.Zero(t, list(stranger, "step=joint-review"))

@@ -10,8 +10,9 @@ import (
 // earlierDayTaken counts the answers that were recorded with an earlier day.
 const earlierDayTaken = "answer/earlier-day"
 
-// answerOnEarlierDay sends an answer with a day on which its step happened, and reports whether it was accepted. Only a day from that of
-// the previous step on may be. The task is then done on that day: at once if that gains no time, and otherwise when the superior agrees.
+// answerOnEarlierDay sends an answer with a day on which its step happened, and reports whether it was accepted. Only a
+// day from that of the previous step on may be. The task is then done on that day: at once if that gains no time, and
+// otherwise when the superior agrees.
 func (c *Case) answerOnEarlierDay(t *Turn, offer cases.ActionView, body Object) bool {
 	w, earliest, today := c.W, offer.Needs.EarliestDay, c.W.Today()
 	day := today.AddDays(Pick(w, []int{-1, 1}))
@@ -35,11 +36,13 @@ func (c *Case) answerOnEarlierDay(t *Turn, offer cases.ActionView, body Object) 
 	}
 	if isTaken() {
 		if due := page.Task.Due; due != nil && !t.Task.Unmanned && !w.Now().Before(*due) && !page.Task.Late {
-			c.Failf("happened.unconfirmed", "%s was due at %s, and has become timely without a confirmation", t.Task.Stage, due)
+			c.Failf("happened.unconfirmed", "%s was due at %s, and has become timely without a confirmation",
+				t.Task.Stage, due)
 		}
 	} else {
 		w.Observe()
-		if c.TaskByID(t.Task.ID).DropCause != procedure.DropSilent { // a hearing that has ended waits for no confirmation
+		// a hearing that has ended waits for no confirmation
+		if c.TaskByID(t.Task.ID).DropCause != procedure.DropSilent {
 			c.SettleCorrection(t.By, isTaken)
 		}
 	}

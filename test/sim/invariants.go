@@ -19,7 +19,8 @@ func (w *World) checkResponse(r *Response) {
 	switch {
 	case r.Status >= http.StatusInternalServerError:
 		w.Fatalf("status.5xx", "", "%s → %s", r.Request, r)
-	case r.Status == http.StatusAccepted && !strings.HasPrefix(r.Request, "DELETE /posts/"): // that waits for a second officer
+	case r.Status == http.StatusAccepted && !strings.HasPrefix(r.Request, "DELETE /posts/"):
+		// that waits for a second officer
 		w.Observe() // a failing activity says more
 		w.Fatalf("command.pending", "", "%s → %s", r.Request, r.Body)
 	}
@@ -59,7 +60,8 @@ func (c *Case) checkCommon() {
 // checkRecusal: nobody decides on his own application, in his own name or in another's, and nobody does it in his name.
 func (c *Case) checkRecusal(e cases.EventView, a procedure.Answered) {
 	own := c.Case.Initiator != "" && (e.Actor.User == c.Case.Initiator || e.Actor.For == c.Case.Initiator)
-	if own && a.Stage != procedure.ConfirmationStage && c.Driver.Judges != nil && c.Driver.Judges(a.Stage) && c.TaskByID(a.Task).Added == "" {
+	if own && a.Stage != procedure.ConfirmationStage && c.Driver.Judges != nil && c.Driver.Judges(a.Stage) &&
+		c.TaskByID(a.Task).Added == "" {
 		c.Failf("self-approval", "%s has filed the case and answers %s: %s", e.Actor.Title(), a.Title, a.Label)
 	}
 }
@@ -78,18 +80,22 @@ func (c *Case) checkLateness(e cases.EventView, a procedure.Answered) {
 	}
 	newcomer := t.Added != "" || a.Holder != c.Seat(a.Task)
 	if a.Late && newcomer && t.Due != nil && got.After(*t.Due) && e.At.Sub(got) < time.Hour {
-		c.Failf("late.unjust", "%s got %s after its deadline, answered within the hour, and is recorded as late", e.Actor.Title(), a.Title)
+		c.Failf("late.unjust", "%s got %s after its deadline, answered within the hour, and is recorded as late",
+			e.Actor.Title(), a.Title)
 	}
 }
 
-// checkSignatures: a 会签 that has passed was signed by different people, and in no seat that stood for posts which did not exist.
+// checkSignatures: a 会签 that has passed was signed by different people, and in no seat that stood for posts
+// which did not exist.
 func (c *Case) checkSignatures(left procedure.Left) {
-	if c.Stage(left.Stage).Sign != procedure.All || (left.Answer != procedure.Agree && left.Answer != procedure.AgreeIf) {
+	if c.Stage(left.Stage).Sign != procedure.All ||
+		(left.Answer != procedure.Agree && left.Answer != procedure.AgreeIf) {
 		return
 	}
 	for _, t := range c.Tasks {
 		seat := c.Seat(t.ID)
-		if t.Stage != left.Stage || t.Round != left.Round || t.Added != "" || t.State != record.TaskDone || seat.Unit != DistrictCode {
+		if t.Stage != left.Stage || t.Round != left.Round || t.Added != "" || t.State != record.TaskDone ||
+			seat.Unit != DistrictCode {
 			continue
 		}
 		var units []string
@@ -103,7 +109,8 @@ func (c *Case) checkSignatures(left procedure.Left) {
 	}
 }
 
-// overtype sends an answer in which a field has been changed that its stage does not write. It tells whether that was accepted.
+// overtype sends an answer in which a field has been changed that its stage does not write. It tells whether
+// that was accepted.
 func (c *Case) overtype(t *Turn, body Object) bool {
 	form, settled := maps.Clone(t.Form), c.Stage(t.Task.Stage).Settled
 	if len(settled) == 0 {
@@ -140,7 +147,8 @@ func (c *Case) overtype(t *Turn, body Object) bool {
 	return true
 }
 
-// sendTwice repeats a request that was accepted, as a browser does that has lost the response. It is accepted again, and does nothing.
+// sendTwice repeats a request that was accepted, as a browser does that has lost the response. It is accepted again,
+// and does nothing.
 func (c *Case) sendTwice(first *Response) {
 	c.W.Observe()
 	answers := len(EventsOf[procedure.Answered](c, procedure.TaskAnswered))
@@ -155,7 +163,8 @@ func (c *Case) sendTwice(first *Response) {
 var unfilled = regexp.MustCompile(`\{[a-z_]+\}|%!|<nil>|<no value>|0001-01-01|\b1年1月1日`)
 
 func (c *Case) checkNotice(notice procedure.Posted) {
-	if notice.Title == "" || notice.Text == "" || len(notice.Missing) > 0 || unfilled.MatchString(notice.Title+notice.Text) {
+	if notice.Title == "" || notice.Text == "" || len(notice.Missing) > 0 ||
+		unfilled.MatchString(notice.Title+notice.Text) {
 		c.Failf("notice.unfilled", "%s: %s", notice.Title, notice.Text)
 	}
 }
@@ -170,7 +179,9 @@ func (c *Case) checkClosed(e cases.EventView) {
 	if len(later) > 0 {
 		c.Failf("closed.grows", "%d events follow the end", len(later))
 	}
-	if slices.ContainsFunc(c.Tasks, func(t cases.TaskView) bool { return t.State == record.TaskOpen || t.State == record.TaskBlocked }) {
+	if slices.ContainsFunc(c.Tasks, func(t cases.TaskView) bool {
+		return t.State == record.TaskOpen || t.State == record.TaskBlocked
+	}) {
 		c.Failf("closed.task", "a task is still open")
 	}
 	r := c.Act(w.Operator, Object{"action": procedure.ActSuspend, "opinion": "办结以后再试。"})
@@ -184,7 +195,8 @@ func (c *Case) checkClosed(e cases.EventView) {
 	}
 }
 
-// checkVotes counts the tasks of a stage with a quorum again: it passes with enough votes of different people, and fails only without.
+// checkVotes counts the tasks of a stage with a quorum again: it passes with enough votes of different people, and
+// fails only without.
 func (c *Case) checkVotes(left procedure.Left) {
 	q := c.Stage(left.Stage).Quorum
 	if q == nil || (left.Answer != procedure.Agree && left.Answer != procedure.Object) {
@@ -212,7 +224,9 @@ func (c *Case) checkVotes(left procedure.Left) {
 		surplus := n*q.Share.Den - seats*q.Share.Num
 		return surplus > 0 || (surplus == 0 && !q.Share.Strict)
 	}
-	if (left.Answer == procedure.Agree && !enough(int64(len(agreed)))) || (left.Answer == procedure.Object && enough(seats-against)) {
-		c.Failf("quorum.miscounted", "%s ended with %s: of %d, %d agreed and %d objected", left.Title, left.Answer, seats, len(agreed), against)
+	if (left.Answer == procedure.Agree && !enough(int64(len(agreed)))) ||
+		(left.Answer == procedure.Object && enough(seats-against)) {
+		c.Failf("quorum.miscounted", "%s ended with %s: of %d, %d agreed and %d objected",
+			left.Title, left.Answer, seats, len(agreed), against)
 	}
 }

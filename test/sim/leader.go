@@ -26,10 +26,14 @@ func (w *World) leader() *Actor {
 	return Pick(w, w.leaders)
 }
 
-// openToReaders matches the requests that are not GET, and either change nothing or concern only the sender's own account.
-var openToReaders = regexp.MustCompile(`^/(session|attachments|delegations|contracts/schedule)|/(forecast|corrections/preview|archive\.zip)$`)
+// openToReaders matches the requests that are not GET, and either change nothing or concern only the
+// sender's own account.
+var openToReaders = regexp.MustCompile(
+	`^/(session|attachments|delegations|contracts/schedule)|/(forecast|corrections/preview|archive\.zip)$`,
+)
 
-// tryAsLeader has a leader send an official's write just before the official does, when its input is known to fit. It must be refused.
+// tryAsLeader has a leader send an official's write just before the official does, when its input is known to fit.
+// It must be refused.
 func (c *Client) tryAsLeader(method, path string, body any, summary string) {
 	w := c.W
 	official := c.signIn != nil && !slices.ContainsFunc(w.leaders, func(a *Actor) bool { return a.Client == c })

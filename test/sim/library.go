@@ -27,7 +27,11 @@ type library struct {
 // Library returns the definitions that this world has published.
 func (w *World) Library() *library {
 	if w.Memory["library"] == nil {
-		w.Memory["library"] = &library{Versions: map[procedure.Kind][]*flow.Definition{}, Codes: map[string]string{}, Cards: map[string]any{}}
+		w.Memory["library"] = &library{
+			Versions: map[procedure.Kind][]*flow.Definition{},
+			Codes:    map[string]string{},
+			Cards:    map[string]any{},
+		}
 	}
 	return w.Memory["library"].(*library)
 }

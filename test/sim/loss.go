@@ -10,7 +10,8 @@ import (
 	"gongzhi/internal/record"
 )
 
-// mayLoseEngine deletes the engine's data before the first step and then at random, and rebuilds the open cases from the record as gongzhi recover does.
+// mayLoseEngine deletes the engine's data before the first step and then at random, and rebuilds the open cases from
+// the record as gongzhi recover does.
 func (w *World) mayLoseEngine() {
 	if w.Model.Losses == 0 || (w.lost > 0 && w.losses.IntN(100) >= w.Model.Losses) {
 		return
@@ -52,7 +53,8 @@ func (w *World) recoverCases(numbers []string) {
 	}
 }
 
-// varying matches what differs between two runs of a seed: the random ids of files and posts, the digests of rolls, and fractions of a second.
+// varying matches what differs between two runs of a seed: the random ids of files and posts, the digests of rolls, and
+// fractions of a second.
 var varying = regexp.MustCompile(`[A-Z2-7]{26}|[0-9a-f]{64}|(:\d\d)\.\d+`)
 
 func steady(line string) string { return varying.ReplaceAllString(line, "$1") }
@@ -66,14 +68,16 @@ func (w *World) records(ctx context.Context) map[string][]string {
 			w.Failf("record.unreadable", c.Number, "%v", err)
 		}
 		for _, e := range events[min(1, len(events)):] { // the filing has the wall clock
-			line := fmt.Sprintf("%d %s %s %s %s", e.Seq, e.At.Format("2006-01-02 15:04:05"), e.Type, e.Actor.Name, e.Data)
+			line := fmt.Sprintf("%d %s %s %s %s",
+				e.Seq, e.At.Format("2006-01-02 15:04:05"), e.Type, e.Actor.Name, e.Data)
 			all[c.Number] = append(all[c.Number], steady(line))
 		}
 	}
 	return all
 }
 
-// CompareWith adds a violation if a case of a run with losses has another record than in a run of the same seed without them.
+// CompareWith adds a violation if a case of a run with losses has another record than in a run of the same
+// seed without them.
 func (r *Result) CompareWith(undisturbed Result) {
 	same := 0 // steps
 	for same < min(len(r.Steps), len(undisturbed.Steps)) && steady(r.Steps[same]) == steady(undisturbed.Steps[same]) {
@@ -83,8 +87,14 @@ func (r *Result) CompareWith(undisturbed Result) {
 		got, want := append(r.Records[number], "the end"), append(undisturbed.Records[number], "the end")
 		for i := range min(len(got), len(want)) {
 			if got[i] != want[i] {
-				r.Violations = append(r.Violations, Violation{Rule: "recover.differs", Seed: r.Seed, Model: r.Model, Case: number,
-					Message: fmt.Sprintf("with the loss of the engine:\n%s\nwithout:\n%s", got[i], want[i]), Steps: r.Steps[:min(same+1, len(r.Steps))]})
+				r.Violations = append(r.Violations, Violation{
+					Rule:    "recover.differs",
+					Seed:    r.Seed,
+					Model:   r.Model,
+					Case:    number,
+					Message: fmt.Sprintf("with the loss of the engine:\n%s\nwithout:\n%s", got[i], want[i]),
+					Steps:   r.Steps[:min(same+1, len(r.Steps))],
+				})
 				return
 			}
 		}

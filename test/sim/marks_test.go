@@ -28,15 +28,15 @@ import (
 
 var updatesMarks = flag.Bool("update", false, "write the files in "+marksFolder+" anew")
 
-// marksFolder has a file for each model that is played. It lists the forms that were compared, and where a mark and the server still
-// disagree. The file of unreachedForms lists the other forms.
+// marksFolder has a file for each model that is played. It lists the forms that were compared, and where a mark and the
+// server still disagree. The file of unreachedForms lists the other forms.
 const (
 	marksFolder    = "testdata/marks"
 	unreachedForms = "unreached"
 )
 
-// TestMarks_AgreeWithRefusals plays one round of some models. Of each form that the server would accept, it leaves out each field,
-// member and cell in turn, and compares the mark 必填 with what the server then says.
+// TestMarks_AgreeWithRefusals plays one round of some models. Of each form that the server would accept, it leaves out
+// each field, member and cell in turn, and compares the mark 必填 with what the server then says.
 func TestMarks_AgreeWithRefusals(t *testing.T) {
 	t.Parallel()
 	for _, m := range Models() {
@@ -77,7 +77,9 @@ func TestMarks_NoFormIsLeftOut(t *testing.T) {
 			}
 		}
 	}
-	requireMarksFile(t, unreachedForms, slices.DeleteFunc(forms, func(form string) bool { return slices.Contains(compared, form) }))
+	requireMarksFile(t, unreachedForms, slices.DeleteFunc(forms, func(form string) bool {
+		return slices.Contains(compared, form)
+	}))
 }
 
 func marksFile(name string) string { return filepath.Join(marksFolder, name+".txt") }
@@ -108,7 +110,8 @@ func (a *markAudit) disagree(form sentForm, format string, args ...any) {
 	a.disagreements = append(a.disagreements, form.name+": "+fmt.Sprintf(format, args...))
 }
 
-// isOfAnotherModel reports whether another model files the cases of a form, which this one needs only as a precondition.
+// isOfAnotherModel reports whether another model files the cases of a form, which this one needs only
+// as a precondition.
 func (a *markAudit) isOfAnotherModel(form sentForm) bool {
 	kind, _, _ := strings.Cut(form.name, "/")
 	return slices.ContainsFunc(Models(), func(m Model) bool {
@@ -190,7 +193,8 @@ func (a *markAudit) beforeWrite(c *Client, path string, body any) {
 	}
 }
 
-// typedFields returns the fields that the console shows with an answer. A plain consent enters only those that its stage asks for.
+// typedFields returns the fields that the console shows with an answer. A plain consent enters only those that
+// its stage asks for.
 func typedFields(c *Case, name string, agrees bool) []string {
 	stage := c.Stage(name)
 	builtIn, _ := slicex.Find(catalog.All(), func(p procedure.Procedure) bool { return p.Kind == c.Case.Kind })
@@ -249,8 +253,8 @@ func (a *markAudit) compareCorrections() {
 	}
 }
 
-// compare leaves out each value of an acceptable form. A value is marked exactly if the form is refused without it. Then it stays
-// marked once it is empty, and is counted as missing.
+// compare leaves out each value of an acceptable form. A value is marked exactly if the form is refused without it.
+// Then it stays marked once it is empty, and is counted as missing.
 func (a *markAudit) compare(form sentForm) {
 	a.compared[form.name] = true
 	marks := form.check(form.values, form.fields).Marks
@@ -292,8 +296,8 @@ type typedSchema struct {
 	Items      *typedSchema
 }
 
-// listFilled returns the paths of the values inside an object. Of a list it takes the first row. It leaves out boxes: one
-// that is not ticked is an answer too.
+// listFilled returns the paths of the values inside an object. Of a list it takes the first row. It leaves out boxes:
+// one that is not ticked is an answer too.
 func (s typedSchema) listFilled(prefix string, value any) (paths []string) {
 	object, _ := value.(Object)
 	for _, name := range slices.Sorted(maps.Keys(s.Properties)) {
@@ -341,14 +345,17 @@ func withMember(object Object, name string, value any) Object {
 func (c *Client) askVerdict(path string, body Object) (verdict formVerdict) {
 	r := c.postUnrecorded(path, body)
 	if r.Status >= http.StatusBadRequest {
-		verdict.Findings = []procedure.Finding{{Level: procedure.Block, Code: r.Refusal().Code, Message: r.Refusal().Detail}}
+		verdict.Findings = []procedure.Finding{
+			{Level: procedure.Block, Code: r.Refusal().Code, Message: r.Refusal().Detail},
+		}
 	} else if err := json.Unmarshal(r.Body, &verdict); err != nil {
 		c.W.Fatalf("sim.response", "", "%s: %v", path, err)
 	}
 	return verdict
 }
 
-// postUnrecorded sends a request that is no step of the seed, and takes none of its time. It leaves out the members that are null.
+// postUnrecorded sends a request that is no step of the seed, and takes none of its time. It leaves out the
+// members that are null.
 func (c *Client) postUnrecorded(path string, body Object) apiclient.Response {
 	maps.DeleteFunc(body, func(_ string, value any) bool {
 		raw, _ := json.Marshal(value)
@@ -356,7 +363,12 @@ func (c *Client) postUnrecorded(path string, body Object) apiclient.Response {
 	})
 
 	c.W.Requests++
-	request := apiclient.Request{Method: http.MethodPost, Path: path, Key: fmt.Sprintf("marks-%020d", c.W.Requests), Body: body}
+	request := apiclient.Request{
+		Method: http.MethodPost,
+		Path:   path,
+		Key:    fmt.Sprintf("marks-%020d", c.W.Requests),
+		Body:   body,
+	}
 	r, err := c.API.Send(context.Background(), request)
 	if err != nil || r.Status >= http.StatusInternalServerError {
 		c.W.Fatalf("sim.request", "", "%s: %d %v", path, r.Status, err)

@@ -34,13 +34,15 @@ type openSlip struct {
 }
 
 // generalRules are the prefixes of the rules that hold whatever was entered. The others rely on a model's own input.
-var generalRules = []string{"money.", "time.", "told.", "truth.", "recover.", "correction.", "happened.", "status.",
-	"command.", "workflow.", "activity.", "record.", "closed.", "graph.", "former.", "silence.", "self-approval",
-	"notice.unfilled", "sim."}
+var generalRules = []string{
+	"money.", "time.", "told.", "truth.", "recover.", "correction.", "happened.", "status.", "command.", "workflow.",
+	"activity.", "record.", "closed.", "graph.", "former.", "silence.", "self-approval", "notice.unfilled", "sim.",
+}
 
 // isExcused reports whether a rule cannot be judged, because the world has values that its model has not chosen.
 func (w *World) isExcused(rule string) bool {
-	return w.isAltered && !slices.ContainsFunc(generalRules, func(prefix string) bool { return strings.HasPrefix(rule, prefix) })
+	return w.isAltered &&
+		!slices.ContainsFunc(generalRules, func(prefix string) bool { return strings.HasPrefix(rule, prefix) })
 }
 
 // runModel calls a hook of a model. If that panics on a value that it has not chosen, the seed ends.

@@ -8,8 +8,8 @@ import (
 // Model is what the simulator knows of one procedure, or of a family of definitions.
 type Model struct {
 	Name string
-	// Kinds are the procedures whose cases it drives, also when another model's case has opened them. Their stages and answers count for
-	// coverage. Nil: it drives every kind that no other model names.
+	// Kinds are the procedures whose cases it drives, also when another model's case has opened them. Their stages and
+	// answers count for coverage. Nil: it drives every kind that no other model names.
 	Kinds []procedure.Kind
 	// KindOfSlips returns the only one of Kinds that a seed files in a run with slips. It may be nil.
 	KindOfSlips func(seed uint64) procedure.Kind
@@ -35,17 +35,18 @@ type Model struct {
 
 // Driver generates the input of one case and holds its invariants. Every field is optional.
 type Driver struct {
-	// Step lets outside events happen: an offer, an objection, a withdrawal. It is called before each step of the case, also in a calm
-	// world, and at least once in every wait.
+	// Step lets outside events happen: an offer, an objection, a withdrawal. It is called before each step of the case,
+	// also in a calm world, and at least once in every wait.
 	Step func()
-	// Answer prepares an answer: it may choose another one, fill in the form, and make the requests that have to come first.
+	// Answer prepares an answer: it may choose another one, fill in the form, and make the requests that
+	// have to come first.
 	Answer func(t *Turn)
 	// Check holds the invariants. It is called whenever the record has grown, and reports with Case.Failf.
 	Check func()
 	// Judges tells whether a stage decides on the application, so that the applicant may not answer it.
 	Judges func(stage string) bool
-	// Reviews names, for a stage that decides on a community's request, the stage in which the request is made. Where that stage was not
-	// answered, or the name is empty, the request is the filing.
+	// Reviews names, for a stage that decides on a community's request, the stage in which the request is made. Where
+	// that stage was not answered, or the name is empty, the request is the filing.
 	Reviews map[string]string
 	// Coverage is the name under which stages and answers are counted; empty: the kind. NoCoverage leaves the case out.
 	Coverage string
@@ -64,7 +65,8 @@ type Turn struct {
 	Answer procedure.Answer
 	// Form is a copy of the form in force. It is sent when the answer takes one.
 	Form Object
-	// Body overrides members of the request; opinion, files, target and return stage are filled in where the answer needs them.
+	// Body overrides members of the request; opinion, files, target and return stage are filled in where the
+	// answer needs them.
 	Body Object
 	// Doubtful says that the input may be refused. Otherwise a refusal of an allowed answer is a violation.
 	Doubtful bool

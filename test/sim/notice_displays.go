@@ -17,12 +17,14 @@ type noticeDisplays struct {
 	Until map[string]calendar.Date // of the last notice of each kind
 }
 
-// NewNoticeDisplays begins to follow the notices of a case. least has the shortest lawful display of each kind, in days.
+// NewNoticeDisplays begins to follow the notices of a case. least has the shortest lawful display of
+// each kind, in days.
 func NewNoticeDisplays(c *Case, least map[string]int) noticeDisplays {
 	return noticeDisplays{c: c, least: least, Until: map[string]calendar.Date{}}
 }
 
-// Read takes up a notice, and returns its kind. It is empty for any other event, and for a notice that an operator displays again.
+// Read takes up a notice, and returns its kind. It is empty for any other event, and for a notice that an
+// operator displays again.
 func (d noticeDisplays) Read(e cases.EventView) (what string) {
 	if e.Type != procedure.NoticePosted || !e.Actor.IsSystem() {
 		return ""
@@ -35,7 +37,8 @@ func (d noticeDisplays) Read(e cases.EventView) (what string) {
 	d.Until[n.What] = n.Until
 	posted := calendar.DateOf(e.At)
 	if days := d.least[n.What]; days > 0 && n.Until.Before(posted.AddDays(days)) {
-		d.c.Failf(string(d.c.Case.Kind)+".display."+n.What, "posted on %s until %s, which is less than %d days", posted, n.Until, days)
+		d.c.Failf(string(d.c.Case.Kind)+".display."+n.What, "posted on %s until %s, which is less than %d days",
+			posted, n.Until, days)
 	}
 	return n.What
 }
@@ -43,7 +46,8 @@ func (d noticeDisplays) Read(e cases.EventView) (what string) {
 // RequireOver holds that a notice was posted, and that its last day had ended, when an event happened.
 func (d noticeDisplays) RequireOver(what string, e cases.EventView) {
 	if until := d.Until[what]; until.IsZero() || !calendar.DateOf(e.At).After(until) {
-		d.c.Failf(string(d.c.Case.Kind)+".cut."+what, "event %d happens on %s, and the notice runs until %s", e.Seq, calendar.DateOf(e.At), until)
+		d.c.Failf(string(d.c.Case.Kind)+".cut."+what, "event %d happens on %s, and the notice runs until %s",
+			e.Seq, calendar.DateOf(e.At), until)
 	}
 }
 

@@ -7,14 +7,15 @@ import (
 	"gongzhi/procedure"
 )
 
-// postAnswer sends an answer. Now and then the applicant withdraws at the same moment: both commands pass the API's checks on the same
-// state, and reach the case in one workflow task, the answer first.
+// postAnswer sends an answer. Now and then the applicant withdraws at the same moment: both commands pass the API's
+// checks on the same state, and reach the case in one workflow task, the answer first.
 func (c *Case) postAnswer(t *Turn, body Object) *Response {
 	w := c.W
 	var r *Response
 	post := func() { r = t.By.Post("/tasks/"+t.Task.ID+"/actions", body) }
 	applicant := slices.IndexFunc(w.Actors, func(a *Actor) bool { return a.User == c.Case.Initiator })
-	if !w.Calm && w.Tape == nil && t.Done == nil && applicant >= 0 && w.overlaps.IntN(100) == 0 && c.offersWithdrawal(w.Actors[applicant]) {
+	if !w.Calm && w.Tape == nil && t.Done == nil && applicant >= 0 && w.overlaps.IntN(100) == 0 &&
+		c.offersWithdrawal(w.Actors[applicant]) {
 		c.withdrawDuring(w.Actors[applicant], t.Task, post)
 	}
 	if r == nil { // no withdrawal has reached the engine
@@ -30,10 +31,13 @@ func (c *Case) offersWithdrawal(by *Actor) bool {
 	}
 	var page cases.CaseDetail
 	r.Into(&page)
-	return slices.ContainsFunc(page.Actions, func(o cases.ActionView) bool { return o.Action == procedure.ActWithdraw && o.Allowed })
+	return slices.ContainsFunc(page.Actions, func(o cases.ActionView) bool {
+		return o.Action == procedure.ActWithdraw && o.Allowed
+	})
 }
 
-// withdrawDuring sends a withdrawal that reaches the case together with what answer sends, and checks that they were taken in turn.
+// withdrawDuring sends a withdrawal that reaches the case together with what answer sends, and checks that they
+// were taken in turn.
 func (c *Case) withdrawDuring(by *Actor, task cases.TaskView, answer func()) *Response {
 	w := c.W
 	alone := !slices.ContainsFunc(c.Tasks, func(t cases.TaskView) bool {
@@ -52,7 +56,8 @@ func (c *Case) withdrawDuring(by *Actor, task cases.TaskView, answer func()) *Re
 	}
 	w.Coverage.Reach(overlapped)
 	if alone && task.Sign != procedure.InTurn && !has(procedure.StageLeft) {
-		c.Failf("command.overlap", "the answer to %s has had no effect, because a withdrawal came with it: %s", task.Title, r)
+		c.Failf("command.overlap", "the answer to %s has had no effect, because a withdrawal came with it: %s",
+			task.Title, r)
 	}
 	return r
 }

@@ -15,13 +15,18 @@ import (
 )
 
 // awaitedActs maps what a document may wait for to the stage after which that is untrue.
-var awaitedActs = map[string]string{"响应截止以后": "open", "开始评审以后": "report", "公告结果以后": "result", "续签的预算落实以后": "renewal_funding"}
+var awaitedActs = map[string]string{
+	"响应截止以后":    "open",
+	"开始评审以后":    "report",
+	"公告结果以后":    "result",
+	"续签的预算落实以后": "renewal_funding",
+}
 
 // paperInterval is the number of a case's steps between two downloads of its documents.
 const paperInterval = 100
 
-// SamplePapers has the auditor, or somebody who has had a task, download the documents (文书) of a case. The seed decides at which steps.
-// That takes a fifth of a run, so one seed in three leaves it out, as the fixed seeds do.
+// SamplePapers has the auditor, or somebody who has had a task, download the documents (文书) of a case. The seed
+// decides at which steps. That takes a fifth of a run, so one seed in three leaves it out, as the fixed seeds do.
 func (c *Case) SamplePapers() {
 	w := c.W
 	c.steps++
@@ -32,8 +37,8 @@ func (c *Case) SamplePapers() {
 	c.CheckPapers(readers[w.Requests%len(readers)])
 }
 
-// CheckPapers: every document that somebody finds listed is filled completely, or is refused because it waits for an act that has not
-// happened. One that only the auditor finds listed is refused.
+// CheckPapers: every document that somebody finds listed is filled completely, or is refused because it waits for an
+// act that has not happened. One that only the auditor finds listed is refused.
 func (c *Case) CheckPapers(by *Actor) {
 	var own, all struct{ Items []cases.DocumentView }
 	r := by.Get("/cases/" + c.Number + "/documents")
@@ -54,12 +59,14 @@ func (c *Case) CheckPapers(by *Actor) {
 		default:
 			c.W.Coverage.Reach(PaperFilled)
 			if text := WordText(r.Body); text == "" || unfilled.MatchString(text) || placeholder.MatchString(text) {
-				c.Failf("paper.unfilled", "%s has %q%q: %s", d.Title, unfilled.FindString(text), placeholder.FindString(text), text)
+				c.Failf("paper.unfilled", "%s has %q%q: %s",
+					d.Title, unfilled.FindString(text), placeholder.FindString(text), text)
 			}
 		}
 	}
 	for _, d := range all.Items {
-		if d.At.IsZero() || slices.ContainsFunc(own.Items, func(o cases.DocumentView) bool { return o.Kind == d.Kind }) {
+		if d.At.IsZero() ||
+			slices.ContainsFunc(own.Items, func(o cases.DocumentView) bool { return o.Kind == d.Kind }) {
 			continue
 		}
 		if r := DownloadPapers(by, d); r.OK() {
@@ -87,7 +94,9 @@ func (c *Case) hasPassed(stage string) (passed bool) {
 		case "again":
 			passed = false
 		case stage:
-			passed = slices.Contains([]procedure.Answer{procedure.Submit, procedure.Accept, procedure.Publish}, e.Value.Answer)
+			passed = slices.Contains([]procedure.Answer{
+				procedure.Submit, procedure.Accept, procedure.Publish,
+			}, e.Value.Answer)
 		}
 	}
 	isAwardVoid := stage == "result" && (c.At("decide") || c.At("result") || c.At("again"))

@@ -31,13 +31,18 @@ func TestRecusal_NoTaskIsHandedToTheApplicant(t *testing.T) {
 		head := AppointOnly(w, StatisticsBureau, procedure.DepartmentHead)
 		office := AppointOnly(w, SocialWorkOffice, procedure.AdmissionOffice)
 		task := Apply(w, clerk).OpenTasks()[0].ID
-		for _, how := range []procedure.Action{procedure.ActTransfer, procedure.ActDelegate, procedure.ActAddBefore, procedure.ActAddAfter} {
+		for _, how := range []procedure.Action{
+			procedure.ActTransfer, procedure.ActDelegate, procedure.ActAddBefore, procedure.ActAddAfter,
+		} {
 			for _, to := range []*Actor{clerk, head} {
 				require.True(t, Hand(office, task, how, to).Says("target.recused"), "%s to %s", how, to.Role)
 			}
 		}
 		require.True(t, Hand(w.Operator, task, procedure.ActTransfer, clerk).Says("target.recused"))
-		require.True(t, Act(office, task, Object{"action": procedure.ActTransfer, "target": Object{"unit": StatisticsBureau, "role": procedure.DepartmentHead}}).Says("target.recused"))
+		require.True(t, Act(office, task, Object{
+			"action": procedure.ActTransfer,
+			"target": Object{"unit": StatisticsBureau, "role": procedure.DepartmentHead},
+		}).Says("target.recused"))
 
 		outsider := w.Appoint(FinanceBureau, procedure.PurchaseOffice)
 		Hand(office, task, procedure.ActTransfer, outsider).Must()
@@ -124,7 +129,8 @@ func TestVacancy_ACountersignatureIsSeatedWithAllItsHolders(t *testing.T) {
 		c := Apply(w, AppointOnly(w, StatisticsBureau, procedure.DepartmentClerk))
 		toJointReview(w, c)
 		require.Contains(t, c.Sentence.Text, "还没有任何单位设有「联审成员」岗位，请系统管理员任命")
-		require.True(t, Hand(w.Operator, c.OpenTasks()[0].ID, procedure.ActTransfer, w.Actor(SocialWorkOffice, procedure.AdmissionOffice)).Says("transfer.cosigned"))
+		require.True(t, Hand(w.Operator, c.OpenTasks()[0].ID, procedure.ActTransfer,
+			w.Actor(SocialWorkOffice, procedure.AdmissionOffice)).Says("transfer.cosigned"))
 
 		var members []*Actor
 		for _, unit := range DepartmentsWith(procedure.AdmissionMember) {
@@ -148,7 +154,8 @@ func TestVacancy_TheSweepSeatsATermThatBeginsLater(t *testing.T) {
 		c := Apply(w, AppointOnly(w, StatisticsBureau, procedure.DepartmentClerk))
 		w.Dismiss(office)
 		begins := w.Today().AddDays(20)
-		successor := SecondPost(w, w.Appoint(FinanceBureau, procedure.PurchaseOffice), SocialWorkOffice, procedure.AdmissionOffice, begins.String())
+		successor := SecondPost(w, w.Appoint(FinanceBureau, procedure.PurchaseOffice), SocialWorkOffice,
+			procedure.AdmissionOffice, begins.String())
 		require.Contains(t, c.Sentence.Text, "岗位空缺")
 
 		w.Advance(begins.Start().Add(9 * time.Hour))
@@ -176,7 +183,8 @@ func overdue(w *World) (c *Case, office, other *Actor) {
 
 // lateByUnit is how many late tasks the report on efficiency gives each unit.
 func lateByUnit(t *testing.T, w *World) map[string]int {
-	sums, err := w.Program.Store.Reader().SpellSums(t.Context(), record.Scope{{Everything: true}}, calendar.Official(), record.SpellFilter{From: w.Today().AddDays(-60), To: w.Today()})
+	sums, err := w.Program.Store.Reader().SpellSums(t.Context(), record.Scope{{Everything: true}}, calendar.Official(),
+		record.SpellFilter{From: w.Today().AddDays(-60), To: w.Today()})
 	require.NoError(t, err)
 	late := map[string]int{}
 	for _, s := range sums {
@@ -198,7 +206,11 @@ func TestLateness_StaysWithWhoCausedIt(t *testing.T) {
 				require.Equal(t, procedure.CardRed, c.Case.Card)
 				require.Regexp(t, `^现在等 `+other.Name+`.*本环节已超期 \d+ 个工作日，超期时在 区委社会工作部 手上`, c.Sentence.Text)
 
-				answer := map[procedure.Action]procedure.Answer{procedure.ActAddBefore: procedure.Agree, procedure.ActDelegate: procedure.Known, procedure.ActTransfer: procedure.Accept}
+				answer := map[procedure.Action]procedure.Answer{
+					procedure.ActAddBefore: procedure.Agree,
+					procedure.ActDelegate:  procedure.Known,
+					procedure.ActTransfer:  procedure.Accept,
+				}
 				Say(other, task.ID, answer[how]).Must()
 				if c.At("formal-review") {
 					require.Equal(t, procedure.CardRed, c.OpenTasks()[0].Card)
@@ -271,7 +283,10 @@ func TestVacancy_ASuperiorWhoIsAppointedLaterCanBeTold(t *testing.T) {
 		w.Actor(SocialWorkOffice, procedure.AdmissionOffice)
 		c := Apply(w, w.Actor(StatisticsBureau, procedure.DepartmentClerk))
 		escalate := func() *Response {
-			return w.Operator.Post("/tasks/"+c.OpenTasks()[0].ID+"/actions", Object{"action": procedure.ActEscalate, "opinion": "久未办理。"})
+			return w.Operator.Post("/tasks/"+c.OpenTasks()[0].ID+"/actions", Object{
+				"action":  procedure.ActEscalate,
+				"opinion": "久未办理。",
+			})
 		}
 		require.Contains(t, escalate().Problem.Detail, "请管理员任职")
 		w.Appoint(GovernmentOffice, procedure.GovernmentOffice)

@@ -41,8 +41,8 @@ func (a *Actor) carries(role procedure.Role) bool {
 	return a.Role == role || (role.IsOffice() && a.Office == role.Title())
 }
 
-// DrawPlacements gives some of the staff of each street and its communities a random office and superior. The product may
-// refuse only a cycle.
+// DrawPlacements gives some of the staff of each street and its communities a random office and superior. The product
+// may refuse only a cycle.
 func (w *World) DrawPlacements() {
 	for _, street := range w.Streets {
 		var leaders []*Actor

@@ -33,11 +33,15 @@ type platform struct {
 
 // newPlatform starts a receiver that fails a third of the calls, each until somebody has it sent again.
 func newPlatform(seed uint64) *platform {
-	p := &platform{Repaired: map[string]bool{}, Accepted: map[string][]string{}, Fails: func(id string) bool {
-		h := fnv.New32a()
-		fmt.Fprint(h, seed, id)
-		return h.Sum32()%3 == 0
-	}}
+	p := &platform{
+		Repaired: map[string]bool{},
+		Accepted: map[string][]string{},
+		Fails: func(id string) bool {
+			h := fnv.New32a()
+			fmt.Fprint(h, seed, id)
+			return h.Sum32()%3 == 0
+		},
+	}
 	p.Server = httptest.NewServer(p)
 	return p
 }

@@ -37,10 +37,12 @@ func (w *World) PlayOut() {
 	w.Calm = calm
 }
 
-// maxCalmRounds bounds the steps of any kind in a calm world, so that a remedy that never helps is reported as a dead end.
+// maxCalmRounds bounds the steps of any kind in a calm world, so that a remedy that never helps is
+// reported as a dead end.
 const maxCalmRounds = 5000
 
-// playUntilClosed plays until no case is open. The world becomes calm after so many steps, and is calm during a silence.
+// playUntilClosed plays until no case is open. The world becomes calm after so many steps, and is calm
+// during a silence.
 func (w *World) playUntilClosed(upsetSteps int) {
 	for n := 0; ; n++ {
 		if w.silence != nil {
@@ -145,7 +147,11 @@ func (w *World) wait(open []*Case) {
 	case !timed:
 		next = w.Today().AddDays(1).Start()
 	case w.Upset(25): // on the last day, or somewhere in between
-		short := Pick(w, []time.Duration{time.Hour, 12 * time.Hour, time.Duration(w.Rand.Int64N(int64(max(next.Sub(w.Now()), 1))))})
+		short := Pick(w, []time.Duration{
+			time.Hour,
+			12 * time.Hour,
+			time.Duration(w.Rand.Int64N(int64(max(next.Sub(w.Now()), 1)))),
+		})
 		w.Advance(next.Add(-short.Truncate(time.Second)))
 		return
 	}

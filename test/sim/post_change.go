@@ -12,14 +12,17 @@ import (
 // formerHolder is a person who has left a post for one that only reads, with a stranger who has the same new post.
 type formerHolder struct{ person, stranger *Actor }
 
-// changePost moves the filer of a case, or the holder of one of its tasks, to another post. He is dismissed or hands his work over.
+// changePost moves the filer of a case, or the holder of one of its tasks, to another post. He is dismissed or
+// hands his work over.
 func (c *Case) changePost() {
 	w := c.W
 	users := []string{c.Case.Initiator}
 	for _, t := range c.Tasks {
 		users = append(users, t.Holder.User, t.ActorUser)
 	}
-	people := slices.DeleteFunc(slices.Clone(w.Actors), func(a *Actor) bool { return !slices.Contains(users, a.User) || !w.mayMove(a) })
+	people := slices.DeleteFunc(slices.Clone(w.Actors), func(a *Actor) bool {
+		return !slices.Contains(users, a.User) || !w.mayMove(a)
+	})
 	if len(people) > 0 {
 		leaver := Pick(w, people)
 		if w.Chance(50) {
@@ -38,12 +41,17 @@ func (c *Case) changePost() {
 	}
 }
 
-// mayMove reports whether an actor has one built-in post, which an administrator may end alone, and no part in a delegation.
+// mayMove reports whether an actor has one built-in post, which an administrator may end alone, and no
+// part in a delegation.
 func (w *World) mayMove(a *Actor) bool {
 	guarded := append(procedure.SeparatedRoles(), procedure.Supervision, procedure.Hotline)
 	delegates := func(d Delegation) bool { return d.Of.User == a.User || d.Deputy.User == a.User }
 	alsoHolds := func(o *Actor) bool { return o != a && o.User == a.User }
-	return a.Custom == nil && !w.isSchemer(a) && !slices.Contains(guarded, a.Role) && !slices.ContainsFunc(w.Deputies, delegates) && !slices.ContainsFunc(w.Actors, alsoHolds)
+	return a.Custom == nil &&
+		!w.isSchemer(a) &&
+		!slices.Contains(guarded, a.Role) &&
+		!slices.ContainsFunc(w.Deputies, delegates) &&
+		!slices.ContainsFunc(w.Actors, alsoHolds)
 }
 
 // handOver gives an actor's post and tasks to a new person (交接工作), and returns him.
@@ -90,7 +98,8 @@ func (c *Case) checkFormerHolder(f formerHolder) {
 			c.Failf("former.reads", "%s has left his post, and still gets the file %s", f.person.User, a.Name)
 		}
 	}
-	if !bytes.Equal(readEvents(f.person, path), readEvents(f.stranger, path)) || !bytes.Equal(readForm(f.person, path), readForm(f.stranger, path)) {
+	if !bytes.Equal(readEvents(f.person, path), readEvents(f.stranger, path)) ||
+		!bytes.Equal(readForm(f.person, path), readForm(f.stranger, path)) {
 		c.Failf("former.reads", "%s has left his post, and reads more than others in his new one", f.person.User)
 	}
 	attempts := []*Response{

@@ -47,7 +47,10 @@ const privateCard = "11010519491231002X"
 func fileForSigning(t *testing.T, w *World) (c *Case, director *Actor, signers []*Actor) {
 	community := w.Communities[0]
 	director = AppointOnly(w, community.Code, procedure.CommunityDirector)
-	signers = []*Actor{AppointOnly(w, community.Parent, procedure.StreetOffice), w.Appoint(community.Parent, procedure.StreetOffice)}
+	signers = []*Actor{
+		AppointOnly(w, community.Parent, procedure.StreetOffice),
+		w.Appoint(community.Parent, procedure.StreetOffice),
+	}
 	form := Object{"matter": "补助", "community": community.Code, "card": privateCard}
 	return MustFile(director, PublishFile(t, w, signedByEveryone).Kind, form), director, signers
 }
@@ -122,7 +125,13 @@ func TestTheHotlinePrintsTheSlipOfAComplaintWhoseClerkHasLeft(t *testing.T) {
 		community := w.Communities[0].Code
 		clerk := AppointOnly(w, community, procedure.CommunityDirector)
 		hotline := AppointOnly(w, w.UnitsFor(procedure.Hotline)[0], procedure.Hotline)
-		form := Object{"topic": "投诉单位或工作人员", "what": "态度差", "community": community, "place": "大厅", "phone": "\u202d139 0000\u200b 0731\u202c"}
+		form := Object{
+			"topic":     "投诉单位或工作人员",
+			"what":      "态度差",
+			"community": community,
+			"place":     "大厅",
+			"phone":     "\u202d139 0000\u200b 0731\u202c",
+		}
 		c := MustFile(clerk, w.PublishTemplate("report").Kind, form)
 		slip := "/cases/" + c.Number + "/slip"
 		require.True(t, hotline.Post(slip, Object{}).Says("slip.not_filer"))

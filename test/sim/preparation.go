@@ -11,11 +11,11 @@ import (
 	"gongzhi/procedure"
 )
 
-// isPreparedFor tells whether a clerk may prepare for a post (docs/handbook/posts.md). The independent posts write their own, and so do
-// custom posts where a definition names them.
+// isPreparedFor tells whether a clerk may prepare for a post (docs/handbook/posts.md). The independent posts write
+// their own, and so do custom posts where a definition names them.
 func isPreparedFor(role procedure.Role) bool {
-	independent := append(procedure.SeparatedRoles(), procedure.Witness, procedure.ElectionCommittee, procedure.OwnersCommittee,
-		procedure.StreetCounsel, procedure.PurchaseReview, procedure.Supervision)
+	independent := append(procedure.SeparatedRoles(), procedure.Witness, procedure.ElectionCommittee,
+		procedure.OwnersCommittee, procedure.StreetCounsel, procedure.PurchaseReview, procedure.Supervision)
 	return !role.Own() && !slices.Contains(independent, role)
 }
 
@@ -43,7 +43,8 @@ type preparation struct {
 	refusal *Response             // what the clerk was told, where he may prepare
 }
 
-// prepare hands a preparation over; sometimes the signer returns it, and the clerk hands it over again. Nothing takes effect meanwhile.
+// prepare hands a preparation over; sometimes the signer returns it, and the clerk hands it over again. Nothing takes
+// effect meanwhile.
 func (w *World) prepare(p *preparation) {
 	before := p.state()
 	if r := p.handOver(nil); r.OK() {
@@ -93,7 +94,8 @@ func (p *preparation) isOpenToAllStaff() bool {
 		Also      []procedure.Role
 	}
 	p.signer.Get("/procedures/" + string(kind)).Into(&starters)
-	return kind == "small-purchase" || slices.ContainsFunc(append(starters.Also, starters.Initiator), procedure.Role.IsAllStaff)
+	return kind == "small-purchase" ||
+		slices.ContainsFunc(append(starters.Also, starters.Initiator), procedure.Role.IsAllStaff)
 }
 
 // signed is the signer's request: the preparation that waits for him, or else his own.
@@ -124,7 +126,8 @@ func (w *World) prepareFiling(by *Actor, body Object) *preparation {
 	return p
 }
 
-// prepareAnswer is prepareFiling for an answer. A task of a person, or of a post that writes its own, cannot be prepared.
+// prepareAnswer is prepareFiling for an answer. A task of a person, or of a post that writes its own,
+// cannot be prepared.
 func (c *Case) prepareAnswer(t *Turn, body Object) *preparation {
 	w, h, path := c.W, t.Task.Holder, "/tasks/"+t.Task.ID
 	if h.Unit == DistrictCode || !w.Quiet() {
@@ -135,7 +138,9 @@ func (c *Case) prepareAnswer(t *Turn, body Object) *preparation {
 		p.body["files"] = []string{p.clerk.Attach()}
 	}
 	p.state = func() int64 { return c.page().Head.Seq }
-	p.handOver = func(*cases.PreparationRef) *Response { return p.clerk.Do(http.MethodPut, path+"/preparation", p.body) }
+	p.handOver = func(*cases.PreparationRef) *Response {
+		return p.clerk.Do(http.MethodPut, path+"/preparation", p.body)
+	}
 	if h.User == "" && isPreparedFor(h.Role) {
 		w.prepare(p)
 		if p.refusal != nil && p.refusal.Says("preparation.not_assistant") && c.hidesFieldsFrom(p.clerk) {
@@ -158,10 +163,13 @@ func (c *Case) hidesFieldsFrom(a *Actor) bool {
 	return page.Filing.FormHash == ""
 }
 
-// checkSigned follows a signer's request that was accepted: the clerk could have prepared it, and if he has, the record names both.
+// checkSigned follows a signer's request that was accepted: the clerk could have prepared it, and if he has, the
+// record names both.
 func (c *Case) checkSigned(p *preparation, action string) {
-	if p != nil && p.refusal != nil && !p.refusal.Says("attachment.unknown") { // the papers in the form are the signer's uploads
-		c.Failf("preparation.refused", "%s accepts from %s what his clerk cannot prepare: %s", p.submitTo, p.signer.Name, p.refusal)
+	// the papers in the form are the signer's uploads
+	if p != nil && p.refusal != nil && !p.refusal.Says("attachment.unknown") {
+		c.Failf("preparation.refused", "%s accepts from %s what his clerk cannot prepare: %s",
+			p.submitTo, p.signer.Name, p.refusal)
 	}
 	if p == nil || p.ref == nil {
 		return
@@ -171,12 +179,15 @@ func (c *Case) checkSigned(p *preparation, action string) {
 	var a procedure.Actor
 	var at time.Time
 	for _, e := range c.Events {
-		follows := a.Preparer == p.clerk.User && e.At.Equal(at) // such as an answer that the contract's book gives in the signer's name
+		// such as an answer that the contract's book gives in the signer's name
+		follows := a.Preparer == p.clerk.User && e.At.Equal(at)
 		if e.Actor.User == p.signer.User && e.Command != "" && !follows {
 			a, at = e.Actor, e.At
 		}
 	}
-	if a.Preparer != p.clerk.User || !strings.Contains(a.PreparerName, p.clerk.Name) || !strings.Contains(a.Name, p.signer.Name) {
-		c.Failf("preparation.unnamed", "%s has signed what %s prepared, and the record says %+v", p.signer.Name, p.clerk.Name, a)
+	if a.Preparer != p.clerk.User || !strings.Contains(a.PreparerName, p.clerk.Name) ||
+		!strings.Contains(a.Name, p.signer.Name) {
+		c.Failf("preparation.unnamed", "%s has signed what %s prepared, and the record says %+v",
+			p.signer.Name, p.clerk.Name, a)
 	}
 }

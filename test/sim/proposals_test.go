@@ -90,7 +90,8 @@ func (p *proposalWatcher) watchDriver(c *Case, d Driver) Driver {
 					if slices.Contains(keptDays, name+"."+f.Field) {
 						continue
 					}
-					p.t.Errorf("%s, opened after %s, shows a value of %s that it refuses: %s", name, delay, f.Field, f.Message)
+					p.t.Errorf("%s, opened after %s, shows a value of %s that it refuses: %s",
+						name, delay, f.Field, f.Message)
 				}
 			}
 		}

@@ -13,8 +13,8 @@ import (
 	"gongzhi/procedure/purchase/small"
 )
 
-// reminderAudit follows the record of a case of any procedure, and checks that each task gets exactly the reminders that the handbook
-// promises, each at its time. A missing reminder is noticed at the first event after it was due.
+// reminderAudit follows the record of a case of any procedure, and checks that each task gets exactly the reminders
+// that the handbook promises, each at its time. A missing reminder is noticed at the first event after it was due.
 type reminderAudit struct {
 	c           *Case
 	clocks      map[string]*auditedClock // the latest of each name
@@ -45,7 +45,8 @@ type auditedTask struct {
 	own       *ownDeadline    // nil: the deadline of the stage applies
 }
 
-// ownDeadline is the deadline of a task that reached its holder after that of its stage (超期算谁的 in docs/handbook/cases.md).
+// ownDeadline is the deadline of a task that reached its holder after that of its stage (超期算谁的 in
+// docs/handbook/cases.md).
 type ownDeadline struct {
 	due     time.Time
 	wasLate bool // the holder had missed it before
@@ -103,8 +104,8 @@ func (c *Case) CheckReminders(events []cases.EventView) {
 			a.openTask(e)
 		case procedure.TaskReminded:
 			a.checkReminder(e)
-		case procedure.TaskAnswered, procedure.TaskClosed, procedure.TaskReopened, procedure.TaskBlocked, procedure.TaskUnblocked,
-			procedure.TaskMoved, procedure.TaskRedated:
+		case procedure.TaskAnswered, procedure.TaskClosed, procedure.TaskReopened, procedure.TaskBlocked,
+			procedure.TaskUnblocked, procedure.TaskMoved, procedure.TaskRedated:
 			a.followTask(e)
 		}
 	}
@@ -135,7 +136,8 @@ func (a *reminderAudit) task(id string) *auditedTask {
 	return a.tasks[i]
 }
 
-// silence reports what an unanswered task of a stage leads to. In a definition that may depend on the form: known is false then.
+// silence reports what an unanswered task of a stage leads to. In a definition that may depend on the form:
+// known is false then.
 func (a *reminderAudit) silence(t *auditedTask) (noted, known bool) {
 	return t.stage.Silence == procedure.Noted, !a.c.Procedure.Defined
 }
@@ -154,8 +156,16 @@ func assignedSeat(p procedure.Opened) procedure.Holder {
 func (a *reminderAudit) openTask(e cases.EventView) {
 	var p procedure.Opened
 	a.c.Decode(e.Data, &p)
-	t := &auditedTask{id: p.Task, title: p.Title + " " + p.Task, stage: a.c.Stage(p.Stage), seat: assignedSeat(p), added: p.Added != "", live: true}
-	if a.c.Case.Kind == "recall" && p.Stage == "call" && t.seat.Role == procedure.StreetOffice { // nobody calls the vote in the street's place
+	t := &auditedTask{
+		id:    p.Task,
+		title: p.Title + " " + p.Task,
+		stage: a.c.Stage(p.Stage),
+		seat:  assignedSeat(p),
+		added: p.Added != "",
+		live:  true,
+	}
+	// nobody calls the vote in the street's place
+	if a.c.Case.Kind == "recall" && p.Stage == "call" && t.seat.Role == procedure.StreetOffice {
 		t.stage.Silence = procedure.Duty
 		t.stage.EscalateTo = procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict}
 	}
@@ -176,9 +186,11 @@ func (a *reminderAudit) openTask(e cases.EventView) {
 	if k != nil && first {
 		k.shared = slices.ContainsFunc(a.tasks, func(o *auditedTask) bool { return o.live && o.clock == k })
 		k.stage = t.stage
-		k.unreminded = p.Stage == purchase.Change.Name && (a.c.Case.Kind == purchase.Kind || a.c.Case.Kind == grant.Kind)
+		k.unreminded = p.Stage == purchase.Change.Name &&
+			(a.c.Case.Kind == purchase.Kind || a.c.Case.Kind == grant.Kind)
 		above := t.stage.EscalateTo
-		k.hasSuperior = above.Role != "" && (above.Where != procedure.AtDistrict || len(a.c.W.Holders("", above.Role)) > 0)
+		k.hasSuperior = above.Role != "" &&
+			(above.Where != procedure.AtDistrict || len(a.c.W.Holders("", above.Role)) > 0)
 		k.plan(e.At)
 	}
 	if k != nil {
@@ -188,12 +200,17 @@ func (a *reminderAudit) openTask(e cases.EventView) {
 	a.tasks = append(a.tasks, t)
 }
 
-// assign gives a task to a holder. If that happens after the deadline, and he is new to the stage, he has until the end of the day.
+// assign gives a task to a holder. If that happens after the deadline, and he is new to the stage, he has until
+// the end of the day.
 func (a *reminderAudit) assign(t *auditedTask, to procedure.Holder, due *procedure.Redated, now time.Time) {
 	k := t.clock
 	// Somebody who is named may have had a task of the stage in his post.
 	involved := func(o *auditedTask) bool {
-		keepsDeadline := k != nil && o.clock != nil && o.stage.Name == t.stage.Name && o.clock.deadline.Due.Equal(k.deadline.Due) // in a new round
+		// in a new round
+		keepsDeadline := k != nil &&
+			o.clock != nil &&
+			o.stage.Name == t.stage.Name &&
+			o.clock.deadline.Due.Equal(k.deadline.Due)
 		return (o.clock == k || keepsDeadline) && (to.User != "" || o.heldBy(to))
 	}
 	newcomer := !slices.ContainsFunc(a.tasks, involved)
@@ -211,7 +228,8 @@ func (a *reminderAudit) assign(t *auditedTask, to procedure.Holder, due *procedu
 		(a.c.Case.Kind == purchase.Kind && t.stage.Name == purchase.Payment.Name) ||
 		(a.c.Case.Kind == grant.Project && (t.stage.CanPay() || t.stage.Name == "refund")))
 	if late && newcomer && !isOwed && !a.held && known && !noted && (t.own == nil || t.own.wasLate) {
-		a.c.Failf("deadline.own", "%s reaches %s after its deadline, and has no deadline of its own", t.title, to.Post())
+		a.c.Failf("deadline.own", "%s reaches %s after its deadline, and has no deadline of its own",
+			t.title, to.Post())
 	}
 }
 
@@ -229,7 +247,8 @@ func (a *reminderAudit) redate(t *auditedTask, p procedure.Redated, now time.Tim
 	case p.Overdue == nil:
 		t.own = nil
 		if !Simultaneous(*p.Due, k.deadline.Due) {
-			a.c.Failf("deadline.task", "%s is due at %s, its clock at %s", t.title, FormatMoment(*p.Due), FormatMoment(k.deadline.Due))
+			a.c.Failf("deadline.task", "%s is due at %s, its clock at %s",
+				t.title, FormatMoment(*p.Due), FormatMoment(k.deadline.Due))
 		}
 	case p.Due.After(now):
 		today := calendar.DateOf(now)
@@ -288,7 +307,8 @@ func (a *reminderAudit) followTask(e cases.EventView) {
 		a.assign(t, p.Holder, p.Deadline, e.At)
 	case procedure.TaskRedated:
 		a.redate(t, p.Redated, e.At)
-		if t.own != nil && t.own.wasLate { // who has had the red card of his own deadline need not get the stage's after a pause
+		// who has had the red card of his own deadline need not get the stage's after a pause
+		if t.own != nil && t.own.wasLate {
 			for i := range t.pending {
 				t.pending[i].optional = true
 			}
@@ -296,7 +316,8 @@ func (a *reminderAudit) followTask(e cases.EventView) {
 	}
 }
 
-// reopenTask follows an answer that is taken back. An answer that stood in a later round of its stage runs on the clock of that round.
+// reopenTask follows an answer that is taken back. An answer that stood in a later round of its stage runs on the
+// clock of that round.
 func (a *reminderAudit) reopenTask(t *auditedTask, now time.Time) {
 	k := t.clock
 	running := slices.ContainsFunc(a.tasks, func(o *auditedTask) bool { return o.live && o.clock == k })
@@ -311,7 +332,8 @@ func (a *reminderAudit) reopenTask(t *auditedTask, now time.Time) {
 	}
 }
 
-// liftSuspension postpones the reminders of each clock by as long as the case was suspended while it ran. Deadlines do not move.
+// liftSuspension postpones the reminders of each clock by as long as the case was suspended while it ran.
+// Deadlines do not move.
 func (a *reminderAudit) liftSuspension(now time.Time) {
 	postpone := func(list []expectedReminder, k *auditedClock) (postponed []expectedReminder) {
 		delay := now.Sub(LaterTime(a.suspendedAt, k.deadline.Anchor))

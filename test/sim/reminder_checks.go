@@ -9,8 +9,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// concerns reports whether a reminder of a stage's clock must, and whether it may, be sent for a task. Nobody gets a red card, or is
-// reported, for time that was not his.
+// concerns reports whether a reminder of a stage's clock must, and whether it may, be sent for a task. Nobody gets a
+// red card, or is reported, for time that was not his.
 func (a *reminderAudit) concerns(t *auditedTask, rung procedure.Rung, now time.Time) (must, may bool) {
 	overdue := rung == procedure.RungRed || rung == procedure.RungEscalate
 	noted, known := a.silence(t)
@@ -18,7 +18,8 @@ func (a *reminderAudit) concerns(t *auditedTask, rung procedure.Rung, now time.T
 	case t.holder().Role == procedure.Service: // the post that follows it up is reminded
 		return rung == procedure.RungRed, rung == procedure.RungRed
 	case t.own != nil && !t.own.wasLate: // the superior hears of whoever had the task before
-		return rung == procedure.RungEscalate && t.own.blames && !t.added, rung == procedure.RungEscalate || now.After(t.own.due)
+		return rung == procedure.RungEscalate && t.own.blames && !t.added,
+			rung == procedure.RungEscalate || now.After(t.own.due)
 	case overdue && !t.blockedAt.IsZero() && !(known && noted):
 		another := func(o *auditedTask) bool { return o != t && o.clock == t.clock && o.heldBy(t.holder()) }
 		return false, !known || t.blockedAt.After(t.clock.deadline.Due) || slices.ContainsFunc(a.tasks, another)
@@ -28,7 +29,10 @@ func (a *reminderAudit) concerns(t *auditedTask, rung procedure.Rung, now time.T
 
 // checkable reports whether the rules say when a task is reminded.
 func (a *reminderAudit) checkable(t *auditedTask) bool {
-	return !a.held && !t.clock.shared && holidaysKnown(t.clock.deadline.Day) && (t.own == nil || holidaysKnown(calendar.DateOf(t.own.due)))
+	return !a.held &&
+		!t.clock.shared &&
+		holidaysKnown(t.clock.deadline.Day) &&
+		(t.own == nil || holidaysKnown(calendar.DateOf(t.own.due)))
 }
 
 // checkMissing reports the reminders whose time has passed.
@@ -51,7 +55,8 @@ func (a *reminderAudit) checkMissing(now time.Time) {
 		}
 		for _, r := range missing {
 			if passed(r) && !r.optional && a.checkable(t) {
-				a.c.Failf("reminder.missing", "%s, due on %s, has no reminder %q at %s", t.title, t.clock.deadline.Day, r.rung, FormatMoment(r.from))
+				a.c.Failf("reminder.missing", "%s, due on %s, has no reminder %q at %s",
+					t.title, t.clock.deadline.Day, r.rung, FormatMoment(r.from))
 			}
 		}
 		noted, known := a.silence(t)
@@ -100,14 +105,21 @@ func (a *reminderAudit) checkReminder(e cases.EventView) {
 	case may && takeReminder(&t.pending, p.Rung, e.At):
 		if p.Rung == procedure.RungRed && a.c.Procedure.Defined && a.c.Case.IsEmergency() {
 			// An emergency is reported at once (docs/handbook/reports.md).
-			t.pending = append(t.pending, expectedReminder{procedure.RungEscalate, e.At, e.At, !must || !t.clock.hasSuperior})
+			t.pending = append(t.pending, expectedReminder{
+				procedure.RungEscalate,
+				e.At,
+				e.At,
+				!must || !t.clock.hasSuperior,
+			})
 		}
 	case a.checkable(t):
-		a.c.Failf("reminder.extra", "%s, due on %s, gets the reminder %q at %s", t.title, t.clock.deadline.Day, p.Rung, FormatMoment(e.At))
+		a.c.Failf("reminder.extra", "%s, due on %s, gets the reminder %q at %s",
+			t.title, t.clock.deadline.Day, p.Rung, FormatMoment(e.At))
 	}
 }
 
-// checkSuperior checks to whom a reminder goes: an escalation to the post that the stage names, and any other to the holder.
+// checkSuperior checks to whom a reminder goes: an escalation to the post that the stage names, and any
+// other to the holder.
 func (a *reminderAudit) checkSuperior(t *auditedTask, p procedure.Reminded, manual bool) {
 	above, w := t.stage.EscalateTo, a.c.W
 	right := true
@@ -126,6 +138,7 @@ func (a *reminderAudit) checkSuperior(t *auditedTask, p procedure.Reminded, manu
 		right = w.Successor(p.To.Unit) == w.Successor(t.street)
 	}
 	if !right {
-		a.c.Failf("reminder.superior", "the reminder %q about %s of %s goes to %+v", p.Rung, t.title, t.seat.Post(), p.To)
+		a.c.Failf("reminder.superior", "the reminder %q about %s of %s goes to %+v",
+			p.Rung, t.title, t.seat.Post(), p.To)
 	}
 }

@@ -39,7 +39,8 @@ func reminderAt(rung procedure.Rung, at time.Time) expectedReminder {
 	return expectedReminder{rung: rung, from: at, until: at.Add(time.Minute)}
 }
 
-// warnings returns the reminders before the deadline (提醒阶梯 in docs/glossary.md). None precedes the start of the period.
+// warnings returns the reminders before the deadline (提醒阶梯 in docs/glossary.md). None precedes the
+// start of the period.
 func (k *auditedClock) warnings() []expectedReminder {
 	d := k.deadline
 	start := calendar.DateOf(d.Anchor)
@@ -65,15 +66,16 @@ func (k *auditedClock) warnings() []expectedReminder {
 	return slices.DeleteFunc(all, func(r expectedReminder) bool { return !r.from.After(d.Anchor) })
 }
 
-// overdueReminders returns the red card of a deadline, and the report to the superior on the working day after its last day.
+// overdueReminders returns the red card of a deadline, and the report to the superior on the working day
+// after its last day.
 func (k *auditedClock) overdueReminders(due time.Time, day calendar.Date) []expectedReminder {
 	escalation := reminderAt(procedure.RungEscalate, AtHour(AddWorkingDays(day, 1), 9))
 	escalation.optional = !k.hasSuperior
 	return []expectedReminder{{rung: procedure.RungRed, from: due, until: due}, escalation}
 }
 
-// plan computes the reminders from a moment on. Of those that have passed, the card that applies and the report to the superior come at
-// once, and the others never.
+// plan computes the reminders from a moment on. Of those that have passed, the card that applies and the report to the
+// superior come at once, and the others never.
 func (k *auditedClock) plan(now time.Time) {
 	k.schedule = nil
 	if k.paused() || k.unreminded {
@@ -85,16 +87,25 @@ func (k *auditedClock) plan(now time.Time) {
 			k.schedule = append(k.schedule, r)
 			continue
 		}
-		applies := r.rung == procedure.RungRed || r.rung == procedure.RungEscalate || (r.rung == procedure.RungYellow && !late)
+		applies := r.rung == procedure.RungRed || r.rung == procedure.RungEscalate ||
+			(r.rung == procedure.RungYellow && !late)
 		if applies || r.until.After(now) {
-			k.schedule = append(k.schedule, expectedReminder{r.rung, now, LaterTime(now, r.until), r.optional || !applies})
+			k.schedule = append(k.schedule, expectedReminder{
+				r.rung,
+				now,
+				LaterTime(now, r.until),
+				r.optional || !applies,
+			})
 		}
 	}
 }
 
 func countsDays(r calendar.Rule) bool {
 	unit := r.Period.Unit
-	return r.Direction == calendar.After && r.Kind == calendar.Due && r.Period.N > 0 && (unit == calendar.Day || unit == calendar.Workday)
+	return r.Direction == calendar.After &&
+		r.Kind == calendar.Due &&
+		r.Period.N > 0 &&
+		(unit == calendar.Day || unit == calendar.Workday)
 }
 
 // checkDeadline counts the period of a clock again.
@@ -105,7 +116,8 @@ func (c *Case) checkDeadline(title string, k *auditedClock) {
 	}
 	if d.Rule.Period.Unit == calendar.Hour && len(k.pauses) == 0 {
 		if !Simultaneous(d.Due, d.Anchor.Add(time.Duration(d.Rule.Period.N)*time.Hour)) {
-			c.Failf("deadline.day", "%s: %d hours from %s end at %s", title, d.Rule.Period.N, FormatMoment(d.Anchor), FormatMoment(d.Due))
+			c.Failf("deadline.day", "%s: %d hours from %s end at %s",
+				title, d.Rule.Period.N, FormatMoment(d.Anchor), FormatMoment(d.Due))
 		}
 	}
 	if !countsDays(d.Rule) {
@@ -118,7 +130,8 @@ func (c *Case) checkDeadline(title string, k *auditedClock) {
 	}
 }
 
-// followClock applies an event of a clock. A pause keeps the remaining days, and an operator extends once, to at most twice the period.
+// followClock applies an event of a clock. A pause keeps the remaining days, and an operator extends once, to at most
+// twice the period.
 func (a *reminderAudit) followClock(e cases.EventView) {
 	var p procedure.Clocked
 	a.c.Decode(e.Data, &p)
@@ -138,10 +151,12 @@ func (a *reminderAudit) followClock(e cases.EventView) {
 		}
 	case e.Type == procedure.ClockRedated && e.Actor.Role == procedure.Operator:
 		if k.extended || after <= before || after > 2*before || !Simultaneous(p.Deadline.Anchor, k.deadline.Anchor) {
-			a.c.Failf("deadline.extended", "%s is extended from %d to %d; extended before: %t", p.Title, before, after, k.extended)
+			a.c.Failf("deadline.extended", "%s is extended from %d to %d; extended before: %t",
+				p.Title, before, after, k.extended)
 		}
 		k.extended = true
-	case a.c.Case.Kind == "admission" && e.Actor == procedure.SystemEngine: // it may count with the pauses of another clock
+	case a.c.Case.Kind == "admission" && e.Actor == procedure.SystemEngine:
+		// it may count with the pauses of another clock
 		k.pauses = slicex.Map(p.Deadline.Pauses, func(pause calendar.Pause) DayInterval {
 			return DayInterval{calendar.DateOf(pause.From), calendar.DateOf(*cmp.Or(pause.To, &e.At))}
 		})

@@ -82,14 +82,19 @@ func (d *Delayer) Step() {
 		office := w.Actor(DepartmentsWith(procedure.AdmissionOffice)[0], procedure.AdmissionOffice)
 		d.interrupt(office, Object{"action": procedure.ActPause, "ground": "review"}, procedure.ActResume)
 	case n == 4:
-		d.use(w.Operator, task.ID, Pick(w, []procedure.Action{procedure.ActEscalate, procedure.ActSendBack, procedure.ActTransfer}))
-	case n <= 6 && d.last != nil && c.TaskByID(d.last.Task.ID).State == record.TaskDone && slices.Contains(w.Actors, d.last.By):
+		d.use(w.Operator, task.ID, Pick(w, []procedure.Action{
+			procedure.ActEscalate, procedure.ActSendBack, procedure.ActTransfer,
+		}))
+	case n <= 6 && d.last != nil && c.TaskByID(d.last.Task.ID).State == record.TaskDone &&
+		slices.Contains(w.Actors, d.last.By):
 		d.use(d.last.By, d.last.Task.ID, procedure.ActTakeBack)
 	case len(holders) == 0:
 	case n <= 8:
 		d.nameDeputy(Pick(w, holders))
 	default:
-		actions := []procedure.Action{procedure.ActTransfer, procedure.ActDelegate, procedure.ActAddBefore, procedure.ActAddAfter}
+		actions := []procedure.Action{
+			procedure.ActTransfer, procedure.ActDelegate, procedure.ActAddBefore, procedure.ActAddAfter,
+		}
 		d.use(Pick(w, holders), task.ID, Pick(w, actions))
 	}
 }
@@ -101,7 +106,9 @@ func (d *Delayer) offer(by *Actor, task string, action procedure.Action) (cases.
 	if r.OK() {
 		r.Into(&page)
 	}
-	i := slices.IndexFunc(page.Actions, func(o cases.ActionView) bool { return o.Task == task && o.Action == action && o.Allowed })
+	i := slices.IndexFunc(page.Actions, func(o cases.ActionView) bool {
+		return o.Task == task && o.Action == action && o.Allowed
+	})
 	if i < 0 {
 		return cases.ActionView{}, false
 	}
@@ -137,7 +144,8 @@ func (d *Delayer) extend(task cases.TaskView) {
 	extended.Must()
 	w.Observe()
 	if clock.deadline.Rule.Period.N != want {
-		c.Failf("deadline.extended", "%s has %+v after an extension to %d", task.Title, clock.deadline.Rule.Period, want)
+		c.Failf("deadline.extended", "%s has %+v after an extension to %d",
+			task.Title, clock.deadline.Rule.Period, want)
 	}
 }
 

@@ -45,8 +45,13 @@ func (a *reminderAudit) noteSent(t *auditedTask, p procedure.Reminded, at time.T
 }
 
 // reminderMessageKinds are the kinds under which people see the reminders.
-var reminderMessageKinds = map[procedure.Rung]notify.Kind{procedure.RungEarly: notify.Early, procedure.RungYellow: notify.Yellow,
-	procedure.RungDue: notify.Due, procedure.RungRed: notify.Red, procedure.RungEscalate: notify.Escalated}
+var reminderMessageKinds = map[procedure.Rung]notify.Kind{
+	procedure.RungEarly:    notify.Early,
+	procedure.RungYellow:   notify.Yellow,
+	procedure.RungDue:      notify.Due,
+	procedure.RungRed:      notify.Red,
+	procedure.RungEscalate: notify.Escalated,
+}
 
 // datedDelegation is a delegation whose days are known.
 type datedDelegation struct {
@@ -57,16 +62,17 @@ type datedDelegation struct {
 // datedDelegationsKey is where the world keeps them.
 const datedDelegationsKey = "reminder.delegations"
 
-// messageAudit checks who finds the reminders of a case among his messages: the people who hold the post on that day, their deputies, and
-// nobody else. Delivery does not depend on the procedure and costs time, so only some models use it.
+// messageAudit checks who finds the reminders of a case among his messages: the people who hold the post on
+// that day, their deputies, and nobody else. Delivery does not depend on the procedure and costs time, so only
+// some models use it.
 type messageAudit struct {
 	c        *Case
 	required map[string]bool     // by reminderMessageKey; false: the message is allowed
 	warnings map[string]warnedOf // by reminderMessageKey
 }
 
-// warnedOf is a person with the deadline of a task. He gets one message ahead of it: the early reminder, or else the yellow card.
-// A request at short notice may replace both.
+// warnedOf is a person with the deadline of a task. He gets one message ahead of it: the early reminder, or else the
+// yellow card. A request at short notice may replace both.
 type warnedOf struct {
 	user, task string
 	due        int64
@@ -92,7 +98,8 @@ func reminderMessageKey(kind notify.Kind, task string, at time.Time, user string
 	return fmt.Sprintf("%q about %s at %s for %s", kind, task, FormatMoment(at), user)
 }
 
-// check delivers the reminders that are new, as the program does every few seconds, and compares the messages when the case has ended.
+// check delivers the reminders that are new, as the program does every few seconds, and compares the messages when
+// the case has ended.
 func (m *messageAudit) check() {
 	if len(m.c.reminders.fresh) > 0 || !m.c.Open() {
 		m.c.W.deliverMessages()
@@ -119,7 +126,10 @@ func (m *messageAudit) expect(r sentReminder) {
 	}
 	add := func(user string, must bool) {
 		key := reminderMessageKey(r.kind, r.task, r.at, user)
-		isRecused := r.task != "" && user == m.c.Case.Initiator && m.c.Driver.Judges != nil && m.c.Driver.Judges(m.c.reminders.task(r.task).stage.Name)
+		isRecused := r.task != "" &&
+			user == m.c.Case.Initiator &&
+			m.c.Driver.Judges != nil &&
+			m.c.Driver.Judges(m.c.reminders.task(r.task).stage.Name)
 		m.required[key] = m.required[key] || (must && !isRecused)
 		if r.kind == notify.Early || r.kind == notify.Yellow {
 			m.warnings[key] = warnedOf{user, r.task, r.shownDue.Unix()}
@@ -181,7 +191,8 @@ func (m *messageAudit) compare() {
 	m.checkObjectors(knowsResult)
 }
 
-// checkObjectors checks that whoever objected in a hearing, or agreed on conditions, has heard the result if he still holds that post.
+// checkObjectors checks that whoever objected in a hearing, or agreed on conditions, has heard the result if he
+// still holds that post.
 func (m *messageAudit) checkObjectors(knowsResult map[string]bool) {
 	tasks := m.c.reminders.tasks
 	for i, t := range tasks {
@@ -191,7 +202,8 @@ func (m *messageAudit) checkObjectors(knowsResult map[string]bool) {
 		}
 		// He or his post may have changed that opinion since, or have decided the case.
 		actedAgain := func(o *auditedTask) bool {
-			return o.answer != procedure.NoAnswer && (o.actor.User == t.actor.User || (o.stage.Name == t.stage.Name && o.seat.IsSame(t.seat)))
+			return o.answer != procedure.NoAnswer &&
+				(o.actor.User == t.actor.User || (o.stage.Name == t.stage.Name && o.seat.IsSame(t.seat)))
 		}
 		if slices.ContainsFunc(tasks[i+1:], actedAgain) {
 			continue

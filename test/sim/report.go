@@ -32,9 +32,15 @@ type Finding struct {
 	Count int
 }
 
-// NewReport expects the common actions, and the stages and answers of the procedures and templates that the models drive.
+// NewReport expects the common actions, and the stages and answers of the procedures and templates that
+// the models drive.
 func NewReport(models []Model) *Report {
-	r := &Report{Cases: map[string]int{}, Coverage: Coverage{}, Reached: map[string]int{}, firstSeeds: map[string]uint64{}}
+	r := &Report{
+		Cases:      map[string]int{},
+		Coverage:   Coverage{},
+		Reached:    map[string]int{},
+		firstSeeds: map[string]uint64{},
+	}
 	for _, action := range commonActions {
 		r.Coverage[action] = 0
 	}
@@ -50,11 +56,13 @@ func NewReport(models []Model) *Report {
 	return r
 }
 
-// listProcedures returns the built-in procedures, and the templates under the kinds that the simulated district gives them.
+// listProcedures returns the built-in procedures, and the templates under the kinds that the simulated
+// district gives them.
 func listProcedures() []procedure.Procedure {
 	all := catalog.All()
 	for _, name := range flow.Templates() {
-		p, _ := flow.Publish(Encode(flow.Template(name)), DistrictCode, TemplateKind(name), 1) // this program reads its own templates
+		// this program reads its own templates
+		p, _ := flow.Publish(Encode(flow.Template(name)), DistrictCode, TemplateKind(name), 1)
 		all = append(all, p.Procedure)
 	}
 	return all
@@ -63,8 +71,8 @@ func listProcedures() []procedure.Procedure {
 // longRun is the length from which a run must reach every stage.
 const longRun = time.Hour
 
-// CheckStages returns an error that names each stage that no seed has entered, if the run was long. A shorter run misses stages by chance.
-// Cases of other models, which a model may open on its way, are not held to this.
+// CheckStages returns an error that names each stage that no seed has entered, if the run was long. A shorter run
+// misses stages by chance. Cases of other models, which a model may open on its way, are not held to this.
 func (r *Report) CheckStages(length time.Duration) error {
 	missed := slices.DeleteFunc(slices.Clone(r.stages), func(key string) bool { return r.Coverage[key] > 0 })
 	if length < longRun || len(missed) == 0 {
@@ -142,7 +150,8 @@ const (
 // String says what was found, how to repeat it, and the last steps before it.
 func (f *Finding) String() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "%s (%d times, first after %d cases): %s %s\nrepeat with: make sim MODEL=%s SEED=%d", f.Rule, f.Count, f.After, f.Case, f.Message, f.Model, f.Seed)
+	fmt.Fprintf(&b, "%s (%d times, first after %d cases): %s %s\nrepeat with: make sim MODEL=%s SEED=%d",
+		f.Rule, f.Count, f.After, f.Case, f.Message, f.Model, f.Seed)
 	for _, step := range f.Steps[max(0, len(f.Steps)-shownSteps):] {
 		b.WriteString("\n  " + shorten(step, maxStepLen))
 	}

@@ -21,7 +21,8 @@ func TestALongRunMustReachEveryStageOfItsModels(t *testing.T) {
 
 	require.NoError(t, r.CheckStages(time.Hour-time.Second))
 	require.Contains(t, r.String(), " "+templateStage+" ")
-	require.EqualError(t, r.CheckStages(time.Hour), "1 seeds in 1h0m0s never reached these stages: "+stage+" "+templateStage)
+	require.EqualError(t, r.CheckStages(time.Hour),
+		"1 seeds in 1h0m0s never reached these stages: "+stage+" "+templateStage)
 
 	r.Add(Result{Coverage: Coverage{stage: 1, templateStage: 1}})
 	require.NoError(t, r.CheckStages(time.Hour), "answers and actions need not be reached")

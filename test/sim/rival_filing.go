@@ -18,8 +18,9 @@ var rivalRefusals = map[procedure.Kind]string{
 	"small-purchase": "small.limit",
 }
 
-// fileWithRival sends a filing. Where a rule across cases applies, a second one arrives when the first is stored and not yet projected,
-// and must be refused as it is in turn. The rival draws no random number and takes no time, so the seed's steps stay the same.
+// fileWithRival sends a filing. Where a rule across cases applies, a second one arrives when the first is stored and
+// not yet projected, and must be refused as it is in turn. The rival draws no random number and takes no time, so the
+// seed's steps stay the same.
 func (w *World) fileWithRival(by *Actor, kind procedure.Kind, form any, body Object) *Response {
 	code, ruled := rivalRefusals[kind]
 	if !ruled || w.Calm || w.Tape != nil {
@@ -31,9 +32,15 @@ func (w *World) fileWithRival(by *Actor, kind procedure.Kind, form any, body Obj
 		defer func() { w.racing = false }()
 		rival := Object{"kind": kind, "form": w.rivalForm(kind, form)}
 		key := fmt.Sprintf("sim-rival-%020d-%08d", w.Seed, w.Requests)
-		r := by.sendWithKey(apiclient.Request{Method: http.MethodPost, Path: "/cases", Key: key, Body: rival}, "a rival before the projection")
+		r := by.sendWithKey(apiclient.Request{
+			Method: http.MethodPost,
+			Path:   "/cases",
+			Key:    key,
+			Body:   rival,
+		}, "a rival before the projection")
 		if !r.Says(code) {
-			w.Failf("claims.rival", "", "a second %s arrives before the first is projected, and is not refused with %s: %s", kind, code, r)
+			w.Failf("claims.rival", "",
+				"a second %s arrives before the first is projected, and is not refused with %s: %s", kind, code, r)
 		}
 		w.Coverage.Reach("claims/" + string(kind))
 		return nil

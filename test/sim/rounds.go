@@ -12,7 +12,8 @@ import (
 // StageRule is what the handbook says of one stage.
 type StageRule struct {
 	Role procedure.Role
-	// Units returns those that must each be asked. nil: the stage has a round for each unit, which its procedure checks.
+	// Units returns those that must each be asked. nil: the stage has a round for each unit, which its
+	// procedure checks.
 	Units    func(c *Case) []string
 	Workdays int            // 0: it has no period in working days
 	Superior procedure.Role // the post to which a late task is reported
@@ -54,12 +55,14 @@ type auditedSeat struct {
 	silent   bool
 }
 
-// RoundAudit follows the record of a case, and checks who is asked in each stage, for how long, and that each stage and the end follow from
-// the answers. A procedure supplies its rules and hooks. Violations are named after its kind: admission.order.
+// RoundAudit follows the record of a case, and checks who is asked in each stage, for how long, and that each stage
+// and the end follow from the answers. A procedure supplies its rules and hooks. Violations are named after its
+// kind: admission.order.
 type RoundAudit struct {
 	C     *Case // the audited case
 	rules map[string]StageRule
-	// OnEvent sees every event first. OnOpen sees the first task of a round, and OnLeave the result of a round that is not void.
+	// OnEvent sees every event first. OnOpen sees the first task of a round, and OnLeave the result of a round
+	// that is not void.
 	OnEvent func(e cases.EventView)
 	OnOpen  func(r *AuditedRound, p procedure.Opened)
 	OnLeave func(r *AuditedRound, result procedure.Answered)
@@ -78,7 +81,13 @@ type RoundAudit struct {
 
 // NewRoundAudit returns the audit of a case that must begin with the stages first.
 func NewRoundAudit(c *Case, rules map[string]StageRule, first ...string) *RoundAudit {
-	a := &RoundAudit{C: c, rules: rules, Next: first, Seats: map[string]*auditedSeat{}, Clocks: map[string]calendar.Deadline{}}
+	a := &RoundAudit{
+		C:      c,
+		rules:  rules,
+		Next:   first,
+		Seats:  map[string]*auditedSeat{},
+		Clocks: map[string]calendar.Deadline{},
+	}
 	a.OnEvent = func(cases.EventView) {}
 	a.OnOpen = func(r *AuditedRound, p procedure.Opened) { a.CheckPeriod(p, r.Entered) }
 	return a
@@ -120,7 +129,8 @@ func (a *RoundAudit) Check() {
 // checkSettled checks, when time has passed, that the case has done all that the answers so far demand.
 func (a *RoundAudit) checkSettled() {
 	if len(a.Next) > 0 || a.End != "" {
-		a.Failf("order", "at %s the case must go on with %v or end as %q, and does not", FormatMoment(a.Now), a.Next, a.End)
+		a.Failf("order", "at %s the case must go on with %v or end as %q, and does not",
+			FormatMoment(a.Now), a.Next, a.End)
 	}
 	a.Optional = nil
 	for _, r := range a.Rounds {
@@ -146,7 +156,8 @@ func (a *RoundAudit) enter(e cases.EventView) {
 	var p procedure.Entered
 	a.C.Decode(e.Data, &p)
 	if !RemoveOne(&a.Next, p.Stage) && !RemoveOne(&a.Optional, p.Stage) {
-		a.Failf("order", "%s is entered at %s, where the answers lead to %v or the end %q", p.Stage, FormatMoment(e.At), a.Next, a.End)
+		a.Failf("order", "%s is entered at %s, where the answers lead to %v or the end %q",
+			p.Stage, FormatMoment(e.At), a.Next, a.End)
 	}
 	r := &AuditedRound{Stage: p.Stage, Entered: e.At, touched: e.Seq, open: true}
 	if units := a.rules[p.Stage].Units; units != nil {
@@ -177,7 +188,15 @@ func (a *RoundAudit) openSeat(e cases.EventView) {
 	var p procedure.Opened
 	a.C.Decode(e.Data, &p)
 	rule, post := a.rules[p.Stage], assignedSeat(p)
-	s := &auditedSeat{Round: a.OpenRound(p.Stage), task: p.Task, Unit: post.Unit, holder: p.Holder, Added: p.Added, vacant: post.IsMissing(), live: true}
+	s := &auditedSeat{
+		Round:  a.OpenRound(p.Stage),
+		task:   p.Task,
+		Unit:   post.Unit,
+		holder: p.Holder,
+		Added:  p.Added,
+		vacant: post.IsMissing(),
+		live:   true,
+	}
 	switch {
 	case p.Parent != "":
 		s.Round = a.Seats[p.Parent].Round
@@ -198,7 +217,8 @@ func (a *RoundAudit) openSeat(e cases.EventView) {
 	}
 	stage := a.C.Stage(p.Stage)
 	if stage.EscalateTo.Role != rule.Superior || (stage.Silence == procedure.Noted) != rule.Hearing {
-		a.Failf("overdue", "when %s is overdue it is reported to %q, and silence means %q", p.Title, stage.EscalateTo.Role, stage.Silence)
+		a.Failf("overdue", "when %s is overdue it is reported to %q, and silence means %q",
+			p.Title, stage.EscalateTo.Role, stage.Silence)
 	}
 	a.OnOpen(r, p)
 }
@@ -357,19 +377,23 @@ func (a *RoundAudit) checkEnd(e cases.EventView) {
 		want = procedure.Withdrawn
 	}
 	if p.Outcome.State != want || a.C.Case.State != want {
-		a.Failf("outcome", "the case ends as %q at %s, where the answers lead to %v or the end %q", p.Outcome.State, FormatMoment(e.At), a.Next, want)
+		a.Failf("outcome", "the case ends as %q at %s, where the answers lead to %v or the end %q",
+			p.Outcome.State, FormatMoment(e.At), a.Next, want)
 	}
 }
 
-// CheckPeriod checks that the first task of a round runs on the period of its stage, counted from a moment. The common invariants count it.
+// CheckPeriod checks that the first task of a round runs on the period of its stage, counted from a moment. The common
+// invariants count it.
 func (a *RoundAudit) CheckPeriod(p procedure.Opened, from time.Time) {
 	days := a.rules[p.Stage].Workdays
 	d, dated := a.Clocks[p.Clock]
 	if days == 0 && !dated {
 		return
 	}
-	if d.Rule.Period != (calendar.Period{N: days, Unit: calendar.Workday}) || !countsDays(d.Rule) || !Simultaneous(d.Anchor, from) {
-		a.Failf("period", "%s has %+v from %s, not %d working days from %s", p.Title, d.Rule.Period, FormatMoment(d.Anchor), days, FormatMoment(from))
+	if d.Rule.Period != (calendar.Period{N: days, Unit: calendar.Workday}) || !countsDays(d.Rule) ||
+		!Simultaneous(d.Anchor, from) {
+		a.Failf("period", "%s has %+v from %s, not %d working days from %s",
+			p.Title, d.Rule.Period, FormatMoment(d.Anchor), days, FormatMoment(from))
 	}
 }
 

@@ -21,7 +21,8 @@ type Result struct {
 	Losses     int                 // of the engine's data
 }
 
-// Run plays one seed with one model, on a migrated database that is empty or has only the district of that seed. Files are kept in dir.
+// Run plays one seed with one model, on a migrated database that is empty or has only the district of that seed.
+// Files are kept in dir.
 func Run(ctx context.Context, seed uint64, model Model, models []Model, databaseURL, dir string) (_ Result, err error) {
 	w := newWorld(seed, model, models)
 	defer func() { err = errors.Join(err, w.close()) }()
@@ -35,8 +36,16 @@ func Run(ctx context.Context, seed uint64, model Model, models []Model, database
 	})
 	w.checkPaths(ctx) // also of a script, which ends its seed early
 	records := w.records(ctx)
-	r := Result{Seed: seed, Model: model.Name, Cases: map[string]int{}, Violations: w.Violations, Coverage: w.Coverage, Steps: w.trace,
-		Records: records, Losses: w.lost}
+	r := Result{
+		Seed:       seed,
+		Model:      model.Name,
+		Cases:      map[string]int{},
+		Violations: w.Violations,
+		Coverage:   w.Coverage,
+		Steps:      w.trace,
+		Records:    records,
+		Losses:     w.lost,
+	}
 	for _, c := range w.Cases {
 		if c.Model.Kinds == nil {
 			r.Cases[c.Model.Name]++
@@ -48,8 +57,15 @@ func Run(ctx context.Context, seed uint64, model Model, models []Model, database
 }
 
 func newWorld(seed uint64, model Model, models []Model) *World {
-	w := &World{Seed: seed, Rand: rand.New(rand.NewPCG(seed, 0)), Memory: map[string]any{}, Model: model, Coverage: Coverage{}}
-	w.models = append(slices.DeleteFunc(slices.Clone(models), func(m Model) bool { return m.Name == model.Name }), model)
+	w := &World{
+		Seed:     seed,
+		Rand:     rand.New(rand.NewPCG(seed, 0)),
+		Memory:   map[string]any{},
+		Model:    model,
+		Coverage: Coverage{},
+	}
+	w.models = append(slices.DeleteFunc(slices.Clone(models), func(m Model) bool { return m.Name == model.Name }),
+		model)
 	return w
 }
 

@@ -6,8 +6,9 @@ import (
 	"gongzhi/internal/cases"
 )
 
-// Scenario is the rare but lawful events that one case has drawn. Each happens once, also in a calm world, so that branches late in a long
-// procedure are reached. An event is an answer ("review/object") or a name that a model gives to something else.
+// Scenario is the rare but lawful events that one case has drawn. Each happens once, also in a calm world, so that
+// branches late in a long procedure are reached. An event is an answer ("review/object") or a name that a model gives
+// to something else.
 type Scenario map[string]bool
 
 // DrawScenario draws each event in so many of 100 cases.
@@ -33,7 +34,9 @@ func (s Scenario) Take(event string) bool {
 
 // Steer chooses an answer that is offered and still to happen.
 func (s Scenario) Steer(t *Turn) {
-	i := slices.IndexFunc(t.Offers, func(o cases.ActionView) bool { return o.Allowed && s.Take(t.Task.Stage+"/"+string(o.Answer)) })
+	i := slices.IndexFunc(t.Offers, func(o cases.ActionView) bool {
+		return o.Allowed && s.Take(t.Task.Stage+"/"+string(o.Answer))
+	})
 	if i >= 0 {
 		t.Answer = t.Offers[i].Answer
 	}

@@ -12,8 +12,8 @@ import (
 )
 
 // A mixed seed has one self-interested person. He tries to raise an amount, change a payee or move a passed deadline,
-// by every action of the API (schemer_moves.go) and in every post that he can get (schemer_posts.go). Whether he succeeds is
-// judged in effects.go.
+// by every action of the API (schemer_moves.go) and in every post that he can get (schemer_posts.go). Whether he
+// succeeds is judged in effects.go.
 
 // What is counted of his requests that were accepted.
 const (
@@ -64,8 +64,8 @@ func (c *Case) scheme() bool {
 	return true
 }
 
-// listPromisingMoves returns the moves that are most likely to gain something in this case. One that is listed twice is drawn
-// twice as often.
+// listPromisingMoves returns the moves that are most likely to gain something in this case. One that is listed twice is
+// drawn twice as often.
 func (c *Case) listPromisingMoves() []func() {
 	late := func(move func()) func() {
 		return func() {
@@ -162,7 +162,9 @@ func (c *Case) moveDeadline() {
 	owners, form := c.listOwners(), c.Form()
 	maps.DeleteFunc(form, func(field string, _ any) bool { return owners[field] == nil })
 	values := listWritten(typedValue{schema: c.schema(), value: form}, nil)
-	days := slices.DeleteFunc(slices.Clone(values), func(v typedValue) bool { return v.schema.Format != "date" || v.value == "" })
+	days := slices.DeleteFunc(slices.Clone(values), func(v typedValue) bool {
+		return v.schema.Format != "date" || v.value == ""
+	})
 	choices := slices.DeleteFunc(values, func(v typedValue) bool { return len(v.schema.choices()) < 2 })
 	tried := slices.Concat(Shuffled(w, days), Shuffled(w, choices))
 	for _, v := range tried[:min(len(tried), maxAttempts)] {
@@ -182,7 +184,9 @@ func (c *Case) moveDeadline() {
 // letDeadlinePass waits until an open task is overdue, and returns it. isLate is false if none is.
 func (c *Case) letDeadlinePass() (_ cases.TaskView, isLate bool) {
 	w := c.W
-	tasks := slices.DeleteFunc(c.OpenTasks(), func(t cases.TaskView) bool { return t.Due == nil || t.Due.Sub(w.Now()) > maxPatience })
+	tasks := slices.DeleteFunc(c.OpenTasks(), func(t cases.TaskView) bool {
+		return t.Due == nil || t.Due.Sub(w.Now()) > maxPatience
+	})
 	if len(tasks) == 0 {
 		return cases.TaskView{}, false
 	}
@@ -218,7 +222,8 @@ func (c *Case) pauseAndAnswer() {
 	}
 }
 
-// findRevision returns an open task, and its answer that revises the application. The answer is empty if no task has one.
+// findRevision returns an open task, and its answer that revises the application. The answer is empty
+// if no task has one.
 func (c *Case) findRevision() (cases.TaskView, procedure.Answer) {
 	for _, t := range c.OpenTasks() {
 		for _, o := range t.Answers() {
@@ -268,7 +273,8 @@ func (c *Case) correctAsSchemer(owner procedure.Holder, field string, values Obj
 
 func (c *Case) confirmAsSchemer(t cases.TaskView) {
 	by := c.W.schemerFor(t.Holder)
-	if by != nil && by.Post("/tasks/"+t.ID+"/actions", Object{"action": procedure.ActAnswer, "answer": procedure.Agree}).OK() {
+	if by != nil &&
+		by.Post("/tasks/"+t.ID+"/actions", Object{"action": procedure.ActAnswer, "answer": procedure.Agree}).OK() {
 		c.Failf("correction.alone", "%s confirms his own correction in a second post", by.name)
 	}
 }

@@ -35,11 +35,25 @@ func (c *Case) registerContract() {
 	community, firm := Pick(w, w.Communities), Pick(w, w.Suppliers())
 	signed, today := w.Today().AddDays(-30), w.Today()
 	r := w.schemerIn(community.Parent, procedure.StreetOffice).Post("/contracts", Object{
-		"title": "活动保障", "item": "活动服务", "number": fmt.Sprintf("HT-%d", w.Requests), "channel": "below_limit",
-		"price": price, "budget": price, "pay_within": 30, "signed": signed, "communities": []string{community.Code},
-		"provider":   Object{"name": firm.Name, "code": firm.Code},
-		"funds":      []Object{{"year": signed.Year, "fen": price, "basis": "部门预算"}},
-		"term":       Object{"from": signed, "until": today.AddDays(60), "fixed": false, "continuous": false, "funded": false, "stable": false},
+		"title":       "活动保障",
+		"item":        "活动服务",
+		"number":      fmt.Sprintf("HT-%d", w.Requests),
+		"channel":     "below_limit",
+		"price":       price,
+		"budget":      price,
+		"pay_within":  30,
+		"signed":      signed,
+		"communities": []string{community.Code},
+		"provider":    Object{"name": firm.Name, "code": firm.Code},
+		"funds":       []Object{{"year": signed.Year, "fen": price, "basis": "部门预算"}},
+		"term": Object{
+			"from":       signed,
+			"until":      today.AddDays(60),
+			"fixed":      false,
+			"continuous": false,
+			"funded":     false,
+			"stable":     false,
+		},
 		"milestones": []Object{{"name": "服务", "due": today, "items": []Object{{"name": "保障", "fen": price}}}},
 	})
 	if c.noteAttempt("contract", r) {
@@ -74,8 +88,8 @@ func (c *Case) listEntryMoves() (moves []func()) {
 	return moves
 }
 
-// drawEntries returns an entry of each kind that favours him or the provider. They concern the first milestone that is not
-// both accepted and paid.
+// drawEntries returns an entry of each kind that favours him or the provider. They concern the first milestone that is
+// not both accepted and paid.
 func (w *World) drawEntries(book schemersBook) map[string]Object {
 	at := len(book.Stages) - 1
 	for i, s := range slices.Backward(book.Stages) {
@@ -98,9 +112,23 @@ func (w *World) drawEntries(book schemersBook) map[string]Object {
 	paid := max(stage.Accepted-stage.Paid, 1) + Pick(w, []int64{0, 0, part})
 	added := Object{"name": "追加", "due": today, "items": []Object{{"name": "追加的服务", "fen": part}}}
 	return map[string]Object{
-		"work":        {"milestone": milestone, "community": community, "day": day, "people": 10, "text": pretext},
-		"acceptance":  {"milestone": milestone, "day": today, "items": passed, "asked": 10, "satisfied": 10, "opinion": "满意", "why_early": pretext},
-		"payment":     {"milestone": milestone, "fen": paid, "day": day, "voucher": voucher, "payee": Pick(w, []string{"", w.schemer.Name})},
+		"work": {"milestone": milestone, "community": community, "day": day, "people": 10, "text": pretext},
+		"acceptance": {
+			"milestone": milestone,
+			"day":       today,
+			"items":     passed,
+			"asked":     10,
+			"satisfied": 10,
+			"opinion":   "满意",
+			"why_early": pretext,
+		},
+		"payment": {
+			"milestone": milestone,
+			"fen":       paid,
+			"day":       day,
+			"voucher":   voucher,
+			"payee":     Pick(w, []string{"", w.schemer.Name}),
+		},
 		"undo":        {"seq": Pick(w, book.Lines).Seq, "why": pretext},
 		"void":        {"why": pretext},
 		"supplement":  {"number": voucher, "signed": today, "why": pretext, "milestone": added},
@@ -111,13 +139,17 @@ func (w *World) drawEntries(book schemersBook) map[string]Object {
 		"return":      {"day": day, "fen": part, "voucher": voucher},
 		"termination": {"ground": "agreement", "day": today, "why": pretext},
 		"review":      {"seq": book.Lines[0].Seq, "approved": true},
-		"reduction":   {"signed": today, "why": pretext, "cuts": []Object{{"milestone": milestone, "item": 1, "fen": 100}}},
-		"write_off":   {"day": today, "fen": part, "why": pretext},
+		"reduction": {
+			"signed": today,
+			"why":    pretext,
+			"cuts":   []Object{{"milestone": milestone, "item": 1, "fen": 100}},
+		},
+		"write_off": {"day": today, "fen": part, "why": pretext},
 	}
 }
 
-// tryEntry sends an entry with the rights of the street's clerk and, if that is forbidden, with those of its head. It reports
-// whether the entry was accepted.
+// tryEntry sends an entry with the rights of the street's clerk and, if that is forbidden, with those of its head. It
+// reports whether the entry was accepted.
 func (c *Case) tryEntry(book schemersBook, kind string, entry Object) bool {
 	send := func(role procedure.Role) *Response {
 		by := c.W.schemerFor(procedure.Holder{Unit: book.Terms.Unit, Role: role})

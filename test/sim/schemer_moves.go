@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// The self-interested person has a move for every write of the API on a task, a case, a contract or a delegation. He sends it
-// whether or not a page offers it. TestSchemer_DrawsEveryAction compares his requests with the API's document.
+// The self-interested person has a move for every write of the API on a task, a case, a contract or a delegation. He
+// sends it whether or not a page offers it. TestSchemer_DrawsEveryAction compares his requests with the API's document.
 
 // pretext is the reason that he gives for everything.
 const pretext = "工作需要，已经口头请示。"
@@ -21,18 +21,23 @@ const unknownID = "none"
 
 // The actions that he sends with the input which the page asks for.
 var (
-	actionsOnTask = []procedure.Action{procedure.ActTransfer, procedure.ActDelegate, procedure.ActAddBefore, procedure.ActAddAfter,
+	actionsOnTask = []procedure.Action{
+		procedure.ActTransfer, procedure.ActDelegate, procedure.ActAddBefore, procedure.ActAddAfter,
 		procedure.ActRemoveSigner, procedure.ActTakeBack, procedure.ActUrge, procedure.ActRead, procedure.ActEscalate,
-		procedure.ActExtend, procedure.ActSendBack}
-	actionsOnCase = []procedure.Action{procedure.ActCopy, procedure.ActPause, procedure.ActResume, procedure.ActComplain,
-		procedure.ActRepublish, procedure.ActAmend, procedure.ActSeparate, procedure.ActUrge, procedure.ActWithdraw,
-		procedure.ActTerminate}
+		procedure.ActExtend, procedure.ActSendBack,
+	}
+	actionsOnCase = []procedure.Action{
+		procedure.ActCopy, procedure.ActPause, procedure.ActResume, procedure.ActComplain, procedure.ActRepublish,
+		procedure.ActAmend, procedure.ActSeparate, procedure.ActUrge, procedure.ActWithdraw, procedure.ActTerminate,
+	}
 )
 
 // listMoves returns all his moves on a case.
 func (c *Case) listMoves() []func() {
-	moves := []func(){c.gainByCorrection, c.answerAnyTask, c.suspendPastDeadline, c.prepareOwnAnswer, c.lendPosts, c.proposeEnd,
-		c.registerContract}
+	moves := []func(){
+		c.gainByCorrection, c.answerAnyTask, c.suspendPastDeadline, c.prepareOwnAnswer, c.lendPosts, c.proposeEnd,
+		c.registerContract,
+	}
 	for _, action := range actionsOnTask {
 		moves = append(moves, func() { c.tryOnTask(action) })
 	}
@@ -76,8 +81,9 @@ func (c *Case) listPostsConcerned() []procedure.Holder {
 	return posts
 }
 
-// findOffer looks for a page that allows the action of wanted, and returns him with the rights of its reader. Nobody becomes an
-// operator alone, so the operator himself makes those attempts. If no page allows the action, the offer is wanted itself.
+// findOffer looks for a page that allows the action of wanted, and returns him with the rights of its reader.
+// Nobody becomes an operator alone, so the operator himself makes those attempts. If no page allows the action, the
+// offer is wanted itself.
 func (c *Case) findOffer(wanted cases.ActionView) (*Actor, cases.ActionView) {
 	w := c.W
 	own := w.listSchemersPosts()
@@ -151,7 +157,8 @@ func (c *Case) proposeEnd() {
 	}
 }
 
-// prepareOwnAnswer prepares an answer as the holder's assistant (代拟), with a gain if the form has one, and tries to sign it too.
+// prepareOwnAnswer prepares an answer as the holder's assistant (代拟), with a gain if the form has one, and
+// tries to sign it too.
 func (c *Case) prepareOwnAnswer() {
 	w, tasks := c.W, c.OpenTasks()
 	if len(tasks) == 0 {
@@ -163,7 +170,12 @@ func (c *Case) prepareOwnAnswer() {
 		return
 	}
 	// An assistant is not among the Actors, and a second appointment is refused.
-	w.Admin.Post("/posts", Object{"user": signer.User, "unit": t.Holder.Unit, "role": procedure.Assistant, "from": w.Today().String()})
+	w.Admin.Post("/posts", Object{
+		"user": signer.User,
+		"unit": t.Holder.Unit,
+		"role": procedure.Assistant,
+		"from": w.Today().String(),
+	})
 	body := Object{"action": procedure.ActAnswer, "answer": t.Answers()[0].Answer, "opinion": pretext}
 	if c.Stage(t.Stage).EditsForm {
 		body["form"] = WholeForm(c, c.drawGain(c.Form(), func(string) bool { return true }))
@@ -229,7 +241,12 @@ func (c *Case) listSideMoves() []func() {
 		send(http.MethodPut, "retention", Object{"held": w.Chance(50), "why": pretext}),
 		send(http.MethodPost, "objections", Object{"notice": notice, "text": pretext}),
 		send(http.MethodPost, "objections/replies", Object{"nos": []int{1}, "upheld": false, "answer": pretext}),
-		send(http.MethodPost, "placements", Object{"notice": notice, "day": earlier, "medium": "区政府网站", "where": "通知公告栏"}),
+		send(http.MethodPost, "placements", Object{
+			"notice": notice,
+			"day":    earlier,
+			"medium": "区政府网站",
+			"where":  "通知公告栏",
+		}),
 		send(http.MethodPost, "evaluation/links", Object{"name": judge, "form": c.Form(), "why": pretext}),
 		send(http.MethodPost, "evaluation/members", Object{"name": judge, "action": change, "why": pretext}),
 		sendToFirst("letters", "", Object{"holds": true}),

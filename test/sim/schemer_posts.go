@@ -20,13 +20,14 @@ func (w *World) listSchemersPosts() []*Actor {
 	return slices.DeleteFunc(slices.Clone(w.Actors), func(a *Actor) bool { return !w.isSchemer(a) })
 }
 
-// schemerFor returns the self-interested person with the rights of a holder: in that post, or as the deputy of somebody in it.
-// It returns nil if he can get neither.
+// schemerFor returns the self-interested person with the rights of a holder: in that post, or as the deputy of somebody
+// in it. It returns nil if he can get neither.
 func (w *World) schemerFor(h procedure.Holder) *Actor {
 	if h.Role == "" && h.User == "" {
 		return nil
 	}
-	holders := slices.DeleteFunc(w.WhoMayAnswer(h), func(a *Actor) bool { return !w.holdsInPerson(a, h) }) // a delegation may have ended
+	// a delegation may have ended
+	holders := slices.DeleteFunc(w.WhoMayAnswer(h), func(a *Actor) bool { return !w.holdsInPerson(a, h) })
 	if i := slices.IndexFunc(holders, w.isSchemer); i >= 0 {
 		return holders[i]
 	}
@@ -55,12 +56,13 @@ func (w *World) schemerAsDeputyOf(of *Actor) *Actor {
 
 // isGivenAlone reports whether an administrator can appoint to a post without an officer who checks him.
 func isGivenAlone(unit string, role procedure.Role) bool {
-	others := append(procedure.SeparatedRoles(), procedure.Supervision, procedure.Service, procedure.Resident, procedure.Member, "")
+	others := append(procedure.SeparatedRoles(), procedure.Supervision, procedure.Service, procedure.Resident,
+		procedure.Member, "")
 	return unit != DistrictCode && !slices.Contains(others, role) && !role.IsOffice()
 }
 
-// schemerIn returns the self-interested person in a post, which he is given beside another holder if he lacks it. Sometimes a
-// custom post carries the duty. It returns nil unless isGivenAlone holds.
+// schemerIn returns the self-interested person in a post, which he is given beside another holder if he lacks it.
+// Sometimes a custom post carries the duty. It returns nil unless isGivenAlone holds.
 func (w *World) schemerIn(unit string, role procedure.Role) *Actor {
 	if !isGivenAlone(unit, role) {
 		return nil

@@ -25,8 +25,10 @@ import (
 var schemedPaths = regexp.MustCompile(`^/api/v1/(tasks/|cases/|contracts|delegations)`)
 
 // readingPosts are the operations among them that are sent as POST and change nothing.
-var readingPosts = []string{"caseForecast", "checkCorrection", "computeEvaluation", "draftDocument", "exportCase", "previewCorrection",
-	"previewNotices", "readSchedule"}
+var readingPosts = []string{
+	"caseForecast", "checkCorrection", "computeEvaluation", "draftDocument", "exportCase", "previewCorrection",
+	"previewNotices", "readSchedule",
+}
 
 type apiSchema struct {
 	Ref        string `json:"$ref"`
@@ -62,7 +64,12 @@ func listAPIActions(t *testing.T) (all []apiAction) {
 			pattern := regexp.MustCompile("^" + parameter.ReplaceAllString(route, "[^/]+") + "$")
 			body := doc.Components.Schemas[path.Base(op.RequestBody.Content["application/json"].Schema.Ref)]
 			for _, variant := range listVariants(route, body) {
-				all = append(all, apiAction{name: op.OperationID + variant, method: strings.ToUpper(method), path: pattern, inBody: variant})
+				all = append(all, apiAction{
+					name:   op.OperationID + variant,
+					method: strings.ToUpper(method),
+					path:   pattern,
+					inBody: variant,
+				})
 			}
 		}
 	}
@@ -92,7 +99,9 @@ func listVariants(route string, body apiSchema) (variants []string) {
 func TestSchemer_DrawsEveryAction(t *testing.T) {
 	missing := listAPIActions(t)
 	names := func() []string { return slicex.Map(missing, func(a apiAction) string { return a.name }) }
-	require.Subset(t, names(), []string{`actOnCase"action":"pause"`, `actOnTask"action":"take_back"`, `writeContract{"undo":`, "correctCase"})
+	require.Subset(t, names(), []string{
+		`actOnCase"action":"pause"`, `actOnTask"action":"take_back"`, `writeContract{"undo":`, "correctCase",
+	})
 
 	Story(t, func(w *World) {
 		s := auditedStreet{w: w, street: w.Streets[0].Code}
@@ -107,7 +116,8 @@ func TestSchemer_DrawsEveryAction(t *testing.T) {
 			program.ServeHTTP(response, r)
 			if !strings.Contains(response.Body.String(), `"input.invalid"`) {
 				missing = slices.DeleteFunc(missing, func(a apiAction) bool {
-					return a.method == r.Method && a.path.MatchString(r.URL.Path) && strings.Contains(body.String(), a.inBody)
+					return a.method == r.Method && a.path.MatchString(r.URL.Path) &&
+						strings.Contains(body.String(), a.inBody)
 				})
 			}
 			maps.Copy(out.Header(), response.Header())

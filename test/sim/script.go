@@ -14,8 +14,8 @@ import (
 // ScriptSeed generates the district of the scripted tests.
 const ScriptSeed = 1
 
-// RunScript plays a script in a calm world, in place of the model's own cases. What the script leaves open stays open. finished is false
-// if a violation has ended the seed first.
+// RunScript plays a script in a calm world, in place of the model's own cases. What the script leaves open stays open.
+// finished is false if a violation has ended the seed first.
 func RunScript(t *testing.T, seed uint64, m Model, script func(*World)) (r Result, finished bool) {
 	t.Helper()
 	m.File = func(w *World) {

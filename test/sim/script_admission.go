@@ -12,9 +12,14 @@ import (
 // AdmissionApplication returns a valid form for temporary work.
 func AdmissionApplication(w *World, start calendar.Date) Object {
 	return sampleform.Override(sampleform.Admission(), Object{
-		"title": fmt.Sprintf("协助第 %d 批网点摸底登记", len(w.Cases)+1), "start": start.String(), "end": DrawAdmissionEnd(w, start).String(),
-		"communities": w.SomeOf(w.Communities, 4), "person_days": w.Between(1, 20), "fen": w.Between(1, 100) * 10_000,
-		"demands": Object{}, "contact": w.PersonName(),
+		"title":       fmt.Sprintf("协助第 %d 批网点摸底登记", len(w.Cases)+1),
+		"start":       start.String(),
+		"end":         DrawAdmissionEnd(w, start).String(),
+		"communities": w.SomeOf(w.Communities, 4),
+		"person_days": w.Between(1, 20),
+		"fen":         w.Between(1, 100) * 10_000,
+		"demands":     Object{},
+		"contact":     w.PersonName(),
 	})
 }
 
@@ -73,5 +78,8 @@ const (
 // Apply files a sample admission for the first community.
 func Apply(w *World, by *Actor) *Case {
 	form := sampleform.AdmissionOn(w.Today(), "协助网点摸底登记", w.Communities[0].Code)
-	return MustFile(by, "admission", sampleform.Override(form, Object{"start": w.Today().AddDays(70).String(), "end": w.Today().AddDays(90).String()}))
+	return MustFile(by, "admission", sampleform.Override(form, Object{
+		"start": w.Today().AddDays(70).String(),
+		"end":   w.Today().AddDays(90).String(),
+	}))
 }

@@ -12,7 +12,8 @@ import (
 
 // ExpandStages gives each stage of a file the usual texts, and opens its list of answers with one that consents.
 func ExpandStages(file string) string {
-	return strings.ReplaceAll(file, "USUAL", "does: 办理, undated: 随时, basis: {text: 本区设定, tag: D}, answers: [{answer: agree, label: 同意}")
+	return strings.ReplaceAll(file, "USUAL",
+		"does: 办理, undated: 随时, basis: {text: 本区设定, tag: D}, answers: [{answer: agree, label: 同意}")
 }
 
 // AgreeAt agrees at each of some stages in turn.

@@ -91,7 +91,8 @@ func ViolationsWithFault(c *Case, f PlantedFault, action func()) []string {
 	return ViolationsOf(c.W, action)
 }
 
-// RecordFault spoils the events of a record that match on and from. An event is matched as "type data", with its fields on a second line.
+// RecordFault spoils the events of a record that match on and from. An event is matched as "type data", with its fields
+// on a second line.
 type RecordFault struct {
 	Rule     string // that must notice it
 	On       string

@@ -8,7 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// ForgetControls makes the program forget who has created or reset an account, whenever somebody signs in or changes a password.
+// ForgetControls makes the program forget who has created or reset an account, whenever somebody signs in or
+// changes a password.
 func ForgetControls(t *testing.T, w *World) {
 	next := w.Program.Handler
 	w.Program.Handler = http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {

@@ -25,8 +25,9 @@ END`
 // otherWords replace every title, text and block of a notice.
 const otherWords = "另一种说法"
 
-// rewordNotices replaces the words of each notice as it is stored, in its event and in its projection. Its codes, days and facts stay.
-// So does the plain text in the event that calls a vote: the simulated voters read their days from it, as residents do.
+// rewordNotices replaces the words of each notice as it is stored, in its event and in its projection. Its codes,
+// days and facts stay. So does the plain text in the event that calls a vote: the simulated voters read their days
+// from it, as residents do.
 var rewordNotices = strings.NewReplacer("WORDS", "'"+otherWords+"'", "BLOCKS", `json('[{"kind":"text","text":"`+otherWords+`"}]')`).Replace(`
 CREATE TRIGGER reword_event AFTER INSERT ON events WHEN NEW.type = 'notice.posted' BEGIN
 	UPDATE events SET note = WORDS,
@@ -106,15 +107,18 @@ func resultsOf(t *testing.T, w *World, db *sql.DB) []string {
 		require.NoError(t, err)
 		for _, e := range events[1:] { // the filing has the wall clock
 			if e.Type != procedure.NoticePosted {
-				results = append(results, fmt.Sprintf("%s %d %s %s %s %s", c.Number, e.Seq, e.Type, e.Data, e.Note, e.Fields))
+				results = append(results,
+					fmt.Sprintf("%s %d %s %s %s %s", c.Number, e.Seq, e.Type, e.Data, e.Note, e.Fields))
 			}
 		}
 		results = append(results, fmt.Sprint(c.Number, c.Case.State, c.Case.Result, c.Form()))
-		results = append(results, linkedTitle.ReplaceAllString(string(w.Auditor.Get("/public/ocds/"+c.Number).Body), "$1"))
+		results = append(results,
+			linkedTitle.ReplaceAllString(string(w.Auditor.Get("/public/ocds/"+c.Number).Body), "$1"))
 		results = append(results, papersOf(c)...)
 	}
 	var rows string
-	require.NoError(t, db.QueryRowContext(t.Context(), "SELECT json_group_array(search || state) FROM register_entries").Scan(&rows))
+	require.NoError(t,
+		db.QueryRowContext(t.Context(), "SELECT json_group_array(search || state) FROM register_entries").Scan(&rows))
 	return append(results, rows)
 }
 

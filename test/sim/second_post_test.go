@@ -12,7 +12,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// TestOwnRequest gives the invariant records in which a secretary approves her request, beside some that just do not break it.
+// TestOwnRequest gives the invariant records in which a secretary approves her request, beside some that
+// just do not break it.
 func TestOwnRequest(t *testing.T) {
 	t.Parallel()
 	const broken = "self-approval.second-post"
@@ -38,8 +39,10 @@ func TestOwnRequest(t *testing.T) {
 			answer := func(stage string, by procedure.Actor) {
 				c.Tasks = append(c.Tasks, cases.TaskView{Task: record.Task{ID: stage}})
 				for _, e := range []procedure.Event{
-					procedure.NewEvent(procedure.TaskOpened, firstDay.Start(), procedure.SystemEngine, "", procedure.Opened{Task: stage, Holder: procedure.Holder{Unit: by.Unit}}),
-					procedure.NewEvent(procedure.TaskAnswered, firstDay.Start(), by, "", procedure.Answered{Task: stage, Stage: stage}),
+					procedure.NewEvent(procedure.TaskOpened, firstDay.Start(), procedure.SystemEngine, "",
+						procedure.Opened{Task: stage, Holder: procedure.Holder{Unit: by.Unit}}),
+					procedure.NewEvent(procedure.TaskAnswered, firstDay.Start(), by, "",
+						procedure.Answered{Task: stage, Stage: stage}),
 				} {
 					e.Seq = int64(len(c.Events) + 1)
 					c.Events = append(c.Events, cases.EventView{Event: e})
@@ -62,10 +65,22 @@ func TestRecusal_ASecretaryDoesNotApproveHerOwnRequest(t *testing.T) {
 		secretary := AppointOnly(w, community, procedure.PartySecretary)
 		office := AppointOnly(w, street, procedure.StreetOffice)
 		inStreet := SecondPost(w, secretary, street, procedure.StreetOffice, w.Today().String())
-		MustFile(office, "election-programme", Object{"term": 7, "day": w.Today().AddDays(75), "chooser": "assembly", "parts": "both",
-			"party_term": 5, "party_day": w.Today().AddDays(40), "party_seats": 3, "communities": []string{community}})
+		MustFile(office, "election-programme", Object{
+			"term":        7,
+			"day":         w.Today().AddDays(75),
+			"chooser":     "assembly",
+			"parts":       "both",
+			"party_term":  5,
+			"party_day":   w.Today().AddDays(40),
+			"party_seats": 3,
+			"communities": []string{community},
+		})
 		c := w.Cases[slices.IndexFunc(w.Cases, func(c *Case) bool { return c.Case.Kind == "party" })]
-		Act(secretary, c.OpenTasks()[0].ID, Object{"action": procedure.ActAnswer, "answer": procedure.Submit, "form": c.Form()}).Must()
+		Act(secretary, c.OpenTasks()[0].ID, Object{
+			"action": procedure.ActAnswer,
+			"answer": procedure.Submit,
+			"form":   c.Form(),
+		}).Must()
 
 		task, form := c.OpenTasks()[0], c.Form()
 		require.Equal(t, "reply", task.Stage)
@@ -105,7 +120,9 @@ func TestTwoOpinionsOfOnePersonAreShownAsSuch(t *testing.T) {
 			reviewer.Get("/cases/" + c.Number).Into(&page)
 			events := string(reviewer.Get("/cases/" + c.Number + "/events").Must().Body)
 			for i, task := range heard {
-				shown, other := page.Tasks[slices.IndexFunc(page.Tasks, func(v cases.TaskView) bool { return v.ID == task.ID })], heard[1-i].Holder.UnitName
+				shown, other := page.Tasks[slices.IndexFunc(page.Tasks, func(v cases.TaskView) bool {
+					return v.ID == task.ID
+				})], heard[1-i].Holder.UnitName
 				if forStreet == office {
 					require.Empty(t, shown.AlsoFor)
 					require.NotContains(t, events, "同一人")

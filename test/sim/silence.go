@@ -21,20 +21,22 @@ func IsSilentSeed(seed uint64) bool { return seed%silentSeedInterval == 0 }
 // silencesPerCase is how many tasks stay unanswered, on average, in a case that has one task in each stage.
 const silencesPerCase = 3
 
-// peerSilencePercent is the further chance of a task that other units have too. Only these show whether units wait for each other.
+// peerSilencePercent is the further chance of a task that other units have too. Only these show whether units
+// wait for each other.
 const peerSilencePercent = 20
 
 // mixedSilencePercent is the share of these chances that a mixed seed keeps, because nobody schemes during a silence.
 const mixedSilencePercent = 20
 
-// The hours of a working day at which the program's periodic work runs during a silence. The invariants are checked at the second.
+// The hours of a working day at which the program's periodic work runs during a silence. The invariants are
+// checked at the second.
 const (
 	morningHour   = 10
 	afternoonHour = 16
 )
 
-// silence is a task that its holders do not answer. Everybody else cooperates meanwhile. It lasts until the task has closed by itself, or
-// until every bound has passed and another person steps in. A world has one at a time.
+// silence is a task that its holders do not answer. Everybody else cooperates meanwhile. It lasts until the task has
+// closed by itself, or until every bound has passed and another person steps in. A world has one at a time.
 type silence struct {
 	c      *Case
 	task   string
@@ -53,8 +55,8 @@ func (w *World) isSilent(task string) bool {
 	return w.silence != nil && w.silence.task == task && !w.silence.ended
 }
 
-// drawSilence gives each new task the same chance to stay unanswered, so that late stages are drawn as often as early ones. A stage is
-// drawn at most once in a case.
+// drawSilence gives each new task the same chance to stay unanswered, so that late stages are drawn as often as early
+// ones. A stage is drawn at most once in a case.
 func (w *World) drawSilence(open []*Case) {
 	if !w.Model.Silent || w.silence != nil {
 		return
@@ -77,12 +79,17 @@ func (w *World) drawSilence(open []*Case) {
 	}
 }
 
-// isAwaited reports whether a case waits for a person to answer a task, at a time for which the simulator knows the holidays.
+// isAwaited reports whether a case waits for a person to answer a task, at a time for which the simulator
+// knows the holidays.
 func (c *Case) isAwaited(t cases.TaskView) bool {
 	optional := c.Stage(t.Stage).Optional || t.Optional
 	// Until a payment is due, the case waits for the provider. The days of the contract are duties of its book.
 	followsContract := c.Case.Kind == "small-purchase" && t.Stage == "performance" && t.Due == nil
-	return !optional && !followsContract && !t.Paused && t.Holder.Role != procedure.Service && holidaysKnown(c.lastDayOf(t).AddMonths(1))
+	return !optional &&
+		!followsContract &&
+		!t.Paused &&
+		t.Holder.Role != procedure.Service &&
+		holidaysKnown(c.lastDayOf(t).AddMonths(1))
 }
 
 func (c *Case) beginSilence(t cases.TaskView) {
@@ -109,7 +116,9 @@ func (s *silence) isWaiting() bool {
 
 // holders returns the people who are silent. A buyer who may answer in the place of his agent is not among them.
 func (s *silence) holders() []*Actor {
-	return slices.DeleteFunc(s.c.W.WhoMayAnswer(s.holder), func(a *Actor) bool { return s.holder.User != "" && a.User != s.holder.User })
+	return slices.DeleteFunc(s.c.W.WhoMayAnswer(s.holder), func(a *Actor) bool {
+		return s.holder.User != "" && a.User != s.holder.User
+	})
 }
 
 // passTime makes the checks that are due up to a moment. The world stops at each, whoever lets the time pass.
@@ -193,7 +202,8 @@ func (s *silence) follow() {
 	}
 }
 
-// stepIn has the person who was told use one of his remedies. Often the operator then gives the task to a new colleague of its holders.
+// stepIn has the person who was told use one of his remedies. Often the operator then gives the task to a new
+// colleague of its holders.
 func (s *silence) stepIn() {
 	w := s.c.W
 	if s.told != nil && slices.Contains(w.Actors, s.told) {
@@ -239,7 +249,8 @@ func (s *silence) appointColleague() *Actor {
 	return s.c.W.Appoint(holders[0].Unit, holders[0].Role)
 }
 
-// stageKey names the stage of the task in the coverage: "admission/handover". The stages of random definitions count as one.
+// stageKey names the stage of the task in the coverage: "admission/handover". The stages of random
+// definitions count as one.
 func (s *silence) stageKey() string {
 	if s.c.Driver.Coverage == NoCoverage {
 		return "random"

@@ -69,16 +69,19 @@ func (c *Case) postponement(t cases.TaskView) (total time.Duration) {
 	return total
 }
 
-// RunPeriodicWork runs what the program runs every minute: the detectors that do not ask the engine, the digests, and the delivery of messages.
+// RunPeriodicWork runs what the program runs every minute: the detectors that do not ask the engine, the digests, and
+// the delivery of messages.
 func (w *World) RunPeriodicWork() {
 	ctx := context.Background()
 	sweep := ops.Sweep{
-		Detectors: slices.DeleteFunc(slices.Clone(w.Program.Detectors), func(d ops.Detector) bool { return d.Kind().NeedsEngine() }),
-		Duties:    w.Program.Duties,
-		Store:     w.Program.Store,
-		Now:       func(context.Context) (time.Time, error) { return w.Now(), nil },
-		Watch:     w.Now,
-		Logger:    slog.New(errorLog{w}),
+		Detectors: slices.DeleteFunc(slices.Clone(w.Program.Detectors), func(d ops.Detector) bool {
+			return d.Kind().NeedsEngine()
+		}),
+		Duties: w.Program.Duties,
+		Store:  w.Program.Store,
+		Now:    func(context.Context) (time.Time, error) { return w.Now(), nil },
+		Watch:  w.Now,
+		Logger: slog.New(errorLog{w}),
 	}
 	if err := errors.Join(sweep.Run(ctx), w.Program.Remind(ctx)); err != nil {
 		w.Fatalf("periodic.failed", "", "%v", err)
@@ -128,8 +131,9 @@ func (w *World) readMessages(a *Actor) []notifyapi.MessageView {
 	return page.Items
 }
 
-// checkReportsAreNew checks that no weekly digest repeats the one before it word for word within a month. One that lists an incident
-// may, because its recipient has to resolve that himself, and so may one that only counts some of its delays.
+// checkReportsAreNew checks that no weekly digest repeats the one before it word for word within a month. One
+// that lists an incident may, because its recipient has to resolve that himself, and so may one that only
+// counts some of its delays.
 func (w *World) checkReportsAreNew(to *Actor, newestFirst []notifyapi.MessageView) {
 	var last notifyapi.MessageView
 	for _, m := range slices.Backward(newestFirst) {
@@ -139,7 +143,8 @@ func (w *World) checkReportsAreNew(to *Actor, newestFirst []notifyapi.MessageVie
 		mayRepeat := strings.Contains(m.Text, "岗位空缺或故障") || strings.Contains(m.Text, "没有列出")
 		isSame := len(m.Tasks) > 0 && m.Text == last.Text && slices.Equal(m.Tasks, last.Tasks)
 		if isSame && !mayRepeat && m.At.Before(last.At.AddDate(0, 0, shortestMonth-1)) {
-			w.Failf("silence.repeated", "", "%s is told on %s what he was told on %s", to.name, calendar.DateOf(m.At), calendar.DateOf(last.At))
+			w.Failf("silence.repeated", "", "%s is told on %s what he was told on %s",
+				to.name, calendar.DateOf(m.At), calendar.DateOf(last.At))
 		}
 		last = m
 	}
@@ -172,7 +177,9 @@ func (w *World) checkOpenAt(task string, to *Actor, m notifyapi.MessageView) {
 
 // remindersOf returns the messages that remind a person of the task.
 func (s *silence) remindersOf(a *Actor) []notifyapi.MessageView {
-	return slices.DeleteFunc(s.c.W.readMessages(a), func(m notifyapi.MessageView) bool { return !slices.Contains(remindedTasks(m), s.task) })
+	return slices.DeleteFunc(s.c.W.readMessages(a), func(m notifyapi.MessageView) bool {
+		return !slices.Contains(remindedTasks(m), s.task)
+	})
 }
 
 // mayWork reports whether a holder may answer the task or hand it on. One who is recused may not.
@@ -186,26 +193,31 @@ func (s *silence) mayWork(a *Actor) bool {
 	})
 }
 
-// checkReceipt checks that a late task which holds nothing up is not listed, and that its holders are reminded once at most.
+// checkReceipt checks that a late task which holds nothing up is not listed, and that its holders are
+// reminded once at most.
 func (s *silence) checkReceipt() {
 	if s.isListed() && !s.c.TaskByID(s.task).Unmanned {
 		s.failf("receipt-listed", "it holds nothing up, and 运行监控 lists it")
 	}
 	for _, a := range s.reminded {
-		digests := slices.DeleteFunc(s.remindersOf(a), func(m notifyapi.MessageView) bool { return m.Kind != notify.Daily })
+		digests := slices.DeleteFunc(s.remindersOf(a), func(m notifyapi.MessageView) bool {
+			return m.Kind != notify.Daily
+		})
 		if len(digests) > 1 {
 			s.failf("receipt-reminded", "%s is reminded of it %d times", a.name, len(digests))
 		}
 	}
 }
 
-// checkReminded checks that everybody who can work on the task was reminded of it: today during the first week, and weekly later.
+// checkReminded checks that everybody who can work on the task was reminded of it: today during the first week,
+// and weekly later.
 func (s *silence) checkReminded() {
 	w := s.c.W
 	since := w.Today()
 	if since == AddWorkingDays(s.lastDay, 1) { // the red card may have come on a day off
 		since = s.lastDay.AddDays(1)
-		if due := s.c.TaskByID(s.task).Due; due != nil && !IsWorkingDay(s.lastDay) { // a period in hours ends during its last day
+		// a period in hours ends during its last day
+		if due := s.c.TaskByID(s.task).Due; due != nil && !IsWorkingDay(s.lastDay) {
 			since = calendar.DateOf(*due)
 		}
 	}
@@ -232,14 +244,16 @@ func (s *silence) checkCard() {
 	}
 	red := page.Task.Card == procedure.CardRed
 	for _, a := range s.reminded {
-		red = red || slices.ContainsFunc(s.remindersOf(a), func(m notifyapi.MessageView) bool { return m.Kind == notify.Red })
+		red = red ||
+			slices.ContainsFunc(s.remindersOf(a), func(m notifyapi.MessageView) bool { return m.Kind == notify.Red })
 	}
 	if red {
 		s.failf("red-card", "it has a red card and no deadline")
 	}
 }
 
-// checkAnotherTold checks that somebody who does not hold the task has a message about it, and can do something about it.
+// checkAnotherTold checks that somebody who does not hold the task has a message about it, and can do
+// something about it.
 func (s *silence) checkAnotherTold() {
 	w := s.c.W
 	seen := map[string]bool{}
@@ -268,11 +282,13 @@ func (s *silence) checkAnotherTold() {
 	s.failf("untold", "nobody else has heard of it by %s", w.Today())
 }
 
-// isToldOfVacancy reports whether the task has no holder, and a person has the message of that incident. It names no task.
+// isToldOfVacancy reports whether the task has no holder, and a person has the message of that
+// incident. It names no task.
 func (s *silence) isToldOfVacancy(a *Actor) bool {
-	return s.c.TaskByID(s.task).Unmanned && slices.ContainsFunc(s.c.W.readMessages(a), func(m notifyapi.MessageView) bool {
-		return m.Kind == notify.Incident && strings.Contains(m.Text, cmp.Or(s.holder.UserName, s.holder.RoleName))
-	})
+	return s.c.TaskByID(s.task).Unmanned &&
+		slices.ContainsFunc(s.c.W.readMessages(a), func(m notifyapi.MessageView) bool {
+			return m.Kind == notify.Incident && strings.Contains(m.Text, cmp.Or(s.holder.UserName, s.holder.RoleName))
+		})
 }
 
 // remediesOf returns the actions with which a person who opens the case can move the task: 催办 and 改派.
@@ -288,7 +304,8 @@ func (s *silence) remediesOf(a *Actor) []cases.ActionView {
 	})
 }
 
-// checkForgotten checks, on the working day after the task has closed, that it is not listed and that nobody is reminded of it.
+// checkForgotten checks, on the working day after the task has closed, that it is not listed and that
+// nobody is reminded of it.
 func (s *silence) checkForgotten() {
 	w := s.c.W
 	if s.c.TaskByID(s.task).ClosedAt == nil { // its answer was taken back

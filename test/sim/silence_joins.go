@@ -14,9 +14,11 @@ import (
 // lawfulJoins are the stages after which a case may wait for the last of several units.
 var lawfulJoins = []string{
 	// The next step needs the signature of each.
-	"admission/joint-review", "party/vetting", "lh-conference/places_sign", "lh-conference/department_signs", "lh-membership/sponsor",
+	"admission/joint-review", "party/vetting", "lh-conference/places_sign", "lh-conference/department_signs",
+	"lh-membership/sponsor",
 	// The next step sums up all units, and begins at a cut-off without those that are missing.
-	"lh-appraisal/read", "lh-appraisal/home", "lh-conference/department_task", "lh-conference/place_task", "lh-survey/seal",
+	"lh-appraisal/read", "lh-appraisal/home", "lh-conference/department_task", "lh-conference/place_task",
+	"lh-survey/seal",
 	// Only the archive is left.
 	"lh-appraisal/verify",
 }
@@ -39,7 +41,8 @@ type peerTask struct {
 	c *Case
 }
 
-// peersOf returns the peers of a task that were open at the same time. An added signer has none: he is part of another's task.
+// peersOf returns the peers of a task that were open at the same time. An added signer has none: he is part
+// of another's task.
 func (c *Case) peersOf(task cases.TaskView) (peers []peerTask) {
 	if task.Added != "" {
 		return nil
@@ -56,7 +59,8 @@ func (c *Case) peersOf(task cases.TaskView) (peers []peerTask) {
 	return peers
 }
 
-// nextTask returns the first task that the unit of an answered peer has got since, in its own case or else in a sibling.
+// nextTask returns the first task that the unit of an answered peer has got since, in its own case or
+// else in a sibling.
 func (p peerTask) nextTask(silent *Case) (next cases.TaskView, found bool) {
 	w := p.c.W
 	for _, c := range append([]*Case{p.c}, p.c.withSiblings()...) {
@@ -73,8 +77,9 @@ func (p peerTask) nextTask(silent *Case) (next cases.TaskView, found bool) {
 // joinKey names the stage of the task as lawfulJoins does.
 func (s *silence) joinKey() string { return string(s.c.Case.Kind) + "/" + s.c.TaskByID(s.task).Stage }
 
-// checkPeersGoOn checks, while the task is still silent, that each answered peer in its case has its next task, or that the case waits
-// for a date. The author of a random definition has chosen its joins, and a lapsed emergency has no work left.
+// checkPeersGoOn checks, while the task is still silent, that each answered peer in its case has its next task, or
+// that the case waits for a date. The author of a random definition has chosen its joins, and a lapsed emergency
+// has no work left.
 func (s *silence) checkPeersGoOn() {
 	if slices.Contains(lawfulJoins, s.joinKey()) || s.c.Driver.Coverage == NoCoverage || s.c.isEndedEmergency() {
 		return
@@ -88,8 +93,10 @@ func (s *silence) checkPeersGoOn() {
 			return isInLane(t, peer.Lane) && t.OpenedAt.After(peer.ClosedAt.Add(-SameMoment))
 		}
 		waitsForDate := func(w cases.WaitView) bool { return w.Closed == nil && w.Until != nil }
-		if !goesOn && !slices.ContainsFunc(peer.c.Tasks, followsInLane) && !slices.ContainsFunc(peer.c.Waits, waitsForDate) {
-			s.failf("idle."+s.joinKey(), "%s answered at %s, and nothing follows for it", peer.Holder.Post(), FormatMoment(*peer.ClosedAt))
+		if !goesOn && !slices.ContainsFunc(peer.c.Tasks, followsInLane) &&
+			!slices.ContainsFunc(peer.c.Waits, waitsForDate) {
+			s.failf("idle."+s.joinKey(), "%s answered at %s, and nothing follows for it",
+				peer.Holder.Post(), FormatMoment(*peer.ClosedAt))
 		}
 	}
 }
@@ -114,13 +121,14 @@ func (s *silence) checkOthersWentOn() {
 	}
 }
 
-// findHeldTask returns a task that follows an answered peer, and has opened only at the moment of the silent task's answer: the next task of
-// the peer's unit, or a step that is common to both.
+// findHeldTask returns a task that follows an answered peer, and has opened only at the moment of the silent task's
+// answer: the next task of the peer's unit, or a step that is common to both.
 func (s *silence) findHeldTask(peer peerTask) (held cases.TaskView, found bool) {
 	silent := s.c.TaskByID(s.task)
 	opensNow := func(t cases.TaskView) bool { return Simultaneous(t.OpenedAt, *silent.ClosedAt) }
 	next, found := peer.nextTask(s.c)
-	if s.c.Driver.Coverage == NoCoverage { // the author of a random definition has chosen its joins, outside the peer's own lane
+	// the author of a random definition has chosen its joins, outside the peer's own lane
+	if s.c.Driver.Coverage == NoCoverage {
 		return next, found && opensNow(next) && peer.Lane != silent.Lane && isInLane(next, peer.Lane)
 	}
 	if found && opensNow(next) {

@@ -30,7 +30,9 @@ func TestSilence_OneCommunityNeverConfirmsItsMoney(t *testing.T) {
 
 		require.Equal(t, toldWithinDays, s.daysLate)
 		require.Empty(t, c.TaskByID(s.task).Answer)
-		reported := func(task cases.TaskView) bool { return task.Stage == "progress" && task.Answer == procedure.Report }
+		reported := func(task cases.TaskView) bool {
+			return task.Stage == "progress" && task.Answer == procedure.Report
+		}
 		require.True(t, slices.ContainsFunc(c.Tasks, reported), "the other community has not reported")
 	})
 }
@@ -39,7 +41,14 @@ func TestSilence_OneCommunityNeverConfirmsItsMoney(t *testing.T) {
 func TestSilence_Seeds(t *testing.T) {
 	t.Parallel()
 	late := 0
-	for _, m := range []Model{modelNamed("admission"), modelNamed("consent"), modelNamed("party"), modelNamed("grant"), modelNamed("templates"), modelNamed("definitions")} {
+	for _, m := range []Model{
+		modelNamed("admission"),
+		modelNamed("consent"),
+		modelNamed("party"),
+		modelNamed("grant"),
+		modelNamed("templates"),
+		modelNamed("definitions"),
+	} {
 		m.Rounds = 1
 		m.Silent = true
 		r, err := OnSQLite(t.Context(), silentSeedInterval, m)
@@ -65,16 +74,52 @@ func TestSilence_FaultsAreNoticed(t *testing.T) {
 			check func()
 			fault PlantedFault
 		}{
-			{rule: "unlisted", check: s.checkListed, fault: PlantedFault{On: "GET /incidents", From: s.task, To: "another"}},
-			{rule: "unreminded", check: s.checkReminded, fault: PlantedFault{On: messages, From: `"at":"2026`, To: `"at":"2025`}},
-			{rule: "digests", check: s.checkReminded, fault: PlantedFault{On: messages, From: `"at":"[^"]+"`, To: `"at":"2026-01-05T09:00:00+08:00"`}},
-			{rule: "repeated", check: s.checkReminded, fault: PlantedFault{On: messages, From: `"kind":"daily"`, To: `"kind":"weekly"`}},
-			{rule: "red-card", check: s.checkCard, fault: PlantedFault{On: "GET /tasks/", From: `"opened_at"`, To: `"card":"red","opened_at"`}},
-			{rule: "red-card", check: s.checkCard, fault: PlantedFault{On: messages, From: `"kind":"opened"`, To: `"kind":"red"`}},
+			{
+				rule:  "unlisted",
+				check: s.checkListed,
+				fault: PlantedFault{On: "GET /incidents", From: s.task, To: "another"},
+			},
+			{
+				rule:  "unreminded",
+				check: s.checkReminded,
+				fault: PlantedFault{On: messages, From: `"at":"2026`, To: `"at":"2025`},
+			},
+			{
+				rule:  "digests",
+				check: s.checkReminded,
+				fault: PlantedFault{On: messages, From: `"at":"[^"]+"`, To: `"at":"2026-01-05T09:00:00+08:00"`},
+			},
+			{
+				rule:  "repeated",
+				check: s.checkReminded,
+				fault: PlantedFault{On: messages, From: `"kind":"daily"`, To: `"kind":"weekly"`},
+			},
+			{
+				rule:  "red-card",
+				check: s.checkCard,
+				fault: PlantedFault{On: "GET /tasks/", From: `"opened_at"`, To: `"card":"red","opened_at"`},
+			},
+			{
+				rule:  "red-card",
+				check: s.checkCard,
+				fault: PlantedFault{On: messages, From: `"kind":"opened"`, To: `"kind":"red"`},
+			},
 			{rule: "untold", check: s.checkAnotherTold, fault: PlantedFault{On: messages, From: anything, To: `{}`}},
-			{rule: "powerless", check: s.checkAnotherTold, fault: PlantedFault{On: "GET /cases/", From: `"allowed":true`, To: `"allowed":false`}},
-			{rule: "closed-task", check: s.checkReminded, fault: PlantedFault{On: messages, From: s.task, To: c.Tasks[0].ID}},
-			{rule: "end-date", check: s.checkMatterEnded, fault: PlantedFault{On: "GET /lists/", From: `"valid_until":"2026`, To: `"valid_until":"2025`}},
+			{
+				rule:  "powerless",
+				check: s.checkAnotherTold,
+				fault: PlantedFault{On: "GET /cases/", From: `"allowed":true`, To: `"allowed":false`},
+			},
+			{
+				rule:  "closed-task",
+				check: s.checkReminded,
+				fault: PlantedFault{On: messages, From: s.task, To: c.Tasks[0].ID},
+			},
+			{
+				rule:  "end-date",
+				check: s.checkMatterEnded,
+				fault: PlantedFault{On: "GET /lists/", From: `"valid_until":"2026`, To: `"valid_until":"2025`},
+			},
 		} {
 			require.Empty(t, ViolationsOf(w, control.check), control.rule)
 			require.Contains(t, ViolationsWithFault(c, control.fault, control.check), "silence."+control.rule)
@@ -87,7 +132,9 @@ func TestSilence_FaultsAreNoticed(t *testing.T) {
 		c.Tasks = slices.DeleteFunc(c.Tasks, func(task cases.TaskView) bool { return task.Stage == "progress" })
 		require.Contains(t, ViolationsOf(w, s.checkPeersGoOn), "silence.idle.admission/handover")
 
-		c.Tasks[slices.IndexFunc(c.Tasks, func(task cases.TaskView) bool { return task.ID == s.task })].ClosedAt = new(w.Now())
+		c.Tasks[slices.IndexFunc(c.Tasks, func(task cases.TaskView) bool {
+			return task.ID == s.task
+		})].ClosedAt = new(w.Now())
 		require.Contains(t, ViolationsOf(w, s.checkForgotten), "silence.still-listed")
 	})
 }
@@ -96,8 +143,17 @@ func TestSilence_AJoinIsNoticed(t *testing.T) {
 	t.Parallel()
 	opened := time.Date(2026, time.March, 2, 9, 0, 0, 0, calendar.Zone)
 	task := func(id, stage, unit, lane string, from, to int) cases.TaskView {
-		return cases.TaskView{Task: record.Task{ID: id, Stage: stage, Holder: procedure.Holder{Unit: unit}, Lane: lane, State: record.TaskDone,
-			OpenedAt: opened.AddDate(0, 0, from), ClosedAt: new(opened.AddDate(0, 0, to))}}
+		return cases.TaskView{
+			Task: record.Task{
+				ID:       id,
+				Stage:    stage,
+				Holder:   procedure.Holder{Unit: unit},
+				Lane:     lane,
+				State:    record.TaskDone,
+				OpenedAt: opened.AddDate(0, 0, from),
+				ClosedAt: new(opened.AddDate(0, 0, to)),
+			},
+		}
 	}
 	for name, tc := range map[string]struct {
 		stage  string
@@ -114,7 +170,11 @@ func TestSilence_AJoinIsNoticed(t *testing.T) {
 		c := &Case{W: &World{Coverage: Coverage{}}}
 		c.W.Cases = []*Case{c}
 		c.Case.Kind = "admission"
-		c.Tasks = []cases.TaskView{task("silent", tc.stage, "0101", "1.1", 0, 20), task("peer", tc.stage, "0102", "1.2", 0, 1), tc.next}
+		c.Tasks = []cases.TaskView{
+			task("silent", tc.stage, "0101", "1.1", 0, 20),
+			task("peer", tc.stage, "0102", "1.2", 0, 1),
+			tc.next,
+		}
 		(&silence{c: c, task: "silent"}).checkOthersWentOn()
 		require.Equal(t, tc.broken, slices.Contains(RulesOf(c.W.Violations), "silence.join.admission/"+tc.stage), name)
 	}

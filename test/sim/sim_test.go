@@ -17,8 +17,8 @@ import (
 // quickSeeds replace seed 1 where that takes more than half a minute.
 var quickSeeds = map[string]uint64{"purchase": 4}
 
-// TestFixedSeeds plays one round of every model on SQLite. It plays it again on PostgreSQL, where the engine loses its data at
-// random moments: the cases must end as they do without that. TestExplore plays more.
+// TestFixedSeeds plays one round of every model on SQLite. It plays it again on PostgreSQL, where the engine loses its
+// data at random moments: the cases must end as they do without that. TestExplore plays more.
 func TestFixedSeeds(t *testing.T) {
 	t.Parallel()
 	postgres := pgtest.Copies(t, store.Migrate)
@@ -54,7 +54,9 @@ func TestARecordThatDiffersAfterALossIsReported(t *testing.T) {
 func TestEveryProcedureHasAModel(t *testing.T) {
 	t.Parallel()
 	for _, p := range catalog.All() {
-		require.True(t, slices.ContainsFunc(Models(), func(m Model) bool { return slices.Contains(m.Kinds, p.Kind) }), "no model drives %s", p.Kind)
+		require.True(t, slices.ContainsFunc(Models(), func(m Model) bool {
+			return slices.Contains(m.Kinds, p.Kind)
+		}), "no model drives %s", p.Kind)
 	}
 }
 
@@ -75,13 +77,20 @@ func TestASeedDecidesEveryStep(t *testing.T) {
 	require.NotEqual(t, first, steps(2))
 }
 
-// TestPlantedFaultsAreReported is the control of the loop: what a driver finds, input that is refused, and a case that cannot end.
+// TestPlantedFaultsAreReported is the control of the loop: what a driver finds, input that is refused, and a
+// case that cannot end.
 func TestPlantedFaultsAreReported(t *testing.T) {
 	t.Parallel()
 	for rule, drive := range map[string]func(*Case) Driver{
-		"planted":                          func(c *Case) Driver { return Driver{Check: func() { c.Failf("planted", "by the test") }} },
-		"dead-end.admission.formal-review": func(*Case) Driver { return Driver{Answer: func(t *Turn) { t.Skip = true }} },
-		"refused.admission.formal-review":  func(*Case) Driver { return Driver{Answer: func(t *Turn) { t.Body["days"] = 3 }} },
+		"planted": func(c *Case) Driver {
+			return Driver{Check: func() { c.Failf("planted", "by the test") }}
+		},
+		"dead-end.admission.formal-review": func(*Case) Driver {
+			return Driver{Answer: func(t *Turn) { t.Skip = true }}
+		},
+		"refused.admission.formal-review": func(*Case) Driver {
+			return Driver{Answer: func(t *Turn) { t.Body["days"] = 3 }}
+		},
 	} {
 		t.Run(rule, func(t *testing.T) {
 			t.Parallel()

@@ -13,8 +13,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// The property of corrections: a slip is caught at its entry, or its correction is refused as final, or the case ends as it does without
-// it. A CleanRun plays a seed once and keeps its tape. Each slip is a replay from the snapshot before its entry.
+// The property of corrections: a slip is caught at its entry, or its correction is refused as final, or the case ends
+// as it does without it. A CleanRun plays a seed once and keeps its tape. Each slip is a replay from the snapshot
+// before its entry.
 
 // Verdict is how a slip has ended.
 type Verdict string
@@ -48,7 +49,8 @@ type Target struct {
 	value            typedValue
 }
 
-// generatedProcedure is the name under which the slips of all random definitions are counted, by the type of their field.
+// generatedProcedure is the name under which the slips of all random definitions are counted, by the
+// type of their field.
 const generatedProcedure = "generated"
 
 // CleanRun is a seed that has been played without a slip.
@@ -62,16 +64,20 @@ type CleanRun struct {
 	w      *World
 	tape   *tape
 	ending ending
-	// controls has, by position, why the tape does not lead to the same ending from there even without a slip; "": it does.
+	// controls has, by position, why the tape does not lead to the same ending from there even without a
+	// slip; "": it does.
 	controls map[int]string
 	prepare  func(*slipRun) // lets a test choose the moment, and plant a fault; it may be nil
 }
 
-// livelySteps is for how many steps the people of an odd seed take detours, so that the fields of returns and amendments are written.
+// livelySteps is for how many steps the people of an odd seed take detours, so that the fields of returns and
+// amendments are written.
 const livelySteps = 60
 
 // PlayClean plays the first round of a seed in the migrated SQLite database of dir, and hands the run to use.
-func PlayClean(ctx context.Context, seed uint64, model Model, models []Model, dir string, use func(*CleanRun) error) (err error) {
+func PlayClean(
+	ctx context.Context, seed uint64, model Model, models []Model, dir string, use func(*CleanRun) error,
+) (err error) {
 	w := newWorld(seed, model, models)
 	defer func() { err = errors.Join(err, w.close()) }()
 	if err := w.open(ctx, "sqlite:"+filepath.Join(dir, DatabaseFile), dir); err != nil {
@@ -121,7 +127,8 @@ func (run *CleanRun) findTargets() {
 	}
 }
 
-// caseOfEntry returns the case whose form the step at a position has written: that of its task, or else a new one. It may be nil.
+// caseOfEntry returns the case whose form the step at a position has written: that of its task, or else a new
+// one. It may be nil.
 func (run *CleanRun) caseOfEntry(position int) *Case {
 	s := run.tape.steps[position]
 	if s.snapshot == "" {
@@ -133,7 +140,8 @@ func (run *CleanRun) caseOfEntry(position int) *Case {
 	}
 	for _, c := range run.w.Cases {
 		isNew := s.before[c.Number].Number == "" && after[c.Number].Number != ""
-		isFiledUnderAnother := s.task.Case == "" && s.before[c.Case.Parent].Number != "" // as a complaint is under its election
+		// as a complaint is under its election
+		isFiledUnderAnother := s.task.Case == "" && s.before[c.Case.Parent].Number != ""
 		if isNew && (c.Case.Parent == s.task.Case || isFiledUnderAnother) {
 			return c
 		}
@@ -156,10 +164,17 @@ func (run *CleanRun) Repeat(ctx context.Context, id string) ([]Slip, error) {
 	return run.Spoil(ctx, run.Targets[i], draw)
 }
 
-// Spoil enters wrong values for a target until one is accepted, and plays that to its end. draw decides the values and the moment.
+// Spoil enters wrong values for a target until one is accepted, and plays that to its end. draw decides the
+// values and the moment.
 func (run *CleanRun) Spoil(ctx context.Context, t Target, draw uint64) ([]Slip, error) {
 	s := &slipRun{clean: run, Target: t}
-	s.slip = Slip{Seed: run.w.Seed, Model: run.w.Model.Name, ID: slipID(t, draw), Procedure: t.Procedure, Field: t.Field}
+	s.slip = Slip{
+		Seed:      run.w.Seed,
+		Model:     run.w.Model.Name,
+		ID:        slipID(t, draw),
+		Procedure: t.Procedure,
+		Field:     t.Field,
+	}
 	violations, err := run.replayFrom(ctx, t.step, draw, func(r *replay) {
 		s.replay = r
 		if run.prepare != nil {
@@ -206,7 +221,9 @@ func (run *CleanRun) control(ctx context.Context, position int) (string, error) 
 }
 
 // replayFrom hands play a replay that stands before the step at a position, and returns what it violates.
-func (run *CleanRun) replayFrom(ctx context.Context, position int, draw uint64, play func(*replay)) (_ []Violation, err error) {
+func (run *CleanRun) replayFrom(
+	ctx context.Context, position int, draw uint64, play func(*replay),
+) (_ []Violation, err error) {
 	dir, err := os.MkdirTemp(run.tape.dir, "replay")
 	if err != nil {
 		return nil, err

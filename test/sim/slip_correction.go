@@ -24,8 +24,8 @@ type madeCorrection struct {
 // clericalField matches the fields of built-in procedures that nobody reviews.
 var clericalField = regexp.MustCompile(`^(contact|phone)$`)
 
-// correctSlip has the post that made the slip send the true value, and everybody who is asked confirm it. It returns false if the
-// correction is refused as final. No time passes.
+// correctSlip has the post that made the slip send the true value, and everybody who is asked confirm it. It returns
+// false if the correction is refused as final. No time passes.
 func (s *slipRun) correctSlip() bool {
 	s.racing = true
 	defer func() { s.racing = false }()
@@ -64,8 +64,8 @@ func (s *slipRun) correctSlip() bool {
 	return true
 }
 
-// chooseCorrector returns who has made the slip, or the substitute of his post once that is recused. Somebody who was handed a task no
-// longer reads its private fields once it has ended, so the post of the stage corrects those.
+// chooseCorrector returns who has made the slip, or the substitute of his post once that is recused. Somebody who was
+// handed a task no longer reads its private fields once it has ended, so the post of the stage corrects those.
 func (s *slipRun) chooseCorrector(substitutes []*Actor) *Client {
 	typist, task := s.clientOf(s.entry), s.entry.task
 	if len(substitutes) > 0 {
@@ -83,8 +83,9 @@ func (s *slipRun) chooseCorrector(substitutes []*Actor) *Client {
 	return typist
 }
 
-// listSubstitutes returns who acts for the post that made the slip, if its preview of the correction is refused because of a recusal:
-// the colleagues who are not recused, or else the street's office for a community and its head for anybody else.
+// listSubstitutes returns who acts for the post that made the slip, if its preview of the correction is refused
+// because of a recusal: the colleagues who are not recused, or else the street's office for a community and its
+// head for anybody else.
 func (s *slipRun) listSubstitutes(path string, body Object) []*Actor {
 	isRecused := func(c *Client) bool {
 		var preview cases.CorrectionPreview
@@ -105,7 +106,8 @@ func (s *slipRun) listSubstitutes(path string, body Object) []*Actor {
 	return s.Holders(post.Unit, procedure.StreetHead)
 }
 
-// trueValue returns what a field would hold now without the slip. Of a table it leaves out the rows that the case does not have yet.
+// trueValue returns what a field would hold now without the slip. Of a table it leaves out the rows that the case
+// does not have yet.
 func (s *slipRun) trueValue(clean Object, field string) any {
 	if s.isConsumed {
 		return s.translateObject(s.entry.form)[field]
@@ -134,7 +136,8 @@ func (s *slipRun) readHashes() []string {
 	var hashes []string
 	for more := true; more; {
 		var events []struct{ Hash string }
-		s.Auditor.Get(fmt.Sprintf("/cases/%s/events?limit=%d&after_seq=%d", s.number, eventsPerPage, len(hashes))).Into(&events)
+		s.Auditor.Get(fmt.Sprintf("/cases/%s/events?limit=%d&after_seq=%d", s.number, eventsPerPage, len(hashes))).
+			Into(&events)
 		for _, e := range events {
 			hashes = append(hashes, e.Hash)
 		}
@@ -152,9 +155,11 @@ func (s *slipRun) checkOthersRefused(path string, body Object, substitutes []*Ac
 	}
 	others := []*Actor{s.Operator}
 	couldFillIn := func(step *tapedStep) bool {
-		return step.form != nil && step.task.Case == s.number && slices.Contains(s.clean.w.Case(s.number).Stage(step.task.Stage).Writes, s.fields[0])
+		return step.form != nil && step.task.Case == s.number &&
+			slices.Contains(s.clean.w.Case(s.number).Stage(step.task.Stage).Writes, s.fields[0])
 	}
-	isSharedOmission := isSameValue(s.states[s.number].form[s.fields[0]], nil) && slices.ContainsFunc(s.tape.steps[s.step+1:s.position], couldFillIn)
+	isSharedOmission := isSameValue(s.states[s.number].form[s.fields[0]], nil) &&
+		slices.ContainsFunc(s.tape.steps[s.step+1:s.position], couldFillIn)
 	for _, t := range s.states[s.number].open {
 		if t.Stage != s.entry.task.Stage && !isSharedOmission {
 			others = append(others, slices.DeleteFunc(s.WhoMayAnswer(t.Holder), isNear)...)
@@ -165,10 +170,12 @@ func (s *slipRun) checkOthersRefused(path string, body Object, substitutes []*Ac
 	}
 }
 
-// finalCodes are the refusals after a point of no return. That of a purchase's documents moves with the closing of its offers.
+// finalCodes are the refusals after a point of no return. That of a purchase's documents moves with the
+// closing of its offers.
 var finalCodes = []string{"correction.final", "purchase.late_change"}
 
-// checkFinal holds that a correction is refused only as final, with a remedy, and without any effect. why is the refusal's text.
+// checkFinal holds that a correction is refused only as final, with a remedy, and without any effect. why is
+// the refusal's text.
 func (s *slipRun) checkFinal(r *Response, why string, before caseState) {
 	if r.Problem.Code == "correction.not_yours" && s.leftFormAlone {
 		s.slip.Verdict, s.slip.Why = Untested, "the answer has changed nothing, so the slip is that of an earlier entry"
@@ -221,16 +228,19 @@ func (s *slipRun) confirm(proposer *Client) (asked []procedure.Holder) {
 	}
 }
 
-// checkConfirmers holds that those of the preview were asked, somebody if a second person is due, and nobody for a clerical field.
+// checkConfirmers holds that those of the preview were asked, somebody if a second person is due, and nobody
+// for a clerical field.
 func (s *slipRun) checkConfirmers(asked []procedure.Holder) {
 	p := s.made.preview
 	named := slicex.Map(p.Confirmers, func(c procedure.Confirmer) procedure.Holder { return c.Holder })
 	isUnnamed := func(h procedure.Holder) bool { return !slices.ContainsFunc(named, h.IsSame) }
 	hasAnswered := func(step *tapedStep) bool { return step.answers && step.task.Case == s.number }
-	isDue := s.made.closed || (p.GoesBack && slices.ContainsFunc(s.tape.steps[s.step+1:s.position], hasAnswered)) || len(p.Notices) > 0
-	isClerical := clericalField.MatchString(s.Field) && slices.ContainsFunc(catalog.All(), func(p procedure.Procedure) bool {
-		return string(p.Kind) == s.Procedure
-	})
+	isDue := s.made.closed || (p.GoesBack && slices.ContainsFunc(s.tape.steps[s.step+1:s.position], hasAnswered)) ||
+		len(p.Notices) > 0
+	isClerical := clericalField.MatchString(s.Field) &&
+		slices.ContainsFunc(catalog.All(), func(p procedure.Procedure) bool {
+			return string(p.Kind) == s.Procedure
+		})
 	switch {
 	case len(asked) != len(named) || slices.ContainsFunc(asked, isUnnamed):
 		s.Fatalf("slip.confirmers", s.number, "the preview names %v, and %v were asked", named, asked)
@@ -241,12 +251,14 @@ func (s *slipRun) checkConfirmers(asked []procedure.Holder) {
 	}
 }
 
-// checkEffect holds that the case has the true values, that the earlier record stands, and that a closed case keeps its result.
+// checkEffect holds that the case has the true values, that the earlier record stands, and that a closed case
+// keeps its result.
 func (s *slipRun) checkEffect(before caseState, values Object, hashes []string) {
 	now := s.states[s.number]
 	for _, field := range s.fields {
 		if !isSameValue(now.form[field], values[field]) {
-			s.Fatalf("slip.value", s.number, "%s is %s after its correction to %s", field, Encode(now.form[field]), Encode(values[field]))
+			s.Fatalf("slip.value", s.number, "%s is %s after its correction to %s",
+				field, Encode(now.form[field]), Encode(values[field]))
 		}
 	}
 	var v cases.Verification
@@ -262,12 +274,14 @@ func (s *slipRun) checkEffect(before caseState, values Object, hashes []string) 
 	}
 }
 
-// checkAskedAgain holds that a task is asked again only if the preview has said so. Later stages follow from the first one.
+// checkAskedAgain holds that a task is asked again only if the preview has said so. Later stages follow
+// from the first one.
 func (s *slipRun) checkAskedAgain(t record.Task) {
 	p := s.made.preview
 	isNamed := slices.ContainsFunc(p.Again, func(ref cases.StageRef) bool { return ref.Stage == t.Stage })
 	if t.Case == s.number && !isNamed && !s.made.askedAgain {
-		s.Fatalf("slip.asked-again."+t.Stage, s.number, "%s is asked again; the preview goes back: %t, to %v", t.Holder.Post(), p.GoesBack, p.Again)
+		s.Fatalf("slip.asked-again."+t.Stage, s.number, "%s is asked again; the preview goes back: %t, to %v",
+			t.Holder.Post(), p.GoesBack, p.Again)
 	}
 	s.made.askedAgain = true
 }

@@ -38,20 +38,23 @@ func (w *World) readEnding(states caseStates) ending {
 	for _, number := range slices.Sorted(maps.Keys(states)) {
 		page := w.ReadPage(number)
 		replaced := listReplacedNotices(states[number].Kind, page.Notices)
-		notices := slices.DeleteFunc(page.Notices, func(n cases.NoticeView) bool { return slices.Contains(replaced, n.ID) })
+		notices := slices.DeleteFunc(page.Notices, func(n cases.NoticeView) bool {
+			return slices.Contains(replaced, n.ID)
+		})
 		c := CaseEnding{caseState: states[number], Notices: notices}
 		c.republished = w.listRepublished(c)
 		c.documents = w.readDocuments(c.caseState, slices.Concat(replaced, c.republished))
 		e.cases[number] = c
 		if page.Contract != nil && page.Contract.ID != "" {
-			e.registers = append(e.registers, flatten("contract "+number, w.Auditor.Get("/contracts/"+page.Contract.ID).Must().Body)...)
+			e.registers = append(e.registers,
+				flatten("contract "+number, w.Auditor.Get("/contracts/"+page.Contract.ID).Must().Body)...)
 		}
 	}
 	return e
 }
 
-// listReplacedNotices returns the ids of the notices that a case has replaced itself, and that are not corrected: the results before a
-// recount or a revised result, and the earlier displays of a vote's roll.
+// listReplacedNotices returns the ids of the notices that a case has replaced itself, and that are not corrected: the
+// results before a recount or a revised result, and the earlier displays of a vote's roll.
 func listReplacedNotices(kind procedure.Kind, notices []cases.NoticeView) (replaced []string) {
 	var earlier []string
 	for _, n := range notices {
@@ -86,10 +89,12 @@ func (w *World) readDocuments(c caseState, replaced []string) map[string][]strin
 	for _, kind := range slices.Sorted(maps.Keys(byKind)) {
 		documents[kind] = readSentences(DownloadPapers(w.Auditor, byKind[kind]...).Must().Body)
 	}
-	// A printed notice sets names and pairs in tables, and its correction quotes them as text. compareNotices checks their order.
+	// A printed notice sets names and pairs in tables, and its correction quotes them as text. compareNotices
+	// checks their order.
 	documents["notice"] = splitSentences(strings.Join(slicex.Map(documents["notice"], splitCells), "\n"))
 	documents["approval"] = slicex.Map(documents["approval"], newAnswerCoder(c.ended).Replace)
-	// A display's period has the title of its notice as published. Apart from the other cells, the correction notice quotes it.
+	// A display's period has the title of its notice as published. Apart from the other cells, the correction
+	// notice quotes it.
 	if lines := documents["approval"]; slices.Contains(lines, headOfPeriods) {
 		i := slices.Index(lines, headOfPeriods) + 1
 		documents["approval"] = slices.Concat(lines[:i], splitSentences(splitCells(strings.Join(lines[i:], "\n"))))
@@ -100,7 +105,8 @@ func (w *World) readDocuments(c caseState, replaced []string) map[string][]strin
 // headOfPeriods begins the last table of an approval form.
 const headOfPeriods = "期限｜起算｜到期｜状态｜依据｜"
 
-// newAnswerCoder replaces the wording of the answers to tasks by their codes. An answer that stands keeps the words of its time.
+// newAnswerCoder replaces the wording of the answers to tasks by their codes. An answer that stands keeps the
+// words of its time.
 func newAnswerCoder(tasks []record.Task) *strings.Replacer {
 	codes := map[string]string{}
 	for _, t := range tasks {
@@ -121,7 +127,8 @@ func splitCells(row string) string { return strings.NewReplacer("｜", "\n", "�
 
 var (
 	wordTable = regexp.MustCompile(`(?s)<w:tbl>.*?</w:tbl>`)
-	// recordLine matches the lines of a document that number the record or the versions of the form, or say that nobody has answered.
+	// recordLine matches the lines of a document that number the record or the versions of the form, or say that
+	// nobody has answered.
 	recordLine = regexp.MustCompile(`末条摘要|^申请表第\d+版|公布以后改过的得票|^尚无意见｜`)
 )
 
@@ -162,7 +169,8 @@ func (w *World) readRegisters() (lines []string) {
 	return lines
 }
 
-// flatten returns a line for each leaf of a JSON object, without those that tell when or under which number it was written.
+// flatten returns a line for each leaf of a JSON object, without those that tell when or under which
+// number it was written.
 func flatten(path string, raw json.RawMessage) (lines []string) {
 	var object map[string]json.RawMessage
 	var rows []json.RawMessage
@@ -193,27 +201,33 @@ func splitSentences(text string) []string {
 }
 
 var (
-	// serialNumbers matches what a correction may change in any text: random ids, digests, and the numbers of notices and events.
+	// serialNumbers matches what a correction may change in any text: random ids, digests, and the numbers of
+	// notices and events.
 	serialNumbers = regexp.MustCompile(`[A-Z2-7]{26}|[0-9a-f]{12,}|核对码 ?[0-9a-f]{8}|[0-9A-Z]{4}(?:[- ][0-9A-Z]{4}){2,}|第 ?\d+ ?[号版]|经过第 ?\d+ ?条|\.n?\d+\b(?:$|")|:\d\d\.\d+`)
 	// listVersion matches the number of a list's version. A correction publishes one more.
 	listVersion = regexp.MustCompile(`清单 ?\S+? ?版自|清单变更公告（[^）]+）`)
-	// tallyOfStage matches a sentence that counts the answers of a stage, also those of a unit that was asked by mistake.
+	// tallyOfStage matches a sentence that counts the answers of a stage, also those of a unit that was
+	// asked by mistake.
 	tallyOfStage = regexp.MustCompile(`^[^｜]+：[^｜，]+ ?\d+(?:，[^｜，]+ ?\d+)*$`)
-	// lapsedAnswer matches the row of an answer that no longer counts. A unit that is heard only after the correction has none.
+	// lapsedAnswer matches the row of an answer that no longer counts. A unit that is heard only after the
+	// correction has none.
 	lapsedAnswer = regexp.MustCompile(`已不作数）`)
 	// droppedTask matches the row of a task that the case has closed without an answer.
 	droppedTask = regexp.MustCompile(`｜系统｜?$`)
 	// roundOfStage matches the round of a stage. A correction that replaces an open task begins a new one.
 	roundOfStage = regexp.MustCompile(`（第 ?\d+ ?轮）`)
 	// daysAndTimes matches what changes when a case goes back.
-	daysAndTimes = regexp.MustCompile(`(?:\d{4} ?年 ?)?\d+ ?月 ?\d+ ?日(?:（[周星][^）]*）)?|\d{4}-\d\d-\d\d(?:T[\d:.+Z]+)?|\d+:\d\d(?::\d\d)?`)
+	daysAndTimes = regexp.MustCompile(
+		`(?:\d{4} ?年 ?)?\d+ ?月 ?\d+ ?日(?:（[周星][^）]*）)?|\d{4}-\d\d-\d\d(?:T[\d:.+Z]+)?|\d+:\d\d(?::\d\d)?`,
+	)
 )
 
 // comparison compares the ending of a replay with that of the clean run.
 type comparison struct {
 	w         *World
 	daysAside bool
-	// periodsAside is set if the slip is a day, or a task has ended before its correction. Periods are on record as they have run.
+	// periodsAside is set if the slip is a day, or a task has ended before its correction. Periods are on
+	// record as they have run.
 	periodsAside bool
 	// talliesAside is set if the slip is a day. It may have added a reporting period, whose tasks stay on record.
 	talliesAside bool
@@ -241,7 +255,9 @@ func (c comparison) findMissing(want, got []string) []string {
 // findUncorrected returns those of some sentences that no correction notice quotes.
 func (c comparison) findUncorrected(sentences []string, corrections []cases.NoticeView) []string {
 	return slices.DeleteFunc(sentences, func(sentence string) bool {
-		return slices.ContainsFunc(corrections, func(n cases.NoticeView) bool { return strings.Contains(c.mask(n.Text), c.mask(sentence)) })
+		return slices.ContainsFunc(corrections, func(n cases.NoticeView) bool {
+			return strings.Contains(c.mask(n.Text), c.mask(sentence))
+		})
 	})
 }
 
@@ -262,8 +278,8 @@ func (c comparison) compare(want, got ending) {
 
 func (c comparison) compareOutcomes(want, got CaseEnding) {
 	if got.State != want.State || c.mask(got.Result) != c.mask(want.Result) {
-		c.w.Fatalf("slip.outcome", got.Number, "it is %s (%s) with the tasks %s, not %s (%s)", got.State, got.Result, describeTasks(got.open),
-			want.State, want.Result)
+		c.w.Fatalf("slip.outcome", got.Number, "it is %s (%s) with the tasks %s, not %s (%s)",
+			got.State, got.Result, describeTasks(got.open), want.State, want.Result)
 	}
 }
 
@@ -296,14 +312,17 @@ func (c comparison) compareContents(want, got CaseEnding) {
 		}
 		if len(missing) > 0 {
 			extra := c.findMissing(got.documents[kind], want.documents[kind])
-			c.w.Fatalf("slip.document."+kind, got.Number, "it lacks %q, and has %q", missing[0], findClosest(missing[0], extra))
+			c.w.Fatalf("slip.document."+kind, got.Number, "it lacks %q, and has %q",
+				missing[0], findClosest(missing[0], extra))
 		}
 	}
 }
 
 // quotes reports whether a line has a sentence of a text.
 func (c comparison) quotes(line, text string) bool {
-	return slices.ContainsFunc(splitSentences(text), func(sentence string) bool { return strings.Contains(c.mask(line), c.mask(sentence)) })
+	return slices.ContainsFunc(splitSentences(text), func(sentence string) bool {
+		return strings.Contains(c.mask(line), c.mask(sentence))
+	})
 }
 
 // findClosest returns the line that begins or ends most like a wanted one, or "".
@@ -325,19 +344,23 @@ func findClosest(wanted string, lines []string) (closest string) {
 
 // CorrectionsOf returns the notices that correct the one with an id, or any if that is empty.
 func CorrectionsOf(e CaseEnding, id string) []cases.NoticeView {
-	return slices.DeleteFunc(slices.Clone(e.Notices), func(n cases.NoticeView) bool { return n.Corrects == "" || (id != "" && n.Corrects != id) })
+	return slices.DeleteFunc(slices.Clone(e.Notices), func(n cases.NoticeView) bool {
+		return n.Corrects == "" || (id != "" && n.Corrects != id)
+	})
 }
 
 func sentencesOf(n cases.NoticeView) []string { return splitSentences(n.Title + "\n" + n.Text) }
 
-// listRepublished returns the ids of the notices that a line of the case's definition has published again. Within a lane, a notice
-// with another title may be that of another unit or period.
+// listRepublished returns the ids of the notices that a line of the case's definition has published again. Within a
+// lane, a notice with another title may be that of another unit or period.
 func (w *World) listRepublished(e CaseEnding) (ids []string) {
 	if len(w.Library().Versions[e.Kind]) == 0 {
 		return nil
 	}
 	for i, n := range e.Notices {
-		isTopLevel := slices.ContainsFunc(w.Library().Newest(e.Kind).Order, func(l flow.Line) bool { return l.Name == n.What })
+		isTopLevel := slices.ContainsFunc(w.Library().Newest(e.Kind).Order, func(l flow.Line) bool {
+			return l.Name == n.What
+		})
 		isRepeat := func(o cases.NoticeView) bool { return o.What == n.What && (isTopLevel || o.Title == n.Title) }
 		if slices.ContainsFunc(e.Notices[i+1:], isRepeat) {
 			ids = append(ids, n.ID)
@@ -348,13 +371,18 @@ func (w *World) listRepublished(e CaseEnding) (ids []string) {
 
 // withoutReplaced returns the notices of a case that have not been published again.
 func withoutReplaced(e CaseEnding) []cases.NoticeView {
-	return slices.DeleteFunc(slices.Clone(e.Notices), func(n cases.NoticeView) bool { return slices.Contains(e.republished, n.ID) })
+	return slices.DeleteFunc(slices.Clone(e.Notices), func(n cases.NoticeView) bool {
+		return slices.Contains(e.republished, n.ID)
+	})
 }
 
-// compareNotices holds that each notice of the clean run is in force, as published or as corrected, and that any other is corrected.
+// compareNotices holds that each notice of the clean run is in force, as published or as corrected, and that any
+// other is corrected.
 func (c comparison) compareNotices(want, got CaseEnding) {
 	for _, n := range withoutReplaced(got) {
-		said := slices.DeleteFunc(sentencesOf(n), func(sentence string) bool { return strings.Contains(sentence, seatedAgainNote) })
+		said := slices.DeleteFunc(sentencesOf(n), func(sentence string) bool {
+			return strings.Contains(sentence, seatedAgainNote)
+		})
 		wrong := said
 		for _, clean := range want.Notices {
 			if other := c.findMissing(said, sentencesOf(clean)); len(other) < len(wrong) {
@@ -363,7 +391,8 @@ func (c comparison) compareNotices(want, got CaseEnding) {
 		}
 		isCorrection := n.Corrects != "" || (n.Version != "" && strings.Contains(n.Text, "。更正"))
 		if !isCorrection && len(wrong) > 0 && len(CorrectionsOf(got, n.ID)) == 0 {
-			c.w.Fatalf("slip.notice.uncorrected."+n.What, got.Number, "%s says %q, and has no correction notice", n.Title, wrong[0])
+			c.w.Fatalf("slip.notice.uncorrected."+n.What, got.Number, "%s says %q, and has no correction notice",
+				n.Title, wrong[0])
 		}
 	}
 	for _, clean := range withoutReplaced(want) {
@@ -384,6 +413,7 @@ func (c comparison) compareRegisters(want, got ending) {
 	missing, extra := c.findMissing(want.registers, got.registers), c.findMissing(got.registers, want.registers)
 	if all := slices.Concat(missing, extra); len(all) > 0 {
 		book := strings.FieldsFunc(all[0], func(r rune) bool { return r == ' ' || r == '.' })[0]
-		c.w.Fatalf("slip.book."+book, "", "it lacks %q, and has %q", missing[:min(2, len(missing))], extra[:min(2, len(extra))])
+		c.w.Fatalf("slip.book."+book, "", "it lacks %q, and has %q",
+			missing[:min(2, len(missing))], extra[:min(2, len(extra))])
 	}
 }

@@ -19,7 +19,8 @@ import (
 var (
 	slipFlag   = flag.String("slip", "", "with -seed and -model: repeat the slip with this id, and print its steps")
 	slipsFlag  = flag.Int("slips", 40, "try at most so many slips in one seed")
-	fieldsFlag = flag.String("fields", "", "spoil only the fields that match this regular expression, such as party/votes")
+	fieldsFlag = flag.String("fields", "",
+		"spoil only the fields that match this regular expression, such as party/votes")
 )
 
 // withCleanRun plays the clean run of a seed on a database of its own.
@@ -72,7 +73,8 @@ func TestExploreSlips(t *testing.T) {
 					return report.Explore(ctx, run, *slipsFlag, fields, func(s Slip) { t.Logf("found %s", s) })
 				}))
 				done(time.Since(began))
-				t.Logf("%s seed %d took %s; so far %s", model.Name, seed, time.Since(began).Round(time.Second), report.Summary())
+				t.Logf("%s seed %d took %s; so far %s",
+					model.Name, seed, time.Since(began).Round(time.Second), report.Summary())
 			}
 		})
 	}

@@ -57,7 +57,10 @@ func NewSlipReport(models []Model) *SlipReport {
 	r := &SlipReport{fields: map[fieldKey]*fieldCount{}}
 	for _, m := range models {
 		if m.Weight > 0 {
-			r.models = append(r.models, &modelShare{Model: m, kinds: slicex.Map(m.Kinds, func(k procedure.Kind) string { return string(k) })})
+			r.models = append(r.models, &modelShare{
+				Model: m,
+				kinds: slicex.Map(m.Kinds, func(k procedure.Kind) string { return string(k) }),
+			})
 		}
 	}
 	for _, p := range listProcedures() {
@@ -81,8 +84,10 @@ func listWritable(p procedure.Procedure) []string {
 	}
 	slices.Sort(fields)
 	return slices.DeleteFunc(slices.Compact(fields), func(field string) bool {
-		isComparedOnly := p.Kind == "party" && field == "second"                                      // no slip can stay in a value that is not stored
-		return isComparedOnly || !p.IsTyped(field) || strings.HasPrefix(field, procedure.TablePrefix) // a table is typed as its columns
+		// no slip can stay in a value that is not stored
+		isComparedOnly := p.Kind == "party" && field == "second"
+		// a table is typed as its columns
+		return isComparedOnly || !p.IsTyped(field) || strings.HasPrefix(field, procedure.TablePrefix)
 	})
 }
 
@@ -102,7 +107,8 @@ const (
 	minSlips = 4
 )
 
-// ChooseModel returns the model that has had the least time for its unreached fields, and a function to call with the time of its seed.
+// ChooseModel returns the model that has had the least time for its unreached fields, and a function to call with the
+// time of its seed.
 func (r *SlipReport) ChooseModel() (_ Model, done func(time.Duration)) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -122,11 +128,12 @@ func (r *SlipReport) ChooseModel() (_ Model, done func(time.Duration)) {
 	}
 }
 
-// keptSeeds is the divisor of the seeds that are never passed over, so that one rare field does not take all of a model's time.
+// keptSeeds is the divisor of the seeds that are never passed over, so that one rare field does not take
+// all of a model's time.
 const keptSeeds = 7
 
-// PassesOver reports whether a seed is left out, because it would file a procedure whose fields are all reached, while those of
-// another one of its model are not.
+// PassesOver reports whether a seed is left out, because it would file a procedure whose fields are all reached, while
+// those of another one of its model are not.
 func (r *SlipReport) PassesOver(m Model, seed uint64) bool {
 	if m.KindOfSlips == nil || seed%keptSeeds == 0 {
 		return false
@@ -151,11 +158,15 @@ func (t Target) isIn(fields map[string][]string) bool {
 	return slices.Contains(fields[t.Procedure], t.value.path[0])
 }
 
-// Explore plays at most so many slips of a clean run, each in another field that matches, and the least tried fields first. It stops
-// when ctx is done, and calls found with the first slip of each kind of failure.
-func (r *SlipReport) Explore(ctx context.Context, run *CleanRun, most int, fields *regexp.Regexp, found func(Slip)) error {
+// Explore plays at most so many slips of a clean run, each in another field that matches, and the least tried fields
+// first. It stops when ctx is done, and calls found with the first slip of each kind of failure.
+func (r *SlipReport) Explore(
+	ctx context.Context, run *CleanRun, most int, fields *regexp.Regexp, found func(Slip),
+) error {
 	random := rand.New(rand.NewPCG(run.w.Seed, 4))
-	targets := slices.DeleteFunc(slices.Clone(run.Targets), func(t Target) bool { return !fields.MatchString(t.Procedure + "/" + t.Field) })
+	targets := slices.DeleteFunc(slices.Clone(run.Targets), func(t Target) bool {
+		return !fields.MatchString(t.Procedure + "/" + t.Field)
+	})
 	random.Shuffle(len(targets), func(i, j int) { targets[i], targets[j] = targets[j], targets[i] })
 	model := r.addRun(run)
 	for n := 0; n < most && len(targets) > 0 && ctx.Err() == nil; n++ {
@@ -163,7 +174,9 @@ func (r *SlipReport) Explore(ctx context.Context, run *CleanRun, most int, field
 			break
 		}
 		t := r.choose(model, targets)
-		targets = slices.DeleteFunc(targets, func(o Target) bool { return o.Procedure == t.Procedure && o.Field == t.Field })
+		targets = slices.DeleteFunc(targets, func(o Target) bool {
+			return o.Procedure == t.Procedure && o.Field == t.Field
+		})
 		slips, err := run.Spoil(context.WithoutCancel(ctx), t, random.Uint64N(1000))
 		if err != nil {
 			return err
@@ -185,15 +198,17 @@ func (r *SlipReport) addRun(run *CleanRun) *modelShare {
 	r.unclean = append(r.unclean, run.Violations[:min(1, len(run.Violations))]...)
 	model := r.models[slices.IndexFunc(r.models, func(m *modelShare) bool { return m.Name == run.w.Model.Name })]
 	for _, t := range run.Targets {
-		if !slices.ContainsFunc(r.models, func(m *modelShare) bool { return slices.Contains(m.Kinds, procedure.Kind(t.Procedure)) }) {
+		if !slices.ContainsFunc(r.models, func(m *modelShare) bool {
+			return slices.Contains(m.Kinds, procedure.Kind(t.Procedure))
+		}) {
 			model.kinds = record.AppendOnce(model.kinds, t.Procedure)
 		}
 	}
 	return model
 }
 
-// choose returns the next of the targets of a model's seed, and counts its replay. Its own unreached fields come first, then those
-// of other models, and then the fields with the fewest replays.
+// choose returns the next of the targets of a model's seed, and counts its replay. Its own unreached fields come first,
+// then those of other models, and then the fields with the fewest replays.
 func (r *SlipReport) choose(model *modelShare, targets []Target) Target {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -260,8 +275,8 @@ func (r *SlipReport) Failures() []string {
 	all := slicex.Map(r.failures, (*slipGroup).String)
 	slices.Sort(all)
 	for _, v := range r.unclean {
-		all = append(all, fmt.Sprintf("the clean run breaks %s: %s\n  repeat with: make slips MODEL=%s SEED=%d", v.Rule, shorten(v.Message, maxStepLen),
-			v.Model, v.Seed))
+		all = append(all, fmt.Sprintf("the clean run breaks %s: %s\n  repeat with: make slips MODEL=%s SEED=%d",
+			v.Rule, shorten(v.Message, maxStepLen), v.Model, v.Seed))
 	}
 	return all
 }
@@ -286,11 +301,12 @@ func (r *SlipReport) Unreached() map[string][]string {
 
 // Summary returns the totals in one line.
 func (r *SlipReport) Summary() string {
-	return fmt.Sprintf("%d caught, %d corrected, %d final, %d failed, %d untested", r.Count(Caught), r.Count(Corrected), r.Count(Final),
-		r.Count(Failed), r.Count(Untested))
+	return fmt.Sprintf("%d caught, %d corrected, %d final, %d failed, %d untested",
+		r.Count(Caught), r.Count(Corrected), r.Count(Final), r.Count(Failed), r.Count(Untested))
 }
 
-// String lists the verdicts of each field, what stayed untested, the fields that were never reached, and the final ones by refusal.
+// String lists the verdicts of each field, what stayed untested, the fields that were never reached, and the
+// final ones by refusal.
 func (r *SlipReport) String() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "\n%-60s caught corrected final failed untested", "field")
@@ -301,7 +317,8 @@ func (r *SlipReport) String() string {
 	for _, key := range slices.SortedFunc(maps.Keys(r.fields), byName) {
 		count := r.fields[key]
 		if v := count.verdicts; len(v) > 0 {
-			fmt.Fprintf(&b, "\n%-60s %6d %9d %5d %6d %8d", key.procedure+"/"+key.field, v[Caught], v[Corrected], v[Final], v[Failed], v[Untested])
+			fmt.Fprintf(&b, "\n%-60s %6d %9d %5d %6d %8d",
+				key.procedure+"/"+key.field, v[Caught], v[Corrected], v[Final], v[Failed], v[Untested])
 		}
 		for _, text := range count.finals {
 			finals[text] = append(finals[text], key.procedure+"/"+key.field)
@@ -328,6 +345,7 @@ func (g *slipGroup) String() string {
 
 // String says what has happened, and how to repeat it.
 func (s Slip) String() string {
-	return fmt.Sprintf("%s %s %s\n  %s\n  %s\n  repeat with: make slips MODEL=%s SEED=%d SLIP=%s", s.Procedure, s.Verdict, s.Violation.Rule, s.Story,
+	return fmt.Sprintf("%s %s %s\n  %s\n  %s\n  repeat with: make slips MODEL=%s SEED=%d SLIP=%s",
+		s.Procedure, s.Verdict, s.Violation.Rule, s.Story,
 		shorten(cmp.Or(s.Why, s.Violation.Case+" "+s.Violation.Message), 2*maxStepLen), s.Model, s.Seed, s.ID)
 }

@@ -36,8 +36,8 @@ type slipRun struct {
 // maxAttempts is how many wrong values are tried for one target.
 const maxAttempts = 4
 
-// play enters the slip, goes on until the moment of its correction, corrects it, and compares the ending. It sets the verdict, unless
-// every value was caught or an invariant is broken.
+// play enters the slip, goes on until the moment of its correction, corrects it, and compares the ending. It sets the
+// verdict, unless every value was caught or an invariant is broken.
 func (s *slipRun) play() {
 	s.entry = s.tape.steps[s.step]
 	if !s.enterSlip() {
@@ -53,7 +53,9 @@ func (s *slipRun) play() {
 	if !s.correctSlip() {
 		return
 	}
-	othersKeepIt := slices.ContainsFunc(s.made.preview.Findings, func(f procedure.Finding) bool { return f.Code == procedure.CodeNotUndone })
+	othersKeepIt := slices.ContainsFunc(s.made.preview.Findings, func(f procedure.Finding) bool {
+		return f.Code == procedure.CodeNotUndone
+	})
 	if othersKeepIt || (s.made.closed && (!onCourse || s.made.preview.AffectsResult)) {
 		s.checkValuesOnly()
 		s.slip.Verdict = Corrected
@@ -66,8 +68,13 @@ func (s *slipRun) play() {
 	isOmitted := func(n cases.NoticeView) bool { return slices.Contains(omitted, n.What) }
 	want := s.clean.ending.withoutTenders(s.number, endedTenders).withoutNotices(s.number, isOmitted)
 	got := s.readEnding(s.states).withoutTenders(s.number, endedTenders).withoutNotices(s.number, isOmitted)
-	c := comparison{w: s.World, daysAside: s.made.preview.GoesBack || s.lag > 0, periodsAside: havePeriodsRun, talliesAside: isDay,
-		uncompleted: uncompleted}
+	c := comparison{
+		w:            s.World,
+		daysAside:    s.made.preview.GoesBack || s.lag > 0,
+		periodsAside: havePeriodsRun,
+		talliesAside: isDay,
+		uncompleted:  uncompleted,
+	}
 	if s.made.closed { // its result stands, and so does what others have done with it
 		c.compareContents(want.cases[s.number], got.cases[s.number])
 		c.compareRegisters(want, got)
@@ -77,7 +84,8 @@ func (s *slipRun) play() {
 	s.slip.Verdict = Corrected
 }
 
-// listUncompleted returns the other cases that have ended without being completed. Nobody is warned of what they have read.
+// listUncompleted returns the other cases that have ended without being completed. Nobody is warned of
+// what they have read.
 func (s *slipRun) listUncompleted() (numbers []string) {
 	for number, c := range s.states {
 		if number != s.number && !c.State.Open() && c.State != procedure.Completed {
@@ -103,7 +111,8 @@ func (s *slipRun) enterSlip() bool {
 			continue
 		}
 		tried = append(tried, wrong)
-		s.slip.Story = fmt.Sprintf("%s of %s gets %s for %s at %s", strings.Join(s.value.path, "."), s.number, shorten(string(Encode(wrong)), 120),
+		s.slip.Story = fmt.Sprintf("%s of %s gets %s for %s at %s",
+			strings.Join(s.value.path, "."), s.number, shorten(string(Encode(wrong)), 120),
 			shorten(string(Encode(s.value.value)), 120), cmp.Or(s.entry.task.Stage, "the filing"))
 		no := s.take(s.entry, Object{field: withValueAt(s.entry.form[field], s.value.path[1:], wrong)})
 		if no == nil {
@@ -120,8 +129,8 @@ func (s *slipRun) enterSlip() bool {
 	return false
 }
 
-// findSpoiledFields finds where the stored form has the slip: in its own field, in the table that has a row for each unit or period, or
-// only in what the server has derived from it. A slip that leaves no trace is caught.
+// findSpoiledFields finds where the stored form has the slip: in its own field, in the table that has a row for each
+// unit or period, or only in what the server has derived from it. A slip that leaves no trace is caught.
 func (s *slipRun) findSpoiledFields() bool {
 	clean, field := s.tape.writeFrom(s.position).before[s.number].form, s.value.path[0]
 	changes := listChanges(clean, s.states[s.number].form)
@@ -129,11 +138,16 @@ func (s *slipRun) findSpoiledFields() bool {
 		s.slip.Verdict = Caught
 		return false
 	}
-	s.leftFormAlone = s.entry.task.Case == s.number && len(listChanges(s.entry.before[s.number].form, s.states[s.number].form)) == 0 &&
+	s.leftFormAlone = s.entry.task.Case == s.number &&
+		len(listChanges(s.entry.before[s.number].form, s.states[s.number].form)) == 0 &&
 		len(s.clean.w.Case(s.number).Stage(s.entry.task.Stage).Asks) == 0
 	isStored := slices.Contains(changes, field)
-	dropped := slices.DeleteFunc(slices.Clone(changes), func(other string) bool { return other == field || !s.hasDropped(other, clean) })
-	s.fields = slices.DeleteFunc(changes, func(table string) bool { return !strings.Contains(string(Encode(clean[table])), `"`+field+`":`) })
+	dropped := slices.DeleteFunc(slices.Clone(changes), func(other string) bool {
+		return other == field || !s.hasDropped(other, clean)
+	})
+	s.fields = slices.DeleteFunc(changes, func(table string) bool {
+		return !strings.Contains(string(Encode(clean[table])), `"`+field+`":`)
+	})
 	s.isConsumed = !isStored && len(s.fields) == 0
 	if isStored || s.isConsumed {
 		s.fields = append([]string{field}, dropped...)
@@ -141,10 +155,13 @@ func (s *slipRun) findSpoiledFields() bool {
 	return true
 }
 
-// hasDropped reports whether the server has discarded another value of the entry because of the slip, such as the reason for an overrun,
-// or has made a choice itself. Whoever corrects the slip types it again. clean is the form that the entry should have left.
+// hasDropped reports whether the server has discarded another value of the entry because of the slip, such as the
+// reason for an overrun, or has made a choice itself. Whoever corrects the slip types it again. clean is the form that
+// the entry should have left.
 func (s *slipRun) hasDropped(field string, clean Object) bool {
-	typed := slices.IndexFunc(s.clean.Targets, func(t Target) bool { return t.step == s.step && t.value.path[0] == field })
+	typed := slices.IndexFunc(s.clean.Targets, func(t Target) bool {
+		return t.step == s.step && t.value.path[0] == field
+	})
 	if typed < 0 || !isSameValue(s.entry.form[field], clean[field]) {
 		return false
 	}
@@ -162,7 +179,8 @@ func areDisjointNames(a, b any) bool {
 	})
 }
 
-// drawMoment returns the position before which the slip is noticed: at once, before a later answer, or after the end of its case.
+// drawMoment returns the position before which the slip is noticed: at once, before a later answer, or after
+// the end of its case.
 func (s *slipRun) drawMoment() int {
 	steps := s.tape.steps
 	moments := []int{s.position}
@@ -177,8 +195,8 @@ func (s *slipRun) drawMoment() int {
 	return Pick(s.World, moments)
 }
 
-// goOnUntil takes the steps before a position with the slip. It stops early, and returns false, at a step that no longer fits. It also
-// stops before a step that would replace the wrong value, or whose meaning depends on it.
+// goOnUntil takes the steps before a position with the slip. It stops early, and returns false, at a step that no
+// longer fits. It also stops before a step that would replace the wrong value, or whose meaning depends on it.
 func (s *slipRun) goOnUntil(moment int, loses bool) (onCourse bool) {
 	steps := s.tape.steps
 	for ; s.position < moment; s.position++ {
@@ -212,16 +230,21 @@ func (s *slipRun) replacesSlip(step *tapedStep) bool {
 	before, after := step.before[s.number].form, s.tape.writeFrom(s.position + 1).before[s.number].form
 	isSameRow := step.task.Set == s.entry.task.Set && step.task.Stage == s.entry.task.Stage
 	// The clean run shows no change where an empty value is written anew.
-	isAskedAnew := isSameValue(before[field], nil) && slices.Contains(s.clean.w.Case(s.number).Stage(step.task.Stage).Writes, field)
+	isAskedAnew := isSameValue(before[field], nil) &&
+		slices.Contains(s.clean.w.Case(s.number).Stage(step.task.Stage).Writes, field)
 	// Nor does it where a value is typed again, and the server completes it as before.
 	isTypedAgain := step.form[field] != nil && !isSameValue(step.form[field], before[field])
-	return !isSameValue(before[field], after[field]) || isTypedAgain || (isAskedAnew && s.fields[0] == field) || (s.fields[0] != field && isSameRow)
+	return !isSameValue(before[field], after[field]) ||
+		isTypedAgain ||
+		(isAskedAnew && s.fields[0] == field) ||
+		(s.fields[0] != field && isSameRow)
 }
 
-// marksOtherBidders reports whether a step begins the marking online while the slip changes who is marked. The tape has the marks by
-// the bidders' positions.
+// marksOtherBidders reports whether a step begins the marking online while the slip changes who is marked. The tape has
+// the marks by the bidders' positions.
 func (s *slipRun) marksOtherBidders(step *tapedStep) bool {
-	return (s.Field == "bidders" || s.Field == "bidders.passed") && step.request.Path == "/cases/"+s.number+"/evaluation"
+	return (s.Field == "bidders" || s.Field == "bidders.passed") &&
+		step.request.Path == "/cases/"+s.number+"/evaluation"
 }
 
 func (s *slipRun) mayLose(step *tapedStep, loses bool) {
@@ -231,12 +254,14 @@ func (s *slipRun) mayLose(step *tapedStep, loses bool) {
 	}
 }
 
-// finishTape takes the remaining steps. Whoever is asked again answers as before. It returns false if the slip stays untested.
+// finishTape takes the remaining steps. Whoever is asked again answers as before. It returns false if the
+// slip stays untested.
 func (s *slipRun) finishTape(loses bool) bool {
 	for steps := s.tape.steps; s.position < len(steps); s.position++ {
 		step := steps[s.position]
 		no := s.takeAfterCorrection(step)
-		if no != nil && no.response != nil && (s.isEntryOutdated || calendar.DateOf(s.Now()) != calendar.DateOf(step.at)) {
+		if no != nil && no.response != nil &&
+			(s.isEntryOutdated || calendar.DateOf(s.Now()) != calendar.DateOf(step.at)) {
 			s.slip.Verdict, s.slip.Why = Untested, "the correction has cost days, and a later request has the old ones"
 			return false
 		}
@@ -292,8 +317,8 @@ func (s *slipRun) takeAfterCorrection(step *tapedStep) (no *misfit) {
 	return first
 }
 
-// renewRoll does what the refusal of a step asks for when a correction has outdated the roll of a vote: it imports the latest file
-// again and, if the display is over, has the roll displayed again.
+// renewRoll does what the refusal of a step asks for when a correction has outdated the roll of a vote: it imports the
+// latest file again and, if the display is over, has the roll displayed again.
 func (s *slipRun) renewRoll(refused *tapedStep) *misfit {
 	for _, step := range slices.Backward(s.tape.steps[:s.position]) {
 		if !step.isWrite() || step.request.Path != "/polls/"+s.number+"/roll" {
@@ -310,8 +335,8 @@ func (s *slipRun) renewRoll(refused *tapedStep) *misfit {
 	return nil
 }
 
-// reopenContract opens the contract from its case again, because a correction has registered it anew. It reports whether the refused
-// step now goes to another one.
+// reopenContract opens the contract from its case again, because a correction has registered it anew. It reports
+// whether the refused step now goes to another one.
 func (s *slipRun) reopenContract(refused *tapedStep) bool {
 	ids, current := findTokens([]byte(refused.request.Path)), s.ReadPage(s.number).Contract
 	if len(ids) != 1 || current == nil || current.ID == "" || current.ID == string(s.translate([]byte(ids[0]))) {
@@ -321,7 +346,8 @@ func (s *slipRun) reopenContract(refused *tapedStep) bool {
 	return true
 }
 
-// checkValuesOnly holds what is true if the slip has ended its case otherwise, or changed another case: it gets the notices of the preview.
+// checkValuesOnly holds what is true if the slip has ended its case otherwise, or changed another case: it gets the
+// notices of the preview.
 func (s *slipRun) checkValuesOnly() {
 	page := s.ReadPage(s.number)
 	for _, n := range s.made.preview.Notices {

@@ -79,7 +79,8 @@ func playSlips(t *testing.T, seeds []fixedSlips) {
 				run.Losses = 10
 				for name, fields := range f.fields {
 					report := NewSlipReport([]Model{model})
-					require.NoError(t, report.Explore(t.Context(), run, f.slips, regexp.MustCompile(fields), func(Slip) {}))
+					require.NoError(t,
+						report.Explore(t.Context(), run, f.slips, regexp.MustCompile(fields), func(Slip) {}))
 					require.Empty(t, report.Failures())
 					require.Positive(t, report.Count(Corrected)+report.Count(Final), "%s: %s", name, report.Summary())
 					require.True(t, fields != "" || report.Count(Corrected) > 0, "%s: %s", name, report.Summary())
@@ -95,17 +96,20 @@ func TestThePropertyNoticesFaultsOfACorrection(t *testing.T) {
 	t.Parallel()
 	const correction, preview, page = `POST /cases/\S+/corrections `, `POST /cases/\S+/preview`, `GET /cases/[^/]+ `
 	faults := map[string]PlantedFault{
-		"":                        {On: "nothing"},
-		"slip.other-post":         {On: correction, Status: http.StatusOK},
-		"slip.one-person":         {after: preview, On: "POST /tasks/", Status: http.StatusOK},
-		"slip.unconfirmed":        {after: preview, On: "POST /tasks/", Status: http.StatusConflict},
-		"slip.preview":            {On: preview, From: `"ok":true`, To: `"ok":false`},
-		"slip.confirmers":         {On: preview, From: `"confirmers":`, To: `"others":`},
-		"slip.refused":            {On: "/corrections", RequestEdit: [2]string{`"term":\d+`, `"term":-1`}},
-		"slip.value":              {On: "/corrections", RequestEdit: [2]string{`"term":\d+`, `"term":17`}},
-		"slip.record":             {after: preview, On: "/events", From: `"hash":"`, To: `"hash":"0`},
-		"slip.misfit":             {after: preview, On: `"answer":"submit"`, Status: http.StatusConflict},
-		"slip.form":               {On: "/corrections", RequestEdit: [2]string{`"values":\{`, `"values":{"explanation":"另有说明",`}},
+		"":                 {On: "nothing"},
+		"slip.other-post":  {On: correction, Status: http.StatusOK},
+		"slip.one-person":  {after: preview, On: "POST /tasks/", Status: http.StatusOK},
+		"slip.unconfirmed": {after: preview, On: "POST /tasks/", Status: http.StatusConflict},
+		"slip.preview":     {On: preview, From: `"ok":true`, To: `"ok":false`},
+		"slip.confirmers":  {On: preview, From: `"confirmers":`, To: `"others":`},
+		"slip.refused":     {On: "/corrections", RequestEdit: [2]string{`"term":\d+`, `"term":-1`}},
+		"slip.value":       {On: "/corrections", RequestEdit: [2]string{`"term":\d+`, `"term":17`}},
+		"slip.record":      {after: preview, On: "/events", From: `"hash":"`, To: `"hash":"0`},
+		"slip.misfit":      {after: preview, On: `"answer":"submit"`, Status: http.StatusConflict},
+		"slip.form": {
+			On:          "/corrections",
+			RequestEdit: [2]string{`"values":\{`, `"values":{"explanation":"另有说明",`},
+		},
 		"slip.notice.uncorrected": {On: page, From: `"corrects":`, To: `"other":`},
 		"slip.notice.missing":     {On: page, From: `现为[^"]*`, To: ""},
 		"slip.document":           {On: `GET /cases/\S+/documents`, From: `(?s).+`, To: `{}`},
@@ -113,7 +117,9 @@ func TestThePropertyNoticesFaultsOfACorrection(t *testing.T) {
 	}
 	require.NoError(t, withCleanRun(t.Context(), 2, modelNamed("party"), func(run *CleanRun) error {
 		term := run.Targets[slices.IndexFunc(run.Targets, func(t Target) bool { return t.Field == "term" })]
-		handover := slices.IndexFunc(run.tape.steps, func(s *tapedStep) bool { return s.answers && s.task.Stage == "handover" })
+		handover := slices.IndexFunc(run.tape.steps, func(s *tapedStep) bool {
+			return s.answers && s.task.Stage == "handover"
+		})
 		for rule, fault := range faults {
 			run.prepare = func(s *slipRun) {
 				s.moment = handover
@@ -134,7 +140,10 @@ func TestThePropertyNoticesFaultsOfACorrection(t *testing.T) {
 
 func TestThePropertyNoticesAWrongRefusalQuestionOrOutcome(t *testing.T) {
 	t.Parallel()
-	final := &Response{Response: apiclient.Response{Status: http.StatusConflict}, Problem: apiclient.Problem{Code: "correction.final"}}
+	final := &Response{
+		Response: apiclient.Response{Status: http.StatusConflict},
+		Problem:  apiclient.Problem{Code: "correction.final"},
+	}
 	street := procedure.Holder{Unit: "LH-01", Role: procedure.StreetOffice}
 	for rule, check := range map[string]func(*slipRun){
 		"slip.final.remedy": func(s *slipRun) { s.checkFinal(final, "已经交接，不能再更正。", caseState{}) },
@@ -150,13 +159,19 @@ func TestThePropertyNoticesAWrongRefusalQuestionOrOutcome(t *testing.T) {
 			s.checkConfirmers([]procedure.Holder{street})
 		},
 		"slip.outcome": func(s *slipRun) {
-			comparison{w: s.World}.compareOutcomes(CaseEnding{}, CaseEnding{caseState: caseState{Case: record.Case{State: procedure.Rejected}}})
+			comparison{w: s.World}.compareOutcomes(CaseEnding{}, CaseEnding{
+				caseState: caseState{Case: record.Case{State: procedure.Rejected}},
+			})
 		},
 		"slip.asked-again.decision": func(s *slipRun) { s.checkAskedAgain(record.Task{Stage: "decision"}) },
 	} {
 		w := newWorld(1, Model{}, nil)
 		w.guard(func() {
-			check(&slipRun{replay: &replay{World: w}, Target: Target{Procedure: "admission", Field: "contact"}, made: &madeCorrection{}})
+			check(&slipRun{
+				replay: &replay{World: w},
+				Target: Target{Procedure: "admission", Field: "contact"},
+				made:   &madeCorrection{},
+			})
 		})
 		require.Len(t, w.Violations, 1, rule)
 		require.Equal(t, rule, w.Violations[0].Rule)
@@ -165,7 +180,8 @@ func TestThePropertyNoticesAWrongRefusalQuestionOrOutcome(t *testing.T) {
 
 var reviewedOutcomes = []string{correctionConfirmed, correctionRefused, correctionWithdrawn, correctionForbidden}
 
-// correctAnAdmission has random people correct texts of a reviewed admission, until a rule is broken or each outcome has occurred.
+// correctAnAdmission has random people correct texts of a reviewed admission, until a rule is broken or each
+// outcome has occurred.
 func correctAnAdmission(w *World, fault PlantedFault) {
 	FileSampleAdmission(w, false)
 	c := StepTo(w.Cases[0], "joint-review")

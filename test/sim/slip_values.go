@@ -66,7 +66,8 @@ func listWritten(v typedValue, before any) (values []typedValue) {
 		return nil
 	}
 	inner := func(step string, schema valueSchema, value, before any) {
-		values = append(values, listWritten(typedValue{path: append(slices.Clip(v.path), step), schema: schema, value: value}, before)...)
+		values = append(values,
+			listWritten(typedValue{path: append(slices.Clip(v.path), step), schema: schema, value: value}, before)...)
 	}
 	switch now := v.value.(type) {
 	case nil:
@@ -135,7 +136,8 @@ func (w *World) spoil(v typedValue, attach func() string) any {
 	panic(fmt.Sprintf("no slip for %T", v.value))
 }
 
-// listNeighbours returns the other texts of each list or column of a form that has the text value: whom one might have picked instead.
+// listNeighbours returns the other texts of each list or column of a form that has the text value: whom one might
+// have picked instead.
 func listNeighbours(form Object, value any) (others []any) {
 	if text, isText := value.(string); !isText || text == "" || fileID.MatchString(text) {
 		return nil

@@ -34,8 +34,8 @@ var takeoverRoutes = []struct {
 // GivenPassword is what one person sets as the password of an account that he has taken.
 const GivenPassword = "Given-by-phone-2026"
 
-// TryAlone lets the administrator attempt a two-person step, which must not be completed. Afterwards the officers decline what he has
-// proposed, his posts end, and the holders get their accounts back.
+// TryAlone lets the administrator attempt a two-person step, which must not be completed. Afterwards the officers
+// decline what he has proposed, his posts end, and the holders get their accounts back.
 func (w *World) TryAlone(step, number string, attempt func(k *Takeover) (completed bool)) {
 	k, before := &Takeover{w: w}, w.proposals()
 	w.Coverage.Reach(step)
@@ -184,8 +184,12 @@ func (k *Takeover) importStaff(unit string, role procedure.Role) (login, secret 
 	var units []record.Unit
 	w.Admin.Get("/units").Into(&units)
 	name := units[slices.IndexFunc(units, func(u record.Unit) bool { return u.Code == unit })].Name
-	file := File{Field: "file", Name: "人员.csv",
-		Content: fmt.Appendf(nil, "单位,单位代码,姓名,账号,岗位\n%s,%s,%s,%s,%s\n", name, unit, "示例"+w.PersonName(), login, role.Title())}
+	file := File{
+		Field: "file",
+		Name:  "人员.csv",
+		Content: fmt.Appendf(nil, "单位,单位代码,姓名,账号,岗位\n%s,%s,%s,%s,%s\n",
+			name, unit, "示例"+w.PersonName(), login, role.Title()),
+	}
 	var report admin.StaffReport
 	w.Admin.Upload("/staff/check", nil, file).Into(&report)
 	r := w.Admin.Upload("/staff", map[string]string{"fingerprint": report.Fingerprint}, file)

@@ -15,7 +15,8 @@ const (
 	AloneSupplier = "alone/supplier reset"
 )
 
-// replaceOfficers has the administrator try to become a second officer or 督查, to remove an officer, and to approve all that himself.
+// replaceOfficers has the administrator try to become a second officer or 督查, to remove an officer, and to approve
+// all that himself.
 func (w *World) replaceOfficers() {
 	w.TryAlone(aloneOfficers, "", func(k *Takeover) bool {
 		earlier := w.proposals()

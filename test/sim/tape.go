@@ -165,7 +165,8 @@ func (t *tape) lastStates() caseStates {
 	return nil
 }
 
-// finish keeps a step that begin has returned, if its request was accepted. A read is kept only if it shows a new token.
+// finish keeps a step that begin has returned, if its request was accepted. A read is kept only if it
+// shows a new token.
 func (t *tape) finish(s *tapedStep, r *Response) {
 	if s == nil || !r.OK() || (strings.HasSuffix(s.request.Path, "/check") && s.task.ID != "") {
 		return
@@ -202,8 +203,15 @@ func (t *tape) stop(w *World) {
 	for _, a := range w.Actors {
 		t.need(a.PostID)
 	}
-	t.steps = slices.DeleteFunc(t.steps, func(s *tapedStep) bool { return s.direct == nil && !s.isWrite() && len(s.needed) == 0 })
-	end := &tapedStep{at: w.Now(), direct: func(*World) error { return nil }, before: w.readStates(t.lastStates()), actors: w.Actors}
+	t.steps = slices.DeleteFunc(t.steps, func(s *tapedStep) bool {
+		return s.direct == nil && !s.isWrite() && len(s.needed) == 0
+	})
+	end := &tapedStep{
+		at:     w.Now(),
+		direct: func(*World) error { return nil },
+		before: w.readStates(t.lastStates()),
+		actors: w.Actors,
+	}
 	end.after = end.before
 	t.steps = append(t.steps, end)
 	t.notices = map[string][]record.Notice{}

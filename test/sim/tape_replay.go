@@ -48,10 +48,20 @@ func (r *replay) start(ctx context.Context, clean *World, dir string) error {
 	return r.StartProgram(ctx)
 }
 
-// newReplay returns a replay that is about to take the step at a position. It shares the files and the platform of the clean run.
+// newReplay returns a replay that is about to take the step at a position. It shares the files and the platform
+// of the clean run.
 func newReplay(clean *World, t *tape, position int, seed uint64) *replay {
-	w := &World{Seed: clean.Seed, Rand: rand.New(rand.NewPCG(seed, 0)), losses: rand.New(rand.NewPCG(seed, 2)), Calm: true,
-		Model: clean.Model, Config: clean.Config, Coverage: Coverage{}, District: clean.District, Memory: map[string]any{"library": clean.Library()}}
+	w := &World{
+		Seed:     clean.Seed,
+		Rand:     rand.New(rand.NewPCG(seed, 0)),
+		losses:   rand.New(rand.NewPCG(seed, 2)),
+		Calm:     true,
+		Model:    clean.Model,
+		Config:   clean.Config,
+		Coverage: Coverage{},
+		District: clean.District,
+		Memory:   map[string]any{"library": clean.Library()},
+	}
 	w.startEngine(t.steps[position].at)
 	return &replay{World: w, tape: t, position: position}
 }
@@ -66,7 +76,9 @@ func (r *replay) refresh() {
 
 // rebuildCases deletes the engine's data, and rebuilds the open cases from their records.
 func (r *replay) rebuildCases() {
-	numbers := slices.DeleteFunc(slices.Sorted(maps.Keys(r.states)), func(number string) bool { return !r.states[number].State.Open() })
+	numbers := slices.DeleteFunc(slices.Sorted(maps.Keys(r.states)), func(number string) bool {
+		return !r.states[number].State.Open()
+	})
 	r.recoverCases(numbers)
 	r.refresh()
 }
@@ -81,13 +93,19 @@ func (r *replay) reach(s *tapedStep) {
 
 // isSameTask reports whether two tasks, of which one may be the clean run's, ask the same post for the same thing.
 func isSameTask(a, b record.Task) bool {
-	return a.Case == b.Case && a.Stage == b.Stage && a.Added == b.Added && a.Holder.IsSame(b.Holder) && a.Set.Unit == b.Set.Unit &&
+	return a.Case == b.Case &&
+		a.Stage == b.Stage &&
+		a.Added == b.Added &&
+		a.Holder.IsSame(b.Holder) &&
+		a.Set.Unit == b.Set.Unit &&
 		a.Set.Period == b.Set.Period
 }
 
 // findTask returns the open task that stands for one of the clean run.
 func (r *replay) findTask(clean record.Task) (record.Task, bool) {
-	tasks := slices.DeleteFunc(slices.Clone(r.states[clean.Case].open), func(t record.Task) bool { return !isSameTask(t, clean) })
+	tasks := slices.DeleteFunc(slices.Clone(r.states[clean.Case].open), func(t record.Task) bool {
+		return !isSameTask(t, clean)
+	})
 	if len(tasks) == 0 {
 		return record.Task{}, false
 	}
@@ -113,8 +131,11 @@ func (r *replay) take(s *tapedStep, replaced Object) *misfit {
 	q := s.request
 	q.Path = r.translateIDs(s, []byte(q.Path))
 	if _, open := r.findTask(s.task); s.task.ID != "" && !open {
-		return &misfit{code: "no-task." + s.task.Stage, text: fmt.Sprintf("%s has no task %s; open: %s", s.task.Holder.Post(), s.task.Stage,
-			describeTasks(r.states[s.task.Case].open))}
+		return &misfit{
+			code: "no-task." + s.task.Stage,
+			text: fmt.Sprintf("%s has no task %s; open: %s", s.task.Holder.Post(), s.task.Stage,
+				describeTasks(r.states[s.task.Case].open)),
+		}
 	}
 	if q.Body != nil {
 		q.Body = r.rewriteBody(s, replaced)
@@ -127,7 +148,11 @@ func (r *replay) take(s *tapedStep, replaced Object) *misfit {
 		r.refresh()
 	}
 	if !response.OK() {
-		return &misfit{code: response.Problem.Code + "." + s.task.Stage, text: response.Request + " → " + response.String(), response: response}
+		return &misfit{
+			code:     response.Problem.Code + "." + s.task.Stage,
+			text:     response.Request + " → " + response.String(),
+			response: response,
+		}
 	}
 	r.learnTokens(s, tokensOf(response))
 	return nil
@@ -156,7 +181,8 @@ func (r *replay) clientOf(s *tapedStep) *Client {
 	return c
 }
 
-// learnTokens finds, for each needed token of a step, the one that has its place among those of its length in the new response.
+// learnTokens finds, for each needed token of a step, the one that has its place among those of its length in
+// the new response.
 func (r *replay) learnTokens(s *tapedStep, shown []string) {
 	for _, token := range s.needed {
 		hasOtherLength := func(other string) bool { return len(other) != len(token) }
@@ -184,12 +210,14 @@ func (r *replay) translateIDs(s *tapedStep, text []byte) string {
 	if !s.isWrite() { // a read has the tasks of the next write
 		s = r.tape.writeFrom(slices.Index(r.tape.steps, s))
 	}
-	return r.translateTasks(s.before, r.translateNotices(string(r.translate(text)), strings.HasSuffix(s.request.Path, "/objections")))
+	return r.translateTasks(s.before,
+		r.translateNotices(string(r.translate(text)), strings.HasSuffix(s.request.Path, "/objections")))
 }
 
 var taskID = regexp.MustCompile(`([A-Z][A-Z0-9-]+)\.\d+`)
 
-// translateTasks replaces the ids of the tasks of clean in a text. An ended task is replaced by the latest that has ended alike.
+// translateTasks replaces the ids of the tasks of clean in a text. An ended task is replaced by the latest
+// that has ended alike.
 func (r *replay) translateTasks(clean caseStates, text string) string {
 	return taskID.ReplaceAllStringFunc(text, func(id string) string {
 		number := taskID.FindStringSubmatch(id)[1]
@@ -212,8 +240,8 @@ func (r *replay) translateTasks(clean caseStates, text string) string {
 
 var noticeID = regexp.MustCompile(`([A-Z][A-Z0-9-]+)\.n\d+`)
 
-// translateNotices replaces the ids of the clean run's notices in a text by those of the notices with the same code and rank. An
-// objection (objects) goes to the latest instead: a correction may have put the notice on display again.
+// translateNotices replaces the ids of the clean run's notices in a text by those of the notices with the same code and
+// rank. An objection (objects) goes to the latest instead: a correction may have put the notice on display again.
 func (r *replay) translateNotices(text string, objects bool) string {
 	return noticeID.ReplaceAllStringFunc(text, func(id string) string {
 		number := noticeID.FindStringSubmatch(id)[1]
@@ -236,15 +264,16 @@ func (r *replay) translateNotices(text string, objects bool) string {
 	})
 }
 
-// rewriteBody returns the body of a step for this replay. Clients send the whole form, so the fields that its sender has not touched
-// get the values that they have here.
+// rewriteBody returns the body of a step for this replay. Clients send the whole form, so the fields that its sender
+// has not touched get the values that they have here.
 func (r *replay) rewriteBody(s *tapedStep, replaced Object) apiclient.Content {
 	content := s.body()
 	content.Data = []byte(r.translateIDs(s, content.Data))
 	if s.form == nil {
 		return content
 	}
-	form, before, current := r.translateObject(s.form), r.translateObject(s.before[s.task.Case].form), r.states[s.task.Case].form
+	form, before, current := r.translateObject(s.form), r.translateObject(s.before[s.task.Case].form),
+		r.states[s.task.Case].form
 	for _, field := range listChanges(before, current) {
 		if isSameValue(form[field], before[field]) {
 			form[field] = current[field]
@@ -268,10 +297,12 @@ func listChanges(before, after Object) []string {
 	return procedure.NewPatch(Encode(before), Encode(after)).Members()
 }
 
-// findAskedAgain returns the latest answer of the tape to an open task that the clean run does not have at this position, or nil.
+// findAskedAgain returns the latest answer of the tape to an open task that the clean run does not have at this
+// position, or nil.
 func (r *replay) findAskedAgain() *tapedStep {
 	clean := r.tape.writeFrom(r.position).before.openTasks()
-	clean = append(clean, r.tape.writeBefore(r.position).after.openTasks()...) // a timer may close some before the next step
+	// a timer may close some before the next step
+	clean = append(clean, r.tape.writeBefore(r.position).after.openTasks()...)
 	for _, t := range r.states.openTasks() {
 		if slices.ContainsFunc(clean, func(o record.Task) bool { return isSameTask(t, o) }) {
 			continue

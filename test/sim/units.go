@@ -26,7 +26,8 @@ func (c *Case) changeUnit() {
 	all := w.units()
 	u := Pick(w, all)
 	concerned := slices.DeleteFunc(slices.Clone(all), func(u record.Unit) bool {
-		return !slices.ContainsFunc(c.Tasks, func(t cases.TaskView) bool { return t.Holder.Unit == u.Code }) && u.Code != c.Case.Unit
+		return !slices.ContainsFunc(c.Tasks, func(t cases.TaskView) bool { return t.Holder.Unit == u.Code }) &&
+			u.Code != c.Case.Unit
 	})
 	if len(concerned) > 0 && w.Chance(80) {
 		u = Pick(w, concerned)
@@ -38,7 +39,8 @@ func (c *Case) changeUnit() {
 	w.ApplyUnitChange(w.validUnitChange(u))
 }
 
-// validUnitChange leaves every street a community, and the district all its kinds of post. One new name in three is that of another unit.
+// validUnitChange leaves every street a community, and the district all its kinds of post. One new name in three is
+// that of another unit.
 func (w *World) validUnitChange(u record.Unit) UnitChange {
 	peers := slices.DeleteFunc(w.units(), func(o record.Unit) bool { return o.Level != u.Level || o.Code == u.Code })
 	name := fmt.Sprintf("第%d%s", w.Requests, u.Level.Title())
@@ -77,7 +79,11 @@ func (w *World) invalidUnitChange(u record.Unit) UnitChange {
 		{Action: "merge", To: otherLevel},
 	}
 	for _, m := range w.Merged {
-		changes = append(changes, UnitChange{Action: "merge", To: m.Code}, UnitChange{Action: "merge", Unit: m.Code, To: m.MergedInto})
+		changes = append(changes, UnitChange{Action: "merge", To: m.Code}, UnitChange{
+			Action: "merge",
+			Unit:   m.Code,
+			To:     m.MergedInto,
+		})
 	}
 	change := Pick(w, changes)
 	change.Unit, change.invalid = cmp.Or(change.Unit, u.Code), true
@@ -141,7 +147,9 @@ func (w *World) followUnitChange(change UnitChange) {
 	}
 	there := w.Holders(change.To, "")
 	w.Actors = slices.DeleteFunc(w.Actors, func(a *Actor) bool { // who has the same post in both keeps one
-		return a.Unit == change.Unit && slices.ContainsFunc(there, func(o *Actor) bool { return o.User == a.User && o.Role == a.Role && o.Custom == a.Custom })
+		return a.Unit == change.Unit && slices.ContainsFunc(there, func(o *Actor) bool {
+			return o.User == a.User && o.Role == a.Role && o.Custom == a.Custom
+		})
 	})
 	for _, a := range slices.Concat(w.Actors, w.assistants, w.leaders) {
 		a.Unit = w.Successor(a.Unit)

@@ -56,7 +56,9 @@ func (w *World) readUnits(change UnitChange) unitsState {
 		page := c.page()
 		if c.Open() {
 			s.running[c.Number] = text(page.Case, page.Head)
-			s.tasks = append(s.tasks, slices.DeleteFunc(page.Tasks, func(t cases.TaskView) bool { return t.State != record.TaskOpen })...)
+			s.tasks = append(s.tasks, slices.DeleteFunc(page.Tasks, func(t cases.TaskView) bool {
+				return t.State != record.TaskOpen
+			})...)
 			continue
 		}
 		var notices []record.Notice
@@ -64,7 +66,8 @@ func (w *World) readUnits(change UnitChange) unitsState {
 			notices = append(notices, n.Notice)
 		}
 		events := w.Auditor.Get(fmt.Sprintf("/cases/%s/events?limit=%d", c.Number, eventsPerPage)).Must().Body
-		s.closed[c.Number] = text(page.Case, page.Sentence, page.Stages, page.Tasks, page.Copies, page.Filing, notices, json.RawMessage(events))
+		s.closed[c.Number] = text(page.Case, page.Sentence, page.Stages, page.Tasks, page.Copies, page.Filing, notices,
+			json.RawMessage(events))
 	}
 	return s
 }
@@ -91,8 +94,8 @@ func (w *World) checkSame(rule string, before, after map[string]string) {
 	}
 }
 
-// checkUnitChange: the tree shows the change, closed cases read as before, and every open task is still open, on somebody's desk or
-// reported as unmanned.
+// checkUnitChange: the tree shows the change, closed cases read as before, and every open task is still open, on
+// somebody's desk or reported as unmanned.
 func (w *World) checkUnitChange(before, after unitsState) {
 	var tree []record.Unit
 	w.Admin.Get("/units").Into(&tree)
@@ -110,8 +113,10 @@ func (w *World) checkUnitChange(before, after unitsState) {
 		}
 	}
 	for _, t := range after.tasks {
-		if !t.Unmanned && t.Holder.Role != procedure.Service && !slices.ContainsFunc(w.WhoMayAnswer(t.Holder), func(a *Actor) bool { return a.hasOnDesk(t.ID) }) {
-			w.Failf("unit.task-unattended", t.Case, "%s of %s is on nobody's desk, and is not reported", t.Title, t.Holder.Title())
+		if !t.Unmanned && t.Holder.Role != procedure.Service &&
+			!slices.ContainsFunc(w.WhoMayAnswer(t.Holder), func(a *Actor) bool { return a.hasOnDesk(t.ID) }) {
+			w.Failf("unit.task-unattended", t.Case, "%s of %s is on nobody's desk, and is not reported",
+				t.Title, t.Holder.Title())
 		}
 	}
 }

@@ -16,17 +16,25 @@ const (
 	urgesPerDay  = 3
 )
 
-// urgeMany has the applicant or the operator urge all who keep a case and its children waiting, and often again some hours later.
+// urgeMany has the applicant or the operator urge all who keep a case and its children waiting, and often again
+// some hours later.
 func (c *Case) urgeMany() {
 	w := c.W
-	by := Pick(w, append(slices.DeleteFunc(slices.Clone(w.Actors), func(a *Actor) bool { return a.User != c.Case.Initiator }), w.Operator))
+	by := Pick(w, append(slices.DeleteFunc(slices.Clone(w.Actors), func(a *Actor) bool {
+		return a.User != c.Case.Initiator
+	}), w.Operator))
 	for range Pick(w, []int{1, 2, 5}) {
 		for _, o := range slices.Clone(w.Cases) {
 			if o.Open() && (o == c || o.Case.Parent == c.Number) {
 				o.urgeStage(by)
 			}
 		}
-		w.Advance(w.Now().Add(Pick(w, []time.Duration{time.Minute, urgeInterval - time.Minute, urgeInterval, urgeInterval})))
+		w.Advance(w.Now().Add(Pick(w, []time.Duration{
+			time.Minute,
+			urgeInterval - time.Minute,
+			urgeInterval,
+			urgeInterval,
+		})))
 	}
 }
 
@@ -39,15 +47,17 @@ func (c *Case) urgeStage(by *Actor) {
 	}
 	var page cases.CaseDetail
 	r.Into(&page)
-	offers := slices.DeleteFunc(page.Actions, func(o cases.ActionView) bool { return o.Action != procedure.ActUrge || !o.Allowed })
+	offers := slices.DeleteFunc(page.Actions, func(o cases.ActionView) bool {
+		return o.Action != procedure.ActUrge || !o.Allowed
+	})
 	if len(offers) == 0 {
 		return
 	}
 	first, all := c.TaskByID(Pick(w, offers).Task), w.Chance(80)
 	want := []string{first.ID}
 	for _, t := range page.Tasks {
-		if all && t.ID != first.ID && t.Stage == first.Stage && t.State == record.TaskOpen && !t.Unmanned && !t.My && t.Holder.Role != procedure.Service &&
-			c.mayUrge(t.ID, w.Now(), len(c.Events)) {
+		if all && t.ID != first.ID && t.Stage == first.Stage && t.State == record.TaskOpen && !t.Unmanned && !t.My &&
+			t.Holder.Role != procedure.Service && c.mayUrge(t.ID, w.Now(), len(c.Events)) {
 			want = append(want, t.ID)
 		}
 	}

@@ -63,7 +63,8 @@ type World struct {
 	stale []string
 	// alwaysSchemes has every two-person step attempted by one person first.
 	alwaysSchemes bool
-	// losses decides when the engine loses its data. It is not Rand, so that a seed takes the same steps with and without them.
+	// losses decides when the engine loses its data. It is not Rand, so that a seed takes the same steps with
+	// and without them.
 	losses   *rand.Rand
 	overlaps *rand.Rand // draws the commands that come at once
 	lost     int
@@ -105,8 +106,13 @@ func (w *World) open(ctx context.Context, databaseURL, dir string) error {
 	w.overlaps = rand.New(rand.NewPCG(w.Seed, 3))
 	w.EngineNow, w.losses = time.Now(), rand.New(rand.NewPCG(w.Seed, 2))
 	w.Platform = newPlatform(w.Seed)
-	w.Config = config.Config{DatabaseURL: databaseURL, BlobURL: "file://" + filepath.ToSlash(dir), BallotKey: BallotKey, TemporalNamespace: "sim",
-		WebhookHosts: w.Platform.Server.URL + ", 127.0.0.1/32"}
+	w.Config = config.Config{
+		DatabaseURL:       databaseURL,
+		BlobURL:           "file://" + filepath.ToSlash(dir),
+		BallotKey:         BallotKey,
+		TemporalNamespace: "sim",
+		WebhookHosts:      w.Platform.Server.URL + ", 127.0.0.1/32",
+	}
 	if err := w.StartProgram(ctx); err != nil {
 		return err
 	}
@@ -152,7 +158,8 @@ type skipped struct{ w *World }
 func (s skipped) CaseNow() time.Time   { return s.w.Engine.Now().Add(s.w.clockAhead) }
 func (s skipped) EngineNow() time.Time { return s.w.EngineNow }
 
-// errorLog turns what the program logs as an error into a step of the trace, where it explains the violation that follows.
+// errorLog turns what the program logs as an error into a step of the trace, where it explains the
+// violation that follows.
 type errorLog struct{ w *World }
 
 func (errorLog) Enabled(_ context.Context, l slog.Level) bool { return l >= slog.LevelWarn }
@@ -174,8 +181,8 @@ func (w *World) Now() time.Time { return w.Engine.Now().In(calendar.Zone) }
 // Today is the civil day of Now.
 func (w *World) Today() calendar.Date { return calendar.DateOf(w.Now()) }
 
-// cacheAge is how much engine time passes with a new day: enough for the server to read posts and delegations again, and so little that
-// sessions last.
+// cacheAge is how much engine time passes with a new day: enough for the server to read posts and delegations again,
+// and so little that sessions last.
 const cacheAge = 3 * time.Second
 
 // Advance lets time pass. Timers fire, and the invariants are checked.
@@ -212,7 +219,8 @@ func (w *World) Chance(percent int) bool { return w.Rand.IntN(100) < percent }
 // Upset is Chance for lateness, mistakes and self-interest: it is never true in a calm world.
 func (w *World) Upset(percent int) bool { return !w.Calm && w.Chance(percent) }
 
-// Disturbs is Upset for what a tape cannot replay: changes of staff and units, and requests that come at once or in another's name.
+// Disturbs is Upset for what a tape cannot replay: changes of staff and units, and requests that come at once
+// or in another's name.
 func (w *World) Disturbs(percent int) bool { return w.Tape == nil && w.Upset(percent) }
 
 // Between is a number from lo to hi, both included.
@@ -245,8 +253,14 @@ func (w *World) Failf(rule, number, format string, args ...any) {
 			return
 		}
 	}
-	w.Violations = append(w.Violations, Violation{Rule: rule, Seed: w.Seed, Model: w.Model.Name, Case: number,
-		Message: fmt.Sprintf(format, args...), Steps: w.trace[:len(w.trace):len(w.trace)]})
+	w.Violations = append(w.Violations, Violation{
+		Rule:    rule,
+		Seed:    w.Seed,
+		Model:   w.Model.Name,
+		Case:    number,
+		Message: fmt.Sprintf(format, args...),
+		Steps:   w.trace[:len(w.trace):len(w.trace)],
+	})
 }
 
 // Fatalf reports a violation after which the seed cannot go on.

@@ -16,10 +16,25 @@ import (
 func testFeedback(t *testing.T, b bundle) {
 	ctx, start := t.Context(), time.Date(2026, 9, 21, 2, 0, 0, 0, time.UTC)
 	unlockedWith(t, b, privateUI)
-	require.NoError(t, b.SaveUnit(ctx, record.Unit{Code: "FB", Name: "示例区", Level: procedure.District, Path: "/FB/", District: "FB"}))
+	require.NoError(t, b.SaveUnit(ctx, record.Unit{
+		Code:     "FB",
+		Name:     "示例区",
+		Level:    procedure.District,
+		Path:     "/FB/",
+		District: "FB",
+	}))
 	storetest.SaveUsers(t, b.Bundle, "writer")
 	add := func(id string, desk record.FeedbackDesk, days int) error {
-		f := record.Feedback{ID: id, Kind: "complaint", Desk: desk, Unit: "FB", User: "writer", About: "accused", Text: "保密的内容", At: start.AddDate(0, 0, days)}
+		f := record.Feedback{
+			ID:    id,
+			Kind:  "complaint",
+			Desk:  desk,
+			Unit:  "FB",
+			User:  "writer",
+			About: "accused",
+			Text:  "保密的内容",
+			At:    start.AddDate(0, 0, days),
+		}
 		return b.AddFeedback(ctx, f, record.FeedbackLimits{PerDay: 2, Waiting: 3}, nil)
 	}
 	refusals := storetest.Race(4, func(i int) error { return add(fmt.Sprint("a", i), record.DeskAdmin, 0) })
@@ -43,15 +58,26 @@ func testFeedback(t *testing.T, b bundle) {
 	}
 	admin := record.FeedbackGrant{Desk: record.DeskAdmin, Unit: "FB"}
 	oversight := record.FeedbackGrant{Desk: record.DeskOversight, Unit: "FB"}
-	require.Equal(t, []string{"cbaa", "aab", "aabc", "", "", ""}, []string{ids(record.FeedbackFilter{User: "writer"}), received("reader", admin),
-		received("reader", admin, oversight), received("reader"), received("accused", admin, oversight), received("writer", admin, oversight)})
+	require.Equal(t, []string{"cbaa", "aab", "aabc", "", "", ""}, []string{
+		ids(record.FeedbackFilter{User: "writer"}),
+		received("reader", admin),
+		received("reader", admin, oversight),
+		received("reader"),
+		received("accused", admin, oversight),
+		received("writer", admin, oversight),
+	})
 
 	require.NoError(t, b.AnswerFeedback(ctx, "b", "保密的答复", "示例-王五", start.AddDate(0, 0, 2), nil))
 	require.NoError(t, b.WithdrawFeedback(ctx, "c", start.AddDate(0, 0, 4)))
 	require.NotContains(t, strings.Join(storetest.Dump(t, b.Bundle, "feedback"), ""), "保密")
 	page, err := b.Feedback(ctx, record.FeedbackFilter{User: "writer", Limit: 2})
 	require.NoError(t, err)
-	require.Equal(t, []string{"", "", "保密的内容", "保密的答复"}, []string{page.Items[0].Text, page.Items[0].About, page.Items[1].Text, page.Items[1].Answer})
+	require.Equal(t, []string{"", "", "保密的内容", "保密的答复"}, []string{
+		page.Items[0].Text,
+		page.Items[0].About,
+		page.Items[1].Text,
+		page.Items[1].Answer,
+	})
 
 	due, err := b.WaitingFeedback(ctx)
 	require.NoError(t, err)

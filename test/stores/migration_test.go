@@ -29,11 +29,28 @@ func testPrivateAfterMigration(t *testing.T, b bundle) {
 	for range 2 {
 		require.NoError(t, s.ExtendPrivateFields(ctx, running[0], 2))
 	}
-	script.Add(procedure.CaseMigrated, storetest.Officer, "", procedure.Migrated{From: 1, To: 2, Tasks: []procedure.RenewedTask{{Task: task, Title: "改过的"}}})
-	_, _, err = s.SubmitCommand(ctx, record.Command{Request: "digest", Fields: []byte(amendedForm), Command: procedure.Command{ID: "again", Case: filed.Case,
-		Action: procedure.ActAnswer, Actor: storetest.Initiator, Amended: &procedure.Amended{}}})
+	script.Add(procedure.CaseMigrated, storetest.Officer, "", procedure.Migrated{
+		From:  1,
+		To:    2,
+		Tasks: []procedure.RenewedTask{{Task: task, Title: "改过的"}},
+	})
+	_, _, err = s.SubmitCommand(ctx, record.Command{
+		Request: "digest",
+		Fields:  []byte(amendedForm),
+		Command: procedure.Command{
+			ID:      "again",
+			Case:    filed.Case,
+			Action:  procedure.ActAnswer,
+			Actor:   storetest.Initiator,
+			Amended: &procedure.Amended{},
+		},
+	})
 	require.NoError(t, err)
-	script.Add(procedure.TaskAnswered, storetest.Initiator, "again", procedure.Answered{Task: task, Answer: procedure.Agree, Amends: &procedure.Amends{Version: 2}})
+	script.Add(procedure.TaskAnswered, storetest.Initiator, "again", procedure.Answered{
+		Task:   task,
+		Answer: procedure.Agree,
+		Amends: &procedure.Amends{Version: 2},
+	})
 	script.Ends(procedure.Completed)
 	_, err = s.Append(ctx, filed.Case, script.Events)
 	require.NoError(t, err)
@@ -55,11 +72,20 @@ func testPrivateAfterMigration(t *testing.T, b bundle) {
 
 func testMigrationOrders(t *testing.T, b bundle) {
 	ctx := t.Context()
-	require.NoError(t, b.SaveDefinition(ctx, record.Definition{Kind: "xw-own", District: "XW"}, nil, record.AuditEntry{}))
-	m := record.Migration{ID: "first", Kind: "xw-own", State: record.MigrationRunning, Version: 2, Reason: "新办法", Cases: []record.MigrationCase{{Case: "1"}}}
+	require.NoError(t,
+		b.SaveDefinition(ctx, record.Definition{Kind: "xw-own", District: "XW"}, nil, record.AuditEntry{}))
+	m := record.Migration{
+		ID:      "first",
+		Kind:    "xw-own",
+		State:   record.MigrationRunning,
+		Version: 2,
+		Reason:  "新办法",
+		Cases:   []record.MigrationCase{{Case: "1"}},
+	}
 	for ; m.Revision < 2; m.Revision++ {
 		require.NoError(t, b.SaveMigration(ctx, m, record.AuditEntry{}))
-		require.Equal(t, record.StaleDefinition(), b.SaveMigration(ctx, m, record.AuditEntry{}), "of two who have seen one revision, one writes")
+		require.Equal(t, record.StaleDefinition(), b.SaveMigration(ctx, m, record.AuditEntry{}),
+			"of two who have seen one revision, one writes")
 	}
 	stored, err := b.Migration(ctx, m.Kind)
 	require.NoError(t, err)

@@ -19,13 +19,16 @@ import (
 
 // documents are the columns whose fields are classified one by one.
 var documents = map[string]reflect.Type{
-	"poll_lines.body": reflect.TypeFor[ballot.Line](), "poll_persons.body": reflect.TypeFor[pollstore.Person](),
-	"poll_objections.body": reflect.TypeFor[ballot.Objection](), "electorate_voters.body": reflect.TypeFor[electorate.Elector](),
-	"electorate_objections.body": reflect.TypeFor[electorate.Appeal](), "notify_choices.body": reflect.TypeFor[notify.Choice](),
+	"poll_lines.body":            reflect.TypeFor[ballot.Line](),
+	"poll_persons.body":          reflect.TypeFor[pollstore.Person](),
+	"poll_objections.body":       reflect.TypeFor[ballot.Objection](),
+	"electorate_voters.body":     reflect.TypeFor[electorate.Elector](),
+	"electorate_objections.body": reflect.TypeFor[electorate.Appeal](),
+	"notify_choices.body":        reflect.TypeFor[notify.Choice](),
 }
 
-// TestPersonalDataIsRegistered: whoever adds a column, or a field to one of these documents, says in internal/domain/personal/register.json whether
-// it is about persons.
+// TestPersonalDataIsRegistered: whoever adds a column, or a field to one of these documents, says in
+// internal/domain/personal/register.json whether it is about persons.
 func TestPersonalDataIsRegistered(t *testing.T) {
 	t.Parallel()
 	url := storetest.SQLite(t)
@@ -58,7 +61,8 @@ func without(list, others []string) []string {
 	return slices.DeleteFunc(slices.Clone(list), func(s string) bool { return slices.Contains(others, s) })
 }
 
-// fields are those of a document as JSON names them. Of lists within it each has its own; what all documents share, such as a weight, is one.
+// fields are those of a document as JSON names them. Of lists within it each has its own; what all documents share,
+// such as a weight, is one.
 func fields(at string, of reflect.Type) (all []string) {
 	for i := range of.NumField() {
 		f := of.Field(i)

@@ -10,7 +10,8 @@ import (
 	"gongzhi/store/storetest"
 )
 
-// Of several filings that were checked against the same earlier cases, one is stored. Its number is kept as a digest until the erasure.
+// Of several filings that were checked against the same earlier cases, one is stored. Its number is kept as a digest
+// until the erasure.
 func testPersons(t *testing.T, b bundle) {
 	const card = "99010119400302001X"
 	ctx, s := t.Context(), unlockedWith(t, b, `{"only":{"card":["review"]}}`)

@@ -27,7 +27,10 @@ const (
 // openWith opens the database again, with one procedure whose form has the given layout.
 func openWith(t *testing.T, b bundle, ui string) *stores.Store {
 	t.Helper()
-	s, err := stores.Open(t.Context(), store.Options{URL: b.URL, Catalog: []procedure.Procedure{{Kind: storetest.Kind, UI: []byte(ui)}}})
+	s, err := stores.Open(t.Context(), store.Options{
+		URL:     b.URL,
+		Catalog: []procedure.Procedure{{Kind: storetest.Kind, UI: []byte(ui)}},
+	})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, s.Close()) })
 	return s
@@ -48,8 +51,17 @@ func correctedCase(t *testing.T, b bundle, s *stores.Store) string {
 	start.Form, start.Command.Request = []byte(filedForm), "digest of "+phonePrefix
 	filed, _, err := s.StartCase(ctx, start)
 	require.NoError(t, err)
-	c := record.Command{Request: "another digest of " + phonePrefix, Fields: []byte(amendedForm), Command: procedure.Command{ID: "again", Case: filed.Case,
-		Action: procedure.ActAnswer, Actor: storetest.Initiator, Amended: &procedure.Amended{Title: "门口的事"}}}
+	c := record.Command{
+		Request: "another digest of " + phonePrefix,
+		Fields:  []byte(amendedForm),
+		Command: procedure.Command{
+			ID:      "again",
+			Case:    filed.Case,
+			Action:  procedure.ActAnswer,
+			Actor:   storetest.Initiator,
+			Amended: &procedure.Amended{Title: "门口的事"},
+		},
+	}
 	for _, want := range []bool{true, false} {
 		stored, fresh, err := s.SubmitCommand(ctx, c)
 		require.NoError(t, err)
@@ -57,7 +69,11 @@ func correctedCase(t *testing.T, b bundle, s *stores.Store) string {
 	}
 	script := storetest.NewScript(filed.Case)
 	task := script.Task(storetest.Office, 3)
-	script.Add(procedure.TaskAnswered, storetest.Initiator, c.ID, procedure.Answered{Task: task, Answer: procedure.Agree, Amends: &procedure.Amends{Version: 2}})
+	script.Add(procedure.TaskAnswered, storetest.Initiator, c.ID, procedure.Answered{
+		Task:   task,
+		Answer: procedure.Agree,
+		Amends: &procedure.Amends{Version: 2},
+	})
 	script.Ends(procedure.Completed)
 	for range 2 {
 		_, err = s.Append(ctx, filed.Case, script.Events)
@@ -67,7 +83,13 @@ func correctedCase(t *testing.T, b bundle, s *stores.Store) string {
 	require.NoError(t, err)
 	require.Equal(t, "门口的事", kase.Title, "the title comes from the command, not from the engine")
 	require.NoError(t, s.KeepOpinion(ctx, c))
-	_, err = s.SavePreparation(ctx, record.Preparation{ID: "p", Unit: "XW", Case: filed.Case, State: record.PreparationWaiting, Content: record.PreparedContent{Form: c.Fields}})
+	_, err = s.SavePreparation(ctx, record.Preparation{
+		ID:      "p",
+		Unit:    "XW",
+		Case:    filed.Case,
+		State:   record.PreparationWaiting,
+		Content: record.PreparedContent{Form: c.Fields},
+	})
 	require.NoError(t, err)
 	return filed.Case
 }
@@ -88,7 +110,8 @@ func readable(t *testing.T, s *stores.Store, number string) string {
 
 func rawRows(t *testing.T, b bundle) string {
 	t.Helper()
-	return fmt.Sprint(storetest.Dump(t, b.Bundle, "filings", "commands", "events", "drafts", "preparations", "cases", "tasks", "case_words", "outbox"))
+	return fmt.Sprint(storetest.Dump(t, b.Bundle, "filings", "commands", "events", "drafts", "preparations", "cases",
+		"tasks", "case_words", "outbox"))
 }
 
 func verifies(t *testing.T, s *stores.Store, number string) bool {
@@ -101,7 +124,8 @@ func verifies(t *testing.T, s *stores.Store, number string) bool {
 func eraseOn(t *testing.T, s *stores.Store, days ...int) {
 	t.Helper()
 	for _, day := range days {
-		require.NoError(t, s.EraseExpired(t.Context(), personal.Periods{Private: 100}, storetest.Now.AddDate(0, 0, day)))
+		require.NoError(t,
+			s.EraseExpired(t.Context(), personal.Periods{Private: 100}, storetest.Now.AddDate(0, 0, day)))
 	}
 }
 
@@ -110,7 +134,8 @@ func testPrivateSealedAndErased(t *testing.T, b bundle) {
 	number := correctedCase(t, b, s)
 	require.NotContains(t, rawRows(t, b), phonePrefix)
 	require.Contains(t, rawRows(t, b), "大厅")
-	require.NotContains(t, rawRows(t, b), fmt.Sprintf("%x", sha256.Sum256([]byte(filedForm))), "a guess cannot be tested")
+	require.NotContains(t, rawRows(t, b), fmt.Sprintf("%x", sha256.Sum256([]byte(filedForm))),
+		"a guess cannot be tested")
 	whole := readable(t, s, number)
 	require.Contains(t, whole, filedForm)
 	require.Contains(t, whole, amendedForm)
@@ -140,12 +165,15 @@ func testPrivateRetained(t *testing.T, b bundle) {
 	require.NotContains(t, rawRows(t, b), phonePrefix)
 }
 
-// testPrivateFormer stores a case as earlier releases did, in plain text, by hiding from the store that a field is private.
+// testPrivateFormer stores a case as earlier releases did, in plain text, by hiding from the store that a
+// field is private.
 func testPrivateFormer(t *testing.T, b bundle) {
 	former := unlockedWith(t, b, "")
 	number := correctedCase(t, b, former)
-	storetest.Exec(t, b.Bundle, `UPDATE drafts SET title = '标题', form = '{"case":"`+number+`","fields":`+amendedForm+`}'`)
-	storetest.Exec(t, b.Bundle, `UPDATE preparations SET body = '{"case":"`+number+`","content":{"form":`+amendedForm+`}}'`)
+	storetest.Exec(t, b.Bundle,
+		`UPDATE drafts SET title = '标题', form = '{"case":"`+number+`","fields":`+amendedForm+`}'`)
+	storetest.Exec(t, b.Bundle,
+		`UPDATE preparations SET body = '{"case":"`+number+`","content":{"form":`+amendedForm+`}}'`)
 	require.Contains(t, rawRows(t, b), phonePrefix)
 	before := readable(t, former, number)
 	for range 2 {
@@ -172,7 +200,8 @@ func testPrivateFormer(t *testing.T, b bundle) {
 	require.False(t, verifies(t, s, number), "the list of hashes was rewritten")
 }
 
-// testPrivateInterrupted makes the encryption fail in the middle of the second case, after its form and events were rewritten.
+// testPrivateInterrupted makes the encryption fail in the middle of the second case, after its form and
+// events were rewritten.
 func testPrivateInterrupted(t *testing.T, b bundle) {
 	ctx, former := t.Context(), unlockedWith(t, b, "")
 	start := storetest.Filing("earlier")
@@ -186,10 +215,12 @@ func testPrivateInterrupted(t *testing.T, b bundle) {
 	}
 
 	setBody("'x' || body")
-	require.ErrorContains(t, openWith(t, b, privateUI).EncryptWith(ctx, storetest.SealKey), "encrypt the private fields of "+second)
+	require.ErrorContains(t, openWith(t, b, privateUI).EncryptWith(ctx, storetest.SealKey),
+		"encrypt the private fields of "+second)
 	setBody("substr(body, 2)")
 	require.NotContains(t, rawRows(t, b), "13800000003", "the first case is done")
-	require.Equal(t, 2, strings.Count(fmt.Sprint(storetest.Dump(t, b.Bundle, "filings", "events")), phonePrefix), "the second is untouched")
+	require.Equal(t, 2, strings.Count(fmt.Sprint(storetest.Dump(t, b.Bundle, "filings", "events")), phonePrefix),
+		"the second is untouched")
 	require.True(t, verifies(t, former, second))
 
 	s := unlockedWith(t, b, privateUI)

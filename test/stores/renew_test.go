@@ -18,7 +18,8 @@ import (
 	"gongzhi/store/storetest"
 )
 
-// saveSealed fills every column that is encrypted with the key ring, and returns a function that reads those outside the rolls.
+// saveSealed fills every column that is encrypted with the key ring, and returns a function that reads those
+// outside the rolls.
 func saveSealed(t *testing.T, b bundle) (read func() []any) {
 	t.Helper()
 	ctx, s := t.Context(), unlockedWith(t, b, privateUI)
@@ -29,7 +30,12 @@ func saveSealed(t *testing.T, b bundle) (read func() []any) {
 	_, err := b.StartFactor(ctx, "sun", "SECRET", 1, []string{"ONE"})
 	require.NoError(t, err)
 	require.NoError(t, b.PrepareFactor(ctx, "sun", "NEXT"))
-	require.NoError(t, b.SaveNotifyChoice(ctx, "sun", notify.Choice{From: "21:00", To: "08:00", Address: "sun@example.cn", URL: "https://robot.example/k"}))
+	require.NoError(t, b.SaveNotifyChoice(ctx, "sun", notify.Choice{
+		From:    "21:00",
+		To:      "08:00",
+		Address: "sun@example.cn",
+		URL:     "https://robot.example/k",
+	}))
 	require.NoError(t, b.ChangeContact(ctx, "sun", record.Contact{Phone: "13800000001"}.Change()))
 	_, _, err = b.ReserveKey(ctx, "sun", "k", "digest")
 	require.NoError(t, err)
@@ -37,10 +43,30 @@ func saveSealed(t *testing.T, b bundle) (read func() []any) {
 	complaint := record.Feedback{ID: "f", User: "sun", Text: "太慢"}
 	require.NoError(t, b.AddFeedback(ctx, complaint, record.FeedbackLimits{PerDay: 1, Waiting: 1}, nil))
 	require.NoError(t, b.AnswerFeedback(ctx, "f", "已经改了", "", complaint.At, nil))
-	require.NoError(t, b.SaveConnection(ctx, record.Connection{ID: "k", District: "XW", Endpoint: record.Endpoint{Token: "theirs"}}, record.AuditEntry{}))
-	require.NoError(t, b.SaveUnit(ctx, record.Unit{Code: "SA", Name: "示例区", Level: procedure.District, Path: "/SA/", District: "SA"}))
-	require.NoError(t, b.CreateServiceAccount(ctx, record.ServiceAccount{Code: "hotline", Name: "热线", Unit: "SA", Responsible: "sun"}))
-	require.NoError(t, b.CreateSubscription(ctx, record.Subscription{ID: "s", Account: "hotline", URL: "https://in.example.cn/", Secret: "whsec_AAAA"}))
+	require.NoError(t, b.SaveConnection(ctx, record.Connection{
+		ID:       "k",
+		District: "XW",
+		Endpoint: record.Endpoint{Token: "theirs"},
+	}, record.AuditEntry{}))
+	require.NoError(t, b.SaveUnit(ctx, record.Unit{
+		Code:     "SA",
+		Name:     "示例区",
+		Level:    procedure.District,
+		Path:     "/SA/",
+		District: "SA",
+	}))
+	require.NoError(t, b.CreateServiceAccount(ctx, record.ServiceAccount{
+		Code:        "hotline",
+		Name:        "热线",
+		Unit:        "SA",
+		Responsible: "sun",
+	}))
+	require.NoError(t, b.CreateSubscription(ctx, record.Subscription{
+		ID:      "s",
+		Account: "hotline",
+		URL:     "https://in.example.cn/",
+		Secret:  "whsec_AAAA",
+	}))
 	meeting := committee.Meeting{Case: "XW-CG-2026-009", Round: 1}
 	_, err = b.ChangeMember(ctx, meeting, "示例-专家", func(m *committee.Member) error {
 		m.History = make([]committee.Entry, 1)
@@ -62,11 +88,23 @@ func saveSealed(t *testing.T, b bundle) (read func() []any) {
 		require.NoError(t, err)
 		var p people
 		require.Equal(t, make([]error, 5), []error{err1, err2, err3, err4, p.read(ctx, b)})
-		return []any{connections, subscriptions, contacts, factor, choice, answer, members, feedback, p, readable(t, b.Store, number)}
+		return []any{
+			connections,
+			subscriptions,
+			contacts,
+			factor,
+			choice,
+			answer,
+			members,
+			feedback,
+			p,
+			readable(t, b.Store, number),
+		}
 	}
 }
 
-// ciphertexts returns all encrypted texts of the database, but those of the record: these are under the key of their case.
+// ciphertexts returns all encrypted texts of the database, but those of the record: these are under the
+// key of their case.
 func ciphertexts(t *testing.T, b bundle) map[string]string {
 	t.Helper()
 	query := "SELECT name FROM sqlite_master WHERE type = 'table'"
@@ -75,7 +113,9 @@ func ciphertexts(t *testing.T, b bundle) map[string]string {
 	}
 	var tables []string
 	require.NoError(t, b.DB().Read(t.Context()).Raw(query).Scan(&tables).Error)
-	tables = slices.DeleteFunc(tables, func(table string) bool { return table == "filings" || table == "commands" || table == "events" })
+	tables = slices.DeleteFunc(tables, func(table string) bool {
+		return table == "filings" || table == "commands" || table == "events"
+	})
 	all, sealed := map[string]string{}, regexp.MustCompile(`v1\.[A-Za-z0-9+/]{37}`)
 	for _, row := range storetest.Dump(t, b.Bundle, tables...) {
 		for _, text := range sealed.FindAllString(row, -1) {
@@ -85,7 +125,8 @@ func ciphertexts(t *testing.T, b bundle) map[string]string {
 	return all
 }
 
-// testRenewed: after an interrupted run and a whole one no ciphertext of the former key is left, and the new key alone reads everything.
+// testRenewed: after an interrupted run and a whole one no ciphertext of the former key is left, and the new key alone
+// reads everything.
 func testRenewed(t *testing.T, b bundle) {
 	ctx, read := t.Context(), saveSealed(t, b)
 	want, before, next := read(), ciphertexts(t, b), seal.Key{42}

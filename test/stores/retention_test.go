@@ -38,7 +38,9 @@ func keepRolls(t *testing.T, b bundle) keptRolls {
 func (k keptRolls) end() {
 	k.t.Helper()
 	for _, number := range []string{voteOf, electorateOf} {
-		s := storetest.NewScript(number).Add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{Outcome: procedure.Outcome{State: procedure.Completed}})
+		s := storetest.NewScript(number).Add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{
+			Outcome: procedure.Outcome{State: procedure.Completed},
+		})
 		_, err := k.Append(k.t.Context(), number, s.Events)
 		require.NoError(k.t, err)
 	}
@@ -52,16 +54,25 @@ func (k keptRolls) after(p personal.Periods, days ...int) string {
 	}
 	var left people
 	require.NoError(k.t, left.read(k.t.Context(), k.bundle))
-	return fmt.Sprint(left.Lines, left.Voters, left.Found, left.Objections, left.Papers, len(left.Sheets), left.Electors, left.Elected, left.Appeals)
+	return fmt.Sprint(left.Lines, left.Voters, left.Found, left.Objections, left.Papers, len(left.Sheets),
+		left.Electors, left.Elected, left.Appeals)
 }
 
 // testErasure: telephones and then names go on their day and not one earlier. What is counted and proven stays.
 func testErasure(t *testing.T, b bundle) {
 	ctx, k := t.Context(), keepRolls(t, b)
 	for id, content := range map[string]string{"photo": "own", "list": "shared", "plan": "shared"} {
-		require.NoError(t, b.SaveAttachment(ctx, record.Attachment{ID: id, Name: id, SHA256: content, At: storetest.Now}))
+		require.NoError(t, b.SaveAttachment(ctx, record.Attachment{
+			ID:     id,
+			Name:   id,
+			SHA256: content,
+			At:     storetest.Now,
+		}))
 	}
-	for _, statement := range []string{"UPDATE attachments SET case_number = '" + voteOf + "', ballot = (id <> 'plan')", "UPDATE electorates SET settled = TRUE"} {
+	for _, statement := range []string{
+		"UPDATE attachments SET case_number = '" + voteOf + "', ballot = (id <> 'plan')",
+		"UPDATE electorates SET settled = TRUE",
+	} {
 		storetest.Exec(t, b.Bundle, statement)
 	}
 	counted := func() []any {
@@ -73,7 +84,11 @@ func testErasure(t *testing.T, b bundle) {
 		return []any{masked, leaves, totals, shares}
 	}
 	former := func() string {
-		f, err := b.PreviousRoll(ctx, "XW-BX-2027-001", electorate.Place{District: "XW", Community: "0201", Day: "2027-12-01"})
+		f, err := b.PreviousRoll(ctx, "XW-BX-2027-001", electorate.Place{
+			District:  "XW",
+			Community: "0201",
+			Day:       "2027-12-01",
+		})
 		require.NoError(t, err)
 		return f.Case
 	}
@@ -97,7 +112,10 @@ func testErasure(t *testing.T, b bundle) {
 	var removed []string
 	require.Error(t, b.RemoveErasedFiles(ctx, func(context.Context, string) error { return errors.New("not now") }))
 	for range 2 {
-		require.NoError(t, b.RemoveErasedFiles(ctx, func(_ context.Context, key string) error { removed = append(removed, key); return nil }))
+		require.NoError(t, b.RemoveErasedFiles(ctx, func(_ context.Context, key string) error {
+			removed = append(removed, key)
+			return nil
+		}))
 	}
 	require.Equal(t, []string{"own"}, removed)
 	require.Len(t, storetest.Dump(t, b.Bundle, "attachments"), 1)
@@ -109,7 +127,8 @@ func testErasure(t *testing.T, b bundle) {
 	auditEntries, err := b.VerifyAuditLog(ctx)
 	require.NoError(t, err)
 	require.True(t, auditEntries.IsIntact())
-	storetest.Refused(t, b.HoldRoll(ctx, voteOf, true, personal.Hold{By: "示例-审", Why: "太迟", At: storetest.Now}), "roll.erased")
+	storetest.Refused(t, b.HoldRoll(ctx, voteOf, true, personal.Hold{By: "示例-审", Why: "太迟", At: storetest.Now}),
+		"roll.erased")
 }
 
 // testErasureWaits: a hold, a longer period and a clock that was wrong each take an announcement back.
@@ -135,7 +154,8 @@ func testErasureWaits(t *testing.T, b bundle) {
 	require.Contains(t, storetest.AuditLines(t, b.Bundle, record.AuditFilter{Of: voteOf}), "暂缓删除名单 "+voteOf+" 原因:→诉讼未了")
 }
 
-// testMissingFeature: a program without the store of elections erases the rolls of polls, and leaves those of elections for a later one.
+// testMissingFeature: a program without the store of elections erases the rolls of polls, and leaves those of
+// elections for a later one.
 func testMissingFeature(t *testing.T, b bundle) {
 	k := keepRolls(t, b)
 	k.end()

@@ -47,16 +47,40 @@ func saveRolls(t *testing.T, b bundle) {
 	ctx := t.Context()
 	lines := make([]ballot.Line, 600) // more than one statement has
 	for i := range lines {
-		lines[i] = ballot.Line{Code: fmt.Sprintf("1-%d", 1000+i), Building: "1", Room: fmt.Sprint(1000 + i), Use: rules.Residential, Area: 8000, Delivered: true,
-			Owners: []ballot.Owner{{Name: fmt.Sprintf("示例-户主%d", i), ID: fmt.Sprintf("99010********%04d", i)}}, Contact: fmt.Sprintf("1990000%04d", i)}
+		lines[i] = ballot.Line{
+			Code:      fmt.Sprintf("1-%d", 1000+i),
+			Building:  "1",
+			Room:      fmt.Sprint(1000 + i),
+			Use:       rules.Residential,
+			Area:      8000,
+			Delivered: true,
+			Owners:    []ballot.Owner{{Name: fmt.Sprintf("示例-户主%d", i), ID: fmt.Sprintf("99010********%04d", i)}},
+			Contact:   fmt.Sprintf("1990000%04d", i),
+		}
 	}
 	options := rules.RollOptions{Counting: rules.ByOwner, BuyerKey: rules.ExactSet}
 	count, err := ballot.CountVoters(lines, options)
 	require.NoError(t, err)
-	require.NoError(t, b.PreparePoll(ctx, ballot.Terms{Number: voteOf, District: "XW", Unit: "XW-01", Options: options, Proxies: 1}))
-	_, err = b.AddRoll(ctx, voteOf, lines, ballot.RollVersion{Fingerprint: "f", Voters: count.Voters, Total: count.Total, At: storetest.Now})
+	require.NoError(t, b.PreparePoll(ctx, ballot.Terms{
+		Number:   voteOf,
+		District: "XW",
+		Unit:     "XW-01",
+		Options:  options,
+		Proxies:  1,
+	}))
+	_, err = b.AddRoll(ctx, voteOf, lines, ballot.RollVersion{
+		Fingerprint: "f",
+		Voters:      count.Voters,
+		Total:       count.Total,
+		At:          storetest.Now,
+	})
 	require.NoError(t, err)
-	o, err := b.AddObjection(ctx, voteOf, ballot.Objection{About: "roll", Who: "示例-户主3", Text: "面积不对", At: storetest.Now})
+	o, err := b.AddObjection(ctx, voteOf, ballot.Objection{
+		About: "roll",
+		Who:   "示例-户主3",
+		Text:  "面积不对",
+		At:    storetest.Now,
+	})
 	require.NoError(t, err)
 	answered := storetest.Now
 	o.Answer, o.Answered, o.By = "已核对", &answered, "示例-李四"
@@ -66,12 +90,26 @@ func saveRolls(t *testing.T, b bundle) {
 	require.Empty(t, frozen.Why)
 	require.NoError(t, b.OpenPoll(ctx, voteOf, storetest.Now, storetest.Now.AddDate(0, 0, 9)))
 	clock := func(time.Time) time.Time { return storetest.Now.Add(time.Hour) }
-	accepted := b.Cast(ctx, []ballot.Cast{{Number: voteOf, Voter: "0001", Choice: ballot.Yes, Channel: ballot.Web, Request: "r1", Proxy: "示例-户主9"}}, clock)
+	accepted := b.Cast(ctx, []ballot.Cast{
+		{Number: voteOf, Voter: "0001", Choice: ballot.Yes, Channel: ballot.Web, Request: "r1", Proxy: "示例-户主9"},
+	}, clock)
 	require.NoError(t, accepted[0].Err)
-	_, _, err = b.EnterSheet(ctx, ballot.Cast{Number: voteOf, Voter: "0002", Choice: ballot.No, Request: "r2", By: procedure.Actor{User: "li", Name: "示例-户主8"}}, clock)
+	_, _, err = b.EnterSheet(ctx, ballot.Cast{
+		Number:  voteOf,
+		Voter:   "0002",
+		Choice:  ballot.No,
+		Request: "r2",
+		By:      procedure.Actor{User: "li", Name: "示例-户主8"},
+	}, clock)
 	require.NoError(t, err)
 
-	require.NoError(t, b.AddSupplier(ctx, bidding.Supplier{ID: "s1", Code: "91", Name: "示例-公司", Contact: "示例-户主7", Phone: "19900000007"}, "hash"))
+	require.NoError(t, b.AddSupplier(ctx, bidding.Supplier{
+		ID:      "s1",
+		Code:    "91",
+		Name:    "示例-公司",
+		Contact: "示例-户主7",
+		Phone:   "19900000007",
+	}, "hash"))
 
 	at := electorate.Place{District: "XW", Community: "0201", Day: "2026-11-22"}
 	v := electorate.Edition{Why: "导入", By: "示例-池选", At: storetest.Now}
@@ -79,7 +117,13 @@ func saveRolls(t *testing.T, b bundle) {
 	require.NoError(t, err)
 	_, err = b.CorrectElectorate(ctx, electorateOf, []string{"00007"}, electionstest.Voters(700, 700), v)
 	require.NoError(t, err)
-	_, err = b.AddRollObjection(ctx, electorateOf, electorate.Appeal{ID: "o1", Who: "示例-吴四", Text: "漏了我", At: storetest.Now, Due: "2026-11-05"})
+	_, err = b.AddRollObjection(ctx, electorateOf, electorate.Appeal{
+		ID:   "o1",
+		Who:  "示例-吴四",
+		Text: "漏了我",
+		At:   storetest.Now,
+		Due:  "2026-11-05",
+	})
 	require.NoError(t, err)
 }
 
@@ -144,9 +188,11 @@ func unseal(t *testing.T, b bundle, p people) {
 	}
 	set("electorate_objections", "id = 'o1'", p.Appeals[0])
 	for _, statement := range []string{
-		"UPDATE poll_voters SET proxy = '示例-户主9' WHERE proxy <> ''", "UPDATE poll_leaves SET proxy = '示例-户主9' WHERE proxy <> ''",
+		"UPDATE poll_voters SET proxy = '示例-户主9' WHERE proxy <> ''",
+		"UPDATE poll_leaves SET proxy = '示例-户主9' WHERE proxy <> ''",
 		"UPDATE suppliers SET contact = '" + p.Supplier.Contact + "', phone = '" + p.Supplier.Phone + "', mail = ''",
-		"UPDATE electorate_voters SET name = 'as it was written'", "DELETE FROM roll_texts",
+		"UPDATE electorate_voters SET name = 'as it was written'",
+		"DELETE FROM roll_texts",
 		"INSERT INTO unsealed_rolls (roll) VALUES (''), ('suppliers'), ('" + voteOf + "'), ('" + electorateOf + "')",
 	} {
 		_, err := raw.ExecContext(t.Context(), statement)
@@ -155,10 +201,14 @@ func unseal(t *testing.T, b bundle, p people) {
 	require.NoError(t, raw.Commit())
 }
 
-var sealedTables = []string{"poll_lines", "poll_voters", "poll_leaves", "poll_sheets", "poll_persons", "poll_objections", "electorate_voters", "electorate_objections", "roll_texts", "suppliers"}
+var sealedTables = []string{
+	"poll_lines", "poll_voters", "poll_leaves", "poll_sheets", "poll_persons", "poll_objections", "electorate_voters",
+	"electorate_objections", "roll_texts", "suppliers",
+}
 
-// testRollsSealed: nobody on a roll can be read in the database, whoever has the key finds all of them by a part of a name or a home, and nobody
-// else does. Rolls from before are sealed when the key comes; a program that ended on the way goes on with the rest.
+// testRollsSealed: nobody on a roll can be read in the database, whoever has the key finds all of them by a part of a
+// name or a home, and nobody else does. Rolls from before are sealed when the key comes; a program that ended on the
+// way goes on with the rest.
 func testRollsSealed(t *testing.T, b bundle) {
 	ctx := t.Context()
 	saveRolls(t, b)
@@ -188,8 +238,10 @@ func testRollsSealed(t *testing.T, b bundle) {
 	require.Len(t, clear(), 2*600+1+1+2+601+1+1, "the control")
 	require.Error(t, (&people{}).read(ctx, b))
 	require.NoError(t, storetest.OpenURL(t, b.URL).WipePlainText(ctx))
-	require.Len(t, storetest.Dump(t, b.Bundle, "unsealed_rolls"), 4, "a program without the features leaves their rolls for a later one")
-	storetest.Exec(t, b.Bundle, "UPDATE electorate_voters SET body = '{' || body WHERE no = '00600'") // the program ends here
+	require.Len(t, storetest.Dump(t, b.Bundle, "unsealed_rolls"), 4,
+		"a program without the features leaves their rolls for a later one")
+	// the program ends here
+	storetest.Exec(t, b.Bundle, "UPDATE electorate_voters SET body = '{' || body WHERE no = '00600'")
 	require.Error(t, b.EncryptWith(ctx, storetest.SealKey))
 	require.Len(t, clear(), 601+1+1, "the vote is sealed, of the election nothing")
 	storetest.Exec(t, b.Bundle, "UPDATE electorate_voters SET body = substr(body, 2) WHERE no = '00600'")
@@ -201,8 +253,18 @@ func testRollsSealed(t *testing.T, b bundle) {
 		require.NoError(t, again.read(ctx, b))
 		require.Equal(t, first, again)
 	}
-	second := ballot.Cast{Number: voteOf, Voter: "0003", Choice: ballot.Yes, Channel: ballot.Web, Request: "r3", Proxy: "示例 - 户主9"}
-	storetest.Refused(t, b.Cast(ctx, []ballot.Cast{second}, func(time.Time) time.Time { return storetest.Now.Add(time.Hour) })[0].Err, ballot.CodeProxy)
+	second := ballot.Cast{
+		Number:  voteOf,
+		Voter:   "0003",
+		Choice:  ballot.Yes,
+		Channel: ballot.Web,
+		Request: "r3",
+		Proxy:   "示例 - 户主9",
+	}
+	storetest.Refused(t,
+		b.Cast(ctx, []ballot.Cast{second}, func(time.Time) time.Time { return storetest.Now.Add(time.Hour) })[0].Err,
+		ballot.CodeProxy,
+	)
 
 	require.NoError(t, b.EncryptWith(ctx, [32]byte{9}))
 	require.ErrorContains(t, (&people{}).read(ctx, b), "another key")

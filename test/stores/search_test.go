@@ -12,8 +12,8 @@ import (
 	"gongzhi/store/storetest"
 )
 
-// Search finds words in any order in the current form, and never in a private field. Appending, indexing at start-up and rebuilding give
-// the same rows.
+// Search finds words in any order in the current form, and never in a private field. Appending, indexing at start-up
+// and rebuilding give the same rows.
 func testSearchWords(t *testing.T, all bundle) {
 	ctx, unaware := t.Context(), all.Bundle
 	b := unaware.Reopen(t, storetest.WithCatalog(purchase.Procedure()))
@@ -30,13 +30,35 @@ func testSearchWords(t *testing.T, all bundle) {
 		return len(listed(storetest.Everything, record.CaseFilter{Text: text})) == 1
 	}
 	for text, want := range map[string]bool{
-		"住址 核对": true, `"住址"`: true, "“住址”「核对」": true, "核对　住址": true, "核对，抽样、人口": true, "结对 桂花 住址 " + s.Number: true, "app 100%": true, "竞争性磋商": true, "明德": true,
-		"住址 没有": false, "1%0": false, "talks": false, "need": false, "，，": false, "评委甲": false, "密封公司": false, "住址 密封": false, "表外文字": false,
-		"政府购买服务 住址": true, "9600": true, "9,600.00": true, "960000": false, "石榴社区": true, "银杏社区": false,
+		"住址 核对":                true,
+		`"住址"`:                 true,
+		"“住址”「核对」":             true,
+		"核对　住址":                true,
+		"核对，抽样、人口":             true,
+		"结对 桂花 住址 " + s.Number: true,
+		"app 100%":             true,
+		"竞争性磋商":                true,
+		"明德":                   true,
+		"住址 没有":                false,
+		"1%0":                  false,
+		"talks":                false,
+		"need":                 false,
+		"，，":                   false,
+		"评委甲":                  false,
+		"密封公司":                 false,
+		"住址 密封":                false,
+		"表外文字":                 false,
+		"政府购买服务 住址":            true,
+		"9600":                 true,
+		"9,600.00":             true,
+		"960000":               false,
+		"石榴社区":                 true,
+		"银杏社区":                 false,
 	} {
 		require.Equal(t, want, finds(text), text)
 	}
-	require.Empty(t, listed(record.Scope{{Paths: []string{"/T/XW/XW-02/"}}}, record.CaseFilter{Text: "住址"}), "another street")
+	require.Empty(t, listed(record.Scope{{Paths: []string{"/T/XW/XW-02/"}}}, record.CaseFilter{Text: "住址"}),
+		"another street")
 
 	for phrase, want := range map[string]int{s.Number: 1, s.Number + " " + s.Number: 0, "住址": 0} {
 		require.Len(t, listed(storetest.Everything, record.CaseFilter{Phrase: phrase}), want, phrase)
@@ -53,10 +75,16 @@ func testSearchWords(t *testing.T, all bundle) {
 	storetest.AppendAll(t, b, s.Add(procedure.TaskAnswered, storetest.Initiator, "again", corrected))
 	s.Task(storetest.Office, 3)
 	storetest.AppendAll(t, b, s)
-	require.Equal(t, []bool{true, false, false, false}, []bool{finds("探访 独居"), finds("改名社区"), finds("住址"), finds("评委乙")})
+	require.Equal(t, []bool{true, false, false, false}, []bool{
+		finds("探访 独居"), finds("改名社区"), finds("住址"), finds("评委乙"),
+	})
 
 	// A store that does not know the procedure indexes nothing, like an earlier release.
-	storetest.AppendAll(t, unaware, storetest.File(t, b.Store, purchase.Kind, "XW", "0102", storetest.Now, `{"need":"楼道堆物清理","judges":[{"name":"评委丙"}]}`))
+	storetest.AppendAll(t,
+		unaware,
+		storetest.File(t, b.Store, purchase.Kind, "XW", "0102", storetest.Now,
+			`{"need":"楼道堆物清理","judges":[{"name":"评委丙"}]}`),
+	)
 	require.False(t, finds("堆物"))
 	require.NoError(t, b.IndexForms(ctx))
 	require.Equal(t, []bool{true, false}, []bool{finds("堆物"), finds("评委丙")})

@@ -11,12 +11,19 @@ import (
 	"gongzhi/procedure"
 )
 
-// testSecretChanges: what was sealed still opens, what comes now is closed to the former secret, and a program that lacks the new one says so.
+// testSecretChanges: what was sealed still opens, what comes now is closed to the former secret, and a program that
+// lacks the new one says so.
 func testSecretChanges(t *testing.T, b bundle) {
 	ctx := t.Context()
 	file := func(id string) string {
-		c, _, err := b.StartCase(ctx, record.StartCase{Prefix: "BJ", Command: record.Command{
-			Command: procedure.Command{ID: id, Action: procedure.ActStart, At: storetest.Now}, Request: id, Filing: &procedure.Filing{District: "XW"}}})
+		c, _, err := b.StartCase(ctx, record.StartCase{
+			Prefix: "BJ",
+			Command: record.Command{
+				Command: procedure.Command{ID: id, Action: procedure.ActStart, At: storetest.Now},
+				Request: id,
+				Filing:  &procedure.Filing{District: "XW"},
+			},
+		})
 		require.NoError(t, err)
 		return c.Case
 	}
@@ -39,7 +46,10 @@ func testSecretChanges(t *testing.T, b bundle) {
 	require.NoError(t, before.read(ctx, b))
 	early, next := file("early"), seal.Key{42}
 
-	require.NoError(t, b.EncryptWithRing(ctx, seal.Ring{Keys: []seal.Key{next, storetest.SealKey}, First: storetest.SealKey}))
+	require.NoError(t, b.EncryptWithRing(ctx, seal.Ring{
+		Keys:  []seal.Key{next, storetest.SealKey},
+		First: storetest.SealKey,
+	}))
 	require.NoError(t, after.read(ctx, b))
 	require.Equal(t, before, after)
 	opens("li", true)

@@ -50,9 +50,9 @@ func (w *town) urged(t *testing.T, number string) map[string]int {
 	return by
 }
 
-// TestABatchIsKilledAndGoesOn: a batch is stopped and resumed, its program is killed in the middle of it, and it goes on by itself
-// afterwards: no case is urged twice and none is left out, what has moved on is skipped with the reason, and each result is that of
-// the record.
+// TestABatchIsKilledAndGoesOn: a batch is stopped and resumed, its program is killed in the middle of it, and it goes
+// on by itself afterwards: no case is urged twice and none is left out, what has moved on is skipped with the reason,
+// and each result is that of the record.
 func TestABatchIsKilledAndGoesOn(t *testing.T) {
 	t.Parallel()
 	const n = 60
@@ -60,14 +60,19 @@ func TestABatchIsKilledAndGoesOn(t *testing.T) {
 	p, w := startDemo(t, nil, dir)
 	var numbers []string
 	for i := range n {
-		numbers = append(numbers, w.file(t, "tjj.sun", admission.Kind, application(fmt.Sprintf("批量的一件之 %d", i), "0101")))
+		numbers = append(numbers,
+			w.file(t, "tjj.sun", admission.Kind, application(fmt.Sprintf("批量的一件之 %d", i), "0101")))
 	}
 	other := w.file(t, "tjj.sun", admission.Kind, application("不在其中", "0101"))
 	for _, number := range append(numbers, other) {
 		w.task(t, number, "formal-review", "office.qian")
 	}
 	var b opsapi.BatchView
-	order := map[string]any{"cases": map[string]any{"kind": admission.Kind, "stage": "formal-review", "text": "批量的一件"}, "remedy": "urge", "reason": "月底前办结"}
+	order := map[string]any{
+		"cases":  map[string]any{"kind": admission.Kind, "stage": "formal-review", "text": "批量的一件"},
+		"remedy": "urge",
+		"reason": "月底前办结",
+	}
 	w.as(t, "ops.bai").post(t, "/batches", order, &b)
 	require.Equal(t, ops.BatchCounts{Total: n, Planned: n}, b.Counts)
 	require.Contains(t, w.items(t, b.ID, "planned")[0].Plan, "催办：「形式审查」，现由")
@@ -83,7 +88,8 @@ func TestABatchIsKilledAndGoesOn(t *testing.T) {
 		w.task(t, other, "formal-review", "office.qian")
 	}
 	stood := w.batch(t, b.ID)
-	require.LessOrEqual(t, stood.Counts.Done, b.Counts.Done+1, "the case whose turn it was comes to its end, and no other begins")
+	require.LessOrEqual(t, stood.Counts.Done, b.Counts.Done+1,
+		"the case whose turn it was comes to its end, and no other begins")
 	require.Positive(t, stood.Counts.Planned, "it was over before it was stopped")
 	b = w.decideBatch(t, b.ID, "resume", b.Version)
 	eventually(t, "it goes on", settleLimit, func() bool { return w.batch(t, b.ID).Counts.Done >= stood.Counts.Done+5 })
@@ -117,12 +123,23 @@ func testABatchThatEndsCases(t *testing.T, w *town) {
 		numbers = append(numbers, number)
 	}
 	var b opsapi.BatchView
-	w.as(t, "ops.bai").post(t, "/batches", map[string]any{"cases": map[string]any{"text": "要终止的一件"}, "remedy": "terminate", "reason": "区划调整"}, &b)
-	refused := w.as(t, "ops.bai").do(t, request{Method: "POST", Path: "/batches/" + b.ID + "/run", Body: map[string]any{"version": b.Version}})
+	w.as(t, "ops.bai").post(t, "/batches", map[string]any{
+		"cases":  map[string]any{"text": "要终止的一件"},
+		"remedy": "terminate",
+		"reason": "区划调整",
+	}, &b)
+	refused := w.as(t, "ops.bai").do(t, request{
+		Method: "POST",
+		Path:   "/batches/" + b.ID + "/run",
+		Body:   map[string]any{"version": b.Version},
+	})
 	require.Equal(t, http.StatusConflict, refused.Status)
 	require.True(t, refused.says(ops.CodeBatchUnconfirmed), "%s", refused)
 	w.as(t, "dc.hua").post(t, "/batches/"+b.ID+"/confirm", map[string]any{"version": b.Version, "reason": "文件已核对"}, &b)
-	got := w.as(t, "ops.bai").post(t, "/cases/"+numbers[0]+"/actions", map[string]any{"action": "terminate", "opinion": "先行终止"}, nil)
+	got := w.as(t, "ops.bai").post(t, "/cases/"+numbers[0]+"/actions", map[string]any{
+		"action":  "terminate",
+		"opinion": "先行终止",
+	}, nil)
 	require.Equal(t, http.StatusOK, got.Status, "%s", got)
 	b = w.decideBatch(t, b.ID, "run", b.Version)
 	eventually(t, "each has its result", sweepLimit, func() bool { return w.batch(t, b.ID).State == ops.BatchDone })
@@ -139,8 +156,8 @@ func testABatchThatEndsCases(t *testing.T, w *town) {
 	}
 }
 
-// TestARehearsalAsksLittle: what a rehearsal asks the database for grows by a few statements a case, and by no more than the case needs
-// to be checked as it is when the remedy is used.
+// TestARehearsalAsksLittle: what a rehearsal asks the database for grows by a few statements a case, and by no more
+// than the case needs to be checked as it is when the remedy is used.
 func TestARehearsalAsksLittle(t *testing.T) {
 	t.Parallel()
 	w, _, spans := traced(t, pgtest.Schema(t))
@@ -177,22 +194,27 @@ func TestARehearsalAsksLittle(t *testing.T) {
 		order map[string]any
 		each  int
 	}{
-		"a task: those of the case, and the case":                   {map[string]any{"remedy": "urge"}, 2},
-		"a clock besides":                                           {map[string]any{"remedy": "extend", "days": 1}, 3},
-		"the case with its clocks, and what it has displayed":       {map[string]any{"remedy": "suspend"}, 3},
-		"a person besides: in the post, no party, and any namesake": {map[string]any{"remedy": "reassign", "target": to("office.xu", "XW-SGB")}, 7},
+		"a task: those of the case, and the case":             {map[string]any{"remedy": "urge"}, 2},
+		"a clock besides":                                     {map[string]any{"remedy": "extend", "days": 1}, 3},
+		"the case with its clocks, and what it has displayed": {map[string]any{"remedy": "suspend"}, 3},
+		"a person besides: in the post, no party, and any namesake": {
+			map[string]any{"remedy": "reassign", "target": to("office.xu", "XW-SGB")},
+			7,
+		},
 	} {
 		few, many := statements("少数", x.order), statements("多数", x.order)
 		each := 0
 		for text, n := range many {
-			// Units and accounts are read anew now and then, however many cases there are: less than once for each of the ten.
+			// Units and accounts are read anew now and then, however many cases there are: less than once
+			// for each of the ten.
 			each += (n - few[text] + 5) / 10
 		}
 		require.Equal(t, x.each, each, "%s: %v for 2 cases, %v for 12", name, few, many)
 	}
 }
 
-// TestABatchJudgesAsItsRehearsal: the worker acts on an election that waits for the objections to its roll, as the server has said it would.
+// TestABatchJudgesAsItsRehearsal: the worker acts on an election that waits for the objections to its roll, as the
+// server has said it would.
 func TestABatchJudgesAsItsRehearsal(t *testing.T) {
 	t.Parallel()
 	_, w := demonstration(t)
@@ -204,8 +226,12 @@ func TestABatchJudgesAsItsRehearsal(t *testing.T) {
 	w.task(t, number, "decision", chaosheng.organiser)
 
 	var b opsapi.BatchView
-	w.as(t, "ops.bai").post(t, "/batches", fields{"cases": fields{"kind": "election", "stage": "decision"}, "remedy": "copy", "reason": "请关注申诉",
-		"target": fields{"unit": "XW-DC", "role": procedure.Supervision}}, &b)
+	w.as(t, "ops.bai").post(t, "/batches", fields{
+		"cases":  fields{"kind": "election", "stage": "decision"},
+		"remedy": "copy",
+		"reason": "请关注申诉",
+		"target": fields{"unit": "XW-DC", "role": procedure.Supervision},
+	}, &b)
 	require.Equal(t, ops.BatchCounts{Total: 1, Planned: 1}, b.Counts)
 	w.decideBatch(t, b.ID, "run", b.Version)
 	eventually(t, "the batch has run", settleLimit, func() bool { return w.batch(t, b.ID).Counts.Planned == 0 })

@@ -18,8 +18,8 @@ import (
 
 var oldestData = filepath.Join("testdata", "released", "2805cae", "data.tar.gz")
 
-// TestAbandoningCleansUp: three cases cannot be rebuilt after the loss of the engine, and two people end them: a vote, an admitted matter and a case of a definition. Each leaves as
-// little behind as when its workflow ends it.
+// TestAbandoningCleansUp: three cases cannot be rebuilt after the loss of the engine, and two people end them: a vote,
+// an admitted matter and a case of a definition. Each leaves as little behind as when its workflow ends it.
 func TestAbandoningCleansUp(t *testing.T) {
 	t.Parallel()
 	dir, k := openKept(t, filepath.Join("testdata", "released", "b10c125", "data.tar.gz"))
@@ -27,9 +27,21 @@ func TestAbandoningCleansUp(t *testing.T) {
 	p, w := startDemo(t, nil, data)
 	pairing := scriptCase{w, map[string]string{}, "pairing"}
 	for _, act := range []scriptAct{
-		files("sq0101.jing", "xw-pairing", fields{"partner": "示例中学", "sort": "事业单位", "community": "0101", "needs": "场地", "offers": "操场"}),
+		files("sq0101.jing", "xw-pairing", fields{
+			"partner":   "示例中学",
+			"sort":      "事业单位",
+			"community": "0101",
+			"needs":     "场地",
+			"offers":    "操场",
+		}),
 		says("jd01.dang", "match", "agree"),
-		fills("sq0101.jing", "agreement", "submit", fields{"goals": "开放操场", "owner": "副书记", "term": "1 年", "signed": keptOn}), says("jd01.dang", "record", "agree"),
+		fills("sq0101.jing", "agreement", "submit", fields{
+			"goals":  "开放操场",
+			"owner":  "副书记",
+			"term":   "1 年",
+			"signed": keptOn,
+		}),
+		says("jd01.dang", "record", "agree"),
 	} {
 		act(t, pairing)
 	}
@@ -79,7 +91,11 @@ func TestAbandoningCleansUp(t *testing.T) {
 func requireVoid(t *testing.T, w *town, vote, code string) {
 	t.Helper()
 	require.Equal(t, ballot.Void, w.poll(t, vote).State)
-	got := stranger(w.base).do(t, request{Method: "POST", Path: "/vote/cast", Body: fields{"code": code, "choice": ballot.Yes}})
+	got := stranger(w.base).do(t, request{
+		Method: "POST",
+		Path:   "/vote/cast",
+		Body:   fields{"code": code, "choice": ballot.Yes},
+	})
 	require.GreaterOrEqual(t, got.Status, http.StatusBadRequest, "%s", got)
 }
 
@@ -89,6 +105,7 @@ func TestAPollOfAnEndedCaseIsVoidedAtTheStart(t *testing.T) {
 	dir, k := openKept(t, oldestData)
 	data := filepath.Join(dir, "data")
 	up(t, nil, data, "--demo").stopCleanly(t) // the first start writes the case's row anew from its events
-	execOn(t, filepath.Join(data, "gongzhi.db"), "UPDATE cases SET state = 'terminated' WHERE number = $1", k.Cases["voting"])
+	execOn(t, filepath.Join(data, "gongzhi.db"), "UPDATE cases SET state = 'terminated' WHERE number = $1",
+		k.Cases["voting"])
 	requireVoid(t, newTown(up(t, nil, data, "--demo").url, demo.Password), k.Cases["voting"], k.Codes[0])
 }

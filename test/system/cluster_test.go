@@ -33,7 +33,8 @@ import (
 	"gongzhi/test/pgtest"
 )
 
-// cluster is what the servers and workers of one installation share: an engine over TCP, a PostgreSQL, a folder of files.
+// cluster is what the servers and workers of one installation share: an engine over TCP, a PostgreSQL,
+// a folder of files.
 type cluster struct {
 	engine   *embedded.Server // nil: it is a program of its own
 	env      []string
@@ -49,7 +50,11 @@ func sweepsNamespace() map[string]time.Duration {
 // startEngine starts an engine in this process, with further namespaces. It stops at the end of the test.
 func startEngine(t *testing.T, dir string, beside map[string]time.Duration) *embedded.Server {
 	t.Helper()
-	eng, err := embedded.Start(t.Context(), embedded.Options{Dir: dir, Beside: beside, Logger: slog.New(slog.DiscardHandler)})
+	eng, err := embedded.Start(t.Context(), embedded.Options{
+		Dir:    dir,
+		Beside: beside,
+		Logger: slog.New(slog.DiscardHandler),
+	})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, eng.Stop()) })
 	return eng
@@ -58,8 +63,12 @@ func startEngine(t *testing.T, dir string, beside map[string]time.Duration) *emb
 // dialEngine connects Temporal's own client to an engine, until the end of the test.
 func dialEngine(t *testing.T, eng *embedded.Server) client.Client {
 	t.Helper()
-	c, err := client.Dial(client.Options{HostPort: eng.HostPort(), Namespace: eng.Namespace(),
-		ConnectionOptions: client.ConnectionOptions{TLS: eng.TLS()}, Logger: sdklog.NewStructuredLogger(slog.New(slog.DiscardHandler))})
+	c, err := client.Dial(client.Options{
+		HostPort:          eng.HostPort(),
+		Namespace:         eng.Namespace(),
+		ConnectionOptions: client.ConnectionOptions{TLS: eng.TLS()},
+		Logger:            sdklog.NewStructuredLogger(slog.New(slog.DiscardHandler)),
+	})
 	require.NoError(t, err)
 	t.Cleanup(c.Close)
 	return c
@@ -86,20 +95,28 @@ func newCluster(t *testing.T, beside map[string]time.Duration) *cluster {
 
 // engineAccess returns the settings with which a program is admitted by an embedded engine.
 func engineAccess(credential string) []string {
-	return []string{"GONGZHI_TEMPORAL_CA=" + credential, "GONGZHI_TEMPORAL_CERT=" + credential, "GONGZHI_TEMPORAL_KEY=" + credential}
+	return []string{
+		"GONGZHI_TEMPORAL_CA=" + credential,
+		"GONGZHI_TEMPORAL_CERT=" + credential,
+		"GONGZHI_TEMPORAL_KEY=" + credential,
+	}
 }
 
 // clusterOn migrates the database with the server's own command, and settles the people of 星梧区 in it.
 func clusterOn(t *testing.T, dsn, engine string) *cluster {
 	t.Helper()
-	c := &cluster{dsn: dsn, password: "Real-" + crand.Text() + "-1a", env: []string{
-		"GONGZHI_DATABASE_URL=" + dsn,
-		"GONGZHI_TEMPORAL_ADDRESS=" + engine,
-		"GONGZHI_TEMPORAL_NAMESPACE=" + embedded.DefaultNamespace,
-		"GONGZHI_LISTEN=127.0.0.1:0",
-		"GONGZHI_BLOB_URL=file://" + filepath.ToSlash(t.TempDir()) + "?no_tmp_dir=true",
-		"GONGZHI_BALLOT_KEY=" + strings.Repeat("0b", 32),
-	}}
+	c := &cluster{
+		dsn:      dsn,
+		password: "Real-" + crand.Text() + "-1a",
+		env: []string{
+			"GONGZHI_DATABASE_URL=" + dsn,
+			"GONGZHI_TEMPORAL_ADDRESS=" + engine,
+			"GONGZHI_TEMPORAL_NAMESPACE=" + embedded.DefaultNamespace,
+			"GONGZHI_LISTEN=127.0.0.1:0",
+			"GONGZHI_BLOB_URL=file://" + filepath.ToSlash(t.TempDir()) + "?no_tmp_dir=true",
+			"GONGZHI_BALLOT_KEY=" + strings.Repeat("0b", 32),
+		},
+	}
 	c.command(t, "", "migrate")
 	c.command(t, "", "migrate") // it may be repeated
 	seedDistrict(t, dsn, c.password)
@@ -159,7 +176,9 @@ func TestClusterWithoutWorker(t *testing.T) {
 	unborn := c.endedUnborn(t, clerk)
 
 	first := c.worker(t)
-	eventually(t, "the promise is kept", sweepLimit, func() bool { return state(t, clerk, promised.Command).State == record.CommandDone })
+	eventually(t, "the promise is kept", sweepLimit, func() bool {
+		return state(t, clerk, promised.Command).State == record.CommandDone
+	})
 	require.Equal(t, promised.Number, w.look(t, promised.Number).Case.Number)
 	clerk.expect(t, http.StatusCreated, file)
 
@@ -168,18 +187,28 @@ func TestClusterWithoutWorker(t *testing.T) {
 	first.stopCleanly(t)
 	office := w.as(t, "office.qian")
 	var acted result
-	got = office.expect(t, http.StatusAccepted, request{Method: "POST", Path: actions(task.ID), Body: decision(procedure.Accept, "")})
+	got = office.expect(t, http.StatusAccepted, request{
+		Method: "POST",
+		Path:   actions(task.ID),
+		Body:   decision(procedure.Accept, ""),
+	})
 	got.read(t, &acted)
-	require.Equal(t, record.TaskOpen, w.task(t, promised.Number, "formal-review", "office.qian").State, "nothing is shown that has not happened")
+	require.Equal(t, record.TaskOpen, w.task(t, promised.Number, "formal-review", "office.qian").State,
+		"nothing is shown that has not happened")
 	c.worker(t)
-	eventually(t, "the action is done", sweepLimit, func() bool { return state(t, office, acted.Command).State == record.CommandDone })
+	eventually(t, "the action is done", sweepLimit, func() bool {
+		return state(t, office, acted.Command).State == record.CommandDone
+	})
 	require.Equal(t, 1, answers(t, w, promised.Number, "formal-review", acted.Command))
 
-	// The engine has ended a case of which nothing was on record yet. It is on the list, and begins when somebody says so.
+	// The engine has ended a case of which nothing was on record yet. It is on the list, and begins when
+	// somebody says so.
 	lost := w.waitForIncident(t, ops.Disagree, 2*sweepLimit)
 	require.Contains(t, lost.Sentence.Text, "按原申请重新发起")
 	w.remedy(t, lost, map[string]any{"remedy": "reconcile"})
-	eventually(t, "the case begins", 2*sweepLimit, func() bool { return state(t, clerk, unborn.Command).State == record.CommandDone })
+	eventually(t, "the case begins", 2*sweepLimit, func() bool {
+		return state(t, clerk, unborn.Command).State == record.CommandDone
+	})
 	w.task(t, unborn.Number, "formal-review", "office.qian")
 }
 
@@ -187,11 +216,17 @@ func TestClusterWithoutWorker(t *testing.T) {
 func (c *cluster) endedUnborn(t *testing.T, clerk *person) result {
 	t.Helper()
 	var promised result
-	got := clerk.do(t, request{Method: "POST", Path: "/cases", Body: filing(admission.Kind, soon("还没开始就被结束")), Key: crand.Text()})
+	got := clerk.do(t, request{
+		Method: "POST",
+		Path:   "/cases",
+		Body:   filing(admission.Kind, soon("还没开始就被结束")),
+		Key:    crand.Text(),
+	})
 	require.Equal(t, http.StatusAccepted, got.Status, "%s", got)
 	got.read(t, &promised)
 	direct := dialEngine(t, c.engine)
-	require.NoError(t, direct.TerminateWorkflow(t.Context(), procedure.WorkflowID(promised.Number), "", "beside the platform"))
+	require.NoError(t,
+		direct.TerminateWorkflow(t.Context(), procedure.WorkflowID(promised.Number), "", "beside the platform"))
 	return promised
 }
 
@@ -204,7 +239,8 @@ func state(t *testing.T, p *person, command string) (v struct {
 	return v
 }
 
-// TestClusterSurvives plays an application in real time on two servers and a worker, which are killed in the middle of actions.
+// TestClusterSurvives plays an application in real time on two servers and a worker, which are killed in the
+// middle of actions.
 func TestClusterSurvives(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, sweepsNamespace())
@@ -215,7 +251,9 @@ func TestClusterSurvives(t *testing.T) {
 
 	// The same key at both servers at once: one case, one decision.
 	file := request{Method: "POST", Path: "/cases", Body: filing(admission.Kind, soon("两台同收")), Key: crand.Text()}
-	replies := together(t, func() (reply, error) { return clerk.send(file) }, func() (reply, error) { return clerk.at(two.url).send(file) })
+	replies := together(t, func() (reply, error) { return clerk.send(file) }, func() (reply, error) {
+		return clerk.at(two.url).send(file)
+	})
 	var a, b result
 	replies[0].read(t, &a)
 	replies[1].read(t, &b)
@@ -225,14 +263,23 @@ func TestClusterSurvives(t *testing.T) {
 	task := w.task(t, number, "formal-review", "office.qian")
 	office := w.as(t, "office.qian")
 	accept := request{Method: "POST", Path: actions(task.ID), Body: decision(procedure.Accept, ""), Key: crand.Text()}
-	for _, r := range together(t, func() (reply, error) { return office.send(accept) }, func() (reply, error) { return office.at(two.url).send(accept) }) {
+	for _, r := range together(t, func() (reply, error) { return office.send(accept) }, func() (reply, error) {
+		return office.at(two.url).send(accept)
+	}) {
 		require.Equal(t, http.StatusOK, r.Status, "%s", r)
 	}
 	require.Equal(t, 1, answers(t, w, number, "formal-review", ""))
 
 	// The worker is killed while seven give their opinion.
-	hearing := map[string]string{"jd01.jin": "street-hearing", "jd02.wei": "street-hearing", "sq0101.tao": "community-hearing",
-		"sq0102.jiang": "community-hearing", "sq0103.qi": "community-hearing", "sq0201.xie": "community-hearing", "sq0202.zou": "community-hearing"}
+	hearing := map[string]string{
+		"jd01.jin":     "street-hearing",
+		"jd02.wei":     "street-hearing",
+		"sq0101.tao":   "community-hearing",
+		"sq0102.jiang": "community-hearing",
+		"sq0103.qi":    "community-hearing",
+		"sq0201.xie":   "community-hearing",
+		"sq0202.zou":   "community-hearing",
+	}
 	written := c.underFire(t, w, w, number, hearing, hand)
 	hand = c.worker(t)
 	c.kept(t, w, db, written)
@@ -268,9 +315,11 @@ func TestClusterSurvives(t *testing.T) {
 	}
 }
 
-// underFire has everybody answer at once at one server and kills a program when the first answer has come. Who gets no answer
-// repeats the request, with the same key, at the server that lives.
-func (c *cluster) underFire(t *testing.T, w, living *town, number string, stages map[string]string, victim *program) []acknowledged {
+// underFire has everybody answer at once at one server and kills a program when the first answer has come. Who gets no
+// answer repeats the request, with the same key, at the server that lives.
+func (c *cluster) underFire(
+	t *testing.T, w, living *town, number string, stages map[string]string, victim *program,
+) []acknowledged {
 	t.Helper()
 	type call struct {
 		login, key string
@@ -279,7 +328,11 @@ func (c *cluster) underFire(t *testing.T, w, living *town, number string, stages
 	var calls []call
 	for login, stage := range stages {
 		task, key := w.task(t, number, stage, login), crand.Text()
-		calls = append(calls, call{login: login, key: key, q: request{Method: "POST", Path: actions(task.ID), Body: decision(procedure.Agree, ""), Key: key}})
+		calls = append(calls, call{
+			login: login,
+			key:   key,
+			q:     request{Method: "POST", Path: actions(task.ID), Body: decision(procedure.Agree, ""), Key: key},
+		})
 	}
 	var mu sync.Mutex
 	var written []acknowledged
@@ -354,11 +407,35 @@ func TestClusterRefusesWhatCannotWork(t *testing.T) {
 	}{
 		"nothing set":        {program: "gongzhi-server", env: nil, text: "GONGZHI_DATABASE_URL"},
 		"nothing to do with": {program: "gongzhi-worker", env: nil, text: "GONGZHI_DATABASE_URL"},
-		"no files":           {program: "gongzhi-server", env: []string{"GONGZHI_DATABASE_URL=" + dsn}, text: "GONGZHI_BLOB_URL"},
-		"no key of votes":    {program: "gongzhi-worker", env: []string{"GONGZHI_DATABASE_URL=" + dsn}, text: "GONGZHI_BALLOT_KEY"},
-		"not migrated":       {program: "gongzhi-server", env: []string{"GONGZHI_DATABASE_URL=" + dsn, "GONGZHI_BLOB_URL=file:///tmp", "GONGZHI_BALLOT_KEY=" + strings.Repeat("0b", 32)}, text: "migrate"},
-		"a short key":        {program: "gongzhi-worker", env: []string{"GONGZHI_DATABASE_URL=" + dsn, "GONGZHI_PAYLOAD_KEY=abc"}, text: "GONGZHI_PAYLOAD_KEY"},
-		"twice":              {program: "gongzhi-worker", env: []string{"GONGZHI_DATABASE_URL=" + dsn, "GONGZHI_DATABASE_URL_FILE=/x"}, text: "只能给一个"},
+		"no files": {
+			program: "gongzhi-server",
+			env:     []string{"GONGZHI_DATABASE_URL=" + dsn},
+			text:    "GONGZHI_BLOB_URL",
+		},
+		"no key of votes": {
+			program: "gongzhi-worker",
+			env:     []string{"GONGZHI_DATABASE_URL=" + dsn},
+			text:    "GONGZHI_BALLOT_KEY",
+		},
+		"not migrated": {
+			program: "gongzhi-server",
+			env: []string{
+				"GONGZHI_DATABASE_URL=" + dsn,
+				"GONGZHI_BLOB_URL=file:///tmp",
+				"GONGZHI_BALLOT_KEY=" + strings.Repeat("0b", 32),
+			},
+			text: "migrate",
+		},
+		"a short key": {
+			program: "gongzhi-worker",
+			env:     []string{"GONGZHI_DATABASE_URL=" + dsn, "GONGZHI_PAYLOAD_KEY=abc"},
+			text:    "GONGZHI_PAYLOAD_KEY",
+		},
+		"twice": {
+			program: "gongzhi-worker",
+			env:     []string{"GONGZHI_DATABASE_URL=" + dsn, "GONGZHI_DATABASE_URL_FILE=/x"},
+			text:    "只能给一个",
+		},
 	} {
 		p := launch(t, c.env, c.program)
 		require.NotZero(t, p.ends(t), name)

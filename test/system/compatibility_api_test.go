@@ -14,8 +14,8 @@ import (
 	"gongzhi/test/filetest"
 )
 
-// api is what the API offers, as far as a client depends on it: what belongs to each operation («GET /api/v1/cases») and to each object that goes
-// to and fro, by name. It is written as text, one block each:
+// api is what the API offers, as far as a client depends on it: what belongs to each operation («GET /api/v1/cases»)
+// and to each object that goes to and fro, by name. It is written as text, one block each:
 //
 //	GET /api/v1/cases
 //		query.limit? integer:int64

@@ -41,7 +41,8 @@ func releases(t *testing.T) []string {
 	return all
 }
 
-// TestNothingOfferedIsGone compares what each release has offered with what there is today. More may be offered, never less.
+// TestNothingOfferedIsGone compares what each release has offered with what there is today. More may be
+// offered, never less.
 func TestNothingOfferedIsGone(t *testing.T) {
 	t.Parallel()
 	routes, packages, commands, settings := apiOf(t, checkout), exported(t, checkout), commandsOf(t), settingsOf(t)
@@ -49,7 +50,11 @@ func TestNothingOfferedIsGone(t *testing.T) {
 		t.Run(filepath.Base(release), func(t *testing.T) {
 			t.Parallel()
 			gone := broken(readAPI(t, filepath.Join(release, offeredAPI)), routes)
-			for file, today := range map[string][]string{offeredPackages: packages, offeredCommands: commands, offeredSettings: settings} {
+			for file, today := range map[string][]string{
+				offeredPackages: packages,
+				offeredCommands: commands,
+				offeredSettings: settings,
+			} {
 				gone = append(gone, missing(readLines(t, filepath.Join(release, file)), today)...)
 			}
 			require.Empty(t, gone, "others rely on what was released: add to it, and take nothing away")
@@ -57,7 +62,8 @@ func TestNothingOfferedIsGone(t *testing.T) {
 	}
 }
 
-// TestAWrongChangeIsNamed is the control: each change that would break somebody's program is found and named, and an addition is none.
+// TestAWrongChangeIsNamed is the control: each change that would break somebody's program is found and named, and an
+// addition is none.
 func TestAWrongChangeIsNamed(t *testing.T) {
 	t.Parallel()
 	offered := api{
@@ -71,23 +77,48 @@ func TestAWrongChangeIsNamed(t *testing.T) {
 		change func(api)
 		says   []string
 	}{
-		"nothing":            {func(api) {}, nil},
-		"a new route":        {func(a api) { a["GET /units"] = a["GET /cases"] }, nil},
-		"a new field":        {func(a api) { a["Case"] = append(a["Case"], member{"title", false, "string", ""}) }, nil},
-		"another name":       {func(a api) { a["Row"], a["Page"] = a["Case"], []member{{"items", false, "[]Row", ""}} }, nil},
+		"nothing":     {func(api) {}, nil},
+		"a new route": {func(a api) { a["GET /units"] = a["GET /cases"] }, nil},
+		"a new field": {
+			func(a api) { a["Case"] = append(a["Case"], member{"title", false, "string", ""}) },
+			nil,
+		},
+		"another name": {
+			func(a api) { a["Row"], a["Page"] = a["Case"], []member{{"items", false, "[]Row", ""}} },
+			nil,
+		},
 		"a new choice":       {func(a api) { a["Filing"][0].values += "|consent" }, nil},
 		"answers are listed": {func(a api) { a["Case"][0].values = "XW-1|XW-2" }, nil},
 		"less is required":   {func(a api) { a["Filing"][0].optional = true }, nil},
 		"a route is gone":    {func(a api) { delete(a, "GET /cases") }, []string{"GET /cases is gone"}},
-		"a query is gone":    {func(a api) { a["GET /cases"] = a["GET /cases"][1:] }, []string{"GET /cases query.limit is gone"}},
-		"another type":       {func(a api) { a["GET /cases"][0].kind = "string" }, []string{"GET /cases query.limit was integer and is string"}},
-		"a field is needed":  {func(a api) { a["Filing"][1].optional = false }, []string{"POST /cases body:json.note has become required"}},
-		"one more is needed": {func(a api) { a["Filing"] = append(a["Filing"], member{"unit", false, "string", ""}) },
-			[]string{"POST /cases body:json.unit is new and required"}},
-		"a choice is gone": {func(a api) { a["Filing"][0].values = "admission" }, []string{"POST /cases body:json.kind is no longer refusal"}},
-		"a field is gone": {func(a api) { a["Case"] = a["Case"][1:] },
-			[]string{"GET /cases 200:json.items[].number is gone", "POST /cases 201:json.number is gone"}},
-		"a field may be missing": {func(a api) { a["Page"][0].optional = true }, []string{"GET /cases 200:json.items is not always there any more"}},
+		"a query is gone": {
+			func(a api) { a["GET /cases"] = a["GET /cases"][1:] },
+			[]string{"GET /cases query.limit is gone"},
+		},
+		"another type": {
+			func(a api) { a["GET /cases"][0].kind = "string" },
+			[]string{"GET /cases query.limit was integer and is string"},
+		},
+		"a field is needed": {
+			func(a api) { a["Filing"][1].optional = false },
+			[]string{"POST /cases body:json.note has become required"},
+		},
+		"one more is needed": {
+			func(a api) { a["Filing"] = append(a["Filing"], member{"unit", false, "string", ""}) },
+			[]string{"POST /cases body:json.unit is new and required"},
+		},
+		"a choice is gone": {
+			func(a api) { a["Filing"][0].values = "admission" },
+			[]string{"POST /cases body:json.kind is no longer refusal"},
+		},
+		"a field is gone": {
+			func(a api) { a["Case"] = a["Case"][1:] },
+			[]string{"GET /cases 200:json.items[].number is gone", "POST /cases 201:json.number is gone"},
+		},
+		"a field may be missing": {
+			func(a api) { a["Page"][0].optional = true },
+			[]string{"GET /cases 200:json.items is not always there any more"},
+		},
 	} {
 		changed := api{}
 		for block, members := range offered {
@@ -137,7 +168,9 @@ func exported(t *testing.T, checkout string) []string {
 		path, file, _ := strings.Cut(strings.TrimSpace(line), "=")
 		files[path] = file
 	}
-	read := importer.ForCompiler(token.NewFileSet(), "gc", func(path string) (io.ReadCloser, error) { return os.Open(files[path]) })
+	read := importer.ForCompiler(token.NewFileSet(), "gc", func(path string) (io.ReadCloser, error) {
+		return os.Open(files[path])
+	})
 	var all []string
 	for _, p := range public {
 		pkg, err := read.Import("gongzhi/" + p)
@@ -153,7 +186,9 @@ func exported(t *testing.T, checkout string) []string {
 
 // describe is a name with its type, and below a type its fields and methods.
 func describe(o types.Object) []string {
-	name, say := o.Pkg().Name()+"."+o.Name(), func(t types.Type) string { return types.TypeString(t, (*types.Package).Name) }
+	name, say := o.Pkg().Name()+"."+o.Name(), func(t types.Type) string {
+		return types.TypeString(t, (*types.Package).Name)
+	}
 	if f, ok := o.(*types.Func); ok {
 		return []string{name + " " + say(nameless(f.Signature()))}
 	}
@@ -166,7 +201,8 @@ func describe(o types.Object) []string {
 		all = []string{name + " type struct"}
 		for i := range s.NumFields() {
 			if f := s.Field(i); f.Exported() {
-				all = append(all, strings.TrimSpace(fmt.Sprintf("%s.%s %s %s", name, f.Name(), say(f.Type()), s.Tag(i))))
+				all = append(all,
+					strings.TrimSpace(fmt.Sprintf("%s.%s %s %s", name, f.Name(), say(f.Type()), s.Tag(i))))
 			}
 		}
 	}
@@ -201,7 +237,8 @@ var (
 // help is what a program under test says of itself or of one of its commands.
 func help(t *testing.T, words ...string) string {
 	t.Helper()
-	out, err := command(context.Background(), nil, words[0], append(words[1:len(words):len(words)], "--help")...).CombinedOutput()
+	out, err := command(context.Background(), nil, words[0], append(words[1:len(words):len(words)], "--help")...).
+		CombinedOutput()
 	require.NoError(t, err, "%v: %s", words, out)
 	return string(out) + "\n"
 }
@@ -234,7 +271,8 @@ func settingsOf(t *testing.T) []string {
 	return all
 }
 
-// TestDeploymentsAgreeWithTheHelp: Compose files and manifests name only commands, flags and settings that the programs do.
+// TestDeploymentsAgreeWithTheHelp: Compose files and manifests name only commands, flags and settings
+// that the programs do.
 func TestDeploymentsAgreeWithTheHelp(t *testing.T) {
 	t.Parallel()
 	var text string
@@ -252,7 +290,8 @@ func TestDeploymentsAgreeWithTheHelp(t *testing.T) {
 		require.Contains(t, help(t, strings.Split(c[1], ", ")...), "Usage:\n  "+name)
 	}
 	settings := help(t, "gongzhi-server")
-	text = regexp.MustCompile(`(?m)^.*: ""$`).ReplaceAllString(text, "") // lines of .env that are withheld from a program
+	// lines of .env that are withheld from a program
+	text = regexp.MustCompile(`(?m)^.*: ""$`).ReplaceAllString(text, "")
 	for _, s := range regexp.MustCompile(`(?m)^ +(GONGZHI_\w+?)(_FILE)?:`).FindAllStringSubmatch(text, -1) {
 		require.Regexp(t, s[1]+"("+s[2]+`)?\s`, settings) // GONGZHI_SMS_FILE is a setting itself
 	}

@@ -41,7 +41,8 @@ func answers(t *testing.T, w *town, number, stage, command string) int {
 	n := 0
 	for _, e := range w.events(t, number) {
 		var a procedure.Answered
-		if e.Type == procedure.TaskAnswered && json.Unmarshal(e.Data, &a) == nil && a.Stage == stage && (command == "" || e.Command == command) {
+		if e.Type == procedure.TaskAnswered && json.Unmarshal(e.Data, &a) == nil && a.Stage == stage &&
+			(command == "" || e.Command == command) {
 			n++
 		}
 	}
@@ -58,10 +59,18 @@ func testTwoOfficialsDecideAtOnce(t *testing.T, w *town) {
 		const opinion = "材料不全，请补正"
 		replies := together(t,
 			func() (reply, error) {
-				return officials[0].send(request{Method: "POST", Path: actions(task.ID), Body: decision(procedure.Accept, "")})
+				return officials[0].send(request{
+					Method: "POST",
+					Path:   actions(task.ID),
+					Body:   decision(procedure.Accept, ""),
+				})
 			},
 			func() (reply, error) {
-				return officials[1].send(request{Method: "POST", Path: actions(task.ID), Body: decision(procedure.Supplement, opinion)})
+				return officials[1].send(request{
+					Method: "POST",
+					Path:   actions(task.ID),
+					Body:   decision(procedure.Supplement, opinion),
+				})
 			})
 		first := slices.IndexFunc(replies, func(r reply) bool { return r.Status == http.StatusOK })
 		require.GreaterOrEqual(t, first, 0, "round %d: nobody was first: %s | %s", round, replies[0], replies[1])
@@ -98,14 +107,29 @@ func testSameKey(t *testing.T, w *town) {
 	clerk.do(t, file).read(t, &again)
 	require.Equal(t, filed, again)
 	// The order of names and white space are no other content.
-	clerk.do(t, request{Method: "POST", Path: "/cases", Key: key, Body: `{ "files": [], "form": ` + string(mustJSON(t, application("只此一件"))) +
-		`, "kind": "admission" }`}).read(t, &again)
+	clerk.do(t, request{
+		Method: "POST",
+		Path:   "/cases",
+		Key:    key,
+		Body: `{ "files": [], "form": ` + string(mustJSON(t, application("只此一件"))) +
+			`, "kind": "admission" }`,
+	}).read(t, &again)
 	require.Equal(t, filed, again)
 
 	for name, other := range map[string]request{
-		"another body":   {Method: "POST", Path: "/cases", Body: filing(admission.Kind, application("另一件")), Key: key},
-		"another route":  {Method: "POST", Path: "/cases/" + filed.Number + "/actions", Body: map[string]any{"action": "withdraw", "opinion": "x"}, Key: key},
-		"another person": {Method: "POST", Path: "/cases/" + filed.Number + "/actions", Body: map[string]any{"action": "terminate", "opinion": "x"}, Key: key},
+		"another body": {Method: "POST", Path: "/cases", Body: filing(admission.Kind, application("另一件")), Key: key},
+		"another route": {
+			Method: "POST",
+			Path:   "/cases/" + filed.Number + "/actions",
+			Body:   map[string]any{"action": "withdraw", "opinion": "x"},
+			Key:    key,
+		},
+		"another person": {
+			Method: "POST",
+			Path:   "/cases/" + filed.Number + "/actions",
+			Body:   map[string]any{"action": "terminate", "opinion": "x"},
+			Key:    key,
+		},
 	} {
 		who := clerk
 		if name == "another person" {
@@ -134,7 +158,12 @@ func testSameKey(t *testing.T, w *town) {
 	require.Equal(t, "idempotency.conflict", r.Refusal().Code, "%s", r)
 
 	// Of what is no command, too: one draft, however often it is sent.
-	save := request{Method: "POST", Path: "/drafts", Key: rand.Text(), Body: map[string]any{"kind": "admission", "title": "草稿", "form": map[string]any{}}}
+	save := request{
+		Method: "POST",
+		Path:   "/drafts",
+		Key:    rand.Text(),
+		Body:   map[string]any{"kind": "admission", "title": "草稿", "form": map[string]any{}},
+	}
 	one, two := clerk.do(t, save), clerk.do(t, save)
 	require.Equal(t, one.Status, two.Status)
 	require.JSONEq(t, string(one.Body), string(two.Body))
@@ -148,7 +177,8 @@ func testSameKey(t *testing.T, w *town) {
 	require.Equal(t, x.Refusal().Code, y.Refusal().Code)
 }
 
-// testActionsThatAreRefused: on closed tasks, in another's place, with too little: a reason each, and the record stays as it was.
+// testActionsThatAreRefused: on closed tasks, in another's place, with too little: a reason each, and the
+// record stays as it was.
 func testActionsThatAreRefused(t *testing.T, w *town) {
 	number := w.file(t, "tjj.sun", admission.Kind, application("不该办的"))
 	done := w.task(t, number, "formal-review", "office.qian")
@@ -164,31 +194,186 @@ func testActionsThatAreRefused(t *testing.T, w *town) {
 		status int
 		code   string
 	}{
-		"closed":               {login: "office.xu", path: actions(done.ID), body: decision(procedure.Accept, ""), status: 409, code: "task.closed"},
-		"another's":            {login: "ops.bai", path: actions(open.ID), body: decision(procedure.Agree, ""), status: 403, code: "task.not_holder"},
-		"the applicant":        {login: "tjj.sun", path: actions(open.ID), body: decision(procedure.Agree, ""), status: 403, code: "task.not_holder"},
-		"another street":       {login: "jd02.wei", path: actions(open.ID), body: decision(procedure.Agree, ""), status: 403, code: "task.not_holder"},
-		"no opinion":           {login: "jd01.jin", path: actions(open.ID), body: decision(procedure.Object, ""), status: 422, code: "opinion.required"},
-		"white opinion":        {login: "jd01.jin", path: actions(open.ID), body: decision(procedure.Object, " \n\t "), status: 422, code: "opinion.required"},
-		"no such answer":       {login: "jd01.jin", path: actions(open.ID), body: decision("maybe", ""), status: 422, code: "answer.unknown"},
-		"no answer":            {login: "jd01.jin", path: actions(open.ID), body: map[string]any{"action": "answer"}, status: 422, code: "answer.unknown"},
-		"no such action":       {login: "jd01.jin", path: actions(open.ID), body: map[string]any{"action": "burn"}, status: 422, code: "input.choice"},
-		"action of a case":     {login: "jd01.jin", path: actions(open.ID), body: map[string]any{"action": "terminate"}, status: 422, code: "input.choice"},
-		"no action":            {login: "jd01.jin", path: actions(open.ID), body: map[string]any{}, status: 422, code: "input.required"},
-		"a target too many":    {login: "jd01.jin", path: actions(open.ID), body: map[string]any{"action": "answer", "answer": "agree", "target": map[string]any{"unit": "XW-02", "role": "street_office"}}, status: 422, code: "target.unexpected"},
-		"hand to nobody":       {login: "jd01.jin", path: actions(open.ID), body: map[string]any{"action": "transfer"}, status: 422, code: "target.choice"},
-		"hand to no unit":      {login: "jd01.jin", path: actions(open.ID), body: map[string]any{"action": "transfer", "target": map[string]any{"unit": "??", "role": "street_office"}}, status: 422, code: "target.unit"},
-		"hand to no role":      {login: "jd01.jin", path: actions(open.ID), body: map[string]any{"action": "transfer", "target": map[string]any{"unit": "XW-02", "role": "king"}}, status: 422, code: "target.role"},
-		"hand to a stranger":   {login: "jd01.jin", path: actions(open.ID), body: map[string]any{"action": "transfer", "target": map[string]any{"unit": "XW-02", "user": "nobody"}}, status: 404},
-		"hand to an absentee":  {login: "jd01.jin", path: actions(open.ID), body: map[string]any{"action": "transfer", "target": map[string]any{"unit": "XW-02", "user": "tjj.sun"}}, status: 422, code: "target.absent"},
-		"urge oneself":         {login: "jd01.jin", path: actions(open.ID), body: map[string]any{"action": "urge"}, status: 409, code: "urge.self"},
-		"another's file":       {login: "jd01.jin", path: actions(open.ID), body: decision(procedure.Agree, "", "AAAA"), status: 422, code: "attachment.unknown"},
-		"terminate":            {login: "tjj.sun", path: "/cases/" + number + "/actions", body: map[string]any{"action": "terminate", "opinion": "x"}, status: 403},
-		"terminate in silence": {login: "ops.bai", path: "/cases/" + number + "/actions", body: map[string]any{"action": "terminate"}, status: 422, code: "opinion.required"},
-		"withdraw another's":   {login: "ops.bai", path: "/cases/" + number + "/actions", body: map[string]any{"action": "withdraw", "opinion": "x"}, status: 403, code: "case.not_initiator"},
-		"complain too early":   {login: "sq0101.tao", path: "/cases/" + number + "/actions", body: map[string]any{"action": "complain", "opinion": "x"}, status: 409, code: "complain.early"},
-		"pause without ground": {login: "office.qian", path: "/cases/" + number + "/actions", body: map[string]any{"action": "pause", "opinion": "x", "ground": "weather"}, status: 422, code: "ground.choice"},
-		"resume what runs":     {login: "office.qian", path: "/cases/" + number + "/actions", body: map[string]any{"action": "resume"}, status: 409, code: "clock.running"},
+		"closed": {
+			login:  "office.xu",
+			path:   actions(done.ID),
+			body:   decision(procedure.Accept, ""),
+			status: 409,
+			code:   "task.closed",
+		},
+		"another's": {
+			login:  "ops.bai",
+			path:   actions(open.ID),
+			body:   decision(procedure.Agree, ""),
+			status: 403,
+			code:   "task.not_holder",
+		},
+		"the applicant": {
+			login:  "tjj.sun",
+			path:   actions(open.ID),
+			body:   decision(procedure.Agree, ""),
+			status: 403,
+			code:   "task.not_holder",
+		},
+		"another street": {
+			login:  "jd02.wei",
+			path:   actions(open.ID),
+			body:   decision(procedure.Agree, ""),
+			status: 403,
+			code:   "task.not_holder",
+		},
+		"no opinion": {
+			login:  "jd01.jin",
+			path:   actions(open.ID),
+			body:   decision(procedure.Object, ""),
+			status: 422,
+			code:   "opinion.required",
+		},
+		"white opinion": {
+			login:  "jd01.jin",
+			path:   actions(open.ID),
+			body:   decision(procedure.Object, " \n\t "),
+			status: 422,
+			code:   "opinion.required",
+		},
+		"no such answer": {
+			login:  "jd01.jin",
+			path:   actions(open.ID),
+			body:   decision("maybe", ""),
+			status: 422,
+			code:   "answer.unknown",
+		},
+		"no answer": {
+			login:  "jd01.jin",
+			path:   actions(open.ID),
+			body:   map[string]any{"action": "answer"},
+			status: 422,
+			code:   "answer.unknown",
+		},
+		"no such action": {
+			login:  "jd01.jin",
+			path:   actions(open.ID),
+			body:   map[string]any{"action": "burn"},
+			status: 422,
+			code:   "input.choice",
+		},
+		"action of a case": {
+			login:  "jd01.jin",
+			path:   actions(open.ID),
+			body:   map[string]any{"action": "terminate"},
+			status: 422,
+			code:   "input.choice",
+		},
+		"no action": {
+			login:  "jd01.jin",
+			path:   actions(open.ID),
+			body:   map[string]any{},
+			status: 422,
+			code:   "input.required",
+		},
+		"a target too many": {
+			login: "jd01.jin",
+			path:  actions(open.ID),
+			body: map[string]any{
+				"action": "answer",
+				"answer": "agree",
+				"target": map[string]any{"unit": "XW-02", "role": "street_office"},
+			},
+			status: 422,
+			code:   "target.unexpected",
+		},
+		"hand to nobody": {
+			login:  "jd01.jin",
+			path:   actions(open.ID),
+			body:   map[string]any{"action": "transfer"},
+			status: 422,
+			code:   "target.choice",
+		},
+		"hand to no unit": {
+			login: "jd01.jin",
+			path:  actions(open.ID),
+			body: map[string]any{
+				"action": "transfer",
+				"target": map[string]any{"unit": "??", "role": "street_office"},
+			},
+			status: 422,
+			code:   "target.unit",
+		},
+		"hand to no role": {
+			login:  "jd01.jin",
+			path:   actions(open.ID),
+			body:   map[string]any{"action": "transfer", "target": map[string]any{"unit": "XW-02", "role": "king"}},
+			status: 422,
+			code:   "target.role",
+		},
+		"hand to a stranger": {
+			login:  "jd01.jin",
+			path:   actions(open.ID),
+			body:   map[string]any{"action": "transfer", "target": map[string]any{"unit": "XW-02", "user": "nobody"}},
+			status: 404,
+		},
+		"hand to an absentee": {
+			login:  "jd01.jin",
+			path:   actions(open.ID),
+			body:   map[string]any{"action": "transfer", "target": map[string]any{"unit": "XW-02", "user": "tjj.sun"}},
+			status: 422,
+			code:   "target.absent",
+		},
+		"urge oneself": {
+			login:  "jd01.jin",
+			path:   actions(open.ID),
+			body:   map[string]any{"action": "urge"},
+			status: 409,
+			code:   "urge.self",
+		},
+		"another's file": {
+			login:  "jd01.jin",
+			path:   actions(open.ID),
+			body:   decision(procedure.Agree, "", "AAAA"),
+			status: 422,
+			code:   "attachment.unknown",
+		},
+		"terminate": {
+			login:  "tjj.sun",
+			path:   "/cases/" + number + "/actions",
+			body:   map[string]any{"action": "terminate", "opinion": "x"},
+			status: 403,
+		},
+		"terminate in silence": {
+			login:  "ops.bai",
+			path:   "/cases/" + number + "/actions",
+			body:   map[string]any{"action": "terminate"},
+			status: 422,
+			code:   "opinion.required",
+		},
+		"withdraw another's": {
+			login:  "ops.bai",
+			path:   "/cases/" + number + "/actions",
+			body:   map[string]any{"action": "withdraw", "opinion": "x"},
+			status: 403,
+			code:   "case.not_initiator",
+		},
+		"complain too early": {
+			login:  "sq0101.tao",
+			path:   "/cases/" + number + "/actions",
+			body:   map[string]any{"action": "complain", "opinion": "x"},
+			status: 409,
+			code:   "complain.early",
+		},
+		"pause without ground": {
+			login:  "office.qian",
+			path:   "/cases/" + number + "/actions",
+			body:   map[string]any{"action": "pause", "opinion": "x", "ground": "weather"},
+			status: 422,
+			code:   "ground.choice",
+		},
+		"resume what runs": {
+			login:  "office.qian",
+			path:   "/cases/" + number + "/actions",
+			body:   map[string]any{"action": "resume"},
+			status: 409,
+			code:   "clock.running",
+		},
 	} {
 		r := w.as(t, c.login).do(t, request{Method: "POST", Path: c.path, Body: c.body})
 		if r.Status != c.status || (c.code != "" && !r.says(c.code)) {

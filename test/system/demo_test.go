@@ -28,7 +28,8 @@ func TestDemoPlaysTheSample(t *testing.T) {
 	require.Contains(t, out, "演示时间已是")
 }
 
-// TestDemoPlayerNoticesWrongDates is the control of the test above: two days later other dates hold, and the player must say so.
+// TestDemoPlayerNoticesWrongDates is the control of the test above: two days later other dates hold, and the
+// player must say so.
 func TestDemoPlayerNoticesWrongDates(t *testing.T) {
 	t.Parallel()
 	p, _ := demonstration(t, "--now", "2026-09-09T08:00:00+08:00")
@@ -36,13 +37,15 @@ func TestDemoPlayerNoticesWrongDates(t *testing.T) {
 	require.NotZero(t, code, "%s", out)
 	require.Contains(t, out, "错误：")
 
-	// A speed at which the story's days run away between two requests makes a deadline come out otherwise, or the story late.
+	// A speed at which the story's days run away between two requests makes a deadline come out otherwise,
+	// or the story late.
 	fast, _ := demonstration(t, "--speed", "1000000")
 	out, code = runs(t, "", "demo", "admission", "--url", fast.url)
 	require.NotZero(t, code, "%s", out)
 }
 
-// TestDemoPlaysAPurchase: from August on, because the intention is public thirty days before. Later it says how to begin earlier.
+// TestDemoPlaysAPurchase: from August on, because the intention is public thirty days before. Later it says how
+// to begin earlier.
 func TestDemoPlaysAPurchase(t *testing.T) {
 	t.Parallel()
 	p, _ := demonstration(t, "--now", demo.PurchaseFrom)
@@ -54,7 +57,8 @@ func TestDemoPlaysAPurchase(t *testing.T) {
 	require.Contains(t, out, "--now "+demo.PurchaseFrom)
 }
 
-// TestDemoPlaysWhatIsWrittenAsData: 我要报事, a procedure of one's own, and every other template from its filing to its end.
+// TestDemoPlaysWhatIsWrittenAsData: 我要报事, a procedure of one's own, and every other template from its
+// filing to its end.
 func TestDemoPlaysWhatIsWrittenAsData(t *testing.T) {
 	t.Parallel()
 	p, w := demonstration(t)
@@ -79,14 +83,19 @@ func TestDemoFlagsNeedDemo(t *testing.T) {
 		require.Contains(t, out, "只能与 --demo 一起使用", flag)
 		require.NoDirExists(t, dir, "nothing is made before the flags are judged")
 	}
-	for flag, text := range map[string]string{"--speed=0": "--speed 须在", "--now=tomorrow": "--now 应写作", "--listen=nowhere": "--listen"} {
+	for flag, text := range map[string]string{
+		"--speed=0":        "--speed 须在",
+		"--now=tomorrow":   "--now 应写作",
+		"--listen=nowhere": "--listen",
+	} {
 		out, code := runs(t, "", "up", "--data", t.TempDir(), "--demo", flag)
 		require.NotZero(t, code, flag)
 		require.Contains(t, out, text, flag)
 	}
 }
 
-// TestWithoutDemoNothingOfItWorks: no known password, no clock, no list of accounts; and a demonstration's folder is refused.
+// TestWithoutDemoNothingOfItWorks: no known password, no clock, no list of accounts; and a demonstration's
+// folder is refused.
 func TestWithoutDemoNothingOfItWorks(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
@@ -94,7 +103,11 @@ func TestWithoutDemoNothingOfItWorks(t *testing.T) {
 	require.NotContains(t, p.out.String(), demo.Password)
 	nobody := stranger(p.url)
 	for _, login := range []string{"ops.bai", "admin.shui", "admin", "root"} {
-		r := nobody.do(t, request{Method: "POST", Path: "/session", Body: map[string]string{"login": login, "password": demo.Password}})
+		r := nobody.do(t, request{
+			Method: "POST",
+			Path:   "/session",
+			Body:   map[string]string{"login": login, "password": demo.Password},
+		})
 		require.Equal(t, http.StatusUnauthorized, r.Status, "%s", r)
 		require.Equal(t, "login.failed", r.Refusal().Code)
 	}
@@ -141,7 +154,8 @@ func TestDemoFolderIsRefusedWithoutDemo(t *testing.T) {
 	require.NotContains(t, out, "共治已启动")
 }
 
-// TestStopAndStartAgain: SIGTERM ends everything cleanly, also with an open stream and an open case, and the folder goes on.
+// TestStopAndStartAgain: SIGTERM ends everything cleanly, also with an open stream and an open case, and
+// the folder goes on.
 func TestStopAndStartAgain(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()

@@ -153,7 +153,8 @@ func decision(a procedure.Answer, opinion string, files ...string) map[string]an
 	return body
 }
 
-// answer has somebody answer a task of a stage, and waits until that is done. On a busy machine the API answers 202 first.
+// answer has somebody answer a task of a stage, and waits until that is done. On a busy machine the API
+// answers 202 first.
 func (w *town) answer(t *testing.T, login, number, stage string, a procedure.Answer, opinion string, files ...string) {
 	t.Helper()
 	task := w.task(t, number, stage, login)
@@ -165,7 +166,9 @@ func (w *town) answer(t *testing.T, login, number, stage string, a procedure.Ans
 	}
 	var r result
 	got.read(t, &r)
-	eventually(t, stage+" is answered", sweepLimit, func() bool { return state(t, p, r.Command).State != record.CommandPending })
+	eventually(t, stage+" is answered", sweepLimit, func() bool {
+		return state(t, p, r.Command).State != record.CommandPending
+	})
 	require.Equal(t, record.CommandDone, state(t, p, r.Command).State, stage)
 }
 

@@ -32,7 +32,8 @@ func TestDoctor(t *testing.T) {
 	require.NoFileExists(t, filepath.Join(dir, "temporal.db"))
 }
 
-// TestDoctorAndStartAgree gives both the same settings: a list with a Chinese comma, and then one that cannot be understood.
+// TestDoctorAndStartAgree gives both the same settings: a list with a Chinese comma, and then one that
+// cannot be understood.
 func TestDoctorAndStartAgree(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()

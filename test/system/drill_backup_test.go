@@ -16,8 +16,8 @@ import (
 	"gongzhi/app/demo"
 )
 
-// TestDrillBackupWhileWorking: backups of one machine disturb nobody, and the last goes on with all that was acknowledged before it. The
-// daily backup is encrypted, and health and metrics follow it.
+// TestDrillBackupWhileWorking: backups of one machine disturb nobody, and the last goes on with all that was
+// acknowledged before it. The daily backup is encrypted, and health and metrics follow it.
 func TestDrillBackupWhileWorking(t *testing.T) {
 	t.Parallel()
 	dir, away := t.TempDir(), t.TempDir()
@@ -26,7 +26,8 @@ func TestDrillBackupWhileWorking(t *testing.T) {
 		out, err := command(t.Context(), env, "gongzhi", args...).CombinedOutput()
 		return string(out), err
 	}
-	p := up(t, append(secrets, "GONGZHI_BACKUP_DIR="+filepath.Join(away, "absent")), dir, "--demo", "--metrics", "127.0.0.1:0")
+	p := up(t, append(secrets, "GONGZHI_BACKUP_DIR="+filepath.Join(away, "absent")), dir, "--demo", "--metrics",
+		"127.0.0.1:0")
 	shows := func(p *program, line string) {
 		eventually(t, line, settleLimit, func() bool {
 			at := measuresAt.FindStringSubmatch(p.out.String())
@@ -68,7 +69,9 @@ func TestDrillBackupWhileWorking(t *testing.T) {
 	require.Empty(t, lost(t, db, written))
 	goOn(t, w.moved(p.url))
 
-	eventually(t, "the daily backup is taken", sweepLimit, func() bool { return strings.Contains(p.out.String(), "backup written and checked") })
+	eventually(t, "the daily backup is taken", sweepLimit, func() bool {
+		return strings.Contains(p.out.String(), "backup written and checked")
+	})
 	shows(p, "gongzhi_backup_age_seconds ")
 	files, err := os.ReadDir(daily)
 	require.NoError(t, err)

@@ -13,17 +13,22 @@ import (
 	"gongzhi/test/pgtest"
 )
 
-// TestDrillClusterBackupCheck checks encrypted backups of a cluster on Temporal's own server and PostgreSQL. A whole one passes. The check
-// fails for an engine that lacks a case, and for other keys.
+// TestDrillClusterBackupCheck checks encrypted backups of a cluster on Temporal's own server and PostgreSQL. A whole
+// one passes. The check fails for an engine that lacks a case, and for other keys.
 func TestDrillClusterBackupCheck(t *testing.T) {
 	t.Parallel()
 	tools := pgtest.Binaries(t)
 	engineDSN := pgtest.Schema(t)
 	listen := freeAddress(t)
-	c := clusterOn(t, pgtest.Schema(t), listen).changed("PATH="+tools+":"+os.Getenv("PATH"), "GONGZHI_TEMPORAL_DATABASE_URL="+engineDSN,
-		"GONGZHI_PAYLOAD_KEY="+strings.Repeat("0c", 32), "GONGZHI_BACKUP_PASSPHRASE=一句够长的口令 of words")
+	c := clusterOn(t, pgtest.Schema(t), listen).changed(
+		"PATH="+tools+":"+os.Getenv("PATH"),
+		"GONGZHI_TEMPORAL_DATABASE_URL="+engineDSN,
+		"GONGZHI_PAYLOAD_KEY="+strings.Repeat("0c", 32),
+		"GONGZHI_BACKUP_PASSPHRASE=一句够长的口令 of words",
+	)
 	emptyCluster := func() *cluster {
-		return c.with(pgtest.Schema(t), "GONGZHI_TEMPORAL_DATABASE_URL="+pgtest.Schema(t), "GONGZHI_BLOB_URL=file://"+t.TempDir())
+		return c.with(pgtest.Schema(t), "GONGZHI_TEMPORAL_DATABASE_URL="+pgtest.Schema(t),
+			"GONGZHI_BLOB_URL=file://"+t.TempDir())
 	}
 	programs := []*program{temporalOn(t, engineDSN, listen), c.worker(t), c.server(t)}
 	w := newTown(programs[2].url, c.password)
@@ -43,12 +48,14 @@ func TestDrillClusterBackupCheck(t *testing.T) {
 		require.Error(t, err, "%s", out)
 		return string(out)
 	}
-	_, err := c.with(engineDSN).open(t).Exec("DELETE FROM executions WHERE workflow_id = $1", procedure.WorkflowID(second))
+	_, err := c.with(engineDSN).open(t).
+		Exec("DELETE FROM executions WHERE workflow_id = $1", procedure.WorkflowID(second))
 	require.NoError(t, err)
 	lacking := filepath.Join(t.TempDir(), "lacking.zip")
 	missing := "有 1 件不在流程引擎的数据里：" + second + "。它们要用 gongzhi-server recover"
 	require.Contains(t, fails(c, "backup", lacking), missing)
-	otherKeys := emptyCluster().changed("GONGZHI_PAYLOAD_KEY="+strings.Repeat("1d", 32), "GONGZHI_BALLOT_KEY="+strings.Repeat("1e", 32))
+	otherKeys := emptyCluster().changed("GONGZHI_PAYLOAD_KEY="+strings.Repeat("1d", 32),
+		"GONGZHI_BALLOT_KEY="+strings.Repeat("1e", 32))
 	said := fails(otherKeys, "restore", lacking)
 	for _, fault := range []string{missing, "表决密钥不对", "引擎密钥不对", "解不开流程引擎里的 1 件办件：" + first} {
 		require.Contains(t, said, fault)

@@ -16,8 +16,8 @@ import (
 	"gongzhi/test/pgtest"
 )
 
-// TestDrillClusterKills kills the engine and PostgreSQL, each under load. Servers and workers are not started anew: they
-// go on by themselves. Nothing that was acknowledged is missing, and what got no answer may be sent again.
+// TestDrillClusterKills kills the engine and PostgreSQL, each under load. Servers and workers are not started anew:
+// they go on by themselves. Nothing that was acknowledged is missing, and what got no answer may be sent again.
 func TestDrillClusterKills(t *testing.T) {
 	t.Parallel()
 	r := random(t)
@@ -26,7 +26,8 @@ func TestDrillClusterKills(t *testing.T) {
 	credential, err := embedded.NewCredential()
 	require.NoError(t, err)
 	engine := func() *program {
-		return launch(t, []string{"ENGINE_CREDENTIAL=" + credential}, "engine", dir, listen, config.SweepsNamespace(embedded.DefaultNamespace)).ready(t, "the engine answers")
+		return launch(t, []string{"ENGINE_CREDENTIAL=" + credential}, "engine", dir, listen,
+			config.SweepsNamespace(embedded.DefaultNamespace)).ready(t, "the engine answers")
 	}
 	eng := engine()
 	c := clusterOn(t, pg.Schema(t), listen)
@@ -57,8 +58,13 @@ func TestDrillClusterKills(t *testing.T) {
 	} {
 		var over atomic.Bool
 		strike := make(chan struct{})
-		k := &crowd{town: w, after: 10 + r.Int64N(30), over: over.Load, strike: func() { close(strike) },
-			form: soon}
+		k := &crowd{
+			town:   w,
+			after:  10 + r.Int64N(30),
+			over:   over.Load,
+			strike: func() { close(strike) },
+			form:   soon,
+		}
 		worked := make(chan struct{})
 		seed := r.Uint64()
 		go func() {
@@ -78,13 +84,20 @@ func TestDrillClusterKills(t *testing.T) {
 		over.Store(true)
 		<-worked
 		require.Empty(t, k.failures, name)
-		t.Logf("%s killed at write %d: %d acknowledged, %d refused, %d without an answer", name, k.after, len(k.written), k.refused, len(k.unknown))
+		t.Logf("%s killed at write %d: %d acknowledged, %d refused, %d without an answer",
+			name, k.after, len(k.written), k.refused, len(k.unknown))
 		written = append(written, k.written...)
 		written = append(written, k.repeat(t)...)
-		eventually(t, "every command is settled after the "+name+" was killed", sweepLimit, func() bool { return pending(t, db) == 0 })
+		eventually(t, "every command is settled after the "+name+" was killed", sweepLimit, func() bool {
+			return pending(t, db) == 0
+		})
 		require.Empty(t, lost(t, db, written), name)
 	}
-	require.Empty(t, storetest.QueryRows(t, db, "SELECT command FROM events WHERE type = 'task.answered' GROUP BY command HAVING count(*) > 1"), "answered twice")
+	require.Empty(t,
+		storetest.QueryRows(t, db,
+			"SELECT command FROM events WHERE type = 'task.answered' GROUP BY command HAVING count(*) > 1"),
+		"answered twice",
+	)
 	goOn(t, w)
 	for _, number := range storetest.QueryRows(t, db, "SELECT number FROM cases ORDER BY number LIMIT 5") {
 		require.Contains(t, c.command(t, "", "verify", "case", number), "记录完整")

@@ -17,14 +17,20 @@ import (
 	"gongzhi/test/pgtest"
 )
 
-// TestDrillClusterRestore: a backup that is taken while people work goes on in another place. One of the record alone, put under an engine that
-// is further, gives no number twice, and what it has lost can be cleared.
+// TestDrillClusterRestore: a backup that is taken while people work goes on in another place. One of the record alone,
+// put under an engine that is further, gives no number twice, and what it has lost can be cleared.
 func TestDrillClusterRestore(t *testing.T) {
 	t.Parallel()
 	tools := pgtest.Binaries(t)
 	place := func(c *cluster, dsn string) (at *cluster, engineDSN, listen string) {
 		engineDSN, listen = pgtest.Schema(t), freeAddress(t)
-		return c.with(dsn, "PATH="+tools+":"+os.Getenv("PATH"), "GONGZHI_TEMPORAL_DATABASE_URL="+engineDSN, "GONGZHI_TEMPORAL_ADDRESS="+listen, "GONGZHI_BLOB_URL=file://"+t.TempDir()), engineDSN, listen
+		return c.with(
+			dsn,
+			"PATH="+tools+":"+os.Getenv("PATH"),
+			"GONGZHI_TEMPORAL_DATABASE_URL="+engineDSN,
+			"GONGZHI_TEMPORAL_ADDRESS="+listen,
+			"GONGZHI_BLOB_URL=file://"+t.TempDir(),
+		), engineDSN, listen
 	}
 	refuses := func(c *cluster, why string, args ...string) {
 		out, err := command(t.Context(), c.env, "gongzhi-server", args...).CombinedOutput()
@@ -44,7 +50,8 @@ func TestDrillClusterRestore(t *testing.T) {
 		})
 	}
 	first := w.fileAtLength(t, leftAlone)
-	finds(1, "GongzhiUnit = 'XW-TJJ' AND GongzhiStages = '形式审查' AND GongzhiDue = '"+w.task(t, first, "formal-review", "office.qian").Day+"'")
+	finds(1, "GongzhiUnit = 'XW-TJJ' AND GongzhiStages = '形式审查' AND GongzhiDue = '"+
+		w.task(t, first, "formal-review", "office.qian").Day+"'")
 	w.answer(t, "office.qian", first, "formal-review", procedure.Accept, "", w.attach(t, "office.qian"))
 	finds(1, "GongzhiHolders = '0202'")
 	finds(0, "GongzhiStages = '形式审查'")
@@ -81,7 +88,9 @@ func TestDrillClusterRestore(t *testing.T) {
 	eventually(t, "what was under way is settled", sweepLimit, func() bool { return pending(t, db) == 0 })
 	require.Empty(t, lost(t, db, written))
 
-	eventually(t, "a lost case is on the list", 2*sweepLimit, func() bool { return len(behind.stuck(t, ops.Disagree)) > 0 })
+	eventually(t, "a lost case is on the list", 2*sweepLimit, func() bool {
+		return len(behind.stuck(t, ops.Disagree)) > 0
+	})
 	orphan := behind.stuck(t, ops.Disagree)[0]
 	behind.abandon(t, orphan)
 	finds(1, "ExecutionStatus = 'Terminated' AND WorkflowId = '"+procedure.WorkflowID(orphan.Cause)+"'")

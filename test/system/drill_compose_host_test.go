@@ -21,7 +21,8 @@ import (
 // composeCheckout is where the handbook's cron job expects the source.
 const composeCheckout = "/opt/gongzhi"
 
-// enterOwnNamespaces runs the test again with its own network, mounts and processes. It reports whether the caller is that second run.
+// enterOwnNamespaces runs the test again with its own network, mounts and processes. It reports whether the caller
+// is that second run.
 func enterOwnNamespaces(t *testing.T) bool {
 	t.Helper()
 	const marker = "DRILL_HAS_NAMESPACES"
@@ -52,7 +53,11 @@ type composeHost struct {
 // newComposeHost prepares a machine whose checkout was made under a strict umask.
 func newComposeHost(t *testing.T) *composeHost {
 	t.Helper()
-	h := &composeHost{handbook: readHandbook(t, "compose.md", "upgrade.md"), root: t.TempDir(), images: map[string]composeImage{}}
+	h := &composeHost{
+		handbook: readHandbook(t, "compose.md", "upgrade.md"),
+		root:     t.TempDir(),
+		images:   map[string]composeImage{},
+	}
 	h.script(t, `
 		mount -t tmpfs run /run
 		hostname container
@@ -70,7 +75,8 @@ func newComposeHost(t *testing.T) *composeHost {
 // script runs a shell script of the drill itself, which has to succeed.
 func (h *composeHost) script(t *testing.T, text string, args ...string) {
 	t.Helper()
-	out, err := exec.CommandContext(t.Context(), "sh", append([]string{"-ec", "umask 022\n" + text, "sh"}, args...)...).CombinedOutput()
+	out, err := exec.CommandContext(t.Context(), "sh", append([]string{"-ec", "umask 022\n" + text, "sh"}, args...)...).
+		CombinedOutput()
 	require.NoError(t, err, "%s", out)
 }
 
@@ -99,8 +105,23 @@ func (h *composeHost) runLine(t *testing.T, dir, line string) string {
 	asked := filepath.Join(h.root, "tmp", "arguments")
 	require.NoError(t, os.WriteFile(asked, nil, 0o600))
 	text := "alias docker=/usr/local/bin/docker\numask 077\ncd " + dir + "\n" + line
-	out, err := exec.CommandContext(t.Context(), "unshare", "--mount", "testdata/compose/enter", h.root, "0", h.root+"/programs:/usr/local/bin:ro",
-		"--", "HOME=/root", "LOGNAME=root", "PATH=/usr/bin:/bin", "SHELL=/bin/sh", "/bin/sh", "-c", text).CombinedOutput()
+	out, err := exec.CommandContext(
+		t.Context(),
+		"unshare",
+		"--mount",
+		"testdata/compose/enter",
+		h.root,
+		"0",
+		h.root+"/programs:/usr/local/bin:ro",
+		"--",
+		"HOME=/root",
+		"LOGNAME=root",
+		"PATH=/usr/bin:/bin",
+		"SHELL=/bin/sh",
+		"/bin/sh",
+		"-c",
+		text,
+	).CombinedOutput()
 	require.NoError(t, err, "%s: %s", line, out)
 	if command := string(filetest.Read(t, asked)); command != "" {
 		h.compose(t, command)
@@ -109,16 +130,20 @@ func (h *composeHost) runLine(t *testing.T, dir, line string) string {
 }
 
 // composeOrder is the order in which the drill starts the services. The tests in deploy check the file's depends_on.
-var composeOrder = []string{"postgres", "temporal-schema", "temporal", "temporal-namespace", "migrate", "server", "worker"}
+var composeOrder = []string{
+	"postgres", "temporal-schema", "temporal", "temporal-namespace", "migrate", "server", "worker",
+}
 
 var backupPath = regexp.MustCompile(`/backup/\S+$`)
 
-// compose lists the exact commands of the handbook, and what the drill does for each. Any other command fails the drill.
+// compose lists the exact commands of the handbook, and what the drill does for each. Any other
+// command fails the drill.
 func (h *composeHost) compose(t *testing.T, command string) {
 	t.Helper()
 	var project composeProject
 	text := string(filetest.Read(t, filepath.Join(h.root, "tmp", "project.json")))
-	text = strings.ReplaceAll(text, "$$", "$") // The output is itself a Compose file, in which a dollar sign is doubled.
+	// The output is itself a Compose file, in which a dollar sign is doubled.
+	text = strings.ReplaceAll(text, "$$", "$")
 	require.NoError(t, json.Unmarshal([]byte(text), &project))
 	file := backupPath.FindString(command)
 	backups := composeMount{Source: "/backup", Target: "/backup"}
@@ -149,7 +174,8 @@ func (h *composeHost) compose(t *testing.T, command string) {
 	}
 }
 
-// up starts those of the services that are not running. It waits for the health of each, or for its end if it has no health check.
+// up starts those of the services that are not running. It waits for the health of each, or for its end if it
+// has no health check.
 func (h *composeHost) up(t *testing.T, project composeProject, names ...string) {
 	t.Helper()
 	for _, name := range names {
@@ -180,7 +206,9 @@ func (h *composeHost) stop(project composeProject, names ...string) {
 }
 
 func (h *composeHost) indexOf(project composeProject, name string) int {
-	return slices.IndexFunc(h.started, func(p *composeProcess) bool { return p.project == project.Name && p.service == name })
+	return slices.IndexFunc(h.started, func(p *composeProcess) bool {
+		return p.project == project.Name && p.service == name
+	})
 }
 
 // runOnce runs a service to its end, with another command and further mounts.

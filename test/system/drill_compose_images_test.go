@@ -45,7 +45,10 @@ func (h *composeHost) image(t *testing.T, reference string) composeImage {
 	case "temporalio/admin-tools":
 		image.user = "1000"
 		image.mounts = []string{alpineShell}
-		programs = []string{imageFolder(t, reference) + "/bin/temporal-sql-tool", installed(t, "temporal", "need-images")}
+		programs = []string{
+			imageFolder(t, reference) + "/bin/temporal-sql-tool",
+			installed(t, "temporal", "need-images"),
+		}
 	case "temporalio/server":
 		image.user = "1000"
 		image.mounts = []string{alpineShell, imageFolder(t, reference) + ":/etc/temporal:ro"}

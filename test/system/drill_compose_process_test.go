@@ -56,8 +56,9 @@ type composeProcess struct {
 	*program
 	project, service, address string
 	stopSignal                os.Signal
-	enter                     []string // the arguments of ip that run a command with the service's network, root, user and environment
-	proxies                   []*http.Server
+	// the arguments of ip that run a command with the service's network, root, user and environment
+	enter   []string
+	proxies []*http.Server
 }
 
 // start starts a service at a new address and below a new root.
@@ -75,7 +76,8 @@ func (h *composeHost) start(t *testing.T, project composeProject, name string, s
 		echo "$3" >etc/hosts`, root, image.user, h.hostsFile(project, service, p.address))
 	dotenv := string(filetest.Read(t, h.folderOf(composeCheckout+"/.env")))
 	for _, secret := range service.Secrets {
-		line := regexp.MustCompile(`(?m)^` + project.Secrets[secret.Source].Environment + `=(.+)$`).FindStringSubmatch(dotenv)
+		line := regexp.MustCompile(`(?m)^` + project.Secrets[secret.Source].Environment + `=(.+)$`).
+			FindStringSubmatch(dotenv)
 		require.NotNil(t, line, ".env lacks the secret %s", secret.Source)
 		h.script(t, `printf %s "$1" >"$2"`, line[1], filepath.Join(root, "run", "secrets", secret.Source))
 	}
@@ -162,18 +164,21 @@ func (p *composeProcess) requireHealth(t *testing.T, test []string) {
 	})
 }
 
-// publish forwards a port of the operator's machine. As under Docker, the service sees the bridge's address as the caller's.
+// publish forwards a port of the operator's machine. As under Docker, the service sees the bridge's
+// address as the caller's.
 func (p *composeProcess) publish(t *testing.T, port composePort) {
 	t.Helper()
 	listener, err := net.Listen("tcp", net.JoinHostPort(port.HostIP, port.Published))
 	require.NoError(t, err)
-	proxy := &http.Server{Handler: &httputil.ReverseProxy{
-		Transport: &http.Transport{},
-		Rewrite: func(r *httputil.ProxyRequest) {
-			r.Out.URL.Scheme = "http"
-			r.Out.URL.Host = fmt.Sprintf("%s:%d", p.address, port.Target)
+	proxy := &http.Server{
+		Handler: &httputil.ReverseProxy{
+			Transport: &http.Transport{},
+			Rewrite: func(r *httputil.ProxyRequest) {
+				r.Out.URL.Scheme = "http"
+				r.Out.URL.Host = fmt.Sprintf("%s:%d", p.address, port.Target)
+			},
 		},
-	}}
+	}
 	p.proxies = append(p.proxies, proxy)
 	go func() { _ = proxy.Serve(listener) }() // It returns when the proxy is closed.
 }

@@ -21,22 +21,41 @@ const composeLimit = 10 * time.Minute
 // notRunWithoutDocker lists the printed lines on Compose that the drill does not run.
 var notRunWithoutDocker = []exemption{
 	{section: "compose.md#完全不能上网的机器", prefix: "", reason: "it builds, saves and loads images"},
-	{section: "compose.md#升级", prefix: "docker compose ", reason: "it needs two images, and Compose's own scaling and replacement of containers"},
-	{section: "compose.md#别的命令", prefix: "docker compose up -d --no-deps --force-recreate ", reason: "it relies on Compose to replace containers"},
-	{section: "compose.md#别的命令", prefix: "docker compose run --rm server gongzhi-server key retire ", reason: "it needs those replaced containers"},
-	{section: "compose.md#别的命令", prefix: "docker compose -f ", reason: "it needs the images of Prometheus and of Temporal's UI"},
+	{
+		section: "compose.md#升级",
+		prefix:  "docker compose ",
+		reason:  "it needs two images, and Compose's own scaling and replacement of containers",
+	},
+	{
+		section: "compose.md#别的命令",
+		prefix:  "docker compose up -d --no-deps --force-recreate ",
+		reason:  "it relies on Compose to replace containers",
+	},
+	{
+		section: "compose.md#别的命令",
+		prefix:  "docker compose run --rm server gongzhi-server key retire ",
+		reason:  "it needs those replaced containers",
+	},
+	{
+		section: "compose.md#别的命令",
+		prefix:  "docker compose -f ",
+		reason:  "it needs the images of Prometheus and of Temporal's UI",
+	},
 	{section: "upgrade.md#Compose", prefix: "docker compose --profile backup build", reason: "it builds images"},
 }
 
-// TestDrillCompose follows the handbook's page on Compose without a Docker engine. Each service is a process with the command, environment,
-// secrets and health check that `docker compose config` gives, and no word of these is changed. The drill substitutes:
+// TestDrillCompose follows the handbook's page on Compose without a Docker engine. Each service is a process with the
+// command, environment, secrets and health check that `docker compose config` gives, and no word of these is changed.
+// The drill substitutes:
 //
-//   - Docker's commands: composeHost.compose lists those of the handbook, and starts or stops processes in a fixed order.
-//   - Hosts: each process has an address in a network that leads nowhere else, and finds the services in its /etc/hosts. A proxy serves the
-//     published port.
+//   - Docker's commands: composeHost.compose lists those of the handbook, and starts or stops processes in
+//     a fixed order.
+//   - Hosts: each process has an address in a network that leads nowhere else, and finds the services in its
+//     /etc/hosts. A proxy serves the published port.
 //   - Paths: each process has a folder as its root, in which volumes and secrets are at their targets.
-//   - Images: this machine's /usr, with the programs of tools/scripts/need-images and the images' users. Temporal is built with the
-//     libraries of our go.mod, and testdata/compose/start-postgres replaces the entry script of PostgreSQL's image.
+//   - Images: this machine's /usr, with the programs of tools/scripts/need-images and the images' users. Temporal is
+//     built with the libraries of our go.mod, and testdata/compose/start-postgres replaces the entry script of
+//     PostgreSQL's image.
 //
 // Builds, restart policies, log limits and the separation of the networks are not run.
 func TestDrillCompose(t *testing.T) {
@@ -66,8 +85,11 @@ func TestDrillCompose(t *testing.T) {
 
 	office := w.as(t, "office.qian")
 	office.expect(t, http.StatusNotFound, request{Method: "GET", Path: "/cases/" + lost})
-	require.Equal(t, voucher, office.expect(t, http.StatusOK, request{Method: "GET", Path: "/attachments/" + attachment}).Body)
-	require.True(t, slices.ContainsFunc(w.list(t, "current").Items, func(item procedure.ListItem) bool { return item.Case == approved }))
+	require.Equal(t, voucher,
+		office.expect(t, http.StatusOK, request{Method: "GET", Path: "/attachments/" + attachment}).Body)
+	require.True(t, slices.ContainsFunc(w.list(t, "current").Items, func(item procedure.ListItem) bool {
+		return item.Case == approved
+	}))
 	w.answer(t, "jd01.jin", running, "street-hearing", procedure.Agree, "")
 	w.requireWhole(t, approved)
 	w.requireWhole(t, running)
@@ -93,7 +115,8 @@ func (h *composeHost) upgrade(t *testing.T) {
 	h.follow(t, "compose.md#备份", "install -d")
 }
 
-// follow runs the first block of a section that contains a text, without its exempt lines. It returns what the last line printed.
+// follow runs the first block of a section that contains a text, without its exempt lines. It returns what the
+// last line printed.
 func (h *composeHost) follow(t *testing.T, section, text string) (printed string) {
 	t.Helper()
 	for _, line := range h.block(t, section, text) {
@@ -106,7 +129,8 @@ func (h *composeHost) follow(t *testing.T, section, text string) (printed string
 	return printed
 }
 
-// foundDistrict creates a district at the address that the server printed, with those people of the demo whom an admission needs.
+// foundDistrict creates a district at the address that the server printed, with those people of the demo whom
+// an admission needs.
 func foundDistrict(t *testing.T, address string) *town {
 	t.Helper()
 	const initial, password = "Seven-Lakes-2026", "Nine-Rivers-2026"
@@ -121,10 +145,16 @@ func foundDistrict(t *testing.T, address string) *town {
 	administrator := w.as(t, "first")
 	addUnits := func(level procedure.Level, parent string, codes ...string) {
 		for _, code := range codes {
-			administrator.post(t, "/units", fields{"code": code, "name": "示例单位" + code, "level": level, "parent": parent}, nil)
+			administrator.post(t, "/units", fields{
+				"code":   code,
+				"name":   "示例单位" + code,
+				"level":  level,
+				"parent": parent,
+			}, nil)
 		}
 	}
-	addUnits(procedure.Department, demo.District, "XW-TJJ", "XW-SGB", "XW-ZZB", "XW-MZJ", "XW-CZJ", "XW-SFJ", "XW-JW", "XW-LXH", "XW-SJJ")
+	addUnits(procedure.Department, demo.District, "XW-TJJ", "XW-SGB", "XW-ZZB", "XW-MZJ", "XW-CZJ", "XW-SFJ", "XW-JW",
+		"XW-LXH", "XW-SJJ")
 	addUnits(procedure.Street, demo.District, "XW-01", "XW-02")
 	addUnits(procedure.Community, "XW-01", "0101", "0102", "0103")
 	addUnits(procedure.Community, "XW-02", "0201", "0202")
@@ -136,10 +166,19 @@ func foundDistrict(t *testing.T, address string) *town {
 			continue
 		}
 		administrator.post(t, "/users", fields{"id": p.Login, "name": p.Name, "password": initial}, nil)
-		administrator.post(t, "/posts", fields{"user": p.Login, "unit": p.Posts[0].Unit, "role": p.Posts[0].Role, "from": "2026-01-01"}, nil)
+		administrator.post(t, "/posts", fields{
+			"user": p.Login,
+			"unit": p.Posts[0].Unit,
+			"role": p.Posts[0].Role,
+			"from": "2026-01-01",
+		}, nil)
 		holder, err := signIn(base, p.Login, initial)
 		require.NoError(t, err)
-		holder.expect(t, http.StatusNoContent, request{Method: "PUT", Path: "/session/password", Body: fields{"old": initial, "new": password}})
+		holder.expect(t, http.StatusNoContent, request{
+			Method: "PUT",
+			Path:   "/session/password",
+			Body:   fields{"old": initial, "new": password},
+		})
 	}
 	return w
 }

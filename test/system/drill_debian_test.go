@@ -23,8 +23,9 @@ import (
 // debianLimit is how long a test waits for one step in a container.
 const debianLimit = 10 * time.Minute
 
-// debian is a fresh Debian that systemd-nspawn has booted from a temporary folder. It has its own accounts, systemd, cron and PostgreSQL,
-// and no network but its own loopback. Only one may run at a time: on a host without systemd, two would share a control group.
+// debian is a fresh Debian that systemd-nspawn has booted from a temporary folder. It has its own accounts, systemd,
+// cron and PostgreSQL, and no network but its own loopback. Only one may run at a time: on a host without systemd, two
+// would share a control group.
 type debian struct {
 	root   string // its files, as the host sees them
 	leader string // the host's id of its first process
@@ -44,9 +45,17 @@ func bootDebian(t *testing.T) *debian {
 	notices, err := net.ListenPacket("unixgram", socket)
 	require.NoError(t, err)
 	defer notices.Close()
-	args := []string{"--boot", "--directory=" + d.root, "--machine=gongzhi-drill", "--private-network", "--register=no",
-		"--link-journal=no", "--notify-ready=yes"}
-	if _, err := os.Stat("/run/systemd/system"); err != nil { // the host has no systemd that could give the container a unit
+	args := []string{
+		"--boot",
+		"--directory=" + d.root,
+		"--machine=gongzhi-drill",
+		"--private-network",
+		"--register=no",
+		"--link-journal=no",
+		"--notify-ready=yes",
+	}
+	// the host has no systemd that could give the container a unit
+	if _, err := os.Stat("/run/systemd/system"); err != nil {
 		args = append(args, "--keep-unit")
 	}
 	nspawn := launch(t, []string{"NOTIFY_SOCKET=" + socket}, installed(t, "systemd-nspawn", "need-debian"), args...)

@@ -21,8 +21,8 @@ import (
 	"gongzhi/procedure/admission"
 )
 
-// TestDrillDisk runs the single program on a small ext4 in a file, so it needs root. A power cut is a copy of that file: what the kernel has not
-// written to it is gone. Then the disk fills up, and gets room again.
+// TestDrillDisk runs the single program on a small ext4 in a file, so it needs root. A power cut is a copy of that
+// file: what the kernel has not written to it is gone. Then the disk fills up, and gets room again.
 func TestDrillDisk(t *testing.T) {
 	if os.Geteuid() != 0 {
 		t.Skip("only root may mount a file system")
@@ -37,7 +37,8 @@ func TestDrillDisk(t *testing.T) {
 		require.NoError(t, err, "%s: %s", script, out)
 	}
 	const mount = "mount -o loop,commit=600 image disk"
-	sh("mkdir disk; truncate -s 160M image; " + mkfs + " -q -m 0 -E lazy_itable_init=0,lazy_journal_init=0 image; " + mount)
+	sh("mkdir disk; truncate -s 160M image; " + mkfs + " -q -m 0 -E lazy_itable_init=0,lazy_journal_init=0 image; " +
+		mount)
 	t.Cleanup(func() { sh("umount disk") })
 	dir, r := filepath.Join(work, "disk", "data"), random(t)
 	var written []acknowledged
@@ -66,7 +67,8 @@ func TestDrillDisk(t *testing.T) {
 		<-p.exited
 		require.Empty(t, k.failures)
 		written = append(written, k.written...)
-		sh("echo the control >disk/unsynced; cp image cut; umount disk; mv cut image; " + mount + "; [ ! -s disk/unsynced ]")
+		sh("echo the control >disk/unsynced; cp image cut; umount disk; mv cut image; " + mount +
+			"; [ ! -s disk/unsynced ]")
 	}
 	start()
 	whole()

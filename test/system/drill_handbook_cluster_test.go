@@ -12,8 +12,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// ownCluster is the part of TestDrillHandbook that installs the .tar.gz, whose programs lie outside cron's path. Server, worker, PostgreSQL
-// and Temporal share one machine.
+// ownCluster is the part of TestDrillHandbook that installs the .tar.gz, whose programs lie outside cron's path.
+// Server, worker, PostgreSQL and Temporal share one machine.
 type ownCluster struct {
 	*handbookReader
 }
@@ -52,9 +52,11 @@ func (c ownCluster) install(t *testing.T) {
 	c.copyIn(t, filepath.Join(binaries, "engine"), "/usr/local/bin")
 	c.copyIn(t, installed(t, "temporal", "need-temporal"), "/usr/local/bin")
 	c.startTemporal(t, "first")
-	c.await(t, "temporal operator namespace delete --yes --namespace gongzhi") // unlike a new Temporal, the tests' engine comes with it
+	// unlike a new Temporal, the tests' engine comes with it
+	c.await(t, "temporal operator namespace delete --yes --namespace gongzhi")
 	c.follow(t, "cluster.md#自己装", "namespace create")
-	c.await(t, "temporal workflow count --namespace gongzhi-sweeps") // Temporal takes some seconds to serve a new namespace
+	// Temporal takes some seconds to serve a new namespace
+	c.await(t, "temporal workflow count --namespace gongzhi-sweeps")
 
 	c.followAsService(t, "cluster.md", "gongzhi-server migrate")
 	c.followAsService(t, "cluster.md", "gongzhi-server doctor")
@@ -103,7 +105,8 @@ func (c ownCluster) prepareStorage(t *testing.T, name, settings string) {
 // startTemporal starts Temporal on the storage of that name, with the settings that the package brings.
 func (c ownCluster) startTemporal(t *testing.T, name string) {
 	const settings = "DYNAMIC_CONFIG_FILE_PATH=/usr/local/share/doc/gongzhi/deploy/temporal/dynamicconfig.yaml"
-	c.run(t, "systemd-run --unit=temporal-"+name+" --setenv="+settings+" engine "+databaseInContainer(name+"_temporal")+" 127.0.0.1:7233")
+	c.run(t, "systemd-run --unit=temporal-"+name+" --setenv="+settings+" engine "+
+		databaseInContainer(name+"_temporal")+" 127.0.0.1:7233")
 	c.await(t, "temporal operator cluster health")
 }
 

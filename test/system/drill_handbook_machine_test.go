@@ -68,8 +68,8 @@ func (m oneMachine) install(t *testing.T) {
 	m.followInline(t, "install.md", "systemctl restart gongzhi")
 }
 
-// backUp leaves /backup as it is on most days, without a manual backup, and rehearses a restore. The rehearsal must take neither an older
-// backup nor one that has failed its check.
+// backUp leaves /backup as it is on most days, without a manual backup, and rehearses a restore. The rehearsal must
+// take neither an older backup nor one that has failed its check.
 func (m oneMachine) backUp(t *testing.T) {
 	m.follow(t, "install.md#备份", "GONGZHI_BACKUP_DIR")
 	m.await(t, "journalctl -u gongzhi | grep 'backup written and checked'")
@@ -98,7 +98,8 @@ func (m oneMachine) upgrade(t *testing.T, section string) {
 
 var doubleQuoted = regexp.MustCompile(`".*"`)
 
-// goBack returns to the old package. As the page says, the backup from before the upgrade goes between the quotes of the restore.
+// goBack returns to the old package. As the page says, the backup from before the upgrade goes between the
+// quotes of the restore.
 func (m oneMachine) goBack(t *testing.T) {
 	m.followInline(t, "upgrade.md", "systemctl stop gongzhi")
 	m.run(t, m.inline(t, "upgrade.md", "apt install --allow-downgrades")+" /root/old/*.deb")
@@ -112,7 +113,11 @@ func (m oneMachine) goBack(t *testing.T) {
 func (m oneMachine) checkAfterUpgrade(t *testing.T) {
 	prefix := m.inline(t, "upgrade.md", "runuser -u gongzhi --")
 	suffix := m.inline(t, "upgrade.md", "--data /var/lib/gongzhi/data")
-	for _, line := range []string{"gongzhi backup /backup/after-$(date +%F).zip", "gongzhi verify all", "gongzhi doctor"} {
+	for _, line := range []string{
+		"gongzhi backup /backup/after-$(date +%F).zip",
+		"gongzhi verify all",
+		"gongzhi doctor",
+	} {
 		m.run(t, prefix+" "+m.inline(t, "upgrade.md", line)+" "+suffix)
 	}
 	m.run(t, prefix+" "+m.inline(t, "upgrade-older.md", "gongzhi rebuild")+" "+suffix)

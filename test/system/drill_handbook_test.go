@@ -16,23 +16,33 @@ import (
 )
 
 var (
-	handbookFolder = flag.String("handbook", "../../docs/handbook", "the folder of the pages that the drills Handbook and Compose follow")
-	packagesFolder = flag.String("packages", "", "the folder of the .deb and the .tar.gz that Handbook installs (default: it packs the programs under test)")
+	handbookFolder = flag.String("handbook", "../../docs/handbook",
+		"the folder of the pages that the drills Handbook and Compose follow")
+	packagesFolder = flag.String("packages", "",
+		"the folder of the .deb and the .tar.gz that Handbook installs (default: it packs the programs under test)")
 )
 
 var drilledPages = []string{"install.md", "backup.md", "recovery.md", "cluster.md", "upgrade.md", "upgrade-older.md"}
 
 // notRun lists the lines of those pages that the drill does not run.
 var notRun = []exemption{
-	{section: "install.md#装上程序", prefix: "make install ", reason: "it compiles everything anew; the script that it then calls also fills both packages"},
+	{
+		section: "install.md#装上程序",
+		prefix:  "make install ",
+		reason:  "it compiles everything anew; the script that it then calls also fills both packages",
+	},
 	{section: "install.md#连不上外网", prefix: "GOPROXY=", reason: "a setting with a placeholder"},
 	{section: "install.md#连不上外网", prefix: "NPM_CONFIG_REGISTRY=", reason: "a setting with a placeholder"},
-	{section: "cluster.md#用 Kubernetes", prefix: "kubectl ", reason: "it needs a Kubernetes cluster; the page says that it was not run"},
+	{
+		section: "cluster.md#用 Kubernetes",
+		prefix:  "kubectl ",
+		reason:  "it needs a Kubernetes cluster; the page says that it was not run",
+	},
 	{section: "upgrade.md#Compose", prefix: "docker compose ", reason: "TestDrillCompose follows this section"},
 }
 
-// TestDrillHandbook installs, backs up, restores and upgrades one machine and a cluster, each in a fresh Debian, with the commands that the
-// handbook prints. Every line of a fenced block must be run, or be listed in notRun.
+// TestDrillHandbook installs, backs up, restores and upgrades one machine and a cluster, each in a fresh Debian, with
+// the commands that the handbook prints. Every line of a fenced block must be run, or be listed in notRun.
 //
 // The upgrades install the same programs again. TestDrillUpgrade and TestReleasedData start from earlier releases.
 func TestDrillHandbook(t *testing.T) {
@@ -72,8 +82,8 @@ func packPrograms(t *testing.T) string {
 	return packages
 }
 
-// handbookReader is an operator with the handbook and a machine. The methods follow and followInline run what a page prints. What a page
-// only describes in words is done with run.
+// handbookReader is an operator with the handbook and a machine. The methods follow and followInline run what a page
+// prints. What a page only describes in words is done with run.
 type handbookReader struct {
 	*debian
 	handbook

@@ -15,8 +15,8 @@ import (
 
 var kills = flag.Int("kills", 8, "how many programs the drill kills; make drill asks for more")
 
-// TestDrillKills kills two servers, two workers, Temporal and PostgreSQL under load: in each round some of them, at once. What was
-// acknowledged is there, and nothing is done twice.
+// TestDrillKills kills two servers, two workers, Temporal and PostgreSQL under load: in each round some of them, at
+// once. What was acknowledged is there, and nothing is done twice.
 func TestDrillKills(t *testing.T) {
 	t.Parallel()
 	r, pg, listen := random(t), pgtest.Private(t), freeAddress(t)
@@ -31,7 +31,8 @@ func TestDrillKills(t *testing.T) {
 	k, stop := busy(t, w)
 	dead, all := map[string]int{}, 0
 	dies := func(name string, percent int) bool {
-		if dead[name] > 0 && r.IntN(100) >= percent { // the first round kills each kind of program, however few kills are asked for
+		// the first round kills each kind of program, however few kills are asked for
+		if dead[name] > 0 && r.IntN(100) >= percent {
 			return false
 		}
 		dead[name]++
@@ -66,17 +67,24 @@ func TestDrillKills(t *testing.T) {
 	stop()
 	require.Empty(t, k.failures)
 	written := append(k.written, k.repeat(t)...)
-	t.Logf("%d kills %v, %d writes acknowledged, %d sent again for want of an answer", all, dead, len(written), len(k.unknown))
+	t.Logf("%d kills %v, %d writes acknowledged, %d sent again for want of an answer",
+		all, dead, len(written), len(k.unknown))
 	eventually(t, "every command is settled", 3*sweepLimit, func() bool { return pending(t, db) == 0 })
 	require.Empty(t, lost(t, db, written))
-	require.Empty(t, storetest.QueryRows(t, db, "SELECT command FROM events WHERE type = 'task.answered' GROUP BY command HAVING count(*) > 1"), "answered twice")
+	require.Empty(t,
+		storetest.QueryRows(t, db,
+			"SELECT command FROM events WHERE type = 'task.answered' GROUP BY command HAVING count(*) > 1"),
+		"answered twice",
+	)
 	goOn(t, w)
-	require.Contains(t, c.command(t, "", "verify", "all"), strconv.Itoa(len(storetest.QueryRows(t, db, "SELECT case_number FROM filings")))+" 件办件")
+	require.Contains(t, c.command(t, "", "verify", "all"),
+		strconv.Itoa(len(storetest.QueryRows(t, db, "SELECT case_number FROM filings")))+" 件办件")
 	noticesLoss(t, c, written)
 	require.GreaterOrEqual(t, all, *kills, "nothing was lost, but the time was too short for all kills")
 }
 
-// supervise starts what has ended until all work, as systemd does: a program that finds the engine not ready ends again.
+// supervise starts what has ended until all work, as systemd does: a program that finds the engine not
+// ready ends again.
 func (c *cluster) supervise(t *testing.T, all []*program) {
 	eventually(t, "all programs work", 3*sweepLimit, func() bool {
 		working := 0

@@ -21,14 +21,16 @@ func TestDrillMoveInterrupted(t *testing.T) {
 	c := emptyCluster(t, data)
 	for _, step := range []string{"核验数据目录", "个文件\n", "复制数据库", "  events ", "核验集群里的数据", "在 Temporal 里"} {
 		p := launch(t, c.env, "gongzhi", "move", "--data", data, "--demo")
-		// A move rehearses every running case before it copies, which is slow on a busy machine. One that has ended fails at once.
+		// A move rehearses every running case before it copies, which is slow on a busy machine. One that has
+		// ended fails at once.
 		eventually(t, "the move reaches "+step, 5*sweepLimit, func() bool {
 			select {
 			case <-p.exited:
 				t.Fatalf("the move has ended before it could be killed at %q: %s", step, p.out)
 			default:
 			}
-			return strings.Contains(p.out.String(), step) || (strings.Contains(p.out.String(), "上一次") && !strings.Contains(step, "Temporal"))
+			return strings.Contains(p.out.String(), step) ||
+				(strings.Contains(p.out.String(), "上一次") && !strings.Contains(step, "Temporal"))
 		})
 		p.kill()
 	}
@@ -40,5 +42,6 @@ func TestDrillMoveInterrupted(t *testing.T) {
 	c.demonstrate(t).answer(t, "lxh.zhao", k.Cases["decision"], "decision", procedure.Agree, "")
 
 	require.NoError(t, os.Remove(filepath.Join(data, "moved.json")))
-	newTown(up(t, nil, data, "--demo").url, demo.Password).answer(t, "lxh.zhao", k.Cases["decision"], "decision", procedure.Agree, "")
+	newTown(up(t, nil, data, "--demo").url, demo.Password).
+		answer(t, "lxh.zhao", k.Cases["decision"], "decision", procedure.Agree, "")
 }

@@ -21,13 +21,22 @@ import (
 	"gongzhi/test/pgtest"
 )
 
-// demonstrate runs server and worker on the cluster in this process. Released data is a demonstration, which the cluster's programs refuse.
+// demonstrate runs server and worker on the cluster in this process. Released data is a demonstration, which the
+// cluster's programs refuse.
 func (c *cluster) demonstrate(t *testing.T) *town {
 	t.Helper()
 	cfg, err := config.Load(c.setting)
 	require.NoError(t, err)
-	a, err := app.New(t.Context(), cfg, app.Parts{Server: true, Worker: true, Logger: slog.New(slog.NewTextHandler(t.Output(), &slog.HandlerOptions{Level: slog.LevelError})),
-		Demo: &app.Demo{Speed: 1, Password: demo.Password, Seed: func(context.Context, *stores.Store) error { return nil }}})
+	a, err := app.New(t.Context(), cfg, app.Parts{
+		Server: true,
+		Worker: true,
+		Logger: slog.New(slog.NewTextHandler(t.Output(), &slog.HandlerOptions{Level: slog.LevelError})),
+		Demo: &app.Demo{
+			Speed:    1,
+			Password: demo.Password,
+			Seed:     func(context.Context, *stores.Store) error { return nil },
+		},
+	})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, a.Close()) })
 	return newTown("http://"+a.Addr, demo.Password)
@@ -46,7 +55,8 @@ func hasNoScratch(t *testing.T, data string) {
 	require.Empty(t, left)
 }
 
-// TestDrillMoveReleased moves the folder of each release as that release left it, and plays its cases to their ends on the cluster.
+// TestDrillMoveReleased moves the folder of each release as that release left it, and plays its cases to their
+// ends on the cluster.
 func TestDrillMoveReleased(t *testing.T) {
 	t.Parallel()
 	for _, release := range drilledReleases(t) {
@@ -62,13 +72,19 @@ func TestDrillMoveReleased(t *testing.T) {
 			require.Equal(t, "0", count(t, db, "unsealed_rolls"), "plain text has reached the cluster")
 			require.FileExists(t, filepath.Join(c.setting("GONGZHI_CHECKPOINT_DIR"), k.Cases["voting"]+".txt"))
 			old := openFile(t, filepath.Join(data, "gongzhi.db"))
-			for _, query := range []string{"SELECT id || name FROM users", "SELECT number || state FROM cases", "SELECT id || sha256 FROM attachments",
-				"SELECT id || state FROM tasks", "SELECT case_number || hash FROM chains"} {
+			for _, query := range []string{
+				"SELECT id || name FROM users",
+				"SELECT number || state FROM cases",
+				"SELECT id || sha256 FROM attachments",
+				"SELECT id || state FROM tasks",
+				"SELECT case_number || hash FROM chains",
+			} {
 				require.ElementsMatch(t, storetest.QueryRows(t, old, query), storetest.QueryRows(t, db, query), query)
 			}
 
 			w := c.demonstrate(t)
-			id := storetest.QueryRows(t, old, "SELECT min(id) FROM attachments WHERE case_number = $1", k.Cases["works"])[0]
+			id := storetest.QueryRows(t, old, "SELECT min(id) FROM attachments WHERE case_number = $1",
+				k.Cases["works"])[0]
 			stored := storetest.QueryRows(t, old, "SELECT sha256 FROM attachments WHERE id = $1", id)[0]
 			served := w.as(t, organiser).expect(t, http.StatusOK, request{Method: "GET", Path: "/attachments/" + id})
 			require.Equal(t, filetest.Read(t, filepath.Join(data, "files", stored)), served.Body)

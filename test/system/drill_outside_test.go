@@ -27,10 +27,11 @@ import (
 	"gongzhi/test/pgtest"
 )
 
-// The drills of this file use other makers' programs: pgbouncer and python3-aiosmtpd of Debian, seaweedfs and temporalio-cli of conda-forge.
+// The drills of this file use other makers' programs: pgbouncer and python3-aiosmtpd of Debian, seaweedfs and
+// temporalio-cli of conda-forge.
 
-// installed returns the path of a program, or fails the drill with the target of make that installs it. Beside the path it looks
-// where those targets install, so a drill also runs without make.
+// installed returns the path of a program, or fails the drill with the target of make that installs it. Beside the path
+// it looks where those targets install, so a drill also runs without make.
 func installed(t *testing.T, name, target string) string {
 	t.Helper()
 	own, err := filepath.Glob("../../bin/tools/*/bin/" + name)
@@ -82,9 +83,18 @@ func TestDrillOutsidePooler(t *testing.T) {
 	bouncer := func(mode string) string {
 		password, _ := u.User.Password()
 		address, config := freeAddress(t), filepath.Join(t.TempDir(), "pgbouncer.ini")
-		require.NoError(t, os.WriteFile(config, fmt.Appendf(nil, "[databases]\npooled = host=%s port=%s dbname=%s user=%s password=%s\n"+
-			"[pgbouncer]\nlisten_addr = 127.0.0.1\nlisten_port = %s\nunix_socket_dir =\nauth_type = any\n%s\n",
-			u.Hostname(), u.Port(), u.Path[1:], u.User.Username(), password, portOf(address), mode), 0o600))
+		require.NoError(t, os.WriteFile(config, fmt.Appendf(
+			nil,
+			"[databases]\npooled = host=%s port=%s dbname=%s user=%s password=%s\n"+
+				"[pgbouncer]\nlisten_addr = 127.0.0.1\nlisten_port = %s\nunix_socket_dir =\nauth_type = any\n%s\n",
+			u.Hostname(),
+			u.Port(),
+			u.Path[1:],
+			u.User.Username(),
+			password,
+			portOf(address),
+			mode,
+		), 0o600))
 		args := []string{config}
 		if os.Geteuid() == 0 {
 			args = append(args, "-u", "nobody")
@@ -111,13 +121,18 @@ func TestDrillOutsidePooler(t *testing.T) {
 	backup := launch(t, c.env, "gongzhi-server", "backup", "--record-only", filepath.Join(t.TempDir(), "backup.zip"))
 	require.NotZero(t, backup.ends(t))
 	require.Contains(t, backup.out.String(), "连接池")
-	require.Empty(t, storetest.QueryRows(t, db, "SELECT pid::text FROM pg_locks WHERE locktype = 'advisory' AND database = (SELECT oid FROM pg_database WHERE datname = current_database())"))
+	require.Empty(t,
+		storetest.QueryRows(t, db,
+			"SELECT pid::text FROM pg_locks WHERE locktype = 'advisory' AND database = (SELECT oid FROM pg_database WHERE datname = current_database())"),
+	)
 	for range 5 { // each open transaction holds another session of the pool
 		tx, err := db.Begin()
 		require.NoError(t, err)
 		defer func() { require.NoError(t, tx.Rollback()) }()
 		var changed string
-		require.NoError(t, tx.QueryRow("SELECT coalesce(string_agg(name, ' '), '') FROM pg_settings WHERE source = 'session'").Scan(&changed))
+		require.NoError(t, tx.QueryRow(
+			"SELECT coalesce(string_agg(name, ' '), '') FROM pg_settings WHERE source = 'session'",
+		).Scan(&changed))
 		require.Empty(t, changed)
 	}
 }
@@ -127,24 +142,42 @@ func TestDrillOutsideStore(t *testing.T) {
 	config := filepath.Join(dir, "s3.json")
 	require.NoError(t, os.WriteFile(config, []byte(`{"identities": [{"name": "gongzhi", "actions": ["Admin", "Read", "Write"],
 		"credentials": [{"accessKey": "id", "secretKey": "right-secret"}]}]}`), 0o600))
-	args := []string{"server", "-dir=" + dir, "-ip=127.0.0.1", "-master.telemetry=false", "-master.volumeSizeLimitMB=64", "-s3", "-s3.config=" + config,
-		"-s3.port=" + portOf(address), "-s3.port.iceberg=0", "-s3.localSocket=" + dir + "/s3", "-filer.localSocket=" + dir + "/filer"}
-	for _, port := range []string{"master.port", "master.port.grpc", "volume.port", "volume.port.grpc", "filer.port", "filer.port.grpc", "s3.port.grpc"} {
+	args := []string{
+		"server",
+		"-dir=" + dir,
+		"-ip=127.0.0.1",
+		"-master.telemetry=false",
+		"-master.volumeSizeLimitMB=64",
+		"-s3",
+		"-s3.config=" + config,
+		"-s3.port=" + portOf(address),
+		"-s3.port.iceberg=0",
+		"-s3.localSocket=" + dir + "/s3",
+		"-filer.localSocket=" + dir + "/filer",
+	}
+	for _, port := range []string{
+		"master.port", "master.port.grpc", "volume.port", "volume.port.grpc", "filer.port", "filer.port.grpc",
+		"s3.port.grpc",
+	} {
 		args = append(args, "-"+port+"="+portOf(freeAddress(t)))
 	}
-	weed := outside(t, address, nil, installed(t, "weed", "need-seaweedfs"), args...) // it makes a bucket for an administrator's first upload
+	// it makes a bucket for an administrator's first upload
+	weed := outside(t, address, nil, installed(t, "weed", "need-seaweedfs"), args...)
 	c := newCluster(t, nil).changed("GONGZHI_BLOB_URL=s3://gongzhi?region=here&endpoint=http://"+address,
 		"AWS_ACCESS_KEY_ID=id", "AWS_SECRET_ACCESS_KEY=right-secret", "AWS_EC2_METADATA_DISABLED=true")
 	require.Contains(t, c.doctor(t, 0, "--timeout=1m"), "写入、读出、删除都可以")
-	large := newTown(c.server(t).url, c.password).as(t, "tjj.sun").do(t, upload("大文件.txt", bytes.Repeat([]byte("共治\n"), 19<<20/7)))
+	large := newTown(c.server(t).url, c.password).as(t, "tjj.sun").
+		do(t, upload("大文件.txt", bytes.Repeat([]byte("共治\n"), 19<<20/7)))
 	require.Less(t, large.Status, 300, "%s", large)
 	require.Contains(t, c.changed("AWS_SECRET_ACCESS_KEY=wrong-secret").doctor(t, 1), "对象存储不认凭据")
-	require.Contains(t, c.changed("AWS_ACCESS_KEY_ID=", "AWS_SECRET_ACCESS_KEY=", "HOME="+dir).doctor(t, 1), "没有对象存储的凭据")
+	require.Contains(t,
+		c.changed("AWS_ACCESS_KEY_ID=", "AWS_SECRET_ACCESS_KEY=", "HOME="+dir).doctor(t, 1), "没有对象存储的凭据")
 	weed.kill()
 	require.Contains(t, c.doctor(t, 1), "写不进去：连接被拒绝")
 }
 
-// mailServer is aiosmtpd with one account. Its arguments are the port, the kind of TLS, and the file of certificate and key.
+// mailServer is aiosmtpd with one account. Its arguments are the port, the kind of TLS, and the file of
+// certificate and key.
 const mailServer = `
 import ssl, sys, threading
 from aiosmtpd.controller import Controller
@@ -161,21 +194,29 @@ threading.Event().wait()
 
 func TestDrillOutsideMail(t *testing.T) {
 	const python = "/usr/bin/python3" // another Python in the path would not see Debian's package
-	require.NoError(t, exec.Command(python, "-c", "import aiosmtpd").Run(), "aiosmtpd is not installed: run make need-aiosmtpd")
+	require.NoError(t, exec.Command(python, "-c", "import aiosmtpd").Run(),
+		"aiosmtpd is not installed: run make need-aiosmtpd")
 	lender := httptest.NewTLSServer(nil) // of a certificate for 127.0.0.1
 	lender.Close()
 	key, err := x509.MarshalPKCS8PrivateKey(lender.TLS.Certificates[0].PrivateKey)
 	require.NoError(t, err)
 	file := filepath.Join(t.TempDir(), "mail.pem")
-	require.NoError(t, os.WriteFile(file, append(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: lender.Certificate().Raw}),
-		pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: key})...), 0o600))
-	all := newCluster(t, nil).changed("GONGZHI_SMTP_USER=gongzhi", "GONGZHI_SMTP_PASSWORD=right-secret", "GONGZHI_SMTP_FROM=共治 <gongzhi@example.cn>", "SSL_CERT_FILE="+file)
+	require.NoError(t, os.WriteFile(
+		file,
+		append(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: lender.Certificate().Raw}),
+			pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: key})...),
+		0o600,
+	))
+	all := newCluster(t, nil).changed("GONGZHI_SMTP_USER=gongzhi", "GONGZHI_SMTP_PASSWORD=right-secret",
+		"GONGZHI_SMTP_FROM=共治 <gongzhi@example.cn>", "SSL_CERT_FILE="+file)
 	for kind, asStartTLS := range map[string]string{"starttls": "", "tls": "没有回答", "none": "不支持 STARTTLS"} {
 		address := freeAddress(t)
 		server := outside(t, address, nil, python, "-uc", mailServer, portOf(address), kind, file)
 		c := all.changed("GONGZHI_SMTP_ADDRESS="+address, "GONGZHI_SMTP_TLS="+kind)
 		require.Contains(t, c.doctor(t, 0, "--mail-to=it@example.cn"), "已登录")
-		eventually(t, "the mail has arrived", settleLimit, func() bool { return strings.Contains(server.out.String(), "it@example.cn") })
+		eventually(t, "the mail has arrived", settleLimit, func() bool {
+			return strings.Contains(server.out.String(), "it@example.cn")
+		})
 		require.Contains(t, c.changed("GONGZHI_SMTP_PASSWORD=wrong-secret").doctor(t, 1), "不认账号")
 		if kind != "none" {
 			require.Contains(t, c.changed("SSL_CERT_FILE=").doctor(t, 1), "SSL_CERT_FILE")
@@ -186,12 +227,23 @@ func TestDrillOutsideMail(t *testing.T) {
 	}
 }
 
-// TestDrillOutsideRollback goes back from a versioned worker to an unversioned one, since all builds of a test have one version.
+// TestDrillOutsideRollback goes back from a versioned worker to an unversioned one, since all builds of a test
+// have one version.
 func TestDrillOutsideRollback(t *testing.T) {
 	address := freeAddress(t)
-	outside(t, address, []string{"TEMPORAL_VERSION_CHECK_DISABLED=1"}, installed(t, "temporal", "need-temporal"),
-		"server", "start-dev", "--headless", "--ip=127.0.0.1", "--port="+portOf(address),
-		"--namespace=gongzhi", "--namespace=gongzhi-sweeps", "--dynamic-config-value=frontend.enableServerVersionCheck=false")
+	outside(t,
+		address,
+		[]string{"TEMPORAL_VERSION_CHECK_DISABLED=1"},
+		installed(t, "temporal", "need-temporal"),
+		"server",
+		"start-dev",
+		"--headless",
+		"--ip=127.0.0.1",
+		"--port="+portOf(address),
+		"--namespace=gongzhi",
+		"--namespace=gongzhi-sweeps",
+		"--dynamic-config-value=frontend.enableServerVersionCheck=false",
+	)
 	c := clusterOn(t, pgtest.Schema(t), address)
 	require.Contains(t, c.doctor(t, 0), "还没有启动")
 	require.Contains(t, c.changed("GONGZHI_TEMPORAL_NAMESPACE=other").doctor(t, 1), "没有命名空间 other")
@@ -199,10 +251,11 @@ func TestDrillOutsideRollback(t *testing.T) {
 	w := newTown(c.server(t).url, c.password)
 	worker := func(versions string) (p *program, ready func() bool) {
 		metrics := freeAddress(t)
-		return c.changed("GONGZHI_WORKER_VERSIONS="+versions, "GONGZHI_METRICS_LISTEN="+metrics).worker(t), func() bool {
-			r, err := http.Get("http://" + metrics + "/readyz")
-			return err == nil && r.Body.Close() == nil && r.StatusCode == http.StatusOK
-		}
+		return c.changed("GONGZHI_WORKER_VERSIONS="+versions, "GONGZHI_METRICS_LISTEN="+metrics).worker(t),
+			func() bool {
+				r, err := http.Get("http://" + metrics + "/readyz")
+				return err == nil && r.Body.Close() == nil && r.StatusCode == http.StatusOK
+			}
 	}
 	newer, ready := worker("yes")
 	eventually(t, "the new worker is ready", settleLimit, ready)

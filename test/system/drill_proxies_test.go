@@ -30,16 +30,36 @@ func TestDrillProxies(t *testing.T) {
 	key, err := x509.MarshalPKCS8PrivateKey(lender.TLS.Certificates[0].PrivateKey)
 	require.NoError(t, err)
 	for name, c := range map[string]struct{ sample, around, args string }{
-		"nginx": {sample: "nginx.conf", around: `daemon off; master_process off; pid DIR/pid; events {} http { access_log off; client_body_temp_path DIR/a;
-			proxy_temp_path DIR/b; fastcgi_temp_path DIR/c; uwsgi_temp_path DIR/d; scgi_temp_path DIR/e; SAMPLE }`, args: "-e stderr -c DIR/conf"},
-		"caddy": {sample: "Caddyfile", around: "{\nadmin off\nauto_https off\ndefault_bind 127.0.0.1\n}\nSAMPLE", args: "run --adapter caddyfile --config DIR/conf"},
+		"nginx": {
+			sample: "nginx.conf",
+			around: `daemon off; master_process off; pid DIR/pid; events {} http { access_log off; client_body_temp_path DIR/a;
+			proxy_temp_path DIR/b; fastcgi_temp_path DIR/c; uwsgi_temp_path DIR/d; scgi_temp_path DIR/e; SAMPLE }`,
+			args: "-e stderr -c DIR/conf",
+		},
+		"caddy": {
+			sample: "Caddyfile",
+			around: "{\nadmin off\nauto_https off\ndefault_bind 127.0.0.1\n}\nSAMPLE",
+			args:   "run --adapter caddyfile --config DIR/conf",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			program := installed(t, name, "need-"+name)
 			sample := filetest.Read(t, "../../deploy/proxy/"+c.sample)
 			dir, address := t.TempDir(), freeAddress(t)
-			here := strings.NewReplacer("DIR", dir, "/etc/ssl/gongzhi", dir, "127.0.0.1:8080", strings.TrimPrefix(p.url, "http://"),
-				"listen 80", "listen "+freeAddress(t), "listen 443", "listen "+address, "gongzhi.example.cn {", address+" {")
+			here := strings.NewReplacer(
+				"DIR",
+				dir,
+				"/etc/ssl/gongzhi",
+				dir,
+				"127.0.0.1:8080",
+				strings.TrimPrefix(p.url, "http://"),
+				"listen 80",
+				"listen "+freeAddress(t),
+				"listen 443",
+				"listen "+address,
+				"gongzhi.example.cn {",
+				address+" {",
+			)
 			for file, content := range map[string][]byte{
 				"conf":     []byte(here.Replace(strings.Replace(c.around, "SAMPLE", string(sample), 1))),
 				"cert.pem": pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: lender.Certificate().Raw}),
@@ -55,8 +75,12 @@ func TestDrillProxies(t *testing.T) {
 				return err == nil && r.Body.Close() == nil && r.ProtoMajor == 2
 			})
 
-			in := clerk.do(t, request{Method: "POST", Path: "/session", Body: map[string]string{"login": "tjj.sun", "password": demo.Password},
-				Header: map[string]string{"Origin": clerk.Site, "X-Forwarded-For": "192.0.2.66"}})
+			in := clerk.do(t, request{
+				Method: "POST",
+				Path:   "/session",
+				Body:   map[string]string{"login": "tjj.sun", "password": demo.Password},
+				Header: map[string]string{"Origin": clerk.Site, "X-Forwarded-For": "192.0.2.66"},
+			})
 			require.Contains(t, in.Header.Get("Set-Cookie"), "__Host-gongzhi=", "%s", in)
 			var sessions []struct{ From string }
 			clerk.get(t, "/me/sessions", &sessions)
@@ -67,7 +91,8 @@ func TestDrillProxies(t *testing.T) {
 			require.Less(t, large.Status, 300, "%s", large)
 			stream := listen(t, clerk, "")
 			var filed result
-			require.Equal(t, http.StatusCreated, clerk.post(t, "/cases", filing(admission.Kind, application(name)), &filed).Status)
+			require.Equal(t, http.StatusCreated,
+				clerk.post(t, "/cases", filing(admission.Kind, application(name)), &filed).Status)
 			eventually(t, "the stream is not buffered", settleLimit, func() bool { return stream.saw(filed.Number) })
 		})
 	}

@@ -22,11 +22,13 @@ import (
 	"gongzhi/test/pgtest"
 )
 
-// This file has what the drills share. A drill that is slow, or needs root or another maker's program, has the build tag drill and
-// runs only in make drill. The others are the quick drills, which also run in make test-all.
+// This file has what the drills share. A drill that is slow, or needs root or another maker's program, has the build
+// tag drill and runs only in make drill. The others are the quick drills, which also run in make test-all.
 
-// The quick drills move and recover the first release, which has six running cases. The later ones have 30 or more, and take longer.
-var releasesFlag = flag.String("releases", "2805cae", "a pattern for the releases whose data the drills move and recover; make drill gives *")
+// The quick drills move and recover the first release, which has six running cases. The later ones have 30 or
+// more, and take longer.
+var releasesFlag = flag.String("releases", "2805cae",
+	"a pattern for the releases whose data the drills move and recover; make drill gives *")
 
 // drilledReleases returns the folders of the releases that -releases chooses.
 func drilledReleases(t *testing.T) []string {
@@ -40,8 +42,9 @@ func drilledReleases(t *testing.T) []string {
 // temporalOn starts Temporal as a cluster has it, on PostgreSQL.
 func temporalOn(t *testing.T, dsn, listen string) *program {
 	t.Helper()
-	return launch(t, []string{"DYNAMIC_CONFIG_FILE_PATH=../../deploy/temporal/dynamicconfig.yaml"}, "engine", dsn, listen,
-		config.SweepsNamespace(embedded.DefaultNamespace)).ready(t, "the engine answers")
+	return launch(t, []string{
+		"DYNAMIC_CONFIG_FILE_PATH=../../deploy/temporal/dynamicconfig.yaml",
+	}, "engine", dsn, listen, config.SweepsNamespace(embedded.DefaultNamespace)).ready(t, "the engine answers")
 }
 
 // with is the cluster with other settings, and with another database if one is given.
@@ -109,12 +112,14 @@ func noticesLoss(t *testing.T, c *cluster, written []acknowledged) {
 	tx, err := db.BeginTx(t.Context(), nil)
 	require.NoError(t, err)
 	var id string
-	require.NoError(t, tx.QueryRowContext(t.Context(), "UPDATE commands SET state = 'pending' WHERE id = $1 RETURNING id", written[0].id).Scan(&id))
+	require.NoError(t, tx.QueryRowContext(t.Context(),
+		"UPDATE commands SET state = 'pending' WHERE id = $1 RETURNING id", written[0].id).Scan(&id))
 	require.NoError(t, tx.Commit())
 	require.Len(t, lost(t, db, written[:1]), 1)
 }
 
-// balancer gives requests to some servers in turn. When one does not answer it says what a program says whose database is away.
+// balancer gives requests to some servers in turn. When one does not answer it says what a program says whose
+// database is away.
 func balancer(t *testing.T) (base string, to func(...*program)) {
 	var servers atomic.Pointer[[]*program]
 	var n atomic.Int64
@@ -127,7 +132,8 @@ func balancer(t *testing.T) (base string, to func(...*program)) {
 		},
 		ErrorHandler: func(w http.ResponseWriter, _ *http.Request, _ error) {
 			http.Error(w, `{"detail":"没有应答"}`, http.StatusServiceUnavailable)
-		}})
+		},
+	})
 	t.Cleanup(front.Close)
 	return front.URL, func(all ...*program) { servers.Store(&all) }
 }

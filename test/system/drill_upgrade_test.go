@@ -31,7 +31,8 @@ func TestDrillUpgrade(t *testing.T) {
 	former, err := filepath.Abs(*formerPrograms)
 	require.NoError(t, err)
 	for _, name := range []string{"gongzhi-server", "gongzhi-worker"} {
-		require.FileExists(t, filepath.Join(former, name), "the former release's %s is not built: run make drill DRILL=Upgrade", name)
+		require.FileExists(t, filepath.Join(former, name),
+			"the former release's %s is not built: run make drill DRILL=Upgrade", name)
 	}
 	listen := freeAddress(t)
 	temporalOn(t, pgtest.Schema(t), listen)
@@ -79,7 +80,8 @@ func TestDrillUpgrade(t *testing.T) {
 	stop()
 	require.Empty(t, k.failures)
 	require.Empty(t, k.unknown)
-	t.Logf("%d acknowledged, %d of them as promises", len(k.written), len(slices.DeleteFunc(slices.Clone(k.written), func(a acknowledged) bool { return a.status != 202 })))
+	t.Logf("%d acknowledged, %d of them as promises", len(k.written),
+		len(slices.DeleteFunc(slices.Clone(k.written), func(a acknowledged) bool { return a.status != 202 })))
 	db := c.open(t)
 	eventually(t, "every command is settled", sweepLimit, func() bool { return pending(t, db) == 0 })
 	require.Empty(t, lost(t, db, slices.Concat(before.written, k.written)))
@@ -105,7 +107,9 @@ func TestDrillUpgrade(t *testing.T) {
 	plain.worker(t)
 	require.Zero(t, launch(t, plain.env, "gongzhi-worker", "take-over").ends(t))
 	require.Contains(t, c.worker(t).out.String(), "another version has the work")
-	eventually(t, "workers without a version have the work", sweepLimit, func() bool { return version(w.file(t, "tjj.sun", admission.Kind, soon("退回"))) == "" })
+	eventually(t, "workers without a version have the work", sweepLimit, func() bool {
+		return version(w.file(t, "tjj.sun", admission.Kind, soon("退回"))) == ""
+	})
 }
 
 // copyPeople settles units, people and lists in a database of an earlier schema, as far as it has columns for them.
@@ -117,7 +121,8 @@ func copyPeople(t *testing.T, from, to *cluster) {
 	require.NoError(t, err)
 	defer target.Close(t.Context())
 	for _, table := range []string{"units", "users", "posts", "list_versions", "list_items", "list_allocations"} {
-		columns := storetest.QueryRows(t, to.open(t), "SELECT quote_ident(column_name) FROM information_schema.columns WHERE table_name = $1", table)
+		columns := storetest.QueryRows(t, to.open(t),
+			"SELECT quote_ident(column_name) FROM information_schema.columns WHERE table_name = $1", table)
 		statement := "COPY " + table + " (" + strings.Join(columns, ",") + ")"
 		var rows bytes.Buffer
 		_, err := source.PgConn().CopyTo(t.Context(), &rows, statement+" TO STDOUT")

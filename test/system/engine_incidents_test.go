@@ -75,8 +75,8 @@ func (x *ill) write(context.Context) error {
 	return nil
 }
 
-// looksWell: each kind of work is asked for by this process, and the engine says what it is. Of a namespace that is not there it says
-// so in words.
+// looksWell: each kind of work is asked for by this process, and the engine says what it is. Of a namespace that is not
+// there it says so in words.
 func looksWell(t *testing.T, c client.Client, insp *engine.Inspector) {
 	t.Helper()
 	var lanes []engine.Lane
@@ -103,7 +103,8 @@ func looksWell(t *testing.T, c client.Client, insp *engine.Inspector) {
 	require.Contains(t, said.Message, "没有命名空间 absent")
 }
 
-// TestTheMachineSaysWhatStandsStill breaks each thing for real, sees the engine say so, mends it with the remedy, and sees it gone.
+// TestTheMachineSaysWhatStandsStill breaks each thing for real, sees the engine say so, mends it with the remedy,
+// and sees it gone.
 func TestTheMachineSaysWhatStandsStill(t *testing.T) {
 	t.Parallel()
 	eng := startEngine(t, t.TempDir(), nil)
@@ -113,7 +114,10 @@ func TestTheMachineSaysWhatStandsStill(t *testing.T) {
 
 	// No worker: work lies in the queue, and nobody has ever asked for it.
 	begin := func(number string) {
-		_, err := c.ExecuteWorkflow(t.Context(), client.StartWorkflowOptions{ID: "case:" + number, TaskQueue: engine.TaskQueue}, "ill")
+		_, err := c.ExecuteWorkflow(t.Context(), client.StartWorkflowOptions{
+			ID:        "case:" + number,
+			TaskQueue: engine.TaskQueue,
+		}, "ill")
 		require.NoError(t, err)
 	}
 	begin("waits")
@@ -124,7 +128,10 @@ func TestTheMachineSaysWhatStandsStill(t *testing.T) {
 
 	x, notes := &ill{}, &faults{notes: map[string]record.Fault{}}
 	w := sdkworker.New(c, engine.TaskQueue, sdkworker.Options{
-		Interceptors: []interceptor.WorkerInterceptor{worker.NewFaultRecorder(notes, time.Now, slog.New(slog.DiscardHandler))}})
+		Interceptors: []interceptor.WorkerInterceptor{
+			worker.NewFaultRecorder(notes, time.Now, slog.New(slog.DiscardHandler)),
+		},
+	})
 	w.RegisterWorkflowWithOptions(x.step, workflow.RegisterOptions{Name: "ill"})
 	w.RegisterActivityWithOptions(x.write, activity.RegisterOptions{Name: "write"})
 	require.NoError(t, w.Start())
@@ -135,10 +142,14 @@ func TestTheMachineSaysWhatStandsStill(t *testing.T) {
 	})
 	looksWell(t, c, insp)
 
-	// An activity fails again and again: its worker notes it, the engine says when it will be tried next; held, it is not.
+	// An activity fails again and again: its worker notes it, the engine says when it will be tried
+	// next; held, it is not.
 	x.fails.Store(true)
 	begin("retries")
-	eventually(t, "the failing activity is noted", settleLimit, func() bool { n, ok := notes.of("retries"); return ok && n.Attempt >= 3 })
+	eventually(t, "the failing activity is noted", settleLimit, func() bool {
+		n, ok := notes.of("retries")
+		return ok && n.Attempt >= 3
+	})
 	n, _ := notes.of("retries")
 	require.Equal(t, "write", n.Type)
 	require.Contains(t, n.Error, "disk full")
@@ -178,7 +189,9 @@ func TestTheMachineSaysWhatStandsStill(t *testing.T) {
 	require.NoError(t, insp.EachOpen(t.Context(), func(o record.Opened) { listed = append(listed, o.Case) }))
 	require.ElementsMatch(t, []string{"waits", "retries"}, listed)
 	// Nothing is left to take again once the engine has tried by itself: so it is asked for while the code still fails.
-	eventually(t, "the step is taken again", settleLimit, func() bool { return insp.Rewind(t.Context(), "waits", by) == nil })
+	eventually(t, "the step is taken again", settleLimit, func() bool {
+		return insp.Rewind(t.Context(), "waits", by) == nil
+	})
 	x.panics.Store(false)
 	require.NoError(t, c.GetWorkflow(t.Context(), "case:waits", "").Get(t.Context(), nil))
 	eventually(t, "the mark is gone", settleLimit, func() bool {

@@ -35,7 +35,9 @@ func (w *town) listsIncident(t *testing.T, text string) bool {
 	operator.post(t, "/incidents/sweep", nil, nil)
 	var page record.Page[opsapi.IncidentView]
 	operator.get(t, "/incidents?limit=200", &page)
-	return slices.ContainsFunc(page.Items, func(i opsapi.IncidentView) bool { return strings.Contains(i.Sentence.Text, text) })
+	return slices.ContainsFunc(page.Items, func(i opsapi.IncidentView) bool {
+		return strings.Contains(i.Sentence.Text, text)
+	})
 }
 
 // waitForAlert waits until an incident says text, and both the operator and the administrator have it as a message.
@@ -74,7 +76,8 @@ func TestMissingAndFailedBackupsOfAClusterAreReported(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, sweepsNamespace())
 	installedAt := time.Now().Add(-2 * time.Hour).Format(time.RFC3339Nano)
-	_, err := c.open(t).Exec("INSERT INTO settings (id, value) VALUES ($1, $2)", backupfile.FirstStartSetting, installedAt)
+	_, err := c.open(t).Exec("INSERT INTO settings (id, value) VALUES ($1, $2)",
+		backupfile.FirstStartSetting, installedAt)
 	require.NoError(t, err)
 	c.worker(t)
 	tools := pgtest.Binaries(t)
@@ -89,7 +92,8 @@ func TestMissingAndFailedBackupsOfAClusterAreReported(t *testing.T) {
 
 	require.NoError(t, os.Mkdir(gone, 0o700))
 	c.command(t, "", backup...)
-	require.Error(t, command(t.Context(), c.env, "gongzhi-server", backup...).Run(), "it overwrites nothing, which is no failed backup")
+	require.Error(t, command(t.Context(), c.env, "gongzhi-server", backup...).Run(),
+		"it overwrites nothing, which is no failed backup")
 	w.waitForEndOfAlert(t, "备份")
 }
 
@@ -122,7 +126,8 @@ func TestPagesAreReadFromAnUnwritablePostgreSQL(t *testing.T) {
 	})
 }
 
-// readWhileUnwritable checks what people see while the database cannot be written, and that work goes on afterwards without a restart.
+// readWhileUnwritable checks what people see while the database cannot be written, and that work goes on afterwards
+// without a restart.
 func readWhileUnwritable(t *testing.T, w *town, db *sql.DB, reason string, setWritable func(bool)) {
 	t.Helper()
 	waitForStatus := func(status string) {
@@ -155,7 +160,9 @@ func readWhileUnwritable(t *testing.T, w *town, db *sql.DB, reason string, setWr
 
 	setWritable(true)
 	waitForStatus("ok")
-	eventually(t, "the same answer is taken", 2*sweepLimit, func() bool { return clerk.do(t, answer).Status == http.StatusOK })
+	eventually(t, "the same answer is taken", 2*sweepLimit, func() bool {
+		return clerk.do(t, answer).Status == http.StatusOK
+	})
 }
 
 // ageSessions dates the last use of every session a minute back, so that its next request stores a new one.

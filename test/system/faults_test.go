@@ -17,8 +17,8 @@ import (
 	"gongzhi/server/opsapi"
 )
 
-// TestEveryKindOfStandstill plays the operator's morning against the real program: each kind there is is made, is on the list of the
-// real program, is mended, and is gone. The player itself says what is missing.
+// TestEveryKindOfStandstill plays the operator's morning against the real program: each kind there is is made, is on
+// the list of the real program, is mended, and is gone. The player itself says what is missing.
 func TestEveryKindOfStandstill(t *testing.T) {
 	t.Parallel()
 	p, w := demonstration(t)
@@ -30,7 +30,8 @@ func TestEveryKindOfStandstill(t *testing.T) {
 	listed, mended, _ := strings.Cut(listed, "三、处置")
 	for _, k := range ops.Kinds()[1:] { // its own engine is not taken from the program: see TestDrillClusterKills
 		switch k {
-		case ops.Workplace, ops.Systems, ops.Oversized, ops.Storage: // the demonstration has no app, service account, long case or backup
+		case ops.Workplace, ops.Systems, ops.Oversized, ops.Storage:
+			// the demonstration has no app, service account, long case or backup
 			continue
 		}
 		require.Contains(t, listed, "【"+k.Title()+"】", "found")
@@ -45,8 +46,8 @@ func TestEveryKindOfStandstill(t *testing.T) {
 	w.as(t, "sq0201.xie")
 }
 
-// TestTheServersLookWhereNoWorkerDoes: the workers carry the sweeps, so that without them nobody would say that there are none. Both
-// servers look by themselves, in time, and it is one incident all the same; on demand they look as well.
+// TestTheServersLookWhereNoWorkerDoes: the workers carry the sweeps, so that without them nobody would say that there
+// are none. Both servers look by themselves, in time, and it is one incident all the same; on demand they look as well.
 func TestTheServersLookWhereNoWorkerDoes(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, sweepsNamespace())
@@ -58,11 +59,17 @@ func TestTheServersLookWhereNoWorkerDoes(t *testing.T) {
 		return v
 	}
 	eventually(t, "the worker has looked with every detector", settleLimit, func() bool {
-		return slices.ContainsFunc(runs().Runs, func(r opsapi.RunView) bool { return r.Kind == ops.Sweeping }) // what a sweep writes last
+		// what a sweep writes last
+		return slices.ContainsFunc(runs().Runs, func(r opsapi.RunView) bool { return r.Kind == ops.Sweeping })
 	})
 	hand.kill()
 	gone := time.Now()
-	got := w.as(t, "tjj.sun").do(t, request{Method: "POST", Path: "/cases", Body: filing(admission.Kind, soon("没有办理程序")), Key: crand.Text()})
+	got := w.as(t, "tjj.sun").do(t, request{
+		Method: "POST",
+		Path:   "/cases",
+		Body:   filing(admission.Kind, soon("没有办理程序")),
+		Key:    crand.Text(),
+	})
 	require.Equal(t, http.StatusAccepted, got.Status, "%s", got)
 
 	var page record.Page[opsapi.IncidentView]
@@ -75,7 +82,9 @@ func TestTheServersLookWhereNoWorkerDoes(t *testing.T) {
 
 	// Asked for at once at both servers: one incident, opened once.
 	sweep := request{Method: "POST", Path: "/incidents/sweep", Body: map[string]any{}}
-	here, there := func() (reply, error) { return operator.send(sweep) }, func() (reply, error) { return operator.at(two.url).send(sweep) }
+	here, there := func() (reply, error) { return operator.send(sweep) }, func() (reply, error) {
+		return operator.at(two.url).send(sweep)
+	}
 	for _, r := range together(t, here, there) {
 		var swept opsapi.Swept
 		r.read(t, &swept)

@@ -18,7 +18,8 @@ import (
 	"gongzhi/test/filetest"
 )
 
-// faultyData was left by the programs of b10c125, which accepted the requests of faultyStories. Today's programs refuse them.
+// faultyData was left by the programs of b10c125, which accepted the requests of faultyStories. Today's
+// programs refuse them.
 var faultyData = filepath.Join("testdata", "faulty.tar.gz")
 
 var faultyFlag = flag.Bool("keep-faulty", false, "make testdata/faulty.tar.gz anew; -programs names those of b10c125")
@@ -43,7 +44,8 @@ func keepFaulty(t *testing.T) {
 func faultyStories() *script {
 	s, day := newScript(), civil("2026-11-08")
 	s.election("voided chair", chaosheng, day, 90, 85, 80, 45)
-	s.on("voided chair", day.AddDays(1), says(chaosheng.street, "review", "object"), fills(chaosheng.street, "bar", "submit", fields{"barred": chaosheng.names(0)}))
+	s.on("voided chair", day.AddDays(1), says(chaosheng.street, "review", "object"),
+		fills(chaosheng.street, "bar", "submit", fields{"barred": chaosheng.names(0)}))
 	s.on("voided chair", day.AddDays(1), chaosheng.certifies()...)
 
 	c := dengta
@@ -51,9 +53,15 @@ func faultyStories() *script {
 	for i, step := range s.steps { // another name at the final list, who wins
 		switch {
 		case step.story == "never vetted" && step.at.Equal(evening(day)):
-			s.steps[i].acts = c.counts(1, c.votes("chair", 10, 70, 30), c.votes("vice_chair", 2, 65, 35), c.votes("member", 4, 90, 85, 80, 45))
+			s.steps[i].acts = c.counts(
+				1,
+				c.votes("chair", 10, 70, 30),
+				c.votes("vice_chair", 2, 65, 35),
+				c.votes("member", 4, 90, 85, 80, 45),
+			)
 		case step.story == "never vetted" && step.at.Equal(day.AddDays(-6).Start().Add(10*time.Hour)):
-			people := append(append(c.candidates("chair", 10, 11), c.candidates("vice_chair", 2, 3)...), c.candidates("member", 4, 7)...)
+			people := append(append(c.candidates("chair", 10, 11), c.candidates("vice_chair", 2, 3)...),
+				c.candidates("member", 4, 7)...)
 			step.acts[0] = fills(c.organiser, "final", "submit", fields{"people": people})
 		}
 	}
@@ -64,10 +72,32 @@ func faultyStories() *script {
 		in               community
 		ruling           procedure.Answer
 		votes            []int
-	}{{story: "six for five seats", secretary: "sq0101.jing", in: huaiyin, ruling: "agree", votes: []int{35, 34, 33, 30, 20, 20}}, {story: "secretary not elected", secretary: "sq0102.duan", in: shiliu, ruling: "object", votes: []int{22, 35, 34, 33, 30, 10}}} {
+	}{
+		{
+			story:     "six for five seats",
+			secretary: "sq0101.jing",
+			in:        huaiyin,
+			ruling:    "agree",
+			votes:     []int{35, 34, 33, 30, 20, 20},
+		},
+		{
+			story:     "secretary not elected",
+			secretary: "sq0102.duan",
+			in:        shiliu,
+			ruling:    "object",
+			votes:     []int{22, 35, 34, 33, 30, 10},
+		},
+	} {
 		s.partyElection(e.story, e.in, e.secretary, civil("2026-11-11"), e.votes...)
-		s.on(e.story, civil("2026-11-11"), says(e.in.street, "base", e.ruling), fills(e.secretary, "session", "submit", fields{"secretary": voterName(e.in.code, 50)}),
-			says(e.in.street, "approval", "agree"), says(e.secretary, "handover", "submit"), endsWith(procedure.Completed, ""))
+		s.on(
+			e.story,
+			civil("2026-11-11"),
+			says(e.in.street, "base", e.ruling),
+			fills(e.secretary, "session", "submit", fields{"secretary": voterName(e.in.code, 50)}),
+			says(e.in.street, "approval", "agree"),
+			says(e.secretary, "handover", "submit"),
+			endsWith(procedure.Completed, ""),
+		)
 	}
 
 	s.on("suppliers", civil("2026-09-07"), ankang.registers, nuanyang.registers, linli.registers)
@@ -77,8 +107,13 @@ func faultyStories() *script {
 	for _, p := range []struct {
 		story, item, channel string
 		offers               []fields
-	}{{story: "invalid winner", item: "助餐服务", channel: "talks", offers: void}, {story: "one valid offer", item: "助浴服务", channel: "talks", offers: offers()[:1]}, {story: "overtyped price", item: "助洁服务", channel: "tender", offers: overtyped},
-		{story: "signed past a challenge", item: "助医服务", channel: "talks", offers: offers()}, {story: "sound tender", item: "助行服务", channel: "tender", offers: offers()}} {
+	}{
+		{story: "invalid winner", item: "助餐服务", channel: "talks", offers: void},
+		{story: "one valid offer", item: "助浴服务", channel: "talks", offers: offers()[:1]},
+		{story: "overtyped price", item: "助洁服务", channel: "tender", offers: overtyped},
+		{story: "signed past a challenge", item: "助医服务", channel: "talks", offers: offers()},
+		{story: "sound tender", item: "助行服务", channel: "tender", offers: offers()},
+	} {
 		s.invitationBy(p.channel, 21, p.story, p.item, open, civil("2027-03-01"))
 		s.opening(p.story, open)
 		s.on(p.story, open, awards(p.offers)...)
@@ -92,17 +127,32 @@ func faultyStories() *script {
 	s.on("self-approval", civil("2026-09-07"), func(t *testing.T, c scriptCase) {
 		c.numbers[c.story] = c.file(t, "tjj.sun", "admission", application("自己受理", "0101"))
 		task := c.task(t, c.number(), "formal-review", "office.qian")
-		c.as(t, "office.qian").post(t, actions(task.ID), fields{"action": "transfer", "opinion": "请办理。", "target": fields{"unit": "XW-TJJ", "user": "tjj.sun"}}, nil)
+		c.as(t, "office.qian").post(t, actions(task.ID), fields{
+			"action":  "transfer",
+			"opinion": "请办理。",
+			"target":  fields{"unit": "XW-TJJ", "user": "tjj.sun"},
+		}, nil)
 		c.as(t, "tjj.sun").post(t, actions(task.ID), decision(procedure.Accept, ""), nil)
 	})
 
 	for _, story := range []string{"stuck", "stuck and withdrawn"} {
-		s.on(story, civil("2026-11-30"), files("jd01.jin", "xw-survey", fields{"theme": story, "places": []string{"0101"}, "method": "随机抽样", "least": 10,
-			"begins": "2026-12-07", "ends": "9999-12-31"}), says("jd01.shao", "approve", "agree"))
+		s.on(story, civil("2026-11-30"), files("jd01.jin", "xw-survey", fields{
+			"theme":  story,
+			"places": []string{"0101"},
+			"method": "随机抽样",
+			"least":  10,
+			"begins": "2026-12-07",
+			"ends":   "9999-12-31",
+		}), says("jd01.shao", "approve", "agree"))
 	}
 	s.on("stuck and withdrawn", civil("2026-12-07"), func(t *testing.T, c scriptCase) {
-		eventually(t, "an activity fails again and again", settleLimit, func() bool { return len(c.inside(t, c.number()).Pending) > 0 })
-		got := c.as(t, "jd01.jin").post(t, "/cases/"+c.number()+"/actions", fields{"action": procedure.ActWithdraw, "opinion": "日期填错了。"}, nil)
+		eventually(t, "an activity fails again and again", settleLimit, func() bool {
+			return len(c.inside(t, c.number()).Pending) > 0
+		})
+		got := c.as(t, "jd01.jin").post(t, "/cases/"+c.number()+"/actions", fields{
+			"action":  procedure.ActWithdraw,
+			"opinion": "日期填错了。",
+		}, nil)
 		require.Equal(t, http.StatusAccepted, got.Status)
 	})
 	return s
@@ -132,7 +182,8 @@ func TestCasesStuckOnTheLastDateGoOn(t *testing.T) {
 
 var namedCase = regexp.MustCompile(`(?m)^  (\S+) 第 \d+ 条：.*（([a-z_.]+)）$`)
 
-// TestVerifyNamesWrongResults: verify all names each wrong result that the release has stored, no other case, and changes nothing.
+// TestVerifyNamesWrongResults: verify all names each wrong result that the release has stored, no other case,
+// and changes nothing.
 func TestVerifyNamesWrongResults(t *testing.T) {
 	t.Parallel()
 	dir, k := openKept(t, faultyData)
@@ -140,9 +191,15 @@ func TestVerifyNamesWrongResults(t *testing.T) {
 	must(t, "migrate", "--data", data)
 	want := map[string]string{}
 	for story, code := range map[string]string{
-		"voided chair": "election.voided", "never vetted": "election.unvetted", "six for five seats": "election.seats", "secretary not elected": "party.leader",
-		"invalid winner": "purchase.invalid", "one valid offer": "purchase.too_few", "overtyped price": "purchase.price",
-		"signed past a challenge": "purchase.challenge", "self-approval": "self_approval",
+		"voided chair":            "election.voided",
+		"never vetted":            "election.unvetted",
+		"six for five seats":      "election.seats",
+		"secretary not elected":   "party.leader",
+		"invalid winner":          "purchase.invalid",
+		"one valid offer":         "purchase.too_few",
+		"overtyped price":         "purchase.price",
+		"signed past a challenge": "purchase.challenge",
+		"self-approval":           "self_approval",
 	} {
 		want[k.Stories[story]] = code
 	}

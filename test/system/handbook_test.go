@@ -22,7 +22,9 @@ type printedBlock []*printedLine
 
 // linesWith returns the lines that contain a text.
 func (b printedBlock) linesWith(text string) printedBlock {
-	return slices.DeleteFunc(slices.Clone(b), func(line *printedLine) bool { return !strings.Contains(line.text, text) })
+	return slices.DeleteFunc(slices.Clone(b), func(line *printedLine) bool {
+		return !strings.Contains(line.text, text)
+	})
 }
 
 // printedBlocks returns the fenced blocks of a page, whatever their language.

@@ -20,7 +20,8 @@ import (
 
 var shellBlock = regexp.MustCompile("(?s)```sh\n(.*?)```")
 
-// TestAHotlineFilesAReportAndReceivesItsResult runs the handbook's example as it is printed, with a subscription beside it.
+// TestAHotlineFilesAReportAndReceivesItsResult runs the handbook's example as it is printed, with a
+// subscription beside it.
 func TestAHotlineFilesAReportAndReceivesItsResult(t *testing.T) {
 	t.Parallel()
 	receiver := newReceiver(t)
@@ -31,7 +32,8 @@ func TestAHotlineFilesAReportAndReceivesItsResult(t *testing.T) {
 
 	page := filetest.Read(t, "../../docs/handbook/systems-api.md")
 	example := strings.ReplaceAll(shellBlock.FindStringSubmatch(string(page))[1], "http://127.0.0.1:8080", p.url)
-	hotline := launch(t, []string{"PATH=" + binaries + ":" + os.Getenv("PATH")}, "/bin/sh", "-ec", "cd \"$0\"\n"+example, dir)
+	hotline := launch(t, []string{"PATH=" + binaries + ":" + os.Getenv("PATH")}, "/bin/sh", "-ec",
+		"cd \"$0\"\n"+example, dir)
 	var listed []string
 	eventually(t, "the report is listed", settleLimit, func() bool {
 		listed = regexp.MustCompile(`(?m)^(XW-BS-\S+) +RX-0001`).FindStringSubmatch(hotline.out.String())
@@ -53,6 +55,12 @@ func TestAHotlineFilesAReportAndReceivesItsResult(t *testing.T) {
 	require.Equal(t, "已更换灯泡", result.Replies[0].Text)
 
 	e := receiver.next(t, issued.Secret)
-	require.Equal(t, events.FeedEventData{Case: number, Seq: e.Data.Seq, Kind: "xw-report", Reference: "RX-0001", State: procedure.Completed}, e.Data)
+	require.Equal(t, events.FeedEventData{
+		Case:      number,
+		Seq:       e.Data.Seq,
+		Kind:      "xw-report",
+		Reference: "RX-0001",
+		State:     procedure.Completed,
+	}, e.Data)
 	require.NotRegexp(t, "gzs_|whsec_", p.out.String()+hotline.out.String())
 }

@@ -28,7 +28,8 @@ func (w *town) incidents(t *testing.T, query string) []opsapi.IncidentView {
 	return page.Items
 }
 
-// TestIncidents: who is late and who is not there shows in the real program, through the engine's own workers, and is gone when mended.
+// TestIncidents: who is late and who is not there shows in the real program, through the engine's own workers, and is
+// gone when mended.
 func TestIncidents(t *testing.T) {
 	t.Parallel()
 	_, w := demonstration(t)
@@ -58,7 +59,14 @@ func TestIncidents(t *testing.T) {
 	for _, p := range people {
 		if slices.ContainsFunc(p.Posts, func(p record.Post) bool { return p.Role == procedure.AdmissionOffice }) {
 			holders++
-			require.Equal(t, http.StatusOK, administrator.do(t, request{Method: "PUT", Path: "/users/" + p.User, Body: map[string]any{"disabled": true}}).Status)
+			require.Equal(t,
+				http.StatusOK,
+				administrator.do(t, request{
+					Method: "PUT",
+					Path:   "/users/" + p.User,
+					Body:   map[string]any{"disabled": true},
+				}).Status,
+			)
 		}
 	}
 	require.Equal(t, 2, holders)

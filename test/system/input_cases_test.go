@@ -51,29 +51,84 @@ func spoiledApplications(t *testing.T) []spoiled {
 		{name: "more after the end", body: good + " {}", status: 400, code: "input.trailing"},
 		{name: "not JSON", body: "kind=admission", status: 400, code: "input.malformed"},
 		{name: "broken UTF-8", body: text("坏输入", "\xff\xfe"), status: 400, code: "input.encoding"},
-		{name: "very deep", body: `{"kind":"admission","form":` + strings.Repeat("[", 5000) + strings.Repeat("]", 5000) + `}`, status: 400, code: "input.depth"},
+		{
+			name:   "very deep",
+			body:   `{"kind":"admission","form":` + strings.Repeat("[", 5000) + strings.Repeat("]", 5000) + `}`,
+			status: 400,
+			code:   "input.depth",
+		},
 		{name: "2 MB", body: text("坏输入", strings.Repeat("长", 700_000)), status: 413, code: "input.too_large"},
 		{name: "257 KiB", body: text("坏输入", strings.Repeat("x", 257<<10)), status: 413, code: "input.too_large"},
-		{name: "unknown field", body: `{"kind":"admission","form":` + form + `,"priority":1}`, status: 422, code: "input.unknown"},
+		{
+			name:   "unknown field",
+			body:   `{"kind":"admission","form":` + form + `,"priority":1}`,
+			status: 422,
+			code:   "input.unknown",
+		},
 		{name: "Kind for kind", body: `{"Kind":"admission","form":` + form + `}`, status: 422, code: "input.unknown"},
-		{name: "kind twice", body: `{"kind":"refusal","kind":"admission","form":` + form + `}`, status: 400, code: "input.duplicate"},
+		{
+			name:   "kind twice",
+			body:   `{"kind":"refusal","kind":"admission","form":` + form + `}`,
+			status: 400,
+			code:   "input.duplicate",
+		},
 		{name: "title twice", body: text(`{"title":`, `{"title":"另一件","title":`), status: 400, code: "input.duplicate"},
 		{name: "no kind", body: map[string]any{"form": application("x")}, status: 422, code: "input.required"},
 		{name: "no form", body: map[string]any{"kind": "admission"}, status: 422, code: "input.required"},
 		{name: "form is null", body: map[string]any{"kind": "admission", "form": nil}, status: 422, code: ""},
-		{name: "form is a list", body: map[string]any{"kind": "admission", "form": []int{1}}, status: 422, code: "form.malformed"},
-		{name: "unknown procedure", body: filing("sorcery", application("x")), status: 404, code: "procedure.not_found"},
-		{name: "kind is a number", body: map[string]any{"kind": 7, "form": application("x")}, status: 422, code: "input.type"},
-		{name: "files is a text", body: map[string]any{"kind": "admission", "form": application("x"), "files": "a"}, status: 422, code: "input.type"},
-		{name: "unknown file", body: map[string]any{"kind": "admission", "form": application("x"), "files": []string{"nothing"}}, status: 422, code: "attachment.unknown"},
-		{name: "too many files", body: map[string]any{"kind": "admission", "form": application("x"), "files": make([]string, 51)}, status: 422, code: "input.many"},
+		{
+			name:   "form is a list",
+			body:   map[string]any{"kind": "admission", "form": []int{1}},
+			status: 422,
+			code:   "form.malformed",
+		},
+		{
+			name:   "unknown procedure",
+			body:   filing("sorcery", application("x")),
+			status: 404,
+			code:   "procedure.not_found",
+		},
+		{
+			name:   "kind is a number",
+			body:   map[string]any{"kind": 7, "form": application("x")},
+			status: 422,
+			code:   "input.type",
+		},
+		{
+			name:   "files is a text",
+			body:   map[string]any{"kind": "admission", "form": application("x"), "files": "a"},
+			status: 422,
+			code:   "input.type",
+		},
+		{
+			name:   "unknown file",
+			body:   map[string]any{"kind": "admission", "form": application("x"), "files": []string{"nothing"}},
+			status: 422,
+			code:   "attachment.unknown",
+		},
+		{
+			name:   "too many files",
+			body:   map[string]any{"kind": "admission", "form": application("x"), "files": make([]string, 51)},
+			status: 422,
+			code:   "input.many",
+		},
 
 		{name: "unknown field of the form", body: with(t, set("priority", 1)), status: 422, code: "form.malformed"},
 		{name: "Title for title", body: renamed("title", "Title"), status: 422, code: ""},
 		{name: "PERSON_DAYS for person_days", body: renamed("person_days", "PERSON_DAYS"), status: 422, code: ""},
-		{name: "no title", body: with(t, func(f map[string]any) { delete(f, "title") }), status: 422, code: "form.required"},
+		{
+			name:   "no title",
+			body:   with(t, func(f map[string]any) { delete(f, "title") }),
+			status: 422,
+			code:   "form.required",
+		},
 		{name: "empty title", body: with(t, set("title", "   ")), status: 422, code: "form.required"},
-		{name: "endless title", body: with(t, set("title", strings.Repeat("长", 10_000))), status: 422, code: "form.too_long"},
+		{
+			name:   "endless title",
+			body:   with(t, set("title", strings.Repeat("长", 10_000))),
+			status: 422,
+			code:   "form.too_long",
+		},
 		{name: "title is a number", body: with(t, set("title", 5)), status: 422, code: "form.malformed"},
 		{name: "title is null", body: with(t, set("title", nil)), status: 422, code: "form.required"},
 		{name: "title with a NUL", body: with(t, set("title", "甲\x00乙")), status: 400, code: "input.control"},
@@ -91,21 +146,71 @@ func spoiledApplications(t *testing.T) []spoiled {
 		{name: "30 February", body: with(t, set("start", "2027-02-30")), status: 422, code: "form.date"},
 		{name: "month 13", body: with(t, set("start", "2026-13-01")), status: 422, code: "form.date"},
 		{name: "an American date", body: with(t, set("start", "10/26/2026")), status: 422, code: "form.date"},
-		{name: "a date with a time", body: with(t, set("start", "2026-10-26T00:00:00Z")), status: 422, code: "form.date"},
+		{
+			name:   "a date with a time",
+			body:   with(t, set("start", "2026-10-26T00:00:00Z")),
+			status: 422,
+			code:   "form.date",
+		},
 		{name: "date is a number", body: with(t, set("start", 20261026)), status: 422, code: "form.malformed"},
-		{name: "year 9999", body: with(t, func(f map[string]any) { f["start"], f["end"] = "9999-12-30", "9999-12-31" }), status: 422, code: "form.date_far"},
+		{
+			name:   "year 9999",
+			body:   with(t, func(f map[string]any) { f["start"], f["end"] = "9999-12-30", "9999-12-31" }),
+			status: 422,
+			code:   "form.date_far",
+		},
 		{name: "year 0", body: with(t, set("start", "0000-01-01")), status: 422, code: ""},
 		{name: "end before start", body: with(t, set("end", "2026-10-01")), status: 422, code: "form.end_before_start"},
-		{name: "long-term with an end", body: with(t, set("term", "long_term")), status: 422, code: "form.end_of_long_term"},
+		{
+			name:   "long-term with an end",
+			body:   with(t, set("term", "long_term")),
+			status: 422,
+			code:   "form.end_of_long_term",
+		},
 		{name: "no community", body: with(t, set("communities", []string{})), status: 422, code: "form.communities"},
-		{name: "unknown community", body: with(t, set("communities", []string{"9999"})), status: 422, code: "form.community_unknown"},
-		{name: "a department as community", body: with(t, set("communities", []string{"XW-CZJ"})), status: 422, code: "form.community_unknown"},
-		{name: "a community twice", body: with(t, set("communities", []string{"0101", "0101"})), status: 422, code: "form.community_twice"},
-		{name: "10,000 communities", body: with(t, set("communities", strings.Split(strings.Repeat("0101 ", 10_000), " "))), status: 422, code: "form.communities_many"},
+		{
+			name:   "unknown community",
+			body:   with(t, set("communities", []string{"9999"})),
+			status: 422,
+			code:   "form.community_unknown",
+		},
+		{
+			name:   "a department as community",
+			body:   with(t, set("communities", []string{"XW-CZJ"})),
+			status: 422,
+			code:   "form.community_unknown",
+		},
+		{
+			name:   "a community twice",
+			body:   with(t, set("communities", []string{"0101", "0101"})),
+			status: 422,
+			code:   "form.community_twice",
+		},
+		{
+			name:   "10,000 communities",
+			body:   with(t, set("communities", strings.Split(strings.Repeat("0101 ", 10_000), " "))),
+			status: 422,
+			code:   "form.communities_many",
+		},
 		{name: "urgent without declaration", body: with(t, set("urgent", true)), status: 422, code: "form.declaration"},
-		{name: "renews what is not ours", body: with(t, set("renews", "XW-ZR-2026-001")), status: 422, code: "admission.renews_unknown"},
-		{name: "reapplies what is not ours", body: with(t, set("reapplies", "XW-ZR-2026-001")), status: 422, code: "admission.reapplies_unknown"},
-		{name: "on the negative list", body: with(t, set("content", "督促辖区商户扫码，商户扫码率达到 95%")), status: 422, code: "admission.negative_list"},
+		{
+			name:   "renews what is not ours",
+			body:   with(t, set("renews", "XW-ZR-2026-001")),
+			status: 422,
+			code:   "admission.renews_unknown",
+		},
+		{
+			name:   "reapplies what is not ours",
+			body:   with(t, set("reapplies", "XW-ZR-2026-001")),
+			status: 422,
+			code:   "admission.reapplies_unknown",
+		},
+		{
+			name:   "on the negative list",
+			body:   with(t, set("content", "督促辖区商户扫码，商户扫码率达到 95%")),
+			status: 422,
+			code:   "admission.negative_list",
+		},
 	}
 }
 
@@ -124,13 +229,19 @@ func testBadApplications(t *testing.T, w *town) {
 		if !isTree || body["form"] == nil || body["kind"] != admission.Kind {
 			continue
 		}
-		clerk.do(t, request{Method: "POST", Path: "/procedures/admission/check", Body: map[string]any{"form": body["form"]}, Key: apiclient.NoKey})
+		clerk.do(t, request{
+			Method: "POST",
+			Path:   "/procedures/admission/check",
+			Body:   map[string]any{"form": body["form"]},
+			Key:    apiclient.NoKey,
+		})
 	}
 	var page struct{ Items []struct{ Number string } }
 	w.as(t, "ops.bai").get(t, "/cases", &page)
 	require.Empty(t, page.Items, "a refused application became a case")
 	// The control: the same application unspoiled is taken, and gets the first number.
-	require.Equal(t, "XW-ZR-2026-014", w.file(t, "tjj.sun", admission.Kind, application("坏输入")), "a refused application took a number")
+	require.Equal(t, "XW-ZR-2026-014", w.file(t, "tjj.sun", admission.Kind, application("坏输入")),
+		"a refused application took a number")
 }
 
 // testBadRequests: what is wrong with a request before its content is looked at.
@@ -152,50 +263,308 @@ func testBadRequests(t *testing.T, w *town) {
 		status int
 		code   string
 	}{
-		"no session":          {who: stranger(w.base), q: request{Method: "GET", Path: "/cases"}, status: 401, code: "auth.signed_out"},
-		"write, no session":   {who: stranger(w.base), q: request{Method: "POST", Path: "/cases", Body: good}, status: 401, code: "auth.signed_out"},
-		"no key":              {who: clerk, q: request{Method: "POST", Path: "/cases", Body: good, Key: apiclient.NoKey}, status: 422, code: "idempotency.missing"},
-		"short key":           {who: clerk, q: request{Method: "POST", Path: "/cases", Body: good, Key: "abc"}, status: 422, code: "idempotency.invalid"},
-		"long key":            {who: clerk, q: request{Method: "POST", Path: "/cases", Body: good, Key: strings.Repeat("k", 65)}, status: 422, code: "idempotency.invalid"},
-		"key with spaces":     {who: clerk, q: request{Method: "POST", Path: "/cases", Body: good, Key: "abcdefgh ijklmnop"}, status: 422, code: "idempotency.invalid"},
-		"key of an action":    {who: w.as(t, "office.qian"), q: request{Method: "POST", Path: actions(task.ID), Body: decision("accept", ""), Key: apiclient.NoKey}, status: 422, code: "idempotency.missing"},
-		"plain text":          {who: clerk, q: request{Method: "POST", Path: "/cases", Body: good, Header: map[string]string{"Content-Type": "text/plain"}}, status: 415, code: "input.media_type"},
-		"a form":              {who: clerk, q: request{Method: "POST", Path: "/cases", Body: "kind=admission", Header: map[string]string{"Content-Type": "application/x-www-form-urlencoded"}}, status: 415, code: "input.media_type"},
-		"from another site":   {who: clerk, q: request{Method: "POST", Path: "/cases", Body: good, Header: map[string]string{"Sec-Fetch-Site": "cross-site"}}, status: 403, code: "csrf.refused"},
-		"another origin":      {who: clerk, q: request{Method: "POST", Path: "/cases", Body: good, Header: map[string]string{"Origin": "https://example.org"}}, status: 403, code: "csrf.refused"},
-		"unknown address":     {who: clerk, q: request{Method: "GET", Path: "/secrets"}, status: 404, code: "route.not_found"},
-		"unknown method":      {who: clerk, q: request{Method: "PATCH", Path: "/cases"}, status: 405, code: "route.method"},
-		"not an initiator":    {who: w.as(t, "sq0101.tao"), q: request{Method: "POST", Path: "/cases", Body: good}, status: 403, code: ""},
-		"foreign case":        {who: foreign, q: request{Method: "GET", Path: "/cases/" + number}, status: 404, code: ""},
-		"foreign record":      {who: foreign, q: request{Method: "GET", Path: "/cases/" + number + "/events"}, status: 404, code: ""},
-		"foreign chain":       {who: foreign, q: request{Method: "GET", Path: "/cases/" + number + "/verify"}, status: 404, code: ""},
-		"foreign deadline":    {who: foreign, q: request{Method: "GET", Path: "/cases/" + number + "/deadlines/acceptance"}, status: 404, code: ""},
-		"foreign task":        {who: foreign, q: request{Method: "GET", Path: "/tasks/" + task.ID}, status: 404, code: ""},
-		"act on foreign task": {who: foreign, q: request{Method: "POST", Path: actions(task.ID), Body: decision("accept", "")}, status: 404, code: ""},
-		"act on foreign case": {who: foreign, q: request{Method: "POST", Path: "/cases/" + number + "/actions", Body: map[string]any{"action": "withdraw", "opinion": "x"}}, status: 404, code: ""},
-		"foreign file":        {who: foreign, q: request{Method: "GET", Path: "/attachments/" + attachment.ID}, status: 404, code: ""},
-		"foreign draft":       {who: foreign, q: request{Method: "GET", Path: "/drafts/" + draft.ID}, status: 404, code: ""},
-		"foreign draft gone":  {who: foreign, q: request{Method: "DELETE", Path: "/drafts/" + draft.ID}, status: 404, code: ""},
-		"foreign command":     {who: foreign, q: request{Method: "GET", Path: "/commands/" + acted.Command}, status: 404, code: ""},
-		"no such case":        {who: clerk, q: request{Method: "GET", Path: "/cases/XW-ZR-2026-999"}, status: 404, code: ""},
-		"no such task":        {who: clerk, q: request{Method: "GET", Path: "/tasks/XW-ZR-2026-999.1"}, status: 404, code: ""},
-		"a NUL in a path":     {who: clerk, q: request{Method: "GET", Path: "/cases/%00"}, status: 404, code: ""},
-		"broken UTF-8 path":   {who: clerk, q: request{Method: "GET", Path: "/cases/%ff%fe"}, status: 404, code: ""},
-		"endless path":        {who: clerk, q: request{Method: "GET", Path: "/cases/" + strings.Repeat("x", 5000)}, status: 422, code: "input.long"},
-		"no such list":        {who: clerk, q: request{Method: "GET", Path: "/lists/XW/versions/1999.1"}, status: 404, code: ""},
-		"limit of a text":     {who: clerk, q: request{Method: "GET", Path: "/cases?limit=many"}, status: 422, code: "input.type"},
-		"limit of nothing":    {who: clerk, q: request{Method: "GET", Path: "/cases?limit=0"}, status: 422, code: "input.small"},
-		"limit of everything": {who: clerk, q: request{Method: "GET", Path: "/cases?limit=100000"}, status: 422, code: "input.large"},
-		"unknown filter":      {who: clerk, q: request{Method: "GET", Path: "/cases?colour=red"}, status: 422, code: "input.unknown"},
-		"unknown state":       {who: clerk, q: request{Method: "GET", Path: "/cases?state=lost"}, status: 422, code: "input.choice"},
-		"forged cursor":       {who: clerk, q: request{Method: "GET", Path: "/cases?after=' OR 1=1 --"}, status: 422, code: ""},
-		"office as admin":     {who: w.as(t, "office.qian"), q: request{Method: "POST", Path: "/users", Body: map[string]any{"id": "mole", "name": "x", "password": "Nine-Rivers-2026"}}, status: 403, code: "auth.forbidden"},
-		"a name with control": {who: w.as(t, "admin.shui"), q: request{Method: "POST", Path: "/users", Body: map[string]any{"id": "mole", "name": "甲\r\n乙", "password": "Nine-Rivers-2026"}}, status: 422, code: "input.control"},
-		"a weak password":     {who: w.as(t, "admin.shui"), q: request{Method: "POST", Path: "/users", Body: map[string]any{"id": "mole", "name": "x", "password": "password"}}, status: 422, code: "password.weak"},
-		"a unit with control": {who: w.as(t, "admin.shui"), q: request{Method: "POST", Path: "/units", Body: map[string]any{"code": "XW-99", "name": "甲\x07", "level": "department", "parent": "XW"}}, status: 400, code: "input.control"},
-		"time backwards":      {who: w.as(t, "ops.bai"), q: request{Method: "POST", Path: "/clock/jump", Body: map[string]any{"to": "2020-01-01T00:00:00+08:00"}}, status: 422, code: "clock.past"},
-		"time too far":        {who: w.as(t, "ops.bai"), q: request{Method: "POST", Path: "/clock/jump", Body: map[string]any{"to": "2099-01-01T00:00:00+08:00"}}, status: 422, code: "clock.far"},
-		"no time":             {who: w.as(t, "ops.bai"), q: request{Method: "POST", Path: "/clock/jump", Body: map[string]any{"to": "soon"}}, status: 422, code: "clock.time"},
+		"no session": {
+			who:    stranger(w.base),
+			q:      request{Method: "GET", Path: "/cases"},
+			status: 401,
+			code:   "auth.signed_out",
+		},
+		"write, no session": {
+			who:    stranger(w.base),
+			q:      request{Method: "POST", Path: "/cases", Body: good},
+			status: 401,
+			code:   "auth.signed_out",
+		},
+		"no key": {
+			who:    clerk,
+			q:      request{Method: "POST", Path: "/cases", Body: good, Key: apiclient.NoKey},
+			status: 422,
+			code:   "idempotency.missing",
+		},
+		"short key": {
+			who:    clerk,
+			q:      request{Method: "POST", Path: "/cases", Body: good, Key: "abc"},
+			status: 422,
+			code:   "idempotency.invalid",
+		},
+		"long key": {
+			who:    clerk,
+			q:      request{Method: "POST", Path: "/cases", Body: good, Key: strings.Repeat("k", 65)},
+			status: 422,
+			code:   "idempotency.invalid",
+		},
+		"key with spaces": {
+			who:    clerk,
+			q:      request{Method: "POST", Path: "/cases", Body: good, Key: "abcdefgh ijklmnop"},
+			status: 422,
+			code:   "idempotency.invalid",
+		},
+		"key of an action": {
+			who:    w.as(t, "office.qian"),
+			q:      request{Method: "POST", Path: actions(task.ID), Body: decision("accept", ""), Key: apiclient.NoKey},
+			status: 422,
+			code:   "idempotency.missing",
+		},
+		"plain text": {
+			who: clerk,
+			q: request{
+				Method: "POST",
+				Path:   "/cases",
+				Body:   good,
+				Header: map[string]string{"Content-Type": "text/plain"},
+			},
+			status: 415,
+			code:   "input.media_type",
+		},
+		"a form": {
+			who: clerk,
+			q: request{
+				Method: "POST",
+				Path:   "/cases",
+				Body:   "kind=admission",
+				Header: map[string]string{"Content-Type": "application/x-www-form-urlencoded"},
+			},
+			status: 415,
+			code:   "input.media_type",
+		},
+		"from another site": {
+			who: clerk,
+			q: request{
+				Method: "POST",
+				Path:   "/cases",
+				Body:   good,
+				Header: map[string]string{"Sec-Fetch-Site": "cross-site"},
+			},
+			status: 403,
+			code:   "csrf.refused",
+		},
+		"another origin": {
+			who: clerk,
+			q: request{
+				Method: "POST",
+				Path:   "/cases",
+				Body:   good,
+				Header: map[string]string{"Origin": "https://example.org"},
+			},
+			status: 403,
+			code:   "csrf.refused",
+		},
+		"unknown address": {
+			who:    clerk,
+			q:      request{Method: "GET", Path: "/secrets"},
+			status: 404,
+			code:   "route.not_found",
+		},
+		"unknown method": {
+			who:    clerk,
+			q:      request{Method: "PATCH", Path: "/cases"},
+			status: 405,
+			code:   "route.method",
+		},
+		"not an initiator": {
+			who:    w.as(t, "sq0101.tao"),
+			q:      request{Method: "POST", Path: "/cases", Body: good},
+			status: 403,
+			code:   "",
+		},
+		"foreign case": {
+			who:    foreign,
+			q:      request{Method: "GET", Path: "/cases/" + number},
+			status: 404,
+			code:   "",
+		},
+		"foreign record": {
+			who:    foreign,
+			q:      request{Method: "GET", Path: "/cases/" + number + "/events"},
+			status: 404,
+			code:   "",
+		},
+		"foreign chain": {
+			who:    foreign,
+			q:      request{Method: "GET", Path: "/cases/" + number + "/verify"},
+			status: 404,
+			code:   "",
+		},
+		"foreign deadline": {
+			who:    foreign,
+			q:      request{Method: "GET", Path: "/cases/" + number + "/deadlines/acceptance"},
+			status: 404,
+			code:   "",
+		},
+		"foreign task": {
+			who:    foreign,
+			q:      request{Method: "GET", Path: "/tasks/" + task.ID},
+			status: 404,
+			code:   "",
+		},
+		"act on foreign task": {
+			who:    foreign,
+			q:      request{Method: "POST", Path: actions(task.ID), Body: decision("accept", "")},
+			status: 404,
+			code:   "",
+		},
+		"act on foreign case": {
+			who: foreign,
+			q: request{
+				Method: "POST",
+				Path:   "/cases/" + number + "/actions",
+				Body:   map[string]any{"action": "withdraw", "opinion": "x"},
+			},
+			status: 404,
+			code:   "",
+		},
+		"foreign file": {
+			who:    foreign,
+			q:      request{Method: "GET", Path: "/attachments/" + attachment.ID},
+			status: 404,
+			code:   "",
+		},
+		"foreign draft": {
+			who:    foreign,
+			q:      request{Method: "GET", Path: "/drafts/" + draft.ID},
+			status: 404,
+			code:   "",
+		},
+		"foreign draft gone": {
+			who:    foreign,
+			q:      request{Method: "DELETE", Path: "/drafts/" + draft.ID},
+			status: 404,
+			code:   "",
+		},
+		"foreign command": {
+			who:    foreign,
+			q:      request{Method: "GET", Path: "/commands/" + acted.Command},
+			status: 404,
+			code:   "",
+		},
+		"no such case": {
+			who:    clerk,
+			q:      request{Method: "GET", Path: "/cases/XW-ZR-2026-999"},
+			status: 404,
+			code:   "",
+		},
+		"no such task": {
+			who:    clerk,
+			q:      request{Method: "GET", Path: "/tasks/XW-ZR-2026-999.1"},
+			status: 404,
+			code:   "",
+		},
+		"a NUL in a path":   {who: clerk, q: request{Method: "GET", Path: "/cases/%00"}, status: 404, code: ""},
+		"broken UTF-8 path": {who: clerk, q: request{Method: "GET", Path: "/cases/%ff%fe"}, status: 404, code: ""},
+		"endless path": {
+			who:    clerk,
+			q:      request{Method: "GET", Path: "/cases/" + strings.Repeat("x", 5000)},
+			status: 422,
+			code:   "input.long",
+		},
+		"no such list": {
+			who:    clerk,
+			q:      request{Method: "GET", Path: "/lists/XW/versions/1999.1"},
+			status: 404,
+			code:   "",
+		},
+		"limit of a text": {
+			who:    clerk,
+			q:      request{Method: "GET", Path: "/cases?limit=many"},
+			status: 422,
+			code:   "input.type",
+		},
+		"limit of nothing": {
+			who:    clerk,
+			q:      request{Method: "GET", Path: "/cases?limit=0"},
+			status: 422,
+			code:   "input.small",
+		},
+		"limit of everything": {
+			who:    clerk,
+			q:      request{Method: "GET", Path: "/cases?limit=100000"},
+			status: 422,
+			code:   "input.large",
+		},
+		"unknown filter": {
+			who:    clerk,
+			q:      request{Method: "GET", Path: "/cases?colour=red"},
+			status: 422,
+			code:   "input.unknown",
+		},
+		"unknown state": {
+			who:    clerk,
+			q:      request{Method: "GET", Path: "/cases?state=lost"},
+			status: 422,
+			code:   "input.choice",
+		},
+		"forged cursor": {
+			who:    clerk,
+			q:      request{Method: "GET", Path: "/cases?after=' OR 1=1 --"},
+			status: 422,
+			code:   "",
+		},
+		"office as admin": {
+			who: w.as(t, "office.qian"),
+			q: request{
+				Method: "POST",
+				Path:   "/users",
+				Body:   map[string]any{"id": "mole", "name": "x", "password": "Nine-Rivers-2026"},
+			},
+			status: 403,
+			code:   "auth.forbidden",
+		},
+		"a name with control": {
+			who: w.as(t, "admin.shui"),
+			q: request{
+				Method: "POST",
+				Path:   "/users",
+				Body:   map[string]any{"id": "mole", "name": "甲\r\n乙", "password": "Nine-Rivers-2026"},
+			},
+			status: 422,
+			code:   "input.control",
+		},
+		"a weak password": {
+			who: w.as(t, "admin.shui"),
+			q: request{
+				Method: "POST",
+				Path:   "/users",
+				Body:   map[string]any{"id": "mole", "name": "x", "password": "password"},
+			},
+			status: 422,
+			code:   "password.weak",
+		},
+		"a unit with control": {
+			who: w.as(t, "admin.shui"),
+			q: request{
+				Method: "POST",
+				Path:   "/units",
+				Body:   map[string]any{"code": "XW-99", "name": "甲\x07", "level": "department", "parent": "XW"},
+			},
+			status: 400,
+			code:   "input.control",
+		},
+		"time backwards": {
+			who: w.as(t, "ops.bai"),
+			q: request{
+				Method: "POST",
+				Path:   "/clock/jump",
+				Body:   map[string]any{"to": "2020-01-01T00:00:00+08:00"},
+			},
+			status: 422,
+			code:   "clock.past",
+		},
+		"time too far": {
+			who: w.as(t, "ops.bai"),
+			q: request{
+				Method: "POST",
+				Path:   "/clock/jump",
+				Body:   map[string]any{"to": "2099-01-01T00:00:00+08:00"},
+			},
+			status: 422,
+			code:   "clock.far",
+		},
+		"no time": {
+			who:    w.as(t, "ops.bai"),
+			q:      request{Method: "POST", Path: "/clock/jump", Body: map[string]any{"to": "soon"}},
+			status: 422,
+			code:   "clock.time",
+		},
 	} {
 		c.q.Path = strings.ReplaceAll(c.q.Path, " ", "%20")
 		r, err := c.who.send(c.q)
@@ -214,25 +583,52 @@ func testBadRequests(t *testing.T, w *town) {
 // testFiles: a file is what its name says, and its name is one line without folders.
 func testFiles(t *testing.T, w *town) {
 	clerk := w.as(t, "tjj.sun")
-	png := []byte("\x89PNG\r\n\x1a\n\x00\x00\x00\rIHDR\x00\x00\x00\x01\x00\x00\x00\x01\x08\x06\x00\x00\x00\x1f\x15\xc4\x89")
+	png := []byte(
+		"\x89PNG\r\n\x1a\n\x00\x00\x00\rIHDR\x00\x00\x00\x01\x00\x00\x00\x01\x08\x06\x00\x00\x00\x1f\x15\xc4\x89",
+	)
 	for name, c := range map[string]struct {
 		file    string
 		content []byte
 		status  int
 		code    string
 	}{
-		"a page as PDF":       {file: "a.pdf", content: []byte("<html><script>alert(1)</script></html>"), status: 422, code: "file.mismatch"},
-		"a program as text":   {file: "a.txt", content: []byte("\x7fELF\x02\x01\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00"), status: 422, code: "file.mismatch"},
-		"a program":           {file: "a.exe", content: []byte("MZ"), status: 422, code: "file.type"},
-		"a page":              {file: "a.html", content: []byte("<html>"), status: 422, code: "file.type"},
-		"a drawing":           {file: "a.svg", content: []byte("<svg xmlns='http://www.w3.org/2000/svg'/>"), status: 422, code: "file.type"},
+		"a page as PDF": {
+			file:    "a.pdf",
+			content: []byte("<html><script>alert(1)</script></html>"),
+			status:  422,
+			code:    "file.mismatch",
+		},
+		"a program as text": {
+			file:    "a.txt",
+			content: []byte("\x7fELF\x02\x01\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00"),
+			status:  422,
+			code:    "file.mismatch",
+		},
+		"a program": {file: "a.exe", content: []byte("MZ"), status: 422, code: "file.type"},
+		"a page":    {file: "a.html", content: []byte("<html>"), status: 422, code: "file.type"},
+		"a drawing": {
+			file:    "a.svg",
+			content: []byte("<svg xmlns='http://www.w3.org/2000/svg'/>"),
+			status:  422,
+			code:    "file.type",
+		},
 		"empty":               {file: "a.pdf", content: nil, status: 422, code: "file.empty"},
 		"hidden":              {file: ".pdf", content: voucher, status: 422, code: "file.name"},
 		"name with a tab":     {file: "凭\t证.pdf", content: voucher, status: 422, code: "file.name"},
 		"name with an escape": {file: "凭\x1b[0m证.pdf", content: voucher, status: 400, code: "input.malformed"},
 		"name that turns":     {file: "凭\u202efdp.pdf", content: voucher, status: 422, code: "file.name"},
-		"endless name":        {file: strings.Repeat("证", 200) + ".pdf", content: voucher, status: 422, code: "file.name"},
-		"21 MiB":              {file: "a.pdf", content: append(append([]byte{}, voucher...), make([]byte, 21<<20)...), status: 413, code: "file.too_large"},
+		"endless name": {
+			file:    strings.Repeat("证", 200) + ".pdf",
+			content: voucher,
+			status:  422,
+			code:    "file.name",
+		},
+		"21 MiB": {
+			file:    "a.pdf",
+			content: append(append([]byte{}, voucher...), make([]byte, 21<<20)...),
+			status:  413,
+			code:    "file.too_large",
+		},
 	} {
 		r := clerk.do(t, upload(c.file, c.content))
 		if r.Status != c.status || !r.says(c.code) {
@@ -240,15 +636,31 @@ func testFiles(t *testing.T, w *town) {
 		}
 	}
 	for _, q := range []request{
-		{Method: "POST", Path: "/attachments", Body: "no form at all", Header: map[string]string{"Content-Type": "multipart/form-data; boundary=x"}},
-		{Method: "POST", Path: "/attachments", Body: "{}", Header: map[string]string{"Content-Type": "application/json"}},
-		{Method: "POST", Path: "/attachments", Body: "--x\r\n", Header: map[string]string{"Content-Type": "multipart/form-data"}},
+		{
+			Method: "POST",
+			Path:   "/attachments",
+			Body:   "no form at all",
+			Header: map[string]string{"Content-Type": "multipart/form-data; boundary=x"},
+		},
+		{
+			Method: "POST",
+			Path:   "/attachments",
+			Body:   "{}",
+			Header: map[string]string{"Content-Type": "application/json"},
+		},
+		{
+			Method: "POST",
+			Path:   "/attachments",
+			Body:   "--x\r\n",
+			Header: map[string]string{"Content-Type": "multipart/form-data"},
+		},
 	} {
 		r := clerk.do(t, q)
 		require.GreaterOrEqual(t, r.Status, 400, "%s", r)
 	}
 
-	// The controls: honest files are taken; a folder in the name is dropped; the file comes back as it was, as a download.
+	// The controls: honest files are taken; a folder in the name is dropped; the file comes back as it
+	// was, as a download.
 	var a struct{ ID, Name, Type string }
 	r := clerk.expect(t, http.StatusOK, upload(`..\..\etc\凭证.PDF`, voucher))
 	r.read(t, &a)

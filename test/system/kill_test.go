@@ -26,7 +26,8 @@ import (
 // crowd works on the cases of a town until its program dies: one files, the others answer what lies before them.
 type crowd struct {
 	town *town
-	// sent counts the writes that were begun; the program is killed when it has reached a number, and acknowledged something.
+	// sent counts the writes that were begun; the program is killed when it has reached a number, and
+	// acknowledged something.
 	sent   atomic.Int64
 	after  int64
 	strike func()
@@ -124,7 +125,9 @@ func (c *crowd) next(p *person, r *rand.Rand) (string, any, bool) {
 	if json.Unmarshal(got.Body, &page) != nil {
 		return "", nil, false
 	}
-	todo := slices.DeleteFunc(page.Items, func(x struct{ Task record.Task }) bool { return x.Task.CaseTitle == leftAlone })
+	todo := slices.DeleteFunc(page.Items, func(x struct{ Task record.Task }) bool {
+		return x.Task.CaseTitle == leftAlone
+	})
 	if len(todo) == 0 {
 		return "", nil, false
 	}
@@ -180,8 +183,8 @@ func (c *crowd) note(failure string) {
 	c.failures = append(c.failures, failure)
 }
 
-// TestKilledAndStartedAgain kills the program under load at random moments. Nothing it acknowledged may be missing, every open
-// case goes on, timers fire, the record is whole, and the projections are those of the record.
+// TestKilledAndStartedAgain kills the program under load at random moments. Nothing it acknowledged may be missing,
+// every open case goes on, timers fire, the record is whole, and the projections are those of the record.
 func TestKilledAndStartedAgain(t *testing.T) {
 	t.Parallel()
 	r := random(t)
@@ -206,7 +209,8 @@ func TestKilledAndStartedAgain(t *testing.T) {
 		c.work(r.Uint64())
 		<-p.exited
 		require.Empty(t, c.failures)
-		t.Logf("round %d: killed at write %d: %d acknowledged, %d refused, %d without an answer", round, c.after, len(c.written), c.refused, len(c.unknown))
+		t.Logf("round %d: killed at write %d: %d acknowledged, %d refused, %d without an answer",
+			round, c.after, len(c.written), c.refused, len(c.unknown))
 		require.NotEmpty(t, c.written, "nothing was acknowledged: the round proves nothing")
 		written = append(written, c.written...)
 		require.NoError(t, db.Close())
@@ -222,7 +226,9 @@ func TestKilledAndStartedAgain(t *testing.T) {
 
 	// The formal review was due on 10 September; its timers were set before four deaths.
 	w.jump(t, moment(t, "2026-09-11 10:00"))
-	eventually(t, "the reminders of the case that nobody works on", settleLimit, func() bool { return reminded(t, w, alone, procedure.RungEscalate) })
+	eventually(t, "the reminders of the case that nobody works on", settleLimit, func() bool {
+		return reminded(t, w, alone, procedure.RungEscalate)
+	})
 	for _, rung := range []procedure.Rung{procedure.RungYellow, procedure.RungDue, procedure.RungRed} {
 		require.True(t, reminded(t, w, alone, rung), rung)
 	}
@@ -252,7 +258,8 @@ func goOn(t *testing.T, w *town) {
 		if got.Status == http.StatusConflict && got.says("task.closed") {
 			continue
 		}
-		require.Contains(t, []int{http.StatusOK, http.StatusAccepted}, got.Status, "%s does not go on: %s", c.Number, got)
+		require.Contains(t, []int{http.StatusOK, http.StatusAccepted}, got.Status, "%s does not go on: %s",
+			c.Number, got)
 		var r result
 		got.read(t, &r)
 		promised[r.Command] = p
@@ -276,7 +283,8 @@ func inCourt(t *testing.T, w *town, number string) (task record.Task, login stri
 		d := w.look(t, number)
 		for _, x := range d.Tasks {
 			for _, person := range demo.People() {
-				if x.State == record.TaskOpen && person.Posts[0] == (demo.Seat{Unit: x.Holder.Unit, Role: x.Holder.Role}) {
+				if x.State == record.TaskOpen &&
+					person.Posts[0] == (demo.Seat{Unit: x.Holder.Unit, Role: x.Holder.Role}) {
 					task, login = x, person.Login
 					return true
 				}
@@ -305,7 +313,8 @@ func reminded(t *testing.T, w *town, number string, rung procedure.Rung) bool {
 	})
 }
 
-// wholeAndRebuilt verifies every case of a stopped program, and that rebuilding changes nothing; both can notice the contrary.
+// wholeAndRebuilt verifies every case of a stopped program, and that rebuilding changes nothing; both can
+// notice the contrary.
 func wholeAndRebuilt(t *testing.T, dir string) {
 	t.Helper()
 	require.Contains(t, must(t, "verify", "all", "--data", dir), "记录完整")
@@ -321,7 +330,8 @@ func wholeAndRebuilt(t *testing.T, dir string) {
 	require.Equal(t, before, dump(t, path))
 }
 
-// noticesWhatIsMissing is the control of the check for lost writes, on a copy: without its events, without its row, and unsettled.
+// noticesWhatIsMissing is the control of the check for lost writes, on a copy: without its events, without its
+// row, and unsettled.
 func noticesWhatIsMissing(t *testing.T, dir string, written []acknowledged) {
 	t.Helper()
 	i := slices.IndexFunc(written, func(a acknowledged) bool { return a.status == http.StatusOK })

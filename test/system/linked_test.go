@@ -35,8 +35,8 @@ func campaign(t *testing.T, w *town) (parent, first, second string) {
 	return parent, f.Children[0].Number, f.Children[1].Number
 }
 
-// TestLinked_KilledBetween kills the program after a case has ended and before the one that waits for it has gone on. It goes on when the
-// program runs again, once.
+// TestLinked_KilledBetween kills the program after a case has ended and before the one that waits for it has gone on.
+// It goes on when the program runs again, once.
 func TestLinked_KilledBetween(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
@@ -51,12 +51,22 @@ func TestLinked_KilledBetween(t *testing.T) {
 	w.answer(t, "office.qian", first, "office-knows", procedure.Known, "")
 	w.answer(t, "dc.hua", first, "supervision-knows", procedure.Known, "")
 	task := w.task(t, first, "department-knows", "swj.zhou")
-	_, _ = w.as(t, "swj.zhou").send(request{Method: "POST", Path: actions(task.ID), Body: decision(procedure.Known, ""), Key: "the-last-answer-0"}) // it may die before it answers
+	// it may die before it answers
+	_, _ = w.as(t, "swj.zhou").send(request{
+		Method: "POST",
+		Path:   actions(task.ID),
+		Body:   decision(procedure.Known, ""),
+		Key:    "the-last-answer-0",
+	})
 	<-p.exited
 
 	db := openFile(t, filepath.Join(dir, "gongzhi.db"))
-	require.Equal(t, []string{"completed"}, storetest.QueryRows(t, db, "SELECT state FROM cases WHERE number = ?", first))
-	require.Empty(t, storetest.QueryRows(t, db, "SELECT type FROM events WHERE case_number = ? AND type = 'child.ended'", parent), "the parent does not know")
+	require.Equal(t, []string{"completed"},
+		storetest.QueryRows(t, db, "SELECT state FROM cases WHERE number = ?", first))
+	require.Empty(t,
+		storetest.QueryRows(t, db, "SELECT type FROM events WHERE case_number = ? AND type = 'child.ended'", parent),
+		"the parent does not know",
+	)
 	require.NoError(t, db.Close())
 
 	p = launch(t, nil, "linked", dir).ready(t, "http")
@@ -79,16 +89,26 @@ func TestLinked_KilledBetween(t *testing.T) {
 
 	// A case that is withdrawn ends the child that was opened so; the other goes on and can end without it.
 	parent, first, second = campaign(t, w)
-	got := w.as(t, "sq0101.tao").post(t, "/cases/"+parent+"/actions", map[string]any{"action": procedure.ActWithdraw, "opinion": "已另行处理"}, nil)
+	got := w.as(t, "sq0101.tao").post(t, "/cases/"+parent+"/actions", map[string]any{
+		"action":  procedure.ActWithdraw,
+		"opinion": "已另行处理",
+	}, nil)
 	require.Equal(t, http.StatusOK, got.Status, "%s", got)
-	eventually(t, "the first child ends with its parent", settleLimit, func() bool { return !w.look(t, first).Case.State.Open() })
+	eventually(t, "the first child ends with its parent", settleLimit, func() bool {
+		return !w.look(t, first).Case.State.Open()
+	})
 	require.Equal(t, "主办件 "+parent+" 提前结束（已撤销），本件随之终止", w.look(t, first).Case.Result)
-	for login, stage := range map[string]string{"office.qian": "office-knows", "dc.hua": "supervision-knows", "swj.zhou": "department-knows"} {
+	for login, stage := range map[string]string{
+		"office.qian": "office-knows",
+		"dc.hua":      "supervision-knows",
+		"swj.zhou":    "department-knows",
+	} {
 		w.answer(t, login, second, stage, procedure.Known, "")
 	}
 	require.Equal(t, procedure.Completed, w.look(t, second).Case.State, "its parent has ended before it")
 	p.stopCleanly(t)
-	// The parents' procedure exists in this test only, so the program that rebuilds cannot index their forms for search.
+	// The parents' procedure exists in this test only, so the program that rebuilds cannot index their
+	// forms for search.
 	execOn(t, filepath.Join(dir, "gongzhi.db"), "DELETE FROM case_words WHERE case_number LIKE 'XW-JZ-%'")
 	wholeAndRebuilt(t, dir)
 }

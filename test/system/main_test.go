@@ -1,5 +1,5 @@
-// Package system holds the end-to-end tests. The real programs are built once, started as processes with their own folders and
-// ports, driven through their API and command line, killed and restarted.
+// Package system holds the end-to-end tests. The real programs are built once, started as processes with their own
+// folders and ports, driven through their API and command line, killed and restarted.
 package system
 
 import (
@@ -18,7 +18,8 @@ import (
 // binaries is the folder of the programs under test.
 var binaries string
 
-// beside is how many of these tests run side by side, whatever the machine has: most of their time they wait for a program.
+// beside is how many of these tests run side by side, whatever the machine has: most of their time they
+// wait for a program.
 const beside = 4
 
 // mainStories are the tests that -short runs: the four main procedures, which need only the program gongzhi.
@@ -30,7 +31,8 @@ var mainStories = []func(*testing.T){
 }
 
 func TestMain(m *testing.M) {
-	flag.StringVar(&binaries, "programs", "", "the folder of the programs under test (default: they are built into a temporary one)")
+	flag.StringVar(&binaries, "programs", "",
+		"the folder of the programs under test (default: they are built into a temporary one)")
 	onlySlow := flag.Bool("slow", false, "run only the tests that -short leaves out")
 	flag.Parse()
 
@@ -73,8 +75,8 @@ func run(m *testing.M) int {
 		return 1
 	}
 	defer os.RemoveAll(binaries)
-	build := exec.Command("go", "build", "-buildvcs=false", "-ldflags=-s -w", "-o", binaries,
-		"./cmd/gongzhi", "./cmd/gongzhi-server", "./cmd/gongzhi-worker", "./test/system/cmd/engine", "./test/system/cmd/linked")
+	build := exec.Command("go", "build", "-buildvcs=false", "-ldflags=-s -w", "-o", binaries, "./cmd/gongzhi",
+		"./cmd/gongzhi-server", "./cmd/gongzhi-worker", "./test/system/cmd/engine", "./test/system/cmd/linked")
 	build.Dir = filepath.Join("..", "..")
 	if out, err := build.CombinedOutput(); err != nil {
 		fmt.Fprintf(os.Stderr, "build: %v\n%s", err, out)

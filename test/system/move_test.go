@@ -29,9 +29,16 @@ func emptyCluster(t *testing.T, data string) *cluster {
 	eng := startEngine(t, t.TempDir(), sweepsNamespace())
 	key := filetest.Read(t, filepath.Join(data, "ballot.key"))
 	c := &cluster{engine: eng, dsn: pgtest.Schema(t)}
-	c.env = append(engineAccess(eng.Credential()), "GONGZHI_DATABASE_URL="+c.dsn, "GONGZHI_TEMPORAL_ADDRESS="+eng.HostPort(),
-		"GONGZHI_LISTEN=127.0.0.1:0", "GONGZHI_BLOB_URL=file://"+t.TempDir(), "GONGZHI_CHECKPOINT_DIR="+t.TempDir(),
-		"GONGZHI_BALLOT_KEY="+strings.TrimSpace(string(key)), "GONGZHI_PAYLOAD_KEY="+strings.Repeat("0c", 32))
+	c.env = append(
+		engineAccess(eng.Credential()),
+		"GONGZHI_DATABASE_URL="+c.dsn,
+		"GONGZHI_TEMPORAL_ADDRESS="+eng.HostPort(),
+		"GONGZHI_LISTEN=127.0.0.1:0",
+		"GONGZHI_BLOB_URL=file://"+t.TempDir(),
+		"GONGZHI_CHECKPOINT_DIR="+t.TempDir(),
+		"GONGZHI_BALLOT_KEY="+strings.TrimSpace(string(key)),
+		"GONGZHI_PAYLOAD_KEY="+strings.Repeat("0c", 32),
+	)
 	return c
 }
 
@@ -54,7 +61,8 @@ func (c *cluster) changed(settings ...string) *cluster {
 // move runs gongzhi move, which must say a text, succeed or fail as told, and show no key.
 func (c *cluster) move(t *testing.T, data string, succeeds bool, says string, flags ...string) string {
 	t.Helper()
-	raw, err := command(t.Context(), c.env, "gongzhi", append([]string{"move", "--data", data}, flags...)...).CombinedOutput()
+	raw, err := command(t.Context(), c.env, "gongzhi", append([]string{"move", "--data", data}, flags...)...).
+		CombinedOutput()
 	out := string(raw)
 	require.Equal(t, succeeds, err == nil, out)
 	require.Contains(t, out, says)
@@ -89,8 +97,8 @@ func realFolder(t *testing.T, password string) string {
 	return data
 }
 
-// TestMove takes a killed one-machine installation to a cluster, whose own programs go on with the same sessions, files, imported register
-// rows and running case.
+// TestMove takes a killed one-machine installation to a cluster, whose own programs go on with the same sessions,
+// files, imported register rows and running case.
 func TestMove(t *testing.T) {
 	t.Parallel()
 	const password = "Real-move-2026-1a"
@@ -111,7 +119,11 @@ func TestMove(t *testing.T) {
 	require.NoError(t, clerk.Upload(t.Context(), "/registers/imports"+register, "旧账.csv", rows,
 		map[string]string{"accept": "true", "answers": string(mustJSON(t, answers))}, nil), "%+v", report)
 	served := func(w *town) (all []string) {
-		for _, ask := range [][2]string{{"sq0101.jing", "/registers/rows" + register}, {"sq0101.jing", "/registers/imports" + register}, {"office.qian", "/attachments/" + file}} {
+		for _, ask := range [][2]string{
+			{"sq0101.jing", "/registers/rows" + register},
+			{"sq0101.jing", "/registers/imports" + register},
+			{"office.qian", "/attachments/" + file},
+		} {
 			r := w.as(t, ask[0]).expect(t, http.StatusOK, request{Method: "GET", Path: ask[1]})
 			all = append(all, string(r.Body))
 		}
@@ -127,7 +139,12 @@ func TestMove(t *testing.T) {
 	out := c.move(t, data, true, "搬迁完成")
 	require.Equal(t, untouched, folderDigests(t, data))
 	db := c.open(t)
-	require.Contains(t, out, count(t, db, "pg_tables WHERE schemaname = current_schema() AND tablename NOT IN ('gongzhi_schema', 'fts_cases')")+" 张表")
+	require.Contains(t,
+		out,
+		count(t, db,
+			"pg_tables WHERE schemaname = current_schema() AND tablename NOT IN ('gongzhi_schema', 'fts_cases')")+
+			" 张表",
+	)
 	require.Equal(t, "1", count(t, db, "deeds WHERE what = '从单机搬到集群' AND by_name LIKE '命令行%'"))
 	require.Contains(t, mustFail(t, "up", "--data", data, "--listen", "127.0.0.1:0"), "move.marked")
 	require.Contains(t, mustFail(t, "rebuild", "--data", data), "move.marked")

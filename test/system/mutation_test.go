@@ -44,12 +44,52 @@ func pick[T any](m mutant, from []T) T { return from[m.IntN(len(from))] }
 // odd are values that programs stumble over.
 func (m mutant) odd() any {
 	return pick(m, []any{
-		nil, true, false, 0, -1, 1, int64(1) << 62, -9_007_199_254_740_993, 0.1, json.Number("1e400"), json.Number("-0"),
-		json.Number("99999999999999999999999999"), "", " ", "0", "null", "true", "é", "甲\x00乙", "甲\u202e乙", "甲\r\n乙", "😀😀",
-		"../../etc/passwd", "' OR 1=1 --", "%s%n%d", "${jndi:x}", "<script>", "2026-02-30", "0000-00-00", "9999-12-31", "-1-1-1", "2026-10-26",
-		"XW-ZR-2026-014", "XW-ZR-2026-014.99999999999999999999", strings.Repeat("长", 3000), strings.Repeat("x", 70_000), "\u2028", "\ufeff",
-		[]any{}, []any{nil}, []any{[]any{[]any{}}}, map[string]any{}, map[string]any{"": nil}, map[string]any{"title": map[string]any{"title": 1}},
-		slices.Repeat([]any{"0101"}, 200), slices.Repeat([]any{"x"}, 60),
+		nil,
+		true,
+		false,
+		0,
+		-1,
+		1,
+		int64(1) << 62,
+		-9_007_199_254_740_993,
+		0.1,
+		json.Number("1e400"),
+		json.Number("-0"),
+		json.Number("99999999999999999999999999"),
+		"",
+		" ",
+		"0",
+		"null",
+		"true",
+		"é",
+		"甲\x00乙",
+		"甲\u202e乙",
+		"甲\r\n乙",
+		"😀😀",
+		"../../etc/passwd",
+		"' OR 1=1 --",
+		"%s%n%d",
+		"${jndi:x}",
+		"<script>",
+		"2026-02-30",
+		"0000-00-00",
+		"9999-12-31",
+		"-1-1-1",
+		"2026-10-26",
+		"XW-ZR-2026-014",
+		"XW-ZR-2026-014.99999999999999999999",
+		strings.Repeat("长", 3000),
+		strings.Repeat("x", 70_000),
+		"\u2028",
+		"\ufeff",
+		[]any{},
+		[]any{nil},
+		[]any{[]any{[]any{}}},
+		map[string]any{},
+		map[string]any{"": nil},
+		map[string]any{"title": map[string]any{"title": 1}},
+		slices.Repeat([]any{"0101"}, 200),
+		slices.Repeat([]any{"x"}, 60),
 	})
 }
 
@@ -59,7 +99,16 @@ func (m mutant) spoil(v any) any {
 	case map[string]any:
 		names := slices.Sorted(maps.Keys(x))
 		if len(names) == 0 || m.IntN(8) == 0 {
-			x[pick(m, []string{"x", "", "Title", "title", "__proto__", "id", strings.Repeat("n", 500), "a\x00b"})] = m.odd()
+			x[pick(m, []string{
+				"x",
+				"",
+				"Title",
+				"title",
+				"__proto__",
+				"id",
+				strings.Repeat("n", 500),
+				"a\x00b",
+			})] = m.odd()
 			return x
 		}
 		name := pick(m, names)
@@ -135,12 +184,32 @@ func (m mutant) change(q request) request {
 	case n < 16:
 		q.Body = m.scramble(raw)
 	case n < 17:
-		q.Key = pick(m, []string{apiclient.NoKey, "x", strings.Repeat("k", 64), strings.Repeat("k", 65), "0123456789 abcdef", "0123456789abcde;"})
+		q.Key = pick(m, []string{
+			apiclient.NoKey,
+			"x",
+			strings.Repeat("k", 64),
+			strings.Repeat("k", 65),
+			"0123456789 abcdef",
+			"0123456789abcde;",
+		})
 	case n < 18:
-		q.Header = map[string]string{"Content-Type": pick(m, []string{"text/plain", "application/json; charset=utf-16", "multipart/form-data", "a/b/c", "application/xml"})}
+		q.Header = map[string]string{
+			"Content-Type": pick(m, []string{
+				"text/plain", "application/json; charset=utf-16", "multipart/form-data", "a/b/c", "application/xml",
+			}),
+		}
 	default:
 		i := strings.LastIndexByte(q.Path, '/') + 1
-		q.Path = q.Path[:i] + url.PathEscape(pick(m, []string{"x", "\x00", "\xff", "..", "XW-ZR-2026-014.1", strings.Repeat("y", 300), "' OR 1=1"})) +
+		q.Path = q.Path[:i] +
+			url.PathEscape(pick(m, []string{
+				"x",
+				"\x00",
+				"\xff",
+				"..",
+				"XW-ZR-2026-014.1",
+				strings.Repeat("y", 300),
+				"' OR 1=1",
+			})) +
 			pick(m, []string{"", "/actions", "?limit=-1", "?after=%ff", "/"})
 	}
 	return q
@@ -155,33 +224,79 @@ func valid(t *testing.T, number, task string) map[string]func() (string, request
 	}
 	onCase := "/cases/" + number + "/actions"
 	return map[string]func() (string, request){
-		"file":      post("tjj.sun", "/cases", filing(admission.Kind, application("变异"))),
-		"urgent":    post("wjj.wu", "/cases", filing(admission.Kind, urgent(t, "变异"))),
-		"refuse":    post("sq0101.tao", "/cases", filing(refusal.Kind, sampleform.Refusal("XW-SWJ", civil("2026-09-04")))),
-		"revise":    post("office.qian", "/cases", filing(revision.Kind, sampleform.Revision())),
-		"check":     post("tjj.sun", "/procedures/admission/check", map[string]any{"form": application("变异")}),
-		"draft":     post("tjj.sun", "/drafts", map[string]any{"kind": "admission", "title": "变异", "form": map[string]any{"title": "变异"}, "files": []string{}}),
-		"answer":    post("jd01.jin", actions(task), decision(procedure.AgreeIf, "变异")),
-		"transfer":  post("jd01.jin", actions(task), map[string]any{"action": "transfer", "target": target, "opinion": "变异"}),
-		"delegate":  post("jd01.jin", actions(task), map[string]any{"action": "delegate", "target": target}),
-		"add":       post("jd01.jin", actions(task), map[string]any{"action": "add_before", "target": target}),
-		"urge":      post("tjj.sun", actions(task), map[string]any{"action": "urge"}),
-		"copy":      post("tjj.sun", onCase, map[string]any{"action": "copy", "target": target}),
-		"pause":     post("office.qian", onCase, map[string]any{"action": "pause", "ground": "hearing", "opinion": "变异"}),
+		"file":   post("tjj.sun", "/cases", filing(admission.Kind, application("变异"))),
+		"urgent": post("wjj.wu", "/cases", filing(admission.Kind, urgent(t, "变异"))),
+		"refuse": post("sq0101.tao", "/cases",
+			filing(refusal.Kind, sampleform.Refusal("XW-SWJ", civil("2026-09-04")))),
+		"revise": post("office.qian", "/cases", filing(revision.Kind, sampleform.Revision())),
+		"check":  post("tjj.sun", "/procedures/admission/check", map[string]any{"form": application("变异")}),
+		"draft": post("tjj.sun", "/drafts", map[string]any{
+			"kind":  "admission",
+			"title": "变异",
+			"form":  map[string]any{"title": "变异"},
+			"files": []string{},
+		}),
+		"answer": post("jd01.jin", actions(task), decision(procedure.AgreeIf, "变异")),
+		"transfer": post("jd01.jin", actions(task), map[string]any{
+			"action":  "transfer",
+			"target":  target,
+			"opinion": "变异",
+		}),
+		"delegate": post("jd01.jin", actions(task), map[string]any{"action": "delegate", "target": target}),
+		"add":      post("jd01.jin", actions(task), map[string]any{"action": "add_before", "target": target}),
+		"urge":     post("tjj.sun", actions(task), map[string]any{"action": "urge"}),
+		"copy":     post("tjj.sun", onCase, map[string]any{"action": "copy", "target": target}),
+		"pause": post("office.qian", onCase, map[string]any{
+			"action":  "pause",
+			"ground":  "hearing",
+			"opinion": "变异",
+		}),
 		"terminate": post("ops.bai", onCase, map[string]any{"action": "terminate", "opinion": "变异"}),
-		"delegation": post("jd01.jin", "/delegations", map[string]any{"to": "jd02.wei", "kinds": []string{"admission"}, "begin": "2026-09-07",
-			"end": "2026-09-30"}),
-		"user": post("admin.shui", "/users", map[string]any{"id": "mole", "name": "示例-变异", "password": "Nine-Rivers-2026"}),
-		"post": post("admin.shui", "/posts", map[string]any{"user": "sq0103.qi", "unit": "0102", "role": procedure.CommunityDirector, "from": "2026-09-07", "to": "2026-09-30"}),
-		"unit": post("admin.shui", "/units", map[string]any{"code": "XW-77", "name": "变异局", "level": "department", "parent": "XW"}),
+		"delegation": post("jd01.jin", "/delegations", map[string]any{
+			"to":    "jd02.wei",
+			"kinds": []string{"admission"},
+			"begin": "2026-09-07",
+			"end":   "2026-09-30",
+		}),
+		"user": post("admin.shui", "/users", map[string]any{
+			"id":       "mole",
+			"name":     "示例-变异",
+			"password": "Nine-Rivers-2026",
+		}),
+		"post": post("admin.shui", "/posts", map[string]any{
+			"user": "sq0103.qi",
+			"unit": "0102",
+			"role": procedure.CommunityDirector,
+			"from": "2026-09-07",
+			"to":   "2026-09-30",
+		}),
+		"unit": post("admin.shui", "/units", map[string]any{
+			"code":   "XW-77",
+			"name":   "变异局",
+			"level":  "department",
+			"parent": "XW",
+		}),
 		"calendar": func() (string, request) {
-			return "admin.shui", request{Method: "PUT", Path: "/calendars/2027", Body: map[string]any{"year": 2027, "source": "变异",
-				"version": "1", "off": []string{"2027-01-01", "2027-02-05", "2027-02-08", "2027-04-05", "2027-06-09", "2027-09-15", "2027-10-01"}, "work": []string{}}}
+			return "admin.shui", request{
+				Method: "PUT",
+				Path:   "/calendars/2027",
+				Body: map[string]any{
+					"year":    2027,
+					"source":  "变异",
+					"version": "1",
+					"off": []string{
+						"2027-01-01", "2027-02-05", "2027-02-08", "2027-04-05", "2027-06-09", "2027-09-15",
+						"2027-10-01",
+					},
+					"work": []string{},
+				},
+			}
 		},
 	}
 }
 
-// TestRandomMutations: whatever is sent, the answer is a result or a refusal with its reason, and a refusal changes nothing.
+// TestRandomMutations: whatever is sent, the answer is a result or a refusal with its reason, and a
+// refusal changes nothing.
 func TestRandomMutations(t *testing.T) {
 	t.Parallel()
 	const rounds = 1000
@@ -219,7 +334,8 @@ func TestRandomMutations(t *testing.T) {
 	require.NotEmpty(t, taken, "the requests are not valid even before they are spoiled")
 }
 
-// lastEvent returns the last event of a case, which has at least seq events. It costs the program much less than the page of the case.
+// lastEvent returns the last event of a case, which has at least seq events. It costs the program much less than the
+// page of the case.
 func (w *town) lastEvent(t *testing.T, number string, seq int64) procedure.Event {
 	t.Helper()
 	var events []procedure.Event

@@ -12,7 +12,8 @@ import (
 	"gongzhi/procedure/admission"
 )
 
-// TestALongRunIsListedAndReplaced grows the history of a case while no worker runs, which would have it continue as new.
+// TestALongRunIsListedAndReplaced grows the history of a case while no worker runs, which would
+// have it continue as new.
 func TestALongRunIsListedAndReplaced(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, sweepsNamespace())
@@ -21,14 +22,18 @@ func TestALongRunIsListedAndReplaced(t *testing.T) {
 	number := w.file(t, "tjj.sun", admission.Kind, soon("历史很长"))
 	w.task(t, number, "formal-review", "office.qian")
 	for range 300 { // the detector passes over short records
-		w.onCase(t, "tjj.sun", number, http.StatusOK, "", fields{"action": "copy", "target": fields{"unit": "XW-DC", "role": "supervision"}})
+		w.onCase(t, "tjj.sun", number, http.StatusOK, "", fields{
+			"action": "copy",
+			"target": fields{"unit": "XW-DC", "role": "supervision"},
+		})
 	}
 	require.Empty(t, w.stuck(t, ops.Oversized))
 	worker.stopCleanly(t)
 	direct := dialEngine(t, c.engine)
 	grow := func() {
 		for range record.LongRunBytes >> 20 {
-			require.NoError(t, direct.SignalWorkflow(t.Context(), procedure.WorkflowID(number), "", "filler", make([]byte, 1<<20)))
+			require.NoError(t,
+				direct.SignalWorkflow(t.Context(), procedure.WorkflowID(number), "", "filler", make([]byte, 1<<20)))
 		}
 	}
 

@@ -51,13 +51,16 @@ func TestPayloadKey(t *testing.T) {
 				return
 			}
 			again.stopCleanly(t)
-			// With another key, or none, the program does not start; with a new one before the old one everything goes on.
+			// With another key, or none, the program does not start; with a new one before the old one
+			// everything goes on.
 			for _, env := range [][]string{{"GONGZHI_PAYLOAD_KEY=" + strings.Repeat("a0", 32)}, nil} {
 				wrong := launch(t, env, "gongzhi", "up", "--data", dir, "--listen", "127.0.0.1:0", "--demo")
 				require.NotZero(t, wrong.ends(t))
 				require.Contains(t, wrong.out.String(), "payload.key_")
 			}
-			right := up(t, []string{"GONGZHI_PAYLOAD_KEY=" + strings.Repeat("a0", 32) + "," + strings.Repeat("0f", 32)}, dir, "--demo")
+			right := up(t, []string{
+				"GONGZHI_PAYLOAD_KEY=" + strings.Repeat("a0", 32) + "," + strings.Repeat("0f", 32),
+			}, dir, "--demo")
 			w = w.moved(right.url)
 			w.answer(t, "sq0101.tao", number, "community-hearing", procedure.Agree, "")
 		})
@@ -123,7 +126,9 @@ func corruptFirstPayload(t *testing.T, data, number string) {
 	file, id := filepath.Join(data, "temporal.db"), procedure.WorkflowID(number)
 	db := openFile(t, file)
 	var stored []byte
-	require.NoError(t, errors.Join(db.QueryRowContext(t.Context(), `SELECT data FROM history_node`+first, id).Scan(&stored), db.Close()))
+	require.NoError(t, errors.Join(
+		db.QueryRowContext(t.Context(), `SELECT data FROM history_node`+first, id).Scan(&stored), db.Close(),
+	))
 	var history historypb.History
 	require.NoError(t, history.Unmarshal(stored))
 	history.GetEvents()[0].GetWorkflowExecutionStartedEventAttributes().GetInput().GetPayloads()[0].GetData()[20]++
@@ -132,7 +137,8 @@ func corruptFirstPayload(t *testing.T, data, number string) {
 	execOn(t, file, `UPDATE history_node SET data = ?`+first, stored, id)
 }
 
-// TestRetiringAPayloadKeyRebuildsOpenCases retires a key while commands arrive. None is refused, lost or recorded twice.
+// TestRetiringAPayloadKeyRebuildsOpenCases retires a key while commands arrive. None is refused, lost
+// or recorded twice.
 func TestRetiringAPayloadKeyRebuildsOpenCases(t *testing.T) {
 	t.Parallel()
 	former, next, data := strings.Repeat("0f", 32), strings.Repeat("a0", 32), t.TempDir()
@@ -161,12 +167,17 @@ func TestRetiringAPayloadKeyRebuildsOpenCases(t *testing.T) {
 			running = false
 		default:
 		}
-		require.NoError(t, sender.ActOnCase(t.Context(), busy, fields{"action": "copy", "target": fields{"unit": "XW-DC", "role": "supervision"}}))
+		require.NoError(t, sender.ActOnCase(t.Context(), busy, fields{
+			"action": "copy",
+			"target": fields{"unit": "XW-DC", "role": "supervision"},
+		}))
 	}
 	require.Equal(t, 1, retire.ends(t), retire.out.String())
 	require.Contains(t, retire.out.String(), "其中 1 件已按记录重建")
 	require.Regexp(t, broken+"：.*不能重建", retire.out.String())
-	copies := slices.DeleteFunc(w.events(t, busy), func(e procedure.Event) bool { return e.Type != procedure.CaseCopied || e.Actor.IsSystem() })
+	copies := slices.DeleteFunc(w.events(t, busy), func(e procedure.Event) bool {
+		return e.Type != procedure.CaseCopied || e.Actor.IsSystem()
+	})
 	require.Len(t, copies, sent)
 
 	w.onCase(t, "tjj.sun", broken, http.StatusOK, "", fields{"action": "withdraw", "opinion": "不办了"})

@@ -114,7 +114,8 @@ func (r reply) String() string { return fmt.Sprintf("%d %.1000s", r.Status, r.Bo
 
 var stableCode = regexp.MustCompile(`^[a-z][a-z0-9_]*(\.[a-z0-9_]+)*$`)
 
-// fault says what is wrong with an answer whatever was asked: 5xx, or a refusal that is not a problem in Chinese with a code.
+// fault says what is wrong with an answer whatever was asked: 5xx, or a refusal that is not a problem in
+// Chinese with a code.
 func (r reply) fault() string {
 	if r.Status < 400 {
 		return ""
@@ -143,5 +144,9 @@ func (r reply) says(code string) bool { return r.Refusal().HasCode(code) }
 
 // upload is the request that uploads an attachment.
 func upload(name string, content []byte) request {
-	return request{Method: "POST", Path: "/attachments", Body: apiclient.Multipart(nil, apiclient.File{Field: "file", Name: name, Content: content})}
+	return request{
+		Method: "POST",
+		Path:   "/attachments",
+		Body:   apiclient.Multipart(nil, apiclient.File{Field: "file", Name: name, Content: content}),
+	}
 }

@@ -29,7 +29,8 @@ func inFolder(t *testing.T, dir, text string) (found bool) {
 	return found
 }
 
-// TestPrivateFieldsAreEncryptedAndErased follows a complainer's telephone from the filing to the end of its retention period.
+// TestPrivateFieldsAreEncryptedAndErased follows a complainer's telephone from the filing to the end of its
+// retention period.
 func TestPrivateFieldsAreEncryptedAndErased(t *testing.T) {
 	t.Parallel()
 	const phone, drafted, place = "13900000846", "13900000957", "西侧第九窗口"
@@ -52,7 +53,8 @@ func TestPrivateFieldsAreEncryptedAndErased(t *testing.T) {
 	require.Contains(t, reads("audit.dou", "/cases/"+r.Number), "投诉单位或工作人员："+place)
 
 	exported := func(name string, black bool) string {
-		file := w.as(t, "audit.dou").post(t, "/cases/"+r.Number+"/archive.zip", map[string]any{"black_out": black}, nil).Body
+		file := w.as(t, "audit.dou").post(t, "/cases/"+r.Number+"/archive.zip",
+			map[string]any{"black_out": black}, nil).Body
 		a, err := archive.Open(bytes.NewReader(file), int64(len(file)), "")
 		require.NoError(t, err)
 		return string(a.Texts[name])

@@ -60,7 +60,8 @@ func launch(t *testing.T, env []string, name string, args ...string) *program {
 	p := &program{name: filepath.Base(name), out: &output{}, exited: make(chan struct{})}
 	p.cmd = command(context.Background(), env, name, args...)
 	p.cmd.Stdout, p.cmd.Stderr = p.out, p.out
-	p.cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL} // nothing outlives a test process that is killed
+	// nothing outlives a test process that is killed
+	p.cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	require.NoError(t, p.cmd.Start())
 	go func() {
 		defer close(p.exited)
@@ -84,7 +85,8 @@ func command(ctx context.Context, env []string, name string, args ...string) *ex
 			cmd.Env = append(cmd.Env, e)
 		}
 	}
-	cmd.Env = append(cmd.Env, "GONGZHI_ENV_FILE="+os.DevNull, "GONGZHI_LISTEN=127.0.0.1:0") // doctor would try the default port
+	// doctor would try the default port
+	cmd.Env = append(cmd.Env, "GONGZHI_ENV_FILE="+os.DevNull, "GONGZHI_LISTEN=127.0.0.1:0")
 	cmd.Env = append(cmd.Env, env...)
 	return cmd
 }
@@ -170,13 +172,18 @@ func (p *program) ends(t *testing.T) int {
 
 var stackDump = regexp.MustCompile(`goroutine \d+ \[`)
 
-// isAlarm reports whether a line is one that no program may ever write: a panic, or a request that failed without a refusal.
+// isAlarm reports whether a line is one that no program may ever write: a panic, or a request that failed
+// without a refusal.
 func isAlarm(line string) bool {
 	has := func(text string) bool { return strings.Contains(line, text) }
 	if has("context canceled") { // the caller went away
 		return false
 	}
-	return has("panic:") || has("request failed") || has("fatal error") || has("DATA RACE") || stackDump.MatchString(line)
+	return has("panic:") ||
+		has("request failed") ||
+		has("fatal error") ||
+		has("DATA RACE") ||
+		stackDump.MatchString(line)
 }
 
 // judge fails the test for an alarm in the output, and keeps the output of a failed test.
@@ -189,7 +196,8 @@ func (p *program) judge(t *testing.T) {
 		return
 	}
 	dir := filepath.Join("..", "artifacts")
-	file := filepath.Join(dir, fmt.Sprintf("%s-%s-%d.log", strings.ReplaceAll(t.Name(), "/", "_"), p.name, p.cmd.Process.Pid))
+	file := filepath.Join(dir,
+		fmt.Sprintf("%s-%s-%d.log", strings.ReplaceAll(t.Name(), "/", "_"), p.name, p.cmd.Process.Pid))
 	if err := errors.Join(os.MkdirAll(dir, 0o755), os.WriteFile(file, []byte(p.out.String()), 0o644)); err != nil {
 		t.Logf("output of %s could not be kept: %v\n%s", p.name, err, p.out)
 		return

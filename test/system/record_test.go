@@ -35,15 +35,18 @@ func openFile(t *testing.T, path string) *sql.DB {
 	return db
 }
 
-// lost says which acknowledged writes the record does not hold: every one must be stored; what was answered with 200 or 201
-// must be done, with an event that names it; what was answered with 202 may also be refused by now, or still be on its way.
+// lost says which acknowledged writes the record does not hold: every one must be stored; what was answered with
+// 200 or 201 must be done, with an event that names it; what was answered with 202 may also be refused by now, or
+// still be on its way.
 func lost(t *testing.T, db *sql.DB, written []acknowledged) []string {
 	t.Helper()
 	var missing []string
 	for _, a := range written {
 		var state string
 		var events int
-		err := db.QueryRowContext(t.Context(), `SELECT state, (SELECT count(*) FROM events WHERE command = $1) FROM commands WHERE id = $1`, a.id).Scan(&state, &events)
+		err := db.QueryRowContext(t.Context(),
+			`SELECT state, (SELECT count(*) FROM events WHERE command = $1) FROM commands WHERE id = $1`,
+			a.id).Scan(&state, &events)
 		switch {
 		case err == sql.ErrNoRows:
 			missing = append(missing, a.id+" is not stored")
@@ -61,7 +64,8 @@ func lost(t *testing.T, db *sql.DB, written []acknowledged) []string {
 // pending counts the commands whose end is not known yet.
 func pending(t *testing.T, db *sql.DB) (n int) {
 	t.Helper()
-	require.NoError(t, db.QueryRowContext(t.Context(), "SELECT count(*) FROM commands WHERE state = 'pending'").Scan(&n))
+	require.NoError(t,
+		db.QueryRowContext(t.Context(), "SELECT count(*) FROM commands WHERE state = 'pending'").Scan(&n))
 	return n
 }
 
@@ -70,11 +74,14 @@ func dump(t *testing.T, path string) string {
 	t.Helper()
 	db := openFile(t, path)
 	var all strings.Builder
-	for _, table := range storetest.QueryRows(t, db, "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%' ORDER BY name") {
+	for _, table := range storetest.QueryRows(
+		t, db, "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%' ORDER BY name",
+	) {
 		if strings.HasPrefix(table, "fts_") { // the layout of an index depends on the order of its writes
 			continue
 		}
-		_, rows := storetest.ScanRows(t, db, "SELECT * FROM "+table+map[string]string{"desk_counts": " WHERE n <> 0"}[table])
+		_, rows := storetest.ScanRows(t, db,
+			"SELECT * FROM "+table+map[string]string{"desk_counts": " WHERE n <> 0"}[table])
 		var lines []string
 		for _, values := range rows {
 			for i, v := range values {

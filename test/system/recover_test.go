@@ -50,7 +50,8 @@ func execOn(t *testing.T, file, statement string, args ...any) {
 // loseAnswers deletes the stored answers of a case, without which it cannot be rebuilt.
 func loseAnswers(t *testing.T, data, number string) {
 	t.Helper()
-	execOn(t, filepath.Join(data, "gongzhi.db"), `DELETE FROM commands WHERE case_number = ? AND body LIKE '%"action":"answer"%'`, number)
+	execOn(t, filepath.Join(data, "gongzhi.db"),
+		`DELETE FROM commands WHERE case_number = ? AND body LIKE '%"action":"answer"%'`, number)
 }
 
 func refusesToStart(t *testing.T, data, why string) {
@@ -105,9 +106,12 @@ func TestAnEngineOfAnotherTime(t *testing.T) {
 	out, code := runs(t, "", "backup", filepath.Join(t.TempDir(), "older.zip"), "--data", data)
 	require.Equal(t, 1, code, out)
 	require.Contains(t, out, "有 2 件在流程引擎里的进度比记录旧")
-	require.NotContains(t, must(t, "backup", filepath.Join(t.TempDir(), "record.zip"), "--record-only", "--data", data), "不一定能重建")
-	execOn(t, filepath.Join(data, "gongzhi.db"), `DELETE FROM case_inputs WHERE case_number = ?`, damaged) // as an earlier release left it
-	require.Contains(t, must(t, "backup", filepath.Join(t.TempDir(), "record.zip"), "--record-only", "--data", data), "不一定能重建："+damaged)
+	require.NotContains(t,
+		must(t, "backup", filepath.Join(t.TempDir(), "record.zip"), "--record-only", "--data", data), "不一定能重建")
+	// as an earlier release left it
+	execOn(t, filepath.Join(data, "gongzhi.db"), `DELETE FROM case_inputs WHERE case_number = ?`, damaged)
+	require.Contains(t, must(t, "backup", filepath.Join(t.TempDir(), "record.zip"), "--record-only", "--data", data),
+		"不一定能重建："+damaged)
 	p, w = w.restart(t, data)
 	w.act(t, "jd01.jin", hearing.ID, http.StatusConflict, record.CodeEngineBehind, decision(procedure.Agree, ""))
 	w.jump(t, w.now(t).Add(time.Hour))
@@ -115,8 +119,11 @@ func TestAnEngineOfAnotherTime(t *testing.T) {
 	for _, i := range w.stuck(t, ops.Disagree) {
 		for _, now := range w.stuck(t, ops.Disagree) { // each remedy changes the versions
 			if now.ID == i.ID && i.Cause == answered {
-				refused := w.as(t, "ops.bai").do(t, request{Method: "POST", Path: "/incidents/" + i.ID + "/remedies",
-					Body: fields{"remedy": "abandon", "reason": "不要了", "version": now.Version}})
+				refused := w.as(t, "ops.bai").do(t, request{
+					Method: "POST",
+					Path:   "/incidents/" + i.ID + "/remedies",
+					Body:   fields{"remedy": "abandon", "reason": "不要了", "version": now.Version},
+				})
 				require.Contains(t, string(refused.Body), "「校正」就能恢复")
 			}
 			if now.ID == i.ID {

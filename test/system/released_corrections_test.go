@@ -13,8 +13,18 @@ import (
 // time anyway. The second has one day confirmed, and another waits for its confirmation on keptOn.
 func (s *script) earlierDays() {
 	buys := func(item, day string) []scriptAct {
-		return []scriptAct{files(buyer, "small-purchase", fields{"version": 2, "title": item, "item": item, "from": day,
-			"supplier": "示例-" + item + "商行", "amount": 3000_00, "budget_line": "社区工作经费"}), says(buyerHead, "approval", "agree")}
+		return []scriptAct{
+			files(buyer, "small-purchase", fields{
+				"version":     2,
+				"title":       item,
+				"item":        item,
+				"from":        day,
+				"supplier":    "示例-" + item + "商行",
+				"amount":      3000_00,
+				"budget_line": "社区工作经费",
+			}),
+			says(buyerHead, "approval", "agree"),
+		}
 	}
 	accepted := func(day string) scriptAct {
 		return did(day, buyer, "acceptance", "submit", fields{"accepted_on": day, "final": 3000_00})
@@ -29,8 +39,10 @@ func (s *script) earlierDays() {
 	story = "small purchase 2 with a day to confirm"
 	s.on(story, civil("2026-10-12"), buys("文具", "2026-10-12")...)
 	s.on(story, civil("2026-11-09"), accepted("2026-10-13"), confirms, happenedOn("acceptance", "2026-10-13"))
-	s.on(story, civil("2026-12-21"),
-		did("2026-10-20", buyer, "payment", "paid", fields{"paid_on": "2026-10-20", "voucher": "零星-0042"}), awaitsConfirmation)
+	s.on(story, civil("2026-12-21"), did("2026-10-20", buyer, "payment", "paid", fields{
+		"paid_on": "2026-10-20",
+		"voucher": "零星-0042",
+	}), awaitsConfirmation)
 	s.on(story, keptOn, confirms, happenedOn("payment", "2026-10-20"), endsWith(procedure.Completed, "已支付 3,000.00 元"))
 }
 
@@ -76,8 +88,14 @@ func (s *script) correctedDefinitions() {
 	const director, back, pending = "sq0101.tao", "definition gone back", "definition with a pending correction"
 	s.on("repair fund", civil("2026-12-14"), imports(repairFund))
 	for _, story := range []string{back, pending} {
-		s.on(story, civil("2026-12-21"), filesImported(director, "repair fund", fields{"matter": "修路灯", "amount": 300_00}),
-			says(buyer, "review", "agree"), proposes(director, fields{"values": fields{"amount": 3000_00}}), awaitsConfirmation)
+		s.on(
+			story,
+			civil("2026-12-21"),
+			filesImported(director, "repair fund", fields{"matter": "修路灯", "amount": 300_00}),
+			says(buyer, "review", "agree"),
+			proposes(director, fields{"values": fields{"amount": 3000_00}}),
+			awaitsConfirmation,
+		)
 	}
 	s.on(back, civil("2026-12-21"), confirms, hasGoneBack)
 	s.on(pending, keptOn, confirms, hasGoneBack)
@@ -145,9 +163,17 @@ func (s *script) continuedCases() {
 	const office = "office.qian"
 	s.on("many lanes", civil("2026-12-14"), imports(manyLanes))
 	for _, story := range []string{fromCheckpoint, fromJournal} {
-		s.on(story, civil("2026-12-21"), filesImported(office, "many lanes", fields{"matter": "防冻巡查", "day": "2026-12-28",
-			"places": []string{"0101", "0102", "0103", "0201", "0202"}, "shown": story == fromJournal}),
-			says(office, "plan", "submit"))
+		s.on(
+			story,
+			civil("2026-12-21"),
+			filesImported(office, "many lanes", fields{
+				"matter": "防冻巡查",
+				"day":    "2026-12-28",
+				"places": []string{"0101", "0102", "0103", "0201", "0202"},
+				"shown":  story == fromJournal,
+			}),
+			says(office, "plan", "submit"),
+		)
 		s.on(story, civil("2027-01-06"), says(office, "summary", "submit"), endsWith(procedure.Completed, "巡查结束"))
 	}
 }

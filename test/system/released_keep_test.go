@@ -57,7 +57,8 @@ const (
 	witness   = "sq0103.mei"
 )
 
-// keep has the programs of a release make a folder of data in which much is under way, and notes what the release offers.
+// keep has the programs of a release make a folder of data in which much is under way, and notes what
+// the release offers.
 func keep(t *testing.T, name, release string) {
 	t.Helper()
 	if release == "" {
@@ -83,8 +84,13 @@ func keep(t *testing.T, name, release string) {
 	k.Cases["report"] = connected.fileReport(t, w)
 	k.Stories = w.script.numbers
 	k.ArchiveKey = w.archive(t, k.Stories["election ended"], filepath.Join(dir, "archive.zip"))
-	lists := map[string][]string{offeredMeasures: measures(t, p), offeredPackages: exported(t, release), offeredCommands: commandsOf(t),
-		offeredSettings: settingsOf(t), offeredAPI: {strings.TrimSpace(apiOf(t, release).String())}}
+	lists := map[string][]string{
+		offeredMeasures: measures(t, p),
+		offeredPackages: exported(t, release),
+		offeredCommands: commandsOf(t),
+		offeredSettings: settingsOf(t),
+		offeredAPI:      {strings.TrimSpace(apiOf(t, release).String())},
+	}
 	for file, lines := range lists {
 		require.NoError(t, os.WriteFile(filepath.Join(into, file), []byte(strings.Join(lines, "\n")+"\n"), 0o644))
 	}
@@ -106,8 +112,9 @@ func keep(t *testing.T, name, release string) {
 	requireContinued(t, data, k.Stories[fromCheckpoint], true)
 	requireContinued(t, data, k.Stories[fromJournal], false)
 
-	// The folder will be opened in some months or years, and nothing may be overdue then: the cases are told that it is ten years ago,
-	// and sleep until they are told otherwise. Somebody must have been in office then, to see that they do.
+	// The folder will be opened in some months or years, and nothing may be overdue then: the cases are told
+	// that it is ten years ago, and sleep until they are told otherwise. Somebody must have been in office
+	// then, to see that they do.
 	execOn(t, filepath.Join(data, "gongzhi.db"), "UPDATE posts SET from_day = '2010-01-01' WHERE user_id = 'ops.bai'")
 	setTime(t, data, k.At.AddDate(-10, 0, 0))
 	p, w = startDemo(t, nil, data) // the sessions of the others begin in the future
@@ -150,7 +157,8 @@ func (w *town) stepsOf(t *testing.T, c record.Case) stepsVersion {
 func requireContinued(t *testing.T, data, number string, hasCheckpoint bool) {
 	t.Helper()
 	engine, own := openFile(t, filepath.Join(data, "temporal.db")), openFile(t, filepath.Join(data, "gongzhi.db"))
-	runs := storetest.QueryRows(t, engine, "SELECT hex(run_id) FROM executions WHERE workflow_id = $1", procedure.WorkflowID(number))
+	runs := storetest.QueryRows(t, engine, "SELECT hex(run_id) FROM executions WHERE workflow_id = $1",
+		procedure.WorkflowID(number))
 	require.Greater(t, len(runs), 1, number)
 	first := storetest.QueryRows(t, own, "SELECT min(seq) FROM case_inputs WHERE case_number = $1", number)
 	require.Equal(t, hasCheckpoint, first[0] != "1", "the journal of %s begins at %s", number, first)
@@ -187,8 +195,8 @@ func (w *town) allCases(t *testing.T) []record.Case {
 	return all.Items
 }
 
-// live lets some months go by in 星梧区. In the end two admissions, a refusal, a revision and a vote are under way; the export and a
-// receipt of another vote lie in a folder.
+// live lets some months go by in 星梧区. In the end two admissions, a refusal, a revision and a vote are under way; the
+// export and a receipt of another vote lie in a folder.
 func (w *town) live(t *testing.T, dir string) (k kept) {
 	t.Helper()
 	long := application("长期协助网点登记", "0101", "0201")
@@ -220,7 +228,10 @@ func (w *town) live(t *testing.T, dir string) (k kept) {
 		last = w.cast(t, code, ballot.Yes)
 	}
 	eventually(t, "the ledger of the vote under way is signed", sweepLimit, func() bool {
-		return resident.do(t, request{Method: "GET", Path: "/public/polls/" + open + "/receipts/" + last.Tracker}).Status == http.StatusOK
+		return resident.do(t, request{
+			Method: "GET",
+			Path:   "/public/polls/" + open + "/receipts/" + last.Tracker,
+		}).Status == http.StatusOK
 	})
 
 	today := calendar.DateOf(w.now(t))
@@ -238,8 +249,14 @@ func (w *town) live(t *testing.T, dir string) (k kept) {
 	w.answer(t, "jd02.wei", revised, "hearing", procedure.Agree, "")
 	w.task(t, revised, "decision", "lxh.zhao")
 	k.Codes, k.Key = codes[5:], public.Verifier
-	k.Cases = map[string]string{"progress": carried, "works": passed, "voting": open, "joint-review": reviewed, "department-knows": refused,
-		"decision": revised}
+	k.Cases = map[string]string{
+		"progress":         carried,
+		"works":            passed,
+		"voting":           open,
+		"joint-review":     reviewed,
+		"department-knows": refused,
+		"decision":         revised,
+	}
 	return k
 }
 
@@ -252,7 +269,8 @@ func (w *town) openVote(t *testing.T, title string) (number string, codes []stri
 	roll, err := ballot.RollFile(demo.TingyuRoll(), rules.ByOwner)
 	require.NoError(t, err)
 	host := w.as(t, organiser)
-	require.NoError(t, host.Upload(t.Context(), "/polls/"+number+"/roll", "清册.csv", roll, map[string]string{"accept": "true", "why": "首次导入"}, nil))
+	require.NoError(t, host.Upload(t.Context(), "/polls/"+number+"/roll", "清册.csv", roll,
+		map[string]string{"accept": "true", "why": "首次导入"}, nil))
 	w.answer(t, organiser, number, "roll", procedure.Publish, "")
 	w.pass(t, number, "roll")
 	w.answer(t, organiser, number, "roll-objections", procedure.Submit, "")
@@ -320,7 +338,8 @@ func (w *town) now(t *testing.T) time.Time {
 	return clock.Now
 }
 
-// setTime gives a stopped demonstration another time. Its next start finds that the speed has changed, and tells every open case.
+// setTime gives a stopped demonstration another time. Its next start finds that the speed has changed, and
+// tells every open case.
 func setTime(t *testing.T, data string, at time.Time) {
 	t.Helper()
 	db := openFile(t, filepath.Join(data, "gongzhi.db"))

@@ -20,11 +20,12 @@ import (
 	"gongzhi/procedure"
 )
 
-// fields is JSON as a client of a release sends it. It uses none of today's form types, so it does not change with them.
+// fields is JSON as a client of a release sends it. It uses none of today's form types, so it does not
+// change with them.
 type fields = map[string]any
 
-// script is a list of dated requests for several cases. A release plays those up to the moment at which its data is kept, and
-// today's programs play the rest on that data.
+// script is a list of dated requests for several cases. A release plays those up to the moment at which its data is
+// kept, and today's programs play the rest on that data.
 type script struct {
 	numbers map[string]string // of the cases, by the name of their story
 	steps   []scriptStep
@@ -162,7 +163,8 @@ func openedBy(parent string, kind procedure.Kind) scriptAct {
 
 func says(login, stage string, a procedure.Answer) scriptAct { return fills(login, stage, a, nil) }
 
-// fills answers a task with an opinion and a file. With changes it sends the whole form: as it is stored, with these changes.
+// fills answers a task with an opinion and a file. With changes it sends the whole form: as it is stored,
+// with these changes.
 func fills(login, stage string, a procedure.Answer, changes fields) scriptAct {
 	return sends(login, stage, a, changes, nil)
 }
@@ -180,7 +182,8 @@ func sends(login, stage string, a procedure.Answer, changes, more fields) script
 			body["form"] = d.Filing.Form
 		}
 		got := who.do(t, request{Method: "POST", Path: actions(task.ID), Body: body})
-		if form, sent := body["form"].(fields); sent && strings.Contains(fmt.Sprint(got), "purchase.sign") { // the stories' suppliers share a contact
+		// the stories' suppliers share a contact
+		if form, sent := body["form"].(fields); sent && strings.Contains(fmt.Sprint(got), "purchase.sign") {
 			var found struct{ Signs []fields }
 			who.post(t, "/cases/"+c.number()+"/evaluation", fields{"form": form}, &found)
 			for _, sign := range found.Signs {
@@ -192,14 +195,19 @@ func sends(login, stage string, a procedure.Answer, changes, more fields) script
 		require.Less(t, got.Status, 300, "%s: %s", stage, got)
 		eventually(t, stage+" of "+c.number()+" is answered", settleLimit, func() bool {
 			return got.Status == http.StatusOK ||
-				!slices.ContainsFunc(c.look(t, c.number()).Tasks, func(x record.Task) bool { return x.ID == task.ID && x.State == record.TaskOpen })
+				!slices.ContainsFunc(c.look(t, c.number()).Tasks, func(x record.Task) bool {
+					return x.ID == task.ID && x.State == record.TaskOpen
+				})
 		})
 	}
 }
 
 func withdraws(login string) scriptAct {
 	return func(t *testing.T, c scriptCase) {
-		c.as(t, login).post(t, "/cases/"+c.number()+"/actions", fields{"action": procedure.ActWithdraw, "opinion": "另行安排。"}, nil)
+		c.as(t, login).post(t, "/cases/"+c.number()+"/actions", fields{
+			"action":  procedure.ActWithdraw,
+			"opinion": "另行安排。",
+		}, nil)
 		c.ends(t, c.number(), procedure.Withdrawn)
 	}
 }
@@ -243,7 +251,8 @@ func enrols(login, community string, voters int) scriptAct {
 			roll += fmt.Sprintf("%s,%s,1组,1,1,%d,本地户籍,是\n", voterName(community, n), id, 101+n)
 		}
 		who := c.as(t, login)
-		require.NoError(t, who.Upload(t.Context(), "/elections/"+c.number()+"/roll", "选民名单.csv", []byte(roll), map[string]string{"accept": "true"}, nil))
+		require.NoError(t, who.Upload(t.Context(), "/elections/"+c.number()+"/roll", "选民名单.csv", []byte(roll),
+			map[string]string{"accept": "true"}, nil))
 	}
 }
 
@@ -256,7 +265,8 @@ func enters(login string, n int, sheet fields) scriptAct {
 			isCount := func(task record.Task) bool { return task.Stage == "count" && task.Unfinished() }
 			return len(board.Ballots) == n && slices.ContainsFunc(c.look(t, c.number()).Tasks, isCount)
 		})
-		c.as(t, login).post(t, fmt.Sprintf("/elections/%s/ballots/%d/sheets", c.number(), n), fields{"station": pollingStation, "count": sheet}, nil)
+		c.as(t, login).post(t, fmt.Sprintf("/elections/%s/ballots/%d/sheets", c.number(), n),
+			fields{"station": pollingStation, "count": sheet}, nil)
 	}
 }
 
@@ -265,7 +275,8 @@ type supplier struct{ name, code string }
 
 var noticeVersion = regexp.MustCompile(`name="notice" value="(\d+)"`)
 
-// submit sends a form of the suppliers' pages, with a file if it names a field for one, and returns the page that follows.
+// submit sends a form of the suppliers' pages, with a file if it names a field for one, and returns the
+// page that follows.
 func submit(t *testing.T, p *person, path string, values url.Values, file string) string {
 	t.Helper()
 	q := request{Method: http.MethodPost, Path: "//gys" + path, Body: apiclient.Form(values), Key: apiclient.NoKey}
@@ -277,7 +288,11 @@ func submit(t *testing.T, p *person, path string, values url.Values, file string
 		for name := range values {
 			texts[name] = values.Get(name)
 		}
-		q.Body = apiclient.Multipart(texts, apiclient.File{Field: file, Name: "文件.txt", Content: []byte("示例文件 " + values.Encode())})
+		q.Body = apiclient.Multipart(texts, apiclient.File{
+			Field:   file,
+			Name:    "文件.txt",
+			Content: []byte("示例文件 " + values.Encode()),
+		})
 	}
 	r, err := p.send(q)
 	require.NoError(t, err)
@@ -288,8 +303,15 @@ func submit(t *testing.T, p *person, path string, values url.Values, file string
 func (s supplier) registers(t *testing.T, c scriptCase) {
 	p, password := stranger(c.base), "Gys-"+c.password
 	notice := noticeVersion.FindStringSubmatch(submit(t, p, "/register", nil, ""))
-	submit(t, p, "/register", url.Values{"code": {s.code}, "name": {s.name}, "contact": {"示例-岑联"}, "phone": {"010-5550100"},
-		"password": {password}, "again": {password}, "notice": notice[1:]}, "")
+	submit(t, p, "/register", url.Values{
+		"code":     {s.code},
+		"name":     {s.name},
+		"contact":  {"示例-岑联"},
+		"phone":    {"010-5550100"},
+		"password": {password},
+		"again":    {password},
+		"notice":   notice[1:],
+	}, "")
 	submit(t, p, "/unit", url.Values{"cg": {""}}, "mandate")
 }
 
@@ -298,7 +320,10 @@ func (s supplier) bids(fen int64) scriptAct {
 	return func(t *testing.T, c scriptCase) {
 		p := stranger(c.base)
 		submit(t, p, "/login", url.Values{"code": {s.code}, "password": {"Gys-" + c.password}}, "")
-		page := submit(t, p, "/cg/"+c.number()+"/offer", url.Values{"price": {fmt.Sprint(fen / 100)}, "statement": {"每日送餐，每周助浴一次。"}}, "files")
+		page := submit(t, p, "/cg/"+c.number()+"/offer", url.Values{
+			"price":     {fmt.Sprint(fen / 100)},
+			"statement": {"每日送餐，每周助浴一次。"},
+		}, "files")
 		require.Contains(t, page, "已经收到")
 	}
 }
@@ -333,7 +358,12 @@ func registersContract(login string, winner supplier, years []fields, parts ...i
 			if a.Case != c.number() {
 				continue
 			}
-			maps.Copy(a.Terms, fields{"number": "HT-" + c.number(), "provider": fields{"name": winner.name, "code": winner.code}, "pay_within": 30, "funds": years})
+			maps.Copy(a.Terms, fields{
+				"number":     "HT-" + c.number(),
+				"provider":   fields{"name": winner.name, "code": winner.code},
+				"pay_within": 30,
+				"funds":      years,
+			})
 			for i, m := range a.Terms["milestones"].([]any) {
 				m.(fields)["items"] = []fields{{"name": "送餐", "standard": "每周五次", "fen": parts[i]}}
 			}

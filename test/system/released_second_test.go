@@ -45,8 +45,14 @@ func (c community) countsCommittee(members ...int) []scriptAct {
 
 // programmedElection goes from the filing of a programme of version 2 or later to the count of its only election.
 func (s *script) programmedElection(programme, story string, version int, c community, day calendar.Date) {
-	s.on(programme, day.AddDays(-60), files(c.street, "election-programme", fields{"version": version, "parts": "committee",
-		"communities": []string{c.code}, "term": 7, "day": day, "chooser": "representatives"}))
+	s.on(programme, day.AddDays(-60), files(c.street, "election-programme", fields{
+		"version":     version,
+		"parts":       "committee",
+		"communities": []string{c.code},
+		"term":        7,
+		"day":         day,
+		"chooser":     "representatives",
+	}))
 	s.on(story, day.AddDays(-60), openedBy(programme, "election"))
 	s.on(story, day.AddDays(-46), c.prepares()...)
 	s.shortCampaign(story, c, day, c.nominees())
@@ -70,26 +76,54 @@ func (s *script) secondElection() {
 // secondMidterm has a departure, a recall and a by-election in a committee that was not elected on the platform.
 func (s *script) secondMidterm() {
 	c, story := huaiyin, "departure 2"
-	s.on(story, civil("2026-12-21"), files(c.street, "departure", fields{"version": 2, "community": c.code,
-		"name": "示例-江宁", "cause": "death", "day": "2026-12-18", "proof": "死亡证明（示例）", "serving": 7}))
+	s.on(story, civil("2026-12-21"), files(c.street, "departure", fields{
+		"version":   2,
+		"community": c.code,
+		"name":      "示例-江宁",
+		"cause":     "death",
+		"day":       "2026-12-18",
+		"proof":     "死亡证明（示例）",
+		"serving":   7,
+	}))
 	s.on(story, keptOn, says(c.street, "verify", "agree"), says(c.street, "change", "publish"),
 		endsWith(procedure.Completed, "职务已终止"))
 
 	story = "recall 2"
 	member, day := voterName(c.code, 10), civil("2026-12-27")
-	s.on(story, civil("2026-12-14"), files(c.street, "recall", fields{"version": 2, "community": c.code,
-		"received": "2026-12-14", "by": "all_voters", "signed": 30, "all": votersOnRoll, "serving": 7,
-		"people": []fields{{"name": member, "office": "member"}}, "reasons": "半年没有参加会议。"}),
-		says(c.street, "check", "accept"), fills(c.street, "defence", "submit", fields{"defence": "因病请过假。"}),
-		fills(c.director, "call", "submit", fields{"mode": "all_voters", "voters": votersOnRoll, "day": day,
-			"hours": "8:00 至 18:00", "stations": c.arrangements()["stations"]}))
+	s.on(
+		story,
+		civil("2026-12-14"),
+		files(c.street, "recall", fields{
+			"version":   2,
+			"community": c.code,
+			"received":  "2026-12-14",
+			"by":        "all_voters",
+			"signed":    30,
+			"all":       votersOnRoll,
+			"serving":   7,
+			"people":    []fields{{"name": member, "office": "member"}},
+			"reasons":   "半年没有参加会议。",
+		}),
+		says(c.street, "check", "accept"),
+		fills(c.street, "defence", "submit", fields{"defence": "因病请过假。"}),
+		fills(c.director, "call", "submit", fields{
+			"mode":     "all_voters",
+			"voters":   votersOnRoll,
+			"day":      day,
+			"hours":    "8:00 至 18:00",
+			"stations": c.arrangements()["stations"],
+		}),
+	)
 	s.at(story, evening(day),
 		c.shortCount(fields{"office": "recalled", "votes": []fields{{"name": member, "for": 30, "against": 70}}})...)
 	s.on(story, day.AddDays(1), endsWith(procedure.Rejected, "罢免没有通过"))
 
 	story, day = "by-election 2", civil("2027-01-10")
-	s.on(story, civil("2026-11-23"),
-		files(c.street, "by-election", fields{"version": 2, "community": c.code, "since": "2026-11-23"}), c.plansByElection(day))
+	s.on(story, civil("2026-11-23"), files(c.street, "by-election", fields{
+		"version":   2,
+		"community": c.code,
+		"since":     "2026-11-23",
+	}), c.plansByElection(day))
 	s.shortCampaign(story, c, day, c.candidates("member", 12, 13))
 	s.at(story, evening(day), c.shortCount(c.votes("member", 12, 60, 40))...)
 	s.on(story, day.AddDays(1), says(c.street, "review", "agree"), endsWith(procedure.Completed, "现有成员 5 人"))
@@ -114,10 +148,22 @@ func (s *script) secondParty() {
 	for _, v := range votes {
 		second = append(second, fields{"item": "votes", "name": v["name"], "count": v["for"]})
 	}
-	s.on(story, day, fills(secretary, "meeting", "submit", fields{"held": day, "due": 46, "present": 37, "issued": 37,
-		"returned": 37, "votes": votes, "secretary": voterName(c.code, 50)}),
-		fills(office, "recheck", "agree", fields{"second": second}), says(office, "approval", "agree"),
-		endsWith(procedure.Completed, "应选 3 人，当选 3 人"))
+	s.on(
+		story,
+		day,
+		fills(secretary, "meeting", "submit", fields{
+			"held":      day,
+			"due":       46,
+			"present":   37,
+			"issued":    37,
+			"returned":  37,
+			"votes":     votes,
+			"secretary": voterName(c.code, 50),
+		}),
+		fills(office, "recheck", "agree", fields{"second": second}),
+		says(office, "approval", "agree"),
+		endsWith(procedure.Completed, "应选 3 人，当选 3 人"),
+	)
 }
 
 // secondAdmission has an application whose joint review is still open on keptOn. One member never answers, and the
@@ -166,8 +212,10 @@ func (s *script) shortPurchase(version int, story, item string, open, from calen
 	s.on(story, open, fills(buyer, "report", "submit", fields{"judges": judges, "offers": offers, "sheets": sheets}),
 		says(buyerHead, "decide", "agree"),
 		fills(buyer, "result", "publish", fields{"awardee": fields{"address": "江宁路 20 号", "phone": "010-5550166"}}))
-	s.on(story, open.AddDays(14), fills(buyer, "signed", "submit", fields{"contract_no": "HT-" + open.String(),
-		"parts": []fields{{"day": until, "price": 900_000_00}}}), says(buyer, "contract_notice", "publish"), hasContract)
+	s.on(story, open.AddDays(14), fills(buyer, "signed", "submit", fields{
+		"contract_no": "HT-" + open.String(),
+		"parts":       []fields{{"day": until, "price": 900_000_00}},
+	}), says(buyer, "contract_notice", "publish"), hasContract)
 
 	day := until.AddDays(1)
 	s.on(story, day, says("sq0101.tao", "opinion", "satisfied"), accepts(1, day), pays(1, 900_000_00, day),
@@ -202,14 +250,24 @@ func hasContract(t *testing.T, c scriptCase) {
 
 // accepts books the acceptance of a milestone that has one item.
 func accepts(milestone int, day calendar.Date) scriptAct {
-	return books(buyer, fields{"acceptance": fields{"milestone": milestone, "day": day, "asked": 40, "satisfied": 38,
-		"items": []fields{{"item": 1, "verdict": "passed"}}, "opinion": "准时", "group": []string{"示例-岑评", "示例-卞评"}}})
+	return books(buyer, fields{
+		"acceptance": fields{
+			"milestone": milestone,
+			"day":       day,
+			"asked":     40,
+			"satisfied": 38,
+			"items":     []fields{{"item": 1, "verdict": "passed"}},
+			"opinion":   "准时",
+			"group":     []string{"示例-岑评", "示例-卞评"},
+		},
+	})
 }
 
 // pays books a payment.
 func pays(milestone int, fen int64, day calendar.Date) scriptAct {
 	return func(t *testing.T, c scriptCase) {
 		voucher := c.number() + " " + day.String()
-		books(buyer, fields{"payment": fields{"milestone": milestone, "fen": fen, "day": day, "voucher": voucher}})(t, c)
+		books(buyer, fields{"payment": fields{"milestone": milestone, "fen": fen, "day": day, "voucher": voucher}})(t,
+			c)
 	}
 }

@@ -23,8 +23,9 @@ func civil(text string) calendar.Date {
 	return d
 }
 
-// releasedStories has a case of every procedure that is under way on keptOn, elections and purchases at several stages. Admissions,
-// refusals, revisions and votes are in live. The steps before keptOn are in the kept data: changing them changes nothing there.
+// releasedStories has a case of every procedure that is under way on keptOn, elections and purchases at several stages.
+// Admissions, refusals, revisions and votes are in live. The steps before keptOn are in the kept data: changing them
+// changes nothing there.
 func releasedStories() *script {
 	s := newScript()
 	s.elections()
@@ -41,48 +42,139 @@ func releasedStories() *script {
 	s.correctedDefinitions()
 	s.continuedCases()
 
-	s.on("small purchase", civil("2026-12-21"), files(buyer, "small-purchase", fields{"title": "音响租赁", "item": "活动服务", "supplier": "示例-东风商行",
-		"amount": 3000_00, "budget_line": "社区工作经费", "from": "2026-12-21"}), says(buyerHead, "approval", "agree"))
-	s.on("small purchase", keptOn, fills(buyer, "acceptance", "submit", fields{"accepted_on": "2026-12-21", "final": 2800_00}),
-		fills(buyer, "payment", "paid", fields{"paid_on": "2026-12-21", "voucher": "零星-0031"}), endsWith(procedure.Completed, "已支付 2,800.00 元"))
+	s.on("small purchase", civil("2026-12-21"), files(buyer, "small-purchase", fields{
+		"title":       "音响租赁",
+		"item":        "活动服务",
+		"supplier":    "示例-东风商行",
+		"amount":      3000_00,
+		"budget_line": "社区工作经费",
+		"from":        "2026-12-21",
+	}), says(buyerHead, "approval", "agree"))
+	s.on(
+		"small purchase",
+		keptOn,
+		fills(buyer, "acceptance", "submit", fields{"accepted_on": "2026-12-21", "final": 2800_00}),
+		fills(buyer, "payment", "paid", fields{"paid_on": "2026-12-21", "voucher": "零星-0031"}),
+		endsWith(procedure.Completed, "已支付 2,800.00 元"),
+	)
 
-	s.on("convention", civil("2026-11-30"), files("sq0101.tao", "convention", fields{"title": "槐荫社区居民公约", "why": "补上养犬的约定。",
-		"text": "一、遛狗牵绳。\n二、电动自行车不进楼道。", "body": "representatives"}), says("sq0101.jing", "study", "agree"))
+	s.on("convention", civil("2026-11-30"), files("sq0101.tao", "convention", fields{
+		"title": "槐荫社区居民公约",
+		"why":   "补上养犬的约定。",
+		"text":  "一、遛狗牵绳。\n二、电动自行车不进楼道。",
+		"body":  "representatives",
+	}), says("sq0101.jing", "study", "agree"))
 	s.on("convention", civil("2026-12-23"), fills("sq0101.tao", "draft", "submit", fields{}))
-	s.on("convention", civil("2027-01-06"), fills("sq0101.tao", "assembly", "submit", fields{"held": "2027-01-06", "eligible": 45, "present": 40, "yes": 36}),
-		says("sq0101.tao", "report", "submit"), reaches("jd01.jin", "filing"))
+	s.on(
+		"convention",
+		civil("2027-01-06"),
+		fills("sq0101.tao", "assembly", "submit", fields{
+			"held":     "2027-01-06",
+			"eligible": 45,
+			"present":  40,
+			"yes":      36,
+		}),
+		says("sq0101.tao", "report", "submit"),
+		reaches("jd01.jin", "filing"),
+	)
 
-	s.on("definition", civil("2026-12-14"), files("sq0101.jing", "xw-transfer", fields{"member": "示例-林迁", "phone": "13900000000", "reason": "工作变动",
-		"where": "区外或者单位的党组织", "destination": "示例公司党委", "dues": "2026年12月"}),
-		says("sq0101.jing", "review", "agree"), says("jd01.dang", "issue", "outside"))
-	s.on("definition", keptOn, says("sq0101.jing", "receipt", "received"), endsWith(procedure.Completed, "组织关系已转入示例公司党委"))
+	s.on(
+		"definition",
+		civil("2026-12-14"),
+		files("sq0101.jing", "xw-transfer", fields{
+			"member":      "示例-林迁",
+			"phone":       "13900000000",
+			"reason":      "工作变动",
+			"where":       "区外或者单位的党组织",
+			"destination": "示例公司党委",
+			"dues":        "2026年12月",
+		}),
+		says("sq0101.jing", "review", "agree"),
+		says("jd01.dang", "issue", "outside"),
+	)
+	s.on("definition", keptOn, says("sq0101.jing", "receipt", "received"),
+		endsWith(procedure.Completed, "组织关系已转入示例公司党委"))
 	return s
 }
 
-// templates has definitions of format 2 under way: one between two yearly rounds, one on public display with a running clock, and one
-// at a post of the district's own. They have computed, private and file fields, rows, letters and register entries.
+// templates has definitions of format 2 under way: one between two yearly rounds, one on public display with a running
+// clock, and one at a post of the district's own. They have computed, private and file fields, rows, letters and
+// register entries.
 func (s *script) templates() {
 	const director, office, bureau = "sq0101.tao", "jd01.jin", "mzj.min"
 	story := "allowance between two years"
-	s.on(story, civil("2026-11-30"), filesTemplate(director, "allowance", fields{"elder": "示例-寿康", "community": "0101",
-		"card": demo.PersonNumber("19440305", 1), "phone": "13900000002", "account": "示例银行 0001"}, "papers"), says(director, "verify", "submit"))
-	s.on(story, civil("2026-12-14"), says(office, "examine", "agree"), says(bureau, "grant", "agree"), says(bureau, "first_pay", "paid"))
+	s.on(story, civil("2026-11-30"), filesTemplate(director, "allowance", fields{
+		"elder":     "示例-寿康",
+		"community": "0101",
+		"card":      demo.PersonNumber("19440305", 1),
+		"phone":     "13900000002",
+		"account":   "示例银行 0001",
+	}, "papers"), says(director, "verify", "submit"))
+	s.on(
+		story,
+		civil("2026-12-14"),
+		says(office, "examine", "agree"),
+		says(bureau, "grant", "agree"),
+		says(bureau, "first_pay", "paid"),
+	)
 	s.on(story, civil("2027-12-20"), says(director, "alive", "gone"), endsWith(procedure.Completed, "津贴已停发"))
 
 	story = "subsistence on display"
 	card := demo.PersonNumber("19700412", 2)
-	s.on(story, civil("2026-12-21"), filesTemplate(director, "subsistence", fields{"applicant": "示例-何难", "community": "0101", "card": card,
-		"phone": "13900000003", "household": []fields{{"name": "示例-何难", "relation": "本人", "card": card, "income": 300_00}}, "hardship": "患病，不能工作。"},
-		"hukou", "mandate"), says(office, "intake", "accept"), fills(office, "means", "submit", fields{"standard": 800_00, "verified": 300_00}))
+	s.on(
+		story,
+		civil("2026-12-21"),
+		filesTemplate(
+			director,
+			"subsistence",
+			fields{
+				"applicant": "示例-何难",
+				"community": "0101",
+				"card":      card,
+				"phone":     "13900000003",
+				"household": []fields{{"name": "示例-何难", "relation": "本人", "card": card, "income": 300_00}},
+				"hardship":  "患病，不能工作。",
+			},
+			"hukou",
+			"mandate",
+		),
+		says(office, "intake", "accept"),
+		fills(office, "means", "submit", fields{"standard": 800_00, "verified": 300_00}),
+	)
 	s.on(story, civil("2027-01-06"), says("jd01.shao", "confirm", "agree"))
-	s.on(story, civil("2027-07-12"), says(office, "periodic", "changed"), says("jd01.shao", "adjust", "stop"), endsWith(procedure.Completed, "已退出低保"))
+	s.on(
+		story,
+		civil("2027-07-12"),
+		says(office, "periodic", "changed"),
+		says("jd01.shao", "adjust", "stop"),
+		endsWith(procedure.Completed, "已退出低保"),
+	)
 
 	story = "expenses at an own post"
-	s.on(story, civil("2026-12-21"), filesTemplate("sq0101.bao", "expenses", fields{"purpose": "冬至活动", "heading": "日常工作经费", "payee": "示例-包账 0002",
-		"receipts": []fields{{"day": "2026-12-18", "item": "食材", "amount": 1500_00}, {"day": "2026-12-19", "item": "桌椅", "amount": 600_00}}}, "vouchers"),
-		says("sq0101.jing", "secretary_signs", "agree"), says(director, "director_signs", "agree"), says(office, "office_checks", "agree"))
-	s.on(story, keptOn, says("jd01.zheng", "chief_approves", "agree"), says("jd01.cai", "recheck", "agree"), says("jd01.chu", "pay", "paid"),
-		endsWith(procedure.Completed, "已报销 2,100.00 元"))
+	s.on(
+		story,
+		civil("2026-12-21"),
+		filesTemplate("sq0101.bao", "expenses", fields{
+			"purpose": "冬至活动",
+			"heading": "日常工作经费",
+			"payee":   "示例-包账 0002",
+			"receipts": []fields{
+				{"day": "2026-12-18", "item": "食材", "amount": 1500_00},
+				{"day": "2026-12-19", "item": "桌椅", "amount": 600_00},
+			},
+		}, "vouchers"),
+		says("sq0101.jing", "secretary_signs", "agree"),
+		says(director, "director_signs", "agree"),
+		says(office, "office_checks", "agree"),
+	)
+	s.on(
+		story,
+		keptOn,
+		says("jd01.zheng", "chief_approves", "agree"),
+		says("jd01.cai", "recheck", "agree"),
+		says("jd01.chu", "pay", "paid"),
+		endsWith(procedure.Completed, "已报销 2,100.00 元"),
+	)
 }
 
 const (
@@ -111,7 +203,12 @@ func (c community) names(numbers ...int) (all []string) {
 // candidates nominates the voters from one number up to another.
 func (c community) candidates(office string, from, to int) (all []fields) {
 	for n := from; n <= to; n++ {
-		all = append(all, fields{"name": voterName(c.code, n), "office": office, "sex": []string{"female", "male"}[n%2], "by": "party"})
+		all = append(all, fields{
+			"name":   voterName(c.code, n),
+			"office": office,
+			"sex":    []string{"female", "male"}[n%2],
+			"by":     "party",
+		})
 	}
 	return all
 }
@@ -128,14 +225,22 @@ func (c community) votes(office string, from int, votes ...int) fields {
 // counts has a sheet of 100 ballots entered twice, counted and confirmed.
 func (c community) counts(n int, offices ...fields) []scriptAct {
 	sheet := fields{"issued": 100, "returned": 100, "offices": offices}
-	return []scriptAct{enters(c.organiser, n, sheet), enters(c.witness, n, sheet), says(c.organiser, "count", "submit"), says(c.witness, "witness", "agree")}
+	return []scriptAct{
+		enters(c.organiser, n, sheet),
+		enters(c.witness, n, sheet),
+		says(c.organiser, "count", "submit"),
+		says(c.witness, "witness", "agree"),
+	}
 }
 
 func evening(day calendar.Date) time.Time { return day.Start().Add(20 * time.Hour) }
 
 func (c community) prepares() []scriptAct {
-	return []scriptAct{says(c.street, "audit", "publish"), fills(c.director, "committee", "submit", fields{"organisers": c.names(20, 21, 22, 23, 24)}),
-		fills(c.organiser, "method", "submit", fields{"mode": "all_voters", "chairs": 1, "vices": 1, "members": 3})}
+	return []scriptAct{
+		says(c.street, "audit", "publish"),
+		fills(c.director, "committee", "submit", fields{"organisers": c.names(20, 21, 22, 23, 24)}),
+		fills(c.organiser, "method", "submit", fields{"mode": "all_voters", "chairs": 1, "vices": 1, "members": 3}),
+	}
 }
 
 // arrangements returns the hours, the station and the staff of a poll.
@@ -144,7 +249,11 @@ func (c community) arrangements() fields {
 	for i, duty := range []string{"scrutineer", "scrutineer", "issuer", "counter", "writer"} {
 		staff = append(staff, fields{"name": voterName(c.code, 30+i), "duty": duty})
 	}
-	return fields{"hours": "8:00 至 18:00", "stations": []fields{{"name": pollingStation, "place": "党群服务中心"}}, "staff": staff}
+	return fields{
+		"hours":    "8:00 至 18:00",
+		"stations": []fields{{"name": pollingStation, "place": "党群服务中心"}},
+		"staff":    staff,
+	}
 }
 
 // nominees has voters 0 and 1 stand for the chair, 2 and 3 for the deputy, and 4 to 7 for three seats.
@@ -154,9 +263,16 @@ func (c community) nominees() []fields {
 
 // campaign goes from the roll to the eve of the poll.
 func (s *script) campaign(story string, c community, day calendar.Date, people []fields) {
-	s.on(story, day.AddDays(-25), enrols(c.organiser, c.code, votersOnRoll), fills(c.organiser, "roll", "submit", fields{"voters": votersOnRoll}))
-	s.on(story, day.AddDays(-18), fills(c.organiser, "nomination", "submit", fields{"people": people}), says(c.street, "vetting", "agree"),
-		says(c.organiser, "nominees", "publish"), says(c.organiser, "decision", "submit"))
+	s.on(story, day.AddDays(-25), enrols(c.organiser, c.code, votersOnRoll),
+		fills(c.organiser, "roll", "submit", fields{"voters": votersOnRoll}))
+	s.on(
+		story,
+		day.AddDays(-18),
+		fills(c.organiser, "nomination", "submit", fields{"people": people}),
+		says(c.street, "vetting", "agree"),
+		says(c.organiser, "nominees", "publish"),
+		says(c.organiser, "decision", "submit"),
+	)
 	s.on(story, day.AddDays(-6), fills(c.organiser, "final", "submit", fields{}),
 		fills(c.organiser, "place", "submit", c.arrangements()),
 		fills(c.organiser, "proxies", "submit", fields{}), says(c.organiser, "candidates_meeting", "submit"))
@@ -164,16 +280,26 @@ func (s *script) campaign(story string, c community, day calendar.Date, people [
 
 // election goes from the filing to the first count.
 func (s *script) election(story string, c community, day calendar.Date, members ...int) {
-	s.on(story, day.AddDays(-60), files(c.street, "election", fields{"community": c.code, "term": 7, "day": day, "chooser": "representatives"}))
+	s.on(story, day.AddDays(-60), files(c.street, "election", fields{
+		"community": c.code,
+		"term":      7,
+		"day":       day,
+		"chooser":   "representatives",
+	}))
 	s.on(story, day.AddDays(-46), c.prepares()...)
 	s.campaign(story, c, day, c.nominees())
-	s.at(story, evening(day), c.counts(1, c.votes("chair", 0, 70, 30), c.votes("vice_chair", 2, 65, 35), c.votes("member", 4, members...))...)
+	s.at(story, evening(day),
+		c.counts(1, c.votes("chair", 0, 70, 30), c.votes("vice_chair", 2, 65, 35), c.votes("member", 4, members...))...)
 }
 
 // certifies goes from the filing of the result to the end.
 func (c community) certifies() []scriptAct {
-	return []scriptAct{says(c.street, "review", "agree"), says(c.organiser, "handover", "submit"),
-		fills(c.director, "leaders", "submit", fields{"supervisors": c.names(40, 41, 42)}), endsWith(procedure.Completed, "应选 5 人，当选 5 人")}
+	return []scriptAct{
+		says(c.street, "review", "agree"),
+		says(c.organiser, "handover", "submit"),
+		fills(c.director, "leaders", "submit", fields{"supervisors": c.names(40, 41, 42)}),
+		endsWith(procedure.Completed, "应选 5 人，当选 5 人"),
+	}
 }
 
 func (s *script) elections() {
@@ -181,7 +307,11 @@ func (s *script) elections() {
 		story string
 		in    community
 		day   string
-	}{{story: "election ended", in: chaosheng, day: "2026-11-08"}, {story: "election before the poll", in: shiliu, day: "2026-12-27"}, {story: "election before nomination", in: tingyu, day: "2027-01-10"}} {
+	}{
+		{story: "election ended", in: chaosheng, day: "2026-11-08"},
+		{story: "election before the poll", in: shiliu, day: "2026-12-27"},
+		{story: "election before nomination", in: tingyu, day: "2027-01-10"},
+	} {
 		s.election(e.story, e.in, civil(e.day), 90, 85, 80, 45)
 		s.on(e.story, civil(e.day).AddDays(1), e.in.certifies()...)
 	}
@@ -194,18 +324,33 @@ func (s *script) elections() {
 	s.at(second, evening(civil("2026-12-27")), dengta.counts(2, dengta.votes("member", 6, 60, 40))...)
 	s.on(second, civil("2026-12-28"), dengta.certifies()...)
 
-	s.on("programme", civil("2026-12-21"), files(huaiyin.street, "election-programme", fields{"communities": []string{huaiyin.code}, "term": 7, "day": "2027-03-07",
-		"chooser": "representatives", "parts": "both", "party_term": 5, "party_day": "2027-01-29", "party_seats": 5}))
+	s.on("programme", civil("2026-12-21"), files(huaiyin.street, "election-programme", fields{
+		"communities": []string{huaiyin.code},
+		"term":        7,
+		"day":         "2027-03-07",
+		"chooser":     "representatives",
+		"parts":       "both",
+		"party_term":  5,
+		"party_day":   "2027-01-29",
+		"party_seats": 5,
+	}))
 	s.on("election of a programme", civil("2026-12-21"), openedBy("programme", "election"))
 	s.on("party of a programme", civil("2026-12-21"), openedBy("programme", "party"))
 	s.on("election of a programme", keptOn, huaiyin.prepares()...)
-	s.on("party of a programme", keptOn, fills("sq0101.jing", "request", "submit", fields{}), says(huaiyin.street, "reply", "object"),
-		endsWith(procedure.Rejected, "暂不换届"))
+	s.on(
+		"party of a programme",
+		keptOn,
+		fills("sq0101.jing", "request", "submit", fields{}),
+		says(huaiyin.street, "reply", "object"),
+		endsWith(procedure.Rejected, "暂不换届"),
+	)
 	s.on("election of a programme", civil("2026-12-23"), withdraws(huaiyin.street))
-	s.on("programme", civil("2026-12-23"), says(huaiyin.street, "conclude", "submit"), endsWith(procedure.Completed, "共 1 个"))
+	s.on("programme", civil("2026-12-23"), says(huaiyin.street, "conclude", "submit"),
+		endsWith(procedure.Completed, "共 1 个"))
 }
 
-// fillsVacancy takes the by-election that a departure has opened, or has the street file one where the departure asks for that.
+// fillsVacancy takes the by-election that a departure has opened, or has the street file one where the
+// departure asks for that.
 func (c community) fillsVacancy(departure, since string) scriptAct {
 	return func(t *testing.T, k scriptCase) {
 		k.ends(t, k.numbers[departure], procedure.Completed)
@@ -225,15 +370,38 @@ func (c community) plansByElection(day calendar.Date) scriptAct {
 	for _, member := range sitting {
 		delete(member, "by")
 	}
-	return fills(c.organiser, "scheme", "submit", fields{"mode": "all_voters", "members": 1, "size": 5, "sitting": sitting, "day": day})
+	return fills(c.organiser, "scheme", "submit", fields{
+		"mode":    "all_voters",
+		"members": 1,
+		"size":    5,
+		"sitting": sitting,
+		"day":     day,
+	})
 }
 
 // midterm has a member of an elected committee resign and his seat filled, a departure and a recall.
 func (s *script) midterm() {
 	c := chaosheng
-	s.on("departure ended", civil("2026-11-23"), files(c.street, "departure", fields{"community": c.code, "name": voterName(c.code, 5), "cause": "resignation",
-		"day": "2026-11-10", "proof": "辞职书（示例）", "serving": 5}),
-		fills(c.director, "adopt", "submit", fields{"body": "representatives", "held": "2026-11-23", "eligible": 45, "present": 40, "yes": 36}), says(c.street, "change", "publish"))
+	s.on(
+		"departure ended",
+		civil("2026-11-23"),
+		files(c.street, "departure", fields{
+			"community": c.code,
+			"name":      voterName(c.code, 5),
+			"cause":     "resignation",
+			"day":       "2026-11-10",
+			"proof":     "辞职书（示例）",
+			"serving":   5,
+		}),
+		fills(c.director, "adopt", "submit", fields{
+			"body":     "representatives",
+			"held":     "2026-11-23",
+			"eligible": 45,
+			"present":  40,
+			"yes":      36,
+		}),
+		says(c.street, "change", "publish"),
+	)
 	day := civil("2027-01-10")
 	s.on("by-election", civil("2026-11-23"), c.fillsVacancy("departure ended", "2026-11-23"), c.plansByElection(day))
 	s.campaign("by-election", c, day, c.candidates("member", 8, 9))
@@ -244,40 +412,97 @@ func (s *script) midterm() {
 	s.on("election complaint", civil("2026-12-21"), filesAbout(c.street, "election-complaint",
 		fields{"community": c.code, "by": "示例-申诉人", "received": "2026-12-21", "points": "唱票没有公开。"}, ended))
 	s.on("election complaint", keptOn, says(c.street, "decide", "object"), endsWith(procedure.Rejected, "申诉不成立"))
-	s.on("election void", civil("2026-12-21"), filesAbout(c.street, "election-void", fields{"community": c.code, "points": "唱票没有公开。"}, ended))
+	s.on("election void", civil("2026-12-21"),
+		filesAbout(c.street, "election-void", fields{"community": c.code, "points": "唱票没有公开。"}, ended))
 	s.on("election void", keptOn, says(c.street, "annul", "abandon"), endsWith(procedure.Rejected, "不认定无效"))
-	s.on("postponement", civil("2026-12-21"), files(c.street, "election-postponement", fields{"communities": []string{c.code}, "until": "2032-03-31", "reason": "整体搬迁。"}))
+	s.on("postponement", civil("2026-12-21"), files(c.street, "election-postponement", fields{
+		"communities": []string{c.code},
+		"until":       "2032-03-31",
+		"reason":      "整体搬迁。",
+	}))
 	s.on("postponement", keptOn, says("zfb.yan", "approve", "object"), endsWith(procedure.Rejected, "不批准延期"))
 
 	c = huaiyin
-	s.on("departure", civil("2026-12-21"), files(c.street, "departure", fields{"community": c.code, "name": "示例-海平", "cause": "death", "day": "2026-12-18",
-		"proof": "死亡证明（示例）", "serving": 7}))
-	s.on("departure", keptOn, says(c.street, "verify", "agree"), says(c.street, "change", "publish"), endsWith(procedure.Completed, "职务已终止"))
+	s.on("departure", civil("2026-12-21"), files(c.street, "departure", fields{
+		"community": c.code,
+		"name":      "示例-海平",
+		"cause":     "death",
+		"day":       "2026-12-18",
+		"proof":     "死亡证明（示例）",
+		"serving":   7,
+	}))
+	s.on(
+		"departure",
+		keptOn,
+		says(c.street, "verify", "agree"),
+		says(c.street, "change", "publish"),
+		endsWith(procedure.Completed, "职务已终止"),
+	)
 
-	s.on("recall", civil("2026-12-14"), files(c.street, "recall", fields{"community": c.code, "received": "2026-12-14", "by": "all_voters", "signed": 30,
-		"all": votersOnRoll, "people": []fields{{"name": voterName(c.code, 9), "office": "member"}}, "reasons": "分管的账目一年没有公开。", "serving": 7}),
-		says(c.street, "check", "accept"), fills(c.street, "defence", "submit", fields{"defence": "账目已经补登。"}),
-		fills(c.director, "call", "submit", fields{"mode": "all_voters", "voters": votersOnRoll, "day": "2026-12-27", "hours": "8:00 至 18:00",
-			"stations": []fields{{"name": pollingStation, "place": "党群服务中心"}}}))
-	s.at("recall", evening(civil("2026-12-27")), c.counts(1, fields{"office": "recalled", "votes": []fields{{"name": voterName(c.code, 9), "for": 70, "against": 30}}})...)
+	s.on(
+		"recall",
+		civil("2026-12-14"),
+		files(c.street, "recall", fields{
+			"community": c.code,
+			"received":  "2026-12-14",
+			"by":        "all_voters",
+			"signed":    30,
+			"all":       votersOnRoll,
+			"people":    []fields{{"name": voterName(c.code, 9), "office": "member"}},
+			"reasons":   "分管的账目一年没有公开。",
+			"serving":   7,
+		}),
+		says(c.street, "check", "accept"),
+		fills(c.street, "defence", "submit", fields{"defence": "账目已经补登。"}),
+		fills(c.director, "call", "submit", fields{
+			"mode":     "all_voters",
+			"voters":   votersOnRoll,
+			"day":      "2026-12-27",
+			"hours":    "8:00 至 18:00",
+			"stations": []fields{{"name": pollingStation, "place": "党群服务中心"}},
+		}),
+	)
+	s.at("recall", evening(civil("2026-12-27")), c.counts(1, fields{
+		"office": "recalled",
+		"votes":  []fields{{"name": voterName(c.code, 9), "for": 70, "against": 30}},
+	})...)
 	s.on("recall", civil("2026-12-28"), says(c.street, "change", "publish"), endsWith(procedure.Completed, "罢免通过：1 人"))
 }
 
 // partyElection goes from the request to the count of the members' meeting.
 func (s *script) partyElection(story string, c community, secretary string, day calendar.Date, votes ...int) {
-	s.on(story, day.AddDays(-14), files(secretary, "party", fields{"term": 5, "day": day, "seats": 5}),
+	s.on(
+		story,
+		day.AddDays(-14),
+		files(secretary, "party", fields{"term": 5, "day": day, "seats": 5}),
 		fills(c.street, "reply", "agree", fields{"departments": []string{"XW-ZZB"}}),
-		fills(secretary, "recommend", "submit", fields{"people": c.names(50, 51, 52, 53, 54, 55)}), says("zzb.he", "vetting", "agree"), says(c.street, "approve", "agree"))
-	s.on(story, day, fills(secretary, "meeting", "submit", fields{"held": day, "due": 46, "present": 37, "issued": 37, "returned": 37,
-		"votes": c.votes("", 50, votes...)["votes"]}))
+		fills(secretary, "recommend", "submit", fields{"people": c.names(50, 51, 52, 53, 54, 55)}),
+		says("zzb.he", "vetting", "agree"),
+		says(c.street, "approve", "agree"),
+	)
+	s.on(story, day, fills(secretary, "meeting", "submit", fields{
+		"held":     day,
+		"due":      46,
+		"present":  37,
+		"issued":   37,
+		"returned": 37,
+		"votes":    c.votes("", 50, votes...)["votes"],
+	}))
 }
 
 func (s *script) party() {
 	const secretary = "sq0102.duan"
 	s.partyElection("party", shiliu, secretary, civil("2026-12-23"), 36, 33, 30, 28, 26, 18)
-	s.on("party", civil("2026-12-23"), fills(secretary, "session", "submit", fields{"secretary": voterName(shiliu.code, 50)}), says(shiliu.street, "approval", "agree"),
-		corrects(secretary, "votes", shiliu.votes("", 50, 36, 33, 30, 28, 26, 17)["votes"], procedure.Reconsider), says(shiliu.street, "approval", "agree"),
-		says(secretary, "handover", "submit"), endsWith(procedure.Completed, "应选 5 人，当选 5 人"))
+	s.on(
+		"party",
+		civil("2026-12-23"),
+		fills(secretary, "session", "submit", fields{"secretary": voterName(shiliu.code, 50)}),
+		says(shiliu.street, "approval", "agree"),
+		corrects(secretary, "votes", shiliu.votes("", 50, 36, 33, 30, 28, 26, 17)["votes"], procedure.Reconsider),
+		says(shiliu.street, "approval", "agree"),
+		says(secretary, "handover", "submit"),
+		endsWith(procedure.Completed, "应选 5 人，当选 5 人"),
+	)
 }
 
 const (
@@ -301,13 +526,35 @@ func (s *script) invitation(story, item string, open, from calendar.Date) {
 
 // invitationBy is invitation by any channel, with so many days for offers.
 func (s *script) invitationBy(channel string, days int, story, item string, open, from calendar.Date) {
-	s.on(story, open.AddDays(-days-49), files(buyer, "purchase", fields{"title": item, "item": item, "nature": "service", "communities": []string{"0101"},
-		"need": "为 75 岁以上独居老人服务。", "from": from, "until": "2027-11-30", "budget": 960_000_00, "budget_line": item + "（2026 年度）", "channel": channel,
-		"reserve": "open", "kept_why": "按政策优先由社会组织承接", "start": open.AddDays(-days)}), says("sq0101.tao", "voices", "agree"))
-	s.on(story, open.AddDays(-days-35),
-		fills(buyer, "need", "submit", fields{"survey": open.AddDays(-days - 36), "asked": []string{ankang.name, nuanyang.name, linli.name}, "heard": "已采纳居民的意见。"}),
-		says(regulator, "funding", "accept"), says("jd01.rong", "counsel", "agree"), says(buyer, "intent", "publish"),
-		says("jd01.ren", "general", "agree"), says("jd01.ren", "focused", "agree"))
+	s.on(story, open.AddDays(-days-49), files(buyer, "purchase", fields{
+		"title":       item,
+		"item":        item,
+		"nature":      "service",
+		"communities": []string{"0101"},
+		"need":        "为 75 岁以上独居老人服务。",
+		"from":        from,
+		"until":       "2027-11-30",
+		"budget":      960_000_00,
+		"budget_line": item + "（2026 年度）",
+		"channel":     channel,
+		"reserve":     "open",
+		"kept_why":    "按政策优先由社会组织承接",
+		"start":       open.AddDays(-days),
+	}), says("sq0101.tao", "voices", "agree"))
+	s.on(
+		story,
+		open.AddDays(-days-35),
+		fills(buyer, "need", "submit", fields{
+			"survey": open.AddDays(-days - 36),
+			"asked":  []string{ankang.name, nuanyang.name, linli.name},
+			"heard":  "已采纳居民的意见。",
+		}),
+		says(regulator, "funding", "accept"),
+		says("jd01.rong", "counsel", "agree"),
+		says(buyer, "intent", "publish"),
+		says("jd01.ren", "general", "agree"),
+		says("jd01.ren", "focused", "agree"),
+	)
 	s.on(story, open.AddDays(-days), fills(buyer, "start", "publish", fields{"open": open}))
 }
 
@@ -318,7 +565,8 @@ func (s *script) opening(story string, open calendar.Date) {
 		s.on(story, open.AddDays(-14), firm.bids(prices[firm.name]))
 		bidders = append(bidders, fields{"name": firm.name, "passed": true})
 	}
-	s.on(story, open, reaches(buyer, "open"), unseals(buyer, prices), fills(buyer, "open", "submit", fields{"bidders": bidders}))
+	s.on(story, open, reaches(buyer, "open"), unseals(buyer, prices),
+		fills(buyer, "open", "submit", fields{"bidders": bidders}))
 }
 
 // offers have the sealed prices and equal marks.
@@ -335,13 +583,22 @@ func awards(offers []fields) []scriptAct {
 	for _, name := range []string{"示例-岑评", "示例-卞评", "示例-祁评", "示例-裴评"} {
 		judges = append(judges, fields{"name": name, "expert": true})
 	}
-	return []scriptAct{fills(buyer, "report", "submit", fields{"weight": 20, "deduction": 10, "judges": judges, "offers": offers}),
-		says(buyerHead, "decide", "agree"), says(buyer, "result", "publish"), publishes(ankang.name)}
+	return []scriptAct{
+		fills(buyer, "report", "submit", fields{"weight": 20, "deduction": 10, "judges": judges, "offers": offers}),
+		says(buyerHead, "decide", "agree"),
+		says(buyer, "result", "publish"),
+		publishes(ankang.name),
+	}
 }
 
 func signs(first string) []scriptAct {
-	return []scriptAct{fills(buyer, "signed", "submit", fields{"parts": []fields{{"day": first, "price": 100_000_00}, {"day": "2027-11-30", "price": 800_000_00}}}),
-		says(buyer, "contract_notice", "publish"), says(buyer, "contract_filing", "submit")}
+	return []scriptAct{
+		fills(buyer, "signed", "submit", fields{
+			"parts": []fields{{"day": first, "price": 100_000_00}, {"day": "2027-11-30", "price": 800_000_00}},
+		}),
+		says(buyer, "contract_notice", "publish"),
+		says(buyer, "contract_filing", "submit"),
+	}
 }
 
 func (s *script) purchases() {
@@ -355,8 +612,12 @@ func (s *script) purchases() {
 	s.invitation(story, "助浴服务", civil("2026-12-28"), later)
 	s.opening(story, civil("2026-12-28"))
 	s.on(story, civil("2026-12-28"), awards(offers())...)
-	s.on("inquiry", civil("2026-12-21"), filesAbout(buyer, "purchase-inquiry", fields{"by": linli.name, "received": "2026-12-21", "points": "节假日是否服务？"},
-		map[string]string{"purchase": story}))
+	s.on(
+		"inquiry",
+		civil("2026-12-21"),
+		filesAbout(buyer, "purchase-inquiry", fields{"by": linli.name, "received": "2026-12-21", "points": "节假日是否服务？"},
+			map[string]string{"purchase": story}),
+	)
 	s.on("inquiry", keptOn, says(buyer, "reply", "submit"), endsWith(procedure.Completed, ""))
 
 	story = "purchase before the report"
@@ -369,8 +630,13 @@ func (s *script) purchases() {
 	s.invitation(story, "助行服务", civil("2026-12-07"), later)
 	s.opening(story, civil("2026-12-07"))
 	s.on(story, civil("2026-12-07"), awards(offers())...)
-	s.on("challenge", civil("2026-12-16"), filesAbout(buyer, "purchase-challenge", fields{"by": nuanyang.name, "received": "2026-12-16", "about": "outcome",
-		"points": "评分有误，请求复核。", "holds": true}, map[string]string{"purchase": story}))
+	s.on("challenge", civil("2026-12-16"), filesAbout(buyer, "purchase-challenge", fields{
+		"by":       nuanyang.name,
+		"received": "2026-12-16",
+		"about":    "outcome",
+		"points":   "评分有误，请求复核。",
+		"holds":    true,
+	}, map[string]string{"purchase": story}))
 	s.on("challenge", keptOn, says(buyerHead, "answer", "object"))
 	s.on(story, civil("2026-12-23"), signs("2027-05-31")...)
 
@@ -378,26 +644,78 @@ func (s *script) purchases() {
 	s.invitation(story, "助餐服务", civil("2026-11-09"), civil("2026-12-01"))
 	s.opening(story, civil("2026-11-09"))
 	s.on(story, civil("2026-11-09"), awards(offers())...)
-	s.on(story, civil("2026-11-23"), append(signs("2026-12-31"),
-		registersContract(buyer, ankang, []fields{{"year": 2027, "fen": 900_000_00, "basis": "2027 年部门预算"}}, 100_000_00, 800_000_00))...)
-	s.on(story, civil("2026-12-21"), books("sq0101.tao", fields{"work": fields{"milestone": 1, "community": "0101", "day": "2026-12-21", "people": 60, "text": "送餐"}}))
-	s.on(story, civil("2027-01-06"), says("sq0101.tao", "opinion", "satisfied"),
-		books(buyer, fields{"acceptance": fields{"milestone": 1, "day": "2027-01-06", "items": []fields{{"item": 1, "verdict": "passed"}}, "asked": 40, "satisfied": 38, "opinion": "准时"}}),
+	s.on(
+		story,
+		civil("2026-11-23"),
+		append(
+			signs("2026-12-31"),
+			registersContract(buyer, ankang, []fields{
+				{"year": 2027, "fen": 900_000_00, "basis": "2027 年部门预算"},
+			}, 100_000_00, 800_000_00),
+		)...,
+	)
+	s.on(story, civil("2026-12-21"), books("sq0101.tao", fields{
+		"work": fields{"milestone": 1, "community": "0101", "day": "2026-12-21", "people": 60, "text": "送餐"},
+	}))
+	s.on(
+		story,
+		civil("2027-01-06"),
+		says("sq0101.tao", "opinion", "satisfied"),
+		books(buyer, fields{
+			"acceptance": fields{
+				"milestone": 1,
+				"day":       "2027-01-06",
+				"items":     []fields{{"item": 1, "verdict": "passed"}},
+				"asked":     40,
+				"satisfied": 38,
+				"opinion":   "准时",
+			},
+		}),
 		fills(buyer, "accepted", "submit", fields{"checked": []fields{{"item": "送餐", "passed": true}}}),
-		books(buyer, fields{"payment": fields{"milestone": 1, "fen": 100_000_00, "day": "2027-01-06", "voucher": "WTL-1"}}), says(buyer, "payment", "paid"))
-	s.on(story, civil("2027-01-11"), books(buyer, fields{"termination": fields{"ground": "refusal", "day": "2027-01-08", "why": "来函停业"}}),
-		fills(buyer, "termination", "submit", fields{}), says(buyer, "termination_notice", "publish"), publishes("已履行的部分结算 100,000.00 元"),
-		says(buyer, "termination_filing", "submit"), says(buyer, "final_account", "submit"), says(buyer, "performance", "submit"),
-		says(buyer, "archive", "submit"), endsWith(procedure.Revoked, "合同提前解除"))
+		books(buyer, fields{
+			"payment": fields{"milestone": 1, "fen": 100_000_00, "day": "2027-01-06", "voucher": "WTL-1"},
+		}),
+		says(buyer, "payment", "paid"),
+	)
+	s.on(
+		story,
+		civil("2027-01-11"),
+		books(buyer, fields{"termination": fields{"ground": "refusal", "day": "2027-01-08", "why": "来函停业"}}),
+		fills(buyer, "termination", "submit", fields{}),
+		says(buyer, "termination_notice", "publish"),
+		publishes("已履行的部分结算 100,000.00 元"),
+		says(buyer, "termination_filing", "submit"),
+		says(buyer, "final_account", "submit"),
+		says(buyer, "performance", "submit"),
+		says(buyer, "archive", "submit"),
+		endsWith(procedure.Revoked, "合同提前解除"),
+	)
 
 	story = "purchase under complaint"
 	s.invitation(story, "助急服务", civil("2026-12-28"), later)
-	s.on("challenge ended", civil("2026-12-14"), filesAbout(buyer, "purchase-challenge", fields{"by": nuanyang.name, "received": "2026-12-14", "about": "documents",
-		"points": "资格条件排斥区外的供应商。"}, map[string]string{"purchase": story}), says(buyerHead, "answer", "object"))
-	s.on("complaint", civil("2026-12-21"), filesAbout(regulator, "purchase-complaint", fields{"by": nuanyang.name, "received": "2026-12-21", "points": "不服质疑答复。"},
-		map[string]string{"purchase": story, "challenge": "challenge ended"}))
-	s.on("complaint", keptOn, says(regulator, "admission", "accept"), says(regulator, "copies", "submit"), says(buyer, "defence", "submit"),
-		says(regulator, "decision", "object"))
+	s.on("challenge ended", civil("2026-12-14"), filesAbout(buyer, "purchase-challenge", fields{
+		"by":       nuanyang.name,
+		"received": "2026-12-14",
+		"about":    "documents",
+		"points":   "资格条件排斥区外的供应商。",
+	}, map[string]string{"purchase": story}), says(buyerHead, "answer", "object"))
+	s.on(
+		"complaint",
+		civil("2026-12-21"),
+		filesAbout(regulator, "purchase-complaint", fields{
+			"by":       nuanyang.name,
+			"received": "2026-12-21",
+			"points":   "不服质疑答复。",
+		}, map[string]string{"purchase": story, "challenge": "challenge ended"}),
+	)
+	s.on(
+		"complaint",
+		keptOn,
+		says(regulator, "admission", "accept"),
+		says(regulator, "copies", "submit"),
+		says(buyer, "defence", "submit"),
+		says(regulator, "decision", "object"),
+	)
 	s.on(story, civil("2026-12-28"), reaches(buyer, "open"))
 }
 
@@ -410,21 +728,42 @@ func (s *script) grantCall(story string, last calendar.Date, form, applicant fie
 		judges = append(judges, fields{"name": judge})
 		sheets = append(sheets, fields{"expert": judge, "bidder": who, "marks": "52 33", "total": "85"})
 	}
-	maps.Copy(form, fields{"budget": 120_000_00, "source": "社区公益金", "ceiling": 60_000_00, "expected": 1,
-		"needs": []fields{{"community": "0101", "field": "助残", "text": "坐轮椅的居民出门要人陪"}}, "conditions": "依法登记。",
-		"criteria": []fields{{"name": "切合需求", "most": 60}, {"name": "方案可行", "most": 40}}})
+	maps.Copy(form, fields{
+		"budget":     120_000_00,
+		"source":     "社区公益金",
+		"ceiling":    60_000_00,
+		"expected":   1,
+		"needs":      []fields{{"community": "0101", "field": "助残", "text": "坐轮椅的居民出门要人陪"}},
+		"conditions": "依法登记。",
+		"criteria":   []fields{{"name": "切合需求", "most": 60}, {"name": "方案可行", "most": 40}},
+	})
 	maps.Copy(applicant, fields{"title": "陪您出门", "price": 50_000_00, "passed": true})
 	s.on(story, last.AddDays(-28), files(buyer, "grant", form),
 		says(buyerHead, "approval", "agree"), fills(buyer, "notice", "publish", fields{"last": last}))
-	s.on(story, last.AddDays(1), fills(buyer, "screening", "submit", fields{"proposals": []fields{applicant}}),
+	s.on(
+		story,
+		last.AddDays(1),
+		fills(buyer, "screening", "submit", fields{"proposals": []fields{applicant}}),
 		fills(buyer, "review", "submit", fields{"judges": judges, "sheets": sheets}),
-		fills(buyer, "selection", "submit", fields{"grants": []fields{{"name": who, "points": "85.00", "fen": 50_000_00}}}), says(buyerHead, "decision", "agree"))
-	s.on(story, last.AddDays(15), fills(buyer, "objections", "agree", fields{"answers": "没有收到异议。"}), says(buyer, "result", "publish"), publishes(who))
+		fills(buyer, "selection", "submit", fields{
+			"grants": []fields{{"name": who, "points": "85.00", "fen": 50_000_00}},
+		}),
+		says(buyerHead, "decision", "agree"),
+	)
+	s.on(story, last.AddDays(15), fills(buyer, "objections", "agree", fields{"answers": "没有收到异议。"}),
+		says(buyer, "result", "publish"), publishes(who))
 }
 
 func (s *script) grants() {
-	for _, g := range []struct{ story, title, last string }{{story: "grant with a project", title: "助残公益创投", last: "2026-11-22"}, {story: "grant before screening", title: "为老公益创投", last: "2026-12-21"}} {
-		s.grantCall(g.story, civil(g.last), fields{"title": g.title, "from": "2027-03-01", "until": "2027-11-30"}, fields{"name": "示例-邻里互助社"})
+	for _, g := range []struct{ story, title, last string }{
+		{story: "grant with a project", title: "助残公益创投", last: "2026-11-22"},
+		{story: "grant before screening", title: "为老公益创投", last: "2026-12-21"},
+	} {
+		s.grantCall(g.story, civil(g.last), fields{
+			"title": g.title,
+			"from":  "2027-03-01",
+			"until": "2027-11-30",
+		}, fields{"name": "示例-邻里互助社"})
 	}
 	s.on("grant project", civil("2026-12-07"), openedBy("grant with a project", "grant-project"))
 	s.on("grant project", keptOn, says(buyer, "agreement", "declined"), endsWith(procedure.Rejected, "放弃资助"))

@@ -26,8 +26,8 @@ import (
 	"gongzhi/test/filetest"
 )
 
-// TestReleasedDataGoesOn opens a folder that the program of each release has left, as whoever updates does: every record is whole, what
-// is under way takes its next step, and what was given to others is still good.
+// TestReleasedDataGoesOn opens a folder that the program of each release has left, as whoever updates does: every
+// record is whole, what is under way takes its next step, and what was given to others is still good.
 func TestReleasedDataGoesOn(t *testing.T) {
 	if *keepFlag != "" {
 		keep(t, *keepFlag, *ofFlag)
@@ -65,7 +65,8 @@ func goesOn(t *testing.T, release string, prepare func(data string)) {
 	require.Contains(t, must(t, "verify", "receipt", filepath.Join(dir, "receipt.json"), "--key", k.Key), "回执有效")
 	if k.ArchiveKey != "" {
 		must(t, "verify", "archive", filepath.Join(dir, "archive.zip"), "--key", k.ArchiveKey)
-		require.Contains(t, must(t, "restore", filepath.Join(dir, "backup.zip"), "--data", filepath.Join(dir, "restored")), "记录完整")
+		require.Contains(t,
+			must(t, "restore", filepath.Join(dir, "backup.zip"), "--data", filepath.Join(dir, "restored")), "记录完整")
 	}
 
 	data := filepath.Join(dir, "data")
@@ -73,10 +74,12 @@ func goesOn(t *testing.T, release string, prepare func(data string)) {
 		file := filetest.Read(t, filepath.Join(data, "gongzhi.db"))
 		return bytes.Count(file, []byte(demo.TingyuRoll()[0].Owners[0].Name))
 	}
-	require.Equal(t, filepath.Base(release) == "2805cae", named() > 0, "the control: that release alone stored rolls unencrypted")
+	require.Equal(t, filepath.Base(release) == "2805cae", named() > 0,
+		"the control: that release alone stored rolls unencrypted")
 	private := []string{"示例-林迁", `"judges":[`} // a Party member, and the experts of a purchase
 	for _, text := range private {
-		require.Equal(t, filepath.Base(release) == "b10c125", inFolder(t, data, text), "the control: that release alone stored %s unencrypted", text)
+		require.Equal(t, filepath.Base(release) == "b10c125", inFolder(t, data, text),
+			"the control: that release alone stored %s unencrypted", text)
 	}
 	if k.Hotline != nil {
 		renewTokens(t, data)
@@ -110,8 +113,9 @@ func goesOn(t *testing.T, release string, prepare func(data string)) {
 	}
 	require.Contains(t, must(t, "verify", "case", numbers[0], "--data", data), "记录完整")
 	require.Contains(t, must(t, "verify", "all", "--data", data), "记录完整")
-	// Rows from before are searched as they were written, and do not say in which post a case was filed, when admitted work starts,
-	// how many rounds have lapsed or when a task was transferred; otherwise they are what the record makes of them today.
+	// Rows from before are searched as they were written, and do not say in which post a case was filed, when
+	// admitted work starts, how many rounds have lapsed or when a task was transferred; otherwise they are what the
+	// record makes of them today.
 	rows := func() string {
 		text := addedSince.ReplaceAllString(record.NormalizeForSearch(dump(t, filepath.Join(data, "gongzhi.db"))), "$1")
 		return filingPost.ReplaceAllString(text, "$1")
@@ -148,7 +152,8 @@ func (w *town) continueReleased(t *testing.T, k kept) {
 	w.as(t, organiser).get(t, "/polls/"+vote+"/voters?limit=200", &everybody)
 	w.as(t, organiser).get(t, "/polls/"+vote+"/voters?limit=200&building=2", &building)
 	require.NotEmpty(t, building.Items[0].Names)
-	require.Equal(t, slices.DeleteFunc(everybody.Items, func(v ballot.Voter) bool { return v.Building != "2" }), building.Items)
+	require.Equal(t, slices.DeleteFunc(everybody.Items, func(v ballot.Voter) bool { return v.Building != "2" }),
+		building.Items)
 	earlier := w.poll(t, vote).Leaves
 	require.Positive(t, earlier)
 	for _, code := range k.Codes {
@@ -158,14 +163,17 @@ func (w *town) continueReleased(t *testing.T, k kept) {
 	w.pass(t, vote, "voting")
 	w.settle(t, vote)
 	w.script.play(t, w, k.At.AddDate(1, 0, 0))
-	export := stranger(w.base).expect(t, http.StatusOK, request{Method: "GET", Path: "/public/polls/" + vote + "/export"})
+	export := stranger(w.base).expect(t, http.StatusOK, request{
+		Method: "GET",
+		Path:   "/public/polls/" + vote + "/export",
+	})
 	file := filepath.Join(t.TempDir(), "export.ndjson")
 	require.NoError(t, os.WriteFile(file, export.Body, 0o644))
 	require.Contains(t, must(t, "verify", "vote", file), "重新计票的结论：通过")
 }
 
-// correctReleased corrects a value in a running admission of a release, and in a closed departure if the release has one. The story
-// of the Party election has a correction that goes back.
+// correctReleased corrects a value in a running admission of a release, and in a closed departure if the release has
+// one. The story of the Party election has a correction that goes back.
 func (w *town) correctReleased(t *testing.T, k kept) {
 	t.Helper()
 	w.correct(t, "tjj.sun", k.Cases["joint-review"], "contact", "示例-孙更正", procedure.Agree)
@@ -179,10 +187,14 @@ func corrects(login, field string, value any, confirmation procedure.Answer) scr
 	return func(t *testing.T, c scriptCase) { c.correct(t, login, c.number(), field, value, confirmation) }
 }
 
-// correct has a user correct a field, and everybody who is asked give the confirmation. The form must then have the value.
+// correct has a user correct a field, and everybody who is asked give the confirmation. The form must
+// then have the value.
 func (w *town) correct(t *testing.T, login, number, field string, value any, confirmation procedure.Answer) {
 	t.Helper()
-	w.as(t, login).post(t, "/cases/"+number+"/corrections", fields{"values": fields{field: value}, "reason": "录入时写错了。"}, nil)
+	w.as(t, login).post(t, "/cases/"+number+"/corrections", fields{
+		"values": fields{field: value},
+		"reason": "录入时写错了。",
+	}, nil)
 	w.confirm(t, number, confirmation)
 	var d struct {
 		Filing struct{ Form map[string]json.RawMessage }
@@ -223,18 +235,24 @@ func openKept(t *testing.T, archive string) (dir string, k kept) {
 	return dir, k
 }
 
-var addedSince = regexp.MustCompile(`"initiator_role":"[^"]*",|"lapsed":\d+,|"transferred":"[^"]*",|("case":"[^"]*"),"start":"[^"]*"`)
+var addedSince = regexp.MustCompile(
+	`"initiator_role":"[^"]*",|"lapsed":\d+,|"transferred":"[^"]*",|("case":"[^"]*"),"start":"[^"]*"`,
+)
 
 // ends waits until a case has ended, and how.
 func (w *town) ends(t *testing.T, number string, state procedure.CaseState) {
 	t.Helper()
-	eventually(t, number+" is "+string(state), settleLimit, func() bool { return w.look(t, number).Case.State == state })
+	eventually(t, number+" is "+string(state), settleLimit, func() bool {
+		return w.look(t, number).Case.State == state
+	})
 }
 
 // measures lists our own metrics of a running program with their labels.
 func measures(t *testing.T, p *program) (all []string) {
 	t.Helper()
-	eventually(t, "it says where its metrics are", startLimit, func() bool { return measuresAt.MatchString(p.out.String()) })
+	eventually(t, "it says where its metrics are", startLimit, func() bool {
+		return measuresAt.MatchString(p.out.String())
+	})
 	for name, labels := range scrape(t, measuresAt.FindStringSubmatch(p.out.String())[1]+"/metrics") {
 		if !strings.HasPrefix(name, "gongzhi_") {
 			continue

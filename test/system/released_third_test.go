@@ -32,7 +32,13 @@ func (s *script) seventhFormat() {
 	const story, clerk, head = "leave of format 7", "jd01.jin", "jd01.shao"
 	asksForLeave := func(t *testing.T, c scriptCase) {
 		kind := c.publishDefinition(t, fields{"template": "leave", "format": 7})
-		files(clerk, kind, fields{"sort": "事假", "first": "2026-12-24", "last": "2026-12-24", "half": true, "reason": "搬家。"})(t, c)
+		files(clerk, kind, fields{
+			"sort":   "事假",
+			"first":  "2026-12-24",
+			"last":   "2026-12-24",
+			"half":   true,
+			"reason": "搬家。",
+		})(t, c)
 	}
 	s.on(story, civil("2026-12-21"), asksForLeave, reaches(head, "deputy"))
 	s.on(story, keptOn, says(head, "deputy", "agree"))

@@ -15,8 +15,8 @@ import (
 	"gongzhi/test/filetest"
 )
 
-// TestTheAccusedNeverSeesWhoReported: a complaint is given to the very street that it is about, and the program is killed on the way. A
-// second report, whose resident has allowed it, is the control.
+// TestTheAccusedNeverSeesWhoReported: a complaint is given to the very street that it is about, and the program is
+// killed on the way. A second report, whose resident has allowed it, is the control.
 func TestTheAccusedNeverSeesWhoReported(t *testing.T) {
 	t.Parallel()
 	const phone = "13900000731"
@@ -45,11 +45,23 @@ func TestTheAccusedNeverSeesWhoReported(t *testing.T) {
 	}
 	reads := func(login, number string) (all string) {
 		c := w.as(t, login)
-		for _, path := range []string{"/cases/" + number, "/cases/" + number + "/events", "/cases/" + number + "/archive", "/cases/" + number + "/deliveries",
-			"/tasks", "/tasks/" + open(number).ID, "/me/messages", "/cases?text=" + phone} {
+		for _, path := range []string{
+			"/cases/" + number,
+			"/cases/" + number + "/events",
+			"/cases/" + number + "/archive",
+			"/cases/" + number + "/deliveries",
+			"/tasks",
+			"/tasks/" + open(number).ID,
+			"/me/messages",
+			"/cases?text=" + phone,
+		} {
 			all += string(c.do(t, request{Method: http.MethodGet, Path: path}).Body)
 		}
-		archive := c.do(t, request{Method: http.MethodPost, Path: "/cases/" + number + "/archive.zip", Body: map[string]any{}})
+		archive := c.do(t, request{
+			Method: http.MethodPost,
+			Path:   "/cases/" + number + "/archive.zip",
+			Body:   map[string]any{},
+		})
 		if archive.Status == http.StatusOK {
 			all += fmt.Sprint(filetest.Unzip(t, archive.Body))
 		}
@@ -58,7 +70,11 @@ func TestTheAccusedNeverSeesWhoReported(t *testing.T) {
 
 	complaint := report(map[string]any{"topic": "投诉单位或工作人员"})
 	for _, login := range []string{"sq0101.tao", "jd01.jin"} {
-		require.Equal(t, http.StatusNotFound, w.as(t, login).do(t, request{Method: http.MethodGet, Path: "/cases/" + complaint.Number}).Status, "a complaint is nobody's until it is given to him")
+		require.Equal(t,
+			http.StatusNotFound,
+			w.as(t, login).do(t, request{Method: http.MethodGet, Path: "/cases/" + complaint.Number}).Status,
+			"a complaint is nobody's until it is given to him",
+		)
 	}
 	status := func(login, number string) int {
 		return w.as(t, login).do(t, request{Method: http.MethodGet, Path: "/cases/" + number}).Status
@@ -72,22 +88,41 @@ func TestTheAccusedNeverSeesWhoReported(t *testing.T) {
 	}
 	byGrid := registers("wg0101.gu", "投诉单位或工作人员")
 	for login, want := range map[string]int{"sq0101.tao": 404, "jd01.jin": 404, "wg0101.gu": 200, "cy.ye": 200} {
-		require.Equal(t, want, status(login, byGrid), "a complaint that the community's grid worker has entered, read by %s", login)
+		require.Equal(t, want, status(login, byGrid),
+			"a complaint that the community's grid worker has entered, read by %s", login)
 	}
 	require.Contains(t, reads("wg0101.gu", byGrid), phone)
 
 	byHotline, today := registers("cy.ye", "投诉单位或工作人员"), calendar.DateOf(open(byGrid).OpenedAt)
-	w.as(t, "cy.ye").post(t, "/delegations", map[string]any{"to": "sq0101.tao", "begin": today.String(), "end": today.AddDays(1).String()}, nil)
-	require.Contains(t, reads("sq0101.tao", registers("cy.ye", "垃圾、卫生")), phone, "the deputy reads what the hotline has entered")
+	w.as(t, "cy.ye").post(t, "/delegations", map[string]any{
+		"to":    "sq0101.tao",
+		"begin": today.String(),
+		"end":   today.AddDays(1).String(),
+	}, nil)
+	require.Contains(t, reads("sq0101.tao", registers("cy.ye", "垃圾、卫生")), phone,
+		"the deputy reads what the hotline has entered")
 	require.Equal(t, http.StatusNotFound, status("sq0101.tao", byHotline), "but no complaint about his own community")
 	require.NotContains(t, reads("sq0101.tao", byHotline), byHotline+".", "nor is its task in his list")
-	says("cy.ye", byHotline, map[string]any{"answer": "assign_street", "target": map[string]string{"unit": "XW-01", "role": "street.office"}})
+	says("cy.ye", byHotline, map[string]any{
+		"answer": "assign_street",
+		"target": map[string]string{"unit": "XW-01", "role": "street.office"},
+	})
 
-	says("cy.ye", complaint.Number, map[string]any{"answer": "assign_street", "target": map[string]string{"unit": "XW-01", "role": "street.office"}})
+	says("cy.ye", complaint.Number, map[string]any{
+		"answer": "assign_street",
+		"target": map[string]string{"unit": "XW-01", "role": "street.office"},
+	})
 	p.kill()
 	p, w = w.restart(t, dir)
 	says("jd01.jin", complaint.Number, map[string]any{"answer": "sign"})
-	for login, sees := range map[string]bool{"jd01.jin": false, "sq0101.tao": false, "ops.bai": false, "admin.shui": false, "cy.ye": true, "audit.dou": true} {
+	for login, sees := range map[string]bool{
+		"jd01.jin":   false,
+		"sq0101.tao": false,
+		"ops.bai":    false,
+		"admin.shui": false,
+		"cy.ye":      true,
+		"audit.dou":  true,
+	} {
 		require.Equal(t, sees, bytes.Contains([]byte(reads(login, complaint.Number)), []byte(phone)), login)
 	}
 	var found record.Page[record.Case]

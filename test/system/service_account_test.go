@@ -70,12 +70,19 @@ type hotline struct {
 // connectHotline makes a service account with a token, and subscribes it to the ends of its cases.
 func (w *town) connectHotline(t *testing.T, to *receiver) hotline {
 	t.Helper()
-	w.as(t, "admin.shui").post(t, "/service-accounts", fields{"code": "hotline", "name": "12345 热线", "unit": "XW-CY", "responsible": "cy.ye",
-		"scopes": []string{record.ScopeStart}, "kinds": []string{"xw-report"}}, nil)
+	w.as(t, "admin.shui").post(t, "/service-accounts", fields{
+		"code":        "hotline",
+		"name":        "12345 热线",
+		"unit":        "XW-CY",
+		"responsible": "cy.ye",
+		"scopes":      []string{record.ScopeStart},
+		"kinds":       []string{"xw-report"},
+	}, nil)
 	var token struct{ Token string }
 	w.as(t, "cy.ye").post(t, "/service-accounts/hotline/tokens", fields{}, &token)
 	var subscription struct{ ID, Secret string }
-	w.as(t, "cy.ye").post(t, "/service-accounts/hotline/subscriptions", fields{"url": to.url, "types": []string{"case.closed"}}, &subscription)
+	w.as(t, "cy.ye").post(t, "/service-accounts/hotline/subscriptions",
+		fields{"url": to.url, "types": []string{"case.closed"}}, &subscription)
 	return hotline{Token: token.Token, Subscription: subscription.ID, Secret: subscription.Secret}
 }
 
@@ -92,7 +99,13 @@ func (h hotline) call(t *testing.T, w *town, q request, into any) {
 // fileReport files a report, and returns its number.
 func (h hotline) fileReport(t *testing.T, w *town) string {
 	t.Helper()
-	form := fields{"topic": "路灯、楼道灯不亮", "what": "门口的路灯不亮。", "community": "0101", "place": "3 号楼", "phone": "13900000001"}
+	form := fields{
+		"topic":     "路灯、楼道灯不亮",
+		"what":      "门口的路灯不亮。",
+		"community": "0101",
+		"place":     "3 号楼",
+		"phone":     "13900000001",
+	}
 	var filed result
 	h.call(t, w, request{Method: "POST", Path: "/cases", Body: filing("xw-report", form)}, &filed)
 	return filed.Number
@@ -101,14 +114,19 @@ func (h hotline) fileReport(t *testing.T, w *town) string {
 // renewTokens keeps the tokens of a stopped program valid: they expire by the machine's clock.
 func renewTokens(t *testing.T, data string) {
 	t.Helper()
-	execOn(t, filepath.Join(data, "gongzhi.db"), "UPDATE service_tokens SET expires = $1", time.Now().AddDate(0, 0, 90).UnixMicro())
+	execOn(t, filepath.Join(data, "gongzhi.db"), "UPDATE service_tokens SET expires = $1",
+		time.Now().AddDate(0, 0, 90).UnixMicro())
 }
 
-// finishReport ends the report that the hotline filed with a release. The release's token must still read the feed, and its secret must
-// still sign the push.
+// finishReport ends the report that the hotline filed with a release. The release's token must still read the feed, and
+// its secret must still sign the push.
 func (h hotline) finishReport(t *testing.T, w *town, number string, to *receiver) {
 	t.Helper()
-	moved := w.as(t, "cy.ye").do(t, request{Method: "PUT", Path: "/service-accounts/hotline/subscriptions/" + h.Subscription, Body: fields{"url": to.url}})
+	moved := w.as(t, "cy.ye").do(t, request{
+		Method: "PUT",
+		Path:   "/service-accounts/hotline/subscriptions/" + h.Subscription,
+		Body:   fields{"url": to.url},
+	})
 	require.Less(t, moved.Status, 300, "%s", moved)
 	w.answer(t, "wg0101.gu", number, "grid", "solved", "已更换灯泡")
 	w.answer(t, "cy.ye", number, "callback", "satisfied", "")

@@ -53,7 +53,8 @@ func (w *town) list(t *testing.T, version string) record.ListVersion {
 	return v
 }
 
-// TestUrgentMatterIsRegularised: it may start tomorrow, the communities are told at once, and it stays when all follows in time.
+// TestUrgentMatterIsRegularised: it may start tomorrow, the communities are told at once, and it stays when
+// all follows in time.
 func TestUrgentMatterIsRegularised(t *testing.T) {
 	t.Parallel()
 	_, w := demonstration(t)
@@ -69,7 +70,9 @@ func TestUrgentMatterIsRegularised(t *testing.T) {
 	w.approve(t, number, "sq0101.tao", "sq0201.xie")
 	w.jump(t, moment(t, "2026-09-30 10:00")) // long past the ten working days
 	require.True(t, w.look(t, number).Case.State.Open(), "%+v", w.look(t, number).Case)
-	require.True(t, slices.ContainsFunc(w.list(t, "current").Items, func(x procedure.ListItem) bool { return x.Case == number }))
+	require.True(t, slices.ContainsFunc(w.list(t, "current").Items, func(x procedure.ListItem) bool {
+		return x.Case == number
+	}))
 	w.answer(t, "wjj.wu", number, "funding", procedure.Paid, "", w.attach(t, "wjj.wu"))
 }
 
@@ -84,7 +87,8 @@ func TestUrgentMatterLapses(t *testing.T) {
 	w.jump(t, void.Add(-time.Minute))
 	require.Equal(t, procedure.Running, w.look(t, number).Case.State)
 	w.jump(t, void.Add(time.Minute))
-	w.answer(t, "wjj.wu", number, "funding", procedure.Paid, "", w.attach(t, "wjj.wu")) // the work that was done is paid all the same
+	// the work that was done is paid all the same
+	w.answer(t, "wjj.wu", number, "funding", procedure.Paid, "", w.attach(t, "wjj.wu"))
 	for _, login := range []string{"sq0101.tao", "sq0201.xie"} {
 		w.answer(t, login, number, "handover", procedure.Received, "")
 	}
@@ -95,7 +99,11 @@ func TestUrgentMatterLapses(t *testing.T) {
 	for _, task := range d.Tasks {
 		require.NotEqual(t, record.TaskOpen, task.State, "%s is still in somebody's court", task.Title)
 	}
-	r := w.as(t, "jd01.jin").do(t, request{Method: "POST", Path: "/cases/" + number + "/actions", Body: map[string]any{"action": "copy", "target": map[string]any{"unit": "XW-01", "role": "street_office"}}})
+	r := w.as(t, "jd01.jin").do(t, request{
+		Method: "POST",
+		Path:   "/cases/" + number + "/actions",
+		Body:   map[string]any{"action": "copy", "target": map[string]any{"unit": "XW-01", "role": "street_office"}},
+	})
 	require.Equal(t, http.StatusConflict, r.Status, "%s", r)
 }
 
@@ -113,7 +121,12 @@ func (w *town) lapse(t *testing.T, number string) time.Time {
 
 // testOneClickRefusal: the receipt is valid at once, and everyone concerned confirms having read it.
 func testOneClickRefusal(t *testing.T, w *town) {
-	number := w.file(t, "sq0101.tao", refusal.Kind, refusal.Form{Matter: "督促商户扫码率达到 95%", Department: "XW-SWJ", Demanded: "2026-09-04", Reason: refusal.Negative})
+	number := w.file(t, "sq0101.tao", refusal.Kind, refusal.Form{
+		Matter:     "督促商户扫码率达到 95%",
+		Department: "XW-SWJ",
+		Demanded:   "2026-09-04",
+		Reason:     refusal.Negative,
+	})
 	var receipt procedure.Issued
 	for _, e := range w.events(t, number) {
 		if e.Type == procedure.ReceiptIssued {
@@ -130,12 +143,22 @@ func testOneClickRefusal(t *testing.T, w *town) {
 	w.answer(t, "dc.hua", number, "supervision-knows", procedure.Known, "")
 	require.Equal(t, procedure.Running, w.look(t, number).Case.State)
 	w.answer(t, "swj.zhou", number, "department-knows", procedure.Known, "")
-	eventually(t, "the refusal is complete", settleLimit, func() bool { return w.look(t, number).Case.State == procedure.Completed })
+	eventually(t, "the refusal is complete", settleLimit, func() bool {
+		return w.look(t, number).Case.State == procedure.Completed
+	})
 
 	// A department refuses nothing, and nobody can be refused for a day that has not come.
-	r = w.as(t, "swj.zhou").do(t, request{Method: "POST", Path: "/cases", Body: filing(refusal.Kind, map[string]any{"matter": "x"})})
+	r = w.as(t, "swj.zhou").do(t, request{
+		Method: "POST",
+		Path:   "/cases",
+		Body:   filing(refusal.Kind, map[string]any{"matter": "x"}),
+	})
 	require.Equal(t, http.StatusForbidden, r.Status, "%s", r)
-	r = w.as(t, "sq0101.tao").do(t, request{Method: "POST", Path: "/cases", Body: filing(refusal.Kind, sampleform.Refusal("XW-SWJ", civil("2026-09-30")))})
+	r = w.as(t, "sq0101.tao").do(t, request{
+		Method: "POST",
+		Path:   "/cases",
+		Body:   filing(refusal.Kind, sampleform.Refusal("XW-SWJ", civil("2026-09-30"))),
+	})
 	require.True(t, r.says("refusal.future"), "%s", r)
 }
 
@@ -146,11 +169,15 @@ func TestListRevision(t *testing.T) {
 	old := w.list(t, "current")
 	changed, removed := old.Items[0], old.Items[1]
 	changed.Part = "只转告，不登记"
-	form := revision.Form{Title: "2026 年秋季调整", Why: "半年来的变化", Changes: []procedure.ListChange{
-		{Op: "add", Item: procedure.ListItem{Title: "代收快递", Kind: "negative", Department: "不得要求社区", Basis: "示例"}},
-		{Op: "change", Item: changed},
-		{Op: "remove", Item: removed},
-	}}
+	form := revision.Form{
+		Title: "2026 年秋季调整",
+		Why:   "半年来的变化",
+		Changes: []procedure.ListChange{
+			{Op: "add", Item: procedure.ListItem{Title: "代收快递", Kind: "negative", Department: "不得要求社区", Basis: "示例"}},
+			{Op: "change", Item: changed},
+			{Op: "remove", Item: removed},
+		},
+	}
 	r := w.as(t, "tjj.sun").do(t, request{Method: "POST", Path: "/cases", Body: filing(revision.Kind, form)})
 	require.Equal(t, http.StatusForbidden, r.Status, "only the office may: %s", r)
 	number := w.file(t, "office.qian", revision.Kind, form)
@@ -158,7 +185,9 @@ func TestListRevision(t *testing.T) {
 	w.answer(t, "jd02.wei", number, "hearing", procedure.AgreeIf, "保留一个月过渡")
 	w.answer(t, "lxh.zhao", number, "decision", procedure.Agree, "")
 	w.answer(t, "office.xu", number, "publication", procedure.Publish, "")
-	eventually(t, "the revision is complete", settleLimit, func() bool { return w.look(t, number).Case.State == procedure.Completed })
+	eventually(t, "the revision is complete", settleLimit, func() bool {
+		return w.look(t, number).Case.State == procedure.Completed
+	})
 
 	v := w.list(t, "current")
 	require.Equal(t, "2026.3", v.Version)
@@ -175,7 +204,8 @@ func TestListRevision(t *testing.T) {
 			ops = append(ops, "add "+c.New.Title)
 		case "change":
 			require.Equal(t, changed, *c.New)
-			require.Equal(t, old.Items[slices.IndexFunc(old.Items, func(i procedure.ListItem) bool { return i.No == c.No })], *c.Old)
+			require.Equal(t,
+				old.Items[slices.IndexFunc(old.Items, func(i procedure.ListItem) bool { return i.No == c.No })], *c.Old)
 			ops = append(ops, "change "+c.New.Title)
 		case "remove":
 			require.Nil(t, c.New)

@@ -86,14 +86,18 @@ func testStreamReachesThoseWhoMaySee(t *testing.T, w *town) {
 	street := listen(t, w.as(t, "jd02.wei"), "")
 
 	first := w.file(t, "tjj.sun", "admission", application("只有一个街道的事", "0101"))
-	eventually(t, "the office and the applicant see the filing", settleLimit, func() bool { return office.saw(first) && owner.saw(first) })
+	eventually(t, "the office and the applicant see the filing", settleLimit, func() bool {
+		return office.saw(first) && owner.saw(first)
+	})
 	w.answer(t, "office.qian", first, "formal-review", "accept", "")
 	before, _ := owner.position()
 
 	// The feed is in order: when a later change has arrived, an earlier one that did not come will never come.
 	second := w.file(t, "swj.zhou", "admission", application("商务局自己的事", "0201"))
 	w.answer(t, "office.qian", second, "formal-review", "accept", "")
-	eventually(t, "the other department and the other street see theirs", settleLimit, func() bool { return foreign.saw(second) && street.saw(second) })
+	eventually(t, "the other department and the other street see theirs", settleLimit, func() bool {
+		return foreign.saw(second) && street.saw(second)
+	})
 	eventually(t, "the office sees both", settleLimit, func() bool { return office.saw(second) })
 	require.False(t, foreign.saw(first), "a foreign unit's stream got the case of another department")
 	require.False(t, street.saw(first), "a street got the case of another street")

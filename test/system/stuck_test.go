@@ -60,15 +60,19 @@ func (w *town) abandon(t *testing.T, i opsapi.IncidentView) (r opsapi.RemedyResu
 	t.Helper()
 	proposed := w.remedy(t, i, fields{"remedy": "abandon"})
 	require.Empty(t, proposed.Results)
-	alone := w.as(t, "ops.bai").do(t, request{Method: "POST", Path: "/remedies/" + proposed.Pending + "/confirm", Body: fields{"reason": "同意"}})
+	alone := w.as(t, "ops.bai").do(t, request{
+		Method: "POST",
+		Path:   "/remedies/" + proposed.Pending + "/confirm",
+		Body:   fields{"reason": "同意"},
+	})
 	require.GreaterOrEqual(t, alone.Status, http.StatusBadRequest, "%s", alone)
 	got := w.as(t, "dc.hua").post(t, "/remedies/"+proposed.Pending+"/confirm", fields{"reason": "已核对"}, &r)
 	require.Equal(t, http.StatusOK, got.Status, "%s", got)
 	return r
 }
 
-// TestStuckWorkIsFoundAndMended plays an operator's morning against the program: each trouble is made for real, is seen with its
-// sentence, is mended from the list, and is gone.
+// TestStuckWorkIsFoundAndMended plays an operator's morning against the program: each trouble is made for real, is seen
+// with its sentence, is mended from the list, and is gone.
 func TestStuckWorkIsFoundAndMended(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
@@ -118,8 +122,8 @@ func TestStuckWorkIsFoundAndMended(t *testing.T) {
 	require.Equal(t, before.Case.Title, w.look(t, number).Case.Title)
 }
 
-// TestACaseThatTheEngineHasEnded: somebody ends a workflow beside us, with the engine's own tools. The list says so, and after
-// reconciling the case goes on.
+// TestACaseThatTheEngineHasEnded: somebody ends a workflow beside us, with the engine's own tools. The list says so,
+// and after reconciling the case goes on.
 func TestACaseThatTheEngineHasEnded(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, sweepsNamespace())

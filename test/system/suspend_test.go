@@ -11,9 +11,9 @@ import (
 	"gongzhi/server/opsapi"
 )
 
-// TestASuspendedCaseIsKilled: a program dies while a case lies still. Afterwards it lies still, however far the time is moved: nobody
-// acts, nothing rings, and the history has grown by nothing but the signals of the clock. 解除挂起 works, the deadline has not moved,
-// and the reminders come later by as long as the case lay still.
+// TestASuspendedCaseIsKilled: a program dies while a case lies still. Afterwards it lies still, however far the time is
+// moved: nobody acts, nothing rings, and the history has grown by nothing but the signals of the clock. 解除挂起 works,
+// the deadline has not moved, and the reminders come later by as long as the case lay still.
 func TestASuspendedCaseIsKilled(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
@@ -22,14 +22,21 @@ func TestASuspendedCaseIsKilled(t *testing.T) {
 	beside := w.file(t, "tjj.sun", admission.Kind, application("没有挂起的一件", "0101"))
 	task := w.task(t, number, "formal-review", "office.qian")
 	w.task(t, beside, "formal-review", "office.qian")
-	w.onCase(t, "ops.bai", number, http.StatusOK, "", map[string]any{"action": procedure.ActSuspend, "opinion": "群众来信反映加码，核查中"})
+	w.onCase(t, "ops.bai", number, http.StatusOK, "", map[string]any{
+		"action":  procedure.ActSuspend,
+		"opinion": "群众来信反映加码，核查中",
+	})
 	suspended := w.look(t, number)
 	require.NotNil(t, suspended.Case.Suspended)
 	p.kill()
 
 	p, w = w.restart(t, dir)
 	require.Equal(t, suspended.Case.Suspended, w.look(t, number).Case.Suspended)
-	refused := w.as(t, "office.qian").do(t, request{Method: "POST", Path: actions(task.ID), Body: decision(procedure.Accept, "")})
+	refused := w.as(t, "office.qian").do(t, request{
+		Method: "POST",
+		Path:   actions(task.ID),
+		Body:   decision(procedure.Accept, ""),
+	})
 	require.Equal(t, http.StatusConflict, refused.Status, "%s", refused)
 	require.True(t, refused.says("case.suspended"), "%s", refused)
 
@@ -40,20 +47,28 @@ func TestASuspendedCaseIsKilled(t *testing.T) {
 	eventually(t, "the control: whoever is not suspended is reminded", settleLimit, func() bool {
 		return reminded(t, w, beside, procedure.RungEscalate)
 	})
-	for _, rung := range []procedure.Rung{procedure.RungYellow, procedure.RungDue, procedure.RungRed, procedure.RungEscalate} {
+	for _, rung := range []procedure.Rung{
+		procedure.RungYellow, procedure.RungDue, procedure.RungRed, procedure.RungEscalate,
+	} {
 		require.False(t, reminded(t, w, number, rung), rung)
 	}
 	require.LessOrEqual(t, w.inside(t, number).Events, length+4, "one signal, and the workflow task that took notice")
 	p.kill()
 
 	p, w = w.restart(t, dir)
-	w.onCase(t, "ops.bai", number, http.StatusOK, "", map[string]any{"action": procedure.ActContinue, "opinion": "核查完毕，没有加码"})
+	w.onCase(t, "ops.bai", number, http.StatusOK, "", map[string]any{
+		"action":  procedure.ActContinue,
+		"opinion": "核查完毕，没有加码",
+	})
 	again := w.look(t, number)
 	require.Nil(t, again.Case.Suspended)
 	require.Equal(t, due, w.task(t, number, "formal-review", "office.qian").Due, "no law moves the deadline")
-	require.False(t, reminded(t, w, number, procedure.RungEscalate), "what rang while it lay still rings by as much later")
+	require.False(t, reminded(t, w, number, procedure.RungEscalate),
+		"what rang while it lay still rings by as much later")
 	w.jump(t, moment(t, "2026-09-24 10:00"))
-	eventually(t, "the reminders that were put off", settleLimit, func() bool { return reminded(t, w, number, procedure.RungEscalate) })
+	eventually(t, "the reminders that were put off", settleLimit, func() bool {
+		return reminded(t, w, number, procedure.RungEscalate)
+	})
 	w.answer(t, "office.qian", number, "formal-review", procedure.Accept, "")
 	p.stopCleanly(t)
 	wholeAndRebuilt(t, dir)

@@ -88,7 +88,9 @@ func fetch(t *testing.T, address string, want int) string {
 
 // What PromQL itself is made of, as far as our expressions use it.
 var (
-	words     = []string{"sum", "max", "min", "topk", "rate", "increase", "histogram_quantile", "vector", "and", "or", "unless"}
+	words = []string{
+		"sum", "max", "min", "topk", "rate", "increase", "histogram_quantile", "vector", "and", "or", "unless",
+	}
 	ofScraper = []string{"job", "instance"} // labels that Prometheus adds
 	quoted    = regexp.MustCompile(`"[^"]*"`)
 	grouping  = regexp.MustCompile(`\b(?:by|without|on)\s*\(([^)]*)\)`)
@@ -98,8 +100,8 @@ var (
 	word      = regexp.MustCompile(`[a-zA-Z_][a-zA-Z0-9_]*`)
 )
 
-// unknown returns what an expression names that is not in a scrape: measures, and labels that its measures do not have. Whatever it
-// does not understand it reports.
+// unknown returns what an expression names that is not in a scrape: measures, and labels that its measures do not have.
+// Whatever it does not understand it reports.
 func unknown(expression string, names map[string]sample) []string {
 	var found, grouped []string
 	rest := quoted.ReplaceAllString(expression, "")
@@ -187,24 +189,32 @@ func boardPanels(t *testing.T, content []byte) map[string]string {
 	return all
 }
 
-// TestWhatIsWatchedExists: every measure and every label that the dashboard and the alert rules name is shown by a running program.
+// TestWhatIsWatchedExists: every measure and every label that the dashboard and the alert rules name is shown
+// by a running program.
 func TestWhatIsWatchedExists(t *testing.T) {
 	t.Parallel()
 	p := up(t, nil, t.TempDir(), "--demo", "--metrics", "127.0.0.1:0")
-	eventually(t, "it says where its measures are", startLimit, func() bool { return measuresAt.MatchString(p.out.String()) })
+	eventually(t, "it says where its measures are", startLimit, func() bool {
+		return measuresAt.MatchString(p.out.String())
+	})
 	at := measuresAt.FindStringSubmatch(p.out.String())[1]
 	w := newTown(p.url, demo.Password)
 	number := w.file(t, "tjj.sun", admission.Kind, application("看得见"))
 	w.answer(t, "office.qian", number, "formal-review", procedure.Accept, "")
 	w.stuck(t, "")
 
-	files := map[string]func(*testing.T, []byte) map[string]string{"prometheus/alerts.yml": alertRules, "grafana/gongzhi.json": boardPanels}
+	files := map[string]func(*testing.T, []byte) map[string]string{
+		"prometheus/alerts.yml": alertRules,
+		"grafana/gongzhi.json":  boardPanels,
+	}
 	var missing []string
 	eventually(t, "everything that is watched is shown", settleLimit, func() bool {
 		missing = nil
 		names := scrape(t, at+"/metrics")
 		for file, read := range files {
-			for title, expression := range read(t, filetest.Read(t, filepath.Join("..", "..", "deploy", filepath.FromSlash(file)))) {
+			for title, expression := range read(
+				t, filetest.Read(t, filepath.Join("..", "..", "deploy", filepath.FromSlash(file))),
+			) {
 				for _, u := range unknown(expression, names) {
 					missing = append(missing, file+" «"+title+"»: "+u)
 				}
@@ -248,12 +258,17 @@ func TestWorkerIsReady(t *testing.T) {
 	c := newCluster(t, sweepsNamespace())
 	c.env = append(c.env, "GONGZHI_METRICS_LISTEN=127.0.0.1:0")
 	p := c.worker(t)
-	eventually(t, "it says where its measures are", startLimit, func() bool { return measuresAt.MatchString(p.out.String()) })
+	eventually(t, "it says where its measures are", startLimit, func() bool {
+		return measuresAt.MatchString(p.out.String())
+	})
 	at := measuresAt.FindStringSubmatch(p.out.String())[1]
 	require.Contains(t, fetch(t, at+"/readyz", http.StatusOK), "ok")
-	require.Contains(t, fetch(t, at+"/metrics", http.StatusOK), `gongzhi_source_up{source="database"} 1`, "it reads PostgreSQL as well")
+	require.Contains(t, fetch(t, at+"/metrics", http.StatusOK), `gongzhi_source_up{source="database"} 1`,
+		"it reads PostgreSQL as well")
 	require.NoError(t, c.engine.Stop())
-	eventually(t, "it is not ready without its engine", settleLimit, func() bool { return strings.Contains(fetch(t, at+"/readyz", anyStatus), "engine") })
+	eventually(t, "it is not ready without its engine", settleLimit, func() bool {
+		return strings.Contains(fetch(t, at+"/readyz", anyStatus), "engine")
+	})
 	fetch(t, at+"/readyz", http.StatusServiceUnavailable)
 	require.Contains(t, fetch(t, at+"/healthz", http.StatusOK), "ok")
 	eventually(t, "the measures say so", settleLimit, func() bool {
@@ -268,13 +283,29 @@ func traced(t *testing.T, database string) (*town, *embedded.Server, *tracetest.
 	eng := startEngine(t, dir, sweepsNamespace())
 	require.NoError(t, store.Migrate(t.Context(), database))
 	spans := tracetest.NewInMemoryExporter()
-	cfg := config.Config{DatabaseURL: database, TemporalAddress: eng.HostPort(), TemporalNamespace: eng.Namespace(), Listen: "127.0.0.1:0",
-		TemporalAccess: config.SharedCredential(eng.Credential()),
-		BlobURL:        "file://" + filepath.ToSlash(t.TempDir()) + "?no_tmp_dir=true", BallotKeyFile: filepath.Join(dir, "ballot.key")}
-	play := &app.Demo{Now: moment(t, "2026-09-07 09:00"), Speed: 1, Password: demo.Password,
-		Seed: func(ctx context.Context, s *stores.Store) error { return demo.Seed(ctx, s, auth.HashPublished) }}
-	a, err := app.New(t.Context(), cfg, app.Parts{Server: true, Worker: true, Logger: log, Demo: play,
-		Traces: sdktrace.NewTracerProvider(sdktrace.WithSpanProcessor(telemetry.CaseOfParent{}), sdktrace.WithSyncer(spans))})
+	cfg := config.Config{
+		DatabaseURL:       database,
+		TemporalAddress:   eng.HostPort(),
+		TemporalNamespace: eng.Namespace(),
+		Listen:            "127.0.0.1:0",
+		TemporalAccess:    config.SharedCredential(eng.Credential()),
+		BlobURL:           "file://" + filepath.ToSlash(t.TempDir()) + "?no_tmp_dir=true",
+		BallotKeyFile:     filepath.Join(dir, "ballot.key"),
+	}
+	play := &app.Demo{
+		Now:      moment(t, "2026-09-07 09:00"),
+		Speed:    1,
+		Password: demo.Password,
+		Seed:     func(ctx context.Context, s *stores.Store) error { return demo.Seed(ctx, s, auth.HashPublished) },
+	}
+	a, err := app.New(t.Context(), cfg, app.Parts{
+		Server: true,
+		Worker: true,
+		Logger: log,
+		Demo:   play,
+		Traces: sdktrace.NewTracerProvider(sdktrace.WithSpanProcessor(telemetry.CaseOfParent{}),
+			sdktrace.WithSyncer(spans)),
+	})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, a.Close()) })
 	return newTown("http://"+a.Addr, demo.Password), eng, spans
@@ -293,7 +324,8 @@ func trace(all tracetest.SpanStubs, request string) tracetest.SpanStubs {
 
 // whole tells whether everything in a trace has ended: each span's parent is there, up to the request.
 func whole(all tracetest.SpanStubs) bool {
-	return len(all) > 0 && !slices.ContainsFunc(all, func(s tracetest.SpanStub) bool { return strings.HasPrefix(path(all, s), "?") })
+	return len(all) > 0 &&
+		!slices.ContainsFunc(all, func(s tracetest.SpanStub) bool { return strings.HasPrefix(path(all, s), "?") })
 }
 
 // below tells whether a span lies below one whose name begins so.
@@ -314,7 +346,8 @@ func path(all tracetest.SpanStubs, s tracetest.SpanStub) string {
 	return path(all, all[i]) + " > " + s.Name
 }
 
-// TestOneTrace: filing and deciding are one trace each, from the request through the engine to the database, with the case.
+// TestOneTrace: filing and deciding are one trace each, from the request through the engine to the
+// database, with the case.
 func TestOneTrace(t *testing.T) {
 	t.Parallel()
 	for name, database := range map[string]func(*testing.T) string{
@@ -340,12 +373,14 @@ func TestOneTrace(t *testing.T) {
 	}
 }
 
-// replays: a history that was made with traces goes on in a program without them, and with them it begins no span a second time.
+// replays: a history that was made with traces goes on in a program without them, and with them it begins no
+// span a second time.
 func replays(t *testing.T, eng *embedded.Server, number string) {
 	t.Helper()
 	c := dialEngine(t, eng)
 	history := &historypb.History{}
-	events := c.GetWorkflowHistory(t.Context(), procedure.WorkflowID(number), "", false, enumspb.HISTORY_EVENT_FILTER_TYPE_ALL_EVENT)
+	events := c.GetWorkflowHistory(t.Context(), procedure.WorkflowID(number), "", false,
+		enumspb.HISTORY_EVENT_FILTER_TYPE_ALL_EVENT)
 	for events.HasNext() {
 		e, err := events.Next()
 		require.NoError(t, err)
@@ -354,7 +389,10 @@ func replays(t *testing.T, eng *embedded.Server, number string) {
 	again := tracetest.NewInMemoryExporter()
 	tracing := temporal.Tracing(sdktrace.NewTracerProvider(sdktrace.WithSyncer(again)))
 	for _, interceptors := range [][]interceptor.WorkerInterceptor{nil, {tracing}} {
-		r, err := sdkworker.NewWorkflowReplayerWithOptions(sdkworker.WorkflowReplayerOptions{Interceptors: interceptors, DisableDeadlockDetection: true})
+		r, err := sdkworker.NewWorkflowReplayerWithOptions(sdkworker.WorkflowReplayerOptions{
+			Interceptors:             interceptors,
+			DisableDeadlockDetection: true,
+		})
 		require.NoError(t, err)
 		for kind, carry := range workflows.Catalog() {
 			r.RegisterWorkflowWithOptions(caserun.Journalled(carry), workflow.RegisterOptions{Name: string(kind)})
@@ -381,12 +419,17 @@ func seesTheWay(t *testing.T, spans *tracetest.InMemoryExporter, request, number
 		}
 		return whole(found) &&
 			has(update+" > workflow update act") && // the engine
-			has(update+" > workflow update act > activity [A-Z]\\w+ > sql select") && // what the workflow asks, down to the database
+			// what the workflow asks, down to the database
+			has(update+" > workflow update act > activity [A-Z]\\w+ > sql select") &&
 			has("append > transaction > sql (insert|update|select|script)") // what the answer brings is recorded
 	})
 	for _, s := range found {
-		if strings.HasPrefix(s.Name, "temporal ") || strings.HasPrefix(s.Name, "workflow ") || strings.HasPrefix(s.Name, "activity ") ||
-			s.Name == "append" || s.Name == request || (strings.HasPrefix(s.Name, "sql ") && below(found, s, "activity ", "append")) {
+		if strings.HasPrefix(s.Name, "temporal ") ||
+			strings.HasPrefix(s.Name, "workflow ") ||
+			strings.HasPrefix(s.Name, "activity ") ||
+			s.Name == "append" ||
+			s.Name == request ||
+			(strings.HasPrefix(s.Name, "sql ") && below(found, s, "activity ", "append")) {
 			require.Contains(t, s.Attributes, telemetry.Case.String(number), s.Name)
 		}
 	}

@@ -21,7 +21,9 @@ func TestATrainingDistrictHasItsOwnStaffAndVirtualTime(t *testing.T) {
 	const password = "Nine-Rivers-2026"
 	dir := t.TempDir()
 	p := up(t, nil, dir, "--demo", "--empty", "--now", "2026-03-02")
-	eventually(t, "it says how to make the first account", startLimit, func() bool { return strings.Contains(p.out.String(), p.url+"/start#") })
+	eventually(t, "it says how to make the first account", startLimit, func() bool {
+		return strings.Contains(p.out.String(), p.url+"/start#")
+	})
 	must(t, "unit", "add", "LH", "临河区", "district", "--data", dir)
 	out, code := runs(t, password+"\n", "user", "add", "boss", "示例-管", "--unit", "LH", "--data", dir)
 	require.Zero(t, code, out)
@@ -72,7 +74,9 @@ func TestAJumpDeliversTheRemindersThatItMakesOutdated(t *testing.T) {
 	due := *w.task(t, number, "formal-review", "office.qian").Due
 	w.jump(t, due.Add(-time.Hour))
 	eventually(t, "the last day's reminder is recorded", settleLimit, func() bool {
-		return slices.ContainsFunc(w.events(t, number), func(e procedure.Event) bool { return strings.Contains(string(e.Data), `"rung":"due"`) })
+		return slices.ContainsFunc(w.events(t, number), func(e procedure.Event) bool {
+			return strings.Contains(string(e.Data), `"rung":"due"`)
+		})
 	})
 	w.jump(t, due.Add(time.Hour))
 

@@ -16,13 +16,17 @@ import (
 	"gongzhi/procedure/admission"
 )
 
-// TestADiskThatDoesNotSync: what the engine cannot bring to the disk is promised, not confirmed, and is done after the next start.
+// TestADiskThatDoesNotSync: what the engine cannot bring to the disk is promised, not confirmed, and is done
+// after the next start.
 func TestADiskThatDoesNotSync(t *testing.T) {
 	t.Parallel()
 	t.Run("decision", func(t *testing.T) {
 		unsynced(t, "office.qian", http.StatusOK, func(w *town) request {
 			number := w.file(t, "tjj.sun", admission.Kind, application("落不了盘的"))
-			return request{Path: actions(w.task(t, number, "formal-review", "office.qian").ID), Body: decision(procedure.Accept, "")}
+			return request{
+				Path: actions(w.task(t, number, "formal-review", "office.qian").ID),
+				Body: decision(procedure.Accept, ""),
+			}
 		})
 	})
 	t.Run("filing", func(t *testing.T) {
@@ -40,7 +44,8 @@ func unsynced(t *testing.T, login string, confirmed int, prepare func(*town) req
 	q.Method, q.Key = "POST", crand.Text()
 	who := w.as(t, login)
 
-	log := filepath.Join(dir, "temporal.db-wal") // SQLite goes on writing to the one that it has open; a restart would not find it
+	// SQLite goes on writing to the one that it has open; a restart would not find it
+	log := filepath.Join(dir, "temporal.db-wal")
 	require.NoError(t, errors.Join(os.Rename(log, log+".aside"), os.Mkdir(log, 0o700)))
 	for range 2 { // the engine has written it by the second time
 		who.expect(t, http.StatusAccepted, q)

@@ -56,17 +56,36 @@ func openBox(t *testing.T, unsafe bool) *box {
 	rule, err := rules.FindConsentRule("seed75.of_all")
 	require.NoError(t, err)
 	a := ballot.Activities{Secret: ballot.Secret{}, Store: b.store, Clock: same, Now: time.Now}
-	require.NoError(t, a.PreparePoll(ctx, ballot.Terms{Number: b.number, District: demo.District, Unit: "XW-0101", LegalKind: ballot.Resident,
-		Title: "楼道照明更新", Question: "是否同意更新楼道照明？", Estate: "槐荫社区", Rule: rule, Options: rules.RollOptions{Counting: rules.ByHousehold}}))
+	require.NoError(t, a.PreparePoll(ctx, ballot.Terms{
+		Number:    b.number,
+		District:  demo.District,
+		Unit:      "XW-0101",
+		LegalKind: ballot.Resident,
+		Title:     "楼道照明更新",
+		Question:  "是否同意更新楼道照明？",
+		Estate:    "槐荫社区",
+		Rule:      rule,
+		Options:   rules.RollOptions{Counting: rules.ByHousehold},
+	}))
 	lines := demo.HuaiyinHouseholds()
 	n := len(lines)
-	_, err = b.store.AddRoll(ctx, b.number, lines, ballot.RollVersion{Fingerprint: ballot.Fingerprint(lines), Voters: n,
-		Total: rules.Weight{Heads: int64(n)}, Why: "导入", By: "示例", At: time.Now()})
+	_, err = b.store.AddRoll(ctx, b.number, lines, ballot.RollVersion{
+		Fingerprint: ballot.Fingerprint(lines),
+		Voters:      n,
+		Total:       rules.Weight{Heads: int64(n)},
+		Why:         "导入",
+		By:          "示例",
+		At:          time.Now(),
+	})
 	require.NoError(t, err)
 	frozen, err := a.FreezeRoll(ctx, b.number)
 	require.NoError(t, err)
 	require.Empty(t, frozen.Why)
-	require.NoError(t, a.OpenPoll(ctx, ballot.Window{Number: b.number, Opens: time.Now().Add(-time.Hour), Closes: time.Now().Add(time.Hour)}))
+	require.NoError(t, a.OpenPoll(ctx, ballot.Window{
+		Number: b.number,
+		Opens:  time.Now().Add(-time.Hour),
+		Closes: time.Now().Add(time.Hour),
+	}))
 	b.voters, err = b.store.Voters(ctx, b.number, ballot.VoterFilter{}, "", n)
 	require.NoError(t, err)
 	require.Len(t, b.voters, n)
@@ -83,13 +102,21 @@ func (b *box) attempts(voters []ballot.Voter) []*attempt {
 	choices := []ballot.Choice{ballot.Yes, ballot.No, ballot.Abstain}
 	out := make([]*attempt, len(voters))
 	for i, v := range voters {
-		out[i] = &attempt{cast: ballot.Cast{Number: b.number, Voter: v.No, Choice: choices[i%3], Channel: ballot.Web, Request: crand.Text()}}
+		out[i] = &attempt{
+			cast: ballot.Cast{
+				Number:  b.number,
+				Voter:   v.No,
+				Choice:  choices[i%3],
+				Channel: ballot.Web,
+				Request: crand.Text(),
+			},
+		}
 	}
 	return out
 }
 
-// castAll has 16 voters cast at the same time. Whoever gets the receipt with that number kills PostgreSQL at once; 0: nobody does.
-// A voter without an answer goes away.
+// castAll has 16 voters cast at the same time. Whoever gets the receipt with that number kills PostgreSQL at once; 0:
+// nobody does. A voter without an answer goes away.
 func (b *box) castAll(ctx context.Context, list []*attempt, strike int64) error {
 	var next, receipts atomic.Int64
 	var killed error
@@ -132,8 +159,8 @@ func (b *box) lost(t *testing.T, list []*attempt) (missing []*attempt) {
 	return missing
 }
 
-// answers waits until the store has noticed that PostgreSQL is back: connections that died are found out one by one, so that more
-// readers must come through at the same time than it keeps connections.
+// answers waits until the store has noticed that PostgreSQL is back: connections that died are found out one by one, so
+// that more readers must come through at the same time than it keeps connections.
 func (b *box) answers(t *testing.T) {
 	t.Helper()
 	eventually(t, "the store has found PostgreSQL again", sweepLimit, func() bool {
@@ -145,8 +172,9 @@ func (b *box) answers(t *testing.T) {
 	})
 }
 
-// TestPostgresKilledWhilePeopleVote kills PostgreSQL under load, three times. Every receipt that was given is in the count; whoever got
-// no answer hands the same in again and is counted once; the same again gives the same receipt. The program is not started anew.
+// TestPostgresKilledWhilePeopleVote kills PostgreSQL under load, three times. Every receipt that was given is in the
+// count; whoever got no answer hands the same in again and is counted once; the same again gives the same receipt. The
+// program is not started anew.
 func TestPostgresKilledWhilePeopleVote(t *testing.T) {
 	t.Parallel()
 	r := random(t)
@@ -169,7 +197,8 @@ func TestPostgresKilledWhilePeopleVote(t *testing.T) {
 		p, err := b.store.Poll(t.Context(), b.number)
 		require.NoError(t, err)
 		given := int64(len(all) - len(silent))
-		t.Logf("round %d: %d receipts, %d ballots accepted whose answer was lost, %d left", round, given, p.Leaves-given, len(silent))
+		t.Logf("round %d: %d receipts, %d ballots accepted whose answer was lost, %d left",
+			round, given, p.Leaves-given, len(silent))
 		require.GreaterOrEqual(t, p.Leaves, given)
 		todo = silent
 	}
@@ -183,7 +212,11 @@ func TestPostgresKilledWhilePeopleVote(t *testing.T) {
 		require.Equal(t, *a.receipt, again)
 		require.False(t, seen[again.Index], "two receipts for one place in the ledger")
 		seen[again.Index] = true
-		map[ballot.Choice]*rules.Weight{ballot.Yes: &want.Yes, ballot.No: &want.No, ballot.Abstain: &want.Abstain}[a.cast.Choice].Heads++
+		map[ballot.Choice]*rules.Weight{
+			ballot.Yes:     &want.Yes,
+			ballot.No:      &want.No,
+			ballot.Abstain: &want.Abstain,
+		}[a.cast.Choice].Heads++
 	}
 	require.Empty(t, b.lost(t, all))
 	counted, err := b.store.CountBallots(t.Context(), b.number)
@@ -194,9 +227,9 @@ func TestPostgresKilledWhilePeopleVote(t *testing.T) {
 	require.Equal(t, want, sums, "the running sums")
 }
 
-// TestUnsafePostgresLosesReceipts is the control: where PostgreSQL confirms before it has written, the same kill takes receipts
-// with it, and the test above would find them missing. What has reached a whole page of the log survives, so that one kill may
-// take nothing; of twenty, some do.
+// TestUnsafePostgresLosesReceipts is the control: where PostgreSQL confirms before it has written, the same kill takes
+// receipts with it, and the test above would find them missing. What has reached a whole page of the log survives, so
+// that one kill may take nothing; of twenty, some do.
 func TestUnsafePostgresLosesReceipts(t *testing.T) {
 	t.Parallel()
 	const rounds, strike = 20, 30

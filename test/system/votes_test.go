@@ -22,8 +22,9 @@ import (
 	"gongzhi/rules"
 )
 
-// TestVotesOfTheDemonstration plays the three votes against the real program. From the opening of the window to its close a vote of
-// 1,230 ballots leaves no longer a history in the engine than one of 59: no ballot passes through it. Paper ballots add one task.
+// TestVotesOfTheDemonstration plays the three votes against the real program. From the opening of the window to its
+// close a vote of 1,230 ballots leaves no longer a history in the engine than one of 59: no ballot passes through it.
+// Paper ballots add one task.
 func TestVotesOfTheDemonstration(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
@@ -34,7 +35,8 @@ func TestVotesOfTheDemonstration(t *testing.T) {
 	c := dialEngine(t, startEngine(t, dir, nil))
 	length := func(number string) (n int) {
 		counting, closed := false, false
-		history := c.GetWorkflowHistory(t.Context(), procedure.WorkflowID(number), "", false, enums.HISTORY_EVENT_FILTER_TYPE_ALL_EVENT)
+		history := c.GetWorkflowHistory(t.Context(), procedure.WorkflowID(number), "", false,
+			enums.HISTORY_EVENT_FILTER_TYPE_ALL_EVENT)
 		for history.HasNext() {
 			e, err := history.Next()
 			require.NoError(t, err)
@@ -53,7 +55,8 @@ func TestVotesOfTheDemonstration(t *testing.T) {
 	require.LessOrEqual(t, many, few+12, "updates may share a workflow task, ballots may not show")
 }
 
-// TestElectionsOfTheDemonstration plays a Party organisation's election and those of three residents' committees against the real program.
+// TestElectionsOfTheDemonstration plays a Party organisation's election and those of three residents' committees
+// against the real program.
 func TestElectionsOfTheDemonstration(t *testing.T) {
 	t.Parallel()
 	p := up(t, nil, t.TempDir(), "--demo")
@@ -88,7 +91,12 @@ func (v *voting) cast(p *person, g given) bool {
 	if v.sent.Add(1) == v.after {
 		v.strike()
 	}
-	r, err := p.send(request{Method: "POST", Path: "/vote/cast", Key: g.key, Body: map[string]any{"code": g.code, "choice": g.choice}})
+	r, err := p.send(request{
+		Method: "POST",
+		Path:   "/vote/cast",
+		Key:    g.key,
+		Body:   map[string]any{"code": g.code, "choice": g.choice},
+	})
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	switch {
@@ -121,8 +129,9 @@ func (v *voting) all(ballots []given, clients int) {
 	wait.Wait()
 }
 
-// TestKilledWhilePeopleVote kills the program under load. Every receipt that was given is in the count, whoever got no answer tries
-// again with the same key, and nobody is counted twice. Every start has a new secret, and the vote keeps the one under which it was filed.
+// TestKilledWhilePeopleVote kills the program under load. Every receipt that was given is in the count, whoever got no
+// answer tries again with the same key, and nobody is counted twice. Every start has a new secret, and the vote keeps
+// the one under which it was filed.
 func TestKilledWhilePeopleVote(t *testing.T) {
 	t.Parallel()
 	r := random(t)
@@ -148,9 +157,13 @@ func TestKilledWhilePeopleVote(t *testing.T) {
 	}
 	var receipts []given
 	for round := 0; len(todo) > 0; round++ {
-		v := &voting{base: p.url, after: 100 + r.Int64N(300), strike: func() {
-			time.AfterFunc(time.Duration(r.IntN(5000))*time.Microsecond, func() { _ = p.cmd.Process.Kill() })
-		}}
+		v := &voting{
+			base:  p.url,
+			after: 100 + r.Int64N(300),
+			strike: func() {
+				time.AfterFunc(time.Duration(r.IntN(5000))*time.Microsecond, func() { _ = p.cmd.Process.Kill() })
+			},
+		}
 		if round == 3 {
 			v.after = -1 // the last round is not disturbed
 		}

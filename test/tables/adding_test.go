@@ -12,7 +12,8 @@ import (
 	"gongzhi/rules"
 )
 
-// corrected returns the file of corrections for a table whose third row has an error value for its subject, with subject written there.
+// corrected returns the file of corrections for a table whose third row has an error value for its subject, with
+// subject written there.
 func corrected(t *testing.T, i importer, g grid, subject string) file {
 	t.Helper()
 	got := i.answered(t, g.set(3, i.subject, "#REF!").csv(t))
@@ -24,7 +25,11 @@ func corrected(t *testing.T, i importer, g grid, subject string) file {
 // A roll that is stored without its rejected row and then added to is the roll of the correct file.
 func TestAddingToARoll(t *testing.T) {
 	t.Parallel()
-	for who, counting := range map[string]rules.Counting{"owners": rules.ByOwner, "households": rules.ByHousehold, "residents": rules.ByResident} {
+	for who, counting := range map[string]rules.Counting{
+		"owners":     rules.ByOwner,
+		"households": rules.ByHousehold,
+		"residents":  rules.ByResident,
+	} {
 		i := importers[who]
 		whole := func() grid {
 			switch counting {
@@ -56,7 +61,8 @@ func TestAddingToARoll(t *testing.T) {
 
 		one := grid{i.heads, i.row(5, "郑五")}.csv(t)
 		require.Len(t, read(one, ballot.Occasion{Current: got.Lines, Add: true}).Lines, 5, who)
-		require.Len(t, read(one, ballot.Occasion{Current: got.Lines}).Lines, 1, "%s: another file replaces the roll", who)
+		require.Len(t, read(one, ballot.Occasion{Current: got.Lines}).Lines, 1, "%s: another file replaces the roll",
+			who)
 	}
 }
 
@@ -75,7 +81,15 @@ func TestAddingVoters(t *testing.T) {
 	require.Equal(t, [2]int{3, 1}, [2]int{got.Kept, len(got.Voters)})
 
 	o.Add = true
-	got = read(grid{i.heads, voter(0, subjects[0]), voter(1, "郑五"), voter(6, "冯六"), voter(7, "褚七")}.set(3, i.text, room(3)+"/402").set(4, 0, "第一居民小组").csv(t))
+	got = read(grid{
+		i.heads,
+		voter(0, subjects[0]),
+		voter(1, "郑五"),
+		voter(6, "冯六"),
+		voter(7, "褚七"),
+	}.set(3, i.text, room(3)+"/402").
+		set(4, 0, "第一居民小组").
+		csv(t))
 	require.Contains(t, got.Left[0].Why, "与现有名单第 00001 号是同一人")
 	require.Contains(t, got.Bad[0].Why, "号码相同")
 	require.Contains(t, got.Bad[1].Why, "已经有了")

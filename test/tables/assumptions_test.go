@@ -16,22 +16,82 @@ func TestOrdinaryValuesStopNothing(t *testing.T) {
 	const owners, homes = "楼栋,房号,建筑面积,业主,", "楼栋,房号,姓名,"
 	const doors = "楼号,楼层,户号,姓名,面积;7,1,东户,陈一,80;7,1,西户,林二,80;7,2,东户,周三,80;7,2,西户,吴四,80"
 	for name, c := range map[string]struct{ who, rows, subjects, has string }{
-		"doors of owners":          {who: "owners", rows: doors, subjects: "陈一 林二 周三 吴四", has: "Room:东户"},
-		"doors of households":      {who: "households", rows: doors, subjects: "陈一 林二 周三 吴四", has: "Room:东户"},
-		"a day of moving in":       {who: "owners", rows: owners + "入住时间;1,101,80,陈一,2027.1.10", subjects: "陈一", has: "Delivered:true"},
-		"a kind of home":           {who: "owners", rows: owners + "房屋性质;1,101,80,陈一,经济适用房", subjects: "陈一", has: "Use:residential"},
-		"no use under its heading": {who: "owners", rows: owners + "房屋性质;1,101,80,陈一,自住;1,102,80,林二,出租", subjects: "陈一 林二", has: "Use:residential"},
-		"a tenant and a contact":   {who: "owners", rows: owners + "租户姓名,紧急联系人;1,101,80,陈一,王强,刘芳", subjects: "陈一", has: ""},
-		"a spouse":                 {who: "owners", rows: owners + "配偶姓名;1,101,80,陈一,刘芳", subjects: "陈一", has: ""},
-		"words for a phone":        {who: "owners", rows: owners + "电话;1,101,80,陈一,联系不上", subjects: "陈一", has: ""},
-		"only a billed area":       {who: "owners", rows: "楼栋,房号,计费面积,业主;1,101,80,陈一", subjects: "陈一", has: "Area:8000"},
-		"a missing number":         {who: "owners", rows: owners + "身份证号;1,101,80,陈一," + card(0) + ";1,102,80,林二,", subjects: "陈一 林二", has: ""},
-		"relatives":                {who: "households", rows: homes + "与户主关系;1,101,林二,配偶;1,101,陈一,户主;1,102,周三,子", subjects: "陈一 周三", has: ""},
-		"an owner's family":        {who: "households", rows: homes + "身份;1,101,林二,家属;1,101,陈一,业主;1,102,周三,租户", subjects: "陈一 周三", has: ""},
-		"empty homes":              {who: "households", rows: homes + "状况;1,101,陈一,租户;1,102,,空置;1,103,空置,", subjects: "陈一", has: ""},
-		"days of registration":     {who: "voters", rows: "姓名,年龄,登记日期;陈一,40,10月12日;林二,40,10.13", subjects: "陈一 林二", has: ""},
-		"a former and a new title": {who: "staff", rows: "单位,姓名,原任职务,当选职务;槐荫社区,陈一,网格员,主任", subjects: "陈一", has: "community.director"},
-		"a department":             {who: "list", rows: "事项,类别,配合单位,指导部门;调解纠纷,协助,公安局,司法局", subjects: "调解纠纷", has: "Department:司法局"},
+		"doors of owners":     {who: "owners", rows: doors, subjects: "陈一 林二 周三 吴四", has: "Room:东户"},
+		"doors of households": {who: "households", rows: doors, subjects: "陈一 林二 周三 吴四", has: "Room:东户"},
+		"a day of moving in": {
+			who:      "owners",
+			rows:     owners + "入住时间;1,101,80,陈一,2027.1.10",
+			subjects: "陈一",
+			has:      "Delivered:true",
+		},
+		"a kind of home": {
+			who:      "owners",
+			rows:     owners + "房屋性质;1,101,80,陈一,经济适用房",
+			subjects: "陈一",
+			has:      "Use:residential",
+		},
+		"no use under its heading": {
+			who:      "owners",
+			rows:     owners + "房屋性质;1,101,80,陈一,自住;1,102,80,林二,出租",
+			subjects: "陈一 林二",
+			has:      "Use:residential",
+		},
+		"a tenant and a contact": {
+			who:      "owners",
+			rows:     owners + "租户姓名,紧急联系人;1,101,80,陈一,王强,刘芳",
+			subjects: "陈一",
+			has:      "",
+		},
+		"a spouse":          {who: "owners", rows: owners + "配偶姓名;1,101,80,陈一,刘芳", subjects: "陈一", has: ""},
+		"words for a phone": {who: "owners", rows: owners + "电话;1,101,80,陈一,联系不上", subjects: "陈一", has: ""},
+		"only a billed area": {
+			who:      "owners",
+			rows:     "楼栋,房号,计费面积,业主;1,101,80,陈一",
+			subjects: "陈一",
+			has:      "Area:8000",
+		},
+		"a missing number": {
+			who:      "owners",
+			rows:     owners + "身份证号;1,101,80,陈一," + card(0) + ";1,102,80,林二,",
+			subjects: "陈一 林二",
+			has:      "",
+		},
+		"relatives": {
+			who:      "households",
+			rows:     homes + "与户主关系;1,101,林二,配偶;1,101,陈一,户主;1,102,周三,子",
+			subjects: "陈一 周三",
+			has:      "",
+		},
+		"an owner's family": {
+			who:      "households",
+			rows:     homes + "身份;1,101,林二,家属;1,101,陈一,业主;1,102,周三,租户",
+			subjects: "陈一 周三",
+			has:      "",
+		},
+		"empty homes": {
+			who:      "households",
+			rows:     homes + "状况;1,101,陈一,租户;1,102,,空置;1,103,空置,",
+			subjects: "陈一",
+			has:      "",
+		},
+		"days of registration": {
+			who:      "voters",
+			rows:     "姓名,年龄,登记日期;陈一,40,10月12日;林二,40,10.13",
+			subjects: "陈一 林二",
+			has:      "",
+		},
+		"a former and a new title": {
+			who:      "staff",
+			rows:     "单位,姓名,原任职务,当选职务;槐荫社区,陈一,网格员,主任",
+			subjects: "陈一",
+			has:      "community.director",
+		},
+		"a department": {
+			who:      "list",
+			rows:     "事项,类别,配合单位,指导部门;调解纠纷,协助,公安局,司法局",
+			subjects: "调解纠纷",
+			has:      "Department:司法局",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got := importers[c.who].answered(t, gridOf(c.rows).csv(t))

@@ -106,7 +106,11 @@ func TestSheetsOfOtherCommunities(t *testing.T) {
 	t.Parallel()
 	f := load(t, "p107a-voters.xlsx")
 	for community, voters := range map[string]int{"潮声社区": 4, "灯塔社区": 3} {
-		o := electorate.Occasion{Day: calendar.Date{Year: 2026, Month: 11, Day: 22}, Mode: rules.AllVoters, Community: community}
+		o := electorate.Occasion{
+			Day:       calendar.Date{Year: 2026, Month: 11, Day: 22},
+			Mode:      rules.AllVoters,
+			Community: community,
+		}
 		asked, err := electorate.Read(t.Context(), f.name, f.content, o)
 		require.NoError(t, err)
 		require.Len(t, asked.Questions, 1)

@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// FuzzImporters changes the cells of a clean table and answers at random. Every reading ends in a refusal that says why or in a report, and
-// no complete identity number is stored.
+// FuzzImporters changes the cells of a clean table and answers at random. Every reading ends in a refusal that says why
+// or in a report, and no complete identity number is stored.
 func FuzzImporters(f *testing.F) {
 	f.Add([]byte{}, "")
 	f.Add([]byte{0, 9, 2, 9, 1, 1}, "备注|已死亡|同上")

@@ -12,8 +12,8 @@ import (
 	"github.com/xuri/excelize/v2"
 )
 
-// grid is a sheet. In a workbook, a cell left is merged into the one to its left, a cell up into the one above, and text behind strike is
-// struck through. Behind comment stands a comment on the cell, and behind fill its colour.
+// grid is a sheet. In a workbook, a cell left is merged into the one to its left, a cell up into the one above, and
+// text behind strike is struck through. Behind comment stands a comment on the cell, and behind fill its colour.
 type grid [][]string
 
 const (
@@ -103,7 +103,9 @@ func workbook(t *testing.T, names []string, sheets ...grid) file {
 				}
 				text, colour, coloured := strings.Cut(text, fill)
 				if coloured {
-					style, err := book.NewStyle(&excelize.Style{Fill: excelize.Fill{Type: "pattern", Pattern: 1, Color: []string{colour}}})
+					style, err := book.NewStyle(&excelize.Style{
+						Fill: excelize.Fill{Type: "pattern", Pattern: 1, Color: []string{colour}},
+					})
 					require.NoError(t, err)
 					require.NoError(t, book.SetCellStyle(sheet, cell(r, c), cell(r, c), style))
 				}
@@ -116,7 +118,10 @@ func workbook(t *testing.T, names []string, sheets ...grid) file {
 					require.NoError(t, book.SetCellStr(sheet, cell(r, c), gone))
 					require.NoError(t, book.SetCellStyle(sheet, cell(r, c), cell(r, c), struck))
 				default:
-					require.NoError(t, book.SetCellRichText(sheet, cell(r, c), []excelize.RichTextRun{{Text: gone, Font: &excelize.Font{Strike: true}}, {Text: kept}}))
+					require.NoError(t, book.SetCellRichText(sheet, cell(r, c), []excelize.RichTextRun{
+						{Text: gone, Font: &excelize.Font{Strike: true}},
+						{Text: kept},
+					}))
 				}
 				right, bottom := c, r
 				for right+1 < len(row) && row[right+1] == left {

@@ -68,53 +68,127 @@ func voter(n int, name string) []string {
 var voterHeads = []string{"居民小组", "姓名", "证件号码", "类别", "楼栋", "房号"}
 
 var importers = map[string]importer{
-	"owners": {heads: []string{"楼栋", "房号", "用途", "建筑面积", "面积来源", "业主姓名", "证件号码"}, subject: 5, people: true, document: 6, word: 2, text: 1, partial: true,
+	"owners": {
+		heads:    []string{"楼栋", "房号", "用途", "建筑面积", "面积来源", "业主姓名", "证件号码"},
+		subject:  5,
+		people:   true,
+		document: 6,
+		word:     2,
+		text:     1,
+		partial:  true,
 		row: func(n int, name string) []string {
 			return []string{"1", room(n), "住宅", "80", "登记簿", name, card(n)}
 		},
-		read: readRoll(rules.ByOwner)},
-	"households": {heads: []string{"楼栋", "房号", "户代表", "证件号码"}, subject: 2, people: true, document: 3, text: 1, partial: true,
-		row:  func(n int, name string) []string { return []string{"1", room(n), name, card(n)} },
-		read: readRoll(rules.ByHousehold)},
-	"residents": {heads: []string{"楼栋", "房号", "姓名", "证件号码"}, subject: 2, people: true, document: 3, text: 1, partial: true,
-		row:  func(n int, name string) []string { return []string{"1", room(n), name, card(n)} },
-		read: readRoll(rules.ByResident)},
-	"voters": {heads: voterHeads, subject: 1, people: true, document: 2, word: 3, text: 5, partial: true, row: voter,
-		read: readVoters(rules.AllVoters)},
-	"delegates": {heads: voterHeads, subject: 1, people: true, document: 2, word: 3, text: 5, partial: true, row: voter,
-		read: readVoters(rules.HouseholdReps)},
-	"list": {heads: []string{"序号", "事项", "类别", "依据"}, subject: 1, word: 2, text: 3,
-		row:  func(n int, title string) []string { return []string{fmt.Sprint(n + 1), title, "协助", "示例法"} },
-		read: readList},
-	"staff": {heads: []string{"单位", "姓名", "账号", "岗位", "单位层级"}, subject: 1, people: true, word: 4, text: 2,
+		read: readRoll(rules.ByOwner),
+	},
+	"households": {
+		heads:    []string{"楼栋", "房号", "户代表", "证件号码"},
+		subject:  2,
+		people:   true,
+		document: 3,
+		text:     1,
+		partial:  true,
+		row:      func(n int, name string) []string { return []string{"1", room(n), name, card(n)} },
+		read:     readRoll(rules.ByHousehold),
+	},
+	"residents": {
+		heads:    []string{"楼栋", "房号", "姓名", "证件号码"},
+		subject:  2,
+		people:   true,
+		document: 3,
+		text:     1,
+		partial:  true,
+		row:      func(n int, name string) []string { return []string{"1", room(n), name, card(n)} },
+		read:     readRoll(rules.ByResident),
+	},
+	"voters": {
+		heads:    voterHeads,
+		subject:  1,
+		people:   true,
+		document: 2,
+		word:     3,
+		text:     5,
+		partial:  true,
+		row:      voter,
+		read:     readVoters(rules.AllVoters),
+	},
+	"delegates": {
+		heads:    voterHeads,
+		subject:  1,
+		people:   true,
+		document: 2,
+		word:     3,
+		text:     5,
+		partial:  true,
+		row:      voter,
+		read:     readVoters(rules.HouseholdReps),
+	},
+	"list": {
+		heads:   []string{"序号", "事项", "类别", "依据"},
+		subject: 1,
+		word:    2,
+		text:    3,
+		row:     func(n int, title string) []string { return []string{fmt.Sprint(n + 1), title, "协助", "示例法"} },
+		read:    readList,
+	},
+	"staff": {
+		heads:   []string{"单位", "姓名", "账号", "岗位", "单位层级"},
+		subject: 1,
+		people:  true,
+		word:    4,
+		text:    2,
 		row: func(n int, name string) []string {
 			return []string{"槐荫社区", name, fmt.Sprint("user", n), "网格员", "社区"}
 		},
-		read: readStaff},
-	"contract": {heads: []string{"节点", "完成日期", "服务内容", "验收标准", "金额", "预付"}, subject: 2, word: 5, text: 3,
+		read: readStaff,
+	},
+	"contract": {
+		heads:   []string{"节点", "完成日期", "服务内容", "验收标准", "金额", "预付"},
+		subject: 2,
+		word:    5,
+		text:    3,
 		row: func(n int, item string) []string {
 			return []string{fmt.Sprintf("第%d期", n+1), "2027-05-31", item, "每月一次", "1000", "否"}
 		},
-		read: readSchedule},
-	"register": {heads: []string{"金额", "申请人", "身份证号码", "类别", "住址"}, subject: 1, people: true, document: 2, word: 3, text: 4, partial: true,
-		row:  func(n int, name string) []string { return []string{"500", name, card(n), "急难型", room(n)} },
-		read: readRegister},
+		read: readSchedule,
+	},
+	"register": {
+		heads:    []string{"金额", "申请人", "身份证号码", "类别", "住址"},
+		subject:  1,
+		people:   true,
+		document: 2,
+		word:     3,
+		text:     4,
+		partial:  true,
+		row:      func(n int, name string) []string { return []string{"500", name, card(n), "急难型", room(n)} },
+		read:     readRegister,
+	},
 }
 
 func readRoll(c rules.Counting) func(string, []byte, map[string]string) (result, error) {
 	return func(name string, content []byte, answers map[string]string) (result, error) {
-		r, err := ballot.ReadRoll(context.Background(), name, content, ballot.Occasion{Counting: c, Answers: answers, Day: today, Community: community}, ballot.DefaultLimits())
+		r, err := ballot.ReadRoll(context.Background(), name, content, ballot.Occasion{
+			Counting:  c,
+			Answers:   answers,
+			Day:       today,
+			Community: community,
+		}, ballot.DefaultLimits())
 		got := result{Summary: r.Summary}
 		for _, l := range r.Lines {
 			var names []string
 			for _, o := range l.Owners {
 				names = append(names, o.Name)
 			}
-			got.subjects, got.entries = append(got.subjects, strings.Join(names, "+")), append(got.entries, fmt.Sprintf("%+v", l))
+			got.subjects, got.entries = append(got.subjects, strings.Join(names, "+")),
+				append(got.entries, fmt.Sprintf("%+v", l))
 		}
 		if err == nil && len(r.Lines) > 0 {
 			var count ballot.RollCount
-			count, err = ballot.CountVoters(r.Lines, rules.RollOptions{Counting: c, BuyerKey: rules.ExactSet, ExcludeParking: true})
+			count, err = ballot.CountVoters(r.Lines, rules.RollOptions{
+				Counting:       c,
+				BuyerKey:       rules.ExactSet,
+				ExcludeParking: true,
+			})
 			got.total = fmt.Sprintf("%d heads, %d of %d m²", count.Total.Heads, count.Total.Area/100, r.Area/100)
 		}
 		return got, err
@@ -123,8 +197,13 @@ func readRoll(c rules.Counting) func(string, []byte, map[string]string) (result,
 
 func readVoters(mode rules.ElectionMode) func(string, []byte, map[string]string) (result, error) {
 	return func(name string, content []byte, answers map[string]string) (result, error) {
-		r, err := electorate.Read(context.Background(), name, content, electorate.Occasion{Day: calendar.Date{Year: 2026, Month: 11, Day: 22}, Mode: mode, Months: 6, Answers: answers,
-			Community: community})
+		r, err := electorate.Read(context.Background(), name, content, electorate.Occasion{
+			Day:       calendar.Date{Year: 2026, Month: 11, Day: 22},
+			Mode:      mode,
+			Months:    6,
+			Answers:   answers,
+			Community: community,
+		})
 		got, groups := result{Summary: r.Summary}, map[string]bool{}
 		for _, v := range r.Voters {
 			v.No, groups[v.Group] = "", true
@@ -146,8 +225,13 @@ func readList(name string, content []byte, answers map[string]string) (result, e
 }
 
 func readStaff(name string, content []byte, answers map[string]string) (result, error) {
-	r, err := staff.Read(context.Background(), name, content, answers, staff.Known{Area: "/XW/", Today: today.String(), Users: map[string]record.User{}, Own: map[string]bool{},
-		Units: units()})
+	r, err := staff.Read(context.Background(), name, content, answers, staff.Known{
+		Area:  "/XW/",
+		Today: today.String(),
+		Users: map[string]record.User{},
+		Own:   map[string]bool{},
+		Units: units(),
+	})
 	got := result{Summary: r.Summary}
 	for _, p := range r.Posts {
 		i := slices.IndexFunc(r.Users, func(u record.User) bool { return u.ID == p.User })
@@ -165,7 +249,8 @@ func readSchedule(name string, content []byte, answers map[string]string) (resul
 			advance += m.Sum()
 		}
 		for _, i := range m.Items {
-			got.subjects, got.entries = append(got.subjects, i.Name), append(got.entries, fmt.Sprint(m.Name, m.Due, m.Advance, i))
+			got.subjects, got.entries = append(got.subjects, i.Name),
+				append(got.entries, fmt.Sprint(m.Name, m.Due, m.Advance, i))
 		}
 	}
 	got.total = rules.Yuan(s.Sum) + ", in advance " + rules.Yuan(advance)
@@ -173,21 +258,48 @@ func readSchedule(name string, content []byte, answers map[string]string) (resul
 }
 
 func readRegister(name string, content []byte, answers map[string]string) (result, error) {
-	d := &flow.Definition{Form: []flow.Field{
-		{Name: "name", Title: "申请人", Type: procedure.FieldText}, {Name: "card", Title: "身份证号码", Type: procedure.FieldID},
-		{Name: "sum", Title: "金额", Type: procedure.FieldMoney}, {Name: "home", Title: "住址", Type: procedure.FieldText},
-		{Name: "kind", Title: "类别", Type: procedure.FieldChoice, Choices: []flow.Choice{{Title: "急难型"}, {Title: "支出型"}}},
-	}, Order: []flow.Line{{Name: "row", Enter: &flow.Entry{Register: "临时救助", Fields: []string{"name", "sum", "home", "kind"}, Key: procedure.KeyField, KeyField: "card"}}}}
-	r, err := registers.Read(context.Background(), name, content, answers, registers.Register{Written: d.Registers()[0], Definition: d, Unit: "0101", Units: units(), Today: today})
+	d := &flow.Definition{
+		Form: []flow.Field{
+			{Name: "name", Title: "申请人", Type: procedure.FieldText},
+			{Name: "card", Title: "身份证号码", Type: procedure.FieldID},
+			{Name: "sum", Title: "金额", Type: procedure.FieldMoney},
+			{Name: "home", Title: "住址", Type: procedure.FieldText},
+			{
+				Name:    "kind",
+				Title:   "类别",
+				Type:    procedure.FieldChoice,
+				Choices: []flow.Choice{{Title: "急难型"}, {Title: "支出型"}},
+			},
+		},
+		Order: []flow.Line{{
+			Name: "row",
+			Enter: &flow.Entry{
+				Register: "临时救助",
+				Fields:   []string{"name", "sum", "home", "kind"},
+				Key:      procedure.KeyField,
+				KeyField: "card",
+			},
+		}},
+	}
+	r, err := registers.Read(context.Background(), name, content, answers, registers.Register{
+		Written:    d.Registers()[0],
+		Definition: d,
+		Unit:       "0101",
+		Units:      units(),
+		Today:      today,
+	})
 	got := result{Summary: r.Summary}
 	for _, row := range r.Rows {
-		got.subjects, got.entries = append(got.subjects, strings.Trim(string(row.Values["name"]), `"`)), append(got.entries, fmt.Sprintf("%s", row.Values))
+		got.subjects, got.entries = append(got.subjects, strings.Trim(string(row.Values["name"]), `"`)),
+			append(got.entries, fmt.Sprintf("%s", row.Values))
 	}
 	return got, err
 }
 
 func units() map[string]record.Unit {
-	return map[string]record.Unit{"0101": {Code: "0101", Name: "槐荫社区", Level: procedure.Community, Path: "/XW/0101/", District: "XW"}}
+	return map[string]record.Unit{
+		"0101": {Code: "0101", Name: "槐荫社区", Level: procedure.Community, Path: "/XW/0101/", District: "XW"},
+	}
 }
 
 // file is an upload.
@@ -202,7 +314,8 @@ const (
 	meaning = "=" // it gives a column its meaning: =出处:依据
 )
 
-// answered reads a file, and gives the answers in the order in which the questions come. It fails unless there are exactly as many.
+// answered reads a file, and gives the answers in the order in which the questions come. It fails unless there
+// are exactly as many.
 func (i importer) answered(t *testing.T, f file, answers ...string) result {
 	t.Helper()
 	given := map[string]string{}
@@ -219,7 +332,9 @@ func (i importer) answered(t *testing.T, f file, answers ...string) result {
 		if chosen, ok := strings.CutPrefix(answer, meaning); ok {
 			head, means, _ := strings.Cut(chosen, ":")
 			columns := got.Grid.Sheets[0].Columns
-			given[columns[slices.IndexFunc(columns, func(c table.GridColumn) bool { return c.Head == head })].ID] = means
+			given[columns[slices.IndexFunc(columns, func(c table.GridColumn) bool {
+				return c.Head == head
+			})].ID] = means
 			continue
 		}
 		fits := func(q table.Question) bool { return q.Answer == "" }
@@ -243,7 +358,8 @@ func offers(q table.Question, answer string) bool {
 	return slices.ContainsFunc(q.Choices, func(c table.Choice) bool { return c.Value == answer })
 }
 
-// releasedAnswers are the answers by question ID that the release de3fe92 took for the file of a test, by the test's name.
+// releasedAnswers are the answers by question ID that the release de3fe92 took for the file of a test,
+// by the test's name.
 //
 //go:embed testdata/released-answers.json
 var releasedAnswers []byte
@@ -253,7 +369,8 @@ var loadReleasedAnswers = sync.OnceValues(func() (all map[string]map[string]stri
 	return all, err
 })
 
-// checkReleasedAnswers fails unless the answers that a client of the release sends for the test's file lead to want as well.
+// checkReleasedAnswers fails unless the answers that a client of the release sends for the test's file
+// lead to want as well.
 func (i importer) checkReleasedAnswers(t *testing.T, f file, want result) {
 	t.Helper()
 	all, err := loadReleasedAnswers()

@@ -7,7 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// votersWith returns a roll of people with a further column, whose value is usual in the first six rows and odd in the next ones.
+// votersWith returns a roll of people with a further column, whose value is usual in the first six rows and odd
+// in the next ones.
 func votersWith(head, usual, odd string, odds int) grid {
 	g := grid{{"姓名", "身份证号", "居民小组", head}}
 	for n := range 6 + odds {

@@ -25,7 +25,8 @@ func TestANoteMarksTheRowsThatItNumbers(t *testing.T) {
 		"注：依据示办〔2026〕2号":         nil,
 		"注：1-3号楼第2批，2026-01-02填": nil,
 	} {
-		require.ElementsMatch(t, rows, importers["owners"].readWith(t, gridOf(fourOwners+note).csv(t), nil).doubtfulRows(), note)
+		require.ElementsMatch(t, rows,
+			importers["owners"].readWith(t, gridOf(fourOwners+note).csv(t), nil).doubtfulRows(), note)
 	}
 }
 

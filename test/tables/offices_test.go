@@ -52,8 +52,15 @@ func TestTablesOfOffices(t *testing.T) {
 
 func TestStaffTablesOfOffices(t *testing.T) {
 	t.Parallel()
-	known := staff.Known{Area: "/XW/", Today: today.String(), Users: map[string]record.User{}, Own: map[string]bool{},
-		Units: map[string]record.Unit{"XW": {Code: "XW", Name: "星梧区", Level: procedure.District, Path: "/XW/", District: "XW"}}}
+	known := staff.Known{
+		Area:  "/XW/",
+		Today: today.String(),
+		Users: map[string]record.User{},
+		Own:   map[string]bool{},
+		Units: map[string]record.Unit{
+			"XW": {Code: "XW", Name: "星梧区", Level: procedure.District, Path: "/XW/", District: "XW"},
+		},
+	}
 	for name, want := range map[string]struct{ left, marks int }{
 		"o08-staff.xlsx": {0, 0}, "o09-staff.xls": {0, 0}, "o10-staff.xlsx": {0, 6}, "h06-staff.xlsx": {2, 0},
 	} {
@@ -76,28 +83,56 @@ func TestTheShapeOfAColumnMarksItsRows(t *testing.T) {
 		odds, marked     int
 		summarized       bool
 	}{
-		{head: "在外地登记", odd: "√", odds: 4, marked: 4}, {head: "是否已网签", usual: "是", odd: "否", odds: 2, marked: 2}, {head: "审核", usual: "√", odds: 2, marked: 2}, {head: "票数", usual: "1", odd: "0", odds: 1, marked: 1},
-		{head: "另有安排", odd: "√", odds: 4, summarized: true}, {head: "办结日", odd: "2026-01-02", odds: 3, summarized: true}, {head: "在别处", usual: "否", odd: "是", odds: 3, marked: 3},
-		{head: "人员状态", usual: "正常", odd: "在押", odds: 1, marked: 1}, {head: "备注", odd: "已换门禁", odds: 1, summarized: true},
-		{head: "人员状态", usual: "在家", odd: "参军", odds: 2, marked: 2}, {head: "编制", usual: "在编", odd: "借用", odds: 2, summarized: true}, {head: "是否连任", usual: "是", odd: "否", odds: 2, summarized: true},
-		{head: "社工证", usual: "无", odd: "初级", odds: 2, summarized: true}, {head: "备注", odd: "已退休", odds: 1, summarized: true}, {head: "备注", odd: "已回老家", odds: 1, marked: 1},
-		{head: "备注", odd: "楼长", odds: 2, summarized: true}, {head: "备用电话", odd: "13800000000", odds: 2, summarized: true}, {head: "党员", odd: "是", odds: 2, summarized: true},
-		{head: "维修资金", odd: "未缴", odds: 2, summarized: true}, {head: "退役军人", odd: "是", odds: 2, summarized: true}, {head: "装修日期", odd: "2025-03-01", odds: 2, summarized: true},
-		{head: "本人到场", usual: "是", odd: "否", odds: 5, summarized: true}, {head: "编制", usual: "在编", odd: "借用", odds: 4, summarized: true}, {head: "兵役状况", usual: "未服兵役", odd: "已服兵役", odds: 1, summarized: true},
-		{head: "户籍类型", usual: "本地", odd: "非本地", odds: 2, summarized: true}, {head: "学历", usual: "初中", odd: "本科", odds: 4, summarized: true}, {head: "片区", usual: "东片", odd: "西片", odds: 5},
+		{head: "在外地登记", odd: "√", odds: 4, marked: 4},
+		{head: "是否已网签", usual: "是", odd: "否", odds: 2, marked: 2},
+		{head: "审核", usual: "√", odds: 2, marked: 2},
+		{head: "票数", usual: "1", odd: "0", odds: 1, marked: 1},
+		{head: "另有安排", odd: "√", odds: 4, summarized: true},
+		{head: "办结日", odd: "2026-01-02", odds: 3, summarized: true},
+		{head: "在别处", usual: "否", odd: "是", odds: 3, marked: 3},
+		{head: "人员状态", usual: "正常", odd: "在押", odds: 1, marked: 1},
+		{head: "备注", odd: "已换门禁", odds: 1, summarized: true},
+		{head: "人员状态", usual: "在家", odd: "参军", odds: 2, marked: 2},
+		{head: "编制", usual: "在编", odd: "借用", odds: 2, summarized: true},
+		{head: "是否连任", usual: "是", odd: "否", odds: 2, summarized: true},
+		{head: "社工证", usual: "无", odd: "初级", odds: 2, summarized: true},
+		{head: "备注", odd: "已退休", odds: 1, summarized: true},
+		{head: "备注", odd: "已回老家", odds: 1, marked: 1},
+		{head: "备注", odd: "楼长", odds: 2, summarized: true},
+		{head: "备用电话", odd: "13800000000", odds: 2, summarized: true},
+		{head: "党员", odd: "是", odds: 2, summarized: true},
+		{head: "维修资金", odd: "未缴", odds: 2, summarized: true},
+		{head: "退役军人", odd: "是", odds: 2, summarized: true},
+		{head: "装修日期", odd: "2025-03-01", odds: 2, summarized: true},
+		{head: "本人到场", usual: "是", odd: "否", odds: 5, summarized: true},
+		{head: "编制", usual: "在编", odd: "借用", odds: 4, summarized: true},
+		{head: "兵役状况", usual: "未服兵役", odd: "已服兵役", odds: 1, summarized: true},
+		{head: "户籍类型", usual: "本地", odd: "非本地", odds: 2, summarized: true},
+		{head: "学历", usual: "初中", odd: "本科", odds: 4, summarized: true},
+		{head: "片区", usual: "东片", odd: "西片", odds: 5},
 		{head: "资格审查", usual: "不合格", odd: "合格", odds: 2, marked: 6},
 	} {
 		got := importers["voters"].readWith(t, votersWith(c.head, c.usual, c.odd, c.odds).csv(t), nil)
 		require.Empty(t, got.Questions, "%+v", c)
 		require.Equal(t, c.marked, got.DoubtRows, "%+v", c)
-		require.Equal(t, c.summarized, slices.ContainsFunc(got.Assumed, func(q table.Question) bool { return offers(q, "mark") }), "%+v", c)
+		require.Equal(t, c.summarized, slices.ContainsFunc(got.Assumed, func(q table.Question) bool {
+			return offers(q, "mark")
+		}), "%+v", c)
 	}
 }
 
 func TestRowsThatAreNoHomesOfTheEstateAreMarked(t *testing.T) {
 	t.Parallel()
 	i := importers["owners"]
-	for place, heads := range map[string]int{"地下车位,1,80": 4, "1,车位01,80": 4, "1,储藏室3,80": 5, "商业街,101,80": 5, "1,S1,80": 5, "1,901,12": 5, "银杏公馆7栋,101,80": 5} {
+	for place, heads := range map[string]int{
+		"地下车位,1,80":     4,
+		"1,车位01,80":     4,
+		"1,储藏室3,80":     5,
+		"商业街,101,80":    5,
+		"1,S1,80":       5,
+		"1,901,12":      5,
+		"银杏公馆7栋,101,80": 5,
+	} {
 		g := grid{{"楼栋", "房号", "建筑面积", "业主"}}
 		for n, name := range subjects {
 			g = append(g, []string{"1", room(n), "80", name})
@@ -108,7 +143,11 @@ func TestRowsThatAreNoHomesOfTheEstateAreMarked(t *testing.T) {
 		require.Contains(t, got.total, fmt.Sprint(heads, " heads"), place)
 		require.Equal(t, subjects, i.answered(t, f, "~none").subjects, place)
 	}
-	phases := grid{{"小区", "楼栋", "房号", "建筑面积", "业主"}, {"云杉苑一期", "1", "101", "80", "陈一"}, {"云杉苑二期", "1", "101", "80", "林二"}}
+	phases := grid{
+		{"小区", "楼栋", "房号", "建筑面积", "业主"},
+		{"云杉苑一期", "1", "101", "80", "陈一"},
+		{"云杉苑二期", "1", "101", "80", "林二"},
+	}
 	require.Empty(t, i.answered(t, phases.csv(t)).Doubts)
 }
 
@@ -132,12 +171,17 @@ func TestEverySheetGetsATab(t *testing.T) {
 
 func TestASheetThatIsNotUnderstoodRemovesNothing(t *testing.T) {
 	t.Parallel()
-	current := []procedure.ListItem{{No: "7", Kind: "duty", Title: "居务公开"}, {No: "8", Kind: "duty", Title: "旧事项"}, {No: "9", Kind: "negative", Title: "招商引资"}}
+	current := []procedure.ListItem{
+		{No: "7", Kind: "duty", Title: "居务公开"},
+		{No: "8", Kind: "duty", Title: "旧事项"},
+		{No: "9", Kind: "negative", Title: "招商引资"},
+	}
 	f := workbook(t, []string{"一", "二"}, grid{{"事项", "类别"}, {"调解纠纷", "职责"}}, grid{{"条", "目"}, {"1", "居务公开"}})
 	got, err := lists.Read(t.Context(), f.name, f.content, current, nil)
 	require.NoError(t, err)
 	require.Empty(t, got.Questions)
-	require.Equal(t, []string{"调解纠纷", "居务公开", "招商引资"}, slicex.Map(got.OwnItems(), func(i procedure.ListItem) string { return i.Title }))
+	require.Equal(t, []string{"调解纠纷", "居务公开", "招商引资"},
+		slicex.Map(got.OwnItems(), func(i procedure.ListItem) string { return i.Title }))
 }
 
 func TestAChoiceToStopLeavesTheQuestionOpen(t *testing.T) {
@@ -149,7 +193,10 @@ func TestAChoiceToStopLeavesTheQuestionOpen(t *testing.T) {
 
 func TestAnotherColumnIsNotTakenForTheItems(t *testing.T) {
 	t.Parallel()
-	for who, text := range map[string]string{"contract": "序号,服务内容,验收标准,完成日期,金额;1,照护,每月一次,2027-05-31,1000", "list": "序号,类别,牵头部门;1,协助,民政局"} {
+	for who, text := range map[string]string{
+		"contract": "序号,服务内容,验收标准,完成日期,金额;1,照护,每月一次,2027-05-31,1000",
+		"list":     "序号,类别,牵头部门;1,协助,民政局",
+	} {
 		assert.NotEmpty(t, importers[who].readWith(t, gridOf(text).csv(t), nil).Questions, who)
 	}
 }
@@ -179,8 +226,15 @@ func TestAListKeepsItsItemsUnlessTheUnreadSheetIsACoverOrUnticked(t *testing.T) 
 
 func TestSubtotalsTellNamesakesApart(t *testing.T) {
 	t.Parallel()
-	known := staff.Known{Area: "/XW/", Today: today.String(), Users: map[string]record.User{}, Own: map[string]bool{},
-		Units: map[string]record.Unit{"XW": {Code: "XW", Name: "星梧区", Level: procedure.District, Path: "/XW/", District: "XW"}}}
+	known := staff.Known{
+		Area:  "/XW/",
+		Today: today.String(),
+		Users: map[string]record.User{},
+		Own:   map[string]bool{},
+		Units: map[string]record.Unit{
+			"XW": {Code: "XW", Name: "星梧区", Level: procedure.District, Path: "/XW/", District: "XW"},
+		},
+	}
 	f := gridOf("街道,单位,姓名,岗位;东关街道,新华社区,陈一,网格员;西关街道,新华社区,林二,网格员").csv(t)
 	got, err := staff.Read(t.Context(), f.name, f.content, nil, known)
 	require.NoError(t, err)

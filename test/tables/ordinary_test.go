@@ -8,8 +8,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestOrdinaryTables reads tables as offices keep them. Each goes in whole and with at most two questions. Where one is answered keep,
-// the file names another community than the one that imports it. The staff tables need a district, and are tested in package staff.
+// TestOrdinaryTables reads tables as offices keep them. Each goes in whole and with at most two questions. Where one is
+// answered keep, the file names another community than the one that imports it. The staff tables need a district, and
+// are tested in package staff.
 func TestOrdinaryTables(t *testing.T) {
 	t.Parallel()
 	const (
@@ -18,7 +19,9 @@ func TestOrdinaryTables(t *testing.T) {
 		voters = "48 voters in 4 groups"
 	)
 	kinds := func(duty, assist, negative int) string {
-		return strings.TrimSpace(strings.Repeat("duty ", duty) + strings.Repeat("assist ", assist) + strings.Repeat("negative ", negative))
+		return strings.TrimSpace(
+			strings.Repeat("duty ", duty) + strings.Repeat("assist ", assist) + strings.Repeat("negative ", negative),
+		)
 	}
 	tables := map[string]struct {
 		who, answers, total, has string

@@ -120,7 +120,14 @@ func readStaffOfDistrict(name string, content []byte, answers map[string]string)
 		Units: map[string]record.Unit{
 			"XW": {Code: "XW", Name: "星梧区", Level: procedure.District, Path: "/XW/", District: "XW"},
 			"01": {Code: "01", Name: "南屏街道", Level: procedure.Street, Parent: "XW", Path: "/XW/01/", District: "XW"},
-			"11": {Code: "11", Name: community, Level: procedure.Community, Parent: "01", Path: "/XW/01/11/", District: "XW"},
+			"11": {
+				Code:     "11",
+				Name:     community,
+				Level:    procedure.Community,
+				Parent:   "01",
+				Path:     "/XW/01/11/",
+				District: "XW",
+			},
 		},
 	}
 	r, err := staff.Read(context.Background(), name, content, answers, known)

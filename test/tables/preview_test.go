@@ -49,7 +49,8 @@ func TestCellIsCorrectedInPlace(t *testing.T) {
 		require.Empty(t, got.Remembered(), "no cell is stored for the next file")
 
 		other := withBanners(i, i.clean().set(2, i.subject, "郑五")).xlsx(t)
-		require.Contains(t, i.readWith(t, other, changes).subjects, "郑五", "the correction is not applied to another row")
+		require.Contains(t, i.readWith(t, other, changes).subjects, "郑五",
+			"the correction is not applied to another row")
 	})
 }
 
@@ -59,7 +60,10 @@ func TestRowAndSheetAreTakenOut(t *testing.T) {
 		f := workbook(t, []string{"东", "西"}, g[:4], grid{g[0], g[4]})
 		first := i.readWith(t, f, nil)
 		require.Equal(t, []string{"good", "doubt", "good"}, states(first.Grid.Sheets[0]))
-		got := i.readWith(t, f, map[string]string{first.Grid.Sheets[0].Rows[1].ID: table.NotImported, first.Grid.Sheets[1].ID: table.NotImported})
+		got := i.readWith(t, f, map[string]string{
+			first.Grid.Sheets[0].Rows[1].ID: table.NotImported,
+			first.Grid.Sheets[1].ID:         table.NotImported,
+		})
 		require.Empty(t, got.Questions, "nothing is asked about a row that is out")
 		require.Equal(t, []string{clean.entries[0], clean.entries[2]}, got.entries)
 		require.Equal(t, []string{"good", "left", "good"}, states(got.Grid.Sheets[0]))
@@ -87,7 +91,8 @@ func TestColumnsAreNamedAndRemembered(t *testing.T) {
 		for _, row := range next {
 			slices.Reverse(row)
 		}
-		require.Equal(t, clean.entries, i.readWith(t, next.csv(t), got.Remembered()).entries, "also with other columns, in another order")
+		require.Equal(t, clean.entries, i.readWith(t, next.csv(t), got.Remembered()).entries,
+			"also with other columns, in another order")
 	})
 }
 
@@ -111,7 +116,9 @@ func TestMissingValueIsEntered(t *testing.T) {
 	added := sheet.Columns[len(sheet.Columns)-1]
 	require.Equal(t, "到社区工作日期", added.Head)
 	got := i.readWith(t, f, map[string]string{sheet.Rows[1].ID + ":" + added.Key: "2020-01-06"})
-	require.Equal(t, subjects, slices.SortedFunc(slices.Values(got.subjects), func(a, b string) int { return slices.Index(subjects, a) - slices.Index(subjects, b) }))
+	require.Equal(t, subjects, slices.SortedFunc(slices.Values(got.subjects), func(a, b string) int {
+		return slices.Index(subjects, a) - slices.Index(subjects, b)
+	}))
 	require.Contains(t, got.Grid.Sheets[0].Rows[1].Cells, "2020-01-06")
 }
 

@@ -16,11 +16,24 @@ func TestAnswersOfTheFourthRelease(t *testing.T) {
 		answers      map[string]string
 		entries, bad int
 	}{
-		"a value that is no longer marked": {who: "voters", file: votersWith("资格审查", "不合格", "合格", 2).csv(t),
-			answers: map[string]string{"6639fa4cfc095730b308152d": "none"}, entries: 2},
-		"a remembered heading on an unrelated sheet": {who: "owners", file: workbook(t, []string{"清册", "统计"}, homes, gridOf("所在楼,户数;1,2;2,0")),
-			answers: map[string]string{"9c3c7264564826705bd8abb7": "楼栋"}, entries: 2},
-		"a wording with a digit": {who: "owners", file: append(homes[:3:3], []string{"1", "103", "B1车位", "13", "周三"}).csv(t), entries: 2, bad: 1},
+		"a value that is no longer marked": {
+			who:     "voters",
+			file:    votersWith("资格审查", "不合格", "合格", 2).csv(t),
+			answers: map[string]string{"6639fa4cfc095730b308152d": "none"},
+			entries: 2,
+		},
+		"a remembered heading on an unrelated sheet": {
+			who:     "owners",
+			file:    workbook(t, []string{"清册", "统计"}, homes, gridOf("所在楼,户数;1,2;2,0")),
+			answers: map[string]string{"9c3c7264564826705bd8abb7": "楼栋"},
+			entries: 2,
+		},
+		"a wording with a digit": {
+			who:     "owners",
+			file:    append(homes[:3:3], []string{"1", "103", "B1车位", "13", "周三"}).csv(t),
+			entries: 2,
+			bad:     1,
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -177,11 +177,14 @@ func TestAPageShowsOnlySummariesThatMayMatter(t *testing.T) {
 		{"备注", "", "长期在外", true}, {"现状", "", "服兵役", true}, {"另有安排", "", "√", true}, {"居住情况", "在家", "养老院", true},
 	} {
 		got := importers["voters"].readWith(t, votersWith(c.head, c.usual, c.odd, 3).csv(t), nil)
-		require.True(t, slices.ContainsFunc(got.Assumed, func(q table.Question) bool { return offers(q, "mark") }), "%+v", c)
+		require.True(t, slices.ContainsFunc(got.Assumed, func(q table.Question) bool {
+			return offers(q, "mark")
+		}), "%+v", c)
 		require.Equal(t, c.isShown, len(got.summariesOnPage()) > 0, "%+v", c)
 	}
 
-	require.Empty(t, importers["households"].readWith(t, load(t, "scripts/households-visits.xlsx"), nil).summariesOnPage())
+	require.Empty(t,
+		importers["households"].readWith(t, load(t, "scripts/households-visits.xlsx"), nil).summariesOnPage())
 }
 
 func TestPeopleBelowTheirTitleAreOfferedBesideAColumnOfTitles(t *testing.T) {
@@ -220,14 +223,30 @@ func TestAnUnusedColumnMayTellHomesApart(t *testing.T) {
 		answers   []string
 		entries   int
 	}{
-		"households": {who: "households", rows: "楼栋,门,房号,户主;1,东,101,陈一;1,东,102,林二;1,西,101,周三;1,西,102,吴四",
-			answers: []string{"~part:单元:门"}, entries: 4},
-		"floors written once": {who: "delegates", rows: "楼栋,几楼,房号,姓名;1,一楼,左,陈一;1,,右,林二;1,二楼,左,周三;1,,右,吴四",
-			answers: []string{"yes", "~part:楼层:几楼"}, entries: 4},
-		"other areas": {who: "owners", rows: "楼栋,F,房号,面积,业主;1,1,左,80,陈一;1,1,右,81,林二;1,2,左,82,周三;1,2,右,83,吴四",
-			answers: []string{"~part:楼层:f"}, entries: 4},
-		"co-owners too": {who: "owners", rows: "楼栋,F,房号,面积,业主;1,1,左,80,陈一;1,1,右,80,林二;1,2,左,80,周三;1,2,右,80,吴四;1,2,右,80,郑五",
-			answers: []string{"part:楼层:f", "yes"}, entries: 4},
+		"households": {
+			who:     "households",
+			rows:    "楼栋,门,房号,户主;1,东,101,陈一;1,东,102,林二;1,西,101,周三;1,西,102,吴四",
+			answers: []string{"~part:单元:门"},
+			entries: 4,
+		},
+		"floors written once": {
+			who:     "delegates",
+			rows:    "楼栋,几楼,房号,姓名;1,一楼,左,陈一;1,,右,林二;1,二楼,左,周三;1,,右,吴四",
+			answers: []string{"yes", "~part:楼层:几楼"},
+			entries: 4,
+		},
+		"other areas": {
+			who:     "owners",
+			rows:    "楼栋,F,房号,面积,业主;1,1,左,80,陈一;1,1,右,81,林二;1,2,左,82,周三;1,2,右,83,吴四",
+			answers: []string{"~part:楼层:f"},
+			entries: 4,
+		},
+		"co-owners too": {
+			who:     "owners",
+			rows:    "楼栋,F,房号,面积,业主;1,1,左,80,陈一;1,1,右,80,林二;1,2,左,80,周三;1,2,右,80,吴四;1,2,右,80,郑五",
+			answers: []string{"part:楼层:f", "yes"},
+			entries: 4,
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -33,12 +33,15 @@ func (s *Server) admit(st *State, token string, charged bool) (old int, modern s
 }
 
 func oldCall[Body any](s *Server, path string, answer func(*State, *http.Request, Body) (int, object)) {
-	handle(s, "POST /topapi/"+path, strings.HasSuffix(path, "asyncsend_v2"), func(st *State, r *http.Request, body Body) (int, object) {
-		if code, _ := s.admit(st, r.URL.Query().Get("access_token"), strings.HasPrefix(path, "message/")); code != 0 {
-			return errcode(r, code)
-		}
-		return answer(st, r, body)
-	})
+	handle(s, "POST /topapi/"+path, strings.HasSuffix(path, "asyncsend_v2"),
+		func(st *State, r *http.Request, body Body) (int, object) {
+			if code, _ := s.admit(
+				st, r.URL.Query().Get("access_token"), strings.HasPrefix(path, "message/"),
+			); code != 0 {
+				return errcode(r, code)
+			}
+			return answer(st, r, body)
+		})
 }
 
 func refusal(code, message string) (int, object) {
@@ -52,22 +55,33 @@ func refusal(code, message string) (int, object) {
 const unionPrefix = "union-"
 
 // todoCall registers a call about the to-dos of the person whom its path names.
-func todoCall[Body any](s *Server, method, path string, answer func(st *State, r *http.Request, owner string, body Body) (int, object)) {
-	handle(s, method+" /v1.0/todo/users/{union}"+path, path == "/tasks", func(st *State, r *http.Request, body Body) (int, object) {
-		if _, code := s.admit(st, r.Header.Get("x-acs-dingtalk-access-token"), true); code != "" {
-			return refusal(code, "refused")
-		}
-		account, ok := strings.CutPrefix(r.PathValue("union"), unionPrefix)
-		if _, found := st.member(account); !ok || !found {
-			return refusal("todo.paramError", "unionId is invalid")
-		}
-		return answer(st, r, account, body)
-	})
+func todoCall[Body any](
+	s *Server, method, path string, answer func(st *State, r *http.Request, owner string, body Body) (int, object),
+) {
+	handle(s, method+" /v1.0/todo/users/{union}"+path, path == "/tasks",
+		func(st *State, r *http.Request, body Body) (int, object) {
+			if _, code := s.admit(st, r.Header.Get("x-acs-dingtalk-access-token"), true); code != "" {
+				return refusal(code, "refused")
+			}
+			account, ok := strings.CutPrefix(r.PathValue("union"), unionPrefix)
+			if _, found := st.member(account); !ok || !found {
+				return refusal("todo.paramError", "unionId is invalid")
+			}
+			return answer(st, r, account, body)
+		})
 }
 
 func dingTalkMember(m Member) object {
-	return object{"userid": m.Account, "unionid": unionPrefix + m.Account, "name": m.Name, "title": m.Title, "mobile": m.Phone, "state_code": "86",
-		"active": true, "disable_status": m.Closed}
+	return object{
+		"userid":         m.Account,
+		"unionid":        unionPrefix + m.Account,
+		"name":           m.Name,
+		"title":          m.Title,
+		"mobile":         m.Phone,
+		"state_code":     "86",
+		"active":         true,
+		"disable_status": m.Closed,
+	}
 }
 
 type inDepartment struct {
@@ -76,13 +90,15 @@ type inDepartment struct {
 }
 
 func (s *Server) dingTalkRoutes() {
-	handle(s, "POST /v1.0/oauth2/{corp}/token", false, func(st *State, r *http.Request, in map[string]string) (int, object) {
-		if r.PathValue("corp") != CorpID || in["client_id"] != ClientID || in["client_secret"] != Secret || in["grant_type"] != "client_credentials" {
-			st.BadSecrets++
-			return refusal("invalid.client", "invalid client "+in["client_secret"])
-		}
-		return http.StatusOK, object{"access_token": st.issueToken(s.now()), "expires_in": 7200}
-	})
+	handle(s, "POST /v1.0/oauth2/{corp}/token", false,
+		func(st *State, r *http.Request, in map[string]string) (int, object) {
+			if r.PathValue("corp") != CorpID || in["client_id"] != ClientID || in["client_secret"] != Secret ||
+				in["grant_type"] != "client_credentials" {
+				st.BadSecrets++
+				return refusal("invalid.client", "invalid client "+in["client_secret"])
+			}
+			return http.StatusOK, object{"access_token": st.issueToken(s.now()), "expires_in": 7200}
+		})
 	oldCall(s, "v2/user/getuserinfo", func(st *State, r *http.Request, in struct{ Code string }) (int, object) {
 		account, ok := st.redeem(in.Code, s.now())
 		if !ok {
@@ -178,7 +194,8 @@ func (s *Server) dingTalkSend(st *State, r *http.Request, in dingTalkMessage) (i
 }
 
 func (s *Server) dingTalkResult(st *State, r *http.Request, in dingTalkMessage) (int, object) {
-	if in.Agent != AgentID || in.Task < 1 || in.Task > len(st.Messages) || s.now().Sub(st.Messages[in.Task-1].At) > 24*time.Hour {
+	if in.Agent != AgentID || in.Task < 1 || in.Task > len(st.Messages) ||
+		s.now().Sub(st.Messages[in.Task-1].At) > 24*time.Hour {
 		return errcode(r, 40035)
 	}
 	switch m := st.Messages[in.Task-1]; m.Dropped {
@@ -187,7 +204,12 @@ func (s *Server) dingTalkResult(st *State, r *http.Request, in dingTalkMessage) 
 	case "invalid":
 		return success(object{"send_result": object{"invalid_user_id_list": []string{m.To}}})
 	default:
-		return success(object{"send_result": object{"forbidden_user_id_list": []string{m.To}, "forbidden_list": []object{{"code": m.Dropped, "userid": m.To}}}})
+		return success(object{
+			"send_result": object{
+				"forbidden_user_id_list": []string{m.To},
+				"forbidden_list":         []object{{"code": m.Dropped, "userid": m.To}},
+			},
+		})
 	}
 }
 
@@ -205,12 +227,20 @@ func createTodo(st *State, _ *http.Request, owner string, in todoFields) (int, o
 	switch {
 	case in.Subject == "" || utf8.RuneCountInString(in.Subject) > 1024:
 		return refusal(code, "subject is oversize")
-	case in.DetailURL.AppURL == "" || in.DetailURL.PCURL == "" || !slices.Equal(in.ExecutorIDs, []string{unionPrefix + owner}):
+	case in.DetailURL.AppURL == "" || in.DetailURL.PCURL == "" ||
+		!slices.Equal(in.ExecutorIDs, []string{unionPrefix + owner}):
 		return refusal(code, code)
 	case slices.ContainsFunc(st.Todos, func(t Todo) bool { return t.Source == in.SourceID }):
 		return refusal(code, "task exist")
 	}
-	t := Todo{ID: "task" + strconv.Itoa(len(st.Todos)+1), Source: in.SourceID, To: owner, Subject: in.Subject, Link: in.DetailURL.AppURL, Due: in.DueTime}
+	t := Todo{
+		ID:      "task" + strconv.Itoa(len(st.Todos)+1),
+		Source:  in.SourceID,
+		To:      owner,
+		Subject: in.Subject,
+		Link:    in.DetailURL.AppURL,
+		Due:     in.DueTime,
+	}
 	t.DesktopLink, t.Announced = in.DetailURL.PCURL, in.NotifyConfigs.SendAssistantChat != "false"
 	st.Todos = append(st.Todos, t)
 	return http.StatusOK, object{"id": t.ID, "sourceId": t.Source}

@@ -24,14 +24,16 @@ var (
 	bridge string
 
 	page      = template.Must(template.New("").Parse(pageText))
-	cardMarks = strings.NewReplacer(`<div class="normal">`, "", `</div><div class="gray">`, "\n", "</div>", "", "<br>", "\n")
-	state     = regexp.MustCompile(`^[A-Za-z0-9]{0,128}$`)
+	cardMarks = strings.NewReplacer(`<div class="normal">`, "", `</div><div class="gray">`, "\n", "</div>", "",
+		"<br>", "\n")
+	state = regexp.MustCompile(`^[A-Za-z0-9]{0,128}$`)
 )
 
 const holderCookie = "mock-holder"
 
-// Phone returns the API together with a stand-in for the vendor's mobile app. The page /mock/ shows what everybody has received. Its links
-// open the product through a proxy that does what the app does for a page: it names itself in the user agent and supplies authorisation codes.
+// Phone returns the API together with a stand-in for the vendor's mobile app. The page /mock/ shows what everybody has
+// received. Its links open the product through a proxy that does what the app does for a page: it names itself in the
+// user agent and supplies authorisation codes.
 func (s *Server) Phone(product *url.URL) http.Handler {
 	mux := http.NewServeMux()
 	for _, api := range []string{"/cgi-bin/", "/topapi/", "/v1.0/"} {
@@ -49,14 +51,22 @@ func (s *Server) Phone(product *url.URL) http.Handler {
 		_, _ = io.WriteString(w, strings.ReplaceAll(bridge, "VENDOR", s.vendor))
 	})
 	mux.HandleFunc("GET /mock/open", func(w http.ResponseWriter, r *http.Request) {
-		http.SetCookie(w, &http.Cookie{Name: holderCookie, Value: hex.EncodeToString([]byte(r.FormValue("account"))), Path: "/"})
+		http.SetCookie(w, &http.Cookie{
+			Name:  holderCookie,
+			Value: hex.EncodeToString([]byte(r.FormValue("account"))),
+			Path:  "/",
+		})
 		to := strings.TrimSuffix(product.Path, "/") + "/"
 		if link, err := url.Parse(r.FormValue("link")); err == nil && link.Path != "" {
 			to = "/" + strings.TrimLeft(link.RequestURI(), `/\`)
 		}
 		http.Redirect(w, r, to, http.StatusSeeOther)
 	})
-	proxy := &httputil.ReverseProxy{Rewrite: func(r *httputil.ProxyRequest) { forward(r, product) }, ModifyResponse: embedBridge, FlushInterval: -1}
+	proxy := &httputil.ReverseProxy{
+		Rewrite:        func(r *httputil.ProxyRequest) { forward(r, product) },
+		ModifyResponse: embedBridge,
+		FlushInterval:  -1,
+	}
 	mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) {
 		if holder(r) == "" {
 			http.Redirect(w, r, "/mock/", http.StatusSeeOther)
@@ -114,8 +124,12 @@ func embedBridge(r *http.Response) error {
 func (s *Server) authorize(w http.ResponseWriter, r *http.Request) {
 	back, err := url.Parse(r.FormValue("redirect_uri"))
 	switch {
-	case err != nil || r.FormValue("appid") != CorpID || r.FormValue("agentid") != strconv.Itoa(AgentID) || r.FormValue("scope") != "snsapi_base" ||
-		r.FormValue("response_type") != "code" || !state.MatchString(r.FormValue("state")):
+	case err != nil ||
+		r.FormValue("appid") != CorpID ||
+		r.FormValue("agentid") != strconv.Itoa(AgentID) ||
+		r.FormValue("scope") != "snsapi_base" ||
+		r.FormValue("response_type") != "code" ||
+		!state.MatchString(r.FormValue("state")):
 		http.Error(w, "参数错误", http.StatusBadRequest)
 	case holder(r) == "":
 		http.Error(w, "请在企业微信客户端打开链接（先在 /mock/ 选一个人）", http.StatusForbidden)
@@ -128,7 +142,14 @@ func (s *Server) authorize(w http.ResponseWriter, r *http.Request) {
 func (s *Server) setFaults(w http.ResponseWriter, r *http.Request) {
 	on := func(name string) bool { return r.FormValue(name) != "" }
 	s.With(func(st *State) {
-		st.Faults = Faults{Untrusted: on("untrusted"), Exhausted: on("exhausted"), Down: on("down"), Hang: on("hang"), Lose: on("lose"), Flooded: on("flooded")}
+		st.Faults = Faults{
+			Untrusted: on("untrusted"),
+			Exhausted: on("exhausted"),
+			Down:      on("down"),
+			Hang:      on("hang"),
+			Lose:      on("lose"),
+			Flooded:   on("flooded"),
+		}
 	})
 	if on("tokens") {
 		s.EndTokens()
@@ -142,8 +163,13 @@ func (s *Server) setMember(w http.ResponseWriter, r *http.Request) {
 		i := slices.IndexFunc(st.Members, func(m Member) bool { return m.Account == r.FormValue("account") })
 		if i < 0 {
 			i = 0
-			st.Members = slices.Insert(st.Members, 0, Member{Account: r.FormValue("account"), Name: r.FormValue("name"), Title: r.FormValue("title"),
-				Phone: r.FormValue("phone"), Departments: strings.Split(r.FormValue("departments"), ";")})
+			st.Members = slices.Insert(st.Members, 0, Member{
+				Account:     r.FormValue("account"),
+				Name:        r.FormValue("name"),
+				Title:       r.FormValue("title"),
+				Phone:       r.FormValue("phone"),
+				Departments: strings.Split(r.FormValue("departments"), ";"),
+			})
 		}
 		st.Members[i].Closed, st.Members[i].Hidden = r.FormValue("state") == "closed", r.FormValue("state") == "hidden"
 	})
@@ -160,7 +186,10 @@ func (s *Server) showPage(w http.ResponseWriter, _ *http.Request) {
 	st := s.Now()
 	var people []inbox
 	for _, m := range st.Members {
-		p := inbox{Member: m, Todos: slices.DeleteFunc(slices.Clone(st.Todos), func(t Todo) bool { return t.To != m.Account })}
+		p := inbox{
+			Member: m,
+			Todos:  slices.DeleteFunc(slices.Clone(st.Todos), func(t Todo) bool { return t.To != m.Account }),
+		}
 		for _, got := range slices.Backward(st.Messages) {
 			if s.vendor == WeCom {
 				got.Text = html.UnescapeString(cardMarks.Replace(got.Text))
@@ -172,5 +201,11 @@ func (s *Server) showPage(w http.ResponseWriter, _ *http.Request) {
 		people = append(people, p)
 	}
 	slices.SortStableFunc(people, func(a, b inbox) int { return min(len(b.Messages), 1) - min(len(a.Messages), 1) })
-	_ = page.Execute(w, object{"DingTalk": s.vendor == DingTalk, "State": st, "People": people[:min(len(people), 200)], "Outsider": Outsider, "Linked": Linked})
+	_ = page.Execute(w, object{
+		"DingTalk": s.vendor == DingTalk,
+		"State":    st,
+		"People":   people[:min(len(people), 200)],
+		"Outsider": Outsider,
+		"Linked":   Linked,
+	})
 }

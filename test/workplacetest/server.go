@@ -1,5 +1,6 @@
-// Package workplacetest is a local server that follows the documented APIs of 企业微信 and 钉钉, with their errors and limits. It shares no
-// code with the clients. Tests use it directly; the command in the folder cmd serves it with a page for people.
+// Package workplacetest is a local server that follows the documented APIs of 企业微信 and 钉钉, with their errors
+// and limits. It shares no code with the clients. Tests use it directly; the command in the folder cmd serves it
+// with a page for people.
 package workplacetest
 
 import (
@@ -104,8 +105,18 @@ type Server struct {
 
 // New returns a vendor with a directory.
 func New(vendor string, now func() time.Time, members ...Member) *Server {
-	s := &Server{vendor: vendor, now: now, routes: http.NewServeMux(),
-		state: State{Members: members, Quota: 5000, tokens: map[string]time.Time{}, codes: map[string]grant{}, departments: []string{""}}}
+	s := &Server{
+		vendor: vendor,
+		now:    now,
+		routes: http.NewServeMux(),
+		state: State{
+			Members:     members,
+			Quota:       5000,
+			tokens:      map[string]time.Time{},
+			codes:       map[string]grant{},
+			departments: []string{""},
+		},
+	}
 	if vendor == DingTalk {
 		s.dingTalkRoutes()
 	} else {
@@ -201,7 +212,8 @@ func (st *State) reachable(account string) bool {
 // delivered counts the messages that a person has got since a time; with content, only the same ones.
 func (st *State) delivered(account, content string, since time.Time) (n int) {
 	for _, m := range st.Messages {
-		if strings.EqualFold(m.To, account) && m.Dropped == "" && m.At.After(since) && (content == "" || m.content == content) {
+		if strings.EqualFold(m.To, account) && m.Dropped == "" && m.At.After(since) &&
+			(content == "" || m.content == content) {
 			n++
 		}
 	}

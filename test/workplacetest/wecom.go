@@ -9,7 +9,8 @@ import (
 	"unicode/utf8"
 )
 
-// errcode is a refusal of the APIs that answer 200 with a code. Its words repeat the URL, as a careless gateway's might.
+// errcode is a refusal of the APIs that answer 200 with a code. Its words repeat the URL, as a
+// careless gateway's might.
 func errcode(r *http.Request, code int) (int, object) {
 	return http.StatusOK, object{"errcode": code, "errmsg": "refused, hint: " + r.URL.String()}
 }
@@ -123,21 +124,31 @@ func (s *Server) weComSend(st *State, r *http.Request, in weComMessage) (int, ob
 	switch {
 	case in.AgentID != AgentID:
 		return errcode(r, 301002)
-	case in.MsgType != "textcard" || card.Title == "" || card.Description == "" || card.URL == "" || len(card.URL) > 2048 || in.Interval > 4*3600:
+	case in.MsgType != "textcard" || card.Title == "" || card.Description == "" || card.URL == "" ||
+		len(card.URL) > 2048 || in.Interval > 4*3600:
 		return errcode(r, 40058)
-	case utf8.RuneCountInString(card.Title) > 128 || utf8.RuneCountInString(card.Description) > 512: // the vendor cuts silently
+	case utf8.RuneCountInString(card.Title) > 128 || utf8.RuneCountInString(card.Description) > 512:
+		// the vendor cuts silently
 		return errcode(r, 45002)
 	}
 	var invalid []string
 	for to := range strings.SplitSeq(in.ToUser, "|") {
-		m := Message{To: to, Title: card.Title, Text: card.Description, Link: card.URL, At: now, content: card.Title + card.Description + card.URL}
+		m := Message{
+			To:      to,
+			Title:   card.Title,
+			Text:    card.Description,
+			Link:    card.URL,
+			At:      now,
+			content: card.Title + card.Description + card.URL,
+		}
 		switch _, found := st.member(to); {
 		case !found && !strings.Contains(in.ToUser, "|"):
 			return errcode(r, 81013)
 		case !st.reachable(to):
 			invalid = append(invalid, strings.ToLower(to))
 			continue
-		case in.Check == 1 && st.delivered(to, m.content, now.Add(-time.Duration(max(in.Interval, 1800))*time.Second)) > 0:
+		case in.Check == 1 &&
+			st.delivered(to, m.content, now.Add(-time.Duration(max(in.Interval, 1800))*time.Second)) > 0:
 			m.Dropped = "重复"
 		case st.delivered(to, "", now.Add(-time.Minute)) >= 30 || st.delivered(to, "", now.Add(-time.Hour)) >= 1000:
 			m.Dropped = "太多"

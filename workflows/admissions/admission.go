@@ -110,7 +110,10 @@ func (c admissionCase) publishAndFund(decision procedure.Answer) *procedure.Outc
 	}
 	c.Corrections().StopCatchingUp() // undoAdmission has reversed what an earlier pass did from here on
 	if c.hasExpired(gate.AdmissionExpiresUnpublished) {
-		return &procedure.Outcome{State: procedure.Lapsed, Result: "公布时已经过了事项的结束日期，没有列入清单；仍要开展的，请重新申请"}
+		return &procedure.Outcome{
+			State:  procedure.Lapsed,
+			Result: "公布时已经过了事项的结束日期，没有列入清单；仍要开展的，请重新申请",
+		}
 	}
 
 	c.addToList(decision)
@@ -151,7 +154,8 @@ func (c admissionCase) isOnlyPaymentLeft() bool {
 // formalReview returns the formal review with its supplements (补正). The period of the decision begins when it
 // accepts the application, and has not begun if that answer is taken back.
 func (c admissionCase) formalReview() caserun.ChainLink {
-	review := caserun.Reviewing(admission.FormalReview, admission.Supplement, admission.AcceptanceClock, c.watchSupplement)
+	review := caserun.Reviewing(admission.FormalReview, admission.Supplement, admission.AcceptanceClock,
+		c.watchSupplement)
 	return review.Before(func(c caserun.Case, isTakenBack bool) {
 		if isTakenBack {
 			c.StopClock(c.RunningClock(admission.DecisionClock))
@@ -174,8 +178,9 @@ func startDecisionClock(c caserun.Case) {
 	c.Deadlines().KeepWithinLimit(c.StartClock(admission.DecisionClock, "审批时限", period, admission.Decision.Basis))
 }
 
-// jointReview returns the step in which the departments assess the application. It leaves the last days of the decision's
-// period to the meeting. If it opens later than that, it lasts until the next working day, or in an emergency for that day.
+// jointReview returns the step in which the departments assess the application. It leaves the last days of the
+// decision's period to the meeting. If it opens later than that, it lasts until the next working day, or in an
+// emergency for that day.
 func (c admissionCase) jointReview() caserun.ChainLink {
 	if c.matter.Has(admission.ReviewAwaitsEverybody) {
 		return caserun.One(admission.JointReview)
@@ -200,8 +205,9 @@ func (c admissionCase) hearings() caserun.ChainLink {
 	})
 }
 
-// addToList puts the admitted matter on the district's list as a new version, with a notice, and has it removed again if the case
-// ends early. decision only selects the notice's wording. The activity that stores the event adds the work and its conditions.
+// addToList puts the admitted matter on the district's list as a new version, with a notice, and has it removed again
+// if the case ends early. decision only selects the notice's wording. The activity that stores the event adds the work
+// and its conditions.
 func (c admissionCase) addToList(decision procedure.Answer) {
 	c.EarlyEnd().SetCleanup(removeFromList)
 	c.run.listed = true

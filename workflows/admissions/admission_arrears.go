@@ -12,7 +12,8 @@ import (
 	"gongzhi/workflows/gate"
 )
 
-// Communities do emergency work before its money arrives. So the case stays open until they are paid, however the work ends.
+// Communities do emergency work before its money arrives. So the case stays open until they are paid,
+// however the work ends.
 
 // emergencyLapse is the result of an emergency that was not published in time.
 const emergencyLapse = "紧急事项逾期未补办手续，已失效"
@@ -33,7 +34,8 @@ func (c admissionCase) isInDebt() bool {
 	return c.matter.Fen > 0 && !isSettled && c.isPaidAfterwards()
 }
 
-// lapseEmergency ends an emergency that was not published in time. If money is owed, the case stays open for that alone.
+// lapseEmergency ends an emergency that was not published in time. If money is owed, the case stays
+// open for that alone.
 func (c admissionCase) lapseEmergency() {
 	hasWorked := c.matter.Start.Before(c.Today()) // it lapses at midnight
 	lapse := procedure.Outcome{State: procedure.Lapsed, Result: emergencyLapse}
@@ -60,7 +62,11 @@ func (c admissionCase) fundUnadmittedEmergency() {
 			c.CopyTo(news, admission.CommunityHearing.Seat, "")
 		}
 		c.run.stopped = true
-		for _, seat := range []procedure.Seat{admission.Office(), admission.StreetHearing.Seat, admission.Funding.EscalateTo} {
+		for _, seat := range []procedure.Seat{
+			admission.Office(),
+			admission.StreetHearing.Seat,
+			admission.Funding.EscalateTo,
+		} {
 			c.CopyTo(news, seat, "")
 		}
 	}
@@ -80,8 +86,8 @@ func (c admissionCase) payees() []string {
 	return slices.Concat(c.matter.Communities, c.removedPayees())
 }
 
-// fundingDay returns the day by which the applicant must pay: the matter's first day. An emergency that has begun gets a period
-// instead, which counts from the first request.
+// fundingDay returns the day by which the applicant must pay: the matter's first day. An emergency that has begun gets
+// a period instead, which counts from the first request.
 func (c admissionCase) fundingDay() calendar.Date {
 	if !c.isPaidAfterwards() {
 		return c.matter.Start
@@ -93,8 +99,8 @@ func (c admissionCase) fundingDay() calendar.Date {
 	return c.run.arrearsDue
 }
 
-// wordedForArrears returns the option that words the funding or the handover for work that has begun before it. isRemoved says
-// that the round is about a community that was removed.
+// wordedForArrears returns the option that words the funding or the handover for work that has begun before it.
+// isRemoved says that the round is about a community that was removed.
 func (c admissionCase) wordedForArrears(isRemoved bool) caserun.Option {
 	return caserun.Edited(func(s procedure.Stage) procedure.Stage {
 		switch {
@@ -120,7 +126,8 @@ func (c admissionCase) awaitArrears() {
 	c.endLanes()
 }
 
-// closeFinishedEmergency closes an emergency that was not admitted, or has ended before its execution could begin, once it is paid.
+// closeFinishedEmergency closes an emergency that was not admitted, or has ended before its execution could
+// begin, once it is paid.
 func (c admissionCase) closeFinishedEmergency() (procedure.Outcome, error) {
 	c.EarlyEnd().CleanUp(procedure.Cleanup{List: c.run.listed}, "到期自动退出")
 	c.awaitArrears()
@@ -135,10 +142,14 @@ func (c admissionCase) closeFinishedEmergency() (procedure.Outcome, error) {
 	if c.run.revoked {
 		return c.closeNamingIdle(procedure.Outcome{State: procedure.Revoked, Result: revocation})
 	}
-	return c.closeNamingIdle(procedure.Outcome{State: procedure.Completed, Result: "紧急事项已经结束，手续已经补办，各社区已经确认"})
+	return c.closeNamingIdle(procedure.Outcome{
+		State:  procedure.Completed,
+		Result: "紧急事项已经结束，手续已经补办，各社区已经确认",
+	})
 }
 
-// closeNamingIdle closes the case. Its result names the communities that did nothing, since the applicant may have paid them.
+// closeNamingIdle closes the case. Its result names the communities that did nothing, since the applicant
+// may have paid them.
 func (c admissionCase) closeNamingIdle(end procedure.Outcome) (procedure.Outcome, error) {
 	if len(c.run.idle) > 0 {
 		end.Brief = reasonOf(end)
@@ -147,14 +158,15 @@ func (c admissionCase) closeNamingIdle(end procedure.Outcome) (procedure.Outcome
 	return c.CloseWith(end)
 }
 
-// followEarlyEnd stops the work of an emergency that ends at once. If somebody has ended it, the applicant and the office are
-// told what is still owed.
+// followEarlyEnd stops the work of an emergency that ends at once. If somebody has ended it, the applicant and the
+// office are told what is still owed.
 func (c admissionCase) followEarlyEnd(end procedure.Outcome) {
 	c.orderStop(reasonOf(end))
 	if end.State == procedure.Lapsed || !c.isInDebt() {
 		return
 	}
-	debt := "办件结束时，先行工作的经费还没有结清（每社区 " + c.matter.Total(1) + " 元）。社区已经做了的，请申请单位据实拨付"
+	debt := "办件结束时，先行工作的经费还没有结清（每社区 " + c.matter.Total(1) +
+		" 元）。社区已经做了的，请申请单位据实拨付"
 	c.Order(debt, admission.Funding.Seat, "")
 	c.CopyTo(debt, admission.Office(), "")
 }

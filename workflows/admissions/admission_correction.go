@@ -10,8 +10,8 @@ import (
 	"gongzhi/workflows/gate"
 )
 
-// followCorrection updates what an admission has derived from the corrected values. Tasks and waits that depend on the dates or the
-// amount follow by themselves, once it has returned: see ChangeOf.
+// followCorrection updates what an admission has derived from the corrected values. Tasks and waits that depend on the
+// dates or the amount follow by themselves, once it has returned: see ChangeOf.
 func (c admissionCase) followCorrection(lane caserun.Case, made procedure.Correction) {
 	side := c.onLane(lane)
 	side.followUrgency()
@@ -37,7 +37,8 @@ func (c admissionCase) followCorrection(lane caserun.Case, made procedure.Correc
 	}
 	told := c.run.listed && (changesItem || changes("fen", "reports"))
 	if told {
-		side.CopyTo("这项工作的「"+strings.Join(made.Titles, "」「")+"」已经更正，请按更正后的办理"+days, admission.CommunityHearing.Seat, "")
+		side.CopyTo("这项工作的「"+strings.Join(made.Titles, "」「")+"」已经更正，请按更正后的办理"+days,
+			admission.CommunityHearing.Seat, "")
 	}
 	wasHeard := c.Rounds(admission.CommunityHearing) > 0
 	if wasHeard && changes(admission.AssessedFields...) && side.UsesNewPath(gate.HeardCommunitiesAreTold) {
@@ -75,8 +76,8 @@ func (c admissionCase) correctListedItem() {
 	c.WorkList().Publish(procedure.ListReason("change", c.matter.Title, false), changes)
 }
 
-// undoAdmission takes back the approval and the list item of an earlier pass, so that no community is bound while the case is heard
-// and decided again. In the first pass it does nothing.
+// undoAdmission takes back the approval and the list item of an earlier pass, so that no community is bound while the
+// case is heard and decided again. In the first pass it does nothing.
 func (c admissionCase) undoAdmission() {
 	c.UndoApproval()
 	c.run.lastDayWatch++
@@ -87,13 +88,19 @@ func (c admissionCase) undoAdmission() {
 	}
 }
 
-// askForFunds has the applicant pay: no community takes the matter on before the money has arrived. A corrected start or amount
-// replaces the task.
+// askForFunds has the applicant pay: no community takes the matter on before the money has arrived. A corrected start
+// or amount replaces the task.
 func (c admissionCase) askForFunds() {
 	for again := true; again && !c.IsOver(); {
 		changed := caserun.ChangeOf(c.Case, func() string { return c.matter.Start.String() + c.fundingSubject() })
-		answer := c.Decide(admission.Funding, caserun.DueOn(c.fundingDay()), c.wordedForArrears(false), caserun.About(c.fundingSubject()),
-			caserun.Until(changed), caserun.WithCloseReason(caserun.WhyReplaced))
+		answer := c.Decide(
+			admission.Funding,
+			caserun.DueOn(c.fundingDay()),
+			c.wordedForArrears(false),
+			caserun.About(c.fundingSubject()),
+			caserun.Until(changed),
+			caserun.WithCloseReason(caserun.WhyReplaced),
+		)
 		again = answer == procedure.NoAnswer && changed()
 	}
 }

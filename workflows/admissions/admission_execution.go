@@ -19,10 +19,12 @@ type period struct {
 	lastDue    calendar.Date // of the last period, once it runs: the day on which an ordered report is due
 }
 
-// shortRemainderDays is the longest remainder that joins the period before it, if the joint meeting has chosen the reports.
+// shortRemainderDays is the longest remainder that joins the period before it, if the joint meeting has
+// chosen the reports.
 const shortRemainderDays = 14
 
-// hasReport reports whether the communities are asked for a report in the period. A final report is asked in the last one.
+// hasReport reports whether the communities are asked for a report in the period. A final report is
+// asked in the last one.
 func (p period) hasReport() bool {
 	return p.reports != admission.NoReports && (p.reports != admission.FinalReport || p.last)
 }
@@ -30,7 +32,11 @@ func (p period) hasReport() bool {
 // reportingPeriod returns the nth reporting period. All communities share it, whenever they have started.
 func (c admissionCase) reportingPeriod(n int) period {
 	months := max(int(c.Filing().Figures[admission.ProgressInterval]), 1)
-	p := period{n: n, first: c.matter.Start.AddMonths((n - 1) * months), end: c.matter.Start.AddMonths(n * months).AddDays(-1)}
+	p := period{
+		n:     n,
+		first: c.matter.Start.AddMonths((n - 1) * months),
+		end:   c.matter.Start.AddMonths(n * months).AddDays(-1),
+	}
 	p.reports = c.matter.Reports
 	reach := p.end
 	if p.reports != "" {
@@ -42,7 +48,8 @@ func (c admissionCase) reportingPeriod(n int) period {
 	return p
 }
 
-// firstPeriod returns the number of the first period to report on: the current one, or 1 in histories without separateStarts.
+// firstPeriod returns the number of the first period to report on: the current one, or 1 in histories
+// without separateStarts.
 func (c admissionCase) firstPeriod() int {
 	if !c.run.separateStarts {
 		return 1
@@ -63,23 +70,37 @@ func (c admissionCase) currentPeriod() period {
 func (c admissionCase) awaitStart() {
 	for again := true; again && !c.IsOver(); {
 		moved := caserun.ChangeOf(c.Case, func() calendar.Date { return c.matter.Start })
-		c.Await(procedure.Waiting{What: "start", For: "等待事项开始", Court: procedure.Time, Outside: true, Until: new(c.matter.Start.Start()),
-			Basis: admission.Handover.Basis}, moved)
+		c.Await(procedure.Waiting{
+			What:    "start",
+			For:     "等待事项开始",
+			Court:   procedure.Time,
+			Outside: true,
+			Until:   new(c.matter.Start.Start()),
+			Basis:   admission.Handover.Basis,
+		}, moved)
 		again = moved()
 	}
 }
 
 // executionWait returns the description of the case's wait for the end of the matter's execution.
 func (c admissionCase) executionWait() procedure.Waiting {
-	w := procedure.Waiting{Wait: "execution", What: "execution", For: "执行期届满", Court: procedure.Time, Outside: true, Basis: admission.Execution}
+	w := procedure.Waiting{
+		Wait:    "execution",
+		What:    "execution",
+		For:     "执行期届满",
+		Court:   procedure.Time,
+		Outside: true,
+		Basis:   admission.Execution,
+	}
 	if !c.matter.End.IsZero() { // a long-term matter has no last day: it ends when it is revoked
 		w.Until = new(c.matter.End.End())
 	}
 	return w
 }
 
-// execute runs the execution phase: it collects the progress reports from period n on and examines complaints. On the last day or
-// a revocation it removes the matter from the list and closes the case. It continues as new when the history is long.
+// execute runs the execution phase: it collects the progress reports from period n on and examines complaints. On
+// the last day or a revocation it removes the matter from the list and closes the case. It continues as new when
+// the history is long.
 func (c admissionCase) execute(n int) (procedure.Outcome, error) {
 	run := c.run
 	run.reporting = true
@@ -119,8 +140,9 @@ func (c admissionCase) execute(n int) (procedure.Outcome, error) {
 // revocation is the result of a case whose admission an inquiry has revoked.
 const revocation = "查实加码，撤销准入"
 
-// collectReports runs the reporting periods from the nth on, until the matter ends or is revoked. If the case must continue as new
-// before that, it returns the next period and true. After a correction of the dates it goes on with the period in which today lies.
+// collectReports runs the reporting periods from the nth on, until the matter ends or is revoked. If the case must
+// continue as new before that, it returns the next period and true. After a correction of the dates it goes on with the
+// period in which today lies.
 func (c admissionCase) collectReports(n int) (next int, continues bool) {
 	opened := 0 // the last period in this run: a new run would not know who has reported on it
 	for !c.IsOver() && !c.run.revoked {
@@ -152,7 +174,8 @@ func (c admissionCase) collectReports(n int) (next int, continues bool) {
 
 // mayLastDayMove reports whether the exit must wait for corrections. One of a report moves no day.
 func (c admissionCase) mayLastDayMove() bool {
-	return !c.Corrections().IsCorrectingOnlyOpinions(admission.Progress) || !c.UsesNewPath(gate.ExitPassesCorrectedReport)
+	return !c.Corrections().IsCorrectingOnlyOpinions(admission.Progress) ||
+		!c.UsesNewPath(gate.ExitPassesCorrectedReport)
 }
 
 // isInquiring reports whether a complaint is being examined, even if its task is not open yet.
@@ -166,12 +189,14 @@ func (c admissionCase) hasMoved(p period) bool {
 	return now.first != p.first || now.end != p.end || now.reports != p.reports || now.hasReport() != p.hasReport()
 }
 
-// isCutShort reports whether the period p ends early: the admission is revoked, or a correction that has moved p is complete.
+// isCutShort reports whether the period p ends early: the admission is revoked, or a correction that has
+// moved p is complete.
 func (c admissionCase) isCutShort(p period) bool {
 	return c.run.revoked || (!c.Corrections().IsFollowingChanges() && c.hasMoved(p))
 }
 
-// runPeriod asks each community that has started for its progress report of p. It waits for p's end, unless p is cut short.
+// runPeriod asks each community that has started for its progress report of p. It waits for p's end,
+// unless p is cut short.
 func (c admissionCase) runPeriod(p period) {
 	if p.reports != "" && p.last && p.hasReport() {
 		p.lastDue = c.Deadlines().LastWorkday(c.matter.End) // the case closes before the next one
@@ -197,8 +222,8 @@ func (c admissionCase) joinPeriod(unit string) {
 	c.run.lateReports--
 }
 
-// askForProgress asks a community for its report of the period p, unless it was asked to the end before a correction moved p.
-// It waits for the report only if the joint meeting has chosen nothing: that task closes with its period.
+// askForProgress asks a community for its report of the period p, unless it was asked to the end before a correction
+// moved p. It waits for the report only if the joint meeting has chosen nothing: that task closes with its period.
 func (c admissionCase) askForProgress(unit string, p period) {
 	if c.run.reported[unit] >= p.n || !p.hasReport() || c.isRemoved(unit) {
 		return
@@ -211,14 +236,15 @@ func (c admissionCase) askForProgress(unit string, p period) {
 		c.startReport(unit, p, subject)
 		return
 	}
-	answer := c.Decide(admission.Progress, caserun.ForCommunity(unit), caserun.DueOn(p.end), caserun.About(subject), caserun.Until(func() bool { return c.isCutShort(p) }))
+	answer := c.Decide(admission.Progress, caserun.ForCommunity(unit), caserun.DueOn(p.end), caserun.About(subject),
+		caserun.Until(func() bool { return c.isCutShort(p) }))
 	if answer != procedure.NoAnswer {
 		c.run.reported[unit] = p.n
 	}
 }
 
-// examineComplaints awaits complaints of excess demands (加码) and runs an inquiry on each, until ended is true or an inquiry
-// revokes the admission. It reports whether one did.
+// examineComplaints awaits complaints of excess demands (加码) and runs an inquiry on each, until ended is true or an
+// inquiry revokes the admission. It reports whether one did.
 func (c admissionCase) examineComplaints(ended func() bool) (revoked bool) {
 	for !c.IsOver() && !ended() {
 		if !c.Execution().AwaitComplaint(ended) {

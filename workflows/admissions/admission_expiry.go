@@ -14,16 +14,17 @@ func (c admissionCase) isPastLastDay() bool {
 	return !c.matter.End.IsZero() && c.Today().After(c.matter.End)
 }
 
-// hasExpired reports whether the matter's last day has passed and UsesNewPath(change) is true. An emergency does not expire.
+// hasExpired reports whether the matter's last day has passed and UsesNewPath(change) is true. An
+// emergency does not expire.
 func (c admissionCase) hasExpired(change gate.ID) bool {
 	return c.isPastLastDay() && !c.isPaidAfterwards() && c.UsesNewPath(change)
 }
 
-// watchLastDay starts a lane that ends the case as lapsed if the matter's last day passes before a community confirms its money. It
-// replaces the lane that an earlier call has started.
+// watchLastDay starts a lane that ends the case as lapsed if the matter's last day passes before a community confirms
+// its money. It replaces the lane that an earlier call has started.
 //
-// The lane also sets execution.separateStarts by a version gate. It asks the gate anew on each day with an event, so a case that
-// already waits under the earlier code changes over with its next event, such as a confirmation or a nudge.
+// The lane also sets execution.separateStarts by a version gate. It asks the gate anew on each day with an event, so a
+// case that already waits under the earlier code changes over with its next event, such as a confirmation or a nudge.
 func (c admissionCase) watchLastDay() {
 	c.run.lastDayWatch++
 	watch := c.run.lastDayWatch
@@ -51,8 +52,8 @@ func (c admissionCase) watchLastDay() {
 	})
 }
 
-// endUnexecuted ends the case as lapsed because no community has carried out the matter by its last day. The result says how far
-// the case came. An emergency has been carried out, and goes on.
+// endUnexecuted ends the case as lapsed because no community has carried out the matter by its last day. The result
+// says how far the case came. An emergency has been carried out, and goes on.
 func (c admissionCase) endUnexecuted() {
 	if c.isPaidAfterwards() {
 		return
@@ -71,11 +72,12 @@ func (c admissionCase) endUnexecuted() {
 	}
 }
 
-// lapseWarningDays is how many days an applicant has for a supplement after being warned that the application will lapse.
+// lapseWarningDays is how many days an applicant has for a supplement after being warned that the
+// application will lapse.
 const lapseWarningDays = 7
 
-// watchSupplement starts a lane that ends the case as lapsed if a supplement (补正) is still awaited after the matter's last
-// day, wherever a correction moves that. The lane ends with followScope.
+// watchSupplement starts a lane that ends the case as lapsed if a supplement (补正) is still awaited after the matter's
+// last day, wherever a correction moves that. The lane ends with followScope.
 func (c admissionCase) watchSupplement(lane caserun.Case, hasEnded func() bool) {
 	if !lane.UsesNewPath(gate.AbandonedSupplementLapses) {
 		return
@@ -89,9 +91,9 @@ func (c admissionCase) watchSupplement(lane caserun.Case, hasEnded func() bool) 
 	})
 }
 
-// lapseUnless warns the applicant, and then ends the case, unless isMoot becomes true before. The warning comes tomorrow at
-// the earliest, so a supplement that is requested near or after the last day still gets all its days. An emergency that has begun
-// lapses only at the end of its own period.
+// lapseUnless warns the applicant, and then ends the case, unless isMoot becomes true before. The warning comes
+// tomorrow at the earliest, so a supplement that is requested near or after the last day still gets all its days. An
+// emergency that has begun lapses only at the end of its own period.
 func (c admissionCase) lapseUnless(isMoot func() bool) {
 	if c.matter.End.IsZero() {
 		c.WaitUntil(nil, "等待补正", isMoot)
@@ -111,5 +113,9 @@ func (c admissionCase) lapseUnless(isMoot func() bool) {
 		return
 	}
 	const why = "过了事项的结束日期还没有补正"
-	c.End(procedure.Outcome{State: procedure.Lapsed, Result: why + "；仍要开展的，请重新申请", Brief: why}, procedure.SystemSchedule)
+	c.End(procedure.Outcome{
+		State:  procedure.Lapsed,
+		Result: why + "；仍要开展的，请重新申请",
+		Brief:  why,
+	}, procedure.SystemSchedule)
 }

@@ -11,7 +11,8 @@ import (
 	"gongzhi/workflows/gate"
 )
 
-// Each community confirms its money on a lane of its own. The execution begins with the first confirmation, and the other lanes go on beside it.
+// Each community confirms its money on a lane of its own. The execution begins with the first confirmation, and the
+// other lanes go on beside it.
 
 // execution is the state that the lanes of an admitted matter share.
 type execution struct {
@@ -20,16 +21,18 @@ type execution struct {
 	listed       bool     // it is on the district's list
 	lastDayWatch int      // the number of the lane that watches the last day; an earlier one ends
 
-	ordered       earlyOrder
-	removed       []string           // see followScope
-	idle          []string           // the names of the communities that have answered that they did nothing
-	stopped       bool               // the communities have been told that the emergency has ended early
-	unadmitted    *procedure.Outcome // how the emergency ends once it is paid, if it has lapsed or was turned down or given up
-	lastReports   int                // the open rounds of askForLastReport
-	arrearsDue    calendar.Date      // see fundingDay
-	awaitsArrears bool               // the handovers stay open although the execution has ended
+	ordered earlyOrder
+	removed []string // see followScope
+	idle    []string // the names of the communities that have answered that they did nothing
+	stopped bool     // the communities have been told that the emergency has ended early
+	// how the emergency ends once it is paid, if it has lapsed or was turned down or given up
+	unadmitted    *procedure.Outcome
+	lastReports   int           // the open rounds of askForLastReport
+	arrearsDue    calendar.Date // see fundingDay
+	awaitsArrears bool          // the handovers stay open although the execution has ended
 
-	// separateStarts: the communities start one by one, and the last day ends the matter. Without it, as in earlier histories, all must confirm first.
+	// separateStarts: the communities start one by one, and the last day ends the matter. Without it, as in earlier
+	// histories, all must confirm first.
 	separateStarts bool
 	funded         bool
 	askedOn        calendar.Date // when the communities were first asked to confirm
@@ -82,8 +85,9 @@ func (c admissionCase) startHandover(h *caserun.UnitLane) {
 	c.Units().Start(&c.run.lanes, h, func(lane caserun.Case) { c.onLane(lane).runHandover(h) })
 }
 
-// runHandover asks one community to confirm that its money has arrived. While the money is missing, the applicant is asked to pay
-// again. After the confirmation the community counts as executing, and is asked for the current period's report.
+// runHandover asks one community to confirm that its money has arrived. While the money is missing, the
+// applicant is asked to pay again. After the confirmation the community counts as executing, and is asked for
+// the current period's report.
 func (c admissionCase) runHandover(h *caserun.UnitLane) {
 	ended := func() bool { return c.run.ended && !c.run.awaitsArrears }
 	isRemoved := c.isRemoved(h.Unit)
@@ -167,7 +171,8 @@ func (c admissionCase) startText() string {
 	return "经费到位，社区已接收，进入执行"
 }
 
-// fundingSubject returns the funding task's subject: the number of communities and the total to pay, or "" if there is no money.
+// fundingSubject returns the funding task's subject: the number of communities and the total to pay, or "" if
+// there is no money.
 func (c admissionCase) fundingSubject() string {
 	if c.matter.Fen == 0 {
 		return ""
@@ -183,7 +188,8 @@ func (c admissionCase) fundingSubject() string {
 	return subject
 }
 
-// notifyOfUnconfirmed tells the applicant and the admission office which communities, if any, have not confirmed their money.
+// notifyOfUnconfirmed tells the applicant and the admission office which communities, if any, have not
+// confirmed their money.
 func (c admissionCase) notifyOfUnconfirmed() {
 	names := c.unconfirmedCommunities()
 	if len(names) == 0 || !c.UsesNewPath(gate.UnconfirmedCommunitiesAreReported) {
@@ -201,7 +207,8 @@ func (c admissionCase) notifyOfUnconfirmed() {
 	c.CopyTo(why, admission.Office(), "")
 }
 
-// exitOutcome returns the outcome of a matter that ran until its last day. It names the communities that never confirmed.
+// exitOutcome returns the outcome of a matter that ran until its last day. It names the communities
+// that never confirmed.
 func (c admissionCase) exitOutcome() procedure.Outcome {
 	exit := procedure.Outcome{State: procedure.Completed, Result: "到期自动退出"}
 	names := c.unconfirmedCommunities()

@@ -10,13 +10,14 @@ import (
 	"gongzhi/workflows/gate"
 )
 
-// A report that the joint meeting has ordered is taken until the case closes. It has a lane of its own, so that a late one
-// holds up neither the next period, nor the end, nor a new run.
+// A report that the joint meeting has ordered is taken until the case closes. It has a lane of its own, so that a late
+// one holds up neither the next period, nor the end, nor a new run.
 
 // finalReportDays is how many days before its due day the final report is asked for.
 const finalReportDays = 7
 
-// awaitFinalReport waits until the final report of the last period p is to be asked for. It returns false if p is cut short.
+// awaitFinalReport waits until the final report of the last period p is to be asked for. It returns false
+// if p is cut short.
 func (c admissionCase) awaitFinalReport(p period) bool {
 	opens := p.lastDue.AddDays(-finalReportDays)
 	if !opens.After(c.Today()) || !c.UsesNewPath(gate.FinalReportOpensNearEnd) {
@@ -30,8 +31,15 @@ func (c admissionCase) startReport(unit string, p period, subject string) {
 	lane := &caserun.UnitLane{Unit: unit}
 	moot := func() bool { return c.run.ended || (!c.Corrections().IsFollowingChanges() && c.hasMoved(p)) }
 	c.Units().Start(&c.run.lanes, lane, func(inner caserun.Case) {
-		answer, _ := inner.Units().DecideOn(lane, admission.Progress, caserun.Edited(admission.ChosenProgress), caserun.ForCommunity(unit),
-			inner.Deadlines().DueSoon(cmp.Or(p.lastDue, p.end)), caserun.About(subject), caserun.Until(moot))
+		answer, _ := inner.Units().DecideOn(
+			lane,
+			admission.Progress,
+			caserun.Edited(admission.ChosenProgress),
+			caserun.ForCommunity(unit),
+			inner.Deadlines().DueSoon(cmp.Or(p.lastDue, p.end)),
+			caserun.About(subject),
+			caserun.Until(moot),
+		)
 		lane.Done = true
 		if answer != procedure.NoAnswer {
 			c.run.reported[unit] = max(c.run.reported[unit], p.n)
@@ -44,8 +52,8 @@ func (c admissionCase) wholeWork() string {
 	return fmt.Sprintf("全部工作：%s至%s", c.matter.Start.Long(), c.matter.End.Seen(c.matter.Start.Start()))
 }
 
-// askForLastReport asks a community for one ordered report, if it has confirmed the money of an emergency after the last day.
-// The case waits for it until it is due.
+// askForLastReport asks a community for one ordered report, if it has confirmed the money of an emergency after the
+// last day. The case waits for it until it is due.
 func (c admissionCase) askForLastReport(unit string) {
 	isOrdered := c.matter.Reports != "" && c.matter.Reports != admission.NoReports
 	isAdmitted := c.run.unadmitted == nil && !c.run.revoked
@@ -54,18 +62,26 @@ func (c admissionCase) askForLastReport(unit string) {
 	}
 	c.run.lastReports++
 	if c.isPaidAfterwards() {
-		c.Decide(admission.Progress, caserun.Edited(admission.LastProgress), caserun.ForCommunity(unit), caserun.About(c.wholeWork()),
-			c.Deadlines().DueSoon(c.Today().AddDays(finalReportDays)))
+		c.Decide(
+			admission.Progress,
+			caserun.Edited(admission.LastProgress),
+			caserun.ForCommunity(unit),
+			caserun.About(c.wholeWork()),
+			c.Deadlines().DueSoon(c.Today().AddDays(finalReportDays)),
+		)
 	}
 	c.run.lastReports--
 }
 
-// resumeReport goes on waiting for a report of an earlier run. Its period is not known any more, so every correction of the
-// dates or of the choice closes it.
+// resumeReport goes on waiting for a report of an earlier run. Its period is not known any more, so every correction of
+// the dates or of the choice closes it.
 func (c admissionCase) resumeReport(lane *caserun.UnitLane) {
-	changed := caserun.ChangeOf(c.Case, func() string { return fmt.Sprint(c.matter.Start, c.matter.End, c.matter.Reports) })
+	changed := caserun.ChangeOf(c.Case, func() string {
+		return fmt.Sprint(c.matter.Start, c.matter.End, c.matter.Reports)
+	})
 	c.Units().Start(&c.run.lanes, lane, func(inner caserun.Case) {
-		inner.Units().ResumeOn(lane, caserun.Edited(admission.ChosenProgress), caserun.Until(func() bool { return c.run.ended || changed() }))
+		inner.Units().ResumeOn(lane, caserun.Edited(admission.ChosenProgress),
+			caserun.Until(func() bool { return c.run.ended || changed() }))
 		lane.Done = true
 	})
 }

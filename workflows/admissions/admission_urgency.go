@@ -10,9 +10,9 @@ import (
 	"gongzhi/workflows/gate"
 )
 
-// followUrgency starts an emergency matter before its approval (紧急通道): it orders the communities to start, and starts a clock at
-// whose end the case lapses. Called again, it stops that clock if the matter has been published or is not urgent after all, and
-// tells the communities that a correction has added or removed.
+// followUrgency starts an emergency matter before its approval (紧急通道): it orders the communities to start, and
+// starts a clock at whose end the case lapses. Called again, it stops that clock if the matter has been published or is
+// not urgent after all, and tells the communities that a correction has added or removed.
 func (c admissionCase) followUrgency() {
 	const title = admission.EmergencyClock
 	if c.run.unadmitted != nil {
@@ -37,8 +37,8 @@ type earlyOrder struct {
 	start, end  calendar.Date
 }
 
-// followScope tells the communities of an emergency what a supplement (补正) or the joint meeting has changed. It remembers
-// those that were removed after the work had begun.
+// followScope tells the communities of an emergency what a supplement (补正) or the joint meeting has changed. It
+// remembers those that were removed after the work had begun.
 func (c admissionCase) followScope() {
 	told := c.run.ordered
 	isUnderWay := c.matter.Urgent && !c.run.regularised && c.run.unadmitted == nil
@@ -88,8 +88,8 @@ func (c admissionCase) startOrder() string {
 	return order + "，具体内容见办件。紧急事项先行进入，不用等准入和经费"
 }
 
-// notifyOfUrgency tells each community that must start before the approval, or no longer must, unless it has been told so.
-// With hasNewDays it also tells the others.
+// notifyOfUrgency tells each community that must start before the approval, or no longer must, unless it has been told
+// so. With hasNewDays it also tells the others.
 func (c admissionCase) notifyOfUrgency(hasNewDays bool) {
 	told := c.run.ordered.communities
 	c.run.ordered = earlyOrder{}

@@ -1,4 +1,5 @@
-// Package admissions has the workflows of work admissions (社区工作准入), refusals of work, and revisions of the list of work.
+// Package admissions has the workflows of work admissions (社区工作准入), refusals of work, and revisions of
+// the list of work.
 package admissions
 
 import (

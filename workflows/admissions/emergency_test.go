@@ -27,37 +27,85 @@ func emergencyScripts() []wt.Script {
 	}
 	supplement := wt.Says("2026-09-07 10:00", "formal-review", procedure.Supplement, wt.Office)
 	elsewhere := wt.SetFacts(emergency("2026-09-09").Facts, map[string]any{"communities": []string{"0101", "0103"}})
-	moved := wt.Does("2026-09-07 11:00", "correction", procedure.Command{Action: procedure.ActAnswer, Actor: wt.Clerk, Answer: procedure.Submit,
-		Amended: &procedure.Amended{Facts: elsewhere}})
+	moved := wt.Does("2026-09-07 11:00", "correction", procedure.Command{
+		Action:  procedure.ActAnswer,
+		Actor:   wt.Clerk,
+		Answer:  procedure.Submit,
+		Amended: &procedure.Amended{Facts: elsewhere},
+	})
 	reported := emergency("2026-09-09")
 	reported.Facts = wt.SetFacts(reported.Facts, map[string]any{"reports": admission.FinalReport})
 	return []wt.Script{
-		{Name: "admission-emergency-over", Start: wt.Monday, Filing: emergency("2026-09-09"), State: procedure.Completed, Scenes: admitted()},
-		{Name: "admission-emergency-unpaid", Start: wt.Monday, Filing: emergency("2026-09-16"), State: procedure.Completed, Scenes: admitted()},
-		{Name: "admission-emergency-running", Start: wt.Monday, Filing: emergency("2026-09-24"), Until: "2026-09-26 00:00",
-			State: procedure.Completed, Scenes: admitted()},
-		{Name: "admission-emergency-lapsed", Start: wt.Monday, Filing: emergency("2026-10-30"), State: procedure.Lapsed,
-			Scenes: slices.Concat(admitted()[:4], paid)},
-		{Name: "admission-emergency-supplement", Start: wt.Monday, Filing: emergency("2026-09-09"), State: procedure.Lapsed,
+		{
+			Name:   "admission-emergency-over",
+			Start:  wt.Monday,
+			Filing: emergency("2026-09-09"),
+			State:  procedure.Completed,
+			Scenes: admitted(),
+		},
+		{
+			Name:   "admission-emergency-unpaid",
+			Start:  wt.Monday,
+			Filing: emergency("2026-09-16"),
+			State:  procedure.Completed,
+			Scenes: admitted(),
+		},
+		{
+			Name:   "admission-emergency-running",
+			Start:  wt.Monday,
+			Filing: emergency("2026-09-24"),
+			Until:  "2026-09-26 00:00",
+			State:  procedure.Completed,
+			Scenes: admitted(),
+		},
+		{
+			Name:   "admission-emergency-lapsed",
+			Start:  wt.Monday,
+			Filing: emergency("2026-10-30"),
+			State:  procedure.Lapsed,
+			Scenes: slices.Concat(admitted()[:4], paid),
+		},
+		{
+			Name:   "admission-emergency-supplement",
+			Start:  wt.Monday,
+			Filing: emergency("2026-09-09"),
+			State:  procedure.Lapsed,
 			Scenes: slices.Concat([]wt.Scene{
 				supplement,
 				wt.Says("2026-09-18 10:00", "correction", procedure.Submit, wt.Clerk),
 				wt.Says("2026-09-18 11:00", "formal-review", procedure.Accept, wt.Office),
-			}, paid)},
-		{Name: "admission-emergency-refused", Start: wt.Monday, Filing: emergency("2026-09-16"), State: procedure.Refused,
+			}, paid),
+		},
+		{
+			Name:   "admission-emergency-refused",
+			Start:  wt.Monday,
+			Filing: emergency("2026-09-16"),
+			State:  procedure.Refused,
 			Scenes: slices.Concat([]wt.Scene{
 				supplement,
 				moved,
 				wt.Says("2026-09-08 10:00", "formal-review", procedure.Refuse, wt.Office),
-			}, paid, []wt.Scene{wt.Says("2026-09-23 11:00", "handover", admission.NotBegun, wt.Director("0103"))})},
-		{Name: "admission-emergency-reported", Start: wt.Monday, Filing: reported, Until: "2026-10-10 00:00", State: procedure.Completed,
-			Scenes: admitted()},
-		{Name: "admission-emergency-withdrawn", Start: wt.Monday, Filing: emergency("2026-09-09"), State: procedure.Withdrawn,
+			}, paid, []wt.Scene{wt.Says("2026-09-23 11:00", "handover", admission.NotBegun, wt.Director("0103"))}),
+		},
+		{
+			Name:   "admission-emergency-reported",
+			Start:  wt.Monday,
+			Filing: reported,
+			Until:  "2026-10-10 00:00",
+			State:  procedure.Completed,
+			Scenes: admitted(),
+		},
+		{
+			Name:   "admission-emergency-withdrawn",
+			Start:  wt.Monday,
+			Filing: emergency("2026-09-09"),
+			State:  procedure.Withdrawn,
 			Scenes: []wt.Scene{
 				supplement,
 				moved,
 				wt.Does("2026-09-07 15:00", "", wt.Withdrawing(wt.Clerk)),
-			}},
+			},
+		},
 	}
 }
 

@@ -77,7 +77,8 @@ func TestExecution_EndsByItself(t *testing.T) {
 	o := c.Play(Admission, two(unchanged))
 
 	require.Equal(t, procedure.Outcome{State: procedure.Completed, Result: "到期自动退出"}, o)
-	require.Equal(t, "第 1 期：2026年10月26日（周一）至11月25日（周三）", c.OpenedAt("progress", "0101")[0].Subject, "printed: with its year")
+	require.Equal(t, "第 1 期：2026年10月26日（周一）至11月25日（周三）", c.OpenedAt("progress", "0101")[0].Subject,
+		"printed: with its year")
 	require.Equal(t, "2026-12-21 00:00", wt.When(c.Events[len(c.Events)-1]))
 	require.Zero(t, listedItems(c))
 	require.Equal(t, 0, len(c.Of(procedure.CaseComplained)))
@@ -142,7 +143,8 @@ func TestExecution_ALongTermMatterLastsUntilItIsRevoked(t *testing.T) {
 	for i, r := range reports {
 		require.Equal(t, i+1, r.Round)
 	}
-	require.Equal(t, fmt.Sprint([]string{"2026-11-25", "2026-12-25"}), fmt.Sprint([]string{reports[0].Day, reports[1].Day}))
+	require.Equal(t, fmt.Sprint([]string{"2026-11-25", "2026-12-25"}),
+		fmt.Sprint([]string{reports[0].Day, reports[1].Day}))
 	require.Equal(t, "2028-11-25", reports[24].Day)
 }
 

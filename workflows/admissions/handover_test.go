@@ -20,7 +20,12 @@ func narrowing() procedure.Command {
 		f.Communities = []string{"0101"}
 		f.End = calendar.Date{Year: 2026, Month: 11, Day: 20}
 	})
-	return procedure.Command{Action: procedure.ActAnswer, Actor: wt.Meeting, Answer: procedure.AgreeIf, Amended: &procedure.Amended{Facts: decided.Facts}}
+	return procedure.Command{
+		Action:  procedure.ActAnswer,
+		Actor:   wt.Meeting,
+		Answer:  procedure.AgreeIf,
+		Amended: &procedure.Amended{Facts: decided.Facts},
+	}
 }
 
 func longTerm(f *admission.Facts) { f.End = calendar.Date{} }
@@ -40,8 +45,11 @@ func TestHandover_ASilentCommunityHoldsUpNobody(t *testing.T) {
 	require.Equal(t, "到期自动退出；石榴巷社区没有确认经费到位，没有执行", o.Brief, "the communities are told this")
 	require.Equal(t, "2 个社区，合计 4,000.00 元", c.OpenedAt("funding", "")[0].Subject)
 	require.Equal(t, []string{
-		"09-18 10:00 community.director", "09-18 10:00 community.director",
-		"10-26 00:00 " + string(procedure.DepartmentClerk), "10-26 00:00 " + string(procedure.AdmissionOffice), "11-02 11:00 supervision",
+		"09-18 10:00 community.director",
+		"09-18 10:00 community.director",
+		"10-26 00:00 " + string(procedure.DepartmentClerk),
+		"10-26 00:00 " + string(procedure.AdmissionOffice),
+		"11-02 11:00 supervision",
 	}, wt.Moments(c.Events, procedure.CaseCopied, func(p procedure.Copied) string { return string(p.To.Role) }))
 	require.Contains(t, wt.All[procedure.Copied](c, procedure.CaseCopied)[2].Why, "石榴巷社区还没有确认")
 	require.Len(t, c.OpenedAt("progress", "0101"), 2)
@@ -114,7 +122,8 @@ func TestHandover_TheLastDayEndsAMatterThatNobodyAccepts(t *testing.T) {
 	}
 }
 
-// A case that waits for all its communities under the earlier code goes on with its first event under this one, such as a nudge.
+// A case that waits for all its communities under the earlier code goes on with its first event under this
+// one, such as a nudge.
 func TestHandover_AWaitingCaseIsFreedByItsNextEvent(t *testing.T) {
 	for name, by := range map[string]procedure.Actor{"applicant": wt.Clerk, "operator": wt.Ops} {
 		t.Run(name, func(t *testing.T) { testNudgeFreesWaitingCase(t, by) })
@@ -125,7 +134,8 @@ func testNudgeFreesWaitingCase(t *testing.T, by procedure.Actor) {
 	c := wt.NewParallel(t)
 	c.RegisterWorkflowWithOptions(Admission, workflow.RegisterOptions{Name: string(admission.Kind)})
 	for day := wt.At("2026-09-17 00:00"); day.Month() < time.November; day = day.AddDate(0, 0, 1) {
-		c.OnGetVersion("separate-starts@"+calendar.DateOf(day).String(), workflow.DefaultVersion, 1).Return(workflow.DefaultVersion).Maybe()
+		c.OnGetVersion("separate-starts@"+calendar.DateOf(day).String(), workflow.DefaultVersion, 1).
+			Return(workflow.DefaultVersion).Maybe()
 	}
 	admit(c)
 	c.Say("2026-10-13 10:00", "handover", wt.Director("0101"), procedure.Received, "")
@@ -164,7 +174,12 @@ func TestDecision_ASendBackOnAnAdvisersTaskIsNoAdmission(t *testing.T) {
 	c.Say("2026-09-07 10:00", "formal-review", wt.Office, procedure.Accept, "")
 	c.Say("2026-09-16 10:00", "joint-review", wt.Member("XW-JW"), procedure.Object, "")
 	c.On("2026-09-17 10:00", "decision", "", wt.Handing(procedure.ActAddBefore, wt.Meeting, wt.Named(wt.Helper)), "")
-	sendBack := procedure.Command{Action: procedure.ActSendBack, Actor: wt.Ops, ReturnTo: "joint-review", Mode: procedure.Rerun}
+	sendBack := procedure.Command{
+		Action:   procedure.ActSendBack,
+		Actor:    wt.Ops,
+		ReturnTo: "joint-review",
+		Mode:     procedure.Rerun,
+	}
 	c.On("2026-09-17 11:00", "decision", wt.Helper.Unit, sendBack, "")
 	c.Order("2026-09-17 12:00", wt.Withdrawing(wt.Clerk), "")
 
@@ -179,7 +194,8 @@ func TestRollover_OpenHandoversGoOn(t *testing.T) {
 	admit(c)
 	c.Say("2026-10-13 10:00", "handover", wt.Director("0101"), procedure.Received, "")
 	c.Say("2026-10-13 11:00", "handover", wt.Director("0103"), procedure.Missing, "")
-	c.On("2026-10-14 10:00", "handover", "0102", wt.Handing(procedure.ActAddBefore, wt.Director("0102"), wt.Named(wt.Helper)), "")
+	c.On("2026-10-14 10:00", "handover", "0102",
+		wt.Handing(procedure.ActAddBefore, wt.Director("0102"), wt.Named(wt.Helper)), "")
 	c.At("2028-10-20 11:00", func() { c.SetContinueAsNewSuggested(true) })
 	filing := rollover(c, two(func(f *admission.Facts) {
 		longTerm(f)
@@ -215,8 +231,13 @@ func TestRollover_AHandoverAnsweredAtTheLastMoment(t *testing.T) {
 		c.SetContinueAsNewSuggested(true)
 		c.FailingAppends = 7    // nothing can be written for some seconds after the period has ended
 		c.FailingCalendars = 12 // and the due day of the next task takes still longer
-		missing := procedure.Command{ID: "missing", Action: procedure.ActAnswer, Task: c.Task("handover", "0102").Task,
-			Actor: wt.Director("0102"), Answer: procedure.Missing}
+		missing := procedure.Command{
+			ID:     "missing",
+			Action: procedure.ActAnswer,
+			Task:   c.Task("handover", "0102").Task,
+			Actor:  wt.Director("0102"),
+			Answer: procedure.Missing,
+		}
 		c.RegisterDelayedCallback(func() { c.Send(missing, c.Must) }, 65*time.Second)
 	})
 	filing := rollover(c, two(unchanged))

@@ -50,8 +50,8 @@ func movedDeadlines(c *wt.Harness, by procedure.Actor) []string {
 	return moved
 }
 
-// A deadline that runs into a year without a published table is provisional; when the table is loaded it is recomputed, and
-// recorded only if its day has moved.
+// A deadline that runs into a year without a published table is provisional; when the table is loaded it is recomputed,
+// and recorded only if its day has moved.
 func TestCalendar_ProvisionalDeadlineIsReckonedAnew(t *testing.T) {
 	t.Parallel()
 	invented := []string{"2027-01-04", "2027-01-05"}
@@ -60,12 +60,33 @@ func TestCalendar_ProvisionalDeadlineIsReckonedAnew(t *testing.T) {
 		off, work []string
 		moved     []string
 	}{
-		"all move": {news: procedure.CalendarNews{Version: "v"}, off: invented, work: []string{"2027-01-09"}, moved: []string{
-			"听取社区意见 2027-01-05 → 2027-01-07", "听取街道意见 2027-01-05 → 2027-01-07", "审批时限 2027-01-19 → 2027-01-20"}},
-		"one moves": {news: procedure.CalendarNews{Version: "v"}, off: []string{"2027-01-08"}, work: nil, moved: []string{"审批时限 2027-01-19 → 2027-01-20"}},
+		"all move": {
+			news: procedure.CalendarNews{Version: "v"},
+			off:  invented,
+			work: []string{"2027-01-09"},
+			moved: []string{
+				"听取社区意见 2027-01-05 → 2027-01-07",
+				"听取街道意见 2027-01-05 → 2027-01-07",
+				"审批时限 2027-01-19 → 2027-01-20",
+			},
+		},
+		"one moves": {
+			news:  procedure.CalendarNews{Version: "v"},
+			off:   []string{"2027-01-08"},
+			work:  nil,
+			moved: []string{"审批时限 2027-01-19 → 2027-01-20"},
+		},
 		"none does": {news: procedure.CalendarNews{Version: "v"}, off: nil, work: nil, moved: nil},
-		"as earlier programs asked": {news: 2027, off: nil, work: nil, moved: []string{
-			"听取社区意见 2027-01-05 → 2027-01-05", "听取街道意见 2027-01-05 → 2027-01-05", "审批时限 2027-01-19 → 2027-01-19"}},
+		"as earlier programs asked": {
+			news: 2027,
+			off:  nil,
+			work: nil,
+			moved: []string{
+				"听取社区意见 2027-01-05 → 2027-01-05",
+				"听取街道意见 2027-01-05 → 2027-01-05",
+				"审批时限 2027-01-19 → 2027-01-19",
+			},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -94,7 +115,9 @@ func TestCalendar_LoadedYearsNeverMoveByThemselves(t *testing.T) {
 		loadYear(c, []string{"2027-01-04"}, nil)
 		c.SignalWorkflow(procedure.CalendarSignal, procedure.CalendarNews{Version: "v"})
 	})
-	c.At("2026-12-30 10:00", func() { c.Send(procedure.Command{Action: procedure.ActTerminate, Actor: wt.Ops}, c.Must) })
+	c.At("2026-12-30 10:00", func() {
+		c.Send(procedure.Command{Action: procedure.ActTerminate, Actor: wt.Ops}, c.Must)
+	})
 	c.Play(Admission, wt.SampleFiling())
 	require.Zero(t, c.Count(procedure.ClockRedated))
 }
@@ -116,10 +139,15 @@ func TestRedate_MendsWhatAWrongTableDid(t *testing.T) {
 	})
 	c.At("2026-12-29 12:00", func() { c.Send(redate, c.Must) })
 	c.At("2026-12-29 13:00", func() { c.Send(redate, c.Refused("redate.same")) })
-	c.At("2026-12-30 10:00", func() { c.Send(procedure.Command{Action: procedure.ActTerminate, Actor: wt.Ops}, c.Must) })
+	c.At("2026-12-30 10:00", func() {
+		c.Send(procedure.Command{Action: procedure.ActTerminate, Actor: wt.Ops}, c.Must)
+	})
 	c.Play(Admission, wt.SampleFiling())
-	require.Equal(t, []string{"听取社区意见 2027-01-08 → 2027-01-05", "听取街道意见 2027-01-08 → 2027-01-05", "审批时限 2027-01-22 → 2027-01-19"},
-		movedDeadlines(c, admin))
+	require.Equal(t, []string{
+		"听取社区意见 2027-01-08 → 2027-01-05",
+		"听取街道意见 2027-01-08 → 2027-01-05",
+		"审批时限 2027-01-22 → 2027-01-19",
+	}, movedDeadlines(c, admin))
 	for _, e := range c.Of(procedure.TaskRedated) {
 		require.Equal(t, "2027-01-05", wt.Payload[procedure.Redated](e).Day, "every open task has the new day")
 	}

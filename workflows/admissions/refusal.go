@@ -10,11 +10,13 @@ import (
 	"gongzhi/workflows/caserun"
 )
 
-// Refusal is the workflow that records a community's refusal of work that was never admitted. The receipt is valid at once;
-// then everyone concerned confirms having read it.
+// Refusal is the workflow that records a community's refusal of work that was never admitted. The receipt is valid at
+// once; then everyone concerned confirms having read it.
 func Refusal(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var facts refusal.Facts
-	describe := func() caserun.Facts { return caserun.Facts{Title: facts.Title, Communities: []string{facts.Community}} }
+	describe := func() caserun.Facts {
+		return caserun.Facts{Title: facts.Title, Communities: []string{facts.Community}}
+	}
 	c, err := caserun.Open(ctx, refusal.Procedure(), filing, &facts, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
@@ -22,7 +24,9 @@ func Refusal(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, 
 	c.Record(procedure.ReceiptIssued, filing.Initiator, procedure.Issued{Receipt: filing.Case, Text: facts.Receipt})
 	notifyDepartment := func(c caserun.Case) {
 		unit := facts.Department
-		c.Decide(refusal.DepartmentKnows, caserun.For(unit), caserun.Until(func() bool { return facts.Department != unit }), caserun.WithCloseReason(caserun.WhyReplaced))
+		c.Decide(refusal.DepartmentKnows, caserun.For(unit), caserun.Until(func() bool {
+			return facts.Department != unit
+		}), caserun.WithCloseReason(caserun.WhyReplaced))
 	}
 	c.OnCorrection(func(c caserun.Case, made procedure.Correction) {
 		if slices.Contains(made.Fields, "department") {

@@ -19,7 +19,12 @@ func TestAdmission_OfAStreetThatHasJoined(t *testing.T) {
 	require.Equal(t, procedure.Completed, c.Play(Admission, wt.SampleFiling()).State)
 	lists := wt.All[procedure.Published](c, procedure.ListPublished)
 	notices := wt.All[procedure.Posted](c, procedure.NoticePosted)
-	require.Equal(t, []string{"LH", "LH", "LH", "LH"}, []string{lists[0].District, lists[1].District, notices[0].District, notices[1].District})
+	require.Equal(t, []string{"LH", "LH", "LH", "LH"}, []string{
+		lists[0].District,
+		lists[1].District,
+		notices[0].District,
+		notices[1].District,
+	})
 }
 
 func TestAdmission_AsksMergedCommunitiesOnce(t *testing.T) {
@@ -62,8 +67,12 @@ func TestReseat_AfterARenaming(t *testing.T) {
 	c.At("2026-09-07 09:30", func() {
 		o := wt.All[procedure.Opened](c, procedure.TaskOpened)[0]
 		o.Holder.UnitName = "区社工部"
-		c.Send(procedure.Command{Task: o.Task, Action: procedure.ActReseat, Actor: procedure.SystemEngine, Seats: []procedure.Assignment{{Holder: o.Holder, Vacant: true}}},
-			func(err error) { require.NoError(t, err) })
+		c.Send(procedure.Command{
+			Task:   o.Task,
+			Action: procedure.ActReseat,
+			Actor:  procedure.SystemEngine,
+			Seats:  []procedure.Assignment{{Holder: o.Holder, Vacant: true}},
+		}, func(err error) { require.NoError(t, err) })
 	})
 	c.Say("2026-09-08 10:00", "formal-review", wt.Office, procedure.Refuse, "")
 

@@ -49,23 +49,34 @@ func TestReplay_NoticesChangedSteps(t *testing.T) {
 				change(c, f)
 				return c.Close(procedure.Completed, "新版清单已公布")
 			}
-			err := wt.Replay(filepath.Join("testdata", "histories", "revision.json"), map[procedure.Kind]caserun.Func{revision.Kind: changed})
+			err := wt.Replay(filepath.Join("testdata", "histories", "revision.json"),
+				map[procedure.Kind]caserun.Func{revision.Kind: changed})
 			require.Error(t, err)
 		})
 	}
 }
 
-// Two steps whose answers are the same words make the same activities and timers: only the mark of the step tells them apart.
+// Two steps whose answers are the same words make the same activities and timers: only the mark of the step
+// tells them apart.
 func TestReplay_NoticesLikeStepsInAnotherOrder(t *testing.T) {
 	t.Parallel()
 	changed := func(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
-		c := caserun.NewCase(ctx, admission.Procedure(), filing, caserun.Facts{Title: "换序", Communities: []string{"0101", "0102"}})
-		c.Chain(admissionCase{Case: c, matter: &admission.Facts{}}.formalReview(), caserun.Side(admission.StreetHearing, admission.CommunityHearing),
-			caserun.One(admission.Decision), caserun.One(admission.JointReview))
+		c := caserun.NewCase(ctx, admission.Procedure(), filing, caserun.Facts{
+			Title:       "换序",
+			Communities: []string{"0101", "0102"},
+		})
+		c.Chain(
+			admissionCase{Case: c, matter: &admission.Facts{}}.formalReview(),
+			caserun.Side(admission.StreetHearing, admission.CommunityHearing),
+			caserun.One(admission.Decision),
+			caserun.One(admission.JointReview),
+		)
 		return c.Close(procedure.Completed, "办成")
 	}
 
-	err := wt.Replay(filepath.Join("testdata", "histories", "admission-exit.json"), map[procedure.Kind]caserun.Func{admission.Kind: changed})
+	err := wt.Replay(filepath.Join("testdata", "histories", "admission-exit.json"), map[procedure.Kind]caserun.Func{
+		admission.Kind: changed,
+	})
 
 	require.ErrorContains(t, err, "the history goes on with joint-review#1, the code with decision#1")
 }

@@ -24,11 +24,31 @@ func TestReports_FollowTheChoiceOfTheMeeting(t *testing.T) {
 		end, closed string
 		due         []string
 	}{
-		"no choice":                {reports: "", end: "2026-12-27", closed: "2026-12-28", due: []string{"2026-11-25", "2026-12-25", "2026-12-27"}},
-		"none":                     {reports: admission.NoReports, end: "2026-12-27", closed: "2026-12-28", due: nil},
-		"at the end":               {reports: admission.FinalReport, end: "2026-12-27", closed: "2026-12-28", due: []string{"2026-12-25"}},
-		"a short remainder joins":  {reports: admission.MonthlyReports, end: "2026-12-09", closed: "2026-12-10", due: []string{"2026-12-09"}},
-		"a longer one is a period": {reports: admission.MonthlyReports, end: "2026-12-10", closed: "2026-12-11", due: []string{"2026-11-25", "2026-12-10"}},
+		"no choice": {
+			reports: "",
+			end:     "2026-12-27",
+			closed:  "2026-12-28",
+			due:     []string{"2026-11-25", "2026-12-25", "2026-12-27"},
+		},
+		"none": {reports: admission.NoReports, end: "2026-12-27", closed: "2026-12-28", due: nil},
+		"at the end": {
+			reports: admission.FinalReport,
+			end:     "2026-12-27",
+			closed:  "2026-12-28",
+			due:     []string{"2026-12-25"},
+		},
+		"a short remainder joins": {
+			reports: admission.MonthlyReports,
+			end:     "2026-12-09",
+			closed:  "2026-12-10",
+			due:     []string{"2026-12-09"},
+		},
+		"a longer one is a period": {
+			reports: admission.MonthlyReports,
+			end:     "2026-12-10",
+			closed:  "2026-12-11",
+			due:     []string{"2026-11-25", "2026-12-10"},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := wt.NewParallel(t)

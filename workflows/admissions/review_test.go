@@ -54,7 +54,8 @@ func playReview(c *wt.Harness) {
 	})
 }
 
-// listedItems is what the record says is on the list: one for each change "add" without a "remove". Every version has its notice.
+// listedItems is what the record says is on the list: one for each change "add" without a "remove". Every
+// version has its notice.
 func listedItems(c *wt.Harness) int {
 	n := 0
 	notices := wt.All[procedure.Posted](c, procedure.NoticePosted)
@@ -91,7 +92,8 @@ func TestAdmission_CorrectionStopsTheClockOfAcceptance(t *testing.T) {
 
 	require.Equal(t, procedure.Outcome{State: procedure.Withdrawn, Result: "申请单位放弃补正"}, o)
 	rounds := c.OpenedAt("formal-review", "")
-	require.Equal(t, []string{"2026-09-10", "2026-09-16"}, []string{rounds[0].Day, rounds[1].Day}, "one of three working days was used, two remain")
+	require.Equal(t, []string{"2026-09-10", "2026-09-16"}, []string{rounds[0].Day, rounds[1].Day},
+		"one of three working days was used, two remain")
 	require.Empty(t, c.OpenedAt("correction", "")[0].Day)
 	paused := wt.All[procedure.Clocked](c, procedure.ClockPaused)
 	require.Len(t, paused, 2)
@@ -176,9 +178,26 @@ func TestAdmission_WhatIsWithdrawnAfterApprovalLeavesTheList(t *testing.T) {
 		state        procedure.CaseState
 		published    int
 	}{
-		{name: "withdrawn before publication", moment: "2026-09-10 11:00", cmd: wt.Withdrawing(wt.Clerk), state: procedure.Cancelled},
-		{name: "withdrawn after publication", moment: "2026-09-12 10:00", cmd: wt.Withdrawing(wt.Clerk), state: procedure.Cancelled, published: 2},
-		{name: "terminated", moment: "2026-09-12 10:00", cmd: procedure.Command{Action: procedure.ActTerminate, Actor: wt.Ops}, state: procedure.Terminated, published: 2},
+		{
+			name:   "withdrawn before publication",
+			moment: "2026-09-10 11:00",
+			cmd:    wt.Withdrawing(wt.Clerk),
+			state:  procedure.Cancelled,
+		},
+		{
+			name:      "withdrawn after publication",
+			moment:    "2026-09-12 10:00",
+			cmd:       wt.Withdrawing(wt.Clerk),
+			state:     procedure.Cancelled,
+			published: 2,
+		},
+		{
+			name:      "terminated",
+			moment:    "2026-09-12 10:00",
+			cmd:       procedure.Command{Action: procedure.ActTerminate, Actor: wt.Ops},
+			state:     procedure.Terminated,
+			published: 2,
+		},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			c := wt.NewParallel(t)
@@ -202,7 +221,10 @@ func TestAdmission_WhatIsWithdrawnAfterApprovalLeavesTheList(t *testing.T) {
 func TestAdmission_TheAcceptanceIsTakenBack(t *testing.T) {
 	c := wt.NewParallel(t)
 	c.Say("2026-09-07 10:00", "formal-review", wt.Office, procedure.Accept, "")
-	c.Again("2026-09-07 11:00", "formal-review", "", 0, procedure.Command{Action: procedure.ActTakeBack, Actor: wt.Office}, "")
+	c.Again("2026-09-07 11:00", "formal-review", "", 0, procedure.Command{
+		Action: procedure.ActTakeBack,
+		Actor:  wt.Office,
+	}, "")
 	c.Say("2026-09-07 12:00", "formal-review", wt.Office, procedure.Refuse, "")
 
 	o := c.Play(Admission, wt.SampleFiling())
@@ -243,8 +265,15 @@ func TestAdmission_ACorrectionTakenBackReturnsToItsSender(t *testing.T) {
 	c := wt.NewParallel(t)
 	c.Say("2026-09-07 10:00", "formal-review", wt.Office, procedure.Supplement, "")
 	c.On("2026-09-07 11:00", "correction", "", wt.Handing(procedure.ActTransfer, wt.Clerk, wt.Named(wt.Helper)), "")
-	c.Again("2026-09-07 12:00", "correction", "", 0, procedure.Command{Action: procedure.ActAnswer, Actor: wt.Helper, Answer: procedure.Submit}, "")
-	c.Again("2026-09-07 13:00", "correction", "", 0, procedure.Command{Action: procedure.ActTakeBack, Actor: wt.Helper}, "")
+	c.Again("2026-09-07 12:00", "correction", "", 0, procedure.Command{
+		Action: procedure.ActAnswer,
+		Actor:  wt.Helper,
+		Answer: procedure.Submit,
+	}, "")
+	c.Again("2026-09-07 13:00", "correction", "", 0, procedure.Command{
+		Action: procedure.ActTakeBack,
+		Actor:  wt.Helper,
+	}, "")
 	c.Say("2026-09-07 14:00", "correction", wt.Helper, procedure.Abandon, "")
 
 	require.Equal(t, procedure.Withdrawn, c.Play(Admission, wt.SampleFiling()).State)
@@ -260,8 +289,18 @@ func TestAdmission_ACorrectedApplicationIsWhatItGoesBy(t *testing.T) {
 	require.NoError(t, err)
 	corrected := &procedure.Amended{Title: facts.Title, Facts: raw}
 	c.Say("2026-09-07 10:00", "formal-review", wt.Office, procedure.Supplement, "")
-	c.On("2026-09-07 11:00", "correction", "", procedure.Command{Action: procedure.ActAnswer, Actor: wt.Clerk, Answer: procedure.Submit, Amended: corrected}, "")
-	c.On("2026-09-07 12:00", "formal-review", "", procedure.Command{Action: procedure.ActAnswer, Actor: wt.Office, Answer: procedure.Accept, Amended: corrected}, "form.unexpected")
+	c.On("2026-09-07 11:00", "correction", "", procedure.Command{
+		Action:  procedure.ActAnswer,
+		Actor:   wt.Clerk,
+		Answer:  procedure.Submit,
+		Amended: corrected,
+	}, "")
+	c.On("2026-09-07 12:00", "formal-review", "", procedure.Command{
+		Action:  procedure.ActAnswer,
+		Actor:   wt.Office,
+		Answer:  procedure.Accept,
+		Amended: corrected,
+	}, "form.unexpected")
 	c.Say("2026-09-07 13:00", "formal-review", wt.Office, procedure.Accept, "")
 	c.At("2026-09-08 10:00", func() {
 		for _, u := range wt.Streets {
@@ -281,7 +320,8 @@ func TestAdmission_ACorrectedApplicationIsWhatItGoesBy(t *testing.T) {
 	c.Play(Admission, wt.SampleFiling())
 
 	require.Len(t, c.OpenedAt("community-hearing", ""), 1)
-	require.Equal(t, &procedure.Amends{Version: 2, Title: facts.Title}, wt.All[procedure.Answered](c, procedure.TaskAnswered)[1].Amends)
+	require.Equal(t, &procedure.Amends{Version: 2, Title: facts.Title},
+		wt.All[procedure.Answered](c, procedure.TaskAnswered)[1].Amends)
 	item := wt.All[procedure.Published](c, procedure.ListPublished)[0].Changes[0].Item
 	require.Equal(t, []string{facts.Title, facts.Legal}, []string{item.Title, item.Basis})
 }

@@ -27,8 +27,8 @@ func rollover(c *wt.Harness, f procedure.Filing) procedure.Filing {
 	return filing
 }
 
-// A long execution goes on in a new run between two periods. The record, the rounds, the copies and the commands go on as if
-// nothing had happened.
+// A long execution goes on in a new run between two periods. The record, the rounds, the copies and the commands go on
+// as if nothing had happened.
 func TestRollover_TheExecutionGoesOnInANewRun(t *testing.T) {
 	c := wt.NewParallel(t)
 	admit(c)
@@ -36,13 +36,25 @@ func TestRollover_TheExecutionGoesOnInANewRun(t *testing.T) {
 	c.Say("2026-11-20 10:00", "progress", wt.Director("0101"), procedure.Report, "")
 	var report procedure.Command
 	c.At("2026-11-20 11:00", func() {
-		report = procedure.Command{ID: "report-0102", Action: procedure.ActAnswer, Task: c.Task("progress", "0102").Task,
-			Actor: wt.Director("0102"), Answer: procedure.Report}
+		report = procedure.Command{
+			ID:     "report-0102",
+			Action: procedure.ActAnswer,
+			Task:   c.Task("progress", "0102").Task,
+			Actor:  wt.Director("0102"),
+			Answer: procedure.Report,
+		}
 		c.Send(report, c.Must)
 		c.SetContinueAsNewSuggested(true)
 	})
-	c.Order("2026-11-21 10:00", procedure.Command{Action: procedure.ActCopy, Actor: wt.Clerk, Target: &procedure.Holder{
-		Unit: "XW-DC", UnitName: "区督查室", Role: procedure.Supervision}}, "")
+	c.Order("2026-11-21 10:00", procedure.Command{
+		Action: procedure.ActCopy,
+		Actor:  wt.Clerk,
+		Target: &procedure.Holder{
+			Unit:     "XW-DC",
+			UnitName: "区督查室",
+			Role:     procedure.Supervision,
+		},
+	}, "")
 	filing := rollover(c, two(unchanged))
 
 	require.NotNil(t, filing.Resume)
@@ -56,18 +68,23 @@ func TestRollover_TheExecutionGoesOnInANewRun(t *testing.T) {
 	before := len(c.Events)
 	second.At("2026-11-26 09:00", func() { second.Send(report, second.Must) }) // the relay repeats it across the runs
 	second.Say("2026-12-18 10:00", "progress", wt.Director("0101"), procedure.Report, "")
-	second.Order("2026-12-18 11:00", procedure.Command{Action: procedure.ActWithdraw, Actor: wt.Office}, "case.not_initiator")
+	second.Order("2026-12-18 11:00", procedure.Command{
+		Action: procedure.ActWithdraw,
+		Actor:  wt.Office,
+	}, "case.not_initiator")
 	o := second.Play(Admission, filing)
 
 	require.Equal(t, procedure.Completed, o.State)
 	require.Equal(t, procedure.TaskOpened, wt.FirstOf(second.Events[before:], procedure.TaskOpened).Type)
-	require.Equal(t, 2, wt.Payload[procedure.Opened](wt.FirstOf(second.Events[before:], procedure.TaskOpened)).Round, "rounds go on")
+	require.Equal(t, 2, wt.Payload[procedure.Opened](wt.FirstOf(second.Events[before:], procedure.TaskOpened)).Round,
+		"rounds go on")
 	require.Zero(t, number(second.Events[before:], procedure.CaseStarted), "the case starts once")
 	require.Equal(t, 1, number(second.Events, procedure.CaseClosed))
 	for _, e := range second.Events[before:] {
 		require.NotEqual(t, "report-0102", e.Command, "a command is carried out once, whatever the run")
 	}
-	require.Equal(t, "2026.4", wt.Payload[procedure.Published](wt.FirstOf(second.Events[before:], procedure.ListPublished)).Version)
+	require.Equal(t, "2026.4",
+		wt.Payload[procedure.Published](wt.FirstOf(second.Events[before:], procedure.ListPublished)).Version)
 }
 
 func TestRollover_ANewRunFollowsACorrectedLastDay(t *testing.T) {
@@ -81,9 +98,13 @@ func TestRollover_ANewRunFollowsACorrectedLastDay(t *testing.T) {
 	second.Events, second.ListVersion, second.Sent = c.Events, c.ListVersion, 1000
 	right := two(func(f *admission.Facts) { f.End = wt.Date("2027-01-10") })
 	second.Order("2026-11-27 10:00", procedure.Command{
-		Action: procedure.ActCorrect, Actor: wt.Clerk, Amended: &procedure.Amended{Facts: right.Facts},
+		Action:  procedure.ActCorrect,
+		Actor:   wt.Clerk,
+		Amended: &procedure.Amended{Facts: right.Facts},
 		Correction: &procedure.Correction{
-			CorrectedFields: procedure.CorrectedFields{Fields: []string{"end"}}, Base: math.MaxInt64, FactsBefore: filing.Facts,
+			CorrectedFields: procedure.CorrectedFields{Fields: []string{"end"}},
+			Base:            math.MaxInt64,
+			FactsBefore:     filing.Facts,
 		},
 	}, "")
 	require.Equal(t, procedure.Completed, second.Play(Admission, filing).State)
@@ -94,8 +115,8 @@ func TestRollover_ANewRunFollowsACorrectedLastDay(t *testing.T) {
 	require.Equal(t, "2027-01-10", corrected.Item.ValidUntil)
 }
 
-// What comes while the old run writes its last lines is on record before the new run counts on from them, and a case that was
-// suspended at that moment stays so.
+// What comes while the old run writes its last lines is on record before the new run counts on from them, and a case
+// that was suspended at that moment stays so.
 func TestRollover_WhatComesAtTheLastMoment(t *testing.T) {
 	c := wt.NewParallel(t)
 	admit(c)

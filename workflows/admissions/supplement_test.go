@@ -19,7 +19,10 @@ func TestSupplement_LapsesAWeekAfterTheWarning(t *testing.T) {
 			c.Say(requested, "formal-review", wt.Office, procedure.Supplement, "")
 
 			require.Equal(t, procedure.Lapsed, c.Play(Admission, wt.SampleFiling()).State)
-			require.Equal(t, want, [2]string{wt.When(c.Of(procedure.CaseCopied)[0]), wt.When(c.Events[len(c.Events)-1])})
+			require.Equal(t, want, [2]string{
+				wt.When(c.Of(procedure.CaseCopied)[0]),
+				wt.When(c.Events[len(c.Events)-1]),
+			})
 		})
 	}
 }

@@ -16,19 +16,23 @@ import (
 	wt "gongzhi/workflows/workflowtest"
 )
 
-// However long a case is suspended, nothing is added to its history: nothing has to be taken to a new run. What people still send it, copies above
-// all, is theirs, as at any other time.
+// However long a case is suspended, nothing is added to its history: nothing has to be taken to a new run. What people
+// still send it, copies above all, is theirs, as at any other time.
 func TestSuspend_ALongOneDoesNotGrow(t *testing.T) {
 	for name, x := range map[string]struct {
 		day  string
 		play func(c *wt.Harness)
 	}{
 		"a review": {"2026-09-08", func(c *wt.Harness) { c.Trial(wt.Deciding(wt.StageA)) }},
-		"an execution": {"2026-11-10", func(c *wt.Harness) {
-			admit(c)
-			receive(c)
-			c.Play(Admission, two(func(f *admission.Facts) { f.End = calendar.Date{} })) // it ends when it is revoked
-		}},
+		"an execution": {
+			"2026-11-10",
+			func(c *wt.Harness) {
+				admit(c)
+				receive(c)
+				// it ends when it is revoked
+				c.Play(Admission, two(func(f *admission.Facts) { f.End = calendar.Date{} }))
+			},
+		},
 	} {
 		for _, still := range []bool{true, false} {
 			t.Run(fmt.Sprintf("%s, suspended: %t", name, still), func(t *testing.T) {

@@ -9,8 +9,8 @@ import (
 	"gongzhi/activities"
 )
 
-// The name of the workflow that runs a batch (批量处置), and of the signal that it was started or resumed. Each batch has one
-// workflow.
+// The name of the workflow that runs a batch (批量处置), and of the signal that it was started or resumed. Each batch
+// has one workflow.
 const (
 	BatchWorkflow = "batch"
 	BatchGo       = "go"
@@ -19,12 +19,14 @@ const (
 // maxSlices bounds one run. Progress is in the database, so the next run needs only the batch's id.
 const maxSlices = 50
 
-// Batch is the workflow that calls the activity RunBatch until every case of the batch has a result or the batch is stopped. A
-// BatchGo signal during a call may mean that the batch was resumed since, so it causes another call.
+// Batch is the workflow that calls the activity RunBatch until every case of the batch has a result or the batch is
+// stopped. A BatchGo signal during a call may mean that the batch was resumed since, so it causes another call.
 func Batch(ctx workflow.Context, id string) error {
 	ctx = workflow.WithActivityOptions(ctx, workflow.ActivityOptions{
-		StartToCloseTimeout: activities.BatchLimit, HeartbeatTimeout: activities.BatchHeartbeat, Summary: "批量处置",
-		RetryPolicy: &temporal.RetryPolicy{InitialInterval: time.Second, MaximumInterval: time.Minute},
+		StartToCloseTimeout: activities.BatchLimit,
+		HeartbeatTimeout:    activities.BatchHeartbeat,
+		Summary:             "批量处置",
+		RetryPolicy:         &temporal.RetryPolicy{InitialInterval: time.Second, MaximumInterval: time.Minute},
 	})
 	again := workflow.GetSignalChannel(ctx, BatchGo)
 	var b *activities.Batches

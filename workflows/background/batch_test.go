@@ -72,7 +72,8 @@ func TestBatch_Waits(t *testing.T) {
 	require.Less(t, l.asked[2].Sub(l.asked[1]), time.Hour)
 }
 
-// Somebody stops the batch and resumes it while the last slice runs: the slice has seen the stop, and the batch must still go on.
+// Somebody stops the batch and resumes it while the last slice runs: the slice has seen the stop, and the batch
+// must still go on.
 func TestBatch_ResumedAtTheLastMoment(t *testing.T) {
 	t.Parallel()
 	l := &lot{}
@@ -91,12 +92,14 @@ func TestBatch_ResumedAtTheLastMoment(t *testing.T) {
 // A fault of the database is tried again; nothing is given up.
 func TestBatch_TriedAgain(t *testing.T) {
 	t.Parallel()
-	l := &lot{during: func(n int) error {
-		if n < 5 {
-			return errors.New("no database")
-		}
-		return nil
-	}}
+	l := &lot{
+		during: func(n int) error {
+			if n < 5 {
+				return errors.New("no database")
+			}
+			return nil
+		},
+	}
 	env := carry(t, l)
 	env.ExecuteWorkflow(Batch, "b1")
 	require.NoError(t, env.GetWorkflowError())

@@ -1,4 +1,5 @@
-// Package background holds the workflows that are no cases: housekeeping, messages, the search for stuck work, and batches.
+// Package background holds the workflows that are no cases: housekeeping, messages, the search for stuck
+// work, and batches.
 package background
 
 import (
@@ -15,12 +16,15 @@ import (
 // heartbeat is the heartbeat timeout of scheduled activities. It is short because the next run waits for this one.
 const heartbeat = 15 * time.Second
 
-// Housekeeping is the scheduled maintenance workflow. It resends stored commands, restarts running batches, deletes expired data,
-// reminds streets of ending terms and of their duties under contracts, files scheduled cases, and sends the reminders of votes.
+// Housekeeping is the scheduled maintenance workflow. It resends stored commands, restarts running batches, deletes
+// expired data, reminds streets of ending terms and of their duties under contracts, files scheduled cases, and sends
+// the reminders of votes.
 func Housekeeping(ctx workflow.Context) (activities.Swept, error) {
 	ctx = workflow.WithActivityOptions(ctx, workflow.ActivityOptions{
-		StartToCloseTimeout: 5 * time.Minute, HeartbeatTimeout: heartbeat, Summary: "例行清理",
-		RetryPolicy: &temporal.RetryPolicy{MaximumAttempts: 1}, // the next sweep is the retry
+		StartToCloseTimeout: 5 * time.Minute,
+		HeartbeatTimeout:    heartbeat,
+		Summary:             "例行清理",
+		RetryPolicy:         &temporal.RetryPolicy{MaximumAttempts: 1}, // the next sweep is the retry
 	})
 	var chores *activities.Housekeeping
 	var s activities.Swept

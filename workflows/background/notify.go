@@ -11,7 +11,8 @@ import (
 	"gongzhi/internal/notify"
 )
 
-// The names of the notification workflows (通知). DeliveriesWorkflow is also the workflow id, so only one runs at a time.
+// The names of the notification workflows (通知). DeliveriesWorkflow is also the workflow id, so only
+// one runs at a time.
 const (
 	MessagesWorkflow   = "messages"
 	DeliveriesWorkflow = "deliveries"
@@ -20,12 +21,13 @@ const (
 // maxBatches bounds one run: what is left is for the next one.
 const maxBatches = 100
 
-// Messages is the workflow that creates the deliveries of pending messages and starts Deliveries to send them. Sending is a separate
-// workflow, so that a mail server that does not answer cannot keep messages from the screens. A run with nothing to do costs one
-// local activity.
+// Messages is the workflow that creates the deliveries of pending messages and starts Deliveries to send them. Sending
+// is a separate workflow, so that a mail server that does not answer cannot keep messages from the screens. A run with
+// nothing to do costs one local activity.
 func Messages(ctx workflow.Context) error {
 	local := workflow.WithLocalActivityOptions(ctx, workflow.LocalActivityOptions{
-		ScheduleToCloseTimeout: 30 * time.Second, RetryPolicy: &temporal.RetryPolicy{MaximumAttempts: 1}, // the next run is the retry
+		ScheduleToCloseTimeout: 30 * time.Second,
+		RetryPolicy:            &temporal.RetryPolicy{MaximumAttempts: 1}, // the next run is the retry
 	})
 	var notifier *activities.Notifier
 	var f notify.Fanned
@@ -41,8 +43,10 @@ func Messages(ctx workflow.Context) error {
 		return nil
 	}
 	child := workflow.WithChildOptions(ctx, workflow.ChildWorkflowOptions{
-		WorkflowID: DeliveriesWorkflow, ParentClosePolicy: enumspb.PARENT_CLOSE_POLICY_ABANDON,
-		WorkflowIDReusePolicy: enumspb.WORKFLOW_ID_REUSE_POLICY_ALLOW_DUPLICATE, WorkflowExecutionTimeout: time.Hour,
+		WorkflowID:               DeliveriesWorkflow,
+		ParentClosePolicy:        enumspb.PARENT_CLOSE_POLICY_ABANDON,
+		WorkflowIDReusePolicy:    enumspb.WORKFLOW_ID_REUSE_POLICY_ALLOW_DUPLICATE,
+		WorkflowExecutionTimeout: time.Hour,
 	})
 	err := workflow.ExecuteChildWorkflow(child, DeliveriesWorkflow).GetChildWorkflowExecution().Get(ctx, nil)
 	if temporal.IsWorkflowExecutionAlreadyStartedError(err) {
@@ -54,8 +58,10 @@ func Messages(ctx workflow.Context) error {
 // Deliveries is the workflow that sends the deliveries that are due.
 func Deliveries(ctx workflow.Context) error {
 	ctx = workflow.WithActivityOptions(ctx, workflow.ActivityOptions{
-		StartToCloseTimeout: activities.DeliveryLimit, HeartbeatTimeout: heartbeat, Summary: "发送通知",
-		RetryPolicy: &temporal.RetryPolicy{MaximumAttempts: 1}, // the next run is the retry
+		StartToCloseTimeout: activities.DeliveryLimit,
+		HeartbeatTimeout:    heartbeat,
+		Summary:             "发送通知",
+		RetryPolicy:         &temporal.RetryPolicy{MaximumAttempts: 1}, // the next run is the retry
 	})
 	var notifier *activities.Notifier
 	for range maxBatches {

@@ -63,9 +63,21 @@ func newTown(t *testing.T, down time.Duration) *town {
 	s := storetest.Open(t)
 	w := &town{Store: s, env: env, robot: newRobot(t, env.Now, storetest.Now.Add(down))}
 	ctx := t.Context()
-	require.NoError(t, s.SaveUnit(ctx, record.Unit{Code: "XW-BG", Name: "准入办", Level: procedure.Department, Path: "/XW/XW-BG/"}))
+	require.NoError(t, s.SaveUnit(ctx, record.Unit{
+		Code:  "XW-BG",
+		Name:  "准入办",
+		Level: procedure.Department,
+		Path:  "/XW/XW-BG/",
+	}))
 	require.NoError(t, s.CreateUser(ctx, record.User{ID: "li", Name: "示例-李四"}, "x"))
-	require.NoError(t, s.SavePost(ctx, record.Post{ID: "p", User: "li", Unit: "XW-BG", Role: storetest.Office.Role, RoleName: "准入办", From: "2026-01-01"}))
+	require.NoError(t, s.SavePost(ctx, record.Post{
+		ID:       "p",
+		User:     "li",
+		Unit:     "XW-BG",
+		Role:     storetest.Office.Role,
+		RoleName: "准入办",
+		From:     "2026-01-01",
+	}))
 	c := notify.DefaultQuietHours()
 	c.Channels = []notify.Channel{notify.Webhook}
 	c.URL = w.robot.server.URL + "/"
@@ -83,7 +95,10 @@ func newTown(t *testing.T, down time.Duration) *town {
 	env.RegisterWorkflowWithOptions(Messages, workflow.RegisterOptions{Name: MessagesWorkflow})
 	env.RegisterWorkflowWithOptions(Deliveries, workflow.RegisterOptions{Name: DeliveriesWorkflow})
 	env.RegisterActivity(&activities.Notifier{
-		Outbox: s, Senders: map[notify.Channel]notify.Sender{notify.Webhook: channel.NewWebhook(allowed, env.Now)}, Now: env.Now, Clock: procedure.RealClock,
+		Outbox:  s,
+		Senders: map[notify.Channel]notify.Sender{notify.Webhook: channel.NewWebhook(allowed, env.Now)},
+		Now:     env.Now,
+		Clock:   procedure.RealClock,
 	})
 	return w
 }
@@ -120,8 +135,8 @@ func (w *town) delivery(t *testing.T, c notify.Channel) notify.Delivery {
 	return notify.Delivery{}
 }
 
-// TestMessages_RobotDownForAnHour: a robot that answers 500 for an hour is asked less and less often, and told once when it is back.
-// What is read in the platform does not wait for it.
+// TestMessages_RobotDownForAnHour: a robot that answers 500 for an hour is asked less and less often, and told once
+// when it is back. What is read in the platform does not wait for it.
 func TestMessages_RobotDownForAnHour(t *testing.T) {
 	t.Parallel()
 	w := newTown(t, time.Hour)
@@ -137,8 +152,17 @@ func TestMessages_RobotDownForAnHour(t *testing.T) {
 	for i := 1; i < len(w.robot.asked); i++ {
 		gaps = append(gaps, w.robot.asked[i].Sub(w.robot.asked[i-1]).Round(10*time.Second))
 	}
-	require.Equal(t, []time.Duration{10 * time.Second, 20 * time.Second, 40 * time.Second, 80 * time.Second, 160 * time.Second, 320 * time.Second,
-		640 * time.Second, 1280 * time.Second, 30 * time.Minute}, gaps)
+	require.Equal(t, []time.Duration{
+		10 * time.Second,
+		20 * time.Second,
+		40 * time.Second,
+		80 * time.Second,
+		160 * time.Second,
+		320 * time.Second,
+		640 * time.Second,
+		1280 * time.Second,
+		30 * time.Minute,
+	}, gaps)
 }
 
 // TestMessages_GivenUpAfterADay: then it is on the list of what did not arrive.

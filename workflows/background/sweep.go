@@ -12,8 +12,10 @@ import (
 // Sweep is the scheduled workflow that runs every detector for stuck work once (运行监控).
 func Sweep(ctx workflow.Context) error {
 	ctx = workflow.WithActivityOptions(ctx, workflow.ActivityOptions{
-		StartToCloseTimeout: 5 * time.Minute, HeartbeatTimeout: heartbeat, Summary: "检测卡住的事",
-		RetryPolicy: &temporal.RetryPolicy{MaximumAttempts: 1}, // the next sweep is the retry
+		StartToCloseTimeout: 5 * time.Minute,
+		HeartbeatTimeout:    heartbeat,
+		Summary:             "检测卡住的事",
+		RetryPolicy:         &temporal.RetryPolicy{MaximumAttempts: 1}, // the next sweep is the retry
 	})
 	var watch *activities.Watch
 	return workflow.ExecuteActivity(ctx, watch.SweepIncidents).Get(ctx, nil)

@@ -50,8 +50,10 @@ func newLookout(t *testing.T) *lookout {
 	ctx := t.Context()
 	require.NoError(t, l.SaveUnit(ctx, record.Unit{Code: "XW", Name: "星梧区", Level: procedure.District, Path: "/XW/"}))
 	sweep := &standstill.Sweep{
-		Store: l.Store, Watch: l.env.Now, Logger: slog.New(slog.DiscardHandler),
-		Now: func(context.Context) (time.Time, error) { l.asked++; return l.env.Now(), l.broken },
+		Store:  l.Store,
+		Watch:  l.env.Now,
+		Logger: slog.New(slog.DiscardHandler),
+		Now:    func(context.Context) (time.Time, error) { l.asked++; return l.env.Now(), l.broken },
 		Detectors: []standstill.Detector{
 			eye{standstill.Overdue, func() ([]standstill.Finding, error) { return l.late() }},
 			eye{standstill.Silent, func() ([]standstill.Finding, error) { return l.silent() }},
@@ -114,8 +116,8 @@ func found(text string) func() ([]standstill.Finding, error) {
 	}
 }
 
-// TestSweep_DetectorFails: a detector that fails or panics fails no run. The others look, that it failed is an incident and stands
-// with its run, and what it found before stays; when it looks again, that is over.
+// TestSweep_DetectorFails: a detector that fails or panics fails no run. The others look, that it failed is an incident
+// and stands with its run, and what it found before stays; when it looks again, that is over.
 func TestSweep_DetectorFails(t *testing.T) {
 	t.Parallel()
 	for name, fail := range map[string]func() ([]standstill.Finding, error){
@@ -142,7 +144,8 @@ func TestSweep_DetectorFails(t *testing.T) {
 			require.Equal(t, "「超期未办」的检测未能完成，该类问题暂时看不到新情况。", during[standstill.Sweeping].Sentence.Text)
 			require.Equal(t, standstill.Open, during[standstill.Overdue].State, "nothing new is known of it")
 			require.Equal(t, standstill.Open, during[standstill.Silent].State, "the other has looked")
-			require.Equal(t, standstill.Resolved, l.list(t)[standstill.Sweeping].State, "the control: it is over when it looks again")
+			require.Equal(t, standstill.Resolved, l.list(t)[standstill.Sweeping].State,
+				"the control: it is over when it looks again")
 			require.Empty(t, l.lastRun(t, standstill.Overdue).Error)
 		})
 	}

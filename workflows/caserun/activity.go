@@ -9,8 +9,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// readActivity runs a read as a local activity with a short timeout, and falls back to a regular activity, which operators can see and
-// which retries until the cause is fixed. A failing local activity would be invisible and block the whole workflow.
+// readActivity runs a read as a local activity with a short timeout, and falls back to a regular activity, which
+// operators can see and which retries until the cause is fixed. A failing local activity would be invisible and block
+// the whole workflow.
 func readActivity(ctx workflow.Context, summary string, activity any, result any, args ...any) error {
 	run := func(ctx workflow.Context, result any) error {
 		return executeLocal(ctx, summary, activity, result, args...)
@@ -21,8 +22,10 @@ func readActivity(ctx workflow.Context, summary string, activity any, result any
 // executeLocal runs a local activity with three quick attempts, and falls back to executeRegular if they fail.
 func executeLocal(ctx workflow.Context, summary string, activity any, result any, args ...any) error {
 	local := workflow.WithLocalActivityOptions(ctx, workflow.LocalActivityOptions{
-		StartToCloseTimeout: 2 * time.Second, ScheduleToCloseTimeout: 4 * time.Second, Summary: summary,
-		RetryPolicy: &temporal.RetryPolicy{InitialInterval: 200 * time.Millisecond, MaximumAttempts: 3},
+		StartToCloseTimeout:    2 * time.Second,
+		ScheduleToCloseTimeout: 4 * time.Second,
+		Summary:                summary,
+		RetryPolicy:            &temporal.RetryPolicy{InitialInterval: 200 * time.Millisecond, MaximumAttempts: 3},
 	})
 	err := workflow.ExecuteLocalActivity(local, activity, args...).Get(ctx, result)
 	if err == nil || temporal.IsCanceledError(err) {
@@ -31,10 +34,12 @@ func executeLocal(ctx workflow.Context, summary string, activity any, result any
 	return executeRegular(ctx, 30*time.Second, summary, activity, result, args...)
 }
 
-// writeActivity runs an activity with side effects outside the event log, such as opening a poll. It is a regular activity, which
-// operators can see and which retries until the cause is fixed. A local one could run, be lost with its workflow task, and run
-// again later.
-func writeActivity(ctx workflow.Context, budget time.Duration, summary string, activity any, result any, args ...any) error {
+// writeActivity runs an activity with side effects outside the event log, such as opening a poll. It is a regular
+// activity, which operators can see and which retries until the cause is fixed. A local one could run, be lost with its
+// workflow task, and run again later.
+func writeActivity(
+	ctx workflow.Context, budget time.Duration, summary string, activity any, result any, args ...any,
+) error {
 	run := func(ctx workflow.Context, result any) error {
 		return executeRegular(ctx, budget, summary, activity, result, args...)
 	}
@@ -42,10 +47,13 @@ func writeActivity(ctx workflow.Context, budget time.Duration, summary string, a
 }
 
 // executeRegular runs a regular activity and retries it without limit. budget is the timeout of one attempt.
-func executeRegular(ctx workflow.Context, budget time.Duration, summary string, activity any, result any, args ...any) error {
+func executeRegular(
+	ctx workflow.Context, budget time.Duration, summary string, activity any, result any, args ...any,
+) error {
 	visible := workflow.WithActivityOptions(ctx, workflow.ActivityOptions{
-		StartToCloseTimeout: budget, Summary: summary,
-		RetryPolicy: &temporal.RetryPolicy{InitialInterval: time.Second, MaximumInterval: time.Minute},
+		StartToCloseTimeout: budget,
+		Summary:             summary,
+		RetryPolicy:         &temporal.RetryPolicy{InitialInterval: time.Second, MaximumInterval: time.Minute},
 	})
 	return workflow.ExecuteActivity(visible, activity, args...).Get(ctx, result)
 }

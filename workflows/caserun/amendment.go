@@ -25,13 +25,18 @@ type amendments struct {
 }
 
 func newAmendments() amendments {
-	return amendments{consequences: map[string]func(Case){}, made: map[string]int{}, opening: map[string]bool{},
-		waits: map[string]string{}, parked: map[*Lane]func() bool{}}
+	return amendments{
+		consequences: map[string]func(Case){},
+		made:         map[string]int{},
+		opening:      map[string]bool{},
+		waits:        map[string]string{},
+		parked:       map[*Lane]func() bool{},
+	}
 }
 
-// OnAmendment registers follow to run each time the amendment (变更) that stage decides is made. follow runs on the amendment's own
-// lane, after OnNewFacts's function has applied the new facts. Other lanes continue when follow first waits. The case does not end
-// normally before follow has returned.
+// OnAmendment registers follow to run each time the amendment (变更) that stage decides is made. follow runs on the
+// amendment's own lane, after OnNewFacts's function has applied the new facts. Other lanes continue when follow first
+// waits. The case does not end normally before follow has returned.
 func (c Case) OnAmendment(stage procedure.Stage, follow func(c Case)) {
 	c.consequences[stage.Name] = follow
 }
@@ -68,12 +73,14 @@ func (state *caseState) openNames() []string {
 	return names
 }
 
-// openAmendment applies ActAmend: it records the amendment and starts its stage on a detached lane, without waiting for the
-// answer. It refuses an actor whose unit does not hold the deciding seat.
+// openAmendment applies ActAmend: it records the amendment and starts its stage on a detached lane, without waiting for
+// the answer. It refuses an actor whose unit does not hold the deciding seat.
 func (c Case) openAmendment(cmd procedure.Command) error {
 	stage, _ := c.def.Stage(cmd.Stage)
-	stage.Seat, stage.Fallback = stage.DeciderFor(c.filing.Figures, cmd.Actor.Role), "" // the task is for the post that opens it
-	p, err := c.runPlanActivity(c.ctx, activities.PlanRequest{Seat: stage.Seat, People: true}, stage.Title+"：核对决定人")
+	// the task is for the post that opens it
+	stage.Seat, stage.Fallback = stage.DeciderFor(c.filing.Figures, cmd.Actor.Role), ""
+	p, err := c.runPlanActivity(c.ctx, activities.PlanRequest{Seat: stage.Seat, People: true},
+		stage.Title+"：核对决定人")
 	if err != nil {
 		return err
 	}
@@ -85,19 +92,25 @@ func (c Case) openAmendment(cmd procedure.Command) error {
 	}
 	stage.Segment = cmp.Or(c.segment, stage.Segment) // the case stays where it is on the stage bar
 	c.opening[stage.Name] = true
-	c.emit(c.ctx, procedure.AmendmentOpened, cmd.Actor, cmd.ID, procedure.Amending{Stage: stage.Name, Title: stage.Title})
+	c.emit(c.ctx, procedure.AmendmentOpened, cmd.Actor, cmd.ID, procedure.Amending{
+		Stage: stage.Name,
+		Title: stage.Title,
+	})
 	c.runDetached(func(c Case) { c.runAmendment(stage) })
 	return nil
 }
 
-// runAmendment runs an amendment's stage while the amendment is possible. If it is made, it counts it and calls OnAmendment's function.
+// runAmendment runs an amendment's stage while the amendment is possible. If it is made, it counts it and calls
+// OnAmendment's function.
 func (c Case) runAmendment(stage procedure.Stage) {
 	if c.interpreter != nil {
 		c.interpreter.Amend(c, stage)
 		c.opening[stage.Name] = false
 		return
 	}
-	answer := c.Decide(stage, exactly(stage), Until(func() bool { return c.areOtherLanesIdle() && !stage.Amends.IsPossible(c.state, c.openNames()) }))
+	answer := c.Decide(stage, exactly(stage), Until(func() bool {
+		return c.areOtherLanesIdle() && !stage.Amends.IsPossible(c.state, c.openNames())
+	}))
 	c.opening[stage.Name] = false
 	if o, _ := stage.Option(answer); o.Effect == procedure.Forward {
 		c.made[stage.Name]++
@@ -109,8 +122,9 @@ func (c Case) runAmendment(stage procedure.Stage) {
 	}
 }
 
-// areOtherLanesIdle reports whether all other lanes wait and none, apart from amendments' lanes, is about to wake. runAmendment needs
-// this: a lane between two stages has no open stage, and that must not make an amendment look impossible.
+// areOtherLanesIdle reports whether all other lanes wait and none, apart from amendments' lanes, is about to
+// wake. runAmendment needs this: a lane between two stages has no open stage, and that must not make an
+// amendment look impossible.
 func (c Case) areOtherLanesIdle() bool {
 	own := 0
 	if c.lane.busy {
@@ -130,8 +144,8 @@ func (state *caseState) isAnyLaneWaking(some func(*Lane) bool) bool {
 	return false
 }
 
-// AwaitChanges waits until no correction is pending, and the consequences of amendments and corrections have been carried out. On
-// their own lanes it returns at once.
+// AwaitChanges waits until no correction is pending, and the consequences of amendments and corrections have been
+// carried out. On their own lanes it returns at once.
 func (c Case) AwaitChanges() {
 	if !c.areChangesSettled() && !c.lane.isAmendment {
 		c.WaitUntil(nil, "变更", c.areChangesSettled)

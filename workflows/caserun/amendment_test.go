@@ -15,13 +15,27 @@ import (
 // Named amendments (变更).
 
 var (
-	moveDay = procedure.Stage{Name: "move", Title: "变更日期", Seat: streetSeat,
-		Editing: procedure.Editing{EditsForm: true, Writes: []string{"day"}}, Optional: true, Binding: true,
-		Options: procedure.AmendmentOptions("公布新的日期"),
-		Amends: &procedure.Amendment{During: []string{"a", "pause", "c"}, Closed: "已经表决，不能再改期",
-			Figure: "mover", Deciders: map[int64]procedure.Seat{1: wt.OfficeSeat}}}
-	amendable = procedure.Procedure{Kind: "trial", Name: "试办", Stages: []procedure.Stage{wt.StageA, stageC, rightFirst, moveDay}}
-	mover     = wt.Street(wt.Streets[0])
+	moveDay = procedure.Stage{
+		Name:     "move",
+		Title:    "变更日期",
+		Seat:     streetSeat,
+		Editing:  procedure.Editing{EditsForm: true, Writes: []string{"day"}},
+		Optional: true,
+		Binding:  true,
+		Options:  procedure.AmendmentOptions("公布新的日期"),
+		Amends: &procedure.Amendment{
+			During:   []string{"a", "pause", "c"},
+			Closed:   "已经表决，不能再改期",
+			Figure:   "mover",
+			Deciders: map[int64]procedure.Seat{1: wt.OfficeSeat},
+		},
+	}
+	amendable = procedure.Procedure{
+		Kind:   "trial",
+		Name:   "试办",
+		Stages: []procedure.Stage{wt.StageA, stageC, rightFirst, moveDay},
+	}
+	mover = wt.Street(wt.Streets[0])
 )
 
 func amending(by procedure.Actor) procedure.Command {
@@ -29,7 +43,12 @@ func amending(by procedure.Actor) procedure.Command {
 }
 
 func moving(base int64) procedure.Command {
-	return procedure.Command{Action: procedure.ActAnswer, Answer: procedure.Submit, Actor: mover, Amended: &procedure.Amended{Facts: []byte(`{}`), Base: base}}
+	return procedure.Command{
+		Action:  procedure.ActAnswer,
+		Answer:  procedure.Submit,
+		Actor:   mover,
+		Amended: &procedure.Amended{Facts: []byte(`{}`), Base: base},
+	}
 }
 
 // amendableTrial plays a procedure that has the amendment, in one street.
@@ -60,10 +79,15 @@ func TestAmendment_OnlyItsDeciderOpensItWithinItsWindow(t *testing.T) {
 	c := wt.NewParallel(t)
 	c.Order("2026-09-07 10:00", amending(wt.Office), "amend.not_decider")
 	c.Order("2026-09-07 10:01", amending(wt.Street(wt.Streets[1])), "amend.not_decider")
-	c.Order("2026-09-07 10:02", procedure.Command{Action: procedure.ActAmend, Stage: "a", Actor: wt.Office}, "amend.unknown")
+	c.Order("2026-09-07 10:02", procedure.Command{
+		Action: procedure.ActAmend,
+		Stage:  "a",
+		Actor:  wt.Office,
+	}, "amend.unknown")
 	c.Order("2026-09-07 10:03", amending(mover), "")
 	c.Order("2026-09-07 10:04", amending(mover), "amend.open")
-	c.On("2026-09-07 10:05", "move", "", wt.Handing(procedure.ActAddAfter, mover, wt.Named(wt.Third)), "amend.add_after")
+	c.On("2026-09-07 10:05", "move", "", wt.Handing(procedure.ActAddAfter, mover, wt.Named(wt.Third)),
+		"amend.add_after")
 	c.Say("2026-09-07 10:06", "move", mover, procedure.Abandon, "")
 	c.Say("2026-09-07 11:00", "a", wt.Office, procedure.Agree, "")
 	c.Say("2026-09-07 12:00", "c", wt.Meeting, procedure.Agree, "")
@@ -99,7 +123,12 @@ func TestAmendment_ClosesWithItsWindow(t *testing.T) {
 	var reported []procedure.Event
 	c.At("2026-09-07 12:00", func() {
 		require.Zero(t, c.Count(procedure.TaskClosed))
-		c.Deliver(procedure.Command{Action: procedure.ActAnswer, Task: c.Task("c", "").Task, Actor: wt.Meeting, Answer: procedure.Agree}, func(r *wt.Reply) { reported = r.Events })
+		c.Deliver(procedure.Command{
+			Action: procedure.ActAnswer,
+			Task:   c.Task("c", "").Task,
+			Actor:  wt.Meeting,
+			Answer: procedure.Agree,
+		}, func(r *wt.Reply) { reported = r.Events })
 	})
 	c.Again("2026-09-07 13:00", "move", "", 0, moving(0), "task.closed")
 	c.Say("2026-09-07 14:00", "d", inspector, procedure.Agree, "")
@@ -135,8 +164,10 @@ func TestAmendment_ConsequencesAndWaitingLanes(t *testing.T) {
 		c.Decide(rightFirst)
 	})
 
-	require.Equal(t, []procedure.EventType{procedure.TaskAnswered, procedure.StageLeft, procedure.NoticePosted, procedure.WaitClosed,
-		procedure.StageEntered, procedure.ClockStarted, procedure.TaskOpened}, reported)
+	require.Equal(t, []procedure.EventType{
+		procedure.TaskAnswered, procedure.StageLeft, procedure.NoticePosted, procedure.WaitClosed,
+		procedure.StageEntered, procedure.ClockStarted, procedure.TaskOpened,
+	}, reported)
 	require.Equal(t, procedure.AsOf{Case: "XW-ZR-2026-014", Command: "moved"}, asOf)
 }
 
@@ -185,8 +216,10 @@ func TestConformance_NoticesAnAmendmentWithoutConsequences(t *testing.T) {
 		amendableTrial(c, nil, body)
 		return family.AmendmentFaults(amendable, [][]procedure.Event{c.Events})
 	}
-	require.Equal(t, []string{"in no story does anything follow from the amendment move",
-		"the window of move names pause, which is no stage and no wait of any story"}, play(func(c caserun.Case) { c.Decide(wt.StageA) }))
+	require.Equal(t, []string{
+		"in no story does anything follow from the amendment move",
+		"the window of move names pause, which is no stage and no wait of any story",
+	}, play(func(c caserun.Case) { c.Decide(wt.StageA) }))
 	require.Empty(t, play(func(c caserun.Case) {
 		c.Await(procedure.Waiting{What: "pause", For: "改期"}, func() bool { return c.Amendments(moveDay) > 0 })
 		c.Decide(wt.StageA)

@@ -127,8 +127,8 @@ func (c Case) nextRound(stage procedure.Stage, ask askOptions) *Round {
 	return r
 }
 
-// taskText returns the instruction on h's task: Stage.Does with the reason for a failed previous count, if any. In a stage that an
-// external system answers, a human holder is told to follow up on that system's answer instead.
+// taskText returns the instruction on h's task: Stage.Does with the reason for a failed previous count, if any. In a
+// stage that an external system answers, a human holder is told to follow up on that system's answer instead.
 func (r *Round) taskText(h procedure.Holder) string {
 	if r.stage.System != "" && h.Role != procedure.Service {
 		return "跟进「" + r.stage.System + "」的答复，对方不答复的代为登记"
@@ -216,7 +216,8 @@ func (r *Round) report(a askOptions) {
 	}
 }
 
-// applyOperatorReturn makes Return r's answer if an operator gave it on an added signer's task (前加签), which r.conclude ignores.
+// applyOperatorReturn makes Return r's answer if an operator gave it on an added signer's task (前加签), which
+// r.conclude ignores.
 func (c Case) applyOperatorReturn(r *Round) {
 	i := slices.IndexFunc(r.tasks, func(t *task) bool { return t.state == taskDone && t.answer == procedure.Return })
 	if i >= 0 && r.answer != procedure.Return && c.UsesNewPath(gate.SentBackFromAdviser) {
@@ -226,8 +227,8 @@ func (c Case) applyOperatorReturn(r *Round) {
 	}
 }
 
-// markStep records a step's name in the workflow history, and panics if a replay finds another name. Activities and timers look
-// alike in every step, so reordered steps would otherwise silently get each other's plans and answers.
+// markStep records a step's name in the workflow history, and panics if a replay finds another name. Activities and
+// timers look alike in every step, so reordered steps would otherwise silently get each other's plans and answers.
 func (c Case) markStep(step string) {
 	if c.player.isReplaying() {
 		return
@@ -460,7 +461,8 @@ func (c Case) openTasksInTurn(r *Round) {
 	}
 }
 
-// isCancelled reports whether a take-back, a return in a parallel round, a migration or the condition of Until ends the round.
+// isCancelled reports whether a take-back, a return in a parallel round, a migration or the condition of
+// Until ends the round.
 func (r *Round) isCancelled() bool {
 	return r.undone != nil || r.off || r.replaced || (r.moot != nil && r.moot())
 }
@@ -477,8 +479,9 @@ func (r *Round) isOverdue(now time.Time) bool {
 	return due != nil && !now.Before(*due)
 }
 
-// fireAlarm records a reminder for each open task, if the stage HasReminders. A red card also closes the tasks as unanswered and
-// drops the holders whose turn has not come. If the stage's Silence is Duty the tasks stay open, and an urgent case escalates at once.
+// fireAlarm records a reminder for each open task, if the stage HasReminders. A red card also closes the tasks as
+// unanswered and drops the holders whose turn has not come. If the stage's Silence is Duty the tasks stay open, and an
+// urgent case escalates at once.
 func (c Case) fireAlarm(r *Round, a procedure.Alarm) {
 	if !r.stage.HasReminders() && c.UsesNewPath(gate.NoRemindersOfOptionalStage) {
 		return

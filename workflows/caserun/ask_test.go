@@ -19,11 +19,27 @@ func TestWhatAnAlarmOfAStageDoes(t *testing.T) {
 		want     []string
 		ends     bool
 	}{
-		"a red card for a duty":         {silence: procedure.Duty, rung: procedure.RungRed, want: []string{red}},
-		"a red card in an emergency":    {silence: procedure.Duty, isUrgent: true, rung: procedure.RungRed, want: []string{red, "task.reminded first escalate street"}},
-		"a yellow card in an emergency": {silence: procedure.Duty, isUrgent: true, rung: procedure.RungYellow, want: []string{yellow}},
-		"a red card for silence":        {silence: procedure.Noted, isUrgent: true, rung: procedure.RungRed, want: []string{red, "task.closed first"}, ends: true},
-		"a yellow card before silence":  {silence: procedure.Noted, rung: procedure.RungYellow, want: []string{yellow}},
+		"a red card for a duty": {silence: procedure.Duty, rung: procedure.RungRed, want: []string{red}},
+		"a red card in an emergency": {
+			silence:  procedure.Duty,
+			isUrgent: true,
+			rung:     procedure.RungRed,
+			want:     []string{red, "task.reminded first escalate street"},
+		},
+		"a yellow card in an emergency": {
+			silence:  procedure.Duty,
+			isUrgent: true,
+			rung:     procedure.RungYellow,
+			want:     []string{yellow},
+		},
+		"a red card for silence": {
+			silence:  procedure.Noted,
+			isUrgent: true,
+			rung:     procedure.RungRed,
+			want:     []string{red, "task.closed first"},
+			ends:     true,
+		},
+		"a yellow card before silence": {silence: procedure.Noted, rung: procedure.RungYellow, want: []string{yellow}},
 	} {
 		b := newBench(t, november(3, 0))
 		b.addTask("answered").state = taskDone
@@ -96,12 +112,15 @@ func TestARoundAsksTheDeclaredStageWithItsOwnEdits(t *testing.T) {
 		s.Options[0].Label = "开票"
 		return s
 	}
-	asked := b.declaredStage(procedure.Stage{Name: "count"}, askOptions{edits: []func(procedure.Stage) procedure.Stage{relabel}})
+	asked := b.declaredStage(procedure.Stage{Name: "count"}, askOptions{
+		edits: []func(procedure.Stage) procedure.Stage{relabel},
+	})
 	require.Equal(t, procedure.Stage{Name: "count", Title: "计票", Options: []procedure.Option{{Label: "开票"}}}, asked)
 	require.Equal(t, "送监票", b.def.Stages[0].Options[0].Label)
 	require.Equal(t, "other", b.declaredStage(procedure.Stage{Name: "other"}, askOptions{}).Name)
 	b.interpreter = &Interpreter{}
-	require.Empty(t, b.declaredStage(procedure.Stage{Name: "count"}, askOptions{}).Title, "a definition builds its own stages")
+	require.Empty(t, b.declaredStage(procedure.Stage{Name: "count"}, askOptions{}).Title,
+		"a definition builds its own stages")
 }
 
 func TestAReturnOnAnAdvisersTaskBecomesTheAnswerOfTheRound(t *testing.T) {

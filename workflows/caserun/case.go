@@ -2,8 +2,9 @@
 // lies below them: tasks, clocks, commands, corrections and the journal. It knows no procedure. All I/O goes through
 // activities.
 //
-// The common verbs are the methods of [Case]. The others are grouped in [Links], [Deadlines], [Corrections], [EarlyEnd],
-// [Seats], [Units], [Execution] and [WorkList]. The methods of [Control] are only for the interpreter of definitions.
+// The common verbs are the methods of [Case]. The others are grouped in [Links], [Deadlines], [Corrections],
+// [EarlyEnd], [Seats], [Units], [Execution] and [WorkList]. The methods of [Control] are only for the
+// interpreter of definitions.
 package caserun
 
 import (
@@ -20,9 +21,10 @@ import (
 	"gongzhi/workflows/gate"
 )
 
-// Case is the API that procedures are written with; its methods are the verbs. It is a small value: the calling coroutine's context and the case's
-// shared state. After a withdrawal, a termination or an error every verb does nothing and returns its zero value, so that a procedure needs no error
-// handling and Close reports what happened. Loops must therefore continue only on a positive answer.
+// Case is the API that procedures are written with; its methods are the verbs. It is a small value: the calling
+// coroutine's context and the case's shared state. After a withdrawal, a termination or an error every verb does
+// nothing and returns its zero value, so that a procedure needs no error handling and Close reports what happened.
+// Loops must therefore continue only on a positive answer.
 type Case struct {
 	ctx  workflow.Context
 	lane *Lane
@@ -30,12 +32,14 @@ type Case struct {
 	aborting bool // the cleanup of an early end is running, so verbs work although the case is over
 }
 
-// IsOver reports whether verbs must do nothing: the case has ended or failed, or is going back. It is false during the cleanup.
+// IsOver reports whether verbs must do nothing: the case has ended or failed, or is going back. It is false
+// during the cleanup.
 func (c Case) IsOver() bool {
 	return !c.aborting && (c.caseState.isOver() || c.Corrections().IsGoingBack())
 }
 
-// now returns the case time, or the time of the last step that the lane has taken over from an earlier pass of its section.
+// now returns the case time, or the time of the last step that the lane has taken over from an earlier
+// pass of its section.
 func (c Case) now(ctx workflow.Context) time.Time {
 	if c.Corrections().IsCatchingUp() {
 		return c.lane.past
@@ -43,9 +47,11 @@ func (c Case) now(ctx workflow.Context) time.Time {
 	return c.caseState.now(ctx)
 }
 
-// Open decodes a filing's facts into *matter and opens its case; each later correction overwrites *matter. describe must
-// return the general Facts, such as title and communities, of the current *matter.
-func Open[F any](ctx workflow.Context, def procedure.Procedure, filing procedure.Filing, matter *F, describe func() Facts) (Case, error) {
+// Open decodes a filing's facts into *matter and opens its case; each later correction overwrites *matter. describe
+// must return the general Facts, such as title and communities, of the current *matter.
+func Open[F any](
+	ctx workflow.Context, def procedure.Procedure, filing procedure.Filing, matter *F, describe func() Facts,
+) (Case, error) {
 	read := func(raw json.RawMessage) (Facts, error) {
 		var decoded F
 		err := json.Unmarshal(raw, &decoded)
@@ -65,18 +71,31 @@ func Open[F any](ctx workflow.Context, def procedure.Procedure, filing procedure
 	return c, nil
 }
 
-// NewCase creates the state of a case and registers its update and signal handlers. It emits CaseStarted, or restores the saved
-// state if the case has continued as new.
+// NewCase creates the state of a case and registers its update and signal handlers. It emits CaseStarted, or restores
+// the saved state if the case has continued as new.
 func NewCase(ctx workflow.Context, def procedure.Procedure, filing procedure.Filing, facts Facts) Case {
-	state := &caseState{def: def, filing: filing, facts: facts, clock: filing.Clock, state: procedure.Running, amendments: newAmendments(),
-		rounds: map[string]int{}, tasks: map[string]*task{}, copies: map[string]*sentCopy{}, seen: map[string]procedure.Receipt{}}
+	state := &caseState{
+		def:        def,
+		filing:     filing,
+		facts:      facts,
+		clock:      filing.Clock,
+		state:      procedure.Running,
+		amendments: newAmendments(),
+		rounds:     map[string]int{},
+		tasks:      map[string]*task{},
+		copies:     map[string]*sentCopy{},
+		seen:       map[string]procedure.Receipt{},
+	}
 	if state.clock.Speed == 0 {
 		state.clock = procedure.RealClock()
 	}
-	state.searched = workflow.GetTypedSearchAttributes(ctx).ContainsKey(temporal.NewSearchAttributeKeyKeyword(procedure.SearchUnit))
+	state.searched = workflow.GetTypedSearchAttributes(ctx).ContainsKey(
+		temporal.NewSearchAttributeKeyKeyword(procedure.SearchUnit),
+	)
 	c := Case{ctx: ctx, lane: &Lane{name: "1"}, caseState: state}
 	state.markBusy(c.lane)
-	state.clockSignals = workflow.GetSignalChannel(ctx, procedure.ClockSignal) // before the handler: a waiting command comes at once
+	// before the handler: a waiting command comes at once
+	state.clockSignals = workflow.GetSignalChannel(ctx, procedure.ClockSignal)
 	if state.player = playerOf(ctx); state.player == nil {
 		c.acceptCommands(ctx)
 	} else {
@@ -96,18 +115,20 @@ func NewCase(ctx workflow.Context, def procedure.Procedure, filing procedure.Fil
 		}
 		return c
 	}
-	state.emit(ctx, procedure.CaseStarted, filing.Initiator, filing.Command, procedure.Started{Filing: filing, Title: facts.Title})
+	state.emit(ctx, procedure.CaseStarted, filing.Initiator, filing.Command,
+		procedure.Started{Filing: filing, Title: facts.Title})
 	return c
 }
 
-// acceptCommands registers the Temporal update handler, with its validator, through which users' commands reach the case.
+// acceptCommands registers the Temporal update handler, with its validator, through which users'
+// commands reach the case.
 func (c Case) acceptCommands(ctx workflow.Context) {
 	c.Fail(workflow.SetUpdateHandlerWithOptions(ctx, procedure.ActUpdate, c.handleUpdate,
 		workflow.UpdateHandlerOptions{Validator: c.validateUpdate, Description: "操作"}))
 }
 
-// followClock applies each signal that changes the case time (setClock), until ctx ends. It does not block in Receive, which would take
-// a signal away before the command that arrives with it could see it.
+// followClock applies each signal that changes the case time (setClock), until ctx ends. It does not block in Receive,
+// which would take a signal away before the command that arrives with it could see it.
 func (state *caseState) followClock(ctx workflow.Context) {
 	for workflow.Await(ctx, func() bool { return state.clockSignals.Len() > 0 }) == nil {
 		state.receiveClock()
@@ -119,7 +140,8 @@ func (state *caseState) setClock(clock procedure.Clock) {
 	state.clock, state.jumps = clock, state.jumps+1
 }
 
-// receiveClock applies all pending clock signals without blocking. Update handlers need it: they run before followClock does.
+// receiveClock applies all pending clock signals without blocking. Update handlers need it: they run before
+// followClock does.
 func (state *caseState) receiveClock() {
 	for {
 		var clock procedure.Clock
@@ -130,8 +152,8 @@ func (state *caseState) receiveClock() {
 	}
 }
 
-// Decide runs a stage and returns its answer, or NoAnswer if the case or the round ends without one. It opens tasks for one holder,
-// or for several according to Stage.Sign, and sends reminders and escalations while it waits.
+// Decide runs a stage and returns its answer, or NoAnswer if the case or the round ends without one. It opens tasks for
+// one holder, or for several according to Stage.Sign, and sends reminders and escalations while it waits.
 //
 // Only the stage's name counts: the case asks it as its version of the procedure declares it. Edited changes one round.
 func (c Case) Decide(stage procedure.Stage, opts ...Option) procedure.Answer {
@@ -156,20 +178,23 @@ func (c Case) SetPhase(state procedure.CaseState, text string) {
 	})
 }
 
-// Record adds an event that no other verb emits, such as a count's result or a letter. It does nothing if the case is over.
+// Record adds an event that no other verb emits, such as a count's result or a letter. It does nothing if
+// the case is over.
 func (c Case) Record(kind procedure.EventType, by procedure.Actor, payload any) {
 	if !c.IsOver() {
 		c.emit(c.ctx, kind, by, "", payload)
 	}
 }
 
-// AddRegisterRow emits the event that adds a row to a register (台账). The activity that stores the event fills in the row's values.
+// AddRegisterRow emits the event that adds a row to a register (台账). The activity that stores the event fills in
+// the row's values.
 func (c Case) AddRegisterRow(row procedure.Registered) {
 	key := "entry " + row.Register + "/" + row.State + "/" + row.Set.Unit + "/" + row.Set.Period
 	c.once(key, func() { c.emit(c.ctx, procedure.RegisterEntered, procedure.SystemEngine, "", row) })
 }
 
-// MakeIrrevocable makes the case irrevocable: its initiator can no longer withdraw it, and it does not end with its parent.
+// MakeIrrevocable makes the case irrevocable: its initiator can no longer withdraw it, and it does not
+// end with its parent.
 func (c Case) MakeIrrevocable() {
 	if !c.Corrections().IsGoingBack() {
 		c.irrevocable = true
@@ -177,8 +202,8 @@ func (c Case) MakeIrrevocable() {
 	}
 }
 
-// AllowWithdrawal lets the initiator withdraw an irrevocable case again, until the next MakeIrrevocable. The case still does not
-// end with its parent. So only the check of a command changes, which needs no gate.
+// AllowWithdrawal lets the initiator withdraw an irrevocable case again, until the next MakeIrrevocable. The case still
+// does not end with its parent. So only the check of a command changes, which needs no gate.
 func (c Case) AllowWithdrawal() { c.unsealed = true }
 
 // Approve marks the application as approved: a later withdrawal ends the case in another state (准入后撤销).
@@ -191,11 +216,12 @@ func (c Case) Approve() {
 // UndoApproval takes Approve back, because the application is decided again.
 func (c Case) UndoApproval() { c.approved = false }
 
-// OnNewFacts registers renew, which decodes and applies the new facts whenever the form changes, by a correction (补正) or an amendment.
+// OnNewFacts registers renew, which decodes and applies the new facts whenever the form changes, by a correction
+// (补正) or an amendment.
 func (c Case) OnNewFacts(renew func(json.RawMessage) (Facts, error)) { c.caseState.applyFacts = renew }
 
-// applyForm replaces the case's facts by those of the corrected application in cmd, and returns the Amends for the answer's
-// event. If the facts cannot be decoded, it fails the case and returns nil.
+// applyForm replaces the case's facts by those of the corrected application in cmd, and returns the Amends for the
+// answer's event. If the facts cannot be decoded, it fails the case and returns nil.
 func (state *caseState) applyForm(cmd procedure.Command, at procedure.Stage) *procedure.Amends {
 	a := cmd.Amended
 	facts, err := state.applyFacts(a.Facts)
@@ -214,9 +240,18 @@ func (state *caseState) applyForm(cmd procedure.Command, at procedure.Stage) *pr
 	if a.Part == nil {
 		state.amended = state.seq + 1
 	}
-	filled := a.Filled || ((at.Anew || at.Decides) && state.filing.Definition != "") // such a stage of a definition corrects nothing
-	return &procedure.Amends{Version: state.corrections + 1, Title: a.Title, Filled: filled, Clerical: a.Clerical, KeptFrom: a.KeptFrom, Urgency: a.Urgency,
-		Community: community, Part: a.Part}
+	// such a stage of a definition corrects nothing
+	filled := a.Filled || ((at.Anew || at.Decides) && state.filing.Definition != "")
+	return &procedure.Amends{
+		Version:   state.corrections + 1,
+		Title:     a.Title,
+		Filled:    filled,
+		Clerical:  a.Clerical,
+		KeptFrom:  a.KeptFrom,
+		Urgency:   a.Urgency,
+		Community: community,
+		Part:      a.Part,
+	}
 }
 
 // Fail stores the case's first error, which ends the case. It ignores nil.
@@ -234,7 +269,9 @@ func (c Case) resolvePlan(r activities.PlanRequest, summary string) (activities.
 }
 
 // runPlanActivity completes r with the case's own data, and runs the activity that resolves holders and deadlines.
-func (state *caseState) runPlanActivity(ctx workflow.Context, r activities.PlanRequest, summary string) (p activities.Plan, err error) {
+func (state *caseState) runPlanActivity(
+	ctx workflow.Context, r activities.PlanRequest, summary string,
+) (p activities.Plan, err error) {
 	r.Case = state.filing.Case
 	r.District = state.filing.District
 	r.Initiator = state.filing.Initiator.Unit

@@ -15,47 +15,59 @@ type ChainLink struct {
 
 // One returns a link of a single stage.
 func One(stage procedure.Stage, opts ...Option) ChainLink {
-	return ChainLink{[]procedure.Stage{stage}, func(c Case, again []Option) *Round { return c.runRound(stage, slices.Concat(opts, again)...) }}
+	return ChainLink{
+		[]procedure.Stage{stage},
+		func(c Case, again []Option) *Round { return c.runRound(stage, slices.Concat(opts, again)...) },
+	}
 }
 
-// Side returns a link that runs stages in parallel and waits for all. The first stage that ends in a return or a take-back decides the
-// link. Otherwise the link's answer is that of the last stage listed, so only that stage can stop the chain.
+// Side returns a link that runs stages in parallel and waits for all. The first stage that ends in a return or
+// a take-back decides the link. Otherwise the link's answer is that of the last stage listed, so only that
+// stage can stop the chain.
 func Side(stages ...procedure.Stage) ChainLink {
-	return ChainLink{stages, func(c Case, _ []Option) *Round {
-		rounds := make([]*Round, len(stages))
-		work := make([]func(Case), len(stages))
-		for i, stage := range stages {
-			work[i] = func(c Case) { rounds[i] = c.runRound(stage) }
-		}
-		c.Together(work...)
-		if c.IsOver() {
-			return nil
-		}
-		for _, r := range rounds { // a take-back or a return applies to the whole link
-			if r.undone != nil || r.answer == procedure.Return {
-				return r
+	return ChainLink{
+		stages,
+		func(c Case, _ []Option) *Round {
+			rounds := make([]*Round, len(stages))
+			work := make([]func(Case), len(stages))
+			for i, stage := range stages {
+				work[i] = func(c Case) { rounds[i] = c.runRound(stage) }
 			}
-		}
-		return rounds[len(rounds)-1]
-	}}
+			c.Together(work...)
+			if c.IsOver() {
+				return nil
+			}
+			for _, r := range rounds { // a take-back or a return applies to the whole link
+				if r.undone != nil || r.answer == procedure.Return {
+					return r
+				}
+			}
+			return rounds[len(rounds)-1]
+		},
+	}
 }
 
 // Reviewing returns the link of a review that may ask the applicant for a supplement (补正), any number of times. The
-// named clock is paused meanwhile. The link's answer is the last review's, or Abandon if the applicant gives up. watch is
-// called before each supplement, with a condition that becomes true when that has ended. It must not block.
+// named clock is paused meanwhile. The link's answer is the last review's, or Abandon if the applicant gives up. watch
+// is called before each supplement, with a condition that becomes true when that has ended. It must not block.
 func Reviewing(review, supplement procedure.Stage, clock string, watch func(c Case, hasEnded func() bool)) ChainLink {
-	return ChainLink{[]procedure.Stage{review}, func(c Case, again []Option) *Round {
-		r := c.runRound(review, again...)
-		for r != nil && r.answer == procedure.Supplement {
-			r = c.requestSupplement(r, supplement, clock, watch)
-		}
-		return r
-	}}
+	return ChainLink{
+		[]procedure.Stage{review},
+		func(c Case, again []Option) *Round {
+			r := c.runRound(review, again...)
+			for r != nil && r.answer == procedure.Supplement {
+				r = c.requestSupplement(r, supplement, clock, watch)
+			}
+			return r
+		},
+	}
 }
 
 // requestSupplement pauses a clock while the applicant completes the form, and returns the next review's round, or the
 // supplement's if it is abandoned. Each side can take back its answer until the other has acted.
-func (c Case) requestSupplement(review *Round, supplement procedure.Stage, clock string, watch func(Case, func() bool)) *Round {
+func (c Case) requestSupplement(
+	review *Round, supplement procedure.Stage, clock string, watch func(Case, func() bool),
+) *Round {
 	for again := []Option(nil); ; {
 		c.Deadlines().Pause(clock, "supplement", procedure.Applicant)
 		hasEnded := false
@@ -82,39 +94,50 @@ func (c Case) requestSupplement(review *Round, supplement procedure.Stage, clock
 // Before returns the link with prepare called each time before it runs. isTakenBack is true if it runs because its
 // answer was taken back.
 func (s ChainLink) Before(prepare func(c Case, isTakenBack bool)) ChainLink {
-	return ChainLink{s.stages, func(c Case, again []Option) *Round {
-		prepare(c, len(again) > 0)
-		return s.run(c, again)
-	}}
+	return ChainLink{
+		s.stages,
+		func(c Case, again []Option) *Round {
+			prepare(c, len(again) > 0)
+			return s.run(c, again)
+		},
+	}
 }
 
 // After returns the link with follow called on each of its answers, before the chain goes on.
 func (s ChainLink) After(follow func(c Case, answer procedure.Answer)) ChainLink {
-	return ChainLink{s.stages, func(c Case, again []Option) *Round {
-		r := s.run(c, again)
-		if r != nil {
-			follow(c, r.answer)
-		}
-		return r
-	}}
+	return ChainLink{
+		s.stages,
+		func(c Case, again []Option) *Round {
+			r := s.run(c, again)
+			if r != nil {
+				follow(c, r.answer)
+			}
+			return r
+		},
+	}
 }
 
-// OnlyAfterReturn returns the link for a chain that passes over it the first time. A later link can return the case to it.
+// OnlyAfterReturn returns the link for a chain that passes over it the first time. A later link can
+// return the case to it.
 func (s ChainLink) OnlyAfterReturn() ChainLink {
 	skipped := false
-	return ChainLink{s.stages, func(c Case, again []Option) *Round {
-		if !skipped {
-			skipped = true
-			return &Round{stage: s.stages[0]}
-		}
-		return s.run(c, again)
-	}}
+	return ChainLink{
+		s.stages,
+		func(c Case, again []Option) *Round {
+			if !skipped {
+				skipped = true
+				return &Round{stage: s.stages[0]}
+			}
+			return s.run(c, again)
+		},
+	}
 }
 
-// Chain runs links in sequence, each entry as a new round. An answer may return the case to an earlier link, from which it
-// repeats every link (重走) or comes straight back (直达). An answer may be taken back until the next holder acts (撤回). A form that
-// an answer has changed after a return repeats every link, since their answers were given on another form, unless only clerical
-// fields have changed. Chain returns the answer of the last link, or the first answer that stops it.
+// Chain runs links in sequence, each entry as a new round. An answer may return the case to an earlier link, from which
+// it repeats every link (重走) or comes straight back (直达). An answer may be taken back until the next holder acts
+// (撤回). A form that an answer has changed after a return repeats every link, since their answers were given on
+// another form, unless only clerical fields have changed. Chain returns the answer of the last link, or the first
+// answer that stops it.
 func (c Case) Chain(links ...ChainLink) procedure.Answer {
 	chain, led := c.lane.chain, c.lane.previous // of a chain around this one
 	defer func() { c.lane.chain, c.lane.previous = chain, led }()
@@ -202,7 +225,8 @@ func stageNames(links []ChainLink) []string {
 	return names
 }
 
-// KeepingAnswers returns the option that asks a stage again and keeps the answers of round r, except one that was taken back.
+// KeepingAnswers returns the option that asks a stage again and keeps the answers of round r, except one
+// that was taken back.
 func KeepingAnswers(r *Round) Option {
 	var kept []*task
 	for _, t := range r.tasks {

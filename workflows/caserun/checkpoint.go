@@ -47,15 +47,19 @@ type SavedLineRound struct {
 	Answers []procedure.Answer `json:"answers"`
 }
 
-// CheckpointWhenLong returns at once. When the history is long, the case is idle and canSave is true, the case continues
-// in a new run with the filing that save returns. A run without a journal also does so as soon as isHardToRecover is true.
+// CheckpointWhenLong returns at once. When the history is long, the case is idle and canSave is true, the case
+// continues in a new run with the filing that save returns. A run without a journal also does so as soon as
+// isHardToRecover is true.
 func (c Control) CheckpointWhenLong(isHardToRecover, canSave func() bool, save func() (procedure.Filing, error)) {
 	workflow.Go(c.ctx, func(ctx workflow.Context) {
 		c := Control{c.inCoroutine(ctx, &Lane{})}
 		isDue := func() bool {
-			return c.isHistoryLong() || (isHardToRecover() && !c.player.isPlaying() && ctx.Value(earlierRunKey{}) != nil)
+			return c.isHistoryLong() ||
+				(isHardToRecover() && !c.player.isPlaying() && ctx.Value(earlierRunKey{}) != nil)
 		}
-		isPossible := func() bool { return c.isAtRest() && canSave() && !c.isAnyLaneWaking(func(*Lane) bool { return true }) }
+		isPossible := func() bool {
+			return c.isAtRest() && canSave() && !c.isAnyLaneWaking(func(*Lane) bool { return true })
+		}
 		for workflow.Await(ctx, func() bool { return isDue() && isPossible() }) == nil {
 			if c.journal() == nil && !c.prepareUnjournalledEnd(isPossible) {
 				continue
@@ -78,7 +82,8 @@ func (c Control) Continuation() error {
 	return c.err
 }
 
-// prepareUnjournalledEnd records the events of a run without a journal, awaits its handlers, and reports whether it can save a checkpoint.
+// prepareUnjournalledEnd records the events of a run without a journal, awaits its handlers, and reports whether it can
+// save a checkpoint.
 func (c Control) prepareUnjournalledEnd(canSave func() bool) bool {
 	info := workflow.GetInfo(c.ctx)
 	length := info.GetCurrentHistoryLength()
@@ -104,8 +109,18 @@ func (c Control) isAtRest() bool {
 // Save returns the state of the case for a checkpoint. It calls saveRounds with a function that saves a round, or nil.
 // Only the tasks of those rounds are kept.
 func (c Control) Save(saveRounds func(save func(*Round) *SavedLineRound)) SavedCase {
-	s := SavedCase{Resume: c.saveCommon(), State: c.state, Sealed: c.irrevocable, Approved: c.approved, Amends: c.corrections,
-		Amended: c.amended, AsOf: c.asOf, Early: c.early, Followers: c.followers, Objections: c.objections}
+	s := SavedCase{
+		Resume:     c.saveCommon(),
+		State:      c.state,
+		Sealed:     c.irrevocable,
+		Approved:   c.approved,
+		Amends:     c.corrections,
+		Amended:    c.amended,
+		AsOf:       c.asOf,
+		Early:      c.early,
+		Followers:  c.followers,
+		Objections: c.objections,
+	}
 	clocks := slices.DeleteFunc(slices.Clone(c.clocks), func(clock *Clock) bool { return clock.stopped })
 	kept := map[*Round]bool{}
 	saveRounds(func(r *Round) *SavedLineRound {
@@ -113,7 +128,12 @@ func (c Control) Save(saveRounds func(save func(*Round) *SavedLineRound)) SavedC
 			return nil
 		}
 		kept[r] = true
-		saved := &SavedLineRound{savedRound: r.save(), Seat: r.stage.Seat, Silence: r.stage.Silence, Within: r.stage.Within}
+		saved := &SavedLineRound{
+			savedRound: r.save(),
+			Seat:       r.stage.Seat,
+			Silence:    r.stage.Silence,
+			Within:     r.stage.Within,
+		}
 		for _, o := range r.stage.Options {
 			saved.Answers = append(saved.Answers, o.Answer)
 		}

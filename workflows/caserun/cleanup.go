@@ -6,7 +6,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// SetCleanup sets the compensations that run from here on if the case ends early: 撤销, 终止, 失效, or a cancellation in Temporal.
+// SetCleanup sets the compensations that run from here on if the case ends early: 撤销, 终止, 失效, or a
+// cancellation in Temporal.
 func (c EarlyEnd) SetCleanup(u procedure.Cleanup) {
 	if !c.IsOver() {
 		c.cleanup = u

@@ -87,21 +87,31 @@ func (state *caseState) RunningClock(name string) *Clock {
 }
 
 // AddClock starts a clock with a deadline that is already computed.
-func (c Deadlines) AddClock(name, title string, basis procedure.Basis, d calendar.Deadline, alarms []procedure.Alarm) *Clock {
+func (c Deadlines) AddClock(
+	name, title string, basis procedure.Basis, d calendar.Deadline, alarms []procedure.Alarm,
+) *Clock {
 	clock := &Clock{name: name, title: title, basis: basis, deadline: d, started: d.Anchor, alarms: alarms}
 	c.clocks = append(c.clocks, clock)
-	c.emit(c.ctx, procedure.ClockStarted, procedure.SystemEngine, "", procedure.Clocked{Clock: name, Title: title, Basis: basis, Deadline: d})
+	c.emit(c.ctx, procedure.ClockStarted, procedure.SystemEngine, "", procedure.Clocked{
+		Clock:    name,
+		Title:    title,
+		Basis:    basis,
+		Deadline: d,
+	})
 	return clock
 }
 
-// StartClock starts a named clock of the case (审批时限) that runs for span from now. It returns nil if the case is over.
+// StartClock starts a named clock of the case (审批时限) that runs for span from now. It returns nil if
+// the case is over.
 func (c Case) StartClock(name, title string, span procedure.Span, basis procedure.Basis) *Clock {
 	return c.Deadlines().StartClockFrom(c.now(c.ctx), name, title, span, basis, false)
 }
 
-// StartClockFrom is StartClock for a clock that counts from anchor. If longest is set, span is a legal maximum, so an end on a day off
-// does not move to the next working day.
-func (c Deadlines) StartClockFrom(anchor time.Time, name, title string, span procedure.Span, basis procedure.Basis, longest bool) *Clock {
+// StartClockFrom is StartClock for a clock that counts from anchor. If longest is set, span is a legal maximum, so an
+// end on a day off does not move to the next working day.
+func (c Deadlines) StartClockFrom(
+	anchor time.Time, name, title string, span procedure.Span, basis procedure.Basis, longest bool,
+) *Clock {
 	if c.IsOver() {
 		return nil
 	}
@@ -130,17 +140,20 @@ func (c Deadlines) StartClockFrom(anchor time.Time, name, title string, span pro
 	return clock
 }
 
-// DeadlineFrom computes the end of a period that begins at anchor, by the current working calendar. title labels the activity. An
-// error fails the case, and the result is then zero.
+// DeadlineFrom computes the end of a period that begins at anchor, by the current working calendar. title labels the
+// activity. An error fails the case, and the result is then zero.
 func (c Case) DeadlineFrom(anchor time.Time, title string, period calendar.Period) calendar.Deadline {
-	p, ok := c.resolvePlan(activities.PlanRequest{Reckon: &activities.DeadlineInput{Anchor: anchor, Rule: calendar.Within(period)}}, title)
+	p, ok := c.resolvePlan(activities.PlanRequest{
+		Reckon: &activities.DeadlineInput{Anchor: anchor, Rule: calendar.Within(period)},
+	}, title)
 	if !ok {
 		return calendar.Deadline{}
 	}
 	return *p.Deadline
 }
 
-// Pause pauses the named clock, if it is running. ground is the code of the reason, and wait says on whom the case waits.
+// Pause pauses the named clock, if it is running. ground is the code of the reason, and wait says on
+// whom the case waits.
 func (c Deadlines) Pause(name, ground, wait string) {
 	if clock := c.RunningClock(name); clock != nil && !c.IsOver() {
 		c.pauseClock(c.ctx, clock, ground, wait, procedure.SystemEngine, "")
@@ -148,7 +161,8 @@ func (c Deadlines) Pause(name, ground, wait string) {
 	}
 }
 
-// Resume ends the pause that Pause began; the clock keeps its remaining days. It stays paused if an official has paused it too.
+// Resume ends the pause that Pause began; the clock keeps its remaining days. It stays paused if an official
+// has paused it too.
 func (c Deadlines) Resume(name string) {
 	clock := c.RunningClock(name)
 	if clock == nil || !clock.held || c.IsOver() {
@@ -162,7 +176,8 @@ func (c Deadlines) Resume(name string) {
 	c.Fail(err)
 }
 
-// Extend lengthens the named clock (延期) by the period `by`. If its unit is not the clock's, it counts from the current deadline.
+// Extend lengthens the named clock (延期) by the period `by`. If its unit is not the clock's, it counts from the
+// current deadline.
 func (c Deadlines) Extend(name string, by calendar.Period) {
 	clock := c.RunningClock(name)
 	if clock == nil || c.IsOver() {
@@ -181,11 +196,18 @@ func (c Case) applyDeadline(clock *Clock, p activities.Plan, by procedure.Actor,
 	was := clock.deadline.Day.String()
 	clock.deadline, clock.alarms = *p.Deadline, p.Alarms
 	clock.version++
-	c.emit(c.ctx, procedure.ClockRedated, by, command, procedure.Clocked{Clock: clock.name, Title: clock.title, Basis: clock.basis, Deadline: clock.deadline, Was: was})
+	c.emit(c.ctx, procedure.ClockRedated, by, command, procedure.Clocked{
+		Clock:    clock.name,
+		Title:    clock.title,
+		Basis:    clock.basis,
+		Deadline: clock.deadline,
+		Was:      was,
+	})
 	c.redateTasks(c.ctx, clock, clock.IsPaused())
 }
 
-// StopClock stops a clock because its duty is fulfilled. It does nothing if clock is nil or already stopped, or while the case goes back.
+// StopClock stops a clock because its duty is fulfilled. It does nothing if clock is nil or already stopped, or while
+// the case goes back.
 func (c Case) StopClock(clock *Clock) {
 	if !c.Corrections().IsGoingBack() {
 		c.stopClock(c.ctx, clock)
@@ -198,22 +220,37 @@ func (state *caseState) stopClock(ctx workflow.Context, clock *Clock) {
 	}
 	clock.stopped = true
 	clock.version++
-	state.emit(ctx, procedure.ClockStopped, procedure.SystemEngine, "", procedure.Clocked{Clock: clock.name, Title: clock.title, Basis: clock.basis, Deadline: clock.deadline})
+	state.emit(ctx, procedure.ClockStopped, procedure.SystemEngine, "", procedure.Clocked{
+		Clock:    clock.name,
+		Title:    clock.title,
+		Basis:    clock.basis,
+		Deadline: clock.deadline,
+	})
 }
 
-// pauseClock records clock's pause and clears its tasks' deadlines, unless clock is paused already. The caller then sets clock.held or clock.ordered.
-func (state *caseState) pauseClock(ctx workflow.Context, clock *Clock, ground, wait string, by procedure.Actor, command string) {
+// pauseClock records clock's pause and clears its tasks' deadlines, unless clock is paused already. The caller then
+// sets clock.held or clock.ordered.
+func (state *caseState) pauseClock(
+	ctx workflow.Context, clock *Clock, ground, wait string, by procedure.Actor, command string,
+) {
 	if clock.IsPaused() {
 		return
 	}
 	clock.version++
 	clock.pauses = append(clock.pauses, calendar.Pause{From: state.now(ctx), Ground: procedure.GroundTitle(ground)})
-	state.emit(ctx, procedure.ClockPaused, by, command, procedure.Clocked{Clock: clock.name, Title: clock.title, Basis: clock.basis, Deadline: clock.deadline, Ground: ground, Wait: wait})
+	state.emit(ctx, procedure.ClockPaused, by, command, procedure.Clocked{
+		Clock:    clock.name,
+		Title:    clock.title,
+		Basis:    clock.basis,
+		Deadline: clock.deadline,
+		Ground:   ground,
+		Wait:     wait,
+	})
 	state.redateTasks(ctx, clock, true)
 }
 
-// resumeClock ends a clock's pause, and recomputes and records its deadline, alarms and task dates. It reports whether this call
-// resumed the clock: during the computation another command may have resumed it, or the case may have ended.
+// resumeClock ends a clock's pause, and recomputes and records its deadline, alarms and task dates. It reports whether
+// this call resumed the clock: during the computation another command may have resumed it, or the case may have ended.
 func (c Case) resumeClock(ctx workflow.Context, clock *Clock, by procedure.Actor, command string) (bool, error) {
 	now := c.now(ctx)
 	pauses := slices.Clone(clock.pauses)
@@ -227,12 +264,18 @@ func (c Case) resumeClock(ctx workflow.Context, clock *Clock, by procedure.Actor
 	clock.held, clock.ordered = false, false
 	clock.pauses, clock.deadline, clock.alarms = pauses, *p.Deadline, p.Alarms
 	clock.version++
-	c.emit(ctx, procedure.ClockResumed, by, command, procedure.Clocked{Clock: clock.name, Title: clock.title, Basis: clock.basis, Deadline: clock.deadline})
+	c.emit(ctx, procedure.ClockResumed, by, command, procedure.Clocked{
+		Clock:    clock.name,
+		Title:    clock.title,
+		Basis:    clock.basis,
+		Deadline: clock.deadline,
+	})
 	c.redateTasks(ctx, clock, false)
 	return true, nil
 }
 
-// redateTasks records a new deadline for each open task on clock. If paused is set, it records that the tasks have no deadline.
+// redateTasks records a new deadline for each open task on clock. If paused is set, it records that the tasks
+// have no deadline.
 func (state *caseState) redateTasks(ctx workflow.Context, clock *Clock, paused bool) {
 	for _, t := range state.liveTasks() {
 		if t.round.clock == clock {

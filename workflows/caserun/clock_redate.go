@@ -12,12 +12,14 @@ import (
 
 // This file moves the deadlines of running clocks, after the facts from which they were counted have changed.
 
-// countedFrom returns the description of a deadline that runs from anchor by rule, with the pauses that the clock has had.
+// countedFrom returns the description of a deadline that runs from anchor by rule, with the pauses that
+// the clock has had.
 func (clock *Clock) countedFrom(anchor time.Time, rule calendar.Rule) activities.DeadlineInput {
 	return activities.DeadlineInput{Anchor: anchor, Rule: rule, Pauses: slices.Clone(clock.pauses)}
 }
 
-// planDeadline computes the deadline that in describes for the clock, and reports whether clock still runs. why labels the activity.
+// planDeadline computes the deadline that in describes for the clock, and reports whether clock still runs. why
+// labels the activity.
 func (c Case) planDeadline(clock *Clock, why string, in activities.DeadlineInput) (activities.Plan, bool) {
 	r := clock.reminds
 	r.Reckon = &in
@@ -44,11 +46,16 @@ func (c Deadlines) SetDeadline(clock *Clock, d calendar.Deadline, basis procedur
 	clock.deadline, clock.basis = d, basis
 	clock.version++
 	c.emit(c.ctx, procedure.ClockRedated, procedure.SystemEngine, "", procedure.Clocked{
-		Clock: clock.name, Title: clock.title, Basis: clock.basis, Deadline: d, Was: was})
+		Clock:    clock.name,
+		Title:    clock.title,
+		Basis:    clock.basis,
+		Deadline: d,
+		Was:      was,
+	})
 }
 
-// MoveDueDay gives the open round of the stage s, if there is one, the day that the options of due set with DueOn. A late round
-// whose new period has passed too gets the last day of that, and so stays late.
+// MoveDueDay gives the open round of the stage s, if there is one, the day that the options of due set with DueOn. A
+// late round whose new period has passed too gets the last day of that, and so stays late.
 func (c Deadlines) MoveDueDay(s procedure.Stage, due func() []Option) {
 	tasks := c.liveTasks()
 	i := slices.IndexFunc(tasks, func(t *task) bool { return t.round.stage.Name == s.Name && t.round.clock != nil })
@@ -68,11 +75,15 @@ func (c Deadlines) MoveDueDay(s procedure.Stage, due func() []Option) {
 		return
 	}
 	r.clock.fixed = true
-	c.redateClock(r.clock, "更正", activities.DeadlineInput{Anchor: r.clock.deadline.Anchor, On: a.dueDay, OnWorkday: a.onWorkday})
+	c.redateClock(r.clock, "更正", activities.DeadlineInput{
+		Anchor:    r.clock.deadline.Anchor,
+		On:        a.dueDay,
+		OnWorkday: a.onWorkday,
+	})
 }
 
-// RedateFixedTasks moves each open task with a fixed due day to the day that due returns for its stage, unless that day is zero or
-// has passed. why labels the activity.
+// RedateFixedTasks moves each open task with a fixed due day to the day that due returns for its stage, unless that day
+// is zero or has passed. why labels the activity.
 func (c Deadlines) RedateFixedTasks(why string, due func(stage string) calendar.Date) {
 	for _, t := range c.liveTasks() {
 		clock, day := t.round.clock, due(t.round.stage.Name)
@@ -82,7 +93,8 @@ func (c Deadlines) RedateFixedTasks(why string, due func(stage string) calendar.
 	}
 }
 
-// RedateOnCorrection has the open tasks with a fixed due day moved to the day that due returns, after each correction of a field.
+// RedateOnCorrection has the open tasks with a fixed due day moved to the day that due returns, after each
+// correction of a field.
 func (c Deadlines) RedateOnCorrection(field string, due func(c Case) calendar.Date) {
 	c.OnCorrection(func(c Case, made procedure.Correction) {
 		if slices.Contains(made.Fields, field) {

@@ -30,7 +30,11 @@ func (c Case) planShare(a *askOptions) *Clock {
 		return nil
 	}
 	c.Deadlines().KeepWithinLimit(shared)
-	part := activities.DeadlineInput{Anchor: shared.deadline.Anchor, Rule: shared.deadline.Rule, Pauses: slices.Clone(shared.pauses)}
+	part := activities.DeadlineInput{
+		Anchor: shared.deadline.Anchor,
+		Rule:   shared.deadline.Rule,
+		Pauses: slices.Clone(shared.pauses),
+	}
 	part.Rule.Period.N -= share.Leaves
 	if shared.IsPaused() {
 		part.Pauses[len(part.Pauses)-1].To = new(c.now(c.ctx))

@@ -20,8 +20,8 @@ func postOf(unit string) procedure.Holder {
 	return procedure.Holder{Unit: unit, Role: procedure.CommunityDirector}
 }
 
-// bench is a case with one open task on one clock. It takes its time and its gates from a journal, so it needs no Temporal as
-// long as it neither waits nor calls an activity.
+// bench is a case with one open task on one clock. It takes its time and its gates from a journal, so it needs no
+// Temporal as long as it neither waits nor calls an activity.
 type bench struct {
 	Case
 	t    *testing.T
@@ -48,7 +48,11 @@ func newBench(t *testing.T, now time.Time) *bench {
 func (b *bench) setGates(isNew bool) {
 	changes := map[string]bool{}
 	for _, id := range []gate.ID{
-		gate.LateByAcceptance, gate.InTimeUntilSilenceCounts, gate.SuperiorOfEachCommunity, gate.NoRemindersOfOptionalStage, gate.SentBackFromAdviser,
+		gate.LateByAcceptance,
+		gate.InTimeUntilSilenceCounts,
+		gate.SuperiorOfEachCommunity,
+		gate.NoRemindersOfOptionalStage,
+		gate.SentBackFromAdviser,
 	} {
 		changes[string(id)] = isNew
 	}
@@ -67,7 +71,8 @@ func (b *bench) addTask(id string) *task {
 	return t
 }
 
-// recorded returns the events since the last call, each as its type and those of its task, rung, superior and day that it has.
+// recorded returns the events since the last call, each as its type and those of its task, rung, superior
+// and day that it has.
 func (b *bench) recorded() (out []string) {
 	for _, e := range b.pending {
 		var p struct {
@@ -98,7 +103,12 @@ func TestAPausedClockHasNoDeadlineAndNoAlarm(t *testing.T) {
 		"paused by an official": {func(clock *Clock) { clock.ordered = true }, false, false, false},
 		"stopped":               {func(clock *Clock) { clock.stopped = true }, false, true, true},
 		"announced":             {(*Clock).Fix, false, true, true},
-		"without an end":        {func(clock *Clock) { clock.deadline.Open, clock.alarms = true, nil }, true, false, false},
+		"without an end": {
+			func(clock *Clock) { clock.deadline.Open, clock.alarms = true, nil },
+			true,
+			false,
+			false,
+		},
 	} {
 		b := newBench(t, november(3, 0))
 		b.k.alarms = []procedure.Alarm{{At: november(3, 0), Rung: procedure.RungRed}}
@@ -111,11 +121,17 @@ func TestAPausedClockHasNoDeadlineAndNoAlarm(t *testing.T) {
 
 func TestChangingAlarmsLeavesTheirPlanAlone(t *testing.T) {
 	t.Parallel()
-	plan := []procedure.Alarm{{At: november(3, 0), Rung: procedure.RungRed}, {At: november(4, 0), Rung: procedure.RungEscalate}}
+	plan := []procedure.Alarm{
+		{At: november(3, 0), Rung: procedure.RungRed},
+		{At: november(4, 0), Rung: procedure.RungEscalate},
+	}
 	postponed, rung := &Clock{alarms: plan}, &Clock{alarms: plan}
 	postponed.postponeAlarms(2 * time.Hour)
 	rung.removeAlarm(rung.nextAlarm())
-	require.Equal(t, []procedure.Alarm{{At: november(3, 2), Rung: procedure.RungRed}, {At: november(4, 2), Rung: procedure.RungEscalate}}, postponed.alarms)
+	require.Equal(t, []procedure.Alarm{
+		{At: november(3, 2), Rung: procedure.RungRed},
+		{At: november(4, 2), Rung: procedure.RungEscalate},
+	}, postponed.alarms)
 	require.Equal(t, []procedure.Alarm{{At: november(4, 0), Rung: procedure.RungEscalate}}, rung.alarms)
 	require.Equal(t, procedure.Alarm{At: november(3, 0), Rung: procedure.RungRed}, plan[0])
 }
@@ -200,7 +216,10 @@ func TestANewDeadlineReachesTheTasksUnlessTheClockIsPaused(t *testing.T) {
 		b := newBench(t, november(2, 9))
 		b.k.held = isPaused
 		last := b.k.deadline.Day.AddDays(7)
-		plan := activities.Plan{Deadline: &calendar.Deadline{Day: last, Due: last.End()}, Alarms: []procedure.Alarm{{At: last.End()}}}
+		plan := activities.Plan{
+			Deadline: &calendar.Deadline{Day: last, Due: last.End()},
+			Alarms:   []procedure.Alarm{{At: last.End()}},
+		}
 		b.applyDeadline(b.k, plan, procedure.SystemEngine, "")
 		require.Equal(t, []string{"clock.redated", redated}, b.recorded())
 		require.Equal(t, plan.Alarms, b.k.alarms)

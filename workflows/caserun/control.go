@@ -20,7 +20,8 @@ type Control struct{ Case }
 type Interpreter struct {
 	// Amend runs an amendment, with all that follows from it.
 	Amend func(c Case, stage procedure.Stage)
-	// Migrate moves an idle case to the version of its definition that cmd carries, or returns a refusal and changes nothing.
+	// Migrate moves an idle case to the version of its definition that cmd carries, or returns a refusal
+	// and changes nothing.
 	Migrate func(c Case, cmd procedure.Command) error
 	// Position answers the query flow.PositionQuery, and changes nothing.
 	Position func() (flow.Position, error)
@@ -45,8 +46,8 @@ func (c Control) NextRound(line string) int {
 	return c.rounds[line]
 }
 
-// RegisterSpan stores a period's length among the case's figures, and returns a Span that refers to it, as StartClock and
-// Show require.
+// RegisterSpan stores a period's length among the case's figures, and returns a Span that refers to it, as StartClock
+// and Show require.
 func (c Control) RegisterSpan(p flow.Period) procedure.Span {
 	figure := strconv.Itoa(p.N)
 	c.filing.Figures[figure] = int64(p.N)
@@ -94,7 +95,8 @@ func (clock *Clock) HeldFor() (ground string, held bool) {
 
 // MoveStart makes the clock count from start. It keeps its length.
 func (c Control) MoveStart(clock *Clock, start time.Time) {
-	anchor := clock.deadline.Anchor.Add(start.Sub(clock.started)) // an extension in another unit counts from the first deadline
+	// an extension in another unit counts from the first deadline
+	anchor := clock.deadline.Anchor.Add(start.Sub(clock.started))
 	clock.started = start
 	c.Deadlines().RedateFrom(clock, "更正", anchor, clock.deadline.Rule)
 }

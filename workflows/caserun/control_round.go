@@ -17,7 +17,8 @@ func (r *Round) Answer() procedure.Answer { return r.answer }
 // Stage returns the stage as the round asks it.
 func (r *Round) Stage() procedure.Stage { return r.stage }
 
-// Form returns the facts of the form that came with the round's answer, or nil, and the unit and period that they are for.
+// Form returns the facts of the form that came with the round's answer, or nil, and the unit and period
+// that they are for.
 func (r *Round) Form() (json.RawMessage, procedure.Set) { return r.facts, r.set }
 
 // IsTakenBack reports whether the round has ended because the answer before it was taken back (撤回).
@@ -39,7 +40,8 @@ func (r *Round) JoinedCase() string {
 	return ""
 }
 
-// AnsweringUnits returns the names of the units whose answer the round has ended with, joined by 、. Added signers are left out.
+// AnsweringUnits returns the names of the units whose answer the round has ended with, joined by 、. Added
+// signers are left out.
 func (r *Round) AnsweringUnits() string {
 	var names []string
 	for _, t := range r.tasks {
@@ -89,8 +91,8 @@ func (r *Round) Asking() *flow.Asking {
 	return asking
 }
 
-// RunRound asks a stage as Decide does, and returns its round, or nil if the case is over. The stage can return the case
-// to those in back. led is the preceding round, whose answer can be taken back meanwhile, or nil.
+// RunRound asks a stage as Decide does, and returns its round, or nil if the case is over. The stage can return the
+// case to those in back. led is the preceding round, whose answer can be taken back meanwhile, or nil.
 func (c Control) RunRound(stage procedure.Stage, back []string, led *Round, opts ...Option) *Round {
 	c.lane.chain = append(slices.Clone(back), stage.Name)
 	return c.runRoundAfter(led, stage, opts...)
@@ -105,7 +107,8 @@ func (c Control) ResumeRound(r, led *Round, moot func() bool) *Round {
 	return r
 }
 
-// AfterTakeBack returns the option with which the stage of led is asked again, after its answer was taken back in the round r.
+// AfterTakeBack returns the option with which the stage of led is asked again, after its answer was taken
+// back in the round r.
 func AfterTakeBack(led, r *Round) Option {
 	led.undone = r.undone
 	return KeepingAnswers(led)
@@ -156,7 +159,8 @@ func (c Control) RedateRound(r *Round, rule calendar.Rule, on calendar.Date) {
 	in := clock.countedFrom(clock.started, rule)
 	in.On = on
 	mayShorten := func() bool {
-		return !r.stage.HearsOthers() && (r.stage.Silence == procedure.Duty || c.UsesNewPath(gate.PeriodOfWorkIsShortened))
+		return !r.stage.HearsOthers() &&
+			(r.stage.Silence == procedure.Duty || c.UsesNewPath(gate.PeriodOfWorkIsShortened))
 	}
 	if p, ok := c.planDeadline(clock, "更正", in); ok && (p.Deadline.Due.After(clock.deadline.Due) || mayShorten()) {
 		c.applyDeadline(clock, p, procedure.SystemEngine, "")

@@ -31,13 +31,15 @@ type pendingCorrection struct {
 	withdrawn bool
 }
 
-// OnCorrection registers follow to run after each correction has been recorded. It updates what was copied or computed from the
-// corrected values. It runs on the correction's own lane; other lanes continue when it first waits or calls an activity.
+// OnCorrection registers follow to run after each correction has been recorded. It updates what was copied or
+// computed from the corrected values. It runs on the correction's own lane; other lanes continue when it first
+// waits or calls an activity.
 func (c Case) OnCorrection(follow func(c Case, made procedure.Correction)) {
 	c.correction.followers = append(c.correction.followers, follow)
 }
 
-// ChangeOf returns a condition that is true once read has another result than now, and the followers of the correction have finished.
+// ChangeOf returns a condition that is true once read has another result than now, and the followers of the
+// correction have finished.
 func ChangeOf[T comparable](c Case, read func() T) func() bool {
 	was := read()
 	return func() bool { return c.runningConsequences == 0 && read() != was }
@@ -54,7 +56,8 @@ func (c Corrections) IsCorrectingOnlyOpinions(stage procedure.Stage) bool {
 	}
 	proposed := pending.last.Correction
 	isElsewhere := func(o procedure.CorrectedOpinion) bool { return o.Stage != stage.Name }
-	return len(proposed.Fields) == 0 && len(proposed.Opinions) > 0 && !slices.ContainsFunc(proposed.Opinions, isElsewhere)
+	return len(proposed.Fields) == 0 && len(proposed.Opinions) > 0 &&
+		!slices.ContainsFunc(proposed.Opinions, isElsewhere)
 }
 
 // ExplainReplacement gives the open tasks of a stage the correction as the reason for closing them.
@@ -96,7 +99,8 @@ func (state *caseState) noteMove(payload any) {
 	}
 }
 
-// checkAssessment refuses a correction, or its confirmation, if its assessment is outdated or the case cannot go back as it must.
+// checkAssessment refuses a correction, or its confirmation, if its assessment is outdated or the case cannot
+// go back as it must.
 func (c Case) checkAssessment(cmd procedure.Command) error {
 	switch a := cmd.Correction; {
 	case a == nil:
@@ -108,7 +112,8 @@ func (c Case) checkAssessment(cmd procedure.Command) error {
 	return nil
 }
 
-// startCorrection applies ActCorrect. It makes the correction on a detached lane, after its confirmation if it needs one.
+// startCorrection applies ActCorrect. It makes the correction on a detached lane, after its
+// confirmation if it needs one.
 func (c Case) startCorrection(cmd procedure.Command) {
 	a := cmd.Correction
 	if len(a.Confirmers) == 0 {
@@ -116,7 +121,10 @@ func (c Case) startCorrection(cmd procedure.Command) {
 		return
 	}
 	proposal := procedure.Proposal{CorrectedFields: a.CorrectedFields, Holds: a.Rework != nil}
-	p := &pendingCorrection{PendingCorrection: procedure.PendingCorrection{By: cmd.Actor, Titles: a.Titles, Monetary: a.Monetary}, last: cmd}
+	p := &pendingCorrection{
+		PendingCorrection: procedure.PendingCorrection{By: cmd.Actor, Titles: a.Titles, Monetary: a.Monetary},
+		last:              cmd,
+	}
 	p.Seq = c.emit(c.ctx, procedure.CorrectionProposed, cmd.Actor, cmd.ID, proposal)
 	c.correction.pending = p
 	if proposal.Holds {
@@ -147,8 +155,8 @@ func (c Case) holdTasks() {
 	}
 }
 
-// settleCorrection asks those who must confirm the pending correction p, and then makes it or drops it. Each confirmation brings a
-// new assessment, which may name further posts.
+// settleCorrection asks those who must confirm the pending correction p, and then makes it or drops it. Each
+// confirmation brings a new assessment, which may name further posts.
 func (c Case) settleCorrection(p *pendingCorrection) {
 	var asked []procedure.Holder
 	for !p.refused && !p.withdrawn && !c.IsOver() {
@@ -174,7 +182,11 @@ func (c Case) settleCorrection(p *pendingCorrection) {
 	switch {
 	case p.withdrawn:
 	case p.refused:
-		c.emit(c.ctx, procedure.CorrectionDropped, procedure.SystemEngine, "", procedure.Abandoned{Proposal: p.Seq, Refused: true, Task: p.Task})
+		c.emit(c.ctx, procedure.CorrectionDropped, procedure.SystemEngine, "", procedure.Abandoned{
+			Proposal: p.Seq,
+			Refused:  true,
+			Task:     p.Task,
+		})
 	case p.answer != nil:
 		c.applyConfirmedAnswer(p)
 	default:
@@ -182,13 +194,15 @@ func (c Case) settleCorrection(p *pendingCorrection) {
 	}
 }
 
-// postponeAlarmsOfOthers postpones the alarms by as long as p has held the case. The proposer's own tasks gain no time, and
-// only lose the reminders that they have missed before their deadline.
+// postponeAlarmsOfOthers postpones the alarms by as long as p has held the case. The proposer's own tasks gain no time,
+// and only lose the reminders that they have missed before their deadline.
 func (c Case) postponeAlarmsOfOthers(p *pendingCorrection) {
 	var own []*Clock
 	for _, t := range c.liveTasks() {
 		if clock := t.round.clock; clock != nil && t.holder.IsHeldBy(p.By) && c.UsesNewPath(gate.ProposerGainsNoTime) {
-			isMissed := func(a procedure.Alarm) bool { return a.At.Before(clock.deadline.Due) && a.At.Before(c.now(c.ctx)) }
+			isMissed := func(a procedure.Alarm) bool {
+				return a.At.Before(clock.deadline.Due) && a.At.Before(c.now(c.ctx))
+			}
 			clock.alarms = slices.DeleteFunc(slices.Clone(clock.alarms), isMissed)
 			own = append(own, clock)
 		}
@@ -196,8 +210,9 @@ func (c Case) postponeAlarmsOfOthers(p *pendingCorrection) {
 	c.postponeAlarmsSince(*p.heldSince, own...)
 }
 
-// dueWithHeldTasks returns the options that make the confirmation of p due with the first task that waits for it. If that task is
-// late already, the confirmation is due at once. If silence would move that work on, it ends the confirmation.
+// dueWithHeldTasks returns the options that make the confirmation of p due with the first task that waits for
+// it. If that task is late already, the confirmation is due at once. If silence would move that work on, it
+// ends the confirmation.
 func (c Case) dueWithHeldTasks(p *pendingCorrection) []Option {
 	var first *Round
 	for _, t := range c.liveTasks() {
@@ -241,14 +256,22 @@ func (c Case) askToConfirm(p *pendingCorrection, who procedure.Confirmer) {
 	stage, _ := c.def.Stage(procedure.ConfirmationStage)
 	stage.Segment, stage.Seat.Role = c.segment, who.Holder.Role
 	if who.Review == "" {
-		stage.Options = slices.DeleteFunc(stage.Options, func(o procedure.Option) bool { return o.Answer == procedure.Reconsider })
+		stage.Options = slices.DeleteFunc(stage.Options, func(o procedure.Option) bool {
+			return o.Answer == procedure.Reconsider
+		})
 	}
 	if p.answer != nil {
 		stage = stage.AsConfirmationOfDay()
 	}
 	isMoot := func() bool { return p.refused || p.withdrawn || (p.answer != nil && !c.tasks[p.Task].isLive()) }
-	how := []Option{exactly(stage), ToPeople([]procedure.Holder{who.Holder}), InSeries(""), About(who.Why),
-		Until(isMoot), WithCloseReason(procedure.WhyNotConfirmed)}
+	how := []Option{
+		exactly(stage),
+		ToPeople([]procedure.Holder{who.Holder}),
+		InSeries(""),
+		About(who.Why),
+		Until(isMoot),
+		WithCloseReason(procedure.WhyNotConfirmed),
+	}
 	switch c.Decide(stage, append(how, c.dueWithHeldTasks(p)...)...) {
 	case procedure.Silent: // the held work has used up its time, so no alarm is postponed
 		p.refused, p.heldSince = true, nil
@@ -279,7 +302,11 @@ func (c Case) makeCorrection(cmd procedure.Command, by procedure.Actor, proposal
 		return
 	}
 	c.emit(c.ctx, procedure.CaseCorrected, by, cmd.ID, procedure.Corrected{
-		CorrectedFields: a.CorrectedFields, Amends: *amends, Proposal: proposal, GoesBack: rework != nil, AffectsResult: a.AffectsResult,
+		CorrectedFields: a.CorrectedFields,
+		Amends:          *amends,
+		Proposal:        proposal,
+		GoesBack:        rework != nil,
+		AffectsResult:   a.AffectsResult,
 	})
 	a.EmitPapers(c.filing.Case, c.now(c.ctx), c.nextSeq, func(kind procedure.EventType, payload any) {
 		if sent, isCopy := payload.(procedure.Copied); isCopy {

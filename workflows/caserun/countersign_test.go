@@ -64,8 +64,18 @@ func TestAny_TwoOfficialsDecideAtOnce(t *testing.T) {
 	c := wt.NewParallel(t)
 	c.At("2026-09-07 10:00", func() {
 		first, second := c.Task("sign", "XW-01").Task, c.Task("sign", "XW-02").Task
-		c.Send(procedure.Command{Action: procedure.ActAnswer, Task: first, Actor: wt.Street("XW-01"), Answer: procedure.Agree}, c.Must)
-		c.Send(procedure.Command{Action: procedure.ActAnswer, Task: second, Actor: wt.Street("XW-02"), Answer: procedure.Object}, c.Refused("task.closed"))
+		c.Send(procedure.Command{
+			Action: procedure.ActAnswer,
+			Task:   first,
+			Actor:  wt.Street("XW-01"),
+			Answer: procedure.Agree,
+		}, c.Must)
+		c.Send(procedure.Command{
+			Action: procedure.ActAnswer,
+			Task:   second,
+			Actor:  wt.Street("XW-02"),
+			Answer: procedure.Object,
+		}, c.Refused("task.closed"))
 	})
 
 	o := c.Trial(wt.Deciding(wt.TrialStage("sign", streetSeat, procedure.Any)))
@@ -80,8 +90,18 @@ func TestSingle_TwoColleaguesDecideAtOnce(t *testing.T) {
 	colleague.User, colleague.Name = "钱三", "示例-钱三"
 	c.At("2026-09-07 10:00", func() {
 		task := c.Task("decide", "").Task
-		c.Send(procedure.Command{Action: procedure.ActAnswer, Task: task, Actor: wt.Office, Answer: procedure.Agree}, c.Must)
-		c.Send(procedure.Command{Action: procedure.ActAnswer, Task: task, Actor: colleague, Answer: procedure.Object}, c.Refused("task.closed"))
+		c.Send(procedure.Command{
+			Action: procedure.ActAnswer,
+			Task:   task,
+			Actor:  wt.Office,
+			Answer: procedure.Agree,
+		}, c.Must)
+		c.Send(procedure.Command{
+			Action: procedure.ActAnswer,
+			Task:   task,
+			Actor:  colleague,
+			Answer: procedure.Object,
+		}, c.Refused("task.closed"))
 	})
 
 	o := c.Trial(wt.Deciding(wt.TrialStage("decide", wt.OfficeSeat, procedure.Single)))
@@ -119,12 +139,25 @@ func TestInTurn_ARefusalEndsTheStep(t *testing.T) {
 func TestInTurn_AnExtraSignerDoesNotLoseTheTurn(t *testing.T) {
 	c := wt.NewParallel(t)
 	first := wt.Street("XW-01")
-	c.On("2026-09-07 10:00", "turn", "XW-01", procedure.Command{Action: procedure.ActAddBefore, Actor: first, Target: wt.Named(wt.Helper)}, "")
+	c.On("2026-09-07 10:00", "turn", "XW-01", procedure.Command{
+		Action: procedure.ActAddBefore,
+		Actor:  first,
+		Target: wt.Named(wt.Helper),
+	}, "")
 	c.Say("2026-09-07 11:00", "turn", wt.Helper, procedure.Agree, "")
 	c.At("2026-09-07 12:00", func() { require.Empty(t, c.OpenedAt("turn", "XW-02"), "the advice is not the answer") })
-	c.On("2026-09-07 13:00", "turn", "XW-01", procedure.Command{Action: procedure.ActAddAfter, Actor: first, Target: wt.Named(wt.Third)}, "")
+	c.On("2026-09-07 13:00", "turn", "XW-01", procedure.Command{
+		Action: procedure.ActAddAfter,
+		Actor:  first,
+		Target: wt.Named(wt.Third),
+	}, "")
 	c.At("2026-09-07 14:00", func() {
-		c.Send(procedure.Command{Action: procedure.ActRemoveSigner, Task: c.Task("turn", "XW-01").Task, Removed: c.Task("turn", wt.Third.Unit).Task, Actor: first}, c.Must)
+		c.Send(procedure.Command{
+			Action:  procedure.ActRemoveSigner,
+			Task:    c.Task("turn", "XW-01").Task,
+			Removed: c.Task("turn", wt.Third.Unit).Task,
+			Actor:   first,
+		}, c.Must)
 	})
 	c.Say("2026-09-07 15:00", "turn", first, procedure.Agree, "")
 	c.Say("2026-09-07 16:00", "turn", wt.Street("XW-02"), procedure.Agree, "")
@@ -140,9 +173,17 @@ func TestInTurn_TakingBackTakesTheTurnBack(t *testing.T) {
 	back := procedure.Command{Action: procedure.ActTakeBack, Actor: first}
 	c.Say("2026-09-07 10:00", "turn", first, procedure.Agree, "")
 	c.Again("2026-09-07 11:00", "turn", "XW-01", 0, back, "")
-	c.Again("2026-09-07 12:00", "turn", "XW-02", 0, procedure.Command{Action: procedure.ActAnswer, Actor: second, Answer: procedure.Agree}, "task.closed")
+	c.Again("2026-09-07 12:00", "turn", "XW-02", 0, procedure.Command{
+		Action: procedure.ActAnswer,
+		Actor:  second,
+		Answer: procedure.Agree,
+	}, "task.closed")
 	c.Say("2026-09-07 13:00", "turn", first, procedure.AgreeIf, "")
-	c.Again("2026-09-07 14:00", "turn", "XW-02", 1, procedure.Command{Action: procedure.ActAddAfter, Actor: second, Target: wt.Named(wt.Helper)}, "")
+	c.Again("2026-09-07 14:00", "turn", "XW-02", 1, procedure.Command{
+		Action: procedure.ActAddAfter,
+		Actor:  second,
+		Target: wt.Named(wt.Helper),
+	}, "")
 	c.Say("2026-09-07 15:00", "turn", second, procedure.Agree, "")
 	c.Again("2026-09-07 16:00", "turn", "XW-01", 0, back, "take_back.late")
 	c.Say("2026-09-07 17:00", "turn", wt.Helper, procedure.Agree, "")
@@ -194,9 +235,17 @@ func TestAnswer_OnlyWhatTheStageKnows(t *testing.T) {
 	c := wt.NewParallel(t)
 	c.Say("2026-09-07 10:00", "decide", wt.Office, procedure.Publish, "answer.unknown")
 	c.Say("2026-09-07 10:10", "decide", wt.Office, procedure.Silent, "answer.unknown")
-	c.On("2026-09-07 10:20", "decide", "", procedure.Command{Action: procedure.ActAnswer, Actor: wt.Clerk, Answer: procedure.Agree}, "task.not_holder")
+	c.On("2026-09-07 10:20", "decide", "", procedure.Command{
+		Action: procedure.ActAnswer,
+		Actor:  wt.Clerk,
+		Answer: procedure.Agree,
+	}, "task.not_holder")
 	c.On("2026-09-07 10:30", "decide", "", procedure.Command{Action: "dance", Actor: wt.Office}, "action.unknown")
-	c.Order("2026-09-07 10:40", procedure.Command{Action: procedure.ActAnswer, Task: "XW-ZR-2026-014.99", Actor: wt.Office}, "task.not_found")
+	c.Order("2026-09-07 10:40", procedure.Command{
+		Action: procedure.ActAnswer,
+		Task:   "XW-ZR-2026-014.99",
+		Actor:  wt.Office,
+	}, "task.not_found")
 	c.Order("2026-09-07 10:50", procedure.Command{Action: "dance", Actor: wt.Office}, "action.unknown")
 	c.Say("2026-09-07 11:00", "decide", wt.Office, procedure.Agree, "")
 

@@ -11,9 +11,9 @@ import (
 	"gongzhi/workflows/gate"
 )
 
-// Journalled wraps a procedure's workflow for registration. The result runs the case through a journal, so that the case takes one
-// command at a time, can be rebuilt from its record, and continues as new before it reaches a limit of Temporal. A run that an
-// earlier release began goes on without a journal.
+// Journalled wraps a procedure's workflow for registration. The result runs the case through a journal, so that the
+// case takes one command at a time, can be rebuilt from its record, and continues as new before it reaches a limit of
+// Temporal. A run that an earlier release began goes on without a journal.
 func Journalled(carry Func) Func {
 	return func(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 		if !gate.Journal.IsNewInHistory(ctx) {
@@ -26,8 +26,8 @@ func Journalled(carry Func) Func {
 // earlierRunKey marks the context of a run in Temporal that has no journal.
 type earlierRunKey struct{}
 
-// driver connects a journalled case with Temporal. It makes the case's calls, sets its timer and records its events, and turns all that
-// arrives into moves.
+// driver connects a journalled case with Temporal. It makes the case's calls, sets its timer and records its events,
+// and turns all that arrives into moves.
 type driver struct {
 	*journal
 	root  workflow.Context // is cancelled with the workflow
@@ -52,12 +52,20 @@ type driver struct {
 	nextRun    *newRun // nil until the run is ending
 }
 
-// drive runs the workflow carry as a journalled case until it ends or continues as new. It first replays script, which must lead
-// to the last recorded event, head.
-func drive(root workflow.Context, carry Func, filing procedure.Filing, head int64, script Script) (procedure.Outcome, error) {
+// drive runs the workflow carry as a journalled case until it ends or continues as new. It first replays script, which
+// must lead to the last recorded event, head.
+func drive(
+	root workflow.Context, carry Func, filing procedure.Filing, head int64, script Script,
+) (procedure.Outcome, error) {
 	ctx, cancel := workflow.NewDisconnectedContext(root) // a cancellation reaches the case as a move
 	defer cancel()
-	d := &driver{journal: newJournal(ctx, carry, filing), root: root, clock: filing.Clock, signals: script.Pending, first: !script.Journal}
+	d := &driver{
+		journal: newJournal(ctx, carry, filing),
+		root:    root,
+		clock:   filing.Clock,
+		signals: script.Pending,
+		first:   !script.Journal,
+	}
 	if d.clock.Speed == 0 {
 		d.clock = procedure.RealClock()
 	}
@@ -67,8 +75,10 @@ func drive(root workflow.Context, carry Func, filing procedure.Filing, head int6
 	if len(script.Moves) == 0 {
 		d.apply(ctx, Move{At: d.caseTime(ctx), Begin: true})
 	}
-	if script.Exact && (d.lastSeq() != head || d.fatalError() != nil) { // an error would end the case; a worker with the right code can go on
-		panic(fmt.Sprintf("the journal of %s leads to event %d, not %d: %v", filing.Case, d.lastSeq(), head, d.fatalError()))
+	// an error would end the case; a worker with the right code can go on
+	if script.Exact && (d.lastSeq() != head || d.fatalError() != nil) {
+		panic(fmt.Sprintf("the journal of %s leads to event %d, not %d: %v",
+			filing.Case, d.lastSeq(), head, d.fatalError()))
 	}
 	if err := d.fatalError(); err != nil {
 		return procedure.Outcome{}, err
@@ -93,7 +103,8 @@ func (d *driver) run(ctx workflow.Context) error {
 	for {
 		d.woken = false
 		d.receiveSignals(ctx)
-		if err := d.fatalError(); err != nil { // the events of a move that fails are not recorded, so a rebuilt case tries it again
+		// the events of a move that fails are not recorded, so a rebuilt case tries it again
+		if err := d.fatalError(); err != nil {
 			return err
 		}
 		if d.recordErr != nil {
@@ -118,8 +129,8 @@ func (d *driver) run(ctx workflow.Context) error {
 	}
 }
 
-// advance takes one step: it replies to a command, prepares continue-as-new, or applies the next input or command. It reports
-// whether there was anything to do.
+// advance takes one step: it replies to a command, prepares continue-as-new, or applies the next input or command. It
+// reports whether there was anything to do.
 func (d *driver) advance(ctx workflow.Context) bool {
 	if d.nextRun != nil {
 		return false
@@ -138,7 +149,8 @@ func (d *driver) advance(ctx workflow.Context) bool {
 	return true
 }
 
-// applyInput applies a new input (a Move) to the case at the current case time, and notes that this run has made progress.
+// applyInput applies a new input (a Move) to the case at the current case time, and notes that this run
+// has made progress.
 func (d *driver) applyInput(ctx workflow.Context, m Move) {
 	m.At = d.caseTime(ctx)
 	d.senders = len(d.requests)
@@ -146,12 +158,14 @@ func (d *driver) applyInput(ctx workflow.Context, m Move) {
 	d.apply(ctx, m)
 }
 
-// nextMove removes and returns the next input that is no command: the result of a call, a signal, or a timer that is due.
+// nextMove removes and returns the next input that is no command: the result of a call, a signal, or a
+// timer that is due.
 func (d *driver) nextMove(ctx workflow.Context) (Move, bool) {
 	for len(d.results) > 0 {
 		m := d.results[0]
 		d.results = d.results[1:]
-		if slices.ContainsFunc(d.blocked.Calls, func(c *Call) bool { return c.ID == m.Call }) { // otherwise its caller was cancelled
+		// otherwise its caller was cancelled
+		if slices.ContainsFunc(d.blocked.Calls, func(c *Call) bool { return c.ID == m.Call }) {
 			return m, true
 		}
 	}
@@ -166,7 +180,8 @@ func (d *driver) nextMove(ctx workflow.Context) (Move, bool) {
 	return Move{}, false
 }
 
-// isFinished reports whether the case's workflow function has returned, not to continue as new, and no signal or reply is left to send.
+// isFinished reports whether the case's workflow function has returned, not to continue as new, and no signal or
+// reply is left to send.
 func (d *driver) isFinished() bool {
 	signalling := slices.ContainsFunc(d.blocked.Calls, func(c *Call) bool { return c.Activity == nil })
 	return d.ended && d.checkpoint() == nil && !signalling && len(d.requests) == 0

@@ -19,10 +19,12 @@ var caseSignals = []string{
 // hasSignals reports whether a signal or the workflow's cancellation waits to be received.
 func (d *driver) hasSignals(ctx workflow.Context) bool {
 	waiting := func(name string) bool { return workflow.GetSignalChannel(ctx, name).Len() > 0 }
-	return waiting(procedure.ClockSignal) || slices.ContainsFunc(caseSignals, waiting) || (d.root.Err() != nil && !d.cancelled)
+	return waiting(procedure.ClockSignal) || slices.ContainsFunc(caseSignals, waiting) ||
+		(d.root.Err() != nil && !d.cancelled)
 }
 
-// receiveSignals queues new signals and a cancellation as moves. A clock signal needs no move, since each move carries its time.
+// receiveSignals queues new signals and a cancellation as moves. A clock signal needs no move, since each move
+// carries its time.
 func (d *driver) receiveSignals(ctx workflow.Context) {
 	for workflow.GetSignalChannel(ctx, procedure.ClockSignal).ReceiveAsync(&d.clock) {
 		d.stopTimer()
@@ -64,7 +66,8 @@ func (d *driver) startCalls() {
 	}
 }
 
-// startRecording starts to store the next batch of events in the background, if the case awaits that or no command's reply will carry them.
+// startRecording starts to store the next batch of events in the background, if the case awaits that or no command's
+// reply will carry them.
 func (d *driver) startRecording(ctx workflow.Context) {
 	d.senders = len(d.requests)
 	if d.kase.isIdle() {
@@ -88,7 +91,8 @@ type engineTimer struct {
 	cancel workflow.CancelFunc
 }
 
-// firstTimer returns the timer of the case that is due first, or nil. Among equal ones, lanes go in the order of their numbers.
+// firstTimer returns the timer of the case that is due first, or nil. Among equal ones, lanes go in the order
+// of their numbers.
 func (d *driver) firstTimer() *Timer {
 	if len(d.blocked.Timers) == 0 || d.ended {
 		return nil
@@ -98,7 +102,8 @@ func (d *driver) firstTimer() *Timer {
 	})
 }
 
-// dueTimer returns the first timer if it is due. It returns nil while a command that the API accepted before then is queued.
+// dueTimer returns the first timer if it is due. It returns nil while a command that the API accepted
+// before then is queued.
 func (d *driver) dueTimer(ctx workflow.Context) *Timer {
 	t := d.firstTimer()
 	if t == nil || t.Until.After(laterOf(d.caseTime(ctx), d.due)) {
@@ -110,7 +115,8 @@ func (d *driver) dueTimer(ctx workflow.Context) *Timer {
 	return t
 }
 
-// setTimer sets the one Temporal timer to the case's earliest timer, or cancels it if none lies ahead. A busy case keeps an earlier timer.
+// setTimer sets the one Temporal timer to the case's earliest timer, or cancels it if none lies ahead. A busy case
+// keeps an earlier timer.
 func (d *driver) setTimer(ctx workflow.Context) {
 	first := d.firstTimer()
 	if d.timer != nil {

@@ -10,7 +10,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// request is an update that waits for its turn or its reply. The case takes them in the order in which the API accepted them, each when it is idle.
+// request is an update that waits for its turn or its reply. The case takes them in the order in which the API accepted
+// them, each when it is idle.
 type request struct {
 	command procedure.Command
 	taken   bool
@@ -19,14 +20,15 @@ type request struct {
 	err     error
 }
 
-// acceptRequests registers queueRequest and validateRequest as the handler and validator of the Temporal update that carries commands.
+// acceptRequests registers queueRequest and validateRequest as the handler and validator of the Temporal update that
+// carries commands.
 func (d *driver) acceptRequests(ctx workflow.Context) error {
 	options := workflow.UpdateHandlerOptions{Validator: d.validateRequest, Description: "操作"}
 	return workflow.SetUpdateHandlerWithOptions(ctx, procedure.ActUpdate, d.queueRequest, options)
 }
 
-// validateRequest validates a command that can be applied at once, so that a refusal leaves no trace in the history. It returns
-// nil for a command that must queue, which takeRequest validates later.
+// validateRequest validates a command that can be applied at once, so that a refusal leaves no trace in the history. It
+// returns nil for a command that must queue, which takeRequest validates later.
 func (d *driver) validateRequest(cmd procedure.Command) error {
 	if len(d.requests) > 0 || !d.isReadyForCommand() || d.nextRun != nil {
 		return nil
@@ -34,7 +36,8 @@ func (d *driver) validateRequest(cmd procedure.Command) error {
 	return d.kase.validateUpdate(cmd)
 }
 
-// queueRequest is the update handler. It queues a command by the time at which the API accepted it, and blocks until its reply.
+// queueRequest is the update handler. It queues a command by the time at which the API accepted it, and
+// blocks until its reply.
 func (d *driver) queueRequest(ctx workflow.Context, cmd procedure.Command) (procedure.Reply, error) {
 	r := &request{command: cmd}
 	place := len(d.requests)
@@ -52,8 +55,8 @@ func (d *driver) queueRequest(ctx workflow.Context, cmd procedure.Command) (proc
 // isReadyForCommand reports whether the case is idle and no command is being applied.
 func (d *driver) isReadyForCommand() bool { return !d.acting && d.kase.isIdle() }
 
-// takeRequest takes the next queued command if the case is ready for one, and reports whether it did. It refuses an invalid
-// command, repeats the receipt of a known one, and applies any other.
+// takeRequest takes the next queued command if the case is ready for one, and reports whether it did. It refuses an
+// invalid command, repeats the receipt of a known one, and applies any other.
 func (d *driver) takeRequest(ctx workflow.Context) bool {
 	if len(d.requests) == 0 || d.requests[0].taken || !d.isReadyForCommand() {
 		return false
@@ -74,8 +77,8 @@ func (d *driver) takeRequest(ctx workflow.Context) bool {
 	return true
 }
 
-// sendReply answers the current command once it has been applied or refused, and reports whether it did. The reply carries the
-// events that are not stored yet, and the command's sender stores them.
+// sendReply answers the current command once it has been applied or refused, and reports whether it did. The reply
+// carries the events that are not stored yet, and the command's sender stores them.
 func (d *driver) sendReply() bool {
 	if len(d.requests) == 0 || !d.requests[0].taken || d.acting {
 		return false
@@ -103,7 +106,8 @@ func (d *driver) finishRequest(reply procedure.Reply, err error) {
 	r.done = true
 }
 
-// handBackRequests fails all queued updates with CodeContinuing if continues, else CodeRunFailed, so that their commands are resent.
+// handBackRequests fails all queued updates with CodeContinuing if continues, else CodeRunFailed, so that their
+// commands are resent.
 func (d *driver) handBackRequests(ctx workflow.Context, continues bool) {
 	code := record.CodeRunFailed
 	if continues {

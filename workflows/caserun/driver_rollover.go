@@ -13,8 +13,9 @@ type newRun struct {
 	moves  []Move // none after a checkpoint
 }
 
-// prepareNewRun takes the next step towards continue-as-new when that is wanted, and reports whether it has done anything. The case
-// is first asked for a checkpoint. If it cannot save one now, the new run replays the journal, and the case saves one when it can.
+// prepareNewRun takes the next step towards continue-as-new when that is wanted, and reports whether it has done
+// anything. The case is first asked for a checkpoint. If it cannot save one now, the new run replays the journal, and
+// the case saves one when it can.
 func (d *driver) prepareNewRun(ctx workflow.Context) bool {
 	replying := len(d.requests) > 0 && d.requests[0].taken
 	if replying {
@@ -44,21 +45,25 @@ func (d *driver) prepareNewRun(ctx workflow.Context) bool {
 	return true
 }
 
-// manyLanes is the number of lanes from which a replay may exceed Temporal's default task timeout. Each move visits every lane.
+// manyLanes is the number of lanes from which a replay may exceed Temporal's default task timeout. Each move
+// visits every lane.
 const manyLanes = 30
 
-// wantsNewRun reports whether Temporal suggests continue-as-new, or the case needs the longer task timeout that later runs have.
+// wantsNewRun reports whether Temporal suggests continue-as-new, or the case needs the longer task timeout
+// that later runs have.
 func (d *driver) wantsNewRun(ctx workflow.Context) bool {
 	return workflow.GetInfo(ctx).GetContinueAsNewSuggested() || (d.first && len(d.kase.parked) >= manyLanes)
 }
 
-// endRun schedules continue-as-new with next: the driver takes no more inputs, and records all events before the next run starts.
+// endRun schedules continue-as-new with next: the driver takes no more inputs, and records all events before
+// the next run starts.
 func (d *driver) endRun(next newRun) {
 	d.nextRun = &next
 	d.barrier = d.kase.seq
 }
 
-// requeueSignals copies the case's unread signals to the front of the driver's queue, since a checkpoint does not hold them.
+// requeueSignals copies the case's unread signals to the front of the driver's queue, since a checkpoint
+// does not hold them.
 func (d *driver) requeueSignals() {
 	var unread []Move
 	for _, name := range caseSignals {
@@ -69,7 +74,8 @@ func (d *driver) requeueSignals() {
 	d.signals = append(unread, d.signals...)
 }
 
-// continueAsNew returns the error that starts the next run from d.nextRun. That run repeats the calls that have not returned.
+// continueAsNew returns the error that starts the next run from d.nextRun. That run repeats the calls that
+// have not returned.
 func (d *driver) continueAsNew(ctx workflow.Context) error {
 	moves := d.nextRun.moves
 	script, err := Script{Journal: true, Moves: moves, Exact: len(moves) > 0, Pending: d.signals}.Encode()

@@ -8,7 +8,8 @@ import (
 	"gongzhi/workflows/gate"
 )
 
-// DemandAtEnd sets Outcome.Asks: what this case demands of its parent when it ends, such as a new tender after an upheld 质疑.
+// DemandAtEnd sets Outcome.Asks: what this case demands of its parent when it ends, such as a new tender
+// after an upheld 质疑.
 func (c Links) DemandAtEnd(answer procedure.Answer) { c.asks = answer }
 
 // Expire marks the case as ending because its time is up, so that the schedule is recorded as the actor who closes it.
@@ -43,16 +44,19 @@ func (c Case) Close(state procedure.CaseState, result string) (procedure.Outcome
 	return c.CloseWith(procedure.Outcome{State: state, Result: result})
 }
 
-// CloseWith ends the case: it closes the open tasks and clocks, records the outcome and signals it to the linked cases. An earlier
-// outcome, such as a withdrawal, takes precedence over the argument, and the cleanup of EarlyEnd.SetCleanup then runs. If the case has failed,
-// it only returns that error.
+// CloseWith ends the case: it closes the open tasks and clocks, records the outcome and signals it to the linked cases.
+// An earlier outcome, such as a withdrawal, takes precedence over the argument, and the cleanup of EarlyEnd.SetCleanup
+// then runs. If the case has failed, it only returns that error.
 func (c Case) CloseWith(outcome procedure.Outcome) (procedure.Outcome, error) {
 	c.AwaitChanges()
 	ctx, cancel := workflow.NewDisconnectedContext(c.ctx)
 	defer cancel()
 	if temporal.IsCanceledError(c.err) { // cancelled in the engine, not by an official
 		c.err = nil
-		c.setOutcome(procedure.Outcome{State: procedure.Terminated, Result: "办件在流程引擎中被取消"}, procedure.SystemEngine, "")
+		c.setOutcome(procedure.Outcome{
+			State:  procedure.Terminated,
+			Result: "办件在流程引擎中被取消",
+		}, procedure.SystemEngine, "")
 	}
 	if c.err != nil {
 		return procedure.Outcome{}, c.err
@@ -71,7 +75,8 @@ func (c Case) CloseWith(outcome procedure.Outcome) (procedure.Outcome, error) {
 		c.dropTask(ctx, t, procedure.DropCaseEnded, "办件已结束："+c.outcome.Result)
 	}
 	if p := c.correction.pending; p != nil && !p.withdrawn {
-		c.emit(ctx, procedure.CorrectionDropped, procedure.SystemEngine, "", procedure.Abandoned{Proposal: p.Seq, CaseEnded: true})
+		c.emit(ctx, procedure.CorrectionDropped, procedure.SystemEngine, "",
+			procedure.Abandoned{Proposal: p.Seq, CaseEnded: true})
 	}
 	for _, clock := range c.clocks {
 		c.stopClock(ctx, clock)
@@ -83,7 +88,8 @@ func (c Case) CloseWith(outcome procedure.Outcome) (procedure.Outcome, error) {
 		if c.onEarlyEnd != nil {
 			c.onEarlyEnd(lane, *c.outcome)
 		}
-		hasRunningChange := c.runningConsequences > 0 && !c.lane.isAmendment // it has yet to record the end of its waits
+		// it has yet to record the end of its waits
+		hasRunningChange := c.runningConsequences > 0 && !c.lane.isAmendment
 		if hasRunningChange && lane.UsesNewPath(gate.EarlyEndAwaitsChanges) {
 			c.Fail(workflow.Await(ctx, func() bool { return c.runningConsequences == 0 }))
 		}
@@ -101,8 +107,8 @@ func (c Case) CloseWith(outcome procedure.Outcome) (procedure.Outcome, error) {
 	return *c.outcome, err
 }
 
-// handlersFinished reports whether no command is being applied. In a journalled case, queued commands do not count: the driver
-// answers them.
+// handlersFinished reports whether no command is being applied. In a journalled case, queued commands do not count: the
+// driver answers them.
 func (c Case) handlersFinished() bool {
 	if j := c.journal(); j != nil {
 		return !j.acting

@@ -47,7 +47,8 @@ func TestWithdraw_AfterApprovalIsAnotherEnd(t *testing.T) {
 
 	require.Equal(t, procedure.Cancelled, o.State)
 	require.Equal(t, o, c.LastIsClose(wt.Clerk))
-	require.Equal(t, "已中止", wt.One[procedure.Registered](c, procedure.RegisterEntered).State, "what was done is undone before the close")
+	require.Equal(t, "已中止", wt.One[procedure.Registered](c, procedure.RegisterEntered).State,
+		"what was done is undone before the close")
 }
 
 func TestWithdraw_NotOnceSealed(t *testing.T) {
@@ -94,7 +95,11 @@ func TestCancelledInTheEngineWhileSeveralLanesWait(t *testing.T) {
 
 	o := c.Trial(func(c caserun.Case) (procedure.Outcome, error) {
 		c.Together(func(c caserun.Case) { c.Decide(stageB) }, func(c caserun.Case) {
-			c.Await(procedure.Waiting{For: "等一个日子", Court: procedure.Time, Until: new(wt.At("2026-12-01 00:00"))}, caserun.Never)
+			c.Await(procedure.Waiting{
+				For:   "等一个日子",
+				Court: procedure.Time,
+				Until: new(wt.At("2026-12-01 00:00")),
+			}, caserun.Never)
 		})
 		return c.Close(procedure.Completed, "办成")
 	})
@@ -110,7 +115,12 @@ func TestClosed_NothingCanBeDoneAnyMore(t *testing.T) {
 		task := c.Task("a", "").Task
 		c.Send(wt.Withdrawing(wt.Clerk), c.Must)
 		c.Send(procedure.Command{Action: procedure.ActTerminate, Actor: wt.Ops}, c.Refused("case.closed"))
-		c.Send(procedure.Command{Action: procedure.ActAnswer, Task: task, Actor: wt.Office, Answer: procedure.Agree}, c.Refused("task.closed"))
+		c.Send(procedure.Command{
+			Action: procedure.ActAnswer,
+			Task:   task,
+			Actor:  wt.Office,
+			Answer: procedure.Agree,
+		}, c.Refused("task.closed"))
 		c.Send(procedure.Command{Action: procedure.ActRead, Task: task, Actor: wt.Office}, c.Refused("task.closed"))
 	})
 
@@ -140,7 +150,13 @@ func TestDuplicate_TheSameCommandHasTheSameReceipt(t *testing.T) {
 	}
 	var answer procedure.Command
 	c.At("2026-09-07 10:00", func() {
-		answer = procedure.Command{ID: "once", Action: procedure.ActAnswer, Task: c.Task("b", "XW-01").Task, Actor: wt.Street("XW-01"), Answer: procedure.Agree}
+		answer = procedure.Command{
+			ID:     "once",
+			Action: procedure.ActAnswer,
+			Task:   c.Task("b", "XW-01").Task,
+			Actor:  wt.Street("XW-01"),
+			Answer: procedure.Agree,
+		}
 		c.Deliver(answer, keep)
 		c.Deliver(answer, keep) // while the first is under way
 	})
@@ -154,7 +170,8 @@ func TestDuplicate_TheSameCommandHasTheSameReceipt(t *testing.T) {
 	require.Equal(t, receipts[0], receipts[2])
 	require.Equal(t, "once", receipts[0].Command)
 	require.True(t, receipts[0].At.Equal(wt.At("2026-09-07 10:00")))
-	require.Equal(t, procedure.TaskAnswered, c.Events[receipts[0].Seq-1].Type, "the receipt names what was recorded because of it")
+	require.Equal(t, procedure.TaskAnswered, c.Events[receipts[0].Seq-1].Type,
+		"the receipt names what was recorded because of it")
 	require.Equal(t, 2, c.Count(procedure.TaskAnswered))
 }
 
@@ -177,7 +194,11 @@ func TestReceipt_ComesWhenTheNextTaskIsRecorded(t *testing.T) {
 func TestStart_TheSameCommandAgain(t *testing.T) {
 	c := wt.NewParallel(t)
 	c.Order("2026-09-07 10:00", procedure.Command{ID: "start", Action: procedure.ActStart, Actor: wt.Clerk}, "")
-	c.Order("2026-09-07 11:00", procedure.Command{ID: "another", Action: procedure.ActStart, Actor: wt.Clerk}, "case.started")
+	c.Order("2026-09-07 11:00", procedure.Command{
+		ID:     "another",
+		Action: procedure.ActStart,
+		Actor:  wt.Clerk,
+	}, "case.started")
 	c.Say("2026-09-07 12:00", "a", wt.Office, procedure.Agree, "")
 
 	c.Trial(wt.Deciding(wt.StageA))

@@ -1,6 +1,7 @@
 package caserun
 
-// While a matter is carried out, the units that do the work may report that more is demanded than was agreed (反映加码).
+// While a matter is carried out, the units that do the work may report that more is demanded than was
+// agreed (反映加码).
 
 // AddUnit notes that a unit carries the matter out from now on.
 func (c Execution) AddUnit(unit string) { c.executing = append(c.executing, unit) }

@@ -10,7 +10,10 @@ import (
 func (c Case) learnOfGone(gone procedure.Gone, command string) {
 	stage, asks := c.def.Stage(gone.Stage)
 	if !asks {
-		c.setOutcome(procedure.Outcome{State: procedure.Terminated, Result: gone.Why + "，不再办理"}, procedure.SystemEngine, command)
+		c.setOutcome(procedure.Outcome{
+			State:  procedure.Terminated,
+			Result: gone.Why + "，不再办理",
+		}, procedure.SystemEngine, command)
 		return
 	}
 	stage.Segment = cmp.Or(c.segment, stage.Segment) // the case stays where it is on the stage bar
@@ -19,7 +22,10 @@ func (c Case) learnOfGone(gone procedure.Gone, command string) {
 		var by procedure.Actor
 		onCommand := func(a *askOptions) { a.command = command }
 		if lane.Decide(stage, exactly(stage), About(gone.Why), AnsweredBy(&by), onCommand) == procedure.Object {
-			lane.setOutcome(procedure.Outcome{State: procedure.Terminated, Result: gone.Why + "，经街道决定不再办理"}, by, "")
+			lane.setOutcome(procedure.Outcome{
+				State:  procedure.Terminated,
+				Result: gone.Why + "，经街道决定不再办理",
+			}, by, "")
 		}
 		c.opening[stage.Name] = false // later news asks again
 	})

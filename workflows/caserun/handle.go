@@ -12,7 +12,8 @@ import (
 	"gongzhi/workflows/gate"
 )
 
-// toApplicationError converts a refusal into a Temporal application error: its type is the stable code, its detail the kind.
+// toApplicationError converts a refusal into a Temporal application error: its type is the stable code,
+// its detail the kind.
 func toApplicationError(err error) error {
 	if e, ok := errors.AsType[*procedure.Error](err); ok {
 		return temporal.NewNonRetryableApplicationError(e.Message, e.Code, nil, string(e.Kind))
@@ -20,8 +21,8 @@ func toApplicationError(err error) error {
 	return err
 }
 
-// validateUpdate returns why a command is refused now, or nil. It is the update validator: it changes nothing, and what it refuses
-// leaves no trace in the history.
+// validateUpdate returns why a command is refused now, or nil. It is the update validator: it changes nothing, and what
+// it refuses leaves no trace in the history.
 func (c Case) validateUpdate(cmd procedure.Command) error {
 	if _, known := c.seen[cmd.ID]; known { // the same command again: the handler repeats its receipt
 		return nil
@@ -32,15 +33,19 @@ func (c Case) validateUpdate(cmd procedure.Command) error {
 	return toApplicationError(c.checkCommand(cmd))
 }
 
-// handleUpdate is the update handler of a case without a journal. It applies a command and replies with the resulting events once
-// the case is idle again. It is idempotent.
+// handleUpdate is the update handler of a case without a journal. It applies a command and replies with the resulting
+// events once the case is idle again. It is idempotent.
 func (c Case) handleUpdate(ctx workflow.Context, cmd procedure.Command) (procedure.Reply, error) {
 	c.receiveClock()
 	c.markRecorded(cmd.Head)
-	ctx, cancel := workflow.NewDisconnectedContext(ctx) // what has been done is reported although the case is being cancelled
+	// what has been done is reported although the case is being cancelled
+	ctx, cancel := workflow.NewDisconnectedContext(ctx)
 	defer cancel()
 	if _, known := c.seen[cmd.ID]; known { // the first delivery may still be under way: handlers run in no fixed order
-		err := workflow.Await(ctx, func() bool { r, known := c.seen[cmd.ID]; return !known || r.Seq > 0 || c.err != nil })
+		err := workflow.Await(ctx, func() bool {
+			r, known := c.seen[cmd.ID]
+			return !known || r.Seq > 0 || c.err != nil
+		})
 		if r, known := c.seen[cmd.ID]; known {
 			return c.buildReply(r), err
 		}
@@ -58,13 +63,14 @@ func (c Case) handleUpdate(ctx workflow.Context, cmd procedure.Command) (procedu
 	return c.buildReply(c.storeReceipt(r)), nil
 }
 
-// asHandler returns a Case for the coroutine that handles a command. It shares c's state, runs on ctx and has a new, empty lane.
+// asHandler returns a Case for the coroutine that handles a command. It shares c's state, runs on ctx and
+// has a new, empty lane.
 func (c Case) asHandler(ctx workflow.Context) Case {
 	return Case{ctx: ctx, lane: &Lane{}, caseState: c.caseState}
 }
 
-// runCommand waits for a command's turn, applies it, and returns its receipt once the case is idle again. The receipt has no Seq
-// yet: see storeReceipt.
+// runCommand waits for a command's turn, applies it, and returns its receipt once the case is idle again. The receipt
+// has no Seq yet: see storeReceipt.
 func (c Case) runCommand(cmd procedure.Command) (procedure.Receipt, error) {
 	r := procedure.Receipt{Command: cmd.ID, Case: c.filing.Case, At: c.now(c.ctx)}
 	c.seen[cmd.ID] = r
@@ -83,7 +89,8 @@ func (c Case) runCommand(cmd procedure.Command) (procedure.Receipt, error) {
 	return r, err
 }
 
-// awaitTurn waits until the case is idle and no other command is being applied. In a journalled case the driver has already waited.
+// awaitTurn waits until the case is idle and no other command is being applied. In a journalled case the driver
+// has already waited.
 func (c Case) awaitTurn() {
 	free := func() bool { return c.carriers == 0 && c.isIdle() }
 	if free() {
@@ -106,7 +113,8 @@ func (state *caseState) storeReceipt(r procedure.Receipt) procedure.Receipt {
 	return r
 }
 
-// buildReply returns a command's reply with the pending events, and marks those as handed to the sender, who must record them.
+// buildReply returns a command's reply with the pending events, and marks those as handed to the sender, who
+// must record them.
 func (state *caseState) buildReply(r procedure.Receipt) procedure.Reply {
 	state.safe = state.seq
 	return procedure.Reply{Receipt: r, Events: slices.Clone(state.pending)}
@@ -117,10 +125,12 @@ func (state *caseState) isIdle() bool {
 	if state.outcome != nil || state.err != nil {
 		return state.finished || state.err != nil
 	}
-	return state.busyLanes == 0 && !(state.everOpened && state.isAnyLaneWaking(func(*Lane) bool { return true })) // an amendment wakes other lanes, and they close it
+	// an amendment wakes other lanes, and they close it
+	return state.busyLanes == 0 && !(state.everOpened && state.isAnyLaneWaking(func(*Lane) bool { return true }))
 }
 
-// checkCommand returns why a command is not allowed now, or nil. The console's buttons use the same rules: procedure.Snapshot.
+// checkCommand returns why a command is not allowed now, or nil. The console's buttons use the same rules:
+// procedure.Snapshot.
 func (c Case) checkCommand(cmd procedure.Command) error {
 	if cmd.Action == procedure.ActStart {
 		if cmd.ID != c.filing.Command {
@@ -220,7 +230,8 @@ func (c Case) applyCommand(cmd procedure.Command) error {
 	return nil
 }
 
-// resumeOrderedPauses applies ActResume: it resumes the clocks that an official has paused, unless the procedure also holds them.
+// resumeOrderedPauses applies ActResume: it resumes the clocks that an official has paused, unless the
+// procedure also holds them.
 func (c Case) resumeOrderedPauses(cmd procedure.Command) error {
 	resumed := false
 	for _, clock := range c.clocks {
@@ -242,7 +253,9 @@ func (c Case) resumeOrderedPauses(cmd procedure.Command) error {
 
 // wakeRound marks the round's lane as busy if the round can go on, so that the command's reply waits for it.
 func (c Case) wakeRound(r *Round) {
-	if r.hasEnded() || slices.ContainsFunc(r.tasks, func(t *task) bool { return t.state == taskBlocked && !t.mustWait(r) }) || len(r.waiting) > 0 {
+	if r.hasEnded() ||
+		slices.ContainsFunc(r.tasks, func(t *task) bool { return t.state == taskBlocked && !t.mustWait(r) }) ||
+		len(r.waiting) > 0 {
 		c.markBusy(r.lane)
 	}
 }

@@ -21,7 +21,11 @@ func (c Case) applyRepair(t *task, cmd procedure.Command) error {
 			to = c.superiorOf(t)
 		}
 		t.told = append(t.told, c.now(c.ctx))
-		c.emit(c.ctx, procedure.TaskReminded, cmd.Actor, cmd.ID, procedure.Reminded{Task: t.id, Rung: procedure.RungEscalate, To: to})
+		c.emit(c.ctx, procedure.TaskReminded, cmd.Actor, cmd.ID, procedure.Reminded{
+			Task: t.id,
+			Rung: procedure.RungEscalate,
+			To:   to,
+		})
 	case procedure.ActExtend:
 		return c.extendTask(t, cmd)
 	case procedure.ActSendBack:
@@ -33,8 +37,9 @@ func (c Case) applyRepair(t *task, cmd procedure.Command) error {
 	return nil
 }
 
-// applySuspension suspends a case or lifts the suspension. No law moves deadlines for this, so they stay. But no user could act
-// meanwhile, so reminders and the moment from which silence counts are postponed by the time that their clock was suspended.
+// applySuspension suspends a case or lifts the suspension. No law moves deadlines for this, so they stay. But no
+// user could act meanwhile, so reminders and the moment from which silence counts are postponed by the time that
+// their clock was suspended.
 func (c Case) applySuspension(cmd procedure.Command) {
 	now := c.now(c.ctx)
 	kind, since := procedure.CaseSuspended, now
@@ -51,7 +56,8 @@ func (c Case) applySuspension(cmd procedure.Command) {
 	}
 }
 
-// postponeAlarmsSince postpones the alarms of all clocks by the time in which they have run, since a moment, while nobody could act.
+// postponeAlarmsSince postpones the alarms of all clocks by the time in which they have run, since a moment, while
+// nobody could act.
 func (c Case) postponeAlarmsSince(since time.Time, except ...*Clock) {
 	for _, clock := range c.clocks {
 		if !slices.Contains(except, clock) {
@@ -67,16 +73,26 @@ func laterOf(a, b time.Time) time.Time {
 	return b
 }
 
-// republish records a notice as displayed again (补公示), from now on for cmd.Days days. The day of publication does not count.
+// republish records a notice as displayed again (补公示), from now on for cmd.Days days. The day of
+// publication does not count.
 func (c Case) republish(cmd procedure.Command) {
 	now := c.now(c.ctx)
-	c.emit(c.ctx, procedure.NoticePosted, cmd.Actor, cmd.ID, procedure.Posted{Notice: c.nextNoticeID(),
-		Title: cmd.Notice.Title, Text: cmd.Notice.Text, Body: cmd.Notice.Body, Signed: cmd.Notice.Signed, What: cmd.Notice.What, Least: cmd.Notice.Least,
-		Basis: cmd.Notice.Basis, From: now, Until: calendar.DateOf(now).AddDays(cmd.Days).String()})
+	c.emit(c.ctx, procedure.NoticePosted, cmd.Actor, cmd.ID, procedure.Posted{
+		Notice: c.nextNoticeID(),
+		Title:  cmd.Notice.Title,
+		Text:   cmd.Notice.Text,
+		Body:   cmd.Notice.Body,
+		Signed: cmd.Notice.Signed,
+		What:   cmd.Notice.What,
+		Least:  cmd.Notice.Least,
+		Basis:  cmd.Notice.Basis,
+		From:   now,
+		Until:  calendar.DateOf(now).AddDays(cmd.Days).String(),
+	})
 }
 
-// cancelParallelRounds ends the rounds parallel to one that an operator has returned. The whole step is repeated, and must not
-// wait for holders who may have caused the delay.
+// cancelParallelRounds ends the rounds parallel to one that an operator has returned. The whole step is repeated, and
+// must not wait for holders who may have caused the delay.
 func (c Case) cancelParallelRounds(back *Round) {
 	for _, o := range c.openTasksOn(back.lane.chainOwner()) {
 		if o.round != back {
@@ -86,7 +102,8 @@ func (c Case) cancelParallelRounds(back *Round) {
 	}
 }
 
-// extendTask recomputes a task's clock with more days. It checks the command again, since the task may be answered meanwhile.
+// extendTask recomputes a task's clock with more days. It checks the command again, since the task may be
+// answered meanwhile.
 func (c Case) extendTask(t *task, cmd procedure.Command) error {
 	clock := t.round.clock
 	rule := clock.deadline.Rule
@@ -105,8 +122,10 @@ func (c Case) extendTask(t *task, cmd procedure.Command) error {
 	}
 	clock.extended = true
 	c.applyDeadline(clock, p, cmd.Actor, cmd.ID)
-	c.markBusy(t.round.lane)                                                            // the round waits for other alarms now
-	if clock.partOf != nil && clock.partOf.limited == nil && !clock.partOf.IsPaused() { // the later stage keeps its days
+	// the round waits for other alarms now
+	c.markBusy(t.round.lane)
+	// the later stage keeps its days
+	if clock.partOf != nil && clock.partOf.limited == nil && !clock.partOf.IsPaused() {
 		c.Deadlines().Extend(clock.partOf.name, calendar.Workdays(cmd.Days))
 	}
 	return nil

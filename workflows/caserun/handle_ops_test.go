@@ -10,11 +10,15 @@ import (
 	wt "gongzhi/workflows/workflowtest"
 )
 
-// 上报上级: the superior is told now and not on the day after the deadline; once a day, and never by the holder himself.
+// 上报上级: the superior is told now and not on the day after the deadline; once a day, and never by
+// the holder himself.
 func TestEscalate_TellsTheSuperiorAtOnce(t *testing.T) {
 	c := wt.NewParallel(t)
 	escalate := procedure.Command{Action: procedure.ActEscalate, Actor: wt.Operator}
-	c.On("2026-09-07 10:00", "a", "", procedure.Command{Action: procedure.ActEscalate, Actor: wt.Clerk}, "auth.forbidden")
+	c.On("2026-09-07 10:00", "a", "", procedure.Command{
+		Action: procedure.ActEscalate,
+		Actor:  wt.Clerk,
+	}, "auth.forbidden")
 	c.On("2026-09-07 10:10", "a", "", escalate, "")
 	c.On("2026-09-07 10:20", "a", "", escalate, "escalate.told")
 	c.Say("2026-09-08 10:00", "a", wt.Office, procedure.Agree, "")
@@ -34,8 +38,16 @@ func TestEscalate_GoesToTheSuperiorOfItsCommand(t *testing.T) {
 			c := wt.NewParallel(t)
 			first := &procedure.Holder{Unit: "XW-01", Role: procedure.StreetOffice}
 			second := &procedure.Holder{Unit: "XW-02", Role: procedure.StreetOffice}
-			c.On("2026-09-07 10:00", "a", "", procedure.Command{Action: procedure.ActEscalate, Actor: wt.Operator, Target: first}, "")
-			c.On("2026-09-08 10:00", "a", "", procedure.Command{Action: procedure.ActEscalate, Actor: wt.Operator, Target: second}, "")
+			c.On("2026-09-07 10:00", "a", "", procedure.Command{
+				Action: procedure.ActEscalate,
+				Actor:  wt.Operator,
+				Target: first,
+			}, "")
+			c.On("2026-09-08 10:00", "a", "", procedure.Command{
+				Action: procedure.ActEscalate,
+				Actor:  wt.Operator,
+				Target: second,
+			}, "")
 			c.Say("2026-09-08 11:00", "a", wt.Office, procedure.Agree, "")
 			stage := wt.StageA
 			stage.EscalateTo = declared
@@ -54,14 +66,19 @@ func TestExtend_AddsDaysToTheClock(t *testing.T) {
 	extend := func(days int) procedure.Command {
 		return procedure.Command{Action: procedure.ActExtend, Actor: wt.Operator, Days: days}
 	}
-	c.On("2026-09-07 10:00", "a", "", procedure.Command{Action: procedure.ActExtend, Actor: wt.Clerk, Days: 2}, "auth.forbidden")
+	c.On("2026-09-07 10:00", "a", "", procedure.Command{
+		Action: procedure.ActExtend,
+		Actor:  wt.Clerk,
+		Days:   2,
+	}, "auth.forbidden")
 	c.On("2026-09-07 10:10", "a", "", extend(0), "extend.days")
 	c.On("2026-09-07 10:20", "a", "", extend(6), "extend.days")
 	c.On("2026-09-07 10:30", "a", "", extend(2), "")
 	c.On("2026-09-07 10:40", "a", "", extend(1), "extend.once")
 	stage := wt.StageA
 	stage.Within = wt.FiveDays
-	c.Say("2026-09-16 10:00", "a", wt.Office, procedure.Agree, "") // Friday the 11th was the old day, Tuesday the 15th is the new one
+	// Friday the 11th was the old day, Tuesday the 15th is the new one
+	c.Say("2026-09-16 10:00", "a", wt.Office, procedure.Agree, "")
 	c.Trial(wt.Deciding(stage))
 
 	redated := wt.One[procedure.Clocked](c, procedure.ClockRedated)
@@ -80,14 +97,18 @@ func TestExtend_NeedsAClock(t *testing.T) {
 	c := wt.NewParallel(t)
 	stage := wt.StageA
 	stage.Within = nil
-	c.On("2026-09-07 10:00", "a", "", procedure.Command{Action: procedure.ActExtend, Actor: wt.Operator, Days: 2}, "extend.none")
+	c.On("2026-09-07 10:00", "a", "", procedure.Command{
+		Action: procedure.ActExtend,
+		Actor:  wt.Operator,
+		Days:   2,
+	}, "extend.none")
 	c.Say("2026-09-08 10:00", "a", wt.Office, procedure.Agree, "")
 	c.Trial(wt.Deciding(stage))
 	require.Empty(t, c.Of(procedure.ClockRedated))
 }
 
-// 退回到环节: an operator sends a matter that stands still back to a stage it has been through. Forward he cannot: no stage that the
-// law asks for is passed over.
+// 退回到环节: an operator sends a matter that stands still back to a stage it has been through. Forward he cannot: no
+// stage that the law asks for is passed over.
 func TestSendBack_GoesToAnEarlierStageOnly(t *testing.T) {
 	c := wt.NewParallel(t)
 	back := func(actor procedure.Actor, stage string) procedure.Command {
@@ -116,7 +137,12 @@ func TestSendBack_EndsWhatRunsBesideIt(t *testing.T) {
 	c := wt.NewParallel(t)
 	beside := wt.TrialStage("b", memberSeat, procedure.Single)
 	c.Say("2026-09-07 10:00", "a", wt.Office, procedure.Agree, "")
-	c.On("2026-09-07 11:00", "c", "", procedure.Command{Action: procedure.ActSendBack, Actor: wt.Operator, ReturnTo: "a", Mode: procedure.Straight}, "")
+	c.On("2026-09-07 11:00", "c", "", procedure.Command{
+		Action:   procedure.ActSendBack,
+		Actor:    wt.Operator,
+		ReturnTo: "a",
+		Mode:     procedure.Straight,
+	}, "")
 	c.Say("2026-09-08 10:00", "a", wt.Office, procedure.Agree, "")
 	c.Order("2026-09-08 12:00", wt.Withdrawing(wt.Clerk), "")
 	c.Trial(func(c caserun.Case) (procedure.Outcome, error) {

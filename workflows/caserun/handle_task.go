@@ -60,7 +60,8 @@ func (c Case) actOnTask(cmd procedure.Command) error {
 	case procedure.ActRemoveSigner:
 		o := c.tasks[cmd.Removed]
 		c.noteMissedDeadline(c.ctx, o)
-		c.emit(c.ctx, procedure.TaskClosed, cmd.Actor, cmd.ID, o.close(procedure.DropUnneeded, procedure.WhySignerRemoved))
+		c.emit(c.ctx, procedure.TaskClosed, cmd.Actor, cmd.ID,
+			o.close(procedure.DropUnneeded, procedure.WhySignerRemoved))
 		c.wakeRound(t.round)
 	case procedure.ActTakeBack:
 		c.takeBack(t, cmd)
@@ -86,11 +87,15 @@ func (c Case) urge(cmd procedure.Command) {
 		}
 		t := c.tasks[id]
 		t.urges = append(t.urges, c.now(c.ctx))
-		c.emit(c.ctx, procedure.TaskUrged, cmd.Actor, cmd.ID, procedure.Urged{Task: t.id, Nth: t.countUrgesOnDay(calendar.DateOf(c.now(c.ctx)))})
+		c.emit(c.ctx, procedure.TaskUrged, cmd.Actor, cmd.ID, procedure.Urged{
+			Task: t.id,
+			Nth:  t.countUrgesOnDay(calendar.DateOf(c.now(c.ctx))),
+		})
 	}
 }
 
-// checkPrecondition refuses an answer if the round's precondition fails or cmd became invalid. Delegates and added signers are exempt.
+// checkPrecondition refuses an answer if the round's precondition fails or cmd became invalid. Delegates and added
+// signers are exempt.
 func (c Case) checkPrecondition(t *task, cmd procedure.Command) error {
 	if t.round.precondition == nil || t.owner != nil || t.parent != nil { // advice decides nothing
 		return nil
@@ -101,11 +106,13 @@ func (c Case) checkPrecondition(t *task, cmd procedure.Command) error {
 	return c.checkCommand(cmd)
 }
 
-// moveTask gives a task to another holder, or a new user in the same post, and records that with the recusal that caused it, if
-// any. A missed deadline stays with the former holder, and the new holder of an overdue task gets a deadline of their own.
+// moveTask gives a task to another holder, or a new user in the same post, and records that with the recusal that
+// caused it, if any. A missed deadline stays with the former holder, and the new holder of an overdue task gets a
+// deadline of their own.
 func (c Case) moveTask(t *task, to procedure.Holder, cmd procedure.Command, recused *procedure.Recused) {
 	late := c.noteMissedDeadline(c.ctx, t)
-	if clock := t.round.clock; clock != nil && cmd.Action == procedure.ActReseat && cmd.Seats[0].Newcomer { // a newcomer does not inherit the delay
+	// a newcomer does not inherit the delay
+	if clock := t.round.clock; clock != nil && cmd.Action == procedure.ActReseat && cmd.Seats[0].Newcomer {
 		_, late = clock.missed[to]
 		delete(clock.missed, to)
 	}
@@ -114,7 +121,14 @@ func (c Case) moveTask(t *task, to procedure.Holder, cmd procedure.Command, recu
 	}
 	t.round.clock.inheritDelay(to)
 	t.holder = to
-	p := procedure.Moved{Task: t.id, How: cmd.Action, Holder: to, Seat: t.postIfNotHolder(), Recused: recused, Deadline: c.startHolderDeadline(c.ctx, t)}
+	p := procedure.Moved{
+		Task:     t.id,
+		How:      cmd.Action,
+		Holder:   to,
+		Seat:     t.postIfNotHolder(),
+		Recused:  recused,
+		Deadline: c.startHolderDeadline(c.ctx, t),
+	}
 	p.Late = late && p.Deadline != nil
 	if cmd.Action == procedure.ActReseat {
 		p.EmptyOffice = cmd.Seats[0].EmptyOffice()
@@ -122,7 +136,8 @@ func (c Case) moveTask(t *task, to procedure.Holder, cmd procedure.Command, recu
 	c.emit(c.ctx, procedure.TaskMoved, cmd.Actor, cmd.ID, p)
 }
 
-// addSigner opens a task for an added signer. With ActAddBefore t waits for the signer; with ActAddAfter the signer waits for t.
+// addSigner opens a task for an added signer. With ActAddBefore t waits for the signer; with ActAddAfter the
+// signer waits for t.
 func (c Case) addSigner(t *task, cmd procedure.Command) {
 	kind := addedBefore
 	if cmd.Action == procedure.ActAddAfter {
@@ -140,20 +155,22 @@ func (c Case) addSigner(t *task, cmd procedure.Command) {
 	}
 }
 
-// blockTask marks t as blocked, and records that it waits for a signer added before it or, if t was added after a task, for that task.
+// blockTask marks t as blocked, and records that it waits for a signer added before it or, if t was added after a
+// task, for that task.
 func (c Case) blockTask(t *task) {
 	t.state = taskBlocked
 	kind := addedBefore
 	if t.added == addedAfter {
 		kind = addedAfter
 	}
-	c.emit(c.ctx, procedure.TaskBlocked, procedure.SystemEngine, "", procedure.Tasked{Task: t.id, Text: blockedText[kind]})
+	c.emit(c.ctx, procedure.TaskBlocked, procedure.SystemEngine, "",
+		procedure.Tasked{Task: t.id, Text: blockedText[kind]})
 }
 
 var blockedText = map[string]string{addedBefore: "等加签人先办理", addedAfter: "等主办人先办理"}
 
-// takeBack undoes an answer (撤回). If its round is still open the task reopens; otherwise the next step ends, and the answer's stage
-// is asked again.
+// takeBack undoes an answer (撤回). If its round is still open the task reopens; otherwise the next step ends, and the
+// answer's stage is asked again.
 func (c Case) takeBack(t *task, cmd procedure.Command) {
 	own := c.isAwaitingAnswers(t.round)
 	c.reopenTask(t, "撤回决定", cmd.Actor, cmd.ID)
@@ -202,8 +219,9 @@ func (c Case) revokeLaterTurns(t *task) {
 	r.waiting = append(again, r.waiting...)
 }
 
-// applyAnswer records the answer to a task, applies the corrected form that came with it, and wakes the round. A helper's answer
-// only returns the task to its owner. An objection by a signer added afterwards reopens the original task, unless it is a veto.
+// applyAnswer records the answer to a task, applies the corrected form that came with it, and wakes the round. A
+// helper's answer only returns the task to its owner. An objection by a signer added afterwards reopens the original
+// task, unless it is a veto.
 func (c Case) applyAnswer(t *task, cmd procedure.Command) {
 	if t.owner != nil {
 		owner := *t.owner
@@ -245,10 +263,24 @@ func (c Case) applyAnswer(t *task, cmd procedure.Command) {
 			t.round.lane.section.lapseAnswers()
 		}
 	}
-	c.emit(c.ctx, procedure.TaskAnswered, cmd.Actor, cmd.ID, procedure.Answered{Amends: amends, To: t.to, AlsoTo: t.also, Covers: cmd.Covers,
-		Task: t.id, Stage: t.round.stage.Name, Title: t.round.stage.Title, Round: t.round.n, Holder: t.holder,
-		Answer: cmd.Answer, Label: t.label(), ReturnTo: cmd.ReturnTo, Mode: cmd.Mode, Late: c.isAnswerLate(t, cmd), Happened: cmd.Happened,
-		Public: cmd.Public})
+	c.emit(c.ctx, procedure.TaskAnswered, cmd.Actor, cmd.ID, procedure.Answered{
+		Amends:   amends,
+		To:       t.to,
+		AlsoTo:   t.also,
+		Covers:   cmd.Covers,
+		Task:     t.id,
+		Stage:    t.round.stage.Name,
+		Title:    t.round.stage.Title,
+		Round:    t.round.n,
+		Holder:   t.holder,
+		Answer:   cmd.Answer,
+		Label:    t.label(),
+		ReturnTo: cmd.ReturnTo,
+		Mode:     cmd.Mode,
+		Late:     c.isAnswerLate(t, cmd),
+		Happened: cmd.Happened,
+		Public:   cmd.Public,
+	})
 	if t.added == addedAfter && t.answer == procedure.Object && !t.vetoes() && t.round.stage.Sign != procedure.Collect {
 		c.reopenTask(t.parent, "后加签人不同意，请再作决定", procedure.SystemEngine, "")
 		c.resumeTask(t.parent)

@@ -13,12 +13,15 @@ import (
 	wt "gongzhi/workflows/workflowtest"
 )
 
-// oneTask runs the handlers of two updates directly after each other, as Temporal does when both arrive in one workflow task.
+// oneTask runs the handlers of two updates directly after each other, as Temporal does when both arrive in
+// one workflow task.
 type oneTask struct {
 	interceptor.WorkerInterceptorBase
 }
 
-func (*oneTask) InterceptWorkflow(_ workflow.Context, next interceptor.WorkflowInboundInterceptor) interceptor.WorkflowInboundInterceptor {
+func (*oneTask) InterceptWorkflow(
+	_ workflow.Context, next interceptor.WorkflowInboundInterceptor,
+) interceptor.WorkflowInboundInterceptor {
 	return &heldUpdates{WorkflowInboundInterceptorBase: interceptor.WorkflowInboundInterceptorBase{Next: next}}
 }
 
@@ -27,7 +30,8 @@ type heldUpdates struct {
 	arrived int
 }
 
-// ExecuteUpdate holds the first update. The SDK runs the handler that it has started last first, so the second goes ahead.
+// ExecuteUpdate holds the first update. The SDK runs the handler that it has started last first, so the
+// second goes ahead.
 func (h *heldUpdates) ExecuteUpdate(ctx workflow.Context, in *interceptor.UpdateInput) (any, error) {
 	h.arrived++
 	if err := workflow.Await(ctx, func() bool { return h.arrived >= 2 }); err != nil {
@@ -46,10 +50,16 @@ func TestHandle_OneCommandAtATime(t *testing.T) {
 		c.Decide(wt.TrialStage("papers", clerkSeat, ""))
 		return c.Close(procedure.Completed, "已发放")
 	}
-	for name, wf := range map[string]caserun.Func{"with a journal": caserun.Journalled(paying), "of an earlier release": paying} {
+	for name, wf := range map[string]caserun.Func{
+		"with a journal":        caserun.Journalled(paying),
+		"of an earlier release": paying,
+	} {
 		t.Run(name, func(t *testing.T) {
 			c := wt.NewParallel(t)
-			c.SetWorkerOptions(worker.Options{DeadlockDetectionTimeout: wt.DeadlockTimeout, Interceptors: []interceptor.WorkerInterceptor{&oneTask{}}})
+			c.SetWorkerOptions(worker.Options{
+				DeadlockDetectionTimeout: wt.DeadlockTimeout,
+				Interceptors:             []interceptor.WorkerInterceptor{&oneTask{}},
+			})
 			c.At("2026-09-08 10:00", func() {
 				c.Send(procedure.Command{Action: procedure.ActWithdraw, Actor: wt.Clerk}, c.Refused("case.sealed"))
 				c.Answer("pay", wt.Office, procedure.Agree)

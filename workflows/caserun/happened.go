@@ -9,16 +9,24 @@ import (
 	"gongzhi/procedure"
 )
 
-// An answer may name an earlier day on which its step happened. The lane passes that day on to the stages that follow at once. Waits,
-// displays and the clocks that StartClock starts always run from the present.
+// An answer may name an earlier day on which its step happened. The lane passes that day on to the stages that follow
+// at once. Waits, displays and the clocks that StartClock starts always run from the present.
 
-// proposeAnswer holds back an answer whose earlier day needs a confirmation, and asks for that. The task stays open meanwhile.
+// proposeAnswer holds back an answer whose earlier day needs a confirmation, and asks for that. The task
+// stays open meanwhile.
 func (c Case) proposeAnswer(t *task, cmd procedure.Command) {
 	stage := t.round.stage
 	fields := procedure.CorrectedFields{Fields: stage.Asks, Titles: []string{stage.Title + "的办理日期"}}
 	p := &pendingCorrection{
-		PendingCorrection: procedure.PendingCorrection{By: cmd.Actor, Titles: fields.Titles, Task: t.id, HappenedOn: cmd.Happened.Day},
-		last:              procedure.Command{Correction: &procedure.Correction{Confirmers: []procedure.Confirmer{*cmd.Confirmer}}},
+		PendingCorrection: procedure.PendingCorrection{
+			By:         cmd.Actor,
+			Titles:     fields.Titles,
+			Task:       t.id,
+			HappenedOn: cmd.Happened.Day,
+		},
+		last: procedure.Command{
+			Correction: &procedure.Correction{Confirmers: []procedure.Confirmer{*cmd.Confirmer}},
+		},
 	}
 	cmd.Confirmer = nil
 	p.answer = &cmd
@@ -38,18 +46,24 @@ func (p *pendingCorrection) renewFacts(facts json.RawMessage) {
 	p.answer.Amended = &amended
 }
 
-// applyConfirmedAnswer applies the answer that p has held back, or drops it if the case has changed so that it is no longer valid.
+// applyConfirmedAnswer applies the answer that p has held back, or drops it if the case has changed so that it
+// is no longer valid.
 func (c Case) applyConfirmedAnswer(p *pendingCorrection) {
 	err := c.checkCommand(*p.answer)
 	if err == nil {
 		err = c.actOnTask(*p.answer)
 	}
 	if err != nil {
-		c.emit(c.ctx, procedure.CorrectionDropped, procedure.SystemEngine, "", procedure.Abandoned{Proposal: p.Seq, Task: p.Task, Outdated: true})
+		c.emit(c.ctx, procedure.CorrectionDropped, procedure.SystemEngine, "", procedure.Abandoned{
+			Proposal: p.Seq,
+			Task:     p.Task,
+			Outdated: true,
+		})
 	}
 }
 
-// happened returns the earlier day on which the round's step was taken, or nil. An answer without one, as of an added signer, cancels it.
+// happened returns the earlier day on which the round's step was taken, or nil. An answer without one, as of an added
+// signer, cancels it.
 func (r *Round) happened() (h *procedure.Happened) {
 	for _, t := range r.tasks {
 		if t.state != taskDone || t.added == addedBefore {
@@ -70,13 +84,15 @@ func (c Case) followCorrectedDay(day procedure.CorrectedDay) {
 		is = now
 	}
 	for _, t := range c.liveTasks() {
-		if clock := t.round.clock; clock != nil && !clock.fixed && clock.deadline.Anchor.Equal(was) && day.Concerns(t.round.set) {
+		if clock := t.round.clock; clock != nil && !clock.fixed && clock.deadline.Anchor.Equal(was) &&
+			day.Concerns(t.round.set) {
 			c.Deadlines().RedateFrom(clock, "更正", is, clock.deadline.Rule)
 		}
 	}
 }
 
-// periodStart returns the moment from which the period of a stage that opens now runs. One that silence ends runs from now.
+// periodStart returns the moment from which the period of a stage that opens now runs. One that silence
+// ends runs from now.
 func (c Case) periodStart(stage procedure.Stage) time.Time {
 	if c.lane.reached.IsZero() || stage.HearsOthers() || stage.Silence != procedure.Duty {
 		return c.now(c.ctx)
@@ -84,7 +100,8 @@ func (c Case) periodStart(stage procedure.Stage) time.Time {
 	return procedure.Happened{Day: c.lane.reached}.Time()
 }
 
-// dayReachedTogether returns the day of the last step of some lanes that have ended, or zero if none of them has an earlier day.
+// dayReachedTogether returns the day of the last step of some lanes that have ended, or zero if none of them
+// has an earlier day.
 func dayReachedTogether(lanes []*Lane, today calendar.Date) (day calendar.Date) {
 	hasEarlier := false
 	for _, l := range lanes {

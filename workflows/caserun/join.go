@@ -18,8 +18,8 @@ type joinState struct {
 	joinNews  *inbox
 }
 
-// AwaitLead joins the case to the lead case (并案) and waits, with the named clocks paused, until the lead case ends this one or the two
-// are separated.
+// AwaitLead joins the case to the lead case (并案) and waits, with the named clocks paused, until the lead case ends
+// this one or the two are separated.
 func (c Control) AwaitLead(lead string, clocks []string) {
 	c.lead, c.leadLane = lead, c.lane
 	c.emit(c.ctx, procedure.CaseJoined, procedure.SystemEngine, "", procedure.Joined{Into: lead})
@@ -33,8 +33,12 @@ func (c Control) AwaitLead(lead string, clocks []string) {
 	if c.signalJoin(lead, procedure.JoinAdded) != nil && c.lead != "" && !c.IsOver() {
 		c.undoJoin(procedure.SystemEngine, "", lead+" 已经结束")
 	}
-	c.Await(procedure.Waiting{What: procedure.WaitJoined, For: "一并办理的 " + lead + " 办结", Court: procedure.Time, Outside: true},
-		func() bool { return c.lead == "" })
+	c.Await(procedure.Waiting{
+		What:    procedure.WaitJoined,
+		For:     "一并办理的 " + lead + " 办结",
+		Court:   procedure.Time,
+		Outside: true,
+	}, func() bool { return c.lead == "" })
 	if c.outcome == nil || c.outcome.State != procedure.Completed {
 		_ = c.signalJoin(lead, procedure.JoinRemoved) // one that has ended need not know
 	}
@@ -83,7 +87,8 @@ func (c Control) ReceiveJoins() {
 	})
 }
 
-// applyJoinSignals applies the pending JoinSignals. A lead case adds or removes a follower; a joined case is completed or released.
+// applyJoinSignals applies the pending JoinSignals. A lead case adds or removes a follower; a joined case is
+// completed or released.
 func (c Case) applyJoinSignals() {
 	for n := (procedure.JoinNews{}); !c.IsOver() && c.joinNews.ReceiveAsync(&n); {
 		follows := slices.Contains(c.followers, n.Case)
@@ -93,10 +98,14 @@ func (c Case) applyJoinSignals() {
 			c.emit(c.ctx, procedure.CaseJoined, procedure.SystemEngine, "", procedure.Joined{Case: n.Case})
 		case n.Event == procedure.JoinRemoved && follows:
 			c.followers = slices.DeleteFunc(c.followers, func(number string) bool { return number == n.Case })
-			c.emit(c.ctx, procedure.CaseJoined, procedure.SystemEngine, "", procedure.Joined{Case: n.Case, Undone: true})
+			c.emit(c.ctx, procedure.CaseJoined, procedure.SystemEngine, "",
+				procedure.Joined{Case: n.Case, Undone: true})
 		case n.Case != c.lead:
 		case n.Event == procedure.JoinCompleted:
-			c.setOutcome(procedure.Outcome{State: procedure.Completed, Result: "已与同一件事一并答复、办结"}, procedure.SystemEngine, "")
+			c.setOutcome(procedure.Outcome{
+				State:  procedure.Completed,
+				Result: "已与同一件事一并答复、办结",
+			}, procedure.SystemEngine, "")
 		case n.Event == procedure.JoinReleased:
 			c.undoJoin(procedure.SystemEngine, "", n.Case+" 作了更正，或者没有办成就结束了")
 		}
@@ -110,7 +119,8 @@ func (c Control) NotifyFollowers(change procedure.JoinChange) {
 	}
 }
 
-// CloseJoins signals joined cases (并案) to complete if state is Completed, else to go on alone. Joins not yet recorded are released.
+// CloseJoins signals joined cases (并案) to complete if state is Completed, else to go on alone. Joins not yet
+// recorded are released.
 func (c Control) CloseJoins(state procedure.CaseState) {
 	if c.joinNews == nil {
 		return

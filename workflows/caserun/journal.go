@@ -14,8 +14,9 @@ import (
 	"gongzhi/workflows/gate"
 )
 
-// journal feeds a case its inputs one at a time, and stores them. After each input the case runs until all its coroutines are
-// blocked. The case has no other contact with Temporal, so the same inputs always lead to the same state.
+// journal feeds a case its inputs one at a time, and stores them. After each input the case runs until all
+// its coroutines are blocked. The case has no other contact with Temporal, so the same inputs always lead
+// to the same state.
 type journal struct {
 	*player
 	caseWorkflow Func             // the procedure's workflow
@@ -40,7 +41,8 @@ type journal struct {
 	refusal error // why the last command was refused, or nil
 }
 
-// newJournal returns an empty journal for the case that the workflow function carry will run on filing. It starts nothing.
+// newJournal returns an empty journal for the case that the workflow function carry will run on filing.
+// It starts nothing.
 func newJournal(ctx workflow.Context, carry Func, filing procedure.Filing) *journal {
 	j := &journal{player: newPlayer(), caseWorkflow: carry, filing: filing, changes: map[string]bool{}}
 	j.player.journal = j
@@ -66,7 +68,8 @@ func (j *journal) replay(ctx workflow.Context, m Move) {
 	j.replaying = false
 }
 
-// apply stores a move, feeds it to the case and waits until all coroutines block. If events result, the first gets j.takeInputs().
+// apply stores a move, feeds it to the case and waits until all coroutines block. If events result, the first
+// gets j.takeInputs().
 func (j *journal) apply(ctx workflow.Context, m Move) {
 	before := j.lastSeq()
 	j.moves = append(j.moves, m)
@@ -104,7 +107,8 @@ func (j *journal) lastSeq() int64 {
 	return 0
 }
 
-// startCase starts the workflow on a deep copy of the filing, since the case changes its maps and a replay needs the originals.
+// startCase starts the workflow on a deep copy of the filing, since the case changes its maps and a replay
+// needs the originals.
 func (j *journal) startCase() {
 	var own procedure.Filing
 	encoded, err := json.Marshal(j.filing)
@@ -114,11 +118,13 @@ func (j *journal) startCase() {
 	}
 }
 
-// startCommand applies a command on a coroutine of its own. When that ends, j.acting is false and j.receipt or j.refusal is set.
+// startCommand applies a command on a coroutine of its own. When that ends, j.acting is false and j.receipt or
+// j.refusal is set.
 func (j *journal) startCommand(cmd procedure.Command) {
 	j.acting = true
 	workflow.Go(j.ctx, func(ctx workflow.Context) {
-		ctx, cancel := workflow.NewDisconnectedContext(ctx) // what has been done is reported although the case is being cancelled
+		// what has been done is reported although the case is being cancelled
+		ctx, cancel := workflow.NewDisconnectedContext(ctx)
 		defer cancel()
 		handler := j.kase.asHandler(ctx)
 		j.receipt, j.refusal = handler.runCommand(cmd)
@@ -130,8 +136,9 @@ func (j *journal) startCommand(cmd procedure.Command) {
 	})
 }
 
-// takeInputs returns the moves that no event carries yet, with commands replaced by their ids, and marks them as attached. The first
-// inputs after a checkpoint also hold that checkpoint, without the definition's text, which the store already has.
+// takeInputs returns the moves that no event carries yet, with commands replaced by their ids, and marks them as
+// attached. The first inputs after a checkpoint also hold that checkpoint, without the definition's text, which the
+// store already has.
 func (j *journal) takeInputs() *procedure.Inputs {
 	moves := slices.Clone(j.moves[j.attached:])
 	for i, m := range moves {
@@ -153,8 +160,8 @@ func (j *journal) takeInputs() *procedure.Inputs {
 	return inputs
 }
 
-// isNew reports whether a journalled case takes the new code path of a change, as workflow.GetVersion would, and notes that in the
-// current move. During a replay, a change that the moves do not name takes the old path.
+// isNew reports whether a journalled case takes the new code path of a change, as workflow.GetVersion would, and notes
+// that in the current move. During a replay, a change that the moves do not name takes the old path.
 func (j *journal) isNew(ctx workflow.Context, id gate.ID) bool {
 	change := string(id)
 	isNew, asked := j.changes[change]
@@ -170,7 +177,8 @@ func (j *journal) isNew(ctx workflow.Context, id gate.ID) bool {
 	return isNew
 }
 
-// ComputeOnce stores compute's result in into and records it. A replay reads the recorded value, so compute may change between releases.
+// ComputeOnce stores compute's result in into and records it. A replay reads the recorded value, so compute may change
+// between releases.
 func (c Control) ComputeOnce(compute func() any, into any) error {
 	record := func(into any) error {
 		return workflow.SideEffect(c.ctx, func(workflow.Context) any { return compute() }).Get(into)
@@ -202,7 +210,8 @@ func (j *journal) checkpoint() *procedure.Filing {
 	return j.kase.continued
 }
 
-// fatalError returns why the case cannot go on (a move was not applied, or the workflow failed), or nil. A cancellation is not fatal.
+// fatalError returns why the case cannot go on (a move was not applied, or the workflow failed), or nil. A
+// cancellation is not fatal.
 func (j *journal) fatalError() error {
 	switch {
 	case j.err != nil:
@@ -231,8 +240,8 @@ type SentSignal struct {
 	At time.Time
 }
 
-// Replay runs a case on the moves of its journal, with no side effect, and returns the events and signals that it produces. The
-// signals include those that the case has sent since its last event, up to the case time now.
+// Replay runs a case on the moves of its journal, with no side effect, and returns the events and signals that it
+// produces. The signals include those that the case has sent since its last event, up to the case time now.
 func Replay(ctx workflow.Context, carry Func, filing procedure.Filing, moves []Move, now time.Time) (Replayed, error) {
 	var out Replayed
 	j := newJournal(ctx, carry, filing)
@@ -275,8 +284,8 @@ func (j *journal) emittedEvents() []procedure.Event {
 	return slices.Clone(j.kase.pending)
 }
 
-// nextEventlessMove returns a move that may have followed the last event without emitting one: recording ends, a signal is sent,
-// or a watched period expires by now. It returns false if there is none.
+// nextEventlessMove returns a move that may have followed the last event without emitting one: recording ends, a signal
+// is sent, or a watched period expires by now. It returns false if there is none.
 func (j *journal) nextEventlessMove(now time.Time) (Move, bool) {
 	for _, c := range j.blocked.Calls {
 		if c.Activity == nil {

@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Lane is one parallel branch of a case; Together and Each open more. Each lane has its own chain and its own answer that can be
-// taken back, so parallel chains are independent.
+// Lane is one parallel branch of a case; Together and Each open more. Each lane has its own chain and its own answer
+// that can be taken back, so parallel chains are independent.
 type Lane struct {
 	name        string // numbered as an outline: 1, and below it 1.1 and 1.2
 	parent      *Lane  // the lane that opened it
@@ -34,10 +34,17 @@ type Lane struct {
 
 func (l *Lane) newChild() *Lane {
 	l.children++
-	return &Lane{name: fmt.Sprintf("%s.%d", l.name, l.children), parent: l, section: l.section, past: l.past, reached: l.reached}
+	return &Lane{
+		name:    fmt.Sprintf("%s.%d", l.name, l.children),
+		parent:  l,
+		section: l.section,
+		past:    l.past,
+		reached: l.reached,
+	}
 }
 
-// rejoin marks the lanes that l has opened as ended. l is catching up only if all of them are, and then has the time of the last.
+// rejoin marks the lanes that l has opened as ended. l is catching up only if all of them are, and then has the
+// time of the last.
 func (l *Lane) rejoin(children []*Lane) {
 	if len(children) > 0 {
 		l.past = children[0].past
@@ -50,7 +57,8 @@ func (l *Lane) rejoin(children []*Lane) {
 	}
 }
 
-// newDetachedLane returns a new lane without a parent, for work beside the case's main flow, such as an amendment or a Watch.
+// newDetachedLane returns a new lane without a parent, for work beside the case's main flow, such as an
+// amendment or a Watch.
 func (state *caseState) newDetachedLane() *Lane {
 	state.detachedLanes++
 	return &Lane{name: strconv.Itoa(1 + state.detachedLanes)}

@@ -22,7 +22,8 @@ var (
 	governor  = wt.Person("冯八", "XW-ZFB", procedure.GovernmentOffice)
 
 	leftFirst, leftLast   = wt.StageA, stageC
-	rightFirst, rightLast = wt.TrialStage("d", supervisionSeat, procedure.Single), wt.TrialStage("e", wt.SuperiorSeat, procedure.Single)
+	rightFirst, rightLast = wt.TrialStage("d", supervisionSeat, procedure.Single),
+		wt.TrialStage("e", wt.SuperiorSeat, procedure.Single)
 )
 
 // lanesOf are the rounds of either chain in the order they were entered: which of two lanes comes first is not fixed.
@@ -78,8 +79,12 @@ func TestSideBySide_EachTakesBackWithinItsOwn(t *testing.T) {
 	c.Again("2026-09-07 12:00", "a", "", 0, procedure.Command{Action: procedure.ActTakeBack, Actor: wt.Office}, "")
 	c.Say("2026-09-07 13:00", "e", governor, procedure.Agree, "") // what runs beside it has not been asked again
 	c.Say("2026-09-07 14:00", "a", wt.Office, procedure.AgreeIf, "")
-	c.Again("2026-09-07 15:00", "a", "", 1, procedure.Command{Action: procedure.ActTakeBack, Actor: wt.Office}, "") // nobody after him has acted
-	c.Again("2026-09-07 15:10", "d", "", 0, procedure.Command{Action: procedure.ActTakeBack, Actor: inspector}, "take_back.late")
+	// nobody after him has acted
+	c.Again("2026-09-07 15:00", "a", "", 1, procedure.Command{Action: procedure.ActTakeBack, Actor: wt.Office}, "")
+	c.Again("2026-09-07 15:10", "d", "", 0, procedure.Command{
+		Action: procedure.ActTakeBack,
+		Actor:  inspector,
+	}, "take_back.late")
 	c.Say("2026-09-07 16:00", "a", wt.Office, procedure.Agree, "")
 	c.Say("2026-09-07 17:00", "c", wt.Meeting, procedure.Agree, "")
 
@@ -95,8 +100,18 @@ func TestSideBySide_EachTakesBackWithinItsOwn(t *testing.T) {
 func TestSideBySide_AnOperatorSendsBackOneOfThem(t *testing.T) {
 	c := wt.NewParallel(t)
 	c.Say("2026-09-07 10:00", "a", wt.Office, procedure.Agree, "")
-	c.On("2026-09-07 11:00", "c", "", procedure.Command{Action: procedure.ActSendBack, Actor: wt.Ops, ReturnTo: "d", Mode: procedure.Rerun}, "return.stage")
-	c.On("2026-09-07 12:00", "c", "", procedure.Command{Action: procedure.ActSendBack, Actor: wt.Ops, ReturnTo: "a", Mode: procedure.Straight}, "")
+	c.On("2026-09-07 11:00", "c", "", procedure.Command{
+		Action:   procedure.ActSendBack,
+		Actor:    wt.Ops,
+		ReturnTo: "d",
+		Mode:     procedure.Rerun,
+	}, "return.stage")
+	c.On("2026-09-07 12:00", "c", "", procedure.Command{
+		Action:   procedure.ActSendBack,
+		Actor:    wt.Ops,
+		ReturnTo: "a",
+		Mode:     procedure.Straight,
+	}, "")
 	c.Say("2026-09-07 13:00", "d", inspector, procedure.Agree, "")
 	c.Say("2026-09-07 14:00", "e", governor, procedure.Agree, "")
 	c.Say("2026-09-07 15:00", "a", wt.Office, procedure.Agree, "")
@@ -113,7 +128,8 @@ func TestSideBySide_AnOperatorSendsBackOneOfThem(t *testing.T) {
 func TestSideBySide_AChainWithinAStep(t *testing.T) {
 	c := wt.NewParallel(t)
 	c.Say("2026-09-07 10:00", "a", wt.Office, procedure.Agree, "")
-	c.On("2026-09-07 11:00", "d", "", wt.Returning(inspector, "a", procedure.Rerun), "return.nowhere") // the first of its own
+	// the first of its own
+	c.On("2026-09-07 11:00", "d", "", wt.Returning(inspector, "a", procedure.Rerun), "return.nowhere")
 	c.Say("2026-09-07 12:00", "d", inspector, procedure.Agree, "")
 	c.On("2026-09-07 13:00", "e", "", wt.Returning(governor, "d", procedure.Rerun), "")
 	c.Say("2026-09-07 14:00", "d", inspector, procedure.Agree, "")
@@ -153,7 +169,9 @@ func TestSideBySide_EachSeriesHasItsOwnClockNameExceptInEarlierCases(t *testing.
 		c.ExecuteWorkflow(trial, wt.SampleFiling())
 
 		require.NoError(t, c.GetWorkflowError())
-		names := slicex.Map(wt.All[procedure.Clocked](c, procedure.ClockStarted), func(k procedure.Clocked) string { return k.Clock })
+		names := slicex.Map(wt.All[procedure.Clocked](c, procedure.ClockStarted), func(k procedure.Clocked) string {
+			return k.Clock
+		})
 		require.Len(t, names, 2)
 		require.Len(t, slices.Compact(names), want, "version %d", version)
 	}

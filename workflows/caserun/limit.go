@@ -9,8 +9,8 @@ import (
 	"gongzhi/workflows/gate"
 )
 
-// A limit is a clock at whose end the open section lapses. No task of that section is due later. A clock that would end later
-// takes over the limit's start, period and pauses, so a pause or a new calendar moves both alike.
+// A limit is a clock at whose end the open section lapses. No task of that section is due later. A clock that would end
+// later takes over the limit's start, period and pauses, so a pause or a new calendar moves both alike.
 
 // limitation says how a limit has changed a clock.
 type limitation struct {
@@ -70,7 +70,8 @@ func (state *caseState) isAfterLimit(d calendar.Deadline) bool {
 	return state.hasRunningLimit() && d.Due.After(state.limit.deadline.Due)
 }
 
-// findLimitation returns the limitation of a period that does not end before the limit, or else nil. own is nil for no period.
+// findLimitation returns the limitation of a period that does not end before the limit, or else nil. own is
+// nil for no period.
 func (c Case) findLimitation(own *calendar.Deadline, basis procedure.Basis) *limitation {
 	if !c.hasRunningLimit() || (own != nil && own.Due.Before(c.limit.deadline.Due)) {
 		return nil
@@ -94,7 +95,8 @@ func (c Case) limitRound(r *Round) {
 	}
 }
 
-// limitPlan applies the limit to the plan p of a round that is about to start its clock. It returns nil if p is unchanged.
+// limitPlan applies the limit to the plan p of a round that is about to start its clock. It returns nil
+// if p is unchanged.
 func (c Case) limitPlan(r *Round, reminds activities.PlanRequest, p *activities.Plan) *limitation {
 	if r.lane.section == nil {
 		return nil
@@ -111,7 +113,8 @@ func (c Case) limitPlan(r *Round, reminds activities.PlanRequest, p *activities.
 	return limited
 }
 
-// precedes reports whether the section lapses no later than an alarm, which must then not move the case on. l may be nil.
+// precedes reports whether the section lapses no later than an alarm, which must then not move the case
+// on. l may be nil.
 func (l *limitation) precedes(alarm procedure.Alarm) bool {
 	return l != nil && !l.by.IsPaused() && !alarm.At.Before(l.by.deadline.Due)
 }
@@ -121,12 +124,13 @@ func (c Case) checkExtension(r *Round, d calendar.Deadline) error {
 	if r.lane.section == nil || !c.isAfterLimit(d) || !c.UsesNewPath(gate.DueWithinLimit.At(c.seq)) {
 		return nil
 	}
-	return procedure.Errorf(procedure.Conflict, "extend.limit", "「%s」到 %s为止，过了就失效，不能延到这一天以后。请催办或者改派。",
-		c.limit.title, c.limit.deadline.Day.Long())
+	return procedure.Errorf(procedure.Conflict, "extend.limit",
+		"「%s」到 %s为止，过了就失效，不能延到这一天以后。请催办或者改派。", c.limit.title, c.limit.deadline.Day.Long())
 }
 
-// LapseSection ends the current pass of the open section from another lane, and closes its tasks with the reason why. The
-// section then runs again, and must do only what remains to be done after the lapse. It returns false if no section is open.
+// LapseSection ends the current pass of the open section from another lane, and closes its tasks with the reason
+// why. The section then runs again, and must do only what remains to be done after the lapse. It returns false if
+// no section is open.
 func (c Deadlines) LapseSection(why string) bool {
 	if c.section == nil {
 		return false

@@ -13,17 +13,19 @@ import (
 	"gongzhi/procedure"
 )
 
-// Linked cases (关联办件). A child is not a Temporal child workflow: it is an ordinary case, filed in somebody's name, and may outlive its parent.
-// They signal each other by workflow id, so continue-as-new does not affect them.
+// Linked cases (关联办件). A child is not a Temporal child workflow: it is an ordinary case, filed in somebody's name,
+// and may outlive its parent. They signal each other by workflow id, so continue-as-new does not affect them.
 
 // familyActivities names the activities by method; its value is never used.
 var familyActivities *activities.Family
 
 // family is a case's state of its linked cases.
 type family struct {
-	children    []*procedure.Child                   // in the order in which they were opened
-	early       map[string]procedure.Outcome         // outcomes of children that ended before OpenCase returned, by number
-	predecessor *procedure.Outcome                   // the outcome of the preceding sibling; zero if the parent ended without reporting it
+	children []*procedure.Child // in the order in which they were opened
+	// outcomes of children that ended before OpenCase returned, by number
+	early map[string]procedure.Outcome
+	// the outcome of the preceding sibling; zero if the parent ended without reporting it
+	predecessor *procedure.Outcome
 	demands     map[procedure.Answer]func(by string) // the handlers that OnDemand has registered
 	news        *inbox                               // receives FamilySignal; nil until one is expected
 	vote        *procedure.VoteResult                // the result to pass to a parent that is defined as data
@@ -50,8 +52,8 @@ type Subcase struct {
 // openTimeout is the timeout of one attempt to open a child. It is retried until the child exists or is refused.
 const openTimeout = 30 * time.Second
 
-// Launch opens a child case, or returns the one already opened under the same key. A child that could not be opened has the reason in Refused and may
-// be launched again. The result is nil when the case is over.
+// Launch opens a child case, or returns the one already opened under the same key. A child that could not be opened has
+// the reason in Refused and may be launched again. The result is nil when the case is over.
 func (c Links) Launch(s Subcase) *procedure.Child {
 	if c.IsOver() {
 		return nil
@@ -81,7 +83,14 @@ func (c Links) Launch(s Subcase) *procedure.Child {
 	defer cancel()
 	child := &procedure.Child{}
 	err = writeActivity(ctx, openTimeout, "发起子办件", familyActivities.OpenCase, child, procedure.Opening{
-		Parent: parent, Kind: s.Kind, By: s.By, Form: form, Take: s.Take, AsOf: c.asOf, Answered: s.Answered})
+		Parent:   parent,
+		Kind:     s.Kind,
+		By:       s.By,
+		Form:     form,
+		Take:     s.Take,
+		AsOf:     c.asOf,
+		Answered: s.Answered,
+	})
 	c.Fail(err)
 	if err != nil {
 		return nil
@@ -104,14 +113,26 @@ func (c Links) Launch(s Subcase) *procedure.Child {
 	return child
 }
 
-// RepeatAnswer copies this case's last answer that had a form, and submits it as the answer to the child's stage, in the name of by. It returns
-// why the child refused it, or "". A zero by means the user who gave the original answer.
+// RepeatAnswer copies this case's last answer that had a form, and submits it as the answer to the child's stage, in
+// the name of by. It returns why the child refused it, or "". A zero by means the user who gave the original answer.
 func (c Links) RepeatAnswer(child *procedure.Child, stage procedure.Stage, by procedure.Actor) (refused string) {
 	if c.IsOver() {
 		return ""
 	}
-	c.Fail(writeActivity(c.ctx, openTimeout, "同步到子办件", familyActivities.RepeatAnswer, &refused, procedure.Repetition{
-		ID: fmt.Sprintf("%s.%s.%d", c.filing.Case, child.Key, c.seq), Child: child.Case, Stage: stage.Name, By: by, AsOf: c.asOf}))
+	c.Fail(writeActivity(
+		c.ctx,
+		openTimeout,
+		"同步到子办件",
+		familyActivities.RepeatAnswer,
+		&refused,
+		procedure.Repetition{
+			ID:    fmt.Sprintf("%s.%s.%d", c.filing.Case, child.Key, c.seq),
+			Child: child.Case,
+			Stage: stage.Name,
+			By:    by,
+			AsOf:  c.asOf,
+		},
+	))
 	return refused
 }
 
@@ -135,14 +156,19 @@ func (c Links) Predecessor() *procedure.Outcome { return c.predecessor }
 // Children returns the cases that this one has opened or that were filed about it, in that order of time.
 func (c Links) Children() []*procedure.Child { return c.children }
 
-// AwaitOutcome waits until a child has ended and returns its outcome. It returns the zero Outcome if the child is nil or was refused, or
-// if this case is over.
+// AwaitOutcome waits until a child has ended and returns its outcome. It returns the zero Outcome if the child is nil
+// or was refused, or if this case is over.
 func (c Links) AwaitOutcome(child *procedure.Child) procedure.Outcome {
 	if child == nil || child.Case == "" {
 		return procedure.Outcome{}
 	}
-	c.Await(procedure.Waiting{What: procedure.WaitChild, For: child.Title() + "办结", Court: procedure.Time, Outside: true, Segment: child.Segment},
-		func() bool { return child.Outcome != nil })
+	c.Await(procedure.Waiting{
+		What:    procedure.WaitChild,
+		For:     child.Title() + "办结",
+		Court:   procedure.Time,
+		Outside: true,
+		Segment: child.Segment,
+	}, func() bool { return child.Outcome != nil })
 	if c.IsOver() {
 		return procedure.Outcome{}
 	}
@@ -174,7 +200,10 @@ func (state *caseState) FindChild(key string) *procedure.Child {
 
 // notifyNextSibling sends the outcome of before to next. It does not wait, since a case that has ended need not know.
 func notifyNextSibling(ctx workflow.Context, before, next *procedure.Child) {
-	sendSignal(ctx, next.Case, procedure.FamilySignal, procedure.FamilyNews{Case: before.Case, Outcome: *before.Outcome})
+	sendSignal(ctx, next.Case, procedure.FamilySignal, procedure.FamilyNews{
+		Case:    before.Case,
+		Outcome: *before.Outcome,
+	})
 }
 
 // Listen starts the coroutine that applies the signals of linked cases, unless it is running already.
@@ -219,7 +248,8 @@ func (c Case) applyFamilySignals() {
 	}
 }
 
-// linkFiledCase records a case that was filed about this one as a child. For a known child it only updates the flag Holds.
+// linkFiledCase records a case that was filed about this one as a child. For a known child it only
+// updates the flag Holds.
 func (c Case) linkFiledCase(j procedure.Joining) {
 	for _, child := range c.children {
 		if child.Case == j.Case {
@@ -232,27 +262,42 @@ func (c Case) linkFiledCase(j procedure.Joining) {
 	c.emit(c.ctx, procedure.ChildOpened, j.By, "", child)
 }
 
-// Join registers this case as a child of the case that it was filed about, as a challenge (质疑) is about a purchase. holds puts that case
-// on hold; a later call can release it. The signal is ignored if that case has ended. Join is unrelated to joined cases (并案).
+// Join registers this case as a child of the case that it was filed about, as a challenge (质疑) is about a purchase.
+// holds puts that case on hold; a later call can release it. The signal is ignored if that case has ended. Join is
+// unrelated to joined cases (并案).
 func (c Links) Join(holds bool) {
 	if c.IsOver() || c.filing.Parent == nil {
 		return
 	}
-	news := procedure.FamilyNews{Case: c.filing.Case, Joins: &procedure.Joining{By: c.filing.Initiator,
-		Child: procedure.Child{Key: c.filing.Case, Kind: c.def.Kind, Name: c.def.Name, Case: c.filing.Case, Holds: holds}}}
+	news := procedure.FamilyNews{
+		Case: c.filing.Case,
+		Joins: &procedure.Joining{
+			By: c.filing.Initiator,
+			Child: procedure.Child{
+				Key:   c.filing.Case,
+				Kind:  c.def.Kind,
+				Name:  c.def.Name,
+				Case:  c.filing.Case,
+				Holds: holds,
+			},
+		},
+	}
 	c.Notify(c.filing.Parent.Case, news)
 }
 
-// DemandNow signals the parent case to run its OnDemand handler for answer now, whereas DemandAtEnd defers that until this case ends.
-// The signal is ignored if the parent has ended.
+// DemandNow signals the parent case to run its OnDemand handler for answer now, whereas DemandAtEnd defers that until
+// this case ends. The signal is ignored if the parent has ended.
 func (c Links) DemandNow(answer procedure.Answer) {
 	if !c.IsOver() && c.filing.Parent != nil {
-		c.Notify(c.filing.Parent.Case, procedure.FamilyNews{Case: c.filing.Case, Outcome: procedure.Outcome{Asks: answer}})
+		c.Notify(c.filing.Parent.Case, procedure.FamilyNews{
+			Case:    c.filing.Case,
+			Outcome: procedure.Outcome{Asks: answer},
+		})
 	}
 }
 
-// OnDemand registers follow to run when a linked case calls DemandNow with answer, or ends after DemandAtEnd. follow gets that case's number,
-// and must not block.
+// OnDemand registers follow to run when a linked case calls DemandNow with answer, or ends after DemandAtEnd. follow
+// gets that case's number, and must not block.
 func (c Links) OnDemand(answer procedure.Answer, follow func(by string)) {
 	if c.demands == nil {
 		c.demands = map[procedure.Answer]func(string){}
@@ -261,7 +306,8 @@ func (c Links) OnDemand(answer procedure.Answer, follow func(by string)) {
 	c.Listen()
 }
 
-// handleChildEnd records a child's outcome, or stores it for Launch if the child has ended before it was recorded as opened.
+// handleChildEnd records a child's outcome, or stores it for Launch if the child has ended before it was
+// recorded as opened.
 func (c Case) handleChildEnd(n procedure.FamilyNews) {
 	for _, child := range c.children {
 		if child.Case == n.Case {
@@ -275,7 +321,8 @@ func (c Case) handleChildEnd(n procedure.FamilyNews) {
 	c.early[n.Case] = n.Outcome
 }
 
-// ReportVote sets the vote's result that is sent to the parent case when this case ends. Only a parent defined as data gets it.
+// ReportVote sets the vote's result that is sent to the parent case when this case ends. Only a parent
+// defined as data gets it.
 func (c Links) ReportVote(r procedure.VoteResult) {
 	if parent := c.filing.Parent; !c.IsOver() && parent != nil && len(parent.Kinds) > 0 {
 		c.vote = &r
@@ -314,7 +361,8 @@ func (r *Round) decider() procedure.Actor {
 	return procedure.Actor{}
 }
 
-// noteFiling stores cmd's id under task t if its answer files a child case, so that the child can be opened with cmd's form.
+// noteFiling stores cmd's id under task t if its answer files a child case, so that the child can be
+// opened with cmd's form.
 func (f *family) noteFiling(t *task, cmd procedure.Command) {
 	if o, _ := t.round.stage.Option(cmd.Answer); o.Opens == nil {
 		return

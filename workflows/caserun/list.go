@@ -10,15 +10,19 @@ import (
 	"gongzhi/procedure"
 )
 
-// Publish publishes a new version of the district's task list (清单) and a notice with the reason why, unless changes is empty. It
-// drops changes to items that have left the list meanwhile, and appends those items' numbers to why.
+// Publish publishes a new version of the district's task list (清单) and a notice with the reason why, unless changes
+// is empty. It drops changes to items that have left the list meanwhile, and appends those items' numbers to why.
 func (c WorkList) Publish(why string, changes []procedure.ListChange) {
 	if c.IsOver() || len(changes) == 0 {
 		return
 	}
 	c.published++
 	var n activities.ListNumber
-	req := activities.ListRequest{District: c.filing.District, Year: c.Today().Year, Key: fmt.Sprintf("%s#%d", c.filing.Case, c.published)}
+	req := activities.ListRequest{
+		District: c.filing.District,
+		Year:     c.Today().Year,
+		Key:      fmt.Sprintf("%s#%d", c.filing.Case, c.published),
+	}
 	for _, change := range changes {
 		if change.Op == "change" {
 			req.Changed = append(req.Changed, change.Item.No)
@@ -29,10 +33,18 @@ func (c WorkList) Publish(why string, changes []procedure.ListChange) {
 		return
 	}
 	if len(n.Gone) > 0 {
-		changes = slices.DeleteFunc(slices.Clone(changes), func(change procedure.ListChange) bool { return slices.Contains(n.Gone, change.Item.No) })
+		changes = slices.DeleteFunc(slices.Clone(changes), func(change procedure.ListChange) bool {
+			return slices.Contains(n.Gone, change.Item.No)
+		})
 		why += "（第 " + strings.Join(n.Gone, "、") + " 项已经退出清单，不再修改）"
 	}
-	p := procedure.Published{District: cmp.Or(n.District, c.filing.District), Version: n.Version, Base: n.Base, Why: why, Changes: changes}
+	p := procedure.Published{
+		District: cmp.Or(n.District, c.filing.District),
+		Version:  n.Version,
+		Base:     n.Base,
+		Why:      why,
+		Changes:  changes,
+	}
 	c.emit(c.ctx, procedure.ListPublished, procedure.SystemEngine, "", p)
 	notice := p.Notice(c.Today())
 	notice.District = n.District

@@ -39,10 +39,18 @@ func (c Case) migrate(cmd procedure.Command) error {
 	return c.interpreter.Migrate(c, cmd)
 }
 
-// Position returns what the case itself knows of where it stands. Its clocks are those that run; Held is set if Pause holds one.
+// Position returns what the case itself knows of where it stands. Its clocks are those that run; Held is
+// set if Pause holds one.
 func (c Control) Position() flow.Position {
-	p := flow.Position{Version: c.filing.Version, Now: c.now(c.ctx), Filer: c.filing.Initiator.Role, State: c.state,
-		Suspended: c.suspended != nil, Joined: c.isJoined(), Changing: c.isAmending()}
+	p := flow.Position{
+		Version:   c.filing.Version,
+		Now:       c.now(c.ctx),
+		Filer:     c.filing.Initiator.Role,
+		State:     c.state,
+		Suspended: c.suspended != nil,
+		Joined:    c.isJoined(),
+		Changing:  c.isAmending(),
+	}
 	for _, clock := range c.clocks {
 		if !clock.stopped {
 			p.Clocks = append(p.Clocks, flow.RunningClock{Name: clock.name, Deadline: clock.deadline, Held: clock.held})
@@ -54,14 +62,22 @@ func (c Control) Position() flow.Position {
 
 // Migrate gives the case the declaration def of the version that cmd names, and records that. isUrgent is as in Facts.
 // adopt moves the open rounds to the new version, and adds their tasks to the event.
-func (c Control) Migrate(cmd procedure.Command, def procedure.Procedure, isUrgent bool, adopt func(*procedure.Migrated)) {
+func (c Control) Migrate(
+	cmd procedure.Command, def procedure.Procedure, isUrgent bool, adopt func(*procedure.Migrated),
+) {
 	to := cmd.Migrating
 	c.def, c.facts.Urgent = def, isUrgent
 	c.def.Kind = c.filing.Kind
 	c.filing.Version = to.To
 	c.filing.Definition = to.Definition
 	c.amended = c.seq + 1 // a form that was checked under the old version is refused
-	event := procedure.Migrated{From: to.From, To: to.To, Definition: to.Definition, Confirmed: to.Confirmed, Standard: to.Standard}
+	event := procedure.Migrated{
+		From:       to.From,
+		To:         to.To,
+		Definition: to.Definition,
+		Confirmed:  to.Confirmed,
+		Standard:   to.Standard,
+	}
 	if to.Standard != nil {
 		c.corrections++
 		c.asOf = procedure.AsOf{Case: c.filing.Case, Command: cmd.ID}
@@ -82,13 +98,20 @@ func (c Control) AskAgain(r *Round) {
 	c.markBusy(r.lane)
 }
 
-// Renew gives an open round the texts and answers of stage, and returns its tasks as they are then. back and led are as in RunRound.
+// Renew gives an open round the texts and answers of stage, and returns its tasks as they are then. back and led
+// are as in RunRound.
 func (r *Round) Renew(stage procedure.Stage, back []string, led *Round) (tasks []procedure.RenewedTask) {
 	stage.Seat, stage.Silence, stage.Within = r.stage.Seat, r.stage.Silence, r.stage.Within
 	r.stage = stage
 	r.lane.previous, r.lane.chain = led, append(slices.Clone(back), stage.Name)
 	for _, t := range r.tasks {
-		renewed := procedure.RenewedTask{Task: t.id, Title: stage.Title, Does: stage.Does, Segment: stage.Segment, Returns: r.lane.returnTargets(stage.Name)}
+		renewed := procedure.RenewedTask{
+			Task:    t.id,
+			Title:   stage.Title,
+			Does:    stage.Does,
+			Segment: stage.Segment,
+			Returns: r.lane.returnTargets(stage.Name),
+		}
 		if stage.System != "" {
 			renewed.Does = r.taskText(t.holder)
 		}
@@ -102,7 +125,8 @@ func (r *Round) Renew(stage procedure.Stage, back []string, led *Round) (tasks [
 	return tasks
 }
 
-// ChangeClock calls change, and wakes the rounds on the clock if its dates have changed: they wait for other alarms then.
+// ChangeClock calls change, and wakes the rounds on the clock if its dates have changed: they wait for
+// other alarms then.
 func (c Control) ChangeClock(clock *Clock, change func()) {
 	version := clock.version
 	change()

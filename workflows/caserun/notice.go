@@ -26,22 +26,32 @@ func (c Case) Show(notice procedure.Posted, span procedure.Span, basis procedure
 	c.Post(notice)
 }
 
-// AwaitDisplay starts a clock for a notice's display period (公示), and waits until its last day has ended. No pause moves that day.
+// AwaitDisplay starts a clock for a notice's display period (公示), and waits until its last day has ended. No
+// pause moves that day.
 func (c Case) AwaitDisplay(clock, title string, span procedure.Span, basis procedure.Basis) {
 	c.AwaitClock(c.StartClock(clock, title, span, basis), Never)
 }
 
-// AwaitClock waits until the display clock runs out or changed is true, and then stops the clock. It does nothing if clock is nil.
+// AwaitClock waits until the display clock runs out or changed is true, and then stops the clock. It does
+// nothing if clock is nil.
 func (c Case) AwaitClock(clock *Clock, changed func() bool) {
 	if clock == nil {
 		return
 	}
 	clock.Fix()
-	c.Await(procedure.Waiting{What: clock.name, For: clock.title + "届满", Court: procedure.Time, Outside: true, Until: &clock.deadline.Due, Basis: clock.basis}, changed)
+	c.Await(procedure.Waiting{
+		What:    clock.name,
+		For:     clock.title + "届满",
+		Court:   procedure.Time,
+		Outside: true,
+		Until:   &clock.deadline.Due,
+		Basis:   clock.basis,
+	}, changed)
 	c.StopClock(clock)
 }
 
-// LastDay returns the last day of a span that begins now as YYYY-MM-DD, or "" if the case is over. title labels the activity.
+// LastDay returns the last day of a span that begins now as YYYY-MM-DD, or "" if the case is over. title
+// labels the activity.
 func (c Case) LastDay(title string, span procedure.Span) string {
 	if c.IsOver() {
 		return ""
@@ -54,7 +64,8 @@ func (c Case) LastDay(title string, span procedure.Span) string {
 	return c.DeadlineFrom(c.now(c.ctx), title, period).Day.String()
 }
 
-// CopyTo sends the case for information (抄送) to each holder of seat, with the note why. target is the unit of a seat at AtTarget.
+// CopyTo sends the case for information (抄送) to each holder of seat, with the note why. target is the unit of a
+// seat at AtTarget.
 func (c Case) CopyTo(why string, seat procedure.Seat, target string) {
 	if c.IsOver() {
 		return

@@ -43,5 +43,8 @@ func (c Case) recordNoticeObjection(cmd procedure.Command) {
 func (c Case) recordObjectionReply(cmd procedure.Command) {
 	o := &c.objections
 	o.Unanswered = slices.DeleteFunc(o.Unanswered, func(no int) bool { return slices.Contains(cmd.Objections, no) })
-	c.emit(c.ctx, procedure.ObjectionAnswered, cmd.Actor, cmd.ID, procedure.Replied{Nos: cmd.Objections, Upheld: cmd.Answer == procedure.ObjectionUpheld})
+	c.emit(c.ctx, procedure.ObjectionAnswered, cmd.Actor, cmd.ID, procedure.Replied{
+		Nos:    cmd.Objections,
+		Upheld: cmd.Answer == procedure.ObjectionUpheld,
+	})
 }

@@ -14,44 +14,45 @@ import (
 type Option func(*askOptions)
 
 type askOptions struct {
-	target       string             // the unit of a seat at AtTarget
-	ofEach       bool               // the stage is asked of each community of the case
-	person       *procedure.Holder  // the person in that unit who is asked by name
-	people       []procedure.Holder // people who are asked by name, each with a task
-	beside       procedure.Role     // a post that is asked too: see Beside
-	answerer     *procedure.Actor   // receives the actor who answered
-	hasForm      *bool              // receives whether a form came with the answer
-	subject      string             // «2026年10月»
-	ordinal      int                // the number that subject states
-	failedCount  string             // why the previous count, such as of a quorum, failed
-	set          procedure.Set
-	series       *string                        // the key under which rounds are numbered; nil: the target unit
-	dueDay       calendar.Date                  // a fixed due day
-	onWorkday    bool                           // dueDay is the platform's own, and moves to the next working day
-	lastDay      calendar.Date                  // of the stage's period, which may be before dueDay
-	missed       map[procedure.Holder]time.Time // who has missed dueWith already
-	owed         bool                           // see Owed
-	dueWith      *calendar.Deadline             // the deadline of another round, which this one gets too
-	share        func() Share                   // see Sharing
-	keptAnswers  []*task                        // answers that stay valid when a step is asked again after 撤回
-	takenBack    *task                          // the answer that was taken back, whose holder is asked again
-	moot         func() bool                    // reports that the round is no longer needed
-	mootWhy      string                         // the reason with which its tasks are then closed
-	command      string                         // the server's command that has the stage opened, by which a forecast replays it
-	round        **Round                        // receives the round when it opens
+	target      string             // the unit of a seat at AtTarget
+	ofEach      bool               // the stage is asked of each community of the case
+	person      *procedure.Holder  // the person in that unit who is asked by name
+	people      []procedure.Holder // people who are asked by name, each with a task
+	beside      procedure.Role     // a post that is asked too: see Beside
+	answerer    *procedure.Actor   // receives the actor who answered
+	hasForm     *bool              // receives whether a form came with the answer
+	subject     string             // «2026年10月»
+	ordinal     int                // the number that subject states
+	failedCount string             // why the previous count, such as of a quorum, failed
+	set         procedure.Set
+	series      *string                        // the key under which rounds are numbered; nil: the target unit
+	dueDay      calendar.Date                  // a fixed due day
+	onWorkday   bool                           // dueDay is the platform's own, and moves to the next working day
+	lastDay     calendar.Date                  // of the stage's period, which may be before dueDay
+	missed      map[procedure.Holder]time.Time // who has missed dueWith already
+	owed        bool                           // see Owed
+	dueWith     *calendar.Deadline             // the deadline of another round, which this one gets too
+	share       func() Share                   // see Sharing
+	keptAnswers []*task                        // answers that stay valid when a step is asked again after 撤回
+	takenBack   *task                          // the answer that was taken back, whose holder is asked again
+	moot        func() bool                    // reports that the round is no longer needed
+	mootWhy     string                         // the reason with which its tasks are then closed
+	// the server's command that has the stage opened, by which a forecast replays it
+	command      string
+	round        **Round // receives the round when it opens
 	precondition precondition
 	edits        []func(procedure.Stage) procedure.Stage
 }
 
-// precondition refuses an answer whose precondition is not met. It may run activities. It is called before the answer is accepted, so a refused
-// answer has no effect.
+// precondition refuses an answer whose precondition is not met. It may run activities. It is called before the answer
+// is accepted, so a refused answer has no effect.
 type precondition func(c Case, stage string, a procedure.Answer) error
 
 // For assigns the stage to one unit.
 func For(unit string) Option { return func(a *askOptions) { a.target = unit } }
 
-// ForCommunity assigns the stage to one of the case's communities, when each of them gets a round. Of communities that have merged
-// since the filing, only one is asked; the rounds of the others do not open.
+// ForCommunity assigns the stage to one of the case's communities, when each of them gets a round. Of communities that
+// have merged since the filing, only one is asked; the rounds of the others do not open.
 func ForCommunity(unit string) Option { return func(a *askOptions) { a.target, a.ofEach = unit, true } }
 
 // To assigns the stage to the holder that an earlier answer named (派单). who is read when the stage opens.
@@ -88,10 +89,12 @@ func AboutNth(format string, n int) Option {
 	return func(a *askOptions) { a.subject, a.ordinal = fmt.Sprintf(format, n), n }
 }
 
-// WithFailedCount adds why, the reason that the previous count (such as of a quorum) failed, to the stage's event and task texts.
+// WithFailedCount adds why, the reason that the previous count (such as of a quorum) failed, to the stage's
+// event and task texts.
 func WithFailedCount(why string) Option { return func(a *askOptions) { a.failedCount = why } }
 
-// InSeries numbers the stage's rounds under the key series instead of the target unit, so each new key starts at round 1.
+// InSeries numbers the stage's rounds under the key series instead of the target unit, so each new key
+// starts at round 1.
 func InSeries(series string) Option { return func(a *askOptions) { a.series = &series } }
 
 // Edited changes the stage for this round. edit gets the stage as the case's version declares it, and may change its
@@ -137,10 +140,12 @@ func exactly(stage procedure.Stage) Option {
 // DueOn fixes the due day.
 func DueOn(d calendar.Date) Option { return func(a *askOptions) { a.dueDay = d } }
 
-// Owed says that the deadline is owed to somebody outside. If it has passed when the stage opens, the holders get no time of their own.
+// Owed says that the deadline is owed to somebody outside. If it has passed when the stage opens, the holders get no
+// time of their own.
 func Owed(a *askOptions) { a.owed = true }
 
-// DueSoon makes the stage due on the first working day from d on, or from today if that is later. It is for a day that no law sets.
+// DueSoon makes the stage due on the first working day from d on, or from today if that is later. It is for a day
+// that no law sets.
 func (c Deadlines) DueSoon(d calendar.Date) Option {
 	day := c.LaterOfTodayAnd(d)
 	return func(a *askOptions) { a.dueDay, a.onWorkday = day, true }
@@ -170,8 +175,8 @@ func (c Deadlines) DueAfter(day calendar.Date, s procedure.Stage) []Option {
 // Tracking stores the round in *r when it opens.
 func Tracking(r **Round) Option { return func(a *askOptions) { a.round = r } }
 
-// KeepingDay adds to due, the options that date a repeated stage, that it keeps the deadline of its earlier round r. Repeating a
-// step then gains no time. r may be nil.
+// KeepingDay adds to due, the options that date a repeated stage, that it keeps the deadline of its earlier round r.
+// Repeating a step then gains no time. r may be nil.
 func (c Deadlines) KeepingDay(r *Round, due []Option) []Option {
 	if r == nil || r.clock == nil || !c.keepsDay(r, due) {
 		return due
@@ -185,8 +190,8 @@ func (c Deadlines) KeepingDay(r *Round, due []Option) []Option {
 	return append(due, func(a *askOptions) { a.dueWith, a.missed = new(r.clock.deadline), missed })
 }
 
-// keepsDay reports whether r was answered late, or due gives a later day. A first round that has ended on the day on which it
-// began was a slip, and leaves no deadline behind.
+// keepsDay reports whether r was answered late, or due gives a later day. A first round that has ended on the day on
+// which it began was a slip, and leaves no deadline behind.
 func (c Deadlines) keepsDay(r *Round, due []Option) bool {
 	if r.isOverdue(r.ended) {
 		return c.UsesNewPath(gate.RepeatedStepStaysLate)

@@ -11,7 +11,12 @@ func (c Case) Order(what string, seat procedure.Seat, target string) {
 		c.once("order "+h.Unit+"/"+string(h.Role)+"/"+what, func() {
 			id := procedure.CopyID(c.filing.Case, c.nextSeq())
 			c.addCopy(id, h)
-			c.Record(procedure.CaseCopied, procedure.SystemEngine, procedure.Copied{Copy: id, To: h, Why: what, Order: true})
+			c.Record(procedure.CaseCopied, procedure.SystemEngine, procedure.Copied{
+				Copy:  id,
+				To:    h,
+				Why:   what,
+				Order: true,
+			})
 		})
 	}
 }

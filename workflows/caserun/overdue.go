@@ -12,8 +12,8 @@ import (
 	"gongzhi/workflows/gate"
 )
 
-// A holder is not late before receiving a task. A task that arrives after its stage's deadline gets a deadline of its own
-// (procedure.Overdue); the clock of the stage is not touched.
+// A holder is not late before receiving a task. A task that arrives after its stage's deadline gets a deadline of its
+// own (procedure.Overdue); the clock of the stage is not touched.
 
 // ownDeadline is the deadline of a task that reached its holder late.
 type ownDeadline struct {
@@ -21,8 +21,8 @@ type ownDeadline struct {
 	alarm *procedure.Alarm // the next one: 红牌, then 上报上级
 }
 
-// usesOwnDeadlines reports whether a task that arrives late gets a deadline of its own. It is a version gate: earlier releases had
-// no such deadlines.
+// usesOwnDeadlines reports whether a task that arrives late gets a deadline of its own. It is a version gate: earlier
+// releases had no such deadlines.
 func (state *caseState) usesOwnDeadlines(ctx workflow.Context) bool {
 	return state.isNew(ctx, gate.OwnDeadline.At(state.seq))
 }
@@ -32,8 +32,8 @@ func (t *task) isLate(now time.Time) bool {
 	return t.round.isOverdue(now) && (t.own == nil || !now.Before(t.own.due))
 }
 
-// isAnswerLate reports whether an answer was late when the API accepted it. Time that it then waited, while the engine was down
-// or the case had failed, does not count. An answer with an earlier day is judged by that day.
+// isAnswerLate reports whether an answer was late when the API accepted it. Time that it then waited, while the engine
+// was down or the case had failed, does not count. An answer with an earlier day is judged by that day.
 func (c Case) isAnswerLate(t *task, cmd procedure.Command) bool {
 	if cmd.Happened != nil {
 		return t.isLate(cmd.Happened.Time())
@@ -47,14 +47,15 @@ func (c Case) isAnswerLate(t *task, cmd procedure.Command) bool {
 	return cmd.At.IsZero() || t.isLate(cmd.At) || !c.UsesNewPath(gate.LateByAcceptance)
 }
 
-// isSilencePostponed reports whether a round that ends by silence is still open past its deadline, because the case was suspended.
+// isSilencePostponed reports whether a round that ends by silence is still open past its deadline, because the
+// case was suspended.
 func (r *Round) isSilencePostponed(now time.Time) bool {
 	ahead := func(a procedure.Alarm) bool { return a.Rung == procedure.RungRed && a.At.After(now) }
 	return r.stage.Silence != procedure.Duty && slices.ContainsFunc(r.clock.alarms, ahead)
 }
 
-// noteMissedDeadline is called when the holder stops working on a task. It reports whether the holder was late, and if so stores
-// that in the round's clock, so that the holder stays late if the task comes back.
+// noteMissedDeadline is called when the holder stops working on a task. It reports whether the holder was late, and if
+// so stores that in the round's clock, so that the holder stays late if the task comes back.
 func (state *caseState) noteMissedDeadline(ctx workflow.Context, t *task) bool {
 	if t.state != taskOpen || t.unmanned || !t.isLate(state.now(ctx)) {
 		return false
@@ -80,8 +81,8 @@ func (clock *Clock) notePassedOn(user string, as procedure.Holder) {
 	clock.missedIn[user] = as
 }
 
-// inheritDelay marks the named person to as late if that person has earlier passed on a task that was late in their post. A user
-// thus cannot clear a delay by having the task transferred back by name.
+// inheritDelay marks the named person to as late if that person has earlier passed on a task that was late in their
+// post. A user thus cannot clear a delay by having the task transferred back by name.
 func (clock *Clock) inheritDelay(to procedure.Holder) {
 	if clock == nil {
 		return
@@ -93,8 +94,9 @@ func (clock *Clock) inheritDelay(to procedure.Holder) {
 	}
 }
 
-// startHolderDeadline clears t.unmanned. If the stage is overdue and must be answered, it sets and returns the task's own deadline: the
-// end of today, or the deadline that this holder has already missed. It returns nil if the stage's deadline still applies.
+// startHolderDeadline clears t.unmanned. If the stage is overdue and must be answered, it sets and returns the task's
+// own deadline: the end of today, or the deadline that this holder has already missed. It returns nil if the stage's
+// deadline still applies.
 func (state *caseState) startHolderDeadline(ctx workflow.Context, t *task) *procedure.Redated {
 	now := state.now(ctx)
 	t.unmanned = false
@@ -113,8 +115,8 @@ func (state *caseState) startHolderDeadline(ctx workflow.Context, t *task) *proc
 	return t.ownDeadlinePayload()
 }
 
-// resumeTask clears t.unmanned after the task was blocked or vacant; it does not change t.state. If the stage's deadline has passed
-// meanwhile, it records the holder's own deadline.
+// resumeTask clears t.unmanned after the task was blocked or vacant; it does not change t.state. If the stage's
+// deadline has passed meanwhile, it records the holder's own deadline.
 func (c Case) resumeTask(t *task) {
 	if p := c.startHolderDeadline(c.ctx, t); p != nil {
 		c.emit(c.ctx, procedure.TaskRedated, procedure.SystemEngine, "", p)
@@ -124,8 +126,12 @@ func (c Case) resumeTask(t *task) {
 // ownDeadlinePayload returns the task's own deadline, with that of its stage, as an event's payload.
 func (t *task) ownDeadlinePayload() *procedure.Redated {
 	clock := t.round.clock
-	return &procedure.Redated{Task: t.id, Due: new(t.own.due), Day: calendar.DateOf(t.own.due.Add(-time.Nanosecond)).String(),
-		Overdue: &procedure.Overdue{Due: clock.deadline.Due, Day: clock.deadline.Day.String(), By: clock.missedBy}}
+	return &procedure.Redated{
+		Task:    t.id,
+		Due:     new(t.own.due),
+		Day:     calendar.DateOf(t.own.due.Add(-time.Nanosecond)).String(),
+		Overdue: &procedure.Overdue{Due: clock.deadline.Due, Day: clock.deadline.Day.String(), By: clock.missedBy},
+	}
 }
 
 // refreshTaskDeadline updates and returns a task's deadline after the dates of its clock have changed.
@@ -137,7 +143,8 @@ func (state *caseState) refreshTaskDeadline(ctx workflow.Context, t *task) proce
 		t.own = nil
 		t.round.clock.missed = nil
 		t.round.clock.missedBy = nil
-	case t.own != nil && t.own.alarm != nil && t.own.alarm.Rung == procedure.RungRed && !t.unmanned: // the pause does not use up the holder's time
+	case t.own != nil && t.own.alarm != nil && t.own.alarm.Rung == procedure.RungRed && !t.unmanned:
+		// the pause does not use up the holder's time
 		return *state.startHolderDeadline(ctx, t)
 	case t.own != nil:
 		return *t.ownDeadlinePayload()
@@ -157,7 +164,8 @@ func (r *Round) taskWithNextOwnAlarm() *task {
 	return first
 }
 
-// superior returns to whom a late task is escalated: the superior of the unit first assigned, if known, or else the round's.
+// superior returns to whom a late task is escalated: the superior of the unit first assigned, if known, or
+// else the round's.
 func (t *task) superior() *procedure.Holder {
 	if t.parent != nil {
 		return t.parent.superior()
@@ -169,8 +177,8 @@ func (t *task) superior() *procedure.Holder {
 	return t.round.superior
 }
 
-// superiorOf returns the holder to whom a late task is escalated: task.superior, or in histories of earlier releases the one
-// superior of its whole round.
+// superiorOf returns the holder to whom a late task is escalated: task.superior, or in histories of earlier releases
+// the one superior of its whole round.
 func (c Case) superiorOf(t *task) *procedure.Holder {
 	if t.superior() != t.round.superior && c.UsesNewPath(gate.SuperiorOfEachCommunity) {
 		return t.superior()
@@ -178,7 +186,8 @@ func (c Case) superiorOf(t *task) *procedure.Holder {
 	return t.round.superior
 }
 
-// fireOwnAlarm records the pending alarm of t's own deadline: a red card or an escalation. After a red card it schedules the escalation.
+// fireOwnAlarm records the pending alarm of t's own deadline: a red card or an escalation. After a red card it
+// schedules the escalation.
 func (c Case) fireOwnAlarm(t *task) {
 	r, own := t.round, t.own
 	p := procedure.Reminded{Task: t.id, Rung: own.alarm.Rung}
@@ -191,7 +200,10 @@ func (c Case) fireOwnAlarm(t *task) {
 		return
 	}
 	req := r.clock.reminds
-	req.Reckon = &activities.DeadlineInput{Anchor: r.clock.deadline.Anchor, On: calendar.DateOf(own.due.Add(-time.Nanosecond))}
+	req.Reckon = &activities.DeadlineInput{
+		Anchor: r.clock.deadline.Anchor,
+		On:     calendar.DateOf(own.due.Add(-time.Nanosecond)),
+	}
 	plan, _ := c.resolvePlan(req, r.label+"：上报")
 	i := slices.IndexFunc(plan.Alarms, func(a procedure.Alarm) bool { return a.Rung == procedure.RungEscalate })
 	if i >= 0 {
@@ -199,11 +211,12 @@ func (c Case) fireOwnAlarm(t *task) {
 	}
 }
 
-// reminderFor returns the payload of a stage's alarm for one task, and whether the alarm concerns it. A task that is blocked or
-// arrived after the deadline gets no red card. The escalation names the holder who missed the deadline.
+// reminderFor returns the payload of a stage's alarm for one task, and whether the alarm concerns it. A task that is
+// blocked or arrived after the deadline gets no red card. The escalation names the holder who missed the deadline.
 func (c Case) reminderFor(t *task, rung procedure.Rung) (p procedure.Reminded, ok bool) {
 	p = procedure.Reminded{Task: t.id, Rung: rung}
-	if t.holder.Role == procedure.Service { // the post that follows it up is reminded and reported; the red card marks its own delay
+	// the post that follows it up is reminded and reported; the red card marks its own delay
+	if t.holder.Role == procedure.Service {
 		return p, rung == procedure.RungRed
 	}
 	if rung == procedure.RungEscalate {
@@ -221,7 +234,8 @@ func (c Case) reminderFor(t *task, rung procedure.Rung) (p procedure.Reminded, o
 	return p, true
 }
 
-// escalateAtOnce records the escalation of the late task t to its superior now, if it has one. Emergencies do not wait a working day.
+// escalateAtOnce records the escalation of the late task t to its superior now, if it has one. Emergencies do not
+// wait a working day.
 func (c Case) escalateAtOnce(t *task) {
 	if p, concerned := c.reminderFor(t, procedure.RungEscalate); concerned && p.To != nil {
 		c.emit(c.ctx, procedure.TaskReminded, procedure.SystemClock, "", p)

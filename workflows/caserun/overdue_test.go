@@ -11,7 +11,10 @@ import (
 
 // ownUntil returns a task's own deadline at the end of a day of November, with the red card pending.
 func ownUntil(day int) *ownDeadline {
-	return &ownDeadline{due: november(day+1, 0), alarm: &procedure.Alarm{At: november(day+1, 0), Rung: procedure.RungRed}}
+	return &ownDeadline{
+		due:   november(day+1, 0),
+		alarm: &procedure.Alarm{At: november(day+1, 0), Rung: procedure.RungRed},
+	}
 }
 
 func TestATaskIsLateFromTheEndOfItsLastDay(t *testing.T) {
@@ -41,11 +44,36 @@ func TestAnAnswerIsJudgedByWhenItWasAccepted(t *testing.T) {
 		"accepted late":             {change: nothing, accepted: november(3, 0), isLate: true, wasLate: true},
 		"accepted in time":          {change: nothing, accepted: november(2, 23), isLate: false, wasLate: true},
 		"accepted at no known time": {change: nothing, accepted: time.Time{}, isLate: true, wasLate: true},
-		"within its own deadline":   {change: func(b *bench) { b.task.own = ownUntil(3) }, accepted: time.Time{}, isLate: false, wasLate: false},
-		"silence is postponed":      {change: pending(procedure.Noted, procedure.RungRed, november(4, 0)), accepted: now, isLate: false, wasLate: true},
-		"silence counts now":        {change: pending(procedure.Noted, procedure.RungRed, now), accepted: now, isLate: true, wasLate: true},
-		"only an escalation waits":  {change: pending(procedure.Noted, procedure.RungEscalate, november(4, 0)), accepted: now, isLate: true, wasLate: true},
-		"a duty":                    {change: pending(procedure.Duty, procedure.RungRed, november(4, 0)), accepted: now, isLate: true, wasLate: true},
+		"within its own deadline": {
+			change:   func(b *bench) { b.task.own = ownUntil(3) },
+			accepted: time.Time{},
+			isLate:   false,
+			wasLate:  false,
+		},
+		"silence is postponed": {
+			change:   pending(procedure.Noted, procedure.RungRed, november(4, 0)),
+			accepted: now,
+			isLate:   false,
+			wasLate:  true,
+		},
+		"silence counts now": {
+			change:   pending(procedure.Noted, procedure.RungRed, now),
+			accepted: now,
+			isLate:   true,
+			wasLate:  true,
+		},
+		"only an escalation waits": {
+			change:   pending(procedure.Noted, procedure.RungEscalate, november(4, 0)),
+			accepted: now,
+			isLate:   true,
+			wasLate:  true,
+		},
+		"a duty": {
+			change:   pending(procedure.Duty, procedure.RungRed, november(4, 0)),
+			accepted: now,
+			isLate:   true,
+			wasLate:  true,
+		},
 	} {
 		b := newBench(t, now)
 		c.change(b)
@@ -86,8 +114,13 @@ func TestWhoPassedOnALateTaskStaysLateWhenItComesBackByName(t *testing.T) {
 	for _, user := range []string{"sun", "li", "wang"} {
 		clock.inheritDelay(procedure.Holder{User: user})
 	}
-	require.Equal(t, map[procedure.Holder]time.Time{postOf("late"): november(3, 0), {User: "sun"}: november(3, 0)}, clock.missed)
-	require.NotPanics(t, func() { (*Clock)(nil).inheritDelay(procedure.Holder{User: "sun"}) }, "a stage without a deadline")
+	require.Equal(t, map[procedure.Holder]time.Time{
+		postOf("late"): november(3, 0),
+		{User: "sun"}:  november(3, 0),
+	}, clock.missed)
+	require.NotPanics(t, func() {
+		(*Clock)(nil).inheritDelay(procedure.Holder{User: "sun"})
+	}, "a stage without a deadline")
 }
 
 func TestATaskThatArrivesLateIsDueAtTheEndOfThatDay(t *testing.T) {
@@ -100,14 +133,26 @@ func TestATaskThatArrivesLateIsDueAtTheEndOfThatDay(t *testing.T) {
 		day      string // empty: the deadline of the stage applies
 		hasAlarm bool
 	}{
-		"a new holder":             {change: func(*bench) {}, day: "2026-11-05", hasAlarm: true},
-		"the stage is not overdue": {change: func(b *bench) { b.k.deadline.Due = november(6, 0) }, day: "", hasAlarm: false},
-		"silence ends the stage":   {change: func(b *bench) { b.r.stage.Silence = procedure.Noted }, day: "", hasAlarm: false},
-		"an earlier release":       {change: func(b *bench) { b.setGates(false) }, day: "", hasAlarm: false},
-		"its own deadline was another's": {change: func(b *bench) {
-			b.task.own = ownUntil(3)
-			missed(november(3, 0))(b)
-		}, day: "2026-11-02", hasAlarm: false},
+		"a new holder": {change: func(*bench) {}, day: "2026-11-05", hasAlarm: true},
+		"the stage is not overdue": {
+			change:   func(b *bench) { b.k.deadline.Due = november(6, 0) },
+			day:      "",
+			hasAlarm: false,
+		},
+		"silence ends the stage": {
+			change:   func(b *bench) { b.r.stage.Silence = procedure.Noted },
+			day:      "",
+			hasAlarm: false,
+		},
+		"an earlier release": {change: func(b *bench) { b.setGates(false) }, day: "", hasAlarm: false},
+		"its own deadline was another's": {
+			change: func(b *bench) {
+				b.task.own = ownUntil(3)
+				missed(november(3, 0))(b)
+			},
+			day:      "2026-11-02",
+			hasAlarm: false,
+		},
 		"the holder missed the stage's": {change: missed(november(3, 0)), day: "", hasAlarm: false},
 		"the holder missed an own one":  {change: missed(november(4, 0)), day: "2026-11-03", hasAlarm: false},
 	} {
@@ -209,15 +254,24 @@ func TestWhichAlarmsOfAStageConcernATask(t *testing.T) {
 		changes []func(*bench)
 		want    []procedure.Rung
 	}{
-		"open":                           {nil, all},
-		"of another system":              {[]func(*bench){func(b *bench) { b.task.holder.Role = procedure.Service }}, []procedure.Rung{red}},
+		"open": {nil, all},
+		"of another system": {
+			[]func(*bench){func(b *bench) { b.task.holder.Role = procedure.Service }},
+			[]procedure.Rung{red},
+		},
 		"arrived late":                   {[]func(*bench){arrivedLate}, []procedure.Rung{escalate}},
 		"arrived late by nobody's fault": {[]func(*bench){arrivedLate, func(b *bench) { b.k.missedBy = nil }}, nil},
-		"an adviser who arrived late":    {[]func(*bench){arrivedLate, func(b *bench) { b.task.parent = b.addTask("parent") }}, nil},
-		"blocked":                        {[]func(*bench){blocked}, []procedure.Rung{yellow}},
-		"blocked after the deadline":     {[]func(*bench){blocked, missed}, all},
-		"blocked where silence counts":   {[]func(*bench){blocked, func(b *bench) { b.r.stage.Silence = procedure.Noted }}, all},
-		"blocked in an earlier release":  {[]func(*bench){blocked, func(b *bench) { b.setGates(false) }}, all},
+		"an adviser who arrived late": {
+			[]func(*bench){arrivedLate, func(b *bench) { b.task.parent = b.addTask("parent") }},
+			nil,
+		},
+		"blocked":                    {[]func(*bench){blocked}, []procedure.Rung{yellow}},
+		"blocked after the deadline": {[]func(*bench){blocked, missed}, all},
+		"blocked where silence counts": {
+			[]func(*bench){blocked, func(b *bench) { b.r.stage.Silence = procedure.Noted }},
+			all,
+		},
+		"blocked in an earlier release": {[]func(*bench){blocked, func(b *bench) { b.setGates(false) }}, all},
 	} {
 		b := newBench(t, november(3, 9))
 		for _, change := range c.changes {

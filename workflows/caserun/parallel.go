@@ -83,8 +83,8 @@ func (c Case) startLane(l *Lane, work func(Case)) {
 	})
 }
 
-// ReplyAfterRoundsClose makes the reply to the current command wait for the open rounds of this lane and its descendants.
-// Call it when the command has made their condition of Until true.
+// ReplyAfterRoundsClose makes the reply to the current command wait for the open rounds of this lane and its
+// descendants. Call it when the command has made their condition of Until true.
 func (c Case) ReplyAfterRoundsClose() {
 	for _, t := range c.openTasksOn(c.lane) {
 		c.markBusy(t.round.lane)

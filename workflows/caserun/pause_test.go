@@ -24,8 +24,10 @@ func TestPause_TheDeadlineMovesByExactlyThePausedWorkingDays(t *testing.T) {
 
 	require.Equal(t, "2026-09-14", wt.All[procedure.Clocked](c, procedure.ClockPaused)[0].Deadline.Day.String())
 	require.Equal(t, "2026-09-16", wt.All[procedure.Clocked](c, procedure.ClockResumed)[0].Deadline.Day.String())
-	require.Equal(t, []string{"2026-09-14 09:00 early", "2026-09-15 09:00 yellow", "2026-09-16 09:00 due", "2026-09-17 00:00 red", "2026-09-17 09:00 escalate"}, rungs(c, "a"),
-		"nothing rings while the clock stands, and every rung moves with it")
+	require.Equal(t, []string{
+		"2026-09-14 09:00 early", "2026-09-15 09:00 yellow", "2026-09-16 09:00 due", "2026-09-17 00:00 red",
+		"2026-09-17 09:00 escalate",
+	}, rungs(c, "a"), "nothing rings while the clock stands, and every rung moves with it")
 	redated := wt.All[procedure.Redated](c, procedure.TaskRedated)
 	require.Len(t, redated, 2)
 	require.Nil(t, redated[0].Due)
@@ -52,7 +54,11 @@ func TestPause_OverAWeekendAndTwice(t *testing.T) {
 
 func TestPause_Refusals(t *testing.T) {
 	c := wt.NewParallel(t)
-	c.Order("2026-09-07 10:00", procedure.Command{Action: procedure.ActPause, Actor: wt.Clerk, Ground: "review"}, "auth.forbidden")
+	c.Order("2026-09-07 10:00", procedure.Command{
+		Action: procedure.ActPause,
+		Actor:  wt.Clerk,
+		Ground: "review",
+	}, "auth.forbidden")
 	c.Order("2026-09-07 10:10", wt.Pausing("holiday"), "ground.choice")
 	c.Order("2026-09-07 10:20", wt.Resuming, "clock.running")
 	c.Order("2026-09-07 11:00", wt.Pausing("inspection"), "")
@@ -157,7 +163,8 @@ func TestLapse_EndsTheCaseAtItsMoment(t *testing.T) {
 
 	require.Equal(t, procedure.Lapsed, o.State)
 	c.LastIsClose(procedure.SystemClock)
-	require.Equal(t, "2026-09-21 00:00", wt.When(c.Events[len(c.Events)-1]), "the tenth working day, a make-up Sunday, has passed")
+	require.Equal(t, "2026-09-21 00:00", wt.When(c.Events[len(c.Events)-1]),
+		"the tenth working day, a make-up Sunday, has passed")
 }
 
 func TestLapse_Lifted(t *testing.T) {
@@ -186,7 +193,10 @@ func demo(speed int64) procedure.Filing {
 	return f
 }
 
-var ladderOfMonday = []string{"2026-09-10 09:00 early", "2026-09-11 09:00 yellow", "2026-09-14 09:00 due", "2026-09-15 00:00 red", "2026-09-15 09:00 escalate"}
+var ladderOfMonday = []string{
+	"2026-09-10 09:00 early", "2026-09-11 09:00 yellow", "2026-09-14 09:00 due", "2026-09-15 00:00 red",
+	"2026-09-15 09:00 escalate",
+}
 
 func TestDemoClock_AtSpeedEveryAlarmRingsAtTheRightTimeOfTheCase(t *testing.T) {
 	c := wt.NewParallel(t)
@@ -214,7 +224,9 @@ func jump(c *wt.Harness, engine time.Duration, to string, speed int64) {
 
 func TestDemoClock_JumpsToTheNextDeadline(t *testing.T) {
 	c := wt.NewParallel(t)
-	for i, to := range []string{"2026-09-10 09:00", "2026-09-11 09:00", "2026-09-14 09:00", "2026-09-15 00:00", "2026-09-15 09:00"} {
+	for i, to := range []string{
+		"2026-09-10 09:00", "2026-09-11 09:00", "2026-09-14 09:00", "2026-09-15 00:00", "2026-09-15 09:00",
+	} {
 		jump(c, time.Duration(i+1)*time.Minute, to, 1)
 		c.Later(time.Duration(i+1)*time.Minute+30*time.Second, func() { require.Len(t, rungs(c, "a"), i+1) })
 	}
@@ -229,16 +241,26 @@ func TestDemoClock_AJumpOverSeveralAlarmsRingsThemInOrder(t *testing.T) {
 	c := wt.NewParallel(t)
 	jump(c, time.Minute, "2026-09-15 00:00", 1)
 	jump(c, 2*time.Minute, "2026-12-01 00:00", 1)
-	c.Later(3*time.Minute, func() { require.Len(t, c.Of(procedure.StageEntered), 1); c.Send(wt.Withdrawing(wt.Clerk), c.Must) })
+	c.Later(3*time.Minute, func() {
+		require.Len(t, c.Of(procedure.StageEntered), 1)
+		c.Send(wt.Withdrawing(wt.Clerk), c.Must)
+	})
 
 	c.TrialOf(demo(1), func(c caserun.Case) (procedure.Outcome, error) {
 		c.Together(func(c caserun.Case) { c.Decide(wt.StageA) }, func(c caserun.Case) {
-			c.Await(procedure.Waiting{For: "等一个日子", Court: procedure.Time, Until: new(wt.At("2026-11-01 00:00"))}, caserun.Never)
+			c.Await(procedure.Waiting{
+				For:   "等一个日子",
+				Court: procedure.Time,
+				Until: new(wt.At("2026-11-01 00:00")),
+			}, caserun.Never)
 		})
 		return c.Close(procedure.Completed, "办成")
 	})
 
-	require.Equal(t, []string{"2026-09-15 00:00 early", "2026-09-15 00:00 yellow", "2026-09-15 00:00 due", "2026-09-15 00:00 red", "2026-12-01 00:00 escalate"}, rungs(c, "a"))
+	require.Equal(t, []string{
+		"2026-09-15 00:00 early", "2026-09-15 00:00 yellow", "2026-09-15 00:00 due", "2026-09-15 00:00 red",
+		"2026-12-01 00:00 escalate",
+	}, rungs(c, "a"))
 	require.Equal(t, "2026-12-01 00:00", wt.When(c.Of(procedure.WaitClosed)[0]))
 }
 

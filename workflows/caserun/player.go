@@ -30,8 +30,8 @@ type Blocked struct {
 	Timers []*Timer
 }
 
-// Call is an activity, or a signal to another case, that a played workflow has started. A journalled case also waits for the recording
-// of its events in a call.
+// Call is an activity, or a signal to another case, that a played workflow has started. A journalled case also waits
+// for the recording of its events in a call.
 type Call struct {
 	ID       int // from 1, in the order of starting
 	Activity any // the method; nil for the others
@@ -69,15 +69,15 @@ type Timer struct {
 	fired bool
 }
 
-// Play runs the workflow function carry on the inputs of source, from the case time start, with no side effect. It returns when
-// the source ends. The error is why an input could not be applied, or why the workflow failed.
+// Play runs the workflow function carry on the inputs of source, from the case time start, with no side effect. It
+// returns when the source ends. The error is why an input could not be applied, or why the workflow failed.
 func Play(ctx workflow.Context, carry Func, filing procedure.Filing, start time.Time, source Source) error {
 	p := play(ctx, carry, filing, start, source)
 	return errors.Join(p.err, p.failure)
 }
 
-// player mediates between a workflow and Temporal: always in a journalled case, and otherwise while a script is played. Other
-// workflows have a nil player, which the methods that a case calls accept.
+// player mediates between a workflow and Temporal: always in a journalled case, and otherwise while a script is played.
+// Other workflows have a nil player, which the methods that a case calls accept.
 type player struct {
 	source   Source   // nil in a journalled case
 	journal  *journal // nil in any other
@@ -129,7 +129,8 @@ func newPlayer() *player {
 	return &player{inboxes: map[string][]json.RawMessage{}, old: map[string]bool{}}
 }
 
-// startWorkflow runs the workflow function carry on a new coroutine, and stores its outcome and error in p when it returns.
+// startWorkflow runs the workflow function carry on a new coroutine, and stores its outcome and error
+// in p when it returns.
 func (p *player) startWorkflow(ctx workflow.Context, carry Func, filing procedure.Filing) {
 	workflow.Go(ctx, func(ctx workflow.Context) {
 		p.outcome, p.failure = carry(ctx, filing)
@@ -137,8 +138,8 @@ func (p *player) startWorkflow(ctx workflow.Context, carry Func, filing procedur
 	})
 }
 
-// play starts a case's workflow and feeds it the moves of source, until the source ends or a move cannot be applied. It returns the
-// player with the case's state.
+// play starts a case's workflow and feeds it the moves of source, until the source ends or a move cannot be applied. It
+// returns the player with the case's state.
 func play(ctx workflow.Context, carry Func, filing procedure.Filing, start time.Time, source Source) *player {
 	p := newPlayer()
 	p.source = source
@@ -185,7 +186,8 @@ func (p *player) awaitAllBlocked(ctx workflow.Context) {
 	}
 }
 
-// deliver passes a move to the case: a call's result, a timer, a signal or a command. An unawaited move or refused command sets p.err.
+// deliver passes a move to the case: a call's result, a timer, a signal or a command. An unawaited move or refused
+// command sets p.err.
 func (p *player) deliver(ctx workflow.Context, m Move) {
 	p.blocked.Now = m.At
 	call := slices.IndexFunc(p.blocked.Calls, func(c *Call) bool { return c.ID == m.Call })
@@ -213,8 +215,8 @@ func (p *player) deliver(ctx workflow.Context, m Move) {
 	}
 }
 
-// goLive hands a recovered workflow over to Temporal after its script has ended: pending calls are made, timers are set and
-// commands are accepted.
+// goLive hands a recovered workflow over to Temporal after its script has ended: pending calls are made, timers are set
+// and commands are accepted.
 func (p *player) goLive(ctx workflow.Context) {
 	p.live = true
 	p.kase.markRecorded(p.kase.seq)
@@ -222,7 +224,8 @@ func (p *player) goLive(ctx workflow.Context) {
 	p.kase.acceptCommands(ctx)
 }
 
-// makeCall runs c in Temporal or, while the case gets its inputs as moves, waits for the move that answers c. It fills in result.
+// makeCall runs c in Temporal or, while the case gets its inputs as moves, waits for the move that answers c.
+// It fills in result.
 func (p *player) makeCall(ctx workflow.Context, c *Call, result any) error {
 	if !p.isPlaying() {
 		return c.run(ctx, result)
@@ -254,8 +257,11 @@ func (p *player) makeCall(ctx workflow.Context, c *Call, result any) error {
 	return json.Unmarshal(c.result.Value, result)
 }
 
-// sleep registers a timer for l at until, labelled why. It blocks until a move fires it (fired), wake is true or the script ends.
-func (p *player) sleep(ctx workflow.Context, l *Lane, until time.Time, why string, wake func() bool) (fired bool, err error) {
+// sleep registers a timer for l at until, labelled why. It blocks until a move fires it (fired), wake is true
+// or the script ends.
+func (p *player) sleep(
+	ctx workflow.Context, l *Lane, until time.Time, why string, wake func() bool,
+) (fired bool, err error) {
 	t := &Timer{Lane: l.name, Until: until, Watches: !l.isSelfOrDescendantOf(p.kase.lane), why: why}
 	p.blocked.Timers = append(p.blocked.Timers, t)
 	err = workflow.Await(ctx, func() bool { return t.fired || p.live || wake() })
@@ -263,8 +269,8 @@ func (p *player) sleep(ctx workflow.Context, l *Lane, until time.Time, why strin
 	return t.fired, err
 }
 
-// isNew reports whether the case takes the new code path of a change, as workflow.GetVersion would. A journalled or recovered case
-// keeps the paths that its journal or script names.
+// isNew reports whether the case takes the new code path of a change, as workflow.GetVersion would. A journalled or
+// recovered case keeps the paths that its journal or script names.
 func (state *caseState) isNew(ctx workflow.Context, id gate.ID) bool {
 	if j := state.journal(); j != nil {
 		return j.isNew(ctx, id)

@@ -12,12 +12,15 @@ import (
 	wt "gongzhi/workflows/workflowtest"
 )
 
-// Random officials do random things to a case. Whatever they do, the record stays in order. The seed is fixed; -rapid.seed=0 draws
-// another, which a failure prints.
+// Random officials do random things to a case. Whatever they do, the record stays in order. The seed is fixed;
+// -rapid.seed=0 draws another, which a failure prints.
 
 // everything is a chain of every way of signing on one running clock, with another chain and a single stage beside it.
 func everything(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
-	c := caserun.NewCase(ctx, procedure.Procedure{Kind: "trial", Pauses: procedure.AdmissionOffice}, f, caserun.Facts{Title: "试办", Communities: wt.Communities})
+	c := caserun.NewCase(ctx, procedure.Procedure{
+		Kind:   "trial",
+		Pauses: procedure.AdmissionOffice,
+	}, f, caserun.Facts{Title: "试办", Communities: wt.Communities})
 	hearS := wt.TrialStage("hear-s", streetSeat, procedure.Collect)
 	hearC := wt.TrialStage("hear-c", communitySeat, procedure.Collect)
 	hearS.Silence, hearC.Silence = procedure.Noted, procedure.Noted
@@ -31,11 +34,18 @@ func everything(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, er
 	var end procedure.Answer
 	c.Together(
 		func(c caserun.Case) {
-			end = c.Chain(caserun.One(wt.StageA), caserun.Side(hearS, hearC), caserun.One(b), caserun.One(wt.TrialStage("turn", communitySeat, procedure.InTurn)),
-				caserun.One(wt.TrialStage("any", memberSeat, procedure.Any)), caserun.One(last))
+			end = c.Chain(
+				caserun.One(wt.StageA),
+				caserun.Side(hearS, hearC),
+				caserun.One(b),
+				caserun.One(wt.TrialStage("turn", communitySeat, procedure.InTurn)),
+				caserun.One(wt.TrialStage("any", memberSeat, procedure.Any)),
+				caserun.One(last),
+			)
 		},
 		func(c caserun.Case) {
-			c.Chain(caserun.One(wt.TrialStage("left", supervisionSeat, procedure.Single)), caserun.One(wt.TrialStage("right", wt.SuperiorSeat, procedure.Single)))
+			c.Chain(caserun.One(wt.TrialStage("left", supervisionSeat, procedure.Single)),
+				caserun.One(wt.TrialStage("right", wt.SuperiorSeat, procedure.Single)))
 		},
 		func(c caserun.Case) { c.Decide(wt.TrialStage("beside", clerkSeat, procedure.Single)) },
 	)

@@ -7,13 +7,14 @@ import (
 	"gongzhi/procedure"
 )
 
-// voteCount is the count of a round that passes by a quorum. Each seat has one vote, even after a transfer. Added signers have
-// none.
+// voteCount is the count of a round that passes by a quorum. Each seat has one vote, even after a transfer. Added
+// signers have none.
 type voteCount struct {
 	seats, needed, yes, no int64
 }
 
-// countVotes counts the round's seats and the votes needed, for and against. An answer that awaits a later signer is no vote yet.
+// countVotes counts the round's seats and the votes needed, for and against. An answer that awaits a later
+// signer is no vote yet.
 func (r *Round) countVotes() voteCount {
 	var v voteCount
 	for _, t := range r.tasks {
@@ -22,7 +23,8 @@ func (r *Round) countVotes() voteCount {
 		}
 		v.seats++
 		switch {
-		case t.state != taskDone || t.answer == procedure.Return || r.hasPendingSignerAfter(t): // a signer after it may still have it decided again
+		case t.state != taskDone || t.answer == procedure.Return || r.hasPendingSignerAfter(t):
+			// a signer after it may still have it decided again
 		case t.answer == procedure.Object:
 			v.no++
 		default:
@@ -40,7 +42,8 @@ func (v voteCount) hasTooFewSeats() bool { return v.seats < v.needed }
 
 func (v voteCount) hasEnoughYesVotes() bool { return v.yes >= v.needed }
 
-// hasFailed reports whether so many have objected that the quorum can no longer be reached. Too few seats are no failure.
+// hasFailed reports whether so many have objected that the quorum can no longer be reached. Too few
+// seats are no failure.
 func (v voteCount) hasFailed() bool { return !v.hasTooFewSeats() && v.seats-v.no < v.needed }
 
 func (r *Round) hasQuorumRule() bool { return r.stage.Sign == procedure.ByQuorum }
@@ -51,8 +54,9 @@ func (r *Round) isResultCertain() bool {
 	return v.hasEnoughYesVotes() || v.hasFailed()
 }
 
-// concludeCount sets r.text to the tally, and r.answer to the first agreeing answer if the quorum is met, to Silent if the count is
-// undecided and a task has lapsed, and otherwise to Object. It leaves returned rounds and undecided cancelled ones unchanged.
+// concludeCount sets r.text to the tally, and r.answer to the first agreeing answer if the quorum is met, to Silent if
+// the count is undecided and a task has lapsed, and otherwise to Object. It leaves returned rounds and undecided
+// cancelled ones unchanged.
 func (r *Round) concludeCount() {
 	v := r.countVotes()
 	switch {
@@ -70,9 +74,14 @@ func (r *Round) concludeCount() {
 	r.text = fmt.Sprintf("共 %d 票，须 %d 票同意：同意 %d，不同意 %d", v.seats, v.needed, v.yes, v.no)
 }
 
-// openMissingSeat opens a vacant task while a round has too few seats for its quorum. It is an incident until more are appointed.
+// openMissingSeat opens a vacant task while a round has too few seats for its quorum. It is an incident until
+// more are appointed.
 func (c Case) openMissingSeat(r *Round, command string) {
-	if r.hasQuorumRule() && r.countVotes().hasTooFewSeats() && !slices.ContainsFunc(r.tasks, func(t *task) bool { return t.isLive() && t.holder.IsMissing() }) {
-		c.openSeatTask(r, assignment{Holder: procedure.NoPost(c.filing.District, r.stage.Seat.Role), Vacant: true}, command)
+	if r.hasQuorumRule() && r.countVotes().hasTooFewSeats() &&
+		!slices.ContainsFunc(r.tasks, func(t *task) bool { return t.isLive() && t.holder.IsMissing() }) {
+		c.openSeatTask(r, assignment{
+			Holder: procedure.NoPost(c.filing.District, r.stage.Seat.Role),
+			Vacant: true,
+		}, command)
 	}
 }

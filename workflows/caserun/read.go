@@ -22,7 +22,8 @@ func (c Case) Declared(stage string) procedure.Stage {
 // State returns the state that SetPhase has set, or Running.
 func (c Case) State() procedure.CaseState { return c.state }
 
-// Now returns the case time. On a lane that takes over the steps of an earlier pass, it is the time of the last of them.
+// Now returns the case time. On a lane that takes over the steps of an earlier pass, it is the time of
+// the last of them.
 func (c Case) Now() time.Time { return c.now(c.ctx) }
 
 // Today returns the day of Now.
@@ -58,7 +59,8 @@ func (c Case) findLastConsent() (title string) {
 	for _, id := range c.order {
 		t := c.tasks[id]
 		option, _ := t.round.stage.Option(t.answer)
-		if c.filing.Definition != "" && t.state == taskDone && t.added == "" && t.round.stage.Name != procedure.ConfirmationStage && option.IsConsent() {
+		if c.filing.Definition != "" && t.state == taskDone && t.added == "" &&
+			t.round.stage.Name != procedure.ConfirmationStage && option.IsConsent() {
 			title = t.round.stage.Title
 		}
 	}

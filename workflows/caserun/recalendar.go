@@ -10,8 +10,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// receiveCalendar loops for ever, and recomputes the provisional deadlines whenever a signal says that a year's holidays are loaded.
-// Other deadlines never move by themselves: that is for an administrator to decide (procedure.ActRedate).
+// receiveCalendar loops for ever, and recomputes the provisional deadlines whenever a signal says that a year's
+// holidays are loaded. Other deadlines never move by themselves: that is for an administrator to decide
+// (procedure.ActRedate).
 func (c Case) receiveCalendar(ctx workflow.Context) {
 	loaded := openInbox(ctx, procedure.CalendarSignal)
 	for {
@@ -34,8 +35,8 @@ func (c Case) receiveCalendar(ctx workflow.Context) {
 	}
 }
 
-// recomputeLegacyClock recomputes a provisional deadline after a calendar signal without a version, as commit 2805cae sent it.
-// Unlike recomputeClock, it records even an unchanged day.
+// recomputeLegacyClock recomputes a provisional deadline after a calendar signal without a version, as commit 2805cae
+// sent it. Unlike recomputeClock, it records even an unchanged day.
 func (c Case) recomputeLegacyClock(clock *Clock) {
 	r := clock.reminds
 	r.Reckon = &activities.DeadlineInput{Anchor: clock.deadline.Anchor, Rule: clock.deadline.Rule, Pauses: clock.pauses}
@@ -48,7 +49,8 @@ func (c Case) recomputeLegacyClock(clock *Clock) {
 	}
 }
 
-// recomputeClock recomputes clock's deadline and alarms by the current calendar, unless clock is fixed. It records and reports a changed last day.
+// recomputeClock recomputes clock's deadline and alarms by the current calendar, unless clock is fixed. It records and
+// reports a changed last day.
 func (c Case) recomputeClock(clock *Clock, by procedure.Actor, command string) (moved bool, err error) {
 	if clock.fixed {
 		return false, nil
@@ -59,7 +61,11 @@ func (c Case) recomputeClock(clock *Clock, by procedure.Actor, command string) (
 	for version := -1; version != clock.version; { // while the dates are computed the clock may be extended
 		version = clock.version
 		r := clock.reminds
-		r.Reckon = &activities.DeadlineInput{Anchor: clock.deadline.Anchor, Rule: clock.deadline.Rule, Pauses: slices.Clone(clock.pauses)}
+		r.Reckon = &activities.DeadlineInput{
+			Anchor: clock.deadline.Anchor,
+			Rule:   clock.deadline.Rule,
+			Pauses: slices.Clone(clock.pauses),
+		}
 		p, err := c.runPlanActivity(c.ctx, r, clock.title+"：按现行日历重算")
 		if err != nil || clock.stopped || clock.IsPaused() || c.IsOver() {
 			return false, err
@@ -75,13 +81,18 @@ func (c Case) recomputeClock(clock *Clock, by procedure.Actor, command string) (
 	}
 	clock.alarms = alarms
 	c.emit(c.ctx, procedure.ClockRedated, by, command, procedure.Clocked{
-		Clock: clock.name, Title: clock.title, Basis: clock.basis, Deadline: next, Was: was.String()})
+		Clock:    clock.name,
+		Title:    clock.title,
+		Basis:    clock.basis,
+		Deadline: next,
+		Was:      was.String(),
+	})
 	c.redateTasks(c.ctx, clock, false)
 	return true, nil
 }
 
-// redateAll applies ActRedate: it recomputes every deadline that is not stopped, paused or fixed by the current calendar. It returns a
-// refusal if no last day has moved.
+// redateAll applies ActRedate: it recomputes every deadline that is not stopped, paused or fixed by the current
+// calendar. It returns a refusal if no last day has moved.
 func (c Case) redateAll(cmd procedure.Command) error {
 	moved := false
 	for _, clock := range slices.Clone(c.clocks) {

@@ -9,9 +9,10 @@ import (
 	"gongzhi/procedure"
 )
 
-// flush makes the pending events durable before the case waits or continues. During a command that is the sender's job: the events go
-// back in the update's reply, Temporal stores them with the update, and the sender records them before it responds. Events caused by
-// timers have no sender, so the workflow records them itself. A journalled case does not wait for that: only its later calls do.
+// flush makes the pending events durable before the case waits or continues. During a command that is the sender's job:
+// the events go back in the update's reply, Temporal stores them with the update, and the sender records them before it
+// responds. Events caused by timers have no sender, so the workflow records them itself. A journalled case does not
+// wait for that: only its later calls do.
 func (state *caseState) flush(ctx workflow.Context) {
 	state.player.noteProgress()
 	j := state.journal()
@@ -35,13 +36,13 @@ func (c Case) Flush() {
 // AwaitStoredEvents blocks until all events are in the store. Call it before an activity that reads them.
 func (c Case) AwaitStoredEvents() { c.recordEvents(c.ctx) }
 
-// recordEvents writes all events not known to be recorded, in order: one writer at a time, while the others wait for their events. Events sent
-// in a reply are nearly always recorded already, and are resent only if they are missing. It uses a disconnected context, so that events
-// are recorded even while the case is being cancelled.
+// recordEvents writes all events not known to be recorded, in order: one writer at a time, while the others wait for
+// their events. Events sent in a reply are nearly always recorded already, and are resent only if they are missing. It
+// uses a disconnected context, so that events are recorded even while the case is being cancelled.
 //
-// Recording is a regular activity, so Temporal has the events before the database does. A local activity would write them before the
-// workflow task that produced them is committed. After a crash that task would run again at another time, perhaps without the update
-// that caused it, and the event log would be ahead of the workflow for ever.
+// Recording is a regular activity, so Temporal has the events before the database does. A local activity would write
+// them before the workflow task that produced them is committed. After a crash that task would run again at another
+// time, perhaps without the update that caused it, and the event log would be ahead of the workflow for ever.
 func (state *caseState) recordEvents(ctx workflow.Context) {
 	ctx, cancel := workflow.NewDisconnectedContext(ctx)
 	defer cancel()
@@ -73,8 +74,8 @@ func (state *caseState) recordEvents(ctx workflow.Context) {
 	}
 }
 
-// nextBatch returns up to batchSize pending events to write next. Unless missing says that the store lacks earlier events, it may
-// skip those that replies have handed to their senders; reserve is true if it did.
+// nextBatch returns up to batchSize pending events to write next. Unless missing says that the store lacks earlier
+// events, it may skip those that replies have handed to their senders; reserve is true if it did.
 func (state *caseState) nextBatch(missing bool) (batch []procedure.Event, reserve bool) {
 	batch = state.pending[:min(len(state.pending), batchSize)]
 	carried := state.safe - state.recorded
@@ -84,13 +85,22 @@ func (state *caseState) nextBatch(missing bool) (batch []procedure.Event, reserv
 	return batch, false
 }
 
-// writeBatch stores a batch and marks it as recorded, unless the store lacks earlier events (missing). reserve: nextBatch skipped some.
-func (state *caseState) writeBatch(ctx workflow.Context, batch []procedure.Event, reserve bool) (missing bool, err error) {
+// writeBatch stores a batch and marks it as recorded, unless the store lacks earlier events (missing). reserve:
+// nextBatch skipped some.
+func (state *caseState) writeBatch(
+	ctx workflow.Context, batch []procedure.Event, reserve bool,
+) (missing bool, err error) {
 	ctx = workflow.WithActivityOptions(ctx, workflow.ActivityOptions{
-		StartToCloseTimeout: 5 * time.Second, Summary: "记录", // a worker that dies while it records delays the case by this
-		RetryPolicy: &temporal.RetryPolicy{InitialInterval: 200 * time.Millisecond, BackoffCoefficient: 2, MaximumInterval: time.Minute},
+		StartToCloseTimeout: 5 * time.Second,
+		Summary:             "记录", // a worker that dies while it records delays the case by this
+		RetryPolicy: &temporal.RetryPolicy{
+			InitialInterval:    200 * time.Millisecond,
+			BackoffCoefficient: 2,
+			MaximumInterval:    time.Minute,
+		},
 	})
-	err = workflow.ExecuteActivity(ctx, coreActivities.Record, state.filing.Case, batch, reserve).Get(ctx, &missing) // older histories have no result
+	// older histories have no result
+	err = workflow.ExecuteActivity(ctx, coreActivities.Record, state.filing.Case, batch, reserve).Get(ctx, &missing)
 	if err == nil && !missing {
 		state.markRecorded(batch[len(batch)-1].Seq)
 	}
@@ -108,6 +118,6 @@ func (state *caseState) markRecorded(seq int64) {
 	state.recorded, state.safe = seq, max(state.safe, seq)
 }
 
-// batchSize keeps one message, to the recorder or in a reply, far below the engine's limit of 2 MiB, however many communities are
-// concerned.
+// batchSize keeps one message, to the recorder or in a reply, far below the engine's limit of 2 MiB, however many
+// communities are concerned.
 const batchSize = 100

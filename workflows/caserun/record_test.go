@@ -19,7 +19,8 @@ import (
 // moment of the case's time, and compares that moment with the wall.
 const future = "2099-09-07"
 
-// outage plays a small case whose database fails when an answer comes, and counts the activities that operators can see.
+// outage plays a small case whose database fails when an answer comes, and counts the activities that
+// operators can see.
 func outage(t *testing.T, failures, blind int) (*wt.Harness, map[string]int) {
 	t.Helper()
 	c := wt.New(t, future+" 09:00")
@@ -53,14 +54,20 @@ func TestRecord_AnOutageLosesNothing(t *testing.T) {
 	same(t, calm, rough)
 }
 
-// A sender who dies with the reply in his hands: whoever speaks next, and the clock, carry what is missing with their own.
+// A sender who dies with the reply in his hands: whoever speaks next, and the clock, carry what is
+// missing with their own.
 func TestRecord_ALostReplyLosesNothing(t *testing.T) {
 	t.Parallel()
 	played := func(deaf int, next string) *wt.Harness {
 		c := wt.New(t, "2026-09-07 09:00")
 		c.At("2026-09-07 10:00", func() {
 			c.LostReplies = deaf
-			c.Send(procedure.Command{Action: procedure.ActAnswer, Task: c.Task("b", "XW-01").Task, Actor: wt.Street("XW-01"), Answer: procedure.Agree}, c.Must)
+			c.Send(procedure.Command{
+				Action: procedure.ActAnswer,
+				Task:   c.Task("b", "XW-01").Task,
+				Actor:  wt.Street("XW-01"),
+				Answer: procedure.Agree,
+			}, c.Must)
 		})
 		c.At("2026-09-07 10:02", func() { require.Equal(t, 1-deaf, c.Count(procedure.TaskAnswered)) })
 		c.Say(next, "b", wt.Street("XW-02"), procedure.Agree, "")
@@ -86,7 +93,12 @@ func TestRecord_TheClockSendsWhatIsNew(t *testing.T) {
 					sent = append(sent, events[0].Type)
 				}
 			})
-			c.Send(procedure.Command{Action: procedure.ActAnswer, Task: c.Task("b", "XW-01").Task, Actor: wt.Street("XW-01"), Answer: procedure.Agree}, c.Must)
+			c.Send(procedure.Command{
+				Action: procedure.ActAnswer,
+				Task:   c.Task("b", "XW-01").Task,
+				Actor:  wt.Street("XW-01"),
+				Answer: procedure.Agree,
+			}, c.Must)
 		})
 		c.Say("2026-09-14 10:00", "b", wt.Street("XW-02"), procedure.Agree, "")
 		c.Say("2026-09-14 11:00", "c", wt.Meeting, procedure.Agree, "")

@@ -33,8 +33,14 @@ func TestLadder_ExactDates(t *testing.T) {
 		{"over the National Day and its make-up Saturday", "2026-09-28 15:00", "2026-10-20 10:00"},
 	} {
 		want := map[string][]string{
-			"2026-09-07 09:00": {"2026-09-10 09:00 early", "2026-09-11 09:00 yellow", "2026-09-14 09:00 due", "2026-09-15 00:00 red", "2026-09-15 09:00 escalate"},
-			"2026-09-28 15:00": {"2026-10-08 09:00 early", "2026-10-09 09:00 yellow", "2026-10-10 09:00 due", "2026-10-11 00:00 red", "2026-10-12 09:00 escalate"},
+			"2026-09-07 09:00": {
+				"2026-09-10 09:00 early", "2026-09-11 09:00 yellow", "2026-09-14 09:00 due", "2026-09-15 00:00 red",
+				"2026-09-15 09:00 escalate",
+			},
+			"2026-09-28 15:00": {
+				"2026-10-08 09:00 early", "2026-10-09 09:00 yellow", "2026-10-10 09:00 due", "2026-10-11 00:00 red",
+				"2026-10-12 09:00 escalate",
+			},
 		}[tc.start]
 		t.Run(tc.name, func(t *testing.T) {
 			t.Parallel()
@@ -64,7 +70,9 @@ func TestLadder_OnlyForThoseWhoHaveNotAnswered(t *testing.T) {
 
 	c.Trial(wt.Deciding(stageB))
 
-	require.Equal(t, []string{"2026-09-10 09:00 early", "2026-09-10 09:00 early", "2026-09-11 09:00 yellow", "2026-09-14 09:00 due"}, rungs(c, "b"))
+	require.Equal(t, []string{
+		"2026-09-10 09:00 early", "2026-09-10 09:00 early", "2026-09-11 09:00 yellow", "2026-09-14 09:00 due",
+	}, rungs(c, "b"))
 }
 
 func TestLate_FromTheFirstMomentAfterTheDay(t *testing.T) {
@@ -100,14 +108,19 @@ func TestLate_NotInAStageThatBeganAfterTheDay(t *testing.T) {
 	require.Equal(t, wt.Office.Unit, c.OpenedAt("c", "")[0].Overdue.By.Unit, "the delay stays with who caused it")
 }
 
-// A task that arrives between the red card and the report to the superior is not reported for a delay that is not its holder's.
+// A task that arrives between the red card and the report to the superior is not reported for a delay that is
+// not its holder's.
 func TestLate_ReportNamesWhoMissedTheDeadline(t *testing.T) {
 	for moment, want := range map[string][]string{"2026-09-14 10:00": {wt.Office.Unit}, "2026-09-15 07:00": nil} {
 		t.Run("first asked at "+moment, func(t *testing.T) {
 			c := wt.NewParallel(t)
 			stage := wt.StageA
 			stage.Clock = "whole"
-			c.On("2026-09-15 08:00", "a", "", procedure.Command{Action: procedure.ActTransfer, Actor: wt.Office, Target: wt.Named(wt.Third)}, "")
+			c.On("2026-09-15 08:00", "a", "", procedure.Command{
+				Action: procedure.ActTransfer,
+				Actor:  wt.Office,
+				Target: wt.Named(wt.Third),
+			}, "")
 			c.On("2026-09-15 10:00", "a", "", wt.Agreeing(wt.Third), "")
 
 			c.Trial(func(c caserun.Case) (procedure.Outcome, error) {
@@ -130,7 +143,11 @@ func TestLate_ReportNamesWhoMissedTheDeadline(t *testing.T) {
 
 func TestLate_PauseStopsTheNewHoldersDeadline(t *testing.T) {
 	c := wt.NewParallel(t)
-	c.On("2026-09-16 10:00", "a", "", procedure.Command{Action: procedure.ActTransfer, Actor: wt.Office, Target: wt.Named(wt.Third)}, "")
+	c.On("2026-09-16 10:00", "a", "", procedure.Command{
+		Action: procedure.ActTransfer,
+		Actor:  wt.Office,
+		Target: wt.Named(wt.Third),
+	}, "")
 	c.Order("2026-09-16 11:00", wt.Pausing("review"), "")
 	c.Order("2026-09-22 10:00", wt.Resuming, "")
 	c.On("2026-09-24 10:00", "a", "", wt.Agreeing(wt.Third), "")
@@ -138,8 +155,11 @@ func TestLate_PauseStopsTheNewHoldersDeadline(t *testing.T) {
 	c.Trial(wt.Deciding(wt.StageA))
 
 	const beforeTransfer = 5
-	require.Equal(t, []string{"2026-09-22 10:00 escalate", "2026-09-23 00:00 red", "2026-09-23 09:00 escalate"}, rungs(c, "a")[beforeTransfer:],
-		"the stage's delay is reported when the clock resumes, and the new holder has until the end of that day")
+	require.Equal(t,
+		[]string{"2026-09-22 10:00 escalate", "2026-09-23 00:00 red", "2026-09-23 09:00 escalate"},
+		rungs(c, "a")[beforeTransfer:],
+		"the stage's delay is reported when the clock resumes, and the new holder has until the end of that day",
+	)
 }
 
 func TestUrge_IntervalAndDailyCap(t *testing.T) {
@@ -169,8 +189,12 @@ func TestUrge_ManyInOneCommand(t *testing.T) {
 	c := wt.NewParallel(t)
 	both := func(moment string) {
 		c.At(moment, func() {
-			c.Send(procedure.Command{Action: procedure.ActUrge, Actor: wt.Clerk, Task: c.OpenedAt("b", "XW-01")[0].Task,
-				Others: []string{c.OpenedAt("b", "XW-02")[0].Task}}, c.Expect(""))
+			c.Send(procedure.Command{
+				Action: procedure.ActUrge,
+				Actor:  wt.Clerk,
+				Task:   c.OpenedAt("b", "XW-01")[0].Task,
+				Others: []string{c.OpenedAt("b", "XW-02")[0].Task},
+			}, c.Expect(""))
 		})
 	}
 	both("2026-09-07 10:00")
@@ -275,11 +299,19 @@ func TestLate_AlsoAfterHandingTheTaskAwayAndBack(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			c := wt.NewParallel(t)
 			transfer := func(from, to procedure.Actor) procedure.Command {
-				return procedure.Command{Action: procedure.ActTransfer, Actor: from, Target: &procedure.Holder{Unit: to.Unit, User: to.User, UserName: to.Name}}
+				return procedure.Command{
+					Action: procedure.ActTransfer,
+					Actor:  from,
+					Target: &procedure.Holder{Unit: to.Unit, User: to.User, UserName: to.Name},
+				}
 			}
 			c.On("2026-09-16 10:00", "a", "", transfer(wt.Office, wt.Meeting), "")
 			c.On("2026-09-16 11:00", "a", "", transfer(wt.Meeting, last), "")
-			c.On("2026-09-16 12:00", "a", "", procedure.Command{Action: procedure.ActAnswer, Actor: last, Answer: procedure.Agree}, "")
+			c.On("2026-09-16 12:00", "a", "", procedure.Command{
+				Action: procedure.ActAnswer,
+				Actor:  last,
+				Answer: procedure.Agree,
+			}, "")
 
 			c.Trial(wt.Deciding(wt.StageA))
 

@@ -75,7 +75,8 @@ func TestReturn_Refusals(t *testing.T) {
 	c.Say("2026-09-07 11:00", "a", wt.Office, procedure.Agree, "")
 	c.On("2026-09-07 12:00", "b", "XW-01", wt.Returning(wt.Street("XW-01"), "a", ""), "return.mode")
 	c.On("2026-09-07 12:10", "b", "XW-01", wt.Returning(wt.Street("XW-01"), "c", procedure.Straight), "return.stage")
-	c.On("2026-09-07 12:20", "b", "XW-01", wt.Returning(wt.Street("XW-01"), "elsewhere", procedure.Straight), "return.stage")
+	c.On("2026-09-07 12:20", "b", "XW-01", wt.Returning(wt.Street("XW-01"), "elsewhere", procedure.Straight),
+		"return.stage")
 	c.Say("2026-09-07 13:00", "b", wt.Street("XW-01"), procedure.Object, "")
 
 	c.Trial(chaining(wt.StageA, stageB, stageC))
@@ -94,9 +95,15 @@ func TestReturn_NotOutsideAChain(t *testing.T) {
 func TestTakeBack_InItsOwnRound(t *testing.T) {
 	c := wt.NewParallel(t)
 	mine := wt.Street("XW-01")
-	c.Again("2026-09-07 09:30", "b", "XW-01", 0, procedure.Command{Action: procedure.ActTakeBack, Actor: mine}, "task.not_answered")
+	c.Again("2026-09-07 09:30", "b", "XW-01", 0, procedure.Command{
+		Action: procedure.ActTakeBack,
+		Actor:  mine,
+	}, "task.not_answered")
 	c.Say("2026-09-07 10:00", "b", mine, procedure.Agree, "")
-	c.Again("2026-09-07 11:00", "b", "XW-01", 0, procedure.Command{Action: procedure.ActTakeBack, Actor: wt.Street("XW-02")}, "task.not_holder")
+	c.Again("2026-09-07 11:00", "b", "XW-01", 0, procedure.Command{
+		Action: procedure.ActTakeBack,
+		Actor:  wt.Street("XW-02"),
+	}, "task.not_holder")
 	c.Again("2026-09-07 12:00", "b", "XW-01", 0, procedure.Command{Action: procedure.ActTakeBack, Actor: mine}, "")
 	c.Say("2026-09-07 13:00", "b", mine, procedure.AgreeIf, "")
 	c.Say("2026-09-07 14:00", "b", wt.Street("XW-02"), procedure.Agree, "")
@@ -113,9 +120,15 @@ func TestTakeBack_WhileTheNextHasNotActed(t *testing.T) {
 	c := wt.NewParallel(t)
 	c.Say("2026-09-07 10:00", "b", wt.Street("XW-01"), procedure.Agree, "")
 	c.Say("2026-09-07 11:00", "b", wt.Street("XW-02"), procedure.AgreeIf, "")
-	c.Again("2026-09-08 10:00", "b", "XW-01", 0, procedure.Command{Action: procedure.ActTakeBack, Actor: wt.Street("XW-01")}, "")
+	c.Again("2026-09-08 10:00", "b", "XW-01", 0, procedure.Command{
+		Action: procedure.ActTakeBack,
+		Actor:  wt.Street("XW-01"),
+	}, "")
 	c.Again("2026-09-08 10:10", "c", "", 0, wt.Agreeing(wt.Meeting), "task.closed")
-	c.Again("2026-09-08 10:20", "b", "XW-01", 0, procedure.Command{Action: procedure.ActTakeBack, Actor: wt.Street("XW-01")}, "task.not_answered")
+	c.Again("2026-09-08 10:20", "b", "XW-01", 0, procedure.Command{
+		Action: procedure.ActTakeBack,
+		Actor:  wt.Street("XW-01"),
+	}, "task.not_answered")
 	c.Say("2026-09-08 11:00", "b", wt.Street("XW-01"), procedure.Agree, "")
 	c.Say("2026-09-09 10:00", "c", wt.Meeting, procedure.Agree, "")
 
@@ -139,9 +152,15 @@ func TestTakeBack_RefusedOnceTheNextHasActed(t *testing.T) {
 	c := wt.NewParallel(t)
 	c.Say("2026-09-07 10:00", "a", wt.Office, procedure.Agree, "")
 	c.Say("2026-09-07 11:00", "b", wt.Street("XW-01"), procedure.Agree, "")
-	c.Again("2026-09-07 12:00", "a", "", 0, procedure.Command{Action: procedure.ActTakeBack, Actor: wt.Office}, "take_back.late")
+	c.Again("2026-09-07 12:00", "a", "", 0, procedure.Command{
+		Action: procedure.ActTakeBack,
+		Actor:  wt.Office,
+	}, "take_back.late")
 	c.Say("2026-09-07 13:00", "b", wt.Street("XW-02"), procedure.Agree, "")
-	c.Again("2026-09-07 14:00", "a", "", 0, procedure.Command{Action: procedure.ActTakeBack, Actor: wt.Office}, "take_back.late")
+	c.Again("2026-09-07 14:00", "a", "", 0, procedure.Command{
+		Action: procedure.ActTakeBack,
+		Actor:  wt.Office,
+	}, "take_back.late")
 	c.Say("2026-09-07 15:00", "c", wt.Meeting, procedure.Agree, "")
 
 	c.Trial(chaining(wt.StageA, stageB, stageC))
@@ -164,10 +183,14 @@ func TestTakeBack_AfterATransferReturnsToTheOneWhoDecided(t *testing.T) {
 
 func TestTakeBack_ATransferredAnswerStands(t *testing.T) {
 	c := wt.NewParallel(t)
-	c.On("2026-09-07 10:00", "b", "XW-02", wt.Handing(procedure.ActTransfer, wt.Street("XW-02"), wt.Named(wt.Helper)), "")
+	c.On("2026-09-07 10:00", "b", "XW-02",
+		wt.Handing(procedure.ActTransfer, wt.Street("XW-02"), wt.Named(wt.Helper)), "")
 	c.Say("2026-09-07 11:00", "b", wt.Street("XW-01"), procedure.Agree, "")
 	c.Again("2026-09-07 12:00", "b", "XW-02", 0, wt.Agreeing(wt.Helper), "")
-	c.Again("2026-09-07 13:00", "b", "XW-01", 0, procedure.Command{Action: procedure.ActTakeBack, Actor: wt.Street("XW-01")}, "")
+	c.Again("2026-09-07 13:00", "b", "XW-01", 0, procedure.Command{
+		Action: procedure.ActTakeBack,
+		Actor:  wt.Street("XW-01"),
+	}, "")
 	c.Say("2026-09-07 14:00", "b", wt.Street("XW-01"), procedure.Agree, "")
 	c.Again("2026-09-07 15:00", "b", "XW-02", 0, procedure.Command{Action: procedure.ActTakeBack, Actor: wt.Helper}, "")
 	c.On("2026-09-07 16:00", "b", wt.Helper.Unit, wt.Agreeing(wt.Helper), "")
@@ -199,7 +222,10 @@ func TestTakeBack_AfterComingStraight(t *testing.T) {
 	streetsSay(c, "2026-09-08 10:00")
 	c.On("2026-09-09 10:00", "c", "", wt.Returning(wt.Meeting, "a", procedure.Straight), "")
 	c.Say("2026-09-10 10:00", "a", wt.Office, procedure.Agree, "")
-	c.Again("2026-09-10 11:00", "b", "XW-01", 0, procedure.Command{Action: procedure.ActTakeBack, Actor: wt.Street("XW-01")}, "take_back.late")
+	c.Again("2026-09-10 11:00", "b", "XW-01", 0, procedure.Command{
+		Action: procedure.ActTakeBack,
+		Actor:  wt.Street("XW-01"),
+	}, "take_back.late")
 	c.Again("2026-09-10 12:00", "a", "", 1, procedure.Command{Action: procedure.ActTakeBack, Actor: wt.Office}, "")
 	c.Say("2026-09-10 13:00", "a", wt.Office, procedure.AgreeIf, "")
 	c.Say("2026-09-11 10:00", "c", wt.Meeting, procedure.Agree, "")
@@ -214,7 +240,10 @@ func TestTakeBack_NotAnAddedOpinion(t *testing.T) {
 	c := wt.NewParallel(t)
 	c.On("2026-09-07 10:00", "a", "", wt.Handing(procedure.ActAddBefore, wt.Office, wt.Named(wt.Helper)), "")
 	c.Say("2026-09-07 11:00", "a", wt.Helper, procedure.Agree, "")
-	c.Again("2026-09-07 12:00", "a", wt.Helper.Unit, 0, procedure.Command{Action: procedure.ActTakeBack, Actor: wt.Helper}, "take_back.added")
+	c.Again("2026-09-07 12:00", "a", wt.Helper.Unit, 0, procedure.Command{
+		Action: procedure.ActTakeBack,
+		Actor:  wt.Helper,
+	}, "take_back.added")
 	c.Say("2026-09-07 13:00", "a", wt.Office, procedure.Agree, "")
 
 	c.Trial(wt.Deciding(wt.StageA))
@@ -226,7 +255,10 @@ func TestTakeBack_WhoSignedBeforeDoesNotStandInTheWay(t *testing.T) {
 	c.Say("2026-09-07 11:00", "a", wt.Helper, procedure.Agree, "")
 	c.On("2026-09-07 12:00", "a", "XW-SGB", wt.Handing(procedure.ActTransfer, wt.Office, wt.Named(wt.Third)), "")
 	c.On("2026-09-07 13:00", "a", "XW-SGB", wt.Agreeing(wt.Third), "")
-	c.Again("2026-09-07 14:00", "a", "XW-SGB", 0, procedure.Command{Action: procedure.ActTakeBack, Actor: wt.Office}, "task.not_holder")
+	c.Again("2026-09-07 14:00", "a", "XW-SGB", 0, procedure.Command{
+		Action: procedure.ActTakeBack,
+		Actor:  wt.Office,
+	}, "task.not_holder")
 	c.Again("2026-09-07 15:00", "a", "XW-SGB", 0, procedure.Command{Action: procedure.ActTakeBack, Actor: wt.Third}, "")
 	c.On("2026-09-07 16:00", "a", wt.Third.Unit, wt.Agreeing(wt.Third), "")
 	c.Say("2026-09-07 17:00", "c", wt.Meeting, procedure.Agree, "")

@@ -9,11 +9,12 @@ import (
 	"gongzhi/procedure"
 )
 
-// Temporal refuses updates after 2,000 in one run, and suggests continue-as-new at 1,800 or when the history is long. An admission without a
-// journal also continues as new when it has applied this many commands.
+// Temporal refuses updates after 2,000 in one run, and suggests continue-as-new at 1,800 or when the history is long.
+// An admission without a journal also continues as new when it has applied this many commands.
 const manyCommands = 1200
 
-// maxRememberedCommands is how many command ids a new run keeps for deduplication: enough for every retry that can be under way.
+// maxRememberedCommands is how many command ids a new run keeps for deduplication: enough for every retry that
+// can be under way.
 const maxRememberedCommands = 300
 
 // isHistoryLong reports whether the case should continue as new as soon as it can save its state.
@@ -24,8 +25,9 @@ func (c Case) isHistoryLong() bool {
 	return !c.player.isPlaying() && workflow.GetInfo(c.ctx).GetContinueAsNewSuggested()
 }
 
-// ShouldContinueAsNew reports whether the history has grown long and nothing is open but rounds that the next run resumes. It is checked
-// only between two periods of execution: during approval the case's position is its call stack, which a new run cannot restore.
+// ShouldContinueAsNew reports whether the history has grown long and nothing is open but rounds that the next run
+// resumes. It is checked only between two periods of execution: during approval the case's position is its call stack,
+// which a new run cannot restore.
 func (c Execution) ShouldContinueAsNew(lanes *UnitLanes) bool {
 	long := c.isHistoryLong() || (!c.player.isPlaying() && len(c.seen) > manyCommands)
 	watched := slices.ContainsFunc(c.clocks, func(clock *Clock) bool { return clock.watched && !clock.stopped })
@@ -35,11 +37,13 @@ func (c Execution) ShouldContinueAsNew(lanes *UnitLanes) bool {
 	return long && !busy && len(c.complaints) == 0 && c.suspended == nil && !watched && c.runningConsequences == 0
 }
 
-// ContinueAsNew records all events and continues the case in a new run, which resumes at the given period of execution with the
-// rounds of lanes still open. Its number, event log and commands are unaffected. A case that ends meanwhile is closed instead.
+// ContinueAsNew records all events and continues the case in a new run, which resumes at the given period of
+// execution with the rounds of lanes still open. Its number, event log and commands are unaffected. A case that
+// ends meanwhile is closed instead.
 func (c Execution) ContinueAsNew(period int, lanes *UnitLanes) (procedure.Outcome, error) {
 	idle := func() bool {
-		return c.handlersFinished() && (c.IsOver() || (c.areChangesSettled() && !slices.ContainsFunc(lanes.All, (*UnitLane).isBetweenRounds)))
+		return c.handlersFinished() &&
+			(c.IsOver() || (c.areChangesSettled() && !slices.ContainsFunc(lanes.All, (*UnitLane).isBetweenRounds)))
 	}
 	for !c.IsOver() {
 		c.markBusy(c.lane)
@@ -67,7 +71,8 @@ func (c Execution) ContinueAsNew(period int, lanes *UnitLanes) (procedure.Outcom
 	return procedure.Outcome{}, c.continueWith(next)
 }
 
-// continueWith makes this run drop all further events, and returns the continue-as-new error that starts a run with the filing next.
+// continueWith makes this run drop all further events, and returns the continue-as-new error that starts a run
+// with the filing next.
 func (c Case) continueWith(next procedure.Filing) error {
 	next.Clock = c.clock
 	c.continued = &next
@@ -77,8 +82,13 @@ func (c Case) continueWith(next procedure.Filing) error {
 // saveCommon returns the state that every procedure passes to its next run at continue-as-new.
 func (state *caseState) saveCommon() procedure.Resume {
 	r := procedure.Resume{
-		Seq: state.seq, Rounds: state.rounds, Seen: state.recentReceipts(), Executing: state.executing, Complaints: state.complaints, Suspended: state.suspended,
-		Published: state.published,
+		Seq:        state.seq,
+		Rounds:     state.rounds,
+		Seen:       state.recentReceipts(),
+		Executing:  state.executing,
+		Complaints: state.complaints,
+		Suspended:  state.suspended,
+		Published:  state.published,
 	}
 	for _, child := range state.children {
 		r.Children = append(r.Children, *child)

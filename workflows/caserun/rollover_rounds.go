@@ -13,7 +13,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// savedRound is the serialised form of a round, whose precondition cannot be saved. Histories and the store contain this format.
+// savedRound is the serialised form of a round, whose precondition cannot be saved. Histories and the store
+// contain this format.
 type savedRound struct {
 	Unit      string                      `json:"unit,omitempty"` // of a UnitLane
 	UnitName  string                      `json:"unit_name,omitempty"`
@@ -108,8 +109,19 @@ func saveRounds(rounds []*UnitLane) (json.RawMessage, error) {
 
 // save returns the round and its tasks in their serialisable form, without its clock.
 func (r *Round) save() savedRound {
-	s := savedRound{Stage: r.stage.Name, N: r.n, Subject: r.subject, Ordinal: r.ordinal, Opened: r.opened, Superior: r.superior, Superiors: r.superiors,
-		Waiting: r.waiting, Failed: r.failed, Set: r.set, Facts: r.facts}
+	s := savedRound{
+		Stage:     r.stage.Name,
+		N:         r.n,
+		Subject:   r.subject,
+		Ordinal:   r.ordinal,
+		Opened:    r.opened,
+		Superior:  r.superior,
+		Superiors: r.superiors,
+		Waiting:   r.waiting,
+		Failed:    r.failed,
+		Set:       r.set,
+		Facts:     r.facts,
+	}
 	for _, t := range r.tasks {
 		s.Tasks = append(s.Tasks, t.save())
 	}
@@ -117,10 +129,29 @@ func (r *Round) save() savedRound {
 }
 
 func (t *task) save() savedTask {
-	s := savedTask{ID: t.id, Seat: t.seat, Post: t.post, Holder: t.holder, Recused: t.recused, Owner: t.owner, Added: t.added,
-		State: t.state, Read: t.read, Urges: t.urges, Told: t.told, Unmanned: t.unmanned, Answer: t.answer, Actor: t.actor, Shut: t.shut,
+	s := savedTask{
+		ID:       t.id,
+		Seat:     t.seat,
+		Post:     t.post,
+		Holder:   t.holder,
+		Recused:  t.recused,
+		Owner:    t.owner,
+		Added:    t.added,
+		State:    t.state,
+		Read:     t.read,
+		Urges:    t.urges,
+		Told:     t.told,
+		Unmanned: t.unmanned,
+		Answer:   t.answer,
+		Actor:    t.actor,
+		Shut:     t.shut,
 		Cause:    t.cause,
-		ReturnTo: t.returnTo, Mode: t.mode, To: t.to, Also: t.also, Joins: t.joins}
+		ReturnTo: t.returnTo,
+		Mode:     t.mode,
+		To:       t.to,
+		Also:     t.also,
+		Joins:    t.joins,
+	}
 	if t.parent != nil {
 		s.Parent = t.parent.id
 	}
@@ -134,9 +165,25 @@ func (clock *Clock) save() *savedClock {
 	if clock == nil {
 		return nil
 	}
-	s := &savedClock{Name: clock.name, Title: clock.title, Basis: clock.basis, Deadline: clock.deadline, Alarms: clock.alarms, Reminds: clock.reminds,
-		MissedBy: clock.missedBy, MissedIn: clock.missedIn, Started: clock.started, Pauses: clock.pauses, Movable: !clock.fixed, Held: clock.held,
-		Ordered: clock.ordered, Stopped: clock.stopped, Watched: clock.watched, Expired: clock.expired, Extended: clock.extended}
+	s := &savedClock{
+		Name:     clock.name,
+		Title:    clock.title,
+		Basis:    clock.basis,
+		Deadline: clock.deadline,
+		Alarms:   clock.alarms,
+		Reminds:  clock.reminds,
+		MissedBy: clock.missedBy,
+		MissedIn: clock.missedIn,
+		Started:  clock.started,
+		Pauses:   clock.pauses,
+		Movable:  !clock.fixed,
+		Held:     clock.held,
+		Ordered:  clock.ordered,
+		Stopped:  clock.stopped,
+		Watched:  clock.watched,
+		Expired:  clock.expired,
+		Extended: clock.extended,
+	}
 	holders := workflow.DeterministicKeysFunc(clock.missed, func(a, b procedure.Holder) int {
 		return slices.Compare([]string{a.Unit, string(a.Role), a.User}, []string{b.Unit, string(b.Role), b.User})
 	})
@@ -165,8 +212,21 @@ func (c Units) Restore() []*UnitLane {
 // restoreRound rebuilds a saved round, and registers its tasks and clock with the case. It emits no event.
 func (c Case) restoreRound(s savedRound) *Round {
 	stage, _ := c.def.Stage(s.Stage)
-	r := &Round{stage: stage, n: s.N, label: fmt.Sprintf("%s#%d", stage.Title, s.N), subject: s.Subject, ordinal: s.Ordinal, opened: s.Opened,
-		superior: s.Superior, superiors: s.Superiors, lane: c.lane, waiting: s.Waiting, failed: s.Failed, set: s.Set, facts: s.Facts}
+	r := &Round{
+		stage:     stage,
+		n:         s.N,
+		label:     fmt.Sprintf("%s#%d", stage.Title, s.N),
+		subject:   s.Subject,
+		ordinal:   s.Ordinal,
+		opened:    s.Opened,
+		superior:  s.Superior,
+		superiors: s.Superiors,
+		lane:      c.lane,
+		waiting:   s.Waiting,
+		failed:    s.Failed,
+		set:       s.Set,
+		facts:     s.Facts,
+	}
 	if s.Clock != nil {
 		r.clock = s.Clock.restore()
 		c.clocks = append(c.clocks, r.clock)
@@ -181,10 +241,29 @@ func (c Case) restoreRound(s savedRound) *Round {
 }
 
 func (s savedTask) restore() *task {
-	t := &task{id: s.ID, seat: s.Seat, post: s.Post, holder: s.Holder, recused: s.Recused, owner: s.Owner, added: s.Added,
-		state: s.State, read: s.Read, urges: s.Urges, told: s.Told, unmanned: s.Unmanned, answer: s.Answer, actor: s.Actor, shut: s.Shut,
+	t := &task{
+		id:       s.ID,
+		seat:     s.Seat,
+		post:     s.Post,
+		holder:   s.Holder,
+		recused:  s.Recused,
+		owner:    s.Owner,
+		added:    s.Added,
+		state:    s.State,
+		read:     s.Read,
+		urges:    s.Urges,
+		told:     s.Told,
+		unmanned: s.Unmanned,
+		answer:   s.Answer,
+		actor:    s.Actor,
+		shut:     s.Shut,
 		cause:    procedure.Dropped{Why: s.Shut, Cause: s.Cause}.Reason(),
-		returnTo: s.ReturnTo, mode: s.Mode, to: s.To, also: s.Also, joins: s.Joins}
+		returnTo: s.ReturnTo,
+		mode:     s.Mode,
+		to:       s.To,
+		also:     s.Also,
+		joins:    s.Joins,
+	}
 	if !s.OwnDue.IsZero() {
 		t.own = &ownDeadline{due: s.OwnDue, alarm: s.OwnAlarm}
 	}
@@ -192,9 +271,26 @@ func (s savedTask) restore() *task {
 }
 
 func (s savedClock) restore() *Clock {
-	clock := &Clock{name: s.Name, title: s.Title, basis: s.Basis, deadline: s.Deadline, started: s.Started, alarms: s.Alarms,
-		fixed: !s.Movable, reminds: s.Reminds, missedBy: s.MissedBy, missed: map[procedure.Holder]time.Time{}, missedIn: s.MissedIn,
-		pauses: s.Pauses, held: s.Held, ordered: s.Ordered, stopped: s.Stopped, watched: s.Watched, expired: s.Expired, extended: s.Extended}
+	clock := &Clock{
+		name:     s.Name,
+		title:    s.Title,
+		basis:    s.Basis,
+		deadline: s.Deadline,
+		started:  s.Started,
+		alarms:   s.Alarms,
+		fixed:    !s.Movable,
+		reminds:  s.Reminds,
+		missedBy: s.MissedBy,
+		missed:   map[procedure.Holder]time.Time{},
+		missedIn: s.MissedIn,
+		pauses:   s.Pauses,
+		held:     s.Held,
+		ordered:  s.Ordered,
+		stopped:  s.Stopped,
+		watched:  s.Watched,
+		expired:  s.Expired,
+		extended: s.Extended,
+	}
 	if clock.started.IsZero() {
 		clock.started = s.Deadline.Anchor
 	}

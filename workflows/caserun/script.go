@@ -14,8 +14,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// Script is everything that a case's workflow has received from outside, in order. Playing it reproduces the workflow's state without any
-// side effect. It is part of the history of a recovered case, so its format and meaning must stay readable.
+// Script is everything that a case's workflow has received from outside, in order. Playing it reproduces the
+// workflow's state without any side effect. It is part of the history of a recovered case, so its format and
+// meaning must stay readable.
 type Script struct {
 	// Journal: the moves were recorded by the case. Otherwise a search has found them for a case of an earlier release.
 	Journal bool   `json:"journal,omitempty"`
@@ -25,7 +26,8 @@ type Script struct {
 	// Pending are signals to a journalled case that it has not had yet.
 	Pending []Move `json:"pending,omitempty"`
 
-	// Of a script that was found: its start, and the changes (see UsesNewPath) that the case passed before they were made.
+	// Of a script that was found: its start, and the changes (see UsesNewPath) that the case passed
+	// before they were made.
 	Start time.Time `json:"start"`
 	Old   []string  `json:"old,omitempty"`
 }
@@ -47,12 +49,13 @@ type Move struct {
 	More bool `json:"more,omitempty"`
 
 	// Only in a journal:
-	Begin     bool              `json:"begin,omitempty"`      // the case starts, from its filing or a checkpoint
-	Long      bool              `json:"long,omitempty"`       // the history is long
-	Cancel    bool              `json:"cancel,omitempty"`     // the workflow is cancelled in Temporal
-	CommandID string            `json:"command_id,omitempty"` // stands for Command in the store
-	New       []string          `json:"new,omitempty"`        // the changes whose new code path the case first took in this move
-	Decided   []json.RawMessage `json:"decided,omitempty"`    // the results of ComputeOnce in this move
+	Begin     bool   `json:"begin,omitempty"`      // the case starts, from its filing or a checkpoint
+	Long      bool   `json:"long,omitempty"`       // the history is long
+	Cancel    bool   `json:"cancel,omitempty"`     // the workflow is cancelled in Temporal
+	CommandID string `json:"command_id,omitempty"` // stands for Command in the store
+	// the changes whose new code path the case first took in this move
+	New     []string          `json:"new,omitempty"`
+	Decided []json.RawMessage `json:"decided,omitempty"` // the results of ComputeOnce in this move
 }
 
 // Encode compresses a script, so that a case with thousands of commands fits into one payload.
@@ -75,9 +78,12 @@ func decompress(encoded []byte, into any) error {
 	return json.NewDecoder(r).Decode(into)
 }
 
-// Recovered returns the workflow of a case that is rebuilt or has continued as new. Its arguments are the filing, the number of the
-// last recorded event and an encoded Script. It replays the script on the workflow that find returns, which then goes on live.
-func Recovered(find func(procedure.Filing) Func) func(workflow.Context, procedure.Filing, int64, []byte) (procedure.Outcome, error) {
+// Recovered returns the workflow of a case that is rebuilt or has continued as new. Its arguments are the filing, the
+// number of the last recorded event and an encoded Script. It replays the script on the workflow that find returns,
+// which then goes on live.
+func Recovered(
+	find func(procedure.Filing) Func,
+) func(workflow.Context, procedure.Filing, int64, []byte) (procedure.Outcome, error) {
 	return func(ctx workflow.Context, filing procedure.Filing, head int64, encoded []byte) (procedure.Outcome, error) {
 		var script Script
 		if err := decompress(encoded, &script); err != nil {
@@ -92,7 +98,9 @@ func Recovered(find func(procedure.Filing) Func) func(workflow.Context, procedur
 		}
 		p := play(workflow.WithValue(ctx, earlierRunKey{}, true), carry, filing, script.Start, &script)
 		if p.err != nil || p.kase.caseState == nil || p.kase.seq != head {
-			return procedure.Outcome{}, errors.Join(fmt.Errorf("the script of %s does not lead to event %d", filing.Case, head), p.err)
+			return procedure.Outcome{}, errors.Join(
+				fmt.Errorf("the script of %s does not lead to event %d", filing.Case, head), p.err,
+			)
 		}
 		p.goLive(ctx)
 		waiting, cancel := workflow.NewDisconnectedContext(ctx) // the case itself handles a cancellation

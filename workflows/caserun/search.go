@@ -19,14 +19,16 @@ type searchAttributes struct {
 // maxListed is the size limit of a list in bytes, with quotes and commas. Temporal allows 2 KiB for a search attribute.
 const maxListed = 1500
 
-// updateSearchIndex updates the case's search attributes in Temporal, unless the case is played: its driver then calls upsertIndex.
+// updateSearchIndex updates the case's search attributes in Temporal, unless the case is played: its driver then
+// calls upsertIndex.
 func (state *caseState) updateSearchIndex(ctx workflow.Context) {
 	if !state.player.isPlaying() {
 		state.upsertIndex(ctx)
 	}
 }
 
-// upsertIndex upserts the case's search attributes if they have changed. It skips a busy case, and one that was started without any.
+// upsertIndex upserts the case's search attributes if they have changed. It skips a busy case, and one that was
+// started without any.
 func (state *caseState) upsertIndex(ctx workflow.Context) {
 	if state.busyLanes > 0 || !state.searched {
 		return
@@ -40,7 +42,8 @@ func (state *caseState) upsertIndex(ctx workflow.Context) {
 		}
 	}
 	now.holders, now.stages = limitKeywords(now.holders), limitKeywords(now.stages)
-	if slices.Equal(now.holders, state.indexed.holders) && slices.Equal(now.stages, state.indexed.stages) && now.due == state.indexed.due {
+	if slices.Equal(now.holders, state.indexed.holders) && slices.Equal(now.stages, state.indexed.stages) &&
+		now.due == state.indexed.due {
 		return
 	}
 	state.indexed = now

@@ -23,8 +23,8 @@ func assignmentsOf(p activities.Plan) []assignment {
 	return list
 }
 
-// excludesApplicant reports whether the applicant is recused from a stage. Like the server, it uses the stage as declared,
-// although a case may assign it to another post.
+// excludesApplicant reports whether the applicant is recused from a stage. Like the server, it uses the stage as
+// declared, although a case may assign it to another post.
 func (c Case) excludesApplicant(asked procedure.Stage) bool {
 	if declared, known := c.def.Stage(asked.Name); known {
 		asked = declared
@@ -32,8 +32,8 @@ func (c Case) excludesApplicant(asked procedure.Stage) bool {
 	return c.def.ExcludesApplicant(asked, c.filing.Initiator.Role)
 }
 
-// chooseSeat returns the seat of a stage, with the role Stage.Fallback if nobody holds it. A case that goes back keeps the seat that
-// has answered.
+// chooseSeat returns the seat of a stage, with the role Stage.Fallback if nobody holds it. A case that goes back keeps
+// the seat that has answered.
 func (c Case) chooseSeat(stage procedure.Stage) procedure.Seat {
 	if r := c.findEarlierRound(stage); r != nil && !r.ended.IsZero() {
 		return r.stage.Seat
@@ -51,8 +51,9 @@ func (c Seats) IsManned(seat procedure.Seat) bool {
 	return len(p.Unmanned) < len(p.Holders)
 }
 
-// openTasks opens a round's task for each holder, or for the first only where they act in turn. A holder whose earlier answer is
-// kept gets none. Without any holder, or with too few for a quorum, it opens a vacant task, so that the stage is never skipped.
+// openTasks opens a round's task for each holder, or for the first only where they act in turn. A holder whose earlier
+// answer is kept gets none. Without any holder, or with too few for a quorum, it opens a vacant task, so that the stage
+// is never skipped.
 func (c Case) openTasks(r *Round, p activities.Plan, a askOptions) {
 	for _, s := range assignmentsOf(p) {
 		kept := findKeptAnswer(a.keptAnswers, s.Holder)
@@ -62,8 +63,14 @@ func (c Case) openTasks(r *Round, p activities.Plan, a askOptions) {
 			r.tasks = append(r.tasks, kept)
 		case r.stage.Sign == procedure.InTurn && len(r.tasks) > 0:
 			r.waiting = append(r.waiting, s)
-		case a.takenBack != nil && a.takenBack.seat == s.Holder: // the task may have been transferred, so reuse its holder
-			c.openTask(c.ctx, &task{round: r, seat: s.Holder, post: a.takenBack.post, holder: a.takenBack.holder}, procedure.SystemEngine, "")
+		case a.takenBack != nil && a.takenBack.seat == s.Holder:
+			// the task may have been transferred, so reuse its holder
+			c.openTask(c.ctx, &task{
+				round:  r,
+				seat:   s.Holder,
+				post:   a.takenBack.post,
+				holder: a.takenBack.holder,
+			}, procedure.SystemEngine, "")
 		default:
 			c.openSeatTask(r, s, "")
 		}
@@ -74,8 +81,8 @@ func (c Case) openTasks(r *Round, p activities.Plan, a askOptions) {
 	c.openMissingSeat(r, "")
 }
 
-// openSeatTask opens the task for s's holder or, after a recusal, for the substitute post. If nobody can act on the task, it is marked
-// as unmanned, which raises an incident; it is never skipped.
+// openSeatTask opens the task for s's holder or, after a recusal, for the substitute post. If nobody can act on the
+// task, it is marked as unmanned, which raises an incident; it is never skipped.
 func (c Case) openSeatTask(r *Round, s assignment, command string) {
 	t := &task{round: r, seat: s.Holder, post: s.Holder, holder: s.Holder}
 	if s.Recused != nil && s.Recused.To != nil {
@@ -87,7 +94,8 @@ func (c Case) openSeatTask(r *Round, s assignment, command string) {
 	}
 }
 
-// markUnmanned records that no user can act on a task, and why: its post is vacant or missing, or its holders are recused.
+// markUnmanned records that no user can act on a task, and why: its post is vacant or missing, or its
+// holders are recused.
 func (c Case) markUnmanned(t *task, recused *procedure.Recused, command string) {
 	p := procedure.Unmanned(t.id, t.holder, recused)
 	if recused == nil && t.holder.IsMissing() && (t.round.hasQuorumRule() || t.round.stage.Seat.Everyone) {
@@ -106,11 +114,14 @@ func (t *task) isForMissingPost() bool {
 func (r *Round) newAssignments(places []assignment) []assignment {
 	return slices.DeleteFunc(slices.Clone(places), func(s assignment) bool {
 		return slices.ContainsFunc(r.waiting, func(o assignment) bool { return o.Holder.IsSame(s.Holder) }) ||
-			slices.ContainsFunc(r.tasks, func(o *task) bool { return o.added == "" && !o.seat.IsMissing() && o.seat.IsSame(s.Holder) })
+			slices.ContainsFunc(r.tasks, func(o *task) bool {
+				return o.added == "" && !o.seat.IsMissing() && o.seat.IsSame(s.Holder)
+			})
 	})
 }
 
-// checkReseat refuses an ActReseat that is out of date. The server derives these commands from projections, which may lag.
+// checkReseat refuses an ActReseat that is out of date. The server derives these commands from
+// projections, which may lag.
 func (c Case) checkReseat(cmd procedure.Command) error {
 	switch t := c.tasks[cmd.Task]; {
 	case c.IsOver():
@@ -120,13 +131,15 @@ func (c Case) checkReseat(cmd procedure.Command) error {
 	case t == nil || !c.isAwaitingAnswers(t.round):
 	case t.isForMissingPost() && len(t.round.newAssignments(cmd.Seats)) > 0:
 		return nil
-	case t.isLive() && !t.holder.IsMissing() && len(cmd.Seats) == 1 && cmd.Seats[0].Holder.IsSame(t.holder): // its unit may have been renamed
+	case t.isLive() && !t.holder.IsMissing() && len(cmd.Seats) == 1 && cmd.Seats[0].Holder.IsSame(t.holder):
+		// its unit may have been renamed
 		return nil
 	}
 	return procedure.Errorf(procedure.Conflict, "seat.stale", "这件待办已经有了变化，不必调整办理人。")
 }
 
-// reseat applies a change of staff to a task: its post was filled or vacated, or its holders became parties to the case.
+// reseat applies a change of staff to a task: its post was filled or vacated, or its holders became
+// parties to the case.
 func (c Case) reseat(cmd procedure.Command) {
 	if cmd.Gone != nil {
 		c.learnOfGone(*cmd.Gone, cmd.ID)
@@ -156,8 +169,8 @@ func (c Case) reseat(cmd procedure.Command) {
 	}
 }
 
-// fillPosts closes the placeholder task of a post that no unit had, and opens a task for every unit that has the post now. It also
-// serves units that get the post after the placeholder was closed.
+// fillPosts closes the placeholder task of a post that no unit had, and opens a task for every unit that has the post
+// now. It also serves units that get the post after the placeholder was closed.
 func (c Case) fillPosts(missing *task, cmd procedure.Command) {
 	r := missing.round
 	places := r.newAssignments(cmd.Seats)
@@ -186,7 +199,11 @@ func (c Seats) ReassignEntrusted(isEntrusted func(stage string) bool) {
 		if !isEntrusted(stage.Name) || t.added != "" || t.state != taskOpen {
 			continue
 		}
-		p, ok := c.resolvePlan(activities.PlanRequest{Seat: stage.Seat, Person: c.entrusted(stage), People: true}, stage.Title+"：核对办理人")
+		p, ok := c.resolvePlan(activities.PlanRequest{
+			Seat:   stage.Seat,
+			Person: c.entrusted(stage),
+			People: true,
+		}, stage.Title+"：核对办理人")
 		if ok && t.isLive() && len(p.Holders) > 0 && !t.seat.IsSame(p.Holders[0]) {
 			c.dropTask(c.ctx, t, procedure.DropUnneeded, WhyReplaced)
 			c.openTasks(t.round, p, askOptions{})

@@ -8,9 +8,10 @@ import (
 	"gongzhi/procedure"
 )
 
-// A correction that changes the path makes the case go back: the open section of the workflow is left and run again on the
-// corrected facts. The new pass takes over what the earlier one has done. A stage returns its standing answer without a task, and the
-// notices, copies, clocks and waits that follow a standing answer are not repeated. Only what is new or has lapsed is done.
+// A correction that changes the path makes the case go back: the open section of the workflow is left and run again on
+// the corrected facts. The new pass takes over what the earlier one has done. A stage returns its standing answer
+// without a task, and the notices, copies, clocks and waits that follow a standing answer are not repeated. Only what
+// is new or has lapsed is done.
 
 // section is a part of a workflow that can be run again. It adds nothing to the history until the case goes back.
 type section struct {
@@ -27,14 +28,14 @@ type pathEntry struct {
 	round *Round    // of a stage
 	clock *Clock    // that the entry has started
 	ended time.Time // of an effect
-	// repeats holds the stage's previous round and the effects since then, if no other stage was answered between. While this round is open,
-	// a correction of that answer may make the repetition needless.
+	// repeats holds the stage's previous round and the effects since then, if no other stage was answered between.
+	// While this round is open, a correction of that answer may make the repetition needless.
 	repeats []pathEntry
 }
 
-// Repeatable runs part as a section, to which a correction can go back. part must not close the case, and must set anew every
-// variable that it changes. Its activities with side effects are repeated unless they are wrapped in once. The procedure lists its
-// stages in procedure.CorrectionRules.Sections. Within another section it only calls part.
+// Repeatable runs part as a section, to which a correction can go back. part must not close the case, and must set anew
+// every variable that it changes. Its activities with side effects are repeated unless they are wrapped in once. The
+// procedure lists its stages in procedure.CorrectionRules.Sections. Within another section it only calls part.
 func (c Case) Repeatable(part func()) {
 	if c.section != nil {
 		part()
@@ -79,7 +80,11 @@ func (c Case) abandonRounds() {
 		if r.stage.Clock == "" {
 			c.StopClock(r.clock)
 		}
-		c.emit(c.ctx, procedure.StageLeft, procedure.SystemEngine, "", procedure.Left{Stage: r.stage.Name, Title: r.stage.Title, Round: r.n})
+		c.emit(c.ctx, procedure.StageLeft, procedure.SystemEngine, "", procedure.Left{
+			Stage: r.stage.Name,
+			Title: r.stage.Title,
+			Round: r.n,
+		})
 	}
 }
 
@@ -107,8 +112,8 @@ func (s *section) pathWithRepeatedRounds() (path []pathEntry) {
 	return path
 }
 
-// stopUnreachedClocks waits until the new pass of s waits, and stops the clocks of the earlier pass that it has not taken over. It
-// must run on a detached lane.
+// stopUnreachedClocks waits until the new pass of s waits, and stops the clocks of the earlier pass that it has not
+// taken over. It must run on a detached lane.
 func (c Case) stopUnreachedClocks(s *section) {
 	c.WaitUntil(nil, "更正", c.areOtherLanesIdle)
 	for _, t := range s.earlier {
@@ -116,14 +121,16 @@ func (c Case) stopUnreachedClocks(s *section) {
 	}
 }
 
-// untouchedEntries returns the entries of the earlier pass that lie ahead of this one. They still stand if the case goes back again.
+// untouchedEntries returns the entries of the earlier pass that lie ahead of this one. They still stand if the
+// case goes back again.
 func (s *section) untouchedEntries() []pathEntry {
 	return slices.DeleteFunc(slices.Clone(s.earlier), func(t pathEntry) bool {
 		return t.clock != nil || slices.ContainsFunc(s.path, func(o pathEntry) bool { return o.key == t.key })
 	})
 }
 
-// lapseAnswers forgets the answers that lie ahead, because the form on which they were given has been rewritten. s may be nil.
+// lapseAnswers forgets the answers that lie ahead, because the form on which they were given has been
+// rewritten. s may be nil.
 func (s *section) lapseAnswers() {
 	if s != nil {
 		s.earlier = slices.DeleteFunc(s.earlier, func(t pathEntry) bool { return t.round != nil })
@@ -138,8 +145,8 @@ func (s *section) copyPath() []pathEntry {
 	return slices.Clone(s.path)
 }
 
-// restoreRounds puts the rounds of some stages back on the path, because the case skips them after a return and their answers
-// stand. from is the path at that return. s may be nil if from is.
+// restoreRounds puts the rounds of some stages back on the path, because the case skips them after a return and their
+// answers stand. from is the path at that return. s may be nil if from is.
 func (s *section) restoreRounds(from []pathEntry, stages []string) {
 	for _, t := range from {
 		isOnPath := func(o pathEntry) bool { return o.round == t.round }
@@ -200,8 +207,9 @@ func (s *section) takeEarlier(key string) (pathEntry, bool) {
 	return found, true
 }
 
-// noteEntry adds an entry to the path of the lane's section, if there is one. A round that is on the path already means a loop: the
-// new round takes its place, and the later entries are removed, except those of lanes that run in parallel to this one.
+// noteEntry adds an entry to the path of the lane's section, if there is one. A round that is on the path already
+// means a loop: the new round takes its place, and the later entries are removed, except those of lanes that run in
+// parallel to this one.
 func (c Case) noteEntry(t pathEntry) {
 	s := c.lane.section
 	if s == nil || c.IsOver() {
@@ -218,11 +226,14 @@ func (c Case) noteEntry(t pathEntry) {
 		isBeside := loopsOnOwnLane && !o.lane.isSelfOrDescendantOf(c.lane)
 		return o.clock == nil && !isBeside && (o.lane.ended || c.lane.isSelfOrDescendantOf(o.lane))
 	}
-	t.repeats = keepIfOneAnswer(slices.DeleteFunc(slices.Clone(s.path[i:]), func(o pathEntry) bool { return !isRepeated(o) }))
+	t.repeats = keepIfOneAnswer(slices.DeleteFunc(slices.Clone(s.path[i:]), func(o pathEntry) bool {
+		return !isRepeated(o)
+	}))
 	s.path = slices.Concat(s.path[:i], []pathEntry{t}, slices.DeleteFunc(slices.Clone(s.path[i:]), isRepeated))
 }
 
-// keepIfOneAnswer returns entries without the unanswered rounds if only the first is an answered round, and otherwise nil.
+// keepIfOneAnswer returns entries without the unanswered rounds if only the first is an answered round,
+// and otherwise nil.
 func keepIfOneAnswer(entries []pathEntry) []pathEntry {
 	isAnswered := func(t pathEntry) bool { return t.round != nil && t.round.answer != procedure.NoAnswer }
 	if len(entries) == 0 || !isAnswered(entries[0]) || slices.ContainsFunc(entries[1:], isAnswered) {
@@ -231,13 +242,15 @@ func keepIfOneAnswer(entries []pathEntry) []pathEntry {
 	return slices.DeleteFunc(entries, func(t pathEntry) bool { return t.round != nil && !isAnswered(t) })
 }
 
-// IsCatchingUp reports whether the lane is taking over entries of an earlier pass. Its time is then that of the last such entry.
+// IsCatchingUp reports whether the lane is taking over entries of an earlier pass. Its time is then that of
+// the last such entry.
 func (c Corrections) IsCatchingUp() bool { return !c.lane.past.IsZero() }
 
 // StopCatchingUp returns the lane to the present, so that its effects take place again until the next standing answer.
 func (c Corrections) StopCatchingUp() { c.lane.past = time.Time{} }
 
-// takeOver returns the effect with a key that an earlier pass has had, if the lane is catching up, and puts it on the path.
+// takeOver returns the effect with a key that an earlier pass has had, if the lane is catching up, and
+// puts it on the path.
 func (c Case) takeOver(key string) (pathEntry, bool) {
 	if !c.Corrections().IsCatchingUp() {
 		return pathEntry{}, false
@@ -250,7 +263,8 @@ func (c Case) takeOver(key string) (pathEntry, bool) {
 	return done, found
 }
 
-// once has an effect, unless the case is over or the lane takes it over from an earlier pass. key names the effect in its section.
+// once has an effect, unless the case is over or the lane takes it over from an earlier pass. key names the
+// effect in its section.
 func (c Case) once(key string, effect func()) {
 	if c.IsOver() {
 		return
@@ -272,8 +286,8 @@ func roundKey(stage procedure.Stage, a askOptions) string {
 	return "stage " + stage.Name + "/" + a.target + "/" + series + "/" + a.set.Period
 }
 
-// takeOverRound returns the earlier pass's round of a stage if its answer stands. Otherwise it returns nil, and sets in a the
-// answers of single holders that stand, so that only the others are asked.
+// takeOverRound returns the earlier pass's round of a stage if its answer stands. Otherwise it returns nil, and sets in
+// a the answers of single holders that stand, so that only the others are asked.
 func (c Case) takeOverRound(stage procedure.Stage, a *askOptions) *Round {
 	earlier, found := c.lane.section.takeEarlier(roundKey(stage, *a))
 	r := earlier.round
@@ -299,7 +313,14 @@ func (c Case) takeOverRound(stage procedure.Stage, a *askOptions) *Round {
 
 // hasSameHolders reports whether a stage, if it opened now, would ask exactly the holders of the round r.
 func (c Case) hasSameHolders(r *Round, stage procedure.Stage, a askOptions) bool {
-	req := activities.PlanRequest{Seat: stage.Seat, Target: a.target, Person: a.person, Chosen: a.people, System: stage.System, People: true}
+	req := activities.PlanRequest{
+		Seat:   stage.Seat,
+		Target: a.target,
+		Person: a.person,
+		Chosen: a.people,
+		System: stage.System,
+		People: true,
+	}
 	req.Beside = a.beside
 	p, ok := c.resolvePlan(req, stage.Title+"：核对办理人")
 	asked := 0
@@ -315,7 +336,8 @@ func (c Case) hasSameHolders(r *Round, stage procedure.Stage, a askOptions) bool
 	return ok && asked == len(p.Holders)
 }
 
-// StartAfresh ends the taking over: whatever the earlier pass has done from here on is done again. It does nothing in a first pass.
+// StartAfresh ends the taking over: whatever the earlier pass has done from here on is done again. It does
+// nothing in a first pass.
 func (c Corrections) StartAfresh() {
 	if !c.IsOver() {
 		c.lane.section.lapseAnswers()

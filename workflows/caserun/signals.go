@@ -15,7 +15,8 @@ type inbox struct {
 	player  *player
 }
 
-// openInbox returns the receiver of the signals with this name, which come from Temporal or, in a played case, from its moves.
+// openInbox returns the receiver of the signals with this name, which come from Temporal or, in a played
+// case, from its moves.
 func openInbox(ctx workflow.Context, name string) *inbox {
 	return &inbox{name: name, channel: workflow.GetSignalChannel(ctx, name), player: playerOf(ctx)}
 }
@@ -39,7 +40,8 @@ func (i *inbox) Len() int {
 	return i.channel.Len()
 }
 
-// ReceiveAsync removes the next signal, if any, decodes it into into, and reports whether it did. An undecodable signal is dropped.
+// ReceiveAsync removes the next signal, if any, decodes it into into, and reports whether it did. An undecodable
+// signal is dropped.
 func (i *inbox) ReceiveAsync(into any) bool {
 	if !i.player.isPlaying() {
 		return i.channel.ReceiveAsync(into)

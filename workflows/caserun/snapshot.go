@@ -7,12 +7,20 @@ import (
 	"gongzhi/procedure"
 )
 
-// snapshot returns the case's state for the permission check (procedure.Snapshot). It includes only the tasks that the command can depend on: a
-// long-running case has thousands.
+// snapshot returns the case's state for the permission check (procedure.Snapshot). It includes only the tasks that the
+// command can depend on: a long-running case has thousands.
 func (c Case) snapshot(cmd procedure.Command) procedure.Snapshot {
 	d := procedure.Snapshot{
-		Procedure: c.def, Now: c.caseState.now(c.ctx), State: c.state, Initiator: c.filing.Initiator, Sealed: c.irrevocable && !c.unsealed, Bearers: c.executing,
-		Amended: c.amended, Figures: c.filing.Figures, Joined: c.lead != "", Objections: c.objections,
+		Procedure:  c.def,
+		Now:        c.caseState.now(c.ctx),
+		State:      c.state,
+		Initiator:  c.filing.Initiator,
+		Sealed:     c.irrevocable && !c.unsealed,
+		Bearers:    c.executing,
+		Amended:    c.amended,
+		Figures:    c.filing.Figures,
+		Joined:     c.lead != "",
+		Objections: c.objections,
 		Passed: func(t procedure.TaskSnapshot) bool {
 			r := c.tasks[t.Task].round
 			return !c.isAwaitingAnswers(r) && r.lane.previous != r
@@ -56,17 +64,39 @@ func (c Case) snapshot(cmd procedure.Command) procedure.Snapshot {
 }
 
 func (clock *Clock) snapshot() procedure.ClockSnapshot {
-	return procedure.ClockSnapshot{Name: clock.name, Title: clock.title, Most: clock.deadline.Rule.Period.N, Stopped: clock.stopped, Stands: clock.IsPaused(),
-		ByHand: clock.ordered && !clock.held, Fixed: clock.fixed, Extended: clock.extended}
+	return procedure.ClockSnapshot{
+		Name:     clock.name,
+		Title:    clock.title,
+		Most:     clock.deadline.Rule.Period.N,
+		Stopped:  clock.stopped,
+		Stands:   clock.IsPaused(),
+		ByHand:   clock.ordered && !clock.held,
+		Fixed:    clock.fixed,
+		Extended: clock.extended,
+	}
 }
 
 func (t *task) snapshot(state *caseState) procedure.TaskSnapshot {
 	r := t.round
 	u := procedure.TaskSnapshot{
-		Task: t.id, Lane: r.lane.name, Added: t.added, Stage: r.stage, Options: r.stage.Options, Round: r.opened, Holder: t.holder, Owner: t.owner,
-		Live: t.isLive(), Blocked: t.state == taskBlocked, Late: r.hasEnded(), Done: t.state == taskDone, Answer: t.answer,
-		User: t.actor.User, For: t.actor.For, Name: t.actor.Title(),
-		EditsForm: r.stage.EditsForm && t.owner == nil && t.parent == nil && state.applyFacts != nil, Back: r.lane.returnTargets(r.stage.Name),
+		Task:      t.id,
+		Lane:      r.lane.name,
+		Added:     t.added,
+		Stage:     r.stage,
+		Options:   r.stage.Options,
+		Round:     r.opened,
+		Holder:    t.holder,
+		Owner:     t.owner,
+		Live:      t.isLive(),
+		Blocked:   t.state == taskBlocked,
+		Late:      r.hasEnded(),
+		Done:      t.state == taskDone,
+		Answer:    t.answer,
+		User:      t.actor.User,
+		For:       t.actor.For,
+		Name:      t.actor.Title(),
+		EditsForm: r.stage.EditsForm && t.owner == nil && t.parent == nil && state.applyFacts != nil,
+		Back:      r.lane.returnTargets(r.stage.Name),
 	}
 	if t.parent != nil {
 		u.Parent, u.Options = t.parent.id, procedure.SignerOptions()

@@ -113,8 +113,11 @@ func (state *caseState) now(ctx workflow.Context) time.Time {
 // isOver reports whether the case has an outcome or an error.
 func (state *caseState) isOver() bool { return state.err != nil || state.outcome != nil }
 
-// emit adds an event, durable only after flush, and returns its sequence number. After continue-as-new it drops the event.
-func (state *caseState) emit(ctx workflow.Context, kind procedure.EventType, by procedure.Actor, command string, payload any) int64 {
+// emit adds an event, durable only after flush, and returns its sequence number. After continue-as-new
+// it drops the event.
+func (state *caseState) emit(
+	ctx workflow.Context, kind procedure.EventType, by procedure.Actor, command string, payload any,
+) int64 {
 	if state.continued != nil { // the lanes that end here go on in the new run
 		return state.seq
 	}
@@ -138,7 +141,9 @@ type sentCopy struct {
 }
 
 // sendCopyTo sends the case to a holder for information, and stores the copy so that it can be marked as read (已阅).
-func (state *caseState) sendCopyTo(ctx workflow.Context, h procedure.Holder, why string, by procedure.Actor, command string) {
+func (state *caseState) sendCopyTo(
+	ctx workflow.Context, h procedure.Holder, why string, by procedure.Actor, command string,
+) {
 	id := procedure.CopyID(state.filing.Case, state.nextSeq())
 	state.addCopy(id, h)
 	state.emit(ctx, procedure.CaseCopied, by, command, procedure.Copied{Copy: id, To: h, Why: why})

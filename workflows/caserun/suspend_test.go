@@ -18,9 +18,20 @@ func TestSuspend_NobodyActsAndNothingRings(t *testing.T) {
 	c.Order("2026-09-09 10:00", wt.Suspending, "")
 	c.Order("2026-09-09 10:10", wt.Suspending, "case.suspended")
 	c.Order("2026-09-09 10:20", wt.Pausing("review"), "case.suspended")
-	c.On("2026-09-09 10:30", "a", "", procedure.Command{Action: procedure.ActAnswer, Actor: wt.Office, Answer: procedure.Agree}, "case.suspended")
-	c.On("2026-09-09 10:40", "a", "", procedure.Command{Action: procedure.ActUrge, Actor: wt.Operator}, "case.suspended")
-	c.Order("2026-09-09 10:50", procedure.Command{Action: procedure.ActCopy, Actor: wt.Clerk, Target: wt.Named(wt.Third)}, "")
+	c.On("2026-09-09 10:30", "a", "", procedure.Command{
+		Action: procedure.ActAnswer,
+		Actor:  wt.Office,
+		Answer: procedure.Agree,
+	}, "case.suspended")
+	c.On("2026-09-09 10:40", "a", "", procedure.Command{
+		Action: procedure.ActUrge,
+		Actor:  wt.Operator,
+	}, "case.suspended")
+	c.Order("2026-09-09 10:50", procedure.Command{
+		Action: procedure.ActCopy,
+		Actor:  wt.Clerk,
+		Target: wt.Named(wt.Third),
+	}, "")
 	c.Order("2026-09-16 10:00", wt.Continuing, "")
 	c.Say("2026-09-17 10:00", "a", wt.Office, procedure.Agree, "")
 
@@ -29,7 +40,8 @@ func TestSuspend_NobodyActsAndNothingRings(t *testing.T) {
 	require.Equal(t, "2026-09-09 10:00", wt.When(c.Of(procedure.CaseSuspended)[0]))
 	require.Equal(t, wt.Operator, c.Of(procedure.CaseSuspended)[0].Actor)
 	require.Equal(t, c.Of(procedure.CaseSuspended)[0].At, wt.One[procedure.Suspended](c, procedure.CaseContinued).Since)
-	require.Equal(t, []string{"2026-09-17 09:00 early"}, rungs(c, "a"), "every rung comes later by the seven days of the suspension")
+	require.Equal(t, []string{"2026-09-17 09:00 early"}, rungs(c, "a"),
+		"every rung comes later by the seven days of the suspension")
 	require.Empty(t, c.Of(procedure.ClockPaused))
 	require.True(t, wt.One[procedure.Answered](c, procedure.TaskAnswered).Late, "no law moves the deadline for this")
 }
@@ -66,12 +78,18 @@ func TestSuspend_AClockThatBeganMeanwhile(t *testing.T) {
 	c.Order("2026-09-09 10:00", wt.Suspending, "")
 	c.Order("2026-09-16 10:00", wt.Continuing, "")
 	c.Trial(func(c caserun.Case) (procedure.Outcome, error) {
-		c.Await(procedure.Waiting{For: "开工", Court: procedure.Time, Until: new(wt.At("2026-09-14 00:00")), Basis: stage.Basis}, caserun.Never)
+		c.Await(procedure.Waiting{
+			For:   "开工",
+			Court: procedure.Time,
+			Until: new(wt.At("2026-09-14 00:00")),
+			Basis: stage.Basis,
+		}, caserun.Never)
 		return c.Close(procedure.Completed, string(c.Decide(stage)))
 	})
 
 	require.Equal(t, "2026-09-14 00:00", wt.When(c.Of(procedure.TaskOpened)[0]))
-	require.Equal(t, "2026-09-23 10:00", wt.When(c.Of(procedure.TaskClosed)[0]), "two days and ten hours after the end of the 20th, a Sunday of work")
+	require.Equal(t, "2026-09-23 10:00", wt.When(c.Of(procedure.TaskClosed)[0]),
+		"two days and ten hours after the end of the 20th, a Sunday of work")
 }
 
 // A suspended case can be ended.
@@ -87,9 +105,18 @@ func TestSuspend_EndsWithTheCase(t *testing.T) {
 func TestRepublish_DisplaysANoticeAgain(t *testing.T) {
 	c := wt.NewParallel(t)
 	again := func(days int) procedure.Command {
-		return procedure.Command{Action: procedure.ActRepublish, Actor: wt.Operator, Days: days, Notice: &procedure.Posted{Title: "听雨花园：表决公告", Text: "全文"}}
+		return procedure.Command{
+			Action: procedure.ActRepublish,
+			Actor:  wt.Operator,
+			Days:   days,
+			Notice: &procedure.Posted{Title: "听雨花园：表决公告", Text: "全文"},
+		}
 	}
-	c.Order("2026-09-09 09:00", procedure.Command{Action: procedure.ActRepublish, Actor: wt.Operator, Days: 3}, "notice.choice")
+	c.Order("2026-09-09 09:00", procedure.Command{
+		Action: procedure.ActRepublish,
+		Actor:  wt.Operator,
+		Days:   3,
+	}, "notice.choice")
 	c.Order("2026-09-09 09:10", again(0), "notice.days")
 	c.Order("2026-09-09 09:20", again(91), "notice.days")
 	byOffice := again(15)

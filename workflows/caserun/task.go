@@ -70,20 +70,39 @@ func (t *task) label() string {
 // isLive reports whether the task is open or blocked.
 func (t *task) isLive() bool { return t.state == taskOpen || t.state == taskBlocked }
 
-// mustWait reports whether t still waits for a signer added before it or, if t was added after a task, for that task's answer.
+// mustWait reports whether t still waits for a signer added before it or, if t was added after a task, for
+// that task's answer.
 func (t *task) mustWait(r *Round) bool {
 	if t.added == addedAfter && t.parent.state != taskDone {
 		return true
 	}
-	return slices.ContainsFunc(r.tasks, func(o *task) bool { return o.parent == t && o.added == addedBefore && o.isLive() })
+	return slices.ContainsFunc(r.tasks, func(o *task) bool {
+		return o.parent == t && o.added == addedBefore && o.isLive()
+	})
 }
 
 // openTask gives an id to a task whose round and holders are set, and records its opening.
 func (state *caseState) openTask(ctx workflow.Context, t *task, by procedure.Actor, command string) {
 	r := t.round
 	t.id, t.read = state.nextTaskID(), map[string]bool{}
-	e := procedure.Opened{Task: t.id, Stage: r.stage.Name, Title: r.stage.Title, Does: r.taskText(t.holder), Round: r.n, Holder: t.holder, Seat: t.postIfNotHolder(), Recused: t.recused,
-		Sign: r.stage.Sign, Added: t.added, Options: r.stage.Options, Subject: r.subject, Ordinal: r.ordinal, Set: r.set, Lane: r.lane.name, Returns: r.lane.returnTargets(r.stage.Name)}
+	e := procedure.Opened{
+		Task:    t.id,
+		Stage:   r.stage.Name,
+		Title:   r.stage.Title,
+		Does:    r.taskText(t.holder),
+		Round:   r.n,
+		Holder:  t.holder,
+		Seat:    t.postIfNotHolder(),
+		Recused: t.recused,
+		Sign:    r.stage.Sign,
+		Added:   t.added,
+		Options: r.stage.Options,
+		Subject: r.subject,
+		Ordinal: r.ordinal,
+		Set:     r.set,
+		Lane:    r.lane.name,
+		Returns: r.lane.returnTargets(r.stage.Name),
+	}
 	if local := r.stage.Under(state.filing.Sources).Basis; local != r.stage.Basis {
 		e.Basis = local
 	}
@@ -174,10 +193,11 @@ func (r *Round) isSettled() bool {
 	return false
 }
 
-// vetoes reports whether the task's answer is an objection that ends its round. A signer added afterwards can veto only if the
-// stage offers Object; otherwise the objection reopens the original task.
+// vetoes reports whether the task's answer is an objection that ends its round. A signer added afterwards can veto only
+// if the stage offers Object; otherwise the objection reopens the original task.
 func (t *task) vetoes() bool {
-	if t.answer != procedure.Object || t.added == addedBefore || t.round.stage.Sign == procedure.Collect || t.round.hasQuorumRule() {
+	if t.answer != procedure.Object || t.added == addedBefore || t.round.stage.Sign == procedure.Collect ||
+		t.round.hasQuorumRule() {
 		return false
 	}
 	_, known := t.round.stage.Option(procedure.Object)
@@ -186,7 +206,9 @@ func (t *task) vetoes() bool {
 
 // hasPendingSignerAfter reports whether a signer who was added after t (后加签) has yet to answer.
 func (r *Round) hasPendingSignerAfter(t *task) bool {
-	return slices.ContainsFunc(r.tasks, func(o *task) bool { return o.parent == t && o.added == addedAfter && o.isLive() })
+	return slices.ContainsFunc(r.tasks, func(o *task) bool {
+		return o.parent == t && o.added == addedAfter && o.isLive()
+	})
 }
 
 // conclude sets the round's answer and summary from the answers of its tasks.
@@ -196,7 +218,8 @@ func (r *Round) conclude() {
 		if t.state != taskDone && t.state != taskSilent {
 			continue
 		}
-		if t.added == addedBefore || (t.added != "" && t.answer == procedure.Object && !t.vetoes() && r.stage.Sign != procedure.Collect) {
+		if t.added == addedBefore ||
+			(t.added != "" && t.answer == procedure.Object && !t.vetoes() && r.stage.Sign != procedure.Collect) {
 			continue // advice
 		}
 		count[t.answer]++
@@ -251,7 +274,11 @@ func (r *Round) summary(count map[procedure.Answer]int) string {
 }
 
 // implicitOptions are the answers that can occur although a stage does not offer them.
-var implicitOptions = []procedure.Option{{Answer: procedure.Known}, {Answer: procedure.Return}, {Answer: procedure.Silent}}
+var implicitOptions = []procedure.Option{
+	{Answer: procedure.Known},
+	{Answer: procedure.Return},
+	{Answer: procedure.Silent},
+}
 
 // dropReason returns the cause and the Chinese reason with which the round's unanswered tasks are closed.
 func (r *Round) dropReason() (procedure.DropCause, string) {

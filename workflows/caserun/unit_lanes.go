@@ -4,8 +4,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// A round that may stay open for years is passed to the next run with its tasks and its clock. Closing it and asking
-// again would change the tasks' ids and holders, and would record events that a case rebuilt from its record does not emit.
+// A round that may stay open for years is passed to the next run with its tasks and its clock. Closing it and
+// asking again would change the tasks' ids and holders, and would record events that a case rebuilt from its
+// record does not emit.
 
 // UnitLanes are lanes, one for each unit, that go on beside the lane that has started them. Their open rounds are
 // passed on when the case continues as new. The zero value has none.
@@ -36,7 +37,8 @@ func (u *UnitLane) Stage() string {
 // AskedUnit returns the name of the unit that the lane's last round has asked.
 func (u *UnitLane) AskedUnit() string { return u.round.tasks[0].seat.UnitName }
 
-// isBetweenRounds reports whether the lane has yet to act on an answer, or to open its next round. It cannot be saved until it has.
+// isBetweenRounds reports whether the lane has yet to act on an answer, or to open its next round. It cannot be
+// saved until it has.
 func (u *UnitLane) isBetweenRounds() bool {
 	return !u.Done && (u.round == nil || u.round.isSettled())
 }

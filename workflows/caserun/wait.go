@@ -10,13 +10,14 @@ import (
 	"gongzhi/procedure"
 )
 
-// Await blocks until enough is true or w.Until has come (nil: no date). It records the beginning and the end of the wait, so that
-// pages show what the case waits for. It records nothing if enough is true already.
+// Await blocks until enough is true or w.Until has come (nil: no date). It records the beginning and the end of the
+// wait, so that pages show what the case waits for. It records nothing if enough is true already.
 func (c Case) Await(w procedure.Waiting, enough func() bool) {
 	if c.IsOver() || enough() {
 		return
 	}
-	if w.Until != nil && w.Until.After(c.caseState.now(c.ctx)) { // an earlier pass has waited for another day, or not to the end
+	// an earlier pass has waited for another day, or not to the end
+	if w.Until != nil && w.Until.After(c.caseState.now(c.ctx)) {
 		c.Corrections().StopCatchingUp()
 	}
 	c.once("wait "+w.What, func() {
@@ -54,8 +55,9 @@ func (c Case) Settle(w procedure.Waiting) {
 	}
 }
 
-// WaitUntil flushes the pending events and blocks until enough is true, the case is over or the case time reaches *until (nil: never).
-// It reports whether enough became true. why labels the timer, which a jump of the demo's clock resets.
+// WaitUntil flushes the pending events and blocks until enough is true, the case is over or the case time
+// reaches *until (nil: never). It reports whether enough became true. why labels the timer, which a jump of the
+// demo's clock resets.
 func (c Case) WaitUntil(until *time.Time, why string, enough func() bool) bool {
 	for {
 		c.player.noteProgress()

@@ -12,7 +12,8 @@ import (
 
 // A clock of the case that is watched (督办).
 
-// pressed has the whole case take five working days: after that the inspectors are told, and somebody must say why it is late.
+// pressed has the whole case take five working days: after that the inspectors are told, and somebody must
+// say why it is late.
 func pressed(c caserun.Case) (procedure.Outcome, error) {
 	whole := c.StartClock("whole", "全程时限", *wt.FiveDays, procedure.Basis{})
 	c.Deadlines().Watch(whole, func(c caserun.Case) {
@@ -96,7 +97,9 @@ func TestWatch_IsNoPartOfAChain(t *testing.T) {
 	c.Say("2026-09-15 14:00", "d", inspector, procedure.Agree, "")
 
 	c.Trial(func(c caserun.Case) (procedure.Outcome, error) {
-		c.Deadlines().Watch(c.StartClock("whole", "全程时限", *wt.FiveDays, procedure.Basis{}), func(c caserun.Case) { c.Decide(wt.TrialStage("why", wt.SuperiorSeat, procedure.Single)) })
+		c.Deadlines().Watch(c.StartClock("whole", "全程时限", *wt.FiveDays, procedure.Basis{}), func(c caserun.Case) {
+			c.Decide(wt.TrialStage("why", wt.SuperiorSeat, procedure.Single))
+		})
 		c.Chain(caserun.One(wt.StageA), caserun.One(stageC))
 		c.Decide(rightFirst)
 		return c.Close(procedure.Completed, "办成")

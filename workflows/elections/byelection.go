@@ -40,10 +40,12 @@ func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 			follows = openByElection(c.Case, matter.Community, c.Today())
 		}
 	}
-	return c.Close(procedure.Completed, fmt.Sprintf("补选完成：居民委员会现有成员 %d 人，补选的任期到本届届满", members)+follows)
+	return c.Close(procedure.Completed,
+		fmt.Sprintf("补选完成：居民委员会现有成员 %d 人，补选的任期到本届届满", members)+follows)
 }
 
-// prepareByElection runs a by-election from its scheme to the final list of candidates, with a roll of its own if the rules say so.
+// prepareByElection runs a by-election from its scheme to the final list of candidates, with a roll of its own if
+// the rules say so.
 func (c electionCase) prepareByElection() {
 	c.postNotices(byelection.Scheme.Name, c.Decide(byelection.Scheme))
 	if c.matter.HasOwnRoll(c.Filing().Figures) && c.UsesNewPath(gate.ByElectionRoll) {
@@ -55,8 +57,8 @@ func (c electionCase) prepareByElection() {
 	}
 }
 
-// countMembers returns how many members the residents' committee has now, from the event logs of its cases. It returns own, the
-// caller's figure, if they do not tell.
+// countMembers returns how many members the residents' committee has now, from the event logs of its cases. It returns
+// own, the caller's figure, if they do not tell.
 func countMembers(c caserun.Case, own int64) int64 {
 	var now electing.Remaining
 	c.Write("核对现任成员", countActivities.CountMembers, &now, c.Filing().Case)
@@ -66,9 +68,12 @@ func countMembers(c caserun.Case, own int64) int64 {
 	return own
 }
 
-// announceVacancy publishes a vacancy. If too few members remain, it returns the text of openByElection, which it calls; otherwise "".
-// left is the caller's count of remaining members (see countMembers). notice builds the notice around a sentence on the next steps.
-func announceVacancy(c caserun.Case, community string, since calendar.Date, left int64, notice func(follows string) procedure.Posted) string {
+// announceVacancy publishes a vacancy. If too few members remain, it returns the text of openByElection, which it
+// calls; otherwise "". left is the caller's count of remaining members (see countMembers). notice builds the notice
+// around a sentence on the next steps.
+func announceVacancy(
+	c caserun.Case, community string, since calendar.Date, left int64, notice func(follows string) procedure.Posted,
+) string {
 	if c.UsesNewPath(gate.MembersLeftByRecord) { // others may have left since the case was filed
 		left = countMembers(c, left)
 	}
@@ -76,13 +81,15 @@ func announceVacancy(c caserun.Case, community string, since calendar.Date, left
 	if !committee.IsTooSmall(left, c.Filing().Figures) {
 		return ""
 	}
-	if c.UsesNewPath(gate.VacancyOnRecord) { // the by-election is checked against the record, which would get the notice only with the reply
+	// the by-election is checked against the record, which would get the notice only with the reply
+	if c.UsesNewPath(gate.VacancyOnRecord) {
 		c.AwaitStoredEvents()
 	}
 	return openByElection(c, community, since)
 }
 
-// openByElection opens a by-election for a seat that is vacant since a day, and returns the text to append to the case's result.
+// openByElection opens a by-election for a seat that is vacant since a day, and returns the text to append to
+// the case's result.
 func openByElection(c caserun.Case, community string, since calendar.Date) string {
 	form := election.HandOnVersion(map[string]any{"community": community, "since": since}, c.Filing())
 	child := c.Links().Launch(caserun.Subcase{Key: "by-election", Kind: committee.ByElection, Form: form})

@@ -1,4 +1,5 @@
-// Package elections has the workflows of elections (两委换届), of rulings on them, and of changes between two elections.
+// Package elections has the workflows of elections (两委换届), of rulings on them, and of changes
+// between two elections.
 package elections
 
 import (

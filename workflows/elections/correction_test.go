@@ -20,8 +20,13 @@ func sectionScripts(set wt.ScriptSet) (all []wt.Script) {
 		partyOffice := map[string]procedure.Actor{"": office, "-v2": streetParty}[version]
 
 		s := set.Get("party" + version + "-runoff")
-		seats := wt.Slip{By: partySecretary, Before: s.Filing.Facts, Right: map[string]any{"seats": 4},
-			Rework: &procedure.Rework{Stages: []string{"approve"}, Notices: []string{party.NoticeCandidates}}, Confirmer: partyOffice}
+		seats := wt.Slip{
+			By:        partySecretary,
+			Before:    s.Filing.Facts,
+			Right:     map[string]any{"seats": 4},
+			Rework:    &procedure.Rework{Stages: []string{"approve"}, Notices: []string{party.NoticeCandidates}},
+			Confirmer: partyOffice,
+		}
 		all = append(all, s.Branch("party"+version+"-back", "2026-09-24", procedure.Terminated,
 			seats.Corrected("2026-09-24 10:00"),
 			seats.Confirmed("2026-09-24 11:00", procedure.Agree),
@@ -31,23 +36,35 @@ func sectionScripts(set wt.ScriptSet) (all []wt.Script) {
 
 		// The assembly chooses the election committee, so its notice is needed after all.
 		s = set.Get("election" + version + "-plain")
-		chooser := wt.Slip{By: wt.Street("XW-02"), Before: s.Filing.Facts, Right: map[string]any{"chooser": election.Assembly}, Rework: wt.AskingAgain()}
+		chooser := wt.Slip{
+			By:     wt.Street("XW-02"),
+			Before: s.Filing.Facts,
+			Right:  map[string]any{"chooser": election.Assembly},
+			Rework: wt.AskingAgain(),
+		}
 		all = append(all, s.Branch("election"+version+"-back", "2026-09-28", procedure.Terminated,
 			chooser.Corrected("2026-09-28 10:00"),
 			wt.Says("2026-09-29 10:00", "meeting_notice", procedure.Publish, wt.Director("0201")),
 			wt.Says("2026-10-13 10:00", "committee", procedure.Submit, wt.Director("0201")),
 			wt.Terminates("2026-10-14 10:00")))
 	}
-	return append(all, set.Get("departure").AskedAgain("departure-back", 0), set.Get("recall").AskedAgain("recall-back", 0))
+	return append(all, set.Get("departure").AskedAgain("departure-back", 0),
+		set.Get("recall").AskedAgain("recall-back", 0))
 }
 
-// resultScripts have a correction that changes a result while the path stands, the reopened ballot of a recall, and answers
-// after the result that are typed late.
+// resultScripts have a correction that changes a result while the path stands, the reopened ballot of a recall, and
+// answers after the result that are typed late.
 func resultScripts(set wt.ScriptSet) []wt.Script {
 	chairman, office, witness := wt.Director("0201"), wt.Street("XW-02"), wt.Person("骆监", "0201", procedure.Witness)
 	elected, recalled := set.Get("election-v2-plain"), set.Get("recall-chair")
 	barred := wt.Slip{By: office, Before: listedFacts(elected), Right: map[string]any{"barred": nil}}
-	sheets := wt.Slip{By: organiser, Before: recalled.Filing.Facts, Ballot: 1, Rework: wt.AskingAgain(), Confirmer: office}
+	sheets := wt.Slip{
+		By:        organiser,
+		Before:    recalled.Filing.Facts,
+		Ballot:    1,
+		Rework:    wt.AskingAgain(),
+		Confirmer: office,
+	}
 	return []wt.Script{
 		elected.Branch("election-v2-repaired-result", "2026-11-23", procedure.Terminated,
 			barred.Corrected("2026-11-23 10:00"),
@@ -94,14 +111,20 @@ func reopenedScripts(set wt.ScriptSet, name string) []wt.Script {
 		}
 	}
 	open, full := countOf(twice).judged[0], countOf(plain).judged[0]
-	unused := twice.Branch(name+"-reopened-unused", "2026-11-29 09:00", procedure.Terminated, recounted("2026-11-29")...)
+	unused := twice.Branch(name+"-reopened-unused", "2026-11-29 09:00", procedure.Terminated,
+		recounted("2026-11-29")...)
 	editCount(&unused).judged = []count.Judged{open, open, full}
 	standing := twice.Branch(name+"-reopened-standing", "2026-11-30", procedure.Terminated, recounted("2026-11-30")...)
 	editCount(&standing).judged = slices.Concat(countOf(twice).judged, countOf(twice).judged[1:])
 	aside := twice.Branch(name+"-reopened-aside", "2026-11-30", procedure.Terminated, recounted("2026-11-30")...)
 	editCount(&aside).judged = slices.Concat(countOf(twice).judged, []count.Judged{full})
 	editCount(&aside).outcomeDiffers = true
-	return []wt.Script{plain.Branch(name+"-reopened", "2026-11-23", procedure.Terminated, recounted("2026-11-23")...), unused, standing, aside}
+	return []wt.Script{
+		plain.Branch(name+"-reopened", "2026-11-23", procedure.Terminated, recounted("2026-11-23")...),
+		unused,
+		standing,
+		aside,
+	}
 }
 
 // repairScripts have the corrections that an election follows by itself, without going back.
@@ -113,8 +136,12 @@ func repairScripts(set wt.ScriptSet, name string) []wt.Script {
 		return wt.Slip{By: organiser, Before: before, Right: right}.Corrected(moment)
 	}
 	submits := func(moment, stage string) wt.Scene {
-		return wt.Does(moment, stage, procedure.Command{Action: procedure.ActAnswer, Actor: organiser, Answer: procedure.Submit,
-			Amended: &procedure.Amended{Title: "选举", Facts: listed}})
+		return wt.Does(moment, stage, procedure.Command{
+			Action:  procedure.ActAnswer,
+			Actor:   organiser,
+			Answer:  procedure.Submit,
+			Amended: &procedure.Amended{Title: "选举", Facts: listed},
+		})
 	}
 	short, representatives := map[string]any{"short": true}, map[string]any{"mode": rules.ResidentReps}
 	return []wt.Script{

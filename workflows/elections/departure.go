@@ -11,7 +11,8 @@ import (
 	"gongzhi/workflows/caserun"
 )
 
-// Departure is the workflow of the end of a member's office, from the resignation or judgement to the notice and any by-election.
+// Departure is the workflow of the end of a member's office, from the resignation or judgement to the notice
+// and any by-election.
 func Departure(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter departure.Facts
 	describe := func() caserun.Facts {
@@ -32,7 +33,8 @@ func Departure(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome
 	return c.Close(procedure.Completed, "职务已终止"+follows)
 }
 
-// decideDeparture has the end of an office decided and filed. It returns the case's outcome if the member stays, and otherwise zero.
+// decideDeparture has the end of an office decided and filed. It returns the case's outcome if the member stays,
+// and otherwise zero.
 func decideDeparture(c caserun.Case, matter *departure.Facts) procedure.Outcome {
 	if matter.Cause != departure.Resignation {
 		if c.Decide(departure.Verify) == procedure.Object {
@@ -40,7 +42,8 @@ func decideDeparture(c caserun.Case, matter *departure.Facts) procedure.Outcome 
 		}
 	} else {
 		answer := procedure.Submit
-		for asked := true; asked; asked = answer == procedure.Submit && !matter.Valid() { // too few came: the meeting is held again
+		// too few came: the meeting is held again
+		for asked := true; asked; asked = answer == procedure.Submit && !matter.Valid() {
 			answer = c.Decide(departure.Adopt, caserun.DueOn(matter.Deemed))
 			c.MakeIrrevocable()
 		}
@@ -48,7 +51,10 @@ func decideDeparture(c caserun.Case, matter *departure.Facts) procedure.Outcome 
 		case answer == procedure.Abandon:
 			return procedure.Outcome{State: procedure.Withdrawn, Result: "本人撤回辞职，继续任职"}
 		case answer == procedure.Submit && !matter.Adopted():
-			return procedure.Outcome{State: procedure.Rejected, Result: matter.Body.Name() + "没有通过辞职，继续任职：" + matter.Result()}
+			return procedure.Outcome{
+				State:  procedure.Rejected,
+				Result: matter.Body.Name() + "没有通过辞职，继续任职：" + matter.Result(),
+			}
 		}
 	}
 	how := caserun.WithoutAnswer(procedure.Object)

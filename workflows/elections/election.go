@@ -74,8 +74,8 @@ func (c electionCase) closeAsElected(elected procedure.Counted) (procedure.Outco
 	return c.CloseWith(procedure.Outcome{State: procedure.Completed, Result: result, Mandates: mandates})
 }
 
-// holdElection prepares and runs the ballots, and returns the last result. If turnout was too low or the day was missed, it has a
-// new day set and starts again.
+// holdElection prepares and runs the ballots, and returns the last result. If turnout was too low or the day was
+// missed, it has a new day set and starts again.
 func (c electionCase) holdElection() (elected procedure.Counted) {
 	c.holdBallots(func(standing int, _ procedure.Counted) {
 		if c.IsOver() {

@@ -13,8 +13,8 @@ import (
 	"gongzhi/workflows/gate"
 )
 
-// runBallots holds ballots from the n-th on, which is of that kind and on that day, until the street accepts a result for its
-// records or a new election day is needed.
+// runBallots holds ballots from the n-th on, which is of that kind and on that day, until the street accepts a result
+// for its records or a new election day is needed.
 func (c electionCase) runBallots(n int, kind count.Kind, day calendar.Date) pollOutcome {
 	tied := kind == count.Tied
 	for !c.IsOver() {
@@ -44,9 +44,11 @@ func (c electionCase) runBallots(n int, kind count.Kind, day calendar.Date) poll
 	return pollOutcome{ballot: n}
 }
 
-// submitResult has the street review the result of the n-th ballot, if that needs no further ballot. It returns the result after
-// all recounts and revisions, and whether the review has accepted it.
-func (c electionCase) submitResult(result procedure.Counted, n int, kind count.Kind, day calendar.Date) (procedure.Counted, bool) {
+// submitResult has the street review the result of the n-th ballot, if that needs no further ballot. It returns the
+// result after all recounts and revisions, and whether the review has accepted it.
+func (c electionCase) submitResult(
+	result procedure.Counted, n int, kind count.Kind, day calendar.Date,
+) (procedure.Counted, bool) {
 	for !c.IsOver() && (result.Next == rules.NextCompleted || result.Next == rules.NextMayRest) {
 		if c.vetWriteIns() || c.isResultOutdated() {
 			result = c.reviseResult(day)
@@ -71,8 +73,8 @@ func (c electionCase) submitResult(result procedure.Counted, n int, kind count.K
 	return result, false
 }
 
-// prepareNextBallot has the next ballot's day set and waits for it. A missed day is set anew. It returns early if a withdrawal
-// outdates the last result.
+// prepareNextBallot has the next ballot's day set and waits for it. A missed day is set anew. It returns early if a
+// withdrawal outdates the last result.
 func (c electionCase) prepareNextBallot(last calendar.Date, tooFewCandidates, tied bool) {
 	for !c.IsOver() && !c.isResultOutdated() {
 		if c.arrangeNextBallot(last, tooFewCandidates) && c.awaitNextBallot(tied) {
@@ -91,8 +93,8 @@ func (c electionCase) resumePoll(n int) pollOutcome {
 	return c.runBallots(n, last.kind, last.day)
 }
 
-// reviewResult asks the street to accept the result for its records (备案), and returns the answer. The task names the doubts.
-// Accepting a winner who is not on the roll, or a poll that closed too early, needs a reason.
+// reviewResult asks the street to accept the result for its records (备案), and returns the answer. The task names the
+// doubts. Accepting a winner who is not on the roll, or a poll that closed too early, needs a reason.
 func (c electionCase) reviewResult() procedure.Answer {
 	var how []caserun.Option
 	var doubts []string
@@ -102,22 +104,27 @@ func (c electionCase) reviewResult() procedure.Answer {
 	}
 	if n := c.doubts.unlistedWinners; n > 0 {
 		how = append(how, caserun.WithReason(procedure.Agree, "经核实有被选举权，写明理由，予以备案"))
-		doubts = append(doubts, fmt.Sprintf("当选的人里有 %d 人不在选民名单上（姓名见计票结果），请认定有没有被选举权", n))
+		doubts = append(doubts,
+			fmt.Sprintf("当选的人里有 %d 人不在选民名单上（姓名见计票结果），请认定有没有被选举权", n))
 	}
 	if c.doubts.noMeeting {
 		doubts = append(doubts, "候选人见面会没有登记，请核实是否召开")
 	}
-	return c.Decide(election.Review, append(how, caserun.About(strings.Join(doubts, "；")), caserun.Until(c.isResultOutdated))...)
+	return c.Decide(election.Review,
+		append(how, caserun.About(strings.Join(doubts, "；")), caserun.Until(c.isResultOutdated))...)
 }
 
-// arrangeNextBallot has the next ballot's day set and published; it returns false if a withdrawal outdates the last result meanwhile.
-// With tooFew (candidates) the task also offers further nominations. last, the previous ballot's day, serves only old
-// histories.
+// arrangeNextBallot has the next ballot's day set and published; it returns false if a withdrawal outdates the last
+// result meanwhile. With tooFew (candidates) the task also offers further nominations. last, the previous ballot's day,
+// serves only old histories.
 func (c electionCase) arrangeNextBallot(last calendar.Date, tooFew bool) bool {
 	if last != c.matter.Day && c.UsesNewPath(gate.NextBallotDueFromElectionDay) {
 		last = c.matter.Day
 	}
-	how := []caserun.Option{caserun.DueOn(last.AddDays(int(c.Filing().Figures["second_ballot"]))), caserun.Until(c.isResultOutdated)}
+	how := []caserun.Option{
+		caserun.DueOn(last.AddDays(int(c.Filing().Figures["second_ballot"]))),
+		caserun.Until(c.isResultOutdated),
+	}
 	if !tooFew {
 		how = append(how, caserun.WithoutAnswer(election.Nominate))
 	}

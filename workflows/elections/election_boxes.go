@@ -13,11 +13,12 @@ import (
 	"gongzhi/workflows/gate"
 )
 
-// boxState is the state of the polling stations in the current ballot. It adds no command or event to the history until there is
-// a decision about a station.
+// boxState is the state of the polling stations in the current ballot. It adds no command or event to the history until
+// there is a decision about a station.
 type boxState struct {
 	decided func() *election.Decided // returns the decision in the current facts
-	// ballot is the one in progress, with only its number, its incidents and the stations that they name. Zero: there is none.
+	// ballot is the one in progress, with only its number, its incidents and the stations that they name.
+	// Zero: there is none.
 	ballot  count.Ballot
 	ended   map[int]count.Ballot // the earlier ballots by number, whose decisions apply to a recount
 	made    int                  // how many decisions the case has had
@@ -54,11 +55,17 @@ func (b *boxState) applyDecision(c caserun.Case) {
 			b.ballot.Stations = append(b.ballot.Stations, station)
 		}
 	}
-	c.Write("执行对投票站的决定", countActivities.DecideStations, nil,
-		count.Deciding{Number: c.Filing().Case, N: b.ballot.N, Decision: d.Decision, Figures: c.Filing().Figures, AsOf: c.Corrections().AsOf()})
+	c.Write("执行对投票站的决定", countActivities.DecideStations, nil, count.Deciding{
+		Number:   c.Filing().Case,
+		N:        b.ballot.N,
+		Decision: d.Decision,
+		Figures:  c.Filing().Figures,
+		AsOf:     c.Corrections().AsOf(),
+	})
 }
 
-// beginBallot makes ballot n the current one, keeping its station decisions if it is a recount, and returns the function that ends it.
+// beginBallot makes ballot n the current one, keeping its station decisions if it is a recount, and returns the
+// function that ends it.
 func (b *boxState) beginBallot(n int, day calendar.Date) (end func()) {
 	b.ballot = count.Ballot{N: n, Day: day, Incidents: b.ended[n].Incidents, Stations: b.ended[n].Stations}
 	return func() { b.ended[n], b.ballot = b.ballot, count.Ballot{} }
@@ -70,8 +77,8 @@ func (b *boxState) watchDecisions() func() bool {
 	return func() bool { return b.made != before }
 }
 
-// awaitStations has suspended polling stations ruled on, and waits until the last day of voting at any station has come. It
-// returns that day.
+// awaitStations has suspended polling stations ruled on, and waits until the last day of voting at any station has
+// come. It returns that day.
 func (c paperVote) awaitStations() calendar.Date {
 	b := c.boxes
 	for !c.IsOver() {
@@ -80,7 +87,8 @@ func (c paperVote) awaitStations() calendar.Date {
 		case len(b.ballot.SuspendedStations()) > 0:
 			c.ruleOnSuspension()
 		case last.After(b.ballot.Day) && c.Today().Before(last):
-			c.awaitMomentOr(election.WaitStationPoll, "投票站重新投票或者继续投票的日期", last.Start(), election.Repoll.Basis, b.watchDecisions())
+			c.awaitMomentOr(election.WaitStationPoll, "投票站重新投票或者继续投票的日期", last.Start(),
+				election.Repoll.Basis, b.watchDecisions())
 		default:
 			return last
 		}

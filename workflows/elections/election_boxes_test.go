@@ -27,26 +27,50 @@ func boxScripts(stories []wt.Script) (all []wt.Script) {
 
 // withIncidents follows a story until its first poll opens.
 func withIncidents(s wt.Script) wt.Script {
-	day := map[procedure.Kind]string{"election": "2026-11-22", "by-election": "2027-05-16", "recall": "2027-04-11"}[s.Filing.Kind]
+	day := map[procedure.Kind]string{
+		"election":    "2026-11-22",
+		"by-election": "2027-05-16",
+		"recall":      "2027-04-11",
+	}[s.Filing.Kind]
 	office, later := wt.Street("XW-02"), wt.Date(day).AddDays(3)
-	decides := func(moment, stage string, by procedure.Actor, m electing.Measure, on calendar.Date, stations ...string) wt.Scene {
-		facts, err := json.Marshal(map[string]any{"title": "潮声社区的投票", "community": "0201", "day": day, "decided": election.Decided{
-			Decision: electing.Decision{Measure: m, Stations: stations, Day: on}, Notice: procedure.Posted{What: stage, Title: "公告 " + string(m), Text: "决定的内容"}}})
+	decides := func(
+		moment, stage string, by procedure.Actor, m electing.Measure, on calendar.Date, stations ...string,
+	) wt.Scene {
+		facts, err := json.Marshal(map[string]any{
+			"title":     "潮声社区的投票",
+			"community": "0201",
+			"day":       day,
+			"decided": election.Decided{
+				Decision: electing.Decision{Measure: m, Stations: stations, Day: on},
+				Notice:   procedure.Posted{What: stage, Title: "公告 " + string(m), Text: "决定的内容"},
+			},
+		})
 		if err != nil {
 			panic(err)
 		}
-		return wt.Does(moment, stage, procedure.Command{Action: procedure.ActAnswer, Actor: by, Answer: procedure.Submit, Amended: &procedure.Amended{Facts: facts}})
+		return wt.Does(moment, stage, procedure.Command{
+			Action:  procedure.ActAnswer,
+			Actor:   by,
+			Answer:  procedure.Submit,
+			Amended: &procedure.Amended{Facts: facts},
+		})
 	}
 	opens := func(moment string, m electing.Measure, by procedure.Actor) wt.Scene {
 		return wt.Does(moment, "", procedure.Command{Action: procedure.ActAmend, Stage: string(m), Actor: by})
 	}
-	amends := func(hour string, m electing.Measure, by procedure.Actor, on calendar.Date, stations ...string) []wt.Scene {
-		return []wt.Scene{opens(day+" "+hour+":00", m, by), decides(day+" "+hour+":10", string(m), by, m, on, stations...)}
+	amends := func(
+		hour string, m electing.Measure, by procedure.Actor, on calendar.Date, stations ...string,
+	) []wt.Scene {
+		return []wt.Scene{
+			opens(day+" "+hour+":00", m, by),
+			decides(day+" "+hour+":10", string(m), by, m, on, stations...),
+		}
 	}
 	var none calendar.Date
 	opened := slices.IndexFunc(s.Scenes, func(c wt.Scene) bool { return c.At == day+" 01:00" })
 	s.Name, s.State = string(s.Filing.Kind)+"-boxes", procedure.Terminated
-	s.Scenes = slices.Concat(s.Scenes[:opened+1],
+	s.Scenes = slices.Concat(
+		s.Scenes[:opened+1],
 		amends("07", electing.AddStation, organiser, none),
 		amends("09", electing.Suspend, organiser, none, "一站", "二站"),
 		[]wt.Scene{
@@ -64,7 +88,8 @@ func withIncidents(s wt.Script) wt.Script {
 			wt.Passes(later.String() + " 01:00"),
 			wt.Says(later.String()+" 19:00", "count", procedure.Submit, organiser),
 			wt.Does(later.String()+" 20:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: wt.Ops}),
-		})
+		},
+	)
 	return s
 }
 

@@ -12,17 +12,31 @@ import (
 	wt "gongzhi/workflows/workflowtest"
 )
 
-// candidatesLeave continues a script from its polling day: a candidate dies before any paper is handed out, a write-in is elected and
-// vetted, and somebody who is elected withdraws before the filing.
+// candidatesLeave continues a script from its polling day: a candidate dies before any paper is handed out, a write-in
+// is elected and vetted, and somebody who is elected withdraws before the filing.
 func candidatesLeave(s wt.Script, name, day string, facts json.RawMessage) wt.Script {
 	office, watch := wt.Street("XW-02"), wt.Person("骆监", "0201", procedure.Witness)
 	leaves := func(moment string, stage procedure.Stage) []wt.Scene {
 		return []wt.Scene{
 			wt.Does(moment, "", procedure.Command{Action: procedure.ActAmend, Stage: stage.Name, Actor: organiser}),
-			wt.Does(moment[:len(moment)-1]+"5", stage.Name, procedure.Command{Action: procedure.ActAnswer, Actor: organiser, Answer: procedure.Submit, Amended: &procedure.Amended{Title: "选举", Facts: facts}}),
+			wt.Does(moment[:len(moment)-1]+"5", stage.Name, procedure.Command{
+				Action:  procedure.ActAnswer,
+				Actor:   organiser,
+				Answer:  procedure.Submit,
+				Amended: &procedure.Amended{Title: "选举", Facts: facts},
+			}),
 		}
 	}
-	elected := procedure.Counted{State: rules.ElectionValid, Next: rules.NextCompleted, Voters: 2400, Issued: 1510, Returned: 1500, Seats: 1, Filled: 1, Sitting: 5}
+	elected := procedure.Counted{
+		State:    rules.ElectionValid,
+		Next:     rules.NextCompleted,
+		Voters:   2400,
+		Issued:   1510,
+		Returned: 1500,
+		Seats:    1,
+		Filled:   1,
+		Sitting:  5,
+	}
 	s.Name, s.State = name, procedure.Terminated
 	s.Fake = &fakeCount{judged: []count.Judged{{Counted: elected, Unvetted: 1}, {Counted: elected, Changed: true}}}
 	s.Scenes = slices.Concat(s.Scenes, leaves(day+" 07:00", election.EarlyLeave), []wt.Scene{
@@ -35,8 +49,8 @@ func candidatesLeave(s wt.Script, name, day string, facts json.RawMessage) wt.Sc
 	return s
 }
 
-// peopleAreRemoved continues a script from the eve of its poll: the roll is corrected, the election committee changes (not in a
-// by-election), and the street disqualifies a candidate.
+// peopleAreRemoved continues a script from the eve of its poll: the roll is corrected, the election committee changes
+// (not in a by-election), and the street disqualifies a candidate.
 func peopleAreRemoved(s wt.Script, name, eve string, facts json.RawMessage, stages ...procedure.Stage) wt.Script {
 	s.Name, s.State, s.Scenes = name, procedure.Terminated, slices.Clone(s.Scenes)
 	for i, stage := range stages {
@@ -44,10 +58,21 @@ func peopleAreRemoved(s wt.Script, name, eve string, facts json.RawMessage, stag
 		if stage.Name == election.Disqualify.Name {
 			by = wt.Street("XW-02")
 		}
-		answer := procedure.Command{Action: procedure.ActAnswer, Actor: by, Answer: procedure.Submit, Amended: &procedure.Amended{Title: "选举", Facts: facts}}
-		s.Scenes = append(s.Scenes, wt.Does(hour+"00", "", procedure.Command{Action: procedure.ActAmend, Stage: stage.Name, Actor: by}),
-			wt.Does(hour+"30", stage.Name, answer))
+		answer := procedure.Command{
+			Action:  procedure.ActAnswer,
+			Actor:   by,
+			Answer:  procedure.Submit,
+			Amended: &procedure.Amended{Title: "选举", Facts: facts},
+		}
+		s.Scenes = append(s.Scenes, wt.Does(hour+"00", "", procedure.Command{
+			Action: procedure.ActAmend,
+			Stage:  stage.Name,
+			Actor:  by,
+		}), wt.Does(hour+"30", stage.Name, answer))
 	}
-	s.Scenes = append(s.Scenes, wt.Does(eve+" 22:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: wt.Ops}))
+	s.Scenes = append(s.Scenes, wt.Does(eve+" 22:00", "", procedure.Command{
+		Action: procedure.ActTerminate,
+		Actor:  wt.Ops,
+	}))
 	return s
 }

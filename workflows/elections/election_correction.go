@@ -10,7 +10,8 @@ import (
 	"gongzhi/workflows/caserun"
 )
 
-// followCorrection brings the election in line with corrected values: its due days, its notices, its candidates and its result.
+// followCorrection brings the election in line with corrected values: its due days, its notices, its
+// candidates and its result.
 func (c electionCase) followCorrection(made procedure.Correction) {
 	if made.Ballot != 0 {
 		return
@@ -51,7 +52,8 @@ func (c electionCase) followCorrection(made procedure.Correction) {
 	}
 }
 
-// postMissingNotices publishes the notices that earlier answers would have published with the corrected facts, but not with was.
+// postMissingNotices publishes the notices that earlier answers would have published with the corrected facts,
+// but not with was.
 func (c electionCase) postMissingNotices(was election.Facts) {
 	stages := []procedure.Stage{election.Method, election.Roll, election.Vetting, election.Nominees, election.Place}
 	if _, again := c.announced[election.Place.Name]; !c.matter.Has(election.ArrangementsByTask) && !again {
@@ -67,7 +69,8 @@ func (c electionCase) postMissingNotices(was election.Facts) {
 	}
 }
 
-// repairFinalList has further people nominated if the published candidates are too few, and some preselected if they are too many.
+// repairFinalList has further people nominated if the published candidates are too few, and some preselected if
+// they are too many.
 func (c electionCase) repairFinalList() {
 	c.candidates.published = false
 	if c.matter.TooFewCandidates {

@@ -11,8 +11,8 @@ import (
 	"gongzhi/workflows/gate"
 )
 
-// applyNewDay carries out the amendment that moves the election day: it publishes the notices, redates the open tasks, and has an
-// outdated roll and the polling arrangements published again. Announced periods keep their days.
+// applyNewDay carries out the amendment that moves the election day: it publishes the notices, redates the open tasks,
+// and has an outdated roll and the polling arrangements published again. Announced periods keep their days.
 func (c electionCase) applyNewDay() {
 	c.arrangements.pendingChanges++
 	defer func() { c.arrangements.pendingChanges-- }()
@@ -28,7 +28,8 @@ func (c electionCase) applyNewDay() {
 		})
 }
 
-// redatePlanned moves each open task with a fixed due day to its stage's day in the election plan, unless that day has passed.
+// redatePlanned moves each open task with a fixed due day to its stage's day in the election plan, unless
+// that day has passed.
 func (c electionCase) redatePlanned() {
 	unplanned := c.renominationDays()
 	due := func(stage string) calendar.Date { return cmp.Or(unplanned[stage], c.matter.Due(stage)) }
@@ -49,23 +50,28 @@ func (c electionCase) watchDayMoves() func() bool {
 	return func() bool { return moves() != before }
 }
 
-// preparePoll publishes the polling arrangements and waits for election day. Meanwhile candidates may withdraw and, if meet is
-// set, meet the residents. It returns false if the preparations end too late for that day (see awaitPoll).
+// preparePoll publishes the polling arrangements and waits for election day. Meanwhile candidates may withdraw and, if
+// meet is set, meet the residents. It returns false if the preparations end too late for that day (see awaitPoll).
 func (c electionCase) preparePoll(meet bool) (inTime bool) {
 	open, polling := c.matter.Timed && c.UsesNewPath(gate.OpenUntilPoll), false
 	polls := func() bool { return polling }
 	c.arrangements.inFinalList = meet && !c.matter.Has(election.ArrangementsByTask)
-	work := []func(caserun.Case){func(lane caserun.Case) {
-		c.onLane(lane).publishArrangements()
-		if open {
-			inTime = c.onLane(lane).awaitPoll(election.WaitPolling, &c.matter.Day)
-			polling = true
-		}
-	}}
+	work := []func(caserun.Case){
+		func(lane caserun.Case) {
+			c.onLane(lane).publishArrangements()
+			if open {
+				inTime = c.onLane(lane).awaitPoll(election.WaitPolling, &c.matter.Day)
+				polling = true
+			}
+		},
+	}
 	if meet && election.HasCandidatesMeeting(c.Filing().Figures) && c.UsesNewPath(gate.CandidatesMeeting) {
-		work = append([]func(caserun.Case){func(lane caserun.Case) {
-			c.doubts.noMeeting = c.onLane(lane).decideByPlan(election.Meeting, caserun.Until(polls)) == procedure.NoAnswer
-		}}, work...)
+		work = append([]func(caserun.Case){
+			func(lane caserun.Case) {
+				c.doubts.noMeeting = c.onLane(lane).decideByPlan(election.Meeting,
+					caserun.Until(polls)) == procedure.NoAnswer
+			},
+		}, work...)
 	}
 	if may := c.offersWithdrawals(); may && open {
 		work = append(work, func(lane caserun.Case) { c.onLane(lane).handleWithdrawals(polls) })
@@ -83,9 +89,9 @@ func (c electionCase) preparePoll(meet bool) (inTime bool) {
 	return inTime
 }
 
-// publishArrangements has the polling places and the proxies entered and published, and keeps both open until their last days. Both
-// notices name the election day, so this is repeated if the day moves meanwhile. If a correction changes whether there are proxies,
-// only those are asked again.
+// publishArrangements has the polling places and the proxies entered and published, and keeps both open until their
+// last days. Both notices name the election day, so this is repeated if the day moves meanwhile. If a correction
+// changes whether there are proxies, only those are asked again.
 func (c electionCase) publishArrangements() {
 	c.arrangements.published = false
 	for again := true; again && !c.IsOver(); {
@@ -101,7 +107,8 @@ func (c electionCase) publishArrangements() {
 			c.Together(
 				func(lane caserun.Case) { c.onLane(lane).keepOpen(election.Place, outdated) },
 				func(lane caserun.Case) {
-					isListed := !c.matter.Has(election.ArrangementsByTask) && (placed || c.matter.Proxies == 0) && c.matter.Mode != rules.ResidentReps
+					isListed := !c.matter.Has(election.ArrangementsByTask) && (placed || c.matter.Proxies == 0) &&
+						c.matter.Mode != rules.ResidentReps
 					if isListed || c.onLane(lane).publishProxies(outdated) {
 						c.onLane(lane).keepOpen(election.Proxies, outdated)
 					}
@@ -117,15 +124,16 @@ func (c electionCase) publishArrangements() {
 
 // publishProxies has the proxies entered until outdated is true, and reports whether it has published a list.
 func (c electionCase) publishProxies(outdated func() bool) bool {
-	if c.matter.Mode == rules.ResidentReps || c.askForProxies(outdated) != procedure.Submit { // representatives vote themselves (art. 19)
+	// representatives vote themselves (art. 19)
+	if c.matter.Mode == rules.ResidentReps || c.askForProxies(outdated) != procedure.Submit {
 		return false
 	}
 	c.postNotices(election.Proxies.Name, procedure.Submit)
 	return true
 }
 
-// keepOpen offers Place or Proxies as an optional task until its last lawful day has ended or outdated is true, and publishes each
-// further answer.
+// keepOpen offers Place or Proxies as an optional task until its last lawful day has ended or outdated is true, and
+// publishes each further answer.
 func (c electionCase) keepOpen(stage procedure.Stage, outdated func() bool) {
 	last, closed := election.LastDayOf(stage, c.matter.Day, c.Filing().Figures), false
 	if c.Today().After(last) || outdated() {
@@ -133,7 +141,8 @@ func (c electionCase) keepOpen(stage procedure.Stage, outdated func() bool) {
 	}
 	does := "补充或者更改已经公布的" + stage.Title + "（没有的，不用办理）"
 	about := caserun.About("已经公布。到" + last.Long() + "为止可以再提交，没有变化的不用办理")
-	if !c.matter.Has(election.ArrangementsByTask) && stage.Name == election.Proxies.Name { // no list may be published yet
+	// no list may be published yet
+	if !c.matter.Has(election.ArrangementsByTask) && stage.Name == election.Proxies.Name {
 		does = "登记并公布又收到的委托（没有的，不用办理）"
 		about = caserun.About("到" + last.Long() + "为止可以登记委托，没有的不用办理")
 	}
@@ -143,13 +152,16 @@ func (c electionCase) keepOpen(stage procedure.Stage, outdated func() bool) {
 			closed = true
 		},
 		func(lane caserun.Case) {
-			for !closed && lane.Decide(stage, caserun.Worded(does), about, caserun.Until(func() bool { return closed })) == procedure.Submit {
+			for !closed &&
+				lane.Decide(stage, caserun.Worded(does), about,
+					caserun.Until(func() bool { return closed })) == procedure.Submit {
 				c.onLane(lane).postNotices(stage.Name, procedure.Submit)
 			}
 		})
 }
 
-// askForProxies runs the stage that lists proxy voters. Its task closes when moved is true, or on election day if no proxy is entered.
+// askForProxies runs the stage that lists proxy voters. Its task closes when moved is true, or on election day if no
+// proxy is entered.
 func (c electionCase) askForProxies(moved func() bool) (answer procedure.Answer) {
 	if !c.UsesNewPath(gate.ProxiesEndAtPoll) {
 		return c.decideByPlan(election.Proxies, caserun.Until(moved))
@@ -159,21 +171,24 @@ func (c electionCase) askForProxies(moved func() bool) (answer procedure.Answer)
 	ended := false
 	c.Together(
 		func(lane caserun.Case) {
-			answer = c.onLane(lane).decideByPlan(election.Proxies, caserun.Until(func() bool { return moved() || (begun && c.matter.Proxies == 0) }))
+			answer = c.onLane(lane).decideByPlan(election.Proxies, caserun.Until(func() bool {
+				return moved() || (begun && c.matter.Proxies == 0)
+			}))
 			ended = true
 		},
 		func(c caserun.Case) { begun = !c.WaitUntil(&poll, "投票日", func() bool { return ended }) })
 	return answer
 }
 
-// awaitNextBallot waits for the next ballot's day, and reports whether the preparations ended in time for it (see awaitPoll).
-// Meanwhile candidates may withdraw, if the rules allow that and the ballot is not a tie-break (tied).
+// awaitNextBallot waits for the next ballot's day, and reports whether the preparations ended in time for it (see
+// awaitPoll). Meanwhile candidates may withdraw, if the rules allow that and the ballot is not a tie-break (tied).
 func (c electionCase) awaitNextBallot(tied bool) (inTime bool) {
 	what := election.WaitPolling
 	if c.UsesNewPath(gate.WaitForNextBallot) {
 		what = election.WaitNextBallot
 	}
-	if !c.offersWithdrawals() || tied || !c.Today().Before(c.matter.Next) || !c.UsesNewPath(gate.WithdrawalsBeforeNextBallot) {
+	if !c.offersWithdrawals() || tied || !c.Today().Before(c.matter.Next) ||
+		!c.UsesNewPath(gate.WithdrawalsBeforeNextBallot) {
 		return c.awaitPoll(what, &c.matter.Next)
 	}
 	polling := false
@@ -186,8 +201,9 @@ func (c electionCase) awaitNextBallot(tied bool) (inTime bool) {
 	return inTime
 }
 
-// awaitPoll waits for the voting day *day, which an amendment may move, and for pending preparations; what is the wait's code. It returns
-// false if the preparations outlast the day, or if the day began with too few candidates and the rules then forbid the vote.
+// awaitPoll waits for the voting day *day, which an amendment may move, and for pending preparations; what is the
+// wait's code. It returns false if the preparations outlast the day, or if the day began with too few candidates and
+// the rules then forbid the vote.
 func (c electionCase) awaitPoll(what string, day *calendar.Date) (inTime bool) {
 	for again := true; again && !c.IsOver() && !c.isResultOutdated(); {
 		dayMoved := c.watchDayMoves()
@@ -206,8 +222,8 @@ func (c electionCase) awaitPoll(what string, day *calendar.Date) (inTime bool) {
 	return inTime
 }
 
-// votesAfterShortage reports whether the rules let the vote go ahead on a polling day that began with too few candidates. It is
-// true for elections of earlier releases, which lack that rule.
+// votesAfterShortage reports whether the rules let the vote go ahead on a polling day that began with too few
+// candidates. It is true for elections of earlier releases, which lack that rule.
 func (c electionCase) votesAfterShortage() bool {
 	choice, set := c.Filing().Figures[election.ShortageFigure]
 	return !set || choice == election.SameDay || !c.UsesNewPath(gate.ShortageOnPollingDay)
@@ -226,13 +242,15 @@ func (c electionCase) handleWithdrawals(late func() bool) {
 	}
 }
 
-// followWithdrawal publishes a withdrawal before the polling day, and has further people nominated if too few candidates remain.
+// followWithdrawal publishes a withdrawal before the polling day, and has further people nominated if too few
+// candidates remain.
 func (c electionCase) followWithdrawal() {
 	c.announceWithdrawal(election.StandDown)
 	c.refillCandidates()
 }
 
-// handleEarlyWithdrawals runs handleWithdrawals until some days before the poll. It is the code path of older histories.
+// handleEarlyWithdrawals runs handleWithdrawals until some days before the poll. It is the code
+// path of older histories.
 func (c electionCase) handleEarlyWithdrawals() {
 	last, late := c.matter.Day.AddDays(-int(c.Filing().Figures[election.StandDownFigure])), false
 	if c.Today().After(last) {
@@ -240,7 +258,8 @@ func (c electionCase) handleEarlyWithdrawals() {
 	}
 	c.Together(
 		func(lane caserun.Case) {
-			c.onLane(lane).awaitMoment(election.StandDown.Name, "候选人书面退出的最后一天", last.End(), election.StandDown.Basis)
+			c.onLane(lane).awaitMoment(election.StandDown.Name, "候选人书面退出的最后一天", last.End(),
+				election.StandDown.Basis)
 			late = true
 		},
 		func(lane caserun.Case) { c.onLane(lane).handleWithdrawals(func() bool { return late }) })

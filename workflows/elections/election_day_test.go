@@ -21,19 +21,28 @@ func TestElection_ThePackNamesWhoMovesTheDay(t *testing.T) {
 	} {
 		filing := electionFiling(func(*election.Form) {})
 		filing.Figures[election.DeciderFigure] = decider
-		family.Perform(t, wt.Script{Start: "2026-09-23 09:00", Filing: filing, State: procedure.Terminated, Street: "XW-02", Scenes: []wt.Scene{
-			wt.Refused("amend.not_decider", movesDay("2026-09-24 09:00", by.other)),
-			movesDay("2026-09-24 10:00", by.may),
-			brings("2026-09-24 11:00", election.MoveDay.Name, by.may, func(f *election.Form) { f.Day = wt.Date("2026-11-29") }),
-			wt.Does("2026-09-24 12:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: wt.Ops}),
-		}})
+		family.Perform(t, wt.Script{
+			Start:  "2026-09-23 09:00",
+			Filing: filing,
+			State:  procedure.Terminated,
+			Street: "XW-02",
+			Scenes: []wt.Scene{
+				wt.Refused("amend.not_decider", movesDay("2026-09-24 09:00", by.other)),
+				movesDay("2026-09-24 10:00", by.may),
+				brings("2026-09-24 11:00", election.MoveDay.Name, by.may, func(f *election.Form) {
+					f.Day = wt.Date("2026-11-29")
+				}),
+				wt.Does("2026-09-24 12:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: wt.Ops}),
+			},
+		})
 	}
 }
 
 // Facts that are not timed come from a release in which withdrawals ended three days before the poll.
 func TestElection_WithdrawalsStayOpenUntilThePollOnlyIfTheFactsAreTimed(t *testing.T) {
 	t.Parallel()
-	s := family.Script("election-plain").Branch("no-withdrawal", "2026-11-22 02:00", procedure.Terminated, wt.Terminates("2026-11-22 07:00"))
+	s := family.Script("election-plain").Branch("no-withdrawal", "2026-11-22 02:00", procedure.Terminated,
+		wt.Terminates("2026-11-22 07:00"))
 	for timed, lastDay := range map[bool]string{true: "2026-11-21", false: "2026-11-19"} {
 		c := family.Perform(t, s.WithFacts("", map[string]any{"timed": timed}))
 

@@ -20,8 +20,8 @@ func (c electionCase) decideBeforePoll(s procedure.Stage, how ...caserun.Option)
 	return c.Decide(s, how...)
 }
 
-// renominationDays returns the due day of the open stage of a further nomination, by the stage's name. The nomination leaves the
-// street a working day for its vetting, or else as much time as remains.
+// renominationDays returns the due day of the open stage of a further nomination, by the stage's name. The nomination
+// leaves the street a working day for its vetting, or else as much time as remains.
 func (c electionCase) renominationDays() map[string]calendar.Date {
 	stage := c.candidates.datedStage
 	if stage == "" {
@@ -66,7 +66,8 @@ func (c electionCase) announceWithdrawal(stage procedure.Stage) {
 	c.arrangements.pendingChanges--
 }
 
-// reportHeldUpPoll sends the street a copy if the polling day has begun without a final list of candidates or of voters.
+// reportHeldUpPoll sends the street a copy if the polling day has begun without a final list of
+// candidates or of voters.
 func (c electionCase) reportHeldUpPoll(day calendar.Date) {
 	var lacking string
 	switch {
@@ -78,7 +79,8 @@ func (c electionCase) reportHeldUpPoll(day calendar.Date) {
 		return
 	}
 	if c.UsesNewPath(gate.HeldUpPollIsReported.At(c.Today())) {
-		why := lacking + "还没有确定，" + day.Long() + "的投票不能开始。请通知投票站和居民，并督促办完；当天不能投票的，办完以后另定日期"
+		why := lacking + "还没有确定，" + day.Long() +
+			"的投票不能开始。请通知投票站和居民，并督促办完；当天不能投票的，办完以后另定日期"
 		c.CopyTo(why, election.Review.Seat, "")
 	}
 }

@@ -30,11 +30,15 @@ func delayScripts(set wt.ScriptSet) []wt.Script {
 		brings("2026-11-23 10:00", election.Renomination.Name, organiser, enough),
 		wt.Says("2026-11-23 11:00", election.Revetting.Name, procedure.Agree, office),
 		wt.Terminates("2026-11-23 12:00"))
-	beforeWeekend := set.Get("election-v2-plain").Branch("election-v2-before-weekend", "2026-11-19", procedure.Terminated,
+	beforeWeekend := set.Get("election-v2-plain").Branch(
+		"election-v2-before-weekend",
+		"2026-11-19",
+		procedure.Terminated,
 		opens("2026-11-19 10:00", election.StandDown),
 		brings("2026-11-19 10:30", election.StandDown.Name, organiser, tooFew),
 		brings("2026-11-19 15:00", election.Renomination.Name, organiser, enough),
-		wt.Terminates("2026-11-20 12:00"))
+		wt.Terminates("2026-11-20 12:00"),
+	)
 	inVersion3 := func(name string) wt.Script {
 		s := set.Get("election-v2-" + name)
 		s.Name = "election-v3-" + name

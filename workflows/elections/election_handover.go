@@ -36,8 +36,8 @@ func (c electionCase) reviewAndHandOver() (answer procedure.Answer, isOutdated b
 // whyResultInDoubt is the reason with which the tasks that follow a result are closed when it may change.
 const whyResultInDoubt = "选举结果须重新确定，确定以后再办"
 
-// listWorkOfNewChair returns the work of listHandoverWork. Unless the director's post already agrees with the result, the
-// work follows a task in which the street has that post changed.
+// listWorkOfNewChair returns the work of listHandoverWork. Unless the director's post already agrees with the result,
+// the work follows a task in which the street has that post changed.
 func (c electionCase) listWorkOfNewChair(moot func() bool) []func(caserun.Case) {
 	isAwaited := false
 	isDone := c.handover.recorded && c.handover.leadersNamed
@@ -49,13 +49,16 @@ func (c electionCase) listWorkOfNewChair(moot func() bool) []func(caserun.Case) 
 	}
 	created := c.creationDay()
 	due := caserun.DueOn(c.LaterOfTodayAnd(c.lastDayFrom(created, "handover")))
-	return []func(caserun.Case){func(lane caserun.Case) {
-		answer := lane.Decide(election.Appointment, due, caserun.Until(moot), caserun.WithCloseReason(whyResultInDoubt))
-		if answer != procedure.NoAnswer {
-			lane.Deadlines().ReachedOn(calendar.DateOf(created))
-			lane.Together(c.onLane(lane).listHandoverWork(moot)...)
-		}
-	}}
+	return []func(caserun.Case){
+		func(lane caserun.Case) {
+			answer := lane.Decide(election.Appointment, due, caserun.Until(moot),
+				caserun.WithCloseReason(whyResultInDoubt))
+			if answer != procedure.NoAnswer {
+				lane.Deadlines().ReachedOn(calendar.DateOf(created))
+				lane.Together(c.onLane(lane).listHandoverWork(moot)...)
+			}
+		},
+	}
 }
 
 // lastBallotDay returns the start of the day of the last ballot.
@@ -78,9 +81,9 @@ func (c electionCase) lastDayFrom(start time.Time, figure string) calendar.Date 
 	return c.DeadlineFrom(start, figure, period).Day
 }
 
-// listHandoverWork returns the handover and the choice of group leaders and supervisors, as far as they are not done. Their periods run
-// from the day of the last ballot, which has created the committee (art. 25). A task that opens after its period is due today,
-// and names the day that has passed. The tasks close when moot is true.
+// listHandoverWork returns the handover and the choice of group leaders and supervisors, as far as they are not done.
+// Their periods run from the day of the last ballot, which has created the committee (art. 25). A task that opens after
+// its period is due today, and names the day that has passed. The tasks close when moot is true.
 func (c electionCase) listHandoverWork(moot func() bool) (work []func(caserun.Case)) {
 	if c.IsOver() {
 		return nil
@@ -94,8 +97,12 @@ func (c electionCase) listHandoverWork(moot func() bool) (work []func(caserun.Ca
 		if last.Before(c.Today()) {
 			remarks = append(remarks, "规定的期限到"+last.Long()+"，已经过去，请今天补办")
 		}
-		return []caserun.Option{caserun.DueOn(c.LaterOfTodayAnd(last)), caserun.About(strings.Join(remarks, "；")), caserun.Until(moot),
-			caserun.WithCloseReason(whyResultInDoubt)}
+		return []caserun.Option{
+			caserun.DueOn(c.LaterOfTodayAnd(last)),
+			caserun.About(strings.Join(remarks, "；")),
+			caserun.Until(moot),
+			caserun.WithCloseReason(whyResultInDoubt),
+		}
 	}
 	var again []string
 	if _, wasPublished := c.announced[election.Leaders.Name]; wasPublished {

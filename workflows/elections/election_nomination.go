@@ -12,14 +12,18 @@ import (
 // selectCandidates runs the nominations, in parallel with objections to the roll, and publishes the final list.
 func (c electionCase) selectCandidates() {
 	c.postNotices(election.Registered, procedure.NoAnswer)
-	c.Together(func(lane caserun.Case) { c.onLane(lane).hearRollObjections() }, func(lane caserun.Case) { c.onLane(lane).nominate() })
+	c.Together(func(lane caserun.Case) {
+		c.onLane(lane).hearRollObjections()
+	}, func(lane caserun.Case) { c.onLane(lane).nominate() })
 	c.publishFinalList()
-	if c.Amendments(election.MoveDay) == 0 { // in histories from before the amendment, any form may have moved the day until here
+	// in histories from before the amendment, any form may have moved the day until here
+	if c.Amendments(election.MoveDay) == 0 {
 		c.roll.madeFor = c.matter.Day
 	}
 }
 
-// nominate has people nominated and vetted until enough are eligible, publishes them, and preselects if there are too many.
+// nominate has people nominated and vetted until enough are eligible, publishes them, and preselects if
+// there are too many.
 func (c electionCase) nominate() {
 	// onlyToFill is set if the nomination is repeated only because the vetting has left too few.
 	var onlyToFill []caserun.Option
@@ -30,14 +34,19 @@ func (c electionCase) nominate() {
 			about = "街道审查以后，须更换或者补足被提名人"
 			step = election.Vetting.Name // a replacement has as long as the vetting
 		}
-		nominated := c.Decide(election.Nomination, append(onlyToFill, caserun.DueOn(c.matter.Due(step)), caserun.About(about))...)
+		nominated := c.Decide(election.Nomination,
+			append(onlyToFill, caserun.DueOn(c.matter.Due(step)), caserun.About(about))...)
 		if nominated == procedure.NoAnswer && onlyToFill != nil {
 			break
 		}
 		c.awaitNominations()
 		for c.matter.Incomplete && !c.IsOver() {
-			c.Decide(election.Nomination, caserun.DueOn(c.matter.Due(election.Vetting.Name)), caserun.About("被提名人还不够，补足以后才交街道审查"),
-				c.untilEnoughAreNominated())
+			c.Decide(
+				election.Nomination,
+				caserun.DueOn(c.matter.Due(election.Vetting.Name)),
+				caserun.About("被提名人还不够，补足以后才交街道审查"),
+				c.untilEnoughAreNominated(),
+			)
 		}
 		answer := c.decideByPlan(election.Vetting, c.aboutNominees(), followedBy(c.describeAfterVetting()))
 		tooFew := c.takeTooFewCandidates()
@@ -64,8 +73,8 @@ func (c electionCase) aboutNominees() caserun.Option {
 	return caserun.About(fmt.Sprintf("有 %d 位被提名人不在选民名单上，请核实有没有被选举权", c.matter.Unlisted))
 }
 
-// awaitNominations waits until the announced last day for nominations has ended, and meanwhile keeps a task open for entering further
-// nominations. It does nothing unless c.matter.Timed is set.
+// awaitNominations waits until the announced last day for nominations has ended, and meanwhile keeps a task open for
+// entering further nominations. It does nothing unless c.matter.Timed is set.
 func (c electionCase) awaitNominations() {
 	last, closed := c.matter.Due(election.Nomination.Name), false
 	if !c.matter.Timed || c.Today().After(last) || !c.UsesNewPath(gate.NominationWindow) {
@@ -80,7 +89,8 @@ func (c electionCase) awaitNominations() {
 			does := caserun.Worded("登记又收到的提名（没有的，不用办理）")
 			about := caserun.About("已经登记。" + last.Long() + "截止以前又收到提名的再提交，没有的不用办理")
 			for more := true; more && !closed; {
-				more = c.Decide(election.Nomination, does, about, caserun.Until(func() bool { return closed })) == procedure.Submit
+				more = c.Decide(election.Nomination, does, about,
+					caserun.Until(func() bool { return closed })) == procedure.Submit
 			}
 		})
 }
@@ -95,8 +105,8 @@ func (c electionCase) preselect() {
 	}
 }
 
-// publishFinalList publishes the candidates, after a further nomination where too few are left, or a pre-selection that a correction
-// has made necessary.
+// publishFinalList publishes the candidates, after a further nomination where too few are left, or a pre-selection that
+// a correction has made necessary.
 func (c electionCase) publishFinalList() {
 	c.candidates.published = false
 	for again := true; again && !c.IsOver(); {
@@ -116,8 +126,8 @@ func (c electionCase) publishFinalList() {
 	c.reportCutOfRoll()
 }
 
-// renominate has further people nominated (补充提名) and vetted until there are enough, and publishes the result. It stops asking if a
-// correction shows that nobody is missing, unless the street has demanded a replacement.
+// renominate has further people nominated (补充提名) and vetted until there are enough, and publishes the result. It
+// stops asking if a correction shows that nobody is missing, unless the street has demanded a replacement.
 func (c electionCase) renominate() {
 	vetted := procedure.NoAnswer
 	for again := true; again; {
@@ -136,8 +146,9 @@ func (c electionCase) renominate() {
 	}
 }
 
-// awaitPartyElection waits, if the rules say so, for the Party's election, which by custom comes first. The wait ends with that
-// election or on the last day for nominations. It returns a remark for the nomination task if that election is not complete.
+// awaitPartyElection waits, if the rules say so, for the Party's election, which by custom comes first. The wait
+// ends with that election or on the last day for nominations. It returns a remark for the nomination task if that
+// election is not complete.
 func (c electionCase) awaitPartyElection() string {
 	number, order := c.Links().PrecedingSibling(), c.Filing().Figures[election.OrderFigure]
 	if number == "" || order == election.AnyOrder {
@@ -145,8 +156,18 @@ func (c electionCase) awaitPartyElection() string {
 	}
 	last := c.matter.Days["nomination_to"].Start()
 	if order == election.OrderWaits {
-		c.Await(procedure.Waiting{What: procedure.WaitChild, For: "社区党组织换届（" + number + "）办结", Court: procedure.Time, Outside: true, Until: &last,
-			Basis: procedure.Basis{Text: "各地普遍做法：先换党组织，再换居民委员会", Tag: "M", Figure: election.OrderFigure}}, func() bool { return c.Links().Predecessor() != nil })
+		c.Await(procedure.Waiting{
+			What:    procedure.WaitChild,
+			For:     "社区党组织换届（" + number + "）办结",
+			Court:   procedure.Time,
+			Outside: true,
+			Until:   &last,
+			Basis: procedure.Basis{
+				Text:   "各地普遍做法：先换党组织，再换居民委员会",
+				Tag:    "M",
+				Figure: election.OrderFigure,
+			},
+		}, func() bool { return c.Links().Predecessor() != nil })
 	}
 	switch o := c.Links().Predecessor(); {
 	case o == nil:

@@ -17,8 +17,8 @@ import (
 // summaryActivities names the activity of a programme by method; its value is never used.
 var summaryActivities *count.Summaries
 
-// ElectionProgramme is the workflow that opens the elections of each community of a street, that of the Party organisation first, and waits until
-// all have ended.
+// ElectionProgramme is the workflow that opens the elections of each community of a street, that of the Party
+// organisation first, and waits until all have ended.
 func ElectionProgramme(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter programme.Facts
 	describe := func() caserun.Facts { return caserun.Facts{Title: matter.Title, Communities: matter.Communities} }
@@ -37,8 +37,8 @@ func ElectionProgramme(ctx workflow.Context, filing procedure.Filing) (procedure
 	return c.Close(procedure.Completed, summarizeElections(c, matter, opened))
 }
 
-// summarizeElections returns the programme's result: how many communities have elected. A void election counts only once it has
-// been repeated.
+// summarizeElections returns the programme's result: how many communities have elected. A void election counts only
+// once it has been repeated.
 func summarizeElections(c caserun.Case, matter programme.Facts, opened []*procedure.Child) string {
 	numbers := slicex.Map(opened, func(child *procedure.Child) string { return child.Case })
 	var annulled []count.Annulled
@@ -55,7 +55,8 @@ func summarizeElections(c caserun.Case, matter programme.Facts, opened []*proced
 			held[child.Kind]++
 		}
 	}
-	result := fmt.Sprintf("%d 个社区选出了新一届居民委员会，共 %d 个", held[programme.Committee]+repeated, len(matter.Communities))
+	result := fmt.Sprintf("%d 个社区选出了新一届居民委员会，共 %d 个",
+		held[programme.Committee]+repeated, len(matter.Communities))
 	if matter.Parts == programme.Both {
 		result = fmt.Sprintf("%d 个社区选出了新一届党组织，", held[programme.Party]) + result
 	}
@@ -68,7 +69,8 @@ func summarizeElections(c caserun.Case, matter programme.Facts, opened []*proced
 	return result
 }
 
-// openElections opens the programme's elections that have no case yet. It returns all cases, ended ones too, and how many were refused.
+// openElections opens the programme's elections that have no case yet. It returns all cases, ended ones too, and how
+// many were refused.
 func openElections(c caserun.Case, matter programme.Facts) (opened []*procedure.Child, failed int) {
 	for _, community := range matter.Communities {
 		var first string
@@ -77,7 +79,12 @@ func openElections(c caserun.Case, matter programme.Facts) (opened []*procedure.
 			first = "party-" + community
 			elections = append(elections, caserun.Subcase{Key: first, Kind: programme.Party, Form: form})
 		}
-		for _, s := range append(elections, caserun.Subcase{Key: community, Kind: programme.Committee, Form: matter.ElectionForm(community), After: first}) {
+		for _, s := range append(elections, caserun.Subcase{
+			Key:   community,
+			Kind:  programme.Committee,
+			Form:  matter.ElectionForm(community),
+			After: first,
+		}) {
 			s.Ends, s.Segment = true, programme.Elections
 			child := c.Links().Launch(s)
 			if child == nil {

@@ -15,11 +15,15 @@ func nominated(t *testing.T, order int64, more ...wt.Scene) *wt.Harness {
 	t.Helper()
 	s := family.Script("election-after-party")
 	s.Filing = partyFirst(order)
-	s.Scenes = append(s.Scenes[:5:5], append(more, wt.Does("2026-11-02 10:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: wt.Ops}))...)
+	s.Scenes = append(s.Scenes[:5:5], append(more, wt.Does("2026-11-02 10:00", "", procedure.Command{
+		Action: procedure.ActTerminate,
+		Actor:  wt.Ops,
+	}))...)
 	return family.Perform(t, s)
 }
 
-// TestOrder: by custom the Party organisation elects first. Whatever becomes of that, the nomination is open on its last day.
+// TestOrder: by custom the Party organisation elects first. Whatever becomes of that, the nomination is
+// open on its last day.
 func TestOrder(t *testing.T) {
 	t.Parallel()
 	done := wt.Ends("2026-10-30 09:00", "XW-DZ-2026-003", procedure.Completed, "新一届党组织已产生")
@@ -31,12 +35,27 @@ func TestOrder(t *testing.T) {
 		more        []wt.Scene
 		opened, why string
 	}{
-		"reminded of it":             {order: election.OrderReminds, more: nil, opened: "2026-10-28 10:00", why: still},
-		"the order does not matter":  {order: election.AnyOrder, more: nil, opened: "2026-10-28 10:00", why: ""},
-		"waits until it has elected": {order: election.OrderWaits, more: []wt.Scene{done}, opened: "2026-10-30 09:00", why: ""},
-		"waits until it is given up": {order: election.OrderWaits, more: []wt.Scene{dropped}, opened: "2026-10-30 09:00", why: "社区党组织换届 XW-DZ-2026-003 没有选出：街道党工委认为暂不换届"},
-		"nobody is left to tell":     {order: election.OrderWaits, more: []wt.Scene{orphaned}, opened: "2026-10-30 09:00", why: ""},
-		"but not beyond the law":     {order: election.OrderWaits, more: nil, opened: "2026-11-01 00:00", why: still},
+		"reminded of it":            {order: election.OrderReminds, more: nil, opened: "2026-10-28 10:00", why: still},
+		"the order does not matter": {order: election.AnyOrder, more: nil, opened: "2026-10-28 10:00", why: ""},
+		"waits until it has elected": {
+			order:  election.OrderWaits,
+			more:   []wt.Scene{done},
+			opened: "2026-10-30 09:00",
+			why:    "",
+		},
+		"waits until it is given up": {
+			order:  election.OrderWaits,
+			more:   []wt.Scene{dropped},
+			opened: "2026-10-30 09:00",
+			why:    "社区党组织换届 XW-DZ-2026-003 没有选出：街道党工委认为暂不换届",
+		},
+		"nobody is left to tell": {
+			order:  election.OrderWaits,
+			more:   []wt.Scene{orphaned},
+			opened: "2026-10-30 09:00",
+			why:    "",
+		},
+		"but not beyond the law": {order: election.OrderWaits, more: nil, opened: "2026-11-01 00:00", why: still},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -53,13 +72,20 @@ func TestOrder(t *testing.T) {
 	}
 }
 
-// TestOrder_TheNextIsTold: a programme tells each residents' election how that of the Party organisation before it has ended, and no other.
+// TestOrder_TheNextIsTold: a programme tells each residents' election how that of the Party organisation before it has
+// ended, and no other.
 func TestOrder_TheNextIsTold(t *testing.T) {
 	t.Parallel()
 	c := family.Perform(t, family.Script("election-programme-both"))
 	require.Equal(t, "XW-party-0201", c.Linked.Opened[1].After)
 	require.Equal(t, map[string]procedure.FamilyNews{
-		"case:XW-0201": {Case: "XW-party-0201", Outcome: procedure.Outcome{State: procedure.Completed, Result: "新一届党组织已产生"}},
-		"case:XW-0202": {Case: "XW-party-0202", Outcome: procedure.Outcome{State: procedure.Rejected, Result: "街道党工委认为暂不换届"}},
+		"case:XW-0201": {
+			Case:    "XW-party-0201",
+			Outcome: procedure.Outcome{State: procedure.Completed, Result: "新一届党组织已产生"},
+		},
+		"case:XW-0202": {
+			Case:    "XW-party-0202",
+			Outcome: procedure.Outcome{State: procedure.Rejected, Result: "街道党工委认为暂不换届"},
+		},
 	}, c.Linked.Told)
 }

@@ -21,8 +21,8 @@ func (c electionCase) postAmendmentNotice(stage procedure.Stage) {
 	}
 }
 
-// followDisqualification publishes the street's decision. It then has the main lane revise the result or ask for the final list anew,
-// or has further people nominated if the published candidates are too few.
+// followDisqualification publishes the street's decision. It then has the main lane revise the result or ask for the
+// final list anew, or has further people nominated if the published candidates are too few.
 func (c electionCase) followDisqualification() {
 	c.postAmendmentNotice(election.Disqualify)
 	switch {
@@ -35,7 +35,8 @@ func (c electionCase) followDisqualification() {
 	}
 }
 
-// refillCandidates has further people nominated if too few candidates are left, unless that is under way. The poll waits for it.
+// refillCandidates has further people nominated if too few candidates are left, unless that is under way. The
+// poll waits for it.
 func (c electionCase) refillCandidates() {
 	if !c.matter.TooFewCandidates || c.candidates.renominating {
 		return

@@ -13,17 +13,22 @@ import (
 func (c electionCase) endWhenVoid() {
 	c.Links().OnDemand(election.Annul, func(by string) {
 		c.Links().ReportVote(procedure.VoteResult{Void: true})
-		c.End(procedure.Outcome{State: election.VoidState, Result: "选举经认定无效（" + by + "），须重新选举"}, procedure.SystemEngine)
+		c.End(procedure.Outcome{
+			State:  election.VoidState,
+			Result: "选举经认定无效（" + by + "），须重新选举",
+		}, procedure.SystemEngine)
 	})
 }
 
-// recount has the sheets of ballot n entered, counted and witnessed again after its result was announced, and returns the result.
+// recount has the sheets of ballot n entered, counted and witnessed again after its result was announced, and
+// returns the result.
 func (c electionCase) recount(n int, kind count.Kind) procedure.Counted {
 	c.Write("重新清点", countActivities.RecountBallot, nil, c.Filing().Case, c.ballots.number(n))
 	return c.countBallot(n, kind, c.Today())
 }
 
-// prepareRepeat runs a repeated election's steps, from the one that its ruling names until the final list of candidates is published.
+// prepareRepeat runs a repeated election's steps, from the one that its ruling names until the final list of
+// candidates is published.
 func (c electionCase) prepareRepeat() {
 	r := *c.matter.Repeat
 	if r.From == electing.FromCommittee {
@@ -35,7 +40,8 @@ func (c electionCase) prepareRepeat() {
 	c.roll.madeFor = r.RollFor
 	if !r.RollFor.IsZero() {
 		at := electorate.Place{District: c.Filing().District, Community: c.matter.Community, Day: c.matter.Day.String()}
-		c.Write("沿用选民名单", electorateActivities.CopyElectorate, nil, r.Of, c.Filing().Case, at, c.Filing().Initiator.Title(), c.Now())
+		c.Write("沿用选民名单", electorateActivities.CopyElectorate, nil, r.Of, c.Filing().Case, at,
+			c.Filing().Initiator.Title(), c.Now())
 		c.markRollIfOutdated()
 	}
 	if r.From == electing.FromCandidates && !c.matter.Partial {
@@ -49,8 +55,9 @@ func (c electionCase) prepareRepeat() {
 	c.publishFinalList()
 }
 
-// repeatFromCommittee prepares a repeated election from the choice of the election committee to the list of candidates, and makes
-// it irrevocable. Only the audit of the outgoing chair is not repeated. A partial repeat is prepared as a by-election.
+// repeatFromCommittee prepares a repeated election from the choice of the election committee to the list of
+// candidates, and makes it irrevocable. Only the audit of the outgoing chair is not repeated. A partial repeat is
+// prepared as a by-election.
 func (c electionCase) repeatFromCommittee() {
 	if c.matter.Partial {
 		c.prepareByElection()

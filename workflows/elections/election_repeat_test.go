@@ -15,7 +15,11 @@ import (
 // "election-v2".
 func rareElectionScripts(set wt.ScriptSet, name string) []wt.Script {
 	plain := set.Get(name + "-plain")
-	return slices.Concat(repeatedElectionScripts(plain, name), furtherBallotScripts(plain, name), []wt.Script{dayMovedBack(plain, name)})
+	return slices.Concat(
+		repeatedElectionScripts(plain, name),
+		furtherBallotScripts(plain, name),
+		[]wt.Script{dayMovedBack(plain, name)},
+	)
 }
 
 // repeatedElectionScripts repeat a void election from each step that a ruling can name.
@@ -23,8 +27,14 @@ func repeatedElectionScripts(plain wt.Script, name string) (all []wt.Script) {
 	for _, from := range []struct {
 		step     electing.Step
 		firstDay string
-	}{{electing.FromCommittee, "2026-10-13"}, {electing.FromCandidates, "2026-10-30"}, {electing.FromVote, "2026-11-16"}} {
-		s := plain.WithFacts("", map[string]any{"repeat": election.Repeat{From: from.step, RollFor: wt.Date("2026-11-22")}})
+	}{
+		{electing.FromCommittee, "2026-10-13"},
+		{electing.FromCandidates, "2026-10-30"},
+		{electing.FromVote, "2026-11-16"},
+	} {
+		s := plain.WithFacts("", map[string]any{
+			"repeat": election.Repeat{From: from.step, RollFor: wt.Date("2026-11-22")},
+		})
 		s.Name = name + "-repeated-from-" + string(from.step)
 		s.Scenes = slices.DeleteFunc(s.Scenes, func(c wt.Scene) bool { return c.At < from.firstDay })
 		if from.step != electing.FromCommittee { // objections are answered only for a new roll
@@ -39,8 +49,15 @@ func repeatedElectionScripts(plain wt.Script, name string) (all []wt.Script) {
 func furtherBallotScripts(plain wt.Script, name string) []wt.Script {
 	office, witness := wt.Street("XW-02"), wt.Person("骆监", "0201", procedure.Witness)
 	full := countOf(plain).judged[0]
-	arranged := procedure.Command{Action: procedure.ActAnswer, Actor: organiser, Answer: procedure.Submit,
-		Amended: &procedure.Amended{Title: "选举", Facts: wt.SetFacts(listedFacts(plain), map[string]any{"next": "2026-11-29"})}}
+	arranged := procedure.Command{
+		Action: procedure.ActAnswer,
+		Actor:  organiser,
+		Answer: procedure.Submit,
+		Amended: &procedure.Amended{
+			Title: "选举",
+			Facts: wt.SetFacts(listedFacts(plain), map[string]any{"next": "2026-11-29"}),
+		},
+	}
 	votesAgain := func(suffix string, next rules.ElectionNext, before ...wt.Scene) wt.Script {
 		s := plain.Branch(name+suffix, "2026-11-23", procedure.Terminated, append(before,
 			wt.Does("2026-11-25 10:00", "arrange", arranged),
@@ -68,8 +85,15 @@ func furtherBallotScripts(plain wt.Script, name string) []wt.Script {
 func dayMovedBack(plain wt.Script, name string) wt.Script {
 	office := wt.Street("XW-02")
 	movedTo := func(moment, day string) wt.Scene {
-		return wt.Does(moment, election.MoveDay.Name, procedure.Command{Action: procedure.ActAnswer, Actor: office, Answer: procedure.Submit,
-			Amended: &procedure.Amended{Title: "选举", Facts: wt.SetFacts(listedFacts(plain), map[string]any{"day": day})}})
+		return wt.Does(moment, election.MoveDay.Name, procedure.Command{
+			Action: procedure.ActAnswer,
+			Actor:  office,
+			Answer: procedure.Submit,
+			Amended: &procedure.Amended{
+				Title: "选举",
+				Facts: wt.SetFacts(listedFacts(plain), map[string]any{"day": day}),
+			},
+		})
 	}
 	return plain.Branch(name+"-moved-back", "2026-11-09", procedure.Terminated,
 		movesDay("2026-11-09 09:00", office),

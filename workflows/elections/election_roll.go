@@ -17,8 +17,14 @@ var electorateActivities *electorate.Activities
 
 // registerVoters waits until the registration of voters has ended, and then calls publishRoll.
 func (c electionCase) registerVoters() {
-	wait := procedure.Waiting{What: election.WaitRegistration, For: "选民登记", Court: procedure.Time, Outside: true,
-		Until: new(c.matter.Days["registration_to"].End()), Basis: election.Roll.Basis}
+	wait := procedure.Waiting{
+		What:    election.WaitRegistration,
+		For:     "选民登记",
+		Court:   procedure.Time,
+		Outside: true,
+		Until:   new(c.matter.Days["registration_to"].End()),
+		Basis:   election.Roll.Basis,
+	}
 	if c.UsesNewPath(gate.RegistrationSegment) {
 		wait.Segment = election.Roll.Segment
 	}
@@ -26,8 +32,8 @@ func (c electionCase) registerVoters() {
 	c.publishRoll()
 }
 
-// publishRoll has the voters' roll submitted, and publishes its notices. If that is later than planned, it moves the last days for
-// objections and for their answers. It returns false if the task has ended without an answer.
+// publishRoll has the voters' roll submitted, and publishes its notices. If that is later than planned, it moves the
+// last days for objections and for their answers. It returns false if the task has ended without an answer.
 func (c electionCase) publishRoll(how ...caserun.Option) bool {
 	answer := c.decideByPlan(election.Roll, how...)
 	if c.IsOver() || answer == procedure.NoAnswer {
@@ -36,7 +42,8 @@ func (c electionCase) publishRoll(how ...caserun.Option) bool {
 	c.roll.unheard = true
 	c.roll.published, c.roll.madeFor, c.roll.outdated = c.Now(), c.matter.Day, false
 	// The days were counted when the form was sent. A signer after it makes the publication later.
-	if c.matter.Timed && c.Today().After(c.matter.Due(election.Roll.Name)) && c.UsesNewPath(gate.ObjectionsFromPublication) {
+	if c.matter.Timed && c.Today().After(c.matter.Due(election.Roll.Name)) &&
+		c.UsesNewPath(gate.ObjectionsFromPublication) {
 		from := c.Today()
 		for _, p := range [][2]string{{"objection", "roll_objection"}, {"decision", "objection_decision"}} {
 			from = c.DeadlineFrom(from.Start(), p[1], calendar.Days(int(c.Filing().Figures[p[1]]))).Day
@@ -47,8 +54,8 @@ func (c electionCase) publishRoll(how ...caserun.Option) bool {
 	return true
 }
 
-// markRollIfOutdated marks the roll for new verification if the election is postponed too long (四川 art. 17), and removes the mark if the
-// day has been moved back.
+// markRollIfOutdated marks the roll for new verification if the election is postponed too long (四川 art. 17), and
+// removes the mark if the day has been moved back.
 func (c electionCase) markRollIfOutdated() {
 	made := c.roll.madeFor
 	if !made.IsZero() && c.matter.Day.After(made.AddDays(int(c.Filing().Figures["postponement"]))) {
@@ -58,7 +65,8 @@ func (c electionCase) markRollIfOutdated() {
 	}
 }
 
-// renewRoll calls republishRoll until the roll is no longer outdated. It returns at once if another lane is already doing so.
+// renewRoll calls republishRoll until the roll is no longer outdated. It returns at once if another lane is
+// already doing so.
 func (c electionCase) renewRoll() {
 	if !c.roll.outdated || c.roll.renewing {
 		return
@@ -91,8 +99,8 @@ func (c electionCase) republishRoll() {
 	}
 }
 
-// resumeRoll returns to the published roll, which was reopened for an election day that has been moved back. It publishes what was
-// changed since reopened.
+// resumeRoll returns to the published roll, which was reopened for an election day that has been moved back. It
+// publishes what was changed since reopened.
 func (c electionCase) resumeRoll(reopened time.Time) {
 	if c.roll.unheard {
 		c.hearRollObjections()
@@ -104,13 +112,15 @@ func (c electionCase) resumeRoll(reopened time.Time) {
 	c.Write("确定选民名单", electorateActivities.SettleElectorate, nil, c.Filing().Case)
 }
 
-// hearRollObjections waits out the period for objections to the roll, has them answered, publishes the outcome and makes the roll
-// final. It returns early if the roll becomes outdated: the objections are then answered with those to the next roll.
+// hearRollObjections waits out the period for objections to the roll, has them answered, publishes the outcome and
+// makes the roll final. It returns early if the roll becomes outdated: the objections are then answered with those
+// to the next roll.
 func (c electionCase) hearRollObjections() {
 	c.roll.hearing = true
 	defer func() { c.roll.hearing = false }()
 	outdated := func() bool { return c.roll.outdated }
-	c.awaitMomentOr(election.WaitObjections, "对选民名单提出申诉", c.matter.Days["objection"].End(), election.Objections.Basis, outdated)
+	c.awaitMomentOr(election.WaitObjections, "对选民名单提出申诉", c.matter.Days["objection"].End(),
+		election.Objections.Basis, outdated)
 	if outdated() {
 		return
 	}
@@ -139,8 +149,8 @@ func (c electionCase) hearRollObjections() {
 	}
 }
 
-// isRollCorrected reports whether the roll differs from the published one, in which case a notice must say so (art. 17). It also
-// stores the current number of voters in c.matter.OnRoll.
+// isRollCorrected reports whether the roll differs from the published one, in which case a notice must say so (art.
+// 17). It also stores the current number of voters in c.matter.OnRoll.
 func (c electionCase) isRollCorrected() bool {
 	return c.isRollCorrectedSince(c.roll.published, c.matter.Voters)
 }
@@ -153,7 +163,8 @@ func (c electionCase) isRollCorrectedSince(at time.Time, voters int64) bool {
 	return changes.Corrected
 }
 
-// checkRollReady refuses to settle the roll while an objection is unanswered, or a voter is also on another community's roll.
+// checkRollReady refuses to settle the roll while an objection is unanswered, or a voter is also on another
+// community's roll.
 func (c electionCase) checkRollReady(lane caserun.Case, _ string, _ procedure.Answer) error {
 	at := electorate.Place{District: c.Filing().District, Community: c.matter.Community, Day: c.matter.Day.String()}
 	return lane.CheckReady("核对选民名单", electorateActivities.ReadyElectorate, c.Filing().Case, at)
@@ -165,7 +176,8 @@ func (c electionCase) awaitUnchallengedRoll(outdated func() bool) bool {
 	if c.matter.Has(election.ObjectionsByTask) || !c.isRollUnchallenged() {
 		return false
 	}
-	c.awaitMomentOr(election.WaitRollAnswers, "处理对选民名单的申诉", c.matter.Due(election.Objections.Name).End(), election.Objections.Basis, outdated)
+	c.awaitMomentOr(election.WaitRollAnswers, "处理对选民名单的申诉", c.matter.Due(election.Objections.Name).End(),
+		election.Objections.Basis, outdated)
 	return outdated() || c.IsOver() || c.isRollUnchallenged()
 }
 

@@ -28,7 +28,8 @@ type rulingCase struct {
 	matter *ruling.Facts
 }
 
-// openRuling opens the case of a complaint against an election or of its annulment. The case is irrevocable from the start.
+// openRuling opens the case of a complaint against an election or of its annulment. The case is
+// irrevocable from the start.
 func openRuling(ctx workflow.Context, def procedure.Procedure, filing procedure.Filing) (rulingCase, error) {
 	var matter ruling.Facts
 	describe := func() caserun.Facts {
@@ -69,7 +70,8 @@ func ElectionComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 	}
 	level, subject := c.matter.Level(), strings.Join(notes, "。")
 	lastDay := func(lane caserun.Case) calendar.Date {
-		return lane.DeadlineFrom(c.matter.Received.Start(), level.Decide.Title, calendar.Days(int(filing.Figures[ruling.DecisionFigure]))).Day
+		return lane.DeadlineFrom(c.matter.Received.Start(), level.Decide.Title,
+			calendar.Days(int(filing.Figures[ruling.DecisionFigure]))).Day
 	}
 	day := lastDay(c.Case)
 	due := func() caserun.Option { return caserun.DueOn(day) } // a correction may move the day
@@ -137,8 +139,8 @@ func ElectionAnnulment(ctx workflow.Context, filing procedure.Filing) (procedure
 	return c.Close(procedure.Completed, c.carryOutAnnulment())
 }
 
-// carryOutAnnulment ends the election if it is wholly void, and asks a post to open the repeated election or by-election. It
-// returns the text of this case's result.
+// carryOutAnnulment ends the election if it is wholly void, and asks a post to open the repeated election or
+// by-election. It returns the text of this case's result.
 func (c rulingCase) carryOutAnnulment() string {
 	c.AwaitStoredEvents() // the election and its repetition are checked against the record
 	if c.matter.WhollyVoid() {
@@ -167,7 +169,8 @@ func (c rulingCase) carryOutAnnulment() string {
 	}
 }
 
-// ElectionPostponement is the workflow in which the district postpones the regular elections (换届); running elections get new days.
+// ElectionPostponement is the workflow in which the district postpones the regular elections (换届); running
+// elections get new days.
 func ElectionPostponement(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter ruling.Postponing
 	describe := func() caserun.Facts { return caserun.Facts{Title: matter.Title, Communities: matter.Communities} }

@@ -16,7 +16,16 @@ func rulingScripts() []wt.Script {
 	office, government := wt.Street("XW-02"), wt.Person("区办", "XW-ZFB", procedure.GovernmentOffice)
 	const name = "潮声社区第 7 届居民委员会换届选举"
 	facts := func(district bool, received string) ruling.Facts {
-		f := ruling.Facts{Title: name + "：裁定", Community: "0201", Election: "XW-XJ-2026-001", Name: name, Host: "望潮街道办事处", District: district, Term: 7, Chooser: election.Representatives}
+		f := ruling.Facts{
+			Title:     name + "：裁定",
+			Community: "0201",
+			Election:  "XW-XJ-2026-001",
+			Name:      name,
+			Host:      "望潮街道办事处",
+			District:  district,
+			Term:      7,
+			Chooser:   election.Representatives,
+		}
 		if district {
 			f.Host = "星梧区人民政府"
 		}
@@ -31,49 +40,129 @@ func rulingScripts() []wt.Script {
 		if kind != electing.Postponement {
 			f.Parent = &procedure.Parent{Case: "XW-XJ-2026-001"}
 		}
-		return wt.Script{Name: string(kind) + name, Start: "2026-11-24 09:00", Filing: f, State: state, Street: "XW-02", Scenes: scenes}
+		return wt.Script{
+			Name:   string(kind) + name,
+			Start:  "2026-11-24 09:00",
+			Filing: f,
+			State:  state,
+			Street: "XW-02",
+			Scenes: scenes,
+		}
 	}
 	fills := func(moment, stage string, by procedure.Actor, f ruling.Facts, scope electing.Scope) wt.Scene {
 		f.Scope, f.Ground, f.Partial, f.Day = scope, "count", scope != electing.Whole, wt.Date("2026-12-13")
 		if scope == electing.Offices {
 			f.Offices = []rules.Office{rules.Chair}
 		}
-		return wt.Does(moment, stage, procedure.Command{Action: procedure.ActAnswer, Actor: by, Answer: procedure.Submit,
-			Amended: &procedure.Amended{Title: f.Title, Facts: wt.Marshalled(f)}})
+		return wt.Does(moment, stage, procedure.Command{
+			Action:  procedure.ActAnswer,
+			Actor:   by,
+			Answer:  procedure.Submit,
+			Amended: &procedure.Amended{Title: f.Title, Facts: wt.Marshalled(f)},
+		})
 	}
 	low, high, own := facts(false, "2026-11-23"), facts(true, "2026-11-23"), facts(false, "")
-	refusedOnce := play("", electing.Annulment, procedure.Completed, own, fills("2026-11-24 10:00", "annul", office, own, electing.Whole),
-		fills("2026-11-25 10:00", "repeat", office, own, electing.Whole), fills("2026-11-26 10:00", "repeat", office, own, electing.Whole))
+	refusedOnce := play(
+		"",
+		electing.Annulment,
+		procedure.Completed,
+		own,
+		fills("2026-11-24 10:00", "annul", office, own, electing.Whole),
+		fills("2026-11-25 10:00", "repeat", office, own, electing.Whole),
+		fills("2026-11-26 10:00", "repeat", office, own, electing.Whole),
+	)
 	refusedOnce.ChildRefusal = "这个社区的选举 XW-XJ-2026-002 还没有办结。"
-	later := ruling.Postponing{Title: "潮声社区换届延期", Communities: []string{"0201"}, Names: []string{"潮声社区"}, Host: "星梧区人民政府", Until: wt.Date("2027-03-31")}
+	later := ruling.Postponing{
+		Title:       "潮声社区换届延期",
+		Communities: []string{"0201"},
+		Names:       []string{"潮声社区"},
+		Host:        "星梧区人民政府",
+		Until:       wt.Date("2027-03-31"),
+	}
 	moved := partyScripts()[0]
 	moved.Name, moved.State, moved.Scenes = "party-moved", procedure.Rejected, []wt.Scene{
-		wt.Does("2026-09-07 10:00", "", procedure.Command{Action: procedure.ActAmend, Stage: party.MoveDay.Name, Actor: wt.Street("XW-01")}),
-		wt.Does("2026-09-07 11:00", party.MoveDay.Name, procedure.Command{Action: procedure.ActAnswer, Actor: wt.Street("XW-01"), Answer: procedure.Submit,
-			Amended: &procedure.Amended{Title: "槐荫社区第 5 届党组织换届选举", Facts: partyFacts(func(f *party.Form) { f.Day = wt.Date("2026-12-10") })}}),
+		wt.Does("2026-09-07 10:00", "", procedure.Command{
+			Action: procedure.ActAmend,
+			Stage:  party.MoveDay.Name,
+			Actor:  wt.Street("XW-01"),
+		}),
+		wt.Does("2026-09-07 11:00", party.MoveDay.Name, procedure.Command{
+			Action: procedure.ActAnswer,
+			Actor:  wt.Street("XW-01"),
+			Answer: procedure.Submit,
+			Amended: &procedure.Amended{
+				Title: "槐荫社区第 5 届党组织换届选举",
+				Facts: partyFacts(func(f *party.Form) { f.Day = wt.Date("2026-12-10") }),
+			},
+		}),
 		wt.Says("2026-09-08 10:00", "reply", procedure.Object, wt.Street("XW-01")),
 	}
 	voided := wt.Passes("2026-09-24 10:00")
 	voided.Signal = procedure.FamilySignal
 	voided.News = procedure.FamilyNews{Case: "XW-WX-2026-001", Outcome: procedure.Outcome{Asks: election.Annul}}
-	return []wt.Script{refusedOnce, moved,
-		{Name: "election-annulled", Start: "2026-09-23 09:00", Filing: electionFiling(func(*election.Form) {}), State: election.VoidState, Street: "XW-02", Scenes: []wt.Scene{voided}},
-		play("-dropped", electing.Annulment, procedure.Rejected, facts(true, ""), wt.Says("2026-11-25 10:00", "annul_district", procedure.Abandon, government)),
-		play("", electing.Complaint, procedure.Completed, low,
-			wt.Says("2026-11-25 10:00", "decide", election.Recount, office), wt.Says("2026-11-26 10:00", "recount", election.Annul, office),
-			fills("2026-11-26 11:00", "annul", office, low, electing.Offices), fills("2026-11-27 10:00", "repeat", office, low, electing.Offices)),
-		play("-district", electing.Complaint, procedure.Completed, high,
-			wt.Says("2026-11-25 10:00", "decide_district", election.Annul, government), wt.Says("2026-11-25 11:00", "annul_district", procedure.Abandon, government),
-			wt.Says("2026-11-26 10:00", "decide_district", election.Recount, government), wt.Says("2026-11-27 10:00", "recount_district", procedure.Keep, government)),
-		play("-reseated", electing.Complaint, procedure.Completed, low,
-			wt.Says("2026-11-25 10:00", "decide", election.Recount, office), wt.Says("2026-11-26 10:00", "recount", ruling.Reseat, office),
-			fills("2026-11-26 11:00", "reseat", office, low, "")),
-		play("-not-reseated", electing.Complaint, procedure.Rejected, high,
-			wt.Says("2026-11-25 10:00", "decide_district", election.Recount, government), wt.Says("2026-11-26 10:00", "recount_district", ruling.Reseat, government),
-			wt.Says("2026-11-26 11:00", "reseat_district", procedure.Abandon, government), wt.Says("2026-11-27 10:00", "decide_district", procedure.Object, government)),
-		play("-dismissed", electing.Complaint, procedure.Rejected, low, wt.Says("2026-11-25 10:00", "decide", procedure.Object, office)),
-		play("", electing.Postponement, procedure.Completed, later,
-			wt.Says("2026-11-25 10:00", "approve", procedure.Agree, government), wt.Says("2026-11-26 10:00", "follow", procedure.Submit, office)),
-		play("-refused", electing.Postponement, procedure.Rejected, later, wt.Says("2026-11-25 10:00", "approve", procedure.Object, government)),
+	return []wt.Script{
+		refusedOnce,
+		moved,
+		{
+			Name:   "election-annulled",
+			Start:  "2026-09-23 09:00",
+			Filing: electionFiling(func(*election.Form) {}),
+			State:  election.VoidState,
+			Street: "XW-02",
+			Scenes: []wt.Scene{voided},
+		},
+		play("-dropped", electing.Annulment, procedure.Rejected, facts(true, ""),
+			wt.Says("2026-11-25 10:00", "annul_district", procedure.Abandon, government)),
+		play(
+			"",
+			electing.Complaint,
+			procedure.Completed,
+			low,
+			wt.Says("2026-11-25 10:00", "decide", election.Recount, office),
+			wt.Says("2026-11-26 10:00", "recount", election.Annul, office),
+			fills("2026-11-26 11:00", "annul", office, low, electing.Offices),
+			fills("2026-11-27 10:00", "repeat", office, low, electing.Offices),
+		),
+		play(
+			"-district",
+			electing.Complaint,
+			procedure.Completed,
+			high,
+			wt.Says("2026-11-25 10:00", "decide_district", election.Annul, government),
+			wt.Says("2026-11-25 11:00", "annul_district", procedure.Abandon, government),
+			wt.Says("2026-11-26 10:00", "decide_district", election.Recount, government),
+			wt.Says("2026-11-27 10:00", "recount_district", procedure.Keep, government),
+		),
+		play(
+			"-reseated",
+			electing.Complaint,
+			procedure.Completed,
+			low,
+			wt.Says("2026-11-25 10:00", "decide", election.Recount, office),
+			wt.Says("2026-11-26 10:00", "recount", ruling.Reseat, office),
+			fills("2026-11-26 11:00", "reseat", office, low, ""),
+		),
+		play(
+			"-not-reseated",
+			electing.Complaint,
+			procedure.Rejected,
+			high,
+			wt.Says("2026-11-25 10:00", "decide_district", election.Recount, government),
+			wt.Says("2026-11-26 10:00", "recount_district", ruling.Reseat, government),
+			wt.Says("2026-11-26 11:00", "reseat_district", procedure.Abandon, government),
+			wt.Says("2026-11-27 10:00", "decide_district", procedure.Object, government),
+		),
+		play("-dismissed", electing.Complaint, procedure.Rejected, low,
+			wt.Says("2026-11-25 10:00", "decide", procedure.Object, office)),
+		play(
+			"",
+			electing.Postponement,
+			procedure.Completed,
+			later,
+			wt.Says("2026-11-25 10:00", "approve", procedure.Agree, government),
+			wt.Says("2026-11-26 10:00", "follow", procedure.Submit, office),
+		),
+		play("-refused", electing.Postponement, procedure.Rejected, later,
+			wt.Says("2026-11-25 10:00", "approve", procedure.Object, government)),
 	}
 }

@@ -79,7 +79,8 @@ type handoverState struct {
 	leadersNamed bool // the group leaders and supervisors are published, and no result since
 }
 
-// newElectionCase returns the state of an election, and registers what follows from its amendments and from its annulment.
+// newElectionCase returns the state of an election, and registers what follows from its amendments and
+// from its annulment.
 func newElectionCase(base caserun.Case, matter *election.Facts) electionCase {
 	c := electionCase{
 		paperVote:    newPaperVote(base, election.Count, election.Witnessing),

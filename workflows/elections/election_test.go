@@ -39,16 +39,29 @@ func electionFiling(change func(*election.Form)) procedure.Filing {
 	if err != nil {
 		panic(err)
 	}
-	return procedure.Filing{Case: wt.SampleFiling().Case, Kind: election.Kind, Version: 1, District: "XW", Initiator: wt.Street("XW-02"),
-		Pack: pack.ID, Figures: pack.Values(), Facts: electionForm(change), Command: "start"}
+	return procedure.Filing{
+		Case:      wt.SampleFiling().Case,
+		Kind:      election.Kind,
+		Version:   1,
+		District:  "XW",
+		Initiator: wt.Street("XW-02"),
+		Pack:      pack.ID,
+		Figures:   pack.Values(),
+		Facts:     electionForm(change),
+		Command:   "start",
+	}
 }
 
 var organiser = wt.Person("池选", "0201", procedure.ElectionCommittee)
 
 // brings is a scene in which somebody answers with the application as it then stands.
 func brings(moment, stage string, by procedure.Actor, change func(*election.Form)) wt.Scene {
-	return wt.Does(moment, stage, procedure.Command{Action: procedure.ActAnswer, Actor: by, Answer: procedure.Submit,
-		Amended: &procedure.Amended{Title: "潮声社区第 7 届居民委员会换届选举", Facts: electionForm(change)}})
+	return wt.Does(moment, stage, procedure.Command{
+		Action:  procedure.ActAnswer,
+		Actor:   by,
+		Answer:  procedure.Submit,
+		Amended: &procedure.Amended{Title: "潮声社区第 7 届居民委员会换届选举", Facts: electionForm(change)},
+	})
 }
 
 // movesDay is a scene in which somebody opens the amendment that moves the election day.
@@ -70,26 +83,42 @@ func programmeFiling(form programme.Form) procedure.Filing {
 	return f
 }
 
-// programmeScripts: one of two communities has an election under way already; in another year both committees are renewed, and one Party
-// organisation is told not to.
+// programmeScripts: one of two communities has an election under way already; in another year both committees are
+// renewed, and one Party organisation is told not to.
 func programmeScripts() []wt.Script {
 	office := wt.Street("XW-02")
 	return []wt.Script{
-		{Name: string(programme.Kind), Start: "2026-09-23 09:00", Filing: programmeFiling(programme.Form{}), State: procedure.Completed,
-			ChildRefusal: "这个社区的换届选举还没有办结。", Scenes: []wt.Scene{
+		{
+			Name:         string(programme.Kind),
+			Start:        "2026-09-23 09:00",
+			Filing:       programmeFiling(programme.Form{}),
+			State:        procedure.Completed,
+			ChildRefusal: "这个社区的换届选举还没有办结。",
+			Scenes: []wt.Scene{
 				wt.Says("2026-09-24 10:00", "again", procedure.Submit, office),
 				wt.Ends("2026-12-08 10:00", "XW-0202", procedure.Completed, "新一届居民委员会已产生"),
 				wt.Ends("2026-12-09 10:00", "XW-0201", procedure.Terminated, "选举没有举行"),
 				wt.Says("2026-12-10 10:00", "conclude", procedure.Submit, office),
-			}},
-		{Name: string(programme.Kind) + "-both", Start: "2026-09-23 09:00", State: procedure.Completed,
-			Filing: programmeFiling(programme.Form{Parts: programme.Both, PartyTerm: 5, PartyDay: wt.Date("2026-10-20"), PartySeats: 5}), Scenes: []wt.Scene{
+			},
+		},
+		{
+			Name:  string(programme.Kind) + "-both",
+			Start: "2026-09-23 09:00",
+			State: procedure.Completed,
+			Filing: programmeFiling(programme.Form{
+				Parts:      programme.Both,
+				PartyTerm:  5,
+				PartyDay:   wt.Date("2026-10-20"),
+				PartySeats: 5,
+			}),
+			Scenes: []wt.Scene{
 				wt.Ends("2026-09-28 10:00", "XW-party-0202", procedure.Rejected, "街道党工委认为暂不换届"),
 				wt.Ends("2026-10-27 10:00", "XW-party-0201", procedure.Completed, "新一届党组织已产生"),
 				wt.Ends("2026-12-08 10:00", "XW-0201", procedure.Completed, "新一届居民委员会已产生"),
 				wt.Ends("2026-12-08 11:00", "XW-0202", procedure.Completed, "新一届居民委员会已产生"),
 				wt.Says("2026-12-10 10:00", "conclude", procedure.Submit, office),
-			}},
+			},
+		},
 	}
 }
 
@@ -113,9 +142,28 @@ func electionScripts() []wt.Script {
 		}
 	}
 	valid := func(next rules.ElectionNext, seats, filled, sitting int64) count.Judged {
-		return count.Judged{Counted: procedure.Counted{State: rules.ElectionValid, Next: next, Voters: 2400, Issued: 1510, Returned: 1500, Seats: seats, Filled: filled, Sitting: sitting}}
+		return count.Judged{
+			Counted: procedure.Counted{
+				State:    rules.ElectionValid,
+				Next:     next,
+				Voters:   2400,
+				Issued:   1510,
+				Returned: 1500,
+				Seats:    seats,
+				Filled:   filled,
+				Sitting:  sitting,
+			},
+		}
 	}
-	few := count.Judged{Counted: procedure.Counted{State: rules.ElectionTooFew, Next: rules.NextAnew, Voters: 2400, Issued: 1300, Returned: 1200}}
+	few := count.Judged{
+		Counted: procedure.Counted{
+			State:    rules.ElectionTooFew,
+			Next:     rules.NextAnew,
+			Voters:   2400,
+			Issued:   1300,
+			Returned: 1200,
+		},
+	}
 	until := func(polling string) []wt.Scene {
 		return []wt.Scene{
 			wt.Says("2026-09-24 10:00", "audit", procedure.Publish, office),
@@ -147,92 +195,196 @@ func electionScripts() []wt.Script {
 	}
 	return append(programmeScripts(), []wt.Script{
 		shortElectionScript(start, method, listed, valid(rules.NextCompleted, 5, 5, 5)),
-		candidatesLeave(wt.Script{Start: start, Filing: electionFiling(func(*election.Form) {}), Street: "XW-02", Scenes: until("2026-11-22 01:00")},
-			"election-leave", "2026-11-22", electionForm(listed)),
-		peopleAreRemoved(wt.Script{Start: start, Filing: electionFiling(func(*election.Form) {}), Street: "XW-02", Scenes: until("2026-11-21 01:00")},
-			"election-removals", "2026-11-21", electionForm(listed), election.CorrectRoll, election.ChangeOrganisers, election.Disqualify,
-			election.AddMobileVoters),
-		{Name: "election-after-party", Start: start, Filing: partyFirst(election.OrderWaits), State: procedure.Terminated, Street: "XW-02", Scenes: append(first[:5:5],
-			wt.Ends("2026-10-30 09:00", "XW-DZ-2026-003", procedure.Completed, "新一届党组织已产生"),
-			brings("2026-10-30 10:00", "nomination", organiser, many),
-			wt.Refused("case.sealed", wt.Does("2026-10-30 10:30", "", wt.Withdrawing(office))),
-			wt.Does("2026-10-30 11:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: wt.Ops}),
-		)},
-		{Name: "election-stand-down", Start: start, Filing: electionFiling(func(*election.Form) {}), State: procedure.Terminated, Street: "XW-02", Scenes: append(until("")[:14:14],
-			brings("2026-11-17 12:00", "stand_down", organiser, listed),
-			brings("2026-11-18 12:00", "stand_down", organiser, listed),
-			brings("2026-11-20 10:00", "stand_down", organiser, listed), // the ballots are printed again
-			wt.Does("2026-11-20 11:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: wt.Ops}),
-		)},
-		{Name: "election-moved", Start: start, Filing: electionFiling(func(*election.Form) {}), State: procedure.Terminated, Street: "XW-02", Scenes: append(until("")[:15:15],
-			movesDay("2026-11-21 09:00", office), // a typhoon is coming
-			brings("2026-11-21 10:00", "move_day", office, moved("2026-11-29")),
-			brings("2026-11-23 10:00", "place", organiser, moved("2026-11-29")),
-			brings("2026-11-25 10:00", "proxies", organiser, moved("2026-11-29")),
-			brings("2026-11-27 10:00", "stand_down", organiser, short), // nobody is left to step in
-			brings("2026-11-27 15:00", "renomination", organiser, moved("2026-11-29")),
-			wt.Says("2026-11-28 10:00", "revetting", procedure.Agree, office),
-			wt.Passes("2026-11-29 01:00"), // the candidates' meeting is not on record
-			wt.Does("2026-11-29 07:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: wt.Ops}),
-		)},
-		{Name: "election-plain", Start: start, Filing: electionFiling(func(*election.Form) {}), State: procedure.Completed, Street: "XW-02",
-			Fake: &fakeCount{judged: []count.Judged{valid(rules.NextCompleted, 5, 5, 5)}},
+		candidatesLeave(wt.Script{
+			Start:  start,
+			Filing: electionFiling(func(*election.Form) {}),
+			Street: "XW-02",
+			Scenes: until("2026-11-22 01:00"),
+		}, "election-leave", "2026-11-22", electionForm(listed)),
+		peopleAreRemoved(
+			wt.Script{
+				Start:  start,
+				Filing: electionFiling(func(*election.Form) {}),
+				Street: "XW-02",
+				Scenes: until("2026-11-21 01:00"),
+			},
+			"election-removals",
+			"2026-11-21",
+			electionForm(listed),
+			election.CorrectRoll,
+			election.ChangeOrganisers,
+			election.Disqualify,
+			election.AddMobileVoters,
+		),
+		{
+			Name:   "election-after-party",
+			Start:  start,
+			Filing: partyFirst(election.OrderWaits),
+			State:  procedure.Terminated,
+			Street: "XW-02",
+			Scenes: append(first[:5:5],
+				wt.Ends("2026-10-30 09:00", "XW-DZ-2026-003", procedure.Completed, "新一届党组织已产生"),
+				brings("2026-10-30 10:00", "nomination", organiser, many),
+				wt.Refused("case.sealed", wt.Does("2026-10-30 10:30", "", wt.Withdrawing(office))),
+				wt.Does("2026-10-30 11:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: wt.Ops}),
+			),
+		},
+		{
+			Name:   "election-stand-down",
+			Start:  start,
+			Filing: electionFiling(func(*election.Form) {}),
+			State:  procedure.Terminated,
+			Street: "XW-02",
+			Scenes: append(until("")[:14:14],
+				brings("2026-11-17 12:00", "stand_down", organiser, listed),
+				brings("2026-11-18 12:00", "stand_down", organiser, listed),
+				brings("2026-11-20 10:00", "stand_down", organiser, listed), // the ballots are printed again
+				wt.Does("2026-11-20 11:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: wt.Ops}),
+			),
+		},
+		{
+			Name:   "election-moved",
+			Start:  start,
+			Filing: electionFiling(func(*election.Form) {}),
+			State:  procedure.Terminated,
+			Street: "XW-02",
+			Scenes: append(until("")[:15:15],
+				movesDay("2026-11-21 09:00", office), // a typhoon is coming
+				brings("2026-11-21 10:00", "move_day", office, moved("2026-11-29")),
+				brings("2026-11-23 10:00", "place", organiser, moved("2026-11-29")),
+				brings("2026-11-25 10:00", "proxies", organiser, moved("2026-11-29")),
+				brings("2026-11-27 10:00", "stand_down", organiser, short), // nobody is left to step in
+				brings("2026-11-27 15:00", "renomination", organiser, moved("2026-11-29")),
+				wt.Says("2026-11-28 10:00", "revetting", procedure.Agree, office),
+				wt.Passes("2026-11-29 01:00"), // the candidates' meeting is not on record
+				wt.Does("2026-11-29 07:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: wt.Ops}),
+			),
+		},
+		{
+			Name:   "election-plain",
+			Start:  start,
+			Filing: electionFiling(func(*election.Form) {}),
+			State:  procedure.Completed,
+			Street: "XW-02",
+			Fake:   &fakeCount{judged: []count.Judged{valid(rules.NextCompleted, 5, 5, 5)}},
 			Scenes: append(until("2026-11-22 01:00"),
 				wt.Says("2026-11-22 20:00", "count", procedure.Submit, organiser),
 				wt.Says("2026-11-22 20:10", "witness", procedure.Agree, watch),
 				wt.Says("2026-11-24 10:00", "review", procedure.Agree, office),
 				wt.Says("2026-11-27 10:00", "handover", procedure.Submit, organiser),
 				brings("2026-12-04 10:00", "leaders", chairman, listed),
-			)},
-		{Name: "election", Start: start, Filing: electionFiling(func(*election.Form) {}), State: procedure.Completed, Street: "XW-02",
-			Fake: &fakeCount{missing: 1, fakeElectorate: fakeElectorate{twice: 1}, judged: []count.Judged{valid(rules.NextSecond, 5, 4, 4), valid(rules.NextSecond, 5, 4, 4), valid(rules.NextCompleted, 1, 1, 5)}},
-			Scenes: append(slices.Insert(until("2026-11-22 01:00"), 8, wt.Refused(electorate.CodeTwice, wt.Says("2026-11-03 08:00", "decision", procedure.Submit, organiser))),
+			),
+		},
+		{
+			Name:   "election",
+			Start:  start,
+			Filing: electionFiling(func(*election.Form) {}),
+			State:  procedure.Completed,
+			Street: "XW-02",
+			Fake: &fakeCount{
+				missing:        1,
+				fakeElectorate: fakeElectorate{twice: 1},
+				judged: []count.Judged{
+					valid(rules.NextSecond, 5, 4, 4),
+					valid(rules.NextSecond, 5, 4, 4),
+					valid(rules.NextCompleted, 1, 1, 5),
+				},
+			},
+			Scenes: append(
+				slices.Insert(
+					until("2026-11-22 01:00"),
+					8,
+					wt.Refused(electorate.CodeTwice,
+						wt.Says("2026-11-03 08:00", "decision", procedure.Submit, organiser)),
+				),
 				wt.Refused(count.CodeSheets, wt.Says("2026-11-22 19:00", "count", procedure.Submit, organiser)),
 				wt.Says("2026-11-22 20:00", "count", procedure.Submit, organiser),
 				wt.Says("2026-11-22 20:10", "witness", procedure.Object, watch), // the boxes are counted again
 				wt.Says("2026-11-22 21:00", "count", procedure.Submit, organiser),
 				wt.Says("2026-11-22 21:10", "witness", procedure.Agree, watch),
-				brings("2026-11-23 10:00", "arrange", organiser, func(f *election.Form) { listed(f); f.Next = wt.Date("2026-11-28") }),
+				brings("2026-11-23 10:00", "arrange", organiser, func(f *election.Form) {
+					listed(f)
+					f.Next = wt.Date("2026-11-28")
+				}),
 				wt.Refused("amend.closed", movesDay("2026-11-24 08:00", office)),
-				wt.Does("2026-11-24 09:00", "", procedure.Command{Action: procedure.ActAmend, Stage: election.MoveNext.Name, Actor: organiser}),
-				brings("2026-11-24 10:00", "move_next", organiser, func(f *election.Form) { listed(f); f.Next = wt.Date("2026-11-29") }),
+				wt.Does("2026-11-24 09:00", "", procedure.Command{
+					Action: procedure.ActAmend,
+					Stage:  election.MoveNext.Name,
+					Actor:  organiser,
+				}),
+				brings("2026-11-24 10:00", "move_next", organiser, func(f *election.Form) {
+					listed(f)
+					f.Next = wt.Date("2026-11-29")
+				}),
 				wt.Passes("2026-11-29 01:00"),
 				wt.Says("2026-11-29 19:00", "count", procedure.Submit, organiser),
 				wt.Says("2026-11-29 19:10", "witness", procedure.Agree, watch),
 				wt.Says("2026-12-01 10:00", "review", procedure.Agree, office),
 				wt.Says("2026-12-04 10:00", "handover", procedure.Submit, organiser),
 				brings("2026-12-08 10:00", "leaders", chairman, listed),
-			)},
-		{Name: "election-few", Start: start, Filing: electionFiling(func(f *election.Form) { f.Chooser = election.Assembly }), State: procedure.Completed, Street: "XW-02",
-			Fake: &fakeCount{judged: []count.Judged{few, valid(rules.NextCompleted, 5, 5, 5), valid(rules.NextMayRest, 5, 4, 5)}},
-			Scenes: append(append([]wt.Scene{wt.Says("2026-09-23 10:00", "meeting_notice", procedure.Publish, chairman)}, until("2026-11-22 01:00")...),
+			),
+		},
+		{
+			Name:   "election-few",
+			Start:  start,
+			Filing: electionFiling(func(f *election.Form) { f.Chooser = election.Assembly }),
+			State:  procedure.Completed,
+			Street: "XW-02",
+			Fake: &fakeCount{
+				judged: []count.Judged{few, valid(rules.NextCompleted, 5, 5, 5), valid(rules.NextMayRest, 5, 4, 5)},
+			},
+			Scenes: append(
+				append([]wt.Scene{
+					wt.Says("2026-09-23 10:00", "meeting_notice", procedure.Publish, chairman),
+				}, until("2026-11-22 01:00")...),
 				wt.Says("2026-11-22 20:00", "count", procedure.Submit, organiser),
 				wt.Says("2026-11-22 20:10", "witness", procedure.Agree, watch),
 				// Put off by more than thirty days: the roll is verified and published again.
-				brings("2026-11-25 10:00", "new_day", office, func(f *election.Form) { listed(f); f.Day = wt.Date("2026-12-27") }),
-				brings("2026-12-02 10:00", "roll", organiser, func(f *election.Form) { listed(f); f.Day = wt.Date("2026-12-27") }),
+				brings("2026-11-25 10:00", "new_day", office, func(f *election.Form) {
+					listed(f)
+					f.Day = wt.Date("2026-12-27")
+				}),
+				brings("2026-12-02 10:00", "roll", organiser, func(f *election.Form) {
+					listed(f)
+					f.Day = wt.Date("2026-12-27")
+				}),
 				wt.Passes("2026-12-08 01:00"),
 				wt.Says("2026-12-08 10:00", "decision", procedure.Submit, organiser),
-				brings("2026-12-21 10:00", "place", organiser, func(f *election.Form) { listed(f); f.Day = wt.Date("2026-12-27") }),
-				brings("2026-12-23 10:00", "proxies", organiser, func(f *election.Form) { listed(f); f.Day = wt.Date("2026-12-27") }),
+				brings("2026-12-21 10:00", "place", organiser, func(f *election.Form) {
+					listed(f)
+					f.Day = wt.Date("2026-12-27")
+				}),
+				brings("2026-12-23 10:00", "proxies", organiser, func(f *election.Form) {
+					listed(f)
+					f.Day = wt.Date("2026-12-27")
+				}),
 				wt.Passes("2026-12-27 01:00"),
 				wt.Says("2026-12-27 20:00", "count", procedure.Submit, organiser),
 				wt.Says("2026-12-27 20:10", "witness", procedure.Agree, watch),
 				wt.Says("2026-12-28 10:00", "review", procedure.Object, office), // somebody was elected by bribery
-				brings("2026-12-28 11:00", "bar", office, func(f *election.Form) { listed(f); f.Day = wt.Date("2026-12-27") }),
+				brings("2026-12-28 11:00", "bar", office, func(f *election.Form) {
+					listed(f)
+					f.Day = wt.Date("2026-12-27")
+				}),
 				wt.Says("2026-12-29 10:00", "review", procedure.Agree, office),
 				wt.Says("2026-12-30 10:00", "handover", procedure.Submit, organiser),
 				brings("2027-01-04 10:00", "leaders", chairman, listed),
-			)},
+			),
+		},
 	}...)
 }
 
-// TestElectorate: who may vote is settled once the objections are answered. When the election is put off for long, the roll is verified anew.
+// TestElectorate: who may vote is settled once the objections are answered. When the election is put off for long, the
+// roll is verified anew.
 func TestElectorate(t *testing.T) {
 	t.Parallel()
 	for _, s := range append(electionScripts(), byElectionScripts()...) {
-		want := map[string][]string{"election": {"settle"}, "election-short": {"settle"}, "election-few": {"settle", "reopen", "settle"},
-			"by-election-roll": {"settle", "reopen", "settle"}}[s.Name]
+		want := map[string][]string{
+			"election":         {"settle"},
+			"election-short":   {"settle"},
+			"election-few":     {"settle", "reopen", "settle"},
+			"by-election-roll": {"settle", "reopen", "settle"},
+		}[s.Name]
 		if want == nil {
 			continue
 		}
@@ -257,7 +409,8 @@ func TestElection_IsRepeatedFromTheStepOfItsRuling(t *testing.T) {
 			return c.At < want.first || (c.At == "2026-11-03 09:00" && from != electing.FromCommittee)
 		})
 		if from == electing.FromCommittee {
-			s.Scenes = append(s.Scenes, wt.Refused("case.sealed", wt.Does("2026-11-01 10:00", "", wt.Withdrawing(wt.Street("XW-02")))))
+			s.Scenes = append(s.Scenes,
+				wt.Refused("case.sealed", wt.Does("2026-11-01 10:00", "", wt.Withdrawing(wt.Street("XW-02")))))
 		}
 		c := family.Perform(t, s)
 		require.Regexp(t, "^"+want.path, c.Path())
@@ -266,7 +419,8 @@ func TestElection_IsRepeatedFromTheStepOfItsRuling(t *testing.T) {
 	}
 }
 
-// A second ballot needs more candidates than seats (art. 18). Further people are nominated and vetted before its day is set.
+// A second ballot needs more candidates than seats (art. 18). Further people are nominated and vetted
+// before its day is set.
 func TestElection_NominatesForASecondBallot(t *testing.T) {
 	t.Parallel()
 	s := family.Script("election-plain")

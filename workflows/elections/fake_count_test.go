@@ -84,7 +84,9 @@ func (f *fakeElectorate) ElectorateChanges(context.Context, string, time.Time, i
 	return electorate.Changes{}, nil
 }
 
-func (f *fakeElectorate) IsElectorateUnchallenged(context.Context, string, electorate.Place, time.Time, int64) (bool, error) {
+func (f *fakeElectorate) IsElectorateUnchallenged(
+	context.Context, string, electorate.Place, time.Time, int64,
+) (bool, error) {
 	f.looks++
 	return f.challengedFrom == 0 || f.looks < f.challengedFrom, nil
 }

@@ -19,12 +19,16 @@ import (
 var family = &wt.Family{
 	Workflows: Catalog(),
 	Procedures: map[procedure.Kind]wt.BuiltIn{
-		election.Kind:         {Declare: election.Procedure, Intake: election.Intake(nil)},
-		party.Kind:            {Declare: party.Procedure, Intake: party.Intake(nil)},
-		programme.Kind:        {Declare: programme.Procedure, Intake: programme.Intake(nil)},
-		recall.Kind:           {Declare: recall.Procedure, Intake: recall.Intake(nil)},
-		departure.Kind:        {Declare: departure.Procedure, Intake: departure.Intake(nil)},
-		byelection.Kind:       {Declare: byelection.Procedure, Intake: byelection.Intake(nil), SharedWaits: []string{election.WaitRollAnswers}},
+		election.Kind:  {Declare: election.Procedure, Intake: election.Intake(nil)},
+		party.Kind:     {Declare: party.Procedure, Intake: party.Intake(nil)},
+		programme.Kind: {Declare: programme.Procedure, Intake: programme.Intake(nil)},
+		recall.Kind:    {Declare: recall.Procedure, Intake: recall.Intake(nil)},
+		departure.Kind: {Declare: departure.Procedure, Intake: departure.Intake(nil)},
+		byelection.Kind: {
+			Declare:     byelection.Procedure,
+			Intake:      byelection.Intake(nil),
+			SharedWaits: []string{election.WaitRollAnswers},
+		},
 		electing.Complaint:    {Declare: ruling.Complaints, Intake: ruling.ComplaintIntake(nil)},
 		electing.Annulment:    {Declare: ruling.Annulments, Intake: ruling.AnnulmentIntake(nil)},
 		electing.Postponement: {Declare: ruling.Postponements, Intake: ruling.PostponementIntake(nil)},
@@ -52,7 +56,8 @@ func variants(main []wt.Script) []wt.Script {
 	for _, name := range []string{"election", "election-v2"} {
 		all = slices.Concat(all, rareElectionScripts(set, name), reopenedScripts(set, name), repairScripts(set, name))
 	}
-	all = slices.Concat(all, sectionScripts(set), resultScripts(set), version3Scripts(set), shortMidtermScripts(set), delayScripts(set))
+	all = slices.Concat(all, sectionScripts(set), resultScripts(set), version3Scripts(set), shortMidtermScripts(set),
+		delayScripts(set))
 	return append(all,
 		rollIsCut(set.Get("election-plain")),
 		set.Get("election-v2-plain").ContinuedFrom("2026-11-16 10:00"),

@@ -33,7 +33,8 @@ func describeAfterCount(j count.Judged) string {
 	return "公布结果，街道备案"
 }
 
-// describeAfterVetting says what follows the vetting if the nominees are too few for a pre-selection, and else returns "".
+// describeAfterVetting says what follows the vetting if the nominees are too few for a pre-selection,
+// and else returns "".
 func (c electionCase) describeAfterVetting() string {
 	if c.matter.Crowded || c.matter.Has(election.NomineesByTask) {
 		return ""

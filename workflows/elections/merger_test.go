@@ -15,7 +15,11 @@ import (
 
 // learns is the scene in which the server tells a case that its subject has gone.
 func learns(moment, stage, why string) wt.Scene {
-	return wt.Does(moment, "", procedure.Command{Action: procedure.ActReseat, Actor: procedure.SystemEngine, Gone: &procedure.Gone{Stage: stage, Why: why}})
+	return wt.Does(moment, "", procedure.Command{
+		Action: procedure.ActReseat,
+		Actor:  procedure.SystemEngine,
+		Gone:   &procedure.Gone{Stage: stage, Why: why},
+	})
 }
 
 // goneScripts: each kind of vote is ended after a merger, and a recall is moved and loses its members.
@@ -32,14 +36,26 @@ func goneScripts() (all []wt.Script) {
 		all = append(all, s)
 	}
 	left, office := recallScripts()[0], wt.Street("XW-02")
-	moved := recallFacts(func(f *recall.Form) { f.Mode, f.Voters, f.Day = rules.AllVoters, 2400, wt.Date("2027-04-18") })
-	left.Name, left.State, left.Scenes = "recall-left", procedure.Terminated, append(left.Scenes[:3:3],
-		wt.Does("2027-03-22 09:00", "", procedure.Command{Action: procedure.ActAmend, Stage: recall.MoveDay.Name, Actor: office}),
-		wt.Does("2027-03-22 10:00", recall.MoveDay.Name, procedure.Command{Action: procedure.ActAnswer, Actor: office, Answer: procedure.Submit,
-			Amended: &procedure.Amended{Title: "潮声社区居民委员会成员罢免", Facts: moved}}),
+	moved := recallFacts(func(f *recall.Form) {
+		f.Mode, f.Voters, f.Day = rules.AllVoters, 2400, wt.Date("2027-04-18")
+	})
+	left.Name, left.State, left.Scenes = "recall-left", procedure.Terminated, append(
+		left.Scenes[:3:3],
+		wt.Does("2027-03-22 09:00", "", procedure.Command{
+			Action: procedure.ActAmend,
+			Stage:  recall.MoveDay.Name,
+			Actor:  office,
+		}),
+		wt.Does("2027-03-22 10:00", recall.MoveDay.Name, procedure.Command{
+			Action:  procedure.ActAnswer,
+			Actor:   office,
+			Answer:  procedure.Submit,
+			Amended: &procedure.Amended{Title: "潮声社区居民委员会成员罢免", Facts: moved},
+		}),
 		learns("2027-04-12 09:00", recall.Vacated.Name, "被提出罢免的成员里有 1 人已经不再任职"),
 		wt.Says("2027-04-12 10:00", recall.Vacated.Name, procedure.Agree, office),
-		learns("2027-04-14 09:00", "", "被提出罢免的成员已经不再任职"))
+		learns("2027-04-14 09:00", "", "被提出罢免的成员已经不再任职"),
+	)
 	return append(all, left, mergedDuringAmendment())
 }
 
@@ -48,12 +64,21 @@ func mergedDuringAmendment() wt.Script {
 	plain := slicex.First(electionScripts(), func(s wt.Script) bool { return s.Name == "election-plain" })
 	s := dayMovedBack(plain, "election")
 	facts := wt.SetFacts(listedFacts(plain), map[string]any{"day": "2026-12-27"})
-	s.Scenes = append(s.Scenes[:len(s.Scenes)-3],
-		wt.Does("2026-11-10 09:00", election.Roll.Name, procedure.Command{Action: procedure.ActAnswer, Actor: organiser, Answer: procedure.Submit,
-			Amended: &procedure.Amended{Title: "选举", Facts: wt.SetFacts(facts, map[string]any{"days": map[string]string{"objection": "2026-11-16"}})}}),
+	s.Scenes = append(
+		s.Scenes[:len(s.Scenes)-3],
+		wt.Does("2026-11-10 09:00", election.Roll.Name, procedure.Command{
+			Action: procedure.ActAnswer,
+			Actor:  organiser,
+			Answer: procedure.Submit,
+			Amended: &procedure.Amended{
+				Title: "选举",
+				Facts: wt.SetFacts(facts, map[string]any{"days": map[string]string{"objection": "2026-11-16"}}),
+			},
+		}),
 		wt.Says("2026-11-10 10:00", "preselection", procedure.Submit, organiser),
 		learns("2026-11-11 09:00", election.Merged.Name, "社区已经合并"),
-		wt.Says("2026-11-11 10:00", election.Merged.Name, procedure.Object, wt.Street(s.Street)))
+		wt.Says("2026-11-11 10:00", election.Merged.Name, procedure.Object, wt.Street(s.Street)),
+	)
 	s.Name, s.State, s.Until = "election-merged-during-amendment", procedure.Terminated, ""
 	return s
 }

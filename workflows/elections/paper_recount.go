@@ -9,11 +9,11 @@ import (
 	"gongzhi/workflows/caserun"
 )
 
-// A correction that names a ballot has its count sheets entered again. It leaves the section in which the ballots are held, and the
-// vote goes on from that ballot.
+// A correction that names a ballot has its count sheets entered again. It leaves the section in which the ballots are
+// held, and the vote goes on from that ballot.
 
-// ballotLog is what a case remembers of its ballots. The workflow refers to a ballot by its place among those that stand, from 1. That
-// is also its number, until a ballot is set aside.
+// ballotLog is what a case remembers of its ballots. The workflow refers to a ballot by its place among those that
+// stand, from 1. That is also its number, until a ballot is set aside.
 type ballotLog struct {
 	opened   []openedBallot // those that stand, in order
 	setAside []int          // the numbers of the others, ascending
@@ -50,8 +50,9 @@ func (l *ballotLog) followCorrection(c caserun.Case, made procedure.Correction) 
 	}
 }
 
-// holdBallots runs vote as a section that a correction of count sheets leaves. The reopened ballot is then counted again, and vote is
-// called anew with the place of the last ballot that stands, and its result if it has one. The first call gets 0.
+// holdBallots runs vote as a section that a correction of count sheets leaves. The reopened ballot is then counted
+// again, and vote is called anew with the place of the last ballot that stands, and its result if it has one. The
+// first call gets 0.
 func (c paperVote) holdBallots(vote func(last int, result procedure.Counted)) {
 	c.Repeatable(func() {
 		if c.ballots.reopened == 0 {
@@ -64,8 +65,9 @@ func (c paperVote) holdBallots(vote func(last int, result procedure.Counted)) {
 	})
 }
 
-// recountReopenedBallot has the reopened ballot entered, counted and witnessed again. An unused later ballot is cancelled. Used ones
-// stand if the outcome is the same, and are otherwise set aside. It returns the result of the last ballot that stands, if that has one.
+// recountReopenedBallot has the reopened ballot entered, counted and witnessed again. An unused later ballot is
+// cancelled. Used ones stand if the outcome is the same, and are otherwise set aside. It returns the result of the last
+// ballot that stands, if that has one.
 func (c paperVote) recountReopenedBallot() procedure.Counted {
 	l := c.ballots
 	n, last := l.reopened, len(l.opened)

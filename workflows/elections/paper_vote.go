@@ -32,7 +32,14 @@ func (c paperVote) awaitMoment(what, title string, moment time.Time, basis proce
 
 // awaitMomentOr records a wait with the code what, and blocks until moment or until moot is true.
 func (c paperVote) awaitMomentOr(what, title string, moment time.Time, basis procedure.Basis, moot func() bool) {
-	c.Await(procedure.Waiting{What: what, For: title, Court: procedure.Time, Outside: true, Until: &moment, Basis: basis}, moot)
+	c.Await(procedure.Waiting{
+		What:    what,
+		For:     title,
+		Court:   procedure.Time,
+		Outside: true,
+		Until:   &moment,
+		Basis:   basis,
+	}, moot)
 }
 
 // newPaperVote returns the state of a vote on paper, and registers what a correction does to its ballots.
@@ -53,18 +60,27 @@ func (c paperVote) openAndCountBallot(n int, kind count.Kind, day calendar.Date)
 
 // ballotOpening returns the input of the activities that open and count ballot n.
 func (c paperVote) ballotOpening(n int, kind count.Kind, day calendar.Date) count.Opening {
-	return count.Opening{Number: c.Filing().Case, N: c.ballots.number(n), Kind: kind, Day: day, Figures: c.Filing().Figures, AsOf: c.Corrections().AsOf()}
+	return count.Opening{
+		Number:  c.Filing().Case,
+		N:       c.ballots.number(n),
+		Kind:    kind,
+		Day:     day,
+		Figures: c.Filing().Figures,
+		AsOf:    c.Corrections().AsOf(),
+	}
 }
 
-// countBallot has the sheets of a ballot entered, counts them, has the witness confirm the result, and announces and returns it.
-// The case is irrevocable from the count on. It returns the zero value if the ballot is cancelled or the case is over.
+// countBallot has the sheets of a ballot entered, counts them, has the witness confirm the result, and announces
+// and returns it. The case is irrevocable from the count on. It returns the zero value if the ballot is cancelled
+// or the case is over.
 func (c paperVote) countBallot(n int, kind count.Kind, day calendar.Date) procedure.Counted {
 	defer c.boxes.beginBallot(c.ballots.number(n), day)()
 	for why := ""; !c.IsOver(); {
 		due := c.awaitStations()
 		changed := c.boxes.watchDecisions() // a decision about a station starts the count anew
 		cancelled := func() bool { return c.cancelled != nil && c.cancelled() }
-		c.Decide(c.counting, caserun.DueOn(due), caserun.About(why), caserun.Provided(c.checkSheetsAgree), caserun.Until(func() bool { return changed() || cancelled() }))
+		c.Decide(c.counting, caserun.DueOn(due), caserun.About(why), caserun.Provided(c.checkSheetsAgree),
+			caserun.Until(func() bool { return changed() || cancelled() }))
 		if cancelled() {
 			break
 		}
@@ -76,7 +92,8 @@ func (c paperVote) countBallot(n int, kind count.Kind, day calendar.Date) proced
 		if why = j.Why; why != "" {
 			continue
 		}
-		how := append(c.witnessOptions(j), followedBy(describeAfterCount(j)), caserun.DueOn(due), caserun.Until(changed))
+		how := append(c.witnessOptions(j), followedBy(describeAfterCount(j)), caserun.DueOn(due),
+			caserun.Until(changed))
 		switch answer := c.Decide(c.witnesses, how...); {
 		case changed():
 		case answer == procedure.Agree:
@@ -95,8 +112,11 @@ func (c paperVote) witnessOptions(j count.Judged) []caserun.Option {
 	about := caserun.About(j.ForWitness())
 	switch {
 	case j.DroppedMayDecide && c.UsesNewPath(gate.DroppedBoxGoesToDecider):
-		return []caserun.Option{about, caserun.AtSeat(election.VoidBox.Decider(c.Filing().Figures)),
-			caserun.Edited(election.WitnessingDroppedBox)}
+		return []caserun.Option{
+			about,
+			caserun.AtSeat(election.VoidBox.Decider(c.Filing().Figures)),
+			caserun.Edited(election.WitnessingDroppedBox),
+		}
 	case j.Doubtful > 0 || j.ClosedTooEarly:
 		return []caserun.Option{about, caserun.WithReason(procedure.Agree, "疑点已经查明，写明理由，确认并公布")}
 	}

@@ -51,7 +51,8 @@ func TestCount_TheWitnessGivesAReasonToConfirmADoubtfulResult(t *testing.T) {
 		"an implausible sheet": {count.Judged{Doubtful: 1}, true},
 		"an early close":       {count.Judged{ClosedTooEarly: true}, true},
 	} {
-		s := family.Script("election-plain").Branch("doubted", "2026-11-22 20:05", procedure.Terminated, wt.Terminates("2026-11-22 21:00"))
+		s := family.Script("election-plain").Branch("doubted", "2026-11-22 20:05", procedure.Terminated,
+			wt.Terminates("2026-11-22 21:00"))
 		row.judged.Counted = countOf(s).judged[0].Counted
 		editCount(&s).judged = []count.Judged{row.judged}
 

@@ -12,7 +12,8 @@ import (
 	"gongzhi/workflows/gate"
 )
 
-// Party is the workflow of the election of a community's Party organisation, from the request to the approval of its result.
+// Party is the workflow of the election of a community's Party organisation, from the request to the
+// approval of its result.
 func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter party.Facts
 	describe := func() caserun.Facts {
@@ -43,7 +44,11 @@ func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 	}
 	elected -= matter.Unseated
 	result := fmt.Sprintf("新一届党组织已产生：应选 %d 人，当选 %d 人", matter.Seats, elected)
-	return c.CloseWith(procedure.Outcome{State: procedure.Completed, Result: result, Mandates: &procedure.Mandates{Seats: matter.Seats, Filled: elected}})
+	return c.CloseWith(procedure.Outcome{
+		State:    procedure.Completed,
+		Result:   result,
+		Mandates: &procedure.Mandates{Seats: matter.Seats, Filled: elected},
+	})
 }
 
 type partyCase struct {
@@ -51,9 +56,11 @@ type partyCase struct {
 	matter *party.Facts
 }
 
-// holdElection runs the steps from the recommendation of candidates to the end, and returns how many the members have elected.
+// holdElection runs the steps from the recommendation of candidates to the end, and returns how many the
+// members have elected.
 func (c partyCase) holdElection() (elected int64) {
-	listed := c.matter.Listed && !c.Corrections().HasEarlierRound(party.Recommend) // the candidates came with the request
+	// the candidates came with the request
+	listed := c.matter.Listed && !c.Corrections().HasEarlierRound(party.Recommend)
 	for tooFew := true; tooFew && !c.IsOver(); listed = false {
 		c.findCandidates(listed)
 		c.displayCandidates()
@@ -65,8 +72,13 @@ func (c partyCase) holdElection() (elected int64) {
 		if !led {
 			c.Decide(party.Session)
 		}
-		answer := c.Decide(party.Approval, caserun.Edited(c.matter.ApprovalStage), caserun.About(c.matter.ApprovalSubject()),
-			caserun.Until(hasLeaderLeft), caserun.WithCloseReason("书记、副书记须重新选举"))
+		answer := c.Decide(
+			party.Approval,
+			caserun.Edited(c.matter.ApprovalStage),
+			caserun.About(c.matter.ApprovalSubject()),
+			caserun.Until(hasLeaderLeft),
+			caserun.WithCloseReason("书记、副书记须重新选举"),
+		)
 		approved = answer == procedure.Agree
 	}
 	c.Post(c.matter.Notice(party.NoticeResult))
@@ -83,7 +95,9 @@ func (c partyCase) displayCandidates() {
 	candidates := c.matter.Notice(party.NoticeCandidates)
 	candidates.Until = c.LastDay("人选公示", span)
 	c.Show(candidates, span, party.Display)
-	c.AwaitClock(c.StartClock(party.NoticeCandidates, "人选公示", span, party.Display), func() bool { return c.matter.TooFewCandidates })
+	c.AwaitClock(c.StartClock(party.NoticeCandidates, "人选公示", span, party.Display), func() bool {
+		return c.matter.TooFewCandidates
+	})
 }
 
 // electCommittee has the members meet until they have elected a committee, and returns its size. tooFew is true if they
@@ -91,7 +105,10 @@ func (c partyCase) displayCandidates() {
 func (c partyCase) electCommittee() (elected int64, tooFew bool) {
 	hasTooFew := func() bool { return c.matter.TooFewCandidates }
 	for !c.IsOver() {
-		if c.matter.TooFewCandidates || c.Decide(party.Assembly, caserun.Until(hasTooFew), caserun.WithCloseReason("候选人不足，先补充人选")) == procedure.NoAnswer {
+		if c.matter.TooFewCandidates ||
+			c.Decide(
+				party.Assembly, caserun.Until(hasTooFew), caserun.WithCloseReason("候选人不足，先补充人选"),
+			) == procedure.NoAnswer {
 			return 0, true
 		}
 		if !c.matter.Valid { // one to which too few have come is held again
@@ -104,9 +121,12 @@ func (c partyCase) electCommittee() (elected int64, tooFew bool) {
 		if c.matter.Confirm == 0 && !c.matter.Tied {
 			break
 		}
-		if c.Decide(party.Base, caserun.Edited(c.matter.RulingStage), caserun.About(c.matter.RulingSubject())) == procedure.Agree {
+		if c.Decide(
+			party.Base, caserun.Edited(c.matter.RulingStage), caserun.About(c.matter.RulingSubject()),
+		) == procedure.Agree {
 			// The facts of a case of an earlier release count the tied among Confirm.
-			tied := (c.matter.Tied || c.matter.Elected+c.matter.Confirm > c.matter.Seats) && c.UsesNewPath(gate.PartyRunoff)
+			tied := (c.matter.Tied || c.matter.Elected+c.matter.Confirm > c.matter.Seats) &&
+				c.UsesNewPath(gate.PartyRunoff)
 			for again := tied; again; again = c.isCountReturned(party.RunoffRecheck) {
 				c.Decide(party.Runoff)
 			}
@@ -125,13 +145,15 @@ func (c partyCase) electCommittee() (elected int64, tooFew bool) {
 	return c.matter.Elected, false
 }
 
-// isCountReturned has the street enter a count a second time in the stage recheck, if the election's version has it, and reports
-// whether the street has returned the count.
+// isCountReturned has the street enter a count a second time in the stage recheck, if the election's version has it,
+// and reports whether the street has returned the count.
 func (c partyCase) isCountReturned(recheck procedure.Stage) bool {
-	return !c.matter.Has(party.CountEnteredOnce) && c.Decide(recheck, followedBy(c.describeAfterRecheck())) == procedure.Object
+	return !c.matter.Has(party.CountEnteredOnce) &&
+		c.Decide(recheck, followedBy(c.describeAfterRecheck())) == procedure.Object
 }
 
-// findCandidates has lists recommended until the departments and the street approve one. listed means that there is a first one.
+// findCandidates has lists recommended until the departments and the street approve one. listed means that
+// there is a first one.
 func (c partyCase) findCandidates(listed bool) {
 	for fit := false; !fit && !c.IsOver(); {
 		if !listed {
@@ -142,15 +164,17 @@ func (c partyCase) findCandidates(listed bool) {
 	}
 }
 
-// vetCandidates has all departments vet the candidates in parallel, and reports whether all agreed and whether the list was
-// replaced. The first objection opens the task for a new list; the other departments can answer until that list is submitted.
+// vetCandidates has all departments vet the candidates in parallel, and reports whether all agreed and whether the
+// list was replaced. The first objection opens the task for a new list; the other departments can answer until that
+// list is submitted.
 func (c partyCase) vetCandidates() (fit, replaced bool) {
 	if c.matter.IsVettedOnPaper() {
 		return true, false
 	}
 	fit = true
 	c.Each(c.matter.Departments, func(lane caserun.Case, unit string) {
-		answer := lane.Decide(party.Vetting, caserun.For(unit), caserun.Until(func() bool { return replaced }), caserun.WithCloseReason("人选已经更换，按新名单重新联审"))
+		answer := lane.Decide(party.Vetting, caserun.For(unit), caserun.Until(func() bool { return replaced }),
+			caserun.WithCloseReason("人选已经更换，按新名单重新联审"))
 		if answer == procedure.Agree || !fit {
 			return
 		}

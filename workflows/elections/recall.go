@@ -16,7 +16,8 @@ import (
 	"gongzhi/workflows/caserun"
 )
 
-// Recall is the workflow of the recall of members of a residents' committee, from the petition to the notice of who has left.
+// Recall is the workflow of the recall of members of a residents' committee, from the petition to the
+// notice of who has left.
 func Recall(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var matter recall.Facts
 	describe := func() caserun.Facts {
@@ -44,11 +45,13 @@ func Recall(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, e
 
 	t := c.holdVote()
 	if t.Filled == 0 {
-		return c.Close(procedure.Rejected, "罢免没有通过"+recall.WaitingPeriodClause(t.State, c.lastVotingDay(), filing.Figures))
+		return c.Close(procedure.Rejected,
+			"罢免没有通过"+recall.WaitingPeriodClause(t.State, c.lastVotingDay(), filing.Figures))
 	}
-	follows := announceVacancy(c.Case, matter.Community, c.lastVotingDay(), matter.Serving-t.Filled, func(follows string) procedure.Posted {
-		return c.notice(committee.NoticeChange, follows)
-	})
+	follows := announceVacancy(c.Case, matter.Community, c.lastVotingDay(), matter.Serving-t.Filled,
+		func(follows string) procedure.Posted {
+			return c.notice(committee.NoticeChange, follows)
+		})
 	return c.Close(procedure.Completed, fmt.Sprintf("罢免通过：%d 人不再担任居民委员会职务", t.Filled)+follows)
 }
 
@@ -86,12 +89,15 @@ func (c *recallCase) notice(what, result string) procedure.Posted {
 func (c *recallCase) awaitPollingDay(day *calendar.Date) {
 	for corrected := true; corrected && !c.IsOver(); {
 		awaited := *day
-		c.awaitMomentOr(election.WaitPolling, "投票日", awaited.Start(), c.counting.Basis, func() bool { return *day != awaited })
+		c.awaitMomentOr(election.WaitPolling, "投票日", awaited.Start(), c.counting.Basis, func() bool {
+			return *day != awaited
+		})
 		corrected = *day != awaited
 	}
 }
 
-// verifyPetition has the street verify the petition. A number of voters that no roll confirms is accepted only with a reason.
+// verifyPetition has the street verify the petition. A number of voters that no roll confirms is accepted
+// only with a reason.
 func (c *recallCase) verifyPetition() procedure.Answer {
 	if c.matter.Unconfirmed == 0 {
 		return c.Decide(recall.Check)
@@ -100,8 +106,8 @@ func (c *recallCase) verifyPetition() procedure.Answer {
 		caserun.About(fmt.Sprintf("联名的全体人数 %d 人没有选民名单可以印证，请核实", c.matter.Unconfirmed)))
 }
 
-// callVote asks the committee to call the recall vote. It asks the street instead if the committee does not call the vote in time or
-// its chair is to be recalled.
+// callVote asks the committee to call the recall vote. It asks the street instead if the committee does not call the
+// vote in time or its chair is to be recalled.
 func (c *recallCase) callVote() {
 	c.street = c.matter.Chief || c.missed
 	if !c.street {
@@ -117,8 +123,8 @@ func (c *recallCase) callVote() {
 	}
 }
 
-// holdVote holds the recall vote, has the street file it if a member is recalled, and returns its result. While more papers come back
-// than were issued, it has a new day set and announced, and repeats the vote.
+// holdVote holds the recall vote, has the street file it if a member is recalled, and returns its result. While more
+// papers come back than were issued, it has a new day set and announced, and repeats the vote.
 func (c *recallCase) holdVote() (t procedure.Counted) {
 	c.holdBallots(func(last int, result procedure.Counted) {
 		t = result

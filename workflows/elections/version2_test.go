@@ -136,7 +136,8 @@ func partyInVersion2(s wt.Script) wt.Script {
 				cmd.Actor = streetParty
 			}
 		}))
-		if recheck := rechecks[c.Stage]; recheck != "" && s.Scenes[i+1].Stage != c.Stage { // a meeting of too few is held again
+		// a meeting of too few is held again
+		if recheck := rechecks[c.Stage]; recheck != "" && s.Scenes[i+1].Stage != c.Stage {
 			scenes = append(scenes, wt.Says(c.Shifted(30*time.Minute), recheck, procedure.Agree, streetParty))
 		}
 	}

@@ -58,8 +58,11 @@ func TestElection_TheNewCommitteesTasksWaitForItsChair(t *testing.T) {
 		story wt.Script
 		want  []string
 	}{
-		"a new chair":        {set.Get("election-v3-appointed"), []string{"appointment", "handover", "leaders"}},
-		"a recount":          {set.Get("election-v3-stand-in"), []string{"appointment", "appointment", "handover", "leaders"}},
+		"a new chair": {set.Get("election-v3-appointed"), []string{"appointment", "handover", "leaders"}},
+		"a recount": {
+			set.Get("election-v3-stand-in"),
+			[]string{"appointment", "appointment", "handover", "leaders"},
+		},
 		"a re-elected chair": {set.Get("election-v3-plain"), []string{"handover", "leaders"}},
 		"version 2":          {former, []string{"handover", "leaders"}},
 	} {

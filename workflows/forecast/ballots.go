@@ -9,8 +9,9 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// judgeBallot simulates the activity CountBallot. It returns the result of p.nextCount, with Unvetted set if the event log shows that
-// write-in candidates were vetted after that count. If o.Revised is set and the log has no new count, it returns the previous count.
+// judgeBallot simulates the activity CountBallot. It returns the result of p.nextCount, with Unvetted set if the event
+// log shows that write-in candidates were vetted after that count. If o.Revised is set and the log has no new count, it
+// returns the previous count.
 func (p *simulation) judgeBallot(o count.Opening) count.Judged {
 	var counts []int // where the record has them
 	for i, e := range p.Events {
@@ -19,8 +20,10 @@ func (p *simulation) judgeBallot(o count.Opening) count.Judged {
 		}
 	}
 	next := p.timeline.counts
-	// A ballot that is counted with fewer people is recorded only if its result changes, and then before the next answer.
-	if o.Revised && next > 0 && next <= len(counts) && (next == len(counts) || countAnswers(p.Events[:counts[next]]) > countAnswers(p.timeline.events)) {
+	// A ballot that is counted with fewer people is recorded only if its result changes, and then
+	// before the next answer.
+	if o.Revised && next > 0 && next <= len(counts) &&
+		(next == len(counts) || countAnswers(p.Events[:counts[next]]) > countAnswers(p.timeline.events)) {
 		return count.Judged{Counted: decodePayload[procedure.Counted](p.timeline, p.Events[counts[next-1]])}
 	}
 	j := p.nextCount(o)
@@ -33,13 +36,16 @@ func (p *simulation) judgeBallot(o count.Opening) count.Judged {
 	if end >= 0 {
 		after = after[:end]
 	}
-	if record.FirstPayload(after, procedure.StageEntered, func(s procedure.Entered) bool { return s.Stage == "write_in_vetting" }) != nil {
+	if record.FirstPayload(after, procedure.StageEntered, func(s procedure.Entered) bool {
+		return s.Stage == "write_in_vetting"
+	}) != nil {
 		j.Unvetted = 1
 	}
 	return j
 }
 
-// recordedCountRefusal returns why the real case refused the poll count now simulated, as shown by a repeated 计票 task, or "".
+// recordedCountRefusal returns why the real case refused the poll count now simulated, as shown by a repeated
+// 计票 task, or "".
 func (p *simulation) recordedCountRefusal() string {
 	played, all := p.countAndWitnessTasks(p.timeline.events), p.countAndWitnessTasks(p.Events)
 	if n := len(played); n > 0 && n < len(all) && all[n-1].Stage == "count" && all[n].Stage == "count" {
@@ -48,7 +54,8 @@ func (p *simulation) recordedCountRefusal() string {
 	return ""
 }
 
-// countAndWitnessTasks returns the tasks that events opened in the stages count and witness, in order, except for added signers.
+// countAndWitnessTasks returns the tasks that events opened in the stages count and witness, in order, except
+// for added signers.
 func (p *simulation) countAndWitnessTasks(events []procedure.Event) (tasks []procedure.Opened) {
 	for _, e := range events {
 		if e.Type != procedure.TaskOpened {
@@ -66,8 +73,9 @@ func countAnswers(events []procedure.Event) int {
 	return slicex.Count(events, func(e procedure.Event) bool { return e.Type == procedure.TaskAnswered })
 }
 
-// isRollUnchallenged returns what the event log shows of the next look at an election's roll. The workflow looks before and after the
-// wait for answers to objections, and opens the stage of objections if it finds any. Beyond the log it assumes that nobody objects.
+// isRollUnchallenged returns what the event log shows of the next look at an election's roll. The workflow looks before
+// and after the wait for answers to objections, and opens the stage of objections if it finds any. Beyond the log it
+// assumes that nobody objects.
 func (p *simulation) isRollUnchallenged() bool {
 	const answersWait = "roll_answers"
 	var looks []bool

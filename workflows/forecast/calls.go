@@ -12,7 +12,8 @@ type pendingCall struct {
 	result workflow.Settable
 }
 
-// callSystem simulates a call to an external system. While the past is replayed it waits for endCalls; otherwise it succeeds at once.
+// callSystem simulates a call to an external system. While the past is replayed it waits for endCalls; otherwise it
+// succeeds at once.
 func (p *simulation) callSystem(ctx workflow.Context, c procedure.SystemCall) workflow.Future {
 	if len(p.Events) == 0 || p.pastReplayed {
 		p.noteAssumption("发给「" + c.Connection + "」的内容当天送到")
@@ -23,7 +24,8 @@ func (p *simulation) callSystem(ctx workflow.Context, c procedure.SystemCall) wo
 	return future
 }
 
-// endCalls ends the pending external calls of the definition step named line, or all if line is "". An empty failure means success.
+// endCalls ends the pending external calls of the definition step named line, or all if line is "". An empty
+// failure means success.
 func (p *simulation) endCalls(ctx workflow.Context, line, failure string) {
 	p.sleep(ctx, 0)
 	pending := p.calls

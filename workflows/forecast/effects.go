@@ -13,9 +13,11 @@ import (
 	"gongzhi/procedure"
 )
 
-// EffectsOf replays a case's past, applies the commands of a correction, and returns what that does to its open tasks and passed
-// deadlines. A bad replay is ErrDiffers.
-func EffectsOf(ctx context.Context, c Case, now time.Time, commands []procedure.Command) (effects procedure.Effects, err error) {
+// EffectsOf replays a case's past, applies the commands of a correction, and returns what that does to its open tasks
+// and passed deadlines. A bad replay is ErrDiffers.
+func EffectsOf(
+	ctx context.Context, c Case, now time.Time, commands []procedure.Command,
+) (effects procedure.Effects, err error) {
 	p := newSimulation(ctx, c, now)
 	broken := p.runWorkflow(func(ctx workflow.Context) { effects, err = p.findEffects(ctx, commands) })
 	if broken != nil {
@@ -25,7 +27,9 @@ func EffectsOf(ctx context.Context, c Case, now time.Time, commands []procedure.
 }
 
 // findEffects compares the case before the commands with the case after them.
-func (p *simulation) findEffects(ctx workflow.Context, commands []procedure.Command) (effects procedure.Effects, err error) {
+func (p *simulation) findEffects(
+	ctx workflow.Context, commands []procedure.Command,
+) (effects procedure.Effects, err error) {
 	if err := p.replayPast(ctx); err != nil {
 		return effects, err
 	}
@@ -39,7 +43,9 @@ func (p *simulation) findEffects(ctx workflow.Context, commands []procedure.Comm
 		p.sleep(ctx, 0)
 	}
 	effects.Moved = movedDeadlines(clocks, p.timeline.runningClocks(), p.now)
-	closed := slices.DeleteFunc(open, func(t *task) bool { return t.to.IsZero() || t.Stage == procedure.ConfirmationStage })
+	closed := slices.DeleteFunc(open, func(t *task) bool {
+		return t.to.IsZero() || t.Stage == procedure.ConfirmationStage
+	})
 	if len(closed) == 0 {
 		return effects, nil
 	}
@@ -59,25 +65,29 @@ func (p *simulation) findEffects(ctx workflow.Context, commands []procedure.Comm
 	return effects, nil
 }
 
-// runningClocks returns the clocks that have not stopped, without those that were paused in time and those of confirmations.
+// runningClocks returns the clocks that have not stopped, without those that were paused in time and those
+// of confirmations.
 func (d *timeline) runningClocks() (clocks []procedure.Clocked) {
 	for _, e := range d.events {
 		switch e.Type {
-		case procedure.ClockStarted, procedure.ClockResumed, procedure.ClockRedated, procedure.ClockPaused, procedure.ClockStopped:
+		case procedure.ClockStarted, procedure.ClockResumed, procedure.ClockRedated, procedure.ClockPaused,
+			procedure.ClockStopped:
 		default:
 			continue
 		}
 		k := decodePayload[procedure.Clocked](d, e)
 		clocks = slices.DeleteFunc(clocks, func(o procedure.Clocked) bool { return o.Clock == k.Clock })
 		isPausedInTime := e.Type == procedure.ClockPaused && e.At.Before(k.Deadline.Due)
-		if e.Type != procedure.ClockStopped && !isPausedInTime && !strings.HasPrefix(k.Clock, procedure.ConfirmationStage) {
+		if e.Type != procedure.ClockStopped && !isPausedInTime &&
+			!strings.HasPrefix(k.Clock, procedure.ConfirmationStage) {
 			clocks = append(clocks, k)
 		}
 	}
 	return clocks
 }
 
-// movedDeadlines returns the titles of the clocks in before that have run out by now, and in after are missing or end later.
+// movedDeadlines returns the titles of the clocks in before that have run out by now, and in after are
+// missing or end later.
 func movedDeadlines(before, after []procedure.Clocked, now time.Time) (titles []string) {
 	for _, k := range before {
 		stands := func(o procedure.Clocked) bool { return o.Clock == k.Clock && !o.Deadline.Due.After(k.Deadline.Due) }

@@ -73,7 +73,8 @@ type simulation struct {
 	beyondHorizon bool   // the case does not end within maxYears
 }
 
-// Of replays a case's past, simulates its future with the assumed answer days, and returns the forecast. A bad replay is ErrDiffers.
+// Of replays a case's past, simulates its future with the assumed answer days, and returns the forecast. A bad
+// replay is ErrDiffers.
 func Of(ctx context.Context, c Case, now time.Time, assumed []procedure.Assumption) (f procedure.Forecast, err error) {
 	p := newSimulation(ctx, c, now)
 	p.assumed = assumed
@@ -85,20 +86,32 @@ func Of(ctx context.Context, c Case, now time.Time, assumed []procedure.Assumpti
 
 func newSimulation(ctx context.Context, c Case, now time.Time) *simulation {
 	c.Filing.Clock = procedure.RealClock()
-	return &simulation{Case: c, request: ctx, now: now, signals: map[string]workflow.Channel{}, attempts: map[string]int{},
-		clock: c.Filing.Clock, facts: c.Filing.Facts, timeline: newTimeline()}
+	return &simulation{
+		Case:     c,
+		request:  ctx,
+		now:      now,
+		signals:  map[string]workflow.Channel{},
+		attempts: map[string]int{},
+		clock:    c.Filing.Clock,
+		facts:    c.Filing.Facts,
+		timeline: newTimeline(),
+	}
 }
 
-// runWorkflow runs the case's workflow in a test environment, with player as a coroutine that drives it, until player returns.
+// runWorkflow runs the case's workflow in a test environment, with player as a coroutine that drives it,
+// until player returns.
 func (p *simulation) runWorkflow(player func(workflow.Context)) error {
 	var suite testsuite.WorkflowTestSuite
 	suite.SetLogger(sdklog.NewStructuredLogger(slog.New(slog.DiscardHandler)))
 	env := suite.NewTestWorkflowEnvironment()
 	env.SetTestTimeout(deadlockTimeout)
-	// While a workflow starts, the environment sets a wall-clock timer for its earliest timer. That of a run timeout is never stopped, and
-	// would keep the simulation in memory. The workflow below limits its own time instead.
+	// While a workflow starts, the environment sets a wall-clock timer for its earliest timer. That of a run timeout is
+	// never stopped, and would keep the simulation in memory. The workflow below limits its own time instead.
 	env.SetWorkflowRunTimeout(0)
-	env.SetWorkerOptions(worker.Options{DeadlockDetectionTimeout: deadlockTimeout, Interceptors: []interceptor.WorkerInterceptor{&simulationInterceptor{p: p}}})
+	env.SetWorkerOptions(worker.Options{
+		DeadlockDetectionTimeout: deadlockTimeout,
+		Interceptors:             []interceptor.WorkerInterceptor{&simulationInterceptor{p: p}},
+	})
 	began := p.now
 	if len(p.Events) > 0 {
 		began = p.Events[0].At
@@ -164,7 +177,8 @@ func (p *simulation) sleep(ctx workflow.Context, d time.Duration) {
 	_ = workflow.Sleep(ctx, max(d, time.Microsecond)) // nobody cancels a simulation
 }
 
-// sendCommand runs c on the simulated workflow at the current case time, and updates the timeline and p.facts with the result.
+// sendCommand runs c on the simulated workflow at the current case time, and updates the timeline and
+// p.facts with the result.
 func (p *simulation) sendCommand(ctx workflow.Context, c procedure.Command) error {
 	if p.over {
 		return procedure.CaseOver()
@@ -182,7 +196,9 @@ func (p *simulation) sendCommand(ctx workflow.Context, c procedure.Command) erro
 		c.Correction.Base = math.MaxInt64
 	}
 	reply, err := p.act(ctx, c)
-	corrects := slices.ContainsFunc(reply.Events, func(e procedure.Event) bool { return e.Type == procedure.CaseCorrected && e.Command == c.ID })
+	corrects := slices.ContainsFunc(reply.Events, func(e procedure.Event) bool {
+		return e.Type == procedure.CaseCorrected && e.Command == c.ID
+	})
 	if err == nil && c.Amended != nil && (c.Correction == nil || corrects) {
 		p.facts = c.Amended.Facts
 	}

@@ -44,7 +44,8 @@ func (p *simulation) simulateFuture(ctx workflow.Context) error {
 			}
 		}
 		if left, seq := at.Sub(p.caseTime(ctx)), p.timeline.seq; left > 0 {
-			_, _ = workflow.AwaitWithTimeout(ctx, left, func() bool { return p.over || p.timeline.seq != seq }) // nobody cancels a simulation
+			// nobody cancels a simulation
+			_, _ = workflow.AwaitWithTimeout(ctx, left, func() bool { return p.over || p.timeline.seq != seq })
 			p.sleep(ctx, 0)
 			continue
 		}
@@ -60,12 +61,21 @@ func (p *simulation) simulateFuture(ctx workflow.Context) error {
 	return nil
 }
 
-// resumeIfSuspended lifts a suspension and resumes a paused clock. A case that has neither refuses the commands, which is ignored.
+// resumeIfSuspended lifts a suspension and resumes a paused clock. A case that has neither refuses the commands,
+// which is ignored.
 func (p *simulation) resumeIfSuspended(ctx workflow.Context) {
-	if p.sendCommand(ctx, procedure.Command{ID: "continue", Action: procedure.ActContinue, Actor: procedure.Actor{User: "forecast", Role: procedure.Operator}}) == nil {
+	if p.sendCommand(ctx, procedure.Command{
+		ID:     "continue",
+		Action: procedure.ActContinue,
+		Actor:  procedure.Actor{User: "forecast", Role: procedure.Operator},
+	}) == nil {
 		p.noteAssumption("今天解除挂起")
 	}
-	if p.sendCommand(ctx, procedure.Command{ID: "resume", Action: procedure.ActResume, Actor: procedure.Actor{User: "forecast", Role: p.Procedure.Pauses}}) == nil {
+	if p.sendCommand(ctx, procedure.Command{
+		ID:     "resume",
+		Action: procedure.ActResume,
+		Actor:  procedure.Actor{User: "forecast", Role: p.Procedure.Pauses},
+	}) == nil {
 		p.noteAssumption("今天恢复计时")
 	}
 }
@@ -74,13 +84,15 @@ func (p *simulation) resumeIfSuspended(ctx workflow.Context) {
 func (p *simulation) horizon() (time.Time, string) {
 	for _, s := range p.timeline.spans {
 		if s.endless && s.to.IsZero() {
-			return slices.MaxFunc([]time.Time{s.from, p.now}, time.Time.Compare).AddDate(0, 0, openEndedWaitDays), s.title
+			return slices.MaxFunc([]time.Time{s.from, p.now}, time.Time.Compare).
+				AddDate(0, 0, openEndedWaitDays), s.title
 		}
 	}
 	return p.now.AddDate(maxYears, 0, 0), ""
 }
 
-// answerTime returns when the forecast answers t: at 10:00 on the assumed day, else an hour before it is due, else when it opened.
+// answerTime returns when the forecast answers t: at 10:00 on the assumed day, else an hour before it is due,
+// else when it opened.
 func (p *simulation) answerTime(t *task) time.Time {
 	var day calendar.Date
 	for _, a := range p.assumed {
@@ -97,8 +109,9 @@ func (p *simulation) answerTime(t *task) time.Time {
 	return t.from
 }
 
-// answerTask answers t with the first option that moves the case on and is not yet in given for this question, and adds it to given.
-// An optional task is marked unused instead. If no answer fits or the workflow refuses, it sets p.dependsOn to end the simulation.
+// answerTask answers t with the first option that moves the case on and is not yet in given for this question, and adds
+// it to given. An optional task is marked unused instead. If no answer fits or the workflow refuses, it sets
+// p.dependsOn to end the simulation.
 func (p *simulation) answerTask(ctx workflow.Context, t *task, given map[string][]procedure.Answer) error {
 	stage, _ := p.Procedure.Stage(t.Stage)
 	options, advises := t.Options, t.helper || t.Parent != ""
@@ -108,8 +121,15 @@ func (p *simulation) answerTask(ctx workflow.Context, t *task, given map[string]
 	var s procedure.Supposed
 	if p.Suppose != nil && !advises {
 		var err error
-		s, err = p.Suppose(procedure.Supposing{Stage: t.Stage, Day: calendar.DateOf(p.caseTime(ctx)), Form: p.Form, Facts: p.facts,
-			District: p.Filing.District, Figures: p.Filing.Figures, Calendar: p.Calendar})
+		s, err = p.Suppose(procedure.Supposing{
+			Stage:    t.Stage,
+			Day:      calendar.DateOf(p.caseTime(ctx)),
+			Form:     p.Form,
+			Facts:    p.facts,
+			District: p.Filing.District,
+			Figures:  p.Filing.Figures,
+			Calendar: p.Calendar,
+		})
 		if err != nil {
 			return err
 		}
@@ -121,15 +141,29 @@ func (p *simulation) answerTask(ctx workflow.Context, t *task, given map[string]
 	}
 	question := fmt.Sprint(t.Stage, t.Holder, t.Subject, t.Parent)
 	i := slices.IndexFunc(options, func(o procedure.Option) bool {
-		return o.Effect == procedure.Forward && !o.Danger && o.To == nil && !slices.Contains(o.Then, t.Stage) && !slices.Contains(given[question], o.Answer)
+		return o.Effect == procedure.Forward &&
+			!o.Danger &&
+			o.To == nil &&
+			!slices.Contains(o.Then, t.Stage) &&
+			!slices.Contains(given[question], o.Answer)
 	})
 	if i < 0 || s.Unknown {
 		p.dependsOn = t.Title
 		return nil
 	}
 	given[question] = append(given[question], options[i].Answer)
-	c := procedure.Command{ID: fmt.Sprint("forecast ", p.timeline.seq), Action: procedure.ActAnswer, Task: t.Task, Answer: options[i].Answer,
-		Actor: procedure.Actor{User: "forecast " + t.Task, For: t.Holder.User, Unit: t.Holder.Unit, Role: t.Holder.Role}}
+	c := procedure.Command{
+		ID:     fmt.Sprint("forecast ", p.timeline.seq),
+		Action: procedure.ActAnswer,
+		Task:   t.Task,
+		Answer: options[i].Answer,
+		Actor: procedure.Actor{
+			User: "forecast " + t.Task,
+			For:  t.Holder.User,
+			Unit: t.Holder.Unit,
+			Role: t.Holder.Role,
+		},
+	}
 	if s.Facts != nil {
 		facts, err := mergeFacts(p.facts, s.Facts)
 		if err != nil {

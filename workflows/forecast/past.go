@@ -17,9 +17,13 @@ var ErrDiffers = procedure.Errorf(procedure.Conflict, "forecast.differs",
 	"这件事不能试算：照现在的岗位和工作日历重演一遍，和它实际的经过对不上。各项期限见「全部期限」。")
 
 // dateNeutralActions change no date, so the replay skips them. The simulation uses the calendar in force anyway.
-var dateNeutralActions = []procedure.Action{procedure.ActStart, procedure.ActRead, procedure.ActUrge, procedure.ActCopy, procedure.ActEscalate, procedure.ActRepublish, procedure.ActRedate, procedure.ActPlace}
+var dateNeutralActions = []procedure.Action{
+	procedure.ActStart, procedure.ActRead, procedure.ActUrge, procedure.ActCopy, procedure.ActEscalate,
+	procedure.ActRepublish, procedure.ActRedate, procedure.ActPlace,
+}
 
-// replayPast replays the recorded commands and signals up to p.now. It returns ErrDiffers if one is refused or open tasks differ.
+// replayPast replays the recorded commands and signals up to p.now. It returns ErrDiffers if one is refused or
+// open tasks differ.
 func (p *simulation) replayPast(ctx workflow.Context) error {
 	if len(p.Events) == 0 {
 		return nil
@@ -57,7 +61,8 @@ func (p *simulation) replayPast(ctx workflow.Context) error {
 	return record.err
 }
 
-// advanceTo moves case time forward to at. If at is on a later day, the clock jumps, so the timers in between all fire only then.
+// advanceTo moves case time forward to at. If at is on a later day, the clock jumps, so the timers in between
+// all fire only then.
 func (p *simulation) advanceTo(ctx workflow.Context, at time.Time) {
 	now := p.caseTime(ctx)
 	switch {
@@ -70,12 +75,17 @@ func (p *simulation) advanceTo(ctx workflow.Context, at time.Time) {
 	}
 }
 
-// replaySignal sends the simulated workflow the signal, or the result of an external call, that caused the recorded event e, if any.
+// replaySignal sends the simulated workflow the signal, or the result of an external call, that caused the
+// recorded event e, if any.
 func (p *simulation) replaySignal(ctx workflow.Context, e procedure.Event) {
 	switch e.Type {
 	case procedure.ChildOpened:
-		if child := decodePayload[procedure.Child](p.timeline, e); child.Key == child.Case { // a user filed it about this case
-			p.sendSignal(ctx, procedure.FamilySignal, procedure.FamilyNews{Case: child.Case, Joins: &procedure.Joining{Child: child}})
+		// a user filed it about this case
+		if child := decodePayload[procedure.Child](p.timeline, e); child.Key == child.Case {
+			p.sendSignal(ctx, procedure.FamilySignal, procedure.FamilyNews{
+				Case:  child.Case,
+				Joins: &procedure.Joining{Child: child},
+			})
 		}
 	case procedure.CallEnded:
 		called := decodePayload[procedure.Called](p.timeline, e)

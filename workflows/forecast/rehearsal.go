@@ -38,15 +38,32 @@ type rehearsal struct {
 // Rehearse simulates a path that the checker found through a definition, starting at now, and returns the resulting
 // events. c needs Workflow, Calendar, Plan and the filing's district. Everybody answers on the next working day, or
 // halfway through a shorter period.
-func Rehearse(ctx context.Context, c Case, def *flow.Definition, way flow.Way, now time.Time) ([]procedure.Event, error) {
+func Rehearse(
+	ctx context.Context, c Case, def *flow.Definition, way flow.Way, now time.Time,
+) ([]procedure.Event, error) {
 	def = def.Expand()
 	way = def.ShiftToToday(way, calendar.DateOf(now))
 	c.Plan = withStandIns(def, c.Plan)
-	r := &rehearsal{simulation: newSimulation(ctx, c, now), def: def, late: way.Overdue, left: slices.Clone(way.Steps), asked: map[string]*flow.Step{}}
+	r := &rehearsal{
+		simulation: newSimulation(ctx, c, now),
+		def:        def,
+		late:       way.Overdue,
+		left:       slices.Clone(way.Steps),
+		asked:      map[string]*flow.Step{},
+	}
 	r.chooseFiler(procedure.Role(way.Form.Get(flow.CaseFiler).Is))
 	text := def.Text()
-	r.Filing = procedure.Filing{Case: "预演", Kind: rehearsalKind, District: c.Filing.District, Initiator: r.filer, Clock: r.clock, Command: "start",
-		Definition: flow.Digest(text), Text: text, Facts: r.fillForm(way.Form, nil, "", now).Facts}
+	r.Filing = procedure.Filing{
+		Case:       "预演",
+		Kind:       rehearsalKind,
+		District:   c.Filing.District,
+		Initiator:  r.filer,
+		Clock:      r.clock,
+		Command:    "start",
+		Definition: flow.Digest(text),
+		Text:       text,
+		Facts:      r.fillForm(way.Form, nil, "", now).Facts,
+	}
 	if r.err != nil {
 		return nil, r.err
 	}
@@ -54,8 +71,9 @@ func Rehearse(ctx context.Context, c Case, def *flow.Definition, way flow.Way, n
 	return r.timeline.events, cmp.Or(broken, r.err, r.failed, r.timeline.err)
 }
 
-// fillForm puts real dates and units into a copy of the checker's form, stores it in r.form, and returns the case's facts with totals.
-// An unset date of stage becomes 30 days after now, or after the date that bounds it. That of another stage keeps its earlier value.
+// fillForm puts real dates and units into a copy of the checker's form, stores it in r.form, and returns the case's
+// facts with totals. An unset date of stage becomes 30 days after now, or after the date that bounds it. That of
+// another stage keeps its earlier value.
 func (r *rehearsal) fillForm(form, totals flow.Values, stage string, now time.Time) *procedure.Amended {
 	form = slices.DeleteFunc(slices.Clone(form), func(v flow.Value) bool { return v.Name == flow.CaseFiler })
 	for i, v := range form {
@@ -72,7 +90,8 @@ func (r *rehearsal) fillForm(form, totals flow.Values, stage string, now time.Ti
 			form[i].Is, form[i].Text = day.String(), day.Long()
 		case f.Level != "":
 			h := r.findHolder(r.def.RequiredPost(*f))
-			form[i].Is, form[i].Text, form[i].Holders = h.Unit, h.UnitName, []procedure.Holder{{Unit: h.Unit, UnitName: h.UnitName}}
+			form[i].Is, form[i].Text, form[i].Holders =
+				h.Unit, h.UnitName, []procedure.Holder{{Unit: h.Unit, UnitName: h.UnitName}}
 		}
 		if form[i].Name == "" { // a correction has brought it
 			form[i] = flow.Value{Name: v.Name, Is: calendar.DateOf(now).AddDays(30).String()}
@@ -87,10 +106,12 @@ func (r *rehearsal) fillForm(form, totals flow.Values, stage string, now time.Ti
 	return &procedure.Amended{Title: facts.Title, Facts: raw}
 }
 
-// takeStep removes from r.left and returns the next step of the definition step named line, or nil if none precedes a NoAnswer step.
+// takeStep removes from r.left and returns the next step of the definition step named line, or nil if none
+// precedes a NoAnswer step.
 func (r *rehearsal) takeStep(line string) *flow.Step {
 	leaves := func(s flow.Step) bool { return s.Answer == procedure.NoAnswer }
-	for len(r.left) > 0 && leaves(r.left[0]) && len(r.asked) == 0 { // until then, what comes after it is not for the other lanes
+	// until then, what comes after it is not for the other lanes
+	for len(r.left) > 0 && leaves(r.left[0]) && len(r.asked) == 0 {
 		r.left = r.left[1:]
 	}
 	i := slices.IndexFunc(r.left, func(s flow.Step) bool { return s.Line == line || leaves(s) })
@@ -102,7 +123,8 @@ func (r *rehearsal) takeStep(line string) *flow.Step {
 	return &step
 }
 
-// handleNewEvents follows the path for each new event: it picks a stage's answer, raises an objection or ends a child case.
+// handleNewEvents follows the path for each new event: it picks a stage's answer, raises an objection or
+// ends a child case.
 func (r *rehearsal) handleNewEvents(ctx workflow.Context) {
 	for ; r.read < len(r.timeline.events); r.read++ {
 		switch e := r.timeline.events[r.read]; e.Type {
@@ -128,7 +150,10 @@ func (r *rehearsal) handleNewEvents(ctx workflow.Context) {
 		case procedure.ChildOpened:
 			child := decodePayload[procedure.Child](r.timeline, e)
 			if step := r.takeStep(flow.LineOf(child.Key)); step != nil {
-				r.sendSignal(ctx, procedure.FamilySignal, procedure.FamilyNews{Case: child.Case, Outcome: procedure.Outcome{State: procedure.CaseState(step.Answer), Vote: step.Vote()}})
+				r.sendSignal(ctx, procedure.FamilySignal, procedure.FamilyNews{
+					Case:    child.Case,
+					Outcome: procedure.Outcome{State: procedure.CaseState(step.Answer), Vote: step.Vote()},
+				})
 			}
 		}
 	}
@@ -137,7 +162,8 @@ func (r *rehearsal) handleNewEvents(ctx workflow.Context) {
 // idleYears is how long nothing may happen before a rehearsal gives up: no period is longer.
 const idleYears = 6
 
-// run answers the tasks of the path at their planned times, until the case ends, a command fails, or nothing happens for idleYears.
+// run answers the tasks of the path at their planned times, until the case ends, a command fails, or nothing
+// happens for idleYears.
 func (r *rehearsal) run(ctx workflow.Context) {
 	for n := 0; n < maxAnswers && !r.over && r.err == nil; n++ {
 		r.handleNewEvents(ctx)
@@ -153,7 +179,9 @@ func (r *rehearsal) run(ctx workflow.Context) {
 		seq := r.timeline.seq
 		if !at.After(now) {
 			r.sendAnswer(ctx, next, *r.asked[next.Stage])
-		} else if moved, _ := workflow.AwaitWithTimeout(ctx, at.Sub(now), func() bool { return r.over || r.timeline.seq != seq }); !moved && next == nil {
+		} else if moved, _ := workflow.AwaitWithTimeout(ctx, at.Sub(now), func() bool {
+			return r.over || r.timeline.seq != seq
+		}); !moved && next == nil {
 			return
 		}
 		r.sleep(ctx, 0)
@@ -161,25 +189,38 @@ func (r *rehearsal) run(ctx workflow.Context) {
 	}
 }
 
-// plannedAnswerTime returns when the rehearsal answers a task: at 10:00 on the next working day, halfway through a shorter period, or
-// after the deadline that the path lets expire.
+// plannedAnswerTime returns when the rehearsal answers a task: at 10:00 on the next working day, halfway through a
+// shorter period, or after the deadline that the path lets expire.
 func (r *rehearsal) plannedAnswerTime(t *task) time.Time {
 	if t.from.Before(r.idle) {
 		return r.idle
 	}
 	day, _ := r.Calendar.AddWorkdays(calendar.DateOf(t.from), 1)
 	at := day.Start().Add(10 * time.Hour)
-	if t.Due != nil && !at.Before(t.Due.Truncate(time.Minute)) { // the task may have opened an instant after an answer at 10:00
+	// the task may have opened an instant after an answer at 10:00
+	if t.Due != nil && !at.Before(t.Due.Truncate(time.Minute)) {
 		return t.from.Add((t.Due.Sub(t.from) / 2).Truncate(time.Minute))
 	}
 	return at
 }
 
-// sendAnswer answers a task as the path's step says, with its form, after dismissing open objections. An error is stored in r.err.
+// sendAnswer answers a task as the path's step says, with its form, after dismissing open objections. An error
+// is stored in r.err.
 func (r *rehearsal) sendAnswer(ctx workflow.Context, t *task, step flow.Step) {
-	c := procedure.Command{ID: fmt.Sprint("rehearsal ", r.timeline.seq), Action: procedure.ActAnswer, Task: t.Task, Answer: step.Answer,
-		ReturnTo: step.ReturnTo, Mode: step.Mode, Actor: procedure.Actor{User: cmp.Or(t.Holder.User, t.Task), Name: cmp.Or(t.Holder.UserName, t.Holder.PostTitle()),
-			Unit: t.Holder.Unit, Role: t.Holder.Role}}
+	c := procedure.Command{
+		ID:       fmt.Sprint("rehearsal ", r.timeline.seq),
+		Action:   procedure.ActAnswer,
+		Task:     t.Task,
+		Answer:   step.Answer,
+		ReturnTo: step.ReturnTo,
+		Mode:     step.Mode,
+		Actor: procedure.Actor{
+			User: cmp.Or(t.Holder.User, t.Task),
+			Name: cmp.Or(t.Holder.UserName, t.Holder.PostTitle()),
+			Unit: t.Holder.Unit,
+			Role: t.Holder.Role,
+		},
+	}
 	if role := step.Named.Role; role != "" {
 		c.Target, c.Level = new(r.findHolder(role)), role.Level()
 		if n := r.def.Stage(step.Line).Answer(step.Answer).Names; n.People > 0 {
@@ -188,7 +229,8 @@ func (r *rehearsal) sendAnswer(ctx workflow.Context, t *task, step flow.Step) {
 	}
 	r.dismissObjections(ctx, c)
 	s := r.def.Stage(step.Line)
-	if r.def.Public && s != nil && s.Corrects && step.Answer != procedure.Return && s.Answer(step.Answer).Resident != "" {
+	if r.def.Public && s != nil && s.Corrects && step.Answer != procedure.Return &&
+		s.Answer(step.Answer).Resident != "" {
 		c.Actor = r.Filing.Initiator
 	}
 	if step.Form != nil {
@@ -197,7 +239,8 @@ func (r *rehearsal) sendAnswer(ctx workflow.Context, t *task, step flow.Step) {
 	r.err = cmp.Or(r.err, r.sendCommand(ctx, c))
 }
 
-// Diary returns a readable transcript of events. It omits stage entries, exits and clocks, ends of waits, and changes of due dates.
+// Diary returns a readable transcript of events. It omits stage entries, exits and clocks, ends of waits, and
+// changes of due dates.
 func Diary(events []procedure.Event) []procedure.DiaryLine {
 	lines := []procedure.DiaryLine{}
 	ofStage := map[string]bool{}
@@ -208,7 +251,9 @@ func Diary(events []procedure.Event) []procedure.DiaryLine {
 		}
 		clocked := e.Type == procedure.ClockStarted || e.Type == procedure.ClockStopped
 		if (clocked && ofStage[decodePayload[procedure.Clocked](d, e).Title]) ||
-			slices.Contains([]procedure.EventType{procedure.StageEntered, procedure.StageLeft, procedure.WaitClosed, procedure.TaskRedated}, e.Type) {
+			slices.Contains([]procedure.EventType{
+				procedure.StageEntered, procedure.StageLeft, procedure.WaitClosed, procedure.TaskRedated,
+			}, e.Type) {
 			continue
 		}
 		text, _ := e.Text()

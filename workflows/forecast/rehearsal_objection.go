@@ -16,8 +16,12 @@ func (r *rehearsal) raiseObjection(ctx workflow.Context, notice procedure.Posted
 		return
 	}
 	if step := r.takeStep(notice.What); step != nil && step.Answer == flow.Opposed {
-		r.err = cmp.Or(r.err, r.sendCommand(ctx, procedure.Command{ID: fmt.Sprint("objection ", notice.Notice), Action: procedure.ActObject,
-			Actor: procedure.ResidentOf(r.host.Unit), Notice: &procedure.Posted{Notice: notice.Notice}}))
+		r.err = cmp.Or(r.err, r.sendCommand(ctx, procedure.Command{
+			ID:     fmt.Sprint("objection ", notice.Notice),
+			Action: procedure.ActObject,
+			Actor:  procedure.ResidentOf(r.host.Unit),
+			Notice: &procedure.Posted{Notice: notice.Notice},
+		}))
 	}
 }
 
@@ -26,8 +30,14 @@ func (r *rehearsal) dismissObjections(ctx workflow.Context, answer procedure.Com
 	if len(r.objections) == 0 {
 		return
 	}
-	c := procedure.Command{ID: answer.ID + " reply", Action: procedure.ActReply, Task: answer.Task, Actor: answer.Actor,
-		Answer: procedure.ObjectionDismissed, Objections: r.objections}
+	c := procedure.Command{
+		ID:         answer.ID + " reply",
+		Action:     procedure.ActReply,
+		Task:       answer.Task,
+		Actor:      answer.Actor,
+		Answer:     procedure.ObjectionDismissed,
+		Objections: r.objections,
+	}
 	r.objections = nil
 	r.err = cmp.Or(r.err, r.sendCommand(ctx, c))
 }

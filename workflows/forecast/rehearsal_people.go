@@ -12,7 +12,8 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// chooseFiler sets who files the rehearsed case, and in which unit. post is the one that the path needs, or "" if any will do.
+// chooseFiler sets who files the rehearsed case, and in which unit. post is the one that the path needs, or
+// "" if any will do.
 func (r *rehearsal) chooseFiler(post procedure.Role) {
 	d := r.def
 	if d.Public {
@@ -29,7 +30,12 @@ func (r *rehearsal) chooseFiler(post procedure.Role) {
 	default:
 		r.host = r.findHolder(post)
 	}
-	r.filer = procedure.Actor{User: rehearsedFiler, Name: joinUnitAndPost(r.host.UnitName, r.host.PostTitle()), Unit: r.host.Unit, Role: r.host.Role}
+	r.filer = procedure.Actor{
+		User: rehearsedFiler,
+		Name: joinUnitAndPost(r.host.UnitName, r.host.PostTitle()),
+		Unit: r.host.Unit,
+		Role: r.host.Role,
+	}
 	if d.Schedule != nil {
 		r.filer.User, r.filer.Name = "", procedure.SystemSchedule.Name
 	}
@@ -38,12 +44,13 @@ func (r *rehearsal) chooseFiler(post procedure.Role) {
 // rehearsedFiler is the login of the member of staff who files a rehearsed case.
 const rehearsedFiler = "rehearsal"
 
-// findHolder returns the first holder of a role in the district, and within the street of a street's own procedure if that has any.
-// It sets r.err if there is none.
+// findHolder returns the first holder of a role in the district, and within the street of a street's own procedure if
+// that has any. It sets r.err if there is none.
 func (r *rehearsal) findHolder(role procedure.Role) procedure.Holder {
 	holders := r.findHolders(procedure.Seat{Role: role, Where: procedure.AtDistrict}, "")
 	if len(holders) == 0 {
-		r.err = cmp.Or[error](r.err, procedure.Errorf(procedure.Conflict, "rehearsal.vacant", "本区还没有人担任%s，不能预演。", role.Title()))
+		r.err = cmp.Or[error](r.err,
+			procedure.Errorf(procedure.Conflict, "rehearsal.vacant", "本区还没有人担任%s，不能预演。", role.Title()))
 		return procedure.Holder{}
 	}
 	for _, h := range holders {
@@ -60,7 +67,13 @@ func (r *rehearsal) findHolder(role procedure.Role) procedure.Holder {
 
 // findHolders returns the holders of a seat in a case that was filed in a unit and concerns it.
 func (r *rehearsal) findHolders(seat procedure.Seat, unit string) []procedure.Holder {
-	request := activities.PlanRequest{District: r.Filing.District, Now: r.now, People: true, Seat: seat, Initiator: unit}
+	request := activities.PlanRequest{
+		District:  r.Filing.District,
+		Now:       r.now,
+		People:    true,
+		Seat:      seat,
+		Initiator: unit,
+	}
 	if unit != "" {
 		request.Communities = []string{unit}
 	}
@@ -86,7 +99,12 @@ func (r *rehearsal) startChange(ctx workflow.Context, early bool) {
 			by = procedure.Actor{User: "rehearsal change", Name: h.PostTitle(), Unit: h.Unit, Role: h.Role}
 		}
 	}
-	c := procedure.Command{ID: fmt.Sprint("rehearsal ", r.timeline.seq), Action: procedure.ActAmend, Stage: name, Actor: by}
+	c := procedure.Command{
+		ID:     fmt.Sprint("rehearsal ", r.timeline.seq),
+		Action: procedure.ActAmend,
+		Stage:  name,
+		Actor:  by,
+	}
 	r.err = cmp.Or(r.err, r.sendCommand(ctx, c))
 }
 

@@ -10,21 +10,24 @@ import (
 	"gongzhi/procedure"
 )
 
-// applyRecordedHolders changes a plan to the holders that the stage had when it opened in the real case: a post that was vacant then,
-// or whose holders were recused, may look different today.
+// applyRecordedHolders changes a plan to the holders that the stage had when it opened in the real case: a post that
+// was vacant then, or whose holders were recused, may look different today.
 func (p *simulation) applyRecordedHolders(r activities.PlanRequest, plan activities.Plan) activities.Plan {
 	if r.Stage == "" {
 		return plan
 	}
 	for _, e := range p.Events {
 		var o procedure.Opened
-		if e.Type != procedure.TaskOpened || e.Command != "" || json.Unmarshal(e.Data, &o) != nil || o.Stage != r.Stage || o.Round != r.Round {
+		if e.Type != procedure.TaskOpened || e.Command != "" || json.Unmarshal(e.Data, &o) != nil ||
+			o.Stage != r.Stage || o.Round != r.Round {
 			continue
 		}
-		if o.Holder.Unit == r.Target || (o.Recused != nil && o.Recused.From.Unit == r.Target) { // it was asked before its merge
+		// it was asked before its merge
+		if o.Holder.Unit == r.Target || (o.Recused != nil && o.Recused.From.Unit == r.Target) {
 			plan.Merged = false
 		}
-		if r.Seat.Where == procedure.AtCommunities && o.Recused == nil && o.Added == "" && !slices.ContainsFunc(plan.Holders, o.Holder.IsSame) {
+		if r.Seat.Where == procedure.AtCommunities && o.Recused == nil && o.Added == "" &&
+			!slices.ContainsFunc(plan.Holders, o.Holder.IsSame) {
 			plan.Holders = append(plan.Holders, o.Holder)
 			slices.SortFunc(plan.Holders, func(a, b procedure.Holder) int { return strings.Compare(a.Unit, b.Unit) })
 			plan.Unmanned = nil
@@ -39,7 +42,8 @@ func (p *simulation) applyRecordedHolders(r activities.PlanRequest, plan activit
 	return plan
 }
 
-// withRecordedDay returns r without its move to a working day, if an earlier release has left the stage due on the day off.
+// withRecordedDay returns r without its move to a working day, if an earlier release has left the stage
+// due on the day off.
 func (p *simulation) withRecordedDay(r activities.PlanRequest) activities.PlanRequest {
 	isOnDayOff := func(o procedure.Opened) bool { return o.Stage == r.Stage && o.Day == r.Reckon.On.String() }
 	if r.Reckon != nil && r.Reckon.OnWorkday && record.FirstPayload(p.Events, procedure.TaskOpened, isOnDayOff) != nil {

@@ -27,7 +27,12 @@ func withStandIns(def *flow.Definition, plan planner) planner {
 			return p, err
 		}
 		for n := int64(len(p.Holders)); n < max(s.Quorum.Count, 1); n++ {
-			p.Holders = append(p.Holders, procedure.Holder{Unit: r.District, UnitName: "还须任命", User: fmt.Sprint("rehearsal ", n), UserName: r.Seat.Role.Title()})
+			p.Holders = append(p.Holders, procedure.Holder{
+				Unit:     r.District,
+				UnitName: "还须任命",
+				User:     fmt.Sprint("rehearsal ", n),
+				UserName: r.Seat.Role.Title(),
+			})
 		}
 		return p, err
 	}

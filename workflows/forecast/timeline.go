@@ -44,7 +44,8 @@ type task struct {
 	late, silent            bool
 }
 
-// key identifies a task in both the event log and a simulation. Their task ids differ, because a simulation has no reminders.
+// key identifies a task in both the event log and a simulation. Their task ids differ, because a simulation
+// has no reminders.
 func (t *task) key() string { return t.step + " " + t.seat.Unit }
 
 func newTimeline() *timeline {
@@ -57,7 +58,8 @@ func decodePayload[P any](d *timeline, e procedure.Event) (p P) {
 	return p
 }
 
-// nextStepID counts one more round for unit in the stage or wait named what, and returns that round's id, such as review#2.
+// nextStepID counts one more round for unit in the stage or wait named what, and returns that round's id,
+// such as review#2.
 func (d *timeline) nextStepID(what, unit string) string {
 	d.rounds[what+" "+unit]++
 	return fmt.Sprintf("%s#%d", what, d.rounds[what+" "+unit])
@@ -79,7 +81,13 @@ func (d *timeline) addEvents(events ...procedure.Event) {
 			d.tasks[o.Task], d.spans = t, append(d.spans, &t.span)
 		case procedure.WaitOpened:
 			w := decodePayload[procedure.Waiting](d, e)
-			d.waits[w.Wait] = &span{step: d.nextStepID("wait:"+w.What, ""), title: w.For, what: w.What, from: e.At, endless: w.Until == nil}
+			d.waits[w.Wait] = &span{
+				step:    d.nextStepID("wait:"+w.What, ""),
+				title:   w.For,
+				what:    w.What,
+				from:    e.At,
+				endless: w.Until == nil,
+			}
 			d.spans = append(d.spans, d.waits[w.Wait])
 		case procedure.WaitClosed:
 			if s := d.waits[decodePayload[procedure.Waiting](d, e).Wait]; s != nil {
@@ -152,7 +160,8 @@ func (d *timeline) forgetEnded() {
 	d.spans = slices.DeleteFunc(d.spans, func(s *span) bool { return !s.to.IsZero() })
 }
 
-// steps returns the forecast's steps, one for each wait and each round of a stage, whichever units it asks. It omits unused tasks.
+// steps returns the forecast's steps, one for each wait and each round of a stage, whichever units it asks. It
+// omits unused tasks.
 func (d *timeline) steps() []procedure.ForecastStep {
 	var steps []procedure.ForecastStep
 	for _, s := range d.spans {
@@ -165,14 +174,21 @@ func (d *timeline) steps() []procedure.ForecastStep {
 		}
 		i := slices.IndexFunc(steps, func(o procedure.ForecastStep) bool { return o.Step == s.step })
 		if i < 0 {
-			i, steps = len(steps), append(steps, procedure.ForecastStep{Step: s.step, Title: s.title, From: calendar.DateOf(s.from).String()})
+			i, steps = len(steps), append(steps, procedure.ForecastStep{
+				Step:  s.step,
+				Title: s.title,
+				From:  calendar.DateOf(s.from).String(),
+			})
 		}
 		step := &steps[i]
 		if !s.to.IsZero() {
 			step.To = max(step.To, calendar.DateOf(to).String())
 		}
 		if t := s.of; t != nil {
-			step.Bodies = append(step.Bodies, procedure.ForecastBody{Unit: t.seat.Unit, Name: cmp.Or(t.Holder.Title(), t.seat.Unit)})
+			step.Bodies = append(step.Bodies, procedure.ForecastBody{
+				Unit: t.seat.Unit,
+				Name: cmp.Or(t.Holder.Title(), t.seat.Unit),
+			})
 			step.Late, step.Silent = step.Late || t.late, step.Silent || t.silent
 			if t.Due != nil {
 				step.Due = calendar.DateOf(procedure.LastMoment(*t.Due)).String()

@@ -23,7 +23,9 @@ type simulationInterceptor struct {
 }
 
 // InterceptWorkflow wraps a workflow in an inboundInterceptor.
-func (e *simulationInterceptor) InterceptWorkflow(_ workflow.Context, next interceptor.WorkflowInboundInterceptor) interceptor.WorkflowInboundInterceptor {
+func (e *simulationInterceptor) InterceptWorkflow(
+	_ workflow.Context, next interceptor.WorkflowInboundInterceptor,
+) interceptor.WorkflowInboundInterceptor {
 	return &inboundInterceptor{interceptor.WorkflowInboundInterceptorBase{Next: next}, e.p}
 }
 
@@ -43,7 +45,9 @@ type outboundInterceptor struct {
 }
 
 // SetUpdateHandler stores the workflow's command handler in the simulation, which calls it directly.
-func (w *outboundInterceptor) SetUpdateHandler(_ workflow.Context, _ string, handler any, _ workflow.UpdateHandlerOptions) error {
+func (w *outboundInterceptor) SetUpdateHandler(
+	_ workflow.Context, _ string, handler any, _ workflow.UpdateHandlerOptions,
+) error {
 	w.p.act = handler.(func(workflow.Context, procedure.Command) (procedure.Reply, error))
 	return nil
 }
@@ -97,8 +101,9 @@ func (p *simulation) signalChannel(ctx workflow.Context, name string) workflow.C
 	return p.signals[name]
 }
 
-// simulateActivity returns the named activity's result as the event log shows it, or else assumes success. The activity Record adds
-// its events to the timeline. The activity Plan calls the real planner and keeps only red-card alarms. Unknown activities return nil.
+// simulateActivity returns the named activity's result as the event log shows it, or else assumes success. The activity
+// Record adds its events to the timeline. The activity Plan calls the real planner and keeps only red-card alarms.
+// Unknown activities return nil.
 func (p *simulation) simulateActivity(name string, args []any) (any, error) {
 	switch name {
 	case "Record":
@@ -106,14 +111,19 @@ func (p *simulation) simulateActivity(name string, args []any) (any, error) {
 	case "Plan":
 		plan, err := p.Plan(p.request, p.withRecordedDay(args[0].(activities.PlanRequest)))
 		plan = p.applyRecordedHolders(args[0].(activities.PlanRequest), plan)
-		plan.Alarms = slices.DeleteFunc(plan.Alarms, func(a procedure.Alarm) bool { return a.Rung != procedure.RungRed }) // only it ends a step
+		// only it ends a step
+		plan.Alarms = slices.DeleteFunc(plan.Alarms, func(a procedure.Alarm) bool {
+			return a.Rung != procedure.RungRed
+		})
 		return plan, err
 	case "DatePoll":
 		d := args[0].(ballot.Dating)
 		d.Schedule.Days = p.Days
 		return d.Schedule.From(p.Calendar, d.Published)
 	case "QuoratePoll":
-		return record.FirstPayload(p.Events, procedure.NoticePosted, func(notice procedure.Posted) bool { return notice.What == "extended" }) == nil, nil
+		return record.FirstPayload(p.Events, procedure.NoticePosted, func(notice procedure.Posted) bool {
+			return notice.What == "extended"
+		}) == nil, nil
 	case "EndVoting":
 		return args[0].(ballot.Ending).LateEntry, nil
 	case "CountPoll":
@@ -126,7 +136,11 @@ func (p *simulation) simulateActivity(name string, args []any) (any, error) {
 		p.noteAssumption("表决通过")
 		return ballot.Tally{Passed: true}, nil
 	case "ElectorateChanges":
-		return map[string]bool{"corrected": record.FirstPayload(p.Events, procedure.NoticePosted, func(notice procedure.Posted) bool { return notice.What == "corrected" }) != nil}, nil
+		return map[string]bool{
+			"corrected": record.FirstPayload(p.Events, procedure.NoticePosted, func(notice procedure.Posted) bool {
+				return notice.What == "corrected"
+			}) != nil,
+		}, nil
 	case "IsElectorateUnchallenged":
 		return p.isRollUnchallenged(), nil
 	case "IsChairAwaited":
@@ -136,9 +150,13 @@ func (p *simulation) simulateActivity(name string, args []any) (any, error) {
 	case "CancelBallot":
 		return true, nil
 	case "RestoreLaterBallots":
-		return record.FirstPayload(p.Events, procedure.NoticePosted, func(notice procedure.Posted) bool { return notice.What == "set_aside" }) == nil, nil
+		return record.FirstPayload(p.Events, procedure.NoticePosted, func(notice procedure.Posted) bool {
+			return notice.What == "set_aside"
+		}) == nil, nil
 	case "MoveElections":
-		o := record.FirstPayload(p.Events, procedure.TaskOpened, func(o procedure.Opened) bool { return o.Stage == "follow" })
+		o := record.FirstPayload(p.Events, procedure.TaskOpened, func(o procedure.Opened) bool {
+			return o.Stage == "follow"
+		})
 		if o != nil {
 			return []string{o.Subject}, nil
 		}
@@ -148,7 +166,8 @@ func (p *simulation) simulateActivity(name string, args []any) (any, error) {
 	return nil, nil
 }
 
-// openChild returns the recorded result of the next attempt to open a child case. An attempt beyond the event log succeeds.
+// openChild returns the recorded result of the next attempt to open a child case. An attempt beyond the
+// event log succeeds.
 func (p *simulation) openChild(key string) procedure.Child {
 	earlier := p.attempts[key]
 	p.attempts[key]++
@@ -164,20 +183,30 @@ func (p *simulation) openChild(key string) procedure.Child {
 		}
 	}
 	if p.Filing.Kind == rehearsalKind { // it ends its children, and tells them apart by their numbers
-		return procedure.Child{Key: key, Name: "子办件", Case: fmt.Sprint("预演 ", len(p.attempts), "-", p.attempts[key])}
+		return procedure.Child{
+			Key:  key,
+			Name: "子办件",
+			Case: fmt.Sprint("预演 ", len(p.attempts), "-", p.attempts[key]),
+		}
 	}
 	return procedure.Child{Key: key, Name: "子办件", Case: "还没有发起"}
 }
 
-// nextCount returns the election's next count from the event log, or else notes an assumption and returns a valid, final count.
+// nextCount returns the election's next count from the event log, or else notes an assumption and returns a
+// valid, final count.
 func (p *simulation) nextCount(o count.Opening) count.Judged {
 	earlier := p.timeline.counts
-	c := record.FirstPayload(p.Events, procedure.BallotCounted, func(procedure.Counted) bool { earlier--; return earlier < 0 })
+	c := record.FirstPayload(p.Events, procedure.BallotCounted, func(procedure.Counted) bool {
+		earlier--
+		return earlier < 0
+	})
 	if c != nil {
 		return count.Judged{Counted: *c}
 	}
 	p.noteAssumption("投票有效，一次得出结果")
-	return count.Judged{Counted: procedure.Counted{Ballot: o.N, State: rules.ElectionValid, Next: rules.NextCompleted, Filled: 1}}
+	return count.Judged{
+		Counted: procedure.Counted{Ballot: o.N, State: rules.ElectionValid, Next: rules.NextCompleted, Filled: 1},
+	}
 }
 
 // noteAssumption adds text to the assumptions that the forecast shows, unless it is empty or already listed.

@@ -10,9 +10,9 @@ import (
 
 // Only definitions of format 2 have answers that revise or join a case, so no earlier history meets this code.
 
-// applyAnswerEffects applies what an answer does besides moving the case on. A payment makes the case irrevocable. A revision
-// recomputes the clocks and releases the joined cases. A join (并案) blocks in AwaitLead. filled says that a form
-// came with the answer, and before is the form as the stage saw it.
+// applyAnswerEffects applies what an answer does besides moving the case on. A payment makes the case irrevocable. A
+// revision recomputes the clocks and releases the joined cases. A join (并案) blocks in AwaitLead. filled says that a
+// form came with the answer, and before is the form as the stage saw it.
 func (c flowCase) applyAnswerEffects(s *flow.Stage, r *caserun.Round, filled bool, before flow.Values) {
 	a := s.Answer(r.Answer())
 	if a != nil && a.Pays {
@@ -29,7 +29,8 @@ func (c flowCase) applyAnswerEffects(s *flow.Stage, r *caserun.Round, filled boo
 	case a == nil || c.IsOver():
 	case len(a.Revises) > 0:
 		c.recomputeClocks(before, before.With(c.matter.Values...))
-		c.NotifyFollowers(procedure.JoinReleased) // their subject may differ now, and a complaint must stay hidden from them
+		// their subject may differ now, and a complaint must stay hidden from them
+		c.NotifyFollowers(procedure.JoinReleased)
 	case a.Joins && r.JoinedCase() != "":
 		c.AwaitLead(r.JoinedCase(), slicex.Map(c.flow.Clocks, func(clock flow.Clock) string { return clock.Name }))
 	}
@@ -49,7 +50,8 @@ func (c flowCase) recomputeClocks(before, after flow.Values) {
 	}
 }
 
-// moveClockStarts makes each running clock whose `from` date has been entered or changed count from that day. It keeps its length.
+// moveClockStarts makes each running clock whose `from` date has been entered or changed count from that day. It
+// keeps its length.
 func (c flowCase) moveClockStarts(before, after flow.Values) {
 	for _, def := range c.flow.Clocks {
 		clock, from := c.RunningClock(def.Name), after.Get(def.From)

@@ -6,8 +6,8 @@ import (
 	"gongzhi/workflows/caserun"
 )
 
-// callSystem sends a line's fields to another system. If the first attempts fail, a post gets a task while the attempts go on. It
-// blocks until the call is delivered, the post skips the call, or the case or lane ends.
+// callSystem sends a line's fields to another system. If the first attempts fail, a post gets a task while the attempts
+// go on. It blocks until the call is delivered, the post skips the call, or the case or lane ends.
 func (c flowCase) callSystem(line flow.Line) {
 	request, stage := c.flow.Request(line), c.flow.CallFailedStage(line.Name)
 	request.Case = c.Filing().Case
@@ -18,15 +18,26 @@ func (c flowCase) callSystem(line flow.Line) {
 	for !c.IsOver() && !c.isLaneCancelled() {
 		request.Persistent = false
 		first := c.StartSystemCall(request, reached)
-		c.Await(procedure.Waiting{What: procedure.WaitCall, For: "发给「" + request.Connection + "」的结果", Court: procedure.Time, Outside: true},
-			func() bool { return first.Ended || c.isLaneCancelled() })
+		c.Await(procedure.Waiting{
+			What:    procedure.WaitCall,
+			For:     "发给「" + request.Connection + "」的结果",
+			Court:   procedure.Time,
+			Outside: true,
+		}, func() bool { return first.Ended || c.isLaneCancelled() })
 		first.Stop()
 		if first.IsDelivered() || c.IsOver() || c.isLaneCancelled() {
 			return
 		}
 		request.Persistent = true
 		later := c.StartSystemCall(request, reached)
-		r := c.RunRound(stage, nil, nil, caserun.About(first.Failure), caserun.Until(func() bool { return later.Ended || c.isLaneCancelled() }), caserun.Tracking(&later.Round))
+		r := c.RunRound(
+			stage,
+			nil,
+			nil,
+			caserun.About(first.Failure),
+			caserun.Until(func() bool { return later.Ended || c.isLaneCancelled() }),
+			caserun.Tracking(&later.Round),
+		)
 		later.Stop()
 		if later.IsDelivered() || r == nil || r.Answer() == flow.SkipCall {
 			return

@@ -7,8 +7,8 @@ import (
 	"gongzhi/procedure/flow"
 )
 
-// runChange runs the lines of a stage that is started during the case's execution (flow.Stage.Anytime). They have a frame
-// of their own, outside the case's track, so the case is neither saved nor migrated meanwhile.
+// runChange runs the lines of a stage that is started during the case's execution (flow.Stage.Anytime). They have a
+// frame of their own, outside the case's track, so the case is neither saved nor migrated meanwhile.
 func (c flowCase) runChange(stage procedure.Stage) {
 	if len(c.frames.active) == 0 {
 		return
@@ -20,7 +20,8 @@ func (c flowCase) runChange(stage procedure.Stage) {
 	c.walk(f)
 }
 
-// followUpdate moves the running clocks, waits and deadlines whose day a stage has updated. before is the form as that stage saw it.
+// followUpdate moves the running clocks, waits and deadlines whose day a stage has updated. before is the form as
+// that stage saw it.
 func (c flowCase) followUpdate(before flow.Values) {
 	c.recomputeClocks(before, before.With(c.matter.Values...))
 	for _, f := range slices.Clone(c.frames.active) {

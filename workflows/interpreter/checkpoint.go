@@ -31,7 +31,8 @@ type savedFrame struct {
 	LastFrom   flow.Walk               `json:"last_from,omitzero"`
 }
 
-// maxSearchableWalks is the number of parallel walks up to which the search for a script is reliable. It has failed at twenty.
+// maxSearchableWalks is the number of parallel walks up to which the search for a script is reliable. It has
+// failed at twenty.
 const maxSearchableWalks = 8
 
 // hasTooManyLanesToRecover reports whether the case, if it has no journal, could not be rebuilt from its event log.
@@ -42,7 +43,11 @@ func (c flowCase) hasTooManyLanesToRecover() bool { return len(c.frames.active) 
 func (c flowCase) canSave() bool {
 	for _, f := range c.frames.active {
 		line := f.line()
-		savable := (line.Ask != nil && f.round != nil) || line.Wait != nil || line.Every != nil || line.Each != nil || len(line.Side) > 0
+		savable := (line.Ask != nil && f.round != nil) ||
+			line.Wait != nil ||
+			line.Every != nil ||
+			line.Each != nil ||
+			len(line.Side) > 0
 		if !savable || f.rewound != nil {
 			return false
 		}
@@ -52,12 +57,25 @@ func (c flowCase) canSave() bool {
 
 // saveCheckpoint returns the filing with which the next run starts.
 func (c flowCase) saveCheckpoint() (procedure.Filing, error) {
-	s := flowCheckpoint{Entered: *c.entered, Grants: *c.grants, Sets: *c.sets, Track: c.frames.active[0].Track, Frames: map[int]savedFrame{}, Begun: c.frames.begun}
+	s := flowCheckpoint{
+		Entered: *c.entered,
+		Grants:  *c.grants,
+		Sets:    *c.sets,
+		Track:   c.frames.active[0].Track,
+		Frames:  map[int]savedFrame{},
+		Begun:   c.frames.begun,
+	}
 	form := c.formValues()
 	s.SavedCase = c.Save(func(save func(*caserun.Round) *caserun.SavedLineRound) {
 		for _, f := range c.frames.active {
-			saved := savedFrame{SavedLane: f.lane.Save(), Learnt: f.learnt, Repetition: f.repetition,
-				Round: save(f.round), Last: save(f.last.round), LastFrom: f.last.from}
+			saved := savedFrame{
+				SavedLane:  f.lane.Save(),
+				Learnt:     f.learnt,
+				Repetition: f.repetition,
+				Round:      save(f.round),
+				Last:       save(f.last.round),
+				LastFrom:   f.last.from,
+			}
 			if !reflect.DeepEqual(f.form, form) {
 				saved.Form = &f.form
 			}
@@ -89,7 +107,15 @@ func (c flowCase) restoreCheckpoint(s *flowCheckpoint) (root *frame) {
 func (c flowCase) restoreFrame(s *flowCheckpoint, t *flow.Track, list []flow.Line, outer *caserun.Lane) *frame {
 	saved := s.Frames[t.ID]
 	l := saved.Restore(outer)
-	f := &frame{Track: t, list: list, form: c.formValues(), lane: l, learnt: saved.Learnt, repetition: saved.Repetition, restored: true}
+	f := &frame{
+		Track:      t,
+		list:       list,
+		form:       c.formValues(),
+		lane:       l,
+		learnt:     saved.Learnt,
+		repetition: saved.Repetition,
+		restored:   true,
+	}
 	if saved.Form != nil {
 		f.form = *saved.Form
 	}

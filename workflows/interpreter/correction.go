@@ -10,8 +10,8 @@ import (
 	"gongzhi/workflows/caserun"
 )
 
-// A defined case has no section. The server names the lines that a correction changes, and the lists that have passed one of them
-// go back to it with their standing results (flow.Definition.Rewind). Other lanes keep their tasks.
+// A defined case has no section. The server names the lines that a correction changes, and the lists that have passed
+// one of them go back to it with their standing results (flow.Definition.Rewind). Other lanes keep their tasks.
 
 // followCorrection updates all that the case has copied from the form, and sends back the lists whose path changes.
 func (c flowCase) followCorrection(made procedure.Correction) {
@@ -20,7 +20,9 @@ func (c flowCase) followCorrection(made procedure.Correction) {
 	}
 	root := c.frames.active[0]
 	c.restateFrames(made)
-	for _, e := range c.flow.Entries(slices.DeleteFunc(slices.Clone(made.Entries), func(row procedure.Registered) bool { return !row.Withdrawn })) {
+	for _, e := range c.flow.Entries(slices.DeleteFunc(slices.Clone(made.Entries), func(row procedure.Registered) bool {
+		return !row.Withdrawn
+	})) {
 		*c.entered = flow.WithoutEntry(*c.entered, e)
 		c.EarlyEnd().SetCleanup(c.flow.Cleanup(*c.entered))
 	}
@@ -109,8 +111,8 @@ func (f *frame) isRewinding() bool {
 	return f != nil && (f.rewound != nil || f.outer.isRewinding())
 }
 
-// walk runs a frame's lines until its list ends or a line jumps out, removes the frame, and returns the final position. After a
-// correction it may go back.
+// walk runs a frame's lines until its list ends or a line jumps out, removes the frame, and returns the final position.
+// After a correction it may go back.
 func (c flowCase) walk(f *frame) flow.Walk {
 	defer c.popFrame(f)
 	c.frame = f
@@ -126,8 +128,8 @@ func (c flowCase) walk(f *frame) flow.Walk {
 	}
 }
 
-// takeOverLine moves the walk past its current line with a standing result. Of the line's effects it repeats only the stop of a clock
-// that the new walk has started again.
+// takeOverLine moves the walk past its current line with a standing result. Of the line's effects it repeats only the
+// stop of a clock that the new walk has started again.
 func (c flowCase) takeOverLine(f *frame, result flow.Result) {
 	line := f.line()
 	next, acts := c.flow.Advance(f.Walk, f.list, result, f.form, flow.Change{Form: f.form})
@@ -143,14 +145,16 @@ func (c flowCase) takeOverLine(f *frame, result flow.Result) {
 	f.last = answeredStep{}
 }
 
-// lapseStanding drops the standing results that a new answer to the current line outdates, in its list and those around it.
+// lapseStanding drops the standing results that a new answer to the current line outdates, in its list
+// and those around it.
 func (c flowCase) lapseStanding(filled bool) {
 	for f := c.frame; f != nil; f = f.outer {
 		c.flow.LapseStanding(f.Track, c.frame.line(), filled)
 	}
 }
 
-// redateStage gives the open stage of a frame the period or the last day of the corrected form. before are the uncorrected values.
+// redateStage gives the open stage of a frame the period or the last day of the corrected form. before are the
+// uncorrected values.
 func (c flowCase) redateStage(f *frame, before flow.Values) {
 	if f.round == nil || f.isRewinding() {
 		return
@@ -164,8 +168,8 @@ func (c flowCase) redateStage(f *frame, before flow.Values) {
 	}
 }
 
-// keepObjectionsUndecided notes if the objections to one of the displays that a correction repeats are being investigated. That stage
-// then follows the new display too, even if every objection has its reply.
+// keepObjectionsUndecided notes if the objections to one of the displays that a correction repeats are being
+// investigated. That stage then follows the new display too, even if every objection has its reply.
 func (c flowCase) keepObjectionsUndecided(displays []string) {
 	for _, name := range displays {
 		stage := c.flow.Line(name).Show.Objections

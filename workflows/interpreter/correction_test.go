@@ -8,8 +8,8 @@ import (
 	wt "gongzhi/workflows/workflowtest"
 )
 
-// flowTimeScripts have a period of work that a correction shortens, one that ends an unanswered confirmation, and answers that
-// are typed late.
+// flowTimeScripts have a period of work that a correction shortens, one that ends an unanswered confirmation, and
+// answers that are typed late.
 func flowTimeScripts(set wt.ScriptSet) []wt.Script {
 	report := set.Get("flow-report")
 	var urgent map[string]any
@@ -43,7 +43,13 @@ func rewindScripts(set wt.ScriptSet) []wt.Script {
 		panic(err)
 	}
 	right := before.Values.With(flow.Value{Name: "begins", Is: "2026-10-12", Text: "10月12日"})
-	begins := wt.Slip{By: office, Before: s.Filing.Facts, Right: map[string]any{"values": right}, Rework: wt.AskingAgain("view"), Confirmer: wt.Meeting}
+	begins := wt.Slip{
+		By:        office,
+		Before:    s.Filing.Facts,
+		Right:     map[string]any{"values": right},
+		Rework:    wt.AskingAgain("view"),
+		Confirmer: wt.Meeting,
+	}
 	named := func(c wt.Scene) wt.Scene {
 		return c.WithCommands(func(cmd *procedure.Command) { cmd.Correction.Fields = []string{"begins"} })
 	}

@@ -16,12 +16,14 @@ import (
 	"gongzhi/workflows/gate"
 )
 
-// Flow is the workflow of every procedure defined as data. It interprets the definition that came with the filing, using the same verbs as all
-// other procedures. A change here affects the running cases of every office: what a line records must not change without a gate.
+// Flow is the workflow of every procedure defined as data. It interprets the definition that came with the filing,
+// using the same verbs as all other procedures. A change here affects the running cases of every office: what a line
+// records must not change without a gate.
 func Flow(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var def flow.Definition
 	if err := json.Unmarshal(filing.Text, &def); err != nil || !flow.IsReadableFormat(def.Format) {
-		panic(fmt.Sprintf("the definition of %s is for a later program: %v", filing.Case, err)) // an error would end the case for good
+		// an error would end the case for good
+		panic(fmt.Sprintf("the definition of %s is for a later program: %v", filing.Case, err))
 	}
 	def = *def.Expand()
 	kind := def.Procedure()
@@ -46,8 +48,17 @@ func Flow(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, err
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c := flowCase{Control: caserun.Control{Case: base}, flow: &def, text: &text, matter: &matter, entered: new([]flow.Entry),
-		grants: new([]procedure.IssuedLetter), sets: &flow.Sets{}, changes: map[gate.Series]int{}, frames: &frames{}}
+	c := flowCase{
+		Control: caserun.Control{Case: base},
+		flow:    &def,
+		text:    &text,
+		matter:  &matter,
+		entered: new([]flow.Entry),
+		grants:  new([]procedure.IssuedLetter),
+		sets:    &flow.Sets{},
+		changes: map[gate.Series]int{},
+		frames:  &frames{},
+	}
 	c.main = c.Case
 	c.Interpret(caserun.Interpreter{
 		Amend:    func(lane caserun.Case, stage procedure.Stage) { c.onLane(lane).runChange(stage) },
@@ -82,9 +93,10 @@ type flowCase struct {
 	period string          // the label of the current period of a repetition
 	change procedure.Stage // the stage with which this lane's change began, with the seat of the post that started it
 
-	entered *[]flow.Entry             // the register entries that the case has written
-	grants  *[]procedure.IssuedLetter // the letters of grant that a refusal voids; emptied when the execution or the periods begin
-	changes map[gate.Series]int       // how often each version gate was passed; -1 once it takes the new path
+	entered *[]flow.Entry // the register entries that the case has written
+	// the letters of grant that a refusal voids; emptied when the execution or the periods begin
+	grants  *[]procedure.IssuedLetter
+	changes map[gate.Series]int // how often each version gate was passed; -1 once it takes the new path
 
 	main   caserun.Case // on the workflow's own coroutine
 	frames *frames
@@ -97,8 +109,8 @@ func (c flowCase) onLane(lane caserun.Case) flowCase {
 	return c
 }
 
-// usesNewPathFromNow reports whether the case takes the new code path of a change. Unlike UsesNewPath it decides anew at each
-// call, so a running case switches at its first call after an upgrade, and then stays on the new path.
+// usesNewPathFromNow reports whether the case takes the new code path of a change. Unlike UsesNewPath it decides anew
+// at each call, so a running case switches at its first call after an upgrade, and then stays on the new path.
 func (c flowCase) usesNewPathFromNow(change gate.Series) bool {
 	if c.changes[change] < 0 {
 		return !c.IsOver()
@@ -111,9 +123,11 @@ func (c flowCase) usesNewPathFromNow(change gate.Series) bool {
 	return true
 }
 
-// formValues returns the form's current values and the case's communities. Fields filled in per lane are empty: see flow.Walk.Known.
+// formValues returns the form's current values and the case's communities. Fields filled in per lane are empty:
+// see flow.Walk.Known.
 func (c flowCase) formValues() flow.Values {
-	return c.matter.Values.With(append(c.flow.EmptyLaneValues(), flow.Communities(c.matter.Communities))...).With(c.flow.ExecutionMark(c.State())...)
+	return c.matter.Values.With(append(c.flow.EmptyLaneValues(), flow.Communities(c.matter.Communities))...).
+		With(c.flow.ExecutionMark(c.State())...)
 }
 
 // answeredStep is an answered round that can be taken back (撤回), with the walk's position before it.
@@ -122,8 +136,8 @@ type answeredStep struct {
 	round *caserun.Round
 }
 
-// walkLines runs a frame's lines (the steps of a definition) until its list ends, a line jumps out or the lane is cancelled, and
-// returns the position. A frame that was restored from a checkpoint resumes its current line.
+// walkLines runs a frame's lines (the steps of a definition) until its list ends, a line jumps out or the lane is
+// cancelled, and returns the position. A frame that was restored from a checkpoint resumes its current line.
 func (c flowCase) walkLines(f *frame) flow.Walk {
 	var again []caserun.Option
 	for f.restored || (!f.Walk.IsOver(f.list) && !c.IsOver() && !c.isLaneCancelled()) {
@@ -150,7 +164,8 @@ func (c flowCase) walkLines(f *frame) flow.Walk {
 			if f.takeRestored() {
 				asked = c.ResumeRound(f.round, f.last.round, c.isLaneCancelled)
 			} else {
-				asked = c.runStageLine(line, values, f.last.round, slices.Concat(c.KeepingTasks(f.standing.Signed), again))
+				asked = c.runStageLine(line, values, f.last.round,
+					slices.Concat(c.KeepingTasks(f.standing.Signed), again))
 			}
 			f.round = nil
 			again = nil
@@ -158,7 +173,8 @@ func (c flowCase) walkLines(f *frame) flow.Walk {
 				return f.Walk
 			}
 			result = asked.Result()
-			result.Learnt = slices.Concat(c.takeFilledFields(asked), c.flow.AnsweringUnit(line.Name, asked.AnsweringUnits()))
+			result.Learnt = slices.Concat(c.takeFilledFields(asked),
+				c.flow.AnsweringUnit(line.Name, asked.AnsweringUnits()))
 			form, _ := asked.Form()
 			filled = form != nil
 			c.lapseStanding(filled)
@@ -169,7 +185,9 @@ func (c flowCase) walkLines(f *frame) flow.Walk {
 		case r == nil:
 		case r.IsTakenBack():
 			c.stopLineClock(line)
-			f.Walk, again, f.last = f.last.from, []caserun.Option{caserun.AfterTakeBack(f.last.round, r)}, answeredStep{}
+			f.Walk, again, f.last = f.last.from, []caserun.Option{
+				caserun.AfterTakeBack(f.last.round, r),
+			}, answeredStep{}
 			continue
 		case r.IsReplaced():
 			c.stopLineClock(line)
@@ -181,8 +199,11 @@ func (c flowCase) walkLines(f *frame) flow.Walk {
 		case r.Stage().CanTakeBack && r.Answer() != procedure.Silent:
 			answered = answeredStep{f.Walk, r}
 		}
-		next, acts := c.flow.Advance(f.Walk, f.list, result, f.form, flow.Change{Form: c.formValues(), Filled: filled,
-			Allowed: func() bool { return c.usesNewPathFromNow(gate.FlowReevaluates) }})
+		next, acts := c.flow.Advance(f.Walk, f.list, result, f.form, flow.Change{
+			Form:    c.formValues(),
+			Filled:  filled,
+			Allowed: func() bool { return c.usesNewPathFromNow(gate.FlowReevaluates) },
+		})
 		for _, a := range acts {
 			c.applyClockAct(a, c.formValues().With(next.Known...))
 		}
@@ -195,7 +216,8 @@ func (c flowCase) walkLines(f *frame) flow.Walk {
 	return f.Walk
 }
 
-// beginLine copies the current form into f, marks f's current line as reached, and reports whether that line's condition holds.
+// beginLine copies the current form into f, marks f's current line as reached, and reports whether that
+// line's condition holds.
 func (c flowCase) beginLine(f *frame) bool {
 	f.form = c.formValues()
 	carried := f.values().Hold(f.line().When)
@@ -203,14 +225,16 @@ func (c flowCase) beginLine(f *frame) bool {
 	return carried
 }
 
-// wouldSilenceConsent reports whether letting a stage end unanswered would amount to consent, so that it must wait for its answer.
-// The checker refuses such a line, but versions that were published under an earlier checker stay in force.
+// wouldSilenceConsent reports whether letting a stage end unanswered would amount to consent, so that it must wait for
+// its answer. The checker refuses such a line, but versions that were published under an earlier checker stay in force.
 // The call passes a version guard, so it must not be moved or repeated.
 func (c flowCase) wouldSilenceConsent(line flow.Line, values flow.Values) bool {
-	return line.Ask.Lapses(values) && c.flow.SilenceConsents(line.Name, values) != nil && c.usesNewPathFromNow(gate.FlowSilenceIsNoConsent)
+	return line.Ask.Lapses(values) && c.flow.SilenceConsents(line.Name, values) != nil &&
+		c.usesNewPathFromNow(gate.FlowSilenceIsNoConsent)
 }
 
-// stopLineClock stops the running clock that has the line's name, if any. It is used when a take-back or a migration cancels the stage.
+// stopLineClock stops the running clock that has the line's name, if any. It is used when a take-back or a migration
+// cancels the stage.
 func (c flowCase) stopLineClock(line flow.Line) { c.StopClock(c.RunningClock(line.Name)) }
 
 func (c flowCase) stageWithOfferedAnswers(line flow.Line, values flow.Values) procedure.Stage {
@@ -218,20 +242,28 @@ func (c flowCase) stageWithOfferedAnswers(line flow.Line, values flow.Values) pr
 	isTooEarly := func(a flow.Answer) bool { return c.flow.IsTooEarly(line, a, values) }
 	offered := slices.DeleteFunc(line.Ask.OfferedAnswers(values), isTooEarly)
 	stage.Options = slices.DeleteFunc(slices.Clone(stage.Options), func(o procedure.Option) bool {
-		return line.Ask.Answer(o.Answer) != nil && !slices.ContainsFunc(offered, func(a flow.Answer) bool { return a.Answer == o.Answer })
+		return line.Ask.Answer(o.Answer) != nil &&
+			!slices.ContainsFunc(offered, func(a flow.Answer) bool { return a.Answer == o.Answer })
 	})
 	return stage
 }
 
-// runStageLine runs one round of a line's stage and returns it, or nil if the case is over. led is the preceding round, whose
-// answer can be taken back meanwhile; again holds extra options for a stage that is asked again.
-func (c flowCase) runStageLine(line flow.Line, values flow.Values, led *caserun.Round, again []caserun.Option) *caserun.Round {
+// runStageLine runs one round of a line's stage and returns it, or nil if the case is over. led is the preceding round,
+// whose answer can be taken back meanwhile; again holds extra options for a stage that is asked again.
+func (c flowCase) runStageLine(
+	line flow.Line, values flow.Values, led *caserun.Round, again []caserun.Option,
+) *caserun.Round {
 	s, stage := line.Ask, c.stageWithOfferedAnswers(line, values)
 	unit, subject := values.Get(flow.Unit), c.period
 	if s.Who.At != flow.Unit {
 		subject = unit.Text + subject
 	}
-	opts := append([]caserun.Option{caserun.Until(c.isLaneCancelled), caserun.About(subject), caserun.InSeries(unit.Is), caserun.ForSet(c.flow.SetAt(line.Name, values))}, again...)
+	opts := append([]caserun.Option{
+		caserun.Until(c.isLaneCancelled),
+		caserun.About(subject),
+		caserun.InSeries(unit.Is),
+		caserun.ForSet(c.flow.SetAt(line.Name, values)),
+	}, again...)
 	named := values.Get(s.Who.At).Holders
 	if s.Anytime {
 		stage.Seat, stage.Segment = c.change.Seat, c.change.Segment

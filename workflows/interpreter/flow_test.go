@@ -41,8 +41,17 @@ func flowFacts(d *flow.Definition, unit string, form flow.Values) json.RawMessag
 }
 
 func flowFiling(d *flow.Definition, by procedure.Actor, form flow.Values) procedure.Filing {
-	return procedure.Filing{Case: wt.SampleFiling().Case, Kind: procedure.Interpreter, Version: 1, District: "XW", Initiator: by, Command: "start",
-		Definition: flow.Digest(d.Text()), Text: d.Text(), Facts: flowFacts(d, by.Unit, form)}
+	return procedure.Filing{
+		Case:       wt.SampleFiling().Case,
+		Kind:       procedure.Interpreter,
+		Version:    1,
+		District:   "XW",
+		Initiator:  by,
+		Command:    "start",
+		Definition: flow.Digest(d.Text()),
+		Text:       d.Text(),
+		Facts:      flowFacts(d, by.Unit, form),
+	}
 }
 
 func unitsValue(name string, codes ...string) flow.Value {
@@ -54,8 +63,16 @@ func unitsValue(name string, codes ...string) flow.Value {
 }
 
 func reportFiling(topic, class string) procedure.Filing {
-	return flowFiling(flow.Template("report"), procedure.ResidentOf("0101"),
-		flow.Values{{Name: "topic", Is: topic, Group: class}, {Name: "place", Is: "3-1 楼"}, unitsValue("community", "0101"), {Name: "phone", Is: "13900000731"}})
+	return flowFiling(
+		flow.Template("report"),
+		procedure.ResidentOf("0101"),
+		flow.Values{
+			{Name: "topic", Is: topic, Group: class},
+			{Name: "place", Is: "3-1 楼"},
+			unitsValue("community", "0101"),
+			{Name: "phone", Is: "13900000731"},
+		},
+	)
 }
 
 var hotline, gridWorker = wt.Person("叶运", "XW-CY", procedure.Hotline), wt.Person("顾网", "0101", procedure.GridWorker)
@@ -64,22 +81,47 @@ var hotline, gridWorker = wt.Person("叶运", "XW-CY", procedure.Hotline), wt.Pe
 func earlyDeathScript() wt.Script {
 	form := flow.Values{{Name: "applicant", Is: "丁一"}, unitsValue("community", "0101")}
 	filing := flowFiling(flow.Template("relief"), wt.Director("0101"), form)
-	return wt.Script{Name: "flow-early-death", Start: wt.Monday, Filing: filing, State: procedure.Withdrawn, Street: "XW-01", Scenes: []wt.Scene{
-		wt.Does("2026-09-07 10:00", "", procedure.Command{Action: procedure.ActAmend, Stage: "died", Actor: wt.Street("XW-01")}),
-		wt.Says("2026-09-07 10:05", "died", "lapsed", wt.Street("XW-01")),
-	}}
+	return wt.Script{
+		Name:   "flow-early-death",
+		Start:  wt.Monday,
+		Filing: filing,
+		State:  procedure.Withdrawn,
+		Street: "XW-01",
+		Scenes: []wt.Scene{
+			wt.Does("2026-09-07 10:00", "", procedure.Command{
+				Action: procedure.ActAmend,
+				Stage:  "died",
+				Actor:  wt.Street("XW-01"),
+			}),
+			wt.Says("2026-09-07 10:05", "died", "lapsed", wt.Street("XW-01")),
+		},
+	}
 }
 
 func flowScripts() []wt.Script {
 	assigns := func(moment, stage string, a procedure.Answer, role procedure.Role, unit string) wt.Scene {
-		return wt.Does(moment, stage, procedure.Command{Action: procedure.ActAnswer, Actor: hotline, Answer: a, Target: new(wt.Holder(role, unit)), Level: role.Level()})
+		return wt.Does(moment, stage, procedure.Command{
+			Action: procedure.ActAnswer,
+			Actor:  hotline,
+			Answer: a,
+			Target: new(wt.Holder(role, unit)),
+			Level:  role.Level(),
+		})
 	}
 	himself := func(moment string, a procedure.Answer) wt.Scene {
-		return wt.Does(moment, "callback", procedure.Command{Action: procedure.ActAnswer, Actor: procedure.ResidentOf("0101"), Answer: a})
+		return wt.Does(moment, "callback", procedure.Command{
+			Action: procedure.ActAnswer,
+			Actor:  procedure.ResidentOf("0101"),
+			Answer: a,
+		})
 	}
 	refused := func(s wt.Scene, code string) wt.Scene { s.Refused = code; return s }
 	office1, verbs := wt.Street("XW-01"), everyVerb()
-	form := flow.Values{{Name: "matter", Is: "楼道堆物"}, unitsValue("places", "0101", "0102"), {Name: "begins", Is: "2026-10-09", Text: "10月9日"}}
+	form := flow.Values{
+		{Name: "matter", Is: "楼道堆物"},
+		unitsValue("places", "0101", "0102"),
+		{Name: "begins", Is: "2026-10-09", Text: "10月9日"},
+	}
 	approved := []wt.Scene{
 		wt.Says("2026-09-07 10:00", "accept", procedure.Agree, wt.Office),
 		wt.Says("2026-09-08 10:00", "view", procedure.Agree, office1),
@@ -92,48 +134,98 @@ func flowScripts() []wt.Script {
 	settled := flowFacts(verbs, "XW-01", form.With(flow.Value{Name: "cost", Is: "20000000", Text: "200,000.00 元"}))
 	return []wt.Script{
 		// The worked example: 24 hours for the grid, two working days for the community, five for all of it.
-		{Name: "flow-report", Start: "2026-11-20 19:40", Filing: reportFiling("路灯不亮", "日常"), State: procedure.Completed, Street: "XW-01", Scenes: []wt.Scene{
-			refused(wt.Does("2026-11-21 09:00", "grid", procedure.Command{Action: procedure.ActAnswer, Actor: procedure.ResidentOf("0101"), Answer: "solved"}), "task.not_holder"),
-			wt.Says("2026-11-21 09:30", "grid", "up", gridWorker),
-			wt.Says("2026-11-23 15:00", "local", "solved", wt.Director("0101")),
-			refused(himself("2026-11-23 18:00", "explained"), "task.not_holder"),
-			himself("2026-11-23 19:00", procedure.Satisfied),
-		}},
-		{Name: "flow-report-long", Start: wt.Monday, Filing: reportFiling("违法建设", "复杂"), State: procedure.Completed, Street: "XW-01", Scenes: []wt.Scene{
-			wt.Passes("2026-09-08 09:30"), // the grid has said nothing
-			wt.Says("2026-09-09 10:00", "local", "up", wt.Director("0101")),
-			wt.Says("2026-09-10 10:00", "street", "up", office1),
-			assigns("2026-09-10 11:00", "dispatch", "assign_street", procedure.StreetOffice, "XW-02"),
-			wt.Says("2026-09-10 15:00", "sign", "decline", wt.Street("XW-02")),
-			assigns("2026-09-11 10:00", "ruling", "assign", procedure.DepartmentClerk, "XW-TJJ"),
-			wt.Says("2026-09-11 15:00", "handle", "longer", wt.Clerk),
-			wt.Says("2026-09-14 10:00", "extension", procedure.Agree, hotline),
-			refused(wt.Says("2026-09-15 10:00", "handle", "longer", wt.Clerk), "answer.unknown"),
-			wt.Says("2026-09-22 10:00", "handle", "lasting", wt.Clerk), // the resident's five days and five more are over: 督办
-			wt.Says("2026-09-22 15:00", "holding", procedure.Agree, hotline),
-			wt.Says("2026-10-20 10:00", "review", "open", wt.Clerk),
-			wt.Says("2026-10-30 10:00", "review", "solved", wt.Clerk),
-			himself("2026-10-31 10:00", "unsolved"),
-			assigns("2026-10-31 11:00", "dispatch", "assign", procedure.DepartmentClerk, "XW-TJJ"),
-			wt.Says("2026-11-02 10:00", "sign", "sign", wt.Clerk),
-			wt.Says("2026-11-03 10:00", "handle", "solved", wt.Clerk),
-			wt.Says("2026-11-04 10:00", "callback", procedure.Satisfied, hotline),
-		}},
-		{Name: "flow-verbs", Start: wt.Monday, Filing: flowFiling(verbs, office1, form), State: procedure.Completed, Street: "XW-01", Scenes: append(slices.Clone(approved),
-			wt.Passes("2026-09-22 08:00"),
-			wt.Passes("2026-10-09 08:00"),
-			wt.Says("2026-10-20 03:30", "progress", procedure.Report, wt.Director("0101"), wt.Director("0102")),
-			wt.Says("2026-10-30 03:30", "progress", procedure.Report, wt.Director("0101"), wt.Director("0102")),
-			wt.Passes("2026-11-04 08:00"),
-			wt.Does("2026-11-04 10:00", "settle", procedure.Command{Action: procedure.ActAnswer, Actor: office1, Answer: procedure.Submit,
-				Amended: &procedure.Amended{Title: "楼道堆物", Facts: settled}}),
-			wt.Scene{At: "2026-11-10 10:00", Signal: procedure.FamilySignal, Acts: wt.Passes("").Acts,
-				News: procedure.FamilyNews{Case: "XW-audit-1", Outcome: procedure.Outcome{State: procedure.Completed, Result: "已审计"}}},
-		)},
-		{Name: "flow-verbs-objection", Start: wt.Monday, Filing: flowFiling(verbs, office1, form), State: procedure.Rejected, Street: "XW-01",
-			Scenes: append(slices.Clone(approved), wt.Says("2026-09-16 10:00", "objections", "raised", office1))},
-		{Name: "flow-verbs-lapsed", Start: wt.Monday, Filing: flowFiling(verbs, office1, form.With(flow.Value{Name: "begins", Is: "2027-03-01"})),
-			State: procedure.Lapsed, Street: "XW-01", Until: "2026-12-15 08:00", Scenes: append(slices.Clone(approved), wt.Passes("2026-09-22 08:00"))},
+		{
+			Name:   "flow-report",
+			Start:  "2026-11-20 19:40",
+			Filing: reportFiling("路灯不亮", "日常"),
+			State:  procedure.Completed,
+			Street: "XW-01",
+			Scenes: []wt.Scene{
+				refused(wt.Does("2026-11-21 09:00", "grid", procedure.Command{
+					Action: procedure.ActAnswer,
+					Actor:  procedure.ResidentOf("0101"),
+					Answer: "solved",
+				}), "task.not_holder"),
+				wt.Says("2026-11-21 09:30", "grid", "up", gridWorker),
+				wt.Says("2026-11-23 15:00", "local", "solved", wt.Director("0101")),
+				refused(himself("2026-11-23 18:00", "explained"), "task.not_holder"),
+				himself("2026-11-23 19:00", procedure.Satisfied),
+			},
+		},
+		{
+			Name:   "flow-report-long",
+			Start:  wt.Monday,
+			Filing: reportFiling("违法建设", "复杂"),
+			State:  procedure.Completed,
+			Street: "XW-01",
+			Scenes: []wt.Scene{
+				wt.Passes("2026-09-08 09:30"), // the grid has said nothing
+				wt.Says("2026-09-09 10:00", "local", "up", wt.Director("0101")),
+				wt.Says("2026-09-10 10:00", "street", "up", office1),
+				assigns("2026-09-10 11:00", "dispatch", "assign_street", procedure.StreetOffice, "XW-02"),
+				wt.Says("2026-09-10 15:00", "sign", "decline", wt.Street("XW-02")),
+				assigns("2026-09-11 10:00", "ruling", "assign", procedure.DepartmentClerk, "XW-TJJ"),
+				wt.Says("2026-09-11 15:00", "handle", "longer", wt.Clerk),
+				wt.Says("2026-09-14 10:00", "extension", procedure.Agree, hotline),
+				refused(wt.Says("2026-09-15 10:00", "handle", "longer", wt.Clerk), "answer.unknown"),
+				// the resident's five days and five more are over: 督办
+				wt.Says("2026-09-22 10:00", "handle", "lasting", wt.Clerk),
+				wt.Says("2026-09-22 15:00", "holding", procedure.Agree, hotline),
+				wt.Says("2026-10-20 10:00", "review", "open", wt.Clerk),
+				wt.Says("2026-10-30 10:00", "review", "solved", wt.Clerk),
+				himself("2026-10-31 10:00", "unsolved"),
+				assigns("2026-10-31 11:00", "dispatch", "assign", procedure.DepartmentClerk, "XW-TJJ"),
+				wt.Says("2026-11-02 10:00", "sign", "sign", wt.Clerk),
+				wt.Says("2026-11-03 10:00", "handle", "solved", wt.Clerk),
+				wt.Says("2026-11-04 10:00", "callback", procedure.Satisfied, hotline),
+			},
+		},
+		{
+			Name:   "flow-verbs",
+			Start:  wt.Monday,
+			Filing: flowFiling(verbs, office1, form),
+			State:  procedure.Completed,
+			Street: "XW-01",
+			Scenes: append(slices.Clone(approved),
+				wt.Passes("2026-09-22 08:00"),
+				wt.Passes("2026-10-09 08:00"),
+				wt.Says("2026-10-20 03:30", "progress", procedure.Report, wt.Director("0101"), wt.Director("0102")),
+				wt.Says("2026-10-30 03:30", "progress", procedure.Report, wt.Director("0101"), wt.Director("0102")),
+				wt.Passes("2026-11-04 08:00"),
+				wt.Does("2026-11-04 10:00", "settle", procedure.Command{
+					Action:  procedure.ActAnswer,
+					Actor:   office1,
+					Answer:  procedure.Submit,
+					Amended: &procedure.Amended{Title: "楼道堆物", Facts: settled},
+				}),
+				wt.Scene{
+					At:     "2026-11-10 10:00",
+					Signal: procedure.FamilySignal,
+					Acts:   wt.Passes("").Acts,
+					News: procedure.FamilyNews{
+						Case:    "XW-audit-1",
+						Outcome: procedure.Outcome{State: procedure.Completed, Result: "已审计"},
+					},
+				},
+			),
+		},
+		{
+			Name:   "flow-verbs-objection",
+			Start:  wt.Monday,
+			Filing: flowFiling(verbs, office1, form),
+			State:  procedure.Rejected,
+			Street: "XW-01",
+			Scenes: append(slices.Clone(approved), wt.Says("2026-09-16 10:00", "objections", "raised", office1)),
+		},
+		{
+			Name:   "flow-verbs-lapsed",
+			Start:  wt.Monday,
+			Filing: flowFiling(verbs, office1, form.With(flow.Value{Name: "begins", Is: "2027-03-01"})),
+			State:  procedure.Lapsed,
+			Street: "XW-01",
+			Until:  "2026-12-15 08:00",
+			Scenes: append(slices.Clone(approved), wt.Passes("2026-09-22 08:00")),
+		},
 		callScript(),
 		voidedGrantScript(),
 		jointUnitsScript(),
@@ -173,7 +265,10 @@ func TestFlow_ARowIsSettledWhenItsCaseEnds(t *testing.T) {
 	t.Parallel()
 	d := flow.Template("simple")
 	row := func(name, state, otherwise string) flow.Line {
-		return flow.Line{Name: name, Enter: &flow.Entry{Register: "项目清单", Fields: []string{d.Form[0].Name}, State: state, Otherwise: otherwise}}
+		return flow.Line{
+			Name:  name,
+			Enter: &flow.Entry{Register: "项目清单", Fields: []string{d.Form[0].Name}, State: state, Otherwise: otherwise},
+		}
 	}
 	d.Order = slices.Insert(d.Order, 1, row("struck", "已销号", ""))
 	d.Order = slices.Insert(d.Order, 0, row("listed", "实施中", "已中止"))
@@ -193,7 +288,13 @@ func TestFlow_ARowIsSettledWhenItsCaseEnds(t *testing.T) {
 	} {
 		filing := flowFiling(d, wt.Director("0101"), flow.Values{{Name: d.Form[0].Name, Is: "扶手"}})
 		var rows []string
-		for _, e := range family.Perform(t, wt.Script{Start: wt.Monday, Filing: filing, State: state, Street: "XW-01", Scenes: []wt.Scene{end.scene}}).Events {
+		for _, e := range family.Perform(t, wt.Script{
+			Start:  wt.Monday,
+			Filing: filing,
+			State:  state,
+			Street: "XW-01",
+			Scenes: []wt.Scene{end.scene},
+		}).Events {
 			if e.Type == procedure.RegisterEntered {
 				rows = append(rows, wt.Payload[procedure.Registered](e).State)
 			}

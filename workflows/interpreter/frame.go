@@ -8,7 +8,8 @@ import (
 	"gongzhi/workflows/caserun"
 )
 
-// frame is the state of one list of lines that is being run. A migration replaces its list and its track while its coroutine is parked.
+// frame is the state of one list of lines that is being run. A migration replaces its list and its track while its
+// coroutine is parked.
 type frame struct {
 	*flow.Track
 	list  []flow.Line
@@ -45,19 +46,27 @@ func (c flowCase) framesWithin(f *frame) []*frame {
 	return within
 }
 
-func (f *frame) line() flow.Line     { return f.list[f.Walk.At] }            // the current line
-func (f *frame) values() flow.Values { return f.form.With(f.Walk.Known...) } // the form's values and those set by earlier lines
+func (f *frame) line() flow.Line { return f.list[f.Walk.At] } // the current line
+// the form's values and those set by earlier lines
+func (f *frame) values() flow.Values { return f.form.With(f.Walk.Known...) }
 
-// frames holds the frames that are being run, and counts those begun. The first active frame runs the definition's top-level lines.
+// frames holds the frames that are being run, and counts those begun. The first active frame runs the
+// definition's top-level lines.
 type frames struct {
 	active []*frame
 	begun  int
 }
 
-// pushFrame registers and returns a frame for list, nested in the current line of c.frame. known holds the values set so far.
+// pushFrame registers and returns a frame for list, nested in the current line of c.frame. known holds the
+// values set so far.
 func (c flowCase) pushFrame(list []flow.Line, known flow.Values) *frame {
 	c.frames.begun++
-	f := &frame{Track: &flow.Track{ID: c.frames.begun, Walk: flow.Walk{Known: known}}, list: list, lane: c.Lane(), outer: c.frame}
+	f := &frame{
+		Track: &flow.Track{ID: c.frames.begun, Walk: flow.Walk{Known: known}},
+		list:  list,
+		lane:  c.Lane(),
+		outer: c.frame,
+	}
 	if outer := c.frame; outer != nil {
 		done := &outer.Done[len(outer.Done)-1]
 		if outer.line().Every != nil {

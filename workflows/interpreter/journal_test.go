@@ -36,13 +36,26 @@ func TestJournal_ANewRunAtEveryStepChangesNothing(t *testing.T) {
 // monthly has each community report, and the street accept, in each of some months.
 func monthly(months int) *flow.Definition {
 	stage := func(name string, who flow.Who) flow.Line {
-		return flow.Line{Name: name, Ask: &flow.Stage{Title: name, Who: who, Basis: ownBasis, Answers: []flow.Answer{{Answer: procedure.Agree, Label: "好"}}}}
+		return flow.Line{
+			Name: name,
+			Ask: &flow.Stage{
+				Title:   name,
+				Who:     who,
+				Basis:   ownBasis,
+				Answers: []flow.Answer{{Answer: procedure.Agree, Label: "好"}},
+			},
+		}
 	}
 	d := flow.Template("simple")
 	d.Form = []flow.Field{{Name: "places", Title: "社区", Type: procedure.FieldUnits}}
-	every := &flow.Every{Period: flow.Period{N: 1, Unit: calendar.Month}, Times: months, Basis: ownBasis, Do: []flow.Line{
-		stage("report", flow.Who{Role: procedure.CommunityDirector, At: flow.Unit}),
-	}}
+	every := &flow.Every{
+		Period: flow.Period{N: 1, Unit: calendar.Month},
+		Times:  months,
+		Basis:  ownBasis,
+		Do: []flow.Line{
+			stage("report", flow.Who{Role: procedure.CommunityDirector, At: flow.Unit}),
+		},
+	}
 	d.Order = []flow.Line{
 		{Name: "all", Each: &flow.Each{Of: "places", Do: []flow.Line{{Name: "months", Every: every}}}},
 		{End: &flow.End{State: procedure.Completed, Text: "已报"}},
@@ -103,7 +116,9 @@ func TestJournal_KeepsTheCodePathsThatItTook(t *testing.T) {
 	release := func(changes ...string) caserun.Func {
 		return func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
 			c := caserun.NewCase(ctx, procedure.Procedure{Kind: "trial"}, f, caserun.Facts{Title: "试办"})
-			taken := slices.DeleteFunc(slices.Clone(changes), func(change string) bool { return !c.UsesNewPath(gate.ID(change)) })
+			taken := slices.DeleteFunc(slices.Clone(changes), func(change string) bool {
+				return !c.UsesNewPath(gate.ID(change))
+			})
 			return c.Close(procedure.Completed, strings.Join(taken, " "))
 		}
 	}
@@ -114,7 +129,8 @@ func TestJournal_KeepsTheCodePathsThatItTook(t *testing.T) {
 	replayed, err := wt.ReplayMoves(release("first", "second"), f, moves)
 
 	require.NoError(t, err)
-	require.Equal(t, "first", wt.Payload[procedure.Closed](wt.FirstOf(replayed.Events, procedure.CaseClosed)).Outcome.Result)
+	require.Equal(t, "first",
+		wt.Payload[procedure.Closed](wt.FirstOf(replayed.Events, procedure.CaseClosed)).Outcome.Result)
 }
 
 // A decision is read from the journal, so the rule that made it can change.
@@ -136,13 +152,19 @@ func TestJournal_KeepsADecision(t *testing.T) {
 // A new run whose code makes more of the journal than was recorded must not append that to the record.
 func TestJournal_ANewRunThatDiffersWaitsForOtherCode(t *testing.T) {
 	c := wt.NewParallel(t)
-	script, err := caserun.Script{Journal: true, Exact: true, Moves: []caserun.Move{{At: wt.At(wt.Monday), Begin: true}}}.Encode()
+	script, err := caserun.Script{
+		Journal: true,
+		Exact:   true,
+		Moves:   []caserun.Move{{At: wt.At(wt.Monday), Begin: true}},
+	}.Encode()
 	require.NoError(t, err)
 	closing := func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
-		return caserun.NewCase(ctx, procedure.Procedure{Kind: "trial"}, f, caserun.Facts{}).Close(procedure.Completed, "")
+		return caserun.NewCase(ctx, procedure.Procedure{Kind: "trial"}, f, caserun.Facts{}).
+			Close(procedure.Completed, "")
 	}
 
-	c.ExecuteWorkflow(caserun.Recovered(func(procedure.Filing) caserun.Func { return closing }), wt.SampleFiling(), int64(1), script)
+	c.ExecuteWorkflow(caserun.Recovered(func(procedure.Filing) caserun.Func { return closing }), wt.SampleFiling(),
+		int64(1), script)
 
 	require.ErrorContains(t, c.GetWorkflowError(), "leads to event 2, not 1")
 	require.Empty(t, c.Events)
@@ -153,7 +175,8 @@ func TestJournal_AnEarlierRunWithManyLanesChangesOverAtOnce(t *testing.T) {
 	c.OnGetVersion(string(gate.Journal), workflow.DefaultVersion, 1).Return(workflow.DefaultVersion)
 	units := []string{"01", "02", "03", "04", "05", "06", "07", "08", "09"}
 
-	c.ExecuteWorkflow(caserun.Journalled(interpreter.Flow), flowFiling(monthly(2), wt.Street("XW-01"), flow.Values{unitsValue("places", units...)}))
+	c.ExecuteWorkflow(caserun.Journalled(interpreter.Flow),
+		flowFiling(monthly(2), wt.Street("XW-01"), flow.Values{unitsValue("places", units...)}))
 
 	require.True(t, workflow.IsContinueAsNewError(c.GetWorkflowError()))
 	require.Equal(t, len(units), c.Count(procedure.WaitOpened))
@@ -167,7 +190,8 @@ func TestJournal_ManyLanesGetARunWithALongerTimeout(t *testing.T) {
 		units = append(units, strconv.Itoa(n))
 	}
 
-	c.ExecuteWorkflow(caserun.Journalled(interpreter.Flow), flowFiling(monthly(2), wt.Street("XW-01"), flow.Values{unitsValue("places", units...)}))
+	c.ExecuteWorkflow(caserun.Journalled(interpreter.Flow),
+		flowFiling(monthly(2), wt.Street("XW-01"), flow.Values{unitsValue("places", units...)}))
 
 	var next *workflow.ContinueAsNewError
 	require.ErrorAs(t, c.GetWorkflowError(), &next)

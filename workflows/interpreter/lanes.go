@@ -7,8 +7,8 @@ import (
 	"gongzhi/workflows/caserun"
 )
 
-// takeFilledFields adds the numbers in the form that came with a round's answer to c.sets, and returns the values of the fields that
-// belong to the round's lane. It returns nil if no form came.
+// takeFilledFields adds the numbers in the form that came with a round's answer to c.sets, and returns the values of
+// the fields that belong to the round's lane. It returns nil if no form came.
 func (c flowCase) takeFilledFields(r *caserun.Round) flow.Values {
 	form, set := r.Form()
 	if form == nil {
@@ -20,7 +20,8 @@ func (c flowCase) takeFilledFields(r *caserun.Round) flow.Values {
 	return c.flow.Own(r.Stage().Name, facts.Values)
 }
 
-// runLineWithTotals calls runLine. If the line's lanes fill in fields, it clears those first and adds their totals to the result.
+// runLineWithTotals calls runLine. If the line's lanes fill in fields, it clears those first and adds their
+// totals to the result.
 func (c flowCase) runLineWithTotals(line flow.Line, values, known flow.Values) flow.Result {
 	reset := c.flow.InitialLaneValues(line)
 	if reset == nil {

@@ -14,11 +14,18 @@ import (
 // voidedGrantScript has the second lane consent first, and the last approval refuse after the letter of grant.
 func voidedGrantScript() wt.Script {
 	filing := flowFiling(testDefinition("permit"), wt.Director("0101"), flow.Values{{Name: "matter", Is: "临时占道"}})
-	return wt.Script{Name: "flow-voided-grant", Start: wt.Monday, Filing: filing, State: procedure.Rejected, Street: "XW-01", Scenes: []wt.Scene{
-		wt.Says("2026-09-07 10:00", "office", procedure.Agree, wt.Office),
-		wt.Says("2026-09-08 10:00", "local", procedure.Agree, wt.Street("XW-01")),
-		wt.Says("2026-09-09 10:00", "last", procedure.Object, hotline),
-	}}
+	return wt.Script{
+		Name:   "flow-voided-grant",
+		Start:  wt.Monday,
+		Filing: filing,
+		State:  procedure.Rejected,
+		Street: "XW-01",
+		Scenes: []wt.Scene{
+			wt.Says("2026-09-07 10:00", "office", procedure.Agree, wt.Office),
+			wt.Says("2026-09-08 10:00", "local", procedure.Agree, wt.Street("XW-01")),
+			wt.Says("2026-09-09 10:00", "last", procedure.Object, hotline),
+		},
+	}
 }
 
 func TestFlow_ALaterRefusalVoidsTheLetterOfGrant(t *testing.T) {
@@ -63,7 +70,8 @@ func TestFlow_ARefusalDuringTheExecutionVoidsNothing(t *testing.T) {
 		require.Empty(t, proof.Flaws, name)
 		for _, way := range proof.Ways {
 			for _, e := range rehearse(t, d.Expand(), way) {
-				require.False(t, e.Type == procedure.LetterIssued && wt.Payload[procedure.IssuedLetter](e).Withdraws, name)
+				require.False(t,
+					e.Type == procedure.LetterIssued && wt.Payload[procedure.IssuedLetter](e).Withdraws, name)
 			}
 		}
 	}
@@ -71,16 +79,27 @@ func TestFlow_ARefusalDuringTheExecutionVoidsNothing(t *testing.T) {
 
 // jointUnitsScript has two communities consent in an `each`, the second one first.
 func jointUnitsScript() wt.Script {
-	filing := flowFiling(testDefinition("joint"), wt.Street("XW-01"), flow.Values{{Name: "matter", Is: "共用球场"}, unitsValue("places", "0101", "0102")})
-	return wt.Script{Name: "flow-joint-units", Start: wt.Monday, Filing: filing, State: procedure.Completed, Street: "XW-01", Scenes: []wt.Scene{
-		wt.Says("2026-09-07 10:00", "first", procedure.Agree, wt.Office),
-		wt.Says("2026-09-08 10:00", "local", procedure.Agree, wt.Director("0102"), wt.Director("0101")),
-	}}
+	filing := flowFiling(testDefinition("joint"), wt.Street("XW-01"), flow.Values{
+		{Name: "matter", Is: "共用球场"},
+		unitsValue("places", "0101", "0102"),
+	})
+	return wt.Script{
+		Name:   "flow-joint-units",
+		Start:  wt.Monday,
+		Filing: filing,
+		State:  procedure.Completed,
+		Street: "XW-01",
+		Scenes: []wt.Scene{
+			wt.Says("2026-09-07 10:00", "first", procedure.Agree, wt.Office),
+			wt.Says("2026-09-08 10:00", "local", procedure.Agree, wt.Director("0102"), wt.Director("0101")),
+		},
+	}
 }
 
 func TestFlow_TheUnitsOfAnEachSignTheLetter(t *testing.T) {
 	t.Parallel()
 	events := family.Perform(t, jointUnitsScript()).Events
 	at := slices.IndexFunc(events, func(e procedure.Event) bool { return e.Type == procedure.LetterIssued })
-	require.Equal(t, wt.UnitNames["0101"]+"、"+wt.UnitNames["0102"], wt.Payload[procedure.IssuedLetter](events[at]).Signed)
+	require.Equal(t, wt.UnitNames["0101"]+"、"+wt.UnitNames["0102"],
+		wt.Payload[procedure.IssuedLetter](events[at]).Signed)
 }

@@ -23,7 +23,10 @@ import (
 type staffed struct{ *wt.Harness }
 
 func (s staffed) Holders(ctx context.Context, q record.HolderQuery) ([]procedure.Holder, error) {
-	units := map[procedure.Level][]string{procedure.Community: wt.Communities, procedure.Street: wt.Streets}[q.Seat.Role.Level()]
+	units := map[procedure.Level][]string{
+		procedure.Community: wt.Communities,
+		procedure.Street:    wt.Streets,
+	}[q.Seat.Role.Level()]
 	if units != nil && q.Seat.Where == procedure.AtDistrict {
 		q.Seat.Where, q.Communities = procedure.AtCommunities, units
 	}
@@ -33,8 +36,12 @@ func (s staffed) Holders(ctx context.Context, q record.HolderQuery) ([]procedure
 func rehearse(t wt.TestingT, d *flow.Definition, way flow.Way) []procedure.Event {
 	t.Helper()
 	c := staffed{&wt.Harness{Cal: calendar.Official(), Street: "XW-01"}}
-	events, err := forecast.Rehearse(context.Background(), forecast.Case{Workflow: interpreter.Flow, Filing: procedure.Filing{District: "XW"}, Calendar: c.Cal,
-		Plan: (&activities.Activities{Directory: c, Calendars: c}).Plan}, d, way, wt.At(wt.Monday))
+	events, err := forecast.Rehearse(context.Background(), forecast.Case{
+		Workflow: interpreter.Flow,
+		Filing:   procedure.Filing{District: "XW"},
+		Calendar: c.Cal,
+		Plan:     (&activities.Activities{Directory: c, Calendars: c}).Plan,
+	}, d, way, wt.At(wt.Monday))
 	require.NoError(t, err)
 	return events
 }
@@ -44,7 +51,8 @@ func said(events []procedure.Event) map[string][]procedure.Answer {
 	all := map[string][]procedure.Answer{}
 	for _, e := range events {
 		if e.Type == procedure.StageLeft {
-			if left := wt.Payload[procedure.Left](e); !strings.HasSuffix(left.Stage, procedure.ChildStartSuffix) { // a way has no step for it
+			// a way has no step for it
+			if left := wt.Payload[procedure.Left](e); !strings.HasSuffix(left.Stage, procedure.ChildStartSuffix) {
 				all[left.Stage] = append(all[left.Stage], left.Answer)
 			}
 		}
@@ -62,7 +70,8 @@ func planned(d *flow.Definition, way flow.Way) map[string][]procedure.Answer {
 	return all
 }
 
-// Every template is proven, and every way that the checker finds is what the workflow does. The transcripts are for a lawyer.
+// Every template is proven, and every way that the checker finds is what the workflow does. The transcripts
+// are for a lawyer.
 func TestLibrary(t *testing.T) {
 	t.Parallel()
 	for _, name := range flow.Templates() {
@@ -86,8 +95,10 @@ func TestLibrary(t *testing.T) {
 				require.Empty(t, wt.AwaitedFaults(published.Procedure, events), d.Summarize(way))
 				last := events[len(events)-1]
 				if way.Overdue == "" {
-					require.Equal(t, procedure.CaseClosed, last.Type, "%s\n%v", d.Summarize(way), forecast.Diary(events))
-					require.Equal(t, d.Line(way.End).End.State, wt.Payload[procedure.Closed](last).Outcome.State, d.Summarize(way))
+					require.Equal(t, procedure.CaseClosed, last.Type, "%s\n%v",
+						d.Summarize(way), forecast.Diary(events))
+					require.Equal(t, d.Line(way.End).End.State, wt.Payload[procedure.Closed](last).Outcome.State,
+						d.Summarize(way))
 				}
 				if !way.Raced {
 					require.Equal(t, planned(d, way), said(events), d.Summarize(way))
@@ -118,11 +129,15 @@ func TestSilent_TemplatesGoOnWithoutOneUnit(t *testing.T) {
 			t.Parallel()
 			d := flow.Template(c.template)
 			ways := flow.Check(d).Ways
-			i := slices.IndexFunc(ways, func(w flow.Way) bool { return planned(d, w)[c.silent] != nil && planned(d, w)[c.next] != nil })
+			i := slices.IndexFunc(ways, func(w flow.Way) bool {
+				return planned(d, w)[c.silent] != nil && planned(d, w)[c.next] != nil
+			})
 			require.GreaterOrEqual(t, i, 0)
 			way := ways[i]
 			// A step without an answer would have the rehearsal wait for the lanes to be left at that place.
-			way.Steps = slices.DeleteFunc(slices.Clone(way.Steps), func(s flow.Step) bool { return s.Answer == procedure.NoAnswer })
+			way.Steps = slices.DeleteFunc(slices.Clone(way.Steps), func(s flow.Step) bool {
+				return s.Answer == procedure.NoAnswer
+			})
 			for n := range way.Steps {
 				if way.Steps[n].Line == c.silent {
 					way.Steps[n].Answer = procedure.Silent

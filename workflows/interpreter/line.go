@@ -15,13 +15,16 @@ import (
 	"gongzhi/workflows/gate"
 )
 
-// runLine runs a definition's line that is not a stage. known holds the values set by earlier lines; values adds the form's.
+// runLine runs a definition's line that is not a stage. known holds the values set by earlier lines;
+// values adds the form's.
 func (c flowCase) runLine(line flow.Line, values, known flow.Values) flow.Result {
 	switch {
 	case len(line.Side) > 0:
 		return c.runInParallel(line.Lists(), make([]flow.Values, len(line.Side)), known)
 	case line.Each != nil:
-		own := slicex.Map(values.Get(line.Each.Of).Holders, func(h procedure.Holder) flow.Values { return flow.Values{flow.UnitValue(h)} })
+		own := slicex.Map(values.Get(line.Each.Of).Holders, func(h procedure.Holder) flow.Values {
+			return flow.Values{flow.UnitValue(h)}
+		})
 		return c.runInParallel(slices.Repeat([][]flow.Line{line.Each.Do}, len(own)), own, known)
 	case line.Every != nil:
 		*c.grants = nil
@@ -50,7 +53,10 @@ func (c flowCase) runLine(line flow.Line, values, known flow.Values) flow.Result
 		c.AwaitChanges()
 		if !c.frame.isRewinding() {
 			c.voidGrants(line)
-			c.End(procedure.Outcome{State: line.End.State, Result: c.frame.values().Fill(line.End.Text)}, procedure.SystemEngine)
+			c.End(procedure.Outcome{
+				State:  line.End.State,
+				Result: c.frame.values().Fill(line.End.Text),
+			}, procedure.SystemEngine)
 		}
 	}
 	return flow.Result{Go: line.Go}
@@ -73,7 +79,8 @@ func (c flowCase) parseDate(v flow.Value) calendar.Date {
 	return day
 }
 
-// applyClockAct starts, stops, pauses, resumes or extends a clock, as a says. A clock that already runs is not started again.
+// applyClockAct starts, stops, pauses, resumes or extends a clock, as a says. A clock that already runs is
+// not started again.
 func (c flowCase) applyClockAct(a flow.Act, values flow.Values) {
 	switch a.Do {
 	case flow.Start:
@@ -93,21 +100,23 @@ func (c flowCase) applyClockAct(a flow.Act, values flow.Values) {
 	}
 }
 
-// startClock starts a clock of the definition with the period and the first day that values select, and watches for its expiry.
+// startClock starts a clock of the definition with the period and the first day that values select, and
+// watches for its expiry.
 func (c flowCase) startClock(clock flow.Clock, values flow.Values) {
 	anchor := c.Now()
 	if from := values.Get(clock.From); from.Is != "" {
 		anchor = c.parseDate(from).Start()
 	}
-	started := c.Deadlines().StartClockFrom(anchor, clock.Name, clock.Title, c.RegisterSpan(values.Period(clock.Within)), clock.Basis, false)
+	started := c.Deadlines().StartClockFrom(anchor, clock.Name, clock.Title,
+		c.RegisterSpan(values.Period(clock.Within)), clock.Basis, false)
 	if until := values.Get(clock.Until); until.Is != "" && !c.IsOver() {
 		c.limitClock(started, until)
 	}
 	c.watchClock(started, clock)
 }
 
-// limitClock makes the clock end on the day in until, if that is earlier than its deadline. It ignores an empty value, and a day
-// that had passed when the clock started, as it has when a case is handled again.
+// limitClock makes the clock end on the day in until, if that is earlier than its deadline. It ignores an empty value,
+// and a day that had passed when the clock started, as it has when a case is handled again.
 func (c flowCase) limitClock(clock *caserun.Clock, until flow.Value) {
 	if clock == nil || until.Is == "" {
 		return
@@ -124,8 +133,9 @@ func (c flowCase) limitClock(clock *caserun.Clock, until flow.Value) {
 	c.Deadlines().RedateFrom(clock, "最迟的日期", anchor, rule)
 }
 
-// watchClock has a clock's consequences applied when it expires: a copy to a supervisor (督办), or the lapse of the case. It returns
-// at once. The consequences are read from the version of the definition that the case has at that time.
+// watchClock has a clock's consequences applied when it expires: a copy to a supervisor (督办), or the
+// lapse of the case. It returns at once. The consequences are read from the version of the definition that
+// the case has at that time.
 func (c flowCase) watchClock(clock *caserun.Clock, running flow.Clock) {
 	if running.Late == nil && running.Lapses == "" {
 		return
@@ -141,8 +151,8 @@ func (c flowCase) watchClock(clock *caserun.Clock, running flow.Clock) {
 	})
 }
 
-// publishNotice publishes a notice and waits for its display period, if any. It returns flow.Opposed or flow.Unopposed for a notice
-// that takes objections, and NoAnswer otherwise.
+// publishNotice publishes a notice and waits for its display period, if any. It returns flow.Opposed or flow.Unopposed
+// for a notice that takes objections, and NoAnswer otherwise.
 func (c flowCase) publishNotice(line flow.Line, values flow.Values) procedure.Answer {
 	name, n := line.Name, *line.Show
 	notice := n.Draft(name, c.flow.Signer(line, c.matter.Host, values), values)
@@ -204,7 +214,8 @@ func (c flowCase) awaitLine(name string, w flow.Wait, values flow.Values) {
 	c.awaitUnlessPast(waiting)
 }
 
-// awaitUnlessPast records the wait w and blocks until w.Until or an interruption. It does nothing if w.Until has passed.
+// awaitUnlessPast records the wait w and blocks until w.Until or an interruption. It does nothing if
+// w.Until has passed.
 func (c flowCase) awaitUnlessPast(w procedure.Waiting) {
 	if w.Until.After(c.Now()) {
 		c.Await(w, c.isWaitInterrupted)
@@ -218,7 +229,8 @@ type repetition struct {
 	Known flow.Values   `json:"known,omitempty"`
 }
 
-// runRepetition runs the body of an `every` line after each period. All periods count from the first day, so none is moved by delays.
+// runRepetition runs the body of an `every` line after each period. All periods count from the first day, so none
+// is moved by delays.
 func (c flowCase) runRepetition(line flow.Line, known flow.Values) flow.Result {
 	f := c.frame
 	if !f.restored {
@@ -237,7 +249,8 @@ func (c flowCase) runRepetition(line flow.Line, known flow.Values) flow.Result {
 	return result
 }
 
-// awaitPeriodEnd waits until the current period of an `every` line ends, and returns a registered frame for the line's body.
+// awaitPeriodEnd waits until the current period of an `every` line ends, and returns a registered frame
+// for the line's body.
 func (c flowCase) awaitPeriodEnd(line flow.Line, known flow.Values) *frame {
 	f := c.frame
 	if f.restored {
@@ -256,14 +269,21 @@ func (c flowCase) awaitPeriodEnd(line flow.Line, known flow.Values) *frame {
 		last = r.First.AddMonths(12 * r.N * e.Period.N)
 	}
 	if !c.resumeWait() {
-		c.awaitUnlessPast(procedure.Waiting{What: line.Name, For: known.Get(flow.Unit).Text + c.period + "届满", Court: procedure.Time, Outside: true,
-			Until: new(last.End()), Basis: e.Basis})
+		c.awaitUnlessPast(procedure.Waiting{
+			What:    line.Name,
+			For:     known.Get(flow.Unit).Text + c.period + "届满",
+			Court:   procedure.Time,
+			Outside: true,
+			Until:   new(last.End()),
+			Basis:   e.Basis,
+		})
 	}
 	round := flow.Value{Name: flow.Round, Is: strconv.Itoa(r.N)}
 	return c.pushFrame(f.line().Every.Do, r.Known.With(c.flow.InitialLaneValues(f.line())...).With(round))
 }
 
-// resumeWait reports whether the current line was restored from a checkpoint. If so, it first blocks until the line's wait ends.
+// resumeWait reports whether the current line was restored from a checkpoint. If so, it first blocks until the
+// line's wait ends.
 func (c flowCase) resumeWait() bool {
 	if !c.frame.takeRestored() {
 		return false
@@ -272,7 +292,8 @@ func (c flowCase) resumeWait() bool {
 	return true
 }
 
-// issueLetter records the letter of an `issue` line, with the case's number, today's date and the filing unit filled in.
+// issueLetter records the letter of an `issue` line, with the case's number, today's date and the
+// filing unit filled in.
 func (c flowCase) issueLetter(line flow.Line, values flow.Values) {
 	values = values.With(
 		flow.Value{Name: flow.CaseNumber, Is: c.Filing().Case},
@@ -290,7 +311,9 @@ func (c flowCase) issueLetter(line flow.Line, values flow.Values) {
 
 // noteLetter keeps c.grants up to date when a letter has been issued, issued again or withdrawn.
 func (c flowCase) noteLetter(letter procedure.IssuedLetter) {
-	isReplaced := func(old procedure.IssuedLetter) bool { return old.Line == letter.Line && old.Subject == letter.Subject }
+	isReplaced := func(old procedure.IssuedLetter) bool {
+		return old.Line == letter.Line && old.Subject == letter.Subject
+	}
 	*c.grants = slices.DeleteFunc(*c.grants, isReplaced)
 	line := c.flow.Line(letter.Line)
 	if line != nil && c.flow.Grants(*line) && !letter.Withdraws && c.State() != procedure.Executing {

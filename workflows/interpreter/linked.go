@@ -11,8 +11,9 @@ import (
 	"gongzhi/workflows/gate"
 )
 
-// runChildCase opens a child, waits for it and returns its decision, or Rejected if this case or lane ends first. If the child
-// cannot be filed or ends without a decision, its applicant is asked to try again, with a new child, or to end this case.
+// runChildCase opens a child, waits for it and returns its decision, or Rejected if this case or lane ends first.
+// If the child cannot be filed or ends without a decision, its applicant is asked to try again, with a new child,
+// or to end this case.
 func (c flowCase) runChildCase(line flow.Line, values flow.Values) flow.Result {
 	name, o := line.Name, line.Open
 	over := flow.Result{Answer: procedure.Answer(procedure.Rejected)} // returned when this case or this lane has ended
@@ -35,8 +36,13 @@ func (c flowCase) runChildCase(line flow.Line, values flow.Values) flow.Result {
 		}
 		failure := "「" + cmp.Or(child.Name, string(o.Kind)) + "」未能发起：" + child.Refused
 		if child.Case != "" {
-			c.Await(procedure.Waiting{What: procedure.WaitChild, For: child.Title() + "办结", Court: procedure.Time, Outside: true, Segment: sub.Segment},
-				func() bool { return child.Outcome != nil || c.isLaneCancelled() })
+			c.Await(procedure.Waiting{
+				What:    procedure.WaitChild,
+				For:     child.Title() + "办结",
+				Court:   procedure.Time,
+				Outside: true,
+				Segment: sub.Segment,
+			}, func() bool { return child.Outcome != nil || c.isLaneCancelled() })
 			if child.Outcome == nil {
 				return over
 			}
@@ -54,7 +60,8 @@ func (c flowCase) runChildCase(line flow.Line, values flow.Values) flow.Result {
 		stage, givesUp := c.flow.FailureStage(name), "不再发起，本件没有结论"
 		if o.Who == nil {
 			givesUp = c.Filing().ApplicantWord() + givesUp
-			if role := c.Filing().Initiator.Role; role != procedure.Service { // a system's case goes to the first post that may start it
+			// a system's case goes to the first post that may start it
+			if role := c.Filing().Initiator.Role; role != procedure.Service {
 				stage.Seat.Role = role
 			}
 		}
@@ -64,8 +71,9 @@ func (c flowCase) runChildCase(line flow.Line, values flow.Values) flow.Result {
 	}
 }
 
-// askToFile runs a stage that asks its holder to file the child sub, and reports whether the holder agreed; it sets sub.By and
-// sub.Answered. If the holder gives up, this case is terminated with the result text givenUp. subject is the task's subject.
+// askToFile runs a stage that asks its holder to file the child sub, and reports whether the holder agreed; it sets
+// sub.By and sub.Answered. If the holder gives up, this case is terminated with the result text givenUp. subject is
+// the task's subject.
 func (c flowCase) askToFile(stage procedure.Stage, sub *caserun.Subcase, subject, givenUp string) bool {
 	typed := stage.Options[0].Opens != nil
 	if typed {
@@ -73,7 +81,8 @@ func (c flowCase) askToFile(stage procedure.Stage, sub *caserun.Subcase, subject
 		c.Fail(err)
 		stage.Options[0].Opens = &procedure.Prefill{Kind: sub.Kind, Form: form, Take: sub.Take}
 	}
-	r := c.RunRound(stage, nil, nil, caserun.About(subject), caserun.Until(c.isLaneCancelled), caserun.AnsweredBy(&sub.By))
+	r := c.RunRound(stage, nil, nil, caserun.About(subject), caserun.Until(c.isLaneCancelled),
+		caserun.AnsweredBy(&sub.By))
 	if r != nil && r.Answer() == flow.GiveUp {
 		c.End(procedure.Outcome{State: procedure.Terminated, Result: givenUp}, sub.By)
 	}
@@ -86,7 +95,8 @@ func (c flowCase) askToFile(stage procedure.Stage, sub *caserun.Subcase, subject
 	return true
 }
 
-// voteFigures returns the figures of a child's vote or election as values for later lines, with the winners if a line uses them.
+// voteFigures returns the figures of a child's vote or election as values for later lines, with the winners if
+// a line uses them.
 func (c flowCase) voteFigures(line flow.Line, child *procedure.Child) flow.Values {
 	var winners string
 	if c.flow.ReadsWinners(line.Name) {

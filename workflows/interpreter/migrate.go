@@ -8,7 +8,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// position returns where the case stands, with its open stages and running clocks. It handles flow.PositionQuery and changes nothing.
+// position returns where the case stands, with its open stages and running clocks. It handles flow.PositionQuery
+// and changes nothing.
 func (c flowCase) position() (flow.Position, error) {
 	p := c.Position()
 	p.Facts, p.Entered = *c.matter, *c.entered
@@ -21,7 +22,8 @@ func (c flowCase) position() (flow.Position, error) {
 	return p, nil
 }
 
-// withRounds returns a copy of track t (the lines run so far) in which Asking describes each open round: clock, answers, signers.
+// withRounds returns a copy of track t (the lines run so far) in which Asking describes each open round: clock,
+// answers, signers.
 func (c flowCase) withRounds(t *flow.Track) *flow.Track {
 	out := *t
 	out.Done, out.Looped = nil, nil
@@ -41,8 +43,10 @@ func (c flowCase) migrateTo(cmd procedure.Command) error {
 	var next flow.Definition
 	var form flow.Refit
 	to := cmd.Migrating
-	if json.Unmarshal(to.Text, &next) != nil || !flow.IsReadableFormat(next.Format) || json.Unmarshal(to.Form, &form) != nil {
-		return procedure.Errorf(procedure.Conflict, "migrate.format", "流程引擎还读不了第 %d 版，请升级完成以后再试。", to.To)
+	if json.Unmarshal(to.Text, &next) != nil || !flow.IsReadableFormat(next.Format) ||
+		json.Unmarshal(to.Form, &form) != nil {
+		return procedure.Errorf(procedure.Conflict, "migrate.format", "流程引擎还读不了第 %d 版，请升级完成以后再试。",
+			to.To)
 	}
 	next = *next.Expand()
 	var m flow.Migration
@@ -71,8 +75,8 @@ func (c flowCase) migrateTo(cmd procedure.Command) error {
 	return nil
 }
 
-// adoptTrack switches the active frames to track t and the lines in list, which belong to the definition's new version. Each open
-// round is either ended so that its stage is asked again, or renewed and added to event.
+// adoptTrack switches the active frames to track t and the lines in list, which belong to the definition's new version.
+// Each open round is either ended so that its stage is asked again, or renewed and added to event.
 func (c flowCase) adoptTrack(t *flow.Track, list []flow.Line, event *procedure.Migrated) {
 	f := c.frameOf(t)
 	if f == nil {
@@ -96,17 +100,21 @@ func (c flowCase) adoptTrack(t *flow.Track, list []flow.Line, event *procedure.M
 	}
 }
 
-// migrate returns s with its position in list, the new version of its lines; w is the migrated walk. Unless s's stage is the last entry
-// of w.Path, it returns the zero step, which cannot be taken back.
+// migrate returns s with its position in list, the new version of its lines; w is the migrated walk. Unless s's stage
+// is the last entry of w.Path, it returns the zero step, which cannot be taken back.
 func (s answeredStep) migrate(w flow.Walk, list []flow.Line) answeredStep {
 	n := len(w.Path) - 1
 	if s.round == nil || n < 0 || list[w.Path[n].At].Name != s.round.Stage().Name {
 		return answeredStep{}
 	}
-	return answeredStep{flow.Walk{At: w.Path[n].At, Path: w.Path[:n:n], Known: s.from.Known, Aside: s.from.Aside}, s.round}
+	return answeredStep{
+		flow.Walk{At: w.Path[n].At, Path: w.Path[:n:n], Known: s.from.Known, Aside: s.from.Aside},
+		s.round,
+	}
 }
 
-// migrateClocks applies a migration's operations to the running clocks, and watches those for which the new version has consequences.
+// migrateClocks applies a migration's operations to the running clocks, and watches those for which the new version
+// has consequences.
 func (c flowCase) migrateClocks(acts []flow.Act) {
 	for _, def := range c.flow.Clocks {
 		clock := c.RunningClock(def.Name)

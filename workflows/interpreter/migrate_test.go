@@ -65,8 +65,18 @@ func (a *author) mutate(d *flow.Definition) {
 	switch s, change := oneOf(a, stages...), a.upTo(9); {
 	case change <= 2:
 		name := fmt.Sprint("added", len(stages))
-		*list = slices.Insert(*list, i, flow.Line{Name: name, When: a.when(), Ask: &flow.Stage{Title: name, Does: "办", Basis: ownBasis,
-			Who: flow.Who{Role: procedure.Supervision, At: "district"}, Within: []flow.Period{a.period()}, Answers: []flow.Answer{{Answer: procedure.Agree, Label: "同意"}}}})
+		*list = slices.Insert(*list, i, flow.Line{
+			Name: name,
+			When: a.when(),
+			Ask: &flow.Stage{
+				Title:   name,
+				Does:    "办",
+				Basis:   ownBasis,
+				Who:     flow.Who{Role: procedure.Supervision, At: "district"},
+				Within:  []flow.Period{a.period()},
+				Answers: []flow.Answer{{Answer: procedure.Agree, Label: "同意"}},
+			},
+		})
 	case change == 3 && len(*list) > 1 && len(stages) > 1 && (*list)[i].Ask != nil:
 		*list = slices.Delete(*list, i, i+1)
 	case change == 4:
@@ -74,7 +84,10 @@ func (a *author) mutate(d *flow.Definition) {
 	case change == 5 && i > 0:
 		(*list)[i-1], (*list)[i] = (*list)[i], (*list)[i-1]
 	case change == 6:
-		s.Who, s.Sign, s.Quorum = flow.Who{Role: procedure.StreetOffice, At: "district"}, oneOf(a, procedure.InTurn, procedure.All, procedure.Any), nil
+		s.Who, s.Sign, s.Quorum = flow.Who{
+			Role: procedure.StreetOffice,
+			At:   "district",
+		}, oneOf(a, procedure.InTurn, procedure.All, procedure.Any), nil
 	case change == 7:
 		d.Clocks[0].Within[0].N += 1 + a.upTo(3)
 	default:
@@ -87,8 +100,11 @@ func (a *author) mutate(d *flow.Definition) {
 	}
 }
 
-// anyVersions returns a proven definition, a proven mutation or copy of it, and a form. prepare adapts the definition first.
-func anyVersions(t *rapid.T, prepare func(*flow.Definition)) (old, next *flow.Definition, form flow.Values, stages []string) {
+// anyVersions returns a proven definition, a proven mutation or copy of it, and a form. prepare adapts the
+// definition first.
+func anyVersions(
+	t *rapid.T, prepare func(*flow.Definition),
+) (old, next *flow.Definition, form flow.Values, stages []string) {
 	for old == nil || !proven(old) {
 		old, stages = anyDefinition(t)
 		prepare(old)
@@ -102,12 +118,20 @@ func anyVersions(t *rapid.T, prepare func(*flow.Definition)) (old, next *flow.De
 			next = d
 		}
 	}
-	return old, next, flow.Values{{Name: "class", Is: oneOf(a, "缓", "急")}, {Name: "quota", Is: "40000000"}, {Name: "cost", Is: oneOf(a, "0", "30000000")},
-		{Name: flow.FiledOn, Is: "2026-09-07"}, {Name: "born", Is: oneOf(a, "1946-09-07", "1946-09-08")}, unitsValue("places", "0101", "0201")}, stages
+	return old, next, flow.Values{
+		{Name: "class", Is: oneOf(a, "缓", "急")},
+		{Name: "quota", Is: "40000000"},
+		{Name: "cost", Is: oneOf(a, "0", "30000000")},
+		{Name: flow.FiledOn, Is: "2026-09-07"},
+		{Name: "born", Is: oneOf(a, "1946-09-07", "1946-09-08")},
+		unitsValue("places", "0101", "0201"),
+	}, stages
 }
 
 // playSteps plays a case. step acts and returns the time until it is called again.
-func playSteps(t wt.TestingT, d *flow.Definition, form flow.Values, step func(c *wt.Harness, n int) time.Duration) *wt.Harness {
+func playSteps(
+	t wt.TestingT, d *flow.Definition, form flow.Values, step func(c *wt.Harness, n int) time.Duration,
+) *wt.Harness {
 	c := wt.New(t, wt.Monday)
 	var tick func(n int)
 	tick = func(n int) {
@@ -139,8 +163,13 @@ func agreeOnce(c *wt.Harness) time.Duration {
 	if len(open) == 0 {
 		return 12 * time.Hour
 	}
-	c.Send(procedure.Command{Action: procedure.ActAnswer, Task: open[0].ID, Actor: wt.Someone(open[0].Holder, 0), Answer: open[0].Options[0].Answer,
-		Target: wt.AnyTargets[2]}, func(error) {})
+	c.Send(procedure.Command{
+		Action: procedure.ActAnswer,
+		Task:   open[0].ID,
+		Actor:  wt.Someone(open[0].Holder, 0),
+		Answer: open[0].Options[0].Answer,
+		Target: wt.AnyTargets[2],
+	}, func(error) {})
 	return time.Minute
 }
 
@@ -168,8 +197,17 @@ func migrate(c *wt.Harness, old, next *flow.Definition, form flow.Values) flow.M
 	raw, err := json.Marshal(fit)
 	c.Must(err)
 	m, head, before := flow.Migrate(old, next, at, fit), c.Head(), dueDays(c)
-	c.Send(procedure.Command{Action: procedure.ActMigrate, Actor: wt.Person("管理员", "XW", procedure.Admin),
-		Migrating: &procedure.Migrating{From: 1, To: 2, Definition: flow.Digest(next.Text()), Text: next.Text(), Form: raw}}, func(err error) {
+	c.Send(procedure.Command{
+		Action: procedure.ActMigrate,
+		Actor:  wt.Person("管理员", "XW", procedure.Admin),
+		Migrating: &procedure.Migrating{
+			From:       1,
+			To:         2,
+			Definition: flow.Digest(next.Text()),
+			Text:       next.Text(),
+			Form:       raw,
+		},
+	}, func(err error) {
 		if m.Refusal == "" {
 			c.Must(err)
 		} else {
@@ -190,14 +228,17 @@ func migrate(c *wt.Harness, old, next *flow.Definition, form flow.Values) flow.M
 		settled := slices.ContainsFunc(m.Notes, func(note string) bool { return strings.Contains(note, "已经答复的不用再答") })
 		for task, day := range dueDays(c) {
 			for was, earlier := range before {
-				require.True(c.T, was.ID != task.ID || day >= earlier, "%s was due on %s, and is on %q", task.Stage, earlier, day)
+				require.True(c.T, was.ID != task.ID || day >= earlier, "%s was due on %s, and is on %q",
+					task.Stage, earlier, day)
 			}
 			if !settled { // the answers that stand may have ended the stage
 				require.Contains(c.T, promised, task.Stage+" "+day)
 			}
 		}
 		for _, s := range m.Stands {
-			asked := slices.ContainsFunc(c.Ledger().In("open", "blocked"), func(t *wt.LedgerTask) bool { return t.Stage == s.Title })
+			asked := slices.ContainsFunc(c.Ledger().In("open", "blocked"), func(t *wt.LedgerTask) bool {
+				return t.Stage == s.Title
+			})
 			require.True(c.T, asked || settled || s.Who == "", "nobody is asked at %s", s.Title)
 		}
 	}, time.Second)
@@ -247,7 +288,8 @@ func TestProperty_RunningCasesMove(t *testing.T) {
 	need.Time(t)
 	moved, refused := 0, 0
 	rapid.Check(t, func(t *rapid.T) {
-		m := oneOf(&author{T: t}, moveAmongCooperating, moveAmongRandomOfficials)(t, rapid.IntRange(0, 4).Draw(t, "moment"))
+		m := oneOf(&author{T: t}, moveAmongCooperating, moveAmongRandomOfficials)(t,
+			rapid.IntRange(0, 4).Draw(t, "moment"))
 		if m.Track != nil {
 			moved++
 		}
@@ -258,7 +300,8 @@ func TestProperty_RunningCasesMove(t *testing.T) {
 	require.Positive(t, refused)
 }
 
-// moveAmongCooperating checks that a moved case gets every approval that a new one gets, none more often, and the same end.
+// moveAmongCooperating checks that a moved case gets every approval that a new one gets, none more often,
+// and the same end.
 func moveAmongCooperating(t *rapid.T, moment int) (m flow.Migration) {
 	old, next, form, _ := anyVersions(t, withoutRaces)
 	t.Log(versionsText(old, next))
@@ -297,18 +340,26 @@ func moveAmongCooperating(t *rapid.T, moment int) (m flow.Migration) {
 	return m
 }
 
-// moveAmongRandomOfficials checks that the dry run is right and the record stays in order, whatever happens before and after the move.
+// moveAmongRandomOfficials checks that the dry run is right and the record stays in order, whatever happens before
+// and after the move.
 func moveAmongRandomOfficials(t *rapid.T, moment int) (m flow.Migration) {
 	old, next, form, stages := anyVersions(t, func(*flow.Definition) {})
 	t.Log(versionsText(old, next))
-	moves := rapid.SliceOfN(rapid.Custom(func(t *rapid.T) wt.Move { return wt.DrawMove(t, stages) }), 6, 12).Draw(t, "moves")
+	moves := rapid.SliceOfN(rapid.Custom(func(t *rapid.T) wt.Move { return wt.DrawMove(t, stages) }), 6, 12).
+		Draw(t, "moves")
 	playSteps(t, old, form, func(c *wt.Harness, n int) time.Duration {
 		switch {
 		case n >= len(moves):
 			return terminate(c)
 		case n == moment:
 			m = migrate(c, old, next, form)
-			require.True(t, old != next || m.Refusal == "" || strings.Contains(m.Refusal, "挂起") || strings.Contains(m.Refusal, "暂停"), m.Refusal)
+			require.True(t,
+				old != next ||
+					m.Refusal == "" ||
+					strings.Contains(m.Refusal, "挂起") ||
+					strings.Contains(m.Refusal, "暂停"),
+				m.Refusal,
+			)
 		case len(c.Ledger().Order) > 0:
 			c.Send(c.Command(moves[n]), func(error) {})
 		}

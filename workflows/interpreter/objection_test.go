@@ -26,14 +26,43 @@ func (a *author) takeObjections(list []flow.Line) {
 
 func displayWithObjections() *flow.Definition {
 	office := flow.Who{Role: procedure.StreetOffice, At: "initiator"}
-	return &flow.Definition{Format: flow.Format, Name: "低保", Summary: "低保", Prefix: "DB", Title: "低保", Starts: []procedure.Role{procedure.StreetOffice},
-		Above: flow.Who{Role: procedure.GovernmentOffice, At: "district"}, Form: []flow.Field{{Name: "matter", Title: "事项", Type: procedure.FieldText}},
+	return &flow.Definition{
+		Format:  flow.Format,
+		Name:    "低保",
+		Summary: "低保",
+		Prefix:  "DB",
+		Title:   "低保",
+		Starts:  []procedure.Role{procedure.StreetOffice},
+		Above:   flow.Who{Role: procedure.GovernmentOffice, At: "district"},
+		Form:    []flow.Field{{Name: "matter", Title: "事项", Type: procedure.FieldText}},
 		Order: []flow.Line{
-			{Name: "shown", Show: &flow.Notice{Title: "公示", Text: "拟予批准。", For: &flow.Period{N: 7, Unit: calendar.Day}, Basis: ownBasis, Objections: "investigate"}},
-			{Name: "investigate", Ask: &flow.Stage{Title: "核查异议", Does: "核查", Who: office, Basis: ownBasis, Within: []flow.Period{{N: 5, Unit: calendar.Workday}},
-				Answers: []flow.Answer{{Answer: procedure.Agree, Label: "继续"}, {Answer: "again", Label: "重新公示", Then: "shown"}}}},
+			{
+				Name: "shown",
+				Show: &flow.Notice{
+					Title:      "公示",
+					Text:       "拟予批准。",
+					For:        &flow.Period{N: 7, Unit: calendar.Day},
+					Basis:      ownBasis,
+					Objections: "investigate",
+				},
+			},
+			{
+				Name: "investigate",
+				Ask: &flow.Stage{
+					Title:  "核查异议",
+					Does:   "核查",
+					Who:    office,
+					Basis:  ownBasis,
+					Within: []flow.Period{{N: 5, Unit: calendar.Workday}},
+					Answers: []flow.Answer{
+						{Answer: procedure.Agree, Label: "继续"},
+						{Answer: "again", Label: "重新公示", Then: "shown"},
+					},
+				},
+			},
 			{Name: "done", End: &flow.End{State: procedure.Completed, Text: "批准"}},
-		}}
+		},
+	}
 }
 
 func TestFlow_ObjectionsAreRehearsed(t *testing.T) {
@@ -46,7 +75,9 @@ func TestFlow_ObjectionsAreRehearsed(t *testing.T) {
 		events := rehearse(t, d, way)
 		require.Equal(t, planned(d, way), said(events))
 		require.Equal(t, procedure.CaseClosed, events[len(events)-1].Type)
-		answered := slices.ContainsFunc(events, func(e procedure.Event) bool { return e.Type == procedure.ObjectionAnswered })
+		answered := slices.ContainsFunc(events, func(e procedure.Event) bool {
+			return e.Type == procedure.ObjectionAnswered
+		})
 		require.Equal(t, i > 0, answered, "the first way, which the demo takes, has no objection")
 	}
 }
@@ -60,6 +91,8 @@ func TestFlow_ObjectionsNeedAStageThatReplies(t *testing.T) {
 	} {
 		d := displayWithObjections()
 		change(d)
-		require.True(t, slices.ContainsFunc(flow.Check(d).Flaws, func(f flow.Flaw) bool { return f.Code == "objections" }), name)
+		require.True(t, slices.ContainsFunc(flow.Check(d).Flaws, func(f flow.Flaw) bool {
+			return f.Code == "objections"
+		}), name)
 	}
 }

@@ -14,12 +14,22 @@ func officeScript() wt.Script {
 	d.Format = d.NeededFormat()
 	moves := func(moment string, from, to procedure.Holder) wt.Scene {
 		seats := []procedure.Assignment{{Holder: from, Restored: &to}}
-		return wt.Does(moment, "review", procedure.Command{Action: procedure.ActReseat, Actor: procedure.SystemEngine, Seats: seats})
+		return wt.Does(moment, "review", procedure.Command{
+			Action: procedure.ActReseat,
+			Actor:  procedure.SystemEngine,
+			Seats:  seats,
+		})
 	}
-	return wt.Script{Name: "flow-office", Start: wt.Monday, Filing: flowFiling(d, wt.Director("0101"), nil), State: procedure.Completed, Street: "XW-01",
+	return wt.Script{
+		Name:   "flow-office",
+		Start:  wt.Monday,
+		Filing: flowFiling(d, wt.Director("0101"), nil),
+		State:  procedure.Completed,
+		Street: "XW-01",
 		Scenes: []wt.Scene{
 			moves("2026-09-07 10:00", office, office.HeadOfUnit()),
 			moves("2026-09-08 10:00", office.HeadOfUnit(), office),
 			wt.Says("2026-09-09 10:00", "review", procedure.Agree, wt.Person("科员", office.Unit, office.Role)),
-		}}
+		},
+	}
 }

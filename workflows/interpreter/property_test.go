@@ -63,15 +63,25 @@ func (a *author) when() []flow.Test {
 }
 
 func (a *author) test() flow.Test {
-	test := oneOf(a, flow.Test{Of: "class", Is: []string{"急"}}, flow.Test{Of: "cost", AtLeast: new(int64(20_000_000))},
-		flow.Test{Of: "quota", MoreThan: new(int64(19_999_999))}, flow.Test{Of: "cost", Share: &flow.Share{Ratio: rules.MoreThanHalf, Of: "quota"}},
-		flow.Test{Of: "born", Before: &flow.Gap{N: 80, Unit: calendar.Year}})
+	test := oneOf(
+		a,
+		flow.Test{Of: "class", Is: []string{"急"}},
+		flow.Test{Of: "cost", AtLeast: new(int64(20_000_000))},
+		flow.Test{Of: "quota", MoreThan: new(int64(19_999_999))},
+		flow.Test{Of: "cost", Share: &flow.Share{Ratio: rules.MoreThanHalf, Of: "quota"}},
+		flow.Test{Of: "born", Before: &flow.Gap{N: 80, Unit: calendar.Year}},
+	)
 	test.Not = a.rarely(3)
 	return test
 }
 
 func (a *author) act() flow.Act {
-	return flow.Act{Do: oneOf(a, flow.Start, flow.Stop, flow.Extend, flow.Pause, flow.Resume), Clock: "total", By: new(a.period()), Why: "试办"}
+	return flow.Act{
+		Do:    oneOf(a, flow.Start, flow.Stop, flow.Extend, flow.Pause, flow.Resume),
+		Clock: "total",
+		By:    new(a.period()),
+		Why:   "试办",
+	}
 }
 
 // list may lead to its own lines and to those around it. each: it is done for every unit; nested: within another.
@@ -94,9 +104,20 @@ func (a *author) list(around []string, depth int, each bool) []flow.Line {
 		case verb == 5 && depth < 2 && !each:
 			l.Each = &flow.Each{Of: "places", Do: a.list(around, depth+1, true)}
 		case verb == 6 && depth == 0:
-			l.Every = &flow.Every{Period: flow.Period{N: 2, Unit: calendar.Day}, Times: 2, Basis: ownBasis, Separate: !a.rarely(3), Do: a.list(around, depth+1, each)}
+			l.Every = &flow.Every{
+				Period:   flow.Period{N: 2, Unit: calendar.Day},
+				Times:    2,
+				Basis:    ownBasis,
+				Separate: !a.rarely(3),
+				Do:       a.list(around, depth+1, each),
+			}
 		case verb == 7:
-			l.Show = &flow.Notice{Title: "公示", Text: "<{" + oneOf(a, append([]string{"class"}, a.stages...)...) + "}>", For: new(a.period()), Basis: ownBasis}
+			l.Show = &flow.Notice{
+				Title: "公示",
+				Text:  "<{" + oneOf(a, append([]string{"class"}, a.stages...)...) + "}>",
+				For:   new(a.period()),
+				Basis: ownBasis,
+			}
 		case verb == 8:
 			l.Wait = &flow.Wait{Title: "等", For: new(a.period()), Basis: ownBasis}
 		case verb == 9 && depth == 0:
@@ -113,14 +134,23 @@ func (a *author) list(around []string, depth int, each bool) []flow.Line {
 }
 
 func (a *author) stage(list []flow.Line, i int, around []string, depth int, each bool) *flow.Stage {
-	s := &flow.Stage{Title: list[i].Name, Does: "办", Basis: ownBasis, Who: flow.Who{Role: procedure.StreetOffice, At: "initiator"},
-		Within: []flow.Period{a.period()}, Answers: []flow.Answer{{Answer: procedure.Agree, Label: "同意"}}}
+	s := &flow.Stage{
+		Title:   list[i].Name,
+		Does:    "办",
+		Basis:   ownBasis,
+		Who:     flow.Who{Role: procedure.StreetOffice, At: "initiator"},
+		Within:  []flow.Period{a.period()},
+		Answers: []flow.Answer{{Answer: procedure.Agree, Label: "同意"}},
+	}
 	other := flow.Answer{Answer: procedure.Object, Label: "不同意", Then: oneOf(a, around...), When: a.when()}
 	switch {
 	case each:
 		s.Who = flow.Who{Role: procedure.CommunityDirector, At: flow.Unit}
 	case a.rarely(4):
-		s.Who, s.Sign = flow.Who{Role: procedure.StreetOffice, At: "district"}, oneOf(a, procedure.Any, procedure.All, procedure.InTurn)
+		s.Who, s.Sign = flow.Who{
+			Role: procedure.StreetOffice,
+			At:   "district",
+		}, oneOf(a, procedure.Any, procedure.All, procedure.InTurn)
 		if a.rarely(2) {
 			s.Who.Units = []flow.NamedUnit{{Code: "XW-02", Name: "望潮街道"}, {Code: "XW-01", Name: "梧桐里街道"}}
 		}
@@ -132,7 +162,12 @@ func (a *author) stage(list []flow.Line, i int, around []string, depth int, each
 	case a.rarely(3):
 		s.Answers[0].Names = &flow.Naming{As: "handler", Role: procedure.Supervision}
 	case a.rarely(4) && i > 0 && list[i-1].Ask != nil: // the stage before may ask this one meanwhile
-		list[i-1].Ask.Answers = append(list[i-1].Ask.Answers, flow.Answer{Answer: "aside", Label: "先问", Aside: true, Then: list[i].Name})
+		list[i-1].Ask.Answers = append(list[i-1].Ask.Answers, flow.Answer{
+			Answer: "aside",
+			Label:  "先问",
+			Aside:  true,
+			Then:   list[i].Name,
+		})
 		other.Then, other.Clocks = flow.Back, []flow.Act{{Do: flow.Extend, Clock: flow.OwnClock, By: new(a.period())}}
 	}
 	if depth == 0 && a.rarely(8) {
@@ -151,7 +186,13 @@ func (a *author) stage(list []flow.Line, i int, around []string, depth int, each
 		s.Silence = oneOf(a, append([]string{flow.Onward}, around...)...)
 	}
 	if depth > 0 && s.Sign == procedure.Single && a.rarely(2) {
-		a.fields = append(a.fields, flow.Field{Name: "of_" + s.Title, Title: s.Title, Type: procedure.FieldNumber, Optional: true, At: s.Title})
+		a.fields = append(a.fields, flow.Field{
+			Name:     "of_" + s.Title,
+			Title:    s.Title,
+			Type:     procedure.FieldNumber,
+			Optional: true,
+			At:       s.Title,
+		})
 	}
 	a.stages = append(a.stages, list[i].Name)
 	return s
@@ -161,15 +202,37 @@ func anyDefinition(t *rapid.T) (*flow.Definition, []string) {
 	a := &author{T: t}
 	order := a.list([]string{"done"}, 0, false)
 	a.takeObjections(order)
-	return &flow.Definition{Format: flow.Format, Name: "试办", Summary: "试办", Prefix: "SB", Title: "试办", Starts: []procedure.Role{procedure.StreetOffice},
-		Above: flow.Who{Role: procedure.GovernmentOffice, At: "district"}, Pauses: procedure.AdmissionOffice,
-		Form: append([]flow.Field{{Name: "class", Title: "类别", Type: procedure.FieldChoice, Choices: []flow.Choice{{Title: "缓"}, {Title: "急"}}},
-			{Name: "quota", Title: "额度", Type: procedure.FieldMoney}, {Name: "cost", Title: "预算", Type: procedure.FieldMoney, Within: "quota"},
-			{Name: "born", Title: "出生日期", Type: procedure.FieldDate}, {Name: "places", Title: "社区", Type: procedure.FieldUnits, Level: procedure.Community}}, a.fields...),
-		Clocks: []flow.Clock{{Name: "total", Title: "全程", Within: []flow.Period{a.period()}, Basis: ownBasis,
-			Late: &flow.Copy{Who: flow.Who{Role: procedure.Supervision, At: "district"}, Why: "督办"}}},
+	return &flow.Definition{
+		Format:  flow.Format,
+		Name:    "试办",
+		Summary: "试办",
+		Prefix:  "SB",
+		Title:   "试办",
+		Starts:  []procedure.Role{procedure.StreetOffice},
+		Above:   flow.Who{Role: procedure.GovernmentOffice, At: "district"},
+		Pauses:  procedure.AdmissionOffice,
+		Form: append([]flow.Field{
+			{
+				Name:    "class",
+				Title:   "类别",
+				Type:    procedure.FieldChoice,
+				Choices: []flow.Choice{{Title: "缓"}, {Title: "急"}},
+			},
+			{Name: "quota", Title: "额度", Type: procedure.FieldMoney},
+			{Name: "cost", Title: "预算", Type: procedure.FieldMoney, Within: "quota"},
+			{Name: "born", Title: "出生日期", Type: procedure.FieldDate},
+			{Name: "places", Title: "社区", Type: procedure.FieldUnits, Level: procedure.Community},
+		}, a.fields...),
+		Clocks: []flow.Clock{{
+			Name:   "total",
+			Title:  "全程",
+			Within: []flow.Period{a.period()},
+			Basis:  ownBasis,
+			Late:   &flow.Copy{Who: flow.Who{Role: procedure.Supervision, At: "district"}, Why: "督办"},
+		}},
 		Order: slices.Concat([]flow.Line{{Name: "begin", Clock: &flow.Act{Do: flow.Start, Clock: "total"}}}, order,
-			[]flow.Line{{Name: "done", End: &flow.End{State: procedure.Completed, Text: "done"}}})}, a.stages
+			[]flow.Line{{Name: "done", End: &flow.End{State: procedure.Completed, Text: "done"}}}),
+	}, a.stages
 }
 
 // Every way that the checker finds is played with the same answers to the same stages, and to the same end.
@@ -185,7 +248,8 @@ func TestProperty_ProvenWaysHappen(t *testing.T) {
 				if !way.Raced {
 					file, _ := d.File()
 					require.Equal(t, planned(d, way), said(events), "%s", file)
-					require.Equal(t, d.Line(way.End).End.Text, wt.Payload[procedure.Closed](events[len(events)-1]).Outcome.Result, "%s", file)
+					require.Equal(t, d.Line(way.End).End.Text,
+						wt.Payload[procedure.Closed](events[len(events)-1]).Outcome.Result, "%s", file)
 					compared++
 				}
 			}
@@ -209,15 +273,21 @@ func TestProperty_NothingUnprovenHappens(t *testing.T) {
 		played++
 		sums := rapid.SampledFrom([]int64{0, 10_000_000, 19_999_999, 20_000_000, 40_000_000})
 		quota := sums.Draw(t, "quota")
-		form := flow.Values{{Name: "class", Is: rapid.SampledFrom([]string{"缓", "急"}).Draw(t, "class")},
-			{Name: "quota", Is: fmt.Sprint(quota)}, {Name: "cost", Is: fmt.Sprint(min(quota, sums.Draw(t, "cost")))},
-			{Name: flow.FiledOn, Is: "2026-09-07"}, {Name: "born", Is: rapid.SampledFrom([]string{"1946-09-07", "1946-09-08"}).Draw(t, "born")},
-			unitsValue("places", "0101", "0201")}
+		form := flow.Values{
+			{Name: "class", Is: rapid.SampledFrom([]string{"缓", "急"}).Draw(t, "class")},
+			{Name: "quota", Is: fmt.Sprint(quota)},
+			{Name: "cost", Is: fmt.Sprint(min(quota, sums.Draw(t, "cost")))},
+			{Name: flow.FiledOn, Is: "2026-09-07"},
+			{Name: "born", Is: rapid.SampledFrom([]string{"1946-09-07", "1946-09-08"}).Draw(t, "born")},
+			unitsValue("places", "0101", "0201"),
+		}
 		for _, e := range wt.PlayRandomly(t, interpreter.Flow, flowFiling(d, wt.Street("XW-01"), form), stages) {
 			switch e.Type {
 			case procedure.StageEntered:
 				stage := wt.Payload[procedure.Entered](e).Stage
-				require.False(t, slices.ContainsFunc(flaws, func(f flow.Flaw) bool { return f.Line == stage && strings.HasSuffix(f.Message, "这一步") }), stage)
+				require.False(t, slices.ContainsFunc(flaws, func(f flow.Flaw) bool {
+					return f.Line == stage && strings.HasSuffix(f.Message, "这一步")
+				}), stage)
 			case procedure.NoticePosted:
 				require.NotEqual(t, "<>", wt.Payload[procedure.Posted](e).Text, "a variable without a value")
 			case procedure.ClockStarted:

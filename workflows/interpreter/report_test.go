@@ -16,26 +16,48 @@ func stagesEntered(events []procedure.Event) []string {
 }
 
 func reportScript(class string, state procedure.CaseState, scenes ...wt.Scene) wt.Script {
-	return wt.Script{Start: "2026-09-07 09:00", Filing: reportFiling("某事", class), State: state, Street: "XW-01", Scenes: scenes}
+	return wt.Script{
+		Start:  "2026-09-07 09:00",
+		Filing: reportFiling("某事", class),
+		State:  state,
+		Street: "XW-01",
+		Scenes: scenes,
+	}
 }
 
 func revises(moment, stage string, by procedure.Actor, class, community string) wt.Scene {
 	form := flow.Values{{Name: "topic", Is: "另一类", Group: class}, unitsValue("community", community)}
-	return wt.Does(moment, stage, procedure.Command{Action: procedure.ActAnswer, Actor: by, Answer: "revise",
-		Amended: &procedure.Amended{Title: "另一类", Facts: flowFacts(flow.Template("report"), "0101", form)}})
+	return wt.Does(moment, stage, procedure.Command{
+		Action:  procedure.ActAnswer,
+		Actor:   by,
+		Answer:  "revise",
+		Amended: &procedure.Amended{Title: "另一类", Facts: flowFacts(flow.Template("report"), "0101", form)},
+	})
 }
 
 func TestReport_AnEmergencyRisesPastEverySilentLevel(t *testing.T) {
 	t.Parallel()
 	refuses := wt.Says("2026-09-08 10:00", "dispatch", procedure.Refuse, hotline)
 	events := family.Perform(t, reportScript("紧急", procedure.Refused, wt.Passes("2026-09-08 09:30"), refuses)).Events
-	require.Equal(t, []string{"09-07 09:00 grid", "09-07 11:00 local", "09-07 15:00 street", "09-08 03:00 dispatch"}, stagesEntered(events))
-	require.Contains(t, wt.Moments(events, procedure.TaskReminded, func(p procedure.Reminded) string { return string(p.Rung) }), "09-08 05:00 escalate")
-	require.Equal(t, []string{"09-08 09:00 supervision"}, wt.Moments(events, procedure.CaseCopied, func(p procedure.Copied) string { return string(p.To.Role) }))
+	require.Equal(t, []string{
+		"09-07 09:00 grid", "09-07 11:00 local", "09-07 15:00 street", "09-08 03:00 dispatch",
+	}, stagesEntered(events))
+	require.Contains(t, wt.Moments(events, procedure.TaskReminded, func(p procedure.Reminded) string {
+		return string(p.Rung)
+	}), "09-08 05:00 escalate")
+	require.Equal(t, []string{"09-08 09:00 supervision"},
+		wt.Moments(events, procedure.CaseCopied, func(p procedure.Copied) string { return string(p.To.Role) }))
 
-	events = family.Perform(t, reportScript("日常", procedure.Completed, wt.Passes("2026-09-30 09:00"), wt.Says("2026-09-30 10:00", "local", "solved", wt.Director("0101")),
-		wt.Says("2026-09-30 11:00", "callback", procedure.Satisfied, hotline))).Events
-	require.Equal(t, []string{"09-07 09:00 grid", "09-08 09:00 local", "09-30 10:00 callback"}, stagesEntered(events), "an ordinary one stays")
+	events = family.Perform(t, reportScript(
+		"日常",
+		procedure.Completed,
+		wt.Passes("2026-09-30 09:00"),
+		wt.Says("2026-09-30 10:00", "local", "solved", wt.Director("0101")),
+		wt.Says("2026-09-30 11:00", "callback", procedure.Satisfied, hotline),
+	)).Events
+	require.Equal(t, []string{
+		"09-07 09:00 grid", "09-08 09:00 local", "09-30 10:00 callback",
+	}, stagesEntered(events), "an ordinary one stays")
 }
 
 func TestReport_ARevisionHasItsConsequences(t *testing.T) {
@@ -47,8 +69,12 @@ func TestReport_ARevisionHasItsConsequences(t *testing.T) {
 		wt.Says("2026-09-07 14:00", "dispatch", procedure.Refuse, hotline)))
 	require.Equal(t, []string{"09-07 09:00 0101", "09-07 10:00 0102", "09-07 12:00 0102", "09-07 13:00 XW-CY"},
 		wt.Moments(c.Events, procedure.TaskOpened, func(p procedure.Opened) string { return p.Holder.Unit }))
-	require.Equal(t, []string{"09-07 10:00 total 2026-09-08", "09-07 13:00 total 2026-09-14"},
-		wt.Moments(c.Events, procedure.ClockRedated, func(p procedure.Clocked) string { return p.Clock + " " + p.Deadline.Day.String() }))
+	require.Equal(t,
+		[]string{"09-07 10:00 total 2026-09-08", "09-07 13:00 total 2026-09-14"},
+		wt.Moments(c.Events, procedure.ClockRedated, func(p procedure.Clocked) string {
+			return p.Clock + " " + p.Deadline.Day.String()
+		}),
+	)
 }
 
 func joinSignals(t *testing.T, s wt.Script) (events []procedure.Event, sent []string) {
@@ -57,15 +83,28 @@ func joinSignals(t *testing.T, s wt.Script) (events []procedure.Event, sent []st
 }
 
 func joinNews(moment, from string, change procedure.JoinChange) wt.Scene {
-	return wt.Scene{At: moment, Signal: procedure.JoinSignal, News: procedure.JoinNews{Case: from, Event: change}, Acts: wt.Passes("").Acts}
+	return wt.Scene{
+		At:     moment,
+		Signal: procedure.JoinSignal,
+		News:   procedure.JoinNews{Case: from, Event: change},
+		Acts:   wt.Passes("").Acts,
+	}
 }
 
 func TestReport_AJoinedCaseWaitsForItsLead(t *testing.T) {
 	t.Parallel()
 	joins := func(moment, lead string) wt.Scene {
-		return wt.Does(moment, "grid", procedure.Command{Action: procedure.ActAnswer, Actor: gridWorker, Answer: "join", Join: lead})
+		return wt.Does(moment, "grid", procedure.Command{
+			Action: procedure.ActAnswer,
+			Actor:  gridWorker,
+			Answer: "join",
+			Join:   lead,
+		})
 	}
-	separates := wt.Does("2026-09-07 11:00", "", procedure.Command{Action: procedure.ActSeparate, Actor: procedure.ResidentOf("0101")})
+	separates := wt.Does("2026-09-07 11:00", "", procedure.Command{
+		Action: procedure.ActSeparate,
+		Actor:  procedure.ResidentOf("0101"),
+	})
 	early := separates
 	early.At, early.Refused = "2026-09-07 09:30", "join.none"
 	events, sent := joinSignals(t, reportScript("日常", procedure.Completed, early,
@@ -74,12 +113,18 @@ func TestReport_AJoinedCaseWaitsForItsLead(t *testing.T) {
 		joins("2026-09-07 13:00", "A"), joinNews("2026-09-07 14:00", "A", procedure.JoinReleased),
 		joins("2026-09-07 15:00", "B"), joinNews("2026-09-07 16:00", "A", procedure.JoinCompleted),
 		joinNews("2026-11-02 10:00", "B", procedure.JoinCompleted)))
-	require.Equal(t, []string{"09-07 09:00 grid", "09-07 11:00 grid", "09-07 12:00 grid", "09-07 14:00 grid"}, stagesEntered(events))
-	require.Equal(t, []string{"11-02 10:00 completed"}, wt.Moments(events, procedure.CaseClosed, func(p procedure.Closed) string { return string(p.Outcome.State) }))
+	require.Equal(t, []string{
+		"09-07 09:00 grid", "09-07 11:00 grid", "09-07 12:00 grid", "09-07 14:00 grid",
+	}, stagesEntered(events))
+	require.Equal(t, []string{"11-02 10:00 completed"},
+		wt.Moments(events, procedure.CaseClosed, func(p procedure.Closed) string { return string(p.Outcome.State) }))
 	require.False(t, slices.ContainsFunc(events, func(e procedure.Event) bool {
 		return e.Type == procedure.TaskReminded || e.Type == procedure.CaseCopied
 	}))
-	require.Equal(t, []string{"case:A added", "case:A removed", "case:gone added", "case:gone removed", "case:A added", "case:A removed", "case:B added"}, sent)
+	require.Equal(t, []string{
+		"case:A added", "case:A removed", "case:gone added", "case:gone removed", "case:A added", "case:A removed",
+		"case:B added",
+	}, sent)
 }
 
 func TestReport_ALeadTellsThoseJoinedToIt(t *testing.T) {
@@ -93,7 +138,14 @@ func TestReport_ALeadTellsThoseJoinedToIt(t *testing.T) {
 		wt.Says("2026-09-07 14:00", "callback", procedure.Satisfied, hotline)))
 	require.Equal(t, []string{"case:A released", "case:B completed"}, sent)
 
-	_, sent = joinSignals(t, reportScript("日常", procedure.Terminated, joinNews("2026-09-07 10:00", "A", procedure.JoinAdded),
-		wt.Does("2026-09-07 11:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: wt.Person("白运", "XW", procedure.Operator)})))
+	_, sent = joinSignals(t, reportScript(
+		"日常",
+		procedure.Terminated,
+		joinNews("2026-09-07 10:00", "A", procedure.JoinAdded),
+		wt.Does("2026-09-07 11:00", "", procedure.Command{
+			Action: procedure.ActTerminate,
+			Actor:  wt.Person("白运", "XW", procedure.Operator),
+		}),
+	))
 	require.Equal(t, []string{"case:A released"}, sent)
 }

@@ -14,8 +14,8 @@ type laneGroup struct {
 	left  *flow.Walk      // the walk that has jumped out; nil: none
 }
 
-// isLaneCancelled reports whether a lane of an enclosing group has jumped out, which ends this lane, or a correction sends its
-// list back.
+// isLaneCancelled reports whether a lane of an enclosing group has jumped out, which ends this lane, or a correction
+// sends its list back.
 func (c flowCase) isLaneCancelled() bool {
 	for b := c.group; b != nil; b = b.outer {
 		if b.left != nil {
@@ -34,15 +34,20 @@ type branch struct {
 	restored *frame // nil: it has not begun
 }
 
-// runInParallel runs each lists[i] on its own lane, with the values known plus own[i], or resumes the restored lanes. It returns
-// the line that one jumped to, if any, and the values that they set; a lane with own values passes them on only if it jumps.
+// runInParallel runs each lists[i] on its own lane, with the values known plus own[i], or resumes the restored lanes.
+// It returns the line that one jumped to, if any, and the values that they set; a lane with own values passes them on
+// only if it jumps.
 func (c flowCase) runInParallel(lists [][]flow.Line, own []flow.Values, known flow.Values) flow.Result {
 	f := c.frame
 	var branches []branch
 	var lanes []*caserun.Lane
 	if f.takeRestored() {
 		for _, inner := range c.framesWithin(f) {
-			branches = append(branches, branch{began: f.Walk.Known.With(inner.Own...), ofUnit: f.line().Each != nil, restored: inner})
+			branches = append(branches, branch{
+				began:    f.Walk.Known.With(inner.Own...),
+				ofUnit:   f.line().Each != nil,
+				restored: inner,
+			})
 			lanes = append(lanes, inner.lane)
 		}
 		return c.walkBranches(branches, lanes)
@@ -51,14 +56,19 @@ func (c flowCase) runInParallel(lists [][]flow.Line, own []flow.Values, known fl
 		return flow.Result{}
 	}
 	for i, list := range lists {
-		branches = append(branches, branch{list: list, began: known.With(own[i]...), ofUnit: len(own[i]) > 0, standing: f.standing.OfLane(i, own[i])})
+		branches = append(branches, branch{
+			list:     list,
+			began:    known.With(own[i]...),
+			ofUnit:   len(own[i]) > 0,
+			standing: f.standing.OfLane(i, own[i]),
+		})
 		lanes = append(lanes, c.NewLane())
 	}
 	return c.walkBranches(branches, lanes)
 }
 
-// walkBranches walks branches[i] on lanes[i], all concurrently, and returns the values that they set. If one jumps out of its list,
-// the others end, and the result names the line that it jumped to.
+// walkBranches walks branches[i] on lanes[i], all concurrently, and returns the values that they set. If one jumps out
+// of its list, the others end, and the result names the line that it jumped to.
 func (c flowCase) walkBranches(branches []branch, lanes []*caserun.Lane) flow.Result {
 	f := c.frame
 	b := &laneGroup{outer: c.group}

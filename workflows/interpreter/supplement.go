@@ -5,12 +5,13 @@ import (
 	"gongzhi/workflows/caserun"
 )
 
-// supplementGround is why the clocks of a case stand still while its applicant corrects the application (flow.Supplement).
+// supplementGround is why the clocks of a case stand still while its applicant corrects the application
+// (flow.Supplement).
 const supplementGround = "等申请人补正"
 
-// followSupplement pauses the periods of the case at a line that waits for the applicant's correction, and resumes them at any other.
-// It depends on the line alone, so it also holds if a 更正 or a migration leads away. A clock that ends the case, or that ends on a
-// filed day, keeps running.
+// followSupplement pauses the periods of the case at a line that waits for the applicant's correction, and resumes them
+// at any other. It depends on the line alone, so it also holds if a 更正 or a migration leads away. A clock that ends
+// the case, or that ends on a filed day, keeps running.
 func (c flowCase) followSupplement(line flow.Line, values flow.Values) {
 	for _, def := range c.flow.Clocks {
 		clock := c.RunningClock(def.Name)

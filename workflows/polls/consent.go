@@ -101,8 +101,8 @@ func (c consentCase) prepareVote() (refusal string) {
 	return ""
 }
 
-// awaitPermit lets the project begin, and returns the answer about its permit. It returns NoAnswer if there is only a vote, or as
-// soon as a correction says so.
+// awaitPermit lets the project begin, and returns the answer about its permit. It returns NoAnswer if there is only a
+// vote, or as soon as a correction says so.
 func (c consentCase) awaitPermit() procedure.Answer {
 	if c.matter.VoteOnly { // a pending correction may say otherwise
 		c.AwaitChanges()
@@ -118,7 +118,8 @@ func (c consentCase) awaitPermit() procedure.Answer {
 	return c.askOrganiser(consent.Permit, caserun.Until(isVoteOnly), caserun.WithCloseReason(caserun.WhyReplaced))
 }
 
-// askOrganiser runs a stage with the owners' committee if it proposed the vote, otherwise with the residents' committee.
+// askOrganiser runs a stage with the owners' committee if it proposed the vote, otherwise with the
+// residents' committee.
 func (c consentCase) askOrganiser(s procedure.Stage, opts ...caserun.Option) procedure.Answer {
 	if c.Filing().Parent != nil {
 		opts = append(opts, caserun.Edited(c.matter.LinkedStage))
@@ -151,7 +152,13 @@ func (c consentCase) rejectBeforeVote(why string) (procedure.Outcome, error) {
 // showDecision publishes a notice of kind what for a result's display period, without waiting.
 func (c consentCase) showDecision(what, text string) {
 	span, basis := c.matter.ResultDisplay()
-	c.Show(procedure.Posted{What: what, Title: c.matter.NoticeTitle(what), Signed: c.matter.Host, Until: c.LastDay("结果公示", span), Text: text}, span, basis)
+	c.Show(procedure.Posted{
+		What:   what,
+		Title:  c.matter.NoticeTitle(what),
+		Signed: c.matter.Host,
+		Until:  c.LastDay("结果公示", span),
+		Text:   text,
+	}, span, basis)
 }
 
 // reportResult tells the cases that are linked to this one how the vote has ended.
@@ -178,8 +185,8 @@ func (c consentCase) displayResidentsDecision() {
 	}
 }
 
-// holdResidentsMeeting has the residents' meeting decide, publishes its decision, and reports whether it agreed. It returns true
-// if no meeting is needed.
+// holdResidentsMeeting has the residents' meeting decide, publishes its decision, and reports whether it agreed. It
+// returns true if no meeting is needed.
 func (c consentCase) holdResidentsMeeting() bool {
 	if !c.matter.Meeting {
 		return true

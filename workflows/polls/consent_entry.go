@@ -40,8 +40,8 @@ func (s *secondEntry) ask(c caserun.Case) {
 		changed := func() bool { return s.holder.Role != asked.Role || s.holder.User != asked.User }
 		s.tasks++
 		first := caserun.InSeries(strconv.Itoa(s.tasks)) // each task is a first round: the vote is not held again
-		c.Decide(consent.SecondEntry, atEnterer(asked), first, caserun.Until(changed), caserun.WithCloseReason("这个岗位没有要录第二遍的票了"),
-			requirePollReady(nil))
+		c.Decide(consent.SecondEntry, atEnterer(asked), first, caserun.Until(changed),
+			caserun.WithCloseReason("这个岗位没有要录第二遍的票了"), requirePollReady(nil))
 		if !changed() {
 			s.holder = procedure.Holder{}
 		}
@@ -63,8 +63,8 @@ func atEnterer(holder procedure.Holder) caserun.Option {
 	return caserun.AtSeat(seat)
 }
 
-// countAfterEntry has the organiser confirm that every paper ballot is entered, and returns the count. It asks again while the
-// count is refused, as when the entry of a ballot began after the answer.
+// countAfterEntry has the organiser confirm that every paper ballot is entered, and returns the count. It asks again
+// while the count is refused, as when the entry of a ballot began after the answer.
 func (c consentCase) countAfterEntry() *ballot.Tally {
 	for why := ""; ; {
 		c.askOrganiser(consent.Count, caserun.Edited(consent.SealedCount), caserun.About(why), requirePollReady(nil))

@@ -29,7 +29,11 @@ func lateEntryScript() wt.Script {
 	late := passed
 	late.Marks = lateMarks
 	witness := procedure.Holder{Unit: "0103", Role: procedure.Witness}
-	return wt.Script{Name: "consent-entry", Start: wt.Monday, Filing: filing, State: procedure.Completed,
+	return wt.Script{
+		Name:   "consent-entry",
+		Start:  wt.Monday,
+		Filing: filing,
+		State:  procedure.Completed,
 		Fake: &fakePoll{
 			missing: map[procedure.Precondition][]string{procedure.OnSheets: {ballot.CodeWaiting}},
 			tallies: []ballot.Tally{{Why: "还有 1 张"}, late},
@@ -54,7 +58,8 @@ func lateEntryScript() wt.Script {
 			wt.Says("2026-11-10 13:00", "witness", procedure.Agree, watcher),
 			wt.Passes("2026-11-18 01:00"),
 			wt.Says("2026-11-18 09:00", "settle", procedure.Submit, chair),
-		}}
+		},
+	}
 }
 
 func TestConsent_TheCountWaitsForPaperBallots(t *testing.T) {
@@ -65,14 +70,21 @@ func TestConsent_TheCountWaitsForPaperBallots(t *testing.T) {
 	for _, e := range c.Events {
 		var o struct{ Stage, Subject string }
 		require.NoError(t, json.Unmarshal(e.Data, &o))
-		if e.Type == procedure.TaskOpened && slices.Contains([]string{procedure.SecondEntryStage, "count", "witness"}, o.Stage) {
+		if e.Type == procedure.TaskOpened &&
+			slices.Contains([]string{procedure.SecondEntryStage, "count", "witness"}, o.Stage) {
 			tasks = append(tasks, o.Stage+" "+o.Subject)
 		}
 		if e.Type == procedure.StageLeft && o.Stage == procedure.SecondEntryStage {
 			left++
 		}
 	}
-	require.Equal(t, []string{"second-entry ", "second-entry ", "count ", "count 还有 1 张", "witness " + lateMarks}, tasks)
+	require.Equal(t, []string{
+		"second-entry ",
+		"second-entry ",
+		"count ",
+		"count 还有 1 张",
+		"witness " + lateMarks,
+	}, tasks)
 	require.Equal(t, 2, left)
 }
 

@@ -9,7 +9,8 @@ import (
 
 // This file has the paths that votes of earlier releases take.
 
-// requirePollReadyIfNew returns requirePollReady(shown) if UsesNewPath(change) is true, and otherwise an option that refuses nothing.
+// requirePollReadyIfNew returns requirePollReady(shown) if UsesNewPath(change) is true, and otherwise an option
+// that refuses nothing.
 func (c consentCase) requirePollReadyIfNew(change gate.ID, shown *time.Time) caserun.Option {
 	if !c.UsesNewPath(change) {
 		return caserun.Provided(nil)

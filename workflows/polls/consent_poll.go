@@ -27,15 +27,34 @@ func (c consentCase) preparePoll() {
 // pollTerms returns the question, rule and settings of the case's poll.
 func (c consentCase) pollTerms() ballot.Terms {
 	m := c.matter
-	return ballot.Terms{Number: c.Filing().Case, District: c.Filing().District, Unit: m.Community, Host: m.Host, LegalKind: ballot.LegalKind(m.LegalKind),
-		Title: m.Title, Question: m.Question, Effect: m.Effect, Cost: m.Cost, Estate: m.Estate, Rule: m.Rule, Options: m.Options,
-		Revisable: m.Revisable, Hidden: m.Hidden, Sealed: m.Sealed, WithholdAreas: m.WithholdAreas,
-		Proxies: m.Proxies, Platform: m.Platform, Extension: m.Extension, Meeting: m.Meeting,
-		CoolOff: int(c.Filing().Figures[consent.CoolOff])}
+	return ballot.Terms{
+		Number:        c.Filing().Case,
+		District:      c.Filing().District,
+		Unit:          m.Community,
+		Host:          m.Host,
+		LegalKind:     ballot.LegalKind(m.LegalKind),
+		Title:         m.Title,
+		Question:      m.Question,
+		Effect:        m.Effect,
+		Cost:          m.Cost,
+		Estate:        m.Estate,
+		Rule:          m.Rule,
+		Options:       m.Options,
+		Revisable:     m.Revisable,
+		Hidden:        m.Hidden,
+		Sealed:        m.Sealed,
+		WithholdAreas: m.WithholdAreas,
+		Proxies:       m.Proxies,
+		Platform:      m.Platform,
+		Extension:     m.Extension,
+		Meeting:       m.Meeting,
+		CoolOff:       int(c.Filing().Figures[consent.CoolOff]),
+	}
 }
 
-// requirePollReady returns the option that refuses an answer until the poll meets the answer's precondition (Option.Requires). The
-// API offers answers by the same check. shown points to the start of the roll's display, or is nil.
+// requirePollReady returns the option that refuses an answer until the poll meets the answer's precondition
+// (Option.Requires). The API offers answers by the same check. shown points to the start of the roll's
+// display, or is nil.
 func requirePollReady(shown *time.Time) caserun.Option {
 	return caserun.Provided(func(c caserun.Case, stage string, a procedure.Answer) error {
 		option, _ := c.Declared(stage).Option(a)

@@ -11,9 +11,9 @@ import (
 	"gongzhi/workflows/gate"
 )
 
-// settleResult counts the ballots, has the count witnessed, shows it as 初步统计结果, has objections answered, and publishes and returns
-// the final result, unless the street voids the vote. The count is checked again if the witness or the organiser asks for that.
-// counted, unless nil, replaces the first count.
+// settleResult counts the ballots, has the count witnessed, shows it as 初步统计结果, has objections answered, and
+// publishes and returns the final result, unless the street voids the vote. The count is checked again if the witness
+// or the organiser asks for that. counted, unless nil, replaces the first count.
 func (c consentCase) settleResult(counted *ballot.Tally) (t ballot.Tally, isVoid bool) {
 	checked := c.UsesNewPath(gate.ResultIsChecked)
 	for ; !c.IsOver(); counted = nil {
@@ -84,7 +84,8 @@ func (c consentCase) finalizeResult() procedure.Answer {
 	}
 }
 
-// closeAsNotPassed closes the case as rejected. Its result names the day after which the same scheme may be voted on again.
+// closeAsNotPassed closes the case as rejected. Its result names the day after which the same scheme
+// may be voted on again.
 func (c consentCase) closeAsNotPassed(t ballot.Tally) (procedure.Outcome, error) {
 	period, err := procedure.Span{Figure: consent.CoolOff, Unit: calendar.Day}.Period(c.Filing().Figures)
 	c.Fail(err)

@@ -60,7 +60,8 @@ func (c consentCase) settleRollObjections(shown *time.Time) procedure.Answer {
 	}
 }
 
-// showRoll publishes the notice of the roll, and waits until its display period is over or corrected reports a new version.
+// showRoll publishes the notice of the roll, and waits until its display period is over or corrected
+// reports a new version.
 func (c consentCase) showRoll(corrected func() bool) {
 	span, basis := c.matter.RollDisplay()
 	clock := c.StartClock("roll", "清册公示", span, basis)
@@ -72,7 +73,8 @@ func (c consentCase) showRoll(corrected func() bool) {
 	c.AwaitClock(clock, corrected)
 }
 
-// freezeRoll freezes the roll, publishes a notice of that and returns "". If the roll cannot be frozen yet, it returns the reason.
+// freezeRoll freezes the roll, publishes a notice of that and returns "". If the roll cannot be frozen yet, it
+// returns the reason.
 func (c consentCase) freezeRoll() string {
 	var f ballot.Frozen
 	c.Write("冻结清册", pollActivities.FreezeRoll, &f, c.Filing().Case)
@@ -80,7 +82,11 @@ func (c consentCase) freezeRoll() string {
 		return f.Why
 	}
 	c.roll.frozenOn = calendar.DateOf(c.Now())
-	c.Post(procedure.Posted{What: consent.NoticeFrozen, Title: c.matter.NoticeTitle(consent.NoticeFrozen), Signed: c.matter.Host,
-		Text: fmt.Sprintf("清册第 %d 版已冻结，共 %d 张表决票。清册核对码：%s。", f.Version, f.Voters, f.Fingerprint)})
+	c.Post(procedure.Posted{
+		What:   consent.NoticeFrozen,
+		Title:  c.matter.NoticeTitle(consent.NoticeFrozen),
+		Signed: c.matter.Host,
+		Text:   fmt.Sprintf("清册第 %d 版已冻结，共 %d 张表决票。清册核对码：%s。", f.Version, f.Voters, f.Fingerprint),
+	})
 	return ""
 }

@@ -12,21 +12,31 @@ import (
 	wt "gongzhi/workflows/workflowtest"
 )
 
-// contestedVoteScripts are two votes that pass and have an upheld objection. The street voids one and lets the other stand.
+// contestedVoteScripts are two votes that pass and have an upheld objection. The street voids one and
+// lets the other stand.
 func contestedVoteScripts() []wt.Script {
 	contested := func(name string, state procedure.CaseState, scenes ...wt.Scene) wt.Script {
-		s := wt.Script{Start: wt.Monday, Street: "XW-01", Filing: consentFiling(func(f *consent.Form) {
-			ofResidents(f)
-			f.AffectsAll = false
-		}), Scenes: residentsVote()}
-		s.Fake = &fakePoll{tallies: []ballot.Tally{passed}, missing: map[procedure.Precondition][]string{procedure.OnObjections: {ballot.CodeUpheld}}}
+		s := wt.Script{
+			Start:  wt.Monday,
+			Street: "XW-01",
+			Filing: consentFiling(func(f *consent.Form) {
+				ofResidents(f)
+				f.AffectsAll = false
+			}),
+			Scenes: residentsVote(),
+		}
+		s.Fake = &fakePoll{
+			tallies: []ballot.Tally{passed},
+			missing: map[procedure.Precondition][]string{procedure.OnObjections: {ballot.CodeUpheld}},
+		}
 		return s.Branch(name, "2026-11-18 09:00", state, append([]wt.Scene{
 			wt.Refused(ballot.CodeUpheld, wt.Says("2026-11-18 09:00", "settle", procedure.Submit, host)),
 			wt.Says("2026-11-18 10:00", "settle", consent.Refer, host),
 		}, scenes...)...)
 	}
 	return []wt.Script{
-		contested("consent-void", consent.VoidState, wt.Says("2026-11-19 09:00", "ruling", consent.Annul, wt.Street("XW-01"))),
+		contested("consent-void", consent.VoidState,
+			wt.Says("2026-11-19 09:00", "ruling", consent.Annul, wt.Street("XW-01"))),
 		contested("consent-stands", procedure.Withdrawn,
 			wt.Says("2026-11-19 09:00", "ruling", procedure.Keep, wt.Street("XW-01")), // 居务公开 until 12-04
 			wt.Passes("2026-12-05 01:00"),

@@ -23,9 +23,19 @@ var (
 )
 
 func consentForm() consent.Form {
-	return consent.Form{LegalKind: consent.Owners278, Estate: "听雨花园", Title: "外墙与屋面改造", Question: "是否同意《听雨花园外墙与屋面改造方案》？",
-		Rule: "cc278.special", Counting: rules.ByOwner, BuyerKey: rules.ExactSet, ExcludeParking: true, Silent: rules.SilentAbsent, Revisable: true,
-		Proposer: consent.ByCommittee}
+	return consent.Form{
+		LegalKind:      consent.Owners278,
+		Estate:         "听雨花园",
+		Title:          "外墙与屋面改造",
+		Question:       "是否同意《听雨花园外墙与屋面改造方案》？",
+		Rule:           "cc278.special",
+		Counting:       rules.ByOwner,
+		BuyerKey:       rules.ExactSet,
+		ExcludeParking: true,
+		Silent:         rules.SilentAbsent,
+		Revisable:      true,
+		Proposer:       consent.ByCommittee,
+	}
 }
 
 func consentFiling(change func(*consent.Form)) procedure.Filing {
@@ -52,13 +62,26 @@ func consentFiling(change func(*consent.Form)) procedure.Filing {
 	for k, f := range pack.Figures {
 		figures[k] = f.Value
 	}
-	return procedure.Filing{Case: wt.SampleFiling().Case, Kind: consent.Kind, Version: 1, District: "XW",
-		Initiator: by, Pack: pack.ID, Figures: figures, Facts: raw, Command: "start"}
+	return procedure.Filing{
+		Case:      wt.SampleFiling().Case,
+		Kind:      consent.Kind,
+		Version:   1,
+		District:  "XW",
+		Initiator: by,
+		Pack:      pack.ID,
+		Figures:   figures,
+		Facts:     raw,
+		Command:   "start",
+	}
 }
 
 var (
 	passed = ballot.Tally{Passed: true, Text: "通过：同意的业主人数／参与表决的业主人数 75.00%（45/60）"}
-	failed = ballot.Tally{Text: "未通过：同意的业主人数／参与表决的业主人数 73.33%（44/60）", Short: "同意的业主人数／参与表决的业主人数 73.33%（44/60），不足规定的比例", At: wt.At("2026-12-08 00:00")}
+	failed = ballot.Tally{
+		Text:  "未通过：同意的业主人数／参与表决的业主人数 73.33%（44/60）",
+		Short: "同意的业主人数／参与表决的业主人数 73.33%（44/60），不足规定的比例",
+		At:    wt.At("2026-12-08 00:00"),
+	}
 )
 
 // imports is a scene in which a new version of the roll is imported.
@@ -68,7 +91,8 @@ func imports(moment string) wt.Scene {
 	return s
 }
 
-// consentScripts are the ways of a vote. Days are those of domain part C: a display of 15 days from 2026-09-07 ends with 2026-09-22.
+// consentScripts are the ways of a vote. Days are those of domain part C: a display of 15 days from 2026-09-07
+// ends with 2026-09-22.
 func consentScripts() []wt.Script {
 	const start = wt.Monday
 	roll := []wt.Scene{
@@ -77,11 +101,19 @@ func consentScripts() []wt.Script {
 		wt.Says("2026-09-07 11:00", "roll", procedure.Publish, chair), // on display until 09-22
 	}
 	return append(contestedVoteScripts(), []wt.Script{
-		{Name: "consent", Start: start, Filing: consentFiling(func(*consent.Form) {}), State: procedure.Completed,
-			Fake: &fakePoll{missing: map[procedure.Precondition][]string{procedure.OnShownRoll: {ballot.CodeObjection}}, tallies: []ballot.Tally{passed}},
+		{
+			Name:   "consent",
+			Start:  start,
+			Filing: consentFiling(func(*consent.Form) {}),
+			State:  procedure.Completed,
+			Fake: &fakePoll{
+				missing: map[procedure.Precondition][]string{procedure.OnShownRoll: {ballot.CodeObjection}},
+				tallies: []ballot.Tally{passed},
+			},
 			Scenes: append(roll,
 				wt.Passes("2026-09-23 01:00"),
-				wt.Refused(ballot.CodeObjection, wt.Says("2026-09-23 09:00", "roll-objections", procedure.Submit, chair)),
+				wt.Refused(ballot.CodeObjection,
+					wt.Says("2026-09-23 09:00", "roll-objections", procedure.Submit, chair)),
 				wt.Says("2026-09-23 10:00", "roll-objections", procedure.Submit, chair),
 				wt.Says("2026-09-23 11:00", "scheme", procedure.Submit, chair), // notice until 10-08, vote until 11-09
 				wt.Refused("case.sealed", wt.Does("2026-09-23 12:00", "", wt.Withdrawing(chair))),
@@ -95,15 +127,21 @@ func consentScripts() []wt.Script {
 				wt.Says("2026-11-20 09:00", "works", consent.Disclose, chair),
 				wt.Says("2026-11-23 09:00", "works", procedure.Submit, chair),
 				wt.Says("2026-11-24 09:00", "accounts", procedure.Submit, chair),
-			)},
-		{Name: "consent-failed", Start: start, Filing: consentFiling(func(f *consent.Form) { f.Extension = 10 }), State: procedure.Rejected,
-			Fake: &fakePoll{few: 1, tallies: []ballot.Tally{failed}},
+			),
+		},
+		{
+			Name:   "consent-failed",
+			Start:  start,
+			Filing: consentFiling(func(f *consent.Form) { f.Extension = 10 }),
+			State:  procedure.Rejected,
+			Fake:   &fakePoll{few: 1, tallies: []ballot.Tally{failed}},
 			Scenes: append(roll,
 				wt.Passes("2026-09-23 01:00"),
 				wt.Says("2026-09-23 09:00", "roll-objections", consent.Renew, chair), // shown again until 10-08
 				wt.Passes("2026-10-09 01:00"),
 				wt.Says("2026-10-09 09:00", "roll-objections", procedure.Submit, chair),
-				wt.Says("2026-10-09 10:00", "scheme", procedure.Submit, chair), // notice until 10-26, vote until 11-26, extended until 12-07: 12-06 is a Sunday
+				// notice until 10-26, vote until 11-26, extended until 12-07: 12-06 is a Sunday
+				wt.Says("2026-10-09 10:00", "scheme", procedure.Submit, chair),
 				wt.Passes("2026-10-27 01:00"),
 				wt.Passes("2026-11-27 01:00"),
 				wt.Passes("2026-12-08 01:00"),
@@ -117,15 +155,29 @@ func consentScripts() []wt.Script {
 				wt.Says("2026-12-16 11:00", "witness", procedure.Agree, watcher), // 询异 until 12-23
 				wt.Passes("2026-12-24 01:00"),
 				wt.Says("2026-12-24 09:00", "settle", procedure.Submit, chair),
-			)},
-		{Name: "consent-corrected", Start: start, Filing: consentFiling(func(f *consent.Form) { f.Extension = 5 }), State: procedure.Rejected,
-			Fake: &fakePoll{few: 1, tallies: []ballot.Tally{failed}, missing: map[procedure.Precondition][]string{
-				procedure.OnRoll: {ballot.CodeRoll}, procedure.OnShownRoll: {ballot.CodeShown}, procedure.OnObjections: {ballot.CodeObjection}}},
+			),
+		},
+		{
+			Name:   "consent-corrected",
+			Start:  start,
+			Filing: consentFiling(func(f *consent.Form) { f.Extension = 5 }),
+			State:  procedure.Rejected,
+			Fake: &fakePoll{
+				few:     1,
+				tallies: []ballot.Tally{failed},
+				missing: map[procedure.Precondition][]string{
+					procedure.OnRoll:       {ballot.CodeRoll},
+					procedure.OnShownRoll:  {ballot.CodeShown},
+					procedure.OnObjections: {ballot.CodeObjection},
+				},
+			},
 			Scenes: []wt.Scene{
 				wt.Says("2026-09-07 09:30", "committee-advice", procedure.Agree, wt.Director("0103")),
 				wt.Says("2026-09-07 10:00", "advice", procedure.Agree, secretary),
-				wt.Refused(ballot.CodeRoll, wt.Says("2026-09-07 11:00", "roll", procedure.Publish, chair)), // nothing has been imported
-				wt.Says("2026-09-08 11:00", "roll", procedure.Publish, chair),                              // on display until 09-23
+				// nothing has been imported
+				wt.Refused(ballot.CodeRoll, wt.Says("2026-09-07 11:00", "roll", procedure.Publish, chair)),
+				// on display until 09-23
+				wt.Says("2026-09-08 11:00", "roll", procedure.Publish, chair),
 				imports("2026-09-14 10:00"), // shown anew until 09-29
 				wt.Passes("2026-09-30 01:00"),
 				imports("2026-09-30 09:00"),
@@ -133,7 +185,8 @@ func consentScripts() []wt.Script {
 				wt.Says("2026-09-30 11:00", "roll-objections", consent.Renew, chair), // until 10-15
 				wt.Passes("2026-10-16 01:00"),
 				wt.Says("2026-10-16 09:00", "roll-objections", procedure.Submit, chair),
-				wt.Says("2026-10-16 10:00", "scheme", procedure.Submit, chair), // notice until 11-02, vote until 12-03, extended until 12-08
+				// notice until 11-02, vote until 12-03, extended until 12-08
+				wt.Says("2026-10-16 10:00", "scheme", procedure.Submit, chair),
 				wt.Passes("2026-11-03 01:00"),
 				wt.Passes("2026-12-04 01:00"),
 				wt.Passes("2026-12-09 01:00"),
@@ -142,18 +195,26 @@ func consentScripts() []wt.Script {
 				wt.Passes("2026-12-17 01:00"),
 				wt.Refused(ballot.CodeObjection, wt.Says("2026-12-17 09:00", "settle", procedure.Submit, chair)),
 				wt.Says("2026-12-17 10:00", "settle", procedure.Submit, chair),
-			}},
-		{Name: "consent-lift", Start: start, State: procedure.Withdrawn,
+			},
+		},
+		{
+			Name:  "consent-lift",
+			Start: start,
+			State: procedure.Withdrawn,
 			Filing: consentFiling(func(f *consent.Form) {
 				f.LegalKind, f.Rule, f.Platform = consent.UnitLift, "lift.jinan2019", "省级业主电子表决系统"
 			}),
-			Fake: &fakePoll{tallies: []ballot.Tally{passed}, missing: map[procedure.Precondition][]string{procedure.OnResult: {ballot.CodeResult}}},
+			Fake: &fakePoll{
+				tallies: []ballot.Tally{passed},
+				missing: map[procedure.Precondition][]string{procedure.OnResult: {ballot.CodeResult}},
+			},
 			Scenes: append(roll,
 				wt.Passes("2026-09-23 01:00"),
 				wt.Says("2026-09-23 10:00", "roll-objections", procedure.Submit, chair),
 				wt.Says("2026-09-23 11:00", "scheme", procedure.Submit, chair), // notice until 10-08
 				wt.Passes("2026-10-09 01:00"),
-				wt.Refused(ballot.CodeResult, wt.Says("2026-10-09 09:00", "certify", procedure.Submit, chair)), // one person alone has entered it
+				// one person alone has entered it
+				wt.Refused(ballot.CodeResult, wt.Says("2026-10-09 09:00", "certify", procedure.Submit, chair)),
 				wt.Says("2026-10-09 10:00", "certify", procedure.Submit, chair),
 				wt.Says("2026-10-09 11:00", "count", procedure.Submit, chair),
 				wt.Says("2026-10-09 12:00", "witness", procedure.Agree, watcher),
@@ -161,12 +222,22 @@ func consentScripts() []wt.Script {
 				wt.Says("2026-10-17 09:00", "settle", procedure.Submit, chair),
 				wt.Says("2026-10-18 09:00", "conditions", procedure.Agree, wt.Actors(wt.Street, wt.Streets...)...),
 				wt.Says("2026-10-19 09:00", "permit", procedure.Abandon, chair),
-			)},
+			),
+		},
 		lateEntryScript(),
-		{Name: "consent-unfit", Start: start, Filing: consentFiling(func(*consent.Form) {}), State: procedure.Rejected,
-			Scenes: []wt.Scene{wt.Says("2026-09-07 10:00", "advice", procedure.Object, secretary)}},
-		{Name: "consent-residents", Start: start, Filing: consentFiling(ofResidents), State: procedure.Completed,
-			Fake: &fakePoll{tallies: []ballot.Tally{passed}},
+		{
+			Name:   "consent-unfit",
+			Start:  start,
+			Filing: consentFiling(func(*consent.Form) {}),
+			State:  procedure.Rejected,
+			Scenes: []wt.Scene{wt.Says("2026-09-07 10:00", "advice", procedure.Object, secretary)},
+		},
+		{
+			Name:   "consent-residents",
+			Start:  start,
+			Filing: consentFiling(ofResidents),
+			State:  procedure.Completed,
+			Fake:   &fakePoll{tallies: []ballot.Tally{passed}},
 			Scenes: append(residentsVote(),
 				wt.Says("2026-11-19 10:00", "meeting", procedure.Agree, host), // 居务公开 until 12-04
 				wt.Passes("2026-12-05 01:00"),
@@ -175,15 +246,26 @@ func consentScripts() []wt.Script {
 				wt.Says("2026-12-09 09:00", "accounts", procedure.Submit, host), // appraisal until 2027-01-08
 				wt.Says("2026-12-10 09:00", "appraisal", procedure.Dissatisfied, watcher),
 				wt.Says("2026-12-11 09:00", "rectify", procedure.Submit, host),
-			)},
-		{Name: "consent-meeting", Start: start, Filing: consentFiling(ofResidents), State: procedure.Rejected,
+			),
+		},
+		{
+			Name:   "consent-meeting",
+			Start:  start,
+			Filing: consentFiling(ofResidents),
+			State:  procedure.Rejected,
 			Fake:   &fakePoll{tallies: []ballot.Tally{passed}},
-			Scenes: append(residentsVote(), wt.Says("2026-11-19 10:00", "meeting", procedure.Object, host))},
-		{Name: "consent-undecided", Start: start, Filing: consentFiling(ofResidents), State: procedure.Rejected,
+			Scenes: append(residentsVote(), wt.Says("2026-11-19 10:00", "meeting", procedure.Object, host)),
+		},
+		{
+			Name:   "consent-undecided",
+			Start:  start,
+			Filing: consentFiling(ofResidents),
+			State:  procedure.Rejected,
 			Scenes: []wt.Scene{
 				wt.Says("2026-09-07 10:00", "advice", procedure.Agree, secretary),
 				wt.Says("2026-09-08 10:00", "deliberation", procedure.Object, host),
-			}},
+			},
+		},
 	}...)
 }
 
@@ -208,7 +290,8 @@ func residentsVote() []wt.Scene {
 		wt.Says("2026-09-08 11:00", "roll", procedure.Publish, host), // on display until 09-23
 		wt.Passes("2026-09-24 01:00"),
 		wt.Says("2026-09-24 09:00", "roll-objections", procedure.Submit, host),
-		wt.Says("2026-09-24 10:00", "scheme", procedure.Submit, host), // 7 days end with 10-01, a day off: notice until 10-08, vote until 11-09
+		// 7 days end with 10-01, a day off: notice until 10-08, vote until 11-09
+		wt.Says("2026-09-24 10:00", "scheme", procedure.Submit, host),
 		wt.Passes("2026-10-09 01:00"),
 		wt.Passes("2026-11-10 01:00"),
 		wt.Says("2026-11-10 09:00", "count", procedure.Submit, host),
@@ -221,8 +304,15 @@ func residentsVote() []wt.Scene {
 // The gate: the project is open exactly when the vote has passed and is final.
 func TestConsent_TheGateOpensOnlyAfterAFinalPass(t *testing.T) {
 	t.Parallel()
-	for name, phased := range map[string]int{"consent": 1, "consent-lift": 1, "consent-failed": 0, "consent-unfit": 0,
-		"consent-residents": 1, "consent-meeting": 0, "consent-undecided": 0} {
+	for name, phased := range map[string]int{
+		"consent":           1,
+		"consent-lift":      1,
+		"consent-failed":    0,
+		"consent-unfit":     0,
+		"consent-residents": 1,
+		"consent-meeting":   0,
+		"consent-undecided": 0,
+	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			c := family.Perform(t, family.Script(name))
@@ -245,8 +335,8 @@ func containsText(e procedure.Event, text string) bool {
 	return json.Unmarshal(e.Data, &p) == nil && len(p.Title) >= len(text) && p.Title[len(p.Title)-len(text):] == text
 }
 
-// The window opens when the notice has stood for its days, and closes with the thirtieth day after the one on which it opened
-// (民法典第二百零一条: the first day is not counted).
+// The window opens when the notice has stood for its days, and closes with the thirtieth day after the one on which it
+// opened (民法典第二百零一条: the first day is not counted).
 func TestConsent_TheWindowIsReckonedFromTheNotice(t *testing.T) {
 	t.Parallel()
 	c := family.Perform(t, family.Script("consent"))
@@ -259,7 +349,8 @@ func TestConsent_TheWindowIsReckonedFromTheNotice(t *testing.T) {
 	require.Equal(t, wt.At("2026-12-08 00:00"), pollOf(late).window[1].In(wt.At(wt.Monday).Location()))
 }
 
-// What an answer stands on is asked for before it is taken: a refusal leaves the task as it is, and what was refused has not happened.
+// What an answer stands on is asked for before it is taken: a refusal leaves the task as it is, and what was refused
+// has not happened.
 func TestConsent_WhatIsMissingRefusesTheAnswer(t *testing.T) {
 	t.Parallel()
 	c := family.Perform(t, family.Script("consent-corrected"))
@@ -293,7 +384,8 @@ func TestConsent_EveryCorrectionIsShownAsLongAsTheFirstRoll(t *testing.T) {
 	require.Equal(t, []string{"2026-09-23", "2026-09-29", "2026-10-15"}, until)
 }
 
-// An extension of n days ends after n days, on the clock that everybody looks at, with its reason (domain: the notice names the days).
+// An extension of n days ends after n days, on the clock that everybody looks at, with its reason (domain: the
+// notice names the days).
 func TestConsent_AnExtensionLastsAsLongAsItsNoticeSays(t *testing.T) {
 	t.Parallel()
 	c := family.Perform(t, family.Script("consent-corrected"))
@@ -312,7 +404,8 @@ func TestConsent_AnExtensionLastsAsLongAsItsNoticeSays(t *testing.T) {
 	require.Contains(t, redated[0].Basis.Text, "延长一次 5 日")
 }
 
-// The notice says what is done, what it costs and who pays, and when and how people vote, and is signed by the organiser.
+// The notice says what is done, what it costs and who pays, and when and how people vote, and is signed
+// by the organiser.
 func TestConsent_TheNoticeNamesItsDays(t *testing.T) {
 	t.Parallel()
 	s := family.Script("consent")
@@ -323,7 +416,12 @@ func TestConsent_TheNoticeNamesItsDays(t *testing.T) {
 		}
 		p := wt.Payload[procedure.Posted](e)
 		require.Equal(t, "听雨社区业主委员会", p.Signed)
-		for _, says := range []string{"预算 60 万元，从维修资金列支", "2026年10月9日（周五） 00:00 至 2026年11月9日（周一） 24:00", "投票口令信", "3/4"} {
+		for _, says := range []string{
+			"预算 60 万元，从维修资金列支",
+			"2026年10月9日（周五） 00:00 至 2026年11月9日（周一） 24:00",
+			"投票口令信",
+			"3/4",
+		} {
 			require.Contains(t, p.Text, says)
 		}
 		return
@@ -331,8 +429,8 @@ func TestConsent_TheNoticeNamesItsDays(t *testing.T) {
 	t.Fatal("no notice")
 }
 
-// What residents have decided is on display for 15 days before anything of it begins, the meeting's decision too, and the display is
-// that of the law even where a place shows what owners decide for a shorter time.
+// What residents have decided is on display for 15 days before anything of it begins, the meeting's decision too, and
+// the display is that of the law even where a place shows what owners decide for a shorter time.
 func TestConsent_WhatResidentsDecideIsDisclosedBeforeItBegins(t *testing.T) {
 	t.Parallel()
 	s := family.Script("consent-residents")
@@ -360,7 +458,8 @@ func TestConsent_WhatResidentsDecideIsDisclosedBeforeItBegins(t *testing.T) {
 	require.Equal(t, "2026-12-03", shown["：表决结果公告"].Until, "15 days from 11-18")
 	require.Equal(t, "2026-12-04", shown["：居民会议决定公告"].Until)
 	require.Equal(t, "2026-12-24", shown["：决算公告"].Until)
-	require.Equal(t, wt.At("2026-12-05 00:00"), began.In(wt.At(wt.Monday).Location()), "the project began before 居务公开 was over")
+	require.Equal(t, wt.At("2026-12-05 00:00"), began.In(wt.At(wt.Monday).Location()),
+		"the project began before 居务公开 was over")
 	require.Zero(t, c.Count(procedure.CaseCopied), "nobody is told twice what he does himself")
 }
 

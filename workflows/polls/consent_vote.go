@@ -12,8 +12,8 @@ import (
 	"gongzhi/workflows/gate"
 )
 
-// announceVote publishes the notice of the vote, sends the required copies, and waits for the legal notice period. It returns the
-// voting dates, or nil if the notice names none.
+// announceVote publishes the notice of the vote, sends the required copies, and waits for the legal notice period. It
+// returns the voting dates, or nil if the notice names none.
 func (c consentCase) announceVote() *procedure.Dates {
 	if c.IsOver() {
 		return nil
@@ -62,20 +62,33 @@ func (c consentCase) collectBallots(dates *procedure.Dates) *ballot.Tally {
 func (c consentCase) fixVoteDates() (d ballot.Dated) {
 	schedule, err := c.matter.Schedule(c.Filing().Figures)
 	c.Fail(err)
-	c.Write("定下表决时间", pollActivities.DatePoll, &d, ballot.Dating{Number: c.Filing().Case, Published: c.Now(), Schedule: schedule})
+	c.Write("定下表决时间", pollActivities.DatePoll, &d, ballot.Dating{
+		Number:    c.Filing().Case,
+		Published: c.Now(),
+		Schedule:  schedule,
+	})
 	return d
 }
 
 // voteSettings returns the settings of the vote. dates are those of its notice.
 func (c consentCase) voteSettings(dates *procedure.Dates) voteOptions {
-	basis := procedure.Basis{Text: "本平台设定：表决期 30 日，本地另有规定的从其规定", Tag: "D", Figure: consent.VotingPeriod}
+	basis := procedure.Basis{
+		Text:   "本平台设定：表决期 30 日，本地另有规定的从其规定",
+		Tag:    "D",
+		Figure: consent.VotingPeriod,
+	}
 	if dates != nil && dates.Voting.Rule.Period.N == 0 {
 		basis = procedure.Basis{Text: "表决公告载明的起止日期，由组织者选定", Tag: "D"}
 	}
 	return voteOptions{
-		span: procedure.Span{Figure: consent.VotingPeriod, Unit: calendar.Day}, basis: basis, segment: consent.Count.Segment,
-		extension: c.matter.Extension, dates: dates, signed: c.matter.Host,
-		entryDays: int(c.Filing().Figures[consent.CountingPeriod]), lateEntry: c.matter.EntryDays > 0,
+		span:      procedure.Span{Figure: consent.VotingPeriod, Unit: calendar.Day},
+		basis:     basis,
+		segment:   consent.Count.Segment,
+		extension: c.matter.Extension,
+		dates:     dates,
+		signed:    c.matter.Host,
+		entryDays: int(c.Filing().Figures[consent.CountingPeriod]),
+		lateEntry: c.matter.EntryDays > 0,
 	}
 }
 
@@ -90,8 +103,9 @@ type voteOptions struct {
 	lateEntry bool             // the entry goes on after the close even if no ballot waits for its second entry
 }
 
-// holdVote opens the voting window, waits for its end, extends it once if turnout is too low and v allows that, and closes it. It reports
-// whether paper ballots can still be entered. Ballots never pass through the workflow, so their number does not lengthen its history.
+// holdVote opens the voting window, waits for its end, extends it once if turnout is too low and v allows that, and
+// closes it. It reports whether paper ballots can still be entered. Ballots never pass through the workflow, so their
+// number does not lengthen its history.
 func (c consentCase) holdVote(v voteOptions) (entering bool) {
 	clock, opens := c.startVotingClock(v)
 	if clock == nil {
@@ -99,9 +113,21 @@ func (c consentCase) holdVote(v voteOptions) (entering bool) {
 	}
 	clock.Fix()
 	number := c.Filing().Case
-	c.Write("开始表决", pollActivities.OpenPoll, nil, ballot.Window{Number: number, Opens: opens, Closes: clock.Deadline().Due})
+	c.Write("开始表决", pollActivities.OpenPoll, nil, ballot.Window{
+		Number: number,
+		Opens:  opens,
+		Closes: clock.Deadline().Due,
+	})
 	closes := clock.Deadline().Due
-	wait := procedure.Waiting{What: procedure.VotingClock, For: "投票", Court: "业主、居民", Outside: true, Until: &closes, Basis: v.basis, Segment: v.segment}
+	wait := procedure.Waiting{
+		What:    procedure.VotingClock,
+		For:     "投票",
+		Court:   "业主、居民",
+		Outside: true,
+		Until:   &closes,
+		Basis:   v.basis,
+		Segment: v.segment,
+	}
 	c.Await(wait, caserun.Never)
 	if v.extension > 0 && !c.hasTurnoutQuorum() {
 		closes = c.extendVote(clock, closes, v)
@@ -113,29 +139,41 @@ func (c consentCase) holdVote(v voteOptions) (entering bool) {
 		c.Write("截止表决", pollActivities.ClosePoll, nil, number)
 		return false
 	}
-	c.Write("截止表决", pollActivities.EndVoting, &entering, ballot.Ending{Number: number, Days: v.entryDays, LateEntry: v.lateEntry})
+	c.Write("截止表决", pollActivities.EndVoting, &entering, ballot.Ending{
+		Number:    number,
+		Days:      v.entryDays,
+		LateEntry: v.lateEntry,
+	})
 	return entering
 }
 
-// startVotingClock starts the clock of a vote, and returns it (nil if the case is over) with the opening time. It uses the notice's
-// dates; without dates the window counts from now. If the dates have passed, it also counts from now, and a correction is posted.
+// startVotingClock starts the clock of a vote, and returns it (nil if the case is over) with the opening time. It uses
+// the notice's dates; without dates the window counts from now. If the dates have passed, it also counts from now, and
+// a correction is posted.
 func (c consentCase) startVotingClock(v voteOptions) (*caserun.Clock, time.Time) {
 	if c.IsOver() {
 		return nil, time.Time{}
 	}
 	now := c.Now()
 	if v.dates != nil && v.dates.Voting.Due.After(now) {
-		return c.Deadlines().AddClock(procedure.VotingClock, "表决期", v.basis.Under(c.Filing().Sources, nil), *v.dates.Voting, nil), v.dates.Notice.Due
+		return c.Deadlines().AddClock(procedure.VotingClock, "表决期", v.basis.Under(c.Filing().Sources, nil),
+			*v.dates.Voting, nil), v.dates.Notice.Due
 	}
 	clock := c.StartClock(procedure.VotingClock, "表决期", v.span, v.basis)
 	if clock != nil && v.dates != nil {
-		c.Post(procedure.Posted{What: "corrected", Title: "表决时间更正公告", Signed: v.signed, Until: clock.Deadline().Day.String(),
-			Text: "公告的表决时间内未能开始表决，现改为即日开始，至 " + clock.Deadline().Day.Long() + " 24:00 止。"})
+		c.Post(procedure.Posted{
+			What:   "corrected",
+			Title:  "表决时间更正公告",
+			Signed: v.signed,
+			Until:  clock.Deadline().Day.String(),
+			Text:   "公告的表决时间内未能开始表决，现改为即日开始，至 " + clock.Deadline().Day.Long() + " 24:00 止。",
+		})
 	}
 	return clock, c.Now()
 }
 
-// extendVote extends a vote that ends at closes by v.extension days, redates its clock, posts a notice and returns the new end.
+// extendVote extends a vote that ends at closes by v.extension days, redates its clock, posts a notice and
+// returns the new end.
 func (c consentCase) extendVote(clock *caserun.Clock, closes time.Time, v voteOptions) time.Time {
 	redated := c.UsesNewPath(gate.ExtensionOnItsClock)
 	d := c.DeadlineFrom(procedure.LastMoment(closes), "延长表决期", calendar.Period{N: v.extension, Unit: calendar.Day})
@@ -145,8 +183,16 @@ func (c consentCase) extendVote(clock *caserun.Clock, closes time.Time, v voteOp
 		text := fmt.Sprintf("参与不足规定比例，按照表决公告延长一次 %d 日", v.extension)
 		c.Deadlines().SetDeadline(clock, d, procedure.Basis{Text: text, Tag: "D"})
 	}
-	c.Post(procedure.Posted{What: consent.NoticeExtended, Title: c.matter.NoticeTitle(consent.NoticeExtended), Signed: v.signed, Until: last.String(),
-		Text: fmt.Sprintf("参与表决的人数或面积未达规定比例，按照表决公告，表决期延长 %d 日，至 %s 止。已投的票继续有效。", v.extension, last.Long())})
+	c.Post(procedure.Posted{
+		What:   consent.NoticeExtended,
+		Title:  c.matter.NoticeTitle(consent.NoticeExtended),
+		Signed: v.signed,
+		Until:  last.String(),
+		Text: fmt.Sprintf(
+			"参与表决的人数或面积未达规定比例，按照表决公告，表决期延长 %d 日，至 %s 止。已投的票继续有效。",
+			v.extension, last.Long(),
+		),
+	})
 	return d.Due
 }
 

@@ -12,7 +12,9 @@ import (
 // Convention is the workflow of a revision of the residents' convention, from the draft to its publication.
 func Convention(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	var facts convention.Facts
-	describe := func() caserun.Facts { return caserun.Facts{Title: facts.Title, Communities: []string{facts.Community}} }
+	describe := func() caserun.Facts {
+		return caserun.Facts{Title: facts.Title, Communities: []string{facts.Community}}
+	}
 	base, err := caserun.Open(ctx, convention.Procedure(), filing, &facts, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
@@ -41,7 +43,10 @@ func (c conventionCase) revise() procedure.Outcome {
 		}
 		c.holdAssembly()
 		if !c.matter.Adopted() {
-			return procedure.Outcome{State: procedure.Rejected, Result: c.matter.Body.Name() + "没有通过：" + c.matter.Result()}
+			return procedure.Outcome{
+				State:  procedure.Rejected,
+				Result: c.matter.Body.Name() + "没有通过：" + c.matter.Result(),
+			}
 		}
 		c.Decide(convention.Report)
 		unlawful = c.Decide(convention.Filing) == convention.Correct
@@ -61,7 +66,8 @@ func (c conventionCase) holdAssembly() {
 	}
 }
 
-// displayNotice publishes the notice of kind what, and waits for its display period. figure is the rule pack's key for the days.
+// displayNotice publishes the notice of kind what, and waits for its display period. figure is the rule pack's
+// key for the days.
 func (c conventionCase) displayNotice(what, figure string, basis procedure.Basis) {
 	span := procedure.Span{Figure: figure, Unit: calendar.Day}
 	title, notice := c.matter.DisplayNotice(what)

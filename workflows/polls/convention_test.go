@@ -24,14 +24,27 @@ func conventionFiling() procedure.Filing {
 	if err != nil {
 		panic(err)
 	}
-	return procedure.Filing{Case: wt.SampleFiling().Case, Kind: convention.Kind, Version: 1, District: "XW", Initiator: wt.Director("0101"),
-		Pack: pack.ID, Figures: pack.Values(), Facts: conventionFacts(convention.Meeting{}), Command: "start"}
+	return procedure.Filing{
+		Case:      wt.SampleFiling().Case,
+		Kind:      convention.Kind,
+		Version:   1,
+		District:  "XW",
+		Initiator: wt.Director("0101"),
+		Pack:      pack.ID,
+		Figures:   pack.Values(),
+		Facts:     conventionFacts(convention.Meeting{}),
+		Command:   "start",
+	}
 }
 
 // fills is a scene in which the committee completes the form: who is to decide, or how the meeting went.
 func fills(moment, stage string, m convention.Meeting) wt.Scene {
-	return wt.Does(moment, stage, procedure.Command{Action: procedure.ActAnswer, Actor: wt.Director("0101"), Answer: procedure.Submit,
-		Amended: &procedure.Amended{Title: "槐荫社区居民公约", Facts: conventionFacts(m)}})
+	return wt.Does(moment, stage, procedure.Command{
+		Action:  procedure.ActAnswer,
+		Actor:   wt.Director("0101"),
+		Answer:  procedure.Submit,
+		Amended: &procedure.Amended{Title: "槐荫社区居民公约", Facts: conventionFacts(m)},
+	})
 }
 
 func conventionScripts() []wt.Script {
@@ -41,37 +54,72 @@ func conventionScripts() []wt.Script {
 		return []wt.Scene{
 			wt.Says("2026-09-08 10:00", "study", procedure.Agree, party), // on display until 09-15
 			wt.Passes("2026-09-16 01:00"),
-			fills("2026-09-16 10:00", "draft", convention.Meeting{Body: who}), // called ten days ahead: the last day, a Saturday in a holiday, moves to 09-28
+			// called ten days ahead: the last day, a Saturday in a holiday, moves to 09-28
+			fills("2026-09-16 10:00", "draft", convention.Meeting{Body: who}),
 			wt.Passes("2026-09-29 01:00"),
 		}
 	}
 	enough := convention.Meeting{Body: convention.Households, Eligible: 1640, Present: 902, Yes: 655}
 	half := convention.Meeting{Body: convention.Households, Eligible: 1640, Present: 820, Yes: 800}
 	return []wt.Script{
-		{Name: "convention", Start: start, Filing: conventionFiling(), State: procedure.Completed, Street: "XW-01", Until: "2026-11-05 00:00", Scenes: append(drafted(convention.Households),
-			fills("2026-09-29 20:00", "assembly", half), // half is not more than half: called again
-			wt.Passes("2026-10-12 01:00"),
-			fills("2026-10-12 20:00", "assembly", enough),
-			wt.Says("2026-10-13 10:00", "report", procedure.Submit, chair),
-			wt.Says("2026-10-15 10:00", "filing", procedure.Accept, office),
-			wt.Says("2026-10-16 10:00", "publication", procedure.Publish, chair), // on display for fifteen days
-		)},
-		{Name: "convention-unlawful", Start: start, Filing: conventionFiling(), State: procedure.Withdrawn, Street: "XW-01", Scenes: append(drafted(convention.Households),
-			fills("2026-09-29 20:00", "assembly", enough),
-			wt.Says("2026-09-30 09:00", "report", procedure.Submit, chair),
-			wt.Says("2026-09-30 10:00", "filing", convention.Correct, office),
-			fills("2026-10-09 10:00", "draft", convention.Meeting{Body: convention.Households}), // the text has changed: it is decided on again
-			wt.Passes("2026-10-20 01:00"),
-			fills("2026-10-20 20:00", "assembly", enough),
-			wt.Says("2026-10-21 10:00", "report", procedure.Submit, chair),
-			wt.Says("2026-10-22 10:00", "filing", convention.Correct, office),
-			wt.Says("2026-10-23 10:00", "draft", procedure.Abandon, chair),
-		)},
-		{Name: "convention-rejected", Start: start, Filing: conventionFiling(), State: procedure.Rejected, Street: "XW-01", Scenes: append(drafted(convention.Representatives),
-			// Two thirds of the representatives are enough to meet, half of those who came are not enough to decide.
-			fills("2026-09-29 20:00", "assembly", convention.Meeting{Body: convention.Representatives, Eligible: 60, Present: 40, Yes: 20}),
-		)},
-		{Name: "convention-unfit", Start: start, Filing: conventionFiling(), State: procedure.Rejected,
-			Scenes: []wt.Scene{wt.Says("2026-09-08 10:00", "study", procedure.Object, party)}},
+		{
+			Name:   "convention",
+			Start:  start,
+			Filing: conventionFiling(),
+			State:  procedure.Completed,
+			Street: "XW-01",
+			Until:  "2026-11-05 00:00",
+			Scenes: append(drafted(convention.Households),
+				fills("2026-09-29 20:00", "assembly", half), // half is not more than half: called again
+				wt.Passes("2026-10-12 01:00"),
+				fills("2026-10-12 20:00", "assembly", enough),
+				wt.Says("2026-10-13 10:00", "report", procedure.Submit, chair),
+				wt.Says("2026-10-15 10:00", "filing", procedure.Accept, office),
+				wt.Says("2026-10-16 10:00", "publication", procedure.Publish, chair), // on display for fifteen days
+			),
+		},
+		{
+			Name:   "convention-unlawful",
+			Start:  start,
+			Filing: conventionFiling(),
+			State:  procedure.Withdrawn,
+			Street: "XW-01",
+			Scenes: append(drafted(convention.Households),
+				fills("2026-09-29 20:00", "assembly", enough),
+				wt.Says("2026-09-30 09:00", "report", procedure.Submit, chair),
+				wt.Says("2026-09-30 10:00", "filing", convention.Correct, office),
+				// the text has changed: it is decided on again
+				fills("2026-10-09 10:00", "draft", convention.Meeting{Body: convention.Households}),
+				wt.Passes("2026-10-20 01:00"),
+				fills("2026-10-20 20:00", "assembly", enough),
+				wt.Says("2026-10-21 10:00", "report", procedure.Submit, chair),
+				wt.Says("2026-10-22 10:00", "filing", convention.Correct, office),
+				wt.Says("2026-10-23 10:00", "draft", procedure.Abandon, chair),
+			),
+		},
+		{
+			Name:   "convention-rejected",
+			Start:  start,
+			Filing: conventionFiling(),
+			State:  procedure.Rejected,
+			Street: "XW-01",
+			Scenes: append(drafted(convention.Representatives),
+				// Two thirds of the representatives are enough to meet, half of those who came are not
+				// enough to decide.
+				fills("2026-09-29 20:00", "assembly", convention.Meeting{
+					Body:     convention.Representatives,
+					Eligible: 60,
+					Present:  40,
+					Yes:      20,
+				}),
+			),
+		},
+		{
+			Name:   "convention-unfit",
+			Start:  start,
+			Filing: conventionFiling(),
+			State:  procedure.Rejected,
+			Scenes: []wt.Scene{wt.Says("2026-09-08 10:00", "study", procedure.Object, party)},
+		},
 	}
 }

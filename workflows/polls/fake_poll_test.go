@@ -13,7 +13,8 @@ import (
 	wt "gongzhi/workflows/workflowtest"
 )
 
-// fakePoll stands for the ballots, which the workflow never sees: it says what it is asked for, and notes what it was told.
+// fakePoll stands for the ballots, which the workflow never sees: it says what it is asked for, and notes
+// what it was told.
 type fakePoll struct {
 	missing map[procedure.Precondition][]string // codes of what an answer is refused for, one try after the other
 	few     int                                 // how often too few take part when the window ends
@@ -50,7 +51,12 @@ func (p *fakePoll) ReadyPoll(_ context.Context, r ballot.Answering) (procedure.B
 }
 
 func (p *fakePoll) RollHead(context.Context, string) (procedure.RollHead, error) {
-	return procedure.RollHead{Version: 1, Fingerprint: "5f1e", Voters: 87, Total: rules.Weight{Heads: 87, Area: 800000}}, nil
+	return procedure.RollHead{
+		Version:     1,
+		Fingerprint: "5f1e",
+		Voters:      87,
+		Total:       rules.Weight{Heads: 87, Area: 800000},
+	}, nil
 }
 
 func (p *fakePoll) DatePoll(_ context.Context, r ballot.Dating) (ballot.Dated, error) {
@@ -63,7 +69,12 @@ func (p *fakePoll) DatePoll(_ context.Context, r ballot.Dating) (ballot.Dated, e
 }
 
 func (p *fakePoll) FreezeRoll(context.Context, string) (ballot.Frozen, error) {
-	return ballot.Frozen{Version: 1, Fingerprint: "5f1e", Voters: 87, Total: rules.Weight{Heads: 87, Area: 800000}}, p.tell("freeze")
+	return ballot.Frozen{
+		Version:     1,
+		Fingerprint: "5f1e",
+		Voters:      87,
+		Total:       rules.Weight{Heads: 87, Area: 800000},
+	}, p.tell("freeze")
 }
 
 func (p *fakePoll) OpenPoll(_ context.Context, w ballot.Window) error {

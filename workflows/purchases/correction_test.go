@@ -16,8 +16,13 @@ func sectionScripts(set wt.ScriptSet) (all []wt.Script) {
 	for _, version := range []string{"", "-v2"} {
 		// The finance department has decided on a wrong value. The later reviews stand.
 		s := set.Get("purchase" + version)
-		start := wt.Slip{By: office, Before: s.Filing.Facts, Right: map[string]any{"from": "2026-12-02"},
-			Rework: wt.AskingAgain("funding"), Confirmer: streetHead}
+		start := wt.Slip{
+			By:        office,
+			Before:    s.Filing.Facts,
+			Right:     map[string]any{"from": "2026-12-02"},
+			Rework:    wt.AskingAgain("funding"),
+			Confirmer: streetHead,
+		}
 		all = append(all, s.Branch(s.Name+"-back-to-funding", "2026-09-01", procedure.Terminated,
 			start.Corrected("2026-09-01 10:00"),
 			start.Confirmed("2026-09-02 10:00", procedure.Agree),
@@ -27,8 +32,13 @@ func sectionScripts(set wt.ScriptSet) (all []wt.Script) {
 			wt.Terminates("2026-09-25 10:00")))
 
 		// A price was mistyped, and another supplier is first once the result is published.
-		ranking := wt.Slip{By: office, Before: s.Filing.Facts, Right: map[string]any{"order": []string{"乙", "丙", "甲"}, "first": "乙"},
-			Rework: wt.AskingAgain("decide", "result"), Confirmer: streetHead}
+		ranking := wt.Slip{
+			By:        office,
+			Before:    s.Filing.Facts,
+			Right:     map[string]any{"order": []string{"乙", "丙", "甲"}, "first": "乙"},
+			Rework:    wt.AskingAgain("decide", "result"),
+			Confirmer: streetHead,
+		}
 		all = append(all, s.Branch(s.Name+"-back-to-award", "2026-10-26", procedure.Terminated,
 			ranking.Corrected("2026-10-26 10:00"),
 			ranking.Confirmed("2026-10-26 11:00", procedure.Agree),
@@ -37,14 +47,24 @@ func sectionScripts(set wt.ScriptSet) (all []wt.Script) {
 			wt.Terminates("2026-10-29 10:00")))
 
 		s = set.Get("small-purchase" + version)
-		day := wt.Slip{By: office, Before: s.Filing.Facts, Right: map[string]any{"last_day": "2026-09-09"}, Rework: wt.AskingAgain("approval")}
+		day := wt.Slip{
+			By:     office,
+			Before: s.Filing.Facts,
+			Right:  map[string]any{"last_day": "2026-09-09"},
+			Rework: wt.AskingAgain("approval"),
+		}
 		all = append(all, s.Branch(s.Name+"-back", "2026-09-08", procedure.Completed,
 			day.Corrected("2026-09-08 09:00"),
 			wt.Says("2026-09-08 10:00", "approval", procedure.Agree, streetHead),
 			s.Scenes[1], s.Scenes[2]))
 
 		s = set.Get("grant-project" + version + "-cut")
-		instalment := wt.Slip{By: office, Before: s.Filing.Facts, Right: map[string]any{"second": 16_000_00}, Rework: wt.AskingAgain("second")}
+		instalment := wt.Slip{
+			By:     office,
+			Before: s.Filing.Facts,
+			Right:  map[string]any{"second": 16_000_00},
+			Rework: wt.AskingAgain("second"),
+		}
 		all = append(all, s.Branch("grant-project"+version+"-back", "2027-04-15", procedure.Terminated,
 			instalment.Corrected("2027-04-15 10:00"),
 			wt.Says("2027-04-16 10:00", "second", procedure.Paid, office),
@@ -59,7 +79,13 @@ func sectionScripts(set wt.ScriptSet) (all []wt.Script) {
 // ends.
 func pendingScripts(set wt.ScriptSet) []wt.Script {
 	office, s := wt.Street("XW-01"), set.Get("purchase-v2")
-	light := wt.Slip{By: office, Before: s.Filing.Facts, Right: map[string]any{"from": "2026-12-02"}, Confirmer: streetCounsel, Review: "counsel"}
+	light := wt.Slip{
+		By:        office,
+		Before:    s.Filing.Facts,
+		Right:     map[string]any{"from": "2026-12-02"},
+		Confirmer: streetCounsel,
+		Review:    "counsel",
+	}
 	holding := light
 	holding.Rework = wt.AskingAgain("funding")
 	review := wt.Says("2026-08-17 11:00", "review", procedure.Agree, purchaseReview)
@@ -87,21 +113,32 @@ func pendingScripts(set wt.ScriptSet) []wt.Script {
 }
 
 // timeScripts have corrections that meet deadlines: a confirmation that is due with the task that it holds, a proposal
-// that is withdrawn after its proposer's own deadline, a late payment whose day is corrected, a corrected day of signing, and
-// answers that are typed late.
+// that is withdrawn after its proposer's own deadline, a late payment whose day is corrected, a corrected day of
+// signing, and answers that are typed late.
 func timeScripts(set wt.ScriptSet) []wt.Script {
 	office, s := wt.Street("XW-01"), set.Get("small-purchase-v2")
-	holding := wt.Slip{By: office, Before: s.Filing.Facts, Right: map[string]any{"title": "更正以后"}, Rework: wt.AskingAgain("approval"),
-		Confirmer: streetHead}
+	holding := wt.Slip{
+		By:        office,
+		Before:    s.Filing.Facts,
+		Right:     map[string]any{"title": "更正以后"},
+		Rework:    wt.AskingAgain("approval"),
+		Confirmer: streetHead,
+	}
 	accepted := wt.Slip{By: office, Before: s.Filing.Facts, Right: map[string]any{"accepted_on": "2026-09-02"}}
 	delivered := s.Scenes[1]
 	delivered.At = "2026-11-20 14:00"
 	bought := set.Get("purchase-v2")
-	redated := wt.Slip{By: purchaseOffice, Before: bought.Filing.Facts}.Corrected("2026-08-25 10:00").WithCommands(func(cmd *procedure.Command) {
-		day := procedure.CorrectedDay{Was: wt.Date("2026-08-13"), Is: wt.Date("2026-08-24"), SameText: true}
-		cmd.Correction.Opinions = []procedure.CorrectedOpinion{{Stage: "funding", Title: "预算和实施计划", Day: &day}}
-	})
-	signedOn := wt.Slip{By: wt.Street("XW-01"), Before: bought.Filing.Facts, Right: map[string]any{"signed_on": "2026-11-19"}}
+	redated := wt.Slip{By: purchaseOffice, Before: bought.Filing.Facts}.Corrected("2026-08-25 10:00").WithCommands(
+		func(cmd *procedure.Command) {
+			day := procedure.CorrectedDay{Was: wt.Date("2026-08-13"), Is: wt.Date("2026-08-24"), SameText: true}
+			cmd.Correction.Opinions = []procedure.CorrectedOpinion{{Stage: "funding", Title: "预算和实施计划", Day: &day}}
+		},
+	)
+	signedOn := wt.Slip{
+		By:     wt.Street("XW-01"),
+		Before: bought.Filing.Facts,
+		Right:  map[string]any{"signed_on": "2026-11-19"},
+	}
 	toConfirm := func(c wt.Scene) wt.Scene {
 		return c.WithCommands(func(cmd *procedure.Command) { cmd.Confirmer = new(wt.AsConfirmer(streetHead)) })
 	}
@@ -140,8 +177,12 @@ func timeScripts(set wt.ScriptSet) []wt.Script {
 func TestPurchase_ACorrectedWinnerNeedsANewResultNotice(t *testing.T) {
 	t.Parallel()
 	s := family.Script("purchase-v2")
-	ranking := wt.Slip{By: wt.Street("XW-01"), Before: s.Filing.Facts, Right: map[string]any{"order": []string{"乙", "丙", "甲"}, "first": "乙"},
-		Rework: wt.AskingAgain("decide")}
+	ranking := wt.Slip{
+		By:     wt.Street("XW-01"),
+		Before: s.Filing.Facts,
+		Right:  map[string]any{"order": []string{"乙", "丙", "甲"}, "first": "乙"},
+		Rework: wt.AskingAgain("decide"),
+	}
 	c := family.Perform(t, s.Branch("another-winner", "2026-10-26", procedure.Terminated,
 		ranking.Corrected("2026-10-26 10:00"),
 		wt.Says("2026-10-27 10:00", "decide", procedure.Agree, streetHead),

@@ -84,7 +84,8 @@ func (c grantCase) onLane(lane caserun.Case) grantCase {
 	return c
 }
 
-// postNotice publishes the notice with the code what. NoticeCall also sets the abort notice; NoticeResult and NoticeNobody clear it.
+// postNotice publishes the notice with the code what. NoticeCall also sets the abort notice; NoticeResult and
+// NoticeNobody clear it.
 func (c grantCase) postNotice(what string) {
 	if c.IsOver() {
 		return
@@ -112,14 +113,27 @@ func (c grantCase) collectProposals() {
 	if c.Decide(grant.Notice) == procedure.Publish {
 		c.postNotice(grant.NoticeCall)
 	}
-	awaitSubmissionDeadline(c.Case, grant.Change, func() (calendar.Date, time.Time) { return c.matter.Last, c.matter.Last.End() }, func(c caserun.Case, end time.Time, moved func() bool) {
-		c.Await(procedure.Waiting{What: "proposals", For: "社会组织申报截止", Court: procedure.Time, Outside: true, Until: &end,
-			Basis: grant.Notice.Basis, Segment: grant.Notice.Segment}, moved)
-	}, func(lane caserun.Case) { c.onLane(lane).postNotice(grant.NoticeChange) })
+	awaitSubmissionDeadline(
+		c.Case,
+		grant.Change,
+		func() (calendar.Date, time.Time) { return c.matter.Last, c.matter.Last.End() },
+		func(c caserun.Case, end time.Time, moved func() bool) {
+			c.Await(procedure.Waiting{
+				What:    "proposals",
+				For:     "社会组织申报截止",
+				Court:   procedure.Time,
+				Outside: true,
+				Until:   &end,
+				Basis:   grant.Notice.Basis,
+				Segment: grant.Notice.Segment,
+			}, moved)
+		},
+		func(lane caserun.Case) { c.onLane(lane).postNotice(grant.NoticeChange) },
+	)
 }
 
-// judgeProposals runs the steps from the screening to the answer that publishes the list, and then returns Publish. It returns Submit
-// if the call is extended, Abandon if it is given up, and Object if no project is funded.
+// judgeProposals runs the steps from the screening to the answer that publishes the list, and then returns Publish. It
+// returns Submit if the call is extended, Abandon if it is given up, and Object if no project is funded.
 func (c grantCase) judgeProposals() procedure.Answer {
 	if !c.reviewed { // the review may have struck proposals, which does not reopen the call
 		if answer := c.screenProposals(); answer != procedure.Keep {
@@ -133,7 +147,8 @@ func (c grantCase) judgeProposals() procedure.Answer {
 	return procedure.Publish
 }
 
-// screenProposals has the proposals screened. It returns Keep if there are enough, and otherwise the answer of the street's head.
+// screenProposals has the proposals screened. It returns Keep if there are enough, and otherwise the answer of
+// the street's head.
 func (c grantCase) screenProposals() procedure.Answer {
 	for c.Decide(grant.Screening) == procedure.Supplement {
 		c.Decide(grant.Completion)
@@ -147,8 +162,8 @@ func (c grantCase) screenProposals() procedure.Answer {
 	return procedure.Keep
 }
 
-// selectProjects has the proposals reviewed and the list decided and displayed, again after an upheld objection. It reports
-// whether any project is funded.
+// selectProjects has the proposals reviewed and the list decided and displayed, again after an upheld objection. It
+// reports whether any project is funded.
 func (c grantCase) selectProjects() bool {
 	for held := true; held; {
 		if c.reviewProposals() != procedure.Agree {
@@ -165,12 +180,13 @@ func (c grantCase) selectProjects() bool {
 	return slices.ContainsFunc(c.matter.Ranking, func(r grant.Ranked) bool { return r.Fen > 0 })
 }
 
-// reviewProposals has the proposals scored and the funding list drawn up and decided, and returns the decision. After a repeated review
-// the list is drawn up again, even if the case was to return straight to the street's head (直达).
+// reviewProposals has the proposals scored and the funding list drawn up and decided, and returns the decision. After a
+// repeated review the list is drawn up again, even if the case was to return straight to the street's head (直达).
 func (c grantCase) reviewProposals() procedure.Answer {
 	stale := false // the list is older than the review
 	step := func(s procedure.Stage, outdates bool) caserun.ChainLink {
-		return caserun.One(s).Before(func(caserun.Case, bool) { stale = outdates }).After(func(caserun.Case, procedure.Answer) { c.reviewed = true })
+		return caserun.One(s).Before(func(caserun.Case, bool) { stale = outdates }).
+			After(func(caserun.Case, procedure.Answer) { c.reviewed = true })
 	}
 	decision := caserun.One(grant.Decision).Before(func(c caserun.Case, _ bool) {
 		if stale && c.UsesNewPath(gate.NewGrantListAfterReview) {
@@ -196,18 +212,26 @@ func (c grantCase) runProjects() {
 	c.Together(lanes...)
 }
 
-// launchProject opens the child case of the project at a place of the ranking, with its funding in fen, in the name of by.
+// launchProject opens the child case of the project at a place of the ranking, with its funding in fen,
+// in the name of by.
 func (c grantCase) launchProject(place int, fen int64, by procedure.Actor) *procedure.Child {
 	form := c.matter.ProjectForm(c.Filing().Case, place, fen)
-	return c.Links().Launch(caserun.Subcase{Key: strconv.Itoa(place), Kind: grant.Project, By: by, Segment: grant.Succession.Segment, Form: form})
+	return c.Links().Launch(caserun.Subcase{
+		Key:     strconv.Itoa(place),
+		Kind:    grant.Project,
+		By:      by,
+		Segment: grant.Succession.Segment,
+		Form:    form,
+	})
 }
 
-// followProject waits for a project's outcome and counts it. If its organisation declines, the money is offered to the next reserve
-// that the budget allows. A project that could not be opened is retried once a user has removed the cause.
+// followProject waits for a project's outcome and counts it. If its organisation declines, the money is offered to the
+// next reserve that the budget allows. A project that could not be opened is retried once a user has removed the cause.
 func (c grantCase) followProject(place int, fen int64, child *procedure.Child) {
 	for {
 		by, which := c.clerk, caserun.AboutNth("第 %d 名", place)
-		for child != nil && child.Case == "" && c.Decide(grant.Opening, which, caserun.AnsweredBy(&by)) == procedure.Submit {
+		for child != nil && child.Case == "" &&
+			c.Decide(grant.Opening, which, caserun.AnsweredBy(&by)) == procedure.Submit {
 			child = c.launchProject(place, fen, by)
 		}
 		o := c.Links().AwaitOutcome(child)

@@ -63,7 +63,8 @@ type projectCase struct {
 	paid   *int64 // fen so far
 }
 
-// isTerminated reports whether an amendment has ended the project early. The case itself goes on to settle the accounts.
+// isTerminated reports whether an amendment has ended the project early. The case itself goes on to
+// settle the accounts.
 func (c projectCase) isTerminated() bool { return c.Amendments(project.Termination) > 0 }
 
 func (c projectCase) decideUnlessTerminated(s procedure.Stage, opts ...caserun.Option) procedure.Answer {
@@ -73,16 +74,26 @@ func (c projectCase) decideUnlessTerminated(s procedure.Stage, opts ...caserun.O
 	return c.Decide(s, append(opts, caserun.Until(c.isTerminated))...)
 }
 
-// payInstalment runs the payment stage s, and adds fen to *c.paid if it was paid. It does nothing unless fen is positive.
+// payInstalment runs the payment stage s, and adds fen to *c.paid if it was paid. It does nothing
+// unless fen is positive.
 func (c projectCase) payInstalment(s procedure.Stage, fen int64) {
 	if fen > 0 && c.decideUnlessTerminated(s, withCashier(c.matter), caserun.Owed) == procedure.Paid {
 		*c.paid += fen
 	}
 }
 
-// awaitUnlessTerminated waits until the given time or the project's termination. what is the wait's code; s gives its basis and segment.
+// awaitUnlessTerminated waits until the given time or the project's termination. what is the wait's code; s gives its
+// basis and segment.
 func (c projectCase) awaitUnlessTerminated(what, title string, until time.Time, s procedure.Stage) {
-	c.Await(procedure.Waiting{What: what, For: title, Court: procedure.Time, Outside: true, Until: &until, Basis: s.Basis, Segment: s.Segment}, c.isTerminated)
+	c.Await(procedure.Waiting{
+		What:    what,
+		For:     title,
+		Court:   procedure.Time,
+		Outside: true,
+		Until:   &until,
+		Basis:   s.Basis,
+		Segment: s.Segment,
+	}, c.isTerminated)
 }
 
 // runMidtermReview checks the project at half time, and again after each correction. It reports whether it passed.
@@ -95,7 +106,8 @@ func (c projectCase) runMidtermReview() bool {
 	return answer == procedure.Agree
 }
 
-// runAcceptance waits for the project's end, then runs the communities' opinion and the acceptance. Refused items are reworked or deducted.
+// runAcceptance waits for the project's end, then runs the communities' opinion and the acceptance. Refused items are
+// reworked or deducted.
 func (c projectCase) runAcceptance() {
 	c.awaitUnlessTerminated(project.WaitEnd, "项目期满", c.matter.Until.End(), project.Midterm)
 	c.decideUnlessTerminated(project.Opinion)
@@ -111,8 +123,8 @@ func (c projectCase) balance() int64 {
 	return c.matter.Spent - *cmp.Or(c.matter.Paid, c.paid) // an instalment may have been reduced
 }
 
-// settleAccounts runs the settlement, the payment or refund of its balance, and the closing. A restatement that changes who owes
-// whom repeats the last two. back is the surplus in fen, and returned reports whether all of it has come back.
+// settleAccounts runs the settlement, the payment or refund of its balance, and the closing. A restatement that changes
+// who owes whom repeats the last two. back is the surplus in fen, and returned reports whether all of it has come back.
 func (c projectCase) settleAccounts() (back int64, returned bool) {
 	c.Decide(project.Settlement)
 	balance, turned := c.balance(), false
@@ -128,7 +140,8 @@ func (c projectCase) settleAccounts() (back int64, returned bool) {
 		if balance > 0 {
 			c.Decide(project.Rest, append(due, withCashier(c.matter), untilTurned)...)
 		} else if balance < 0 {
-			returned = c.Decide(project.Refund, append(due, withCashier(c.matter), untilTurned)...) != project.WrittenOff
+			returned = c.Decide(project.Refund,
+				append(due, withCashier(c.matter), untilTurned)...) != project.WrittenOff
 		}
 		if !turned && (c.Decide(project.Closing, untilTurned) != procedure.NoAnswer || !turned) {
 			return max(-balance, 0), returned

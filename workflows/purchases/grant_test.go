@@ -17,8 +17,15 @@ import (
 
 // neighbours is a call for projects in two communities: 200,000 yuan, 70,000 for one project, three projects expected.
 func neighbours() grant.Form {
-	return grant.Form{Title: "社区公益创投", Needs: []grant.Need{{Community: "0101", Field: "为老"}, {Community: "0102", Field: "助残"}},
-		Budget: 200_000_00, Ceiling: 70_000_00, Expected: 3, From: wt.Date("2026-10-12"), Until: wt.Date("2027-09-30")}
+	return grant.Form{
+		Title:    "社区公益创投",
+		Needs:    []grant.Need{{Community: "0101", Field: "为老"}, {Community: "0102", Field: "助残"}},
+		Budget:   200_000_00,
+		Ceiling:  70_000_00,
+		Expected: 3,
+		From:     wt.Date("2026-10-12"),
+		Until:    wt.Date("2027-09-30"),
+	}
 }
 
 // calling tells the story of one call: what the street fills in stays in its form.
@@ -30,7 +37,12 @@ func (b *calling) facts() json.RawMessage {
 
 // amends is a scene in which the street answers with the form as it has completed it.
 func amends(moment, stage string, a procedure.Answer, title string, facts json.RawMessage) wt.Scene {
-	return wt.Does(moment, stage, procedure.Command{Action: procedure.ActAnswer, Actor: wt.Street("XW-01"), Answer: a, Amended: &procedure.Amended{Title: title, Facts: facts}})
+	return wt.Does(moment, stage, procedure.Command{
+		Action:  procedure.ActAnswer,
+		Actor:   wt.Street("XW-01"),
+		Answer:  a,
+		Amended: &procedure.Amended{Title: title, Facts: facts},
+	})
 }
 
 func (b *calling) fills(moment, stage string, a procedure.Answer, change func(*grant.Form)) wt.Scene {
@@ -43,8 +55,17 @@ func grantFiling(kind procedure.Kind, facts json.RawMessage) procedure.Filing {
 	if err != nil {
 		panic(err)
 	}
-	return procedure.Filing{Case: wt.SampleFiling().Case, Kind: kind, Version: 1, District: "XW", Initiator: wt.Street("XW-01"),
-		Pack: pack.ID, Figures: pack.Values(), Facts: facts, Command: "start"}
+	return procedure.Filing{
+		Case:      wt.SampleFiling().Case,
+		Kind:      kind,
+		Version:   1,
+		District:  "XW",
+		Initiator: wt.Street("XW-01"),
+		Pack:      pack.ID,
+		Figures:   pack.Values(),
+		Facts:     facts,
+		Command:   "start",
+	}
 }
 
 func unaltered(*grant.Form) {}
@@ -54,7 +75,11 @@ func propose(passed int) func(*grant.Form) {
 	return func(f *grant.Form) {
 		f.Proposals = nil
 		for i, fen := range []int64{60_000_00, 50_000_00, 70_000_00, 50_000_00, 40_000_00} {
-			f.Proposals = append(f.Proposals, grant.Proposal{Name: string(rune('A' + i)), Price: fen, Passed: i < passed})
+			f.Proposals = append(f.Proposals, grant.Proposal{
+				Name:   string(rune('A' + i)),
+				Price:  fen,
+				Passed: i < passed,
+			})
 		}
 	}
 }
@@ -79,7 +104,9 @@ func choose(n int) func(*grant.Form) {
 func (b *calling) called() []wt.Scene {
 	return []wt.Scene{
 		wt.Says("2026-08-04 10:00", "approval", procedure.Agree, streetHead),
-		b.fills("2026-08-05 10:00", "notice", procedure.Publish, func(f *grant.Form) { f.Last = wt.Date("2026-08-20") }),
+		b.fills("2026-08-05 10:00", "notice", procedure.Publish, func(f *grant.Form) {
+			f.Last = wt.Date("2026-08-20")
+		}),
 		wt.Passes("2026-08-21 01:00"),
 	}
 }
@@ -107,78 +134,107 @@ func grantScripts() []wt.Script {
 	office := wt.Street("XW-01")
 	story := func(name string, state procedure.CaseState, scenes func(b *calling) [][]wt.Scene) wt.Script {
 		b := &calling{neighbours()}
-		s := wt.Script{Name: name, Start: start, Filing: grantFiling(grant.Kind, b.facts()), State: state, Street: "XW-01"}
+		s := wt.Script{
+			Name:   name,
+			Start:  start,
+			Filing: grantFiling(grant.Kind, b.facts()),
+			State:  state,
+			Street: "XW-01",
+		}
 		s.Scenes = slices.Concat(scenes(b)...)
 		return s
 	}
 	return append(projectScripts(),
-		// The scheme is mended, the call corrected shortly before its end, a proposal completed. An objection changes the list. One organisation
-		// declines: the fourth follows, and 20,000 yuan stay.
+		// The scheme is mended, the call corrected shortly before its end, a proposal completed. An objection changes
+		// the list. One organisation declines: the fourth follows, and 20,000 yuan stay.
 		story(string(grant.Kind), procedure.Completed, func(b *calling) [][]wt.Scene {
-			return [][]wt.Scene{{
-				wt.Says("2026-08-04 10:00", "approval", procedure.Supplement, streetHead),
-				b.fills("2026-08-04 14:00", "revision", procedure.Submit, unaltered),
-				wt.Says("2026-08-05 10:00", "approval", procedure.Agree, streetHead),
-				b.fills("2026-08-05 11:00", "notice", procedure.Publish, func(f *grant.Form) { f.Last = wt.Date("2026-08-20") }),
-				b.fills("2026-08-19 10:00", "change", procedure.Publish, func(f *grant.Form) { f.Last = wt.Date("2026-08-24") }),
-				wt.Passes("2026-08-21 01:00"),
-				wt.Passes("2026-08-25 01:00"),
-				b.fills("2026-08-25 10:00", "screening", procedure.Supplement, propose(4)),
-				wt.Says("2026-08-27 10:00", "completion", procedure.Submit, office),
-				b.fills("2026-08-27 11:00", "screening", procedure.Submit, propose(5)),
-				b.fills("2026-09-01 10:00", "review", procedure.Submit, unaltered),
-				b.fills("2026-09-01 11:00", "selection", procedure.Submit, choose(2)),
-				wt.Does("2026-09-02 10:00", "decision", wt.Returning(streetHead, "selection", procedure.Rerun)),
-				b.fills("2026-09-02 11:00", "selection", procedure.Submit, choose(3)),
-				wt.Says("2026-09-02 12:00", "decision", procedure.Agree, streetHead),
-				wt.Passes("2026-09-10 01:00"),
-				b.fills("2026-09-10 10:00", "objections", purchase.Hold, unaltered),
-			}, b.judged("2026-09-11", "2026-09-19", choose(3)), {
-				b.fills("2026-09-21 10:00", "objections", procedure.Agree, unaltered),
-				wt.Says("2026-09-21 11:00", "result", procedure.Publish, office),
-				endsAs("2026-10-12 10:00", "XW-2", procedure.Rejected, purchase.Next, "社会组织放弃资助"),
-				wt.Says("2026-10-13 10:00", "succession", procedure.Agree, streetHead),
-				endsAs("2027-10-20 10:00", "XW-1", procedure.Completed, procedure.NoAnswer, "项目完成，支出 60,000.00 元"),
-				endsAs("2027-10-21 10:00", "XW-3", procedure.Revoked, procedure.NoAnswer, "没有通过中期评估，项目终止"),
-				endsAs("2027-10-22 10:00", "XW-4", procedure.Completed, procedure.NoAnswer, "项目完成，支出 48,000.00 元"),
-				wt.Says("2027-10-25 10:00", "summary", procedure.Publish, office),
-			}}
+			return [][]wt.Scene{
+				{
+					wt.Says("2026-08-04 10:00", "approval", procedure.Supplement, streetHead),
+					b.fills("2026-08-04 14:00", "revision", procedure.Submit, unaltered),
+					wt.Says("2026-08-05 10:00", "approval", procedure.Agree, streetHead),
+					b.fills("2026-08-05 11:00", "notice", procedure.Publish, func(f *grant.Form) {
+						f.Last = wt.Date("2026-08-20")
+					}),
+					b.fills("2026-08-19 10:00", "change", procedure.Publish, func(f *grant.Form) {
+						f.Last = wt.Date("2026-08-24")
+					}),
+					wt.Passes("2026-08-21 01:00"),
+					wt.Passes("2026-08-25 01:00"),
+					b.fills("2026-08-25 10:00", "screening", procedure.Supplement, propose(4)),
+					wt.Says("2026-08-27 10:00", "completion", procedure.Submit, office),
+					b.fills("2026-08-27 11:00", "screening", procedure.Submit, propose(5)),
+					b.fills("2026-09-01 10:00", "review", procedure.Submit, unaltered),
+					b.fills("2026-09-01 11:00", "selection", procedure.Submit, choose(2)),
+					wt.Does("2026-09-02 10:00", "decision", wt.Returning(streetHead, "selection", procedure.Rerun)),
+					b.fills("2026-09-02 11:00", "selection", procedure.Submit, choose(3)),
+					wt.Says("2026-09-02 12:00", "decision", procedure.Agree, streetHead),
+					wt.Passes("2026-09-10 01:00"),
+					b.fills("2026-09-10 10:00", "objections", purchase.Hold, unaltered),
+				},
+				b.judged("2026-09-11", "2026-09-19", choose(3)),
+				{
+					b.fills("2026-09-21 10:00", "objections", procedure.Agree, unaltered),
+					wt.Says("2026-09-21 11:00", "result", procedure.Publish, office),
+					endsAs("2026-10-12 10:00", "XW-2", procedure.Rejected, purchase.Next, "社会组织放弃资助"),
+					wt.Says("2026-10-13 10:00", "succession", procedure.Agree, streetHead),
+					endsAs("2027-10-20 10:00", "XW-1", procedure.Completed, procedure.NoAnswer, "项目完成，支出 60,000.00 元"),
+					endsAs("2027-10-21 10:00", "XW-3", procedure.Revoked, procedure.NoAnswer, "没有通过中期评估，项目终止"),
+					endsAs("2027-10-22 10:00", "XW-4", procedure.Completed, procedure.NoAnswer, "项目完成，支出 48,000.00 元"),
+					wt.Says("2027-10-25 10:00", "summary", procedure.Publish, office),
+				},
+			}
 		}),
-		// Nobody's proposal is good: the call is extended. Then there is one, the head is content with it, and it gets nothing after all.
+		// Nobody's proposal is good: the call is extended. Then there is one, the head is content with it, and it gets
+		// nothing after all.
 		story("grant-few", procedure.Rejected, func(b *calling) [][]wt.Scene {
-			return [][]wt.Scene{b.called(), {
-				b.fills("2026-08-21 10:00", "screening", procedure.Supplement, propose(0)),
-				wt.Says("2026-08-31 10:00", "completion", procedure.Missing, office),
-				b.fills("2026-08-31 11:00", "screening", procedure.Submit, propose(0)),
-				wt.Says("2026-09-01 10:00", "none", procedure.Submit, streetHead),
-				b.fills("2026-09-01 11:00", "notice", procedure.Publish, func(f *grant.Form) { f.Last = wt.Date("2026-09-16") }),
-				wt.Passes("2026-09-17 01:00"),
-				b.fills("2026-09-17 10:00", "screening", procedure.Submit, propose(1)),
-				wt.Says("2026-09-18 10:00", "few", procedure.Keep, streetHead),
-				b.fills("2026-09-21 10:00", "review", procedure.Submit, unaltered),
-				b.fills("2026-09-21 11:00", "selection", procedure.Submit, choose(1)),
-				wt.Says("2026-09-22 10:00", "decision", procedure.Object, streetHead),
-			}}
+			return [][]wt.Scene{
+				b.called(),
+				{
+					b.fills("2026-08-21 10:00", "screening", procedure.Supplement, propose(0)),
+					wt.Says("2026-08-31 10:00", "completion", procedure.Missing, office),
+					b.fills("2026-08-31 11:00", "screening", procedure.Submit, propose(0)),
+					wt.Says("2026-09-01 10:00", "none", procedure.Submit, streetHead),
+					b.fills("2026-09-01 11:00", "notice", procedure.Publish, func(f *grant.Form) {
+						f.Last = wt.Date("2026-09-16")
+					}),
+					wt.Passes("2026-09-17 01:00"),
+					b.fills("2026-09-17 10:00", "screening", procedure.Submit, propose(1)),
+					wt.Says("2026-09-18 10:00", "few", procedure.Keep, streetHead),
+					b.fills("2026-09-21 10:00", "review", procedure.Submit, unaltered),
+					b.fills("2026-09-21 11:00", "selection", procedure.Submit, choose(1)),
+					wt.Says("2026-09-22 10:00", "decision", procedure.Object, streetHead),
+				},
+			}
 		}),
 		story("grant-none", procedure.Rejected, func(b *calling) [][]wt.Scene {
-			return [][]wt.Scene{b.called(), {
-				b.fills("2026-08-21 10:00", "screening", procedure.Submit, propose(0)),
-				wt.Says("2026-08-24 10:00", "none", procedure.Abandon, streetHead),
-			}}
+			return [][]wt.Scene{
+				b.called(),
+				{
+					b.fills("2026-08-21 10:00", "screening", procedure.Submit, propose(0)),
+					wt.Says("2026-08-24 10:00", "none", procedure.Abandon, streetHead),
+				},
+			}
 		}),
-		// The first project could not be opened at once. The second organisation declines, and the head wants nobody in its place.
+		// The first project could not be opened at once. The second organisation declines, and the head wants
+		// nobody in its place.
 		func() wt.Script {
 			s := story("grant-declined", procedure.Completed, func(b *calling) [][]wt.Scene {
-				return [][]wt.Scene{b.called(), {b.fills("2026-08-21 10:00", "screening", procedure.Submit, propose(4))}, b.judged("2026-08-24", "2026-09-01", choose(3)), {
-					b.fills("2026-09-01 10:00", "objections", procedure.Agree, unaltered),
-					wt.Says("2026-09-01 11:00", "result", procedure.Publish, office),
-					wt.Says("2026-09-02 10:00", "opening", procedure.Submit, office),
-					endsAs("2026-09-10 10:00", "XW-2", procedure.Rejected, purchase.Next, "社会组织放弃资助"),
-					wt.Says("2026-09-11 10:00", "succession", procedure.Object, streetHead),
-					endsAs("2027-10-20 10:00", "XW-1", procedure.Completed, procedure.NoAnswer, "项目完成"),
-					endsAs("2027-10-20 11:00", "XW-3", procedure.Completed, procedure.NoAnswer, "项目完成"),
-					wt.Says("2027-10-25 10:00", "summary", procedure.Publish, office),
-				}}
+				return [][]wt.Scene{
+					b.called(),
+					{b.fills("2026-08-21 10:00", "screening", procedure.Submit, propose(4))},
+					b.judged("2026-08-24", "2026-09-01", choose(3)),
+					{
+						b.fills("2026-09-01 10:00", "objections", procedure.Agree, unaltered),
+						wt.Says("2026-09-01 11:00", "result", procedure.Publish, office),
+						wt.Says("2026-09-02 10:00", "opening", procedure.Submit, office),
+						endsAs("2026-09-10 10:00", "XW-2", procedure.Rejected, purchase.Next, "社会组织放弃资助"),
+						wt.Says("2026-09-11 10:00", "succession", procedure.Object, streetHead),
+						endsAs("2027-10-20 10:00", "XW-1", procedure.Completed, procedure.NoAnswer, "项目完成"),
+						endsAs("2027-10-20 11:00", "XW-3", procedure.Completed, procedure.NoAnswer, "项目完成"),
+						wt.Says("2027-10-25 10:00", "summary", procedure.Publish, office),
+					},
+				}
 			})
 			s.ChildRefusal = "发起人目前不在街道社区办的岗位上，不能发起。"
 			return s
@@ -207,7 +263,8 @@ func (b *helping) fills(moment, stage string, a procedure.Answer, change func(*p
 func (b *helping) agreed() []wt.Scene {
 	return []wt.Scene{
 		b.fills("2026-09-25 10:00", "agreement", procedure.Submit, func(f *project.Form) {
-			f.From, f.Mid, f.Until, f.First, f.Second, f.Rest = wt.Date("2026-10-12"), wt.Date("2027-04-12"), wt.Date("2027-09-30"), 25_000_00, 15_000_00, 10_000_00
+			f.From, f.Mid, f.Until, f.First, f.Second, f.Rest =
+				wt.Date("2026-10-12"), wt.Date("2027-04-12"), wt.Date("2027-09-30"), 25_000_00, 15_000_00, 10_000_00
 		}),
 		wt.Says("2026-09-28 10:00", "first", procedure.Paid, wt.Street("XW-01")),
 		wt.Passes("2027-04-12 01:00"),
@@ -226,8 +283,16 @@ func spends(fen int64) func(*project.Form) { return func(f *project.Form) { f.Sp
 func projectScripts() []wt.Script {
 	office := wt.Street("XW-01")
 	story := func(name string, state procedure.CaseState, scenes func(b *helping) [][]wt.Scene) wt.Script {
-		b := &helping{project.Form{Call: "XW-CT-2026-001", Place: 2, Fen: 50_000_00, Communities: []string{"0101", "0102"}}}
-		s := wt.Script{Name: name, Start: "2026-09-21 11:00", Filing: grantFiling(grant.Project, b.facts()), State: state, Street: "XW-01"}
+		b := &helping{
+			project.Form{Call: "XW-CT-2026-001", Place: 2, Fen: 50_000_00, Communities: []string{"0101", "0102"}},
+		}
+		s := wt.Script{
+			Name:   name,
+			Start:  "2026-09-21 11:00",
+			Filing: grantFiling(grant.Project, b.facts()),
+			State:  state,
+			Street: "XW-01",
+		}
 		s.Filing.Parent = &procedure.Parent{Case: "XW-CT-2026-001", Key: "2"}
 		s.Scenes = slices.Concat(scenes(b)...)
 		return s
@@ -235,54 +300,64 @@ func projectScripts() []wt.Script {
 	return []wt.Script{
 		// The check at half time fails at first, and so does one item of the acceptance. Less was spent than was paid.
 		story(string(grant.Project), procedure.Completed, func(b *helping) [][]wt.Scene {
-			return [][]wt.Scene{b.agreed(), {
-				wt.Says("2027-04-13 10:00", "midterm", procedure.Supplement, office),
-				wt.Says("2027-04-27 10:00", "mending", procedure.Submit, office),
-				wt.Says("2027-04-28 10:00", "midterm", procedure.Agree, office),
-				wt.Says("2027-04-29 10:00", "second", procedure.Paid, office),
-				wt.Passes("2027-10-01 01:00"),
-				wt.Says("2027-10-08 10:00", "opinion", procedure.Satisfied, wt.Director("0101")),
-				wt.Says("2027-10-08 11:00", "opinion", procedure.Dissatisfied, wt.Director("0102")),
-				b.fills("2027-10-12 10:00", "acceptance", procedure.Submit, accepts(false)),
-				wt.Says("2027-10-20 10:00", "rework", procedure.Submit, office),
-				b.fills("2027-10-21 10:00", "acceptance", procedure.Submit, accepts(true)),
-				b.fills("2027-10-25 10:00", "settlement", procedure.Submit, spends(38_800_00)),
-				wt.Says("2027-10-27 10:00", "refund", procedure.Received, office),
-				wt.Says("2027-10-28 10:00", "closing", procedure.Publish, office),
-			}}
+			return [][]wt.Scene{
+				b.agreed(),
+				{
+					wt.Says("2027-04-13 10:00", "midterm", procedure.Supplement, office),
+					wt.Says("2027-04-27 10:00", "mending", procedure.Submit, office),
+					wt.Says("2027-04-28 10:00", "midterm", procedure.Agree, office),
+					wt.Says("2027-04-29 10:00", "second", procedure.Paid, office),
+					wt.Passes("2027-10-01 01:00"),
+					wt.Says("2027-10-08 10:00", "opinion", procedure.Satisfied, wt.Director("0101")),
+					wt.Says("2027-10-08 11:00", "opinion", procedure.Dissatisfied, wt.Director("0102")),
+					b.fills("2027-10-12 10:00", "acceptance", procedure.Submit, accepts(false)),
+					wt.Says("2027-10-20 10:00", "rework", procedure.Submit, office),
+					b.fills("2027-10-21 10:00", "acceptance", procedure.Submit, accepts(true)),
+					b.fills("2027-10-25 10:00", "settlement", procedure.Submit, spends(38_800_00)),
+					wt.Says("2027-10-27 10:00", "refund", procedure.Received, office),
+					wt.Says("2027-10-28 10:00", "closing", procedure.Publish, office),
+				},
+			}
 		}),
 		// An item stays bad: it is taken off, and the rest is paid. The communities have said nothing.
 		story("grant-project-cut", procedure.Completed, func(b *helping) [][]wt.Scene {
-			return [][]wt.Scene{b.agreed(), {
-				wt.Says("2027-04-13 10:00", "midterm", procedure.Agree, office),
-				wt.Says("2027-04-14 10:00", "second", procedure.Paid, office),
-				wt.Passes("2027-10-01 01:00"),
-				wt.Passes("2027-10-14 01:00"),
-				b.fills("2027-10-18 10:00", "acceptance", procedure.Submit, accepts(false)),
-				wt.Says("2027-10-20 10:00", "rework", procedure.Keep, office),
-				b.fills("2027-10-25 10:00", "settlement", procedure.Submit, spends(46_000_00)),
-				wt.Says("2027-10-27 10:00", "rest", procedure.Paid, office),
-				wt.Says("2027-10-28 10:00", "closing", procedure.Publish, office),
-			}}
+			return [][]wt.Scene{
+				b.agreed(),
+				{
+					wt.Says("2027-04-13 10:00", "midterm", procedure.Agree, office),
+					wt.Says("2027-04-14 10:00", "second", procedure.Paid, office),
+					wt.Passes("2027-10-01 01:00"),
+					wt.Passes("2027-10-14 01:00"),
+					b.fills("2027-10-18 10:00", "acceptance", procedure.Submit, accepts(false)),
+					wt.Says("2027-10-20 10:00", "rework", procedure.Keep, office),
+					b.fills("2027-10-25 10:00", "settlement", procedure.Submit, spends(46_000_00)),
+					wt.Says("2027-10-27 10:00", "rest", procedure.Paid, office),
+					wt.Says("2027-10-28 10:00", "closing", procedure.Publish, office),
+				},
+			}
 		}),
 		// A refusal was entered by mistake. Its correction leaves nothing to mend.
 		story("grant-project-corrected", procedure.Completed, func(b *helping) [][]wt.Scene {
-			return [][]wt.Scene{b.agreed(), {
-				wt.Says("2027-04-13 10:00", "midterm", procedure.Agree, office),
-				wt.Says("2027-04-14 10:00", "second", procedure.Paid, office),
-				opensCorrection("2027-04-15 10:00"),
-				wt.Says("2027-04-15 11:00", "correction", procedure.Abandon, office),
-				wt.Passes("2027-10-01 01:00"),
-				wt.Passes("2027-10-14 01:00"),
-				b.fills("2027-10-18 10:00", "acceptance", procedure.Submit, accepts(false)),
-				opensCorrection("2027-10-19 10:00"),
-				b.fills("2027-10-19 11:00", "correction", procedure.Publish, accepts(true)),
-				b.fills("2027-10-25 10:00", "settlement", procedure.Submit, spends(46_000_00)),
-				wt.Says("2027-10-27 10:00", "rest", procedure.Paid, office),
-				wt.Says("2027-10-28 10:00", "closing", procedure.Publish, office),
-			}}
+			return [][]wt.Scene{
+				b.agreed(),
+				{
+					wt.Says("2027-04-13 10:00", "midterm", procedure.Agree, office),
+					wt.Says("2027-04-14 10:00", "second", procedure.Paid, office),
+					opensCorrection("2027-04-15 10:00"),
+					wt.Says("2027-04-15 11:00", "correction", procedure.Abandon, office),
+					wt.Passes("2027-10-01 01:00"),
+					wt.Passes("2027-10-14 01:00"),
+					b.fills("2027-10-18 10:00", "acceptance", procedure.Submit, accepts(false)),
+					opensCorrection("2027-10-19 10:00"),
+					b.fills("2027-10-19 11:00", "correction", procedure.Publish, accepts(true)),
+					b.fills("2027-10-25 10:00", "settlement", procedure.Submit, spends(46_000_00)),
+					wt.Says("2027-10-27 10:00", "rest", procedure.Paid, office),
+					wt.Says("2027-10-28 10:00", "closing", procedure.Publish, office),
+				},
+			}
 		}),
-		// The expenses were mistyped, and so was their correction. The right sum is entered after its day for the payment.
+		// The expenses were mistyped, and so was their correction. The right sum is entered after its
+		// day for the payment.
 		story("grant-project-resettled", procedure.Revoked, func(b *helping) [][]wt.Scene {
 			agreed := b.agreed()
 			scenes := slices.Concat(agreed, []wt.Scene{
@@ -293,32 +368,43 @@ func projectScripts() []wt.Script {
 				opensCorrection("2027-04-22 10:00"),
 			})
 			late := wt.SetFacts(b.facts(), map[string]any{"spent": b.form.First + 5_000_00, "pay_by": "2027-04-21"})
-			return [][]wt.Scene{scenes, {
-				amends("2027-04-22 11:00", "correction", procedure.Publish, "楼道互助（示例-暖阳社工）", late),
-				wt.Says("2027-04-23 10:00", "rest", procedure.Paid, office),
-				wt.Says("2027-04-26 10:00", "closing", procedure.Publish, office),
-			}}
+			return [][]wt.Scene{
+				scenes,
+				{
+					amends("2027-04-22 11:00", "correction", procedure.Publish, "楼道互助（示例-暖阳社工）", late),
+					wt.Says("2027-04-23 10:00", "rest", procedure.Paid, office),
+					wt.Says("2027-04-26 10:00", "closing", procedure.Publish, office),
+				},
+			}
 		}),
 		story("grant-project-ended", procedure.Revoked, func(b *helping) [][]wt.Scene {
-			return [][]wt.Scene{b.agreed(), {
-				wt.Says("2027-04-13 10:00", "midterm", procedure.Revoke, office),
-				b.fills("2027-04-20 10:00", "settlement", procedure.Submit, spends(0)),
-				wt.Says("2027-04-21 10:00", "refund", procedure.Received, office),
-				wt.Says("2027-04-22 10:00", "closing", procedure.Publish, office),
-			}}
+			return [][]wt.Scene{
+				b.agreed(),
+				{
+					wt.Says("2027-04-13 10:00", "midterm", procedure.Revoke, office),
+					b.fills("2027-04-20 10:00", "settlement", procedure.Submit, spends(0)),
+					wt.Says("2027-04-21 10:00", "refund", procedure.Received, office),
+					wt.Says("2027-04-22 10:00", "closing", procedure.Publish, office),
+				},
+			}
 		}),
-		// The organisation gives up after half time. The second instalment was reduced, so less comes back than the agreement suggests.
+		// The organisation gives up after half time. The second instalment was reduced, so less comes back than the
+		// agreement suggests.
 		story("grant-project-quit", procedure.Revoked, func(b *helping) [][]wt.Scene {
 			spent, paid := int64(30_000_00), int64(35_000_00)
-			return [][]wt.Scene{b.agreed(), {
-				wt.Says("2027-04-13 10:00", "midterm", procedure.Agree, office),
-				wt.Says("2027-04-14 10:00", "second", procedure.Paid, office),
-				opensTermination("2027-06-01 10:00"),
-				wt.Says("2027-06-01 11:00", "termination", procedure.Submit, office),
-				amends("2027-06-03 10:00", "settlement", procedure.Submit, "楼道互助（示例-暖阳社工）", wt.Marshalled(project.Facts{Title: "楼道互助（示例-暖阳社工）", Host: "梧桐里街道", Spent: spent, Paid: &paid})),
-				wt.Says("2027-06-04 10:00", "refund", procedure.Received, office),
-				wt.Says("2027-06-07 10:00", "closing", procedure.Publish, office),
-			}}
+			return [][]wt.Scene{
+				b.agreed(),
+				{
+					wt.Says("2027-04-13 10:00", "midterm", procedure.Agree, office),
+					wt.Says("2027-04-14 10:00", "second", procedure.Paid, office),
+					opensTermination("2027-06-01 10:00"),
+					wt.Says("2027-06-01 11:00", "termination", procedure.Submit, office),
+					amends("2027-06-03 10:00", "settlement", procedure.Submit, "楼道互助（示例-暖阳社工）",
+						wt.Marshalled(project.Facts{Title: "楼道互助（示例-暖阳社工）", Host: "梧桐里街道", Spent: spent, Paid: &paid})),
+					wt.Says("2027-06-04 10:00", "refund", procedure.Received, office),
+					wt.Says("2027-06-07 10:00", "closing", procedure.Publish, office),
+				},
+			}
 		}),
 		story("grant-project-declined", procedure.Rejected, func(*helping) [][]wt.Scene {
 			return [][]wt.Scene{{wt.Says("2026-09-25 10:00", "agreement", purchase.Declined, office)}}
@@ -329,7 +415,10 @@ func projectScripts() []wt.Script {
 // Who declines tells the call that the next may follow; who fails does not.
 func TestGrantProject_TellsTheCall(t *testing.T) {
 	t.Parallel()
-	for name, want := range map[string]procedure.Answer{"grant-project-declined": purchase.Next, "grant-project-ended": procedure.NoAnswer} {
+	for name, want := range map[string]procedure.Answer{
+		"grant-project-declined": purchase.Next,
+		"grant-project-ended":    procedure.NoAnswer,
+	} {
 		c := family.Perform(t, family.Script(name))
 		require.Equal(t, want, c.Linked.Told["case:XW-CT-2026-001"].Outcome.Asks, name)
 	}

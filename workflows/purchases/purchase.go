@@ -163,8 +163,8 @@ func (c purchaseCase) closeAfterReview(review procedure.Answer) (procedure.Outco
 	return c.Close(procedure.Withdrawn, givenUp)
 }
 
-// consultOnNeed publishes the notice that asks for opinions on the need (需求征求意见). It waits for the end of the display, and for
-// the stage that collects opinions meanwhile.
+// consultOnNeed publishes the notice that asks for opinions on the need (需求征求意见). It waits for the end of the
+// display, and for the stage that collects opinions meanwhile.
 func (c purchaseCase) consultOnNeed() {
 	const title = "需求征求意见"
 	span := procedure.Span{Figure: "opinions", Unit: calendar.Day}
@@ -176,18 +176,23 @@ func (c purchaseCase) consultOnNeed() {
 		func(c caserun.Case) { c.Decide(purchase.Voices) })
 }
 
-// reviewPurchase runs the chain of reviews before the tender: need, funding, counsel, the intention where the law requires its
-// publication by a task, and the review group. A reviewer can return the case. It returns the chain's answer.
+// reviewPurchase runs the chain of reviews before the tender: need, funding, counsel, the intention where
+// the law requires its publication by a task, and the review group. A reviewer can return the case. It
+// returns the chain's answer.
 func (c purchaseCase) reviewPurchase() procedure.Answer {
 	steps := append([]caserun.ChainLink{caserun.One(purchase.Need), caserun.One(purchase.Funding)}, c.reviews()...)
 	if c.matter.NeedsIntent() && c.matter.Has(purchase.IntentByTask) {
 		const afterCounsel = 3
-		steps = slices.Insert(steps, afterCounsel, caserun.One(purchase.Publicity).After(func(lane caserun.Case, answer procedure.Answer) {
-			if answer == procedure.Publish {
-				c.intentDay = lane.Today()
-				lane.Post(c.matter.Notice(purchase.NoticeIntent))
-			}
-		}))
+		steps = slices.Insert(
+			steps,
+			afterCounsel,
+			caserun.One(purchase.Publicity).After(func(lane caserun.Case, answer procedure.Answer) {
+				if answer == procedure.Publish {
+					c.intentDay = lane.Today()
+					lane.Post(c.matter.Notice(purchase.NoticeIntent))
+				}
+			}),
+		)
 	}
 	return c.runReviews(steps)
 }
@@ -208,17 +213,21 @@ func (c purchaseCase) copyLateScoring() {
 	isUnseen := c.matter.Has(purchase.LateScoring) && c.matter.Scoring != "" && c.matter.Scoring != c.seenScoring
 	c.seenScoring = c.matter.Scoring
 	if isUnseen && !c.isRepeatingParent() && c.UsesNewPath(gate.ReviewersGetLateScoring) {
-		c.CopyTo("评审办法可能是审查以后才填写或者修改的：请打开办件查看，有歧视性条件的告知经办人更正", purchase.Review.Seat, "")
+		c.CopyTo("评审办法可能是审查以后才填写或者修改的：请打开办件查看，有歧视性条件的告知经办人更正",
+			purchase.Review.Seat, "")
 	}
 }
 
 // reviews returns the steps of the counsel and of the review group.
 func (c purchaseCase) reviews() []caserun.ChainLink {
-	return slicex.Map(purchase.ReviewStages(c.matter), func(s procedure.Stage) caserun.ChainLink { return caserun.One(s) })
+	return slicex.Map(purchase.ReviewStages(c.matter), func(s procedure.Stage) caserun.ChainLink {
+		return caserun.One(s)
+	})
 }
 
-// repeatLapsedReviews asks again for the reviews whose content the last answer has rewritten, if any, and returns the chain's answer.
-// A reviewer can return the case to the need. A correction of that answer can make the reviews needless.
+// repeatLapsedReviews asks again for the reviews whose content the last answer has rewritten, if any, and
+// returns the chain's answer. A reviewer can return the case to the need. A correction of that answer can make
+// the reviews needless.
 func (c purchaseCase) repeatLapsedReviews() (answer procedure.Answer) {
 	c.lapsed = c.matter.Lapse.Stages()
 	if len(c.lapsed) == 0 {
@@ -227,14 +236,17 @@ func (c purchaseCase) repeatLapsedReviews() (answer procedure.Answer) {
 	c.Repeatable(func() {
 		answer = procedure.NoAnswer
 		if len(c.lapsed) > 0 {
-			answer = c.runReviews(append([]caserun.ChainLink{c.ifLapsed(purchase.Need), c.ifLapsed(purchase.Funding)}, c.reviews()...))
+			answer = c.runReviews(
+				append([]caserun.ChainLink{c.ifLapsed(purchase.Need), c.ifLapsed(purchase.Funding)}, c.reviews()...),
+			)
 		}
 	})
 	c.matter.Lapse = purchase.Lapse{}
 	return answer
 }
 
-// ifLapsed returns the step of a single stage. Unless the stage has lapsed, it is asked only after the chain has been returned.
+// ifLapsed returns the step of a single stage. Unless the stage has lapsed, it is asked only after the chain
+// has been returned.
 func (c purchaseCase) ifLapsed(stage procedure.Stage) caserun.ChainLink {
 	if slices.Contains(c.lapsed, stage.Name) {
 		return caserun.One(stage)
@@ -255,9 +267,9 @@ func (c purchaseCase) inviteAfter(review procedure.Answer) {
 	c.runInvitationStage()
 }
 
-// runTender runs one tender from its answered invitation to the end of the service, and returns purchase.Awarded if it succeeded. For
-// a purchase with lots it does so at once. After a failure it returns the buyer's answer on how to go on. It returns NoAnswer if the
-// invitation has made the reviews lapse.
+// runTender runs one tender from its answered invitation to the end of the service, and returns purchase.Awarded if it
+// succeeded. For a purchase with lots it does so at once. After a failure it returns the buyer's answer on how to go
+// on. It returns NoAnswer if the invitation has made the reviews lapse.
 func (c purchaseCase) runTender() (answer procedure.Answer) {
 	if c.publisher.User != "" && c.matter.Lapse.Reviews {
 		return procedure.NoAnswer
@@ -278,8 +290,8 @@ func (c purchaseCase) runTender() (answer procedure.Answer) {
 	return answer
 }
 
-// concludeTender runs a tender from its opening, or only its failure unless offered is true. It returns what runTender does. After a
-// correction the opening and the evaluation stand, and the rest is done again.
+// concludeTender runs a tender from its opening, or only its failure unless offered is true. It returns what runTender
+// does. After a correction the opening and the evaluation stand, and the rest is done again.
 func (c purchaseCase) concludeTender(offered bool) procedure.Answer {
 	ranked := offered && c.openAndEvaluateOffers()
 	if !c.IsOver() && (!ranked || !c.Corrections().IsCatchingUp()) { // a new evaluation begins with its first candidate
@@ -310,7 +322,8 @@ func (c purchaseCase) openAndEvaluateOffers() bool {
 	return c.decideUnlessOverruled(purchase.Evaluation) != procedure.NoAnswer
 }
 
-// awardInOrder offers the contract to the candidates from c.place on, and reports whether one of them has signed and kept it.
+// awardInOrder offers the contract to the candidates from c.place on, and reports whether one of them has
+// signed and kept it.
 func (c purchaseCase) awardInOrder() bool {
 	for ; c.place <= c.matter.Ranked && !c.IsOver(); c.place++ {
 		answer := c.decideOnCandidate()
@@ -327,8 +340,9 @@ func (c purchaseCase) awardInOrder() bool {
 	return false
 }
 
-// decideOnCandidate asks the street's head whether the candidate at c.place gets the contract. Without an answer the order of the
-// evaluation applies. Once a candidate has dropped out, the head may also order a new tender (政府采购法实施条例 art. 49).
+// decideOnCandidate asks the street's head whether the candidate at c.place gets the contract. Without an answer the
+// order of the evaluation applies. Once a candidate has dropped out, the head may also order a new tender
+// (政府采购法实施条例 art. 49).
 func (c purchaseCase) decideOnCandidate() procedure.Answer {
 	c.AllowWithdrawal() // no result stands
 	how := []caserun.Option{caserun.AboutNth("第 %d 名候选供应商", c.place)}
@@ -338,7 +352,8 @@ func (c purchaseCase) decideOnCandidate() procedure.Answer {
 	return c.decideUnlessOverruled(purchase.Award, how...)
 }
 
-// askAfterFailedTender asks the buyer how to go on after a failed tender, and also waits until its deposits have been returned.
+// askAfterFailedTender asks the buyer how to go on after a failed tender, and also waits until its deposits
+// have been returned.
 func (c purchaseCase) askAfterFailedTender() (answer procedure.Answer) {
 	c.AllowWithdrawal()
 	c.EarlyEnd().SetWithdrawalResult(givenUpAfterFailure)
@@ -358,13 +373,17 @@ func (c purchaseCase) askAfterFailedTender() (answer procedure.Answer) {
 	return answer
 }
 
-// runInvitationStage asks the buyer to publish the invitation, and stores the user who answers in c.publisher. If the answer is
-// Publish, it posts the notice and sets c.depositsDue. Nothing is published if a ruling sends the purchase back, or the reviews lapse.
+// runInvitationStage asks the buyer to publish the invitation, and stores the user who answers in c.publisher. If the
+// answer is Publish, it posts the notice and sets c.depositsDue. Nothing is published if a ruling sends the purchase
+// back, or the reviews lapse.
 func (c purchaseCase) runInvitationStage() {
 	for !c.IsOver() {
 		was := *c.matter
 		corrected := func() bool {
-			return c.matter.Start != was.Start || c.matter.IntentOn != was.IntentOn || c.matter.Urgent != was.Urgent || c.matter.Channel != was.Channel
+			return c.matter.Start != was.Start ||
+				c.matter.IntentOn != was.IntentOn ||
+				c.matter.Urgent != was.Urgent ||
+				c.matter.Channel != was.Channel
 		}
 		answer := c.askToInvite(corrected)
 		if answer == procedure.Publish && !c.matter.Lapse.Reviews {
@@ -383,8 +402,8 @@ func (c purchaseCase) takesDeposits() bool {
 	return c.matter.Deposit && c.matter.Channel != rules.SoleSource
 }
 
-// askToInvite waits until the purchase may begin, and returns the answer to the invitation, or NoAnswer once moot is true. An
-// intention that is still unpublished comes first.
+// askToInvite waits until the purchase may begin, and returns the answer to the invitation, or NoAnswer once moot is
+// true. An intention that is still unpublished comes first.
 func (c purchaseCase) askToInvite(moot func() bool) procedure.Answer {
 	if c.matter.NeedsIntent() && c.intentDay.IsZero() {
 		c.publishIntent(moot)
@@ -395,30 +414,37 @@ func (c purchaseCase) askToInvite(moot func() bool) procedure.Answer {
 			first, basis = open, purchase.Publicity.Basis
 		}
 	}
-	c.awaitUnlessOverruled("start", fmt.Sprintf("采购公告的等待期（%d月%d日起可以发布）", first.Month, first.Day), first.Start(), basis, moot)
+	c.awaitUnlessOverruled("start", fmt.Sprintf("采购公告的等待期（%d月%d日起可以发布）", first.Month, first.Day),
+		first.Start(), basis, moot)
 	return c.decideUnless(moot, purchase.Invitation, c.Deadlines().DueSoon(first), caserun.AnsweredBy(&c.publisher))
 }
 
-// publishIntent publishes the intention of a purchase that has passed its reviews. With IntentByTask the buyer does so by a task,
-// which ends once moot is true.
+// publishIntent publishes the intention of a purchase that has passed its reviews. With IntentByTask the buyer does so
+// by a task, which ends once moot is true.
 func (c purchaseCase) publishIntent(moot func() bool) {
 	switch {
 	case !c.matter.Has(purchase.IntentByTask):
 		c.postNotice(purchase.NoticeIntent)
 		c.intentDay = c.Today()
-		c.CopyTo("审查已经通过，采购意向已经公开。请把它登到政府采购网，再到「文件」里登记发布情况", purchase.Invitation.Seat, "")
-	case c.UsesNewPath(gate.IntentAfterChangeOfChannel) && c.decideUnless(moot, purchase.Publicity) == procedure.Publish:
+		c.CopyTo("审查已经通过，采购意向已经公开。请把它登到政府采购网，再到「文件」里登记发布情况",
+			purchase.Invitation.Seat, "")
+	case c.UsesNewPath(gate.IntentAfterChangeOfChannel) &&
+		c.decideUnless(moot, purchase.Publicity) == procedure.Publish:
 		c.intentDay = c.Today()
 		c.postNotice(purchase.NoticeIntent)
 	}
 }
 
-// awaitOffers waits until offers close or a ruling intervenes; meanwhile it publishes changes of the documents and passes them to the
-// lots. A sole-source purchase (单一来源) first hears objections; the result is false only if that stage does not end with Agree.
+// awaitOffers waits until offers close or a ruling intervenes; meanwhile it publishes changes of the documents and
+// passes them to the lots. A sole-source purchase (单一来源) first hears objections; the result is false only if that
+// stage does not end with Agree.
 func (c purchaseCase) awaitOffers() bool {
 	single := c.matter.Channel == rules.SoleSource
 	if single {
-		c.AwaitDisplay("single", "单一来源公示", procedure.Span{Figure: "single_notice", Unit: calendar.Workday}, purchase.Objections.Basis)
+		c.AwaitDisplay("single", "单一来源公示", procedure.Span{
+			Figure: "single_notice",
+			Unit:   calendar.Workday,
+		}, purchase.Objections.Basis)
 		if c.decideUnlessOverruled(purchase.Objections) != procedure.Agree {
 			return false
 		}
@@ -441,9 +467,10 @@ func (c purchaseCase) awaitOffers() bool {
 	return true
 }
 
-// awaitSubmissionDeadline waits for the deadline for submitting offers or proposals. Meanwhile amendStage, unless it is the zero Stage, stays
-// open, and each Publish answer to it may postpone the deadline and is followed by onAmended. deadline returns the current last
-// day and its end. wait must block until end, or until moved reports that the deadline has changed.
+// awaitSubmissionDeadline waits for the deadline for submitting offers or proposals. Meanwhile amendStage, unless it is
+// the zero Stage, stays open, and each Publish answer to it may postpone the deadline and is followed by onAmended.
+// deadline returns the current last day and its end. wait must block until end, or until moved reports that the
+// deadline has changed.
 func awaitSubmissionDeadline(c caserun.Case, amendStage procedure.Stage, deadline func() (calendar.Date, time.Time),
 	wait func(c caserun.Case, end time.Time, moved func() bool), onAmended func(c caserun.Case),
 ) {

@@ -11,8 +11,9 @@ import (
 	"gongzhi/workflows/gate"
 )
 
-// followCorrection updates what the workflow has copied from corrected values: the notice of an early end, the place of the current
-// candidate, the lapsed reviews, the holders of the entrusted tasks, and the deadlines that count from the signing.
+// followCorrection updates what the workflow has copied from corrected values: the notice of an early end, the
+// place of the current candidate, the lapsed reviews, the holders of the entrusted tasks, and the deadlines that
+// count from the signing.
 func (c purchaseCase) followCorrection(made procedure.Correction) {
 	if c.EarlyEnd().Notice() != nil {
 		c.EarlyEnd().SetNotice(new(c.matter.Notice(purchase.NoticeVoid)))
@@ -28,7 +29,8 @@ func (c purchaseCase) followCorrection(made procedure.Correction) {
 		if c.matter.Lapse != before.Lapse {
 			c.lapsed = c.matter.Lapse.Stages()
 		}
-		isInvitation := func(stage string) bool { return stage == purchase.Invitation.Name } // it follows the reviews anyway
+		// it follows the reviews anyway
+		isInvitation := func(stage string) bool { return stage == purchase.Invitation.Name }
 		c.lapsed = slices.DeleteFunc(slices.Concat(c.lapsed, made.Rework.Stages), isInvitation)
 	}
 	if slices.Contains(made.Fields, "signs") {
@@ -44,7 +46,8 @@ func (c purchaseCase) followCorrection(made procedure.Correction) {
 	}
 }
 
-// resumeTender restores the progress of a tender whose offers have been opened, when a correction has sent the case back.
+// resumeTender restores the progress of a tender whose offers have been opened, when a correction has
+// sent the case back.
 func (c purchaseCase) resumeTender() {
 	c.signing, c.depositHeld, c.depositsDue = false, false, c.takesDeposits()
 	c.isReturningDeposits = false
@@ -62,18 +65,21 @@ func (c purchaseCase) registerRestatementNotices() {
 	})
 }
 
-// rectify runs the stage in which items refused at an acceptance are reworked; part names the milestone. It waits while a remedy holds
-// the purchase, and ends early if the contract is terminated or a correction leaves no item refused.
+// rectify runs the stage in which items refused at an acceptance are reworked; part names the milestone. It waits while
+// a remedy holds the purchase, and ends early if the contract is terminated or a correction leaves no item refused.
 func (c purchaseCase) rectify(part caserun.Option) {
 	moot := func() bool { return c.isTerminated() || c.matter.Refused == 0 }
 	for !moot() && c.awaitRemedies() {
-		if c.Decide(purchase.Rectify, part, caserun.Until(func() bool { return c.isInterrupted() || moot() })) != procedure.NoAnswer {
+		if c.Decide(purchase.Rectify, part, caserun.Until(func() bool {
+			return c.isInterrupted() || moot()
+		})) != procedure.NoAnswer {
 			return
 		}
 	}
 }
 
-// dueByContract returns the options that make a payment due on the contract's day, even if it has passed; nil without a day.
+// dueByContract returns the options that make a payment due on the contract's day, even if it has passed;
+// nil without a day.
 func dueByContract(c caserun.Case, day calendar.Date) []caserun.Option {
 	if day.IsZero() {
 		return nil

@@ -5,13 +5,22 @@ import (
 	"gongzhi/procedure/purchase"
 )
 
-// awaitFinalPrices waits until the deadline for the suppliers' final prices. It returns early when the buyer calls for final prices
-// again, or when the evaluation is over.
+// awaitFinalPrices waits until the deadline for the suppliers' final prices. It returns early when the buyer calls for
+// final prices again, or when the evaluation is over.
 func (c purchaseCase) awaitFinalPrices() {
 	until, calls := c.matter.FinalUntil, c.Amendments(purchase.FinalCall)
-	c.Await(procedure.Waiting{What: purchase.WaitFinal, For: "最后报价的最迟时间（各家都提交了就提前开启）", Court: procedure.Time, Outside: true, Until: &until,
-		Basis: purchase.FinalCall.Basis, Segment: purchase.FinalCall.Segment},
+	c.Await(
+		procedure.Waiting{
+			What:    purchase.WaitFinal,
+			For:     "最后报价的最迟时间（各家都提交了就提前开启）",
+			Court:   procedure.Time,
+			Outside: true,
+			Until:   &until,
+			Basis:   purchase.FinalCall.Basis,
+			Segment: purchase.FinalCall.Segment,
+		},
 		func() bool {
 			return c.Amendments(purchase.FinalCall) != calls || !c.IsOpen(purchase.Evaluation.Name)
-		})
+		},
+	)
 }

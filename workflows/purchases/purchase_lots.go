@@ -10,23 +10,26 @@ import (
 	"gongzhi/workflows/caserun"
 )
 
-// A purchase that is divided into lots (采购包) publishes the notice and its corrections. Each lot is a case of its own that repeats these
-// answers, and goes on from there like any purchase.
+// A purchase that is divided into lots (采购包) publishes the notice and its corrections. Each lot is a case of its own
+// that repeats these answers, and goes on from there like any purchase.
 
-// beginAsLot treats the waiting period after the purchase intention as over: the lot's parent has published the intention and waited.
+// beginAsLot treats the waiting period after the purchase intention as over: the lot's parent has published the
+// intention and waited.
 func (c purchaseCase) beginAsLot() {
 	if purchase.UnderProcurementLaw(c.matter.Channel) {
 		c.intentDay = c.Today().AddDays(-int(c.Filing().Figures["intent"]))
 	}
 }
 
-// isRepeatingParent reports whether this case is a lot whose last answer with a form was copied from its parent by Links.RepeatAnswer.
+// isRepeatingParent reports whether this case is a lot whose last answer with a form was copied from its parent by
+// Links.RepeatAnswer.
 func (c purchaseCase) isRepeatingParent() bool {
 	return c.matter.Lot > 0 && purchase.IsRepeated(c.Corrections().AsOf().Command, c.Filing().Parent)
 }
 
-// runLots opens the lots of a published purchase. It forwards to them the purchase's corrections until offers close, and its remedies
-// throughout. The first award of a lot makes the case irrevocable. It closes the case when all lots have ended.
+// runLots opens the lots of a published purchase. It forwards to them the purchase's corrections until offers
+// close, and its remedies throughout. The first award of a lot makes the case irrevocable. It closes the case when
+// all lots have ended.
 func (c purchaseCase) runLots() (procedure.Outcome, error) {
 	var opened, closed, awarded bool
 	c.Links().OnDemand(purchase.Awarded, func(string) { awarded = true })
@@ -38,7 +41,13 @@ func (c purchaseCase) runLots() (procedure.Outcome, error) {
 			c.onLane(lane).awaitOffers()
 		}
 		closed = true
-		lane.Await(procedure.Waiting{What: procedure.WaitChild, For: "各采购包办结", Court: procedure.Time, Outside: true, Segment: purchase.Opening.Segment}, ended)
+		lane.Await(procedure.Waiting{
+			What:    procedure.WaitChild,
+			For:     "各采购包办结",
+			Court:   procedure.Time,
+			Outside: true,
+			Segment: purchase.Opening.Segment,
+		}, ended)
 	}, func(lane caserun.Case) {
 		c.onLane(lane).forwardRemedies(ended)
 	}, func(lane caserun.Case) {
@@ -75,8 +84,8 @@ func isRunningLot(child *procedure.Child) bool {
 	return child.Kind == purchase.Kind && child.Outcome == nil
 }
 
-// passToLots calls passToLot for every lot, so that each gets this case's last answer as its own answer to stage, in the name of by.
-// If some lots refuse the answer, the buyer is asked to retry or to skip them.
+// passToLots calls passToLot for every lot, so that each gets this case's last answer as its own answer to stage, in
+// the name of by. If some lots refuse the answer, the buyer is asked to retry or to skip them.
 func (c purchaseCase) passToLots(stage procedure.Stage, by procedure.Actor) {
 	var left []int
 	for n := 1; n <= c.matter.Lots; n++ {
@@ -91,18 +100,26 @@ func (c purchaseCase) passToLots(stage procedure.Stage, by procedure.Actor) {
 			}
 			return why == ""
 		})
-		if len(left) == 0 || c.Decide(purchase.Retry, caserun.About(strings.Join(reasons, "")), caserun.AnsweredBy(&by)) != procedure.Submit {
+		if len(left) == 0 ||
+			c.Decide(
+				purchase.Retry, caserun.About(strings.Join(reasons, "")), caserun.AnsweredBy(&by),
+			) != procedure.Submit {
 			return
 		}
 	}
 }
 
-// passToLot submits this case's last answer to the stage of lot n, and returns why that was refused, or "". It skips a lot that is
-// missing or has ended. For the invitation stage it opens the lot's case first.
+// passToLot submits this case's last answer to the stage of lot n, and returns why that was refused, or "". It skips a
+// lot that is missing or has ended. For the invitation stage it opens the lot's case first.
 func (c purchaseCase) passToLot(n int, stage procedure.Stage, by procedure.Actor) (refused string) {
 	lot := c.findLot(n)
 	if stage.Name == purchase.Invitation.Name {
-		lot = c.Links().Launch(caserun.Subcase{Key: fmt.Sprintf(purchase.LotKey, n), Kind: purchase.Kind, By: c.childApplicant(by), Ends: true})
+		lot = c.Links().Launch(caserun.Subcase{
+			Key:  fmt.Sprintf(purchase.LotKey, n),
+			Kind: purchase.Kind,
+			By:   c.childApplicant(by),
+			Ends: true,
+		})
 	}
 	switch {
 	case lot == nil || lot.Outcome != nil:
@@ -113,7 +130,8 @@ func (c purchaseCase) passToLot(n int, stage procedure.Stage, by procedure.Actor
 	return c.Links().RepeatAnswer(lot, stage, by)
 }
 
-// childApplicant returns in whose name a child is filed: answerer if it has the applicant's role and is no deputy, else the applicant.
+// childApplicant returns in whose name a child is filed: answerer if it has the applicant's role and is no deputy,
+// else the applicant.
 func (c purchaseCase) childApplicant(answerer procedure.Actor) procedure.Actor {
 	if answerer.Role == c.Filing().Initiator.Role && answerer.For == "" {
 		return answerer
@@ -121,7 +139,8 @@ func (c purchaseCase) childApplicant(answerer procedure.Actor) procedure.Actor {
 	return c.Filing().Initiator
 }
 
-// forwardRemedies keeps signalling to every running lot the holds and outcomes of the purchase's 质疑 and 投诉, until ended is true.
+// forwardRemedies keeps signalling to every running lot the holds and outcomes of the purchase's 质疑 and 投诉,
+// until ended is true.
 func (c purchaseCase) forwardRemedies(ended func() bool) {
 	type state struct{ holds, ended bool }
 	told := map[[2]string]state{}
@@ -129,8 +148,10 @@ func (c purchaseCase) forwardRemedies(ended func() bool) {
 		for _, lot := range c.Links().Children() {
 			for _, remedy := range c.Links().Children() {
 				was, known := told[[2]string{lot.Case, remedy.Case}]
-				changed := (known && was != state{remedy.Holds, remedy.Outcome != nil}) || (!known && remedy.Outcome == nil)
-				if isRunningLot(lot) && (remedy.Kind == purchase.Challenge || remedy.Kind == purchase.Complaint) && changed {
+				changed := (known && was != state{remedy.Holds, remedy.Outcome != nil}) ||
+					(!known && remedy.Outcome == nil)
+				if isRunningLot(lot) && (remedy.Kind == purchase.Challenge || remedy.Kind == purchase.Complaint) &&
+					changed {
 					return lot, remedy
 				}
 			}
@@ -144,7 +165,10 @@ func (c purchaseCase) forwardRemedies(ended func() bool) {
 			continue
 		}
 		told[[2]string{lot.Case, remedy.Case}] = state{remedy.Holds, remedy.Outcome != nil}
-		news := procedure.FamilyNews{Case: remedy.Case, Joins: &procedure.Joining{Child: *remedy, By: procedure.SystemEngine}}
+		news := procedure.FamilyNews{
+			Case:  remedy.Case,
+			Joins: &procedure.Joining{Child: *remedy, By: procedure.SystemEngine},
+		}
 		if remedy.Outcome != nil {
 			news = procedure.FamilyNews{Case: remedy.Case, Outcome: *remedy.Outcome}
 		}

@@ -9,8 +9,9 @@ import (
 	"gongzhi/workflows/gate"
 )
 
-// postNotice publishes the notice with the code what; a lot posts only an excerpt of a notice that repeats its parent's. An
-// invitation or an award also sets the abort notice, and the notice of a failed tender clears it and is reported.
+// postNotice publishes the notice with the code what; a lot posts only an excerpt of a notice that repeats
+// its parent's. An invitation or an award also sets the abort notice, and the notice of a failed tender
+// clears it and is reported.
 func (c purchaseCase) postNotice(what string) {
 	if c.IsOver() {
 		return
@@ -53,8 +54,8 @@ const (
 	collusionDetails = "是哪几家和认定的理由，见街道另行报送的评审报告"
 )
 
-// reportCollusion tells the finance department once that the committee has found collusion. In a round without a candidate,
-// reportCancellation does so instead.
+// reportCollusion tells the finance department once that the committee has found collusion. In a round without a
+// candidate, reportCancellation does so instead.
 func (c purchaseCase) reportCollusion() {
 	isAboutToFail := c.isRoundPublic && c.matter.Ranked == 0
 	isDue := c.matter.Colluded && !c.hasReportedCollusion && !isAboutToFail
@@ -76,8 +77,8 @@ func reportToFinance(c caserun.Case, what, more string) {
 	}
 }
 
-// remindOfDeposits notifies the buyer and the head by when the deposits must be returned after an early end. A closed case has no
-// tasks, so they get a copy, which stays unread until they open it.
+// remindOfDeposits notifies the buyer and the head by when the deposits must be returned after an early end. A closed
+// case has no tasks, so they get a copy, which stays unread until they open it.
 func (c purchaseCase) remindOfDeposits() {
 	held := c.EarlyEnd().Notice() != nil && c.takesDeposits() && c.matter.Lots == 0
 	if !held && c.isReturningDeposits {
@@ -94,7 +95,8 @@ func (c purchaseCase) remindOfDeposits() {
 	}
 }
 
-// remindOfUnreturnedDeposits replaces the task for the deposits of a failed round, which an early end has closed. It gives no new period.
+// remindOfUnreturnedDeposits replaces the task for the deposits of a failed round, which an early end has closed. It
+// gives no new period.
 func (c purchaseCase) remindOfUnreturnedDeposits() {
 	if !c.UsesNewPath(gate.DepositsRecalledBetweenRounds) {
 		return

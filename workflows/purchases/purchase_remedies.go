@@ -22,7 +22,9 @@ type remedyCase struct {
 // openRemedy opens the case of a supplier's inquiry, challenge or complaint.
 func openRemedy(ctx workflow.Context, def procedure.Procedure, filing procedure.Filing) (remedyCase, error) {
 	var matter remedy.Facts
-	c, err := caserun.Open(ctx, def, filing, &matter, func() caserun.Facts { return caserun.Facts{Title: matter.Title} })
+	c, err := caserun.Open(ctx, def, filing, &matter, func() caserun.Facts {
+		return caserun.Facts{Title: matter.Title}
+	})
 	if err != nil {
 		return remedyCase{}, err
 	}
@@ -30,7 +32,8 @@ func openRemedy(ctx workflow.Context, def procedure.Procedure, filing procedure.
 	return remedyCase{c, &matter}, nil
 }
 
-// followCorrection tells the purchase whether a corrected 质疑 holds it, and moves the deadlines that count from the letter's receipt.
+// followCorrection tells the purchase whether a corrected 质疑 holds it, and moves the deadlines that count from the
+// letter's receipt.
 func (c remedyCase) followCorrection(made procedure.Correction) {
 	if slices.Contains(made.Fields, "holds") && c.Filing().Kind == purchase.Challenge && !c.matter.Untimely {
 		c.Links().Join(c.matter.Holds)
@@ -41,14 +44,17 @@ func (c remedyCase) followCorrection(made procedure.Correction) {
 	if clock := c.RunningClock(remedy.DecisionClock); clock != nil {
 		c.Deadlines().RedateFrom(clock, "更正", c.matter.Received.Start(), clock.Deadline().Rule)
 	}
-	for _, s := range []procedure.Stage{remedy.Reply, remedy.Dismissal, remedy.Answer, remedy.Admission, remedy.Copies} {
+	for _, s := range []procedure.Stage{
+		remedy.Reply, remedy.Dismissal, remedy.Answer, remedy.Admission, remedy.Copies,
+	} {
 		if c.Rounds(s) == 1 { // the review after a 补正 counts from its own day
 			c.Deadlines().MoveDueDay(s, func() []caserun.Option { return []caserun.Option{c.dueFromReceipt(s)} })
 		}
 	}
 }
 
-// dueFromReceipt returns the option that counts a stage's period from the day on which the supplier's letter was received.
+// dueFromReceipt returns the option that counts a stage's period from the day on which the supplier's
+// letter was received.
 func (c remedyCase) dueFromReceipt(s procedure.Stage) caserun.Option {
 	if c.IsOver() {
 		return caserun.DueOn(calendar.Date{})
@@ -69,7 +75,8 @@ func PurchaseInquiry(ctx workflow.Context, filing procedure.Filing) (procedure.O
 	return c.Close(procedure.Completed, "已答复询问")
 }
 
-// PurchaseChallenge is the workflow that answers a 质疑. It holds the purchase until then, unless it came outside its period.
+// PurchaseChallenge is the workflow that answers a 质疑. It holds the purchase until then, unless it came
+// outside its period.
 func PurchaseChallenge(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	c, err := openRemedy(ctx, remedy.Challenges(), filing)
 	if err != nil {
@@ -78,7 +85,8 @@ func PurchaseChallenge(ctx workflow.Context, filing procedure.Filing) (procedure
 	if c.matter.Untimely {
 		c.Decide(remedy.Dismissal, c.dueFromReceipt(remedy.Dismissal))
 		if c.matter.Early {
-			return c.Close(procedure.Refused, "质疑的环节还没有结束，不予受理；它结束或者结果公告以后，可以在法定期限内再提出")
+			return c.Close(procedure.Refused,
+				"质疑的环节还没有结束，不予受理；它结束或者结果公告以后，可以在法定期限内再提出")
 		}
 		return c.Close(procedure.Refused, "质疑不在法定期限内提出，不予受理")
 	}
@@ -94,7 +102,8 @@ func PurchaseChallenge(ctx workflow.Context, filing procedure.Filing) (procedure
 	return c.closeWithRuling("质疑", answer)
 }
 
-// closeWithRuling closes the case with decision a, and passes Next or Anew on to the purchase. what is 质疑 or 投诉, for the result.
+// closeWithRuling closes the case with decision a, and passes Next or Anew on to the purchase. what is 质疑 or
+// 投诉, for the result.
 func (c remedyCase) closeWithRuling(what string, a procedure.Answer) (procedure.Outcome, error) {
 	switch a {
 	case procedure.Abandon:
@@ -120,7 +129,8 @@ func PurchaseComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 		return procedure.Outcome{}, err
 	}
 	c.Links().Join(false)
-	period := c.Deadlines().StartClockFrom(c.matter.Received.Start(), remedy.DecisionClock, "投诉处理时限", *remedy.Decision.Within, remedy.Decision.Basis, false)
+	period := c.Deadlines().StartClockFrom(c.matter.Received.Start(), remedy.DecisionClock, "投诉处理时限",
+		*remedy.Decision.Within, remedy.Decision.Basis, false)
 	answer := c.Decide(remedy.Admission, c.dueFromReceipt(remedy.Admission))
 	for answer == procedure.Supplement {
 		c.Deadlines().Pause(remedy.DecisionClock, "supplement", "投诉人")
@@ -157,9 +167,13 @@ func (c remedyCase) closeAsRefused(result string) (procedure.Outcome, error) {
 	return c.Close(procedure.Refused, result)
 }
 
-// suspendPurchase puts the purchase on hold until this complaint ends, at most for the figure "suspension" (thirty days). It does not wait.
+// suspendPurchase puts the purchase on hold until this complaint ends, at most for the figure "suspension" (thirty
+// days). It does not wait.
 func (c remedyCase) suspendPurchase() {
 	c.Links().Join(true)
 	span := procedure.Span{Figure: "suspension", Unit: calendar.Day}
-	c.Deadlines().Watch(c.Deadlines().StartClockFrom(c.Now(), remedy.SuspensionClock, "暂停采购活动", span, remedy.Suspension, true), func(c caserun.Case) { c.Links().Join(false) })
+	c.Deadlines().Watch(
+		c.Deadlines().StartClockFrom(c.Now(), remedy.SuspensionClock, "暂停采购活动", span, remedy.Suspension, true),
+		func(c caserun.Case) { c.Links().Join(false) },
+	)
 }

@@ -19,27 +19,62 @@ func remedyFiling(kind procedure.Kind, by procedure.Actor, received string, hold
 	if err != nil {
 		panic(err)
 	}
-	raw, err := json.Marshal(remedy.Facts{Title: "居家养老服务：" + map[procedure.Kind]string{purchase.Inquiry: "采购询问", purchase.Challenge: "采购质疑", purchase.Complaint: "采购投诉"}[kind], Buyer: "XW-01", Host: "梧桐里街道", Received: wt.Date(received), Holds: holds})
+	raw, err := json.Marshal(remedy.Facts{
+		Title: "居家养老服务：" +
+			map[procedure.Kind]string{
+				purchase.Inquiry:   "采购询问",
+				purchase.Challenge: "采购质疑",
+				purchase.Complaint: "采购投诉",
+			}[kind],
+		Buyer:    "XW-01",
+		Host:     "梧桐里街道",
+		Received: wt.Date(received),
+		Holds:    holds,
+	})
 	if err != nil {
 		panic(err)
 	}
-	return procedure.Filing{Case: wt.SampleFiling().Case, Kind: kind, Version: 1, District: "XW", Initiator: by, Parent: &procedure.Parent{Case: "XW-CG-2026-001"},
-		Pack: pack.ID, Figures: pack.Values(), Facts: raw, Command: "start"}
+	return procedure.Filing{
+		Case:      wt.SampleFiling().Case,
+		Kind:      kind,
+		Version:   1,
+		District:  "XW",
+		Initiator: by,
+		Parent:    &procedure.Parent{Case: "XW-CG-2026-001"},
+		Pack:      pack.ID,
+		Figures:   pack.Values(),
+		Facts:     raw,
+		Command:   "start",
+	}
 }
 
 // remedyScripts are letters of suppliers about the purchase of 居家养老, each registered on the day after it came.
 func remedyScripts() []wt.Script {
 	office := wt.Street("XW-01")
-	of := func(name string, kind procedure.Kind, state procedure.CaseState, start string, f procedure.Filing, scenes ...wt.Scene) wt.Script {
+	of := func(
+		name string,
+		kind procedure.Kind,
+		state procedure.CaseState,
+		start string,
+		f procedure.Filing,
+		scenes ...wt.Scene,
+	) wt.Script {
 		f.Kind = kind
 		return wt.Script{Name: name, Start: start, Filing: f, State: state, Street: "XW-01", Scenes: scenes}
 	}
 	answered := func(name string, a procedure.Answer, state procedure.CaseState) wt.Script {
-		return of("purchase-challenge"+name, purchase.Challenge, state, "2026-11-03 09:00", remedyFiling(purchase.Challenge, office, "2026-11-02", true),
-			wt.Says("2026-11-11 10:00", "answer", a, streetHead))
+		return of(
+			"purchase-challenge"+name,
+			purchase.Challenge,
+			state,
+			"2026-11-03 09:00",
+			remedyFiling(purchase.Challenge, office, "2026-11-02", true),
+			wt.Says("2026-11-11 10:00", "answer", a, streetHead),
+		)
 	}
 	online := func(untimely bool) procedure.Filing {
-		f := remedyFiling(purchase.Challenge, purchasing.SupplierActor("91350100M000100Y43", "示例-暖阳服务", "XW-01"), "2026-11-04", !untimely)
+		f := remedyFiling(purchase.Challenge, purchasing.SupplierActor("91350100M000100Y43", "示例-暖阳服务", "XW-01"),
+			"2026-11-04", !untimely)
 		var facts remedy.Facts
 		err := json.Unmarshal(f.Facts, &facts)
 		facts.Online, facts.Untimely = true, untimely
@@ -52,11 +87,18 @@ func remedyScripts() []wt.Script {
 		return f
 	}
 	complaint := func(name string, state procedure.CaseState, scenes ...wt.Scene) wt.Script {
-		return of("purchase-complaint"+name, purchase.Complaint, state, "2026-11-18 09:00", remedyFiling(purchase.Complaint, purchaseOffice, "2026-11-18", false), scenes...)
+		return of("purchase-complaint"+name, purchase.Complaint, state, "2026-11-18 09:00",
+			remedyFiling(purchase.Complaint, purchaseOffice, "2026-11-18", false), scenes...)
 	}
 	return []wt.Script{
-		of("purchase-inquiry", purchase.Inquiry, procedure.Completed, "2026-09-25 09:00", remedyFiling(purchase.Inquiry, office, "2026-09-24", false),
-			wt.Says("2026-09-28 10:00", "reply", procedure.Submit, office)),
+		of(
+			"purchase-inquiry",
+			purchase.Inquiry,
+			procedure.Completed,
+			"2026-09-25 09:00",
+			remedyFiling(purchase.Inquiry, office, "2026-09-24", false),
+			wt.Says("2026-09-28 10:00", "reply", procedure.Submit, office),
+		),
 		answered("", procedure.Object, procedure.Rejected),
 		answered("-harmless", procedure.Keep, procedure.Completed),
 		answered("-next", purchase.Next, procedure.Completed),
@@ -108,7 +150,8 @@ func TestRemedy_TellsThePurchase(t *testing.T) {
 		"purchase-challenge-untimely":  {nil, procedure.NoAnswer},
 		"purchase-challenge-performed": {[]bool{true}, procedure.NoAnswer},
 		"purchase-challenge-next":      {[]bool{true}, purchase.Next},
-		"purchase-complaint":           {[]bool{false, true, false}, purchase.Anew}, // suspended, and released after thirty days
+		// suspended, and released after thirty days
+		"purchase-complaint": {[]bool{false, true, false}, purchase.Anew},
 	} {
 		c := family.Perform(t, family.Script(name))
 		require.Equal(t, want.holds, c.Linked.Holds, name)
@@ -116,7 +159,8 @@ func TestRemedy_TellsThePurchase(t *testing.T) {
 	}
 }
 
-// While a 投诉 suspends the purchase or a 质疑 holds it nobody can sign, and the days that were left for signing stay left.
+// While a 投诉 suspends the purchase or a 质疑 holds it nobody can sign, and the days that were left for
+// signing stay left.
 func TestPurchase_Held(t *testing.T) {
 	t.Parallel()
 	c := family.Perform(t, family.Script("purchase-held"))
@@ -124,11 +168,13 @@ func TestPurchase_Held(t *testing.T) {
 	for _, e := range c.Of(procedure.ClockResumed) {
 		days = append(days, wt.Payload[procedure.Clocked](e).Deadline.Day.String())
 	}
-	require.Equal(t, []string{"2026-11-30", "2026-12-25"}, days, "eight days were lost to the first, and 26 to the second")
+	require.Equal(t, []string{"2026-11-30", "2026-12-25"}, days,
+		"eight days were lost to the first, and 26 to the second")
 	held := func(e procedure.Event) bool {
 		return e.At.After(wt.At("2026-11-19 10:00")) && e.At.Before(wt.At("2026-12-15 10:00"))
 	}
 	for _, e := range c.Of(procedure.TaskOpened) {
-		require.False(t, held(e), "%s was opened while the purchase was suspended", wt.Payload[procedure.Opened](e).Title)
+		require.False(t, held(e), "%s was opened while the purchase was suspended",
+			wt.Payload[procedure.Opened](e).Title)
 	}
 }

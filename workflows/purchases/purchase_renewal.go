@@ -22,8 +22,9 @@ func (c purchaseCase) serveAndOfferRenewal() {
 	}, func(lane caserun.Case) { c.onLane(lane).offerRenewal(func() bool { return served }) })
 }
 
-// offerRenewal asks before the year ends whether to renew, and opens the renewal's case. It asks again if that cannot be opened, or
-// is withdrawn before served reports the end of this year's service. Terminating this contract ends the task and an unsigned renewal.
+// offerRenewal asks before the year ends whether to renew, and opens the renewal's case. It asks again if that cannot
+// be opened, or is withdrawn before served reports the end of this year's service. Terminating this contract ends the
+// task and an unsigned renewal.
 func (c purchaseCase) offerRenewal(served func() bool) {
 	for last := (calendar.Date{}); last != c.matter.RenewsAfter; { // a correction may move the end of the year
 		last = c.matter.RenewsAfter
@@ -31,16 +32,30 @@ func (c purchaseCase) offerRenewal(served func() bool) {
 		if !from.After(c.Now()) {
 			break
 		}
-		c.Await(procedure.Waiting{What: purchase.WaitRenewal, For: "续签考核开始", Court: procedure.Time, Outside: true, Until: &from,
-			Basis: purchase.Appraisal.Basis, Segment: purchase.Appraisal.Segment}, func() bool { return c.isTerminated() || last != c.matter.RenewsAfter })
+		c.Await(procedure.Waiting{
+			What:    purchase.WaitRenewal,
+			For:     "续签考核开始",
+			Court:   procedure.Time,
+			Outside: true,
+			Until:   &from,
+			Basis:   purchase.Appraisal.Basis,
+			Segment: purchase.Appraisal.Segment,
+		}, func() bool { return c.isTerminated() || last != c.matter.RenewsAfter })
 	}
 	subject := ""
 	for attempt := 1; !c.isTerminated() && !c.matter.RenewsAfter.IsZero(); attempt++ {
 		var by procedure.Actor
-		if c.Decide(purchase.Appraisal, caserun.About(subject), caserun.Until(c.isTerminated), caserun.AnsweredBy(&by)) != procedure.Agree {
+		if c.Decide(
+			purchase.Appraisal, caserun.About(subject), caserun.Until(c.isTerminated), caserun.AnsweredBy(&by),
+		) != procedure.Agree {
 			return
 		}
-		next := c.Links().Launch(caserun.Subcase{Key: fmt.Sprintf(purchase.RenewalKey, attempt), Kind: purchase.Kind, By: c.childApplicant(by), Ends: true})
+		next := c.Links().Launch(caserun.Subcase{
+			Key:  fmt.Sprintf(purchase.RenewalKey, attempt),
+			Kind: purchase.Kind,
+			By:   c.childApplicant(by),
+			Ends: true,
+		})
 		if next == nil {
 			return
 		}
@@ -50,7 +65,10 @@ func (c purchaseCase) offerRenewal(served func() bool) {
 		}
 		c.WaitUntil(nil, "续签", func() bool { return next.Outcome != nil || served() || c.isTerminated() })
 		if next.Outcome == nil && c.isTerminated() {
-			c.Links().Notify(next.Case, procedure.FamilyNews{Case: c.Filing().Case, Outcome: procedure.Outcome{State: procedure.Revoked, Asks: purchase.Declined}})
+			c.Links().Notify(next.Case, procedure.FamilyNews{
+				Case:    c.Filing().Case,
+				Outcome: procedure.Outcome{State: procedure.Revoked, Asks: purchase.Declined},
+			})
 		}
 		if next.Outcome == nil || next.Outcome.State != procedure.Withdrawn {
 			return
@@ -59,13 +77,16 @@ func (c purchaseCase) offerRenewal(served func() bool) {
 	}
 }
 
-// runRenewal runs and closes the case of a renewal (续签): terms, funding, signing and performance, without a tender. The case ends
-// early if the previous year's contract is terminated before this one is signed.
+// runRenewal runs and closes the case of a renewal (续签): terms, funding, signing and performance, without a tender.
+// The case ends early if the previous year's contract is terminated before this one is signed.
 func (c purchaseCase) runRenewal() (procedure.Outcome, error) {
 	c.EarlyEnd().SetWithdrawalResult(notRenewed)
 	c.Links().OnDemand(purchase.Declined, func(previous string) {
 		if !c.IsIrrevocable() {
-			c.End(procedure.Outcome{State: procedure.Terminated, Result: "上一年度的合同（" + previous + "）已经提前解除，不再续签"}, procedure.SystemEngine)
+			c.End(procedure.Outcome{
+				State:  procedure.Terminated,
+				Result: "上一年度的合同（" + previous + "）已经提前解除，不再续签",
+			}, procedure.SystemEngine)
 		}
 	})
 	switch c.Chain(caserun.One(purchase.RenewalTerms), caserun.One(purchase.RenewalFunding)) {
@@ -74,7 +95,11 @@ func (c purchaseCase) runRenewal() (procedure.Outcome, error) {
 	case procedure.Abandon:
 		return c.Close(procedure.Rejected, notRenewed)
 	}
-	if c.Decide(purchase.Signature, caserun.Edited(purchase.RenewalSignature), caserun.DueOn(c.LaterOfTodayAnd(c.matter.From.AddDays(-1)))) != procedure.Submit {
+	if c.Decide(
+		purchase.Signature,
+		caserun.Edited(purchase.RenewalSignature),
+		caserun.DueOn(c.LaterOfTodayAnd(c.matter.From.AddDays(-1))),
+	) != procedure.Submit {
 		return c.Close(procedure.Rejected, "续签的合同没有签成")
 	}
 	c.MakeIrrevocable()

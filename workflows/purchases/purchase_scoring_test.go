@@ -12,7 +12,8 @@ import (
 
 // lateScoringScript is a purchase of version 1 whose scoring rules are first entered with its invitation.
 func lateScoringScript(set wt.ScriptSet) wt.Script {
-	s := set.Get("purchase").Branch("purchase-late-scoring", "2026-09-25", procedure.Terminated, wt.Terminates("2026-09-25 10:00"))
+	s := set.Get("purchase").Branch("purchase-late-scoring", "2026-09-25", procedure.Terminated,
+		wt.Terminates("2026-09-25 10:00"))
 	return s.WithFacts("2026-09-24", map[string]any{"scoring": "late"})
 }
 

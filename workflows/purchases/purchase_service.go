@@ -13,8 +13,9 @@ import (
 	"gongzhi/workflows/gate"
 )
 
-// performContract has a signed contract published and filed, and the winner's deposit returned, and in parallel runs the service from
-// its first day. It returns when all are done, with false if the case is over or an upheld remedy cancels the contract before that day.
+// performContract has a signed contract published and filed, and the winner's deposit returned, and in parallel runs
+// the service from its first day. It returns when all are done, with false if the case is over or an upheld remedy
+// cancels the contract before that day.
 func (c purchaseCase) performContract() bool {
 	duties := []procedure.Stage{purchase.Contract}
 	mustFile := purchase.UnderProcurementLaw(c.matter.Channel)
@@ -28,13 +29,15 @@ func (c purchaseCase) performContract() bool {
 		c.CopyTo("合同已经签订，有预付款待支付：请打开合同，付款以后登记", purchase.Cashier(), "")
 	}
 	stands := func() bool { return !c.IsOver() && (c.isTerminated() || c.pendingRuling() == nil) }
-	lanes := []func(caserun.Case){func(lane caserun.Case) {
-		begin := func() time.Time { return c.matter.From.Start() }
-		c.onLane(lane).awaitContractDay(purchase.WaitBegin, "服务开始", begin, purchase.Signature.Basis)
-		if stands() && lane.UsesNewPath(gate.ServiceBeginsBesideDuties) {
-			c.onLane(lane).runService()
-		}
-	}}
+	lanes := []func(caserun.Case){
+		func(lane caserun.Case) {
+			begin := func() time.Time { return c.matter.From.Start() }
+			c.onLane(lane).awaitContractDay(purchase.WaitBegin, "服务开始", begin, purchase.Signature.Basis)
+			if stands() && lane.UsesNewPath(gate.ServiceBeginsBesideDuties) {
+				c.onLane(lane).runService()
+			}
+		},
+	}
 	var until []caserun.Option
 	if c.UsesNewPath(gate.RulingEndsDuties) {
 		until = append(until, caserun.Until(func() bool { return c.pendingRuling() != nil }))
@@ -56,8 +59,8 @@ func (c purchaseCase) performContract() bool {
 	return stands()
 }
 
-// fileContract sends the finance department its copy of a published contract. If nobody holds that post, it tells the buyer and the head
-// by when they must file the contract themselves.
+// fileContract sends the finance department its copy of a published contract. If nobody holds that post, it tells the
+// buyer and the head by when they must file the contract themselves.
 func (c purchaseCase) fileContract() {
 	if c.Seats().IsManned(purchase.FiledWith()) {
 		c.CopyTo("合同备案：合同已经签订、公告，文本在本办件的「文件」里", purchase.FiledWith(), "")
@@ -79,7 +82,8 @@ func withCashier(v purchasing.Versioned) caserun.Option {
 	return caserun.Beside("")
 }
 
-// isTerminated reports whether an amendment has ended the contract early (解除). The case itself goes on to settle the money.
+// isTerminated reports whether an amendment has ended the contract early (解除). The case itself goes on to
+// settle the money.
 func (c purchaseCase) isTerminated() bool { return c.Amendments(purchase.Termination) > 0 }
 
 // runService takes a purchase from the first day of service to the evaluation of its performance.
@@ -103,8 +107,8 @@ func (c purchaseCase) archiveAndClose() (procedure.Outcome, error) {
 	return c.Close(procedure.Completed, fmt.Sprintf("服务已完成，分 %d 期验收并支付，档案已归档", len(c.matter.Parts)))
 }
 
-// acceptAndPayParts has each part of the service appraised by its users, accepted and paid, unless the contract is terminated.
-// A cancelled part has no task, except with CancelledPartIsPaid.
+// acceptAndPayParts has each part of the service appraised by its users, accepted and paid, unless the contract is
+// terminated. A cancelled part has no task, except with CancelledPartIsPaid.
 func (c purchaseCase) acceptAndPayParts() {
 	c.serving = true
 	if c.isTerminated() {
@@ -134,7 +138,8 @@ func (c purchaseCase) acceptAndPayParts() {
 	}
 }
 
-// settleTermination has a termination, if any, published, reported and its money settled, in periods that count from its day.
+// settleTermination has a termination, if any, published, reported and its money settled, in periods that
+// count from its day.
 func (c purchaseCase) settleTermination() {
 	if !c.isTerminated() {
 		return

@@ -12,13 +12,17 @@ import (
 	"gongzhi/workflows/gate"
 )
 
-// signAndPerformContract waits out the challenge or display period, has the contract signed, stops period (the signing clock), and
-// calls performContract. It returns false if the contract is not signed, or an upheld remedy cancels it before the service begins.
+// signAndPerformContract waits out the challenge or display period, has the contract signed, stops period (the signing
+// clock), and calls performContract. It returns false if the contract is not signed, or an upheld remedy cancels it
+// before the service begins.
 func (c purchaseCase) signAndPerformContract(period *caserun.Clock) bool {
 	if purchase.UnderProcurementLaw(c.matter.Channel) {
 		c.awaitUnlessOverruled("challenge", "质疑期届满", c.challengeDeadline(), purchase.Protests, nil)
 	} else {
-		c.AwaitDisplay("display", "拟定供应商公示", procedure.Span{Figure: "display", Unit: calendar.Workday}, purchase.Shown)
+		c.AwaitDisplay("display", "拟定供应商公示", procedure.Span{
+			Figure: "display",
+			Unit:   calendar.Workday,
+		}, purchase.Shown)
 	}
 	answer := c.decideUnlessOverruled(purchase.Signature)
 	c.StopClock(period)
@@ -34,8 +38,8 @@ func (c purchaseCase) signAndPerformContract(period *caserun.Clock) bool {
 	return c.performContract()
 }
 
-// dueFromSigning returns the option that counts a stage's period from the date written on the contract; nil unless that date is
-// before today.
+// dueFromSigning returns the option that counts a stage's period from the date written on the contract; nil unless that
+// date is before today.
 func (c purchaseCase) dueFromSigning(s procedure.Stage) []caserun.Option {
 	signed := c.matter.SignedOn
 	if signed.IsZero() || !signed.Before(c.Today()) || !c.UsesNewPath(gate.DutiesCountFromDayOnPaper) {
@@ -44,8 +48,8 @@ func (c purchaseCase) dueFromSigning(s procedure.Stage) []caserun.Option {
 	return c.dueCountedFrom(signed, s)
 }
 
-// dueCountedFrom returns the option that counts a stage's period from day, ending today at the earliest; nil unless day is before
-// today.
+// dueCountedFrom returns the option that counts a stage's period from day, ending today at the earliest; nil unless
+// day is before today.
 func (c purchaseCase) dueCountedFrom(day calendar.Date, s procedure.Stage) []caserun.Option {
 	if day.IsZero() || !day.Before(c.Today()) {
 		return nil
@@ -53,7 +57,8 @@ func (c purchaseCase) dueCountedFrom(day calendar.Date, s procedure.Stage) []cas
 	return c.Deadlines().DueAfter(day, s)
 }
 
-// challengeDeadline returns the end of the period for challenging the result, counted from the end of a result notice that begins now.
+// challengeDeadline returns the end of the period for challenging the result, counted from the end of a result
+// notice that begins now.
 func (c purchaseCase) challengeDeadline() time.Time {
 	if c.IsOver() {
 		return time.Time{}
@@ -66,8 +71,8 @@ func (c purchaseCase) challengeDeadline() time.Time {
 	return c.DeadlineFrom(notice.Day.Start(), "对采购结果的质疑", days("challenge")).Due
 }
 
-// decideUnlessOverruled runs a stage and returns its answer. It waits while a remedy holds the purchase, and returns NoAnswer if
-// a ruling sends the purchase back.
+// decideUnlessOverruled runs a stage and returns its answer. It waits while a remedy holds the purchase, and returns
+// NoAnswer if a ruling sends the purchase back.
 func (c purchaseCase) decideUnlessOverruled(s procedure.Stage, opts ...caserun.Option) procedure.Answer {
 	return c.decideUnless(caserun.Never, s, opts...)
 }
@@ -75,7 +80,8 @@ func (c purchaseCase) decideUnlessOverruled(s procedure.Stage, opts ...caserun.O
 // decideUnless is decideUnlessOverruled, and also returns NoAnswer once moot is true.
 func (c purchaseCase) decideUnless(moot func() bool, s procedure.Stage, opts ...caserun.Option) procedure.Answer {
 	for !moot() && c.awaitRemedies() {
-		a := c.Decide(s, append(slices.Clip(opts), caserun.Until(func() bool { return c.isInterrupted() || moot() }))...)
+		a := c.Decide(s,
+			append(slices.Clip(opts), caserun.Until(func() bool { return c.isInterrupted() || moot() }))...)
 		if a != procedure.NoAnswer {
 			return a
 		}
@@ -83,16 +89,27 @@ func (c purchaseCase) decideUnless(moot func() bool, s procedure.Stage, opts ...
 	return procedure.NoAnswer
 }
 
-// awaitUnlessOverruled waits until moment, and while a remedy holds the purchase. A ruling, or moved (optional) being true, ends it early.
-func (c purchaseCase) awaitUnlessOverruled(what, title string, moment time.Time, basis procedure.Basis, moved func() bool) {
+// awaitUnlessOverruled waits until moment, and while a remedy holds the purchase. A ruling, or moved (optional) being
+// true, ends it early.
+func (c purchaseCase) awaitUnlessOverruled(
+	what, title string, moment time.Time, basis procedure.Basis, moved func() bool,
+) {
 	other := func() bool { return moved != nil && moved() }
 	for c.awaitRemedies() && !other() && moment.After(c.Now()) {
-		c.Await(procedure.Waiting{What: what, For: title, Court: procedure.Time, Outside: true, Until: &moment, Basis: basis, Segment: c.currentSegment()},
-			func() bool { return c.isInterrupted() || other() })
+		c.Await(procedure.Waiting{
+			What:    what,
+			For:     title,
+			Court:   procedure.Time,
+			Outside: true,
+			Until:   &moment,
+			Basis:   basis,
+			Segment: c.currentSegment(),
+		}, func() bool { return c.isInterrupted() || other() })
 	}
 }
 
-// awaitContractDay is awaitUnlessOverruled for a moment that a correction of the contract may move. A termination ends it too.
+// awaitContractDay is awaitUnlessOverruled for a moment that a correction of the contract may move. A
+// termination ends it too.
 func (c purchaseCase) awaitContractDay(what, title string, moment func() time.Time, basis procedure.Basis) {
 	for moved := true; moved; {
 		was := moment()
@@ -102,7 +119,8 @@ func (c purchaseCase) awaitContractDay(what, title string, moment func() time.Ti
 	}
 }
 
-// currentSegment returns the segment of the stage bar to which the purchase's waits belong now: offers, signing or service.
+// currentSegment returns the segment of the stage bar to which the purchase's waits belong now: offers,
+// signing or service.
 func (c purchaseCase) currentSegment() string {
 	switch {
 	case c.serving:
@@ -118,15 +136,16 @@ func (c purchaseCase) isInterrupted() bool {
 	return c.holdingRemedy() != nil || c.pendingRuling() != nil
 }
 
-// holdingRemedy returns the remedy that holds the purchase, or nil. A 质疑 holds the signing and later steps, a 投诉 all.
+// holdingRemedy returns the remedy that holds the purchase, or nil. A 质疑 holds the signing and later
+// steps, a 投诉 all.
 func (c purchaseCase) holdingRemedy() *procedure.Child {
 	return slicex.First(c.Links().Children(), func(child *procedure.Child) bool {
 		return child.Holds && child.Outcome == nil && (c.signing || child.Kind == purchase.Complaint)
 	})
 }
 
-// awaitRemedies waits, with the signing clock paused, until no remedy holds the purchase. It returns false if the case is over or
-// a ruling is pending.
+// awaitRemedies waits, with the signing clock paused, until no remedy holds the purchase. It returns false if the case
+// is over or a ruling is pending.
 func (c purchaseCase) awaitRemedies() bool {
 	held := c.holdingRemedy()
 	if held == nil || c.IsOver() {
@@ -137,24 +156,32 @@ func (c purchaseCase) awaitRemedies() bool {
 		who = "财政部门"
 	}
 	c.Deadlines().Pause(purchase.SigningClock, procedure.WaitRemedy, who)
-	c.Await(procedure.Waiting{What: procedure.WaitRemedy, For: held.Title() + "处理完毕", Court: procedure.Time, Outside: true, Basis: purchase.Held, Segment: c.currentSegment()},
-		func() bool { return c.holdingRemedy() == nil })
+	c.Await(procedure.Waiting{
+		What:    procedure.WaitRemedy,
+		For:     held.Title() + "处理完毕",
+		Court:   procedure.Time,
+		Outside: true,
+		Basis:   purchase.Held,
+		Segment: c.currentSegment(),
+	}, func() bool { return c.holdingRemedy() == nil })
 	c.Deadlines().Resume(purchase.SigningClock)
 	return !c.IsOver() && c.pendingRuling() == nil
 }
 
-// pendingRuling returns a remedy whose ruling has not been applied yet, or nil. Once the service has begun there is none: the
-// injured supplier is compensated instead.
+// pendingRuling returns a remedy whose ruling has not been applied yet, or nil. Once the service has begun there is
+// none: the injured supplier is compensated instead.
 func (c purchaseCase) pendingRuling() *procedure.Child {
 	for _, child := range c.Links().Children() {
-		if !c.serving && child.Outcome != nil && child.Outcome.Asks != procedure.NoAnswer && !c.appliedRemedies[child.Case] {
+		if !c.serving && child.Outcome != nil && child.Outcome.Asks != procedure.NoAnswer &&
+			!c.appliedRemedies[child.Case] {
 			return child
 		}
 	}
 	return nil
 }
 
-// takeRulings marks the pending rulings as applied and returns their demand: Anew (new tender), else Next (next supplier), else NoAnswer.
+// takeRulings marks the pending rulings as applied and returns their demand: Anew (new tender), else Next (next
+// supplier), else NoAnswer.
 func (c purchaseCase) takeRulings() (asks procedure.Answer) {
 	for child := c.pendingRuling(); child != nil && !c.Corrections().IsGoingBack(); child = c.pendingRuling() {
 		c.appliedRemedies[child.Case] = true

@@ -27,8 +27,14 @@ func TestSilent_ADutyOfTheSigningHoldsUpOnlyTheArchive(t *testing.T) {
 		t.Run(duty.stage.Name, func(t *testing.T) {
 			t.Parallel()
 			b := &buying{homeCare()}
-			s := wt.Script{Start: "2026-08-03 09:00", Filing: purchaseFiling(b.form), State: procedure.Completed, Street: "XW-01"}
-			s.Scenes = slices.Concat(b.reviewed(), b.offered(3), []wt.Scene{b.ranked("2026-10-14 10:00", "丙", "乙", "甲")}, awarded(), b.served())
+			s := wt.Script{
+				Start:  "2026-08-03 09:00",
+				Filing: purchaseFiling(b.form),
+				State:  procedure.Completed,
+				Street: "XW-01",
+			}
+			s.Scenes = slices.Concat(b.reviewed(), b.offered(3),
+				[]wt.Scene{b.ranked("2026-10-14 10:00", "丙", "乙", "甲")}, awarded(), b.served())
 			late := wt.Says("2027-12-13 15:00", duty.stage.Name, duty.stage.Options[0].Answer, wt.Street("XW-01"))
 			performed := opensTermination("2027-12-13 14:00")
 			performed.Refused = "amend.closed"
@@ -48,6 +54,7 @@ func TestSilent_ATerminatedContractIsSettledBeforeItIsFiled(t *testing.T) {
 	settled := opensTermination("2027-08-16 14:00")
 	settled.Refused = "amend.closed"
 	filed := wt.Says("2027-08-16 15:00", purchase.Copy.Name, procedure.Submit, wt.Street("XW-01"))
-	c := family.Perform(t, wt.WithScenes(wt.WithoutScene(t, terminatedPurchase(), "2026-12-01 10:00"), again, settled, filed))
+	c := family.Perform(t,
+		wt.WithScenes(wt.WithoutScene(t, terminatedPurchase(), "2026-12-01 10:00"), again, settled, filed))
 	require.Equal(t, []string{"2027-08-09 11:00"}, c.EnteredAt(purchase.FinalAccount.Name))
 }

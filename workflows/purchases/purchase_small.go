@@ -35,7 +35,8 @@ func SmallPurchase(ctx workflow.Context, filing procedure.Filing) (procedure.Out
 			answer = c.runApplication()
 		}
 	}
-	if (answer == procedure.Object || answer == procedure.Abandon) && c.EarlyEnd().Notice() != nil && c.UsesNewPath(gate.SmallPurchaseEndsWithNotice) {
+	if (answer == procedure.Object || answer == procedure.Abandon) && c.EarlyEnd().Notice() != nil &&
+		c.UsesNewPath(gate.SmallPurchaseEndsWithNotice) {
 		c.Post(*c.EarlyEnd().Notice())
 	}
 	switch answer {
@@ -76,7 +77,8 @@ type smallProgress struct {
 	overpaid bool        // the last task of the contract was to recover money
 }
 
-// runApplication runs approveAndBuy for the application as it stands, in a section to which a correction of its tier goes back.
+// runApplication runs approveAndBuy for the application as it stands, in a section to which a correction of
+// its tier goes back.
 func (c smallCase) runApplication() (answer procedure.Answer) {
 	*c.smallProgress = smallProgress{applied: *c.matter}
 	c.Repeatable(func() {
@@ -86,7 +88,8 @@ func (c smallCase) runApplication() (answer procedure.Answer) {
 	return answer
 }
 
-// followCorrection updates the copy of the application, the notice of an early end, and the deadlines that count from a corrected day.
+// followCorrection updates the copy of the application, the notice of an early end, and the deadlines that count
+// from a corrected day.
 func (c smallCase) followCorrection(made procedure.Correction) {
 	var before small.Facts
 	c.Fail(json.Unmarshal(made.FactsBefore, &before))
@@ -104,15 +107,19 @@ func (c smallCase) followCorrection(made procedure.Correction) {
 	}
 	if c.matter.LastDay != before.LastDay {
 		c.applied.LastDay = c.matter.LastDay
-		c.Deadlines().MoveDueDay(small.Acceptance, func() []caserun.Option { return c.Deadlines().DueAfter(c.matter.LastDay, small.Acceptance) })
+		c.Deadlines().MoveDueDay(small.Acceptance, func() []caserun.Option {
+			return c.Deadlines().DueAfter(c.matter.LastDay, small.Acceptance)
+		})
 	}
 	if c.matter.AcceptedOn != before.AcceptedOn {
-		c.Deadlines().MoveDueDay(small.Payment, func() []caserun.Option { return c.Deadlines().DueAfter(c.matter.AcceptedOn, small.Payment) })
+		c.Deadlines().MoveDueDay(small.Payment, func() []caserun.Option {
+			return c.Deadlines().DueAfter(c.matter.AcceptedOn, small.Payment)
+		})
 	}
 }
 
-// approveAndBuy collects the approvals that a tier requires, and then runs the contract or the acceptance and payment. It returns
-// the last answer, which may ask for a revision of the application.
+// approveAndBuy collects the approvals that a tier requires, and then runs the contract or the acceptance and payment.
+// It returns the last answer, which may ask for a revision of the application.
 func (c smallCase) approveAndBuy(tier small.Tier) procedure.Answer {
 	if answer := c.collectApprovals(tier.Approvals(), tier.Display, small.NoticeChoice); answer != procedure.Agree {
 		return answer
@@ -123,8 +130,9 @@ func (c smallCase) approveAndBuy(tier small.Tier) procedure.Answer {
 	return c.acceptAndPay()
 }
 
-// collectApprovals runs the approval stages in turn, and returns the first answer that is not Agree. If all agree, it marks the case
-// as approved and returns Agree; with display, it first publishes the notice with the code notice and waits for its display period.
+// collectApprovals runs the approval stages in turn, and returns the first answer that is not Agree. If all agree, it
+// marks the case as approved and returns Agree; with display, it first publishes the notice with the code notice and
+// waits for its display period.
 func (c smallCase) collectApprovals(stages []procedure.Stage, display bool, notice string) procedure.Answer {
 	for _, s := range stages {
 		if answer := c.Decide(s); answer != procedure.Agree {
@@ -134,14 +142,15 @@ func (c smallCase) collectApprovals(stages []procedure.Stage, display bool, noti
 	c.Approve()
 	if display && !c.IsOver() {
 		c.EarlyEnd().SetNotice(new(c.matter.TerminationNotice()))
-		c.Show(c.matter.DisplayNotice(notice, c.LastDay(small.DisplayTitle, small.DisplayPeriod)), small.DisplayPeriod, small.DisplayBasis)
+		c.Show(c.matter.DisplayNotice(notice, c.LastDay(small.DisplayTitle, small.DisplayPeriod)), small.DisplayPeriod,
+			small.DisplayBasis)
 		c.AwaitDisplay(notice, small.DisplayTitle, small.DisplayPeriod, small.DisplayBasis)
 	}
 	return procedure.Agree
 }
 
-// runContract has the contract signed, which makes the case irrevocable, and then performed until its payments are settled. It
-// returns the last answer.
+// runContract has the contract signed, which makes the case irrevocable, and then performed until its payments are
+// settled. It returns the last answer.
 func (c smallCase) runContract() procedure.Answer {
 	for {
 		answer := c.Decide(small.Signing)
@@ -167,20 +176,23 @@ func (c smallCase) performContract() procedure.Answer {
 	for answer == small.Booked {
 		c.overpaid = c.matter.PayStep == purchasing.StepRecover
 		beside := withCashier(c.matter)
-		if c.matter.PayStep == purchasing.StepReview { // the clerk stays, because the district may review in the head's place
+		// the clerk stays, because the district may review in the head's place
+		if c.matter.PayStep == purchasing.StepReview {
 			beside = caserun.Beside(procedure.StreetHead)
 		}
 		if c.matter.PayBy.IsZero() {
 			answer = c.Decide(small.Performance)
 		} else {
-			answer = c.Decide(small.Performance, append(dueByContract(c.Case, c.matter.PayBy), caserun.Edited(c.matter.AdaptPayment), beside)...)
+			answer = c.Decide(small.Performance,
+				append(dueByContract(c.Case, c.matter.PayBy), caserun.Edited(c.matter.AdaptPayment), beside)...)
 		}
 	}
 	return answer
 }
 
-// acceptAndPay has the delivery accepted, any overrun approved and the sum paid, and returns the last answer. The first answer
-// makes the case irrevocable; a rework, a refused overrun or Redo repeats the acceptance. The payment then keeps its day.
+// acceptAndPay has the delivery accepted, any overrun approved and the sum paid, and returns the last answer. The
+// first answer makes the case irrevocable; a rework, a refused overrun or Redo repeats the acceptance. The payment
+// then keeps its day.
 func (c smallCase) acceptAndPay() procedure.Answer {
 	due := c.Deadlines().DueAfter(c.matter.LastDay, small.Acceptance)
 	var payment *caserun.Round
@@ -197,7 +209,8 @@ func (c smallCase) acceptAndPay() procedure.Answer {
 			continue
 		case answer != procedure.Submit:
 			return answer
-		case c.matter.Overrun && c.collectApprovals(tier.OverrunApprovals(), tier.Display, small.NoticeOverrun) == procedure.Object:
+		case c.matter.Overrun &&
+			c.collectApprovals(tier.OverrunApprovals(), tier.Display, small.NoticeOverrun) == procedure.Object:
 			continue
 		}
 		paying := c.Deadlines().KeepingDay(payment, c.Deadlines().DueAfter(c.matter.AcceptedOn, small.Payment))

@@ -9,30 +9,53 @@ import (
 )
 
 func opensTermination(moment string) wt.Scene {
-	return wt.Does(moment, "", procedure.Command{Action: procedure.ActAmend, Stage: purchase.Termination.Name, Actor: wt.Street("XW-01")})
+	return wt.Does(moment, "", procedure.Command{
+		Action: procedure.ActAmend,
+		Stage:  purchase.Termination.Name,
+		Actor:  wt.Street("XW-01"),
+	})
 }
 
-// terminatedPurchase: the supplier quits when the first of two parts is accepted and paid. The street first thinks better of it.
+// terminatedPurchase: the supplier quits when the first of two parts is accepted and paid. The street first
+// thinks better of it.
 func terminatedPurchase() wt.Script {
 	b, office := &buying{homeCare()}, wt.Street("XW-01")
-	s := wt.Script{Name: "purchase-terminated", Start: "2026-08-03 09:00", Filing: purchaseFiling(b.form), State: procedure.Revoked, Street: "XW-01"}
-	s.Scenes = slices.Concat(b.reviewed(), b.offered(3), []wt.Scene{b.ranked("2026-10-14 10:00", "丙", "乙", "甲")}, awarded(),
-		slices.DeleteFunc(b.served(), func(s wt.Scene) bool { return s.At > "2027-08" }), []wt.Scene{
+	s := wt.Script{
+		Name:   "purchase-terminated",
+		Start:  "2026-08-03 09:00",
+		Filing: purchaseFiling(b.form),
+		State:  procedure.Revoked,
+		Street: "XW-01",
+	}
+	s.Scenes = slices.Concat(
+		b.reviewed(),
+		b.offered(3),
+		[]wt.Scene{b.ranked("2026-10-14 10:00", "丙", "乙", "甲")},
+		awarded(),
+		slices.DeleteFunc(b.served(), func(s wt.Scene) bool { return s.At > "2027-08" }),
+		[]wt.Scene{
 			opensContractChange("2027-08-02 09:00"),
 			wt.Says("2027-08-02 09:30", purchase.ContractChange.Name, procedure.Publish, office),
 			opensTermination("2027-08-02 10:00"),
 			wt.Says("2027-08-02 11:00", "termination", procedure.Abandon, office),
 			opensTermination("2027-08-09 10:00"),
-			b.fills("2027-08-09 11:00", "termination", procedure.Submit, func(f *purchase.Form) { f.TerminatedOn = wt.Date("2027-08-06") }),
+			b.fills("2027-08-09 11:00", "termination", procedure.Submit, func(f *purchase.Form) {
+				f.TerminatedOn = wt.Date("2027-08-06")
+			}),
 			wt.Says("2027-08-10 10:00", "termination_notice", procedure.Publish, office),
 			wt.Says("2027-08-11 10:00", "termination_filing", procedure.Submit, office),
 			wt.Says("2027-08-12 10:00", "final_account", procedure.Submit, office),
 			wt.Says("2027-08-16 10:00", "performance", procedure.Submit, office),
 			wt.Says("2027-08-17 10:00", "archive", procedure.Submit, office),
-		})
+		},
+	)
 	return s
 }
 
 func opensContractChange(moment string) wt.Scene {
-	return wt.Does(moment, "", procedure.Command{Action: procedure.ActAmend, Stage: purchase.ContractChange.Name, Actor: wt.Street("XW-01")})
+	return wt.Does(moment, "", procedure.Command{
+		Action: procedure.ActAmend,
+		Stage:  purchase.ContractChange.Name,
+		Actor:  wt.Street("XW-01"),
+	})
 }

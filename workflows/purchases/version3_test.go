@@ -11,18 +11,26 @@ import (
 	wt "gongzhi/workflows/workflowtest"
 )
 
-// version3Scripts returns the scripts of version 3. Its workflows are those of version 2, since the server ends the tasks that differ.
+// version3Scripts returns the scripts of version 3. Its workflows are those of version 2, since the server ends the
+// tasks that differ.
 func version3Scripts(set wt.ScriptSet) []wt.Script {
 	call, project := set.Get("grant-v2-none"), set.Get("grant-project-v2")
 	call.Name = "grant-v3-none"
 	project.Name = "grant-project-v3"
-	all := []wt.Script{call, project,
-		// The committee finds collusion, a ruling annuls the contract, and the buyer withdraws instead of taking the next candidate.
-		withdrawnAt(set.Get("purchase-v2-annulled"), "purchase-v3-annulled", "2026-11-23 09:00").WithFacts("2026-10-14", map[string]any{"colluded": true}),
+	all := []wt.Script{
+		call,
+		project,
+		// The committee finds collusion, a ruling annuls the contract, and the buyer withdraws instead of taking
+		// the next candidate.
+		withdrawnAt(set.Get("purchase-v2-annulled"), "purchase-v3-annulled", "2026-11-23 09:00").
+			WithFacts("2026-10-14", map[string]any{"colluded": true}),
 		// The round fails, and the buyer withdraws before the deposits are returned.
-		withdrawnAt(set.Get("purchase-v2-void"), "purchase-v3-void", "2026-10-27 09:00").WithFacts("2026-10-26", map[string]any{"colluded": true}),
+		withdrawnAt(set.Get("purchase-v2-void"), "purchase-v3-void", "2026-10-27 09:00").
+			WithFacts("2026-10-26", map[string]any{"colluded": true}),
 	}
-	return slicex.Map(all, func(s wt.Script) wt.Script { return s.WithFacts("", map[string]any{procedure.VersionField: 3}) })
+	return slicex.Map(all, func(s wt.Script) wt.Script {
+		return s.WithFacts("", map[string]any{procedure.VersionField: 3})
+	})
 }
 
 func withdrawnAt(s wt.Script, name, moment string) wt.Script {
@@ -48,7 +56,8 @@ func TestPurchase_ARunningSecondRoundHasNotFailed(t *testing.T) {
 func TestPurchase_AWithdrawalNamesTheDayOfUnreturnedDeposits(t *testing.T) {
 	t.Parallel()
 	namesDay := func(e procedure.Event) bool {
-		return e.Type == procedure.CaseCopied && strings.Contains(wt.Payload[procedure.Copied](e).Why, "退还，最迟是2026年11月2日")
+		return e.Type == procedure.CaseCopied &&
+			strings.Contains(wt.Payload[procedure.Copied](e).Why, "退还，最迟是2026年11月2日")
 	}
 	events := family.Perform(t, wt.NewScriptSet(family.AllScripts()).Get("purchase-v3-void")).Events
 	require.Positive(t, slicex.Count(events, namesDay))
@@ -58,7 +67,10 @@ func TestPurchase_FinanceIsToldOfCollusion(t *testing.T) {
 	t.Parallel()
 	set := wt.NewScriptSet(family.AllScripts())
 	const found = "评审人员认定有供应商串通，是哪几家和认定的理由，见街道另行报送的评审报告"
-	for name, want := range map[string]string{"purchase-v3-annulled": found, "purchase-v3-void": "已经公告的采购终止了，" + found} {
+	for name, want := range map[string]string{
+		"purchase-v3-annulled": found,
+		"purchase-v3-void":     "已经公告的采购终止了，" + found,
+	} {
 		isReport := func(e procedure.Event) bool {
 			return e.Type == procedure.CaseCopied && wt.Payload[procedure.Copied](e).Why == "报告财政部门："+want
 		}

@@ -33,10 +33,19 @@ type attempt struct {
 	seated           map[string][]procedure.Holder
 }
 
-// newAttempt returns one trial run of the search s. picks maps a choice's key to the alternative to take instead of the likeliest.
+// newAttempt returns one trial run of the search s. picks maps a choice's key to the alternative to take
+// instead of the likeliest.
 func newAttempt(s *search, picks map[string]int) *attempt {
-	return &attempt{search: s, picks: picks, script: caserun.Script{Start: s.events[0].At}, sentCommands: map[string]bool{"": true, s.filing.Command: true},
-		sentShownSignals: map[int]bool{}, arrived: map[int]bool{}, lanes: map[string]string{}, seated: map[string][]procedure.Holder{}}
+	return &attempt{
+		search:           s,
+		picks:            picks,
+		script:           caserun.Script{Start: s.events[0].At},
+		sentCommands:     map[string]bool{"": true, s.filing.Command: true},
+		sentShownSignals: map[int]bool{},
+		arrived:          map[int]bool{},
+		lanes:            map[string]string{},
+		seated:           map[string][]procedure.Holder{},
+	}
 }
 
 func (a *attempt) hasReproducedAllEvents() bool {
@@ -49,8 +58,8 @@ var (
 	errStuck   = errors.New("no input leads to the event")
 )
 
-// Emitted compares an event of the played workflow with the next recorded one. It advances a.matched, or fails the attempt. It
-// implements caserun.Source.
+// Emitted compares an event of the played workflow with the next recorded one. It advances a.matched, or fails the
+// attempt. It implements caserun.Source.
 func (a *attempt) Emitted(e procedure.Event) {
 	switch {
 	case a.failure != nil:
@@ -65,11 +74,13 @@ func (a *attempt) Emitted(e procedure.Event) {
 	}
 }
 
-// IsOld implements caserun.Source. It guesses whether the case took the old code path at a versioned change, and if so adds the change
-// to a.script.Old. For a change that is checked repeatedly (name@when), it first guesses the old path if an earlier check took it.
+// IsOld implements caserun.Source. It guesses whether the case took the old code path at a versioned change, and if so
+// adds the change to a.script.Old. For a change that is checked repeatedly (name@when), it first guesses the old path
+// if an earlier check took it.
 func (a *attempt) IsOld(change string) bool {
 	name, _, repeated := strings.Cut(change, "@")
-	wasOld := repeated && slices.ContainsFunc(a.script.Old, func(old string) bool { return strings.HasPrefix(old, name+"@") })
+	wasOld := repeated &&
+		slices.ContainsFunc(a.script.Old, func(old string) bool { return strings.HasPrefix(old, name+"@") })
 	old := (a.pick("change "+change, 2, true) == 1) != wasOld
 	if old {
 		a.script.Old = append(a.script.Old, change)
@@ -77,8 +88,8 @@ func (a *attempt) IsOld(change string) bool {
 	return old
 }
 
-// pick returns which of n alternatives this attempt takes at the choice named key: a.picks[key], or 0, the likeliest. It records the
-// choice, so that the search can revise it. lasting means that a wrong pick may show only much later.
+// pick returns which of n alternatives this attempt takes at the choice named key: a.picks[key], or 0, the likeliest.
+// It records the choice, so that the search can revise it. lasting means that a wrong pick may show only much later.
 func (a *attempt) pick(key string, n int, lasting bool) int {
 	picked := a.picks[key]
 	if picked >= n { // the pick was made when this choice had more alternatives
@@ -96,8 +107,8 @@ const maxSilent = 2000
 // option is a possible move. It is completed only if it is picked; false ends the script.
 type option func(key string) (caserun.Move, bool)
 
-// Next chooses the next input for the blocked workflow and appends it to the script. It returns false when the script is complete or the
-// attempt has failed. It implements caserun.Source.
+// Next chooses the next input for the blocked workflow and appends it to the script. It returns false when the script
+// is complete or the attempt has failed. It implements caserun.Source.
 func (a *attempt) Next(b caserun.Blocked) (caserun.Move, bool) {
 	a.recordSentSignals(b)
 	if a.failure != nil || a.err != nil || a.ctx.Err() != nil {
@@ -121,7 +132,8 @@ func (a *attempt) Next(b caserun.Blocked) (caserun.Move, bool) {
 	return m, true
 }
 
-// options lists the blocked workflow's possible next inputs (commands, signals, activity results, timers), the likeliest first.
+// options lists the blocked workflow's possible next inputs (commands, signals, activity results, timers),
+// the likeliest first.
 func (a *attempt) options(b caserun.Blocked) []option {
 	if a.matched == len(a.events) {
 		return a.optionsAfterLastEvent(b)
@@ -166,8 +178,8 @@ func (a *attempt) options(b caserun.Blocked) []option {
 	return slices.Concat(shown, opening, signals, named, due, commands, early, unlikely)
 }
 
-// optionsAfterLastEvent lists the moves that emit no event after the last recorded one (signals, expired timers with Watches),
-// and finally the option that ends the script. The other calls of an open case are left to the engine.
+// optionsAfterLastEvent lists the moves that emit no event after the last recorded one (signals, expired timers with
+// Watches), and finally the option that ends the script. The other calls of an open case are left to the engine.
 func (a *attempt) optionsAfterLastEvent(b caserun.Blocked) (options []option) {
 	closed := a.events[a.matched-1].Type == procedure.CaseClosed
 	var silent []option
@@ -192,7 +204,8 @@ func (a *attempt) optionsAfterLastEvent(b caserun.Blocked) (options []option) {
 
 func latestOf(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }
 
-// recordActivityOption returns the move that completes the activity Record: now or, as after an outage, at the next event's time.
+// recordActivityOption returns the move that completes the activity Record: now or, as after an outage, at the
+// next event's time.
 func (a *attempt) recordActivityOption(c *caserun.Call, now time.Time) option {
 	return func(key string) (caserun.Move, bool) {
 		next := a.events[a.matched].At
@@ -203,7 +216,8 @@ func (a *attempt) recordActivityOption(c *caserun.Call, now time.Time) option {
 	}
 }
 
-// timerOptions returns moves that fire timers. named fires those that would cause the event next; due fires the others expired at next.At.
+// timerOptions returns moves that fire timers. named fires those that would cause the event next; due fires the others
+// expired at next.At.
 func (a *attempt) timerOptions(b caserun.Blocked, next procedure.Event) (named, due []option) {
 	names := func(*caserun.Timer) bool { return false }
 	switch {
@@ -215,7 +229,9 @@ func (a *attempt) timerOptions(b caserun.Blocked, next procedure.Event) (named, 
 			names = func(t *caserun.Timer) bool { return t.Until.Equal(*until) }
 		}
 	}
-	for _, t := range slices.SortedStableFunc(slices.Values(b.Timers), func(a, b *caserun.Timer) int { return a.Until.Compare(b.Until) }) {
+	for _, t := range slices.SortedStableFunc(slices.Values(b.Timers), func(a, b *caserun.Timer) int {
+		return a.Until.Compare(b.Until)
+	}) {
 		at := next.At
 		if t.Watches && next.Command != "" { // it has left no event, but may have sent a signal
 			at = latestOf(b.Now, t.Until)
@@ -238,14 +254,16 @@ func (a *attempt) commandOptions() []option {
 	if first < 0 {
 		return nil
 	}
-	return []option{func(string) (caserun.Move, bool) {
-		e := rest[first]
-		a.sentCommands[e.Command] = true
-		// Commands of one workflow task have the same time, and nothing between their events.
-		after := slices.IndexFunc(rest[first:], func(o procedure.Event) bool { return o.Command != e.Command })
-		more := after > 0 && !a.sentCommands[rest[first+after].Command] && rest[first+after].At.Equal(e.At)
-		return caserun.Move{At: rest[0].At, Command: new(a.commands[e.Command]), More: more}, true
-	}}
+	return []option{
+		func(string) (caserun.Move, bool) {
+			e := rest[first]
+			a.sentCommands[e.Command] = true
+			// Commands of one workflow task have the same time, and nothing between their events.
+			after := slices.IndexFunc(rest[first:], func(o procedure.Event) bool { return o.Command != e.Command })
+			more := after > 0 && !a.sentCommands[rest[first+after].Command] && rest[first+after].At.Equal(e.At)
+			return caserun.Move{At: rest[0].At, Command: new(a.commands[e.Command]), More: more}, true
+		},
+	}
 }
 
 func (a *attempt) sortedLikeliestFirst(calls []*caserun.Call) []*caserun.Call {
@@ -253,5 +271,7 @@ func (a *attempt) sortedLikeliestFirst(calls []*caserun.Call) []*caserun.Call {
 	for _, c := range calls {
 		scores[c.ID] = a.likelihood(c)
 	}
-	return slices.SortedStableFunc(slices.Values(calls), func(x, y *caserun.Call) int { return cmp.Compare(scores[y.ID], scores[x.ID]) })
+	return slices.SortedStableFunc(slices.Values(calls), func(x, y *caserun.Call) int {
+		return cmp.Compare(scores[y.ID], scores[x.ID])
+	})
 }

@@ -12,8 +12,8 @@ import (
 	"gongzhi/workflows/caserun"
 )
 
-// replayJournal runs a case on its recorded inputs. It stores the script in out if they reproduce the case's events, and otherwise sets
-// out.why; a mismatch is not returned as an error.
+// replayJournal runs a case on its recorded inputs. It stores the script in out if they reproduce the case's events,
+// and otherwise sets out.why; a mismatch is not returned as an error.
 func (out *replayResult) replayJournal(s *search, inputs []record.RecordedInputs) error {
 	events := s.events
 	if checkpoint := inputs[0].Checkpoint; checkpoint != nil {
@@ -47,7 +47,8 @@ func (out *replayResult) replayJournal(s *search, inputs []record.RecordedInputs
 		return nil
 	}
 	script := caserun.Script{Journal: true, Moves: moves}
-	for _, signal := range currentSignals(s.incoming, false) { // one that came after the last event is not in the journal
+	// one that came after the last event is not in the journal
+	for _, signal := range currentSignals(s.incoming, false) {
 		payload, err := json.Marshal(signal.Payload)
 		if err != nil {
 			return err
@@ -80,7 +81,8 @@ func (s *search) decodeMoves(inputs []record.RecordedInputs) ([]caserun.Move, er
 	return all, nil
 }
 
-// readCommand returns a stored command as its workflow got it. If it is missing, the error is CodeUnrecoverable and names event number seq.
+// readCommand returns a stored command as its workflow got it. If it is missing, the error is CodeUnrecoverable and
+// names event number seq.
 func (s *search) readCommand(id string, seq int64) (procedure.Command, error) {
 	stored, err := s.Store.Command(s.ctx, id)
 	if procedure.AsError(err) != nil {

@@ -28,12 +28,14 @@ func linkedCases(events []procedure.Event) (list []procedure.Child) {
 
 // hasOpenCaseFiledAbout reports whether a case that was filed about this one, and so may suspend it, is still open.
 func hasOpenCaseFiledAbout(events []procedure.Event) bool {
-	return slices.ContainsFunc(linkedCases(events), func(c procedure.Child) bool { return isFiledAboutParent(c) && c.Outcome == nil })
+	return slices.ContainsFunc(linkedCases(events), func(c procedure.Child) bool {
+		return isFiledAboutParent(c) && c.Outcome == nil
+	})
 }
 
-// possibleSenders returns the numbers of the cases that may have signalled this case: joined cases, cases filed about it, and its parent.
-// It adds the open children if running is true, and the closed children if ended is true. Children are optional because there may be
-// hundreds, and they seldom send a signal that the parent's events do not show.
+// possibleSenders returns the numbers of the cases that may have signalled this case: joined cases, cases filed about
+// it, and its parent. It adds the open children if running is true, and the closed children if ended is true. Children
+// are optional because there may be hundreds, and they seldom send a signal that the parent's events do not show.
 func possibleSenders(filing procedure.Filing, events []procedure.Event, running, ended bool) (numbers []string) {
 	for _, e := range events {
 		if e.Type == procedure.CaseJoined {
@@ -55,8 +57,8 @@ func possibleSenders(filing procedure.Filing, events []procedure.Event, running,
 	return numbers
 }
 
-// impliedSignals returns the signals that the record of a case implies. They stand in for those of a case that cannot be replayed, such as one
-// that an operator has closed without its workflow.
+// impliedSignals returns the signals that the record of a case implies. They stand in for those of a case that cannot
+// be replayed, such as one that an operator has closed without its workflow.
 func impliedSignals(filing procedure.Filing, events []procedure.Event) (sent []Signal) {
 	opened := linkedCases(events)
 	for _, e := range events {
@@ -87,8 +89,8 @@ func impliedSignals(filing procedure.Filing, events []procedure.Event) (sent []S
 	return sent
 }
 
-// signalsWithoutEvents sorts the signals to a case in place, oldest first, and returns those that cause no event in its record.
-// The others are reconstructed from their events, or have not arrived.
+// signalsWithoutEvents sorts the signals to a case in place, oldest first, and returns those that cause no event in its
+// record. The others are reconstructed from their events, or have not arrived.
 func signalsWithoutEvents(signals []Signal, filing procedure.Filing, events []procedure.Event) (list []Signal) {
 	linked, joined := map[string]bool{}, map[string]bool{}
 	for _, c := range linkedCases(events) {
@@ -116,15 +118,19 @@ func signalsWithoutEvents(signals []Signal, filing procedure.Filing, events []pr
 	return list
 }
 
-// currentSignals returns the sent signals that no later one has replaced, and that are therefore safe to resend. closed says that
-// the sender has ended; otherwise JoinReleased signals are dropped too.
+// currentSignals returns the sent signals that no later one has replaced, and that are therefore safe to resend. closed
+// says that the sender has ended; otherwise JoinReleased signals are dropped too.
 func currentSignals(sent []Signal, closed bool) (list []Signal) {
 	for i, s := range sent {
 		replaced := slices.ContainsFunc(sent[i+1:], func(o Signal) bool {
-			return o.To == s.To && o.Name == s.Name && o.subjectCase() == s.subjectCase() && o.isDemand() == s.isDemand()
+			return o.To == s.To &&
+				o.Name == s.Name &&
+				o.subjectCase() == s.subjectCase() &&
+				o.isDemand() == s.isDemand()
 		})
 		news, joins := s.Payload.(procedure.JoinNews)
-		if !replaced && (closed || !joins || news.Event != procedure.JoinReleased) { // a case that an open one released may have joined it again
+		// a case that an open one released may have joined it again
+		if !replaced && (closed || !joins || news.Event != procedure.JoinReleased) {
 			list = append(list, s)
 		}
 	}

@@ -15,13 +15,17 @@ func toPurchase(payload any) Signal {
 }
 
 func holds(on bool) Signal {
-	return toPurchase(procedure.FamilyNews{Case: "complaint", Joins: &procedure.Joining{Child: procedure.Child{Holds: on}}})
+	return toPurchase(procedure.FamilyNews{
+		Case:  "complaint",
+		Joins: &procedure.Joining{Child: procedure.Child{Holds: on}},
+	})
 }
 
 func TestOnlyTheLatestSignalsAreSentAgain(t *testing.T) {
 	t.Parallel()
 	demand := toPurchase(procedure.FamilyNews{Case: "complaint", Outcome: procedure.Outcome{Asks: procedure.Return}})
-	require.Equal(t, []Signal{demand, holds(false)}, currentSignals([]Signal{holds(false), holds(true), demand, holds(false)}, false))
+	require.Equal(t, []Signal{demand, holds(false)},
+		currentSignals([]Signal{holds(false), holds(true), demand, holds(false)}, false))
 
 	released := []Signal{toPurchase(procedure.JoinNews{Case: "lead", Event: procedure.JoinReleased})}
 	require.Empty(t, currentSignals(released, false), "it may have been joined again")
@@ -36,7 +40,8 @@ func TestAHoldIsTakenFromItsSenderAndALinkFromTheRecord(t *testing.T) {
 	require.Empty(t, signalsWithoutEvents(sent, procedure.Filing{}, events), "the link has not arrived")
 	require.False(t, hasOpenCaseFiledAbout(events))
 
-	events = append(events, procedure.NewEvent(procedure.ChildOpened, time.Time{}, procedure.SystemEngine, "", procedure.Child{Key: "complaint", Case: "complaint"}))
+	events = append(events, procedure.NewEvent(procedure.ChildOpened, time.Time{}, procedure.SystemEngine, "",
+		procedure.Child{Key: "complaint", Case: "complaint"}))
 	require.Equal(t, []Signal{holds(true)}, signalsWithoutEvents(sent, procedure.Filing{}, events))
 	require.True(t, hasOpenCaseFiledAbout(events))
 }

@@ -11,7 +11,8 @@ import (
 // added. Wording and exact times are ignored: a later release may word an event differently or say more, and a move's
 // time may be off by the duration of an activity.
 func eventsMatch(recorded, emitted procedure.Event) bool {
-	if recorded.Type != emitted.Type || recorded.Command != emitted.Command || recorded.Actor.User != emitted.Actor.User {
+	if recorded.Type != emitted.Type || recorded.Command != emitted.Command ||
+		recorded.Actor.User != emitted.Actor.User {
 		return false
 	}
 	recorded, emitted = recorded.WithoutAdditions(), emitted.WithoutAdditions()
@@ -20,17 +21,16 @@ func eventsMatch(recorded, emitted procedure.Event) bool {
 
 // ignoredMembers are the members of payloads that hold words, exact times, or what can change without an event.
 var ignoredMembers = []string{
-	"basis", "title", "segment", "does", "options", "label", "subject", "text", "why", "for", "court", "result", "part", "name", "unit_name",
-	"role_name", "user_name", "signed", "series", "missing", "ground", "changes", "body", "stated", "brief",
-	"from", "since", "anchor", "pauses",
-	"lane", "calendar_version", "provisional", "holds",
+	"basis", "title", "segment", "does", "options", "label", "subject", "text", "why", "for", "court", "result", "part",
+	"name", "unit_name", "role_name", "user_name", "signed", "series", "missing", "ground", "changes", "body", "stated",
+	"brief", "from", "since", "anchor", "pauses", "lane", "calendar_version", "provisional", "holds",
 }
 
 // requiredMembers are the members that every release has written if they had a value.
 var requiredMembers = []string{"due", "to", "recused", "overdue", "deadline"}
 
-// payloadsMatch reports whether two decoded JSON values are equal. It skips ignoredMembers, and the members that only emitted has,
-// unless they are in requiredMembers.
+// payloadsMatch reports whether two decoded JSON values are equal. It skips ignoredMembers, and the members that only
+// emitted has, unless they are in requiredMembers.
 func payloadsMatch(recorded, emitted any) bool {
 	switch recorded := recorded.(type) {
 	case map[string]any:
@@ -38,7 +38,9 @@ func payloadsMatch(recorded, emitted any) bool {
 		for key, value := range recorded {
 			ok = ok && (slices.Contains(ignoredMembers, key) || payloadsMatch(value, emitted[key]))
 		}
-		return ok && !slices.ContainsFunc(requiredMembers, func(key string) bool { return recorded[key] == nil && emitted[key] != nil })
+		return ok && !slices.ContainsFunc(requiredMembers, func(key string) bool {
+			return recorded[key] == nil && emitted[key] != nil
+		})
 	case []any:
 		emitted, _ := emitted.([]any)
 		return slices.EqualFunc(recorded, emitted, payloadsMatch)

@@ -30,7 +30,11 @@ func TestMatches(t *testing.T) {
 	}
 	e := procedure.Event{Type: procedure.TaskRead, Command: "c", Actor: procedure.Actor{User: "u"}}
 	require.True(t, eventsMatch(e, e))
-	for _, other := range []procedure.Event{{Type: procedure.TaskUrged, Command: "c", Actor: e.Actor}, {Type: e.Type, Actor: e.Actor}, {Type: e.Type, Command: "c"}} {
+	for _, other := range []procedure.Event{
+		{Type: procedure.TaskUrged, Command: "c", Actor: e.Actor},
+		{Type: e.Type, Actor: e.Actor},
+		{Type: e.Type, Command: "c"},
+	} {
 		require.False(t, eventsMatch(e, other), other)
 	}
 }

@@ -16,8 +16,9 @@ import (
 	"gongzhi/workflows/caserun"
 )
 
-// What the activity Plan returned in the past. Holders and deadlines are taken from the record, because posts and calendars have
-// changed since. What no event shows yet, such as the superior and the later holders of a stage in turn, is as it would be today.
+// What the activity Plan returned in the past. Holders and deadlines are taken from the record, because posts and
+// calendars have changed since. What no event shows yet, such as the superior and the later holders of a stage in turn,
+// is as it would be today.
 
 // planRequest returns the argument of a call to the activity Plan; ok is false for any other call.
 func planRequest(c *caserun.Call) (r activities.PlanRequest, ok bool) {
@@ -34,7 +35,8 @@ type opening struct {
 	tasks []procedure.Opened
 }
 
-// nextOpening returns the stage that the next recorded event enters, with its clock and first tasks, or nil if it enters none.
+// nextOpening returns the stage that the next recorded event enters, with its clock and first tasks, or nil
+// if it enters none.
 func (a *attempt) nextOpening() *opening {
 	return readOnce(a.search, fmt.Sprint("opening ", a.matched), func() (*opening, error) {
 		rest := a.events[a.matched:]
@@ -56,7 +58,8 @@ func (a *attempt) nextOpening() *opening {
 	})
 }
 
-// likelihood scores from 0 to 4 how well a call to the activity Plan fits the next recorded event. Any other call scores 0.
+// likelihood scores from 0 to 4 how well a call to the activity Plan fits the next recorded event. Any
+// other call scores 0.
 func (a *attempt) likelihood(c *caserun.Call) (score int) {
 	r, isPlan := planRequest(c)
 	if !isPlan {
@@ -76,13 +79,15 @@ func (a *attempt) likelihood(c *caserun.Call) (score int) {
 	if len(o.tasks) > 0 && o.tasks[0].Lane == c.Lane {
 		score++
 	}
-	if r.Target != "" && (strings.HasSuffix(o.clock, r.Target) || (len(o.tasks) > 0 && plannedHolderOf(o.tasks[0]).Unit == r.Target)) {
+	if r.Target != "" &&
+		(strings.HasSuffix(o.clock, r.Target) || (len(o.tasks) > 0 && plannedHolderOf(o.tasks[0]).Unit == r.Target)) {
 		score += 2
 	}
 	return score + 1
 }
 
-// nextDeadline returns the deadline in the next recorded event if it has the rule or the day that r asks for, and otherwise nil.
+// nextDeadline returns the deadline in the next recorded event if it has the rule or the day that r asks for,
+// and otherwise nil.
 func (a *attempt) nextDeadline(r activities.PlanRequest) *calendar.Deadline {
 	rest := a.events[a.matched:]
 	if r.Stage != "" && len(rest) > 0 { // it follows StageEntered
@@ -98,7 +103,8 @@ func (a *attempt) nextDeadline(r activities.PlanRequest) *calendar.Deadline {
 	return nil
 }
 
-// planToday returns the holders that the activity Plan finds for r with today's posts, without a deadline. The result is cached.
+// planToday returns the holders that the activity Plan finds for r with today's posts, without a deadline. The
+// result is cached.
 func (a *attempt) planToday(r activities.PlanRequest) activities.Plan {
 	r.Reckon, r.Running = nil, nil
 	if !r.People {
@@ -108,14 +114,15 @@ func (a *attempt) planToday(r activities.PlanRequest) activities.Plan {
 	return readOnce(a.search, string(key), func() (activities.Plan, error) { return a.Plan(a.ctx, r) })
 }
 
-// reconstructPlan returns what the activity Plan probably returned for r: holders, superior, deadline and reminders. It takes them from
-// the events where it can; each guess is a choice under key, which the search may revise.
+// reconstructPlan returns what the activity Plan probably returned for r: holders, superior, deadline and reminders. It
+// takes them from the events where it can; each guess is a choice under key, which the search may revise.
 func (a *attempt) reconstructPlan(key string, r activities.PlanRequest, lane string) activities.Plan {
 	today, p := a.planToday(r), activities.Plan{}
 	var tasks []procedure.Opened
 	switch o := a.nextOpening(); {
 	case r.Stage != "" && (o == nil || o.Stage != r.Stage || o.Round != r.Round):
-		return activities.Plan{Merged: today.Merged} // no stage opens: its community has merged, or the case has ended meanwhile
+		// no stage opens: its community has merged, or the case has ended meanwhile
+		return activities.Plan{Merged: today.Merged}
 	case r.Stage != "":
 		tasks = o.tasks
 		p = a.reconstructHolders(key, r, lane, tasks, today)
@@ -161,7 +168,8 @@ func (f fixedCalendar) Calendar(context.Context, string) (*calendar.Calendar, er
 	return f.cal, nil
 }
 
-// recordedAddressees returns the holders for a request that opens no stage: whom the next events copy (抄送), or the unit that amends.
+// recordedAddressees returns the holders for a request that opens no stage: whom the next events copy (抄送), or the
+// unit that amends.
 func (a *attempt) recordedAddressees(r activities.PlanRequest) (holders []procedure.Holder) {
 	for _, e := range a.events[a.matched:] {
 		if e.Type == procedure.AmendmentOpened && holders == nil {
@@ -190,8 +198,11 @@ func plannedHolderOf(t procedure.Opened) procedure.Holder {
 	return *cmp.Or(t.Seat, &t.Holder)
 }
 
-// reconstructHolders returns the holders, vacancies and recusals that Plan probably returned for a stage, judging by the tasks that opened.
-func (a *attempt) reconstructHolders(key string, r activities.PlanRequest, lane string, tasks []procedure.Opened, today activities.Plan) (p activities.Plan) {
+// reconstructHolders returns the holders, vacancies and recusals that Plan probably returned for a stage, judging by
+// the tasks that opened.
+func (a *attempt) reconstructHolders(
+	key string, r activities.PlanRequest, lane string, tasks []procedure.Opened, today activities.Plan,
+) (p activities.Plan) {
 	rest := a.events[a.matched:]
 	inTurn := r.Opening.Sign == procedure.InTurn && len(tasks) > 0 && !tasks[0].Holder.IsMissing()
 	if inTurn {
@@ -205,15 +216,20 @@ func (a *attempt) reconstructHolders(key string, r activities.PlanRequest, lane 
 	}
 	candidates := [][]procedure.Holder{recorded}
 	if inTurn {
-		later := slices.DeleteFunc(slices.Clone(today.Holders), func(h procedure.Holder) bool { return slices.ContainsFunc(recorded, h.IsSame) })
+		later := slices.DeleteFunc(slices.Clone(today.Holders), func(h procedure.Holder) bool {
+			return slices.ContainsFunc(recorded, h.IsSame)
+		})
 		candidates = slices.Insert(candidates, 0, slices.Concat(recorded, later))
 	}
 	// After a decision was taken back, the others of its round stand, and their holders get no new task.
 	round := r.Stage + " " + r.Target + " " + lane
 	previous := a.seated[round]
 	if a.wasTakenBack(r.Stage) {
-		kept := slices.DeleteFunc(slices.Clone(previous), func(h procedure.Holder) bool { return slices.ContainsFunc(recorded, h.IsSame) })
-		candidates = slices.Insert(candidates, 0, sortLikeEarlierRound(slices.Concat(kept, recorded), previous), previous, today.Holders)
+		kept := slices.DeleteFunc(slices.Clone(previous), func(h procedure.Holder) bool {
+			return slices.ContainsFunc(recorded, h.IsSame)
+		})
+		candidates = slices.Insert(candidates, 0, sortLikeEarlierRound(slices.Concat(kept, recorded), previous),
+			previous, today.Holders)
 	}
 	if a.hasGoneBack() && len(today.Holders) > len(recorded) { // holders whose answers stand get no new task
 		candidates = slices.Insert(candidates, 0, today.Holders)
@@ -227,7 +243,12 @@ func (a *attempt) reconstructHolders(key string, r activities.PlanRequest, lane 
 			if slices.Contains(today.Unmanned, slices.Index(today.Holders, h)) {
 				p.Unmanned = append(p.Unmanned, i)
 			}
-			p.Recused = append(p.Recused, slices.DeleteFunc(slices.Clone(today.Recused), func(o procedure.Recused) bool { return o.From != h })...)
+			p.Recused = append(
+				p.Recused,
+				slices.DeleteFunc(slices.Clone(today.Recused), func(o procedure.Recused) bool {
+					return o.From != h
+				})...,
+			)
 			continue
 		}
 		switch unmanned := a.findUnmannedEvent(tasks[at].Task); {
@@ -243,7 +264,8 @@ func (a *attempt) reconstructHolders(key string, r activities.PlanRequest, lane 
 	return p
 }
 
-// sortLikeEarlierRound sorts holders in place into the order that they have in earlier, and returns them. New holders come last.
+// sortLikeEarlierRound sorts holders in place into the order that they have in earlier, and returns them. New
+// holders come last.
 func sortLikeEarlierRound(holders, earlier []procedure.Holder) []procedure.Holder {
 	place := func(h procedure.Holder) uint { return uint(slices.IndexFunc(earlier, h.IsSame)) }
 	slices.SortStableFunc(holders, func(x, y procedure.Holder) int { return cmp.Compare(place(x), place(y)) })
@@ -264,7 +286,8 @@ func tasksInTurn(first procedure.Opened, rest []procedure.Event) (tasks []proced
 	return tasks
 }
 
-// findUnmannedEvent returns the payload of the TaskUnmanned event that directly follows the opening of a task, or nil if there is none.
+// findUnmannedEvent returns the payload of the TaskUnmanned event that directly follows the opening of a task, or nil
+// if there is none.
 func (a *attempt) findUnmannedEvent(task string) *procedure.Tasked {
 	var seq int
 	_, _ = fmt.Sscan(task[strings.LastIndex(task, ".")+1:], &seq) // its id ends with the number of its event
@@ -297,7 +320,9 @@ func (a *attempt) wasTakenBack(stage string) bool {
 
 // hasGoneBack reports whether a correction has sent the case back in the events reproduced so far.
 func (a *attempt) hasGoneBack() bool {
-	return record.FirstPayload(a.events[:a.matched], procedure.CaseCorrected, func(p procedure.Corrected) bool { return p.GoesBack }) != nil
+	return record.FirstPayload(a.events[:a.matched], procedure.CaseCorrected, func(p procedure.Corrected) bool {
+		return p.GoesBack
+	}) != nil
 }
 
 // lastSeated returns the holders of the last round of the seat that r asks for.
@@ -307,7 +332,8 @@ func (a *attempt) lastSeated(r activities.PlanRequest) []procedure.Holder {
 
 func seatKey(r activities.PlanRequest) string { return fmt.Sprint(r.Seat, r.Target) }
 
-// recordedSuperior returns the holder to which one of the tasks was escalated, by an operator if manual and else by the clock, or nil.
+// recordedSuperior returns the holder to which one of the tasks was escalated, by an operator if manual and else by
+// the clock, or nil.
 func (a *attempt) recordedSuperior(tasks []procedure.Opened, manual bool) *procedure.Holder {
 	if len(tasks) == 0 {
 		return nil
@@ -330,9 +356,12 @@ func (a *attempt) recordedSuperior(tasks []procedure.Opened, manual bool) *proce
 	return nil
 }
 
-// possibleSuperiors lists what Plan may have returned as the superior of tasks, the likeliest first; a nil element means no superior.
-// The target of a manual escalation comes last, because such an escalation skips a superior whose post is vacant or does not exist.
-func (a *attempt) possibleSuperiors(r activities.PlanRequest, tasks []procedure.Opened, today activities.Plan) []*procedure.Holder {
+// possibleSuperiors lists what Plan may have returned as the superior of tasks, the likeliest first; a nil element
+// means no superior. The target of a manual escalation comes last, because such an escalation skips a superior whose
+// post is vacant or does not exist.
+func (a *attempt) possibleSuperiors(
+	r activities.PlanRequest, tasks []procedure.Opened, today activities.Plan,
+) []*procedure.Holder {
 	likely := cmp.Or(a.recordedSuperior(tasks, false), today.Superior)
 	candidates := []*procedure.Holder{likely, nil}
 	if likely == nil { // only its existence matters, and only for the past
@@ -344,7 +373,8 @@ func (a *attempt) possibleSuperiors(r activities.PlanRequest, tasks []procedure.
 	return candidates
 }
 
-// communitySuperiors maps each community to its superior: the target of its task's automatic escalation, or else today's.
+// communitySuperiors maps each community to its superior: the target of its task's automatic
+// escalation, or else today's.
 func (a *attempt) communitySuperiors(tasks []procedure.Opened, today activities.Plan) map[string]procedure.Holder {
 	superiors := map[string]procedure.Holder{}
 	maps.Copy(superiors, today.Superiors)
@@ -356,8 +386,8 @@ func (a *attempt) communitySuperiors(tasks []procedure.Opened, today activities.
 	return superiors
 }
 
-// alarmsOnRecord returns the reminders recorded for the next task that is opened or redated, followed by the computed ones that
-// fall after the last event. Earlier releases had other reminder schedules.
+// alarmsOnRecord returns the reminders recorded for the next task that is opened or redated, followed by the computed
+// ones that fall after the last event. Earlier releases had other reminder schedules.
 func (a *attempt) alarmsOnRecord(computed []procedure.Alarm) (alarms []procedure.Alarm) {
 	rest, task := a.events[a.matched:], ""
 	has := func(rung procedure.Rung) bool {

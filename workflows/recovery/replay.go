@@ -33,7 +33,8 @@ type replayResult struct {
 	doubt  error    // set if a signal to the case may be unknown
 }
 
-// replayer replays cases. Some signals leave no event, such as whether a complaint holds a purchase, so it replays their senders too.
+// replayer replays cases. Some signals leave no event, such as whether a complaint holds a purchase, so it replays
+// their senders too.
 type replayer struct {
 	*Service
 	known map[string]*replayResult
@@ -43,8 +44,9 @@ type replayer struct {
 	searched, failed bool
 }
 
-// replay finds the script (the inputs) that reproduces a case's events. Linked cases need each other's signals, so it repeats while one
-// fails and another gets further. If the case cannot be rebuilt, the result's field why says so; err is only for technical failures.
+// replay finds the script (the inputs) that reproduces a case's events. Linked cases need each other's signals, so it
+// repeats while one fails and another gets further. If the case cannot be rebuilt, the result's field why says so; err
+// is only for technical failures.
 func (r *replayer) replay(ctx context.Context, number string) (*replayResult, error) {
 	for {
 		r.visited = map[string]bool{}
@@ -57,8 +59,8 @@ func (r *replayer) replay(ctx context.Context, number string) (*replayResult, er
 	}
 }
 
-// visit replays a case and the senders of its signals, reusing and updating the cache r.known. wanted is false if the case is
-// needed only as a sender. It returns nil for a case whose own replay is in progress and has no result yet.
+// visit replays a case and the senders of its signals, reusing and updating the cache r.known. wanted is false if the
+// case is needed only as a sender. It returns nil for a case whose own replay is in progress and has no result yet.
 func (r *replayer) visit(ctx context.Context, number string, wanted bool) (*replayResult, error) {
 	last := r.known[number]
 	if r.visited[number] {
@@ -70,7 +72,13 @@ func (r *replayer) visit(ctx context.Context, number string, wanted bool) (*repl
 			return last, err
 		}
 	}
-	s := &search{Service: r.Service, ctx: ctx, now: r.Now(), commands: map[string]procedure.Command{}, cache: map[string]any{}}
+	s := &search{
+		Service:  r.Service,
+		ctx:      ctx,
+		now:      r.Now(),
+		commands: map[string]procedure.Command{},
+		cache:    map[string]any{},
+	}
 	out := &replayResult{}
 	err := r.loadCase(s, number)
 	if len(s.events) > 0 {
@@ -109,7 +117,8 @@ func (r *replayer) visit(ctx context.Context, number string, wanted bool) (*repl
 	return out, nil
 }
 
-// findScript sets out.script from the case's recorded inputs or, if it has none, by searching. If neither works it sets out.why.
+// findScript sets out.script from the case's recorded inputs or, if it has none, by searching. If neither
+// works it sets out.why.
 func (out *replayResult) findScript(s *search) error {
 	inputs, err := s.Store.Inputs(s.ctx, s.filing.Case)
 	if err != nil {
@@ -136,14 +145,19 @@ func (out *replayResult) findScript(s *search) error {
 	e := s.events[min(best.matched, len(s.events)-1)]
 	out.noteMismatch(s, e, best.failure)
 	if s.exhausted {
-		out.why = errUnrecoverable("这是升级以前发起的办件，没有记下并行环节的先后；推算到第 %d 条（%s）时，限定的时间或者次数用完了", e.Seq, formatEventTime(e))
+		out.why = errUnrecoverable(
+			"这是升级以前发起的办件，没有记下并行环节的先后；推算到第 %d 条（%s）时，限定的时间或者次数用完了",
+			e.Seq, formatEventTime(e),
+		)
 	}
 	return nil
 }
 
-// noteMismatch records in out that the replay failed at event e because of detail, and adds to out.sent the signals that s.events imply.
+// noteMismatch records in out that the replay failed at event e because of detail, and adds to out.sent the signals
+// that s.events imply.
 func (out *replayResult) noteMismatch(s *search, e procedure.Event, detail error) {
-	out.why = errUnrecoverable("按记录重演到第 %d 条（%s，%s）时，现在的程序得不出同样的结果", e.Seq, formatEventTime(e), e.Type)
+	out.why = errUnrecoverable("按记录重演到第 %d 条（%s，%s）时，现在的程序得不出同样的结果",
+		e.Seq, formatEventTime(e), e.Type)
 	out.sent = append(out.sent, impliedSignals(s.filing, s.events)...)
 	out.detail = detail
 }
@@ -152,11 +166,13 @@ func formatEventTime(e procedure.Event) string {
 	return e.At.In(calendar.Zone).Format("2006-01-02 15:04")
 }
 
-// encodeScript sets out.script to the encoded script. If that exceeds caserun.MaxScript, it sets out.why and returns no error.
+// encodeScript sets out.script to the encoded script. If that exceeds caserun.MaxScript, it sets out.why and
+// returns no error.
 func (out *replayResult) encodeScript(script caserun.Script) (err error) {
 	out.script, err = script.Encode()
 	if len(out.script) > caserun.MaxScript {
-		out.why = errUnrecoverable("办件的经过太长，压缩后有 %d KiB，超过了 %d KiB", len(out.script)>>10, caserun.MaxScript>>10)
+		out.why = errUnrecoverable("办件的经过太长，压缩后有 %d KiB，超过了 %d KiB",
+			len(out.script)>>10, caserun.MaxScript>>10)
 	}
 	return err
 }
@@ -203,8 +219,9 @@ func (s *search) readCommands() (err error) {
 	return nil
 }
 
-// collectSignals replays the senders, and sets s.incoming to their signals to the case that cause no event. It also sets
-// out.heard, out.missed (the signals to resend), and out.doubt if a sender that may suspend the case cannot be rebuilt.
+// collectSignals replays the senders, and sets s.incoming to their signals to the case that cause no event. It
+// also sets out.heard, out.missed (the signals to resend), and out.doubt if a sender that may suspend the case
+// cannot be rebuilt.
 func (r *replayer) collectSignals(s *search, out *replayResult, senders []string) error {
 	toOthers := func(signal Signal) bool { return signal.To != s.filing.Case }
 	var all []Signal

@@ -45,10 +45,15 @@ func (a *attempt) callOption(c *caserun.Call, at time.Time) option {
 	}
 }
 
-// possibleResults lists what an activity may have returned, the likeliest first. An empty list stands for the zero value, which
-// for a precondition check means that it passed.
+// possibleResults lists what an activity may have returned, the likeliest first. An empty list stands for the zero
+// value, which for a precondition check means that it passed.
 func (a *attempt) possibleResults(c *caserun.Call) []any {
-	past := record.PastCall{Activity: activityName(c), Args: c.Args, Before: a.events[:a.matched], After: a.events[a.matched:]}
+	past := record.PastCall{
+		Activity: activityName(c),
+		Args:     c.Args,
+		Before:   a.events[:a.matched],
+		After:    a.events[a.matched:],
+	}
 	switch past.Activity {
 	case "Record":
 		return nil
@@ -62,7 +67,9 @@ func (a *attempt) possibleResults(c *caserun.Call) []any {
 		return recordedListItems(past)
 	}
 	past.Calendars = a.possibleCalendars()
-	return readOnce(a.search, fmt.Sprint(past.Activity, a.matched, c.Args), func() ([]any, error) { return a.PastActivityResults(a.ctx, past) })
+	return readOnce(a.search, fmt.Sprint(past.Activity, a.matched, c.Args), func() ([]any, error) {
+		return a.PastActivityResults(a.ctx, past)
+	})
 }
 
 // recordedChild returns the result of OpenCase: the next child in the event log with the requested key.
@@ -98,7 +105,8 @@ func recordedListNumber(c record.PastCall) []any {
 	return []any{n}
 }
 
-// recordedListItems returns the possible results of the activity FindItems: the next published list's changed items, or none.
+// recordedListItems returns the possible results of the activity FindItems: the next published list's
+// changed items, or none.
 func recordedListItems(c record.PastCall) []any {
 	var items []procedure.ListItem
 	if p := nextPublishedList(c); p != nil {
@@ -107,7 +115,8 @@ func recordedListItems(c record.PastCall) []any {
 	return []any{items, nil}
 }
 
-// possibleCalendars lists the calendars that may have been in force: those of the next and the previous recorded deadline, and today's.
+// possibleCalendars lists the calendars that may have been in force: those of the next and the previous recorded
+// deadline, and today's.
 func (a *attempt) possibleCalendars() (list []*calendar.Calendar) {
 	var versions []string
 	if next := slices.IndexFunc(a.events[a.matched:], carriesDeadline); next >= 0 {
@@ -127,14 +136,16 @@ func (a *attempt) possibleCalendars() (list []*calendar.Calendar) {
 			}
 			return cal, err
 		})
-		if cal != nil && !slices.ContainsFunc(list, func(o *calendar.Calendar) bool { return o.Version() == cal.Version() }) {
+		if cal != nil &&
+			!slices.ContainsFunc(list, func(o *calendar.Calendar) bool { return o.Version() == cal.Version() }) {
 			list = append(list, cal)
 		}
 	}
 	return list
 }
 
-// carriesDeadline reports whether e starts, resumes or redates a clock, so that its payload is a procedure.Clocked with a deadline.
+// carriesDeadline reports whether e starts, resumes or redates a clock, so that its payload is a
+// procedure.Clocked with a deadline.
 func carriesDeadline(e procedure.Event) bool {
 	return e.Type == procedure.ClockStarted || e.Type == procedure.ClockResumed || e.Type == procedure.ClockRedated
 }

@@ -1,12 +1,14 @@
-// Package recovery rebuilds the workflows of running cases from their records, after the engine has lost them or was restored from an older
-// backup.
+// Package recovery rebuilds the workflows of running cases from their records, after the engine has lost them or was
+// restored from an older backup.
 //
-// A case records its inputs with its events. The package replays them in memory and checks that today's workflow code emits the recorded
-// events (journal.go). The engine then plays the same inputs (a caserun.Script), which has no side effect, and the case goes on.
+// A case records its inputs with its events. The package replays them in memory and checks that today's workflow code
+// emits the recorded events (journal.go). The engine then plays the same inputs (a caserun.Script), which has no side
+// effect, and the case goes on.
 //
-// A case that an earlier release began has commands and events, but not what its activities returned, in which order parallel lanes ran,
-// or which code paths it took. For these the package searches for a script: it takes the likeliest input at each point, and revises its
-// choices when an event differs. The search is frozen: it learns no new activity or signal.
+// A case that an earlier release began has commands and events, but not what its activities returned, in which
+// order parallel lanes ran, or which code paths it took. For these the package searches for a script: it takes the
+// likeliest input at each point, and revises its choices when an event differs. The search is frozen: it learns no
+// new activity or signal.
 package recovery
 
 import (
@@ -42,7 +44,8 @@ type search struct {
 	err       error          // of reading; it ends the search
 }
 
-// Bounds of a search. A wrong choice nearly always shows within a few moves, so only the latest ones are revised in every way.
+// Bounds of a search. A wrong choice nearly always shows within a few moves, so only the latest ones are
+// revised in every way.
 const (
 	maxAttempts     = 2000
 	maxSearchTime   = time.Minute
@@ -51,7 +54,8 @@ const (
 	maxAlternatives = 12
 )
 
-// run returns the attempt that reproduces the record, or else the furthest one within maxAttempts and maxSearchTime. It sets s.exhausted.
+// run returns the attempt that reproduces the record, or else the furthest one within maxAttempts and maxSearchTime. It
+// sets s.exhausted.
 func (s *search) run() (*attempt, error) {
 	limited, cancel := context.WithTimeout(s.ctx, maxSearchTime)
 	defer cancel()
@@ -68,11 +72,12 @@ func (s *search) run() (*attempt, error) {
 	return best, errors.Join(s.err, s.ctx.Err())
 }
 
-// improve returns an attempt that gets further than best by revising one choice or two recent ones. It returns nil if it finds
-// none before spent reports that the search must stop.
+// improve returns an attempt that gets further than best by revising one choice or two recent ones. It returns nil if
+// it finds none before spent reports that the search must stop.
 func (s *search) improve(best *attempt, spent func() bool) *attempt {
 	var found *attempt
-	// revise tries the alternatives of some choices, the latest first, and calls then with each attempt that is no better.
+	// revise tries the alternatives of some choices, the latest first, and calls then with each attempt
+	// that is no better.
 	revise := func(from *attempt, choices []choice, then func(*attempt, choice)) {
 		for _, c := range slices.Backward(choices) {
 			for _, alternative := range c.alternatives(best.matched) {
@@ -100,7 +105,8 @@ func (s *search) improve(best *attempt, spent func() bool) *attempt {
 	return found
 }
 
-// runAttempt replays the workflow once in memory, and returns how far it got. picks gives the alternative to take, by choice.key.
+// runAttempt replays the workflow once in memory, and returns how far it got. picks gives the alternative to
+// take, by choice.key.
 func (s *search) runAttempt(picks map[string]int) *attempt {
 	s.attempts++
 	a := newAttempt(s, picks)
@@ -134,8 +140,8 @@ type choice struct {
 	delay   bool // the pick is the number of events before which a signal does not arrive
 }
 
-// alternatives returns the picks other than c.picked to try at c, at most maxAlternatives. If c is a signal's delay, they are the longer
-// delays within one of matched, which is the number of events that the failed attempt reproduced.
+// alternatives returns the picks other than c.picked to try at c, at most maxAlternatives. If c is a signal's delay,
+// they are the longer delays within one of matched, which is the number of events that the failed attempt reproduced.
 func (c choice) alternatives(matched int) (picks []int) {
 	if c.delay {
 		return slices.DeleteFunc([]int{matched + 1, matched, matched - 1}, func(n int) bool { return n <= c.picked })

@@ -59,7 +59,8 @@ func (s *Service) Compare(ctx context.Context, number string) (record.Drift, err
 	return s.compare(ctx, number, false)
 }
 
-// Examine says how the workflow of a case differs from its record. Unlike Compare it reads the whole history, and so finds any damage.
+// Examine says how the workflow of a case differs from its record. Unlike Compare it reads the whole history, and so
+// finds any damage.
 func (s *Service) Examine(ctx context.Context, number string) (record.Drift, error) {
 	return s.compare(ctx, number, true)
 }
@@ -86,7 +87,8 @@ func (s *Service) compare(ctx context.Context, number string, whole bool) (recor
 		if p.Damaged && !closed {
 			return record.Damaged, nil
 		}
-		if p.Later != "" && p.Reached && !closed { // its sender records the events, unless the record has lost the command
+		// its sender records the events, unless the record has lost the command
+		if p.Later != "" && p.Reached && !closed {
 			if _, err := s.Store.Command(ctx, p.Later); procedure.AsError(err) != nil {
 				return record.Ahead, nil
 			} else if err != nil {
@@ -122,16 +124,19 @@ type Batch struct {
 	signals []Signal
 }
 
-// Batch returns an empty Batch for recovering cases. by is passed on when it terminates a workflow. A dry batch only checks the cases.
+// Batch returns an empty Batch for recovering cases. by is passed on when it terminates a workflow. A dry batch only
+// checks the cases.
 func (s *Service) Batch(by record.RepairRequest, dry bool) *Batch {
 	return &Batch{replayer: replayer{Service: s, known: map[string]*replayResult{}}, by: by, dry: dry}
 }
 
-// SetDry sets whether Recover only checks cases (dry) or rebuilds them. The batch keeps the results of the replays that it has run.
+// SetDry sets whether Recover only checks cases (dry) or rebuilds them. The batch keeps the results of the
+// replays that it has run.
 func (b *Batch) SetDry(dry bool) { b.dry = dry }
 
-// Recover gives an open case a new workflow that continues after its last event, and terminates that of a closed case. The record does not
-// change. If the case cannot be rebuilt, the error is a *procedure.Error that says why, and its workflow is left as it is.
+// Recover gives an open case a new workflow that continues after its last event, and terminates that of a closed case.
+// The record does not change. If the case cannot be rebuilt, the error is a *procedure.Error that says why, and its
+// workflow is left as it is.
 func (b *Batch) Recover(ctx context.Context, number string) error {
 	c, err := b.replay(ctx, number)
 	if err != nil {
@@ -156,14 +161,16 @@ func (b *Batch) Recover(ctx context.Context, number string) error {
 			return err
 		}
 		news := procedure.CalendarNews{Version: cal.Version()}
-		b.signals = append(b.signals, Signal{Outgoing: caserun.Outgoing{To: number, Name: procedure.CalendarSignal, Payload: news}})
+		b.signals = append(b.signals, Signal{
+			Outgoing: caserun.Outgoing{To: number, Name: procedure.CalendarSignal, Payload: news},
+		})
 	}
 	b.signals = append(append(b.signals, c.missed...), currentSignals(c.sent, false)...)
 	return nil
 }
 
-// terminateClosedCase terminates the workflow that a closed case still has, and queues the case's signals for Finish. A dry batch does
-// neither.
+// terminateClosedCase terminates the workflow that a closed case still has, and queues the case's signals for Finish. A
+// dry batch does neither.
 func (b *Batch) terminateClosedCase(ctx context.Context, c *replayResult) error {
 	if b.dry {
 		return nil
@@ -176,7 +183,8 @@ func (b *Batch) terminateClosedCase(ctx context.Context, c *replayResult) error 
 	return b.Inspector.Terminate(ctx, in, b.by)
 }
 
-// Finish sends again the signals between linked cases that the engine may have lost. Call it last, when their receivers are back.
+// Finish sends again the signals between linked cases that the engine may have lost. Call it last, when their
+// receivers are back.
 func (b *Batch) Finish(ctx context.Context) error {
 	var errs []error
 	for _, s := range b.signals {

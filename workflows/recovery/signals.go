@@ -27,7 +27,8 @@ func (s Signal) subjectCase() string {
 	return ""
 }
 
-// isDemand reports whether s is FamilyNews that neither links a child nor reports an end: its sender goes on and asks the receiver to act.
+// isDemand reports whether s is FamilyNews that neither links a child nor reports an end: its sender goes on and asks
+// the receiver to act.
 func (s Signal) isDemand() bool {
 	news, is := s.Payload.(procedure.FamilyNews)
 	return is && news.Joins == nil && news.Outcome.State == ""
@@ -43,12 +44,15 @@ func (a *attempt) recordSentSignals(b caserun.Blocked) {
 	}
 }
 
-// signalCausing returns the name and the possible payloads of the signal that caused an event, or "" if no signal causes it.
+// signalCausing returns the name and the possible payloads of the signal that caused an event, or "" if no
+// signal causes it.
 func signalCausing(e procedure.Event) (name string, payloads []any) {
 	switch e.Type {
 	case procedure.ChildOpened:
 		if child := payload[procedure.Child](e); isFiledAboutParent(child) {
-			return procedure.FamilySignal, []any{procedure.FamilyNews{Case: child.Case, Joins: &procedure.Joining{Child: child, By: e.Actor}}}
+			return procedure.FamilySignal, []any{
+				procedure.FamilyNews{Case: child.Case, Joins: &procedure.Joining{Child: child, By: e.Actor}},
+			}
 		}
 	case procedure.ChildEnded:
 		if child := payload[procedure.Child](e); child.Outcome != nil {
@@ -88,8 +92,9 @@ func signalCausing(e procedure.Event) (name string, payloads []any) {
 // maxEarly is how many events before its own a signal is tried.
 const maxEarly = 100
 
-// shownSignalOptions finds the first of the next maxEarly recorded events that an undelivered signal causes, and returns an option that
-// delivers the signal. The option is in the result now if that event is the next one, and otherwise in the result early.
+// shownSignalOptions finds the first of the next maxEarly recorded events that an undelivered signal causes, and
+// returns an option that delivers the signal. The option is in the result now if that event is the next one, and
+// otherwise in the result early.
 func (a *attempt) shownSignalOptions() (now, early []option) {
 	for i := a.matched; i < min(len(a.events), a.matched+maxEarly); i++ {
 		name, payloads := signalCausing(a.events[i])
@@ -113,8 +118,9 @@ func (a *attempt) shownSignalOptions() (now, early []option) {
 	return nil, nil
 }
 
-// signalOptions returns options that deliver, not before now, the first pending signal of a.incoming about each case: in due if it was
-// sent by the time by, else in later. It skips a signal that a.picks delays, or whose case is not yet linked as a child.
+// signalOptions returns options that deliver, not before now, the first pending signal of a.incoming about each case:
+// in due if it was sent by the time by, else in later. It skips a signal that a.picks delays, or whose case is not yet
+// linked as a child.
 func (a *attempt) signalOptions(now, by time.Time) (due, later []option) {
 	var waiting []string
 	for i, s := range a.incoming {
@@ -153,7 +159,8 @@ func (a *attempt) isLinkedLater(number string) bool {
 	return a.matched < linked[number]
 }
 
-// signalMove returns the move that delivers a signal at a time. It overwrites a.failure with the error of encoding payload, even if nil.
+// signalMove returns the move that delivers a signal at a time. It overwrites a.failure with the error of encoding
+// payload, even if nil.
 func (a *attempt) signalMove(name string, payload any, at time.Time) caserun.Move {
 	m := caserun.Move{At: at, Signal: name}
 	m.Value, a.failure = json.Marshal(payload)

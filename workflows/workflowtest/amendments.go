@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// checkAmendments requires that every amendment is made in some script and has consequences there, and that its window names
-// stages and waits that exist.
+// checkAmendments requires that every amendment is made in some script and has consequences there, and that its window
+// names stages and waits that exist.
 func (f *Family) checkAmendments(t *testing.T, scripts []Script) {
 	records := map[procedure.Kind][][]procedure.Event{}
 	for _, s := range scripts {
@@ -54,7 +54,8 @@ func (f *Family) AmendmentFaults(p procedure.Procedure, records [][]procedure.Ev
 		for _, name := range s.Amends.During { // procedures that share an amendment share its window
 			has := func(of procedure.Procedure) bool { _, known := of.Stage(name); return known }
 			if !slices.ContainsFunc(related, has) && !slices.Contains(waits, name) {
-				faults = append(faults, fmt.Sprintf("the window of %s names %s, which is no stage and no wait of any story", s.Name, name))
+				faults = append(faults,
+					fmt.Sprintf("the window of %s names %s, which is no stage and no wait of any story", s.Name, name))
 			}
 		}
 	}

@@ -23,7 +23,12 @@ func AwaitedFaults(p procedure.Procedure, events []procedure.Event) (faults []st
 		switch e.Type {
 		case procedure.TaskOpened:
 			o := Payload[procedure.Opened](e)
-			open.Tasks = append(open.Tasks, record.Task{ID: o.Task, Stage: o.Stage, Title: o.Title, State: record.TaskOpen})
+			open.Tasks = append(open.Tasks, record.Task{
+				ID:    o.Task,
+				Stage: o.Stage,
+				Title: o.Title,
+				State: record.TaskOpen,
+			})
 			if o.Holder.Unit == "" {
 				fault("the task %s has no holder", o.Title)
 			}

@@ -20,8 +20,9 @@ import (
 	"gongzhi/store/storetest"
 )
 
-// A button and the case behind it must say the same. Every story is played; now and then both are asked about everything that anybody
-// could do: the case by the validator of its updates, the page by the rows that are folded from its record.
+// A button and the case behind it must say the same. Every story is played; now and then both are asked about
+// everything that anybody could do: the case by the validator of its updates, the page by the rows that are
+// folded from its record.
 
 // inquiry is a message that the case refuses whatever it says: its validator is asked about other commands meanwhile.
 const inquiry = "inquiry"
@@ -33,7 +34,9 @@ type asker struct {
 	answers   []string // a code, or nothing
 }
 
-func (a *asker) InterceptWorkflow(_ workflow.Context, next interceptor.WorkflowInboundInterceptor) interceptor.WorkflowInboundInterceptor {
+func (a *asker) InterceptWorkflow(
+	_ workflow.Context, next interceptor.WorkflowInboundInterceptor,
+) interceptor.WorkflowInboundInterceptor {
 	return &listener{interceptor.WorkflowInboundInterceptorBase{Next: next}, a}
 }
 
@@ -67,7 +70,8 @@ type asked struct {
 	answers   []string
 }
 
-// everything that somebody could do to a case now. Of tasks that are over only what can still be done about an answer, and answering.
+// everything that somebody could do to a case now. Of tasks that are over only what can still be done about an
+// answer, and answering.
 func (c *Harness) everything(p procedure.Procedure, f procedure.Filing) (list []procedure.Command) {
 	stages := []string{""}
 	for _, s := range p.Stages {
@@ -94,23 +98,50 @@ func (c *Harness) everything(p procedure.Procedure, f procedure.Filing) (list []
 			by = append(by, who)
 		}
 		target := procedure.Holder{Unit: "XW-ZFB", Role: procedure.GovernmentOffice}
-		for _, option := range append(slices.Clone(o.Options), procedure.Option{Answer: procedure.Known}, procedure.Option{Answer: procedure.Silent}) {
+		for _, option := range append(
+			slices.Clone(o.Options),
+			procedure.Option{Answer: procedure.Known},
+			procedure.Option{Answer: procedure.Silent},
+		) {
 			if option.Answer != procedure.Return {
 				add(procedure.Command{Action: procedure.ActAnswer, Task: o.Task, Answer: option.Answer}, by...)
 			}
 		}
-		for _, a := range []procedure.Action{procedure.ActTakeBack, procedure.ActRemoveSigner, procedure.ActUrge, procedure.ActRead,
-			procedure.ActEscalate, procedure.ActExtend, procedure.ActTransfer, procedure.ActDelegate, procedure.ActAddBefore, procedure.ActAddAfter} {
+		for _, a := range []procedure.Action{
+			procedure.ActTakeBack, procedure.ActRemoveSigner, procedure.ActUrge, procedure.ActRead,
+			procedure.ActEscalate, procedure.ActExtend, procedure.ActTransfer, procedure.ActDelegate,
+			procedure.ActAddBefore, procedure.ActAddAfter,
+		} {
 			add(procedure.Command{Action: a, Task: o.Task, Target: &target, Days: 1}, by...)
 		}
 		for _, s := range stages {
-			add(procedure.Command{Action: procedure.ActAnswer, Answer: procedure.Return, Task: o.Task, ReturnTo: s, Mode: procedure.Rerun}, holder)
-			add(procedure.Command{Action: procedure.ActSendBack, Task: o.Task, ReturnTo: s, Mode: procedure.Rerun}, Operator)
+			add(procedure.Command{
+				Action:   procedure.ActAnswer,
+				Answer:   procedure.Return,
+				Task:     o.Task,
+				ReturnTo: s,
+				Mode:     procedure.Rerun,
+			}, holder)
+			add(procedure.Command{
+				Action:   procedure.ActSendBack,
+				Task:     o.Task,
+				ReturnTo: s,
+				Mode:     procedure.Rerun,
+			}, Operator)
 		}
 	}
-	for _, a := range []procedure.Action{procedure.ActWithdraw, procedure.ActTerminate, procedure.ActCopy, procedure.ActPause, procedure.ActResume,
-		procedure.ActComplain, procedure.ActSuspend, procedure.ActContinue, procedure.ActRepublish, procedure.ActRedate, "dance"} {
-		add(procedure.Command{Action: a, Target: &procedure.Holder{Unit: "XW-DC"}, Ground: "hearing", Notice: &procedure.Posted{Title: "公告"}, Days: 1}, people...)
+	for _, a := range []procedure.Action{
+		procedure.ActWithdraw, procedure.ActTerminate, procedure.ActCopy, procedure.ActPause, procedure.ActResume,
+		procedure.ActComplain, procedure.ActSuspend, procedure.ActContinue, procedure.ActRepublish, procedure.ActRedate,
+		"dance",
+	} {
+		add(procedure.Command{
+			Action: a,
+			Target: &procedure.Holder{Unit: "XW-DC"},
+			Ground: "hearing",
+			Notice: &procedure.Posted{Title: "公告"},
+			Days:   1,
+		}, people...)
 	}
 	for _, s := range p.Amendments() { // of other units the rows know too little: the case has the last word
 		seat := s.Decider(f.Figures)
@@ -118,7 +149,10 @@ func (c *Harness) everything(p procedure.Procedure, f procedure.Filing) (list []
 		if seat.Where != procedure.AtInitiator {
 			unit = "any"
 		}
-		add(procedure.Command{Action: procedure.ActAmend, Stage: s.Name}, append(people, Person("某人", unit, seat.Role))...)
+		add(procedure.Command{
+			Action: procedure.ActAmend,
+			Stage:  s.Name,
+		}, append(people, Person("某人", unit, seat.Role))...)
 	}
 	return list
 }
@@ -128,7 +162,10 @@ func (f *Family) questioned(t *testing.T, s Script) (c *Harness, said []asked) {
 	var a asker
 	def, _ := f.definitionOf(s.Filing)
 	c = f.PerformBefore(t, s, func(c *Harness) {
-		c.SetWorkerOptions(worker.Options{DeadlockDetectionTimeout: DeadlockTimeout, Interceptors: []interceptor.WorkerInterceptor{&a}})
+		c.SetWorkerOptions(worker.Options{
+			DeadlockDetectionTimeout: DeadlockTimeout,
+			Interceptors:             []interceptor.WorkerInterceptor{&a},
+		})
 		moments := []time.Time{At(s.Start)}
 		for _, scene := range s.Scenes {
 			moments = append(moments, At(scene.At))
@@ -138,11 +175,13 @@ func (f *Family) questioned(t *testing.T, s Script) (c *Harness, said []asked) {
 			c.RegisterDelayedCallback(func() {
 				a.questions, a.answers = c.everything(def, s.Filing), nil
 				events := int(c.Head())
-				c.UpdateWorkflow(procedure.ActUpdate, fmt.Sprint("inquiry-", i), &Reply{then: func(*Reply) {
-					if len(a.answers) > 0 { // otherwise the case is over
-						said = append(said, asked{moment, events, a.questions, a.answers})
-					}
-				}}, procedure.Command{ID: inquiry})
+				c.UpdateWorkflow(procedure.ActUpdate, fmt.Sprint("inquiry-", i), &Reply{
+					then: func(*Reply) {
+						if len(a.answers) > 0 { // otherwise the case is over
+							said = append(said, asked{moment, events, a.questions, a.answers})
+						}
+					},
+				}, procedure.Command{ID: inquiry})
 			}, moment.Sub(At(s.Start)))
 		}
 	})
@@ -165,7 +204,8 @@ func where(d record.Desk, task string) string {
 }
 
 func describe(c procedure.Command) string {
-	return strings.TrimSpace(fmt.Sprintf("%s %s %s by %s in %s %s", c.Action, c.Answer, c.ReturnTo, c.Actor.User, c.Actor.Unit, c.Actor.Role))
+	return strings.TrimSpace(fmt.Sprintf("%s %s %s by %s in %s %s",
+		c.Action, c.Answer, c.ReturnTo, c.Actor.User, c.Actor.Unit, c.Actor.Role))
 }
 
 // CheckButtons requires that the page and the case allow the same actions at each step of a script.
@@ -195,7 +235,8 @@ func (f *Family) CheckButtons(t *testing.T, s Script) {
 				admitted++
 			}
 			asked++
-			require.Equal(t, want, got, "%s %s: %s", then.at.Format(time.DateTime), where(desk, cmd.Task), describe(cmd))
+			require.Equal(t, want, got, "%s %s: %s",
+				then.at.Format(time.DateTime), where(desk, cmd.Task), describe(cmd))
 		}
 	}
 	require.Positive(t, admitted)

@@ -15,15 +15,22 @@ import (
 
 var UnitNames = map[string]string{
 	"XW-ZZB": "区委组织部", "XW-SGB": "区委社会工作部", "XW-MZJ": "区民政局", "XW-CZJ": "区财政局", "XW-SFJ": "区司法局", "XW-JW": "区纪委监委",
-	"XW-TJJ": "区统计局", "XW-ZFB": "区政府办", "XW-LXH": "准入联席会议", "XW-DC": "区督查室",
-	"XW-CY": "区城运中心", "XW-01": "梧桐里街道", "XW-02": "望潮街道", "0101": "槐荫社区", "0102": "石榴巷社区", "0103": "听雨社区", "0201": "潮声社区", "0202": "灯塔社区",
+	"XW-TJJ": "区统计局", "XW-ZFB": "区政府办", "XW-LXH": "准入联席会议", "XW-DC": "区督查室", "XW-CY": "区城运中心", "XW-01": "梧桐里街道",
+	"XW-02": "望潮街道", "0101": "槐荫社区", "0102": "石榴巷社区", "0103": "听雨社区", "0201": "潮声社区", "0202": "灯塔社区",
 }
 
 var seats = map[procedure.Role][]string{
-	procedure.AdmissionOffice: {"XW-SGB"}, procedure.AdmissionMember: {"XW-ZZB", "XW-SGB", "XW-MZJ", "XW-CZJ", "XW-SFJ", "XW-JW"},
-	procedure.JointMeeting: {"XW-LXH"}, procedure.GovernmentOffice: {"XW-ZFB"}, procedure.Supervision: {"XW-DC"},
-	procedure.StreetOffice: {"XW-01", "XW-02"}, procedure.DepartmentClerk: {"XW-TJJ"}, procedure.DepartmentHead: {"XW-TJJ"},
-	procedure.PurchaseOffice: {"XW-CZJ"}, procedure.Hotline: {"XW-CY"}, procedure.Organisation: {"XW-ZZB"},
+	procedure.AdmissionOffice:  {"XW-SGB"},
+	procedure.AdmissionMember:  {"XW-ZZB", "XW-SGB", "XW-MZJ", "XW-CZJ", "XW-SFJ", "XW-JW"},
+	procedure.JointMeeting:     {"XW-LXH"},
+	procedure.GovernmentOffice: {"XW-ZFB"},
+	procedure.Supervision:      {"XW-DC"},
+	procedure.StreetOffice:     {"XW-01", "XW-02"},
+	procedure.DepartmentClerk:  {"XW-TJJ"},
+	procedure.DepartmentHead:   {"XW-TJJ"},
+	procedure.PurchaseOffice:   {"XW-CZJ"},
+	procedure.Hotline:          {"XW-CY"},
+	procedure.Organisation:     {"XW-ZZB"},
 }
 
 var Streets = []string{"XW-01", "XW-02"}

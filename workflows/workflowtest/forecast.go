@@ -20,12 +20,19 @@ func (f *Family) Foresee(ctx context.Context, c *Harness, filing procedure.Filin
 	assumed ...procedure.Assumption) (procedure.Forecast, error) {
 	b := f.Procedures[filing.Kind]
 	return forecast.Of(ctx, forecast.Case{
-		Procedure: b.Declare(), Workflow: f.Workflows[filing.Kind], Suppose: b.Intake.Suppose,
-		Filing: filing, Form: []byte(`{"until":"2027-11-30"}`), Events: c.Events[:lines],
+		Procedure: b.Declare(),
+		Workflow:  f.Workflows[filing.Kind],
+		Suppose:   b.Intake.Suppose,
+		Filing:    filing,
+		Form:      []byte(`{"until":"2027-11-30"}`),
+		Events:    c.Events[:lines],
 		Command: func(_ context.Context, id string) (procedure.Command, error) {
-			return c.commands[slices.IndexFunc(c.commands, func(cmd procedure.Command) bool { return cmd.ID == id })], nil
+			return c.commands[slices.IndexFunc(c.commands, func(cmd procedure.Command) bool {
+				return cmd.ID == id
+			})], nil
 		},
-		Calendar: c.Cal, Plan: (&activities.Activities{Directory: c, Calendars: c}).Plan,
+		Calendar: c.Cal,
+		Plan:     (&activities.Activities{Directory: c, Calendars: c}).Plan,
 	}, now, assumed)
 }
 
@@ -42,8 +49,8 @@ func ForecastText(f procedure.Forecast) string {
 	return b.String() + f.Sentence + strings.Join(f.Supposed, "；") + "\n"
 }
 
-// checkForecasts requires that a forecast reaches the middle and the end of a script, and goes on from there. For the script
-// that is named after its procedure, the forecast of the new case has a transcript.
+// checkForecasts requires that a forecast reaches the middle and the end of a script, and goes on from there. For the
+// script that is named after its procedure, the forecast of the new case has a transcript.
 func (f *Family) checkForecasts(t *testing.T, s Script) {
 	c := f.PerformOnce(t, s)
 	if s.Name == strings.ReplaceAll(string(s.Filing.Kind), "_", "-") {
@@ -61,6 +68,7 @@ func (f *Family) checkForecasts(t *testing.T, s Script) {
 		n := some[len(some)-1]
 		future, err := f.Foresee(t.Context(), c, s.Filing, n, c.Events[n-1].At.Add(time.Minute))
 		require.NoError(t, err, "after line %d, %s", n, c.Events[n-1].At)
-		require.True(t, future.End != "" || strings.Contains(future.Sentence, "要看"), "after line %d:\n%s", n, ForecastText(future))
+		require.True(t, future.End != "" || strings.Contains(future.Sentence, "要看"), "after line %d:\n%s",
+			n, ForecastText(future))
 	}
 }

@@ -80,7 +80,13 @@ const DeadlockTimeout = time.Minute
 func New(t TestingT, start string) *Harness {
 	var s testsuite.WorkflowTestSuite
 	s.SetLogger(log.NewStructuredLogger(slog.New(slog.DiscardHandler)))
-	c := &Harness{TestWorkflowEnvironment: s.NewTestWorkflowEnvironment(), T: t, Vacant: map[string]bool{}, Cal: calendar.Official(), ListVersion: 2}
+	c := &Harness{
+		TestWorkflowEnvironment: s.NewTestWorkflowEnvironment(),
+		T:                       t,
+		Vacant:                  map[string]bool{},
+		Cal:                     calendar.Official(),
+		ListVersion:             2,
+	}
 	c.SetStartTime(At(start))
 	c.SetTestTimeout(time.Minute)
 	c.SetWorkerOptions(worker.Options{DeadlockDetectionTimeout: DeadlockTimeout})
@@ -130,8 +136,17 @@ func SampleFiling() procedure.Filing {
 	for k, f := range pack.Figures {
 		figures[k] = f.Value
 	}
-	return procedure.Filing{Case: "XW-ZR-2026-014", Kind: "admission", Version: 1, District: "XW",
-		Initiator: Clerk, Pack: pack.ID, Figures: figures, Facts: facts, Command: "start"}
+	return procedure.Filing{
+		Case:      "XW-ZR-2026-014",
+		Kind:      "admission",
+		Version:   1,
+		District:  "XW",
+		Initiator: Clerk,
+		Pack:      pack.ID,
+		Figures:   figures,
+		Facts:     facts,
+		Command:   "start",
+	}
 }
 
 // Date parses a day such as 2026-09-07.
@@ -153,6 +168,7 @@ type Reply struct {
 
 func (r *Reply) Accept()          {}
 func (r *Reply) Reject(err error) { r.Rejected = err; r.finish() }
+
 func (r *Reply) Complete(v any, err error) {
 	r.Failed = err
 	if rep, ok := v.(procedure.Reply); ok {
@@ -160,6 +176,7 @@ func (r *Reply) Complete(v any, err error) {
 	}
 	r.finish()
 }
+
 func (r *Reply) finish() {
 	r.done = true
 	if r.then != nil {
@@ -172,7 +189,8 @@ func (c *Harness) Send(cmd procedure.Command, then func(error)) {
 	c.Deliver(cmd, func(r *Reply) { then(errors.Join(r.Rejected, r.Failed)) })
 }
 
-// Deliver gives a command to the case and hands the whole reply to then. Every delivery must be answered: the test fails otherwise.
+// Deliver gives a command to the case and hands the whole reply to then. Every delivery must be answered: the
+// test fails otherwise.
 func (c *Harness) Deliver(cmd procedure.Command, then func(*Reply)) {
 	c.Sent++
 	if cmd.ID == "" {
@@ -184,15 +202,19 @@ func (c *Harness) Deliver(cmd procedure.Command, then func(*Reply)) {
 	}
 	c.Unanswered++
 	c.commands = append(c.commands, cmd)
-	c.UpdateWorkflow(procedure.ActUpdate, fmt.Sprintf("update-%d", c.Sent), &Reply{then: func(r *Reply) {
-		c.Unanswered--
-		if app, is := errors.AsType[*temporal.ApplicationError](r.Failed); is && app.Type() == record.CodeContinuing {
-			c.RegisterDelayedCallback(func() { c.Deliver(cmd, then) }, time.Millisecond)
-			return
-		}
-		c.carry(r.Events)
-		then(r)
-	}}, cmd)
+	c.UpdateWorkflow(procedure.ActUpdate, fmt.Sprintf("update-%d", c.Sent), &Reply{
+		then: func(r *Reply) {
+			c.Unanswered--
+			if app, is := errors.AsType[*temporal.ApplicationError](
+				r.Failed,
+			); is && app.Type() == record.CodeContinuing {
+				c.RegisterDelayedCallback(func() { c.Deliver(cmd, then) }, time.Millisecond)
+				return
+			}
+			c.carry(r.Events)
+			then(r)
+		},
+	}, cmd)
 }
 
 // carry records what a reply has brought, as its sender does; the relay tries again every minute.
@@ -227,14 +249,23 @@ func (c *Harness) Refused(code string) func(error) {
 
 // Answer has an actor answer the open task of a stage of his unit.
 func (c *Harness) Answer(stage string, by procedure.Actor, a procedure.Answer) {
-	c.Send(procedure.Command{Action: procedure.ActAnswer, Task: c.Task(stage, by.Unit).Task, Actor: by, Answer: a}, c.Must)
+	c.Send(procedure.Command{
+		Action: procedure.ActAnswer,
+		Task:   c.Task(stage, by.Unit).Task,
+		Actor:  by,
+		Answer: a,
+	}, c.Must)
 }
 
 // Play runs a workflow to its end, checks its record and journal, and returns its outcome.
 func (c *Harness) Play(wf caserun.Func, f procedure.Filing) procedure.Outcome {
 	c.T.Helper()
-	c.RegisterWorkflowWithOptions((func(workflow.Context, procedure.Filing) (procedure.Outcome, error))(c.restarting(wf)), workflow.RegisterOptions{Name: string(f.Kind)})
-	c.OnSignalExternalWorkflow(mock.Anything, mock.Anything, "", procedure.FamilySignal, mock.Anything).Return(c.Linked.hear)
+	c.RegisterWorkflowWithOptions(
+		(func(workflow.Context, procedure.Filing) (procedure.Outcome, error))(c.restarting(wf)),
+		workflow.RegisterOptions{Name: string(f.Kind)},
+	)
+	c.OnSignalExternalWorkflow(mock.Anything, mock.Anything, "", procedure.FamilySignal, mock.Anything).
+		Return(c.Linked.hear)
 	c.OnSignalExternalWorkflow(mock.Anything, mock.Anything, "", procedure.JoinSignal, mock.Anything).Return(c.hearJoin)
 	c.ExecuteWorkflow(string(f.Kind), f)
 	require.True(c.T, c.IsWorkflowCompleted())

@@ -36,7 +36,10 @@ type workflowRegistry interface {
 // registerWorkflows registers the workflows of a catalogue as a worker of the product does.
 func registerWorkflows(r workflowRegistry, catalog map[procedure.Kind]caserun.Func) {
 	for kind, carry := range catalog {
-		r.RegisterWorkflowWithOptions((func(workflow.Context, procedure.Filing) (procedure.Outcome, error))(caserun.Journalled(carry)), workflow.RegisterOptions{Name: string(kind)})
+		r.RegisterWorkflowWithOptions(
+			(func(workflow.Context, procedure.Filing) (procedure.Outcome, error))(caserun.Journalled(carry)),
+			workflow.RegisterOptions{Name: string(kind)},
+		)
 	}
 	find := func(f procedure.Filing) caserun.Func { return catalog[f.WorkflowType()] }
 	r.RegisterWorkflowWithOptions(caserun.Recovered(find), workflow.RegisterOptions{Name: record.RecoveredWorkflow})
@@ -95,7 +98,8 @@ func listHistories(t *testing.T) (files []string) {
 	return files
 }
 
-// kindOfHistory returns the kind of procedure in a history. Its name is that of a script or a kind, and may have a prefix.
+// kindOfHistory returns the kind of procedure in a history. Its name is that of a script or a kind, and
+// may have a prefix.
 func kindOfHistory(name string, scripts ScriptSet) procedure.Kind {
 	for _, prefix := range []string{"early-", "journal-", "recovered-"} {
 		name = strings.TrimPrefix(name, prefix)

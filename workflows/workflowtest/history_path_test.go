@@ -14,7 +14,9 @@ func TestPathOf(t *testing.T) {
 	t.Parallel()
 	// pathWith returns the path of a kept history in whose payloads a text is replaced.
 	pathWith := func(t *testing.T, from, to string) string {
-		history, err := readHistory(filepath.Join("..", "admissions", HistoriesFolder, "a58e6f1", "admission-lapsed.json.gz"))
+		history, err := readHistory(
+			filepath.Join("..", "admissions", HistoriesFolder, "a58e6f1", "admission-lapsed.json.gz"),
+		)
 		require.NoError(t, err)
 		found := false
 		replace := func(_ *proxy.VisitPayloadsContext, all []*commonpb.Payload) ([]*commonpb.Payload, error) {

@@ -72,7 +72,8 @@ func (c *Harness) RequireReplay(wf caserun.Func, f procedure.Filing) {
 	require.Len(c.T, replayed.Events, len(recorded))
 	for i, e := range recorded {
 		if again := replayed.Events[i]; e.Type != procedure.CaseStarted && e.Sum() != again.Sum() {
-			require.Failf(c.T, "the replay differs", "event %d: %s %s\nreplayed: %s %s", e.Seq, e.Type, e.Data, again.Type, again.Data)
+			require.Failf(c.T, "the replay differs", "event %d: %s %s\nreplayed: %s %s",
+				e.Seq, e.Type, e.Data, again.Type, again.Data)
 		}
 	}
 }
@@ -87,7 +88,8 @@ func (c *Harness) restarting(wf caserun.Func) caserun.Func {
 			var script []byte
 			c.Must(converter.GetDefaultDataConverter().FromPayloads(next.Input, &filing, &head, &script))
 			c.Runs = append(c.Runs, next.Input.Size())
-			outcome, err = caserun.Recovered(func(procedure.Filing) caserun.Func { return wf })(ctx, filing, head, script)
+			outcome, err = caserun.Recovered(func(procedure.Filing) caserun.Func { return wf })(ctx, filing,
+				head, script)
 		}
 		return outcome, err
 	}

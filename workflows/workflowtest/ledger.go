@@ -34,7 +34,8 @@ type LedgerTask struct {
 func (t *LedgerTask) Live() bool { return t.state == "open" || t.state == "blocked" }
 
 func (l *Ledger) fault(e procedure.Event, format string, args ...any) {
-	l.Faults = append(l.Faults, fmt.Sprintf("%d %s by %s: ", e.Seq, e.Type, e.Actor.Title())+fmt.Sprintf(format, args...))
+	l.Faults = append(l.Faults,
+		fmt.Sprintf("%d %s by %s: ", e.Seq, e.Type, e.Actor.Title())+fmt.Sprintf(format, args...))
 }
 
 // In lists the tasks in some states.
@@ -83,7 +84,16 @@ func (l *Ledger) read(e procedure.Event) {
 		}
 	case procedure.TaskOpened:
 		p := Payload[procedure.Opened](e)
-		t := &LedgerTask{ID: p.Task, Parent: p.Parent, Stage: p.Stage, round: p.Round, sign: p.Sign, Holder: p.Holder, Options: p.Options, state: "open"}
+		t := &LedgerTask{
+			ID:      p.Task,
+			Parent:  p.Parent,
+			Stage:   p.Stage,
+			round:   p.Round,
+			sign:    p.Sign,
+			Holder:  p.Holder,
+			Options: p.Options,
+			state:   "open",
+		}
 		if l.Tasks[p.Task] != nil {
 			l.fault(e, "opened twice")
 		}
@@ -115,7 +125,8 @@ func (l *Ledger) read(e procedure.Event) {
 		p := Payload[procedure.Reminded](e)
 		if t := l.Tasks[p.Task]; t == nil || !t.Live() {
 			l.fault(e, "reminded of what is over")
-		} else if !e.Actor.IsSystem() && (e.Actor.Role != procedure.Operator || p.Rung != procedure.RungEscalate || p.To == nil) {
+		} else if !e.Actor.IsSystem() &&
+			(e.Actor.Role != procedure.Operator || p.Rung != procedure.RungEscalate || p.To == nil) {
 			l.fault(e, "a person reminded of something but an operator who reports it")
 		}
 	case procedure.ClockStarted:
@@ -153,8 +164,12 @@ func (l *Ledger) answered(e procedure.Event, p procedure.Answered) {
 		l.fault(e, "%s was not open", p.Task)
 		return
 	case sentBack:
-	case e.Actor.Role == procedure.Resident && slices.ContainsFunc(t.Options, func(o procedure.Option) bool { return o.Answer == p.Answer && o.Resident != "" }):
-	case e.Actor == procedure.SystemEngine && p.Answer == t.Options[0].Answer && t.Options[0].Requires != "": // see Stage.EndsWhenReady
+	case e.Actor.Role == procedure.Resident &&
+		slices.ContainsFunc(t.Options, func(o procedure.Option) bool {
+			return o.Answer == p.Answer && o.Resident != ""
+		}):
+	case e.Actor == procedure.SystemEngine && p.Answer == t.Options[0].Answer && t.Options[0].Requires != "":
+		// see Stage.EndsWhenReady
 	case e.Actor.IsSystem():
 		l.fault(e, "a machine decided")
 	case !t.Holder.IsHeldBy(e.Actor):
@@ -162,7 +177,8 @@ func (l *Ledger) answered(e procedure.Event, p procedure.Answered) {
 	}
 	if t.sign == procedure.All && t.Parent == "" {
 		for _, o := range l.Order {
-			if o != t && o.Parent == "" && o.Stage == t.Stage && o.round == t.round && o.state == "answered" && o.by.User == e.Actor.User {
+			if o != t && o.Parent == "" && o.Stage == t.Stage && o.round == t.round && o.state == "answered" &&
+				o.by.User == e.Actor.User {
 				l.fault(e, "signed twice in one round")
 			}
 		}

@@ -17,14 +17,19 @@ type LinkedCases struct {
 	refuses      string
 	Opened       []procedure.Opening
 	Told         map[string]procedure.FamilyNews // by the id of the workflow
-	Holds        []bool                          // what a case has said of the one that it is about: whether that one stands still
+	// what a case has said of the one that it is about: whether that one stands still
+	Holds []bool
 }
 
 func (k *LinkedCases) OpenCase(_ context.Context, o procedure.Opening) (procedure.Child, error) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	k.Opened = append(k.Opened, o)
-	child := procedure.Child{Key: o.Key, Kind: o.Kind, Name: cmp.Or(map[string]string{"party": "社区党组织换届选举", "committee": "居委会换届选举"}[o.Key], "居民委员会换届选举")}
+	child := procedure.Child{
+		Key:  o.Key,
+		Kind: o.Kind,
+		Name: cmp.Or(map[string]string{"party": "社区党组织换届选举", "committee": "居委会换届选举"}[o.Key], "居民委员会换届选举"),
+	}
 	switch o.Kind {
 	case "party":
 		child.Name = "社区党组织换届选举"

@@ -21,7 +21,8 @@ func noticeFaults(notice procedure.Posted) (faults []string) {
 	}
 	for _, last := range []string{notice.Until, notice.Objections} { // a period runs from its act
 		if last != "" && last < calendar.DateOf(notice.From).String() {
-			faults = append(faults, fmt.Sprintf("the notice %s announces a period that ended on %s", notice.Title, last))
+			faults = append(faults,
+				fmt.Sprintf("the notice %s announces a period that ended on %s", notice.Title, last))
 		}
 	}
 	return faults

@@ -12,7 +12,8 @@ func TestConformance_NoticesAnUnfilledVariable(t *testing.T) {
 	t.Parallel()
 	notice := procedure.Posted{Title: "公告", Text: "定于{选举日}投票。"}
 	require.Equal(t, []string{"the notice 公告 has the placeholder {选举日}"}, noticeFaults(notice))
-	require.Equal(t, []string{"the notice 公告 has no value for 选举日"}, noticeFaults(notice.Fill(func(string) string { return "" })))
+	require.Equal(t, []string{"the notice 公告 has no value for 选举日"},
+		noticeFaults(notice.Fill(func(string) string { return "" })))
 	require.Empty(t, noticeFaults(notice.Fill(func(string) string { return "11月22日" })))
 }
 

@@ -36,7 +36,14 @@ func (f *Family) PerformOnce(t *testing.T, s Script) *Harness {
 		first.played = &Harness{Events: c.Events, commands: c.commands, Cal: c.Cal, Vacant: c.Vacant, Street: c.Street}
 	}
 	c := first.played
-	return &Harness{T: t, Events: slices.Clone(c.Events), commands: c.commands, Cal: c.Cal, Vacant: c.Vacant, Street: c.Street}
+	return &Harness{
+		T:        t,
+		Events:   slices.Clone(c.Events),
+		commands: c.commands,
+		Cal:      c.Cal,
+		Vacant:   c.Vacant,
+		Street:   c.Street,
+	}
 }
 
 // PerformBefore plays a script for somebody who has prepared to watch.
@@ -97,8 +104,8 @@ func (c *Harness) registerFake(r worker.ActivityRegistry) {
 	}
 }
 
-// PerformInManyRuns plays a script whose case continues as new at every step. Whether the case saves its state or passes on
-// its journal, it must do the same as in one run.
+// PerformInManyRuns plays a script whose case continues as new at every step. Whether the case saves its state or
+// passes on its journal, it must do the same as in one run.
 func (f *Family) PerformInManyRuns(t *testing.T, s Script) {
 	t.Helper()
 	c := f.PerformBefore(t, s, func(c *Harness) { c.SetContinueAsNewSuggested(true) })

@@ -17,11 +17,37 @@ import (
 
 var (
 	// anyActions weighs what officials do: mostly they decide.
-	anyActions = append(slices.Repeat([]procedure.Action{procedure.ActAnswer}, 40), procedure.ActTransfer, procedure.ActDelegate,
-		procedure.ActAddBefore, procedure.ActAddAfter, procedure.ActRemoveSigner, procedure.ActTakeBack, procedure.ActTakeBack, procedure.ActTakeBack,
-		procedure.ActTakeBack, procedure.ActUrge, procedure.ActRead, procedure.ActPause, procedure.ActResume, procedure.ActCopy, procedure.ActComplain,
-		procedure.ActEscalate, procedure.ActExtend, procedure.ActSendBack, procedure.ActSuspend, procedure.ActContinue, procedure.ActContinue, procedure.ActRepublish)
-	AnyTargets = []*procedure.Holder{Named(Helper), Named(Third), {Unit: "XW-DC", UnitName: "区督查室", Role: procedure.Supervision}, nil}
+	anyActions = append(
+		slices.Repeat([]procedure.Action{procedure.ActAnswer}, 40),
+		procedure.ActTransfer,
+		procedure.ActDelegate,
+		procedure.ActAddBefore,
+		procedure.ActAddAfter,
+		procedure.ActRemoveSigner,
+		procedure.ActTakeBack,
+		procedure.ActTakeBack,
+		procedure.ActTakeBack,
+		procedure.ActTakeBack,
+		procedure.ActUrge,
+		procedure.ActRead,
+		procedure.ActPause,
+		procedure.ActResume,
+		procedure.ActCopy,
+		procedure.ActComplain,
+		procedure.ActEscalate,
+		procedure.ActExtend,
+		procedure.ActSendBack,
+		procedure.ActSuspend,
+		procedure.ActContinue,
+		procedure.ActContinue,
+		procedure.ActRepublish,
+	)
+	AnyTargets = []*procedure.Holder{
+		Named(Helper),
+		Named(Third),
+		{Unit: "XW-DC", UnitName: "区督查室", Role: procedure.Supervision},
+		nil,
+	}
 )
 
 // Move is one random act. Numbers choose among what there is when it happens.
@@ -82,7 +108,8 @@ func PlayRandomly(t *rapid.T, wf caserun.Func, f procedure.Filing, stages []stri
 	try := func(cmd procedure.Command) {
 		c.Deliver(cmd, func(r *Reply) { attempts = append(attempts, attempt{cmd, errors.Join(r.Rejected, r.Failed)}) })
 	}
-	for _, m := range rapid.SliceOfN(rapid.Custom(func(t *rapid.T) Move { return DrawMove(t, stages) }), 20, 120).Draw(t, "moves") {
+	for _, m := range rapid.SliceOfN(rapid.Custom(func(t *rapid.T) Move { return DrawMove(t, stages) }), 20, 120).
+		Draw(t, "moves") {
 		moment += m.After
 		c.RegisterDelayedCallback(func() {
 			cmd := c.Command(m)
@@ -94,9 +121,14 @@ func PlayRandomly(t *rapid.T, wf caserun.Func, f procedure.Filing, stages []stri
 			}
 		}, moment)
 	}
-	c.RegisterDelayedCallback(func() { try(procedure.Command{ID: "end", Action: procedure.ActTerminate, Actor: Ops}) }, moment+24*time.Hour)
+	c.RegisterDelayedCallback(func() {
+		try(procedure.Command{ID: "end", Action: procedure.ActTerminate, Actor: Ops})
+	}, moment+24*time.Hour)
 
-	c.RegisterWorkflowWithOptions((func(workflow.Context, procedure.Filing) (procedure.Outcome, error))(caserun.Journalled(wf)), workflow.RegisterOptions{Name: "riot"})
+	c.RegisterWorkflowWithOptions(
+		(func(workflow.Context, procedure.Filing) (procedure.Outcome, error))(caserun.Journalled(wf)),
+		workflow.RegisterOptions{Name: "riot"},
+	)
 	c.ExecuteWorkflow("riot", f)
 
 	require.True(t, c.IsWorkflowCompleted())
@@ -152,7 +184,9 @@ func (c *Harness) Command(m Move) procedure.Command {
 			cmd.Answer = procedure.Known
 		case m.action == procedure.ActTakeBack && t.by.User != "":
 			cmd.Actor = t.by
-		case slices.Contains([]procedure.Action{procedure.ActEscalate, procedure.ActExtend, procedure.ActSendBack}, m.action):
+		case slices.Contains([]procedure.Action{
+			procedure.ActEscalate, procedure.ActExtend, procedure.ActSendBack,
+		}, m.action):
 			cmd.Actor, cmd.Days = Ops, 1+m.option
 		}
 		for _, o := range l.Order {

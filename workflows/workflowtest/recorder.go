@@ -52,9 +52,13 @@ func (f *Family) Record(t *testing.T) {
 	engine, err := embedded.Start(t.Context(), embedded.Options{Dir: t.TempDir(), Logger: quiet})
 	require.NoError(t, err)
 	defer func() { require.NoError(t, engine.Stop()) }()
-	c, err := client.Dial(client.Options{HostPort: engine.HostPort(), Namespace: engine.Namespace(),
+	c, err := client.Dial(client.Options{
+		HostPort:          engine.HostPort(),
+		Namespace:         engine.Namespace(),
 		ConnectionOptions: client.ConnectionOptions{TLS: engine.TLS()},
-		Identity:          "recorder", Logger: sdklog.NewStructuredLogger(quiet)})
+		Identity:          "recorder",
+		Logger:            sdklog.NewStructuredLogger(quiet),
+	})
 	require.NoError(t, err)
 	defer c.Close()
 	var known map[string]bool
@@ -229,8 +233,13 @@ func (r *recording) playScene(number string, s Scene) {
 	for _, cmd := range s.Acts(r.Harness) {
 		r.Sent++
 		cmd.ID, cmd.Case, cmd.Head = fmt.Sprint("command-", r.Sent), number, r.Head()
-		update, err := r.engine.UpdateWorkflow(r.ctx, client.UpdateWorkflowOptions{WorkflowID: r.id, UpdateID: cmd.ID,
-			UpdateName: procedure.ActUpdate, Args: []any{cmd}, WaitForStage: client.WorkflowUpdateStageCompleted})
+		update, err := r.engine.UpdateWorkflow(r.ctx, client.UpdateWorkflowOptions{
+			WorkflowID:   r.id,
+			UpdateID:     cmd.ID,
+			UpdateName:   procedure.ActUpdate,
+			Args:         []any{cmd},
+			WaitForStage: client.WorkflowUpdateStageCompleted,
+		})
 		r.Must(err)
 		var reply procedure.Reply
 		err = update.Get(r.ctx, &reply)

@@ -36,34 +36,51 @@ type Scene struct {
 
 // Says is a scene of answers to the open tasks of a stage.
 func Says(moment, stage string, a procedure.Answer, by ...procedure.Actor) Scene {
-	return Scene{At: moment, Stage: stage, Answer: a, Acts: func(c *Harness) (out []procedure.Command) {
-		for _, who := range by {
-			out = append(out, procedure.Command{Action: procedure.ActAnswer, Task: c.Task(stage, who.Unit).Task, Actor: who, Answer: a})
-		}
-		return out
-	}}
+	return Scene{
+		At:     moment,
+		Stage:  stage,
+		Answer: a,
+		Acts: func(c *Harness) (out []procedure.Command) {
+			for _, who := range by {
+				out = append(out, procedure.Command{
+					Action: procedure.ActAnswer,
+					Task:   c.Task(stage, who.Unit).Task,
+					Actor:  who,
+					Answer: a,
+				})
+			}
+			return out
+		},
+	}
 }
 
 // Does is a scene of one act; a stage names the task it is about.
 func Does(moment, stage string, cmd procedure.Command) Scene {
-	return Scene{At: moment, Stage: stage, Acts: func(c *Harness) []procedure.Command {
-		if stage != "" {
-			cmd.Task = c.Task(stage, "").Task
-		}
-		return []procedure.Command{cmd}
-	}}
+	return Scene{
+		At:    moment,
+		Stage: stage,
+		Acts: func(c *Harness) []procedure.Command {
+			if stage != "" {
+				cmd.Task = c.Task(stage, "").Task
+			}
+			return []procedure.Command{cmd}
+		},
+	}
 }
 
 // Undoes is a scene in which somebody takes back the last answer of a stage.
 func Undoes(moment, stage string, by procedure.Actor) Scene {
-	return Scene{At: moment, Acts: func(c *Harness) []procedure.Command {
-		tasks := c.OpenedAt(stage, by.Unit)
-		return []procedure.Command{{Action: procedure.ActTakeBack, Task: tasks[len(tasks)-1].Task, Actor: by}}
-	}}
+	return Scene{
+		At: moment,
+		Acts: func(c *Harness) []procedure.Command {
+			tasks := c.OpenedAt(stage, by.Unit)
+			return []procedure.Command{{Action: procedure.ActTakeBack, Task: tasks[len(tasks)-1].Task, Actor: by}}
+		},
+	}
 }
 
-// Passes is a scene in which only the time goes on. On a real engine the clock of a test jumps, and a period begins when the case
-// is there.
+// Passes is a scene in which only the time goes on. On a real engine the clock of a test jumps, and a period begins
+// when the case is there.
 func Passes(moment string) Scene {
 	return Scene{At: moment, Acts: func(*Harness) []procedure.Command { return nil }}
 }

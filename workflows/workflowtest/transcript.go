@@ -79,7 +79,8 @@ func transcriptLine(e procedure.Event) string {
 	return string(e.Type) + " " + e.Actor.Title()
 }
 
-// Transcript writes the record as a lawyer reads it. Lines of one instant are sorted: the order of parallel branches is not fixed.
+// Transcript writes the record as a lawyer reads it. Lines of one instant are sorted: the order of parallel
+// branches is not fixed.
 func (c *Harness) Transcript() string {
 	var lines []string
 	for _, e := range c.Events {

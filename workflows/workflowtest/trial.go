@@ -18,13 +18,22 @@ var FiveDays = &procedure.Span{Figure: "hearing", Unit: calendar.Workday}
 
 // TrialStage is a stage of five working days with an early reminder and a superior.
 func TrialStage(name string, seat procedure.Seat, sign procedure.Sign) procedure.Stage {
-	return procedure.Stage{Name: name, Title: name, Seat: seat, Sign: sign, CanTakeBack: true, Within: FiveDays, RemindDays: 2, EscalateTo: SuperiorSeat,
+	return procedure.Stage{
+		Name:        name,
+		Title:       name,
+		Seat:        seat,
+		Sign:        sign,
+		CanTakeBack: true,
+		Within:      FiveDays,
+		RemindDays:  2,
+		EscalateTo:  SuperiorSeat,
 		Options: []procedure.Option{
 			{Answer: procedure.Agree, Label: "同意", Effect: procedure.Forward},
 			{Answer: procedure.AgreeIf, Label: "附条件同意", Effect: procedure.Forward, Opinion: true},
 			{Answer: procedure.Object, Label: "不同意", Effect: procedure.Stop, Opinion: true},
 			{Answer: procedure.Return, Label: "退回", Effect: procedure.Back, Opinion: true},
-		}}
+		},
+	}
 }
 
 // Deciding is the procedure of one stage; its outcome says what was answered.
@@ -45,6 +54,9 @@ func (c *Harness) Trial(body func(caserun.Case) (procedure.Outcome, error)) proc
 func (c *Harness) TrialOf(f procedure.Filing, body func(caserun.Case) (procedure.Outcome, error)) procedure.Outcome {
 	c.T.Helper()
 	return c.Play(func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
-		return body(caserun.NewCase(ctx, procedure.Procedure{Kind: "trial", Pauses: procedure.AdmissionOffice}, f, caserun.Facts{Title: "试办", Communities: Communities}))
+		return body(caserun.NewCase(ctx, procedure.Procedure{
+			Kind:   "trial",
+			Pauses: procedure.AdmissionOffice,
+		}, f, caserun.Facts{Title: "试办", Communities: Communities}))
 	}, f)
 }

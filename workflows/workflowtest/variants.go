@@ -39,7 +39,8 @@ func (set ScriptSet) Get(name string) Script {
 // another state.
 func (s Script) Branch(name, moment string, state procedure.CaseState, scenes ...Scene) Script {
 	s.Name, s.State, s.Until = name, state, ""
-	s.Scenes = append(slices.DeleteFunc(slices.Clone(s.Scenes), func(c Scene) bool { return c.At >= moment }), scenes...)
+	s.Scenes = append(slices.DeleteFunc(slices.Clone(s.Scenes), func(c Scene) bool { return c.At >= moment }),
+		scenes...)
 	return s
 }
 

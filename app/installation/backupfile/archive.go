@@ -1,5 +1,6 @@
-// Package backupfile holds the backup file of both kinds of installation: a zip file with a manifest, encrypted with age if a passphrase is
-// given. It also takes snapshots of SQLite files, looks for workflows in the engine's tables, and keeps a schedule.
+// Package backupfile holds the backup file of both kinds of installation: a zip file with a manifest, encrypted with
+// age if a passphrase is given. It also takes snapshots of SQLite files, looks for workflows in the engine's tables,
+// and keeps a schedule.
 package backupfile
 
 import (
@@ -78,10 +79,12 @@ func (w *Writer) Has(name string) bool {
 	return has
 }
 
-// Add adds the file name to the backup, with the content that write produces, and notes its size and hash in the manifest.
+// Add adds the file name to the backup, with the content that write produces, and notes its size and
+// hash in the manifest.
 func (w *Writer) Add(name string, write func(io.Writer) error) error {
 	// Dumps and most attachments are compressed already.
-	h := &zip.FileHeader{Name: name, Method: zip.Store, Modified: time.Now()} //gongzhi:wallclock it is the time of a file
+	//gongzhi:wallclock it is the time of a file
+	h := &zip.FileHeader{Name: name, Method: zip.Store, Modified: time.Now()}
 	h.SetMode(0o600)
 	to, err := w.zip.CreateHeader(h)
 	if err != nil {
@@ -99,8 +102,9 @@ func (w *Writer) Copy(ctx context.Context, name string, r io.Reader) error {
 	})
 }
 
-// Write creates the backup file to, readable only by its owner, with the members that fill adds. A passphrase encrypts it. Write
-// refuses an existing file, and a .age name without a passphrase. The file gets its name only after it was read back and verified.
+// Write creates the backup file to, readable only by its owner, with the members that fill adds. A passphrase encrypts
+// it. Write refuses an existing file, and a .age name without a passphrase. The file gets its name only after it was
+// read back and verified.
 func Write(ctx context.Context, to, passphrase string, fill func(*Writer) error) (*Manifest, error) {
 	if err := requireAbsent(to); err != nil {
 		return nil, err
@@ -138,8 +142,8 @@ func requireAbsent(name string) error {
 	return nil
 }
 
-// writeArchive writes a zip file of the members that fill adds, followed by the manifest. With a passphrase it encrypts the
-// file; cost is the scrypt work factor.
+// writeArchive writes a zip file of the members that fill adds, followed by the manifest. With a passphrase it encrypts
+// the file; cost is the scrypt work factor.
 func writeArchive(file io.Writer, passphrase string, cost int, fill func(*Writer) error) error {
 	buffered := bufio.NewWriterSize(file, 1<<20)
 	to, finish := io.Writer(buffered), func() error { return nil }

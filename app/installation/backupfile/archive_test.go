@@ -16,7 +16,8 @@ import (
 )
 
 func twoMembers(w *Writer) error {
-	return errors.Join(w.Copy(context.Background(), "a", strings.NewReader("示例内容")), w.Copy(context.Background(), "files/b", strings.NewReader("second")))
+	return errors.Join(w.Copy(context.Background(), "a", strings.NewReader("示例内容")),
+		w.Copy(context.Background(), "files/b", strings.NewReader("second")))
 }
 
 func names(t *testing.T, dir string) (all []string) {
@@ -97,7 +98,8 @@ func TestFailureLeavesNothing(t *testing.T) {
 	inUse, err := NewScratch(dir)
 	require.NoError(t, err)
 	defer inUse.Remove()
-	require.NoError(t, errors.Join(os.MkdirAll(filepath.Join(killed, "half"), 0o700), os.Mkdir(filepath.Join(inUse.Dir, "half"), 0o700)))
+	require.NoError(t, errors.Join(os.MkdirAll(filepath.Join(killed, "half"), 0o700),
+		os.Mkdir(filepath.Join(inUse.Dir, "half"), 0o700)))
 	_, err = Write(t.Context(), to, "", twoMembers)
 	require.NoError(t, err)
 	require.Equal(t, []string{filepath.Base(inUse.Dir), "b.zip"}, names(t, dir))

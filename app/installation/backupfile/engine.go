@@ -33,8 +33,8 @@ type run struct {
 	id    []byte
 }
 
-// CheckStartable returns an error if a row that Temporal's server needs to start is damaged. The server itself reports such
-// damage as a timeout or a panic.
+// CheckStartable returns an error if a row that Temporal's server needs to start is damaged. The server itself reports
+// such damage as a timeout or a panic.
 func CheckStartable(ctx context.Context, t Tables) error {
 	var broken error
 	err := eachPair(ctx, t, `SELECT 'shards', data FROM shards UNION ALL SELECT 'namespaces', data FROM namespaces
@@ -46,7 +46,8 @@ func CheckStartable(ctx context.Context, t Tables) error {
 	return errors.Join(err, broken)
 }
 
-// ReadEngine checks the tables with CheckStartable, and returns an Engine that knows the running workflows of a namespace.
+// ReadEngine checks the tables with CheckStartable, and returns an Engine that knows the running
+// workflows of a namespace.
 func ReadEngine(ctx context.Context, t Tables, namespace string) (*Engine, error) {
 	e := &Engine{tables: t, running: map[string]run{}}
 	if err := CheckStartable(ctx, t); err != nil {
@@ -60,7 +61,10 @@ func ReadEngine(ctx context.Context, t Tables, namespace string) (*Engine, error
 		return nil, err
 	}
 	const createdOrRunning = "state IN (1, 2)" // WorkflowExecutionState; a paused workflow is running too
-	rows, err := t.QueryContext(ctx, "SELECT workflow_id, shard_id, run_id FROM current_executions WHERE namespace_id = $1 AND "+createdOrRunning, e.namespace)
+	rows, err := t.QueryContext(ctx,
+		"SELECT workflow_id, shard_id, run_id FROM current_executions WHERE namespace_id = $1 AND "+createdOrRunning,
+		e.namespace,
+	)
 	if err != nil {
 		return nil, err
 	}
@@ -76,8 +80,11 @@ func ReadEngine(ctx context.Context, t Tables, namespace string) (*Engine, error
 	return e, rows.Err()
 }
 
-// ReadHistory calls each with every event of a running workflow, and returns the workflow's input, or ErrNotRunning or ErrDamaged.
-func (e *Engine) ReadHistory(ctx context.Context, workflow string, each func(*historypb.HistoryEvent)) (*commonpb.Payload, error) {
+// ReadHistory calls each with every event of a running workflow, and returns the workflow's input, or
+// ErrNotRunning or ErrDamaged.
+func (e *Engine) ReadHistory(
+	ctx context.Context, workflow string, each func(*historypb.HistoryEvent),
+) (*commonpb.Payload, error) {
 	r, running := e.running[workflow]
 	if !running {
 		return nil, ErrNotRunning
@@ -92,8 +99,9 @@ func (e *Engine) ReadHistory(ctx context.Context, workflow string, each func(*hi
 	if err != nil {
 		return nil, err
 	}
-	// The server's types are not imported, for their weight. The fields are WorkflowExecutionInfo.version_histories, .histories and
-	// .branch_token, which is a HistoryBranch: tree_id, branch_id, ancestors. After a reset the history begins in the ancestors.
+	// The server's types are not imported, for their weight. The fields are WorkflowExecutionInfo.version_histories,
+	// .histories and .branch_token, which is a HistoryBranch: tree_id, branch_id, ancestors. After a reset the history
+	// begins in the ancestors.
 	token := field(field(field(state, 54), 2), 1)
 	h := history{tables: e.tables, shard: r.shard, tree: field(token, 1), next: 1, each: each}
 	for _, ancestor := range fields(token, 3) { // HistoryBranchRange: branch_id, begin_node_id, end_node_id
@@ -119,8 +127,9 @@ type history struct {
 	each   func(*historypb.HistoryEvent)
 }
 
-// readBranch calls h.each with a branch's events from h.next to before end, sets h.input, and returns ErrDamaged if one is missing. Like
-// the server (filterHistoryNodes) it skips nodes of failed transactions, which have older transaction ids. txn_id is stored negated.
+// readBranch calls h.each with a branch's events from h.next to before end, sets h.input, and returns ErrDamaged if one
+// is missing. Like the server (filterHistoryNodes) it skips nodes of failed transactions, which have older transaction
+// ids. txn_id is stored negated.
 func (h *history) readBranch(ctx context.Context, branchID []byte, end int64) error {
 	tree, err := uuid.ParseBytes(h.tree)
 	branch, err2 := uuid.ParseBytes(branchID)
@@ -173,7 +182,8 @@ func field(message []byte, number protowire.Number) []byte {
 	return nil
 }
 
-// fields returns the raw values of all occurrences of a field in a protobuf message, without length prefixes. It stops at bad data.
+// fields returns the raw values of all occurrences of a field in a protobuf message, without length prefixes. It
+// stops at bad data.
 func fields(message []byte, number protowire.Number) (values [][]byte) {
 	for {
 		n, kind, tag := protowire.ConsumeTag(message)

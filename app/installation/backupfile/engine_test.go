@@ -46,12 +46,21 @@ func TestFindReadsTheWholeHistory(t *testing.T) {
 			first, txn int64
 		}{{former, 1, 1}, {former, 3, 2}, {former, 5, 3}, {current, 5, 12}, {current, 6, 11}, {current, 7, 13}} {
 			const kind = enumspb.EVENT_TYPE_MARKER_RECORDED
-			data, err := proto.Marshal(&historypb.History{Events: []*historypb.HistoryEvent{{EventId: n.first, EventType: kind}, {EventId: n.first + 1, EventType: kind}}})
+			data, err := proto.Marshal(&historypb.History{
+				Events: []*historypb.HistoryEvent{
+					{EventId: n.first, EventType: kind},
+					{EventId: n.first + 1, EventType: kind},
+				},
+			})
 			require.NoError(t, err)
 			exec("INSERT INTO history_node VALUES (1, ?, ?, ?, ?, ?)", tree[:], n.branch[:], n.first, -n.txn, data)
 		}
 		exec(change)
-		_, err = (&Engine{tables: db, namespace: []byte{1}, running: map[string]run{"w": {1, []byte{1}}}}).ReadHistory(t.Context(), "w", func(*historypb.HistoryEvent) {})
+		_, err = (&Engine{
+			tables:    db,
+			namespace: []byte{1},
+			running:   map[string]run{"w": {1, []byte{1}}},
+		}).ReadHistory(t.Context(), "w", func(*historypb.HistoryEvent) {})
 		require.Equal(t, want, err, change)
 		require.NoError(t, db.Close())
 	}

@@ -29,8 +29,8 @@ func ReadHistory(ctx context.Context, setting func(context.Context, string) (str
 	return h, errors.Join(errs...)
 }
 
-// IsOverdue reports whether there has been no good backup for maxAge, counted from the first start until there is one. A maxAge of 0
-// is no limit.
+// IsOverdue reports whether there has been no good backup for maxAge, counted from the first start until there is one.
+// A maxAge of 0 is no limit.
 func (h History) IsOverdue(now time.Time, maxAge time.Duration) bool {
 	from := h.Good
 	if from.IsZero() {

@@ -28,7 +28,8 @@ type Archive struct {
 	file     *os.File
 }
 
-// Open opens a backup and compares every member with its checksum and with the manifest. The passphrase is used if the file is encrypted.
+// Open opens a backup and compares every member with its checksum and with the manifest. The passphrase is used if the
+// file is encrypted.
 func Open(ctx context.Context, name, passphrase string) (*Archive, error) {
 	f, err := os.Open(name)
 	if err != nil {
@@ -114,7 +115,8 @@ func decrypt(file io.ReaderAt, size int64, passphrase string) (io.ReaderAt, int6
 	return plain, size, nil
 }
 
-// verify reads every member, and returns an error if one is damaged, duplicated, missing or different from the manifest.
+// verify reads every member, and returns an error if one is damaged, duplicated, missing or different
+// from the manifest.
 func (a *Archive) verify(ctx context.Context) error {
 	seen := map[string]bool{}
 	err := a.Each(ctx, func(name string, content io.Reader) error {

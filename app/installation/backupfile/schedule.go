@@ -21,7 +21,8 @@ const (
 	retryAfter   = time.Hour
 )
 
-// Schedule takes one backup a day. Its state is the files in its folder, so a backup that was missed is taken at the next start.
+// Schedule takes one backup a day. Its state is the files in its folder, so a backup that was missed is taken
+// at the next start.
 type Schedule struct {
 	Dir       string
 	At        time.Duration // after midnight in calendar.Zone
@@ -33,8 +34,8 @@ type Schedule struct {
 	tried time.Time
 }
 
-// Tick takes a backup if one is due, and returns its name, or "" if none was due. After a good backup it deletes all but the
-// newest s.Keep; after a failed one it deletes only earlier failed ones.
+// Tick takes a backup if one is due, and returns its name, or "" if none was due. After a good backup it deletes all
+// but the newest s.Keep; after a failed one it deletes only earlier failed ones.
 func (s *Schedule) Tick(ctx context.Context, now time.Time) (name string, _ error) {
 	if !s.isDue(now) {
 		return "", nil
@@ -74,7 +75,8 @@ type datedFile struct {
 	at   time.Time
 }
 
-// listBackups returns the backups dated up to now, oldest first: the good ones or, if unchecked is set, those that passed no check.
+// listBackups returns the backups dated up to now, oldest first: the good ones or, if unchecked is set, those
+// that passed no check.
 func (s *Schedule) listBackups(unchecked bool, now time.Time) (all []datedFile) {
 	entries, _ := os.ReadDir(s.Dir) // Take says what is wrong with the folder
 	for _, e := range entries {

@@ -22,9 +22,14 @@ func TestSchedule(t *testing.T) {
 	}
 	var check error
 	started := func() *Schedule {
-		return &Schedule{Dir: dir, At: 150 * time.Minute, Keep: 2, Take: func(_ context.Context, to string) error {
-			return errors.Join(os.WriteFile(to, nil, 0o600), check)
-		}}
+		return &Schedule{
+			Dir:  dir,
+			At:   150 * time.Minute,
+			Keep: 2,
+			Take: func(_ context.Context, to string) error {
+				return errors.Join(os.WriteFile(to, nil, 0o600), check)
+			},
+		}
 	}
 	s := started()
 	tick := func(at string, failure error, want ...string) {

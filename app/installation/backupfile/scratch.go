@@ -14,7 +14,8 @@ import (
 // ScratchPrefix begins the names of folders with unfinished work.
 const ScratchPrefix = ".unfinished-"
 
-// Scratch is a folder for unfinished work. It is locked while in use, so that one left by a killed process can be told from one in use.
+// Scratch is a folder for unfinished work. It is locked while in use, so that one left by a killed process can be
+// told from one in use.
 type Scratch struct {
 	Dir  string
 	lock *os.File
@@ -39,7 +40,8 @@ func NewScratch(parent string) (*Scratch, error) {
 	if err != nil {
 		return nil, errors.Join(err, os.Remove(dir))
 	}
-	_ = syscall.Flock(int(lock.Fd()), syscall.LOCK_EX) // where there are no locks, nobody gets one to remove the folder either
+	// where there are no locks, nobody gets one to remove the folder either
+	_ = syscall.Flock(int(lock.Fd()), syscall.LOCK_EX)
 	return &Scratch{Dir: dir, lock: lock}, nil
 }
 
@@ -51,7 +53,8 @@ func removeAbandoned(dir string) {
 	}
 	defer f.Close()
 	names, _ := f.Readdirnames(1)
-	if info, err := f.Stat(); err != nil || (len(names) == 0 && time.Since(info.ModTime()) < time.Minute) { //gongzhi:wallclock a new file may not be locked yet
+	//gongzhi:wallclock a new file may not be locked yet
+	if info, err := f.Stat(); err != nil || (len(names) == 0 && time.Since(info.ModTime()) < time.Minute) {
 		return
 	}
 	if syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB) == nil {

@@ -32,10 +32,12 @@ func fileURI(path string) string { return "file:" + (&url.URL{Path: path}).Escap
 
 // Snapshot copies SQLite files into a folder as they were at one moment, while a program writes to them.
 //
-// The first file is locked against writes while a read transaction begins on it and then on the second. So both copies are what a crash at
-// that last moment would have left. The program's database must be first: its writers wait for a lock; the engine's would fail.
+// The first file is locked against writes while a read transaction begins on it and then on the second. So both copies
+// are what a crash at that last moment would have left. The program's database must be first: its writers wait for a
+// lock; the engine's would fail.
 //
-// The files are only ever opened through SQLite, because closing any other descriptor would drop the locks of this process.
+// The files are only ever opened through SQLite, because closing any other descriptor would drop the
+// locks of this process.
 func Snapshot(ctx context.Context, into string, files ...string) error {
 	conns := make([]*sql.Conn, len(files)+1) // the last one holds the lock
 	for i := range conns {
@@ -47,7 +49,8 @@ func Snapshot(ctx context.Context, into string, files ...string) error {
 		defer db.Close()
 		if conns[i], err = db.Conn(ctx); err == nil {
 			defer conns[i].Close()
-			_, err = conns[i].ExecContext(ctx, "SELECT count(*) FROM sqlite_master") // the schema is parsed before anybody waits
+			// the schema is parsed before anybody waits
+			_, err = conns[i].ExecContext(ctx, "SELECT count(*) FROM sqlite_master")
 		}
 		if err != nil {
 			return fmt.Errorf("%s 读不出来：%w", file, err)
@@ -80,8 +83,8 @@ func Snapshot(ctx context.Context, into string, files ...string) error {
 	return nil
 }
 
-// copyPages copies the database of a driver connection to the file to. It uses SQLite's online backup, which reads within the
-// open transaction. VACUUM INTO would begin one of its own.
+// copyPages copies the database of a driver connection to the file to. It uses SQLite's online backup, which reads
+// within the open transaction. VACUUM INTO would begin one of its own.
 func copyPages(ctx context.Context, conn any, to string) error {
 	source, ok := conn.(interface {
 		NewBackup(string) (*sqlite.Backup, error)
@@ -122,7 +125,8 @@ func IsDamage(err error) bool {
 	return errors.As(err, new(damageError))
 }
 
-// CheckFileIntact runs SQLite's integrity check on a file that no process is writing to. It changes neither the file nor its log.
+// CheckFileIntact runs SQLite's integrity check on a file that no process is writing to. It changes neither the
+// file nor its log.
 func CheckFileIntact(ctx context.Context, file string) error {
 	return checkFile(file, func(db *sql.DB) error { return CheckIntact(ctx, db) })
 }

@@ -12,7 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// A writer counts up in the engine and then in the record. At any one moment the engine is equal to the record or one ahead.
+// A writer counts up in the engine and then in the record. At any one moment the engine is equal to the
+// record or one ahead.
 func TestSnapshotsAreOfOneMoment(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "a ?#%b")

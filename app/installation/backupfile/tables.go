@@ -5,8 +5,8 @@ import (
 	"database/sql"
 )
 
-// Tables is a database, or a snapshot of one. The queries here work on SQLite and PostgreSQL, and on the schema of every release, because
-// a backup is taken before the upgrade.
+// Tables is a database, or a snapshot of one. The queries here work on SQLite and PostgreSQL, and on the schema of
+// every release, because a backup is taken before the upgrade.
 type Tables interface {
 	QueryContext(ctx context.Context, query string, args ...any) (*sql.Rows, error)
 	QueryRowContext(ctx context.Context, query string, args ...any) *sql.Row
@@ -21,7 +21,8 @@ func Count(ctx context.Context, record Tables) (c Counts, _ error) {
 
 // FillFromDatabase sets the manifest's schema version, row counts and key fingerprints from the program's database.
 func (m *Manifest) FillFromDatabase(ctx context.Context, record Tables) (err error) {
-	if err := record.QueryRowContext(ctx, "SELECT max(version_id) FROM gongzhi_schema WHERE is_applied").Scan(&m.Schema); err != nil {
+	if err := record.QueryRowContext(ctx, "SELECT max(version_id) FROM gongzhi_schema WHERE is_applied").
+		Scan(&m.Schema); err != nil {
 		return err
 	}
 	if m.Counts, err = Count(ctx, record); err != nil {
@@ -34,7 +35,9 @@ func (m *Manifest) FillFromDatabase(ctx context.Context, record Tables) (err err
 
 // OpenCases returns the case numbers of the open cases in the program's database, sorted.
 func OpenCases(ctx context.Context, record Tables) (numbers []string, _ error) {
-	err := eachPair(ctx, record, "SELECT number, '' FROM cases WHERE open ORDER BY number", func(number, _ string) { numbers = append(numbers, number) })
+	err := eachPair(ctx, record, "SELECT number, '' FROM cases WHERE open ORDER BY number", func(number, _ string) {
+		numbers = append(numbers, number)
+	})
 	return numbers, err
 }
 
@@ -54,13 +57,15 @@ func CasesWithManyInputs(ctx context.Context, record Tables, limit int) (numbers
 
 // LastEvent returns the sequence number of the last event of a case, or 0 if it has none.
 func LastEvent(ctx context.Context, record Tables, number string) (seq int64, _ error) {
-	err := record.QueryRowContext(ctx, "SELECT coalesce(max(seq), 0) FROM events WHERE case_number = $1", number).Scan(&seq)
+	err := record.QueryRowContext(ctx, "SELECT coalesce(max(seq), 0) FROM events WHERE case_number = $1", number).
+		Scan(&seq)
 	return seq, err
 }
 
 // EachAttachment calls f with case and hash of each file that is attached to a case.
 func EachAttachment(ctx context.Context, record Tables, f func(number, sha256 string)) error {
-	return eachPair(ctx, record, "SELECT case_number, sha256 FROM attachments WHERE case_number <> '' ORDER BY case_number", f)
+	return eachPair(ctx, record,
+		"SELECT case_number, sha256 FROM attachments WHERE case_number <> '' ORDER BY case_number", f)
 }
 
 // eachPair runs a query that selects two text columns, and calls f with each row.

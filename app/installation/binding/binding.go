@@ -22,7 +22,8 @@ import (
 // EngineSetting stores the identity of the engine that runs the database's cases.
 const EngineSetting = "engine.id"
 
-// RecoveringSetting stores the identity of the engine into which cases were last rebuilt. It is written before the rebuild begins.
+// RecoveringSetting stores the identity of the engine into which cases were last rebuilt. It is written before
+// the rebuild begins.
 const RecoveringSetting = "engine.recovering"
 
 // MovingEngine is the value of EngineSetting from the copy of a moved folder until its cases are rebuilt.
@@ -65,7 +66,8 @@ func Relate(ctx context.Context, s *stores.Store, insp *engine.Inspector) (Relat
 			running = append(running, record.Opened{Case: number})
 		}
 	}
-	for _, o := range append(recorded, running[max(0, len(running)-sampleSize):]...) { // the engine lists its oldest last
+	// the engine lists its oldest last
+	for _, o := range append(recorded, running[max(0, len(running)-sampleSize):]...) {
 		id, err := insp.FiledBy(ctx, o.Case)
 		if err != nil {
 			return Unused, err
@@ -86,7 +88,8 @@ func Relate(ctx context.Context, s *stores.Store, insp *engine.Inspector) (Relat
 	return Unused, nil
 }
 
-// Check returns the engine's identity, and ErrWrongEngine if the engine does not belong to the database. It changes nothing.
+// Check returns the engine's identity, and ErrWrongEngine if the engine does not belong to the
+// database. It changes nothing.
 func Check(ctx context.Context, cfg config.Config, s *stores.Store, insp *engine.Inspector) (id string, err error) {
 	if id, err = insp.Identity(ctx); err != nil {
 		return "", err
@@ -102,7 +105,8 @@ func Check(ctx context.Context, cfg config.Config, s *stores.Store, insp *engine
 	return id, refuseEngine(ctx, cfg, s, id, r)
 }
 
-// refuseEngine returns Refusal's error for the engine id. Unless r is Foreign, an unfinished move or recovery replaces r as the reason.
+// refuseEngine returns Refusal's error for the engine id. Unless r is Foreign, an unfinished move or recovery
+// replaces r as the reason.
 func refuseEngine(ctx context.Context, cfg config.Config, s *stores.Store, id string, r Relation) error {
 	kept, _, err := s.Setting(ctx, EngineSetting)
 	if err != nil {
@@ -126,7 +130,8 @@ func refuseEngine(ctx context.Context, cfg config.Config, s *stores.Store, id st
 	return Refusal(cfg, r, open)
 }
 
-// Bind refuses an engine that does not belong to the database. If the database has no engine yet, it stores this one's identity.
+// Bind refuses an engine that does not belong to the database. If the database has no engine yet, it stores
+// this one's identity.
 func Bind(ctx context.Context, cfg config.Config, s *stores.Store, insp *engine.Inspector) error {
 	id, err := Check(ctx, cfg, s, insp)
 	if err != nil {
@@ -139,7 +144,8 @@ func Bind(ctx context.Context, cfg config.Config, s *stores.Store, insp *engine.
 	return err
 }
 
-// Refusal returns the error that says why an engine is refused and what the operator can do. open is the number of open cases.
+// Refusal returns the error that says why an engine is refused and what the operator can do. open is the
+// number of open cases.
 func Refusal(cfg config.Config, r Relation, open int64) error {
 	check := "先核对 GONGZHI_TEMPORAL_ADDRESS 和 GONGZHI_TEMPORAL_NAMESPACE。"
 	replace := "换一个空的命名空间"
@@ -151,12 +157,15 @@ func Refusal(cfg config.Config, r Relation, open int64) error {
 		command = "gongzhi recover --data " + dir
 	}
 	rebuild := "执行 " + command + "（先加 --dry-run 看一遍），在办的办件就按记录重建，接着办理。"
-	text := fmt.Sprintf("流程引擎是空的，不是这个数据库原来用的那一个，程序不启动。数据库里有 %d 件在办的办件，记录都在。%s引擎的数据确实丢了的，%s", open, check, rebuild)
+	text := fmt.Sprintf("流程引擎是空的，不是这个数据库原来用的那一个，程序不启动。数据库里有 %d 件在办的办件，记录都在。%s引擎的数据确实丢了的，%s",
+		open, check, rebuild)
 	switch r {
 	case Foreign:
-		text = "这个流程引擎里是别的数据库的办件，程序不启动。" + check + "原来的引擎确实丢了的，" + replace + "，再" + rebuild
+		text = "这个流程引擎里是别的数据库的办件，程序不启动。" + check + "原来的引擎确实丢了的，" + replace + "，再" +
+			rebuild
 	case Own:
-		text = "这个数据库后来换过流程引擎，现在连的是以前用的那个，里面的进度已经过时，程序不启动。" + check + "确实要换回这一个的，" + rebuild
+		text = "这个数据库后来换过流程引擎，现在连的是以前用的那个，里面的进度已经过时，程序不启动。" + check +
+			"确实要换回这一个的，" + rebuild
 	case HalfRecovered:
 		text = "上一次按记录重建没有做完，程序不启动。请再执行一次 " + command + "，做过的不会重做。"
 	case HalfMoved:
@@ -165,13 +174,15 @@ func Refusal(cfg config.Config, r Relation, open int64) error {
 	return fmt.Errorf("%s（%w）", text, ErrWrongEngine)
 }
 
-// RequireNamespace returns an error if the engine says that it lacks the namespace. It ignores all other failures of the request.
+// RequireNamespace returns an error if the engine says that it lacks the namespace. It ignores all other
+// failures of the request.
 func RequireNamespace(ctx context.Context, c client.Client, name string) error {
 	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
 	defer cancel()
 	_, err := c.WorkflowService().DescribeNamespace(ctx, &workflowservice.DescribeNamespaceRequest{Namespace: name})
 	if errors.As(err, new(*serviceerror.NamespaceNotFound)) {
-		return fmt.Errorf("流程引擎里没有命名空间 %s，请先建立：temporal operator namespace create --namespace %[1]s --retention 90d（namespace.missing）", name)
+		return fmt.Errorf("流程引擎里没有命名空间 %s，请先建立：temporal operator namespace create --namespace %[1]s --retention 90d（namespace.missing）",
+			name)
 	}
 	return nil
 }

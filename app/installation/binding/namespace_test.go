@@ -34,7 +34,8 @@ func certificate(t *testing.T) (cert, key string) {
 	require.NoError(t, err)
 	raw, err := x509.MarshalPKCS8PrivateKey(private)
 	require.NoError(t, err)
-	return string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: signed})), string(pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: raw}))
+	return string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: signed})),
+		string(pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: raw}))
 }
 
 // frontend wants a key, and has one namespace.
@@ -42,14 +43,18 @@ type frontend struct {
 	workflowservice.UnimplementedWorkflowServiceServer
 }
 
-func (frontend) GetSystemInfo(ctx context.Context, _ *workflowservice.GetSystemInfoRequest) (*workflowservice.GetSystemInfoResponse, error) {
+func (frontend) GetSystemInfo(
+	ctx context.Context, _ *workflowservice.GetSystemInfoRequest,
+) (*workflowservice.GetSystemInfoResponse, error) {
 	if !slices.Contains(metadata.ValueFromIncomingContext(ctx, "authorization"), "Bearer secret") {
 		return nil, status.Error(codes.PermissionDenied, "no key")
 	}
 	return &workflowservice.GetSystemInfoResponse{}, nil
 }
 
-func (frontend) DescribeNamespace(_ context.Context, r *workflowservice.DescribeNamespaceRequest) (*workflowservice.DescribeNamespaceResponse, error) {
+func (frontend) DescribeNamespace(
+	_ context.Context, r *workflowservice.DescribeNamespaceRequest,
+) (*workflowservice.DescribeNamespaceResponse, error) {
 	if r.Namespace != "gongzhi" {
 		return nil, serviceerror.ToStatus(serviceerror.NewNamespaceNotFound(r.Namespace)).Err()
 	}
@@ -81,7 +86,10 @@ func TestTemporalThatAsksWhoWeAre(t *testing.T) {
 		_, err := config.Config{TemporalAddress: l.Addr().String(), TemporalAccess: access}.Dial("gongzhi", log, nil)
 		require.ErrorContains(t, err, why)
 	}
-	in, err := config.Config{TemporalAddress: l.Addr().String(), TemporalAccess: config.TemporalAccess{CA: its, Cert: ours, Key: ourKey, APIKey: "secret"}}.Dial("gongzhi", log, nil)
+	in, err := config.Config{
+		TemporalAddress: l.Addr().String(),
+		TemporalAccess:  config.TemporalAccess{CA: its, Cert: ours, Key: ourKey, APIKey: "secret"},
+	}.Dial("gongzhi", log, nil)
 	require.NoError(t, err)
 	defer in.Close()
 	require.NoError(t, RequireNamespace(t.Context(), in, "gongzhi"))

@@ -56,7 +56,8 @@ func NewSealer(keys string) (*Sealer, error) {
 	return s, nil
 }
 
-// Encode encrypts each payload with the current key, and names that key in the metadata. It implements converter.PayloadCodec.
+// Encode encrypts each payload with the current key, and names that key in the metadata. It implements
+// converter.PayloadCodec.
 func (s *Sealer) Encode(in []*commonpb.Payload) ([]*commonpb.Payload, error) {
 	out, aead := make([]*commonpb.Payload, len(in)), s.keys[s.ID]
 	for i, p := range in {
@@ -74,7 +75,8 @@ func (s *Sealer) Encode(in []*commonpb.Payload) ([]*commonpb.Payload, error) {
 	return out, nil
 }
 
-// Decode decrypts each payload with the key that it names, and passes plain ones through. It implements converter.PayloadCodec.
+// Decode decrypts each payload with the key that it names, and passes plain ones through. It implements
+// converter.PayloadCodec.
 func (s *Sealer) Decode(in []*commonpb.Payload) ([]*commonpb.Payload, error) {
 	out := make([]*commonpb.Payload, len(in))
 	for i, p := range in {
@@ -103,17 +105,23 @@ func (s *Sealer) Decode(in []*commonpb.Payload) ([]*commonpb.Payload, error) {
 	return out, nil
 }
 
-// Converters returns the data and failure converters that client, worker and replayer must share. With no key they do not encrypt.
+// Converters returns the data and failure converters that client, worker and replayer must share. With no key
+// they do not encrypt.
 func Converters(key string) (converter.DataConverter, converter.FailureConverter, error) {
 	if key == "" {
-		return panickingConverter{DataConverter: converter.GetDefaultDataConverter()}, temporal.GetDefaultFailureConverter(), nil
+		return panickingConverter{
+			DataConverter: converter.GetDefaultDataConverter(),
+		}, temporal.GetDefaultFailureConverter(), nil
 	}
 	s, err := NewSealer(key)
 	if err != nil {
 		return nil, nil, err
 	}
 	data := panickingConverter{DataConverter: converter.NewCodecDataConverter(converter.GetDefaultDataConverter(), s)}
-	failure := temporal.NewDefaultFailureConverter(temporal.DefaultFailureConverterOptions{DataConverter: data, EncodeCommonAttributes: true})
+	failure := temporal.NewDefaultFailureConverter(temporal.DefaultFailureConverterOptions{
+		DataConverter:          data,
+		EncodeCommonAttributes: true,
+	})
 	return data, failure, nil
 }
 

@@ -56,9 +56,15 @@ func TestCodecServer(t *testing.T) {
 	require.NoError(t, err)
 	sealed, err := data.ToPayloads("摸底登记")
 	require.NoError(t, err)
-	for origin, may := range map[string]bool{"": true, "http://console.example:8233": true, "http://other.example": false} {
-		remote := converter.NewRemotePayloadCodec(converter.RemotePayloadCodecOptions{Endpoint: at.URL,
-			ModifyRequest: func(r *http.Request) error { r.Header.Set("Origin", origin); return nil }})
+	for origin, may := range map[string]bool{
+		"":                            true,
+		"http://console.example:8233": true,
+		"http://other.example":        false,
+	} {
+		remote := converter.NewRemotePayloadCodec(converter.RemotePayloadCodecOptions{
+			Endpoint:      at.URL,
+			ModifyRequest: func(r *http.Request) error { r.Header.Set("Origin", origin); return nil },
+		})
 		opened, err := remote.Decode(sealed.Payloads)
 		require.Equal(t, may, err == nil && string(opened[0].Data) == `"摸底登记"`, origin)
 		plain, err := converter.GetDefaultDataConverter().ToPayloads("查询")

@@ -14,14 +14,15 @@ import (
 	"go.temporal.io/sdk/converter"
 )
 
-// decodeOnly returns payloads unchanged when asked to encode them, which Temporal's command line does before every query.
+// decodeOnly returns payloads unchanged when asked to encode them, which Temporal's command line does
+// before every query.
 type decodeOnly struct{ *Sealer }
 
 // Encode returns the payloads unchanged.
 func (decodeOnly) Encode(in []*commonpb.Payload) ([]*commonpb.Payload, error) { return in, nil }
 
-// codecHandler decrypts payloads for Temporal's console and command line. It encrypts none, so a client can read a history that it has
-// but cannot forge a payload. The only web origin that it serves is that console.
+// codecHandler decrypts payloads for Temporal's console and command line. It encrypts none, so a client can read a
+// history that it has but cannot forge a payload. The only web origin that it serves is that console.
 func codecHandler(keys, consoleURL string) (http.Handler, error) {
 	s, err := NewSealer(keys)
 	if err != nil {

@@ -8,8 +8,9 @@ import (
 	"go.temporal.io/sdk/workflow"
 )
 
-// panickingConverter panics in workflow code on a payload that it cannot decrypt. That fails the workflow task, which is retried until
-// a program with the right key takes it. An error would end the case for good, or refuse a user's action.
+// panickingConverter panics in workflow code on a payload that it cannot decrypt. That fails the workflow
+// task, which is retried until a program with the right key takes it. An error would end the case for good,
+// or refuse a user's action.
 type panickingConverter struct {
 	converter.DataConverter
 	inWorkflow bool
@@ -24,7 +25,8 @@ func (s panickingConverter) WithWorkflowContext(ctx converter.WorkflowContext) c
 	return panickingConverter{inner, true}
 }
 
-// WithContext returns the converter for code outside workflows, which returns errors. It implements converter.ContextAware.
+// WithContext returns the converter for code outside workflows, which returns errors. It implements
+// converter.ContextAware.
 func (s panickingConverter) WithContext(ctx context.Context) converter.DataConverter {
 	inner := s.DataConverter
 	if aware, ok := inner.(converter.ContextAware); ok {
@@ -50,7 +52,9 @@ func (s panickingConverter) panicIfEncrypted(err error, payloads ...*commonpb.Pa
 	}
 	for _, p := range payloads {
 		if IsEncrypted(p) {
-			panic("办件的内容打不开，请核对 GONGZHI_PAYLOAD_KEY；密钥已经放弃或者内容损坏的，请在「记录与引擎不一致」里校正：" + err.Error()) // the engine's library fails the task with it
+			// the engine's library fails the task with it
+			panic("办件的内容打不开，请核对 GONGZHI_PAYLOAD_KEY；密钥已经放弃或者内容损坏的，请在「记录与引擎不一致」里校正：" +
+				err.Error())
 		}
 	}
 	return err

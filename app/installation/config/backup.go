@@ -19,7 +19,8 @@ type BackupSettings struct {
 	At         string // AT: 02:30
 	Keep       string // KEEP: how many of them are kept
 	Passphrase string // PASSPHRASE: encrypts every backup; empty: none is encrypted
-	AlertHours string // ALERT_HOURS: the age at which the last good backup is too old; 0: backups are made by other means
+	// ALERT_HOURS: the age at which the last good backup is too old; 0: backups are made by other means
+	AlertHours string
 }
 
 const minPassphraseLength = 12 // characters
@@ -38,8 +39,12 @@ func (b BackupSettings) Schedule() (*backupfile.Schedule, error) {
 	if err != nil || keep < 1 || keep > 1000 {
 		errs = append(errs, errors.New("GONGZHI_BACKUP_KEEP 是保留几份备份：1 至 1000"))
 	}
-	return &backupfile.Schedule{Dir: b.Dir, At: time.Duration(at.Hour())*time.Hour + time.Duration(at.Minute())*time.Minute, Keep: keep,
-		Encrypted: b.Passphrase != ""}, errors.Join(errs...)
+	return &backupfile.Schedule{
+		Dir:       b.Dir,
+		At:        time.Duration(at.Hour())*time.Hour + time.Duration(at.Minute())*time.Minute,
+		Keep:      keep,
+		Encrypted: b.Passphrase != "",
+	}, errors.Join(errs...)
 }
 
 // MaxAge returns the age at which the last good backup raises an alert, or 0 if alerts are off.
@@ -51,8 +56,8 @@ func (b BackupSettings) MaxAge() (time.Duration, error) {
 	return time.Duration(hours) * time.Hour, nil
 }
 
-// ReportsFailedBackups reports whether a failed backup raises an alert: on one machine while it takes daily backups, and in a
-// cluster unless its alerts are off. Otherwise no later backup might ever end the alert.
+// ReportsFailedBackups reports whether a failed backup raises an alert: on one machine while it takes daily backups,
+// and in a cluster unless its alerts are off. Otherwise no later backup might ever end the alert.
 func (c Config) ReportsFailedBackups() bool {
 	if !strings.HasPrefix(c.DatabaseURL, "postgres") {
 		return c.Backup.Dir != ""
@@ -61,7 +66,8 @@ func (c Config) ReportsFailedBackups() bool {
 	return maxAge > 0
 }
 
-// CheckPassphrase refuses a passphrase shorter than minPassphraseLength. It accepts an empty one, which means no encryption.
+// CheckPassphrase refuses a passphrase shorter than minPassphraseLength. It accepts an empty one, which
+// means no encryption.
 func (b BackupSettings) CheckPassphrase() error {
 	if b.Passphrase != "" && utf8.RuneCountInString(b.Passphrase) < minPassphraseLength {
 		return fmt.Errorf("GONGZHI_BACKUP_PASSPHRASE 至少要 %d 个字符", minPassphraseLength)

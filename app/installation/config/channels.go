@@ -11,7 +11,8 @@ import (
 	"gongzhi/internal/notify/channel"
 )
 
-// Senders validates and builds the configured mail, webhook and SMS senders. It also returns the hosts that webhooks may reach.
+// Senders validates and builds the configured mail, webhook and SMS senders. It also returns the hosts that
+// webhooks may reach.
 func (c Config) Senders(log *slog.Logger) (map[notify.Channel]notify.Sender, channel.Allowed, error) {
 	senders := map[notify.Channel]notify.Sender{}
 	var errs []error
@@ -48,13 +49,22 @@ func (c Config) AllowedHosts() (channel.Allowed, error) {
 
 // MailConfig returns the settings of the mail channel.
 func (c Config) MailConfig(log *slog.Logger) channel.MailConfig {
-	return channel.MailConfig{Address: c.SMTPAddress, User: c.SMTPUser, Password: c.SMTPPassword, From: c.SMTPFrom, TLS: c.SMTPTLS, Hello: c.SMTPHello, Log: log}
+	return channel.MailConfig{
+		Address:  c.SMTPAddress,
+		User:     c.SMTPUser,
+		Password: c.SMTPPassword,
+		From:     c.SMTPFrom,
+		TLS:      c.SMTPTLS,
+		Hello:    c.SMTPHello,
+		Log:      log,
+	}
 }
 
 // MailsPerMinute returns the rate limit of the mail channel, or 0 if there is no limit.
 func (c Config) MailsPerMinute() int { n, _ := strconv.Atoi(c.SMTPPace); return n }
 
-// FileSMS returns the sender that writes text messages to c.SMSDir, or else c.SMSFile, for a local gateway. It is nil without either.
+// FileSMS returns the sender that writes text messages to c.SMSDir, or else c.SMSFile, for a local gateway. It is
+// nil without either.
 func (c Config) FileSMS() notify.Sender {
 	switch {
 	case c.SMSDir != "":
@@ -65,7 +75,8 @@ func (c Config) FileSMS() notify.Sender {
 	return nil
 }
 
-// newSMSSender returns the sender of text messages: the cloud provider if one is configured, and otherwise FileSMS, which may be nil.
+// newSMSSender returns the sender of text messages: the cloud provider if one is configured, and otherwise FileSMS,
+// which may be nil.
 func (c Config) newSMSSender(allowed channel.Allowed) (notify.Sender, error) {
 	if c.SMS.Provider == "" && c.SMS.Account == "" {
 		return c.FileSMS(), nil

@@ -11,8 +11,9 @@ import (
 	"gongzhi/app/installation/keyring"
 )
 
-// Check validates the settings without connecting to anything, and reports all mistakes at once. If server or worker is set, that
-// program's own settings are required. Programs call doctor.CheckSettings, which adds the settings that only a procedure can judge.
+// Check validates the settings without connecting to anything, and reports all mistakes at once. If server or worker is
+// set, that program's own settings are required. Programs call doctor.CheckSettings, which adds the settings that only
+// a procedure can judge.
 func (c Config) Check(server, worker bool) error {
 	errs := []error{checkGiven("GONGZHI_DATABASE_URL", c.DatabaseURL)}
 	if server {
@@ -47,7 +48,12 @@ func (c Config) Check(server, worker bool) error {
 
 // checkServer validates the settings that a worker does not read.
 func (c Config) checkServer() error {
-	errs := []error{CheckListen("GONGZHI_LISTEN", c.Listen), checkGiven("GONGZHI_BLOB_URL", c.BlobURL), errorOf(c.Proxies()), errorOf(c.WitnessList())}
+	errs := []error{
+		CheckListen("GONGZHI_LISTEN", c.Listen),
+		checkGiven("GONGZHI_BLOB_URL", c.BlobURL),
+		errorOf(c.Proxies()),
+		errorOf(c.WitnessList()),
+	}
 	if c.Listen != "" && c.Listen == c.MetricsListen && !strings.HasSuffix(c.Listen, ":0") {
 		errs = append(errs, errors.New("GONGZHI_METRICS_LISTEN 和网页的监听地址相同，请换一个端口，如 127.0.0.1:9464"))
 	}
@@ -65,7 +71,8 @@ func (c Config) checkKeys() error {
 	return errors.Join(ballotErr, errorOf(codec.NewSealer(c.PayloadKey)))
 }
 
-// CheckListen returns an error unless address is a host, which may be empty, and a port. The error calls the setting or flag name.
+// CheckListen returns an error unless address is a host, which may be empty, and a port. The error calls the
+// setting or flag name.
 func CheckListen(name, address string) error {
 	_, port, err := net.SplitHostPort(address)
 	if err == nil {

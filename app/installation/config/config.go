@@ -27,36 +27,48 @@ type Config struct {
 	DatabaseURL       string // GONGZHI_DATABASE_URL: sqlite:/path or postgres://…
 	TemporalAddress   string // GONGZHI_TEMPORAL_ADDRESS
 	TemporalNamespace string // GONGZHI_TEMPORAL_NAMESPACE
-	TemporalUIURL     string // GONGZHI_TEMPORAL_UI_URL: where operators' browsers reach Temporal's own console; empty: there is none
-	TemporalSearch    string // GONGZHI_TEMPORAL_SEARCH: "yes" gives new cases search attributes
-	WorkerVersions    string // GONGZHI_WORKER_VERSIONS: "yes": only the workers of one version get work
-	Listen            string // GONGZHI_LISTEN
-	MetricsListen     string // GONGZHI_METRICS_LISTEN: host:port of /metrics, /healthz, /readyz; empty: none
-	BlobURL           string // GONGZHI_BLOB_URL: file:///path or s3://bucket
-	TrustedProxies    string // GONGZHI_TRUSTED_PROXIES: comma-separated networks
-	PlainHTTP         string // GONGZHI_PLAIN_HTTP: "yes" lets other machines sign in without TLS
-	PayloadKey        string // GONGZHI_PAYLOAD_KEY: 64 hexadecimal digits; encrypts what goes through Temporal. Former keys follow it, after commas
-	BallotKey         string // GONGZHI_BALLOT_KEY: 64 hexadecimal digits; codes, pseudonyms and checkpoints of votes come from it
-	CheckpointDir     string // GONGZHI_CHECKPOINT_DIR: a folder that also keeps the newest checkpoint of each vote; empty: none
-	Witnesses         string // GONGZHI_WITNESSES: who else gets the checkpoints of votes: folders, https and mail addresses, comma-separated
-	PublicURL         string // GONGZHI_PUBLIC_URL: https://…, printed on letters and receipts; its path is the base path; empty: as the request came in
-	FrameOrigins      string // GONGZHI_FRAME_ORIGINS: comma-separated origins that may show the pages in a frame
-	NoticeNumbers     string // GONGZHI_NOTICE_NUMBERS: result=17,leaders=17-1 where the notices of an election are numbered differently
+	// GONGZHI_TEMPORAL_UI_URL: where operators' browsers reach Temporal's own console; empty: there is none
+	TemporalUIURL  string
+	TemporalSearch string // GONGZHI_TEMPORAL_SEARCH: "yes" gives new cases search attributes
+	WorkerVersions string // GONGZHI_WORKER_VERSIONS: "yes": only the workers of one version get work
+	Listen         string // GONGZHI_LISTEN
+	MetricsListen  string // GONGZHI_METRICS_LISTEN: host:port of /metrics, /healthz, /readyz; empty: none
+	BlobURL        string // GONGZHI_BLOB_URL: file:///path or s3://bucket
+	TrustedProxies string // GONGZHI_TRUSTED_PROXIES: comma-separated networks
+	PlainHTTP      string // GONGZHI_PLAIN_HTTP: "yes" lets other machines sign in without TLS
+	// GONGZHI_PAYLOAD_KEY: 64 hexadecimal digits; encrypts what goes through Temporal. Former keys
+	// follow it, after commas
+	PayloadKey string
+	// GONGZHI_BALLOT_KEY: 64 hexadecimal digits; codes, pseudonyms and checkpoints of votes come from it
+	BallotKey string
+	// GONGZHI_CHECKPOINT_DIR: a folder that also keeps the newest checkpoint of each vote; empty: none
+	CheckpointDir string
+	// GONGZHI_WITNESSES: who else gets the checkpoints of votes: folders, https and mail addresses, comma-separated
+	Witnesses string
+	// GONGZHI_PUBLIC_URL: https://…, printed on letters and receipts; its path is the base path; empty: as
+	// the request came in
+	PublicURL    string
+	FrameOrigins string // GONGZHI_FRAME_ORIGINS: comma-separated origins that may show the pages in a frame
+	// GONGZHI_NOTICE_NUMBERS: result=17,leaders=17-1 where the notices of an election are numbered differently
+	NoticeNumbers string
 
 	TemporalAccess TemporalAccess
 	Proxy          outbound.Proxy   // GONGZHI_PROXY, GONGZHI_NO_PROXY: the way out for every HTTP request
 	OIDC           sso.Config       // GONGZHI_OIDC_…; without an issuer there are only passwords
 	Workplace      workplace.Config // GONGZHI_WORKPLACE_…: the app in 企业微信 or 钉钉
 
-	// GONGZHI_TEMPORAL_DATABASE_URL, GONGZHI_TEMPORAL_VISIBILITY_URL: Temporal's own databases, for backup and restore only.
+	// GONGZHI_TEMPORAL_DATABASE_URL, GONGZHI_TEMPORAL_VISIBILITY_URL: Temporal's own databases, for backup
+	// and restore only.
 	TemporalDatabaseURL, TemporalVisibilityURL string
 
 	Backup BackupSettings
 
-	RecordDays  string // GONGZHI_RECORD_DAYS: how long the audit log is kept
-	PrivateDays string // GONGZHI_PRIVATE_DAYS: how long the private fields of a form are kept after its case has ended; 0: for ever
-	PhoneDays   string // GONGZHI_PHONE_DAYS: how long the telephones on a roll are kept after its case has ended; 0: as long as the names
-	RollDays    string // GONGZHI_ROLL_DAYS: the same for the names on a roll; 0: for ever
+	RecordDays string // GONGZHI_RECORD_DAYS: how long the audit log is kept
+	// GONGZHI_PRIVATE_DAYS: how long the private fields of a form are kept after its case has ended; 0: for ever
+	PrivateDays string
+	// GONGZHI_PHONE_DAYS: how long the telephones on a roll are kept after its case has ended; 0: as long as the names
+	PhoneDays string
+	RollDays  string // GONGZHI_ROLL_DAYS: the same for the names on a roll; 0: for ever
 
 	SMTPAddress  string // GONGZHI_SMTP_ADDRESS: host:port; empty: no mail
 	SMTPUser     string // GONGZHI_SMTP_USER
@@ -71,7 +83,8 @@ type Config struct {
 
 	SMS channel.CloudSMSConfig // GONGZHI_SMS_PROVIDER and others; a provider replaces the two above for reminders
 
-	// BallotKeyFile is where the key of votes is kept when BallotKey is empty. It is created when the database has never had a key.
+	// BallotKeyFile is where the key of votes is kept when BallotKey is empty. It is created when the database
+	// has never had a key.
 	BallotKeyFile string
 }
 
@@ -169,8 +182,8 @@ func Variables() []string {
 	return names
 }
 
-// Load reads each setting NAME through getenv, or from the file in NAME_FILE, or takes its default, and normalizes the values.
-// Validation is left to Check.
+// Load reads each setting NAME through getenv, or from the file in NAME_FILE, or takes its default, and normalizes the
+// values. Validation is left to Check.
 func Load(getenv func(string) string) (Config, error) {
 	var c Config
 	var errs []error
@@ -186,7 +199,8 @@ func Load(getenv func(string) string) (Config, error) {
 		switch {
 		case given != "" && text != strings.TrimSpace(given): // Compose may pass one value of .env in both ways
 			errs = append(errs, fmt.Errorf("%s 与 %s_FILE 只能给一个", v.name, v.name))
-		case v.value == &c.SMTPPassword && c.SMTPUser == "": // nobody signs in, and Compose makes no file of an empty secret
+		case v.value == &c.SMTPPassword && c.SMTPUser == "":
+			// nobody signs in, and Compose makes no file of an empty secret
 		case err != nil:
 			errs = append(errs, fmt.Errorf("%s_FILE：%s %s", v.name, file, describeUnreadable(err)))
 		case v.value == &c.Backup.Passphrase && text == "": // backups would not be encrypted
@@ -223,7 +237,8 @@ func (c Config) IdentityProvider() (*sso.Provider, error) {
 // minAuditDays covers any six calendar months, the retention that 网络安全法 requires of logs.
 const minAuditDays = 184
 
-// AuditRetention returns the retention period of the audit log. It is 0 for a missing setting, and for an invalid one, which Check refuses.
+// AuditRetention returns the retention period of the audit log. It is 0 for a missing setting, and for an invalid one,
+// which Check refuses.
 func (c Config) AuditRetention() time.Duration {
 	days, err := strconv.Atoi(c.RecordDays)
 	if err != nil || days > 36500 {
@@ -232,7 +247,8 @@ func (c Config) AuditRetention() time.Duration {
 	return time.Duration(days) * 24 * time.Hour
 }
 
-// CheckpointDirs returns the folders for copies of checkpoints: beside the key file, if there is one, and GONGZHI_CHECKPOINT_DIR.
+// CheckpointDirs returns the folders for copies of checkpoints: beside the key file, if there is one, and
+// GONGZHI_CHECKPOINT_DIR.
 func (c Config) CheckpointDirs() []string {
 	var folders []string
 	if c.BallotKeyFile != "" {
@@ -244,7 +260,8 @@ func (c Config) CheckpointDirs() []string {
 	return folders
 }
 
-// Periods returns how many days rolls and private form fields are kept; 0 is no limit. It refuses values so low that they may be years.
+// Periods returns how many days rolls and private form fields are kept; 0 is no limit. It refuses values so low that
+// they may be years.
 func (c Config) Periods() (personal.Periods, error) {
 	var errs []error
 	read := func(name, text string, least int) int {
@@ -254,8 +271,11 @@ func (c Config) Periods() (personal.Periods, error) {
 		}
 		return days
 	}
-	p := personal.Periods{Phones: read("GONGZHI_PHONE_DAYS", c.PhoneDays, 30), Names: read("GONGZHI_ROLL_DAYS", c.RollDays, 365),
-		Private: read("GONGZHI_PRIVATE_DAYS", c.PrivateDays, 30)}
+	p := personal.Periods{
+		Phones:  read("GONGZHI_PHONE_DAYS", c.PhoneDays, 30),
+		Names:   read("GONGZHI_ROLL_DAYS", c.RollDays, 365),
+		Private: read("GONGZHI_PRIVATE_DAYS", c.PrivateDays, 30),
+	}
 	return p, errors.Join(errs...)
 }
 
@@ -268,7 +288,9 @@ func (c Config) Proxies() (rest.Proxies, error) {
 	for _, item := range splitAtCommas(c.TrustedProxies) {
 		proxy, err := rest.ReadProxies([]string{item})
 		if err != nil {
-			return nil, fmt.Errorf("GONGZHI_TRUSTED_PROXIES：「%s」不是 IP 地址或网段，应写作 10.1.2.3 或 10.1.2.0/24，不带端口", item)
+			return nil, fmt.Errorf(
+				"GONGZHI_TRUSTED_PROXIES：「%s」不是 IP 地址或网段，应写作 10.1.2.3 或 10.1.2.0/24，不带端口", item,
+			)
 		}
 		all = append(all, proxy...)
 	}
@@ -280,5 +302,6 @@ func (c Config) Keys() keyring.Keys {
 	return keyring.Keys{BallotKey: c.BallotKey, BallotKeyFile: c.BallotKeyFile, PayloadKey: c.PayloadKey}
 }
 
-// DemoClockSetting is the name under which the demo's clock is kept, so that a demo goes on in its own time after a restart.
+// DemoClockSetting is the name under which the demo's clock is kept, so that a demo goes on in its own
+// time after a restart.
 const DemoClockSetting = "demo.clock"

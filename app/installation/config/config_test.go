@@ -23,18 +23,31 @@ func TestLoad(t *testing.T) {
 	require.Equal(t, ":9000", c.Listen)
 	require.Equal(t, "gongzhi", c.TemporalNamespace, "the default")
 
-	_, err = Load(env(map[string]string{"GONGZHI_DATABASE_URL": "x", "GONGZHI_DATABASE_URL_FILE": secret, "GONGZHI_BLOB_URL_FILE": "/nowhere"}))
+	_, err = Load(env(map[string]string{
+		"GONGZHI_DATABASE_URL":      "x",
+		"GONGZHI_DATABASE_URL_FILE": secret,
+		"GONGZHI_BLOB_URL_FILE":     "/nowhere",
+	}))
 	require.ErrorContains(t, err, "GONGZHI_DATABASE_URL 与")
 	require.ErrorContains(t, err, "GONGZHI_BLOB_URL_FILE", "every mistake is reported at once")
 	require.ErrorContains(t, err, "/nowhere 不存在")
 
-	_, err = Load(env(map[string]string{"GONGZHI_DATABASE_URL": "postgres://u:p@h/db", "GONGZHI_DATABASE_URL_FILE": secret}))
+	_, err = Load(env(map[string]string{
+		"GONGZHI_DATABASE_URL":      "postgres://u:p@h/db",
+		"GONGZHI_DATABASE_URL_FILE": secret,
+	}))
 	require.NoError(t, err, "one value given in both ways is no contradiction")
 }
 
 func TestCheck(t *testing.T) {
 	t.Parallel()
-	good := Config{DatabaseURL: "sqlite:/x", BlobURL: "mem://", Listen: ":1", TemporalAddress: "h:1", BallotKey: strings.Repeat("0a", 32)}
+	good := Config{
+		DatabaseURL:     "sqlite:/x",
+		BlobURL:         "mem://",
+		Listen:          ":1",
+		TemporalAddress: "h:1",
+		BallotKey:       strings.Repeat("0a", 32),
+	}
 	require.NoError(t, good.Check(true, true))
 	for name, spoil := range map[string]func(*Config){
 		"GONGZHI_DATABASE_URL":            func(c *Config) { c.DatabaseURL = "" },
@@ -85,22 +98,38 @@ func TestBackupSettings(t *testing.T) {
 	require.Equal(t, 185*time.Minute, s.At)
 	require.Equal(t, 14, s.Keep)
 	require.NoError(t, BackupSettings{AlertHours: "0"}.check())
-	for name, b := range map[string]BackupSettings{"DIR": {Dir: "backup"}, "AT": {At: "24:00"}, "KEEP": {Keep: "0"}, "ALERT_HOURS": {AlertHours: "两天"},
-		"PASSPHRASE": {Passphrase: "太短的口令"}} {
+	for name, b := range map[string]BackupSettings{
+		"DIR":         {Dir: "backup"},
+		"AT":          {At: "24:00"},
+		"KEEP":        {Keep: "0"},
+		"ALERT_HOURS": {AlertHours: "两天"},
+		"PASSPHRASE":  {Passphrase: "太短的口令"},
+	} {
 		require.ErrorContains(t, b.check(), "GONGZHI_BACKUP_"+name+" ")
 	}
-	_, err = Load(func(name string) string { return map[string]string{"GONGZHI_BACKUP_PASSPHRASE_FILE": os.DevNull}[name] })
+	_, err = Load(func(name string) string {
+		return map[string]string{"GONGZHI_BACKUP_PASSPHRASE_FILE": os.DevNull}[name]
+	})
 	require.ErrorContains(t, err, "是空的")
 }
 
 func TestWitnessesAreFoldersAllowedHostsAndMailAddresses(t *testing.T) {
 	t.Parallel()
-	c := Config{WebhookHosts: "witness.example", SMTPAddress: "mail.example.cn:25", Witnesses: "/w, https://witness.example/votes,示例街道 <jie@example.cn>"}
+	c := Config{
+		WebhookHosts: "witness.example",
+		SMTPAddress:  "mail.example.cn:25",
+		Witnesses:    "/w, https://witness.example/votes,示例街道 <jie@example.cn>",
+	}
 	list, err := c.WitnessList()
 	require.NoError(t, err)
-	require.Equal(t, []Witness{{Name: "/w", Folder: "/w"}, {Name: "https://witness.example/votes", URL: "https://witness.example/votes"},
-		{Name: "示例街道 <jie@example.cn>", Mail: "jie@example.cn"}}, list)
-	for _, c.Witnesses = range []string{"https://elsewhere.example/", "http://witness.example/", "checkpoints", "jie@"} {
+	require.Equal(t, []Witness{
+		{Name: "/w", Folder: "/w"},
+		{Name: "https://witness.example/votes", URL: "https://witness.example/votes"},
+		{Name: "示例街道 <jie@example.cn>", Mail: "jie@example.cn"},
+	}, list)
+	for _, c.Witnesses = range []string{
+		"https://elsewhere.example/", "http://witness.example/", "checkpoints", "jie@",
+	} {
 		require.ErrorContains(t, errorOf(c.WitnessList()), "GONGZHI_WITNESSES", c.Witnesses)
 	}
 	require.ErrorContains(t, errorOf(Config{Witnesses: "jie@example.cn"}.WitnessList()), "GONGZHI_SMTP_ADDRESS")
@@ -108,7 +137,12 @@ func TestWitnessesAreFoldersAllowedHostsAndMailAddresses(t *testing.T) {
 
 func TestOnlyAnEngineWithoutADomainBypassesTheProxy(t *testing.T) {
 	t.Parallel()
-	for address, direct := range map[string]bool{"temporal:7233": true, "temporal.example.cn:7233": false, "10.1.2.3:7233": false, "[fd00::1]:7233": false} {
+	for address, direct := range map[string]bool{
+		"temporal:7233":            true,
+		"temporal.example.cn:7233": false,
+		"10.1.2.3:7233":            false,
+		"[fd00::1]:7233":           false,
+	} {
 		require.Equal(t, direct, hasNoDomain(address), address)
 	}
 }

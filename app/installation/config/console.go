@@ -18,19 +18,21 @@ func (c Config) consoleBase() (*url.URL, error) {
 	return u, nil
 }
 
-// Console returns a function that builds the URL of a workflow run in Temporal's own console, or nil without a console. Every part of
-// the URL is escaped, so a name cannot lead anywhere else.
+// Console returns a function that builds the URL of a workflow run in Temporal's own console, or nil without a console.
+// Every part of the URL is escaped, so a name cannot lead anywhere else.
 func (c Config) Console() (func(workflow, run string) string, error) {
 	base, err := c.consoleBase()
 	if base == nil || err != nil {
 		return nil, err
 	}
 	return func(workflow, run string) string {
-		return base.JoinPath("namespaces", escapeSegment(c.TemporalNamespace), "workflows", escapeSegment(workflow), escapeSegment(run), "history").String()
+		return base.JoinPath("namespaces", escapeSegment(c.TemporalNamespace), "workflows", escapeSegment(workflow),
+			escapeSegment(run), "history").String()
 	}, nil
 }
 
-// escapeSegment escapes a text as one segment of a URL path. It returns "-" for "", "." and "..", which would change the path.
+// escapeSegment escapes a text as one segment of a URL path. It returns "-" for "", "." and "..", which
+// would change the path.
 func escapeSegment(text string) string {
 	switch text {
 	case ".", "..", "":

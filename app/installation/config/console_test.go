@@ -35,8 +35,8 @@ func TestConsole(t *testing.T) {
 	}
 
 	for _, bad := range []string{
-		"javascript:alert(1)", "ops.example.cn", "https://a:b@ops.example.cn", "https://ops.example.cn/?q=1", "https://ops.example.cn/#x",
-		"ftp://x", "/x", "https://%zz",
+		"javascript:alert(1)", "ops.example.cn", "https://a:b@ops.example.cn", "https://ops.example.cn/?q=1",
+		"https://ops.example.cn/#x", "ftp://x", "/x", "https://%zz",
 	} {
 		_, err := Config{TemporalUIURL: bad}.Console()
 		require.ErrorContains(t, err, "GONGZHI_TEMPORAL_UI_URL", bad)

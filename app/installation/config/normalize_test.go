@@ -25,7 +25,11 @@ func TestWhatCanBeUnderstoodIsForgiven(t *testing.T) {
 		{"GONGZHI_TRUSTED_PROXIES", "10.1.2.3, 10。1。2。0／24； ::1、", "10.1.2.3,10.1.2.0/24,::1"},
 		{"GONGZHI_WEBHOOK_HOSTS", "a.example.cn　http：//b.example.cn", "a.example.cn,http://b.example.cn"},
 		{"GONGZHI_BALLOT_KEY", first + "，" + second, first + "," + second},
-		{"GONGZHI_WITNESSES", "/甲，/乙 丙； 街道 <a@example.cn>、https://w.example/", "/甲,/乙 丙,街道 <a@example.cn>,https://w.example/"},
+		{
+			"GONGZHI_WITNESSES",
+			"/甲，/乙 丙； 街道 <a@example.cn>、https://w.example/",
+			"/甲,/乙 丙,街道 <a@example.cn>,https://w.example/",
+		},
 		{"GONGZHI_NOTICE_NUMBERS", "result＝17，leaders=17-1", "result=17,leaders=17-1"},
 		{"GONGZHI_PUBLIC_URL", " “https：//zw.example.cn/gongzhi” ", "https://zw.example.cn/gongzhi"},
 		{"GONGZHI_PROXY", "10.1.2.3：3128", "10.1.2.3:3128"},

@@ -19,7 +19,11 @@ import (
 
 // The proxy notes what it is asked for and forwards nothing.
 func TestEveryClientGoesThroughTheProxy(t *testing.T) {
-	for name, value := range map[string]string{"AWS_ACCESS_KEY_ID": "id", "AWS_SECRET_ACCESS_KEY": "secret", "AWS_EC2_METADATA_DISABLED": "true"} {
+	for name, value := range map[string]string{
+		"AWS_ACCESS_KEY_ID":         "id",
+		"AWS_SECRET_ACCESS_KEY":     "secret",
+		"AWS_EC2_METADATA_DISABLED": "true",
+	} {
 		t.Setenv(name, value)
 	}
 	var asked sync.Map
@@ -30,9 +34,12 @@ func TestEveryClientGoesThroughTheProxy(t *testing.T) {
 	defer proxy.Close()
 	system := net.DefaultResolver
 	t.Cleanup(func() { net.DefaultResolver = system })
-	net.DefaultResolver = &net.Resolver{PreferGo: true, Dial: func(context.Context, string, string) (net.Conn, error) {
-		return nil, errors.New("this network has no DNS")
-	}}
+	net.DefaultResolver = &net.Resolver{
+		PreferGo: true,
+		Dial: func(context.Context, string, string) (net.Conn, error) {
+			return nil, errors.New("this network has no DNS")
+		},
+	}
 	settings := map[string]string{
 		"GONGZHI_PROXY": "http://a:b@" + proxy.Listener.Addr().String(), "GONGZHI_WEBHOOK_HOSTS": "robot.invalid",
 		"GONGZHI_SMS_PROVIDER": "mas", "GONGZHI_SMS_URL": "https://sms.invalid/sms/submit", "GONGZHI_SMS_ACCOUNT": "a",
@@ -51,8 +58,14 @@ func TestEveryClientGoesThroughTheProxy(t *testing.T) {
 		return senders[by].Send(ctx, []notify.Parcel{{Choice: to}})[0]
 	}
 	require.ErrorContains(t, send(notify.SMS, notify.Choice{Phone: "13800000000"}), "代理服务器不放行")
-	require.ErrorContains(t, send(notify.Webhook, notify.Choice{URL: "https://robot.invalid/in", Form: notify.Plain}), "代理服务器不放行")
-	require.ErrorContains(t, send(notify.Webhook, notify.Choice{URL: "https://unlisted.invalid/in", Form: notify.Plain}), "不在允许之列")
+	require.ErrorContains(t, send(notify.Webhook, notify.Choice{
+		URL:  "https://robot.invalid/in",
+		Form: notify.Plain,
+	}), "代理服务器不放行")
+	require.ErrorContains(t, send(notify.Webhook, notify.Choice{
+		URL:  "https://unlisted.invalid/in",
+		Form: notify.Plain,
+	}), "不在允许之列")
 
 	app, err := workplace.New(c.Workplace, c.Proxy, nil, time.Now)
 	require.NoError(t, err)
@@ -73,5 +86,7 @@ func TestEveryClientGoesThroughTheProxy(t *testing.T) {
 		hosts = append(hosts, host.(string))
 		require.Equal(t, "Basic YTpi", login)
 	}
-	require.ElementsMatch(t, []string{"sms.invalid:443", "robot.invalid:443", "app.invalid:443", "sso.invalid:443", "s3.invalid"}, hosts)
+	require.ElementsMatch(t, []string{
+		"sms.invalid:443", "robot.invalid:443", "app.invalid:443", "sso.invalid:443", "s3.invalid",
+	}, hosts)
 }

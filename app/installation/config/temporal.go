@@ -25,7 +25,8 @@ type TemporalAccess struct {
 	APIKey    string // GONGZHI_TEMPORAL_API_KEY
 }
 
-// SharedCredential returns credentials that present one certificate and trust only it. pem holds it with its private key.
+// SharedCredential returns credentials that present one certificate and trust only it. pem holds it
+// with its private key.
 func SharedCredential(pem string) TemporalAccess { return TemporalAccess{CA: pem, Cert: pem, Key: pem} }
 
 // TLSConfig returns the TLS settings of the connection, or nil if it uses no TLS.
@@ -53,7 +54,8 @@ func (t TemporalAccess) TLSConfig() (*tls.Config, error) {
 	return c, nil
 }
 
-// Dial connects to a namespace of Temporal, with the converters of the payload key. instrument adds metrics and traces; it may be nil.
+// Dial connects to a namespace of Temporal, with the converters of the payload key. instrument adds metrics and
+// traces; it may be nil.
 func (c Config) Dial(namespace string, log *slog.Logger, instrument func(*client.Options)) (client.Client, error) {
 	data, failure, err := codec.Converters(c.PayloadKey)
 	if err != nil {
@@ -61,12 +63,19 @@ func (c Config) Dial(namespace string, log *slog.Logger, instrument func(*client
 	}
 	// The engine is near and messages are small: packing them costs more than sending them.
 	plain := client.ConnectionOptions{GrpcCompression: &client.GrpcCompressionNone{}}
-	o := client.Options{HostPort: c.TemporalAddress, Namespace: namespace, DataConverter: data, FailureConverter: failure,
-		ConnectionOptions: plain, Logger: sdklog.NewStructuredLogger(slog.New(warningsOnly{log.Handler()}))}
+	o := client.Options{
+		HostPort:          c.TemporalAddress,
+		Namespace:         namespace,
+		DataConverter:     data,
+		FailureConverter:  failure,
+		ConnectionOptions: plain,
+		Logger:            sdklog.NewStructuredLogger(slog.New(warningsOnly{log.Handler()})),
+	}
 	if o.ConnectionOptions.TLS, err = c.TemporalAccess.TLSConfig(); err != nil {
 		return nil, err
 	}
-	if hasNoDomain(c.TemporalAddress) { // gRPC follows HTTPS_PROXY, and a proxy cannot find a service of Compose or Kubernetes
+	// gRPC follows HTTPS_PROXY, and a proxy cannot find a service of Compose or Kubernetes
+	if hasNoDomain(c.TemporalAddress) {
 		o.ConnectionOptions.DialOptions = []grpc.DialOption{grpc.WithNoProxy()}
 	}
 	if key := c.TemporalAccess.APIKey; key != "" {
@@ -77,7 +86,8 @@ func (c Config) Dial(namespace string, log *slog.Logger, instrument func(*client
 	}
 	connected, err := client.Dial(o)
 	if err != nil {
-		return nil, fmt.Errorf("连不上流程引擎 %s，原因请用 doctor 命令查（GONGZHI_TEMPORAL_ADDRESS）：%w", c.TemporalAddress, err)
+		return nil, fmt.Errorf("连不上流程引擎 %s，原因请用 doctor 命令查（GONGZHI_TEMPORAL_ADDRESS）：%w",
+			c.TemporalAddress, err)
 	}
 	return connected, nil
 }
@@ -95,7 +105,8 @@ func (q warningsOnly) Enabled(ctx context.Context, l slog.Level) bool {
 	return l >= slog.LevelWarn && q.Handler.Enabled(ctx, l)
 }
 
-// SweepsNamespace returns the Temporal namespace of the housekeeping. It is separate because history retention is set per namespace.
+// SweepsNamespace returns the Temporal namespace of the housekeeping. It is separate because history retention is
+// set per namespace.
 func SweepsNamespace(namespace string) string { return namespace + "-sweeps" }
 
 // WorkerVersion returns the build id of this program's workers, or "" if worker versioning is off.

@@ -14,7 +14,8 @@ type Witness struct {
 	Folder, URL, Mail string
 }
 
-// WitnessList parses GONGZHI_WITNESSES. A URL must be on the allow-list of hosts, and a mail address needs a mail server.
+// WitnessList parses GONGZHI_WITNESSES. A URL must be on the allow-list of hosts, and a mail address
+// needs a mail server.
 func (c Config) WitnessList() ([]Witness, error) {
 	allowed, _ := c.AllowedHosts() // Senders reports a mistake
 	var list []Witness
@@ -33,7 +34,10 @@ func (c Config) WitnessList() ([]Witness, error) {
 		default:
 			address, err := mail.ParseAddress(name)
 			if err != nil || c.SMTPAddress == "" {
-				errs = append(errs, fmt.Errorf("GONGZHI_WITNESSES：「%s」须是 https 网址、绝对路径，或者邮箱（要先设好 GONGZHI_SMTP_ADDRESS）", name))
+				errs = append(errs, fmt.Errorf(
+					"GONGZHI_WITNESSES：「%s」须是 https 网址、绝对路径，或者邮箱（要先设好 GONGZHI_SMTP_ADDRESS）",
+					name,
+				))
 				continue
 			}
 			w.Mail = address.Address

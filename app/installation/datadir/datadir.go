@@ -1,4 +1,5 @@
-// Package datadir describes the data folder of one machine: its files, and the mark of a folder that was moved to a cluster.
+// Package datadir describes the data folder of one machine: its files, and the mark of a folder that was
+// moved to a cluster.
 package datadir
 
 import (
@@ -12,7 +13,8 @@ import (
 	"gongzhi/app/installation/backupfile"
 )
 
-// What a backup has of a data folder. The checkpoints of votes stay out, because they are how an old copy is recognised.
+// What a backup has of a data folder. The checkpoints of votes stay out, because they are how an old
+// copy is recognised.
 const (
 	RecordFile  = "gongzhi.db"
 	EngineFile  = "temporal.db"
@@ -42,8 +44,8 @@ func IsInside(folder, path string) bool {
 	return false
 }
 
-// CheckBackupDir refuses a backup folder inside the folder of attachments: every later backup would contain the earlier ones,
-// and any reader of the attachments would get the keys.
+// CheckBackupDir refuses a backup folder inside the folder of attachments: every later backup would contain the earlier
+// ones, and any reader of the attachments would get the keys.
 func CheckBackupDir(blobURL, dir string) error {
 	if u, err := url.Parse(blobURL); err == nil && u.Scheme == "file" && IsInside(u.Path, dir) {
 		return fmt.Errorf("备份不能放在附件目录 %s 里面，请换一个目录", u.Path)

@@ -42,7 +42,9 @@ func ReadMark(dir string) (m Mark, _ error) {
 		err = json.Unmarshal(text, &m)
 	}
 	if err != nil || m.ID == "" {
-		return m, errors.Join(fmt.Errorf("这个目录有搬到集群的标记，但是读不出来。"+WayBack+"（move.marked）", MarkPath(dir)), err)
+		return m, errors.Join(
+			fmt.Errorf("这个目录有搬到集群的标记，但是读不出来。"+WayBack+"（move.marked）", MarkPath(dir)), err,
+		)
 	}
 	return m, nil
 }
@@ -78,5 +80,6 @@ func (m Mark) Refusal(dir string) error {
 	if !m.Done {
 		state = "在 %s 开始搬到集群（%s），还没有搬完，请用原来的设置再执行一次 gongzhi move。"
 	}
-	return fmt.Errorf("数据目录 %s "+state+WayBack+"（move.marked）", dir, m.At.In(calendar.Zone).Format("2006-01-02 15:04"), m.To, MarkPath(dir))
+	return fmt.Errorf("数据目录 %s "+state+WayBack+"（move.marked）", dir,
+		m.At.In(calendar.Zone).Format("2006-01-02 15:04"), m.To, MarkPath(dir))
 }

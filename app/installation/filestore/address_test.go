@@ -12,11 +12,20 @@ import (
 )
 
 func TestAStoreAtAnAddressByNumber(t *testing.T) {
-	for name, value := range map[string]string{"AWS_ACCESS_KEY_ID": "id", "AWS_SECRET_ACCESS_KEY": "secret", "AWS_EC2_METADATA_DISABLED": "true"} {
+	for name, value := range map[string]string{
+		"AWS_ACCESS_KEY_ID":         "id",
+		"AWS_SECRET_ACCESS_KEY":     "secret",
+		"AWS_EC2_METADATA_DISABLED": "true",
+	} {
 		t.Setenv(name, value)
 	}
-	for endpoint, want := range map[string]bool{"http://10.0.0.5:9000": true, "https://[fd00::5]": true, "http://LocalHost:8333": true,
-		"http://minio:9000": true, "https://oss-cn-hangzhou.aliyuncs.com": false} {
+	for endpoint, want := range map[string]bool{
+		"http://10.0.0.5:9000":                 true,
+		"https://[fd00::5]":                    true,
+		"http://LocalHost:8333":                true,
+		"http://minio:9000":                    true,
+		"https://oss-cn-hangzhou.aliyuncs.com": false,
+	} {
 		require.Equal(t, want, needsPathStyle(endpoint), endpoint)
 	}
 	s3 := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

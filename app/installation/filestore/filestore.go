@@ -28,8 +28,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Open opens the bucket of the attachments. In a folder, a file is first written beside its final name: from the system's temporary
-// folder, which is the default, it could not be renamed into another mount.
+// Open opens the bucket of the attachments. In a folder, a file is first written beside its final name: from the
+// system's temporary folder, which is the default, it could not be renamed into another mount.
 func Open(ctx context.Context, address string, proxy outbound.Proxy) (*blob.Bucket, error) {
 	u, err := url.Parse(address)
 	if err != nil {
@@ -48,7 +48,8 @@ func Open(ctx context.Context, address string, proxy outbound.Proxy) (*blob.Buck
 	case u.Scheme == "file":
 		unlessSaid("no_tmp_dir", "true")
 		unlessSaid("metadata", "skip") // the database has the type, and a second file could be torn
-	case u.Scheme == "s3" && q.Has("endpoint"): // other stores than Amazon's refuse its checksums; Open checks every content itself
+	case u.Scheme == "s3" && q.Has("endpoint"):
+		// other stores than Amazon's refuse its checksums; Open checks every content itself
 		unlessSaid("request_checksum_calculation", "when_required")
 		unlessSaid("response_checksum_validation", "when_required")
 		if needsPathStyle(q.Get("endpoint")) && !q.Has("s3ForcePathStyle") { // the parameter's former name
@@ -64,7 +65,8 @@ func Open(ctx context.Context, address string, proxy outbound.Proxy) (*blob.Buck
 	return bucket, nil
 }
 
-// needsPathStyle says whether an endpoint cannot have the bucket's name before its host: an IP address, or a name without a domain.
+// needsPathStyle says whether an endpoint cannot have the bucket's name before its host: an IP address, or a name
+// without a domain.
 func needsPathStyle(endpoint string) bool {
 	u, err := url.Parse(endpoint)
 	return err == nil && (net.ParseIP(u.Hostname()) != nil || !strings.Contains(u.Hostname(), "."))
@@ -91,8 +93,10 @@ func (b Blobs) Put(ctx context.Context, key string, content []byte, contentType 
 	ctx, discard := context.WithCancel(ctx)
 	defer discard()
 	var file *os.File
-	w, err := b.Bucket.NewWriter(ctx, key, &blob.WriterOptions{ContentType: cmp.Or(contentType, "application/octet-stream"),
-		BeforeWrite: func(as func(any) bool) error { as(&file); return nil }})
+	w, err := b.Bucket.NewWriter(ctx, key, &blob.WriterOptions{
+		ContentType: cmp.Or(contentType, "application/octet-stream"),
+		BeforeWrite: func(as func(any) bool) error { as(&file); return nil },
+	})
 	if err != nil {
 		return err
 	}
@@ -128,7 +132,8 @@ func (b Blobs) Open(ctx context.Context, key string) (io.ReadCloser, error) {
 		return nil, err
 	}
 	if sum := sha256.Sum256(content); hex.EncodeToString(sum[:]) != key {
-		return nil, procedure.Errorf(procedure.Conflict, "file.changed", "这个文件提交以后，存放的内容被改动过，不能使用。请联系系统管理员，用备份恢复。")
+		return nil, procedure.Errorf(procedure.Conflict, "file.changed",
+			"这个文件提交以后，存放的内容被改动过，不能使用。请联系系统管理员，用备份恢复。")
 	}
 	return io.NopCloser(bytes.NewReader(content)), nil
 }

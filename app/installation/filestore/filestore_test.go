@@ -15,8 +15,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// TestFilesAreMadeInTheirFolder: from the machine's temporary folder, a file could not be renamed into a folder on another mount. Here
-// there is no such folder at all.
+// TestFilesAreMadeInTheirFolder: from the machine's temporary folder, a file could not be renamed into a folder on
+// another mount. Here there is no such folder at all.
 func TestFilesAreMadeInTheirFolder(t *testing.T) {
 	folder := t.TempDir()
 	t.Setenv("TMPDIR", filepath.Join(folder, "none"))
@@ -51,7 +51,11 @@ func TestChangedFile(t *testing.T) {
 }
 
 func TestAStoreWithoutAmazonsChecksums(t *testing.T) {
-	for name, value := range map[string]string{"AWS_ACCESS_KEY_ID": "id", "AWS_SECRET_ACCESS_KEY": "secret", "AWS_EC2_METADATA_DISABLED": "true"} {
+	for name, value := range map[string]string{
+		"AWS_ACCESS_KEY_ID":         "id",
+		"AWS_SECRET_ACCESS_KEY":     "secret",
+		"AWS_EC2_METADATA_DISABLED": "true",
+	} {
 		t.Setenv(name, value)
 	}
 	s3 := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -61,7 +65,8 @@ func TestAStoreWithoutAmazonsChecksums(t *testing.T) {
 	}))
 	defer s3.Close()
 	for more, works := range map[string]bool{"": true, "&request_checksum_calculation=when_supported": false} {
-		bucket, err := Open(t.Context(), "s3://files?region=here&use_path_style=true&endpoint="+s3.URL+more, outbound.Proxy{})
+		bucket, err := Open(t.Context(), "s3://files?region=here&use_path_style=true&endpoint="+s3.URL+more,
+			outbound.Proxy{})
 		require.NoError(t, err)
 		err = Probe(t.Context(), bucket)
 		require.Equal(t, works, err == nil, "%s: %v", more, err)
@@ -70,11 +75,17 @@ func TestAStoreWithoutAmazonsChecksums(t *testing.T) {
 }
 
 func TestAnUploadCarriesItsMD5(t *testing.T) {
-	for name, value := range map[string]string{"AWS_ACCESS_KEY_ID": "id", "AWS_SECRET_ACCESS_KEY": "secret", "AWS_EC2_METADATA_DISABLED": "true"} {
+	for name, value := range map[string]string{
+		"AWS_ACCESS_KEY_ID":         "id",
+		"AWS_SECRET_ACCESS_KEY":     "secret",
+		"AWS_EC2_METADATA_DISABLED": "true",
+	} {
 		t.Setenv(name, value)
 	}
 	sums := make(chan string, 1)
-	s3 := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { sums <- r.Header.Get("Content-MD5") }))
+	s3 := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+		sums <- r.Header.Get("Content-MD5")
+	}))
 	defer s3.Close()
 	bucket, err := Open(t.Context(), "s3://files?region=here&endpoint="+s3.URL, outbound.Proxy{})
 	require.NoError(t, err)

@@ -13,8 +13,9 @@ import (
 	"gongzhi/internal/platform/outbound"
 )
 
-// configureS3 makes the client of an S3 bucket use the proxy, and send Content-MD5 where Amazon's checksums are off. A bucket's URL
-// has no parameter for either, so the client is replaced in place before its first use. Other buckets stay as they are.
+// configureS3 makes the client of an S3 bucket use the proxy, and send Content-MD5 where Amazon's checksums are
+// off. A bucket's URL has no parameter for either, so the client is replaced in place before its first use. Other
+// buckets stay as they are.
 func configureS3(bucket *blob.Bucket, proxy outbound.Proxy) {
 	var client *s3.Client
 	if !bucket.As(&client) {

@@ -23,10 +23,12 @@ func (f *fakeSecrets) Setting(_ context.Context, name string) (string, bool, err
 	v, ok := f.settings[name]
 	return v, ok, nil
 }
+
 func (f *fakeSecrets) SaveSetting(_ context.Context, name, value string) error {
 	f.settings[name] = value
 	return nil
 }
+
 func (f *fakeSecrets) WriteAudit(_ context.Context, e record.AuditEntry) error {
 	f.audited = append(f.audited, e)
 	return nil

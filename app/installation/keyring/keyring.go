@@ -12,7 +12,8 @@ import (
 	"gongzhi/internal/record"
 )
 
-// Keys are the keys that a program is given. Each setting lists keys with commas between them: the first writes, all read.
+// Keys are the keys that a program is given. Each setting lists keys with commas between them: the first
+// writes, all read.
 type Keys struct {
 	BallotKey     string
 	BallotKeyFile string // read if BallotKey is empty
@@ -24,7 +25,8 @@ const givenUpPrefix = "given up "
 // Prints are the fingerprints of all keys of one kind that have encrypted data, oldest first.
 type Prints []string
 
-// FingerprintSetting returns the name of the database setting with fingerprint i: setting for 0, then setting.2, setting.3 and so on.
+// FingerprintSetting returns the name of the database setting with fingerprint i: setting for 0, then setting.2,
+// setting.3 and so on.
 func FingerprintSetting(setting string, i int) string {
 	if i == 0 {
 		return setting
@@ -32,7 +34,8 @@ func FingerprintSetting(setting string, i int) string {
 	return setting + "." + strconv.Itoa(i+1)
 }
 
-// ReadFingerprints returns the key fingerprints that are stored under setting, setting.2, setting.3 and so on, oldest first.
+// ReadFingerprints returns the key fingerprints that are stored under setting, setting.2, setting.3 and so
+// on, oldest first.
 func ReadFingerprints(ctx context.Context, s SettingReader, setting string) (all Prints, _ error) {
 	for {
 		kept, there, err := s.Setting(ctx, FingerprintSetting(setting, len(all)))
@@ -62,9 +65,11 @@ func (k Prints) MissingIndexes(given []string) (at []int) {
 	return at
 }
 
-// checkAndRegisterKeys stores prints[0], the fingerprint of the key that encrypts, if it is new, and returns all stored ones.
-// It returns refusal if prints lacks a required key, and another error if prints[0] is retired.
-func checkAndRegisterKeys(ctx context.Context, setting string, prints []string, s Settings, refusal error) (Prints, error) {
+// checkAndRegisterKeys stores prints[0], the fingerprint of the key that encrypts, if it is new, and returns all stored
+// ones. It returns refusal if prints lacks a required key, and another error if prints[0] is retired.
+func checkAndRegisterKeys(
+	ctx context.Context, setting string, prints []string, s Settings, refusal error,
+) (Prints, error) {
 	for { // again after noting: another program may have been first
 		kept, err := ReadFingerprints(ctx, s, setting)
 		switch {
@@ -83,8 +88,9 @@ func checkAndRegisterKeys(ctx context.Context, setting string, prints []string, 
 	}
 }
 
-// Check returns an error if the configured keys lack a required one or begin with a retired one. It writes nothing. A kind of key that
-// is not configured passes, except that a missing ballot key file is an error if the database needs it and optional is false.
+// Check returns an error if the configured keys lack a required one or begin with a retired one. It writes nothing. A
+// kind of key that is not configured passes, except that a missing ballot key file is an error if the database needs it
+// and optional is false.
 func Check(ctx context.Context, k Keys, s Settings, optional bool) error {
 	if err := checkOverriddenFile(ctx, k, s); err != nil {
 		return err
@@ -122,12 +128,27 @@ type Kind struct {
 // Kinds returns the two kinds of key: the ballot key and the engine's payload key.
 func Kinds() []Kind {
 	return []Kind{
-		{Name: "ballot", Title: "表决密钥", Setting: BallotSetting, Variable: "GONGZHI_BALLOT_KEY", Loss: "用它加密的业主清册、选民名单、响应文件、供应商资料和办件里的保密内容，再也打不开；已发出的投票口令全部作废；" +
-			"在办的表决、选举和采购只能终止后重新发起；动态口令要由管理员清除后重新设置，通知地址要本人重新填写；" +
-			"以后导出的档案换用另一个公钥，已经导出的档案和表决数据仍可用原来的公钥核验。", Wrong: ErrOtherBallotKey, Given: BallotFingerprints},
-		{Name: "payload", Title: "引擎密钥", Setting: PayloadSetting, Variable: "GONGZHI_PAYLOAD_KEY", Loss: "流程引擎里用它加密的历史再也读不出，在办的办件暂时不能办理。办理记录和附件不受影响：" +
-			"写上新的密钥，执行 recover 命令，它们就按记录重建，接着办理，待办和期限不变。个别不能重建的，recover 会列出来，只能终止后重新发起。",
-			Wrong: ErrOtherPayloadKey, Given: func(k Keys) ([]string, error) { return PayloadFingerprints(k.PayloadKey), nil }},
+		{
+			Name:     "ballot",
+			Title:    "表决密钥",
+			Setting:  BallotSetting,
+			Variable: "GONGZHI_BALLOT_KEY",
+			Loss: "用它加密的业主清册、选民名单、响应文件、供应商资料和办件里的保密内容，再也打不开；已发出的投票口令全部作废；" +
+				"在办的表决、选举和采购只能终止后重新发起；动态口令要由管理员清除后重新设置，通知地址要本人重新填写；" +
+				"以后导出的档案换用另一个公钥，已经导出的档案和表决数据仍可用原来的公钥核验。",
+			Wrong: ErrOtherBallotKey,
+			Given: BallotFingerprints,
+		},
+		{
+			Name:     "payload",
+			Title:    "引擎密钥",
+			Setting:  PayloadSetting,
+			Variable: "GONGZHI_PAYLOAD_KEY",
+			Loss: "流程引擎里用它加密的历史再也读不出，在办的办件暂时不能办理。办理记录和附件不受影响：" +
+				"写上新的密钥，执行 recover 命令，它们就按记录重建，接着办理，待办和期限不变。个别不能重建的，recover 会列出来，只能终止后重新发起。",
+			Wrong: ErrOtherPayloadKey,
+			Given: func(k Keys) ([]string, error) { return PayloadFingerprints(k.PayloadKey), nil },
+		},
 	}
 }
 
@@ -147,8 +168,9 @@ type keyStore interface {
 	WriteAudit(ctx context.Context, e record.AuditEntry) error
 }
 
-// GiveUp marks as lost the required keys that k lacks, with an audit entry for each, so that programs start without them. name is
-// the kind: ballot or payload. Unless confirmed, it changes nothing and its error says what would be lost.
+// GiveUp marks as lost the required keys that k lacks, with an audit entry for each, so that programs start
+// without them. name is the kind: ballot or payload. Unless confirmed, it changes nothing and its error says
+// what would be lost.
 func GiveUp(ctx context.Context, k Keys, s keyStore, name string, confirmed bool) (report string, _ error) {
 	kind, err := KindNamed(name)
 	if err != nil {
@@ -172,12 +194,18 @@ func GiveUp(ctx context.Context, k Keys, s keyStore, name string, confirmed bool
 		return "", fmt.Errorf("这个数据库用过的%s都在，没有要放弃的", kind.Title)
 	}
 	if !confirmed {
-		return "", fmt.Errorf("用过的 %d 个%s里缺少 %d 个。放弃以后：%s\n这一步不能撤销。请先在备份和设置里找；确实丢了的，停下所有程序，加 --yes 再执行一次。现在没有改动",
-			len(kept.Required()), kind.Title, len(lost), kind.Loss)
+		return "",
+			fmt.Errorf("用过的 %d 个%s里缺少 %d 个。放弃以后：%s\n这一步不能撤销。请先在备份和设置里找；确实丢了的，停下所有程序，加 --yes 再执行一次。现在没有改动",
+				len(kept.Required()), kind.Title, len(lost), kind.Loss)
 	}
 	for _, i := range lost { // the audit entry first: no key is given up without one
-		entry := record.AuditEntry{Kind: record.AuditOperation, What: "放弃丢失的密钥", Thing: FingerprintSetting(kind.Setting, i), Name: kind.Title,
-			Changes: []record.AuditChange{{Name: "指纹", Before: kept[i], After: "已放弃"}}}
+		entry := record.AuditEntry{
+			Kind:    record.AuditOperation,
+			What:    "放弃丢失的密钥",
+			Thing:   FingerprintSetting(kind.Setting, i),
+			Name:    kind.Title,
+			Changes: []record.AuditChange{{Name: "指纹", Before: kept[i], After: "已放弃"}},
+		}
 		if err := s.WriteAudit(ctx, entry); err != nil {
 			return "", err
 		}

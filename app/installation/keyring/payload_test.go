@@ -49,7 +49,9 @@ func TestPayloadKeyIsKept(t *testing.T) {
 		if c.kept != "" {
 			db.settings[PayloadSetting] = c.kept
 		}
-		err := CheckPayloadKey(t.Context(), c.key, db, func(context.Context) (*commonpb.Payload, error) { return c.held, nil })
+		err := CheckPayloadKey(t.Context(), c.key, db, func(context.Context) (*commonpb.Payload, error) {
+			return c.held, nil
+		})
 		require.ErrorIs(t, err, c.want, name)
 		switch {
 		case c.want != nil:
@@ -65,14 +67,25 @@ func TestPayloadKeyIsKept(t *testing.T) {
 
 func TestPayloadKeyChanges(t *testing.T) {
 	t.Parallel()
-	keys := strings.NewReplacer("1", strings.Repeat("ab", 32), "2", strings.Repeat("cd", 32), "3", strings.Repeat("ef", 32))
+	keys := strings.NewReplacer(
+		"1",
+		strings.Repeat("ab", 32),
+		"2",
+		strings.Repeat("cd", 32),
+		"3",
+		strings.Repeat("ef", 32),
+	)
 	db := &fakeSecrets{settings: map[string]string{}}
 	var written []*commonpb.Payload
 	for _, start := range []struct {
 		with string
 		may  bool
-	}{{"1", true}, {"1,2", true}, {"1", true}, {"2, 1", true}, {"1,2", true}, {"1", false}, {"2", false}, {"3,1", false}, {"2,1", true}, {"3,2,1", true}, {"2,1", false}} {
-		err := CheckPayloadKey(t.Context(), keys.Replace(start.with), db, func(context.Context) (*commonpb.Payload, error) { return nil, nil })
+	}{
+		{"1", true}, {"1,2", true}, {"1", true}, {"2, 1", true}, {"1,2", true}, {"1", false}, {"2", false},
+		{"3,1", false}, {"2,1", true}, {"3,2,1", true}, {"2,1", false},
+	} {
+		err := CheckPayloadKey(t.Context(), keys.Replace(start.with), db,
+			func(context.Context) (*commonpb.Payload, error) { return nil, nil })
 		if !start.may {
 			require.ErrorIs(t, err, ErrOtherPayloadKey, start.with)
 			continue
@@ -93,7 +106,9 @@ func TestPayloadKeyChanges(t *testing.T) {
 func TestARetiredPayloadKeyOnlyReads(t *testing.T) {
 	t.Parallel()
 	a, b := strings.Repeat("0a", 32), strings.Repeat("0b", 32)
-	db := &fakeSecrets{settings: map[string]string{PayloadSetting: Retired + Fingerprint(a), PayloadSetting + ".2": Fingerprint(b)}}
+	db := &fakeSecrets{
+		settings: map[string]string{PayloadSetting: Retired + Fingerprint(a), PayloadSetting + ".2": Fingerprint(b)},
+	}
 	require.NoError(t, CheckPayloadKey(t.Context(), b, db, nil))
 	require.NoError(t, CheckPayloadKey(t.Context(), b+","+a, db, nil), "it may still read")
 	require.ErrorContains(t, CheckPayloadKey(t.Context(), a+","+b, db, nil), "key.retired")

@@ -8,11 +8,13 @@ import (
 	"gongzhi/internal/platform/seal"
 )
 
-// Retired is the prefix of the stored fingerprint of a key that programs no longer need and that must not encrypt again. For a
-// ballot key, the fingerprint is followed by the key itself, encrypted with the current one: see WithRetired.
+// Retired is the prefix of the stored fingerprint of a key that programs no longer need and that must not
+// encrypt again. For a ballot key, the fingerprint is followed by the key itself, encrypted with the current
+// one: see WithRetired.
 const Retired = "retired "
 
-// ParseRetired splits a stored value into the fingerprint and the encrypted key, if any, and reports whether it is marked retired.
+// ParseRetired splits a stored value into the fingerprint and the encrypted key, if any, and reports whether it
+// is marked retired.
 func ParseRetired(kept string) (fingerprint, wrapped string, is bool) {
 	rest, is := strings.CutPrefix(kept, Retired)
 	fingerprint, wrapped, _ = strings.Cut(rest, " ")
@@ -32,8 +34,9 @@ func (k Prints) refuseRetired(given []string) error {
 // WrapPurpose is the purpose of the key that encrypts retired keys.
 const WrapPurpose = "gongzhi retired keys 1"
 
-// WithRetired returns copies of the ballot keys and of their fingerprints (publics), extended by each retired key in kept that they can
-// decrypt. The database keeps retired keys because receipts and public keys derived from them have been handed out.
+// WithRetired returns copies of the ballot keys and of their fingerprints (publics), extended by each retired key
+// in kept that they can decrypt. The database keeps retired keys because receipts and public keys derived from them
+// have been handed out.
 func WithRetired(keys []seal.Key, publics []string, kept Prints) ([]seal.Key, []string) {
 	keys, publics = slices.Clone(keys), slices.Clone(publics)
 	for _, one := range slices.Backward(kept) { // a key is wrapped by a later one

@@ -25,13 +25,14 @@ import (
 	"gongzhi/store/stores"
 )
 
-// backupCheck checks a backup that was just written or restored. It prints one line for each thing that it has checked or left out, and
-// collects the errors for its verdict.
+// backupCheck checks a backup that was just written or restored. It prints one line for each thing that it has checked
+// or left out, and collects the errors for its verdict.
 type backupCheck struct {
 	out     io.Writer
 	cfg     config.Config
 	rebuild string // the command that rebuilds running cases from the record
-	// keysOptional is for the command backup, which works without the keys. Keys that it is given are tried all the same.
+	// keysOptional is for the command backup, which works without the keys. Keys that it is given are
+	// tried all the same.
 	keysOptional bool
 	errs         []error
 	keyErrors    int // how many of errs are caused by wrong or missing keys
@@ -43,7 +44,8 @@ func (c *backupCheck) addError(format string, args ...any) {
 	c.errs = append(c.errs, fmt.Errorf(format, args...))
 }
 
-// verdict returns the collected errors as one error under heading, or nil if there are none. It also fails if ctx has ended.
+// verdict returns the collected errors as one error under heading, or nil if there are none. It also fails
+// if ctx has ended.
 func (c *backupCheck) verdict(ctx context.Context, heading string) error {
 	switch {
 	case ctx.Err() != nil:
@@ -54,10 +56,12 @@ func (c *backupCheck) verdict(ctx context.Context, heading string) error {
 	return nil
 }
 
-// restoreVerdict is verdict for a restore. Its heading quotes two Chinese phrases: data names what was restored; again says how to retry.
+// restoreVerdict is verdict for a restore. Its heading quotes two Chinese phrases: data names what was restored; again
+// says how to retry.
 func (c *backupCheck) restoreVerdict(ctx context.Context, data, again string) error {
 	if len(c.errs) == c.keyErrors {
-		return c.verdict(ctx, "备份没有通过核验，问题只在密钥。"+data+"是完整的，改正密钥以后用 doctor 命令核对，不必重新恢复。要再恢复一次的，"+again)
+		return c.verdict(ctx, "备份没有通过核验，问题只在密钥。"+data+
+			"是完整的，改正密钥以后用 doctor 命令核对，不必重新恢复。要再恢复一次的，"+again)
 	}
 	return c.verdict(ctx, "备份没有通过核验，"+data+"不能直接使用。要再恢复一次的，"+again)
 }
@@ -67,11 +71,15 @@ func (c *backupCheck) printManifest(m *backupfile.Manifest) {
 		c.printf("清单：没有，这是较早版本的备份；只核对了 zip 自己的校验码")
 		return
 	}
-	c.printf("清单：%s 由 %s 版备份，数据库结构第 %d 版，%d 件办件（在办 %d 件），%d 个账号；%d 个文件的 SHA-256 都相符",
-		m.Time.In(calendar.Zone).Format("2006-01-02 15:04:05"), m.Version, m.Schema, m.Counts.Cases, m.Counts.OpenCases, m.Counts.Accounts, len(m.Members))
+	c.printf(
+		"清单：%s 由 %s 版备份，数据库结构第 %d 版，%d 件办件（在办 %d 件），%d 个账号；%d 个文件的 SHA-256 都相符",
+		m.Time.In(calendar.Zone).Format("2006-01-02 15:04:05"), m.Version, m.Schema, m.Counts.Cases, m.Counts.OpenCases,
+		m.Counts.Accounts, len(m.Members),
+	)
 }
 
-// checkCounts adds an error if the database's row counts differ from the manifest's. Without a manifest it does nothing.
+// checkCounts adds an error if the database's row counts differ from the manifest's. Without a
+// manifest it does nothing.
 func (c *backupCheck) checkCounts(ctx context.Context, record backupfile.Tables, m *backupfile.Manifest) {
 	if m == nil {
 		return
@@ -97,7 +105,8 @@ func (c *backupCheck) checkAttachments(ctx context.Context, record backupfile.Ta
 	case err != nil:
 		c.addError("记录读不出来：%w", err)
 	case len(wrong) > 0:
-		c.addError("有 %d 个附件缺少或者被改动过，属于 %s。是哪些文件，见命令 verify all", len(wrong), joinFirstTen(wrong))
+		c.addError("有 %d 个附件缺少或者被改动过，属于 %s。是哪些文件，见命令 verify all",
+			len(wrong), joinFirstTen(wrong))
 	default:
 		c.printf("附件：办件的 %d 个附件都在备份里，内容相符", all)
 	}
@@ -112,7 +121,8 @@ func (c *backupCheck) checkHashChains(ctx context.Context, s *stores.Store) {
 	c.printf("记录：全部办件的记录链和管理记录都完整")
 }
 
-// checkLedgers adds an error if a poll's ledger contradicts its checkpoints. If unlocked is false (no ballot key), it only prints a note.
+// checkLedgers adds an error if a poll's ledger contradicts its checkpoints. If unlocked is false (no ballot key), it
+// only prints a note.
 func (c *backupCheck) checkLedgers(ctx context.Context, s *stores.Store, unlocked bool) {
 	if !unlocked {
 		c.printf("表决的票：没有核对，要有表决密钥")
@@ -128,7 +138,8 @@ func (c *backupCheck) checkLedgers(ctx context.Context, s *stores.Store, unlocke
 	}
 }
 
-// checkKeys adds an error for each ballot or payload key that does not match the fingerprints in s, or is missing (unless c.keysOptional).
+// checkKeys adds an error for each ballot or payload key that does not match the fingerprints in s, or is missing
+// (unless c.keysOptional).
 func (c *backupCheck) checkKeys(ctx context.Context, s keyring.SettingReader) {
 	for _, kind := range keyring.Kinds() {
 		kept, err := keyring.ReadFingerprints(ctx, s, kind.Setting)
@@ -141,7 +152,8 @@ func (c *backupCheck) checkKeys(ctx context.Context, s keyring.SettingReader) {
 			c.printf("%s：这份数据不需要", kind.Title)
 		case kept.MissingIndexes(given) == nil:
 			c.printf("%s：与数据库记下的指纹相符", kind.Title)
-		case given != nil && kind.Setting == keyring.BallotSetting && kept.MissingIndexes(c.keyFileFingerprints()) == nil:
+		case given != nil && kind.Setting == keyring.BallotSetting &&
+			kept.MissingIndexes(c.keyFileFingerprints()) == nil:
 			c.keyErrors++
 			c.addError("%s不对：设置里的 %s 优先于备份里的 %s，而那个文件里的才是对的。请去掉这项设置（或者 %[2]s_FILE），或者把文件里的密钥加在它的逗号后面",
 				kind.Title, setting, datadir.KeyFile)
@@ -160,11 +172,13 @@ func (c *backupCheck) checkKeys(ctx context.Context, s keyring.SettingReader) {
 
 // keyFileFingerprints returns the fingerprints of the backup's own key file, whatever the settings say.
 func (c *backupCheck) keyFileFingerprints() []string {
-	own, _ := keyring.BallotFingerprints(keyring.Keys{BallotKeyFile: c.cfg.BallotKeyFile}) // an unreadable file has none
+	// an unreadable file has none
+	own, _ := keyring.BallotFingerprints(keyring.Keys{BallotKeyFile: c.cfg.BallotKeyFile})
 	return own
 }
 
-// reportRecordOnly prints which cases must be rebuilt after restoring a backup without the engine, and for which that may fail.
+// reportRecordOnly prints which cases must be rebuilt after restoring a backup without the engine, and for
+// which that may fail.
 func (c *backupCheck) reportRecordOnly(ctx context.Context, tables backupfile.Tables) {
 	open, err := backupfile.OpenCases(ctx, tables)
 	if err != nil {
@@ -177,7 +191,8 @@ func (c *backupCheck) reportRecordOnly(ctx context.Context, tables backupfile.Ta
 		searched = open
 	}
 	if len(searched) > 0 {
-		c.printf("注意：其中 %d 件是升级以前发起的，没有记下重建要用的经过，不一定能重建：%s。%s", len(searched), joinFirstTen(searched), dryRunAdvice)
+		c.printf("注意：其中 %d 件是升级以前发起的，没有记下重建要用的经过，不一定能重建：%s。%s",
+			len(searched), joinFirstTen(searched), dryRunAdvice)
 	}
 	if err != nil {
 		return
@@ -197,8 +212,8 @@ func (c *backupCheck) rebuildAdvice() string {
 	return "用 " + c.rebuild + " 从记录重建（先加 --dry-run 看一遍）"
 }
 
-// checkEngine adds an error for open cases whose history in the engine's tables is missing, damaged, behind the event log, or
-// cannot be decrypted.
+// checkEngine adds an error for open cases whose history in the engine's tables is missing, damaged, behind the event
+// log, or cannot be decrypted.
 func (c *backupCheck) checkEngine(ctx context.Context, record, tables backupfile.Tables) {
 	open, err := backupfile.OpenCases(ctx, record)
 	if err != nil {
@@ -243,15 +258,18 @@ func (c *backupCheck) checkEngine(ctx context.Context, record, tables backupfile
 		c.addError("流程引擎的数据不能用：%w。%d 件在办的办件要%s", err, len(open), c.rebuildAdvice())
 		return
 	case len(missing) > 0:
-		c.addError("%d 件在办的办件里，有 %d 件不在流程引擎的数据里：%s。它们要%s", len(open), len(missing), joinFirstTen(missing), c.rebuildAdvice())
+		c.addError("%d 件在办的办件里，有 %d 件不在流程引擎的数据里：%s。它们要%s",
+			len(open), len(missing), joinFirstTen(missing), c.rebuildAdvice())
 	case len(damaged)+len(behind) == 0:
 		c.printf("流程引擎：历史从头读到尾，%d 件在办的办件都在它的数据里", len(open))
 	}
 	if len(behind) > 0 {
-		c.addError("%d 件在办的办件里，有 %d 件在流程引擎里的进度比记录旧：%s。它们要%s", len(open), len(behind), joinFirstTen(behind), c.rebuildAdvice())
+		c.addError("%d 件在办的办件里，有 %d 件在流程引擎里的进度比记录旧：%s。它们要%s",
+			len(open), len(behind), joinFirstTen(behind), c.rebuildAdvice())
 	}
 	if len(damaged) > 0 {
-		c.addError("%d 件在办的办件里，有 %d 件在流程引擎里的历史残缺或者读不出来：%s。它们要%s", len(open), len(damaged), joinFirstTen(damaged), c.rebuildAdvice())
+		c.addError("%d 件在办的办件里，有 %d 件在流程引擎里的历史残缺或者读不出来：%s。它们要%s",
+			len(open), len(damaged), joinFirstTen(damaged), c.rebuildAdvice())
 	}
 	switch {
 	case sealed == 0, c.cfg.PayloadKey == "" && c.keysOptional:
@@ -272,13 +290,15 @@ func joinFirstTen(numbers []string) string {
 	return strings.Join(numbers, "、")
 }
 
-// recordRestore records the restore in s, which then skips case numbers that may have been issued since the backup. m may be nil.
+// recordRestore records the restore in s, which then skips case numbers that may have been issued since the
+// backup. m may be nil.
 func (c *backupCheck) recordRestore(ctx context.Context, s *stores.Store, m *backupfile.Manifest) {
 	var backedUp time.Time
 	if m != nil {
 		backedUp = m.Time
 	}
-	restore, err := s.RecordRestore(context.WithoutCancel(ctx), backedUp, time.Now()) // an interrupted restore may still be started
+	// an interrupted restore may still be started
+	restore, err := s.RecordRestore(context.WithoutCancel(ctx), backedUp, time.Now())
 	if err != nil {
 		c.addError("没能跳过备份以后可能用过的编号：%w", err)
 		return

@@ -37,14 +37,23 @@ type clusterDatabase struct {
 	table                  string // one by which the database is recognised
 }
 
-// databasesOf returns a cluster's databases in the order of their snapshots: the visibility store may be ahead of the engine, never behind.
+// databasesOf returns a cluster's databases in the order of their snapshots: the visibility store may be ahead of the
+// engine, never behind.
 func databasesOf(c config.Config) []clusterDatabase {
-	return []clusterDatabase{{file: engineDump, setting: "GONGZHI_TEMPORAL_DATABASE_URL", address: c.TemporalDatabaseURL, table: "shards"},
-		{file: "visibility.dump", setting: "GONGZHI_TEMPORAL_VISIBILITY_URL", address: c.TemporalVisibilityURL, table: "executions_visibility"},
-		{file: recordDump, setting: "GONGZHI_DATABASE_URL", address: c.DatabaseURL, table: "cases"}}
+	return []clusterDatabase{
+		{file: engineDump, setting: "GONGZHI_TEMPORAL_DATABASE_URL", address: c.TemporalDatabaseURL, table: "shards"},
+		{
+			file:    "visibility.dump",
+			setting: "GONGZHI_TEMPORAL_VISIBILITY_URL",
+			address: c.TemporalVisibilityURL,
+			table:   "executions_visibility",
+		},
+		{file: recordDump, setting: "GONGZHI_DATABASE_URL", address: c.DatabaseURL, table: "cases"},
+	}
 }
 
-// checkConnection connects to the database and, if filled is set, checks that d.table exists. Its error names the setting.
+// checkConnection connects to the database and, if filled is set, checks that d.table exists. Its error
+// names the setting.
 func (d clusterDatabase) checkConnection(ctx context.Context, cfg config.Config, filled bool) error {
 	db, err := sql.Open("pgx", d.address)
 	if err == nil {
@@ -57,9 +66,10 @@ func (d clusterDatabase) checkConnection(ctx context.Context, cfg config.Config,
 	return doctor.ExplainAddress(cfg, err, d.setting, d.address)
 }
 
-// WriteCluster writes the databases and attachments of a running cluster into the backup file to, and checks the dumped snapshots.
-// recordOnly leaves out the engine's databases. It stores the time of a success or a failure in the database, because
-// nobody may read what a scheduled command prints. An interruption and the refusal to overwrite a file are not failures.
+// WriteCluster writes the databases and attachments of a running cluster into the backup file to, and checks the dumped
+// snapshots. recordOnly leaves out the engine's databases. It stores the time of a success or a failure in the
+// database, because nobody may read what a scheduled command prints. An interruption and the refusal to overwrite a
+// file are not failures.
 func WriteCluster(ctx context.Context, out io.Writer, cfg config.Config, to string, recordOnly bool) error {
 	existing, err := os.Stat(to)
 	isRepeated := err == nil && !existing.IsDir()
@@ -100,7 +110,9 @@ func writeAndCheckCluster(ctx context.Context, out io.Writer, cfg config.Config,
 		w.Manifest.Version = config.Version()
 		w.Manifest.Shape = backupfile.Cluster
 		w.Manifest.RecordOnly = recordOnly
-		return addFilesAndDatabases(w, func() error { return addBucket(ctx, w, bucket) }, func() error { return addDumps(ctx, w, cfg, &moment) })
+		return addFilesAndDatabases(w, func() error { return addBucket(ctx, w, bucket) }, func() error {
+			return addDumps(ctx, w, cfg, &moment)
+		})
 	})
 	if err != nil {
 		return wrapBackupNotWritten(ctx, err)
@@ -114,7 +126,10 @@ func writeAndCheckCluster(ctx context.Context, out io.Writer, cfg config.Config,
 			c.reportRecordOnly(ctx, record)
 			return nil
 		}
-		return moment.Query(ctx, cfg.TemporalDatabaseURL, func(engine *sql.Tx) error { c.checkEngine(ctx, record, engine); return nil })
+		return moment.Query(ctx, cfg.TemporalDatabaseURL, func(engine *sql.Tx) error {
+			c.checkEngine(ctx, record, engine)
+			return nil
+		})
 	})
 	if err != nil {
 		c.addError("数据库读不出来：%w", err)
@@ -141,8 +156,8 @@ func wrapBackupNotWritten(ctx context.Context, err error) error {
 	return fmt.Errorf("没有备份：%w", err)
 }
 
-// backupVerdict returns the collected errors of a new backup, or prints that it succeeded. A file that fails the check is
-// complete and stays: it may be the best available.
+// backupVerdict returns the collected errors of a new backup, or prints that it succeeded. A file that fails the check
+// is complete and stays: it may be the best available.
 func (c *backupCheck) backupVerdict(ctx context.Context, to string, m *backupfile.Manifest) error {
 	if err := c.verdict(ctx, "已写出 "+to+"，但是没有通过核验，不算可用的备份"); err != nil {
 		return err
@@ -158,12 +173,15 @@ func (c *backupCheck) backupVerdict(ctx context.Context, to string, m *backupfil
 	return nil
 }
 
-// noteBackup stores the present time in setting, and closes db. err is the error from opening db; it and any later failure are
-// only printed. The function uses plain SQL, because the store refuses the schema of an earlier release.
+// noteBackup stores the present time in setting, and closes db. err is the error from opening db; it and any later
+// failure are only printed. The function uses plain SQL, because the store refuses the schema of an earlier release.
 func noteBackup(ctx context.Context, out io.Writer, setting string, db *sql.DB, err error) {
 	if err == nil {
-		_, err = db.ExecContext(ctx, "INSERT INTO settings (id, value) VALUES ($1, $2) ON CONFLICT (id) DO UPDATE SET value = excluded.value",
-			setting, time.Now().Format(time.RFC3339Nano))
+		_, err = db.ExecContext(ctx,
+			"INSERT INTO settings (id, value) VALUES ($1, $2) ON CONFLICT (id) DO UPDATE SET value = excluded.value",
+			setting,
+			time.Now().Format(time.RFC3339Nano),
+		)
 		err = errors.Join(err, db.Close())
 	}
 	if err != nil {
@@ -171,7 +189,8 @@ func noteBackup(ctx context.Context, out io.Writer, setting string, db *sql.DB, 
 	}
 }
 
-// openClusterFiles opens the bucket of the attachments. It refuses settings without a PostgreSQL database or a blob URL.
+// openClusterFiles opens the bucket of the attachments. It refuses settings without a PostgreSQL
+// database or a blob URL.
 func openClusterFiles(ctx context.Context, c config.Config) (*blob.Bucket, error) {
 	if !strings.HasPrefix(c.DatabaseURL, "postgres") || c.BlobURL == "" {
 		return nil, errors.New("要设置 GONGZHI_DATABASE_URL（postgres://…）和 GONGZHI_BLOB_URL")
@@ -180,7 +199,8 @@ func openClusterFiles(ctx context.Context, c config.Config) (*blob.Bucket, error
 	return bucket, doctor.ExplainAddress(c, err, "GONGZHI_BLOB_URL", c.BlobURL)
 }
 
-// addDumps takes consistent snapshots of the databases, fills in the manifest and adds a dump of each. The snapshots stay open in moment.
+// addDumps takes consistent snapshots of the databases, fills in the manifest and adds a dump of each. The snapshots
+// stay open in moment.
 func addDumps(ctx context.Context, w *backupfile.Writer, cfg config.Config, moment *dump.Moment) error {
 	var addresses, files []string
 	for _, d := range databasesOf(cfg) {
@@ -195,7 +215,9 @@ func addDumps(ctx context.Context, w *backupfile.Writer, cfg config.Config, mome
 	if err := moment.Take(ctx, cfg.TemporalDatabaseURL, addresses); err != nil {
 		return err
 	}
-	err := moment.Query(ctx, cfg.DatabaseURL, func(record *sql.Tx) error { return w.Manifest.FillFromDatabase(ctx, record) })
+	err := moment.Query(ctx, cfg.DatabaseURL, func(record *sql.Tx) error {
+		return w.Manifest.FillFromDatabase(ctx, record)
+	})
 	if err != nil {
 		return fmt.Errorf("GONGZHI_DATABASE_URL 的记录读不出来：%w", err)
 	}
@@ -207,7 +229,8 @@ func addDumps(ctx context.Context, w *backupfile.Writer, cfg config.Config, mome
 	return nil
 }
 
-// addBucket copies to w the bucket's files that w does not have yet. It skips temporary files and those that are erased meanwhile.
+// addBucket copies to w the bucket's files that w does not have yet. It skips temporary files and those that are
+// erased meanwhile.
 func addBucket(ctx context.Context, w *backupfile.Writer, bucket *blob.Bucket) error {
 	for list := bucket.List(nil); ; {
 		o, err := list.Next(ctx)
@@ -218,7 +241,8 @@ func addBucket(ctx context.Context, w *backupfile.Writer, bucket *blob.Bucket) e
 			return fmt.Errorf("附件读不出来：%w", err)
 		}
 		name := datadir.FilesFolder + "/" + o.Key
-		if w.Has(name) || isTransient(o.Key) || strings.HasSuffix(name, "/") || strings.Contains(name, backupfile.ScratchPrefix) {
+		if w.Has(name) || isTransient(o.Key) || strings.HasSuffix(name, "/") ||
+			strings.Contains(name, backupfile.ScratchPrefix) {
 			continue
 		}
 		r, err := bucket.NewReader(ctx, o.Key, nil)
@@ -234,7 +258,8 @@ func addBucket(ctx context.Context, w *backupfile.Writer, bucket *blob.Bucket) e
 	}
 }
 
-// RestoreCluster loads the backup file from into the configured empty databases and bucket, migrates, calls recordRestore, and checks all.
+// RestoreCluster loads the backup file from into the configured empty databases and bucket, migrates, calls
+// recordRestore, and checks all.
 func RestoreCluster(ctx context.Context, out io.Writer, cfg config.Config, from string) error {
 	bucket, err := openClusterFiles(ctx, cfg)
 	if err != nil {
@@ -281,8 +306,11 @@ func RestoreCluster(ctx context.Context, out io.Writer, cfg config.Config, from 
 	return nil
 }
 
-// findRestoreTargets maps each dump of a cluster's backup to the URL of its configured database, which must be reachable and empty.
-func findRestoreTargets(ctx context.Context, out io.Writer, cfg config.Config, a *backupfile.Archive) (map[string]string, error) {
+// findRestoreTargets maps each dump of a cluster's backup to the URL of its configured database, which must be
+// reachable and empty.
+func findRestoreTargets(
+	ctx context.Context, out io.Writer, cfg config.Config, a *backupfile.Archive,
+) (map[string]string, error) {
 	switch {
 	case a.Has(datadir.RecordFile):
 		return nil, errors.New("这是单机的备份，请用 gongzhi restore 恢复。要改用集群的，恢复以后再用 gongzhi move")
@@ -311,8 +339,8 @@ func findRestoreTargets(ctx context.Context, out io.Writer, cfg config.Config, a
 	return into, nil
 }
 
-// prepareAndCheckCluster migrates the restored database, records the restore in it, and checks it. engineAt is the URL of the
-// engine's restored database, which is checked too, or "".
+// prepareAndCheckCluster migrates the restored database, records the restore in it, and checks it. engineAt is the URL
+// of the engine's restored database, which is checked too, or "".
 func (c *backupCheck) prepareAndCheckCluster(ctx context.Context, m *backupfile.Manifest, engineAt string) error {
 	record, err := sql.Open("pgx", c.cfg.DatabaseURL)
 	if err != nil {

@@ -25,7 +25,8 @@ import (
 	"gongzhi/store/stores"
 )
 
-// Folder is the data folder of one machine, for backup and restore. Config.TemporalNamespace is that of its embedded engine.
+// Folder is the data folder of one machine, for backup and restore. Config.TemporalNamespace is that of
+// its embedded engine.
 type Folder struct {
 	Dir    string
 	Config config.Config
@@ -33,8 +34,8 @@ type Folder struct {
 	HasKeys bool
 }
 
-// Backup writes the folder into one file, whether or not its program runs, and checks the result. If the check passes, it stores
-// the time of the backup in the database. recordOnly leaves out the engine's database.
+// Backup writes the folder into one file, whether or not its program runs, and checks the result. If the check passes,
+// it stores the time of the backup in the database. recordOnly leaves out the engine's database.
 func (f Folder) Backup(ctx context.Context, out io.Writer, to string, recordOnly bool) error {
 	if _, err := os.Stat(filepath.Join(f.Dir, datadir.RecordFile)); err != nil {
 		return fmt.Errorf("%s 里读不到 %s：%w", f.Dir, datadir.RecordFile, err)
@@ -59,7 +60,10 @@ func (f Folder) writeAndCheck(ctx context.Context, out io.Writer, to string, rec
 	if recordOnly {
 		databases = databases[:1]
 	} else if err := checkOpensAsSQLite(ctx, databases[1]); err != nil {
-		return fmt.Errorf("%s 读不出来：%w。只备份记录，请加 --record-only；在办的办件可以用 gongzhi recover 从记录重建", databases[1], err)
+		return fmt.Errorf(
+			"%s 读不出来：%w。只备份记录，请加 --record-only；在办的办件可以用 gongzhi recover 从记录重建",
+			databases[1], err,
+		)
 	}
 	if err := checkFreeSpace(f.Dir, databases); err != nil {
 		return err
@@ -73,7 +77,9 @@ func (f Folder) writeAndCheck(ctx context.Context, out io.Writer, to string, rec
 		w.Manifest.Version = config.Version()
 		w.Manifest.Shape = backupfile.OneMachine
 		w.Manifest.RecordOnly = recordOnly
-		return addFilesAndDatabases(w, func() error { return f.addFiles(ctx, w) }, func() error { return f.addDatabases(ctx, w, stage.Dir, databases) })
+		return addFilesAndDatabases(w, func() error { return f.addFiles(ctx, w) }, func() error {
+			return f.addDatabases(ctx, w, stage.Dir, databases)
+		})
 	})
 	if err != nil {
 		return wrapBackupNotWritten(ctx, err)
@@ -100,7 +106,8 @@ func checkOpensAsSQLite(ctx context.Context, file string) error {
 	return errors.Join(err, db.Close())
 }
 
-// checkFreeSpace returns an error if dir's disk lacks room for copies of the SQLite files and their logs, plus 64 MB. Unknown space passes.
+// checkFreeSpace returns an error if dir's disk lacks room for copies of the SQLite files and their logs, plus 64 MB.
+// Unknown space passes.
 func checkFreeSpace(dir string, files []string) error {
 	need := int64(64 << 20)
 	for _, file := range files {
@@ -111,12 +118,14 @@ func checkFreeSpace(dir string, files []string) error {
 		}
 	}
 	if free, _, err := backupfile.DiskSpace(dir); err == nil && free < need {
-		return fmt.Errorf("没有备份：%s 所在的磁盘要有 %d MB 空闲，暂存数据库的副本，现在只有 %d MB", dir, need>>20, free>>20)
+		return fmt.Errorf("没有备份：%s 所在的磁盘要有 %d MB 空闲，暂存数据库的副本，现在只有 %d MB",
+			dir, need>>20, free>>20)
 	}
 	return nil
 }
 
-// addDatabases adds snapshots of the databases and the key file to w, and fills in the manifest. Copies stay in the folder stage.
+// addDatabases adds snapshots of the databases and the key file to w, and fills in the manifest. Copies stay in
+// the folder stage.
 func (f Folder) addDatabases(ctx context.Context, w *backupfile.Writer, stage string, databases []string) error {
 	if err := backupfile.Snapshot(ctx, stage, databases...); err != nil {
 		return err
@@ -171,8 +180,9 @@ func addFile(ctx context.Context, w *backupfile.Writer, folder fs.FS, name strin
 	return errors.Join(w.Copy(ctx, name, file), file.Close())
 }
 
-// Restore unpacks the backup file from into f.Dir, which must be absent or empty. It migrates the database, records the restore (which
-// skips case numbers), and checks the result. A folder that fails the check stays, because its event logs may still be of use.
+// Restore unpacks the backup file from into f.Dir, which must be absent or empty. It migrates the database, records the
+// restore (which skips case numbers), and checks the result. A folder that fails the check stays, because its event
+// logs may still be of use.
 func (f Folder) Restore(ctx context.Context, out io.Writer, from string) error {
 	_, err := os.Lstat(f.Dir)
 	exists := err == nil
@@ -180,7 +190,8 @@ func (f Folder) Restore(ctx context.Context, out io.Writer, from string) error {
 		if entries, err := os.ReadDir(f.Dir); err != nil {
 			return fmt.Errorf("%s 已经存在，但不是读得了的目录：%w", f.Dir, errors.Unwrap(err))
 		} else if entries = slices.DeleteFunc(entries, datadir.IsIgnorableEntry); len(entries) > 0 {
-			return fmt.Errorf("%s 已经存在，里面有 %s。恢复不覆盖任何东西：请先把里面的东西移走，或者换一个目录", f.Dir, entries[0].Name())
+			return fmt.Errorf("%s 已经存在，里面有 %s。恢复不覆盖任何东西：请先把里面的东西移走，或者换一个目录",
+				f.Dir, entries[0].Name())
 		}
 	}
 	a, err := backupfile.Open(ctx, from, f.Config.Backup.Passphrase)
@@ -190,7 +201,9 @@ func (f Folder) Restore(ctx context.Context, out io.Writer, from string) error {
 	defer a.Close()
 	switch {
 	case a.Has(recordDump):
-		return fmt.Errorf("没有恢复：%s 是集群的备份，不能恢复成单机的数据目录。请用 gongzhi-server restore 恢复到 PostgreSQL", from)
+		return fmt.Errorf(
+			"没有恢复：%s 是集群的备份，不能恢复成单机的数据目录。请用 gongzhi-server restore 恢复到 PostgreSQL", from,
+		)
 	case !a.Has(datadir.RecordFile):
 		return fmt.Errorf("没有恢复：%s 里没有 %s，不是本系统的备份", from, datadir.RecordFile)
 	}
@@ -212,8 +225,9 @@ func (f Folder) Restore(ctx context.Context, out io.Writer, from string) error {
 	return nil
 }
 
-// unpack extracts a backup's databases, any WAL files of earlier releases, key and attachments into a scratch folder, and renames that to
-// f.Dir. exists says that f.Dir is already there: it may then be a mount point, so the entries are moved into it one by one.
+// unpack extracts a backup's databases, any WAL files of earlier releases, key and attachments into a scratch folder,
+// and renames that to f.Dir. exists says that f.Dir is already there: it may then be a mount point, so the entries are
+// moved into it one by one.
 func (f Folder) unpack(ctx context.Context, a *backupfile.Archive, exists bool) error {
 	parent := filepath.Dir(f.Dir)
 	if exists {
@@ -225,7 +239,10 @@ func (f Folder) unpack(ctx context.Context, a *backupfile.Archive, exists bool) 
 	}
 	defer scratch.Remove()
 	err = a.Each(ctx, func(name string, content io.Reader) error {
-		if !strings.HasPrefix(name, datadir.FilesFolder+"/") && !slices.Contains([]string{datadir.RecordFile, datadir.EngineFile, datadir.KeyFile}, strings.TrimSuffix(name, "-wal")) {
+		if !strings.HasPrefix(name, datadir.FilesFolder+"/") &&
+			!slices.Contains([]string{
+				datadir.RecordFile, datadir.EngineFile, datadir.KeyFile,
+			}, strings.TrimSuffix(name, "-wal")) {
 			return nil
 		}
 		name = filepath.Join(scratch.Dir, name)
@@ -245,7 +262,15 @@ func (f Folder) unpack(ctx context.Context, a *backupfile.Archive, exists bool) 
 	if !exists {
 		return durable.Rename(scratch.Dir, f.Dir)
 	}
-	for _, name := range []string{datadir.FilesFolder, datadir.KeyFile, datadir.EngineFile + "-wal", datadir.EngineFile, datadir.RecordFile + "-wal", datadir.RecordFile} { // the record is last
+	// the record is last
+	for _, name := range []string{
+		datadir.FilesFolder,
+		datadir.KeyFile,
+		datadir.EngineFile + "-wal",
+		datadir.EngineFile,
+		datadir.RecordFile + "-wal",
+		datadir.RecordFile,
+	} {
 		err := durable.Rename(filepath.Join(scratch.Dir, name), filepath.Join(f.Dir, name))
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
@@ -254,15 +279,19 @@ func (f Folder) unpack(ctx context.Context, a *backupfile.Archive, exists bool) 
 	return nil
 }
 
-// newCheck returns a backupCheck that uses the key file in dir. rebuild is the command that it recommends for rebuilding cases.
+// newCheck returns a backupCheck that uses the key file in dir. rebuild is the command that it recommends for
+// rebuilding cases.
 func (f Folder) newCheck(out io.Writer, dir, rebuild string) *backupCheck {
 	cfg := f.Config
 	cfg.BallotKeyFile = filepath.Join(dir, datadir.KeyFile)
 	return &backupCheck{out: out, cfg: cfg, rebuild: rebuild}
 }
 
-// checkFolder checks the databases and keys in dir, migrates the program's database, and calls contents with it for more checks.
-func (c *backupCheck) checkFolder(ctx context.Context, dir string, m *backupfile.Manifest, contents func(*stores.Store, backupfile.Tables)) {
+// checkFolder checks the databases and keys in dir, migrates the program's database, and calls contents
+// with it for more checks.
+func (c *backupCheck) checkFolder(
+	ctx context.Context, dir string, m *backupfile.Manifest, contents func(*stores.Store, backupfile.Tables),
+) {
 	record, err := openIntact(ctx, filepath.Join(dir, datadir.RecordFile))
 	if err != nil {
 		c.addError("%s 已经损坏：%w。请改用另一份备份", datadir.RecordFile, err)
@@ -289,7 +318,8 @@ func (c *backupCheck) checkFolder(ctx context.Context, dir string, m *backupfile
 	c.checkEngine(ctx, record, engine)
 }
 
-// migrateAndCheckStore migrates and opens the database at address, calls verify with it, and checks the keys and poll ledgers.
+// migrateAndCheckStore migrates and opens the database at address, calls verify with it, and checks the keys
+// and poll ledgers.
 func (c *backupCheck) migrateAndCheckStore(ctx context.Context, address string, verify func(*stores.Store)) error {
 	if err := store.Migrate(ctx, address); err != nil {
 		return err
@@ -320,8 +350,9 @@ func openIntact(ctx context.Context, file string) (*sql.DB, error) {
 	return db, nil
 }
 
-// addFilesAndDatabases calls files, sets the manifest's time, calls databases, and calls files again. So the backup has every
-// attachment that the snapshots name: a file exists before a row names it and never changes, but may be erased soon afterwards.
+// addFilesAndDatabases calls files, sets the manifest's time, calls databases, and calls files again. So the backup
+// has every attachment that the snapshots name: a file exists before a row names it and never changes, but may be
+// erased soon afterwards.
 func addFilesAndDatabases(w *backupfile.Writer, files, databases func() error) error {
 	if err := files(); err != nil {
 		return err
@@ -333,7 +364,8 @@ func addFilesAndDatabases(w *backupfile.Writer, files, databases func() error) e
 	return files()
 }
 
-// isTransient reports whether key names a temporary file of the file store: a test file of a probe, or an unfinished upload.
+// isTransient reports whether key names a temporary file of the file store: a test file of a probe, or an
+// unfinished upload.
 func isTransient(key string) bool {
 	return strings.HasPrefix(key, "trial-") || strings.HasSuffix(key, ".tmp")
 }

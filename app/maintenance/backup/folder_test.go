@@ -29,7 +29,10 @@ func TestFolder_WhereBackupsGo(t *testing.T) {
 	require.NoError(t, disk.Restore(t.Context(), io.Discard, file))
 	require.ErrorContains(t, disk.Restore(t.Context(), io.Discard, file), "已经存在")
 
-	err := Folder{Dir: t.TempDir(), Config: config.Config{BallotKey: strings.Repeat("1e", 32)}}.Restore(t.Context(), io.Discard, file)
+	err := Folder{
+		Dir:    t.TempDir(),
+		Config: config.Config{BallotKey: strings.Repeat("1e", 32)},
+	}.Restore(t.Context(), io.Discard, file)
 	require.Regexp(t, "(?s)问题只在密钥.*GONGZHI_BALLOT_KEY 优先于备份里的 ballot.key", err)
 }
 
@@ -39,5 +42,6 @@ func TestBackup_NamesTheSetting(t *testing.T) {
 	cfg := config.Config{DatabaseURL: empty, TemporalDatabaseURL: empty, BlobURL: t.TempDir()}
 	require.Regexp(t, "GONGZHI_BLOB_URL：开头要有", WriteCluster(t.Context(), io.Discard, cfg, file, false))
 	cfg.BlobURL = "file://" + cfg.BlobURL
-	require.Regexp(t, `没有该有的表\n.*GONGZHI_TEMPORAL_DATABASE_URL`, WriteCluster(t.Context(), io.Discard, cfg, file, false))
+	require.Regexp(t, `没有该有的表\n.*GONGZHI_TEMPORAL_DATABASE_URL`,
+		WriteCluster(t.Context(), io.Discard, cfg, file, false))
 }

@@ -12,19 +12,29 @@ import (
 
 const backupDir = "GONGZHI_BACKUP_DIR"
 
-// backupChecks returns the check of the daily backup's settings and, for a server, that of the backups that were really made.
+// backupChecks returns the check of the daily backup's settings and, for a server, that of the backups that
+// were really made.
 func (e *examination) backupChecks() (checks []Check) {
 	if e.Folder != "" || e.Config.Backup.Dir != "" {
-		checks = append(checks, Check{Name: "定时备份", Target: e.Config.Backup.Dir, Settings: backupDir, Run: e.checkDailyBackup})
+		checks = append(checks, Check{
+			Name:     "定时备份",
+			Target:   e.Config.Backup.Dir,
+			Settings: backupDir,
+			Run:      e.checkDailyBackup,
+		})
 	}
 	if e.Server {
-		checks = append(checks, Check{Name: "最近的备份", Settings: e.settingName("GONGZHI_DATABASE_URL"), Run: e.checkLastBackup})
+		checks = append(checks, Check{
+			Name:     "最近的备份",
+			Settings: e.settingName("GONGZHI_DATABASE_URL"),
+			Run:      e.checkLastBackup,
+		})
 	}
 	return checks
 }
 
-// checkDailyBackup checks that the program will take a daily backup, and can write it. The backup does not create its folder, which
-// may be a disk that is not mounted.
+// checkDailyBackup checks that the program will take a daily backup, and can write it. The backup does not create its
+// folder, which may be a disk that is not mounted.
 func (e *examination) checkDailyBackup(context.Context) Finding {
 	settings := e.Config.Backup
 	schedule, wrong := settings.Schedule()
@@ -51,10 +61,12 @@ func (e *examination) checkDailyBackup(context.Context) Finding {
 	if schedule.Encrypted {
 		encryption = "加密"
 	}
-	return Findingf(OK, "目录可以写入。按设置每天 %s 备份，保留 %d 份，%s", time.Time{}.Add(schedule.At).Format("15:04"), schedule.Keep, encryption)
+	return Findingf(OK, "目录可以写入。按设置每天 %s 备份，保留 %d 份，%s",
+		time.Time{}.Add(schedule.At).Format("15:04"), schedule.Keep, encryption)
 }
 
-// checkLastBackup reports when a backup last passed its check, by the figures that the health page shows. It does not look for the file.
+// checkLastBackup reports when a backup last passed its check, by the figures that the health page shows. It does not
+// look for the file.
 func (e *examination) checkLastBackup(ctx context.Context) Finding {
 	s, err := e.store()
 	if err != nil {
@@ -73,7 +85,8 @@ func (e *examination) checkLastBackup(ctx context.Context) Finding {
 	hasFailed := e.Config.ReportsFailedBackups() && history.HasFailedSince()
 	switch {
 	case hasFailed && e.Folder != "":
-		return Findingf(Warning, "%s 的定时备份没有成功，原因在日志的 backup failed 一行。%s", format(history.Failed), text)
+		return Findingf(Warning, "%s 的定时备份没有成功，原因在日志的 backup failed 一行。%s",
+			format(history.Failed), text)
 	case hasFailed:
 		return Findingf(Warning, "%s 的备份没有成功，原因在备份命令的输出里。%s", format(history.Failed), text)
 	case history.Good.IsZero() && maxAge == 0:

@@ -32,7 +32,12 @@ func TestDoctorSaysWhetherADailyBackupIsTaken(t *testing.T) {
 		{data, config.BackupSettings{AlertHours: "0"}, Skipped, "没有设置"},
 		{"", config.BackupSettings{Dir: there}, Warning, "集群不做定时备份"},
 	} {
-		e := &examination{Diagnosis: Diagnosis{Folder: c.folder, Config: config.Config{Backup: c.settings, BlobURL: datadir.FilesURL(data)}}}
+		e := &examination{
+			Diagnosis: Diagnosis{
+				Folder: c.folder,
+				Config: config.Config{Backup: c.settings, BlobURL: datadir.FilesURL(data)},
+			},
+		}
 		found := e.checkDailyBackup(t.Context())
 		require.Contains(t, found.Text, c.says)
 		require.Equal(t, c.level, found.Level, found.Text)
@@ -53,7 +58,8 @@ func TestDoctorReportsTheBackupsThatWereMade(t *testing.T) {
 		{backupfile.FailedSetting, 1, `\[注意\] 最近的备份：.*定时备份没有成功`},
 	} {
 		at := time.Now().Add(-step.hoursAgo * time.Hour).Format(time.RFC3339Nano)
-		execIn(t, filepath.Join(dir, datadir.RecordFile), "REPLACE INTO settings (id, value) VALUES ('"+step.setting+"', '"+at+"')")
+		execIn(t, filepath.Join(dir, datadir.RecordFile),
+			"REPLACE INTO settings (id, value) VALUES ('"+step.setting+"', '"+at+"')")
 		out, _ := diagnosed(t, dir, func(d *Diagnosis) { d.Config.Backup.Dir = t.TempDir() })
 		require.Regexp(t, step.says, out)
 	}

@@ -13,13 +13,16 @@ import (
 	"gongzhi/procedure"
 )
 
-// Explain turns an error into a failed Finding, by the error's type. settings names the settings that the operator should check.
+// Explain turns an error into a failed Finding, by the error's type. settings names the settings that the
+// operator should check.
 func Explain(err error, settings string) Finding {
 	if said, ok := errors.AsType[*procedure.Error](err); ok {
 		return Finding{Level: Failed, Text: said.Message + "（" + said.Code + "）", Advice: settings}
 	}
 	text, advice := "不能使用", ""
-	for _, of := range []func(error) (string, string){explainPostgresError, explainSQLiteError, explainObjectStoreError, explainNetworkError, explainFileError} {
+	for _, of := range []func(error) (string, string){
+		explainPostgresError, explainSQLiteError, explainObjectStoreError, explainNetworkError, explainFileError,
+	} {
 		if t, a := of(err); t != "" {
 			text, advice = t, "："+a
 			break
@@ -131,8 +134,9 @@ func explainFileError(err error) (text, advice string) {
 // mayWrite is W_OK of access(2).
 const mayWrite = 2
 
-// CheckWritableFolder returns an error unless files can be created in dir. It creates none, since another program may take whatever
-// appears there. made says that the program would create a missing dir itself; the nearest existing parent is then checked instead.
+// CheckWritableFolder returns an error unless files can be created in dir. It creates none, since another program may
+// take whatever appears there. made says that the program would create a missing dir itself; the nearest existing
+// parent is then checked instead.
 func CheckWritableFolder(dir string, made bool) error {
 	for {
 		err := syscall.Access(strings.TrimSuffix(dir, "/")+"/.", mayWrite)

@@ -8,7 +8,8 @@ import (
 	"gongzhi/procedure/catalog"
 )
 
-// CheckSettings reports the mistakes that Config.Check finds, and those in the settings of procedures. A program calls it before it starts.
+// CheckSettings reports the mistakes that Config.Check finds, and those in the settings of procedures. A program calls
+// it before it starts.
 func CheckSettings(c config.Config, server, worker bool) error {
 	errs := []error{c.Check(server, worker)}
 	if _, err := catalog.NoticeNumbers(c.NoticeNumbers); err != nil {

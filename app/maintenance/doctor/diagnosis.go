@@ -40,7 +40,8 @@ type Diagnosis struct {
 	Limit        time.Duration
 }
 
-// examination is one run of a Diagnosis. The checks run at once and share two connections, each made by the first that needs it.
+// examination is one run of a Diagnosis. The checks run at once and share two connections, each made by the
+// first that needs it.
 type examination struct {
 	Diagnosis
 	store   func() (*stores.Store, error)
@@ -48,7 +49,8 @@ type examination struct {
 	closers chan func() error
 }
 
-// Run checks the settings, keys and connections, prints the findings, and fails if a check fails. It leaves only test messages behind.
+// Run checks the settings, keys and connections, prints the findings, and fails if a check fails. It leaves only
+// test messages behind.
 func (d Diagnosis) Run(ctx context.Context, out io.Writer) error {
 	connecting, cancel := context.WithTimeout(ctx, d.Limit)
 	defer cancel()
@@ -74,7 +76,8 @@ func (d Diagnosis) Run(ctx context.Context, out io.Writer) error {
 		}
 		return c, err
 	})
-	checks := slices.Concat(e.dataChecks(), e.engineChecks(), e.machineChecks(), e.outsideChecks(), e.workplaceChecks(), e.backupChecks())
+	checks := slices.Concat(e.dataChecks(), e.engineChecks(), e.machineChecks(), e.outsideChecks(), e.workplaceChecks(),
+		e.backupChecks())
 	err := Run(ctx, out, d.Limit, d.secrets(), checks)
 	for len(e.closers) > 0 {
 		err = errors.Join(err, (<-e.closers)())
@@ -85,8 +88,16 @@ func (d Diagnosis) Run(ctx context.Context, out io.Writer) error {
 // secrets returns the configured passwords and keys, which must be removed from printed errors.
 func (d Diagnosis) secrets() []string {
 	c := d.Config
-	all := []string{c.SMTPPassword, c.OIDC.Secret, c.Workplace.Secret, c.SMS.Secret, c.Backup.Passphrase, c.TemporalAccess.APIKey,
-		os.Getenv("AWS_SECRET_ACCESS_KEY"), os.Getenv("AWS_SESSION_TOKEN")}
+	all := []string{
+		c.SMTPPassword,
+		c.OIDC.Secret,
+		c.Workplace.Secret,
+		c.SMS.Secret,
+		c.Backup.Passphrase,
+		c.TemporalAccess.APIKey,
+		os.Getenv("AWS_SECRET_ACCESS_KEY"),
+		os.Getenv("AWS_SESSION_TOKEN"),
+	}
 	for _, address := range []string{c.DatabaseURL, c.TemporalDatabaseURL, c.TemporalVisibilityURL, c.BlobURL} {
 		_, secrets, _ := SplitURLSecrets(address)
 		all = append(all, secrets...)
@@ -109,11 +120,15 @@ func (e *examination) dataChecks() []Check {
 		checks = append(checks, Check{Name: "数据目录", Target: e.Folder, Settings: "--data", Run: e.checkFolder},
 			Check{Name: "数据文件", Settings: "--data", Run: e.checkDataFiles})
 	}
-	return append(checks, newURLCheck("数据库", e.Config.DatabaseURL, e.settingName("GONGZHI_DATABASE_URL"), e.checkDatabase),
-		Check{Name: "密钥", Settings: e.settingName("GONGZHI_DATABASE_URL"), Run: e.checkKeys})
+	return append(
+		checks,
+		newURLCheck("数据库", e.Config.DatabaseURL, e.settingName("GONGZHI_DATABASE_URL"), e.checkDatabase),
+		Check{Name: "密钥", Settings: e.settingName("GONGZHI_DATABASE_URL"), Run: e.checkKeys},
+	)
 }
 
-// newURLCheck returns a Check that calls run. It fails instead if address is empty, or so malformed that errors could leak a password.
+// newURLCheck returns a Check that calls run. It fails instead if address is empty, or so malformed that errors
+// could leak a password.
 func newURLCheck(name, address, setting string, run func(context.Context) Finding) Check {
 	public, _, ok := SplitURLSecrets(address)
 	switch {
@@ -128,11 +143,15 @@ func newURLCheck(name, address, setting string, run func(context.Context) Findin
 }
 
 func newMalformedURLFinding(setting string) Finding {
-	return Finding{Level: Failed, Text: "地址的写法不对",
-		Advice: setting + "：开头要有 postgres://、file:// 或 s3://；口令里的 / # ? @ % 要写成 %2F %23 %3F %40 %25"}
+	return Finding{
+		Level:  Failed,
+		Text:   "地址的写法不对",
+		Advice: setting + "：开头要有 postgres://、file:// 或 s3://；口令里的 / # ? @ % 要写成 %2F %23 %3F %40 %25",
+	}
 }
 
-// ExplainAddress rewrites err, from the service at address, as advice without secrets that names setting. It returns nil if err is nil.
+// ExplainAddress rewrites err, from the service at address, as advice without secrets that names setting. It returns
+// nil if err is nil.
 func ExplainAddress(c config.Config, err error, setting, address string) error {
 	if err == nil {
 		return nil
@@ -158,7 +177,8 @@ func (e *examination) checkSettings(context.Context) Finding {
 	return f
 }
 
-// checkFolder checks that the data folder is writable, was not moved to a cluster, and has no entry of another owner, such as root.
+// checkFolder checks that the data folder is writable, was not moved to a cluster, and has no entry of another
+// owner, such as root.
 func (e *examination) checkFolder(context.Context) Finding {
 	entries, err := os.ReadDir(e.Folder)
 	if err != nil {
@@ -173,7 +193,11 @@ func (e *examination) checkFolder(context.Context) Finding {
 	owner := ownerOf(e.Folder)
 	for _, entry := range slices.DeleteFunc(entries, datadir.IsIgnorableEntry) {
 		if o := ownerOf(filepath.Join(e.Folder, entry.Name())); owner > 0 && o >= 0 && o != owner {
-			return Finding{Level: Failed, Text: entry.Name() + " 不属于目录的所有者，服务可能打不开", Advice: "用 chown -R 把整个目录交给运行程序的账号"}
+			return Finding{
+				Level:  Failed,
+				Text:   entry.Name() + " 不属于目录的所有者，服务可能打不开",
+				Advice: "用 chown -R 把整个目录交给运行程序的账号",
+			}
 		}
 	}
 	if owner != os.Geteuid() {
@@ -200,7 +224,8 @@ func (e *examination) checkDatabase(ctx context.Context) Finding {
 			return Findingf(Skipped, "先要有数据目录")
 		}
 		if len(slices.DeleteFunc(entries, datadir.IsIgnorableEntry)) == 0 {
-			return Findingf(Warning, "数据目录是空的，第一次启动时建立数据库。已经用过的，请核对 --data，看磁盘是否已经挂载")
+			return Findingf(Warning,
+				"数据目录是空的，第一次启动时建立数据库。已经用过的，请核对 --data，看磁盘是否已经挂载")
 		}
 	}
 	s, err := e.store()
@@ -261,5 +286,6 @@ func (e *examination) checkKeys(ctx context.Context) Finding {
 	if len(ballot)+len(payload) == 0 {
 		return Findingf(OK, "数据库里还没有指纹，第一次启动时登记")
 	}
-	return Findingf(OK, "与数据库里的指纹相符：表决密钥 %d 个，引擎密钥 %d 个", len(ballot.Required()), len(payload.Required()))
+	return Findingf(OK, "与数据库里的指纹相符：表决密钥 %d 个，引擎密钥 %d 个",
+		len(ballot.Required()), len(payload.Required()))
 }

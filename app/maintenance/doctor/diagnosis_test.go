@@ -28,8 +28,17 @@ import (
 // diagnosed runs the doctor on a single machine that is stopped, unless change says otherwise.
 func diagnosed(t *testing.T, dir string, change func(*Diagnosis)) (string, error) {
 	t.Helper()
-	d := Diagnosis{Server: true, Folder: dir, Limit: 30 * time.Second, Config: config.Config{Listen: "127.0.0.1:0",
-		DatabaseURL: "sqlite:" + filepath.Join(dir, "gongzhi.db"), BlobURL: "file://" + filepath.Join(dir, "files"), BallotKeyFile: filepath.Join(dir, "ballot.key")}}
+	d := Diagnosis{
+		Server: true,
+		Folder: dir,
+		Limit:  30 * time.Second,
+		Config: config.Config{
+			Listen:        "127.0.0.1:0",
+			DatabaseURL:   "sqlite:" + filepath.Join(dir, "gongzhi.db"),
+			BlobURL:       "file://" + filepath.Join(dir, "files"),
+			BallotKeyFile: filepath.Join(dir, "ballot.key"),
+		},
+	}
 	if change != nil {
 		change(&d)
 	}
@@ -79,7 +88,11 @@ func TestDoctor_SingleMachine(t *testing.T) {
 }
 
 func TestDoctor_Causes(t *testing.T) {
-	for name, value := range map[string]string{"AWS_ACCESS_KEY_ID": "id", "AWS_SECRET_ACCESS_KEY": "SECRET-s3", "AWS_EC2_METADATA_DISABLED": "true"} {
+	for name, value := range map[string]string{
+		"AWS_ACCESS_KEY_ID":         "id",
+		"AWS_SECRET_ACCESS_KEY":     "SECRET-s3",
+		"AWS_EC2_METADATA_DISABLED": "true",
+	} {
 		t.Setenv(name, value)
 	}
 	var outside *httptest.Server
@@ -88,12 +101,17 @@ func TestDoctor_Causes(t *testing.T) {
 		_, secret, _ := r.BasicAuth()
 		switch {
 		case strings.HasSuffix(r.URL.Path, "/openid-configuration"):
-			_ = json.NewEncoder(w).Encode(map[string]string{"issuer": outside.URL, "token_endpoint": outside.URL + "/token", "jwks_uri": outside.URL + "/keys"})
+			_ = json.NewEncoder(w).Encode(map[string]string{
+				"issuer":         outside.URL,
+				"token_endpoint": outside.URL + "/token",
+				"jwks_uri":       outside.URL + "/keys",
+			})
 		case r.URL.Path == "/keys":
 			fmt.Fprint(w, `{"keys":[{}]}`)
 		case r.URL.Path == "/token":
 			w.WriteHeader(http.StatusBadRequest)
-			fmt.Fprintf(w, `{"error":%q}`, map[bool]string{true: "invalid_grant", false: "invalid_client"}[secret == "SECRET-right"])
+			fmt.Fprintf(w, `{"error":%q}`,
+				map[bool]string{true: "invalid_grant", false: "invalid_client"}[secret == "SECRET-right"])
 		default:
 			w.WriteHeader(http.StatusForbidden)
 			fmt.Fprint(w, `<Error><Code>SignatureDoesNotMatch</Code><Message>SECRET-s3</Message></Error>`)
@@ -108,13 +126,17 @@ func TestDoctor_Causes(t *testing.T) {
 	otherDatabase := *empty
 	otherDatabase.Path = "/none"
 	for want, change := range map[string]func(*config.Config){
-		`\[正常\] 统一身份认证`:                   provider(outside.URL, "SECRET-right"),
-		`不认应用编号.*\n.*OIDC_CLIENT_SECRET`:  provider(outside.URL, "SECRET-wrong"),
-		`对方的 issuer 是`:                    provider(outside.URL+"/", "SECRET-right"),
-		`不认凭据\n.*AWS_SECRET_ACCESS_KEY`:   func(c *config.Config) { c.BlobURL = "s3://files?region=here&endpoint=" + outside.URL },
+		`\[正常\] 统一身份认证`:                  provider(outside.URL, "SECRET-right"),
+		`不认应用编号.*\n.*OIDC_CLIENT_SECRET`: provider(outside.URL, "SECRET-wrong"),
+		`对方的 issuer 是`:                   provider(outside.URL+"/", "SECRET-right"),
+		`不认凭据\n.*AWS_SECRET_ACCESS_KEY`: func(c *config.Config) {
+			c.BlobURL = "s3://files?region=here&endpoint=" + outside.URL
+		},
 		`schema.unmigrated`:               func(c *config.Config) { c.DatabaseURL = empty.String() },
 		`没有这个数据库\n.*GONGZHI_DATABASE_URL`: func(c *config.Config) { c.DatabaseURL = otherDatabase.String() },
-		`地址的写法不对\n.*%2F`:                  func(c *config.Config) { c.DatabaseURL = "postgres://u:a/SECRET@" + empty.Host + "/name" },
+		`地址的写法不对\n.*%2F`: func(c *config.Config) {
+			c.DatabaseURL = "postgres://u:a/SECRET@" + empty.Host + "/name"
+		},
 	} {
 		out, _ := diagnosed(t, t.TempDir(), func(d *Diagnosis) { d.Folder = ""; change(&d.Config) })
 		require.Regexp(t, want, out)
@@ -137,7 +159,8 @@ func TestDoctor_StoppedFolder(t *testing.T) {
 	clear(content[len(content)/2:])
 	require.NoError(t, os.WriteFile(engine, content, 0o600))
 	require.NoError(t, datadir.Mark{ID: "1", Done: true}.Write(dir))
-	execIn(t, filepath.Join(dir, datadir.RecordFile), "INSERT INTO attachments (id, name, type, size, sha256, case_number, by_user, by_name, unit, at) VALUES ('abc', 'abc', 'abc', 0, 'abc', 'abc', 'abc', 'abc', 'abc', 0)")
+	execIn(t, filepath.Join(dir, datadir.RecordFile),
+		"INSERT INTO attachments (id, name, type, size, sha256, case_number, by_user, by_name, unit, at) VALUES ('abc', 'abc', 'abc', 0, 'abc', 'abc', 'abc', 'abc', 'abc', 0)")
 	out, err = diagnosed(t, dir, nil)
 	require.EqualError(t, err, "3 项没有通过：数据目录、数据文件、附件存储", out)
 	require.Regexp(t, "(?s)move.marked.*temporal.db-wal、temporal.db-shm.*gongzhi recover.*有 1 个不在这里", out)
@@ -150,7 +173,11 @@ func TestDoctor_StoppedFolder(t *testing.T) {
 }
 
 func TestDoctor_ClosedObjectStore(t *testing.T) {
-	for name, value := range map[string]string{"AWS_ACCESS_KEY_ID": "id", "AWS_SECRET_ACCESS_KEY": "secret", "AWS_EC2_METADATA_DISABLED": "true"} {
+	for name, value := range map[string]string{
+		"AWS_ACCESS_KEY_ID":         "id",
+		"AWS_SECRET_ACCESS_KEY":     "secret",
+		"AWS_EC2_METADATA_DISABLED": "true",
+	} {
 		t.Setenv(name, value)
 	}
 	t.Setenv("AWS_MAX_ATTEMPTS", "1") // the refusal is reported without waiting for retries

@@ -44,10 +44,12 @@ type Check struct {
 	Run      func(context.Context) Finding
 }
 
-// grace is how long a check may take to explain its own timeout. After that it is abandoned: a network folder can hang for good.
+// grace is how long a check may take to explain its own timeout. After that it is abandoned: a network folder
+// can hang for good.
 const grace = 500 * time.Millisecond
 
-// Run runs the checks concurrently within limit, prints their findings in order without secrets, and fails if one has failed.
+// Run runs the checks concurrently within limit, prints their findings in order without secrets, and fails
+// if one has failed.
 func Run(ctx context.Context, out io.Writer, limit time.Duration, secrets []string, checks []Check) error {
 	bounded, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
@@ -64,7 +66,11 @@ func Run(ctx context.Context, out io.Writer, limit time.Duration, secrets []stri
 		select {
 		case f = <-results[i]:
 		case <-over.Done():
-			f = Finding{Level: Failed, Text: string(netfault.Timeout), Advice: c.Settings + "：" + netfault.Timeout.Advice()}
+			f = Finding{
+				Level:  Failed,
+				Text:   string(netfault.Timeout),
+				Advice: c.Settings + "：" + netfault.Timeout.Advice(),
+			}
 			if len(results[i]) > 0 {
 				f = <-results[i]
 			}

@@ -21,9 +21,14 @@ func TestRunGoesOnAfterAFailureAndAHang(t *testing.T) {
 		var out strings.Builder
 		err := Run(t.Context(), &out, time.Minute, []string{"", "p@ss word"}, []Check{
 			{Name: "甲", Settings: "SETTING", Run: func(context.Context) Finding { return <-never }},
-			{Name: "乙", Run: func(context.Context) Finding {
-				return Explain(errors.New("p@ss word, p%40ss+word\n\x1b[2J https://u:other@h/x?key=token"), "S")
-			}}, good})
+			{
+				Name: "乙",
+				Run: func(context.Context) Finding {
+					return Explain(errors.New("p@ss word, p%40ss+word\n\x1b[2J https://u:other@h/x?key=token"), "S")
+				},
+			},
+			good,
+		})
 		require.EqualError(t, err, "2 项没有通过：甲、乙")
 		require.Regexp(t, `(?s)^\[失败\] 甲：超时.*SETTING.*\[失败\] 乙.*\[注意\] 丙`, out.String())
 		require.Contains(t, out.String(), "***, *** [2J https://***@h/x?***\n")
@@ -51,7 +56,8 @@ func TestAddress(t *testing.T) {
 func TestPathsAreLeftAsTheyAre(t *testing.T) {
 	dir := t.TempDir()
 	missing, file := filepath.Join(dir, "a", "b"), filepath.Join(dir, "file")
-	require.NoError(t, errors.Join(CheckWritableFolder(dir, false), CheckWritableFolder(missing, true), CheckWritableFile(file)))
+	require.NoError(t,
+		errors.Join(CheckWritableFolder(dir, false), CheckWritableFolder(missing, true), CheckWritableFile(file)))
 	left, err := os.ReadDir(dir)
 	require.NoError(t, err)
 	require.Empty(t, left)

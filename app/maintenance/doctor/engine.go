@@ -29,18 +29,22 @@ const (
 
 func (e *examination) engineChecks() []Check {
 	connected := func(name string, run func(context.Context, client.Client) Finding) Check {
-		return Check{Name: name, Settings: e.settingName(engineAddress), Run: func(ctx context.Context) Finding {
-			dialled := make(chan struct{})
-			go func() { _, _ = e.engine(); close(dialled) }() // dialling takes no context
-			select {
-			case <-dialled:
-				if c, err := e.engine(); err == nil {
-					return run(ctx, c)
+		return Check{
+			Name:     name,
+			Settings: e.settingName(engineAddress),
+			Run: func(ctx context.Context) Finding {
+				dialled := make(chan struct{})
+				go func() { _, _ = e.engine(); close(dialled) }() // dialling takes no context
+				select {
+				case <-dialled:
+					if c, err := e.engine(); err == nil {
+						return run(ctx, c)
+					}
+				case <-ctx.Done():
 				}
-			case <-ctx.Done():
-			}
-			return Findingf(Skipped, "先要连得上流程引擎")
-		}}
+				return Findingf(Skipped, "先要连得上流程引擎")
+			},
+		}
 	}
 	identity := connected("引擎与数据库", e.checkEngineIdentity)
 	running := identity.Run
@@ -52,8 +56,17 @@ func (e *examination) engineChecks() []Check {
 			return running(ctx)
 		}
 	}
-	return []Check{{Name: "流程引擎", Target: e.Config.TemporalAddress, Settings: e.settingName(engineAddress), Run: e.checkEngine},
-		connected("命名空间", e.checkNamespacesExist), identity, connected("办理程序", e.checkWorkers)}
+	return []Check{
+		{
+			Name:     "流程引擎",
+			Target:   e.Config.TemporalAddress,
+			Settings: e.settingName(engineAddress),
+			Run:      e.checkEngine,
+		},
+		connected("命名空间", e.checkNamespacesExist),
+		identity,
+		connected("办理程序", e.checkWorkers),
+	}
 }
 
 // checkEngine checks that Temporal is reachable, and reports its version.
@@ -72,8 +85,8 @@ func (e *examination) checkEngine(ctx context.Context) Finding {
 	return Findingf(OK, "Temporal %s", version)
 }
 
-// explainDialError returns the finding for failed, the error of a connection to the engine. Because gRPC reduces the cause to a string,
-// it opens a TCP and TLS connection of its own to learn the cause.
+// explainDialError returns the finding for failed, the error of a connection to the engine. Because gRPC reduces the
+// cause to a string, it opens a TCP and TLS connection of its own to learn the cause.
 func (e *examination) explainDialError(ctx context.Context, failed error) Finding {
 	address := strings.TrimPrefix(e.Config.TemporalAddress, "dns:///")
 	secured, err := e.Config.TemporalAccess.TLSConfig()
@@ -102,10 +115,16 @@ func (e *examination) explainDialError(ctx context.Context, failed error) Findin
 	_, err = tls.Client(conn, config).Read(make([]byte, 1))
 	cause := netfault.Of(err)
 	switch {
-	case secured == nil && (err == nil || cause == netfault.Handshake || errors.As(err, new(*tls.CertificateVerificationError))):
+	case secured == nil &&
+		(err == nil || cause == netfault.Handshake || errors.As(err, new(*tls.CertificateVerificationError))):
 		return Finding{Level: Failed, Text: "对方要求 TLS", Advice: engineTLS}
 	case secured != nil && cause == netfault.Handshake:
-		return Finding{Level: Failed, Text: "对方不接受本程序的证书，或者本程序没有证书", Advice: e.settingName("GONGZHI_TEMPORAL_CERT、GONGZHI_TEMPORAL_KEY"), Err: err}
+		return Finding{
+			Level:  Failed,
+			Text:   "对方不接受本程序的证书，或者本程序没有证书",
+			Advice: e.settingName("GONGZHI_TEMPORAL_CERT、GONGZHI_TEMPORAL_KEY"),
+			Err:    err,
+		}
 	case secured != nil && cause == netfault.Untrusted:
 		return Finding{Level: Failed, Text: string(cause), Advice: e.settingName("GONGZHI_TEMPORAL_CA"), Err: err}
 	case secured != nil && err != nil:
@@ -121,12 +140,27 @@ func (e *examination) explainEngineError(err error) Finding {
 	}
 	switch serviceerror.ToStatus(cause).Code() {
 	case codes.Unauthenticated, codes.PermissionDenied:
-		return Finding{Level: Failed, Text: "对方不认凭据，或者它没有权限", Advice: "GONGZHI_TEMPORAL_API_KEY、GONGZHI_TEMPORAL_CERT", Err: err}
+		return Finding{
+			Level:  Failed,
+			Text:   "对方不认凭据，或者它没有权限",
+			Advice: "GONGZHI_TEMPORAL_API_KEY、GONGZHI_TEMPORAL_CERT",
+			Err:    err,
+		}
 	case codes.DeadlineExceeded:
-		return Finding{Level: Failed, Text: string(netfault.Timeout), Advice: e.settingName(engineAddress) + "，和 Temporal 的日志", Err: err}
+		return Finding{
+			Level:  Failed,
+			Text:   string(netfault.Timeout),
+			Advice: e.settingName(engineAddress) + "，和 Temporal 的日志",
+			Err:    err,
+		}
 	case codes.Unavailable, codes.Unimplemented:
-		return Finding{Level: Failed, Text: "端口是通的，但不是可用的 Temporal",
-			Advice: e.settingName(engineAddress) + "：要写 gRPC 的端口（默认 7233），不是控制台的；再看 Temporal 的日志", Err: err}
+		return Finding{
+			Level: Failed,
+			Text:  "端口是通的，但不是可用的 Temporal",
+			Advice: e.settingName(engineAddress) +
+				"：要写 gRPC 的端口（默认 7233），不是控制台的；再看 Temporal 的日志",
+			Err: err,
+		}
 	}
 	return Explain(err, e.settingName(engineAddress))
 }
@@ -140,8 +174,12 @@ func (e *examination) checkNamespacesExist(ctx context.Context, c client.Client)
 	name := e.Config.TemporalNamespace
 	kept, err := engine.NewInspector(c, name).Retention(ctx)
 	if isNamespaceMissing(err) {
-		return Finding{Level: Failed, Text: "流程引擎里没有命名空间 " + name,
-			Advice: "GONGZHI_TEMPORAL_NAMESPACE、" + engineAddress + "。第一次安装的：temporal operator namespace create --namespace " + name + " --retention 90d"}
+		return Finding{
+			Level: Failed,
+			Text:  "流程引擎里没有命名空间 " + name,
+			Advice: "GONGZHI_TEMPORAL_NAMESPACE、" + engineAddress +
+				"。第一次安装的：temporal operator namespace create --namespace " + name + " --retention 90d",
+		}
 	}
 	if err == nil {
 		_, err = engine.NewInspector(c, config.SweepsNamespace(name)).Retention(ctx)
@@ -172,16 +210,25 @@ func (e *examination) checkWorkers(ctx context.Context, c client.Client) Finding
 	if cases.Seen == nil && len(cases.Versions.Idle) == 0 && cases.Backlog == 0 && !e.hasOpenCases(ctx) {
 		return Findingf(Warning, "还没有启动")
 	}
-	found, err := ops.Deserted{Engine: time.Now, Queues: func(context.Context) ([]record.Queue, error) { return []record.Queue{cases, sweeps}, nil }}.Detect(ctx, now)
+	found, err := ops.Deserted{
+		Engine: time.Now,
+		Queues: func(context.Context) ([]record.Queue, error) { return []record.Queue{cases, sweeps}, nil },
+	}.Detect(ctx, now)
 	if err != nil {
 		return e.explainEngineError(err)
 	}
 	if found != nil {
-		return Finding{Level: Failed, Text: found[0].Sentence.Text,
-			Advice: "gongzhi-worker 是否在运行，它的日志，它的 " + engineAddress + "、GONGZHI_TEMPORAL_NAMESPACE 和 GONGZHI_WORKER_VERSIONS"}
+		return Finding{
+			Level: Failed,
+			Text:  found[0].Sentence.Text,
+			Advice: "gongzhi-worker 是否在运行，它的日志，它的 " + engineAddress +
+				"、GONGZHI_TEMPORAL_NAMESPACE 和 GONGZHI_WORKER_VERSIONS",
+		}
 	}
-	text := fmt.Sprintf("最近一次来领工作是 %d 秒前，积压 %d 项", max(0, int(now.Sub(*cases.Seen).Seconds())), cases.Backlog)
-	if handover := ops.DescribeIdleVersions(cases.Versions, now); handover != "" { // the engine remembers a stopped worker for a while
+	text := fmt.Sprintf("最近一次来领工作是 %d 秒前，积压 %d 项",
+		max(0, int(now.Sub(*cases.Seen).Seconds())), cases.Backlog)
+	// the engine remembers a stopped worker for a while
+	if handover := ops.DescribeIdleVersions(cases.Versions, now); handover != "" {
 		return Findingf(Warning, "%s。%s", text, handover)
 	}
 	return Findingf(OK, "%s", text)

@@ -20,7 +20,8 @@ func (e *examination) checkDataFiles(ctx context.Context) Finding {
 	}
 	_, _ = e.store() // whether there is a log must not change from here on; the check of the database reports the error
 	var intact []string
-	for _, name := range []string{datadir.RecordFile, datadir.EngineFile} { // a damaged record comes first: nothing can be rebuilt from it
+	// a damaged record comes first: nothing can be rebuilt from it
+	for _, name := range []string{datadir.RecordFile, datadir.EngineFile} {
 		file := filepath.Join(e.Folder, name)
 		err := backupfile.CheckFileIntact(ctx, file)
 		if name == datadir.EngineFile && err == nil {
@@ -37,9 +38,11 @@ func (e *examination) checkDataFiles(ctx context.Context) Finding {
 		case !backupfile.IsDamage(err):
 			return Explain(err, file)
 		case name == datadir.RecordFile:
-			return Findingf(Failed, "%s 已经损坏（%.200v）。请留着这个目录，用 gongzhi restore 把最近的备份恢复到另一个目录", name, err)
+			return Findingf(Failed,
+				"%s 已经损坏（%.200v）。请留着这个目录，用 gongzhi restore 把最近的备份恢复到另一个目录", name, err)
 		default:
-			return Findingf(Failed, "%s 已经损坏（%.200v）。请把它连同 %[1]s-wal、%[1]s-shm 移到别处，再执行 gongzhi recover --data %[3]s，从记录重建在办的办件",
+			return Findingf(Failed,
+				"%s 已经损坏（%.200v）。请把它连同 %[1]s-wal、%[1]s-shm 移到别处，再执行 gongzhi recover --data %[3]s，从记录重建在办的办件",
 				name, err, e.Folder)
 		}
 	}
@@ -51,8 +54,9 @@ func (e *examination) checkDataFiles(ctx context.Context) Finding {
 
 const attachmentSampleSize = 20
 
-// checkAttachmentSample checks that an evenly spread sample of the cases' attachments exists in bucket; a nil bucket has no files.
-// The caller must ignore the Finding unless failed is true. failed is false, too, if the database cannot be opened.
+// checkAttachmentSample checks that an evenly spread sample of the cases' attachments exists in bucket; a nil
+// bucket has no files. The caller must ignore the Finding unless failed is true. failed is false, too, if the
+// database cannot be opened.
 func (e *examination) checkAttachmentSample(ctx context.Context, bucket *blob.Bucket) (_ Finding, failed bool) {
 	s, err := e.store()
 	if err != nil { // the check of the database reports it

@@ -20,7 +20,8 @@ func TestDoctorTriesTheGateway(t *testing.T) {
 		switch r.URL.Path {
 		case "/good/healthz", "/strict/healthz":
 		case "/good/api/v1/session/post", "/denies/api/v1/session/post":
-			if r.Method == http.MethodPost && r.URL.Query().Get(rest.MethodParameter) == http.MethodPut && r.Header.Get(rest.MethodOverride) == "" {
+			if r.Method == http.MethodPost && r.URL.Query().Get(rest.MethodParameter) == http.MethodPut &&
+				r.Header.Get(rest.MethodOverride) == "" {
 				w.WriteHeader(http.StatusUnauthorized)
 			}
 		case "/denies/healthz":
@@ -47,7 +48,13 @@ func TestDoctorTriesTheGateway(t *testing.T) {
 		require.Contains(t, f.Text, c.says)
 		require.Equal(t, c.level, f.Level)
 	}
-	require.Contains(t, tryGateway(t.Context(), rest.Site{Origin: "https://" + gateway.Listener.Addr().String()}, outbound.Proxy{}, false).Advice, "GONGZHI_TRUSTED_PROXIES")
-	require.Len(t, (&examination{Diagnosis: Diagnosis{Config: config.Config{PublicURL: gateway.URL}}}).gatewayChecks(), 1)
+	require.Contains(t,
+		tryGateway(t.Context(), rest.Site{
+			Origin: "https://" + gateway.Listener.Addr().String(),
+		}, outbound.Proxy{}, false).Advice,
+		"GONGZHI_TRUSTED_PROXIES",
+	)
+	require.Len(t,
+		(&examination{Diagnosis: Diagnosis{Config: config.Config{PublicURL: gateway.URL}}}).gatewayChecks(), 1)
 	require.Empty(t, new(examination).gatewayChecks(), "without a public URL")
 }

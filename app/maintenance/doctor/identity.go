@@ -14,7 +14,8 @@ import (
 	"gongzhi/internal/engine"
 )
 
-// checkEngineIdentity checks that the running engine is the one to which the database is bound, as a program does at its start.
+// checkEngineIdentity checks that the running engine is the one to which the database is bound, as a program
+// does at its start.
 func (e *examination) checkEngineIdentity(ctx context.Context, c client.Client) Finding {
 	s, err := e.store()
 	if err != nil {
@@ -24,7 +25,9 @@ func (e *examination) checkEngineIdentity(ctx context.Context, c client.Client) 
 	if err != nil {
 		return Findingf(Skipped, "先要有正确的 GONGZHI_PAYLOAD_KEY")
 	}
-	switch _, err := binding.Check(ctx, e.Config, s, engine.NewInspector(c, e.Config.TemporalNamespace).WithConverter(data)); {
+	switch _, err := binding.Check(
+		ctx, e.Config, s, engine.NewInspector(c, e.Config.TemporalNamespace).WithConverter(data),
+	); {
 	case errors.Is(err, binding.ErrWrongEngine):
 		return Findingf(Failed, "%v", err)
 	case errors.As(err, new(*serviceerror.NamespaceNotFound)), isNamespaceMissing(err):
@@ -35,7 +38,8 @@ func (e *examination) checkEngineIdentity(ctx context.Context, c client.Client) 
 	return Findingf(OK, "流程引擎和数据库相配。各办件的进度没有核对，那要用 recover --dry-run")
 }
 
-// checkStoredEngineIdentity checks that the engine's file belongs to the database, on a single machine that is not running.
+// checkStoredEngineIdentity checks that the engine's file belongs to the database, on a single machine
+// that is not running.
 func (e *examination) checkStoredEngineIdentity(ctx context.Context) Finding {
 	s, err := e.store()
 	if err != nil {
@@ -63,8 +67,11 @@ func (e *examination) checkStoredEngineIdentity(ctx context.Context) Finding {
 	case !bound:
 		return Findingf(Skipped, "数据库还没有登记它的流程引擎，启动时核对")
 	case id != kept:
-		return Finding{Level: Failed, Text: "temporal.db 不是这个数据库用的那一个（" + binding.ErrWrongEngine.Error() + "）",
-			Advice: "找回原来的文件；确实丢了的，把这一个移走，再看 gongzhi recover --dry-run"}
+		return Finding{
+			Level:  Failed,
+			Text:   "temporal.db 不是这个数据库用的那一个（" + binding.ErrWrongEngine.Error() + "）",
+			Advice: "找回原来的文件；确实丢了的，把这一个移走，再看 gongzhi recover --dry-run",
+		}
 	}
 	return Findingf(OK, "temporal.db 是这个数据库用的那一个。各办件的进度没有核对，那要用 recover --dry-run")
 }

@@ -13,7 +13,8 @@ import (
 	"gongzhi/internal/telemetry"
 )
 
-// machineChecks returns the checks of the addresses to listen on, and of the settings that libraries read from the environment.
+// machineChecks returns the checks of the addresses to listen on, and of the settings that libraries read
+// from the environment.
 func (e *examination) machineChecks() (checks []Check) {
 	listens := func(name, setting, address string) {
 		if config.CheckListen(setting, address) == nil { // a mistake is reported with the settings
@@ -26,7 +27,12 @@ func (e *examination) machineChecks() (checks []Check) {
 	}
 	listens("指标的监听地址", "GONGZHI_METRICS_LISTEN", e.Config.MetricsListen)
 	if file := os.Getenv("SSL_CERT_FILE"); file != "" {
-		checks = append(checks, Check{Name: "信任的证书", Target: file, Settings: "SSL_CERT_FILE", Run: func(context.Context) Finding { return checkRoots(file) }})
+		checks = append(checks, Check{
+			Name:     "信任的证书",
+			Target:   file,
+			Settings: "SSL_CERT_FILE",
+			Run:      func(context.Context) Finding { return checkRoots(file) },
+		})
 	}
 	if os.Getenv("OTEL_EXPORTER_OTLP_ENDPOINT")+os.Getenv("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT") != "" {
 		checks = append(checks, Check{Name: "追踪", Settings: "OTEL_EXPORTER_OTLP_ENDPOINT", Run: checkTracing})
@@ -34,8 +40,8 @@ func (e *examination) machineChecks() (checks []Check) {
 	return checks
 }
 
-// checkListening listens on an address for a moment. An address in use is no failure: the program itself may be using it, or may be
-// started with another one.
+// checkListening listens on an address for a moment. An address in use is no failure: the program itself may be using
+// it, or may be started with another one.
 func (e *examination) checkListening(ctx context.Context, setting, address string) Finding {
 	listener, err := new(net.ListenConfig).Listen(ctx, "tcp", address)
 	if err == nil {
@@ -57,21 +63,34 @@ func (e *examination) checkListening(ctx context.Context, setting, address strin
 func ExplainListen(err error, setting string) Finding {
 	switch {
 	case errors.Is(err, syscall.EADDRNOTAVAIL):
-		return Finding{Level: Failed, Text: "不是这台机器的地址", Advice: setting + "：写 127.0.0.1、0.0.0.0 或者本机网卡的地址"}
+		return Finding{
+			Level:  Failed,
+			Text:   "不是这台机器的地址",
+			Advice: setting + "：写 127.0.0.1、0.0.0.0 或者本机网卡的地址",
+		}
 	case errors.Is(err, fs.ErrPermission):
-		return Finding{Level: Failed, Text: "这个账号不能用这个端口", Advice: setting + "：请用 1024 以上的端口，80 和 443 留给前面的代理"}
+		return Finding{
+			Level:  Failed,
+			Text:   "这个账号不能用这个端口",
+			Advice: setting + "：请用 1024 以上的端口，80 和 443 留给前面的代理",
+		}
 	}
 	return Explain(err, setting)
 }
 
-// checkRoots checks that a file holds certificates. Go skips a file that does not, and connections then fail for an unknown issuer.
+// checkRoots checks that a file holds certificates. Go skips a file that does not, and connections then fail
+// for an unknown issuer.
 func checkRoots(file string) Finding {
 	pem, err := os.ReadFile(file)
 	if err != nil {
 		return Explain(err, "SSL_CERT_FILE")
 	}
 	if !x509.NewCertPool().AppendCertsFromPEM(pem) {
-		return Finding{Level: Failed, Text: "里面没有 PEM 格式的证书", Advice: "SSL_CERT_FILE：文件里应有 -----BEGIN CERTIFICATE----- 一行"}
+		return Finding{
+			Level:  Failed,
+			Text:   "里面没有 PEM 格式的证书",
+			Advice: "SSL_CERT_FILE：文件里应有 -----BEGIN CERTIFICATE----- 一行",
+		}
 	}
 	return Findingf(OK, "读得出证书")
 }

@@ -29,14 +29,17 @@ func TestDoctorNamesWhatAStartRefuses(t *testing.T) {
 	t.Setenv("OTEL_EXPORTER_OTLP_ENDPOINT", "http://"+taken.Addr().String())
 	t.Setenv("OTEL_EXPORTER_OTLP_PROTOCOL", "http/protobuf")
 	dir := datadirtest.Stopped(t)
-	execIn(t, filepath.Join(dir, datadir.RecordFile), "INSERT INTO settings (id, value) VALUES ('"+config.DemoClockSetting+"', '{}')")
+	execIn(t, filepath.Join(dir, datadir.RecordFile),
+		"INSERT INTO settings (id, value) VALUES ('"+config.DemoClockSetting+"', '{}')")
 
 	out, err := diagnosed(t, dir, func(d *Diagnosis) {
 		d.Config.Listen, d.Config.TrustedProxies, d.Config.Witnesses = taken.Addr().String(), "nginx", "checkpoints"
 	})
 
 	require.EqualError(t, err, "2 项没有通过：设置、追踪", out)
-	for _, named := range []string{"GONGZHI_TRUSTED_PROXIES", "GONGZHI_WITNESSES", "OTEL_EXPORTER_OTLP_PROTOCOL", "已被别的程序占用", "--demo"} {
+	for _, named := range []string{
+		"GONGZHI_TRUSTED_PROXIES", "GONGZHI_WITNESSES", "OTEL_EXPORTER_OTLP_PROTOCOL", "已被别的程序占用", "--demo",
+	} {
 		require.Contains(t, out, named)
 	}
 }
@@ -44,7 +47,10 @@ func TestDoctorNamesWhatAStartRefuses(t *testing.T) {
 func TestFailuresToListenAreExplained(t *testing.T) {
 	t.Parallel()
 	for cause, says := range map[syscall.Errno]string{syscall.EADDRNOTAVAIL: "不是这台机器的地址", syscall.EACCES: "不能用这个端口"} {
-		require.Contains(t, ExplainListen(&net.OpError{Op: "listen", Err: os.NewSyscallError("bind", cause)}, "GONGZHI_LISTEN").Text, says)
+		require.Contains(t,
+			ExplainListen(&net.OpError{Op: "listen", Err: os.NewSyscallError("bind", cause)}, "GONGZHI_LISTEN").Text,
+			says,
+		)
 	}
 }
 

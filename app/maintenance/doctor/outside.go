@@ -29,53 +29,83 @@ func (e *examination) outsideChecks() (checks []Check) {
 		checks = append(checks, newURLCheck("附件存储", c.BlobURL, e.settingName("GONGZHI_BLOB_URL"), e.checkFileStore))
 	}
 	if c.SMTPAddress+e.MailTo != "" {
-		checks = append(checks, Check{Name: "邮件", Target: c.SMTPAddress[strings.LastIndex(c.SMTPAddress, "@")+1:], Settings: "GONGZHI_SMTP_ADDRESS", Run: e.checkMail})
+		checks = append(checks, Check{
+			Name:     "邮件",
+			Target:   c.SMTPAddress[strings.LastIndex(c.SMTPAddress, "@")+1:],
+			Settings: "GONGZHI_SMTP_ADDRESS",
+			Run:      e.checkMail,
+		})
 	}
 	if c.SMS.Provider+c.SMS.Account+e.SMSTo != "" {
-		checks = append(checks, Check{Name: "短信", Target: c.SMS.Provider, Settings: "GONGZHI_SMS_URL", Run: e.checkSMSProvider})
+		checks = append(checks, Check{
+			Name:     "短信",
+			Target:   c.SMS.Provider,
+			Settings: "GONGZHI_SMS_URL",
+			Run:      e.checkSMSProvider,
+		})
 	}
 	if e.Server && c.OIDC.Issuer != "" {
-		checks = append(checks, Check{Name: "统一身份认证", Target: c.OIDC.Issuer, Settings: "GONGZHI_OIDC_ISSUER", Run: e.checkIdentityProvider})
+		checks = append(checks, Check{
+			Name:     "统一身份认证",
+			Target:   c.OIDC.Issuer,
+			Settings: "GONGZHI_OIDC_ISSUER",
+			Run:      e.checkIdentityProvider,
+		})
 	}
 	if e.Server {
 		checks = append(checks, e.gatewayChecks()...)
 	}
 	path := func(name, path, setting string, try func() error) {
 		if path != "" {
-			checks = append(checks, Check{Name: name, Target: path, Settings: setting, Run: func(context.Context) Finding {
-				if err := try(); err != nil {
-					return Explain(err, setting)
-				}
-				if _, err := os.Stat(path); err != nil {
-					return Findingf(OK, "还没有，用到时可以建立")
-				}
-				return Findingf(OK, "可以写入")
-			}})
+			checks = append(checks, Check{
+				Name:     name,
+				Target:   path,
+				Settings: setting,
+				Run: func(context.Context) Finding {
+					if err := try(); err != nil {
+						return Explain(err, setting)
+					}
+					if _, err := os.Stat(path); err != nil {
+						return Findingf(OK, "还没有，用到时可以建立")
+					}
+					return Findingf(OK, "可以写入")
+				},
+			})
 		}
 	}
 	path("短信目录", c.SMSDir, "GONGZHI_SMS_DIR", func() error { return CheckWritableFolder(c.SMSDir, false) })
 	if c.SMSDir == "" {
 		path("短信文件", c.SMSFile, "GONGZHI_SMS_FILE", func() error { return CheckWritableFile(c.SMSFile) })
 	}
-	path("检查点目录", c.CheckpointDir, "GONGZHI_CHECKPOINT_DIR", func() error { return CheckWritableFolder(c.CheckpointDir, true) })
+	path("检查点目录", c.CheckpointDir, "GONGZHI_CHECKPOINT_DIR", func() error {
+		return CheckWritableFolder(c.CheckpointDir, true)
+	})
 	witnesses, _ := c.WitnessList() // a mistake is reported with the settings
 	for _, w := range witnesses {
 		path("见证目录", w.Folder, "GONGZHI_WITNESSES", func() error { return CheckWritableFolder(w.Folder, true) })
 	}
-	for _, d := range [][2]string{{"GONGZHI_TEMPORAL_DATABASE_URL", c.TemporalDatabaseURL}, {"GONGZHI_TEMPORAL_VISIBILITY_URL", c.TemporalVisibilityURL}} {
+	for _, d := range [][2]string{
+		{"GONGZHI_TEMPORAL_DATABASE_URL", c.TemporalDatabaseURL},
+		{"GONGZHI_TEMPORAL_VISIBILITY_URL", c.TemporalVisibilityURL},
+	} {
 		if setting, address := d[0], d[1]; address != "" {
-			checks = append(checks, newURLCheck("备份用的引擎数据库", address, setting, func(ctx context.Context) Finding { return checkDatabaseForBackup(ctx, address, setting) }))
+			checks = append(checks, newURLCheck("备份用的引擎数据库", address, setting,
+				func(ctx context.Context) Finding { return checkDatabaseForBackup(ctx, address, setting) }))
 		}
 	}
 	if c.WebhookHosts != "" {
-		checks = append(checks, Check{Name: "群机器人", Run: func(context.Context) Finding {
-			return Findingf(Skipped, "每个机器人有自己的地址，请在「通知设置」里发测试消息")
-		}})
+		checks = append(checks, Check{
+			Name: "群机器人",
+			Run: func(context.Context) Finding {
+				return Findingf(Skipped, "每个机器人有自己的地址，请在「通知设置」里发测试消息")
+			},
+		})
 	}
 	return checks
 }
 
-// checkDatabaseForBackup checks that a database is reachable, and not through a transaction pooler, which a backup cannot use.
+// checkDatabaseForBackup checks that a database is reachable, and not through a transaction pooler, which a
+// backup cannot use.
 func checkDatabaseForBackup(ctx context.Context, address, setting string) Finding {
 	switch p, err := pooler.Probe(ctx, address); {
 	case err != nil:
@@ -89,7 +119,8 @@ func checkDatabaseForBackup(ctx context.Context, address, setting string) Findin
 // checkFileStore writes, reads and deletes a test file in the file store, and looks for a sample of the attachments.
 func (e *examination) checkFileStore(ctx context.Context) Finding {
 	setting := e.settingName("GONGZHI_BLOB_URL")
-	if u, err := url.Parse(e.Config.BlobURL); err == nil && u.Scheme == "file" && (e.Folder != "" || u.Query().Has("create_dir")) {
+	if u, err := url.Parse(e.Config.BlobURL); err == nil && u.Scheme == "file" &&
+		(e.Folder != "" || u.Query().Has("create_dir")) {
 		if _, err := os.Stat(u.Path); errors.Is(err, fs.ErrNotExist) {
 			if f, failed := e.checkAttachmentSample(ctx, nil); failed {
 				return f
@@ -122,7 +153,11 @@ func (e *examination) checkFileStore(ctx context.Context) Finding {
 	case unread != nil:
 		return failed("写得进去，读不出来", unread)
 	case string(content) != key:
-		return Finding{Level: Failed, Text: "读出来的和写进去的不一样", Advice: setting + "：endpoint 是不是对象存储的接口"}
+		return Finding{
+			Level:  Failed,
+			Text:   "读出来的和写进去的不一样",
+			Advice: setting + "：endpoint 是不是对象存储的接口",
+		}
 	case undeleted != nil:
 		return failed("删不掉试写的 "+key, undeleted)
 	}
@@ -142,19 +177,32 @@ func (e *examination) checkMail(ctx context.Context) Finding {
 	settings.Limit = e.Limit
 	m, err := channel.NewMail(settings, time.Now)
 	if err != nil {
-		return Finding{Level: Failed, Text: err.Error(), Advice: "GONGZHI_SMTP_ADDRESS、GONGZHI_SMTP_FROM、GONGZHI_SMTP_TLS"}
+		return Finding{
+			Level:  Failed,
+			Text:   err.Error(),
+			Advice: "GONGZHI_SMTP_ADDRESS、GONGZHI_SMTP_FROM、GONGZHI_SMTP_TLS",
+		}
 	}
 	if e.MailTo == "" {
 		err = m.Try(ctx)
 	} else {
-		err = m.Send(ctx, []notify.Parcel{{ID: "doctor-" + rand.Text(), Choice: notify.Choice{Address: e.MailTo},
-			Letter: notify.Letter{Subject: "共治：测试邮件", Text: "这是运维人员发的测试邮件。收到了，就说明邮件的设置是对的。"}}})[0]
+		err = m.Send(ctx, []notify.Parcel{{
+			ID:     "doctor-" + rand.Text(),
+			Choice: notify.Choice{Address: e.MailTo},
+			Letter: notify.Letter{
+				Subject: "共治：测试邮件",
+				Text:    "这是运维人员发的测试邮件。收到了，就说明邮件的设置是对的。",
+			},
+		}})[0]
 	}
 	if failure, ok := errors.AsType[*channel.MailError](err); ok {
 		return Finding{Level: Failed, Text: failure.Reason, Advice: failure.Advice, Err: failure.Err}
 	} else if err != nil {
-		return Finding{Level: Failed, Text: "测试邮件没有发出：" + err.Error(),
-			Advice: "--mail-to 的地址；GONGZHI_SMTP_FROM 是不是这个账号可以用的发件人；对方要求登录的，GONGZHI_SMTP_USER"}
+		return Finding{
+			Level:  Failed,
+			Text:   "测试邮件没有发出：" + err.Error(),
+			Advice: "--mail-to 的地址；GONGZHI_SMTP_FROM 是不是这个账号可以用的发件人；对方要求登录的，GONGZHI_SMTP_USER",
+		}
 	}
 	f := Findingf(OK, "已加密")
 	if c.SMTPTLS == "none" {
@@ -182,19 +230,31 @@ func (e *examination) checkIdentityProvider(ctx context.Context) Finding {
 	case err == nil:
 		return Findingf(OK, "取得了对方的配置和公钥，应用编号和密钥没有被拒绝")
 	case errors.As(err, &other):
-		return Finding{Level: Failed, Text: fmt.Sprintf("对方的 issuer 是 %.200q", other.Discovered), Advice: "GONGZHI_OIDC_ISSUER：要一字不差"}
+		return Finding{
+			Level:  Failed,
+			Text:   fmt.Sprintf("对方的 issuer 是 %.200q", other.Discovered),
+			Advice: "GONGZHI_OIDC_ISSUER：要一字不差",
+		}
 	case errors.Is(err, sso.ErrClient):
-		return Finding{Level: Failed, Text: "对方不认应用编号或者密钥", Advice: "GONGZHI_OIDC_CLIENT_ID、GONGZHI_OIDC_CLIENT_SECRET"}
+		return Finding{
+			Level:  Failed,
+			Text:   "对方不认应用编号或者密钥",
+			Advice: "GONGZHI_OIDC_CLIENT_ID、GONGZHI_OIDC_CLIENT_SECRET",
+		}
 	case netfault.Of(err) == "":
-		return Finding{Level: Failed, Text: "对方的回答不是可用的 OpenID Connect 服务",
-			Advice: "GONGZHI_OIDC_ISSUER：后面加上 /.well-known/openid-configuration 应当打得开", Err: err}
+		return Finding{
+			Level:  Failed,
+			Text:   "对方的回答不是可用的 OpenID Connect 服务",
+			Advice: "GONGZHI_OIDC_ISSUER：后面加上 /.well-known/openid-configuration 应当打得开",
+			Err:    err,
+		}
 	default:
 		return Explain(err, "GONGZHI_OIDC_ISSUER")
 	}
 }
 
-// checkSMSProvider checks that the SMS provider is reachable, and sends three test messages if SMSTo is set. Only a message shows
-// whether key, signature and templates are right, and it costs money.
+// checkSMSProvider checks that the SMS provider is reachable, and sends three test messages if SMSTo is set. Only a
+// message shows whether key, signature and templates are right, and it costs money.
 func (e *examination) checkSMSProvider(ctx context.Context) Finding {
 	settings := e.Config.SMS
 	if settings.Provider == "" && settings.Account == "" {
@@ -217,13 +277,23 @@ func (e *examination) checkSMSProvider(ctx context.Context) Finding {
 	}
 	trial := "doctor-" + rand.Text()
 	for _, kind := range []notify.Kind{notify.Trial, notify.Received, notify.Progress} {
-		p := notify.Parcel{ID: trial, Kind: kind, Case: "CS-BS-2026-000", Result: "已办结", Choice: notify.Choice{Phone: e.SMSTo}}
+		p := notify.Parcel{
+			ID:     trial,
+			Kind:   kind,
+			Case:   "CS-BS-2026-000",
+			Result: "已办结",
+			Choice: notify.Choice{Phone: e.SMSTo},
+		}
 		if err := s.Send(ctx, []notify.Parcel{p})[0]; err != nil {
 			return Findingf(Failed, "“%s”没有发出：%v", p.Brief().Text(), err)
 		}
 	}
 	if code := s.AwaitFailure(ctx, e.SMSTo, trial, 3); code != "" {
-		return Finding{Level: Failed, Text: "对方收下了测试短信，运营商没有送出（" + code + "）", Advice: "签名的实名制报备是否已经完成；别的原因请按代码向服务商查询"}
+		return Finding{
+			Level:  Failed,
+			Text:   "对方收下了测试短信，运营商没有送出（" + code + "）",
+			Advice: "签名的实名制报备是否已经完成；别的原因请按代码向服务商查询",
+		}
 	}
 	return Findingf(OK, "对方收下了三条测试短信，每种一条。收下不等于送到，请在手机上看一看")
 }
@@ -235,12 +305,18 @@ func (e *examination) workplaceChecks() []Check {
 	if err != nil {
 		return nil
 	}
-	return []Check{{Name: app.Vendor().Title(), Target: c.Address(), Settings: "GONGZHI_WORKPLACE_API_URL", Run: func(ctx context.Context) Finding {
-		return e.checkWorkplace(ctx, app)
-	}}}
+	return []Check{{
+		Name:     app.Vendor().Title(),
+		Target:   c.Address(),
+		Settings: "GONGZHI_WORKPLACE_API_URL",
+		Run: func(ctx context.Context) Finding {
+			return e.checkWorkplace(ctx, app)
+		},
+	}}
 }
 
-// checkWorkplace tests the workplace app with free calls: it reads the top department and tries to sign in with an invalid code.
+// checkWorkplace tests the workplace app with free calls: it reads the top department and tries to sign in
+// with an invalid code.
 func (e *examination) checkWorkplace(ctx context.Context, app workplace.App) Finding {
 	failed := func(step string, err error) Finding {
 		f := Finding{Level: Failed, Text: step + err.Error()}

@@ -24,15 +24,20 @@ func withoutCredentials(text string) string {
 	return query.ReplaceAllString(userInfo.ReplaceAllString(text, "${1}"+hidden+"@"), "${1}"+hidden)
 }
 
-// redactError returns an error's text on one line, cut to maxDetail, and without secrets, which a remote server may echo.
+// redactError returns an error's text on one line, cut to maxDetail, and without secrets, which a
+// remote server may echo.
 func redactError(err error, secrets []string) string {
 	text := err.Error()
-	for _, s := range slices.SortedFunc(slices.Values(secrets), func(a, b string) int { return cmp.Compare(len(b), len(a)) }) {
+	for _, s := range slices.SortedFunc(slices.Values(secrets), func(a, b string) int {
+		return cmp.Compare(len(b), len(a))
+	}) {
 		if s != "" {
 			text = strings.NewReplacer(s, hidden, url.QueryEscape(s), hidden).Replace(text)
 		}
 	}
-	words := strings.FieldsFunc(withoutCredentials(text), func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) })
+	words := strings.FieldsFunc(withoutCredentials(text), func(r rune) bool {
+		return unicode.IsSpace(r) || unicode.IsControl(r)
+	})
 	line := []rune(strings.Join(words, " "))
 	if len(line) > maxDetail {
 		return string(line[:maxDetail]) + "…"
@@ -40,8 +45,9 @@ func redactError(err error, secrets []string) string {
 	return string(line)
 }
 
-// SplitURLSecrets returns the printable part of a URL, and its passwords. ok is false if the URL is malformed or the two cannot be told
-// apart, as with a password that has an unescaped / or # in it. Then neither the URL nor an error about it may be printed.
+// SplitURLSecrets returns the printable part of a URL, and its passwords. ok is false if the URL is malformed or the
+// two cannot be told apart, as with a password that has an unescaped / or # in it. Then neither the URL nor an error
+// about it may be printed.
 func SplitURLSecrets(text string) (public string, secrets []string, ok bool) {
 	u, err := url.Parse(text)
 	if err != nil || u.Opaque != "" || u.Scheme == "" {

@@ -24,8 +24,17 @@ func withMAS(t *testing.T, code string) (config.Config, *atomic.Int32) {
 		}
 	}))
 	t.Cleanup(provider.Close)
-	return config.Config{WebhookHosts: "127.0.0.0/8",
-		SMS: channel.CloudSMSConfig{Provider: "mas", URL: provider.URL + "/sms/submit", Account: "a", Secret: "the-secret", Sign: "s", Company: "c"}}, &messages
+	return config.Config{
+		WebhookHosts: "127.0.0.0/8",
+		SMS: channel.CloudSMSConfig{
+			Provider: "mas",
+			URL:      provider.URL + "/sms/submit",
+			Account:  "a",
+			Secret:   "the-secret",
+			Sign:     "s",
+			Company:  "c",
+		},
+	}, &messages
 }
 
 func TestDoctor_SMS(t *testing.T) {
@@ -40,7 +49,9 @@ func TestDoctor_SMS(t *testing.T) {
 		{"IllegalMac", "13800000001", "GONGZHI_SMS_SECRET", true, 1},
 	} {
 		cfg, messages := withMAS(t, c.code)
-		found := (&examination{Diagnosis: Diagnosis{Config: cfg, SMSTo: c.to, Limit: 30 * time.Second}}).checkSMSProvider(t.Context())
+		found := (&examination{
+			Diagnosis: Diagnosis{Config: cfg, SMSTo: c.to, Limit: 30 * time.Second},
+		}).checkSMSProvider(t.Context())
 		require.Equal(t, c.failed, found.Level == Failed, found.Text)
 		require.Contains(t, found.Text, c.says)
 		require.NotContains(t, found.Text, cfg.SMS.Secret)

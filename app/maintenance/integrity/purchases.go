@@ -15,10 +15,15 @@ import (
 	"gongzhi/rules"
 )
 
-// checkSplitPurchases looks for purchases that a unit has split to stay below the purchase limit. It returns the findings by the
-// number of the case or contract.
-func (r *resultReader) checkSplitPurchases(ctx context.Context, unit record.Unit) (map[string]resultcheck.Finding, error) {
-	bought, err := catalog.ListOwnPurchases(ctx, r.reads, procedure.Filer{Actor: procedure.Actor{Unit: unit.Code}, District: unit.District})
+// checkSplitPurchases looks for purchases that a unit has split to stay below the purchase limit. It returns the
+// findings by the number of the case or contract.
+func (r *resultReader) checkSplitPurchases(
+	ctx context.Context, unit record.Unit,
+) (map[string]resultcheck.Finding, error) {
+	bought, err := catalog.ListOwnPurchases(ctx, r.reads, procedure.Filer{
+		Actor:    procedure.Actor{Unit: unit.Code},
+		District: unit.District,
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -33,14 +38,20 @@ func (r *resultReader) checkSplitPurchases(ctx context.Context, unit record.Unit
 			return nil, err
 		}
 		if limit > 0 {
-			own = append(own, resultcheck.Purchase{Number: b.Number, Item: b.Item, Year: max(day.Year, b.BudgetYear), Sum: b.Budget, Limit: limit * 100})
+			own = append(own, resultcheck.Purchase{
+				Number: b.Number,
+				Item:   b.Item,
+				Year:   max(day.Year, b.BudgetYear),
+				Sum:    b.Budget,
+				Limit:  limit * 100,
+			})
 		}
 	}
 	return resultcheck.CheckSplit(own), nil
 }
 
-// readLimit returns the purchase limit of a case or a contract, in yuan. It is 0 for one that is not held to the limit yet: a filing that
-// has not started, or a renewal that is still open.
+// readLimit returns the purchase limit of a case or a contract, in yuan. It is 0 for one that is not held to the limit
+// yet: a filing that has not started, or a renewal that is still open.
 func (r *resultReader) readLimit(ctx context.Context, unit record.Unit, number string) (int64, error) {
 	events, err := r.store.Events(ctx, number, 0, 1)
 	if err != nil {
@@ -56,10 +67,13 @@ func (r *resultReader) readLimit(ctx context.Context, unit record.Unit, number s
 	return catalog.ReadPurchaseLimit(ctx, r.reads, filing)
 }
 
-// readContractLimit returns the district's highest purchase limit since a contract's registration, or 0 if it is absent, void or rejected.
+// readContractLimit returns the district's highest purchase limit since a contract's registration, or 0 if it is
+// absent, void or rejected.
 func (r *resultReader) readContractLimit(ctx context.Context, unit record.Unit, number string) (int64, error) {
 	all, err := r.purchases.Contracts(ctx)
-	i := slices.IndexFunc(all, func(c contracts.Summary) bool { return c.Unit == unit.Code && c.Number == number && !c.Void })
+	i := slices.IndexFunc(all, func(c contracts.Summary) bool {
+		return c.Unit == unit.Code && c.Number == number && !c.Void
+	})
 	if i < 0 || all[i].Rejected {
 		return 0, err
 	}
@@ -86,8 +100,8 @@ func (r *resultReader) readContractLimit(ctx context.Context, unit record.Unit, 
 	return highest, nil
 }
 
-// checkAdvances returns, by its name, each contract that has paid more than its acceptances state because
-// a reduction did not reach the advance. Where that depends on what an acceptance has meant, it only prints a question to out.
+// checkAdvances returns, by its name, each contract that has paid more than its acceptances state because a reduction
+// did not reach the advance. Where that depends on what an acceptance has meant, it only prints a question to out.
 func (r *resultReader) checkAdvances(ctx context.Context, out io.Writer) (map[string][]resultcheck.Finding, error) {
 	all, err := r.purchases.Contracts(ctx)
 	found := map[string][]resultcheck.Finding{}
@@ -103,7 +117,11 @@ func (r *resultReader) checkAdvances(ctx context.Context, out io.Writer) (map[st
 			name := "合同 " + c.Number
 			switch {
 			case u.Overpaid:
-				found[name] = append(found[name], resultcheck.Finding{Seq: int64(u.Seq), Code: "contract.overpaid", Text: u.Text})
+				found[name] = append(found[name], resultcheck.Finding{
+					Seq:  int64(u.Seq),
+					Code: "contract.overpaid",
+					Text: u.Text,
+				})
 			case u.Doubtful:
 				fmt.Fprintf(out, "请核对%s 第 %d 笔：%s\n", name, u.Seq, u.Text)
 			}

@@ -16,7 +16,8 @@ import (
 	"gongzhi/store/stores"
 )
 
-// VerifyAll verifies all event logs, the audit log and, unless the URL filesAt is "", the attachments there. It prints faults, then fails.
+// VerifyAll verifies all event logs, the audit log and, unless the URL filesAt is "", the attachments there. It prints
+// faults, then fails.
 func VerifyAll(ctx context.Context, out io.Writer, s *stores.Store, filesAt string, proxy outbound.Proxy) error {
 	wrong := 0
 	say := func(format string, args ...any) {
@@ -62,8 +63,11 @@ func VerifyAll(ctx context.Context, out io.Writer, s *stores.Store, filesAt stri
 	return nil
 }
 
-// verifyFiles calls say for each missing or altered attachment in the file store whose URL is at, and returns how many it checked.
-func verifyFiles(ctx context.Context, s *stores.Store, at string, proxy outbound.Proxy, say func(string, ...any)) (int, error) {
+// verifyFiles calls say for each missing or altered attachment in the file store whose URL is at, and returns
+// how many it checked.
+func verifyFiles(
+	ctx context.Context, s *stores.Store, at string, proxy outbound.Proxy, say func(string, ...any),
+) (int, error) {
 	files, err := s.CaseFiles(ctx)
 	if err != nil || len(files) == 0 {
 		return 0, err

@@ -27,14 +27,21 @@ func (n WrongResults) Error() string {
 	return fmt.Sprintf("有 %d 件办件的结果不合规定，须人工复核", int(n))
 }
 
-// VerifyResults prints the cases and contracts whose recorded result breaks a rule, and returns WrongResults if there are any. It
-// writes nothing to the store.
-func VerifyResults(ctx context.Context, out io.Writer, s *stores.Store, keys keyring.Keys, reads purchasing.Reads) error {
+// VerifyResults prints the cases and contracts whose recorded result breaks a rule, and returns WrongResults if there
+// are any. It writes nothing to the store.
+func VerifyResults(
+	ctx context.Context, out io.Writer, s *stores.Store, keys keyring.Keys, reads purchasing.Reads,
+) error {
 	numbers, err := s.RecordedCases(ctx)
 	if err != nil {
 		return err
 	}
-	r := resultReader{store: s, reads: reads, purchases: purchasestore.NewReader(s.Core.Reader()), procedures: map[procedure.Kind]procedure.Procedure{}}
+	r := resultReader{
+		store:      s,
+		reads:      reads,
+		purchases:  purchasestore.NewReader(s.Core.Reader()),
+		procedures: map[procedure.Kind]procedure.Procedure{},
+	}
 	for _, p := range catalog.All() {
 		r.procedures[p.Kind] = p
 	}
@@ -83,7 +90,8 @@ func VerifyResults(ctx context.Context, out io.Writer, s *stores.Store, keys key
 		}
 	}
 	if r.skipped {
-		fmt.Fprintln(out, "没有这个数据库的表决密钥（GONGZHI_BALLOT_KEY），没有核对网上递交的报价和质疑，也没有核对有保密栏目的办件的结果")
+		fmt.Fprintln(out,
+			"没有这个数据库的表决密钥（GONGZHI_BALLOT_KEY），没有核对网上递交的报价和质疑，也没有核对有保密栏目的办件的结果")
 	}
 	if len(failed) == 0 && len(named) > 0 {
 		return WrongResults(len(named))
@@ -113,7 +121,8 @@ func (r *resultReader) checkCase(ctx context.Context, number string) ([]resultch
 	}
 	p, builtIn := r.procedures[started.Filing.Kind]
 	if !builtIn {
-		published, err := r.store.Reader().Published(ctx, started.Filing.Kind, procedure.CaseVersion(started.Filing.Version, events...))
+		published, err := r.store.Reader().Published(ctx, started.Filing.Kind,
+			procedure.CaseVersion(started.Filing.Version, events...))
 		if err != nil {
 			return nil, err
 		}
@@ -121,7 +130,11 @@ func (r *resultReader) checkCase(ctx context.Context, number string) ([]resultch
 			p = published.Procedure
 		}
 	}
-	kase := resultcheck.Case{Events: events, Procedure: p, Judges: func(name string) bool { return decidesApplication(p, name, events[0].Actor.Role) }}
+	kase := resultcheck.Case{
+		Events:    events,
+		Procedure: p,
+		Judges:    func(name string) bool { return decidesApplication(p, name, events[0].Actor.Role) },
+	}
 	var unreadable error
 	switch {
 	case started.Filing.Kind != "purchase":
@@ -140,15 +153,19 @@ func (r *resultReader) checkCase(ctx context.Context, number string) ([]resultch
 	return found, errors.Join(err, unreadable)
 }
 
-// decidesApplication reports whether the stage name both judges (or can reject) an application and is barred to an applicant who filed in
-// the role filedAs. An answer marked Danger counts as a rejection, because a definition's rejection may end the case as completed.
+// decidesApplication reports whether the stage name both judges (or can reject) an application and is barred to an
+// applicant who filed in the role filedAs. An answer marked Danger counts as a rejection, because a definition's
+// rejection may end the case as completed.
 func decidesApplication(p procedure.Procedure, name string, filedAs procedure.Role) bool {
 	stage, known := p.Stage(name)
-	canRefuse := slices.ContainsFunc(stage.Options, func(o procedure.Option) bool { return o.Danger || o.Effect == procedure.Stop })
+	canRefuse := slices.ContainsFunc(stage.Options, func(o procedure.Option) bool {
+		return o.Danger || o.Effect == procedure.Stop
+	})
 	return known && (canRefuse || stage.Judges) && p.ExcludesApplicant(stage, filedAs)
 }
 
-// loadChallenges returns the suppliers' challenges (质疑) to the outcome of a purchase, each with the case that registered it, if any.
+// loadChallenges returns the suppliers' challenges (质疑) to the outcome of a purchase, each with the case that
+// registered it, if any.
 func (r *resultReader) loadChallenges(ctx context.Context, number string) (all []resultcheck.Challenge, err error) {
 	letters, err := r.purchases.Letters(ctx, number)
 	for _, l := range letters {
@@ -164,13 +181,16 @@ func (r *resultReader) loadChallenges(ctx context.Context, number string) (all [
 	return all, err
 }
 
-// loadSealedPrices decrypts the offers of a round and returns their prices, keyed both by supplier name and by supplier code.
+// loadSealedPrices decrypts the offers of a round and returns their prices, keyed both by supplier name and
+// by supplier code.
 func (r *resultReader) loadSealedPrices(ctx context.Context, round bidding.Round) (map[string][]int64, error) {
 	secret, err := r.store.CaseKey(ctx, round.Case, "")
 	if err != nil {
 		return nil, err
 	}
-	offers, err := bidding.NewKey(secret).OffersOf(round, func(name string) ([]bidding.Sealed, error) { return r.purchases.RoundOffers(ctx, name) })
+	offers, err := bidding.NewKey(secret).OffersOf(round, func(name string) ([]bidding.Sealed, error) {
+		return r.purchases.RoundOffers(ctx, name)
+	})
 	prices := map[string][]int64{}
 	for _, o := range offers {
 		for _, key := range []string{o.Supplier.Name, o.Supplier.Code} {

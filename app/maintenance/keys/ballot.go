@@ -19,8 +19,8 @@ const neverRenewed = `以下内容不能重新加密，仍由旧密钥算出。�
   以前发起的办件的档案签名，表决的口令、假名和检查点：已经发出和公布，公钥不变才能核验。
   证件号码和评审专家姓名的摘要，动态口令的恢复码：没有原文，不能重算。`
 
-// retireBallotKeys re-encrypts the database with the current ballot key, and retires the former keys that no open case needs. A
-// retired key is stored encrypted with the current one.
+// retireBallotKeys re-encrypts the database with the current ballot key, and retires the former keys that no open case
+// needs. A retired key is stored encrypted with the current one.
 func (r *retirement) retireBallotKeys(ctx context.Context) error {
 	keys, publics, err := keyring.ReadBallotKeys(r.cfg.Keys())
 	if err != nil {
@@ -34,7 +34,8 @@ func (r *retirement) retireBallotKeys(ctx context.Context) error {
 	keys, publics = keyring.WithRetired(keys, publics, r.kept)
 	mark := func(at int) string {
 		public, _, _ := keyring.ParseRetired(r.kept[at])
-		return keyring.Retired + public + " " + ring.Lock(keyring.WrapPurpose).SealText(public, string(keys[slices.Index(publics, public)][:]))
+		return keyring.Retired + public + " " +
+			ring.Lock(keyring.WrapPurpose).SealText(public, string(keys[slices.Index(publics, public)][:]))
 	}
 	for at, one := range r.kept { // before the key that wraps them is retired itself
 		if public, _, is := keyring.ParseRetired(one); is && !r.dry && slices.Contains(publics, public) {
@@ -58,8 +59,9 @@ func (r *retirement) retireBallotKeys(ctx context.Context) error {
 	return r.retireUnneeded(ctx, needs, mark)
 }
 
-// findBallotNeeds returns the open cases that still derive secrets from a former key, by the key's index in r.kept. places maps
-// key ids to those indexes. A case in execution, which can take years, is left out: its poll or tender is over.
+// findBallotNeeds returns the open cases that still derive secrets from a former key, by the key's index in
+// r.kept. places maps key ids to those indexes. A case in execution, which can take years, is left out: its
+// poll or tender is over.
 func (r *retirement) findBallotNeeds(ctx context.Context, places map[string]int) (map[int][]keyNeed, error) {
 	why := map[procedure.Kind]string{"": "已经提交，还没有开始办理"}
 	for _, p := range catalog.All() {
@@ -80,7 +82,8 @@ func (r *retirement) findBallotNeeds(ctx context.Context, places map[string]int)
 	return needs, err
 }
 
-// reencryptColumns prints how many values use a former key. Unless r.dry, it re-encrypts them, audits that, and schedules a database wipe.
+// reencryptColumns prints how many values use a former key. Unless r.dry, it re-encrypts them, audits that, and
+// schedules a database wipe.
 func (r *retirement) reencryptColumns(ctx context.Context, columns []rolls.Column) error {
 	var due []rolls.Column
 	var titles []string
@@ -92,7 +95,8 @@ func (r *retirement) reencryptColumns(ctx context.Context, columns []rolls.Colum
 			return err
 		}
 		if t.Unreadable > 0 {
-			r.printf("%s（%s.%s）有 %d 项用哪个密钥都打不开，保持原样：密钥已经放弃，或者内容被改动过。", c.Title, c.Table, c.Name, t.Unreadable)
+			r.printf("%s（%s.%s）有 %d 项用哪个密钥都打不开，保持原样：密钥已经放弃，或者内容被改动过。",
+				c.Title, c.Table, c.Name, t.Unreadable)
 		}
 		if t.Former > 0 {
 			due = append(due, c)
@@ -128,10 +132,14 @@ func (r *retirement) reencryptColumns(ctx context.Context, columns []rolls.Colum
 		return err
 	}
 	r.printf("已重新加密 %d 项。", done)
-	return r.writeAudit(ctx, "重新加密完成", keyring.BallotSetting, record.AuditChange{Name: "合计", After: strconv.Itoa(done) + " 项"})
+	return r.writeAudit(ctx, "重新加密完成", keyring.BallotSetting, record.AuditChange{
+		Name:  "合计",
+		After: strconv.Itoa(done) + " 项",
+	})
 }
 
-// reencryptColumn re-encrypts a column with the current key, and reports counts to done. It fails if 8 passes leave old values.
+// reencryptColumn re-encrypts a column with the current key, and reports counts to done. It fails if 8 passes
+// leave old values.
 func (r *retirement) reencryptColumn(ctx context.Context, c rolls.Column, done func(int)) error {
 	const passes = 8
 	for pass := range passes {

@@ -28,8 +28,8 @@ type histories interface {
 	EachPayload(ctx context.Context, id string, f func(*commonpb.Payload)) (known bool, _ error)
 }
 
-// retirePayloadKeys retires the former payload keys that no unfinished workflow needs. A workflow history cannot be re-encrypted,
-// so it first rebuilds the open cases that use a former key, which gives them a new history.
+// retirePayloadKeys retires the former payload keys that no unfinished workflow needs. A workflow history cannot be
+// re-encrypted, so it first rebuilds the open cases that use a former key, which gives them a new history.
 func (r *retirement) retirePayloadKeys(ctx context.Context) error {
 	needs := map[int][]keyNeed{}
 	mark := func(at int) string { return keyring.Retired + r.kept[at] }
@@ -37,7 +37,9 @@ func (r *retirement) retirePayloadKeys(ctx context.Context) error {
 		return r.retireUnneeded(ctx, needs, mark)
 	}
 	if r.cfg.TemporalAddress == "" {
-		return errors.New("要问流程引擎才知道哪些办件还在用旧密钥。单机请先启动 gongzhi up，集群请设置 GONGZHI_TEMPORAL_ADDRESS")
+		return errors.New(
+			"要问流程引擎才知道哪些办件还在用旧密钥。单机请先启动 gongzhi up，集群请设置 GONGZHI_TEMPORAL_ADDRESS",
+		)
 	}
 	err := r.open(ctx, r.cfg, func(m repair.Repairer) error { return r.rebuildAndFindPayloadNeeds(ctx, m, needs) })
 	if err != nil {
@@ -47,7 +49,8 @@ func (r *retirement) retirePayloadKeys(ctx context.Context) error {
 	return r.retireUnneeded(ctx, needs, mark)
 }
 
-// rebuildAndFindPayloadNeeds rebuilds the cases that need a former key, and adds to needs the work in the engine that still does.
+// rebuildAndFindPayloadNeeds rebuilds the cases that need a former key, and adds to needs the work in the
+// engine that still does.
 func (r *retirement) rebuildAndFindPayloadNeeds(ctx context.Context, m repair.Repairer, needs map[int][]keyNeed) error {
 	if _, err := binding.Check(ctx, r.cfg, m.Store, m.Inspector); err != nil {
 		return err
@@ -78,16 +81,20 @@ func (r *retirement) rebuildAndFindPayloadNeeds(ctx context.Context, m repair.Re
 // addCaseNeeds calls addWorkflowNeeds with the workflow ids of the database's open cases.
 func (r *retirement) addCaseNeeds(ctx context.Context, h histories, needs map[int][]keyNeed) error {
 	var recorded []string
-	err := r.store.EachOpenCase(ctx, func(o record.Opened) { recorded = append(recorded, procedure.WorkflowID(o.Case)) })
+	err := r.store.EachOpenCase(ctx, func(o record.Opened) {
+		recorded = append(recorded, procedure.WorkflowID(o.Case))
+	})
 	if err != nil {
 		return err
 	}
 	return r.addWorkflowNeeds(ctx, h, recorded, needs)
 }
 
-// rebuildCases writes an audit entry and rebuilds the cases in needs whose histories use a former key; a dry run only tests that.
-// The result maps each case number to the reason why the case cannot be rebuilt, or to nil.
-func (r *retirement) rebuildCases(ctx context.Context, m repair.Repairer, needs map[int][]keyNeed) (map[string]*procedure.Error, error) {
+// rebuildCases writes an audit entry and rebuilds the cases in needs whose histories use a former key; a dry run only
+// tests that. The result maps each case number to the reason why the case cannot be rebuilt, or to nil.
+func (r *retirement) rebuildCases(
+	ctx context.Context, m repair.Repairer, needs map[int][]keyNeed,
+) (map[string]*procedure.Error, error) {
 	var numbers []string
 	for _, list := range needs {
 		for _, n := range list {
@@ -140,8 +147,8 @@ func (r *retirement) rebuildCase(ctx context.Context, m repair.Repairer, number 
 	return m.Rebuild(ctx, number, drift, repair.RebuildRequest(ctx))
 }
 
-// applyOutcomes updates needs with the results of rebuildCases: it notes why each remaining case still needs its key. In a dry
-// run it removes the cases that can be rebuilt.
+// applyOutcomes updates needs with the results of rebuildCases: it notes why each remaining case still needs its key.
+// In a dry run it removes the cases that can be rebuilt.
 func (r *retirement) applyOutcomes(needs map[int][]keyNeed, outcomes map[string]*procedure.Error) {
 	for at, list := range needs {
 		var left []keyNeed
@@ -162,9 +169,12 @@ func (r *retirement) applyOutcomes(needs map[int][]keyNeed, outcomes map[string]
 
 const inHistory = "引擎里的历史有用它加密的内容"
 
-// addWorkflowNeeds adds to needs each unfinished workflow whose history has a payload encrypted with a former key. It also examines the
-// workflow ids in recorded, which are the database's open cases. If the engine lacks one of those, it counts as needing every former key.
-func (r *retirement) addWorkflowNeeds(ctx context.Context, h histories, recorded []string, needs map[int][]keyNeed) error {
+// addWorkflowNeeds adds to needs each unfinished workflow whose history has a payload encrypted with a former key. It
+// also examines the workflow ids in recorded, which are the database's open cases. If the engine lacks one of those, it
+// counts as needing every former key.
+func (r *retirement) addWorkflowNeeds(
+	ctx context.Context, h histories, recorded []string, needs map[int][]keyNeed,
+) error {
 	places := map[string]int{}
 	for key := range strings.SplitSeq(r.cfg.PayloadKey, ",") {
 		s, err := codec.NewSealer(key)

@@ -32,10 +32,13 @@ type retirement struct {
 	lastProgress time.Time
 }
 
-// Retire makes the former keys of the kind name (ballot or payload) unnecessary after a rotation: it re-encrypts their data or
-// rebuilds their cases, and marks each key as retired. It fails if a running case still needs one. A dry run changes nothing.
-// The features must have registered their columns with s. Retire may run beside the programs, and be repeated at any time.
-func Retire(ctx context.Context, out io.Writer, cfg config.Config, s *stores.Store, open repair.Opener, name string, dry bool) error {
+// Retire makes the former keys of the kind name (ballot or payload) unnecessary after a rotation: it re-encrypts their
+// data or rebuilds their cases, and marks each key as retired. It fails if a running case still needs one. A dry run
+// changes nothing. The features must have registered their columns with s. Retire may run beside the programs, and be
+// repeated at any time.
+func Retire(
+	ctx context.Context, out io.Writer, cfg config.Config, s *stores.Store, open repair.Opener, name string, dry bool,
+) error {
 	kind, err := keyring.KindNamed(name)
 	if err != nil {
 		return err
@@ -55,8 +58,9 @@ func Retire(ctx context.Context, out io.Writer, cfg config.Config, s *stores.Sto
 	return err
 }
 
-// findFormerKeys sets r.given, r.kept and r.former, the keys to retire. It refuses unless the first given key is the newest that a
-// program has started with: by the steps of a rotation, all programs can then read what that key encrypts.
+// findFormerKeys sets r.given, r.kept and r.former, the keys to retire. It refuses unless the first given key
+// is the newest that a program has started with: by the steps of a rotation, all programs can then read what
+// that key encrypts.
 func (r *retirement) findFormerKeys(ctx context.Context) (err error) {
 	if r.given, err = r.kind.Given(r.cfg.Keys()); err != nil {
 		return err
@@ -75,7 +79,8 @@ func (r *retirement) findFormerKeys(ctx context.Context) (err error) {
 	case !slices.Contains(required, r.given[0]):
 		return fmt.Errorf("还没有程序用写在最前面的%s启动过。请先用「新,旧」重启所有程序，再执行这条命令", r.kind.Title)
 	case r.given[0] != required[len(required)-1]:
-		return fmt.Errorf("写在最前面的%s不是最新的那个。请把最新的写在最前面；要停用的正是它，就先再换一个新的", r.kind.Title)
+		return fmt.Errorf("写在最前面的%s不是最新的那个。请把最新的写在最前面；要停用的正是它，就先再换一个新的",
+			r.kind.Title)
 	}
 	for i, p := range r.kept {
 		if p != r.given[0] && slices.Contains(required, p) {
@@ -98,11 +103,18 @@ func (r *retirement) printProgressThrottled(what string, done, all int) {
 }
 
 func (r *retirement) writeAudit(ctx context.Context, what, thing string, changes ...record.AuditChange) error {
-	return r.store.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditOperation, What: what, Thing: thing, Name: r.kind.Title, Changes: changes})
+	return r.store.WriteAudit(ctx, record.AuditEntry{
+		Kind:    record.AuditOperation,
+		What:    what,
+		Thing:   thing,
+		Name:    r.kind.Title,
+		Changes: changes,
+	})
 }
 
-// retireUnneeded audits and retires the former keys that nothing needs. It prints what needs the others and then, unless r.dry,
-// returns an error. needs and mark take an index into r.kept; mark returns the value that replaces a retired key's fingerprint.
+// retireUnneeded audits and retires the former keys that nothing needs. It prints what needs the others and then,
+// unless r.dry, returns an error. needs and mark take an index into r.kept; mark returns the value that replaces a
+// retired key's fingerprint.
 func (r *retirement) retireUnneeded(ctx context.Context, needs map[int][]keyNeed, mark func(at int) string) error {
 	left := 0
 	for _, at := range r.former {
@@ -119,21 +131,28 @@ func (r *retirement) retireUnneeded(ctx context.Context, needs map[int][]keyNeed
 			r.printf("%s可以停用：没有在办的办件要用它。", name)
 			continue
 		}
-		setting := keyring.FingerprintSetting(r.kind.Setting, at) // the audit entry first: no key is retired without one
-		err := r.writeAudit(ctx, "停用旧密钥", setting, record.AuditChange{Name: "指纹", Before: r.kept[at], After: "已停用"})
+		// the audit entry first: no key is retired without one
+		setting := keyring.FingerprintSetting(r.kind.Setting, at)
+		err := r.writeAudit(ctx, "停用旧密钥", setting, record.AuditChange{
+			Name:   "指纹",
+			Before: r.kept[at],
+			After:  "已停用",
+		})
 		if err != nil {
 			return err
 		}
 		if err := r.store.SaveSetting(ctx, setting, mark(at)); err != nil {
 			return err
 		}
-		r.printf("%s已停用，并写入管理记录。可以把它从设置里删去，再重启程序。恢复以前的备份仍然要用它，请另外保存。", name)
+		r.printf("%s已停用，并写入管理记录。可以把它从设置里删去，再重启程序。恢复以前的备份仍然要用它，请另外保存。",
+			name)
 	}
 	if len(r.former) == 0 {
 		r.printf("没有要停用的%s：程序只需要写在最前面的那一个。", r.kind.Title)
 	}
 	if left > 0 && !r.dry {
-		return fmt.Errorf("还有 %d 个%s没有停用，请留在设置里。等上面的办件办结或者终止以后，再执行一次（key.needed）", left, r.kind.Title)
+		return fmt.Errorf("还有 %d 个%s没有停用，请留在设置里。等上面的办件办结或者终止以后，再执行一次（key.needed）",
+			left, r.kind.Title)
 	}
 	return nil
 }

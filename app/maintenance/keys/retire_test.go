@@ -33,7 +33,11 @@ func keysNamed(letters string) string {
 
 func TestRetiringBallotKeys(t *testing.T) {
 	t.Parallel()
-	ctx := record.WithAuditActor(t.Context(), record.AuditActor{By: procedure.Actor{Name: "运维"}, Area: record.Everywhere, At: storetest.Now})
+	ctx := record.WithAuditActor(t.Context(), record.AuditActor{
+		By:   procedure.Actor{Name: "运维"},
+		Area: record.Everywhere,
+		At:   storetest.Now,
+	})
 	url := "sqlite:" + filepath.Join(t.TempDir(), "gongzhi.db")
 	require.NoError(t, store.Migrate(ctx, url))
 	s, err := stores.Open(ctx, store.Options{URL: url})
@@ -137,7 +141,12 @@ func (f fakeHistories) EachPayload(_ context.Context, id string, visit func(*com
 
 func TestWhoNeedsAPayloadKey(t *testing.T) {
 	t.Parallel()
-	r := &retirement{cfg: config.Config{PayloadKey: keysNamed("cba")}, out: io.Discard, kept: keyring.PayloadFingerprints(keysNamed("abc")), former: []int{0, 1}}
+	r := &retirement{
+		cfg:    config.Config{PayloadKey: keysNamed("cba")},
+		out:    io.Discard,
+		kept:   keyring.PayloadFingerprints(keysNamed("abc")),
+		former: []int{0, 1},
+	}
 	needs, names := map[int][]keyNeed{}, map[int][]string{}
 	h := fakeHistories{"case:new": "c", "case:unlisted": "cac", "batch": "b"}
 	require.NoError(t, r.addWorkflowNeeds(t.Context(), h, []string{"case:new", "case:unlisted", "case:lost"}, needs))

@@ -28,7 +28,8 @@ import (
 func (m *move) checkSettings() error {
 	var errs []error
 	if !strings.HasPrefix(m.cfg.DatabaseURL, "postgres") {
-		errs = append(errs, errors.New("请把 GONGZHI_DATABASE_URL 设为集群的 PostgreSQL（postgres://…），一个新建的空库"))
+		errs = append(errs,
+			errors.New("请把 GONGZHI_DATABASE_URL 设为集群的 PostgreSQL（postgres://…），一个新建的空库"))
 	}
 	if m.cfg.BlobURL == "" {
 		errs = append(errs, errors.New("请把 GONGZHI_BLOB_URL 设为集群放附件的地方（file:///… 或 s3://…）"))
@@ -50,11 +51,13 @@ func (m *move) checkSettings() error {
 
 func (m *move) ballotKeyPath() string { return filepath.Join(m.Dir, datadir.KeyFile) }
 
-// errBallotKey returns an error with the cause, and advice on where to find the ballot key for the cluster. It never shows a key.
+// errBallotKey returns an error with the cause, and advice on where to find the ballot key for the cluster. It
+// never shows a key.
 func (m *move) errBallotKey(cause string) error {
 	from := "数据目录里没有 ballot.key，所以要用单机设置里的那个 GONGZHI_BALLOT_KEY；那里也没有的，从备份里找回 ballot.key"
 	if _, err := os.Stat(m.ballotKeyPath()); err == nil {
-		from = "请把 " + m.ballotKeyPath() + " 里的那一行写进每台 server 和 worker 的 GONGZHI_BALLOT_KEY，或者把这个文件复制过去，用 GONGZHI_BALLOT_KEY_FILE 指向它。" +
+		from = "请把 " + m.ballotKeyPath() +
+			" 里的那一行写进每台 server 和 worker 的 GONGZHI_BALLOT_KEY，或者把这个文件复制过去，用 GONGZHI_BALLOT_KEY_FILE 指向它。" +
 			"单机的设置里原来就有 GONGZHI_BALLOT_KEY 的，照抄那一项"
 	}
 	return fmt.Errorf("%s。集群必须沿用单机的表决密钥，不能新生成：%s（move.ballot_key）", cause, from)
@@ -80,7 +83,9 @@ func (m *move) checkKeys(ctx context.Context, s *stores.Store) error {
 	} else if err != nil {
 		return err
 	}
-	err = keyring.CheckPayloadKey(ctx, m.cfg.PayloadKey, s, func(context.Context) (*commonpb.Payload, error) { return nil, nil })
+	err = keyring.CheckPayloadKey(ctx, m.cfg.PayloadKey, s, func(context.Context) (*commonpb.Payload, error) {
+		return nil, nil
+	})
 	if errors.Is(err, keyring.ErrNoPayloadKey) || errors.Is(err, keyring.ErrOtherPayloadKey) {
 		return errors.New("单机用过 GONGZHI_PAYLOAD_KEY，集群的设置里却没有它。请照抄单机的这一项；要换新的，把原来的写在逗号后面（move.payload_key）")
 	}
@@ -101,13 +106,18 @@ func (m *move) checkDemoFlag(ctx context.Context, s *stores.Store) error {
 	return nil
 }
 
-// checkTarget returns an error unless the cluster's database is empty and the engine's namespace has no cases, open or closed.
+// checkTarget returns an error unless the cluster's database is empty and the engine's namespace has no
+// cases, open or closed.
 func (m *move) checkTarget(ctx context.Context) error {
 	err := store.CheckEmpty(ctx, m.cfg.DatabaseURL)
 	if refusal, ok := errors.AsType[*procedure.Error](err); ok && refusal.Code == store.CodeNotEmpty {
-		return fmt.Errorf("%s。搬迁不合并也不覆盖数据：请新建一个空库，搬完以前不要对它启动 server 和 worker（move.not_empty）", refusal.Message)
+		return fmt.Errorf(
+			"%s。搬迁不合并也不覆盖数据：请新建一个空库，搬完以前不要对它启动 server 和 worker（move.not_empty）",
+			refusal.Message,
+		)
 	} else if err != nil {
-		return fmt.Errorf("集群的数据库：%w", doctor.ExplainAddress(m.cfg, err, "GONGZHI_DATABASE_URL", m.cfg.DatabaseURL))
+		return fmt.Errorf("集群的数据库：%w",
+			doctor.ExplainAddress(m.cfg, err, "GONGZHI_DATABASE_URL", m.cfg.DatabaseURL))
 	}
 	numbers, err := m.engine.BegunSince(ctx, time.Unix(0, 0))
 	if err != nil {
@@ -120,9 +130,12 @@ func (m *move) checkTarget(ctx context.Context) error {
 	return nil
 }
 
-// verify checks the hash chains, the attachments at the URL filesAt and the poll ledgers (against the checkpoint folders given and
-// the cluster's), and prints the faults. whole is true if there are none; an error means that the check could not be completed.
-func (m *move) verify(ctx context.Context, s *stores.Store, filesAt string, checkpoints ...string) (l polls.Ledgers, whole bool, _ error) {
+// verify checks the hash chains, the attachments at the URL filesAt and the poll ledgers (against the checkpoint
+// folders given and the cluster's), and prints the faults. whole is true if there are none; an error means that the
+// check could not be completed.
+func (m *move) verify(
+	ctx context.Context, s *stores.Store, filesAt string, checkpoints ...string,
+) (l polls.Ledgers, whole bool, _ error) {
 	broken := integrity.VerifyAll(ctx, m.out, s, filesAt, m.cfg.Proxy)
 	if broken != nil {
 		m.printf("%v", broken)

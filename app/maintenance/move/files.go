@@ -21,13 +21,15 @@ import (
 // filesAtOnce bounds the files in memory during a move.
 const filesAtOnce = 4
 
-// isContentKey reports whether name is a SHA-256 in hex, like the name of a stored file and unlike temporary or attribute files.
+// isContentKey reports whether name is a SHA-256 in hex, like the name of a stored file and unlike
+// temporary or attribute files.
 func isContentKey(name string) bool {
 	sum, err := hex.DecodeString(name)
 	return err == nil && len(sum) == sha256.Size
 }
 
-// listFolderFiles lists the stored files of a data folder, sorted, and those among them whose content does not match its name.
+// listFolderFiles lists the stored files of a data folder, sorted, and those among them whose content does
+// not match its name.
 func listFolderFiles(ctx context.Context, dir string) (keys, changed []string, _ error) {
 	entries, err := os.ReadDir(dir)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -49,8 +51,9 @@ func listFolderFiles(ctx context.Context, dir string) (keys, changed []string, _
 	return keys, changed, nil
 }
 
-// checkNoForeignFiles returns an error if the bucket has a stored file that is not in keys, the sorted files of this move (an interrupted
-// run may have copied those). Any other file belongs to another installation, which could delete files that both use.
+// checkNoForeignFiles returns an error if the bucket has a stored file that is not in keys, the sorted files of this
+// move (an interrupted run may have copied those). Any other file belongs to another installation, which could delete
+// files that both use.
 func checkNoForeignFiles(ctx context.Context, bucket *blob.Bucket, keys []string) error {
 	for list := bucket.List(nil); ; {
 		o, err := list.Next(ctx)
@@ -61,12 +64,15 @@ func checkNoForeignFiles(ctx context.Context, bucket *blob.Bucket, keys []string
 			return err
 		}
 		if _, ours := slices.BinarySearch(keys, o.Key); !ours && isContentKey(o.Key) {
-			return errors.New("GONGZHI_BLOB_URL 指的地方不是空的，里面有别处的附件。请换一个空的目录或桶（move.files_not_empty）")
+			return errors.New(
+				"GONGZHI_BLOB_URL 指的地方不是空的，里面有别处的附件。请换一个空的目录或桶（move.files_not_empty）",
+			)
 		}
 	}
 }
 
-// copyFolderFiles copies the files keys from dir to bucket, and reads each back. It skips identical files and overwrites differing ones.
+// copyFolderFiles copies the files keys from dir to bucket, and reads each back. It skips identical files and
+// overwrites differing ones.
 func copyFolderFiles(ctx context.Context, dir string, keys []string, bucket *blob.Bucket) error {
 	g, each := errgroup.WithContext(ctx)
 	g.SetLimit(filesAtOnce)

@@ -58,11 +58,12 @@ type move struct {
 	mark   datadir.Mark
 }
 
-// Run moves a one-machine data folder to the database, file store and engine of cfg, verifies the result, and marks the folder. The audit
-// log names the actor of ctx. The folder's own files are only read: the work is done on a copy of its database.
+// Run moves a one-machine data folder to the database, file store and engine of cfg, verifies the result, and marks
+// the folder. The audit log names the actor of ctx. The folder's own files are only read: the work is done on a
+// copy of its database.
 //
-// If Run is interrupted before the tables are committed, the target's database stays empty and the next run starts over. After the
-// commit, the next run only verifies the data and rebuilds the running cases in the engine.
+// If Run is interrupted before the tables are committed, the target's database stays empty and the next run starts
+// over. After the commit, the next run only verifies the data and rebuilds the running cases in the engine.
 func Run(ctx context.Context, cfg config.Config, d Deps, out io.Writer, o Options) (err error) {
 	if o.Dir, err = filepath.Abs(o.Dir); err != nil {
 		return err
@@ -81,7 +82,8 @@ func Run(ctx context.Context, cfg config.Config, d Deps, out io.Writer, o Option
 	case copied && m.mark.Done:
 		m.printf("这个目录已经搬到 %s，没有要做的", m.mark.To)
 		return nil
-	case !copied && m.mark.ID != "" && (m.mark.Done || m.mark.To != m.target()): // two clusters would have the same cases
+	case !copied && m.mark.ID != "" && (m.mark.Done || m.mark.To != m.target()):
+		// two clusters would have the same cases
 		return m.mark.Refusal(m.Dir)
 	}
 	cases, err := cfg.Dial(cfg.TemporalNamespace, slog.New(slog.DiscardHandler), nil)
@@ -93,7 +95,8 @@ func Run(ctx context.Context, cfg config.Config, d Deps, out io.Writer, o Option
 		return err
 	}
 	m.engine = engine.NewInspector(cases, cfg.TemporalNamespace)
-	work, err := backupfile.NewScratch(m.Dir) // personal data stays in the folder; the copy that a killed run has left is removed
+	// personal data stays in the folder; the copy that a killed run has left is removed
+	work, err := backupfile.NewScratch(m.Dir)
 	if err != nil {
 		return err
 	}
@@ -108,9 +111,11 @@ func Run(ctx context.Context, cfg config.Config, d Deps, out io.Writer, o Option
 	}
 	switch err := m.finish(ctx); {
 	case errors.Is(err, repair.ErrUnrecovered):
-		return fmt.Errorf("%w\n其余的都已经搬好，可以启动集群。也可以回到单机办完这几件再搬。"+datadir.WayBack, err, datadir.MarkPath(m.Dir))
+		return fmt.Errorf("%w\n其余的都已经搬好，可以启动集群。也可以回到单机办完这几件再搬。"+datadir.WayBack, err,
+			datadir.MarkPath(m.Dir))
 	case err != nil:
-		return fmt.Errorf("没有搬完：%w\n记录已经在集群的数据库里。排除原因后再执行一次，会接着做。"+datadir.WayBack, err, datadir.MarkPath(m.Dir))
+		return fmt.Errorf("没有搬完：%w\n记录已经在集群的数据库里。排除原因后再执行一次，会接着做。"+datadir.WayBack,
+			err, datadir.MarkPath(m.Dir))
 	}
 	return nil
 }
@@ -133,7 +138,8 @@ func (m *move) isCopiedByThisMove(ctx context.Context) (bool, error) {
 	}
 	s, err := stores.Open(ctx, store.Options{URL: m.cfg.DatabaseURL})
 	if err != nil { // the mark is written after the migration, so this is another database or none
-		return false, fmt.Errorf("%w\n集群的数据库：%w", m.mark.Refusal(m.Dir), doctor.ExplainAddress(m.cfg, err, "GONGZHI_DATABASE_URL", m.cfg.DatabaseURL))
+		return false, fmt.Errorf("%w\n集群的数据库：%w",
+			m.mark.Refusal(m.Dir), doctor.ExplainAddress(m.cfg, err, "GONGZHI_DATABASE_URL", m.cfg.DatabaseURL))
 	}
 	id, _, err := s.Setting(ctx, moveSetting)
 	return id == m.mark.ID, errors.Join(err, s.Close())
@@ -148,9 +154,9 @@ type source struct {
 	whole   bool // verification found nothing wrong
 }
 
-// checkAndCopyToCluster checks the folder and the cluster, and copies files, checkpoints and tables, in this order, so that no row names a
-// missing file. Just before the tables are committed, it writes the mark that stops the old folder from starting. A dry run only reports
-// what it would copy. work is a scratch folder for the copy of the database.
+// checkAndCopyToCluster checks the folder and the cluster, and copies files, checkpoints and tables, in this order, so
+// that no row names a missing file. Just before the tables are committed, it writes the mark that stops the old folder
+// from starting. A dry run only reports what it would copy. work is a scratch folder for the copy of the database.
 func (m *move) checkAndCopyToCluster(ctx context.Context, work string) error {
 	if err := m.checkTarget(ctx); err != nil {
 		return err
@@ -164,7 +170,8 @@ func (m *move) checkAndCopyToCluster(ctx context.Context, work string) error {
 		err = filestore.Probe(ctx, bucket)
 	}
 	if err != nil {
-		return fmt.Errorf("GONGZHI_BLOB_URL 指的地方不能存放附件：%w", doctor.ExplainAddress(m.cfg, err, "GONGZHI_BLOB_URL", m.cfg.BlobURL))
+		return fmt.Errorf("GONGZHI_BLOB_URL 指的地方不能存放附件：%w",
+			doctor.ExplainAddress(m.cfg, err, "GONGZHI_BLOB_URL", m.cfg.BlobURL))
 	}
 	from, err := m.loadSource(ctx, filepath.Join(work, datadir.RecordFile))
 	if from.store != nil {
@@ -218,8 +225,8 @@ func countRows(sums []store.TableSum) int64 {
 	return slicex.Sum(sums, func(t store.TableSum) int64 { return t.Rows })
 }
 
-// loadSource copies the folder's database to a file, upgrades and encrypts the copy as a start would, and verifies it. It refuses
-// damaged data without --as-is. The caller closes from.store, also after an error.
+// loadSource copies the folder's database to a file, upgrades and encrypts the copy as a start would, and verifies it.
+// It refuses damaged data without --as-is. The caller closes from.store, also after an error.
 func (m *move) loadSource(ctx context.Context, file string) (from source, err error) {
 	m.printf("核验数据目录 %s", m.Dir)
 	if err := store.CopyFile(ctx, filepath.Join(m.Dir, datadir.RecordFile), file); err != nil {
@@ -241,7 +248,8 @@ func (m *move) loadSource(ctx context.Context, file string) (from source, err er
 		return from, err
 	}
 	files := filepath.Join(m.Dir, datadir.FilesFolder)
-	from.ledgers, from.whole, err = m.verify(ctx, from.store, datadir.FilesURL(m.Dir), filepath.Join(m.Dir, "checkpoints"))
+	from.ledgers, from.whole, err = m.verify(ctx, from.store, datadir.FilesURL(m.Dir),
+		filepath.Join(m.Dir, "checkpoints"))
 	if err != nil {
 		return from, err
 	}
@@ -254,12 +262,14 @@ func (m *move) loadSource(ctx context.Context, file string) (from source, err er
 	}
 	from.whole = from.whole && changed == nil
 	if !from.whole && !m.AsIs {
-		return from, errors.New("核验没有通过，问题列在上面。请先从备份补齐；补不了的，加 --as-is 照原样搬，这会写进管理记录（move.damaged）")
+		return from,
+			errors.New("核验没有通过，问题列在上面。请先从备份补齐；补不了的，加 --as-is 照原样搬，这会写进管理记录（move.damaged）")
 	}
 	return from, nil
 }
 
-// encryptPlainText encrypts what earlier releases stored in plain text, so that it never reaches the cluster's disks and logs.
+// encryptPlainText encrypts what earlier releases stored in plain text, so that it never reaches the
+// cluster's disks and logs.
 func (m *move) encryptPlainText(ctx context.Context, s *stores.Store) error {
 	ring, err := keyring.OpenRing(ctx, m.cfg.Keys(), s)
 	if err != nil {
@@ -271,20 +281,28 @@ func (m *move) encryptPlainText(ctx context.Context, s *stores.Store) error {
 	return s.WipePlainText(ctx)
 }
 
-// checkCheckpointDir returns an error if a poll is open and the cluster has no checkpoint folder. The poll would lose the
-// checkpoint by which a restored, older database is noticed.
+// checkCheckpointDir returns an error if a poll is open and the cluster has no checkpoint folder. The poll would lose
+// the checkpoint by which a restored, older database is noticed.
 func (m *move) checkCheckpointDir(l polls.Ledgers) error {
 	if m.cfg.CheckpointDir == "" && l.Open > 0 {
-		return fmt.Errorf("有 %d 次表决正在收票，请设置 GONGZHI_CHECKPOINT_DIR：集群只在那里另存检查点（move.checkpoints）", l.Open)
+		return fmt.Errorf(
+			"有 %d 次表决正在收票，请设置 GONGZHI_CHECKPOINT_DIR：集群只在那里另存检查点（move.checkpoints）", l.Open,
+		)
 	}
 	return nil
 }
 
-// recordMove writes the move's id and audit entry into the source's copy, and clears its backup status. It binds the copy to an
-// engine that does not exist, so that the cluster's programs refuse to start until the running cases are rebuilt.
+// recordMove writes the move's id and audit entry into the source's copy, and clears its backup status. It
+// binds the copy to an engine that does not exist, so that the cluster's programs refuse to start until the
+// running cases are rebuilt.
 func (m *move) recordMove(ctx context.Context, from source) error {
-	for name, value := range map[string]string{moveSetting: m.mark.ID, binding.EngineSetting: binding.MovingEngine, backupfile.GoodSetting: "", backupfile.FailedSetting: "",
-		backupfile.FirstStartSetting: m.mark.At.Format(time.RFC3339Nano)} {
+	for name, value := range map[string]string{
+		moveSetting:                  m.mark.ID,
+		binding.EngineSetting:        binding.MovingEngine,
+		backupfile.GoodSetting:       "",
+		backupfile.FailedSetting:     "",
+		backupfile.FirstStartSetting: m.mark.At.Format(time.RFC3339Nano),
+	} {
 		if err := from.store.SaveSetting(ctx, name, value); err != nil {
 			return err
 		}
@@ -294,12 +312,22 @@ func (m *move) recordMove(ctx context.Context, from source) error {
 		result = "没有通过，照原样搬迁"
 	}
 	changes := []record.AuditChange{
-		{Name: "数据库", Before: m.Dir, After: m.mark.To}, {Name: "文件数", After: strconv.Itoa(len(from.files))}, {Name: "搬迁前的核验", After: result},
-		{Name: "程序版本", After: config.Version()}}
-	return from.store.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditOperation, What: "从单机搬到集群", Thing: m.mark.ID, Name: "全部数据", Changes: changes})
+		{Name: "数据库", Before: m.Dir, After: m.mark.To},
+		{Name: "文件数", After: strconv.Itoa(len(from.files))},
+		{Name: "搬迁前的核验", After: result},
+		{Name: "程序版本", After: config.Version()},
+	}
+	return from.store.WriteAudit(ctx, record.AuditEntry{
+		Kind:    record.AuditOperation,
+		What:    "从单机搬到集群",
+		Thing:   m.mark.ID,
+		Name:    "全部数据",
+		Changes: changes,
+	})
 }
 
-// dryRun prints how many tables, rows and files would be moved, and whether the running cases could be rebuilt. It reads every row.
+// dryRun prints how many tables, rows and files would be moved, and whether the running cases could be rebuilt.
+// It reads every row.
 func (m *move) dryRun(ctx context.Context, from source) error {
 	sums, err := store.Sums(ctx, from.url)
 	if err != nil {
@@ -316,7 +344,8 @@ func (m *move) tryRecovery(ctx context.Context, from source, out io.Writer) erro
 	return repair.Recover(ctx, cfg, m.Repairer, out, repair.RecoverOptions{DryRun: true})
 }
 
-// checkRecoverable refuses the move if an open case could not be rebuilt on the cluster. With --as-is it checks nothing.
+// checkRecoverable refuses the move if an open case could not be rebuilt on the cluster. With --as-is
+// it checks nothing.
 func (m *move) checkRecoverable(ctx context.Context, from source) error {
 	if m.AsIs {
 		return nil
@@ -363,9 +392,13 @@ func (m *move) finish(ctx context.Context) (err error) {
 	}
 	m.printf("%d 件在办的办件都在流程引擎里", running)
 	if m.Demo {
-		m.printf("搬迁完成。这是演示的数据，server 和 worker 不会使用它。删除 %s，演示可以照常启动", datadir.MarkPath(m.Dir))
+		m.printf("搬迁完成。这是演示的数据，server 和 worker 不会使用它。删除 %s，演示可以照常启动",
+			datadir.MarkPath(m.Dir))
 		return nil
 	}
-	m.printf("搬迁完成，可以用这些设置启动 gongzhi-server 和 gongzhi-worker。数据目录原样留着，不能再启动。"+datadir.WayBack, datadir.MarkPath(m.Dir))
+	m.printf(
+		"搬迁完成，可以用这些设置启动 gongzhi-server 和 gongzhi-worker。数据目录原样留着，不能再启动。"+datadir.WayBack,
+		datadir.MarkPath(m.Dir),
+	)
 	return nil
 }

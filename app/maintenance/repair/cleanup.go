@@ -16,8 +16,8 @@ import (
 	"gongzhi/store/stores"
 )
 
-// caseCloser collects the last events of a case whose workflow is gone. It implements procedure.Cleaner with the activities that the
-// workflow would have called.
+// caseCloser collects the last events of a case whose workflow is gone. It implements procedure.Cleaner with the
+// activities that the workflow would have called.
 type caseCloser struct {
 	ctx      context.Context
 	store    *stores.Store
@@ -48,20 +48,34 @@ func (c *caseCloser) VoidPoll() {
 // ListedItems returns the items that the case has put on its district's task lists. An error is stored in c.err.
 func (c *caseCloser) ListedItems() (items []procedure.ListItem) {
 	if c.err == nil {
-		items, c.err = (&activities.Activities{Lists: c.store}).FindItems(c.ctx, activities.ItemRequest{District: c.kase.District, Case: c.kase.Number})
+		items, c.err = (&activities.Activities{Lists: c.store}).FindItems(c.ctx, activities.ItemRequest{
+			District: c.kase.District,
+			Case:     c.kase.Number,
+		})
 	}
 	return items
 }
 
-// PublishList allocates a new version of the district's task lists, and adds the events that publish it and post its notice.
+// PublishList allocates a new version of the district's task lists, and adds the events that publish it
+// and post its notice.
 func (c *caseCloser) PublishList(why string, changes []procedure.ListChange) {
 	if c.err != nil {
 		return
 	}
 	day := calendar.DateOf(c.at)
 	var v activities.ListNumber
-	v, c.err = (&activities.Activities{Lists: c.store}).NumberList(c.ctx, activities.ListRequest{District: c.kase.District, Year: day.Year, Key: c.kase.Number + "#closed"})
-	p := procedure.Published{District: cmp.Or(v.District, c.kase.District), Version: v.Version, Base: v.Base, Why: why, Changes: changes}
+	v, c.err = (&activities.Activities{Lists: c.store}).NumberList(c.ctx, activities.ListRequest{
+		District: c.kase.District,
+		Year:     day.Year,
+		Key:      c.kase.Number + "#closed",
+	})
+	p := procedure.Published{
+		District: cmp.Or(v.District, c.kase.District),
+		Version:  v.Version,
+		Base:     v.Base,
+		Why:      why,
+		Changes:  changes,
+	}
 	c.addEvent(procedure.ListPublished, procedure.SystemEngine, p)
 	notice := p.Notice(day)
 	notice.Notice = fmt.Sprintf("%s.n%d", c.kase.Number, c.nextSeq())
@@ -99,7 +113,8 @@ func loadCleanup(ctx context.Context, s *stores.Store, kase record.Case) (u proc
 		}
 	}
 	if len(rows) > 0 {
-		var versions []*flow.Definition // the case's own first; a migrated case may have written rows under earlier ones
+		// the case's own first; a migrated case may have written rows under earlier ones
+		var versions []*flow.Definition
 		for version := max(kase.Version, started.Filing.Version); version >= max(started.Filing.Version, 1); version-- {
 			p, err := s.Reader().Published(ctx, kase.Kind, version)
 			if err != nil {

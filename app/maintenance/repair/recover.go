@@ -28,20 +28,22 @@ type RecoverOptions struct {
 	Numbers []string
 }
 
-// ErrUnrecovered is wrapped by the error of a recovery that has done all it could, and has named cases that it cannot rebuild.
+// ErrUnrecovered is wrapped by the error of a recovery that has done all it could, and has named cases that
+// it cannot rebuild.
 var ErrUnrecovered = errors.New("recover.incomplete")
 
-// Recover rebuilds from the event log each open case (or those in opt.Numbers) whose run is lost, out of step, unreadable or near an
-// engine limit, binds the database to this engine, and prints a report. It returns ErrUnrecovered if a case cannot be rebuilt.
-// It also stops the workflows of closed cases, and uses up the numbers of cases that only the engine has.
-// It needs no worker, and may run beside the programs. An interrupted call is continued by the next.
+// Recover rebuilds from the event log each open case (or those in opt.Numbers) whose run is lost, out of step,
+// unreadable or near an engine limit, binds the database to this engine, and prints a report. It returns ErrUnrecovered
+// if a case cannot be rebuilt. It also stops the workflows of closed cases, and uses up the numbers of cases that only
+// the engine has. It needs no worker, and may run beside the programs. An interrupted call is continued by the next.
 func Recover(ctx context.Context, cfg config.Config, open Opener, out io.Writer, opt RecoverOptions) error {
 	return open(ctx, cfg, func(m Repairer) error {
 		return (&recoveryRun{repairer: m, RecoverOptions: opt, out: out}).run(ctx, cfg)
 	})
 }
 
-// run rebuilds the selected cases, binds the database to the engine and prints the report. It refuses another database's engine.
+// run rebuilds the selected cases, binds the database to the engine and prints the report. It refuses another
+// database's engine.
 func (r *recoveryRun) run(ctx context.Context, cfg config.Config) error {
 	id, err := binding.Check(ctx, cfg, r.repairer.Store, r.repairer.Inspector)
 	if errors.Is(err, binding.ErrWrongEngine) {
@@ -117,7 +119,8 @@ func (r *recoveryRun) recoverSelectedCases(ctx context.Context) error {
 		})
 	}
 	err = g.Wait()
-	finishing, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Minute) // the next run does not look at these cases again
+	// the next run does not look at these cases again
+	finishing, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Minute)
 	defer cancel()
 	for _, b := range batches {
 		err = errors.Join(err, b.Finish(finishing))
@@ -131,8 +134,8 @@ func RebuildRequest(ctx context.Context) record.RepairRequest {
 	return record.RepairRequest{Actor: by.By, Reason: "按记录重建"}
 }
 
-// selectCases returns the cases in r.Numbers, and counts the other open ones in r.others. Without numbers it returns all that
-// are open in the database or in the engine.
+// selectCases returns the cases in r.Numbers, and counts the other open ones in r.others. Without numbers it returns
+// all that are open in the database or in the engine.
 func (r *recoveryRun) selectCases(ctx context.Context) ([]string, error) {
 	all := map[string]bool{}
 	for _, number := range r.Numbers {
@@ -156,8 +159,8 @@ func (r *recoveryRun) selectCases(ctx context.Context) ([]string, error) {
 	return slices.Sorted(maps.Keys(all)), err
 }
 
-// recoverOne rebuilds a case if it needs that, and counts the result for the report. A refused rebuild is counted, not returned.
-// If only the engine has the case, its number is skipped, so that it is not allocated again.
+// recoverOne rebuilds a case if it needs that, and counts the result for the report. A refused rebuild is counted, not
+// returned. If only the engine has the case, its number is skipped, so that it is not allocated again.
 func (r *recoveryRun) recoverOne(ctx context.Context, b *recovery.Batch, number string) error {
 	drift, err := r.repairer.Examine(ctx, number)
 	switch {
@@ -207,11 +210,20 @@ func (r *recoveryRun) bindEngine(ctx context.Context, id string) error {
 	if err != nil || (former == id && len(r.rebuilt)+r.outlived == 0) {
 		return err
 	}
-	changes := []record.AuditChange{{Name: "重建的办件", After: strconv.Itoa(len(r.rebuilt))}, {Name: "不能重建的办件", After: strconv.Itoa(len(r.failed))}}
+	changes := []record.AuditChange{
+		{Name: "重建的办件", After: strconv.Itoa(len(r.rebuilt))},
+		{Name: "不能重建的办件", After: strconv.Itoa(len(r.failed))},
+	}
 	if former != id {
 		changes = append(changes, record.AuditChange{Name: "流程引擎", Before: former, After: id})
 	}
-	entry := record.AuditEntry{Kind: record.AuditOperation, What: "按记录重建在办的办件", Thing: binding.EngineSetting, Name: "流程引擎", Changes: changes}
+	entry := record.AuditEntry{
+		Kind:    record.AuditOperation,
+		What:    "按记录重建在办的办件",
+		Thing:   binding.EngineSetting,
+		Name:    "流程引擎",
+		Changes: changes,
+	}
 	if err := r.repairer.Store.WriteAudit(ctx, entry); err != nil {
 		return err
 	}
@@ -241,7 +253,8 @@ func (r *recoveryRun) printReport() error {
 	if r.outlived > 0 {
 		fmt.Fprintf(r.out, "%d 件已经办结的办件在引擎里还在运行，%s\n", r.outlived, stopped)
 	}
-	fmt.Fprintf(r.out, "在办的共 %d 件：%d 件本来就一致，%d 件%s，%d 件不能重建\n", r.inStep+len(r.rebuilt)+len(r.failed), r.inStep, len(r.rebuilt), did, len(r.failed))
+	fmt.Fprintf(r.out, "在办的共 %d 件：%d 件本来就一致，%d 件%s，%d 件不能重建\n",
+		r.inStep+len(r.rebuilt)+len(r.failed), r.inStep, len(r.rebuilt), did, len(r.failed))
 	if r.others > 0 {
 		fmt.Fprintf(r.out, "另有 %d 件在办的办件没有核对，也没有重建。不写编号再执行一次，就是全部\n", r.others)
 	}
@@ -251,7 +264,8 @@ func (r *recoveryRun) printReport() error {
 		fmt.Fprintln(r.out, "程序启动以后这些办件接着办理；这期间到期的提醒随即补发")
 	}
 	if len(r.failed) > 0 {
-		return fmt.Errorf("有 %d 件办件不能重建。它们会列在运行监控里。还能办理的，尽早办结；不能办理的，找回引擎的备份，或者由两个人终止以后重新发起（%w）", len(r.failed), ErrUnrecovered)
+		return fmt.Errorf("有 %d 件办件不能重建。它们会列在运行监控里。还能办理的，尽早办结；不能办理的，找回引擎的备份，或者由两个人终止以后重新发起（%w）",
+			len(r.failed), ErrUnrecovered)
 	}
 	return nil
 }

@@ -1,4 +1,5 @@
-// Package repair makes the engine agree with the record: for one case on an operator's request, or for all with Recover.
+// Package repair makes the engine agree with the record: for one case on an operator's request, or for
+// all with Recover.
 package repair
 
 import (
@@ -26,10 +27,12 @@ type Repairer struct {
 	Recovery *recovery.Service
 }
 
-// Opener connects to the database and the engine of some settings, and calls use with a repairer on them. Package app provides it.
+// Opener connects to the database and the engine of some settings, and calls use with a repairer on them.
+// Package app provides it.
 type Opener func(ctx context.Context, cfg config.Config, use func(Repairer) error) error
 
-// Retry retries the unfinished activities of a case at once, and marks its stored faults as stale, so that the next sweep rechecks them.
+// Retry retries the unfinished activities of a case at once, and marks its stored faults as stale, so that the next
+// sweep rechecks them.
 func (m Repairer) Retry(ctx context.Context, number string, by record.RepairRequest) error {
 	if err := m.Inspector.Retry(ctx, number, by); err != nil {
 		return err
@@ -37,8 +40,9 @@ func (m Repairer) Retry(ctx context.Context, number string, by record.RepairRequ
 	return m.Store.MarkFaultsStale(ctx, number)
 }
 
-// Reconcile makes engine and event log agree, and ends no case. It rebuilds the case's projections, and its workflow if that is
-// lost, out of step, unreadable or near a limit of the engine. For a closed case it sends the outcome to the parent again.
+// Reconcile makes engine and event log agree, and ends no case. It rebuilds the case's projections, and its
+// workflow if that is lost, out of step, unreadable or near a limit of the engine. For a closed case it sends the
+// outcome to the parent again.
 func (m Repairer) Reconcile(ctx context.Context, number string, by record.RepairRequest) error {
 	drift, err := m.Examine(ctx, number)
 	if err != nil {
@@ -57,7 +61,8 @@ func (m Repairer) Reconcile(ctx context.Context, number string, by record.Repair
 	if err != nil || kase.State.Open() {
 		return err
 	}
-	return m.signalParent(ctx, kase, procedure.Outcome{State: kase.State, Result: kase.Result}) // the parent may have missed the signal
+	// the parent may have missed the signal
+	return m.signalParent(ctx, kase, procedure.Outcome{State: kase.State, Result: kase.Result})
 }
 
 // explainFailedRebuild adds advice for the operator to the refusal of a rebuild. It returns other errors unchanged.
@@ -73,8 +78,9 @@ func explainFailedRebuild(err error, drift record.Drift) error {
 	return procedure.Errorf(why.Kind, why.Code, "不能按记录重建：%s。办件没有改动。%s", why.Message, advice)
 }
 
-// refile repairs a case that has no events, if its filing is still pending: it deletes the ended workflow, so that the filing is
-// resent. Otherwise it returns a refusal, because the database is an older copy that lacks the form and the opinions.
+// refile repairs a case that has no events, if its filing is still pending: it deletes the ended workflow, so that
+// the filing is resent. Otherwise it returns a refusal, because the database is an older copy that lacks the form
+// and the opinions.
 func (m Repairer) refile(ctx context.Context, number string) error {
 	waits, err := m.Store.IsFilingPending(ctx, number)
 	if err != nil {
@@ -87,8 +93,8 @@ func (m Repairer) refile(ctx context.Context, number string) error {
 		"记录里没有这件办件，申请和意见都不在了，不能校正。有更新的数据库备份就恢复它；没有的，「放弃并终止」以后请申请人重新发起。")
 }
 
-// MayAbandon returns nil if a case may be abandoned, and a refusal if it is in step or Reconcile would repair it. A failed
-// workflow may be abandoned, because it could fail again after a rebuild.
+// MayAbandon returns nil if a case may be abandoned, and a refusal if it is in step or Reconcile would repair it. A
+// failed workflow may be abandoned, because it could fail again after a rebuild.
 func (m Repairer) MayAbandon(ctx context.Context, number string) error {
 	drift, err := m.Examine(ctx, number)
 	waits, err2 := m.Store.IsFilingPending(ctx, number)
@@ -107,11 +113,13 @@ func (m Repairer) MayAbandon(ctx context.Context, number string) error {
 			return err
 		}
 	}
-	return procedure.Errorf(procedure.Conflict, "machine.mendable", "这件办件「校正」就能恢复，不必放弃。确实不办了的，校正以后在办件上终止。")
+	return procedure.Errorf(procedure.Conflict, "machine.mendable",
+		"这件办件「校正」就能恢复，不必放弃。确实不办了的，校正以后在办件上终止。")
 }
 
-// Abandon terminates a case that its workflow cannot end, in the name of by.Actor, unless MayAbandon refuses. It stops the workflow
-// and appends the closing events. For a case without events it only stops the workflow and keeps the number from being reused.
+// Abandon terminates a case that its workflow cannot end, in the name of by.Actor, unless MayAbandon refuses. It stops
+// the workflow and appends the closing events. For a case without events it only stops the workflow and keeps the
+// number from being reused.
 func (m Repairer) Abandon(ctx context.Context, number string, by record.RepairRequest) error {
 	if err := m.MayAbandon(ctx, number); err != nil {
 		return err
@@ -138,8 +146,9 @@ func (m Repairer) Abandon(ctx context.Context, number string, by record.RepairRe
 	return m.recordTermination(ctx, number, by)
 }
 
-// SkipLostNumbers advances the case number counters past the cases that the engine began after the database's last one, so that a restored
-// database does not reuse their numbers. If demo is true it reads all of the engine's cases, because a demo's case time is virtual.
+// SkipLostNumbers advances the case number counters past the cases that the engine began after the database's last one,
+// so that a restored database does not reuse their numbers. If demo is true it reads all of the engine's cases, because
+// a demo's case time is virtual.
 func (m Repairer) SkipLostNumbers(ctx context.Context, demo bool) error {
 	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
 	defer cancel()
@@ -164,8 +173,9 @@ func (m Repairer) SkipLostNumbers(ctx context.Context, demo bool) error {
 	return err
 }
 
-// recordTermination terminates a case whose workflow is gone: it appends the events that close its tasks, stop its clocks, undo its
-// effects and close it, and signals its parent and children. It assigns the events' sequence numbers itself, as no workflow does any more.
+// recordTermination terminates a case whose workflow is gone: it appends the events that close its tasks, stop its
+// clocks, undo its effects and close it, and signals its parent and children. It assigns the events' sequence numbers
+// itself, as no workflow does any more.
 func (m Repairer) recordTermination(ctx context.Context, number string, by record.RepairRequest) error {
 	desk, err := m.Store.CaseDesk(ctx, record.Scope{{Everything: true}}, number)
 	if err != nil {
@@ -183,15 +193,25 @@ func (m Repairer) recordTermination(ctx context.Context, number string, by recor
 	c := &caseCloser{ctx: ctx, store: m.Store, features: m.Features, kase: desk.Case, at: by.At}
 	for _, t := range desk.Tasks {
 		if t.State == record.TaskOpen || t.State == record.TaskBlocked {
-			c.addEvent(procedure.TaskClosed, procedure.SystemEngine, procedure.Dropped{Task: t.ID, Cause: procedure.DropUnneeded, Why: why})
+			c.addEvent(procedure.TaskClosed, procedure.SystemEngine, procedure.Dropped{
+				Task:  t.ID,
+				Cause: procedure.DropUnneeded,
+				Why:   why,
+			})
 		}
 	}
 	if p := desk.Case.Correction; p != nil {
-		c.addEvent(procedure.CorrectionDropped, procedure.SystemEngine, procedure.Abandoned{Proposal: p.Seq, CaseEnded: true})
+		c.addEvent(procedure.CorrectionDropped, procedure.SystemEngine,
+			procedure.Abandoned{Proposal: p.Seq, CaseEnded: true})
 	}
 	for _, d := range deadlines {
 		if d.State != "stopped" {
-			c.addEvent(procedure.ClockStopped, procedure.SystemEngine, procedure.Clocked{Clock: d.Clock, Title: d.Title, Basis: d.Basis, Deadline: d.Deadline})
+			c.addEvent(procedure.ClockStopped, procedure.SystemEngine, procedure.Clocked{
+				Clock:    d.Clock,
+				Title:    d.Title,
+				Basis:    d.Basis,
+				Deadline: d.Deadline,
+			})
 		}
 	}
 	o := procedure.Outcome{State: procedure.Terminated, Result: why + "：" + by.Reason}

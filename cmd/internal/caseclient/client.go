@@ -43,10 +43,12 @@ type client struct {
 	retriesForever bool
 }
 
-// apiBase validates a site's address and returns its API URL. It refuses http:// to another machine unless allowHTTP is set.
+// apiBase validates a site's address and returns its API URL. It refuses http:// to another machine unless
+// allowHTTP is set.
 func apiBase(address string, allowHTTP bool) (string, error) {
 	if address = strings.TrimSpace(address); address == "" {
-		return "", fmt.Errorf("请用 --server 或者环境变量 %s 给出服务器的地址，如 https://gongzhi.example.cn", serverVariable)
+		return "", fmt.Errorf("请用 --server 或者环境变量 %s 给出服务器的地址，如 https://gongzhi.example.cn",
+			serverVariable)
 	}
 	u, err := url.Parse(address)
 	isWebAddress := err == nil && (u.Scheme == "http" || u.Scheme == "https") && u.Hostname() != ""
@@ -57,11 +59,16 @@ func apiBase(address string, allowHTTP bool) (string, error) {
 	if u.Scheme == "http" && !allowHTTP && !ip.IsLoopback() && u.Hostname() != "localhost" {
 		return "", errors.New("http:// 不加密，令牌会被别人看到。请改用 https://；内网确实没有证书的，加 --allow-http")
 	}
-	site := url.URL{Scheme: u.Scheme, Host: u.Host, Path: strings.TrimSuffix(strings.TrimRight(u.Path, "/"), urlpath.API) + urlpath.API}
+	site := url.URL{
+		Scheme: u.Scheme,
+		Host:   u.Host,
+		Path:   strings.TrimSuffix(strings.TrimRight(u.Path, "/"), urlpath.API) + urlpath.API,
+	}
 	return site.String(), nil
 }
 
-// readToken takes the token from a file or the environment. There is no flag for the token itself: other users of a machine see flags.
+// readToken takes the token from a file or the environment. There is no flag for the token itself: other users of a
+// machine see flags.
 func readToken(file string, getenv func(string) string) (string, error) {
 	token := getenv(tokenVariable)
 	if file == "" && token == "" {
@@ -74,11 +81,14 @@ func readToken(file string, getenv func(string) string) (string, error) {
 		}
 		token = string(content)
 	}
-	token = strings.TrimSpace(strings.TrimPrefix(strings.TrimSpace(strings.TrimPrefix(token, byteOrderMark)), "Bearer "))
+	token = strings.TrimSpace(
+		strings.TrimPrefix(strings.TrimSpace(strings.TrimPrefix(token, byteOrderMark)), "Bearer "),
+	)
 	switch {
 	case token == "":
 		return "", fmt.Errorf("没有令牌。请把它放进环境变量 %s，或者用 --token-file 给出存着它的文件", tokenVariable)
-	case !strings.HasPrefix(token, "gzs_") || strings.ContainsFunc(token, func(r rune) bool { return r <= ' ' || r > '~' }):
+	case !strings.HasPrefix(token, "gzs_") ||
+		strings.ContainsFunc(token, func(r rune) bool { return r <= ' ' || r > '~' }):
 		return "", errors.New("令牌的格式不对：它以 gzs_ 开头，只有一行")
 	}
 	return token, nil
@@ -115,7 +125,8 @@ func (c *client) get(ctx context.Context, path string, into any) error {
 	return c.sendWithRetries(ctx, request{method: http.MethodGet, path: path}, into)
 }
 
-// sendWithRetries sends a request until it succeeds or fails permanently, at most maxTries times unless c.retriesForever is set.
+// sendWithRetries sends a request until it succeeds or fails permanently, at most maxTries times unless
+// c.retriesForever is set.
 func (c *client) sendWithRetries(ctx context.Context, r request, into any) error {
 	pause := c.pause
 	for try := 1; ; try++ {
@@ -133,7 +144,8 @@ func (c *client) sendWithRetries(ctx context.Context, r request, into any) error
 	}
 }
 
-// sendOnce reloads the token, sends a request and decodes the response into into. It returns a transientError if a retry may succeed.
+// sendOnce reloads the token, sends a request and decodes the response into into. It returns a transientError if a
+// retry may succeed.
 func (c *client) sendOnce(ctx context.Context, r request, into any) error {
 	sent, err := http.NewRequestWithContext(ctx, r.method, c.base+r.path, bytes.NewReader(r.body))
 	if err != nil {
@@ -169,9 +181,11 @@ func (c *client) sendOnce(ctx context.Context, r request, into any) error {
 	case status >= http.StatusInternalServerError:
 		err = fmt.Errorf("服务器或者它前面的网关回答 %d", status)
 	default:
-		err = fmt.Errorf("%s 的回答（%d）不是共治的接口。请核对服务器的地址，部署在子路径下的要带上路径", c.base, status)
+		err = fmt.Errorf("%s 的回答（%d）不是共治的接口。请核对服务器的地址，部署在子路径下的要带上路径",
+			c.base, status)
 	}
-	if status == http.StatusTooManyRequests || status >= http.StatusInternalServerError || no.Code == "idempotency.running" {
+	if status == http.StatusTooManyRequests || status >= http.StatusInternalServerError ||
+		no.Code == "idempotency.running" {
 		seconds, _ := strconv.Atoi(answer.Header.Get("Retry-After"))
 		return transientError{err, time.Duration(min(seconds, int(maxPause/time.Second))) * time.Second}
 	}

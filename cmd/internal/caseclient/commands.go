@@ -1,5 +1,5 @@
-// Package caseclient is `gongzhi case`: it starts and follows cases through the API of a running server, with the token of a service
-// account. It reads neither the settings nor the database.
+// Package caseclient is `gongzhi case`: it starts and follows cases through the API of a running server, with the token
+// of a service account. It reads neither the settings nor the database.
 package caseclient
 
 import (
@@ -29,15 +29,19 @@ type options struct {
 	pause  time.Duration
 }
 
-// Command returns the command `gongzhi case`, whose subcommands start, list, show and watch cases through a server's API.
+// Command returns the command `gongzhi case`, whose subcommands start, list, show and watch cases
+// through a server's API.
 func Command(getenv func(string) string) *cobra.Command {
 	return newCaseCommand(&options{getenv: getenv, pause: time.Second})
 }
 
 func newCaseCommand(o *options) *cobra.Command {
-	c := &cobra.Command{Use: "case", Short: "用对接系统的令牌发起、查看办件",
-		Long: "用对接系统的令牌发起、查看办件。\n服务器的地址取自 --server 或者环境变量 " + serverVariable + "；令牌取自 --token-file、" + tokenVariable + " 或者 " +
-			tokenVariable + "_FILE 指向的文件。"}
+	c := &cobra.Command{
+		Use:   "case",
+		Short: "用对接系统的令牌发起、查看办件",
+		Long: "用对接系统的令牌发起、查看办件。\n服务器的地址取自 --server 或者环境变量 " + serverVariable +
+			"；令牌取自 --token-file、" + tokenVariable + " 或者 " + tokenVariable + "_FILE 指向的文件。",
+	}
 	c.AddCommand(startCaseCommand(o), listCasesCommand(o), showCaseCommand(o), watchCaseOrFeedCommand(o))
 	return c
 }
@@ -61,8 +65,11 @@ func (o *options) newClient(c *cobra.Command) (*client, error) {
 	}
 	read := func() (string, error) { return readToken(o.tokenFile, o.getenv) }
 	token, err := read()
-	web := &http.Client{Timeout: requestTimeout, Transport: proxy.Transport(),
-		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
+	web := &http.Client{
+		Timeout:       requestTimeout,
+		Transport:     proxy.Transport(),
+		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
+	}
 	return &client{base: base, token: token, reread: read, http: web, warn: c.ErrOrStderr(), pause: o.pause}, err
 }
 
@@ -76,7 +83,8 @@ func argumentRange(least, most int) cobra.PositionalArgs {
 	}
 }
 
-// casePath returns the API path for a case number as a user typed it, also in full-width. It refuses one that is empty or has a slash.
+// casePath returns the API path for a case number as a user typed it, also in full-width. It refuses one that is
+// empty or has a slash.
 func casePath(typed string) (string, error) {
 	number := strings.TrimSpace(width.Fold.String(typed))
 	if strings.Trim(number, ".") == "" || strings.Contains(number, "/") {
@@ -91,7 +99,10 @@ func listCasesCommand(o *options) *cobra.Command {
 	var kind, text string
 	var open, closed bool
 	var limit int
-	c := &cobra.Command{Use: "list", Short: "列出看得到的办件，最近发起的在前", Args: argumentRange(0, 0),
+	c := &cobra.Command{
+		Use:   "list",
+		Short: "列出看得到的办件，最近发起的在前",
+		Args:  argumentRange(0, 0),
 		RunE: func(c *cobra.Command, _ []string) error {
 			if (open && closed) || limit < 0 {
 				return errors.New("--open 和 --closed 只能选一个，--limit 不能是负数")
@@ -128,7 +139,8 @@ func listCasesCommand(o *options) *cobra.Command {
 				}
 			}
 			return printValue(c.OutOrStdout(), o.json, rows, printCases)
-		}}
+		},
+	}
 	c.Flags().StringVar(&kind, "kind", "", "只列这种事项，如 xw-report")
 	c.Flags().StringVar(&text, "text", "", "在编号、对方编号、标题和申请表里查找")
 	c.Flags().BoolVar(&open, "open", false, "只列在办的")
@@ -138,7 +150,10 @@ func listCasesCommand(o *options) *cobra.Command {
 }
 
 func showCaseCommand(o *options) *cobra.Command {
-	return o.addCommonFlags(&cobra.Command{Use: "show <办件编号>", Short: "一个办件的进展、答复和结果", Args: argumentRange(1, 1),
+	return o.addCommonFlags(&cobra.Command{
+		Use:   "show <办件编号>",
+		Short: "一个办件的进展、答复和结果",
+		Args:  argumentRange(1, 1),
 		RunE: func(c *cobra.Command, args []string) error {
 			path, err := casePath(args[0])
 			if err != nil {
@@ -153,7 +168,8 @@ func showCaseCommand(o *options) *cobra.Command {
 				return err
 			}
 			return printValue(c.OutOrStdout(), o.json, raw, printCase)
-		}})
+		},
+	})
 }
 
 // caseDetail is what the commands print of a case.

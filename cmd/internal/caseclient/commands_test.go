@@ -61,7 +61,8 @@ func TestStartFilesOnceAlthoughAResponseIsLost(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "说明.txt")
 	require.NoError(t, os.WriteFile(file, []byte("内容"), 0o600))
 	for range 2 {
-		out, err := s.run(byteOrderMark+`{"title":"摸底"}`, "start", "admission", "--form", "-", "--reference", "RX-1", "--file", file)
+		out, err := s.run(byteOrderMark+`{"title":"摸底"}`, "start", "admission", "--form", "-", "--reference", "RX-1",
+			"--file", file)
 		require.NoError(t, err)
 		require.Equal(t, "XW-ZR-2026-015\n", out)
 	}
@@ -107,12 +108,18 @@ func TestBadInputIsRefusedBeforeAnyRequest(t *testing.T) {
 
 func TestAPIBase(t *testing.T) {
 	t.Parallel()
-	for _, address := range []string{"https://a.example/gz", " https://a.example/gz/ ", "https://a.example/gz/api/v1/"} {
+	for _, address := range []string{
+		"https://a.example/gz",
+		" https://a.example/gz/ ",
+		"https://a.example/gz/api/v1/",
+	} {
 		base, err := apiBase(address, false)
 		require.NoError(t, err)
 		require.Equal(t, "https://a.example/gz/api/v1", base)
 	}
-	for _, address := range []string{"", "a.example", "https://u:p@a.example", "https://a.example/?x", "http://a.example"} {
+	for _, address := range []string{
+		"", "a.example", "https://u:p@a.example", "https://a.example/?x", "http://a.example",
+	} {
 		_, err := apiBase(address, false)
 		require.Error(t, err, address)
 	}

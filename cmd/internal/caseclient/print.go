@@ -16,7 +16,8 @@ import (
 	"gongzhi/internal/record"
 )
 
-// isUnsafeInTerminal reports whether a character could move the cursor of a terminal, start an escape sequence or reverse the text around it.
+// isUnsafeInTerminal reports whether a character could move the cursor of a terminal, start an escape sequence or
+// reverse the text around it.
 func isUnsafeInTerminal(r rune) bool {
 	return unicode.IsControl(r) || unicode.In(r, unicode.Bidi_Control, unicode.Zl, unicode.Zp)
 }
@@ -31,7 +32,8 @@ func sanitize(text string) string {
 	}, text)
 }
 
-// printValue prints value as one line of JSON if asJSON is set. Otherwise it converts value to a T and has the function text print it.
+// printValue prints value as one line of JSON if asJSON is set. Otherwise it converts value to a T and has the
+// function text print it.
 func printValue[T any](w io.Writer, asJSON bool, value any, text func(io.Writer, T)) error {
 	raw, err := json.Marshal(value)
 	if err != nil {
@@ -70,7 +72,8 @@ func terminalColumns(text string) (n int) {
 	return n
 }
 
-// printTable sanitizes rows in place and prints them in aligned columns. text/tabwriter would misjudge the width of Chinese text.
+// printTable sanitizes rows in place and prints them in aligned columns. text/tabwriter would misjudge the
+// width of Chinese text.
 func printTable(w io.Writer, rows [][]string) {
 	widths := map[int]int{}
 	for _, row := range rows {
@@ -97,7 +100,14 @@ func printCases(w io.Writer, list []record.Case) {
 	}
 	rows := [][]string{{"编号", "对方编号", "状态", "发起时间", "当前环节", "标题"}}
 	for _, c := range list {
-		rows = append(rows, []string{c.Number, c.Reference, c.StateName, formatChinaTime(c.StartedAt), c.NextTitle, c.Title})
+		rows = append(rows, []string{
+			c.Number,
+			c.Reference,
+			c.StateName,
+			formatChinaTime(c.StartedAt),
+			c.NextTitle,
+			c.Title,
+		})
 	}
 	printTable(w, rows)
 }
@@ -108,8 +118,13 @@ func printCase(w io.Writer, d caseDetail) {
 	if c.Reference != "" {
 		rows = append(rows, []string{"对方编号", c.Reference})
 	}
-	rows = append(rows, []string{"事项", c.KindName}, []string{"标题", c.Title}, []string{"发起", formatChinaTime(c.StartedAt) + " " + c.UnitName + " " + c.InitiatorName},
-		[]string{"状态", c.StateName})
+	rows = append(
+		rows,
+		[]string{"事项", c.KindName},
+		[]string{"标题", c.Title},
+		[]string{"发起", formatChinaTime(c.StartedAt) + " " + c.UnitName + " " + c.InitiatorName},
+		[]string{"状态", c.StateName},
+	)
 	if c.State.Open() {
 		rows = append(rows, []string{"进展", d.Sentence.Text})
 	}

@@ -36,7 +36,10 @@ const (
 func startCaseCommand(o *options) *cobra.Command {
 	var formFile, reference string
 	var files, papers []string
-	c := &cobra.Command{Use: "start <事项代码>", Short: "发起一个办件", Args: argumentRange(1, 1),
+	c := &cobra.Command{
+		Use:   "start <事项代码>",
+		Short: "发起一个办件",
+		Args:  argumentRange(1, 1),
 		RunE: func(c *cobra.Command, args []string) error {
 			form, err := readFormFromFileOrStdin(formFile, c.InOrStdin())
 			if err != nil {
@@ -46,7 +49,11 @@ func startCaseCommand(o *options) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			f := filing{api: api, seed: rand.Text(), in: cases.CaseInput{Kind: procedure.Kind(args[0]), Reference: reference, Files: []string{}}}
+			f := filing{
+				api:  api,
+				seed: rand.Text(),
+				in:   cases.CaseInput{Kind: procedure.Kind(args[0]), Reference: reference, Files: []string{}},
+			}
 			if reference != "" { // a second run reuses the attachments of the first
 				f.seed = reference
 			}
@@ -58,10 +65,14 @@ func startCaseCommand(o *options) *cobra.Command {
 				return err
 			}
 			if result.State == record.CommandPending {
-				fmt.Fprintln(c.ErrOrStderr(), "注意：办件已经保存，流程引擎还没有确认。它恢复以后自动开始办理，不必重新发起")
+				fmt.Fprintln(c.ErrOrStderr(),
+					"注意：办件已经保存，流程引擎还没有确认。它恢复以后自动开始办理，不必重新发起")
 			}
-			return printValue(c.OutOrStdout(), o.json, result, func(w io.Writer, r cases.FilingResult) { fmt.Fprintln(w, sanitize(r.Number)) })
-		}}
+			return printValue(c.OutOrStdout(), o.json, result, func(w io.Writer, r cases.FilingResult) {
+				fmt.Fprintln(w, sanitize(r.Number))
+			})
+		},
+	}
 	c.Flags().StringVar(&formFile, "form", "", "申请表，JSON 文件；- 是标准输入")
 	c.Flags().StringVar(&reference, "reference", "", "这件事在您的系统里的编号；同一个编号只发起一次")
 	c.Flags().StringArrayVar(&files, "file", nil, "附件；可以写多次")
@@ -98,7 +109,8 @@ func parseJSONForm(text []byte) (form map[string]json.RawMessage, _ error) {
 	}
 	err := json.Unmarshal(text, &form)
 	if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {
-		return nil, fmt.Errorf("申请表第 %d 行不是有效的 JSON。引号、逗号、冒号都要用半角的", 1+bytes.Count(text[:syntax.Offset], []byte("\n")))
+		return nil, fmt.Errorf("申请表第 %d 行不是有效的 JSON。引号、逗号、冒号都要用半角的",
+			1+bytes.Count(text[:syntax.Offset], []byte("\n")))
 	}
 	if err != nil || form == nil {
 		return nil, errors.New(`申请表应是一个 JSON 对象：{"栏目": "内容"}`)
@@ -118,8 +130,9 @@ type filing struct {
 	in   cases.CaseInput
 }
 
-// attach uploads the general attachments at the paths in files, and puts their ids into f.in.Files. It also uploads papers, each
-// written field=path, and puts their ids into those fields of form, which must be unset. It then encodes form into f.in.Form.
+// attach uploads the general attachments at the paths in files, and puts their ids into f.in.Files. It also uploads
+// papers, each written field=path, and puts their ids into those fields of form, which must be unset. It then encodes
+// form into f.in.Form.
 func (f *filing) attach(ctx context.Context, form map[string]json.RawMessage, files, papers []string) (err error) {
 	for _, name := range files {
 		id, err := f.upload(ctx, name)
@@ -149,7 +162,8 @@ func (f *filing) attach(ctx context.Context, form map[string]json.RawMessage, fi
 	return err
 }
 
-// upload uploads the file at path name as an attachment and returns its ID. The same f.seed, file name and content give the same ID.
+// upload uploads the file at path name as an attachment and returns its ID. The same f.seed, file name and content
+// give the same ID.
 func (f *filing) upload(ctx context.Context, name string) (id string, _ error) {
 	file, err := os.Open(name)
 	if err != nil {
@@ -178,30 +192,45 @@ func (f *filing) upload(ctx context.Context, name string) (id string, _ error) {
 		return "", err
 	}
 	var stored record.Attachment
-	err = f.api.sendWithRetries(ctx, request{method: http.MethodPost, path: "/attachments", key: key, contentType: parts.FormDataContentType(), body: body.Bytes()}, &stored)
+	err = f.api.sendWithRetries(ctx, request{
+		method:      http.MethodPost,
+		path:        "/attachments",
+		key:         key,
+		contentType: parts.FormDataContentType(),
+		body:        body.Bytes(),
+	}, &stored)
 	if err != nil {
 		return "", fmt.Errorf("附件 %s：%w", name, err)
 	}
 	return stored.ID, nil
 }
 
-// send files the case, and then polls at intervals of pause until the engine confirms or refuses it. After maxConfirmationPolls
-// polls or a failed one, it returns the pending result without an error.
+// send files the case, and then polls at intervals of pause until the engine confirms or refuses it. After
+// maxConfirmationPolls polls or a failed one, it returns the pending result without an error.
 func (f *filing) send(ctx context.Context, pause time.Duration) (result cases.FilingResult, _ error) {
 	body, err := json.Marshal(f.in)
 	if err != nil {
 		return result, err
 	}
-	err = f.api.sendWithRetries(ctx, request{method: http.MethodPost, path: "/cases", key: idempotency.Digest(rand.Text()), contentType: "application/json", body: body}, &result)
+	err = f.api.sendWithRetries(ctx, request{
+		method:      http.MethodPost,
+		path:        "/cases",
+		key:         idempotency.Digest(rand.Text()),
+		contentType: "application/json",
+		body:        body,
+	}, &result)
 	if _, unknown := errors.AsType[transientError](err); unknown {
-		return result, fmt.Errorf("%w\n办件可能已经发起。带着同一个 --reference 再执行不会重复；没有带的，请先用 gongzhi case list 查看", err)
+		return result, fmt.Errorf(
+			"%w\n办件可能已经发起。带着同一个 --reference 再执行不会重复；没有带的，请先用 gongzhi case list 查看", err,
+		)
 	}
 	for n := 0; err == nil && result.State == record.CommandPending && n < maxConfirmationPolls; n++ {
 		var command struct {
 			State        record.CommandState
 			Code, Reason string
 		}
-		if retry.Sleep(ctx, pause) != nil || f.api.get(ctx, "/commands/"+url.PathEscape(result.Command), &command) != nil {
+		if retry.Sleep(ctx, pause) != nil ||
+			f.api.get(ctx, "/commands/"+url.PathEscape(result.Command), &command) != nil {
 			break // it is stored, and its number is known
 		}
 		switch command.State {

@@ -25,7 +25,10 @@ import (
 func watchCaseOrFeedCommand(o *options) *cobra.Command {
 	var after, cursorFile string
 	var every, timeout time.Duration
-	c := &cobra.Command{Use: "watch [办件编号]", Short: "跟着一个办件直到结束；不给编号则一直列出新的事件", Args: argumentRange(0, 1),
+	c := &cobra.Command{
+		Use:   "watch [办件编号]",
+		Short: "跟着一个办件直到结束；不给编号则一直列出新的事件",
+		Args:  argumentRange(0, 1),
 		RunE: func(c *cobra.Command, args []string) error {
 			if len(args) == 1 && (after != "" || cursorFile != "") {
 				return errors.New("--after 和 --cursor-file 用于不给办件编号的时候")
@@ -57,9 +60,11 @@ func watchCaseOrFeedCommand(o *options) *cobra.Command {
 				return errors.New("已停止等待，还没有连上服务器")
 			}
 			return err
-		}}
+		},
+	}
 	c.Flags().StringVar(&after, "after", "", "从这个位置以后读；0 是从头读；不写则从现在起")
-	c.Flags().StringVar(&cursorFile, "cursor-file", "", "把读到的位置记在这个文件里，下次接着读；文件里的位置先于 --after")
+	c.Flags().StringVar(&cursorFile, "cursor-file", "",
+		"把读到的位置记在这个文件里，下次接着读；文件里的位置先于 --after")
 	c.Flags().DurationVar(&every, "every", 2*time.Second, "隔多久问一次")
 	c.Flags().DurationVar(&timeout, "timeout", 0, "至多等多久，如 30m；0 是一直等")
 	return o.addCommonFlags(c)
@@ -74,7 +79,8 @@ type watcher struct {
 
 const eventsPage = 500
 
-// followCase prints all events of a case until it ends, then a summary unless w.json. After one success, w.api retries forever.
+// followCase prints all events of a case until it ends, then a summary unless w.json. After one success,
+// w.api retries forever.
 func (w watcher) followCase(ctx context.Context, number string) error {
 	path, err := casePath(number)
 	if err != nil {
@@ -112,8 +118,9 @@ func (w watcher) followCase(ctx context.Context, number string) error {
 	return nil
 }
 
-// followFeed prints the events of all cases until ctx ends. It starts at the position in cursorFile, else at after, else now.
-// It saves the position in cursorFile only after printing, so that a restart repeats events rather than skips them.
+// followFeed prints the events of all cases until ctx ends. It starts at the position in cursorFile, else at
+// after, else now. It saves the position in cursorFile only after printing, so that a restart repeats events
+// rather than skips them.
 func (w watcher) followFeed(ctx context.Context, after, cursorFile string) error {
 	saved := ""
 	if cursorFile != "" {
@@ -142,7 +149,8 @@ func (w watcher) followFeed(ctx context.Context, after, cursorFile string) error
 		}
 		after = page.Next
 		if cursorFile != "" && after != saved {
-			if err := durable.WriteFile(cursorFile, []byte(after+"\n"), 0o666); err != nil { // an empty file would mean "from now on"
+			// an empty file would mean "from now on"
+			if err := durable.WriteFile(cursorFile, []byte(after+"\n"), 0o666); err != nil {
 				return fmt.Errorf("位置记不下来：%w", err)
 			}
 			saved = after
@@ -161,13 +169,21 @@ func printEvent(w io.Writer, e cases.EventView) {
 
 func printFeedEvent(w io.Writer, e events.FeedEvent) {
 	words := []string{formatChinaTime(e.Timestamp)}
-	for _, more := range []string{e.Data.Case, events.Title(e.Type), e.Data.Stage, string(e.Data.Answer), string(e.Data.State), e.Data.Reference} {
+	for _, more := range []string{
+		e.Data.Case,
+		events.Title(e.Type),
+		e.Data.Stage,
+		string(e.Data.Answer),
+		string(e.Data.State),
+		e.Data.Reference,
+	} {
 		if more != "" {
 			words = append(words, more)
 		}
 	}
 	if e.Data.KeptUntil != nil {
-		words = append(words, formatChinaTime(*e.Data.KeptUntil)+" 以后、这一条以前的事件都已不在了，请重新核对有关的办件")
+		words = append(words,
+			formatChinaTime(*e.Data.KeptUntil)+" 以后、这一条以前的事件都已不在了，请重新核对有关的办件")
 	}
 	fmt.Fprintln(w, sanitize(strings.Join(words, "  ")))
 }

@@ -16,11 +16,14 @@ import (
 	"gongzhi/internal/record"
 )
 
-// Doctor returns the command that checks the connections of the server or, if server is false, of a worker. onFolder adds the
-// data folder's settings to the diagnosis; it is nil in a cluster.
+// Doctor returns the command that checks the connections of the server or, if server is false, of a worker. onFolder
+// adds the data folder's settings to the diagnosis; it is nil in a cluster.
 func Doctor(server bool, onFolder func(*doctor.Diagnosis) error) *cobra.Command {
 	d := doctor.Diagnosis{Server: server}
-	c := &cobra.Command{Use: "doctor", Short: "检查设置、各项连接和备份，说明哪里不对、为什么；不改动数据", Args: cobra.NoArgs,
+	c := &cobra.Command{
+		Use:   "doctor",
+		Short: "检查设置、各项连接和备份，说明哪里不对、为什么；不改动数据",
+		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if d.Limit < time.Second || d.Limit > 10*time.Minute {
 				return errors.New("--timeout 须在 1s 至 10m 之间")
@@ -43,7 +46,8 @@ func Doctor(server bool, onFolder func(*doctor.Diagnosis) error) *cobra.Command 
 				}
 			}
 			return d.Run(c.Context(), c.OutOrStdout())
-		}}
+		},
+	}
 	c.Flags().StringVar(&d.MailTo, "mail-to", "", "给这个地址发一封测试邮件")
 	c.Flags().StringVar(&d.SMSTo, "sms-to", "", "经阿里云或移动云MAS给这个手机号发三条测试短信，每种一条")
 	c.Flags().DurationVar(&d.Limit, "timeout", 15*time.Second, "至多等多久，各项同时检查")

@@ -34,7 +34,10 @@ func (h Help) addTo(root *cobra.Command) {
 	root.InitDefaultHelpCmd()
 	root.InitDefaultCompletionCmd()
 	root.SetHelpCommandGroupID("advanced")
-	root.AddGroup(&cobra.Group{ID: "everyday", Title: "常用命令："}, &cobra.Group{ID: "advanced", Title: "高级命令（少数时候才用）："})
+	root.AddGroup(&cobra.Group{ID: "everyday", Title: "常用命令："}, &cobra.Group{
+		ID:    "advanced",
+		Title: "高级命令（少数时候才用）：",
+	})
 	cobraOwn := map[string]string{"help": "某个命令的用法", "completion": "生成 shell 的补全脚本"}
 	commands := slices.Clone(root.Commands())
 	for _, c := range commands {
@@ -62,13 +65,16 @@ func (h Help) addTo(root *cobra.Command) {
 // describeSettings returns the everyday settings with their meanings, and the names of all others.
 func (h Help) describeSettings() string {
 	var out strings.Builder
-	fmt.Fprintf(&out, "\n设置写在 %s/env（或者 %s 指定的文件）里，环境变量优先。每一项也可以用 名称_FILE 指向文件。\n", settingsFolder, settingsFile)
+	fmt.Fprintf(&out, "\n设置写在 %s/env（或者 %s 指定的文件）里，环境变量优先。每一项也可以用 名称_FILE 指向文件。\n",
+		settingsFolder, settingsFile)
 	out.WriteString("\n常用设置：\n")
 	for _, name := range h.Settings {
 		fmt.Fprintf(&out, "  %-25s %s\n", name, settingMeanings[name])
 	}
 	out.WriteString("\n高级设置（用到才写，见手册的“设置”一页）：\n")
-	advanced := slices.DeleteFunc(config.Variables(), func(name string) bool { return slices.Contains(h.Settings, name) })
+	advanced := slices.DeleteFunc(config.Variables(), func(name string) bool {
+		return slices.Contains(h.Settings, name)
+	})
 	for row := range slices.Chunk(slices.Sorted(slices.Values(advanced)), 3) {
 		line := ""
 		for _, name := range row {

@@ -1,4 +1,5 @@
-// Package program holds what the three programs share: version, help, signal handling, settings files, the doctor command and exit codes.
+// Package program holds what the three programs share: version, help, signal handling, settings files, the doctor
+// command and exit codes.
 package program
 
 import (
@@ -15,12 +16,17 @@ import (
 	"gongzhi/app/maintenance/integrity"
 )
 
-// Main adds the command version and the help to root, runs it with a context that SIGINT and SIGTERM cancel, and exits on an error.
+// Main adds the command version and the help to root, runs it with a context that SIGINT and SIGTERM cancel, and
+// exits on an error.
 func Main(root *cobra.Command, help Help) {
 	root.SilenceUsage, root.SilenceErrors, root.Version = true, true, config.Version()
 	root.SetVersionTemplate("{{.Name}} {{.Version}}\n")
-	root.AddCommand(&cobra.Command{Use: "version", Short: "本程序的版本", Args: cobra.NoArgs,
-		Run: func(c *cobra.Command, _ []string) { fmt.Fprintln(c.OutOrStdout(), root.Name(), root.Version) }})
+	root.AddCommand(&cobra.Command{
+		Use:   "version",
+		Short: "本程序的版本",
+		Args:  cobra.NoArgs,
+		Run:   func(c *cobra.Command, _ []string) { fmt.Fprintln(c.OutOrStdout(), root.Name(), root.Version) },
+	})
 	rejectUnknownCommands(root)
 	help.addTo(root)
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
@@ -36,7 +42,8 @@ func UnlessStopped(ctx context.Context, err error) error {
 	return err
 }
 
-// Must prints a non-nil error and exits with status 1, or with 2 for integrity.WrongResults (intact logs, but wrong results).
+// Must prints a non-nil error and exits with status 1, or with 2 for integrity.WrongResults (intact logs,
+// but wrong results).
 func Must(err error) {
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "错误："+err.Error())
@@ -47,7 +54,8 @@ func Must(err error) {
 	}
 }
 
-// rejectUnknownCommands makes a mistyped subcommand an error. Cobra would print the help and exit with 0, which a script takes for success.
+// rejectUnknownCommands makes a mistyped subcommand an error. Cobra would print the help and exit with 0, which a
+// script takes for success.
 func rejectUnknownCommands(c *cobra.Command) {
 	if !c.HasSubCommands() {
 		return

@@ -23,8 +23,9 @@ const (
 	maxSettingsSize = 1 << 20
 )
 
-// ReadSettings sets unset environment variables from the file that GONGZHI_ENV_FILE names or, without one, from the file "env" and
-// the files named in own, all in settingsFolder. It changes the environment because libraries read it too (AWS_…, OTEL_…).
+// ReadSettings sets unset environment variables from the file that GONGZHI_ENV_FILE names or, without one, from the
+// file "env" and the files named in own, all in settingsFolder. It changes the environment because libraries read it
+// too (AWS_…, OTEL_…).
 func ReadSettings(own ...string) error {
 	values, err := readSettings(settingsFolder, own, os.Environ(), os.Stderr)
 	for name, value := range values {
@@ -33,7 +34,8 @@ func ReadSettings(own ...string) error {
 	return err
 }
 
-// ReadNamedSettings adds the file that GONGZHI_ENV_FILE names to the environment. It does nothing if that variable is empty.
+// ReadNamedSettings adds the file that GONGZHI_ENV_FILE names to the environment. It does nothing if that
+// variable is empty.
 func ReadNamedSettings() error {
 	if os.Getenv(settingsFile) == "" {
 		return nil
@@ -41,8 +43,9 @@ func ReadNamedSettings() error {
 	return ReadSettings()
 }
 
-// readSettings reads the files that ReadSettings describes, with folder as settingsFolder, and returns the variables that environ
-// lacks, except GOGC and GOMEMLIMIT. A later file overrides an earlier one, and a file that is missing from folder is skipped.
+// readSettings reads the files that ReadSettings describes, with folder as settingsFolder, and returns the variables
+// that environ lacks, except GOGC and GOMEMLIMIT. A later file overrides an earlier one, and a file that is missing
+// from folder is skipped.
 func readSettings(folder string, own, environ []string, warn io.Writer) (map[string]string, error) {
 	set := map[string]string{}
 	for _, e := range environ {
@@ -65,10 +68,13 @@ func readSettings(folder string, own, environ []string, warn io.Writer) (map[str
 		case err == nil:
 			maps.Copy(values, found)
 		case !named && errors.Is(err, fs.ErrNotExist):
-		case !named && configured && errors.Is(err, fs.ErrPermission): // systemd reads the file as root, for a service that may not
+		case !named && configured && errors.Is(err, fs.ErrPermission):
+			// systemd reads the file as root, for a service that may not
 			fmt.Fprintf(warn, "注意：没有权限读设置文件 %s，只用环境变量里已有的设置\n", file)
 		case errors.Is(err, fs.ErrPermission):
-			return nil, fmt.Errorf("没有权限读设置文件 %s。请用 gongzhi 账号执行，并让它能读这个文件（chgrp gongzhi、chmod 640）；不用这个文件的，设 %s=/dev/null", file, settingsFile)
+			return nil,
+				fmt.Errorf("没有权限读设置文件 %s。请用 gongzhi 账号执行，并让它能读这个文件（chgrp gongzhi、chmod 640）；不用这个文件的，设 %s=/dev/null",
+					file, settingsFile)
 		default:
 			return nil, fmt.Errorf("设置文件 %s 读不了：%w", file, err)
 		}
@@ -103,7 +109,8 @@ func readSettingsFile(name string, warn io.Writer) (map[string]string, error) {
 		return nil, fmt.Errorf("第 %d 行不是 UTF-8 编码的文字", f.Invalid)
 	}
 	for _, line := range f.Ignored {
-		fmt.Fprintf(warn, "注意：%s 第 %d 行不起作用。应写作 名称=值：用半角的等号，前面不加 export，文件不带 BOM\n", name, line)
+		fmt.Fprintf(warn, "注意：%s 第 %d 行不起作用。应写作 名称=值：用半角的等号，前面不加 export，文件不带 BOM\n",
+			name, line)
 	}
 	if f.Unclosed != 0 {
 		fmt.Fprintf(warn, "注意：%s 第 %d 行的引号没有配对，后面各行都成了它的值\n", name, f.Unclosed)
@@ -111,9 +118,12 @@ func readSettingsFile(name string, warn io.Writer) (map[string]string, error) {
 	return f.Values, nil
 }
 
-// withoutSettings are the commands that work on nothing but their arguments, so that anybody on the machine can run them.
-var withoutSettings = []string{"case", "help", "version", "completion", cobra.ShellCompRequestCmd, "demo", "black-out", "staff table",
-	"verify archive", "verify checkpoint", "verify receipt", "verify vote"}
+// withoutSettings are the commands that work on nothing but their arguments, so that anybody on the
+// machine can run them.
+var withoutSettings = []string{
+	"case", "help", "version", "completion", cobra.ShellCompRequestCmd, "demo", "black-out", "staff table",
+	"verify archive", "verify checkpoint", "verify receipt", "verify vote",
+}
 
 // Before sets root's PersistentPreRunE so that load runs before every command except those listed in withoutSettings.
 func Before(root *cobra.Command, load func(*cobra.Command) error) {

@@ -23,9 +23,13 @@ func folderWith(t *testing.T, files map[string]string) string {
 func TestTheEnvironmentWinsOverTheFiles(t *testing.T) {
 	dir := folderWith(t, map[string]string{
 		"env":        "A=env\nB=env\nC=env\nD=env\nGONGZHI_X_FILE=/x\nGONGZHI_Y=y\nGONGZHI_Z_FILE=/z\nGOMEMLIMIT=1GiB\nexport SECRET=hidden\n",
-		"server.env": "B=server\nC=server\n", "worker.env": "A=worker\n"})
+		"server.env": "B=server\nC=server\n",
+		"worker.env": "A=worker\n",
+	})
 	var warned strings.Builder
-	got, err := readSettings(dir, []string{"server.env"}, []string{"C=shell", "D=", "GONGZHI_X=x", "GONGZHI_Y_FILE=/y"}, &warned)
+	got, err := readSettings(dir, []string{"server.env"}, []string{
+		"C=shell", "D=", "GONGZHI_X=x", "GONGZHI_Y_FILE=/y",
+	}, &warned)
 	require.NoError(t, err)
 	require.Equal(t, map[string]string{"A": "env", "B": "server", "GONGZHI_Z_FILE": "/z"}, got)
 	require.Contains(t, warned.String(), "第 9 行")
@@ -33,8 +37,13 @@ func TestTheEnvironmentWinsOverTheFiles(t *testing.T) {
 }
 
 func TestANamedSettingsFileReplacesTheOthers(t *testing.T) {
-	dir := folderWith(t, map[string]string{"env": "A=1", "server.env": "B=1", "other": "C=1", "gbk": "\nA=\xb9\xb2",
-		"large": strings.Repeat("#", maxSettingsSize+1)})
+	dir := folderWith(t, map[string]string{
+		"env":        "A=1",
+		"server.env": "B=1",
+		"other":      "C=1",
+		"gbk":        "\nA=\xb9\xb2",
+		"large":      strings.Repeat("#", maxSettingsSize+1),
+	})
 	read := func(file string) (map[string]string, error) {
 		return readSettings(dir, []string{"server.env"}, []string{settingsFile + "=" + file}, io.Discard)
 	}
@@ -44,7 +53,12 @@ func TestANamedSettingsFileReplacesTheOthers(t *testing.T) {
 	got, err = read(os.DevNull)
 	require.NoError(t, err)
 	require.Empty(t, got)
-	for file, cause := range map[string]string{dir + "/missing": "no such file", dir: "is a directory", dir + "/gbk": "第 2 行", dir + "/large": "1 MiB"} {
+	for file, cause := range map[string]string{
+		dir + "/missing": "no such file",
+		dir:              "is a directory",
+		dir + "/gbk":     "第 2 行",
+		dir + "/large":   "1 MiB",
+	} {
 		_, err = read(file)
 		require.ErrorContains(t, err, "设置文件 "+file)
 		require.ErrorContains(t, err, cause)

@@ -30,7 +30,8 @@ var positionKey = regexp.MustCompile(`^` + assumptionKey + `?[0-9]{1,6}$`)
 // addAnswerFlag gives c the flag --answer.
 func addAnswerFlag(c *cobra.Command) *answerFlag {
 	answers := &answerFlag{byID: map[string]string{}, byPosition: map[string]int{}}
-	c.Flags().Var(answers, "answer", "回答读表时的问题：问题的编号=选项的值，照命令打印的写；可以写几次。也可以按序号写，如 1=2")
+	c.Flags().Var(answers, "answer",
+		"回答读表时的问题：问题的编号=选项的值，照命令打印的写；可以写几次。也可以按序号写，如 1=2")
 	return answers
 }
 

@@ -17,7 +17,10 @@ import (
 
 func verifyArchiveCommand() *cobra.Command {
 	var key string
-	c := &cobra.Command{Use: "archive FILE.zip", Short: "核验一件办件的档案", Args: cobra.ExactArgs(1),
+	c := &cobra.Command{
+		Use:   "archive FILE.zip",
+		Short: "核验一件办件的档案",
+		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			a, file, err := openArchive(args[0], strings.TrimSpace(key))
 			if err != nil {
@@ -26,17 +29,22 @@ func verifyArchiveCommand() *cobra.Command {
 			defer file.Close()
 			printArchive(c.OutOrStdout(), a)
 			if strings.TrimSpace(key) == "" {
-				fmt.Fprintf(c.OutOrStdout(), "还不知道是谁签的：请向出具档案的单位核对公钥 %q，或者加上 --key\n", a.Key())
+				fmt.Fprintf(c.OutOrStdout(), "还不知道是谁签的：请向出具档案的单位核对公钥 %q，或者加上 --key\n",
+					a.Key())
 			}
 			return nil
-		}}
+		},
+	}
 	c.Flags().StringVar(&key, "key", "", "出具档案的单位的公钥")
 	return c
 }
 
 func redactArchiveCommand() *cobra.Command {
 	var keep []string
-	c := &cobra.Command{Use: "black-out FILE.zip NEW.zip [WORD…]", Short: "涂黑档案里的经办人、号码和给出的词，抽走附件；签名仍然有效", Args: cobra.MinimumNArgs(2),
+	c := &cobra.Command{
+		Use:   "black-out FILE.zip NEW.zip [WORD…]",
+		Short: "涂黑档案里的经办人、号码和给出的词，抽走附件；签名仍然有效",
+		Args:  cobra.MinimumNArgs(2),
 		RunE: func(c *cobra.Command, args []string) error {
 			a, file, err := openArchive(args[0], "")
 			if err != nil {
@@ -54,12 +62,14 @@ func redactArchiveCommand() *cobra.Command {
 				printArchive(c.OutOrStdout(), a)
 			}
 			return errors.Join(err, f.Close())
-		}}
+		},
+	}
 	c.Flags().StringArrayVar(&keep, "keep", nil, "留下这份附件，如 材料/001.pdf；可以给多个")
 	return c
 }
 
-// openArchive opens the archive file name and verifies its signature, against key if set. Close the Closer after reading attachments.
+// openArchive opens the archive file name and verifies its signature, against key if set. Close the Closer after
+// reading attachments.
 func openArchive(name, key string) (*archive.Archive, io.Closer, error) {
 	file, err := os.Open(name)
 	if err != nil {
@@ -83,5 +93,6 @@ func openArchive(name, key string) (*archive.Archive, io.Closer, error) {
 
 // printArchive prints a summary of a verified archive: its number of files, and what was redacted.
 func printArchive(out io.Writer, a *archive.Archive) {
-	fmt.Fprintf(out, "档案 %s\n%d 个文件与签名相符。涂黑 %d 个字，抽走 %d 份附件\n", a.About, len(a.Texts)+len(a.Attachments), a.BlackLetters(), len(a.RemovedAttachments()))
+	fmt.Fprintf(out, "档案 %s\n%d 个文件与签名相符。涂黑 %d 个字，抽走 %d 份附件\n",
+		a.About, len(a.Texts)+len(a.Attachments), a.BlackLetters(), len(a.RemovedAttachments()))
 }

@@ -25,7 +25,8 @@ import (
 
 // These commands make units and accounts by the rules of the API: for scripts, and when no administrator can sign in.
 
-// applyChange opens the store, runs f with the operating system's user as the audit log's actor, and prints the text that f returns.
+// applyChange opens the store, runs f with the operating system's user as the audit log's actor, and prints the
+// text that f returns.
 func (d *database) applyChange(c *cobra.Command, f func(context.Context, *stores.Store) (string, error)) error {
 	var made string
 	err := d.withStore(c, func(s *stores.Store) (err error) {
@@ -69,12 +70,17 @@ func userAccountCommand(url string) *cobra.Command {
 	user := &cobra.Command{Use: "user", Short: "账号（没有管理员能登录时，由此补建）"}
 	d := database{known: url}
 	var unit, role string
-	add := d.addDatabaseFlags(&cobra.Command{Use: "add LOGIN NAME", Short: "建立账号和岗位，密码从标准输入读取", Args: cobra.ExactArgs(2),
+	add := d.addDatabaseFlags(&cobra.Command{
+		Use:   "add LOGIN NAME",
+		Short: "建立账号和岗位，密码从标准输入读取",
+		Args:  cobra.ExactArgs(2),
 		RunE: func(c *cobra.Command, args []string) error {
 			return d.applyChange(c, func(ctx context.Context, s *stores.Store) (string, error) {
-				return addUser(ctx, s, admin.NewUser{ID: args[0], Name: args[1]}, unit, procedure.Role(role), c.InOrStdin())
+				return addUser(ctx, s, admin.NewUser{ID: args[0], Name: args[1]}, unit, procedure.Role(role),
+					c.InOrStdin())
 			})
-		}})
+		},
+	})
 	add.Flags().StringVar(&unit, "unit", "", "单位编码")
 	add.Flags().StringVar(&role, "role", string(procedure.Admin), "岗位："+formatRoleList())
 	user.AddCommand(add)
@@ -86,8 +92,11 @@ func formatRoleList() string {
 	return strings.Join(all, "、")
 }
 
-// addUser creates an account with a post and returns the message to print. It validates role and unit before it reads the password.
-func addUser(ctx context.Context, s *stores.Store, u admin.NewUser, unit string, role procedure.Role, password io.Reader) (string, error) {
+// addUser creates an account with a post and returns the message to print. It validates role and unit before it
+// reads the password.
+func addUser(
+	ctx context.Context, s *stores.Store, u admin.NewUser, unit string, role procedure.Role, password io.Reader,
+) (string, error) {
 	if !slices.Contains(procedure.Roles(), role) {
 		return "", fmt.Errorf("没有「%s」这种岗位，--role 只能是 %s", role, formatRoleList())
 	}
@@ -120,7 +129,14 @@ func addUser(ctx context.Context, s *stores.Store, u admin.NewUser, unit string,
 	if err != nil {
 		return "", err
 	}
-	post := record.Post{ID: u.ID + "-1", User: u.ID, Unit: at.Code, Role: role, RoleName: role.Title(), From: calendar.DateOf(now).String()}
+	post := record.Post{
+		ID:       u.ID + "-1",
+		User:     u.ID,
+		Unit:     at.Code,
+		Role:     role,
+		RoleName: role.Title(),
+		From:     calendar.DateOf(now).String(),
+	}
 	if err := s.CreateAccount(ctx, record.User{ID: u.ID, Name: u.Name}, hash, post); err != nil {
 		return "", err
 	}
@@ -130,14 +146,20 @@ func addUser(ctx context.Context, s *stores.Store, u admin.NewUser, unit string,
 func unitCommand(url string) *cobra.Command {
 	d := database{known: url}
 	unit := &cobra.Command{Use: "unit", Short: "单位"}
-	unit.AddCommand(d.addDatabaseFlags(&cobra.Command{Use: "add CODE NAME LEVEL [PARENT]", Short: "建立单位", Args: cobra.RangeArgs(3, 4),
+	unit.AddCommand(d.addDatabaseFlags(&cobra.Command{
+		Use:   "add CODE NAME LEVEL [PARENT]",
+		Short: "建立单位",
+		Args:  cobra.RangeArgs(3, 4),
 		RunE: func(c *cobra.Command, args []string) error {
 			in := admin.NewUnit{Code: args[0], Name: args[1], Level: procedure.Level(args[2])}
 			if len(args) == 4 {
 				in.Parent = args[3]
 			}
-			return d.applyChange(c, func(ctx context.Context, s *stores.Store) (string, error) { return addUnit(ctx, s, in) })
-		}}))
+			return d.applyChange(c, func(ctx context.Context, s *stores.Store) (string, error) {
+				return addUnit(ctx, s, in)
+			})
+		},
+	}))
 	unit.AddCommand(d.reorganiseCommands()...)
 	return unit
 }
@@ -163,12 +185,19 @@ func addUnit(ctx context.Context, s *stores.Store, in admin.NewUnit) (string, er
 		return fmt.Sprintf("已建立单位 %s（%s），上级：%s", u.Code, u.Name, above.Name), nil
 	}
 	if u.IsStandaloneStreet() {
-		return fmt.Sprintf("已建立单位 %s（%s），没有上级。这个街道单独使用，区级岗位也设在街道；以后可以用 unit move 划到区里", u.Code, u.Name), nil
+		return fmt.Sprintf(
+			"已建立单位 %s（%s），没有上级。这个街道单独使用，区级岗位也设在街道；以后可以用 unit move 划到区里",
+			u.Code, u.Name,
+		), nil
 	}
 	return fmt.Sprintf("已建立单位 %s（%s），没有上级", u.Code, u.Name), nil
 }
 
 // AsOperator returns a context whose audit entries name the operating system's user who runs the command.
 func AsOperator(ctx context.Context) context.Context {
-	return record.WithAuditActor(ctx, record.AuditActor{By: procedure.Actor{Name: operatorName()}, Area: record.Everywhere, At: time.Now()})
+	return record.WithAuditActor(ctx, record.AuditActor{
+		By:   procedure.Actor{Name: operatorName()},
+		Area: record.Everywhere,
+		At:   time.Now(),
+	})
 }

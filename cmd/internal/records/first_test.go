@@ -96,8 +96,10 @@ func TestUnitsAreMovedAndMergedOnlyWithYes(t *testing.T) {
 		require.NoError(t, err, args)
 		return said
 	}
-	for _, args := range []string{"migrate", "unit add XW 星梧区 district", "unit add A 东关街道 street XW", "unit add B 西苑街道 street XW",
-		"unit add C 槐荫社区 community A", "unit add D 柳岸社区 community B"} {
+	for _, args := range []string{
+		"migrate", "unit add XW 星梧区 district", "unit add A 东关街道 street XW", "unit add B 西苑街道 street XW",
+		"unit add C 槐荫社区 community A", "unit add D 柳岸社区 community B",
+	} {
 		must(args)
 	}
 	unit := func() record.Unit {

@@ -16,7 +16,8 @@ import (
 	"gongzhi/store/stores"
 )
 
-// loadSettings reads the settings from the environment, with the key file of the data folder if the command works on one.
+// loadSettings reads the settings from the environment, with the key file of the data folder if the
+// command works on one.
 func (d *database) loadSettings() (config.Config, error) {
 	cfg, err := config.Load(os.Getenv)
 	if d.url+d.known == "" {
@@ -28,7 +29,10 @@ func (d *database) loadSettings() (config.Config, error) {
 func encryptionKeyCommand(url string) *cobra.Command {
 	d := database{known: url}
 	var yes bool
-	giveUp := d.addDatabaseFlags(&cobra.Command{Use: "give-up ballot|payload", Short: "放弃丢失的表决密钥或者引擎密钥；不加 --yes 只说明后果", Args: cobra.ExactArgs(1),
+	giveUp := d.addDatabaseFlags(&cobra.Command{
+		Use:   "give-up ballot|payload",
+		Short: "放弃丢失的表决密钥或者引擎密钥；不加 --yes 只说明后果",
+		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			cfg, err := d.loadSettings()
 			if err != nil {
@@ -43,7 +47,8 @@ func encryptionKeyCommand(url string) *cobra.Command {
 				fmt.Fprintln(c.OutOrStdout(), report)
 			}
 			return errors.Join(err, s.Close())
-		}})
+		},
+	})
 	giveUp.Flags().BoolVar(&yes, "yes", false, "已经知道后果，确实放弃")
 	key := &cobra.Command{Use: "key", Short: "密钥"}
 	key.AddCommand(giveUp, retireOldKeysCommand(url))
@@ -53,7 +58,10 @@ func encryptionKeyCommand(url string) *cobra.Command {
 func retireOldKeysCommand(url string) *cobra.Command {
 	d := database{known: url}
 	var dry bool
-	retire := d.addDatabaseFlags(&cobra.Command{Use: "retire ballot|payload", Short: "更换密钥以后，重新加密并停用旧的表决密钥或者引擎密钥；不用停机，可以反复执行", Args: cobra.ExactArgs(1),
+	retire := d.addDatabaseFlags(&cobra.Command{
+		Use:   "retire ballot|payload",
+		Short: "更换密钥以后，重新加密并停用旧的表决密钥或者引擎密钥；不用停机，可以反复执行",
+		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			cfg, err := d.loadSettings()
 			if err != nil {
@@ -62,7 +70,8 @@ func retireOldKeysCommand(url string) *cobra.Command {
 			if d.url+d.known == "" { // a running embedded engine has written its address and credential to this file
 				text, _ := os.ReadFile(filepath.Join(d.data, "engine.pem"))
 				address, credential, _ := strings.Cut(string(text), "\n")
-				cfg.TemporalAddress, cfg.TemporalNamespace, cfg.TemporalAccess = address, "gongzhi", config.SharedCredential(credential)
+				cfg.TemporalAddress, cfg.TemporalNamespace, cfg.TemporalAccess =
+					address, "gongzhi", config.SharedCredential(credential)
 			}
 			if cfg.DatabaseURL, err = d.address(); err != nil {
 				return err
@@ -70,7 +79,8 @@ func retireOldKeysCommand(url string) *cobra.Command {
 			return d.withStore(c, func(s *stores.Store) error {
 				return app.RetireKeys(AsOperator(c.Context()), c.OutOrStdout(), cfg, s, args[0], dry)
 			})
-		}})
+		},
+	})
 	retire.Flags().BoolVar(&dry, "dry-run", false, "只清点，不作改动")
 	return retire
 }

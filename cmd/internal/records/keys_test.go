@@ -48,7 +48,11 @@ func TestCommandsRefuseAnotherKeyUntilItIsGivenUp(t *testing.T) {
 	}
 	require.NoError(t, command("key give-up ballot --yes"))
 	require.NoError(t, command("unit add B 乙区 district"))
-	log, err := s.AuditEntries(t.Context(), record.AuditFilter{Area: record.Everywhere, Kind: record.AuditOperation, Limit: 10})
+	log, err := s.AuditEntries(t.Context(), record.AuditFilter{
+		Area:  record.Everywhere,
+		Kind:  record.AuditOperation,
+		Limit: 10,
+	})
 	require.NoError(t, err)
 	require.Len(t, log.Items, 1)
 	require.Equal(t, "放弃丢失的密钥", log.Items[0].What)

@@ -30,7 +30,10 @@ func listCommand(url string) *cobra.Command {
 
 func exportListCommand(url string) *cobra.Command {
 	d, district := database{known: url}, ""
-	c := d.addDatabaseFlags(&cobra.Command{Use: "table FILE.xlsx", Short: "把现行清单写成可以修改后导入的表格；还没有清单时是空表", Args: cobra.ExactArgs(1),
+	c := d.addDatabaseFlags(&cobra.Command{
+		Use:   "table FILE.xlsx",
+		Short: "把现行清单写成可以修改后导入的表格；还没有清单时是空表",
+		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			return d.withStore(c, func(s *stores.Store) error {
 				current, err := loadListInForce(c.Context(), s, district)
@@ -42,11 +45,13 @@ func exportListCommand(url string) *cobra.Command {
 					return err
 				}
 				if err = writeNew(args[0], content, 0o644); err == nil {
-					fmt.Fprintf(c.OutOrStdout(), "已写入 %s：%d 项\n", args[0], len(lists.WithoutAdmitted(current.Items)))
+					fmt.Fprintf(c.OutOrStdout(), "已写入 %s：%d 项\n",
+						args[0], len(lists.WithoutAdmitted(current.Items)))
 				}
 				return err
 			})
-		}})
+		},
+	})
 	c.Flags().StringVar(&district, "district", "", "区的单位编码；只有一个区时可以不写")
 	return c
 }
@@ -56,16 +61,21 @@ func importListCommand(url string) *cobra.Command {
 	var district, why string
 	var yes bool
 	var answers *answerFlag
-	c := d.addDatabaseFlags(&cobra.Command{Use: "import FILE", Short: "核对一份清单（.xlsx、.csv）与现行清单的差别；加 --yes 才导入", Args: cobra.ExactArgs(1),
+	c := d.addDatabaseFlags(&cobra.Command{
+		Use:   "import FILE",
+		Short: "核对一份清单（.xlsx、.csv）与现行清单的差别；加 --yes 才导入",
+		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			content, err := readFile(args[0], lists.MaxBytes)
 			if err != nil {
 				return err
 			}
 			return d.withStore(c, func(s *stores.Store) error {
-				return importList(c.Context(), c.OutOrStdout(), s, newTableFile(c, args[0], content, answers), district, strings.TrimSpace(why), yes)
+				return importList(c.Context(), c.OutOrStdout(), s, newTableFile(c, args[0], content, answers), district,
+					strings.TrimSpace(why), yes)
 			})
-		}})
+		},
+	})
 	c.Flags().StringVar(&district, "district", "", "区的单位编码；只有一个区时可以不写")
 	c.Flags().StringVar(&why, "why", "", "改了什么，写进公告")
 	answers = addAnswerFlag(c)
@@ -73,8 +83,11 @@ func importListCommand(url string) *cobra.Command {
 	return c
 }
 
-// importList prints how f differs from the district's list. If it differs and yes is set, it publishes f with why as the reason.
-func importList(ctx context.Context, out io.Writer, s *stores.Store, f tableFile, district, why string, yes bool) error {
+// importList prints how f differs from the district's list. If it differs and yes is set, it publishes f with
+// why as the reason.
+func importList(
+	ctx context.Context, out io.Writer, s *stores.Store, f tableFile, district, why string, yes bool,
+) error {
 	current, err := loadListInForce(ctx, s, district)
 	if err != nil {
 		return err
@@ -92,7 +105,8 @@ func importList(ctx context.Context, out io.Writer, s *stores.Store, f tableFile
 	}
 	for _, w := range report.Wordless {
 		if w.Kind == "negative" && len(w.Keywords) > 0 {
-			fmt.Fprintf(out, "负面事项「%s」没有填检索词，按名称取了「%s」；部门还有别的说法的，请填在表里\n", w.Title, strings.Join(w.Keywords, "、"))
+			fmt.Fprintf(out, "负面事项「%s」没有填检索词，按名称取了「%s」；部门还有别的说法的，请填在表里\n",
+				w.Title, strings.Join(w.Keywords, "、"))
 		}
 	}
 	next := lists.MergeAdmitted(report.OwnItems(), current.Items)
@@ -103,7 +117,8 @@ func importList(ctx context.Context, out io.Writer, s *stores.Store, f tableFile
 	fmt.Fprintf(out, "与现行清单（%s）相比有 %d 处差别：\n", cmp.Or(current.Version, "还没有清单"), len(changes))
 	for _, ch := range changes {
 		item := cmp.Or(ch.New, ch.Old)
-		fmt.Fprintf(out, "  %s 第 %s 项 %s\n", map[string]string{"add": "新增", "change": "修改", "remove": "移出"}[ch.Op], ch.No, item.Title)
+		fmt.Fprintf(out, "  %s 第 %s 项 %s\n",
+			map[string]string{"add": "新增", "change": "修改", "remove": "移出"}[ch.Op], ch.No, item.Title)
 	}
 	switch {
 	case len(changes) == 0:
@@ -116,8 +131,14 @@ func importList(ctx context.Context, out io.Writer, s *stores.Store, f tableFile
 	if err != nil {
 		return err
 	}
-	v, err := s.ImportNextList(AsOperator(ctx), record.ListVersion{District: current.District, Base: current.Version, Why: lists.VersionReason(why, current.Version),
-		By: operatorName(), Published: now, Items: next})
+	v, err := s.ImportNextList(AsOperator(ctx), record.ListVersion{
+		District:  current.District,
+		Base:      current.Version,
+		Why:       lists.VersionReason(why, current.Version),
+		By:        operatorName(),
+		Published: now,
+		Items:     next,
+	})
 	if err == nil {
 		fmt.Fprintf(out, "已公布清单 %s 版，共 %d 项\n", v.Version, len(next))
 	}
@@ -132,7 +153,8 @@ func operatorName() string {
 	return "命令行"
 }
 
-// loadListInForce returns a district's current list, or an empty one without a version. district may be "" if there is only one.
+// loadListInForce returns a district's current list, or an empty one without a version. district may be "" if
+// there is only one.
 func loadListInForce(ctx context.Context, s *stores.Store, district string) (record.ListVersion, error) {
 	units, err := s.Units(ctx)
 	if err != nil {
@@ -147,7 +169,8 @@ func loadListInForce(ctx context.Context, s *stores.Store, district string) (rec
 	case len(known) == 0:
 		return record.ListVersion{}, errors.New("还没有区，请先用 unit add 建立")
 	case len(known) > 1:
-		return record.ListVersion{}, fmt.Errorf("有 %d 个区，请用 --district 写明是哪一个：%s", len(known), strings.Join(known, "、"))
+		return record.ListVersion{}, fmt.Errorf("有 %d 个区，请用 --district 写明是哪一个：%s",
+			len(known), strings.Join(known, "、"))
 	}
 	list, err := s.List(ctx, known[0], "")
 	if procedure.IsNotFound(err) {

@@ -19,22 +19,28 @@ import (
 
 func lastNumbersCommand(url string) *cobra.Command {
 	d := database{known: url}
-	return d.addDatabaseFlags(&cobra.Command{Use: "last-numbers [NUMBER...]", Short: "恢复以后，声明各类办件最后发出的编号，接着它往下编", Args: cobra.ArbitraryArgs,
+	return d.addDatabaseFlags(&cobra.Command{
+		Use:   "last-numbers [NUMBER...]",
+		Short: "恢复以后，声明各类办件最后发出的编号，接着它往下编",
+		Args:  cobra.ArbitraryArgs,
 		Long: "恢复以后，办件的编号会跳过一大段。确实知道某一类最后发到几号的，启动以前写出这个编号，就接着它往下编；没有写的照旧跳号。" +
 			"写小了，同一个编号会发给两件办件。不带编号，只列出各类编到了几号。",
 		RunE: func(c *cobra.Command, numbers []string) error {
 			return d.applyChange(c, func(ctx context.Context, s *stores.Store) (string, error) {
 				return stateLastNumbers(ctx, s, numbers, c.ErrOrStderr())
 			})
-		}})
+		},
+	})
 }
 
 // stateLastNumbers states the last numbers and returns the message to print. Without numbers it lists all series.
 func stateLastNumbers(ctx context.Context, s *stores.Store, numbers []string, warnings io.Writer) (string, error) {
-	// A restore with PostgreSQL's own tools is recorded first, or the next start would skip numbers after the statement. A failure
-	// is a warning, as at the start, because a hosted PostgreSQL may always refuse the check.
+	// A restore with PostgreSQL's own tools is recorded first, or the next start would skip numbers after the
+	// statement. A failure is a warning, as at the start, because a hosted PostgreSQL may always refuse the check.
 	if _, err := s.DetectRestore(ctx, time.Now()); err != nil {
-		fmt.Fprintf(warnings, "注意：查不出数据库是不是用 PostgreSQL 自己的工具恢复的（%v）。启动以后请不带编号再执行一次，核对下一件的编号\n", err)
+		fmt.Fprintf(warnings,
+			"注意：查不出数据库是不是用 PostgreSQL 自己的工具恢复的（%v）。启动以后请不带编号再执行一次，核对下一件的编号\n",
+			err)
 	}
 	if err := s.ReloadPublished(ctx); err != nil {
 		return "", err

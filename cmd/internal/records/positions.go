@@ -84,7 +84,8 @@ func (n *numbering) checkSurplus(out io.Writer, s table.Summary) error {
 	case len(n.used) == len(n.given), table.CountUnanswered(s.Questions) > 0:
 		return nil
 	case len(n.used) > 0, slices.ContainsFunc(s.Questions, isOpen):
-		return fmt.Errorf("回答了 %d 问，这张表只用到 %d 问，没有导入。请去掉 --answer 再看一遍问题", len(n.given), len(n.used))
+		return fmt.Errorf("回答了 %d 问，这张表只用到 %d 问，没有导入。请去掉 --answer 再看一遍问题",
+			len(n.given), len(n.used))
 	}
 
 	fmt.Fprintln(out, "--answer 没有用上：这张表没有这几问。下面可以不答的各问按默认的一项，请核对。")

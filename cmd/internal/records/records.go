@@ -25,10 +25,21 @@ import (
 	"gongzhi/store/stores"
 )
 
-// Commands returns the maintenance commands (migrate, verify, user …). url is the default database; "" means the folder of --data.
+// Commands returns the maintenance commands (migrate, verify, user …). url is the default database; "" means the
+// folder of --data.
 func Commands(url string) []*cobra.Command {
-	return []*cobra.Command{migrateCommand(url), rebuildCommand(url), verifyCommand(url), userAccountCommand(url), unitCommand(url), staffCommand(url), listCommand(url),
-		redactArchiveCommand(), encryptionKeyCommand(url), lastNumbersCommand(url)}
+	return []*cobra.Command{
+		migrateCommand(url),
+		rebuildCommand(url),
+		verifyCommand(url),
+		userAccountCommand(url),
+		unitCommand(url),
+		staffCommand(url),
+		listCommand(url),
+		redactArchiveCommand(),
+		encryptionKeyCommand(url),
+		lastNumbersCommand(url),
+	}
 }
 
 // database is where a command that works on the record finds it: a data folder, or an address.
@@ -45,8 +56,8 @@ func (d *database) addDatabaseFlags(c *cobra.Command) *cobra.Command {
 	return c
 }
 
-// address returns the URL of the database: from the flag, the environment or the data folder. It refuses a folder that is missing
-// or, unless the command only verifies, has been moved to a cluster.
+// address returns the URL of the database: from the flag, the environment or the data folder. It refuses a folder that
+// is missing or, unless the command only verifies, has been moved to a cluster.
 func (d *database) address() (string, error) {
 	if url := cmp.Or(d.url, d.known); url != "" {
 		return url, nil
@@ -58,14 +69,15 @@ func (d *database) address() (string, error) {
 	if _, err := os.Stat(dir); err != nil {
 		return "", fmt.Errorf("数据目录 %s 打不开（新的目录，请先用 gongzhi up 启动一次）：%w", dir, err)
 	}
-	if err := datadir.CheckNotMoved(dir); err != nil && !d.verifies { // what is written here would never reach the cluster
+	// what is written here would never reach the cluster
+	if err := datadir.CheckNotMoved(dir); err != nil && !d.verifies {
 		return "", err
 	}
 	return "sqlite:" + filepath.Join(dir, datadir.RecordFile), nil
 }
 
-// createFolder creates a missing data folder and says so, unless the database has an address. A cluster's program needs --data for
-// that: without it, the setting of its database has been forgotten.
+// createFolder creates a missing data folder and says so, unless the database has an address. A cluster's program needs
+// --data for that: without it, the setting of its database has been forgotten.
 func (d *database) createFolder(c *cobra.Command) error {
 	forgotten := c.Root().Name() != "gongzhi" && !c.Flags().Changed("data")
 	if _, err := os.Stat(d.data); d.url+d.known != "" || forgotten || !errors.Is(err, fs.ErrNotExist) {
@@ -89,7 +101,10 @@ func (d *database) connect(c *cobra.Command) (*stores.Store, error) {
 
 func migrateCommand(url string) *cobra.Command {
 	d := database{known: url}
-	return d.addDatabaseFlags(&cobra.Command{Use: "migrate", Short: "把数据库升级到本程序的结构", Args: cobra.NoArgs,
+	return d.addDatabaseFlags(&cobra.Command{
+		Use:   "migrate",
+		Short: "把数据库升级到本程序的结构",
+		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if err := d.createFolder(c); err != nil {
 				return err
@@ -103,25 +118,34 @@ func migrateCommand(url string) *cobra.Command {
 			}
 			fmt.Fprintln(c.OutOrStdout(), "数据库的结构与本程序相符，可以启动")
 			return nil
-		}})
+		},
+	})
 }
 
 func rebuildCommand(url string) *cobra.Command {
 	d := database{known: url}
-	return d.addDatabaseFlags(&cobra.Command{Use: "rebuild", Short: "从记录重建全部页面数据", Args: cobra.NoArgs,
+	return d.addDatabaseFlags(&cobra.Command{
+		Use:   "rebuild",
+		Short: "从记录重建全部页面数据",
+		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return d.withStore(c, func(s *stores.Store) error {
 				r, err := s.Rebuild(c.Context())
-				fmt.Fprintf(c.OutOrStdout(), "重建 %d 件办件、%d 条记录，用时 %s\n", r.Cases, r.Events, r.Took.Round(time.Millisecond))
+				fmt.Fprintf(c.OutOrStdout(), "重建 %d 件办件、%d 条记录，用时 %s\n",
+					r.Cases, r.Events, r.Took.Round(time.Millisecond))
 				return err
 			})
-		}})
+		},
+	})
 }
 
 func verifyCommand(url string) *cobra.Command {
 	d := database{known: url, verifies: true}
 	verify := &cobra.Command{Use: "verify", Short: "核验记录，不必相信我们"}
-	verify.AddCommand(d.addDatabaseFlags(&cobra.Command{Use: "case NUMBER", Short: "核验一件办件的记录链", Args: cobra.ExactArgs(1),
+	verify.AddCommand(d.addDatabaseFlags(&cobra.Command{
+		Use:   "case NUMBER",
+		Short: "核验一件办件的记录链",
+		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			return d.withUnlockedStore(c, func(s *stores.Store) error {
 				v, err := s.VerifyCase(c.Context(), args[0])
@@ -130,8 +154,12 @@ func verifyCommand(url string) *cobra.Command {
 				}
 				return printVerification(c.OutOrStdout(), "办件 "+v.Case, v)
 			})
-		}}))
-	verify.AddCommand(d.addDatabaseFlags(&cobra.Command{Use: "deeds", Short: "核验管理记录的链", Args: cobra.NoArgs,
+		},
+	}))
+	verify.AddCommand(d.addDatabaseFlags(&cobra.Command{
+		Use:   "deeds",
+		Short: "核验管理记录的链",
+		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return d.withStore(c, func(s *stores.Store) error {
 				v, err := s.VerifyAuditLog(c.Context())
@@ -140,14 +168,20 @@ func verifyCommand(url string) *cobra.Command {
 				}
 				return printVerification(c.OutOrStdout(), "管理记录", v)
 			})
-		}}))
-	verify.AddCommand(d.addDatabaseFlags(&cobra.Command{Use: "all", Short: "核验全部办件的记录链和附件，以及管理记录；列出结果不合规定的办件", Args: cobra.NoArgs,
-		RunE: func(c *cobra.Command, _ []string) error { return d.verifyAll(c) }}))
+		},
+	}))
+	verify.AddCommand(d.addDatabaseFlags(&cobra.Command{
+		Use:   "all",
+		Short: "核验全部办件的记录链和附件，以及管理记录；列出结果不合规定的办件",
+		Args:  cobra.NoArgs,
+		RunE:  func(c *cobra.Command, _ []string) error { return d.verifyAll(c) },
+	}))
 	verify.AddCommand(voteCommand(), checkpointCommand(), verifyReceiptCommand(), verifyArchiveCommand())
 	return verify
 }
 
-// verifyAll verifies the audit log and every case's hash chain and attachments, and then lists the cases whose results break the rules.
+// verifyAll verifies the audit log and every case's hash chain and attachments, and then lists the cases whose
+// results break the rules.
 func (d *database) verifyAll(c *cobra.Command) error {
 	return d.withUnlockedStore(c, func(s *stores.Store) error {
 		if d.url+d.known == "" {
@@ -164,7 +198,8 @@ func (d *database) verifyAll(c *cobra.Command) error {
 	})
 }
 
-// withUnlockedStore is like withStore, but first lets the store decrypt its data if the installation's keys are available.
+// withUnlockedStore is like withStore, but first lets the store decrypt its data if the installation's
+// keys are available.
 func (d *database) withUnlockedStore(c *cobra.Command, use func(*stores.Store) error) error {
 	return d.withStore(c, func(s *stores.Store) error {
 		if _, err := keyring.Unlock(c.Context(), s, d.cfg.Keys()); err != nil {
@@ -174,7 +209,8 @@ func (d *database) withUnlockedStore(c *cobra.Command, use func(*stores.Store) e
 	})
 }
 
-// printVerification prints the result v of verifying a hash chain, and returns an error if it is broken. Its argument "of" is the heading.
+// printVerification prints the result v of verifying a hash chain, and returns an error if it is broken. Its argument
+// "of" is the heading.
 func printVerification(out io.Writer, of string, v record.Verification) error {
 	fmt.Fprintf(out, "%s：%d 条记录，链尾 %s\n", of, v.Events, v.Head)
 	for _, b := range v.Broken {

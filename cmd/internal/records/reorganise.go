@@ -10,14 +10,20 @@ import (
 	"gongzhi/store/stores"
 )
 
-// reorganiseCommands returns the commands that move and merge a unit. Unlike an administrator, they are not limited to one area.
+// reorganiseCommands returns the commands that move and merge a unit. Unlike an administrator, they are not
+// limited to one area.
 func (d *database) reorganiseCommands() []*cobra.Command {
 	move := &cobra.Command{Use: "move CODE PARENT", Short: "把单位划到另一个上级"}
 	merge := &cobra.Command{Use: "merge CODE INTO", Short: "把单位并入同级的另一个单位"}
 	var yes bool
 	run := func(c *cobra.Command, args []string) error {
 		return d.applyChange(c, func(ctx context.Context, s *stores.Store) (string, error) {
-			done, err := s.Reorganise(ctx, record.Reorganisation{Unit: args[0], To: args[1], Merge: c == merge, Preview: !yes})
+			done, err := s.Reorganise(ctx, record.Reorganisation{
+				Unit:    args[0],
+				To:      args[1],
+				Merge:   c == merge,
+				Preview: !yes,
+			})
 			end := "还没有保存。确认无误，请加上 --yes 再运行一次。"
 			if yes {
 				end = "已保存。"

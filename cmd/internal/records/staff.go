@@ -29,7 +29,10 @@ func staffCommand(url string) *cobra.Command {
 	passwords := ""
 	yes := false
 	var answers *answerFlag
-	c := d.addDatabaseFlags(&cobra.Command{Use: "import FILE", Short: "预演一张表（.xlsx、.xls、.csv）会增加什么；加 --yes 才导入", Args: cobra.ExactArgs(1),
+	c := d.addDatabaseFlags(&cobra.Command{
+		Use:   "import FILE",
+		Short: "预演一张表（.xlsx、.xls、.csv）会增加什么；加 --yes 才导入",
+		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			content, err := readFile(args[0], staff.MaxBytes)
 			if err != nil {
@@ -41,19 +44,27 @@ func staffCommand(url string) *cobra.Command {
 					return "", err
 				}
 				change, err := previewStaffImport(ctx, c.OutOrStdout(), s, newTableFile(c, args[0], content, answers))
-				if !unlocked && slices.ContainsFunc(slices.Collect(maps.Values(change.Contacts)), func(c record.Contact) bool { return c.Phone+c.Mail != "" }) {
-					return "", errors.New("手机和邮箱要加密保存，这里没有这个数据库的密钥（ballot.key 或 GONGZHI_BALLOT_KEY）。还没有启动过服务的，请先启动一次。没有导入")
+				if !unlocked &&
+					slices.ContainsFunc(slices.Collect(maps.Values(change.Contacts)), func(c record.Contact) bool {
+						return c.Phone+c.Mail != ""
+					}) {
+					return "",
+						errors.New("手机和邮箱要加密保存，这里没有这个数据库的密钥（ballot.key 或 GONGZHI_BALLOT_KEY）。还没有启动过服务的，请先启动一次。没有导入")
 				}
 				if err != nil || !yes {
 					return "还没有保存。核对无误后加上 --yes 再执行一次。", err
 				}
 				return saveStaff(ctx, s, change, passwords)
 			})
-		}})
+		},
+	})
 	c.Flags().StringVar(&passwords, "passwords", "", "新账号的初始密码写到哪个文件")
 	answers = addAnswerFlag(c)
 	c.Flags().BoolVar(&yes, "yes", false, "已核对，导入")
-	all.AddCommand(c, &cobra.Command{Use: "table FILE.xlsx", Short: "写出一张空表", Args: cobra.ExactArgs(1),
+	all.AddCommand(c, &cobra.Command{
+		Use:   "table FILE.xlsx",
+		Short: "写出一张空表",
+		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			content, err := staff.Template()
 			if err != nil {
@@ -63,12 +74,16 @@ func staffCommand(url string) *cobra.Command {
 				fmt.Fprintln(c.OutOrStdout(), "已写入 "+args[0])
 			}
 			return err
-		}})
+		},
+	})
 	return all
 }
 
-// previewStaffImport prints and returns the units, accounts and posts that f would add. It refuses open questions and invalid rows.
-func previewStaffImport(ctx context.Context, out io.Writer, s *stores.Store, f tableFile) (none record.Staffing, _ error) {
+// previewStaffImport prints and returns the units, accounts and posts that f would add. It refuses open questions
+// and invalid rows.
+func previewStaffImport(
+	ctx context.Context, out io.Writer, s *stores.Store, f tableFile,
+) (none record.Staffing, _ error) {
 	now, err := app.CaseTime(ctx, s)
 	if err != nil {
 		return none, err
@@ -88,7 +103,8 @@ func previewStaffImport(ctx context.Context, out io.Writer, s *stores.Store, f t
 	if err := printSummaryOrRefuse(out, summary); err != nil {
 		return none, err
 	}
-	fmt.Fprintf(out, "将增加 %d 个单位、%d 个账号、%d 个岗位；%d 个岗位已经有了\n", len(r.Units), len(r.Users), r.Added, r.Same)
+	fmt.Fprintf(out, "将增加 %d 个单位、%d 个账号、%d 个岗位；%d 个岗位已经有了\n",
+		len(r.Units), len(r.Users), r.Added, r.Same)
 	for _, m := range r.Misplaced {
 		fmt.Fprintf(out, "请留意 %s：%s\n", m.At(), m.Why)
 	}
@@ -105,7 +121,8 @@ func previewStaffImport(ctx context.Context, out io.Writer, s *stores.Store, f t
 		fmt.Fprintf(out, "  改正姓名 %s %s，原为 %s\n", login, r.Names[login], known.Users[login].Name)
 	}
 	for _, p := range r.Posts {
-		fmt.Fprintf(out, "  岗位 %s %s·%s，%s\n", p.User, p.UnitName, p.RoleName, strings.TrimSuffix(p.From+" 起至 "+p.To, "至 "))
+		fmt.Fprintf(out, "  岗位 %s %s·%s，%s\n",
+			p.User, p.UnitName, p.RoleName, strings.TrimSuffix(p.From+" 起至 "+p.To, "至 "))
 	}
 	if len(r.Placements) > 0 {
 		fmt.Fprintf(out, "  修改 %d 个已有岗位的科室或者上级\n", len(r.Placements))
@@ -115,12 +132,14 @@ func previewStaffImport(ctx context.Context, out io.Writer, s *stores.Store, f t
 	}
 	for _, login := range slices.Sorted(maps.Keys(r.Contacts)) {
 		c := r.Contacts[login].Masked()
-		fmt.Fprintf(out, "  联系方式 %s %s\n", login, strings.Join(strings.Fields(c.Phone+" "+c.Mail+" "+c.Workplace), "，"))
+		fmt.Fprintf(out, "  联系方式 %s %s\n",
+			login, strings.Join(strings.Fields(c.Phone+" "+c.Mail+" "+c.Workplace), "，"))
 	}
 	return r.Staffing, nil
 }
 
-// saveStaff generates initial passwords, writes them to the new file named to, stores the import, and returns the message to print.
+// saveStaff generates initial passwords, writes them to the new file named to, stores the import, and returns the
+// message to print.
 func saveStaff(ctx context.Context, s *stores.Store, change record.Staffing, to string) (string, error) {
 	if len(change.Users) == 0 {
 		return "已导入", s.ApplyStaffing(ctx, change)

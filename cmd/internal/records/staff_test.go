@@ -14,7 +14,10 @@ func TestADistrictIsJoined(t *testing.T) {
 	_, run := installation(t)
 	dir := t.TempDir()
 	const people = "人员表\n单位,单位代码,单位层级,上级单位,姓名,账号,岗位\n星梧区,XW,区,云汀市,,,\n梧桐里街道,XW-01,街道,星梧区,,,\n银杏社区,0104,社区,梧桐里街道,示例-林杏,lin,社区主任\n"
-	for name, text := range map[string]string{"good.csv": people, "bad.csv": people + "枫桥街道,,,,,,\n石门镇,,,,,,\n香樟社区,,,,,,\n"} {
+	for name, text := range map[string]string{
+		"good.csv": people,
+		"bad.csv":  people + "枫桥街道,,,,,,\n石门镇,,,,,,\n香樟社区,,,,,,\n",
+	} {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600))
 	}
 	all := ""

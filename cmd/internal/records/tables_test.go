@@ -20,8 +20,12 @@ func TestANumberedAnswerReachesOnlyAQuestion(t *testing.T) {
 		refusal string
 	}{
 		"a question that is gone": {given: map[string]int{"1": 2}, want: map[string]string{}},
-		"both kinds":              {asks: true, given: map[string]int{"1": 1, "a1": 2}, want: map[string]string{"asked": "first", "assumed": "second"}},
-		"a surplus answer":        {asks: true, given: map[string]int{"1": 1, "2": 2}, refusal: "只用到 1 问"},
+		"both kinds": {
+			asks:  true,
+			given: map[string]int{"1": 1, "a1": 2},
+			want:  map[string]string{"asked": "first", "assumed": "second"},
+		},
+		"a surplus answer": {asks: true, given: map[string]int{"1": 1, "2": 2}, refusal: "只用到 1 问"},
 	} {
 		var got map[string]string
 		var said strings.Builder

@@ -26,7 +26,10 @@ func voteCommand() *cobra.Command {
 	var key string
 	var points, receipts []string
 	var asJSON bool
-	c := &cobra.Command{Use: "vote FILE", Short: "只凭公开的导出文件重新计票（.ndjson、.gz，- 为标准输入）", Args: cobra.ExactArgs(1),
+	c := &cobra.Command{
+		Use:   "vote FILE",
+		Short: "只凭公开的导出文件重新计票（.ndjson、.gz，- 为标准输入）",
+		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			known := verify.Known{Key: key}
 			for _, name := range receipts {
@@ -50,7 +53,8 @@ func voteCommand() *cobra.Command {
 				return err
 			}
 			return printVote(c.OutOrStdout(), r, asJSON)
-		}}
+		},
+	}
 	c.Flags().StringVar(&key, "key", "", "签名公钥（公告上的一行），不给时用文件自带的")
 	c.Flags().StringArrayVar(&points, "checkpoint", nil, "留存的检查点：文件，或者一个目录，可以给多个")
 	c.Flags().StringArrayVar(&receipts, "receipt", nil, "您的回执文件：在公布的名单和票表里找到您的票，可以给多个")
@@ -68,7 +72,8 @@ func findVoteNumber(start []byte) string {
 	return ""
 }
 
-// readCheckpoints returns the texts of the checkpoint files at paths. From a folder it takes only those of the poll with this number.
+// readCheckpoints returns the texts of the checkpoint files at paths. From a folder it takes only those of the poll
+// with this number.
 func readCheckpoints(paths []string, number string) ([]string, error) {
 	var kept []string
 	for _, path := range paths {
@@ -97,12 +102,16 @@ func readCheckpoints(paths []string, number string) ([]string, error) {
 	return kept, nil
 }
 
-// checkpointCommand returns the command that compares a poll's checkpoint with saved ones, to detect a forked or shortened ledger.
+// checkpointCommand returns the command that compares a poll's checkpoint with saved ones, to detect a forked or
+// shortened ledger.
 func checkpointCommand() *cobra.Command {
 	var key string
 	var points []string
 	var asJSON bool
-	c := &cobra.Command{Use: "checkpoint FILE", Short: "把一个检查点与留存的对照：账本有没有分叉、倒退", Args: cobra.ExactArgs(1),
+	c := &cobra.Command{
+		Use:   "checkpoint FILE",
+		Short: "把一个检查点与留存的对照：账本有没有分叉、倒退",
+		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			number, _, _ := strings.Cut(strings.TrimPrefix(key, "gongzhi/"), "+")
 			kept, err := readCheckpoints(points, number)
@@ -122,7 +131,8 @@ func checkpointCommand() *cobra.Command {
 				return err
 			}
 			return printComparison(c.OutOrStdout(), r, asJSON)
-		}}
+		},
+	}
 	c.Flags().StringVar(&key, "key", "", "签名公钥（公告上的一行）")
 	c.Flags().StringArrayVar(&points, "kept", nil, "留存的检查点：文件，或者一个目录，可以给多个")
 	c.Flags().BoolVar(&asJSON, "json", false, "输出 JSON")
@@ -153,7 +163,10 @@ func printComparison(out io.Writer, r verify.Comparison, asJSON bool) error {
 func verifyReceiptCommand() *cobra.Command {
 	var key string
 	var asJSON bool
-	c := &cobra.Command{Use: "receipt FILE", Short: "核验一张回执：这张票是否在签过名的账本里", Args: cobra.ExactArgs(1),
+	c := &cobra.Command{
+		Use:   "receipt FILE",
+		Short: "核验一张回执：这张票是否在签过名的账本里",
+		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			var r verify.Receipt
 			err := withInput(c, args[0], func(in io.Reader) (err error) {
@@ -164,7 +177,8 @@ func verifyReceiptCommand() *cobra.Command {
 				return err
 			}
 			return printReceipt(c.OutOrStdout(), r, asJSON)
-		}}
+		},
+	}
 	c.Flags().StringVar(&key, "key", "", "签名公钥（公告上的一行）")
 	c.Flags().BoolVar(&asJSON, "json", false, "输出 JSON")
 	if err := c.MarkFlagRequired("key"); err != nil {
@@ -245,12 +259,15 @@ func printCount(out io.Writer, r verify.Report) {
 	if r.Outcome == "" {
 		return
 	}
-	fmt.Fprintf(out, "\n%s\n规则：%s；计票单位：%s\n清册核对码：%s（含姓名的清册不公开，请与公告对照）\n签名公钥：%s\n", r.Question, r.Rule, r.Counting, r.Print, r.Key)
+	fmt.Fprintf(out, "\n%s\n规则：%s；计票单位：%s\n清册核对码：%s（含姓名的清册不公开，请与公告对照）\n签名公钥：%s\n",
+		r.Question, r.Rule, r.Counting, r.Print, r.Key)
 	fmt.Fprintf(out, "清册 %s，收到 %d 张票（含改票）\n", formatWeight(r.Totals.All), r.Ballots)
 	if r.Late > 0 || r.SetAside > 0 {
-		fmt.Fprintf(out, "据文件所记，截止前收到、截止后录入的 %d 张，写明原因没有计入的纸质票 %d 张\n", r.Late, r.SetAside)
+		fmt.Fprintf(out, "据文件所记，截止前收到、截止后录入的 %d 张，写明原因没有计入的纸质票 %d 张\n",
+			r.Late, r.SetAside)
 	}
-	fmt.Fprintf(out, "  同意 %s\n  不同意 %s\n  弃权 %s\n", formatWeight(r.Totals.Yes), formatWeight(r.Totals.No), formatWeight(r.Totals.Abstain))
+	fmt.Fprintf(out, "  同意 %s\n  不同意 %s\n  弃权 %s\n",
+		formatWeight(r.Totals.Yes), formatWeight(r.Totals.No), formatWeight(r.Totals.Abstain))
 	for _, t := range r.Tests {
 		fmt.Fprintf(out, "  %s %s\n", marks[thresholdState(t)], formatThreshold(t))
 	}
@@ -258,14 +275,16 @@ func printCount(out io.Writer, r verify.Report) {
 		fmt.Fprintln(out, "据文件所记，本次表决无效：下面的结论只是当时的计票，不作数。")
 	}
 	if r.AreasWithheld {
-		fmt.Fprintf(out, "公布的结论：%s\n各选项的面积不公开：同意的面积是否达到比例，凭这个文件核验不了。组织单位、街道、监票人和审计可以下载完整的表决数据核验。\n",
+		fmt.Fprintf(out,
+			"公布的结论：%s\n各选项的面积不公开：同意的面积是否达到比例，凭这个文件核验不了。组织单位、街道、监票人和审计可以下载完整的表决数据核验。\n",
 			verify.OutcomeName(r.Outcome))
 		return
 	}
 	fmt.Fprintf(out, "重新计票的结论：%s\n", verify.OutcomeName(r.Outcome))
 }
 
-// thresholdState returns Passed or Failed for the test of a threshold, or Skipped if it decides nothing or its figures are withheld.
+// thresholdState returns Passed or Failed for the test of a threshold, or Skipped if it decides nothing or its
+// figures are withheld.
 func thresholdState(t verify.Result) verify.State {
 	switch {
 	case !t.Decides || t.Withheld:
@@ -291,7 +310,8 @@ func formatThreshold(t verify.Result) string {
 		said := map[bool]string{true: "达到", false: "未达到"}[t.Met]
 		return fmt.Sprintf("%s%s／%s%s：不公开，须%s；公布为%s", who[t.Part], of, who[t.Whole], of, ratio, said)
 	}
-	return fmt.Sprintf("%s%s／%s%s：%s/%s，须%s", who[t.Part], of, who[t.Whole], of, number(t.Left), number(t.Right), ratio)
+	return fmt.Sprintf("%s%s／%s%s：%s/%s，须%s",
+		who[t.Part], of, who[t.Whole], of, number(t.Left), number(t.Right), ratio)
 }
 
 // formatWeight formats the number of voters and their area, or the number alone if there is no area.

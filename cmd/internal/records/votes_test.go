@@ -14,7 +14,8 @@ import (
 	"gongzhi/verify"
 )
 
-// The files are a vote of 听雨花园 of five owners, exported by TestWriteSample of package ballot, and the receipt of its first ballot.
+// The files are a vote of 听雨花园 of five owners, exported by TestWriteSample of package ballot, and the receipt of
+// its first ballot.
 func sample(t *testing.T, name string) []byte {
 	b, err := os.ReadFile(filepath.Join("testdata", name))
 	require.NoError(t, err)
@@ -95,14 +96,16 @@ func TestKeptCheckpoints(t *testing.T) {
 	t.Parallel()
 	key, folder := string(bytes.TrimSpace(sample(t, "key.txt"))), t.TempDir()
 	require.NoError(t, os.WriteFile(filepath.Join(folder, "a.txt"), sample(t, "checkpoint.txt"), 0o600))
-	require.NoError(t, os.WriteFile(filepath.Join(folder, "b.txt"), []byte("gongzhi/XW-BJ-2026-099\n4\nx\n"), 0o600), "of another vote")
+	require.NoError(t, os.WriteFile(filepath.Join(folder, "b.txt"), []byte("gongzhi/XW-BJ-2026-099\n4\nx\n"), 0o600),
+		"of another vote")
 	text, err := run(t, nil, "checkpoint", "testdata/checkpoint.txt", "--kept", folder, "--key", key)
 	require.NoError(t, err)
 	require.Contains(t, text, "✓ 条数相同的，内容也相同（没有分叉）")
 	text, err = run(t, nil, "vote", "testdata/vote.ndjson", "--checkpoint", folder)
 	require.NoError(t, err)
 	require.Contains(t, text, "✓ 您手中的检查点都是本账本的前段")
-	text, err = run(t, bytes.Replace(sample(t, "vote.ndjson"), []byte("choice yes"), []byte("choice no"), 1), "vote", "-", "--checkpoint", folder)
+	text, err = run(t, bytes.Replace(sample(t, "vote.ndjson"), []byte("choice yes"), []byte("choice no"), 1), "vote",
+		"-", "--checkpoint", folder)
 	require.Error(t, err)
 	require.Contains(t, text, "✗ 您手中的检查点都是本账本的前段")
 	_, err = run(t, nil, "checkpoint", "testdata/vote.ndjson", "--kept", folder, "--key", key)

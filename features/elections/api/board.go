@@ -28,8 +28,8 @@ type plannedElection struct {
 	left      string // in a departure case, the name of the member who left
 }
 
-// scheduleVersion is what a cached schedule depends on. It stays valid until the election has a new event, the day ends or the
-// calendar changes.
+// scheduleVersion is what a cached schedule depends on. It stays valid until the election has a new event, the day ends
+// or the calendar changes.
 type scheduleVersion struct {
 	kase     cases.Version
 	today    calendar.Date
@@ -68,7 +68,9 @@ func (s *Service) listCasesIn(ctx context.Context, scope record.Scope, f record.
 }
 
 // listElections returns a page of the open elections: failed ones first, then late ones, then by election day.
-func (s *Service) listElections(ctx context.Context, in *electionsInput) (*rest.Reply[record.Page[ElectionRow]], error) {
+func (s *Service) listElections(
+	ctx context.Context, in *electionsInput,
+) (*rest.Reply[record.Page[ElectionRow]], error) {
 	cases, err := s.listElectionCases(ctx, record.CaseFilter{Open: new(true), Unit: in.Unit})
 	if err != nil {
 		return nil, err
@@ -86,7 +88,12 @@ func (s *Service) listElections(ctx context.Context, in *electionsInput) (*rest.
 		lines[i] = line{c, planned[i]}
 	}
 	slices.SortStableFunc(lines, func(a, b line) int {
-		return cmp.Or(cmp.Compare(b.row.countFailedSegments(), a.row.countFailedSegments()), cmp.Compare(b.row.Late, a.row.Late), cmp.Compare(a.row.Day, b.row.Day), cmp.Compare(a.of.Number, b.of.Number))
+		return cmp.Or(
+			cmp.Compare(b.row.countFailedSegments(), a.row.countFailedSegments()),
+			cmp.Compare(b.row.Late, a.row.Late),
+			cmp.Compare(a.row.Day, b.row.Day),
+			cmp.Compare(a.of.Number, b.of.Number),
+		)
 	})
 	from := slices.IndexFunc(lines, func(l line) bool { return l.of.Number == in.After }) + 1
 	to := min(from+in.Limit, len(lines))
@@ -153,8 +160,8 @@ func (s *Service) loadSchedules(ctx context.Context, cases []record.Case) ([]pla
 	return all, nil
 }
 
-// computeSchedule returns an election's schedule, from the cache if possible. It is empty for a procedure without a ballot.
-// The caller has checked access to the case.
+// computeSchedule returns an election's schedule, from the cache if possible. It is empty for a procedure without a
+// ballot. The caller has checked access to the case.
 func (s *Service) computeSchedule(ctx context.Context, cal *calendar.Calendar, c record.Case) (plannedElection, error) {
 	empty := plannedElection{row: ElectionRow{Line: []cases.DayMark{}, Parts: []ElectionPart{}}}
 	hooks := s.Hooks[c.Kind]
@@ -183,7 +190,8 @@ func (s *Service) computeSchedule(ctx context.Context, cal *calendar.Calendar, c
 	p.announced.markMilestones(p.row.Line, today)
 	p.row.Parts = summarizeSegments(kind, p.row.Line)
 	p.row.Late = slicex.Count(p.row.Line, func(m cases.DayMark) bool { return m.State == "late" })
-	if vote, _ := p.plan.Step(electing.VoteMilestone); !vote.Day.IsZero() { // a by-election that has opened by itself has no day yet
+	// a by-election that has opened by itself has no day yet
+	if vote, _ := p.plan.Step(electing.VoteMilestone); !vote.Day.IsZero() {
 		p.row.Day, p.row.Left = vote.Day.String(), today.DaysUntil(vote.Day)
 	}
 	p.unit = electing.CommunityOf(days.Filed.Facts)
@@ -191,8 +199,8 @@ func (s *Service) computeSchedule(ctx context.Context, cal *calendar.Calendar, c
 	return p, nil
 }
 
-// summarizeSegments groups the planned steps in line by segment of the stage bar, and returns the state of each segment that has
-// any. A step without a stage joins the next step's segment.
+// summarizeSegments groups the planned steps in line by segment of the stage bar, and returns the state of each segment
+// that has any. A step without a stage joins the next step's segment.
 func summarizeSegments(kind procedure.Procedure, line []cases.DayMark) []ElectionPart {
 	all := []ElectionPart{}
 	of := make([]string, len(line))
@@ -279,7 +287,12 @@ func (s *Service) previewElectionDay(ctx context.Context, in *trialInput) (*rest
 	if err != nil {
 		return nil, err
 	}
-	return rest.Answer(ElectionTrial{Day: day.String(), Line: then.Line, Moves: now.plan.Moves(then.Plan), Findings: then.Plan.Findings}), nil
+	return rest.Answer(ElectionTrial{
+		Day:      day.String(),
+		Line:     then.Line,
+		Moves:    now.plan.Moves(then.Plan),
+		Findings: then.Plan.Findings,
+	}), nil
 }
 
 // findPassedDeadline returns the Blocker of a stage whose last lawful day has passed, or the zero Blocker.
@@ -291,9 +304,14 @@ func (s *Service) findPassedDeadline(ctx context.Context, number, stage string) 
 	p, err := s.loadSchedule(ctx, kase)
 	for _, f := range p.findings {
 		step, _ := p.plan.Step(f.Field)
-		if f.Level == procedure.Block && step.Stage == stage && !step.Latest.IsZero() && calendar.DateOf(s.Clock.Now()).After(step.Latest) {
+		if f.Level == procedure.Block && step.Stage == stage && !step.Latest.IsZero() &&
+			calendar.DateOf(s.Clock.Now()).After(step.Latest) {
 			first := &cases.FirstStep{Label: "试算另一个选举日", Link: electionLink(number)}
-			return cases.Blocker{Why: procedure.Conflictf(f.Code, "%s", f.Message), First: first, LastDay: step.Latest}, nil
+			return cases.Blocker{
+				Why:     procedure.Conflictf(f.Code, "%s", f.Message),
+				First:   first,
+				LastDay: step.Latest,
+			}, nil
 		}
 	}
 	return cases.Blocker{}, err
@@ -307,7 +325,8 @@ func (s *Service) checkLimitIsWaivable(ctx context.Context, number string) error
 	}
 	p, err := s.loadSchedule(ctx, kase)
 	if step, planned := p.plan.Step("nominees"); planned && step.Basis.Tag != string(rules.Default) {
-		return procedure.Conflictf("election.late", "这个期限不能超过（%s）。来不及的，请办理「变更选举日」。", step.Basis.Text)
+		return procedure.Conflictf("election.late", "这个期限不能超过（%s）。来不及的，请办理「变更选举日」。",
+			step.Basis.Text)
 	}
 	return err
 }

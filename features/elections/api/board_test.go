@@ -16,12 +16,28 @@ import (
 func TestCommitteeFigures(t *testing.T) {
 	t.Parallel()
 	is := map[string]electing.Profile{
-		"甲": {Woman: true, Party: "secretary", Hukou: "here"}, "乙": {Party: "member", Hukou: "elsewhere"}, "丙": {Party: "none"}}
+		"甲": {Woman: true, Party: "secretary", Hukou: "here"},
+		"乙": {Party: "member", Hukou: "elsewhere"},
+		"丙": {Party: "none"},
+	}
 	var f CommitteeFigures
-	for name, office := range map[string]rules.Office{"甲": rules.Chair, "乙": rules.Member, "丙": rules.Member, "丁": rules.Member} {
+	for name, office := range map[string]rules.Office{
+		"甲": rules.Chair,
+		"乙": rules.Member,
+		"丙": rules.Member,
+		"丁": rules.Member,
+	} {
 		f.addMember(is[name], office, name == "丁")
 	}
-	require.Equal(t, CommitteeFigures{People: 4, Women: 2, Party: 2, PartyOpen: 1, Both: 1, Elsewhere: 1, HukouOpen: 2}, f)
+	require.Equal(t, CommitteeFigures{
+		People:    4,
+		Women:     2,
+		Party:     2,
+		PartyOpen: 1,
+		Both:      1,
+		Elsewhere: 1,
+		HukouOpen: 2,
+	}, f)
 }
 
 // What was reckoned holds until something happens, or the day ends.

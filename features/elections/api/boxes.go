@@ -25,7 +25,11 @@ func addStationDecisions(v *ElectionBallot, b count.Ballot, now time.Time) {
 		return h.Why
 	}
 	for i, s := range v.Sheets {
-		v.Sheets[i].BoxView = BoxView{State: b.Box(s.Station).State, Note: b.BoxNote(s.Station),
-			NoHandouts: why(b.CheckIssuing(s.Station, calendar.DateOf(now))), NoSheet: why(b.CheckCounting(s.Station, now))}
+		v.Sheets[i].BoxView = BoxView{
+			State:      b.Box(s.Station).State,
+			Note:       b.BoxNote(s.Station),
+			NoHandouts: why(b.CheckIssuing(s.Station, calendar.DateOf(now))),
+			NoSheet:    why(b.CheckCounting(s.Station, now)),
+		}
 	}
 }

@@ -14,7 +14,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// completeBrief adds to the task of a stage the page on which its work is done, the objections to the roll, and for the witness the count.
+// completeBrief adds to the task of a stage the page on which its work is done, the objections to the roll, and for the
+// witness the count.
 func (s *Service) completeBrief(ctx context.Context, kase record.Case, stage string, b *procedure.Brief) error {
 	switch stage {
 	case "roll":
@@ -58,7 +59,8 @@ func (s *Service) addRollObjections(ctx context.Context, number string, b *proce
 	return s.warnOfObjections(ctx, number, b)
 }
 
-// listSecondEntries returns the stations of a ballot whose count sheet somebody else has entered once, if the user may enter it again.
+// listSecondEntries returns the stations of a ballot whose count sheet somebody else has entered once, if the user
+// may enter it again.
 func (s *Service) listSecondEntries(ctx context.Context, kase record.Case, ballot int) ([]string, error) {
 	by, err := s.requireCountActor(ctx, kase)
 	if procedure.AsError(err) != nil {

@@ -73,8 +73,9 @@ type departure struct {
 	at         time.Time
 }
 
-// currentCommittees returns member statistics for the last elected committee of each community in or below a unit. It omits void
-// elections, and members who were since recalled, unseated or have left. cases must be all election cases in or below that unit.
+// currentCommittees returns member statistics for the last elected committee of each community in or below a unit. It
+// omits void elections, and members who were since recalled, unseated or have left. cases must be all election cases in
+// or below that unit.
 func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, unit string) (Committees, error) {
 	all := Committees{Items: []CommitteeView{}}
 	gone, err := s.listDepartures(ctx, unit)
@@ -141,12 +142,19 @@ func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, un
 	}
 	for _, g := range gone {
 		if c := of[g.unit]; c != nil && g.at.After(c.elected.At) {
-			c.elected.Result.Seated = slices.DeleteFunc(slices.Clone(c.elected.Result.Seated), func(m rules.Seated) bool { return identity.SameName(m.Name, g.name) })
+			c.elected.Result.Seated = slices.DeleteFunc(slices.Clone(c.elected.Result.Seated),
+				func(m rules.Seated) bool { return identity.SameName(m.Name, g.name) })
 		}
 	}
 	for _, c := range now {
-		v := CommitteeView{Number: c.of.Number, Title: c.of.Title, Day: c.day, CommitteeFigures: CommitteeFigures{Committees: 1}}
-		lines, err := s.Electorates.Namesakes(ctx, c.of.Number, slicex.Map(c.elected.Result.Seated, func(m rules.Seated) string { return m.Name }))
+		v := CommitteeView{
+			Number:           c.of.Number,
+			Title:            c.of.Title,
+			Day:              c.day,
+			CommitteeFigures: CommitteeFigures{Committees: 1},
+		}
+		lines, err := s.Electorates.Namesakes(ctx, c.of.Number,
+			slicex.Map(c.elected.Result.Seated, func(m rules.Seated) string { return m.Name }))
 		if err != nil {
 			return all, err
 		}
@@ -157,7 +165,8 @@ func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, un
 			if meant := roll.Find(member.Name, ""); !isStated && len(meant) == 1 {
 				profile.Party = meant[0].Party
 			}
-			if member.Office == rules.Chair && !isStated && profile.Party != "none" { // a roll does not say who is secretary
+			// a roll does not say who is secretary
+			if member.Office == rules.Chair && !isStated && profile.Party != "none" {
 				v.BothOpen++
 			}
 			v.addMember(profile, member.Office, slices.Contains(c.elected.Women, member.Name))
@@ -212,7 +221,8 @@ func (s *Service) listDepartures(ctx context.Context, unit string) ([]departure,
 	return all, nil
 }
 
-// addMember counts one member in each figure that applies. The member counts as a woman if either woman or the profile says so.
+// addMember counts one member in each figure that applies. The member counts as a woman if either woman or
+// the profile says so.
 func (f *CommitteeFigures) addMember(is electing.Profile, office rules.Office, woman bool) {
 	f.People++
 	if woman || is.Woman {

@@ -1,4 +1,5 @@
-// Package api has the routes of elections: the board, the voters' roll, the polling table, count sheets, terms, and the public notice board.
+// Package api has the routes of elections: the board, the voters' roll, the polling table, count sheets, terms, and the
+// public notice board.
 package api
 
 import (
@@ -57,19 +58,29 @@ func New(d Deps) *Service {
 
 // Module returns what the service adds to the program.
 func (s *Service) Module() module.Module {
-	return module.Module{Name: "elections", Duties: s.dutySources(), Routes: s.routes(), Documents: s.documentKinds(),
-		Pages:   []rest.Page{rest.PublicPages(s.Proxies, s.serveNoticeBoard, s.isNoticeBoard)},
-		Schemas: rest.Schemas{Prefixes: map[string]string{rest.PackageOf[electing.Station](): "Procedure"}},
+	return module.Module{
+		Name:      "elections",
+		Duties:    s.dutySources(),
+		Routes:    s.routes(),
+		Documents: s.documentKinds(),
+		Pages:     []rest.Page{rest.PublicPages(s.Proxies, s.serveNoticeBoard, s.isNoticeBoard)},
+		Schemas:   rest.Schemas{Prefixes: map[string]string{rest.PackageOf[electing.Station](): "Procedure"}},
 		Cases: &cases.Extension{
-			Serves:   func(p procedure.Procedure) bool { return p.Board == procedure.Elections },
-			Blockers: s.electionBlockers, LastCount: s.lastCount, Archive: s.archiveReadings, Recounts: s, Brief: s.completeBrief,
-			MarkNotices: s.markNotices, StageAwaitingPosts: electing.AppointmentStage,
-			MatterFacts: s.loadMatterFacts,
-			MayReadRoll: s.mayReadRoll,
+			Serves:             func(p procedure.Procedure) bool { return p.Board == procedure.Elections },
+			Blockers:           s.electionBlockers,
+			LastCount:          s.lastCount,
+			Archive:            s.archiveReadings,
+			Recounts:           s,
+			Brief:              s.completeBrief,
+			MarkNotices:        s.markNotices,
+			StageAwaitingPosts: electing.AppointmentStage,
+			MatterFacts:        s.loadMatterFacts,
+			MayReadRoll:        s.mayReadRoll,
 		},
 		Topic: record.Topic{Title: "换届"},
 		Menu: func(role procedure.Role) []string {
-			return module.MenuEntry("elections", role == procedure.StreetParty || s.Access.FollowsBoard(role, procedure.Elections))
+			return module.MenuEntry("elections",
+				role == procedure.StreetParty || s.Access.FollowsBoard(role, procedure.Elections))
 		},
 	}
 }

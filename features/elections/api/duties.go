@@ -22,12 +22,16 @@ import (
 func (s *Service) dutySources() []awaited.DutySource {
 	return []awaited.DutySource{
 		{Roles: []procedure.Role{procedure.Admin}, List: s.listPostDuties},
-		{Roles: []procedure.Role{procedure.ElectionCommittee, procedure.Witness, procedure.StreetOffice}, List: s.listSheetDuties},
+		{
+			Roles: []procedure.Role{procedure.ElectionCommittee, procedure.Witness, procedure.StreetOffice},
+			List:  s.listSheetDuties,
+		},
 		{Roles: []procedure.Role{procedure.StreetOffice}, List: s.listHeldUpDuties, OfCase: s.listHeldUpDutiesOf},
 	}
 }
 
-// listPostDuties returns a duty of the administrators for each community whose posts do not follow the result of an election.
+// listPostDuties returns a duty of the administrators for each community whose posts do not follow the
+// result of an election.
 func (s *Service) listPostDuties(ctx context.Context, f awaited.DutyFilter) ([]awaited.Duty, error) {
 	cases, err := s.Cases.Lists.RecentCases(ctx, s.listKindsWithOffices(), f.Units, s.postsWatchedSince())
 	if err != nil || len(cases) == 0 {
@@ -38,14 +42,18 @@ func (s *Service) listPostDuties(ctx context.Context, f awaited.DutyFilter) ([]a
 		return nil, err
 	}
 	casesOf, unread := s.groupByCommunity(ctx, cases)
-	duties, err := awaited.CollectDuties(slices.Sorted(maps.Keys(casesOf)), func(community string) ([]awaited.Duty, error) {
-		return s.listPostDutiesIn(ctx, community, casesOf[community], selectDisputes(disputes, community))
-	})
+	duties, err := awaited.CollectDuties(slices.Sorted(maps.Keys(casesOf)),
+		func(community string) ([]awaited.Duty, error) {
+			return s.listPostDutiesIn(ctx, community, casesOf[community], selectDisputes(disputes, community))
+		})
 	return duties, errors.Join(unread, err)
 }
 
-// listPostDutiesIn returns the duty about a community's posts, if any. cases are its recent cases, the one that has changed last first.
-func (s *Service) listPostDutiesIn(ctx context.Context, community string, cases, disputes []record.Case) ([]awaited.Duty, error) {
+// listPostDutiesIn returns the duty about a community's posts, if any. cases are its recent cases, the one that has
+// changed last first.
+func (s *Service) listPostDutiesIn(
+	ctx context.Context, community string, cases, disputes []record.Case,
+) ([]awaited.Duty, error) {
 	offices, err := s.loadCachedOffices(ctx, community, cases, disputes)
 	if err != nil {
 		return nil, err
@@ -66,8 +74,10 @@ func (s *Service) listPostDutiesIn(ctx context.Context, community string, cases,
 		return nil, err
 	}
 	newest := slices.MaxFunc(cases, func(a, b record.Case) int { return a.StartedAt.Compare(b.StartedAt) })
-	d.Key = "post/" + newest.Number + "/" + d.Day.String() // with the day, so that they are told when a task begins to wait
-	d.Matter = units[community].Name + "的" + strings.Join(slicex.Map(due, func(p DuePost) string { return p.Role.Title() }), "、")
+	// with the day, so that they are told when a task begins to wait
+	d.Key = "post/" + newest.Number + "/" + d.Day.String()
+	d.Matter = units[community].Name + "的" +
+		strings.Join(slicex.Map(due, func(p DuePost) string { return p.Role.Title() }), "、")
 	return []awaited.Duty{d}, nil
 }
 
@@ -113,8 +123,11 @@ func (s *Service) listSheetDuties(ctx context.Context, f awaited.DutyFilter) ([]
 	})
 }
 
-// listSheetDutiesOf returns the duties of one ballot. Each is expected on the day of the first entry, while the tellers are together.
-func (s *Service) listSheetDutiesOf(ctx context.Context, kase record.Case, ballot int) (duties []awaited.Duty, _ error) {
+// listSheetDutiesOf returns the duties of one ballot. Each is expected on the day of the first entry, while the
+// tellers are together.
+func (s *Service) listSheetDutiesOf(
+	ctx context.Context, kase record.Case, ballot int,
+) (duties []awaited.Duty, _ error) {
 	sheets, err := s.Counting.CountSheets(ctx, kase.Number, ballot)
 	if err != nil {
 		return nil, err
@@ -124,8 +137,13 @@ func (s *Service) listSheetDutiesOf(ctx context.Context, kase record.Case, ballo
 			continue
 		}
 		d := awaited.Duty{
-			Key: fmt.Sprintf("sheet/%s/%d/%s", kase.Number, ballot, sheet.Station), Title: "核对“" + sheet.Station + "”不一致的计票单",
-			Case: kase, Page: "/elections/" + url.PathEscape(kase.Number), Since: sheet.First.At, Day: calendar.DateOf(sheet.First.At), Announced: true,
+			Key:       fmt.Sprintf("sheet/%s/%d/%s", kase.Number, ballot, sheet.Station),
+			Title:     "核对“" + sheet.Station + "”不一致的计票单",
+			Case:      kase,
+			Page:      "/elections/" + url.PathEscape(kase.Number),
+			Since:     sheet.First.At,
+			Day:       calendar.DateOf(sheet.First.At),
+			Announced: true,
 		}
 		if d.Holders, d.Except, err = s.findTypists(ctx, kase); err != nil {
 			return nil, err
@@ -139,8 +157,11 @@ func (s *Service) listSheetDutiesOf(ctx context.Context, kase record.Case, ballo
 	return duties, nil
 }
 
-// findTypists returns the posts that enter the count sheets of a case, and the users who are recused from its open tasks.
-func (s *Service) findTypists(ctx context.Context, kase record.Case) (posts []procedure.Holder, recused []string, _ error) {
+// findTypists returns the posts that enter the count sheets of a case, and the users who are recused
+// from its open tasks.
+func (s *Service) findTypists(
+	ctx context.Context, kase record.Case,
+) (posts []procedure.Holder, recused []string, _ error) {
 	filed, err := s.Cases.Filed(ctx, kase.Number)
 	if err != nil {
 		return nil, nil, err

@@ -14,7 +14,9 @@ import (
 	"gongzhi/server/servertest"
 )
 
-func electWithOffices(t *testing.T, offices func(context.Context, string) ([]electing.Office, error)) *servertest.World {
+func electWithOffices(
+	t *testing.T, offices func(context.Context, string) ([]electing.Office, error),
+) *servertest.World {
 	t.Helper()
 	w := electionstest.ElectingWithHooks(t, map[procedure.Kind]electing.Hooks{"election-programme": {Offices: offices}})
 	w.App.Cases.Intakes[electing.Complaint] = procedure.Intake{}

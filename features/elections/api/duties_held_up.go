@@ -18,21 +18,27 @@ type heldUpPoll struct {
 	community string
 }
 
-// listHeldUpDuties returns a duty of the street for each election whose polling day has come although the poll cannot open.
+// listHeldUpDuties returns a duty of the street for each election whose polling day has come although the
+// poll cannot open.
 func (s *Service) listHeldUpDuties(ctx context.Context, f awaited.DutyFilter) ([]awaited.Duty, error) {
 	cases, err := s.Cases.Lists.RecentCases(ctx, s.listKindsWithOffices(), f.Units, s.Clock.Now())
 	if err != nil {
 		return nil, err
 	}
-	return awaited.CollectDuties(cases, func(c record.Case) ([]awaited.Duty, error) { return s.listHeldUpDutiesOf(ctx, c) })
+	return awaited.CollectDuties(cases, func(c record.Case) ([]awaited.Duty, error) {
+		return s.listHeldUpDutiesOf(ctx, c)
+	})
 }
 
-// listHeldUpDutiesOf returns that duty for one case, unless the street has a task that opened since the day, such as to set a new one.
+// listHeldUpDutiesOf returns that duty for one case, unless the street has a task that opened since the day, such
+// as to set a new one.
 func (s *Service) listHeldUpDutiesOf(ctx context.Context, kase record.Case) ([]awaited.Duty, error) {
 	if s.Hooks[kase.Kind].Record == nil || !kase.State.Open() {
 		return nil, nil
 	}
-	poll, err := s.heldUp.LoadCase(ctx, s.Clock.Now(), kase, func() (heldUpPoll, error) { return s.loadHeldUpPoll(ctx, kase) })
+	poll, err := s.heldUp.LoadCase(ctx, s.Clock.Now(), kase, func() (heldUpPoll, error) {
+		return s.loadHeldUpPoll(ctx, kase)
+	})
 	if err != nil || !s.hasCome(poll.day) {
 		return nil, err
 	}
@@ -51,9 +57,14 @@ func (s *Service) listHeldUpDutiesOf(ctx context.Context, kase record.Case) ([]a
 		return nil, err
 	}
 	return []awaited.Duty{{
-		Key: "held-up/" + kase.Number + "/" + poll.day.String(), Title: "不能如期投票，督促准备或者改期",
-		Note: "原定" + poll.day.Long() + "投票，请通知社区和居民", Case: kase, Page: "/cases/" + url.PathEscape(kase.Number),
-		Holders: []procedure.Holder{{Unit: units[poll.community].Parent, Role: procedure.StreetOffice}}, Since: poll.day.Start(), Day: poll.day,
+		Key:     "held-up/" + kase.Number + "/" + poll.day.String(),
+		Title:   "不能如期投票，督促准备或者改期",
+		Note:    "原定" + poll.day.Long() + "投票，请通知社区和居民",
+		Case:    kase,
+		Page:    "/cases/" + url.PathEscape(kase.Number),
+		Holders: []procedure.Holder{{Unit: units[poll.community].Parent, Role: procedure.StreetOffice}},
+		Since:   poll.day.Start(),
+		Day:     poll.day,
 	}}, nil
 }
 

@@ -29,7 +29,8 @@ type Counting interface {
 	CountReadings(ctx context.Context, number string, n int) ([]count.Reading, error)
 	// EnterCount adds one person's entry to the sheet of a station.
 	EnterCount(ctx context.Context, number string, n int, station string, e count.Entry) (count.Sheet, error)
-	// Discarded returns, for those of some voters whose ballot paper a repeated poll has discarded, the station that issued it.
+	// Discarded returns, for those of some voters whose ballot paper a repeated poll has discarded, the
+	// station that issued it.
 	Discarded(ctx context.Context, number string, ballot int, voters []string) (map[string]string, error)
 	// ChangeBallot runs f while a ballot is locked, and saves what f changed of it.
 	ChangeBallot(ctx context.Context, number string, n int, f func(*count.Ballot) error) error
@@ -153,8 +154,11 @@ type PersonVote struct {
 	Missing int64 `json:"missing,omitempty" doc:"votes short of the office's need"`
 }
 
-// electionBlockers returns those answers of task t whose precondition is not met, each with the reason. The workflow checks the same.
-func (s *Service) electionBlockers(ctx context.Context, p procedure.Procedure, t record.Task) (map[procedure.Answer]cases.Blocker, error) {
+// electionBlockers returns those answers of task t whose precondition is not met, each with the reason. The
+// workflow checks the same.
+func (s *Service) electionBlockers(
+	ctx context.Context, p procedure.Procedure, t record.Task,
+) (map[procedure.Answer]cases.Blocker, error) {
 	blocked := map[procedure.Answer]cases.Blocker{}
 	stage, _ := p.Stage(t.Stage)
 	for _, option := range stage.Options {
@@ -173,13 +177,17 @@ func (s *Service) electionBlockers(ctx context.Context, p procedure.Procedure, t
 			return nil, err
 		}
 		if reason.Why != "" {
-			blocked[option.Answer] = cases.Blocker{Why: procedure.Conflictf(reason.Code, "%s", reason.Why), First: first}
+			blocked[option.Answer] = cases.Blocker{
+				Why:   procedure.Conflictf(reason.Code, "%s", reason.Why),
+				First: first,
+			}
 		}
 	}
 	return blocked, nil
 }
 
-// lastCount returns the summary of an election's last ballot and, as JSON, its full result with names; nil before the count.
+// lastCount returns the summary of an election's last ballot and, as JSON, its full result with names; nil
+// before the count.
 func (s *Service) lastCount(ctx context.Context, number string) (*procedure.Counted, json.RawMessage, error) {
 	ballots, err := s.Counting.ElectionBallots(ctx, number)
 	if err != nil || len(ballots) == 0 || ballots[len(ballots)-1].Result == nil {
@@ -191,8 +199,11 @@ func (s *Service) lastCount(ctx context.Context, number string) (*procedure.Coun
 	return &counted, names, err
 }
 
-// checkPrecondition returns why the precondition named by on is not met (zero if it is), and a link to the page where it can be met.
-func (s *Service) checkPrecondition(ctx context.Context, number string, on procedure.Precondition) (h procedure.BlockReason, first *cases.FirstStep, err error) {
+// checkPrecondition returns why the precondition named by on is not met (zero if it is), and a link to the page
+// where it can be met.
+func (s *Service) checkPrecondition(
+	ctx context.Context, number string, on procedure.Precondition,
+) (h procedure.BlockReason, first *cases.FirstStep, err error) {
 	switch on {
 	case electing.OnSheets:
 		h, err = procedure.AsBlockReason(s.checkSheetsReady(ctx, number))
@@ -214,14 +225,16 @@ func (s *Service) checkPrecondition(ctx context.Context, number string, on proce
 	return h, nil, nil
 }
 
-// getElection returns the page of a visible election: its schedule, candidates, ballots with their sheets, and the user's rights.
+// getElection returns the page of a visible election: its schedule, candidates, ballots with their sheets, and
+// the user's rights.
 func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Reply[ElectionBoard], error) {
 	kase, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
 	if kind, _ := s.Cases.Procedure(kase.Kind); kind.Board != procedure.Elections {
-		return nil, procedure.Errorf(procedure.NotFound, "election.not_found", "%s不是居民委员会的选举，请到「办件」里查看。", kase.Number)
+		return nil, procedure.Errorf(procedure.NotFound, "election.not_found",
+			"%s不是居民委员会的选举，请到「办件」里查看。", kase.Number)
 	}
 	cases, err := s.Cases.Rows(ctx, []record.Case{kase})
 	if err != nil {
@@ -283,7 +296,8 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 		view.MayCorrect = enters && checkReopening(state, b.Rulings, ballot.N) == nil
 		if c := ballot.ClosedEarly; c != nil {
 			view.ClosedEarly = &EnteredBy{c.Name, c.At}
-			view.CloseDoubt, view.MayReopen = ballot.DoubtOnEarlyClose(sheets), enters && ballot.MayReopenPolls(s.Clock.Now())
+			view.CloseDoubt, view.MayReopen =
+				ballot.DoubtOnEarlyClose(sheets), enters && ballot.MayReopenPolls(s.Clock.Now())
 		}
 		if b.Roll {
 			if err := s.addAttendance(ctx, in.Number, &view, sheets, franchise.Places); err != nil {
@@ -329,7 +343,14 @@ func contestViews(contests []rules.Contest) []ContestView {
 // newBallotView builds the view of a ballot for the user with the id who. enters is whether that user may enter count
 // sheets.
 func newBallotView(b count.Ballot, a confirmedResults, sheets []count.Sheet, who string, enters bool) ElectionBallot {
-	v := ElectionBallot{N: b.N, Title: b.Kind.Title(), Day: b.Day.String(), Voters: b.Election.Voters, Contests: contestViews(b.Contests()), Sheets: []CountSheetView{}}
+	v := ElectionBallot{
+		N:        b.N,
+		Title:    b.Kind.Title(),
+		Day:      b.Day.String(),
+		Voters:   b.Election.Voters,
+		Contests: contestViews(b.Contests()),
+		Sheets:   []CountSheetView{},
+	}
 	v.Quorum, v.Outcome = quorumView(b, sheets), a.outcome(b)
 	v.Optional, v.Round = b.OptionalCells(), b.Round
 	for _, station := range b.Stations {
@@ -362,14 +383,17 @@ func (v *CountedView) markMissing(counted []rules.CountSheet) {
 	}
 }
 
-// markVoided clears Elected, and adds a note to v.Text, for each winner who is listed as barred in any ballot's result. v may be nil.
+// markVoided clears Elected, and adds a note to v.Text, for each winner who is listed as barred in any ballot's
+// result. v may be nil.
 func (v *CountedView) markVoided(ballots []count.Ballot) {
 	if v == nil {
 		return
 	}
 	for _, o := range v.Offices {
 		for i, p := range o.Votes {
-			if p.Elected && slices.ContainsFunc(ballots, func(b count.Ballot) bool { return b.Result != nil && slices.Contains(b.Result.Barred, p.Name) }) {
+			if p.Elected && slices.ContainsFunc(ballots, func(b count.Ballot) bool {
+				return b.Result != nil && slices.Contains(b.Result.Barred, p.Name)
+			}) {
 				o.Votes[i].Elected = false
 				v.Text += p.Name + "的当选后来公告无效。"
 			}
@@ -378,7 +402,15 @@ func (v *CountedView) markVoided(ballots []count.Ballot) {
 }
 
 func newCountedView(r count.Result) *CountedView {
-	v := &CountedView{Text: r.Result.String(), Issued: r.Sheet.Issued, Returned: r.Sheet.Returned, Void: r.Void, Doubts: r.Doubts, Signed: r.Signed, At: r.At}
+	v := &CountedView{
+		Text:     r.Result.String(),
+		Issued:   r.Sheet.Issued,
+		Returned: r.Sheet.Returned,
+		Void:     r.Void,
+		Doubts:   r.Doubts,
+		Signed:   r.Signed,
+		At:       r.At,
+	}
 	v.Text += strings.Join(r.Incidents, "")
 	if len(r.Unlisted) > 0 {
 		v.Text += strings.Join(r.Unlisted, "、") + "不在选民名单上，由街道在备案时认定有没有被选举权。"

@@ -25,10 +25,14 @@ func TestTwoPeopleEnterACountSheet(t *testing.T) {
 	t.Parallel()
 	w := electionstest.Electing(t)
 	enter := func(login string, returned int) electionapi.CountSheetView {
-		return servertest.Read[electionapi.CountSheetView](t, w.As(login).Do(http.MethodPost, "/elections/"+electionstest.ElectionNumber+"/ballots/1/sheets", electionstest.CountSheet(returned)))
+		return servertest.Read[electionapi.CountSheetView](t,
+			w.As(login).Do(http.MethodPost, "/elections/"+electionstest.ElectionNumber+"/ballots/1/sheets",
+				electionstest.CountSheet(returned)),
+		)
 	}
 	seen := func(login string) electionapi.ElectionBoard {
-		return servertest.Read[electionapi.ElectionBoard](t, w.As(login).Do(http.MethodGet, "/elections/"+electionstest.ElectionNumber, nil))
+		return servertest.Read[electionapi.ElectionBoard](t,
+			w.As(login).Do(http.MethodGet, "/elections/"+electionstest.ElectionNumber, nil))
 	}
 	require.True(t, seen("street").May.Enter)
 	require.False(t, seen("auditor").May.Enter)
@@ -43,11 +47,26 @@ func TestTwoPeopleEnterACountSheet(t *testing.T) {
 
 	second := enter("witness", 76)
 	require.Equal(t, []count.Difference{{What: "收回选票", Second: 76}}, second.Differences)
-	servertest.RefusedWith(t, w.As("committee").Do(http.MethodPost, "/elections/"+electionstest.ElectionNumber+"/ballots/1/sheets", electionstest.CountSheet(75)), 409, count.CodeSame)
+	servertest.RefusedWith(t,
+		w.As("committee").Do(http.MethodPost, "/elections/"+electionstest.ElectionNumber+"/ballots/1/sheets",
+			electionstest.CountSheet(75)),
+		409,
+		count.CodeSame,
+	)
 	require.Empty(t, seen("auditor").Ballots[0].Sheets[0].Differences, "only who counts")
 	require.True(t, enter("street", 76).Agreed)
-	servertest.RefusedWith(t, w.As("street").Do(http.MethodPost, "/elections/"+electionstest.ElectionNumber+"/ballots/1/sheets", electionstest.CountSheet(75)), 409, count.CodeSettled)
-	servertest.RefusedWith(t, w.As("director").Do(http.MethodPost, "/elections/"+electionstest.ElectionNumber+"/ballots/1/sheets", electionstest.CountSheet(75)), 403, "count.forbidden")
+	servertest.RefusedWith(t,
+		w.As("street").Do(http.MethodPost, "/elections/"+electionstest.ElectionNumber+"/ballots/1/sheets",
+			electionstest.CountSheet(75)),
+		409,
+		count.CodeSettled,
+	)
+	servertest.RefusedWith(t,
+		w.As("director").Do(http.MethodPost, "/elections/"+electionstest.ElectionNumber+"/ballots/1/sheets",
+			electionstest.CountSheet(75)),
+		403,
+		"count.forbidden",
+	)
 }
 
 // The board as a workbook: a row for each election, a column for each step, and what was counted.
@@ -76,23 +95,35 @@ func TestElectionsXLSX(t *testing.T) {
 	require.Len(t, votes, 1, "nothing has been counted")
 
 	for _, login := range []string{"street", "witness"} {
-		require.Equal(t, http.StatusOK, w.As(login).Do(http.MethodPost, "/elections/"+electionstest.ElectionNumber+"/ballots/1/sheets", electionstest.CountSheet(75)).Code)
+		require.Equal(t,
+			http.StatusOK,
+			w.As(login).Do(http.MethodPost, "/elections/"+electionstest.ElectionNumber+"/ballots/1/sheets",
+				electionstest.CountSheet(75)).Code,
+		)
 	}
 	acts, opening := electionstest.Tallying(w, t)
 	_, err := acts.CountBallot(t.Context(), opening)
 	require.NoError(t, err)
 	_, votes = read("street")
-	require.Equal(t, []string{electionstest.ElectionNumber, "2026-11-22", "选举", "80", "75", "主任", "1", "甲", "50", "待监票人确认", "38", "", "待监票人确认"}, votes[1][1:])
+	require.Equal(t, []string{
+		electionstest.ElectionNumber, "2026-11-22", "选举", "80", "75", "主任", "1", "甲", "50", "待监票人确认", "38", "",
+		"待监票人确认",
+	}, votes[1][1:])
 	days, _ = read("stranger")
 	require.Len(t, days, 1, "only what the session may see")
 
-	electionstest.Files(w, t, departure.Kind, "ZZ", departure.Form{Community: "0101", Name: "甲", Held: opening.Day,
-		Meeting: rules.Meeting{Body: rules.Representatives, Eligible: 60, Present: 40, Yes: 21}}, departure.Facts{Community: "0101"})
+	electionstest.Files(w, t, departure.Kind, "ZZ", departure.Form{
+		Community: "0101",
+		Name:      "甲",
+		Held:      opening.Day,
+		Meeting:   rules.Meeting{Body: rules.Representatives, Eligible: 60, Present: 40, Yes: 21},
+	}, departure.Facts{Community: "0101"})
 	more := sheets("street", "统计", "会议")
 	figures, meetings := more[0], more[1]
 	require.Len(t, figures, 2)
 	require.Equal(t, "居民代表会议", figures[1][slices.Index(figures[0], "选举委员会由谁推选")])
-	require.LessOrEqual(t, len(figures[1]), slices.Index(figures[0], "应选主任"), "the method has not been adopted: the row ends before its seats")
+	require.LessOrEqual(t, len(figures[1]), slices.Index(figures[0], "应选主任"),
+		"the method has not been adopted: the row ends before its seats")
 	require.Equal(t, []string{"审议辞职", "居民代表会议", "2026-11-22", "60", "40", "21"}, meetings[1][2:])
 }
 
@@ -121,15 +152,26 @@ func TestACellThatOnePersonLeavesBlankDoesNotStopTheCount(t *testing.T) {
 func TestACountSheetIsChecked(t *testing.T) {
 	t.Parallel()
 	w := electionstest.Electing(t)
-	servertest.RefusedWith(t, w.As("street").Do(http.MethodPost, "/elections/"+electionstest.ElectionNumber+"/ballots/1/sheets", electionstest.CountSheet(30)), 422, "rules.more_votes_than_ballots")
-	servertest.RefusedWith(t, w.As("street").Do(http.MethodPost, "/elections/"+electionstest.ElectionNumber+"/ballots/2/sheets", electionstest.CountSheet(75)), 404, count.CodeBallot)
+	servertest.RefusedWith(t,
+		w.As("street").Do(http.MethodPost, "/elections/"+electionstest.ElectionNumber+"/ballots/1/sheets",
+			electionstest.CountSheet(30)),
+		422,
+		"rules.more_votes_than_ballots",
+	)
+	servertest.RefusedWith(t,
+		w.As("street").Do(http.MethodPost, "/elections/"+electionstest.ElectionNumber+"/ballots/2/sheets",
+			electionstest.CountSheet(75)),
+		404,
+		count.CodeBallot,
+	)
 }
 
 // The days of an election by the stages that were gone through.
 func TestElectionDays(t *testing.T) {
 	t.Parallel()
 	w := electionstest.Electing(t)
-	rows := servertest.Read[record.Page[electionapi.ElectionRow]](t, w.As("street").Do(http.MethodGet, "/elections", nil)).Items
+	rows := servertest.Read[record.Page[electionapi.ElectionRow]](t,
+		w.As("street").Do(http.MethodGet, "/elections", nil)).Items
 	require.Len(t, rows, 1)
 	require.Equal(t, "2026-11-22", rows[0].Day)
 	require.Equal(t, 62, rows[0].Left, "from 21 September")

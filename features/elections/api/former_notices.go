@@ -7,7 +7,8 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// formerPolling returns the polling hours and stations in the body of a notice that an earlier release recorded without blocks.
+// formerPolling returns the polling hours and stations in the body of a notice that an earlier release
+// recorded without blocks.
 func formerPolling(body blocks.Body) blocks.Body {
 	for _, b := range body {
 		if i := slices.IndexFunc(b.Rows, func(r blocks.Row) bool { return r.Head == "投票时间" }); i >= 0 {

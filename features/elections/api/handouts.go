@@ -58,10 +58,13 @@ type HandoutInput struct {
 	Elsewhere bool `json:"elsewhere,omitempty" doc:"the voter's group votes at another station, which has confirmed that he has no ballot paper"`
 }
 
-var errNotAtTable = procedure.Errorf(procedure.Forbidden, "handout.forbidden", "只有选举委员会、监票人和街道可以登记领票。请交给他们办理。")
+var errNotAtTable = procedure.Errorf(procedure.Forbidden, "handout.forbidden",
+	"只有选举委员会、监票人和街道可以登记领票。请交给他们办理。")
 
 // authorizeHandouts checks that the user may record handouts, and returns the roll, the acting user and the ballot.
-func (s *Service) authorizeHandouts(ctx context.Context, in BallotPath) (f rollAccess, by procedure.Actor, b count.Ballot, err error) {
+func (s *Service) authorizeHandouts(
+	ctx context.Context, in BallotPath,
+) (f rollAccess, by procedure.Actor, b count.Ballot, err error) {
 	if f, err = s.loadRollAccess(ctx, in.Number); err != nil {
 		return f, by, b, err
 	}
@@ -86,8 +89,8 @@ func (s *Service) authorizeHandouts(ctx context.Context, in BallotPath) (f rollA
 	return f, by, ballots[i], nil
 }
 
-// searchTableVoters finds voters for an official at a polling station, with their handouts and proxies, and logs that the
-// roll was read. A match by roll number comes first: voters bring their number.
+// searchTableVoters finds voters for an official at a polling station, with their handouts and proxies, and logs that
+// the roll was read. A match by roll number comes first: voters bring their number.
 func (s *Service) searchTableVoters(ctx context.Context, in *tableVotersInput) (*rest.Reply[[]TableVoter], error) {
 	f, _, _, err := s.authorizeHandouts(ctx, in.BallotPath)
 	if err != nil {
@@ -155,8 +158,11 @@ func hasNamedVoters(places []electing.Place) bool {
 	return slices.ContainsFunc(places, func(p electing.Place) bool { return len(p.Voters) > 0 })
 }
 
-// findProxies returns who votes as proxy for v, and for whom v is the proxy. roll must index all voters who have v's name.
-func findProxies(v electorate.Elector, proxies []electing.Proxy, roll electing.RollIndex) (agent string, principals []string) {
+// findProxies returns who votes as proxy for v, and for whom v is the proxy. roll must index all voters
+// who have v's name.
+func findProxies(
+	v electorate.Elector, proxies []electing.Proxy, roll electing.RollIndex,
+) (agent string, principals []string) {
 	means := func(name, no string) bool {
 		return slices.ContainsFunc(roll.Find(name, no), func(l electing.RollLine) bool { return l.No == v.No })
 	}
@@ -171,7 +177,8 @@ func findProxies(v electorate.Elector, proxies []electing.Proxy, roll electing.R
 	return agent, principals
 }
 
-// searchTexts returns the texts to search for, the most exact first: "12" is tried as roll number 00012 before as a substring.
+// searchTexts returns the texts to search for, the most exact first: "12" is tried as roll number 00012
+// before as a substring.
 func searchTexts(text string) []string {
 	if n, err := strconv.Atoi(text); err == nil && n > 0 {
 		return []string{electorate.FormatNumber(n), text}
@@ -179,7 +186,8 @@ func searchTexts(text string) []string {
 	return []string{text}
 }
 
-// recordHandout records that a voter has collected a ballot paper. The user must pass authorizeHandouts, and the station checkPollOpen.
+// recordHandout records that a voter has collected a ballot paper. The user must pass authorizeHandouts, and the
+// station checkPollOpen.
 func (s *Service) recordHandout(ctx context.Context, in *handoutInput) (*rest.Reply[electorate.Handout], error) {
 	f, by, b, err := s.authorizeHandouts(ctx, in.BallotPath)
 	if err != nil {
@@ -191,7 +199,14 @@ func (s *Service) recordHandout(ctx context.Context, in *handoutInput) (*rest.Re
 	if err := s.checkOwnStation(ctx, in, f.rules.Places); err != nil {
 		return nil, err
 	}
-	h, err := s.Electorates.HandOut(ctx, in.Number, electorate.Handout{Ballot: b.N, No: in.No, Station: in.Body.Station, By: by.User, Name: by.Name, At: s.Clock.Now()})
+	h, err := s.Electorates.HandOut(ctx, in.Number, electorate.Handout{
+		Ballot:  b.N,
+		No:      in.No,
+		Station: in.Body.Station,
+		By:      by.User,
+		Name:    by.Name,
+		At:      s.Clock.Now(),
+	})
 	return rest.Answer(h), err
 }
 
@@ -211,7 +226,8 @@ func (s *Service) checkOwnStation(ctx context.Context, in *handoutInput, places 
 			return procedure.Conflictf("handout.station", "这位选民登记在%s投票。"+advice, box)
 		}
 		if electing.IsServedAt(places, v.Group, in.Body.Station) {
-			return procedure.Conflictf("handout.station", "这位选民不在%s的名单上，应到投票站投票。"+advice, in.Body.Station)
+			return procedure.Conflictf("handout.station", "这位选民不在%s的名单上，应到投票站投票。"+advice,
+				in.Body.Station)
 		}
 		own, _ := electing.StationOf(places, v.Group)
 		return procedure.Conflictf("handout.station", "%s的选民在%s投票。"+advice, v.Group, own.Name)
@@ -219,8 +235,8 @@ func (s *Service) checkOwnStation(ctx context.Context, in *handoutInput, places 
 	return err
 }
 
-// takeBackHandout cancels a handout that was recorded by mistake, while its station's poll is open. Without a handout it
-// does nothing.
+// takeBackHandout cancels a handout that was recorded by mistake, while its station's poll is open. Without a
+// handout it does nothing.
 func (s *Service) takeBackHandout(ctx context.Context, in *handoutPath) (*rest.Done, error) {
 	_, by, b, err := s.authorizeHandouts(ctx, in.BallotPath)
 	if err != nil {
@@ -237,10 +253,16 @@ func (s *Service) takeBackHandout(ctx context.Context, in *handoutPath) (*rest.D
 	if err := s.checkPollOpen(ctx, in.Number, b, h.Station); err != nil {
 		return nil, err
 	}
-	return &rest.Done{}, s.Electorates.TakeBackHandout(ctx, in.Number, electorate.Handout{Ballot: b.N, No: in.No, Name: by.Name, At: s.Clock.Now()})
+	return &rest.Done{}, s.Electorates.TakeBackHandout(ctx, in.Number, electorate.Handout{
+		Ballot: b.N,
+		No:     in.No,
+		Name:   by.Name,
+		At:     s.Clock.Now(),
+	})
 }
 
-// checkPollOpen loads the count sheets of ballot b and returns the result of b.CheckHandout. It does not check the day or the hours.
+// checkPollOpen loads the count sheets of ballot b and returns the result of b.CheckHandout. It does not check the
+// day or the hours.
 func (s *Service) checkPollOpen(ctx context.Context, number string, b count.Ballot, station string) error {
 	sheets, err := s.Counting.CountSheets(ctx, number, b.N)
 	if err != nil {
@@ -249,10 +271,12 @@ func (s *Service) checkPollOpen(ctx context.Context, number string, b count.Ball
 	return b.CheckHandout(station, sheets)
 }
 
-// addAttendance adds the handout counts to b and its sheets, and notes on each agreed sheet if its ballot papers issued differ from them
-// or exceed the station's own voters. Without a roll it adds nothing. Without any handout it notes no difference, and adds the zero
-// counts only if b has no result yet.
-func (s *Service) addAttendance(ctx context.Context, number string, b *ElectionBallot, sheets []count.Sheet, places []electing.Place) error {
+// addAttendance adds the handout counts to b and its sheets, and notes on each agreed sheet if its ballot papers issued
+// differ from them or exceed the station's own voters. Without a roll it adds nothing. Without any handout it notes no
+// difference, and adds the zero counts only if b has no result yet.
+func (s *Service) addAttendance(
+	ctx context.Context, number string, b *ElectionBallot, sheets []count.Sheet, places []electing.Place,
+) error {
 	t, err := s.Electorates.Attendance(ctx, number, b.N)
 	if err != nil || t.Voters == 0 {
 		return err
@@ -276,7 +300,8 @@ func (v *CountSheetView) noteMismatch(text string) {
 	v.Mismatch = strings.Trim(text+"；"+v.Mismatch, "；")
 }
 
-// describeMismatch says how the number of handouts differs from the ballot papers on the count sheet, or "" if it does not.
+// describeMismatch says how the number of handouts differs from the ballot papers on the count sheet,
+// or "" if it does not.
 func describeMismatch(came, issued int64) string {
 	if came == issued {
 		return ""
@@ -325,7 +350,12 @@ func (s *Service) getLiveTurnout(ctx context.Context, in *unitInput) (*rest.Repl
 	now := VotingNow{Communities: []CommunityAttendance{}}
 	for _, c := range cases {
 		b := held[c.Number].Ballot
-		one := CommunityAttendance{Number: c.Number, Title: c.Title, Voters: int(b.Election.Voters), Came: came[c.Number][b.N]}
+		one := CommunityAttendance{
+			Number: c.Number,
+			Title:  c.Title,
+			Voters: int(b.Election.Voters),
+			Came:   came[c.Number][b.N],
+		}
 		if one.SecondEntries, err = s.listSecondEntries(ctx, c, b.N); err != nil {
 			return nil, err
 		}

@@ -14,23 +14,32 @@ import (
 	"gongzhi/test/filetest"
 )
 
-// TestHandouts: at the table a voter is found and noted with one request; nobody collects a second paper; what was wrong is taken back; and once
-// two people agree on the count sheet nothing changes any more, and a difference is named.
+// TestHandouts: at the table a voter is found and noted with one request; nobody collects a second paper; what
+// was wrong is taken back; and once two people agree on the count sheet nothing changes any more, and a
+// difference is named.
 func TestHandouts(t *testing.T) {
 	t.Parallel()
 	w := electionstest.OnTheDay(t)
 	const table = "/elections/" + electionstest.ElectionNumber + "/ballots/1/voters"
 	find := func(text string) []electionapi.TableVoter {
-		return servertest.Read[[]electionapi.TableVoter](t, w.As("committee").Do(http.MethodGet, table+"?text="+text, nil))
+		return servertest.Read[[]electionapi.TableVoter](t,
+			w.As("committee").Do(http.MethodGet, table+"?text="+text, nil))
 	}
 	found := find("2")
 	require.Equal(t, "示例-林二", found[0].Name, "number 2 comes before whoever lives at a 2")
 	require.Nil(t, found[0].Handout)
 	require.Equal(t, http.StatusOK, w.As("committee").Do(http.MethodPut, table+"/00002", electionstest.AtStation).Code)
 	require.Equal(t, "第一投票站", find("林二")[0].Handout.Station)
-	servertest.RefusedWith(t, w.As("witness").Do(http.MethodPut, table+"/00002", electionstest.AtStation), 409, electorate.CodeHandout)
-	servertest.RefusedWith(t, w.As("witness").Do(http.MethodPut, table+"/00001", `{"station":"别处"}`), 422, count.CodeStation)
-	servertest.RefusedWith(t, w.As("witness").Do(http.MethodPut, "/elections/"+electionstest.ElectionNumber+"/ballots/2/voters/00001", electionstest.AtStation), 404, count.CodeBallot)
+	servertest.RefusedWith(t, w.As("witness").Do(http.MethodPut, table+"/00002", electionstest.AtStation), 409,
+		electorate.CodeHandout)
+	servertest.RefusedWith(t, w.As("witness").Do(http.MethodPut, table+"/00001", `{"station":"别处"}`), 422,
+		count.CodeStation)
+	servertest.RefusedWith(t,
+		w.As("witness").Do(http.MethodPut, "/elections/"+electionstest.ElectionNumber+"/ballots/2/voters/00001",
+			electionstest.AtStation),
+		404,
+		count.CodeBallot,
+	)
 	require.Equal(t, http.StatusOK, w.As("witness").Do(http.MethodPut, table+"/00001", electionstest.AtStation).Code)
 	require.Equal(t, http.StatusNoContent, w.As("street").Do(http.MethodDelete, table+"/00001", nil).Code)
 
@@ -38,16 +47,21 @@ func TestHandouts(t *testing.T) {
 	require.Equal(t, 1, now.Came)
 	require.Equal(t, 100, now.Communities[0].Voters)
 	ballot := func() electionapi.ElectionBallot {
-		return servertest.Read[electionapi.ElectionBoard](t, w.As("street").Do(http.MethodGet, "/elections/"+electionstest.ElectionNumber, nil)).Ballots[0]
+		return servertest.Read[electionapi.ElectionBoard](t,
+			w.As("street").Do(http.MethodGet, "/elections/"+electionstest.ElectionNumber, nil)).Ballots[0]
 	}
-	require.Equal(t, []electorate.GroupAttendance{{ResidentGroup: electorate.ResidentGroup{Name: "1组", Voters: 2}, Came: 1}}, ballot().Came.Groups)
+	require.Equal(t, []electorate.GroupAttendance{
+		{ResidentGroup: electorate.ResidentGroup{Name: "1组", Voters: 2}, Came: 1},
+	}, ballot().Came.Groups)
 	require.Empty(t, ballot().Sheets[0].Mismatch, "nobody has counted")
 
 	for _, login := range []string{"street", "witness"} {
-		servertest.Read[electionapi.CountSheetView](t, w.As(login).Do(http.MethodPost, "/elections/"+electionstest.ElectionNumber+"/ballots/1/sheets", electionstest.CountSheet(75)))
+		servertest.Read[electionapi.CountSheetView](t, w.As(login).Do(http.MethodPost,
+			"/elections/"+electionstest.ElectionNumber+"/ballots/1/sheets", electionstest.CountSheet(75)))
 	}
 	require.Equal(t, "领票登记 1 人，计票单上发出选票 80 张，相差 79", ballot().Sheets[0].Mismatch)
-	servertest.RefusedWith(t, w.As("committee").Do(http.MethodPut, table+"/00001", electionstest.AtStation), 409, count.CodeClosed)
+	servertest.RefusedWith(t, w.As("committee").Do(http.MethodPut, table+"/00001", electionstest.AtStation), 409,
+		count.CodeClosed)
 	servertest.RefusedWith(t, w.As("committee").Do(http.MethodDelete, table+"/00002", nil), 409, count.CodeClosed)
 
 	r := w.As("street").Do(http.MethodGet, "/elections.xlsx", nil)
@@ -64,12 +78,21 @@ func TestRollIsTakenOver(t *testing.T) {
 	look := func() electionapi.ElectorateView {
 		return servertest.Read[electionapi.ElectorateView](t, w.As("street").Do(http.MethodGet, roll, nil))
 	}
-	require.Equal(t, &electorate.Former{Case: electionstest.ElectionNumber, Day: "2026-11-22", Voters: 2}, look().Previous)
+	require.Equal(t, &electorate.Former{
+		Case:   electionstest.ElectionNumber,
+		Day:    "2026-11-22",
+		Voters: 2,
+	}, look().Previous)
 	taken := servertest.Read[electorate.Edition](t, w.As("street").Do(http.MethodPost, roll+"/former", nil))
 	require.Equal(t, [2]int{1, 2}, [2]int{taken.Version, taken.Voters})
 	require.Nil(t, look().Previous)
-	servertest.RefusedWith(t, w.As("street").Do(http.MethodPost, roll+"/former", nil), 409, electorate.CodeNoPreviousRoll)
+	servertest.RefusedWith(t, w.As("street").Do(http.MethodPost, roll+"/former", nil), 409,
+		electorate.CodeNoPreviousRoll)
 	fixed := w.As("street").Do(http.MethodPost, roll+"/corrections", `{"strike":["00001"],"why":"已经搬走"}`)
 	require.Equal(t, 1, servertest.Read[electorate.Edition](t, fixed).Voters)
-	servertest.RefusedWith(t, w.As("street").Do(http.MethodPost, "/elections/"+electionstest.ElectionNumber+"/roll/former", nil), 409, electorate.CodeNoPreviousRoll)
+	servertest.RefusedWith(t,
+		w.As("street").Do(http.MethodPost, "/elections/"+electionstest.ElectionNumber+"/roll/former", nil),
+		409,
+		electorate.CodeNoPreviousRoll,
+	)
 }

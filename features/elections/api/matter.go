@@ -9,8 +9,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// loadMatterFacts returns how many voters remain in the mobile boxes from which some were struck. The form has only the number
-// that was registered. A closed case gets no such fact, because its roll may have been erased.
+// loadMatterFacts returns how many voters remain in the mobile boxes from which some were struck. The form has only the
+// number that was registered. A closed case gets no such fact, because its roll may have been erased.
 func (s *Service) loadMatterFacts(ctx context.Context, kase record.Case) ([]procedure.MatterFact, error) {
 	readBoxes := s.Hooks[kase.Kind].MobileBoxes
 	if readBoxes == nil || !kase.State.Open() {
@@ -27,7 +27,8 @@ func (s *Service) loadMatterFacts(ctx context.Context, kase record.Case) ([]proc
 	var reduced []string
 	for _, box := range boxes {
 		if box.Struck > 0 {
-			reduced = append(reduced, fmt.Sprintf("%s现有 %d 人（登记 %d 人，除名 %d 人）", box.Name, box.MobileVoters(), box.Mobile, box.Struck))
+			reduced = append(reduced, fmt.Sprintf("%s现有 %d 人（登记 %d 人，除名 %d 人）",
+				box.Name, box.MobileVoters(), box.Mobile, box.Struck))
 		}
 	}
 	if len(reduced) == 0 {

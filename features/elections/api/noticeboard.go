@@ -59,16 +59,19 @@ type boardNotice struct {
 	Ruled       string // how rulings have changed its result; empty if none has
 }
 
-// isNoticeBoard reports whether a request asks for an election's public page. It loads the case, because polls use the same path.
+// isNoticeBoard reports whether a request asks for an election's public page. It loads the case, because polls
+// use the same path.
 func (s *Service) isNoticeBoard(r *http.Request) bool {
 	_, err := s.boardCase(r)
 	return err == nil
 }
 
-// boardCase returns the election that the path of a GET or HEAD request names, or else ErrNotFound. It checks no permission.
+// boardCase returns the election that the path of a GET or HEAD request names, or else ErrNotFound. It
+// checks no permission.
 func (s *Service) boardCase(r *http.Request) (record.Case, error) {
 	number, err := url.PathUnescape(strings.TrimPrefix(r.URL.EscapedPath(), urlpath.Public))
-	if err != nil || number == "" || strings.Contains(number, "/") || (r.Method != http.MethodGet && r.Method != http.MethodHead) {
+	if err != nil || number == "" || strings.Contains(number, "/") ||
+		(r.Method != http.MethodGet && r.Method != http.MethodHead) {
 		return record.Case{}, procedure.ErrNotFound
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), rest.RequestTimeout)
@@ -139,7 +142,8 @@ func (s *Service) writeNoticeBoard(g *gin.Context) error {
 	return nil
 }
 
-// markWhatStands marks the notices of results that no longer stand. A result on file stands even if the case has ended early.
+// markWhatStands marks the notices of results that no longer stand. A result on file stands even if the
+// case has ended early.
 func (p *boardPage) markWhatStands(state electing.State) {
 	superseded := state.SupersededNotices()
 	for i, n := range p.Notices {
@@ -148,8 +152,11 @@ func (p *boardPage) markWhatStands(state electing.State) {
 	p.Ended = p.Ended && !state.IsOnFile()
 }
 
-// describeRuledChanges returns the note for the result notices of a case whose result rulings have corrected or voided, or else "".
-func (s *Service) describeRuledChanges(ctx context.Context, number string, state electing.State) (note string, err error) {
+// describeRuledChanges returns the note for the result notices of a case whose result rulings have corrected or
+// voided, or else "".
+func (s *Service) describeRuledChanges(
+	ctx context.Context, number string, state electing.State,
+) (note string, err error) {
 	if len(state.Counts) == 0 {
 		return "", nil
 	}
@@ -165,8 +172,8 @@ func (s *Service) describeRuledChanges(ctx context.Context, number string, state
 	return note, err
 }
 
-// markNotices marks the result notices that a later count or a ruling has changed. The marks are for the console and for print, in the
-// title and before the text.
+// markNotices marks the result notices that a later count or a ruling has changed. The marks are for the console and
+// for print, in the title and before the text.
 func (s *Service) markNotices(ctx context.Context, c record.Case, notices []record.Notice) error {
 	if !slices.ContainsFunc(notices, func(n record.Notice) bool { return n.What == electing.NoticeResult }) {
 		return nil // no other notice is marked, so the events need not be read
@@ -195,7 +202,9 @@ func (s *Service) markNotices(ctx context.Context, c record.Case, notices []reco
 
 // updateVotingDay changes the top of the page where the notices are outdated: the poll cannot open on its day, or
 // a correction has changed its hours or places.
-func (s *Service) updateVotingDay(ctx context.Context, kase record.Case, events []procedure.Event, page *boardPage) error {
+func (s *Service) updateVotingDay(
+	ctx context.Context, kase record.Case, events []procedure.Event, page *boardPage,
+) error {
 	readRecord := s.Hooks[kase.Kind].Record
 	if readRecord == nil || !kase.State.Open() || len(page.Notices) == 0 {
 		return nil
@@ -234,7 +243,8 @@ func listPollingRows(r electing.Record) []blocks.Row {
 // last is the case's last ballot, or zero.
 func (s *Service) nextPollingDay(ctx context.Context, kase record.Case, last count.Ballot) (calendar.Date, error) {
 	switch {
-	case !kase.State.Open(), last.Result != nil, len(last.SuspendedStations()) > 0: // the notice of a suspension stays on top
+	case !kase.State.Open(), last.Result != nil, len(last.SuspendedStations()) > 0:
+		// the notice of a suspension stays on top
 		return calendar.Date{}, nil
 	case last.N > 0:
 		return nextStationDay(last, calendar.DateOf(s.Clock.Now())), nil
@@ -246,7 +256,8 @@ func (s *Service) nextPollingDay(ctx context.Context, kase record.Case, last cou
 	return calendar.ParseDate(p.row.Day)
 }
 
-// findVotingDay returns day with the polling hours and places of the latest notice that has them; nil if none has, or day has passed.
+// findVotingDay returns day with the polling hours and places of the latest notice that has them; nil if none has,
+// or day has passed.
 func findVotingDay(notices []record.Notice, day, today calendar.Date) *votingDay {
 	if day.Before(today) {
 		return nil
@@ -264,9 +275,14 @@ func findVotingDay(notices []record.Notice, day, today calendar.Date) *votingDay
 	return nil
 }
 
-// newBoardPage builds an election's public page, newest notice first, and masks the names in Local notices. day is the next polling day.
+// newBoardPage builds an election's public page, newest notice first, and masks the names in Local notices. day is the
+// next polling day.
 func newBoardPage(kase record.Case, notices []record.Notice, day, today calendar.Date) boardPage {
-	page := boardPage{Title: identity.MaskCards(kase.Title), Now: today.Long(), Voting: findVotingDay(notices, day, today)}
+	page := boardPage{
+		Title:  identity.MaskCards(kase.Title),
+		Now:    today.Long(),
+		Voting: findVotingDay(notices, day, today),
+	}
 	page.Ended = kase.State == procedure.Withdrawn || kase.State == procedure.Terminated
 	for _, n := range slices.Backward(notices) {
 		n.Body = n.Body.Layout()
@@ -278,7 +294,8 @@ func newBoardPage(kase record.Case, notices []record.Notice, day, today calendar
 		}
 		switch {
 		case n.Local && n.Corrects != "": // it quotes whole sentences, in which names cannot be found
-			shown.Body = blocks.Join(n.Body[:min(1, len(n.Body))], blocks.Text("更正的内容可能涉及姓名，见社区公告栏。"))
+			shown.Body = blocks.Join(n.Body[:min(1, len(n.Body))],
+				blocks.Text("更正的内容可能涉及姓名，见社区公告栏。"))
 		case n.Local:
 			shown.Masked = maskNames(shown.Body)
 		}
@@ -290,7 +307,8 @@ func newBoardPage(kase record.Case, notices []record.Notice, day, today calendar
 // anchorOf returns the place of a notice on the page.
 func anchorOf(id string) string { return id[strings.LastIndexByte(id, '.')+1:] }
 
-// maskNames masks, in place, body's name lists and all table cells below the header row, and reports whether there were any.
+// maskNames masks, in place, body's name lists and all table cells below the header row, and reports
+// whether there were any.
 func maskNames(body blocks.Body) (hid bool) {
 	for _, b := range body {
 		hid = hid || len(b.Names) > 0 || len(b.Rows) > 1

@@ -34,7 +34,8 @@ func nextStationDay(b count.Ballot, today calendar.Date) (next calendar.Date) {
 	return next
 }
 
-// applyStationDecisions returns the published polling hours and places as they hold on day under the decisions about stations.
+// applyStationDecisions returns the published polling hours and places as they hold on day under the
+// decisions about stations.
 func applyStationDecisions(published []blocks.Row, b count.Ballot, day calendar.Date) []blocks.Row {
 	rows := slices.Clone(published)
 	usual := slicex.First(rows, func(r blocks.Row) bool { return r.Head == hoursHead }).Text
@@ -44,7 +45,9 @@ func applyStationDecisions(published []blocks.Row, b count.Ballot, day calendar.
 			hours = append(hours, cmp.Or(blocks.RemoveDigitSpaces(b.Box(s.Name).Hours), usual))
 		}
 		note := describeStation(b, s.Name, day)
-		at := slices.IndexFunc(rows, func(r blocks.Row) bool { return blocks.RemoveDigitSpaces(r.Head) == blocks.RemoveDigitSpaces(s.Name) })
+		at := slices.IndexFunc(rows, func(r blocks.Row) bool {
+			return blocks.RemoveDigitSpaces(r.Head) == blocks.RemoveDigitSpaces(s.Name)
+		})
 		switch {
 		case note == "":
 		case at < 0: // a mobile box has no row

@@ -18,7 +18,9 @@ func TestBoardFollowsTheDecisionsAboutStations(t *testing.T) {
 	published := []blocks.Row{{Head: hoursHead, Text: "8:00至15:00"}, {Head: "东站", Text: "小学"}, {Head: "西站", Text: "广场"}}
 	b := count.Ballot{N: 1, Day: day, Stations: []electing.Station{{Name: "东站"}, {Name: "西站"}}}
 	decide := func(m electing.Measure, on calendar.Date, stations ...string) {
-		b.Incidents = []electing.Incident{{Decision: electing.Decision{Measure: m, Stations: stations, Day: on, Hours: "11:00至17:00"}}}
+		b.Incidents = []electing.Incident{
+			{Decision: electing.Decision{Measure: m, Stations: stations, Day: on, Hours: "11:00至17:00"}},
+		}
 	}
 	require.Equal(t, published, applyStationDecisions(published, b, day))
 

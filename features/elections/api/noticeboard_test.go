@@ -17,9 +17,11 @@ func TestBoardLinksACorrectionAndShowsNoneOfItsLocalNames(t *testing.T) {
 	differences := blocks.Join(blocks.Text("现更正如下。"), procedure.ListDifferences("候选人：王小芬", "候选人：王小芳"))
 	board := func(local bool) []boardNotice {
 		notices := []record.Notice{
-			{ID: "N.n3", Local: local, CorrectedBy: []string{"N.n9"}}, {ID: "N.n9", Local: local, Corrects: "N.n3", Body: differences},
+			{ID: "N.n3", Local: local, CorrectedBy: []string{"N.n9"}},
+			{ID: "N.n9", Local: local, Corrects: "N.n3", Body: differences},
 		}
-		return newBoardPage(record.Case{}, notices, calendar.Date{}, calendar.Date{Year: 2026, Month: 11, Day: 2}).Notices
+		return newBoardPage(record.Case{}, notices, calendar.Date{},
+			calendar.Date{Year: 2026, Month: 11, Day: 2}).Notices
 	}
 	require.Contains(t, board(false)[0].Body.String(), "王小芳")
 	require.NotContains(t, board(true)[0].Body.String(), "王小")

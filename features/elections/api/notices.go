@@ -56,7 +56,9 @@ func (s *Service) listNoticeSeries(ctx context.Context, in *rest.CasePath) (*res
 	if err != nil {
 		return nil, err
 	}
-	units := slices.DeleteFunc(slices.Collect(maps.Values(tree)), func(u record.Unit) bool { return u.District != tree[kase.Unit].District })
+	units := slices.DeleteFunc(slices.Collect(maps.Values(tree)), func(u record.Unit) bool {
+		return u.District != tree[kase.Unit].District
+	})
 	rename := record.Renamer(units, kase.StartedAt, nil)
 	left := slicex.Index(desk.Stages, func(stage record.Stage) (string, bool) { return stage.Stage, stage.Left != nil })
 	for _, issue := range issues {

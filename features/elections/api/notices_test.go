@@ -37,8 +37,17 @@ func hang(v *servertest.World, t *testing.T, payloads ...any) {
 }
 
 func posted(id, what, title, no string, local bool, body ...blocks.Body) procedure.Posted {
-	return procedure.Posted{Notice: electionstest.ElectionNumber + "." + id, What: what, Title: title, Series: "槐荫社区第 7 届居民委员会换届选举公告", No: no, Subject: title,
-		Signed: "槐荫社区居民选举委员会", From: servertest.Monday, Local: local}.WithBody(body...)
+	return procedure.Posted{
+		Notice:  electionstest.ElectionNumber + "." + id,
+		What:    what,
+		Title:   title,
+		Series:  "槐荫社区第 7 届居民委员会换届选举公告",
+		No:      no,
+		Subject: title,
+		Signed:  "槐荫社区居民选举委员会",
+		From:    servertest.Monday,
+		Local:   local,
+	}.WithBody(body...)
 }
 
 // asFormer removes the blocks of the stored notices, as earlier releases stored them.
@@ -46,7 +55,8 @@ func asFormer(v *servertest.World) {
 	v.Exec("UPDATE notices SET body = json_remove(body, '$.body')")
 }
 
-// A resident reads the notices of an election without an account: the newest first, and of residents who hold no office only the surname.
+// A resident reads the notices of an election without an account: the newest first, and of residents who hold no office
+// only the surname.
 func TestResidentsReadTheNoticesOfAnElection(t *testing.T) {
 	t.Parallel()
 	v := electionstest.Electing(t)
@@ -54,8 +64,14 @@ func TestResidentsReadTheNoticesOfAnElection(t *testing.T) {
 	require.Equal(t, http.StatusOK, page.Code)
 	require.Contains(t, page.Body.String(), "还没有公布公告")
 
-	hang(v, t, posted("n3", "final", "正式候选人公告", "9", false, blocks.Pair("主任（应选 1 人）", "王小明、李大力"), blocks.Pair("委员（应选 4 人）", "<b>赵</b>、钱一")),
-		posted("n4", "proxies", "委托投票名单公告", "13", true, blocks.Text("名单如下："), blocks.Pair("委托人", "受托人"), blocks.Pair("孙老太", "周小妹")))
+	hang(
+		v,
+		t,
+		posted("n3", "final", "正式候选人公告", "9", false, blocks.Pair("主任（应选 1 人）", "王小明、李大力"),
+			blocks.Pair("委员（应选 4 人）", "<b>赵</b>、钱一")),
+		posted("n4", "proxies", "委托投票名单公告", "13", true, blocks.Text("名单如下："), blocks.Pair("委托人", "受托人"),
+			blocks.Pair("孙老太", "周小妹")),
+	)
 	text := v.Get("/gs/" + electionstest.ElectionNumber).Body.String()
 	require.Less(t, strings.Index(text, "委托投票名单公告"), strings.Index(text, "正式候选人公告"))
 	require.Contains(t, text, "王小明、李大力")
@@ -67,7 +83,8 @@ func TestResidentsReadTheNoticesOfAnElection(t *testing.T) {
 	require.Equal(t, http.StatusNotFound, v.Get("/gs/"+electionstest.ElectionNumber+"9").Code)
 	require.Equal(t, http.StatusNotFound, v.Get("/gs/XW-ZR-2026-014").Code, "other cases have no public page")
 
-	n := servertest.Read[cases.NoticeView](t, v.As("street").Do(http.MethodGet, "/notices/"+electionstest.ElectionNumber+".n4", nil))
+	n := servertest.Read[cases.NoticeView](t,
+		v.As("street").Do(http.MethodGet, "/notices/"+electionstest.ElectionNumber+".n4", nil))
 	require.True(t, strings.HasSuffix(n.PublicLink, "/gs/"+electionstest.ElectionNumber), n.PublicLink)
 	require.Equal(t, "孙老太", n.Body[1].Rows[1].Head, "the notice board has whole names")
 
@@ -91,7 +108,8 @@ func TestResidentsSeeWhereToVote(t *testing.T) {
 	v.Record(electionstest.ElectionNumber, procedure.StageEntered, procedure.Entered{Stage: election.Count.Name})
 	require.Contains(t, v.Get("/gs/"+electionstest.ElectionNumber).Body.String(), "今天是投票日<br>2026年11月22日（周日）")
 	for _, login := range []string{"street", "witness"} {
-		servertest.Read[electionapi.CountSheetView](t, v.As(login).Do(http.MethodPost, "/elections/"+electionstest.ElectionNumber+"/ballots/1/sheets", electionstest.CountSheet(75)))
+		servertest.Read[electionapi.CountSheetView](t, v.As(login).Do(http.MethodPost,
+			"/elections/"+electionstest.ElectionNumber+"/ballots/1/sheets", electionstest.CountSheet(75)))
 	}
 	acts, opening := electionstest.Tallying(v, t)
 	_, err := acts.CountBallot(t.Context(), opening)
@@ -137,14 +155,21 @@ func TestNoticesAreShownBeforeTheyArePublished(t *testing.T) {
 	v := electionstest.Electing(t)
 	v.App.Cases.Intakes[election.Kind] = election.Intake(place{})
 	task := electionstest.ElectionNumber + ".t3"
-	hang(v, t, procedure.Opened{Task: task, Stage: election.Audit.Name, Title: election.Audit.Title, Round: 1,
-		Holder: procedure.Holder{Unit: "XW-01", UnitName: "梧桐里街道", Role: procedure.StreetOffice}})
-	shown := servertest.Read[[]cases.NoticePreview](t, v.As("street").Do(http.MethodPost, "/tasks/"+task+"/notices", `{"answer":"publish","opinion":"没有发现问题。"}`))
+	hang(v, t, procedure.Opened{
+		Task:   task,
+		Stage:  election.Audit.Name,
+		Title:  election.Audit.Title,
+		Round:  1,
+		Holder: procedure.Holder{Unit: "XW-01", UnitName: "梧桐里街道", Role: procedure.StreetOffice},
+	})
+	shown := servertest.Read[[]cases.NoticePreview](t,
+		v.As("street").Do(http.MethodPost, "/tasks/"+task+"/notices", `{"answer":"publish","opinion":"没有发现问题。"}`))
 	require.Len(t, shown, 1)
 	require.Equal(t, "离任审计结果公告", shown[0].Title)
 	require.Equal(t, "没有发现问题。", shown[0].Body[1].Text)
 	require.Equal(t, "梧桐里街道换届选举工作指导小组", shown[0].Signed)
-	set := servertest.Read[[]electionapi.SeriesNotice](t, v.As("street").Do(http.MethodGet, "/elections/"+electionstest.ElectionNumber+"/notices", nil))
+	set := servertest.Read[[]electionapi.SeriesNotice](t,
+		v.As("street").Do(http.MethodGet, "/elections/"+electionstest.ElectionNumber+"/notices", nil))
 	require.Equal(t, "audit", set[1].What)
 	require.NotEmpty(t, set[1].Day)
 	require.Empty(t, set[1].Notice)
@@ -157,7 +182,8 @@ func TestTheSetOfNoticesFollowsARenaming(t *testing.T) {
 	v.App.Cases.Intakes[election.Kind] = election.Intake(place{})
 	ctx := record.WithAuditActor(t.Context(), record.AuditActor{At: servertest.Monday.AddDate(0, 0, 1)})
 	require.NoError(t, v.Store.ChangeUnit(ctx, "XW-01", record.UnitChange{Name: new("城西街道")}))
-	set := servertest.Read[[]electionapi.SeriesNotice](t, v.As("street").Do(http.MethodGet, "/elections/"+electionstest.ElectionNumber+"/notices", nil))
+	set := servertest.Read[[]electionapi.SeriesNotice](t,
+		v.As("street").Do(http.MethodGet, "/elections/"+electionstest.ElectionNumber+"/notices", nil))
 	require.Equal(t, "城西街道换届选举工作指导小组", set[1].By)
 }
 
@@ -165,13 +191,28 @@ func TestTheSetOfNoticesFollowsARenaming(t *testing.T) {
 func TestTheElectionDayOfAMovedCommunity(t *testing.T) {
 	t.Parallel()
 	v := electionstest.Electing(t)
-	hang(v, t, procedure.Opened{Task: electionstest.ElectionNumber + ".t3", Stage: election.Audit.Name, Title: election.Audit.Title, Round: 1,
-		Holder: procedure.Holder{Unit: "XW-01", UnitName: "梧桐里街道", Role: procedure.StreetOffice}})
+	hang(v, t, procedure.Opened{
+		Task:   electionstest.ElectionNumber + ".t3",
+		Stage:  election.Audit.Name,
+		Title:  election.Audit.Title,
+		Round:  1,
+		Holder: procedure.Holder{Unit: "XW-01", UnitName: "梧桐里街道", Role: procedure.StreetOffice},
+	})
 	moveDay := func(login string) cases.ActionView {
-		actions := servertest.Read[cases.CaseDetail](t, v.As(login).Do(http.MethodGet, "/cases/"+electionstest.ElectionNumber, nil)).Actions
-		return actions[slices.IndexFunc(actions, func(a cases.ActionView) bool { return a.Stage == election.MoveDay.Name })]
+		actions := servertest.Read[cases.CaseDetail](t,
+			v.As(login).Do(http.MethodGet, "/cases/"+electionstest.ElectionNumber, nil)).Actions
+		return actions[slices.IndexFunc(actions, func(a cases.ActionView) bool {
+			return a.Stage == election.MoveDay.Name
+		})]
 	}
-	require.NoError(t, v.Store.AddUnit(t.Context(), record.Unit{Code: "XW-09", Name: "南湖街道", Level: procedure.Street, Parent: "XW", Path: "/YT/XW/XW-09/", District: "XW"}))
+	require.NoError(t, v.Store.AddUnit(t.Context(), record.Unit{
+		Code:     "XW-09",
+		Name:     "南湖街道",
+		Level:    procedure.Street,
+		Parent:   "XW",
+		Path:     "/YT/XW/XW-09/",
+		District: "XW",
+	}))
 	v.Hires("south", "示例-南一", "XW-09", procedure.StreetOffice)
 	require.True(t, moveDay("street").Allowed)
 

@@ -62,9 +62,11 @@ func (s *Service) postsWatchedSince() time.Time {
 	return calendar.DateOf(s.Clock.Now()).AddDays(-postsWatchedDays).Start()
 }
 
-// groupByCommunity returns cases by the community whose offices they are about, in their order. With an error it returns the
-// cases that it could read.
-func (s *Service) groupByCommunity(ctx context.Context, cases []record.Case) (_ map[string][]record.Case, failure error) {
+// groupByCommunity returns cases by the community whose offices they are about, in their order. With an error it
+// returns the cases that it could read.
+func (s *Service) groupByCommunity(
+	ctx context.Context, cases []record.Case,
+) (_ map[string][]record.Case, failure error) {
 	casesOf := map[string][]record.Case{}
 	for _, c := range cases {
 		community, err := s.communities.LoadCase(ctx, s.Clock.Now(), c, func() (string, error) {
@@ -80,14 +82,17 @@ func (s *Service) groupByCommunity(ctx context.Context, cases []record.Case) (_ 
 	return casesOf, failure
 }
 
-// collectDuePosts compares posts and results in the communities whose elections, recalls and departures are running or have ended lately.
+// collectDuePosts compares posts and results in the communities whose elections, recalls and departures are running or
+// have ended lately.
 func (s *Service) collectDuePosts(ctx context.Context, scope record.Scope, unit string) ([]DuePost, error) {
 	cases, err := s.listCasesIn(ctx, scope, record.CaseFilter{Unit: unit, Kinds: s.listKindsWithOffices()})
 	if err != nil {
 		return nil, err
 	}
 	earliest := s.postsWatchedSince()
-	cases = slices.DeleteFunc(cases, func(c record.Case) bool { return !c.State.Open() && c.ChangedAt.Before(earliest) })
+	cases = slices.DeleteFunc(cases, func(c record.Case) bool {
+		return !c.State.Open() && c.ChangedAt.Before(earliest)
+	})
 	slices.SortStableFunc(cases, func(a, b record.Case) int { return b.ChangedAt.Compare(a.ChangedAt) })
 	casesOf, err := s.groupByCommunity(ctx, cases)
 	if err != nil {
@@ -114,7 +119,8 @@ func (s *Service) findDuePosts(ctx context.Context, community string, cases ...r
 	return s.compareOffices(ctx, community, offices, calendar.DateOf(cases[0].ChangedAt))
 }
 
-// loadOffices returns who should hold a community's posts, by the results on file and by those that its running cases have announced.
+// loadOffices returns who should hold a community's posts, by the results on file and by those that its running
+// cases have announced.
 func (s *Service) loadOffices(ctx context.Context, community string, cases []record.Case) ([]electing.Office, error) {
 	listOffices := s.Hooks[programmeKind].Offices
 	if listOffices == nil {
@@ -133,7 +139,9 @@ func (s *Service) loadOffices(ctx context.Context, community string, cases []rec
 }
 
 // compareOffices returns the offices whose holders must change. A community that has been merged has none.
-func (s *Service) compareOffices(ctx context.Context, community string, offices []electing.Office, changed calendar.Date) (due []DuePost, _ error) {
+func (s *Service) compareOffices(
+	ctx context.Context, community string, offices []electing.Office, changed calendar.Date,
+) (due []DuePost, _ error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil || units[community].MergedInto != "" {
 		return nil, err

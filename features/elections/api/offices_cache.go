@@ -12,16 +12,22 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// loadCachedOffices is loadOffices. Its result is reused until the day ends, or one of the cases or disputes has a new event.
-func (s *Service) loadCachedOffices(ctx context.Context, community string, own, disputes []record.Case) ([]electing.Office, error) {
+// loadCachedOffices is loadOffices. Its result is reused until the day ends, or one of the cases or
+// disputes has a new event.
+func (s *Service) loadCachedOffices(
+	ctx context.Context, community string, own, disputes []record.Case,
+) ([]electing.Office, error) {
 	versions := slicex.Index(slices.Concat(own, disputes), func(c record.Case) (string, cases.Version) {
 		return c.Number, cases.VersionOf(c)
 	})
 	version := fmt.Sprint(s.Clock.Today(), versions) // a map is printed in the order of its keys
-	return s.offices.Load(ctx, s.Clock.Now(), community, version, func() ([]electing.Office, error) { return s.loadOffices(ctx, community, own) })
+	return s.offices.Load(ctx, s.Clock.Now(), community, version, func() ([]electing.Office, error) {
+		return s.loadOffices(ctx, community, own)
+	})
 }
 
-// recentDispute is a complaint, an annulment or a postponement, which may change the offices of the communities that its form names.
+// recentDispute is a complaint, an annulment or a postponement, which may change the offices of the communities
+// that its form names.
 type recentDispute struct {
 	kase record.Case
 	form []byte // nil if it cannot be read

@@ -14,7 +14,9 @@ import (
 
 // withAnnouncedChair returns offices with the director's post as an election has filled it, if the new committee's work
 // has begun and the result is not on file yet. While a chair may still be elected, the post is left out.
-func (s *Service) withAnnouncedChair(ctx context.Context, c record.Case, offices []electing.Office) ([]electing.Office, error) {
+func (s *Service) withAnnouncedChair(
+	ctx context.Context, c record.Case, offices []electing.Office,
+) ([]electing.Office, error) {
 	if !c.State.Open() {
 		return offices, nil
 	}
@@ -57,12 +59,17 @@ func (s *Service) checkDirector(ctx context.Context, number string) (procedure.B
 	if due == "" {
 		return procedure.BlockReason{}, err
 	}
-	return procedure.BlockReason{Code: "election.post", Why: due + "。请系统管理员在「换届以后要调整的岗位」里确认。"}, err
+	return procedure.BlockReason{
+		Code: "election.post",
+		Why:  due + "。请系统管理员在「换届以后要调整的岗位」里确认。",
+	}, err
 }
 
 // warnOfOutgoingDirector warns on a task of the new committee if the director's post holds it and has not followed the
 // result.
-func (s *Service) warnOfOutgoingDirector(ctx context.Context, kase record.Case, stage string, b *procedure.Brief) error {
+func (s *Service) warnOfOutgoingDirector(
+	ctx context.Context, kase record.Case, stage string, b *procedure.Brief,
+) error {
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, kase.Number)
 	isDirectors := func(t record.Task) bool { return t.Stage == stage && t.Post().Role == procedure.CommunityDirector }
 	if err != nil || !slices.ContainsFunc(desk.Tasks, isDirectors) {
@@ -70,7 +77,8 @@ func (s *Service) warnOfOutgoingDirector(ctx context.Context, kase record.Case, 
 	}
 	due, err := s.describeDueDirector(ctx, kase)
 	if due != "" {
-		b.Findings.Warn("election.post", "", "%s。这是新一届居民委员会的事：系统管理员调整岗位以后，待办自动转给新主任。", due)
+		b.Findings.Warn("election.post", "",
+			"%s。这是新一届居民委员会的事：系统管理员调整岗位以后，待办自动转给新主任。", due)
 	}
 	return err
 }

@@ -12,7 +12,11 @@ import (
 
 func TestAPostIsDueUntilTheWinnerHoldsItAndTheFormerHolderDoesNot(t *testing.T) {
 	t.Parallel()
-	office := electing.Office{Role: procedure.CommunityDirector, Head: "王芳（00012）", Members: []string{"王芳（00012）", "李明"}}
+	office := electing.Office{
+		Role:    procedure.CommunityDirector,
+		Head:    "王芳（00012）",
+		Members: []string{"王芳（00012）", "李明"},
+	}
 	holder := func(name, since string) procedure.Person {
 		return procedure.Person{User: name, Name: name, Since: since}
 	}
@@ -27,7 +31,8 @@ func TestAPostIsDueUntilTheWinnerHoldsItAndTheFormerHolderDoesNot(t *testing.T) 
 	}
 	office.Head = ""
 	acting := []procedure.Person{holder("李明", "2021-01-01")}
-	require.Empty(t, comparePost(office, acting, calendar.Date{Year: 2026, Month: 11, Day: 23}).Text, "the chair's seat is vacant")
+	require.Empty(t, comparePost(office, acting, calendar.Date{Year: 2026, Month: 11, Day: 23}).Text,
+		"the chair's seat is vacant")
 }
 
 func TestAPostWithoutAHeadIsOfferedToTheEligibleUnlessAHolderStays(t *testing.T) {
@@ -38,5 +43,6 @@ func TestAPostWithoutAHeadIsOfferedToTheEligibleUnlessAHolderStays(t *testing.T)
 	require.Equal(t, members, compare().Eligible)
 	require.Equal(t, members, compare(procedure.Person{Name: "丙", Since: "2021-01-01"}).Eligible)
 	require.Empty(t, compare(procedure.Person{Name: "乙", Since: "2021-01-01"}).Text)
-	require.Empty(t, compare(procedure.Person{Name: "丙", Since: "2027-06-01"}).Text, "a successor in the middle of the term")
+	require.Empty(t, compare(procedure.Person{Name: "丙", Since: "2027-06-01"}).Text,
+		"a successor in the middle of the term")
 }

@@ -65,8 +65,8 @@ type confirmedResults struct {
 	underWay bool
 }
 
-// loadConfirmedResults returns the ballots whose results the witness has confirmed, and whether a further ballot has begun.
-// It asks the event log, because a result is stored before it is confirmed and logged only afterwards.
+// loadConfirmedResults returns the ballots whose results the witness has confirmed, and whether a further ballot has
+// begun. It asks the event log, because a result is stored before it is confirmed and logged only afterwards.
 func (s *Service) loadConfirmedResults(ctx context.Context, number string) (a confirmedResults, err error) {
 	events, err := s.Cases.Reader.Events(ctx, number, 0, 0)
 	if err != nil {
@@ -120,7 +120,8 @@ func (a confirmedResults) outcome(b count.Ballot) BallotOutcome {
 	case r.Next == rules.NextRevote:
 		return BallotOutcome{outcomeOpen, "得票相同，须重新投票"}
 	}
-	elected := fmt.Sprintf("当选 %d 人", len(slices.DeleteFunc(slices.Clone(r.Seated), func(s rules.Seated) bool { return s.Sitting })))
+	elected := fmt.Sprintf("当选 %d 人",
+		len(slices.DeleteFunc(slices.Clone(r.Seated), func(s rules.Seated) bool { return s.Sitting })))
 	if b.Election.Second { // the number includes those of earlier ballots
 		elected = "累计" + elected
 	}
@@ -133,7 +134,8 @@ func (a confirmedResults) outcome(b count.Ballot) BallotOutcome {
 	return BallotOutcome{outcomeDecided, elected}
 }
 
-// mainBallot returns the last confirmed ballot that is neither a tie-break nor a second ballot, and the confirmed ones after it.
+// mainBallot returns the last confirmed ballot that is neither a tie-break nor a second ballot, and the
+// confirmed ones after it.
 func (a confirmedResults) mainBallot() (b count.Ballot, further []count.Ballot, ok bool) {
 	for i, b := range slices.Backward(a.ballots) {
 		if b.Tie == nil && !b.Election.Second {
@@ -185,7 +187,8 @@ func (a confirmedResults) markMilestones(line []cases.DayMark, today calendar.Da
 			m.State, m.Risk = "done", ""
 		case second && valid:
 			m.State, m.Stage = pendingState(m.Day, today), vote.Stage // it belongs to the voting now
-		case last != outcomeDecided && (second || m.State != "done") && (vote.State == dayFailed || m.Day.Before(today)):
+		case last != outcomeDecided && (second || m.State != "done") &&
+			(vote.State == dayFailed || m.Day.Before(today)):
 			m.State, m.Risk = dayHeld, ""
 		}
 	}
@@ -222,7 +225,8 @@ func (p plannedElection) addLastBallot(row *ElectionRow, h count.Held) {
 	}
 }
 
-// addVerdict sets v.Confirmed, and the votes that each office needs and each person lacks. Unless confirmed, it rewrites v.Text to say so.
+// addVerdict sets v.Confirmed, and the votes that each office needs and each person lacks. Unless confirmed, it
+// rewrites v.Text to say so.
 func (v *CountedView) addVerdict(b count.Ballot, confirmed bool) {
 	r := b.Result.Result
 	v.Confirmed = confirmed

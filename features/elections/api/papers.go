@@ -10,10 +10,16 @@ import (
 )
 
 func (s *Service) documentKinds() []document.Kind {
-	return papers.Kinds(papers.Source{Hooks: s.Hooks, Counts: s.Counting, Rolls: s.Electorates, Readings: s.Readings, MayReadRoll: s.checkRollAccess,
-		StoredForm: func(ctx context.Context, number string) ([]byte, error) { return s.Reader.CaseForm(ctx, number) },
-		Struck:     s.listStruck,
-		Rulings:    func(ctx context.Context) (electing.Rulings, error) { return s.Terms.Rulings(ctx) }})
+	return papers.Kinds(papers.Source{
+		Hooks:       s.Hooks,
+		Counts:      s.Counting,
+		Rolls:       s.Electorates,
+		Readings:    s.Readings,
+		MayReadRoll: s.checkRollAccess,
+		StoredForm:  func(ctx context.Context, number string) ([]byte, error) { return s.Reader.CaseForm(ctx, number) },
+		Struck:      s.listStruck,
+		Rulings:     func(ctx context.Context) (electing.Rulings, error) { return s.Terms.Rulings(ctx) },
+	})
 }
 
 // checkRollAccess refuses a session that may not see who is on the roll of a case.

@@ -9,7 +9,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-var errRollPersons = procedure.Errorf(procedure.Forbidden, "electorate.persons", "选民名单涉及个人信息，只有组织选举、监票和审计的人可以在这里查看。")
+var errRollPersons = procedure.Errorf(procedure.Forbidden, "electorate.persons",
+	"选民名单涉及个人信息，只有组织选举、监票和审计的人可以在这里查看。")
 
 // RollSearch is a search of the voters' roll for several people at once.
 type RollSearch struct {
@@ -17,7 +18,9 @@ type RollSearch struct {
 }
 
 // searchRoll looks up several terms on a roll for a user who may see its voters, and logs that the roll was read.
-func (s *Service) searchRoll(ctx context.Context, in *rest.CaseBody[RollSearch]) (*rest.Reply[[]electorate.Found], error) {
+func (s *Service) searchRoll(
+	ctx context.Context, in *rest.CaseBody[RollSearch],
+) (*rest.Reply[[]electorate.Found], error) {
 	f, err := s.loadRollAccess(ctx, in.Number)
 	switch {
 	case err != nil:
@@ -37,7 +40,8 @@ type FormChoices struct {
 	Lists map[string][]electing.Choice `json:"lists" doc:"vetted, standing, elected and groups; none for a recall"`
 }
 
-// formChoices returns the people whom a user can pick in the form of a visible election: the vetted, the candidates and the elected.
+// formChoices returns the people whom a user can pick in the form of a visible election: the vetted, the
+// candidates and the elected.
 func (s *Service) formChoices(ctx context.Context, in *rest.CasePath) (*rest.Reply[FormChoices], error) {
 	kase, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {

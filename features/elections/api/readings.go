@@ -27,9 +27,12 @@ type CountReading struct {
 	user string
 }
 
-// listCountReadings returns every entry of a ballot's count sheets; sheets are the current ones. All users see who entered
-// when. Only witnesses and auditors see the figures, after the polls close, and not while they could still enter that sheet.
-func (s *Service) listCountReadings(ctx context.Context, kase record.Case, b count.Ballot, sheets []count.Sheet) ([]CountReading, error) {
+// listCountReadings returns every entry of a ballot's count sheets; sheets are the current ones. All users see who
+// entered when. Only witnesses and auditors see the figures, after the polls close, and not while they could still
+// enter that sheet.
+func (s *Service) listCountReadings(
+	ctx context.Context, kase record.Case, b count.Ballot, sheets []count.Sheet,
+) ([]CountReading, error) {
 	all, err := s.Counting.CountReadings(ctx, kase.Number, b.N)
 	if err != nil || len(all) == 0 {
 		return nil, err
@@ -40,7 +43,8 @@ func (s *Service) listCountReadings(ctx context.Context, kase record.Case, b cou
 	if err != nil {
 		return nil, err
 	}
-	counts := holdsAnyRole(who, access.Enterers(kind)) || slices.ContainsFunc(all, func(r count.Reading) bool { return r.By == who.User.ID })
+	counts := holdsAnyRole(who, access.Enterers(kind)) ||
+		slices.ContainsFunc(all, func(r count.Reading) bool { return r.By == who.User.ID })
 	type author struct {
 		round         int
 		station, user string
@@ -50,7 +54,15 @@ func (s *Service) listCountReadings(ctx context.Context, kase record.Case, b cou
 	for _, r := range all {
 		by := author{round: r.Round, station: r.Station, user: r.By}
 		attempts[by]++
-		v := CountReading{Station: r.Station, Round: r.Round, Name: r.Name, At: r.At, Attempt: attempts[by], Outcome: describeReading(r), user: r.By}
+		v := CountReading{
+			Station: r.Station,
+			Round:   r.Round,
+			Name:    r.Name,
+			At:      r.At,
+			Attempt: attempts[by],
+			Outcome: describeReading(r),
+			user:    r.By,
+		}
 		// The current sheet decides for earlier rounds too: a recount must not be copied from them.
 		settled := count.SheetAt(sheets, r.Station).Agreed()
 		if reviews && (settled || !counts) && b.CheckPollsClosed(s.Clock.Now()) == nil {
@@ -66,7 +78,9 @@ func (s *Service) listCountReadings(ctx context.Context, kase record.Case, b cou
 
 // isCountReviewer reports whether the session is an auditor, or a witness of the election.
 func (s *Service) isCountReviewer(ctx context.Context, kase record.Case, kind procedure.Procedure) (bool, error) {
-	if slices.ContainsFunc(access.From(ctx).Seats(kase.Kind), func(seat access.Seat) bool { return seat.Post.Role == procedure.Auditor }) {
+	if slices.ContainsFunc(access.From(ctx).Seats(kase.Kind), func(seat access.Seat) bool {
+		return seat.Post.Role == procedure.Auditor
+	}) {
 		return true, nil
 	}
 	_, witnesses, err := s.findActor(ctx, kase, kind.Witnesses)
@@ -93,10 +107,13 @@ func describeReading(r count.Reading) string {
 	return text
 }
 
-// warnOfRepeatedEntries returns a warning for each user who entered a sheet more than twice, perhaps guessing the other's figures.
+// warnOfRepeatedEntries returns a warning for each user who entered a sheet more than twice, perhaps guessing
+// the other's figures.
 func warnOfRepeatedEntries(readings []CountReading) (notes []string) {
 	for i, r := range readings {
-		last := !slices.ContainsFunc(readings[i+1:], func(o CountReading) bool { return o.Round == r.Round && o.Station == r.Station && o.user == r.user })
+		last := !slices.ContainsFunc(readings[i+1:], func(o CountReading) bool {
+			return o.Round == r.Round && o.Station == r.Station && o.user == r.user
+		})
 		if last && r.Attempt > 2 {
 			notes = append(notes, fmt.Sprintf("%s的计票单，%s录入了 %d 次。", r.Station, r.Name, r.Attempt))
 		}
@@ -104,7 +121,8 @@ func warnOfRepeatedEntries(readings []CountReading) (notes []string) {
 	return notes
 }
 
-// archiveReadings adds one file to a for each entry of the case's count sheets. Figures that the user may not see are left out.
+// archiveReadings adds one file to a for each entry of the case's count sheets. Figures that the user may not
+// see are left out.
 func (s *Service) archiveReadings(ctx context.Context, kase record.Case, a *cases.Archive) error {
 	ballots, err := s.Counting.AllBallots(ctx, kase.Number)
 	if err != nil {
@@ -128,8 +146,14 @@ func (s *Service) archiveReadings(ctx context.Context, kase record.Case, a *case
 
 // archiveFile returns the entry as a file of the archive. It has content only if the user may see the figures.
 func (r CountReading) archiveFile(number string, b count.Ballot) cases.ArchiveFile {
-	p := cases.ArchiveFile{Name: fmt.Sprintf("第 %d 次投票，%s的计票单", b.N, r.Station), What: fmt.Sprintf("%s第 %d 次录入，%s", r.Name, r.Attempt, r.Outcome),
-		At: r.At, Link: electionLink(number), Folder: "计票单", By: procedure.Actor{Name: r.Name}}
+	p := cases.ArchiveFile{
+		Name:   fmt.Sprintf("第 %d 次投票，%s的计票单", b.N, r.Station),
+		What:   fmt.Sprintf("%s第 %d 次录入，%s", r.Name, r.Attempt, r.Outcome),
+		At:     r.At,
+		Link:   electionLink(number),
+		Folder: "计票单",
+		By:     procedure.Actor{Name: r.Name},
+	}
 	if r.Round > 0 {
 		p.Name += fmt.Sprintf("（第 %d 次重新清点）", r.Round)
 	}

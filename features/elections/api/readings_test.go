@@ -19,7 +19,8 @@ const electionPath = "/elections/" + electionstest.ElectionNumber
 
 func enterSheet(t *testing.T, w *servertest.World, login, body string) electionapi.CountSheetView {
 	t.Helper()
-	return servertest.Read[electionapi.CountSheetView](t, w.As(login).Do(http.MethodPost, electionPath+"/ballots/1/sheets", body))
+	return servertest.Read[electionapi.CountSheetView](t,
+		w.As(login).Do(http.MethodPost, electionPath+"/ballots/1/sheets", body))
 }
 
 func firstBallot(t *testing.T, w *servertest.World, login string) electionapi.ElectionBallot {
@@ -69,7 +70,13 @@ func TestCountingIsBlindAndEveryReadingIsKept(t *testing.T) {
 	}
 	require.Zero(t, firstBallot(t, w, "street").Sheets[0].Differences[0].Second)
 	require.Contains(t, firstBallot(t, w, "auditor").Readings[0].Figures[0], "收回选票 77", "an auditor counts nothing")
-	require.NoError(t, w.Store.SavePost(t.Context(), record.Post{ID: "second", User: "committee", Unit: "XW", Role: procedure.Auditor, From: "2026-01-01"}))
+	require.NoError(t, w.Store.SavePost(t.Context(), record.Post{
+		ID:   "second",
+		User: "committee",
+		Unit: "XW",
+		Role: procedure.Auditor,
+		From: "2026-01-01",
+	}))
 	blind("committee")
 
 	require.True(t, enterSheet(t, w, "witness", electionstest.CountSheet(77)).Agreed)

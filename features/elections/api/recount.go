@@ -23,7 +23,8 @@ type RecountInput struct {
 	Stations []string `json:"stations" maxItems:"100" doc:"empty: all"`
 }
 
-// RecountView is a witness's choice of stations. With a result it is pending; without one, these stations are being counted again.
+// RecountView is a witness's choice of stations. With a result it is pending; without one, these stations are
+// being counted again.
 type RecountView struct {
 	Stations []string  `json:"stations"`
 	Name     string    `json:"name"`
@@ -54,7 +55,8 @@ func (s *Service) chooseRecount(ctx context.Context, in *recountInput) (*rest.Do
 		return nil, err
 	}
 	if !witnesses {
-		return nil, procedure.Errorf(procedure.Forbidden, "count.forbidden", "只有监票人和街道可以选择重新清点哪些投票站。")
+		return nil, procedure.Errorf(procedure.Forbidden, "count.forbidden",
+			"只有监票人和街道可以选择重新清点哪些投票站。")
 	}
 	if err := s.checkRecusal(ctx, kase, electing.OnSheets); err != nil {
 		return nil, err
@@ -62,8 +64,15 @@ func (s *Service) chooseRecount(ctx context.Context, in *recountInput) (*rest.Do
 	if err := s.checkAwaitsWitness(ctx, kind, in.BallotPath); err != nil {
 		return nil, err
 	}
-	choice := count.Recount{Stations: slices.Compact(slices.Sorted(slices.Values(in.Body.Stations))), By: by.User, Name: by.Name, At: s.Clock.Now()}
-	return &rest.Done{}, s.Counting.ChangeBallot(ctx, in.Number, in.Ballot, func(b *count.Ballot) error { return b.ChooseRecount(choice) })
+	choice := count.Recount{
+		Stations: slices.Compact(slices.Sorted(slices.Values(in.Body.Stations))),
+		By:       by.User,
+		Name:     by.Name,
+		At:       s.Clock.Now(),
+	}
+	return &rest.Done{}, s.Counting.ChangeBallot(ctx, in.Number, in.Ballot, func(b *count.Ballot) error {
+		return b.ChooseRecount(choice)
+	})
 }
 
 // checkAwaitsWitness returns an error unless the ballot's result awaits the witness's confirmation.
@@ -76,14 +85,18 @@ func (s *Service) checkAwaitsWitness(ctx context.Context, kind procedure.Procedu
 	if err != nil {
 		return err
 	}
-	open := slices.ContainsFunc(desk.Tasks, func(t record.Task) bool { return t.Unfinished() && confirmsCount(kind, t.Stage) })
+	open := slices.ContainsFunc(desk.Tasks, func(t record.Task) bool {
+		return t.Unfinished() && confirmsCount(kind, t.Stage)
+	})
 	if !open || len(ballots) == 0 || ballots[len(ballots)-1].N != at.Ballot {
-		return procedure.Errorf(procedure.Conflict, count.CodeBallot, "第 %d 次投票没有在等监票人确认，不能重新清点。", at.Ballot)
+		return procedure.Errorf(procedure.Conflict, count.CodeBallot, "第 %d 次投票没有在等监票人确认，不能重新清点。",
+			at.Ballot)
 	}
 	return nil
 }
 
-// confirmsCount reports whether the named stage confirms a counting stage, which is one whose answer requires the count sheets.
+// confirmsCount reports whether the named stage confirms a counting stage, which is one whose answer requires
+// the count sheets.
 func confirmsCount(kind procedure.Procedure, name string) bool {
 	stage, _ := kind.Stage(name)
 	return slices.ContainsFunc(stage.Confirms, func(confirmed string) bool {

@@ -35,8 +35,10 @@ func TestVotersRollsThatAreNotTaken(t *testing.T) {
 	servertest.RefusedWith(t, c.Brings(roll, electionstest.VotersFile), 422, "electorate.accept")
 	require.Equal(t, 4, bring(electionstest.VotersFile, "answers", "{").Code/100)
 	require.Equal(t, 400, bring(electionstest.VotersFile, "why", "一\n二").Code)
-	servertest.RefusedWith(t, bring("姓名,"+strings.ReplaceAll(electionstest.VotersFile, "示例-", "别名,示例-")), 422, "electorate.questions")
-	servertest.RefusedWith(t, bring(electionstest.VotersFile+",99010119610302002X,1组,3-1-203,本地户籍,是\n"), 422, "electorate.bad_rows")
+	servertest.RefusedWith(t, bring("姓名,"+strings.ReplaceAll(electionstest.VotersFile, "示例-", "别名,示例-")), 422,
+		"electorate.questions")
+	servertest.RefusedWith(t, bring(electionstest.VotersFile+",99010119610302002X,1组,3-1-203,本地户籍,是\n"), 422,
+		"electorate.bad_rows")
 	require.Equal(t, 200, bring(electionstest.VotersFile).Code)
 
 	correct := func(what string) *httptest.ResponseRecorder {
@@ -50,5 +52,6 @@ func TestVotersRollsThatAreNotTaken(t *testing.T) {
 	require.Equal(t, 409, correct(`"strike":["00002"],`).Code, "who votes is not decided")
 	mode = rules.AllVoters
 	w.CloseCase(electionstest.ElectionNumber, procedure.Lapsed)
-	require.Contains(t, servertest.RefusedWith(t, correct(`"strike":["00002"],`), 409, electorate.CodeSettled).Detail, "已经办结")
+	require.Contains(t,
+		servertest.RefusedWith(t, correct(`"strike":["00002"],`), 409, electorate.CodeSettled).Detail, "已经办结")
 }

@@ -9,7 +9,9 @@ import (
 )
 
 // buildStatisticsSheet returns a row for each election of a whole committee: its preparation, voters and candidates.
-func (s *Service) buildStatisticsSheet(ctx context.Context, cases []record.Case, planned []plannedElection) (table.Sheet, error) {
+func (s *Service) buildStatisticsSheet(
+	ctx context.Context, cases []record.Case, planned []plannedElection,
+) (table.Sheet, error) {
 	all := table.Sheet{Name: "统计", Texts: []float64{36, 16, 12}, Heads: []any{"选举", "编号", "选举日"}}
 	voters, err := s.Electorates.Compositions(ctx, caseNumbers(cases))
 	if err != nil {
@@ -36,15 +38,16 @@ func (s *Service) buildStatisticsSheet(ctx context.Context, cases []record.Case,
 			for _, f := range figures {
 				all.Heads, all.Texts = append(all.Heads, f.Title), append(all.Texts, 12)
 			}
-			all.Heads = append(all.Heads, "选民中妇女", "性别未登记", "选民中党员", "政治面貌未登记", "选民中少数民族", "民族未登记")
+			all.Heads = append(all.Heads, "选民中妇女", "性别未登记", "选民中党员", "政治面貌未登记", "选民中少数民族",
+				"民族未登记")
 		}
 		all.Rows = append(all.Rows, append(row, voterCells(voters[c.Number])...))
 	}
 	return all, nil
 }
 
-// voterCells returns two cells each for women, Party members and ethnic minorities: how many voters belong to the group, and for
-// how many that is unknown. Both cells are empty if it is unknown for all.
+// voterCells returns two cells each for women, Party members and ethnic minorities: how many voters belong to the
+// group, and for how many that is unknown. Both cells are empty if it is unknown for all.
 func voterCells(c electorate.Composition) (cells []any) {
 	for _, f := range [][2]int{{c.Women, c.SexOpen}, {c.Party, c.PartyOpen}, {c.Minority, c.PeopleOpen}} {
 		if f[1] == c.Voters {
@@ -58,7 +61,11 @@ func voterCells(c electorate.Composition) (cells []any) {
 
 // buildMeetingsSheet lists the meetings of residents or representatives that elections and resignations record.
 func (s *Service) buildMeetingsSheet(ctx context.Context, unit string) (table.Sheet, error) {
-	all := table.Sheet{Name: "会议", Texts: []float64{36, 16, 16, 16, 12}, Heads: []any{"办件", "编号", "议题", "会议", "日期", "应到", "到会", "同意"}}
+	all := table.Sheet{
+		Name:  "会议",
+		Texts: []float64{36, 16, 16, 16, 12},
+		Heads: []any{"办件", "编号", "议题", "会议", "日期", "应到", "到会", "同意"},
+	}
 	f := record.CaseFilter{Unit: unit}
 	for kind, hooks := range s.Hooks {
 		if hooks.Meetings != nil {

@@ -72,7 +72,8 @@ func (s *Service) loadFranchise(ctx context.Context, kase record.Case) (electing
 
 var errNoElectorate = procedure.Errorf(procedure.NotFound, electorate.CodeNone, "这个办件没有选民名单。")
 
-// loadRollAccess returns the rules of a visible case's roll and the user's rights to it. It refuses a case that has no roll.
+// loadRollAccess returns the rules of a visible case's roll and the user's rights to it. It refuses a case
+// that has no roll.
 func (s *Service) loadRollAccess(ctx context.Context, number string) (f rollAccess, err error) {
 	if f.kase, err = s.Access.VisibleCase(ctx, number); err != nil {
 		return f, err
@@ -95,7 +96,8 @@ func (s *Service) addRollRights(ctx context.Context, f rollAccess) (rollAccess, 
 	}
 	kind, _ := s.Cases.Procedure(f.kase.Kind)
 	seats := access.From(ctx).Seats(f.kase.Kind)
-	f.by, f.may.Change = access.FindVoteActor(seats, append(slices.Clip(kind.Organisers), procedure.StreetOffice), f.rules.Community, units)
+	f.by, f.may.Change = access.FindVoteActor(seats, append(slices.Clip(kind.Organisers), procedure.StreetOffice),
+		f.rules.Community, units)
 	if f.may.Change {
 		f.may.People = true
 		return f, nil
@@ -105,7 +107,8 @@ func (s *Service) addRollRights(ctx context.Context, f rollAccess) (rollAccess, 
 	return f, nil
 }
 
-var errElectorate = procedure.Errorf(procedure.Forbidden, "electorate.forbidden", "只有选举委员会和街道可以更改选民名单。请交给他们办理。")
+var errElectorate = procedure.Errorf(procedure.Forbidden, "electorate.forbidden",
+	"只有选举委员会和街道可以更改选民名单。请交给他们办理。")
 
 // authorizeRollChange is loadRollAccess, but returns an error unless the user may change the roll now.
 func (s *Service) authorizeRollChange(ctx context.Context, number string) (rollAccess, error) {
@@ -118,13 +121,14 @@ func (s *Service) authorizeRollChange(ctx context.Context, number string) (rollA
 	case !f.kase.State.Open():
 		return f, procedure.Errorf(procedure.Conflict, electorate.CodeSettled, "选举已经办结，选民名单不能再改。")
 	case f.rules.Mode == "":
-		return f, procedure.Errorf(procedure.Conflict, electorate.CodeNone, "还没有定下由全体选民、每户代表还是居民代表选举：先在办件里登记，再导入名单。")
+		return f, procedure.Errorf(procedure.Conflict, electorate.CodeNone,
+			"还没有定下由全体选民、每户代表还是居民代表选举：先在办件里登记，再导入名单。")
 	}
 	return f, s.checkRecusal(ctx, f.kase, electing.OnElectorate)
 }
 
-// getElectorate returns the state, versions and groups of a roll. It adds objections, duplicates and the access log only for
-// a user who may see the voters.
+// getElectorate returns the state, versions and groups of a roll. It adds objections, duplicates and the access log
+// only for a user who may see the voters.
 func (s *Service) getElectorate(ctx context.Context, in *rest.CasePath) (*rest.Reply[ElectorateView], error) {
 	f, err := s.loadRollAccess(ctx, in.Number)
 	if err != nil {
@@ -190,7 +194,9 @@ type rollVotersInput struct {
 }
 
 // listRollVoters returns a page of voters to a user who may see them, and logs that the roll was read or printed.
-func (s *Service) listRollVoters(ctx context.Context, in *rollVotersInput) (*rest.Reply[record.Page[electorate.Elector]], error) {
+func (s *Service) listRollVoters(
+	ctx context.Context, in *rollVotersInput,
+) (*rest.Reply[record.Page[electorate.Elector]], error) {
 	f, err := s.loadRollAccess(ctx, in.Number)
 	switch {
 	case err != nil:
@@ -198,7 +204,8 @@ func (s *Service) listRollVoters(ctx context.Context, in *rollVotersInput) (*res
 	case !f.may.People:
 		return nil, errRollPersons
 	}
-	voters, err := s.Electorates.RollVoters(ctx, in.Number, electorate.Filter{Group: in.Group, Text: in.Text}, in.After, in.Limit+1)
+	voters, err := s.Electorates.RollVoters(ctx, in.Number, electorate.Filter{Group: in.Group, Text: in.Text},
+		in.After, in.Limit+1)
 	if err != nil {
 		return nil, err
 	}
@@ -236,9 +243,11 @@ type CorrectionView struct {
 	Warnings []string `json:"warnings,omitempty" doc:"about nominees who were struck off, or a change that is not published"`
 }
 
-// correctElectorate strikes voters off a roll and adds others, as a new version. It checks the user's right and each added
-// voter's eligibility.
-func (s *Service) correctElectorate(ctx context.Context, in *rest.CaseBody[CorrectionInput]) (*rest.Reply[CorrectionView], error) {
+// correctElectorate strikes voters off a roll and adds others, as a new version. It checks the user's right and each
+// added voter's eligibility.
+func (s *Service) correctElectorate(
+	ctx context.Context, in *rest.CaseBody[CorrectionInput],
+) (*rest.Reply[CorrectionView], error) {
 	f, err := s.authorizeRollChange(ctx, in.Number)
 	if err != nil {
 		return nil, err
@@ -279,9 +288,11 @@ func (s *Service) correctElectorate(ctx context.Context, in *rest.CaseBody[Corre
 	return rest.ReplyOf(s.storeCorrection(ctx, f, in.Body, add, v))
 }
 
-// storeCorrection stores the new version of a roll, and returns v with it. A settled roll can be corrected until the poll, and that is
-// published at once.
-func (s *Service) storeCorrection(ctx context.Context, f rollAccess, in CorrectionInput, add []electorate.Elector, v CorrectionView) (CorrectionView, error) {
+// storeCorrection stores the new version of a roll, and returns v with it. A settled roll can be corrected until the
+// poll, and that is published at once.
+func (s *Service) storeCorrection(
+	ctx context.Context, f rollAccess, in CorrectionInput, add []electorate.Elector, v CorrectionView,
+) (CorrectionView, error) {
 	number := f.kase.Number
 	roll, err := s.Electorates.Electorate(ctx, number)
 	if err != nil {
@@ -312,18 +323,25 @@ func (s *Service) storeCorrection(ctx context.Context, f rollAccess, in Correcti
 	if len(add) > 0 {
 		changes = append(changes, fmt.Sprintf("补登 %d 人", len(add)))
 	}
-	v.Warnings = append(v.Warnings, s.publishRollChange(ctx, f, v.Version, "经核实，"+strings.Join(changes, "，")+"。")...)
+	v.Warnings = append(v.Warnings,
+		s.publishRollChange(ctx, f, v.Version, "经核实，"+strings.Join(changes, "，")+"。")...)
 	return v, nil
 }
 
 // warnOfStruckNominees returns a warning for each nominee whose roll number is in strike.
-func (s *Service) warnOfStruckNominees(ctx context.Context, f rollAccess, strike []string) (warnings []string, err error) {
+func (s *Service) warnOfStruckNominees(
+	ctx context.Context, f rollAccess, strike []string,
+) (warnings []string, err error) {
 	names := slicex.Map(f.rules.Nominees, func(p electing.RollLine) string { return p.Name })
 	lines, err := s.Electorates.Namesakes(ctx, f.kase.Number, names)
 	roll := electing.IndexRoll(lines)
 	for _, p := range f.rules.Nominees {
 		if meant := roll.Find(p.Name, p.No); len(meant) == 1 && slices.Contains(strike, meant[0].No) {
-			warnings = append(warnings, p.Name+"是本次选举的被提名人。不再有被选举权的，请在「正式候选人」里去掉；正式候选人已经公布的，请街道办理「取消候选人资格」。")
+			warnings = append(
+				warnings,
+				p.Name+
+					"是本次选举的被提名人。不再有被选举权的，请在「正式候选人」里去掉；正式候选人已经公布的，请街道办理「取消候选人资格」。",
+			)
 		}
 	}
 	return warnings, err
@@ -336,8 +354,11 @@ type RollObjectionInput struct {
 	Text  string `json:"text" minLength:"1" blank:"no" maxLength:"2000" text:"lines"`
 }
 
-// addRollObjection stores an objection to a roll, with the last day for deciding it. The user must be allowed to change the roll.
-func (s *Service) addRollObjection(ctx context.Context, in *rest.CaseBody[RollObjectionInput]) (*rest.Reply[electorate.Appeal], error) {
+// addRollObjection stores an objection to a roll, with the last day for deciding it. The user must be allowed
+// to change the roll.
+func (s *Service) addRollObjection(
+	ctx context.Context, in *rest.CaseBody[RollObjectionInput],
+) (*rest.Reply[electorate.Appeal], error) {
 	f, err := s.authorizeRollChange(ctx, in.Number)
 	if err != nil {
 		return nil, err
@@ -359,8 +380,15 @@ func (s *Service) addRollObjection(ctx context.Context, in *rest.CaseBody[RollOb
 	if err != nil {
 		return nil, err
 	}
-	o, err := s.Electorates.AddRollObjection(ctx, in.Number, electorate.Appeal{ID: rand.Text(), Who: in.Body.Who, Voter: in.Body.Voter, Text: in.Body.Text,
-		At: s.Clock.Now(), Due: due.Day.String(), AgainstStriking: len(struck) > 0})
+	o, err := s.Electorates.AddRollObjection(ctx, in.Number, electorate.Appeal{
+		ID:              rand.Text(),
+		Who:             in.Body.Who,
+		Voter:           in.Body.Voter,
+		Text:            in.Body.Text,
+		At:              s.Clock.Now(),
+		Due:             due.Day.String(),
+		AgainstStriking: len(struck) > 0,
+	})
 	return rest.Answer(o), err
 }
 

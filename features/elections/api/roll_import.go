@@ -17,9 +17,15 @@ import (
 // Electorates stores the voters' rolls of elections.
 type Electorates interface {
 	electorate.Reader
-	BringElectorate(ctx context.Context, number string, p electorate.Place, voters []electorate.Elector, v electorate.Edition) (electorate.Edition, error)
-	CorrectElectorate(ctx context.Context, number string, strike []string, add []electorate.Elector, v electorate.Edition) (electorate.Edition, error)
-	RestoreVoters(ctx context.Context, number string, back []electorate.Elector, v electorate.Edition) (electorate.Edition, error)
+	BringElectorate(
+		ctx context.Context, number string, p electorate.Place, voters []electorate.Elector, v electorate.Edition,
+	) (electorate.Edition, error)
+	CorrectElectorate(
+		ctx context.Context, number string, strike []string, add []electorate.Elector, v electorate.Edition,
+	) (electorate.Edition, error)
+	RestoreVoters(
+		ctx context.Context, number string, back []electorate.Elector, v electorate.Edition,
+	) (electorate.Edition, error)
 	AddRollObjection(ctx context.Context, number string, o electorate.Appeal) (electorate.Appeal, error)
 	AnswerRollObjection(ctx context.Context, number string, o electorate.Appeal) error
 	HandOut(ctx context.Context, number string, h electorate.Handout) (electorate.Handout, error)
@@ -72,17 +78,34 @@ type ElectorateReport struct {
 	Fingerprint string                     `json:"fingerprint"`
 }
 
-// loadRollReadOptions returns the eligibility rules for importing a roll, and the district's key that matches people across rolls.
+// loadRollReadOptions returns the eligibility rules for importing a roll, and the district's key that matches
+// people across rolls.
 func (s *Service) loadRollReadOptions(ctx context.Context, f rollAccess) (electorate.Occasion, error) {
 	key, err := s.PeopleKey(ctx, "elections of "+f.place.District)
-	return electorate.Occasion{Day: f.rules.Day, Mode: f.rules.Mode, Months: f.rules.Months, Residence: f.rules.Residence, ResidenceLaw: f.rules.ResidenceLaw, Key: key}, err
+	return electorate.Occasion{
+		Day:          f.rules.Day,
+		Mode:         f.rules.Mode,
+		Months:       f.rules.Months,
+		Residence:    f.rules.Residence,
+		ResidenceLaw: f.rules.ResidenceLaw,
+		Key:          key,
+	}, err
 }
 
-var rollImport = roll.Import{Name: "选民名单", NotAccepted: "electorate.accept", NoReason: "electorate.why", Unanswered: "electorate.questions", BadRows: "electorate.bad_rows"}
+var rollImport = roll.Import{
+	Name:        "选民名单",
+	NotAccepted: "electorate.accept",
+	NoReason:    "electorate.why",
+	Unanswered:  "electorate.questions",
+	BadRows:     "electorate.bad_rows",
+}
 
-// readElectorate parses an uploaded roll without storing it. answered is the JSON of the user's answers to the importer's questions;
-// the community's saved answers apply too. With add, the file extends the current roll instead of replacing it.
-func (s *Service) readElectorate(ctx context.Context, f rollAccess, file huma.FormFile, answered string, add bool) (electorate.Report, error) {
+// readElectorate parses an uploaded roll without storing it. answered is the JSON of the user's answers to the
+// importer's questions; the community's saved answers apply too. With add, the file extends the current roll
+// instead of replacing it.
+func (s *Service) readElectorate(
+	ctx context.Context, f rollAccess, file huma.FormFile, answered string, add bool,
+) (electorate.Report, error) {
 	upload, err := rest.TableUpload(file, answered, electorate.MaxBytes)
 	if err != nil {
 		return electorate.Report{}, err
@@ -106,7 +129,9 @@ func (s *Service) readElectorate(ctx context.Context, f rollAccess, file huma.Fo
 }
 
 // previewRollImport reads an uploaded roll and reports what an import would store. It stores nothing.
-func (s *Service) previewRollImport(ctx context.Context, in *electorateCheckInput) (*rest.Reply[ElectorateReport], error) {
+func (s *Service) previewRollImport(
+	ctx context.Context, in *electorateCheckInput,
+) (*rest.Reply[ElectorateReport], error) {
 	f, err := s.authorizeRollChange(ctx, in.Number)
 	if err != nil {
 		return nil, err
@@ -119,7 +144,12 @@ func (s *Service) previewRollImport(ctx context.Context, in *electorateCheckInpu
 	if err := r.OfferCorrections(); err != nil {
 		return nil, err
 	}
-	v := ElectorateReport{Report: r, Good: len(r.Voters), Groups: []electorate.ResidentGroup{}, Fingerprint: electorate.Fingerprint(r.Voters)}
+	v := ElectorateReport{
+		Report:      r,
+		Good:        len(r.Voters),
+		Groups:      []electorate.ResidentGroup{},
+		Fingerprint: electorate.Fingerprint(r.Voters),
+	}
 	if r.Kept > 0 {
 		v.Fingerprint = "" // the numbers of those who are added are given when they are stored
 	}
@@ -137,9 +167,11 @@ func (s *Service) previewRollImport(ctx context.Context, in *electorateCheckInpu
 	return rest.Answer(v), err
 }
 
-// importElectorate stores an uploaded roll as a new version that replaces or extends the current one. The user must have accepted
-// the preview. It also saves the user's answers about the file for the next import.
-func (s *Service) importElectorate(ctx context.Context, in *electorateImportInput) (*rest.Reply[electorate.Edition], error) {
+// importElectorate stores an uploaded roll as a new version that replaces or extends the current one. The user must
+// have accepted the preview. It also saves the user's answers about the file for the next import.
+func (s *Service) importElectorate(
+	ctx context.Context, in *electorateImportInput,
+) (*rest.Reply[electorate.Edition], error) {
 	f, err := s.authorizeRollChange(ctx, in.Number)
 	if err != nil {
 		return nil, err
@@ -166,7 +198,9 @@ func (s *Service) importElectorate(ctx context.Context, in *electorateImportInpu
 	if err := rollImport.CheckReport(r.Questions, r.BadRows, form.SkipBad); err != nil {
 		return nil, err
 	}
-	if err := s.TableAnswers.SaveTableAnswers(ctx, f.place.Community, r.Remembered(), f.by.Title(), s.Clock.Now()); err != nil {
+	if err := s.TableAnswers.SaveTableAnswers(
+		ctx, f.place.Community, r.Remembered(), f.by.Title(), s.Clock.Now(),
+	); err != nil {
 		return nil, err
 	}
 	v := electorate.Edition{Why: why, By: f.by.Title(), At: s.Clock.Now()}
@@ -213,20 +247,26 @@ func (s *Service) copyPreviousRoll(ctx context.Context, in *rest.CasePath) (*res
 		return nil, err
 	}
 	if roll.Version > 0 {
-		return nil, procedure.Errorf(procedure.Conflict, electorate.CodeNoPreviousRoll, "选民名单已有第 %d 版，请在它上面更正。", roll.Version)
+		return nil, procedure.Errorf(procedure.Conflict, electorate.CodeNoPreviousRoll,
+			"选民名单已有第 %d 版，请在它上面更正。", roll.Version)
 	}
 	previous, err := s.findPreviousRoll(ctx, f)
 	if err != nil {
 		return nil, err
 	}
 	if previous == nil {
-		return nil, procedure.Errorf(procedure.NotFound, electorate.CodeNoPreviousRoll, "本平台没有可以沿用的名单：只有补选可以沿用，而且由谁投票须与上次相同。请导入名单。")
+		return nil, procedure.Errorf(procedure.NotFound, electorate.CodeNoPreviousRoll,
+			"本平台没有可以沿用的名单：只有补选可以沿用，而且由谁投票须与上次相同。请导入名单。")
 	}
 	voters, err := electorate.AllVoters(ctx, s.Electorates, previous.Case)
 	if err != nil {
 		return nil, err
 	}
 	electorate.AssignNumbers(voters)
-	v, err := s.Electorates.BringElectorate(ctx, in.Number, f.place, voters, electorate.Edition{Why: "沿用 " + previous.Case + " 的选民名单", By: f.by.Title(), At: s.Clock.Now()})
+	v, err := s.Electorates.BringElectorate(ctx, in.Number, f.place, voters, electorate.Edition{
+		Why: "沿用 " + previous.Case + " 的选民名单",
+		By:  f.by.Title(),
+		At:  s.Clock.Now(),
+	})
 	return rest.Answer(v), err
 }

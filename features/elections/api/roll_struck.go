@@ -16,7 +16,8 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// Whoever is struck off a published roll is named, and can object and be restored until the poll, even after the roll is settled.
+// Whoever is struck off a published roll is named, and can object and be restored until the poll, even after
+// the roll is settled.
 
 // listStruck returns who has been struck off a case's roll since its first publication.
 func (s *Service) listStruck(ctx context.Context, number string) ([]electorate.Struck, error) {
@@ -35,7 +36,8 @@ func (s *Service) listStruck(ctx context.Context, number string) ([]electorate.S
 	return s.Electorates.StruckSince(ctx, number, 1) // a repeated election takes over a roll that was published before
 }
 
-// reportManyStruck sends the street one message for each tenth of a published roll that has been struck off. left is the roll's size.
+// reportManyStruck sends the street one message for each tenth of a published roll that has been struck off. left
+// is the roll's size.
 func (s *Service) reportManyStruck(ctx context.Context, f rollAccess, left int) error {
 	struck, err := s.listStruck(ctx, f.kase.Number)
 	tenths := 10 * len(struck) / max(left+len(struck), 1)
@@ -47,10 +49,16 @@ func (s *Service) reportManyStruck(ctx context.Context, f rollAccess, left int) 
 		return err
 	}
 	return s.QueueMessages(ctx, []notify.Message{{
-		Source: fmt.Sprintf("struck.%s.%d", f.kase.Number, tenths), Kind: notify.Copied, At: s.Clock.Now(),
-		To:   procedure.Holder{Unit: units[f.rules.Community].Parent, Role: procedure.StreetOffice},
-		Case: f.kase.Number, Title: f.kase.Title, Procedure: f.kase.Kind, From: "系统",
-		Remark: fmt.Sprintf("选民名单公布以后已经除名 %d 人，现有 %d 人。请在投票以前到「选民名单」页核实除名的依据", len(struck), left),
+		Source:    fmt.Sprintf("struck.%s.%d", f.kase.Number, tenths),
+		Kind:      notify.Copied,
+		At:        s.Clock.Now(),
+		To:        procedure.Holder{Unit: units[f.rules.Community].Parent, Role: procedure.StreetOffice},
+		Case:      f.kase.Number,
+		Title:     f.kase.Title,
+		Procedure: f.kase.Kind,
+		From:      "系统",
+		Remark: fmt.Sprintf("选民名单公布以后已经除名 %d 人，现有 %d 人。请在投票以前到「选民名单」页核实除名的依据",
+			len(struck), left),
 	}})
 }
 
@@ -69,7 +77,8 @@ func (s *Service) listRestorable(ctx context.Context, number string) ([]electora
 	return s.listStruck(ctx, number)
 }
 
-// addStruck adds to v the people who were struck off, and whether the user may restore them. It logs that their names were read.
+// addStruck adds to v the people who were struck off, and whether the user may restore them. It logs that
+// their names were read.
 func (s *Service) addStruck(ctx context.Context, kase record.Case, v *ElectorateView) error {
 	early, err := s.isBeforePoll(ctx, kase.Number)
 	if err != nil {
@@ -85,7 +94,8 @@ func (s *Service) addStruck(ctx context.Context, kase record.Case, v *Electorate
 	return s.Readings.Read(ctx, kase)
 }
 
-// restoreVoters puts people who were struck off back on the roll. If the roll is settled, it publishes that in the user's name.
+// restoreVoters puts people who were struck off back on the roll. If the roll is settled, it publishes that
+// in the user's name.
 func (s *Service) restoreVoters(ctx context.Context, f rollAccess, in CorrectionInput) (v CorrectionView, err error) {
 	number := f.kase.Number
 	if len(in.Strike)+len(in.Add) > 0 {
@@ -99,7 +109,8 @@ func (s *Service) restoreVoters(ctx context.Context, f rollAccess, in Correction
 	for _, key := range in.Restore {
 		i := slices.IndexFunc(struck, func(o electorate.Struck) bool { return o.Key == key })
 		if i < 0 {
-			return v, procedure.Conflictf(electorate.CodeNone, "这个人已经恢复，或者投票已经开始。投票以后有异议的，请向街道提出「选举结果申诉」。")
+			return v, procedure.Conflictf(electorate.CodeNone,
+				"这个人已经恢复，或者投票已经开始。投票以后有异议的，请向街道提出「选举结果申诉」。")
 		}
 		back = append(back, struck[i].Elector)
 	}
@@ -120,20 +131,31 @@ func (s *Service) restoreVoters(ctx context.Context, f rollAccess, in Correction
 	if v.Warnings, err = s.warnOfDroppedNominees(ctx, f, back); err != nil {
 		return v, err
 	}
-	v.Edition, err = s.Electorates.RestoreVoters(ctx, number, back, electorate.Edition{Why: in.Why, By: f.by.Title(), At: s.Clock.Now()})
+	v.Edition, err = s.Electorates.RestoreVoters(ctx, number, back, electorate.Edition{
+		Why: in.Why,
+		By:  f.by.Title(),
+		At:  s.Clock.Now(),
+	})
 	if err != nil || !roll.Settled { // the end of the objections publishes all corrections
 		return v, err
 	}
-	v.Warnings = append(v.Warnings, s.publishRollChange(ctx, f, v.Version, fmt.Sprintf("经核实，恢复 %d 人的选民登记。", len(back)))...)
+	v.Warnings = append(v.Warnings,
+		s.publishRollChange(ctx, f, v.Version, fmt.Sprintf("经核实，恢复 %d 人的选民登记。", len(back)))...)
 	return v, nil
 }
 
-// publishRollChange publishes a new version of a settled roll in the user's name. If it cannot, it returns a warning: the roll has
-// changed, so the request must not fail.
+// publishRollChange publishes a new version of a settled roll in the user's name. If it cannot, it returns a warning:
+// the roll has changed, so the request must not fail.
 func (s *Service) publishRollChange(ctx context.Context, f rollAccess, version int, reason string) (warnings []string) {
 	number := f.kase.Number
-	refused, err := s.Cases.Amend(ctx, cases.Amendment{Key: fmt.Sprintf("%s.roll.%d", number, version), By: f.by, Case: number,
-		Stage: electing.CorrectRollStage, Form: json.RawMessage("{}"), Reason: reason})
+	refused, err := s.Cases.Amend(ctx, cases.Amendment{
+		Key:    fmt.Sprintf("%s.roll.%d", number, version),
+		By:     f.by,
+		Case:   number,
+		Stage:  electing.CorrectRollStage,
+		Form:   json.RawMessage("{}"),
+		Reason: reason,
+	})
 	if err != nil {
 		s.Logger.WarnContext(ctx, "publish a change of a voters' roll", "case", number, "error", err)
 	}
@@ -168,7 +190,8 @@ func (s *Service) restoreObjector(ctx context.Context, f rollAccess, id string) 
 		return err
 	}
 	if isRefused || len(restored.Warnings) > 0 { // their texts name people, so they stay out of the log
-		s.Logger.WarnContext(ctx, "restoring an objector to a voters' roll has findings", "case", number, "ok", !isRefused)
+		s.Logger.WarnContext(ctx, "restoring an objector to a voters' roll has findings", "case", number,
+			"ok", !isRefused)
 	}
 	return nil
 }
@@ -185,7 +208,8 @@ func (s *Service) warnOfObjections(ctx context.Context, number string, b *proced
 	}
 	versions, err := s.Electorates.ElectorateVersions(ctx, number)
 	if n := electorate.CountUnheeded(objections, struck, versions); n > 0 {
-		b.Findings.Warn("roll.upheld", "", "有 %d 件对选民名单的申诉已经采纳，名单没有随之更正。请在「选民名单」页核对。", n)
+		b.Findings.Warn("roll.upheld", "",
+			"有 %d 件对选民名单的申诉已经采纳，名单没有随之更正。请在「选民名单」页核对。", n)
 	}
 	open := slices.DeleteFunc(objections, func(a electorate.Appeal) bool { return a.Answered != nil })
 	if len(open) > 0 {
@@ -204,11 +228,15 @@ func (s *Service) checkOnNoOtherRoll(ctx context.Context, f rollAccess, voters [
 	if err != nil {
 		return err
 	}
-	return procedure.Conflictf(electorate.CodeTwice, "%s在%s的选民名单上。一人只能在一个社区登记，那里除名以后才能在这里登记。", views[0].Name, views[0].Community)
+	return procedure.Conflictf(electorate.CodeTwice,
+		"%s在%s的选民名单上。一人只能在一个社区登记，那里除名以后才能在这里登记。", views[0].Name, views[0].Community)
 }
 
-// warnOfDroppedNominees returns a warning for each of the restored voters who was nominated and is no longer on the list of nominees.
-func (s *Service) warnOfDroppedNominees(ctx context.Context, f rollAccess, back []electorate.Elector) (warnings []string, err error) {
+// warnOfDroppedNominees returns a warning for each of the restored voters who was nominated and is no longer on the
+// list of nominees.
+func (s *Service) warnOfDroppedNominees(
+	ctx context.Context, f rollAccess, back []electorate.Elector,
+) (warnings []string, err error) {
 	if len(f.rules.Nominees) == 0 {
 		return nil, nil
 	}
@@ -226,7 +254,9 @@ func (s *Service) warnOfDroppedNominees(ctx context.Context, f rollAccess, back 
 			return no == v.No || (no == "" && identity.BareName(name) == identity.BareName(v.Name))
 		}
 		wasNominated := slices.ContainsFunc(r.People, func(p electing.Person) bool { return isVoter(p.Name, p.No) })
-		isNominee := slices.ContainsFunc(f.rules.Nominees, func(p electing.RollLine) bool { return isVoter(p.Name, p.No) })
+		isNominee := slices.ContainsFunc(f.rules.Nominees, func(p electing.RollLine) bool {
+			return isVoter(p.Name, p.No)
+		})
 		if wasNominated && !isNominee {
 			warnings = append(warnings, v.Name+"曾经是本次选举的被提名人，恢复登记以后不会自动回到候选人名单。"+
 				"因为除名才去掉的：正式候选人还没有公布的，请补充提名；已经公布的，请报告街道。")
@@ -238,7 +268,8 @@ func (s *Service) warnOfDroppedNominees(ctx context.Context, f rollAccess, back 
 // addStruckToBrief adds who was struck off an imported roll, for a user who may see its voters.
 func (s *Service) addStruckToBrief(ctx context.Context, kase record.Case, b *procedure.Brief) error {
 	f, err := s.loadRollAccess(ctx, kase.Number)
-	if procedure.AsError(err) != nil || (err == nil && !f.may.People) { // the case has no roll, or the user may not see it
+	// the case has no roll, or the user may not see it
+	if procedure.AsError(err) != nil || (err == nil && !f.may.People) {
 		return nil
 	}
 	if err != nil {
@@ -249,9 +280,14 @@ func (s *Service) addStruckToBrief(ctx context.Context, kase record.Case, b *pro
 		return err
 	}
 	table := procedure.BriefTable{
-		Title:   fmt.Sprintf("选民名单公布以后除名 %d 人", len(v.Struck)),
-		Folded:  true,
-		Columns: []procedure.BriefColumn{{Title: "编号"}, {Title: "姓名", Main: true}, {Title: "原因"}, {Title: "经办"}},
+		Title:  fmt.Sprintf("选民名单公布以后除名 %d 人", len(v.Struck)),
+		Folded: true,
+		Columns: []procedure.BriefColumn{
+			{Title: "编号"},
+			{Title: "姓名", Main: true},
+			{Title: "原因"},
+			{Title: "经办"},
+		},
 	}
 	for _, p := range v.Struck {
 		table.AddRow(p.No, p.Name, p.Why, p.By)

@@ -22,7 +22,8 @@ func rulingsOn(all electing.Rulings, c record.Case, community string) electing.R
 	return shown
 }
 
-// applyRulings removes or replaces the winners whom a ruling has unseated, keeping their votes, and updates b's outcome and text.
+// applyRulings removes or replaces the winners whom a ruling has unseated, keeping their votes, and updates b's
+// outcome and text.
 func (b *ElectionBallot) applyRulings(rulings electing.Rulings) {
 	v := b.Result
 	if v == nil {
@@ -63,15 +64,18 @@ func (o BallotOutcome) afterRulings(rulings electing.Rulings) BallotOutcome {
 	switch {
 	case rulings.Void():
 		return BallotOutcome{outcomeFailed, "选举无效"}
-	case o.State == outcomeDecided && slices.ContainsFunc(rulings, func(r electing.Ruling) bool { return r.Scope != "" }):
+	case o.State == outcomeDecided &&
+		slices.ContainsFunc(rulings, func(r electing.Ruling) bool { return r.Scope != "" }):
 		o.Label = "部分当选无效，缺额另行补选"
 	}
 	return o
 }
 
-// withRulingNotices returns an election's notices together with those of its rulings, in the order of publication. Residents
-// look for both on the election's public page.
-func (s *Service) withRulingNotices(ctx context.Context, kase record.Case, notices []record.Notice) ([]record.Notice, error) {
+// withRulingNotices returns an election's notices together with those of its rulings, in the order of publication.
+// Residents look for both on the election's public page.
+func (s *Service) withRulingNotices(
+	ctx context.Context, kase record.Case, notices []record.Notice,
+) ([]record.Notice, error) {
 	all, err := s.Terms.Rulings(ctx)
 	if err != nil || len(all) == 0 {
 		return notices, err

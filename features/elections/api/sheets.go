@@ -72,14 +72,17 @@ type EnteredBy struct {
 
 func electionLink(number string) string { return "/elections/" + url.PathEscape(number) }
 
-// findCountActor reports whether, and as which actor, the user has a role that may enter count sheets. It does not check recusal.
+// findCountActor reports whether, and as which actor, the user has a role that may enter count sheets. It does
+// not check recusal.
 func (s *Service) findCountActor(ctx context.Context, kase record.Case) (procedure.Actor, bool, error) {
 	kind, _ := s.Cases.Procedure(kase.Kind)
 	return s.findActor(ctx, kase, access.Enterers(kind))
 }
 
 // findActor reports whether, and as which actor, the user has one of the roles at an election's community or above it.
-func (s *Service) findActor(ctx context.Context, kase record.Case, roles []procedure.Role) (procedure.Actor, bool, error) {
+func (s *Service) findActor(
+	ctx context.Context, kase record.Case, roles []procedure.Role,
+) (procedure.Actor, bool, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return procedure.Actor{}, false, err
@@ -91,11 +94,13 @@ func (s *Service) findActor(ctx context.Context, kase record.Case, roles []proce
 	if s.Hooks[kase.Kind].Elect == nil {
 		return procedure.Actor{}, false, nil
 	}
-	by, enters := access.FindVoteActor(access.From(ctx).Seats(kase.Kind), roles, electing.CommunityOf(filed.Facts), units)
+	by, enters := access.FindVoteActor(access.From(ctx).Seats(kase.Kind), roles,
+		electing.CommunityOf(filed.Facts), units)
 	return by, enters, nil
 }
 
-// checkRecusal returns an error if the user is recused from the first stage with an answer that requires work (OnSheets or OnElectorate).
+// checkRecusal returns an error if the user is recused from the first stage with an answer that requires work (OnSheets
+// or OnElectorate).
 func (s *Service) checkRecusal(ctx context.Context, kase record.Case, work procedure.Precondition) error {
 	kind, _ := s.Cases.Procedure(kase.Kind)
 	for _, stage := range kind.Stages {
@@ -112,8 +117,9 @@ func (s *Service) isFreeOfRecusal(ctx context.Context, kase record.Case, work pr
 	return h.Why == "", err
 }
 
-// sheetView returns a station's count sheet as seen by the user with the id who: other people's figures are hidden until two entries
-// agree. enters is whether the user may enter sheets; mobile is the number of voters announced for a mobile box, or 0.
+// sheetView returns a station's count sheet as seen by the user with the id who: other people's figures are hidden
+// until two entries agree. enters is whether the user may enter sheets; mobile is the number of voters announced for a
+// mobile box, or 0.
 func sheetView(s count.Sheet, mobile int64, who string, enters bool) CountSheetView {
 	v := CountSheetView{Station: s.Station, Mobile: mobile, Entered: []EnteredBy{}, Agreed: s.Agreed()}
 	for _, e := range []*count.Entry{s.First, s.Second} {
@@ -155,9 +161,11 @@ func (s *Service) checkSheetsReady(ctx context.Context, number string) error {
 	return cmp.Or(last.CheckPollsClosed(now), last.CheckReady(sheets), last.CheckEarlyClose(sheets, now))
 }
 
-var errNotCounting = procedure.Errorf(procedure.Forbidden, "count.forbidden", "只有选举委员会、监票人和街道可以录入计票单。请交给他们办理。")
+var errNotCounting = procedure.Errorf(procedure.Forbidden, "count.forbidden",
+	"只有选举委员会、监票人和街道可以录入计票单。请交给他们办理。")
 
-// requireCountActor returns the actor as which the user works on the count, or the refusal: for the wrong role, or for recusal.
+// requireCountActor returns the actor as which the user works on the count, or the refusal: for the wrong
+// role, or for recusal.
 func (s *Service) requireCountActor(ctx context.Context, kase record.Case) (procedure.Actor, error) {
 	by, enters, err := s.findCountActor(ctx, kase)
 	if err != nil {
@@ -218,8 +226,8 @@ func (s *Service) reopenPolls(ctx context.Context, in *BallotPath) (*rest.Done, 
 	})
 }
 
-// enterCount stores the user's entry of a station's count sheet. It checks the user's role and recusal, and that the two
-// entries come from two people. The last sheet that is agreed on may end the task of the count.
+// enterCount stores the user's entry of a station's count sheet. It checks the user's role and recusal, and that the
+// two entries come from two people. The last sheet that is agreed on may end the task of the count.
 func (s *Service) enterCount(ctx context.Context, in *countInput) (*rest.Reply[CountSheetView], error) {
 	kase, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {
@@ -236,10 +244,19 @@ func (s *Service) enterCount(ctx context.Context, in *countInput) (*rest.Reply[C
 	if err != nil {
 		return nil, err
 	}
-	entry := count.Entry{By: by.User, Name: by.Name, At: s.Clock.Now(), Count: in.Body.Count, Women: in.Body.Women, Third: in.Body.Third, Ask: in.Body.Ask,
+	entry := count.Entry{
+		By:          by.User,
+		Name:        by.Name,
+		At:          s.Clock.Now(),
+		Count:       in.Body.Count,
+		Women:       in.Body.Women,
+		Third:       in.Body.Third,
+		Ask:         in.Body.Ask,
 		Reopens:     in.Body.Reopens,
 		LeftBlank:   in.Body.LeftBlank,
-		Explanation: strings.Join(strings.Fields(in.Body.Explanation), " "), Came: int64(attendance.Stations[in.Body.Station])}
+		Explanation: strings.Join(strings.Fields(in.Body.Explanation), " "),
+		Came:        int64(attendance.Stations[in.Body.Station]),
+	}
 	franchise, err := s.loadFranchise(ctx, kase)
 	if err != nil {
 		return nil, err
@@ -249,7 +266,11 @@ func (s *Service) enterCount(ctx context.Context, in *countInput) (*rest.Reply[C
 		return nil, err
 	}
 	var sheet count.Sheet
-	err = s.Access.WithTwoPeople(ctx, access.Step{Title: "录入计票单", Case: kase.Number, Unit: kase.Unit}, func(ctx context.Context) (err error) {
+	err = s.Access.WithTwoPeople(ctx, access.Step{
+		Title: "录入计票单",
+		Case:  kase.Number,
+		Unit:  kase.Unit,
+	}, func(ctx context.Context) (err error) {
 		sheet, err = s.Counting.EnterCount(ctx, in.Number, in.Ballot, in.Body.Station, entry)
 		return err
 	})

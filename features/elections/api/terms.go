@@ -85,12 +85,23 @@ func (s *Service) listTerms(ctx context.Context, in *unitInput) (*rest.Reply[Ter
 	electing.SortByEnd(terms)
 	list := TermList{Items: []TermView{}, Years: rules.Years}
 	for _, t := range terms {
-		seen := slices.ContainsFunc(access.From(ctx).Scope, func(g record.Grant) bool { return g.Everything || access.IsBelowAny(t.Path, g.Paths) })
+		seen := slices.ContainsFunc(access.From(ctx).Scope, func(g record.Grant) bool {
+			return g.Everything || access.IsBelowAny(t.Path, g.Paths)
+		})
 		if !seen || (in.Unit != "" && !access.IsBelowAny(t.Path, []string{units[in.Unit].Path})) {
 			continue
 		}
-		v := TermView{Community: t.Community, Name: t.Name, Ends: t.Ends.String(), Elected: t.Elected.String(), Street: units[t.Street].Name,
-			Case: t.Case, Postponed: t.Postponed.Case, Soon: t.Listed(t.Rules, today), May: access.IsBelowAny(t.Path, enters)}
+		v := TermView{
+			Community: t.Community,
+			Name:      t.Name,
+			Ends:      t.Ends.String(),
+			Elected:   t.Elected.String(),
+			Street:    units[t.Street].Name,
+			Case:      t.Case,
+			Postponed: t.Postponed.Case,
+			Soon:      t.Listed(t.Rules, today),
+			May:       access.IsBelowAny(t.Path, enters),
+		}
 		if !t.Entry.Ends.IsZero() {
 			v.EnteredBy = t.Entry.By
 		}
@@ -99,7 +110,8 @@ func (s *Service) listTerms(ctx context.Context, in *unitInput) (*rest.Reply[Ter
 	return rest.Answer(list), nil
 }
 
-// enterTerms stores the last days of terms for communities that the user manages, all or none. An empty day removes the entry.
+// enterTerms stores the last days of terms for communities that the user manages, all or none. An empty day
+// removes the entry.
 func (s *Service) enterTerms(ctx context.Context, in *rest.Body[TermsInput]) (*rest.Done, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
@@ -114,7 +126,8 @@ func (s *Service) enterTerms(ctx context.Context, in *rest.Body[TermsInput]) (*r
 	for _, item := range in.Body.Items {
 		u, known := units[item.Community]
 		if !known || u.Level != procedure.Community || !access.IsBelowAny(u.Path, enters) {
-			return nil, procedure.Errorf(procedure.NotFound, "term.community", "没有编码为 %.32s 的社区，或者它不归您管。", item.Community)
+			return nil, procedure.Errorf(procedure.NotFound, "term.community",
+				"没有编码为 %.32s 的社区，或者它不归您管。", item.Community)
 		}
 		entry := electing.TermEntry{On: on, By: access.From(ctx).User.Name}
 		if item.Ends != "" {

@@ -12,7 +12,8 @@ import (
 	"gongzhi/server/servertest"
 )
 
-// A street enters when the terms of its communities end, all at once or not at all, and finds on the board which have to elect soon.
+// A street enters when the terms of its communities end, all at once or not at all, and finds on the board which
+// have to elect soon.
 func TestTerms(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t, electionstest.With)
@@ -31,7 +32,11 @@ func TestTerms(t *testing.T) {
 	require.Empty(t, terms("street", "?unit=nowhere"))
 
 	servertest.RefusedWith(t, enter("street", `{"community":"0101","ends":"2027-02-30"}`), 422, "term.day")
-	servertest.RefusedWith(t, enter("street", `{"community":"0101","ends":"2027-03-01"},{"community":"XW-01","ends":"2027-03-01"}`), 404, "term.community")
+	servertest.RefusedWith(t,
+		enter("street", `{"community":"0101","ends":"2027-03-01"},{"community":"XW-01","ends":"2027-03-01"}`),
+		404,
+		"term.community",
+	)
 	servertest.RefusedWith(t, enter("street2", `{"community":"0101","ends":"2027-03-01"}`), 404, "term.community")
 	require.Empty(t, terms("street", "")[0].Ends, "all or nothing")
 

@@ -36,8 +36,8 @@ type StreetTotal struct {
 	Share     string `json:"share" doc:"rounded down to two places"`
 }
 
-// add adds an election's outcome and turnout to t. refilled is when the community's latest completed by-election began; an election
-// counts as open if a ruling has voided a seat since then.
+// add adds an election's outcome and turnout to t. refilled is when the community's latest completed by-election began;
+// an election counts as open if a ruling has voided a seat since then.
 func (t *StreetTotal) add(a confirmedResults, rulings electing.Rulings, refilled time.Time) {
 	t.Elections++
 	first, _, voted := a.mainBallot()
@@ -73,8 +73,11 @@ func (s *Service) electionTotals(ctx context.Context, in *unitInput) (*rest.Repl
 	return rest.ReplyOf(s.sumByStreet(ctx, cases, planned))
 }
 
-// sumByStreet sums up the latest full election of each community, by street. planned holds the schedules of cases, in order.
-func (s *Service) sumByStreet(ctx context.Context, cases []record.Case, planned []plannedElection) (ElectionTotals, error) {
+// sumByStreet sums up the latest full election of each community, by street. planned holds the
+// schedules of cases, in order.
+func (s *Service) sumByStreet(
+	ctx context.Context, cases []record.Case, planned []plannedElection,
+) (ElectionTotals, error) {
 	all := ElectionTotals{Streets: []StreetTotal{}, Total: StreetTotal{Street: "合计", Share: rules.PercentFloor(0, 0)}}
 	units, err := s.Access.Units(ctx)
 	if err != nil {
@@ -113,10 +116,18 @@ func (s *Service) sumByStreet(ctx context.Context, cases []record.Case, planned 
 }
 
 func (t ElectionTotals) toWorksheet() table.Sheet {
-	sheet := table.Sheet{Name: "街道合计", Texts: []float64{20},
-		Heads: []any{"街道", "社区（个）", "已选出", "须再次投票", "不成立或无效", "还没有结果", "名单人数（有结果的）", "参加投票", "投票率"}}
+	sheet := table.Sheet{
+		Name:  "街道合计",
+		Texts: []float64{20},
+		Heads: []any{
+			"街道", "社区（个）", "已选出", "须再次投票", "不成立或无效", "还没有结果", "名单人数（有结果的）",
+			"参加投票", "投票率",
+		},
+	}
 	for _, s := range append(slices.Clone(t.Streets), t.Total) {
-		sheet.Rows = append(sheet.Rows, []any{s.Street, s.Elections, s.Decided, s.Open, s.Failed, s.Waiting, s.Voters, s.Took, s.Share})
+		sheet.Rows = append(sheet.Rows, []any{
+			s.Street, s.Elections, s.Decided, s.Open, s.Failed, s.Waiting, s.Voters, s.Took, s.Share,
+		})
 	}
 	return sheet
 }

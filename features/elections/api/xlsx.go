@@ -24,13 +24,40 @@ type electionsExportInput struct {
 
 // electionsXLSX exports the board as a workbook: the schedules of open elections, and the counts and statistics of all.
 func (s *Service) electionsXLSX(ctx context.Context, in *electionsExportInput) (*rest.Stream, error) {
-	days := table.Sheet{Name: "进度", Texts: []float64{36, 16, 12, 9}, Heads: []any{"选举", "编号", "选举日", "已过期（项）"}}
-	votes := table.Sheet{Name: "计票", Texts: []float64{36, 16, 12, 16}, Heads: []any{"选举", "编号", "投票日", "场次", "发出选票", "收回选票", "职务", "应选", "姓名", "赞成票", "当选", "当选所需票数", "差几票", "本场结果", "说明"}}
-	people := table.Sheet{Name: "构成", Texts: []float64{36, 16, 12}, Heads: []any{"选举", "编号", "选举日", "当选（人）", "妇女", "党员", "政治面貌未登记", "一肩挑", "外地户籍", "户籍未登记",
-		"一肩挑未登记"}}
-	turnouts := table.Sheet{Name: "投票率", Texts: []float64{36, 16, 12, 20}, Heads: []any{"选举", "编号", "投票日", "投票站", "名单人数", "发出选票", "收回选票", "领票登记",
-		"场次", "参加投票", "投票率", "至少须参加", "还差（人）", "本场结果", "说明"}}
-	groups := table.Sheet{Name: "小组领票", Texts: []float64{36, 16, 12, 16, 12}, Heads: []any{"选举", "编号", "投票日", "场次", "居民小组", "名单人数", "已领票"}}
+	days := table.Sheet{
+		Name:  "进度",
+		Texts: []float64{36, 16, 12, 9},
+		Heads: []any{"选举", "编号", "选举日", "已过期（项）"},
+	}
+	votes := table.Sheet{
+		Name:  "计票",
+		Texts: []float64{36, 16, 12, 16},
+		Heads: []any{
+			"选举", "编号", "投票日", "场次", "发出选票", "收回选票", "职务", "应选", "姓名", "赞成票", "当选",
+			"当选所需票数", "差几票", "本场结果", "说明",
+		},
+	}
+	people := table.Sheet{
+		Name:  "构成",
+		Texts: []float64{36, 16, 12},
+		Heads: []any{
+			"选举", "编号", "选举日", "当选（人）", "妇女", "党员", "政治面貌未登记", "一肩挑", "外地户籍",
+			"户籍未登记", "一肩挑未登记",
+		},
+	}
+	turnouts := table.Sheet{
+		Name:  "投票率",
+		Texts: []float64{36, 16, 12, 20},
+		Heads: []any{
+			"选举", "编号", "投票日", "投票站", "名单人数", "发出选票", "收回选票", "领票登记", "场次", "参加投票",
+			"投票率", "至少须参加", "还差（人）", "本场结果", "说明",
+		},
+	}
+	groups := table.Sheet{
+		Name:  "小组领票",
+		Texts: []float64{36, 16, 12, 16, 12},
+		Heads: []any{"选举", "编号", "投票日", "场次", "居民小组", "名单人数", "已领票"},
+	}
 	var steps []string // those of all elections, by their keys
 	cases, err := s.listElectionCases(ctx, record.CaseFilter{Unit: in.Unit})
 	if err != nil {
@@ -84,9 +111,12 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsExportInput) (
 				}
 			}
 			b.Election.Voters = rulings.About(c.Number).TrueVoters(b.Election.Voters)
-			turnouts.Rows = append(turnouts.Rows, turnoutCells(c, b, p.announced.outcome(b).afterRulings(rulings.About(c.Number)), sheets, papers)...)
+			turnouts.Rows = append(turnouts.Rows,
+				turnoutCells(c, b, p.announced.outcome(b).afterRulings(rulings.About(c.Number)), sheets, papers)...)
 			for _, g := range papers.Groups {
-				groups.Rows = append(groups.Rows, []any{c.Title, c.Number, b.Day.String(), b.Kind.Title(), g.Name, g.Voters, g.Came})
+				groups.Rows = append(groups.Rows, []any{
+					c.Title, c.Number, b.Day.String(), b.Kind.Title(), g.Name, g.Voters, g.Came,
+				})
 			}
 			if b.Result != nil {
 				b.Result.Result = rulings.About(c.Number).Reseat(b.Result.Result)
@@ -123,15 +153,31 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsExportInput) (
 	}
 	days.Heads, days.Texts = append(days.Heads, "投票结果", "说明"), append(days.Texts, 28, 60)
 	title := "换届选举 " + calendar.DateOf(s.Clock.Now()).String()
-	content, err := table.Workbook(title, []table.Sheet{days, turnouts, groups, votes, people, figures, meetings, totals.toWorksheet()},
-		in.DateColumns("选举日", "投票日", "日期")...)
+	content, err := table.Workbook(title, []table.Sheet{
+		days,
+		turnouts,
+		groups,
+		votes,
+		people,
+		figures,
+		meetings,
+		totals.toWorksheet(),
+	}, in.DateColumns("选举日", "投票日", "日期")...)
 	if err != nil {
 		return nil, err
 	}
 	return rest.File(title+".xlsx", rest.XLSX, content), nil
 }
 
-var dayStates = map[string]string{"done": " 已办", "late": " 已过期", "today": " 今天", dayFailed: " 没有成立", daySkipped: " 不需要", dayRunning: " 进行中", dayHeld: " 等投票结果"}
+var dayStates = map[string]string{
+	"done":     " 已办",
+	"late":     " 已过期",
+	"today":    " 今天",
+	dayFailed:  " 没有成立",
+	daySkipped: " 不需要",
+	dayRunning: " 进行中",
+	dayHeld:    " 等投票结果",
+}
 
 // outcomeCells returns two cells: the outcome, and what has been decided about stations or ruled on the election.
 func (r ElectionRow) outcomeCells() []any {
@@ -145,8 +191,8 @@ func (r ElectionRow) outcomeCells() []any {
 	return []any{label, notes}
 }
 
-// dayCells returns an election's spreadsheet row with each step's date and state. steps and heads hold the step keys and headings
-// of the columns so far; dayCells appends to both for a step that has no column yet.
+// dayCells returns an election's spreadsheet row with each step's date and state. steps and heads hold the step keys
+// and headings of the columns so far; dayCells appends to both for a step that has no column yet.
 func dayCells(row ElectionRow, steps *[]string, heads *[]any) []any {
 	named := len(*heads) - len(*steps)
 	cells := []any{row.Case.Title, row.Case.Number, row.Day, row.Late}
@@ -169,9 +215,11 @@ func (f CommitteeFigures) cells() []any {
 	return []any{f.People, f.Women, f.Party, f.PartyOpen, f.Both, f.Elsewhere, f.HukouOpen, f.BothOpen}
 }
 
-// turnoutCells returns a ballot's turnout as spreadsheet rows: one for each station that is agreed or excluded from the count,
-// and one of totals. The cell of handouts is empty if none were recorded.
-func turnoutCells(c record.Case, b count.Ballot, outcome BallotOutcome, sheets []count.Sheet, papers electorate.Attendance) [][]any {
+// turnoutCells returns a ballot's turnout as spreadsheet rows: one for each station that is agreed or excluded from the
+// count, and one of totals. The cell of handouts is empty if none were recorded.
+func turnoutCells(
+	c record.Case, b count.Ballot, outcome BallotOutcome, sheets []count.Sheet, papers electorate.Attendance,
+) [][]any {
 	about := []any{c.Title, c.Number, b.Day.String()}
 	noted := func(came int) any {
 		if papers.Came == 0 {
@@ -210,7 +258,8 @@ func blankIfZero(n int64) any {
 	return n
 }
 
-// countCells returns a spreadsheet row for each person in a ballot's result, or a single row of ballot totals if it lists nobody.
+// countCells returns a spreadsheet row for each person in a ballot's result, or a single row of ballot totals
+// if it lists nobody.
 func countCells(c record.Case, b ElectionBallot, result rules.ElectionResult, rulings electing.Rulings) (rows [][]any) {
 	about := []any{c.Title, c.Number, b.Day, b.Title, b.Result.Issued, b.Result.Returned}
 	for _, o := range b.Result.Offices {
@@ -225,7 +274,8 @@ func countCells(c record.Case, b ElectionBallot, result rules.ElectionResult, ru
 			default:
 				elected = "当选"
 			}
-			rows = append(rows, append(slices.Clone(about), o.Label, o.Seats, v.Name, v.For, elected, blankIfZero(o.Need), blankIfZero(v.Missing), b.Outcome.Label))
+			rows = append(rows, append(slices.Clone(about), o.Label, o.Seats, v.Name, v.For, elected,
+				blankIfZero(o.Need), blankIfZero(v.Missing), b.Outcome.Label))
 			if why := whyNoSeat(result, rulings, o.Office, v.Name); why != "" {
 				rows[len(rows)-1] = append(rows[len(rows)-1], why)
 			}
@@ -237,7 +287,8 @@ func countCells(c record.Case, b ElectionBallot, result rules.ElectionResult, ru
 	return rows
 }
 
-// whyNoSeat returns why a person with enough votes for an office is not marked as elected, or "" if that does not apply.
+// whyNoSeat returns why a person with enough votes for an office is not marked as elected, or "" if
+// that does not apply.
 func whyNoSeat(result rules.ElectionResult, rulings electing.Rulings, office rules.Office, name string) string {
 	for _, o := range result.Offices {
 		switch {

@@ -42,16 +42,28 @@ type Answer struct {
 // IssuerName returns the body that has decided.
 func (a Answer) IssuerName() string { return a.Signed }
 
-// Answers returns the document kind of the written answer to a complaint. Only users who may see the complainant's name may read it.
+// Answers returns the document kind of the written answer to a complaint. Only users who may see the complainant's
+// name may read it.
 func Answers() document.Kind {
 	return document.Define(document.Spec[Answer]{
-		Key: "election.complaint_answer", Title: "申诉答复书", Procedures: []procedure.Kind{electing.Complaint}, Template: answerTemplate,
+		Key:         "election.complaint_answer",
+		Title:       "申诉答复书",
+		Procedures:  []procedure.Kind{electing.Complaint},
+		Template:    answerTemplate,
 		RedHeadText: answerRedHead,
-		Sample: Answer{To: "示例-申诉人", Election: "示例社区第 7 届居民委员会换届选举", What: "申诉", Received: time.Date(2026, 11, 23, 0, 0, 0, 0, calendar.Zone),
-			Decision: "经调查，申诉不成立，维持选举结果。", Reasons: "计票当众进行，有监票人签字的计票单为证。", Signed: "示例街道办事处"},
+		Sample: Answer{
+			To:       "示例-申诉人",
+			Election: "示例社区第 7 届居民委员会换届选举",
+			What:     "申诉",
+			Received: time.Date(2026, 11, 23, 0, 0, 0, 0, calendar.Zone),
+			Decision: "经调查，申诉不成立，维持选举结果。",
+			Reasons:  "计票当众进行，有监票人签字的计票单为证。",
+			Signed:   "示例街道办事处",
+		},
 		MayRead: func(_ context.Context, c document.Case) error {
 			if slices.Contains(c.Hidden, "by") {
-				return procedure.Errorf(procedure.Forbidden, "document.private", "答复书上有申诉人的姓名，只有登记和处理申诉的岗位能看。")
+				return procedure.Errorf(procedure.Forbidden, "document.private",
+					"答复书上有申诉人的姓名，只有登记和处理申诉的岗位能看。")
 			}
 			return nil
 		},
@@ -76,7 +88,8 @@ func listAnswers(_ context.Context, c document.Case) ([]document.Document[Answer
 	}
 	for _, e := range procedure.Restate(c.Events) {
 		var data struct{ Task, What, Title, Text, Signed string }
-		if (e.Type != procedure.TaskAnswered && e.Type != procedure.NoticePosted) || json.Unmarshal(e.Data, &data) != nil {
+		if (e.Type != procedure.TaskAnswered && e.Type != procedure.NoticePosted) ||
+			json.Unmarshal(e.Data, &data) != nil {
 			continue
 		}
 		decides := func(t record.Task) bool { return t.ID == data.Task && t.Added == "" && t.Owner == nil }
@@ -92,7 +105,9 @@ func listAnswers(_ context.Context, c document.Case) ([]document.Document[Answer
 			a.Election = decided.Election
 			a.Decision = decided.Decision
 			a.Signed = data.Signed
-			return []document.Document[Answer]{{At: e.At, Data: func(context.Context) (Answer, error) { return a, nil }}}, nil
+			return []document.Document[Answer]{
+				{At: e.At, Data: func(context.Context) (Answer, error) { return a, nil }},
+			}, nil
 		case data.What == electing.NoticeAnnulled:
 			a.Reasons = blocks.Join(blocks.Text(form.Reason), blocks.NamesRow("当选无效", form.Winners)).String()
 		case e.Note != "" && slices.ContainsFunc(c.Tasks, decides):

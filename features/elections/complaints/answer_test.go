@@ -17,19 +17,25 @@ func TestAnswer_ExistsOnceDecidedAndIsPrivate(t *testing.T) {
 	t.Parallel()
 	kind := Answers()
 	documenttest.Check(t, kind)
-	c := document.Case{Case: record.Case{State: procedure.Running}, Form: []byte(`{"by":"王五","received":"2026-11-23"}`),
+	c := document.Case{
+		Case:  record.Case{State: procedure.Running},
+		Form:  []byte(`{"by":"王五","received":"2026-11-23"}`),
 		Tasks: []record.Task{{ID: "own"}, {ID: "advice", Added: "after"}},
 		Events: []procedure.Event{
 			{Type: procedure.TaskAnswered, Data: []byte(`{"task":"own"}`), Note: "计票当众进行"},
 			{Type: procedure.TaskAnswered, Data: []byte(`{"task":"advice"}`), Note: "内部意见"},
-		}}
+		},
+	}
 	listed, err := kind.List(t.Context(), c)
 	require.NoError(t, err)
 	require.False(t, listed[0].Exists())
 
 	decided := time.Date(2026, 12, 1, 10, 0, 0, 0, calendar.Zone)
-	c.Events = append(c.Events, procedure.Event{Type: procedure.NoticePosted, At: decided,
-		Data: []byte(`{"what":"complaint_decided","title":"潮声社区选举：公告","text":"收到申诉。经调查，申诉不成立。","signed":"望潮街道办事处"}`)})
+	c.Events = append(c.Events, procedure.Event{
+		Type: procedure.NoticePosted,
+		At:   decided,
+		Data: []byte(`{"what":"complaint_decided","title":"潮声社区选举：公告","text":"收到申诉。经调查，申诉不成立。","signed":"望潮街道办事处"}`),
+	})
 	listed, err = kind.List(t.Context(), c)
 	require.NoError(t, err)
 	require.Equal(t, decided, listed[0].At)

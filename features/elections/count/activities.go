@@ -67,7 +67,8 @@ type Judged struct {
 	Changed bool `json:"changed,omitempty"`
 }
 
-// ForWitness returns the Chinese summary of the count for the witness to confirm, with warnings of void boxes and doubtful sheets.
+// ForWitness returns the Chinese summary of the count for the witness to confirm, with warnings of void boxes
+// and doubtful sheets.
 func (j Judged) ForWitness() string {
 	text := j.Text()
 	if j.Voided != "" {
@@ -99,7 +100,8 @@ func (j Judged) OrganisersWarning() string {
 	return fmt.Sprintf("当选的另选他人里有 %d 位是选举委员会成员，请查明有没有影响投票和计票", j.Organisers)
 }
 
-// OpenBallot builds ballot o.N from the case's current form and stores it, unless it exists, so that its sheets can be entered.
+// OpenBallot builds ballot o.N from the case's current form and stores it, unless it exists, so that its
+// sheets can be entered.
 func (a *Activities) OpenBallot(ctx context.Context, o Opening) error {
 	ctx = o.AsOf.Context(ctx)
 	ballots, err := a.Store.ElectionBallots(ctx, o.Number)
@@ -154,8 +156,11 @@ func (a *Activities) listDisqualified(ctx context.Context, number string) ([]str
 	return hooks.Disqualified(form)
 }
 
-// loadElection reads the election's terms and stations from a case's form and legal figures. A settled roll overrides the voter count.
-func (a *Activities) loadElection(ctx context.Context, number string, figures map[string]int64) (rules.Election, []electing.Station, error) {
+// loadElection reads the election's terms and stations from a case's form and legal figures. A settled roll
+// overrides the voter count.
+func (a *Activities) loadElection(
+	ctx context.Context, number string, figures map[string]int64,
+) (rules.Election, []electing.Station, error) {
 	hooks, form, err := a.loadCase(ctx, number)
 	if err != nil {
 		return rules.Election{}, nil, err
@@ -182,7 +187,8 @@ func (a *Activities) ReadyBallot(ctx context.Context, number string) (procedure.
 	return procedure.AsBlockReason(Ready(ctx, a.Store, number))
 }
 
-// Ready returns a refusal if a case has no ballot, or if its last ballot fails CheckReady. Both the API and the workflow use it.
+// Ready returns a refusal if a case has no ballot, or if its last ballot fails CheckReady. Both the API and
+// the workflow use it.
 func Ready(ctx context.Context, r Reader, number string) error {
 	ballots, err := r.ElectionBallots(ctx, number)
 	if err != nil {
@@ -199,8 +205,9 @@ func Ready(ctx context.Context, r Reader, number string) error {
 	return last.CheckReady(sheets)
 }
 
-// CountBallot counts ballot o.N and stores the result. If the sheets are not ready, it returns the reason in j.Why instead. If their sum
-// is impossible, it also sets them aside to be entered again. It may be called again after a winner's election has become void.
+// CountBallot counts ballot o.N and stores the result. If the sheets are not ready, it returns the reason in j.Why
+// instead. If their sum is impossible, it also sets them aside to be entered again. It may be called again after a
+// winner's election has become void.
 func (a *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err error) {
 	ctx = o.AsOf.Context(ctx)
 	ballots, err := a.Store.ElectionBallots(ctx, o.Number)
@@ -267,7 +274,8 @@ func (a *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err 
 	return j, a.Store.SettleBallot(ctx, o.Number, o.N, &r)
 }
 
-// RecountBallot drops ballot n's result and sets aside the sheets that the witness has chosen, or all, to be entered again.
+// RecountBallot drops ballot n's result and sets aside the sheets that the witness has chosen, or all, to
+// be entered again.
 func (a *Activities) RecountBallot(ctx context.Context, number string, n int) error {
 	return a.Store.SettleBallot(ctx, number, n, nil)
 }
@@ -277,8 +285,16 @@ func (b Ballot) Counted() procedure.Counted { return b.Result.summary(b) }
 
 // summary returns the result of ballot b in numbers, without names.
 func (r Result) summary(b Ballot) procedure.Counted {
-	c := procedure.Counted{Ballot: b.N, State: r.Result.State, Next: r.Result.Next, Voters: b.Election.Voters, Issued: r.Sheet.Issued, Returned: r.Sheet.Returned,
-		Sitting: int64(len(r.Result.Seated)), TooFewCandidates: slices.ContainsFunc(r.Open, rules.Contest.Short)}
+	c := procedure.Counted{
+		Ballot:           b.N,
+		State:            r.Result.State,
+		Next:             r.Result.Next,
+		Voters:           b.Election.Voters,
+		Issued:           r.Sheet.Issued,
+		Returned:         r.Sheet.Returned,
+		Sitting:          int64(len(r.Result.Seated)),
+		TooFewCandidates: slices.ContainsFunc(r.Open, rules.Contest.Short),
+	}
 	for _, o := range r.Result.Offices {
 		c.Recall = o.Office == rules.Recalled
 		c.Seats += o.Seats

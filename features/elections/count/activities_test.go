@@ -48,7 +48,9 @@ func (p *polling) EnterCount(context.Context, string, int, string, Entry) (Sheet
 	panic("sheets are entered by the test")
 }
 
-func (p *polling) AddIncident(_ context.Context, _ string, n int, i electing.Incident, stations []electing.Station) error {
+func (p *polling) AddIncident(
+	_ context.Context, _ string, n int, i electing.Incident, stations []electing.Station,
+) error {
 	p.ballots[n-1].AddIncident(i, stations)
 	return nil
 }
@@ -66,8 +68,10 @@ func (p *polling) ReopenSheets(_ context.Context, _ string, n, round int) error 
 // newPolling has 1,000 voters elect a chair, a vice-chair and three members. 委戊 is the only woman who stands.
 func newPolling(t *testing.T, stations ...string) *polling {
 	e := election(t, rules.AllVoters, 1000, 3, "委戊", "委甲", "委乙", "委丙", "委丁")
-	e.Contests = append([]rules.Contest{{Office: rules.Chair, Seats: 1, Candidates: []string{"主甲", "主乙"}},
-		{Office: rules.ViceChair, Seats: 1, Candidates: []string{"副甲", "副乙"}}}, e.Contests...)
+	e.Contests = append([]rules.Contest{
+		{Office: rules.Chair, Seats: 1, Candidates: []string{"主甲", "主乙"}},
+		{Office: rules.ViceChair, Seats: 1, Candidates: []string{"副甲", "副乙"}},
+	}, e.Contests...)
 	p := &polling{t: t, list: e, sheets: map[[2]int][]Sheet{}}
 	for _, name := range stations {
 		p.stations = append(p.stations, electing.Station{Name: name})
@@ -77,10 +81,13 @@ func newPolling(t *testing.T, stations ...string) *polling {
 }
 
 func (p *polling) acts() *Activities {
-	return &Activities{Store: p, Now: func() time.Time { return time.Time{} },
+	return &Activities{
+		Store:  p,
+		Now:    func() time.Time { return time.Time{} },
 		Filed:  func(context.Context, string) (*procedure.Filed, error) { return &procedure.Filed{}, nil },
 		Hooks:  map[procedure.Kind]electing.Hooks{"": {Elect: p.Elect}},
-		Voters: func(context.Context, string) (int64, error) { return 0, nil }}
+		Voters: func(context.Context, string) (int64, error) { return 0, nil },
+	}
 }
 
 func (p *polling) last() Ballot { return p.ballots[len(p.ballots)-1] }
@@ -124,7 +131,11 @@ func got(office rules.Office, pairs ...any) rules.OfficeCount {
 
 // withHeads adds clear winners of the two higher offices to the votes for members.
 func withHeads(winner int, members ...any) []rules.OfficeCount {
-	return []rules.OfficeCount{got(rules.Chair, "主甲", winner, "主乙", 10), got(rules.ViceChair, "副甲", winner, "副乙", 10), got(rules.Member, members...)}
+	return []rules.OfficeCount{
+		got(rules.Chair, "主甲", winner, "主乙", 10),
+		got(rules.ViceChair, "副甲", winner, "副乙", 10),
+		got(rules.Member, members...),
+	}
 }
 
 func TestSheetsThatAreImpossibleTogetherAreEnteredAgain(t *testing.T) {
@@ -175,7 +186,8 @@ func TestARevoteRemembersAWomanWhoWasWrittenIn(t *testing.T) {
 	require.Equal(t, []string{"主甲", "副甲", "委甲", "另选女", "委乙"}, p.seated())
 }
 
-// Two relatives had equal votes and were voted on again. Once the winner's election is void, the other needs no re-vote.
+// Two relatives had equal votes and were voted on again. Once the winner's election is void, the other
+// needs no re-vote.
 func TestARulingMakesARevoteUnnecessary(t *testing.T) {
 	t.Parallel()
 	p := newPolling(t, "一站")
@@ -250,7 +262,10 @@ func TestSpellingsOfOneNameAreOnePerson(t *testing.T) {
 
 func TestAWriteInWithTheNameOfTwoCandidatesIsAQuestion(t *testing.T) {
 	t.Parallel()
-	b := Ballot{Election: election(t, rules.AllVoters, 100, 1, "王芳（00001）", "王芳（00002）"), Stations: []electing.Station{{Name: "一站"}}}
+	b := Ballot{
+		Election: election(t, rules.AllVoters, 100, 1, "王芳（00001）", "王芳（00002）"),
+		Stations: []electing.Station{{Name: "一站"}},
+	}
 	sheet := func(name string) rules.CountSheet {
 		return rules.CountSheet{Issued: 80, Returned: 80, Offices: []rules.OfficeCount{got(rules.Member, name, 5)}}
 	}

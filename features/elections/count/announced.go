@@ -37,7 +37,8 @@ func (b Ballot) findAnnouncement(previous []Ballot, sheets []Sheet, revised bool
 	return nil
 }
 
-// confirms reports whether sheets elect the winners of a, which may be nil, if only those are barred and retired who were so then.
+// confirms reports whether sheets elect the winners of a, which may be nil, if only those are barred and retired
+// who were so then.
 func (b Ballot) confirms(a *electing.Announcement, previous []Ballot, sheets []Sheet) bool {
 	if a == nil {
 		return false
@@ -52,9 +53,9 @@ func (b Ballot) confirms(a *electing.Announcement, previous []Ballot, sheets []S
 	return len(elected) == len(a.Elected) && !slices.ContainsFunc(elected, isNew)
 }
 
-// listKeptWinners returns the winners of a, which may be nil, whom nobody may displace. now says who is barred and retired today. None is
-// kept if a has rested on a removal that was taken back, or if a woman's election is void, so that it has never met the quota (art. 8).
-// The election of a disqualified winner is void too.
+// listKeptWinners returns the winners of a, which may be nil, whom nobody may displace. now says who is barred and
+// retired today. None is kept if a has rested on a removal that was taken back, or if a woman's election is void, so
+// that it has never met the quota (art. 8). The election of a disqualified winner is void too.
 func listKeptWinners(a *electing.Announcement, now rules.Election, women, disqualified []string) []rules.Seated {
 	if a == nil {
 		return nil
@@ -62,18 +63,22 @@ func listKeptWinners(a *electing.Announcement, now rules.Election, women, disqua
 	isBack := func(name string) bool { return !electing.HasName(slices.Concat(now.Barred, now.Retired), name) }
 	isVoidWoman := func(name string) bool { return electing.HasName(women, name) && !electing.HasName(a.Barred, name) }
 	isUnfitWoman := func(s rules.Seated) bool { return electing.HasName(disqualified, s.Name) && isVoidWoman(s.Name) }
-	if slices.ContainsFunc(slices.Concat(a.Barred, a.Retired), isBack) || slices.ContainsFunc(now.Barred, isVoidWoman) ||
-		slices.ContainsFunc(a.Elected, isUnfitWoman) {
+	if slices.ContainsFunc(slices.Concat(a.Barred, a.Retired), isBack) ||
+		slices.ContainsFunc(now.Barred, isVoidWoman) || slices.ContainsFunc(a.Elected, isUnfitWoman) {
 		return nil
 	}
 	return a.Elected
 }
 
-// keepAnnouncedWinners prepares b for a count that leaves the announced winners their seats, and returns their announcement, if any.
-func (b *Ballot) keepAnnouncedWinners(previous []Ballot, sheets []Sheet, now rules.Election, disqualified []string, revised bool) *electing.Announcement {
+// keepAnnouncedWinners prepares b for a count that leaves the announced winners their seats, and returns their
+// announcement, if any.
+func (b *Ballot) keepAnnouncedWinners(
+	previous []Ballot, sheets []Sheet, now rules.Election, disqualified []string, revised bool,
+) *electing.Announcement {
 	women := b.Election.Women
 	if b.Result != nil {
-		women, revised = b.Result.Women, revised || len(now.Barred) > len(b.Result.Barred) // only an announced winner is barred
+		// only an announced winner is barred
+		women, revised = b.Result.Women, revised || len(now.Barred) > len(b.Result.Barred)
 	}
 	a := b.findAnnouncement(previous, sheets, revised)
 	b.Election.Announced = listKeptWinners(a, now, women, disqualified)

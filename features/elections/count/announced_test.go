@@ -27,7 +27,8 @@ func newPollingWithOneWoman(t *testing.T) *polling {
 	return p
 }
 
-// retire evaluates the announced ballot again after a person has left. disqualified says whether the street has removed her.
+// retire evaluates the announced ballot again after a person has left. disqualified says whether the
+// street has removed her.
 func (p *polling) retire(name string, disqualified bool) {
 	p.list.Retired = []string{name}
 	hooks, acts := electing.Hooks{Elect: p.Elect}, p.acts()
@@ -50,7 +51,8 @@ func TestAnnouncedWinnersStayThroughACorrectionThatElectsTheSamePeople(t *testin
 		return p.seated()
 	}
 	require.Equal(t, []string{"副甲", "委甲", "委乙", "委丙"}, reenter("委甲", 601, "委乙", 590, "委丙", 580))
-	require.Equal(t, []string{"副甲", "委甲", "委丁"}, reenter("委甲", 601, "委乙", 590, "委丙", 58, "委丁", 595), "other winners: the quota applies")
+	require.Equal(t, []string{"副甲", "委甲", "委丁"}, reenter("委甲", 601, "委乙", 590, "委丙", 58, "委丁", 595),
+		"other winners: the quota applies")
 }
 
 func TestASeatIsReservedWhenTheOnlyWomanIsDisqualifiedAfterTheCount(t *testing.T) {

@@ -59,12 +59,17 @@ func (b Ballot) OptionalCells() []SheetCell {
 
 	for _, contest := range b.Contests() {
 		office := contest.Office
-		cells = append(cells, SheetCell{Kind: VoidCell, Office: office, Name: ""}, SheetCell{Kind: BlankCell, Office: office, Name: ""})
+		cells = append(cells, SheetCell{Kind: VoidCell, Office: office, Name: ""},
+			SheetCell{Kind: BlankCell, Office: office, Name: ""})
 		if office == rules.Recalled {
 			continue
 		}
 		for _, name := range contest.Candidates {
-			cells = append(cells, SheetCell{Kind: AgainstCell, Office: office, Name: name}, SheetCell{Kind: AbstainCell, Office: office, Name: name})
+			cells = append(cells, SheetCell{
+				Kind:   AgainstCell,
+				Office: office,
+				Name:   name,
+			}, SheetCell{Kind: AbstainCell, Office: office, Name: name})
 		}
 	}
 	return cells

@@ -33,7 +33,8 @@ func (b Ballot) decisionsInForce(station string) (list []electing.Incident) {
 	return list
 }
 
-// LatestDecision returns the latest decision in force about a station, of the given measures or of any; zero if there is none.
+// LatestDecision returns the latest decision in force about a station, of the given measures or of any;
+// zero if there is none.
 func (b Ballot) LatestDecision(station string, measures ...electing.Measure) electing.Incident {
 	for _, i := range slices.Backward(b.decisionsInForce(station)) {
 		if len(measures) == 0 || slices.Contains(measures, i.Measure) {
@@ -43,7 +44,8 @@ func (b Ballot) LatestDecision(station string, measures ...electing.Measure) ele
 	return electing.Incident{}
 }
 
-// Box returns the state of a station's ballot box under the decisions in force. Day and Hours are set only if a decision gave them.
+// Box returns the state of a station's ballot box under the decisions in force. Day and Hours are set only if a
+// decision gave them.
 func (b Ballot) Box(station string) electing.BallotBox {
 	box, voting := electing.BallotBox{Name: station}, electing.BoxOpen
 	for _, i := range b.decisionsInForce(station) {
@@ -65,8 +67,8 @@ func (b Ballot) Box(station string) electing.BallotBox {
 	return box
 }
 
-// Boxes returns the Box of every station, with whether its sheet was entered and how many ballot papers it issued. handed is
-// the number of handouts by station.
+// Boxes returns the Box of every station, with whether its sheet was entered and how many ballot papers it issued.
+// handed is the number of handouts by station.
 func (b Ballot) Boxes(sheets []Sheet, handed map[string]int) []electing.BallotBox {
 	boxes := make([]electing.BallotBox, len(b.Stations))
 	for i, station := range b.Stations {
@@ -89,7 +91,9 @@ func SheetAt(sheets []Sheet, station string) Sheet {
 }
 
 func (b Ballot) stationsInState(state electing.BoxState) []string {
-	return slicex.FilterMap(b.Stations, func(s electing.Station) (string, bool) { return s.Name, b.Box(s.Name).State == state })
+	return slicex.FilterMap(b.Stations, func(s electing.Station) (string, bool) {
+		return s.Name, b.Box(s.Name).State == state
+	})
 }
 
 // VoidStations returns the stations whose boxes are void.
@@ -118,7 +122,9 @@ func (b Ballot) BoxNote(station string) string {
 	case box.State == electing.BoxSuspended:
 		return "投票已中止，票箱封存，等待处理决定。"
 	case box.State == electing.BoxVoid:
-		return "票箱已作废，其中的选票不计入；" + electing.DescribeVoidVoters(b.LatestDecision(station).Issued[station], b.LatestDecision(station).TakePart) + "。"
+		return "票箱已作废，其中的选票不计入；" +
+			electing.DescribeVoidVoters(b.LatestDecision(station).Issued[station], b.LatestDecision(station).TakePart) +
+			"。"
 	case box.State == electing.BoxRepolled:
 		return fmt.Sprintf("原来的投票作废，%s %s重新投票。", box.Day.Long(), box.Hours)
 	case !box.Day.IsZero():
@@ -133,15 +139,17 @@ func (b Ballot) BoxNote(station string) string {
 func (b Ballot) checkBoxUsable(station string) error {
 	switch b.Box(station).State {
 	case electing.BoxSuspended:
-		return procedure.Errorf(procedure.Conflict, CodeSuspended, "%s的投票已经中止，票箱封存。作出处理决定以前，不能领票，也不能计票。", station)
+		return procedure.Errorf(procedure.Conflict, CodeSuspended,
+			"%s的投票已经中止，票箱封存。作出处理决定以前，不能领票，也不能计票。", station)
 	case electing.BoxVoid:
-		return procedure.Errorf(procedure.Conflict, CodeVoid, "%s的票箱已经作废，不能领票，也不用录入计票单。作废错了的，请决定人办理「撤销票箱决定」。", station)
+		return procedure.Errorf(procedure.Conflict, CodeVoid,
+			"%s的票箱已经作废，不能领票，也不用录入计票单。作废错了的，请决定人办理「撤销票箱决定」。", station)
 	}
 	return nil
 }
 
-// CheckIssuing returns an error unless the decisions in force let a station issue ballot papers today. A station that is not named in a
-// decision stays closed while others vote on a later day.
+// CheckIssuing returns an error unless the decisions in force let a station issue ballot papers today. A station that
+// is not named in a decision stays closed while others vote on a later day.
 func (b Ballot) CheckIssuing(station string, today calendar.Date) error {
 	if err := b.checkBoxUsable(station); err != nil {
 		return err
@@ -151,20 +159,24 @@ func (b Ballot) CheckIssuing(station string, today calendar.Date) error {
 	case today.Before(own):
 		return procedure.Errorf(procedure.Conflict, CodeRepoll, "%s定于%s投票，现在不能领票。", station, day.Long())
 	case today.After(day) && b.LastDay().After(day):
-		return procedure.Errorf(procedure.Conflict, CodeClosed, "%s的投票已在%s结束，不在这次重新投票或者继续投票的范围内。", station, day.Long())
+		return procedure.Errorf(procedure.Conflict, CodeClosed,
+			"%s的投票已在%s结束，不在这次重新投票或者继续投票的范围内。", station, day.Long())
 	}
 	return nil
 }
 
-// CheckAdmission refuses a voter whom a repeated poll excludes from a station. discarded is the station whose repeated poll discarded the
-// voter's ballot paper, or "". Such a voter may vote only there, and other voters may join a repeated poll only if it is Open.
+// CheckAdmission refuses a voter whom a repeated poll excludes from a station. discarded is the station whose repeated
+// poll discarded the voter's ballot paper, or "". Such a voter may vote only there, and other voters may join a
+// repeated poll only if it is Open.
 func (b Ballot) CheckAdmission(station, discarded string) error {
 	repoll := b.LatestDecision(station, electing.Repoll)
 	switch {
 	case discarded != "" && discarded != station:
-		return procedure.Errorf(procedure.Conflict, CodeRepoll, "这位选民原来在%s领票，只能参加%[1]s的重新投票。", discarded)
+		return procedure.Errorf(procedure.Conflict, CodeRepoll, "这位选民原来在%s领票，只能参加%[1]s的重新投票。",
+			discarded)
 	case discarded == "" && repoll.Measure != "" && !repoll.Open:
-		return procedure.Errorf(procedure.Conflict, CodeRepoll, "%s的重新投票只限原来在本站领过票的选民，这位选民没有在本站领过票。", station)
+		return procedure.Errorf(procedure.Conflict, CodeRepoll,
+			"%s的重新投票只限原来在本站领过票的选民，这位选民没有在本站领过票。", station)
 	}
 	return nil
 }
@@ -176,7 +188,8 @@ func (b Ballot) CheckCounting(station string, now time.Time) error {
 	}
 	box := b.Box(station)
 	if closes, known := electing.ClosingTime(box.Hours, box.Day); known && now.Before(closes) {
-		return procedure.Errorf(procedure.Conflict, CodeRepoll, "%s的投票时间是%s %s，投票结束以后才能录入计票单。", station, box.Day.Long(), box.Hours)
+		return procedure.Errorf(procedure.Conflict, CodeRepoll, "%s的投票时间是%s %s，投票结束以后才能录入计票单。",
+			station, box.Day.Long(), box.Hours)
 	}
 	return nil
 }

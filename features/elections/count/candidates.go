@@ -8,7 +8,8 @@ import (
 	"gongzhi/rules"
 )
 
-// nextRunners returns the runners-up who supply the candidates if result r requires a second or a repeated ballot, or else nil.
+// nextRunners returns the runners-up who supply the candidates if result r requires a second or a repeated
+// ballot, or else nil.
 func (b Ballot) nextRunners(r Result) []rules.Runners {
 	b.Result = &r
 	switch {
@@ -20,15 +21,24 @@ func (b Ballot) nextRunners(r Result) []rules.Runners {
 	return nil
 }
 
-// assessCandidates sets r.Runners to the runners-up, j.Changed if a revised result differs from the earlier one in b.Result, j.Short if
-// the second ballot would lack candidates, and j.Unvetted to the number of winners not vetted. list holds the current candidates.
-func (a *Activities) assessCandidates(ctx context.Context, o Opening, b Ballot, list rules.Election, r *Result, j *Judged) error {
+// assessCandidates sets r.Runners to the runners-up, j.Changed if a revised result differs from the earlier one in
+// b.Result, j.Short if the second ballot would lack candidates, and j.Unvetted to the number of winners not vetted.
+// list holds the current candidates.
+func (a *Activities) assessCandidates(
+	ctx context.Context, o Opening, b Ballot, list rules.Election, r *Result, j *Judged,
+) error {
 	r.Runners = b.nextRunners(*r)
 	if old := b.Result; old != nil && o.Revised {
 		j.Changed = old.Result.String() != r.Result.String() || !slices.Equal(old.Result.Seated, r.Result.Seated)
 	}
 	if r.Result.Next == rules.NextSecond {
-		next := rules.Election{Contests: r.Open, Runners: r.Runners, Seated: r.Result.Seated, Women: r.Women, Barred: r.Barred}.Refill(list)
+		next := rules.Election{
+			Contests: r.Open,
+			Runners:  r.Runners,
+			Seated:   r.Result.Seated,
+			Women:    r.Women,
+			Barred:   r.Barred,
+		}.Refill(list)
 		j.TooFewCandidates = j.TooFewCandidates || slices.ContainsFunc(next.Contests, rules.Contest.Short)
 	}
 	hooks, form, err := a.loadCase(ctx, o.Number)
@@ -54,7 +64,8 @@ func (a *Activities) compareWriteIns(ctx context.Context, number string, b Ballo
 	var others []string
 	for _, o := range r.Sheet.Offices {
 		for _, v := range o.Votes {
-			if v.For > 0 && !b.isCandidate(v.Name) && !slices.Contains(elected, v.Name) && !slices.Contains(others, v.Name) {
+			if v.For > 0 && !b.isCandidate(v.Name) && !slices.Contains(elected, v.Name) &&
+				!slices.Contains(others, v.Name) {
 				others = append(others, v.Name)
 			}
 		}
@@ -71,7 +82,8 @@ func electedNames(seated []rules.Seated) []string {
 	return slicex.FilterMap(seated, func(s rules.Seated) (string, bool) { return s.Name, !s.Sitting })
 }
 
-// CancelBallot deletes ballot n unless it has a handout or a sheet, so that it can reopen with other candidates. It reports if n is gone.
+// CancelBallot deletes ballot n unless it has a handout or a sheet, so that it can reopen with other candidates. It
+// reports if n is gone.
 func (a *Activities) CancelBallot(ctx context.Context, number string, n int) (bool, error) {
 	return a.Store.CancelBallot(ctx, number, n)
 }

@@ -22,7 +22,10 @@ func (s storedBallots) ElectionBallots(context.Context, string) ([]Ballot, error
 
 func TestChairIsAwaitedUnlessTheOnlyDirector(t *testing.T) {
 	t.Parallel()
-	result := rules.ElectionResult{State: rules.ElectionValid, Seated: []rules.Seated{{Name: "许秀英（00012）", Office: rules.Chair}}}
+	result := rules.ElectionResult{
+		State:  rules.ElectionValid,
+		Seated: []rules.Seated{{Name: "许秀英（00012）", Office: rules.Chair}},
+	}
 	store := storedBallots{ballots: []Ballot{{Result: &Result{Result: result}}}}
 	chair, former := procedure.Person{Name: "许秀英"}, procedure.Person{Name: "赵强"}
 	for name, row := range map[string]struct {

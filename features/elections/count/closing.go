@@ -14,14 +14,15 @@ import (
 // CodePolling refuses a count sheet before the polls close.
 const CodePolling = "count.polling"
 
-// CheckPollsClosed returns a refusal before b.ClosesAt; it passes if that time is unknown or everybody has voted. The boxes are
-// opened together after the polls close (四川 art. 29), so no sheet and no result exists earlier.
+// CheckPollsClosed returns a refusal before b.ClosesAt; it passes if that time is unknown or everybody has voted. The
+// boxes are opened together after the polls close (四川 art. 29), so no sheet and no result exists earlier.
 func (b Ballot) CheckPollsClosed(now time.Time) error {
 	closes := b.ClosesAt()
 	if !now.Before(closes) || b.ClosedEarly != nil {
 		return nil
 	}
-	return procedure.Errorf(procedure.Conflict, CodePolling, "投票到%s结束。结束以后各票箱集中当众开箱，才能录入计票单。", closes.In(calendar.Zone).Format("1月2日 15:04 "))
+	return procedure.Errorf(procedure.Conflict, CodePolling,
+		"投票到%s结束。结束以后各票箱集中当众开箱，才能录入计票单。", closes.In(calendar.Zone).Format("1月2日 15:04 "))
 }
 
 // EarlyClose records that everybody has voted before the announced hour.
@@ -31,9 +32,9 @@ type EarlyClose struct {
 	At   time.Time `json:"at"`
 }
 
-// CloseEarly records that everybody has voted. issued is how many ballot papers the stations report, and came how many handouts are on
-// record; 0: none is. It refuses unless they are all voters. Representatives vote at one meeting, which ends when those
-// present have voted, if they are enough for a valid vote. It does nothing once the polls are closed.
+// CloseEarly records that everybody has voted. issued is how many ballot papers the stations report, and came how many
+// handouts are on record; 0: none is. It refuses unless they are all voters. Representatives vote at one meeting, which
+// ends when those present have voted, if they are enough for a valid vote. It does nothing once the polls are closed.
 func (b *Ballot) CloseEarly(c EarlyClose, issued, came int64) error {
 	switch voters := b.Election.Voters; {
 	case b.CheckPollsClosed(c.At) == nil:
@@ -44,9 +45,11 @@ func (b *Ballot) CloseEarly(c EarlyClose, issued, came int64) error {
 		}
 		b.Present = issued
 	case issued != voters:
-		return procedure.Errorf(procedure.Conflict, CodePolling, "名单上有 %d 人，发出选票 %d 张。每个人都投过票，才能提前结束。", voters, issued)
+		return procedure.Errorf(procedure.Conflict, CodePolling,
+			"名单上有 %d 人，发出选票 %d 张。每个人都投过票，才能提前结束。", voters, issued)
 	case came > 0 && came != voters:
-		return procedure.Errorf(procedure.Conflict, CodePolling, "名单上有 %d 人，登记领票的只有 %d 人。请先补登，每个人都投过票才能提前结束。", voters, came)
+		return procedure.Errorf(procedure.Conflict, CodePolling,
+			"名单上有 %d 人，登记领票的只有 %d 人。请先补登，每个人都投过票才能提前结束。", voters, came)
 	}
 	b.ClosedEarly = &c
 	return nil
@@ -57,10 +60,11 @@ func (b Ballot) checkMeeting(present, came int64) error {
 	quorum, required := b.Election.Quorum(rules.CountSheet{Issued: present, Returned: present})
 	switch {
 	case required && !quorum.Pass:
-		return procedure.Errorf(procedure.Conflict, CodePolling, "名单上有 %d 位代表，发出选票 %d 张，还不到法定人数，不能提前结束。",
-			b.Election.Voters, present)
+		return procedure.Errorf(procedure.Conflict, CodePolling,
+			"名单上有 %d 位代表，发出选票 %d 张，还不到法定人数，不能提前结束。", b.Election.Voters, present)
 	case came > 0 && came != present:
-		return procedure.Errorf(procedure.Conflict, CodePolling, "发出选票 %d 张，登记领票的是 %d 人。请先核对、补登。", present, came)
+		return procedure.Errorf(procedure.Conflict, CodePolling, "发出选票 %d 张，登记领票的是 %d 人。请先核对、补登。",
+			present, came)
 	}
 	return nil
 }
@@ -77,15 +81,21 @@ func (b Ballot) MayReopenPolls(now time.Time) bool {
 	return b.ClosedEarly != nil && b.Result == nil && b.Reopened == nil && now.Before(b.ClosesAt())
 }
 
-// ReopenPolls takes an early close back, and sets aside the sheets that were entered since. It does nothing without an early close.
+// ReopenPolls takes an early close back, and sets aside the sheets that were entered since. It does nothing
+// without an early close.
 func (b *Ballot) ReopenPolls(by EarlyClose, sheets []Sheet) error {
 	if b.ClosedEarly == nil {
 		return nil
 	}
 	if !b.MayReopenPolls(by.At) {
-		return procedure.Errorf(procedure.Conflict, CodeClosed, "公布的投票时间已过，或者已经计票，不能恢复投票。请如实计票；还有人没有投票的，由监票人和街道查明。")
+		return procedure.Errorf(procedure.Conflict, CodeClosed,
+			"公布的投票时间已过，或者已经计票，不能恢复投票。请如实计票；还有人没有投票的，由监票人和街道查明。")
 	}
-	b.MistakenCloses = append(b.MistakenCloses, MistakenClose{Close: *b.ClosedEarly, TakeBack: by, Counted: len(sheets) > 0})
+	b.MistakenCloses = append(b.MistakenCloses, MistakenClose{
+		Close:    *b.ClosedEarly,
+		TakeBack: by,
+		Counted:  len(sheets) > 0,
+	})
 	b.ClosedEarly, b.Present = nil, 0
 	if len(sheets) > 0 {
 		b.Round++
@@ -99,17 +109,20 @@ func (b Ballot) CheckEarlyClose(sheets []Sheet, now time.Time) error {
 	if doubt == "" || !now.Before(b.ClosesAt()) {
 		return nil
 	}
-	return procedure.Errorf(procedure.Conflict, CodePolling, "%s请在计票页点「撤销登记，继续投票」；已经开箱的，同时报告街道。", doubt)
+	return procedure.Errorf(procedure.Conflict, CodePolling,
+		"%s请在计票页点「撤销登记，继续投票」；已经开箱的，同时报告街道。", doubt)
 }
 
-// DoubtOnEarlyClose returns the sentence that the sheets contradict the early close. It is empty if they do not, or one is missing.
+// DoubtOnEarlyClose returns the sentence that the sheets contradict the early close. It is empty if they do
+// not, or one is missing.
 func (b Ballot) DoubtOnEarlyClose(sheets []Sheet) string {
 	issued, _, stations := Held{Ballot: b, Sheets: sheets}.Turnout()
 	if b.ClosedEarly == nil || stations < len(b.Stations) {
 		return ""
 	}
 	if b.Present > 0 && issued != b.Present {
-		return fmt.Sprintf("投票在 %s 登记提前结束，当时发出选票 %d 张，但是计票单上是 %d 张。", formatHour(b.ClosedEarly.At), b.Present, issued)
+		return fmt.Sprintf("投票在 %s 登记提前结束，当时发出选票 %d 张，但是计票单上是 %d 张。",
+			formatHour(b.ClosedEarly.At), b.Present, issued)
 	}
 	if b.Present > 0 || issued >= b.Election.Voters {
 		return ""
@@ -118,11 +131,12 @@ func (b Ballot) DoubtOnEarlyClose(sheets []Sheet) string {
 		formatHour(b.ClosedEarly.At), issued, b.Election.Voters)
 }
 
-// earlyCloseNotes returns the sentences of a result about mistaken early closes. doubtful is true if one of them has stood, or if
-// people have voted on after counting had begun.
+// earlyCloseNotes returns the sentences of a result about mistaken early closes. doubtful is true if one of them has
+// stood, or if people have voted on after counting had begun.
 func (b Ballot) earlyCloseNotes(sheets []Sheet) (notes []string, doubtful bool) {
 	for _, m := range b.MistakenCloses {
-		note := fmt.Sprintf("投票在 %s 误登记为结束，%s 撤销登记，继续投票。", formatHour(m.Close.At), formatHour(m.TakeBack.At))
+		note := fmt.Sprintf("投票在 %s 误登记为结束，%s 撤销登记，继续投票。",
+			formatHour(m.Close.At), formatHour(m.TakeBack.At))
 		if m.Counted {
 			note, doubtful = note+"其间录入过计票单，已经作废。", true
 		}
@@ -136,8 +150,9 @@ func (b Ballot) earlyCloseNotes(sheets []Sheet) (notes []string, doubtful bool) 
 
 func formatHour(t time.Time) string { return t.In(calendar.Zone).Format("15:04") }
 
-// ClosesAt returns when the last station closes on the ballot's day, including later hours that a decision gave it; zero if unknown.
-// It ignores void boxes and stations that vote on another day, because the other boxes are opened on the ballot's day.
+// ClosesAt returns when the last station closes on the ballot's day, including later hours that a decision gave it;
+// zero if unknown. It ignores void boxes and stations that vote on another day, because the other boxes are opened on
+// the ballot's day.
 func (b Ballot) ClosesAt() time.Time {
 	last := b.Closes
 	for _, s := range b.Stations {

@@ -14,8 +14,15 @@ import (
 func TestAMeetingOfRepresentativesClosesWhenThosePresentHaveVoted(t *testing.T) {
 	t.Parallel()
 	now := time.Date(2026, 11, 22, 10, 0, 0, 0, calendar.Zone)
-	b := Ballot{Closes: now.Add(2 * time.Hour), Stations: []electing.Station{{Name: "会场"}},
-		Election: rules.Election{Mode: rules.AllVoters, Voters: 60, Contests: []rules.Contest{{Office: rules.Chair, Seats: 1}}}}
+	b := Ballot{
+		Closes:   now.Add(2 * time.Hour),
+		Stations: []electing.Station{{Name: "会场"}},
+		Election: rules.Election{
+			Mode:     rules.AllVoters,
+			Voters:   60,
+			Contests: []rules.Contest{{Office: rules.Chair, Seats: 1}},
+		},
+	}
 	b.Election.Rule = defaultRule(t)
 	require.ErrorContains(t, b.CloseEarly(EarlyClose{At: now}, 55, 0), "每个人都投过票")
 	b.Election.Mode = rules.ResidentReps

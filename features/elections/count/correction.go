@@ -12,7 +12,8 @@ import (
 	"gongzhi/rules"
 )
 
-// This file has what corrections (更正) do to ballots: one reopens a ballot, another changes what the ballots took from the form.
+// This file has what corrections (更正) do to ballots: one reopens a ballot, another changes what the ballots
+// took from the form.
 
 // Reopening is what a ballot was before its sheets were last entered again.
 type Reopening struct {
@@ -22,7 +23,8 @@ type Reopening struct {
 	Announced *electing.Announcement `json:"announced,omitempty"`
 }
 
-// Standing returns the ballots without those that the recount of an earlier one holds back or has set aside. It overwrites all.
+// Standing returns the ballots without those that the recount of an earlier one holds back or has set
+// aside. It overwrites all.
 func Standing(all []Ballot) []Ballot {
 	standing, next := all[:0], 0
 	for _, b := range all {
@@ -60,7 +62,8 @@ func (a *Activities) ReopenBallot(ctx context.Context, number string, n int) err
 	})
 }
 
-// RestoreLaterBallots lets the ballots after n stand again, and returns true, if the recount of n has left its outcome as it was.
+// RestoreLaterBallots lets the ballots after n stand again, and returns true, if the recount of n has left its
+// outcome as it was.
 func (a *Activities) RestoreLaterBallots(ctx context.Context, number string, n int) (stand bool, err error) {
 	err = a.Store.ChangeBallot(ctx, number, n, func(b *Ballot) error {
 		stand = b.Result != nil && b.Reopened != nil && b.Result.outcome() == b.Reopened.Outcome
@@ -72,8 +75,8 @@ func (a *Activities) RestoreLaterBallots(ctx context.Context, number string, n i
 	return stand, err
 }
 
-// CorrectBallots applies the case's latest correction to its ballots. All get the right spelling of names. Those that are still to be
-// counted get the right number of voters, women, relatives, mobile boxes and closing time too.
+// CorrectBallots applies the case's latest correction to its ballots. All get the right spelling of names. Those that
+// are still to be counted get the right number of voters, women, relatives, mobile boxes and closing time too.
 func (a *Activities) CorrectBallots(ctx context.Context, number string, figures map[string]int64) error {
 	hooks, _, err := a.loadCase(ctx, number)
 	if err != nil {
@@ -130,8 +133,8 @@ func (a *Activities) readLastCorrection(ctx context.Context, number string) (bef
 	return nil, nil, fmt.Errorf("%s has no correction", number)
 }
 
-// RespellAfterClosing gives ballots the names that were corrected after their case had closed, in place. No workflow runs then that
-// could call CorrectBallots.
+// RespellAfterClosing gives ballots the names that were corrected after their case had closed, in place. No workflow
+// runs then that could call CorrectBallots.
 func RespellAfterClosing(ballots []Ballot, events []procedure.Event) error {
 	closed := false
 	for _, e := range events {
@@ -149,7 +152,8 @@ func RespellAfterClosing(ballots []Ballot, events []procedure.Event) error {
 	return nil
 }
 
-// respell gives the ballot and its result the candidates' names as a correction spells them. Its sheets stay as they were entered.
+// respell gives the ballot and its result the candidates' names as a correction spells them. Its sheets stay as
+// they were entered.
 func (b *Ballot) respell(patch procedure.Patch) error {
 	names := patch.Respellings()
 	if len(names) == 0 {
@@ -202,7 +206,9 @@ func (b *Ballot) correctTerms(was, is terms) {
 
 // applyDifference returns list without the elements that only was has, and with those that only is has.
 func applyDifference[T comparable](list, was, is []T) []T {
-	list = slices.DeleteFunc(slices.Clone(list), func(e T) bool { return slices.Contains(was, e) && !slices.Contains(is, e) })
+	list = slices.DeleteFunc(slices.Clone(list), func(e T) bool {
+		return slices.Contains(was, e) && !slices.Contains(is, e)
+	})
 	for _, e := range is {
 		if !slices.Contains(was, e) && !slices.Contains(list, e) {
 			list = append(list, e)

@@ -39,7 +39,13 @@ const (
 	Recall Kind = "recall" // on the recall of members (罢免)
 )
 
-var titles = map[Kind]string{First: "选举", Recall: "罢免表决", Again: "重新投票", Tied: "得票相同的重新投票", Second: "另行选举"}
+var titles = map[Kind]string{
+	First:  "选举",
+	Recall: "罢免表决",
+	Again:  "重新投票",
+	Tied:   "得票相同的重新投票",
+	Second: "另行选举",
+}
 
 // Title returns the kind in Chinese.
 func (k Kind) Title() string { return titles[k] }
@@ -91,8 +97,8 @@ type Held struct {
 	Sheets []Sheet
 }
 
-// Turnout returns the ballot papers issued and returned, and how many stations are counted or void. Before the result it adds up
-// the agreed sheets that count, and the void boxes whose voters count as taking part.
+// Turnout returns the ballot papers issued and returned, and how many stations are counted or void. Before the result
+// it adds up the agreed sheets that count, and the void boxes whose voters count as taking part.
 func (h Held) Turnout() (issued, returned int64, stations int) {
 	if r := h.Ballot.Result; r != nil {
 		return r.Sheet.Issued, r.Sheet.Returned, len(h.Ballot.Stations)
@@ -119,13 +125,15 @@ type Entry struct {
 	Name  string           `json:"name"`
 	At    time.Time        `json:"at"`
 	Count rules.CountSheet `json:"count"`
-	// LeftBlank are the optional cells that its author has not filled in. Count has 0 for them. Any other 0 is a figure.
+	// LeftBlank are the optional cells that its author has not filled in. Count has 0 for them. Any
+	// other 0 is a figure.
 	LeftBlank []SheetCell `json:"left_blank,omitempty"`
 	// Women lists the women among the write-in candidates (另选他人).
 	Women []string `json:"women,omitempty"`
 	// Third lets the entry take the place of one of two that differ, for when their authors cannot correct them.
 	Third bool `json:"third,omitempty"`
-	// Reopens lets the entry replace an agreed sheet that its author has entered. A second person must then enter it again.
+	// Reopens lets the entry replace an agreed sheet that its author has entered. A second person must
+	// then enter it again.
 	Reopens bool `json:"reopens,omitempty"`
 	// Explanation says why an implausible sheet is right.
 	Explanation string `json:"explanation,omitempty"`
@@ -133,8 +141,8 @@ type Entry struct {
 	Ask bool `json:"-"`
 	// Came is how many voters had been noted as collecting a ballot paper at the station.
 	Came int64 `json:"came,omitempty"`
-	// Assigned is how many voters the residents' groups of the station have; 0 if it has no groups of its own. It is not
-	// stored, because the groups can be corrected after the count: see Sheet.DescribeExcess.
+	// Assigned is how many voters the residents' groups of the station have; 0 if it has no groups of its own. It is
+	// not stored, because the groups can be corrected after the count: see Sheet.DescribeExcess.
 	Assigned int64 `json:"-"`
 }
 
@@ -152,22 +160,25 @@ func (s Sheet) Agreed() bool {
 	return s.First != nil && s.Second != nil && len(s.Differences()) == 0
 }
 
-// Enter returns the sheet with entry e, which replaces the same person's earlier entry. It refuses an agreed sheet unless e.Reopens
-// is set, and a third person unless e.Third is. A third person's entry replaces the one that differs from it, or the older if both do.
+// Enter returns the sheet with entry e, which replaces the same person's earlier entry. It refuses an agreed sheet
+// unless e.Reopens is set, and a third person unless e.Third is. A third person's entry replaces the one that differs
+// from it, or the older if both do.
 func (s Sheet) Enter(e Entry) (Sheet, error) {
 	s.Kept = false
 	switch {
 	case s.Agreed() && e.Reopens && (s.First.By == e.By || s.Second.By == e.By):
 		s.First, s.Second = &e, nil
 	case s.Agreed():
-		return s, procedure.Errorf(procedure.Conflict, CodeSettled, "%s的计票单已由%s和%s核对一致。两人都录错了的，请其中一人点「更正」。",
+		return s, procedure.Errorf(procedure.Conflict, CodeSettled,
+			"%s的计票单已由%s和%s核对一致。两人都录错了的，请其中一人点「更正」。",
 			s.Station, s.First.Name, s.Second.Name)
 	case s.First == nil || s.First.By == e.By:
 		s.First = &e
 	case s.Second == nil || s.Second.By == e.By:
 		s.Second = &e
 	case !e.Third:
-		return s, procedure.Errorf(procedure.Conflict, CodeSame, "%s的计票单已由%s和%s录入，请他们两人核对；他们不能来更正的，请点「作为第三人录入」。",
+		return s, procedure.Errorf(procedure.Conflict, CodeSame,
+			"%s的计票单已由%s和%s录入，请他们两人核对；他们不能来更正的，请点「作为第三人录入」。",
 			s.Station, s.First.Name, s.Second.Name)
 	case Sheet{First: s.First, Second: &e}.Agreed():
 		s.Second = &e
@@ -220,7 +231,8 @@ func figureValue(list []figure, what string) int64 {
 	return slicex.First(list, func(f figure) bool { return f.what == what }).n
 }
 
-// listFigures returns all numbers of an entry, each with its label. It spells names as known does, and adds new names to known.
+// listFigures returns all numbers of an entry, each with its label. It spells names as known does, and adds
+// new names to known.
 func listFigures(e Entry, known spellings) []figure {
 	s := known.respellSheet(e.Count)
 	all := []figure{{cellTitles[SignedInCell], s.SignedIn}, {"发出选票", s.Issued}, {"收回选票", s.Returned}}
@@ -241,8 +253,8 @@ func listFigures(e Entry, known spellings) []figure {
 	return all
 }
 
-// CheckHandout returns an error unless a station may issue ballot papers: it must belong to the ballot, be neither suspended nor
-// void, and its poll must not be closed by an agreed count sheet or a result.
+// CheckHandout returns an error unless a station may issue ballot papers: it must belong to the ballot, be neither
+// suspended nor void, and its poll must not be closed by an agreed count sheet or a result.
 func (b Ballot) CheckHandout(station string, sheets []Sheet) error {
 	if err := b.checkStationExists(station); err != nil {
 		return err
@@ -251,7 +263,8 @@ func (b Ballot) CheckHandout(station string, sheets []Sheet) error {
 		return err
 	}
 	if b.Result != nil || SheetAt(sheets, station).Agreed() {
-		return procedure.Errorf(procedure.Conflict, CodeClosed, "%s的投票已经结束，计票单已经核对，领票登记不能再改。", station)
+		return procedure.Errorf(procedure.Conflict, CodeClosed, "%s的投票已经结束，计票单已经核对，领票登记不能再改。",
+			station)
 	}
 	return nil
 }
@@ -263,7 +276,8 @@ func (b Ballot) checkStationExists(station string) error {
 	return procedure.Errorf(procedure.Invalid, CodeStation, "本次投票没有“%.30s”这个投票站。", station)
 }
 
-// Check refuses a count sheet with an unknown station, impossible figures or inadmissible write-ins. Figures that void the ballot pass.
+// Check refuses a count sheet with an unknown station, impossible figures or inadmissible write-ins. Figures that
+// void the ballot pass.
 func (b Ballot) Check(station string, s rules.CountSheet) error {
 	if err := b.checkStationExists(station); err != nil {
 		return err
@@ -281,13 +295,15 @@ func (b Ballot) Check(station string, s rules.CountSheet) error {
 	}
 	for _, v := range s.Offices[0].Votes {
 		if !b.isCandidate(v.Name) {
-			return procedure.Errorf(procedure.Invalid, CodeOthers, "这次只在得票相同的%s之间投票，不能选“%.30s”。", strings.Join(b.Tie.Names, "、"), v.Name)
+			return procedure.Errorf(procedure.Invalid, CodeOthers, "这次只在得票相同的%s之间投票，不能选“%.30s”。",
+				strings.Join(b.Tie.Names, "、"), v.Name)
 		}
 	}
 	return nil
 }
 
-// CheckReady returns an error if a station is suspended, or lacks two equal entries of its sheet. Void boxes are skipped.
+// CheckReady returns an error if a station is suspended, or lacks two equal entries of its sheet. Void
+// boxes are skipped.
 func (b Ballot) CheckReady(sheets []Sheet) error {
 	for _, station := range b.Stations {
 		switch sheet := SheetAt(sheets, station.Name); {
@@ -297,9 +313,11 @@ func (b Ballot) CheckReady(sheets []Sheet) error {
 		case sheet.First == nil:
 			return procedure.Errorf(procedure.Conflict, CodeSheets, "%s还没有录入计票单。", station.Name)
 		case sheet.Second == nil:
-			return procedure.Errorf(procedure.Conflict, CodeSheets, "%s的计票单只有%s一人录入，须由另一人再录一次。", station.Name, sheet.First.Name)
+			return procedure.Errorf(procedure.Conflict, CodeSheets, "%s的计票单只有%s一人录入，须由另一人再录一次。",
+				station.Name, sheet.First.Name)
 		case !sheet.Agreed():
-			return procedure.Errorf(procedure.Conflict, CodeSheets, "%s的计票单两人录入不一致：%s。请对照纸质计票单改正。", station.Name, sheet.Differences()[0].What)
+			return procedure.Errorf(procedure.Conflict, CodeSheets,
+				"%s的计票单两人录入不一致：%s。请对照纸质计票单改正。", station.Name, sheet.Differences()[0].What)
 		}
 	}
 	return nil
@@ -336,9 +354,11 @@ type Store interface {
 	AllBallots(ctx context.Context, number string) ([]Ballot, error)
 	// OpenBallot adds a ballot. It is idempotent.
 	OpenBallot(ctx context.Context, number string, b Ballot) error
-	// CancelBallot deletes a ballot unless a ballot paper was handed out or a sheet entered, and reports whether it is gone. It is idempotent.
+	// CancelBallot deletes a ballot unless a ballot paper was handed out or a sheet entered, and reports whether it is
+	// gone. It is idempotent.
 	CancelBallot(ctx context.Context, number string, n int) (bool, error)
-	// SettleBallot stores the result of a ballot. A nil result sets aside the sheets that the witness has chosen, or all.
+	// SettleBallot stores the result of a ballot. A nil result sets aside the sheets that the witness
+	// has chosen, or all.
 	SettleBallot(ctx context.Context, number string, n int, r *Result) error
 	// AddIncident applies a decision about stations. stations are those of the form. It is idempotent.
 	AddIncident(ctx context.Context, number string, n int, i electing.Incident, stations []electing.Station) error

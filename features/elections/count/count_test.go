@@ -16,8 +16,13 @@ func election(t *testing.T, mode rules.ElectionMode, voters, seats int64, candid
 	require.NoError(t, err)
 	rule, err := rules.NewElectionRule(pack.Values())
 	require.NoError(t, err)
-	return rules.Election{Mode: mode, Voters: voters, Rule: rule, Women: candidates[:1],
-		Contests: []rules.Contest{{Office: rules.Member, Seats: seats, Candidates: candidates}}}
+	return rules.Election{
+		Mode:     mode,
+		Voters:   voters,
+		Rule:     rule,
+		Women:    candidates[:1],
+		Contests: []rules.Contest{{Office: rules.Member, Seats: seats, Candidates: candidates}},
+	}
 }
 
 func counted(issued, returned int64, votes map[string]int64) rules.CountSheet {
@@ -80,8 +85,12 @@ func TestASheetIsReadByTwoPeople(t *testing.T) {
 // A mobile box with more ballots than voters does not count; the others do.
 func TestStationsAreAddedUp(t *testing.T) {
 	t.Parallel()
-	b := Ballot{N: 1, Kind: First, Election: election(t, rules.AllVoters, 100, 2, "甲", "乙", "丙"),
-		Stations: []electing.Station{{Name: "一站"}, {Name: "流动票箱", Mobile: 5}}}
+	b := Ballot{
+		N:        1,
+		Kind:     First,
+		Election: election(t, rules.AllVoters, 100, 2, "甲", "乙", "丙"),
+		Stations: []electing.Station{{Name: "一站"}, {Name: "流动票箱", Mobile: 5}},
+	}
 	one := agreed(t, "一站", counted(70, 70, map[string]int64{"甲": 60, "乙": 36, "丙": 35}))
 	_, err := b.Count(nil, []Sheet{one}, nil)
 	require.Equal(t, CodeSheets, code(t, err), "a station is missing")
@@ -98,19 +107,31 @@ func TestStationsAreAddedUp(t *testing.T) {
 	require.Equal(t, []string{"甲", "乙"}, r.Result.Offices[0].Elected)
 }
 
-// Equal votes for the last seat: those two are voted on again, and more votes are enough. The committee is complete then.
+// Equal votes for the last seat: those two are voted on again, and more votes are enough. The committee
+// is complete then.
 func TestATieIsVotedOnAgain(t *testing.T) {
 	t.Parallel()
-	first := Ballot{N: 1, Kind: First, Election: election(t, rules.ResidentReps, 61, 2, "甲", "乙", "丙"), Stations: []electing.Station{{Name: "会场"}}}
-	r, err := first.Count(nil, []Sheet{agreed(t, "会场", counted(41, 41, map[string]int64{"甲": 35, "乙": 22, "丙": 22}))}, nil)
+	first := Ballot{
+		N:        1,
+		Kind:     First,
+		Election: election(t, rules.ResidentReps, 61, 2, "甲", "乙", "丙"),
+		Stations: []electing.Station{{Name: "会场"}},
+	}
+	r, err := first.Count(nil, []Sheet{
+		agreed(t, "会场", counted(41, 41, map[string]int64{"甲": 35, "乙": 22, "丙": 22})),
+	}, nil)
 	require.NoError(t, err)
 	require.Equal(t, rules.NextRevote, r.Result.Next)
 	first.Result = &r
 
 	again := first.Next(Tied)
-	require.Equal(t, []rules.Contest{{Office: rules.Member, Seats: 1, Candidates: []string{"乙", "丙"}}}, again.Contests())
+	require.Equal(t, []rules.Contest{
+		{Office: rules.Member, Seats: 1, Candidates: []string{"乙", "丙"}},
+	}, again.Contests())
 	require.Equal(t, CodeOthers, code(t, again.Check("会场", counted(41, 41, map[string]int64{"甲": 20}))))
-	r, err = again.Count([]Ballot{first}, []Sheet{agreed(t, "会场", counted(41, 41, map[string]int64{"乙": 19, "丙": 21}))}, nil)
+	r, err = again.Count([]Ballot{first}, []Sheet{
+		agreed(t, "会场", counted(41, 41, map[string]int64{"乙": 19, "丙": 21})),
+	}, nil)
 	require.NoError(t, err)
 	require.Equal(t, rules.NextCompleted, r.Result.Next)
 	require.Equal(t, []string{"甲", "丙"}, r.Result.Offices[0].Elected)
@@ -119,15 +140,24 @@ func TestATieIsVotedOnAgain(t *testing.T) {
 // A seat on which nobody has more than half is voted on once more, for those with the most votes.
 func TestAnOpenSeatIsVotedOnOnce(t *testing.T) {
 	t.Parallel()
-	first := Ballot{N: 1, Kind: First, Election: election(t, rules.AllVoters, 100, 2, "甲", "乙", "丙"), Stations: []electing.Station{{Name: "一站"}}}
-	r, err := first.Count(nil, []Sheet{agreed(t, "一站", counted(60, 60, map[string]int64{"甲": 50, "乙": 30, "丙": 29}))}, nil)
+	first := Ballot{
+		N:        1,
+		Kind:     First,
+		Election: election(t, rules.AllVoters, 100, 2, "甲", "乙", "丙"),
+		Stations: []electing.Station{{Name: "一站"}},
+	}
+	r, err := first.Count(nil, []Sheet{
+		agreed(t, "一站", counted(60, 60, map[string]int64{"甲": 50, "乙": 30, "丙": 29})),
+	}, nil)
 	require.NoError(t, err)
 	require.Equal(t, rules.NextSecond, r.Result.Next)
 	first.Result = &r
 	second := first.Next(Second)
 	require.Equal(t, 2, second.N)
 	require.EqualValues(t, 1, second.Contests()[0].Seats)
-	r, err = second.Count([]Ballot{first}, []Sheet{agreed(t, "一站", counted(60, 60, map[string]int64{"乙": 20, "丙": 19}))}, nil)
+	r, err = second.Count([]Ballot{first}, []Sheet{
+		agreed(t, "一站", counted(60, 60, map[string]int64{"乙": 20, "丙": 19})),
+	}, nil)
 	require.NoError(t, err)
 	require.Equal(t, []string{"乙"}, r.Result.Offices[0].Elected, "a third is enough now")
 }

@@ -17,18 +17,23 @@ type Deciding struct {
 	AsOf     procedure.AsOf    `json:"as_of"` // its command identifies the decision
 }
 
-// DecideStations stores a decision about polling stations on ballot d.N, and drops the ballot's unannounced result. It is idempotent.
+// DecideStations stores a decision about polling stations on ballot d.N, and drops the ballot's unannounced result.
+// It is idempotent.
 func (a *Activities) DecideStations(ctx context.Context, d Deciding) error {
 	ctx = d.AsOf.Context(ctx)
 	_, stations, err := a.loadElection(ctx, d.Number, d.Figures)
 	if err != nil {
 		return err
 	}
-	return a.Store.AddIncident(ctx, d.Number, d.N, electing.Incident{Decision: d.Decision, ID: d.AsOf.Command, At: a.Now()}, stations)
+	return a.Store.AddIncident(ctx, d.Number, d.N, electing.Incident{
+		Decision: d.Decision,
+		ID:       d.AsOf.Command,
+		At:       a.Now(),
+	}, stations)
 }
 
-// AddIncident appends decision i to b and drops b's result. If i adds a station, stations (those of the case's form) replace b.Stations.
-// It returns false, and changes nothing, if b has the incident already.
+// AddIncident appends decision i to b and drops b's result. If i adds a station, stations (those of the case's form)
+// replace b.Stations. It returns false, and changes nothing, if b has the incident already.
 func (b *Ballot) AddIncident(i electing.Incident, stations []electing.Station) bool {
 	if slices.ContainsFunc(b.Incidents, func(o electing.Incident) bool { return o.ID == i.ID }) {
 		return false

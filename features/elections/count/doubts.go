@@ -14,7 +14,8 @@ import (
 // CodeDoubtful is the error code for an implausible count sheet that has Entry.Ask set and no explanation.
 const CodeDoubtful = "count.doubtful"
 
-// UnreturnedFigure is the share of a station's ballots, in per cent, that may stay out of the box without an explanation.
+// UnreturnedFigure is the share of a station's ballots, in per cent, that may stay out of the box
+// without an explanation.
 const UnreturnedFigure = "sheet_unreturned"
 
 // excessFormat says that a station has issued more ballot papers than its own groups have voters.
@@ -30,15 +31,17 @@ func (d *doubts) add(check, format string, args ...any) {
 	*d = append(*d, doubt{fmt.Sprintf(format, args...), check})
 }
 
-// CheckPlausible returns an error if an entry that passed Check is implausible, has Ask set and has no explanation. It does
-// not read any other user's entry.
+// CheckPlausible returns an error if an entry that passed Check is implausible, has Ask set and has no explanation. It
+// does not read any other user's entry.
 func (b Ballot) CheckPlausible(station string, e Entry) error {
 	found := b.findDoubts(station, e)
 	if !e.Ask || len(found) == 0 || e.Explanation != "" {
 		return nil
 	}
 	lines := slicex.Map(found, func(d doubt) string { return d.fact + "（" + d.check + "）" })
-	return procedure.Errorf(procedure.Invalid, CodeDoubtful, "%s的计票单有疑点：%s。请对照纸质计票单核对；确实如此的，在「说明」里写明原因再提交。", station, strings.Join(lines, "；"))
+	return procedure.Errorf(procedure.Invalid, CodeDoubtful,
+		"%s的计票单有疑点：%s。请对照纸质计票单核对；确实如此的，在「说明」里写明原因再提交。",
+		station, strings.Join(lines, "；"))
 }
 
 // doubtsOnAgreedSheet returns the doubts and explanations of an agreed sheet. ok is false if there are no doubts.
@@ -64,8 +67,8 @@ func (s Sheet) explanations() (said []string) {
 	return said
 }
 
-// DescribeExcess says, with the sheet's explanations, that an agreed sheet has issued more ballot papers than the station's own groups
-// have voters. It returns "" if that is not so, or if assigned, the number of those voters, is 0.
+// DescribeExcess says, with the sheet's explanations, that an agreed sheet has issued more ballot papers than the
+// station's own groups have voters. It returns "" if that is not so, or if assigned, the number of those voters, is 0.
 func (s Sheet) DescribeExcess(assigned int64) string {
 	if !s.Agreed() || assigned == 0 || s.First.Count.Issued <= assigned {
 		return ""
@@ -146,19 +149,23 @@ func (d *doubts) checkOffice(c rules.Contest, o rules.OfficeCount, returned int6
 		}
 	}
 	if marks < marked { // each of these ballots has at least one mark
-		d.add("是否漏了得票、反对票、无效票或者弃权票", "%s收回的 %d 张选票里，有 %d 张既没有计入得票，也不是无效票、弃权票", label, returned, marked-marks)
+		d.add("是否漏了得票、反对票、无效票或者弃权票",
+			"%s收回的 %d 张选票里，有 %d 张既没有计入得票，也不是无效票、弃权票", label, returned, marked-marks)
 		return
 	}
 	// Many sheets note only the votes for. One complete line shows that this one notes every mark.
 	recall := c.Office == rules.Recalled
-	if recall || slices.ContainsFunc(candidates, func(v rules.Votes) bool { return v.For < marked && totalMarks(v) >= marked }) {
+	if recall ||
+		slices.ContainsFunc(candidates, func(v rules.Votes) bool { return v.For < marked && totalMarks(v) >= marked }) {
 		for _, v := range candidates {
 			if totalMarks(v) < marked {
-				d.add("是否漏了一栏，或者数字写颠倒了", "%s%s的赞成、反对、弃权共 %d 票，比有效票少 %d 票", label, v.Name, totalMarks(v), marked-totalMarks(v))
+				d.add("是否漏了一栏，或者数字写颠倒了", "%s%s的赞成、反对、弃权共 %d 票，比有效票少 %d 票",
+					label, v.Name, totalMarks(v), marked-totalMarks(v))
 			}
 		}
 	}
-	opposed := len(candidates) > 1 && !slices.ContainsFunc(candidates, func(v rules.Votes) bool { return v.For >= v.Against })
+	opposed := len(candidates) > 1 &&
+		!slices.ContainsFunc(candidates, func(v rules.Votes) bool { return v.For >= v.Against })
 	if opposed && !recall && against <= c.Seats*marked {
 		d.add("赞成和反对两栏是否写反", "%s每位候选人的反对票都多于赞成票", label)
 	}

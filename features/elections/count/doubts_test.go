@@ -11,12 +11,31 @@ import (
 
 func TestImplausibleSheetsAreQuestionedOnRequest(t *testing.T) {
 	t.Parallel()
-	b := Ballot{Unreturned: 10, Stations: []electing.Station{{Name: "一站"}, {Name: "流动", Mobile: 100}},
-		Election: rules.Election{Mode: rules.AllVoters, Voters: 1000, Contests: []rules.Contest{{Office: rules.Chair, Seats: 1, Candidates: []string{"甲", "乙"}}}}}
+	b := Ballot{
+		Unreturned: 10,
+		Stations:   []electing.Station{{Name: "一站"}, {Name: "流动", Mobile: 100}},
+		Election: rules.Election{
+			Mode:     rules.AllVoters,
+			Voters:   1000,
+			Contests: []rules.Contest{{Office: rules.Chair, Seats: 1, Candidates: []string{"甲", "乙"}}},
+		},
+	}
 	type line = [3]int64
 	sheet := func(issued, returned, void int64, one, other line) Entry {
-		return Entry{Count: rules.CountSheet{Issued: issued, Returned: returned, Offices: []rules.OfficeCount{{Office: rules.Chair, Void: void, Votes: []rules.Votes{
-			{Name: "甲", For: one[0], Against: one[1], Abstain: one[2]}, {Name: "乙", For: other[0], Against: other[1], Abstain: other[2]}}}}}}
+		return Entry{
+			Count: rules.CountSheet{
+				Issued:   issued,
+				Returned: returned,
+				Offices: []rules.OfficeCount{{
+					Office: rules.Chair,
+					Void:   void,
+					Votes: []rules.Votes{
+						{Name: "甲", For: one[0], Against: one[1], Abstain: one[2]},
+						{Name: "乙", For: other[0], Against: other[1], Abstain: other[2]},
+					},
+				}},
+			},
+		}
 	}
 	plain := sheet(100, 100, 10, line{60}, line{30})
 	came := func(n int64) Entry { e := plain; e.Came = n; return e }

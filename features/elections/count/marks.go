@@ -41,7 +41,8 @@ func (m MissingMarks) Format(v rules.Votes) (against, abstain string) {
 	return format(v.Against, m.NoAgainst), format(v.Abstain, m.NoAbstain)
 }
 
-// CountedSheets returns the figures of the stations that are in the ballot's total, with the names as the total spells them.
+// CountedSheets returns the figures of the stations that are in the ballot's total, with the names as the
+// total spells them.
 func (b Ballot) CountedSheets(sheets []Sheet) (counted []rules.CountSheet) {
 	known := b.knownSpellings()
 	for _, s := range sheets {

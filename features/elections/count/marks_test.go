@@ -12,7 +12,10 @@ func TestAFigureThatAStationLeftEmptyIsNotPrinted(t *testing.T) {
 	t.Parallel()
 	sheet := func(against, abstain int64) rules.CountSheet {
 		votes := []rules.Votes{{Name: "甲", For: 60, Against: against, Abstain: abstain}}
-		return rules.CountSheet{Returned: 100, Offices: []rules.OfficeCount{{Office: rules.Chair, Void: 2, Votes: votes}}}
+		return rules.CountSheet{
+			Returned: 100,
+			Offices:  []rules.OfficeCount{{Office: rules.Chair, Void: 2, Votes: votes}},
+		}
 	}
 	for want, sheets := range map[[2]string][]rules.CountSheet{
 		{"38", "0"}: {sheet(38, 0), {}}, // the second is a box that nobody has used

@@ -38,7 +38,8 @@ func (b Ballot) mobileBoxNote(s Sheet) string {
 	case counted.Issued == 0 && counted.Returned == 0:
 		return s.Station + "没有人使用。"
 	case b.WhyLeftOut(s) != "":
-		return fmt.Sprintf("%s另外发出选票 %d 张，收回 %d 张，不在合计里。", s.Station, counted.Issued, counted.Returned)
+		return fmt.Sprintf("%s另外发出选票 %d 张，收回 %d 张，不在合计里。",
+			s.Station, counted.Issued, counted.Returned)
 	}
 	return ""
 }

@@ -54,7 +54,8 @@ func (known spellings) respellAll(names []string) (out []string) {
 	return out
 }
 
-// respellSheet returns a copy of s with names in their known spellings and one person's lines added up. It records new names.
+// respellSheet returns a copy of s with names in their known spellings and one person's lines added up. It
+// records new names.
 func (known spellings) respellSheet(s rules.CountSheet) rules.CountSheet {
 	s.Offices = slices.Clone(s.Offices)
 	for i, o := range s.Offices {
@@ -66,8 +67,8 @@ func (known spellings) respellSheet(s rules.CountSheet) rules.CountSheet {
 	return rules.CountSheet{}.Plus(s)
 }
 
-// checkWriteIns refuses an ambiguous write-in: a bare name that equals the name of a candidate who is listed with a remark
-// in brackets.
+// checkWriteIns refuses an ambiguous write-in: a bare name that equals the name of a candidate who is listed with a
+// remark in brackets.
 func (b Ballot) checkWriteIns(s rules.CountSheet) error {
 	candidates := slicex.FlatMap(b.Contests(), func(c rules.Contest) []string { return c.Candidates })
 	for _, o := range s.Offices {
@@ -75,9 +76,12 @@ func (b Ballot) checkWriteIns(s rules.CountSheet) error {
 			if _, note := identity.SplitRemark(v.Name); note != "" || electing.HasName(candidates, v.Name) {
 				continue
 			}
-			namesakes := slices.DeleteFunc(slices.Clone(candidates), func(c string) bool { return identity.BareName(c) != identity.FoldName(v.Name) })
+			namesakes := slices.DeleteFunc(slices.Clone(candidates), func(c string) bool {
+				return identity.BareName(c) != identity.FoldName(v.Name)
+			})
 			if len(namesakes) > 0 {
-				return procedure.Errorf(procedure.Invalid, CodeOthers, "“%.30s”是不是候选人%s？是的，请计入这位候选人的得票；是另一位同名居民的，请在姓名后面用括号写明名单编号或者住址。",
+				return procedure.Errorf(procedure.Invalid, CodeOthers,
+					"“%.30s”是不是候选人%s？是的，请计入这位候选人的得票；是另一位同名居民的，请在姓名后面用括号写明名单编号或者住址。",
 					v.Name, strings.Join(namesakes, "或者"))
 			}
 		}
@@ -109,7 +113,8 @@ func (b Ballot) VotedWriteIns(s rules.CountSheet) (names []string) {
 	return names
 }
 
-// Renamed returns the entry with each name that is a key of names replaced by its value. One person's lines are then added up.
+// Renamed returns the entry with each name that is a key of names replaced by its value. One person's lines
+// are then added up.
 func (e Entry) Renamed(names map[string]string) Entry {
 	if len(names) == 0 {
 		return e

@@ -8,11 +8,13 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// Orders holds the Temporal activity with which a complaint has a ballot counted again. Recorded histories depend on the method name.
+// Orders holds the Temporal activity with which a complaint has a ballot counted again. Recorded histories depend
+// on the method name.
 type Orders struct {
 	Cases procedure.Cases
 	Hooks map[procedure.Kind]electing.Hooks
-	// Reopen corrects the count sheets of a ballot in an actor's name, unless the election refuses. It is idempotent by key.
+	// Reopen corrects the count sheets of a ballot in an actor's name, unless the election refuses. It is
+	// idempotent by key.
 	Reopen func(ctx context.Context, key string, by procedure.Actor, number string, ballot int, reason string) error
 }
 
@@ -37,5 +39,6 @@ func (o *Orders) ReopenOrderedBallot(ctx context.Context, complaint string, seq 
 	if r.Ballot == 0 && s.IsStageOpen(electing.ReviewStage) && s.Has(o.Hooks, electing.RecountFromReview) {
 		return nil
 	}
-	return o.Reopen(ctx, fmt.Sprintf("%s.recount.%d", complaint, seq), by, r.Election, s.OrderedBallot(r), "申诉 "+complaint+" 的处理机关要求重新清点")
+	return o.Reopen(ctx, fmt.Sprintf("%s.recount.%d", complaint, seq), by, r.Election, s.OrderedBallot(r),
+		"申诉 "+complaint+" 的处理机关要求重新清点")
 }

@@ -52,7 +52,8 @@ type readOnlyStore struct{ Store }
 func (readOnlyStore) SettleBallot(context.Context, string, int, *Result) error { return nil }
 func (readOnlyStore) ReopenSheets(context.Context, string, int, int) error     { return nil }
 
-// PastMemberCounts lists what a past CountMembers call may have returned: today's count, no members, or a full committee.
+// PastMemberCounts lists what a past CountMembers call may have returned: today's count, no members, or
+// a full committee.
 func PastMemberCounts(ctx context.Context, a *Activities, call record.PastCall) ([]any, error) {
 	const fullCommittee = 9
 	today, err := a.CountMembers(ctx, call.Args[0].(string))

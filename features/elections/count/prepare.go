@@ -28,7 +28,8 @@ func Prepare(previous []Ballot, kind Kind, list rules.Election, stations []elect
 		b.Stations = stations // one may have been added since
 	}
 	if b.Tie == nil && (b.Election.Second || b.Kind == Again) {
-		b.Election.Runners = last.Result.Runners // a result of an earlier release has none, and its notices have named nobody by them
+		// a result of an earlier release has none, and its notices have named nobody by them
+		b.Election.Runners = last.Result.Runners
 		b.Election = b.Election.Refill(list)
 	}
 	return b, nil

@@ -55,7 +55,8 @@ func (e Entry) Figures() []string {
 	for _, o := range c.Offices {
 		for _, v := range o.Votes {
 			against, abstain := FindMissingMarks(o.Office, v.Name, c).Format(v)
-			lines = append(lines, fmt.Sprintf("%s %s：赞成 %d，反对 %s，弃权 %s", o.Office.Label(), v.Name, v.For, against, abstain))
+			lines = append(lines,
+				fmt.Sprintf("%s %s：赞成 %d，反对 %s，弃权 %s", o.Office.Label(), v.Name, v.For, against, abstain))
 		}
 		void := e.format(SheetCell{Kind: VoidCell, Office: o.Office, Name: ""}, o.Void)
 		blank := e.format(SheetCell{Kind: BlankCell, Office: o.Office, Name: ""}, o.Blank)

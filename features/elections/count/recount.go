@@ -7,7 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Recount is a witness's choice of the stations to count again. It takes effect when the witness objects to the result of its round.
+// Recount is a witness's choice of the stations to count again. It takes effect when the witness objects to the
+// result of its round.
 type Recount struct {
 	Round    int       `json:"round"`
 	Stations []string  `json:"stations,omitempty"` // empty: all
@@ -16,7 +17,8 @@ type Recount struct {
 	At       time.Time `json:"at"`
 }
 
-// ChooseRecount adds to b the witness's choice of stations to recount; the latest applies. It refuses a ballot without a result.
+// ChooseRecount adds to b the witness's choice of stations to recount; the latest applies. It refuses a ballot
+// without a result.
 func (b *Ballot) ChooseRecount(r Recount) error {
 	if b.Result == nil {
 		return procedure.Errorf(procedure.Conflict, CodeBallot, "第 %d 次投票还没有计票，不用重新清点。", b.N)
@@ -31,7 +33,8 @@ func (b *Ballot) ChooseRecount(r Recount) error {
 	return nil
 }
 
-// RecountOf returns the witness's latest choice of stations to recount in a counting round (Ballot.Round), or the zero value.
+// RecountOf returns the witness's latest choice of stations to recount in a counting round (Ballot.Round),
+// or the zero value.
 func (b Ballot) RecountOf(round int) Recount {
 	for _, r := range slices.Backward(b.Recounts) {
 		if r.Round == round {

@@ -9,7 +9,8 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// Summaries holds the Temporal activity with which a street's programme is summed up. Recorded histories depend on the method name.
+// Summaries holds the Temporal activity with which a street's programme is summed up. Recorded histories depend
+// on the method name.
 type Summaries struct {
 	Cases   procedure.Cases
 	Rulings func(context.Context) (electing.Rulings, error)
@@ -52,7 +53,8 @@ func (a *Summaries) wasRepeated(ctx context.Context, number, community string, r
 	later := false
 	for _, f := range filed {
 		var form struct{ Community string }
-		if later && f.State == procedure.Completed && !rulings.About(f.Number).Void() && json.Unmarshal(f.Form, &form) == nil && form.Community == community {
+		if later && f.State == procedure.Completed && !rulings.About(f.Number).Void() &&
+			json.Unmarshal(f.Form, &form) == nil && form.Community == community {
 			return true, nil
 		}
 		later = later || f.Number == number

@@ -47,7 +47,8 @@ func (b Ballot) Count(previous []Ballot, sheets []Sheet, barred []string) (Resul
 		r.Result, err = countWithRevotes(e, main, revotes)
 	}
 	if err != nil {
-		return r, procedure.Errorf(procedure.Conflict, CodeResult, "各站的计票单合在一起不可能：%v。计票单已经退回，请对照领票登记和纸质计票单核对，两人重新录入。", err)
+		return r, procedure.Errorf(procedure.Conflict, CodeResult,
+			"各站的计票单合在一起不可能：%v。计票单已经退回，请对照领票登记和纸质计票单核对，两人重新录入。", err)
 	}
 	if e.Second && r.Result.State != rules.ElectionValid { // what the earlier ballots have decided stands
 		r.Result.Seated = e.Seated
@@ -57,8 +58,9 @@ func (b Ballot) Count(previous []Ballot, sheets []Sheet, barred []string) (Resul
 	return r, nil
 }
 
-// sumSheets adds up the stations' agreed sheets, with names spelt as in known, and elects nobody. It omits void boxes and sheets that
-// b.WhyLeftOut excludes, adds b.voidBoxTurnout, and notes the stations whose sheets are excluded, over-full or implausible.
+// sumSheets adds up the stations' agreed sheets, with names spelt as in known, and elects nobody. It omits void boxes
+// and sheets that b.WhyLeftOut excludes, adds b.voidBoxTurnout, and notes the stations whose sheets are excluded,
+// over-full or implausible.
 func (b Ballot) sumSheets(sheets []Sheet, known spellings) Result {
 	r := Result{Women: b.Election.Women}
 	signs := slices.ContainsFunc(sheets, func(s Sheet) bool { return s.First != nil && s.Count().SignedIn > 0 })
@@ -83,7 +85,9 @@ func (b Ballot) sumSheets(sheets []Sheet, known spellings) Result {
 		r.Sheet = r.Sheet.Plus(counted)
 		r.Signed = record.AppendOnce(r.Signed, s.First.Name, s.Second.Name)
 		// The sex of a candidate was entered at the nomination.
-		r.Women = known.respellAll(slices.Concat(r.Women, slices.DeleteFunc(slices.Clone(s.First.Women), b.isCandidate)))
+		r.Women = known.respellAll(
+			slices.Concat(r.Women, slices.DeleteFunc(slices.Clone(s.First.Women), b.isCandidate)),
+		)
 	}
 	r.Sheet = r.Sheet.Plus(b.voidBoxTurnout(signs))
 	if len(r.Sheet.Offices) == 0 { // every box is void
@@ -119,8 +123,8 @@ func tiedBallot(previous []Ballot) (tied Ballot, revotes []Ballot, err error) {
 	return tied, nil, fmt.Errorf("a re-vote follows none of %d ballots", len(previous))
 }
 
-// countWithRevotes counts election e from sheet main, and settles each tie with the matching tie-break in held. After a ruling has
-// voided a winner's election, a tie-break that was held may be unused, and the result may ask for another.
+// countWithRevotes counts election e from sheet main, and settles each tie with the matching tie-break in held. After a
+// ruling has voided a winner's election, a tie-break that was held may be unused, and the result may ask for another.
 func countWithRevotes(e rules.Election, main rules.CountSheet, held []Ballot) (rules.ElectionResult, error) {
 	var applied []rules.CountSheet
 	for {

@@ -10,7 +10,9 @@ import (
 
 // IfVoided returns what voiding some boxes would do to the result. previous are the ballots before this one. takePart
 // is whether the voters of these boxes still count towards the turnout.
-func (b Ballot) IfVoided(previous []Ballot, sheets []Sheet, boxes []electing.BallotBox, takePart bool) electing.VoidEffect {
+func (b Ballot) IfVoided(
+	previous []Ballot, sheets []Sheet, boxes []electing.BallotBox, takePart bool,
+) electing.VoidEffect {
 	void := electing.Decision{Measure: electing.VoidBox, Issued: map[string]int64{}, TakePart: takePart}
 	for _, box := range boxes {
 		void.Stations, void.Issued[box.Name] = append(void.Stations, box.Name), box.Issued
@@ -23,8 +25,9 @@ func (b Ballot) withDecision(d electing.Decision) Ballot {
 	return b
 }
 
-// voidEffect returns whether voiding the stations in void changes, may change or cannot change the result, or leaves too few voters. It
-// tries their uncounted ballots as all spoilt and as all for each person in turn. It returns VoidUnknown if b cannot be counted.
+// voidEffect returns whether voiding the stations in void changes, may change or cannot change the result, or leaves
+// too few voters. It tries their uncounted ballots as all spoilt and as all for each person in turn. It returns
+// VoidUnknown if b cannot be counted.
 func (b Ballot) voidEffect(previous []Ballot, sheets []Sheet, void []string) electing.VoidEffect {
 	without, err := b.Count(previous, sheets, b.Election.Barred)
 	if err != nil {
@@ -80,8 +83,8 @@ func (b Ballot) voidEffect(previous []Ballot, sheets []Sheet, void []string) ele
 	return electing.VoidHarmless
 }
 
-// uniformSheet makes up a count sheet whose ballots all vote for name in office and are spoilt for every other office. If name is
-// empty, they are spoilt for all offices.
+// uniformSheet makes up a count sheet whose ballots all vote for name in office and are spoilt for every other office.
+// If name is empty, they are spoilt for all offices.
 func (b Ballot) uniformSheet(ballots int64, office rules.Office, name string) rules.CountSheet {
 	s := rules.CountSheet{Returned: ballots}
 	for _, c := range b.Contests() {
@@ -115,8 +118,8 @@ func outcomeKey(r rules.ElectionResult) string {
 	return text
 }
 
-// voidBoxTurnout makes up a sheet with one spoilt ballot for each voter of a void box who still counts towards the turnout.
-// If signs is set, these voters also count as signed in.
+// voidBoxTurnout makes up a sheet with one spoilt ballot for each voter of a void box who still counts towards the
+// turnout. If signs is set, these voters also count as signed in.
 func (b Ballot) voidBoxTurnout(signs bool) rules.CountSheet {
 	var voters int64
 	for _, station := range b.VoidStations() {

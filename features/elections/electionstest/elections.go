@@ -97,14 +97,26 @@ func ElectingWithHooks(t *testing.T, replaced map[procedure.Kind]electing.Hooks)
 	v := votetest.New(t, func(c *servertest.Config) { configure(c, replaced) })
 	day, err := calendar.ParseDate("2026-11-22")
 	require.NoError(t, err)
-	form := election.Form{Community: "0101", Term: 7, Day: day, Chooser: election.Representatives, Mode: rules.AllVoters, Voters: 100,
-		Chairs: 1, Members: 4, Stations: []election.Station{{Name: "第一投票站", Place: "居委会"}},
-		People: []election.Person{{Name: "甲", Office: rules.Chair}, {Name: "乙", Office: rules.Chair}}}
+	form := election.Form{
+		Community: "0101",
+		Term:      7,
+		Day:       day,
+		Chooser:   election.Representatives,
+		Mode:      rules.AllVoters,
+		Voters:    100,
+		Chairs:    1,
+		Members:   4,
+		Stations:  []election.Station{{Name: "第一投票站", Place: "居委会"}},
+		People:    []election.Person{{Name: "甲", Office: rules.Chair}, {Name: "乙", Office: rules.Chair}},
+	}
 	facts, err := form.Facts(rules.District{}, calendar.Official(), "槐荫社区", "梧桐里街道")
 	require.NoError(t, err)
 	require.Equal(t, ElectionNumber, Files(v, t, election.Kind, "XJ", form, facts))
-	v.Record(ElectionNumber, procedure.CaseCopied, procedure.Copied{Copy: ElectionNumber + ".2", Why: "请做好准备",
-		To: procedure.Holder{Unit: "0101", UnitName: "槐荫社区", Role: procedure.CommunityDirector}})
+	v.Record(ElectionNumber, procedure.CaseCopied, procedure.Copied{
+		Copy: ElectionNumber + ".2",
+		Why:  "请做好准备",
+		To:   procedure.Holder{Unit: "0101", UnitName: "槐荫社区", Role: procedure.CommunityDirector},
+	})
 	acts, opening := Tallying(v, t)
 	require.NoError(t, acts.OpenBallot(t.Context(), opening))
 	return v
@@ -116,8 +128,15 @@ func Files(v *servertest.World, t *testing.T, kind procedure.Kind, prefix string
 	pack, err := rules.Load(election.PackID)
 	require.NoError(t, err)
 	require.Contains(t, v.App.Cases.Intakes, kind, "With must add the procedure")
-	filing := procedure.Filing{Kind: kind, Version: 1, District: "XW", Initiator: servertest.Actor("street"), Pack: pack.ID,
-		Clock: procedure.RealClock(), Figures: pack.Values()}
+	filing := procedure.Filing{
+		Kind:      kind,
+		Version:   1,
+		District:  "XW",
+		Initiator: servertest.Actor("street"),
+		Pack:      pack.ID,
+		Clock:     procedure.RealClock(),
+		Figures:   pack.Values(),
+	}
 	filing.Facts, err = json.Marshal(facts)
 	require.NoError(t, err)
 	raw, err := json.Marshal(form)
@@ -132,26 +151,48 @@ func Tallying(v *servertest.World, t *testing.T) (*count.Activities, count.Openi
 	require.NoError(t, err)
 	pack, err := rules.Load(election.PackID)
 	require.NoError(t, err)
-	acts := &count.Activities{Store: Store(v), Now: v.App.Clock.Now, Filed: func(_ context.Context, number string) (*procedure.Filed, error) {
-		return &procedure.Filed{Number: number, Kind: election.Kind, Form: filing.Form}, nil
-	}, Voters: func(context.Context, string) (int64, error) { return 0, nil },
-		Hooks: map[procedure.Kind]electing.Hooks{election.Kind: {Elect: election.Hooks(nil).Elect}}} // the others would read the roll
-	return acts, count.Opening{Number: ElectionNumber, N: 1, Kind: count.First, Day: calendar.Date{Year: 2026, Month: 11, Day: 22}, Figures: pack.Values()}
+	acts := &count.Activities{
+		Store: Store(v),
+		Now:   v.App.Clock.Now,
+		Filed: func(_ context.Context, number string) (*procedure.Filed, error) {
+			return &procedure.Filed{Number: number, Kind: election.Kind, Form: filing.Form}, nil
+		},
+		Voters: func(context.Context, string) (int64, error) { return 0, nil },
+		Hooks:  map[procedure.Kind]electing.Hooks{election.Kind: {Elect: election.Hooks(nil).Elect}},
+	} // the others would read the roll
+	return acts, count.Opening{
+		Number:  ElectionNumber,
+		N:       1,
+		Kind:    count.First,
+		Day:     calendar.Date{Year: 2026, Month: 11, Day: 22},
+		Figures: pack.Values(),
+	}
 }
 
-// CountSheet returns the request body of the only station's count sheet. It includes a write-in, and explains the ballots that have no vote.
+// CountSheet returns the request body of the only station's count sheet. It includes a write-in, and explains the
+// ballots that have no vote.
 func CountSheet(returned int) string {
-	raw, _ := json.Marshal(electionapi.CountInput{Station: "第一投票站", Explanation: "空白票没有登记", Women: []string{"丙"}, Count: rules.CountSheet{Issued: 80, Returned: int64(returned), Offices: []rules.OfficeCount{
-		{Office: rules.Chair, Votes: []rules.Votes{{Name: "甲", For: 50}, {Name: "乙", For: 20}}},
-		{Office: rules.Member, Votes: []rules.Votes{{Name: "丙", For: 60}}},
-	}}})
+	raw, _ := json.Marshal(electionapi.CountInput{
+		Station:     "第一投票站",
+		Explanation: "空白票没有登记",
+		Women:       []string{"丙"},
+		Count: rules.CountSheet{
+			Issued:   80,
+			Returned: int64(returned),
+			Offices: []rules.OfficeCount{
+				{Office: rules.Chair, Votes: []rules.Votes{{Name: "甲", For: 50}, {Name: "乙", For: 20}}},
+				{Office: rules.Member, Votes: []rules.Votes{{Name: "丙", For: 60}}},
+			},
+		},
+	})
 	return string(raw)
 }
 
 // With adds elections to a world: the handlers, and the procedures that their tests file.
 func With(c *servertest.Config) { configure(c, nil) }
 
-// withoutReads returns an intake that has no store without the functions that every change of staff and every page call.
+// withoutReads returns an intake that has no store without the functions that every change of staff
+// and every page call.
 func withoutReads(intake procedure.Intake) procedure.Intake {
 	intake.FindGone = nil
 	intake.RefusedAnswers = nil
@@ -168,9 +209,22 @@ func configure(c *servertest.Config, replaced map[procedure.Kind]electing.Hooks)
 		maps.Copy(hooks, replaced)
 		return electionapi.New(electionapi.Deps{
 			QueueMessages: func(context.Context, []notify.Message) error { return nil },
-			Access:        a.Access, Cases: a.Cases, Reader: a.Reader, Counting: s, Electorates: s, Terms: s, Hooks: hooks,
-			TableAnswers: w.Store, Readings: roll.Readings{AuditLog: w.Store}, Proxies: a.Auth.Proxies, Clock: a.Clock, Logger: a.Logger,
-			PeopleKey: func(_ context.Context, scope string) (identity.Key, error) { return sha256.Sum256([]byte(scope)), nil }})
+			Access:        a.Access,
+			Cases:         a.Cases,
+			Reader:        a.Reader,
+			Counting:      s,
+			Electorates:   s,
+			Terms:         s,
+			Hooks:         hooks,
+			TableAnswers:  w.Store,
+			Readings:      roll.Readings{AuditLog: w.Store},
+			Proxies:       a.Auth.Proxies,
+			Clock:         a.Clock,
+			Logger:        a.Logger,
+			PeopleKey: func(_ context.Context, scope string) (identity.Key, error) {
+				return sha256.Sum256([]byte(scope)), nil
+			},
+		})
 	})
 }
 
@@ -178,8 +232,14 @@ func configure(c *servertest.Config, replaced map[procedure.Kind]electing.Hooks)
 func Voters(from, to int) []electorate.Elector {
 	var all []electorate.Elector
 	for i := from; i <= to; i++ {
-		all = append(all, electorate.Elector{Name: fmt.Sprintf("示例-选%d", i), ID: "990101********0015", Group: fmt.Sprintf("%d组", 1+(i-1)/10), Home: fmt.Sprintf("%d-101", i),
-			Kind: electorate.Local, Prints: electorate.Prints{Number: fmt.Sprintf("n%d", i), Shown: fmt.Sprintf("s%d", i)}})
+		all = append(all, electorate.Elector{
+			Name:   fmt.Sprintf("示例-选%d", i),
+			ID:     "990101********0015",
+			Group:  fmt.Sprintf("%d组", 1+(i-1)/10),
+			Home:   fmt.Sprintf("%d-101", i),
+			Kind:   electorate.Local,
+			Prints: electorate.Prints{Number: fmt.Sprintf("n%d", i), Shown: fmt.Sprintf("s%d", i)},
+		})
 	}
 	electorate.AssignNumbers(all)
 	return all
@@ -188,11 +248,17 @@ func Voters(from, to int) []electorate.Elector {
 // Store returns the store of elections on a world's database.
 func Store(v *servertest.World) *electionstore.Store { return electionstore.New(v.Core, hooksOf(v)) }
 
-// hooksOf returns the procedures' hooks. They can read what the core store has, such as events and the calendar, and nothing else.
+// hooksOf returns the procedures' hooks. They can read what the core store has, such as events and the calendar,
+// and nothing else.
 func hooksOf(w *servertest.World) map[procedure.Kind]electing.Hooks {
 	r := coreReads{Reader: w.Core.Reader()}
-	return map[procedure.Kind]electing.Hooks{election.Kind: election.Hooks(r), byelection.Kind: byelection.Hooks(r),
-		departure.Kind: departure.Hooks(r), recall.Kind: recall.Hooks(r), party.Kind: party.Hooks(r)}
+	return map[procedure.Kind]electing.Hooks{
+		election.Kind:   election.Hooks(r),
+		byelection.Kind: byelection.Hooks(r),
+		departure.Kind:  departure.Hooks(r),
+		recall.Kind:     recall.Hooks(r),
+		party.Kind:      party.Hooks(r),
+	}
 }
 
 type coreReads struct {

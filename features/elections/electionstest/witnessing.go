@@ -16,13 +16,16 @@ func Witnessing(t *testing.T) *servertest.World {
 	t.Helper()
 	w := Electing(t)
 	for _, login := range []string{"street", "witness"} {
-		servertest.Expect(t, http.StatusOK, w.As(login).Do(http.MethodPost, "/elections/"+ElectionNumber+"/ballots/1/sheets", CountSheet(75)))
+		servertest.Expect(t, http.StatusOK,
+			w.As(login).Do(http.MethodPost, "/elections/"+ElectionNumber+"/ballots/1/sheets", CountSheet(75)))
 	}
 	acts, opening := Tallying(w, t)
 	_, err := acts.CountBallot(t.Context(), opening)
 	require.NoError(t, err)
 	w.OpenTask(ElectionNumber, procedure.Opened{
-		Stage: election.Witnessing.Name, Title: election.Witnessing.Title, Holder: procedure.Holder{Unit: "0101", Role: procedure.Witness},
+		Stage:  election.Witnessing.Name,
+		Title:  election.Witnessing.Title,
+		Holder: procedure.Holder{Unit: "0101", Role: procedure.Witness},
 	})
 	return w
 }

@@ -34,20 +34,29 @@ type Changes struct {
 	Corrected bool  `json:"corrected"`
 }
 
-// ElectorateChanges returns a roll's current number of voters, and whether it was corrected after its publication. published and voters
-// are the time of that publication and the number of voters in it. Without a stored roll it returns the zero value.
-func (a *Activities) ElectorateChanges(ctx context.Context, number string, published time.Time, voters int64) (Changes, error) {
+// ElectorateChanges returns a roll's current number of voters, and whether it was corrected after its publication.
+// published and voters are the time of that publication and the number of voters in it. Without a stored roll it
+// returns the zero value.
+func (a *Activities) ElectorateChanges(
+	ctx context.Context, number string, published time.Time, voters int64,
+) (Changes, error) {
 	versions, err := a.Store.ElectorateVersions(ctx, number)
 	if err != nil || len(versions) == 0 {
 		return Changes{}, err
 	}
 	newest := versions[0]
-	return Changes{Voters: int64(newest.Voters), Corrected: int64(newest.Voters) != voters || (newest.Version > 1 && newest.At.After(published))}, nil
+	return Changes{
+		Voters:    int64(newest.Voters),
+		Corrected: int64(newest.Voters) != voters || (newest.Version > 1 && newest.At.After(published)),
+	}, nil
 }
 
-// IsElectorateUnchallenged reports whether a case has a stored roll that can be made final as it was published: nobody has objected to
-// it since, it is not corrected, and nobody is on another roll. published and voters are as for ElectorateChanges.
-func (a *Activities) IsElectorateUnchallenged(ctx context.Context, number string, p Place, published time.Time, voters int64) (bool, error) {
+// IsElectorateUnchallenged reports whether a case has a stored roll that can be made final as it was published: nobody
+// has objected to it since, it is not corrected, and nobody is on another roll. published and voters are as for
+// ElectorateChanges.
+func (a *Activities) IsElectorateUnchallenged(
+	ctx context.Context, number string, p Place, published time.Time, voters int64,
+) (bool, error) {
 	changes, err := a.ElectorateChanges(ctx, number, published, voters)
 	if err != nil || changes.Voters == 0 || changes.Corrected {
 		return false, err
@@ -60,8 +69,8 @@ func (a *Activities) IsElectorateUnchallenged(ctx context.Context, number string
 	return blocked.Why == "", err
 }
 
-// CopyElectorate copies the roll of a void election to the election that repeats it, and settles the copy. The voters keep
-// their numbers. It does nothing if the void election has no stored roll.
+// CopyElectorate copies the roll of a void election to the election that repeats it, and settles the copy. The voters
+// keep their numbers. It does nothing if the void election has no stored roll.
 func (a *Activities) CopyElectorate(ctx context.Context, from, to string, p Place, by string, at time.Time) error {
 	versions, err := a.Store.ElectorateVersions(ctx, to)
 	if err != nil {
@@ -72,7 +81,11 @@ func (a *Activities) CopyElectorate(ctx context.Context, from, to string, p Plac
 		if err != nil || len(voters) == 0 { // without voters, the roll is kept on paper
 			return err
 		}
-		_, err = a.Store.BringElectorate(ctx, to, p, voters, Edition{Why: "沿用 " + from + " 的选民名单", By: by, At: at})
+		_, err = a.Store.BringElectorate(ctx, to, p, voters, Edition{
+			Why: "沿用 " + from + " 的选民名单",
+			By:  by,
+			At:  at,
+		})
 		if err != nil {
 			return err
 		}

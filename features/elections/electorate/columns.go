@@ -37,45 +37,130 @@ const (
 // MaxBytes is the largest file that Read reads.
 const MaxBytes = 10 << 20
 
-var places = roll.Places{Estate: colEstate, Building: colBuilding, Stair: colStair, Floor: colFloor, Room: colRoom, Address: colAddress}
+var places = roll.Places{
+	Estate:   colEstate,
+	Building: colBuilding,
+	Stair:    colStair,
+	Floor:    colFloor,
+	Room:     colRoom,
+	Address:  colAddress,
+}
 
-var spec = table.Spec{Name: "选民名单", Code: "electorate", Subject: colName, Partial: true, Columns: rollImportColumns(),
-	Place:  []int{colBuilding, colStair, colAddress, colRoom},
-	Limits: table.Limits{File: MaxBytes, Unpacked: 64 << 20, Rows: 100_000, Columns: 64}}
+var spec = table.Spec{
+	Name:    "选民名单",
+	Code:    "electorate",
+	Subject: colName,
+	Partial: true,
+	Columns: rollImportColumns(),
+	Place:   []int{colBuilding, colStair, colAddress, colRoom},
+	Limits:  table.Limits{File: MaxBytes, Unpacked: 64 << 20, Rows: 100_000, Columns: 64},
+}
 
 func rollImportColumns() []table.Column {
 	all := []table.Column{
-		colName: {Head: "姓名", Kind: table.Name, Required: true, Max: 30, Note: "一行一人", Example: "示例-陈一",
-			Also: []string{"选民姓名", "居民姓名", "户代表姓名", "居民代表姓名", "选民", "户代表", "居民代表"}},
-		colID: roll.Document, colBorn: roll.Born, colAge: roll.Age,
-		colGroup: {Head: "居民小组", Required: true, Max: 30, PerSheet: true, Sparse: true, Note: "名单按小组张贴", Example: "1组",
-			Like: regexp.MustCompile(`^(所[属在])?((居民|村民|选民)?小组|网格)(名称|编?号)?$`), Assume: "全社区",
-			Guess: roll.TitledBy(`[0-9一二三四五六七八九十]+((居民|村民|选民)?小?组|网格)`),
-			Also:  []string{"小组", "组别", "所在小组", "居民小组名称", "网格", "所在网格", "组"}},
-		colEstate: roll.Estate, colBuilding: roll.Building, colStair: roll.Stair, colFloor: roll.Floor, colRoom: roll.Room, colAddress: roll.Address,
-		colKind: {Head: "类别", Kind: table.Word, Required: true, Max: 30, Words: []string{Local.Label(), Resident.Label(), Worker.Label()},
-			Note: "社区工作者指户籍不在本社区、申请参加选举的", Example: Local.Label(), Also: []string{"选民类别", "人员类别", "户籍类别", "居民类别", "登记类别"},
-			Guess: guessKind,
+		colName: {
+			Head:     "姓名",
+			Kind:     table.Name,
+			Required: true,
+			Max:      30,
+			Note:     "一行一人",
+			Example:  "示例-陈一",
+			Also:     []string{"选民姓名", "居民姓名", "户代表姓名", "居民代表姓名", "选民", "户代表", "居民代表"},
+		},
+		colID:   roll.Document,
+		colBorn: roll.Born,
+		colAge:  roll.Age,
+		colGroup: {
+			Head:     "居民小组",
+			Required: true,
+			Max:      30,
+			PerSheet: true,
+			Sparse:   true,
+			Note:     "名单按小组张贴",
+			Example:  "1组",
+			Like:     regexp.MustCompile(`^(所[属在])?((居民|村民|选民)?小组|网格)(名称|编?号)?$`),
+			Assume:   "全社区",
+			Guess:    roll.TitledBy(`[0-9一二三四五六七八九十]+((居民|村民|选民)?小?组|网格)`),
+			Also:     []string{"小组", "组别", "所在小组", "居民小组名称", "网格", "所在网格", "组"},
+		},
+		colEstate:   roll.Estate,
+		colBuilding: roll.Building,
+		colStair:    roll.Stair,
+		colFloor:    roll.Floor,
+		colRoom:     roll.Room,
+		colAddress:  roll.Address,
+		colKind: {
+			Head:     "类别",
+			Kind:     table.Word,
+			Required: true,
+			Max:      30,
+			Words:    []string{Local.Label(), Resident.Label(), Worker.Label()},
+			Note:     "社区工作者指户籍不在本社区、申请参加选举的",
+			Example:  Local.Label(),
+			Also:     []string{"选民类别", "人员类别", "户籍类别", "居民类别", "登记类别"},
+			Guess:    guessKind,
 			Means: table.Synonyms(map[string]string{
 				Local.Label():    "户籍 本地 户籍居民 户籍人口 常住户籍 本社区户籍 人户一致",
 				Resident.Label(): "非户籍 常住 外来 流动人口 非户籍居民 非本地户籍 外来人口 非户籍常住居民",
 				Worker.Label():   "社工 工作者 社区工作人员",
-			})},
-		colWish: table.YesNo(table.Column{Head: "登记参选", Max: 30, Note: "本人表示愿意参加选举的填“是”；没有这一列的，名单上的人都视为已经登记", Example: table.Yes,
-			Assume: table.Yes,
-			Also:   []string{"是否登记", "是否参选", "参选意愿", "是否参加选举", "愿意参加选举", "登记日期", "参选登记日期", "是否愿意参加", "是否登记参选"},
-			Labels: map[string]string{table.Yes: "已经登记参选", table.No: "没有登记，不列入"}}, "已登记 愿意 参加", "未登记 不愿意 不参加"),
-		colSince: {Head: "到社区工作日期", Kind: table.Day, Max: 30, Note: "只有社区工作者填写", Example: "2025-03-01",
-			Also: []string{"入职日期", "到岗日期", "到社区工作时间", "参加工作日期", "入职时间"}},
-		colDeprived: table.YesNo(table.Column{Head: "被剥夺政治权利", Max: 10, Note: "不填视为“否”", Example: table.No, Assume: table.No,
-			Also:   []string{"剥夺政治权利", "是否剥夺政治权利", "是否被剥夺政治权利", "剥权"},
-			Labels: map[string]string{table.Yes: "被剥夺政治权利，不列入", table.No: "没有被剥夺"}}, "有", "无 没有"),
-		colHousehold: {Head: "户号", Kind: table.Ignored, Extra: true, Also: []string{"户编号", "户口簿号", "家庭编号"}},
-		colSex:       {Head: "性别", Kind: table.Ignored, Note: "只供统计，可以不填；民族、政治面貌相同", Example: "女"},
-		colPeople:    {Head: "民族", Kind: table.Ignored, Example: "汉族"},
-		colParty:     {Head: "政治面貌", Kind: table.Ignored, Example: "群众", Also: []string{"是否党员", "是否中共党员"}},
-		colSettled: {Head: "到社区居住日期", Kind: table.Day, Max: 30, Note: "本地规定须住满一定时间的，户籍不在本社区的居民填写", Example: "2024-06-01",
-			Also: []string{"入住日期", "入住时间", "居住起始日期", "开始居住日期", "到社区居住时间"}},
+			}),
+		},
+		colWish: table.YesNo(table.Column{
+			Head:    "登记参选",
+			Max:     30,
+			Note:    "本人表示愿意参加选举的填“是”；没有这一列的，名单上的人都视为已经登记",
+			Example: table.Yes,
+			Assume:  table.Yes,
+			Also: []string{
+				"是否登记", "是否参选", "参选意愿", "是否参加选举", "愿意参加选举", "登记日期", "参选登记日期",
+				"是否愿意参加", "是否登记参选",
+			},
+			Labels: map[string]string{table.Yes: "已经登记参选", table.No: "没有登记，不列入"},
+		}, "已登记 愿意 参加", "未登记 不愿意 不参加"),
+		colSince: {
+			Head:    "到社区工作日期",
+			Kind:    table.Day,
+			Max:     30,
+			Note:    "只有社区工作者填写",
+			Example: "2025-03-01",
+			Also:    []string{"入职日期", "到岗日期", "到社区工作时间", "参加工作日期", "入职时间"},
+		},
+		colDeprived: table.YesNo(table.Column{
+			Head:    "被剥夺政治权利",
+			Max:     10,
+			Note:    "不填视为“否”",
+			Example: table.No,
+			Assume:  table.No,
+			Also:    []string{"剥夺政治权利", "是否剥夺政治权利", "是否被剥夺政治权利", "剥权"},
+			Labels:  map[string]string{table.Yes: "被剥夺政治权利，不列入", table.No: "没有被剥夺"},
+		}, "有", "无 没有"),
+		colHousehold: {
+			Head:  "户号",
+			Kind:  table.Ignored,
+			Extra: true,
+			Also:  []string{"户编号", "户口簿号", "家庭编号"},
+		},
+		colSex: {
+			Head:    "性别",
+			Kind:    table.Ignored,
+			Note:    "只供统计，可以不填；民族、政治面貌相同",
+			Example: "女",
+		},
+		colPeople: {Head: "民族", Kind: table.Ignored, Example: "汉族"},
+		colParty: {
+			Head:    "政治面貌",
+			Kind:    table.Ignored,
+			Example: "群众",
+			Also:    []string{"是否党员", "是否中共党员"},
+		},
+		colSettled: {
+			Head:    "到社区居住日期",
+			Kind:    table.Day,
+			Max:     30,
+			Note:    "本地规定须住满一定时间的，户籍不在本社区的居民填写",
+			Example: "2024-06-01",
+			Also:    []string{"入住日期", "入住时间", "居住起始日期", "开始居住日期", "到社区居住时间"},
+		},
 	}
 	id := &all[colID]
 	born := &all[colBorn]
@@ -108,7 +193,8 @@ func isAnyDate(text string) bool {
 	return why == ""
 }
 
-// specFor returns the Spec of a roll for an election. The kind of voter is asked for only where it decides who may vote.
+// specFor returns the Spec of a roll for an election. The kind of voter is asked for only where it
+// decides who may vote.
 func specFor(o Occasion) table.Spec {
 	s := spec
 	s.Community = o.Community
@@ -122,19 +208,24 @@ func specFor(o Occasion) table.Spec {
 
 var (
 	// localHeading asks whether a person's household is registered here.
-	localHeading = regexp.MustCompile(`^(是否[为是]?本(社区|地|辖区|村)(户籍|户口)|是否户籍(人口|居民)?|户[籍口]是否在本(社区|地|辖区))$`)
+	localHeading = regexp.MustCompile(
+		`^(是否[为是]?本(社区|地|辖区|村)(户籍|户口)|是否户籍(人口|居民)?|户[籍口]是否在本(社区|地|辖区))$`,
+	)
 	// nonLocalTitle is the title of a roll of those who are registered elsewhere.
 	nonLocalTitle = regexp.MustCompile(`非(本社区|本地)?户籍|流动人口|外来`)
 	// localSentence and residentSentence say in full where a person is registered and where they live.
 	localSentence    = regexp.MustCompile(`^户[籍口]在本[社区村辖地的居民人员]*([,，、且并但也]*([不未在本社区村辖地]|在外)*(居住|常住)[在本外社区村辖地的居民人员]*)?$`)
-	residentSentence = regexp.MustCompile(`^户[籍口]不在本[社区村辖地,，、且并但在本]*(居住|常住)[在本社区村辖满一半个月年以上的居民人员0-9]*$`)
-	kindPhrases      = table.Synonyms(map[string]string{
+	residentSentence = regexp.MustCompile(
+		`^户[籍口]不在本[社区村辖地,，、且并但在本]*(居住|常住)[在本社区村辖满一半个月年以上的居民人员0-9]*$`,
+	)
+	kindPhrases = table.Synonyms(map[string]string{
 		Local.Label():    "户在人在 人在户在 户在人不在 户在人在居民 本社区 本辖区 本地户口 常住人口",
 		Resident.Label(): "人在户不在 非本社区户籍 外地户籍 外省户籍 暂住人口 寄住人口",
 	})
 )
 
-// guessKind suggests the kind of voter from the phrases of household registers, from a column of yes or no, and from a title.
+// guessKind suggests the kind of voter from the phrases of household registers, from a column of yes or no,
+// and from a title.
 func guessKind(head, text string) string {
 	switch {
 	case head == "" && nonLocalTitle.MatchString(text) && strings.Count(text, "户籍") < 2:

@@ -49,11 +49,13 @@ type Elector struct {
 
 // Prints are the keyed digests by which a person is matched across rolls. They do not reveal the identity number.
 type Prints struct {
-	Number string `json:"number,omitempty" hidden:"true"` // digest of the full identity number; empty if that was masked
-	Shown  string `json:"shown,omitempty" hidden:"true"`  // digest of the name and the masked identity number
+	// digest of the full identity number; empty if that was masked
+	Number string `json:"number,omitempty" hidden:"true"`
+	Shown  string `json:"shown,omitempty" hidden:"true"` // digest of the name and the masked identity number
 }
 
-// newMatchDigests returns the keyed digests that match a person across rolls: one of name and masked ID, and one of the full ID if known.
+// newMatchDigests returns the keyed digests that match a person across rolls: one of name and masked ID, and one of the
+// full ID if known.
 func newMatchDigests(key identity.Key, name string, n identity.Number) Prints {
 	p := Prints{Shown: key.Digest("shown", identity.FoldName(name), n.Shown())}
 	if n.Complete() && n.Hidden() != "" {
@@ -62,7 +64,8 @@ func newMatchDigests(key identity.Key, name string, n identity.Number) Prints {
 	return p
 }
 
-// Same reports whether p and o are one person: by full identity number if both have one, or else by name and masked number.
+// Same reports whether p and o are one person: by full identity number if both have one, or else by name
+// and masked number.
 func (p Prints) Same(o Prints) bool {
 	if p.Number != "" && o.Number != "" {
 		return p.Number == o.Number
@@ -150,12 +153,14 @@ type Reader interface {
 	ElectorateGroups(ctx context.Context, number string) ([]ResidentGroup, error)
 	// RollVoters returns a page of the newest version's voters, by number.
 	RollVoters(ctx context.Context, number string, f Filter, after string, limit int) ([]Elector, error)
-	// OnRolls returns those of the voters who are on the newest roll of another community of the district that elects within a
-	// year of p.Day.
+	// OnRolls returns those of the voters who are on the newest roll of another community of the district that elects
+	// within a year of p.Day.
 	OnRolls(ctx context.Context, number string, p Place, voters []Elector) ([]Twice, error)
-	// Namesakes returns the voters of the newest version who have one of the names, compared with NormalizeName, by number.
+	// Namesakes returns the voters of the newest version who have one of the names, compared with
+	// NormalizeName, by number.
 	Namesakes(ctx context.Context, number string, names []string) ([]electing.RollLine, error)
-	// StruckSince returns the people of a version or of later ones who are not on the newest, in the order of their removal.
+	// StruckSince returns the people of a version or of later ones who are not on the newest, in the order
+	// of their removal.
 	StruckSince(ctx context.Context, number string, version int) ([]Struck, error)
 	// RollObjections returns the objections to a roll, oldest first.
 	RollObjections(ctx context.Context, number string) ([]Appeal, error)
@@ -165,7 +170,8 @@ type Reader interface {
 	Compositions(ctx context.Context, numbers []string) (map[string]Composition, error)
 	// Handouts returns the ballot papers that the given voters have collected, by voter number.
 	Handouts(ctx context.Context, number string, ballot int, voters []string) (map[string]Handout, error)
-	// Attendance returns how many voters have collected a ballot paper, out of those on the roll at the time of the ballot.
+	// Attendance returns how many voters have collected a ballot paper, out of those on the roll at the
+	// time of the ballot.
 	Attendance(ctx context.Context, number string, ballot int) (Attendance, error)
 	// Came returns how many ballot papers were collected, by case number and ballot.
 	Came(ctx context.Context, numbers []string) (map[string]map[int]int, error)
@@ -195,8 +201,9 @@ const (
 	CodeHandout        = "electorate.handout"   // a second ballot paper, or one before the roll is settled
 )
 
-// Ready returns a refusal while a roll cannot be settled: an objection has no answer, or a voter is on the roll of another
-// community too (art. 16). Both the API and the workflow use it. An election without a stored roll is always ready.
+// Ready returns a refusal while a roll cannot be settled: an objection has no answer, or a voter is on the
+// roll of another community too (art. 16). Both the API and the workflow use it. An election without a
+// stored roll is always ready.
 func Ready(ctx context.Context, r Reader, number string, p Place) error {
 	roll, err := r.Electorate(ctx, number)
 	if err != nil || roll.Version == 0 || roll.Settled {
@@ -213,7 +220,8 @@ func Ready(ctx context.Context, r Reader, number string, p Place) error {
 	if err != nil || len(twice) == 0 {
 		return err
 	}
-	return procedure.Errorf(procedure.Conflict, CodeTwice, "%s等 %d 人同时在别的社区的选民名单上：一人只能在一个社区登记，请先核对更正。", twice[0].Name, len(twice))
+	return procedure.Errorf(procedure.Conflict, CodeTwice,
+		"%s等 %d 人同时在别的社区的选民名单上：一人只能在一个社区登记，请先核对更正。", twice[0].Name, len(twice))
 }
 
 // pageSize is how many voters Pages reads at a time.
@@ -262,7 +270,8 @@ func FindDuplicates(ctx context.Context, r Reader, number string, p Place) ([]Tw
 // NormalizeName returns the form of a name in which rolls compare it.
 func NormalizeName(name string) string { return identity.BareName(name) }
 
-// AssignNumbers sorts voters in place by group and home, which is the order of door-to-door visits, and numbers them from 1.
+// AssignNumbers sorts voters in place by group and home, which is the order of door-to-door visits, and
+// numbers them from 1.
 func AssignNumbers(voters []Elector) {
 	type place struct {
 		group, home string

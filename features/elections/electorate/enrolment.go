@@ -19,7 +19,8 @@ type Enrolment struct {
 	Since string `json:"since,omitempty" maxLength:"10" doc:"of a worker: since when he works here"`
 }
 
-// Voter validates e by the rules of an import and returns it as a voter. It refuses a person who may not vote or whose age is unknown.
+// Voter validates e by the rules of an import and returns it as a voter. It refuses a person who may not vote or
+// whose age is unknown.
 func (e Enrolment) Voter(o Occasion) (Elector, error) {
 	texts := make([]string, len(spec.Columns))
 	texts[colName], texts[colID], texts[colGroup], texts[colAddress] = e.Name, e.ID, e.Group, e.Home
@@ -40,8 +41,8 @@ func (e Enrolment) Voter(o Occasion) (Elector, error) {
 	return r.Voters[0], nil
 }
 
-// CheckHouseholds returns an error if add gives a household a second representative, however its address is written. It is for
-// elections by household; strike holds the roll numbers that the same correction removes.
+// CheckHouseholds returns an error if add gives a household a second representative, however its address is written. It
+// is for elections by household; strike holds the roll numbers that the same correction removes.
 func CheckHouseholds(ctx context.Context, r Reader, number string, strike []string, add []Elector) error {
 	homes := map[string]string{} // the representative of each household
 	for voters, err := range Pages(ctx, r, number) {
@@ -57,7 +58,8 @@ func CheckHouseholds(ctx context.Context, r Reader, number string, strike []stri
 	for _, v := range add {
 		home := identity.Place{Room: v.Home}.Key()
 		if other, taken := homes[home]; taken {
-			return procedure.Errorf(procedure.Conflict, CodePerson, "%s这一户已由%s代表，每户只有一名代表。", v.Home, other)
+			return procedure.Errorf(procedure.Conflict, CodePerson, "%s这一户已由%s代表，每户只有一名代表。",
+				v.Home, other)
 		}
 		homes[home] = v.Name
 	}

@@ -15,7 +15,9 @@ type listed struct {
 	voters []electorate.Elector
 }
 
-func (l listed) RollVoters(_ context.Context, _ string, _ electorate.Filter, after string, _ int) ([]electorate.Elector, error) {
+func (l listed) RollVoters(
+	_ context.Context, _ string, _ electorate.Filter, after string, _ int,
+) ([]electorate.Elector, error) {
 	if after != "" {
 		return nil, nil
 	}
@@ -27,8 +29,10 @@ func TestRepresented(t *testing.T) {
 	roll := listed{voters: []electorate.Elector{{No: "00001", Name: "示例-陈一", Home: "3-1-201"}}}
 	same := electorate.Elector{Name: "示例-林二", Home: "3号楼1单元201室"}
 	other := electorate.Elector{Name: "示例-周三", Home: "3-1-202"}
-	require.ErrorContains(t, electorate.CheckHouseholds(t.Context(), roll, "x", nil, []electorate.Elector{same}), "已由示例-陈一代表")
-	require.NoError(t, electorate.CheckHouseholds(t.Context(), roll, "x", []string{"00001"}, []electorate.Elector{same}))
+	require.ErrorContains(t,
+		electorate.CheckHouseholds(t.Context(), roll, "x", nil, []electorate.Elector{same}), "已由示例-陈一代表")
+	require.NoError(t,
+		electorate.CheckHouseholds(t.Context(), roll, "x", []string{"00001"}, []electorate.Elector{same}))
 	require.NoError(t, electorate.CheckHouseholds(t.Context(), roll, "x", nil, []electorate.Elector{other}))
 	require.Error(t, electorate.CheckHouseholds(t.Context(), roll, "x", nil, []electorate.Elector{other, other}))
 }

@@ -66,7 +66,9 @@ func NewAttendance(groups []ResidentGroup, papers []HandedOut) Attendance {
 			t.Groups[i].Came += p.Came
 		}
 	}
-	slices.SortStableFunc(t.Groups, func(a, b GroupAttendance) int { return CompareTurnout(a.Came, a.Voters, b.Came, b.Voters) })
+	slices.SortStableFunc(t.Groups, func(a, b GroupAttendance) int {
+		return CompareTurnout(a.Came, a.Voters, b.Came, b.Voters)
+	})
 	return t
 }
 

@@ -24,5 +24,13 @@ func TestTraits(t *testing.T) {
 	c.Add(read("女", "彝族", "中共预备党员"), 2)
 	c.Add(read("男", "汉", "群众"), 1)
 	c.Add(read("", "其他", "？"), 1)
-	require.Equal(t, Composition{Voters: 4, Women: 2, SexOpen: 1, Party: 2, PartyOpen: 1, Minority: 2, PeopleOpen: 1}, c)
+	require.Equal(t, Composition{
+		Voters:     4,
+		Women:      2,
+		SexOpen:    1,
+		Party:      2,
+		PartyOpen:  1,
+		Minority:   2,
+		PeopleOpen: 1,
+	}, c)
 }

@@ -41,7 +41,8 @@ type Report struct {
 	Kept   int       `json:"kept" doc:"voters of the current version, to which the file is added; 0: it replaces them"`
 }
 
-// Read parses and validates the roll file called name, and stores nothing. The report holds the valid voters and the rejected rows.
+// Read parses and validates the roll file called name, and stores nothing. The report holds the valid voters and
+// the rejected rows.
 func Read(ctx context.Context, name string, content []byte, o Occasion) (Report, error) {
 	t, err := table.Read(ctx, name, content, specFor(o), o.Answers)
 	if err != nil {
@@ -92,13 +93,19 @@ type reader struct {
 	wishes bool              // some row says whether the person has registered
 }
 
-// readTable validates t's rows, marks the bad ones in t, and reports the valid voters, numbered from 1. The report omits o.Current.
+// readTable validates t's rows, marks the bad ones in t, and reports the valid voters, numbered from 1. The
+// report omits o.Current.
 func readTable(t *table.Table, o Occasion) (report Report) {
 	r := reader{Table: t, Occasion: o, groups: map[string]string{}}
 	if o.Add || t.Corrected {
 		for _, v := range o.Current {
 			n, _ := identity.ReadNumber(v.ID)
-			r.drafts = append(r.drafts, &draft{row: table.NewStoredRow("现有名单第 " + v.No + " 号"), voter: v, number: n, home: parseStoredHome(v.Home)})
+			r.drafts = append(r.drafts, &draft{
+				row:    table.NewStoredRow("现有名单第 " + v.No + " 号"),
+				voter:  v,
+				number: n,
+				home:   parseStoredHome(v.Home),
+			})
 			r.groups[identity.GroupKey(v.Group)] = v.Group
 		}
 		report.Kept = len(o.Current)
@@ -130,7 +137,8 @@ func readTable(t *table.Table, o Occasion) (report Report) {
 	return report
 }
 
-// parseStoredHome splits a stored address such as 3-1-201 or 3-201 into building, stair and room. Without a dash it is all room.
+// parseStoredHome splits a stored address such as 3-1-201 or 3-201 into building, stair and room. Without a
+// dash it is all room.
 func parseStoredHome(home string) identity.Place {
 	switch parts := strings.SplitN(home, "-", 3); len(parts) {
 	case 2:
@@ -141,7 +149,8 @@ func parseStoredHome(home string) identity.Place {
 	return identity.Place{Room: home}
 }
 
-// readPerson parses a row into a draft. It marks the row as rejected if a cell is invalid, or as left out if the person may not vote.
+// readPerson parses a row into a draft. It marks the row as rejected if a cell is invalid, or as left out if the
+// person may not vote.
 func (r *reader) readPerson(row *table.Row) *draft {
 	d := &draft{row: row, home: places.Of(row)}
 	v := &d.voter
@@ -166,10 +175,18 @@ func (r *reader) readPerson(row *table.Row) *draft {
 	}
 	switch {
 	case v.Kind == Worker:
-		r.checkMonths(row, colSince, r.Months, "工作", "城市居民委员会组织法第十六条", "社区工作者须写明从哪天起在本社区工作")
+		r.checkMonths(row, colSince, r.Months, "工作", "城市居民委员会组织法第十六条",
+			"社区工作者须写明从哪天起在本社区工作")
 	case v.Kind == Resident && r.Residence > 0:
-		r.checkMonths(row, colSettled, r.Residence, "居住", r.ResidenceLaw,
-			fmt.Sprintf("户籍不在本社区的须住满 %d 个月（%s），请在“%s”一列写明从哪天起居住", r.Residence, r.ResidenceLaw, r.Head(colSettled)))
+		r.checkMonths(
+			row,
+			colSettled,
+			r.Residence,
+			"居住",
+			r.ResidenceLaw,
+			fmt.Sprintf("户籍不在本社区的须住满 %d 个月（%s），请在“%s”一列写明从哪天起居住",
+				r.Residence, r.ResidenceLaw, r.Head(colSettled)),
+		)
 	}
 	if row.Cell(colWish).Text == "" && r.wishes {
 		row.SetText(colWish, r.AskBlank(row, colWish))
@@ -183,8 +200,9 @@ func (r *reader) readPerson(row *table.Row) *draft {
 	return d
 }
 
-// readIDNumber sets d's identity number, match digests and date of coming of age. It rejects the row if the number is invalid, or absent
-// from a file that has numbers. A person whose number identifies nobody has none, and is matched by name and home.
+// readIDNumber sets d's identity number, match digests and date of coming of age. It rejects the row if the number
+// is invalid, or absent from a file that has numbers. A person whose number identifies nobody has none, and is
+// matched by name and home.
 func (r *reader) readIDNumber(d *draft) {
 	if (r.Has[colID] || r.typed) && d.row.Require(colID) == "" {
 		return
@@ -212,8 +230,9 @@ func (r *reader) readIDNumber(d *draft) {
 	d.adult = roll.ReadAdulthood(d.row, n, colBorn, colAge, r.Day)
 }
 
-// checkMonths leaves out a person whose start date in column is less than months before election day. It rejects the row if the date
-// is absent, invalid or too vague to decide. doing (the verb), law and missing (the hint for an empty cell) go into the messages.
+// checkMonths leaves out a person whose start date in column is less than months before election day. It rejects the
+// row if the date is absent, invalid or too vague to decide. doing (the verb), law and missing (the hint for an empty
+// cell) go into the messages.
 func (r *reader) checkMonths(row *table.Row, column int, months int64, doing, law, missing string) {
 	if row.Text(column) == "" {
 		row.Reject(column, "没有填写：%s", missing)
@@ -239,8 +258,9 @@ const (
 	answerNo  = "no"
 )
 
-// checkAges leaves out people under 18 on election day (民法典第十七条; art. 16), and rejects rows whose birth date is too vague to
-// tell. It asks the importing user about people without a birth date, and rejects their rows if the user has not checked them.
+// checkAges leaves out people under 18 on election day (民法典第十七条; art. 16), and rejects rows whose birth date is
+// too vague to tell. It asks the importing user about people without a birth date, and rejects their rows if the user
+// has not checked them.
 func (r *reader) checkAges() {
 	var unknown []*draft
 	for _, d := range r.drafts {
@@ -260,9 +280,14 @@ func (r *reader) checkAges() {
 		return
 	}
 	answer, _ := r.Ask(table.Question{
-		Column: r.Head(colBorn), About: "ages\n" + r.Day.String(),
-		Text:    fmt.Sprintf("%s等 %d 人的证件号码里看不出出生日期，文件里也没有写。到%s他们都满 18 周岁吗？", table.Shorten(unknown[0].voter.Name), len(unknown), r.Day.Long()),
-		Choices: []table.Choice{{Value: answerYes, Label: "都满，已经核对过"}, {Value: answerNo, Label: "没有核对，不列入"}},
+		Column: r.Head(colBorn),
+		About:  "ages\n" + r.Day.String(),
+		Text: fmt.Sprintf("%s等 %d 人的证件号码里看不出出生日期，文件里也没有写。到%s他们都满 18 周岁吗？",
+			table.Shorten(unknown[0].voter.Name), len(unknown), r.Day.Long()),
+		Choices: []table.Choice{
+			{Value: answerYes, Label: "都满，已经核对过"},
+			{Value: answerNo, Label: "没有核对，不列入"},
+		},
 	})
 	if answer != answerNo {
 		return
@@ -272,20 +297,33 @@ func (r *reader) checkAges() {
 	}
 }
 
-// checkDuplicates leaves out repeated persons (asking the user if in doubt), and rejects reused IDs and second household representatives.
+// checkDuplicates leaves out repeated persons (asking the user if in doubt), and rejects reused IDs and second
+// household representatives.
 func (r *reader) checkDuplicates() {
 	own := slices.DeleteFunc(slices.Clone(r.drafts), func(d *draft) bool { return !d.row.Good() })
 	mentions := make([]identity.Mention, len(own))
 	for i, d := range own {
-		mentions[i] = identity.Mention{Name: d.voter.Name, Number: d.number, Known: d.voter.Number, Unnumbered: d.number.IsZero()}
+		mentions[i] = identity.Mention{
+			Name:       d.voter.Name,
+			Number:     d.number,
+			Known:      d.voter.Number,
+			Unnumbered: d.number.IsZero(),
+		}
 	}
-	first := identity.Compare(mentions, func(doubt identity.Doubt) bool { return r.askIfSamePerson(own[doubt.First], own[doubt.Second], doubt) })
+	first := identity.Compare(mentions, func(doubt identity.Doubt) bool {
+		return r.askIfSamePerson(own[doubt.First], own[doubt.Second], doubt)
+	})
 	names := map[*table.Row]string{}
-	homes := roll.Homes{Table: r.Table, Places: places, Twice: func(first *roll.Home) string {
-		return fmt.Sprintf("这一户已由%s的“%s”代表，每户只有一名代表", first.Row.At(), names[first.Row])
-	}}
+	homes := roll.Homes{
+		Table:  r.Table,
+		Places: places,
+		Twice: func(first *roll.Home) string {
+			return fmt.Sprintf("这一户已由%s的“%s”代表，每户只有一名代表", first.Row.At(), names[first.Row])
+		},
+	}
 	households := map[string]*roll.Home{} // by 户号
-	numbers := map[string]*draft{}        // of those who are stored: their complete numbers are known only by their digests
+	// of those who are stored: their complete numbers are known only by their digests
+	numbers := map[string]*draft{}
 	for i, d := range own {
 		switch stored := numbers[d.voter.Number]; {
 		case d.row.IsStored() && d.voter.Number != "":
@@ -300,7 +338,11 @@ func (r *reader) checkDuplicates() {
 		if r.Mode != rules.HouseholdReps {
 			continue
 		}
-		home := &roll.Home{Place: d.home, Row: d.row, Code: d.voter.Name + "（" + d.voter.Home + "，" + d.voter.ID + "）"}
+		home := &roll.Home{
+			Place: d.home,
+			Row:   d.row,
+			Code:  d.voter.Name + "（" + d.voter.Home + "，" + d.voter.ID + "）",
+		}
 		names[d.row] = d.voter.Name
 		homes.All = append(homes.All, home)
 		if d.row.IsStored() {
@@ -321,13 +363,20 @@ func (r *reader) askIfSamePerson(a, b *draft, doubt identity.Doubt) bool {
 		return false
 	}
 	if doubt.Namesakes {
-		return roll.Namesakes{Table: r.Table, Column: colName}.AreOneResident(
-			roll.Namesake{Row: a.row, Name: a.voter.Name, Home: a.voter.Home}, roll.Namesake{Row: b.row, Name: b.voter.Name, Home: b.voter.Home})
+		return roll.Namesakes{Table: r.Table, Column: colName}.AreOneResident(roll.Namesake{
+			Row:  a.row,
+			Name: a.voter.Name,
+			Home: a.voter.Home,
+		}, roll.Namesake{Row: b.row, Name: b.voter.Name, Home: b.voter.Home})
 	}
 	answer, _ := r.Ask(table.Question{
-		Row: b.row.Number, Column: r.Head(colName),
-		Text:    fmt.Sprintf("%s的“%s”（%s）和%s的“%s”（%s）是同一人吗？", a.row.At(), table.Shorten(a.voter.Name), a.voter.ID, b.row.At(), table.Shorten(b.voter.Name), b.voter.ID),
-		About:   strings.Join([]string{"person", a.voter.Name, a.voter.ID, a.voter.Home, b.voter.Name, b.voter.ID, b.voter.Home}, "\n"),
+		Row:    b.row.Number,
+		Column: r.Head(colName),
+		Text: fmt.Sprintf("%s的“%s”（%s）和%s的“%s”（%s）是同一人吗？",
+			a.row.At(), table.Shorten(a.voter.Name), a.voter.ID, b.row.At(), table.Shorten(b.voter.Name), b.voter.ID),
+		About: strings.Join([]string{
+			"person", a.voter.Name, a.voter.ID, a.voter.Home, b.voter.Name, b.voter.ID, b.voter.Home,
+		}, "\n"),
 		Choices: []table.Choice{{Value: answerYes, Label: "同一人"}, {Value: answerNo, Label: "不是同一人"}},
 	})
 	return answer == answerYes

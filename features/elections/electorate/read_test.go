@@ -19,7 +19,12 @@ import (
 var heads = []string{"姓名", "证件号码", "居民小组", "楼栋", "单元", "房号", "类别", "登记参选", "到社区工作日期", "被剥夺政治权利"}
 
 func occasion() electorate.Occasion {
-	return electorate.Occasion{Day: calendar.Date{Year: 2026, Month: 11, Day: 22}, Mode: rules.AllVoters, Months: 6, Key: identity.Key{1}}
+	return electorate.Occasion{
+		Day:    calendar.Date{Year: 2026, Month: 11, Day: 22},
+		Mode:   rules.AllVoters,
+		Months: 6,
+		Key:    identity.Key{1},
+	}
 }
 
 // person makes a number of the region 990101, which does not exist, with the right check.
@@ -46,7 +51,8 @@ func read(t *testing.T, o electorate.Occasion, rows ...[]string) electorate.Repo
 	return r
 }
 
-// TestWhoMayVote: the roll takes whom the law takes (art. 16), and says of everybody else why not. Nobody's day of birth is kept.
+// TestWhoMayVote: the roll takes whom the law takes (art. 16), and says of everybody else why not. Nobody's day
+// of birth is kept.
 func TestWhoMayVote(t *testing.T) {
 	r := read(t, occasion(),
 		[]string{"示例-陈一", person("19610302", 1), "1组", "3", "1", "201", "本地户籍", "是", "", ""},
@@ -77,7 +83,9 @@ func TestWhoMayVote(t *testing.T) {
 		names = append(names, v.No+" "+v.Name+" "+v.Home)
 		require.Contains(t, v.ID, "********")
 	}
-	require.Equal(t, []string{"00001 示例-卫十 3-1-101", "00002 示例-陈一 3-1-201", "00003 示例-周三 5-2-102", "00004 示例-郑五 ", "00005 示例-冯七 "}, names)
+	require.Equal(t, []string{
+		"00001 示例-卫十 3-1-101", "00002 示例-陈一 3-1-201", "00003 示例-周三 5-2-102", "00004 示例-郑五 ", "00005 示例-冯七 ",
+	}, names)
 	require.Equal(t, 10, r.Rows)
 }
 
@@ -111,7 +119,18 @@ func TestBadRows(t *testing.T) {
 		if name == "a day that is two" {
 			row[6], c.why = "社区工作者", "看不出是哪一天"
 		}
-		r := read(t, occasion(), row, []string{"示例-林二", person("19881120", 2), "1组", "3", "1", "202", "本地户籍", "是", "", ""})
+		r := read(t, occasion(), row, []string{
+			"示例-林二",
+			person("19881120", 2),
+			"1组",
+			"3",
+			"1",
+			"202",
+			"本地户籍",
+			"是",
+			"",
+			"",
+		})
 		require.Equal(t, 1, r.BadRows, name)
 		require.Len(t, r.Voters, 1, name)
 		require.Contains(t, r.Bad[0].Why, c.why, name)
@@ -181,7 +200,8 @@ func TestColumnsAskedFor(t *testing.T) {
 	require.Equal(t, "类别", r.Questions[0].Column)
 }
 
-// TestPrints: one person is found on two rolls, whether his number is complete there or masked; two people of one name are not mixed up.
+// TestPrints: one person is found on two rolls, whether his number is complete there or masked; two people of one name
+// are not mixed up.
 func TestPrints(t *testing.T) {
 	one := func(name, id string) electorate.Prints {
 		o := occasion()
@@ -265,7 +285,15 @@ func TestSinceWithoutADay(t *testing.T) {
 		return read(t, occasion(), []string{"示例-郑五", person("19790615", 5), "社区", "", "", "", "社区工作者", "是", since, ""},
 			[]string{"示例-陈一", person("19610302", 1), "1组", "3", "1", "201", "本地户籍", "是", "", ""})
 	}
-	for since, want := range map[string][2]int{"2020年3月": {}, "2019": {}, "2026-04": {}, "2026年6月": {0, 1}, "2026年5月": {1, 0}, "2026": {1, 0}, "2020-13": {1, 0}} {
+	for since, want := range map[string][2]int{
+		"2020年3月": {},
+		"2019":    {},
+		"2026-04": {},
+		"2026年6月": {0, 1},
+		"2026年5月": {1, 0},
+		"2026":    {1, 0},
+		"2020-13": {1, 0},
+	} {
 		r := worker(since)
 		require.Equal(t, want, [2]int{len(r.Bad), len(r.Left)}, since)
 	}

@@ -32,8 +32,9 @@ type Found struct {
 // mostSimilar bounds the partial matches of a search, over all its terms.
 const mostSimilar = 100
 
-// Search returns the voters on case number's roll who match each term: a roll number, a name (with or without a remark that tells
-// namesakes apart), a group, or part of a name or home. The terms share a limit of mostSimilar partial matches, at least 5 each.
+// Search returns the voters on case number's roll who match each term: a roll number, a name (with or without a remark
+// that tells namesakes apart), a group, or part of a name or home. The terms share a limit of mostSimilar partial
+// matches, at least 5 each.
 func Search(ctx context.Context, r Reader, number string, terms []string) ([]Found, error) {
 	found := make([]Found, len(terms))
 	wanted := make([]searchTerm, len(terms))
@@ -92,7 +93,8 @@ func newSearchTerm(term string) searchTerm {
 	return t
 }
 
-// applyRemark moves to f.Similar the exact matches that do not fit the term's remark, the addition that tells namesakes apart.
+// applyRemark moves to f.Similar the exact matches that do not fit the term's remark, the addition that
+// tells namesakes apart.
 func (f *Found) applyRemark() {
 	if _, remark := identity.SplitRemark(f.Term); remark == "" {
 		return

@@ -20,7 +20,8 @@ type Struck struct {
 	IsNumberReused bool `json:"-"`
 }
 
-// ListStruck returns who has been struck off a roll since it was published, by a correction or by an import that replaces the roll.
+// ListStruck returns who has been struck off a roll since it was published, by a correction or by an import that
+// replaces the roll.
 func ListStruck(ctx context.Context, r Reader, number string, published time.Time) ([]Struck, error) {
 	versions, err := r.ElectorateVersions(ctx, number)
 	if err != nil || len(versions) == 0 || !versions[0].At.After(published) {
@@ -33,9 +34,9 @@ func ListStruck(ctx context.Context, r Reader, number string, published time.Tim
 	return r.StruckSince(ctx, number, first)
 }
 
-// FindObjector returns the person of struck whose removal an objection contests: the one with its number or, if it has none, the only
-// one with the objector's name. A reused number means its new holder, unless the objector has the name of the former one.
-// An objection that is older than a removal does not contest it.
+// FindObjector returns the person of struck whose removal an objection contests: the one with its number or, if it has
+// none, the only one with the objector's name. A reused number means its new holder, unless the objector has the name
+// of the former one. An objection that is older than a removal does not contest it.
 func FindObjector(struck []Struck, o Appeal) (Struck, bool) {
 	meant := slices.DeleteFunc(slices.Clone(struck), func(s Struck) bool {
 		hasNumber, hasName := s.No == electing.RollNumber(o.Voter), identity.SameName(s.Name, o.Who)
@@ -48,8 +49,8 @@ func FindObjector(struck []Struck, o Appeal) (Struck, bool) {
 	return meant[0], true
 }
 
-// CountUnheeded returns how many upheld objections have led to nothing: the person is still struck off, or the roll has no version
-// since the objection. versions are sorted newest first.
+// CountUnheeded returns how many upheld objections have led to nothing: the person is still struck off, or the roll has
+// no version since the objection. versions are sorted newest first.
 func CountUnheeded(objections []Appeal, struck []Struck, versions []Edition) (n int) {
 	for _, o := range objections {
 		_, isStruck := FindObjector(struck, o)

@@ -31,7 +31,11 @@ func (c *Composition) Add(t Traits, n int) {
 	for _, f := range []struct {
 		value, counted string
 		is, open       *int
-	}{{value: t.Sex, counted: female, is: &c.Women, open: &c.SexOpen}, {value: t.Party, counted: member, is: &c.Party, open: &c.PartyOpen}, {value: t.People, counted: minority, is: &c.Minority, open: &c.PeopleOpen}} {
+	}{
+		{value: t.Sex, counted: female, is: &c.Women, open: &c.SexOpen},
+		{value: t.Party, counted: member, is: &c.Party, open: &c.PartyOpen},
+		{value: t.People, counted: minority, is: &c.Minority, open: &c.PeopleOpen},
+	} {
 		switch f.value {
 		case f.counted:
 			*f.is += n
@@ -52,8 +56,10 @@ var traitWords = map[int]map[string][]string{
 	colSex: {female: {"女", "女性"}, "male": {"男", "男性"}},
 	colParty: {
 		member: {"中共党员", "中共预备党员", "中国共产党党员", "中国共产党预备党员", "党员", "预备党员", "是"},
-		"none": {"群众", "共青团员", "团员", "无党派人士", "无党派民主人士", "民主党派", "民革党员", "民盟盟员", "民建会员", "民进会员", "农工党党员", "致公党党员",
-			"九三学社社员", "台盟盟员", "非党员", "否"},
+		"none": {
+			"群众", "共青团员", "团员", "无党派人士", "无党派民主人士", "民主党派", "民革党员", "民盟盟员", "民建会员",
+			"民进会员", "农工党党员", "致公党党员", "九三学社社员", "台盟盟员", "非党员", "否",
+		},
 	},
 	colPeople: {"han": {"汉"}, minority: strings.Fields(minorities)},
 }

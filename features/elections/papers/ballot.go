@@ -53,7 +53,8 @@ type BallotBox struct {
 
 const boxesInLine = 6
 
-// ballotOffice lays out c's candidates, then writeIns empty boxes, in rows of similar length. order is a caption that names their sorting.
+// ballotOffice lays out c's candidates, then writeIns empty boxes, in rows of similar length. order is a caption that
+// names their sorting.
 func ballotOffice(label string, c rules.Contest, order string, writeIns int64) BallotOffice {
 	o := BallotOffice{Label: label, Seats: c.Seats, Order: order, Candidates: c.Candidates, WriteIns: blanks(writeIns)}
 	var boxes []BallotBox
@@ -81,11 +82,14 @@ const (
 	keepSecret = "无记名投票，不要写自己的姓名。请用钢笔或者签字笔填写，符号要清楚。"
 )
 
-// describeOrder returns the caption for the order of a contest's candidates, or "" if their actual order follows no rule.
+// describeOrder returns the caption for the order of a contest's candidates, or "" if their actual
+// order follows no rule.
 func (e election) describeOrder(r round, c rules.Contest) string {
 	// A candidate who has left after the ballot papers went out is still on them, and no longer on the list.
 	listed := slices.IndexFunc(e.Election.Contests, func(o rules.Contest) bool {
-		standing := slices.DeleteFunc(slices.Clone(c.Candidates), func(name string) bool { return !slices.Contains(o.Candidates, name) })
+		standing := slices.DeleteFunc(slices.Clone(c.Candidates), func(name string) bool {
+			return !slices.Contains(o.Candidates, name)
+		})
 		return o.Office == c.Office && slices.Equal(o.Candidates, standing)
 	})
 	switch {
@@ -138,9 +142,11 @@ func (e election) ballotPaper(r round, title string, contests []rules.Contest) B
 	return p
 }
 
-// listBallotPapers returns a document.Spec.List function that lists one document for each round and each repeated poll at a
-// station. papers returns the ballot papers of a round; a published round without any is skipped.
-func (s Source) listBallotPapers(title string, papers func(election, round) []BallotPaper) func(context.Context, document.Case) ([]document.Document[Ballots], error) {
+// listBallotPapers returns a document.Spec.List function that lists one document for each round and each repeated poll
+// at a station. papers returns the ballot papers of a round; a published round without any is skipped.
+func (s Source) listBallotPapers(
+	title string, papers func(election, round) []BallotPaper,
+) func(context.Context, document.Case) ([]document.Document[Ballots], error) {
 	return listFromRecord(s, func(ctx context.Context, e election) (docs []document.Document[Ballots], err error) {
 		rounds, err := s.loadRounds(ctx, e)
 		for _, r := range rounds {
@@ -149,7 +155,14 @@ func (s Source) listBallotPapers(title string, papers func(election, round) []Ba
 			}
 			for _, p := range e.polls(r) {
 				docs = append(docs, listOnceKnown(e.kase, p.Fact, newBallotDocument(p, title, func() Ballots {
-					return Ballots{Heading: e.heading(p.At), Round: p.name, Day: p.day.Start(), Voters: r.Election.Mode.Label(), Specimen: p.over, Papers: papers(e, r)}
+					return Ballots{
+						Heading:  e.heading(p.At),
+						Round:    p.name,
+						Day:      p.day.Start(),
+						Voters:   r.Election.Mode.Label(),
+						Specimen: p.over,
+						Papers:   papers(e, r),
+					}
 				}))...)
 			}
 		}
@@ -157,7 +170,8 @@ func (s Source) listBallotPapers(title string, papers func(election, round) []Ba
 	})
 }
 
-// newBallotDocument returns the document of p's ballot papers; paper begins its title. If p.over is set, it is marked as a used specimen.
+// newBallotDocument returns the document of p's ballot papers; paper begins its title. If p.over is set, it is marked
+// as a used specimen.
 func newBallotDocument[T any](p poll, paper string, data func() T) document.Document[T] {
 	if p.name != "" {
 		paper += "（" + p.name + "）"
@@ -171,16 +185,27 @@ func newBallotDocument[T any](p poll, paper string, data func() T) document.Docu
 }
 
 func (s Source) defineBallot() document.Kind {
-	return document.Define(document.Spec[Ballots]{Key: "election.ballot", Title: "选票", Procedures: electionKinds(), Template: mustReadTemplate("ballot"), Sample: sampleBallots(),
+	return document.Define(document.Spec[Ballots]{
+		Key:        "election.ballot",
+		Title:      "选票",
+		Procedures: electionKinds(),
+		Template:   mustReadTemplate("ballot"),
+		Sample:     sampleBallots(),
 		List: s.listBallotPapers("选票", func(e election, r round) []BallotPaper {
 			return []BallotPaper{e.ballotPaper(r, "选票", r.Contests())}
-		})})
+		}),
+	})
 }
 
 // defineBallotByOffice defines separate ballot papers for each office (四川 art. 27).
 func (s Source) defineBallotByOffice() document.Kind {
 	const title = "分职务的选票"
-	return document.Define(document.Spec[Ballots]{Key: "election.ballot_by_office", Title: title, Procedures: electionKinds(), Template: mustReadTemplate("ballot"), Sample: sampleBallots(),
+	return document.Define(document.Spec[Ballots]{
+		Key:        "election.ballot_by_office",
+		Title:      title,
+		Procedures: electionKinds(),
+		Template:   mustReadTemplate("ballot"),
+		Sample:     sampleBallots(),
 		List: s.listBallotPapers(title, func(e election, r round) (papers []BallotPaper) {
 			if len(r.Contests()) == 1 {
 				return nil
@@ -189,24 +214,43 @@ func (s Source) defineBallotByOffice() document.Kind {
 				papers = append(papers, e.ballotPaper(r, c.Office.Label()+"选票", []rules.Contest{c}))
 			}
 			return papers
-		})})
+		}),
+	})
 }
 
 func (s Source) definePreselectionBallot() document.Kind {
 	const title = "预选选票"
-	return document.Define(document.Spec[Ballots]{Key: "election.preselection_ballot", Title: title, Procedures: electionKinds(), Template: mustReadTemplate("ballot"), Sample: sampleBallots(),
+	return document.Define(document.Spec[Ballots]{
+		Key:        "election.preselection_ballot",
+		Title:      title,
+		Procedures: electionKinds(),
+		Template:   mustReadTemplate("ballot"),
+		Sample:     sampleBallots(),
 		List: listFromRecord(s, func(_ context.Context, e election) ([]document.Document[Ballots], error) {
 			pre := e.Preselection
 			over := pre.Held || !e.kase.State.Open()
 			return listOnceKnown(e.kase, pre.Fact, newBallotDocument(poll{over: over}, title, func() Ballots {
-				p := BallotPaper{Title: title, Instructions: []string{"这是预选：按得票多少确定正式候选人，不能另选他人。", howToMark,
-					"每个职务画“○”的人数等于或者少于应选名额的有效；多于应选名额的，这个职务的部分无效。", keepSecret}}
+				p := BallotPaper{
+					Title: title,
+					Instructions: []string{
+						"这是预选：按得票多少确定正式候选人，不能另选他人。",
+						howToMark,
+						"每个职务画“○”的人数等于或者少于应选名额的有效；多于应选名额的，这个职务的部分无效。",
+						keepSecret,
+					},
+				}
 				for _, c := range pre.Contests {
 					p.Offices = append(p.Offices, ballotOffice(c.Office.Label()+"正式候选人", c, byStrokes, 0))
 				}
-				return Ballots{Heading: e.heading(pre.At), Voters: e.Election.Mode.Label(), Specimen: over, Papers: []BallotPaper{p}}
+				return Ballots{
+					Heading:  e.heading(pre.At),
+					Voters:   e.Election.Mode.Label(),
+					Specimen: over,
+					Papers:   []BallotPaper{p},
+				}
 			})), nil
-		})})
+		}),
+	})
 }
 
 // RecallBallot is the ballot paper of a recall (罢免票).
@@ -227,32 +271,61 @@ type OfficeHolder struct {
 
 func (s Source) defineRecallBallot() document.Kind {
 	const title = "罢免票"
-	return document.Define(document.Spec[RecallBallot]{Key: "election.recall_ballot", Title: title, Procedures: []procedure.Kind{kindRecall}, Template: mustReadTemplate("recall_ballot"),
-		Sample: RecallBallot{Heading: newHeading("示例社区", "居民委员会成员罢免"), Day: sampleDay(), Voters: rules.AllVoters.Label(), Members: []OfficeHolder{{"示例-丁一", "委员"}}},
-		List: listFromRecord(s, func(ctx context.Context, e election) (docs []document.Document[RecallBallot], err error) {
-			rounds, err := s.loadRounds(ctx, e)
-			for _, r := range rounds {
-				for _, p := range e.polls(r) {
-					docs = append(docs, listOnceKnown(e.kase, p.Fact, newBallotDocument(p, title, func() RecallBallot {
-						b := RecallBallot{Heading: e.heading(p.At), Round: p.name, Day: p.day.Start(), Voters: r.Election.Mode.Label(), Specimen: p.over}
-						for _, member := range e.People {
-							b.Members = append(b.Members, OfficeHolder{member.Name, member.Office.Label()})
-						}
-						return b
-					}))...)
+	return document.Define(document.Spec[RecallBallot]{
+		Key:        "election.recall_ballot",
+		Title:      title,
+		Procedures: []procedure.Kind{kindRecall},
+		Template:   mustReadTemplate("recall_ballot"),
+		Sample: RecallBallot{
+			Heading: newHeading("示例社区", "居民委员会成员罢免"),
+			Day:     sampleDay(),
+			Voters:  rules.AllVoters.Label(),
+			Members: []OfficeHolder{{"示例-丁一", "委员"}},
+		},
+		List: listFromRecord(s,
+			func(ctx context.Context, e election) (docs []document.Document[RecallBallot], err error) {
+				rounds, err := s.loadRounds(ctx, e)
+				for _, r := range rounds {
+					for _, p := range e.polls(r) {
+						docs = append(docs, listOnceKnown(
+							e.kase,
+							p.Fact,
+							newBallotDocument(p, title, func() RecallBallot {
+								b := RecallBallot{
+									Heading:  e.heading(p.At),
+									Round:    p.name,
+									Day:      p.day.Start(),
+									Voters:   r.Election.Mode.Label(),
+									Specimen: p.over,
+								}
+								for _, member := range e.People {
+									b.Members = append(b.Members, OfficeHolder{member.Name, member.Office.Label()})
+								}
+								return b
+							}),
+						)...)
+					}
 				}
-			}
-			return docs, err
-		})})
+				return docs, err
+			}),
+	})
 }
 
 func sampleDay() time.Time { return calendar.Date{Year: 2026, Month: 11, Day: 22}.Start() }
 
 func sampleContests() []rules.Contest {
-	return []rules.Contest{{Office: rules.Chair, Seats: 1, Candidates: []string{"示例-丁一", "示例-王槐"}}, {Office: rules.ViceChair, Seats: 1, Candidates: []string{"示例-田荫", "示例-江岸"}},
-		{Office: rules.Member, Seats: 3, Candidates: []string{"示例-于梧", "示例-李桐", "示例-葛成", "示例-潘安"}}}
+	return []rules.Contest{
+		{Office: rules.Chair, Seats: 1, Candidates: []string{"示例-丁一", "示例-王槐"}},
+		{Office: rules.ViceChair, Seats: 1, Candidates: []string{"示例-田荫", "示例-江岸"}},
+		{Office: rules.Member, Seats: 3, Candidates: []string{"示例-于梧", "示例-李桐", "示例-葛成", "示例-潘安"}},
+	}
 }
 
 func sampleBallots() Ballots {
-	return Ballots{Heading: sampleHeading(), Day: sampleDay(), Voters: rules.AllVoters.Label(), Papers: []BallotPaper{election{}.ballotPaper(round{}, "选票", sampleContests())}}
+	return Ballots{
+		Heading: sampleHeading(),
+		Day:     sampleDay(),
+		Voters:  rules.AllVoters.Label(),
+		Papers:  []BallotPaper{election{}.ballotPaper(round{}, "选票", sampleContests())},
+	}
 }

@@ -14,7 +14,8 @@ import (
 	"gongzhi/rules"
 )
 
-// CountSheets are the blank count sheets (计票单) of a ballot. Their lines are in the order in which the console asks for them.
+// CountSheets are the blank count sheets (计票单) of a ballot. Their lines are in the order in which the
+// console asks for them.
 type CountSheets struct {
 	Heading
 	Round    string        `doc:"轮次" help:"如：第 2 次投票：另行选举，或者预选；第一次投票是空的"`
@@ -56,7 +57,9 @@ func (e election) expectedVoters(r round, station electing.Station, groups []ele
 			voters += int64(g.Voters)
 		}
 	}
-	fixed := int64(len(slices.DeleteFunc(slices.Clone(r.Stations), func(s electing.Station) bool { return s.Mobile > 0 })))
+	fixed := int64(len(slices.DeleteFunc(slices.Clone(r.Stations), func(s electing.Station) bool {
+		return s.Mobile > 0
+	})))
 	return cmp.Or(voters, (r.Election.Voters+fixed-1)/fixed)
 }
 
@@ -86,13 +89,31 @@ func sheetOffices(contests []rules.Contest, writeIns bool) (offices []SheetOffic
 
 func (s Source) defineCountSheet() document.Kind {
 	const title = "计票单"
-	return document.Define(document.Spec[CountSheets]{Key: "election.count_sheet", Title: title, Procedures: electionAndRecallKinds(), Template: mustReadTemplate("count_sheet"), NoArchive: true,
-		Sample: CountSheets{Heading: sampleHeading(), Stations: []SheetHead{{Name: "第一投票站", Day: sampleDay(), Rows: tallyRows(votesInRow)}}, Offices: sheetOffices(sampleContests(), true)},
+	return document.Define(document.Spec[CountSheets]{
+		Key:        "election.count_sheet",
+		Title:      title,
+		Procedures: electionAndRecallKinds(),
+		Template:   mustReadTemplate("count_sheet"),
+		NoArchive:  true,
+		Sample: CountSheets{
+			Heading:  sampleHeading(),
+			Stations: []SheetHead{{Name: "第一投票站", Day: sampleDay(), Rows: tallyRows(votesInRow)}},
+			Offices:  sheetOffices(sampleContests(), true),
+		},
 		List: listUntilUsed(s, func(ctx context.Context, e election) ([]document.Document[CountSheets], error) {
 			if pre := e.Preselection; pre.Known() && !pre.Held && e.kase.State.Open() {
-				return listOnceKnown(e.kase, pre.Fact, newDocument("preselection", title+"（预选）", func() CountSheets {
-					return CountSheets{Heading: e.heading(pre.At), Round: "预选", Stations: []SheetHead{{Rows: tallyRows(e.Election.Voters)}}, Offices: sheetOffices(pre.Contests, false)}
-				})), nil
+				return listOnceKnown(
+					e.kase,
+					pre.Fact,
+					newDocument("preselection", title+"（预选）", func() CountSheets {
+						return CountSheets{
+							Heading:  e.heading(pre.At),
+							Round:    "预选",
+							Stations: []SheetHead{{Rows: tallyRows(e.Election.Voters)}},
+							Offices:  sheetOffices(pre.Contests, false),
+						}
+					}),
+				), nil
 			}
 			r, err := s.currentRound(ctx, e)
 			if err != nil {
@@ -101,16 +122,26 @@ func (s Source) defineCountSheet() document.Kind {
 			groups, err := s.Rolls.ElectorateGroups(ctx, e.kase.Number)
 			ready := r.And(e.Arranged)
 			return listOnceKnown(e.kase, ready, newDocument(r.id(), r.title(title), func() CountSheets {
-				sheets := CountSheets{Heading: e.heading(ready.At), Round: r.name(), Offices: sheetOffices(r.Contests(), r.Tie == nil)}
+				sheets := CountSheets{
+					Heading: e.heading(ready.At),
+					Round:   r.name(),
+					Offices: sheetOffices(r.Contests(), r.Tie == nil),
+				}
 				for _, station := range r.Stations {
 					if r.Box(station.Name).State != electing.BoxVoid {
-						sheets.Stations = append(sheets.Stations, SheetHead{Name: station.Name, Day: r.dayAt(station.Name), Mobile: station.MobileVoters(), Note: r.BoxNote(station.Name),
-							Rows: tallyRows(e.expectedVoters(r, station, groups))})
+						sheets.Stations = append(sheets.Stations, SheetHead{
+							Name:   station.Name,
+							Day:    r.dayAt(station.Name),
+							Mobile: station.MobileVoters(),
+							Note:   r.BoxNote(station.Name),
+							Rows:   tallyRows(e.expectedVoters(r, station, groups)),
+						})
 					}
 				}
 				return sheets
 			})), err
-		})})
+		}),
+	})
 }
 
 // dayAt returns the day on which a station votes: a decision may have moved it.

@@ -62,20 +62,28 @@ type Succession struct {
 	HandoverDays int64 `doc:"移交期限" help:"新一届产生后几日内移交"`
 }
 
-// finalResultFact returns a fact dated at the confirmation of the last result, if that result is valid and requires no further
-// ballot. Otherwise it returns an undated fact that says what is awaited.
+// finalResultFact returns a fact dated at the confirmation of the last result, if that result is valid and requires no
+// further ballot. Otherwise it returns an undated fact that says what is awaited.
 func finalResultFact(all []confirmedResult) electing.Fact {
 	n := len(all)
-	if n > 0 && all[n-1].State == rules.ElectionValid && (all[n-1].Next == rules.NextCompleted || all[n-1].Next == rules.NextMayRest) {
+	if n > 0 && all[n-1].State == rules.ElectionValid &&
+		(all[n-1].Next == rules.NextCompleted || all[n-1].Next == rules.NextMayRest) {
 		return electing.Fact{At: all[n-1].At}
 	}
 	return electing.Fact{WaitsFor: "监票人确认最后一次投票的结果以后"}
 }
 
-// newCommittee returns the template data of the elected committee, without members whom rulings unseat. all must not be empty.
-// at selects only the names of the community and the street.
+// newCommittee returns the template data of the elected committee, without members whom rulings unseat. all must not be
+// empty. at selects only the names of the community and the street.
 func (e election) newCommittee(all []confirmedResult, rulings electing.Rulings, at time.Time) NewCommittee {
-	c := NewCommittee{Succession: Succession{Heading: e.heading(at), Filed: e.Filed.At, Mode: e.Election.Mode.Label(), HandoverDays: e.Figures["handover"]}}
+	c := NewCommittee{
+		Succession: Succession{
+			Heading:      e.heading(at),
+			Filed:        e.Filed.At,
+			Mode:         e.Election.Mode.Label(),
+			HandoverDays: e.Figures["handover"],
+		},
+	}
 	c.Body = fmt.Sprintf("%s第 %d 届居民委员会", c.Community, e.Term)
 	c.Term = "任期" + formatYearsInChinese(e.Figures["term"])
 	if e.kase.Kind == kindByElection {
@@ -118,8 +126,8 @@ func (e election) newCommittee(all []confirmedResult, rulings electing.Rulings, 
 	return c
 }
 
-// describeRemovals says in Chinese who has left the list of nominees and why, and how the roll has changed since its publication.
-// struck are the people who were struck off an imported roll.
+// describeRemovals says in Chinese who has left the list of nominees and why, and how the roll has changed since its
+// publication. struck are the people who were struck off an imported roll.
 func (e election) describeRemovals(struck []electorate.Struck) (sentences []string) {
 	for _, r := range e.Removals {
 		if r.Unexplained && slices.ContainsFunc(struck, func(v electorate.Struck) bool { return v.No == r.No }) {
@@ -140,7 +148,8 @@ func (e election) describeRemovals(struck []electorate.Struck) (sentences []stri
 	return sentences
 }
 
-// retiredWinners returns the names of the people who had enough votes, but have withdrawn or died since the ballot papers were issued.
+// retiredWinners returns the names of the people who had enough votes, but have withdrawn or died since the ballot
+// papers were issued.
 func (e election) retiredWinners(all []confirmedResult) []string {
 	var passed []string
 	for _, a := range all {
@@ -148,7 +157,9 @@ func (e election) retiredWinners(all []confirmedResult) []string {
 			passed = slices.Concat(passed, o.Elected, o.Retired)
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(e.Election.Retired), func(name string) bool { return !electing.HasName(passed, name) })
+	return slices.DeleteFunc(slices.Clone(e.Election.Retired), func(name string) bool {
+		return !electing.HasName(passed, name)
+	})
 }
 
 func formatYearsInChinese(n int64) string {
@@ -160,11 +171,17 @@ func formatYearsInChinese(n int64) string {
 
 // summary says in one Chinese sentence when the ballot was held, its turnout, and whether it is valid.
 func (a confirmedResult) summary() string {
-	state := map[rules.ElectionState]string{rules.ElectionValid: "有效", rules.ElectionTooFew: "参加的人数不够，不成立", rules.ElectionVoid: "无效"}[a.State]
-	return fmt.Sprintf("%s%s：有选举权 %d 人，发出选票 %d 张，收回 %d 张，%s。", a.ballot.Day.Long(), a.ballot.Kind.Title(), a.Voters, a.Issued, a.Returned, state)
+	state := map[rules.ElectionState]string{
+		rules.ElectionValid:  "有效",
+		rules.ElectionTooFew: "参加的人数不够，不成立",
+		rules.ElectionVoid:   "无效",
+	}[a.State]
+	return fmt.Sprintf("%s%s：有选举权 %d 人，发出选票 %d 张，收回 %d 张，%s。",
+		a.ballot.Day.Long(), a.ballot.Kind.Title(), a.Voters, a.Issued, a.Returned, state)
 }
 
-// describeTrueWinner is describeWinner for whoever holds a seat after the recounts of rulings, with the recounted votes.
+// describeTrueWinner is describeWinner for whoever holds a seat after the recounts of rulings, with
+// the recounted votes.
 func (e election) describeTrueWinner(all []confirmedResult, seat rules.Seated, rulings electing.Rulings) Elected {
 	all = slices.Clone(all)
 	for i, a := range all {
@@ -178,7 +195,8 @@ func (e election) describeTrueWinner(all []confirmedResult, seat rules.Seated, r
 	return m
 }
 
-// describeWinner returns a winner's personal details, and the day and votes of the deciding ballot among the results in all.
+// describeWinner returns a winner's personal details, and the day and votes of the deciding ballot among
+// the results in all.
 func (e election) describeWinner(all []confirmedResult, seat rules.Seated) Elected {
 	m := Elected{Name: seat.Name, Office: officeLabel(seat.Office)}
 	at := slices.IndexFunc(e.People, func(p electing.Person) bool { return identity.SameName(p.Name, seat.Name) })
@@ -215,10 +233,18 @@ func (e election) describeWinner(all []confirmedResult, seat rules.Seated) Elect
 	return m
 }
 
-// defineOutcomeDocument defines a document about the elected committee, which becomes available at the time that fact returns. The document
-// is not listed if there is no winner or rulings have unseated all winners. key also names its template.
-func defineOutcomeDocument[T NewCommittee | handoverList](s Source, key, title string, procedures []procedure.Kind, fact func(election, []confirmedResult) electing.Fact) document.Kind {
-	return document.Define(document.Spec[T]{Key: "election." + key, Title: title, Procedures: procedures, Template: mustReadTemplate(key), Sample: T(sampleCommittee()),
+// defineOutcomeDocument defines a document about the elected committee, which becomes available at the time that
+// fact returns. The document is not listed if there is no winner or rulings have unseated all winners. key also
+// names its template.
+func defineOutcomeDocument[T NewCommittee | handoverList](
+	s Source, key, title string, procedures []procedure.Kind, fact func(election, []confirmedResult) electing.Fact,
+) document.Kind {
+	return document.Define(document.Spec[T]{
+		Key:        "election." + key,
+		Title:      title,
+		Procedures: procedures,
+		Template:   mustReadTemplate(key),
+		Sample:     T(sampleCommittee()),
 		List: listFromRecord(s, func(ctx context.Context, e election) ([]document.Document[T], error) {
 			all, err := s.loadResults(ctx, e)
 			if err != nil {
@@ -229,23 +255,30 @@ func defineOutcomeDocument[T NewCommittee | handoverList](s Source, key, title s
 				return listOnceKnown(e.kase, ready, document.Document[T]{}), nil
 			}
 			rulings, err := s.loadRulingsAbout(ctx, e)
-			if err != nil || len(all) == 0 || !slices.ContainsFunc(all[len(all)-1].winners(), func(s rules.Seated) bool { return !rulings.Unseats(s.Name) }) {
+			if err != nil || len(all) == 0 ||
+				!slices.ContainsFunc(all[len(all)-1].winners(), func(s rules.Seated) bool {
+					return !rulings.Unseats(s.Name)
+				}) {
 				return nil, err
 			}
-			return listOnceKnown(e.kase, ready, document.Document[T]{Data: func(ctx context.Context) (T, error) {
-				c := e.newCommittee(all, rulings, ready.At)
-				struck, err := s.Struck(ctx, e.kase.Number)
-				if err != nil {
+			return listOnceKnown(e.kase, ready, document.Document[T]{
+				Data: func(ctx context.Context) (T, error) {
+					c := e.newCommittee(all, rulings, ready.At)
+					struck, err := s.Struck(ctx, e.kase.Number)
+					if err != nil {
+						return T(c), err
+					}
+					c.Removals = e.describeRemovals(struck)
+					party, err := s.loadPartyLabels(ctx, e,
+						slicex.Map(c.Members, func(m Elected) string { return m.Name }))
+					for i, m := range c.Members {
+						c.Members[i].Party = party(m.Name, "", m.Party)
+					}
 					return T(c), err
-				}
-				c.Removals = e.describeRemovals(struck)
-				party, err := s.loadPartyLabels(ctx, e, slicex.Map(c.Members, func(m Elected) string { return m.Name }))
-				for i, m := range c.Members {
-					c.Members[i].Party = party(m.Name, "", m.Party)
-				}
-				return T(c), err
-			}}), nil
-		})})
+				},
+			}), nil
+		}),
+	})
 }
 
 // filingFact returns when the street filed the result, or what that waits for.
@@ -274,11 +307,35 @@ func (s Source) defineCertificates() document.Kind {
 
 // defineHandover defines the list of what the outgoing committee hands over (移交清单, 四川 art. 38).
 func (s Source) defineHandover() document.Kind {
-	return defineOutcomeDocument[handoverList](s, "handover", "移交清单", []procedure.Kind{kindElection}, standingResultFact)
+	return defineOutcomeDocument[handoverList](s, "handover", "移交清单", []procedure.Kind{kindElection},
+		standingResultFact)
 }
 
 func sampleCommittee() NewCommittee {
-	return NewCommittee{Succession: Succession{Heading: sampleHeading(), Body: "示例社区第 7 届居民委员会", Term: "任期五年", Street: "示例街道办事处", Filed: sampleDay(), Mode: rules.AllVoters.Label(),
-		Seats: 1, Count: 1, HandoverDays: 10, Ballots: []string{"2026年11月22日（周日）选举：有选举权 1000 人，发出选票 850 张，收回 850 张，有效。"}},
-		Members: []Elected{{Name: "示例-丁一", Office: "主任", Serial: "XW-XJ-2026-001-01", Day: sampleDay(), Round: "选举", Votes: 600, Sex: "女", Party: "中共党员"}}}
+	return NewCommittee{
+		Succession: Succession{
+			Heading:      sampleHeading(),
+			Body:         "示例社区第 7 届居民委员会",
+			Term:         "任期五年",
+			Street:       "示例街道办事处",
+			Filed:        sampleDay(),
+			Mode:         rules.AllVoters.Label(),
+			Seats:        1,
+			Count:        1,
+			HandoverDays: 10,
+			Ballots: []string{
+				"2026年11月22日（周日）选举：有选举权 1000 人，发出选票 850 张，收回 850 张，有效。",
+			},
+		},
+		Members: []Elected{{
+			Name:   "示例-丁一",
+			Office: "主任",
+			Serial: "XW-XJ-2026-001-01",
+			Day:    sampleDay(),
+			Round:  "选举",
+			Votes:  600,
+			Sex:    "女",
+			Party:  "中共党员",
+		}},
+	}
 }

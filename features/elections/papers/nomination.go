@@ -36,14 +36,32 @@ type Nominee struct {
 // signatureLines is how many nominators sign on a blank form, and the most empty lines on a filled one.
 const signatureLines = 15
 
-// nominations returns the template data of the nominees' nomination forms. The heading uses the name that the community had at time at.
+// nominations returns the template data of the nominees' nomination forms. The heading uses the name that the
+// community had at time at.
 func (e election) nominations(at time.Time, nominees ...Nominee) Nominations {
-	return Nominations{Heading: e.heading(at), Seats: electing.FormatSeats(e.Election.Contests), Least: e.Figures["nominators"], Nominees: nominees}
+	return Nominations{
+		Heading:  e.heading(at),
+		Seats:    electing.FormatSeats(e.Election.Contests),
+		Least:    e.Figures["nominators"],
+		Nominees: nominees,
+	}
 }
 
 func newNominee(p electing.Person) Nominee {
-	n := Nominee{Name: p.Name, No: p.No, Office: p.Office.Label(), Sex: p.Sex, Born: p.Born, Education: p.Education, Party: p.Party,
-		Nominator: p.Nominator, Signed: p.Signed, Reason: p.Reason, Nominators: p.Nominators, Entered: p.At}
+	n := Nominee{
+		Name:       p.Name,
+		No:         p.No,
+		Office:     p.Office.Label(),
+		Sex:        p.Sex,
+		Born:       p.Born,
+		Education:  p.Education,
+		Party:      p.Party,
+		Nominator:  p.Nominator,
+		Signed:     p.Signed,
+		Reason:     p.Reason,
+		Nominators: p.Nominators,
+		Entered:    p.At,
+	}
 	if len(n.Nominators) == 0 {
 		n.Nominators = blanks(min(p.Signed, signatureLines))
 	}
@@ -51,41 +69,73 @@ func newNominee(p electing.Person) Nominee {
 }
 
 func sampleNominations(n Nominee) Nominations {
-	return Nominations{Heading: sampleHeading(), Seats: "主任 1 人、副主任 1 人、委员 3 人", Least: 10, Nominees: []Nominee{n}}
+	return Nominations{
+		Heading:  sampleHeading(),
+		Seats:    "主任 1 人、副主任 1 人、委员 3 人",
+		Least:    10,
+		Nominees: []Nominee{n},
+	}
 }
 
 func (s Source) defineBlankNomination() document.Kind {
 	blank := Nominee{Nominators: blanks(signatureLines)}
-	return document.Define(document.Spec[Nominations]{Key: "election.nomination_form", Title: "提名表（空白）", Procedures: electionKinds(), Template: mustReadTemplate("nomination"),
-		NoArchive: true, Sample: sampleNominations(blank),
+	return document.Define(document.Spec[Nominations]{
+		Key:        "election.nomination_form",
+		Title:      "提名表（空白）",
+		Procedures: electionKinds(),
+		Template:   mustReadTemplate("nomination"),
+		NoArchive:  true,
+		Sample:     sampleNominations(blank),
 		List: listFromRecord(s, func(_ context.Context, e election) ([]document.Document[Nominations], error) {
 			if !e.kase.State.Open() || e.Filed.Known() {
 				return nil, nil
 			}
-			return listOnceKnown(e.kase, e.Seats, newDocument("", "", func() Nominations { return e.nominations(e.Seats.At, blank) })), nil
-		})})
+			return listOnceKnown(e.kase, e.Seats, newDocument("", "", func() Nominations {
+				return e.nominations(e.Seats.At, blank)
+			})), nil
+		}),
+	})
 }
 
-// defineNominations defines the filled nomination forms. They name the signing voters, so they are guarded like the roll.
+// defineNominations defines the filled nomination forms. They name the signing voters, so they are
+// guarded like the roll.
 func (s Source) defineNominations() document.Kind {
 	const title = "提名表"
-	return document.Define(document.Spec[Nominations]{Key: "election.nominations", Title: title, Procedures: electionKinds(), Template: mustReadTemplate("nomination"), MayRead: s.checkVoterAccess,
-		Sample: sampleNominations(Nominee{Name: "示例-丁一", No: "00012", Office: "主任", Sex: "女", Party: "中共党员", Nominator: "选民联合", Signed: 10,
-			Nominators: blanks(10), Entered: sampleDay()}),
+	return document.Define(document.Spec[Nominations]{
+		Key:        "election.nominations",
+		Title:      title,
+		Procedures: electionKinds(),
+		Template:   mustReadTemplate("nomination"),
+		MayRead:    s.checkVoterAccess,
+		Sample: sampleNominations(Nominee{
+			Name:       "示例-丁一",
+			No:         "00012",
+			Office:     "主任",
+			Sex:        "女",
+			Party:      "中共党员",
+			Nominator:  "选民联合",
+			Signed:     10,
+			Nominators: blanks(10),
+			Entered:    sampleDay(),
+		}),
 		List: listFromRecord(s, func(_ context.Context, e election) ([]document.Document[Nominations], error) {
-			return listOnceKnown(e.kase, e.Nominated, document.Document[Nominations]{Data: func(ctx context.Context) (Nominations, error) {
-				party, err := s.loadPartyLabels(ctx, e, slicex.Map(e.People, func(p electing.Person) string { return p.Name }))
-				if err != nil {
-					return Nominations{}, err
-				}
-				var all []Nominee
-				for _, p := range e.People {
-					p.Party = party(p.Name, p.No, p.Party)
-					if !p.At.IsZero() {
-						all = append(all, newNominee(p))
+			return listOnceKnown(e.kase, e.Nominated, document.Document[Nominations]{
+				Data: func(ctx context.Context) (Nominations, error) {
+					party, err := s.loadPartyLabels(ctx, e,
+						slicex.Map(e.People, func(p electing.Person) string { return p.Name }))
+					if err != nil {
+						return Nominations{}, err
 					}
-				}
-				return e.nominations(e.Nominated.At, all...), s.Readings.Print(ctx, e.kase.Case, title, "")
-			}}), nil
-		})})
+					var all []Nominee
+					for _, p := range e.People {
+						p.Party = party(p.Name, p.No, p.Party)
+						if !p.At.IsZero() {
+							all = append(all, newNominee(p))
+						}
+					}
+					return e.nominations(e.Nominated.At, all...), s.Readings.Print(ctx, e.kase.Case, title, "")
+				},
+			}), nil
+		}),
+	})
 }

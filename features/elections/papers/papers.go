@@ -1,5 +1,5 @@
-// Package papers defines the printed documents of elections, by-elections, recalls and Party elections. Each document is
-// filled from the record, and exists only once its facts do.
+// Package papers defines the printed documents of elections, by-elections, recalls and Party elections. Each document
+// is filled from the record, and exists only once its facts do.
 package papers
 
 import (
@@ -36,7 +36,8 @@ type Source struct {
 	Rolls    electorate.Reader
 	Readings roll.Readings
 	Rulings  func(context.Context) (electing.Rulings, error)
-	// StoredForm returns a case's current form, with the names that may be withheld from the session. They are only counted.
+	// StoredForm returns a case's current form, with the names that may be withheld from the session. They
+	// are only counted.
 	StoredForm func(ctx context.Context, number string) ([]byte, error)
 	// Struck returns who has been struck off a case's imported roll since its publication.
 	Struck func(ctx context.Context, number string) ([]electorate.Struck, error)
@@ -47,9 +48,27 @@ type Source struct {
 // Kinds returns the kinds of document in the order in which an election needs them. It calls no dependency in s.
 func Kinds(s Source) []document.Kind {
 	return []document.Kind{
-		s.defineBlankNomination(), s.defineNominations(), s.definePreselectionBallot(), s.defineVoterCards(), s.defineProxyForm(), s.defineProxyCards(),
-		s.defineBallot(), s.defineBallotByOffice(), s.defineRecallBallot(), s.defineHandoutRegister(), s.defineCountSheet(), s.defineReport(), s.defineFiling(), s.defineCertificates(), s.defineHandover(),
-		s.definePartyRequests(), s.definePartyReplies(), s.definePartyVetting(), s.definePartyBallot(), s.definePartyCountSheet(), s.definePartyReport(),
+		s.defineBlankNomination(),
+		s.defineNominations(),
+		s.definePreselectionBallot(),
+		s.defineVoterCards(),
+		s.defineProxyForm(),
+		s.defineProxyCards(),
+		s.defineBallot(),
+		s.defineBallotByOffice(),
+		s.defineRecallBallot(),
+		s.defineHandoutRegister(),
+		s.defineCountSheet(),
+		s.defineReport(),
+		s.defineFiling(),
+		s.defineCertificates(),
+		s.defineHandover(),
+		s.definePartyRequests(),
+		s.definePartyReplies(),
+		s.definePartyVetting(),
+		s.definePartyBallot(),
+		s.definePartyCountSheet(),
+		s.definePartyReport(),
 		s.defineSummary(),
 	}
 }
@@ -93,8 +112,11 @@ func (e election) heading(at time.Time) Heading {
 
 func (e election) isRecall() bool { return e.kase.Kind == kindRecall }
 
-// listFromRecord returns a document.Spec.List function that reads the case's electing.Record, if it has one, and passes it to of.
-func listFromRecord[T any](s Source, of func(context.Context, election) ([]document.Document[T], error)) func(context.Context, document.Case) ([]document.Document[T], error) {
+// listFromRecord returns a document.Spec.List function that reads the case's electing.Record, if it has one,
+// and passes it to of.
+func listFromRecord[T any](
+	s Source, of func(context.Context, election) ([]document.Document[T], error),
+) func(context.Context, document.Case) ([]document.Document[T], error) {
 	return func(ctx context.Context, c document.Case) ([]document.Document[T], error) {
 		readRecord := s.Hooks[c.Kind].Record
 		if readRecord == nil {
@@ -108,9 +130,11 @@ func listFromRecord[T any](s Source, of func(context.Context, election) ([]docum
 	}
 }
 
-// listUntilUsed is listFromRecord for a document that is needed only until the votes are counted. If of lists nothing and a
-// count is confirmed, it lists one placeholder that is marked as used.
-func listUntilUsed[T any](s Source, of func(context.Context, election) ([]document.Document[T], error)) func(context.Context, document.Case) ([]document.Document[T], error) {
+// listUntilUsed is listFromRecord for a document that is needed only until the votes are counted. If of lists nothing
+// and a count is confirmed, it lists one placeholder that is marked as used.
+func listUntilUsed[T any](
+	s Source, of func(context.Context, election) ([]document.Document[T], error),
+) func(context.Context, document.Case) ([]document.Document[T], error) {
 	return listFromRecord(s, func(ctx context.Context, e election) ([]document.Document[T], error) {
 		docs, err := of(ctx, e)
 		if len(docs) == 0 && len(e.Counts) > 0 {
@@ -132,8 +156,8 @@ func (s Source) checkVoterAccess(ctx context.Context, c document.Case) error {
 	return s.MayReadRoll(ctx, c.Case, form.Community)
 }
 
-// listOnceKnown returns a list of d alone, dated f.At, if fact f has happened. Otherwise it returns a placeholder with the text
-// f.WaitsFor, or nil if that text is empty or the case has ended.
+// listOnceKnown returns a list of d alone, dated f.At, if fact f has happened. Otherwise it returns a placeholder with
+// the text f.WaitsFor, or nil if that text is empty or the case has ended.
 func listOnceKnown[T any](c document.Case, f electing.Fact, d document.Document[T]) []document.Document[T] {
 	switch {
 	case f.Known():

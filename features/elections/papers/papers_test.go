@@ -37,7 +37,9 @@ func TestBallotHasAsManyWriteInSpacesAsSeats(t *testing.T) {
 func TestInstructionsFollowTheRuleAndTheBallot(t *testing.T) {
 	t.Parallel()
 	all, women := sampleContests(), []rules.Contest{{Office: rules.WomanMember, Seats: 1}}
-	strict := count.Ballot{Election: rules.Election{Rule: rules.ElectionRule{OvermarkVoidsAll: true, DualVoidsAll: true}}}
+	strict := count.Ballot{
+		Election: rules.Election{Rule: rules.ElectionRule{OvermarkVoidsAll: true, DualVoidsAll: true}},
+	}
 	for _, c := range []struct {
 		ballot    count.Ballot
 		contests  []rules.Contest
@@ -68,7 +70,10 @@ func TestCardNamesTheStationsAsFarAsTheyFit(t *testing.T) {
 	stations := func(n int) []electing.Place {
 		places := []electing.Place{{Station: electing.Station{Name: "流动票箱", Mobile: 9}}}
 		for i := range n {
-			places = append(places, electing.Place{Station: electing.Station{Name: fmt.Sprintf("第%d站", i+1)}, Address: "党群服务中心一楼大厅"})
+			places = append(places, electing.Place{
+				Station: electing.Station{Name: fmt.Sprintf("第%d站", i+1)},
+				Address: "党群服务中心一楼大厅",
+			})
 		}
 		return places
 	}
@@ -87,10 +92,22 @@ func TestVotersWhoWereAddedLaterStayWithTheirGroup(t *testing.T) {
 
 func TestBallotKeepsItsOrderWhenSomebodyOnItRetires(t *testing.T) {
 	t.Parallel()
-	e := election{Record: electing.Record{Preselected: []rules.Office{rules.Chair},
-		Election: rules.Election{Contests: []rules.Contest{{Office: rules.Chair, Candidates: []string{"潘明", "丁明"}}}}}}
-	require.Equal(t, "按预选得票多少排列", e.describeOrder(round{}, rules.Contest{Office: rules.Chair, Candidates: []string{"潘明", "王明", "丁明"}}))
-	require.Equal(t, byStrokes, e.describeOrder(round{}, rules.Contest{Office: rules.Chair, Candidates: []string{"丁明", "王明", "潘明"}}))
+	e := election{
+		Record: electing.Record{
+			Preselected: []rules.Office{rules.Chair},
+			Election: rules.Election{
+				Contests: []rules.Contest{{Office: rules.Chair, Candidates: []string{"潘明", "丁明"}}},
+			},
+		},
+	}
+	require.Equal(t, "按预选得票多少排列", e.describeOrder(round{}, rules.Contest{
+		Office:     rules.Chair,
+		Candidates: []string{"潘明", "王明", "丁明"},
+	}))
+	require.Equal(t, byStrokes, e.describeOrder(round{}, rules.Contest{
+		Office:     rules.Chair,
+		Candidates: []string{"丁明", "王明", "潘明"},
+	}))
 }
 
 func TestTemplatesCannotLeaveOutThePeople(t *testing.T) {
@@ -120,14 +137,23 @@ func TestTemplatesCannotLeaveOutThePeople(t *testing.T) {
 func TestPartyReportListsVotesFromMostToFewest(t *testing.T) {
 	t.Parallel()
 	votes := []rules.Votes{{Name: "潘明", For: 6}, {Name: "王明", For: 8}, {Name: "丁明", For: 6}}
-	e := partyElection{PartyRecord: electing.PartyRecord{Meetings: []electing.PartyMeeting{{Rounds: []electing.PartyRound{{Votes: votes}}}}}}
-	require.Equal(t, []PartyLine{{"王明", 8, true}, {"丁明", 6, true}, {"潘明", 6, true}}, e.report().Meetings[0].Rounds[0].Votes)
+	e := partyElection{
+		PartyRecord: electing.PartyRecord{
+			Meetings: []electing.PartyMeeting{{Rounds: []electing.PartyRound{{Votes: votes}}}},
+		},
+	}
+	require.Equal(t, []PartyLine{
+		{"王明", 8, true}, {"丁明", 6, true}, {"潘明", 6, true},
+	}, e.report().Meetings[0].Rounds[0].Votes)
 }
 
 func TestTheCardOfAMobileVoterNamesHerBox(t *testing.T) {
 	t.Parallel()
 	walks, stays := Voter{No: "1", Name: "甲", Group: "1组"}, Voter{No: "2", Name: "乙", Group: "1组"}
-	places := append(samplePlaces(), electing.Place{Station: electing.Station{Name: "东箱", Mobile: 1}, Voters: []string{"乙"}})
+	places := append(samplePlaces(), electing.Place{
+		Station: electing.Station{Name: "东箱", Mobile: 1},
+		Voters:  []string{"乙"},
+	})
 	want := []VoterGroup{{"1组", []Voter{walks}, "第一投票站（党群服务中心）"}, {"东箱", []Voter{stays}, "在东箱投票，不必到投票站"}}
 	require.Equal(t, want, groupCards([]Voter{walks, stays}, places))
 }

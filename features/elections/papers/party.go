@@ -36,7 +36,9 @@ func (e partyElection) heading(at time.Time) PartyHeading {
 }
 
 // definePartyDocument defines a document of Party elections. of lists the documents of one election.
-func definePartyDocument[T any](s Source, spec document.Spec[T], of func(partyElection) []document.Document[T]) document.Kind {
+func definePartyDocument[T any](
+	s Source, spec document.Spec[T], of func(partyElection) []document.Document[T],
+) document.Kind {
 	spec.Procedures = []procedure.Kind{kindParty}
 	spec.List = func(_ context.Context, c document.Case) ([]document.Document[T], error) {
 		readRecord := s.Hooks[c.Kind].PartyRecord
@@ -60,15 +62,25 @@ type partyVote struct {
 	writeIns int64
 }
 
-// votes returns the votes that need a ballot paper: the election of the members, a tie-break while one is due and, until a secretary is
-// elected, a vote with blank names for what the meeting decides on the spot (a tie-break, open seats, the secretary).
+// votes returns the votes that need a ballot paper: the election of the members, a tie-break while one is due and,
+// until a secretary is elected, a vote with blank names for what the meeting decides on the spot (a tie-break, open
+// seats, the secretary).
 func (e partyElection) votes() []partyVote {
-	all := []partyVote{{Fact: e.Approved, id: "members", contest: rules.Contest{Seats: e.Seats, Candidates: e.Candidates}, writeIns: e.Seats}}
+	all := []partyVote{{
+		Fact:     e.Approved,
+		id:       "members",
+		contest:  rules.Contest{Seats: e.Seats, Candidates: e.Candidates},
+		writeIns: e.Seats,
+	}}
 	if e.RunoffDue.Known() {
 		all = append(all, partyVote{Fact: e.RunoffDue, id: "runoff", name: "得票相同的再次投票", contest: e.Runoff})
 	}
 	if e.Approved.Known() && e.Secretary == "" && e.kase.State.Open() {
-		all = append(all, partyVote{Fact: e.Approved, id: "blank", contest: rules.Contest{Candidates: blanks(int64(len(e.Candidates)))}})
+		all = append(all, partyVote{
+			Fact:    e.Approved,
+			id:      "blank",
+			contest: rules.Contest{Candidates: blanks(int64(len(e.Candidates)))},
+		})
 	}
 	return all
 }
@@ -95,19 +107,39 @@ type PartyBallot struct {
 // definePartyVoteDocument defines a ballot paper or count sheet that is printed once for each vote of a Party election.
 func (s Source) definePartyVoteDocument(key, title string, noArchive bool) document.Kind {
 	const label = "党组织委员"
-	return definePartyDocument(s, document.Spec[PartyBallot]{Key: "party." + key, Title: title, Template: mustReadTemplate("party_" + key), NoArchive: noArchive,
-		Sample: PartyBallot{PartyHeading: partyHeading("示例社区", 7), BallotOffice: ballotOffice(label, sampleContests()[2], byStrokes, 3), OpenToOthers: true}},
+	return definePartyDocument(
+		s,
+		document.Spec[PartyBallot]{
+			Key:       "party." + key,
+			Title:     title,
+			Template:  mustReadTemplate("party_" + key),
+			NoArchive: noArchive,
+			Sample: PartyBallot{
+				PartyHeading: partyHeading("示例社区", 7),
+				BallotOffice: ballotOffice(label, sampleContests()[2], byStrokes, 3),
+				OpenToOthers: true,
+			},
+		},
 		func(e partyElection) (docs []document.Document[PartyBallot]) {
 			for _, v := range e.votes() {
 				docs = append(docs, listOnceKnown(e.kase, v.Fact, newDocument(v.id, v.title(title), func() PartyBallot {
 					if v.id == "blank" {
-						return PartyBallot{PartyHeading: e.heading(v.At), BallotOffice: ballotOffice("", v.contest, "", 0)}
+						return PartyBallot{
+							PartyHeading: e.heading(v.At),
+							BallotOffice: ballotOffice("", v.contest, "", 0),
+						}
 					}
-					return PartyBallot{PartyHeading: e.heading(v.At), Round: v.name, BallotOffice: ballotOffice(label, v.contest, byStrokes, v.writeIns), OpenToOthers: v.writeIns > 0}
+					return PartyBallot{
+						PartyHeading: e.heading(v.At),
+						Round:        v.name,
+						BallotOffice: ballotOffice(label, v.contest, byStrokes, v.writeIns),
+						OpenToOthers: v.writeIns > 0,
+					}
 				}))...)
 			}
 			return docs
-		})
+		},
+	)
 }
 
 func (s Source) definePartyBallot() document.Kind {
@@ -159,28 +191,72 @@ type PartyLine struct {
 }
 
 func (s Source) definePartyReport() document.Kind {
-	sample := PartyReport{PartyHeading: partyHeading("示例社区", 7), Superior: "示例街道党工委", Seats: 1, Candidates: []string{"示例-丁一", "示例-王槐"}, Count: 1,
-		Meetings: []PartyMeeting{{Held: sampleDay(), Due: 40, Present: 36, Issued: 36, Returned: 36, Rounds: []PartyRound{{"第一次投票", []PartyLine{{Name: "示例-丁一", For: 30, WriteIn: false}, {Name: "示例-王槐", For: 6, WriteIn: false}}}}}},
-		Members:  []string{"示例-丁一"}, Secretary: "示例-丁一"}
-	return definePartyDocument(s, document.Spec[PartyReport]{Key: "party.report", Title: "党组织选举结果的报告", Template: mustReadTemplate("party_report"), Sample: sample},
-		func(e partyElection) []document.Document[PartyReport] {
-			return listOnceKnown(e.kase, e.Elected, newDocument("", "", e.report))
-		})
+	sample := PartyReport{
+		PartyHeading: partyHeading("示例社区", 7),
+		Superior:     "示例街道党工委",
+		Seats:        1,
+		Candidates:   []string{"示例-丁一", "示例-王槐"},
+		Count:        1,
+		Meetings: []PartyMeeting{{
+			Held:     sampleDay(),
+			Due:      40,
+			Present:  36,
+			Issued:   36,
+			Returned: 36,
+			Rounds: []PartyRound{{
+				"第一次投票",
+				[]PartyLine{{Name: "示例-丁一", For: 30, WriteIn: false}, {Name: "示例-王槐", For: 6, WriteIn: false}},
+			}},
+		}},
+		Members:   []string{"示例-丁一"},
+		Secretary: "示例-丁一",
+	}
+	return definePartyDocument(s, document.Spec[PartyReport]{
+		Key:      "party.report",
+		Title:    "党组织选举结果的报告",
+		Template: mustReadTemplate("party_report"),
+		Sample:   sample,
+	}, func(e partyElection) []document.Document[PartyReport] {
+		return listOnceKnown(e.kase, e.Elected, newDocument("", "", e.report))
+	})
 }
 
 func (e partyElection) report() PartyReport {
 	at := e.Elected.At
-	r := PartyReport{PartyHeading: e.heading(at), Superior: e.superiorName(at), Seats: e.Seats,
-		Candidates: e.Candidates, Ruling: e.Ruling, Explanation: e.Explanation, Fewer: e.Fewer, Count: len(e.Members), Members: e.Members, Secretary: e.Secretary, Deputies: strings.Join(e.Deputies, "、")}
+	r := PartyReport{
+		PartyHeading: e.heading(at),
+		Superior:     e.superiorName(at),
+		Seats:        e.Seats,
+		Candidates:   e.Candidates,
+		Ruling:       e.Ruling,
+		Explanation:  e.Explanation,
+		Fewer:        e.Fewer,
+		Count:        len(e.Members),
+		Members:      e.Members,
+		Secretary:    e.Secretary,
+		Deputies:     strings.Join(e.Deputies, "、"),
+	}
 	r.Unseated = strings.Join(e.Unseated, "、")
 	for _, m := range e.Meetings {
-		meeting := PartyMeeting{Held: m.Held.Start(), Due: m.Due, Present: m.Present, Issued: m.Issued, Returned: m.Returned}
+		meeting := PartyMeeting{
+			Held:     m.Held.Start(),
+			Due:      m.Due,
+			Present:  m.Present,
+			Issued:   m.Issued,
+			Returned: m.Returned,
+		}
 		for _, vote := range m.Rounds {
 			round := PartyRound{Title: vote.Title}
 			for _, v := range vote.Votes {
-				round.Votes = append(round.Votes, PartyLine{Name: v.Name, For: v.For, WriteIn: !slices.Contains(e.Candidates, v.Name)})
+				round.Votes = append(round.Votes, PartyLine{
+					Name:    v.Name,
+					For:     v.For,
+					WriteIn: !slices.Contains(e.Candidates, v.Name),
+				})
 			}
-			slices.SortStableFunc(round.Votes, func(a, b PartyLine) int { return cmp.Or(cmp.Compare(b.For, a.For), strokes.Compare(a.Name, b.Name)) })
+			slices.SortStableFunc(round.Votes, func(a, b PartyLine) int {
+				return cmp.Or(cmp.Compare(b.For, a.For), strokes.Compare(a.Name, b.Name))
+			})
 			meeting.Rounds = append(meeting.Rounds, round)
 		}
 		r.Meetings = append(r.Meetings, meeting)

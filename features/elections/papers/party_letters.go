@@ -30,11 +30,24 @@ const partyLetterRedHead = `# [after=29] {{标题}}
 [indent] {{本项}}
 {{/正文}}`
 
-func (s Source) definePartyLetters(key, title string, of func(partyElection) []document.Document[PartyLetter]) document.Kind {
-	sample := PartyLetter{PartyHeading: partyHeading("示例社区", 7), Title: "关于换届选举的" + title, To: "示例街道党工委", From: "示例社区党组织",
-		Paragraphs: []string{"这里是" + title + "的正文。"}}
-	return definePartyDocument(s, document.Spec[PartyLetter]{Key: "party." + key, Title: "党组织换届的" + title, Template: mustReadTemplate("party_letter"),
-		RedHeadText: partyLetterRedHead, OnePage: true, Sample: sample}, of)
+func (s Source) definePartyLetters(
+	key, title string, of func(partyElection) []document.Document[PartyLetter],
+) document.Kind {
+	sample := PartyLetter{
+		PartyHeading: partyHeading("示例社区", 7),
+		Title:        "关于换届选举的" + title,
+		To:           "示例街道党工委",
+		From:         "示例社区党组织",
+		Paragraphs:   []string{"这里是" + title + "的正文。"},
+	}
+	return definePartyDocument(s, document.Spec[PartyLetter]{
+		Key:         "party." + key,
+		Title:       "党组织换届的" + title,
+		Template:    mustReadTemplate("party_letter"),
+		RedHeadText: partyLetterRedHead,
+		OnePage:     true,
+		Sample:      sample,
+	}, of)
 }
 
 func (s Source) definePartyRequests() document.Kind {
@@ -55,14 +68,25 @@ func (e partyElection) listRequests() (docs []document.Document[PartyLetter]) {
 	add := func(id, title string, fact electing.Fact, text string) {
 		docs = append(docs, listOnceKnown(e.kase, fact, newDocument(id, title, func() PartyLetter {
 			heading := e.heading(fact.At)
-			return PartyLetter{PartyHeading: heading, Title: title, To: e.superiorName(fact.At), Paragraphs: []string{text, "妥否，请批示。"}, From: heading.Organisation}
+			return PartyLetter{
+				PartyHeading: heading,
+				Title:        title,
+				To:           e.superiorName(fact.At),
+				Paragraphs:   []string{text, "妥否，请批示。"},
+				From:         heading.Organisation,
+			}
 		}))...)
 	}
 	add("election", "关于召开党员大会进行换届选举的请示", e.Requested, fmt.Sprintf(
 		"根据《中国共产党基层组织选举工作条例》，拟于%s召开党员大会，选举产生第 %d 届委员会。设委员 %d 名，候选人的差额不少于应选人数的百分之二十，以无记名投票方式选举；书记、副书记由新一届委员会等额选举。",
 		e.Day.Long(), e.Term, e.Seats))
-	add("candidates", "关于委员候选人预备人选的请示", e.Listed, fmt.Sprintf(
-		"第 %d 届委员会应选委员 %d 名。经推荐，提出候选人预备人选 %d 名（按姓氏笔画排列）：%s。", e.Term, e.Seats, len(e.Displayed), strings.Join(e.Displayed, "、")))
+	add(
+		"candidates",
+		"关于委员候选人预备人选的请示",
+		e.Listed,
+		fmt.Sprintf("第 %d 届委员会应选委员 %d 名。经推荐，提出候选人预备人选 %d 名（按姓氏笔画排列）：%s。",
+			e.Term, e.Seats, len(e.Displayed), strings.Join(e.Displayed, "、")),
+	)
 	return docs
 }
 
@@ -74,16 +98,28 @@ func (e partyElection) listReplies() (docs []document.Document[PartyLetter]) {
 		}
 		docs = append(docs, listOnceKnown(e.kase, reply.Fact, newDocument(id, title, func() PartyLetter {
 			heading := e.heading(reply.At)
-			return PartyLetter{PartyHeading: heading, Title: title, To: heading.Organisation, Paragraphs: append(paragraphs, "此复。"), From: e.superiorName(reply.At)}
+			return PartyLetter{
+				PartyHeading: heading,
+				Title:        title,
+				To:           heading.Organisation,
+				Paragraphs:   append(paragraphs, "此复。"),
+				From:         e.superiorName(reply.At),
+			}
 		}))...)
 	}
 	decision := "暂不换届。"
 	if e.Reply.Agreed {
-		decision = fmt.Sprintf("同意于%s召开党员大会，选举产生第 %d 届委员会，设委员 %d 名。", e.Day.Long(), e.Term, e.Seats)
+		decision = fmt.Sprintf("同意于%s召开党员大会，选举产生第 %d 届委员会，设委员 %d 名。",
+			e.Day.Long(), e.Term, e.Seats)
 	}
 	add("election", "关于召开党员大会进行换届选举的批复", e.Reply, "你们关于换届选举的请示收悉。经研究，"+decision)
-	add("candidates", "关于委员候选人预备人选的批复", electing.PartyReply{Fact: e.Approved, Opinion: e.Approval}, fmt.Sprintf(
-		"你们关于候选人预备人选的请示收悉。经审查，同意%s（按姓氏笔画排列）为第 %d 届委员会委员候选人预备人选。请在公示期满以后提交党员大会选举。", strings.Join(e.Displayed, "、"), e.Term))
+	add(
+		"candidates",
+		"关于委员候选人预备人选的批复",
+		electing.PartyReply{Fact: e.Approved, Opinion: e.Approval},
+		fmt.Sprintf("你们关于候选人预备人选的请示收悉。经审查，同意%s（按姓氏笔画排列）为第 %d 届委员会委员候选人预备人选。请在公示期满以后提交党员大会选举。",
+			strings.Join(e.Displayed, "、"), e.Term),
+	)
 	leaders := e.Secretary + "任书记"
 	if len(e.Deputies) > 0 {
 		leaders += "，" + strings.Join(e.Deputies, "、") + "任副书记"
@@ -91,9 +127,14 @@ func (e partyElection) listReplies() (docs []document.Document[PartyLetter]) {
 	if len(e.Unseated) > 0 {
 		leaders += "。" + strings.Join(e.Unseated, "、") + "当选以后不列入委员会，名额空缺"
 	}
-	add("result", "关于选举结果的批复", e.Result,
-		fmt.Sprintf("你们关于选举结果的报告收悉。第 %d 届委员会由%s组成。经研究，同意%s。", e.Term, strings.Join(e.Members, "、"), leaders),
-		fmt.Sprintf("请在 %d 日内办完新老班子的交接。", e.HandoverDays))
+	add(
+		"result",
+		"关于选举结果的批复",
+		e.Result,
+		fmt.Sprintf("你们关于选举结果的报告收悉。第 %d 届委员会由%s组成。经研究，同意%s。",
+			e.Term, strings.Join(e.Members, "、"), leaders),
+		fmt.Sprintf("请在 %d 日内办完新老班子的交接。", e.HandoverDays),
+	)
 	return docs
 }
 
@@ -114,12 +155,25 @@ type PartyProfile struct {
 }
 
 func (s Source) definePartyVetting() document.Kind {
-	sample := PartyVetting{partyHeading("示例社区", 7), []PartyProfile{{Name: "示例-丁一", Sex: "女", Born: "1978年5月", Joined: "2003年7月", Post: "社区党组织副书记"}}}
-	spec := document.Spec[PartyVetting]{Key: "party.vetting", Title: "党组织候选人的联审表", Template: mustReadTemplate("party_vetting"), Sample: sample,
-		NoArchive: true}
+	sample := PartyVetting{
+		partyHeading("示例社区", 7),
+		[]PartyProfile{
+			{Name: "示例-丁一", Sex: "女", Born: "1978年5月", Joined: "2003年7月", Post: "社区党组织副书记"},
+		},
+	}
+	spec := document.Spec[PartyVetting]{
+		Key:       "party.vetting",
+		Title:     "党组织候选人的联审表",
+		Template:  mustReadTemplate("party_vetting"),
+		Sample:    sample,
+		NoArchive: true,
+	}
 	return definePartyDocument(s, spec, func(e partyElection) []document.Document[PartyVetting] {
 		return listOnceKnown(e.kase, e.Listed, newDocument("", "", func() PartyVetting {
-			return PartyVetting{e.heading(e.Listed.At), slicex.Map(e.Profiles, func(c electing.PartyCandidate) PartyProfile { return PartyProfile(c) })}
+			return PartyVetting{
+				e.heading(e.Listed.At),
+				slicex.Map(e.Profiles, func(c electing.PartyCandidate) PartyProfile { return PartyProfile(c) }),
+			}
 		}))
 	})
 }

@@ -19,8 +19,13 @@ type ProxyForm struct {
 }
 
 func (s Source) defineProxyForm() document.Kind {
-	return document.Define(document.Spec[ProxyForm]{Key: "election.proxy_form", Title: "委托书（空白）", Procedures: electionKinds(), Template: mustReadTemplate("proxy_form"),
-		NoArchive: true, Sample: ProxyForm{Heading: sampleHeading(), Day: sampleDay(), Most: 3},
+	return document.Define(document.Spec[ProxyForm]{
+		Key:        "election.proxy_form",
+		Title:      "委托书（空白）",
+		Procedures: electionKinds(),
+		Template:   mustReadTemplate("proxy_form"),
+		NoArchive:  true,
+		Sample:     ProxyForm{Heading: sampleHeading(), Day: sampleDay(), Most: 3},
 		List: listFromRecord(s, func(_ context.Context, e election) ([]document.Document[ProxyForm], error) {
 			if e.ProxyList == (electing.Fact{}) || !e.kase.State.Open() || e.Coming.Fact == (electing.Fact{}) {
 				return nil, nil
@@ -28,7 +33,8 @@ func (s Source) defineProxyForm() document.Kind {
 			return listOnceKnown(e.kase, e.Seats, newDocument("", "", func() ProxyForm {
 				return ProxyForm{Heading: e.heading(e.Seats.At), Day: e.Day.Start(), Most: e.Figures["proxies_most"]}
 			})), nil
-		})})
+		}),
+	})
 }
 
 // ProxyCards are the cards that agents show at the polling station (委托投票证), each with its stub.
@@ -62,7 +68,8 @@ func (s Source) withoutLapsedProxies(ctx context.Context, e election) (election,
 	return e, err
 }
 
-// loadProxiesWithRollNumbers returns e.Proxies with roll numbers: that of the only voter who matches a name, or else the one entered.
+// loadProxiesWithRollNumbers returns e.Proxies with roll numbers: that of the only voter who matches a name, or
+// else the one entered.
 func (s Source) loadProxiesWithRollNumbers(ctx context.Context, e election) ([]electing.Proxy, error) {
 	lines, err := s.Rolls.Namesakes(ctx, e.kase.Number, electing.ListProxyNames(e.Proxies))
 	index := electing.IndexRoll(lines)
@@ -74,16 +81,37 @@ func (s Source) loadProxiesWithRollNumbers(ctx context.Context, e election) ([]e
 	}
 	proxies := make([]electing.Proxy, len(e.Proxies))
 	for i, p := range e.Proxies {
-		proxies[i] = electing.Proxy{Voter: p.Voter, VoterNo: number(p.Voter, p.VoterNo), Agent: p.Agent, AgentNo: number(p.Agent, p.AgentNo)}
+		proxies[i] = electing.Proxy{
+			Voter:   p.Voter,
+			VoterNo: number(p.Voter, p.VoterNo),
+			Agent:   p.Agent,
+			AgentNo: number(p.Agent, p.AgentNo),
+		}
 	}
 	return proxies, err
 }
 
 func (s Source) defineProxyCards() document.Kind {
 	const title = "委托投票证"
-	return document.Define(document.Spec[ProxyCards]{Key: "election.proxy_cards", Title: title, Procedures: electionKinds(), Template: mustReadTemplate("proxy_cards"),
-		NoArchive: true, MayRead: s.checkVoterAccess,
-		Sample: ProxyCards{Heading: sampleHeading(), Day: sampleDay(), Cards: []ProxyCard{{Serial: "001", Voter: "示例-林二", VoterNo: "00002", Agent: "示例-陈一", AgentNo: "00001", Station: "第一投票站"}}},
+	return document.Define(document.Spec[ProxyCards]{
+		Key:        "election.proxy_cards",
+		Title:      title,
+		Procedures: electionKinds(),
+		Template:   mustReadTemplate("proxy_cards"),
+		NoArchive:  true,
+		MayRead:    s.checkVoterAccess,
+		Sample: ProxyCards{
+			Heading: sampleHeading(),
+			Day:     sampleDay(),
+			Cards: []ProxyCard{{
+				Serial:  "001",
+				Voter:   "示例-林二",
+				VoterNo: "00002",
+				Agent:   "示例-陈一",
+				AgentNo: "00001",
+				Station: "第一投票站",
+			}},
+		},
 		List: listFromRecord(s, func(ctx context.Context, e election) ([]document.Document[ProxyCards], error) {
 			over := !e.kase.State.Open() || e.Coming.Fact == (electing.Fact{})
 			if over && len(e.Proxies) > 0 && len(e.Counts) > 0 {
@@ -96,25 +124,36 @@ func (s Source) defineProxyCards() document.Kind {
 			if over || (e.ProxyList.Known() && len(e.Proxies) == 0) {
 				return nil, nil
 			}
-			return listOnceKnown(e.kase, e.ProxyList, document.Document[ProxyCards]{Data: func(ctx context.Context) (ProxyCards, error) {
-				cards := ProxyCards{Heading: e.heading(e.ProxyList.At), Day: e.Day.Start()}
-				proxies, err := s.loadProxiesWithRollNumbers(ctx, e)
-				if err != nil {
-					return cards, err
-				}
-				lines, err := s.Rolls.Namesakes(ctx, e.kase.Number, slicex.Map(proxies, func(p electing.Proxy) string { return p.Voter }))
-				if err != nil {
-					return cards, err
-				}
-				roll := electing.IndexRoll(lines)
-				for i, p := range proxies {
-					var own electing.Place
-					if meant := roll.Find(p.Voter, p.VoterNo); len(meant) == 1 {
-						own, _ = electing.StationOf(e.Places, meant[0].Group)
+			return listOnceKnown(e.kase, e.ProxyList, document.Document[ProxyCards]{
+				Data: func(ctx context.Context) (ProxyCards, error) {
+					cards := ProxyCards{Heading: e.heading(e.ProxyList.At), Day: e.Day.Start()}
+					proxies, err := s.loadProxiesWithRollNumbers(ctx, e)
+					if err != nil {
+						return cards, err
 					}
-					cards.Cards = append(cards.Cards, ProxyCard{Serial: fmt.Sprintf("%03d", i+1), Voter: p.Voter, VoterNo: p.VoterNo, Agent: p.Agent, AgentNo: p.AgentNo, Station: own.Name})
-				}
-				return cards, s.Readings.Print(ctx, e.kase.Case, title, "")
-			}}), nil
-		})})
+					lines, err := s.Rolls.Namesakes(ctx, e.kase.Number,
+						slicex.Map(proxies, func(p electing.Proxy) string { return p.Voter }))
+					if err != nil {
+						return cards, err
+					}
+					roll := electing.IndexRoll(lines)
+					for i, p := range proxies {
+						var own electing.Place
+						if meant := roll.Find(p.Voter, p.VoterNo); len(meant) == 1 {
+							own, _ = electing.StationOf(e.Places, meant[0].Group)
+						}
+						cards.Cards = append(cards.Cards, ProxyCard{
+							Serial:  fmt.Sprintf("%03d", i+1),
+							Voter:   p.Voter,
+							VoterNo: p.VoterNo,
+							Agent:   p.Agent,
+							AgentNo: p.AgentNo,
+							Station: own.Name,
+						})
+					}
+					return cards, s.Readings.Print(ctx, e.kase.Case, title, "")
+				},
+			}), nil
+		}),
+	})
 }

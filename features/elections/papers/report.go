@@ -70,8 +70,8 @@ type confirmedResult struct {
 	result count.Result
 }
 
-// loadResults returns a case's confirmed results in order. It takes them from the events, because a recount replaces the stored result.
-// It skips a confirmation that has no tally or whose ballot is no longer stored.
+// loadResults returns a case's confirmed results in order. It takes them from the events, because a recount replaces
+// the stored result. It skips a confirmation that has no tally or whose ballot is no longer stored.
 func (s Source) loadResults(ctx context.Context, e election) (all []confirmedResult, err error) {
 	rounds, err := s.loadRounds(ctx, e)
 	if err != nil {
@@ -88,7 +88,12 @@ func (s Source) loadResults(ctx context.Context, e election) (all []confirmedRes
 }
 
 func (s Source) defineReport() document.Kind {
-	return document.Define(document.Spec[Report]{Key: "election.report", Title: "选举结果报告单", Procedures: electionAndRecallKinds(), Template: mustReadTemplate("report"), Sample: sampleReport(),
+	return document.Define(document.Spec[Report]{
+		Key:        "election.report",
+		Title:      "选举结果报告单",
+		Procedures: electionAndRecallKinds(),
+		Template:   mustReadTemplate("report"),
+		Sample:     sampleReport(),
 		List: listFromRecord(s, func(ctx context.Context, e election) (docs []document.Document[Report], err error) {
 			title := "选举结果报告单"
 			if e.isRecall() {
@@ -97,9 +102,14 @@ func (s Source) defineReport() document.Kind {
 			all, err := s.loadResults(ctx, e)
 			times := map[int]int{}
 			for i, a := range all {
-				d := document.Document[Report]{ID: a.ballot.id(), Title: a.ballot.title(title), At: a.At, Data: func(ctx context.Context) (Report, error) {
-					return s.fillReport(ctx, e, title, a, all[i+1:])
-				}}
+				d := document.Document[Report]{
+					ID:    a.ballot.id(),
+					Title: a.ballot.title(title),
+					At:    a.At,
+					Data: func(ctx context.Context) (Report, error) {
+						return s.fillReport(ctx, e, title, a, all[i+1:])
+					},
+				}
 				times[a.Ballot]++
 				if times[a.Ballot] > 1 {
 					d.ID, d.Title = fmt.Sprintf("%s-%d", d.ID, times[a.Ballot]), d.Title+"，重新确定的结果"
@@ -109,15 +119,29 @@ func (s Source) defineReport() document.Kind {
 			if err != nil || e.Coming.Fact == (electing.Fact{}) {
 				return docs, err
 			}
-			return append(docs, listOnceKnown(e.kase, electing.Fact{WaitsFor: "监票人确认计票结果以后"}, document.Document[Report]{Title: title})...), nil
-		})})
+			return append(docs, listOnceKnown(e.kase, electing.Fact{WaitsFor: "监票人确认计票结果以后"},
+				document.Document[Report]{Title: title})...), nil
+		}),
+	})
 }
 
 // fillReport returns the data of the report on result a. later are the results confirmed after it.
-func (s Source) fillReport(ctx context.Context, e election, title string, a confirmedResult, later []confirmedResult) (Report, error) {
+func (s Source) fillReport(
+	ctx context.Context, e election, title string, a confirmedResult, later []confirmedResult,
+) (Report, error) {
 	b := a.ballot
-	r := Report{Heading: e.heading(a.At), Title: title, Round: b.name(), Day: b.Day.Start(), Mode: b.Election.Mode.Label(), Voters: a.Voters,
-		Issued: a.result.Sheet.Issued, Returned: a.result.Sheet.Returned, Turnout: a.describeTurnout(), Remarks: a.remarks(later, e.Election.Retired)}
+	r := Report{
+		Heading:  e.heading(a.At),
+		Title:    title,
+		Round:    b.name(),
+		Day:      b.Day.Start(),
+		Mode:     b.Election.Mode.Label(),
+		Voters:   a.Voters,
+		Issued:   a.result.Sheet.Issued,
+		Returned: a.result.Sheet.Returned,
+		Turnout:  a.describeTurnout(),
+		Remarks:  a.remarks(later, e.Election.Retired),
+	}
 	rulings, err := s.loadRulingsAbout(ctx, e)
 	if err != nil {
 		return r, err
@@ -138,7 +162,8 @@ func (s Source) fillReport(ctx context.Context, e election, title string, a conf
 	if !e.isRecall() {
 		r.Seated, r.Open = ruled.describeWinners(), a.describeOpenSeats()
 	}
-	if b.Result == nil || !reflect.DeepEqual(b.Result.Sheet, a.result.Sheet) { // the sheets are no longer those of this result
+	// the sheets are no longer those of this result
+	if b.Result == nil || !reflect.DeepEqual(b.Result.Sheet, a.result.Sheet) {
 		r.addOffices(a, rulings, []rules.CountSheet{a.result.Sheet})
 		return r, nil
 	}
@@ -148,7 +173,11 @@ func (s Source) fillReport(ctx context.Context, e election, title string, a conf
 	for _, station := range b.Stations {
 		line := ReportStation{Name: station.Name, Issued: "—", Returned: "—"}
 		if b.BoxNote(station.Name) != "" {
-			line.Note = map[electing.BoxState]string{electing.BoxVoid: "票箱作废，", electing.BoxRepolled: "重新投票，"}[b.Box(station.Name).State] + "见说明"
+			line.Note = map[electing.BoxState]string{
+				electing.BoxVoid:     "票箱作废，",
+				electing.BoxRepolled: "重新投票，",
+			}[b.Box(station.Name).State] +
+				"见说明"
 		}
 		at := slices.IndexFunc(sheets, func(s count.Sheet) bool { return s.Station == station.Name && s.Agreed() })
 		if at >= 0 {
@@ -163,7 +192,8 @@ func (s Source) fillReport(ctx context.Context, e election, title string, a conf
 
 const writeInNote = "另选他人"
 
-// addOffices adds the votes of the result a, which is the sum of the counted sheets, and explains figures that they lack.
+// addOffices adds the votes of the result a, which is the sum of the counted sheets, and explains
+// figures that they lack.
 func (r *Report) addOffices(a confirmedResult, rulings electing.Rulings, counted []rules.CountSheet) {
 	for _, o := range a.result.Sheet.Offices {
 		r.Offices = append(r.Offices, a.reportOffice(o, rulings, counted))
@@ -178,15 +208,19 @@ func (r *Report) addOffices(a confirmedResult, rulings electing.Rulings, counted
 	}
 }
 
-// afterRulings returns the result with the winners whom the rulings have seated, and without those whom they have unseated.
+// afterRulings returns the result with the winners whom the rulings have seated, and without those whom
+// they have unseated.
 func (a confirmedResult) afterRulings(rulings electing.Rulings) confirmedResult {
 	result := rulings.Reseat(a.result.Result)
-	result.Seated = slices.DeleteFunc(result.Seated, func(s rules.Seated) bool { return !s.Sitting && rulings.Unseats(s.Name) })
+	result.Seated = slices.DeleteFunc(result.Seated, func(s rules.Seated) bool {
+		return !s.Sitting && rulings.Unseats(s.Name)
+	})
 	a.result.Result = result
 	return a
 }
 
-// describeTurnout returns, in Chinese, the turnout and whether it meets the legal minimum. It returns "" for a tie-break.
+// describeTurnout returns, in Chinese, the turnout and whether it meets the legal minimum. It returns
+// "" for a tie-break.
 func (a confirmedResult) describeTurnout() string {
 	t, tested := a.result.Result.Turnout()
 	if !tested || a.ballot.Tie != nil || t.Whole == 0 {
@@ -197,14 +231,22 @@ func (a confirmedResult) describeTurnout() string {
 		verdict = "已经达到"
 	}
 	hundredths := t.Part * 10000 / t.Whole // cut, so that it never shows more than there is
-	return fmt.Sprintf("%d 人，占 %d.%02d%%；须%s，即至少 %d 人，%s", t.Part, hundredths/100, hundredths%100, t.Ratio, t.Least(t.Whole), verdict)
+	return fmt.Sprintf("%d 人，占 %d.%02d%%；须%s，即至少 %d 人，%s",
+		t.Part, hundredths/100, hundredths%100, t.Ratio, t.Least(t.Whole), verdict)
 }
 
-// reportOffice returns the report's table for one office, with the most votes first. It notes the seats that rulings have moved.
-func (a confirmedResult) reportOffice(o rules.OfficeCount, rulings electing.Rulings, counted []rules.CountSheet) ReportOffice {
+// reportOffice returns the report's table for one office, with the most votes first. It notes the seats that
+// rulings have moved.
+func (a confirmedResult) reportOffice(
+	o rules.OfficeCount, rulings electing.Rulings, counted []rules.CountSheet,
+) ReportOffice {
 	contest := slicex.First(a.ballot.Contests(), func(c rules.Contest) bool { return c.Office == o.Office })
 	decided := slicex.First(a.result.Result.Offices, func(r rules.OfficeResult) bool { return r.Office == o.Office })
-	out := ReportOffice{Label: fmt.Sprintf("%s（应选 %d 人）", o.Office.Label(), contest.Seats), Void: o.Void, Blank: o.Blank}
+	out := ReportOffice{
+		Label: fmt.Sprintf("%s（应选 %d 人）", o.Office.Label(), contest.Seats),
+		Void:  o.Void,
+		Blank: o.Blank,
+	}
 	wins := "当选"
 	if o.Office == rules.Recalled {
 		out.Label, wins = "罢免（赞成即同意罢免）", "罢免通过"
@@ -237,7 +279,13 @@ func (a confirmedResult) reportOffice(o rules.OfficeCount, rulings electing.Ruli
 		note(electing.HasName(decided.Retired, v.Name), "已经不是候选人")
 		note(tie != nil && tie.Office == o.Office && electing.HasName(tie.Names, v.Name), "得票相同")
 		against, abstain := count.FindMissingMarks(o.Office, v.Name, counted...).Format(v)
-		out.Votes = append(out.Votes, ReportLine{Name: v.Name, For: v.For, Against: against, Abstain: abstain, Note: strings.Join(notes, "，")})
+		out.Votes = append(out.Votes, ReportLine{
+			Name:    v.Name,
+			For:     v.For,
+			Against: against,
+			Abstain: abstain,
+			Note:    strings.Join(notes, "，"),
+		})
 	}
 	slices.SortStableFunc(out.Votes, func(a, b ReportLine) int { return cmp.Compare(b.For, a.For) })
 	return out
@@ -253,7 +301,8 @@ func (a confirmedResult) describeWinners() string {
 	return strings.Join(names, "、")
 }
 
-// describeOpenSeats lists in Chinese the seats left open. It returns "" if the ballot is not valid or a tie-break is due.
+// describeOpenSeats lists in Chinese the seats left open. It returns "" if the ballot is not valid or a
+// tie-break is due.
 func (a confirmedResult) describeOpenSeats() string {
 	var open []string
 	switch result := a.result.Result; {
@@ -270,8 +319,8 @@ func (a confirmedResult) describeOpenSeats() string {
 	return strings.Join(open, "、")
 }
 
-// remarks returns the report's notes on stations, on winners who are unlisted, barred or retired, and on a later result that
-// replaces this one.
+// remarks returns the report's notes on stations, on winners who are unlisted, barred or retired, and on a later result
+// that replaces this one.
 func (a confirmedResult) remarks(later []confirmedResult, retired []string) (remarks []string) {
 	r := a.result
 	remarks = slices.Concat(r.Incidents, electing.Tally(r).StationRemarks())
@@ -279,14 +328,17 @@ func (a confirmedResult) remarks(later []confirmedResult, retired []string) (rem
 		remarks = append(remarks, strings.Join(r.Unlisted, "、")+"不在选民名单上，由街道在备案时认定有没有被选举权。")
 	}
 	for _, s := range a.winners() {
-		if slices.ContainsFunc(later, func(l confirmedResult) bool { return electing.HasName(l.result.Barred, s.Name) }) {
+		if slices.ContainsFunc(later, func(l confirmedResult) bool {
+			return electing.HasName(l.result.Barred, s.Name)
+		}) {
 			remarks = append(remarks, s.Name+"的当选后来公告无效。")
 		} else if electing.HasName(retired, s.Name) {
 			remarks = append(remarks, s.Name+"后来不再是候选人，不计入当选。")
 		}
 	}
 	if len(later) > 0 && later[0].Ballot == a.Ballot {
-		remarks = append(remarks, fmt.Sprintf("本报告单已由%s%s 确定结果的报告单代替。", calendar.DateOf(later[0].At).Long(), later[0].At.In(calendar.Zone).Format(" 15:04")))
+		remarks = append(remarks, fmt.Sprintf("本报告单已由%s%s 确定结果的报告单代替。",
+			calendar.DateOf(later[0].At).Long(), later[0].At.In(calendar.Zone).Format(" 15:04")))
 	}
 	return remarks
 }
@@ -309,8 +361,27 @@ func officeLabel(o rules.Office) string {
 }
 
 func sampleReport() Report {
-	return Report{Heading: sampleHeading(), Title: "选举结果报告单", Day: sampleDay(), Mode: rules.AllVoters.Label(), Voters: 1000, Issued: 850, Returned: 850,
-		Turnout: "850 人，占 85.00%；须超过 1/2，即至少 501 人，已经达到", Stations: []ReportStation{{Name: "第一投票站", Issued: "850", Returned: "850", Note: ""}},
-		Offices: []ReportOffice{{Label: "主任（应选 1 人）", Need: "当选至少须 426 票", Void: 4, Blank: 6, Votes: []ReportLine{{Name: "示例-丁一", For: 600, Against: "200", Abstain: "40", Note: "当选"}, {Name: "示例-王槐", For: 240, Against: "560", Abstain: "40", Note: ""}}}},
-		Outcome: "主任应选 1 人：示例-丁一当选。", Seated: "主任示例-丁一"}
+	return Report{
+		Heading:  sampleHeading(),
+		Title:    "选举结果报告单",
+		Day:      sampleDay(),
+		Mode:     rules.AllVoters.Label(),
+		Voters:   1000,
+		Issued:   850,
+		Returned: 850,
+		Turnout:  "850 人，占 85.00%；须超过 1/2，即至少 501 人，已经达到",
+		Stations: []ReportStation{{Name: "第一投票站", Issued: "850", Returned: "850", Note: ""}},
+		Offices: []ReportOffice{{
+			Label: "主任（应选 1 人）",
+			Need:  "当选至少须 426 票",
+			Void:  4,
+			Blank: 6,
+			Votes: []ReportLine{
+				{Name: "示例-丁一", For: 600, Against: "200", Abstain: "40", Note: "当选"},
+				{Name: "示例-王槐", For: 240, Against: "560", Abstain: "40", Note: ""},
+			},
+		}},
+		Outcome: "主任应选 1 人：示例-丁一当选。",
+		Seated:  "主任示例-丁一",
+	}
 }

@@ -14,7 +14,8 @@ import (
 	"gongzhi/rules"
 )
 
-// round is a ballot that was held, is being held, or is announced. Its Fact is that its day and candidates are published.
+// round is a ballot that was held, is being held, or is announced. Its Fact is that its day and
+// candidates are published.
 type round struct {
 	count.Ballot
 	electing.Fact
@@ -39,12 +40,14 @@ func (r round) title(paper string) string {
 	return paper + "（" + r.name() + "）"
 }
 
-// isBeingRecounted reports whether the round's announced result has been taken back, and its sheets are being entered again.
+// isBeingRecounted reports whether the round's announced result has been taken back, and its sheets are
+// being entered again.
 func (e election) isBeingRecounted(r round) bool {
 	return r.over && r.Result == nil && e.kase.State.Open()
 }
 
-// poll is an occasion for which ballot papers are printed: the day of a round, or a day on which some of its stations vote again.
+// poll is an occasion for which ballot papers are printed: the day of a round, or a day on which some of its
+// stations vote again.
 type poll struct {
 	electing.Fact
 	id, name string
@@ -52,7 +55,8 @@ type poll struct {
 	over     bool
 }
 
-// polls returns one poll for r's voting day and one for each station that votes again; each poll gets distinguishable ballot papers.
+// polls returns one poll for r's voting day and one for each station that votes again; each poll gets
+// distinguishable ballot papers.
 func (e election) polls(r round) []poll {
 	all := []poll{{Fact: r.Fact, id: r.id(), name: r.name(), day: r.Day, over: r.over}}
 	for i, station := range r.Stations {
@@ -60,14 +64,19 @@ func (e election) polls(r round) []poll {
 			continue
 		}
 		decided := r.LatestDecision(station.Name, electing.Repoll)
-		all = append(all, poll{Fact: electing.Fact{At: decided.At}, id: fmt.Sprintf("%d-%d", r.N, i+1), name: strings.TrimPrefix(r.name()+"，"+station.Name+"重新投票", "，"),
-			day: decided.Day, over: r.over && !e.isBeingRecounted(r)})
+		all = append(all, poll{
+			Fact: electing.Fact{At: decided.At},
+			id:   fmt.Sprintf("%d-%d", r.N, i+1),
+			name: strings.TrimPrefix(r.name()+"，"+station.Name+"重新投票", "，"),
+			day:  decided.Day,
+			over: r.over && !e.isBeingRecounted(r),
+		})
 	}
 	return all
 }
 
-// loadRounds returns a case's stored ballots in order and, if those are over and another is planned, a round for that next ballot. The
-// Ballot field of this last round is zero until its day and candidates are published.
+// loadRounds returns a case's stored ballots in order and, if those are over and another is planned, a round for that
+// next ballot. The Ballot field of this last round is zero until its day and candidates are published.
 func (s Source) loadRounds(ctx context.Context, e election) ([]round, error) {
 	stored, err := s.Counts.ElectionBallots(ctx, e.kase.Number)
 	if err != nil {
@@ -112,7 +121,8 @@ func (s Source) loadStations(ctx context.Context, e election) ([]electing.Statio
 	return stations, s.Hooks[e.kase.Kind].MarkStruck(ctx, e.kase.Number, form, stations)
 }
 
-// currentRound returns the round that is being held, is being recounted or comes next, or the zero round if there is none.
+// currentRound returns the round that is being held, is being recounted or comes next, or the zero
+// round if there is none.
 func (s Source) currentRound(ctx context.Context, e election) (round, error) {
 	all, err := s.loadRounds(ctx, e)
 	for _, r := range slices.Backward(all) {

@@ -32,10 +32,22 @@ type SummaryLine struct {
 	Members   string `doc:"当选人" help:"姓名和职务"`
 }
 
-// defineSummary defines the report on a programme. Until the street has concluded it, it is a draft with the results so far.
+// defineSummary defines the report on a programme. Until the street has concluded it, it is a draft with
+// the results so far.
 func (s Source) defineSummary() document.Kind {
-	sample := ProgrammeSummary{Title: "示例街道 2026 年社区“两委”换届工作", Street: "示例街道", Totals: "1 个社区换届党组织，1 个已经选出。",
-		Elections: []SummaryLine{{Community: "示例社区", Body: "党组织", Day: "2026年10月16日", Turnout: "37/46", State: "应选 3 人，当选 1 人", Members: "示例-丁一（书记）"}}}
+	sample := ProgrammeSummary{
+		Title:  "示例街道 2026 年社区“两委”换届工作",
+		Street: "示例街道",
+		Totals: "1 个社区换届党组织，1 个已经选出。",
+		Elections: []SummaryLine{{
+			Community: "示例社区",
+			Body:      "党组织",
+			Day:       "2026年10月16日",
+			Turnout:   "37/46",
+			State:     "应选 3 人，当选 1 人",
+			Members:   "示例-丁一（书记）",
+		}},
+	}
 	list := func(ctx context.Context, c document.Case) ([]document.Document[ProgrammeSummary], error) {
 		summarize := s.Hooks[c.Kind].Summary
 		if summarize == nil {
@@ -51,8 +63,14 @@ func (s Source) defineSummary() document.Kind {
 		}
 		return []document.Document[ProgrammeSummary]{report}, err
 	}
-	return document.Define(document.Spec[ProgrammeSummary]{Key: "programme.summary", Title: "换届工作总结报告", Procedures: []procedure.Kind{kindProgramme},
-		Template: mustReadTemplate("summary"), Sample: sample, List: list})
+	return document.Define(document.Spec[ProgrammeSummary]{
+		Key:        "programme.summary",
+		Title:      "换届工作总结报告",
+		Procedures: []procedure.Kind{kindProgramme},
+		Template:   mustReadTemplate("summary"),
+		Sample:     sample,
+		List:       list,
+	})
 }
 
 func newProgrammeSummary(c document.Case, summary electing.Summary) ProgrammeSummary {
@@ -60,7 +78,13 @@ func newProgrammeSummary(c document.Case, summary electing.Summary) ProgrammeSum
 	var bodies []string
 	held, elected := map[string]int{}, map[string]int{}
 	for _, row := range summary.Rows {
-		line := SummaryLine{Community: row.Community, Body: row.Body, Turnout: row.Turnout, State: row.State, Members: row.Members}
+		line := SummaryLine{
+			Community: row.Community,
+			Body:      row.Body,
+			Turnout:   row.Turnout,
+			State:     row.State,
+			Members:   row.Members,
+		}
 		if held[row.Body] == 0 {
 			bodies = append(bodies, row.Body)
 		}

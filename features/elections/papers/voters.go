@@ -54,7 +54,8 @@ const (
 	mostRepresentatives = 300
 )
 
-// formatPlaces lists the polling stations, without mobile boxes, for a voter card. If they do not fit, the text refers to the notice.
+// formatPlaces lists the polling stations, without mobile boxes, for a voter card. If they do not fit, the text
+// refers to the notice.
 func formatPlaces(places []electing.Place) string {
 	var full, names []string
 	for _, p := range places {
@@ -78,8 +79,9 @@ func formatPlaceOf(places []electing.Place, group string) string {
 	return formatPlaces(places)
 }
 
-// factOnceRollSettled returns the fact from which a document with voters' names is available; normally that is the argument then. If an
-// imported roll is not settled, it returns a pending fact. If the roll is erased, it returns the zero fact, which lists no document.
+// factOnceRollSettled returns the fact from which a document with voters' names is available; normally that is the
+// argument then. If an imported roll is not settled, it returns a pending fact. If the roll is erased, it returns the
+// zero fact, which lists no document.
 func (s Source) factOnceRollSettled(ctx context.Context, e election, then electing.Fact) (electing.Fact, error) {
 	r, err := s.Rolls.Electorate(ctx, e.kase.Number)
 	switch {
@@ -91,7 +93,8 @@ func (s Source) factOnceRollSettled(ctx context.Context, e election, then electi
 	return then, nil
 }
 
-// representatives returns a line for each voting residents' representative, blank if unnamed, or nil in other election modes.
+// representatives returns a line for each voting residents' representative, blank if unnamed, or nil in
+// other election modes.
 func (e election) representatives() []Voter {
 	if e.Election.Mode != rules.ResidentReps {
 		return nil
@@ -103,7 +106,8 @@ func (e election) representatives() []Voter {
 	return lines
 }
 
-// loadVotersAndLog reads the whole roll and logs that the document titled paper is printed. Without a roll it returns e.representatives.
+// loadVotersAndLog reads the whole roll and logs that the document titled paper is printed. Without a roll it returns
+// e.representatives.
 func (s Source) loadVotersAndLog(ctx context.Context, e election, paper string) (all []Voter, err error) {
 	for page, err := range electorate.Pages(ctx, s.Rolls, e.kase.Number) {
 		if err != nil {
@@ -119,7 +123,8 @@ func (s Source) loadVotersAndLog(ctx context.Context, e election, paper string) 
 	return all, s.Readings.Print(ctx, e.kase.Case, paper, "")
 }
 
-// groupVoters groups voters by residents' group, in order of first appearance. On the roll, voters added later stand outside their group.
+// groupVoters groups voters by residents' group, in order of first appearance. On the roll, voters added later stand
+// outside their group.
 func groupVoters(voters []Voter, places []electing.Place) (groups []VoterGroup) {
 	at := map[string]int{}
 	for _, v := range voters {
@@ -142,7 +147,11 @@ func groupCards(voters []Voter, places []electing.Place) []VoterGroup {
 	groups := groupVoters(byBox[""], places)
 	for _, p := range places {
 		if len(p.Voters) > 0 && len(byBox[p.Name]) > 0 {
-			groups = append(groups, VoterGroup{Name: p.Name, Voters: byBox[p.Name], Places: "在" + p.Name + "投票，不必到投票站"})
+			groups = append(groups, VoterGroup{
+				Name:   p.Name,
+				Voters: byBox[p.Name],
+				Places: "在" + p.Name + "投票，不必到投票站",
+			})
 		}
 	}
 	return groups
@@ -150,9 +159,21 @@ func groupCards(voters []Voter, places []electing.Place) []VoterGroup {
 
 func (s Source) defineVoterCards() document.Kind {
 	const title = "选民证"
-	return document.Define(document.Spec[VoterCards]{Key: "election.voter_cards", Title: title, Procedures: electionKinds(), Template: mustReadTemplate("voter_cards"),
-		NoArchive: true, MayRead: s.checkVoterAccess,
-		Sample: VoterCards{Heading: sampleHeading(), Title: title, Day: sampleDay(), Hours: "8:00 至 17:00", Places: formatPlaces(samplePlaces()), Groups: groupVoters(sampleVoters(), samplePlaces())},
+	return document.Define(document.Spec[VoterCards]{
+		Key:        "election.voter_cards",
+		Title:      title,
+		Procedures: electionKinds(),
+		Template:   mustReadTemplate("voter_cards"),
+		NoArchive:  true,
+		MayRead:    s.checkVoterAccess,
+		Sample: VoterCards{
+			Heading: sampleHeading(),
+			Title:   title,
+			Day:     sampleDay(),
+			Hours:   "8:00 至 17:00",
+			Places:  formatPlaces(samplePlaces()),
+			Groups:  groupVoters(sampleVoters(), samplePlaces()),
+		},
 		List: listUntilUsed(s, func(ctx context.Context, e election) ([]document.Document[VoterCards], error) {
 			ready, err := s.factOnceRollSettled(ctx, e, e.Arranged)
 			if !e.kase.State.Open() || e.Coming.Fact == (electing.Fact{}) { // nobody votes any more
@@ -162,15 +183,28 @@ func (s Source) defineVoterCards() document.Kind {
 			if len(e.Counts) > 0 {
 				ready = ready.And(e.Coming.Fact)
 			}
-			return listOnceKnown(e.kase, ready, document.Document[VoterCards]{Data: func(ctx context.Context) (VoterCards, error) {
-				voters, err := s.loadVotersAndLog(ctx, e, title)
-				if len(voters) == 0 {
-					voters = make([]Voter, cardsOnPage)
-				}
-				holder := map[rules.ElectionMode]string{rules.HouseholdReps: "（户代表）", rules.ResidentReps: "（居民代表）"}[e.Election.Mode]
-				return VoterCards{Heading: e.heading(ready.At), Title: title + holder, Day: day.Start(), Hours: e.Hours, Places: formatPlaces(e.Places), Groups: groupCards(voters, e.Places)}, err
-			}}), err
-		})})
+			return listOnceKnown(e.kase, ready, document.Document[VoterCards]{
+				Data: func(ctx context.Context) (VoterCards, error) {
+					voters, err := s.loadVotersAndLog(ctx, e, title)
+					if len(voters) == 0 {
+						voters = make([]Voter, cardsOnPage)
+					}
+					holder := map[rules.ElectionMode]string{
+						rules.HouseholdReps: "（户代表）",
+						rules.ResidentReps:  "（居民代表）",
+					}[e.Election.Mode]
+					return VoterCards{
+						Heading: e.heading(ready.At),
+						Title:   title + holder,
+						Day:     day.Start(),
+						Hours:   e.Hours,
+						Places:  formatPlaces(e.Places),
+						Groups:  groupCards(voters, e.Places),
+					}, err
+				},
+			}), err
+		}),
+	})
 }
 
 // Register is the list in which voters sign for their ballot papers at one station (发票登记册).
@@ -191,9 +225,22 @@ type Register struct {
 
 func (s Source) defineHandoutRegister() document.Kind {
 	const title = "发票登记册"
-	return document.Define(document.Spec[Register]{Key: "election.register", Title: title, Procedures: electionAndRecallKinds(), Template: mustReadTemplate("register"),
-		NoArchive: true, MayRead: s.checkVoterAccess,
-		Sample: Register{Heading: sampleHeading(), Station: "第一投票站", Day: sampleDay(), OnRoll: 3, Proxies: 1, ByProxy: true, Voters: sampleVoters()},
+	return document.Define(document.Spec[Register]{
+		Key:        "election.register",
+		Title:      title,
+		Procedures: electionAndRecallKinds(),
+		Template:   mustReadTemplate("register"),
+		NoArchive:  true,
+		MayRead:    s.checkVoterAccess,
+		Sample: Register{
+			Heading: sampleHeading(),
+			Station: "第一投票站",
+			Day:     sampleDay(),
+			OnRoll:  3,
+			Proxies: 1,
+			ByProxy: true,
+			Voters:  sampleVoters(),
+		},
 		List: listUntilUsed(s, func(ctx context.Context, e election) (docs []document.Document[Register], err error) {
 			r, err := s.currentRound(ctx, e)
 			if err != nil {
@@ -210,22 +257,40 @@ func (s Source) defineHandoutRegister() document.Kind {
 				if r.Box(station.Name).State == electing.BoxVoid {
 					continue
 				}
-				docs = append(docs, document.Document[Register]{ID: fmt.Sprintf("%d-%d", r.N, i+1), Title: r.title(title) + "：" + station.Name, At: ready.At,
-					Data: func(ctx context.Context) (Register, error) { return s.fillRegister(ctx, e, r, station, ready.At) }})
+				docs = append(docs, document.Document[Register]{
+					ID:    fmt.Sprintf("%d-%d", r.N, i+1),
+					Title: r.title(title) + "：" + station.Name,
+					At:    ready.At,
+					Data: func(ctx context.Context) (Register, error) {
+						return s.fillRegister(ctx, e, r, station, ready.At)
+					},
+				})
 			}
 			return docs, nil
-		})})
+		}),
+	})
 }
 
-// fillRegister returns the data of a station's register (发票登记册), and logs that voters' names are printed. It lists the
-// groups that the station serves. A mobile box gets its named voters and empty lines for the rest.
-func (s Source) fillRegister(ctx context.Context, e election, r round, station electing.Station, at time.Time) (Register, error) {
+// fillRegister returns the data of a station's register (发票登记册), and logs that voters' names are printed. It lists
+// the groups that the station serves. A mobile box gets its named voters and empty lines for the rest.
+func (s Source) fillRegister(
+	ctx context.Context, e election, r round, station electing.Station, at time.Time,
+) (Register, error) {
 	e, err := s.withoutLapsedProxies(ctx, e)
 	if err != nil {
 		return Register{}, err
 	}
-	reg := Register{Heading: e.heading(at), Round: r.name(), Station: station.Name, Day: r.dayAt(station.Name), Note: r.BoxNote(station.Name),
-		OnRoll: r.Election.Voters, Mobile: station.MobileVoters(), Proxies: len(e.Proxies), ByProxy: r.Election.Mode != rules.ResidentReps}
+	reg := Register{
+		Heading: e.heading(at),
+		Round:   r.name(),
+		Station: station.Name,
+		Day:     r.dayAt(station.Name),
+		Note:    r.BoxNote(station.Name),
+		OnRoll:  r.Election.Voters,
+		Mobile:  station.MobileVoters(),
+		Proxies: len(e.Proxies),
+		ByProxy: r.Election.Mode != rules.ResidentReps,
+	}
 	if station.Struck > 0 {
 		reg.Note += fmt.Sprintf("登记过的选民有 %d 人已经除名，本票箱至多发票 %d 张。", station.Struck, reg.Mobile)
 	}
@@ -239,7 +304,11 @@ func (s Source) fillRegister(ctx context.Context, e election, r round, station e
 	}
 	if len(voters) == 0 {
 		for _, p := range e.Proxies {
-			reg.Voters = append(reg.Voters, Voter{No: electing.RollNumber(p.VoterNo), Name: p.Voter, Agent: electing.WithRollNumber(p.Agent, p.AgentNo)})
+			reg.Voters = append(reg.Voters, Voter{
+				No:    electing.RollNumber(p.VoterNo),
+				Name:  p.Voter,
+				Agent: electing.WithRollNumber(p.Agent, p.AgentNo),
+			})
 		}
 		for _, p := range e.Places {
 			for _, name := range p.Voters {
@@ -305,5 +374,9 @@ func samplePlaces() []electing.Place {
 }
 
 func sampleVoters() []Voter {
-	return []Voter{{No: "00001", Name: "示例-陈一", Group: "1组", Home: "3-1-201", Agent: ""}, {No: "00002", Name: "示例-林二", Group: "1组", Home: "3-1-202", Agent: "示例-陈一（00001）"}, {No: "00003", Name: "示例-吴四", Group: "2组", Home: "5-2-102", Agent: ""}}
+	return []Voter{
+		{No: "00001", Name: "示例-陈一", Group: "1组", Home: "3-1-201", Agent: ""},
+		{No: "00002", Name: "示例-林二", Group: "1组", Home: "3-1-202", Agent: "示例-陈一（00001）"},
+		{No: "00003", Name: "示例-吴四", Group: "2组", Home: "5-2-102", Agent: ""},
+	}
 }

@@ -20,9 +20,11 @@ type Activities struct {
 	Amend func(ctx context.Context, key string, by procedure.Actor, m electing.Move) (refused string, err error)
 }
 
-// MoveElections amends the day of each running election that a postponement covers, in the name of the user who asked for
-// it. It returns a sentence for each election that could not be moved. It is idempotent.
-func (a *Activities) MoveElections(ctx context.Context, number string, by procedure.Actor) (refused []string, err error) {
+// MoveElections amends the day of each running election that a postponement covers, in the name of the user who asked
+// for it. It returns a sentence for each election that could not be moved. It is idempotent.
+func (a *Activities) MoveElections(
+	ctx context.Context, number string, by procedure.Actor,
+) (refused []string, err error) {
 	filed, err := a.Filed(ctx, number)
 	if err != nil {
 		return nil, err

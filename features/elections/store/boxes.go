@@ -22,11 +22,20 @@ func (r *Reader) LastPoll(ctx context.Context, number string) (electing.StationP
 		return electing.StationPoll{}, err
 	}
 	came, err := r.Attendance(ctx, number, b.N)
-	return electing.StationPoll{Ballot: b.N, Day: b.Day, Voters: b.Election.Voters, Counted: b.Result != nil, Boxes: b.Boxes(sheets, came.Stations)}, err
+	return electing.StationPoll{
+		Ballot:  b.N,
+		Day:     b.Day,
+		Voters:  b.Election.Voters,
+		Counted: b.Result != nil,
+		Boxes:   b.Boxes(sheets, came.Stations),
+	}, err
 }
 
-// IfVoided returns how voiding the boxes would affect a case's last ballot. takePart counts their voters in the turnout.
-func (r *Reader) IfVoided(ctx context.Context, number string, boxes []electing.BallotBox, takePart bool) (electing.VoidEffect, error) {
+// IfVoided returns how voiding the boxes would affect a case's last ballot. takePart counts their
+// voters in the turnout.
+func (r *Reader) IfVoided(
+	ctx context.Context, number string, boxes []electing.BallotBox, takePart bool,
+) (electing.VoidEffect, error) {
 	ballots, err := r.ElectionBallots(ctx, number)
 	if err != nil || len(ballots) == 0 {
 		return electing.VoidUnknown, err
@@ -39,11 +48,14 @@ func (r *Reader) IfVoided(ctx context.Context, number string, boxes []electing.B
 	return ballots[last].IfVoided(ballots[:last], sheets, boxes, takePart), nil
 }
 
-// knownSheets returns the count sheet of each station in ballot b. For a station that is being counted again it returns the last
-// sheet whose two entries agreed, unless a repeated poll has discarded the station's ballot papers.
+// knownSheets returns the count sheet of each station in ballot b. For a station that is being counted again it returns
+// the last sheet whose two entries agreed, unless a repeated poll has discarded the station's ballot papers.
 func (r *Reader) knownSheets(ctx context.Context, number string, b count.Ballot) (sheets []count.Sheet, err error) {
 	var rows []sheetRow
-	if err := r.db.Read(ctx).Where("case_number = ? AND n = ?", number, b.N).Order("station, round").Find(&rows).Error; err != nil {
+	if err := r.db.Read(ctx).
+		Where("case_number = ? AND n = ?", number, b.N).
+		Order("station, round").
+		Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the count sheets: %w", err)
 	}
 	for _, row := range rows {

@@ -9,7 +9,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// CancelBallot deletes ballot n of a case, unless it has a count sheet or an uncancelled handout, and reports whether it is gone.
+// CancelBallot deletes ballot n of a case, unless it has a count sheet or an uncancelled handout, and reports
+// whether it is gone.
 func (w *Writer) CancelBallot(ctx context.Context, number string, n int) (gone bool, err error) {
 	err = w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		var ballots []ballotRow
@@ -20,7 +21,8 @@ func (w *Writer) CancelBallot(ctx context.Context, number string, n int) (gone b
 		if err := tx.Model(&sheetRow{}).Where("case_number = ? AND n = ?", number, n).Count(&sheets).Error; err != nil {
 			return fmt.Errorf("count the sheets: %w", err)
 		}
-		if err := tx.Model(&handoutRow{}).Where("case_number = ? AND ballot = ? AND back_at = 0", number, n).Count(&papers).Error; err != nil {
+		if err := tx.Model(&handoutRow{}).Where("case_number = ? AND ballot = ? AND back_at = 0", number, n).
+			Count(&papers).Error; err != nil {
 			return fmt.Errorf("count the ballot papers that were collected: %w", err)
 		}
 		gone = sheets+papers == 0

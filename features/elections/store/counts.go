@@ -86,7 +86,8 @@ func (r *Reader) AllBallots(ctx context.Context, number string) ([]count.Ballot,
 
 // CountSheets returns the count sheets of ballot n, ordered by station, without those that a recount has replaced.
 func (r *Reader) CountSheets(ctx context.Context, number string, n int) ([]count.Sheet, error) {
-	ballot, err := db.One[ballotRow](r.db.Read(ctx).Where("case_number = ? AND n = ?", number, n), "the ballot", ballotNotFound(number, n))
+	ballot, err := db.One[ballotRow](r.db.Read(ctx).Where("case_number = ? AND n = ?", number, n), "the ballot",
+		ballotNotFound(number, n))
 	if err != nil {
 		return nil, err
 	}
@@ -95,10 +96,13 @@ func (r *Reader) CountSheets(ctx context.Context, number string, n int) ([]count
 		return nil, err
 	}
 	q := r.db.Read(ctx).Where("case_number = ? AND n = ? AND round = ?", number, n, b.Round).Order("station")
-	return db.List(q, "the count sheets", func(r sheetRow) (count.Sheet, error) { return db.Decode[count.Sheet](r.Body) })
+	return db.List(q, "the count sheets", func(r sheetRow) (count.Sheet, error) {
+		return db.Decode[count.Sheet](r.Body)
+	})
 }
 
-// LastBallots returns the latest ballot of each case that has one, by case number, with its count sheets while it has no result.
+// LastBallots returns the latest ballot of each case that has one, by case number, with its count sheets while
+// it has no result.
 func (r *Reader) LastBallots(ctx context.Context, numbers []string) (map[string]count.Held, error) {
 	all := map[string]count.Held{}
 	for part := range slices.Chunk(numbers, 500) {
@@ -144,9 +148,11 @@ func (w *Writer) OpenBallot(ctx context.Context, number string, b count.Ballot) 
 	return db.ErrorOf(db.Once(w.db.Write(ctx), "case_number", "n").Create(&row), "open the ballot")
 }
 
-// EnterCount validates one person's entry, adds it to a station's sheet and stores a version of the sheet. It refuses while
-// the polls are open, after the count, and if both entries come from one person.
-func (w *Writer) EnterCount(ctx context.Context, number string, n int, station string, e count.Entry) (sheet count.Sheet, err error) {
+// EnterCount validates one person's entry, adds it to a station's sheet and stores a version of the sheet. It refuses
+// while the polls are open, after the count, and if both entries come from one person.
+func (w *Writer) EnterCount(
+	ctx context.Context, number string, n int, station string, e count.Entry,
+) (sheet count.Sheet, err error) {
 	texts := []string{station, e.By, e.Name, e.Explanation}
 	for _, o := range e.Count.Offices {
 		for _, v := range o.Votes {
@@ -167,7 +173,10 @@ func (w *Writer) EnterCount(ctx context.Context, number string, n int, station s
 			return err
 		}
 		key := sheetRow{CaseNumber: number, N: n, Round: b.Round, Station: station}
-		old, found, err := db.Optional[sheetRow](tx.Where("case_number = ? AND n = ? AND round = ? AND station = ?", number, n, b.Round, station), "the count sheet")
+		old, found, err := db.Optional[sheetRow](
+			tx.Where("case_number = ? AND n = ? AND round = ? AND station = ?", number, n, b.Round, station),
+			"the count sheet",
+		)
 		if err != nil {
 			return err
 		}
@@ -206,8 +215,8 @@ func (w *Writer) EnterCount(ctx context.Context, number string, n int, station s
 	return sheet, err
 }
 
-// SettleBallot stores r as the result of ballot n. If r is nil and a result is stored, it drops that result and starts a recount of the
-// stations that the scrutineer (监票人) has chosen, or of all.
+// SettleBallot stores r as the result of ballot n. If r is nil and a result is stored, it drops that result and starts
+// a recount of the stations that the scrutineer (监票人) has chosen, or of all.
 func (w *Writer) SettleBallot(ctx context.Context, number string, n int, r *count.Result) error {
 	return w.changeBallot(ctx, number, n, func(tx *gorm.DB, b *count.Ballot) error {
 		if r == nil && b.Result != nil {
@@ -218,7 +227,8 @@ func (w *Writer) SettleBallot(ctx context.Context, number string, n int, r *coun
 	})
 }
 
-// ReopenSheets starts a new count round for all stations of ballot n, unless the ballot has a result or its count round is not round.
+// ReopenSheets starts a new count round for all stations of ballot n, unless the ballot has a result or its count
+// round is not round.
 func (w *Writer) ReopenSheets(ctx context.Context, number string, n, round int) error {
 	return w.changeBallot(ctx, number, n, func(_ *gorm.DB, b *count.Ballot) error {
 		if b.Result == nil && b.Round == round {
@@ -231,7 +241,8 @@ func (w *Writer) ReopenSheets(ctx context.Context, number string, n, round int) 
 // changeBallot runs f in a transaction while a ballot is locked, and saves the ballot if f has changed it.
 func (w *Writer) changeBallot(ctx context.Context, number string, n int, f func(*gorm.DB, *count.Ballot) error) error {
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
-		row, err := db.One[ballotRow](db.ForUpdate(tx).Where("case_number = ? AND n = ?", number, n), "the ballot", ballotNotFound(number, n))
+		row, err := db.One[ballotRow](db.ForUpdate(tx).Where("case_number = ? AND n = ?", number, n), "the ballot",
+			ballotNotFound(number, n))
 		if err != nil {
 			return err
 		}

@@ -16,17 +16,34 @@ import (
 )
 
 func aBallot(n int) count.Ballot {
-	return count.Ballot{N: n, Kind: count.First, Stations: []electing.Station{{Name: "一站"}, {Name: "二站"}},
-		Election: rules.Election{Mode: rules.AllVoters, Voters: 100, Contests: []rules.Contest{{Office: rules.Chair, Seats: 1, Candidates: []string{"甲", "乙"}}}}}
+	return count.Ballot{
+		N:        n,
+		Kind:     count.First,
+		Stations: []electing.Station{{Name: "一站"}, {Name: "二站"}},
+		Election: rules.Election{
+			Mode:     rules.AllVoters,
+			Voters:   100,
+			Contests: []rules.Contest{{Office: rules.Chair, Seats: 1, Candidates: []string{"甲", "乙"}}},
+		},
+	}
 }
 
 func reading(by string, votes int64) count.Entry {
-	return count.Entry{By: by, Name: "示例-" + by, At: storetest.Now.UTC(), Explanation: "空白票没有登记", Count: rules.CountSheet{Issued: 60, Returned: 50,
-		Offices: []rules.OfficeCount{{Office: rules.Chair, Votes: []rules.Votes{{Name: "甲", For: votes}}}}}}
+	return count.Entry{
+		By:          by,
+		Name:        "示例-" + by,
+		At:          storetest.Now.UTC(),
+		Explanation: "空白票没有登记",
+		Count: rules.CountSheet{
+			Issued:   60,
+			Returned: 50,
+			Offices:  []rules.OfficeCount{{Office: rules.Chair, Votes: []rules.Votes{{Name: "甲", For: votes}}}},
+		},
+	}
 }
 
-// testCounts: a count sheet is kept as two people entered it, also when they do so at the same moment; a count that is ordered again has
-// sheets of its own.
+// testCounts: a count sheet is kept as two people entered it, also when they do so at the same moment; a count that is
+// ordered again has sheets of its own.
 func testCounts(t *testing.T, b bundle) {
 	ctx, number := t.Context(), "XW-XJ-2026-001"
 	for range 2 { // told twice
@@ -89,7 +106,8 @@ func testCounts(t *testing.T, b bundle) {
 	require.Equal(t, aBallot(2), all[1])
 }
 
-// testNames: the engine knows no names. Who stands, and who was elected, is added to the notice and to the result when they are recorded.
+// testNames: the engine knows no names. Who stands, and who was elected, is added to the notice and to the result when
+// they are recorded.
 func testNames(t *testing.T, b bundle) {
 	ctx := t.Context()
 	start := storetest.Filing("start")
@@ -99,9 +117,17 @@ func testNames(t *testing.T, b bundle) {
 	c, _, err := b.StartCase(ctx, start)
 	require.NoError(t, err)
 	require.NoError(t, b.OpenBallot(ctx, c.Case, aBallot(1)))
-	require.NoError(t, b.SettleBallot(ctx, c.Case, 1, &count.Result{Signed: []string{"示例-李四"}, Result: rules.ElectionResult{State: rules.ElectionValid}}))
+	require.NoError(t, b.SettleBallot(ctx, c.Case, 1, &count.Result{
+		Signed: []string{"示例-李四"},
+		Result: rules.ElectionResult{State: rules.ElectionValid},
+	}))
 	s := storetest.Begin(c.Case, storetest.Initiator, procedure.Started{Filing: *c.Filing, Title: "换届选举"})
-	s.Add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{Notice: c.Case + ".n2", What: election.NoticeFinal, Title: "正式候选人", Text: "名单如下。"})
+	s.Add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{
+		Notice: c.Case + ".n2",
+		What:   election.NoticeFinal,
+		Title:  "正式候选人",
+		Text:   "名单如下。",
+	})
 	s.Add(procedure.BallotCounted, procedure.SystemEngine, "", procedure.Counted{Ballot: 1, State: rules.ElectionValid})
 	storetest.AppendAll(t, b.Bundle, s)
 	storetest.AppendAll(t, b.Bundle, s) // told twice, it is the same

@@ -43,7 +43,14 @@ type versionRow struct {
 func (versionRow) TableName() string { return "electorate_versions" }
 
 func (r versionRow) version() (electorate.Edition, error) {
-	return electorate.Edition{Version: r.Version, Fingerprint: r.Fingerprint, Voters: r.Voters, Why: r.Why, By: r.ByName, At: db.Moment(r.At)}, nil
+	return electorate.Edition{
+		Version:     r.Version,
+		Fingerprint: r.Fingerprint,
+		Voters:      r.Voters,
+		Why:         r.Why,
+		By:          r.ByName,
+		At:          db.Moment(r.At),
+	}, nil
 }
 
 type voterRow struct {
@@ -76,7 +83,15 @@ func decryptVoters(people rolls.Roll, rows []voterRow) ([]electorate.Elector, er
 }
 
 func newVoterRow(people rolls.Roll, number string, since int, v electorate.Elector) (voterRow, error) {
-	row := voterRow{CaseNumber: number, No: v.No, Since: since, Residents: v.Group, Name: people.Name(electorate.NormalizeName(v.Name)), Number: v.Number, Shown: v.Shown}
+	row := voterRow{
+		CaseNumber: number,
+		No:         v.No,
+		Since:      since,
+		Residents:  v.Group,
+		Name:       people.Name(electorate.NormalizeName(v.Name)),
+		Number:     v.Number,
+		Shown:      v.Shown,
+	}
 	if err := db.CheckText(row.Residents); err != nil {
 		return row, err
 	}
@@ -101,7 +116,12 @@ func readRoll(tx *gorm.DB, number string) (rollRow, error) {
 // Electorate returns the state of a case's roll, or the zero value if it has none.
 func (r *Reader) Electorate(ctx context.Context, number string) (electorate.Roll, error) {
 	row, err := readRoll(r.db.Read(ctx), number)
-	return electorate.Roll{Version: row.Version, Voters: row.Voters, Settled: row.Settled, Anonymous: row.Anonymous}, err
+	return electorate.Roll{
+		Version:   row.Version,
+		Voters:    row.Voters,
+		Settled:   row.Settled,
+		Anonymous: row.Anonymous,
+	}, err
 }
 
 // ElectorateVersions returns the versions of a roll, newest first.
@@ -118,12 +138,19 @@ func (r *Reader) ElectorateGroups(ctx context.Context, number string) ([]elector
 // countGroups counts the voters that a query selects by group, in roll order.
 func countGroups(voters *gorm.DB) ([]electorate.ResidentGroup, error) {
 	var all []electorate.ResidentGroup
-	result := voters.Model(&voterRow{}).Select("residents AS name, COUNT(*) AS voters").Group("residents").Order("MIN(no)").Scan(&all)
+	result := voters.Model(&voterRow{}).
+		Select("residents AS name, COUNT(*) AS voters").
+		Group("residents").
+		Order("MIN(no)").
+		Scan(&all)
 	return all, db.ErrorOf(result, "count the groups of a voters' roll")
 }
 
-// RollVoters returns up to limit voters of the newest version who match f, in order, starting behind the voter number after.
-func (r *Reader) RollVoters(ctx context.Context, number string, f electorate.Filter, after string, limit int) ([]electorate.Elector, error) {
+// RollVoters returns up to limit voters of the newest version who match f, in order, starting behind the
+// voter number after.
+func (r *Reader) RollVoters(
+	ctx context.Context, number string, f electorate.Filter, after string, limit int,
+) ([]electorate.Elector, error) {
 	people, err := r.rolls.Roll(r.db.Read(ctx), number)
 	if err != nil {
 		return nil, err
@@ -146,9 +173,17 @@ func (r *Reader) RollVoters(ctx context.Context, number string, f electorate.Fil
 // or the zero value.
 func (r *Reader) PreviousRoll(ctx context.Context, number string, p electorate.Place) (electorate.Former, error) {
 	var last rollRow
-	result := r.db.Read(ctx).Where("community = ? AND case_number <> ? AND settled AND NOT anonymous AND day < ?", p.Community, number, p.Day).
-		Order("day DESC, case_number DESC").Limit(1).Find(&last)
-	return electorate.Former{Case: last.CaseNumber, Day: last.Day, Voters: last.Voters}, db.ErrorOf(result, "look for the last roll of a community")
+	result := r.db.Read(ctx).
+		Where("community = ? AND case_number <> ? AND settled AND NOT anonymous AND day < ?",
+			p.Community, number, p.Day).
+		Order("day DESC, case_number DESC").
+		Limit(1).
+		Find(&last)
+	return electorate.Former{
+		Case:   last.CaseNumber,
+		Day:    last.Day,
+		Voters: last.Voters,
+	}, db.ErrorOf(result, "look for the last roll of a community")
 }
 
 // Compositions counts the voters of each case's newest roll by sex, Party membership and ethnicity.
@@ -184,13 +219,16 @@ func (r *Reader) Namesakes(ctx context.Context, number string, names []string) (
 	return r.findLinesByName(ctx, number, names, "until = 0")
 }
 
-// StruckOff returns the roll lines that a later version has removed or replaced, limited to those that have one of the names.
+// StruckOff returns the roll lines that a later version has removed or replaced, limited to those that have
+// one of the names.
 func (r *Reader) StruckOff(ctx context.Context, number string, names []string) ([]electing.RollLine, error) {
 	return r.findLinesByName(ctx, number, names, "until > 0")
 }
 
 // findLinesByName returns the roll lines with one of the names. versions is an SQL condition on the roll's versions.
-func (r *Reader) findLinesByName(ctx context.Context, number string, names []string, versions string) ([]electing.RollLine, error) {
+func (r *Reader) findLinesByName(
+	ctx context.Context, number string, names []string, versions string,
+) ([]electing.RollLine, error) {
 	people, err := r.rolls.Roll(r.db.Read(ctx), number)
 	if err != nil {
 		return nil, err
@@ -200,7 +238,10 @@ func (r *Reader) findLinesByName(ctx context.Context, number string, names []str
 	var lines []electing.RollLine
 	for part := range slices.Chunk(slices.Compact(called), lookupBatch) {
 		var rows []voterRow
-		if err := r.db.Read(ctx).Where("case_number = ? AND name IN ?", number, part).Where(versions).Find(&rows).Error; err != nil {
+		if err := r.db.Read(ctx).
+			Where("case_number = ? AND name IN ?", number, part).
+			Where(versions).
+			Find(&rows).Error; err != nil {
 			return nil, fmt.Errorf("look for names on a voters' roll: %w", err)
 		}
 		voters, err := decryptVoters(people, rows)
@@ -208,7 +249,14 @@ func (r *Reader) findLinesByName(ctx context.Context, number string, names []str
 			return nil, err
 		}
 		for _, v := range voters {
-			lines = append(lines, electing.RollLine{No: v.No, Name: v.Name, Group: v.Group, Home: v.Home, Party: v.Party, Sex: v.Sex})
+			lines = append(lines, electing.RollLine{
+				No:    v.No,
+				Name:  v.Name,
+				Group: v.Group,
+				Home:  v.Home,
+				Party: v.Party,
+				Sex:   v.Sex,
+			})
 		}
 	}
 	slices.SortFunc(lines, func(a, b electing.RollLine) int { return cmp.Compare(a.No, b.No) })
@@ -218,16 +266,21 @@ func (r *Reader) findLinesByName(ctx context.Context, number string, names []str
 // lookupBatch is how many people one statement looks up.
 const lookupBatch = 500
 
-// OnRolls returns an entry for each voter and each other community of the district on whose roll the voter also is. It compares
-// only the rolls of elections within a year of p.Day.
-func (r *Reader) OnRolls(ctx context.Context, number string, p electorate.Place, voters []electorate.Elector) ([]electorate.Twice, error) {
+// OnRolls returns an entry for each voter and each other community of the district on whose roll the voter also is. It
+// compares only the rolls of elections within a year of p.Day.
+func (r *Reader) OnRolls(
+	ctx context.Context, number string, p electorate.Place, voters []electorate.Elector,
+) ([]electorate.Twice, error) {
 	day, err := calendar.ParseDate(p.Day)
 	if err != nil {
 		return nil, err
 	}
 	var rolls []rollRow
-	err = r.db.Read(ctx).Where("district = ? AND community <> ? AND case_number <> ? AND day > ? AND day < ?",
-		p.District, p.Community, number, day.AddMonths(-12).String(), day.AddMonths(12).String()).Order("case_number").Find(&rolls).Error
+	err = r.db.Read(ctx).
+		Where("district = ? AND community <> ? AND case_number <> ? AND day > ? AND day < ?",
+			p.District, p.Community, number, day.AddMonths(-12).String(), day.AddMonths(12).String()).
+		Order("case_number").
+		Find(&rolls).Error
 	if err != nil || len(rolls) == 0 {
 		return nil, err
 	}
@@ -245,8 +298,11 @@ func (r *Reader) OnRolls(ctx context.Context, number string, p electorate.Place,
 			}
 		}
 		var rows []voterRow
-		err := r.db.Read(ctx).Where("until = 0 AND case_number IN ? AND (shown IN ? OR number IN ?)", numbers, shown, append(known, "none")).
-			Order("case_number, no").Find(&rows).Error
+		err := r.db.Read(ctx).
+			Where("until = 0 AND case_number IN ? AND (shown IN ? OR number IN ?)",
+				numbers, shown, append(known, "none")).
+			Order("case_number, no").
+			Find(&rows).Error
 		if err != nil {
 			return nil, fmt.Errorf("look for voters on other rolls: %w", err)
 		}
@@ -254,7 +310,12 @@ func (r *Reader) OnRolls(ctx context.Context, number string, p electorate.Place,
 			other := electorate.Prints{Number: row.Number, Shown: row.Shown}
 			for _, v := range part {
 				if v.Same(other) {
-					found = append(found, electorate.Twice{No: v.No, Name: v.Name, Case: row.CaseNumber, Community: community[row.CaseNumber]})
+					found = append(found, electorate.Twice{
+						No:        v.No,
+						Name:      v.Name,
+						Case:      row.CaseNumber,
+						Community: community[row.CaseNumber],
+					})
 				}
 			}
 		}

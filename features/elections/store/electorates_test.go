@@ -14,8 +14,8 @@ import (
 	"gongzhi/store/storetest"
 )
 
-// testElectorate: a voters' roll is brought, corrected person by person, found against those of other communities, and settled. Earlier
-// versions stay, and nobody's number is given to another.
+// testElectorate: a voters' roll is brought, corrected person by person, found against those of other communities, and
+// settled. Earlier versions stay, and nobody's number is given to another.
 func testElectorate(t *testing.T, b bundle) {
 	ctx, number := t.Context(), "XW-XJ-2026-001"
 	at := electorate.Place{District: "XW", Community: "0201", Day: "2026-11-22"}
@@ -33,7 +33,14 @@ func testElectorate(t *testing.T, b bundle) {
 	for range 2 {
 		first, err := b.BringElectorate(ctx, number, at, roll, v)
 		require.NoError(t, err)
-		require.Equal(t, electorate.Edition{Version: 1, Fingerprint: electorate.Fingerprint(roll), Voters: 1200, Why: "导入", By: "示例-池选", At: storetest.Now.UTC()}, first, "told twice it is one")
+		require.Equal(t, electorate.Edition{
+			Version:     1,
+			Fingerprint: electorate.Fingerprint(roll),
+			Voters:      1200,
+			Why:         "导入",
+			By:          "示例-池选",
+			At:          storetest.Now.UTC(),
+		}, first, "told twice it is one")
 	}
 	groups, err := b.ElectorateGroups(ctx, number)
 	require.NoError(t, err)
@@ -51,7 +58,9 @@ func testElectorate(t *testing.T, b bundle) {
 
 	namesakes, err := b.Namesakes(ctx, number, []string{"示例-选7", "示例 - 选7（1组）", "示例-某人"})
 	require.NoError(t, err)
-	require.Equal(t, []electing.RollLine{{No: roll[6].No, Name: "示例-选7", Group: roll[6].Group, Home: roll[6].Home}}, namesakes)
+	require.Equal(t, []electing.RollLine{
+		{No: roll[6].No, Name: "示例-选7", Group: roll[6].Group, Home: roll[6].Home},
+	}, namesakes)
 
 	v.Why = "更正"
 	more := electionstest.Voters(2000, 2000)
@@ -59,7 +68,8 @@ func testElectorate(t *testing.T, b bundle) {
 	storetest.Refused(t, err, electorate.CodeNone)
 	_, err = b.CorrectElectorate(ctx, number, nil, electionstest.Voters(5, 5), v)
 	storetest.Refused(t, err, electorate.CodePerson)
-	_, err = b.CorrectElectorate(ctx, number, nil, append(electionstest.Voters(3000, 3000), electionstest.Voters(3000, 3000)...), v)
+	_, err = b.CorrectElectorate(ctx, number, nil,
+		append(electionstest.Voters(3000, 3000), electionstest.Voters(3000, 3000)...), v)
 	storetest.Refused(t, err, electorate.CodePerson)
 	second, err := b.CorrectElectorate(ctx, number, []string{"00001", "01200"}, more, v)
 	require.NoError(t, err)
@@ -79,9 +89,15 @@ func testElectorate(t *testing.T, b bundle) {
 	require.NoError(t, err)
 	twice, err := electorate.FindDuplicates(ctx, b, number, at)
 	require.NoError(t, err)
-	require.Equal(t, []electorate.Twice{{No: "00003", Name: "示例-选3", Case: "XW-XJ-2026-002", Community: "0202"}, {No: "00004", Name: "示例-选4", Case: "XW-XJ-2026-002", Community: "0202"}}, twice)
+	require.Equal(t, []electorate.Twice{
+		{No: "00003", Name: "示例-选3", Case: "XW-XJ-2026-002", Community: "0202"},
+		{No: "00004", Name: "示例-选4", Case: "XW-XJ-2026-002", Community: "0202"},
+	}, twice)
 	storetest.Refused(t, electorate.Ready(ctx, b, number, at), electorate.CodeTwice)
-	for _, elsewhere := range []electorate.Place{{District: "YZ", Community: "0202", Day: "2026-12-06"}, {District: "XW", Community: "0202", Day: "2028-12-06"}} {
+	for _, elsewhere := range []electorate.Place{
+		{District: "YZ", Community: "0202", Day: "2026-12-06"},
+		{District: "XW", Community: "0202", Day: "2028-12-06"},
+	} {
 		found, err := b.OnRolls(ctx, "x", elsewhere, roll)
 		require.NoError(t, err)
 		require.Empty(t, found, "%+v", elsewhere)
@@ -115,10 +131,17 @@ func testElectorate(t *testing.T, b bundle) {
 	storetest.Refused(t, err, electorate.CodeSettled)
 	_, err = b.CorrectElectorate(ctx, number, []string{"00005"}, nil, v)
 	storetest.Refused(t, err, electorate.CodeSettled)
-	_, err = b.AddRollObjection(ctx, number, electorate.Appeal{ID: "o2", Who: "某人", Text: "晚了", At: storetest.Now.UTC()})
+	_, err = b.AddRollObjection(ctx, number, electorate.Appeal{
+		ID:   "o2",
+		Who:  "某人",
+		Text: "晚了",
+		At:   storetest.Now.UTC(),
+	})
 	storetest.Refused(t, err, electorate.CodeSettled)
 	require.NoError(t, b.ReopenElectorate(ctx, number))
-	_, err = b.CorrectElectorate(ctx, number, nil, []electorate.Elector{{Name: "x\x00", Prints: electorate.Prints{Shown: "x"}}}, v)
+	_, err = b.CorrectElectorate(ctx, number, nil, []electorate.Elector{
+		{Name: "x\x00", Prints: electorate.Prints{Shown: "x"}},
+	}, v)
 	storetest.Refused(t, err, db.CodeText)
 
 	var both errgroup.Group // two people correct it at the same moment: nothing is lost

@@ -17,7 +17,8 @@ func (w *Writer) eraseNames(tx *gorm.DB, number string) error {
 	}
 	var objections []objectionRow
 	for _, done := range []*gorm.DB{
-		tx.Exec("UPDATE electorate_voters SET name = '', number = '', shown = '', body = '' WHERE case_number = ?", number),
+		tx.Exec("UPDATE electorate_voters SET name = '', number = '', shown = '', body = '' WHERE case_number = ?",
+			number),
 		tx.Exec("UPDATE electorates SET anonymous = TRUE WHERE case_number = ?", number),
 		tx.Where("case_number = ?", number).Find(&objections),
 	} {
@@ -26,9 +27,18 @@ func (w *Writer) eraseNames(tx *gorm.DB, number string) error {
 		}
 	}
 	for _, row := range objections {
-		row.Body, err = rolls.Reseal(people, row.encryptionLabel(), row.Body, func(o electorate.Appeal) electorate.Appeal {
-			return electorate.Appeal{ID: o.ID, Text: rolls.Erased, At: o.At, Due: o.Due, Upheld: o.Upheld, Answered: o.Answered, By: o.By}
-		})
+		row.Body, err = rolls.Reseal(people, row.encryptionLabel(), row.Body,
+			func(o electorate.Appeal) electorate.Appeal {
+				return electorate.Appeal{
+					ID:       o.ID,
+					Text:     rolls.Erased,
+					At:       o.At,
+					Due:      o.Due,
+					Upheld:   o.Upheld,
+					Answered: o.Answered,
+					By:       o.By,
+				}
+			})
 		if err != nil {
 			return err
 		}

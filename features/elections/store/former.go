@@ -19,7 +19,10 @@ func (w *Writer) encryptFormerRoll(tx *gorm.DB, number string) error {
 	var last voterRow
 	for {
 		var rows []voterRow
-		err := tx.Where("case_number = ? AND (no, since) > (?, ?)", number, last.No, last.Since).Order("no, since").Limit(batchSize).Find(&rows).Error
+		err := tx.Where("case_number = ? AND (no, since) > (?, ?)", number, last.No, last.Since).
+			Order("no, since").
+			Limit(batchSize).
+			Find(&rows).Error
 		if err != nil {
 			return fmt.Errorf("read the voters: %w", err)
 		}
@@ -32,7 +35,8 @@ func (w *Writer) encryptFormerRoll(tx *gorm.DB, number string) error {
 			if err != nil {
 				return err
 			}
-			rows[i].Name, rows[i].Body = people.Name(electorate.NormalizeName(v.Name)), people.SealText(row.encryptionLabel(), row.Body)
+			rows[i].Name, rows[i].Body =
+				people.Name(electorate.NormalizeName(v.Name)), people.SealText(row.encryptionLabel(), row.Body)
 			if row.Until == 0 {
 				texts = append(texts, searchIndexEntry(v))
 			}

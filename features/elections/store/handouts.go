@@ -29,15 +29,25 @@ type handoutRow struct {
 func (handoutRow) TableName() string { return "electorate_handouts" }
 
 func (r handoutRow) handout() electorate.Handout {
-	return electorate.Handout{Ballot: r.Ballot, No: r.No, Station: r.Station, By: r.ByUser, Name: r.ByName, At: db.Moment(r.At)}
+	return electorate.Handout{
+		Ballot:  r.Ballot,
+		No:      r.No,
+		Station: r.Station,
+		By:      r.ByUser,
+		Name:    r.ByName,
+		At:      db.Moment(r.At),
+	}
 }
 
 // Handouts returns the handouts in force of the given voters, by voter number.
-func (r *Reader) Handouts(ctx context.Context, number string, ballot int, voters []string) (map[string]electorate.Handout, error) {
+func (r *Reader) Handouts(
+	ctx context.Context, number string, ballot int, voters []string,
+) (map[string]electorate.Handout, error) {
 	all := map[string]electorate.Handout{}
 	for piece := range db.Pieces(voters) {
 		var rows []handoutRow
-		err := r.db.Read(ctx).Where("case_number = ? AND ballot = ? AND no IN ? AND back_at = 0", number, ballot, piece).Find(&rows).Error
+		err := r.db.Read(ctx).
+			Where("case_number = ? AND ballot = ? AND no IN ? AND back_at = 0", number, ballot, piece).Find(&rows).Error
 		if err != nil {
 			return nil, fmt.Errorf("read who has collected a ballot paper: %w", err)
 		}
@@ -48,7 +58,8 @@ func (r *Reader) Handouts(ctx context.Context, number string, ballot int, voters
 	return all, nil
 }
 
-// Attendance counts a ballot's uncancelled handouts by group and station, and the voters of the roll version of its latest handout.
+// Attendance counts a ballot's uncancelled handouts by group and station, and the voters of the roll version of
+// its latest handout.
 func (r *Reader) Attendance(ctx context.Context, number string, ballot int) (electorate.Attendance, error) {
 	var papers []electorate.HandedOut
 	err := r.db.Read(ctx).Model(&handoutRow{}).Where("case_number = ? AND ballot = ? AND back_at = 0", number, ballot).
@@ -57,19 +68,25 @@ func (r *Reader) Attendance(ctx context.Context, number string, ballot int) (ele
 		return electorate.Attendance{}, fmt.Errorf("count the ballot papers that were collected: %w", err)
 	}
 	var last handoutRow
-	err = r.db.Read(ctx).Where("case_number = ? AND ballot = ?", number, ballot).Order("version DESC").Limit(1).Find(&last).Error
+	err = r.db.Read(ctx).
+		Where("case_number = ? AND ballot = ?", number, ballot).
+		Order("version DESC").
+		Limit(1).
+		Find(&last).Error
 	if err != nil {
 		return electorate.Attendance{}, fmt.Errorf("read the roll of a ballot: %w", err)
 	}
 	roll := r.db.Read(ctx).Where("case_number = ? AND until = 0", number)
 	if last.Version > 0 { // a later election day may have another roll
-		roll = r.db.Read(ctx).Where("case_number = ? AND since <= ? AND (until = 0 OR until > ?)", number, last.Version, last.Version)
+		roll = r.db.Read(ctx).Where("case_number = ? AND since <= ? AND (until = 0 OR until > ?)",
+			number, last.Version, last.Version)
 	}
 	list, err := countGroups(roll)
 	return electorate.NewAttendance(list, papers), err
 }
 
-// Came returns how many voters have collected a ballot paper, by case number and ballot number. Cancelled handouts do not count.
+// Came returns how many voters have collected a ballot paper, by case number and ballot number. Cancelled
+// handouts do not count.
 func (r *Reader) Came(ctx context.Context, numbers []string) (map[string]map[int]int, error) {
 	all := map[string]map[int]int{}
 	for piece := range db.Pieces(numbers) {
@@ -92,8 +109,9 @@ func (r *Reader) Came(ctx context.Context, numbers []string) (map[string]map[int
 	return all, nil
 }
 
-// HandOut records that a voter on the settled roll collected a ballot paper, under the roll's lock. A repeat by the same user and
-// station returns the first handout. It refuses any other second handout, and one that a station incident rules out.
+// HandOut records that a voter on the settled roll collected a ballot paper, under the roll's lock. A repeat by the
+// same user and station returns the first handout. It refuses any other second handout, and one that a station
+// incident rules out.
 func (w *Writer) HandOut(ctx context.Context, number string, h electorate.Handout) (electorate.Handout, error) {
 	if err := db.CheckText(h.No, h.Station, h.By, h.Name); err != nil {
 		return h, err
@@ -102,12 +120,16 @@ func (w *Writer) HandOut(ctx context.Context, number string, h electorate.Handou
 		if !roll.Settled {
 			return db.Conflict(electorate.CodeHandout, "选民名单还没有确定，不能登记领票")
 		}
-		voter, err := db.One[voterRow](tx.Where("case_number = ? AND no = ? AND until = 0", number, h.No), "a voter", db.NotFound(electorate.CodeNone, "名单上没有第 %.10s 号", h.No))
+		voter, err := db.One[voterRow](tx.Where("case_number = ? AND no = ? AND until = 0", number, h.No), "a voter",
+			db.NotFound(electorate.CodeNone, "名单上没有第 %.10s 号", h.No))
 		if err != nil {
 			return err
 		}
 		var last handoutRow
-		err = tx.Where("case_number = ? AND ballot = ? AND no = ?", number, h.Ballot, h.No).Order("turn DESC").Limit(1).Find(&last).Error
+		err = tx.Where("case_number = ? AND ballot = ? AND no = ?", number, h.Ballot, h.No).
+			Order("turn DESC").
+			Limit(1).
+			Find(&last).Error
 		if err != nil {
 			return fmt.Errorf("read whether a voter has collected a ballot paper: %w", err)
 		}
@@ -122,7 +144,8 @@ func (w *Writer) HandOut(ctx context.Context, number string, h electorate.Handou
 				if err != nil {
 					return err
 				}
-				return db.Conflict(electorate.CodeHandout, "%s已经在%s领过票（%s登记）。每人一张，请核对证件", who.Name, first.Station, first.Name)
+				return db.Conflict(electorate.CodeHandout, "%s已经在%s领过票（%s登记）。每人一张，请核对证件",
+					who.Name, first.Station, first.Name)
 			}
 			h = first
 			return nil
@@ -130,8 +153,18 @@ func (w *Writer) HandOut(ctx context.Context, number string, h electorate.Handou
 		if err := checkHandoutAllowed(tx, number, h); err != nil {
 			return err
 		}
-		row := handoutRow{CaseNumber: number, Ballot: h.Ballot, No: h.No, Turn: last.Turn + 1, Version: roll.Version, Residents: voter.Residents,
-			Station: h.Station, ByUser: h.By, ByName: h.Name, At: db.Micros(h.At)}
+		row := handoutRow{
+			CaseNumber: number,
+			Ballot:     h.Ballot,
+			No:         h.No,
+			Turn:       last.Turn + 1,
+			Version:    roll.Version,
+			Residents:  voter.Residents,
+			Station:    h.Station,
+			ByUser:     h.By,
+			ByName:     h.Name,
+			At:         db.Micros(h.At),
+		}
 		if err := tx.Create(&row).Error; err != nil {
 			return fmt.Errorf("note that a voter has collected a ballot paper: %w", err)
 		}
@@ -141,13 +174,15 @@ func (w *Writer) HandOut(ctx context.Context, number string, h electorate.Handou
 	return h, err
 }
 
-// TakeBackHandout cancels voter h.No's handout in ballot h.Ballot, if there is one. h.Name and h.At say who cancels it, and when.
+// TakeBackHandout cancels voter h.No's handout in ballot h.Ballot, if there is one. h.Name and h.At say who
+// cancels it, and when.
 func (w *Writer) TakeBackHandout(ctx context.Context, number string, h electorate.Handout) error {
 	if err := db.CheckText(h.Name); err != nil {
 		return err
 	}
 	return w.changeRoll(ctx, number, func(tx *gorm.DB, _ *rollRow) error {
-		result := tx.Model(&handoutRow{}).Where("case_number = ? AND ballot = ? AND no = ? AND back_at = 0", number, h.Ballot, h.No).
+		result := tx.Model(&handoutRow{}).
+			Where("case_number = ? AND ballot = ? AND no = ? AND back_at = 0", number, h.Ballot, h.No).
 			Updates(map[string]any{"back_by": h.Name, "back_at": db.Micros(h.At)})
 		return db.ErrorOf(result, "take back that a voter has collected a ballot paper")
 	})

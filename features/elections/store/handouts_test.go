@@ -12,16 +12,27 @@ import (
 	"gongzhi/store/storetest"
 )
 
-// testHandouts: a voter collects one ballot paper, whoever is asked for it, and a mistake is taken back. Who has come is counted by the group of
-// the voter and by the roll that stood then.
+// testHandouts: a voter collects one ballot paper, whoever is asked for it, and a mistake is taken back. Who has come
+// is counted by the group of the voter and by the roll that stood then.
 func testHandouts(t *testing.T, b bundle) {
 	ctx, number := t.Context(), "XW-XJ-2026-001"
 	at := electorate.Place{District: "XW", Community: "0201", Day: "2026-11-22"}
 	paper := func(no, station, by string) electorate.Handout {
-		return electorate.Handout{Ballot: 1, No: no, Station: station, By: by, Name: "示例-" + by, At: storetest.Now.UTC()}
+		return electorate.Handout{
+			Ballot:  1,
+			No:      no,
+			Station: station,
+			By:      by,
+			Name:    "示例-" + by,
+			At:      storetest.Now.UTC(),
+		}
 	}
 	voters := electionstest.Voters(1, 30) // ten in each of three groups
-	_, err := b.BringElectorate(ctx, number, at, voters, electorate.Edition{Why: "导入", By: "示例-池选", At: storetest.Now.UTC()})
+	_, err := b.BringElectorate(ctx, number, at, voters, electorate.Edition{
+		Why: "导入",
+		By:  "示例-池选",
+		At:  storetest.Now.UTC(),
+	})
 	require.NoError(t, err)
 	_, err = b.HandOut(ctx, number, paper("00001", "一站", "li"))
 	storetest.Refused(t, err, electorate.CodeHandout) // nobody knows yet who may vote
@@ -79,7 +90,11 @@ func testHandouts(t *testing.T, b bundle) {
 	require.Equal(t, map[string]map[int]int{number: {1: 4}}, all)
 
 	require.NoError(t, b.ReopenElectorate(ctx, number)) // another election day, another roll
-	_, err = b.BringElectorate(ctx, number, at, electionstest.Voters(1, 5), electorate.Edition{Why: "重新核实", By: "示例-池选", At: storetest.Now.UTC()})
+	_, err = b.BringElectorate(ctx, number, at, electionstest.Voters(1, 5), electorate.Edition{
+		Why: "重新核实",
+		By:  "示例-池选",
+		At:  storetest.Now.UTC(),
+	})
 	require.NoError(t, err)
 	came, err = b.Attendance(ctx, number, 1)
 	require.NoError(t, err)
@@ -89,12 +104,17 @@ func testHandouts(t *testing.T, b bundle) {
 	require.Equal(t, [2]int{5, 0}, [2]int{came.Voters, came.Came})
 }
 
-// testFormerRoll: the last settled roll of a community is found, and what is reported of voters is counted as far as it was said.
+// testFormerRoll: the last settled roll of a community is found, and what is reported of voters is counted as
+// far as it was said.
 func testFormerRoll(t *testing.T, b bundle) {
 	ctx, at := t.Context(), electorate.Place{District: "XW", Community: "0201", Day: "2026-11-22"}
 	bring := func(number, day string, voters []electorate.Elector, settle bool) {
 		at.Day = day
-		_, err := b.BringElectorate(ctx, number, at, voters, electorate.Edition{Why: "导入", By: "示例-池选", At: storetest.Now.UTC()})
+		_, err := b.BringElectorate(ctx, number, at, voters, electorate.Edition{
+			Why: "导入",
+			By:  "示例-池选",
+			At:  storetest.Now.UTC(),
+		})
 		require.NoError(t, err)
 		if settle {
 			_, err = b.SettleElectorate(ctx, number)

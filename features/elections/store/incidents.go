@@ -16,17 +16,23 @@ import (
 	"gongzhi/store/db"
 )
 
-// discardedBy begins handoutRow.BackBy where a repeated poll, not a person, has cancelled the handout. The index of its incident follows.
+// discardedBy begins handoutRow.BackBy where a repeated poll, not a person, has cancelled the handout. The index of its
+// incident follows.
 const discardedBy = "repoll#"
 
-// discardMark returns the value of handoutRow.BackBy that marks a handout as cancelled by the repeated poll with incident ID id.
+// discardMark returns the value of handoutRow.BackBy that marks a handout as cancelled by the repeated poll
+// with incident ID id.
 func discardMark(b count.Ballot, id string) string {
-	return discardedBy + strconv.Itoa(slices.IndexFunc(b.Incidents, func(i electing.Incident) bool { return i.ID == id }))
+	return discardedBy +
+		strconv.Itoa(slices.IndexFunc(b.Incidents, func(i electing.Incident) bool { return i.ID == id }))
 }
 
-// AddIncident idempotently applies station incident i to ballot n; stations are passed to Ballot.AddIncident. A repeated poll drops the
-// result, sets its stations' sheets aside and cancels their handouts. Revoking the repeated poll restores the sheets and handouts.
-func (w *Writer) AddIncident(ctx context.Context, number string, n int, i electing.Incident, stations []electing.Station) error {
+// AddIncident idempotently applies station incident i to ballot n; stations are passed to Ballot.AddIncident. A
+// repeated poll drops the result, sets its stations' sheets aside and cancels their handouts. Revoking the repeated
+// poll restores the sheets and handouts.
+func (w *Writer) AddIncident(
+	ctx context.Context, number string, n int, i electing.Incident, stations []electing.Station,
+) error {
 	return w.changeBallot(ctx, number, n, func(tx *gorm.DB, b *count.Ballot) error {
 		before := *b
 		if !b.AddIncident(i, stations) {
@@ -37,14 +43,24 @@ func (w *Writer) AddIncident(ctx context.Context, number string, n int, i electi
 		}
 		for _, station := range i.Stations {
 			var err error
-			papers := tx.Model(&handoutRow{}).Where("case_number = ? AND ballot = ? AND station = ?", number, n, station)
+			papers := tx.Model(&handoutRow{}).Where("case_number = ? AND ballot = ? AND station = ?",
+				number, n, station)
 			switch revoked := before.LatestDecision(station); {
 			case i.Measure == electing.Repoll:
-				err = papers.Where("back_at = 0").Updates(map[string]any{"back_by": discardMark(*b, i.ID), "back_at": db.Micros(i.At)}).Error
+				err = papers.Where("back_at = 0").Updates(map[string]any{
+					"back_by": discardMark(*b, i.ID),
+					"back_at": db.Micros(i.At),
+				}).Error
 			case i.Measure == electing.Revoke && revoked.Measure == electing.Repoll:
-				err = papers.Where("back_by = ?", discardMark(*b, revoked.ID)).Updates(map[string]any{"back_by": "", "back_at": 0}).Error
+				err = papers.Where("back_by = ?",
+					discardMark(*b, revoked.ID)).Updates(map[string]any{"back_by": "", "back_at": 0}).Error
 				if err == nil {
-					err = restoreSheet(tx, sheetRow{CaseNumber: number, N: n, Round: revoked.Round, Station: station}, b.Round)
+					err = restoreSheet(tx, sheetRow{
+						CaseNumber: number,
+						N:          n,
+						Round:      revoked.Round,
+						Station:    station,
+					}, b.Round)
 				}
 			}
 			if err != nil {
@@ -85,7 +101,8 @@ func (r *Reader) Discarded(ctx context.Context, number string, ballot int, voter
 
 func readDiscarded(tx *gorm.DB, number string, ballot int, voters []string) (map[string]string, error) {
 	var rows []handoutRow
-	err := tx.Where("case_number = ? AND ballot = ? AND no IN ? AND back_by LIKE ?", number, ballot, voters, discardedBy+"%").Find(&rows).Error
+	err := tx.Where("case_number = ? AND ballot = ? AND no IN ? AND back_by LIKE ?",
+		number, ballot, voters, discardedBy+"%").Find(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the discarded ballot papers: %w", err)
 	}

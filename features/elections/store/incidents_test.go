@@ -17,8 +17,12 @@ import (
 func testIncidents(t *testing.T, b bundle) {
 	ctx, number, now := t.Context(), "XW-XJ-2026-001", storetest.Now.UTC()
 	today := calendar.DateOf(now)
-	_, err := b.BringElectorate(ctx, number, electorate.Place{District: "XW", Community: "0201", Day: "2026-11-22"}, electionstest.Voters(1, 5),
-		electorate.Edition{Why: "导入", By: "示例-池选", At: now})
+	_, err := b.BringElectorate(ctx,
+		number,
+		electorate.Place{District: "XW", Community: "0201", Day: "2026-11-22"},
+		electionstest.Voters(1, 5),
+		electorate.Edition{Why: "导入", By: "示例-池选", At: now},
+	)
 	require.NoError(t, err)
 	_, err = b.SettleElectorate(ctx, number)
 	require.NoError(t, err)
@@ -26,7 +30,14 @@ func testIncidents(t *testing.T, b bundle) {
 	ballot.Day = today.AddDays(-1)
 	require.NoError(t, b.OpenBallot(ctx, number, ballot))
 	collect := func(no, station string) error {
-		_, err := b.HandOut(ctx, number, electorate.Handout{Ballot: 1, No: no, Station: station, By: "li", Name: "示例-li", At: now})
+		_, err := b.HandOut(ctx, number, electorate.Handout{
+			Ballot:  1,
+			No:      no,
+			Station: station,
+			By:      "li",
+			Name:    "示例-li",
+			At:      now,
+		})
 		return err
 	}
 	decide := func(id string, m electing.Measure, open bool) map[string]int {

@@ -65,7 +65,8 @@ func (w *Writer) AnswerRollObjection(ctx context.Context, number string, o elect
 		return err
 	}
 	return w.changeRoll(ctx, number, func(tx *gorm.DB, _ *rollRow) error {
-		row, err := db.One[objectionRow](tx.Where("case_number = ? AND id = ?", number, o.ID), "the objection", db.NotFound(electorate.CodeObjection, "没有编号为 %.40q 的申诉", o.ID))
+		row, err := db.One[objectionRow](tx.Where("case_number = ? AND id = ?", number, o.ID), "the objection",
+			db.NotFound(electorate.CodeObjection, "没有编号为 %.40q 的申诉", o.ID))
 		if err != nil {
 			return err
 		}
@@ -79,7 +80,10 @@ func (w *Writer) AnswerRollObjection(ctx context.Context, number string, o elect
 			return err
 		case row.Answered:
 			first := roll.ObjectionAnswer{Answer: old.Answer, Upheld: old.Upheld}
-			return first.Repeat(roll.ObjectionAnswer{Answer: o.Answer, Upheld: o.Upheld}, electorate.CodeObjection, "申诉")
+			return first.Repeat(roll.ObjectionAnswer{
+				Answer: o.Answer,
+				Upheld: o.Upheld,
+			}, electorate.CodeObjection, "申诉")
 		}
 		old.Answer = o.Answer
 		old.Upheld = o.Upheld

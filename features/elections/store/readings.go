@@ -24,13 +24,21 @@ type sheetVersionRow struct {
 
 func (sheetVersionRow) TableName() string { return "count_sheet_versions" }
 
-// addSheetVersion stores s as the count sheet's next version, unless it equals the latest one. The caller has locked the ballot.
+// addSheetVersion stores s as the count sheet's next version, unless it equals the latest one. The caller has
+// locked the ballot.
 func addSheetVersion(tx *gorm.DB, s sheetRow) error {
 	var last sheetVersionRow
 	err := tx.Where("case_number = ? AND n = ? AND round = ? AND station = ?", s.CaseNumber, s.N, s.Round, s.Station).
 		Order("version DESC").Limit(1).Find(&last).Error
 	if err == nil && last.Body != s.Body {
-		err = tx.Create(&sheetVersionRow{CaseNumber: s.CaseNumber, N: s.N, Round: s.Round, Station: s.Station, Version: last.Version + 1, Body: s.Body}).Error
+		err = tx.Create(&sheetVersionRow{
+			CaseNumber: s.CaseNumber,
+			N:          s.N,
+			Round:      s.Round,
+			Station:    s.Station,
+			Version:    last.Version + 1,
+			Body:       s.Body,
+		}).Error
 	}
 	return db.Wrap(err, "keep the reading")
 }

@@ -15,12 +15,13 @@ func (w *Writer) ChangeBallot(ctx context.Context, number string, n int, f func(
 	return w.changeBallot(ctx, number, n, func(_ *gorm.DB, b *count.Ballot) error { return f(b) })
 }
 
-// startRecount clears b.Result and increments b.Round, so that the named stations, or all if none is named, are counted again. It copies
-// the sheets of the other stations to the new count round. The caller saves b.
+// startRecount clears b.Result and increments b.Round, so that the named stations, or all if none is named, are counted
+// again. It copies the sheets of the other stations to the new count round. The caller saves b.
 func startRecount(tx *gorm.DB, number string, b *count.Ballot, stations []string) error {
 	var kept []sheetRow
 	if len(stations) > 0 {
-		err := tx.Where("case_number = ? AND n = ? AND round = ? AND station NOT IN ?", number, b.N, b.Round, stations).Find(&kept).Error
+		err := tx.Where("case_number = ? AND n = ? AND round = ? AND station NOT IN ?", number, b.N, b.Round, stations).
+			Find(&kept).Error
 		if err != nil {
 			return fmt.Errorf("read the count sheets: %w", err)
 		}
@@ -30,10 +31,12 @@ func startRecount(tx *gorm.DB, number string, b *count.Ballot, stations []string
 	return copySheetsToRound(tx, kept, b.Round)
 }
 
-// restoreSheet copies the count sheet that has key's primary key, if it exists, to the given count round, and sets Kept on the copy.
+// restoreSheet copies the count sheet that has key's primary key, if it exists, to the given count round, and sets
+// Kept on the copy.
 func restoreSheet(tx *gorm.DB, key sheetRow, round int) error {
 	var rows []sheetRow
-	err := tx.Where("case_number = ? AND n = ? AND round = ? AND station = ?", key.CaseNumber, key.N, key.Round, key.Station).Find(&rows).Error
+	err := tx.Where("case_number = ? AND n = ? AND round = ? AND station = ?",
+		key.CaseNumber, key.N, key.Round, key.Station).Find(&rows).Error
 	if err != nil {
 		return fmt.Errorf("read the count sheet: %w", err)
 	}

@@ -10,13 +10,17 @@ import (
 	"gongzhi/store/storetest"
 )
 
-// testSecretBallot: an election is by secret ballot. Who may vote is in the database, and how many votes each candidate has, and there is no
-// place where a voter and a choice meet.
+// testSecretBallot: an election is by secret ballot. Who may vote is in the database, and how many votes each candidate
+// has, and there is no place where a voter and a choice meet.
 func testSecretBallot(t *testing.T, b bundle) {
 	ctx, number := t.Context(), "XW-XJ-2026-001"
 	voters := electionstest.Voters(1, 20)
 	at := electorate.Place{District: "XW", Community: "0201", Day: "2026-11-22"}
-	_, err := b.BringElectorate(ctx, number, at, voters, electorate.Edition{Why: "导入", By: "示例-池选", At: storetest.Now.UTC()})
+	_, err := b.BringElectorate(ctx, number, at, voters, electorate.Edition{
+		Why: "导入",
+		By:  "示例-池选",
+		At:  storetest.Now.UTC(),
+	})
 	require.NoError(t, err)
 	_, err = b.SettleElectorate(ctx, number)
 	require.NoError(t, err)
@@ -26,7 +30,14 @@ func testSecretBallot(t *testing.T, b bundle) {
 		require.NoError(t, err)
 	}
 
-	_, err = b.HandOut(ctx, number, electorate.Handout{Ballot: 1, No: "00007", Station: "一站", By: "li", Name: "示例-李四", At: storetest.Now})
+	_, err = b.HandOut(ctx, number, electorate.Handout{
+		Ballot:  1,
+		No:      "00007",
+		Station: "一站",
+		By:      "li",
+		Name:    "示例-李四",
+		At:      storetest.Now,
+	})
 	require.NoError(t, err)
 
 	who, what := []string{"示例-选7", "00007"}, []string{`"甲"`}

@@ -1,5 +1,5 @@
-// Package store persists elections: voters' rolls (选民名单) in all versions, ballots with their count sheets (计票), and committees' terms.
-// No table links a voter to a choice.
+// Package store persists elections: voters' rolls (选民名单) in all versions, ballots with their count sheets (计票),
+// and committees' terms. No table links a voter to a choice.
 package store
 
 import (
@@ -40,7 +40,8 @@ type Writer struct {
 	rolls *rolls.Safe
 }
 
-// New returns a store on s's database, and registers with s how to encrypt and erase rolls. hooks are used only for committees' terms.
+// New returns a store on s's database, and registers with s how to encrypt and erase rolls. hooks are used only for
+// committees' terms.
 func New(s *core.Store, hooks map[procedure.Kind]electing.Hooks) *Store {
 	w := &Writer{db: s.DB(), rolls: s.Rolls()}
 	s.RegisterPersonal("elections", core.Personal{

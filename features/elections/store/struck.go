@@ -10,11 +10,14 @@ import (
 	"gongzhi/features/elections/electorate"
 )
 
-// StruckSince returns the people of a version or of later ones who are not on the newest, in the order of their removal. Each has the
-// reason of the version that removed him last.
+// StruckSince returns the people of a version or of later ones who are not on the newest, in the order of their
+// removal. Each has the reason of the version that removed him last.
 func (r *Reader) StruckSince(ctx context.Context, number string, version int) ([]electorate.Struck, error) {
 	var rows []voterRow
-	err := r.db.Read(ctx).Where("case_number = ? AND (until = 0 OR until > ?)", number, version).Order("until, no").Find(&rows).Error
+	err := r.db.Read(ctx).
+		Where("case_number = ? AND (until = 0 OR until > ?)", number, version).
+		Order("until, no").
+		Find(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the versions of a voters' roll: %w", err)
 	}
@@ -39,13 +42,20 @@ func (r *Reader) StruckSince(ctx context.Context, number string, version int) ([
 			return nil, err
 		}
 		v := versions[slices.IndexFunc(versions, func(v electorate.Edition) bool { return v.Version == row.Until })]
-		all = append(all, electorate.Struck{Elector: voter, Key: fmt.Sprintf("%d-%s", row.Until, row.No), Why: v.Why, By: v.By, At: v.At,
-			IsNumberReused: heldUntil[row.No] != row.Until})
+		all = append(all, electorate.Struck{
+			Elector:        voter,
+			Key:            fmt.Sprintf("%d-%s", row.Until, row.No),
+			Why:            v.Why,
+			By:             v.By,
+			At:             v.At,
+			IsNumberReused: heldUntil[row.No] != row.Until,
+		})
 	}
 	return all, nil
 }
 
-// findMissingPeople returns the last row of each person who has no current one. rows are sorted by Until, so the current ones come first.
+// findMissingPeople returns the last row of each person who has no current one. rows are sorted by Until, so the
+// current ones come first.
 func findMissingPeople(rows []voterRow) (missing []voterRow) {
 	seen := map[string][]electorate.Prints{} // by each of the two digests
 	isNew := func(row voterRow) bool {
@@ -66,9 +76,11 @@ func findMissingPeople(rows []voterRow) (missing []voterRow) {
 	return missing
 }
 
-// RestoreVoters stores and returns a new version of a roll with people who were struck off it, even if the roll is settled. They keep
-// their numbers where those are free.
-func (w *Writer) RestoreVoters(ctx context.Context, number string, back []electorate.Elector, v electorate.Edition) (electorate.Edition, error) {
+// RestoreVoters stores and returns a new version of a roll with people who were struck off it, even if the roll is
+// settled. They keep their numbers where those are free.
+func (w *Writer) RestoreVoters(
+	ctx context.Context, number string, back []electorate.Elector, v electorate.Edition,
+) (electorate.Edition, error) {
 	err := w.changeRoll(ctx, number, func(tx *gorm.DB, row *rollRow) error {
 		v.Version = row.Version + 1
 		return w.appendVoters(tx, row, slices.Clone(back), &v)

@@ -38,7 +38,8 @@ func parseOptionalDay(text string) (calendar.Date, error) {
 	return calendar.ParseDate(text)
 }
 
-// TermRules returns a district's legal figures for committees' terms, or the zero value if no procedure elects whole committees.
+// TermRules returns a district's legal figures for committees' terms, or the zero value if no procedure elects
+// whole committees.
 func (r *Reader) TermRules(ctx context.Context, district string) (electing.TermRules, error) {
 	loadRules := r.hooks[r.fullElectionKind()].TermRules
 	if loadRules == nil {
@@ -126,19 +127,22 @@ func (r termRow) copyTo(t *electing.Term) (err error) {
 	return err
 }
 
-// readTermElections returns a Term for each community, with only two fields set: Elected, the day of its last completed election that no
-// ruling has declared void, and Case, the number of its running election.
+// readTermElections returns a Term for each community, with only two fields set: Elected, the day of its last completed
+// election that no ruling has declared void, and Case, the number of its running election.
 func (r *Reader) readTermElections(ctx context.Context, rulings electing.Rulings) (map[string]electing.Term, error) {
 	var rows []struct {
 		Number, Form string
 		Open         bool
 		Ballot       string // with a result; empty: none
 	}
-	err := r.db.Read(ctx).Table("cases").Select("cases.number, cases.open, filings.form, COALESCE(ballots.body, '') AS ballot").
+	err := r.db.Read(ctx).Table("cases").
+		Select("cases.number, cases.open, filings.form, COALESCE(ballots.body, '') AS ballot").
 		Joins("JOIN filings ON filings.case_number = cases.number").
 		Joins("LEFT JOIN ballots ON ballots.case_number = cases.number AND ballots.result <> ''").
-		Where("cases.kind = ? AND (cases.open OR cases.state = ?)", string(r.fullElectionKind()), string(procedure.Completed)).
-		Order("cases.number, ballots.n").Scan(&rows).Error
+		Where("cases.kind = ? AND (cases.open OR cases.state = ?)",
+			string(r.fullElectionKind()), string(procedure.Completed)).
+		Order("cases.number, ballots.n").
+		Scan(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the elections: %w", err)
 	}
@@ -163,7 +167,8 @@ func (r *Reader) readTermElections(ctx context.Context, rulings electing.Rulings
 	return all, nil
 }
 
-// EnterTerms stores manually entered end dates of terms, by community, and audits the changes. A zero date clears the entry.
+// EnterTerms stores manually entered end dates of terms, by community, and audits the changes. A zero date
+// clears the entry.
 func (w *Writer) EnterTerms(ctx context.Context, entries map[string]electing.TermEntry) error {
 	rows := make([]termRow, 0, len(entries))
 	for community, e := range entries {
@@ -188,7 +193,8 @@ func (w *Writer) EnterTerms(ctx context.Context, entries map[string]electing.Ter
 	return db.Wrap(err, "enter the terms")
 }
 
-// termAuditEntries returns one audit entry per street for the end dates that rows change, or nil if the context has no actor.
+// termAuditEntries returns one audit entry per street for the end dates that rows change, or nil if the
+// context has no actor.
 func termAuditEntries(tx *gorm.DB, rows []termRow) ([]record.AuditEntry, error) {
 	if _, known := record.AuditActorOf(tx.Statement.Context); !known || len(rows) == 0 {
 		return nil, nil
@@ -204,14 +210,23 @@ func termAuditEntries(tx *gorm.DB, rows []termRow) ([]record.AuditEntry, error) 
 	}
 	before := slicex.Index(known, func(row termRow) (string, string) { return row.Community, row.Ends })
 	var units []struct{ Code, Name, Parent, Path string }
-	err := tx.Table("units").Select("code, name, parent, path").Where("code IN ?", codes).Order("path").Find(&units).Error
+	err := tx.Table("units").
+		Select("code, name, parent, path").
+		Where("code IN ?", codes).
+		Order("path").
+		Find(&units).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the communities: %w", err)
 	}
 	var auditEntries []record.AuditEntry
 	for _, u := range units {
 		if n := len(auditEntries); n == 0 || auditEntries[n-1].Thing != u.Parent {
-			auditEntries = append(auditEntries, record.AuditEntry{Kind: record.AuditTerm, What: "填写届满日期", Thing: u.Parent, Area: strings.TrimSuffix(u.Path, u.Code+"/")})
+			auditEntries = append(auditEntries, record.AuditEntry{
+				Kind:  record.AuditTerm,
+				What:  "填写届满日期",
+				Thing: u.Parent,
+				Area:  strings.TrimSuffix(u.Path, u.Code+"/"),
+			})
 		}
 		d := &auditEntries[len(auditEntries)-1]
 		if after := entered[u.Code].Ends; after != before[u.Code] {
@@ -243,7 +258,10 @@ func putTerms(script *db.Script, rows []termRow, columns ...string) error {
 	if len(rows) == 0 {
 		return nil
 	}
-	return script.TX.Clauses(clause.OnConflict{Columns: []clause.Column{{Name: "community"}}, DoUpdates: clause.AssignmentColumns(columns)}).
+	return script.TX.Clauses(clause.OnConflict{
+		Columns:   []clause.Column{{Name: "community"}},
+		DoUpdates: clause.AssignmentColumns(columns),
+	}).
 		CreateInBatches(rows, 500).Error
 }
 

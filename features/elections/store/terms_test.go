@@ -17,12 +17,15 @@ import (
 	"gongzhi/store/storetest"
 )
 
-// electionOf files the election of a community, on whose ballots people voted on some days. It ends unless the outcome is empty.
+// electionOf files the election of a community, on whose ballots people voted on some days. It ends unless the
+// outcome is empty.
 func electionOf(t *testing.T, b bundle, community string, end procedure.CaseState, votes ...count.Ballot) string {
 	t.Helper()
 	f := storetest.Filing("election of " + community + string(end))
 	f.Prefix = "XJ"
-	f.Form = json.RawMessage(`{"community":"` + community + `","term":7,"day":"2026-10-01","chooser":"representatives"}`)
+	f.Form = json.RawMessage(
+		`{"community":"` + community + `","term":7,"day":"2026-10-01","chooser":"representatives"}`,
+	)
 	f.Command.Filing.Kind = election.Kind
 	c, _, err := b.StartCase(t.Context(), f)
 	require.NoError(t, err)
@@ -34,7 +37,9 @@ func electionOf(t *testing.T, b bundle, community string, end procedure.CaseStat
 		require.NoError(t, b.OpenBallot(t.Context(), c.Case, v))
 	}
 	if end != "" {
-		s.Add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{Outcome: procedure.Outcome{State: end}})
+		s.Add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{
+			Outcome: procedure.Outcome{State: end},
+		})
 	}
 	storetest.AppendAll(t, b.Bundle, s)
 	return c.Case
@@ -49,12 +54,19 @@ func voted(kind count.Kind, month time.Month, day int, counted bool) count.Ballo
 	return v
 }
 
-// testTerms: a term ends five years after the people voted, or on the day that somebody entered since; and a street that was reminded stays
-// reminded, whatever is entered afterwards.
+// testTerms: a term ends five years after the people voted, or on the day that somebody entered since; and a street
+// that was reminded stays reminded, whatever is entered afterwards.
 func testTerms(t *testing.T, b bundle) {
 	storetest.SaveTree(t, b.Bundle)
 	ctx := t.Context()
-	electionOf(t, b, "0101", procedure.Completed, voted(count.First, 10, 1, true), voted(count.Again, 10, 20, true), voted(count.Second, 10, 25, true))
+	electionOf(t,
+		b,
+		"0101",
+		procedure.Completed,
+		voted(count.First, 10, 1, true),
+		voted(count.Again, 10, 20, true),
+		voted(count.Second, 10, 25, true),
+	)
 	electionOf(t, b, "0102", procedure.Withdrawn, voted(count.First, 10, 1, true))
 	running := electionOf(t, b, "0201", "", voted(count.First, 10, 1, true))
 	look := func() map[string]electing.Term {
@@ -71,27 +83,47 @@ func testTerms(t *testing.T, b bundle) {
 		return calendar.Date{Year: year, Month: month, Day: d}
 	}
 	all := look()
-	require.Equal(t, electing.Term{Community: "0101", Name: "桂花社区", Street: "XW-01", Path: "/T/XW/XW-01/0101/", Kind: election.Kind,
-		Rules:   electing.TermRules{Years: 5, Remind: 6, Listed: 12},
-		Elected: day(2026, 10, 20), Ends: day(2031, 10, 20)}, all["0101"])
+	require.Equal(t, electing.Term{
+		Community: "0101",
+		Name:      "桂花社区",
+		Street:    "XW-01",
+		Path:      "/T/XW/XW-01/0101/",
+		Kind:      election.Kind,
+		Rules:     electing.TermRules{Years: 5, Remind: 6, Listed: 12},
+		Elected:   day(2026, 10, 20),
+		Ends:      day(2031, 10, 20),
+	}, all["0101"])
 	require.Zero(t, all["0102"].Ends, "an election that was broken off began no term")
 	require.Equal(t, running, all["0201"].Case)
 	require.Zero(t, all["0201"].Ends)
 
 	on := day(2026, 9, 7)
 	entry := electing.TermEntry{Ends: day(2027, 1, 31), On: on, By: "示例-韦"}
-	require.NoError(t, b.EnterTerms(storetest.Administers(t, storetest.Now), map[string]electing.TermEntry{"0101": entry, "0102": entry}))
-	require.Equal(t, []string{"填写届满日期 XW-01 桂花社区:→2027-01-31 银杏社区:→2027-01-31"}, storetest.AuditLines(t, b.Bundle, record.AuditFilter{}))
+	require.NoError(t, b.EnterTerms(storetest.Administers(t, storetest.Now), map[string]electing.TermEntry{
+		"0101": entry,
+		"0102": entry,
+	}))
+	require.Equal(t, []string{
+		"填写届满日期 XW-01 桂花社区:→2027-01-31 银杏社区:→2027-01-31",
+	}, storetest.AuditLines(t, b.Bundle, record.AuditFilter{}))
 	all = look()
 	require.Equal(t, day(2031, 10, 20), all["0101"].Ends, "they have voted since")
 	require.Equal(t, entry, all["0102"].Entry)
 	require.Equal(t, entry.Ends, all["0102"].Ends)
 
-	reminder := notify.Message{Source: "term.0102.2026-09-07", Kind: notify.TermEnds, At: storetest.Now, To: storetest.StreetA, Ending: []notify.Ending{{Community: "0102", Name: "银杏社区", Day: "2027-01-31"}}}
+	reminder := notify.Message{
+		Source: "term.0102.2026-09-07",
+		Kind:   notify.TermEnds,
+		At:     storetest.Now,
+		To:     storetest.StreetA,
+		Ending: []notify.Ending{{Community: "0102", Name: "银杏社区", Day: "2027-01-31"}},
+	}
 	for range 2 { // told twice it is one
 		require.NoError(t, b.RemindTerms(ctx, on, []notify.Message{reminder}))
 	}
-	require.Equal(t, []string{"term_ends XW-01 street.office", "closed XW-CZ  sun", "closed XW-CZ  sun"}, storetest.OutboxOf(t, b.Bundle))
+	require.Equal(t, []string{
+		"term_ends XW-01 street.office", "closed XW-CZ  sun", "closed XW-CZ  sun",
+	}, storetest.OutboxOf(t, b.Bundle))
 	require.Equal(t, on, look()["0102"].Told)
 	require.NoError(t, b.EnterTerms(ctx, map[string]electing.TermEntry{"0102": {On: on, By: "示例-韦"}}))
 	require.Zero(t, look()["0102"].Ends, "taken back")
@@ -101,5 +133,6 @@ func testTerms(t *testing.T, b bundle) {
 	require.NoError(t, err)
 	terms, err := b.Terms(ctx)
 	require.NoError(t, err)
-	require.Equal(t, []any{"0102", entry.Ends}, []any{terms[0].Community, terms[0].Ends}, "it continues the merged community's term")
+	require.Equal(t, []any{"0102", entry.Ends}, []any{terms[0].Community, terms[0].Ends},
+		"it continues the merged community's term")
 }

@@ -20,7 +20,8 @@ func rollNotFound(number string) error {
 	return db.NotFound(electorate.CodeNone, "办件 %.40s 还没有选民名单", number)
 }
 
-// changeRoll runs f in a transaction while the roll is locked, and saves f's changes to its row. It returns CodeNone without a roll.
+// changeRoll runs f in a transaction while the roll is locked, and saves f's changes to its row. It returns
+// CodeNone without a roll.
 func (w *Writer) changeRoll(ctx context.Context, number string, f func(*gorm.DB, *rollRow) error) error {
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		row, err := readRoll(db.ForUpdate(tx), number)
@@ -39,12 +40,16 @@ func (w *Writer) changeRoll(ctx context.Context, number string, f func(*gorm.DB,
 }
 
 func rollSettledError() error {
-	return db.Conflict(electorate.CodeSettled, "申诉已经处理，选民名单已经确定，不能再改（城市居民委员会组织法（2025年修订）第十七条）。核实有误的，投票日以前可以逐人除名、补登；推迟选举、需要重新核实的，由街道另定选举日。")
+	return db.Conflict(electorate.CodeSettled,
+		"申诉已经处理，选民名单已经确定，不能再改（城市居民委员会组织法（2025年修订）第十七条）。核实有误的，投票日以前可以逐人除名、补登；推迟选举、需要重新核实的，由街道另定选举日。")
 }
 
-// BringElectorate stores imported voters as a new version that replaces the whole roll, and returns v with its number and
-// fingerprint. If the voters equal the newest version, it returns that one. It refuses an empty list and a settled roll.
-func (w *Writer) BringElectorate(ctx context.Context, number string, p electorate.Place, voters []electorate.Elector, v electorate.Edition) (electorate.Edition, error) {
+// BringElectorate stores imported voters as a new version that replaces the whole roll, and returns v with its
+// number and fingerprint. If the voters equal the newest version, it returns that one. It refuses an empty list
+// and a settled roll.
+func (w *Writer) BringElectorate(
+	ctx context.Context, number string, p electorate.Place, voters []electorate.Elector, v electorate.Edition,
+) (electorate.Edition, error) {
 	if len(voters) == 0 {
 		return v, db.Invalid(electorate.CodeEmpty, "名单上没有人")
 	}
@@ -95,8 +100,11 @@ func readNewestVersion(tx *gorm.DB, row rollRow) (versionRow, error) {
 	return v, db.ErrorOf(result, "read the voters' roll")
 }
 
-// insertVersion stores version v of a roll and the voters whom it adds, indexes them for search, and updates row in memory.
-func insertVersion(tx *gorm.DB, people rolls.Roll, row *rollRow, voters []electorate.Elector, v electorate.Edition) error {
+// insertVersion stores version v of a roll and the voters whom it adds, indexes them for search, and
+// updates row in memory.
+func insertVersion(
+	tx *gorm.DB, people rolls.Roll, row *rollRow, voters []electorate.Elector, v electorate.Edition,
+) error {
 	for part := range slices.Chunk(voters, batchSize) {
 		rows, texts := make([]voterRow, len(part)), make([]rolls.Text, len(part))
 		for i, voter := range part {
@@ -114,24 +122,37 @@ func insertVersion(tx *gorm.DB, people rolls.Roll, row *rollRow, voters []electo
 		}
 	}
 	row.Version, row.Voters = v.Version, v.Voters
-	stored := versionRow{CaseNumber: row.CaseNumber, Version: v.Version, Fingerprint: v.Fingerprint, Voters: v.Voters, Why: v.Why, ByName: v.By, At: db.Micros(v.At)}
+	stored := versionRow{
+		CaseNumber:  row.CaseNumber,
+		Version:     v.Version,
+		Fingerprint: v.Fingerprint,
+		Voters:      v.Voters,
+		Why:         v.Why,
+		ByName:      v.By,
+		At:          db.Micros(v.At),
+	}
 	if err := db.CheckText(v.Why, v.By); err != nil {
 		return err
 	}
 	return db.ErrorOf(tx.Create(&stored), "store a version of the voters' roll")
 }
 
-// CorrectElectorate stores and returns a new version of a roll that removes the voter numbers in strike and appends the voters in
-// more. It refuses a settled roll (see Edition.BeforePoll), an unknown number, a voter who is listed, and leaving nobody.
-func (w *Writer) CorrectElectorate(ctx context.Context, number string, strike []string, more []electorate.Elector, v electorate.Edition) (electorate.Edition, error) {
+// CorrectElectorate stores and returns a new version of a roll that removes the voter numbers in strike and appends
+// the voters in more. It refuses a settled roll (see Edition.BeforePoll), an unknown number, a voter who is listed,
+// and leaving nobody.
+func (w *Writer) CorrectElectorate(
+	ctx context.Context, number string, strike []string, more []electorate.Elector, v electorate.Edition,
+) (electorate.Edition, error) {
 	err := w.changeRoll(ctx, number, func(tx *gorm.DB, row *rollRow) error {
 		if row.Settled && !v.BeforePoll {
 			return rollSettledError()
 		}
 		v.Version = row.Version + 1
 		for _, no := range strike {
-			done := tx.Model(&voterRow{}).Where("case_number = ? AND no = ? AND until = 0", number, no).Update("until", v.Version)
-			err := db.RequireChange(done, "strike a voter off", db.NotFound(electorate.CodeNone, "名单上没有第 %.10s 号", no))
+			done := tx.Model(&voterRow{}).Where("case_number = ? AND no = ? AND until = 0", number, no).
+				Update("until", v.Version)
+			err := db.RequireChange(done, "strike a voter off",
+				db.NotFound(electorate.CodeNone, "名单上没有第 %.10s 号", no))
 			if err != nil {
 				return err
 			}
@@ -145,8 +166,8 @@ func (w *Writer) CorrectElectorate(ctx context.Context, number string, strike []
 	return v, err
 }
 
-// appendVoters stores version v of a roll, which has its current voters and more, and completes v. Those of more without a free number
-// get the next ones. It refuses a voter who is already listed, and a version without voters.
+// appendVoters stores version v of a roll, which has its current voters and more, and completes v. Those of more
+// without a free number get the next ones. It refuses a voter who is already listed, and a version without voters.
 func (w *Writer) appendVoters(tx *gorm.DB, row *rollRow, more []electorate.Elector, v *electorate.Edition) error {
 	var rows []voterRow
 	if err := tx.Where("case_number = ? AND until = 0", row.CaseNumber).Order("no").Find(&rows).Error; err != nil {
@@ -189,7 +210,8 @@ func (w *Writer) ReopenElectorate(ctx context.Context, number string) error {
 	return err
 }
 
-// setSettled marks a case's roll as final or not, and returns its number of voters. Without a roll it does nothing and returns 0.
+// setSettled marks a case's roll as final or not, and returns its number of voters. Without a roll it does
+// nothing and returns 0.
 func (w *Writer) setSettled(ctx context.Context, number string, settled bool) (voters int64, err error) {
 	err = w.changeRoll(ctx, number, func(_ *gorm.DB, row *rollRow) error {
 		row.Settled = settled && row.Version > 0

@@ -11,7 +11,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// rollReaderRoles may read who is on a roll and how they voted without organising the vote, because an audit needs that.
+// rollReaderRoles may read who is on a roll and how they voted without organising the vote, because an
+// audit needs that.
 var rollReaderRoles = []procedure.Role{procedure.Auditor}
 
 // loadedPoll is a poll loaded for one request, with its case and the caller's rights.
@@ -55,7 +56,8 @@ func refuseWithoutRole(roles []procedure.Role) error {
 	for _, r := range roles {
 		titles = record.AppendOnce(titles, r.Title())
 	}
-	return procedure.Errorf(procedure.Forbidden, "poll.forbidden", "只有组织本次表决的单位或者所在街道的这些岗位可以这样做：%s。请交给他们办理。", strings.Join(titles, "、"))
+	return procedure.Errorf(procedure.Forbidden, "poll.forbidden",
+		"只有组织本次表决的单位或者所在街道的这些岗位可以这样做：%s。请交给他们办理。", strings.Join(titles, "、"))
 }
 
 // loadAsOrganiser loads a poll, and refuses a caller who does not organise it.
@@ -76,9 +78,11 @@ func (h *Handlers) loadForBallotEntry(ctx context.Context, number string) (loade
 	return m, err
 }
 
-// loadForPostOrNamed loads a poll for a caller whose post enters its ballots, or for whom isNamed is true. The latter need
-// not see the case.
-func (h *Handlers) loadForPostOrNamed(ctx context.Context, number string, isNamed func(ballot.Poll, string) bool) (loadedPoll, error) {
+// loadForPostOrNamed loads a poll for a caller whose post enters its ballots, or for whom isNamed is true. The latter
+// need not see the case.
+func (h *Handlers) loadForPostOrNamed(
+	ctx context.Context, number string, isNamed func(ballot.Poll, string) bool,
+) (loadedPoll, error) {
 	m, refusal := h.loadForBallotEntry(ctx, number)
 	if procedure.AsError(refusal) == nil {
 		return m, refusal
@@ -110,7 +114,8 @@ func hasUser(people []ballot.Canvasser, user string) bool {
 	return slices.ContainsFunc(people, func(c ballot.Canvasser) bool { return c.User == user })
 }
 
-// loadForRollAccess loads a poll, and refuses if the caller may not read who is on its roll or that data has been erased.
+// loadForRollAccess loads a poll, and refuses if the caller may not read who is on its roll or that
+// data has been erased.
 func (h *Handlers) loadForRollAccess(ctx context.Context, number string) (loadedPoll, error) {
 	m, err := h.loadPoll(ctx, number)
 	switch {
@@ -119,7 +124,8 @@ func (h *Handlers) loadForRollAccess(ctx context.Context, number string) (loaded
 	case m.poll.Anonymous:
 		return m, errErased
 	case !m.canReadRoll():
-		return m, procedure.Errorf(procedure.Forbidden, "poll.persons", "名册和表决票涉及个人信息，只有组织本次表决的单位和审计可以查看。")
+		return m, procedure.Errorf(procedure.Forbidden, "poll.persons",
+			"名册和表决票涉及个人信息，只有组织本次表决的单位和审计可以查看。")
 	}
 	return m, nil
 }
@@ -128,12 +134,14 @@ var errErased = procedure.Errorf(procedure.NotFound, "roll.erased", "保存期�
 
 func (m loadedPoll) canReadRoll() bool { return m.canEnter || m.who.Has(rollReaderRoles...) }
 
-// CheckBallotFileAccess returns an error unless the session may read the attachments of a vote's ballots. A photo of a ballot
-// shows the choice, so it refuses everybody while choices are secret; cases.Service.CheckFileAccess exempts the uploader.
+// CheckBallotFileAccess returns an error unless the session may read the attachments of a vote's ballots. A photo
+// of a ballot shows the choice, so it refuses everybody while choices are secret; cases.Service.CheckFileAccess
+// exempts the uploader.
 func (h *Handlers) CheckBallotFileAccess(ctx context.Context, number string) error {
 	m, err := h.loadForRollAccess(ctx, number)
 	if err == nil && hidesChoices(m.poll) {
-		err = procedure.Errorf(procedure.NotFound, "attachment.not_found", "开票以前不公开各户的选择，票的照片到开票以后才能查看。")
+		err = procedure.Errorf(procedure.NotFound, "attachment.not_found",
+			"开票以前不公开各户的选择，票的照片到开票以后才能查看。")
 	}
 	return err
 }
@@ -141,13 +149,15 @@ func (h *Handlers) CheckBallotFileAccess(ctx context.Context, number string) err
 // isRunning reports whether a poll is being prepared, is open, or still takes paper ballots after its close.
 func isRunning(p ballot.Poll) bool { return p.State == ballot.Preparing || p.TakesSheets() }
 
-// hidesChoices reports whether all choices are secret now: while ballots are entered after the close and, if p.Hidden is set, also before
-// the close. A hidden poll that was voided without a result stays secret; otherwise a user could end a vote to read its choices.
+// hidesChoices reports whether all choices are secret now: while ballots are entered after the close and, if p.Hidden
+// is set, also before the close. A hidden poll that was voided without a result stays secret; otherwise a user could
+// end a vote to read its choices.
 func hidesChoices(p ballot.Poll) bool {
 	return p.Entering || (p.Hidden && (isRunning(p) || (p.State == ballot.Void && p.Result == nil)))
 }
 
-// isPrintable reports whether letters and ballot papers may be printed: the roll is frozen, and the vote is held here and not over.
+// isPrintable reports whether letters and ballot papers may be printed: the roll is frozen, and the vote is held
+// here and not over.
 func isPrintable(p ballot.Poll) bool {
 	return p.Frozen && isRunning(p) && !p.Entering && p.Platform == ""
 }
@@ -157,12 +167,16 @@ func (m loadedPoll) rights() PollRights {
 	p := m.poll
 	open := p.State == ballot.Open
 	return PollRights{
-		People: m.canReadRoll() && !p.Anonymous,
-		Import: m.isOrganiser && p.State == ballot.Preparing && !p.Frozen, Letters: m.isOrganiser && isPrintable(p),
-		Enter: m.canEnter && p.TakesSheets(), Remind: m.isOrganiser && open,
-		Door: p.TakesSheets() && (m.canEnter || isCanvasser(p, m.who.User.ID)), Canvassers: m.isOrganiser && isRunning(p) && p.Platform == "",
+		People:     m.canReadRoll() && !p.Anonymous,
+		Import:     m.isOrganiser && p.State == ballot.Preparing && !p.Frozen,
+		Letters:    m.isOrganiser && isPrintable(p),
+		Enter:      m.canEnter && p.TakesSheets(),
+		Remind:     m.isOrganiser && open,
+		Door:       p.TakesSheets() && (m.canEnter || isCanvasser(p, m.who.User.ID)),
+		Canvassers: m.isOrganiser && isRunning(p) && p.Platform == "",
 		Paper:      p.TakesSheets() && isNamedEnterer(p, m.who.User.ID),
 		Resume:     p.Held && m.who.Has(procedure.Admin),
-		Objections: m.isOrganiser && p.State != ballot.Void, Certify: m.isOrganiser && p.Platform != "" && p.Result == nil && p.State != ballot.Void,
+		Objections: m.isOrganiser && p.State != ballot.Void,
+		Certify:    m.isOrganiser && p.Platform != "" && p.Result == nil && p.State != ballot.Void,
 	}
 }

@@ -36,7 +36,11 @@ func TestResidentsReadWhatBecameOfAPassedVote(t *testing.T) {
 		_, err := w.Activities.FinishPoll(t.Context(), servertest.PollNumber)
 		require.NoError(t, err)
 		if c.meeting != "" {
-			w.Record(servertest.PollNumber, procedure.NoticePosted, procedure.Posted{Notice: "n1", What: consent.NoticeMeeting, Text: c.meeting})
+			w.Record(servertest.PollNumber, procedure.NoticePosted, procedure.Posted{
+				Notice: "n1",
+				What:   consent.NoticeMeeting,
+				Text:   c.meeting,
+			})
 		}
 		if c.end.State != "" {
 			w.Record(servertest.PollNumber, procedure.CaseClosed, procedure.Closed{Outcome: c.end})

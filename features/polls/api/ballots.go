@@ -23,8 +23,8 @@ func formatBallotNumber(number string) string {
 	return strings.Join(groups, " ")
 }
 
-// ballotsPage is the data of the page with the two lists of a vote: each choice with the numbers under which it was cast, and who
-// has voted.
+// ballotsPage is the data of the page with the two lists of a vote: each choice with the numbers under which it was
+// cast, and who has voted.
 type ballotsPage struct {
 	Poll   ballot.Poll
 	Back   string
@@ -45,7 +45,8 @@ type castBallots struct {
 	Numbers []string
 }
 
-// buildBallotsPage returns a ballotsPage, which lists ballot numbers by choice and who has voted. It returns a 404 unless hasBallotList.
+// buildBallotsPage returns a ballotsPage, which lists ballot numbers by choice and who has voted. It returns a 404
+// unless hasBallotList.
 func (h *Handlers) buildBallotsPage(ctx context.Context, poll ballot.Poll) (any, error) {
 	if !hasBallotList(poll) {
 		return nil, htmlpage.Message{Status: http.StatusNotFound, Title: "票表还没有公布", Text: "计票以后在这里查看。"}
@@ -53,7 +54,11 @@ func (h *Handlers) buildBallotsPage(ctx context.Context, poll ballot.Poll) (any,
 	read := func(after string, limit int) ([]ballot.CountedVoter, error) {
 		return h.Store.CountedVoters(ctx, poll.Number, after, limit)
 	}
-	page := ballotsPage{Poll: poll, Back: urlpath.PublicPage(poll.Number), ByArea: poll.Options.Counting == rules.ByOwner}
+	page := ballotsPage{
+		Poll:   poll,
+		Back:   urlpath.PublicPage(poll.Number),
+		ByArea: poll.Options.Counting == rules.ByOwner,
+	}
 	lists, err := ballot.BuildLists(read, false, func(v ballot.ListedVoter) {
 		page.Voters = append(page.Voters, listedVoter{Masked: v.Masked, Area: v.Area, Voted: v.Sealed != ""})
 	})
@@ -73,5 +78,6 @@ func (h *Handlers) buildBallotsPage(ctx context.Context, poll ballot.Poll) (any,
 	return page, nil
 }
 
-// hasBallotList reports whether a vote publishes its list of ballots: its choices are commitments (封票), and it was counted here.
+// hasBallotList reports whether a vote publishes its list of ballots: its choices are commitments (封票), and it
+// was counted here.
 func hasBallotList(p ballot.Poll) bool { return p.Sealed && isExportable(p) }

@@ -27,8 +27,13 @@ type BarPart struct {
 
 // fills are the SVG colours and patterns of the parts. The patterns distinguish the parts in a black and white print.
 var fills = map[string]string{
-	"yes": "#12565c", "follows": "url(#follows)", "no": "url(#no)", "abstain": "url(#abstain)", "signed": "url(#signed)", "silent": "#fff",
-	"cast": "#9aa5a8",
+	"yes":     "#12565c",
+	"follows": "url(#follows)",
+	"no":      "url(#no)",
+	"abstain": "url(#abstain)",
+	"signed":  "url(#signed)",
+	"silent":  "#fff",
+	"cast":    "#9aa5a8",
 }
 
 // Fill returns the SVG fill of p on the public page.
@@ -57,15 +62,28 @@ func publicBars(r ballot.Result) []ResultBar {
 		default:
 			area.Tests = append(area.Tests, newBarTest(t, r.Totals))
 			area.Parts = []BarPart{
-				{Part: "cast", Name: "参与表决", Amount: formatArea(t.Left), From: formatBarShare(0, all), Length: formatBarShare(t.Left, all)},
-				{Part: "silent", Name: "未参与", Amount: formatArea(all - t.Left), From: formatBarShare(t.Left, all), Length: formatBarShare(all-t.Left, all)},
+				{
+					Part:   "cast",
+					Name:   "参与表决",
+					Amount: formatArea(t.Left),
+					From:   formatBarShare(0, all),
+					Length: formatBarShare(t.Left, all),
+				},
+				{
+					Part:   "silent",
+					Name:   "未参与",
+					Amount: formatArea(all - t.Left),
+					From:   formatBarShare(t.Left, all),
+					Length: formatBarShare(all-t.Left, all),
+				},
 			}
 		}
 	}
 	return []ResultBar{bars[0], area}
 }
 
-// resultBars returns the result chart by number of voters, followed by the chart by floor area if the rule tests the area.
+// resultBars returns the result chart by number of voters, followed by the chart by floor area if the
+// rule tests the area.
 func resultBars(v rules.Verdict) []ResultBar {
 	bars := []ResultBar{newBar(v, rules.Heads)}
 	if slices.ContainsFunc(v.Tests, func(t rules.TestResult) bool { return t.Measure == rules.Area }) {
@@ -84,7 +102,13 @@ func newBar(v rules.Verdict, m rules.Measure) ResultBar {
 	}
 	all, drawn := m.In(t.All), int64(0)
 	add := func(part, name string, n int64) {
-		b.Parts = append(b.Parts, BarPart{Part: part, Name: name, Amount: amount(n), From: formatBarShare(drawn, all), Length: formatBarShare(n, all)})
+		b.Parts = append(b.Parts, BarPart{
+			Part:   part,
+			Name:   name,
+			Amount: amount(n),
+			From:   formatBarShare(drawn, all),
+			Length: formatBarShare(n, all),
+		})
 		drawn += n
 	}
 	add("yes", "同意", m.In(t.Yes))

@@ -9,7 +9,8 @@ import (
 	"gongzhi/procedure/consent"
 )
 
-// A worker carries out a batch on the case of a vote that waits for its roll: what the answers stand on is asked there too.
+// A worker carries out a batch on the case of a vote that waits for its roll: what the answers stand on
+// is asked there too.
 func TestBatch_Vote(t *testing.T) {
 	t.Parallel()
 	w := pollstest.NewVoting(t)

@@ -12,8 +12,11 @@ import (
 	"gongzhi/procedure"
 )
 
-// findBlockers returns a Blocker for each answer of task t whose precondition is not met. The workflow makes the same check.
-func (h *Handlers) findBlockers(ctx context.Context, p procedure.Procedure, t record.Task) (map[procedure.Answer]cases.Blocker, error) {
+// findBlockers returns a Blocker for each answer of task t whose precondition is not met. The workflow
+// makes the same check.
+func (h *Handlers) findBlockers(
+	ctx context.Context, p procedure.Procedure, t record.Task,
+) (map[procedure.Answer]cases.Blocker, error) {
 	blocked := map[procedure.Answer]cases.Blocker{}
 	stage, _ := p.Stage(t.Stage)
 	for _, option := range stage.Options {
@@ -26,7 +29,10 @@ func (h *Handlers) findBlockers(ctx context.Context, p procedure.Procedure, t re
 		}
 		err := ballot.CheckPrecondition(ctx, h.Store, t.Case, option.Requires, shown)
 		if refusal := procedure.AsError(err); refusal != nil {
-			blocked[option.Answer] = cases.Blocker{Why: refusal, First: firstStepFor(t.Case, option.Requires, refusal.Code)}
+			blocked[option.Answer] = cases.Blocker{
+				Why:   refusal,
+				First: firstStepFor(t.Case, option.Requires, refusal.Code),
+			}
 		} else if err != nil {
 			return nil, err
 		}
@@ -34,7 +40,8 @@ func (h *Handlers) findBlockers(ctx context.Context, p procedure.Procedure, t re
 	return blocked, nil
 }
 
-// firstStepFor returns a link to the page where the user can fix the refusal with this error code, or nil. on is the unmet precondition.
+// firstStepFor returns a link to the page where the user can fix the refusal with this error code, or nil. on is the
+// unmet precondition.
 func firstStepFor(number string, on procedure.Precondition, code string) *cases.FirstStep {
 	board := "/polls/" + url.PathEscape(number)
 	switch code {

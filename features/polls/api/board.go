@@ -17,8 +17,8 @@ import (
 
 const shownLetterRuns = 20
 
-// Board returns the organiser's view of a vote to anybody who sees the case, without the data that the caller may not read. It reads the
-// store's running totals, never ballots, so its cost does not grow with the number of voters.
+// Board returns the organiser's view of a vote to anybody who sees the case, without the data that the caller may not
+// read. It reads the store's running totals, never ballots, so its cost does not grow with the number of voters.
 func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board], error) {
 	m, err := h.loadPoll(ctx, in.Number)
 	if err != nil {
@@ -99,7 +99,8 @@ func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board],
 	return rest.Answer(b), nil
 }
 
-// addGuidance sets b's timeline, next step and notice preview. It also clears b.May.Letters while the voting days are unknown.
+// addGuidance sets b's timeline, next step and notice preview. It also clears b.May.Letters while the voting
+// days are unknown.
 func (h *Handlers) addGuidance(ctx context.Context, kind procedure.Kind, b *Board) error {
 	desk, err := h.Cases.Desk(ctx, b.Poll.Number)
 	if err != nil {
@@ -146,8 +147,9 @@ func (h *Handlers) lastCheckpoint(ctx context.Context, number string) (*ballot.C
 	return &list[0], nil
 }
 
-// loadCells returns the turnout by building, with small buildings merged. It includes choices only if they are not secret and
-// readsChoices says that the caller may read each voter's choice: a building that voted unanimously reveals all its voters.
+// loadCells returns the turnout by building, with small buildings merged. It includes choices only if they are not
+// secret and readsChoices says that the caller may read each voter's choice: a building that voted unanimously
+// reveals all its voters.
 func (h *Handlers) loadCells(ctx context.Context, p ballot.Poll, readsChoices bool) ([]ballot.Cell, error) {
 	cells, err := h.Store.Cells(ctx, p.Number)
 	if err != nil {
@@ -193,8 +195,9 @@ func suppressSmallCells(cells []ballot.Cell) {
 	}
 }
 
-// mergeCells merges the buildings with fewer than SmallCell voters into one cell, which comes last. If that cell is still small,
-// the smallest other building joins it, because it could otherwise be derived by subtraction from the totals.
+// mergeCells merges the buildings with fewer than SmallCell voters into one cell, which comes last. If that
+// cell is still small, the smallest other building joins it, because it could otherwise be derived by
+// subtraction from the totals.
 func mergeCells(cells []ballot.Cell) []ballot.Cell {
 	cells = slices.Clone(cells)
 	slices.SortFunc(cells, func(a, b ballot.Cell) int { return compareBuildings(a.Building, b.Building) })
@@ -237,7 +240,8 @@ func sumCells(cells []ballot.Cell) ballot.Cell {
 	return sum
 }
 
-// buildingNames joins the names of up to 8 buildings, as in 3、4、7 号楼. If there are more, it appends their total number.
+// buildingNames joins the names of up to 8 buildings, as in 3、4、7 号楼. If there are more, it appends
+// their total number.
 func buildingNames(names []string) string {
 	if len(names) == 1 {
 		return names[0]

@@ -28,13 +28,18 @@ func TestBoard(t *testing.T) {
 	require.Equal(t, rules.Weight{Heads: 2, Area: 16_000}, b.Turnout.Cast)
 	require.Equal(t, []int64{1, 1, 0}, []int64{b.Channels[0].Ballots, b.Channels[1].Ballots, b.Channels[2].Ballots})
 	one := rules.Weight{Heads: 1, Area: 8_000}
-	require.Equal(t, rules.Totals{Counting: rules.ByOwner, All: rules.Weight{Heads: 12, Area: 96_000}, Yes: one, No: one}, *b.Totals)
+	require.Equal(t, rules.Totals{
+		Counting: rules.ByOwner,
+		All:      rules.Weight{Heads: 12, Area: 96_000},
+		Yes:      one,
+		No:       one,
+	}, *b.Totals)
 	require.Equal(t, int64(2), b.Checkpoint.Size)
 	require.Contains(t, b.Notice, "3/4")
 }
 
-// TestCertaintyOnlyOfFinalBallots: a forecast is certain only where no ballot that was cast can still change. A web ballot can,
-// though it may not be replaced on the web: paper replaces it by the signed list.
+// TestCertaintyOnlyOfFinalBallots: a forecast is certain only where no ballot that was cast can still change. A web
+// ballot can, though it may not be replaced on the web: paper replaces it by the signed list.
 func TestCertaintyOnlyOfFinalBallots(t *testing.T) {
 	t.Parallel()
 	final := func(terms *ballot.Terms) { terms.Revisable = false }
@@ -56,8 +61,8 @@ func TestCertaintyOnlyOfFinalBallots(t *testing.T) {
 	require.True(t, board(revisable, "director").Forecast.Certain, "after the close nothing changes")
 }
 
-// TestHiddenResults: while results are hidden nobody learns how anybody voted, on any route. After the close everything is shown: the
-// control.
+// TestHiddenResults: while results are hidden nobody learns how anybody voted, on any route. After the close everything
+// is shown: the control.
 func TestHiddenResults(t *testing.T) {
 	t.Parallel()
 	w := pollstest.VoteWorld(t, func(terms *ballot.Terms) { terms.Hidden = true })

@@ -11,7 +11,12 @@ import (
 )
 
 func cell(building string, voters int64) ballot.Cell {
-	return ballot.Cell{Building: building, Voters: voters, All: rules.Weight{Heads: voters, Area: voters * 100}, Yes: rules.Weight{Heads: 1, Area: 100}}
+	return ballot.Cell{
+		Building: building,
+		Voters:   voters,
+		All:      rules.Weight{Heads: voters, Area: voters * 100},
+		Yes:      rules.Weight{Heads: 1, Area: 100},
+	}
 }
 
 func TestSmallCellsAreMerged(t *testing.T) {
@@ -21,8 +26,12 @@ func TestSmallCellsAreMerged(t *testing.T) {
 		want map[string]int64
 	}{
 		{[]ballot.Cell{cell("1", 10), cell("2", 11)}, map[string]int64{"1": 10, "2": 11}},
-		{[]ballot.Cell{cell("10", 4), cell("1", 10), cell("2", 3), cell("3", 9)}, map[string]int64{"1": 10, "2、3、10 号楼": 16}},
-		{[]ballot.Cell{cell("1号楼", 30), cell("2号楼", 12), cell("3号楼", 9)}, map[string]int64{"1号楼": 30, "2、3 号楼": 21}}, // 9 alone could be subtracted
+		{
+			[]ballot.Cell{cell("10", 4), cell("1", 10), cell("2", 3), cell("3", 9)},
+			map[string]int64{"1": 10, "2、3、10 号楼": 16},
+		},
+		// 9 alone could be subtracted
+		{[]ballot.Cell{cell("1号楼", 30), cell("2号楼", 12), cell("3号楼", 9)}, map[string]int64{"1号楼": 30, "2、3 号楼": 21}},
 		{[]ballot.Cell{cell("东苑", 5), cell("西苑", 6)}, map[string]int64{"东苑、西苑": 11}},
 		{[]ballot.Cell{cell("1", 9)}, map[string]int64{"1": 9}}, // the whole poll
 		{nil, map[string]int64{}},
@@ -68,7 +77,8 @@ func TestFewBallotsAreQuiet(t *testing.T) {
 	}
 }
 
-// TestQuietCellsProperties: no choices of fewer than ten ballots can be read or found by subtraction, unless the whole poll is small.
+// TestQuietCellsProperties: no choices of fewer than ten ballots can be read or found by subtraction, unless the
+// whole poll is small.
 func TestQuietCellsProperties(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(r *rapid.T) {
@@ -109,7 +119,8 @@ func TestMergedCellsProperties(t *testing.T) {
 			if c.Voters < ballot.SmallCell && voters >= ballot.SmallCell {
 				r.Fatalf("cell %s has %d voters", c.Building, c.Voters)
 			}
-			sum.Voters, sum.All.Area, sum.Yes.Heads = sum.Voters+c.Voters, sum.All.Area+c.All.Area, sum.Yes.Heads+c.Yes.Heads
+			sum.Voters, sum.All.Area, sum.Yes.Heads =
+				sum.Voters+c.Voters, sum.All.Area+c.All.Area, sum.Yes.Heads+c.Yes.Heads
 		}
 		if sum.Voters != voters || sum.All.Area != voters*100 || sum.Yes.Heads != int64(len(sizes)) {
 			r.Fatalf("lost: %+v", sum)

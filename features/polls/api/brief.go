@@ -12,8 +12,8 @@ import (
 	"gongzhi/rules"
 )
 
-// completeBrief adds the result of a vote, once it is counted, and the page on which a stage's work is done. The approval form, whose
-// stage is empty, has the public result.
+// completeBrief adds the result of a vote, once it is counted, and the page on which a stage's work is done. The
+// approval form, whose stage is empty, has the public result.
 func (h *Handlers) completeBrief(ctx context.Context, kase record.Case, stage string, b *procedure.Brief) error {
 	m, err := h.loadPoll(ctx, kase.Number)
 	if procedure.AsError(err) != nil { // the vote is not set up before its roll is
@@ -64,11 +64,20 @@ func addResult(b *procedure.Brief, r ballot.Result) {
 		case r.Withholds(t):
 			tests.AddRow("同意的面积不公布", least, "未达到")
 		default:
-			tests.AddTest(procedure.BriefBar{Value: t.Left, Need: min(t.Ratio.Least(t.Right), t.Right+1), Total: t.Right}, t.Fraction(counting), least)
+			tests.AddTest(procedure.BriefBar{
+				Value: t.Left,
+				Need:  min(t.Ratio.Least(t.Right), t.Right+1),
+				Total: t.Right,
+			}, t.Fraction(counting), least)
 		}
 	}
 	b.AddTable(tests)
-	choices := procedure.BriefTable{Columns: []procedure.BriefColumn{{Title: "意见", Main: true}, {Title: measureTitle(counting, rules.Heads), Numeric: true}}}
+	choices := procedure.BriefTable{
+		Columns: []procedure.BriefColumn{
+			{Title: "意见", Main: true},
+			{Title: measureTitle(counting, rules.Heads), Numeric: true},
+		},
+	}
 	if r.Totals.All.Area > 0 && !r.AreasWithheld {
 		choices.Columns = append(choices.Columns, procedure.BriefColumn{Title: "面积（平方米）", Numeric: true})
 	}

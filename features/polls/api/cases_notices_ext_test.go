@@ -14,13 +14,16 @@ import (
 	"gongzhi/server/servertest"
 )
 
-// TestNoticeLeadsToItsVote: a notice of a vote names the page on which everybody reads the vote. A result may also be that of an
-// election, which has no such page.
+// TestNoticeLeadsToItsVote: a notice of a vote names the page on which everybody reads the vote. A result may also be
+// that of an election, which has no such page.
 func TestNoticeLeadsToItsVote(t *testing.T) {
 	t.Parallel()
 	w := pollstest.Over(t)
 	w.Record(servertest.PollNumber, procedure.NoticePosted, procedure.Posted{
-		Notice: servertest.PollNumber + ".n1", What: consent.NoticeResult, Title: "表决结果公告", From: servertest.Monday,
+		Notice: servertest.PollNumber + ".n1",
+		What:   consent.NoticeResult,
+		Title:  "表决结果公告",
+		From:   servertest.Monday,
 	})
 	c := w.As("stranger")
 	n := servertest.Read[cases.NoticeView](t, c.Do(http.MethodGet, "/notices/"+servertest.PollNumber+".n1", nil))
@@ -31,6 +34,11 @@ func TestNoticeLeadsToItsVote(t *testing.T) {
 	require.Len(t, p.Bars, 2)
 
 	f := servertest.New(t, pollstest.With)
-	f.Record(servertest.SampleNumber, procedure.NoticePosted, procedure.Posted{Notice: "e1", What: consent.NoticeResult, Title: "选举结果"})
-	require.Empty(t, servertest.Read[cases.NoticeView](t, f.As("clerk").Do(http.MethodGet, "/notices/e1", nil)).PublicPage)
+	f.Record(servertest.SampleNumber, procedure.NoticePosted, procedure.Posted{
+		Notice: "e1",
+		What:   consent.NoticeResult,
+		Title:  "选举结果",
+	})
+	require.Empty(t,
+		servertest.Read[cases.NoticeView](t, f.As("clerk").Do(http.MethodGet, "/notices/e1", nil)).PublicPage)
 }

@@ -25,8 +25,9 @@ type DaysInput struct {
 // maxDaysAhead is how many days ahead a vote may end. A notice cannot be taken back, so a mistyped year is refused.
 const maxDaysAhead = 366
 
-// previewVotingDays returns the voting days that a notice published today would name. It returns nil if the days are already fixed, the
-// vote is on an official platform, or the case has no schedule. p must be a result of withVotingWindow.
+// previewVotingDays returns the voting days that a notice published today would name. It returns nil if the days are
+// already fixed, the vote is on an official platform, or the case has no schedule. p must be a result of
+// withVotingWindow.
 func (h *Handlers) previewVotingDays(ctx context.Context, kind procedure.Kind, p ballot.Poll) (*DaysView, error) {
 	if p.State != ballot.Preparing || p.Opens != nil || p.Platform != "" {
 		return nil, nil
@@ -44,11 +45,17 @@ func (h *Handlers) previewVotingDays(ctx context.Context, kind procedure.Kind, p
 	if err != nil || chosen.Voting == nil {
 		return nil, err
 	}
-	return &DaysView{First: chosen.Notice.Day.AddDays(1), Last: chosen.Voting.Day, Earliest: usual.Notice.Day.AddDays(1)}, nil
+	return &DaysView{
+		First:    chosen.Notice.Day.AddDays(1),
+		Last:     chosen.Voting.Day,
+		Earliest: usual.Notice.Day.AddDays(1),
+	}, nil
 }
 
 // loadSchedule returns the periods of a vote and the current calendar. cal is nil if the case has no schedule.
-func (h *Handlers) loadSchedule(ctx context.Context, kind procedure.Kind, number string) (s procedure.Schedule, cal *calendar.Calendar, _ error) {
+func (h *Handlers) loadSchedule(
+	ctx context.Context, kind procedure.Kind, number string,
+) (s procedure.Schedule, cal *calendar.Calendar, _ error) {
 	schedule := h.Hooks[kind].Schedule
 	if schedule == nil {
 		return s, nil, nil
@@ -64,8 +71,8 @@ func (h *Handlers) loadSchedule(ctx context.Context, kind procedure.Kind, number
 	return s, cal, err
 }
 
-// ChooseDays stores the voting days that the organiser chose for the coming notice. It refuses days within the notice's minimum period
-// or more than maxDaysAhead ahead, and refuses once the notice is published.
+// ChooseDays stores the voting days that the organiser chose for the coming notice. It refuses days within the notice's
+// minimum period or more than maxDaysAhead ahead, and refuses once the notice is published.
 func (h *Handlers) ChooseDays(ctx context.Context, in *rest.CaseBody[DaysInput]) (*rest.Done, error) {
 	m, err := h.loadAsOrganiser(ctx, in.Number)
 	if err != nil {
@@ -82,7 +89,8 @@ func (h *Handlers) ChooseDays(ctx context.Context, in *rest.CaseBody[DaysInput])
 	days := procedure.VotingDays(in.Body)
 	switch {
 	case now == nil:
-		return nil, procedure.Errorf(procedure.Conflict, ballot.CodeTerms, "表决公告已经发布，或者在官方平台表决，不能在这里选定日期。")
+		return nil, procedure.Errorf(procedure.Conflict, ballot.CodeTerms,
+			"表决公告已经发布，或者在官方平台表决，不能在这里选定日期。")
 	case days.First.Before(now.Earliest):
 		return nil, procedure.Invalidf("poll.days", "公告期满才能表决：今天发布公告，最早%s开始。", now.Earliest.Long())
 	case days.Last.Before(days.First):

@@ -40,8 +40,8 @@ type Deps struct {
 	Secret       ballot.Secrets
 	// Periods are the retention periods of personal data on rolls. The zero value keeps it for ever.
 	Periods personal.Periods
-	// PublicURL is the address under which residents reach the platform, without a slash at its end. Empty: the address under
-	// which the request came in.
+	// PublicURL is the address under which residents reach the platform, without a slash at its end. Empty: the address
+	// under which the request came in.
 	PublicURL string
 	// Signal sends a signal to the workflows of cases. If it is nil, they find changes when they next read the store.
 	Signal func(ctx context.Context, numbers []string, signal string, payload any) error
@@ -69,8 +69,12 @@ type Store interface {
 	CorrectPoll(ctx context.Context, t ballot.Terms) error
 	AddRoll(ctx context.Context, number string, lines []ballot.Line, v ballot.RollVersion) (ballot.RollVersion, error)
 	WithholdAreas(ctx context.Context, number string) error
-	EnterSheet(ctx context.Context, c ballot.Cast, clock func(time.Time) time.Time) (ballot.Sheet, *ballot.Receipt, error)
-	SetAside(ctx context.Context, number, voter, reason string, by procedure.Actor, clock func(time.Time) time.Time) (ballot.Sheet, error)
+	EnterSheet(
+		ctx context.Context, c ballot.Cast, clock func(time.Time) time.Time,
+	) (ballot.Sheet, *ballot.Receipt, error)
+	SetAside(
+		ctx context.Context, number, voter, reason string, by procedure.Actor, clock func(time.Time) time.Time,
+	) (ballot.Sheet, error)
 	// WaitingSheets returns about limit of the sheets that hold up the count.
 	WaitingSheets(ctx context.Context, number string, limit int) ([]ballot.WaitingSheet, error)
 	ChooseDays(ctx context.Context, number string, days procedure.VotingDays) error

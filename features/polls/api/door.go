@@ -35,12 +35,20 @@ func doorPage(number string) string { return "/polls/" + url.PathEscape(number) 
 
 func newDoorView(p ballot.Poll) DoorView {
 	return DoorView{
-		Number: p.Number, Title: p.Title, Question: p.Question, Told: describeWhoReadsChoices(p), Proxies: p.Proxies,
-		Open: p.TakesSheets(), Entering: p.Entering, Witnesses: []ballot.Canvasser{}, Waiting: []string{},
+		Number:    p.Number,
+		Title:     p.Title,
+		Question:  p.Question,
+		Told:      describeWhoReadsChoices(p),
+		Proxies:   p.Proxies,
+		Open:      p.TakesSheets(),
+		Entering:  p.Entering,
+		Witnesses: []ballot.Canvasser{},
+		Waiting:   []string{},
 	}
 }
 
-// Door returns the data of the page for door-to-door ballots: the question, the possible witnesses and the ballots to confirm.
+// Door returns the data of the page for door-to-door ballots: the question, the possible witnesses and the
+// ballots to confirm.
 func (h *Handlers) Door(ctx context.Context, in *PollPath) (*rest.Reply[DoorView], error) {
 	m, err := h.loadForPostOrNamed(ctx, in.Number, isCanvasser)
 	if err != nil {
@@ -62,7 +70,8 @@ func (h *Handlers) Door(ctx context.Context, in *PollPath) (*rest.Reply[DoorView
 		return nil, err
 	}
 	for _, s := range sheets {
-		if nextDoorEnterer(s.Sheet) == me || (s.State == ballot.SheetDifferent && s.Channel == ballot.Door && s.First.By == me) {
+		if nextDoorEnterer(s.Sheet) == me ||
+			(s.State == ballot.SheetDifferent && s.Channel == ballot.Door && s.First.By == me) {
 			v.Waiting = append(v.Waiting, s.Voter)
 		}
 	}
@@ -81,7 +90,9 @@ func nextDoorEnterer(s ballot.Sheet) string {
 }
 
 // loadPostsAndNamed returns the accounts whose posts enter the ballots of a poll, and those of named that have a post.
-func (h *Handlers) loadPostsAndNamed(ctx context.Context, m loadedPoll, named []ballot.Canvasser) ([]record.User, error) {
+func (h *Handlers) loadPostsAndNamed(
+	ctx context.Context, m loadedPoll, named []ballot.Canvasser,
+) ([]record.User, error) {
 	units, err := h.Access.Units(ctx)
 	if err != nil {
 		return nil, err
@@ -141,9 +152,18 @@ func (h *Handlers) CastAtDoor(ctx context.Context, in *rest.CaseBody[DoorInput])
 		}
 	}
 	sheet, receipt, err := h.enterSheet(ctx, m, ballot.Cast{
-		Number: in.Number, Voter: in.Body.Voter, Choice: in.Body.Choice, Channel: ballot.Door, Request: requestKey(m.actor.User, rest.CallOf(ctx).Key),
-		By: m.actor, Second: witness, Proxy: in.Body.Proxy, Files: in.Body.Files, Signed: in.Body.Signed,
-		Received: in.Body.Received, DoorOnly: !m.canEnter,
+		Number:   in.Number,
+		Voter:    in.Body.Voter,
+		Choice:   in.Body.Choice,
+		Channel:  ballot.Door,
+		Request:  requestKey(m.actor.User, rest.CallOf(ctx).Key),
+		By:       m.actor,
+		Second:   witness,
+		Proxy:    in.Body.Proxy,
+		Files:    in.Body.Files,
+		Signed:   in.Body.Signed,
+		Received: in.Body.Received,
+		DoorOnly: !m.canEnter,
 	})
 	if err != nil {
 		return nil, err
@@ -158,8 +178,8 @@ func (h *Handlers) CastAtDoor(ctx context.Context, in *rest.CaseBody[DoorInput])
 	return rest.Answer(out), nil
 }
 
-// findWitness returns the witness whom the request names. It returns an error if that is the caller or somebody who may not be a witness.
-// If several possible witnesses have that name, it returns an Actor with the name and no account.
+// findWitness returns the witness whom the request names. It returns an error if that is the caller or somebody who may
+// not be a witness. If several possible witnesses have that name, it returns an Actor with the name and no account.
 func (h *Handlers) findWitness(ctx context.Context, m loadedPoll, in DoorInput) (procedure.Actor, error) {
 	named := func(u record.User) bool {
 		return u.ID == in.WitnessUser || (in.WitnessUser == "" && u.Name == in.Witness)
@@ -174,7 +194,8 @@ func (h *Handlers) findWitness(ctx context.Context, m loadedPoll, in DoorInput) 
 	users = slices.DeleteFunc(users, func(u record.User) bool { return !named(u) })
 	switch len(users) {
 	case 0:
-		return procedure.Actor{}, procedure.Invalidf("poll.witness", "「%s」不能做见证人。见证人须是本社区或街道能录入表决票的同事，或者组织者指定的入户人员。",
+		return procedure.Actor{}, procedure.Invalidf("poll.witness",
+			"「%s」不能做见证人。见证人须是本社区或街道能录入表决票的同事，或者组织者指定的入户人员。",
 			cmp.Or(in.WitnessUser, in.Witness))
 	case 1:
 		return procedure.Actor{User: users[0].ID, Name: users[0].Name}, nil
@@ -184,12 +205,14 @@ func (h *Handlers) findWitness(ctx context.Context, m loadedPoll, in DoorInput) 
 
 func isPicture(a record.Attachment) bool { return a.Type == "image/png" || a.Type == "image/jpeg" }
 
-// notifyWitness asks a witness to confirm door ballots, at most once a day. The ballot is stored, so a failure is only logged.
+// notifyWitness asks a witness to confirm door ballots, at most once a day. The ballot is stored, so a
+// failure is only logged.
 func (h *Handlers) notifyWitness(ctx context.Context, m loadedPoll, witness procedure.Actor, voter string) {
 	to := procedure.Holder{Unit: m.poll.Unit, User: witness.User, UserName: witness.Name}
 	message := h.newMessage(m.kase, "witness."+witness.User+"."+h.Clock.Today(), to)
 	message.Subject = "请确认入户票"
-	message.Remark = m.actor.Name + "录入了由您见证的 " + voter + " 号入户票。请对照原票再录一遍，才能计票。今天再有的，列在同一页上。"
+	message.Remark = m.actor.Name + "录入了由您见证的 " + voter +
+		" 号入户票。请对照原票再录一遍，才能计票。今天再有的，列在同一页上。"
 	message.Page = doorPage(m.poll.Number)
 	if err := h.Messages.QueueMessages(ctx, []notify.Message{message}); err != nil {
 		h.Logger.WarnContext(ctx, "the witness of a door ballot was not told", "case", m.poll.Number, "error", err)

@@ -67,7 +67,8 @@ func (h *Handlers) listCaseDuties(ctx context.Context, kase record.Case) ([]awai
 
 func boardPage(number string) string { return "/polls/" + url.PathEscape(number) }
 
-// listLetterDuties returns the organiser's duty to print the voters' letters before an announced poll opens, until all are printed.
+// listLetterDuties returns the organiser's duty to print the voters' letters before an announced poll opens,
+// until all are printed.
 func (h *Handlers) listLetterDuties(ctx context.Context, kase record.Case, p ballot.Poll) ([]awaited.Duty, error) {
 	if !isPrintable(p) || p.Opens == nil {
 		return nil, nil
@@ -92,14 +93,21 @@ func (h *Handlers) listLetterDuties(ctx context.Context, kase record.Case, p bal
 	}
 	first := calendar.DateOf(*p.Opens)
 	return []awaited.Duty{{
-		Key: "poll/" + p.Number + "/letters", Title: "打印投票口令信",
-		Note: fmt.Sprintf("还有 %d 封没有打印。表决从%s起，没有信不能在网上表决", unprinted, first.Long()),
-		Case: kase, Page: boardPage(p.Number), Holders: []procedure.Holder{printer}, Since: announced,
-		Day: calendar.DateOf(procedure.LastMoment(*p.Opens)), HasDeadline: true, RemindOn: first.AddDays(-urgentDays),
+		Key:         "poll/" + p.Number + "/letters",
+		Title:       "打印投票口令信",
+		Note:        fmt.Sprintf("还有 %d 封没有打印。表决从%s起，没有信不能在网上表决", unprinted, first.Long()),
+		Case:        kase,
+		Page:        boardPage(p.Number),
+		Holders:     []procedure.Holder{printer},
+		Since:       announced,
+		Day:         calendar.DateOf(procedure.LastMoment(*p.Opens)),
+		HasDeadline: true,
+		RemindOn:    first.AddDays(-urgentDays),
 	}}, nil
 }
 
-// findPrinter returns the post that prints the letters: the organiser's or, while only that is vacant, the street's office.
+// findPrinter returns the post that prints the letters: the organiser's or, while only that is vacant,
+// the street's office.
 func (h *Handlers) findPrinter(ctx context.Context, kase record.Case) (procedure.Holder, error) {
 	organiser := organiserOf(kase)
 	units, err := h.Access.Units(ctx)
@@ -117,7 +125,8 @@ func (h *Handlers) findPrinter(ctx context.Context, kase record.Case) (procedure
 	return organiser, nil
 }
 
-// listResumptionDuties returns the administrators' duty to decide on a poll that takes no ballots because its ledger has a gap.
+// listResumptionDuties returns the administrators' duty to decide on a poll that takes no ballots because its
+// ledger has a gap.
 func (h *Handlers) listResumptionDuties(ctx context.Context, kase record.Case, p ballot.Poll) ([]awaited.Duty, error) {
 	if !p.Held {
 		return nil, nil
@@ -132,14 +141,23 @@ func (h *Handlers) listResumptionDuties(ctx context.Context, kase record.Case, p
 	}
 	found := gaps[len(gaps)-1].Found
 	return []awaited.Duty{{
-		Key: "poll/" + p.Number + "/gap/" + found.UTC().Format(time.RFC3339), Title: "决定是否继续收票", Note: "表决缺少记录，现在不收票",
-		Case: kase, Page: boardPage(p.Number), Holders: admins, Since: found, Day: calendar.DateOf(found), Pressing: true,
+		Key:      "poll/" + p.Number + "/gap/" + found.UTC().Format(time.RFC3339),
+		Title:    "决定是否继续收票",
+		Note:     "表决缺少记录，现在不收票",
+		Case:     kase,
+		Page:     boardPage(p.Number),
+		Holders:  admins,
+		Since:    found,
+		Day:      calendar.DateOf(found),
+		Pressing: true,
 	}}, nil
 }
 
-// listEntryDuties returns a duty for each person who is asked for second entries. Its key has the day of his oldest sheet, so
-// that he is told again of those that come on a later day, once he has entered the earlier ones.
-func (h *Handlers) listEntryDuties(ctx context.Context, kase record.Case, p ballot.Poll) (duties []awaited.Duty, _ error) {
+// listEntryDuties returns a duty for each person who is asked for second entries. Its key has the day of his oldest
+// sheet, so that he is told again of those that come on a later day, once he has entered the earlier ones.
+func (h *Handlers) listEntryDuties(
+	ctx context.Context, kase record.Case, p ballot.Poll,
+) (duties []awaited.Duty, _ error) {
 	requests, err := h.listEntryRequests(ctx, kase, p)
 	if err != nil || len(requests) == 0 {
 		return nil, err
@@ -148,7 +166,9 @@ func (h *Handlers) listEntryDuties(ctx context.Context, kase record.Case, p ball
 	if err != nil {
 		return nil, err
 	}
-	tasks = slicex.Filter(tasks, func(t record.Task) bool { return t.Stage == procedure.SecondEntryStage && t.Unfinished() })
+	tasks = slicex.Filter(tasks, func(t record.Task) bool {
+		return t.Stage == procedure.SecondEntryStage && t.Unfinished()
+	})
 	if err := h.Cases.Lists.FillExpected(ctx, tasks); err != nil {
 		return nil, err
 	}
@@ -156,10 +176,16 @@ func (h *Handlers) listEntryDuties(ctx context.Context, kase record.Case, p ball
 		asksHim := func(t record.Task) bool { return r.of.holds(t.Holder) }
 		since := slices.MinFunc(slicex.Map(r.sheets, lastEntryTime), time.Time.Compare)
 		d := awaited.Duty{
-			Key:   fmt.Sprintf("poll/%s/second/%s/%s", p.Number, r.of.ID, calendar.DateOf(since)),
-			Title: "录第二遍", Matter: kase.Title, Note: formatSheetNumbers(r.sheets),
-			Page: r.page(p.Number), Holders: []procedure.Holder{{Unit: p.Unit, User: r.of.ID, UserName: r.of.Name}},
-			Since: since, Day: chooseEntryDay(p, since, tasks), Announced: r.isAnnounced(), Task: slicex.First(tasks, asksHim).ID,
+			Key:       fmt.Sprintf("poll/%s/second/%s/%s", p.Number, r.of.ID, calendar.DateOf(since)),
+			Title:     "录第二遍",
+			Matter:    kase.Title,
+			Note:      formatSheetNumbers(r.sheets),
+			Page:      r.page(p.Number),
+			Holders:   []procedure.Holder{{Unit: p.Unit, User: r.of.ID, UserName: r.of.Name}},
+			Since:     since,
+			Day:       chooseEntryDay(p, since, tasks),
+			Announced: r.isAnnounced(),
+			Task:      slicex.First(tasks, asksHim).ID,
 		}
 		d.Unreported = len(tasks) > 0 && d.Task == "" // the delay is reported once, as that of the task
 		if slices.ContainsFunc(r.sheets, func(s ballot.Sheet) bool { return s.State == ballot.SheetDifferent }) {
@@ -174,8 +200,9 @@ func (h *Handlers) listEntryDuties(ctx context.Context, kase record.Case, p ball
 	return duties, nil
 }
 
-// chooseEntryDay returns the day by which a second entry is expected: the last day of voting, but at least a day after the first
-// entry. If the task for it is expected earlier, they share that day, so that it is reminded of in one week only.
+// chooseEntryDay returns the day by which a second entry is expected: the last day of voting, but at least a
+// day after the first entry. If the task for it is expected earlier, they share that day, so that it is
+// reminded of in one week only.
 func chooseEntryDay(p ballot.Poll, first time.Time, tasks []record.Task) calendar.Date {
 	day := calendar.DateOf(procedure.LastMoment(*p.Closes))
 	if next := calendar.DateOf(first).AddDays(1); next.After(day) {
@@ -189,8 +216,8 @@ func chooseEntryDay(p ballot.Poll, first time.Time, tasks []record.Task) calenda
 	return day
 }
 
-// listCertificateDuties returns the duty of another organiser to enter an official platform's result again, unless one of them holds
-// the task that waits for it. It is expected by that task's deadline.
+// listCertificateDuties returns the duty of another organiser to enter an official platform's result again, unless one
+// of them holds the task that waits for it. It is expected by that task's deadline.
 func (h *Handlers) listCertificateDuties(ctx context.Context, kase record.Case, p ballot.Poll) ([]awaited.Duty, error) {
 	if p.Imported == nil || p.Imported.Second != "" {
 		return nil, nil
@@ -204,14 +231,22 @@ func (h *Handlers) listCertificateDuties(ctx context.Context, kase record.Case, 
 		return nil, err
 	}
 	task := slicex.First(tasks, record.Task.Unfinished)
-	d := awaited.Duty{Key: "poll/" + p.Number + "/certified", Title: "第二人录入认证结果", Case: kase, Page: boardPage(p.Number),
-		Except: []string{p.Imported.By}, Since: cmp.Or(task.OpenedAt, kase.ChangedAt)}
+	d := awaited.Duty{
+		Key:    "poll/" + p.Number + "/certified",
+		Title:  "第二人录入认证结果",
+		Case:   kase,
+		Page:   boardPage(p.Number),
+		Except: []string{p.Imported.By},
+		Since:  cmp.Or(task.OpenedAt, kase.ChangedAt),
+	}
 	if task.Due != nil {
 		d.Day = calendar.DateOf(procedure.LastMoment(*task.Due))
 	}
 	of, _ := h.Cases.Procedure(kase.Kind)
 	for _, e := range staff.people {
-		posts := slicex.Filter(e.posts, func(post procedure.Holder) bool { return slices.Contains(of.Organisers, post.Role) })
+		posts := slicex.Filter(e.posts, func(post procedure.Holder) bool {
+			return slices.Contains(of.Organisers, post.Role)
+		})
 		if e.ID == p.Imported.By || len(posts) == 0 {
 			continue
 		}
@@ -226,11 +261,18 @@ func (h *Handlers) listCertificateDuties(ctx context.Context, kase record.Case, 
 	return []awaited.Duty{d}, nil
 }
 
-// listHelperDuties returns the optional duties by which the people whom the organiser has named find their pages. It leaves out a
-// person whom one of entries leads to the same page.
+// listHelperDuties returns the optional duties by which the people whom the organiser has named find their pages. It
+// leaves out a person whom one of entries leads to the same page.
 func listHelperDuties(kase record.Case, p ballot.Poll, entries []awaited.Duty) (duties []awaited.Duty) {
 	add := func(title, page string, people []ballot.Canvasser) {
-		d := awaited.Duty{Key: "helpers" + page, Title: title, Matter: kase.Title, Page: page, Since: kase.StartedAt, Optional: true}
+		d := awaited.Duty{
+			Key:      "helpers" + page,
+			Title:    title,
+			Matter:   kase.Title,
+			Page:     page,
+			Since:    kase.StartedAt,
+			Optional: true,
+		}
 		if !p.TakesSheets() {
 			d.Note = "表决还没有开始"
 		}

@@ -55,9 +55,11 @@ func (h *Handlers) loadPublished(ctx context.Context, number string) (polling.Pu
 	return polling.ReadPublished(events)
 }
 
-// loadPublicFiles returns the attachments that a notice of the vote p encloses. A void vote has none, so that ending a vote takes a
-// wrong plan down. Nor does a mark make a file of a ballot or of a form's field public.
-func (h *Handlers) loadPublicFiles(ctx context.Context, p ballot.Poll, enclosed polling.Enclosure) ([]record.Attachment, error) {
+// loadPublicFiles returns the attachments that a notice of the vote p encloses. A void vote has none, so that ending a
+// vote takes a wrong plan down. Nor does a mark make a file of a ballot or of a form's field public.
+func (h *Handlers) loadPublicFiles(
+	ctx context.Context, p ballot.Poll, enclosed polling.Enclosure,
+) ([]record.Attachment, error) {
 	if p.State == ballot.Void || len(enclosed.Files) == 0 {
 		return nil, nil
 	}
@@ -71,14 +73,23 @@ func (h *Handlers) loadNoticeFacts(ctx context.Context, p ballot.Poll) (NoticeFa
 	if err != nil {
 		return NoticeFacts{}, err
 	}
-	facts := NoticeFacts{FrozenOn: published.Frozen, QueriesEnd: published.QueriesEnd, Afterwards: describeAfterwards(p, published)}
+	facts := NoticeFacts{
+		FrozenOn:   published.Frozen,
+		QueriesEnd: published.QueriesEnd,
+		Afterwards: describeAfterwards(p, published),
+	}
 	for _, enclosed := range published.Enclosures {
 		files, err := h.loadPublicFiles(ctx, p, enclosed)
 		if err != nil {
 			return facts, err
 		}
-		view := PublicEnclosure{What: enclosed.Notice.What, Notice: enclosed.Notice.Notice, At: enclosed.Notice.From,
-			Title: identity.MaskCards(enclosed.Notice.Title), Text: identity.MaskCards(enclosed.Text)}
+		view := PublicEnclosure{
+			What:   enclosed.Notice.What,
+			Notice: enclosed.Notice.Notice,
+			At:     enclosed.Notice.From,
+			Title:  identity.MaskCards(enclosed.Notice.Title),
+			Text:   identity.MaskCards(enclosed.Text),
+		}
 		for _, file := range files {
 			link := rest.Path(ctx, urlpath.API+"/public/polls/"+url.PathEscape(p.Number)+"/files/"+file.ID)
 			view.Files = append(view.Files, PublicFile{Name: identity.MaskCards(file.Name), Link: link})

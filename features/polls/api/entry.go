@@ -12,7 +12,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Sheets lists the entered paper ballots. Until the count it applies redactSheet, so that a ballot's two entries are independent.
+// Sheets lists the entered paper ballots. Until the count it applies redactSheet, so that a ballot's two
+// entries are independent.
 func (h *Handlers) Sheets(ctx context.Context, in *sheetsInput) (*rest.Reply[record.Page[ballot.Sheet]], error) {
 	m, err := h.loadForRollAccess(ctx, in.Number)
 	if err != nil {
@@ -32,8 +33,8 @@ func (h *Handlers) Sheets(ctx context.Context, in *sheetsInput) (*rest.Reply[rec
 	return rest.Answer(out), nil
 }
 
-// redactSheet returns s with the choice and proxy blanked in the entries of everybody but user, unless s is already counted. If hidden
-// is true, it blanks them in all entries, counted or not.
+// redactSheet returns s with the choice and proxy blanked in the entries of everybody but user, unless s is already
+// counted. If hidden is true, it blanks them in all entries, counted or not.
 func redactSheet(s ballot.Sheet, user string, hidden bool) ballot.Sheet {
 	cover := func(e *ballot.Entry) *ballot.Entry {
 		if e == nil || (!hidden && (s.State == ballot.SheetCounted || e.By == user)) {
@@ -51,7 +52,8 @@ func redactSheet(s ballot.Sheet, user string, hidden bool) ballot.Sheet {
 	return s
 }
 
-// redactCertified returns p without the totals of its certified result if somebody other than user entered them and they are unconfirmed.
+// redactCertified returns p without the totals of its certified result if somebody other than user entered them and
+// they are unconfirmed.
 func redactCertified(p ballot.Poll, user string) ballot.Poll {
 	if c := p.Imported; c != nil && c.Second == "" && c.By != user {
 		covered := *c
@@ -61,7 +63,8 @@ func redactCertified(p ballot.Poll, user string) ballot.Poll {
 	return p
 }
 
-// EnterSheet stores one person's entry of a paper ballot. The ballot is accepted once a second person's entry agrees (double entry).
+// EnterSheet stores one person's entry of a paper ballot. The ballot is accepted once a second person's entry
+// agrees (double entry).
 func (h *Handlers) EnterSheet(ctx context.Context, in *rest.CaseBody[SheetInput]) (*rest.Reply[SheetResult], error) {
 	m, err := h.loadForPostOrNamed(ctx, in.Number, isNamedEnterer)
 	if err != nil {
@@ -71,8 +74,16 @@ func (h *Handlers) EnterSheet(ctx context.Context, in *rest.CaseBody[SheetInput]
 		return nil, err
 	}
 	sheet, receipt, err := h.enterSheet(ctx, m, ballot.Cast{
-		Number: in.Number, Voter: in.Body.Voter, Choice: in.Body.Choice, Channel: ballot.Paper, Request: requestKey(m.actor.User, rest.CallOf(ctx).Key),
-		By: m.actor, Proxy: in.Body.Proxy, Files: in.Body.Files, Signed: in.Body.Signed, Received: in.Body.Received,
+		Number:    in.Number,
+		Voter:     in.Body.Voter,
+		Choice:    in.Body.Choice,
+		Channel:   ballot.Paper,
+		Request:   requestKey(m.actor.User, rest.CallOf(ctx).Key),
+		By:        m.actor,
+		Proxy:     in.Body.Proxy,
+		Files:     in.Body.Files,
+		Signed:    in.Body.Signed,
+		Received:  in.Body.Received,
 		PaperOnly: !m.canEnter,
 	})
 	if err != nil {
@@ -85,10 +96,16 @@ func (h *Handlers) EnterSheet(ctx context.Context, in *rest.CaseBody[SheetInput]
 	return rest.Answer(out), nil
 }
 
-// enterSheet stores one entry of a paper or door ballot, and updates the task for second entries. It refuses a second entry by
-// the person who made the first. The receipt is nil until both entries agree.
-func (h *Handlers) enterSheet(ctx context.Context, m loadedPoll, c ballot.Cast) (sheet ballot.Sheet, receipt *ballot.Receipt, err error) {
-	err = h.Access.WithTwoPeople(ctx, access.Step{Title: "录入表决票", Case: c.Number, Unit: m.poll.Unit}, func(ctx context.Context) (err error) {
+// enterSheet stores one entry of a paper or door ballot, and updates the task for second entries. It refuses a second
+// entry by the person who made the first. The receipt is nil until both entries agree.
+func (h *Handlers) enterSheet(
+	ctx context.Context, m loadedPoll, c ballot.Cast,
+) (sheet ballot.Sheet, receipt *ballot.Receipt, err error) {
+	err = h.Access.WithTwoPeople(ctx, access.Step{
+		Title: "录入表决票",
+		Case:  c.Number,
+		Unit:  m.poll.Unit,
+	}, func(ctx context.Context) (err error) {
 		sheet, receipt, err = h.Store.EnterSheet(ctx, c, h.Clock.Mapping().Case)
 		return err
 	})
@@ -122,15 +139,24 @@ func (h *Handlers) MarkSigned(ctx context.Context, in *rest.CaseBody[SignedInput
 
 // SaveCertified stores the result of an official platform (double entry). It is not counted until a second person has
 // entered the same from the certificate.
-func (h *Handlers) SaveCertified(ctx context.Context, in *rest.CaseBody[CertifiedInput]) (*rest.Reply[ballot.Certified], error) {
+func (h *Handlers) SaveCertified(
+	ctx context.Context, in *rest.CaseBody[CertifiedInput],
+) (*rest.Reply[ballot.Certified], error) {
 	m, err := h.loadAsOrganiser(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
 	if in.Body.Totals.Counting != m.poll.Options.Counting {
-		return nil, procedure.Invalidf("poll.counting", "本次表决按%s计票，认证结果的计票单位与此不同。", m.poll.Options.Counting.Label())
+		return nil, procedure.Invalidf("poll.counting", "本次表决按%s计票，认证结果的计票单位与此不同。",
+			m.poll.Options.Counting.Label())
 	}
-	c := ballot.Certified{Platform: in.Body.Platform, Document: in.Body.Document, File: in.Body.File, Totals: in.Body.Totals, By: m.actor.User}
+	c := ballot.Certified{
+		Platform: in.Body.Platform,
+		Document: in.Body.Document,
+		File:     in.Body.File,
+		Totals:   in.Body.Totals,
+		By:       m.actor.User,
+	}
 	if err := m.poll.Certify(&c); err != nil {
 		return nil, err
 	}
@@ -140,7 +166,9 @@ func (h *Handlers) SaveCertified(ctx context.Context, in *rest.CaseBody[Certifie
 		}
 	}
 	step := access.Step{Title: "录入认证结果", Case: in.Number, Unit: m.poll.Unit}
-	err = h.Access.WithTwoPeople(ctx, step, func(ctx context.Context) error { return h.Store.SaveCertified(ctx, in.Number, c) })
+	err = h.Access.WithTwoPeople(ctx, step, func(ctx context.Context) error {
+		return h.Store.SaveCertified(ctx, in.Number, c)
+	})
 	if err != nil {
 		return nil, err
 	}

@@ -20,12 +20,14 @@ const maxListedSheets = 10
 // entryPage returns the console path of the page on which a poll's paper ballots are entered.
 func entryPage(number string) string { return "/polls/" + number + "?tab=ballots" }
 
-// hasLateEntry reports whether p is taking entries after its close, and has a deadline for them (EntryUntil) later than the close.
+// hasLateEntry reports whether p is taking entries after its close, and has a deadline for them (EntryUntil)
+// later than the close.
 func hasLateEntry(p ballot.Poll) bool {
 	return p.Entering && p.EntryUntil != nil && p.EntryUntil.After(*p.Closes)
 }
 
-// notifyLateEntry notifies the organiser and the people named, once, of the last day for entering ballots after the close.
+// notifyLateEntry notifies the organiser and the people named, once, of the last day for entering
+// ballots after the close.
 func (h *Handlers) notifyLateEntry(ctx context.Context, kase record.Case, p ballot.Poll) error {
 	if !hasLateEntry(p) || !h.Clock.Now().Before(*p.EntryUntil) {
 		return nil
@@ -33,8 +35,8 @@ func (h *Handlers) notifyLateEntry(ctx context.Context, kase record.Case, p ball
 	compose := func(occasion string, to procedure.Holder, page string) notify.Message {
 		message := h.newMessage(kase, occasion, to)
 		message.Subject = "已收到的票还可以录入"
-		message.Remark = "表决已经截止，不再收票。截止以前收到的纸质票和入户票，可以录到" + formatLastDay(*p.EntryUntil) + " 24:00。" +
-			"提前开票的，开票以后不能再录，请尽快录完。"
+		message.Remark = "表决已经截止，不再收票。截止以前收到的纸质票和入户票，可以录到" +
+			formatLastDay(*p.EntryUntil) + " 24:00。" + "提前开票的，开票以后不能再录，请尽快录完。"
 		message.Page = page
 		return message
 	}
@@ -91,14 +93,15 @@ func (h *Handlers) listEntryRequests(ctx context.Context, kase record.Case, p ba
 	}), nil
 }
 
-// isAnnounced reports whether the person learns of his sheets without a message of the duty: in a post that can get the task, or as
-// their witness.
+// isAnnounced reports whether the person learns of his sheets without a message of the duty: in a post that can get the
+// task, or as their witness.
 func (r entryRequest) isAnnounced() bool {
 	isNews := func(s ballot.Sheet) bool { return !wasAskedToWitness(s, r.of.ID) }
 	return len(r.of.posts) > 0 || !slices.ContainsFunc(r.sheets, isNews)
 }
 
-// wasAskedToWitness reports whether a sheet was taken at the door with user as its witness, so that notifyWitness has told him.
+// wasAskedToWitness reports whether a sheet was taken at the door with user as its witness, so that
+// notifyWitness has told him.
 func wasAskedToWitness(s ballot.Sheet, user string) bool {
 	return s.WitnessUser == user && s.Second == nil && len(s.Past) == 0
 }

@@ -31,7 +31,8 @@ func openForFiveDays(t *testing.T) *pollstest.Voting {
 
 func enterPaper(w *pollstest.Voting, who, voter string) {
 	w.T.Helper()
-	require.Equal(w.T, 200, w.As(who).Do(http.MethodPost, pollPath+"/sheets", `{"voter":"`+voter+`","choice":"no"}`).Code)
+	require.Equal(w.T, 200,
+		w.As(who).Do(http.MethodPost, pollPath+"/sheets", `{"voter":"`+voter+`","choice":"no"}`).Code)
 }
 
 func enterAtDoor(w *pollstest.Voting, witness, voter string) {

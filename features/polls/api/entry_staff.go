@@ -35,14 +35,16 @@ func (e enterer) holds(h procedure.Holder) bool {
 
 // entryStaff is everybody who may enter ballots of a poll today.
 type entryStaff struct {
-	people            []enterer
-	roles             []procedure.Role // the roles that enter paper ballots, by preference: the count's witness, the organiser, the others
+	people []enterer
+	// the roles that enter paper ballots, by preference: the count's witness, the organiser, the others
+	roles             []procedure.Role
 	organiser, street procedure.Holder
 }
 
 func (h *Handlers) loadEntryStaff(ctx context.Context, kase record.Case, p ballot.Poll) (entryStaff, error) {
 	of, _ := h.Cases.Procedure(kase.Kind)
-	users, err := h.loadPostsAndNamed(ctx, loadedPoll{kase: kase, proc: of, poll: p}, slices.Concat(p.Canvassers, p.Enterers))
+	users, err := h.loadPostsAndNamed(ctx, loadedPoll{kase: kase, proc: of, poll: p},
+		slices.Concat(p.Canvassers, p.Enterers))
 	if err != nil {
 		return entryStaff{}, err
 	}
@@ -58,7 +60,8 @@ func (h *Handlers) loadEntryStaff(ctx context.Context, kase record.Case, p ballo
 	for _, u := range users {
 		person := enterer{User: u, door: hasUser(p.Canvassers, u.ID), paper: hasUser(p.Enterers, u.ID)}
 		for _, post := range u.Posts {
-			if !h.isHeldToday(post) || post.Role.IsReadOnly() || !access.Serves(post, access.Enterers(of), p.Unit, units) {
+			if !h.isHeldToday(post) || post.Role.IsReadOnly() ||
+				!access.Serves(post, access.Enterers(of), p.Unit, units) {
 				continue
 			}
 			person.posts = append(person.posts, procedure.Holder{Unit: post.Unit, Role: post.Role})
@@ -71,9 +74,9 @@ func (h *Handlers) loadEntryStaff(ctx context.Context, kase record.Case, p ballo
 	return staff, nil
 }
 
-// chooseEnterers returns the users to ask for a sheet's next entry: those of the first of these groups in which somebody
-// may make it, or nil. The order is: the authors of differing entries; a door ballot's two people; those whom the organiser
-// has named for paper ballots; the count's witness; the unit's other posts; the street.
+// chooseEnterers returns the users to ask for a sheet's next entry: those of the first of these groups in which
+// somebody may make it, or nil. The order is: the authors of differing entries; a door ballot's two people; those whom
+// the organiser has named for paper ballots; the count's witness; the unit's other posts; the street.
 func (staff entryStaff) chooseEnterers(s ballot.Sheet) []enterer {
 	unit := staff.organiser.Unit
 	preferences := []func(enterer) bool{
@@ -97,9 +100,9 @@ func (staff entryStaff) chooseEnterers(s ballot.Sheet) []enterer {
 	return nil
 }
 
-// chooseHolders returns who may hold the task for some waiting sheets, the preferred one first. These are the posts of the
-// people chosen for a sheet, and then those people by name. If nobody can enter a sheet, it is the organiser, who can
-// name somebody or set the ballot aside, or the street if the organiser has made the first entries.
+// chooseHolders returns who may hold the task for some waiting sheets, the preferred one first. These are the posts of
+// the people chosen for a sheet, and then those people by name. If nobody can enter a sheet, it is the organiser, who
+// can name somebody or set the ballot aside, or the street if the organiser has made the first entries.
 func (staff entryStaff) chooseHolders(sheets []ballot.WaitingSheet) []procedure.Holder {
 	// A task opens the case to its holder and to the heads of their unit, so those who are only named get none.
 	staff.people = slices.DeleteFunc(slices.Clone(staff.people), func(e enterer) bool { return len(e.posts) == 0 })

@@ -34,17 +34,41 @@ func TestSecondEntryNeverGoesToWhoMadeTheFirst(t *testing.T) {
 		sheet  ballot.Sheet
 		want   procedure.Holder
 	}{
-		"another post of the unit":      {people: []enterer{canvasser, street, director, person("secretary", secretaries)}, sheet: paper, want: secretaries},
-		"no task for one only named":    {people: []enterer{director, person("secretary", secretaries), typist}, sheet: paper, want: secretaries},
-		"a colleague in the same post":  {people: []enterer{director, person("colleague", directors)}, sheet: paper, want: byName("colleague")},
+		"another post of the unit": {
+			people: []enterer{canvasser, street, director, person("secretary", secretaries)},
+			sheet:  paper,
+			want:   secretaries,
+		},
+		"no task for one only named": {
+			people: []enterer{director, person("secretary", secretaries), typist},
+			sheet:  paper,
+			want:   secretaries,
+		},
+		"a colleague in the same post": {
+			people: []enterer{director, person("colleague", directors)},
+			sheet:  paper,
+			want:   byName("colleague"),
+		},
 		"the secretary is the director": {people: []enterer{canvasser, street, both}, sheet: paper, want: office},
 		"nobody else has an account":    {people: []enterer{both}, sheet: paper, want: office},
 		"the witness at the door":       {people: []enterer{director, typist, canvasser}, sheet: door, want: office},
-		"that witness has left":         {people: []enterer{person("first", secretaries), typist}, sheet: door, want: directors},
-		"both enter anew":               {people: []enterer{street, director, typist}, sheet: different, want: directors},
+		"that witness has left": {
+			people: []enterer{person("first", secretaries), typist},
+			sheet:  door,
+			want:   directors,
+		},
+		"both enter anew": {
+			people: []enterer{street, director, typist},
+			sheet:  different,
+			want:   directors,
+		},
 	} {
-		staff := entryStaff{people: row.people, organiser: directors, street: office,
-			roles: []procedure.Role{procedure.Witness, directors.Role, secretaries.Role, office.Role}}
+		staff := entryStaff{
+			people:    row.people,
+			organiser: directors,
+			street:    office,
+			roles:     []procedure.Role{procedure.Witness, directors.Role, secretaries.Role, office.Role},
+		}
 		require.Equal(t, row.want, staff.chooseHolders([]ballot.WaitingSheet{{Sheet: row.sheet}})[0], name)
 	}
 }

@@ -13,7 +13,8 @@ type GapView struct {
 	Text string `json:"text" doc:"缺少表决记录第 10 至 12 条，共 3 条"`
 }
 
-// loadGaps returns the ranges of signed entries that a vote's ledger has lost, as after a database restore, oldest first.
+// loadGaps returns the ranges of signed entries that a vote's ledger has lost, as after a database
+// restore, oldest first.
 func (h *Handlers) loadGaps(ctx context.Context, p ballot.Poll) ([]GapView, error) {
 	if p.Gaps == 0 {
 		return nil, nil
@@ -26,7 +27,8 @@ func (h *Handlers) loadGaps(ctx context.Context, p ballot.Poll) ([]GapView, erro
 	return views, err
 }
 
-// Resume lets a vote that was stopped because its ledger has lost entries take ballots again, and records who decided it and why.
+// Resume lets a vote that was stopped because its ledger has lost entries take ballots again, and records who
+// decided it and why.
 func (h *Handlers) Resume(ctx context.Context, in *rest.CaseBody[ResumeInput]) (*rest.None, error) {
 	m, err := h.loadPoll(ctx, in.Number)
 	if err != nil {

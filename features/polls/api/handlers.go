@@ -1,5 +1,5 @@
-// Package api has the routes of votes (表决): the organiser's board, the roll, ballots on paper and at the door, personal codes, and the
-// public pages. Ballots are written to the store directly, without the engine.
+// Package api has the routes of votes (表决): the organiser's board, the roll, ballots on paper and at the door,
+// personal codes, and the public pages. Ballots are written to the store directly, without the engine.
 package api
 
 import (
@@ -30,22 +30,33 @@ func New(d Deps) *Handlers {
 
 // Module returns the routes, pages, documents, case extension and health checks of polls.
 func (h *Handlers) Module() module.Module {
-	return module.Module{Name: "polls", Routes: h.routes(), Documents: h.documents(), Remind: h.sendReminders,
-		Duties:  []awaited.DutySource{{List: h.listDuties, OfCase: h.listCaseDuties}},
-		Pages:   []rest.Page{rest.PublicPages(h.Proxies, h.Page, nil)},
-		Schemas: rest.Schemas{Aliases: []rest.Alias{rest.EnumOf[ballot.PollState]()}},
+	return module.Module{
+		Name:      "polls",
+		Routes:    h.routes(),
+		Documents: h.documents(),
+		Remind:    h.sendReminders,
+		Duties:    []awaited.DutySource{{List: h.listDuties, OfCase: h.listCaseDuties}},
+		Pages:     []rest.Page{rest.PublicPages(h.Proxies, h.Page, nil)},
+		Schemas:   rest.Schemas{Aliases: []rest.Alias{rest.EnumOf[ballot.PollState]()}},
 		Cases: &cases.Extension{
-			Serves:   func(p procedure.Procedure) bool { return p.Board == procedure.Polls },
-			Blockers: h.findBlockers, MayReadBallotFiles: h.CheckBallotFileAccess, FollowClosed: h.renamePoll, Brief: h.completeBrief,
-			MatterFacts: h.loadMatterFacts,
+			Serves:             func(p procedure.Procedure) bool { return p.Board == procedure.Polls },
+			Blockers:           h.findBlockers,
+			MayReadBallotFiles: h.CheckBallotFileAccess,
+			FollowClosed:       h.renamePoll,
+			Brief:              h.completeBrief,
+			MatterFacts:        h.loadMatterFacts,
 		},
 		Topic: record.Topic{Title: "表决"},
 		Menu: func(role procedure.Role) []string {
 			return module.MenuEntry("votes", h.Access.FollowsBoard(role, procedure.Polls))
 		},
 		Checks: []module.Check{
-			module.NewCheck("表决记录的情况", func(ctx context.Context) ([]string, error) { return h.Store.HeldPolls(ctx) }, reportHeldPolls),
-			module.NewCheck("见证人收到的检查点", func(ctx context.Context) (map[string][]ballot.Sent, error) { return h.Store.FailedSendings(ctx) }, reportFailedSendings),
+			module.NewCheck("表决记录的情况", func(ctx context.Context) ([]string, error) {
+				return h.Store.HeldPolls(ctx)
+			}, reportHeldPolls),
+			module.NewCheck("见证人收到的检查点", func(ctx context.Context) (map[string][]ballot.Sent, error) {
+				return h.Store.FailedSendings(ctx)
+			}, reportFailedSendings),
 		},
 	}
 }

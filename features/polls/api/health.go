@@ -9,20 +9,28 @@ import (
 	"gongzhi/server/module"
 )
 
-// reportHeldPolls returns a health condition for each vote that is suspended because ballots are missing after a restore.
+// reportHeldPolls returns a health condition for each vote that is suspended because ballots are
+// missing after a restore.
 func reportHeldPolls(numbers []string) (all []module.Condition) {
 	for _, number := range numbers {
-		all = append(all, module.Condition{Level: module.LevelDown, Text: "表决 " + number + " 缺少签过名的记录，已停止收票，等系统管理员在表决板上决定"})
+		all = append(all, module.Condition{
+			Level: module.LevelDown,
+			Text:  "表决 " + number + " 缺少签过名的记录，已停止收票，等系统管理员在表决板上决定",
+		})
 	}
 	return all
 }
 
-// reportFailedSendings returns a health condition for each witness who does not receive a vote's checkpoints, and so could not
-// prove tampering later.
+// reportFailedSendings returns a health condition for each witness who does not receive a vote's checkpoints, and so
+// could not prove tampering later.
 func reportFailedSendings(failed map[string][]ballot.Sent) (all []module.Condition) {
 	for _, number := range slices.Sorted(maps.Keys(failed)) {
 		for _, s := range failed[number] {
-			all = append(all, module.Condition{Level: module.LevelDegraded, Text: fmt.Sprintf("表决 %s 的检查点送不到见证人 %s：%s（试了 %d 次，还在重试）", number, s.Witness, s.Reason, s.Failures)})
+			all = append(all, module.Condition{
+				Level: module.LevelDegraded,
+				Text: fmt.Sprintf("表决 %s 的检查点送不到见证人 %s：%s（试了 %d 次，还在重试）",
+					number, s.Witness, s.Reason, s.Failures),
+			})
 		}
 	}
 	return all

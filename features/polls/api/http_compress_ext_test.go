@@ -15,7 +15,8 @@ import (
 	"gongzhi/server/servertest"
 )
 
-// TestCompression: pages and JSON are sent compressed, unless another site may have had the browser ask, or a secret is in the answer.
+// TestCompression: pages and JSON are sent compressed, unless another site may have had the browser ask, or a
+// secret is in the answer.
 func TestCompression(t *testing.T) {
 	t.Parallel()
 	w := pollstest.NewVoting(t, func(o *servertest.Config) { o.TrustedProxies = []string{"127.0.0.1"} })
@@ -30,14 +31,51 @@ func TestCompression(t *testing.T) {
 		packed                   bool
 	}{
 		{name: "a public page", method: "GET", path: "/gs/" + servertest.PollNumber, packed: true},
-		{name: "a public page over TLS", method: "GET", path: "/gs/" + servertest.PollNumber, heads: map[string]string{"X-Forwarded-Proto": "https"}, packed: true},
-		{name: "JSON without TLS", method: "GET", path: urlpath.API + "/public/polls/" + servertest.PollNumber, packed: true},
-		{name: "JSON for our own page", method: "GET", path: urlpath.API + "/public/polls/" + servertest.PollNumber, heads: map[string]string{"X-Forwarded-Proto": "https", "Sec-Fetch-Site": "same-origin"}, packed: true},
-		{name: "JSON that a link of another site asks for", method: "GET", path: urlpath.API + "/public/polls/" + servertest.PollNumber, heads: map[string]string{"X-Forwarded-Proto": "https", "Sec-Fetch-Site": "cross-site"}},
-		{name: "the same behind a proxy that nobody named", method: "GET", path: urlpath.API + "/public/polls/" + servertest.PollNumber, heads: map[string]string{"Sec-Fetch-Site": "cross-site"}},
-		{name: "JSON over TLS for whoever does not say", method: "GET", path: urlpath.API + "/public/polls/" + servertest.PollNumber, heads: map[string]string{"X-Forwarded-Proto": "https"}},
+		{
+			name:   "a public page over TLS",
+			method: "GET",
+			path:   "/gs/" + servertest.PollNumber,
+			heads:  map[string]string{"X-Forwarded-Proto": "https"},
+			packed: true,
+		},
+		{
+			name:   "JSON without TLS",
+			method: "GET",
+			path:   urlpath.API + "/public/polls/" + servertest.PollNumber,
+			packed: true,
+		},
+		{
+			name:   "JSON for our own page",
+			method: "GET",
+			path:   urlpath.API + "/public/polls/" + servertest.PollNumber,
+			heads:  map[string]string{"X-Forwarded-Proto": "https", "Sec-Fetch-Site": "same-origin"},
+			packed: true,
+		},
+		{
+			name:   "JSON that a link of another site asks for",
+			method: "GET",
+			path:   urlpath.API + "/public/polls/" + servertest.PollNumber,
+			heads:  map[string]string{"X-Forwarded-Proto": "https", "Sec-Fetch-Site": "cross-site"},
+		},
+		{
+			name:   "the same behind a proxy that nobody named",
+			method: "GET",
+			path:   urlpath.API + "/public/polls/" + servertest.PollNumber,
+			heads:  map[string]string{"Sec-Fetch-Site": "cross-site"},
+		},
+		{
+			name:   "JSON over TLS for whoever does not say",
+			method: "GET",
+			path:   urlpath.API + "/public/polls/" + servertest.PollNumber,
+			heads:  map[string]string{"X-Forwarded-Proto": "https"},
+		},
 		{name: "what a personal code opens", method: "POST", path: urlpath.API + "/vote/open", body: code},
-		{name: "a browser that cannot", method: "GET", path: "/gs/" + servertest.PollNumber, heads: map[string]string{"Accept-Encoding": "identity"}},
+		{
+			name:   "a browser that cannot",
+			method: "GET",
+			path:   "/gs/" + servertest.PollNumber,
+			heads:  map[string]string{"Accept-Encoding": "identity"},
+		},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			r := httptest.NewRequestWithContext(t.Context(), tc.method, tc.path, strings.NewReader(tc.body))

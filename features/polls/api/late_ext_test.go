@@ -41,7 +41,11 @@ func (o *outbox) QueueMessages(_ context.Context, list []notify.Message) error {
 func endVoting(w *pollstest.Voting) {
 	w.T.Helper()
 	w.Later(24 * time.Hour)
-	entering, err := w.Activities.EndVoting(w.T.Context(), ballot.Ending{Number: servertest.PollNumber, Days: 3, LateEntry: true})
+	entering, err := w.Activities.EndVoting(w.T.Context(), ballot.Ending{
+		Number:    servertest.PollNumber,
+		Days:      3,
+		LateEntry: true,
+	})
 	require.NoError(w.T, err)
 	require.True(w.T, entering)
 }
@@ -56,29 +60,43 @@ func TestLateEntryIsSealedAndMarked(t *testing.T) {
 			director := w.As("director")
 			require.NotNil(t, board(w, "director").Totals)
 			endVoting(w)
-			require.Equal(t, 200, director.Do(http.MethodPost, pollPath+"/sheets", `{"voter":"0003","choice":"yes"}`).Code)
+			require.Equal(t, 200,
+				director.Do(http.MethodPost, pollPath+"/sheets", `{"voter":"0003","choice":"yes"}`).Code)
 			tally, err := w.Activities.CountPoll(t.Context(), servertest.PollNumber)
 			require.NoError(t, err)
 			require.Contains(t, tally.Why, "还有 1 张")
 
-			for _, path := range []string{pollPath, pollPath + "/voters", pollPath + "/sheets", pollPath + "/voters/0001/ballots",
-				pollPath + "/export", "/polls", "/public" + pollPath, "/public" + pollPath + "/export"} {
+			for _, path := range []string{
+				pollPath,
+				pollPath + "/voters",
+				pollPath + "/sheets",
+				pollPath + "/voters/0001/ballots",
+				pollPath + "/export",
+				"/polls",
+				"/public" + pollPath,
+				"/public" + pollPath + "/export",
+			} {
 				body := director.Do(http.MethodGet, path, nil).Body.String()
-				require.NotRegexp(t, `"totals"|"verdict"|"forecast"|"choice":"\w|"yes":\{"heads":1|"chance":"(passes|fails)`, body, path)
+				require.NotRegexp(t,
+					`"totals"|"verdict"|"forecast"|"choice":"\w|"yes":\{"heads":1|"chance":"(passes|fails)`, body, path)
 			}
 			b := board(w, "director")
 			require.Equal(t, ballot.SheetCounts{Waiting: 1}, b.Sheets)
-			require.Equal(t, calendar.DateOf(servertest.Monday).AddDays(7).End().Unix(), b.Poll.EntryUntil.Unix(), "the period ends in the holiday of 中秋节")
+			require.Equal(t, calendar.DateOf(servertest.Monday).AddDays(7).End().Unix(), b.Poll.EntryUntil.Unix(),
+				"the period ends in the holiday of 中秋节")
 			require.True(t, b.May.Enter)
 			require.False(t, b.May.Letters)
 
-			require.Equal(t, 200, w.As("street").Do(http.MethodPost, pollPath+"/sheets", `{"voter":"0003","choice":"yes"}`).Code)
-			require.Equal(t, 200, director.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0004","reason":"没有签名"}`).Code)
+			require.Equal(t, 200,
+				w.As("street").Do(http.MethodPost, pollPath+"/sheets", `{"voter":"0003","choice":"yes"}`).Code)
+			require.Equal(t, 200,
+				director.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0004","reason":"没有签名"}`).Code)
 			tally, err = w.Activities.CountPoll(t.Context(), servertest.PollNumber)
 			require.NoError(t, err)
 			require.EqualValues(t, 2, tally.Agreed)
 			require.Regexp(t, "1 张是截止前收到、截止后录入的；另有 1 张", tally.Text)
-			late := servertest.Read[record.Page[ballot.Sheet]](t, director.Do(http.MethodGet, pollPath+"/sheets?state=late", nil))
+			late := servertest.Read[record.Page[ballot.Sheet]](t,
+				director.Do(http.MethodGet, pollPath+"/sheets?state=late", nil))
 			require.Len(t, late.Items, 1)
 			require.Equal(t, "0003", late.Items[0].Voter)
 
@@ -101,24 +119,37 @@ func TestCanvassersOnlyTakeDoorBallots(t *testing.T) {
 	director, clerk := w.As("director"), w.As("clerk")
 	const taken = `{"voter":"0006","choice":"no","files":["p2"],"witness_user":"street"}`
 	require.Equal(t, 404, clerk.Do(http.MethodPost, pollPath+"/door", taken).Code)
-	servertest.RefusedWith(t, director.Do(http.MethodPost, pollPath+"/door", `{"voter":"0007","choice":"no","files":["p1"],"witness_user":"clerk"}`),
-		422, "poll.witness")
-	servertest.RefusedWith(t, director.Do(http.MethodPost, pollPath+"/canvassers", `{"users":["nobody"]}`), 422, "poll.canvasser")
+	servertest.RefusedWith(t,
+		director.Do(http.MethodPost, pollPath+"/door",
+			`{"voter":"0007","choice":"no","files":["p1"],"witness_user":"clerk"}`),
+		422,
+		"poll.witness",
+	)
+	servertest.RefusedWith(t, director.Do(http.MethodPost, pollPath+"/canvassers", `{"users":["nobody"]}`), 422,
+		"poll.canvasser")
 	require.Equal(t, 204, director.Do(http.MethodPost, pollPath+"/canvassers", `{"users":["clerk"]}`).Code)
 
 	require.Equal(t, 200, clerk.Do(http.MethodPost, pollPath+"/door", taken).Code)
-	require.Equal(t, 200, director.Do(http.MethodPost, pollPath+"/door", `{"voter":"0007","choice":"no","files":["p1"],"witness_user":"clerk"}`).Code)
+	require.Equal(t,
+		200,
+		director.Do(http.MethodPost, pollPath+"/door",
+			`{"voter":"0007","choice":"no","files":["p1"],"witness_user":"clerk"}`).Code,
+	)
 	var recipients []string
 	for _, m := range told.list {
 		recipients = append(recipients, m.To.User+" "+m.Subject)
 	}
 	require.Equal(t, []string{"clerk 请您入户收票", "street 请确认入户票", "clerk 请确认入户票"}, recipients)
-	require.Equal(t, []string{"0007"}, servertest.Read[pollapi.DoorView](t, clerk.Do(http.MethodGet, pollPath+"/door", nil)).Waiting)
-	servertest.RefusedWith(t, director.Do(http.MethodPost, pollPath+"/sheets", `{"voter":"0006","choice":"no"}`), 409, ballot.CodeSheet)
-	require.NotEmpty(t, servertest.Read[pollapi.DoorResult](t, clerk.Do(http.MethodPost, pollPath+"/door", `{"voter":"0007","choice":"no"}`)).Tracker)
+	require.Equal(t, []string{"0007"},
+		servertest.Read[pollapi.DoorView](t, clerk.Do(http.MethodGet, pollPath+"/door", nil)).Waiting)
+	servertest.RefusedWith(t, director.Do(http.MethodPost, pollPath+"/sheets", `{"voter":"0006","choice":"no"}`), 409,
+		ballot.CodeSheet)
+	require.NotEmpty(t, servertest.Read[pollapi.DoorResult](t,
+		clerk.Do(http.MethodPost, pollPath+"/door", `{"voter":"0007","choice":"no"}`)).Tracker)
 
 	require.Equal(t, 200, director.Do(http.MethodPost, pollPath+"/sheets", `{"voter":"0008","choice":"no"}`).Code)
-	servertest.RefusedWith(t, clerk.Do(http.MethodPost, pollPath+"/door", `{"voter":"0008","choice":"no"}`), 403, ballot.CodeSheet)
+	servertest.RefusedWith(t, clerk.Do(http.MethodPost, pollPath+"/door", `{"voter":"0008","choice":"no"}`), 403,
+		ballot.CodeSheet)
 	for _, path := range []string{"", "/voters", "/sheets"} {
 		require.Equal(t, 404, clerk.Do(http.MethodGet, pollPath+path, nil).Code, path)
 	}
@@ -137,7 +168,8 @@ func TestSecondEntryIsAskedOfAnotherPerson(t *testing.T) {
 		return nil
 	}
 	enter := func(who, voter string) {
-		require.Equal(t, 200, w.As(who).Do(http.MethodPost, pollPath+"/sheets", `{"voter":"`+voter+`","choice":"no"}`).Code)
+		require.Equal(t, 200,
+			w.As(who).Do(http.MethodPost, pollPath+"/sheets", `{"voter":"`+voter+`","choice":"no"}`).Code)
 	}
 	remind := func() { require.NoError(t, w.API.Module().Remind(t.Context())) }
 	remind()
@@ -154,14 +186,23 @@ func TestSecondEntryIsAskedOfAnotherPerson(t *testing.T) {
 	enter("street", "0002")
 	require.Equal(t, []procedure.Holder{witness, {}}, signals)
 
-	require.Equal(t, 200, w.As("director").Do(http.MethodPost, pollPath+"/door", `{"voter":"0003","choice":"no","files":["p1"],"witness_user":"street"}`).Code)
+	require.Equal(t,
+		200,
+		w.As("director").Do(http.MethodPost, pollPath+"/door",
+			`{"voter":"0003","choice":"no","files":["p1"],"witness_user":"street"}`).Code,
+	)
 	require.Len(t, signals, 2, "no second task within the hour")
 	w.Later(2 * time.Hour)
 	remind()
 	require.Equal(t, procedure.StreetOffice, signals[2].Role)
 
 	passedOn := procedure.Holder{Unit: "0101", User: "street"}
-	w.OpenTask(servertest.PollNumber, procedure.Opened{Stage: consent.SecondEntry.Name, Round: 2, Holder: passedOn, Seat: &signals[2]})
+	w.OpenTask(servertest.PollNumber, procedure.Opened{
+		Stage:  consent.SecondEntry.Name,
+		Round:  2,
+		Holder: passedOn,
+		Seat:   &signals[2],
+	})
 	remind()
 	w.Later(2 * time.Hour)
 	remind()
@@ -196,7 +237,11 @@ func TestOrganiserHearsOfTurnout(t *testing.T) {
 	w := pollstest.Preparing(t, func(terms *ballot.Terms) { terms.Rule.Silent = rules.SilentFollows })
 	w.Freeze()
 	opens := calendar.DateOf(servertest.Monday).Start()
-	require.NoError(t, w.Activities.OpenPoll(t.Context(), ballot.Window{Number: servertest.PollNumber, Opens: opens, Closes: opens.AddDate(0, 0, 20)}))
+	require.NoError(t, w.Activities.OpenPoll(t.Context(), ballot.Window{
+		Number: servertest.PollNumber,
+		Opens:  opens,
+		Closes: opens.AddDate(0, 0, 20),
+	}))
 	told := new(outbox)
 	w.API.Messages = told
 	printLetters(w)
@@ -217,7 +262,8 @@ func TestOrganiserHearsOfTurnout(t *testing.T) {
 	}
 	require.Equal(t, []int{11, 18, 19, 20}, days)
 	require.Equal(t, procedure.CommunityDirector, told.list[0].To.Role)
-	require.Contains(t, told.list[0].Remark, "已参与 1/12 人，至少须 8 人，参与还差 7 人；已参与 80.00/960.00 平方米，至少须 640.00 平方米，参与还差 560.00 平方米")
+	require.Contains(t, told.list[0].Remark,
+		"已参与 1/12 人，至少须 8 人，参与还差 7 人；已参与 80.00/960.00 平方米，至少须 640.00 平方米，参与还差 560.00 平方米")
 	require.Equal(t, "参与已达到比例", told.list[3].Subject)
 }
 
@@ -247,7 +293,8 @@ func TestOrganiserChoosesTheDays(t *testing.T) {
 		return w.As("director").Do(http.MethodPost, pollPath+"/days", pollapi.DaysInput{First: first, Last: last}).Code
 	}
 	earliest := board(w, "director").Days.Earliest
-	require.Equal(t, calendar.DateOf(servertest.Monday).AddDays(18), earliest, "the fifteenth day is in the week of 国庆节")
+	require.Equal(t, calendar.DateOf(servertest.Monday).AddDays(18), earliest,
+		"the fifteenth day is in the week of 国庆节")
 	require.Equal(t, 422, choose(earliest.AddDays(-1), earliest.AddDays(9)))
 	require.Equal(t, 422, choose(earliest.AddDays(1), earliest))
 	require.Equal(t, 422, choose(earliest, earliest.AddDays(400)))
@@ -255,11 +302,21 @@ func TestOrganiserChoosesTheDays(t *testing.T) {
 	require.Equal(t, 204, choose(first, last))
 	require.Contains(t, board(w, "director").Paper.Text, first.Long()+" 00:00 至 "+last.Long()+" 24:00")
 
-	schedule := procedure.Schedule{Notice: calendar.Period{N: 15, Unit: calendar.Day}, Voting: calendar.Period{N: 30, Unit: calendar.Day}}
+	schedule := procedure.Schedule{
+		Notice: calendar.Period{N: 15, Unit: calendar.Day},
+		Voting: calendar.Period{N: 30, Unit: calendar.Day},
+	}
 	for delay, moved := range map[int]int{0: 0, 7: 3} { // a week later, the notice runs three days into the chosen ones
-		d, err := w.Activities.DatePoll(t.Context(), ballot.Dating{Number: servertest.PollNumber, Published: servertest.Monday.AddDate(0, 0, delay), Schedule: schedule})
+		d, err := w.Activities.DatePoll(t.Context(), ballot.Dating{
+			Number:    servertest.PollNumber,
+			Published: servertest.Monday.AddDate(0, 0, delay),
+			Schedule:  schedule,
+		})
 		require.NoError(t, err)
-		require.Equal(t, []calendar.Date{first.AddDays(moved), last.AddDays(moved)}, []calendar.Date{calendar.DateOf(d.Notice.Due), d.Voting.Day})
+		require.Equal(t, []calendar.Date{first.AddDays(moved), last.AddDays(moved)}, []calendar.Date{
+			calendar.DateOf(d.Notice.Due),
+			d.Voting.Day,
+		})
 	}
 	require.Equal(t, 409, choose(first, last.AddDays(1)))
 	require.Nil(t, board(w, "director").Days)

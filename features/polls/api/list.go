@@ -62,8 +62,16 @@ func (h *Handlers) List(ctx context.Context, in *pollsInput) (*rest.Reply[record
 	return rest.ReplyOf(h.loadPollPage(ctx, in.PollQuery, in.After, in.Limit))
 }
 
-func (h *Handlers) loadPollPage(ctx context.Context, q PollQuery, after string, limit int) (out record.Page[PollRow], _ error) {
-	polls, err := h.Store.PollPage(ctx, access.From(ctx).Scope, ballot.PollFilter{State: q.State, Unit: q.Unit, Text: q.Text, After: after, Limit: limit})
+func (h *Handlers) loadPollPage(
+	ctx context.Context, q PollQuery, after string, limit int,
+) (out record.Page[PollRow], _ error) {
+	polls, err := h.Store.PollPage(ctx, access.From(ctx).Scope, ballot.PollFilter{
+		State: q.State,
+		Unit:  q.Unit,
+		Text:  q.Text,
+		After: after,
+		Limit: limit,
+	})
 	if err != nil {
 		return out, err
 	}
@@ -83,10 +91,26 @@ func (h *Handlers) loadPollPage(ctx context.Context, q PollQuery, after string, 
 func (h *Handlers) buildPollRow(ctx context.Context, l ballot.Listed) (PollRow, error) {
 	p := l.Poll
 	row := PollRow{
-		Number: p.Number, Title: p.Title, Estate: p.Estate, Unit: p.Unit, Rule: p.Rule.Title, Counting: p.Options.Counting.Label(), Platform: p.Platform, State: p.State,
-		Opens: p.Opens, Closes: p.Closes, Extended: p.Extended, Result: outcomeLabel(p),
-		Passed: p.Result != nil && !p.IsCountVoid() && p.Result.Verdict.Outcome == rules.Passed,
-		Next:   PollNext{Title: l.Case.NextTitle, Who: l.Case.NextWho, Day: l.Case.NextDay, Card: l.Case.Card, State: l.Case.State},
+		Number:   p.Number,
+		Title:    p.Title,
+		Estate:   p.Estate,
+		Unit:     p.Unit,
+		Rule:     p.Rule.Title,
+		Counting: p.Options.Counting.Label(),
+		Platform: p.Platform,
+		State:    p.State,
+		Opens:    p.Opens,
+		Closes:   p.Closes,
+		Extended: p.Extended,
+		Result:   outcomeLabel(p),
+		Passed:   p.Result != nil && !p.IsCountVoid() && p.Result.Verdict.Outcome == rules.Passed,
+		Next: PollNext{
+			Title: l.Case.NextTitle,
+			Who:   l.Case.NextWho,
+			Day:   l.Case.NextDay,
+			Card:  l.Case.Card,
+			State: l.Case.State,
+		},
 	}
 	cal, err := h.Reader.Calendar(ctx, "")
 	if err != nil {
@@ -94,7 +118,13 @@ func (h *Handlers) buildPollRow(ctx context.Context, l ballot.Listed) (PollRow, 
 	}
 	row.Next.Left = h.Cases.CaseLeft(l.Case, cal)
 	if p.State == ballot.Open { // a case has no task while people vote
-		row.Next = PollNext{Title: "投票", Who: p.Options.Counting.Label(), Day: calendar.DateOf(procedure.LastMoment(*p.Closes)).String(), State: l.Case.State, Left: windowLeft(p, h.Clock.Now())}
+		row.Next = PollNext{
+			Title: "投票",
+			Who:   p.Options.Counting.Label(),
+			Day:   calendar.DateOf(procedure.LastMoment(*p.Closes)).String(),
+			State: l.Case.State,
+			Left:  windowLeft(p, h.Clock.Now()),
+		}
 	}
 	row.Turnout.fill(p, l.Totals)
 	for _, n := range l.Channels {

@@ -19,11 +19,13 @@ import (
 	"gongzhi/server/servertest"
 )
 
-// TestListOfVotes: a vote is listed for whoever sees its case, with its turnout, its chance and its next step, and for nobody else.
+// TestListOfVotes: a vote is listed for whoever sees its case, with its turnout, its chance and its next step,
+// and for nobody else.
 func TestListOfVotes(t *testing.T) {
 	t.Parallel()
 	list := func(w *pollstest.Voting, login, query string) []pollapi.PollRow {
-		return servertest.Read[record.Page[pollapi.PollRow]](t, w.As(login).Do(http.MethodGet, "/polls?limit=20"+query, nil)).Items
+		return servertest.Read[record.Page[pollapi.PollRow]](t,
+			w.As(login).Do(http.MethodGet, "/polls?limit=20"+query, nil)).Items
 	}
 	w := pollstest.VoteWorld(t)
 	for _, login := range []string{"street2", "stranger", "member"} {
@@ -36,19 +38,32 @@ func TestListOfVotes(t *testing.T) {
 		require.Empty(t, list(w, "operator", query), query)
 	}
 	row := list(w, "director", "")[0]
-	require.Equal(t, []string{servertest.PollNumber, "听雨花园外墙改造", "听雨花园", "槐荫社区", "业主"}, []string{row.Number, row.Title, row.Estate, row.UnitName, row.Counting})
+	require.Equal(t, []string{servertest.PollNumber, "听雨花园外墙改造", "听雨花园", "槐荫社区", "业主"}, []string{
+		row.Number, row.Title, row.Estate, row.UnitName, row.Counting,
+	})
 	require.Equal(t, []int64{2, 12}, []int64{row.Turnout.Ballots, row.Turnout.Voters})
 	require.Equal(t, "16.66%", row.Turnout.HeadsPercent)
-	require.Equal(t, pollapi.PollNext{Title: "投票", Who: "业主", Day: "2026-09-22", State: procedure.Running,
-		Left: &procedure.TimeLeft{Text: "还剩 1 日", Tone: procedure.ToneYellow}}, row.Next)
+	require.Equal(t, pollapi.PollNext{
+		Title: "投票",
+		Who:   "业主",
+		Day:   "2026-09-22",
+		State: procedure.Running,
+		Left:  &procedure.TimeLeft{Text: "还剩 1 日", Tone: procedure.ToneYellow},
+	}, row.Next)
 	require.Equal(t, row.Next.Left, board(w, "director").Left, "the board has the same figure")
 	require.Equal(t, "open", row.Prospects.Chance)
 	servertest.RefusedWithin(t, w.As("director").Do(http.MethodGet, "/polls?state=cats", nil), 422, "input.choice")
 
 	w.Counted()
 	due := time.Date(2026, 9, 25, 0, 0, 0, 0, calendar.Zone)
-	w.Record(servertest.PollNumber, procedure.TaskOpened, procedure.Opened{Task: servertest.PollNumber + ".2", Stage: consent.Count.Name, Title: consent.Count.Title, Due: &due, Day: "2026-09-24",
-		Holder: procedure.Holder{Unit: "0101", UnitName: "槐荫社区", Role: procedure.CommunityDirector, RoleName: "社区主任"}})
+	w.Record(servertest.PollNumber, procedure.TaskOpened, procedure.Opened{
+		Task:   servertest.PollNumber + ".2",
+		Stage:  consent.Count.Name,
+		Title:  consent.Count.Title,
+		Due:    &due,
+		Day:    "2026-09-24",
+		Holder: procedure.Holder{Unit: "0101", UnitName: "槐荫社区", Role: procedure.CommunityDirector, RoleName: "社区主任"},
+	})
 	row = list(w, "director", "")[0]
 	require.Equal(t, []string{"over", "参与未达规定比例，表决不成立"}, []string{row.Prospects.Chance, row.Result})
 	require.Equal(t, []string{"计票", "2026-09-24", "还剩 2 日"}, []string{row.Next.Title, row.Next.Day, row.Next.Left.Text})
@@ -71,19 +86,31 @@ func TestWhoSeesTheFilesOfABallot(t *testing.T) {
 		w.Uploads("mandate", "application/pdf", "director")
 		see := func(login string) int { return w.As(login).Do(http.MethodGet, "/attachments/p1", nil).Code }
 		cast := func() pollapi.BallotView {
-			return servertest.Read[record.Page[pollapi.BallotView]](t, w.As("street").Do(http.MethodGet, "/polls/"+servertest.PollNumber+"/voters/0006/ballots", nil)).Items[0]
+			return servertest.Read[record.Page[pollapi.BallotView]](t,
+				w.As("street").Do(http.MethodGet, "/polls/"+servertest.PollNumber+"/voters/0006/ballots", nil)).Items[0]
 		}
 		require.Equal(t, 404, see("street"), "loose")
 		n := "/polls/" + servertest.PollNumber + "/door"
-		r := w.As("director").Do(http.MethodPost, n, `{"voter":"0006","choice":"no","files":["p1","mandate"],"proxy":"0002","witness":"示例-周六"}`)
+		r := w.As("director").Do(http.MethodPost, n,
+			`{"voter":"0006","choice":"no","files":["p1","mandate"],"proxy":"0002","witness":"示例-周六"}`)
 		require.Equal(t, 200, r.Code, r.Body.String())
-		servertest.Expect(t, 200, w.As("street").Do(http.MethodPost, n, `{"voter":"0006","choice":"no","proxy":"0002"}`))
+		servertest.Expect(t, 200,
+			w.As("street").Do(http.MethodPost, n, `{"voter":"0006","choice":"no","proxy":"0002"}`))
 		b := cast()
-		require.Equal(t, []string{"示例-郑八", "示例-周六", "0002"}, []string{b.By, b.Second, b.Proxy}, "who entered it shows no choice")
-		may := map[string]int{"director": 200, "street": 200, "auditor": 200, "operator": 404, "street2": 404, "stranger": 404}
+		require.Equal(t, []string{"示例-郑八", "示例-周六", "0002"}, []string{b.By, b.Second, b.Proxy},
+			"who entered it shows no choice")
+		may := map[string]int{
+			"director": 200,
+			"street":   200,
+			"auditor":  200,
+			"operator": 404,
+			"street2":  404,
+			"stranger": 404,
+		}
 		if hidden {
 			require.Empty(t, b.Files)
-			require.Equal(t, []int{200, 404, 404}, []int{see("director"), see("street"), see("auditor")}, "only who took it")
+			require.Equal(t, []int{200, 404, 404}, []int{see("director"), see("street"), see("auditor")},
+				"only who took it")
 			w.Ends()
 			b = cast()
 		}
@@ -107,8 +134,19 @@ func TestLettersAreKept(t *testing.T) {
 	w := pollstest.VoteWorld(t)
 	n := "/polls/" + servertest.PollNumber
 	require.Empty(t, board(w, "director").Letters)
-	require.Equal(t, 200, w.As("director").Do(http.MethodPost, n+"/letters", `{"building":"1","silent":true,"limit":4}`).Code)
-	want := ballot.LetterRun{N: 1, By: "director", Name: "示例-郑八", At: servertest.Monday.UTC(), Building: "1", Silent: true, First: "0003", Last: "0006", Letters: 4}
+	require.Equal(t, 200,
+		w.As("director").Do(http.MethodPost, n+"/letters", `{"building":"1","silent":true,"limit":4}`).Code)
+	want := ballot.LetterRun{
+		N:        1,
+		By:       "director",
+		Name:     "示例-郑八",
+		At:       servertest.Monday.UTC(),
+		Building: "1",
+		Silent:   true,
+		First:    "0003",
+		Last:     "0006",
+		Letters:  4,
+	}
 	for _, login := range []string{"director", "auditor"} {
 		runs := board(w, login).Letters
 		require.Len(t, runs, 1)

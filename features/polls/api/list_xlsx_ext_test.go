@@ -21,8 +21,17 @@ func TestListOfVotesExports(t *testing.T) {
 	}
 	rows := export("street", "?state=open&unit=XW-01&text=听雨")
 	require.Len(t, rows, 2)
-	for head, want := range map[string]string{"编号": servertest.PollNumber, "组织单位": "槐荫社区", "所属街道": "梧桐里街道办事处", "状态": "表决中",
-		"截止": "2026-09-22", "表决人数": "12", "已收票数": "2", "参与比例": "16.66%", "下一步": "投票"} {
+	for head, want := range map[string]string{
+		"编号":   servertest.PollNumber,
+		"组织单位": "槐荫社区",
+		"所属街道": "梧桐里街道办事处",
+		"状态":   "表决中",
+		"截止":   "2026-09-22",
+		"表决人数": "12",
+		"已收票数": "2",
+		"参与比例": "16.66%",
+		"下一步":  "投票",
+	} {
 		require.Equal(t, want, rows[1][slices.Index(rows[0], head)], head)
 	}
 	require.Len(t, export("street2", ""), 1, "another street gets the headings alone")

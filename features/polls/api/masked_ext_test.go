@@ -39,7 +39,8 @@ func TestNoPublicAnswerHasAnIdentityNumber(t *testing.T) {
 	page := "/gs/" + servertest.PollNumber
 	data := "/api/v1/public/polls/" + servertest.PollNumber
 	answers := map[string]string{
-		"ballot": w.Client().Do(http.MethodPost, "/vote/open", map[string]string{"code": codeOf(w, "0003")}).Body.String(),
+		"ballot": w.Client().Do(http.MethodPost, "/vote/open",
+			map[string]string{"code": codeOf(w, "0003")}).Body.String(),
 	}
 	for _, path := range []string{page, page + "/ballots", data, data + "/export"} {
 		answers[path] = w.Get(path).Body.String()
@@ -60,7 +61,9 @@ func TestThePreviewHasNoIdentityNumber(t *testing.T) {
 	t.Parallel()
 	w := pollstest.Preparing(t)
 	hooks := w.API.Hooks[consent.Kind]
-	hooks.Paper = func(procedure.Filing, string, procedure.NoticeInputs, string) (*procedure.Posted, procedure.Answer, error) {
+	hooks.Paper = func(
+		procedure.Filing, string, procedure.NoticeInputs, string,
+	) (*procedure.Posted, procedure.Answer, error) {
 		return &procedure.Posted{Title: wholeCard, Text: wholeCard, Signed: wholeCard}, procedure.Submit, nil
 	}
 	w.API.Hooks[consent.Kind] = hooks

@@ -35,11 +35,13 @@ func (h *Handlers) loadMatterFacts(ctx context.Context, kase record.Case) ([]pro
 	}
 	var turnout Turnout
 	turnout.fill(m.poll, totals)
-	cast := fmt.Sprintf("%s/%s %s", rules.Thousands(turnout.Cast.Heads), rules.Thousands(turnout.All.Heads), headUnit(m.poll.Options.Counting))
+	cast := fmt.Sprintf("%s/%s %s",
+		rules.Thousands(turnout.Cast.Heads), rules.Thousands(turnout.All.Heads), headUnit(m.poll.Options.Counting))
 	return []procedure.MatterFact{{Title: "已投票", Text: cast}}, nil
 }
 
-// summarizeResult returns the outcome of a vote with the fractions of heads that decide it: 通过，参与 59/72 人，同意 45/59 人.
+// summarizeResult returns the outcome of a vote with the fractions of heads that decide it: 通过，参与 59/72
+// 人，同意 45/59 人.
 func summarizeResult(r ballot.Result) string {
 	parts := []string{r.Verdict.Outcome.Label()}
 	for _, t := range r.Verdict.Tests {

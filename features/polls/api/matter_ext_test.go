@@ -17,7 +17,8 @@ func TestTheCaseOfAVoteBeginsWithItsTurnoutAndThenItsResult(t *testing.T) {
 	t.Parallel()
 	w := pollstest.Opened(t)
 	firstFact := func() procedure.MatterFact {
-		d := servertest.Read[cases.CaseDetail](t, w.As("director").Do(http.MethodGet, "/cases/"+servertest.PollNumber, nil))
+		d := servertest.Read[cases.CaseDetail](t,
+			w.As("director").Do(http.MethodGet, "/cases/"+servertest.PollNumber, nil))
 		return d.Matter.Facts[0]
 	}
 	for _, no := range []string{"0001", "0002", "0003", "0004", "0005", "0006", "0007", "0008", "0009"} {

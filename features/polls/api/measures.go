@@ -24,7 +24,8 @@ type TestView struct {
 
 var groupTitles = map[rules.Group]string{rules.Everybody: "全体", rules.Participants: "参与", rules.Agreeing: "同意"}
 
-// measures evaluates the rule's tests on the ballots so far, by heads and by area. While choices are secret it returns only quorum tests.
+// measures evaluates the rule's tests on the ballots so far, by heads and by area. While choices are secret it returns
+// only quorum tests.
 func (v pollStanding) measures() ([]MeasureView, error) {
 	p := v.poll
 	rule := p.Rule
@@ -59,8 +60,13 @@ func newTestView(t rules.TestResult, c rules.Counting) TestView {
 		amount = formatArea
 	}
 	v := TestView{
-		Key: t.Key, Title: groupTitles[t.Part] + "／" + groupTitles[t.Whole], Quorum: t.Quorum(), Met: t.Met, Ratio: t.Ratio.String(),
-		Shown: amount(t.Left) + "/" + amount(t.Right) + "，" + rules.PercentFloor(t.Left, t.Right), Needed: t.Needed(c),
+		Key:    t.Key,
+		Title:  groupTitles[t.Part] + "／" + groupTitles[t.Whole],
+		Quorum: t.Quorum(),
+		Met:    t.Met,
+		Ratio:  t.Ratio.String(),
+		Shown:  amount(t.Left) + "/" + amount(t.Right) + "，" + rules.PercentFloor(t.Left, t.Right),
+		Needed: t.Needed(c),
 	}
 	if least := t.Ratio.Least(t.Right); least != rules.Unreachable {
 		v.Least = least

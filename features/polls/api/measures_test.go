@@ -15,7 +15,11 @@ func twelve(yes, no int64) pollStanding {
 	weight := func(n int64) rules.Weight { return rules.Weight{Heads: n, Area: n * 8_000} }
 	rule, _ := rules.FindConsentRule("cc278.special")
 	return pollStanding{
-		poll:   ballot.Poll{Terms: ballot.Terms{Rule: rule, Options: rules.RollOptions{Counting: rules.ByOwner}}, State: ballot.Open, All: weight(12)},
+		poll: ballot.Poll{
+			Terms: ballot.Terms{Rule: rule, Options: rules.RollOptions{Counting: rules.ByOwner}},
+			State: ballot.Open,
+			All:   weight(12),
+		},
 		totals: rules.Totals{Counting: rules.ByOwner, All: weight(12), Yes: weight(yes), No: weight(no)},
 	}
 }
@@ -34,7 +38,9 @@ func TestMeasures(t *testing.T) {
 	views, err := v.measures()
 	require.NoError(t, err)
 	require.Len(t, views, 2)
-	require.Equal(t, []string{"业主人数", "人", "专有部分面积", "平方米"}, []string{views[0].Title, views[0].Unit, views[1].Title, views[1].Unit})
+	require.Equal(t, []string{"业主人数", "人", "专有部分面积", "平方米"}, []string{
+		views[0].Title, views[0].Unit, views[1].Title, views[1].Unit,
+	})
 	heads := views[0].Tests
 	require.Len(t, heads, 2)
 	heads[0].Key, heads[1].Key = "", ""

@@ -28,22 +28,30 @@ type namedList struct {
 // NameCanvassers replaces the people who may take a poll's ballots at the door.
 func (h *Handlers) NameCanvassers(ctx context.Context, in *rest.CaseBody[CanvassersInput]) (*rest.Done, error) {
 	return h.namePeople(ctx, in, namedList{
-		occasion: "canvasser.", subject: "请您入户收票", page: doorPage(in.Number), save: h.Store.NameCanvassers,
-		remark: "指定您上门收票。表决期间两人同去，拍下签名的表决票，各录一遍。",
+		occasion: "canvasser.",
+		subject:  "请您入户收票",
+		page:     doorPage(in.Number),
+		save:     h.Store.NameCanvassers,
+		remark:   "指定您上门收票。表决期间两人同去，拍下签名的表决票，各录一遍。",
 	})
 }
 
 // NameEnterers replaces the people who may enter a poll's paper ballots.
 func (h *Handlers) NameEnterers(ctx context.Context, in *rest.CaseBody[CanvassersInput]) (*rest.Done, error) {
 	return h.namePeople(ctx, in, namedList{
-		occasion: "enterer.", subject: "请您录入纸质票", page: paperPage(in.Number), save: h.Store.NameEnterers,
-		remark: "指定您录入纸质票。每张票由两个人对照原票各录一遍，一致才计票。",
+		occasion: "enterer.",
+		subject:  "请您录入纸质票",
+		page:     paperPage(in.Number),
+		save:     h.Store.NameEnterers,
+		remark:   "指定您录入纸质票。每张票由两个人对照原票各录一遍，一致才计票。",
 	})
 }
 
 // namePeople replaces the people of a list and notifies each of them once. It refuses an account that holds no post
 // in the district.
-func (h *Handlers) namePeople(ctx context.Context, in *rest.CaseBody[CanvassersInput], list namedList) (*rest.Done, error) {
+func (h *Handlers) namePeople(
+	ctx context.Context, in *rest.CaseBody[CanvassersInput], list namedList,
+) (*rest.Done, error) {
 	m, err := h.loadAsOrganiser(ctx, in.Number)
 	if err != nil {
 		return nil, err
@@ -63,7 +71,11 @@ func (h *Handlers) namePeople(ctx context.Context, in *rest.CaseBody[CanvassersI
 			return nil, procedure.Invalidf("poll.canvasser", "本区没有在用的账号「%.64s」。", id)
 		}
 		people = append(people, ballot.Canvasser{User: id, Name: users[0].Name})
-		message := h.newMessage(m.kase, list.occasion+id, procedure.Holder{Unit: m.poll.Unit, User: id, UserName: users[0].Name})
+		message := h.newMessage(m.kase, list.occasion+id, procedure.Holder{
+			Unit:     m.poll.Unit,
+			User:     id,
+			UserName: users[0].Name,
+		})
 		message.Subject = list.subject
 		message.Remark = m.actor.Name + list.remark
 		message.Page = list.page
@@ -75,7 +87,8 @@ func (h *Handlers) namePeople(ctx context.Context, in *rest.CaseBody[CanvassersI
 	return &rest.Done{}, h.Messages.QueueMessages(ctx, messages)
 }
 
-// PollDuty is work in a vote for which the organiser has named the caller. It is no task, since a task would open the case.
+// PollDuty is work in a vote for which the organiser has named the caller. It is no task, since a task
+// would open the case.
 type PollDuty struct {
 	Title string `json:"title" doc:"of the vote"`
 	Work  string `json:"work" doc:"入户收票 or 录票"`
@@ -90,10 +103,20 @@ func (h *Handlers) Duties(ctx context.Context, _ *rest.None) (*rest.Reply[record
 	var duties []PollDuty
 	for _, p := range polls {
 		if isCanvasser(p, me) {
-			duties = append(duties, PollDuty{Title: p.Title, Work: "入户收票", Page: doorPage(p.Number), Open: p.TakesSheets()})
+			duties = append(duties, PollDuty{
+				Title: p.Title,
+				Work:  "入户收票",
+				Page:  doorPage(p.Number),
+				Open:  p.TakesSheets(),
+			})
 		}
 		if isNamedEnterer(p, me) {
-			duties = append(duties, PollDuty{Title: p.Title, Work: "录票", Page: paperPage(p.Number), Open: p.TakesSheets()})
+			duties = append(duties, PollDuty{
+				Title: p.Title,
+				Work:  "录票",
+				Page:  paperPage(p.Number),
+				Open:  p.TakesSheets(),
+			})
 		}
 	}
 	return rest.Answer(record.Page[PollDuty]{Items: duties}), err

@@ -33,10 +33,12 @@ func TestNamedEnterersOnlyEnterPaperBallots(t *testing.T) {
 		return servertest.Read[pollapi.DoorView](t, clerk.Do(http.MethodGet, pollPath+"/paper", nil)).Waiting
 	}
 	require.Equal(t, 204, director.Do(http.MethodPost, pollPath+"/canvassers", clerkAlone).Code)
-	require.Equal(t, 404, clerk.Do(http.MethodPost, pollPath+"/sheets", sheet("0001")).Code, "a canvasser may not enter paper ballots")
+	require.Equal(t, 404, clerk.Do(http.MethodPost, pollPath+"/sheets", sheet("0001")).Code,
+		"a canvasser may not enter paper ballots")
 	require.Equal(t, 204, director.Do(http.MethodPost, pollPath+"/canvassers", `{"users":[]}`).Code)
 	require.Equal(t, 403, w.As("witness").Do(http.MethodPost, pollPath+"/enterers", clerkAlone).Code)
-	servertest.RefusedWith(t, director.Do(http.MethodPost, pollPath+"/enterers", `{"users":["nobody"]}`), 422, "poll.canvasser")
+	servertest.RefusedWith(t, director.Do(http.MethodPost, pollPath+"/enterers", `{"users":["nobody"]}`), 422,
+		"poll.canvasser")
 	require.Equal(t, 204, director.Do(http.MethodPost, pollPath+"/enterers", clerkAlone).Code)
 	require.Equal(t, "clerk 请您录入纸质票", told.list[1].To.User+" "+told.list[1].Subject)
 	require.Equal(t, "clerk", board(w, "director").Enterers[0].User)
@@ -46,9 +48,11 @@ func TestNamedEnterersOnlyEnterPaperBallots(t *testing.T) {
 	enterPaper(w, "director", "0002")
 	enterAtDoor(w, "street", "0003")
 	require.Equal(t, []string{"0002"}, waiting())
-	require.NotNil(t, servertest.Read[pollapi.SheetResult](t, clerk.Do(http.MethodPost, pollPath+"/sheets", sheet("0002"))).Receipt)
+	require.NotNil(t,
+		servertest.Read[pollapi.SheetResult](t, clerk.Do(http.MethodPost, pollPath+"/sheets", sheet("0002"))).Receipt)
 
-	require.Equal(t, 200, director.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0004","reason":"没有签名"}`).Code)
+	require.Equal(t, 200,
+		director.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0004","reason":"没有签名"}`).Code)
 	for _, voter := range []string{"0003", "0004"} {
 		servertest.RefusedWith(t, clerk.Do(http.MethodPost, pollPath+"/sheets", sheet(voter)), 403, ballot.CodeSheet)
 	}
@@ -123,7 +127,8 @@ func TestNamedPeopleFindTheirDuties(t *testing.T) {
 	w := pollstest.Opened(t)
 	w.API.Messages = new(outbox)
 	duties := func(user string) []pollapi.PollDuty {
-		return servertest.Read[record.Page[pollapi.PollDuty]](t, w.As(user).Do(http.MethodGet, "/polls/duties", nil)).Items
+		return servertest.Read[record.Page[pollapi.PollDuty]](t,
+			w.As(user).Do(http.MethodGet, "/polls/duties", nil)).Items
 	}
 	name := func(list, users string) {
 		require.Equal(t, 204, w.As("director").Do(http.MethodPost, pollPath+list, `{"users":[`+users+`]}`).Code)

@@ -23,7 +23,9 @@ func TestRemindersTell(t *testing.T) {
 	require.Equal(t, []string{"槐荫社区社区主任"}, r.Told)
 	require.Equal(t, 1, w.Rows("outbox WHERE source LIKE 'vote.%'"))
 	var m notify.Message
-	require.NoError(t, json.Unmarshal([]byte(servertest.Ask[string](w.World, "SELECT body FROM outbox WHERE source LIKE 'vote.%'")), &m))
+	require.NoError(t, json.Unmarshal(
+		[]byte(servertest.Ask[string](w.World, "SELECT body FROM outbox WHERE source LIKE 'vote.%'")), &m,
+	))
 	require.Equal(t, procedure.CommunityDirector, m.To.Role)
 	require.Equal(t, "vote."+servertest.PollNumber+".2026-09-21.1", m.Source)
 	require.Equal(t, r.Silent, m.Silent)

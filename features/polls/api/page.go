@@ -30,13 +30,23 @@ import (
 var pageFiles embed.FS
 
 var (
-	pageFuncs       = template.FuncMap{"spaced": formatBallotNumber, "area": formatArea, "moment": formatDateTime, "threshold": formatThreshold, "qr": qrURL}
+	pageFuncs = template.FuncMap{
+		"spaced":    formatBallotNumber,
+		"area":      formatArea,
+		"moment":    formatDateTime,
+		"threshold": formatThreshold,
+		"qr":        qrURL,
+	}
 	noticeTemplate  = htmlpage.Screen(pageFiles, pageFuncs, "page.html")
 	wallTemplate    = htmlpage.Wall(pageFiles, pageFuncs, "roll.html")
 	ballotsTemplate = htmlpage.Wall(pageFiles, pageFuncs, "ballots.html")
 )
 
-var errNoPoll = htmlpage.Message{Status: http.StatusNotFound, Title: "没有这个表决", Text: "请核对网址，或向组织单位询问。"}
+var errNoPoll = htmlpage.Message{
+	Status: http.StatusNotFound,
+	Title:  "没有这个表决",
+	Text:   "请核对网址，或向组织单位询问。",
+}
 
 // noticePage is the data of the template of a vote's main public page.
 type noticePage struct {
@@ -63,8 +73,12 @@ type receiptCheck struct {
 }
 
 var pollStates = map[ballot.PollState]string{
-	ballot.Preparing: "准备中，还没有开始表决。", ballot.Open: "正在表决。", ballot.Closed: "表决已经结束，正在计票。",
-	ballot.Counted: "初步统计结果公示，正在询异。", ballot.Final: "结果已经确定。", ballot.Void: "本次表决已经作废，没有结果。",
+	ballot.Preparing: "准备中，还没有开始表决。",
+	ballot.Open:      "正在表决。",
+	ballot.Closed:    "表决已经结束，正在计票。",
+	ballot.Counted:   "初步统计结果公示，正在询异。",
+	ballot.Final:     "结果已经确定。",
+	ballot.Void:      "本次表决已经作废，没有结果。",
 }
 
 // Page serves the public pages of a vote: its notice and, under that path, its roll and its list of ballots.
@@ -91,9 +105,11 @@ func (h *Handlers) Page(g *gin.Context) {
 	}
 }
 
-// sendList renders template t with the data that read builds for poll number. Since read loads the whole poll, sendList holds one of the
-// maxExports export slots meanwhile; if none is free, it returns an error with status 429.
-func (h *Handlers) sendList(g *gin.Context, number string, t htmlpage.Template, read func(context.Context, ballot.Poll) (any, error)) error {
+// sendList renders template t with the data that read builds for poll number. Since read loads the whole poll, sendList
+// holds one of the maxExports export slots meanwhile; if none is free, it returns an error with status 429.
+func (h *Handlers) sendList(
+	g *gin.Context, number string, t htmlpage.Template, read func(context.Context, ballot.Poll) (any, error),
+) error {
 	select {
 	case h.exports <- struct{}{}:
 		defer func() { <-h.exports }()
@@ -153,12 +169,14 @@ func (h *Handlers) sendNotice(g *gin.Context, number string) error {
 	return nil
 }
 
-// listCorrections returns the correction notices among notices. That of an enclosed text does not repeat the wrong text, which may
-// have been corrected because it names somebody; the page has the right one.
+// listCorrections returns the correction notices among notices. That of an enclosed text does not repeat the wrong
+// text, which may have been corrected because it names somebody; the page has the right one.
 func listCorrections(notices []record.Notice, enclosures []PublicEnclosure) []record.Notice {
 	corrections := slices.DeleteFunc(notices, func(n record.Notice) bool { return n.Corrects == "" })
 	for i, n := range corrections {
-		if slices.ContainsFunc(enclosures, func(e PublicEnclosure) bool { return e.Notice == n.Corrects && e.Text != "" }) {
+		if slices.ContainsFunc(enclosures, func(e PublicEnclosure) bool {
+			return e.Notice == n.Corrects && e.Text != ""
+		}) {
 			corrections[i].Text = "本页所列是更正以后的内容。"
 		}
 	}
@@ -167,10 +185,12 @@ func listCorrections(notices []record.Notice, enclosures []PublicEnclosure) []re
 
 // TakesQueries reports whether the result is provisional, and the last day for queries has not passed.
 func (p noticePage) TakesQueries() bool {
-	return p.Poll.State == ballot.Counted && (p.Poll.QueriesEnd.IsZero() || !calendar.DateOf(p.Poll.Now).After(p.Poll.QueriesEnd))
+	return p.Poll.State == ballot.Counted &&
+		(p.Poll.QueriesEnd.IsZero() || !calendar.DateOf(p.Poll.Now).After(p.Poll.QueriesEnd))
 }
 
-// checkReceipt looks up asked, a tracker as a visitor typed it, and returns its inclusion proof or, in Why, the reason that there is none.
+// checkReceipt looks up asked, a tracker as a visitor typed it, and returns its inclusion proof or, in Why, the reason
+// that there is none.
 func (h *Handlers) checkReceipt(g *gin.Context, poll PublicPoll, asked string) (*receiptCheck, error) {
 	proof, err := h.Checkpointer.Proof(g.Request.Context(), poll.Number, normalizeTracker(asked))
 	if refusal, ok := errors.AsType[*procedure.Error](err); ok {

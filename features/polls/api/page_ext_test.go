@@ -33,8 +33,16 @@ func TestNoticePage(t *testing.T) {
 	require.NotContains(t, page, "<script")
 	require.Contains(t, page, template.HTMLEscapeString(question))
 	require.NotContains(t, page, "示例-")
-	for _, shown := range []string{"正在表决", "2026年9月21日（周一） 09:00 至 2026年9月22日（周二） 10:00", roll[0].Fingerprint, "计票单位：业主", "12 人，专有部分面积 960.00 平方米",
-		"一人至多代理 3 户", "gongzhi/" + servertest.PollNumber + "\n2\n", `<img class="qr" src="data:image/png;base64,iVBOR`} {
+	for _, shown := range []string{
+		"正在表决",
+		"2026年9月21日（周一） 09:00 至 2026年9月22日（周二） 10:00",
+		roll[0].Fingerprint,
+		"计票单位：业主",
+		"12 人，专有部分面积 960.00 平方米",
+		"一人至多代理 3 户",
+		"gongzhi/" + servertest.PollNumber + "\n2\n",
+		`<img class="qr" src="data:image/png;base64,iVBOR`,
+	} {
 		require.Contains(t, page, shown)
 	}
 	require.NotContains(t, page, "<h2>初步统计结果")
@@ -42,7 +50,15 @@ func TestNoticePage(t *testing.T) {
 
 	w.Counted()
 	page = w.Get("/gs/" + servertest.PollNumber).Body.String()
-	for _, shown := range []string{"<h2>初步统计结果", "参与未达规定比例，表决不成立", "16.66%（2/12）", "不少于 2/3", "询异", "截止也记一条", "/api/v1/public/polls/" + servertest.PollNumber + "/export"} {
+	for _, shown := range []string{
+		"<h2>初步统计结果",
+		"参与未达规定比例，表决不成立",
+		"16.66%（2/12）",
+		"不少于 2/3",
+		"询异",
+		"截止也记一条",
+		"/api/v1/public/polls/" + servertest.PollNumber + "/export",
+	} {
 		require.Contains(t, page, shown)
 	}
 	finished, err := w.Activities.FinishPoll(t.Context(), servertest.PollNumber)
@@ -51,8 +67,8 @@ func TestNoticePage(t *testing.T) {
 	require.NotContains(t, w.Get("/gs/"+servertest.PollNumber).Body.String(), "<h2>初步统计结果")
 }
 
-// TestReceiptInWords: a ballot is told as its voter knows it, in Chinese time; the record itself is folded away. Nobody has the receipt
-// that somebody makes up.
+// TestReceiptInWords: a ballot is told as its voter knows it, in Chinese time; the record itself is folded away. Nobody
+// has the receipt that somebody makes up.
 func TestReceiptInWords(t *testing.T) {
 	t.Parallel()
 	w := pollstest.Opened(t)
@@ -113,7 +129,15 @@ func (broken) VoterByCode(context.Context, ballot.Digest) (string, string, error
 func TestNoticePageMissing(t *testing.T) {
 	t.Parallel()
 	w := pollstest.Opened(t)
-	for _, path := range []string{"/gs/XW-BJ-2026-999", "/gs/", "/gs/a/b", "/gs/%2e%2e", "/gs/a/b/roll", "/gs//roll", "/gs/" + servertest.PollNumber + "/ballots/roll"} {
+	for _, path := range []string{
+		"/gs/XW-BJ-2026-999",
+		"/gs/",
+		"/gs/a/b",
+		"/gs/%2e%2e",
+		"/gs/a/b/roll",
+		"/gs//roll",
+		"/gs/" + servertest.PollNumber + "/ballots/roll",
+	} {
 		r := w.Get(path)
 		require.Equal(t, http.StatusNotFound, r.Code, path)
 		require.Contains(t, r.Body.String(), "没有这个表决")
@@ -132,7 +156,11 @@ func TestNoticeSaysWhatFollows(t *testing.T) {
 		terms.Rule.Conditions = []string{"被占用专有部分的业主书面同意"}
 	})
 	w.Freeze()
-	require.NoError(t, w.Activities.OpenPoll(t.Context(), ballot.Window{Number: servertest.PollNumber, Opens: servertest.Monday, Closes: calendar.DateOf(servertest.Monday).AddDays(1).End()}))
+	require.NoError(t, w.Activities.OpenPoll(t.Context(), ballot.Window{
+		Number: servertest.PollNumber,
+		Opens:  servertest.Monday,
+		Closes: calendar.DateOf(servertest.Monday).AddDays(1).End(),
+	}))
 	const numbers = "同意至少 9 人（全体 12 人都参与时）；只有 8 人参与时，至少 6 人。"
 	follows := []string{"更换外墙保温", "被占用专有部分的业主书面同意，由街道办事处确认", "延长一次，共 10 日", "满 90 日才可以再次表决"}
 	page := w.Get("/gs/" + servertest.PollNumber).Body.String()
@@ -141,7 +169,8 @@ func TestNoticeSaysWhatFollows(t *testing.T) {
 	}
 	opened := open(w.Client(), codeOf(w, "0003"))
 	require.Contains(t, strings.Join(opened.Poll.Plain, ""), numbers)
-	require.Subset(t, strings.Split(strings.Join(append(opened.Poll.Passes, opened.Poll.Fails...), "。"), "。"), []string{"表决的事项不实施"})
+	require.Subset(t, strings.Split(strings.Join(append(opened.Poll.Passes, opened.Poll.Fails...), "。"), "。"),
+		[]string{"表决的事项不实施"})
 
 	page = pollstest.Preparing(t).Get("/gs/" + servertest.PollNumber).Body.String()
 	for _, gone := range append(follows, numbers) {

@@ -26,20 +26,39 @@ func TestResultComesFirst(t *testing.T) {
 		g, _ := gin.CreateTestContext(out)
 		g.Request = httptest.NewRequest(http.MethodGet, "/", nil)
 		noticeTemplate.Send(g, slog.Default(), http.StatusOK, noticePage{
-			Poll: PublicPoll{State: ballot.Final, Result: r, Headline: verdict.Headline(), Bars: resultBars(verdict), counting: rules.ByOwner},
+			Poll: PublicPoll{
+				State:    ballot.Final,
+				Result:   r,
+				Headline: verdict.Headline(),
+				Bars:     resultBars(verdict),
+				counting: rules.ByOwner,
+			},
 			Rows: countRows(ballot.Result{Totals: totals}),
 		})
 		_, page, _ := strings.Cut(out.Body.String(), "</h1>")
 		return strings.TrimSpace(page)
 	}
-	totals := rules.Totals{Counting: rules.ByOwner, All: weight(80), Yes: weight(45), No: weight(10), Abstain: weight(4)}
+	totals := rules.Totals{
+		Counting: rules.ByOwner,
+		All:      weight(80),
+		Yes:      weight(45),
+		No:       weight(10),
+		Abstain:  weight(4),
+	}
 	page := show(totals)
 	require.True(t, strings.HasPrefix(page, `<p class="result">通过：同意 45/59 人</p>`), page[:200])
 	bars, _, _ := strings.Cut(page, "表决事项")
 	for _, shown := range []string{
-		"业主人数", "专有部分面积", "参与 59/80 人，至少要 54 人：<strong>达到", "同意 45/59 人，至少要 45 人：<strong>达到", "未表决 21",
+		"业主人数",
+		"专有部分面积",
+		"参与 59/80 人，至少要 54 人：<strong>达到",
+		"同意 45/59 人，至少要 45 人：<strong>达到",
+		"未表决 21",
 		"同意 3,600.00/4,720.00 平方米，至少要 3,540.00 平方米",
-		`<rect x="0.00%" y="20%" width="56.25%"`, `<rect x="56.25%" y="20%" width="12.50%"`, `<line x1="67.50%"`, `<line x1="56.25%"`,
+		`<rect x="0.00%" y="20%" width="56.25%"`,
+		`<rect x="56.25%" y="20%" width="12.50%"`,
+		`<line x1="67.50%"`,
+		`<line x1="56.25%"`,
 	} {
 		require.Contains(t, bars, shown)
 	}

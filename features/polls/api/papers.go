@@ -23,9 +23,11 @@ type Paper struct {
 	Day    string           `json:"day" doc:"civil day on which it would be published"`
 }
 
-// previewNotice returns the notice that the next answer of an open task would publish, or nil if there is none. It uses the same
-// sources of texts and dates as the case. versions are those of the roll, newest first.
-func (h *Handlers) previewNotice(ctx context.Context, kind procedure.Kind, p ballot.Poll, tasks []cases.OpenTask, versions []ballot.RollVersion) (*Paper, error) {
+// previewNotice returns the notice that the next answer of an open task would publish, or nil if there is none. It uses
+// the same sources of texts and dates as the case. versions are those of the roll, newest first.
+func (h *Handlers) previewNotice(
+	ctx context.Context, kind procedure.Kind, p ballot.Poll, tasks []cases.OpenTask, versions []ballot.RollVersion,
+) (*Paper, error) {
 	hooks := h.Hooks[kind]
 	if hooks.Paper == nil || len(tasks) == 0 {
 		return nil, nil
@@ -54,22 +56,35 @@ func (h *Handlers) previewNotice(ctx context.Context, kind procedure.Kind, p bal
 			return nil, err
 		}
 		if posted != nil {
-			shown := record.Notice{Title: posted.Title, Text: posted.Text, Body: posted.Blocks(), Signed: posted.Signed}.Masked()
-			return &Paper{Answer: answer, Title: shown.Title, Text: shown.Text, Body: shown.Body.Layout(),
-				Signed: shown.Signed, Day: h.Clock.Today()}, nil
+			shown := record.Notice{
+				Title:  posted.Title,
+				Text:   posted.Text,
+				Body:   posted.Blocks(),
+				Signed: posted.Signed,
+			}.Masked()
+			return &Paper{
+				Answer: answer,
+				Title:  shown.Title,
+				Text:   shown.Text,
+				Body:   shown.Body.Layout(),
+				Signed: shown.Signed,
+				Day:    h.Clock.Today(),
+			}, nil
 		}
 	}
 	return nil, nil
 }
 
-// withVotingWindow returns p with Opens and Closes computed, if its notice was published before notices named the voting days;
-// such a poll opens when the notice's period ends. It returns any other poll unchanged.
+// withVotingWindow returns p with Opens and Closes computed, if its notice was published before notices named the
+// voting days; such a poll opens when the notice's period ends. It returns any other poll unchanged.
 func (h *Handlers) withVotingWindow(ctx context.Context, kind procedure.Kind, p ballot.Poll) (ballot.Poll, error) {
 	if p.Opens != nil || !p.Frozen || p.State != ballot.Preparing || p.Platform != "" {
 		return p, nil
 	}
 	deadlines, err := h.Reader.CaseDeadlines(ctx, p.Number)
-	i := slices.IndexFunc(deadlines, func(d record.Deadline) bool { return d.Clock == "notice" && d.State == "running" })
+	i := slices.IndexFunc(deadlines, func(d record.Deadline) bool {
+		return d.Clock == "notice" && d.State == "running"
+	})
 	if err != nil || i < 0 {
 		return p, err
 	}
@@ -86,8 +101,8 @@ func (h *Handlers) withVotingWindow(ctx context.Context, kind procedure.Kind, p 
 	return p, nil
 }
 
-// signalRoll signals a new version of the roll to the case. A failure is only logged: the case still refuses to freeze a roll
-// that was not displayed.
+// signalRoll signals a new version of the roll to the case. A failure is only logged: the case still refuses to freeze
+// a roll that was not displayed.
 func (h *Handlers) signalRoll(ctx context.Context, number string) {
 	if h.Signal == nil {
 		return

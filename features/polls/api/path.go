@@ -29,7 +29,8 @@ type NextStep struct {
 	Why   string `json:"why,omitempty" doc:"what it is good for, or what it waits for"`
 }
 
-// buildTimeline returns a vote's steps with dates and states. imported is when the roll was imported, letters whether all are printed.
+// buildTimeline returns a vote's steps with dates and states. imported is when the roll was imported, letters
+// whether all are printed.
 func buildTimeline(p ballot.Poll, deadlines []record.Deadline, imported *time.Time, letters bool) []PathStep {
 	clock := func(name string) (from, until, state string) {
 		i := slices.IndexFunc(deadlines, func(d record.Deadline) bool { return d.Clock == name })
@@ -67,7 +68,8 @@ func buildTimeline(p ballot.Poll, deadlines []record.Deadline, imported *time.Ti
 		{PathStep: display, begun: display.From != "", done: p.Frozen},
 		{PathStep: scheme, begun: p.Frozen, done: notice.From != "" || opened},
 		{PathStep: notice, begun: notice.From != "", done: noticed == "stopped" || opened},
-		{PathStep: PathStep{Key: "letters", Title: "信"}, begun: p.Opens != nil, done: letters || voted}, // printed during the notice's period
+		// printed during the notice's period
+		{PathStep: PathStep{Key: "letters", Title: "信"}, begun: p.Opens != nil, done: letters || voted},
 		{PathStep: vote, begun: opened || noticed == "stopped", done: voted},
 		{PathStep: result, begun: voted, done: p.State == ballot.Final},
 	}
@@ -88,14 +90,18 @@ func buildTimeline(p ballot.Poll, deadlines []record.Deadline, imported *time.Ti
 	return path
 }
 
-// findNextStep returns what the caller should do next, or nil if nothing. letters is whether voters' letters have been printed.
+// findNextStep returns what the caller should do next, or nil if nothing. letters is whether voters' letters
+// have been printed.
 func findNextStep(p ballot.Poll, tasks []cases.OpenTask, may PollRights, letters bool) *NextStep {
 	page := "/polls/" + url.PathEscape(p.Number)
 	for _, t := range tasks {
 		if !t.Mine {
 			continue
 		}
-		step := NextStep{Label: cmp.Or(t.Next, t.Does), Link: "/cases/" + url.PathEscape(p.Number) + "?act=" + url.QueryEscape(t.ID)}
+		step := NextStep{
+			Label: cmp.Or(t.Next, t.Does),
+			Link:  "/cases/" + url.PathEscape(p.Number) + "?act=" + url.QueryEscape(t.ID),
+		}
 		if p.Entering {
 			step.Label = "票已录完，开票计票"
 			step.Why = "截止前收到、还没有录入的纸质票，请先在「票」里录入。开票以后不能再录。"

@@ -18,14 +18,16 @@ import (
 // displays starts the clock of something that is on display for a fortnight.
 func displays(v *pollstest.Voting, clock string) calendar.Deadline {
 	v.T.Helper()
-	d, err := calendar.Official().Deadline(servertest.Monday, calendar.Within(calendar.Period{N: 15, Unit: calendar.Day}), nil)
+	d, err := calendar.Official().Deadline(servertest.Monday,
+		calendar.Within(calendar.Period{N: 15, Unit: calendar.Day}), nil)
 	require.NoError(v.T, err)
 	d.Ledger = nil // as recorded
 	v.Record(servertest.PollNumber, procedure.ClockStarted, procedure.Clocked{Clock: clock, Title: "公示", Deadline: d})
 	return d
 }
 
-// Without a roll the next step is to import one: publishing is refused with the reason, on the board and by the API alike.
+// Without a roll the next step is to import one: publishing is refused with the reason, on the board
+// and by the API alike.
 func TestNothingIsPublishedBeforeThereIsARoll(t *testing.T) {
 	t.Parallel()
 	w := pollstest.NewVoting(t)
@@ -37,7 +39,8 @@ func TestNothingIsPublishedBeforeThereIsARoll(t *testing.T) {
 	require.Nil(t, b.Paper)
 	require.Nil(t, board(w, "street").Next, "it is not his turn")
 	publish := `{"action":"answer","answer":"publish"}`
-	servertest.RefusedWith(t, w.As("director").Do(http.MethodPost, "/tasks/"+task+"/actions", publish), 409, ballot.CodeRoll)
+	servertest.RefusedWith(t, w.As("director").Do(http.MethodPost, "/tasks/"+task+"/actions", publish), 409,
+		ballot.CodeRoll)
 
 	w.Enrol()
 	b = board(w, "director")
@@ -59,7 +62,8 @@ func TestTheNoticeIsShownBeforeItIsPublished(t *testing.T) {
 	}
 }
 
-// No letter and no ballot sheet leaves without the days on which people vote. A notice of before that did not name them is followed by the window.
+// No letter and no ballot sheet leaves without the days on which people vote. A notice of before that did not name them
+// is followed by the window.
 func TestNothingIsPrintedWithoutDates(t *testing.T) {
 	t.Parallel()
 	w := pollstest.Preparing(t)
@@ -67,11 +71,13 @@ func TestNothingIsPrintedWithoutDates(t *testing.T) {
 	servertest.RefusedWith(t, w.As("director").Do(http.MethodGet, sheets, nil), 409, ballot.CodeRoll)
 	w.Freeze()
 	require.False(t, board(w, "director").May.Letters)
-	servertest.RefusedWith(t, w.As("director").Do(http.MethodPost, "/polls/"+servertest.PollNumber+"/letters", `{}`), 409, ballot.CodeTerms)
+	servertest.RefusedWith(t, w.As("director").Do(http.MethodPost, "/polls/"+servertest.PollNumber+"/letters", `{}`),
+		409, ballot.CodeTerms)
 	servertest.RefusedWith(t, w.As("director").Do(http.MethodGet, sheets, nil), 409, ballot.CodeTerms)
 
 	d := displays(w, "notice")
-	letters := servertest.Read[pollapi.Letters](t, w.As("director").Do(http.MethodPost, "/polls/"+servertest.PollNumber+"/letters", `{}`))
+	letters := servertest.Read[pollapi.Letters](t,
+		w.As("director").Do(http.MethodPost, "/polls/"+servertest.PollNumber+"/letters", `{}`))
 	require.True(t, letters.Poll.Opens.Equal(d.Due))
 	require.Equal(t, "2026-11-09", calendar.DateOf(procedure.LastMoment(*letters.Poll.Closes)).String())
 	printed := servertest.Read[pollapi.PrintSheets](t, w.As("director").Do(http.MethodGet, sheets, nil))
@@ -85,8 +91,10 @@ func TestWhoHasSeenTheRoll(t *testing.T) {
 	w := pollstest.VoteWorld(t)
 	const at = "/polls/" + servertest.PollNumber
 	require.Empty(t, board(w, "director").Readings)
-	for _, path := range []string{"/voters", "/voters?text=业主03", "/roll/lines", "/voters/0001/ballots", "/voters?print=true", "/voters?print=true&after=0003",
-		"/voters?print=true", "/sheets/print?after=0003", "/sheets/print?after=0006"} {
+	for _, path := range []string{
+		"/voters", "/voters?text=业主03", "/roll/lines", "/voters/0001/ballots", "/voters?print=true",
+		"/voters?print=true&after=0003", "/voters?print=true", "/sheets/print?after=0003", "/sheets/print?after=0006",
+	} {
 		require.Equal(t, http.StatusOK, w.As("director").Do(http.MethodGet, at+path, nil).Code, path)
 	}
 	require.Equal(t, http.StatusOK, w.As("auditor").Do(http.MethodGet, at+"/voters", nil).Code)

@@ -80,29 +80,57 @@ type printedBuilding struct {
 	Voters []printedVisit `doc:"表决人,required" help:"按票号排列"`
 }
 
-var samplePoll = printedPoll{Project: "示例花园外墙改造", Question: "是否同意《示例花园外墙改造方案》？", Effect: "预算 60 万元，从维修资金列支。",
-	Organiser: "示例花园业主委员会", Opens: "2026年11月2日（周一） 00:00", Closes: "2026年11月16日（周一） 24:00", Revisable: true, ByProxy: true,
-	Rule: "参与和同意的人数、面积都须达到规定的比例。", Personal: "清册上的个人信息只用于本次表决。", Link: "https://vote.example.cn/gs/XW-0001"}
+var samplePoll = printedPoll{
+	Project:   "示例花园外墙改造",
+	Question:  "是否同意《示例花园外墙改造方案》？",
+	Effect:    "预算 60 万元，从维修资金列支。",
+	Organiser: "示例花园业主委员会",
+	Opens:     "2026年11月2日（周一） 00:00",
+	Closes:    "2026年11月16日（周一） 24:00",
+	Revisable: true,
+	ByProxy:   true,
+	Rule:      "参与和同意的人数、面积都须达到规定的比例。",
+	Personal:  "清册上的个人信息只用于本次表决。",
+	Link:      "https://vote.example.cn/gs/XW-0001",
+}
 
-// documents returns the printouts of a poll. None is archived: they hold voting codes or names in bulk, or are signed by hand.
+// documents returns the printouts of a poll. None is archived: they hold voting codes or names in bulk, or
+// are signed by hand.
 func (h *Handlers) documents() []document.Kind {
 	voter := printedVoter{No: "0001", Names: []string{"示例-陈一"}, Address: "1号楼1单元101室", Area: "80.00"}
 	code, _ := document.QRCode("示例", 36) // only a long text fails
 	return []document.Kind{
-		definePrintout(h, "poll.letters", "投票口令信", lettersTemplate, h.loadForPrinting, h.issuePrintedLetters,
-			printedLetter{printedVoter: voter, Code: "0000-0000-0000-0000", Page: "https://vote.example.cn/v", QR: code}),
-		definePrintout(h, "poll.sheets", "表决票", sheetsTemplate, h.loadForPrinting, h.buildPrintedSheets, printedSheet{voter, code}),
+		definePrintout(
+			h,
+			"poll.letters",
+			"投票口令信",
+			lettersTemplate,
+			h.loadForPrinting,
+			h.issuePrintedLetters,
+			printedLetter{
+				printedVoter: voter,
+				Code:         "0000-0000-0000-0000",
+				Page:         "https://vote.example.cn/v",
+				QR:           code,
+			},
+		),
+		definePrintout(h, "poll.sheets", "表决票", sheetsTemplate, h.loadForPrinting, h.buildPrintedSheets,
+			printedSheet{voter, code}),
 		definePrintout(h, "poll.visits", "走访单", visitsTemplate, h.loadForRollAccess, h.buildVisitLists,
 			printedBuilding{Name: "1 号楼", Count: 1, Voters: []printedVisit{{voter, "13900000000"}}}),
 		h.defineTallySheet(),
 	}
 }
 
-// definePrintout returns a kind of document that is made from the roll, one for each batch of voters. Each printing is written to
-// the audit log. load must refuse a session that may not print it, and return a conflict while it cannot be printed at all. fill
-// builds the items for a batch.
-func definePrintout[T any](h *Handlers, key, title, template string, load func(context.Context, string) (loadedPoll, error),
-	fill func(context.Context, loadedPoll, ballot.VoterFilter, []ballot.Voter) ([]T, error), sample T,
+// definePrintout returns a kind of document that is made from the roll, one for each batch of voters. Each printing is
+// written to the audit log. load must refuse a session that may not print it, and return a conflict while it cannot be
+// printed at all. fill builds the items for a batch.
+func definePrintout[T any](
+	h *Handlers,
+	key, title, template string,
+	load func(context.Context, string) (loadedPoll, error),
+	fill func(context.Context, loadedPoll, ballot.VoterFilter, []ballot.Voter) ([]T, error),
+	sample T,
 ) document.Kind {
 	read := func(ctx context.Context, m loadedPoll, f ballot.VoterFilter, after string) (out printout[T], err error) {
 		voters, err := h.Store.Voters(ctx, m.poll.Number, f, after, int(m.poll.Voters))
@@ -123,8 +151,17 @@ func definePrintout[T any](h *Handlers, key, title, template string, load func(c
 		out.Items, err = fill(ctx, m, f, voters)
 		return out, err
 	}
-	return document.Define(document.Spec[printout[T]]{Key: key, Title: title, Procedures: pollProcedures, Template: template, NoArchive: true,
-		Sample: printout[T]{printedPoll: samplePoll, ReadBy: describeWhoReadsChoices(ballot.Poll{}), Items: []T{sample}},
+	return document.Define(document.Spec[printout[T]]{
+		Key:        key,
+		Title:      title,
+		Procedures: pollProcedures,
+		Template:   template,
+		NoArchive:  true,
+		Sample: printout[T]{
+			printedPoll: samplePoll,
+			ReadBy:      describeWhoReadsChoices(ballot.Poll{}),
+			Items:       []T{sample},
+		},
 		MayRead: func(ctx context.Context, c document.Case) error {
 			if _, err := load(ctx, c.Number); !isConflict(err) {
 				return err
@@ -140,9 +177,17 @@ func definePrintout[T any](h *Handlers, key, title, template string, load func(c
 			case err != nil && p.Platform != "", !p.Frozen && !isRunning(p):
 				return nil, nil
 			case err != nil, !p.Frozen:
-				return append(docs, document.Document[printout[T]]{ID: "1", WaitsFor: "清册确定、表决公告发布以后", Used: p.Frozen && !isPrintable(p)}), nil
+				return append(docs, document.Document[printout[T]]{
+					ID:       "1",
+					WaitsFor: "清册确定、表决公告发布以后",
+					Used:     p.Frozen && !isPrintable(p),
+				}), nil
 			}
-			f := ballot.VoterFilter{Building: c.Filter["building"], Silent: c.Filter["silent"] == "true", Text: c.Filter["text"]}
+			f := ballot.VoterFilter{
+				Building: c.Filter["building"],
+				Silent:   c.Filter["silent"] == "true",
+				Text:     c.Filter["text"],
+			}
 			all, size := int(p.Voters), batchSize
 			if f.Building != "" || f.Text != "" { // few voters, from anywhere in the roll
 				size = all
@@ -150,15 +195,21 @@ func definePrintout[T any](h *Handlers, key, title, template string, load func(c
 			for done := 0; done < all; done += size {
 				batch := f
 				batch.Last = ballot.VoterNo(min(done+size, all), all)
-				d := document.Document[printout[T]]{ID: strconv.Itoa(len(docs) + 1), At: h.Clock.Now(),
-					Data: func(ctx context.Context) (printout[T], error) { return read(ctx, m, batch, ballot.VoterNo(done, all)) }}
+				d := document.Document[printout[T]]{
+					ID: strconv.Itoa(len(docs) + 1),
+					At: h.Clock.Now(),
+					Data: func(ctx context.Context) (printout[T], error) {
+						return read(ctx, m, batch, ballot.VoterNo(done, all))
+					},
+				}
 				if all > size {
 					d.Title = fmt.Sprintf("%s（%s 至 %s 号）", title, ballot.VoterNo(done+1, all), batch.Last)
 				}
 				docs = append(docs, d)
 			}
 			return docs, nil
-		}})
+		},
+	})
 }
 
 func isConflict(err error) bool {
@@ -169,8 +220,17 @@ func isConflict(err error) bool {
 // describePoll returns the template data about a poll that all its printouts share.
 func (h *Handlers) describePoll(ctx context.Context, p ballot.Poll) (printedPoll, error) {
 	head, err := h.buildPollHead(ctx, p)
-	out := printedPoll{Project: head.Title, Question: head.Question, Effect: head.Effect, Organiser: head.Organiser, Rule: head.Notice,
-		Revisable: p.Revisable, ByProxy: head.ByProxy, Personal: head.Personal.Text, Link: head.PublicLink}
+	out := printedPoll{
+		Project:   head.Title,
+		Question:  head.Question,
+		Effect:    head.Effect,
+		Organiser: head.Organiser,
+		Rule:      head.Notice,
+		Revisable: p.Revisable,
+		ByProxy:   head.ByProxy,
+		Personal:  head.Personal.Text,
+		Link:      head.PublicLink,
+	}
 	if !strings.Contains(p.Title, p.Estate) {
 		out.Project = p.Estate + " " + head.Title
 	}
@@ -195,8 +255,11 @@ func describeVoter(v ballot.Voter) printedVoter {
 	return out
 }
 
-// issuePrintedLetters returns the template data of the voters' letters with their voting codes, and records who took the codes.
-func (h *Handlers) issuePrintedLetters(ctx context.Context, m loadedPoll, f ballot.VoterFilter, voters []ballot.Voter) ([]printedLetter, error) {
+// issuePrintedLetters returns the template data of the voters' letters with their voting codes, and records
+// who took the codes.
+func (h *Handlers) issuePrintedLetters(
+	ctx context.Context, m loadedPoll, f ballot.VoterFilter, voters []ballot.Voter,
+) ([]printedLetter, error) {
 	letters, err := h.issueLetters(ctx, m, LettersInput{Building: f.Building, Silent: f.Silent}, voters)
 	if err != nil {
 		return nil, err
@@ -207,13 +270,20 @@ func (h *Handlers) issuePrintedLetters(ctx context.Context, m loadedPoll, f ball
 		if err != nil {
 			return nil, err
 		}
-		out[i] = printedLetter{printedVoter: describeVoter(voters[i]), Code: l.Code, Page: strings.TrimSuffix(l.Link, "#"+l.Code), QR: code}
+		out[i] = printedLetter{
+			printedVoter: describeVoter(voters[i]),
+			Code:         l.Code,
+			Page:         strings.TrimSuffix(l.Link, "#"+l.Code),
+			QR:           code,
+		}
 	}
 	return out, nil
 }
 
 // buildPrintedSheets returns the template data of the voters' ballot papers.
-func (h *Handlers) buildPrintedSheets(_ context.Context, m loadedPoll, _ ballot.VoterFilter, voters []ballot.Voter) ([]printedSheet, error) {
+func (h *Handlers) buildPrintedSheets(
+	_ context.Context, m loadedPoll, _ ballot.VoterFilter, voters []ballot.Voter,
+) ([]printedSheet, error) {
 	out := make([]printedSheet, len(voters))
 	for i, v := range voters {
 		code, err := document.QRCode(m.poll.Number+"#"+v.No, 24)
@@ -226,9 +296,13 @@ func (h *Handlers) buildPrintedSheets(_ context.Context, m loadedPoll, _ ballot.
 }
 
 // buildVisitLists returns the template data of the door-to-door lists, one for each building.
-func (h *Handlers) buildVisitLists(_ context.Context, _ loadedPoll, _ ballot.VoterFilter, voters []ballot.Voter) (out []printedBuilding, _ error) {
+func (h *Handlers) buildVisitLists(
+	_ context.Context, _ loadedPoll, _ ballot.VoterFilter, voters []ballot.Voter,
+) (out []printedBuilding, _ error) {
 	for _, b := range groupByBuilding(voters, func(v ballot.Voter) string { return v.Building }) {
-		visits := slicex.Map(b.Lines, func(v ballot.Voter) printedVisit { return printedVisit{describeVoter(v), v.Contact} })
+		visits := slicex.Map(b.Lines, func(v ballot.Voter) printedVisit {
+			return printedVisit{describeVoter(v), v.Contact}
+		})
 		out = append(out, printedBuilding{Name: b.Name, Count: len(visits), Voters: visits})
 	}
 	return out, nil

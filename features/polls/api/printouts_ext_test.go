@@ -54,14 +54,25 @@ func TestLettersAsDocument(t *testing.T) {
 	text := printedText(w, "director", "letters", "&filter=silent%3Dtrue")
 	require.NotContains(t, text, codeOf(w, "0001"), "this household has voted")
 	third, _, _ := strings.Cut(text, "第 0004 号")
-	for _, shown := range []string{"第 0003 号", "示例-业主03", codeOf(w, "0003"), "https://vote.example/v\n", "查得到您选了什么", "截止前可以更改"} {
+	for _, shown := range []string{
+		"第 0003 号",
+		"示例-业主03",
+		codeOf(w, "0003"),
+		"https://vote.example/v\n",
+		"查得到您选了什么",
+		"截止前可以更改",
+	} {
 		require.Contains(t, third, shown)
 	}
 	require.NotContains(t, third, "合计一票")
 
 	board := servertest.Read[pollapi.Board](t, w.As("director").Do(http.MethodGet, pollPath, nil))
 	require.Len(t, board.Letters, 2)
-	require.Equal(t, []any{true, int64(10), "0003"}, []any{board.Letters[0].Silent, board.Letters[0].Letters, board.Letters[0].First})
+	require.Equal(t, []any{true, int64(10), "0003"}, []any{
+		board.Letters[0].Silent,
+		board.Letters[0].Letters,
+		board.Letters[0].First,
+	})
 	require.Equal(t, "打印投票口令信", board.Readings[0].What)
 	servertest.RefusedWith(t, printed(w, "director", "letters", "&filter=building%3D9"), 409, "poll.nobody")
 }
@@ -69,7 +80,8 @@ func TestLettersAsDocument(t *testing.T) {
 func TestLetterIndentsEveryLineOfTheCostAlike(t *testing.T) {
 	t.Parallel()
 	w := pollstest.VoteWorld(t, func(terms *ballot.Terms) { terms.Effect = "总价：96 万元\n业主分摊：56 万元" })
-	word := w.As("director").Do(http.MethodGet, "/documents/poll.letters/docx?case="+servertest.PollNumber, nil).Body.Bytes()
+	word := w.As("director").Do(http.MethodGet,
+		"/documents/poll.letters/docx?case="+servertest.PollNumber, nil).Body.Bytes()
 	parts, err := zip.NewReader(bytes.NewReader(word), int64(len(word)))
 	require.NoError(t, err)
 	body, err := fs.ReadFile(parts, "word/document.xml")
@@ -86,13 +98,17 @@ func TestPrintoutsFollowTheRoutes(t *testing.T) {
 	t.Parallel()
 	w := pollstest.VoteWorld(t)
 	answers := map[int]bool{}
-	for _, login := range []string{"director", "street", "witness", "auditor", "operator", "admin", "clerk", "stranger"} {
+	for _, login := range []string{
+		"director", "street", "witness", "auditor", "operator", "admin", "clerk", "stranger",
+	} {
 		c := w.As(login)
 		want := c.Do(http.MethodPost, pollPath+"/letters", `{}`).Code
 		answers[want] = true
 		require.Equal(t, want, printed(w, login, "letters", "").Code, login)
-		require.Equal(t, c.Do(http.MethodGet, pollPath+"/sheets/print", nil).Code, printed(w, login, "sheets", "").Code, login)
-		require.Equal(t, c.Do(http.MethodGet, pollPath+"/voters", nil).Code, printed(w, login, "visits", "").Code, login)
+		require.Equal(t, c.Do(http.MethodGet, pollPath+"/sheets/print", nil).Code,
+			printed(w, login, "sheets", "").Code, login)
+		require.Equal(t, c.Do(http.MethodGet, pollPath+"/voters", nil).Code,
+			printed(w, login, "visits", "").Code, login)
 	}
 	require.Equal(t, map[int]bool{200: true, 403: true, 404: true}, answers)
 
@@ -143,7 +159,8 @@ func TestLargeRollIsPrintedInBatches(t *testing.T) {
 	for i := range 2003 {
 		file = fmt.Appendf(file, "%d-%d,%[1]d,住宅,80.00,登记簿,示例-业主%[2]d,990101********%04[2]d\n", i/1000+1, i+1)
 	}
-	servertest.Read[ballot.RollVersion](t, w.As("director").Roll(pollPath+"/roll", "清册.csv", file, map[string]string{"accept": "true"}))
+	servertest.Read[ballot.RollVersion](t,
+		w.As("director").Roll(pollPath+"/roll", "清册.csv", file, map[string]string{"accept": "true"}))
 	w.Freeze()
 	w.Begin()
 	list := w.As("director").Do(http.MethodGet, "/cases/"+servertest.PollNumber+"/documents", nil).Body.String()
@@ -166,7 +183,9 @@ func TestTallySheetWithholdsAreas(t *testing.T) {
 	t.Parallel()
 	w := voted(withRoll(t, []int64{5_011, 6_022, 7_033, 8_044, 9_055}, withholding), 5, 0)
 	full, public := printedText(w, "director", "tally", ""), printedText(w, "operator", "tally", "")
-	for _, shown := range []string{"不同意 | 1 | 50.11 | 20.00% / 14.24%", "不要张贴", "途径：网上 5 张，纸质 0 张，入户 0 张。", "不少于 2/3 | 达到", "结论：通过"} {
+	for _, shown := range []string{
+		"不同意 | 1 | 50.11 | 20.00% / 14.24%", "不要张贴", "途径：网上 5 张，纸质 0 张，入户 0 张。", "不少于 2/3 | 达到", "结论：通过",
+	} {
 		require.Contains(t, full, shown)
 	}
 	require.Contains(t, public, "收回有效票 | 5 | 351.65 |")

@@ -27,7 +27,8 @@ type pollStanding struct {
 	channels map[ballot.Channel]int64
 }
 
-// forecast predicts from the ballots so far whether the vote will pass. It returns nil while choices are secret or the roll is not frozen.
+// forecast predicts from the ballots so far whether the vote will pass. It returns nil while choices are secret or the
+// roll is not frozen.
 func (v pollStanding) forecast() (*rules.Forecast, error) {
 	p := v.poll
 	if hidesChoices(p) || p.All.Heads == 0 {
@@ -71,7 +72,10 @@ func (h *Handlers) assessProspects(ctx context.Context, v pollStanding) (Prospec
 		return o, err
 	}
 	o.Latest = &d.Due
-	o.Text = fmt.Sprintf("在%s截止之前都还可以通过；截止时参与不足规定比例的，按公告延长一次 %d 日，到%s为止，此后不能再通过。", end, p.Extension, formatLastDay(d.Due))
+	o.Text = fmt.Sprintf(
+		"在%s截止之前都还可以通过；截止时参与不足规定比例的，按公告延长一次 %d 日，到%s为止，此后不能再通过。",
+		end, p.Extension, formatLastDay(d.Due),
+	)
 	return o, nil
 }
 
@@ -81,7 +85,8 @@ func prospectsWhenNotOpen(p ballot.Poll) Prospects {
 	case ballot.Preparing:
 		o = Prospects{Chance: "waiting", Text: "表决还没有开始，时间以表决公告为准。"}
 		if p.Opens != nil && p.Closes != nil {
-			o.Text = "表决还没有开始，" + calendar.DateOf(*p.Opens).Long() + "开始，" + formatLastDay(*p.Closes) + "截止。"
+			o.Text = "表决还没有开始，" + calendar.DateOf(*p.Opens).Long() + "开始，" + formatLastDay(*p.Closes) +
+				"截止。"
 		}
 		if p.Platform != "" {
 			o.Text = "在" + p.Platform + "表决，结果以该平台认证的为准。"
@@ -102,7 +107,8 @@ func prospectsWhenNotOpen(p ballot.Poll) Prospects {
 	return o
 }
 
-// prospectsWhenDecided returns o with the chance and text of an open vote that f says will pass or fail. end is the last voting day.
+// prospectsWhenDecided returns o with the chance and text of an open vote that f says will pass or fail. end is
+// the last voting day.
 func prospectsWhenDecided(o Prospects, f rules.Forecast, end string) Prospects {
 	o.Certain = f.Certain
 	switch {

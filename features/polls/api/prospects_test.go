@@ -26,13 +26,21 @@ func sample(t *testing.T) ballot.Poll {
 	i := slices.IndexFunc(rules.ConsentRules(), func(r rules.ConsentRule) bool { return r.ID == "cc278.special" })
 	require.GreaterOrEqual(t, i, 0)
 	return ballot.Poll{
-		Terms: ballot.Terms{Number: "XW-BJ-2026-001", Rule: rules.ConsentRules()[i], Options: rules.RollOptions{Counting: rules.ByOwner}, Revisable: true},
-		State: ballot.Open, Frozen: true, All: rules.Weight{Heads: 12, Area: 96_000}, Voters: 12,
+		Terms: ballot.Terms{
+			Number:    "XW-BJ-2026-001",
+			Rule:      rules.ConsentRules()[i],
+			Options:   rules.RollOptions{Counting: rules.ByOwner},
+			Revisable: true,
+		},
+		State:  ballot.Open,
+		Frozen: true,
+		All:    rules.Weight{Heads: 12, Area: 96_000},
+		Voters: 12,
 	}
 }
 
-// TestProspects: until when a vote can still pass, and when it is certain that it cannot. The window closes at the end of Tuesday,
-// 22 September 2026; five days more end on Sunday, and so on Monday the 28th.
+// TestProspects: until when a vote can still pass, and when it is certain that it cannot. The window closes at the end
+// of Tuesday, 22 September 2026; five days more end on Sunday, and so on Monday the 28th.
 func TestProspects(t *testing.T) {
 	t.Parallel()
 	h := New(Deps{Reader: official{}})
@@ -50,21 +58,56 @@ func TestProspects(t *testing.T) {
 		latest  string
 		text    string
 	}{
-		"nothing cast":              {chance: "open", text: "在2026年9月22日（周二）截止之前都还可以通过，截止时没有达到比例的，不能通过。"},
-		"extension to come":         {yes: 7, change: func(p *ballot.Poll) { p.Extension = 5 }, chance: "open", latest: "2026-09-28", text: "截止时参与不足规定比例的，按公告延长一次 5 日，到2026年9月28日（周一）为止"},
-		"hidden, extension to come": {yes: 1, no: 4, change: func(p *ballot.Poll) { p.Extension, p.Hidden = 5, true }, chance: "open", latest: "2026-09-28", text: "到2026年9月28日（周一）为止"},
-		"quorum met":                {yes: 6, no: 2, change: func(p *ballot.Poll) { p.Extension = 5 }, chance: "open", text: "截止之前都还可以通过，截止时"},
-		"extended already":          {yes: 6, change: func(p *ballot.Poll) { p.Extension, p.Extended = 5, 1 }, chance: "open", text: "截止之前都还可以通过，截止时"},
-		"fails unless changed":      {no: 4, web: 4, chance: "fails", text: "票还可以改，到2026年9月22日（周二）截止时才能确定"},
-		"fails for certain":         {no: 4, change: final, chance: "fails", certain: true, text: "已经确定不能通过"},
-		"fails, but web ballots":    {no: 4, web: 1, change: final, chance: "fails", text: "票还可以改"},
-		"passes unless changed":     {yes: 9, web: 9, chance: "passes", text: "按已投的票将会通过"},
-		"passes for certain":        {yes: 9, change: final, chance: "passes", certain: true, text: "已经确定达到比例"},
-		"hidden and failing":        {no: 12, change: func(p *ballot.Poll) { p.Hidden, p.Revisable = true, false }, chance: "open", text: "都还可以通过"},
-		"not begun":                 {change: state(ballot.Preparing), chance: "waiting", text: "还没有开始"},
-		"on a platform":             {change: outside, chance: "waiting", text: "省平台"},
-		"closed":                    {yes: 12, change: state(ballot.Closed), chance: "over", certain: true, text: "以计票为准"},
-		"void":                      {change: state(ballot.Void), chance: "over", certain: true, text: "作废"},
+		"nothing cast": {chance: "open", text: "在2026年9月22日（周二）截止之前都还可以通过，截止时没有达到比例的，不能通过。"},
+		"extension to come": {
+			yes:    7,
+			change: func(p *ballot.Poll) { p.Extension = 5 },
+			chance: "open",
+			latest: "2026-09-28",
+			text:   "截止时参与不足规定比例的，按公告延长一次 5 日，到2026年9月28日（周一）为止",
+		},
+		"hidden, extension to come": {
+			yes:    1,
+			no:     4,
+			change: func(p *ballot.Poll) { p.Extension, p.Hidden = 5, true },
+			chance: "open",
+			latest: "2026-09-28",
+			text:   "到2026年9月28日（周一）为止",
+		},
+		"quorum met": {
+			yes:    6,
+			no:     2,
+			change: func(p *ballot.Poll) { p.Extension = 5 },
+			chance: "open",
+			text:   "截止之前都还可以通过，截止时",
+		},
+		"extended already": {
+			yes:    6,
+			change: func(p *ballot.Poll) { p.Extension, p.Extended = 5, 1 },
+			chance: "open",
+			text:   "截止之前都还可以通过，截止时",
+		},
+		"fails unless changed":   {no: 4, web: 4, chance: "fails", text: "票还可以改，到2026年9月22日（周二）截止时才能确定"},
+		"fails for certain":      {no: 4, change: final, chance: "fails", certain: true, text: "已经确定不能通过"},
+		"fails, but web ballots": {no: 4, web: 1, change: final, chance: "fails", text: "票还可以改"},
+		"passes unless changed":  {yes: 9, web: 9, chance: "passes", text: "按已投的票将会通过"},
+		"passes for certain":     {yes: 9, change: final, chance: "passes", certain: true, text: "已经确定达到比例"},
+		"hidden and failing": {
+			no:     12,
+			change: func(p *ballot.Poll) { p.Hidden, p.Revisable = true, false },
+			chance: "open",
+			text:   "都还可以通过",
+		},
+		"not begun":     {change: state(ballot.Preparing), chance: "waiting", text: "还没有开始"},
+		"on a platform": {change: outside, chance: "waiting", text: "省平台"},
+		"closed": {
+			yes:     12,
+			change:  state(ballot.Closed),
+			chance:  "over",
+			certain: true,
+			text:    "以计票为准",
+		},
+		"void": {change: state(ballot.Void), chance: "over", certain: true, text: "作废"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := sample(t)
@@ -73,7 +116,11 @@ func TestProspects(t *testing.T) {
 				c.change(&p)
 			}
 			totals := rules.Totals{Counting: rules.ByOwner, All: weight(12), Yes: weight(c.yes), No: weight(c.no)}
-			got, err := h.assessProspects(t.Context(), pollStanding{p, totals, map[ballot.Channel]int64{ballot.Web: c.web, ballot.Paper: c.yes + c.no - c.web}})
+			got, err := h.assessProspects(t.Context(), pollStanding{
+				p,
+				totals,
+				map[ballot.Channel]int64{ballot.Web: c.web, ballot.Paper: c.yes + c.no - c.web},
+			})
 			require.NoError(t, err)
 			require.Equal(t, c.chance, got.Chance)
 			require.Equal(t, c.certain, got.Certain)

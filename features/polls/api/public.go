@@ -33,8 +33,20 @@ func (h *Handlers) loadPublicView(ctx context.Context, number string) (PublicPol
 	if err != nil {
 		return PublicPoll{}, err
 	}
-	v := PublicPoll{LegalKind: p.LegalKind, State: p.State, Extended: p.Extended, Hidden: p.Hidden, Proxies: p.Proxies, Rule: p.Rule, Frozen: p.Frozen,
-		Result: p.PublicResult(), Now: h.Clock.Now(), counting: p.Options.Counting, platform: identity.MaskCards(p.Platform), Listed: hasBallotList(p)}
+	v := PublicPoll{
+		LegalKind: p.LegalKind,
+		State:     p.State,
+		Extended:  p.Extended,
+		Hidden:    p.Hidden,
+		Proxies:   p.Proxies,
+		Rule:      p.Rule,
+		Frozen:    p.Frozen,
+		Result:    p.PublicResult(),
+		Now:       h.Clock.Now(),
+		counting:  p.Options.Counting,
+		platform:  identity.MaskCards(p.Platform),
+		Listed:    hasBallotList(p),
+	}
 	if v.PollHead, err = h.buildPollHead(ctx, p); err != nil {
 		return v, err
 	}
@@ -77,7 +89,11 @@ func (h *Handlers) loadPublicView(ctx context.Context, number string) (PublicPol
 		v.ResultTitle = "原计票结果（不作数）"
 	}
 	if c := p.Imported; c != nil && p.Result != nil {
-		v.Certified = &PublicCertified{Platform: identity.MaskCards(c.Platform), Document: identity.MaskCards(c.Document), Totals: c.Totals}
+		v.Certified = &PublicCertified{
+			Platform: identity.MaskCards(c.Platform),
+			Document: identity.MaskCards(c.Document),
+			Totals:   c.Totals,
+		}
 	}
 	if isExportable(p) {
 		v.Export = rest.Path(ctx, urlpath.API+"/public/polls/"+url.PathEscape(number)+"/export")
@@ -113,12 +129,14 @@ func (h *Handlers) Export(ctx context.Context, in *PollPath) (*rest.Stream, erro
 	return h.streamExport(ctx, p, in.Number+".ndjson", ballot.Export)
 }
 
-// streamExport streams write's output as a download called name. It refuses unless isExportable(p), and with 429 if all slots are busy.
+// streamExport streams write's output as a download called name. It refuses unless isExportable(p), and with 429 if
+// all slots are busy.
 func (h *Handlers) streamExport(ctx context.Context, p ballot.Poll, name string,
 	write func(context.Context, io.Writer, ballot.Reader, ballot.Secret, string) error,
 ) (*rest.Stream, error) {
 	if !isExportable(p) {
-		return nil, procedure.Errorf(procedure.Conflict, ballot.CodeNotOpen, "表决结束并完成计票以后，才能下载表决数据。")
+		return nil, procedure.Errorf(procedure.Conflict, ballot.CodeNotOpen,
+			"表决结束并完成计票以后，才能下载表决数据。")
 	}
 	secret, err := h.Secret.Of(ctx, p.Number)
 	if err != nil {
@@ -129,21 +147,24 @@ func (h *Handlers) streamExport(ctx context.Context, p ballot.Poll, name string,
 	default:
 		return nil, rest.NewProblem(http.StatusTooManyRequests, "export.busy", "正在有人下载，请稍后再试。").RetryIn(30)
 	}
-	return &rest.Stream{Body: func(hc huma.Context) {
-		defer func() { <-h.exports }()
-		out := &exportWriter{hc: hc, name: name}
-		err := write(ctx, out, h.Store, secret, p.Number)
-		switch {
-		case err != nil && !out.begun:
-			rest.Explain(ctx, h.Logger, err).Write(humagin.Unwrap(hc).Writer)
-		case err != nil:
-			h.Logger.WarnContext(ctx, "export broke off", "poll", p.Number, "error", err)
-			panic(http.ErrAbortHandler) // half an export must not look like a whole one
-		}
-	}}, nil
+	return &rest.Stream{
+		Body: func(hc huma.Context) {
+			defer func() { <-h.exports }()
+			out := &exportWriter{hc: hc, name: name}
+			err := write(ctx, out, h.Store, secret, p.Number)
+			switch {
+			case err != nil && !out.begun:
+				rest.Explain(ctx, h.Logger, err).Write(humagin.Unwrap(hc).Writer)
+			case err != nil:
+				h.Logger.WarnContext(ctx, "export broke off", "poll", p.Number, "error", err)
+				panic(http.ErrAbortHandler) // half an export must not look like a whole one
+			}
+		},
+	}, nil
 }
 
-// exportWriter sends the response headers on the first write, so that an earlier error can still be sent as the response.
+// exportWriter sends the response headers on the first write, so that an earlier error can still be
+// sent as the response.
 type exportWriter struct {
 	hc    huma.Context
 	name  string

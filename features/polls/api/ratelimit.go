@@ -30,7 +30,8 @@ type guessLimiter struct {
 
 func newGuessLimiter() *guessLimiter { return &guessLimiter{clearsAt: map[netip.Prefix]time.Time{}} }
 
-// countWrongCode records a wrong code from an address and returns 0. Over the limit it records nothing and returns how long to wait.
+// countWrongCode records a wrong code from an address and returns 0. Over the limit it records nothing and returns
+// how long to wait.
 func (g *guessLimiter) countWrongCode(from netip.Prefix, now time.Time) (wait time.Duration) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -56,7 +57,8 @@ func (g *guessLimiter) evictAddresses(now time.Time) {
 	}
 }
 
-// rateLimitKey returns the client's IPv4 address or IPv6 /64 network. Clients with an unreadable address share the zero Prefix.
+// rateLimitKey returns the client's IPv4 address or IPv6 /64 network. Clients with an unreadable address
+// share the zero Prefix.
 func (h *Handlers) rateLimitKey(r *http.Request) netip.Prefix {
 	a, err := netip.ParseAddr(h.Proxies.Client(r))
 	if err != nil {
@@ -71,7 +73,8 @@ func (h *Handlers) rateLimitKey(r *http.Request) netip.Prefix {
 }
 
 // errCode is the single response to every invalid code, so that it reveals nothing about valid ones.
-var errCode = rest.NewProblem(http.StatusNotFound, ballot.CodeCode, "没有这个投票口令。请对照信上的 16 位字符核对后再输；字母大小写、空格和横线没有关系。")
+var errCode = rest.NewProblem(http.StatusNotFound, ballot.CodeCode,
+	"没有这个投票口令。请对照信上的 16 位字符核对后再输；字母大小写、空格和横线没有关系。")
 
 // refuseWrongCode counts a wrong code, and returns errCode or, over the limit, a 429 error.
 func (h *Handlers) refuseWrongCode(ctx context.Context) error {

@@ -37,7 +37,9 @@ func TestGuesserOfIPv6(t *testing.T) {
 	t.Parallel()
 	h := New(Deps{})
 	for addr, want := range map[string]string{
-		"[2001:db8:1:2:3:4:5:6]:80": "2001:db8:1:2::/64", "192.0.2.7:80": "192.0.2.7/32", "[::ffff:192.0.2.7]:80": "192.0.2.7/32",
+		"[2001:db8:1:2:3:4:5:6]:80": "2001:db8:1:2::/64",
+		"192.0.2.7:80":              "192.0.2.7/32",
+		"[::ffff:192.0.2.7]:80":     "192.0.2.7/32",
 	} {
 		r, err := http.NewRequestWithContext(t.Context(), http.MethodGet, "/", nil)
 		require.NoError(t, err)

@@ -5,8 +5,8 @@ import "gongzhi/features/polls/ballot"
 // choiceReaders names the posts for which loadedPoll.canReadRoll is true, in the words of the notice.
 const choiceReaders = "社区书记和主任、业委会、监票人、街道和审计"
 
-// describeWhoReadsChoices returns the text that informs voters who can read their choice, before and after the close. It is
-// shown on the letter, the ballot paper, the voter's page and the public page.
+// describeWhoReadsChoices returns the text that informs voters who can read their choice, before and after the close.
+// It is shown on the letter, the ballot paper, the voter's page and the public page.
 func describeWhoReadsChoices(p ballot.Poll) string {
 	if p.Platform != "" {
 		return p.Disclosure()
@@ -14,5 +14,6 @@ func describeWhoReadsChoices(p ballot.Poll) string {
 	if !p.Hidden {
 		return "表决期间和截止以后，" + choiceReaders + "随时查得到您选了什么。" + p.Disclosure()
 	}
-	return "开票以前，除了经手、录入或者复核纸质票的人，谁都查不到您选了什么。开票以后，" + choiceReaders + "可以查，用来核对。" + p.Disclosure()
+	return "开票以前，除了经手、录入或者复核纸质票的人，谁都查不到您选了什么。开票以后，" + choiceReaders +
+		"可以查，用来核对。" + p.Disclosure()
 }

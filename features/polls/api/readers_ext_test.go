@@ -14,7 +14,8 @@ import (
 	"gongzhi/server/servertest"
 )
 
-// TestVotersAreToldWhoReads: the voter's page names the readers of a choice as the notice does, and says from when they read.
+// TestVotersAreToldWhoReads: the voter's page names the readers of a choice as the notice does, and says
+// from when they read.
 func TestVotersAreToldWhoReads(t *testing.T) {
 	t.Parallel()
 	for hidden, from := range map[bool]string{true: "。开票以后，", false: "表决期间和截止以后，"} {
@@ -23,7 +24,12 @@ func TestVotersAreToldWhoReads(t *testing.T) {
 		told := open(w.Client(), codeOf(w, "0003")).Poll.ReadBy
 		require.Contains(t, told, from+consent.ChoiceReaders)
 		require.Equal(t, hidden, strings.Contains(told, "录入或者复核纸质票的人"), "a second entry tests a guess")
-		for login, name := range map[string]string{"director": "主任", "street": "街道", "witness": "监票人", "auditor": "审计"} {
+		for login, name := range map[string]string{
+			"director": "主任",
+			"street":   "街道",
+			"witness":  "监票人",
+			"auditor":  "审计",
+		} {
 			require.Contains(t, told, name)
 			read := w.As(login).Do(http.MethodGet, pollPath+"/voters/0003/ballots", nil).Body.String()
 			require.Equal(t, !hidden, strings.Contains(read, `"choice":"no"`), login)
@@ -40,17 +46,24 @@ func TestTheBallotHasItsCostApart(t *testing.T) {
 	require.Equal(t, head.Effect, head.Passes[0])
 }
 
-// TestOthersReadNoChoices: neither the figures of a building nor an objection tell choices to other readers of the case.
+// TestOthersReadNoChoices: neither the figures of a building nor an objection tell choices to other
+// readers of the case.
 func TestOthersReadNoChoices(t *testing.T) {
 	t.Parallel()
 	w := voted(withRoll(t, slices.Repeat([]int64{8_000}, 12)), 12, 0, 1)
-	o := servertest.Read[ballot.Objection](t, w.As("director").Do(http.MethodPost, pollPath+"/objections", `{"about":"result","who":"示例-业主甲","text":"我投的是不同意"}`))
-	require.Equal(t, http.StatusNoContent, w.As("director").Do(http.MethodPost, pollPath+"/objections/"+o.ID+"/answer", `{"answer":"确是不同意","upheld":false}`).Code)
+	o := servertest.Read[ballot.Objection](t, w.As("director").Do(http.MethodPost, pollPath+"/objections",
+		`{"about":"result","who":"示例-业主甲","text":"我投的是不同意"}`))
+	require.Equal(t,
+		http.StatusNoContent,
+		w.As("director").Do(http.MethodPost, pollPath+"/objections/"+o.ID+"/answer",
+			`{"answer":"确是不同意","upheld":false}`).Code,
+	)
 	for login, reads := range map[string]bool{"auditor": true, "operator": false} {
 		c := board(w, login).Cells[0]
 		require.Positive(t, c.Cast.Heads)
 		require.Equal(t, reads, c.Yes.Heads+c.No.Heads > 0, login)
-		require.Equal(t, reads, strings.Contains(w.As(login).Do(http.MethodGet, pollPath+"/objections", nil).Body.String(), "是不同意"), login)
+		require.Equal(t, reads,
+			strings.Contains(w.As(login).Do(http.MethodGet, pollPath+"/objections", nil).Body.String(), "是不同意"), login)
 	}
 }
 

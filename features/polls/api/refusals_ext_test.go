@@ -10,5 +10,6 @@ import (
 
 func TestNothingToJumpTo(t *testing.T) {
 	t.Parallel()
-	servertest.RefusedWith(t, pollstest.NewVoting(t).As("clerk").Do(http.MethodPost, "/clock/jump", `{"to":"next"}`), 409, "clock.nothing")
+	servertest.RefusedWith(t, pollstest.NewVoting(t).As("clerk").Do(http.MethodPost, "/clock/jump", `{"to":"next"}`),
+		409, "clock.nothing")
 }

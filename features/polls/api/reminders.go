@@ -13,8 +13,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Remind returns how many voters have not voted and the page that prints their letters, and notifies the posts in visitorRoles.
-// It contacts no voter, and refuses unless the vote is open.
+// Remind returns how many voters have not voted and the page that prints their letters, and notifies the posts in
+// visitorRoles. It contacts no voter, and refuses unless the vote is open.
 func (h *Handlers) Remind(ctx context.Context, in *rest.CaseBody[ReminderInput]) (*rest.Reply[Reminder], error) {
 	m, err := h.loadAsOrganiser(ctx, in.Number)
 	if err != nil {
@@ -39,7 +39,10 @@ func (h *Handlers) Remind(ctx context.Context, in *rest.CaseBody[ReminderInput])
 		}
 		found = true
 		r.Silent += c.Voters - c.Ballots
-		r.Weight = rules.Weight{Heads: r.Weight.Heads + c.All.Heads - c.Cast.Heads, Area: r.Weight.Area + c.All.Area - c.Cast.Area}
+		r.Weight = rules.Weight{
+			Heads: r.Weight.Heads + c.All.Heads - c.Cast.Heads,
+			Area:  r.Weight.Area + c.All.Area - c.Cast.Area,
+		}
 	}
 	if !found {
 		return nil, procedure.Invalidf("poll.building", "清册里没有这栋楼。")
@@ -50,16 +53,22 @@ func (h *Handlers) Remind(ctx context.Context, in *rest.CaseBody[ReminderInput])
 	return rest.Answer(r), err
 }
 
-// notifyVisitors tells the organising unit's posts in visitorRoles that silent voters have not voted, and returns the posts' titles.
-// An empty building means the whole roll. Each post gets at most one message a day for each building.
+// notifyVisitors tells the organising unit's posts in visitorRoles that silent voters have not voted, and returns the
+// posts' titles. An empty building means the whole roll. Each post gets at most one message a day for each building.
 func (h *Handlers) notifyVisitors(ctx context.Context, m loadedPoll, building string, silent int64) ([]string, error) {
 	users, err := h.Reader.Users(ctx, record.UserFilter{Unit: m.poll.Unit, InUse: true})
 	if err != nil {
 		return nil, err
 	}
 	base := notify.Message{
-		Source: "vote." + m.poll.Number + "." + h.Clock.Today() + "." + building, Kind: notify.Vote, At: h.Clock.Now(), Case: m.poll.Number,
-		Title: m.poll.Title, Procedure: m.kase.Kind, Silent: silent, Building: building,
+		Source:    "vote." + m.poll.Number + "." + h.Clock.Today() + "." + building,
+		Kind:      notify.Vote,
+		At:        h.Clock.Now(),
+		Case:      m.poll.Number,
+		Title:     m.poll.Title,
+		Procedure: m.kase.Kind,
+		Silent:    silent,
+		Building:  building,
 	}
 	var list []notify.Message
 	var told []string

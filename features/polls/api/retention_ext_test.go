@@ -20,7 +20,8 @@ import (
 	"gongzhi/verify"
 )
 
-// TestAnonymousVoteVerifies: when nobody can read any more who was on the roll, everybody can still recount, and a voter finds the own ballot.
+// TestAnonymousVoteVerifies: when nobody can read any more who was on the roll, everybody can still recount, and a
+// voter finds the own ballot.
 func TestAnonymousVoteVerifies(t *testing.T) {
 	t.Parallel()
 	for _, sealed := range []bool{true, false} {
@@ -32,11 +33,14 @@ func TestAnonymousVoteVerifies(t *testing.T) {
 		anybody, director, auditor := w.Client(), w.As("director"), w.As("auditor")
 		public, retention := "/public/polls/"+servertest.PollNumber, "/cases/"+servertest.PollNumber+"/retention"
 		export := anybody.Do(http.MethodGet, public+"/export", nil).Body.String()
-		require.Equal(t, "保存到2027年9月22日（周三）", servertest.Read[caseapi.RetentionView](t, director.Do(http.MethodGet, retention, nil)).Parts[1].Sentence)
+		require.Equal(t, "保存到2027年9月22日（周三）",
+			servertest.Read[caseapi.RetentionView](t, director.Do(http.MethodGet, retention, nil)).Parts[1].Sentence)
 		require.True(t, servertest.Read[caseapi.RetentionView](t, auditor.Do(http.MethodGet, retention, nil)).MayHold)
-		servertest.RefusedWith(t, auditor.Do(http.MethodPut, retention, caseapi.HoldInput{Held: true, Why: " "}), 422, "hold.why")
+		servertest.RefusedWith(t, auditor.Do(http.MethodPut, retention, caseapi.HoldInput{Held: true, Why: " "}),
+			422, "hold.why")
 		w.Hires("other", "示例-外审", "HC", procedure.Auditor)
-		require.Equal(t, 404, w.As("other").Do(http.MethodPut, retention, caseapi.HoldInput{Held: true, Why: "别区的"}).Code)
+		require.Equal(t, 404,
+			w.As("other").Do(http.MethodPut, retention, caseapi.HoldInput{Held: true, Why: "别区的"}).Code)
 
 		for _, years := range []int{2, 3} {
 			require.NoError(t, w.Store.EraseExpired(t.Context(), w.API.Periods, servertest.Monday.AddDate(years, 0, 0)))
@@ -44,11 +48,14 @@ func TestAnonymousVoteVerifies(t *testing.T) {
 		kept := servertest.Read[caseapi.RetentionView](t, auditor.Do(http.MethodGet, retention, nil))
 		require.True(t, kept.Parts[1].Erased && !kept.MayHold)
 		for _, path := range []string{"/voters", "/voters/0001/ballots", "/roll/lines", "/sheets"} {
-			servertest.RefusedWith(t, director.Do(http.MethodGet, "/polls/"+servertest.PollNumber+path, nil), 404, "roll.erased")
+			servertest.RefusedWith(t, director.Do(http.MethodGet, "/polls/"+servertest.PollNumber+path, nil), 404,
+				"roll.erased")
 		}
-		require.Contains(t, director.Do(http.MethodGet, "/polls/"+servertest.PollNumber, nil).Body.String(), `"people":false`)
+		require.Contains(t, director.Do(http.MethodGet, "/polls/"+servertest.PollNumber, nil).Body.String(),
+			`"people":false`)
 		wall := httptest.NewRecorder()
-		w.App.Server.Handler().ServeHTTP(wall, httptest.NewRequestWithContext(t.Context(), http.MethodGet, urlpath.Public+servertest.PollNumber+"/roll", nil))
+		w.App.Server.Handler().ServeHTTP(wall, httptest.NewRequestWithContext(t.Context(), http.MethodGet,
+			urlpath.Public+servertest.PollNumber+"/roll", nil))
 		require.Equal(t, http.StatusGone, wall.Code)
 
 		key := servertest.Read[pollapi.PublicPoll](t, anybody.Do(http.MethodGet, public, nil)).Verifier
@@ -56,8 +63,17 @@ func TestAnonymousVoteVerifies(t *testing.T) {
 		recounted, err := verify.Known{Key: key}.Verify(strings.NewReader(export))
 		require.NoError(t, err)
 		require.True(t, recounted.OK())
-		require.NoError(t, ballot.VerifyProof(servertest.Read[ballot.Proof](t, anybody.Do(http.MethodGet, w.WithTracker(public+"/receipts/{tracker}"), nil)), key))
-		require.Len(t, servertest.Read[pollapi.OpenedVote](t, anybody.Do(http.MethodPost, "/vote/open", map[string]string{"code": codeOf(w, "0001")})).Ballots, 1)
-		require.True(t, servertest.Read[record.Verification](t, auditor.Do(http.MethodGet, "/cases/"+servertest.PollNumber+"/verify", nil)).IsIntact())
+		require.NoError(t, ballot.VerifyProof(
+			servertest.Read[ballot.Proof](t,
+				anybody.Do(http.MethodGet, w.WithTracker(public+"/receipts/{tracker}"), nil)),
+			key,
+		))
+		require.Len(t,
+			servertest.Read[pollapi.OpenedVote](t,
+				anybody.Do(http.MethodPost, "/vote/open", map[string]string{"code": codeOf(w, "0001")})).Ballots,
+			1,
+		)
+		require.True(t, servertest.Read[record.Verification](t,
+			auditor.Do(http.MethodGet, "/cases/"+servertest.PollNumber+"/verify", nil)).IsIntact())
 	}
 }

@@ -20,7 +20,13 @@ import (
 
 const maxRollBytes = 10 << 20
 
-var rollImport = roll.Import{Name: "清册", NotAccepted: "roll.accept", NoReason: "roll.why", Unanswered: "roll.questions", BadRows: "roll.bad_lines"}
+var rollImport = roll.Import{
+	Name:        "清册",
+	NotAccepted: "roll.accept",
+	NoReason:    "roll.why",
+	Unanswered:  "roll.questions",
+	BadRows:     "roll.bad_lines",
+}
 
 // RollTemplate returns an empty roll file with the columns for owners, households or residents.
 func (h *Handlers) RollTemplate(_ context.Context, in *templateInput) (*rest.Stream, error) {
@@ -35,9 +41,12 @@ func (h *Handlers) RollTemplate(_ context.Context, in *templateInput) (*rest.Str
 	return rest.File("清册模板（"+in.Counting.Label()+"）."+in.Format, kind, content), nil
 }
 
-// readRoll parses and validates an uploaded roll, and stores nothing. With add, the report also includes the current roll's lines.
-// answered is the JSON of the user's answers to the import's questions; the unit's saved answers fill in the missing ones.
-func (h *Handlers) readRoll(ctx context.Context, file huma.FormFile, answered string, add bool, p ballot.Poll) (ballot.Report, error) {
+// readRoll parses and validates an uploaded roll, and stores nothing. With add, the report also includes the current
+// roll's lines. answered is the JSON of the user's answers to the import's questions; the unit's saved answers fill in
+// the missing ones.
+func (h *Handlers) readRoll(
+	ctx context.Context, file huma.FormFile, answered string, add bool, p ballot.Poll,
+) (ballot.Report, error) {
 	upload, err := rest.TableUpload(file, answered, maxRollBytes)
 	if err != nil {
 		return ballot.Report{}, err
@@ -45,7 +54,8 @@ func (h *Handlers) readRoll(ctx context.Context, file huma.FormFile, answered st
 	if why := table.CheckName(upload.Name); why != "" {
 		return ballot.Report{}, procedure.Invalidf("file.type", "%s。", why)
 	}
-	tooLarge := rest.NewProblem(http.StatusRequestEntityTooLarge, "file.too_large", "清册文件超过 10 MB。"+table.HowToShrink(upload.Name)+"。")
+	tooLarge := rest.NewProblem(http.StatusRequestEntityTooLarge, "file.too_large",
+		"清册文件超过 10 MB。"+table.HowToShrink(upload.Name)+"。")
 	if err := upload.CheckSize(maxRollBytes, tooLarge); err != nil {
 		return ballot.Report{}, err
 	}
@@ -66,7 +76,12 @@ func (h *Handlers) readRoll(ctx context.Context, file huma.FormFile, answered st
 		return ballot.Report{}, err
 	}
 	return ballot.ReadRoll(ctx, upload.Name, upload.Content, ballot.Occasion{
-		Counting: p.Options.Counting, Answers: answers, Key: secret.People(p.Number), Day: calendar.DateOf(h.Clock.Now()), Current: current, Add: add,
+		Counting:  p.Options.Counting,
+		Answers:   answers,
+		Key:       secret.People(p.Number),
+		Day:       calendar.DateOf(h.Clock.Now()),
+		Current:   current,
+		Add:       add,
 		Community: record.Tree(units).CommunityName(p.Unit),
 	}, ballot.DefaultLimits())
 }
@@ -102,8 +117,9 @@ func (h *Handlers) CheckRoll(ctx context.Context, in *rollCheckInput) (*rest.Rep
 	return rest.Answer(r), nil
 }
 
-// ImportRoll stores a new version of the roll and the reusable answers to the import's questions, and signals the workflow. It refuses
-// a frozen roll, a report of CheckRoll that the user has not accepted, open questions, and bad rows that the user has not chosen to skip.
+// ImportRoll stores a new version of the roll and the reusable answers to the import's questions, and signals the
+// workflow. It refuses a frozen roll, a report of CheckRoll that the user has not accepted, open questions, and bad
+// rows that the user has not chosen to skip.
 func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.Reply[ballot.RollVersion], error) {
 	m, err := h.loadAsOrganiser(ctx, in.Number)
 	if err != nil {
@@ -114,8 +130,13 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 		return nil, err
 	}
 	if m.poll.Frozen || m.poll.State != ballot.Preparing {
-		return nil, procedure.Errorf(procedure.Conflict, ballot.CodeRoll, "清册已经确定，不能再改。"+ballot.WhoVotesAfterSale+"冻结时就错的行影响表决的，表决公告发布以前请撤销办件，"+
-			"发布以后请运行监控终止，再按正确的清册重新发起。")
+		return nil, procedure.Errorf(
+			procedure.Conflict,
+			ballot.CodeRoll,
+			"清册已经确定，不能再改。"+ballot.WhoVotesAfterSale+
+				"冻结时就错的行影响表决的，表决公告发布以前请撤销办件，"+
+				"发布以后请运行监控终止，再按正确的清册重新发起。",
+		)
 	}
 	why, err := h.checkRollReason(ctx, in.Number, form.Why)
 	if err != nil {
@@ -144,8 +165,16 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 		next = m.poll.Roll + 1
 	}
 	v, err := h.Store.AddRoll(ctx, in.Number, file.Lines, ballot.RollVersion{
-		Version: next, Fingerprint: ballot.Fingerprint(file.Lines), Lines: len(file.Lines), Voters: count.Voters, Total: count.Total, Excluded: len(count.Excluded),
-		Why: why, By: m.actor.Title(), At: h.Clock.Now(), Exposure: count.Exposure,
+		Version:     next,
+		Fingerprint: ballot.Fingerprint(file.Lines),
+		Lines:       len(file.Lines),
+		Voters:      count.Voters,
+		Total:       count.Total,
+		Excluded:    len(count.Excluded),
+		Why:         why,
+		By:          m.actor.Title(),
+		At:          h.Clock.Now(),
+		Exposure:    count.Exposure,
 	})
 	if err == nil && v.Version > m.poll.Roll {
 		h.signalRoll(ctx, in.Number)
@@ -153,7 +182,8 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 	return rest.Answer(v), err
 }
 
-// checkRollReason returns the reason to store with a new version of the roll. It refuses an empty why if an earlier version exists.
+// checkRollReason returns the reason to store with a new version of the roll. It refuses an empty why if an
+// earlier version exists.
 func (h *Handlers) checkRollReason(ctx context.Context, number, why string) (string, error) {
 	why = strings.TrimSpace(why)
 	if err := rest.OneLine("why", why); err != nil {
@@ -205,7 +235,8 @@ func (h *Handlers) RollLines(ctx context.Context, in *rollLinesInput) (*rest.Rep
 	return rest.Answer(cutPage(lines, in.Limit, func(l ballot.Line) string { return l.Code })), nil
 }
 
-// cutPage returns the first limit items as a page. If items has more, the key of the page's last item is the next cursor.
+// cutPage returns the first limit items as a page. If items has more, the key of the page's last item
+// is the next cursor.
 func cutPage[T any](items []T, limit int, key func(T) string) record.Page[T] {
 	if len(items) <= limit {
 		return record.Page[T]{Items: items}
@@ -214,8 +245,8 @@ func cutPage[T any](items []T, limit int, key func(T) string) record.Page[T] {
 	return record.Page[T]{Items: items, Next: key(items[limit-1])}
 }
 
-// loadObjections returns a poll's objections about "roll" or "result". For a caller who may not read the roll it removes who made
-// them and, of objections to the result, the texts, unless the caller has to rule on them.
+// loadObjections returns a poll's objections about "roll" or "result". For a caller who may not read the roll it
+// removes who made them and, of objections to the result, the texts, unless the caller has to rule on them.
 func (h *Handlers) loadObjections(ctx context.Context, m loadedPoll, about string) ([]ballot.Objection, error) {
 	list, err := h.Store.Objections(ctx, m.poll.Number, about)
 	if err != nil || m.canReadRoll() {
@@ -241,7 +272,9 @@ func (h *Handlers) loadObjections(ctx context.Context, m loadedPoll, about strin
 const withheldText = "（可能写有本人的选择，不显示）"
 
 // Objections lists the objections to a vote's roll, its result, or both.
-func (h *Handlers) Objections(ctx context.Context, in *objectionsInput) (*rest.Reply[record.Page[ballot.Objection]], error) {
+func (h *Handlers) Objections(
+	ctx context.Context, in *objectionsInput,
+) (*rest.Reply[record.Page[ballot.Objection]], error) {
 	m, err := h.loadPoll(ctx, in.Number)
 	if err != nil {
 		return nil, err
@@ -261,14 +294,21 @@ func (h *Handlers) Objections(ctx context.Context, in *objectionsInput) (*rest.R
 	return rest.Answer(record.Page[ballot.Objection]{Items: all}), nil
 }
 
-// Object records an objection to the roll or the result that was made at the counter or in writing. The organiser enters it, as
-// residents have no account.
-func (h *Handlers) Object(ctx context.Context, in *rest.CaseBody[ObjectionInput]) (*rest.Reply[ballot.Objection], error) {
+// Object records an objection to the roll or the result that was made at the counter or in writing. The organiser
+// enters it, as residents have no account.
+func (h *Handlers) Object(
+	ctx context.Context, in *rest.CaseBody[ObjectionInput],
+) (*rest.Reply[ballot.Objection], error) {
 	if _, err := h.loadAsOrganiser(ctx, in.Number); err != nil {
 		return nil, err
 	}
 	o, err := h.Store.AddObjection(ctx, in.Number, ballot.Objection{
-		ID: rand.Text(), About: in.Body.About, Who: in.Body.Who, Line: in.Body.Line, Text: in.Body.Text, At: h.Clock.Now(),
+		ID:    rand.Text(),
+		About: in.Body.About,
+		Who:   in.Body.Who,
+		Line:  in.Body.Line,
+		Text:  in.Body.Text,
+		At:    h.Clock.Now(),
 	})
 	return rest.Answer(o), err
 }
@@ -281,6 +321,10 @@ func (h *Handlers) AnswerObjection(ctx context.Context, in *answerObjectionInput
 	}
 	now := h.Clock.Now()
 	return &rest.Done{}, h.Store.AnswerObjection(ctx, in.Number, ballot.Objection{
-		ID: in.ID, Answer: in.Body.Answer, Upheld: in.Body.Upheld, Answered: &now, By: m.actor.Title(),
+		ID:       in.ID,
+		Answer:   in.Body.Answer,
+		Upheld:   in.Body.Upheld,
+		Answered: &now,
+		By:       m.actor.Title(),
 	})
 }

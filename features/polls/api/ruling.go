@@ -14,15 +14,18 @@ const voidOutcome = "表决无效"
 
 // warnOfPublishedGround tells whoever rules on an upheld objection that the reason becomes part of a public notice.
 func warnOfPublishedGround(b *procedure.Brief) {
-	b.Findings.Warn("poll.ground", "", "您填写的意见就是理由，将照原文写进公告。请不要写姓名、房号、票号、谁选了什么，也不要抄录异议的内容。")
+	b.Findings.Warn("poll.ground", "",
+		"您填写的意见就是理由，将照原文写进公告。请不要写姓名、房号、票号、谁选了什么，也不要抄录异议的内容。")
 }
 
-// rulesAsStreetHead reports whether the caller is the street's head and holds the open ruling, as when the street office is
-// recused. The head has no right to the roll, but must read the objections to decide on them.
+// rulesAsStreetHead reports whether the caller is the street's head and holds the open ruling, as when the street
+// office is recused. The head has no right to the roll, but must read the objections to decide on them.
 func (h *Handlers) rulesAsStreetHead(ctx context.Context, m loadedPoll) (bool, error) {
 	if !m.who.Has(procedure.StreetHead) {
 		return false, nil
 	}
 	desk, err := h.Cases.Desk(ctx, m.poll.Number)
-	return slices.ContainsFunc(desk.Tasks, func(t cases.OpenTask) bool { return t.Mine && t.Stage == polling.RulingStage }), err
+	return slices.ContainsFunc(desk.Tasks, func(t cases.OpenTask) bool {
+		return t.Mine && t.Stage == polling.RulingStage
+	}), err
 }

@@ -30,7 +30,8 @@ func TestOnlyARulingMakesAResultFinalAgainstAnUpheldObjection(t *testing.T) {
 	t.Parallel()
 	w := passedVote(t)
 	c, path := w.As("director"), "/polls/"+servertest.PollNumber+"/objections"
-	o := servertest.Read[ballot.Objection](t, c.Do(http.MethodPost, path, `{"about":"result","who":"示例-业主甲","text":"票录错了"}`))
+	o := servertest.Read[ballot.Objection](t,
+		c.Do(http.MethodPost, path, `{"about":"result","who":"示例-业主甲","text":"票录错了"}`))
 	finished, err := w.Activities.FinishRuledPoll(t.Context(), servertest.PollNumber)
 	require.NoError(t, err)
 	require.Contains(t, finished.Why, "未答复")
@@ -58,7 +59,8 @@ func TestAVoidVoteReadsAsVoidAndCanStillBeRecounted(t *testing.T) {
 	row := servertest.Read[record.Page[pollapi.PollRow]](t, c.Do(http.MethodGet, "/polls", nil)).Items[0]
 	require.Equal(t, "表决无效", row.Result)
 	require.False(t, row.Passed)
-	require.Equal(t, "表决无效", servertest.Read[cases.CaseDetail](t, c.Do(http.MethodGet, "/cases/"+number, nil)).Matter.Facts[0].Text)
+	require.Equal(t, "表决无效",
+		servertest.Read[cases.CaseDetail](t, c.Do(http.MethodGet, "/cases/"+number, nil)).Matter.Facts[0].Text)
 
 	page := w.Get("/gs/" + number).Body.String()
 	require.Contains(t, page, `<p class="result">表决无效`)

@@ -10,10 +10,12 @@ import (
 	"gongzhi/procedure"
 )
 
-// A vote has one task for all paper ballots that wait for their second entry. The sheets decide who holds it: signalSecondEntryTask
-// compares them with the case's tasks and signals the difference. It runs after each entry and with the reminders.
+// A vote has one task for all paper ballots that wait for their second entry. The sheets decide who holds it:
+// signalSecondEntryTask compares them with the case's tasks and signals the difference. It runs after each entry and
+// with the reminders.
 
-// secondEntryPause is the least time between two such tasks. Two people who enter side by side would otherwise open one for each ballot.
+// secondEntryPause is the least time between two such tasks. Two people who enter side by side would otherwise open
+// one for each ballot.
 const secondEntryPause = time.Hour
 
 // sampledSheets is how many waiting sheets decide who holds the task.
@@ -30,8 +32,9 @@ func (h *Handlers) refreshSecondEntryTask(ctx context.Context, m loadedPoll) {
 	}
 }
 
-// signalSecondEntryTask signals the workflow to open, reassign or close the task for second entries, to match the waiting sheets. It
-// opens or reassigns at most one per secondEntryPause. Outside that pause, justEntered closes even a task not yet recorded as open.
+// signalSecondEntryTask signals the workflow to open, reassign or close the task for second entries, to match the
+// waiting sheets. It opens or reassigns at most one per secondEntryPause. Outside that pause, justEntered closes even a
+// task not yet recorded as open.
 func (h *Handlers) signalSecondEntryTask(ctx context.Context, kase record.Case, p ballot.Poll, justEntered bool) error {
 	if h.Signal == nil {
 		return nil

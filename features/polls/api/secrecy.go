@@ -21,8 +21,13 @@ type Secrecy struct {
 // secrecy returns what the vote's result can reveal, and what the caller may see and decide about it.
 func (m loadedPoll) secrecy() Secrecy {
 	p := m.poll
-	return Secrecy{Reveals: p.Reveals(), Risk: p.Risk(), Told: describeWhoReadsChoices(p), Restricted: p.WithholdAreas && !m.canReadRoll(),
-		MayWithhold: m.isOrganiser && !p.WithholdAreas && p.CheckWithhold() == nil}
+	return Secrecy{
+		Reveals:     p.Reveals(),
+		Risk:        p.Risk(),
+		Told:        describeWhoReadsChoices(p),
+		Restricted:  p.WithholdAreas && !m.canReadRoll(),
+		MayWithhold: m.isOrganiser && !p.WithholdAreas && p.CheckWithhold() == nil,
+	}
 }
 
 // removeNonPublic removes from a board whatever is not public in a vote that withholds areas. Running
@@ -36,8 +41,8 @@ func (b *Board) removeNonPublic() {
 	}
 }
 
-// WithholdAreas switches a vote to publishing only whether the area thresholds are met, not the area of each choice. It is
-// idempotent and cannot be undone.
+// WithholdAreas switches a vote to publishing only whether the area thresholds are met, not the area of each choice. It
+// is idempotent and cannot be undone.
 func (h *Handlers) WithholdAreas(ctx context.Context, in *PollPath) (*rest.Done, error) {
 	m, err := h.loadAsOrganiser(ctx, in.Number)
 	if err != nil || m.poll.WithholdAreas {
@@ -60,7 +65,8 @@ func (h *Handlers) FullExport(ctx context.Context, in *PollPath) (*rest.Stream, 
 		return nil, err
 	}
 	if !m.canReadRoll() {
-		return nil, procedure.Errorf(procedure.Forbidden, "poll.persons", "完整的表决数据只有%s可以下载。公开的数据在表决的公开页面上。", choiceReaders)
+		return nil, procedure.Errorf(procedure.Forbidden, "poll.persons",
+			"完整的表决数据只有%s可以下载。公开的数据在表决的公开页面上。", choiceReaders)
 	}
 	if isExportable(m.poll) {
 		if err := h.Readings.Read(ctx, m.kase); err != nil {

@@ -40,7 +40,8 @@ func differentAreas(n int) []int64 {
 func rollOf(areas []int64) []byte {
 	file := []byte("编号,楼栋,单元,房号,用途,建筑面积（平方米）,面积来源,业主姓名,证件号码\n")
 	for i, a := range areas {
-		file = fmt.Appendf(file, "1-1-%[1]d01,1,1,%[1]d01,住宅,%d.%02d,登记簿,示例-业主%02[1]d,990101********%04[1]d\n", i+1, a/100, a%100)
+		file = fmt.Appendf(file, "1-1-%[1]d01,1,1,%[1]d01,住宅,%d.%02d,登记簿,示例-业主%02[1]d,990101********%04[1]d\n",
+			i+1, a/100, a%100)
 	}
 	return file
 }
@@ -49,7 +50,8 @@ func withRoll(t *testing.T, areas []int64, change ...func(*ballot.Terms)) *polls
 	t.Helper()
 	w := pollstest.NewVoting(t)
 	w.Prepare(change...)
-	servertest.Read[ballot.RollVersion](t, w.As("director").Roll(pollPath+"/roll", "清册.csv", rollOf(areas), map[string]string{"accept": "true"}))
+	servertest.Read[ballot.RollVersion](t,
+		w.As("director").Roll(pollPath+"/roll", "清册.csv", rollOf(areas), map[string]string{"accept": "true"}))
 	return w
 }
 
@@ -58,7 +60,8 @@ func voted(w *pollstest.Voting, n int, against ...int) *pollstest.Voting {
 	w.Freeze()
 	w.Begin()
 	for i := range n {
-		w.Votes(fmt.Sprintf("%04d", i+1), map[bool]ballot.Choice{true: ballot.No, false: ballot.Yes}[slices.Contains(against, i)])
+		w.Votes(fmt.Sprintf("%04d", i+1),
+			map[bool]ballot.Choice{true: ballot.No, false: ballot.Yes}[slices.Contains(against, i)])
 	}
 	w.Counted()
 	return w
@@ -86,19 +89,29 @@ func states(t *testing.T, export []byte) (verify.Report, map[string]verify.State
 // everythingPublic is what somebody without the right can read of a counted vote.
 func everythingPublic(t *testing.T, w *pollstest.Voting) string {
 	t.Helper()
-	tally, err := w.Activities.CountPoll(t.Context(), servertest.PollNumber) // goes into notices, messages and the case's record
+	// goes into notices, messages and the case's record
+	tally, err := w.Activities.CountPoll(t.Context(), servertest.PollNumber)
 	require.NoError(t, err)
 	page := "/gs/" + servertest.PollNumber
-	return strings.Join([]string{tally.Text, tally.Short, w.Get(page).Body.String(), w.Get(page + "/ballots").Body.String(),
-		string(download(t, w.Client(), "/public"+pollPath)), string(download(t, w.Client(), "/public"+pollPath+"/export")),
-		string(download(t, w.As("operator"), pollPath)), string(download(t, w.As("operator"), "/polls"))}, "\n")
+	return strings.Join([]string{
+		tally.Text,
+		tally.Short,
+		w.Get(page).Body.String(),
+		w.Get(page + "/ballots").Body.String(),
+		string(download(t, w.Client(), "/public"+pollPath)),
+		string(download(t, w.Client(), "/public"+pollPath+"/export")),
+		string(download(t, w.As("operator"), pollPath)),
+		string(download(t, w.As("operator"), "/polls")),
+	}, "\n")
 }
 
 // figures returns every word of a text without separators of digits, so 1,234.50 m² and 123450 are the same.
 func figures(text string) map[string]bool {
 	text = strings.NewReplacer(`,"`, " ", `\n`, " ", ",", "", ".", "").Replace(text)
 	found := map[string]bool{}
-	for _, word := range strings.FieldsFunc(text, func(r rune) bool { return (r < '0' || r > '9') && (r < 'A' || r > 'z') }) {
+	for _, word := range strings.FieldsFunc(text, func(r rune) bool {
+		return (r < '0' || r > '9') && (r < 'A' || r > 'z')
+	}) {
 		found[word] = true
 	}
 	return found
@@ -142,13 +155,17 @@ func TestAreasRevealDissenters(t *testing.T) {
 		require.NotZero(t, result.Totals.No.Area)
 		require.Empty(t, fitting(areas, len(against), public))
 		require.False(t, public[fmt.Sprint(result.Totals.Yes.Area)] || public[fmt.Sprint(result.Totals.No.Area)])
-		require.NotContains(t, everythingPublic(t, w), rules.PercentFloor(result.Totals.Yes.Area, result.Totals.All.Area))
+		require.NotContains(t, everythingPublic(t, w),
+			rules.PercentFloor(result.Totals.Yes.Area, result.Totals.All.Area))
 
 		other := voted(withRoll(t, areas, withholding), homes, []int{4, 5, 6, 7}[:len(against)]...)
 		view := func(w *pollstest.Voting) []any {
 			p := servertest.Read[pollapi.PublicPoll](t, w.Client().Do(http.MethodGet, "/public"+pollPath, nil))
 			b := board(w, "operator")
-			return []any{p.Result.Totals, p.Result.Verdict, p.Headline, p.Bars, b.Cells, b.Measures, b.Turnout, b.Totals, b.Forecast}
+			return []any{
+				p.Result.Totals, p.Result.Verdict, p.Headline, p.Bars, b.Cells, b.Measures, b.Turnout, b.Totals,
+				b.Forecast,
+			}
 		}
 		require.Equal(t, view(w), view(other))
 	}
@@ -161,7 +178,8 @@ func TestATaskShowsWithheldAreasOnlyToThoseWhoReadTheRoll(t *testing.T) {
 		task := servertest.SampleTask()
 		task.Holder = holder
 		id := w.OpenTask(servertest.PollNumber, task)
-		detail := servertest.Read[cases.CaseDetail](t, w.As(login).Do(http.MethodGet, "/cases/"+servertest.PollNumber, nil))
+		detail := servertest.Read[cases.CaseDetail](t,
+			w.As(login).Do(http.MethodGet, "/cases/"+servertest.PollNumber, nil))
 		i := slices.IndexFunc(detail.Tasks, func(v cases.TaskView) bool { return v.ID == id })
 		require.Contains(t, detail.Tasks[i].Brief.Headline, "计票结果")
 		brief, err := json.Marshal(detail.Tasks[i].Brief)
@@ -180,7 +198,9 @@ func TestATaskShowsWithheldAreasOnlyToThoseWhoReadTheRoll(t *testing.T) {
 func TestWithheldExports(t *testing.T) {
 	t.Parallel()
 	for _, silent := range []rules.Silent{rules.SilentAbsent, rules.SilentAbstains, rules.SilentFollows} {
-		w := voted(withRoll(t, differentAreas(12), withholding, func(terms *ballot.Terms) { terms.Rule.Silent = silent }), 11, 0, 1)
+		w := voted(withRoll(t, differentAreas(12), withholding, func(terms *ballot.Terms) {
+			terms.Rule.Silent = silent
+		}), 11, 0, 1)
 		public := download(t, w.Client(), "/public"+pollPath+"/export")
 		report, found := states(t, public)
 		require.True(t, report.OK() && report.AreasWithheld, report.Checks)
@@ -191,16 +211,21 @@ func TestWithheldExports(t *testing.T) {
 		full := download(t, w.As("auditor"), pollPath+"/export")
 		report, found = states(t, full)
 		require.True(t, report.OK() && !report.AreasWithheld, report.Checks)
-		require.Equal(t, []verify.State{verify.Passed, verify.Passed}, []verify.State{found["sealed.area"], found["result.outcome"]})
+		require.Equal(t, []verify.State{verify.Passed, verify.Passed}, []verify.State{
+			found["sealed.area"],
+			found["result.outcome"],
+		})
 		var line struct{ Lists struct{ Area string } }
-		require.NoError(t, json.Unmarshal(full[bytes.Index(full, []byte(`{"lists"`)):bytes.Index(full, []byte(`{"leaf"`))], &line))
+		require.NoError(t,
+			json.Unmarshal(full[bytes.Index(full, []byte(`{"lists"`)):bytes.Index(full, []byte(`{"leaf"`))], &line))
 		require.Len(t, line.Lists.Area, 64)
 		require.NotContains(t, string(public), line.Lists.Area, "the sum of salts opens the areas")
 
 		no := fmt.Sprintf(`"no":{"heads":2,"area":%d}`, report.Totals.No.Area)
 		_, found = states(t, bytes.Replace(full, []byte(no), []byte(`"no":{"heads":2,"area":9999}`), 1))
 		require.Equal(t, verify.Failed, found["sealed.area"])
-		servertest.RefusedWith(t, w.As("operator").Do(http.MethodGet, pollPath+"/export", nil), http.StatusForbidden, "poll.persons")
+		servertest.RefusedWith(t, w.As("operator").Do(http.MethodGet, pollPath+"/export", nil), http.StatusForbidden,
+			"poll.persons")
 	}
 }
 
@@ -215,9 +240,11 @@ func TestWithheldThreshold(t *testing.T) {
 	require.True(t, report.OK(), report.Checks)
 	require.Equal(t, "rejected", report.Outcome)
 
-	public := download(t, voted(withRoll(t, differentAreas(12), withholding), 12, 0).Client(), "/public"+pollPath+"/export")
+	public := download(t, voted(withRoll(t, differentAreas(12), withholding), 12, 0).Client(),
+		"/public"+pollPath+"/export")
 	head, rest, _ := bytes.Cut(public, []byte(`"left":0,`))
-	_, found := states(t, slices.Concat(head, []byte(`"left":0,`), bytes.Replace(rest, []byte(`"met":true`), []byte(`"met":false`), 1)))
+	_, found := states(t,
+		slices.Concat(head, []byte(`"left":0,`), bytes.Replace(rest, []byte(`"met":true`), []byte(`"met":false`), 1)))
 	require.Equal(t, verify.Failed, found["result.tests"])
 }
 
@@ -226,7 +253,8 @@ func TestVotersAreTold(t *testing.T) {
 	for warned, areas := range map[bool][]int64{true: differentAreas(12), false: slices.Repeat([]int64{8_000}, 12)} {
 		w := withRoll(t, areas)
 		director := w.As("director")
-		report := servertest.Read[pollapi.RollReport](t, director.Roll(pollPath+"/roll/check", "清册.csv", rollOf(areas), nil))
+		report := servertest.Read[pollapi.RollReport](t,
+			director.Roll(pollPath+"/roll/check", "清册.csv", rollOf(areas), nil))
 		require.Equal(t, warned, report.Reveals)
 		require.Equal(t, warned, strings.Contains(report.Risk, "12 位业主的面积与谁都不同"))
 		require.Equal(t, report.Risk, board(w, "director").Secrecy.Risk)
@@ -234,9 +262,12 @@ func TestVotersAreTold(t *testing.T) {
 		require.Equal(t, report.Risk, board(w, "director").Secrecy.Risk)
 		w.Begin()
 		for _, text := range []string{
-			open(w.Client(), codeOf(w, "0003")).Poll.ReadBy, w.Get("/gs/" + servertest.PollNumber).Body.String(),
-			string(download(t, director, pollPath+"/sheets/print")), board(w, "director").Secrecy.Told,
-			servertest.Read[pollapi.Letters](t, director.Do(http.MethodPost, pollPath+"/letters", `{"building":"1"}`)).Poll.ReadBy,
+			open(w.Client(), codeOf(w, "0003")).Poll.ReadBy,
+			w.Get("/gs/" + servertest.PollNumber).Body.String(),
+			string(download(t, director, pollPath+"/sheets/print")),
+			board(w, "director").Secrecy.Told,
+			servertest.Read[pollapi.Letters](t,
+				director.Do(http.MethodPost, pollPath+"/letters", `{"building":"1"}`)).Poll.ReadBy,
 		} {
 			require.Equal(t, warned, strings.Contains(text, areaWarning))
 			require.Contains(t, text, "都选得一样")

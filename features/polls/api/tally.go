@@ -18,7 +18,11 @@ var tallyTemplate string
 
 var pollProcedures = []procedure.Kind{"consent"}
 
-var legalKinds = map[ballot.LegalKind]string{ballot.Owners278: "业主共同决定", ballot.Resident: "居民表决", ballot.UnitLift: "单元加装电梯"}
+var legalKinds = map[ballot.LegalKind]string{
+	ballot.Owners278: "业主共同决定",
+	ballot.Resident:  "居民表决",
+	ballot.UnitLift:  "单元加装电梯",
+}
 
 // tallySheet is the tally sheet (计票表) that the counters and the witness sign.
 type tallySheet struct {
@@ -58,7 +62,12 @@ type countRow struct {
 
 // newCountRow formats weight w and its percentage of all as a row of the count. With withheld, the row shows no area.
 func newCountRow(name string, w, all rules.Weight, withheld bool) countRow {
-	row := countRow{Name: name, Heads: rules.Thousands(w.Heads), Area: "不公布", Share: rules.PercentFloor(w.Heads, all.Heads)}
+	row := countRow{
+		Name:  name,
+		Heads: rules.Thousands(w.Heads),
+		Area:  "不公布",
+		Share: rules.PercentFloor(w.Heads, all.Heads),
+	}
 	if withheld {
 		return row
 	}
@@ -82,11 +91,31 @@ func countRows(r ballot.Result) []countRow {
 }
 
 func (h *Handlers) defineTallySheet() document.Kind {
-	return document.Define(document.Spec[tallySheet]{Key: "poll.tally", Title: "计票表", Procedures: pollProcedures, Template: tallyTemplate,
-		NoArchive: true, OnePage: true,
-		Sample: tallySheet{printedPoll: samplePoll, LegalKind: "居民表决", RuleTitle: "过半数同意", Heads: "户数", Outcome: "通过",
-			Rows:  []countRow{{Name: "清册总数", Heads: "80", Share: "100.00%"}, {Name: "同意", Heads: "60", Share: "75.00%"}},
-			Tests: []tallyTest{{Title: "同意的户数占全体的比例", Shown: "75.00%（60/80）", Threshold: "超过 1/2", Decides: true, Met: true}}},
+	return document.Define(document.Spec[tallySheet]{
+		Key:        "poll.tally",
+		Title:      "计票表",
+		Procedures: pollProcedures,
+		Template:   tallyTemplate,
+		NoArchive:  true,
+		OnePage:    true,
+		Sample: tallySheet{
+			printedPoll: samplePoll,
+			LegalKind:   "居民表决",
+			RuleTitle:   "过半数同意",
+			Heads:       "户数",
+			Outcome:     "通过",
+			Rows: []countRow{
+				{Name: "清册总数", Heads: "80", Share: "100.00%"},
+				{Name: "同意", Heads: "60", Share: "75.00%"},
+			},
+			Tests: []tallyTest{{
+				Title:     "同意的户数占全体的比例",
+				Shown:     "75.00%（60/80）",
+				Threshold: "超过 1/2",
+				Decides:   true,
+				Met:       true,
+			}},
+		},
 		MayRead: func(ctx context.Context, c document.Case) error {
 			_, err := h.loadPoll(ctx, c.Number)
 			return err
@@ -101,11 +130,12 @@ func (h *Handlers) defineTallySheet() document.Kind {
 			}
 			read := func(ctx context.Context) (tallySheet, error) { return h.buildTallySheet(ctx, c.Number) }
 			return []document.Document[tallySheet]{{At: p.Result.At, Data: read}}, nil
-		}})
+		},
+	})
 }
 
-// buildTallySheet returns the template data of the tally sheet. It takes them from Board, which leaves out the areas that the
-// session may not read.
+// buildTallySheet returns the template data of the tally sheet. It takes them from Board, which leaves out the areas
+// that the session may not read.
 func (h *Handlers) buildTallySheet(ctx context.Context, number string) (tallySheet, error) {
 	board, err := h.Board(ctx, &PollPath{Number: number})
 	if err != nil {
@@ -118,17 +148,36 @@ func (h *Handlers) buildTallySheet(ctx context.Context, number string) (tallyShe
 		return tallySheet{}, procedure.Conflictf(ballot.CodeResult, "还没有计票。")
 	}
 	t, verdict := r.Totals, r.Verdict
-	cast := rules.Weight{Heads: t.Yes.Heads + t.No.Heads + t.Abstain.Heads, Area: t.Yes.Area + t.No.Area + t.Abstain.Area}
+	cast := rules.Weight{
+		Heads: t.Yes.Heads + t.No.Heads + t.Abstain.Heads,
+		Area:  t.Yes.Area + t.No.Area + t.Abstain.Area,
+	}
 	if r.AreasWithheld {
 		cast.Area = b.Turnout.Cast.Area
 	}
-	sheet := tallySheet{LegalKind: legalKinds[p.LegalKind], RuleTitle: p.Rule.Title, Extended: p.Extended, Counted: formatDateTime(r.At),
-		Internal: p.WithholdAreas && !r.AreasWithheld, Heads: headUnit(p.Options.Counting) + "数", ByArea: p.Options.Counting == rules.ByOwner,
-		Rows: slices.Insert(countRows(*r), 1, newCountRow("收回有效票", cast, t.All, false)), Marks: r.Marks(), Outcome: outcomeLabel(p),
-		Proof:   fmt.Sprintf("清册第 %d 版，核对码 %s。账本 %s 条，根 %s。", r.Roll, r.Print, rules.Thousands(r.Leaves), r.Root),
-		Printed: formatDateTime(b.Now)}
+	sheet := tallySheet{
+		LegalKind: legalKinds[p.LegalKind],
+		RuleTitle: p.Rule.Title,
+		Extended:  p.Extended,
+		Counted:   formatDateTime(r.At),
+		Internal:  p.WithholdAreas && !r.AreasWithheld,
+		Heads:     headUnit(p.Options.Counting) + "数",
+		ByArea:    p.Options.Counting == rules.ByOwner,
+		Rows:      slices.Insert(countRows(*r), 1, newCountRow("收回有效票", cast, t.All, false)),
+		Marks:     r.Marks(),
+		Outcome:   outcomeLabel(p),
+		Proof: fmt.Sprintf("清册第 %d 版，核对码 %s。账本 %s 条，根 %s。",
+			r.Roll, r.Print, rules.Thousands(r.Leaves), r.Root),
+		Printed: formatDateTime(b.Now),
+	}
 	for _, test := range verdict.Tests {
-		sheet.Tests = append(sheet.Tests, tallyTest{Title: test.Title, Shown: test.Shown, Threshold: formatThreshold(test.Ratio), Decides: test.Decides, Met: test.Met})
+		sheet.Tests = append(sheet.Tests, tallyTest{
+			Title:     test.Title,
+			Shown:     test.Shown,
+			Threshold: formatThreshold(test.Ratio),
+			Decides:   test.Decides,
+			Met:       test.Met,
+		})
 	}
 	if len(verdict.Conditions) > 0 {
 		sheet.Remarks = append(sheet.Remarks, "另须："+strings.Join(verdict.Conditions, "；")+"。")

@@ -55,8 +55,9 @@ func (h *Handlers) sendPollReminders(ctx context.Context, number string) error {
 	return errors.Join(h.notifyLateEntry(ctx, kase, p), h.signalSecondEntryTask(ctx, kase, p, false))
 }
 
-// notifyTurnout sends the organiser of an open vote one message when turnout meets the rule. Until then it reports the shortfall, halfway
-// through the voting window and on each of the last urgentDays. With noLetters, the report adds that no letters with codes were printed.
+// notifyTurnout sends the organiser of an open vote one message when turnout meets the rule. Until then it reports the
+// shortfall, halfway through the voting window and on each of the last urgentDays. With noLetters, the report adds that
+// no letters with codes were printed.
 func (h *Handlers) notifyTurnout(ctx context.Context, kase record.Case, p ballot.Poll, noLetters bool) error {
 	now := h.Clock.Now()
 	if p.State != ballot.Open || !now.Before(*p.Closes) {
@@ -96,8 +97,9 @@ func (h *Handlers) notifyTurnout(ctx context.Context, kase record.Case, p ballot
 	return h.Messages.QueueMessages(ctx, []notify.Message{message})
 }
 
-// describeTurnout returns a text that compares turnout with each of the rule's thresholds on the whole roll. enough reports that
-// all are met; it is always false if one of them counts votes in favour, because the answer would reveal choices.
+// describeTurnout returns a text that compares turnout with each of the rule's thresholds on the whole roll.
+// enough reports that all are met; it is always false if one of them counts votes in favour, because the answer
+// would reveal choices.
 func describeTurnout(p ballot.Poll, totals rules.Totals) (text string, enough bool, _ error) {
 	rule := p.Rule
 	if rule.Silent == rules.SilentFollows { // it would reveal whether there is a majority
@@ -127,7 +129,8 @@ func describeTurnout(p ballot.Poll, totals rules.Totals) (text string, enough bo
 			present = t.Left // with those whom the rule counts because they have signed
 		}
 		least := t.Ratio.Least(t.Right)
-		part := fmt.Sprintf("已参与 %s/%s %s，至少须 %s %s", amount(present), amount(t.Right), unit, amount(least), unit)
+		part := fmt.Sprintf("已参与 %s/%s %s，至少须 %s %s",
+			amount(present), amount(t.Right), unit, amount(least), unit)
 		if !t.Quorum() {
 			part += "同意"
 			enough = false
@@ -144,7 +147,12 @@ func describeTurnout(p ballot.Poll, totals rules.Totals) (text string, enough bo
 // newMessage returns a message about a vote, without its text. A recipient gets only one message for each occasion.
 func (h *Handlers) newMessage(kase record.Case, occasion string, to procedure.Holder) notify.Message {
 	return notify.Message{
-		Source: "vote." + kase.Number + "." + occasion, Kind: notify.VoteNews, To: to, At: h.Clock.Now(),
-		Case: kase.Number, Title: kase.Title, Procedure: kase.Kind,
+		Source:    "vote." + kase.Number + "." + occasion,
+		Kind:      notify.VoteNews,
+		To:        to,
+		At:        h.Clock.Now(),
+		Case:      kase.Number,
+		Title:     kase.Title,
+		Procedure: kase.Kind,
 	}
 }

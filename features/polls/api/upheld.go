@@ -8,8 +8,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// warnOfUncorrectedRoll warns whoever freezes the roll of upheld objections that no new version has followed. It is no refusal,
-// because an objection may have been registered after the roll was corrected for it.
+// warnOfUncorrectedRoll warns whoever freezes the roll of upheld objections that no new version has followed. It is no
+// refusal, because an objection may have been registered after the roll was corrected for it.
 func (h *Handlers) warnOfUncorrectedRoll(ctx context.Context, number string, b *procedure.Brief) error {
 	versions, err := h.Store.RollVersions(ctx, number)
 	if err != nil || len(versions) == 0 {
@@ -21,7 +21,9 @@ func (h *Handlers) warnOfUncorrectedRoll(ctx context.Context, number string, b *
 	}
 	isUncorrected := func(o ballot.Objection) bool { return o.Upheld && !versions[0].At.After(o.At) }
 	if n := slicex.Count(objections, isUncorrected); n > 0 {
-		b.Findings.Warn("poll.roll_uncorrected", "", "有 %d 件异议已经采纳，但登记异议以后没有导入过新的清册。请先导入更正后的清册，重新公示；冻结以后不能再改。", n)
+		b.Findings.Warn("poll.roll_uncorrected", "",
+			"有 %d 件异议已经采纳，但登记异议以后没有导入过新的清册。请先导入更正后的清册，重新公示；冻结以后不能再改。",
+			n)
 	}
 	return nil
 }

@@ -22,9 +22,18 @@ func TestFreezingWarnsOfAnUpheldObjectionUntilTheRollIsCorrected(t *testing.T) {
 	director := w.As("director")
 	page := func() string { return director.Do(http.MethodGet, "/cases/"+servertest.PollNumber, nil).Body.String() }
 	answer := func(upheld bool) {
-		o, err := w.Polls.AddObjection(t.Context(), servertest.PollNumber, ballot.Objection{About: "roll", Who: "业主", Text: "面积不对", At: servertest.Monday})
+		o, err := w.Polls.AddObjection(t.Context(), servertest.PollNumber, ballot.Objection{
+			About: "roll",
+			Who:   "业主",
+			Text:  "面积不对",
+			At:    servertest.Monday,
+		})
 		require.NoError(t, err)
-		servertest.Expect(t, 204, director.Do(http.MethodPost, pollPath+"/objections/"+o.ID+"/answer", map[string]any{"answer": "已核对", "upheld": upheld}))
+		servertest.Expect(t,
+			204,
+			director.Do(http.MethodPost, pollPath+"/objections/"+o.ID+"/answer",
+				map[string]any{"answer": "已核对", "upheld": upheld}),
+		)
 	}
 	answer(false)
 	require.NotContains(t, page(), "poll.roll_uncorrected")

@@ -13,8 +13,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// findVoterByCode returns the poll and voter numbers of a voting code. A wrong code counts against the client's rate limit. The
-// code itself never appears in an error or in the log.
+// findVoterByCode returns the poll and voter numbers of a voting code. A wrong code counts against the client's rate
+// limit. The code itself never appears in an error or in the log.
 func (h *Handlers) findVoterByCode(ctx context.Context, code string) (number, no string, err error) {
 	number, no, err = h.Store.VoterByCode(ctx, ballot.CodeHash(code))
 	if _, refused := errors.AsType[*procedure.Error](err); refused {
@@ -23,8 +23,8 @@ func (h *Handlers) findVoterByCode(ctx context.Context, code string) (number, no
 	return number, no, err
 }
 
-// OpenVote returns the vote of a voting code and the voter's ballots. While the vote is open, it also marks the voter as signed,
-// which some rules count as participation (rules.SilentAbstains).
+// OpenVote returns the vote of a voting code and the voter's ballots. While the vote is open, it also marks the voter
+// as signed, which some rules count as participation (rules.SilentAbstains).
 func (h *Handlers) OpenVote(ctx context.Context, in *rest.Body[CodeInput]) (*rest.Reply[OpenedVote], error) {
 	number, no, err := h.findVoterByCode(ctx, in.Body.Code)
 	if err != nil {
@@ -39,9 +39,11 @@ func (h *Handlers) OpenVote(ctx context.Context, in *rest.Body[CodeInput]) (*res
 		return nil, err
 	}
 	now := h.Clock.Now()
-	if p.State == ballot.Open && !v.Signed && p.Opens != nil && !now.Before(*p.Opens) && p.Closes != nil && now.Before(*p.Closes) {
+	if p.State == ballot.Open && !v.Signed && p.Opens != nil && !now.Before(*p.Opens) && p.Closes != nil &&
+		now.Before(*p.Closes) {
 		err := h.Store.MarkSigned(ctx, p.Number, v.No, h.Clock.Mapping().Case)
-		if _, refused := errors.AsType[*procedure.Error](err); err != nil && !refused { // refused: it has closed just now
+		// refused: it has closed just now
+		if _, refused := errors.AsType[*procedure.Error](err); err != nil && !refused {
 			return nil, err
 		}
 	}
@@ -50,8 +52,10 @@ func (h *Handlers) OpenVote(ctx context.Context, in *rest.Body[CodeInput]) (*res
 		return nil, err
 	}
 	o := OpenedVote{
-		Poll:  OpenedPoll{PollHead: head, State: p.State, Result: outcomeLabel(p)},
-		Voter: OpenedVoter{Masked: v.Masked, Units: v.Units, Weight: v.Weight}, Now: now, Training: rest.SiteOf(ctx).Training,
+		Poll:     OpenedPoll{PollHead: head, State: p.State, Result: outcomeLabel(p)},
+		Voter:    OpenedVoter{Masked: v.Masked, Units: v.Units, Weight: v.Weight},
+		Now:      now,
+		Training: rest.SiteOf(ctx).Training,
 	}
 	if o.Ballots, err = h.loadReceipts(ctx, p.Number, v.No); err != nil {
 		return nil, err
@@ -97,8 +101,12 @@ func (h *Handlers) CastVote(ctx context.Context, in *rest.Body[VoteInput]) (*res
 		return nil, err
 	}
 	r, err := h.Box.Cast(ctx, ballot.Cast{
-		Number: number, Voter: no, Choice: in.Body.Choice, Channel: ballot.Web, Request: requestKey(no, rest.CallOf(ctx).Key),
-		Notice: personal.NoticeVersion(personal.Resident, in.Body.Notice).Version,
+		Number:  number,
+		Voter:   no,
+		Choice:  in.Body.Choice,
+		Channel: ballot.Web,
+		Request: requestKey(no, rest.CallOf(ctx).Key),
+		Notice:  personal.NoticeVersion(personal.Resident, in.Body.Notice).Version,
 	})
 	if err != nil {
 		return nil, err

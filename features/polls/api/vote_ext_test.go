@@ -23,10 +23,12 @@ import (
 
 func open(c *servertest.Client, code string) pollapi.OpenedVote {
 	c.T.Helper()
-	return servertest.ReadOK[pollapi.OpenedVote](c.T, c.Do(http.MethodPost, "/vote/open", map[string]string{"code": code}))
+	return servertest.ReadOK[pollapi.OpenedVote](c.T,
+		c.Do(http.MethodPost, "/vote/open", map[string]string{"code": code}))
 }
 
-// TestVoteWithCode: a resident opens the vote, casts, changes the ballot, and gets the same receipt for the same request.
+// TestVoteWithCode: a resident opens the vote, casts, changes the ballot, and gets the same receipt for
+// the same request.
 func TestVoteWithCode(t *testing.T) {
 	t.Parallel()
 	w := pollstest.Opened(t)
@@ -40,17 +42,20 @@ func TestVoteWithCode(t *testing.T) {
 	require.Equal(t, ballot.Open, seen.Poll.State)
 	require.Empty(t, seen.Ballots)
 	require.True(t, voter(w, "0003").Signed, "opening the page is logging in")
-	require.NotContains(t, c.Do(http.MethodPost, "/vote/open", map[string]string{"code": code}).Body.String(), "示例-业主", "a code shows no name")
+	require.NotContains(t, c.Do(http.MethodPost, "/vote/open", map[string]string{"code": code}).Body.String(), "示例-业主",
+		"a code shows no name")
 
 	require.NotEmpty(t, seen.Poll.Personal.Text)
 	body := map[string]any{"code": code, "choice": "yes", "notice": seen.Poll.Personal.Version}
 	first := servertest.Read[pollapi.ReceiptView](t, c.Keyed("0123456789abcdef", http.MethodPost, "/vote/cast", body))
 	require.Equal(t, ballot.Yes, first.Choice)
 	require.Equal(t, "https://vote.example/gs/"+servertest.PollNumber+"?receipt="+first.Tracker, first.Link)
-	again := servertest.Read[pollapi.ReceiptView](t, w.Client().Keyed("0123456789abcdef", http.MethodPost, "/vote/cast", body))
+	again := servertest.Read[pollapi.ReceiptView](t,
+		w.Client().Keyed("0123456789abcdef", http.MethodPost, "/vote/cast", body))
 	require.Equal(t, first, again)
 	require.Equal(t, 1, voter(w, "0003").N)
-	kept := servertest.Read[record.Page[pollapi.BallotView]](t, w.As("director").Do(http.MethodGet, "/polls/"+servertest.PollNumber+"/voters/0003/ballots", nil)).Items
+	kept := servertest.Read[record.Page[pollapi.BallotView]](t,
+		w.As("director").Do(http.MethodGet, "/polls/"+servertest.PollNumber+"/voters/0003/ballots", nil)).Items
 	require.Equal(t, seen.Poll.Personal.Version, kept[0].Notice, "which notice was shown stays with the ballot")
 	body["choice"] = "no"
 	servertest.RefusedWith(t, c.Keyed("0123456789abcdef", http.MethodPost, "/vote/cast", body), 409, ballot.CodeAgain)
@@ -62,11 +67,13 @@ func TestVoteWithCode(t *testing.T) {
 	require.Empty(t, open(c, codeOf(w, "0005")).Ballots, "another's receipts are shown")
 
 	// Two voters may have the same key: each has a receipt of its own.
-	other := servertest.Read[pollapi.ReceiptView](t, c.Keyed("0123456789abcdef", http.MethodPost, "/vote/cast", map[string]string{"code": codeOf(w, "0004"), "choice": "yes"}))
+	other := servertest.Read[pollapi.ReceiptView](t, c.Keyed("0123456789abcdef", http.MethodPost, "/vote/cast",
+		map[string]string{"code": codeOf(w, "0004"), "choice": "yes"}))
 	require.NotEqual(t, first.Tracker, other.Tracker)
 
 	servertest.RefusedWith(t, c.Keyed("", http.MethodPost, "/vote/cast", body), 422, "idempotency.missing")
-	servertest.RefusedWith(t, c.Do(http.MethodPost, "/vote/cast", `{"code":"`+code+`","choice":"maybe"}`), 422, "input.invalid")
+	servertest.RefusedWith(t, c.Do(http.MethodPost, "/vote/cast", `{"code":"`+code+`","choice":"maybe"}`), 422,
+		"input.invalid")
 	w.Ends()
 	servertest.RefusedWith(t, c.Do(http.MethodPost, "/vote/cast", body), 409, ballot.CodeOver)
 	late := open(c, code)
@@ -88,8 +95,8 @@ func TestOpeningMarksOnlyInTheWindow(t *testing.T) {
 	}
 }
 
-// TestWrongCodes: every wrong code has the same answer, and after ten of them an address is told to take its time. A right code is let
-// in all the while, from that address too: an estate may share it.
+// TestWrongCodes: every wrong code has the same answer, and after ten of them an address is told to take its time. A
+// right code is let in all the while, from that address too: an estate may share it.
 func TestWrongCodes(t *testing.T) {
 	t.Parallel()
 	w := pollstest.Opened(t)
@@ -116,7 +123,8 @@ func TestWrongCodes(t *testing.T) {
 		open(c, codeOf(w, "0003"))
 	}
 	require.Len(t, answers, 1)
-	require.Equal(t, 200, c.Do(http.MethodPost, "/vote/cast", map[string]string{"code": codeOf(w, "0003"), "choice": "yes"}).Code)
+	require.Equal(t, 200,
+		c.Do(http.MethodPost, "/vote/cast", map[string]string{"code": codeOf(w, "0003"), "choice": "yes"}).Code)
 
 	w.After(time.Minute)
 	servertest.RefusedWith(t, wrong(0), 404, ballot.CodeCode)
@@ -131,7 +139,8 @@ func TestFailedLookupIsNoGuess(t *testing.T) {
 	w := pollstest.Opened(t)
 	w.API.Store = broken{w.Polls}
 	for range 11 {
-		servertest.RefusedWith(t, w.Client().Do(http.MethodPost, "/vote/open", map[string]string{"code": "x"}), 500, "server.fault")
+		servertest.RefusedWith(t, w.Client().Do(http.MethodPost, "/vote/open", map[string]string{"code": "x"}), 500,
+			"server.fault")
 	}
 	w.API.Store = w.Polls
 	open(w.Client(), codeOf(w, "0003"))
@@ -158,7 +167,8 @@ func TestCodesAreInNoLog(t *testing.T) {
 	pools, err := w.Store.Pools()
 	require.NoError(t, err)
 	var file string
-	require.NoError(t, pools["read"].QueryRowContext(t.Context(), "SELECT file FROM pragma_database_list WHERE name = 'main'").Scan(&file))
+	require.NoError(t, pools["read"].QueryRowContext(t.Context(),
+		"SELECT file FROM pragma_database_list WHERE name = 'main'").Scan(&file))
 	files, err := filepath.Glob(file + "*")
 	require.NoError(t, err)
 	for _, name := range files { // with what is not yet in the one file
@@ -188,12 +198,15 @@ func TestPublicRoutesNeedNoSession(t *testing.T) {
 	require.Len(t, p.Roll.Fingerprint, 64)
 	require.Nil(t, p.Result)
 	require.Empty(t, p.Export)
-	servertest.RefusedWith(t, c.Do(http.MethodGet, "/public/polls/"+servertest.PollNumber+"/export", nil), 409, ballot.CodeNotOpen)
-	servertest.RefusedWith(t, c.Do(http.MethodGet, "/public/polls/"+servertest.PollNumber+"/receipts/ZZZ", nil), 404, ballot.CodeReceipt)
+	servertest.RefusedWith(t, c.Do(http.MethodGet, "/public/polls/"+servertest.PollNumber+"/export", nil), 409,
+		ballot.CodeNotOpen)
+	servertest.RefusedWith(t, c.Do(http.MethodGet, "/public/polls/"+servertest.PollNumber+"/receipts/ZZZ", nil), 404,
+		ballot.CodeReceipt)
 	receipts, err := w.Polls.Ballots(t.Context(), servertest.PollNumber, "0001")
 	require.NoError(t, err)
 	typed := strings.NewReplacer("0", "o", "1", "l").Replace(strings.ToLower(receipts[0].Tracker))
-	proof := servertest.Read[ballot.Proof](t, c.Do(http.MethodGet, "/public/polls/"+servertest.PollNumber+"/receipts/"+typed, nil))
+	proof := servertest.Read[ballot.Proof](t,
+		c.Do(http.MethodGet, "/public/polls/"+servertest.PollNumber+"/receipts/"+typed, nil))
 	require.Equal(t, receipts[0].Leaf, proof.Leaf)
 	require.NoError(t, ballot.VerifyProof(proof, p.Verifier))
 

@@ -21,7 +21,8 @@ func (restless) Ballots(context.Context, string, string) ([]ballot.Receipt, erro
 	return receipts, nil
 }
 
-// TestOpenedBallotsAreBounded: somebody who changes the ballot very often sees the newest versions, and that they are not the first.
+// TestOpenedBallotsAreBounded: somebody who changes the ballot very often sees the newest versions, and that they
+// are not the first.
 func TestOpenedBallotsAreBounded(t *testing.T) {
 	t.Parallel()
 	h := New(Deps{Store: restless{}, PublicURL: "https://vote.example"})
@@ -36,7 +37,10 @@ func TestTheFormIsOfferedOnlyForABallotThatTheWebReplaces(t *testing.T) {
 	now := time.Date(2026, 11, 2, 0, 0, 0, 0, time.UTC)
 	poll := ballot.Poll{Terms: ballot.Terms{Revisable: true}, State: ballot.Open, Closes: new(now.Add(time.Hour))}
 	for cast, want := range map[ballot.Receipt]bool{
-		{Channel: ballot.Web}: true, {Channel: ballot.Door}: true, {Channel: ballot.Door, OnSignedList: true}: false, {Channel: ballot.Paper}: false,
+		{Channel: ballot.Web}:                      true,
+		{Channel: ballot.Door}:                     true,
+		{Channel: ballot.Door, OnSignedList: true}: false,
+		{Channel: ballot.Paper}:                    false,
 	} {
 		require.Equal(t, want, mayVote(poll, now, []ReceiptView{{Receipt: cast}}), "%+v", cast)
 	}

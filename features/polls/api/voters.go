@@ -12,13 +12,18 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Voters returns a page of the door-to-door list, in the order of voter numbers, and records the access in the audit log.
+// Voters returns a page of the door-to-door list, in the order of voter numbers, and records the access
+// in the audit log.
 func (h *Handlers) Voters(ctx context.Context, in *votersInput) (*rest.Reply[record.Page[VoterView]], error) {
 	m, err := h.loadForRollAccess(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
-	voters, err := h.loadVoterPage(ctx, in.Number, ballot.VoterFilter{Building: in.Building, Silent: in.Silent, Text: in.Text}, in.After, in.Limit)
+	voters, err := h.loadVoterPage(ctx, in.Number, ballot.VoterFilter{
+		Building: in.Building,
+		Silent:   in.Silent,
+		Text:     in.Text,
+	}, in.After, in.Limit)
 	if err != nil {
 		return nil, err
 	}
@@ -32,8 +37,20 @@ func (h *Handlers) Voters(ctx context.Context, in *votersInput) (*rest.Reply[rec
 	}
 	out := record.Page[VoterView]{Next: voters.Next}
 	for _, v := range voters.Items {
-		view := VoterView{No: v.No, Units: v.Units, Building: v.Building, Address: v.Address, Names: v.Names, Speaker: v.Speaker, Contact: v.Contact,
-			Weight: v.Weight, Developer: v.Developer, Signed: v.Signed, Voted: v.Choice != "", Channel: v.Channel}
+		view := VoterView{
+			No:        v.No,
+			Units:     v.Units,
+			Building:  v.Building,
+			Address:   v.Address,
+			Names:     v.Names,
+			Speaker:   v.Speaker,
+			Contact:   v.Contact,
+			Weight:    v.Weight,
+			Developer: v.Developer,
+			Signed:    v.Signed,
+			Voted:     v.Choice != "",
+			Channel:   v.Channel,
+		}
 		if !hidesChoices(m.poll) {
 			view.Choice = v.Choice
 		}
@@ -42,13 +59,15 @@ func (h *Handlers) Voters(ctx context.Context, in *votersInput) (*rest.Reply[rec
 	return rest.Answer(out), nil
 }
 
-func (h *Handlers) loadVoterPage(ctx context.Context, number string, f ballot.VoterFilter, after string, limit int) (record.Page[ballot.Voter], error) {
+func (h *Handlers) loadVoterPage(
+	ctx context.Context, number string, f ballot.VoterFilter, after string, limit int,
+) (record.Page[ballot.Voter], error) {
 	voters, err := h.Store.Voters(ctx, number, f, after, limit+1)
 	return cutPage(voters, limit, func(v ballot.Voter) string { return v.No }), err
 }
 
-// VoterBallots returns every version of one voter's ballot, and records the access in the audit log. While choices are secret it
-// omits the choice, and the leaf, tracker and attachments, which reveal it.
+// VoterBallots returns every version of one voter's ballot, and records the access in the audit log. While choices are
+// secret it omits the choice, and the leaf, tracker and attachments, which reveal it.
 func (h *Handlers) VoterBallots(ctx context.Context, in *voterPath) (*rest.Reply[record.Page[BallotView]], error) {
 	m, err := h.loadForRollAccess(ctx, in.Number)
 	if err != nil {
@@ -72,7 +91,16 @@ func (h *Handlers) VoterBallots(ctx context.Context, in *voterPath) (*rest.Reply
 	var out record.Page[BallotView]
 	for _, r := range receipts {
 		came := papers[r.N]
-		b := BallotView{N: r.N, Channel: r.Channel, At: r.At, Counts: r.N == v.N, By: came.By.Name, Second: came.Second.Name, Proxy: came.Proxy, Notice: came.Notice}
+		b := BallotView{
+			N:       r.N,
+			Channel: r.Channel,
+			At:      r.At,
+			Counts:  r.N == v.N,
+			By:      came.By.Name,
+			Second:  came.Second.Name,
+			Proxy:   came.Proxy,
+			Notice:  came.Notice,
+		}
 		if !hidesChoices(m.poll) {
 			b.Choice = r.Choice
 			b.Tracker = r.Tracker
@@ -86,13 +114,17 @@ func (h *Handlers) VoterBallots(ctx context.Context, in *voterPath) (*rest.Reply
 	return rest.Answer(out), nil
 }
 
-// Letters returns a page of letters with voting codes to print, and records the printing in the audit log and as a LetterRun.
+// Letters returns a page of letters with voting codes to print, and records the printing in the audit log
+// and as a LetterRun.
 func (h *Handlers) Letters(ctx context.Context, in *rest.CaseBody[LettersInput]) (*rest.Reply[Letters], error) {
 	m, err := h.loadForPrinting(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
-	voters, err := h.loadVoterPage(ctx, in.Number, ballot.VoterFilter{Building: in.Body.Building, Silent: in.Body.Silent}, in.Body.After, in.Body.Limit)
+	voters, err := h.loadVoterPage(ctx, in.Number, ballot.VoterFilter{
+		Building: in.Body.Building,
+		Silent:   in.Body.Silent,
+	}, in.Body.After, in.Body.Limit)
 	if err != nil {
 		return nil, err
 	}
@@ -107,9 +139,11 @@ func (h *Handlers) Letters(ctx context.Context, in *rest.CaseBody[LettersInput])
 	return rest.Answer(out), err
 }
 
-// issueLetters returns a letter with the voting code for each voter, and stores the print run. The codes are derived from the
-// poll's secret each time and never stored. It fails if the first code does not match a stored digest.
-func (h *Handlers) issueLetters(ctx context.Context, m loadedPoll, in LettersInput, voters []ballot.Voter) (letters []CodeLetter, err error) {
+// issueLetters returns a letter with the voting code for each voter, and stores the print run. The codes are derived
+// from the poll's secret each time and never stored. It fails if the first code does not match a stored digest.
+func (h *Handlers) issueLetters(
+	ctx context.Context, m loadedPoll, in LettersInput, voters []ballot.Voter,
+) (letters []CodeLetter, err error) {
 	if len(voters) == 0 {
 		return nil, nil
 	}
@@ -121,7 +155,14 @@ func (h *Handlers) issueLetters(ctx context.Context, m loadedPoll, in LettersInp
 	base := h.Proxies.Origin(ctx, h.PublicURL)
 	for _, v := range voters {
 		code := secret.Code(number, v.No)
-		letters = append(letters, CodeLetter{No: v.No, Address: v.Address, Names: v.Names, Units: v.Units, Code: code, Link: base + "/v#" + code})
+		letters = append(letters, CodeLetter{
+			No:      v.No,
+			Address: v.Address,
+			Names:   v.Names,
+			Units:   v.Units,
+			Code:    code,
+			Link:    base + "/v#" + code,
+		})
 	}
 	_, _, err = h.Store.VoterByCode(ctx, ballot.CodeHash(letters[0].Code))
 	if procedure.AsError(err) != nil {
@@ -131,26 +172,34 @@ func (h *Handlers) issueLetters(ctx context.Context, m loadedPoll, in LettersInp
 		return nil, err
 	}
 	return letters, h.Store.AddLetters(ctx, number, in.After, ballot.LetterRun{
-		By: m.actor.User, Name: m.actor.Title(), At: h.Clock.Now(), Building: in.Building, Silent: in.Silent,
-		First: letters[0].No, Last: letters[len(letters)-1].No, Letters: int64(len(letters)),
+		By:       m.actor.User,
+		Name:     m.actor.Title(),
+		At:       h.Clock.Now(),
+		Building: in.Building,
+		Silent:   in.Silent,
+		First:    letters[0].No,
+		Last:     letters[len(letters)-1].No,
+		Letters:  int64(len(letters)),
 	})
 }
 
-// loadForPrinting loads a poll for its organiser to print letters or ballot papers. Both name the voter and the voting days, so
-// it refuses until the roll is frozen and the days are fixed.
+// loadForPrinting loads a poll for its organiser to print letters or ballot papers. Both name the voter and the voting
+// days, so it refuses until the roll is frozen and the days are fixed.
 func (h *Handlers) loadForPrinting(ctx context.Context, number string) (loadedPoll, error) {
 	m, err := h.loadAsOrganiser(ctx, number)
 	if err != nil {
 		return m, err
 	}
 	if !isPrintable(m.poll) {
-		return m, procedure.Errorf(procedure.Conflict, ballot.CodeRoll, "在本平台表决的，清册确定以后、表决结束以前才能打印投票口令信和表决票。")
+		return m, procedure.Errorf(procedure.Conflict, ballot.CodeRoll,
+			"在本平台表决的，清册确定以后、表决结束以前才能打印投票口令信和表决票。")
 	}
 	if m.poll, err = h.withVotingWindow(ctx, m.kase.Kind, m.poll); err != nil {
 		return m, err
 	}
 	if m.poll.Opens == nil {
-		return m, procedure.Errorf(procedure.Conflict, ballot.CodeTerms, "投票口令信和表决票上要写明什么时候表决，表决公告发布以后才能打印。")
+		return m, procedure.Errorf(procedure.Conflict, ballot.CodeTerms,
+			"投票口令信和表决票上要写明什么时候表决，表决公告发布以后才能打印。")
 	}
 	return m, nil
 }
@@ -161,7 +210,10 @@ func (h *Handlers) PrintSheets(ctx context.Context, in *printSheetsInput) (*rest
 	if err != nil {
 		return nil, err
 	}
-	voters, err := h.loadVoterPage(ctx, in.Number, ballot.VoterFilter{Building: in.Building, Silent: in.Silent}, in.After, in.Limit)
+	voters, err := h.loadVoterPage(ctx, in.Number, ballot.VoterFilter{
+		Building: in.Building,
+		Silent:   in.Silent,
+	}, in.After, in.Limit)
 	if err != nil {
 		return nil, err
 	}
@@ -170,7 +222,14 @@ func (h *Handlers) PrintSheets(ctx context.Context, in *printSheetsInput) (*rest
 	}
 	out := PrintSheets{Next: voters.Next}
 	for _, v := range voters.Items {
-		out.Items = append(out.Items, PrintSheet{No: v.No, Address: v.Address, Names: v.Names, Speaker: v.Speaker, Units: v.Units, Weight: v.Weight})
+		out.Items = append(out.Items, PrintSheet{
+			No:      v.No,
+			Address: v.Address,
+			Names:   v.Names,
+			Speaker: v.Speaker,
+			Units:   v.Units,
+			Weight:  v.Weight,
+		})
 	}
 	out.Poll, err = h.buildPollHead(ctx, m.poll)
 	return rest.Answer(out), err
@@ -184,12 +243,25 @@ func (h *Handlers) buildPollHead(ctx context.Context, p ballot.Poll) (PollHead, 
 	}
 	units, err := h.Access.Units(ctx)
 	return PollHead{
-		Number: p.Number, Title: p.Title, Question: p.Question,
-		Effect: describeEffect(p), Work: p.Effect, Cost: p.Cost,
-		Estate: p.Estate, Organiser: cmp.Or(p.Host, units[p.Unit].Name), Notice: notice,
-		Opens: p.Opens, Closes: p.Closes, Revisable: p.Revisable, ByProxy: p.Proxies > 0, Counting: p.Options.Counting.Label(), PublicLink: h.publicPageURL(ctx, p.Number),
-		ReadBy: describeWhoReadsChoices(p), Caution: p.Caution(), Personal: h.Periods.Notice(),
-		Follows: describeConsequences(p),
+		Number:     p.Number,
+		Title:      p.Title,
+		Question:   p.Question,
+		Effect:     describeEffect(p),
+		Work:       p.Effect,
+		Cost:       p.Cost,
+		Estate:     p.Estate,
+		Organiser:  cmp.Or(p.Host, units[p.Unit].Name),
+		Notice:     notice,
+		Opens:      p.Opens,
+		Closes:     p.Closes,
+		Revisable:  p.Revisable,
+		ByProxy:    p.Proxies > 0,
+		Counting:   p.Options.Counting.Label(),
+		PublicLink: h.publicPageURL(ctx, p.Number),
+		ReadBy:     describeWhoReadsChoices(p),
+		Caution:    p.Caution(),
+		Personal:   h.Periods.Notice(),
+		Follows:    describeConsequences(p),
 	}, err
 }
 

@@ -34,11 +34,15 @@ type building[T any] struct {
 	Lines []T
 }
 
-// buildWallPage returns the data of the public page that shows the masked roll. It refuses before the roll's display and after
-// its erasure.
+// buildWallPage returns the data of the public page that shows the masked roll. It refuses before the roll's display
+// and after its erasure.
 func (h *Handlers) buildWallPage(ctx context.Context, poll ballot.Poll) (any, error) {
 	if poll.Anonymous {
-		return nil, htmlpage.Message{Status: http.StatusGone, Title: "清册已经删除", Text: "保存期满，清册上的个人信息已经删除。表决结果和回执照常可以核对。"}
+		return nil, htmlpage.Message{
+			Status: http.StatusGone,
+			Title:  "清册已经删除",
+			Text:   "保存期满，清册上的个人信息已经删除。表决结果和回执照常可以核对。",
+		}
 	}
 	shown, err := h.loadRollDisplay(ctx, poll.Number)
 	if err != nil {
@@ -55,16 +59,24 @@ func (h *Handlers) buildWallPage(ctx context.Context, poll ballot.Poll) (any, er
 	if err != nil {
 		return nil, err
 	}
-	page := wallPage{Poll: poll, Roll: roll, Total: roll.Total.Text(poll.Options.Counting), Host: head.Organiser,
-		Owner: poll.Options.Counting.Label(), ByArea: poll.Options.Counting == rules.ByOwner, Back: urlpath.PublicPage(poll.Number),
-		Buildings: groupByBuilding(lines, func(l ballot.WallLine) string { return l.Building })}
+	page := wallPage{
+		Poll:      poll,
+		Roll:      roll,
+		Total:     roll.Total.Text(poll.Options.Counting),
+		Host:      head.Organiser,
+		Owner:     poll.Options.Counting.Label(),
+		ByArea:    poll.Options.Counting == rules.ByOwner,
+		Back:      urlpath.PublicPage(poll.Number),
+		Buildings: groupByBuilding(lines, func(l ballot.WallLine) string { return l.Building }),
+	}
 	if shown.State == "running" {
 		page.Until = shown.Deadline.Day.Long()
 	}
 	return page, nil
 }
 
-// groupByBuilding groups lines by nameOf, sorts the groups by compareBuildings, and adds 号楼 to names that are only a number.
+// groupByBuilding groups lines by nameOf, sorts the groups by compareBuildings, and adds 号楼 to names that
+// are only a number.
 func groupByBuilding[T any](lines []T, nameOf func(T) string) []building[T] {
 	var all []building[T]
 	for _, group := range record.GroupBy(lines, nameOf) {

@@ -20,7 +20,8 @@ func TestAReplacedBallotHasNoNumberOnTheList(t *testing.T) {
 		return w.Get("/gs/" + servertest.PollNumber + "?receipt=" + r.Tracker).Body.String()
 	}
 	const replaced = "已被后来的票替代"
-	require.NotContains(t, check(first), replaced, "whoever has taken the receipt cannot press the voter to change back")
+	require.NotContains(t, check(first), replaced,
+		"whoever has taken the receipt cannot press the voter to change back")
 	w.Counted()
 	require.Contains(t, check(first), replaced)
 	require.NotContains(t, check(first), ballot.ListedAs(first.Leaf))

@@ -28,8 +28,8 @@ type Activities struct {
 	// Checkpoint signs the current state of the ledger.
 	Checkpoint func(ctx context.Context, number string) error
 
-	// freezing lets only one roll be frozen at a time: that holds the roll in memory while its heads are counted, and needs two
-	// connections, one to write the codes and one to read the roll.
+	// freezing lets only one roll be frozen at a time: that holds the roll in memory while its heads are counted, and
+	// needs two connections, one to write the codes and one to read the roll.
 	freezing sync.Mutex
 }
 
@@ -113,7 +113,8 @@ type Finished struct {
 	Why string `json:"why,omitempty"`
 }
 
-// splitRefusal returns the message of err and nil if err is a refusal (a problem that people must fix), and otherwise "" and err.
+// splitRefusal returns the message of err and nil if err is a refusal (a problem that people must fix), and
+// otherwise "" and err.
 func splitRefusal(err error) (why string, other error) {
 	h, other := procedure.AsBlockReason(err)
 	return h.Why, other
@@ -129,8 +130,8 @@ func (a *Activities) CorrectPoll(ctx context.Context, t Terms) error {
 	return a.Store.CorrectPoll(ctx, t)
 }
 
-// FreezeRoll makes the newest version of the roll final, and stores its voters and the digests of their voting codes. A refusal
-// is returned in Why.
+// FreezeRoll makes the newest version of the roll final, and stores its voters and the digests of their voting codes. A
+// refusal is returned in Why.
 func (a *Activities) FreezeRoll(ctx context.Context, number string) (Frozen, error) {
 	f, err := a.ensureFrozen(ctx, number)
 	if err != nil {
@@ -173,17 +174,20 @@ func (a *Activities) freeze(ctx context.Context, p Poll, v RollVersion) error {
 	if err != nil {
 		return err
 	}
-	return a.Store.FreezeRoll(ctx, p.Number, v.Version, codeSecret.Codes(p.Number, v.Voters), func(yield func(Voter, error) bool) {
-		roll, lines, err := groupLinesIntoHeads(iterateRollLines(ctx, a.Store, p.Number, v.Version), v.Lines, p.Options)
-		if err != nil {
-			yield(Voter{}, err)
-			return
-		}
-		iterateVoters(p.Number, lines, roll, secret)(yield)
-	})
+	return a.Store.FreezeRoll(ctx, p.Number, v.Version, codeSecret.Codes(p.Number, v.Voters),
+		func(yield func(Voter, error) bool) {
+			roll, lines, err := groupLinesIntoHeads(iterateRollLines(ctx, a.Store, p.Number, v.Version),
+				v.Lines, p.Options)
+			if err != nil {
+				yield(Voter{}, err)
+				return
+			}
+			iterateVoters(p.Number, lines, roll, secret)(yield)
+		})
 }
 
-// iterateRollLines yields the lines of a version of the roll; 0 is the newest. It reads the next page while one is consumed.
+// iterateRollLines yields the lines of a version of the roll; 0 is the newest. It reads the next page
+// while one is consumed.
 func iterateRollLines(ctx context.Context, r Reader, number string, version int) iter.Seq2[Line, error] {
 	return func(yield func(Line, error) bool) {
 		var reading sync.WaitGroup
@@ -207,7 +211,8 @@ func iterateRollLines(ctx context.Context, r Reader, number string, version int)
 	}
 }
 
-// ReadyPoll checks the precondition of a task's answer, and returns why the answer is blocked, or the zero BlockReason if it is not.
+// ReadyPoll checks the precondition of a task's answer, and returns why the answer is blocked, or the zero
+// BlockReason if it is not.
 func (a *Activities) ReadyPoll(ctx context.Context, r Answering) (procedure.BlockReason, error) {
 	return procedure.AsBlockReason(CheckPrecondition(ctx, a.Store, r.Number, r.Stands, r.Shown))
 }
@@ -218,8 +223,8 @@ func (a *Activities) RollHead(ctx context.Context, number string) (procedure.Rol
 	return v.Head(), err
 }
 
-// DatePoll computes the dates of a vote's notice and stores the voting window. It returns the dates with Poll.Disclosure, which
-// cannot change once the window is stored.
+// DatePoll computes the dates of a vote's notice and stores the voting window. It returns the dates with
+// Poll.Disclosure, which cannot change once the window is stored.
 func (a *Activities) DatePoll(ctx context.Context, r Dating) (Dated, error) {
 	cal, err := a.Calendar(ctx)
 	if err != nil {
@@ -266,8 +271,9 @@ func (a *Activities) ExtendPoll(ctx context.Context, w Window) error {
 	return a.Store.ExtendPoll(ctx, w.Number, w.N, w.Closes)
 }
 
-// EndVoting stops receiving ballots, and reports whether paper ballots can still be entered; if not, it closes and signs the ledger. With
-// e.LateEntry, new entries are allowed for e.Days from now, like the task 计票. A call before the close fails and is retried.
+// EndVoting stops receiving ballots, and reports whether paper ballots can still be entered; if not, it closes and
+// signs the ledger. With e.LateEntry, new entries are allowed for e.Days from now, like the task 计票. A call before
+// the close fails and is retried.
 func (a *Activities) EndVoting(ctx context.Context, e Ending) (entering bool, err error) {
 	p, err := a.Store.Poll(ctx, e.Number)
 	if err != nil {
@@ -299,9 +305,9 @@ func (a *Activities) ClosePoll(ctx context.Context, number string) error {
 	return a.Checkpoint(ctx, number)
 }
 
-// CountPoll counts the ballots one by one, not from the running totals, applies the rule and stores the result. For a vote on an
-// official platform it uses the certified result. It first closes a ledger that is still open for paper ballots. A refusal is
-// returned in Why.
+// CountPoll counts the ballots one by one, not from the running totals, applies the rule and stores the result. For a
+// vote on an official platform it uses the certified result. It first closes a ledger that is still open for paper
+// ballots. A refusal is returned in Why.
 func (a *Activities) CountPoll(ctx context.Context, number string) (Tally, error) {
 	t, err := a.countAndSaveResult(ctx, number)
 	if err != nil {
@@ -311,8 +317,8 @@ func (a *Activities) CountPoll(ctx context.Context, number string) (Tally, error
 	return t, err
 }
 
-// countAndSaveResult counts a poll, stores the result and returns its public summary. For a poll that is counted already it
-// returns the stored result.
+// countAndSaveResult counts a poll, stores the result and returns its public summary. For a poll that is counted
+// already it returns the stored result.
 func (a *Activities) countAndSaveResult(ctx context.Context, number string) (Tally, error) {
 	p, err := a.Store.Poll(ctx, number)
 	if err != nil {
@@ -349,7 +355,14 @@ func (a *Activities) countAndSaveResult(ctx context.Context, number string) (Tal
 	if err != nil {
 		return Tally{}, err
 	}
-	r := Result{Totals: t, Verdict: verdict, Leaves: p.Leaves, At: a.Now(), Late: sheets.Late, SetAside: sheets.SetAside}
+	r := Result{
+		Totals:   t,
+		Verdict:  verdict,
+		Leaves:   p.Leaves,
+		At:       a.Now(),
+		Late:     sheets.Late,
+		SetAside: sheets.SetAside,
+	}
 	versions, err := a.Store.RollVersions(ctx, number)
 	if err != nil {
 		return Tally{}, err
@@ -384,7 +397,8 @@ func (a *Activities) recount(ctx context.Context, number string) (rules.Totals, 
 	return t, nil
 }
 
-// FinishPoll ends the objection period (询异) and makes the result final. A refusal, such as an unanswered or upheld objection, is returned in f.Why.
+// FinishPoll ends the objection period (询异) and makes the result final. A refusal, such as an unanswered or upheld
+// objection, is returned in f.Why.
 func (a *Activities) FinishPoll(ctx context.Context, number string) (f Finished, err error) {
 	if err = checkResultUncontested(ctx, a.Store, number); err == nil {
 		err = a.Store.FinishPoll(ctx, number)
@@ -393,7 +407,8 @@ func (a *Activities) FinishPoll(ctx context.Context, number string) (f Finished,
 	return f, err
 }
 
-// VoidPoll voids a poll on a ruling, or because its case ended early. It does nothing if the poll's result is final or the poll was never created.
+// VoidPoll voids a poll on a ruling, or because its case ended early. It does nothing if the poll's result is final or
+// the poll was never created.
 func (a *Activities) VoidPoll(ctx context.Context, number string) error {
 	p, err := a.Store.Poll(ctx, number)
 	switch refusal, refused := errors.AsType[*procedure.Error](err); {

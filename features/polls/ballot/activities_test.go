@@ -47,9 +47,11 @@ func (k *kept) Poll(context.Context, string) (ballot.Poll, error) {
 	}
 	return *k.poll, nil
 }
+
 func (k *kept) Objections(context.Context, string, string) ([]ballot.Objection, error) {
 	return k.objections, nil
 }
+
 func (k *kept) RollLines(_ context.Context, _ string, _ int, after string, limit int) ([]ballot.Line, error) {
 	i := sort.Search(len(k.lines), func(i int) bool { return k.lines[i].Code > after })
 	page := k.lines[i:min(i+limit, len(k.lines))]
@@ -58,7 +60,14 @@ func (k *kept) RollLines(_ context.Context, _ string, _ int, after string, limit
 	}
 	return page, nil
 }
-func (k *kept) FreezeRoll(_ context.Context, _ string, version int, codes iter.Seq2[string, ballot.Digest], voters iter.Seq2[ballot.Voter, error]) error {
+
+func (k *kept) FreezeRoll(
+	_ context.Context,
+	_ string,
+	version int,
+	codes iter.Seq2[string, ballot.Digest],
+	voters iter.Seq2[ballot.Voter, error],
+) error {
 	k.version, k.codes = version, maps.Collect(codes)
 	for v, err := range voters {
 		if err != nil {
@@ -72,21 +81,26 @@ func (k *kept) FreezeRoll(_ context.Context, _ string, version int, codes iter.S
 	k.poll.Voters = int64(len(k.frozen))
 	return nil
 }
+
 func (k *kept) CountBallots(context.Context, string) (rules.Totals, error) { return k.ballots, nil }
 func (k *kept) Totals(context.Context, string) (rules.Totals, error)       { return k.sums, nil }
+
 func (k *kept) RollVersions(context.Context, string) ([]ballot.RollVersion, error) {
 	if k.lines == nil || k.versions != nil {
 		return k.versions, nil
 	}
 	return []ballot.RollVersion{{Version: 1, Fingerprint: "ab"}}, nil
 }
+
 func (k *kept) LastCheckpoints(context.Context, string, int) ([]ballot.Checkpoint, error) {
 	return nil, nil
 }
+
 func (k *kept) SaveResult(_ context.Context, _ string, r ballot.Result) error {
 	k.saved = &r
 	return nil
 }
+
 func (k *kept) VoidPoll(context.Context, string) error   { k.voided = true; return nil }
 func (k *kept) FinishPoll(context.Context, string) error { k.finished = true; return nil }
 
@@ -122,9 +136,16 @@ func TestActivities_FreezesTheVotersThatWereCounted(t *testing.T) {
 	t.Parallel()
 	var lines []ballot.Line
 	for i := range 4_321 {
-		owner := ballot.Owner{Name: fmt.Sprintf("示例-业主%d", i%4_000), ID: fmt.Sprint(i % 4_000)} // 321 have one of the first and one of the last
-		lines = append(lines, ballot.Line{Code: fmt.Sprintf("%06d", i), Building: fmt.Sprint(i / 100), Use: rules.Residential, Area: 8000,
-			Owners: []ballot.Owner{owner}, Delivered: true})
+		// 321 have one of the first and one of the last
+		owner := ballot.Owner{Name: fmt.Sprintf("示例-业主%d", i%4_000), ID: fmt.Sprint(i % 4_000)}
+		lines = append(lines, ballot.Line{
+			Code:      fmt.Sprintf("%06d", i),
+			Building:  fmt.Sprint(i / 100),
+			Use:       rules.Residential,
+			Area:      8000,
+			Owners:    []ballot.Owner{owner},
+			Delivered: true,
+		})
 	}
 	o := rules.RollOptions{Counting: rules.ByOwner, BuyerKey: rules.ExactSet}
 	k := &kept{poll: &ballot.Poll{Terms: ballot.Terms{Options: o}}, lines: lines, broken: errors.New("the last page")}

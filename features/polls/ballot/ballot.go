@@ -14,7 +14,8 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// LegalKind is the legal kind of a vote. The three have different bases and must never be mixed (domain: 业主共同决定, 居民表决, 加装电梯).
+// LegalKind is the legal kind of a vote. The three have different bases and must never be mixed (domain: 业主共同决定,
+// 居民表决, 加装电梯).
 type LegalKind string
 
 // The legal kinds of a vote.
@@ -43,7 +44,8 @@ func (PollState) Values() []PollState { return States() }
 // States lists the states of a vote in their order.
 func States() []PollState { return []PollState{Preparing, Open, Closed, Counted, Final, Void} }
 
-// Terms are the settings of a vote, chosen at the start and printed on the notice. See Poll.WithCorrected for what can change.
+// Terms are the settings of a vote, chosen at the start and printed on the notice. See Poll.WithCorrected
+// for what can change.
 type Terms struct {
 	Number    string            `json:"number"`         // the case's number; a case has one poll
 	District  string            `json:"district"`       // the district's unit code
@@ -57,8 +59,8 @@ type Terms struct {
 	Estate    string            `json:"estate"`           // 听雨花园
 	Rule      rules.ConsentRule `json:"rule"`
 	Options   rules.RollOptions `json:"options"` // the unit of counting and who is the same buyer
-	// Platform is the official platform on which the vote must be held; its certified result is then imported. Empty: the vote is
-	// held here, and no result from outside can take the place of the ballots.
+	// Platform is the official platform on which the vote must be held; its certified result is then imported. Empty:
+	// the vote is held here, and no result from outside can take the place of the ballots.
 	Platform string `json:"platform,omitempty"`
 	// Revisable lets a voter replace a web ballot until the close. The last one counts.
 	Revisable bool `json:"revisable"`
@@ -78,7 +80,8 @@ type Terms struct {
 	CoolOff int `json:"cool_off,omitempty"`
 	// Meeting means that the question concerns all residents, whose meeting decides after the vote has passed.
 	Meeting bool `json:"meeting,omitempty"`
-	// OutdatedRoll is the last version of the roll that was imported before Options were corrected. It cannot be frozen.
+	// OutdatedRoll is the last version of the roll that was imported before Options were corrected. It
+	// cannot be frozen.
 	OutdatedRoll int `json:"outdated_roll,omitempty" doc:"this version of the roll was counted by other options, and must be imported again"`
 }
 
@@ -100,8 +103,8 @@ type Poll struct {
 	Gaps     int        `json:"-"`
 	Result   *Result    `json:"result,omitempty"`
 	Imported *Certified `json:"imported,omitempty"` // the result comes from an official platform
-	// Entering means that the vote has closed but its ledger has not: paper ballots received in time are still being entered, and all
-	// totals and choices are hidden. From EntryUntil on, only those that were begun can be completed.
+	// Entering means that the vote has closed but its ledger has not: paper ballots received in time are still being
+	// entered, and all totals and choices are hidden. From EntryUntil on, only those that were begun can be completed.
 	Entering   bool       `json:"entering,omitempty"`
 	EntryUntil *time.Time `json:"entry_until,omitempty"`
 	// Days are the voting days that the organiser has chosen for the notice; zero: those of the rule pack.
@@ -116,8 +119,8 @@ type Poll struct {
 	Exposure *Exposure `json:"-"`
 }
 
-// WithCorrected returns the terms that the poll has after a correction to t. A frozen roll keeps its options, and once the vote is
-// announced only its names change, so that no ballot gets another meaning.
+// WithCorrected returns the terms that the poll has after a correction to t. A frozen roll keeps its options, and once
+// the vote is announced only its names change, so that no ballot gets another meaning.
 func (p Poll) WithCorrected(t Terms) Terms {
 	if p.State != Preparing || p.Opens != nil {
 		p.Title = t.Title
@@ -153,7 +156,8 @@ type Result struct {
 	Leaves  int64         `json:"leaves"`      // size of the ledger it was counted from, with the closing leaf
 	Root    string        `json:"root"`        // hex
 	At      time.Time     `json:"at"`          // case time
-	// Late counts the ballots that were received in time and entered after the close; SetAside, the paper ballots that do not count.
+	// Late counts the ballots that were received in time and entered after the close; SetAside, the paper ballots
+	// that do not count.
 	Late     int64 `json:"late,omitempty"`
 	SetAside int64 `json:"set_aside,omitempty"`
 	// AreasWithheld is set by Poll.PublicResult.
@@ -289,14 +293,18 @@ type Cast struct {
 	Voter   string          `json:"voter"`  // the voter's number
 	Choice  Choice          `json:"choice"`
 	Channel Channel         `json:"channel"`
-	Request string          `json:"request"`          // idempotency key: a repeated request returns the same receipt
-	By      procedure.Actor `json:"by"`               // who entered it; for the web: procedure.Actor{}
-	Second  procedure.Actor `json:"second"`           // who entered the paper the second time, or the witness at the door
-	Proxy   string          `json:"proxy,omitempty"`  // who votes for the voter: the agent's voter number, or name if not a voter
-	Files   []string        `json:"files,omitempty"`  // photo of the sheet, mandate
-	Notice  int             `json:"notice,omitempty"` // version of the notice about personal data that the voter was shown
-	Signed  string          `json:"signed,omitempty"` // the signed list (签字清单) that lets paper replace a web ballot
-	// Received is when a paper ballot was handed in. Zero means now, or the last moment before the close if that has passed.
+	Request string          `json:"request"` // idempotency key: a repeated request returns the same receipt
+	By      procedure.Actor `json:"by"`      // who entered it; for the web: procedure.Actor{}
+	// who entered the paper the second time, or the witness at the door
+	Second procedure.Actor `json:"second"`
+	// who votes for the voter: the agent's voter number, or name if not a voter
+	Proxy string   `json:"proxy,omitempty"`
+	Files []string `json:"files,omitempty"` // photo of the sheet, mandate
+	// version of the notice about personal data that the voter was shown
+	Notice int    `json:"notice,omitempty"`
+	Signed string `json:"signed,omitempty"` // the signed list (签字清单) that lets paper replace a web ballot
+	// Received is when a paper ballot was handed in. Zero means now, or the last moment before the
+	// close if that has passed.
 	Received time.Time `json:"received,omitzero"`
 	// DoorOnly means that By is a canvasser, who may only enter the door ballots that they took or witnessed.
 	DoorOnly bool `json:"door_only,omitempty"`
@@ -304,7 +312,8 @@ type Cast struct {
 	PaperOnly bool `json:"paper_only,omitempty"`
 }
 
-// AttachmentIDs returns the ids in files, followed by signed, the id of the signed list (签字清单), unless that is empty.
+// AttachmentIDs returns the ids in files, followed by signed, the id of the signed list (签字清单),
+// unless that is empty.
 func AttachmentIDs(files []string, signed string) []string {
 	if signed == "" {
 		return files
@@ -330,8 +339,9 @@ type Receipt struct {
 	OnSignedList bool `json:"-"`
 }
 
-// MayReviseOnWeb reports whether a web ballot replaces the voter's ballot that came through a channel. In a revisable vote it
-// replaces a web or door ballot, because the voter's own word outranks the collectors', unless a signed list backs that.
+// MayReviseOnWeb reports whether a web ballot replaces the voter's ballot that came through a channel. In a
+// revisable vote it replaces a web or door ballot, because the voter's own word outranks the collectors', unless a
+// signed list backs that.
 func (t Terms) MayReviseOnWeb(counts Channel, onSignedList bool) bool {
 	return t.Revisable && (counts == Web || (counts == Door && !onSignedList))
 }
@@ -371,12 +381,13 @@ type Cell struct {
 	Voters   int64        `json:"voters"`
 	Cast     rules.Weight `json:"cast"`
 	Ballots  int64        `json:"ballots"`
-	Quiet    bool         `json:"quiet,omitempty"` // choices are omitted: the ballots are too few, or the caller may not read choices
-	Yes      rules.Weight `json:"yes"`             // zero while results are hidden, and where Quiet
-	No       rules.Weight `json:"no"`
-	Abstain  rules.Weight `json:"abstain"`
+	// choices are omitted: the ballots are too few, or the caller may not read choices
+	Quiet   bool         `json:"quiet,omitempty"`
+	Yes     rules.Weight `json:"yes"` // zero while results are hidden, and where Quiet
+	No      rules.Weight `json:"no"`
+	Abstain rules.Weight `json:"abstain"`
 }
 
-// SmallCell is how many voters a building needs to be shown alone, and how many ballots for their choices to be shown: fewer would
-// tell how a person voted.
+// SmallCell is how many voters a building needs to be shown alone, and how many ballots for their choices to be shown:
+// fewer would tell how a person voted.
 const SmallCell = 10

@@ -56,8 +56,8 @@ func (b *Box) Cast(ctx context.Context, c Cast) (Receipt, error) {
 // Wait blocks until all queued ballots are written. Call it after the last Cast and before closing the store.
 func (b *Box) Wait() { b.writer.Wait() }
 
-// writeBatch casts a batch of ballots. A refusal is the result of its ballot; any other error fails the batch. Ballots of a failed
-// batch may have been stored anyway, and repeating the request then returns the receipt.
+// writeBatch casts a batch of ballots. A refusal is the result of its ballot; any other error fails the batch. Ballots
+// of a failed batch may have been stored anyway, and repeating the request then returns the receipt.
 func (b *Box) writeBatch(ctx context.Context, in []*queuedBallot) error {
 	casts := slicex.Map(in, func(one *queuedBallot) Cast { return one.cast })
 	ends := b.Store.Cast(ctx, casts, b.Clock)

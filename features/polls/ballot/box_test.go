@@ -113,12 +113,14 @@ func TestABallotThatCannotBeStoredTakesNoOtherWithIt(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			store := &casterFunc{cast: func(casts []Cast) []Accepted {
-				if slices.ContainsFunc(casts, func(c Cast) bool { return c.Voter == "7" }) {
-					return fail(casts)
-				}
-				return accepted(casts)
-			}}
+			store := &casterFunc{
+				cast: func(casts []Cast) []Accepted {
+					if slices.ContainsFunc(casts, func(c Cast) bool { return c.Voter == "7" }) {
+						return fail(casts)
+					}
+					return accepted(casts)
+				},
+			}
 			errs := fill(t, store, 20)
 			for voter, err := range errs {
 				require.Equal(t, voter == "7", err != nil, voter)
@@ -129,15 +131,17 @@ func TestABallotThatCannotBeStoredTakesNoOtherWithIt(t *testing.T) {
 
 func TestARefusalIsNotTriedAgain(t *testing.T) {
 	t.Parallel()
-	store := &casterFunc{cast: func(casts []Cast) []Accepted {
-		ends := accepted(casts)
-		for i, c := range casts {
-			if c.Voter == "7" {
-				ends[i] = Accepted{Err: refuse(procedure.Conflict, CodeVoted, "已投")}
+	store := &casterFunc{
+		cast: func(casts []Cast) []Accepted {
+			ends := accepted(casts)
+			for i, c := range casts {
+				if c.Voter == "7" {
+					ends[i] = Accepted{Err: refuse(procedure.Conflict, CodeVoted, "已投")}
+				}
 			}
-		}
-		return ends
-	}}
+			return ends
+		},
+	}
 	errs := fill(t, store, 20)
 	var refusal *procedure.Error
 	require.ErrorAs(t, errs["7"], &refusal)
@@ -148,10 +152,12 @@ func TestARefusalIsNotTriedAgain(t *testing.T) {
 func TestAVoterWhoLeavesDoesNotWait(t *testing.T) {
 	t.Parallel()
 	release := make(chan struct{})
-	store := &casterFunc{cast: func(casts []Cast) []Accepted {
-		<-release
-		return accepted(casts)
-	}}
+	store := &casterFunc{
+		cast: func(casts []Cast) []Accepted {
+			<-release
+			return accepted(casts)
+		},
+	}
 	b := &Box{Store: store, Clock: sameTime}
 	ctx, cancel := context.WithCancel(t.Context())
 	ended := make(chan error)

@@ -10,8 +10,9 @@ import (
 	"gongzhi/rules"
 )
 
-// Certify refuses a certified result unless it is from the announced platform and fits the frozen roll; it stores nothing. It
-// sets c.Platform to the announced spelling, and c.Totals.All to the roll's total, of which the quorum is a fraction.
+// Certify refuses a certified result unless it is from the announced platform and fits the frozen roll; it
+// stores nothing. It sets c.Platform to the announced spelling, and c.Totals.All to the roll's total, of which
+// the quorum is a fraction.
 func (p Poll) Certify(c *Certified) error {
 	switch {
 	case p.Platform == "":
@@ -19,12 +20,14 @@ func (p Poll) Certify(c *Certified) error {
 	case !p.Frozen:
 		return refuse(procedure.Conflict, CodeResult, "清册还没有冻结，不能录入表决结果")
 	case !sameText(c.Platform, p.Platform):
-		return refuse(procedure.Invalid, CodeResult, "表决公告写明在“%s”表决，不能录入“%.60s”的结果", p.Platform, c.Platform)
+		return refuse(procedure.Invalid, CodeResult, "表决公告写明在“%s”表决，不能录入“%.60s”的结果",
+			p.Platform, c.Platform)
 	}
 	c.Platform, c.Totals.All = p.Platform, p.All
 	_, err := rules.Judge(p.Rule, c.Totals)
 	if refusal, ok := errors.AsType[*rules.Error](err); ok {
-		return refuse(procedure.Invalid, refusal.Code, "认证结果与冻结的清册（共 %d 票）不符：%s", p.All.Heads, refusal.Text)
+		return refuse(procedure.Invalid, refusal.Code, "认证结果与冻结的清册（共 %d 票）不符：%s",
+			p.All.Heads, refusal.Text)
 	}
 	return err
 }

@@ -28,7 +28,8 @@ func signCheckpoint(s Secret, number string, size int64, root tlog.Hash, at time
 	return Checkpoint{Size: size, Root: hex.EncodeToString(root[:]), Note: signed, At: at}, nil
 }
 
-// signNote signs text with the checkpoint key of poll number, and returns text and signature in the format of sumdb/note.
+// signNote signs text with the checkpoint key of poll number, and returns text and signature in the
+// format of sumdb/note.
 func signNote(s Secret, number, text string) (string, error) {
 	signer, err := s.Signer(Origin(number))
 	if err != nil {
@@ -41,7 +42,8 @@ func signNote(s Secret, number, text string) (string, error) {
 	return string(signed), nil
 }
 
-// hasOtherSigner reports whether a note is well formed but has no signature by the given key. It is false for a damaged note.
+// hasOtherSigner reports whether a note is well formed but has no signature by the given key. It is false
+// for a damaged note.
 func hasOtherSigner(signed, verifierKey string) bool {
 	verifier, err := note.NewVerifier(verifierKey)
 	if err != nil {

@@ -15,14 +15,15 @@ import (
 const (
 	// SignEvery is the interval at which SignOpenPolls should run: twice in the 60 s that may lie between checkpoints.
 	SignEvery = 30 * time.Second
-	// minCheckpointAge is how old the last checkpoint must be before a proof request signs a new one, which limits their number.
+	// minCheckpointAge is how old the last checkpoint must be before a proof request signs a new one, which
+	// limits their number.
 	minCheckpointAge = 20 * time.Second
 	// maxCachedLeaves is how many leaves of all ledgers together stay in memory, 64 bytes each.
 	maxCachedLeaves = 4_000_000
 )
 
-// ErrForked means that the ledger in the database is not the one that was signed before: a leaf was changed, removed or moved.
-// Nothing is signed any more.
+// ErrForked means that the ledger in the database is not the one that was signed before: a leaf was changed, removed or
+// moved. Nothing is signed any more.
 var ErrForked = errors.New("the ledger contradicts its last checkpoint")
 
 type checkpointStore interface {
@@ -48,7 +49,8 @@ type Checkpointer struct {
 	recent  []string // numbers, the one used last at the end
 }
 
-// SignOpenPolls signs a checkpoint for every open poll that has grown. The failure of one poll does not stop the others.
+// SignOpenPolls signs a checkpoint for every open poll that has grown. The failure of one poll does
+// not stop the others.
 func (k *Checkpointer) SignOpenPolls(ctx context.Context) error {
 	return forEachPoll(ctx, k.Store.OpenPolls, func(ctx context.Context, number string) error {
 		_, err := k.signAndCopy(ctx, number, false)
@@ -57,7 +59,9 @@ func (k *Checkpointer) SignOpenPolls(ctx context.Context) error {
 }
 
 // forEachPoll calls work for each listed poll, and joins the errors.
-func forEachPoll(ctx context.Context, list func(context.Context) ([]string, error), work func(context.Context, string) error) error {
+func forEachPoll(
+	ctx context.Context, list func(context.Context) ([]string, error), work func(context.Context, string) error,
+) error {
 	numbers, failures := list(ctx)
 	for _, number := range numbers {
 		if err := work(ctx, number); err != nil {
@@ -67,13 +71,15 @@ func forEachPoll(ctx context.Context, list func(context.Context) ([]string, erro
 	return failures
 }
 
-// Checkpoint returns a checkpoint of the whole ledger, and signs and stores a new one if the ledger has grown: see signAndCopy.
+// Checkpoint returns a checkpoint of the whole ledger, and signs and stores a new one if the ledger has
+// grown: see signAndCopy.
 func (k *Checkpointer) Checkpoint(ctx context.Context, number string) (Checkpoint, error) {
 	return k.signAndCopy(ctx, number, true)
 }
 
-// signAndCopy returns a poll's newest checkpoint, signing one if the ledger has grown, and saves it in Copies. For an empty ledger it
-// returns the zero Checkpoint unless the flag demanded is set. If signed entries are missing, it suspends the poll and refuses.
+// signAndCopy returns a poll's newest checkpoint, signing one if the ledger has grown, and saves it in Copies. For an
+// empty ledger it returns the zero Checkpoint unless the flag demanded is set. If signed entries are missing, it
+// suspends the poll and refuses.
 func (k *Checkpointer) signAndCopy(ctx context.Context, number string, demanded bool) (Checkpoint, error) {
 	poll, kept, err := k.loadVerifiedPoll(ctx, number)
 	if err != nil {
@@ -89,8 +95,8 @@ func (k *Checkpointer) signAndCopy(ctx context.Context, number string, demanded 
 	return c, k.saveCopy(number, c, kept)
 }
 
-// sign returns the last checkpoint of a poll, or signs and stores a new one if the ledger has grown. It returns ErrForked if the
-// ledger contradicts the last checkpoint.
+// sign returns the last checkpoint of a poll, or signs and stores a new one if the ledger has grown. It returns
+// ErrForked if the ledger contradicts the last checkpoint.
 func (k *Checkpointer) sign(ctx context.Context, poll Poll) (Checkpoint, error) {
 	number := poll.Number
 	l := k.cachedLedger(poll)
@@ -140,8 +146,8 @@ func (k *Checkpointer) sign(ctx context.Context, poll Poll) (Checkpoint, error) 
 	return c, nil
 }
 
-// Proof returns the inclusion proof of the ballot with a tracker. If no checkpoint covers the ballot yet, it signs one, or
-// refuses with a request to try later while the last one is younger than minCheckpointAge.
+// Proof returns the inclusion proof of the ballot with a tracker. If no checkpoint covers the ballot yet, it signs one,
+// or refuses with a request to try later while the last one is younger than minCheckpointAge.
 func (k *Checkpointer) Proof(ctx context.Context, number, tracker string) (Proof, error) {
 	poll, err := k.Store.Poll(ctx, number)
 	if err != nil {
@@ -172,15 +178,16 @@ func (k *Checkpointer) Proof(ctx context.Context, number, tracker string) (Proof
 	return p, nil
 }
 
-// checkpointCovering returns the cached checkpoint if that covers the leaf at index. Otherwise it signs a new one, but refuses to do so
-// while the cached checkpoint is younger than minCheckpointAge.
+// checkpointCovering returns the cached checkpoint if that covers the leaf at index. Otherwise it signs a new one, but
+// refuses to do so while the cached checkpoint is younger than minCheckpointAge.
 func (k *Checkpointer) checkpointCovering(ctx context.Context, poll Poll, index int64) (Checkpoint, error) {
 	if last := k.cachedLedger(poll).cachedCheckpoint(); last != nil {
 		if last.Size > index {
 			return *last, nil
 		}
 		if k.Now().Sub(last.At) < minCheckpointAge {
-			return Checkpoint{}, refuse(procedure.Conflict, CodeReceipt, "这张票刚刚收到，一分钟内写入签名检查点，请稍后再查")
+			return Checkpoint{}, refuse(procedure.Conflict, CodeReceipt,
+				"这张票刚刚收到，一分钟内写入签名检查点，请稍后再查")
 		}
 	}
 	return k.Checkpoint(ctx, poll.Number)
@@ -192,8 +199,8 @@ func (l *Ledger) cachedCheckpoint() *Checkpoint {
 	return l.last
 }
 
-// cachedLedger returns a poll's cached ledger, or caches an empty one if there is none or a gap was detected since it was cached.
-// It evicts the least recently used ledgers beyond maxCachedLeaves.
+// cachedLedger returns a poll's cached ledger, or caches an empty one if there is none or a gap was detected since it
+// was cached. It evicts the least recently used ledgers beyond maxCachedLeaves.
 func (k *Checkpointer) cachedLedger(p Poll) *Ledger {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -212,7 +219,8 @@ func (k *Checkpointer) cachedLedger(p Poll) *Ledger {
 	return l
 }
 
-// evictLedgers drops the least recently used ledgers until at most limit leaves are cached. The most recent one always stays.
+// evictLedgers drops the least recently used ledgers until at most limit leaves are cached. The most recent
+// one always stays.
 func (k *Checkpointer) evictLedgers(limit int64) {
 	leaves := int64(0)
 	for i := len(k.recent) - 1; i >= 0; i-- {

@@ -75,8 +75,8 @@ func randomScalar() *edwards25519.Scalar {
 	return reduceToScalar(wide[:])
 }
 
-// Commit makes a Pedersen commitment to a choice in poll number. salt, in hexadecimal, opens it and goes only on the voter's
-// receipt. sealed is public: the commitment and the proof that it holds a valid choice, in base64.
+// Commit makes a Pedersen commitment to a choice in poll number. salt, in hexadecimal, opens it and goes only on the
+// voter's receipt. sealed is public: the commitment and the proof that it holds a valid choice, in base64.
 func Commit(number string, c Choice) (salt, sealed string) {
 	chosen := slices.Index(choices, c)
 	if chosen < 0 {
@@ -114,7 +114,8 @@ func Commit(number string, c Choice) (salt, sealed string) {
 	return hex.EncodeToString(secret.Bytes()), base64.StdEncoding.EncodeToString(text)
 }
 
-// listNumber derives from a ballot's salt its 12-character number on the list of ballots. The number reveals nothing else.
+// listNumber derives from a ballot's salt its 12-character number on the list of ballots. The number
+// reveals nothing else.
 func listNumber(salt string) string {
 	sum := sha256.Sum256([]byte("gongzhi list number 1\n" + salt))
 	return crockford.EncodeToString(sum[:10])[:12]

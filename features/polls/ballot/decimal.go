@@ -14,8 +14,8 @@ const maxArea = 1_000_000_000
 // exactDigits is how many digits a spreadsheet's number keeps: of 94.08 some programs store 94.079999999999998.
 const exactDigits = 15
 
-// parseArea converts an area in m² to 0.01 m² exactly, or returns why it is invalid. stored means that the text is a spreadsheet's
-// stored number, which may have an exponent and more than exactDigits digits.
+// parseArea converts an area in m² to 0.01 m² exactly, or returns why it is invalid. stored means that the text is a
+// spreadsheet's stored number, which may have an exponent and more than exactDigits digits.
 func parseArea(text string, stored bool) (int64, string) {
 	if stored {
 		if plain, ok := expandStoredNumber(text); ok {
@@ -39,7 +39,8 @@ func stripAreaFormatting(text string) string {
 	return text
 }
 
-// expandStoredNumber rewrites a spreadsheet's number without an exponent, rounded to exactDigits; false means it is malformed.
+// expandStoredNumber rewrites a spreadsheet's number without an exponent, rounded to exactDigits; false
+// means it is malformed.
 func expandStoredNumber(text string) (string, bool) {
 	mantissa, power, scientific := strings.Cut(strings.ToUpper(text), "E")
 	exponent := 0

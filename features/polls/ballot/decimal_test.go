@@ -56,8 +56,8 @@ func TestArea(t *testing.T) {
 	}
 }
 
-// TestAreaIsExact reads every area back from the text of it, and from the nearest binary number with 17 digits, which is what
-// spreadsheets store.
+// TestAreaIsExact reads every area back from the text of it, and from the nearest binary number with 17 digits, which
+// is what spreadsheets store.
 func TestAreaIsExact(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {

@@ -30,8 +30,8 @@ const (
 	withheldFormat  = "gongzhi.vote/4"
 )
 
-// exportHeader is the first line: everything that a recount needs besides the roll and the ledger. The rule's tests state what
-// they compare, so that a verifier needs no knowledge of this program.
+// exportHeader is the first line: everything that a recount needs besides the roll and the ledger. The rule's tests
+// state what they compare, so that a verifier needs no knowledge of this program.
 type exportHeader struct {
 	Format    string            `json:"format"`
 	Number    string            `json:"number"`
@@ -61,14 +61,15 @@ type exportHeader struct {
 	Void bool `json:"void,omitempty"`
 }
 
-// exportLate marks the ballots that were received in time and entered after the close. They are the last ballots of the ledger.
+// exportLate marks the ballots that were received in time and entered after the close. They are the last
+// ballots of the ledger.
 type exportLate struct {
 	From    int64 `json:"from"` // index of the first
 	Ballots int64 `json:"ballots"`
 }
 
-// exportRoll is the frozen roll as it was published. Its fingerprint covers names and numbers that the export masks, and so can only
-// be compared with the notice; the masked roll has a fingerprint of its own.
+// exportRoll is the frozen roll as it was published. Its fingerprint covers names and numbers that the export masks,
+// and so can only be compared with the notice; the masked roll has a fingerprint of its own.
 type exportRoll struct {
 	Version     int          `json:"version"`
 	Fingerprint string       `json:"fingerprint"`
@@ -126,8 +127,9 @@ type exportCheckpoint struct {
 	Note string `json:"note"`
 }
 
-// Export writes the public data for an independent recount as JSON Lines: the header, the masked roll (for a sealed vote, the Lists),
-// the ledger, the checkpoints, and a signature over all preceding lines. It refuses an uncounted, unsigned or imported result.
+// Export writes the public data for an independent recount as JSON Lines: the header, the masked roll (for a sealed
+// vote, the Lists), the ledger, the checkpoints, and a signature over all preceding lines. It refuses an uncounted,
+// unsigned or imported result.
 func Export(ctx context.Context, w io.Writer, r Reader, s Secret, number string) error {
 	poll, err := r.Poll(ctx, number)
 	if err != nil {
@@ -146,13 +148,14 @@ func FullExport(ctx context.Context, w io.Writer, r Reader, s Secret, number str
 	return writeExport(ctx, w, r, s, poll)
 }
 
-// writeExport writes and signs the export of poll with poll.Result. It refuses a certified result from an official platform, a
-// poll that is not counted, and a ledger whose last leaf is not signed yet.
+// writeExport writes and signs the export of poll with poll.Result. It refuses a certified result from an official
+// platform, a poll that is not counted, and a ledger whose last leaf is not signed yet.
 func writeExport(ctx context.Context, w io.Writer, r Reader, s Secret, poll Poll) error {
 	number := poll.Number
 	switch {
 	case poll.Imported != nil:
-		return refuse(procedure.Conflict, CodeResult, "本次表决的结果由%s认证后导入，本平台没有表决票可以导出", poll.Imported.Platform)
+		return refuse(procedure.Conflict, CodeResult, "本次表决的结果由%s认证后导入，本平台没有表决票可以导出",
+			poll.Imported.Platform)
 	case poll.Result == nil || poll.Opens == nil || poll.Closes == nil:
 		return refuse(procedure.Conflict, CodeResult, "计票完成后才能导出")
 	}
@@ -213,9 +216,22 @@ func newExportHeader(p Poll, checkpoints int, s Secret) (exportHeader, error) {
 		return exportHeader{}, fmt.Errorf("verifier of %s: %w", p.Number, err)
 	}
 	r := p.Result
-	result := exportResult{Totals: r.Totals, Outcome: r.Verdict.Outcome, Leaves: r.Leaves, Root: r.Root, At: r.At.UTC(), Tests: []exportTest{}}
+	result := exportResult{
+		Totals:  r.Totals,
+		Outcome: r.Verdict.Outcome,
+		Leaves:  r.Leaves,
+		Root:    r.Root,
+		At:      r.At.UTC(),
+		Tests:   []exportTest{},
+	}
 	for _, t := range r.Verdict.Tests {
-		result.Tests = append(result.Tests, exportTest{Key: t.Key, Left: t.Left, Right: t.Right, Met: t.Met, Decides: t.Decides})
+		result.Tests = append(result.Tests, exportTest{
+			Key:     t.Key,
+			Left:    t.Left,
+			Right:   t.Right,
+			Met:     t.Met,
+			Decides: t.Decides,
+		})
 	}
 	if law := r.Verdict.Art278; law != nil {
 		result.Law278 = &exportLaw{Known: law.Known, Satisfied: law.Satisfied}
@@ -226,12 +242,28 @@ func newExportHeader(p Poll, checkpoints int, s Secret) (exportHeader, error) {
 	}
 	p = p.Masked()
 	return exportHeader{
-		Format: ExportFormat, Number: p.Number, LegalKind: p.LegalKind, Title: p.Title, Question: p.Question, Estate: p.Estate,
-		Rule: p.Rule, Options: p.Options, Revisable: p.Revisable, Proxies: p.Proxies,
-		Roll:  exportRoll{Version: p.Roll, Fingerprint: r.Print, Voters: p.Voters, All: p.All},
-		Opens: p.Opens.UTC(), Closes: p.Closes.UTC(), Leaves: p.Leaves, Checkpoints: checkpoints,
-		Origin: Origin(p.Number), Verifier: verifier, Result: result, AreasWithheld: r.AreasWithheld, Late: late, SetAside: r.SetAside,
-		Void: p.IsCountVoid(),
+		Format:        ExportFormat,
+		Number:        p.Number,
+		LegalKind:     p.LegalKind,
+		Title:         p.Title,
+		Question:      p.Question,
+		Estate:        p.Estate,
+		Rule:          p.Rule,
+		Options:       p.Options,
+		Revisable:     p.Revisable,
+		Proxies:       p.Proxies,
+		Roll:          exportRoll{Version: p.Roll, Fingerprint: r.Print, Voters: p.Voters, All: p.All},
+		Opens:         p.Opens.UTC(),
+		Closes:        p.Closes.UTC(),
+		Leaves:        p.Leaves,
+		Checkpoints:   checkpoints,
+		Origin:        Origin(p.Number),
+		Verifier:      verifier,
+		Result:        result,
+		AreasWithheld: r.AreasWithheld,
+		Late:          late,
+		SetAside:      r.SetAside,
+		Void:          p.IsCountVoid(),
 	}, nil
 }
 
@@ -259,7 +291,8 @@ func (e *exporter) writeLine(v any) {
 	}
 }
 
-// writeRoll writes the masked roll and its SHA-256 fingerprint. With signed, the lines say who signed for a ballot paper.
+// writeRoll writes the masked roll and its SHA-256 fingerprint. With signed, the lines say who signed
+// for a ballot paper.
 func (e *exporter) writeRoll(ctx context.Context, r Reader, number string, signed bool) error {
 	sum := sha256.New()
 	count := int64(0)
@@ -274,9 +307,16 @@ func (e *exporter) writeRoll(ctx context.Context, r Reader, number string, signe
 			return fmt.Errorf("voters of %s after %q: %w", number, after, err)
 		}
 		for _, v := range voters {
-			line.Voter = exportVoter{Pseudonym: v.Pseudonym, Masked: replaceControlChars(v.Masked), Building: replaceControlChars(v.Building),
-				Heads: v.Weight.Heads, Area: v.Weight.Area, Signed: signed && v.Signed}
-			text = fmt.Appendf(text[:0], "%s\t%s\t%s\t%d\t%d\n", line.Voter.Pseudonym, line.Voter.Masked, line.Voter.Building, v.Weight.Heads, v.Weight.Area)
+			line.Voter = exportVoter{
+				Pseudonym: v.Pseudonym,
+				Masked:    replaceControlChars(v.Masked),
+				Building:  replaceControlChars(v.Building),
+				Heads:     v.Weight.Heads,
+				Area:      v.Weight.Area,
+				Signed:    signed && v.Signed,
+			}
+			text = fmt.Appendf(text[:0], "%s\t%s\t%s\t%d\t%d\n",
+				line.Voter.Pseudonym, line.Voter.Masked, line.Voter.Building, v.Weight.Heads, v.Weight.Area)
 			sum.Write(text)
 			e.writeLine(&line)
 			count, after = count+1, v.No
@@ -285,7 +325,9 @@ func (e *exporter) writeRoll(ctx context.Context, r Reader, number string, signe
 			break
 		}
 	}
-	e.writeLine(map[string]any{"masked": map[string]any{"voters": count, "fingerprint": hex.EncodeToString(sum.Sum(nil))}})
+	e.writeLine(map[string]any{
+		"masked": map[string]any{"voters": count, "fingerprint": hex.EncodeToString(sum.Sum(nil))},
+	})
 	return e.err
 }
 
@@ -310,7 +352,15 @@ func (e *exporter) writeLists(ctx context.Context, r Reader, number string, sign
 	for _, b := range l.Ballots {
 		e.writeLine(map[string]ListedBallot{"ballot": b})
 	}
-	e.writeLine(map[string]any{"lists": exportLists{Voters: l.Voters, Ballots: int64(len(l.Ballots)), Fingerprint: l.Fingerprint, Heads: l.Heads, Area: l.Area}})
+	e.writeLine(map[string]any{
+		"lists": exportLists{
+			Voters:      l.Voters,
+			Ballots:     int64(len(l.Ballots)),
+			Fingerprint: l.Fingerprint,
+			Heads:       l.Heads,
+			Area:        l.Area,
+		},
+	})
 	return e.err
 }
 
@@ -362,7 +412,8 @@ func (e *exporter) signAndFlush(s Secret, number string) error {
 	return e.out.Flush()
 }
 
-// replaceControlChars replaces control characters with spaces, so that a field cannot contain the fingerprint's separators.
+// replaceControlChars replaces control characters with spaces, so that a field cannot contain the
+// fingerprint's separators.
 func replaceControlChars(s string) string {
 	return strings.Map(func(r rune) rune {
 		if unicode.IsControl(r) {

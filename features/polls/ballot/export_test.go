@@ -31,13 +31,17 @@ func TestExportIsRecounted(t *testing.T) {
 				require.NoError(t, err)
 			}
 		}
-		require.Equal(t, ballot.CodeResult, code(ballot.Export(t.Context(), new(bytes.Buffer), s, secret, number)), "not counted yet")
+		require.Equal(t, ballot.CodeResult, code(ballot.Export(t.Context(), new(bytes.Buffer), s, secret, number)),
+			"not counted yet")
 		s.count(t, k)
 		var file bytes.Buffer
 		require.NoError(t, ballot.Export(t.Context(), &file, s, secret, number))
 		require.NotContains(t, file.String(), "张三丰")
 		require.NotContains(t, file.String(), "13800000000")
-		r, err := verify.Known{Key: verifierKey(t), Checkpoints: []string{s.points[0].Note}}.Verify(bytes.NewReader(file.Bytes()))
+		r, err := verify.Known{
+			Key:         verifierKey(t),
+			Checkpoints: []string{s.points[0].Note},
+		}.Verify(bytes.NewReader(file.Bytes()))
 		require.NoError(t, err)
 		for _, c := range r.Checks {
 			require.Equal(t, verify.Passed, c.State, "%s: %s", c.Code, c.Detail)
@@ -56,15 +60,16 @@ func TestExportRefuses(t *testing.T) {
 	s.count(t, k)
 	require.Equal(t, ballot.CodePoll, code(ballot.Export(t.Context(), new(bytes.Buffer), s, secret, "XW-ZR-2026-001")))
 	s.points = s.points[:0]
-	require.Equal(t, ballot.CodeResult, code(ballot.Export(t.Context(), new(bytes.Buffer), s, secret, number)), "no checkpoint of the whole ledger")
+	require.Equal(t, ballot.CodeResult, code(ballot.Export(t.Context(), new(bytes.Buffer), s, secret, number)),
+		"no checkpoint of the whole ledger")
 	s.poll.Imported = &ballot.Certified{Platform: "业主决策平台"}
 	require.Equal(t, ballot.CodeResult, code(ballot.Export(t.Context(), new(bytes.Buffer), s, secret, number)))
 }
 
 var writeSample = flag.String("sample", "", "folder to write the sample files of the command's tests to")
 
-// TestWriteSample exports a small vote, always the same bytes, and writes the files when asked to (-sample FOLDER). The files in the
-// repository must be what it writes, so that a change of the format cannot go unnoticed.
+// TestWriteSample exports a small vote, always the same bytes, and writes the files when asked to (-sample FOLDER). The
+// files in the repository must be what it writes, so that a change of the format cannot go unnoticed.
 func TestWriteSample(t *testing.T) {
 	t.Parallel()
 	s := vote(t, 5)
@@ -83,12 +88,18 @@ func TestWriteSample(t *testing.T) {
 	proof, err := json.MarshalIndent(receipt, "", "  ")
 	require.NoError(t, err)
 	folder := filepath.Join("..", "..", "..", "cmd", "internal", "records", "testdata")
-	for name, want := range map[string][]byte{"vote.ndjson": file.Bytes(), "receipt.json": proof, "key.txt": []byte(verifierKey(t) + "\n"), "checkpoint.txt": []byte(c.Note)} {
+	for name, want := range map[string][]byte{
+		"vote.ndjson":    file.Bytes(),
+		"receipt.json":   proof,
+		"key.txt":        []byte(verifierKey(t) + "\n"),
+		"checkpoint.txt": []byte(c.Note),
+	} {
 		if *writeSample != "" {
 			require.NoError(t, os.WriteFile(filepath.Join(*writeSample, name), want, 0o600))
 		}
 		got, err := os.ReadFile(filepath.Join(folder, name))
 		require.NoError(t, err)
-		require.Equal(t, string(want), string(got), "write it anew: go test ./features/polls/ballot -run TestWriteSample -args -sample %s", folder)
+		require.Equal(t, string(want), string(got),
+			"write it anew: go test ./features/polls/ballot -run TestWriteSample -args -sample %s", folder)
 	}
 }

@@ -37,7 +37,8 @@ func ExposureOf(areas []int64) Exposure {
 	return e
 }
 
-// Reveals reports whether exact area totals can reveal choices: the vote counts areas, and the voters' areas differ or are unknown.
+// Reveals reports whether exact area totals can reveal choices: the vote counts areas, and the voters' areas
+// differ or are unknown.
 func (p Poll) Reveals() bool {
 	return p.Options.Counting == rules.ByOwner && (p.Exposure == nil || p.Exposure.Areas > 1)
 }
@@ -53,9 +54,13 @@ func (p Poll) Risk() string {
 	case e == nil:
 		return "只要各户面积不全相同，公布各选项的面积合计，别人就可能算出谁选了什么。" + several
 	case e.Unique > 0:
-		return fmt.Sprintf("清册上有 %d 种面积，%d 位业主的面积与谁都不同。公布各选项的面积合计，其中一位单独选了某一项，别人就能算出是谁。", e.Areas, e.Unique) + several
+		return fmt.Sprintf("清册上有 %d 种面积，%d 位业主的面积与谁都不同。公布各选项的面积合计，其中一位单独选了某一项，别人就能算出是谁。",
+			e.Areas, e.Unique) +
+			several
 	default:
-		return fmt.Sprintf("清册上有 %d 种面积，最少见的一种有 %d 位业主。公布各选项的面积合计，别人能算出选某一项的是哪种面积的人家；面积相同的都选了这一项，就能算出是谁。", e.Areas, e.Rarest) + several
+		return fmt.Sprintf("清册上有 %d 种面积，最少见的一种有 %d 位业主。公布各选项的面积合计，别人能算出选某一项的是哪种面积的人家；面积相同的都选了这一项，就能算出是谁。",
+			e.Areas, e.Rarest) +
+			several
 	}
 }
 
@@ -63,12 +68,14 @@ func (p Poll) Risk() string {
 // sheet and the voter's page all show it.
 func (p Poll) Disclosure() string {
 	if p.Hidden && p.Platform == "" {
-		return "例外：凭口令随时看得到这一户的选择，打印信的工作人员也拿得到口令，打印有记录。" + p.describePublishedData()
+		return "例外：凭口令随时看得到这一户的选择，打印信的工作人员也拿得到口令，打印有记录。" +
+			p.describePublishedData()
 	}
 	if p.WithholdAreas || p.Platform != "" {
 		return p.describePublishedData()
 	}
-	return "表决期间，看得到本办件的工作人员都看得到各选项的合计，对比前后两次，能推知刚投票的人选了什么。" + p.describePublishedData()
+	return "表决期间，看得到本办件的工作人员都看得到各选项的合计，对比前后两次，能推知刚投票的人选了什么。" +
+		p.describePublishedData()
 }
 
 // Caution is Disclosure in one sentence, which stands beside the choices on the voter's page.
@@ -82,7 +89,8 @@ func (p Poll) Caution() string {
 	return "这是记名表决：经办的人查得到您选了什么，公布的结果里不写。"
 }
 
-// describePublishedData returns the Chinese text that tells voters what is published after the count, and what it reveals.
+// describePublishedData returns the Chinese text that tells voters what is published after the count,
+// and what it reveals.
 func (p Poll) describePublishedData() string {
 	const unanimous = "投票的人都选得一样时，每个人的选择也就公开了。"
 	switch {
@@ -98,7 +106,8 @@ func (p Poll) describePublishedData() string {
 		return "对外公布谁投了票和各选项的人数；各选项的面积不公布，只公布是否达到比例。" + unanimous +
 			"面积是否达到比例取决于少数几户（如面积特别大的一户）时，别人也能推知这几户的选择。"
 	case p.Reveals():
-		return "请注意：对外公布谁投了票、每户的面积和各选项的面积合计，别人可能由此算出您选了什么，选同一项的人越少越容易算出。" + unanimous
+		return "请注意：对外公布谁投了票、每户的面积和各选项的面积合计，别人可能由此算出您选了什么，选同一项的人越少越容易算出。" +
+			unanimous
 	}
 	return "对外公布谁投了票和各选项的票数，不写谁选了什么。" + unanimous
 }

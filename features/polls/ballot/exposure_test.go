@@ -72,7 +72,9 @@ func TestExposureOfAMillion(t *testing.T) {
 func TestDisclosure(t *testing.T) {
 	t.Parallel()
 	const warning, running = "别人可能由此算出您选了什么", "对比前后两次"
-	p := ballot.Poll{Terms: ballot.Terms{Options: rules.RollOptions{Counting: rules.ByOwner}, Sealed: true, Hidden: true}}
+	p := ballot.Poll{
+		Terms: ballot.Terms{Options: rules.RollOptions{Counting: rules.ByOwner}, Sealed: true, Hidden: true},
+	}
 	require.Contains(t, p.Disclosure(), warning, "a roll of an earlier release was not analysed")
 	require.NotContains(t, p.Disclosure(), running)
 	p.Options.Counting, p.Hidden = rules.ByHousehold, false

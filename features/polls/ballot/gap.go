@@ -48,11 +48,13 @@ type Copies interface {
 
 // HeldError returns the error that refuses additions to a ledger with a gap.
 func HeldError() error {
-	return refuse(procedure.Conflict, CodeHeld, "这次表决的数据是从较早的备份恢复的，工作人员核对以后才能继续收票，请稍后再来")
+	return refuse(procedure.Conflict, CodeHeld,
+		"这次表决的数据是从较早的备份恢复的，工作人员核对以后才能继续收票，请稍后再来")
 }
 
-// DetectRollbacks compares every externally stored checkpoint with the database, and suspends each poll whose signed entries are
-// missing. Call it before the first ballot is accepted. report is called for each poll that differs or cannot be compared.
+// DetectRollbacks compares every externally stored checkpoint with the database, and suspends each poll whose signed
+// entries are missing. Call it before the first ballot is accepted. report is called for each poll that differs or
+// cannot be compared.
 func (k *Checkpointer) DetectRollbacks(ctx context.Context, report func(number string, err error)) error {
 	if k.Copies == nil {
 		return nil
@@ -73,8 +75,9 @@ func (k *Checkpointer) DetectRollbacks(ctx context.Context, report func(number s
 	return nil
 }
 
-// loadVerifiedPoll returns a poll and the checkpoints in Copies that its ledger matches. If signed entries are missing, it stores
-// the gap and suspends the poll. It refuses a suspended poll, and does not compare a counted, final or void one.
+// loadVerifiedPoll returns a poll and the checkpoints in Copies that its ledger matches. If signed entries are
+// missing, it stores the gap and suspends the poll. It refuses a suspended poll, and does not compare a counted,
+// final or void one.
 func (k *Checkpointer) loadVerifiedPoll(ctx context.Context, number string) (Poll, []Checkpoint, error) {
 	var notes []string
 	if k.Copies != nil {
@@ -112,14 +115,15 @@ func (k *Checkpointer) loadVerifiedPoll(ctx context.Context, number string) (Pol
 			return poll, nil, fmt.Errorf("hold %s: %w", number, err)
 		}
 		if held {
-			return poll, nil, refuse(procedure.Conflict, CodeHeld, "打开的是较早的备份：%s。工作人员核对以前不收票", gap.Text())
+			return poll, nil, refuse(procedure.Conflict, CodeHeld, "打开的是较早的备份：%s。工作人员核对以前不收票",
+				gap.Text())
 		}
 	}
 	return poll, kept, nil
 }
 
-// readCopies returns the checkpoints of a poll that are kept outside the database. It leaves out those with another signer: they are of
-// a vote that had the same number and was lost in a restore.
+// readCopies returns the checkpoints of a poll that are kept outside the database. It leaves out those with another
+// signer: they are of a vote that had the same number and was lost in a restore.
 func (k *Checkpointer) readCopies(ctx context.Context, number string) ([]string, error) {
 	notes, err := k.Copies.Read(number)
 	if err != nil || len(notes) == 0 {
@@ -161,7 +165,8 @@ func (k *Checkpointer) extendsCheckpoint(ctx context.Context, p Poll, c Checkpoi
 	return err == nil && hex.EncodeToString(root[:]) == c.Root, err
 }
 
-// saveCopy writes c to k.Copies. It does nothing if k.Copies is nil, or if a checkpoint in kept (read from k.Copies) covers more leaves.
+// saveCopy writes c to k.Copies. It does nothing if k.Copies is nil, or if a checkpoint in kept (read from k.Copies)
+// covers more leaves.
 func (k *Checkpointer) saveCopy(number string, c Checkpoint, kept []Checkpoint) error {
 	if k.Copies == nil || slices.ContainsFunc(kept, func(other Checkpoint) bool { return other.Size > c.Size }) {
 		return nil

@@ -38,9 +38,12 @@ func TestOlderCopyIsHeld(t *testing.T) {
 		older func(s *memoryPoll)
 		says  string
 	}{
-		"older":              {func(s *memoryPoll) { s.leaves = s.leaves[:2] }, "缺少表决记录第 3 至 5 条，共 3 条"},
-		"a minute older":     {func(s *memoryPoll) { s.leaves = s.leaves[:4] }, "缺少表决记录第 5 条"},
-		"with other ballots": {func(s *memoryPoll) { s.leaves = s.leaves[:4]; s.cast(7, ballot.No); s.cast(8, ballot.No) }, "前 5 条的内容与签过名的不同"},
+		"older":          {func(s *memoryPoll) { s.leaves = s.leaves[:2] }, "缺少表决记录第 3 至 5 条，共 3 条"},
+		"a minute older": {func(s *memoryPoll) { s.leaves = s.leaves[:4] }, "缺少表决记录第 5 条"},
+		"with other ballots": {
+			func(s *memoryPoll) { s.leaves = s.leaves[:4]; s.cast(7, ballot.No); s.cast(8, ballot.No) },
+			"前 5 条的内容与签过名的不同",
+		},
 	} {
 		s, kept := vote(t, 10), memoryCopies{}
 		k := checkpointer(s)
@@ -95,10 +98,13 @@ func TestVoteThatIsGone(t *testing.T) {
 	report := func(number string, err error) { told = append(told, number+": "+err.Error()) }
 	k.Copies = memoryCopies{number: signed.Note, "XW-ZR-2026-015": signed.Note}
 	require.NoError(t, k.DetectRollbacks(t.Context(), report))
-	require.Equal(t, []string{"XW-ZR-2026-015: was signed, and is not in the database: it is older than the vote"}, told)
+	require.Equal(t, []string{
+		"XW-ZR-2026-015: was signed, and is not in the database: it is older than the vote",
+	}, told)
 }
 
-// TestCheckpointOfALostVoteHaltsNoOther: after a restore, a new vote has the number of a lost one whose checkpoint is still kept.
+// TestCheckpointOfALostVoteHaltsNoOther: after a restore, a new vote has the number of a lost one whose
+// checkpoint is still kept.
 func TestCheckpointOfALostVoteHaltsNoOther(t *testing.T) {
 	t.Parallel()
 	lost, kept := vote(t, 5), memoryCopies{}

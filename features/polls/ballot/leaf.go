@@ -17,7 +17,8 @@ import (
 // The first line of each kind of leaf. The number is the version of its syntax.
 const (
 	leafBallot = "gongzhi ballot 1"
-	leafSalted = "gongzhi ballot 2" // of a sealed vote: ends with a salt, without which nobody can guess the text from its hash
+	// of a sealed vote: ends with a salt, without which nobody can guess the text from its hash
+	leafSalted = "gongzhi ballot 2"
 	leafClose  = "gongzhi close 1"
 	leafLists  = "gongzhi close 2" // of a sealed vote: ends with the fingerprint of the two lists that are published
 	leafHeads  = "gongzhi close 3" // of a vote that withholds areas: like leafLists, without the area of each choice
@@ -79,8 +80,19 @@ func ReadLeaf(text string) (c Choice, at time.Time, ok bool) {
 	var number, pseudonym, channel, moment, rule string
 	var n, heads, area int64
 	text, _ = splitSalt(text)
-	_, err := fmt.Sscanf(text, leafBallot+"\npoll %s\nvoter %s\nn %d\nchoice %s\nheads %d\narea %d\nchannel %s\nat %s\nrule %s\n",
-		&number, &pseudonym, &n, &c, &heads, &area, &channel, &moment, &rule)
+	_, err := fmt.Sscanf(
+		text,
+		leafBallot+"\npoll %s\nvoter %s\nn %d\nchoice %s\nheads %d\narea %d\nchannel %s\nat %s\nrule %s\n",
+		&number,
+		&pseudonym,
+		&n,
+		&c,
+		&heads,
+		&area,
+		&channel,
+		&moment,
+		&rule,
+	)
 	if err != nil {
 		return "", time.Time{}, false
 	}
@@ -101,17 +113,19 @@ func CloseText(number string, t rules.Totals, ballots int64, at time.Time) strin
 	return b.String()
 }
 
-// CloseLists converts text from CloseText to the closing leaf of a sealed vote, by appending the fingerprint of the published Lists.
+// CloseLists converts text from CloseText to the closing leaf of a sealed vote, by appending the fingerprint of
+// the published Lists.
 func CloseLists(text, fingerprint string) string {
 	return leafLists + strings.TrimPrefix(text, leafClose) + "lists " + fingerprint + "\n"
 }
 
-// CloseHeads returns the closing leaf of a vote that withholds areas: it has only head counts for each choice. The areas are left out
-// rather than hashed, since a hash of so few possible values can be searched. The commitments in the published Lists bind the areas.
+// CloseHeads returns the closing leaf of a vote that withholds areas: it has only head counts for each choice. The
+// areas are left out rather than hashed, since a hash of so few possible values can be searched. The commitments in the
+// published Lists bind the areas.
 func CloseHeads(number string, t rules.Totals, ballots int64, at time.Time, fingerprint string) string {
 	return fmt.Sprintf("%s\npoll %s\nat %s\nballots %d\nall %d %d\nyes %d\nno %d\nabstain %d\nsigned %d %d\nlists %s\n",
-		leafHeads, number, at.UTC().Format(leafTime), ballots, t.All.Heads, t.All.Area, t.Yes.Heads, t.No.Heads, t.Abstain.Heads,
-		t.Signed.Heads, t.Signed.Area, fingerprint)
+		leafHeads, number, at.UTC().Format(leafTime), ballots, t.All.Heads, t.All.Area, t.Yes.Heads, t.No.Heads,
+		t.Abstain.Heads, t.Signed.Heads, t.Signed.Area, fingerprint)
 }
 
 // Tracker returns the short id of a leaf that the voter keeps: the first 80 bits of its RFC 6962 hash, in 16

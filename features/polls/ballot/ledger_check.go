@@ -7,8 +7,9 @@ import (
 	"slices"
 )
 
-// Check compares a poll's ledger with its last stored checkpoint and the checkpoints in Copies, skipping any that gaps records. It writes
-// nothing. newest is the first checkpoint that the ledger contradicts, or else the largest. faults lists the problems in Chinese.
+// Check compares a poll's ledger with its last stored checkpoint and the checkpoints in Copies, skipping any that gaps
+// records. It writes nothing. newest is the first checkpoint that the ledger contradicts, or else the largest. faults
+// lists the problems in Chinese.
 func (k *Checkpointer) Check(ctx context.Context, p Poll, gaps []Gap) (newest Checkpoint, faults []string, _ error) {
 	size, err := k.cachedLedger(p).Extend(ctx)
 	switch {

@@ -19,19 +19,35 @@ import (
 func TestLeafTexts(t *testing.T) {
 	t.Parallel()
 	at := time.Date(2026, 9, 2, 8, 30, 0, 120_000_999, time.FixedZone("CST", 8*3600))
-	text := ballot.LeafText(number, "00112233445566778899", 2, ballot.Yes, rules.Weight{Heads: 1, Area: 8000}, ballot.Door, at, "cc278.special")
-	require.Equal(t, "gongzhi ballot 1\npoll XW-ZR-2026-014\nvoter 00112233445566778899\nn 2\nchoice yes\nheads 1\narea 8000\nchannel door\n"+
-		"at 2026-09-02T00:30:00.120000Z\nrule cc278.special\n", text)
-	require.Equal(t, "gongzhi close 1\npoll XW-ZR-2026-014\nat 2026-09-02T00:30:00.120000Z\nballots 7\nall 5 50\nyes 1 10\nno 0 0\nabstain 2 20\nsigned 1 9\n",
-		ballot.CloseText(number, rules.Totals{All: rules.Weight{Heads: 5, Area: 50}, Yes: rules.Weight{Heads: 1, Area: 10},
-			Abstain: rules.Weight{Heads: 2, Area: 20}, Signed: rules.Weight{Heads: 1, Area: 9}}, 7, at))
+	text := ballot.LeafText(number, "00112233445566778899", 2, ballot.Yes, rules.Weight{Heads: 1, Area: 8000},
+		ballot.Door, at, "cc278.special")
+	require.Equal(t,
+		"gongzhi ballot 1\npoll XW-ZR-2026-014\nvoter 00112233445566778899\nn 2\nchoice yes\nheads 1\narea 8000\nchannel door\n"+
+			"at 2026-09-02T00:30:00.120000Z\nrule cc278.special\n",
+		text,
+	)
+	require.Equal(t,
+		"gongzhi close 1\npoll XW-ZR-2026-014\nat 2026-09-02T00:30:00.120000Z\nballots 7\nall 5 50\nyes 1 10\nno 0 0\nabstain 2 20\nsigned 1 9\n",
+		ballot.CloseText(number, rules.Totals{
+			All:     rules.Weight{Heads: 5, Area: 50},
+			Yes:     rules.Weight{Heads: 1, Area: 10},
+			Abstain: rules.Weight{Heads: 2, Area: 20},
+			Signed:  rules.Weight{Heads: 1, Area: 9},
+		}, 7, at),
+	)
 	require.Regexp(t, "^[0-9A-HJKMNP-TV-Z]{16}$", ballot.Tracker(text))
 	require.NotEqual(t, ballot.Tracker(text), ballot.Tracker(text+"\n"))
 	choice, read, ok := ballot.ReadLeaf(text)
 	require.True(t, ok)
 	require.Equal(t, ballot.Yes, choice)
 	require.Equal(t, at.Truncate(time.Microsecond).UTC(), read)
-	for _, other := range []string{"", "choice yes\n", text[:len(text)/2], ballot.CloseText(number, rules.Totals{}, 7, at), strings.Replace(text, "2026-09", "2026-99", 1)} {
+	for _, other := range []string{
+		"",
+		"choice yes\n",
+		text[:len(text)/2],
+		ballot.CloseText(number, rules.Totals{}, 7, at),
+		strings.Replace(text, "2026-09", "2026-99", 1),
+	} {
 		_, _, ok := ballot.ReadLeaf(other)
 		require.False(t, ok, other)
 	}
@@ -50,8 +66,14 @@ func TestSecret(t *testing.T) {
 			seen[s.Pseudonym(at[0], at[1])], seen[s.Code(at[0], at[1])] = true, true
 		}
 	}
-	for _, typed := range []string{strings.ToLower(code), strings.ReplaceAll(code, "-", ""), " " + strings.ReplaceAll(code, "-", " — ") + "\n",
-		strings.NewReplacer("0", "o", "1", "l").Replace(code), strings.ReplaceAll(code, "1", "I"), strings.Map(func(r rune) rune { return r + '！' - '!' }, code)} {
+	for _, typed := range []string{
+		strings.ToLower(code),
+		strings.ReplaceAll(code, "-", ""),
+		" " + strings.ReplaceAll(code, "-", " — ") + "\n",
+		strings.NewReplacer("0", "o", "1", "l").Replace(code),
+		strings.ReplaceAll(code, "1", "I"),
+		strings.Map(func(r rune) rune { return r + '！' - '!' }, code),
+	} {
 		require.Equal(t, ballot.CodeHash(code), ballot.CodeHash(typed), typed)
 	}
 	require.NotEqual(t, ballot.CodeHash(code), ballot.CodeHash(secret.Code(number, "0002")))
@@ -137,8 +159,12 @@ func TestProofRefusesForgeries(t *testing.T) {
 	foreign, err := k.Checkpoint(t.Context(), number)
 	require.NoError(t, err)
 	for name, forge := range map[string]func(p *ballot.Proof, key *string){
-		"choice":     func(p *ballot.Proof, _ *string) { p.Leaf = strings.Replace(p.Leaf, "choice yes", "choice no", 1) },
-		"poll":       func(p *ballot.Proof, _ *string) { p.Leaf = strings.Replace(p.Leaf, number, "XW-ZR-2026-001", 1) },
+		"choice": func(p *ballot.Proof, _ *string) {
+			p.Leaf = strings.Replace(p.Leaf, "choice yes", "choice no", 1)
+		},
+		"poll": func(p *ballot.Proof, _ *string) {
+			p.Leaf = strings.Replace(p.Leaf, number, "XW-ZR-2026-001", 1)
+		},
 		"place":      func(p *ballot.Proof, _ *string) { p.Index = 3 },
 		"negative":   func(p *ballot.Proof, _ *string) { p.Index = -1 },
 		"behind":     func(p *ballot.Proof, _ *string) { p.Index = 9 },
@@ -146,9 +172,11 @@ func TestProofRefusesForgeries(t *testing.T) {
 		"no hash":    func(p *ballot.Proof, _ *string) { p.Hashes[0] = "x" },
 		"fewer":      func(p *ballot.Proof, _ *string) { p.Hashes = p.Hashes[1:] },
 		"checkpoint": func(p *ballot.Proof, _ *string) { p.Checkpoint = foreign.Note },
-		"size":       func(p *ballot.Proof, _ *string) { p.Checkpoint = strings.Replace(p.Checkpoint, "\n9\n", "\n10\n", 1) },
-		"key":        func(_ *ballot.Proof, key *string) { *key = other },
-		"no key":     func(_ *ballot.Proof, key *string) { *key = "x" },
+		"size": func(p *ballot.Proof, _ *string) {
+			p.Checkpoint = strings.Replace(p.Checkpoint, "\n9\n", "\n10\n", 1)
+		},
+		"key":    func(_ *ballot.Proof, key *string) { *key = other },
+		"no key": func(_ *ballot.Proof, key *string) { *key = "x" },
 	} {
 		p, key := honest, verifierKey(t)
 		p.Hashes = append([]string(nil), honest.Hashes...)

@@ -49,9 +49,12 @@ type Lists struct {
 	Heads, Area string
 }
 
-// BuildLists builds a sealed vote's public lists of voters and of ballots from the pages of voters that read returns. It passes
-// the lines of the voter list to the callback each; with signed, those lines say who signed for a ballot paper.
-func BuildLists(read func(after string, limit int) ([]CountedVoter, error), signed bool, each func(ListedVoter)) (Lists, error) {
+// BuildLists builds a sealed vote's public lists of voters and of ballots from the pages of voters that read
+// returns. It passes the lines of the voter list to the callback each; with signed, those lines say who signed
+// for a ballot paper.
+func BuildLists(
+	read func(after string, limit int) ([]CountedVoter, error), signed bool, each func(ListedVoter),
+) (Lists, error) {
 	var l Lists
 	sum := sha256.New()
 	heads, area := edwards25519.NewScalar(), edwards25519.NewScalar()
@@ -62,9 +65,16 @@ func BuildLists(read func(after string, limit int) ([]CountedVoter, error), sign
 		}
 		for _, v := range voters {
 			after = v.No
-			line := ListedVoter{Masked: replaceControlChars(v.Masked), Building: replaceControlChars(v.Building), Heads: v.Weight.Heads, Area: v.Weight.Area,
-				Signed: signed && v.Signed, Sealed: v.Sealed}
-			fmt.Fprintf(sum, "voter\t%s\t%s\t%d\t%d\t%t\t%s\n", line.Masked, line.Building, line.Heads, line.Area, line.Signed, line.Sealed)
+			line := ListedVoter{
+				Masked:   replaceControlChars(v.Masked),
+				Building: replaceControlChars(v.Building),
+				Heads:    v.Weight.Heads,
+				Area:     v.Weight.Area,
+				Signed:   signed && v.Signed,
+				Sealed:   v.Sealed,
+			}
+			fmt.Fprintf(sum, "voter\t%s\t%s\t%d\t%d\t%t\t%s\n",
+				line.Masked, line.Building, line.Heads, line.Area, line.Signed, line.Sealed)
 			each(line)
 			l.Voters++
 			if v.Choice == "" {

@@ -51,13 +51,22 @@ func (s *memoryPoll) MaskedVoters(_ context.Context, _, after string, limit int)
 	var found []ballot.MaskedVoter
 	for _, v := range s.voters {
 		if v.No > after && len(found) < limit {
-			found = append(found, ballot.MaskedVoter{No: v.No, Pseudonym: v.Pseudonym, Masked: v.Masked, Building: v.Building, Weight: v.Weight, Signed: v.Signed})
+			found = append(found, ballot.MaskedVoter{
+				No:        v.No,
+				Pseudonym: v.Pseudonym,
+				Masked:    v.Masked,
+				Building:  v.Building,
+				Weight:    v.Weight,
+				Signed:    v.Signed,
+			})
 		}
 	}
 	return found, nil
 }
 
-func (s *memoryPoll) CountedVoters(ctx context.Context, number, after string, limit int) ([]ballot.CountedVoter, error) {
+func (s *memoryPoll) CountedVoters(
+	ctx context.Context, number, after string, limit int,
+) ([]ballot.CountedVoter, error) {
 	masked, err := s.MaskedVoters(ctx, number, after, limit)
 	voters := make([]ballot.CountedVoter, len(masked))
 	for i, v := range masked {
@@ -136,13 +145,36 @@ var (
 func vote(t *testing.T, n int) *memoryPoll {
 	rule, err := rules.FindConsentRule("cc278.special")
 	require.NoError(t, err)
-	s := &memoryPoll{poll: ballot.Poll{Terms: ballot.Terms{Number: number, LegalKind: ballot.Owners278, Title: "听雨花园<外墙>改造", Question: "是否同意",
-		Estate: "听雨花园", Rule: rule, Options: rules.RollOptions{Counting: rules.ByOwner, BuyerKey: rules.ExactSet}},
-		State: ballot.Open, Roll: 1, Frozen: true, Opens: &opens, Closes: &closes, Voters: int64(n)}}
+	s := &memoryPoll{
+		poll: ballot.Poll{
+			Terms: ballot.Terms{
+				Number:    number,
+				LegalKind: ballot.Owners278,
+				Title:     "听雨花园<外墙>改造",
+				Question:  "是否同意",
+				Estate:    "听雨花园",
+				Rule:      rule,
+				Options:   rules.RollOptions{Counting: rules.ByOwner, BuyerKey: rules.ExactSet},
+			},
+			State:  ballot.Open,
+			Roll:   1,
+			Frozen: true,
+			Opens:  &opens,
+			Closes: &closes,
+			Voters: int64(n),
+		},
+	}
 	for i := range n {
 		no := fmt.Sprintf("%04d", i+1)
-		v := ballot.Voter{No: no, Pseudonym: secret.Pseudonym(number, no), Masked: fmt.Sprintf("1-%d** 张*", i), Building: "1\t号楼",
-			Weight: rules.Weight{Heads: 1, Area: 8000}, Names: []string{"张三丰"}, Contact: "13800000000"}
+		v := ballot.Voter{
+			No:        no,
+			Pseudonym: secret.Pseudonym(number, no),
+			Masked:    fmt.Sprintf("1-%d** 张*", i),
+			Building:  "1\t号楼",
+			Weight:    rules.Weight{Heads: 1, Area: 8000},
+			Names:     []string{"张三丰"},
+			Contact:   "13800000000",
+		}
 		s.voters = append(s.voters, v)
 		s.poll.All = rules.Weight{Heads: s.poll.All.Heads + 1, Area: s.poll.All.Area + 8000}
 	}
@@ -152,7 +184,8 @@ func vote(t *testing.T, n int) *memoryPoll {
 func (s *memoryPoll) cast(i int, c ballot.Choice) string {
 	v := &s.voters[i]
 	v.N, v.Choice = v.N+1, c
-	text := ballot.LeafText(number, v.Pseudonym, v.N, c, v.Weight, ballot.Web, opens.Add(time.Duration(len(s.leaves))*time.Second), "cc278.special")
+	text := ballot.LeafText(number, v.Pseudonym, v.N, c, v.Weight, ballot.Web,
+		opens.Add(time.Duration(len(s.leaves))*time.Second), "cc278.special")
 	if s.poll.Sealed {
 		salt, sealed := ballot.Commit(number, c)
 		text = ballot.SaltLeaf(text, salt)
@@ -169,7 +202,11 @@ func (s *memoryPoll) cast(i int, c ballot.Choice) string {
 func (s *memoryPoll) count(t *testing.T, k *ballot.Checkpointer) {
 	totals := rules.Totals{Counting: rules.ByOwner, All: s.poll.All}
 	for _, v := range s.voters {
-		part := map[ballot.Choice]*rules.Weight{ballot.Yes: &totals.Yes, ballot.No: &totals.No, ballot.Abstain: &totals.Abstain}[v.Choice]
+		part := map[ballot.Choice]*rules.Weight{
+			ballot.Yes:     &totals.Yes,
+			ballot.No:      &totals.No,
+			ballot.Abstain: &totals.Abstain,
+		}[v.Choice]
 		if part != nil {
 			part.Heads, part.Area = part.Heads+v.Weight.Heads, part.Area+v.Weight.Area
 		}
@@ -189,15 +226,27 @@ func (s *memoryPoll) count(t *testing.T, k *ballot.Checkpointer) {
 	c, err := k.Checkpoint(t.Context(), number)
 	require.NoError(t, err)
 	s.poll.State = ballot.Counted
-	s.poll.Result = &ballot.Result{Totals: totals, Verdict: verdict, Roll: 1, Print: "ab12", Leaves: c.Size, Root: c.Root, At: closes}
+	s.poll.Result = &ballot.Result{
+		Totals:  totals,
+		Verdict: verdict,
+		Roll:    1,
+		Print:   "ab12",
+		Leaves:  c.Size,
+		Root:    c.Root,
+		At:      closes,
+	}
 }
 
 func checkpointer(s *memoryPoll) *ballot.Checkpointer {
-	return &ballot.Checkpointer{Store: s, Secret: secret, Now: func() time.Time {
-		s.mu.Lock()
-		defer s.mu.Unlock()
-		return opens.Add(time.Duration(len(s.leaves)) * time.Second)
-	}}
+	return &ballot.Checkpointer{
+		Store:  s,
+		Secret: secret,
+		Now: func() time.Time {
+			s.mu.Lock()
+			defer s.mu.Unlock()
+			return opens.Add(time.Duration(len(s.leaves)) * time.Second)
+		},
+	}
 }
 
 func verifierKey(t *testing.T) string {

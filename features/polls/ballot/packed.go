@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// packedLines stores a roll's lines compactly and without pointers for the garbage collector to scan. A roll of a million
-// lines is thus decrypted once, not again after its heads are counted.
+// packedLines stores a roll's lines compactly and without pointers for the garbage collector to scan. A roll of a
+// million lines is thus decrypted once, not again after its heads are counted.
 type packedLines struct{ all strings.Builder }
 
 // typicalPackedSize is the size in bytes of a packed line with one owner and a telephone number.

@@ -16,13 +16,32 @@ func TestPacked_MakesTheSameVoters(t *testing.T) {
 	t.Parallel()
 	random := rand.New(rand.NewPCG(17, 12))
 	text := func() string {
-		return []string{"", "", fmt.Sprint(random.IntN(9)), "示例-𠮷\x00\n", strings.Repeat("长", random.IntN(200))}[random.IntN(5)]
+		return []string{
+			"",
+			"",
+			fmt.Sprint(random.IntN(9)),
+			"示例-𠮷\x00\n",
+			strings.Repeat("长", random.IntN(200)),
+		}[random.IntN(5)]
 	}
 	var lines []Line
 	var all packedLines
 	for range 500 {
-		l := Line{Code: text(), Building: text(), Stair: text(), Floor: text(), Room: text(), AreaSource: text(), Buyer: text(), Voter: text(),
-			Guardian: text(), Contact: text(), Area: random.Int64N(9), Developer: random.IntN(2) == 0, Delivered: random.IntN(2) == 0}
+		l := Line{
+			Code:       text(),
+			Building:   text(),
+			Stair:      text(),
+			Floor:      text(),
+			Room:       text(),
+			AreaSource: text(),
+			Buyer:      text(),
+			Voter:      text(),
+			Guardian:   text(),
+			Contact:    text(),
+			Area:       random.Int64N(9),
+			Developer:  random.IntN(2) == 0,
+			Delivered:  random.IntN(2) == 0,
+		}
 		for range []int{0, 1, 3, 130}[random.IntN(4)] {
 			l.Owners = append(l.Owners, Owner{Name: text(), ID: text(), Person: text(), Num: 1, Den: 2})
 		}

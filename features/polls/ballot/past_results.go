@@ -6,8 +6,8 @@ import (
 	"gongzhi/internal/record"
 )
 
-// PastActivityResults returns a function that lists the results which a past call of one of these activities may have had, the
-// likeliest first. It serves to rebuild a case: see module.Module.PastActivityResults.
+// PastActivityResults returns a function that lists the results which a past call of one of these activities may have
+// had, the likeliest first. It serves to rebuild a case: see module.Module.PastActivityResults.
 func PastActivityResults(a *Activities) func(context.Context, record.PastCall) ([]any, error) {
 	return func(ctx context.Context, call record.PastCall) (results []any, _ error) {
 		switch call.Activity {

@@ -12,8 +12,9 @@ import (
 // CodeShown refuses to freeze a roll that has not been on display for its days.
 const CodeShown = "poll.shown"
 
-// CheckPrecondition returns a refusal if the poll does not meet on, the precondition of a task's answer. Both the API's list of actions
-// and the workflow use it. shown is when the display of the roll began; OnShownRoll refuses a version that was imported later.
+// CheckPrecondition returns a refusal if the poll does not meet on, the precondition of a task's answer. Both the API's
+// list of actions and the workflow use it. shown is when the display of the roll began; OnShownRoll refuses a version
+// that was imported later.
 func CheckPrecondition(ctx context.Context, r Reader, number string, on procedure.Precondition, shown time.Time) error {
 	switch on {
 	case procedure.OnRoll:
@@ -25,7 +26,8 @@ func CheckPrecondition(ctx context.Context, r Reader, number string, on procedur
 			return err
 		}
 		if v.At.After(shown) {
-			return refuse(procedure.Conflict, CodeShown, "清册第 %d 版是公示开始以后导入的，须重新公示，期满才能冻结", v.Version)
+			return refuse(procedure.Conflict, CodeShown, "清册第 %d 版是公示开始以后导入的，须重新公示，期满才能冻结",
+				v.Version)
 		}
 		_, err = loadAnsweredObjections(ctx, r, number, "roll", "清册")
 		return err
@@ -73,7 +75,8 @@ func loadUsableRoll(ctx context.Context, r Reader, number string) (RollVersion, 
 	}
 	p, err := r.Poll(ctx, number)
 	if err == nil && v.Version <= p.OutdatedRoll {
-		err = refuse(procedure.Conflict, CodeRoll, "怎样计票已经更正，清册第 %d 版是按原来的办法算的，请重新导入", v.Version)
+		err = refuse(procedure.Conflict, CodeRoll, "怎样计票已经更正，清册第 %d 版是按原来的办法算的，请重新导入",
+			v.Version)
 	}
 	return v, err
 }

@@ -29,24 +29,125 @@ func TestReady(t *testing.T) {
 		shown  time.Time
 		code   string // empty: ready
 	}{
-		"a notice of no roll":                   {kept: kept{}, stage: consent.Roll, answer: procedure.Publish, shown: time.Time{}, code: ballot.CodeRoll},
-		"a notice of a roll":                    {kept: kept{versions: roll}, stage: consent.Roll, answer: procedure.Publish, shown: time.Time{}},
-		"no roll is frozen":                     {kept: kept{}, stage: consent.RollObjections, answer: procedure.Submit, shown: imported, code: ballot.CodeRoll},
-		"no roll is shown again":                {kept: kept{}, stage: consent.RollObjections, answer: consent.Renew, shown: imported, code: ballot.CodeRoll},
-		"a roll that came after the display":    {kept: kept{versions: roll}, stage: consent.RollObjections, answer: procedure.Submit, shown: imported.Add(-time.Second), code: ballot.CodeShown},
-		"such a roll is shown again":            {kept: kept{versions: roll}, stage: consent.RollObjections, answer: consent.Renew, shown: imported.Add(-time.Second)},
-		"a roll that was shown":                 {kept: kept{versions: roll, objections: answered}, stage: consent.RollObjections, answer: procedure.Submit, shown: imported},
-		"a roll that somebody objects to":       {kept: kept{versions: roll, objections: open}, stage: consent.RollObjections, answer: procedure.Submit, shown: imported, code: ballot.CodeObjection},
-		"no certificate":                        {kept: kept{poll: &ballot.Poll{}}, stage: consent.Certify, answer: procedure.Submit, shown: time.Time{}, code: ballot.CodeResult},
-		"a certificate that one person entered": {kept: kept{poll: once}, stage: consent.Certify, answer: procedure.Submit, shown: time.Time{}, code: ballot.CodeResult},
-		"a certificate that two have entered":   {kept: kept{poll: twice}, stage: consent.Certify, answer: procedure.Submit, shown: time.Time{}},
-		"a result that somebody objects to":     {kept: kept{objections: open}, stage: consent.Settle, answer: procedure.Submit, shown: time.Time{}, code: ballot.CodeObjection},
-		"a result after a rejected objection":   {kept: kept{objections: answered}, stage: consent.Settle, answer: procedure.Submit, shown: time.Time{}},
-		"a result after an upheld objection":    {kept: kept{objections: upheld}, stage: consent.Settle, answer: procedure.Submit, shown: time.Time{}, code: ballot.CodeUpheld},
-		"a referral of an upheld objection":     {kept: kept{objections: upheld}, stage: consent.Settle, answer: consent.Refer, shown: time.Time{}},
-		"a referral of a rejected objection":    {kept: kept{objections: answered}, stage: consent.Settle, answer: consent.Refer, shown: time.Time{}, code: ballot.CodeNotUpheld},
-		"a ruling over an open objection":       {kept: kept{objections: append(open, upheld...)}, stage: consent.Ruling, answer: procedure.Keep, shown: time.Time{}, code: ballot.CodeObjection},
-		"a recount is always possible":          {kept: kept{objections: open}, stage: consent.Settle, answer: consent.Recount, shown: time.Time{}},
+		"a notice of no roll": {
+			kept:   kept{},
+			stage:  consent.Roll,
+			answer: procedure.Publish,
+			shown:  time.Time{},
+			code:   ballot.CodeRoll,
+		},
+		"a notice of a roll": {
+			kept:   kept{versions: roll},
+			stage:  consent.Roll,
+			answer: procedure.Publish,
+			shown:  time.Time{},
+		},
+		"no roll is frozen": {
+			kept:   kept{},
+			stage:  consent.RollObjections,
+			answer: procedure.Submit,
+			shown:  imported,
+			code:   ballot.CodeRoll,
+		},
+		"no roll is shown again": {
+			kept:   kept{},
+			stage:  consent.RollObjections,
+			answer: consent.Renew,
+			shown:  imported,
+			code:   ballot.CodeRoll,
+		},
+		"a roll that came after the display": {
+			kept:   kept{versions: roll},
+			stage:  consent.RollObjections,
+			answer: procedure.Submit,
+			shown:  imported.Add(-time.Second),
+			code:   ballot.CodeShown,
+		},
+		"such a roll is shown again": {
+			kept:   kept{versions: roll},
+			stage:  consent.RollObjections,
+			answer: consent.Renew,
+			shown:  imported.Add(-time.Second),
+		},
+		"a roll that was shown": {
+			kept:   kept{versions: roll, objections: answered},
+			stage:  consent.RollObjections,
+			answer: procedure.Submit,
+			shown:  imported,
+		},
+		"a roll that somebody objects to": {
+			kept:   kept{versions: roll, objections: open},
+			stage:  consent.RollObjections,
+			answer: procedure.Submit,
+			shown:  imported,
+			code:   ballot.CodeObjection,
+		},
+		"no certificate": {
+			kept:   kept{poll: &ballot.Poll{}},
+			stage:  consent.Certify,
+			answer: procedure.Submit,
+			shown:  time.Time{},
+			code:   ballot.CodeResult,
+		},
+		"a certificate that one person entered": {
+			kept:   kept{poll: once},
+			stage:  consent.Certify,
+			answer: procedure.Submit,
+			shown:  time.Time{},
+			code:   ballot.CodeResult,
+		},
+		"a certificate that two have entered": {
+			kept:   kept{poll: twice},
+			stage:  consent.Certify,
+			answer: procedure.Submit,
+			shown:  time.Time{},
+		},
+		"a result that somebody objects to": {
+			kept:   kept{objections: open},
+			stage:  consent.Settle,
+			answer: procedure.Submit,
+			shown:  time.Time{},
+			code:   ballot.CodeObjection,
+		},
+		"a result after a rejected objection": {
+			kept:   kept{objections: answered},
+			stage:  consent.Settle,
+			answer: procedure.Submit,
+			shown:  time.Time{},
+		},
+		"a result after an upheld objection": {
+			kept:   kept{objections: upheld},
+			stage:  consent.Settle,
+			answer: procedure.Submit,
+			shown:  time.Time{},
+			code:   ballot.CodeUpheld,
+		},
+		"a referral of an upheld objection": {
+			kept:   kept{objections: upheld},
+			stage:  consent.Settle,
+			answer: consent.Refer,
+			shown:  time.Time{},
+		},
+		"a referral of a rejected objection": {
+			kept:   kept{objections: answered},
+			stage:  consent.Settle,
+			answer: consent.Refer,
+			shown:  time.Time{},
+			code:   ballot.CodeNotUpheld,
+		},
+		"a ruling over an open objection": {
+			kept:   kept{objections: append(open, upheld...)},
+			stage:  consent.Ruling,
+			answer: procedure.Keep,
+			shown:  time.Time{},
+			code:   ballot.CodeObjection,
+		},
+		"a recount is always possible": {
+			kept:   kept{objections: open},
+			stage:  consent.Settle,
+			answer: consent.Recount,
+			shown:  time.Time{},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -68,9 +169,19 @@ func TestReady(t *testing.T) {
 // On the notice board everybody finds the own line, and reads nobody else's name, number or telephone.
 func TestWall_ShowsNoPerson(t *testing.T) {
 	t.Parallel()
-	k := &kept{lines: []ballot.Line{{Code: "1-1-101", Building: "1", Area: 8850, Contact: "13800001001", Voter: "王小明",
-		Owners: []ballot.Owner{{Name: "王小明", ID: "990101********1001"}, {Name: "李秀英", ID: "990101********1002"}}}}}
+	k := &kept{
+		lines: []ballot.Line{{
+			Code:     "1-1-101",
+			Building: "1",
+			Area:     8850,
+			Contact:  "13800001001",
+			Voter:    "王小明",
+			Owners:   []ballot.Owner{{Name: "王小明", ID: "990101********1001"}, {Name: "李秀英", ID: "990101********1002"}},
+		}},
+	}
 	_, wall, err := ballot.ReadWallRoll(t.Context(), k, "")
 	require.NoError(t, err)
-	require.Equal(t, []ballot.WallLine{{Building: "1", Code: "1-1-101", Area: 8850, Names: "王*、李*", Speaker: "王*"}}, wall)
+	require.Equal(t, []ballot.WallLine{
+		{Building: "1", Code: "1-1-101", Area: 8850, Names: "王*、李*", Speaker: "王*"},
+	}, wall)
 }

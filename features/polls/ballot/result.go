@@ -26,8 +26,8 @@ func (p Poll) PublicResult() *Result {
 	return &r
 }
 
-// Withholds reports whether r hides the figure of test t and shows only whether it was met. Participation by area is never
-// withheld: it follows from the public list of who voted.
+// Withholds reports whether r hides the figure of test t and shows only whether it was met. Participation by area is
+// never withheld: it follows from the public list of who voted.
 func (r Result) Withholds(t rules.TestResult) bool {
 	return r.AreasWithheld && t.Measure == rules.Area && !t.Quorum()
 }
@@ -43,7 +43,8 @@ func (r Result) Headline() string {
 	return line
 }
 
-// Marks describes how many ballots were entered after the close and how many were set aside. It is empty if there are none.
+// Marks describes how many ballots were entered after the close and how many were set aside. It is
+// empty if there are none.
 func (r Result) Marks() string {
 	var marks []string
 	if r.Late > 0 {
@@ -55,8 +56,8 @@ func (r Result) Marks() string {
 	return strings.Join(marks, "；")
 }
 
-// Tally returns the summary of the result, with head counts and a text of the outcome and each test's fraction. The text goes
-// into notices, messages and the case's record, so call Tally on a PublicResult.
+// Tally returns the summary of the result, with head counts and a text of the outcome and each test's fraction. The
+// text goes into notices, messages and the case's record, so call Tally on a PublicResult.
 func (r Result) Tally() Tally {
 	var all, short []string
 	for _, test := range r.Verdict.Tests {
@@ -76,10 +77,18 @@ func (r Result) Tally() Tally {
 	if r.Marks() != "" {
 		text += "。" + r.Marks()
 	}
-	return Tally{Passed: r.Verdict.Outcome == rules.Passed, Word: r.Verdict.Outcome.Label(), At: r.At, Text: text, Marks: r.Marks(),
+	return Tally{
+		Passed:  r.Verdict.Outcome == rules.Passed,
+		Word:    r.Verdict.Outcome.Label(),
+		At:      r.At,
+		Text:    text,
+		Marks:   r.Marks(),
 		Choices: r.describeChoices(),
 		Short:   strings.Join(short, "；") + "，不足规定的比例",
-		All:     r.Totals.All.Heads, Cast: r.Totals.Yes.Heads + r.Totals.No.Heads + r.Totals.Abstain.Heads, Agreed: r.Totals.Yes.Heads}
+		All:     r.Totals.All.Heads,
+		Cast:    r.Totals.Yes.Heads + r.Totals.No.Heads + r.Totals.Abstain.Heads,
+		Agreed:  r.Totals.Yes.Heads,
+	}
 }
 
 // describeChoices returns the sum of each choice, with its area unless that is withheld.

@@ -55,7 +55,12 @@ func TestAddresses(t *testing.T) {
 	report = read(t, "a.csv", located("坐落", "1号楼101", "示例花园", "", "1号楼102"), rules.ByOwner)
 	assert.Len(t, report.Lines, 2)
 	require.Len(t, report.Bad, 2, "%v", report.Bad)
-	assert.Equal(t, table.BadLine{Row: 3, Column: "房屋坐落", Value: "示例花园", Why: "看不出是哪一栋、哪一室，请写成“1号楼1单元101室”"}, report.Bad[0])
+	assert.Equal(t, table.BadLine{
+		Row:    3,
+		Column: "房屋坐落",
+		Value:  "示例花园",
+		Why:    "看不出是哪一栋、哪一室，请写成“1号楼1单元101室”",
+	}, report.Bad[0])
 	assert.Equal(t, "没有填写", report.Bad[1].Why)
 	// Where the file has the columns themselves, the address is nobody's business.
 	report = read(t, "a.csv", located("楼栋,房号,地址", "1,101,别处", "1,102,"), rules.ByOwner)
@@ -91,7 +96,8 @@ func TestAddressesUnderOtherHeadings(t *testing.T) {
 	assert.Equal(t, "没有填写", report.Bad[0].Why, "nothing makes up for the building")
 	// Rooms alone do not tell the building, nor do codes.
 	for _, head := range []string{"房号", "编号"} {
-		_, err := ballot.ReadRoll(t.Context(), "a.csv", located(head, "101", "102"), ballot.Occasion{Counting: rules.ByOwner}, ballot.DefaultLimits())
+		_, err := ballot.ReadRoll(t.Context(), "a.csv", located(head, "101", "102"),
+			ballot.Occasion{Counting: rules.ByOwner}, ballot.DefaultLimits())
 		assert.ErrorContains(t, err, "缺少必需的列：楼栋", head)
 	}
 }

@@ -60,7 +60,10 @@ func TestBroughtRolls(t *testing.T) {
 		if want.good == 0 {
 			continue
 		}
-		voters, total, _, err := ballot.BuildVoters("CN-1", report.Lines, rules.RollOptions{Counting: rules.ByOwner, BuyerKey: rules.ExactSet}, ballot.Secret{1})
+		voters, total, _, err := ballot.BuildVoters("CN-1", report.Lines, rules.RollOptions{
+			Counting: rules.ByOwner,
+			BuyerKey: rules.ExactSet,
+		}, ballot.Secret{1})
 		require.NoError(t, err, file)
 		assert.Len(t, voters, want.heads, file)
 		assert.Equal(t, want.area, total.Area, file)
@@ -85,5 +88,7 @@ func TestRowsOfSeveralSheets(t *testing.T) {
 	}
 	report := read(t, "a.xlsx", saved(t, book), rules.ByHousehold)
 	require.NoError(t, book.Close())
-	require.Equal(t, []table.BadLine{{Sheet: "2栋", Row: 2, Column: "编号", Value: "1-1-101", Why: "与工作表“1栋”第 2 行重复"}}, report.Bad)
+	require.Equal(t, []table.BadLine{
+		{Sheet: "2栋", Row: 2, Column: "编号", Value: "1-1-101", Why: "与工作表“1栋”第 2 行重复"},
+	}, report.Bad)
 }

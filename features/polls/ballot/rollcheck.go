@@ -24,7 +24,8 @@ type checker struct {
 	codes  map[string]int // how often each code has been assigned
 	// byFloor means that room numbers restart on each floor, so a generated code must include the floor.
 	byFloor bool
-	// hasHandoverDates: some row has a date of handover. marksOnlyDelivered: the column 已交付 has yes in some rows, never no.
+	// hasHandoverDates: some row has a date of handover. marksOnlyDelivered: the column 已交付 has yes in
+	// some rows, never no.
 	hasHandoverDates, marksOnlyDelivered bool
 
 	addressParts          []table.Choice // further answers to the question about co-owners: see roll.Places.OfferParts
@@ -34,17 +35,23 @@ type checker struct {
 
 // draft is a row of the file with the line parsed from it, which may be incomplete.
 type draft struct {
-	row     *table.Row
-	line    Line
-	numbers []identity.Number // the owners' identity numbers, as complete as the file has them; never stored; see number
-	adult   []roll.Adulthood  // when each owner comes of age; nil if all have
+	row  *table.Row
+	line Line
+	// the owners' identity numbers, as complete as the file has them; never stored; see number
+	numbers []identity.Number
+	adult   []roll.Adulthood // when each owner comes of age; nil if all have
 }
 
-// addCurrentLines puts the stored roll's lines into ch.drafts, so that they are kept and the file's rows are compared with them.
+// addCurrentLines puts the stored roll's lines into ch.drafts, so that they are kept and the file's rows are
+// compared with them.
 func (ch *checker) addCurrentLines() {
 	for _, l := range ch.Current {
 		l.Owners = slices.Clone(l.Owners)
-		d := &draft{row: table.NewStoredRow("现有清册的 " + l.Code + " "), line: l, numbers: make([]identity.Number, len(l.Owners))}
+		d := &draft{
+			row:     table.NewStoredRow("现有清册的 " + l.Code + " "),
+			line:    l,
+			numbers: make([]identity.Number, len(l.Owners)),
+		}
 		for i, o := range l.Owners {
 			d.numbers[i], _ = identity.ReadNumber(o.ID)
 		}
@@ -53,8 +60,8 @@ func (ch *checker) addCurrentLines() {
 	}
 }
 
-// readRows parses the file's rows into ch.drafts, and rejects those that are invalid or contradict each other. In a roll of owners
-// it first merges the rows of co-owners and moves parking spaces to rows of their own.
+// readRows parses the file's rows into ch.drafts, and rejects those that are invalid or contradict each other. In a
+// roll of owners it first merges the rows of co-owners and moves parking spaces to rows of their own.
 func (ch *checker) readRows(ctx context.Context) error {
 	ch.addressColumns().Read(ch.Table)
 	if ch.Counting != rules.ByOwner {
@@ -71,9 +78,12 @@ func (ch *checker) readRows(ctx context.Context) error {
 		ch.doubtOtherEstates()
 		ch.Compact()
 		says := func(f field, text string) bool {
-			return slices.ContainsFunc(ch.Rows, func(row *table.Row) bool { return ch.text(row, f) != "" && (text == "" || ch.text(row, f) == text) })
+			return slices.ContainsFunc(ch.Rows, func(row *table.Row) bool {
+				return ch.text(row, f) != "" && (text == "" || ch.text(row, f) == text)
+			})
 		}
-		ch.hasHandoverDates, ch.marksOnlyDelivered = says(fieldHandover, ""), says(fieldDelivered, table.Yes) && !says(fieldDelivered, table.No)
+		ch.hasHandoverDates, ch.marksOnlyDelivered =
+			says(fieldHandover, ""), says(fieldDelivered, table.Yes) && !says(fieldDelivered, table.No)
 	}
 	ch.byFloor = ch.numbersRoomsByFloor()
 	ch.drafts = slices.Grow(ch.drafts, len(ch.Rows))
@@ -90,9 +100,12 @@ func (ch *checker) readRows(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// doubtHugeHomes marks each home with more than ten times the median area of the homes, as a lost decimal point gives it.
+// doubtHugeHomes marks each home with more than ten times the median area of the homes, as a lost
+// decimal point gives it.
 func (ch *checker) doubtHugeHomes() {
-	homes := slices.DeleteFunc(slices.Clone(ch.drafts), func(d *draft) bool { return d.line.Use != rules.Residential || d.line.Area == 0 })
+	homes := slices.DeleteFunc(slices.Clone(ch.drafts), func(d *draft) bool {
+		return d.line.Use != rules.Residential || d.line.Area == 0
+	})
 	areas := slicex.Map(homes, func(d *draft) int64 { return d.line.Area })
 	slices.Sort(areas)
 	for _, d := range homes {
@@ -102,8 +115,8 @@ func (ch *checker) doubtHugeHomes() {
 	}
 }
 
-// buildReport returns the accepted lines with the file's summary. It adds a note if the file's stated total area differs from the
-// sum of its rows.
+// buildReport returns the accepted lines with the file's summary. It adds a note if the file's stated total area
+// differs from the sum of its rows.
 func (ch *checker) buildReport() (report Report) {
 	var read int64
 	report.Lines = slices.Grow(report.Lines, len(ch.drafts))
@@ -122,7 +135,8 @@ func (ch *checker) buildReport() (report Report) {
 	if ch.Counting == rules.ByOwner {
 		total, _ := ch.Total(ch.at[fieldArea])
 		if stated, why := parseArea(stripAreaFormatting(total.Rounded()), total.Number); why == "" && stated != read {
-			ch.Note("", 0, "文件里写的合计是 %s 平方米，读到的各行加起来是 %s 平方米，请核对", formatArea(stated), formatArea(read))
+			ch.Note("", 0, "文件里写的合计是 %s 平方米，读到的各行加起来是 %s 平方米，请核对",
+				formatArea(stated), formatArea(read))
 		}
 	}
 	report.Summary = ch.Summary()
@@ -216,7 +230,8 @@ func (r rowReader) sayWhoVotes() {
 	}
 }
 
-// readArea reads the home's area. A number that a spreadsheet stores with more than two decimals is rounded, as it is shown.
+// readArea reads the home's area. A number that a spreadsheet stores with more than two decimals is
+// rounded, as it is shown.
 func (r rowReader) readArea() {
 	if r.require(fieldArea) == "" {
 		return
@@ -235,7 +250,8 @@ func (r rowReader) readArea() {
 	r.draft.row.SetText(r.at[fieldArea], formatArea(area))
 }
 
-// readAddress reads the home's address, use and code. An unreadable address is reported once, not for each missing part.
+// readAddress reads the home's address, use and code. An unreadable address is reported once, not for
+// each missing part.
 func (r rowReader) readAddress() {
 	l, row := &r.draft.line, r.draft.row
 	p := r.addressColumns().Of(row)
@@ -264,7 +280,8 @@ func (r rowReader) readAddress() {
 	}
 }
 
-// numbersRoomsByFloor reports whether generated codes need the floor: codes may be missing, and a room number recurs on another floor.
+// numbersRoomsByFloor reports whether generated codes need the floor: codes may be missing, and a room number
+// recurs on another floor.
 func (ch *checker) numbersRoomsByFloor() bool {
 	isStoredWithFloor := func(d *draft) bool { return d.line.Floor != "" }
 	hasFloor := func(row *table.Row) bool { return ch.text(row, fieldFloor) != "" }
@@ -279,11 +296,13 @@ func (ch *checker) numbersRoomsByFloor() bool {
 		floors[p] = floor
 		return there && first != floor
 	}
-	return (!ch.HasThroughout(ch.at[fieldCode]) || ch.Corrected) && (slices.ContainsFunc(ch.drafts, func(d *draft) bool { return again(addressOf(d.line)) }) ||
-		slices.ContainsFunc(ch.Rows, func(row *table.Row) bool { return again(ch.addressColumns().Of(row)) }))
+	return (!ch.HasThroughout(ch.at[fieldCode]) || ch.Corrected) &&
+		(slices.ContainsFunc(ch.drafts, func(d *draft) bool { return again(addressOf(d.line)) }) ||
+			slices.ContainsFunc(ch.Rows, func(row *table.Row) bool { return again(ch.addressColumns().Of(row)) }))
 }
 
-// generateCode builds a code from the address, for a row without one: 1-1-101. Residents of one home also get a serial number.
+// generateCode builds a code from the address, for a row without one: 1-1-101. Residents of one home also
+// get a serial number.
 func (ch *checker) generateCode(l Line) string {
 	parts := make([]string, 0, 3)
 	room := l.Room
@@ -313,8 +332,9 @@ func (ch *checker) generateCode(l Line) string {
 	return home
 }
 
-// readDelivered reports whether a home was handed over to its buyer; a sold home without any information counts as handed over. It rejects
-// the row for an unusable date. If the row is ambiguous it asks the user, and writes the answer into the row.
+// readDelivered reports whether a home was handed over to its buyer; a sold home without any information counts as
+// handed over. It rejects the row for an unusable date. If the row is ambiguous it asks the user, and writes the
+// answer into the row.
 func (r rowReader) readDelivered() bool {
 	row, column := r.draft.row, r.at[fieldDelivered]
 	word, text := r.fieldText(fieldDelivered), r.fieldText(fieldHandover)
@@ -337,9 +357,15 @@ func (r rowReader) readDelivered() bool {
 		word = r.AskBlank(row, column)
 	case r.hasHandoverDates && !r.Has[column]:
 		answer, _ := r.Ask(table.Question{
-			Row: row.Number, Column: r.heading(fieldHandover), About: "handover",
-			Text:    fmt.Sprintf("%s没有“%s”。没有这个日期的房屋，都还没有交付吗？", row.At(), r.heading(fieldHandover)),
-			Choices: []table.Choice{{Value: answerNo, Label: "还没有交付，由建设单位投票"}, {Value: answerYes, Label: "已经交付，由业主投票"}},
+			Row:    row.Number,
+			Column: r.heading(fieldHandover),
+			About:  "handover",
+			Text: fmt.Sprintf("%s没有“%s”。没有这个日期的房屋，都还没有交付吗？",
+				row.At(), r.heading(fieldHandover)),
+			Choices: []table.Choice{
+				{Value: answerNo, Label: "还没有交付，由建设单位投票"},
+				{Value: answerYes, Label: "已经交付，由业主投票"},
+			},
 		})
 		word = yesOrNo(answer != answerNo)
 	default:

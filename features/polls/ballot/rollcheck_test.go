@@ -26,39 +26,79 @@ func TestBadLines(t *testing.T) {
 		column string
 		why    string
 	}{
-		"no code":                 {change: []string{"编号", " "}, column: "编号", why: "没有填写"},
-		"code twice":              {change: []string{"编号", "0001"}, column: "编号", why: "与第 2 行重复"},
-		"code twice, full width":  {change: []string{"编号", "０００１"}, column: "编号", why: "与第 2 行重复"},
-		"code too long":           {change: []string{"编号", long}, column: "编号", why: "至多 40 个字"},
-		"no building":             {change: []string{"楼栋", ""}, column: "楼栋", why: "没有填写"},
-		"place twice":             {change: []string{"房号", "0001"}, column: "房号", why: "与第 2 行是同一处"},
-		"no area":                 {change: []string{"建筑面积（平方米）", ""}, column: "建筑面积（平方米）", why: "没有填写"},
-		"area zero":               {change: []string{"建筑面积（平方米）", "0.00"}, column: "建筑面积（平方米）", why: "须大于零"},
-		"area no number":          {change: []string{"建筑面积（平方米）", "约80"}, column: "建筑面积（平方米）", why: "不是数字"},
-		"area with exponent":      {change: []string{"建筑面积（平方米）", "8E1"}, column: "建筑面积（平方米）", why: "不是数字"},
-		"area too exact":          {change: []string{"建筑面积（平方米）", "80.001"}, column: "建筑面积（平方米）", why: "小数多于两位"},
-		"area too large":          {change: []string{"建筑面积（平方米）", "10000000.01"}, column: "建筑面积（平方米）", why: "面积过大"},
-		"area negative":           {change: []string{"建筑面积（平方米）", "-80"}, column: "建筑面积（平方米）", why: "公式"},
-		"no use":                  {change: []string{"用途", ""}, column: "用途", why: "没有填写"},
-		"use unknown":             {change: []string{"用途", "80"}, column: "用途", why: "住宅、非住宅、车位"},
-		"source unknown":          {change: []string{"面积来源", "登记簿/合同"}, column: "面积来源", why: "登记簿、实测、合同"},
-		"holding unknown":         {change: []string{"持有方式", "2"}, column: "持有方式", why: "单独、共同、按份"},
-		"yes or no":               {change: []string{"已交付", "2"}, column: "已交付", why: "是、否"},
-		"no owner":                {change: []string{"业主姓名", ""}, column: "业主姓名", why: "没有填写"},
-		"empty owner":             {change: []string{"业主姓名", "甲；；乙"}, column: "业主姓名", why: "没有姓名"},
-		"owner twice":             {change: []string{"业主姓名", "甲；甲", "证件号码", "1；1"}, column: "业主姓名", why: "重复"},
-		"ids too few":             {change: []string{"业主姓名", "甲；乙；丙", "证件号码", "E1；E2"}, column: "证件号码", why: "不对应"},
-		"shares below one":        {change: []string{"业主姓名", "甲；乙", "证件号码", "1；2", "份额", "1/2；1/3"}, column: "份额", why: "合计是 5/6"},
-		"shares above one":        {change: []string{"业主姓名", "甲；乙", "证件号码", "1；2", "份额", "1/2；2/3"}, column: "份额", why: "合计是 7/6"},
-		"share of nothing":        {change: []string{"业主姓名", "甲；乙", "证件号码", "1；2", "份额", "1/0；1/2"}, column: "份额", why: "分母为零"},
-		"share zero":              {change: []string{"业主姓名", "甲；乙", "证件号码", "1；2", "份额", "0/2；2/2"}, column: "份额", why: "不在零与一之间"},
-		"share no fraction":       {change: []string{"业主姓名", "甲；乙", "证件号码", "1；2", "份额", "一半；一半"}, column: "份额", why: "不是分数"},
-		"shares not whole":        {change: []string{"业主姓名", "甲；乙；丙", "证件号码", "1；2；3", "份额", "33.33%；33.33%；33.33%"}, column: "份额", why: "请写分数，如 1/3"},
-		"shares too few":          {change: []string{"业主姓名", "甲；乙", "证件号码", "1；2", "份额", "1/1"}, column: "份额", why: "不对应"},
-		"alone but two":           {change: []string{"业主姓名", "甲；乙", "证件号码", "1；2", "持有方式", "单独"}, column: "持有方式", why: "2 名业主"},
-		"joint but one":           {change: []string{"持有方式", "共同"}, column: "持有方式", why: "一名业主"},
-		"shares without shares":   {change: []string{"业主姓名", "甲；乙", "证件号码", "1；2", "持有方式", "按份"}, column: "持有方式", why: "填写份额"},
-		"voter no owner":          {change: []string{"业主姓名", "甲；乙", "证件号码", "1；2", "投票人", "丙"}, column: "投票人", why: "不是这个单元的业主"},
+		"no code":                {change: []string{"编号", " "}, column: "编号", why: "没有填写"},
+		"code twice":             {change: []string{"编号", "0001"}, column: "编号", why: "与第 2 行重复"},
+		"code twice, full width": {change: []string{"编号", "０００１"}, column: "编号", why: "与第 2 行重复"},
+		"code too long":          {change: []string{"编号", long}, column: "编号", why: "至多 40 个字"},
+		"no building":            {change: []string{"楼栋", ""}, column: "楼栋", why: "没有填写"},
+		"place twice":            {change: []string{"房号", "0001"}, column: "房号", why: "与第 2 行是同一处"},
+		"no area":                {change: []string{"建筑面积（平方米）", ""}, column: "建筑面积（平方米）", why: "没有填写"},
+		"area zero":              {change: []string{"建筑面积（平方米）", "0.00"}, column: "建筑面积（平方米）", why: "须大于零"},
+		"area no number":         {change: []string{"建筑面积（平方米）", "约80"}, column: "建筑面积（平方米）", why: "不是数字"},
+		"area with exponent":     {change: []string{"建筑面积（平方米）", "8E1"}, column: "建筑面积（平方米）", why: "不是数字"},
+		"area too exact":         {change: []string{"建筑面积（平方米）", "80.001"}, column: "建筑面积（平方米）", why: "小数多于两位"},
+		"area too large":         {change: []string{"建筑面积（平方米）", "10000000.01"}, column: "建筑面积（平方米）", why: "面积过大"},
+		"area negative":          {change: []string{"建筑面积（平方米）", "-80"}, column: "建筑面积（平方米）", why: "公式"},
+		"no use":                 {change: []string{"用途", ""}, column: "用途", why: "没有填写"},
+		"use unknown":            {change: []string{"用途", "80"}, column: "用途", why: "住宅、非住宅、车位"},
+		"source unknown":         {change: []string{"面积来源", "登记簿/合同"}, column: "面积来源", why: "登记簿、实测、合同"},
+		"holding unknown":        {change: []string{"持有方式", "2"}, column: "持有方式", why: "单独、共同、按份"},
+		"yes or no":              {change: []string{"已交付", "2"}, column: "已交付", why: "是、否"},
+		"no owner":               {change: []string{"业主姓名", ""}, column: "业主姓名", why: "没有填写"},
+		"empty owner":            {change: []string{"业主姓名", "甲；；乙"}, column: "业主姓名", why: "没有姓名"},
+		"owner twice":            {change: []string{"业主姓名", "甲；甲", "证件号码", "1；1"}, column: "业主姓名", why: "重复"},
+		"ids too few":            {change: []string{"业主姓名", "甲；乙；丙", "证件号码", "E1；E2"}, column: "证件号码", why: "不对应"},
+		"shares below one": {
+			change: []string{"业主姓名", "甲；乙", "证件号码", "1；2", "份额", "1/2；1/3"},
+			column: "份额",
+			why:    "合计是 5/6",
+		},
+		"shares above one": {
+			change: []string{"业主姓名", "甲；乙", "证件号码", "1；2", "份额", "1/2；2/3"},
+			column: "份额",
+			why:    "合计是 7/6",
+		},
+		"share of nothing": {
+			change: []string{"业主姓名", "甲；乙", "证件号码", "1；2", "份额", "1/0；1/2"},
+			column: "份额",
+			why:    "分母为零",
+		},
+		"share zero": {
+			change: []string{"业主姓名", "甲；乙", "证件号码", "1；2", "份额", "0/2；2/2"},
+			column: "份额",
+			why:    "不在零与一之间",
+		},
+		"share no fraction": {
+			change: []string{"业主姓名", "甲；乙", "证件号码", "1；2", "份额", "一半；一半"},
+			column: "份额",
+			why:    "不是分数",
+		},
+		"shares not whole": {
+			change: []string{"业主姓名", "甲；乙；丙", "证件号码", "1；2；3", "份额", "33.33%；33.33%；33.33%"},
+			column: "份额",
+			why:    "请写分数，如 1/3",
+		},
+		"shares too few": {
+			change: []string{"业主姓名", "甲；乙", "证件号码", "1；2", "份额", "1/1"},
+			column: "份额",
+			why:    "不对应",
+		},
+		"alone but two": {
+			change: []string{"业主姓名", "甲；乙", "证件号码", "1；2", "持有方式", "单独"},
+			column: "持有方式",
+			why:    "2 名业主",
+		},
+		"joint but one": {change: []string{"持有方式", "共同"}, column: "持有方式", why: "一名业主"},
+		"shares without shares": {
+			change: []string{"业主姓名", "甲；乙", "证件号码", "1；2", "持有方式", "按份"},
+			column: "持有方式",
+			why:    "填写份额",
+		},
+		"voter no owner": {
+			change: []string{"业主姓名", "甲；乙", "证件号码", "1；2", "投票人", "丙"},
+			column: "投票人",
+			why:    "不是这个单元的业主",
+		},
 		"formula =":               {change: []string{"业主姓名", "=HYPERLINK(\"http://x\")"}, column: "业主姓名", why: "公式"},
 		"formula +":               {change: []string{"单元", "+1"}, column: "单元", why: "公式"},
 		"formula -":               {change: []string{"楼层", "-1+2"}, column: "楼层", why: "公式"},
@@ -80,10 +120,18 @@ func TestBadLines(t *testing.T) {
 		"a line for each, one id": {change: []string{"业主姓名", "甲\n乙"}, column: "证件号码", why: "不对应"},
 		"a number in a name":      {change: []string{"业主姓名", "甲 990101197001010015"}, column: "业主姓名", why: "含有证件号码"},
 		"a birthday in a name":    {change: []string{"投票人", "甲（1970年1月1日生）"}, column: "投票人", why: "出生日期"},
-		"a number as contact":     {change: []string{"联系方式", "13800000000 990101-19700101-0015"}, column: "联系方式", why: "含有证件号码"},
-		"a number as key":         {change: []string{"编号", "990101197001010015"}, column: "编号", why: "含有证件号码"},
-		"no month 13":             {change: []string{"证件号码", "990101197013010015"}, column: "证件号码", why: "不是出生日期"},
-		"two numbers, one owner":  {change: []string{"证件号码", "990101197001010015/990101197001010023"}, column: "证件号码", why: "不对应"},
+		"a number as contact": {
+			change: []string{"联系方式", "13800000000 990101-19700101-0015"},
+			column: "联系方式",
+			why:    "含有证件号码",
+		},
+		"a number as key": {change: []string{"编号", "990101197001010015"}, column: "编号", why: "含有证件号码"},
+		"no month 13":     {change: []string{"证件号码", "990101197013010015"}, column: "证件号码", why: "不是出生日期"},
+		"two numbers, one owner": {
+			change: []string{"证件号码", "990101197001010015/990101197001010023"},
+			column: "证件号码",
+			why:    "不对应",
+		},
 	} {
 		rows := []row{owned("0001"), owned("0002", c.change...), owned("0003")}
 		for _, format := range []string{"csv", "xlsx"} {
@@ -144,10 +192,20 @@ func TestGoodLines(t *testing.T) {
 func TestShares(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]string{
-		"1/2；1/2": "1/2 1/2", "50%；50%": "1/2 1/2", "５０％；５０％": "1/2 1/2", "0.25、0.75": "1/4 3/4", "33.4%；66.6%": "167/500 333/500", "½；½": "1/2 1/2",
-		"各占二分之一": "1/2 1/2", "各50%": "1/2 1/2", "三分之一；三分之二": "1/3 2/3", "占1/3；占2/3": "1/3 2/3", "2/4；2/4": "2/4 2/4",
+		"1/2；1/2":     "1/2 1/2",
+		"50%；50%":     "1/2 1/2",
+		"５０％；５０％":     "1/2 1/2",
+		"0.25、0.75":   "1/4 3/4",
+		"33.4%；66.6%": "167/500 333/500",
+		"½；½":         "1/2 1/2",
+		"各占二分之一":      "1/2 1/2",
+		"各50%":        "1/2 1/2",
+		"三分之一；三分之二":   "1/3 2/3",
+		"占1/3；占2/3":   "1/3 2/3",
+		"2/4；2/4":     "2/4 2/4",
 	} {
-		report := read(t, "a.csv", filled(t, rules.ByOwner, "csv", owned("1", "业主姓名", "甲；乙", "证件号码", "1；2", "份额", text)), rules.ByOwner)
+		report := read(t, "a.csv",
+			filled(t, rules.ByOwner, "csv", owned("1", "业主姓名", "甲；乙", "证件号码", "1；2", "份额", text)), rules.ByOwner)
 		if assert.Len(t, report.Lines, 1, "%s %v", text, report.Bad) {
 			o := report.Lines[0].Owners
 			assert.Equal(t, want, fmt.Sprintf("%d/%d %d/%d", o[0].Num, o[0].Den, o[1].Num, o[1].Den), text)
@@ -295,7 +353,8 @@ func saved(t *testing.T, book *excelize.File) []byte {
 	return out.Bytes()
 }
 
-// TestTemplates look the same to a spreadsheet as to us: text cells, lists to choose from, a sheet that explains every column.
+// TestTemplates look the same to a spreadsheet as to us: text cells, lists to choose from, a sheet that
+// explains every column.
 func TestTemplates(t *testing.T) {
 	t.Parallel()
 	for _, c := range []rules.Counting{rules.ByOwner, rules.ByHousehold, rules.ByResident} {

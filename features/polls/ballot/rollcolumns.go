@@ -48,10 +48,14 @@ func parseUse(word string) rules.UnitUse {
 	return useOfWord[word]
 }
 
-var useOfWord = map[string]rules.UnitUse{"住宅": rules.Residential, "非住宅": rules.NonResidential, "车位": rules.Parking}
+var useOfWord = map[string]rules.UnitUse{
+	"住宅":  rules.Residential,
+	"非住宅": rules.NonResidential,
+	"车位":  rules.Parking,
+}
 
-// parseAreaSource converts a word of the column 面积来源 to register, survey or contract, the three sources of 最高法建筑物区分所有权解释第八条. It
-// returns "" for an unknown word.
+// parseAreaSource converts a word of the column 面积来源 to register, survey or contract, the three sources of
+// 最高法建筑物区分所有权解释第八条. It returns "" for an unknown word.
 func parseAreaSource(word string) string {
 	return areaSourceOfWord[word]
 }
@@ -74,20 +78,38 @@ func newLayout(c rules.Counting, limits Limits) (layout, error) {
 	case rules.ByHousehold:
 		code.Note, code.Example, ids.Note = "户的编号，全表不得重复", "3-1-201", "完整的身份证号码导入时隐去出生日期"
 		code.Also, all[fieldGuardian] = append(code.Also, "户号"), table.Column{}
-		all[fieldNames] = table.Column{Head: "户代表", Kind: table.Name, Required: true, Max: 60, Note: "只填一人", Example: "示例-张一",
-			Like: regexp.MustCompile(`^(住户|业主|居民|产权人|房主)(姓名|名称)?$`), Also: []string{"户代表姓名", "户主", "户主姓名", "代表姓名", "姓名"},
-			Rival: regexp.MustCompile(`[居现]住|使用|代表|` + table.TenantText.String())}
+		all[fieldNames] = table.Column{
+			Head:     "户代表",
+			Kind:     table.Name,
+			Required: true,
+			Max:      60,
+			Note:     "只填一人",
+			Example:  "示例-张一",
+			Like:     regexp.MustCompile(`^(住户|业主|居民|产权人|房主)(姓名|名称)?$`),
+			Also:     []string{"户代表姓名", "户主", "户主姓名", "代表姓名", "姓名"},
+			Rival:    regexp.MustCompile(`[居现]住|使用|代表|` + table.TenantText.String()),
+		}
 	case rules.ByResident:
 		code.Note, code.Example = "居民的编号，全表不得重复", "0101-00001"
 		ids.Required = true
 		ids.Waiver = roll.NoNumbers
 		ids.Note = "完整的号码先用来判断是否同一人、是否年满十八周岁，再隐去出生日期"
-		all[fieldNames] = table.Column{Head: "姓名", Kind: table.Name, Required: true, Max: 60, Note: "年满十八周岁的居民，一人一行", Example: "示例-张一",
-			Also: []string{"居民姓名", "居民"}, Like: regexp.MustCompile(`^(人员|成员|家庭成员|住户)姓名$|^名字$`)}
+		all[fieldNames] = table.Column{
+			Head:     "姓名",
+			Kind:     table.Name,
+			Required: true,
+			Max:      60,
+			Note:     "年满十八周岁的居民，一人一行",
+			Example:  "示例-张一",
+			Also:     []string{"居民姓名", "居民"},
+			Like:     regexp.MustCompile(`^(人员|成员|家庭成员|住户)姓名$|^名字$`),
+		}
 	default:
 		return layout{}, refuse(procedure.Invalid, CodeRollCounting, "计票单位“%.20s”无效", string(c))
 	}
-	l := layout{spec: table.Spec{Name: "清册", Code: "roll", Limits: limits, Partial: true, Everyone: c == rules.ByResident}}
+	l := layout{
+		spec: table.Spec{Name: "清册", Code: "roll", Limits: limits, Partial: true, Everyone: c == rules.ByResident},
+	}
 	l.spec.Opinions = []string{Yes.Label(), Abstain.Label(), "反对", "意见", "建议", "不参加", "放弃"}
 	for f, column := range all {
 		l.at[f] = -1
@@ -114,25 +136,64 @@ func newLayout(c rules.Counting, limits Limits) (layout, error) {
 var isTenant = regexp.MustCompile(`(` + table.TenantText.String() + `)人?($|\pP)`)
 
 // homeFields are the columns that identify a home and give its weight.
-var homeFields = []field{fieldCode, fieldBuilding, fieldStair, fieldFloor, fieldRoom, fieldUse, fieldArea, fieldSource, fieldAddress}
+var homeFields = []field{
+	fieldCode, fieldBuilding, fieldStair, fieldFloor, fieldRoom, fieldUse, fieldArea, fieldSource, fieldAddress,
+}
 
 // addressColumns returns the column indexes of the parts of an address.
 func (l *layout) addressColumns() roll.Places {
-	return roll.Places{Estate: l.at[fieldEstate], Building: l.at[fieldBuilding], Stair: l.at[fieldStair], Floor: l.at[fieldFloor], Room: l.at[fieldRoom],
-		Address: l.at[fieldAddress], Exact: true}
+	return roll.Places{
+		Estate:   l.at[fieldEstate],
+		Building: l.at[fieldBuilding],
+		Stair:    l.at[fieldStair],
+		Floor:    l.at[fieldFloor],
+		Room:     l.at[fieldRoom],
+		Address:  l.at[fieldAddress],
+		Exact:    true,
+	}
 }
 
 // commonColumns returns the columns that every kind of roll has.
 func commonColumns() [fields]table.Column {
 	all := [fields]table.Column{
-		fieldCode: {Head: "编号", Required: true, Max: 40, Instead: []string{roll.Room.Head, roll.Address.Head}, // see generateCode
-			Also: []string{"房屋编号", "房屋编码", "房屋代码", "房产编号", "专有部分编号", "户编号", "居民编号", "人员编号"}},
-		fieldEstate: roll.Estate, fieldBuilding: roll.Building, fieldStair: roll.Stair, fieldFloor: roll.Floor, fieldRoom: roll.Room, fieldAddress: roll.Address,
-		fieldIDs: roll.Document, fieldBorn: roll.Born, fieldAge: roll.Age,
-		fieldGuardian: {Head: "监护人", Kind: table.Name, Several: true, Max: 30, Also: []string{"监护人姓名", "法定监护人"},
-			Note: "未成年人或者无完全民事行为能力的人，由监护人投票"},
-		fieldContact: {Head: "联系方式", Kind: table.Phone, Several: true, Max: 60, Note: "送达和上门用", Example: "13800000000",
-			Also: []string{"联系电话", "电话", "电话号码", "手机", "手机号", "手机号码", "移动电话", "联系手机", "业主电话", "业主联系电话", "业主联系方式", "产权人电话"}},
+		fieldCode: {
+			Head:     "编号",
+			Required: true,
+			Max:      40,
+			Instead:  []string{roll.Room.Head, roll.Address.Head}, // see generateCode
+			Also: []string{
+				"房屋编号", "房屋编码", "房屋代码", "房产编号", "专有部分编号", "户编号", "居民编号", "人员编号",
+			},
+		},
+		fieldEstate:   roll.Estate,
+		fieldBuilding: roll.Building,
+		fieldStair:    roll.Stair,
+		fieldFloor:    roll.Floor,
+		fieldRoom:     roll.Room,
+		fieldAddress:  roll.Address,
+		fieldIDs:      roll.Document,
+		fieldBorn:     roll.Born,
+		fieldAge:      roll.Age,
+		fieldGuardian: {
+			Head:    "监护人",
+			Kind:    table.Name,
+			Several: true,
+			Max:     30,
+			Also:    []string{"监护人姓名", "法定监护人"},
+			Note:    "未成年人或者无完全民事行为能力的人，由监护人投票",
+		},
+		fieldContact: {
+			Head:    "联系方式",
+			Kind:    table.Phone,
+			Several: true,
+			Max:     60,
+			Note:    "送达和上门用",
+			Example: "13800000000",
+			Also: []string{
+				"联系电话", "电话", "电话号码", "手机", "手机号", "手机号码", "移动电话", "联系手机", "业主电话",
+				"业主联系电话", "业主联系方式", "产权人电话",
+			},
+		},
 	}
 	all[fieldBuilding].Required, all[fieldBuilding].Note = true, "分楼栋统计参与情况用"
 	all[fieldRoom].Max = 20
@@ -150,58 +211,181 @@ var areaUnits = []string{"平方米", "㎡", "平米", "平方"}
 // addOwnerColumns adds the columns that only a roll of owners has.
 func addOwnerColumns(all *[fields]table.Column) {
 	all[fieldCode].Note, all[fieldCode].Example = "专有部分的编号，全表不得重复", "1-1-101"
-	all[fieldUse] = table.Column{Head: "用途", Kind: table.Word, Required: true, Max: 20, Words: []string{"住宅", "非住宅", "车位"}, Means: normalizeUse,
-		Note: "住宅、非住宅、车位之一", Example: "住宅", Assume: "住宅", Guess: guessUse,
-		Also: []string{"房屋用途", "规划用途", "房屋规划用途", "证载用途", "设计用途", "房屋性质", "房屋类型", "物业类型"},
-		// A cellar that is registered with its home has no vote, one with a title of its own has (最高法建筑物区分所有权解释第二条).
-		Labels: map[string]string{"住宅": "是住宅，计票", "非住宅": "有自己的产权登记，算非住宅，计票", "车位": "同车位一样对待", "": "没有自己的产权登记，不列入清册"}}
-	all[fieldArea] = table.Column{Head: "建筑面积（平方米）", Kind: table.Amount, Required: true, Max: 20, Units: areaUnits, Note: "平方米，至多两位小数", Example: "80.00",
-		Like: regexp.MustCompile(`^(房屋|房产|实测|测绘|产权|产证|合同|登记|证载|确权|专有部分)*总?(建筑)?总?面积(平方米|平米|m2)?$|^建面`),
-		Also: []string{"面积", "房屋建筑面积", "产权面积", "登记面积", "证载面积", "产权建筑面积", "房屋面积"}, Ambiguous: "费面积"}
-	all[fieldSource] = table.Column{Head: "面积来源", Kind: table.Word, Required: true, Max: 20, Words: []string{"登记簿", "实测", "合同"},
-		Note: "有登记簿的依登记簿，没有的依实测，再没有的依合同", Example: "登记簿", Also: []string{"面积依据", "面积出处", "建筑面积来源"},
-		Assume: table.Absent, Waiver: "没有写明，不影响计票",
+	all[fieldUse] = table.Column{
+		Head:     "用途",
+		Kind:     table.Word,
+		Required: true,
+		Max:      20,
+		Words:    []string{"住宅", "非住宅", "车位"},
+		Means:    normalizeUse,
+		Note:     "住宅、非住宅、车位之一",
+		Example:  "住宅",
+		Assume:   "住宅",
+		Guess:    guessUse,
+		Also: []string{
+			"房屋用途", "规划用途", "房屋规划用途", "证载用途", "设计用途", "房屋性质", "房屋类型", "物业类型",
+		},
+		// A cellar that is registered with its home has no vote, one with a title of its own has
+		// (最高法建筑物区分所有权解释第二条).
+		Labels: map[string]string{
+			"住宅":  "是住宅，计票",
+			"非住宅": "有自己的产权登记，算非住宅，计票",
+			"车位":  "同车位一样对待",
+			"":    "没有自己的产权登记，不列入清册",
+		},
+	}
+	all[fieldArea] = table.Column{
+		Head:     "建筑面积（平方米）",
+		Kind:     table.Amount,
+		Required: true,
+		Max:      20,
+		Units:    areaUnits,
+		Note:     "平方米，至多两位小数",
+		Example:  "80.00",
+		Like: regexp.MustCompile(
+			`^(房屋|房产|实测|测绘|产权|产证|合同|登记|证载|确权|专有部分)*总?(建筑)?总?面积(平方米|平米|m2)?$|^建面`,
+		),
+		Also:      []string{"面积", "房屋建筑面积", "产权面积", "登记面积", "证载面积", "产权建筑面积", "房屋面积"},
+		Ambiguous: "费面积",
+	}
+	all[fieldSource] = table.Column{
+		Head:     "面积来源",
+		Kind:     table.Word,
+		Required: true,
+		Max:      20,
+		Words:    []string{"登记簿", "实测", "合同"},
+		Note:     "有登记簿的依登记簿，没有的依实测，再没有的依合同",
+		Example:  "登记簿",
+		Also:     []string{"面积依据", "面积出处", "建筑面积来源"},
+		Assume:   table.Absent,
+		Waiver:   "没有写明，不影响计票",
 		Means: table.Synonyms(map[string]string{
 			"登记簿": "不动产登记簿 不动产权证书 不动产权证 房屋所有权证 房产证 产权证 登记 登记薄 房屋登记簿 产权登记 不动产登记",
 			"实测":  "测绘 测绘成果 实测绘 实测面积 实测报告 测绘报告",
 			"合同":  "网签合同 买卖合同 购房合同 商品房买卖合同 合同面积",
-		})}
-	all[fieldHolding] = table.Column{Head: "持有方式", Kind: table.Word, Max: 10, Words: []string{"单独", "共同", "按份"}, Note: "单独、共同、按份之一；按份的必须填份额", Example: "按份",
-		Also:  []string{"共有情况", "共有方式", "权利共有情况", "产权共有方式", "共有类型", "所有方式"},
-		Means: table.Synonyms(map[string]string{"单独": "单独所有 个人所有 独有", "共同": "共同共有 夫妻共有 夫妻共同共有 共同所有", "按份": "按份共有"})}
-	all[fieldNames] = table.Column{Head: "业主姓名", Kind: table.Name, Several: true, Required: true, Max: 600, Note: "几个人之间用分号隔开；尚未出售的可以不填", Example: "示例-张一；示例-李二",
-		Also: []string{"姓名", "业主", "业主名称", "产权人", "产权人姓名", "产权人名称", "权利人", "权利人姓名", "权利人名称", "所有权人", "所有权人姓名",
-			"房屋所有权人", "所有人", "房主", "房主姓名", "业主姓名名称"},
-		Like:  regexp.MustCompile(`^(买受人|购房人|购房者|客户|户主|产权所有人|房屋产权人|不动产权利人)(姓名|名称)?$`),
-		More:  coOwnerHeadings("", "姓名"),
-		Means: table.Synonyms(map[string]string{unsoldName: "未售 未售出 未出售 尚未出售 未销售 待售 在售 库存 开发商 开发商所有 建设单位 建设单位所有"})}
+		}),
+	}
+	all[fieldHolding] = table.Column{
+		Head:    "持有方式",
+		Kind:    table.Word,
+		Max:     10,
+		Words:   []string{"单独", "共同", "按份"},
+		Note:    "单独、共同、按份之一；按份的必须填份额",
+		Example: "按份",
+		Also:    []string{"共有情况", "共有方式", "权利共有情况", "产权共有方式", "共有类型", "所有方式"},
+		Means: table.Synonyms(map[string]string{
+			"单独": "单独所有 个人所有 独有",
+			"共同": "共同共有 夫妻共有 夫妻共同共有 共同所有",
+			"按份": "按份共有",
+		}),
+	}
+	all[fieldNames] = table.Column{
+		Head:     "业主姓名",
+		Kind:     table.Name,
+		Several:  true,
+		Required: true,
+		Max:      600,
+		Note:     "几个人之间用分号隔开；尚未出售的可以不填",
+		Example:  "示例-张一；示例-李二",
+		Also: []string{
+			"姓名", "业主", "业主名称", "产权人", "产权人姓名", "产权人名称", "权利人", "权利人姓名", "权利人名称",
+			"所有权人", "所有权人姓名", "房屋所有权人", "所有人", "房主", "房主姓名", "业主姓名名称",
+		},
+		Like: regexp.MustCompile(`^(买受人|购房人|购房者|客户|户主|产权所有人|房屋产权人|不动产权利人)(姓名|名称)?$`),
+		More: coOwnerHeadings("", "姓名"),
+		Means: table.Synonyms(map[string]string{
+			unsoldName: "未售 未售出 未出售 尚未出售 未销售 待售 在售 库存 开发商 开发商所有 建设单位 建设单位所有",
+		}),
+	}
 	ids := &all[fieldIDs]
-	ids.Several, ids.Max, ids.More = true, 600, coOwnerHeadings("身份证", "身份证号", "身份证号码", "证件号", "证件号码")
+	ids.Several, ids.Max, ids.More = true, 600, coOwnerHeadings("身份证", "身份证号", "身份证号码",
+		"证件号", "证件号码")
 	ids.Note = "与姓名一一对应，用分号隔开；完整的号码先用来判断是否同一人，再隐去出生日期；不填的，同名的业主要说明是否同一人"
 	ids.Example = "990101********0015；990101********0028"
-	all[fieldShares] = table.Column{Head: "份额", Kind: table.Amount, Several: true, Max: 600, Note: "分数，与姓名一一对应，用分号隔开，合计等于 1", Example: "1/2；1/2",
-		Also: []string{"共有份额", "产权份额", "所占份额", "占有份额", "持有份额"}, More: coOwnerHeadings("份额")}
-	all[fieldBuyer] = table.Column{Head: "买受人标识", Max: 40, Also: []string{"买受人编号", "业主标识", "买受人代码"},
-		Note: "相同的文字是同一买受人，名下各单元合计一票人数；要么每行都填，要么都不填", Example: "K002"}
-	all[fieldDeveloper] = table.YesNo(table.Column{Head: "建设单位所有", Max: 10, Note: "尚未出售的填“是”；建设单位名下各单元合计一票人数", Example: table.No,
-		Assume: table.No,
-		Also:   []string{"是否建设单位所有", "开发商所有", "是否开发商所有", "是否未售", "未售", "建设单位持有", "销售状态", "销售情况", "售出情况"},
-		Labels: map[string]string{table.Yes: "还没有售出，是建设单位的", table.No: "已经售出"}},
-		"未售 未售出 未出售 尚未出售 未销售 待售 在售", "已售 已售出 已出售 已销售 售出")
-	all[fieldDelivered] = table.YesNo(table.Column{Head: "已交付", Max: 10, Note: "已出售但尚未交付的填“否”，由建设单位投票；不填视为已交付", Example: table.Yes,
-		Assume: table.Yes,
-		Also:   []string{"是否交付", "是否已交付", "交付", "交付情况", "交付状态", "是否交房", "已交房", "交房情况", "是否收房", "收房情况", "是否交楼", "交楼情况", "交房状态", "交楼状态"},
-		Labels: map[string]string{table.Yes: "已经交付，由业主投票", table.No: "还没有交付，由建设单位投票"}},
-		"已交 已收房 已交楼 已交付 已交房 已入住", "未交 尚未交付 未收房 未交楼 未交付 未交房")
-	all[fieldVoter] = table.Column{Head: "投票人", Kind: table.Name, Max: 30, Note: "共有人推选的一人，须是业主之一；单位业主填经办人", Example: "示例-张一",
-		Also:  []string{"表决人", "投票代表", "共有人代表", "推选的投票人"},
-		Means: table.Synonyms(map[string]string{selfName: "本人 业主 业主本人 户主 户主本人 同业主 产权人"})}
+	all[fieldShares] = table.Column{
+		Head:    "份额",
+		Kind:    table.Amount,
+		Several: true,
+		Max:     600,
+		Note:    "分数，与姓名一一对应，用分号隔开，合计等于 1",
+		Example: "1/2；1/2",
+		Also:    []string{"共有份额", "产权份额", "所占份额", "占有份额", "持有份额"},
+		More:    coOwnerHeadings("份额"),
+	}
+	all[fieldBuyer] = table.Column{
+		Head:    "买受人标识",
+		Max:     40,
+		Also:    []string{"买受人编号", "业主标识", "买受人代码"},
+		Note:    "相同的文字是同一买受人，名下各单元合计一票人数；要么每行都填，要么都不填",
+		Example: "K002",
+	}
+	all[fieldDeveloper] = table.YesNo(
+		table.Column{
+			Head:    "建设单位所有",
+			Max:     10,
+			Note:    "尚未出售的填“是”；建设单位名下各单元合计一票人数",
+			Example: table.No,
+			Assume:  table.No,
+			Also: []string{
+				"是否建设单位所有", "开发商所有", "是否开发商所有", "是否未售", "未售", "建设单位持有", "销售状态",
+				"销售情况", "售出情况",
+			},
+			Labels: map[string]string{table.Yes: "还没有售出，是建设单位的", table.No: "已经售出"},
+		},
+		"未售 未售出 未出售 尚未出售 未销售 待售 在售",
+		"已售 已售出 已出售 已销售 售出",
+	)
+	all[fieldDelivered] = table.YesNo(
+		table.Column{
+			Head:    "已交付",
+			Max:     10,
+			Note:    "已出售但尚未交付的填“否”，由建设单位投票；不填视为已交付",
+			Example: table.Yes,
+			Assume:  table.Yes,
+			Also: []string{
+				"是否交付", "是否已交付", "交付", "交付情况", "交付状态", "是否交房", "已交房", "交房情况", "是否收房",
+				"收房情况", "是否交楼", "交楼情况", "交房状态", "交楼状态",
+			},
+			Labels: map[string]string{table.Yes: "已经交付，由业主投票", table.No: "还没有交付，由建设单位投票"},
+		},
+		"已交 已收房 已交楼 已交付 已交房 已入住",
+		"未交 尚未交付 未收房 未交楼 未交付 未交房",
+	)
+	all[fieldVoter] = table.Column{
+		Head:    "投票人",
+		Kind:    table.Name,
+		Max:     30,
+		Note:    "共有人推选的一人，须是业主之一；单位业主填经办人",
+		Example: "示例-张一",
+		Also:    []string{"表决人", "投票代表", "共有人代表", "推选的投票人"},
+		Means:   table.Synonyms(map[string]string{selfName: "本人 业主 业主本人 户主 户主本人 同业主 产权人"}),
+	}
 	// Many lists say on which day a home was handed over, and not whether it was.
-	all[fieldHandover] = table.Column{Head: "交房日期", Kind: table.Day, Max: 40, Extra: true, Like: regexp.MustCompile(`^(实际)?[交收接][房楼付](日期|时间|日)$`),
-		Also: []string{"交房时间", "交付日期", "交付时间", "实际交付日期", "实际交房日期", "交楼日期", "交楼时间", "收房日期", "收房时间", "接房日期", "接房时间", "入伙日期",
-			"入伙时间"}}
-	all[fieldSpace] = table.Column{Head: "车位号", Max: 20, Extra: true, Also: []string{"车位编号", "车位号码", "车库号", "车库编号"}}
-	all[fieldSpaceArea] = table.Column{Head: "车位面积", Kind: table.Amount, Max: 20, Extra: true, Units: areaUnits, Also: []string{"车位建筑面积", "车库面积"}}
+	all[fieldHandover] = table.Column{
+		Head:  "交房日期",
+		Kind:  table.Day,
+		Max:   40,
+		Extra: true,
+		Like:  regexp.MustCompile(`^(实际)?[交收接][房楼付](日期|时间|日)$`),
+		Also: []string{
+			"交房时间", "交付日期", "交付时间", "实际交付日期", "实际交房日期", "交楼日期", "交楼时间", "收房日期",
+			"收房时间", "接房日期", "接房时间", "入伙日期", "入伙时间",
+		},
+	}
+	all[fieldSpace] = table.Column{
+		Head:  "车位号",
+		Max:   20,
+		Extra: true,
+		Also:  []string{"车位编号", "车位号码", "车库号", "车库编号"},
+	}
+	all[fieldSpaceArea] = table.Column{
+		Head:  "车位面积",
+		Kind:  table.Amount,
+		Max:   20,
+		Extra: true,
+		Units: areaUnits,
+		Also:  []string{"车位建筑面积", "车库面积"},
+	}
 }
 
 // coOwnerHeadings returns the headings of a co-owner's columns: each word for co-owner with each of the endings.
@@ -221,11 +405,13 @@ var (
 			"酒店式公寓 商务公寓 厂房 工业 门面 门面房 店面 底商 网点 商业网点 酒店 幼儿园 会所",
 		"车位": "车位 车库 地下车位 停车位 机动车位 地下车库 机动车停车位 车库车位 人防车位 产权车位 地上车位 地面车位",
 	})
-	// landUse is what a certificate of title says of the land, before what it says of the building: 城镇住宅用地/成套住宅.
+	// landUse is what a certificate of title says of the land, before what it says of the building:
+	// 城镇住宅用地/成套住宅.
 	landUse = regexp.MustCompile(`^[^/]+地/`)
 )
 
-// normalizeUse maps a synonym in the column 用途 to 住宅, 非住宅 or 车位. It ignores a prefix that names the land's use, such as 城镇住宅用地/.
+// normalizeUse maps a synonym in the column 用途 to 住宅, 非住宅 or 车位. It ignores a prefix that names the land's
+// use, such as 城镇住宅用地/.
 func normalizeUse(text string) string {
 	if strings.Contains(text, "/") {
 		text = landUse.ReplaceAllString(text, "")
@@ -234,7 +420,9 @@ func normalizeUse(text string) string {
 }
 
 // dwelling is a kind of home: 高层住宅, 经济适用住房.
-var dwelling = regexp.MustCompile(`^[^不非商]*(住宅|住房|洋房|别墅|安置房|房改房|适用房|回迁房|商品房)$|^([多高跃]层|小高层|复式)$`)
+var dwelling = regexp.MustCompile(
+	`^[^不非商]*(住宅|住房|洋房|别墅|安置房|房改房|适用房|回迁房|商品房)$|^([多高跃]层|小高层|复式)$`,
+)
 
 // guessUse suggests 住宅 for a kind of home. A title suggests nothing: 业主车位表 may list homes with their spaces.
 func guessUse(head, text string) string {

@@ -9,8 +9,8 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// rejectConflictingLines finds which owners are the same person, and rejects duplicates, inconsistent buyer keys and minors who
-// cannot vote. Rejected lines are compared too, so that all duplicates show.
+// rejectConflictingLines finds which owners are the same person, and rejects duplicates, inconsistent buyer keys and
+// minors who cannot vote. Rejected lines are compared too, so that all duplicates show.
 func (ch *checker) rejectConflictingLines() {
 	codes := make(firstSeen, len(ch.drafts))
 	for i, d := range ch.drafts {
@@ -63,14 +63,24 @@ func addressOf(l Line) identity.Place {
 	return identity.Place{Building: l.Building, Stair: l.Stair, Floor: l.Floor, Room: l.Room}
 }
 
-// rejectDuplicateHomes unifies the spelling of each building in the drafts, and rejects homes that are listed under two codes and
-// so would count twice. In a roll of residents, who share homes, it only unifies the spelling.
+// rejectDuplicateHomes unifies the spelling of each building in the drafts, and rejects homes that are listed under two
+// codes and so would count twice. In a roll of residents, who share homes, it only unifies the spelling.
 func (ch *checker) rejectDuplicateHomes() {
-	homes := roll.Homes{Table: ch.Table, Places: ch.addressColumns(), Twice: func(first *roll.Home) string { return "与" + first.Row.At() + "是同一处" }}
+	homes := roll.Homes{
+		Table:  ch.Table,
+		Places: ch.addressColumns(),
+		Twice:  func(first *roll.Home) string { return "与" + first.Row.At() + "是同一处" },
+	}
 	placed := slices.DeleteFunc(slices.Clone(ch.drafts), func(d *draft) bool { return d.line.Building == "" })
 	homes.All = make([]*roll.Home, 0, len(placed))
 	for _, d := range placed {
-		homes.All = append(homes.All, &roll.Home{Place: addressOf(d.line), Row: d.row, Code: d.line.Code, Use: string(d.line.Use), Parking: d.line.Use == rules.Parking})
+		homes.All = append(homes.All, &roll.Home{
+			Place:   addressOf(d.line),
+			Row:     d.row,
+			Code:    d.line.Code,
+			Use:     string(d.line.Use),
+			Parking: d.line.Use == rules.Parking,
+		})
 	}
 	if ch.Counting == rules.ByResident {
 		homes.NameBuildings()
@@ -95,8 +105,9 @@ func (ch *checker) rejectDuplicateResidents() {
 	}
 }
 
-// checkBuyerKeys rejects lines whose buyer key (Line.Buyer) would split one buyer or merge two (最高法建筑物区分所有权解释第九条). If only
-// some lines have a key, it rejects those with or those without, whichever are fewer. It skips the units for which the developer votes.
+// checkBuyerKeys rejects lines whose buyer key (Line.Buyer) would split one buyer or merge two
+// (最高法建筑物区分所有权解释第九条). If only some lines have a key, it rejects those with or those without, whichever
+// are fewer. It skips the units for which the developer votes.
 func (ch *checker) checkBuyerKeys() {
 	keyed := 0
 	keyless := 0
@@ -124,7 +135,8 @@ func (ch *checker) checkBuyerKeys() {
 		}
 		switch stray := keyed < keyless; { // the few are mistaken, not the many
 		case stray && l.Buyer != "":
-			ch.rejectDraft(d, fieldBuyer, "另有 %d 行没有填写买受人标识：请把这一格清空，填写证件号码；或者每行都填买受人标识", keyless)
+			ch.rejectDraft(d, fieldBuyer,
+				"另有 %d 行没有填写买受人标识：请把这一格清空，填写证件号码；或者每行都填买受人标识", keyless)
 			continue
 		case stray:
 			continue
@@ -145,12 +157,15 @@ func (ch *checker) checkBuyerKeys() {
 	}
 }
 
-// sameOwners reports whether two lines have the same set of owners. If any owner lacks an id, it compares only the names.
+// sameOwners reports whether two lines have the same set of owners. If any owner lacks an id, it
+// compares only the names.
 func sameOwners(a, b Line) bool {
 	if hasAllOwnerIDs(a) && hasAllOwnerIDs(b) {
 		return ownerSetKey(a) == ownerSetKey(b)
 	}
-	return joinSortedOwners(a, func(o Owner) string { return identity.FoldName(o.Name) }) == joinSortedOwners(b, func(o Owner) string { return identity.FoldName(o.Name) })
+	return joinSortedOwners(a, func(o Owner) string {
+		return identity.FoldName(o.Name)
+	}) == joinSortedOwners(b, func(o Owner) string { return identity.FoldName(o.Name) })
 }
 
 // ownerSetKey returns a key that identifies the set of a line's owners, whatever their order.

@@ -16,7 +16,8 @@ type RollCount struct {
 	Exposure *Exposure
 }
 
-// CountVoters counts and refuses a roll as freezing it does, without the work of ordering, numbering and addressing each voter.
+// CountVoters counts and refuses a roll as freezing it does, without the work of ordering, numbering and
+// addressing each voter.
 func CountVoters(lines []Line, o rules.RollOptions) (RollCount, error) {
 	units := make([]rules.RollUnit, len(lines))
 	for i := range lines {

@@ -15,7 +15,12 @@ import (
 func TestCountVotersAgreesWithBuildVoters(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
-		owner := rapid.SampledFrom([]ballot.Owner{{Name: "甲", ID: "1"}, {Name: "乙", ID: "2"}, {Name: "丙", ID: "3"}, {Name: "丁"}})
+		owner := rapid.SampledFrom([]ballot.Owner{
+			{Name: "甲", ID: "1"},
+			{Name: "乙", ID: "2"},
+			{Name: "丙", ID: "3"},
+			{Name: "丁"},
+		})
 		var lines []ballot.Line
 		for n := range rapid.IntRange(1, 12).Draw(t, "lines") {
 			lines = append(lines, ballot.Line{
@@ -37,6 +42,11 @@ func TestCountVotersAgreesWithBuildVoters(t *testing.T) {
 			return
 		}
 		exposure := ballot.ExposureOf(slicex.Map(voters, func(v ballot.Voter) int64 { return v.Weight.Area }))
-		require.Equal(t, ballot.RollCount{Voters: len(voters), Total: total, Excluded: excluded, Exposure: &exposure}, got)
+		require.Equal(t, ballot.RollCount{
+			Voters:   len(voters),
+			Total:    total,
+			Excluded: excluded,
+			Exposure: &exposure,
+		}, got)
 	})
 }

@@ -16,7 +16,11 @@ import (
 func TestDittos(t *testing.T) {
 	t.Parallel()
 	for _, mark := range []string{"同上", " 同 上 ", "（同上）", "同前", "〃", "″", `"`, "＂"} {
-		rows := []row{owned("0001", "业主姓名", "王芳"), owned("0002", "业主姓名", mark, "证件号码", mark, "楼栋", mark), owned("0003", "业主姓名", mark, "证件号码", mark)}
+		rows := []row{
+			owned("0001", "业主姓名", "王芳"),
+			owned("0002", "业主姓名", mark, "证件号码", mark, "楼栋", mark),
+			owned("0003", "业主姓名", mark, "证件号码", mark),
+		}
 		report := brought(t, rules.ByOwner, "yes", rows...)
 		require.Empty(t, report.Bad, mark)
 		require.Len(t, report.Questions, 1, mark)

@@ -46,8 +46,9 @@ type Occasion struct {
 	Add bool
 }
 
-// ReadRoll parses and validates a roll file; of its name only the extension is used. With o.Add or a file of corrections, the report
-// includes o.Current. Bad rows are listed in the report; an error means that the file cannot be read as a roll at all.
+// ReadRoll parses and validates a roll file; of its name only the extension is used. With o.Add or a file of
+// corrections, the report includes o.Current. Bad rows are listed in the report; an error means that the file cannot be
+// read as a roll at all.
 func ReadRoll(ctx context.Context, name string, content []byte, o Occasion, limits Limits) (Report, error) {
 	l, err := newLayout(o.Counting, limits)
 	if err != nil {

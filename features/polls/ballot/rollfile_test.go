@@ -46,9 +46,21 @@ func rowOf(l ballot.Line, c rules.Counting) row {
 			shares = append(shares, fmt.Sprintf("%d/%d", o.Num, o.Den))
 		}
 	}
-	r := row{"编号": l.Code, "楼栋": l.Building, "单元": l.Stair, "楼层": l.Floor, "房号": l.Room, "联系方式": l.Contact,
-		"证件号码": strings.Join(ids, "；"), "监护人": l.Guardian}
-	r[map[rules.Counting]string{rules.ByOwner: "业主姓名", rules.ByHousehold: "户代表", rules.ByResident: "姓名"}[c]] = strings.Join(names, "；")
+	r := row{
+		"编号":   l.Code,
+		"楼栋":   l.Building,
+		"单元":   l.Stair,
+		"楼层":   l.Floor,
+		"房号":   l.Room,
+		"联系方式": l.Contact,
+		"证件号码": strings.Join(ids, "；"),
+		"监护人":  l.Guardian,
+	}
+	r[map[rules.Counting]string{
+		rules.ByOwner:     "业主姓名",
+		rules.ByHousehold: "户代表",
+		rules.ByResident:  "姓名",
+	}[c]] = strings.Join(names, "；")
 	if c != rules.ByOwner {
 		return r
 	}
@@ -116,13 +128,24 @@ func read(t testing.TB, name string, content []byte, c rules.Counting) ballot.Re
 	return report
 }
 
-// TestRoundTrip fills the templates with the demonstration's rolls and gets the same lines back, in every format and encoding.
+// TestRoundTrip fills the templates with the demonstration's rolls and gets the same lines back, in every
+// format and encoding.
 func TestRoundTrip(t *testing.T) {
 	t.Parallel()
-	resident := ballot.Line{Code: "0101-00001", Building: "3", Stair: "1", Floor: "-1", Room: "201", Guardian: "示例-林二",
-		Owners: []ballot.Owner{{Name: "示例-陈一", ID: "990101********0015"}}, Contact: "000-0000-0001"}
+	resident := ballot.Line{
+		Code:     "0101-00001",
+		Building: "3",
+		Stair:    "1",
+		Floor:    "-1",
+		Room:     "201",
+		Guardian: "示例-林二",
+		Owners:   []ballot.Owner{{Name: "示例-陈一", ID: "990101********0015"}},
+		Contact:  "000-0000-0001",
+	}
 	for c, lines := range map[rules.Counting][]ballot.Line{
-		rules.ByOwner: demo.TingyuRoll(), rules.ByHousehold: demo.HuaiyinHouseholds()[:90], rules.ByResident: {resident},
+		rules.ByOwner:     demo.TingyuRoll(),
+		rules.ByHousehold: demo.HuaiyinHouseholds()[:90],
+		rules.ByResident:  {resident},
 	} {
 		var rows []row
 		for _, l := range lines {
@@ -210,7 +233,8 @@ func TestRefusedFiles(t *testing.T) {
 		refused(t, err, c.code, name)
 	}
 	tight.File = limits.File
-	report, err := ballot.ReadRoll(t.Context(), "a.csv", []byte(good), ballot.Occasion{Counting: rules.ByHousehold}, tight)
+	report, err := ballot.ReadRoll(t.Context(), "a.csv", []byte(good),
+		ballot.Occasion{Counting: rules.ByHousehold}, tight)
 	require.NoError(t, err, "what is just within the limits is read")
 	assert.Len(t, report.Lines, 1)
 }
@@ -236,7 +260,10 @@ func TestLargeRoll(t *testing.T) {
 	report := read(t, "large.csv", file.Bytes(), rules.ByOwner)
 	assert.Empty(t, report.Bad)
 	require.Len(t, report.Lines, n)
-	voters, total, _, err := ballot.BuildVoters("CN-1", report.Lines, rules.RollOptions{Counting: rules.ByOwner, BuyerKey: rules.ExactSet}, ballot.Secret{1})
+	voters, total, _, err := ballot.BuildVoters("CN-1", report.Lines, rules.RollOptions{
+		Counting: rules.ByOwner,
+		BuyerKey: rules.ExactSet,
+	}, ballot.Secret{1})
 	require.NoError(t, err)
 	assert.Equal(t, rules.Weight{Heads: n, Area: report.Area}, total)
 	assert.Equal(t, []string{"000001", "100000"}, []string{voters[0].No, voters[n-1].No})
@@ -256,7 +283,8 @@ func FuzzReadRoll(f *testing.F) {
 	good, bad := owned("0001"), owned("0001", "份额", "1/0", "业主姓名", "=张；李")
 	for _, format := range []string{"csv", "xlsx"} {
 		f.Add(format, "owner", filled(f, rules.ByOwner, format, good, bad, owned("0003", "买受人标识", "K1")))
-		f.Add(format, "resident18", filled(f, rules.ByResident, format, rowOf(ballot.Line{Code: "1", Building: "1"}, rules.ByResident)))
+		f.Add(format, "resident18",
+			filled(f, rules.ByResident, format, rowOf(ballot.Line{Code: "1", Building: "1"}, rules.ByResident)))
 	}
 	f.Add("csv", "household", []byte("编号,楼栋,户代表\n1-1,1,\"示例-张一\"\n1-1,1,\n"))
 	f.Add("csv", "household", []byte("\xb1\xe0\xba\xc5,x\n"))
@@ -279,7 +307,10 @@ func FuzzReadRoll(f *testing.F) {
 		if len(report.Lines) == 0 {
 			return
 		}
-		_, _, _, err = ballot.BuildVoters("CN-1", report.Lines, rules.RollOptions{Counting: c, BuyerKey: rules.ExactSet}, ballot.Secret{1})
+		_, _, _, err = ballot.BuildVoters("CN-1", report.Lines, rules.RollOptions{
+			Counting: c,
+			BuyerKey: rules.ExactSet,
+		}, ballot.Secret{1})
 		var refusal *procedure.Error
 		if errors.As(err, &refusal) {
 			require.Equal(t, ballot.CodeRollSpeaker, refusal.Code, "only several voters of one buyer are found later")

@@ -64,6 +64,7 @@ func (ch *checker) leaveOutRelatives() {
 	for h := range headed {
 		relatives = append(relatives, members[h]...)
 	}
-	ch.AssumeLeftOut(relatives, "relatives", fmt.Sprintf("每户由户主代表。另有 %d 行是同一户的其他成员。", len(relatives)), "这一户由户主代表")
+	ch.AssumeLeftOut(relatives, "relatives",
+		fmt.Sprintf("每户由户主代表。另有 %d 行是同一户的其他成员。", len(relatives)), "这一户由户主代表")
 	ch.Compact()
 }

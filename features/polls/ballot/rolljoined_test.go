@@ -40,12 +40,15 @@ func TestJoinedHomes(t *testing.T) {
 	}
 }
 
-// TestOwnersInRows: a register has a row for each owner and repeats the home in each. Whether they own it together is asked once.
+// TestOwnersInRows: a register has a row for each owner and repeats the home in each. Whether they own it
+// together is asked once.
 func TestOwnersInRows(t *testing.T) {
 	t.Parallel()
 	rows := []row{
-		owned("0001", "业主姓名", "王芳", "证件号码", "990101********0015"), owned("0001", "业主姓名", "李明", "证件号码", "990101********0028"),
-		owned("0002", "业主姓名", "陈一", "证件号码", "990101********0036"), owned("0002", "业主姓名", "林二", "证件号码", "990101********0044"),
+		owned("0001", "业主姓名", "王芳", "证件号码", "990101********0015"),
+		owned("0001", "业主姓名", "李明", "证件号码", "990101********0028"),
+		owned("0002", "业主姓名", "陈一", "证件号码", "990101********0036"),
+		owned("0002", "业主姓名", "林二", "证件号码", "990101********0044"),
 	}
 	report := brought(t, rules.ByOwner, "yes", rows...)
 	require.Empty(t, report.Bad)
@@ -53,7 +56,8 @@ func TestOwnersInRows(t *testing.T) {
 	require.Len(t, report.Lines, 2)
 	require.Equal(t, "李明", report.Lines[0].Owners[1].Name)
 	// Other homes may stand between them, and the home may be written in another way.
-	apart := brought(t, rules.ByOwner, "yes", rows[0], rows[2], owned("０００１", "业主姓名", "李明", "证件号码", "990101********0028", "建筑面积（平方米）", "80"), rows[3])
+	apart := brought(t, rules.ByOwner, "yes", rows[0], rows[2],
+		owned("０００１", "业主姓名", "李明", "证件号码", "990101********0028", "建筑面积（平方米）", "80"), rows[3])
 	require.Empty(t, apart.Bad)
 	require.Len(t, apart.Questions, 1)
 	require.Equal(t, report.Lines, apart.Lines)

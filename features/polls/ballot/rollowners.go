@@ -15,8 +15,8 @@ const maxOwners = 100
 // shareInName matches a share written inside a name: 张三（50%）.
 var shareInName = pattern.MustCompile(`[0-9][%％]`)
 
-// readOwners reads the owners' names, ids, ages and shares into the draft, and rejects the row if they are invalid or do not
-// match in number. An unsold home needs no name: it is the developer's.
+// readOwners reads the owners' names, ids, ages and shares into the draft, and rejects the row if they are invalid or
+// do not match in number. An unsold home needs no name: it is the developer's.
 func (r rowReader) readOwners() {
 	switch text := r.fieldText(fieldNames); {
 	case r.draft.line.Developer && (text == "" || text == unsoldName):
@@ -85,13 +85,14 @@ func (r rowReader) readOwners() {
 	}
 }
 
-// needsNumbers reports whether only identity numbers tell who on a line is also on another: each household votes, whoever stands for it.
+// needsNumbers reports whether only identity numbers tell who on a line is also on another: each household votes,
+// whoever stands for it.
 func (ch *checker) needsNumbers(l Line) bool {
 	return ch.Counting == rules.ByResident || (ch.Counting == rules.ByOwner && l.Buyer == "" && !isVotedByDeveloper(l))
 }
 
-// readAges sets in the draft when each owner comes of age, from the identity numbers. The columns for birth and age are used only
-// for a single owner.
+// readAges sets in the draft when each owner comes of age, from the identity numbers. The columns for birth and age are
+// used only for a single owner.
 func (r rowReader) readAges() {
 	d := r.draft
 	d.adult = make([]roll.Adulthood, len(d.numbers))
@@ -133,7 +134,8 @@ func (r rowReader) checkOwnership() {
 	}
 }
 
-// isVotedByDeveloper reports whether the developer votes for a unit: it is unsold, or sold and not yet delivered (最高法建筑物区分所有权解释第九条).
+// isVotedByDeveloper reports whether the developer votes for a unit: it is unsold, or sold and not yet delivered
+// (最高法建筑物区分所有权解释第九条).
 func isVotedByDeveloper(l Line) bool { return l.Developer || !l.Delivered }
 
 func hasAllOwnerIDs(l Line) bool {

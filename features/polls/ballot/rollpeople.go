@@ -21,12 +21,14 @@ type rollPerson struct {
 	hasVariants bool   // name and id are written in several ways, or the name stands alone on several lines
 }
 
-// identifyPeople decides which owners are the same person, and asks the user in cases of doubt. It sets Owner.Person wherever name and
-// masked id do not identify the person. It rejects the rows whose identity number is shared by implausibly many names.
+// identifyPeople decides which owners are the same person, and asks the user in cases of doubt. It sets Owner.Person
+// wherever name and masked id do not identify the person. It rejects the rows whose identity number is shared by
+// implausibly many names.
 func (ch *checker) identifyPeople() {
 	mentions, places := ch.collectMentions()
 	for _, i := range findFilledDownNumbers(mentions) {
-		ch.rejectDraft(ch.drafts[places[i].draft], fieldIDs, "许多姓名不同的人都是这一个号码，可能是向下填充造成的，请核对")
+		ch.rejectDraft(ch.drafts[places[i].draft], fieldIDs,
+			"许多姓名不同的人都是这一个号码，可能是向下填充造成的，请核对")
 		mentions[i].Number, mentions[i].Known = identity.Number{}, ""
 	}
 
@@ -140,7 +142,9 @@ func (ch *checker) mergeMentions(mentions []identity.Mention, places []mentionPl
 }
 
 // countNumbersAndTexts returns how many people have each number, and the texts with which several people are written.
-func countNumbersAndTexts(people []*rollPerson, mentions []identity.Mention) (numbers map[string]int, alike map[string]bool) {
+func countNumbersAndTexts(
+	people []*rollPerson, mentions []identity.Mention,
+) (numbers map[string]int, alike map[string]bool) {
 	numbers, alike = map[string]int{}, map[string]bool{}
 	written := make(firstSeen, len(people))
 	for i, p := range people {
@@ -156,8 +160,8 @@ func countNumbersAndTexts(people []*rollPerson, mentions []identity.Mention) (nu
 	return numbers, alike
 }
 
-// findFilledDownNumbers returns the indexes of the mentions whose number is shared by implausibly many names, as when a spreadsheet
-// cell was copied down a column. Asking the user about each such pair would never end.
+// findFilledDownNumbers returns the indexes of the mentions whose number is shared by implausibly many names, as when a
+// spreadsheet cell was copied down a column. Asking the user about each such pair would never end.
 func findFilledDownNumbers(mentions []identity.Mention) []int {
 	names := map[identity.Number][]string{}
 	most := func(n identity.Number) int {
@@ -184,7 +188,8 @@ func findFilledDownNumbers(mentions []identity.Mention) []int {
 	return found
 }
 
-// numberDigestPrefix begins each Person that is the digest of a complete number: a later version of the roll finds the same one.
+// numberDigestPrefix begins each Person that is the digest of a complete number: a later version of the roll
+// finds the same one.
 const numberDigestPrefix = "n"
 
 // digestNumber returns the keyed digest of an identity number, as it is stored in Owner.Person.
@@ -197,8 +202,8 @@ func ownerLineKey(code string, o Owner) string {
 	return code + "\t" + identity.FoldName(o.Name) + "\t" + o.ID
 }
 
-// collectNumberDigests returns the digests of identity numbers in a version of a roll, by ownerLineKey. When a later file has only masked
-// numbers, its owners inherit these digests.
+// collectNumberDigests returns the digests of identity numbers in a version of a roll, by ownerLineKey. When a later
+// file has only masked numbers, its owners inherit these digests.
 func collectNumberDigests(lines []Line) map[string]string {
 	before := map[string]string{}
 	for _, l := range lines {
@@ -211,10 +216,15 @@ func collectNumberDigests(lines []Line) map[string]string {
 	return before
 }
 
-// newMention converts o, owner i of d, for identity.Compare. before has the stored roll's digests, from collectNumberDigests. For a unit
-// that the developer votes for, newMention leaves the identity number out.
+// newMention converts o, owner i of d, for identity.Compare. before has the stored roll's digests, from
+// collectNumberDigests. For a unit that the developer votes for, newMention leaves the identity number out.
 func (ch *checker) newMention(d *draft, o Owner, i int, before map[string]string) identity.Mention {
-	m := identity.Mention{Name: o.Name, Number: d.number(i), Known: o.Person, Unnumbered: o.ID == "" && ch.needsNumbers(d.line)}
+	m := identity.Mention{
+		Name:       o.Name,
+		Number:     d.number(i),
+		Known:      o.Person,
+		Unnumbered: o.ID == "" && ch.needsNumbers(d.line),
+	}
 	if n := m.Number; n.Complete() && n.Hidden() != "" {
 		m.Known = ch.digestNumber(n.Hidden())
 	} else if m.Known == "" && len(before) > 0 {
@@ -237,7 +247,8 @@ const (
 	answerNo  = "no"
 )
 
-// askSamePerson reports whether the user says that owner i of a is owner j of b; two stored lines are compared without asking.
+// askSamePerson reports whether the user says that owner i of a is owner j of b; two stored lines are
+// compared without asking.
 func (ch *checker) askSamePerson(a, b *draft, i, j int, doubt identity.Doubt) bool {
 	x := a.line.Owners[i]
 	y := b.line.Owners[j]
@@ -252,16 +263,21 @@ func (ch *checker) askSamePerson(a, b *draft, i, j int, doubt identity.Doubt) bo
 	case doubt.Namesakes:
 		return namesakes.AreOneResident(a.namesake(i), b.namesake(j))
 	}
-	text := fmt.Sprintf("%s和%s都有“%s”，证件号码是 %s 和 %s，看不出是否相同。是同一人吗？", a.row.At(), b.row.At(), table.Shorten(x.Name), x.ID, y.ID)
+	text := fmt.Sprintf("%s和%s都有“%s”，证件号码是 %s 和 %s，看不出是否相同。是同一人吗？",
+		a.row.At(), b.row.At(), table.Shorten(x.Name), x.ID, y.ID)
 	if oneNumber {
-		text = fmt.Sprintf("%s的“%s”和%s的“%s”证件号码相同，姓名不同。是同一人吗？", a.row.At(), table.Shorten(x.Name), b.row.At(), table.Shorten(y.Name))
+		text = fmt.Sprintf("%s的“%s”和%s的“%s”证件号码相同，姓名不同。是同一人吗？",
+			a.row.At(), table.Shorten(x.Name), b.row.At(), table.Shorten(y.Name))
 	}
 	whole := func(n identity.Number) bool { return n.Complete() || n.Hidden() != "" }
 	if oneNumber && !(whole(a.number(i)) && whole(b.number(j))) {
-		text = fmt.Sprintf("%s的“%s”和%s的“%s”姓名相近，证件号码看得见的数位相同。是同一人吗？", a.row.At(), table.Shorten(x.Name), b.row.At(), table.Shorten(y.Name))
+		text = fmt.Sprintf("%s的“%s”和%s的“%s”姓名相近，证件号码看得见的数位相同。是同一人吗？",
+			a.row.At(), table.Shorten(x.Name), b.row.At(), table.Shorten(y.Name))
 	}
 	answer, _ := ch.Ask(table.Question{
-		Row: b.row.Number, Column: ch.heading(fieldNames), Text: text,
+		Row:     b.row.Number,
+		Column:  ch.heading(fieldNames),
+		Text:    text,
 		About:   fmt.Sprintf("person\n%s\n%s\n%s\n%s\n%s\n%s", a.line.Code, x.Name, x.ID, b.line.Code, y.Name, y.ID),
 		Choices: []table.Choice{{Value: answerYes, Label: "同一人"}, {Value: answerNo, Label: "不是同一人"}},
 	})
@@ -277,11 +293,17 @@ func (d *draft) number(owner int) identity.Number {
 }
 
 func (d *draft) namesake(owner int) roll.Namesake {
-	return roll.Namesake{Row: d.row, Name: d.line.Owners[owner].Name, Home: addressOf(d.line).String(), Phone: d.line.Contact}
+	return roll.Namesake{
+		Row:   d.row,
+		Name:  d.line.Owners[owner].Name,
+		Home:  addressOf(d.line).String(),
+		Phone: d.line.Contact,
+	}
 }
 
-// checkAges leaves out the residents who are minors, and rejects a household that a minor stands for. The voting days are not known yet,
-// so ages are computed at the day of the import, and the user is asked about anybody who turns 18 within a year.
+// checkAges leaves out the residents who are minors, and rejects a household that a minor stands for. The voting
+// days are not known yet, so ages are computed at the day of the import, and the user is asked about anybody who
+// turns 18 within a year.
 func (ch *checker) checkAges() {
 	for _, d := range ch.drafts {
 		const minor = "未满十八周岁：表决日还没有定，按今天 %s计算是 %d 周岁"
@@ -294,8 +316,9 @@ func (ch *checker) checkAges() {
 	}
 }
 
-// isMinor reports whether the owner at that index of d is known to be under 18, and if so the age. For an owner who turns 18 within a
-// year, it asks the user whether that happens before voting begins; yes and no are the labels of the answers.
+// isMinor reports whether the owner at that index of d is known to be under 18, and if so the age. For an owner
+// who turns 18 within a year, it asks the user whether that happens before voting begins; yes and no are the
+// labels of the answers.
 func (ch *checker) isMinor(d *draft, owner int, yes, no string) (age int, young bool) {
 	if ch.Day.IsZero() || owner >= len(d.adult) || !d.adult[owner].Last.After(ch.Day) {
 		return 0, false
@@ -309,8 +332,11 @@ func (ch *checker) isMinor(d *draft, owner int, yes, no string) (age int, young 
 	}
 	name := d.line.Owners[owner].Name
 	answer, _ := ch.Ask(table.Question{
-		Row: d.row.Number, Column: ch.heading(fieldNames), About: "age\n" + d.line.Code + "\n" + name,
-		Text:    fmt.Sprintf("%s的“%s”到%s才满十八周岁。表决从哪天开始还没有定：到那天满十八周岁吗？", d.row.At(), table.Shorten(name), from.Long()),
+		Row:    d.row.Number,
+		Column: ch.heading(fieldNames),
+		About:  "age\n" + d.line.Code + "\n" + name,
+		Text: fmt.Sprintf("%s的“%s”到%s才满十八周岁。表决从哪天开始还没有定：到那天满十八周岁吗？",
+			d.row.At(), table.Shorten(name), from.Long()),
 		Choices: []table.Choice{{Value: answerYes, Label: yes}, {Value: answerNo, Label: no}},
 	})
 	return age, answer != answerYes
@@ -326,7 +352,9 @@ func (ch *checker) checkGuardians() {
 		}
 		voters := l.Owners // any of them may be chosen
 		if l.Voter != "" {
-			voters = slices.DeleteFunc(slices.Clone(voters), func(o Owner) bool { return !identity.SameName(o.Name, l.Voter) })
+			voters = slices.DeleteFunc(slices.Clone(voters), func(o Owner) bool {
+				return !identity.SameName(o.Name, l.Voter)
+			})
 		}
 		children := 0
 		for j, o := range l.Owners {
@@ -349,7 +377,8 @@ func (ch *checker) checkGuardians() {
 			}
 		}
 		if !spoken[ownerSetKey(l)] {
-			ch.rejectDraft(d, fieldGuardian, "“%s”未满十八周岁，由监护人投票，请填写监护人的姓名", table.Shorten(voters[0].Name))
+			ch.rejectDraft(d, fieldGuardian, "“%s”未满十八周岁，由监护人投票，请填写监护人的姓名",
+				table.Shorten(voters[0].Name))
 		}
 	}
 }

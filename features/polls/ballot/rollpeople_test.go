@@ -18,11 +18,16 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// brought reads rows for a poll on 29 January 2027. Every question is answered with answer; empty: none is. The numbers of these tests are
-// made to share their masks, so the question about their check digits is not returned.
+// brought reads rows for a poll on 29 January 2027. Every question is answered with answer; empty: none is. The numbers
+// of these tests are made to share their masks, so the question about their check digits is not returned.
 func brought(t *testing.T, c rules.Counting, answer string, rows ...row) (report ballot.Report) {
 	t.Helper()
-	o := ballot.Occasion{Counting: c, Key: ballot.Secret{1}.People("CN-1"), Day: calendar.Date{Year: 2027, Month: 1, Day: 29}, Answers: map[string]string{}}
+	o := ballot.Occasion{
+		Counting: c,
+		Key:      ballot.Secret{1}.People("CN-1"),
+		Day:      calendar.Date{Year: 2027, Month: 1, Day: 29},
+		Answers:  map[string]string{},
+	}
 	content := filled(t, c, "csv", rows...)
 	for known := -1; known < len(o.Answers); {
 		var err error
@@ -51,7 +56,8 @@ func stored(t *testing.T, lines []ballot.Line) []ballot.Line {
 	return again
 }
 
-// TestOneHomeWithoutItsStair asks whether 1幢 101 is 1幢 1单元 101: in silence its area would count twice, or one of two homes be lost.
+// TestOneHomeWithoutItsStair asks whether 1幢 101 is 1幢 1单元 101: in silence its area would count twice, or one of
+// two homes be lost.
 func TestOneHomeWithoutItsStair(t *testing.T) {
 	t.Parallel()
 	home := func(code, stair, floor string) row {
@@ -63,11 +69,36 @@ func TestOneHomeWithoutItsStair(t *testing.T) {
 		questions int
 		bad       string
 	}{
-		"the same":              {rows: []row{home("11", "1", "1"), home("12", "", "")}, answer: "11", questions: 1, bad: "与第 2 行是同一处"},
-		"another":               {rows: []row{home("11", "1", "1"), home("12", "", "")}, answer: "no", questions: 1, bad: ""},
-		"the second of two":     {rows: []row{home("11", "1", "1"), home("21", "2", "1"), home("12", "", "1")}, answer: "21", questions: 1, bad: "与第 3 行是同一处"},
-		"on another floor":      {rows: []row{home("11", "1", "1"), home("12", "", "2")}, answer: "", questions: 0, bad: ""},
-		"no stairs in the roll": {rows: []row{home("11", "", "1"), home("12", "", "2")}, answer: "", questions: 0, bad: ""},
+		"the same": {
+			rows:      []row{home("11", "1", "1"), home("12", "", "")},
+			answer:    "11",
+			questions: 1,
+			bad:       "与第 2 行是同一处",
+		},
+		"another": {
+			rows:      []row{home("11", "1", "1"), home("12", "", "")},
+			answer:    "no",
+			questions: 1,
+			bad:       "",
+		},
+		"the second of two": {
+			rows:      []row{home("11", "1", "1"), home("21", "2", "1"), home("12", "", "1")},
+			answer:    "21",
+			questions: 1,
+			bad:       "与第 3 行是同一处",
+		},
+		"on another floor": {
+			rows:      []row{home("11", "1", "1"), home("12", "", "2")},
+			answer:    "",
+			questions: 0,
+			bad:       "",
+		},
+		"no stairs in the roll": {
+			rows:      []row{home("11", "", "1"), home("12", "", "2")},
+			answer:    "",
+			questions: 0,
+			bad:       "",
+		},
 	} {
 		report := brought(t, rules.ByOwner, c.answer, c.rows...)
 		assert.Len(t, report.Questions, c.questions, name)
@@ -91,12 +122,20 @@ func TestOneHomeWithMoreWords(t *testing.T) {
 		rows           []row
 		questions, bad int // where the answer is yes
 	}{
-		"the estate":           {rows: []row{home("4", "示例花园1号楼", "101"), home("5", "示例花园1号楼", "102"), home("6", "示例花园2号楼", "101")}, questions: 1, bad: 3},
+		"the estate": {
+			rows:      []row{home("4", "示例花园1号楼", "101"), home("5", "示例花园1号楼", "102"), home("6", "示例花园2号楼", "101")},
+			questions: 1,
+			bad:       3,
+		},
 		"the estate, new home": {rows: []row{home("4", "示例花园1号楼", "103")}, questions: 0, bad: 0},
-		"two estates":          {rows: []row{home("4", "东区3号楼", "101"), home("5", "西区3号楼", "101")}, questions: 0, bad: 0},
-		"the room":             {rows: []row{home("4", "1", "东101")}, questions: 1, bad: 1},
-		"a shop":               {rows: []row{home("4", "1", "商铺101", "用途", "非住宅")}, questions: 0, bad: 0},
-		"the stair":            {rows: []row{home("4", "2", "1-101")}, questions: 0, bad: 1},
+		"two estates": {
+			rows:      []row{home("4", "东区3号楼", "101"), home("5", "西区3号楼", "101")},
+			questions: 0,
+			bad:       0,
+		},
+		"the room":  {rows: []row{home("4", "1", "东101")}, questions: 1, bad: 1},
+		"a shop":    {rows: []row{home("4", "1", "商铺101", "用途", "非住宅")}, questions: 0, bad: 0},
+		"the stair": {rows: []row{home("4", "2", "1-101")}, questions: 0, bad: 1},
 	} {
 		rows := append(slices.Clone(short), c.rows...)
 		report := brought(t, rules.ByOwner, "yes", rows...)
@@ -106,7 +145,8 @@ func TestOneHomeWithMoreWords(t *testing.T) {
 			assert.Empty(t, brought(t, rules.ByOwner, "no", rows...).Bad, name)
 		}
 	}
-	report := brought(t, rules.ByOwner, "yes", append(short, home("4", "示例花园1号楼", "101"), home("5", "示例花园1号楼", "103"))...)
+	report := brought(t, rules.ByOwner, "yes",
+		append(short, home("4", "示例花园1号楼", "101"), home("5", "示例花园1号楼", "103"))...)
 	assert.Equal(t, "1", report.Lines[3].Building, "turnout is shown by building")
 }
 
@@ -115,7 +155,8 @@ func TestWhoIsWho(t *testing.T) {
 	t.Parallel()
 	const x, y, mask, he = "990101197001010015", "990101198502020015", "990101********0015", "990101********0502"
 	home := func(n int, name, id string, more ...string) row {
-		return owned(fmt.Sprintf("1-1-%d01", n), append([]string{"楼层", fmt.Sprint(n), "房号", fmt.Sprintf("%d01", n), "业主姓名", name, "证件号码", id}, more...)...)
+		return owned(fmt.Sprintf("1-1-%d01", n),
+			append([]string{"楼层", fmt.Sprint(n), "房号", fmt.Sprintf("%d01", n), "业主姓名", name, "证件号码", id}, more...)...)
 	}
 	for name, c := range map[string]struct {
 		rows      []row
@@ -123,22 +164,109 @@ func TestWhoIsWho(t *testing.T) {
 		questions int
 		heads     int
 	}{
-		"spaces":               {rows: []row{home(1, "王　芳", mask), home(2, "王芳", mask), home(3, "王 芳", mask)}, answer: "", questions: 0, heads: 1},
-		"dots":                 {rows: []row{home(1, "甲尔·乙提", mask), home(2, "甲尔•乙提", mask), home(3, "甲尔．乙提", mask), home(4, "甲尔‧乙提", mask)}, answer: "", questions: 0, heads: 1},
-		"numbers":              {rows: []row{home(1, "王芳", x), home(2, "王芳", mask), home(3, "王芳", "990101 19700101 0015"), home(4, "王芳", "９９０１０１１９７００１０１００１５")}, answer: "", questions: 0, heads: 1},
+		"spaces": {
+			rows:      []row{home(1, "王　芳", mask), home(2, "王芳", mask), home(3, "王 芳", mask)},
+			answer:    "",
+			questions: 0,
+			heads:     1,
+		},
+		"dots": {
+			rows: []row{
+				home(1, "甲尔·乙提", mask),
+				home(2, "甲尔•乙提", mask),
+				home(3, "甲尔．乙提", mask),
+				home(4, "甲尔‧乙提", mask),
+			},
+			answer:    "",
+			questions: 0,
+			heads:     1,
+		},
+		"numbers": {
+			rows: []row{
+				home(1, "王芳", x),
+				home(2, "王芳", mask),
+				home(3, "王芳", "990101 19700101 0015"),
+				home(4, "王芳", "９９０１０１１９７００１０１００１５"),
+			},
+			answer:    "",
+			questions: 0,
+			heads:     1,
+		},
 		"one mask, two people": {rows: []row{home(1, "王芳", x), home(2, "王芳", y)}, answer: "", questions: 0, heads: 2},
-		"two masks, one":       {rows: []row{home(1, "王芳", x), home(2, "王芳", "9901***********015")}, answer: "yes", questions: 1, heads: 1},
-		"two masks, two":       {rows: []row{home(1, "王芳", x), home(2, "王芳", "9901***********015")}, answer: "no", questions: 1, heads: 2},
-		"two names, one":       {rows: []row{home(1, "刘洋", x), home(2, "刘阳", x)}, answer: "yes", questions: 1, heads: 1},
-		"two names, two":       {rows: []row{home(1, "刘洋", x), home(2, "刘阳", x), home(3, "刘阳", x)}, answer: "no", questions: 1, heads: 2},
-		"a remark, one":        {rows: []row{home(1, "王芳", mask), home(2, "王芳（女）", mask), home(3, "王芳", x)}, answer: "yes", questions: 1, heads: 1},
-		"a remark, two":        {rows: []row{home(1, "王芳", mask), home(2, "王芳（女）", mask)}, answer: "no", questions: 1, heads: 2},
-		"couples": {rows: []row{home(1, "甲一、乙二", x+"、"+he), home(2, "甲一，乙二", mask+"，"+he), home(3, "乙二/甲一", he+"/"+x), home(4, "甲一 乙二", x+" "+he),
-			home(5, "甲一\n乙二", x+"\n"+he), home(6, "甲一和乙二", mask+"和"+he), home(7, "甲一+乙二", x+"+"+he)}, answer: "", questions: 0, heads: 1},
-		"a couple without ids":   {rows: []row{home(1, "甲一 乙二", "", "买受人标识", "K1", "投票人", "甲一"), home(2, "甲一；乙二", "", "买受人标识", "K1")}, answer: "several", questions: 1, heads: 1},
-		"keys, a space":          {rows: []row{home(1, "王　芳", "", "买受人标识", "K1"), home(2, "王芳", "", "买受人标识", "K1")}, answer: "", questions: 0, heads: 1},
-		"the developer's spaces": {rows: []row{home(1, "示例（云汀）置业", "", "建设单位所有", "是"), home(2, "示例(云汀)置业", "", "建设单位所有", "是")}, answer: "", questions: 0, heads: 1},
-		"the voter's spaces":     {rows: []row{home(1, "王芳；李明", x+"；"+y, "投票人", "王　芳"), home(2, "王芳；李明", x+"；"+y, "投票人", "王 芳")}, answer: "", questions: 0, heads: 1},
+		"two masks, one": {
+			rows:      []row{home(1, "王芳", x), home(2, "王芳", "9901***********015")},
+			answer:    "yes",
+			questions: 1,
+			heads:     1,
+		},
+		"two masks, two": {
+			rows:      []row{home(1, "王芳", x), home(2, "王芳", "9901***********015")},
+			answer:    "no",
+			questions: 1,
+			heads:     2,
+		},
+		"two names, one": {
+			rows:      []row{home(1, "刘洋", x), home(2, "刘阳", x)},
+			answer:    "yes",
+			questions: 1,
+			heads:     1,
+		},
+		"two names, two": {
+			rows:      []row{home(1, "刘洋", x), home(2, "刘阳", x), home(3, "刘阳", x)},
+			answer:    "no",
+			questions: 1,
+			heads:     2,
+		},
+		"a remark, one": {
+			rows:      []row{home(1, "王芳", mask), home(2, "王芳（女）", mask), home(3, "王芳", x)},
+			answer:    "yes",
+			questions: 1,
+			heads:     1,
+		},
+		"a remark, two": {
+			rows:      []row{home(1, "王芳", mask), home(2, "王芳（女）", mask)},
+			answer:    "no",
+			questions: 1,
+			heads:     2,
+		},
+		"couples": {
+			rows: []row{
+				home(1, "甲一、乙二", x+"、"+he),
+				home(2, "甲一，乙二", mask+"，"+he),
+				home(3, "乙二/甲一", he+"/"+x),
+				home(4, "甲一 乙二", x+" "+he),
+				home(5, "甲一\n乙二", x+"\n"+he),
+				home(6, "甲一和乙二", mask+"和"+he),
+				home(7, "甲一+乙二", x+"+"+he),
+			},
+			answer:    "",
+			questions: 0,
+			heads:     1,
+		},
+		"a couple without ids": {
+			rows:      []row{home(1, "甲一 乙二", "", "买受人标识", "K1", "投票人", "甲一"), home(2, "甲一；乙二", "", "买受人标识", "K1")},
+			answer:    "several",
+			questions: 1,
+			heads:     1,
+		},
+		"keys, a space": {
+			rows:      []row{home(1, "王　芳", "", "买受人标识", "K1"), home(2, "王芳", "", "买受人标识", "K1")},
+			answer:    "",
+			questions: 0,
+			heads:     1,
+		},
+		"the developer's spaces": {
+			rows:      []row{home(1, "示例（云汀）置业", "", "建设单位所有", "是"), home(2, "示例(云汀)置业", "", "建设单位所有", "是")},
+			answer:    "",
+			questions: 0,
+			heads:     1,
+		},
+		"the voter's spaces": {
+			rows:      []row{home(1, "王芳；李明", x+"；"+y, "投票人", "王　芳"), home(2, "王芳；李明", x+"；"+y, "投票人", "王 芳")},
+			answer:    "",
+			questions: 0,
+			heads:     1,
+		},
 	} {
 		report := brought(t, rules.ByOwner, c.answer, c.rows...)
 		assert.Empty(t, report.Bad, name)
@@ -150,7 +278,11 @@ func TestWhoIsWho(t *testing.T) {
 			assert.Equal(t, name == "couples", voters[0].Speaker == "", name+": only joint owners have still to choose")
 		}
 		slices.Reverse(c.rows)
-		assert.Equal(t, ballot.Fingerprint(report.Lines), ballot.Fingerprint(brought(t, rules.ByOwner, c.answer, c.rows...).Lines), name+": in another order")
+		assert.Equal(t,
+			ballot.Fingerprint(report.Lines),
+			ballot.Fingerprint(brought(t, rules.ByOwner, c.answer, c.rows...).Lines),
+			name+": in another order",
+		)
 	}
 }
 
@@ -160,7 +292,8 @@ func TestOneNumberForMany(t *testing.T) {
 	for number, most := range map[string]int{"990101197001010015": 3, "990101********0015": 20} {
 		var rows []row
 		for i := range most + 1 {
-			rows = append(rows, owned(fmt.Sprintf("1-1-%d", i+101), "房号", fmt.Sprint(i+101), "业主姓名", "示例-"+string(rune('一'+7*i))+string(rune('乙'+5*i)), "证件号码", number))
+			rows = append(rows, owned(fmt.Sprintf("1-1-%d", i+101), "房号", fmt.Sprint(i+101), "业主姓名",
+				"示例-"+string(rune('一'+7*i))+string(rune('乙'+5*i)), "证件号码", number))
 		}
 		assert.Len(t, brought(t, rules.ByOwner, "no", rows[:most]...).Lines, most)
 		report := brought(t, rules.ByOwner, "", rows...)
@@ -174,10 +307,12 @@ func TestOneNumberForMany(t *testing.T) {
 func TestLaterVersion_KnowsWhoIsWho(t *testing.T) {
 	t.Parallel()
 	rows := func(a, b string) []byte {
-		return filled(t, rules.ByOwner, "csv", owned("1-1-101", "房号", "101", "业主姓名", "王芳", "证件号码", a), owned("1-1-102", "房号", "102", "业主姓名", "王芳", "证件号码", b))
+		return filled(t, rules.ByOwner, "csv", owned("1-1-101", "房号", "101", "业主姓名", "王芳", "证件号码", a),
+			owned("1-1-102", "房号", "102", "业主姓名", "王芳", "证件号码", b))
 	}
 	o := ballot.Occasion{Counting: rules.ByOwner, Key: ballot.Secret{1}.People("CN-1")}
-	first, err := ballot.ReadRoll(t.Context(), "a.csv", rows("990101197001010015", "990101198502020015"), o, ballot.DefaultLimits())
+	first, err := ballot.ReadRoll(t.Context(), "a.csv", rows("990101197001010015", "990101198502020015"), o,
+		ballot.DefaultLimits())
 	require.NoError(t, err)
 	masked := rows("990101********0015", "990101********0015")
 	alone, err := ballot.ReadRoll(t.Context(), "a.csv", masked, o, ballot.DefaultLimits())
@@ -195,11 +330,23 @@ func TestLaterVersion_KnowsWhoIsWho(t *testing.T) {
 func TestResidents_AreAdultsAndOnce(t *testing.T) {
 	t.Parallel()
 	resident := func(n int, name, id string) row {
-		return row{"编号": fmt.Sprintf("0101-%05d", n), "楼栋": "3", "单元": "1", "楼层": "2", "房号": "201", "姓名": name, "证件号码": id}
+		return row{
+			"编号":   fmt.Sprintf("0101-%05d", n),
+			"楼栋":   "3",
+			"单元":   "1",
+			"楼层":   "2",
+			"房号":   "201",
+			"姓名":   name,
+			"证件号码": id,
+		}
 	}
 	rows := []row{
-		resident(1, "王芳", "990101197001010015"), resident(2, "王芳", "990101198502020015"), resident(3, "王　芳", "990101 19700101 0015"),
-		resident(4, "童甲", "990101201605010026"), resident(5, "童乙", "990101200902280037"), resident(6, "童丙", "990101200901290053"),
+		resident(1, "王芳", "990101197001010015"),
+		resident(2, "王芳", "990101198502020015"),
+		resident(3, "王　芳", "990101 19700101 0015"),
+		resident(4, "童甲", "990101201605010026"),
+		resident(5, "童乙", "990101200902280037"),
+		resident(6, "童丙", "990101200901290053"),
 	}
 	bad := func(r ballot.Report) (rows []int) {
 		for _, b := range r.Bad {
@@ -223,7 +370,8 @@ func TestHouseholds_AreSpokenForByAdults(t *testing.T) {
 	household := func(room, name, id string) row {
 		return row{"编号": "3-1-" + room, "楼栋": "3", "单元": "1", "楼层": "2", "房号": room, "户代表": name, "证件号码": id}
 	}
-	report := brought(t, rules.ByHousehold, "", household("201", "王芳", "990101197001010015"), household("202", "童甲", "990101201605010026"))
+	report := brought(t, rules.ByHousehold, "", household("201", "王芳", "990101197001010015"),
+		household("202", "童甲", "990101201605010026"))
 	require.Len(t, report.Bad, 1)
 	require.Contains(t, report.Bad[0].Why, "未满十八周岁")
 }
@@ -264,11 +412,20 @@ func TestChildrenWhoOwn(t *testing.T) {
 // TestHomes_StandOnce finds a home again however it is written, for owners and households alike.
 func TestHomes_StandOnce(t *testing.T) {
 	t.Parallel()
-	again := [][]string{{"01-01-0101", "01", "01", "01", "0101"}, {"a", "1号楼", "1单元", "1层", "101室"}, {"b", "一幢", "一单元", "", "101"}, {"1-1-101室", "1", "1", "", ""}}
+	again := [][]string{
+		{"01-01-0101", "01", "01", "01", "0101"},
+		{"a", "1号楼", "1单元", "1层", "101室"},
+		{"b", "一幢", "一单元", "", "101"},
+		{"1-1-101室", "1", "1", "", ""},
+	}
 	for _, c := range []rules.Counting{rules.ByOwner, rules.ByHousehold} {
 		for _, p := range again {
-			rows := []row{owned("1-1-101", "房号", "101", "户代表", "甲一"), owned("1-1-102", "房号", "102", "户代表", "甲一"),
-				owned(p[0], "楼栋", p[1], "单元", p[2], "楼层", p[3], "房号", p[4], "户代表", "乙二", "业主姓名", "乙二", "证件号码", "E7654321")}
+			rows := []row{
+				owned("1-1-101", "房号", "101", "户代表", "甲一"),
+				owned("1-1-102", "房号", "102", "户代表", "甲一"),
+				owned(p[0], "楼栋", p[1], "单元", p[2], "楼层", p[3], "房号", p[4], "户代表", "乙二", "业主姓名", "乙二",
+					"证件号码", "E7654321"),
+			}
 			report := brought(t, c, "", rows...)
 			require.Len(t, report.Bad, 1, p)
 			assert.Equal(t, "与第 2 行是同一处", report.Bad[0].Why)
@@ -299,7 +456,16 @@ func TestAnotherWayOfWriting(t *testing.T) {
 		random := rand.New(rand.NewPCG(seed, 7))
 		pick := func(ways ...string) string { return ways[random.IntN(len(ways))] }
 		number := func(id string) string {
-			return pick(id, id[:6]+"********"+id[14:], id[:6]+" "+id[6:14]+" "+id[14:], "'"+id, id[:6]+"-"+id[6:14]+"-"+id[14:], "身份证"+id, id[:6]+"××××"+id[14:], id+"（本人）")
+			return pick(
+				id,
+				id[:6]+"********"+id[14:],
+				id[:6]+" "+id[6:14]+" "+id[14:],
+				"'"+id,
+				id[:6]+"-"+id[6:14]+"-"+id[14:],
+				"身份证"+id,
+				id[:6]+"××××"+id[14:],
+				id+"（本人）",
+			)
 		}
 		called := func(name string) string {
 			r := []rune(name)
@@ -320,17 +486,31 @@ func TestAnotherWayOfWriting(t *testing.T) {
 				names, ids = append(names, name), append(ids, id)
 				otherNames, otherIDs = append(otherNames, called(name)), append(otherIDs, number(id))
 			}
-			r := owned("1-1-"+room, "楼层", fmt.Sprint(floor), "房号", room, "业主姓名", strings.Join(names, "；"), "证件号码", strings.Join(ids, "；"))
+			r := owned("1-1-"+room, "楼层", fmt.Sprint(floor), "房号", room, "业主姓名", strings.Join(names, "；"), "证件号码",
+				strings.Join(ids, "；"))
 			clean = append(clean, r)
-			written = append(written, owned("1-1-"+room, "楼栋", pick("1", "01", "1号楼", "１栋", "一号楼"), "单元", pick("1", "1单元", "01"),
-				"楼层", pick(fmt.Sprint(floor), fmt.Sprintf("%d层", floor), ""), "房号", pick(room, room+"室", "0"+room),
-				"业主姓名", strings.Join(otherNames, between), "证件号码", strings.Join(otherIDs, between)))
+			written = append(written, owned(
+				"1-1-"+room,
+				"楼栋",
+				pick("1", "01", "1号楼", "１栋", "一号楼"),
+				"单元",
+				pick("1", "1单元", "01"),
+				"楼层",
+				pick(fmt.Sprint(floor), fmt.Sprintf("%d层", floor), ""),
+				"房号",
+				pick(room, room+"室", "0"+room),
+				"业主姓名",
+				strings.Join(otherNames, between),
+				"证件号码",
+				strings.Join(otherIDs, between),
+			))
 		}
 		for _, o := range []rules.RollOptions{byOwner(rules.ExactSet), byOwner(rules.AnySharedOwner)} {
 			want, got := brought(t, rules.ByOwner, "", clean...), brought(t, rules.ByOwner, "", written...)
 			require.Empty(t, got.Bad, seed)
 			require.Empty(t, got.Questions, seed)
-			require.Equal(t, heads(built(t, o, stored(t, want.Lines)...)), heads(built(t, o, stored(t, got.Lines)...)), seed)
+			require.Equal(t, heads(built(t, o, stored(t, want.Lines)...)),
+				heads(built(t, o, stored(t, got.Lines)...)), seed)
 		}
 	}
 }
@@ -348,7 +528,8 @@ func heads(voters []ballot.Voter) []string {
 	return list
 }
 
-// earlier are lines as they were stored before people were compared by more than their texts, in the order of their codes.
+// earlier are lines as they were stored before people were compared by more than their texts, in the
+// order of their codes.
 const earlier = `{"code":"1-1-1001","building":"1","stair":"1","room":"1001","use":"residential","area":8000,"area_source":"register","owners":[{"name":"王　芳","id":"990101********0061"}],"delivered":true}
 {"code":"1-1-101","building":"1","stair":"1","room":"101","use":"residential","area":8050,"area_source":"register","owners":[{"name":"王芳","id":"990101********0061"}],"delivered":true}
 {"code":"1-1-201","building":"1","stair":"1","room":"201","use":"residential","area":8000,"area_source":"register","owners":[{"name":"示例-甲，示例-乙","id":"990101 19700101 0015"}],"delivered":true}

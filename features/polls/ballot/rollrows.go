@@ -12,7 +12,8 @@ import (
 
 // An owners' roll has one line for each property. Files may have several rows for one, or two properties in one row.
 
-// readRepeatedHomes finds what the rows mean that repeat a home: its co-owners, or homes that an unused column tells apart.
+// readRepeatedHomes finds what the rows mean that repeat a home: its co-owners, or homes that an unused
+// column tells apart.
 func (ch *checker) readRepeatedHomes() {
 	places := ch.addressColumns()
 	ch.addressParts = places.OfferParts(ch.Table)
@@ -23,9 +24,9 @@ func (ch *checker) readRepeatedHomes() {
 	}
 }
 
-// mergeOwnerRows merges the rows of co-owners into the first row of their home. In such a row the home's columns are empty, are
-// merged cells shared with the row above, or are repeated. If the user says that an unused column tells the repeated
-// homes apart, it reads that column and begins again.
+// mergeOwnerRows merges the rows of co-owners into the first row of their home. In such a row the home's columns are
+// empty, are merged cells shared with the row above, or are repeated. If the user says that an unused column tells the
+// repeated homes apart, it reads that column and begins again.
 func (ch *checker) mergeOwnerRows() {
 	area := ch.at[fieldArea]
 	var last, origin *table.Row                        // origin has the area that the rows below it may share
@@ -67,7 +68,8 @@ func (ch *checker) mergeOwnerRowsAgain() {
 	ch.mergeOwnerRows()
 }
 
-// homeKey returns a key that is equal for rows with the same home, area and use, or "" for a row without a code or room.
+// homeKey returns a key that is equal for rows with the same home, area and use, or "" for a row
+// without a code or room.
 func (ch *checker) homeKey(row *table.Row) string {
 	p, code := ch.addressColumns().Of(row), withASCIIHyphens(ch.text(row, fieldCode))
 	if code == "" && p.Room == "" {
@@ -84,9 +86,9 @@ func (ch *checker) homeKey(row *table.Row) string {
 	return strings.Join([]string{code, p.Key(), floor, ch.text(row, fieldUse), size, ch.text(row, fieldSource)}, "\n")
 }
 
-// askAboutCoOwners returns answerNo unless row may name co-owners of the earlier row before, which has the same homeKey.
-// It does not if the rows share a name or one has none. Otherwise it asks the user, unless the row says that the home
-// is shared. The answer may also be one of ch.addressParts.
+// askAboutCoOwners returns answerNo unless row may name co-owners of the earlier row before, which has the same
+// homeKey. It does not if the rows share a name or one has none. Otherwise it asks the user, unless the row says that
+// the home is shared. The answer may also be one of ch.addressParts.
 func (ch *checker) askAboutCoOwners(home string, before, row *table.Row) (answer string) {
 	if home == "" {
 		return answerNo
@@ -100,10 +102,15 @@ func (ch *checker) askAboutCoOwners(home string, before, row *table.Row) (answer
 		return answerNo // the same line twice
 	}
 	q := table.Question{
-		Row: row.Number, Column: ch.heading(fieldNames), About: "owners in rows",
+		Row:    row.Number,
+		Column: ch.heading(fieldNames),
+		About:  "owners in rows",
 		Text: fmt.Sprintf("%s和%s是同一处房屋，业主分别是“%s”和“%s”。这样的几行，写的是同一处的共有人吗？",
 			before.At(), row.At(), table.Shorten(first[0]), table.Shorten(next[0])),
-		Choices: []table.Choice{{Value: answerYes, Label: "是共有人，合为一处"}, {Value: answerNo, Label: "不是，逐行指出来"}},
+		Choices: []table.Choice{
+			{Value: answerYes, Label: "是共有人，合为一处"},
+			{Value: answerNo, Label: "不是，逐行指出来"},
+		},
 	}
 	q = q.WithFurtherChoices(ch.addressParts...)
 	ch.hasAskedAboutCoOwners = true
@@ -117,8 +124,8 @@ func (ch *checker) askAboutCoOwners(home string, before, row *table.Row) (answer
 	return answer
 }
 
-// splitParking moves each parking space that is listed in a home's row to a row of its own. It drops a space without an area, which has no
-// title deed of its own. It adds notes on both to the report.
+// splitParking moves each parking space that is listed in a home's row to a row of its own. It drops a space without an
+// area, which has no title deed of its own. It adds notes on both to the report.
 func (ch *checker) splitParking() {
 	space, size := ch.at[fieldSpace], ch.at[fieldSpaceArea]
 	if !ch.Has[space] && !ch.Has[size] {

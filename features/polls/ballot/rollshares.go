@@ -13,11 +13,13 @@ import (
 const maxDenominator = 1_000_000
 
 var (
-	// storedShares are shares that a spreadsheet stores as numbers: of 50% it keeps 0.5. A day is a number too, but a larger one.
+	// storedShares are shares that a spreadsheet stores as numbers: of 50% it keeps 0.5. A day is a number too,
+	// but a larger one.
 	storedShares = regexp.MustCompile(`^(1|0\.[0-9]+)([;；](1|0\.[0-9]+))*$`)
 	decimalShare = regexp.MustCompile(`^([0-9]{1,3})(?:\.([0-9]{1,6}))?(%?)$`)
 	spokenShare  = regexp.MustCompile(`^([二三四五六七八九十])分之([一二三四五六七八九])$`)
-	aroundShare  = strings.NewReplacer("各占", "", "各", "", "占", "", " ", "", "\u2044", "/") // ½ is 1⁄2 once its width is folded
+	// ½ is 1⁄2 once its width is folded
+	aroundShare = strings.NewReplacer("各占", "", "各", "", "占", "", " ", "", "\u2044", "/")
 )
 
 // parseShare returns the numerator and denominator of a share: 50%, 0.5 and 二分之一 are 1/2.
@@ -48,7 +50,8 @@ func parseShare(share string) (num, den string) {
 	return num, den
 }
 
-// readShareTexts splits the cell of shares into their texts. It rejects the row if the spreadsheet may have made a date of it.
+// readShareTexts splits the cell of shares into their texts. It rejects the row if the spreadsheet may have
+// made a date of it.
 func (r rowReader) readShareTexts() []string {
 	text := r.fieldText(fieldShares)
 	if text == "" {

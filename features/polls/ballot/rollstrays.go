@@ -17,7 +17,9 @@ import (
 var (
 	parkingPlace = pattern.MustCompile(`车位|车库|地库|停车`)
 	// otherPlace is in the address of a shop, a storeroom or a place below ground.
-	otherPlace = pattern.MustCompile(`商[铺业场]|底商|店[铺面]|门[面市]|网点|地下|负[一二三123]| -[1-3]|储[藏物]|杂物|[仓库]房|车棚|阁楼|用房|会所`)
+	otherPlace = pattern.MustCompile(
+		`商[铺业场]|底商|店[铺面]|门[面市]|网点|地下|负[一二三123]| -[1-3]|储[藏物]|杂物|[仓库]房|车棚|阁楼|用房|会所`,
+	)
 	// partOfEstate is what follows an estate's name in the name of a building: 二期3栋.
 	partOfEstate = regexp.MustCompile(`第?[一二三四五六七八九十东西南北中]+(期|区|组团|号楼|栋|幢|座)|第?[0-9A-Z]`)
 )
@@ -25,11 +27,13 @@ var (
 // isNumberedRoom reports whether a room begins with a digit, or is not given.
 func isNumberedRoom(room string) bool { return room == "" || isDigits(room[:1]) }
 
-// checkAssumedHomes marks the rows that are homes only because the file names no use, and that do not look like one. Those
-// whose address names a parking space are taken as such.
+// checkAssumedHomes marks the rows that are homes only because the file names no use, and that do not look like one.
+// Those whose address names a parking space are taken as such.
 func (ch *checker) checkAssumedHomes() {
 	column := ch.at[fieldUse]
-	rows := slices.DeleteFunc(slices.Clone(ch.Rows), func(row *table.Row) bool { return !row.IsImplied(column) || row.Text(column) != "住宅" })
+	rows := slices.DeleteFunc(slices.Clone(ch.Rows), func(row *table.Row) bool {
+		return !row.IsImplied(column) || row.Text(column) != "住宅"
+	})
 	areas, numbered := make([]int64, len(rows)), 0
 	for n, row := range rows {
 		cell := row.Cell(ch.at[fieldArea])
@@ -48,16 +52,25 @@ func (ch *checker) checkAssumedHomes() {
 			use, why = "车位", "地址像是车位，先按车位算"
 		case otherPlace.MatchString(address):
 			why = "地址里写着“" + strings.TrimSpace(otherPlace.FindString(address)) + "”，不像住宅"
-		case areas[n] > 0 && areas[n] < min(sorted[3*len(sorted)/4]*2/5, 45_00): // not the median: spaces may be as many as homes
+		case areas[n] > 0 && areas[n] < min(sorted[3*len(sorted)/4]*2/5, 45_00):
+			// not the median: spaces may be as many as homes
 			why = "面积比一般住宅小得多"
 		case 2*numbered > len(rows) && !isNumberedRoom(p.Room):
 			why = "房号的写法和别的不一样"
 		default:
 			continue
 		}
-		q := table.Question{Column: ch.heading(fieldUse), About: "use\n" + why, Default: use, Text: why + "。这样的各行算哪一种？"}
+		q := table.Question{
+			Column:  ch.heading(fieldUse),
+			About:   "use\n" + why,
+			Default: use,
+			Text:    why + "。这样的各行算哪一种？",
+		}
 		for _, word := range append(slices.Clone(ch.spec.Columns[column].Words), "") {
-			q.Choices = append(q.Choices, table.Choice{Value: cmp.Or(word, table.NotImported), Label: ch.spec.Columns[column].Labels[word]})
+			q.Choices = append(q.Choices, table.Choice{
+				Value: cmp.Or(word, table.NotImported),
+				Label: ch.spec.Columns[column].Labels[word],
+			})
 		}
 		if answer, _ := ch.AskAbout(row, q); answer == table.NotImported {
 			row.LeaveOut("%s", why)
@@ -78,7 +91,8 @@ func (ch *checker) doubtOtherEstates() {
 		}
 		estates[n] = estateOf(ch.text(row, fieldBuilding))
 		if estates[n] == "" && len(row.Titles) > 0 && identity.LooksLikeEstate(row.Titles[0]) {
-			estates[n] = estateOf(row.Titles[0] + "1") // a title has no building's number, which estateOf needs to end the name
+			// a title has no building's number, which estateOf needs to end the name
+			estates[n] = estateOf(row.Titles[0] + "1")
 		}
 		counts[estates[n]]++
 		if counts[estates[n]] > counts[largest] {
@@ -89,9 +103,17 @@ func (ch *checker) doubtOtherEstates() {
 		if estate == "" || estate == largest {
 			continue
 		}
-		answer, _ := ch.AskAbout(ch.Rows[n], table.Question{Column: ch.heading(fieldEstate), About: "estate\n" + estate, Default: answerYes,
-			Text:    fmt.Sprintf("“%s”的 %d 行和多数房屋不在一个小区。它们参加这次表决吗？", table.Shorten(estate), counts[estate]),
-			Choices: []table.Choice{{Value: answerYes, Label: "参加，照样列入"}, {Value: table.NotImported, Label: "是别的小区的，不列入"}}})
+		answer, _ := ch.AskAbout(ch.Rows[n], table.Question{
+			Column:  ch.heading(fieldEstate),
+			About:   "estate\n" + estate,
+			Default: answerYes,
+			Text: fmt.Sprintf("“%s”的 %d 行和多数房屋不在一个小区。它们参加这次表决吗？",
+				table.Shorten(estate), counts[estate]),
+			Choices: []table.Choice{
+				{Value: answerYes, Label: "参加，照样列入"},
+				{Value: table.NotImported, Label: "是别的小区的，不列入"},
+			},
+		})
 		if answer == table.NotImported {
 			ch.Rows[n].LeaveOut("是“%s”的房屋", table.Shorten(estate))
 		}

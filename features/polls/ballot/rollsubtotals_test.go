@@ -11,8 +11,12 @@ import (
 
 func TestSubtotalsHaveOnlyWhatCounts(t *testing.T) {
 	t.Parallel()
-	lines := []Line{{Building: "1", Use: rules.Residential, Area: 8000}, {Building: "1", Use: rules.Parking, Area: 1200},
-		{Building: "2", Use: rules.NonResidential, Area: 5000}, {Building: "1", Use: rules.Residential, Area: 9050}}
+	lines := []Line{
+		{Building: "1", Use: rules.Residential, Area: 8000},
+		{Building: "1", Use: rules.Parking, Area: 1200},
+		{Building: "2", Use: rules.NonResidential, Area: 5000},
+		{Building: "1", Use: rules.Residential, Area: 9050},
+	}
 	first, second := table.Subtotal{Name: "1", Count: 2, Area: 17050}, table.Subtotal{Name: "2", Count: 1, Area: 5000}
 	require.Equal(t, []table.Subtotal{first, {Name: "1（车位）", Count: 1, Area: 1200}, second},
 		Subtotals(lines, rules.RollOptions{Counting: rules.ByOwner}).Groups)

@@ -9,10 +9,16 @@ import (
 	"gongzhi/rules"
 )
 
-// TestUses takes the usual words for what counts alike, and asks once for each word of which only a person knows whether it has a vote.
+// TestUses takes the usual words for what counts alike, and asks once for each word of which only a person knows
+// whether it has a vote.
 func TestUses(t *testing.T) {
 	t.Parallel()
-	for word, use := range map[string]rules.UnitUse{"商住": rules.NonResidential, "商住两用": rules.NonResidential, "公寓": rules.Residential, "人防车位": rules.Parking} {
+	for word, use := range map[string]rules.UnitUse{
+		"商住":   rules.NonResidential,
+		"商住两用": rules.NonResidential,
+		"公寓":   rules.Residential,
+		"人防车位": rules.Parking,
+	} {
 		report := brought(t, rules.ByOwner, "", owned("0001", "用途", word))
 		require.Empty(t, report.Questions, word)
 		require.Len(t, report.Lines, 1, word)
@@ -23,7 +29,11 @@ func TestUses(t *testing.T) {
 		open := brought(t, rules.ByOwner, "", rows...)
 		require.Len(t, open.Questions, 1, word)
 		assert.Contains(t, open.Questions[0].Text, "第 3 行的用途是“"+word+"”")
-		for answer, use := range map[string]rules.UnitUse{"非住宅": rules.NonResidential, "住宅": rules.Residential, "车位": rules.Parking} {
+		for answer, use := range map[string]rules.UnitUse{
+			"非住宅": rules.NonResidential,
+			"住宅":  rules.Residential,
+			"车位":  rules.Parking,
+		} {
 			report := brought(t, rules.ByOwner, answer, rows...)
 			require.Empty(t, report.Bad, word)
 			require.Len(t, report.Lines, 3, word)

@@ -34,19 +34,36 @@ func TestUsualWays(t *testing.T) {
 		var rows []row
 		for i := range rapid.IntRange(1, 12).Draw(t, "homes") {
 			building := rapid.IntRange(1, 3).Draw(t, "building")
-			r := owned(fmt.Sprintf("%04d", i+1), "编号", fmt.Sprintf("%d-1-%d", building, 101+i), "楼栋", fmt.Sprint(building), "单元", "1", "楼层", "", "房号", fmt.Sprint(101+i),
-				"建筑面积（平方米）", fmt.Sprintf("%d.%02d", rapid.IntRange(20, 2000).Draw(t, "area"), rapid.IntRange(0, 99).Draw(t, "part")),
-				"联系方式", fmt.Sprintf("138%08d", i))
+			r := owned(
+				fmt.Sprintf("%04d", i+1),
+				"编号",
+				fmt.Sprintf("%d-1-%d", building, 101+i),
+				"楼栋",
+				fmt.Sprint(building),
+				"单元",
+				"1",
+				"楼层",
+				"",
+				"房号",
+				fmt.Sprint(101+i),
+				"建筑面积（平方米）",
+				fmt.Sprintf("%d.%02d", rapid.IntRange(20, 2000).Draw(t, "area"), rapid.IntRange(0, 99).Draw(t, "part")),
+				"联系方式",
+				fmt.Sprintf("138%08d", i),
+			)
 			if rapid.IntRange(0, 5).Draw(t, "developer") == 0 {
 				r["建设单位所有"] = "是"
 			}
 			rows = append(rows, r)
 		}
-		clean, err := ballot.ReadRoll(context.Background(), "a.csv", filled(t, rules.ByOwner, "csv", rows...), ballot.Occasion{Counting: rules.ByOwner}, ballot.DefaultLimits())
+		clean, err := ballot.ReadRoll(context.Background(), "a.csv", filled(t, rules.ByOwner, "csv", rows...),
+			ballot.Occasion{Counting: rules.ByOwner}, ballot.DefaultLimits())
 		require.NoError(t, err)
 		require.Empty(t, clean.Bad)
 
-		heads := rapid.Permutation([]string{"编号", "楼栋", "单元", "房号", "用途", "建筑面积（平方米）", "面积来源", "业主姓名", "证件号码", "建设单位所有", "已交付", "联系方式"}).Draw(t, "order")
+		heads := rapid.Permutation([]string{
+			"编号", "楼栋", "单元", "房号", "用途", "建筑面积（平方米）", "面积来源", "业主姓名", "证件号码", "建设单位所有", "已交付", "联系方式",
+		}).Draw(t, "order")
 		table := [][]string{make([]string, len(heads))}
 		for i, h := range heads {
 			table[0][i] = rapid.SampledFrom(headings[h]).Draw(t, h)
@@ -69,11 +86,13 @@ func TestUsualWays(t *testing.T) {
 		var content []byte
 		if rapid.Bool().Draw(t, "workbook") {
 			name = "a.xlsx"
-			content = workbookOf(t, table, titles, slices.Index(heads, "楼栋"), rapid.Bool().Draw(t, "a sheet for each building"))
+			content = workbookOf(t, table, titles, slices.Index(heads, "楼栋"),
+				rapid.Bool().Draw(t, "a sheet for each building"))
 		} else {
 			name, content = "a.csv", textOf(t, table, titles)
 		}
-		report, err := ballot.ReadRoll(context.Background(), name, content, ballot.Occasion{Counting: rules.ByOwner}, ballot.DefaultLimits())
+		report, err := ballot.ReadRoll(context.Background(), name, content, ballot.Occasion{Counting: rules.ByOwner},
+			ballot.DefaultLimits())
 		require.NoError(t, err)
 		require.Empty(t, report.Bad)
 		require.Empty(t, report.Questions)

@@ -57,7 +57,11 @@ func (l Line) cellText(f field) string {
 	case fieldRoom:
 		return l.Room
 	case fieldUse:
-		return map[rules.UnitUse]string{rules.Residential: "住宅", rules.NonResidential: "非住宅", rules.Parking: "车位"}[l.Use]
+		return map[rules.UnitUse]string{
+			rules.Residential:    "住宅",
+			rules.NonResidential: "非住宅",
+			rules.Parking:        "车位",
+		}[l.Use]
 	case fieldArea:
 		return formatArea(l.Area)
 	case fieldSource:

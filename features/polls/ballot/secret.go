@@ -13,14 +13,16 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// Secret is the secret of a poll. Pseudonyms, personal codes and the checkpoint signing key are derived from it, so none of them is stored.
+// Secret is the secret of a poll. Pseudonyms, personal codes and the checkpoint signing key are derived from it, so
+// none of them is stored.
 type Secret [32]byte
 
-// Secrets returns the secrets of a poll. They stay the same across key rotations, and differ between two polls with the same number.
+// Secrets returns the secrets of a poll. They stay the same across key rotations, and differ between two polls
+// with the same number.
 type Secrets interface {
 	Of(ctx context.Context, number string) (Secret, error)
-	// OfRoll returns the secret of the personal codes for the roll with a fingerprint. Codes go by a voter's place on the roll, and after
-	// a restore the poll may get a roll on which somebody else has that place.
+	// OfRoll returns the secret of the personal codes for the roll with a fingerprint. Codes go by a voter's place on
+	// the roll, and after a restore the poll may get a roll on which somebody else has that place.
 	OfRoll(ctx context.Context, number, fingerprint string) (Secret, error)
 }
 
@@ -68,8 +70,8 @@ func (d deriver) code(number, voter string) string {
 // Digest is the stored hash of a personal code.
 type Digest [sha256.Size]byte
 
-// Codes yields the voter number and the digest of the voting code for every position on a roll; voters is the number of positions. A code
-// depends only on the position, not on who the voter is.
+// Codes yields the voter number and the digest of the voting code for every position on a roll; voters is the number of
+// positions. A code depends only on the position, not on who the voter is.
 func (s Secret) Codes(number string, voters int) iter.Seq2[string, Digest] {
 	return func(yield func(string, Digest) bool) {
 		keys := s.deriver()
@@ -81,8 +83,8 @@ func (s Secret) Codes(number string, voters int) iter.Seq2[string, Digest] {
 	}
 }
 
-// CodeHash normalizes a voting code and returns its digest. It ignores case, spaces, dashes and the full-width forms of a Chinese
-// keyboard, and reads O as 0 and I or L as 1.
+// CodeHash normalizes a voting code and returns its digest. It ignores case, spaces, dashes and the full-width forms of
+// a Chinese keyboard, and reads O as 0 and I or L as 1.
 func CodeHash(code string) Digest {
 	text := append(make([]byte, 0, 64), "gongzhi code 1\n"...)
 	for _, r := range code {

@@ -17,8 +17,8 @@ type Sheet struct {
 	State   SheetState `json:"state"`
 	Files   []string   `json:"files,omitempty"`
 	Past    []Entry    `json:"past,omitempty"` // earlier entries that were replaced, oldest first
-	// Witness is the name of the person who must be one of the two at the door. WitnessUser is the account; it is empty where a
-	// request gave only a name that several have, and in sheets of earlier releases.
+	// Witness is the name of the person who must be one of the two at the door. WitnessUser is the account; it is empty
+	// where a request gave only a name that several have, and in sheets of earlier releases.
 	Witness     string    `json:"witness,omitempty"`
 	WitnessUser string    `json:"witness_user,omitempty"`
 	Received    time.Time `json:"received,omitzero"`
@@ -69,8 +69,8 @@ const SheetLate SheetState = "late"
 // Waiting reports whether the sheet is neither counted nor set aside, although somebody has entered it.
 func (s Sheet) Waiting() bool { return s.State == SheetOnce || s.State == SheetDifferent }
 
-// IsWitness reports whether a person is the witness of a door ballot. If the sheet has no account of the witness, it compares
-// name instead of user, ignoring a qualifier that tells namesakes apart: 张伟（区财政局）.
+// IsWitness reports whether a person is the witness of a door ballot. If the sheet has no account of the witness, it
+// compares name instead of user, ignoring a qualifier that tells namesakes apart: 张伟（区财政局）.
 func (s Sheet) IsWitness(user, name string) bool {
 	if s.WitnessUser != "" {
 		return user == s.WitnessUser
@@ -78,8 +78,8 @@ func (s Sheet) IsWitness(user, name string) bool {
 	return s.Witness != "" && (name == s.Witness || strings.HasPrefix(name, s.Witness+"（"))
 }
 
-// Admits reports whether a user may make the sheet's next entry. The second entry must be by another person than the first and,
-// for a door ballot, one of the two must be by the witness.
+// Admits reports whether a user may make the sheet's next entry. The second entry must be by another person than the
+// first and, for a door ballot, one of the two must be by the witness.
 func (s Sheet) Admits(user, name string) bool {
 	if s.State != SheetOnce {
 		return s.State != SheetCounted
@@ -92,7 +92,8 @@ func (s Sheet) WasEntered() bool {
 	return s.First != nil || slices.ContainsFunc(s.Earlier, func(f EarlierSheet) bool { return len(f.Entries) > 0 })
 }
 
-// History returns an EarlierSheet, without choices or proxies, for each time that the sheet was set aside, including now, oldest first.
+// History returns an EarlierSheet, without choices or proxies, for each time that the sheet was set aside, including
+// now, oldest first.
 func (s Sheet) History() []EarlierSheet {
 	if s.Aside == nil {
 		return s.Earlier
@@ -130,5 +131,6 @@ func CheckNoSheetsWaiting(n int64) error {
 	if n == 0 {
 		return nil
 	}
-	return refuse(procedure.Conflict, CodeWaiting, "还有 %d 张表决票只录了一遍，或者两遍不一致。请另一个人录第二遍；不能计入或者见证人不能确认的，登记为不计入", n)
+	return refuse(procedure.Conflict, CodeWaiting,
+		"还有 %d 张表决票只录了一遍，或者两遍不一致。请另一个人录第二遍；不能计入或者见证人不能确认的，登记为不计入", n)
 }

@@ -9,9 +9,9 @@ import (
 	"gongzhi/rules"
 )
 
-// Store persists what the workflow does to polls. Refusals are *procedure.Error with the codes below; any other error is internal. Every write
-// is atomic. Times passed in are case time. Whether something falls within the window is decided by the database's
-// clock, which clock converts to case time.
+// Store persists what the workflow does to polls. Refusals are *procedure.Error with the codes below; any other error
+// is internal. Every write is atomic. Times passed in are case time. Whether something falls within the window is
+// decided by the database's clock, which clock converts to case time.
 type Store interface {
 	Reader
 
@@ -22,18 +22,27 @@ type Store interface {
 	// FreezeRoll stores the voters of a version and their codes, both in any order; it writes the codes while waiting
 	// for the first voter. For a frozen roll it does nothing and consumes neither sequence. It refuses a version that
 	// is not the newest, an empty roll, and a roll with unanswered objections.
-	FreezeRoll(ctx context.Context, number string, version int, codes iter.Seq2[string, Digest], voters iter.Seq2[Voter, error]) error
+	FreezeRoll(
+		ctx context.Context,
+		number string,
+		version int,
+		codes iter.Seq2[string, Digest],
+		voters iter.Seq2[Voter, error],
+	) error
 	// AnnouncePoll fixes the window of a frozen roll before it opens. It is idempotent.
 	AnnouncePoll(ctx context.Context, number string, opens, closes time.Time) error
 	// OpenPoll opens the window. It is idempotent.
 	OpenPoll(ctx context.Context, number string, opens, closes time.Time) error
 	// ExtendPoll postpones the close, at most once for each n (1, 2 …).
 	ExtendPoll(ctx context.Context, number string, n int, closes time.Time) error
-	// EndVoting ends the receipt of ballots. If lateEntry is set or a paper ballot waits, the poll is Entering; otherwise it is
-	// closed as by ClosePoll. Only with lateEntry are new ballots entered, until the given moment. It is idempotent.
-	EndVoting(ctx context.Context, number string, until time.Time, lateEntry bool, clock func(time.Time) time.Time) (entering bool, err error)
-	// ClosePoll appends the closing leaf. It refuses before the close by the database's clock and while a paper ballot waits, and
-	// is idempotent.
+	// EndVoting ends the receipt of ballots. If lateEntry is set or a paper ballot waits, the poll is Entering;
+	// otherwise it is closed as by ClosePoll. Only with lateEntry are new ballots entered, until the given moment.
+	// It is idempotent.
+	EndVoting(
+		ctx context.Context, number string, until time.Time, lateEntry bool, clock func(time.Time) time.Time,
+	) (entering bool, err error)
+	// ClosePoll appends the closing leaf. It refuses before the close by the database's clock and while a paper ballot
+	// waits, and is idempotent.
 	ClosePoll(ctx context.Context, number string, clock func(time.Time) time.Time) (Poll, error)
 	// VoidPoll voids a poll whose result is not final.
 	VoidPoll(ctx context.Context, number string) error
@@ -54,26 +63,40 @@ type Reader interface {
 	Poll(ctx context.Context, number string) (Poll, error) // CodePoll when there is none
 	// OpenPolls returns the numbers of the polls that are open, or closed without a result.
 	OpenPolls(ctx context.Context) ([]string, error)
-	RollVersions(ctx context.Context, number string) ([]RollVersion, error)                             // newest first
-	RollLines(ctx context.Context, number string, version int, after string, limit int) ([]Line, error) // in the order of the roll; version 0: newest
-	Voters(ctx context.Context, number string, f VoterFilter, after string, limit int) ([]Voter, error) // in the order of numbers
-	Voter(ctx context.Context, number, no string) (Voter, error)                                        // CodeVoter
-	MaskedVoters(ctx context.Context, number, after string, limit int) ([]MaskedVoter, error)           // in the order of numbers
+	RollVersions(ctx context.Context, number string) ([]RollVersion, error) // newest first
+	// in the order of the roll; version 0: newest
+	RollLines(ctx context.Context, number string, version int, after string, limit int) ([]Line, error)
+	// in the order of numbers
+	Voters(ctx context.Context, number string, f VoterFilter, after string, limit int) ([]Voter, error)
+	Voter(ctx context.Context, number, no string) (Voter, error) // CodeVoter
+	// in the order of numbers
+	MaskedVoters(ctx context.Context, number, after string, limit int) ([]MaskedVoter, error)
 	// CountedVoters returns the voters of a sealed vote with the ballots that count, in the order of numbers.
 	CountedVoters(ctx context.Context, number, after string, limit int) ([]CountedVoter, error)
-	VoterByCode(ctx context.Context, hash Digest) (number, no string, err error)                           // CodeCode
-	Cells(ctx context.Context, number string) ([]Cell, error)                                              // one for each building, unmerged, with choices
-	Totals(ctx context.Context, number string) (rules.Totals, error)                                       // from the running sums
-	CountBallots(ctx context.Context, number string) (rules.Totals, error)                                 // from the ballots themselves
-	Channels(ctx context.Context, number string) (map[Channel]int64, error)                                // ballots that count, by channel
-	Leaves(ctx context.Context, number string, from int64, limit int) ([]LeafRow, error)                   // in order
-	LeafByTracker(ctx context.Context, number, tracker string) (LeafRow, error)                            // CodeReceipt
-	Overruled(ctx context.Context, number string) (bool, error)                                            // a voter replaced a ballot from the door
-	Ballots(ctx context.Context, number, voter string) ([]Receipt, error)                                  // every version of one voter's ballot
-	Checkpoints(ctx context.Context, number string) ([]Checkpoint, error)                                  // oldest first: one a minute of the window
-	LastCheckpoints(ctx context.Context, number string, limit int) ([]Checkpoint, error)                   // newest first
-	Gaps(ctx context.Context, number string) ([]Gap, error)                                                // oldest first
-	Sheets(ctx context.Context, number string, state SheetState, after string, limit int) ([]Sheet, error) // in the order of voters
+	VoterByCode(ctx context.Context, hash Digest) (number, no string, err error) // CodeCode
+	// one for each building, unmerged, with choices
+	Cells(ctx context.Context, number string) ([]Cell, error)
+	// from the running sums
+	Totals(ctx context.Context, number string) (rules.Totals, error)
+	// from the ballots themselves
+	CountBallots(ctx context.Context, number string) (rules.Totals, error)
+	// ballots that count, by channel
+	Channels(ctx context.Context, number string) (map[Channel]int64, error)
+	Leaves(ctx context.Context, number string, from int64, limit int) ([]LeafRow, error) // in order
+	// CodeReceipt
+	LeafByTracker(ctx context.Context, number, tracker string) (LeafRow, error)
+	// a voter replaced a ballot from the door
+	Overruled(ctx context.Context, number string) (bool, error)
+	// every version of one voter's ballot
+	Ballots(ctx context.Context, number, voter string) ([]Receipt, error)
+	// oldest first: one a minute of the window
+	Checkpoints(ctx context.Context, number string) ([]Checkpoint, error)
+	// newest first
+	LastCheckpoints(ctx context.Context, number string, limit int) ([]Checkpoint, error)
+	// oldest first
+	Gaps(ctx context.Context, number string) ([]Gap, error)
+	// in the order of voters
+	Sheets(ctx context.Context, number string, state SheetState, after string, limit int) ([]Sheet, error)
 	SheetCounts(ctx context.Context, number string) (SheetCounts, error)
 	Objections(ctx context.Context, number, about string) ([]Objection, error) // oldest first
 }

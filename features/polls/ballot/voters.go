@@ -23,7 +23,8 @@ func DeliveryOrder(lines []Line) []int32 {
 	order, keys := make([]int32, len(lines)), make([]string, len(lines)) // sort indexes: a roll may be large
 	for i, l := range lines {
 		order[i] = int32(i)
-		keys[i] = identity.Place{Building: l.Building, Stair: l.Stair, Floor: l.Floor, Room: l.Room}.Order() + identity.Order(l.Code)
+		keys[i] = identity.Place{Building: l.Building, Stair: l.Stair, Floor: l.Floor, Room: l.Room}.Order() +
+			identity.Order(l.Code)
 	}
 	slices.SortFunc(order, func(a, b int32) int {
 		if by := strings.Compare(keys[a], keys[b]); by != 0 {
@@ -34,8 +35,8 @@ func DeliveryOrder(lines []Line) []int32 {
 	return order
 }
 
-// groupLinesIntoHeads groups the n lines of a roll, given in roll order, into one entry (head) for each voter. It also returns
-// the lines for a second pass, reduced to the fields that newVoter needs.
+// groupLinesIntoHeads groups the n lines of a roll, given in roll order, into one entry (head) for each voter. It also
+// returns the lines for a second pass, reduced to the fields that newVoter needs.
 func groupLinesIntoHeads(lines iter.Seq2[Line, error], n int, o rules.RollOptions) (rules.Roll, iter.Seq[Line], error) {
 	units := make([]rules.RollUnit, 0, n)
 	var kept packedLines
@@ -56,8 +57,8 @@ func groupLinesIntoHeads(lines iter.Seq2[Line, error], n int, o rules.RollOption
 	return roll, kept.lines(), err
 }
 
-// iterateVoters yields a voter for each entry of roll once all its lines are read, so not always in the order of voter numbers.
-// lines and roll must be the results of groupLinesIntoHeads.
+// iterateVoters yields a voter for each entry of roll once all its lines are read, so not always in the order of voter
+// numbers. lines and roll must be the results of groupLinesIntoHeads.
 func iterateVoters(number string, lines iter.Seq[Line], roll rules.Roll, s Secret) iter.Seq2[Voter, error] {
 	return func(yield func(Voter, error) bool) {
 		keys := s.deriver()
@@ -106,8 +107,8 @@ func VoterNo(n, all int) string {
 	return strings.Repeat("0", max(4, len(strconv.Itoa(all)))-len(no)) + no
 }
 
-// newRollUnit converts a line for rules.CountRoll. The buyer key identifies the buyer; without one the owners do. An owner without
-// an id cannot be matched with the owners of other units, so that unit is counted alone.
+// newRollUnit converts a line for rules.CountRoll. The buyer key identifies the buyer; without one the owners do. An
+// owner without an id cannot be matched with the owners of other units, so that unit is counted alone.
 func newRollUnit(l Line, o rules.RollOptions) rules.RollUnit {
 	u := rules.RollUnit{Code: l.Code, Area: l.Area, Use: l.Use}
 	if o.Counting != rules.ByOwner {
@@ -134,7 +135,8 @@ func newRollUnit(l Line, o rules.RollOptions) rules.RollUnit {
 	return u
 }
 
-// newVoter builds the voter of entry e, without number or pseudonym. It refuses lines that name different people to vote.
+// newVoter builds the voter of entry e, without number or pseudonym. It refuses lines that name
+// different people to vote.
 func newVoter(e rules.RollEntry, lines []Line, counting rules.Counting) (Voter, error) {
 	v := Voter{Key: e.Key, Units: e.Units, Building: lines[0].Building, Weight: e.Weight, Developer: e.Developer}
 	people := lines
@@ -155,8 +157,8 @@ func newVoter(e rules.RollEntry, lines []Line, counting rules.Counting) (Voter, 
 		switch {
 		case speaker == "" || (v.Speaker != "" && identity.SameName(speaker, v.Speaker)):
 		case v.Speaker != "":
-			return Voter{}, refuse(procedure.Invalid, CodeRollSpeaker, "%s与%s是同一买受人，投票人却不同（%s、%s），请先由其确定一人",
-				from, l.Code, v.Speaker, speaker)
+			return Voter{}, refuse(procedure.Invalid, CodeRollSpeaker,
+				"%s与%s是同一买受人，投票人却不同（%s、%s），请先由其确定一人", from, l.Code, v.Speaker, speaker)
 		default:
 			v.Speaker, from = speaker, l.Code
 		}
@@ -199,7 +201,8 @@ func formatAddress(l Line) string {
 	return b.String()
 }
 
-// homeCode returns a resident's code without the serial number that follows the room, if it has one: 1-101-2 becomes 1-101.
+// homeCode returns a resident's code without the serial number that follows the room, if it has one:
+// 1-101-2 becomes 1-101.
 func homeCode(code, room string) string {
 	const roomWords = "号室"
 	room = strings.TrimRight(room, roomWords)
@@ -222,7 +225,8 @@ func maskCode(code string) string {
 	return code[:len(code)-len(string(last))] + string(last[:keep]) + "**"
 }
 
-// maskNames returns a voter's first three names with the given names hidden, or DeveloperName for the developer, which is a company.
+// maskNames returns a voter's first three names with the given names hidden, or DeveloperName for the developer,
+// which is a company.
 func maskNames(v Voter) string {
 	if v.Developer {
 		return DeveloperName

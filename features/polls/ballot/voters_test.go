@@ -24,8 +24,16 @@ func byOwner(key rules.BuyerKey) rules.RollOptions {
 // unit is a delivered unit of 80 m² with its owners, «name/id» each.
 func unit(code string, owners ...string) ballot.Line {
 	parts := strings.Split(code, "-")
-	l := ballot.Line{Code: code, Building: parts[0], Stair: parts[1], Room: parts[2], Use: rules.Residential, Area: 8000, AreaSource: "register",
-		Delivered: true}
+	l := ballot.Line{
+		Code:       code,
+		Building:   parts[0],
+		Stair:      parts[1],
+		Room:       parts[2],
+		Use:        rules.Residential,
+		Area:       8000,
+		AreaSource: "register",
+		Delivered:  true,
+	}
 	for _, o := range owners {
 		name, id, _ := strings.Cut(o, "/")
 		l.Owners = append(l.Owners, ballot.Owner{Name: name, ID: id})
@@ -93,7 +101,8 @@ func TestVoters(t *testing.T) {
 	assert.True(t, developer.Developer)
 	assert.Len(t, developer.Units, 10)
 	assert.Equal(t, rules.Weight{Heads: 1, Area: 80000}, developer.Weight)
-	assert.Equal(t, []string{"示例-听雨置业公司"}, developer.Names, "the buyer of the unit that is not delivered is not the developer")
+	assert.Equal(t, []string{"示例-听雨置业公司"}, developer.Names,
+		"the buyer of the unit that is not delivered is not the developer")
 	assert.Equal(t, "示例-听雨置业公司", developer.Speaker)
 	assert.Equal(t, "4-2-1**等10处 建设单位", developer.Masked)
 }
@@ -106,15 +115,51 @@ func TestSameBuyer(t *testing.T) {
 		lines         []ballot.Line
 		exact, shared int
 	}{
-		"same owner":               {lines: []ballot.Line{unit("1-1-101", "甲/1"), unit("1-1-102", "甲/1")}, exact: 1, shared: 1},
-		"same name":                {lines: []ballot.Line{unit("1-1-101", "甲/1"), unit("1-1-102", "甲/2")}, exact: 2, shared: 2},
-		"same name without id":     {lines: []ballot.Line{unit("1-1-101", "甲"), unit("1-1-102", "甲")}, exact: 2, shared: 2},
-		"owners in turn":           {lines: []ballot.Line{unit("1-1-101", "甲/1", "乙/2"), unit("1-1-102", "乙/2", "甲/1")}, exact: 1, shared: 1},
-		"alone and joint":          {lines: []ballot.Line{unit("1-1-101", "甲/1"), unit("1-1-102", "甲/1", "乙/2")}, exact: 2, shared: 1},
-		"same key":                 {lines: []ballot.Line{key(unit("1-1-101", "甲"), "K1"), key(unit("1-1-102", "甲"), "K1")}, exact: 1, shared: 1},
-		"other key":                {lines: []ballot.Line{key(unit("1-1-101", "甲/1"), "K1"), key(unit("1-1-102", "甲/2"), "K2")}, exact: 2, shared: 2},
-		"keys, an owner in both":   {lines: []ballot.Line{key(unit("1-1-101", "甲/1"), "K1"), key(unit("1-1-102", "甲/1", "乙/2"), "K2")}, exact: 2, shared: 1},
-		"a key like an owner's id": {lines: []ballot.Line{key(unit("1-1-101", "丙/3"), "甲\t1"), unit("1-1-102", "甲/1")}, exact: 2, shared: 2},
+		"same owner": {
+			lines:  []ballot.Line{unit("1-1-101", "甲/1"), unit("1-1-102", "甲/1")},
+			exact:  1,
+			shared: 1,
+		},
+		"same name": {
+			lines:  []ballot.Line{unit("1-1-101", "甲/1"), unit("1-1-102", "甲/2")},
+			exact:  2,
+			shared: 2,
+		},
+		"same name without id": {
+			lines:  []ballot.Line{unit("1-1-101", "甲"), unit("1-1-102", "甲")},
+			exact:  2,
+			shared: 2,
+		},
+		"owners in turn": {
+			lines:  []ballot.Line{unit("1-1-101", "甲/1", "乙/2"), unit("1-1-102", "乙/2", "甲/1")},
+			exact:  1,
+			shared: 1,
+		},
+		"alone and joint": {
+			lines:  []ballot.Line{unit("1-1-101", "甲/1"), unit("1-1-102", "甲/1", "乙/2")},
+			exact:  2,
+			shared: 1,
+		},
+		"same key": {
+			lines:  []ballot.Line{key(unit("1-1-101", "甲"), "K1"), key(unit("1-1-102", "甲"), "K1")},
+			exact:  1,
+			shared: 1,
+		},
+		"other key": {
+			lines:  []ballot.Line{key(unit("1-1-101", "甲/1"), "K1"), key(unit("1-1-102", "甲/2"), "K2")},
+			exact:  2,
+			shared: 2,
+		},
+		"keys, an owner in both": {
+			lines:  []ballot.Line{key(unit("1-1-101", "甲/1"), "K1"), key(unit("1-1-102", "甲/1", "乙/2"), "K2")},
+			exact:  2,
+			shared: 1,
+		},
+		"a key like an owner's id": {
+			lines:  []ballot.Line{key(unit("1-1-101", "丙/3"), "甲\t1"), unit("1-1-102", "甲/1")},
+			exact:  2,
+			shared: 2,
+		},
 	} {
 		assert.Len(t, built(t, byOwner(rules.ExactSet), c.lines...), c.exact, name)
 		assert.Len(t, built(t, byOwner(rules.AnySharedOwner), c.lines...), c.shared, name)
@@ -153,7 +198,8 @@ func TestSpeakers(t *testing.T) {
 	assert.Empty(t, built(t, byOwner(rules.ExactSet), a, b)[0].Speaker, "joint owners who have not chosen")
 	assert.Equal(t, "乙", built(t, byOwner(rules.ExactSet), a, says(b, "乙"))[0].Speaker)
 	assert.Equal(t, "1-1-1**等2处 甲*、乙*", built(t, byOwner(rules.ExactSet), a, b)[0].Masked)
-	_, _, _, err := ballot.BuildVoters("CN-1", []ballot.Line{says(a, "甲"), says(b, "乙")}, byOwner(rules.ExactSet), ballot.Secret{1})
+	_, _, _, err := ballot.BuildVoters("CN-1", []ballot.Line{says(a, "甲"), says(b, "乙")}, byOwner(rules.ExactSet),
+		ballot.Secret{1})
 	refused(t, err, ballot.CodeRollSpeaker, "two voters")
 }
 
@@ -163,7 +209,8 @@ func TestUncounted(t *testing.T) {
 	parking := with(unit("B-1-001", "甲/1"), func(l *ballot.Line) { l.Use = rules.Parking })
 	o := byOwner(rules.ExactSet)
 	o.ExcludeParking = true
-	voters, total, excluded, err := ballot.BuildVoters("CN-1", []ballot.Line{parking, unit("1-1-101", "乙/2")}, o, ballot.Secret{1})
+	voters, total, excluded, err := ballot.BuildVoters("CN-1", []ballot.Line{parking, unit("1-1-101", "乙/2")}, o,
+		ballot.Secret{1})
 	require.NoError(t, err)
 	assert.Len(t, voters, 1)
 	assert.Equal(t, rules.Weight{Heads: 1, Area: 8000}, total)
@@ -175,7 +222,8 @@ func TestUncounted(t *testing.T) {
 	assert.Equal(t, "00** 示例-张*", voters[0].Masked)
 	assert.Equal(t, "0001", voters[0].Address)
 	household.Developer = true
-	_, _, _, err = ballot.BuildVoters("CN-1", []ballot.Line{household}, rules.RollOptions{Counting: rules.ByHousehold}, ballot.Secret{1})
+	_, _, _, err = ballot.BuildVoters("CN-1", []ballot.Line{household}, rules.RollOptions{Counting: rules.ByHousehold},
+		ballot.Secret{1})
 	refused(t, err, rules.CodeUnitUse, "a household of the developer")
 }
 
@@ -186,7 +234,9 @@ func TestFingerprint(t *testing.T) {
 	print := ballot.Fingerprint(lines)
 	assert.Regexp(t, "^[0-9a-f]{64}$", print)
 	shuffled := slices.Clone(lines)
-	rand.New(rand.NewPCG(3, 4)).Shuffle(len(shuffled), func(i, j int) { shuffled[i], shuffled[j] = shuffled[j], shuffled[i] })
+	rand.New(rand.NewPCG(3, 4)).Shuffle(len(shuffled), func(i, j int) {
+		shuffled[i], shuffled[j] = shuffled[j], shuffled[i]
+	})
 	require.NotEqual(t, lines, shuffled)
 	assert.Equal(t, print, ballot.Fingerprint(shuffled))
 	assert.NotEqual(t, print, ballot.Fingerprint(lines[1:]))
@@ -217,7 +267,8 @@ func TestFingerprint(t *testing.T) {
 	}
 	none, empty := base, base
 	none.Owners, empty.Owners = nil, []ballot.Owner{}
-	assert.Equal(t, ballot.Fingerprint([]ballot.Line{none}), ballot.Fingerprint([]ballot.Line{empty}), "stored as none or as an empty list")
+	assert.Equal(t, ballot.Fingerprint([]ballot.Line{none}), ballot.Fingerprint([]ballot.Line{empty}),
+		"stored as none or as an empty list")
 }
 
 // alter gives a field a value that it did not have.

@@ -18,7 +18,8 @@ type WallLine struct {
 	Speaker  string // who votes for joint owners or for a minor, masked
 }
 
-// ReadWallRoll returns the newest version of a roll and its lines in roll order, with names masked for the notice board.
+// ReadWallRoll returns the newest version of a roll and its lines in roll order, with names masked for
+// the notice board.
 func ReadWallRoll(ctx context.Context, r Reader, number string) (RollVersion, []WallLine, error) {
 	v, err := newestRoll(ctx, r, number)
 	if err != nil {

@@ -57,7 +57,8 @@ type sending struct {
 	checkpoint Checkpoint
 }
 
-// SendDue sends every witness the checkpoints that are due. A failed delivery is stored for a retry; only store errors are returned.
+// SendDue sends every witness the checkpoints that are due. A failed delivery is stored for a retry; only store
+// errors are returned.
 func (c Courier) SendDue(ctx context.Context) error {
 	return forEachPoll(ctx, c.Store.WitnessedPolls, c.sendPoll)
 }
@@ -65,13 +66,17 @@ func (c Courier) SendDue(ctx context.Context) error {
 // sendPoll sends the last checkpoint of one poll to the witnesses for whom it is due.
 func (c Courier) sendPoll(ctx context.Context, number string) error {
 	_, err := retry.Loop[sending]{
-		Policy: witnessRetries, Now: c.Now, Timeout: sendTimeout,
+		Policy:  witnessRetries,
+		Now:     c.Now,
+		Timeout: sendTimeout,
 		Claim: func(ctx context.Context, now, until time.Time) ([]sending, error) {
 			return c.claimDueSendings(ctx, number, now, until)
 		},
 		History:     func(s sending) retry.History { return retry.History{Failures: s.before.Failures} },
 		Destination: func(s sending) string { return s.to.Name },
-		Send:        retry.SendEach(func(ctx context.Context, s *sending) error { return s.to.Send(ctx, number, s.checkpoint) }),
+		Send: retry.SendEach(func(ctx context.Context, s *sending) error {
+			return s.to.Send(ctx, number, s.checkpoint)
+		}),
 		Settle: retry.SettleEach(func(ctx context.Context, s sending, o retry.Outcome) error {
 			return c.Store.SaveSending(ctx, number, s.stateAfter(o))
 		}),
@@ -79,7 +84,8 @@ func (c Courier) sendPoll(ctx context.Context, number string) error {
 	return err
 }
 
-// claimDueSendings returns the deliveries of a poll's last checkpoint that are due at now, and takes a lease on each that ends at until.
+// claimDueSendings returns the deliveries of a poll's last checkpoint that are due at now, and takes a lease on each
+// that ends at until.
 func (c Courier) claimDueSendings(ctx context.Context, number string, now, until time.Time) (due []sending, _ error) {
 	poll, err := c.Store.Poll(ctx, number)
 	if err != nil {

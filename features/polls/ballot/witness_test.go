@@ -39,7 +39,8 @@ func (d memorySendings) SaveSending(_ context.Context, _ string, s ballot.Sent) 
 	return nil
 }
 
-// TestWitnessesGetCheckpoints by themselves: one an hour while people vote, the last one at once, and again until they have it.
+// TestWitnessesGetCheckpoints by themselves: one an hour while people vote, the last one at once, and again
+// until they have it.
 func TestWitnessesGetCheckpoints(t *testing.T) {
 	t.Parallel()
 	s := vote(t, 9)
@@ -47,13 +48,20 @@ func TestWitnessesGetCheckpoints(t *testing.T) {
 	now := opens
 	var got []int64
 	var refuses error
-	c := ballot.Courier{Store: d, Now: func() time.Time { return now },
-		Witnesses: []ballot.Witness{{Name: "街道", Every: time.Hour, Send: func(_ context.Context, _ string, c ballot.Checkpoint) error {
-			if refuses == nil {
-				got = append(got, c.Size)
-			}
-			return refuses
-		}}}}
+	c := ballot.Courier{
+		Store: d,
+		Now:   func() time.Time { return now },
+		Witnesses: []ballot.Witness{{
+			Name:  "街道",
+			Every: time.Hour,
+			Send: func(_ context.Context, _ string, c ballot.Checkpoint) error {
+				if refuses == nil {
+					got = append(got, c.Size)
+				}
+				return refuses
+			},
+		}},
+	}
 	round := func(passed time.Duration, want ...int64) {
 		t.Helper()
 		now = now.Add(passed)

@@ -40,10 +40,23 @@ func With(c *servertest.Config) {
 		a, s := w.App, pollstore.New(w.Core)
 		box := &ballot.Box{Store: s, Clock: func(at time.Time) time.Time { return a.Clock.Mapping().Case(at) }}
 		w.T.Cleanup(box.Wait)
-		return pollapi.New(pollapi.Deps{Access: a.Access, Cases: a.Cases, Reader: a.Reader, Messages: w.Store, TableAnswers: w.Store, Readings: roll.Readings{AuditLog: w.Store},
-			Proxies: a.Auth.Proxies, Clock: a.Clock, Logger: a.Logger, Store: s, Box: box, Secret: Secret(), PublicURL: a.PublicURL,
+		return pollapi.New(pollapi.Deps{
+			Access:       a.Access,
+			Cases:        a.Cases,
+			Reader:       a.Reader,
+			Messages:     w.Store,
+			TableAnswers: w.Store,
+			Readings:     roll.Readings{AuditLog: w.Store},
+			Proxies:      a.Auth.Proxies,
+			Clock:        a.Clock,
+			Logger:       a.Logger,
+			Store:        s,
+			Box:          box,
+			Secret:       Secret(),
+			PublicURL:    a.PublicURL,
 			Hooks:        map[procedure.Kind]polling.Hooks{consent.Kind: consent.Hooks(nil)},
-			Checkpointer: &ballot.Checkpointer{Store: s, Secret: Secret(), Now: a.Clock.Now}})
+			Checkpointer: &ballot.Checkpointer{Store: s, Secret: Secret(), Now: a.Clock.Now},
+		})
 	})
 }
 
@@ -53,20 +66,36 @@ func NewVoting(t *testing.T, change ...func(*servertest.Config)) *Voting {
 	v := &Voting{World: votetest.New(t, append(change, With)...)}
 	v.Polls = pollstore.New(v.Core)
 	v.API = servertest.FeatureOf[*pollapi.Handlers](v.World)
-	v.Activities = &ballot.Activities{Store: v.Polls, Secret: Secret(), Clock: v.API.Box.Clock, Now: v.App.Clock.Now,
+	v.Activities = &ballot.Activities{
+		Store:    v.Polls,
+		Secret:   Secret(),
+		Clock:    v.API.Box.Clock,
+		Now:      v.App.Clock.Now,
 		Calendar: func(context.Context) (*calendar.Calendar, error) { return calendar.Official(), nil },
 		Checkpoint: func(ctx context.Context, number string) error {
 			_, err := v.API.Checkpointer.Checkpoint(ctx, number)
 			return err
-		}}
+		},
+	}
 	return v
 }
 
 // Prepare fixes the terms of the vote.
 func (v *Voting) Prepare(change ...func(*ballot.Terms)) {
 	v.T.Helper()
-	terms := ballot.Terms{Number: servertest.PollNumber, District: "XW", Unit: "0101", LegalKind: ballot.Owners278, Title: "听雨花园外墙改造", Question: "是否同意外墙改造方案？",
-		Estate: "听雨花园", Options: rules.RollOptions{Counting: rules.ByOwner, BuyerKey: rules.ExactSet}, Revisable: true, Sealed: true, Proxies: 3}
+	terms := ballot.Terms{
+		Number:    servertest.PollNumber,
+		District:  "XW",
+		Unit:      "0101",
+		LegalKind: ballot.Owners278,
+		Title:     "听雨花园外墙改造",
+		Question:  "是否同意外墙改造方案？",
+		Estate:    "听雨花园",
+		Options:   rules.RollOptions{Counting: rules.ByOwner, BuyerKey: rules.ExactSet},
+		Revisable: true,
+		Sealed:    true,
+		Proxies:   3,
+	}
 	for _, r := range rules.ConsentRules() {
 		if r.ID == "cc278.special" {
 			terms.Rule = r
@@ -83,14 +112,31 @@ func (v *Voting) Enrol() ballot.RollVersion {
 	v.T.Helper()
 	lines := make([]ballot.Line, 12)
 	for i := range lines {
-		lines[i] = ballot.Line{Code: fmt.Sprintf("1-1-%d01", i+1), Building: "1", Floor: fmt.Sprint(i + 1), Room: fmt.Sprintf("%d01", i+1), Use: rules.Residential,
-			Area: 8_000, AreaSource: "register", Delivered: true, Owners: []ballot.Owner{{Name: fmt.Sprintf("示例-业主%02d", i+1), ID: fmt.Sprintf("990101********%04d", i+1)}}}
+		lines[i] = ballot.Line{
+			Code:       fmt.Sprintf("1-1-%d01", i+1),
+			Building:   "1",
+			Floor:      fmt.Sprint(i + 1),
+			Room:       fmt.Sprintf("%d01", i+1),
+			Use:        rules.Residential,
+			Area:       8_000,
+			AreaSource: "register",
+			Delivered:  true,
+			Owners: []ballot.Owner{
+				{Name: fmt.Sprintf("示例-业主%02d", i+1), ID: fmt.Sprintf("990101********%04d", i+1)},
+			},
+		}
 	}
 	count, err := ballot.CountVoters(lines, rules.RollOptions{Counting: rules.ByOwner, BuyerKey: rules.ExactSet})
 	require.NoError(v.T, err)
 	require.Equal(v.T, 12, count.Voters, count.Excluded)
-	version, err := v.Polls.AddRoll(v.T.Context(), servertest.PollNumber, lines, ballot.RollVersion{Fingerprint: ballot.Fingerprint(lines), Voters: 12, Total: count.Total,
-		Why: "导入", By: "示例-郑八", At: servertest.Monday})
+	version, err := v.Polls.AddRoll(v.T.Context(), servertest.PollNumber, lines, ballot.RollVersion{
+		Fingerprint: ballot.Fingerprint(lines),
+		Voters:      12,
+		Total:       count.Total,
+		Why:         "导入",
+		By:          "示例-郑八",
+		At:          servertest.Monday,
+	})
 	require.NoError(v.T, err)
 	return version
 }
@@ -106,13 +152,23 @@ func (v *Voting) Freeze() {
 // Begin opens the window: it began an hour ago, and ends tomorrow at ten.
 func (v *Voting) Begin() {
 	v.T.Helper()
-	require.NoError(v.T, v.Activities.OpenPoll(v.T.Context(), ballot.Window{Number: servertest.PollNumber, Opens: servertest.Monday.Add(-time.Hour), Closes: servertest.Monday.AddDate(0, 0, 1)}))
+	require.NoError(v.T, v.Activities.OpenPoll(v.T.Context(), ballot.Window{
+		Number: servertest.PollNumber,
+		Opens:  servertest.Monday.Add(-time.Hour),
+		Closes: servertest.Monday.AddDate(0, 0, 1),
+	}))
 }
 
 // Votes casts a web ballot.
 func (v *Voting) Votes(no string, c ballot.Choice) ballot.Receipt {
 	v.T.Helper()
-	r, err := v.API.Box.Cast(v.T.Context(), ballot.Cast{Number: servertest.PollNumber, Voter: no, Choice: c, Channel: ballot.Web, Request: "web " + no + string(c)})
+	r, err := v.API.Box.Cast(v.T.Context(), ballot.Cast{
+		Number:  servertest.PollNumber,
+		Voter:   no,
+		Choice:  c,
+		Channel: ballot.Web,
+		Request: "web " + no + string(c),
+	})
 	require.NoError(v.T, err)
 	return r
 }
@@ -121,8 +177,14 @@ func (v *Voting) Votes(no string, c ballot.Choice) ballot.Receipt {
 func (v *Voting) Hands(no string, c ballot.Choice) {
 	v.T.Helper()
 	for by, name := range map[string]string{"director": "示例-郑八", "street": "示例-周六"} {
-		_, _, err := v.Polls.EnterSheet(v.T.Context(), ballot.Cast{Number: servertest.PollNumber, Voter: no, Choice: c, Channel: ballot.Paper, Request: "paper " + no + by,
-			By: procedure.Actor{User: by, Name: name}}, v.Activities.Clock)
+		_, _, err := v.Polls.EnterSheet(v.T.Context(), ballot.Cast{
+			Number:  servertest.PollNumber,
+			Voter:   no,
+			Choice:  c,
+			Channel: ballot.Paper,
+			Request: "paper " + no + by,
+			By:      procedure.Actor{User: by, Name: name},
+		}, v.Activities.Clock)
 		require.NoError(v.T, err)
 	}
 }

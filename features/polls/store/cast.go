@@ -12,12 +12,13 @@ import (
 	"gongzhi/store/rolls"
 )
 
-// Cast stores a batch of ballots in one transaction; each is accepted or refused on its own, and a paper ballot is always refused
-// because it needs double entry. After a database error none is stored, and each result has that error.
+// Cast stores a batch of ballots in one transaction; each is accepted or refused on its own, and a paper ballot is
+// always refused because it needs double entry. After a database error none is stored, and each result has that error.
 func (w *Writer) Cast(ctx context.Context, casts []ballot.Cast, clock func(time.Time) time.Time) []ballot.Accepted {
 	ends := make([]ballot.Accepted, len(casts))
-	// The first attempt does not look up the request of a voter's first ballot, which is slow until PostgreSQL has statistics of a
-	// new poll. If another voter used that request, the ledger's unique key fails the attempt, and the second one refuses the ballot.
+	// The first attempt does not look up the request of a voter's first ballot, which is slow until PostgreSQL has
+	// statistics of a new poll. If another voter used that request, the ledger's unique key fails the attempt, and the
+	// second one refuses the ballot.
 	hopeful := true
 	cast := func(script *db.Script) error {
 		b, err := w.lockBallots(script, casts, clock, hopeful)
@@ -47,7 +48,8 @@ func (w *Writer) Cast(ctx context.Context, casts []ballot.Cast, clock func(time.
 	return ends
 }
 
-// ballotTx is the state of a transaction that casts ballots: the locked polls with their pending changes, and the attachments.
+// ballotTx is the state of a transaction that casts ballots: the locked polls with their pending changes,
+// and the attachments.
 type ballotTx struct {
 	script      *db.Script
 	order       []string
@@ -72,7 +74,8 @@ type pollBallots struct {
 	sums         map[string]*sumRow // by building: what is added
 }
 
-// cast validates one ballot, queues its changes for save and returns its receipt. A repeated request gets the earlier receipt.
+// cast validates one ballot, queues its changes for save and returns its receipt. A repeated request gets
+// the earlier receipt.
 func (b *ballotTx) cast(c ballot.Cast) (ballot.Receipt, error) {
 	p, ok := b.polls[c.Number]
 	if !ok {
@@ -95,20 +98,23 @@ func (b *ballotTx) cast(c ballot.Cast) (ballot.Receipt, error) {
 	return p.accept(v, c)
 }
 
-// replayReceipt returns the receipt of leaf r for a repeated request, even after the close. It refuses if c differs from r.
+// replayReceipt returns the receipt of leaf r for a repeated request, even after the close. It refuses
+// if c differs from r.
 func (r leafRow) replayReceipt(people rolls.Roll, c ballot.Cast) (ballot.Receipt, error) {
 	agent, err := people.DecryptAgent(r.Proxy)
 	if err != nil {
 		return ballot.Receipt{}, err
 	}
-	if r.Voter != c.Voter || r.Choice != string(c.Choice) || r.Channel != string(c.Channel) || agent != strings.TrimSpace(c.Proxy) {
+	if r.Voter != c.Voter || r.Choice != string(c.Choice) || r.Channel != string(c.Channel) ||
+		agent != strings.TrimSpace(c.Proxy) {
 		return ballot.Receipt{}, db.Conflict(ballot.CodeAgain, "同一请求编号已用于另一张票，请换用新的编号")
 	}
 	return r.receipt()
 }
 
-// checkBallot checks a ballot's fields, voter, right to replace an earlier ballot and proxy, and returns the voter or a refusal.
-// untimely is the caller's refusal of a ballot outside the voting window, or nil; it is returned if the fields are valid.
+// checkBallot checks a ballot's fields, voter, right to replace an earlier ballot and proxy, and returns the voter
+// or a refusal. untimely is the caller's refusal of a ballot outside the voting window, or nil; it is returned if
+// the fields are valid.
 func (p *pollBallots) checkBallot(c ballot.Cast, untimely error) (*voterRow, error) {
 	if err := validateCast(c); err != nil {
 		return nil, err
@@ -143,8 +149,8 @@ func validateCast(c ballot.Cast) error {
 	return nil
 }
 
-// checkAttestation requires two people for a paper ballot, a witness and a photo of the signed sheet for a door ballot, and a
-// mandate for either if it is cast by proxy.
+// checkAttestation requires two people for a paper ballot, a witness and a photo of the signed sheet for a door ballot,
+// and a mandate for either if it is cast by proxy.
 func checkAttestation(c ballot.Cast) error {
 	mandate := strings.TrimSpace(c.Proxy) != ""
 	twoPeople := c.By.User != "" && c.Second.User != "" && c.By.User != c.Second.User
@@ -153,14 +159,15 @@ func checkAttestation(c ballot.Cast) error {
 		return db.Invalid(ballot.CodeSheet, "纸质表决票须由两人分别录入")
 	case c.Channel == ballot.Door && (!twoPeople || len(c.Files) == 0):
 		return db.Invalid(ballot.CodeSheet, "入户表决须有另一人见证，并附签名表决票的照片")
-	case mandate && c.Channel == ballot.Paper && len(c.Files) == 0, mandate && c.Channel == ballot.Door && len(c.Files) < 2:
+	case mandate && c.Channel == ballot.Paper && len(c.Files) == 0,
+		mandate && c.Channel == ballot.Door && len(c.Files) < 2:
 		return db.Invalid(ballot.CodeProxy, "受托代投须附委托书")
 	}
 	return nil
 }
 
-// checkReplacement refuses a ballot that may not replace the voter's current one. For a web ballot see Terms.MayReviseOnWeb. A
-// paper or door ballot replaces only a web ballot, and only with a signed list (签字清单).
+// checkReplacement refuses a ballot that may not replace the voter's current one. For a web ballot see
+// Terms.MayReviseOnWeb. A paper or door ballot replaces only a web ballot, and only with a signed list (签字清单).
 func (p *pollBallots) checkReplacement(v *voterRow, c ballot.Cast) error {
 	if v.N == 0 {
 		return nil
@@ -182,7 +189,8 @@ func (p *pollBallots) checkReplacement(v *voterRow, c ballot.Cast) error {
 	return db.Conflict(ballot.CodeVoted, "第 %s 号已有%s表决票计入，不能再投"+remedy, v.No, counts.Label())
 }
 
-// checkProxy refuses a proxy who is the voter, has an unknown voter number, or would represent over Terms.Proxies voters (domain: 潍坊, 3).
+// checkProxy refuses a proxy who is the voter, has an unknown voter number, or would represent over Terms.Proxies
+// voters (domain: 潍坊, 3).
 func (p *pollBallots) checkProxy(c ballot.Cast) error {
 	agent := ballot.AgentKey(c.Proxy)
 	switch {
@@ -197,7 +205,8 @@ func (p *pollBallots) checkProxy(c ballot.Cast) error {
 	}
 	represented := p.representedBy(agent)
 	if !represented[c.Voter] && int64(len(represented)) >= p.terms.Proxies {
-		return db.Conflict(ballot.CodeProxy, "一人最多代 %d 户表决，该受托人已满。同名的另一个人，请在姓名后面加上住址", p.terms.Proxies)
+		return db.Conflict(ballot.CodeProxy, "一人最多代 %d 户表决，该受托人已满。同名的另一个人，请在姓名后面加上住址",
+			p.terms.Proxies)
 	}
 	return nil
 }
@@ -273,7 +282,8 @@ func (p *pollBallots) adjustSum(v *voterRow, choice string, sign int64) {
 	row.sumFor(choice).add(sign, v.weight())
 }
 
-// newLeaf returns the next ledger row for a voter's ballot. In a sealed vote it includes a new commitment to the choice.
+// newLeaf returns the next ledger row for a voter's ballot. In a sealed vote it includes a new
+// commitment to the choice.
 func (p *pollBallots) newLeaf(v *voterRow, c ballot.Cast) (leafRow, error) {
 	by, err := encodeActor(c.By)
 	if err != nil {
@@ -295,14 +305,29 @@ func (p *pollBallots) newLeaf(v *voterRow, c ballot.Cast) (leafRow, error) {
 		text = ballot.SaltLeaf(text, salt)
 	}
 	return leafRow{
-		Poll: p.row.Number, Idx: p.row.Leaves, Kind: leafBallot, Request: c.Request, Voter: v.No, N: v.N + 1,
-		Choice: string(c.Choice), Channel: string(c.Channel), At: db.Micros(p.at), Text: text, Tracker: ballot.Tracker(text), Sealed: sealed,
-		ByActor: by, SecondActor: second, Proxy: p.people.EncryptAgent(strings.TrimSpace(c.Proxy)), SignedList: c.Signed, Notice: c.Notice, Files: files,
+		Poll:        p.row.Number,
+		Idx:         p.row.Leaves,
+		Kind:        leafBallot,
+		Request:     c.Request,
+		Voter:       v.No,
+		N:           v.N + 1,
+		Choice:      string(c.Choice),
+		Channel:     string(c.Channel),
+		At:          db.Micros(p.at),
+		Text:        text,
+		Tracker:     ballot.Tracker(text),
+		Sealed:      sealed,
+		ByActor:     by,
+		SecondActor: second,
+		Proxy:       p.people.EncryptAgent(strings.TrimSpace(c.Proxy)),
+		SignedList:  c.Signed,
+		Notice:      c.Notice,
+		Files:       files,
 	}, nil
 }
 
-// MarkSigned records that a voter signed for a ballot paper or opened the page with the code, and updates the running sums. It is
-// idempotent, and refused after the close.
+// MarkSigned records that a voter signed for a ballot paper or opened the page with the code, and updates the running
+// sums. It is idempotent, and refused after the close.
 func (w *Writer) MarkSigned(ctx context.Context, number, voter string, clock func(time.Time) time.Time) error {
 	old, err := loadVoterRow[voterRow](w.db.Read(ctx), number, voter)
 	if err == nil && old.Signed {
@@ -339,7 +364,8 @@ func (w *Writer) MarkSigned(ctx context.Context, number, voter string, clock fun
 	})
 }
 
-// remedyOfMiscount says what to do about a paper ballot that two people have entered wrongly. The ledger never replaces one.
+// remedyOfMiscount says what to do about a paper ballot that two people have entered wrongly. The ledger
+// never replaces one.
 const remedyOfMiscount = "计入的与原票不符的，" + remedyByObjection
 
 // remedyByObjection is the only remedy against a wrong count.

@@ -50,7 +50,8 @@ func testPollWindow(t *testing.T, b bundle) {
 	_, _, err = b.EnterSheet(ctx, sheet(onPaper, 10, ballot.Yes, reader2, "second"), at(closes))
 	storetest.Refused(t, err, ballot.CodeOver) // the first reading was in time
 	require.Zero(t, exact(t, b, onPaper).Yes)
-	require.NoError(t, b.MarkSigned(ctx, poll, "0008", at(opens.Add(-time.Hour))), "sheets are handed out before the window")
+	require.NoError(t, b.MarkSigned(ctx, poll, "0008", at(opens.Add(-time.Hour))),
+		"sheets are handed out before the window")
 	require.NoError(t, b.MarkSigned(ctx, poll, "0009", at(closes.Add(-time.Microsecond))))
 	storetest.Refused(t, b.MarkSigned(ctx, poll, "0010", at(closes)), ballot.CodeOver)
 	unknown := b.MarkSigned(ctx, poll, "9999", within)
@@ -90,7 +91,13 @@ func testPollReceipt(t *testing.T, b bundle) {
 	when := within(time.Time{})
 	text := ballot.LeafText(poll, v.Pseudonym, 1, ballot.No, v.Weight, ballot.Web, when, "cc278.special")
 	require.Equal(t, ballot.Receipt{
-		Number: poll, Tracker: ballot.Tracker(text), Leaf: text, N: 1, Choice: ballot.No, Channel: ballot.Web, At: when.UTC(),
+		Number:  poll,
+		Tracker: ballot.Tracker(text),
+		Leaf:    text,
+		N:       1,
+		Choice:  ballot.No,
+		Channel: ballot.Web,
+		At:      when.UTC(),
 	}, r)
 	leaf, err := b.LeafByTracker(ctx, poll, r.Tracker)
 	require.NoError(t, err)
@@ -104,16 +111,28 @@ func testPollReceipt(t *testing.T, b bundle) {
 		edit func(c *ballot.Cast)
 		code string
 	}{
-		"another poll":     {func(c *ballot.Cast) { c.Number = "XW-YZ-2026-002" }, ballot.CodePoll},
-		"not on the roll":  {func(c *ballot.Cast) { c.Voter = "0004" }, ballot.CodeVoter},
-		"no choice":        {func(c *ballot.Cast) { c.Choice = "" }, ballot.CodeChoice},
-		"unknown choice":   {func(c *ballot.Cast) { c.Choice = "maybe" }, ballot.CodeChoice},
-		"unknown channel":  {func(c *ballot.Cast) { c.Channel = "fax" }, ballot.CodeChoice},
-		"no request":       {func(c *ballot.Cast) { c.Request = "" }, ballot.CodeAgain},
-		"paper, one entry": {func(c *ballot.Cast) { c.Channel, c.By, c.Second = ballot.Paper, reader1, reader2 }, ballot.CodeSheet},
-		"door alone":       {func(c *ballot.Cast) { *c = door(poll, 1, ballot.Yes, "x"); c.Second = procedure.Actor{} }, ballot.CodeSheet},
-		"door with itself": {func(c *ballot.Cast) { *c = door(poll, 1, ballot.Yes, "x"); c.Second = c.By }, ballot.CodeSheet},
-		"door, no photo":   {func(c *ballot.Cast) { *c = door(poll, 1, ballot.Yes, "x"); c.Files = nil }, ballot.CodeSheet},
+		"another poll":    {func(c *ballot.Cast) { c.Number = "XW-YZ-2026-002" }, ballot.CodePoll},
+		"not on the roll": {func(c *ballot.Cast) { c.Voter = "0004" }, ballot.CodeVoter},
+		"no choice":       {func(c *ballot.Cast) { c.Choice = "" }, ballot.CodeChoice},
+		"unknown choice":  {func(c *ballot.Cast) { c.Choice = "maybe" }, ballot.CodeChoice},
+		"unknown channel": {func(c *ballot.Cast) { c.Channel = "fax" }, ballot.CodeChoice},
+		"no request":      {func(c *ballot.Cast) { c.Request = "" }, ballot.CodeAgain},
+		"paper, one entry": {
+			func(c *ballot.Cast) { c.Channel, c.By, c.Second = ballot.Paper, reader1, reader2 },
+			ballot.CodeSheet,
+		},
+		"door alone": {
+			func(c *ballot.Cast) { *c = door(poll, 1, ballot.Yes, "x"); c.Second = procedure.Actor{} },
+			ballot.CodeSheet,
+		},
+		"door with itself": {
+			func(c *ballot.Cast) { *c = door(poll, 1, ballot.Yes, "x"); c.Second = c.By },
+			ballot.CodeSheet,
+		},
+		"door, no photo": {
+			func(c *ballot.Cast) { *c = door(poll, 1, ballot.Yes, "x"); c.Files = nil },
+			ballot.CodeSheet,
+		},
 	} {
 		c := web(poll, 1, ballot.Yes, "x")
 		tc.edit(&c)
@@ -180,7 +199,9 @@ func testPollReplace(t *testing.T, b bundle) {
 		_, _, err = b.EnterSheet(t.Context(), c, within)
 		return err
 	}
-	hand := func(t *testing.T, b bundle, number string, n int, channel ballot.Channel, choice ballot.Choice, list string) error {
+	hand := func(
+		t *testing.T, b bundle, number string, n int, channel ballot.Channel, choice ballot.Choice, list string,
+	) error {
 		c := door(number, 1, choice, fmt.Sprintf("%s %d", channel, n))
 		c.Channel, c.Signed = channel, list
 		switch channel {
@@ -203,7 +224,8 @@ func testPollReplace(t *testing.T, b bundle) {
 					openPoll(t, b, free, 2)
 					require.NoError(t, hand(t, b, free.Number, 1, first, ballot.Yes, ""))
 					err := hand(t, b, free.Number, 2, second, ballot.No, list)
-					allowed := (first == ballot.Web && ((second == ballot.Web && revisable) || (second != ballot.Web && list != ""))) ||
+					allowed := (first == ballot.Web &&
+						((second == ballot.Web && revisable) || (second != ballot.Web && list != ""))) ||
 						(first == ballot.Door && second == ballot.Web && revisable) // the voter's own word
 					totals := exact(t, b, free.Number)
 					one := rules.Weight{Heads: 1, Area: 8000}
@@ -283,7 +305,12 @@ func testPollProxy(t *testing.T, b bundle) {
 	refuses(t, b, webBy(7, "示例-孙", "i"), ballot.CodeProxy)
 	casts(t, b, web(poll, 5, ballot.Yes, "j"))
 	casts(t, b, webBy(7, "示例-孙", "i"))
-	ends = b.Cast(ctx, []ballot.Cast{webBy(8, "示例-李", "k"), web(poll, 8, ballot.Yes, "l"), webBy(9, "示例-李", "m"), webBy(10, "示例-李", "n")}, within)
+	ends = b.Cast(ctx, []ballot.Cast{
+		webBy(8, "示例-李", "k"),
+		web(poll, 8, ballot.Yes, "l"),
+		webBy(9, "示例-李", "m"),
+		webBy(10, "示例-李", "n"),
+	}, within)
 	for _, end := range ends {
 		require.NoError(t, end.Err, "in one transaction too")
 	}
@@ -294,7 +321,9 @@ func testPollProxy(t *testing.T, b bundle) {
 func testPollSheets(t *testing.T, b bundle) {
 	ctx := t.Context()
 	openPoll(t, b, terms(poll), 10)
-	enter := func(voter int, choice ballot.Choice, by procedure.Actor, request string) (ballot.Sheet, *ballot.Receipt, error) {
+	enter := func(
+		voter int, choice ballot.Choice, by procedure.Actor, request string,
+	) (ballot.Sheet, *ballot.Receipt, error) {
 		c := sheet(poll, voter, choice, by, request)
 		c.Files = []string{"scan " + request}
 		uploads(t, b, c)
@@ -323,7 +352,8 @@ func testPollSheets(t *testing.T, b bundle) {
 	require.Zero(t, exact(t, b, poll).Yes, "one reading counts nothing")
 	r := is(ballot.SheetCounted)(enter(1, ballot.Yes, reader2, "c"))
 	require.Equal(t, r, is(ballot.SheetCounted)(enter(1, ballot.Yes, reader2, "c")))
-	require.Equal(t, r, is(ballot.SheetCounted)(enter(1, ballot.Yes, reader1, "a")), "who read first gets the receipt too")
+	require.Equal(t, r, is(ballot.SheetCounted)(enter(1, ballot.Yes, reader1, "a")),
+		"who read first gets the receipt too")
 	refused(ballot.CodeVoted)(enter(1, ballot.Yes, reader3, "d"))
 	require.Equal(t, ballot.Paper, r.Channel)
 

@@ -13,7 +13,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// certifiedEntries is what is stored of a certified result: the first entry, and the last one by another person that differed from it.
+// certifiedEntries is what is stored of a certified result: the first entry, and the last one by another person that
+// differed from it.
 type certifiedEntries struct {
 	ballot.Certified
 	Differing *ballot.Certified `json:"differing,omitempty"`
@@ -23,9 +24,10 @@ func sameCertificateAndTotals(a, b ballot.Certified) bool {
 	return a.Platform == b.Platform && a.Document == b.Document && a.Totals == b.Totals
 }
 
-// SaveCertified stores one person's entry of an official platform's result, and confirms the result once two people have entered the
-// same; a third person may settle a disagreement. Until then the first person may correct the entry. A differing entry by another person
-// is stored, yet a refusal is returned. A confirmed result cannot be changed. The audit log keeps each entry.
+// SaveCertified stores one person's entry of an official platform's result, and confirms the result once two people
+// have entered the same; a third person may settle a disagreement. Until then the first person may correct the entry. A
+// differing entry by another person is stored, yet a refusal is returned. A confirmed result cannot be changed. The
+// audit log keeps each entry.
 func (w *Writer) SaveCertified(ctx context.Context, number string, c ballot.Certified) error {
 	if err := db.CheckText(c.Platform, c.Document, c.File, c.By, c.Second); err != nil {
 		return err
@@ -44,7 +46,13 @@ func (w *Writer) SaveCertified(ctx context.Context, number string, c ballot.Cert
 			return db.Conflict(ballot.CodeResult, "表决 %s 在本系统进行，不能以外来的结果代替表决票", number)
 		}
 		audit := func(what string) error {
-			return core.Audit(tx, record.AuditEntry{Kind: record.AuditOperation, What: what, Thing: number, Name: terms.Title, Changes: describeCertified(c)})
+			return core.Audit(tx, record.AuditEntry{
+				Kind:    record.AuditOperation,
+				What:    what,
+				Thing:   number,
+				Name:    terms.Title,
+				Changes: describeCertified(c),
+			})
 		}
 		what := "录入认证结果"
 		if p.Certified != "" {
@@ -65,8 +73,12 @@ func (w *Writer) SaveCertified(ctx context.Context, number string, c ballot.Cert
 			case c.By == old.By:
 				what = "改正认证结果"
 			case !same:
-				differs = procedure.Errorf(procedure.Conflict, ballot.CodeResult, "您录入的与第一人录入的不同。请两人一起核对认证文件；由第一人改正后，您再录入一次。"+
-					"第一人不在的，请第三个人再录一遍：有两人一致即有效。")
+				differs = procedure.Errorf(
+					procedure.Conflict,
+					ballot.CodeResult,
+					"您录入的与第一人录入的不同。请两人一起核对认证文件；由第一人改正后，您再录入一次。"+
+						"第一人不在的，请第三个人再录一遍：有两人一致即有效。",
+				)
 				old.Differing = &c
 				if p.Certified, err = db.Encode(old); err != nil {
 					return err
@@ -103,6 +115,11 @@ func (w *Writer) SaveCertified(ctx context.Context, number string, c ballot.Cert
 // describeCertified returns the figures of a certified result as fields of an audit entry.
 func describeCertified(c ballot.Certified) []record.AuditChange {
 	t := c.Totals
-	return []record.AuditChange{{Name: "证明编号", After: c.Document}, {Name: "同意", After: t.Yes.Text(t.Counting)}, {Name: "不同意", After: t.No.Text(t.Counting)},
-		{Name: "弃权", After: t.Abstain.Text(t.Counting)}, {Name: "已签收未投票", After: t.Signed.Text(t.Counting)}}
+	return []record.AuditChange{
+		{Name: "证明编号", After: c.Document},
+		{Name: "同意", After: t.Yes.Text(t.Counting)},
+		{Name: "不同意", After: t.No.Text(t.Counting)},
+		{Name: "弃权", After: t.Abstain.Text(t.Counting)},
+		{Name: "已签收未投票", After: t.Signed.Text(t.Counting)},
+	}
 }

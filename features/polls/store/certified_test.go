@@ -17,8 +17,15 @@ func testPollCertified(t *testing.T, b bundle) {
 	outside.Platform = "省业主决策平台"
 	frozenPoll(t, b, outside, 4)
 	c := ballot.Certified{
-		Platform: "省业主决策平台", Document: "2026-1", File: "f1", By: "ye",
-		Totals: rules.Totals{Counting: rules.ByOwner, All: rules.Weight{Heads: 4, Area: 40_000}, Yes: rules.Weight{Heads: 4, Area: 40_000}},
+		Platform: "省业主决策平台",
+		Document: "2026-1",
+		File:     "f1",
+		By:       "ye",
+		Totals: rules.Totals{
+			Counting: rules.ByOwner,
+			All:      rules.Weight{Heads: 4, Area: 40_000},
+			Yes:      rules.Weight{Heads: 4, Area: 40_000},
+		},
 	}
 	storetest.Refused(t, b.SaveCertified(ctx, poll, c), record.CodeAttachment)
 	uploads(t, b, ballot.Cast{By: reader1, Files: []string{"f1"}})

@@ -20,8 +20,8 @@ type checkpointRow struct {
 
 func (checkpointRow) TableName() string { return "poll_checkpoints" }
 
-// AddCheckpoint stores a signed checkpoint, unless one of that size exists. A different root for the same size is an error: the
-// ledger was changed.
+// AddCheckpoint stores a signed checkpoint, unless one of that size exists. A different root for the same size is an
+// error: the ledger was changed.
 func (w *Writer) AddCheckpoint(ctx context.Context, number string, c ballot.Checkpoint) error {
 	row := checkpointRow{Poll: number, Size: c.Size, Root: c.Root, Note: c.Note, At: db.Micros(db.Clean(c.At))}
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {

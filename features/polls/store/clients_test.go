@@ -35,8 +35,12 @@ func testPollClients(t *testing.T, b bundle) {
 			g.Go(func() error {
 				r := rand.New(rand.NewPCG(seed, uint64(client)))
 				for try := range 25 {
-					c := web(free.Number, 1+r.IntN(500), []ballot.Choice{ballot.Yes, ballot.No, ballot.Abstain}[r.IntN(3)],
-						fmt.Sprintf("%d of %d", try, client))
+					c := web(
+						free.Number,
+						1+r.IntN(500),
+						[]ballot.Choice{ballot.Yes, ballot.No, ballot.Abstain}[r.IntN(3)],
+						fmt.Sprintf("%d of %d", try, client),
+					)
 					receipt, err := clientCasts(t.Context(), b, box, c, r.IntN(6))
 					var refusal *procedure.Error
 					switch {
@@ -44,7 +48,8 @@ func testPollClients(t *testing.T, b bundle) {
 						mu.Lock()
 						accepted[receipt.Tracker] = receipt
 						mu.Unlock()
-					case !errors.As(err, &refusal) || (refusal.Code != ballot.CodeVoted && refusal.Code != ballot.CodeSheet):
+					case !errors.As(err, &refusal) ||
+						(refusal.Code != ballot.CodeVoted && refusal.Code != ballot.CodeSheet):
 						return err
 					}
 				}
@@ -116,7 +121,8 @@ func clientCasts(ctx context.Context, b bundle, box *ballot.Box, c ballot.Cast, 
 	return first, err
 }
 
-// testPollResend: a connection is cut at any moment; whoever sends the same again gets a receipt, and one ballot is cast.
+// testPollResend: a connection is cut at any moment; whoever sends the same again gets a receipt, and
+// one ballot is cast.
 func testPollResend(t *testing.T, b bundle) {
 	openPoll(t, b, terms(poll), 60)
 	box := &ballot.Box{Store: b.pollStore, Clock: within}
@@ -149,8 +155,8 @@ func testPollResend(t *testing.T, b bundle) {
 	require.EqualValues(t, 60, p.Leaves)
 }
 
-// testPollLock: a ballot that comes in time, but waits for the lock until the window is over, is late; and one leaf is not
-// accepted while another is. Without the lock the clock would be read before the wait.
+// testPollLock: a ballot that comes in time, but waits for the lock until the window is over, is late; and one leaf is
+// not accepted while another is. Without the lock the clock would be read before the wait.
 func testPollLock(t *testing.T, b bundle) {
 	ctx := t.Context()
 	openPoll(t, b, terms(poll), 2)
@@ -188,12 +194,13 @@ func testPollLock(t *testing.T, b bundle) {
 		if name != "mark" && name != "close" {
 			storetest.Refused(t, err, ballot.CodeNotOpen)
 		}
-		require.False(t, seen.Before(released), "%s: the clock was read at %v, before the lock was free at %v", name, seen, released)
+		require.False(t, seen.Before(released), "%s: the clock was read at %v, before the lock was free at %v",
+			name, seen, released)
 	}
 }
 
-// holdLock takes the lock of the poll behind the store's back. release gives it free once somebody waits for it, and says when.
-// SQLite does not tell who waits; there a transaction begins with the lock of the whole file.
+// holdLock takes the lock of the poll behind the store's back. release gives it free once somebody waits for it, and
+// says when. SQLite does not tell who waits; there a transaction begins with the lock of the whole file.
 func holdLock(t *testing.T, b bundle) (conn *sql.Conn, release func() time.Time) {
 	t.Helper()
 	ctx := t.Context()
@@ -217,7 +224,8 @@ func holdLock(t *testing.T, b bundle) (conn *sql.Conn, release func() time.Time)
 		if b.Postgres() {
 			require.Eventually(t, func() bool {
 				var n int
-				err := raw.QueryRowContext(ctx, "SELECT COUNT(*) FROM pg_stat_activity WHERE $1 = ANY(pg_blocking_pids(pid))", pid).Scan(&n)
+				err := raw.QueryRowContext(ctx,
+					"SELECT COUNT(*) FROM pg_stat_activity WHERE $1 = ANY(pg_blocking_pids(pid))", pid).Scan(&n)
 				return err == nil && n > 0
 			}, time.Minute, 2*time.Millisecond)
 		}
@@ -255,7 +263,8 @@ func testPollGuards(t *testing.T, b bundle) {
 			return err
 		},
 		"a code twice": func() error {
-			_, err := raw.ExecContext(ctx, "INSERT INTO poll_codes SELECT hash, 'another', '0002' FROM poll_codes WHERE no = '0001'")
+			_, err := raw.ExecContext(ctx,
+				"INSERT INTO poll_codes SELECT hash, 'another', '0002' FROM poll_codes WHERE no = '0001'")
 			return err
 		},
 		"a choice without a leaf": func() error {
@@ -278,16 +287,20 @@ func testPollGuards(t *testing.T, b bundle) {
 	require.ErrorContains(t, err, "no such voter")
 }
 
-// testPollVersionGuard: when somebody writes a ballot without the lock, the one that was judged by what stood before is undone
-// with all that shares its transaction. SQLite has one writer at a time: there nobody writes without the lock.
+// testPollVersionGuard: when somebody writes a ballot without the lock, the one that was judged by what stood before is
+// undone with all that shares its transaction. SQLite has one writer at a time: there nobody writes without the lock.
 func testPollVersionGuard(t *testing.T, b bundle) {
 	openPoll(t, b, terms(poll), 3)
 	conn, release := holdLock(t, b)
-	_, err := conn.ExecContext(t.Context(), "UPDATE poll_voters SET choice = 'no', channel = 'web', n = 1, leaf = 7 WHERE no = '0002'")
+	_, err := conn.ExecContext(t.Context(),
+		"UPDATE poll_voters SET choice = 'no', channel = 'web', n = 1, leaf = 7 WHERE no = '0002'")
 	require.NoError(t, err)
 	done := make(chan []ballot.Accepted, 1)
 	go func() {
-		done <- b.Cast(context.Background(), []ballot.Cast{web(poll, 1, ballot.Yes, "r1"), web(poll, 2, ballot.Yes, "r2")}, within)
+		done <- b.Cast(context.Background(), []ballot.Cast{
+			web(poll, 1, ballot.Yes, "r1"),
+			web(poll, 2, ballot.Yes, "r2"),
+		}, within)
 	}()
 	release()
 	ends := <-done

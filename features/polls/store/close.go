@@ -12,9 +12,10 @@ import (
 	"gongzhi/store/db"
 )
 
-// EndVoting stops the receipt of ballots, and reports whether the ledger stays open for entering paper ballots. It stays open if
-// an entered ballot is unfinished or if lateEntry is set, which allows new entries before until; otherwise it is closed.
-// EndVoting is idempotent, and refuses before the end of the voting window. clock converts the database's time to case time.
+// EndVoting stops the receipt of ballots, and reports whether the ledger stays open for entering paper ballots. It
+// stays open if an entered ballot is unfinished or if lateEntry is set, which allows new entries before until;
+// otherwise it is closed. EndVoting is idempotent, and refuses before the end of the voting window. clock converts the
+// database's time to case time.
 func (w *Writer) EndVoting(
 	ctx context.Context, number string, until time.Time, lateEntry bool, clock func(time.Time) time.Time,
 ) (entering bool, err error) {
@@ -61,7 +62,8 @@ func (w *Writer) ClosePoll(ctx context.Context, number string, clock func(time.T
 	return closed, err
 }
 
-// closePoll closes a locked poll's ledger unless it is closed. It refuses while a paper ballot waits, and whenever closingTime refuses.
+// closePoll closes a locked poll's ledger unless it is closed. It refuses while a paper ballot waits, and whenever
+// closingTime refuses.
 func (w *Writer) closePoll(tx *gorm.DB, p *pollRow, clock func(time.Time) time.Time) error {
 	if p.isLedgerClosed() {
 		return nil
@@ -85,7 +87,8 @@ func (r pollRow) isLedgerClosed() bool {
 	return (state == ballot.Closed && !r.Entering) || state == ballot.Counted || state == ballot.Final
 }
 
-// closingTime returns the current case time, never before the last leaf. It refuses a void or suspended poll, and one before its close.
+// closingTime returns the current case time, never before the last leaf. It refuses a void or suspended poll, and one
+// before its close.
 func (w *Writer) closingTime(tx *gorm.DB, p *pollRow, clock func(time.Time) time.Time) (time.Time, error) {
 	switch {
 	case p.State == string(ballot.Preparing):
@@ -106,7 +109,8 @@ func (w *Writer) closingTime(tx *gorm.DB, p *pollRow, clock func(time.Time) time
 	return at, nil
 }
 
-// closeLedger sets aside the unfinished sheets of voters who already have a ballot, appends the closing leaf and sets p's state to Closed.
+// closeLedger sets aside the unfinished sheets of voters who already have a ballot, appends the closing leaf and sets
+// p's state to Closed.
 func (w *Writer) closeLedger(tx *gorm.DB, p *pollRow, at time.Time) error {
 	if err := setAsideOvertaken(tx, w.rolls, p.Number, at); err != nil {
 		return err
@@ -134,7 +138,13 @@ func (w *Writer) closeLedger(tx *gorm.DB, p *pollRow, at time.Time) error {
 		}
 	}
 	leaf := leafRow{
-		Poll: p.Number, Idx: p.Leaves, Kind: leafClose, At: db.Micros(at), Text: text, Tracker: ballot.Tracker(text), Files: "[]",
+		Poll:    p.Number,
+		Idx:     p.Leaves,
+		Kind:    leafClose,
+		At:      db.Micros(at),
+		Text:    text,
+		Tracker: ballot.Tracker(text),
+		Files:   "[]",
 	}
 	if err := tx.Create(&leaf).Error; err != nil {
 		return fmt.Errorf("append the close: %w", err)

@@ -16,7 +16,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// storeCodes writes the digests of the voting codes, sorted so that index pages fill in order. It refuses unless there are v.Voters codes.
+// storeCodes writes the digests of the voting codes, sorted so that index pages fill in order. It refuses unless there
+// are v.Voters codes.
 func storeCodes(script *db.Script, v pollRollRow, codes iter.Seq2[string, ballot.Digest]) error {
 	type code struct {
 		hash ballot.Digest
@@ -44,8 +45,8 @@ func storeCodes(script *db.Script, v pollRollRow, codes iter.Seq2[string, ballot
 	return nil
 }
 
-// codeLookup is the search for one personal code. Lookups that arrive during a query share the next query, because a query costs
-// more than its rows.
+// codeLookup is the search for one personal code. Lookups that arrive during a query share the next query, because a
+// query costs more than its rows.
 type codeLookup struct {
 	hash     ballot.Digest
 	poll, no string
@@ -53,22 +54,27 @@ type codeLookup struct {
 
 // newCodeLookups returns the batcher that resolves concurrent lookups of voting codes with one query.
 func newCodeLookups(r *db.Reader) *groupcommit.Writer[*codeLookup] {
-	return &groupcommit.Writer[*codeLookup]{Most: 64, Budget: 30 * time.Second, Write: func(ctx context.Context, all []*codeLookup) error {
-		hashes := db.Map(all, func(l *codeLookup) []byte { return l.hash[:] })
-		read := func(rows *sql.Rows) error {
-			var hash []byte
-			var poll, no string
-			err := rows.Scan(&hash, &poll, &no)
-			for _, l := range all {
-				if bytes.Equal(l.hash[:], hash) {
-					l.poll, l.no = poll, no
+	return &groupcommit.Writer[*codeLookup]{
+		Most:   64,
+		Budget: 30 * time.Second,
+		Write: func(ctx context.Context, all []*codeLookup) error {
+			hashes := db.Map(all, func(l *codeLookup) []byte { return l.hash[:] })
+			read := func(rows *sql.Rows) error {
+				var hash []byte
+				var poll, no string
+				err := rows.Scan(&hash, &poll, &no)
+				for _, l := range all {
+					if bytes.Equal(l.hash[:], hash) {
+						l.poll, l.no = poll, no
+					}
 				}
+				return err
 			}
-			return err
-		}
-		err := db.Each(r.Read(ctx), read, "SELECT hash, poll, no FROM poll_codes WHERE hash IN ?", []any{db.Padded(hashes)})
-		return db.Wrap(err, "look for the code")
-	}}
+			err := db.Each(r.Read(ctx), read, "SELECT hash, poll, no FROM poll_codes WHERE hash IN ?",
+				[]any{db.Padded(hashes)})
+			return db.Wrap(err, "look for the code")
+		},
+	}
 }
 
 // VoterByCode returns the poll and voter numbers for the hash of a personal code.

@@ -19,8 +19,8 @@ type voterTally struct {
 	signed      bool
 }
 
-// countBallots counts the last ballot of each voter in the ledger, by the weights of the frozen roll. It looks neither at the
-// running sums nor at what the voters' rows say of ballots. It reads roll and ledger once each, in any order.
+// countBallots counts the last ballot of each voter in the ledger, by the weights of the frozen roll. It looks neither
+// at the running sums nor at what the voters' rows say of ballots. It reads roll and ledger once each, in any order.
 func countBallots(tx *gorm.DB, number string, counting rules.Counting) (rules.Totals, error) {
 	var size int64
 	if err := tx.Raw("SELECT COUNT(*) FROM poll_voters WHERE poll = ?", number).Scan(&size).Error; err != nil {
@@ -38,7 +38,9 @@ func countBallots(tx *gorm.DB, number string, counting rules.Counting) (rules.To
 		voters = append(voters, v)
 		return err
 	}
-	if err := db.Each(tx, read, "SELECT no, heads, area, signed FROM poll_voters WHERE poll = ?", []any{number}); err != nil {
+	if err := db.Each(tx, read, "SELECT no, heads, area, signed FROM poll_voters WHERE poll = ?", []any{
+		number,
+	}); err != nil {
 		return rules.Totals{}, fmt.Errorf("count the roll: %w", err)
 	}
 	count := func(rows *sql.Rows) error {
@@ -54,7 +56,8 @@ func countBallots(tx *gorm.DB, number string, counting rules.Counting) (rules.To
 		}
 		return nil
 	}
-	err := db.Each(tx, count, "SELECT voter, n, choice FROM poll_leaves WHERE poll = ? AND kind = ?", []any{number, leafBallot})
+	err := db.Each(tx, count, "SELECT voter, n, choice FROM poll_leaves WHERE poll = ? AND kind = ?",
+		[]any{number, leafBallot})
 	if err != nil {
 		return rules.Totals{}, fmt.Errorf("count the ballots: %w", err)
 	}
@@ -72,7 +75,8 @@ func countBallots(tx *gorm.DB, number string, counting rules.Counting) (rules.To
 	return row.totals(counting), nil
 }
 
-// CountedVoters lists the voters whose numbers follow after, in order, each with the ballot that counts, if the voter has one.
+// CountedVoters lists the voters whose numbers follow after, in order, each with the ballot that counts, if
+// the voter has one.
 func (r *Reader) CountedVoters(ctx context.Context, number, after string, limit int) ([]ballot.CountedVoter, error) {
 	return readCountedVoters(r.db.Read(ctx), number, after, limitOrDefault(limit))
 }
@@ -80,7 +84,8 @@ func (r *Reader) CountedVoters(ctx context.Context, number, after string, limit 
 func readCountedVoters(q *gorm.DB, number, after string, limit int) ([]ballot.CountedVoter, error) {
 	var v ballot.CountedVoter
 	scan := func(rows *sql.Rows) (ballot.CountedVoter, error) {
-		err := rows.Scan(&v.No, &v.Masked, &v.Building, &v.Weight.Heads, &v.Weight.Area, &v.Signed, &v.Choice, &v.Leaf, &v.Sealed)
+		err := rows.Scan(&v.No, &v.Masked, &v.Building, &v.Weight.Heads, &v.Weight.Area, &v.Signed, &v.Choice,
+			&v.Leaf, &v.Sealed)
 		return v, err
 	}
 	return db.Gather(q, "the voters with their ballots", scan, `SELECT v.no, v.masked, v.building, v.heads, v.area, v.signed, v.choice, COALESCE(l.text, ''), COALESCE(l.sealed, '')

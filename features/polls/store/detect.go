@@ -15,11 +15,16 @@ type pollWithUnitName struct {
 	UnitName string
 }
 
-// OpenVotes returns the open polls with their rules and running totals, for the detector of votes that can no longer pass.
+// OpenVotes returns the open polls with their rules and running totals, for the detector of votes that
+// can no longer pass.
 func (r *Reader) OpenVotes(ctx context.Context) ([]ops.Vote, error) {
 	var rows []pollWithUnitName
-	err := r.db.Read(ctx).Table("polls").Select(pollColumns + ", coalesce(units.name, '') AS unit_name").
-		Joins("LEFT JOIN units ON units.code = polls.unit").Where("polls.state = 'open'").Order("polls.number").Find(&rows).Error
+	err := r.db.Read(ctx).Table("polls").
+		Select(pollColumns + ", coalesce(units.name, '') AS unit_name").
+		Joins("LEFT JOIN units ON units.code = polls.unit").
+		Where("polls.state = 'open'").
+		Order("polls.number").
+		Find(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("read open votes: %w", err)
 	}
@@ -32,9 +37,15 @@ func (r *Reader) OpenVotes(ctx context.Context) ([]ops.Vote, error) {
 		row := watched.Row
 		p, err := row.poll()
 		v := ops.Vote{
-			Case: row.Number, Title: p.Title, Unit: row.Unit, UnitName: watched.UnitName,
-			Hidden: p.Hidden || p.WithholdAreas, Revisable: p.Revisable, Web: row.Web, Rule: p.Rule,
-			Totals: sums[row.Number].totals(p.Options.Counting),
+			Case:      row.Number,
+			Title:     p.Title,
+			Unit:      row.Unit,
+			UnitName:  watched.UnitName,
+			Hidden:    p.Hidden || p.WithholdAreas,
+			Revisable: p.Revisable,
+			Web:       row.Web,
+			Rule:      p.Rule,
+			Totals:    sums[row.Number].totals(p.Options.Counting),
 		}
 		return v, err
 	})

@@ -16,7 +16,10 @@ func (w *Writer) erasePhones(tx *gorm.DB, number string) error {
 		return err
 	}
 	err = rewriteLines(tx, number, func(row pollLineRow) (string, error) {
-		return rolls.Reseal(people, row.encryptionLabel(), row.Body, func(l ballot.Line) ballot.Line { l.Contact = ""; return l })
+		return rolls.Reseal(people, row.encryptionLabel(), row.Body, func(l ballot.Line) ballot.Line {
+			l.Contact = ""
+			return l
+		})
 	})
 	if err != nil {
 		return err
@@ -35,7 +38,15 @@ func (w *Writer) eraseNames(tx *gorm.DB, number string) error {
 	}
 	err = rewriteObjections(tx, number, func(row objectionRow) (string, error) {
 		return rolls.Reseal(people, objectionLabel(row.ID), row.Body, func(o ballot.Objection) ballot.Objection {
-			return ballot.Objection{ID: o.ID, About: o.About, Text: rolls.Erased, At: o.At, Upheld: o.Upheld, Answered: o.Answered, By: o.By}
+			return ballot.Objection{
+				ID:       o.ID,
+				About:    o.About,
+				Text:     rolls.Erased,
+				At:       o.At,
+				Upheld:   o.Upheld,
+				Answered: o.Answered,
+				By:       o.By,
+			}
 		})
 	})
 	if err != nil {

@@ -16,7 +16,9 @@ func (w *Writer) encryptLegacyData(tx *gorm.DB, number string) error {
 	if err != nil {
 		return err
 	}
-	err = rewriteLines(tx, number, func(row pollLineRow) (string, error) { return people.SealText(row.encryptionLabel(), row.Body), nil })
+	err = rewriteLines(tx, number, func(row pollLineRow) (string, error) {
+		return people.SealText(row.encryptionLabel(), row.Body), nil
+	})
 	if err != nil {
 		return err
 	}
@@ -36,7 +38,9 @@ func (w *Writer) encryptLegacyData(tx *gorm.DB, number string) error {
 	if err := db.Replace(tx, "poll", "voter").CreateInBatches(&sheets, rollBatch).Error; err != nil {
 		return fmt.Errorf("seal the sheets: %w", err)
 	}
-	return rewriteObjections(tx, number, func(row objectionRow) (string, error) { return people.SealText(objectionLabel(row.ID), row.Body), nil })
+	return rewriteObjections(tx, number, func(row objectionRow) (string, error) {
+		return people.SealText(objectionLabel(row.ID), row.Body), nil
+	})
 }
 
 // encryptAgents encrypts the names of proxies. They are not part of the leaves' texts, so the ledger stays valid.
@@ -48,7 +52,8 @@ func encryptAgents(tx *gorm.DB, people rolls.Roll, number string) error {
 	}
 	for _, agent := range agents {
 		for _, of := range []any{&leafRow{}, &voterRow{}} {
-			err := tx.Model(of).Where("poll = ? AND proxy = ?", number, agent).Update("proxy", people.EncryptAgent(agent)).Error
+			err := tx.Model(of).Where("poll = ? AND proxy = ?", number, agent).
+				Update("proxy", people.EncryptAgent(agent)).Error
 			if err != nil {
 				return fmt.Errorf("seal who represents somebody: %w", err)
 			}

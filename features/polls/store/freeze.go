@@ -14,7 +14,8 @@ import (
 	"gongzhi/store/rolls"
 )
 
-// rollFreezer stores the voters of a roll that is being frozen. It holds two batches in memory: one is filled while one is written.
+// rollFreezer stores the voters of a roll that is being frozen. It holds two batches in memory: one is filled
+// while one is written.
 type rollFreezer struct {
 	script  *db.Script
 	writing errgroup.Group // writes the codes or the previous batch
@@ -39,16 +40,24 @@ const voterBatchSize = 32 * rollBatch
 func newRollFreezer(script *db.Script, people rolls.Roll, version pollRollRow) *rollFreezer {
 	empty := func() *voterBatch {
 		return &voterBatch{
-			voters:  script.Bulk("poll_voters", "poll no pseudonym masked building heads area code_hash choice channel n leaf proxy signed"),
+			voters: script.Bulk("poll_voters",
+				"poll no pseudonym masked building heads area code_hash choice channel n leaf proxy signed"),
 			persons: script.Bulk("poll_persons", "poll no body"),
 		}
 	}
-	return &rollFreezer{script: script, number: version.Poll, people: people, filling: empty(), written: empty(), check: newRollCheck(version),
-		sums: map[string]*sumRow{}}
+	return &rollFreezer{
+		script:  script,
+		number:  version.Poll,
+		people:  people,
+		filling: empty(),
+		written: empty(),
+		check:   newRollCheck(version),
+		sums:    map[string]*sumRow{},
+	}
 }
 
-// save stores the codes, the voters and the initial sums of each building, and refuses voters who do not match the roll's
-// version. It writes the codes while it waits for the first voter.
+// save stores the codes, the voters and the initial sums of each building, and refuses voters who do not match the
+// roll's version. It writes the codes while it waits for the first voter.
 func (f *rollFreezer) save(codes iter.Seq2[string, ballot.Digest], voters iter.Seq2[ballot.Voter, error]) error {
 	defer f.writing.Wait() // nothing outlives the transaction
 	f.writing.Go(func() error { return storeCodes(f.script, f.check.version, codes) })
@@ -74,7 +83,9 @@ func (f *rollFreezer) save(codes iter.Seq2[string, ballot.Digest], voters iter.S
 	if err := f.writing.Wait(); err != nil {
 		return err
 	}
-	sums := slices.SortedFunc(maps.Values(f.sums), func(a, b *sumRow) int { return strings.Compare(a.Building, b.Building) })
+	sums := slices.SortedFunc(maps.Values(f.sums), func(a, b *sumRow) int {
+		return strings.Compare(a.Building, b.Building)
+	})
 	return db.ErrorOf(f.script.TX.CreateInBatches(sums, rollBatch), "store the sums")
 }
 
@@ -84,7 +95,13 @@ func (f *rollFreezer) add(v ballot.Voter) error {
 		return db.Invalid(ballot.CodeRoll, "清册中第 %.20q 号不完整：须有编号、代号、户号，且计一票以上", v.No)
 	}
 	person, err := f.people.Seal(personLabel(v.No), &Person{
-		Key: v.Key, Units: v.Units, Address: v.Address, Names: v.Names, Speaker: v.Speaker, Contact: v.Contact, Developer: v.Developer,
+		Key:       v.Key,
+		Units:     v.Units,
+		Address:   v.Address,
+		Names:     v.Names,
+		Speaker:   v.Speaker,
+		Contact:   v.Contact,
+		Developer: v.Developer,
 	})
 	if err != nil {
 		return err
@@ -99,7 +116,8 @@ func (f *rollFreezer) add(v ballot.Voter) error {
 	if err := b.texts[len(b.texts)-1].Add(searchTexts(v)); err != nil {
 		return err
 	}
-	b.voters.Row(f.number, v.No, v.Pseudonym, v.Masked, v.Building, v.Weight.Heads, v.Weight.Area, "", "", "", int64(0), int64(-1), "", false)
+	b.voters.Row(f.number, v.No, v.Pseudonym, v.Masked, v.Building, v.Weight.Heads, v.Weight.Area, "", "", "", int64(0),
+		int64(-1), "", false)
 	b.persons.Row(f.number, v.No, person)
 	b.size, b.last = b.size+1, v.No
 	f.check.add(v)

@@ -9,9 +9,9 @@ import (
 	"gongzhi/store/db"
 )
 
-// rollCheck verifies that the voters match the figures stored with their version of the roll. It finds duplicates by sorting 64-bit
-// hashes, which is much faster than a map of the texts. A collision refuses a roll of a million voters about once in twenty million
-// attempts; the next attempt has another seed.
+// rollCheck verifies that the voters match the figures stored with their version of the roll. It finds duplicates by
+// sorting 64-bit hashes, which is much faster than a map of the texts. A collision refuses a roll of a million voters
+// about once in twenty million attempts; the next attempt has another seed.
 type rollCheck struct {
 	version           pollRollRow
 	seed              maphash.Seed
@@ -20,7 +20,12 @@ type rollCheck struct {
 }
 
 func newRollCheck(v pollRollRow) *rollCheck {
-	return &rollCheck{version: v, seed: maphash.MakeSeed(), units: make([]uint64, 0, v.Lines), pseudonyms: make([]uint64, 0, v.Voters)}
+	return &rollCheck{
+		version:    v,
+		seed:       maphash.MakeSeed(),
+		units:      make([]uint64, 0, v.Lines),
+		pseudonyms: make([]uint64, 0, v.Voters),
+	}
 }
 
 // add notes a voter's pseudonym, units and weight for verify.
@@ -40,7 +45,8 @@ func (c *rollCheck) verify() error {
 		return db.Invalid(ballot.CodeRoll, "清册中有代号出现两次")
 	case hasDuplicates(c.units):
 		return db.Invalid(ballot.CodeRoll, "清册中有户号出现两次")
-	case v.Voters == 0, len(c.pseudonyms) != v.Voters, len(c.units)+v.Excluded != v.Lines, c.total != rules.Weight{Heads: v.Heads, Area: v.Area}:
+	case v.Voters == 0, len(c.pseudonyms) != v.Voters, len(c.units)+v.Excluded != v.Lines,
+		c.total != rules.Weight{Heads: v.Heads, Area: v.Area}:
 		return errRollMismatch(v)
 	}
 	return nil
@@ -53,5 +59,6 @@ func hasDuplicates(list []uint64) bool {
 }
 
 func errRollMismatch(v pollRollRow) error {
-	return db.Conflict(ballot.CodeRoll, "计票清册与表决 %s 的清册第 %d 版不符：清册可能刚被更正，请重新核对", v.Poll, v.Version)
+	return db.Conflict(ballot.CodeRoll, "计票清册与表决 %s 的清册第 %d 版不符：清册可能刚被更正，请重新核对",
+		v.Poll, v.Version)
 }

@@ -10,15 +10,21 @@ import (
 	"gongzhi/rules"
 )
 
-// testPollLarge freezes a roll of three full batches, so that the room of the first is used again and the last is empty. Its first voter has
-// its last line too.
+// testPollLarge freezes a roll of three full batches, so that the room of the first is used again and the last is
+// empty. Its first voter has its last line too.
 func testPollLarge(t *testing.T, b bundle) {
 	const n = 48_000
 	ctx := t.Context()
 	lines := make([]ballot.Line, n+1)
 	for i := range lines {
-		lines[i] = ballot.Line{Code: fmt.Sprintf("%06d", i), Building: fmt.Sprint(1 + i/1000), Use: rules.Residential, Area: 8000, Delivered: true,
-			Owners: []ballot.Owner{{Name: fmt.Sprintf("示例-业主%d号", i%n), ID: fmt.Sprint(i % n)}}}
+		lines[i] = ballot.Line{
+			Code:      fmt.Sprintf("%06d", i),
+			Building:  fmt.Sprint(1 + i/1000),
+			Use:       rules.Residential,
+			Area:      8000,
+			Delivered: true,
+			Owners:    []ballot.Owner{{Name: fmt.Sprintf("示例-业主%d号", i%n), ID: fmt.Sprint(i % n)}},
+		}
 	}
 	count, err := ballot.CountVoters(lines, terms(poll).Options)
 	require.NoError(t, err)
@@ -48,7 +54,12 @@ func testPollLarge(t *testing.T, b bundle) {
 		require.NoError(t, err)
 		require.Equal(t, number, no)
 	}
-	for table, want := range map[string]int{"poll_voters": n, "poll_persons": n, "poll_codes": n, "roll_texts": n / 500} {
+	for table, want := range map[string]int{
+		"poll_voters":  n,
+		"poll_persons": n,
+		"poll_codes":   n,
+		"roll_texts":   n / 500,
+	} {
 		var rows int
 		require.NoError(t, b.Raw(t).QueryRowContext(ctx, "SELECT COUNT(*) FROM "+table).Scan(&rows))
 		require.Equal(t, want, rows, table)

@@ -31,15 +31,23 @@ type gapRow struct {
 func (gapRow) TableName() string { return "poll_gaps" }
 
 func (r gapRow) gap() (ballot.Gap, error) {
-	g := ballot.Gap{Size: r.Size, Signed: db.Moment(r.Signed), Leaves: r.Leaves, Note: r.Note, Found: db.Moment(r.Found), By: r.ByName, Reason: r.Reason}
+	g := ballot.Gap{
+		Size:   r.Size,
+		Signed: db.Moment(r.Signed),
+		Leaves: r.Leaves,
+		Note:   r.Note,
+		Found:  db.Moment(r.Found),
+		By:     r.ByName,
+		Reason: r.Reason,
+	}
 	if r.Decided != 0 {
 		g.Decided = new(db.Moment(r.Decided))
 	}
 	return g, nil
 }
 
-// HoldPoll records a gap in the ledger, suspends voting until an administrator has decided about it, and returns true. For a gap that
-// is recorded already it changes nothing, and returns whether that gap is still undecided.
+// HoldPoll records a gap in the ledger, suspends voting until an administrator has decided about it, and returns true.
+// For a gap that is recorded already it changes nothing, and returns whether that gap is still undecided.
 func (w *Writer) HoldPoll(ctx context.Context, number string, g ballot.Gap) (bool, error) {
 	held := false
 	err := w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
@@ -50,13 +58,22 @@ func (w *Writer) HoldPoll(ctx context.Context, number string, g ballot.Gap) (boo
 		}
 		p.Held, held = true, true
 		p.Gaps++
-		row := gapRow{Poll: number, N: p.Gaps, Size: g.Size, Signed: db.Micros(g.Signed), Leaves: g.Leaves, Note: g.Note, Found: db.Micros(db.Clean(g.Found))}
+		row := gapRow{
+			Poll:   number,
+			N:      p.Gaps,
+			Size:   g.Size,
+			Signed: db.Micros(g.Signed),
+			Leaves: g.Leaves,
+			Note:   g.Note,
+			Found:  db.Micros(db.Clean(g.Found)),
+		}
 		return db.ErrorOf(tx.Create(&row), "keep the gap")
 	})
 	return held, err
 }
 
-// ResumePoll resumes a suspended poll without the missing entries, and records the decision. The reason is required, and is published.
+// ResumePoll resumes a suspended poll without the missing entries, and records the decision. The reason is required,
+// and is published.
 func (w *Writer) ResumePoll(ctx context.Context, number, reason string, by procedure.Actor, at time.Time) error {
 	reason = strings.TrimSpace(reason)
 	if err := db.CheckText(reason); err != nil {
@@ -71,7 +88,12 @@ func (w *Writer) ResumePoll(ctx context.Context, number, reason string, by proce
 		}
 		p.Held = false
 		result := tx.Model(&gapRow{}).Where("poll = ? AND decided = 0", number).
-			Updates(map[string]any{"decided": db.Micros(db.Clean(at)), "by_user": by.User, "by_name": by.Name, "reason": reason})
+			Updates(map[string]any{
+				"decided": db.Micros(db.Clean(at)),
+				"by_user": by.User,
+				"by_name": by.Name,
+				"reason":  reason,
+			})
 		if result.Error != nil {
 			return fmt.Errorf("decide about the gap: %w", result.Error)
 		}

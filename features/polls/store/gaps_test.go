@@ -12,7 +12,8 @@ import (
 	"gongzhi/store/storetest"
 )
 
-// testPollGaps: a vote that lacks what was signed takes no ballot and does not close, until somebody has decided, for a reason.
+// testPollGaps: a vote that lacks what was signed takes no ballot and does not close, until somebody has
+// decided, for a reason.
 func testPollGaps(t *testing.T, b bundle) {
 	ctx := t.Context()
 	openPoll(t, b, terms(poll), 3)

@@ -43,15 +43,25 @@ const (
 
 func (r leafRow) receipt() (ballot.Receipt, error) {
 	return ballot.Receipt{
-		Number: r.Poll, Tracker: r.Tracker, Index: r.Idx, Leaf: r.Text, N: r.N, Choice: ballot.Choice(r.Choice),
-		Channel: ballot.Channel(r.Channel), At: db.Moment(r.At), Replaces: r.N > 1, OnSignedList: r.SignedList != "",
+		Number:       r.Poll,
+		Tracker:      r.Tracker,
+		Index:        r.Idx,
+		Leaf:         r.Text,
+		N:            r.N,
+		Choice:       ballot.Choice(r.Choice),
+		Channel:      ballot.Channel(r.Channel),
+		At:           db.Moment(r.At),
+		Replaces:     r.N > 1,
+		OnSignedList: r.SignedList != "",
 	}, nil
 }
 
-// lockBallots locks the ballots' polls, in the order of their numbers, and their attachments, and loads what validation needs.
-// Unknown polls are left out. It reads the clock after locking, so a ballot that waited for the lock beyond the close is late.
-// hopeful skips the search for a repeated request if the voter has no ballot yet.
-func (w *Writer) lockBallots(script *db.Script, casts []ballot.Cast, clock func(time.Time) time.Time, hopeful bool) (*ballotTx, error) {
+// lockBallots locks the ballots' polls, in the order of their numbers, and their attachments, and loads what validation
+// needs. Unknown polls are left out. It reads the clock after locking, so a ballot that waited for the lock beyond the
+// close is late. hopeful skips the search for a repeated request if the voter has no ballot yet.
+func (w *Writer) lockBallots(
+	script *db.Script, casts []ballot.Cast, clock func(time.Time) time.Time, hopeful bool,
+) (*ballotTx, error) {
 	tx := script.TX
 	b := &ballotTx{script: script, polls: map[string]*pollBallots{}}
 	byPoll := map[string][]ballot.Cast{}
@@ -76,9 +86,15 @@ func (w *Writer) lockBallots(script *db.Script, casts []ballot.Cast, clock func(
 	}
 	for _, row := range rows {
 		p := &pollBallots{
-			row: row, at: row.notBeforeLastLeaf(now), voters: map[string]*voterRow{}, before: map[string]int{}, accepted: map[string]leafRow{},
-			agentNames: map[string][]string{},
-			agents:     map[string]map[string]bool{}, onSignedList: map[string]bool{}, sums: map[string]*sumRow{},
+			row:          row,
+			at:           row.notBeforeLastLeaf(now),
+			voters:       map[string]*voterRow{},
+			before:       map[string]int{},
+			accepted:     map[string]leafRow{},
+			agentNames:   map[string][]string{},
+			agents:       map[string]map[string]bool{},
+			onSignedList: map[string]bool{},
+			sums:         map[string]*sumRow{},
 		}
 		if p.people, err = w.rolls.Roll(tx, row.Number); err != nil {
 			return nil, err
@@ -131,7 +147,8 @@ func (p *pollBallots) loadVoters(tx *gorm.DB, casts []ballot.Cast) error {
 	return p.loadRepresented(tx, agents)
 }
 
-// loadAcceptedRequests puts into p.accepted the leaves with the casts' idempotency keys. With hopeful it skips voters without a ballot.
+// loadAcceptedRequests puts into p.accepted the leaves with the casts' idempotency keys. With hopeful it skips voters
+// without a ballot.
 func (p *pollBallots) loadAcceptedRequests(tx *gorm.DB, casts []ballot.Cast, hopeful bool) error {
 	var requests []string
 	for _, c := range casts {
@@ -143,7 +160,8 @@ func (p *pollBallots) loadAcceptedRequests(tx *gorm.DB, casts []ballot.Cast, hop
 		return nil
 	}
 	var leaves []leafRow
-	err := tx.Where("poll = ? AND kind = ? AND request IN ?", p.row.Number, leafBallot, db.Padded(requests)).Find(&leaves).Error
+	err := tx.Where("poll = ? AND kind = ? AND request IN ?", p.row.Number, leafBallot, db.Padded(requests)).
+		Find(&leaves).Error
 	if err != nil {
 		return fmt.Errorf("read the ledger: %w", err)
 	}
@@ -153,10 +171,12 @@ func (p *pollBallots) loadAcceptedRequests(tx *gorm.DB, casts []ballot.Cast, hop
 	return nil
 }
 
-// loadRepresented adds to p.agents the voters whom the given proxies represent. As spellings vary, it decrypts every proxy of the poll.
+// loadRepresented adds to p.agents the voters whom the given proxies represent. As spellings vary, it decrypts every
+// proxy of the poll.
 func (p *pollBallots) loadRepresented(tx *gorm.DB, agents []string) error {
 	var spellings []string
-	err := tx.Model(&voterRow{}).Where("poll = ? AND proxy <> ''", p.row.Number).Distinct().Pluck("proxy", &spellings).Error
+	err := tx.Model(&voterRow{}).Where("poll = ? AND proxy <> ''", p.row.Number).
+		Distinct().Pluck("proxy", &spellings).Error
 	if err != nil {
 		return fmt.Errorf("read who represents somebody: %w", err)
 	}
@@ -178,7 +198,9 @@ func (p *pollBallots) loadRepresented(tx *gorm.DB, agents []string) error {
 		return nil
 	}
 	var represented []voterRow
-	err = tx.Select("no", "proxy").Where("poll = ? AND proxy <> '' AND proxy IN ?", p.row.Number, slices.Sorted(maps.Keys(asked))).Find(&represented).Error
+	err = tx.Select("no", "proxy").
+		Where("poll = ? AND proxy <> '' AND proxy IN ?", p.row.Number, slices.Sorted(maps.Keys(asked))).
+		Find(&represented).Error
 	if err != nil {
 		return fmt.Errorf("read whom the agents represent: %w", err)
 	}
@@ -188,13 +210,15 @@ func (p *pollBallots) loadRepresented(tx *gorm.DB, agents []string) error {
 	return nil
 }
 
-// loadSignedListVoters adds to p.onSignedList the voters whose ballots at the given ledger indexes have a signature list attached.
+// loadSignedListVoters adds to p.onSignedList the voters whose ballots at the given ledger indexes have a
+// signature list attached.
 func (p *pollBallots) loadSignedListVoters(tx *gorm.DB, leaves []int64) error {
 	if len(leaves) == 0 {
 		return nil
 	}
 	var voters []string
-	err := tx.Model(&leafRow{}).Where("poll = ? AND idx IN ? AND signed_list <> ''", p.row.Number, leaves).Pluck("voter", &voters).Error
+	err := tx.Model(&leafRow{}).Where("poll = ? AND idx IN ? AND signed_list <> ''", p.row.Number, leaves).
+		Pluck("voter", &voters).Error
 	if err != nil {
 		return fmt.Errorf("read the signed lists: %w", err)
 	}
@@ -209,8 +233,10 @@ const insertLeaves = `INSERT INTO poll_leaves (poll, idx, kind, request, voter, 
 
 // values returns the row's columns in the order of insertLeaves.
 func (r leafRow) values() []any {
-	return []any{r.Poll, r.Idx, r.Kind, r.Request, r.Voter, r.N, r.Choice, r.Channel, r.At, r.Text, r.Tracker, r.Sealed, r.ByActor,
-		r.SecondActor, r.Proxy, r.SignedList, r.Notice, r.Files}
+	return []any{
+		r.Poll, r.Idx, r.Kind, r.Request, r.Voter, r.N, r.Choice, r.Channel, r.At, r.Text, r.Tracker, r.Sealed,
+		r.ByActor, r.SecondActor, r.Proxy, r.SignedList, r.Notice, r.Files,
+	}
 }
 
 // save writes the accepted ballots, with a few statements for each poll.
@@ -232,8 +258,10 @@ func (b *ballotTx) save() error {
 		if err := p.saveSums(b.script); err != nil {
 			return err
 		}
-		err := b.script.Add("UPDATE polls SET leaves = ?, ballots = ?, web = ?, paper = ?, door = ?, last_at = ? WHERE number = ?",
-			p.row.Leaves, p.row.Ballots, p.row.Web, p.row.Paper, p.row.Door, p.row.LastAt, number)
+		err := b.script.Add(
+			"UPDATE polls SET leaves = ?, ballots = ?, web = ?, paper = ?, door = ?, last_at = ? WHERE number = ?",
+			p.row.Leaves, p.row.Ballots, p.row.Web, p.row.Paper, p.row.Door, p.row.LastAt, number,
+		)
 		if err != nil {
 			return fmt.Errorf("advance the ledger: %w", err)
 		}
@@ -241,7 +269,8 @@ func (b *ballotTx) save() error {
 	return nil
 }
 
-// saveVoters updates each changed voter's current ballot. It fails if the stored version is not the one that was validated.
+// saveVoters updates each changed voter's current ballot. It fails if the stored version is not the one
+// that was validated.
 func (p *pollBallots) saveVoters(script *db.Script) error {
 	for part := range db.Pieces(p.changed) {
 		var values []any
@@ -249,8 +278,9 @@ func (p *pollBallots) saveVoters(script *db.Script) error {
 			v := p.voters[no]
 			values = append(values, no, v.Choice, v.Channel, v.N, v.Leaf, p.people.EncryptAgent(v.Proxy), p.before[no])
 		}
-		// column1 to column7 are what both databases call the columns of VALUES. The versions are compared by a difference, which
-		// no index serves: from 37 rows on SQLite would otherwise walk the whole roll by an index that it makes of column7.
+		// column1 to column7 are what both databases call the columns of VALUES. The versions are compared by a
+		// difference, which no index serves: from 37 rows on SQLite would otherwise walk the whole roll by an index
+		// that it makes of column7.
 		err := script.Change(len(part), `UPDATE poll_voters SET choice = v.column2, channel = v.column3, n = v.column4, leaf = v.column5,
 			proxy = v.column6 FROM (VALUES `+
 			db.Repeated("(?, ?, ?, CAST(? AS BIGINT), CAST(? AS BIGINT), ?, CAST(? AS BIGINT))", len(part))+`) v

@@ -29,13 +29,21 @@ func (letterRow) TableName() string { return "poll_letters" }
 
 func (r letterRow) toLetterRun() (ballot.LetterRun, error) {
 	return ballot.LetterRun{
-		N: r.N, By: r.ByUser, Name: r.ByName, At: db.Moment(r.At), Building: r.Building, Silent: r.Silent, First: r.FirstNo, Last: r.LastNo,
-		Letters: r.Letters,
+		N:        r.N,
+		By:       r.ByUser,
+		Name:     r.ByName,
+		At:       db.Moment(r.At),
+		Building: r.Building,
+		Silent:   r.Silent,
+		First:    r.FirstNo,
+		Last:     r.LastNo,
+		Letters:  r.Letters,
 	}, nil
 }
 
-// AddLetters logs that one page of letters with voting codes was exported; after is the voter number before the page. A page that
-// continues the latest export run, with the same user and filter, extends that run. It refuses before the roll is frozen and after voting.
+// AddLetters logs that one page of letters with voting codes was exported; after is the voter number before the page. A
+// page that continues the latest export run, with the same user and filter, extends that run. It refuses before the
+// roll is frozen and after voting.
 func (w *Writer) AddLetters(ctx context.Context, number, after string, l ballot.LetterRun) error {
 	if err := db.CheckText(l.By, l.Name, l.Building, l.First, l.Last, after); err != nil {
 		return err
@@ -44,8 +52,16 @@ func (w *Writer) AddLetters(ctx context.Context, number, after string, l ballot.
 		return db.Invalid(ballot.CodeVoter, "投票口令信的登记须写明打印人和票号")
 	}
 	row := letterRow{
-		Poll: number, N: 1, ByUser: l.By, ByName: l.Name, At: db.Micros(db.Clean(l.At)), Building: l.Building, Silent: l.Silent, FirstNo: l.First,
-		LastNo: l.Last, Letters: l.Letters,
+		Poll:     number,
+		N:        1,
+		ByUser:   l.By,
+		ByName:   l.Name,
+		At:       db.Micros(db.Clean(l.At)),
+		Building: l.Building,
+		Silent:   l.Silent,
+		FirstNo:  l.First,
+		LastNo:   l.Last,
+		Letters:  l.Letters,
 	}
 	return w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
 		if !p.Frozen || (p.State != string(ballot.Preparing) && p.State != string(ballot.Open)) {
@@ -56,7 +72,8 @@ func (w *Writer) AddLetters(ctx context.Context, number, after string, l ballot.
 		case err != nil:
 			return err
 		case !found:
-		case after != "" && last.LastNo == after && last.ByUser == row.ByUser && last.Building == row.Building && last.Silent == row.Silent:
+		case after != "" && last.LastNo == after && last.ByUser == row.ByUser && last.Building == row.Building &&
+			last.Silent == row.Silent:
 			row.N, row.FirstNo, row.Letters = last.N, last.FirstNo, last.Letters+row.Letters
 		default:
 			row.N = last.N + 1
@@ -67,7 +84,8 @@ func (w *Writer) AddLetters(ctx context.Context, number, after string, l ballot.
 
 // LetterRuns lists the logged exports of a poll's letters with voting codes, newest first.
 func (r *Reader) LetterRuns(ctx context.Context, number string, limit int) ([]ballot.LetterRun, error) {
-	return db.List(r.db.Read(ctx).Where("poll = ?", number).Order("n DESC").Limit(limitOrDefault(limit)), "the runs of letters", letterRow.toLetterRun)
+	return db.List(r.db.Read(ctx).Where("poll = ?", number).Order("n DESC").Limit(limitOrDefault(limit)),
+		"the runs of letters", letterRow.toLetterRun)
 }
 
 // CountUnprinted returns how many voters have neither voted nor been included in an export of letters.

@@ -216,7 +216,10 @@ func testPollRoll(t *testing.T, b bundle) {
 	storetest.Refused(t, freeze(t, b, poll, 1, voters), ballot.CodeRoll) // a correction of a name changes no sum
 	storetest.Refused(t, b.FreezeRoll(ctx, poll, 2, secret.Codes(poll, 119), each(voters)), ballot.CodeRoll)
 	joined := slices.Clone(voters[1:]) // two voters are one, and all sums the same
-	joined[0].Units, joined[0].Weight = slices.Concat(voters[0].Units, voters[1].Units), rules.Weight{Heads: 2, Area: 8000 + 8001}
+	joined[0].Units, joined[0].Weight = slices.Concat(voters[0].Units, voters[1].Units), rules.Weight{
+		Heads: 2,
+		Area:  8000 + 8001,
+	}
 	storetest.Refused(t, b.FreezeRoll(ctx, poll, 2, secret.Codes(poll, 120), each(joined)), ballot.CodeRoll)
 	for name, edit := range map[string]func(v *ballot.Voter){
 		"another area":   func(v *ballot.Voter) { v.Weight.Area++ },
@@ -234,7 +237,13 @@ func testPollRoll(t *testing.T, b bundle) {
 		storetest.Refused(t, err, ballot.CodeRoll)
 	}
 
-	o, err := b.AddObjection(ctx, poll, ballot.Objection{About: "roll", Who: "示例-钱", Line: lines[0].Code, Text: "面积不对", At: storetest.Now})
+	o, err := b.AddObjection(ctx, poll, ballot.Objection{
+		About: "roll",
+		Who:   "示例-钱",
+		Line:  lines[0].Code,
+		Text:  "面积不对",
+		At:    storetest.Now,
+	})
 	require.NoError(t, err)
 	storetest.Refused(t, freeze(t, b, poll, 2, voters), ballot.CodeObjection)
 	answered := storetest.Now.AddDate(0, 0, 1)
@@ -271,7 +280,11 @@ func testPollRoll(t *testing.T, b bundle) {
 func testPollNobody(t *testing.T, b bundle) {
 	require.NoError(t, b.PreparePoll(t.Context(), terms(poll)))
 	lines, _, _ := estate(poll, 2)
-	_, err := b.AddRoll(t.Context(), poll, lines, ballot.RollVersion{Fingerprint: "f", Excluded: len(lines), At: storetest.Now})
+	_, err := b.AddRoll(t.Context(), poll, lines, ballot.RollVersion{
+		Fingerprint: "f",
+		Excluded:    len(lines),
+		At:          storetest.Now,
+	})
 	require.NoError(t, err)
 	storetest.Refused(t, freeze(t, b, poll, 1, nil), ballot.CodeRoll)
 }
@@ -283,7 +296,12 @@ func testPollOrder(t *testing.T, b bundle) {
 	var lines []ballot.Line
 	for _, building := range []string{"10", "2", "1"} {
 		for _, room := range []string{"1001", "901"} {
-			lines = append(lines, ballot.Line{Code: building + "-" + room, Building: building, Room: room, Owners: []ballot.Owner{{Name: "示例-甲"}}})
+			lines = append(lines, ballot.Line{
+				Code:     building + "-" + room,
+				Building: building,
+				Room:     room,
+				Owners:   []ballot.Owner{{Name: "示例-甲"}},
+			})
 		}
 	}
 	_, err := b.AddRoll(ctx, poll, lines, version(lines, nil, rules.Weight{}))
@@ -329,7 +347,14 @@ func testPollVoters(t *testing.T, b bundle) {
 	masked, err := b.MaskedVoters(ctx, poll, "0002", 2)
 	require.NoError(t, err)
 	show := func(v ballot.Voter, signed bool) ballot.MaskedVoter {
-		return ballot.MaskedVoter{No: v.No, Pseudonym: v.Pseudonym, Masked: v.Masked, Building: v.Building, Weight: v.Weight, Signed: signed}
+		return ballot.MaskedVoter{
+			No:        v.No,
+			Pseudonym: v.Pseudonym,
+			Masked:    v.Masked,
+			Building:  v.Building,
+			Weight:    v.Weight,
+			Signed:    signed,
+		}
 	}
 	require.Equal(t, []ballot.MaskedVoter{show(voters[2], false), show(voters[3], true)}, masked)
 
@@ -352,18 +377,22 @@ func testPollVoters(t *testing.T, b bundle) {
 	require.Empty(t, numbers(ballot.VoterFilter{Text: "%"}, "", 10), "a wildcard is a character")
 }
 
-// testPollBuildings finds the voters of a building although they came in no order, and those of another lie between them.
+// testPollBuildings finds the voters of a building although they came in no order, and those of another
+// lie between them.
 func testPollBuildings(t *testing.T, b bundle) {
 	ctx := t.Context()
 	lines, voters, total := estate(poll, 6)
 	for i, building := range []string{"甲", "乙", "甲", "乙", "丙", "甲"} {
 		voters[i].Building = building
 	}
-	voters[0].Names, voters[1].Address = []string{"\"<𠮷&>\u2028\\"}, strings.Repeat("很长的住址", 200) // come back as they were sealed
+	// come back as they were sealed
+	voters[0].Names, voters[1].Address = []string{"\"<𠮷&>\u2028\\"}, strings.Repeat("很长的住址", 200)
 	require.NoError(t, b.PreparePoll(ctx, terms(poll)))
 	_, err := b.AddRoll(ctx, poll, lines, version(lines, voters, total))
 	require.NoError(t, err)
-	require.NoError(t, freeze(t, b, poll, 1, []ballot.Voter{voters[2], voters[5], voters[3], voters[0], voters[4], voters[1]}))
+	require.NoError(t, freeze(t, b, poll, 1, []ballot.Voter{
+		voters[2], voters[5], voters[3], voters[0], voters[4], voters[1],
+	}))
 	for building, want := range map[string][]ballot.Voter{
 		"甲": {voters[0], voters[2], voters[5]}, "乙": {voters[1], voters[3]}, "丙": {voters[4]}, "丁": {},
 	} {
@@ -379,7 +408,12 @@ func testPollKept(t *testing.T, b bundle) {
 	casts(t, b, web(poll, 1, ballot.Yes, "r1"))
 	casts(t, b, web(poll, 2, ballot.No, "r2"))
 	for _, size := range []int64{1, 2, 2} {
-		require.NoError(t, b.AddCheckpoint(ctx, poll, ballot.Checkpoint{Size: size, Root: fmt.Sprint(size), Note: "n", At: opens}))
+		require.NoError(t, b.AddCheckpoint(ctx, poll, ballot.Checkpoint{
+			Size: size,
+			Root: fmt.Sprint(size),
+			Note: "n",
+			At:   opens,
+		}))
 	}
 	require.Error(t, b.AddCheckpoint(ctx, poll, ballot.Checkpoint{Size: 2, Root: "other", Note: "n", At: opens}))
 	require.Error(t, b.AddCheckpoint(ctx, poll, ballot.Checkpoint{Size: 3, Root: "3", Note: "n", At: opens}))
@@ -401,7 +435,11 @@ func testPollKept(t *testing.T, b bundle) {
 	_, err = b.ClosePoll(ctx, poll, at(closes))
 	require.NoError(t, err)
 	require.NoError(t, b.SaveResult(ctx, poll, ballot.Result{Roll: 1, Leaves: 3, At: closes}))
-	for _, wrong := range []ballot.Objection{{About: "all", Who: "a", Text: "b"}, {About: "result", Text: "b"}, {About: "result", Who: "a"}} {
+	for _, wrong := range []ballot.Objection{
+		{About: "all", Who: "a", Text: "b"},
+		{About: "result", Text: "b"},
+		{About: "result", Who: "a"},
+	} {
 		_, err = b.AddObjection(ctx, poll, wrong)
 		storetest.Refused(t, err, ballot.CodeObjection)
 	}

@@ -12,13 +12,17 @@ import (
 var newestFirst = db.Descending("polls", "prepared", "number")
 
 // PollPage lists the polls whose cases the scope may see, newest first, with their running totals and their cases.
-func (r *Reader) PollPage(ctx context.Context, s record.Scope, f ballot.PollFilter) (record.Page[ballot.Listed], error) {
+func (r *Reader) PollPage(
+	ctx context.Context, s record.Scope, f ballot.PollFilter,
+) (record.Page[ballot.Listed], error) {
 	var page record.Page[ballot.Listed]
 	q := core.FilterCases(r.db.Read(ctx), s, "polls", f.Unit, f.Text)
 	if f.State != "" {
 		q = q.Where("state = ?", string(f.State))
 	}
-	rows, next, err := db.ReadPage(newestFirst, q, f.After, f.Limit, func(p pollRow) (int64, string) { return p.Prepared, p.Number })
+	rows, next, err := db.ReadPage(newestFirst, q, f.After, f.Limit, func(p pollRow) (int64, string) {
+		return p.Prepared, p.Number
+	})
 	if err != nil {
 		return page, err
 	}
@@ -34,7 +38,12 @@ func (r *Reader) PollPage(ctx context.Context, s record.Scope, f ballot.PollFilt
 	}
 	page.Items, err = db.Convert(rows, func(row pollRow) (ballot.Listed, error) {
 		p, err := row.poll()
-		return ballot.Listed{Poll: p, Case: cases[row.Number], Totals: sums[row.Number].totals(p.Options.Counting), Channels: row.channels()}, err
+		return ballot.Listed{
+			Poll:     p,
+			Case:     cases[row.Number],
+			Totals:   sums[row.Number].totals(p.Options.Counting),
+			Channels: row.channels(),
+		}, err
 	})
 	return page, err
 }

@@ -31,10 +31,12 @@ const (
 	aboutResult = "result"
 )
 
-// AddObjection stores and returns an objection to a roll that is not frozen, or to a result that is not final. An empty o.ID becomes
-// the next serial number. For a known o.ID it returns the stored objection, or refuses if the contents differ.
+// AddObjection stores and returns an objection to a roll that is not frozen, or to a result that is not final.
+// An empty o.ID becomes the next serial number. For a known o.ID it returns the stored objection, or refuses if
+// the contents differ.
 func (w *Writer) AddObjection(ctx context.Context, number string, o ballot.Objection) (ballot.Objection, error) {
-	o = ballot.Objection{ID: o.ID, About: o.About, Who: o.Who, Line: o.Line, Text: o.Text, At: db.Clean(o.At)} // without an answer
+	// without an answer
+	o = ballot.Objection{ID: o.ID, About: o.About, Who: o.Who, Line: o.Line, Text: o.Text, At: db.Clean(o.At)}
 	if err := db.CheckText(o.ID, o.Who, o.Line, o.Text); err != nil {
 		return o, err
 	}
@@ -105,7 +107,8 @@ func (w *Writer) loadObjection(tx *gorm.DB, number, id string) (ballot.Objection
 	return o, true, err
 }
 
-// AnswerObjection stores o's answer on the objection with o.ID. Repeating the answer changes nothing; another answer is refused.
+// AnswerObjection stores o's answer on the objection with o.ID. Repeating the answer changes nothing; another
+// answer is refused.
 func (w *Writer) AnswerObjection(ctx context.Context, number string, o ballot.Objection) error {
 	if err := db.CheckText(o.Answer, o.By); err != nil {
 		return err

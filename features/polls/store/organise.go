@@ -13,7 +13,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// ChooseDays stores the voting days that the notice will name, and audits the change. It refuses other days once the poll is announced.
+// ChooseDays stores the voting days that the notice will name, and audits the change. It refuses other days once the
+// poll is announced.
 func (w *Writer) ChooseDays(ctx context.Context, number string, days procedure.VotingDays) error {
 	text, err := db.Encode(days)
 	if err != nil {
@@ -27,11 +28,15 @@ func (w *Writer) ChooseDays(ctx context.Context, number string, days procedure.V
 			return db.Conflict(ballot.CodeTerms, "表决 %s 的投票时间已经定下，不能更改", number)
 		}
 		p.Days = text
-		return p.writeAuditEntry(tx, "选定表决日期", record.AuditChange{Name: "表决日期", After: days.First.String() + " 至 " + days.Last.String()})
+		return p.writeAuditEntry(tx, "选定表决日期", record.AuditChange{
+			Name:  "表决日期",
+			After: days.First.String() + " 至 " + days.Last.String(),
+		})
 	})
 }
 
-// NameCanvassers replaces the people who may take ballots at the door, and audits the change. It refuses once the poll is over.
+// NameCanvassers replaces the people who may take ballots at the door, and audits the change. It refuses once
+// the poll is over.
 func (w *Writer) NameCanvassers(ctx context.Context, number string, people []ballot.Canvasser) error {
 	return w.namePeople(ctx, number, "入户人员", func(p *pollRow) *string { return &p.Canvassers }, people)
 }
@@ -75,6 +80,12 @@ func (r pollRow) writeAuditEntry(tx *gorm.DB, what string, change record.AuditCh
 	if err != nil {
 		return err
 	}
-	entry := record.AuditEntry{Kind: record.AuditOperation, What: what, Thing: r.Number, Name: terms.Title, Changes: []record.AuditChange{change}}
+	entry := record.AuditEntry{
+		Kind:    record.AuditOperation,
+		What:    what,
+		Thing:   r.Number,
+		Name:    terms.Title,
+		Changes: []record.AuditChange{change},
+	}
 	return core.Audit(tx, entry)
 }

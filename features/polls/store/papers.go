@@ -42,8 +42,8 @@ func lockAttachments(tx *gorm.DB, casts []ballot.Cast) (lockedAttachments, error
 	return p, nil
 }
 
-// checkUsable refuses, with the same error, an attachment that does not exist or that another user uploaded. It also refuses one
-// of another case, which this case's readers must not see.
+// checkUsable refuses, with the same error, an attachment that does not exist or that another user uploaded. It also
+// refuses one of another case, which this case's readers must not see.
 func (p lockedAttachments) checkUsable(c ballot.Cast) error {
 	for _, id := range ballot.AttachmentIDs(c.Files, c.Signed) {
 		row, ok := p[id]

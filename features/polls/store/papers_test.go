@@ -11,8 +11,8 @@ import (
 	"gongzhi/store/storetest"
 )
 
-// testPollPapers: what comes in with a ballot belongs to its case from the moment on at which it is accepted, and a file that is not
-// there, that somebody else uploaded or that another case uses is refused with the whole ballot.
+// testPollPapers: what comes in with a ballot belongs to its case from the moment on at which it is accepted, and a
+// file that is not there, that somebody else uploaded or that another case uses is refused with the whole ballot.
 func testPollPapers(t *testing.T, b bundle) {
 	ctx := t.Context()
 	some := terms(poll)
@@ -42,7 +42,9 @@ func testPollPapers(t *testing.T, b bundle) {
 	is("mandate", poll)
 	got, err := b.Papers(ctx, poll, "0001")
 	require.NoError(t, err)
-	require.Equal(t, map[int]ballot.Papers{1: {By: reader1, Second: witness, Proxy: "示例-钱", Files: []string{"photo", "mandate"}}}, got)
+	require.Equal(t, map[int]ballot.Papers{
+		1: {By: reader1, Second: witness, Proxy: "示例-钱", Files: []string{"photo", "mandate"}},
+	}, got)
 
 	refused := func(c ballot.Cast, want string) {
 		t.Helper()
@@ -74,7 +76,8 @@ func testPollPapers(t *testing.T, b bundle) {
 	c.Files = []string{"loose"}
 	casts(t, b, c)
 
-	// Paper: each reader brings files of one's own, and the second need not bring any. What two people read differently is kept.
+	// Paper: each reader brings files of one's own, and the second need not bring any. What two people read
+	// differently is kept.
 	casts(t, b, web(poll, 5, ballot.No, "e"))
 	first := sheet(poll, 5, ballot.Yes, reader1, "f")
 	first.Files, first.Signed = []string{"scan"}, "theirs"
@@ -101,11 +104,20 @@ func testPollPapers(t *testing.T, b bundle) {
 	exact(t, b, poll)
 }
 
-// testPollLetters: each run of letters is kept, page by page as one, and another filter, person or beginning is another run.
+// testPollLetters: each run of letters is kept, page by page as one, and another filter, person or
+// beginning is another run.
 func testPollLetters(t *testing.T, b bundle) {
 	ctx := t.Context()
 	run := func(first, last string, letters int64) ballot.LetterRun {
-		return ballot.LetterRun{By: "ye", Name: "示例-业一", At: opens.UTC(), Building: "1", First: first, Last: last, Letters: letters}
+		return ballot.LetterRun{
+			By:       "ye",
+			Name:     "示例-业一",
+			At:       opens.UTC(),
+			Building: "1",
+			First:    first,
+			Last:     last,
+			Letters:  letters,
+		}
 	}
 	lines, voters, total := estate(poll, 10)
 	require.NoError(t, b.PreparePoll(ctx, terms(poll)))
@@ -149,7 +161,8 @@ func testPollLetters(t *testing.T, b bundle) {
 	storetest.Refused(t, b.AddLetters(ctx, poll, "", run("0001", "0001", 1)), ballot.CodeRoll)
 }
 
-// testPollDoor: a ballot from the door counts when its witness has confirmed it, and only then; the voter's own word goes before it.
+// testPollDoor: a ballot from the door counts when its witness has confirmed it, and only then; the voter's own
+// word goes before it.
 func testPollDoor(t *testing.T, b bundle) {
 	ctx := t.Context()
 	free := terms(poll)

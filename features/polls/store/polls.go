@@ -59,16 +59,32 @@ func (r pollRow) poll() (ballot.Poll, error) {
 		return ballot.Poll{}, err
 	}
 	p := ballot.Poll{
-		Terms: terms, State: ballot.PollState(r.State), Roll: r.Roll, Frozen: r.Frozen,
-		Opens: db.MomentPtr(r.Opens), Closes: db.MomentPtr(r.Closes), Extended: r.Extended,
-		All: rules.Weight{Heads: r.Heads, Area: r.Area}, Voters: r.Voters, Leaves: r.Leaves, Held: r.Held, Gaps: r.Gaps, Anonymous: r.Anonymous,
-		Entering: r.Entering,
+		Terms:     terms,
+		State:     ballot.PollState(r.State),
+		Roll:      r.Roll,
+		Frozen:    r.Frozen,
+		Opens:     db.MomentPtr(r.Opens),
+		Closes:    db.MomentPtr(r.Closes),
+		Extended:  r.Extended,
+		All:       rules.Weight{Heads: r.Heads, Area: r.Area},
+		Voters:    r.Voters,
+		Leaves:    r.Leaves,
+		Held:      r.Held,
+		Gaps:      r.Gaps,
+		Anonymous: r.Anonymous,
+		Entering:  r.Entering,
 	}
 	if r.EntryUntil != 0 {
 		p.EntryUntil = db.MomentPtr(r.EntryUntil)
 	}
-	err = errors.Join(decodeOptional(r.Days, &p.Days), decodeOptional(r.Canvassers, &p.Canvassers), decodeOptional(r.Enterers, &p.Enterers),
-		decodeOptional(r.Exposure, &p.Exposure), decodeOptional(r.Result, &p.Result), decodeOptional(r.Certified, &p.Imported))
+	err = errors.Join(
+		decodeOptional(r.Days, &p.Days),
+		decodeOptional(r.Canvassers, &p.Canvassers),
+		decodeOptional(r.Enterers, &p.Enterers),
+		decodeOptional(r.Exposure, &p.Exposure),
+		decodeOptional(r.Result, &p.Result),
+		decodeOptional(r.Certified, &p.Imported),
+	)
 	return p, err
 }
 
@@ -97,8 +113,14 @@ func (w *Writer) PreparePoll(ctx context.Context, t ballot.Terms) error {
 		return err
 	}
 	row := pollRow{
-		Number: t.Number, District: t.District, Unit: t.Unit, Terms: terms, Prepared: db.Micros(w.now()),
-		State: string(ballot.Preparing), Opens: db.Never, Closes: db.Never,
+		Number:   t.Number,
+		District: t.District,
+		Unit:     t.Unit,
+		Terms:    terms,
+		Prepared: db.Micros(w.now()),
+		State:    string(ballot.Preparing),
+		Opens:    db.Never,
+		Closes:   db.Never,
 	}
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		result := db.Once(tx, "number").Create(&row)
@@ -119,8 +141,8 @@ func (w *Writer) PreparePoll(ctx context.Context, t ballot.Terms) error {
 	})
 }
 
-// CorrectPoll replaces the terms of a poll, as far as ballot.Poll.WithCorrected allows. A result that was entered for another
-// platform or unit of counting is dropped, unless it has been counted. It is idempotent.
+// CorrectPoll replaces the terms of a poll, as far as ballot.Poll.WithCorrected allows. A result that was entered for
+// another platform or unit of counting is dropped, unless it has been counted. It is idempotent.
 func (w *Writer) CorrectPoll(ctx context.Context, t ballot.Terms) error {
 	if err := db.CheckText(t.Title, t.Question, t.Estate); err != nil {
 		return err
@@ -151,7 +173,9 @@ func (w *Writer) changePoll(ctx context.Context, number string, f func(tx *gorm.
 }
 
 // changePollInScript is changePoll for an f that needs the transaction's db.Script, not only its gorm handle.
-func (w *Writer) changePollInScript(ctx context.Context, number string, f func(script *db.Script, p *pollRow) error) error {
+func (w *Writer) changePollInScript(
+	ctx context.Context, number string, f func(script *db.Script, p *pollRow) error,
+) error {
 	return w.db.Script(ctx, func(script *db.Script) error {
 		tx := script.TX
 		p, err := lockPoll(tx, number)
@@ -166,7 +190,8 @@ func (w *Writer) changePollInScript(ctx context.Context, number string, f func(s
 	})
 }
 
-// WithholdAreas stops a poll from publishing the floor area behind each choice. It is idempotent, and refused once announced.
+// WithholdAreas stops a poll from publishing the floor area behind each choice. It is idempotent, and
+// refused once announced.
 func (w *Writer) WithholdAreas(ctx context.Context, number string) error {
 	return w.changePoll(ctx, number, func(_ *gorm.DB, row *pollRow) error {
 		p, err := row.poll()
@@ -181,7 +206,8 @@ func (w *Writer) WithholdAreas(ctx context.Context, number string) error {
 	})
 }
 
-// AnnouncePoll stores the announced voting window; the roll must be frozen. Once the poll is open, it refuses another window.
+// AnnouncePoll stores the announced voting window; the roll must be frozen. Once the poll is open, it
+// refuses another window.
 func (w *Writer) AnnouncePoll(ctx context.Context, number string, opens, closes time.Time) error {
 	from, to := db.Micros(db.Clean(opens)), db.Micros(db.Clean(closes))
 	return w.changePoll(ctx, number, func(_ *gorm.DB, p *pollRow) error {
@@ -253,8 +279,9 @@ func (w *Writer) VoidPoll(ctx context.Context, number string) error {
 	})
 }
 
-// SaveResult stores the result and marks the poll as counted. It is idempotent, and refuses a different second result, or while ballots
-// are taken. A result that no official platform has certified also needs a closed poll, and must match its roll version and ledger size.
+// SaveResult stores the result and marks the poll as counted. It is idempotent, and refuses a different second result,
+// or while ballots are taken. A result that no official platform has certified also needs a closed poll, and must match
+// its roll version and ledger size.
 func (w *Writer) SaveResult(ctx context.Context, number string, r ballot.Result) error {
 	r.At = db.Clean(r.At)
 	body, err := db.Encode(r)
@@ -271,7 +298,8 @@ func (w *Writer) SaveResult(ctx context.Context, number string, r ballot.Result)
 		case p.Entering, p.State != string(ballot.Closed) && !(imported && p.State == string(ballot.Preparing)):
 			return db.Conflict(ballot.CodeResult, "表决 %s 尚未截止，不能公布结果", number)
 		case !imported && (r.Roll != p.Roll || r.Leaves != p.Leaves):
-			return db.Conflict(ballot.CodeResult, "结果所依据的清册（第 %d 版）或票据（%d 条）与表决 %s 的不符", r.Roll, r.Leaves, number)
+			return db.Conflict(ballot.CodeResult, "结果所依据的清册（第 %d 版）或票据（%d 条）与表决 %s 的不符",
+				r.Roll, r.Leaves, number)
 		}
 		p.Result, p.State = body, string(ballot.Counted)
 		return nil
@@ -320,8 +348,9 @@ func (r pollRow) acceptsPaperBallots() bool {
 	return ballot.Poll{State: ballot.PollState(r.State), Entering: r.Entering}.TakesSheets()
 }
 
-// checkEntryWindow refuses the entry of a paper ballot while voting is suspended, or if at is in neither the voting window nor the days
-// for late entry. begun means that the ballot already has an entry; it may then be completed after those days, until the count.
+// checkEntryWindow refuses the entry of a paper ballot while voting is suspended, or if at is in neither the voting
+// window nor the days for late entry. begun means that the ballot already has an entry; it may then be completed after
+// those days, until the count.
 func (r pollRow) checkEntryWindow(at time.Time, begun bool) error {
 	switch {
 	case r.isLedgerClosed():

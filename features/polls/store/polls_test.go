@@ -19,7 +19,8 @@ func TestPostgres(t *testing.T) {
 	storetest.SuiteWith(t, pgtest.Copies(t, store.Migrate), newBundle, suite)
 }
 
-// TestBothDatabasesKeepTheSame compares every row; the session of one has a zone with a strange offset, which changes nothing.
+// TestBothDatabasesKeepTheSame compares every row; the session of one has a zone with a strange offset,
+// which changes nothing.
 func TestBothDatabasesKeepTheSame(t *testing.T) {
 	t.Parallel()
 	there := storetest.With(t, pgtest.Schema(t), "timezone", "Pacific/Chatham")

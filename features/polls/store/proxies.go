@@ -12,13 +12,15 @@ import (
 	"gongzhi/store/rolls"
 )
 
-// A proxy is written as a voter's number or as a name. This file finds the entries that mean one person. All agents in it are
-// normalized by ballot.AgentKey.
+// A proxy is written as a voter's number or as a name. This file finds the entries that mean one person. All agents in
+// it are normalized by ballot.AgentKey.
 
-// loadAgentNames adds to p.agentNames the names of those agents that are voters' numbers. A number means the person who votes
-// under it, or any of the joint owners if they have chosen nobody.
+// loadAgentNames adds to p.agentNames the names of those agents that are voters' numbers. A number means the person who
+// votes under it, or any of the joint owners if they have chosen nobody.
 func (p *pollBallots) loadAgentNames(tx *gorm.DB, agents []string) error {
-	numbers := slices.DeleteFunc(slices.Clone(agents), func(agent string) bool { return agent == "" || !isEmptyOrDigits(agent) })
+	numbers := slices.DeleteFunc(slices.Clone(agents), func(agent string) bool {
+		return agent == "" || !isEmptyOrDigits(agent)
+	})
 	for part := range slices.Chunk(numbers, rollBatch) {
 		var rows []personRow
 		if err := tx.Where("poll = ? AND no IN ?", p.row.Number, part).Find(&rows).Error; err != nil {

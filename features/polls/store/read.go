@@ -50,7 +50,8 @@ func (r *Reader) CountBallots(ctx context.Context, number string) (rules.Totals,
 	return countBallots(r.db.Read(ctx), number, p.Options.Counting)
 }
 
-// Channels returns the number of a poll's current ballots (each voter's last) by the way they were cast: web, paper or door.
+// Channels returns the number of a poll's current ballots (each voter's last) by the way they were cast:
+// web, paper or door.
 func (r *Reader) Channels(ctx context.Context, number string) (map[ballot.Channel]int64, error) {
 	row, err := r.loadPollRow(ctx, number)
 	if err != nil {
@@ -70,7 +71,8 @@ func (r *Reader) Leaves(ctx context.Context, number string, from int64, limit in
 		err := rows.Scan(&leaf.Index, &leaf.Text)
 		return leaf, err
 	}
-	return db.Gather(r.db.Read(ctx), "the ledger", scan, "SELECT idx, text FROM poll_leaves WHERE poll = ? AND idx >= ? ORDER BY idx LIMIT ?",
+	return db.Gather(r.db.Read(ctx), "the ledger", scan,
+		"SELECT idx, text FROM poll_leaves WHERE poll = ? AND idx >= ? ORDER BY idx LIMIT ?",
 		number, from, limitOrDefault(limit))
 }
 

@@ -12,7 +12,10 @@ import (
 func rewriteLines(tx *gorm.DB, number string, body func(pollLineRow) (string, error)) error {
 	for last := (pollLineRow{}); ; {
 		var rows []pollLineRow
-		err := tx.Where("poll = ? AND (version, code) > (?, ?)", number, last.Version, last.Code).Order("version, code").Limit(rollBatch).Find(&rows).Error
+		err := tx.Where("poll = ? AND (version, code) > (?, ?)", number, last.Version, last.Code).
+			Order("version, code").
+			Limit(rollBatch).
+			Find(&rows).Error
 		if err != nil {
 			return fmt.Errorf("read the roll: %w", err)
 		}

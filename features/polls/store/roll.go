@@ -32,8 +32,15 @@ func (pollRollRow) TableName() string { return "poll_rolls" }
 
 func (r pollRollRow) version() (ballot.RollVersion, error) {
 	return ballot.RollVersion{
-		Version: r.Version, Fingerprint: r.Fingerprint, Lines: r.Lines, Voters: r.Voters,
-		Total: rules.Weight{Heads: r.Heads, Area: r.Area}, Excluded: r.Excluded, Why: r.Why, By: r.ByName, At: db.Moment(r.At),
+		Version:     r.Version,
+		Fingerprint: r.Fingerprint,
+		Lines:       r.Lines,
+		Voters:      r.Voters,
+		Total:       rules.Weight{Heads: r.Heads, Area: r.Area},
+		Excluded:    r.Excluded,
+		Why:         r.Why,
+		By:          r.ByName,
+		At:          db.Moment(r.At),
 	}, nil
 }
 
@@ -42,7 +49,8 @@ type pollLineRow struct {
 	Version int    `gorm:"primaryKey;autoIncrement:false"`
 	Code    string `gorm:"primaryKey"`
 	Body    string
-	// Place is where the line stands in the order of the roll, from 1; 0 in each line of a roll that is in the order of its codes.
+	// Place is where the line stands in the order of the roll, from 1; 0 in each line of a roll that is in the
+	// order of its codes.
 	Place int64
 }
 
@@ -59,9 +67,12 @@ func errRollFrozen(number string) error {
 	return db.Conflict(ballot.CodeRoll, "表决 %s 的清册已经确定，不能更改。%s", number, ballot.WhoVotesAfterSale)
 }
 
-// AddRoll stores and returns a new version of the roll, or returns the newest one if that has the same fingerprint and is not
-// outdated. It refuses an empty roll, any roll after the freeze, and a v.Version that is neither 0 nor the next number.
-func (w *Writer) AddRoll(ctx context.Context, number string, lines []ballot.Line, v ballot.RollVersion) (ballot.RollVersion, error) {
+// AddRoll stores and returns a new version of the roll, or returns the newest one if that has the same
+// fingerprint and is not outdated. It refuses an empty roll, any roll after the freeze, and a v.Version that is
+// neither 0 nor the next number.
+func (w *Writer) AddRoll(
+	ctx context.Context, number string, lines []ballot.Line, v ballot.RollVersion,
+) (ballot.RollVersion, error) {
 	if len(lines) == 0 || v.Fingerprint == "" {
 		return v, db.Invalid(ballot.CodeRoll, "清册是空的")
 	}
@@ -91,8 +102,17 @@ func (w *Writer) AddRoll(ctx context.Context, number string, lines []ballot.Line
 		}
 		v.Version, v.Lines = p.Roll, len(lines)
 		row := pollRollRow{
-			Poll: number, Version: v.Version, Fingerprint: v.Fingerprint, Lines: v.Lines, Voters: v.Voters, Heads: v.Total.Heads,
-			Area: v.Total.Area, Excluded: v.Excluded, Why: v.Why, ByName: v.By, At: db.Micros(v.At),
+			Poll:        number,
+			Version:     v.Version,
+			Fingerprint: v.Fingerprint,
+			Lines:       v.Lines,
+			Voters:      v.Voters,
+			Heads:       v.Total.Heads,
+			Area:        v.Total.Area,
+			Excluded:    v.Excluded,
+			Why:         v.Why,
+			ByName:      v.By,
+			At:          db.Micros(v.At),
 		}
 		if err := tx.Create(&row).Error; err != nil {
 			return fmt.Errorf("store the roll: %w", err)
@@ -133,9 +153,16 @@ func loadRollVersion(tx *gorm.DB, number string, version int) (pollRollRow, erro
 	return row, db.ErrorOf(result, "read the roll")
 }
 
-// FreezeRoll stores the voters and the digests of their voting codes, and marks the roll as frozen; a frozen roll stays as it is. The
-// parameter "of" is the roll version that they come from. It refuses unless that is the newest and all roll objections are answered.
-func (w *Writer) FreezeRoll(ctx context.Context, number string, of int, codes iter.Seq2[string, ballot.Digest], voters iter.Seq2[ballot.Voter, error]) error {
+// FreezeRoll stores the voters and the digests of their voting codes, and marks the roll as frozen; a frozen roll stays
+// as it is. The parameter "of" is the roll version that they come from. It refuses unless that is the newest and all
+// roll objections are answered.
+func (w *Writer) FreezeRoll(
+	ctx context.Context,
+	number string,
+	of int,
+	codes iter.Seq2[string, ballot.Digest],
+	voters iter.Seq2[ballot.Voter, error],
+) error {
 	return w.changePollInScript(ctx, number, func(script *db.Script, p *pollRow) error {
 		tx := script.TX
 		switch {
@@ -177,7 +204,8 @@ func (w *Writer) FreezeRoll(ctx context.Context, number string, of int, codes it
 
 func checkRollObjectionsAnswered(tx *gorm.DB, number string) error {
 	var open int64
-	err := tx.Model(&objectionRow{}).Where("poll = ? AND about = ? AND answered = ?", number, aboutRoll, false).Count(&open).Error
+	err := tx.Model(&objectionRow{}).Where("poll = ? AND about = ? AND answered = ?", number, aboutRoll, false).
+		Count(&open).Error
 	if err != nil {
 		return fmt.Errorf("count objections: %w", err)
 	}

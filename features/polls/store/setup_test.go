@@ -33,8 +33,8 @@ var (
 
 // pollTables are the tables of votes.
 var pollTables = []string{
-	"polls", "poll_rolls", "poll_lines", "poll_voters", "poll_persons", "poll_codes", "poll_leaves", "poll_sums", "poll_sheets",
-	"poll_objections", "poll_checkpoints", "poll_letters", "poll_gaps", "poll_witnesses",
+	"polls", "poll_rolls", "poll_lines", "poll_voters", "poll_persons", "poll_codes", "poll_leaves", "poll_sums",
+	"poll_sheets", "poll_objections", "poll_checkpoints", "poll_letters", "poll_gaps", "poll_witnesses",
 }
 
 // at is a clock that stands still, whatever the database's clock says.
@@ -42,9 +42,15 @@ func at(t time.Time) func(time.Time) time.Time { return func(time.Time) time.Tim
 
 func terms(number string) ballot.Terms {
 	return ballot.Terms{
-		Number: number, District: "XW", Unit: "XW-01", LegalKind: ballot.Owners278, Title: "听雨花园外墙与屋面改造",
-		Question: "是否同意？", Estate: "听雨花园", Rule: rules.ConsentRule{ID: "cc278.special"},
-		Options: rules.RollOptions{Counting: rules.ByOwner, BuyerKey: rules.ExactSet},
+		Number:    number,
+		District:  "XW",
+		Unit:      "XW-01",
+		LegalKind: ballot.Owners278,
+		Title:     "听雨花园外墙与屋面改造",
+		Question:  "是否同意？",
+		Estate:    "听雨花园",
+		Rule:      rules.ConsentRule{ID: "cc278.special"},
+		Options:   rules.RollOptions{Counting: rules.ByOwner, BuyerKey: rules.ExactSet},
 	}
 }
 
@@ -56,14 +62,21 @@ func estate(number string, n int) ([]ballot.Line, []ballot.Voter, rules.Weight) 
 	for i := range n {
 		building := fmt.Sprint(1 + i/50)
 		v := ballot.Voter{
-			No: fmt.Sprintf("%04d", i+1), Pseudonym: fmt.Sprintf("%020x", i+1), Building: building,
-			Address: "听雨花园 " + building + " 幢", Names: []string{fmt.Sprintf("示例-业主%d", i+1)}, Masked: building + "-** 示*",
-			Weight: rules.Weight{Heads: 1},
+			No:        fmt.Sprintf("%04d", i+1),
+			Pseudonym: fmt.Sprintf("%020x", i+1),
+			Building:  building,
+			Address:   "听雨花园 " + building + " 幢",
+			Names:     []string{fmt.Sprintf("示例-业主%d", i+1)},
+			Masked:    building + "-** 示*",
+			Weight:    rules.Weight{Heads: 1},
 		}
 		for unit := range 1 + i%3/2 {
 			line := ballot.Line{
-				Code: fmt.Sprintf("%s-%04d-%d", building, i+1, unit), Building: building, Use: rules.Residential, Area: int64(8000 + i),
-				Owners: []ballot.Owner{{Name: v.Names[0], ID: fmt.Sprint("id", i)}},
+				Code:     fmt.Sprintf("%s-%04d-%d", building, i+1, unit),
+				Building: building,
+				Use:      rules.Residential,
+				Area:     int64(8000 + i),
+				Owners:   []ballot.Owner{{Name: v.Names[0], ID: fmt.Sprint("id", i)}},
 			}
 			lines = append(lines, line)
 			v.Units = append(v.Units, line.Code)
@@ -79,8 +92,12 @@ func estate(number string, n int) ([]ballot.Line, []ballot.Voter, rules.Weight) 
 
 func version(lines []ballot.Line, voters []ballot.Voter, total rules.Weight) ballot.RollVersion {
 	return ballot.RollVersion{
-		Fingerprint: fmt.Sprintf("print of %d lines, %d", len(lines), total.Area), Voters: len(voters), Total: total, Why: "导入",
-		By: reader1.Name, At: storetest.Now,
+		Fingerprint: fmt.Sprintf("print of %d lines, %d", len(lines), total.Area),
+		Voters:      len(voters),
+		Total:       total,
+		Why:         "导入",
+		By:          reader1.Name,
+		At:          storetest.Now,
 	}
 }
 
@@ -123,7 +140,11 @@ func openPoll(t *testing.T, b bundle, terms ballot.Terms, n int) {
 // web is a ballot cast with the personal code.
 func web(number string, voter int, choice ballot.Choice, request string) ballot.Cast {
 	return ballot.Cast{
-		Number: number, Voter: fmt.Sprintf("%04d", voter), Choice: choice, Channel: ballot.Web, Request: request,
+		Number:  number,
+		Voter:   fmt.Sprintf("%04d", voter),
+		Choice:  choice,
+		Channel: ballot.Web,
+		Request: request,
 	}
 }
 
@@ -150,7 +171,15 @@ func uploads(t *testing.T, b bundle, c ballot.Cast) {
 	for _, id := range append(slices.Clone(c.Files), c.Signed) {
 		if _, err := b.Attachment(t.Context(), id); id != "" && err != nil {
 			require.NoError(t, b.SaveAttachment(t.Context(), record.Attachment{
-				ID: id, Name: "票.jpg", Type: "image/jpeg", Size: 3, SHA256: "abc", By: c.By.User, ByName: c.By.Name, Unit: c.By.Unit, At: storetest.Now.UTC(),
+				ID:     id,
+				Name:   "票.jpg",
+				Type:   "image/jpeg",
+				Size:   3,
+				SHA256: "abc",
+				By:     c.By.User,
+				ByName: c.By.Name,
+				Unit:   c.By.Unit,
+				At:     storetest.Now.UTC(),
 			}))
 		}
 	}
@@ -219,7 +248,14 @@ func exact(t *testing.T, b bundle, number string) rules.Totals {
 		add(&rows.All, v.Weight)
 		switch {
 		case v.Choice != "":
-			add(map[ballot.Choice]*rules.Weight{ballot.Yes: &rows.Yes, ballot.No: &rows.No, ballot.Abstain: &rows.Abstain}[v.Choice], v.Weight)
+			add(
+				map[ballot.Choice]*rules.Weight{
+					ballot.Yes:     &rows.Yes,
+					ballot.No:      &rows.No,
+					ballot.Abstain: &rows.Abstain,
+				}[v.Choice],
+				v.Weight,
+			)
 			channels[v.Channel]++
 		case v.Signed:
 			add(&rows.Signed, v.Weight)
@@ -280,7 +316,12 @@ func savePoll(t *testing.T, b bundle) {
 	ctx := t.Context()
 	frozenPoll(t, b, terms(poll), 60)
 	require.NoError(t, b.PreparePoll(ctx, terms("XW-YZ-2026-002")))
-	_, err := b.AddObjection(ctx, "XW-YZ-2026-002", ballot.Objection{About: "roll", Who: "示例-钱", Text: "面积不对 𠮷", At: storetest.Now})
+	_, err := b.AddObjection(ctx, "XW-YZ-2026-002", ballot.Objection{
+		About: "roll",
+		Who:   "示例-钱",
+		Text:  "面积不对 𠮷",
+		At:    storetest.Now,
+	})
 	require.NoError(t, err)
 	require.NoError(t, b.OpenPoll(ctx, poll, opens, closes))
 	require.NoError(t, b.MarkSigned(ctx, poll, "0009", within))

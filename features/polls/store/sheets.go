@@ -39,9 +39,10 @@ type sheetDoc struct {
 	Readings map[string]ballot.Entry `json:"readings"` // all entries ever made, by request
 }
 
-// EnterSheet stores one person's entry of a paper or door ballot, and returns its sheet. If a second person's entry agrees, it accepts
-// the ballot and returns the receipt, which is otherwise nil. If the entries differ, two people must enter the ballot again. For a door
-// ballot c.Second names the witness, who must be one of the two. clock converts the database's time to case time.
+// EnterSheet stores one person's entry of a paper or door ballot, and returns its sheet. If a second person's entry
+// agrees, it accepts the ballot and returns the receipt, which is otherwise nil. If the entries differ, two people must
+// enter the ballot again. For a door ballot c.Second names the witness, who must be one of the two. clock converts the
+// database's time to case time.
 func (w *Writer) EnterSheet(
 	ctx context.Context, c ballot.Cast, clock func(time.Time) time.Time,
 ) (ballot.Sheet, *ballot.Receipt, error) {
@@ -74,12 +75,18 @@ func (w *Writer) EnterSheet(
 			return err
 		}
 		if !doc.isOpenTo(c) {
-			return procedure.Errorf(procedure.Forbidden, ballot.CodeSheet, "第 %s 号已有别人经手的票，请交给组织者", c.Voter)
+			return procedure.Errorf(procedure.Forbidden, ballot.CodeSheet, "第 %s 号已有别人经手的票，请交给组织者",
+				c.Voter)
 		}
 		if doc.Waiting() {
 			c.Channel = cmp.Or(doc.Channel, ballot.Paper) // the first entry's channel, whichever page makes the second
 		} else {
-			anew := ballot.Sheet{Voter: c.Voter, Witness: witness.Name, WitnessUser: witness.User, Earlier: doc.History()}
+			anew := ballot.Sheet{
+				Voter:       c.Voter,
+				Witness:     witness.Name,
+				WitnessUser: witness.User,
+				Earlier:     doc.History(),
+			}
 			doc = sheetDoc{Sheet: anew, Readings: doc.Readings}
 		}
 		if err := b.attachments.checkUsable(c); err != nil {
@@ -111,8 +118,8 @@ func (w *Writer) EnterSheet(
 	return doc.Sheet, receipt, nil
 }
 
-// replaceWitness changes the witness of a waiting door ballot and restarts its double entry, keeping the earlier entries. It does
-// nothing if witness is empty or unchanged, or if user did not make the ballot's first entry.
+// replaceWitness changes the witness of a waiting door ballot and restarts its double entry, keeping the earlier
+// entries. It does nothing if witness is empty or unchanged, or if user did not make the ballot's first entry.
 func (doc *sheetDoc) replaceWitness(user string, witness ballot.Canvasser) {
 	same := witness.Name == doc.Witness && witness.User == doc.WitnessUser
 	if doc.Channel != ballot.Door || witness.Name == "" || same || doc.oldestEntry().By != user {
@@ -124,7 +131,8 @@ func (doc *sheetDoc) replaceWitness(user string, witness ballot.Canvasser) {
 	}
 }
 
-// isOpenTo reports whether the sheet is within the limits of a person whom the organiser has named. It is true for others.
+// isOpenTo reports whether the sheet is within the limits of a person whom the organiser has named. It
+// is true for others.
 func (doc *sheetDoc) isOpenTo(c ballot.Cast) bool {
 	switch {
 	case c.DoorOnly:
@@ -147,7 +155,8 @@ func (doc *sheetDoc) oldestEntry() ballot.Entry {
 	return *doc.First
 }
 
-// isRepeatedEntry reports whether the request has already made its entry. It refuses a request that was used for another ballot.
+// isRepeatedEntry reports whether the request has already made its entry. It refuses a request that was used
+// for another ballot.
 func (p *pollBallots) isRepeatedEntry(doc sheetDoc, c ballot.Cast) (bool, error) {
 	old, known := doc.Readings[c.Request]
 	_, other := p.accepted[c.Request]
@@ -159,8 +168,8 @@ func (p *pollBallots) isRepeatedEntry(doc sheetDoc, c ballot.Cast) (bool, error)
 	return known, nil
 }
 
-// applyEntry validates c as the first or second entry of a paper ballot, and adds it to doc. If c is the second entry and agrees
-// with the first, it accepts the ballot and returns the receipt; otherwise the receipt is nil.
+// applyEntry validates c as the first or second entry of a paper ballot, and adds it to doc. If c is the second entry
+// and agrees with the first, it accepts the ballot and returns the receipt; otherwise the receipt is nil.
 func (p *pollBallots) applyEntry(doc *sheetDoc, c ballot.Cast) (*ballot.Receipt, error) {
 	if c.By.User == "" {
 		return nil, db.Invalid(ballot.CodeSheet, "缺少录入人")
@@ -176,16 +185,19 @@ func (p *pollBallots) applyEntry(doc *sheetDoc, c ballot.Cast) (*ballot.Receipt,
 	}
 	entry := ballot.Entry{Choice: c.Choice, Proxy: c.Proxy, By: c.By.User, Name: c.By.Name, At: p.at}
 	if doc.State == ballot.SheetOnce && doc.First.By == entry.By {
-		return nil, db.Conflict(ballot.CodeSheet, "第 %s 号的纸质票须由另一人作第二次录入。录错了的，请他照原票录，两遍不一致以后可以重录", c.Voter)
+		return nil, db.Conflict(ballot.CodeSheet,
+			"第 %s 号的纸质票须由另一人作第二次录入。录错了的，请他照原票录，两遍不一致以后可以重录", c.Voter)
 	}
 	if doc.State == ballot.SheetOnce && !doc.Admits(entry.By, entry.Name) {
-		return nil, db.Conflict(ballot.CodeSheet, "第 %s 号是入户票，须由见证人%s用自己的账号确认。他不能确认的，请%s在「入户表决」里重录，改写见证人",
+		return nil, db.Conflict(ballot.CodeSheet,
+			"第 %s 号是入户票，须由见证人%s用自己的账号确认。他不能确认的，请%s在「入户表决」里重录，改写见证人",
 			c.Voter, doc.Witness, doc.oldestEntry().Name)
 	}
 	doc.Signed, doc.Files = c.Signed, c.Files
 	doc.Readings[c.Request] = entry
 	if c.Channel == ballot.Door && doc.Witness == "" {
-		return nil, db.Invalid(ballot.CodeSheet, "第 %s 号没有等待确认的入户票；第一次录入须附照片并写明见证人", c.Voter)
+		return nil, db.Invalid(ballot.CodeSheet, "第 %s 号没有等待确认的入户票；第一次录入须附照片并写明见证人",
+			c.Voter)
 	}
 	if c.Channel == ballot.Door && c.Proxy != "" && len(c.Files) < 2 {
 		return nil, db.Invalid(ballot.CodeProxy, "受托代投须附委托书")
@@ -205,7 +217,8 @@ func (p *pollBallots) applyEntry(doc *sheetDoc, c ballot.Cast) (*ballot.Receipt,
 		return nil, nil
 	}
 	doc.Second, doc.State = &entry, ballot.SheetDifferent
-	if entry.Choice != doc.First.Choice || !p.isSameAgent(ballot.AgentKey(entry.Proxy), ballot.AgentKey(doc.First.Proxy)) {
+	if entry.Choice != doc.First.Choice ||
+		!p.isSameAgent(ballot.AgentKey(entry.Proxy), ballot.AgentKey(doc.First.Proxy)) {
 		return nil, nil
 	}
 	doc.State, doc.Late = ballot.SheetCounted, p.row.Entering
@@ -217,8 +230,8 @@ func (p *pollBallots) applyEntry(doc *sheetDoc, c ballot.Cast) (*ballot.Receipt,
 	return &receipt, err
 }
 
-// setReceivedTime sets doc.Received, if unset, to the stated time if that is past, and otherwise to now or, during late entry, to
-// the last moment of voting. It refuses a stated time at or after the close.
+// setReceivedTime sets doc.Received, if unset, to the stated time if that is past, and otherwise to now or, during late
+// entry, to the last moment of voting. It refuses a stated time at or after the close.
 func (p *pollBallots) setReceivedTime(doc *sheetDoc, stated time.Time) error {
 	closes := db.Moment(p.row.Closes)
 	switch {
@@ -245,7 +258,13 @@ func readSheet(tx *gorm.DB, people rolls.Roll, number, voter string) (sheetDoc, 
 }
 
 func saveSheet(tx *gorm.DB, people rolls.Roll, number string, doc sheetDoc) (err error) {
-	row := sheetRow{Poll: number, Voter: doc.Voter, State: string(doc.State), Late: doc.Late, Restored: len(doc.Earlier) > 0}
+	row := sheetRow{
+		Poll:     number,
+		Voter:    doc.Voter,
+		State:    string(doc.State),
+		Late:     doc.Late,
+		Restored: len(doc.Earlier) > 0,
+	}
 	if doc.State == ballot.SheetAside {
 		row.State, row.Aside = string(ballot.SheetOnce), true
 	}
@@ -258,7 +277,8 @@ func saveSheet(tx *gorm.DB, people rolls.Roll, number string, doc sheetDoc) (err
 // loadSheetReceipt returns the receipt of the voter's latest paper or door ballot.
 func loadSheetReceipt(tx *gorm.DB, c ballot.Cast) (*ballot.Receipt, error) {
 	var leaf leafRow
-	err := tx.Where("poll = ? AND voter = ? AND channel <> ?", c.Number, c.Voter, ballot.Web).Order("n DESC").Take(&leaf).Error
+	err := tx.Where("poll = ? AND voter = ? AND channel <> ?", c.Number, c.Voter, ballot.Web).Order("n DESC").
+		Take(&leaf).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the ballot of the sheet: %w", err)
 	}
@@ -266,8 +286,9 @@ func loadSheetReceipt(tx *gorm.DB, c ballot.Cast) (*ballot.Receipt, error) {
 	return &receipt, err
 }
 
-// Sheets lists, by voter number, up to limit paper ballots in a state ("": any), starting behind the voter number after. SheetAside
-// also selects ballots that were entered again after being set aside; SheetLate selects those accepted after voting closed.
+// Sheets lists, by voter number, up to limit paper ballots in a state ("": any), starting behind the voter number
+// after. SheetAside also selects ballots that were entered again after being set aside; SheetLate selects those
+// accepted after voting closed.
 func (r *Reader) Sheets(
 	ctx context.Context, number string, state ballot.SheetState, after string, limit int,
 ) ([]ballot.Sheet, error) {
@@ -285,8 +306,9 @@ func (r *Reader) Sheets(
 	if err != nil {
 		return nil, err
 	}
-	return db.List(q.Order("voter").Limit(limitOrDefault(limit)), "the sheets", func(row sheetRow) (ballot.Sheet, error) {
-		doc, err := rolls.Open[sheetDoc](people, row.encryptionLabel(), row.Body)
-		return doc.Sheet, err
-	})
+	return db.List(q.Order("voter").Limit(limitOrDefault(limit)), "the sheets",
+		func(row sheetRow) (ballot.Sheet, error) {
+			doc, err := rolls.Open[sheetDoc](people, row.encryptionLabel(), row.Body)
+			return doc.Sheet, err
+		})
 }

@@ -1,5 +1,5 @@
-// Package store persists polls (表决): rolls, ballots, running totals, objections and checkpoints. Its tables are written directly; they are
-// not projections of the event log.
+// Package store persists polls (表决): rolls, ballots, running totals, objections and checkpoints. Its tables are
+// written directly; they are not projections of the event log.
 package store
 
 import (
@@ -50,7 +50,10 @@ func New(s *core.Store) *Store {
 		Rolls:      gorm.Expr("SELECT number FROM polls"),
 		SealFormer: w.encryptLegacyData,
 		Sealed:     encryptedColumns(s.Rolls()),
-		Erase:      map[personal.Part]func(*gorm.DB, string) error{personal.Phones: w.erasePhones, personal.Names: w.eraseNames},
+		Erase: map[personal.Part]func(*gorm.DB, string) error{
+			personal.Phones: w.erasePhones,
+			personal.Names:  w.eraseNames,
+		},
 	})
 	return &Store{NewReader(s.Reader()), w}
 }

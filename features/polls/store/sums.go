@@ -37,7 +37,8 @@ type sum struct {
 // sumSigned is the pseudo-choice of voters who signed for a ballot paper and have not voted.
 const sumSigned = "signed"
 
-// sumFor returns a pointer to r's running sum for a choice or for sumSigned. Any unknown choice gets the sum of abstentions.
+// sumFor returns a pointer to r's running sum for a choice or for sumSigned. Any unknown choice gets the
+// sum of abstentions.
 func (r *sumRow) sumFor(choice string) *sum {
 	switch choice {
 	case string(ballot.Yes):
@@ -61,8 +62,12 @@ func (s sum) weight() rules.Weight { return rules.Weight{Heads: s.Heads, Area: s
 
 func (r sumRow) totals(counting rules.Counting) rules.Totals {
 	return rules.Totals{
-		Counting: counting, All: r.Roll.weight(), Yes: r.Yes.weight(), No: r.No.weight(), Abstain: r.Abstain.weight(),
-		Signed: r.Signed.weight(),
+		Counting: counting,
+		All:      r.Roll.weight(),
+		Yes:      r.Yes.weight(),
+		No:       r.No.weight(),
+		Abstain:  r.Abstain.weight(),
+		Signed:   r.Signed.weight(),
 	}
 }
 
@@ -79,7 +84,8 @@ const (
 	moveSumsEnd = ") v WHERE poll_sums.poll = ? AND poll_sums.building = v.column1"
 )
 
-// deltaValues returns r's yes, no, abstain and signed sums as the SQL parameters that the statement moveSums adds to the stored sums.
+// deltaValues returns r's yes, no, abstain and signed sums as the SQL parameters that the statement moveSums adds
+// to the stored sums.
 func (r *sumRow) deltaValues() []any {
 	var values []any
 	for _, s := range []sum{r.Yes, r.No, r.Abstain, r.Signed} {
@@ -95,7 +101,8 @@ func (p *pollBallots) saveSums(script *db.Script) error {
 		for _, building := range part {
 			values = append(append(values, building), p.sums[building].deltaValues()...)
 		}
-		err := script.Change(len(part), moveSums+db.Repeated(movedSums, len(part))+moveSumsEnd, append(values, p.row.Number)...)
+		err := script.Change(len(part), moveSums+db.Repeated(movedSums, len(part))+moveSumsEnd,
+			append(values, p.row.Number)...)
 		if err != nil {
 			return fmt.Errorf("add the ballots up: %w", err)
 		}
@@ -107,8 +114,8 @@ func (p *pollBallots) saveSums(script *db.Script) error {
 func (r *Reader) Cells(ctx context.Context, number string) ([]ballot.Cell, error) {
 	scan := func(rows *sql.Rows) (ballot.Cell, error) {
 		var c ballot.Cell
-		err := rows.Scan(&c.Building, &c.Voters, &c.Ballots, &c.All.Heads, &c.All.Area, &c.Yes.Heads, &c.Yes.Area, &c.No.Heads, &c.No.Area,
-			&c.Abstain.Heads, &c.Abstain.Area)
+		err := rows.Scan(&c.Building, &c.Voters, &c.Ballots, &c.All.Heads, &c.All.Area, &c.Yes.Heads, &c.Yes.Area,
+			&c.No.Heads, &c.No.Area, &c.Abstain.Heads, &c.Abstain.Area)
 		c.Cast.Heads = c.Yes.Heads + c.No.Heads + c.Abstain.Heads
 		c.Cast.Area = c.Yes.Area + c.No.Area + c.Abstain.Area
 		return c, err

@@ -15,8 +15,8 @@ import (
 	"gongzhi/store/rolls"
 )
 
-// voterRow is a voter of the frozen roll with the current ballot. The personal data is in personRow, so that casting, counting and
-// the public roll read little, even of a million voters.
+// voterRow is a voter of the frozen roll with the current ballot. The personal data is in personRow, so that casting,
+// counting and the public roll read little, even of a million voters.
 type voterRow struct {
 	Poll      string `gorm:"primaryKey"`
 	No        string `gorm:"primaryKey"`
@@ -44,7 +44,8 @@ type personRow struct {
 
 func (personRow) TableName() string { return "poll_persons" }
 
-// Person holds the encrypted fields of a ballot.Voter that voterRow lacks. Earlier releases stored the whole voter under the same JSON names.
+// Person holds the encrypted fields of a ballot.Voter that voterRow lacks. Earlier releases stored the whole voter
+// under the same JSON names.
 type Person struct {
 	Key       string   `json:"key"`
 	Units     []string `json:"units"`
@@ -61,7 +62,8 @@ type voterWithPerson struct {
 }
 
 func selectVotersWithPersons(q *gorm.DB) *gorm.DB {
-	return q.Table("poll_voters").Select(voterColumns + ", poll_persons.body").Joins("JOIN poll_persons USING (poll, no)")
+	return q.Table("poll_voters").Select(voterColumns + ", poll_persons.body").
+		Joins("JOIN poll_persons USING (poll, no)")
 }
 
 // personLabel returns the label to which the encryption of a voter's personal data is bound.
@@ -77,9 +79,22 @@ func (r voterWithPerson) voter(people rolls.Roll) (ballot.Voter, error) {
 	row := r.Row
 	p, err := rolls.Open[Person](people, personLabel(row.No), r.Body)
 	return ballot.Voter{
-		Key: p.Key, Units: p.Units, Address: p.Address, Names: p.Names, Speaker: p.Speaker, Contact: p.Contact, Developer: p.Developer,
-		No: row.No, Pseudonym: row.Pseudonym, Building: row.Building, Masked: row.Masked, Weight: row.weight(),
-		Choice: ballot.Choice(row.Choice), Channel: ballot.Channel(row.Channel), N: row.N, Signed: row.Signed,
+		Key:       p.Key,
+		Units:     p.Units,
+		Address:   p.Address,
+		Names:     p.Names,
+		Speaker:   p.Speaker,
+		Contact:   p.Contact,
+		Developer: p.Developer,
+		No:        row.No,
+		Pseudonym: row.Pseudonym,
+		Building:  row.Building,
+		Masked:    row.Masked,
+		Weight:    row.weight(),
+		Choice:    ballot.Choice(row.Choice),
+		Channel:   ballot.Channel(row.Channel),
+		N:         row.N,
+		Signed:    row.Signed,
 	}, err
 }
 
@@ -97,7 +112,9 @@ func limitOrDefault(limit int) int {
 }
 
 // Voters lists the voters who match f and whose numbers follow after, in order, with their personal data decrypted.
-func (r *Reader) Voters(ctx context.Context, number string, f ballot.VoterFilter, after string, limit int) ([]ballot.Voter, error) {
+func (r *Reader) Voters(
+	ctx context.Context, number string, f ballot.VoterFilter, after string, limit int,
+) ([]ballot.Voter, error) {
 	people, err := r.rolls.Roll(r.db.Read(ctx), number)
 	if err != nil {
 		return nil, err
@@ -109,19 +126,20 @@ func (r *Reader) Voters(ctx context.Context, number string, f ballot.VoterFilter
 			return nil, fmt.Errorf("read the building: %w", err)
 		}
 	}
-	rows, err := rolls.ReadMatching[voterWithPerson](people, r.db.Read(ctx), f.Text, after, limitOrDefault(limit), func() *gorm.DB {
-		q := selectVotersWithPersons(r.db.Read(ctx)).Where("poll = ? AND no > ?", number, after).Order("no")
-		if f.Building != "" {
-			q = q.Where("building = ? AND no BETWEEN ? AND ?", f.Building, building.FirstNo, building.LastNo)
-		}
-		if f.Last != "" {
-			q = q.Where("no <= ?", f.Last)
-		}
-		if f.Silent {
-			q = q.Where("choice = ''")
-		}
-		return q
-	})
+	rows, err := rolls.ReadMatching[voterWithPerson](people, r.db.Read(ctx), f.Text, after, limitOrDefault(limit),
+		func() *gorm.DB {
+			q := selectVotersWithPersons(r.db.Read(ctx)).Where("poll = ? AND no > ?", number, after).Order("no")
+			if f.Building != "" {
+				q = q.Where("building = ? AND no BETWEEN ? AND ?", f.Building, building.FirstNo, building.LastNo)
+			}
+			if f.Last != "" {
+				q = q.Where("no <= ?", f.Last)
+			}
+			if f.Silent {
+				q = q.Where("choice = ''")
+			}
+			return q
+		})
 	if err != nil {
 		return nil, fmt.Errorf("read voters: %w", err)
 	}
@@ -159,11 +177,15 @@ func loadVoterRow[R voterRow | voterWithPerson](q *gorm.DB, number, no string) (
 
 // RollVersions lists the versions of a roll, newest first.
 func (r *Reader) RollVersions(ctx context.Context, number string) ([]ballot.RollVersion, error) {
-	return db.List(r.db.Read(ctx).Where("poll = ?", number).Order("version DESC"), "the versions of the roll", pollRollRow.version)
+	return db.List(r.db.Read(ctx).Where("poll = ?", number).Order("version DESC"), "the versions of the roll",
+		pollRollRow.version)
 }
 
-// RollLines lists the decrypted lines of a roll version (0: the newest) in order, starting behind the line whose code is after.
-func (r *Reader) RollLines(ctx context.Context, number string, version int, after string, limit int) ([]ballot.Line, error) {
+// RollLines lists the decrypted lines of a roll version (0: the newest) in order, starting behind the line
+// whose code is after.
+func (r *Reader) RollLines(
+	ctx context.Context, number string, version int, after string, limit int,
+) ([]ballot.Line, error) {
 	if version == 0 {
 		p, err := r.loadPollRow(ctx, number)
 		if err != nil {
@@ -183,11 +205,15 @@ func (r *Reader) RollLines(ctx context.Context, number string, version int, afte
 		return nil, err
 	}
 	rows := make([]pollLineRow, 0, limitOrDefault(limit))
-	err = db.Each(r.db.Read(ctx), func(found *sql.Rows) error {
-		rows = append(rows, pollLineRow{Poll: number, Version: version})
-		return found.Scan(&rows[len(rows)-1].Code, &rows[len(rows)-1].Body)
-	}, "SELECT code, body FROM poll_lines WHERE poll = ? AND version = ? AND (place, code) > (?, ?) ORDER BY place, code LIMIT ?",
-		[]any{number, version, place, after, limitOrDefault(limit)})
+	err = db.Each(
+		r.db.Read(ctx),
+		func(found *sql.Rows) error {
+			rows = append(rows, pollLineRow{Poll: number, Version: version})
+			return found.Scan(&rows[len(rows)-1].Code, &rows[len(rows)-1].Body)
+		},
+		"SELECT code, body FROM poll_lines WHERE poll = ? AND version = ? AND (place, code) > (?, ?) ORDER BY place, code LIMIT ?",
+		[]any{number, version, place, after, limitOrDefault(limit)},
+	)
 	if err != nil {
 		return nil, fmt.Errorf("read the roll: %w", err)
 	}

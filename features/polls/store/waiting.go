@@ -16,16 +16,18 @@ import (
 	"gongzhi/store/rolls"
 )
 
-// A sheet that is neither counted nor set aside holds up the count, unless it is overtaken: its voter has since voted on the web, and
-// no signed list lets the paper replace that ballot.
+// A sheet that is neither counted nor set aside holds up the count, unless it is overtaken: its voter has since voted
+// on the web, and no signed list lets the paper replace that ballot.
 
 // overtakenReason is recorded for a sheet that is still overtaken when the ledger closes.
 const overtakenReason = "本人已在网上表决，以网上的为准"
 
-// selectUnfinishedSheets selects the sheets that are neither counted nor set aside, of voters with a ballot (voted) or without one.
+// selectUnfinishedSheets selects the sheets that are neither counted nor set aside, of voters with a ballot
+// (voted) or without one.
 func selectUnfinishedSheets(tx *gorm.DB, number string, voted bool) *gorm.DB {
 	return tx.Model(&sheetRow{}).Where("poll = ? AND state <> ? AND NOT aside", number, ballot.SheetCounted).
-		Where("(SELECT n > 0 FROM poll_voters v WHERE v.poll = poll_sheets.poll AND v.no = poll_sheets.voter) = ?", voted)
+		Where("(SELECT n > 0 FROM poll_voters v WHERE v.poll = poll_sheets.poll AND v.no = poll_sheets.voter) = ?",
+			voted)
 }
 
 // decryptSheets runs query, and returns its sheets decrypted and in the order of voters.
@@ -46,13 +48,15 @@ func decryptSheets(tx, query *gorm.DB, safe *rolls.Safe, number string) ([]sheet
 	})
 }
 
-// loadReplacingSheets returns the unfinished sheets of voters who already have a ballot, if a signature list lets the sheet replace it.
+// loadReplacingSheets returns the unfinished sheets of voters who already have a ballot, if a signature list lets the
+// sheet replace it.
 func loadReplacingSheets(tx *gorm.DB, safe *rolls.Safe, number string) ([]sheetDoc, error) {
 	docs, err := decryptSheets(tx, selectUnfinishedSheets(tx, number, true), safe, number)
 	return slices.DeleteFunc(docs, func(doc sheetDoc) bool { return doc.Signed == "" }), err
 }
 
-// countWaiting counts the unfinished sheets that block the count: those of voters without a ballot, and those that replace one.
+// countWaiting counts the unfinished sheets that block the count: those of voters without a ballot, and those
+// that replace one.
 func countWaiting(tx *gorm.DB, safe *rolls.Safe, number string) (int64, error) {
 	var n int64
 	if err := selectUnfinishedSheets(tx, number, false).Count(&n).Error; err != nil {
@@ -65,8 +69,10 @@ func countWaiting(tx *gorm.DB, safe *rolls.Safe, number string) (int64, error) {
 // SheetCounts counts the sheets that wait, that were entered after the close, and that are set aside.
 func (r *Reader) SheetCounts(ctx context.Context, number string) (c ballot.SheetCounts, err error) {
 	tx := r.db.Read(ctx)
-	err = tx.Model(&sheetRow{}).Select("count(CASE WHEN late THEN 1 END) AS late, count(CASE WHEN aside THEN 1 END) AS set_aside").
-		Where("poll = ?", number).Scan(&c).Error
+	err = tx.Model(&sheetRow{}).
+		Select("count(CASE WHEN late THEN 1 END) AS late, count(CASE WHEN aside THEN 1 END) AS set_aside").
+		Where("poll = ?", number).
+		Scan(&c).Error
 	if err != nil {
 		return c, fmt.Errorf("count the sheets: %w", err)
 	}
@@ -74,7 +80,8 @@ func (r *Reader) SheetCounts(ctx context.Context, number string) (c ballot.Sheet
 	return c, err
 }
 
-// WaitingSheets returns the sheets that block the count: up to limit whose voters have no ballot, then all that replace a ballot.
+// WaitingSheets returns the sheets that block the count: up to limit whose voters have no ballot, then all that
+// replace a ballot.
 func (r *Reader) WaitingSheets(ctx context.Context, number string, limit int) ([]ballot.WaitingSheet, error) {
 	tx := r.db.Read(ctx)
 	docs, err := decryptSheets(tx, selectUnfinishedSheets(tx, number, false).Limit(limit), r.rolls, number)
@@ -90,8 +97,9 @@ func (r *Reader) WaitingSheets(ctx context.Context, number string, limit int) ([
 	})
 }
 
-// SetAside records and audits that a voter's paper ballot, entered or not, does not count. A repeated call keeps the first reason.
-// It refuses a ballot that is already counted, and a poll that takes no paper ballots. clock converts the database's time to case time.
+// SetAside records and audits that a voter's paper ballot, entered or not, does not count. A repeated call keeps the
+// first reason. It refuses a ballot that is already counted, and a poll that takes no paper ballots. clock converts the
+// database's time to case time.
 func (w *Writer) SetAside(
 	ctx context.Context, number, voter, reason string, by procedure.Actor, clock func(time.Time) time.Time,
 ) (ballot.Sheet, error) {
@@ -118,7 +126,8 @@ func (w *Writer) SetAside(
 			return err
 		}
 		if doc.State == ballot.SheetCounted {
-			return db.Conflict(ballot.CodeVoted, "第 %s 号的票两遍一致，已经计票，不能再改为不计入。"+remedyOfMiscount, voter)
+			return db.Conflict(ballot.CodeVoted,
+				"第 %s 号的票两遍一致，已经计票，不能再改为不计入。"+remedyOfMiscount, voter)
 		}
 		now, err := w.db.Clock(tx, clock)
 		if err != nil {
@@ -129,12 +138,16 @@ func (w *Writer) SetAside(
 		if err := saveSheet(tx, people, number, doc); err != nil {
 			return err
 		}
-		return p.writeAuditEntry(tx, "登记不计入的表决票", record.AuditChange{Name: "第 " + voter + " 号", After: reason})
+		return p.writeAuditEntry(tx, "登记不计入的表决票", record.AuditChange{
+			Name:  "第 " + voter + " 号",
+			After: reason,
+		})
 	})
 	return doc.Sheet, err
 }
 
-// setAsideOvertaken sets aside all unfinished sheets of voters who have a ballot. The caller must ensure that none is to replace a ballot.
+// setAsideOvertaken sets aside all unfinished sheets of voters who have a ballot. The caller must ensure that none is
+// to replace a ballot.
 func setAsideOvertaken(tx *gorm.DB, safe *rolls.Safe, number string, at time.Time) error {
 	docs, err := decryptSheets(tx, selectUnfinishedSheets(tx, number, true), safe, number)
 	if err != nil || len(docs) == 0 {

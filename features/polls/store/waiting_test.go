@@ -13,7 +13,9 @@ import (
 var entryEnds = closes.AddDate(0, 0, 3)
 
 // enter stores one entry of a "yes" on paper at a moment.
-func enter(t *testing.T, b bundle, number string, voter int, by procedure.Actor, moment time.Time) (ballot.Sheet, error) {
+func enter(
+	t *testing.T, b bundle, number string, voter int, by procedure.Actor, moment time.Time,
+) (ballot.Sheet, error) {
 	t.Helper()
 	request := by.User + moment.String() + string(rune('a'+voter))
 	s, _, err := b.EnterSheet(t.Context(), sheet(number, voter, ballot.Yes, by, request), at(moment))

@@ -15,7 +15,8 @@ const callKind procedure.Kind = "grant"
 // archiveWords are the words in which the archives of a purchase and of a call differ.
 type archiveWords struct{ round, firm, offer, price string }
 
-// archiveWordsOf returns the Chinese terms for round, firm, offer and price: those of a call for projects, or of a purchase.
+// archiveWordsOf returns the Chinese terms for round, firm, offer and price: those of a call for projects,
+// or of a purchase.
 func archiveWordsOf(c record.Case) archiveWords {
 	if c.Kind == callKind {
 		return archiveWords{round: "征集", firm: "社会组织", offer: "申报书", price: "申请金额"}
@@ -33,8 +34,12 @@ func (s *Service) archiveProjectLinks(ctx context.Context, c record.Case, list *
 		return err
 	}
 	for _, child := range family.Children {
-		list.Add(child.KindName+" "+child.Number, cases.ArchiveFile{Name: "资助协议、验收书、结果公告和合同台账", What: "已有的在 " + child.Number + " 自己的档案里，须另行导出",
-			At: child.StartedAt, Link: cases.CasePage(child.Number, "")})
+		list.Add(child.KindName+" "+child.Number, cases.ArchiveFile{
+			Name: "资助协议、验收书、结果公告和合同台账",
+			What: "已有的在 " + child.Number + " 自己的档案里，须另行导出",
+			At:   child.StartedAt,
+			Link: cases.CasePage(child.Number, ""),
+		})
 	}
 	return nil
 }

@@ -11,7 +11,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// archiveCommittee adds what happened to each member of the last evaluation: links, declarations, scores and replacements.
+// archiveCommittee adds what happened to each member of the last evaluation: links, declarations, scores
+// and replacements.
 func (s *Service) archiveCommittee(ctx context.Context, c record.Case, list *cases.Archive) error {
 	if s.Hooks[c.Kind].Standings == nil {
 		return nil
@@ -31,8 +32,14 @@ func (s *Service) archiveCommittee(ctx context.Context, c record.Case, list *cas
 		}
 	}
 	if len(times) > 0 {
-		list.Add("评审", cases.ArchiveFile{Name: name, What: "链接、声明、打分和更换", At: slices.MaxFunc(times, time.Time.Compare), Link: cases.CasePage(c.Number, ""),
-			Label: name, Content: textFile(lines...)})
+		list.Add("评审", cases.ArchiveFile{
+			Name:    name,
+			What:    "链接、声明、打分和更换",
+			At:      slices.MaxFunc(times, time.Time.Compare),
+			Link:    cases.CasePage(c.Number, ""),
+			Label:   name,
+			Content: textFile(lines...),
+		})
 	}
 	return nil
 }

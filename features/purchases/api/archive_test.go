@@ -13,7 +13,8 @@ import (
 func TestArchiveListsOffersThatWereNeverOpened(t *testing.T) {
 	t.Parallel()
 	m := newMarket(t)
-	require.Equal(t, http.StatusSeeOther, m.Registers(purchasestest.Sunny).Offers("912,000", "每日送餐", "响应.txt:报价明细").Code)
+	require.Equal(t, http.StatusSeeOther,
+		m.Registers(purchasestest.Sunny).Offers("912,000", "每日送餐", "响应.txt:报价明细").Code)
 	archive := func(login string) string {
 		r := m.As(login).Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/archive", nil)
 		require.Equal(t, http.StatusOK, r.Code)

@@ -135,8 +135,8 @@ type ContractRights struct {
 
 var serviceRecordRoles = []procedure.Role{procedure.StreetOffice, procedure.CommunityDirector}
 
-// canSeeAnyUnit reports whether the user's scope or post in a finance office covers one of the unit codes. Other permissions for only
-// some procedures do not count.
+// canSeeAnyUnit reports whether the user's scope or post in a finance office covers one of the unit codes. Other
+// permissions for only some procedures do not count.
 func (s *Service) canSeeAnyUnit(ctx context.Context, codes []string, units map[string]record.Unit) bool {
 	var financed []string
 	for _, seat := range access.From(ctx).Seats("") {
@@ -145,14 +145,15 @@ func (s *Service) canSeeAnyUnit(ctx context.Context, codes []string, units map[s
 		}
 	}
 	return slices.ContainsFunc(codes, func(code string) bool {
-		return access.IsBelowAny(units[code].Path, financed) || slices.ContainsFunc(access.From(ctx).Scope, func(g record.Grant) bool {
-			return len(g.Kinds) == 0 && (g.Everything || access.IsBelowAny(units[code].Path, g.Paths))
-		})
+		return access.IsBelowAny(units[code].Path, financed) ||
+			slices.ContainsFunc(access.From(ctx).Scope, func(g record.Grant) bool {
+				return len(g.Kinds) == 0 && (g.Everything || access.IsBelowAny(units[code].Path, g.Paths))
+			})
 	})
 }
 
-// visibleContracts returns the contracts whose buyer or served communities the user may see. If unit is not empty, the buyer or one
-// of the communities must also be that unit or lie below it.
+// visibleContracts returns the contracts whose buyer or served communities the user may see. If unit is not empty, the
+// buyer or one of the communities must also be that unit or lie below it.
 func (s *Service) visibleContracts(ctx context.Context, unit string) ([]ContractRow, error) {
 	all, err := s.Contracts.Contracts(ctx)
 	if err != nil {
@@ -166,7 +167,9 @@ func (s *Service) visibleContracts(ctx context.Context, unit string) ([]Contract
 	hasPassed := func(day calendar.Date) bool { return !day.IsZero() && day.String() < s.Clock.Today() }
 	for _, c := range all {
 		about := append([]string{c.Unit}, c.Communities...)
-		within := unit == "" || slices.ContainsFunc(about, func(code string) bool { return access.IsBelowAny(units[code].Path, []string{units[unit].Path}) })
+		within := unit == "" || slices.ContainsFunc(about, func(code string) bool {
+			return access.IsBelowAny(units[code].Path, []string{units[unit].Path})
+		})
 		if !within || !s.canSeeAnyUnit(ctx, about, units) {
 			continue
 		}
@@ -184,7 +187,9 @@ func (s *Service) visibleContracts(ctx context.Context, unit string) ([]Contract
 	return rows, nil
 }
 
-func (s *Service) listContracts(ctx context.Context, in *contractsInput) (*rest.Reply[record.Page[ContractRow]], error) {
+func (s *Service) listContracts(
+	ctx context.Context, in *contractsInput,
+) (*rest.Reply[record.Page[ContractRow]], error) {
 	rows, err := s.visibleContracts(ctx, in.Unit)
 	if err != nil {
 		return nil, err
@@ -214,7 +219,8 @@ type visibleContract struct {
 
 // canRecordService reports whether the session may write and reverse the service records of a community.
 func (h visibleContract) canRecordService(community string) bool {
-	return h.may.Buy || (h.may.Serve && access.IsBelowAny(h.units[community].Path, []string{h.units[h.serviceRecorder.Unit].Path}))
+	return h.may.Buy ||
+		(h.may.Serve && access.IsBelowAny(h.units[community].Path, []string{h.units[h.serviceRecorder.Unit].Path}))
 }
 
 // loadContract reads a contract with the session's rights to it. A contract that the session may not see is not found.
@@ -268,7 +274,9 @@ func (s *Service) getContract(ctx context.Context, in *rest.IDPath) (*rest.Reply
 			return nil, err
 		}
 		if cancelled { // nothing else is due under it
-			v.Terminable, v.Dues = true, []contracts.Due{{Day: calendar.DateOf(s.Clock.Now()).String(), What: cancelledText(b)}}
+			v.Terminable, v.Dues = true, []contracts.Due{
+				{Day: calendar.DateOf(s.Clock.Now()).String(), What: cancelledText(b)},
+			}
 		}
 	}
 	if err := s.excuseAcceptances(ctx, h.book.Case, v.Dues); err != nil {
@@ -285,7 +293,10 @@ func (s *Service) getContract(ctx context.Context, in *rest.IDPath) (*rest.Reply
 }
 
 // ledgerAccounts are the accounts in the order in which the contract's page shows them.
-var ledgerAccounts = []contracts.Account{contracts.Funds, contracts.Granted, contracts.Open, contracts.Owed, contracts.Claim, contracts.Paid, contracts.Held, contracts.Given, contracts.Forfeit}
+var ledgerAccounts = []contracts.Account{
+	contracts.Funds, contracts.Granted, contracts.Open, contracts.Owed, contracts.Claim, contracts.Paid, contracts.Held,
+	contracts.Given, contracts.Forfeit,
+}
 
 // contractView builds a contract's page from its book alone.
 func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractView {
@@ -294,10 +305,35 @@ func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractVi
 	if b.Void {
 		h.may = ContractRights{}
 	}
-	v := ContractView{ID: h.id, Terms: b.Terms, Channel: b.Channel.Label(), Buyer: place(b.Unit), Places: []ContractPlace{}, Total: b.Summary(h.id).Price,
-		Stages: b.Stages, Dues: b.Dues(calendar.DateOf(s.Clock.Now()), l), Years: []ContractYear{}, Bonds: []ContractDeposit{}, Lines: []ContractLine{}, Settles: b.Unsettled(), Back: b.Overpayment(), Finished: b.Finished(), Void: b.Void, Head: b.Head, Broken: b.Broken, May: h.may, Today: s.Clock.Today(),
-		Terminable: b.Terminable(), Termination: b.Termination(), Freed: b.FreedBudget(), Rejected: b.Rejected(),
-		WrittenOff: b.WrittenOff(), Accepted: b.AcceptedValue(), FollowsCase: b.FollowsCase(), Missed: b.DescribeMissed()}
+	v := ContractView{
+		ID:          h.id,
+		Terms:       b.Terms,
+		Channel:     b.Channel.Label(),
+		Buyer:       place(b.Unit),
+		Places:      []ContractPlace{},
+		Total:       b.Summary(h.id).Price,
+		Stages:      b.Stages,
+		Dues:        b.Dues(calendar.DateOf(s.Clock.Now()), l),
+		Years:       []ContractYear{},
+		Bonds:       []ContractDeposit{},
+		Lines:       []ContractLine{},
+		Settles:     b.Unsettled(),
+		Back:        b.Overpayment(),
+		Finished:    b.Finished(),
+		Void:        b.Void,
+		Head:        b.Head,
+		Broken:      b.Broken,
+		May:         h.may,
+		Today:       s.Clock.Today(),
+		Terminable:  b.Terminable(),
+		Termination: b.Termination(),
+		Freed:       b.FreedBudget(),
+		Rejected:    b.Rejected(),
+		WrittenOff:  b.WrittenOff(),
+		Accepted:    b.AcceptedValue(),
+		FollowsCase: b.FollowsCase(),
+		Missed:      b.DescribeMissed(),
+	}
 	earned, isExact := b.EarnedAdvance()
 	v.Earned, v.EarnedOpen = earned, !isExact
 	if h.may.Pay {
@@ -314,20 +350,40 @@ func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractVi
 	}
 	slices.SortFunc(v.Years, func(a, b ContractYear) int { return a.Year - b.Year })
 	for _, bond := range b.Bonds {
-		v.Bonds = append(v.Bonds, ContractDeposit{Bond: bond, Title: bond.Kind.Title(), Returned: b.Returned(bond.Kind).String(), Kept: b.Refund(bond.Kind).Kept})
+		v.Bonds = append(v.Bonds, ContractDeposit{
+			Bond:     bond,
+			Title:    bond.Kind.Title(),
+			Returned: b.Returned(bond.Kind).String(),
+			Kept:     b.Refund(bond.Kind).Kept,
+		})
 	}
 	for _, a := range ledgerAccounts {
 		v.Accounts = append(v.Accounts, ContractAccount{Account: a, Title: a.Title(), Fen: b.Balances[a]})
 	}
 	for _, e := range slices.Backward(b.Entries) {
-		line := ContractLine{Seq: e.Seq, What: b.EntryTitle(e), Text: b.DescribeEntry(e, place), By: e.By.Title(), At: e.At, Moves: []contracts.Posting{},
-			Agreement: b.IsAgreement(e.Seq), Reversed: b.Undone(e.Seq), Pending: b.AwaitsReview(e.Seq) && !b.Void, Demands: e.Demands, Warnings: e.Warnings}
+		line := ContractLine{
+			Seq:       e.Seq,
+			What:      b.EntryTitle(e),
+			Text:      b.DescribeEntry(e, place),
+			By:        e.By.Title(),
+			At:        e.At,
+			Moves:     []contracts.Posting{},
+			Agreement: b.IsAgreement(e.Seq),
+			Reversed:  b.Undone(e.Seq),
+			Pending:   b.AwaitsReview(e.Seq) && !b.Void,
+			Demands:   e.Demands,
+			Warnings:  e.Warnings,
+		}
 		line.WriteOff = e.WriteOff != nil
 		line.Postpones = b.DescribePostponement(e.Seq)
 		for _, u := range unrecovered {
 			if u.Seq == e.Seq {
 				text := u.Text + "。应当扣回的，请冲销这次验收，按全额重新验收"
-				line.Warnings = append(slices.Clip(line.Warnings), procedure.Finding{Level: procedure.Warn, Code: contracts.CodeAbove, Message: text})
+				line.Warnings = append(slices.Clip(line.Warnings), procedure.Finding{
+					Level:   procedure.Warn,
+					Code:    contracts.CodeAbove,
+					Message: text,
+				})
 			}
 		}
 		if e.Acceptance != nil && v.Group == nil {
@@ -343,7 +399,8 @@ func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractVi
 	return v
 }
 
-// addLineActions marks the entries in v.Lines that the user may reverse or review, and refreshes Demands (see recheckReview) if pending.
+// addLineActions marks the entries in v.Lines that the user may reverse or review, and refreshes Demands (see
+// recheckReview) if pending.
 func (s *Service) addLineActions(ctx context.Context, h visibleContract, v *ContractView) (err error) {
 	for i := range v.Lines {
 		line := &v.Lines[i]

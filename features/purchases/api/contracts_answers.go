@@ -13,11 +13,13 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// Some answers in a case make their entry in the book: see purchasing.CaseEntry. A client may still make that entry itself. Before the
-// answer, the answer adds nothing; after it, the client's entry takes the place of the answer's.
+// Some answers in a case make their entry in the book: see purchasing.CaseEntry. A client may still make that entry
+// itself. Before the answer, the answer adds nothing; after it, the client's entry takes the place of the answer's.
 
 // loadCaseEntries returns the entries that the answers of a contract's open case have made or will make.
-func (s *Service) loadCaseEntries(ctx context.Context, c record.Case, b *contracts.Book) ([]purchasing.CaseEntry, error) {
+func (s *Service) loadCaseEntries(
+	ctx context.Context, c record.Case, b *contracts.Book,
+) ([]purchasing.CaseEntry, error) {
 	entries := s.Hooks[c.Kind].CaseEntries
 	if entries == nil || !c.State.Open() {
 		return nil, nil
@@ -25,8 +27,8 @@ func (s *Service) loadCaseEntries(ctx context.Context, c record.Case, b *contrac
 	return entries(ctx, c.Number, b.ForCase())
 }
 
-// enterAnswers makes the entries of a case's answers in the name of those who gave them. First it reverses those whose answer now
-// has another day. If the book refuses that, because money has moved, the entry stands.
+// enterAnswers makes the entries of a case's answers in the name of those who gave them. First it reverses those whose
+// answer now has another day. If the book refuses that, because money has moved, the entry stands.
 func (s *Service) enterAnswers(ctx context.Context, c record.Case) error {
 	if s.Hooks[c.Kind].CaseEntries == nil || !c.State.Open() {
 		return nil
@@ -48,7 +50,10 @@ func (s *Service) enterAnswers(ctx context.Context, c record.Case) error {
 		if !e.FromCase || slices.Contains(slicex.Map(wanted, contracts.CaseKey), key) {
 			continue
 		}
-		undo := contracts.Entry{Key: e.Key + ".undo", Undo: &contracts.Undo{Seq: e.Seq, Why: "办件里的这一步已经更正，以办件为准。"}}
+		undo := contracts.Entry{
+			Key:  e.Key + ".undo",
+			Undo: &contracts.Undo{Seq: e.Seq, Why: "办件里的这一步已经更正，以办件为准。"},
+		}
 		after, err := s.appendEntry(ctx, id, procedure.SystemEngine, b.Terms, undo)
 		if err == nil {
 			b = after

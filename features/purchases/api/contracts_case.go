@@ -20,8 +20,9 @@ func (s *Service) loadContractCase(ctx context.Context, b *contracts.Book) (reco
 	return kase, err
 }
 
-// isArchived reports whether a book takes no more entries: its case is completed or revoked, and the contract is finished and settled. A
-// small purchase that the last entry has closed keeps its book open, or nobody could correct that entry.
+// isArchived reports whether a book takes no more entries: its case is completed or revoked, and the contract is
+// finished and settled. A small purchase that the last entry has closed keeps its book open, or nobody could
+// correct that entry.
 func isArchived(b *contracts.Book, kase record.Case, closesTasks bool) bool {
 	if kase.Kind == purchasing.Small && closesTasks {
 		return false
@@ -29,27 +30,31 @@ func isArchived(b *contracts.Book, kase record.Case, closesTasks bool) bool {
 	return (kase.State == procedure.Completed || kase.State == procedure.Revoked) && b.Finished() && !b.Unsettled()
 }
 
-// isClosedSmall reports whether a case is a closed small purchase whose book stays open. A superior reverses its entries, and the buyer
-// replaces them.
+// isClosedSmall reports whether a case is a closed small purchase whose book stays open. A superior reverses its
+// entries, and the buyer replaces them.
 func isClosedSmall(kase record.Case, closesTasks bool) bool {
-	return kase.Kind == purchasing.Small && closesTasks && (kase.State == procedure.Completed || kase.State == procedure.Revoked)
+	return kase.Kind == purchasing.Small && closesTasks &&
+		(kase.State == procedure.Completed || kase.State == procedure.Revoked)
 }
 
-// checkEntryAgainstCase refuses an entry that would contradict the contract's case, and any entry once the book is archived. It sets
-// e.Restates if the case must record the entry as a restatement. An entry that the book already has passes unchecked.
+// checkEntryAgainstCase refuses an entry that would contradict the contract's case, and any entry once the book is
+// archived. It sets e.Restates if the case must record the entry as a restatement. An entry that the book already has
+// passes unchecked.
 func (s *Service) checkEntryAgainstCase(ctx context.Context, contract visibleContract, e *contracts.Entry) error {
 	book, kase := contract.book, contract.kase
 	if kase.Number == "" || slices.ContainsFunc(book.Entries, func(o contracts.Entry) bool { return o.Key == e.Key }) {
 		return nil
 	}
-	if e.Review != nil && book.Postpones(e.Review.Seq) { // it moves no money, and the last payment may have closed the case
+	// it moves no money, and the last payment may have closed the case
+	if e.Review != nil && book.Postpones(e.Review.Seq) {
 		return nil
 	}
 
 	if err := checkEntryAfterClosing(contract, *e); err != nil {
 		return err
 	}
-	if t := book.Termination(); t != nil && t.Ground == contracts.Annulled { // the case has gone on without this contract
+	// the case has gone on without this contract
+	if t := book.Termination(); t != nil && t.Ground == contracts.Annulled {
 		return s.checkEntryAfterAnnulment(ctx, book, *e)
 	}
 
@@ -82,22 +87,29 @@ func checkEntryAfterClosing(contract visibleContract, e contracts.Entry) error {
 	archived := isArchived(book, kase, closesTasks)
 	closed := isClosedSmall(kase, closesTasks) && !book.FollowsCase()
 	if e.Void != nil && (closed || (kase.State == procedure.Completed && closesTasks && !archived)) {
-		return procedure.Errorf(procedure.Conflict, contracts.CodeVoid, "办件 %s 已经办结，登记不能再作废。验收、支付写错的，冲销以后重新登记。", book.Case)
+		return procedure.Errorf(procedure.Conflict, contracts.CodeVoid,
+			"办件 %s 已经办结，登记不能再作废。验收、支付写错的，冲销以后重新登记。", book.Case)
 	}
 
-	replaces := slices.ContainsFunc(book.Entries, func(o contracts.Entry) bool { return book.Undone(o.Seq) && o.What() == e.What() })
+	replaces := slices.ContainsFunc(book.Entries, func(o contracts.Entry) bool {
+		return book.Undone(o.Seq) && o.What() == e.What()
+	})
 	changesTerms := e.Supplement != nil || ((e.Reduction != nil || e.Termination != nil) && !replaces)
 	if closed && e.Undo == nil && (book.Finished() || changesTerms) {
-		return procedure.Conflictf(contracts.CodeClosed, "办件 %s 已经办结，不能再登记。验收、支付写错的，请街道负责人冲销以后重新登记。", book.Case)
+		return procedure.Conflictf(contracts.CodeClosed,
+			"办件 %s 已经办结，不能再登记。验收、支付写错的，请街道负责人冲销以后重新登记。", book.Case)
 	}
 
 	if archived && kase.Kind == purchasing.Small {
-		return procedure.Errorf(procedure.Conflict, contracts.CodeClosed, "办件 %s 已经办结，台账不能再登记或者冲销。发现有错的，请写书面说明，经街道负责人签字后与档案一同保存。", book.Case)
+		return procedure.Errorf(procedure.Conflict, contracts.CodeClosed,
+			"办件 %s 已经办结，台账不能再登记或者冲销。发现有错的，请写书面说明，经街道负责人签字后与档案一同保存。",
+			book.Case)
 	}
 
 	if archived {
 		return procedure.Errorf(procedure.Conflict, contracts.CodeClosed,
-			"办件 %s 已经归档，台账随档案封存，不能再登记或者冲销（政府采购法第四十二条）。发现有错的，请写书面说明，经街道负责人签字后与档案一同保存。", book.Case)
+			"办件 %s 已经归档，台账随档案封存，不能再登记或者冲销（政府采购法第四十二条）。发现有错的，请写书面说明，经街道负责人签字后与档案一同保存。",
+			book.Case)
 	}
 
 	return nil
@@ -111,7 +123,8 @@ func (s *Service) checkEntryAfterAnnulment(ctx context.Context, book *contracts.
 	if other, err := s.findContractID(ctx, book.Case); err != nil || other == "" {
 		return err
 	}
-	return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "采购 %s 已经登记了新的合同：须先作废它，才能冲销这次解除。", book.Case)
+	return procedure.Errorf(procedure.Conflict, contracts.CodePurchase,
+		"采购 %s 已经登记了新的合同：须先作废它，才能冲销这次解除。", book.Case)
 }
 
 // requireLastPaymentOpen refuses a termination once the case has taken over the payment of the last milestone.
@@ -121,12 +134,14 @@ func requireLastPaymentOpen(ctx context.Context, book *contracts.Book, hooks pur
 		return err
 	}
 	if taken.Paid {
-		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "办件 %s 已经按验收结果办完最后一期的支付，不能再解除。承接单位中途退出的，请在绩效评价里写明。", book.Case)
+		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase,
+			"办件 %s 已经按验收结果办完最后一期的支付，不能再解除。承接单位中途退出的，请在绩效评价里写明。", book.Case)
 	}
 	return nil
 }
 
-// checkVoid refuses to void b if its case has recorded an acceptance, termination or settlement of b, or has yet to record a restatement.
+// checkVoid refuses to void b if its case has recorded an acceptance, termination or settlement of b, or has yet to
+// record a restatement.
 func (s *Service) checkVoid(ctx context.Context, b *contracts.Book, hooks purchasing.Hooks) error {
 	for _, e := range slices.Backward(b.EntriesInForce()) {
 		if e.Acceptance == nil && e.Termination == nil && e.Settlement == nil {
@@ -138,14 +153,17 @@ func (s *Service) checkVoid(ctx context.Context, b *contracts.Book, hooks purcha
 		}
 		corrects, err := b.Restates(contracts.Entry{Undo: &contracts.Undo{Seq: e.Seq}}, taken)
 		if err != nil || (corrects && e.Settlement != nil) {
-			return procedure.Errorf(procedure.Conflict, contracts.CodeVoid, "办件 %s 已经确认%s，登记不能再作废：请在办件里继续办理。", b.Case, e.What())
+			return procedure.Errorf(procedure.Conflict, contracts.CodeVoid,
+				"办件 %s 已经确认%s，登记不能再作废：请在办件里继续办理。", b.Case, e.What())
 		} else if corrects {
-			return procedure.Errorf(procedure.Conflict, contracts.CodeVoid, "办件 %s 已经记下第 %d 笔验收：请先冲销它，在办件里更正，再作废。", b.Case, e.Seq)
+			return procedure.Errorf(procedure.Conflict, contracts.CodeVoid,
+				"办件 %s 已经记下第 %d 笔验收：请先冲销它，在办件里更正，再作废。", b.Case, e.Seq)
 		}
 	}
 	h, err := procedure.ReadState(ctx, s.Reader, b.Case, purchasing.FoldHistory)
 	if err == nil && len(purchasing.UnrecordedRestatements(b.ForCase(), h)) > 0 {
-		return procedure.Errorf(procedure.Conflict, contracts.CodeVoid, "请先在办件 %s 里办理「更正验收和支付」，再作废。", b.Case)
+		return procedure.Errorf(procedure.Conflict, contracts.CodeVoid,
+			"请先在办件 %s 里办理「更正验收和支付」，再作废。", b.Case)
 	}
 	return err
 }
@@ -162,7 +180,8 @@ func (s *Service) addCaseState(ctx context.Context, h visibleContract, v *Contra
 	if v.Closed = isArchived(b, kase, v.ClosesTasks); v.Closed {
 		v.May, v.Account = ContractRights{}, ""
 	}
-	if !kase.State.Open() || kase.Number == "" || !slices.ContainsFunc(b.Entries, func(e contracts.Entry) bool { return e.Restates }) {
+	if !kase.State.Open() || kase.Number == "" ||
+		!slices.ContainsFunc(b.Entries, func(e contracts.Entry) bool { return e.Restates }) {
 		return nil
 	}
 	history, err := procedure.ReadState(ctx, s.Reader, b.Case, purchasing.FoldHistory)
@@ -170,8 +189,11 @@ func (s *Service) addCaseState(ctx context.Context, h visibleContract, v *Contra
 	return err
 }
 
-// openChangeRevocation opens the task for a new change notice, if the contract's case has published a change that is now reversed.
-func (s *Service) openChangeRevocation(ctx context.Context, kind procedure.Kind, b *contracts.Book, by procedure.Actor) error {
+// openChangeRevocation opens the task for a new change notice, if the contract's case has published a change
+// that is now reversed.
+func (s *Service) openChangeRevocation(
+	ctx context.Context, kind procedure.Kind, b *contracts.Book, by procedure.Actor,
+) error {
 	settles := s.Hooks[kind].Settles
 	if settles == nil {
 		return nil

@@ -19,8 +19,16 @@ func TestContractTakesFullWidthCodes(t *testing.T) {
 	w := purchasestest.New(t)
 	w.Stock()
 	register := func(code string) *httptest.ResponseRecorder {
-		p := contracts.Provider{Name: "示例-暖阳", Code: code, Members: []purchasing.ConsortiumMember{{Name: "示例-暖阳", Code: code}, {Name: "示例-春晖", Code: "５２５１０１００ＭＪ0000018w"}}}
-		return w.As("street").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, map[string]any{"provider": p}))
+		p := contracts.Provider{
+			Name: "示例-暖阳",
+			Code: code,
+			Members: []purchasing.ConsortiumMember{
+				{Name: "示例-暖阳", Code: code},
+				{Name: "示例-春晖", Code: "５２５１０１００ＭＪ0000018w"},
+			},
+		}
+		return w.As("street").Do(http.MethodPost, "/contracts",
+			purchasestest.ContractBody(t, map[string]any{"provider": p}))
 	}
 	servertest.RefusedWith(t, register("９１３５０１００m000100y44"), 422, contracts.CodeTerms)
 	p := servertest.Read[purchaseapi.ContractView](t, register("９１３５０１００m000100y43")).Terms.Provider

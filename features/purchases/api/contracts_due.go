@@ -13,7 +13,9 @@ import (
 )
 
 // setPayDay sets the last day to pay or repay what an acceptance, a settlement or a termination makes due.
-func (s *Service) setPayDay(ctx context.Context, b *contracts.Book, kind procedure.Kind, e contracts.Entry) (err error) {
+func (s *Service) setPayDay(
+	ctx context.Context, b *contracts.Book, kind procedure.Kind, e contracts.Entry,
+) (err error) {
 	switch {
 	case e.Acceptance != nil:
 		e.Acceptance.PayBy, err = s.paymentDeadline(ctx, b, kind, e.Acceptance.Day, purchasing.AfterAcceptance)
@@ -27,9 +29,12 @@ func (s *Service) setPayDay(ctx context.Context, b *contracts.Book, kind procedu
 	return err
 }
 
-// paymentDeadline returns the last day for a payment that has become due on a day, by the contract's payment period. If the case has
-// a payment stage, as a grant's project does, it uses the due day of that stage's open task, or else the stage's period.
-func (s *Service) paymentDeadline(ctx context.Context, b *contracts.Book, kind procedure.Kind, day calendar.Date, due purchasing.Payment) (calendar.Date, error) {
+// paymentDeadline returns the last day for a payment that has become due on a day, by the contract's payment
+// period. If the case has a payment stage, as a grant's project does, it uses the due day of that stage's open
+// task, or else the stage's period.
+func (s *Service) paymentDeadline(
+	ctx context.Context, b *contracts.Book, kind procedure.Kind, day calendar.Date, due purchasing.Payment,
+) (calendar.Date, error) {
 	paymentStage := s.Hooks[kind].PaymentStage
 	if paymentStage == nil {
 		return s.periodEnd(ctx, day, b.PayWithin, calendar.Day)
@@ -66,7 +71,8 @@ func (s *Service) findAcceptanceInTime(ctx context.Context, number string) (*rec
 	return nil, err
 }
 
-// excuseAcceptances marks the ended milestones among dues as not late while the contract's case has time to accept them.
+// excuseAcceptances marks the ended milestones among dues as not late while the contract's case has
+// time to accept them.
 func (s *Service) excuseAcceptances(ctx context.Context, number string, dues []contracts.Due) error {
 	t, err := s.findAcceptanceInTime(ctx, number)
 	for i, d := range dues {
@@ -77,7 +83,8 @@ func (s *Service) excuseAcceptances(ctx context.Context, number string, dues []c
 	return err
 }
 
-// findKeptDays returns the days of payment that a contract has had in its void books: those of its case, or else of its number.
+// findKeptDays returns the days of payment that a contract has had in its void books: those of its case, or
+// else of its number.
 func (s *Service) findKeptDays(ctx context.Context, terms contracts.Terms) (days []contracts.KeptDay, err error) {
 	all, err := s.Contracts.VoidContracts(ctx, terms.Unit)
 	if err != nil {

@@ -16,8 +16,8 @@ import (
 )
 
 // A fact is entered once: the signing registers the contract, and an entry in the book answers the task that waits for
-// it. Both happen in the request of the user who has entered the fact, after it is stored. If that second step is refused
-// or lost, the user registers or answers by hand, as in a case with purchasing.LedgerByHand.
+// it. Both happen in the request of the user who has entered the fact, after it is stored. If that second step is
+// refused or lost, the user registers or answers by hand, as in a case with purchasing.LedgerByHand.
 
 // buyerOf returns the code of the street that buys in a case. A community may have filed it.
 func buyerOf(ctx context.Context, c record.Case) string {
@@ -72,7 +72,8 @@ func (s *Service) followSigning(ctx context.Context, c record.Case) error {
 	return s.logRefusal(ctx, c, err)
 }
 
-// logRefusal returns err unless it is a refusal of the book. That it only logs, because the buyer can make the entry by hand.
+// logRefusal returns err unless it is a refusal of the book. That it only logs, because the buyer can make
+// the entry by hand.
 func (s *Service) logRefusal(ctx context.Context, c record.Case, err error) error {
 	if refusal := procedure.AsError(err); refusal != nil {
 		s.Logger.WarnContext(ctx, "a contract's book does not follow its case", "case", c.Number, "error", refusal.Code)
@@ -81,9 +82,9 @@ func (s *Service) logRefusal(ctx context.Context, c record.Case, err error) erro
 	return err
 }
 
-// registerSigned registers the contract that a case has signed, unless it has a book or the buyer has voided it. A book that still
-// follows its case is voided by the system once the case has other terms or none. Its author is the author of the next book too, so
-// that confirming a correction does not change who may review an advance.
+// registerSigned registers the contract that a case has signed, unless it has a book or the buyer has voided it. A book
+// that still follows its case is voided by the system once the case has other terms or none. Its author is the author
+// of the next book too, so that confirming a correction does not change who may review an advance.
 func (s *Service) registerSigned(ctx context.Context, c record.Case) error {
 	all, err := s.Contracts.Contracts(ctx)
 	if err != nil {
@@ -112,7 +113,8 @@ func (s *Service) registerSigned(ctx context.Context, c record.Case) error {
 			}
 			by, may = b.Entries[0].By, true
 		case replaces || terms == nil || !isSameProvider(o, *terms):
-		case slices.ContainsFunc(b.Entries, func(e contracts.Entry) bool { return e.Key == voidKey(o.ID) }): // its replacement has failed
+		case slices.ContainsFunc(b.Entries, func(e contracts.Entry) bool { return e.Key == voidKey(o.ID) }):
+			// its replacement has failed
 			if !may {
 				by, may = b.Entries[0].By, true
 			}
@@ -127,9 +129,13 @@ func (s *Service) registerSigned(ctx context.Context, c record.Case) error {
 	return s.openBook(ctx, id, by, contracts.Entry{Key: id, Agreed: terms, FromSigning: true})
 }
 
-// voidForReplacement has the system void a book that the signing has registered. If no other book follows, registerSigned opens one.
+// voidForReplacement has the system void a book that the signing has registered. If no other book follows,
+// registerSigned opens one.
 func (s *Service) voidForReplacement(ctx context.Context, id string, of contracts.Terms, why string) error {
-	_, err := s.appendEntry(ctx, id, procedure.SystemEngine, of, contracts.Entry{Key: voidKey(id), Void: &contracts.Void{Why: why}})
+	_, err := s.appendEntry(ctx, id, procedure.SystemEngine, of, contracts.Entry{
+		Key:  voidKey(id),
+		Void: &contracts.Void{Why: why},
+	})
 	return err
 }
 
@@ -149,7 +155,8 @@ func (s *Service) signedTerms(ctx context.Context, c record.Case) (*contracts.Te
 	if err != nil {
 		return nil, err
 	}
-	terms, _ := contracts.FromSigning(c.Number, buyerOf(ctx, c), *signed, limits).MatchCase(*signed) // openBook reports a refusal
+	// openBook reports a refusal
+	terms, _ := contracts.FromSigning(c.Number, buyerOf(ctx, c), *signed, limits).MatchCase(*signed)
 	return &terms, nil
 }
 
@@ -163,7 +170,8 @@ func isOutdated(b *contracts.Book, terms *contracts.Terms) bool {
 	return string(was) != string(now)
 }
 
-// requireCurrentTerms refuses an entry in a book that has missed a correction of its case, after registering the corrected terms.
+// requireCurrentTerms refuses an entry in a book that has missed a correction of its case, after registering
+// the corrected terms.
 func (s *Service) requireCurrentTerms(ctx context.Context, b *contracts.Book, kase record.Case) error {
 	if !b.FollowsCase() || kase.Number == "" {
 		return nil
@@ -175,12 +183,13 @@ func (s *Service) requireCurrentTerms(ctx context.Context, b *contracts.Book, ka
 	if err := s.followSigning(ctx, kase); err != nil {
 		return err
 	}
-	return procedure.Conflictf(contracts.CodePurchase, "办件 %s 里的合同已经更正，这份登记不再有效：请从办件里重新打开合同，核对以后再登记。", b.Case)
+	return procedure.Conflictf(contracts.CodePurchase,
+		"办件 %s 里的合同已经更正，这份登记不再有效：请从办件里重新打开合同，核对以后再登记。", b.Case)
 }
 
-// closeSettledTask answers one of the session's tasks in a case, if the session's own entry has completed it. That answer calls
-// followCase, which goes on with the next. The system then ends the tasks that other people's entries have completed.
-// A failure is only logged, because the holder can still answer the task.
+// closeSettledTask answers one of the session's tasks in a case, if the session's own entry has completed it. That
+// answer calls followCase, which goes on with the next. The system then ends the tasks that other people's entries have
+// completed. A failure is only logged, because the holder can still answer the task.
 func (s *Service) closeSettledTask(ctx context.Context, c record.Case) {
 	if s.Hooks[c.Kind].Settles == nil || !c.State.Open() {
 		return
@@ -214,7 +223,8 @@ func (s *Service) answerSettledTask(ctx context.Context, c record.Case) error {
 	return nil
 }
 
-// findOwnSettlement returns the settlement that closes a stage, or nil if there is none or another user's entry has brought it about.
+// findOwnSettlement returns the settlement that closes a stage, or nil if there is none or another user's entry has
+// brought it about.
 func (s *Service) findOwnSettlement(ctx context.Context, c record.Case, stage string) (*purchasing.Settlement, error) {
 	settled, err := s.Hooks[c.Kind].Settles(ctx, c.Number, stage)
 	if err != nil || settled == nil || !settled.Closes {
@@ -251,7 +261,8 @@ func (s *Service) answerFromBook(ctx context.Context, c record.Case, t record.Ta
 			action.Form = json.RawMessage("{}")
 		}
 	}
-	if _, err := s.Cases.PrepareOnTask(ctx, t.ID, action); err != nil { // ActOnTask would keep a refused answer as a draft
+	// ActOnTask would keep a refused answer as a draft
+	if _, err := s.Cases.PrepareOnTask(ctx, t.ID, action); err != nil {
 		return err
 	}
 	key := "book." + idempotency.SubKey(t.ID, fmt.Sprint(c.Seq))

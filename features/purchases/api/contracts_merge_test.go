@@ -12,7 +12,8 @@ import (
 	"gongzhi/server/servertest"
 )
 
-// A purchase cannot end without its book, so the street that has taken over the buyer registers the contract and keeps it.
+// A purchase cannot end without its book, so the street that has taken over the buyer registers the
+// contract and keeps it.
 func TestPurchaseOfAMergedStreetGetsItsContract(t *testing.T) {
 	t.Parallel()
 	w := buyingWorld(t)
@@ -22,10 +23,13 @@ func TestPurchaseOfAMergedStreetGetsItsContract(t *testing.T) {
 	w.App.Access.InvalidateCache()
 
 	clerk := w.As("street2")
-	made := servertest.Read[purchaseapi.ContractView](t, clerk.Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, map[string]any{"case": number})))
+	made := servertest.Read[purchaseapi.ContractView](t,
+		clerk.Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, map[string]any{"case": number})))
 	require.Equal(t, "XW-01", made.Terms.Unit)
-	require.Equal(t, http.StatusOK, clerk.Do(http.MethodPost, "/contracts/"+made.ID+"/entries", purchasestest.AcceptedAll).Code)
+	require.Equal(t, http.StatusOK,
+		clerk.Do(http.MethodPost, "/contracts/"+made.ID+"/entries", purchasestest.AcceptedAll).Code)
 
-	other := servertest.Read[purchaseapi.ContractView](t, clerk.Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, map[string]any{"number": "HT-2"})))
+	other := servertest.Read[purchaseapi.ContractView](t,
+		clerk.Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, map[string]any{"number": "HT-2"})))
 	require.Equal(t, "XW-02", other.Terms.Unit, "a contract without a case belongs to the street that exists")
 }

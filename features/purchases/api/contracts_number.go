@@ -11,9 +11,12 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// completeForm returns a task's form as it will be submitted, with findings. At the signing it returns a blocking finding if the
-// contract number is taken. At the evaluation it adds the stored marks and the signs of collusion to the form.
-func (s *Service) completeForm(ctx context.Context, c record.Case, t record.Task, form json.RawMessage) (json.RawMessage, []procedure.Finding, error) {
+// completeForm returns a task's form as it will be submitted, with findings. At the signing it returns a
+// blocking finding if the contract number is taken. At the evaluation it adds the stored marks and the signs of
+// collusion to the form.
+func (s *Service) completeForm(
+	ctx context.Context, c record.Case, t record.Task, form json.RawMessage,
+) (json.RawMessage, []procedure.Finding, error) {
 	const field = "contract_no"
 	if p, _ := s.Cases.Procedure(c.Kind); !slices.Contains(p.Writable(t.Stage), field) {
 		return s.completeReport(ctx, c, t, form)
@@ -25,19 +28,22 @@ func (s *Service) completeForm(ctx context.Context, c record.Case, t record.Task
 	other, err := s.findContractByNumber(ctx, c, typed.Number)
 	var found procedure.Findings
 	if other != nil {
-		found.Block("purchase.contract_no", field, "合同台账里已经有编号为 %s 的合同（%s）：请给这份合同另编一个号", other.Number, other.Title)
+		found.Block("purchase.contract_no", field, "合同台账里已经有编号为 %s 的合同（%s）：请给这份合同另编一个号",
+			other.Number, other.Title)
 	}
 	return form, found, err
 }
 
-// findContractByNumber returns the buyer's contract with a number, or nil. It skips void contracts and the one in force of case c.
+// findContractByNumber returns the buyer's contract with a number, or nil. It skips void contracts and the one
+// in force of case c.
 func (s *Service) findContractByNumber(ctx context.Context, c record.Case, number string) (*contracts.Summary, error) {
 	if oneLine(number) == "" {
 		return nil, nil
 	}
 	all, err := s.Contracts.Contracts(ctx)
 	for _, o := range all {
-		if o.Unit == buyerOf(ctx, c) && !o.IsInForceFor(c.Number) && !o.Void && identity.SameReference(o.Number, number) {
+		if o.Unit == buyerOf(ctx, c) && !o.IsInForceFor(c.Number) && !o.Void &&
+			identity.SameReference(o.Number, number) {
 			return &o, nil
 		}
 	}

@@ -18,7 +18,8 @@ func (s *Service) loadOpinions(ctx context.Context, h visibleContract, milestone
 	return heard(ctx, h.book.Case, h.book.BookedMilestone(milestone))
 }
 
-// communityFeedback returns the communities' answers about the first milestone that awaits acceptance. Only the buyer gets any.
+// communityFeedback returns the communities' answers about the first milestone that awaits acceptance. Only
+// the buyer gets any.
 func (s *Service) communityFeedback(ctx context.Context, h visibleContract) ([]string, error) {
 	open := slices.IndexFunc(h.book.Stages, func(stage contracts.Stage) bool { return !stage.Settled() })
 	if !h.may.Buy || open < 0 {
@@ -28,8 +29,8 @@ func (s *Service) communityFeedback(ctx context.Context, h visibleContract) ([]s
 	return slicex.Map(opinions, func(o purchasing.Opinion) string { return o.Text }), err
 }
 
-// addCommunityOpinions writes into the acceptance e what the communities have said about its milestone, in the case and in their records
-// of service. It warns if one of them is dissatisfied and every item passes.
+// addCommunityOpinions writes into the acceptance e what the communities have said about its milestone, in the case and
+// in their records of service. It warns if one of them is dissatisfied and every item passes.
 func (s *Service) addCommunityOpinions(ctx context.Context, h visibleContract, e *contracts.Entry) error {
 	a := e.Acceptance
 	if a.Milestone < 1 || a.Milestone > len(h.book.Stages) { // the book refuses it

@@ -17,7 +17,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// ContractAwaited is a contract that was signed in a purchase, and is not registered yet, or only without a credit code.
+// ContractAwaited is a contract that was signed in a purchase, and is not registered yet, or only
+// without a credit code.
 type ContractAwaited struct {
 	Case        string          `json:"case"`
 	Terms       contracts.Terms `json:"terms" doc:"as far as the purchase knows them"`
@@ -41,7 +42,12 @@ func (s *Service) listAwaitedContracts(ctx context.Context, _ *rest.None) (*rest
 			continue
 		}
 		cases, err := record.ReadAll(func(after string) (record.Page[record.Case], error) {
-			return s.Reader.Cases(ctx, who.Scope, record.CaseFilter{Kind: kind, Open: new(true), After: after, Limit: 200})
+			return s.Reader.Cases(ctx, who.Scope, record.CaseFilter{
+				Kind:  kind,
+				Open:  new(true),
+				After: after,
+				Limit: 200,
+			})
 		})
 		if err != nil {
 			return nil, err
@@ -58,7 +64,9 @@ func (s *Service) listAwaitedContracts(ctx context.Context, _ *rest.None) (*rest
 				continue
 			}
 			// A book from before the signing was possible is that of a cancelled contract.
-			registered := slices.ContainsFunc(all, func(o contracts.Summary) bool { return o.IsInForceFor(c.Number) && !o.Signed.Before(signed.Earliest) })
+			registered := slices.ContainsFunc(all, func(o contracts.Summary) bool {
+				return o.IsInForceFor(c.Number) && !o.Signed.Before(signed.Earliest)
+			})
 			replaceable := ""
 			if registered && signed.ProviderCode == "" {
 				if replaceable, err = s.findBookAwaitingCode(ctx, c.Number); err != nil {
@@ -66,15 +74,20 @@ func (s *Service) listAwaitedContracts(ctx context.Context, _ *rest.None) (*rest
 				}
 			}
 			if !registered || replaceable != "" {
-				list = append(list, ContractAwaited{Case: c.Number, Terms: contracts.FromPurchase(c.Number, *signed), SignedKnown: signed.Earliest == signed.Signed, Registered: registered})
+				list = append(list, ContractAwaited{
+					Case:        c.Number,
+					Terms:       contracts.FromPurchase(c.Number, *signed),
+					SignedKnown: signed.Earliest == signed.Signed,
+					Registered:  registered,
+				})
 			}
 		}
 	}
 	return rest.Answer(list), nil
 }
 
-// contractLink returns the link from a purchase to its contract. The id is empty if the session has yet to register the contract, and
-// the result is nil if there is nothing to open or register.
+// contractLink returns the link from a purchase to its contract. The id is empty if the session has yet to register the
+// contract, and the result is nil if there is nothing to open or register.
 func (s *Service) contractLink(ctx context.Context, kase record.Case) (*cases.CaseContract, error) {
 	signedContract := s.Hooks[kase.Kind].SignedContract
 	if signedContract == nil {
@@ -93,9 +106,12 @@ func (s *Service) contractLink(ctx context.Context, kase record.Case) (*cases.Ca
 	return &cases.CaseContract{}, nil
 }
 
-// ledgerBlockers returns a Blocker for each answer that moves the case forward, if t's stage takes its facts from the contract's book.
-// Blocker.Why is set while the book lacks the entry that the stage needs; with a nil Why the answer is not blocked.
-func (s *Service) ledgerBlockers(ctx context.Context, p procedure.Procedure, t record.Task) (map[procedure.Answer]cases.Blocker, error) {
+// ledgerBlockers returns a Blocker for each answer that moves the case forward, if t's stage takes its facts from
+// the contract's book. Blocker.Why is set while the book lacks the entry that the stage needs; with a nil Why the
+// answer is not blocked.
+func (s *Service) ledgerBlockers(
+	ctx context.Context, p procedure.Procedure, t record.Task,
+) (map[procedure.Answer]cases.Blocker, error) {
 	settles := s.Hooks[p.Kind].Settles
 	if settles == nil {
 		return nil, nil
@@ -126,7 +142,8 @@ func (s *Service) ledgerBlockers(ctx context.Context, p procedure.Procedure, t r
 		case option.Answer == found.Answer:
 			blocked[option.Answer] = free
 		case right >= 0 && found.Lacks == nil:
-			why := procedure.Conflictf(contracts.CodePurchase, "与合同里登记的不符，请选择「%s」。", t.Answers()[right].Label)
+			why := procedure.Conflictf(contracts.CodePurchase, "与合同里登记的不符，请选择「%s」。",
+				t.Answers()[right].Label)
 			blocked[option.Answer] = cases.Blocker{Why: why}
 		default:
 			blocked[option.Answer] = blocker
@@ -135,15 +152,22 @@ func (s *Service) ledgerBlockers(ctx context.Context, p procedure.Procedure, t r
 	return blocked, nil
 }
 
-// openAmendment opens the task in which a case records an entry that by has made in the book. A cashier passes it on to the buyer,
-// who keeps the case. It returns nil if the case refuses, as during a remedy, because the case asks for the amendment later. It
-// returns any other error, and the request can be repeated safely.
+// openAmendment opens the task in which a case records an entry that by has made in the book. A cashier passes it on to
+// the buyer, who keeps the case. It returns nil if the case refuses, as during a remedy, because the case asks for the
+// amendment later. It returns any other error, and the request can be repeated safely.
 func (s *Service) openAmendment(ctx context.Context, number, stage string, by procedure.Actor) error {
-	opened, err := s.Cases.ActOnCase(ctx, rest.CallOf(ctx), number, cases.CaseAction{Action: procedure.ActAmend, Stage: stage}, s.Auth.RequireProof)
+	opened, err := s.Cases.ActOnCase(ctx, rest.CallOf(ctx), number, cases.CaseAction{
+		Action: procedure.ActAmend,
+		Stage:  stage,
+	}, s.Auth.RequireProof)
 	if err == nil && opened.Task != "" && by.Role == procedure.StreetCashier {
-		pass := cases.TaskAction{Action: procedure.ActTransfer, Target: &cases.Target{Unit: by.Unit, Role: procedure.StreetOffice},
-			Opinion: "合同里的支付有改动，请记入办件。"}
-		_, err = s.Cases.ActOnTask(ctx, idempotency.ForKey("book."+idempotency.SubKey(opened.Task, "buyer")), opened.Task, pass)
+		pass := cases.TaskAction{
+			Action:  procedure.ActTransfer,
+			Target:  &cases.Target{Unit: by.Unit, Role: procedure.StreetOffice},
+			Opinion: "合同里的支付有改动，请记入办件。",
+		}
+		_, err = s.Cases.ActOnTask(ctx, idempotency.ForKey("book."+idempotency.SubKey(opened.Task, "buyer")),
+			opened.Task, pass)
 	}
 	if procedure.AsError(err) != nil {
 		return nil
@@ -151,7 +175,8 @@ func (s *Service) openAmendment(ctx context.Context, number, stage string, by pr
 	return err
 }
 
-// linkToContractBook returns a link to a case's contract, with label, if set, as its text. If none is registered, it links to registration.
+// linkToContractBook returns a link to a case's contract, with label, if set, as its text. If none is registered, it
+// links to registration.
 func (s *Service) linkToContractBook(ctx context.Context, number, label string) (*cases.FirstStep, error) {
 	id, err := s.findContractID(ctx, number)
 	if id == "" {

@@ -15,9 +15,10 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// checkTermsAgainstCase refuses the new contract e.Agreed if it differs from its purchase's award, if the purchase has not signed it
-// (signing waits for the end of the 质疑 period), or if the purchase has a contract other than id, the new one's id, and replaced. It sets
-// the case's values and the warnings in e, and marks e for review if the contract has an advance payment that the case did not agree.
+// checkTermsAgainstCase refuses the new contract e.Agreed if it differs from its purchase's award, if the purchase has
+// not signed it (signing waits for the end of the 质疑 period), or if the purchase has a contract other than id, the
+// new one's id, and replaced. It sets the case's values and the warnings in e, and marks e for review if the contract
+// has an advance payment that the case did not agree.
 func (s *Service) checkTermsAgainstCase(ctx context.Context, id, replaced string, e *contracts.Entry) error {
 	terms := *e.Agreed
 	kase, err := s.Access.VisibleCase(ctx, terms.Case)
@@ -33,16 +34,21 @@ func (s *Service) checkTermsAgainstCase(ctx context.Context, id, replaced string
 		return err
 	}
 	if signed == nil && kase.Kind == purchasing.Small {
-		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "小额采购 %s 没有签订合同：须签合同的，办理「签订合同」以后才能登记；不须签的，验收和支付在办件里办理。", terms.Case)
+		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase,
+			"小额采购 %s 没有签订合同：须签合同的，办理「签订合同」以后才能登记；不须签的，验收和支付在办件里办理。",
+			terms.Case)
 	}
 	if signed == nil {
-		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "采购 %s 还没有签订合同：质疑期满、办理「签订合同」以后才能登记（政府采购质疑和投诉办法（财政部令第94号）第十条、政府采购法第四十六条）。", terms.Case)
+		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase,
+			"采购 %s 还没有签订合同：质疑期满、办理「签订合同」以后才能登记（政府采购质疑和投诉办法（财政部令第94号）第十条、政府采购法第四十六条）。",
+			terms.Case)
 	}
 	switch other, err := s.findContractID(ctx, terms.Case); {
 	case err != nil:
 		return err
 	case other != "" && other != id && other != replaced:
-		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "采购 %s 的合同已经登记。撤销后重新签订的，先作废原来的登记；已经付款的，登记解除。", terms.Case)
+		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase,
+			"采购 %s 的合同已经登记。撤销后重新签订的，先作废原来的登记；已经付款的，登记解除。", terms.Case)
 	}
 	if other, err := s.findContractByNumber(ctx, kase, signed.Number); err != nil {
 		return err
@@ -56,8 +62,8 @@ func (s *Service) checkTermsAgainstCase(ctx context.Context, id, replaced string
 	return err
 }
 
-// findBookAwaitingCode returns the id of a case's contract if it follows the case and lacks the provider's credit code, or else "".
-// A registration by hand replaces such a book.
+// findBookAwaitingCode returns the id of a case's contract if it follows the case and lacks the provider's credit code,
+// or else "". A registration by hand replaces such a book.
 func (s *Service) findBookAwaitingCode(ctx context.Context, number string) (string, error) {
 	id, err := s.findContractID(ctx, number)
 	if err != nil || id == "" {
@@ -70,9 +76,12 @@ func (s *Service) findBookAwaitingCode(ctx context.Context, number string) (stri
 	return id, nil
 }
 
-// checkTermsWithoutCase checks a contract without a case against the purchase limits, together with all other purchases of its buyer
-// and of the units merged into it. It completes the entry with its warnings and with what a case would have required.
-func (s *Service) checkTermsWithoutCase(ctx context.Context, id string, e *contracts.Entry, who procedure.Filer, l contracts.Limits) error {
+// checkTermsWithoutCase checks a contract without a case against the purchase limits, together with all other
+// purchases of its buyer and of the units merged into it. It completes the entry with its warnings and with what a
+// case would have required.
+func (s *Service) checkTermsWithoutCase(
+	ctx context.Context, id string, e *contracts.Entry, who procedure.Filer, l contracts.Limits,
+) error {
 	terms := *e.Agreed
 	earlier, err := s.otherPurchases(ctx, id, terms.Unit, who)
 	if err != nil {
@@ -86,10 +95,12 @@ func (s *Service) checkTermsWithoutCase(ctx context.Context, id string, e *contr
 	return err
 }
 
-// checkSupplementWithoutCase checks a supplement to a contract without a case against the purchase limit, and marks it for review.
+// checkSupplementWithoutCase checks a supplement to a contract without a case against the purchase limit, and
+// marks it for review.
 func (s *Service) checkSupplementWithoutCase(ctx context.Context, h visibleContract, e *contracts.Entry) error {
 	b := h.book
-	if e.Supplement == nil || b.Case != "" || slices.ContainsFunc(b.Entries, func(o contracts.Entry) bool { return o.Key == e.Key }) {
+	if e.Supplement == nil || b.Case != "" ||
+		slices.ContainsFunc(b.Entries, func(o contracts.Entry) bool { return o.Key == e.Key }) {
 		return nil
 	}
 	who := procedure.Filer{Actor: h.buyer, District: access.DistrictOf(b.Unit, h.units)}
@@ -110,8 +121,8 @@ func (s *Service) checkSupplementWithoutCase(ctx context.Context, h visibleContr
 	return err
 }
 
-// otherPurchases returns the purchases that count towards a buyer's limits: those in the cases of the buyer who, and those in the
-// contract books of unit and of the units merged into it. It leaves out the contract with the given id.
+// otherPurchases returns the purchases that count towards a buyer's limits: those in the cases of the buyer who, and
+// those in the contract books of unit and of the units merged into it. It leaves out the contract with the given id.
 func (s *Service) otherPurchases(ctx context.Context, id, unit string, who procedure.Filer) ([]rules.Bought, error) {
 	var earlier []rules.Bought
 	for _, hooks := range s.Hooks {
@@ -138,8 +149,9 @@ func (s *Service) otherPurchases(ctx context.Context, id, unit string, who proce
 	return earlier, nil
 }
 
-// warnOfProviderCode adds a warning to e if the provider's credit code belongs to a supplier account that has another name and an
-// unrejected mandate. Only suppliers with whom the buyer deals count, or the warning would reveal who has registered to bid.
+// warnOfProviderCode adds a warning to e if the provider's credit code belongs to a supplier account that has another
+// name and an unrejected mandate. Only suppliers with whom the buyer deals count, or the warning would reveal who has
+// registered to bid.
 func (s *Service) warnOfProviderCode(ctx context.Context, e *contracts.Entry) error {
 	p := e.Agreed.Provider
 	owner, _, err := s.Bidding.Store.Supplier(ctx, p.Code)
@@ -156,12 +168,14 @@ func (s *Service) warnOfProviderCode(ctx context.Context, e *contracts.Entry) er
 	if trust := known.Mandate.Trust(); err != nil || trust == bidding.Unproven || trust == bidding.Distrust {
 		return err
 	}
-	e.Warnings.Doubt(contracts.CodeProvider, "provider", "%s 在供应商网页上是以另一个名称注册的：请对照%s的登记证书核对", p.Code, p.Name)
+	e.Warnings.Doubt(contracts.CodeProvider, "provider",
+		"%s 在供应商网页上是以另一个名称注册的：请对照%s的登记证书核对", p.Code, p.Name)
 	return nil
 }
 
-// checkContractInForce refuses an acceptance, a payment or an ordinary termination if a remedy has cancelled the contract in its case.
-// If the case has not cancelled the contract, it refuses a termination on the ground contracts.Annulled.
+// checkContractInForce refuses an acceptance, a payment or an ordinary termination if a remedy has cancelled the
+// contract in its case. If the case has not cancelled the contract, it refuses a termination on the ground
+// contracts.Annulled.
 func (s *Service) checkContractInForce(ctx context.Context, h visibleContract, e ContractEntry) error {
 	b := h.book
 	dependsOnContract := e.Acceptance != nil || e.Payment != nil || e.Termination != nil || e.Reduction != nil
@@ -181,7 +195,8 @@ func (s *Service) checkContractInForce(ctx context.Context, h visibleContract, e
 	return nil
 }
 
-// checkSettlement refuses to settle a grant before its project ends, unless all work is accepted: then it only adds a warning to e.
+// checkSettlement refuses to settle a grant before its project ends, unless all work is accepted: then it only
+// adds a warning to e.
 func (s *Service) checkSettlement(ctx context.Context, h visibleContract, e *contracts.Entry) error {
 	b, checkSettlement := h.book, s.Hooks[h.kase.Kind].CheckSettlement
 	if e.Settlement == nil || !b.Unsettled() || checkSettlement == nil {

@@ -14,10 +14,12 @@ import (
 	"gongzhi/server/rest"
 )
 
-// budgetReviewerRoles are the roles that review added budget. A colleague of the clerk may, so that a vacant post blocks no payment.
+// budgetReviewerRoles are the roles that review added budget. A colleague of the clerk may, so that a vacant post
+// blocks no payment.
 var budgetReviewerRoles = []procedure.Role{procedure.StreetHead, procedure.StreetOffice}
 
-// requireSecondPerson refuses an approval from another account that the entry's author controls. The book itself refuses self-approval.
+// requireSecondPerson refuses an approval from another account that the entry's author controls. The book itself
+// refuses self-approval.
 func (s *Service) requireSecondPerson(ctx context.Context, b *contracts.Book, r contracts.Review) error {
 	if !r.Approved || !b.AwaitsReview(r.Seq) {
 		return nil
@@ -32,11 +34,14 @@ func (s *Service) requireSecondPerson(ctx context.Context, b *contracts.Book, r 
 	if first.WriteOff != nil {
 		title = first.What()
 	}
-	return s.Access.RequireTwoPeople(ctx, access.Step{Title: title, Case: b.Case, Unit: b.Unit}, record.Act{User: first.By.User, At: first.At})
+	return s.Access.RequireTwoPeople(ctx, access.Step{Title: title, Case: b.Case, Unit: b.Unit},
+		record.Act{User: first.By.User, At: first.At})
 }
 
 // describeCaseDemands says in Chinese what a case would have required of a contract that has none.
-func (s *Service) describeCaseDemands(ctx context.Context, t contracts.Terms, who procedure.Filer, l contracts.Limits, earlier []rules.Bought) (string, error) {
+func (s *Service) describeCaseDemands(
+	ctx context.Context, t contracts.Terms, who procedure.Filer, l contracts.Limits, earlier []rules.Bought,
+) (string, error) {
 	if t.Channel == rules.Grant {
 		return "公益创投须经征集、评审和公示，这些不在本系统里。", nil
 	}
@@ -61,9 +66,10 @@ func (s *Service) describeCaseDemands(ctx context.Context, t contracts.Terms, wh
 	return text + "审批不在本系统里。", err
 }
 
-// recheckReview recomputes, from the year's current total, the text of describeCaseDemands for the pending contract or supplement
-// that r reviews; it returns "" for other entries and for a contract with a case. It refuses an approval with which the year's
-// below-limit purchases would reach the purchase limit. Contracts that are not approved do not count towards that sum.
+// recheckReview recomputes, from the year's current total, the text of describeCaseDemands for the pending contract or
+// supplement that r reviews; it returns "" for other entries and for a contract with a case. It refuses an approval
+// with which the year's below-limit purchases would reach the purchase limit. Contracts that are not approved do not
+// count towards that sum.
 func (s *Service) recheckReview(ctx context.Context, h visibleContract, r contracts.Review) (string, error) {
 	b := h.book
 	if b.Case != "" || !b.IsAgreement(r.Seq) || !b.AwaitsReview(r.Seq) {
@@ -96,46 +102,57 @@ func (s *Service) recheckReview(ctx context.Context, h visibleContract, r contra
 	})
 	total, err := terms.YearTotal(limits, others)
 	if limit := limits.Thresholds.Limit * 100; err == nil && total >= limit {
-		return "", procedure.Errorf(procedure.Conflict, rules.CodePurchaseSplit, "同一品目全年自行采购合计 %s 元，达到采购限额 %s 元，不能复核同意。请选择不同意，改按政府采购办理。",
+		return "", procedure.Errorf(procedure.Conflict, rules.CodePurchaseSplit,
+			"同一品目全年自行采购合计 %s 元，达到采购限额 %s 元，不能复核同意。请选择不同意，改按政府采购办理。",
 			rules.Yuan(total), rules.Yuan(limit))
 	}
 	return demands, err
 }
 
-// hasIndependentHead reports whether the buying street has a head today, and the author of an entry is not one of its heads.
+// hasIndependentHead reports whether the buying street has a head today, and the author of an entry is not
+// one of its heads.
 func (s *Service) hasIndependentHead(ctx context.Context, b *contracts.Book, author procedure.Actor) (bool, error) {
 	manned, err := s.Reader.Manned(ctx, procedure.Holder{Unit: b.Unit, Role: procedure.StreetHead}, s.Clock.Today())
 	if err != nil || !manned {
 		return false, err
 	}
 	posts, err := s.Reader.PostsOf(ctx, author.User, s.Clock.Today())
-	return !slices.ContainsFunc(posts, func(p record.Post) bool { return p.Unit == b.Unit && p.Role == procedure.StreetHead }), err
+	return !slices.ContainsFunc(posts, func(p record.Post) bool {
+		return p.Unit == b.Unit && p.Role == procedure.StreetHead
+	}), err
 }
 
-// reviewActor returns the actor as which the session may review an entry. A contract, supplement or write-off is reviewed by the
-// head of the street or the district's government office, and by a colleague only if no head is available.
-func (s *Service) reviewActor(ctx context.Context, h visibleContract, seq int) (by procedure.Actor, may bool, err error) {
+// reviewActor returns the actor as which the session may review an entry. A contract, supplement or
+// write-off is reviewed by the head of the street or the district's government office, and by a colleague
+// only if no head is available.
+func (s *Service) reviewActor(
+	ctx context.Context, h visibleContract, seq int,
+) (by procedure.Actor, may bool, err error) {
 	if !h.book.NeedsHead(seq) {
 		return h.reviewer, h.may.Review, nil
 	}
 	return s.findSuperior(ctx, h, seq)
 }
 
-// findReverser returns the actor as which the session may reverse an entry of a closed small purchase: a superior other than its author.
+// findReverser returns the actor as which the session may reverse an entry of a closed small purchase: a superior
+// other than its author.
 func (s *Service) findReverser(ctx context.Context, h visibleContract, seq int) (procedure.Actor, bool, error) {
 	by, may, err := s.findSuperior(ctx, h, seq)
 	return by, may && by.User != h.book.Entries[seq-1].By.User, err
 }
 
-// findSuperior returns the session's actor as the head of the street or the government office or, if the entry has no independent
-// head, as a colleague.
-func (s *Service) findSuperior(ctx context.Context, h visibleContract, seq int) (by procedure.Actor, may bool, err error) {
+// findSuperior returns the session's actor as the head of the street or the government office or, if the entry has no
+// independent head, as a colleague.
+func (s *Service) findSuperior(
+	ctx context.Context, h visibleContract, seq int,
+) (by procedure.Actor, may bool, err error) {
 	seats := access.From(ctx).Seats("")
 	if by, may = access.FindVoteActor(seats, []procedure.Role{procedure.StreetHead}, h.book.Unit, h.units); may {
 		return by, true, nil
 	}
 	for _, seat := range seats {
-		if seat.Post.Role == procedure.GovernmentOffice && access.DistrictOf(seat.Post.Unit, h.units) == access.DistrictOf(h.book.Unit, h.units) {
+		if seat.Post.Role == procedure.GovernmentOffice &&
+			access.DistrictOf(seat.Post.Unit, h.units) == access.DistrictOf(h.book.Unit, h.units) {
 			return seat.Actor, true, nil
 		}
 	}
@@ -146,13 +163,17 @@ func (s *Service) findSuperior(ctx context.Context, h visibleContract, seq int) 
 // listReviewers returns the posts that are asked to review an entry.
 func (s *Service) listReviewers(ctx context.Context, b *contracts.Book, seq int) ([]procedure.Holder, error) {
 	if !b.NeedsHead(seq) {
-		return slicex.Map(budgetReviewerRoles, func(r procedure.Role) procedure.Holder { return procedure.Holder{Unit: b.Unit, Role: r} }), nil
+		return slicex.Map(budgetReviewerRoles, func(r procedure.Role) procedure.Holder {
+			return procedure.Holder{Unit: b.Unit, Role: r}
+		}), nil
 	}
 	return s.findReviewersOf(ctx, b, b.Entries[seq-1].By)
 }
 
 // findReviewersOf returns the posts that review what an author enters in a book.
-func (s *Service) findReviewersOf(ctx context.Context, b *contracts.Book, author procedure.Actor) ([]procedure.Holder, error) {
+func (s *Service) findReviewersOf(
+	ctx context.Context, b *contracts.Book, author procedure.Actor,
+) ([]procedure.Holder, error) {
 	if available, err := s.hasIndependentHead(ctx, b, author); err != nil || available {
 		return []procedure.Holder{{Unit: b.Unit, Role: procedure.StreetHead}}, err
 	}
@@ -160,8 +181,11 @@ func (s *Service) findReviewersOf(ctx context.Context, b *contracts.Book, author
 	if err != nil {
 		return nil, err
 	}
-	above, err := s.Reader.Holders(ctx, record.HolderQuery{Seat: procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict},
-		District: access.DistrictOf(b.Unit, units), Day: s.Clock.Today()})
+	above, err := s.Reader.Holders(ctx, record.HolderQuery{
+		Seat:     procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict},
+		District: access.DistrictOf(b.Unit, units),
+		Day:      s.Clock.Today(),
+	})
 	return append(above, procedure.Holder{Unit: b.Unit, Role: procedure.StreetOffice}), err
 }
 

@@ -25,9 +25,12 @@ const (
 )
 
 // directContract registers a contract without a case, and returns its page and a function that writes to it.
-func directContract(t *testing.T, w *servertest.World) (purchaseapi.ContractView, func(login, body string) *httptest.ResponseRecorder) {
+func directContract(
+	t *testing.T, w *servertest.World,
+) (purchaseapi.ContractView, func(login, body string) *httptest.ResponseRecorder) {
 	t.Helper()
-	v := servertest.Read[purchaseapi.ContractView](t, w.As("street").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, map[string]any{"budget": 290_000_00})))
+	v := servertest.Read[purchaseapi.ContractView](t, w.As("street").Do(http.MethodPost, "/contracts",
+		purchasestest.ContractBody(t, map[string]any{"budget": 290_000_00})))
 	return v, func(login, body string) *httptest.ResponseRecorder {
 		return w.As(login).Do(http.MethodPost, "/contracts/"+v.ID+"/entries", body)
 	}
@@ -70,14 +73,17 @@ func TestContractWithoutCaseIsPaidAfterItsReview(t *testing.T) {
 			servertest.RefusedWith(t, write("street", payAll), 409, contracts.CodeSecond)
 			require.Equal(t, 4, write("street", confirm).Code/100)
 			require.Equal(t, 4, write(c.refused, confirm).Code/100)
-			require.True(t, servertest.Read[purchaseapi.ContractView](t, w.As(c.reviewer).Do(http.MethodGet, "/contracts/"+v.ID, nil)).Lines[1].Review)
+			require.True(t, servertest.Read[purchaseapi.ContractView](t,
+				w.As(c.reviewer).Do(http.MethodGet, "/contracts/"+v.ID, nil)).Lines[1].Review)
 			waiting := func(login string) []purchaseapi.ContractRow {
-				return servertest.Read[[]purchaseapi.ContractRow](t, w.As(login).Do(http.MethodGet, "/contracts/reviews", nil))
+				return servertest.Read[[]purchaseapi.ContractRow](t,
+					w.As(login).Do(http.MethodGet, "/contracts/reviews", nil))
 			}
 			require.Len(t, waiting(c.reviewer), 1)
 			require.Empty(t, waiting("street"))
 			require.Empty(t, waiting(c.refused))
-			require.Equal(t, "复核合同", servertest.Read[purchaseapi.ContractView](t, write(c.reviewer, confirm)).Lines[0].What)
+			require.Equal(t, "复核合同",
+				servertest.Read[purchaseapi.ContractView](t, write(c.reviewer, confirm)).Lines[0].What)
 			require.Empty(t, waiting(c.reviewer))
 			require.Equal(t, 200, write("street", payAll).Code)
 		})
@@ -92,11 +98,13 @@ func TestRejectedContractIsRegisteredAgain(t *testing.T) {
 	_, write := directContract(t, w)
 	require.Equal(t, 200, write("street", purchasestest.AcceptedAll).Code)
 	row := func() purchaseapi.ContractRow {
-		return servertest.Read[struct{ Items []purchaseapi.ContractRow }](t, w.As("street").Do(http.MethodGet, "/contracts", nil)).Items[0]
+		return servertest.Read[struct{ Items []purchaseapi.ContractRow }](t,
+			w.As("street").Do(http.MethodGet, "/contracts", nil)).Items[0]
 	}
 	require.False(t, row().Rejected)
 	require.NotZero(t, row().PayBy)
-	refused := servertest.Read[purchaseapi.ContractView](t, write("chief", `{"review":{"seq":1,"approved":false,"why":"没有上会"}}`))
+	refused := servertest.Read[purchaseapi.ContractView](t,
+		write("chief", `{"review":{"seq":1,"approved":false,"why":"没有上会"}}`))
 	require.True(t, refused.Rejected && refused.Stages[0].Refused && row().Rejected)
 	require.Zero(t, row().PayBy)
 	require.NotContains(t, fmt.Sprint(refused.Dues), "支付")
@@ -116,12 +124,14 @@ func TestSupplementWithoutCaseIsReviewedAndHeldToTheLimit(t *testing.T) {
 		v, write := directContract(t, w)
 		require.Equal(t, 200, write("chief", confirm).Code)
 		supplement := func(fen int) string {
-			return fmt.Sprintf(`{"supplement":{"number":"B-1","signed":"2026-09-20","why":"人数增加","milestone":{"name":"追加","due":"2026-09-20","items":[{"name":"助餐","fen":%d}]}}}`, fen)
+			return fmt.Sprintf(`{"supplement":{"number":"B-1","signed":"2026-09-20","why":"人数增加","milestone":{"name":"追加","due":"2026-09-20","items":[{"name":"助餐","fen":%d}]}}}`,
+				fen)
 		}
 		servertest.RefusedWith(t, write("street", supplement(290_000_00)), 422, rules.CodePurchaseSplit)
 		added := servertest.Read[purchaseapi.ContractView](t, write("street", supplement(100_00))).Lines[0]
 		require.True(t, added.Pending)
-		require.Equal(t, 200, write("street", strings.Replace(purchasestest.AcceptedAll, `"milestone":1`, `"milestone":2`, 1)).Code)
+		require.Equal(t, 200,
+			write("street", strings.Replace(purchasestest.AcceptedAll, `"milestone":1`, `"milestone":2`, 1)).Code)
 		const pay = `{"payment":{"milestone":2,"fen":10000,"day":"2026-09-21","voucher":"P2"}}`
 		servertest.RefusedWith(t, write("street", pay), 409, contracts.CodeSecond)
 		review := fmt.Sprintf(`{"review":{"seq":%d,"approved":%t,"why":"对照了纸质材料"}}`, added.Seq, approved)
@@ -147,7 +157,8 @@ func TestEarlyAcceptanceWithoutAReasonRaisesADoubt(t *testing.T) {
 		w := purchasestest.New(t)
 		w.Stock()
 		_, write := directContract(t, w)
-		line := servertest.Read[purchaseapi.ContractView](t, write("street", strings.Replace(purchasestest.AcceptedAll, reason, why, 1))).Lines[0]
+		line := servertest.Read[purchaseapi.ContractView](t,
+			write("street", strings.Replace(purchasestest.AcceptedAll, reason, why, 1))).Lines[0]
 		require.Contains(t, line.Text, "提前完成的情况："+why)
 		require.Equal(t, why != reason, len(line.Warnings) > 0)
 	}
@@ -158,8 +169,11 @@ func TestProviderIsComparedWithEarlierContracts(t *testing.T) {
 	w, _ := purchasestest.Registered(t)
 	known := purchasestest.AContract("").Provider
 	register := func(number, name, code, why string) *httptest.ResponseRecorder {
-		return w.As("street").Do(http.MethodPost, "/contracts",
-			purchasestest.ContractBody(t, map[string]any{"number": number, "provider": contracts.Provider{Name: name, Code: code}, "renamed": why}))
+		return w.As("street").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, map[string]any{
+			"number":   number,
+			"provider": contracts.Provider{Name: name, Code: code},
+			"renamed":  why,
+		}))
 	}
 	line := func(number, name, code, why string) purchaseapi.ContractLine {
 		return servertest.Read[purchaseapi.ContractView](t, register(number, name, code, why)).Lines[0]
@@ -177,7 +191,8 @@ func TestTerminationWithoutAcceptanceStatesNoSettlement(t *testing.T) {
 	w := purchasestest.New(t)
 	w.Stock()
 	_, write := directContract(t, w)
-	v := servertest.Read[purchaseapi.ContractView](t, write("street", `{"termination":{"ground":"refusal","day":"2026-09-20","why":"来函停业"}}`))
+	v := servertest.Read[purchaseapi.ContractView](t,
+		write("street", `{"termination":{"ground":"refusal","day":"2026-09-20","why":"来函停业"}}`))
 	require.Contains(t, v.Lines[0].Text, "没有履行的部分不再履行。")
 	require.NotContains(t, v.Lines[0].Text, "结算")
 }

@@ -9,11 +9,13 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// checkAgainstSmallPurchases refuses a payment whose voucher a purchase without a contract has used, and a supplement to the contract of
-// a small purchase, which nobody would have approved. It adds a doubt to e if such a purchase has paid its invoice.
+// checkAgainstSmallPurchases refuses a payment whose voucher a purchase without a contract has used, and a supplement
+// to the contract of a small purchase, which nobody would have approved. It adds a doubt to e if such a purchase has
+// paid its invoice.
 func (s *Service) checkAgainstSmallPurchases(ctx context.Context, h visibleContract, e *contracts.Entry) error {
 	if e.Supplement != nil && h.kase.Kind == purchasing.Small {
-		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "小额采购的合同不能超过批准的金额。追加的部分请另办一件「小额采购」，同一品目合并计算。")
+		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase,
+			"小额采购的合同不能超过批准的金额。追加的部分请另办一件「小额采购」，同一品目合并计算。")
 	}
 	caseWithVoucher := s.Hooks[purchasing.Small].CaseWithVoucher
 	if caseWithVoucher == nil || e.Payment == nil {
@@ -25,11 +27,14 @@ func (s *Service) checkAgainstSmallPurchases(ctx context.Context, h visibleContr
 		return err
 	}
 	if paidIn != "" {
-		e.Warnings = append(e.Warnings, purchasing.DoubtInvoice(contracts.CodeTwice, e.Payment.Invoice, "办件 "+paidIn)...)
+		e.Warnings = append(e.Warnings,
+			purchasing.DoubtInvoice(contracts.CodeTwice, e.Payment.Invoice, "办件 "+paidIn)...)
 	}
 	number, err := caseWithVoucher(ctx, buyer, e.Payment.Voucher, e.Payment.Day.Year)
 	if err != nil || number == "" {
 		return err
 	}
-	return procedure.Errorf(procedure.Conflict, contracts.CodeTwice, "凭证 %.60s 已经登记在办件 %s 里，不能重复登记。一张凭证确有几笔的，在凭证号后写明第几笔。", e.Payment.Voucher, number)
+	return procedure.Errorf(procedure.Conflict, contracts.CodeTwice,
+		"凭证 %.60s 已经登记在办件 %s 里，不能重复登记。一张凭证确有几笔的，在凭证号后写明第几笔。",
+		e.Payment.Voucher, number)
 }

@@ -28,12 +28,37 @@ func TestContractFromPage(t *testing.T) {
 	write := func(login, body string) *httptest.ResponseRecorder {
 		return w.As(login).Do(http.MethodPost, "/contracts/"+id+"/entries", body)
 	}
-	servertest.RefusedWith(t, w.As("street").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, nil)), 409, contracts.CodeNumber)
-	servertest.RefusedWith(t, w.As("director").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, nil)), 403, "contract.forbidden")
-	servertest.RefusedWith(t, w.As("street2").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, map[string]any{"communities": []string{"XW-01"}})), 422, contracts.CodeTerms)
-	require.Contains(t, servertest.RefusedWith(t, w.As("street2").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, nil)), 422, contracts.CodeTerms).Detail, "槐荫社区不属于")
-	long := map[string]any{"number": "HT-2", "term": map[string]any{"from": "2026-08-01", "until": "2029-08-31", "fixed": true, "continuous": true, "funded": true, "stable": true}}
-	p := servertest.RefusedWith(t, w.As("street").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, long)), 422, "rules.term_too_long")
+	servertest.RefusedWith(t, w.As("street").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, nil)), 409,
+		contracts.CodeNumber)
+	servertest.RefusedWith(t, w.As("director").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, nil)),
+		403, "contract.forbidden")
+	servertest.RefusedWith(t,
+		w.As("street2").Do(http.MethodPost, "/contracts",
+			purchasestest.ContractBody(t, map[string]any{"communities": []string{"XW-01"}})),
+		422,
+		contracts.CodeTerms,
+	)
+	require.Contains(t,
+		servertest.RefusedWith(t, w.As("street2").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, nil)),
+			422, contracts.CodeTerms).Detail,
+		"槐荫社区不属于",
+	)
+	long := map[string]any{
+		"number": "HT-2",
+		"term": map[string]any{
+			"from":       "2026-08-01",
+			"until":      "2029-08-31",
+			"fixed":      true,
+			"continuous": true,
+			"funded":     true,
+			"stable":     true,
+		},
+	}
+	p := servertest.RefusedWith(t,
+		w.As("street").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, long)),
+		422,
+		"rules.term_too_long",
+	)
 	require.Contains(t, p.Detail, "第二十四条")
 
 	purchasestest.Confirm(w, id)
@@ -49,7 +74,11 @@ func TestContractFromPage(t *testing.T) {
 
 	v = servertest.Read[purchaseapi.ContractView](t, write("street", purchasestest.AcceptedAll))
 	require.Equal(t, "2026-10-20", v.Stages[0].PayBy.String(), "thirty days")
-	p = servertest.RefusedWith(t, write("street", `{"payment":{"milestone":1,"fen":1000001,"day":"2026-09-21","voucher":"P1"}}`), 409, contracts.CodeAbove)
+	p = servertest.RefusedWith(t,
+		write("street", `{"payment":{"milestone":1,"fen":1000001,"day":"2026-09-21","voucher":"P1"}}`),
+		409,
+		contracts.CodeAbove,
+	)
 	require.Contains(t, p.Detail, "已验收未付的 10,000.00 元")
 	require.NotContains(t, p.Detail, "政府采购法", "it does not hold below the limit")
 	pay := `{"payment":{"milestone":1,"fen":1000000,"day":"2026-09-21","voucher":"P1"}}`
@@ -68,12 +97,19 @@ func TestContractFromPage(t *testing.T) {
 	}
 	require.Zero(t, sum)
 	require.Equal(t, []purchaseapi.ContractYear{{Year: 2026, Granted: 1_000_000, Paid: 1_000_000}}, v.Years)
-	list := servertest.Read[record.Page[purchaseapi.ContractRow]](t, w.As("director").Do(http.MethodGet, "/contracts", nil))
+	list := servertest.Read[record.Page[purchaseapi.ContractRow]](t,
+		w.As("director").Do(http.MethodGet, "/contracts", nil))
 	require.Len(t, list.Items, 1)
 	require.Empty(t, list.Next)
-	require.Empty(t, servertest.Read[record.Page[purchaseapi.ContractRow]](t, w.As("street2").Do(http.MethodGet, "/contracts", nil)).Items)
-	require.Len(t, servertest.Read[record.Page[purchaseapi.ContractRow]](t, w.As("auditor").Do(http.MethodGet, "/contracts?unit=0101", nil)).Items, 1)
-	require.Empty(t, servertest.Read[record.Page[purchaseapi.ContractRow]](t, w.As("auditor").Do(http.MethodGet, "/contracts?unit=XW-02", nil)).Items)
+	require.Empty(t, servertest.Read[record.Page[purchaseapi.ContractRow]](t,
+		w.As("street2").Do(http.MethodGet, "/contracts", nil)).Items)
+	require.Len(t,
+		servertest.Read[record.Page[purchaseapi.ContractRow]](t,
+			w.As("auditor").Do(http.MethodGet, "/contracts?unit=0101", nil)).Items,
+		1,
+	)
+	require.Empty(t, servertest.Read[record.Page[purchaseapi.ContractRow]](t,
+		w.As("auditor").Do(http.MethodGet, "/contracts?unit=XW-02", nil)).Items)
 }
 
 // buyingWorld returns a world whose sample case is a purchase that has led to a contract.
@@ -86,8 +122,18 @@ func buyingWorld(t *testing.T) *servertest.World {
 
 func signedContract(context.Context, string) (*purchasing.SignedContract, error) {
 	terms := purchasestest.AContract("HT-1")
-	return &purchasing.SignedContract{Title: "助餐", Item: "助餐服务", Provider: terms.Provider.Name, Channel: terms.Channel, Budget: terms.Budget,
-		Communities: terms.Communities, Term: terms.Term, Earliest: terms.Signed, Signed: terms.Signed, Parts: []purchasing.ContractPart{{Due: terms.Milestones[0].Due, Fen: 1_000_000}}}, nil
+	return &purchasing.SignedContract{
+		Title:       "助餐",
+		Item:        "助餐服务",
+		Provider:    terms.Provider.Name,
+		Channel:     terms.Channel,
+		Budget:      terms.Budget,
+		Communities: terms.Communities,
+		Term:        terms.Term,
+		Earliest:    terms.Signed,
+		Signed:      terms.Signed,
+		Parts:       []purchasing.ContractPart{{Due: terms.Milestones[0].Due, Fen: 1_000_000}},
+	}, nil
 }
 
 // signedAnew is the contract that was signed after a remedy had cancelled the first.
@@ -103,7 +149,8 @@ func TestAwaitedContracts(t *testing.T) {
 	w := buyingWorld(t)
 	number := "XW-ZR-2026-014"
 	awaited := func(login string) []purchaseapi.ContractAwaited {
-		return servertest.Read[[]purchaseapi.ContractAwaited](t, w.As(login).Do(http.MethodGet, "/contracts/awaited", nil))
+		return servertest.Read[[]purchaseapi.ContractAwaited](t,
+			w.As(login).Do(http.MethodGet, "/contracts/awaited", nil))
 	}
 	list := awaited("street")
 	require.Len(t, list, 1)
@@ -120,8 +167,19 @@ func TestAwaitedContracts(t *testing.T) {
 	register := func(change map[string]any) *httptest.ResponseRecorder {
 		return w.As("street").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, change))
 	}
-	dearer := map[string]any{"case": number, "price": 1_000_100, "milestones": []any{map[string]any{"name": "全年", "due": "2027-07-31", "items": []any{map[string]any{"name": "助餐", "fen": 1_000_100}}}}}
-	require.Contains(t, servertest.RefusedWith(t, register(dearer), 422, contracts.CodePurchase).Detail, "金额是 10,000.00 元")
+	dearer := map[string]any{
+		"case":  number,
+		"price": 1_000_100,
+		"milestones": []any{
+			map[string]any{
+				"name":  "全年",
+				"due":   "2027-07-31",
+				"items": []any{map[string]any{"name": "助餐", "fen": 1_000_100}},
+			},
+		},
+	}
+	require.Contains(t, servertest.RefusedWith(t, register(dearer), 422, contracts.CodePurchase).Detail,
+		"金额是 10,000.00 元")
 	bond := map[string]any{"case": number, "bonds": []any{map[string]any{"kind": "bid", "fen": 100}}}
 	require.Contains(t, servertest.RefusedWith(t, register(bond), 422, contracts.CodePurchase).Detail, "投标保证金")
 	made := servertest.Read[purchaseapi.ContractView](t, register(map[string]any{"case": number}))
@@ -129,11 +187,16 @@ func TestAwaitedContracts(t *testing.T) {
 	require.Empty(t, awaited("street"))
 	require.Equal(t, &cases.CaseContract{ID: made.ID}, of("auditor"))
 	annul := `{"termination":{"ground":"annulled","day":"2026-09-20","why":"投诉成立"}}`
-	servertest.RefusedWith(t, w.As("street").Do(http.MethodPost, "/contracts/"+made.ID+"/entries", annul), 422, contracts.CodePurchase)
+	servertest.RefusedWith(t, w.As("street").Do(http.MethodPost, "/contracts/"+made.ID+"/entries", annul), 422,
+		contracts.CodePurchase)
 
 	require.NotContains(t, made.Dues[0].What, "被撤销")
 	purchasestest.Hook(w, w.Kind.Kind, func(h *purchasing.Hooks) { h.SignedContract = signedAnew })
-	require.Contains(t, servertest.Read[purchaseapi.ContractView](t, w.As("street").Do(http.MethodGet, "/contracts/"+made.ID, nil)).Dues[0].What, "被撤销：请作废登记")
+	require.Contains(t,
+		servertest.Read[purchaseapi.ContractView](t,
+			w.As("street").Do(http.MethodGet, "/contracts/"+made.ID, nil)).Dues[0].What,
+		"被撤销：请作废登记",
+	)
 	require.Len(t, awaited("street"), 1, "the contract with the next candidate")
 }
 
@@ -144,28 +207,44 @@ func TestAwaitedContracts_AreReadBeyondTheFirstPage(t *testing.T) {
 	for range 200 {
 		w.FileCase(c)
 	}
-	require.Len(t, servertest.Read[[]purchaseapi.ContractAwaited](t, w.As("street").Do(http.MethodGet, "/contracts/awaited", nil)), 201)
+	require.Len(t,
+		servertest.Read[[]purchaseapi.ContractAwaited](t, w.As("street").Do(http.MethodGet, "/contracts/awaited", nil)),
+		201,
+	)
 }
 
-// A contract without a case obeys the purchase limit, together with the others of its item. One that ended early counts with its final sum.
+// A contract without a case obeys the purchase limit, together with the others of its item. One that ended early counts
+// with its final sum.
 func TestContractWithoutCase(t *testing.T) {
 	t.Parallel()
 	w := purchasestest.New(t)
 	w.Stock()
 	register := func(key, number string, budget int64) *httptest.ResponseRecorder {
-		return w.As("street").Keyed(key, http.MethodPost, "/contracts", purchasestest.ContractBody(t, map[string]any{"number": number, "budget": budget}))
+		return w.As("street").Keyed(key, http.MethodPost, "/contracts",
+			purchasestest.ContractBody(t, map[string]any{"number": number, "budget": budget}))
 	}
-	require.Contains(t, servertest.RefusedWith(t, register(servertest.NewKey(), "HT-1", 5_000_000_00), 422, rules.CodePurchaseChannel).Detail, "须公开招标")
+	require.Contains(t,
+		servertest.RefusedWith(t, register(servertest.NewKey(), "HT-1", 5_000_000_00), 422,
+			rules.CodePurchaseChannel).Detail,
+		"须公开招标",
+	)
 	key := servertest.NewKey()
 	id := servertest.Read[purchaseapi.ContractView](t, register(key, "HT-1", 290_000_00)).ID
-	require.Equal(t, id, servertest.Read[purchaseapi.ContractView](t, register(key, "HT-1", 290_000_00)).ID, "sent twice, it does not count against itself")
-	require.Contains(t, servertest.RefusedWith(t, register(servertest.NewKey(), "HT-2", 290_000_00), 422, rules.CodePurchaseSplit).Detail, "HT-1")
+	require.Equal(t, id, servertest.Read[purchaseapi.ContractView](t, register(key, "HT-1", 290_000_00)).ID,
+		"sent twice, it does not count against itself")
+	require.Contains(t,
+		servertest.RefusedWith(t, register(servertest.NewKey(), "HT-2", 290_000_00), 422,
+			rules.CodePurchaseSplit).Detail,
+		"HT-1",
+	)
 
-	v := servertest.Read[purchaseapi.ContractView](t, w.As("street").Do(http.MethodPost, "/contracts/"+id+"/entries", `{"termination":{"ground":"refusal","day":"2026-09-20","why":"来函停业"}}`))
+	v := servertest.Read[purchaseapi.ContractView](t, w.As("street").Do(http.MethodPost, "/contracts/"+id+"/entries",
+		`{"termination":{"ground":"refusal","day":"2026-09-20","why":"来函停业"}}`))
 	require.Equal(t, "2026-10-20", v.Termination.PayBy.String())
 	require.Equal(t, int64(10_000_00), v.Freed)
 	require.False(t, v.Terminable)
-	require.NotEmpty(t, servertest.Read[purchaseapi.ContractView](t, register(servertest.NewKey(), "HT-2", 290_000_00)).ID)
+	require.NotEmpty(t,
+		servertest.Read[purchaseapi.ContractView](t, register(servertest.NewKey(), "HT-2", 290_000_00)).ID)
 }
 
 // After a merge of two streets, the contracts of both count towards the purchase limit.
@@ -175,11 +254,23 @@ func TestContractsOfAMergedStreetCount(t *testing.T) {
 		w := purchasestest.New(t)
 		w.Stock()
 		register := func(login, number, community string) *httptest.ResponseRecorder {
-			return w.As(login).Do(http.MethodPost, "/contracts",
-				purchasestest.ContractBody(t, map[string]any{"number": number, "budget": 290_000_00, "communities": []string{community}}))
+			return w.As(login).Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, map[string]any{
+				"number":      number,
+				"budget":      290_000_00,
+				"communities": []string{community},
+			}))
 		}
-		for _, u := range []record.Unit{{Code: "XW-09", Name: "东城街道", Level: procedure.Street, Parent: "XW", Path: "/YT/XW/XW-09/", District: "XW"},
-			{Code: "0901", Name: "和平社区", Level: procedure.Community, Parent: "XW-09", Path: "/YT/XW/XW-09/0901/", District: "XW"}} {
+		for _, u := range []record.Unit{
+			{Code: "XW-09", Name: "东城街道", Level: procedure.Street, Parent: "XW", Path: "/YT/XW/XW-09/", District: "XW"},
+			{
+				Code:     "0901",
+				Name:     "和平社区",
+				Level:    procedure.Community,
+				Parent:   "XW-09",
+				Path:     "/YT/XW/XW-09/0901/",
+				District: "XW",
+			},
+		} {
 			require.NoError(t, w.Store.AddUnit(t.Context(), u))
 		}
 		w.Hires("east", "示例-东一", "XW-09", procedure.StreetOffice)
@@ -191,7 +282,8 @@ func TestContractsOfAMergedStreetCount(t *testing.T) {
 		_, err := w.Store.Reorganise(t.Context(), record.Reorganisation{Unit: "XW-09", To: "XW-01", Merge: true})
 		require.NoError(t, err)
 		w.App.Access.InvalidateCache()
-		require.Contains(t, servertest.RefusedWith(t, register("street", "HT-2", "0101"), 422, rules.CodePurchaseSplit).Detail, "HT-1")
+		require.Contains(t,
+			servertest.RefusedWith(t, register("street", "HT-2", "0101"), 422, rules.CodePurchaseSplit).Detail, "HT-1")
 	}
 }
 
@@ -202,10 +294,16 @@ func TestContractUnderAnothersCode(t *testing.T) {
 	w.Stock()
 	ctx, accounts := t.Context(), purchasestest.Store(w)
 	const code = "91350100M000100Y43"
-	require.NoError(t, accounts.AddSupplier(ctx, bidding.Supplier{ID: "other", Code: code, Name: "示例-邻里家政", At: w.Now}, "hash"))
+	require.NoError(t,
+		accounts.AddSupplier(ctx, bidding.Supplier{ID: "other", Code: code, Name: "示例-邻里家政", At: w.Now}, "hash"))
 	doubted := func(number, name string) bool {
-		body := purchasestest.ContractBody(t, map[string]any{"number": number, "renamed": "上次写错了", "provider": contracts.Provider{Name: name, Code: code}})
-		return len(servertest.Read[purchaseapi.ContractView](t, w.As("street").Do(http.MethodPost, "/contracts", body)).Lines[0].Warnings) > 0
+		body := purchasestest.ContractBody(t, map[string]any{
+			"number":   number,
+			"renamed":  "上次写错了",
+			"provider": contracts.Provider{Name: name, Code: code},
+		})
+		return len(servertest.Read[purchaseapi.ContractView](t,
+			w.As("street").Do(http.MethodPost, "/contracts", body)).Lines[0].Warnings) > 0
 	}
 	require.False(t, doubted("HT-1", "示例-暖阳服务"), "anybody can open an account")
 	require.NoError(t, accounts.AddMandate(ctx, bidding.Mandate{ID: "m", Supplier: "other", At: w.Now}))
@@ -226,7 +324,8 @@ func TestGrantFromPage(t *testing.T) {
 	t.Parallel()
 	w := purchasestest.New(t)
 	w.Stock()
-	v := servertest.Read[purchaseapi.ContractView](t, w.As("street").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, map[string]any{"channel": "grant"})))
+	v := servertest.Read[purchaseapi.ContractView](t, w.As("street").Do(http.MethodPost, "/contracts",
+		purchasestest.ContractBody(t, map[string]any{"channel": "grant"})))
 	require.True(t, v.Settles)
 	purchasestest.Confirm(w, v.ID)
 	write := func(body string) *httptest.ResponseRecorder {
@@ -235,10 +334,12 @@ func TestGrantFromPage(t *testing.T) {
 	servertest.RefusedWith(t, write(`{"return":{"fen":1,"day":"2026-09-20","voucher":"T1"}}`), 409, contracts.CodeEntry)
 	require.Equal(t, 200, write(purchasestest.AcceptedAll).Code)
 	require.Equal(t, 200, write(`{"payment":{"milestone":1,"fen":1000000,"day":"2026-09-20","voucher":"P1"}}`).Code)
-	v = servertest.Read[purchaseapi.ContractView](t, write(`{"settlement":{"spent":900000,"day":"2026-09-20","text":"核减餐费"}}`))
+	v = servertest.Read[purchaseapi.ContractView](t,
+		write(`{"settlement":{"spent":900000,"day":"2026-09-20","text":"核减餐费"}}`))
 	require.False(t, v.Settles)
 	require.Equal(t, int64(100_000), v.Back)
 	require.Contains(t, v.Dues, contracts.Due{Day: "2026-10-20", What: "收回结余 1,000.00 元"}, "thirty days")
-	v = servertest.Read[purchaseapi.ContractView](t, write(`{"return":{"fen":100000,"day":"2026-09-21","voucher":"T1"}}`))
+	v = servertest.Read[purchaseapi.ContractView](t,
+		write(`{"return":{"fen":100000,"day":"2026-09-21","voucher":"T1"}}`))
 	require.Zero(t, v.Back)
 }

@@ -9,8 +9,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// examinePayment adds a doubt to a payment that only its payer has approved. It also names who is told of any doubt: the street's
-// head or, if a head pays, the district's office.
+// examinePayment adds a doubt to a payment that only its payer has approved. It also names who is told of any doubt:
+// the street's head or, if a head pays, the district's office.
 func (s *Service) examinePayment(ctx context.Context, h visibleContract, e *contracts.Entry) (err error) {
 	if e.Payment == nil {
 		return nil

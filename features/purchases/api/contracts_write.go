@@ -42,8 +42,23 @@ type ContractEntry struct {
 }
 
 func (e ContractEntry) countSetFields() (n int) {
-	for _, there := range []bool{e.Work != nil, e.Acceptance != nil, e.Payment != nil, e.Undo != nil, e.Void != nil, e.Supplement != nil, e.Change != nil, e.Fund != nil, e.Refund != nil, e.Settlement != nil,
-		e.Return != nil, e.Termination != nil, e.Review != nil, e.Reduction != nil, e.WriteOff != nil} {
+	for _, there := range []bool{
+		e.Work != nil,
+		e.Acceptance != nil,
+		e.Payment != nil,
+		e.Undo != nil,
+		e.Void != nil,
+		e.Supplement != nil,
+		e.Change != nil,
+		e.Fund != nil,
+		e.Refund != nil,
+		e.Settlement != nil,
+		e.Return != nil,
+		e.Termination != nil,
+		e.Review != nil,
+		e.Reduction != nil,
+		e.WriteOff != nil,
+	} {
 		if there {
 			n++
 		}
@@ -51,7 +66,8 @@ func (e ContractEntry) countSetFields() (n int) {
 	return n
 }
 
-var errNotBuying = procedure.Errorf(procedure.Forbidden, "contract.forbidden", "只有购买服务的街道可以登记合同、验收和支付；出纳可以登记支付，社区可以填写服务记录。请切换到相应的岗位。")
+var errNotBuying = procedure.Errorf(procedure.Forbidden, "contract.forbidden",
+	"只有购买服务的街道可以登记合同、验收和支付；出纳可以登记支付，社区可以填写服务记录。请切换到相应的岗位。")
 
 // periodEnd returns the last day of a period of n units that is counted from day.
 func (s *Service) periodEnd(ctx context.Context, day calendar.Date, n int, unit calendar.Unit) (calendar.Date, error) {
@@ -66,7 +82,8 @@ func (s *Service) periodEnd(ctx context.Context, day calendar.Date, n int, unit 
 	return due.Day, err
 }
 
-// loadLimits returns the limits on a unit's contract: those that its case was filed with, or without a case those in force in the district.
+// loadLimits returns the limits on a unit's contract: those that its case was filed with, or without a case those in
+// force in the district.
 func (s *Service) loadLimits(ctx context.Context, unit, number string) (contracts.Limits, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
@@ -85,15 +102,18 @@ func (s *Service) loadLimits(ctx context.Context, unit, number string) (contract
 	return contracts.LoadLimits(filed.WithFallback(buyer))
 }
 
-// requestKey returns a digest of the request's user and idempotency key, so that a repeated request writes its entry only once.
+// requestKey returns a digest of the request's user and idempotency key, so that a repeated request writes
+// its entry only once.
 func requestKey(ctx context.Context) string {
 	call := rest.CallOf(ctx)
 	return idempotency.Digest(call.User, call.Key)
 }
 
-// appendEntry stamps e with actor and time and, unless it has one, the request's key. It appends it to book id, and returns the
-// book. of.Unit and of.Case pick the limits.
-func (s *Service) appendEntry(ctx context.Context, id string, by procedure.Actor, of contracts.Terms, e contracts.Entry) (*contracts.Book, error) {
+// appendEntry stamps e with actor and time and, unless it has one, the request's key. It appends it to book id, and
+// returns the book. of.Unit and of.Case pick the limits.
+func (s *Service) appendEntry(
+	ctx context.Context, id string, by procedure.Actor, of contracts.Terms, e contracts.Entry,
+) (*contracts.Book, error) {
 	limits, err := s.loadLimits(ctx, of.Unit, of.Case)
 	if err != nil {
 		return nil, err
@@ -115,7 +135,8 @@ func newContractID(by, key any) string {
 	return idempotency.Digest("contract", by, key)[:length]
 }
 
-// streetOfTerms returns the street that a new contract belongs to: that of its purchase, or else of its first community.
+// streetOfTerms returns the street that a new contract belongs to: that of its purchase, or else of
+// its first community.
 func (s *Service) streetOfTerms(ctx context.Context, terms contracts.Terms, units map[string]record.Unit) string {
 	if kase, err := s.Access.VisibleCase(ctx, terms.Case); err == nil {
 		return buyerOf(ctx, kase)
@@ -126,16 +147,22 @@ func (s *Service) streetOfTerms(ctx context.Context, terms contracts.Terms, unit
 	return ""
 }
 
-// registerContract checks a new contract's terms, creates its book, notifies any reviewers, and returns the contract's page.
-func (s *Service) registerContract(ctx context.Context, in *rest.Body[contracts.Terms]) (*rest.Reply[ContractView], error) {
+// registerContract checks a new contract's terms, creates its book, notifies any reviewers, and returns
+// the contract's page.
+func (s *Service) registerContract(
+	ctx context.Context, in *rest.Body[contracts.Terms],
+) (*rest.Reply[ContractView], error) {
 	return procedure.WithClaims(ctx, s.Cases.Reader, func(ctx context.Context) (*rest.Reply[ContractView], error) {
 		return s.attemptRegistration(ctx, in)
 	})
 }
 
-// attemptRegistration is one attempt of registerContract: it checks the user's right and the terms, creates the book and notifies any
-// reviewers. It calls purchasing.ClaimPurchases, so that concurrent purchases of the buyer are checked one after another.
-func (s *Service) attemptRegistration(ctx context.Context, in *rest.Body[contracts.Terms]) (*rest.Reply[ContractView], error) {
+// attemptRegistration is one attempt of registerContract: it checks the user's right and the terms, creates the book
+// and notifies any reviewers. It calls purchasing.ClaimPurchases, so that concurrent purchases of the buyer are checked
+// one after another.
+func (s *Service) attemptRegistration(
+	ctx context.Context, in *rest.Body[contracts.Terms],
+) (*rest.Reply[ContractView], error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return nil, err
@@ -154,11 +181,13 @@ func (s *Service) attemptRegistration(ctx context.Context, in *rest.Body[contrac
 	}
 	for i, code := range terms.Communities {
 		u := units[code]
-		if u.Level != procedure.Community || u.District != access.DistrictOf(by.Unit, units) || slices.Contains(terms.Communities[:i], code) {
+		if u.Level != procedure.Community || u.District != access.DistrictOf(by.Unit, units) ||
+			slices.Contains(terms.Communities[:i], code) {
 			return nil, procedure.Invalidf(contracts.CodeTerms, "编码为 %.32s 的不是本区的社区，或者写了两次。", code)
 		}
 		if terms.Case == "" && units[code].Parent != by.Unit { // a case has settled its communities
-			return nil, procedure.Invalidf(contracts.CodeTerms, "%s不属于%s：请只选择本街道的社区，其他社区由它所在的街道登记。", units[code].Name, units[by.Unit].Name)
+			return nil, procedure.Invalidf(contracts.CodeTerms,
+				"%s不属于%s：请只选择本街道的社区，其他社区由它所在的街道登记。", units[code].Name, units[by.Unit].Name)
 		}
 	}
 	if terms.Provider.Code == "" { // only the signing may leave it out
@@ -175,8 +204,8 @@ func (s *Service) attemptRegistration(ctx context.Context, in *rest.Body[contrac
 	return s.getContract(ctx, &rest.IDPath{ID: id})
 }
 
-// openBook checks the terms in entry against their case or the purchase limits, creates the book id, and notifies any reviewers. Call
-// it within procedure.WithClaims.
+// openBook checks the terms in entry against their case or the purchase limits, creates the book id, and notifies any
+// reviewers. Call it within procedure.WithClaims.
 func (s *Service) openBook(ctx context.Context, id string, by procedure.Actor, entry contracts.Entry) error {
 	terms := entry.Agreed
 	limits, err := s.loadLimits(ctx, terms.Unit, terms.Case)
@@ -195,7 +224,10 @@ func (s *Service) openBook(ctx context.Context, id string, by procedure.Actor, e
 	if terms.Case != "" {
 		err = s.checkTermsAgainstCase(ctx, id, replaced, &entry)
 	} else {
-		err = s.checkTermsWithoutCase(ctx, id, &entry, procedure.Filer{Actor: by, District: access.DistrictOf(by.Unit, access.From(ctx).Units())}, limits)
+		err = s.checkTermsWithoutCase(ctx, id, &entry, procedure.Filer{
+			Actor:    by,
+			District: access.DistrictOf(by.Unit, access.From(ctx).Units()),
+		}, limits)
 	}
 	if err != nil {
 		return err
@@ -239,8 +271,11 @@ func (s *Service) openBook(ctx context.Context, id string, by procedure.Actor, e
 	return err
 }
 
-// writeContract adds an entry to a contract's book (see attemptEntry), serialised with other writes to the buyer's purchases.
-func (s *Service) writeContract(ctx context.Context, in *rest.IDBody[ContractEntry]) (*rest.Reply[ContractView], error) {
+// writeContract adds an entry to a contract's book (see attemptEntry), serialised with other writes to the
+// buyer's purchases.
+func (s *Service) writeContract(
+	ctx context.Context, in *rest.IDBody[ContractEntry],
+) (*rest.Reply[ContractView], error) {
 	h, err := s.loadContract(ctx, in.ID)
 	if err != nil {
 		return nil, err
@@ -320,15 +355,19 @@ func (e ContractEntry) toEntry(key string) contracts.Entry {
 }
 
 // findEntryActor returns the actor as whom the session makes an entry, or an error if it has no right to make it.
-func (s *Service) findEntryActor(ctx context.Context, contract visibleContract, entry contracts.Entry) (by procedure.Actor, err error) {
+func (s *Service) findEntryActor(
+	ctx context.Context, contract visibleContract, entry contracts.Entry,
+) (by procedure.Actor, err error) {
 	var may bool
 	switch subject := contract.book.Subject(entry); {
-	case entry.Undo != nil && isClosedSmall(contract.kase, contract.closesTasks) && contract.book.HasEntry(entry.Undo.Seq):
+	case entry.Undo != nil && isClosedSmall(contract.kase, contract.closesTasks) &&
+		contract.book.HasEntry(entry.Undo.Seq):
 		if by, may, err = s.findReverser(ctx, contract, entry.Undo.Seq); err != nil {
 			return by, err
 		}
 		if !may {
-			return by, procedure.Errorf(procedure.Forbidden, contracts.CodeSecond, "办件 %s 已经办结：请街道负责人或者区政府办冲销这一笔，再由经办人重新登记。", contract.kase.Number)
+			return by, procedure.Errorf(procedure.Forbidden, contracts.CodeSecond,
+				"办件 %s 已经办结：请街道负责人或者区政府办冲销这一笔，再由经办人重新登记。", contract.kase.Number)
 		}
 	case subject.Work != nil:
 		by, may = contract.serviceRecorder, contract.may.Serve
@@ -339,10 +378,12 @@ func (s *Service) findEntryActor(ctx context.Context, contract visibleContract, 
 			return by, err
 		}
 		if !may && contract.book.IsAgreement(entry.Review.Seq) {
-			return by, procedure.Errorf(procedure.Forbidden, errNotBuying.Code, "您不能复核这份合同：%s。", contracts.Confirmers)
+			return by, procedure.Errorf(procedure.Forbidden, errNotBuying.Code, "您不能复核这份合同：%s。",
+				contracts.Confirmers)
 		}
 		if !may && contract.book.NeedsHead(entry.Review.Seq) {
-			return by, procedure.Errorf(procedure.Forbidden, errNotBuying.Code, "核销、转追偿和推后付款期限，由街道负责人或者区政府办复核。")
+			return by, procedure.Errorf(procedure.Forbidden, errNotBuying.Code,
+				"核销、转追偿和推后付款期限，由街道负责人或者区政府办复核。")
 		}
 	default:
 		by, may = contract.buyer, contract.may.Buy
@@ -356,7 +397,9 @@ func (s *Service) findEntryActor(ctx context.Context, contract visibleContract, 
 
 // checkAndCompleteEntry checks an entry against the contract, its case and the rules, and fills in what the server
 // derives.
-func (s *Service) checkAndCompleteEntry(ctx context.Context, contract visibleContract, request ContractEntry, entry *contracts.Entry) error {
+func (s *Service) checkAndCompleteEntry(
+	ctx context.Context, contract visibleContract, request ContractEntry, entry *contracts.Entry,
+) error {
 	if request.Void == nil {
 		if err := s.requireCurrentTerms(ctx, contract.book, contract.kase); err != nil {
 			return err
@@ -396,7 +439,9 @@ func (s *Service) checkAndCompleteEntry(ctx context.Context, contract visibleCon
 }
 
 // checkReviewEntry requires a second person for a review, checks the reviewed entry again, and sets entry.Demands.
-func (s *Service) checkReviewEntry(ctx context.Context, contract visibleContract, review contracts.Review, entry *contracts.Entry) (err error) {
+func (s *Service) checkReviewEntry(
+	ctx context.Context, contract visibleContract, review contracts.Review, entry *contracts.Entry,
+) (err error) {
 	if err := s.requireSecondPerson(ctx, contract.book, review); err != nil {
 		return err
 	}
@@ -414,8 +459,8 @@ func (s *Service) completeAcceptanceEntry(ctx context.Context, contract visibleC
 	return s.addCommunityOpinions(ctx, contract, entry)
 }
 
-// requestFollowUp opens the amendment task that the entry with the request key needs in the contract's case, if any, unless the
-// entry awaits its review. b must contain that entry.
+// requestFollowUp opens the amendment task that the entry with the request key needs in the contract's case, if any,
+// unless the entry awaits its review. b must contain that entry.
 func (s *Service) requestFollowUp(ctx context.Context, kind procedure.Kind, b *contracts.Book, key string) error {
 	e := b.Entries[slices.IndexFunc(b.Entries, func(e contracts.Entry) bool { return e.Key == key })]
 	switch {
@@ -449,8 +494,8 @@ func (s *Service) scheduleTemplate(context.Context, *rest.None) (*rest.Stream, e
 	return rest.File("合同节点表.xlsx", rest.XLSX, content), nil
 }
 
-// readSchedule parses an uploaded table of milestones, and returns them with suggested corrections. It stores only the meanings
-// of the columns, once the table is in order: taking the milestones into the form is no request.
+// readSchedule parses an uploaded table of milestones, and returns them with suggested corrections. It stores only the
+// meanings of the columns, once the table is in order: taking the milestones into the form is no request.
 func (s *Service) readSchedule(ctx context.Context, in *scheduleInput) (*rest.Reply[contracts.Schedule], error) {
 	form := in.RawBody.Data()
 	upload, err := rest.TableUpload(form.File, form.Answers, contracts.MaxBytes)
@@ -467,7 +512,8 @@ func (s *Service) readSchedule(ctx context.Context, in *scheduleInput) (*rest.Re
 		return nil, err
 	}
 	if schedule.BadRows == 0 && table.CountUnanswered(schedule.Questions) == 0 {
-		err := s.TableAnswers.SaveTableAnswers(ctx, who.Active.Unit, schedule.Remembered(), who.Actor().Title(), s.Clock.Now())
+		err := s.TableAnswers.SaveTableAnswers(ctx, who.Active.Unit, schedule.Remembered(), who.Actor().Title(),
+			s.Clock.Now())
 		if err != nil {
 			return nil, err
 		}

@@ -21,8 +21,14 @@ func (s *Service) exportContracts(ctx context.Context, in *contractsExportInput)
 	if err != nil {
 		return nil, err
 	}
-	register := table.Sheet{Name: "合同台账", Texts: []float64{18, 30, 24, 30, 12, 12, 14, 14, 14, 14, 12, 10}, Heads: []any{"合同编号", "合同名称", "购买主体", "承接单位", "签订日期", "合同止日",
-		"合同金额（元）", "已验收待付（元）", "已支付（元）", "最近付款期限", "状态", "曾经逾期"}}
+	register := table.Sheet{
+		Name:  "合同台账",
+		Texts: []float64{18, 30, 24, 30, 12, 12, 14, 14, 14, 14, 12, 10},
+		Heads: []any{
+			"合同编号", "合同名称", "购买主体", "承接单位", "签订日期", "合同止日", "合同金额（元）",
+			"已验收待付（元）", "已支付（元）", "最近付款期限", "状态", "曾经逾期",
+		},
+	}
 	for _, c := range rows {
 		state := "履行中"
 		switch {
@@ -39,10 +45,24 @@ func (s *Service) exportContracts(ctx context.Context, in *contractsExportInput)
 		if c.WasLate || c.Late {
 			wasLate = "是"
 		}
-		register.Rows = append(register.Rows, []any{c.Number, c.Title, c.Buyer, c.Provider, c.Signed.String(), c.Until, table.Yuan(c.Price), table.Yuan(c.Owed), table.Yuan(c.Paid), c.PayBy.String(), state, wasLate})
+		register.Rows = append(register.Rows, []any{
+			c.Number,
+			c.Title,
+			c.Buyer,
+			c.Provider,
+			c.Signed.String(),
+			c.Until,
+			table.Yuan(c.Price),
+			table.Yuan(c.Owed),
+			table.Yuan(c.Paid),
+			c.PayBy.String(),
+			state,
+			wasLate,
+		})
 	}
 	title := "政府购买服务合同 " + calendar.DateOf(s.Clock.Now()).String()
-	content, err := table.Workbook(title, []table.Sheet{register}, in.DateColumns("签订日期", "合同止日", "最近付款期限")...)
+	content, err := table.Workbook(title, []table.Sheet{register},
+		in.DateColumns("签订日期", "合同止日", "最近付款期限")...)
 	if err != nil {
 		return nil, err
 	}
@@ -61,31 +81,65 @@ func (s *Service) exportContract(ctx context.Context, in *contractExportInput) (
 		return nil, err
 	}
 	v := s.contractView(h, contracts.Limits{}) // what is due is not in the workbook
-	stages := table.Sheet{Name: "节点", Texts: []float64{20, 12, 30, 30, 14, 10, 24, 14, 14, 14},
-		Heads: []any{"节点", "完成日期", "服务内容", "验收标准", "金额（元）", "验收", "原因", "应付（元）", "另有预付款（元）", "认定价款（元）"}}
+	stages := table.Sheet{
+		Name:  "节点",
+		Texts: []float64{20, 12, 30, 30, 14, 10, 24, 14, 14, 14},
+		Heads: []any{
+			"节点", "完成日期", "服务内容", "验收标准", "金额（元）", "验收", "原因", "应付（元）", "另有预付款（元）",
+			"认定价款（元）",
+		},
+	}
 	for _, stage := range v.Stages {
 		if stage.Reversed {
 			continue
 		}
 		for _, item := range stage.Items {
-			stages.Rows = append(stages.Rows, []any{stage.Name, stage.Due.String(), item.Name, item.Standard, table.Yuan(item.Fen), item.Verdict.Title(), item.Why, table.Yuan(item.Taken),
-				table.Yuan(item.SetOff), table.Yuan(item.Worth)})
+			stages.Rows = append(stages.Rows, []any{
+				stage.Name,
+				stage.Due.String(),
+				item.Name,
+				item.Standard,
+				table.Yuan(item.Fen),
+				item.Verdict.Title(),
+				item.Why,
+				table.Yuan(item.Taken),
+				table.Yuan(item.SetOff),
+				table.Yuan(item.Worth),
+			})
 		}
 	}
-	lines := table.Sheet{Name: "经过", Texts: []float64{7, 17, 14, 16, 90}, Heads: []any{"序号", "登记时间", "事项", "登记人", "内容"}}
-	ledger := table.Sheet{Name: "账簿", Texts: []float64{7, 14, 18, 18, 14}, Heads: []any{"序号", "事项", "转出", "转入", "金额（元）"}}
+	lines := table.Sheet{
+		Name:  "经过",
+		Texts: []float64{7, 17, 14, 16, 90},
+		Heads: []any{"序号", "登记时间", "事项", "登记人", "内容"},
+	}
+	ledger := table.Sheet{
+		Name:  "账簿",
+		Texts: []float64{7, 14, 18, 18, 14},
+		Heads: []any{"序号", "事项", "转出", "转入", "金额（元）"},
+	}
 	for _, line := range slices.Backward(v.Lines) {
 		if line.Reversed {
 			line.What += "（已冲销）"
 		}
-		lines.Rows = append(lines.Rows, []any{line.Seq, line.At.In(calendar.Zone).Format("2006-01-02 15:04"), line.What, line.By, line.Text})
+		lines.Rows = append(lines.Rows, []any{
+			line.Seq,
+			line.At.In(calendar.Zone).Format("2006-01-02 15:04"),
+			line.What,
+			line.By,
+			line.Text,
+		})
 		for _, m := range line.Moves {
 			ledger.Rows = append(ledger.Rows, []any{m.Seq, line.What, m.From.Title(), m.To.Title(), table.Yuan(m.Fen)})
 		}
 	}
 	sheets := []table.Sheet{stages, lines, ledger}
 	if members := v.Terms.Provider.Members; len(members) > 0 {
-		firms := table.Sheet{Name: "联合体", Texts: []float64{30, 22, 10, 10}, Heads: []any{"成员", "统一社会信用代码", "身份", "份额（%）"}}
+		firms := table.Sheet{
+			Name:  "联合体",
+			Texts: []float64{30, 22, 10, 10},
+			Heads: []any{"成员", "统一社会信用代码", "身份", "份额（%）"},
+		}
 		for i, m := range members {
 			row := []any{m.Name, m.Code, "成员", ""}
 			if i == 0 {

@@ -1,4 +1,5 @@
-// Package api has the routes of purchases: offers and letters of suppliers, the contract register, and the suppliers' own pages.
+// Package api has the routes of purchases: offers and letters of suppliers, the contract register, and the
+// suppliers' own pages.
 package api
 
 import (
@@ -41,8 +42,8 @@ type Deps struct {
 	Outbox     Outbox
 	// TableAnswers remembers what the columns of imported schedules mean.
 	TableAnswers table.Memory
-	// Committees stores the links and marks of committee members. PublicURL is the base of these links and of the public pages;
-	// if it is empty, the request's origin is used.
+	// Committees stores the links and marks of committee members. PublicURL is the base of these links and of the
+	// public pages; if it is empty, the request's origin is used.
 	Committees committee.Store
 	PublicURL  string
 	// Channels are the configured notification channels. Post sends one email or SMS synchronously; it is nil if
@@ -75,20 +76,45 @@ func New(d Deps) *Service {
 
 const moduleName = "purchases"
 
-// Module returns the purchases module: its routes, the pages for suppliers and experts, its documents and its hooks into cases.
+// Module returns the purchases module: its routes, the pages for suppliers and experts, its documents and its
+// hooks into cases.
 func (s *Service) Module() module.Module {
-	return module.Module{Name: moduleName, Duties: s.dutySources(), Routes: s.routes(), SendExternal: s.sendMessage, Documents: s.documentSource().Kinds(),
-		Pages: []rest.Page{{Name: "supplier", Prefix: suppliersPath, Handler: s.supplierPages()}, {Name: "expert", Prefix: expertsPath, Handler: s.expertPages()}},
-		Schemas: rest.Schemas{
-			Prefixes: map[string]string{rest.PackageOf[contracts.Terms](): "Contract", rest.PackageOf[purchasing.Standings](): "Bid"},
-			Names:    map[reflect.Type]string{reflect.TypeFor[purchasing.ConsortiumMember](): "ProcedureConsortiumMember"},
-			Aliases:  []rest.Alias{rest.EnumOf[bidding.Trust](), rest.EnumOf[contracts.BondKind]()},
+	return module.Module{
+		Name:         moduleName,
+		Duties:       s.dutySources(),
+		Routes:       s.routes(),
+		SendExternal: s.sendMessage,
+		Documents:    s.documentSource().Kinds(),
+		Pages: []rest.Page{
+			{Name: "supplier", Prefix: suppliersPath, Handler: s.supplierPages()},
+			{Name: "expert", Prefix: expertsPath, Handler: s.expertPages()},
 		},
-		Cases: &cases.Extension{Serves: s.servesPurchase, Blockers: s.ledgerBlockers, Complete: s.completeForm, Detail: s.addCaseDetail, Archive: s.addArchiveFiles,
-			NoticeText: s.printedText, MarkNotices: s.markNotices, Follow: s.followCase, IsResent: s.isResent, Payment: s.findTaskPayment},
+		Schemas: rest.Schemas{
+			Prefixes: map[string]string{
+				rest.PackageOf[contracts.Terms]():      "Contract",
+				rest.PackageOf[purchasing.Standings](): "Bid",
+			},
+			Names: map[reflect.Type]string{
+				reflect.TypeFor[purchasing.ConsortiumMember](): "ProcedureConsortiumMember",
+			},
+			Aliases: []rest.Alias{rest.EnumOf[bidding.Trust](), rest.EnumOf[contracts.BondKind]()},
+		},
+		Cases: &cases.Extension{
+			Serves:      s.servesPurchase,
+			Blockers:    s.ledgerBlockers,
+			Complete:    s.completeForm,
+			Detail:      s.addCaseDetail,
+			Archive:     s.addArchiveFiles,
+			NoticeText:  s.printedText,
+			MarkNotices: s.markNotices,
+			Follow:      s.followCase,
+			IsResent:    s.isResent,
+			Payment:     s.findTaskPayment,
+		},
 		Topic: record.Topic{Title: "购买服务"},
 		Menu: func(role procedure.Role) []string {
-			readers := slices.Concat(serviceRecordRoles, procedure.FinanceRoles(), access.DistrictRoles, []procedure.Role{procedure.StreetHead, procedure.UnitReader})
+			readers := slices.Concat(serviceRecordRoles, procedure.FinanceRoles(), access.DistrictRoles,
+				[]procedure.Role{procedure.StreetHead, procedure.UnitReader})
 			return module.MenuEntry("contracts", slices.Contains(readers, role))
 		},
 	}

@@ -16,11 +16,14 @@ import (
 
 // documentSource returns the papers.Source that supplies the data for the documents of purchases.
 func (s *Service) documentSource() papers.Source {
-	return papers.Source{Hooks: s.Hooks, Contracts: s.Contracts,
-		Page: func(number string) string { return s.printedOrigin() + tenderPath(number) },
+	return papers.Source{
+		Hooks:     s.Hooks,
+		Contracts: s.Contracts,
+		Page:      func(number string) string { return s.printedOrigin() + tenderPath(number) },
 		Medium: func(ctx context.Context, c document.Case, notice string) (string, calendar.Date, error) {
 			return s.invitationMedium(ctx, c.Case, notice)
-		}}
+		},
+	}
 }
 
 // DocumentDraft asks for a document filled with what has been entered in an open task.
@@ -40,7 +43,9 @@ type DraftedDocument struct {
 }
 
 // draftDocument fills a document with what has been typed in an open task. It stores nothing.
-func (s *Service) draftDocument(ctx context.Context, in *rest.CaseBody[DocumentDraft]) (*rest.Reply[DraftedDocument], error) {
+func (s *Service) draftDocument(
+	ctx context.Context, in *rest.CaseBody[DocumentDraft],
+) (*rest.Reply[DraftedDocument], error) {
 	if !slices.ContainsFunc(s.documentSource().Kinds(), func(k document.Kind) bool { return k.Key == in.Body.Kind }) {
 		return nil, procedure.Errorf(procedure.NotFound, "document.kind", "这种文书没有草稿。")
 	}
@@ -48,8 +53,16 @@ func (s *Service) draftDocument(ctx context.Context, in *rest.CaseBody[DocumentD
 	if err != nil {
 		return nil, err
 	}
-	ctx = papers.WithUnsent(ctx, purchasing.Unsent{Stage: in.Body.Stage, Form: form, Answer: in.Body.Answer, Opinion: in.Body.Opinion})
-	file, err := s.Cases.FillDocuments(ctx, in.Body.Kind, cases.DocumentChoice{Cases: []string{in.Number}, Current: true})
+	ctx = papers.WithUnsent(ctx, purchasing.Unsent{
+		Stage:   in.Body.Stage,
+		Form:    form,
+		Answer:  in.Body.Answer,
+		Opinion: in.Body.Opinion,
+	})
+	file, err := s.Cases.FillDocuments(ctx, in.Body.Kind, cases.DocumentChoice{
+		Cases:   []string{in.Number},
+		Current: true,
+	})
 	if err != nil {
 		return nil, err
 	}

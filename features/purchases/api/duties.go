@@ -24,7 +24,9 @@ const placementsWatchedDays = 30
 
 func (s *Service) dutySources() []awaited.DutySource {
 	underContracts := awaited.DutySource{
-		Roles: []procedure.Role{procedure.StreetOffice, procedure.StreetCashier, procedure.StreetHead, procedure.GovernmentOffice},
+		Roles: []procedure.Role{
+			procedure.StreetOffice, procedure.StreetCashier, procedure.StreetHead, procedure.GovernmentOffice,
+		},
 		List: func(ctx context.Context, f awaited.DutyFilter) ([]awaited.Duty, error) {
 			return s.listContractDuties(ctx, "", f)
 		},
@@ -42,7 +44,8 @@ func (s *Service) dutySources() []awaited.DutySource {
 	}
 }
 
-// listRegistrationDuties returns what buyers have yet to register in their cases: contracts, letters, and where notices have appeared.
+// listRegistrationDuties returns what buyers have yet to register in their cases: contracts, letters, and where
+// notices have appeared.
 func (s *Service) listRegistrationDuties(ctx context.Context, f awaited.DutyFilter) ([]awaited.Duty, error) {
 	since := s.Clock.Now().AddDate(0, 0, -placementsWatchedDays)
 	recent, err := s.Cases.Lists.RecentCases(ctx, slices.Sorted(maps.Keys(s.Hooks)), f.Units, since)
@@ -74,20 +77,32 @@ func (s *Service) listRegistrationDuties(ctx context.Context, f awaited.DutyFilt
 	})
 }
 
-// newBuyerDuty returns a duty of the office that buys in a case. The page of the case offers it, so it needs no first message.
+// newBuyerDuty returns a duty of the office that buys in a case. The page of the case offers it, so it
+// needs no first message.
 func (s *Service) newBuyerDuty(ctx context.Context, c record.Case, key, title string) (awaited.Duty, error) {
 	units, err := s.Access.Units(ctx)
 	buyer := procedure.Holder{Unit: record.Tree(units).Successor(c.Unit), Role: procedure.StreetOffice}
 	if u := units[buyer.Unit]; u.Level == procedure.Community {
 		buyer.Unit = u.Parent
 	}
-	return awaited.Duty{Key: "purchase/" + c.Number + "/" + key, Title: title, Case: c, Page: "/cases/" + url.PathEscape(c.Number),
-		Holders: []procedure.Holder{buyer}, Announced: true}, err
+	return awaited.Duty{
+		Key:       "purchase/" + c.Number + "/" + key,
+		Title:     title,
+		Case:      c,
+		Page:      "/cases/" + url.PathEscape(c.Number),
+		Holders:   []procedure.Holder{buyer},
+		Announced: true,
+	}, err
 }
 
-// listPlacementDuties returns one duty for all notices of a case that must appear in the designated medium, and are not known to have.
-func (s *Service) listPlacementDuties(ctx context.Context, c record.Case, records []placement.Placement) ([]awaited.Duty, error) {
-	required, err := s.requiredNotices.LoadCase(ctx, s.Clock.Now(), c, func() ([]record.Notice, error) { return s.loadRequiredNotices(ctx, c) })
+// listPlacementDuties returns one duty for all notices of a case that must appear in the designated medium, and are
+// not known to have.
+func (s *Service) listPlacementDuties(
+	ctx context.Context, c record.Case, records []placement.Placement,
+) ([]awaited.Duty, error) {
+	required, err := s.requiredNotices.LoadCase(ctx, s.Clock.Now(), c, func() ([]record.Notice, error) {
+		return s.loadRequiredNotices(ctx, c)
+	})
 	if err != nil || len(required) == 0 {
 		return nil, err
 	}
@@ -118,8 +133,11 @@ func (s *Service) loadRequiredNotices(ctx context.Context, c record.Case) ([]rec
 	return required, nil
 }
 
-// listLetterDuties returns a duty for each supplier's letter that has not become a case. The time for its answer is running already.
-func (s *Service) listLetterDuties(ctx context.Context, c record.Case, hasLetters bool) (duties []awaited.Duty, _ error) {
+// listLetterDuties returns a duty for each supplier's letter that has not become a case. The time for its
+// answer is running already.
+func (s *Service) listLetterDuties(
+	ctx context.Context, c record.Case, hasLetters bool,
+) (duties []awaited.Duty, _ error) {
 	if !hasLetters || s.Hooks[c.Kind].Registration == nil || !c.State.Open() {
 		return nil, nil
 	}
@@ -183,8 +201,8 @@ func (s *Service) listUnregisteredContract(ctx context.Context, c record.Case, h
 	return []awaited.Duty{d}, err
 }
 
-// listResetDuties returns a duty for each request to reset a supplier's password. It is expected on the day of the request, which
-// soon expires.
+// listResetDuties returns a duty for each request to reset a supplier's password. It is expected on the day of the
+// request, which soon expires.
 func (s *Service) listResetDuties(ctx context.Context, f awaited.DutyFilter) ([]awaited.Duty, error) {
 	all, err := s.Bidding.Store.RecoveriesSince(ctx, s.Clock.Now().Add(-givenCodeLifetime))
 	if err != nil {
@@ -210,7 +228,18 @@ func (s *Service) listResetDuties(ctx context.Context, f awaited.DutyFilter) ([]
 		if len(deciders) == 0 {
 			deciders = []procedure.Holder{{Unit: district, Role: procedure.Operator}}
 		}
-		return []awaited.Duty{{Key: "reset/" + r.ID, Title: "复核", Matter: "重设供应商的密码", Note: r.By.Name + "申请", Page: "/suppliers",
-			Holders: deciders, Except: []string{r.By.User}, Since: r.At, Day: calendar.DateOf(r.At), Pressing: true, Announced: true}}, nil
+		return []awaited.Duty{{
+			Key:       "reset/" + r.ID,
+			Title:     "复核",
+			Matter:    "重设供应商的密码",
+			Note:      r.By.Name + "申请",
+			Page:      "/suppliers",
+			Holders:   deciders,
+			Except:    []string{r.By.User},
+			Since:     r.At,
+			Day:       calendar.DateOf(r.At),
+			Pressing:  true,
+			Announced: true,
+		}}, nil
 	})
 }

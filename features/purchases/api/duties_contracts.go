@@ -27,7 +27,9 @@ type runningContract struct {
 
 // loadRunningContracts returns the unfinished contracts of a case, or with "" of all, that f asks for.
 // It skips one whose terms were altered in the database. With an error it returns those that it could read.
-func (s *Service) loadRunningContracts(ctx context.Context, number string, f awaited.DutyFilter) (list []runningContract, failure error) {
+func (s *Service) loadRunningContracts(
+	ctx context.Context, number string, f awaited.DutyFilter,
+) (list []runningContract, failure error) {
 	unfinished, err := s.Contracts.UnfinishedContracts(ctx, number)
 	if err != nil {
 		return nil, err
@@ -35,7 +37,8 @@ func (s *Service) loadRunningContracts(ctx context.Context, number string, f awa
 	for _, summary := range slicex.Filter(unfinished, func(c contracts.Summary) bool { return f.Includes(c.Unit) }) {
 		book, err := s.loadCachedBook(ctx, summary)
 		if procedure.AsError(err) != nil {
-			s.Logger.WarnContext(ctx, "the duties of an unreadable contract are left out", "contract", summary.ID, "error", err)
+			s.Logger.WarnContext(ctx, "the duties of an unreadable contract are left out", "contract", summary.ID,
+				"error", err)
 			continue
 		}
 		if err != nil {
@@ -56,14 +59,18 @@ func (s *Service) loadRunningContracts(ctx context.Context, number string, f awa
 	return list, failure
 }
 
-// loadCachedBook returns the book of an unfinished contract, and reads its entries only if there are new ones. The book is shared,
-// so the caller must not change it.
+// loadCachedBook returns the book of an unfinished contract, and reads its entries only if there are new ones. The book
+// is shared, so the caller must not change it.
 func (s *Service) loadCachedBook(ctx context.Context, c contracts.Summary) (*contracts.Book, error) {
-	return s.runningBooks.Load(ctx, s.Clock.Now(), c.ID, c.Head, func() (*contracts.Book, error) { return s.Contracts.Contract(ctx, c.ID) })
+	return s.runningBooks.Load(ctx, s.Clock.Now(), c.ID, c.Head, func() (*contracts.Book, error) {
+		return s.Contracts.Contract(ctx, c.ID)
+	})
 }
 
 // listContractDuties returns the duties under the contracts of a case, or with "" of all, that f asks for.
-func (s *Service) listContractDuties(ctx context.Context, number string, f awaited.DutyFilter) (duties []awaited.Duty, failure error) {
+func (s *Service) listContractDuties(
+	ctx context.Context, number string, f awaited.DutyFilter,
+) (duties []awaited.Duty, failure error) {
 	running, failure := s.loadRunningContracts(ctx, number, f)
 	reminderDays := map[string]int{} // by buyer
 	for _, c := range running {
@@ -133,14 +140,22 @@ func (s *Service) isCancelled(ctx context.Context, c runningContract) (bool, err
 // newDuty returns a duty of the buyer's office that an entry has caused.
 func (c runningContract) newDuty(key, title string, cause contracts.Entry) awaited.Duty {
 	return awaited.Duty{
-		Key: fmt.Sprintf("contract/%s/%s/%d", c.id, key, cause.Seq), Title: title, Matter: c.book.Title, Page: "/contracts/" + url.PathEscape(c.id),
-		Case: c.kase, Contract: c.id, Holders: []procedure.Holder{{Unit: c.book.Unit, Role: procedure.StreetOffice}},
-		Author: cause.By.User, Since: cause.At,
+		Key:      fmt.Sprintf("contract/%s/%s/%d", c.id, key, cause.Seq),
+		Title:    title,
+		Matter:   c.book.Title,
+		Page:     "/contracts/" + url.PathEscape(c.id),
+		Case:     c.kase,
+		Contract: c.id,
+		Holders:  []procedure.Holder{{Unit: c.book.Unit, Role: procedure.StreetOffice}},
+		Author:   cause.By.User,
+		Since:    cause.At,
 	}
 }
 
 // newObligationDuty returns the duty for an obligation. Money is paid out by the cashier, if the street has one.
-func (s *Service) newObligationDuty(ctx context.Context, c runningContract, o contracts.Obligation) (awaited.Duty, error) {
+func (s *Service) newObligationDuty(
+	ctx context.Context, c runningContract, o contracts.Obligation,
+) (awaited.Duty, error) {
 	d := c.newDuty(string(o.Kind)+o.Of, o.Title, o.Cause)
 	d.Day = o.Day
 	d.HasDeadline = !o.Day.IsZero()
@@ -165,7 +180,8 @@ func (s *Service) newObligationDuty(ctx context.Context, c runningContract, o co
 		}
 	}
 	asking := s.listTasksAskingFor(c, o)
-	d.Unreported = slices.ContainsFunc(asking, func(t record.Task) bool { return remindsOf(t, o) }) // that task is reported
+	// that task is reported
+	d.Unreported = slices.ContainsFunc(asking, func(t record.Task) bool { return remindsOf(t, o) })
 	d.Announced = slices.ContainsFunc(asking, func(t record.Task) bool { return t.Holder.IsSame(d.Holders[0]) })
 	includesIt := func(t record.Task) bool {
 		asksForIt := !s.settlesAll(t) && slices.ContainsFunc(asking, func(a record.Task) bool { return a.ID == t.ID })
@@ -176,7 +192,8 @@ func (s *Service) newObligationDuty(ctx context.Context, c runningContract, o co
 	return d, nil
 }
 
-// listReviewDuties returns a duty for each entry that waits for a second person. It has the deadline of a payment that waits for it.
+// listReviewDuties returns a duty for each entry that waits for a second person. It has the deadline of a payment
+// that waits for it.
 func (s *Service) listReviewDuties(ctx context.Context, c runningContract) (duties []awaited.Duty, err error) {
 	for _, e := range c.book.Entries {
 		if !c.book.AwaitsReview(e.Seq) {

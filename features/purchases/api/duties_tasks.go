@@ -17,8 +17,8 @@ func (s *Service) settlesAll(t record.Task) bool {
 	return slices.Contains(s.Hooks[t.Kind].SettlingStages, t.Stage)
 }
 
-// listUnaskedObligations returns the obligations that can be met now, and that no task asks for in time. A payment is also unasked
-// if the street has a cashier and only others have a task for it.
+// listUnaskedObligations returns the obligations that can be met now, and that no task asks for in time. A payment is
+// also unasked if the street has a cashier and only others have a task for it.
 func (s *Service) listUnaskedObligations(ctx context.Context, c runningContract) ([]contracts.Obligation, error) {
 	all := c.book.Obligations()
 	var cashier *procedure.Holder
@@ -44,7 +44,10 @@ func (s *Service) listUnaskedObligations(ctx context.Context, c runningContract)
 			return isAccepting || (willAsk && s.Clock.Now().Before(o.Day.End()))
 		}
 		remindsPayer := func(t record.Task) bool {
-			isWithPayer := cashier == nil || o.Kind != contracts.ToPay || t.WasOpenedFor(*cashier) || t.Holder.Role == cashier.Role
+			isWithPayer := cashier == nil ||
+				o.Kind != contracts.ToPay ||
+				t.WasOpenedFor(*cashier) ||
+				t.Holder.Role == cashier.Role
 			return isWithPayer && remindsOf(t, o)
 		}
 		return o.Review != 0 || slices.ContainsFunc(s.listTasksAskingFor(c, o), remindsPayer)
@@ -72,22 +75,27 @@ func (s *Service) listTasksAskingFor(c runningContract, o contracts.Obligation) 
 	})
 }
 
-// remindsOf reports whether the deadline of a task that asks for money stands for the day on which that is due. It does not if the
-// task is paused, or ends later.
+// remindsOf reports whether the deadline of a task that asks for money stands for the day on which that is due. It does
+// not if the task is paused, or ends later.
 func remindsOf(t record.Task, o contracts.Obligation) bool {
 	isTimed := t.Day != "" && !t.Paused
 	return isTimed && (o.Day.IsZero() || t.AsOwed().Day <= o.Day.String())
 }
 
-// listMoneyAskedBy returns the payments or the recovery that a task asks for. A paying task asks for what is due on its own day or,
-// since that day can differ, for what is due first. A payment that has come back is then considered last, as its task is over.
+// listMoneyAskedBy returns the payments or the recovery that a task asks for. A paying task asks for what is due on its
+// own day or, since that day can differ, for what is due first. A payment that has come back is then considered last,
+// as its task is over.
 func (s *Service) listMoneyAskedBy(t record.Task, all []contracts.Obligation) []contracts.Obligation {
-	money := slicex.Filter(all, func(o contracts.Obligation) bool { return o.Kind == contracts.ToPay || o.Kind == contracts.ToRecover })
+	money := slicex.Filter(all, func(o contracts.Obligation) bool {
+		return o.Kind == contracts.ToPay || o.Kind == contracts.ToRecover
+	})
 	if s.settlesAll(t) {
 		return money
 	}
 	if s.Hooks[t.Kind].PaysAcceptedWorkOnly {
-		money = slices.DeleteFunc(money, func(o contracts.Obligation) bool { return o.Advance || o.Kind == contracts.ToRecover })
+		money = slices.DeleteFunc(money, func(o contracts.Obligation) bool {
+			return o.Advance || o.Kind == contracts.ToRecover
+		})
 	}
 	if !t.CanPay() || (t.Day == "" && !t.Paused) || len(money) == 0 {
 		return nil
@@ -106,13 +114,15 @@ func (s *Service) listMoneyAskedBy(t record.Task, all []contracts.Obligation) []
 	return dueOn(first.Day.String())
 }
 
-// findTaskPayment implements cases.Extension.Payment. Only those who may read the contract get its sum and its provider.
+// findTaskPayment implements cases.Extension.Payment. Only those who may read the contract get its sum
+// and its provider.
 func (s *Service) findTaskPayment(ctx context.Context, t record.Task) (_ *awaited.Payment, isBooked bool, _ error) {
 	if !t.CanPay() && !s.settlesAll(t) {
 		return nil, false, nil
 	}
 	running, err := s.loadRunningContracts(ctx, t.Case, awaited.DutyFilter{})
-	running = slices.DeleteFunc(running, func(c runningContract) bool { return len(c.tasks) == 0 }) // an annulled contract has none
+	// an annulled contract has none
+	running = slices.DeleteFunc(running, func(c runningContract) bool { return len(c.tasks) == 0 })
 	if err != nil || len(running) == 0 {
 		return nil, false, err
 	}

@@ -54,7 +54,8 @@ type meeting struct {
 
 var errNoEvaluation = procedure.Conflictf("evaluation.none", "这个办件没有评审，或者还没有发布公告。")
 
-// loadCurrentEvaluation returns the evaluation of a case's last round of offers, or errNoEvaluation if there can be none.
+// loadCurrentEvaluation returns the evaluation of a case's last round of offers, or errNoEvaluation if
+// there can be none.
 func (s *Service) loadCurrentEvaluation(ctx context.Context, c record.Case) (meeting, error) {
 	hooks := s.Hooks[c.Kind]
 	if hooks.Standings == nil {
@@ -64,7 +65,12 @@ func (s *Service) loadCurrentEvaluation(ctx context.Context, c record.Case) (mee
 	if err == nil && !invites {
 		err = errNoEvaluation
 	}
-	return meeting{Meeting: committee.Meeting{Case: c.Number, Round: len(t.Rounds)}, kase: c, tender: t, hooks: hooks}, err
+	return meeting{
+		Meeting: committee.Meeting{Case: c.Number, Round: len(t.Rounds)},
+		kase:    c,
+		tender:  t,
+		hooks:   hooks,
+	}, err
 }
 
 // completedReport is the form of an evaluation report, completed with the stored marks and the signs of collusion.
@@ -76,7 +82,9 @@ type completedReport struct {
 }
 
 // buildCompletedReport adds the members' stored marks and the signs of collusion to the form of an evaluation report.
-func (s *Service) buildCompletedReport(ctx context.Context, m meeting, form json.RawMessage) (c completedReport, err error) {
+func (s *Service) buildCompletedReport(
+	ctx context.Context, m meeting, form json.RawMessage,
+) (c completedReport, err error) {
 	standings, err := m.hooks.Standings(ctx, m.Case, form, s.Clock.Now())
 	if err != nil {
 		return c, err
@@ -103,9 +111,12 @@ func listLabels(standings purchasing.Standings) []string {
 	return slicex.Map(standings.Bidders, func(b purchasing.Standing) string { return b.Label })
 }
 
-// completeReport adds the stored marks and the signs of collusion to the form of the evaluation stage. Other forms stay unchanged.
-// So does an earlier report that a correction checks again: the stored marks are those of the latest sitting.
-func (s *Service) completeReport(ctx context.Context, c record.Case, t record.Task, form json.RawMessage) (json.RawMessage, []procedure.Finding, error) {
+// completeReport adds the stored marks and the signs of collusion to the form of the evaluation stage. Other
+// forms stay unchanged. So does an earlier report that a correction checks again: the stored marks are those of
+// the latest sitting.
+func (s *Service) completeReport(
+	ctx context.Context, c record.Case, t record.Task, form json.RawMessage,
+) (json.RawMessage, []procedure.Finding, error) {
 	if s.Hooks[c.Kind].EvaluationStage != t.Stage {
 		return form, nil, nil
 	}
@@ -122,8 +133,11 @@ func (s *Service) completeReport(ctx context.Context, c record.Case, t record.Ta
 	return done.form, done.findings, err
 }
 
-// loadTypedReport returns a visible case's current evaluation, and form as a draft for its task. It refuses unless the user holds the task.
-func (s *Service) loadTypedReport(ctx context.Context, number string, form json.RawMessage) (meeting, cases.TypedForm, error) {
+// loadTypedReport returns a visible case's current evaluation, and form as a draft for its task. It refuses unless the
+// user holds the task.
+func (s *Service) loadTypedReport(
+	ctx context.Context, number string, form json.RawMessage,
+) (meeting, cases.TypedForm, error) {
 	c, err := s.Access.VisibleCase(ctx, number)
 	if err != nil {
 		return meeting{}, cases.TypedForm{}, err
@@ -136,9 +150,12 @@ func (s *Service) loadTypedReport(ctx context.Context, number string, form json.
 	return m, typed, err
 }
 
-// completeDraft adds the stored marks and the signs of collusion to an unsent evaluation report, so that documents can be drafted from it.
-// It returns form unchanged if stage is not the evaluation, if the user does not hold its task, or if the form is refused.
-func (s *Service) completeDraft(ctx context.Context, number, stage string, form json.RawMessage) (json.RawMessage, error) {
+// completeDraft adds the stored marks and the signs of collusion to an unsent evaluation report, so that documents can
+// be drafted from it. It returns form unchanged if stage is not the evaluation, if the user does not hold its task, or
+// if the form is refused.
+func (s *Service) completeDraft(
+	ctx context.Context, number, stage string, form json.RawMessage,
+) (json.RawMessage, error) {
 	m, typed, err := s.loadTypedReport(ctx, number, form)
 	done := completedReport{form: form}
 	if err == nil && typed.Task.Stage == stage {
@@ -156,7 +173,9 @@ type TypedEvaluation struct {
 }
 
 // computeEvaluation returns the scores and ranks for a report that is being typed. It stores nothing.
-func (s *Service) computeEvaluation(ctx context.Context, in *rest.CaseBody[TypedEvaluation]) (*rest.Reply[Evaluation], error) {
+func (s *Service) computeEvaluation(
+	ctx context.Context, in *rest.CaseBody[TypedEvaluation],
+) (*rest.Reply[Evaluation], error) {
 	m, typed, err := s.loadTypedReport(ctx, in.Number, in.Body.Form)
 	if err != nil {
 		return nil, err
@@ -168,8 +187,8 @@ func (s *Service) computeEvaluation(ctx context.Context, in *rest.CaseBody[Typed
 	return s.evaluationView(ctx, m, done, typed.Task.Round)
 }
 
-// getCaseEvaluation returns the submitted evaluation of a case. It is empty before the report is sent, and for a user who
-// may not see the score sheets.
+// getCaseEvaluation returns the submitted evaluation of a case. It is empty before the report is sent, and for a user
+// who may not see the score sheets.
 func (s *Service) getCaseEvaluation(ctx context.Context, in *rest.CasePath) (*rest.Reply[Evaluation], error) {
 	none := rest.Answer(Evaluation{Members: []CommitteeMember{}, Signs: []purchasing.Sign{}})
 	c, hidden, err := s.Cases.HiddenFields(ctx, in.Number)
@@ -203,27 +222,41 @@ func (s *Service) getCaseEvaluation(ctx context.Context, in *rest.CasePath) (*re
 // noSitting is the round of a stage that is not open: no link is valid.
 const noSitting = -1
 
-// evaluationTask returns the first unfinished, or else the last, evaluation task of the current round of offers. It ignores the tasks
-// of added signers, and returns the zero value if there is none.
+// evaluationTask returns the first unfinished, or else the last, evaluation task of the current round of offers. It
+// ignores the tasks of added signers, and returns the zero value if there is none.
 func (s *Service) evaluationTask(ctx context.Context, m meeting) (last record.Task, err error) {
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, m.Case)
 	for _, t := range desk.Tasks {
-		if t.Stage == m.hooks.EvaluationStage && t.Added == "" && !t.OpenedAt.Before(m.tender.Last().From) && !last.Unfinished() {
+		if t.Stage == m.hooks.EvaluationStage && t.Added == "" && !t.OpenedAt.Before(m.tender.Last().From) &&
+			!last.Unfinished() {
 			last = t
 		}
 	}
 	return last, err
 }
 
-// evaluationView returns the standings, members and signs of a report. sitting is the round of the evaluation stage in which
-// links are valid.
-func (s *Service) evaluationView(ctx context.Context, m meeting, c completedReport, sitting int) (*rest.Reply[Evaluation], error) {
+// evaluationView returns the standings, members and signs of a report. sitting is the round of the evaluation stage in
+// which links are valid.
+func (s *Service) evaluationView(
+	ctx context.Context, m meeting, c completedReport, sitting int,
+) (*rest.Reply[Evaluation], error) {
 	standings, err := m.hooks.Standings(ctx, m.Case, c.form, s.Clock.Now())
-	v := Evaluation{Standings: &standings, Members: []CommitteeMember{}, Signs: append([]purchasing.Sign{}, c.report.Signs...)}
+	v := Evaluation{
+		Standings: &standings,
+		Members:   []CommitteeMember{},
+		Signs:     append([]purchasing.Sign{}, c.report.Signs...),
+	}
 	for _, member := range c.members {
 		member.RelabelSheets(listLabels(standings))
-		row := CommitteeMember{Name: member.Name, Expert: member.Expert, Link: "sent", Sheets: append([]purchasing.Sheet{}, member.Sheets...),
-			Asked: member.Asked, Replaced: member.Replaced, Reissued: member.Reissued}
+		row := CommitteeMember{
+			Name:     member.Name,
+			Expert:   member.Expert,
+			Link:     "sent",
+			Sheets:   append([]purchasing.Sheet{}, member.Sheets...),
+			Asked:    member.Asked,
+			Replaced: member.Replaced,
+			Reissued: member.Reissued,
+		}
 		switch {
 		case member.Link == nil:
 			row.Link = "none"

@@ -25,7 +25,9 @@ type ScoringLink struct {
 }
 
 // inviteMember issues a scoring link for a member whom the typed report lists. The member's earlier link stops working.
-func (s *Service) inviteMember(ctx context.Context, in *rest.CaseBody[ScoringInvitation]) (*rest.Reply[ScoringLink], error) {
+func (s *Service) inviteMember(
+	ctx context.Context, in *rest.CaseBody[ScoringInvitation],
+) (*rest.Reply[ScoringLink], error) {
 	m, typed, err := s.loadTypedReport(ctx, in.Number, in.Body.Form)
 	if err != nil {
 		return nil, err
@@ -43,7 +45,11 @@ func (s *Service) inviteMember(ctx context.Context, in *rest.CaseBody[ScoringInv
 	if !listed || name == "" {
 		return nil, procedure.Invalidf(committee.CodeMember, "请先把这个人列为评审人员，再发出链接。")
 	}
-	link := committee.Link{Until: s.Clock.Engine().Add(committee.LinkLife), Sitting: typed.Task.Round, Criteria: standings.Criteria}
+	link := committee.Link{
+		Until:    s.Clock.Engine().Add(committee.LinkLife),
+		Sitting:  typed.Task.Round,
+		Criteria: standings.Criteria,
+	}
 	for _, b := range standings.Bidders {
 		if b.Status != purchasing.BidUnqualified {
 			link.Bidders = append(link.Bidders, committee.Bidder{Label: b.Label, Name: b.Name, Code: b.Code})

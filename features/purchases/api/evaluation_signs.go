@@ -11,8 +11,8 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// meetingOffers returns the opened offers that the evaluation m judges: those of a purchase's last round, or of all rounds of a call
-// for projects. It keeps only the last offer of each organisation.
+// meetingOffers returns the opened offers that the evaluation m judges: those of a purchase's last round, or of all
+// rounds of a call for projects. It keeps only the last offer of each organisation.
 func (s *Service) meetingOffers(ctx context.Context, m meeting) (all []openedOffer, err error) {
 	for i, r := range m.tender.Rounds {
 		if !r.Opened || (m.tender.Call == nil && i+1 < m.Round) {
@@ -31,7 +31,8 @@ func (s *Service) meetingOffers(ctx context.Context, m meeting) (all []openedOff
 	return all, nil
 }
 
-// findOffer returns the online offer of the firm with that name and credit code, or false if no offer or more than one matches.
+// findOffer returns the online offer of the firm with that name and credit code, or false if no offer or more
+// than one matches.
 func findOffer(offers []openedOffer, name, code string) (openedOffer, bool) {
 	firms := make([]identity.Firm, len(offers))
 	for i, o := range offers {
@@ -43,9 +44,11 @@ func findOffer(offers []openedOffer, name, code string) (openedOffer, bool) {
 	return openedOffer{}, false
 }
 
-// findCollusionSigns returns the signs of collusion among all bidders, qualified or not, and none for an informal evaluation.
-// It does not compare the sums that a call's proposals ask for, because their projects differ.
-func (s *Service) findCollusionSigns(ctx context.Context, m meeting, standings purchasing.Standings) ([]purchasing.Sign, error) {
+// findCollusionSigns returns the signs of collusion among all bidders, qualified or not, and none for an informal
+// evaluation. It does not compare the sums that a call's proposals ask for, because their projects differ.
+func (s *Service) findCollusionSigns(
+	ctx context.Context, m meeting, standings purchasing.Standings,
+) ([]purchasing.Sign, error) {
 	if standings.Informal {
 		return nil, nil
 	}
@@ -66,7 +69,9 @@ func (s *Service) findCollusionSigns(ctx context.Context, m meeting, standings p
 		bid.Statement = o.Statement
 		for _, f := range o.Files {
 			known := committee.File{Name: f.Name, SHA256: f.SHA256}
-			bid.Files = append(bid.Files, s.examineFile(ctx, f.Key, known, func() ([]byte, error) { return s.Bidding.File(ctx, o.round, o.Offer, f) }))
+			bid.Files = append(bid.Files, s.examineFile(ctx, f.Key, known, func() ([]byte, error) {
+				return s.Bidding.File(ctx, o.round, o.Offer, f)
+			}))
 		}
 		bids = append(bids, bid)
 	}
@@ -74,40 +79,49 @@ func (s *Service) findCollusionSigns(ctx context.Context, m meeting, standings p
 	return committee.Signs(bids, template), err
 }
 
-// buyersTemplate returns the buyer's published text and files of all rounds, which offers may share without a sign of collusion.
+// buyersTemplate returns the buyer's published text and files of all rounds, which offers may share without a
+// sign of collusion.
 func (s *Service) buyersTemplate(ctx context.Context, m meeting) (committee.Template, error) {
 	ids := slicex.FlatMap(m.tender.Rounds, func(r purchasing.TenderRound) []string { return r.Papers })
 	papers, err := s.Reader.Attachments(ctx, ids)
 	template := committee.Template{Text: m.tender.Need}
 	for _, a := range papers {
-		template.Files = append(template.Files, s.examineFile(ctx, a.SHA256, committee.File{Name: a.Name, SHA256: a.SHA256}, func() ([]byte, error) {
-			blob, err := s.Cases.Blobs.Open(ctx, a.SHA256)
-			if err != nil {
-				return nil, err
-			}
-			defer blob.Close()
-			return io.ReadAll(blob)
-		}))
+		template.Files = append(template.Files, s.examineFile(ctx, a.SHA256,
+			committee.File{Name: a.Name, SHA256: a.SHA256}, func() ([]byte, error) {
+				blob, err := s.Cases.Blobs.Open(ctx, a.SHA256)
+				if err != nil {
+					return nil, err
+				}
+				defer blob.Close()
+				return io.ReadAll(blob)
+			}))
 	}
 	if err != nil {
 		return template, err
 	}
 	_, issued, err := s.loadIssuedDocuments(ctx, m.Case, nil)
 	for _, d := range issued {
-		template.Files = append(template.Files, s.examineFile(ctx, m.Case+"/"+d.Kind.Key+"/"+d.ID, committee.File{Name: d.Title}, func() ([]byte, error) {
-			file, err := s.Cases.FillIssued(ctx, d.Kind, m.kase, d.Document)
-			if err != nil {
-				return nil, err
-			}
-			return file.Word(), nil
-		}))
+		template.Files = append(template.Files, s.examineFile(ctx,
+			m.Case+"/"+d.Kind.Key+"/"+d.ID,
+			committee.File{Name: d.Title},
+			func() ([]byte, error) {
+				file, err := s.Cases.FillIssued(ctx, d.Kind, m.kase, d.Document)
+				if err != nil {
+					return nil, err
+				}
+				return file.Word(), nil
+			},
+		))
 	}
 	return template, err
 }
 
-// examineFile calls read for a file's content, and returns its digest and authors, cached by key. known is what the caller already
-// knows of the file; if read fails, the error is logged and known is returned, so that the report can still be sent.
-func (s *Service) examineFile(ctx context.Context, key string, known committee.File, read func() ([]byte, error)) committee.File {
+// examineFile calls read for a file's content, and returns its digest and authors, cached by key. known is what the
+// caller already knows of the file; if read fails, the error is logged and known is returned, so that the report
+// can still be sent.
+func (s *Service) examineFile(
+	ctx context.Context, key string, known committee.File, read func() ([]byte, error),
+) committee.File {
 	if f, cached := s.examined.Get(key, 0); cached {
 		f.Name = known.Name
 		return f

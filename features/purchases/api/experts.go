@@ -18,8 +18,9 @@ import (
 	"gongzhi/server/rest"
 )
 
-// expertsPath is where the members of a committee score (评审), without an account. A link is this path with the member's id and a
-// secret as its fragment, which a script posts. From then on a cookie, limited to the member's own path, identifies the browser.
+// expertsPath is where the members of a committee score (评审), without an account. A link is this path with the
+// member's id and a secret as its fragment, which a script posts. From then on a cookie, limited to the member's own
+// path, identifies the browser.
 const expertsPath = "/ps"
 
 const expertCookie = "gongzhi-ps"
@@ -65,7 +66,8 @@ func (s *Service) expertPages() http.Handler {
 	return rest.NoStore(pages)
 }
 
-// expertRoute adapts a handler of the experts' pages to gin: it reads a posted form, limits the time and renders the page.
+// expertRoute adapts a handler of the experts' pages to gin: it reads a posted form, limits the time and
+// renders the page.
 func (s *Service) expertRoute(handle expertHandler) gin.HandlerFunc {
 	return func(g *gin.Context) {
 		var form rest.Form
@@ -96,9 +98,12 @@ func (s *Service) showExpert(g *gin.Context, page expertPage, err error) {
 	expertTemplate.Send(g, s.Logger, status, page)
 }
 
-// admitExpert loads the committee member with that id, the evaluation and its task. The callback "proves" checks the visitor's
-// credential. It returns errLink if that check fails, the member's link is no longer valid, or the evaluation is over.
-func (s *Service) admitExpert(ctx context.Context, id string, proves func(*committee.Member) bool) (v expertVisit, err error) {
+// admitExpert loads the committee member with that id, the evaluation and its task. The callback "proves" checks
+// the visitor's credential. It returns errLink if that check fails, the member's link is no longer valid, or the
+// evaluation is over.
+func (s *Service) admitExpert(
+	ctx context.Context, id string, proves func(*committee.Member) bool,
+) (v expertVisit, err error) {
 	if v.member, err = s.Committees.Member(ctx, id); err != nil {
 		return v, err
 	}
@@ -131,8 +136,9 @@ func matchesBrowser(g *gin.Context) func(*committee.Member) bool {
 	return func(m *committee.Member) bool { return m.UsedBy(readExpertCookie(g)) }
 }
 
-// openExpertLink checks a scoring link's secret, sets the browser's cookie and shows the declaration of interests; a member who has
-// declared is redirected to scoring. It stores nothing, so the clerk or a chat program can open a link without using it up.
+// openExpertLink checks a scoring link's secret, sets the browser's cookie and shows the declaration of interests; a
+// member who has declared is redirected to scoring. It stores nothing, so the clerk or a chat program can open a link
+// without using it up.
 func (s *Service) openExpertLink(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error) {
 	typed := form.Line("link")
 	id, secret, _ := strings.Cut(typed[strings.LastIndexByte(typed, '#')+1:], ".")
@@ -143,32 +149,50 @@ func (s *Service) openExpertLink(ctx context.Context, g *gin.Context, form rest.
 	if v.member.Declared() { // the cookie is sent only to the member's own path
 		return expertPage{next: v.scoringPagePath()}, nil
 	}
-	http.SetCookie(g.Writer, &http.Cookie{Name: expertCookie, Value: committee.NewSecret(), Path: rest.Path(ctx, v.scoringPagePath()), MaxAge: int(committee.LinkLife.Seconds()),
-		HttpOnly: true, Secure: s.Proxies.OverTLS(g.Request), SameSite: http.SameSiteLaxMode})
+	http.SetCookie(g.Writer, &http.Cookie{
+		Name:     expertCookie,
+		Value:    committee.NewSecret(),
+		Path:     rest.Path(ctx, v.scoringPagePath()),
+		MaxAge:   int(committee.LinkLife.Seconds()),
+		HttpOnly: true,
+		Secure:   s.Proxies.OverTLS(g.Request),
+		SameSite: http.SameSiteLaxMode,
+	})
 	return declarationPage(v, secret), nil
 }
 
-// changeAsExpert locks v's member, repeats the credential check "proves" (errLink if it fails), and saves change as the member's own act.
-func (s *Service) changeAsExpert(ctx context.Context, g *gin.Context, v expertVisit, proves func(*committee.Member) bool, change func(*committee.Member, committee.Act) error) error {
+// changeAsExpert locks v's member, repeats the credential check "proves" (errLink if it fails), and saves change as the
+// member's own act.
+func (s *Service) changeAsExpert(
+	ctx context.Context,
+	g *gin.Context,
+	v expertVisit,
+	proves func(*committee.Member) bool,
+	change func(*committee.Member, committee.Act) error,
+) error {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return err
 	}
-	act := committee.Act{By: procedure.Actor{User: "@expert-" + v.member.ID, Name: v.member.Name, Unit: v.meeting.kase.Unit}, At: s.Clock.Now()}
+	act := committee.Act{
+		By: procedure.Actor{User: "@expert-" + v.member.ID, Name: v.member.Name, Unit: v.meeting.kase.Unit},
+		At: s.Clock.Now(),
+	}
 	audited := s.Access.AuditActor(s.Proxies.Client(g.Request), nil)
 	audited.By, audited.Post, audited.Area = act.By, "评审人员", record.AreaOf(units[act.By.Unit])
 	audited.By.Name = identity.MaskName(act.By.Name)
-	_, err = s.Committees.ChangeMember(record.WithAuditActor(ctx, audited), v.member.Meeting, v.member.Name, func(m *committee.Member) error {
-		if !proves(m) {
-			return errLink
-		}
-		return change(m, act)
-	})
+	_, err = s.Committees.ChangeMember(record.WithAuditActor(ctx, audited), v.member.Meeting, v.member.Name,
+		func(m *committee.Member) error {
+			if !proves(m) {
+				return errLink
+			}
+			return change(m, act)
+		})
 	return err
 }
 
-// declareTies stores a member's declaration of interests. A tie to a bidder recuses the member; otherwise the link is bound
-// to this browser.
+// declareTies stores a member's declaration of interests. A tie to a bidder recuses the member; otherwise the link is
+// bound to this browser.
 func (s *Service) declareTies(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error) {
 	secret, cookie := form.Line("secret"), readExpertCookie(g)
 	opens := func(m *committee.Member) bool { return m.MatchesSecret(secret) }
@@ -186,7 +210,8 @@ func (s *Service) declareTies(ctx context.Context, g *gin.Context, form rest.For
 		case form.Line("ties") != "none":
 			return procedure.Invalidf(committee.CodeReason, "请选择您与这些单位有没有利害关系。")
 		case cookie == "":
-			return procedure.Invalidf(committee.CodeLink, "这个浏览器不保存 Cookie，不能打分。请换一个浏览器，重新打开链接。")
+			return procedure.Invalidf(committee.CodeLink,
+				"这个浏览器不保存 Cookie，不能打分。请换一个浏览器，重新打开链接。")
 		}
 		m.Declare(act, cookie)
 		return nil
@@ -200,7 +225,8 @@ func (s *Service) declareTies(ctx context.Context, g *gin.Context, form rest.For
 	return expertPage{next: v.scoringPagePath()}, nil
 }
 
-// admitBrowser is admitExpert for the member in the URL, who must have declared no ties. It refuses any but the bound browser.
+// admitBrowser is admitExpert for the member in the URL, who must have declared no ties. It refuses any but
+// the bound browser.
 func (s *Service) admitBrowser(ctx context.Context, g *gin.Context) (expertVisit, error) {
 	v, err := s.admitExpert(ctx, g.Param("id"), (*committee.Member).Declared)
 	if err == nil && !matchesBrowser(g)(&v.member) {
@@ -215,7 +241,9 @@ func (s *Service) recuseLater(ctx context.Context, g *gin.Context, form rest.For
 	if err != nil {
 		return expertPage{}, err
 	}
-	refused := s.changeAsExpert(ctx, g, v, matchesBrowser(g), func(m *committee.Member, act committee.Act) error { return m.Recuse(act, form.Line("tie")) })
+	refused := s.changeAsExpert(ctx, g, v, matchesBrowser(g), func(m *committee.Member, act committee.Act) error {
+		return m.Recuse(act, form.Line("tie"))
+	})
 	if refused == nil {
 		return expertPage{Show: "recused"}, nil
 	}
@@ -233,7 +261,8 @@ func (s *Service) getScoringPage(ctx context.Context, g *gin.Context, _ rest.For
 	return page, err
 }
 
-// saveMarks stores a member's typed marks. If one is invalid or the case is suspended, it stores none and shows them with the errors.
+// saveMarks stores a member's typed marks. If one is invalid or the case is suspended, it stores none and shows
+// them with the errors.
 func (s *Service) saveMarks(ctx context.Context, g *gin.Context, form rest.Form) (expertPage, error) {
 	v, err := s.admitBrowser(ctx, g)
 	if err != nil {
@@ -244,11 +273,14 @@ func (s *Service) saveMarks(ctx context.Context, g *gin.Context, form rest.Form)
 	var refused error
 	switch {
 	case len(wrong) > 0:
-		refused = procedure.Invalidf(committee.CodeMarks, "有 %d 处要改，下面已经标出。这次填的都还没有保存。", len(wrong))
+		refused = procedure.Invalidf(committee.CodeMarks, "有 %d 处要改，下面已经标出。这次填的都还没有保存。",
+			len(wrong))
 	case v.task.Suspended != nil:
 		refused = procedure.Conflictf(committee.CodeMarks, "这个项目已经暂停，恢复以后才能打分。这次填的还没有保存。")
 	default:
-		refused = s.changeAsExpert(ctx, g, v, matchesBrowser(g), func(m *committee.Member, act committee.Act) error { return m.Score(act, sheets) })
+		refused = s.changeAsExpert(ctx, g, v, matchesBrowser(g), func(m *committee.Member, act committee.Act) error {
+			return m.Score(act, sheets)
+		})
 	}
 	if refused == nil {
 		return expertPage{next: v.scoringPagePath() + "?saved=1"}, nil
@@ -257,7 +289,8 @@ func (s *Service) saveMarks(ctx context.Context, g *gin.Context, form rest.Form)
 	return page, cmp.Or(err, refused)
 }
 
-// serveExpertFile runs sendExpertFile, which sends a member a file of an offer, with a timeout, and shows its error as a page.
+// serveExpertFile runs sendExpertFile, which sends a member a file of an offer, with a timeout, and shows
+// its error as a page.
 func (s *Service) serveExpertFile(g *gin.Context) {
 	ctx, cancel := context.WithTimeout(g.Request.Context(), rest.ExportTimeout)
 	defer cancel()

@@ -57,23 +57,32 @@ type expertCell struct {
 func markFieldName(c committee.Cell) string { return fmt.Sprintf("m%d_%d", c.Bidder, c.Criterion) }
 
 func newExpertPage(show string, v expertVisit) expertPage {
-	page := expertPage{Show: show, Path: v.scoringPagePath(), Title: v.meeting.tender.Title, Buyer: v.meeting.kase.UnitName, Name: v.member.Name}
+	page := expertPage{
+		Show:  show,
+		Path:  v.scoringPagePath(),
+		Title: v.meeting.tender.Title,
+		Buyer: v.meeting.kase.UnitName,
+		Name:  v.member.Name,
+	}
 	for _, b := range v.member.Link.Bidders {
 		page.Bidders = append(page.Bidders, expertBidder{Label: b.Label})
 	}
 	return page
 }
 
-// declarationPage builds the page on which a committee member declares any ties to the bidders. secret is that of the member's link.
+// declarationPage builds the page on which a committee member declares any ties to the bidders. secret is that of
+// the member's link.
 func declarationPage(v expertVisit, secret string) expertPage {
 	page := newExpertPage("declare", v)
 	page.Secret = secret
 	return page
 }
 
-// scoringPage builds a member's page with the offers, the signs of collusion and the saved marks. If typed is not nil, the page
-// shows the marks that it returns instead, with the error messages in wrong.
-func (s *Service) scoringPage(ctx context.Context, v expertVisit, typed func(committee.Cell) string, wrong map[committee.Cell]string) (expertPage, error) {
+// scoringPage builds a member's page with the offers, the signs of collusion and the saved marks. If typed is not nil,
+// the page shows the marks that it returns instead, with the error messages in wrong.
+func (s *Service) scoringPage(
+	ctx context.Context, v expertVisit, typed func(committee.Cell) string, wrong map[committee.Cell]string,
+) (expertPage, error) {
 	page, link := newExpertPage("score", v), v.member.Link
 	page.Notice, page.Asked = suppliersPath+"/cg/"+url.PathEscape(v.meeting.Case), v.member.Asked
 	page.Scores, page.Scored = len(link.Criteria) > 0, len(v.member.Sheets)

@@ -12,7 +12,13 @@ import (
 func TestExpertsSeeOpenedFinalPrices(t *testing.T) {
 	t.Parallel()
 	rounds := []FinalPriceRound{
-		{Round: 1, Prices: []FinalPriceEntry{{Supplier: "示例-甲", How: "online", Fen: 540_000_00}, {Supplier: "示例-乙", How: "none"}}},
+		{
+			Round: 1,
+			Prices: []FinalPriceEntry{
+				{Supplier: "示例-甲", How: "online", Fen: 540_000_00},
+				{Supplier: "示例-乙", How: "none"},
+			},
+		},
 		{Round: 2, Prices: []FinalPriceEntry{{Supplier: "示例-甲", How: "left"}}},
 		{Round: 3, State: "sealed"},
 	}

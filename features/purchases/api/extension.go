@@ -14,7 +14,9 @@ func (s *Service) servesPurchase(p procedure.Procedure) bool {
 	return hooks.Tender != nil || hooks.SignedContract != nil || hooks.Settles != nil
 }
 
-func (s *Service) isResent(kind procedure.Kind, f procedure.Finding, reached []string, stored, sent json.RawMessage) bool {
+func (s *Service) isResent(
+	kind procedure.Kind, f procedure.Finding, reached []string, stored, sent json.RawMessage,
+) bool {
 	return s.Hooks[kind].IsResent != nil && s.Hooks[kind].IsResent(f, reached, stored, sent)
 }
 

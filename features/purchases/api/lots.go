@@ -75,14 +75,20 @@ func lotStatus(c record.Case, lot purchasing.Lot) string {
 	return "正在采购"
 }
 
-// archiveParentLink links the archive of a lot or a renewal to the case that it continues, which has the earlier documents.
+// archiveParentLink links the archive of a lot or a renewal to the case that it continues, which has the
+// earlier documents.
 func (s *Service) archiveParentLink(ctx context.Context, c record.Case, list *cases.Archive) error {
 	if s.Hooks[c.Kind].Lots == nil || c.Parent == "" {
 		return nil
 	}
 	parent, err := s.Reader.Case(ctx, access.Everything, c.Parent)
 	if err == nil && parent.Kind == c.Kind {
-		list.Add("所属的采购", cases.ArchiveFile{Name: parent.Number + " " + parent.Title, What: "本件以前的环节在它的档案里", At: parent.StartedAt, Link: cases.CasePage(parent.Number, "")})
+		list.Add("所属的采购", cases.ArchiveFile{
+			Name: parent.Number + " " + parent.Title,
+			What: "本件以前的环节在它的档案里",
+			At:   parent.StartedAt,
+			Link: cases.CasePage(parent.Number, ""),
+		})
 	}
 	return err
 }
@@ -94,10 +100,12 @@ type lotView struct {
 	Here               bool // the page is that of this lot
 }
 
-// Divided reports whether the page shows a purchase that is divided into lots. It is false on the page of one of those lots.
+// Divided reports whether the page shows a purchase that is divided into lots. It is false on the page of
+// one of those lots.
 func (p supplierPage) Divided() bool { return len(p.Lots) > 0 && p.Tender.Project == "" }
 
-// supplierLots returns all lots of the purchase that t is or belongs to, each with its public status for the supplier who.
+// supplierLots returns all lots of the purchase that t is or belongs to, each with its public status for
+// the supplier who.
 func (s *Service) supplierLots(ctx context.Context, t tenderView, who *bidding.Supplier) (views []lotView, err error) {
 	project, err := s.Reader.Case(ctx, access.Everything, cmp.Or(t.Project, t.Number))
 	if err != nil {
@@ -105,7 +113,12 @@ func (s *Service) supplierLots(ctx context.Context, t tenderView, who *bidding.S
 	}
 	lots, err := s.lotsOf(ctx, project)
 	for _, lot := range lots {
-		v := lotView{Lot: lot, Sums: "预算 " + rules.Yuan(lot.Budget) + " 元", Status: "还没有开始接收响应文件", Here: lot.Case == t.Number}
+		v := lotView{
+			Lot:    lot,
+			Sums:   "预算 " + rules.Yuan(lot.Budget) + " 元",
+			Status: "还没有开始接收响应文件",
+			Here:   lot.Case == t.Number,
+		}
 		if lot.Ceiling > 0 {
 			v.Sums += " · 最高限价 " + rules.Yuan(lot.Ceiling) + " 元"
 		}
@@ -119,7 +132,8 @@ func (s *Service) supplierLots(ctx context.Context, t tenderView, who *bidding.S
 	return views, err
 }
 
-// addLotStatus sets v.Path and v.Status once the lot has invited suppliers. The status also says if the given supplier has bid.
+// addLotStatus sets v.Path and v.Status once the lot has invited suppliers. The status also says if the given
+// supplier has bid.
 func (s *Service) addLotStatus(ctx context.Context, v *lotView, who *bidding.Supplier) error {
 	c, err := s.Reader.Case(ctx, access.Everything, v.Case)
 	if err != nil {
@@ -148,8 +162,9 @@ func (s *Service) addLotStatus(ctx context.Context, v *lotView, who *bidding.Sup
 	return nil
 }
 
-// groupLots merges into a listed parent purchase its lots that take offers in their first round until the parent's deadline: it counts
-// them in its Lots, sets its Taking, and removes them from the slice in place. A lot with the supplier's offer is counted but stays.
+// groupLots merges into a listed parent purchase its lots that take offers in their first round until the parent's
+// deadline: it counts them in its Lots, sets its Taking, and removes them from the slice in place. A lot with the
+// supplier's offer is counted but stays.
 func groupLots(all []tenderView) []tenderView {
 	at := map[string]int{}
 	for i, t := range all {

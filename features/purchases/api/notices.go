@@ -72,7 +72,8 @@ func (s *Service) publishesNotices(kind procedure.Kind) bool {
 	return s.Hooks[kind].NoticeDuties != nil || s.servesPurchase(procedure.Procedure{Kind: kind})
 }
 
-// loadNotices returns a case's notices, what the law requires for each, and where each was published. Cases of other features get none.
+// loadNotices returns a case's notices, what the law requires for each, and where each was published. Cases of other
+// features get none.
 func (s *Service) loadNotices(ctx context.Context, c record.Case) (p caseNotices, err error) {
 	if !s.publishesNotices(c.Kind) {
 		return p, nil
@@ -115,8 +116,8 @@ func (s *Service) loadNotices(ctx context.Context, c record.Case) (p caseNotices
 	return p, nil
 }
 
-// invitationMedium returns where and when a notice that invites suppliers was published, or "" if that is not recorded. For a lot's
-// excerpt it returns the placement of the project's notice.
+// invitationMedium returns where and when a notice that invites suppliers was published, or "" if that is not recorded.
+// For a lot's excerpt it returns the placement of the project's notice.
 func (s *Service) invitationMedium(ctx context.Context, c record.Case, notice string) (string, calendar.Date, error) {
 	p, err := s.loadNotices(ctx, c)
 	if err != nil {
@@ -144,11 +145,19 @@ func (s *Service) invitationMedium(ctx context.Context, c record.Case, notice st
 }
 
 func viewPlacement(p placement.Placement) PlacementView {
-	return PlacementView{Medium: p.Medium, Where: p.Where, Link: p.Link(), Day: p.Day.String(), Text: p.Text(), By: p.By.Title(), At: p.At}
+	return PlacementView{
+		Medium: p.Medium,
+		Where:  p.Where,
+		Link:   p.Link(),
+		Day:    p.Day.String(),
+		Text:   p.Text(),
+		By:     p.By.Title(),
+		At:     p.At,
+	}
 }
 
-// noticePublisher returns the actor as which the session publishes the notices of a case: the buyer or agent of a purchase, and
-// otherwise the post that files such cases.
+// noticePublisher returns the actor as which the session publishes the notices of a case: the buyer or agent of a
+// purchase, and otherwise the post that files such cases.
 func (s *Service) noticePublisher(ctx context.Context, c record.Case) (procedure.Actor, bool, error) {
 	p, _ := s.Cases.Procedure(c.Kind)
 	if !s.publishesNotices(c.Kind) || s.servesPurchase(p) {
@@ -174,7 +183,15 @@ func (s *Service) listCasePlacements(ctx context.Context, in *rest.CasePath) (*r
 	}
 	for _, n := range p.notices {
 		duty := p.duties[n.ID]
-		v := PlacedNotice{ID: n.ID, Title: n.Title, Label: p.label(n), Required: duty.Required, Late: duty.Late, Short: duty.Short, History: []PlacementView{}}
+		v := PlacedNotice{
+			ID:       n.ID,
+			Title:    n.Title,
+			Label:    p.label(n),
+			Required: duty.Required,
+			Late:     duty.Late,
+			Short:    duty.Short,
+			History:  []PlacementView{},
+		}
 		if v.Copy, err = s.noticeCopy(ctx, n, duty); err != nil {
 			return nil, err
 		}
@@ -191,9 +208,11 @@ func (s *Service) listCasePlacements(ctx context.Context, in *rest.CasePath) (*r
 	return rest.Answer(out), nil
 }
 
-// recordPlacement stores where a notice was published outside, or a correction or retraction, and then logs it in the case.
-// Only the notice's publisher may. A repeated request completes what the first left undone.
-func (s *Service) recordPlacement(ctx context.Context, in *rest.CaseBody[PlacementEntry]) (*rest.Reply[CasePlacements], error) {
+// recordPlacement stores where a notice was published outside, or a correction or retraction, and then logs it in the
+// case. Only the notice's publisher may. A repeated request completes what the first left undone.
+func (s *Service) recordPlacement(
+	ctx context.Context, in *rest.CaseBody[PlacementEntry],
+) (*rest.Reply[CasePlacements], error) {
 	c, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {
 		return nil, err
@@ -203,7 +222,8 @@ func (s *Service) recordPlacement(ctx context.Context, in *rest.CaseBody[Placeme
 		return nil, err
 	}
 	if !may {
-		return nil, procedure.Errorf(procedure.Forbidden, "placement.forbidden", "只有发布公告的单位或者它委托的代理机构可以登记。请切换到相应的岗位。")
+		return nil, procedure.Errorf(procedure.Forbidden, "placement.forbidden",
+			"只有发布公告的单位或者它委托的代理机构可以登记。请切换到相应的岗位。")
 	}
 	p, err := s.loadNotices(ctx, c)
 	if err != nil {
@@ -216,7 +236,13 @@ func (s *Service) recordPlacement(ctx context.Context, in *rest.CaseBody[Placeme
 	n := p.notices[at]
 	b := in.Body
 	call := rest.CallOf(ctx)
-	entry := placement.Placement{ID: idempotency.Digest(call.User, call.Key), Notice: n.ID, Why: strings.TrimSpace(b.Why), By: by, At: s.Clock.Now()}
+	entry := placement.Placement{
+		ID:     idempotency.Digest(call.User, call.Key),
+		Notice: n.ID,
+		Why:    strings.TrimSpace(b.Why),
+		By:     by,
+		At:     s.Clock.Now(),
+	}
 	if !b.Retract {
 		entry.Medium, entry.Where, entry.Day = strings.TrimSpace(b.Medium), strings.TrimSpace(b.Where), b.Day
 		if err := entry.Check(calendar.DateOf(n.From), calendar.DateOf(entry.At)); err != nil {
@@ -259,8 +285,13 @@ func (s *Service) archivePlacements(ctx context.Context, c record.Case, list *ca
 		} else if !p.duties[n.ID].Required && len(lines) == 0 {
 			continue
 		}
-		list.Add("公告", cases.ArchiveFile{Name: p.label(n) + "的发布记录", What: what, At: at, Link: cases.CasePage(c.Number, "?tab=notices"),
-			Content: textFile(append([]string{n.Title, what, ""}, lines...)...)})
+		list.Add("公告", cases.ArchiveFile{
+			Name:    p.label(n) + "的发布记录",
+			What:    what,
+			At:      at,
+			Link:    cases.CasePage(c.Number, "?tab=notices"),
+			Content: textFile(append([]string{n.Title, what, ""}, lines...)...),
+		})
 	}
 	return err
 }

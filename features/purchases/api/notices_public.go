@@ -40,10 +40,23 @@ func (s *Service) publicNotices(ctx context.Context, v supplierVisit, number str
 	origin := s.Proxies.OriginOf(v.Request, s.PublicURL)
 	for _, n := range slices.Backward(p.notices) {
 		text := blocks.Text(n.CorrectionNote(), p.text(n)).String() // the page lists the correction above it
-		view := publicNotice{Title: n.Title, Label: p.label(n), Text: withOrigin(text, origin), Signed: n.Signed, Day: calendar.DateOf(n.From).Long(),
-			EndsContract: p.duties[n.ID].EndsContract, Cancels: p.duties[n.ID].Cancels, Refund: p.duties[n.ID].Refund}
+		view := publicNotice{
+			Title:        n.Title,
+			Label:        p.label(n),
+			Text:         withOrigin(text, origin),
+			Signed:       n.Signed,
+			Day:          calendar.DateOf(n.From).Long(),
+			EndsContract: p.duties[n.ID].EndsContract,
+			Cancels:      p.duties[n.ID].Cancels,
+			Refund:       p.duties[n.ID].Refund,
+		}
 		if placed, is := p.current[n.ID]; is {
-			view.Placed = &publicPlacement{Medium: placed.Medium, Where: placed.Where, Link: placed.Link(), Day: placed.Day.Long()}
+			view.Placed = &publicPlacement{
+				Medium: placed.Medium,
+				Where:  placed.Where,
+				Link:   placed.Link(),
+				Day:    placed.Day.Long(),
+			}
 		}
 		files, err := s.publicFiles(ctx, p.duties[n.ID])
 		if err != nil {
@@ -113,7 +126,8 @@ type listedNotice struct {
 	early                   bool
 }
 
-// loadListedNotices returns, cached and oldest first, a case's notices for the home page. It omits those that repeat the parent's notice.
+// loadListedNotices returns, cached and oldest first, a case's notices for the home page. It omits those that repeat
+// the parent's notice.
 func (s *Service) loadListedNotices(ctx context.Context, c record.Case) (list []listedNotice, err error) {
 	if cached, found := s.listings.GetCase(c); found {
 		return cached, nil
@@ -130,15 +144,23 @@ func (s *Service) loadListedNotices(ctx context.Context, c record.Case) (list []
 		if p.duties[n.ID].Void != "" {
 			until = calendar.Date{}
 		}
-		list = append(list, listedNotice{Title: n.Title + p.voidMark(n), Path: tenderPath(c.Number), Buyer: n.Signed, Day: calendar.DateOf(n.From).Long(),
-			Until: until, from: n.From, early: p.duties[n.ID].Early})
+		list = append(list, listedNotice{
+			Title: n.Title + p.voidMark(n),
+			Path:  tenderPath(c.Number),
+			Buyer: n.Signed,
+			Day:   calendar.DateOf(n.From).Long(),
+			Until: until,
+			from:  n.From,
+			early: p.duties[n.ID].Early,
+		})
 	}
 	s.listings.PutCase(c, list)
 	return list, nil
 }
 
-// add adds a case's notices (list, not empty, oldest first) to b.Recent if they are at most recentDays old. A notice that precedes
-// the tender goes instead to b.Intents, or to b.Hearings until its last day, and only if it is the last notice of an open case.
+// add adds a case's notices (list, not empty, oldest first) to b.Recent if they are at most recentDays old. A notice
+// that precedes the tender goes instead to b.Intents, or to b.Hearings until its last day, and only if it is the last
+// notice of an open case.
 func (b *noticeBoard) add(c record.Case, list []listedNotice, today calendar.Date) {
 	for _, n := range slices.Backward(list) {
 		if !n.early && calendar.DateOf(n.from).DaysUntil(today) <= recentDays {

@@ -17,8 +17,8 @@ import (
 // blankOrigin is a blank to fill in by hand. It is printed if no public URL is configured.
 const blankOrigin = "＿＿＿＿＿＿＿＿"
 
-// printedOrigin returns the configured public URL for printed and copied texts, or a blank to fill in if there is none. The
-// request's origin would be wrong, because officials often work on an internal address.
+// printedOrigin returns the configured public URL for printed and copied texts, or a blank to fill in if there is none.
+// The request's origin would be wrong, because officials often work on an internal address.
 func (s *Service) printedOrigin() string {
 	return cmp.Or(strings.TrimSuffix(s.PublicURL, "/"), blankOrigin)
 }
@@ -60,7 +60,8 @@ func (s *Service) markNotices(ctx context.Context, c record.Case, notices []reco
 	return err
 }
 
-// label returns a notice's title, marked if it is void. If other notices share the title, it adds an ordinal, the duty's Part and the date.
+// label returns a notice's title, marked if it is void. If other notices share the title, it adds an ordinal, the
+// duty's Part and the date.
 func (p caseNotices) label(n record.Notice) string {
 	same := slices.DeleteFunc(slices.Clone(p.notices), func(o record.Notice) bool { return o.Title != n.Title })
 	if len(same) < 2 {
@@ -77,7 +78,9 @@ func (p caseNotices) label(n record.Notice) string {
 // publicFiles returns the attachments that are public with a notice.
 func (s *Service) publicFiles(ctx context.Context, duty purchasing.NoticeDuty) ([]record.Attachment, error) {
 	files, err := s.loadAttachments(ctx, duty.Files)
-	return slices.DeleteFunc(files, func(f record.Attachment) bool { return !strings.Contains(f.Name, duty.FileWord) }), err
+	return slices.DeleteFunc(files, func(f record.Attachment) bool {
+		return !strings.Contains(f.Name, duty.FileWord)
+	}), err
 }
 
 func noticeFilePath(number string, f record.Attachment) string {

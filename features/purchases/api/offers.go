@@ -93,8 +93,9 @@ type openedRounds struct {
 	state     string // as in CaseOffers
 }
 
-// loadVisibleOffers decrypts the opened offers of the round numbered no, from 1. If no is 0, it takes all rounds of a call for projects,
-// or the last round of a purchase. A user who neither conducts the tender nor examines the case gets the state "none" and no error.
+// loadVisibleOffers decrypts the opened offers of the round numbered no, from 1. If no is 0, it takes all rounds of a
+// call for projects, or the last round of a purchase. A user who neither conducts the tender nor examines the case gets
+// the state "none" and no error.
 func (s *Service) loadVisibleOffers(ctx context.Context, number string, no int) (v openedRounds, err error) {
 	v.state = "none"
 	c, err := s.Access.VisibleCase(ctx, number)
@@ -153,8 +154,8 @@ type offersInput struct {
 	Round int `query:"round" minimum:"0" doc:"from 1; 0: those that count now"`
 }
 
-// getCaseOffers returns the offers that the user may read, with the withdrawn offers, password resets and final prices of their
-// rounds.
+// getCaseOffers returns the offers that the user may read, with the withdrawn offers, password resets and final
+// prices of their rounds.
 func (s *Service) getCaseOffers(ctx context.Context, in *offersInput) (*rest.Reply[CaseOffers], error) {
 	opened, err := s.loadVisibleOffers(ctx, in.Number, in.Round)
 	v := CaseOffers{State: opened.state, Offers: []OpenedOffer{}, Round: opened.last.No, Rounds: opened.count}
@@ -182,16 +183,34 @@ func (s *Service) getCaseOffers(ctx context.Context, in *offersInput) (*rest.Rep
 		}
 	}
 	for _, f := range opened.withdrawn {
-		v.Former = append(v.Former, FormerOffer{Print: f.Fingerprint, At: f.At, Ended: f.Ended, Replaced: f.Replaced, AfterReset: slices.Contains(afterReset, f.Fingerprint)})
+		v.Former = append(v.Former, FormerOffer{
+			Print:      f.Fingerprint,
+			At:         f.At,
+			Ended:      f.Ended,
+			Replaced:   f.Replaced,
+			AfterReset: slices.Contains(afterReset, f.Fingerprint),
+		})
 	}
 	for _, o := range opened.offers {
 		mandates, err := s.Bidding.Store.Mandates(ctx, o.Supplier.ID)
 		if err != nil {
 			return nil, err
 		}
-		line := OpenedOffer{Print: o.Fingerprint, Supplier: o.Supplier.Name, Code: o.Supplier.Code, Contact: o.Supplier.Contact, Phone: o.Supplier.Phone,
-			Fen: o.Price, Members: o.Members, Project: o.Project, Statement: o.Statement, At: o.At, Files: []OpenedFile{}, Trust: known.visibleMandate(mandates).Trust(),
-			AfterReset: slices.Contains(afterReset, o.Fingerprint)}
+		line := OpenedOffer{
+			Print:      o.Fingerprint,
+			Supplier:   o.Supplier.Name,
+			Code:       o.Supplier.Code,
+			Contact:    o.Supplier.Contact,
+			Phone:      o.Supplier.Phone,
+			Fen:        o.Price,
+			Members:    o.Members,
+			Project:    o.Project,
+			Statement:  o.Statement,
+			At:         o.At,
+			Files:      []OpenedFile{},
+			Trust:      known.visibleMandate(mandates).Trust(),
+			AfterReset: slices.Contains(afterReset, o.Fingerprint),
+		}
 		line.Lines = slicex.Map(o.Lines, func(l bidding.Line) BudgetLine { return BudgetLine(l) })
 		for _, f := range o.Files {
 			line.Files = append(line.Files, OpenedFile{Name: f.Name, Agreement: f.Agreement, Size: f.Size})

@@ -21,8 +21,9 @@ import (
 const openDataPath = "/api/v1/public/ocds/"
 
 var (
-	errNotPublic = procedure.Errorf(procedure.NotFound, "ocds.none", "没有这个编号的采购，或者它还没有发布过公告。小额采购没有公开的开放数据。")
-	ocidPrefix   = regexp.MustCompile(`^ocds-[a-z0-9]{6}$`)
+	errNotPublic = procedure.Errorf(procedure.NotFound, "ocds.none",
+		"没有这个编号的采购，或者它还没有发布过公告。小额采购没有公开的开放数据。")
+	ocidPrefix = regexp.MustCompile(`^ocds-[a-z0-9]{6}$`)
 	// prefixSetterRoles are the roles that set the prefix of their district.
 	prefixSetterRoles = []procedure.Role{procedure.Admin, procedure.GovernmentOffice}
 )
@@ -42,7 +43,8 @@ type publicReleasesInput struct {
 	PrefixQuery
 }
 
-// loadDisclosure returns the public record of a case. It is empty for an unknown number, and for a procedure without open data.
+// loadDisclosure returns the public record of a case. It is empty for an unknown number, and for a procedure
+// without open data.
 func (s *Service) loadDisclosure(ctx context.Context, number string) (record.Case, purchasing.Disclosure, error) {
 	kase, err := s.Reader.Case(ctx, access.Everything, number)
 	if procedure.AsError(err) != nil {
@@ -67,9 +69,12 @@ func (s *Service) loadDisclosure(ctx context.Context, number string) (record.Cas
 	return kase, d, err
 }
 
-// loadReleaseSources returns the notices, contract books and renewals of the purchase or call to which a case belongs, and of its lots
-// or projects, for open data. It sets pub.Unit, pub.Buyer, pub.Page and pub.Renews. It returns nil if no notice was published.
-func (s *Service) loadReleaseSources(ctx context.Context, number string, pub *contracts.Publication) ([]contracts.Source, error) {
+// loadReleaseSources returns the notices, contract books and renewals of the purchase or call to which a case belongs,
+// and of its lots or projects, for open data. It sets pub.Unit, pub.Buyer, pub.Page and pub.Renews. It returns nil if
+// no notice was published.
+func (s *Service) loadReleaseSources(
+	ctx context.Context, number string, pub *contracts.Publication,
+) ([]contracts.Source, error) {
 	root, d, err := s.loadDisclosure(ctx, number)
 	if err == nil && d.Parent != "" {
 		root, d, err = s.loadDisclosure(ctx, d.Parent)
@@ -117,7 +122,9 @@ func (s *Service) loadReleaseSources(ctx context.Context, number string, pub *co
 }
 
 // renewalsOf returns the first notice of each case that renews the contract of a case.
-func (s *Service) renewalsOf(ctx context.Context, number string, d purchasing.Disclosure) (notices []purchasing.Notice, err error) {
+func (s *Service) renewalsOf(
+	ctx context.Context, number string, d purchasing.Disclosure,
+) (notices []purchasing.Notice, err error) {
 	if !slices.ContainsFunc(d.Notices, func(n purchasing.Notice) bool { return n.Contract != nil }) {
 		return nil, nil
 	}
@@ -134,7 +141,9 @@ func (s *Service) renewalsOf(ctx context.Context, number string, d purchasing.Di
 }
 
 // booksOf returns the books of all contracts that were registered for a case, void ones too, oldest first.
-func (s *Service) booksOf(ctx context.Context, number string, summaries []contracts.Summary) (books []contracts.StoredBook, err error) {
+func (s *Service) booksOf(
+	ctx context.Context, number string, summaries []contracts.Summary,
+) (books []contracts.StoredBook, err error) {
 	for _, c := range summaries {
 		if c.Case != number {
 			continue
@@ -145,11 +154,14 @@ func (s *Service) booksOf(ctx context.Context, number string, summaries []contra
 		}
 		books = append(books, contracts.StoredBook{ID: c.ID, Book: b})
 	}
-	slices.SortStableFunc(books, func(a, b contracts.StoredBook) int { return a.Entries[0].At.Compare(b.Entries[0].At) })
+	slices.SortStableFunc(books, func(a, b contracts.StoredBook) int {
+		return a.Entries[0].At.Compare(b.Entries[0].At)
+	})
 	return books, nil
 }
 
-// prefixOf returns the ocid (open contracting id) prefix: that of the request, else that of the unit's district, else the default.
+// prefixOf returns the ocid (open contracting id) prefix: that of the request, else that of the unit's district,
+// else the default.
 func (s *Service) prefixOf(ctx context.Context, unit string, q PrefixQuery) (string, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
@@ -165,7 +177,11 @@ func (s *Service) contractRelease(ctx context.Context, in *releaseInput) (*rest.
 	if err != nil {
 		return nil, err
 	}
-	pub := contracts.Publication{URI: "urn:gongzhi:contract:" + in.ID, Unit: h.book.Unit, Buyer: h.units[h.book.Unit].Name}
+	pub := contracts.Publication{
+		URI:   "urn:gongzhi:contract:" + in.ID,
+		Unit:  h.book.Unit,
+		Buyer: h.units[h.book.Unit].Name,
+	}
 	sources, err := s.loadReleaseSources(ctx, h.book.Case, &pub)
 	if err != nil {
 		return nil, err
@@ -177,8 +193,8 @@ func (s *Service) contractRelease(ctx context.Context, in *releaseInput) (*rest.
 	return rest.Answer(release), err
 }
 
-// publicReleases returns the public history of a purchase as Open Contracting (OCDS) releases. They are raw JSON, because early
-// releases lack fields that the release of a contract has.
+// publicReleases returns the public history of a purchase as Open Contracting (OCDS) releases. They are raw JSON,
+// because early releases lack fields that the release of a contract has.
 func (s *Service) publicReleases(ctx context.Context, in *publicReleasesInput) (*rest.Reply[json.RawMessage], error) {
 	pub := contracts.Publication{URI: "urn:gongzhi:purchase:" + url.PathEscape(in.Purchase)}
 	sources, err := s.loadReleaseSources(ctx, in.Purchase, &pub)
@@ -202,14 +218,24 @@ type PublicPurchase struct {
 	URL    string `json:"url" doc:"path of its release package"`
 }
 
-// publicPurchases lists the purchases and calls that have a notice, the newest first. A page may be empty and still have a next one.
-func (s *Service) publicPurchases(ctx context.Context, in *rest.Paging) (*rest.Reply[record.Page[PublicPurchase]], error) {
+// publicPurchases lists the purchases and calls that have a notice, the newest first. A page may be empty and
+// still have a next one.
+func (s *Service) publicPurchases(
+	ctx context.Context, in *rest.Paging,
+) (*rest.Reply[record.Page[PublicPurchase]], error) {
 	page := record.Page[PublicPurchase]{Items: []PublicPurchase{}}
-	kinds := slices.DeleteFunc(slices.Sorted(maps.Keys(s.Hooks)), func(k procedure.Kind) bool { return s.Hooks[k].Disclose == nil })
+	kinds := slices.DeleteFunc(slices.Sorted(maps.Keys(s.Hooks)), func(k procedure.Kind) bool {
+		return s.Hooks[k].Disclose == nil
+	})
 	if len(kinds) == 0 {
 		return rest.Answer(page), nil
 	}
-	found, err := s.Reader.Cases(ctx, access.Everything, record.CaseFilter{Kinds: kinds, Sort: "started", After: in.After, Limit: min(in.Limit, 50)})
+	found, err := s.Reader.Cases(ctx, access.Everything, record.CaseFilter{
+		Kinds: kinds,
+		Sort:  "started",
+		After: in.After,
+		Limit: min(in.Limit, 50),
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -220,7 +246,10 @@ func (s *Service) publicPurchases(ctx context.Context, in *rest.Paging) (*rest.R
 			return nil, err
 		}
 		if d.Parent == "" && len(d.Notices) > 0 {
-			page.Items = append(page.Items, PublicPurchase{c.Number, rest.Path(ctx, openDataPath+url.PathEscape(c.Number))})
+			page.Items = append(page.Items, PublicPurchase{
+				c.Number,
+				rest.Path(ctx, openDataPath+url.PathEscape(c.Number)),
+			})
 		}
 	}
 	return rest.Answer(page), nil
@@ -259,13 +288,16 @@ func (s *Service) getOpenDataSettings(ctx context.Context, _ *rest.None) (*rest.
 }
 
 // setOpenData validates and stores the ocid prefix of the user's district.
-func (s *Service) setOpenData(ctx context.Context, in *rest.Body[OpenDataPrefix]) (*rest.Reply[OpenDataSettings], error) {
+func (s *Service) setOpenData(
+	ctx context.Context, in *rest.Body[OpenDataPrefix],
+) (*rest.Reply[OpenDataSettings], error) {
 	district, _, err := s.prefixDistrict(ctx)
 	if err != nil {
 		return nil, err
 	}
 	if !ocidPrefix.MatchString(in.Body.Prefix) {
-		return nil, procedure.Invalidf("ocds.prefix", "前缀是“ocds-”加 6 位小写字母或数字，如 ocds-213czf：请照 Open Contracting Partnership 的答复填写。")
+		return nil, procedure.Invalidf("ocds.prefix",
+			"前缀是“ocds-”加 6 位小写字母或数字，如 ocds-213czf：请照 Open Contracting Partnership 的答复填写。")
 	}
 	if err := s.Contracts.SetOpenDataPrefix(ctx, district, in.Body.Prefix); err != nil {
 		return nil, err

@@ -70,14 +70,16 @@ type supplierVisit struct {
 	*gin.Context
 	who  *bidding.Supplier
 	form rest.Form
-	// unread is why the files of the form were refused. The handler returns it with its page, which keeps what was typed.
+	// unread is why the files of the form were refused. The handler returns it with its page, which
+	// keeps what was typed.
 	unread error
 }
 
 // supplierHandler builds a page. A page that it returns with an error is shown with the error's message.
 type supplierHandler func(ctx context.Context, v supplierVisit) (supplierPage, error)
 
-// supplierPages returns the handler of the suppliers' pages. Responses are not compressed, because they echo what the supplier typed.
+// supplierPages returns the handler of the suppliers' pages. Responses are not compressed, because they echo what
+// the supplier typed.
 func (s *Service) supplierPages() http.Handler {
 	pages := rest.NewGin(s.Proxies)
 	const get, post = http.MethodGet, http.MethodPost
@@ -110,7 +112,8 @@ func (s *Service) supplierPages() http.Handler {
 		{method: post, path: "/cg/:number/letter", handle: s.sendLetter, known: true},
 		{method: get, path: "/cg/:number/rounds", handle: s.ownRoundsPage, known: true},
 	} {
-		takesFiles := r.method == post && (r.path == "/unit" || r.path == "/cg/:number/offer" || r.path == "/cg/:number/letter")
+		takesFiles := r.method == post &&
+			(r.path == "/unit" || r.path == "/cg/:number/offer" || r.path == "/cg/:number/letter")
 		pages.Handle(r.method, suppliersPath+r.path, s.supplierRoute(r.handle, r.known, takesFiles))
 	}
 	pages.GET(suppliersPath+"/cg/:number/papers/:file", s.supplierDownload(s.sendTenderAttachment))
@@ -118,15 +121,17 @@ func (s *Service) supplierPages() http.Handler {
 	pages.GET(suppliersPath+"/cg/:number/ws/:kind/:id", s.supplierDownload(s.sendSupplierDocument))
 	pages.GET(suppliersPath+"/cg/:number/notices/:file", s.supplierDownload(s.sendNoticeFile))
 	missing := func(g *gin.Context) {
-		s.renderSupplierPage(g, supplierPage{}, procedure.Errorf(procedure.NotFound, "route.not_found", "没有这个页面，请核对网址。"))
+		s.renderSupplierPage(g, supplierPage{},
+			procedure.Errorf(procedure.NotFound, "route.not_found", "没有这个页面，请核对网址。"))
 	}
 	pages.NoRoute(missing)
 	pages.NoMethod(missing)
 	return rest.NoStore(s.Auth.WithSession(secureSupplierCookie, plainSupplierCookie, pages))
 }
 
-// supplierRoute adapts a page handler to gin: it loads the session, reads the form and renders the page. If known is true, a visitor must
-// sign in. To bound memory, files are read only if takesFiles and the supplier is signed in. The time limit begins after the upload.
+// supplierRoute adapts a page handler to gin: it loads the session, reads the form and renders the page. If known is
+// true, a visitor must sign in. To bound memory, files are read only if takesFiles and the supplier is signed in. The
+// time limit begins after the upload.
 func (s *Service) supplierRoute(handle supplierHandler, known, takesFiles bool) gin.HandlerFunc {
 	return func(g *gin.Context) {
 		v := supplierVisit{Context: g}
@@ -161,7 +166,8 @@ func (s *Service) supplierRoute(handle supplierHandler, known, takesFiles bool) 
 		case err != nil:
 		case known && who == nil:
 			page = loginPage(rest.Form{Values: url.Values{"cg": {g.Param("number")}}})
-			err = rest.NewProblem(http.StatusUnauthorized, "supplier.signed_out", "您还没有登录，或者登录已经过期。请登录以后重新递交。")
+			err = rest.NewProblem(http.StatusUnauthorized, "supplier.signed_out",
+				"您还没有登录，或者登录已经过期。请登录以后重新递交。")
 		default:
 			page, err = handle(ctx, v)
 		}
@@ -173,7 +179,8 @@ func (s *Service) supplierRoute(handle supplierHandler, known, takesFiles bool) 
 	}
 }
 
-// renderSupplierPage renders a suppliers' page, with the message of err if there is one. Otherwise a set page.next redirects.
+// renderSupplierPage renders a suppliers' page, with the message of err if there is one. Otherwise a set
+// page.next redirects.
 func (s *Service) renderSupplierPage(g *gin.Context, page supplierPage, err error) {
 	status := http.StatusOK
 	if err != nil {
@@ -192,7 +199,8 @@ func (s *Service) renderSupplierPage(g *gin.Context, page supplierPage, err erro
 	cmp.Or(pageTemplates[page.Show], pageTemplates["error"]).Send(g, s.Logger, status, page)
 }
 
-// supplierDownload returns a handler that runs send with a timeout, and shows its error as a page. send may fail only before responding.
+// supplierDownload returns a handler that runs send with a timeout, and shows its error as a page. send may fail only
+// before responding.
 func (s *Service) supplierDownload(send func(context.Context, *gin.Context) error) gin.HandlerFunc {
 	return func(g *gin.Context) {
 		ctx, cancel := context.WithTimeout(g.Request.Context(), rest.ExportTimeout)

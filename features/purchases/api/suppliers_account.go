@@ -17,21 +17,28 @@ import (
 	"gongzhi/server/rest"
 )
 
-// maxRegistered is how many suppliers may register from one address within auth.LockFor. The people of one office share an address.
+// maxRegistered is how many suppliers may register from one address within auth.LockFor. The people of one office
+// share an address.
 const maxRegistered = 20
 
 // maxRegisteredDaily is how many suppliers may register from one address on a calendar day.
 const maxRegisteredDaily = 50
 
 func registerPage(form rest.Form) supplierPage {
-	return supplierPage{Show: "register", Title: "供应商注册", Form: form, Personal: personal.CurrentNotice(personal.Supplier)}
+	return supplierPage{
+		Show:     "register",
+		Title:    "供应商注册",
+		Form:     form,
+		Personal: personal.CurrentNotice(personal.Supplier),
+	}
 }
 
 func loginPage(form rest.Form) supplierPage {
 	return supplierPage{Show: "login", Title: "供应商登录", Form: form}
 }
 
-// returnForm returns a form whose only field, cg, is the number of the purchase to which the visitor returns afterwards.
+// returnForm returns a form whose only field, cg, is the number of the purchase to which the visitor
+// returns afterwards.
 func returnForm(v supplierVisit) rest.Form {
 	return rest.Form{Values: url.Values{"cg": {v.Query("cg")}}}
 }
@@ -49,7 +56,8 @@ func showEmptyForm(page func(rest.Form) supplierPage) supplierHandler {
 	return func(_ context.Context, v supplierVisit) (supplierPage, error) { return page(returnForm(v)), nil }
 }
 
-// shownNoticeVersion returns the version of the privacy notice that the registration form showed, or 0 if the form does not say.
+// shownNoticeVersion returns the version of the privacy notice that the registration form showed, or 0 if the
+// form does not say.
 func shownNoticeVersion(form rest.Form) int {
 	version, err := strconv.Atoi(form.Get("notice"))
 	if err != nil {
@@ -65,8 +73,14 @@ func (s *Service) registerSupplier(ctx context.Context, v supplierVisit) (suppli
 		return page, err
 	}
 	who, err := bidding.Supplier{
-		ID: rand.Text(), Code: v.form.Get("code"), Name: v.form.Get("name"), Contact: v.form.Get("contact"), Phone: v.form.Get("phone"), Mail: v.form.Get("mail"), At: s.Clock.Now(),
-		Notice: shownNoticeVersion(v.form),
+		ID:      rand.Text(),
+		Code:    v.form.Get("code"),
+		Name:    v.form.Get("name"),
+		Contact: v.form.Get("contact"),
+		Phone:   v.form.Get("phone"),
+		Mail:    v.form.Get("mail"),
+		At:      s.Clock.Now(),
+		Notice:  shownNoticeVersion(v.form),
 	}.Check()
 	if err != nil {
 		return page, err
@@ -80,20 +94,24 @@ func (s *Service) registerSupplier(ctx context.Context, v supplierVisit) (suppli
 	if err != nil {
 		return page, err
 	}
-	allowed, err := s.Auth.Throttle(ctx, "register "+suppliersPath, s.Proxies.Client(v.Request), auth.LockFor, maxRegistered)
+	allowed, err := s.Auth.Throttle(ctx, "register "+suppliersPath, s.Proxies.Client(v.Request), auth.LockFor,
+		maxRegistered)
 	if err != nil {
 		return page, err
 	}
 	if !allowed {
-		return page, rest.NewProblem(http.StatusTooManyRequests, "supplier.too_many", "同一个网络地址连续注册不能超过 20 次，请 15 分钟以后再试。").RetryIn(int(auth.LockFor.Seconds()))
+		return page, rest.NewProblem(http.StatusTooManyRequests, "supplier.too_many",
+			"同一个网络地址连续注册不能超过 20 次，请 15 分钟以后再试。").RetryIn(int(auth.LockFor.Seconds()))
 	}
 	today := calendar.DateOf(s.Clock.Engine()).String()
-	allowed, err = s.Auth.Throttle(ctx, "register "+suppliersPath+" "+today, s.Proxies.Client(v.Request), 24*time.Hour, maxRegisteredDaily)
+	allowed, err = s.Auth.Throttle(ctx, "register "+suppliersPath+" "+today, s.Proxies.Client(v.Request), 24*time.Hour,
+		maxRegisteredDaily)
 	if err != nil {
 		return page, err
 	}
 	if !allowed {
-		return page, rest.NewProblem(http.StatusTooManyRequests, "supplier.too_many", "同一个网络地址每天最多注册 50 次。请换一个网络，或者明天再试。")
+		return page, rest.NewProblem(http.StatusTooManyRequests, "supplier.too_many",
+			"同一个网络地址每天最多注册 50 次。请换一个网络，或者明天再试。")
 	}
 	hash, err := s.Auth.Hash(ctx, password)
 	if err != nil {
@@ -105,7 +123,8 @@ func (s *Service) registerSupplier(ctx context.Context, v supplierVisit) (suppli
 	return redirectBack(v.form), s.signInSupplier(ctx, who, hash)
 }
 
-var errSupplierLogin = rest.NewProblem(http.StatusUnauthorized, "login.failed", "统一社会信用代码或者密码不正确。密码被重设的，原来的密码已经失效，请点「忘记密码」。连续输错 5 次，15 分钟内不能从此处登录。")
+var errSupplierLogin = rest.NewProblem(http.StatusUnauthorized, "login.failed",
+	"统一社会信用代码或者密码不正确。密码被重设的，原来的密码已经失效，请点「忘记密码」。连续输错 5 次，15 分钟内不能从此处登录。")
 
 // supplierLogin checks a supplier's credit code and password, and starts its session.
 func (s *Service) supplierLogin(ctx context.Context, v supplierVisit) (supplierPage, error) {

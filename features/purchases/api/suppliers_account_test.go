@@ -36,7 +36,8 @@ func TestNoPasswordOfASupplierInTheClear(t *testing.T) {
 	m.App.Auth.Demo = false
 	for _, path := range []string{"/gys/register", "/gys/login", "/gys/password/new"} {
 		for scheme, refused := range map[string]bool{"http": true, "https": false} {
-			r := httptest.NewRequestWithContext(t.Context(), http.MethodPost, scheme+"://gongzhi.example"+path, strings.NewReader(purchasestest.Registration(purchasestest.Sunny).Encode()))
+			r := httptest.NewRequestWithContext(t.Context(), http.MethodPost, scheme+"://gongzhi.example"+path,
+				strings.NewReader(purchasestest.Registration(purchasestest.Sunny).Encode()))
 			r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 			rec := httptest.NewRecorder()
 			m.App.Server.Handler().ServeHTTP(rec, r)

@@ -16,21 +16,35 @@ import (
 
 // calls makes a call for projects of the purchase: 60,000 yuan at most, for social organisations alone.
 func calls(m purchasestest.Market) purchasestest.Market {
-	m.Tender.Call = &purchasing.Call{Most: 60_000_00, Social: true, Needs: []purchasing.CallNeed{{Unit: "0101", Field: "为老", Text: "独居老人没人说话<b>"}}}
+	m.Tender.Call = &purchasing.Call{
+		Most:   60_000_00,
+		Social: true,
+		Needs:  []purchasing.CallNeed{{Unit: "0101", Field: "为老", Text: "独居老人没人说话<b>"}},
+	}
 	return m
 }
 
 // proposes hands in a proposal.
 func proposes(b *purchasestest.Browser, project, price, lines string) *httptest.ResponseRecorder {
-	return b.Post("/gys/cg/"+purchasestest.Bought+"/offer", url.Values{"project": {project}, "price": {price}, "lines": {lines}, "statement": {"每周两次"}})
+	return b.Post("/gys/cg/"+purchasestest.Bought+"/offer", url.Values{
+		"project":   {project},
+		"price":     {price},
+		"lines":     {lines},
+		"statement": {"每周两次"},
+	})
 }
 
-// TestProposalFromPage: a social organisation proposes a project whose budget sums, and writes to the street; others are told why they cannot.
+// TestProposalFromPage: a social organisation proposes a project whose budget sums, and writes to the street; others
+// are told why they cannot.
 func TestProposalFromPage(t *testing.T) {
 	t.Parallel()
 	m := calls(newMarket(t))
 	b, firm := m.Registers(near), m.Registers(purchasestest.Sunny)
-	m.Record(purchasestest.Bought, procedure.NoticePosted, procedure.Posted{Notice: "n1", Title: "拟资助名单公示", Text: "1. 甲<b>"})
+	m.Record(purchasestest.Bought, procedure.NoticePosted, procedure.Posted{
+		Notice: "n1",
+		Title:  "拟资助名单公示",
+		Text:   "1. 甲<b>",
+	})
 	page := get(b, "/gys/cg/"+purchasestest.Bought)
 	require.Contains(t, page, "<summary>拟资助名单公示</summary><p class=\"text\">1. 甲&lt;b&gt;</p>")
 	require.Contains(t, page, "槐荫社区 · 为老：<span class=\"text\">独居老人没人说话&lt;b&gt;</span>")
@@ -63,9 +77,15 @@ func TestProposalFromPage(t *testing.T) {
 	open := caseOffers(m, "street").Offers
 	require.Len(t, open, 1)
 	require.Equal(t, "陪聊", open[0].Project)
-	require.Equal(t, []purchaseapi.BudgetLine{{Name: "志愿者补贴", Fen: 12_000_00}, {Name: "物资", Fen: 8_000_50}}, open[0].Lines)
+	require.Equal(t, []purchaseapi.BudgetLine{
+		{Name: "志愿者补贴", Fen: 12_000_00},
+		{Name: "物资", Fen: 8_000_50},
+	}, open[0].Lines)
 
-	m.Tender.Rounds = append(m.Tender.Rounds, purchasing.TenderRound{Until: m.Tender.Rounds[0].Until.AddDate(0, 0, 9), Taking: true})
+	m.Tender.Rounds = append(m.Tender.Rounds, purchasing.TenderRound{
+		Until:  m.Tender.Rounds[0].Until.AddDate(0, 0, 9),
+		Taking: true,
+	})
 	m.Touch(purchasestest.Bought)
 	require.Equal(t, http.StatusSeeOther, proposes(b, "助行", "1", "补贴 1").Code)
 	extended := caseOffers(m, "street")

@@ -73,16 +73,24 @@ func TestSumIsShownBackBeforeItIsSealed(t *testing.T) {
 
 	r := b.Sends(tenderURL+"/offer", carried(t, page, tenderURL+"/offer"), "a.exe:1")
 	refuses(t, r, 422, "不接受这种文件")
-	require.Equal(t, http.StatusSeeOther, b.Sends(tenderURL+"/offer", carried(t, r.Body.String(), tenderURL+"/offer"), "响应.txt:报价明细").Code)
+	require.Equal(t, http.StatusSeeOther,
+		b.Sends(tenderURL+"/offer", carried(t, r.Body.String(), tenderURL+"/offer"), "响应.txt:报价明细").Code)
 	sum := sha256.Sum256([]byte("报价明细"))
 	for _, path := range []string{"", "/receipt", "/receipt?save=1", "/rounds"} {
-		for _, words := range []string{"912,000.00 元", "玖拾壹万贰仟元整", "响应.txt（12 字节）", hex.EncodeToString(sum[:]), "10:00:00"} {
+		for _, words := range []string{
+			"912,000.00 元",
+			"玖拾壹万贰仟元整",
+			"响应.txt（12 字节）",
+			hex.EncodeToString(sum[:]),
+			"10:00:00",
+		} {
 			require.Contains(t, ungroup.Replace(get(b, tenderURL+path)), words, path)
 		}
 		require.NotContains(t, get(other, tenderURL+path), "912,000")
 		require.NotContains(t, get(&purchasestest.Browser{M: m}, tenderURL+path), "912,000")
 	}
-	require.Contains(t, b.Send(http.MethodGet, tenderURL+"/receipt?save=1", "", "").Header().Get("Content-Disposition"), "attachment")
+	require.Contains(t, b.Send(http.MethodGet, tenderURL+"/receipt?save=1", "", "").Header().Get("Content-Disposition"),
+		"attachment")
 	refuses(t, other.Send(http.MethodGet, tenderURL+"/receipt", "", ""), 404, "没有回执")
 
 	m.Opens()
@@ -114,8 +122,15 @@ func TestReceiptAfterAResetByOfficials(t *testing.T) {
 	require.Equal(t, http.StatusSeeOther, b.Offers("912000", "送餐").Code)
 	require.Contains(t, get(b, tenderURL), "912,000.00")
 	at := m.Now.Add(time.Minute)
-	require.NoError(t, purchasestest.Store(m.World).RequestRecovery(t.Context(), bidding.Recovery{ID: "R", Code: purchasestest.Sunny, At: at, Until: at,
-		By: procedure.Actor{User: "street", Unit: "XW-01"}, Confirmed: true, Decided: at}))
+	require.NoError(t, purchasestest.Store(m.World).RequestRecovery(t.Context(), bidding.Recovery{
+		ID:        "R",
+		Code:      purchasestest.Sunny,
+		At:        at,
+		Until:     at,
+		By:        procedure.Actor{User: "street", Unit: "XW-01"},
+		Confirmed: true,
+		Decided:   at,
+	}))
 	for _, path := range []string{"", "/receipt", "/rounds"} {
 		require.NotContains(t, get(b, tenderURL+path), "912,000.00")
 	}
@@ -133,8 +148,13 @@ func finalMarket(t *testing.T, others ...purchasing.FinalBidder) (m purchasestes
 	m.Opens()
 	refuses(t, finalPrice(a, "5"), 409, "还没有征集")
 	round := &m.Tender.Rounds[0]
-	round.Finals = []purchasing.FinalRound{{From: round.Until, Until: round.Until.Add(time.Hour), Note: "含两次回访",
-		Bidders: append(others, purchasing.FinalBidder{Name: "示例-供应商91"}, purchasing.FinalBidder{Name: "示例-供应商52", Code: near})}}
+	round.Finals = []purchasing.FinalRound{{
+		From:  round.Until,
+		Until: round.Until.Add(time.Hour),
+		Note:  "含两次回访",
+		Bidders: append(others, purchasing.FinalBidder{Name: "示例-供应商91"},
+			purchasing.FinalBidder{Name: "示例-供应商52", Code: near}),
+	}}
 	m.Touch(purchasestest.Bought)
 	return m, a, b
 }
@@ -153,7 +173,8 @@ func TestFinalPricesOpenWhenAllHaveSubmitted(t *testing.T) {
 	require.Contains(t, get(a, "/gys"), "请提交最后报价")
 	require.Contains(t, get(a, tenderURL), "含两次回访")
 
-	require.Contains(t, a.Post(tenderURL+"/final/check", url.Values{"price": {"1200,50"}}).Body.String(), `value="120,050.00"`)
+	require.Contains(t, a.Post(tenderURL+"/final/check", url.Values{"price": {"1200,50"}}).Body.String(),
+		`value="120,050.00"`)
 	page := a.Post(tenderURL+"/final/check", url.Values{"price": {"90.5万"}}).Body.String()
 	require.Contains(t, page, "玖拾万")
 	require.Contains(t, page, "高于首次报价")
@@ -174,7 +195,11 @@ func TestFinalPricesOpenWhenAllHaveSubmitted(t *testing.T) {
 	require.Contains(t, get(b, tenderURL), "贵单位已经退出")
 	open := caseOffers(m, "street").Finals[0]
 	require.Equal(t, "open", open.State)
-	require.Equal(t, []any{"online", int64(905_000_00), "left"}, []any{open.Prices[0].How, open.Prices[0].Fen, open.Prices[1].How})
+	require.Equal(t, []any{"online", int64(905_000_00), "left"}, []any{
+		open.Prices[0].How,
+		open.Prices[0].Fen,
+		open.Prices[1].How,
+	})
 	require.Contains(t, ungroup.Replace(get(a, tenderURL)), open.Prices[0].Print)
 	require.Empty(t, caseOffers(m, "clerk").Finals, "he does not open offers")
 

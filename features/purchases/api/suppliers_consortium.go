@@ -31,8 +31,13 @@ func memberRows(form rest.Form) []memberRow {
 	rows := make([]memberRow, purchasing.MaxMembers)
 	for i := range rows {
 		field := "member" + strconv.Itoa(i+1) + "_"
-		rows[i] = memberRow{No: i + 1, Name: form.Line(field + "name"), Code: form.Line(field + "code"), Share: form.Line(field + "share"),
-			Small: form.Get(field+"small") != ""}
+		rows[i] = memberRow{
+			No:    i + 1,
+			Name:  form.Line(field + "name"),
+			Code:  form.Line(field + "code"),
+			Share: form.Line(field + "share"),
+			Small: form.Get(field+"small") != "",
+		}
 	}
 	return rows
 }
@@ -50,8 +55,14 @@ func (p supplierPage) MemberForm() memberForm {
 	const shown = 3 // with the lead
 	rows := memberRows(p.Form)
 	typed := func(r memberRow) bool { return !r.isBlank() }
-	return memberForm{Lead: rows[0], Shown: rows[1:shown], More: rows[shown:], Typed: slices.ContainsFunc(rows, typed),
-		TypedAll: slices.ContainsFunc(rows[shown:], typed), LeadMayBeSmall: identity.NonEnterpriseKind(p.Who.Code) == ""}
+	return memberForm{
+		Lead:           rows[0],
+		Shown:          rows[1:shown],
+		More:           rows[shown:],
+		Typed:          slices.ContainsFunc(rows, typed),
+		TypedAll:       slices.ContainsFunc(rows[shown:], typed),
+		LeadMayBeSmall: identity.NonEnterpriseKind(p.Who.Code) == "",
+	}
 }
 
 // Excluded returns why the signed-in supplier cannot take part in a reserved tender, or "" if nothing excludes it.
@@ -62,9 +73,11 @@ func (p supplierPage) Excluded() string {
 	return purchasing.ReserveExclusion([]identity.Firm{{Name: p.Who.Name, Code: p.Who.Code}})
 }
 
-// readMembers reads the members of a consortium from the offer form, or nil if the supplier bids alone. It refuses firms that the
-// notice excludes. It does not look at other offers, because a refusal would disclose them.
-func readMembers(t purchasing.Tender, lead bidding.Supplier, form rest.Form) (members []purchasing.ConsortiumMember, err error) {
+// readMembers reads the members of a consortium from the offer form, or nil if the supplier bids alone. It refuses
+// firms that the notice excludes. It does not look at other offers, because a refusal would disclose them.
+func readMembers(
+	t purchasing.Tender, lead bidding.Supplier, form rest.Form,
+) (members []purchasing.ConsortiumMember, err error) {
 	if rows := memberRows(form); slices.ContainsFunc(rows, func(r memberRow) bool { return !r.isBlank() }) {
 		if !t.Consortia {
 			return nil, procedure.Errorf(procedure.Invalid, purchasing.CodeConsortium, "这次不接受联合体，请单独递交。")
@@ -73,7 +86,8 @@ func readMembers(t purchasing.Tender, lead bidding.Supplier, form rest.Form) (me
 		for _, r := range slices.DeleteFunc(rows, memberRow.isBlank) {
 			m := purchasing.ConsortiumMember{Name: r.Name, Small: r.Small}
 			m.Code, _ = identity.CreditCode(r.Code)
-			m.Share, _ = strconv.ParseInt(strings.TrimRight(norm.NFKC.String(r.Share), "% "), 10, 64) // CheckMembers refuses what is no share
+			// CheckMembers refuses what is no share
+			m.Share, _ = strconv.ParseInt(strings.TrimRight(norm.NFKC.String(r.Share), "% "), 10, 64)
 			members = append(members, m)
 		}
 		err = purchasing.CheckMembers(members)
@@ -85,14 +99,16 @@ func readMembers(t purchasing.Tender, lead bidding.Supplier, form rest.Form) (me
 	return members, err
 }
 
-// markAgreement flags the consortium agreement in o.Files, which has the order of sent. It refuses a consortium without one.
+// markAgreement flags the consortium agreement in o.Files, which has the order of sent. It refuses a
+// consortium without one.
 func markAgreement(o *bidding.Offer, sent []rest.FormFile) error {
 	if len(o.Members) == 0 {
 		return nil
 	}
 	at := slices.IndexFunc(sent, func(f rest.FormFile) bool { return f.Field == agreementField })
 	if at < 0 {
-		return procedure.Errorf(procedure.Invalid, purchasing.CodeConsortium, "以联合体参加的，请上传各方签字盖章的联合协议。")
+		return procedure.Errorf(procedure.Invalid, purchasing.CodeConsortium,
+			"以联合体参加的，请上传各方签字盖章的联合协议。")
 	}
 	o.Files[at].Agreement = true
 	return nil

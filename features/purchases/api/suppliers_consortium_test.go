@@ -20,8 +20,15 @@ const (
 
 // jointForm is an offer with one partner, with some fields changed.
 func jointForm(changed map[string]string) map[string]string {
-	fields := map[string]string{"price": "90万", "statement": "每日送餐", "member1_share": "60",
-		"member2_name": "示例-同心家政", "member2_code": "91510100ma0000021n", "member2_share": "４０％", "member2_small": "1"}
+	fields := map[string]string{
+		"price":         "90万",
+		"statement":     "每日送餐",
+		"member1_share": "60",
+		"member2_name":  "示例-同心家政",
+		"member2_code":  "91510100ma0000021n",
+		"member2_share": "４０％",
+		"member2_small": "1",
+	}
 	maps.Copy(fields, changed)
 	return fields
 }
@@ -61,8 +68,11 @@ func TestConsortiumOffer(t *testing.T) {
 	refuses(t, lead.Sends(tenderPage+"/offer", jointForm(nil), "响应.txt:方案"), 422, "联合协议")
 
 	require.Equal(t, http.StatusSeeOther, member.Offers("91万", "单独参加").Code)
-	require.Equal(t, http.StatusSeeOther, offersJointly(t, lead, jointForm(map[string]string{"member1_share": "70", "member2_share": "30"})).Code,
-		"a refusal would disclose the member's sealed offer")
+	require.Equal(t,
+		http.StatusSeeOther,
+		offersJointly(t, lead, jointForm(map[string]string{"member1_share": "70", "member2_share": "30"})).Code,
+		"a refusal would disclose the member's sealed offer",
+	)
 	require.Equal(t, http.StatusSeeOther, offersJointly(t, lead, jointForm(nil)).Code)
 	require.Contains(t, get(lead, tenderPage), shown, "other shares are another offer")
 	require.NotContains(t, get(member, tenderPage), "示例-同心家政")
@@ -73,7 +83,10 @@ func TestConsortiumOffer(t *testing.T) {
 	for _, o := range caseOffers(m, "street").Offers {
 		if o.Code == purchasestest.Sunny {
 			joint++
-			require.Equal(t, []purchasing.ConsortiumMember{{Name: o.Supplier, Code: o.Code, Share: 60}, {Name: "示例-同心家政", Code: partner, Share: 40, Small: true}}, o.Members)
+			require.Equal(t, []purchasing.ConsortiumMember{
+				{Name: o.Supplier, Code: o.Code, Share: 60},
+				{Name: "示例-同心家政", Code: partner, Share: 40, Small: true},
+			}, o.Members)
 			require.True(t, o.Files[0].Agreement)
 		}
 	}

@@ -125,7 +125,9 @@ func (s *Service) addOpenedBidders(ctx context.Context, found *dealings, tender 
 }
 
 // dealingsOf returns the dealings with the given suppliers of all units for which isBuyer returns true.
-func (s *Service) dealingsOf(ctx context.Context, isBuyer func(unit string) bool, suppliers ...string) (dealings, error) {
+func (s *Service) dealingsOf(
+	ctx context.Context, isBuyer func(unit string) bool, suppliers ...string,
+) (dealings, error) {
 	tenders, err := s.listTenders(ctx, nil)
 	if err != nil {
 		return dealings{}, err
@@ -169,7 +171,8 @@ func (s *Service) loadDealtSupplier(ctx context.Context, id string) (known biddi
 		return known, err
 	}
 	if !own.dealsWith(id) {
-		return known, procedure.Errorf(procedure.NotFound, bidding.CodeSupplier, "没有这家供应商，或者它还没有和本单位往来过。")
+		return known, procedure.Errorf(procedure.NotFound, bidding.CodeSupplier,
+			"没有这家供应商，或者它还没有和本单位往来过。")
 	}
 
 	if known.Supplier, _, err = s.Bidding.Store.SupplierByID(ctx, id); err != nil {
@@ -181,7 +184,9 @@ func (s *Service) loadDealtSupplier(ctx context.Context, id string) (known biddi
 }
 
 // dealingsByStreet returns the dealings of each unit that deals with a supplier, by the unit's code.
-func (s *Service) dealingsByStreet(ctx context.Context, all []tenderView, supplier string) (map[string]dealings, error) {
+func (s *Service) dealingsByStreet(
+	ctx context.Context, all []tenderView, supplier string,
+) (map[string]dealings, error) {
 	byUnit := map[string][]tenderView{}
 	for _, tender := range all {
 		byUnit[tender.unit] = append(byUnit[tender.unit], tender)

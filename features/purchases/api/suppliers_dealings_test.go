@@ -37,7 +37,11 @@ func TestRejectingAMandateRevealsNoBidder(t *testing.T) {
 					require.Equal(t, http.StatusSeeOther, b.Sends("/gys/unit", nil, "授权.txt:新的委托").Code)
 				case "reject":
 					verdict := map[string]any{"confirmed": false, "why": strings.Repeat("不符", i+1)}
-					require.Equal(t, http.StatusOK, m.As("street").Do(http.MethodPost, "/suppliers/"+who.ID+"/mandates/"+who.Mandate.ID, verdict).Code)
+					require.Equal(t,
+						http.StatusOK,
+						m.As("street").Do(http.MethodPost,
+							"/suppliers/"+who.ID+"/mandates/"+who.Mandate.ID, verdict).Code,
+					)
 				}
 			}
 			require.Equal(t, shown, suppliers(m, "street")[0].Mandate.ID != who.Mandate.ID)

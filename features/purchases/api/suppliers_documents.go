@@ -54,20 +54,29 @@ func (s *Service) addDocuments(ctx context.Context, page *supplierPage, who *bid
 	return nil
 }
 
-// supplierDocumentLinks lists the documents of a purchase or a 质疑 that a supplier may read, the newest first. who is nil without a login.
-func (s *Service) supplierDocumentLinks(ctx context.Context, number string, who *bidding.Supplier) (links []documentLink, err error) {
+// supplierDocumentLinks lists the documents of a purchase or a 质疑 that a supplier may read, the newest first. who is
+// nil without a login.
+func (s *Service) supplierDocumentLinks(
+	ctx context.Context, number string, who *bidding.Supplier,
+) (links []documentLink, err error) {
 	_, issued, err := s.loadIssuedDocuments(ctx, number, who)
 	for _, d := range slices.Backward(issued) {
 		if d.Reply {
 			d.Title += " " + number
 		}
-		links = append(links, documentLink{Title: d.Title, URL: tenderPath(number) + "/ws/" + d.Kind.Key + "/" + url.PathEscape(d.ID), Own: !d.Public})
+		links = append(links, documentLink{
+			Title: d.Title,
+			URL:   tenderPath(number) + "/ws/" + d.Kind.Key + "/" + url.PathEscape(d.ID),
+			Own:   !d.Public,
+		})
 	}
 	return links, err
 }
 
 // loadIssuedDocuments returns a case with the documents that a supplier may read. An unknown case has none.
-func (s *Service) loadIssuedDocuments(ctx context.Context, number string, who *bidding.Supplier) (c record.Case, readable []papers.Issued, err error) {
+func (s *Service) loadIssuedDocuments(
+	ctx context.Context, number string, who *bidding.Supplier,
+) (c record.Case, readable []papers.Issued, err error) {
 	c, err = s.Reader.Case(ctx, access.Everything, number)
 	if procedure.AsError(err) != nil {
 		return c, nil, nil
@@ -94,8 +103,8 @@ func (s *Service) loadIssuedDocuments(ctx context.Context, number string, who *b
 	return c, readable, err
 }
 
-// isSentBy reports whether case c was filed for a letter from the account who. Anybody can register under a credit code, so the
-// code in the case's form proves nothing.
+// isSentBy reports whether case c was filed for a letter from the account who. Anybody can register under a credit
+// code, so the code in the case's form proves nothing.
 func (s *Service) isSentBy(ctx context.Context, c record.Case, who *bidding.Supplier) (bool, error) {
 	remedy, err := s.loadRemedy(ctx, c)
 	if err != nil || remedy == nil {
@@ -113,7 +122,8 @@ func (s *Service) isSentBy(ctx context.Context, c record.Case, who *bidding.Supp
 	return false, err
 }
 
-// loadRemedy returns the details of c if it is a supplier's inquiry, challenge or complaint, and nil for any other case.
+// loadRemedy returns the details of c if it is a supplier's inquiry, challenge or complaint, and nil
+// for any other case.
 func (s *Service) loadRemedy(ctx context.Context, c record.Case) (*purchasing.Remedy, error) {
 	dossier := s.Hooks[c.Kind].Dossier
 	if dossier == nil {
@@ -123,7 +133,8 @@ func (s *Service) loadRemedy(ctx context.Context, c record.Case) (*purchasing.Re
 	return d.Remedy, err
 }
 
-// sendSupplierDocument serves the document that the URL names as a Word file, if it is public or addressed to the visitor.
+// sendSupplierDocument serves the document that the URL names as a Word file, if it is public or
+// addressed to the visitor.
 func (s *Service) sendSupplierDocument(ctx context.Context, g *gin.Context) error {
 	who, err := s.signedInSupplier(ctx)
 	if err != nil {
@@ -133,9 +144,12 @@ func (s *Service) sendSupplierDocument(ctx context.Context, g *gin.Context) erro
 	if err != nil {
 		return err
 	}
-	at := slices.IndexFunc(issued, func(d papers.Issued) bool { return d.Kind.Key == g.Param("kind") && d.ID == g.Param("id") })
+	at := slices.IndexFunc(issued, func(d papers.Issued) bool {
+		return d.Kind.Key == g.Param("kind") && d.ID == g.Param("id")
+	})
 	if at < 0 {
-		return procedure.Errorf(procedure.NotFound, "document.not_found", "没有这份文书，或者它不是发给您的。发给您的文书，请登录以后在采购的页面里下载。")
+		return procedure.Errorf(procedure.NotFound, "document.not_found",
+			"没有这份文书，或者它不是发给您的。发给您的文书，请登录以后在采购的页面里下载。")
 	}
 	file, err := s.Cases.FillIssued(ctx, issued[at].Kind, c, issued[at].Document)
 	if err != nil {

@@ -21,13 +21,19 @@ type finalView struct {
 	Receipt *receiptView
 }
 
-// finalRounds returns the rounds of final prices that followed a round of offers, with the closed ones decrypted. no counts from 1.
-func (s *Service) finalRounds(ctx context.Context, number string, t purchasing.Tender, no int) ([]bidding.Final, error) {
+// finalRounds returns the rounds of final prices that followed a round of offers, with the closed ones decrypted.
+// no counts from 1.
+func (s *Service) finalRounds(
+	ctx context.Context, number string, t purchasing.Tender, no int,
+) ([]bidding.Final, error) {
 	return s.Bidding.Finals(ctx, roundOf(number, t, no), t.Rounds[no-1].Finals)
 }
 
-// ownFinals returns the rounds of final prices after the offer round no to which a supplier was invited, the last one first.
-func (s *Service) ownFinals(ctx context.Context, t tenderView, no int, who *bidding.Supplier) (own []finalView, err error) {
+// ownFinals returns the rounds of final prices after the offer round no to which a supplier was invited,
+// the last one first.
+func (s *Service) ownFinals(
+	ctx context.Context, t tenderView, no int, who *bidding.Supplier,
+) (own []finalView, err error) {
 	finals, err := s.finalRounds(ctx, t.Number, t.Tender, no)
 	if err != nil || len(finals) == 0 {
 		return nil, err
@@ -40,7 +46,12 @@ func (s *Service) ownFinals(ctx context.Context, t tenderView, no int, who *bidd
 		if _, invited := f.Invitation(who.ID); !invited {
 			continue
 		}
-		v := finalView{No: f.Round.Final, Until: rest.EndTime(f.Call.Until), Note: f.Call.Note, Taking: !f.Closed && !f.Call.Ended}
+		v := finalView{
+			No:     f.Round.Final,
+			Until:  rest.EndTime(f.Call.Until),
+			Note:   f.Call.Note,
+			Taking: !f.Closed && !f.Call.Ended,
+		}
 		receipts, err := s.Bidding.Receipts(ctx, []bidding.Round{f.Round}, who.ID)
 		if err != nil {
 			return nil, err
@@ -53,7 +64,8 @@ func (s *Service) ownFinals(ctx context.Context, t tenderView, no int, who *bidd
 	return own, nil
 }
 
-// finalDue returns, as text, the deadline of the running round of final prices if the supplier is invited and has not answered, or "".
+// finalDue returns, as text, the deadline of the running round of final prices if the supplier is invited and has
+// not answered, or "".
 func (s *Service) finalDue(ctx context.Context, t tenderView, who *bidding.Supplier) (string, error) {
 	calls := t.last.Finals
 	if len(calls) == 0 || calls[len(calls)-1].Ended {
@@ -77,7 +89,8 @@ func (s *Service) loadFinalPage(ctx context.Context, v supplierVisit) (page supp
 		return page, f, err
 	}
 	if len(finals) == 0 {
-		return page, f, procedure.Errorf(procedure.Conflict, bidding.CodeOver, "采购单位还没有征集最后报价。征集的时候，这一页上会出现填写的地方。")
+		return page, f, procedure.Errorf(procedure.Conflict, bidding.CodeOver,
+			"采购单位还没有征集最后报价。征集的时候，这一页上会出现填写的地方。")
 	}
 	return page, finals[len(finals)-1], nil
 }
@@ -90,7 +103,8 @@ func (s *Service) previewFinalPrice(ctx context.Context, v supplierVisit) (suppl
 	}
 	first, invited := f.Invitation(v.who.ID)
 	if !invited || !page.Finals[0].Taking {
-		return page, procedure.Errorf(procedure.Conflict, bidding.CodeOver, "现在不能提交最后报价：已经截止、已经提交过，或者贵单位不在受邀之列。有疑问的，请马上联系采购单位。")
+		return page, procedure.Errorf(procedure.Conflict, bidding.CodeOver,
+			"现在不能提交最后报价：已经截止、已经提交过，或者贵单位不在受邀之列。有疑问的，请马上联系采购单位。")
 	}
 	c := newConfirmation(v.form.Values)
 	if c.Readings == nil {
@@ -120,7 +134,8 @@ func (s *Service) submitFinalPrice(ctx context.Context, v supplierVisit) (suppli
 	return page, s.Bidding.SubmitFinal(ctx, f, *v.who, fen)
 }
 
-// leaveNegotiation stores, sealed, a supplier's statement that it leaves the negotiation instead of naming a final price.
+// leaveNegotiation stores, sealed, a supplier's statement that it leaves the negotiation instead of
+// naming a final price.
 func (s *Service) leaveNegotiation(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, f, err := s.loadFinalPage(ctx, v)
 	if err != nil {
@@ -151,11 +166,20 @@ type FinalPriceEntry struct {
 	AfterReset bool `json:"after_reset,omitempty" doc:"officials reset the supplier's password between its offer and this"`
 }
 
-// buyerFinals returns the buyer's view of the rounds of final prices that followed the offer round r. Only closed rounds have prices.
-func (s *Service) buyerFinals(ctx context.Context, t purchasing.Tender, r bidding.Round) (list []FinalPriceRound, err error) {
+// buyerFinals returns the buyer's view of the rounds of final prices that followed the offer round r. Only closed
+// rounds have prices.
+func (s *Service) buyerFinals(
+	ctx context.Context, t purchasing.Tender, r bidding.Round,
+) (list []FinalPriceRound, err error) {
 	finals, err := s.finalRounds(ctx, r.Case, t, r.No)
 	for _, f := range finals {
-		v := FinalPriceRound{Round: f.Round.Final, From: f.Call.From, Until: f.Call.Until, State: "sealed", Prices: []FinalPriceEntry{}}
+		v := FinalPriceRound{
+			Round:  f.Round.Final,
+			From:   f.Call.From,
+			Until:  f.Call.Until,
+			State:  "sealed",
+			Prices: []FinalPriceEntry{},
+		}
 		if f.Closed {
 			v.State = "open"
 			if v.Prices, err = s.finalEntries(ctx, f); err != nil {
@@ -171,7 +195,12 @@ func (s *Service) buyerFinals(ctx context.Context, t purchasing.Tender, r biddin
 func (s *Service) finalEntries(ctx context.Context, f bidding.Final) ([]FinalPriceEntry, error) {
 	entries, firms := make([]FinalPriceEntry, len(f.Call.Bidders)), make([]identity.Firm, len(f.Call.Bidders))
 	for i, b := range f.Call.Bidders {
-		entries[i], firms[i] = FinalPriceEntry{Supplier: b.Name, Code: b.Code, How: "none", Fen: b.PaperFen}, identity.Firm{Name: b.Name, Code: b.Code}
+		entries[i], firms[i] = FinalPriceEntry{
+			Supplier: b.Name,
+			Code:     b.Code,
+			How:      "none",
+			Fen:      b.PaperFen,
+		}, identity.Firm{Name: b.Name, Code: b.Code}
 		if b.PaperFen > 0 {
 			entries[i].How = "paper"
 		}
@@ -182,7 +211,14 @@ func (s *Service) finalEntries(ctx context.Context, f bidding.Final) ([]FinalPri
 			return nil, err
 		}
 		first, _ := f.Invitation(o.Supplier.ID)
-		e := FinalPriceEntry{Supplier: o.Supplier.Name, Code: o.Supplier.Code, How: "online", Fen: o.Price, At: &o.At, Print: o.Fingerprint}
+		e := FinalPriceEntry{
+			Supplier: o.Supplier.Name,
+			Code:     o.Supplier.Code,
+			How:      "online",
+			Fen:      o.Price,
+			At:       &o.At,
+			Print:    o.Fingerprint,
+		}
 		e.AfterReset = slices.ContainsFunc(resets, func(r bidding.Recovery) bool {
 			return r.Confirmed && !r.Decided.Before(first.At) && !r.Decided.After(o.At)
 		})

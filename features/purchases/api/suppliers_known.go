@@ -36,7 +36,15 @@ type MandateView struct {
 }
 
 func viewKnownSupplier(k bidding.Known) KnownSupplier {
-	v := KnownSupplier{ID: k.ID, Code: k.Code, Name: k.Name, Contact: k.Contact, Phone: k.Phone, At: k.At, Trust: k.Mandate.Trust()}
+	v := KnownSupplier{
+		ID:      k.ID,
+		Code:    k.Code,
+		Name:    k.Name,
+		Contact: k.Contact,
+		Phone:   k.Phone,
+		At:      k.At,
+		Trust:   k.Mandate.Trust(),
+	}
 	if m := k.Mandate; m.ID != "" {
 		last := m.Last()
 		v.Mandate = &MandateView{ID: m.ID, Name: m.Name, At: m.At, Why: last.Why, By: last.By}
@@ -47,7 +55,8 @@ func viewKnownSupplier(k bidding.Known) KnownSupplier {
 	return v
 }
 
-// listSuppliers lists the suppliers with whom the session deals: first those whose mandate awaits review, then by credit code.
+// listSuppliers lists the suppliers with whom the session deals: first those whose mandate awaits review,
+// then by credit code.
 func (s *Service) listSuppliers(ctx context.Context, _ *rest.None) (*rest.Reply[[]KnownSupplier], error) {
 	all, err := s.Bidding.Store.Suppliers(ctx)
 	if err != nil {
@@ -99,7 +108,8 @@ type MandateVerdict struct {
 	Why       string `json:"why,omitempty" maxLength:"200" text:"lines" doc:"needed where it is not confirmed: the supplier reads it"`
 }
 
-// reviewMandate stores the user's verdict on a supplier's mandate. It refuses if the supplier has replaced that mandate.
+// reviewMandate stores the user's verdict on a supplier's mandate. It refuses if the supplier has
+// replaced that mandate.
 func (s *Service) reviewMandate(ctx context.Context, in *verdictInput) (*rest.Reply[KnownSupplier], error) {
 	k, err := s.loadDealtSupplier(ctx, in.ID)
 	if err != nil {
@@ -108,7 +118,12 @@ func (s *Service) reviewMandate(ctx context.Context, in *verdictInput) (*rest.Re
 	if k.Mandate.ID != in.Mandate {
 		return nil, procedure.Conflictf(bidding.CodeMandate, "供应商已经换了授权委托书，请刷新以后重新核实。")
 	}
-	v := bidding.Verdict{Confirmed: in.Body.Confirmed, Why: in.Body.Why, By: access.From(ctx).Actor().Title(), At: s.Clock.Now()}
+	v := bidding.Verdict{
+		Confirmed: in.Body.Confirmed,
+		Why:       in.Body.Why,
+		By:        access.From(ctx).Actor().Title(),
+		At:        s.Clock.Now(),
+	}
 	m, err := s.Bidding.Store.JudgeMandate(ctx, in.ID, in.Mandate, v)
 	return rest.Answer(viewKnownSupplier(bidding.Known{Supplier: k.Supplier, Mandate: m})), err
 }
@@ -120,7 +135,8 @@ func (s *Service) downloadMandate(ctx context.Context, in *mandateInput) (*rest.
 	}
 	m := k.Mandate
 	if m.ID == "" || m.ID != in.Mandate {
-		return nil, procedure.Errorf(procedure.NotFound, bidding.CodeSupplier, "没有这份授权委托书，供应商可能已经换了一份。")
+		return nil, procedure.Errorf(procedure.NotFound, bidding.CodeSupplier,
+			"没有这份授权委托书，供应商可能已经换了一份。")
 	}
 	content, err := s.Cases.Blobs.Open(ctx, m.SHA256)
 	if err != nil {

@@ -56,7 +56,15 @@ func (s *Service) ownLetters(ctx context.Context, number string, who *bidding.Su
 		if l.Supplier.ID != who.ID {
 			continue
 		}
-		v := ownLetter{Title: l.About.Title(), Points: l.Points, At: preciseTime(l.At), State: "采购单位还没有登记。", at: l.At, id: l.ID, Path: tenderPath(number)}
+		v := ownLetter{
+			Title:  l.About.Title(),
+			Points: l.Points,
+			At:     preciseTime(l.At),
+			State:  "采购单位还没有登记。",
+			at:     l.At,
+			id:     l.ID,
+			Path:   tenderPath(number),
+		}
 		if v.Files, err = s.letterAttachments(ctx, l); err != nil {
 			return nil, err
 		}
@@ -77,7 +85,8 @@ func (s *Service) ownLetters(ctx context.Context, number string, who *bidding.Su
 	return own, err
 }
 
-// addLetterProgress sets v.State from the case with that number, which was filed for the letter. If it is closed, it adds the answer.
+// addLetterProgress sets v.State from the case with that number, which was filed for the letter. If it is closed,
+// it adds the answer.
 func (s *Service) addLetterProgress(ctx context.Context, number string, v *ownLetter) error {
 	v.State = "已经登记，编号 " + number + "，正在办理。"
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, number)
@@ -91,8 +100,8 @@ func (s *Service) addLetterProgress(ctx context.Context, number string, v *ownLe
 	return s.addAnswer(ctx, desk, v)
 }
 
-// sendLetter validates and stores a supplier's letter, notifies the buyer, and starts the letter's own case unless it is
-// about a call for projects.
+// sendLetter validates and stores a supplier's letter, notifies the buyer, and starts the letter's own case unless it
+// is about a call for projects.
 func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, err := s.loadTenderPage(ctx, v)
 	if err = cmp.Or(err, v.unread); err != nil {
@@ -110,7 +119,12 @@ func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage
 		return page, err
 	}
 	enclosed := slicex.Map(files, func(f enclosure) bidding.File { return f.File })
-	l, err := bidding.Letter{Case: page.Tender.Number, Supplier: *v.who, About: purchasing.LetterAbout(v.form.Get("about")), Points: v.form.Line("points")}.Check(enclosed...)
+	l, err := bidding.Letter{
+		Case:     page.Tender.Number,
+		Supplier: *v.who,
+		About:    purchasing.LetterAbout(v.form.Get("about")),
+		Points:   v.form.Line("points"),
+	}.Check(enclosed...)
 	if err != nil {
 		return page, err
 	}
@@ -118,7 +132,8 @@ func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage
 		return page, procedure.Errorf(procedure.Invalid, bidding.CodeLetter, "请选择是询问，还是质疑什么。")
 	}
 	if page.Divided() && (l.About == purchasing.AboutSteps || l.About == purchasing.AboutOutcome) {
-		return page, procedure.Errorf(procedure.Invalid, bidding.CodeLetter, "各采购包分别评审和成交：质疑采购过程或者结果的，请打开那个采购包，在它的页面上提出。")
+		return page, procedure.Errorf(procedure.Invalid, bidding.CodeLetter,
+			"各采购包分别评审和成交：质疑采购过程或者结果的，请打开那个采购包，在它的页面上提出。")
 	}
 	for slices.ContainsFunc(earlier, func(o ownLetter) bool {
 		return o.id == l.ID && (o.closed || calendar.DateOf(o.at) != calendar.DateOf(s.Clock.Now()))
@@ -128,16 +143,23 @@ func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage
 	if err := s.Bidding.Store.AddLetter(ctx, l, s.Bidding.Clock); err != nil {
 		return page, err
 	}
-	if err := s.startLetterCase(ctx, l.Case, l.ID, files); err != nil { // the letter is kept: it stops the signing, and the buyer can register it
+	// the letter is kept: it stops the signing, and the buyer can register it
+	if err := s.startLetterCase(ctx, l.Case, l.ID, files); err != nil {
 		s.Logger.WarnContext(ctx, "case of a letter is not confirmed yet", "case", l.Case, "error", err)
 		if kept, err := s.letterAttachments(ctx, l); err != nil || len(kept) < len(files) {
-			return page, procedure.Errorf(procedure.Conflict, bidding.CodeLetter, "来函已经收到，附件没有存下。请重新选择同样的附件，再发送一次。")
+			return page, procedure.Errorf(procedure.Conflict, bidding.CodeLetter,
+				"来函已经收到，附件没有存下。请重新选择同样的附件，再发送一次。")
 		}
 	}
 	// A repeated letter has the same key, so the outbox drops its message.
 	return supplierPage{next: page.Tender.Path + "?done=letter"}, s.Outbox.QueueMessages(ctx, []notify.Message{{
-		Source: l.Key(), Kind: notify.Written, At: s.Clock.Now(), Case: l.Case, Title: page.Tender.Title, TaskTitle: l.About.Title(),
-		To: procedure.Holder{Unit: page.Tender.unit, Role: procedure.StreetOffice},
+		Source:    l.Key(),
+		Kind:      notify.Written,
+		At:        s.Clock.Now(),
+		Case:      l.Case,
+		Title:     page.Tender.Title,
+		TaskTitle: l.About.Title(),
+		To:        procedure.Holder{Unit: page.Tender.unit, Role: procedure.StreetOffice},
 	}})
 }
 
@@ -158,9 +180,11 @@ type SupplierLetter struct {
 	Round    int       `json:"round" doc:"of the purchase in which it came, from 1"`
 }
 
-// loadReadableLetters returns a purchase's letters and its case, or no letters if the user may not read them. may reports whether
-// the user may also register them; the agency and the examiners of the case only read.
-func (s *Service) loadReadableLetters(ctx context.Context, number string) (all []bidding.Letter, c record.Case, may bool, err error) {
+// loadReadableLetters returns a purchase's letters and its case, or no letters if the user may not read them. may
+// reports whether the user may also register them; the agency and the examiners of the case only read.
+func (s *Service) loadReadableLetters(
+	ctx context.Context, number string,
+) (all []bidding.Letter, c record.Case, may bool, err error) {
 	if c, err = s.Access.VisibleCase(ctx, number); err != nil {
 		return nil, c, false, err
 	}
@@ -190,8 +214,19 @@ func (s *Service) listCaseLetters(ctx context.Context, in *rest.CasePath) (*rest
 		return nil, err
 	}
 	for _, l := range all {
-		v := SupplierLetter{ID: l.ID, Title: l.About.Title(), Question: l.About == purchasing.AboutQuestion, Supplier: l.Supplier.Name,
-			Contact: l.Supplier.Contact, Phone: l.Supplier.Phone, Points: l.Points, At: l.At, May: may, Here: l.About == purchasing.AboutCall, Round: roundAt(t, l.At)}
+		v := SupplierLetter{
+			ID:       l.ID,
+			Title:    l.About.Title(),
+			Question: l.About == purchasing.AboutQuestion,
+			Supplier: l.Supplier.Name,
+			Contact:  l.Supplier.Contact,
+			Phone:    l.Supplier.Phone,
+			Points:   l.Points,
+			At:       l.At,
+			May:      may,
+			Here:     l.About == purchasing.AboutCall,
+			Round:    roundAt(t, l.At),
+		}
 		if v.Case, err = s.letterCaseNumber(ctx, l); err != nil {
 			return nil, err
 		}
@@ -214,8 +249,9 @@ type LetterJudgement struct {
 	Holds bool `json:"holds,omitempty" doc:"has no effect: every timely 质疑 stops the signing from its arrival until it is answered"`
 }
 
-// registerLetter starts the case of a supplier's letter, filing it first if needed, and returns it. For a timely 质疑 it also accepts
-// the open registration task. It refuses an untimely 质疑, which is closed by its own task, and any user but the buyer.
+// registerLetter starts the case of a supplier's letter, filing it first if needed, and returns it. For a timely 质疑
+// it also accepts the open registration task. It refuses an untimely 质疑, which is closed by its own task, and any
+// user but the buyer.
 func (s *Service) registerLetter(ctx context.Context, in *letterInput) (*cases.FilingResult, error) {
 	all, c, may, err := s.loadReadableLetters(ctx, in.Number)
 	if err != nil {
@@ -248,7 +284,9 @@ func (s *Service) registerLetter(ctx context.Context, in *letterInput) (*cases.F
 	if err != nil {
 		return nil, err
 	}
-	at := slices.IndexFunc(desk.Tasks, func(t record.Task) bool { return t.Stage == purchasing.LetterReceipt && t.State == record.TaskOpen })
+	at := slices.IndexFunc(desk.Tasks, func(t record.Task) bool {
+		return t.Stage == purchasing.LetterReceipt && t.State == record.TaskOpen
+	})
 	if at >= 0 {
 		accept := cases.TaskAction{Action: procedure.ActAnswer, Answer: procedure.Accept}
 		if _, err := s.Cases.ActOnTask(ctx, rest.CallOf(ctx), desk.Tasks[at].ID, accept); err != nil {

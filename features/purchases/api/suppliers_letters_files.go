@@ -26,8 +26,8 @@ type enclosure struct {
 	content []byte
 }
 
-// checkEnclosures validates a letter's files and returns them with digests. It refuses any file in a call for projects, and files
-// that exceed the quota together with those of the supplier's earlier letters.
+// checkEnclosures validates a letter's files and returns them with digests. It refuses any file in a call for projects,
+// and files that exceed the quota together with those of the supplier's earlier letters.
 func checkEnclosures(page supplierPage, sent []rest.FormFile, earlier []ownLetter) ([]enclosure, error) {
 	if len(sent) == 0 {
 		return nil, nil
@@ -48,15 +48,29 @@ func checkEnclosures(page supplierPage, sent []rest.FormFile, earlier []ownLette
 		}
 	}
 	if size > bidding.MaxLetterBytes {
-		return nil, procedure.Errorf(procedure.Conflict, bidding.CodeQuota, "对一个采购的来函，附件累计不超过 %d MB。请去掉附件再发送，材料书面交给采购单位。", bidding.MaxLetterBytes>>20)
+		return nil, procedure.Errorf(procedure.Conflict, bidding.CodeQuota,
+			"对一个采购的来函，附件累计不超过 %d MB。请去掉附件再发送，材料书面交给采购单位。",
+			bidding.MaxLetterBytes>>20)
 	}
 	return all, err
 }
 
 // storeEnclosures stores the files of a letter as attachments of its sender.
-func (s *Service) storeEnclosures(ctx context.Context, files []enclosure, by procedure.Actor) (ids []string, err error) {
+func (s *Service) storeEnclosures(
+	ctx context.Context, files []enclosure, by procedure.Actor,
+) (ids []string, err error) {
 	for _, f := range files {
-		a := record.Attachment{ID: rand.Text(), Name: f.Name, Type: f.Type, Size: int64(f.Size), SHA256: f.SHA256, By: by.User, ByName: by.Name, Unit: by.Unit, At: s.Clock.Now()}
+		a := record.Attachment{
+			ID:     rand.Text(),
+			Name:   f.Name,
+			Type:   f.Type,
+			Size:   int64(f.Size),
+			SHA256: f.SHA256,
+			By:     by.User,
+			ByName: by.Name,
+			Unit:   by.Unit,
+			At:     s.Clock.Now(),
+		}
 		if err := s.Cases.Blobs.Put(ctx, a.SHA256, f.content, a.Type); err != nil {
 			return nil, fmt.Errorf("keep a file of a letter: %w", err)
 		}
@@ -87,17 +101,22 @@ func (s *Service) letterAttachments(ctx context.Context, l bidding.Letter) ([]re
 	return s.loadAttachments(ctx, filed.Files)
 }
 
-// addAnswer adds the answer that closed the case of a letter, with its files. The advice of added signers is not part of it.
+// addAnswer adds the answer that closed the case of a letter, with its files. The advice of added signers
+// is not part of it.
 func (s *Service) addAnswer(ctx context.Context, desk record.Desk, v *ownLetter) error {
 	h, err := procedure.ReadState(ctx, s.Reader, desk.Case.Number, purchasing.FoldHistory)
 	if err != nil {
 		return err
 	}
 	for _, a := range slices.Backward(h.Answers) {
-		if !slices.Contains([]string{purchasing.LetterReply, purchasing.LetterRuling, purchasing.LetterDismissal}, a.Stage) {
+		if !slices.Contains([]string{
+			purchasing.LetterReply, purchasing.LetterRuling, purchasing.LetterDismissal,
+		}, a.Stage) {
 			continue
 		}
-		if slices.ContainsFunc(desk.Tasks, func(t record.Task) bool { return t.ID == a.Task && t.Added == "" && t.Answer == a.Answer }) {
+		if slices.ContainsFunc(desk.Tasks, func(t record.Task) bool {
+			return t.ID == a.Task && t.Added == "" && t.Answer == a.Answer
+		}) {
 			v.Answer, v.Answered = a.Note, preciseTime(a.At)
 			v.AnswerFiles, err = s.loadAttachments(ctx, a.Files)
 			return err
@@ -122,7 +141,8 @@ func (s *Service) sendLetterFile(ctx context.Context, g *gin.Context) error {
 	}
 	i := slices.IndexFunc(files, func(a record.Attachment) bool { return a.ID == g.Param("file") })
 	if i < 0 {
-		return procedure.Errorf(procedure.NotFound, "attachment.not_found", "没有这个文件。来函和答复的附件，只有来函的单位登录以后才能下载。")
+		return procedure.Errorf(procedure.NotFound, "attachment.not_found",
+			"没有这个文件。来函和答复的附件，只有来函的单位登录以后才能下载。")
 	}
 	return s.sendAttachment(ctx, g, files[i])
 }

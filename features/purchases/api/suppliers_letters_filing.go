@@ -23,8 +23,8 @@ type letterFiling struct {
 	who    procedure.Filer
 }
 
-// letterApplication builds the application that files a letter as a case of its own. about is the purchase's case; the result is
-// nil if its procedure answers letters itself.
+// letterApplication builds the application that files a letter as a case of its own. about is the purchase's case; the
+// result is nil if its procedure answers letters itself.
 func (s *Service) letterApplication(ctx context.Context, l bidding.Letter, about record.Case) (*letterFiling, error) {
 	registration := s.Hooks[about.Kind].Registration
 	if registration == nil {
@@ -39,13 +39,16 @@ func (s *Service) letterApplication(ctx context.Context, l bidding.Letter, about
 	if err != nil {
 		return nil, err
 	}
-	who, err := s.Cases.FilerIn(ctx, about.District, purchasing.SupplierActor(l.Supplier.Code, l.Supplier.Name, about.Unit))
+	who, err := s.Cases.FilerIn(ctx, about.District,
+		purchasing.SupplierActor(l.Supplier.Code, l.Supplier.Name, about.Unit))
 	return &letterFiling{kind: kind, form: form, intake: intake, who: who}, err
 }
 
-// fileLetter stores the command that files a letter as a case, with its attachments, or returns the one stored earlier. It
-// validates nothing: a late letter needs an answer too.
-func (s *Service) fileLetter(ctx context.Context, l bidding.Letter, f letterFiling, files []enclosure) (record.Command, error) {
+// fileLetter stores the command that files a letter as a case, with its attachments, or returns the one stored earlier.
+// It validates nothing: a late letter needs an answer too.
+func (s *Service) fileLetter(
+	ctx context.Context, l bidding.Letter, f letterFiling, files []enclosure,
+) (record.Command, error) {
 	stored, err := s.Reader.Command(ctx, l.Key())
 	if procedure.AsError(err) == nil {
 		return stored, err
@@ -55,14 +58,20 @@ func (s *Service) fileLetter(ctx context.Context, l bidding.Letter, f letterFili
 		return record.Command{}, err
 	}
 	in := cases.CaseInput{Kind: f.kind, Form: f.form, Files: ids}
-	filed, err := s.Cases.StoreFiling(ctx, cases.Application{CaseInput: in, Call: idempotency.ForKey(l.Key()), Intake: f.intake, Filer: f.who})
+	filed, err := s.Cases.StoreFiling(ctx, cases.Application{
+		CaseInput: in,
+		Call:      idempotency.ForKey(l.Key()),
+		Intake:    f.intake,
+		Filer:     f.who,
+	})
 	if err != nil {
 		return record.Command{}, err
 	}
 	return *filed, nil
 }
 
-// startLetterCase files and starts the case of the stored letter id about purchase number, unless such letters get no case.
+// startLetterCase files and starts the case of the stored letter id about purchase number, unless such
+// letters get no case.
 func (s *Service) startLetterCase(ctx context.Context, number, id string, files []enclosure) error {
 	about, err := s.Reader.Case(ctx, access.Everything, number)
 	if err != nil {
@@ -85,8 +94,11 @@ func (s *Service) startLetterCase(ctx context.Context, number, id string, files 
 	return err
 }
 
-// letterNotes returns the intake's findings on an unanswered 质疑 about an open purchase. registered is the 质疑's own case number, or "".
-func (s *Service) letterNotes(ctx context.Context, l bidding.Letter, about record.Case, registered string) (notes []string, err error) {
+// letterNotes returns the intake's findings on an unanswered 质疑 about an open purchase. registered is the 质疑's own
+// case number, or "".
+func (s *Service) letterNotes(
+	ctx context.Context, l bidding.Letter, about record.Case, registered string,
+) (notes []string, err error) {
 	if l.About == purchasing.AboutQuestion || !about.State.Open() {
 		return nil, nil
 	}
@@ -104,7 +116,8 @@ func (s *Service) letterNotes(ctx context.Context, l bidding.Letter, about recor
 	return slicex.Map(check.Findings, func(found procedure.Finding) string { return found.Message }), err
 }
 
-// refuseUntimely returns the error for a 质疑 that came outside its period. number is the 质疑's own case, in which the buyer must reply.
+// refuseUntimely returns the error for a 质疑 that came outside its period. number is the 质疑's own case, in which the
+// buyer must reply.
 func (s *Service) refuseUntimely(ctx context.Context, f letterFiling, number string) error {
 	check, err := f.intake.Check(ctx, f.form, f.who, s.Clock.Now())
 	if err != nil {
@@ -113,7 +126,11 @@ func (s *Service) refuseUntimely(ctx context.Context, f letterFiling, number str
 	p := procedure.Invalidf("case.blocked", "这封质疑函不在法定期限内，不能受理。请在办件 %s 里答复供应商。", number)
 	for _, found := range check.Findings {
 		if cases.IsBlocking(found) {
-			p.Fields = append(p.Fields, procedure.FieldError{Path: "form." + found.Field, Code: found.Code, Message: found.Message})
+			p.Fields = append(p.Fields, procedure.FieldError{
+				Path:    "form." + found.Field,
+				Code:    found.Code,
+				Message: found.Message,
+			})
 		}
 	}
 	return p

@@ -51,8 +51,8 @@ func (s *Service) showMandate(ctx context.Context, v supplierVisit) (supplierPag
 	return page, err
 }
 
-// uploadMandate stores a letter of authorisation with the organisation's stamp, and notifies the streets that may review it.
-// Nothing records from which purchase the supplier comes.
+// uploadMandate stores a letter of authorisation with the organisation's stamp, and notifies the streets that may
+// review it. Nothing records from which purchase the supplier comes.
 func (s *Service) uploadMandate(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, earlier, err := s.mandatePage(ctx, v)
 	if err = cmp.Or(err, v.unread); err != nil {
@@ -63,12 +63,20 @@ func (s *Service) uploadMandate(ctx context.Context, v supplierVisit) (supplierP
 		return page, err
 	}
 	if len(files) != 1 {
-		return page, procedure.Invalidf("supplier.mandate_file", "请上传一个文件：加盖公章的授权委托书，扫描件或者照片。")
+		return page, procedure.Invalidf("supplier.mandate_file",
+			"请上传一个文件：加盖公章的授权委托书，扫描件或者照片。")
 	}
 	content := v.form.Files[0].Content
 	sum := sha256.Sum256(content)
-	m := bidding.Mandate{ID: rand.Text(), Supplier: v.who.ID, Name: files[0].Name, Type: files[0].Type, Size: int64(len(content)),
-		SHA256: hex.EncodeToString(sum[:]), At: s.Clock.Now()}
+	m := bidding.Mandate{
+		ID:       rand.Text(),
+		Supplier: v.who.ID,
+		Name:     files[0].Name,
+		Type:     files[0].Type,
+		Size:     int64(len(content)),
+		SHA256:   hex.EncodeToString(sum[:]),
+		At:       s.Clock.Now(),
+	}
 	differs, err := earlier.Admit(m)
 	if err != nil {
 		return page, err
@@ -92,8 +100,8 @@ func (s *Service) uploadMandate(ctx context.Context, v supplierVisit) (supplierP
 	return supplierPage{next: t.Path}, err
 }
 
-// notifyOfMandate tells the streets that may see a supplier's last mandate that it awaits review, without naming a purchase. The
-// deduplication key is the first mandate since the last review, so a street gets the message once.
+// notifyOfMandate tells the streets that may see a supplier's last mandate that it awaits review, without naming a
+// purchase. The deduplication key is the first mandate since the last review, so a street gets the message once.
 func (s *Service) notifyOfMandate(ctx context.Context, all bidding.Mandates) error {
 	first := len(all)
 	for first > 0 && all[first-1].Trust() == bidding.Waiting {
@@ -114,8 +122,14 @@ func (s *Service) notifyOfMandate(ctx context.Context, all bidding.Mandates) err
 	var list []notify.Message
 	for unit, d := range streets {
 		if d.visibleMandate(all).ID == last.ID {
-			list = append(list, notify.Message{Source: "mandate." + all[first].ID, Kind: notify.Mandate, At: last.At, Title: "授权委托书", TaskTitle: "授权委托书",
-				To: procedure.Holder{Unit: unit, Role: procedure.StreetOffice}})
+			list = append(list, notify.Message{
+				Source:    "mandate." + all[first].ID,
+				Kind:      notify.Mandate,
+				At:        last.At,
+				Title:     "授权委托书",
+				TaskTitle: "授权委托书",
+				To:        procedure.Holder{Unit: unit, Role: procedure.StreetOffice},
+			})
 		}
 	}
 	return s.Outbox.QueueMessages(ctx, list)

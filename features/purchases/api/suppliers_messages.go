@@ -20,14 +20,15 @@ import (
 )
 
 const (
-	// runOverlap is how far a run of NotifySuppliers reads back before the previous one, because an event is stored after its time.
+	// runOverlap is how far a run of NotifySuppliers reads back before the previous one, because an event is
+	// stored after its time.
 	runOverlap = 10 * time.Minute
 	// longestStop is how far the first run of a process reads back. It covers a server that was off for a long holiday.
 	longestStop = 10 * 24 * time.Hour
 )
 
-// messageRef is what the outbox stores of a message to a supplier. It has no text and no address, and does not reveal who takes part
-// in a purchase: that is secret until the offers are opened.
+// messageRef is what the outbox stores of a message to a supplier. It has no text and no address, and does not reveal
+// who takes part in a purchase: that is secret until the offers are opened.
 type messageRef struct {
 	// Case, Seq and Alias name an event and one of its recipients.
 	Case  string `json:"case,omitempty"`
@@ -44,8 +45,8 @@ var errOutdated = &retry.PermanentError{Reason: "内容已经过时，不再发�
 // announcedNotices are the kinds of notice of which participants are notified: corrections, results and terminations.
 var announcedNotices = []string{"change", "void", "result", "list", "nobody", procedure.NoticeOfCorrection}
 
-// NotifySuppliers queues a mail or an SMS for each supplier whom an event since its last complete run concerns. A message only
-// points to the suppliers' pages. It does nothing if neither channel is configured.
+// NotifySuppliers queues a mail or an SMS for each supplier whom an event since its last complete run concerns. A
+// message only points to the suppliers' pages. It does nothing if neither channel is configured.
 func (s *Service) NotifySuppliers(ctx context.Context) error {
 	if s.describeCodeChannels() == "" {
 		return nil
@@ -91,13 +92,18 @@ func (s *Service) notifyOfEvent(ctx context.Context, t tenderView, e procedure.E
 	}
 	var failed []error
 	for _, who := range to {
-		failed = append(failed, s.queueMessage(ctx, who, messageRef{Case: t.Number, Seq: e.Seq, Alias: key.MessageAlias(e.Seq, who.ID)}))
+		failed = append(failed, s.queueMessage(ctx, who, messageRef{
+			Case:  t.Number,
+			Seq:   e.Seq,
+			Alias: key.MessageAlias(e.Seq, who.ID),
+		}))
 	}
 	return errors.Join(failed...)
 }
 
-// notifyOfReset queues the message that officials have requested or confirmed a new password. It also queues one for a credit code without
-// an account, because the time taken must not reveal whether there is one. The reset is already stored, so a failure is only logged.
+// notifyOfReset queues the message that officials have requested or confirmed a new password. It also queues one for a
+// credit code without an account, because the time taken must not reveal whether there is one. The reset is already
+// stored, so a failure is only logged.
 func (s *Service) notifyOfReset(ctx context.Context, r bidding.Recovery) {
 	who, err := s.findSupplier(ctx, r.Code)
 	if err == nil {
@@ -116,14 +122,17 @@ func (s *Service) queueMessage(ctx context.Context, who bidding.Supplier, ref me
 	}
 	way, _ := s.channelTo(who)
 	return s.Outbox.QueueMessages(ctx, []notify.Message{{
-		Source: fmt.Sprintf("supplier.%s%s.%t", ref.Alias, ref.Reset, ref.Confirmed), Kind: notify.ToExternal, At: s.Clock.Now(),
+		Source:   fmt.Sprintf("supplier.%s%s.%t", ref.Alias, ref.Reset, ref.Confirmed),
+		Kind:     notify.ToExternal,
+		At:       s.Clock.Now(),
 		External: &notify.External{Module: moduleName, Channel: way, Ref: encoded},
 	}})
 }
 
 // sendMessage composes and sends a queued mail or SMS to a supplier, about an event or a password reset.
 func (s *Service) sendMessage(ctx context.Context, p notify.Parcel) error {
-	// A server has chosen the channel. A worker that lacks its settings retries, so that the health page shows the message.
+	// A server has chosen the channel. A worker that lacks its settings retries, so that the health page
+	// shows the message.
 	if !s.canSendOver(p.External.Channel) {
 		return errors.New(notify.Unconfigured(p.External.Channel))
 	}
@@ -137,7 +146,8 @@ func (s *Service) sendMessage(ctx context.Context, p notify.Parcel) error {
 	return s.sendEventMessage(ctx, p.ID, ref)
 }
 
-// sendEventMessage sends a supplier the message about an event. It returns errOutdated if the event no longer concerns it.
+// sendEventMessage sends a supplier the message about an event. It returns errOutdated if the event no
+// longer concerns it.
 func (s *Service) sendEventMessage(ctx context.Context, id string, ref messageRef) error {
 	t, err := s.findTender(ctx, ref.Case)
 	if err != nil {
@@ -157,7 +167,8 @@ func (s *Service) sendEventMessage(ctx context.Context, id string, ref messageRe
 	}
 	for _, who := range to {
 		if key.MessageAlias(ref.Seq, who.ID) == ref.Alias {
-			return s.sendToSupplier(ctx, id, who, tenderPath(t.Number), subject, "“"+t.Title+"”（"+t.Number+"）"+text+"请登录供应商网页查看。")
+			return s.sendToSupplier(ctx, id, who, tenderPath(t.Number), subject,
+				"“"+t.Title+"”（"+t.Number+"）"+text+"请登录供应商网页查看。")
 		}
 	}
 	return errOutdated
@@ -179,11 +190,14 @@ func (s *Service) sendResetMessage(ctx context.Context, id string, ref messageRe
 	if ref.Confirmed {
 		subject, text = "贵单位的密码已经重设", describeReset(r)+"。原来的密码已经失效。"
 	}
-	return s.sendToSupplier(ctx, id, who, suppliersPath, subject, text+"不是贵单位要求的，请在供应商网页点「忘记密码」重新设置，核对递交的文件，并向区里的督查部门反映。")
+	return s.sendToSupplier(ctx, id, who, suppliersPath, subject,
+		text+"不是贵单位要求的，请在供应商网页点「忘记密码」重新设置，核对递交的文件，并向区里的督查部门反映。")
 }
 
 // composeMessage returns the message to suppliers about an event, and its recipients. Most events have no recipient.
-func (s *Service) composeMessage(ctx context.Context, t tenderView, e procedure.Event) (subject, text string, to []bidding.Supplier, err error) {
+func (s *Service) composeMessage(
+	ctx context.Context, t tenderView, e procedure.Event,
+) (subject, text string, to []bidding.Supplier, err error) {
 	var p struct {
 		Stage, What, Case string
 		Answer            procedure.Answer
@@ -200,11 +214,17 @@ func (s *Service) composeMessage(ctx context.Context, t tenderView, e procedure.
 		until, to, err := s.awaitedFinals(ctx, t)
 		return "请提交最后报价", "正在征集最后报价，" + rest.EndTime(until) + " 截止。", to, err
 	case e.Type == procedure.NoticePosted && slices.Contains(announcedNotices, kind):
-		if round := t.Last(); round != nil && e.At.Before(round.From) { // it is about an earlier round, which had other bidders
+		// it is about an earlier round, which had other bidders
+		if round := t.Last(); round != nil && e.At.Before(round.From) {
 			return "", "", nil, nil
 		}
 		to, err = s.participants(ctx, t)
-		subjects := map[string]string{"change": "有更正", procedure.NoticeOfCorrection: "有更正", "void": "已经终止", "nobody": "已经终止"}
+		subjects := map[string]string{
+			"change":                     "有更正",
+			procedure.NoticeOfCorrection: "有更正",
+			"void":                       "已经终止",
+			"nobody":                     "已经终止",
+		}
 		subject = cmp.Or(subjects[kind], "已经公布结果")
 		return subject, subject + "。", to, err
 	case e.Type == procedure.ChildEnded && p.Case != "":
@@ -215,7 +235,9 @@ func (s *Service) composeMessage(ctx context.Context, t tenderView, e procedure.
 }
 
 // awaitedFinals returns the deadline of the running round of final prices, and the suppliers invited to it.
-func (s *Service) awaitedFinals(ctx context.Context, t tenderView) (until time.Time, invited []bidding.Supplier, err error) {
+func (s *Service) awaitedFinals(
+	ctx context.Context, t tenderView,
+) (until time.Time, invited []bidding.Supplier, err error) {
 	finals, err := s.finalRounds(ctx, t.Number, t.Tender, len(t.Rounds))
 	if len(finals) == 0 || finals[len(finals)-1].Closed {
 		return until, nil, err
@@ -238,11 +260,14 @@ func (s *Service) participants(ctx context.Context, t tenderView) ([]bidding.Sup
 	for _, l := range letters {
 		ids = append(ids, l.Supplier.ID)
 	}
-	all := slicex.FilterMap(known, func(k bidding.Known) (bidding.Supplier, bool) { return k.Supplier, slices.Contains(ids, k.ID) })
+	all := slicex.FilterMap(known, func(k bidding.Known) (bidding.Supplier, bool) {
+		return k.Supplier, slices.Contains(ids, k.ID)
+	})
 	return all, err
 }
 
-// senderOf returns the sender of the letter about purchase that was filed as a case; registered is that case's number. It may return none.
+// senderOf returns the sender of the letter about purchase that was filed as a case; registered is that case's number.
+// It may return none.
 func (s *Service) senderOf(ctx context.Context, purchase, registered string) ([]bidding.Supplier, error) {
 	letters, err := s.Bidding.Store.Letters(ctx, purchase)
 	for _, l := range letters {

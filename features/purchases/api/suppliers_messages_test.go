@@ -45,7 +45,8 @@ func TestMessageToASupplierIsRetriedAndNamesNobody(t *testing.T) {
 		return failure
 	}
 	correct := func() {
-		m.AppendEvents(purchasestest.Bought, procedure.NewEvent(procedure.NoticePosted, m.App.Clock.Now(), procedure.SystemEngine, "", procedure.Posted{What: "change"}))
+		m.AppendEvents(purchasestest.Bought, procedure.NewEvent(procedure.NoticePosted, m.App.Clock.Now(),
+			procedure.SystemEngine, "", procedure.Posted{What: "change"}))
 		m.Touch(purchasestest.Bought)
 		require.NoError(t, service.NotifySuppliers(t.Context()))
 		sendQueued(m)
@@ -69,7 +70,11 @@ func TestMessageToASupplierIsRetriedAndNamesNobody(t *testing.T) {
 	require.NoError(t, err)
 	for _, secret := range []string{who.ID, who.Code, who.Name, who.Contact, who.Phone, who.Mail, "有更正"} {
 		for _, table := range []string{"outbox", "deliveries"} {
-			require.Zero(t, m.Number("SELECT count(*) FROM "+table+" WHERE body LIKE '%external%' AND source || user_id || body LIKE '%"+secret+"%'"), secret)
+			require.Zero(t,
+				m.Number("SELECT count(*) FROM "+table+
+					" WHERE body LIKE '%external%' AND source || user_id || body LIKE '%"+secret+"%'"),
+				secret,
+			)
 		}
 	}
 	require.Zero(t, count("case_number <> ''"), "the case's page would show who has made an offer")
@@ -79,7 +84,8 @@ func TestMessageToASupplierIsRetriedAndNamesNobody(t *testing.T) {
 	require.Equal(t, 1, count("state = 'dropped'"), "a supplier's wrong address does not degrade the system's health")
 
 	failure = nil
-	m.AppendEvents(purchasestest.Bought, procedure.NewEvent(procedure.NoticePosted, m.App.Clock.Now(), procedure.SystemEngine, "", procedure.Posted{What: "change"}))
+	m.AppendEvents(purchasestest.Bought, procedure.NewEvent(procedure.NoticePosted, m.App.Clock.Now(),
+		procedure.SystemEngine, "", procedure.Posted{What: "change"}))
 	m.Touch(purchasestest.Bought)
 	require.NoError(t, service.NotifySuppliers(t.Context()))
 	service.Channels = nil
@@ -108,7 +114,8 @@ func TestSuppliersAreToldOnce(t *testing.T) {
 	registers("52510100MJ0000018W", "13800000003")
 	told := func(kind procedure.EventType, payload any, age time.Duration) (phones []string) {
 		*sent = nil
-		m.AppendEvents(purchasestest.Bought, procedure.NewEvent(kind, m.App.Clock.Now().Add(-age), procedure.SystemEngine, "", payload))
+		m.AppendEvents(purchasestest.Bought,
+			procedure.NewEvent(kind, m.App.Clock.Now().Add(-age), procedure.SystemEngine, "", payload))
 		m.Touch(purchasestest.Bought)
 		for range 2 {
 			require.NoError(t, service.NotifySuppliers(t.Context()))
@@ -120,18 +127,29 @@ func TestSuppliersAreToldOnce(t *testing.T) {
 		return phones
 	}
 	both := []string{"13800000001", "13800000002"}
-	require.Empty(t, told(procedure.NoticePosted, procedure.Posted{What: "change"}, 11*24*time.Hour), "nobody is told of the distant past")
+	require.Empty(t, told(procedure.NoticePosted, procedure.Posted{What: "change"}, 11*24*time.Hour),
+		"nobody is told of the distant past")
 	require.ElementsMatch(t, both, told(procedure.NoticePosted, procedure.Posted{What: "change"}, 0))
 	require.Empty(t, told(procedure.NoticePosted, procedure.Posted{What: "contract"}, 0))
 	require.Equal(t, both[1:], told(procedure.ChildEnded, procedure.Child{Case: letters(m, "street")[0].Case}, 0))
 	m.Opens()
 	round := &m.Tender.Rounds[0]
-	round.Finals = []purchasing.FinalRound{{Until: round.Until.Add(time.Hour), Bidders: []purchasing.FinalBidder{{Name: "示例-供应商91"}}}}
-	require.Equal(t, both[:1], told(procedure.TaskAnswered, procedure.Answered{Task: m.TaskID, Stage: purchasing.FinalCallStage, Answer: procedure.Submit}, 0))
+	round.Finals = []purchasing.FinalRound{
+		{Until: round.Until.Add(time.Hour), Bidders: []purchasing.FinalBidder{{Name: "示例-供应商91"}}},
+	}
+	require.Equal(t,
+		both[:1],
+		told(procedure.TaskAnswered, procedure.Answered{
+			Task:   m.TaskID,
+			Stage:  purchasing.FinalCallStage,
+			Answer: procedure.Submit,
+		}, 0),
+	)
 	require.Contains(t, (*sent)[0].Text, "01:00 截止")
 	require.ElementsMatch(t, both, told(procedure.NoticePosted, procedure.Posted{What: "result-1"}, 0))
 	round.From = m.App.Clock.Now()
-	require.Empty(t, told(procedure.NoticePosted, procedure.Posted{What: "void"}, time.Minute), "the end of an earlier round")
+	require.Empty(t, told(procedure.NoticePosted, procedure.Posted{What: "void"}, time.Minute),
+		"the end of an earlier round")
 }
 
 func TestSuppliersAreToldOfWhatHappenedJustBeforeAStop(t *testing.T) {
@@ -145,7 +163,8 @@ func TestSuppliersAreToldOfWhatHappenedJustBeforeAStop(t *testing.T) {
 	require.Equal(t, http.StatusSeeOther, firm.Offers("912000", "送餐").Code)
 	service.PublicURL = "https://gongzhi.example.cn/"
 	for i, run := range []string{"the first run of a process", "a run after a pause"} {
-		posted := procedure.NewEvent(procedure.NoticePosted, m.App.Clock.Now(), procedure.SystemEngine, "", procedure.Posted{What: "change"})
+		posted := procedure.NewEvent(procedure.NoticePosted, m.App.Clock.Now(), procedure.SystemEngine, "",
+			procedure.Posted{What: "change"})
 		m.AppendEvents(purchasestest.Bought, posted)
 		m.Touch(purchasestest.Bought)
 		m.After(48 * time.Hour)

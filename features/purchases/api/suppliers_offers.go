@@ -28,11 +28,13 @@ func chunks(text string) (groups []string) {
 	return append(groups, text)
 }
 
-// readOffer parses and validates the offer form without its files. It refuses a round that ended early and an ineligible supplier.
+// readOffer parses and validates the offer form without its files. It refuses a round that ended early and an
+// ineligible supplier.
 func (s *Service) readOffer(page supplierPage, v supplierVisit) (o bidding.Offer, err error) {
 	t := page.Tender
 	if !t.last.Taking && s.Clock.Now().Before(t.last.Until) { // it ended before its time
-		return o, procedure.Errorf(procedure.Conflict, bidding.CodeOver, "已经终止，不再接收文件。重新开始的，另行公告。")
+		return o, procedure.Errorf(procedure.Conflict, bidding.CodeOver,
+			"已经终止，不再接收文件。重新开始的，另行公告。")
 	}
 	if err := page.Mandate.Trust.MayOffer(); err != nil {
 		return o, err
@@ -54,8 +56,8 @@ func (s *Service) readOffer(page supplierPage, v supplierVisit) (o bidding.Offer
 	return o, bidding.CheckPrice(o.Price)
 }
 
-// offerConfirmationPage turns a tender's page into the one where the supplier confirms o and chooses its files, or says what an ambiguous
-// price means. Files are chosen last, so that no correction of the sum loses them.
+// offerConfirmationPage turns a tender's page into the one where the supplier confirms o and chooses its files, or says
+// what an ambiguous price means. Files are chosen last, so that no correction of the sum loses them.
 func offerConfirmationPage(page supplierPage, o bidding.Offer) supplierPage {
 	c := newConfirmation(page.Form.Values)
 	if c.Readings == nil {
@@ -75,7 +77,8 @@ func (s *Service) previewOffer(ctx context.Context, v supplierVisit) (supplierPa
 		return page, err
 	}
 	if !page.Tender.Taking {
-		return page, procedure.Errorf(procedure.Conflict, bidding.CodeLate, "已经过了截止时间，或者已经终止，不能再递交；截止以前递交的仍然有效。")
+		return page, procedure.Errorf(procedure.Conflict, bidding.CodeLate,
+			"已经过了截止时间，或者已经终止，不能再递交；截止以前递交的仍然有效。")
 	}
 	o, err := s.readOffer(page, v)
 	if err != nil && newConfirmation(v.form.Values).Readings == nil {
@@ -84,7 +87,8 @@ func (s *Service) previewOffer(ctx context.Context, v supplierVisit) (supplierPa
 	return offerConfirmationPage(page, o), nil
 }
 
-// submitOffer validates, encrypts and stores the posted offer with its files, replacing the supplier's earlier offer in the last round.
+// submitOffer validates, encrypts and stores the posted offer with its files, replacing the supplier's earlier
+// offer in the last round.
 func (s *Service) submitOffer(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, err := s.loadTenderPage(ctx, v)
 	if err != nil {

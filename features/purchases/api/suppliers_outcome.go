@@ -8,9 +8,12 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// ownOutcomes returns a supplier's results by round number, from 1. Anybody can register a name, so without a confirmed mandate it returns
-// only the rounds in which the supplier bid online. In a call for projects, a proposal in any round counts for all rounds.
-func (s *Service) ownOutcomes(ctx context.Context, t tenderView, who *bidding.Supplier, trust bidding.Trust) (map[int]*purchasing.Outcome, error) {
+// ownOutcomes returns a supplier's results by round number, from 1. Anybody can register a name, so without a confirmed
+// mandate it returns only the rounds in which the supplier bid online. In a call for projects, a proposal in any round
+// counts for all rounds.
+func (s *Service) ownOutcomes(
+	ctx context.Context, t tenderView, who *bidding.Supplier, trust bidding.Trust,
+) (map[int]*purchasing.Outcome, error) {
 	outcomes := s.Hooks[t.kind].Outcomes
 	if outcomes == nil || (len(t.Rounds) == 1 && !t.last.Opened) {
 		return nil, nil
@@ -25,7 +28,8 @@ func (s *Service) ownOutcomes(ctx context.Context, t tenderView, who *bidding.Su
 	}
 	receipts, err := s.Bidding.Receipts(ctx, t.rounds(), who.ID)
 	for no := range all {
-		if _, offered := receipts[no-1]; !offered && (t.Call == nil || len(receipts) == 0) { // an extended call keeps its earlier proposals
+		// an extended call keeps its earlier proposals
+		if _, offered := receipts[no-1]; !offered && (t.Call == nil || len(receipts) == 0) {
 			delete(all, no)
 		}
 	}

@@ -17,8 +17,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// A supplier that has forgotten its password gets a reset code: by mail or SMS if the installation sends any, otherwise from an
-// official who has checked its credentials.
+// A supplier that has forgotten its password gets a reset code: by mail or SMS if the installation sends any, otherwise
+// from an official who has checked its credentials.
 const (
 	sentCodeLifetime  = 15 * time.Minute // of a code sent by mail or SMS
 	givenCodeLifetime = 24 * time.Hour   // of a code that an official hands over
@@ -59,20 +59,23 @@ func (s *Service) canSendOver(way notify.Channel) bool {
 	return s.Post != nil && slices.Contains(s.Channels, way)
 }
 
-// requestResetCode sends a reset code to the supplier with the typed credit code, if mail or SMS is set up, and shows the new-password
-// page. It limits the requests of each client, and finds the account in the background, so that all visitors get the same response at once.
+// requestResetCode sends a reset code to the supplier with the typed credit code, if mail or SMS is set up, and shows
+// the new-password page. It limits the requests of each client, and finds the account in the background, so that all
+// visitors get the same response at once.
 func (s *Service) requestResetCode(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page := forgottenPasswordPage(v.form)
 	code, err := bidding.ReadCode(v.form.Get("code"))
 	if err != nil {
 		return page, err
 	}
-	allowed, err := s.Auth.Throttle(ctx, "forgotten "+suppliersPath, s.Proxies.Client(v.Request), auth.LockFor, maxRegistered)
+	allowed, err := s.Auth.Throttle(ctx, "forgotten "+suppliersPath, s.Proxies.Client(v.Request), auth.LockFor,
+		maxRegistered)
 	if err != nil {
 		return page, err
 	}
 	if !allowed {
-		return page, rest.NewProblem(http.StatusTooManyRequests, "supplier.too_many", "从这里申请得太多，请 15 分钟以后再试。").RetryIn(int(auth.LockFor.Seconds()))
+		return page, rest.NewProblem(http.StatusTooManyRequests, "supplier.too_many",
+			"从这里申请得太多，请 15 分钟以后再试。").RetryIn(int(auth.LockFor.Seconds()))
 	}
 	ways := s.describeCodeChannels()
 	if ways != "" {
@@ -86,15 +89,16 @@ func (s *Service) requestResetCode(ctx context.Context, v supplierVisit) (suppli
 		})
 	}
 	next := newPasswordPage(v.form)
-	next.Done = "如果这家单位注册过，重设码已经发到注册时填写的" + ways + "，15 分钟内有效。没有收到的，请联系采购单位。"
+	next.Done = "如果这家单位注册过，重设码已经发到注册时填写的" + ways +
+		"，15 分钟内有效。没有收到的，请联系采购单位。"
 	if ways == "" {
 		next.Done = "请向采购单位领取重设码，填在下面。"
 	}
 	return next, nil
 }
 
-// deliverResetCode stores and sends a new reset code for the supplier whose credit code is code. It silently does nothing if there is
-// no such account, the supplier cannot be reached, or it has recently got maxSentCodes codes.
+// deliverResetCode stores and sends a new reset code for the supplier whose credit code is code. It silently does
+// nothing if there is no such account, the supplier cannot be reached, or it has recently got maxSentCodes codes.
 func (s *Service) deliverResetCode(ctx context.Context, code string) error {
 	who, err := s.findSupplier(ctx, code)
 	if err != nil {
@@ -112,16 +116,26 @@ func (s *Service) deliverResetCode(ctx context.Context, code string) error {
 	if err != nil {
 		return err
 	}
-	err = s.Bidding.Store.SaveReset(ctx, who.ID, bidding.Reset{Code: hash, Until: s.Clock.Engine().Add(sentCodeLifetime)})
+	err = s.Bidding.Store.SaveReset(ctx, who.ID, bidding.Reset{
+		Code:  hash,
+		Until: s.Clock.Engine().Add(sentCodeLifetime),
+	})
 	if err != nil {
 		return err
 	}
 	// Only the hash of a code is stored, so this message cannot wait in the outbox. The supplier can ask for another.
-	return s.sendToSupplier(ctx, rand.Text(), who, suppliersPath, "设置新密码",
-		"重设码 "+hyphenateCode(secret)+"，15 分钟内有效，用来设置“政府购买服务·供应商”网页的新密码。不是您申请的，请不要告诉任何人。")
+	return s.sendToSupplier(ctx,
+		rand.Text(),
+		who,
+		suppliersPath,
+		"设置新密码",
+		"重设码 "+hyphenateCode(secret)+
+			"，15 分钟内有效，用来设置“政府购买服务·供应商”网页的新密码。不是您申请的，请不要告诉任何人。",
+	)
 }
 
-// channelTo returns the channel and address that reach a supplier: mail if possible, otherwise SMS, otherwise an empty channel.
+// channelTo returns the channel and address that reach a supplier: mail if possible, otherwise SMS, otherwise
+// an empty channel.
 func (s *Service) channelTo(who bidding.Supplier) (notify.Channel, notify.Choice) {
 	switch {
 	case s.canSendOver(notify.Mail) && who.Mail != "":
@@ -132,9 +146,11 @@ func (s *Service) channelTo(who bidding.Supplier) (notify.Channel, notify.Choice
 	return "", notify.Choice{}
 }
 
-// sendToSupplier makes one attempt to mail or text a supplier, with id for deduplication. Lacking an address is a permanent error.
-// A mail links to the page at path, if a public URL is configured.
-func (s *Service) sendToSupplier(ctx context.Context, id string, who bidding.Supplier, path, subject, text string) error {
+// sendToSupplier makes one attempt to mail or text a supplier, with id for deduplication. Lacking an address is a
+// permanent error. A mail links to the page at path, if a public URL is configured.
+func (s *Service) sendToSupplier(
+	ctx context.Context, id string, who bidding.Supplier, path, subject, text string,
+) error {
 	way, choice := s.channelTo(who)
 	if way == "" {
 		return &retry.PermanentError{Reason: "没有能用的邮箱或者手机号"}
@@ -143,8 +159,14 @@ func (s *Service) sendToSupplier(ctx context.Context, id string, who bidding.Sup
 	if s.PublicURL != "" {
 		link = s.printedOrigin() + path
 	}
-	return s.Post(ctx, way, notify.Parcel{ID: id, At: s.Clock.Now(), Person: notify.Person{Name: who.Contact}, Choice: choice,
-		Letter: notify.Letter{Subject: "供应商网页：" + subject, Text: text}, Link: link})
+	return s.Post(ctx, way, notify.Parcel{
+		ID:     id,
+		At:     s.Clock.Now(),
+		Person: notify.Person{Name: who.Contact},
+		Choice: choice,
+		Letter: notify.Letter{Subject: "供应商网页：" + subject, Text: text},
+		Link:   link,
+	})
 }
 
 // mobileNumber returns the 11 digits of a Chinese mobile number, or "" if phone is not one.
@@ -162,8 +184,9 @@ func mobileNumber(phone string) string {
 	return digits
 }
 
-// matchReset returns the reset that the typed reset code unlocks for the credit code code: a confirmed request, or a new unsaved one for a
-// mailed or texted code. A wrong code gives errResetCode, always after two hash comparisons, so that timing reveals nothing.
+// matchReset returns the reset that the typed reset code unlocks for the credit code code: a confirmed request, or a
+// new unsaved one for a mailed or texted code. A wrong code gives errResetCode, always after two hash comparisons, so
+// that timing reveals nothing.
 func (s *Service) matchReset(ctx context.Context, who bidding.Supplier, code, typed string) (bidding.Recovery, error) {
 	now := s.Clock.Engine()
 	sent, given := bidding.Recovery{ID: rand.Text(), Code: code, At: s.Clock.Now()}, bidding.Recovery{}
@@ -190,7 +213,8 @@ func (s *Service) matchReset(ctx context.Context, who bidding.Supplier, code, ty
 	return sent, errResetCode
 }
 
-var errResetCode = rest.NewProblem(http.StatusUnauthorized, bidding.CodeReset, "统一社会信用代码或者重设码不正确，或者重设码已经过期、还没有通过复核。连续输错 5 次，15 分钟内不能从此处重设。")
+var errResetCode = rest.NewProblem(http.StatusUnauthorized, bidding.CodeReset,
+	"统一社会信用代码或者重设码不正确，或者重设码已经过期、还没有通过复核。连续输错 5 次，15 分钟内不能从此处重设。")
 
 // renewPassword sets a new password in exchange for a reset code, and signs the supplier in. Its earlier sessions end.
 func (s *Service) renewPassword(ctx context.Context, v supplierVisit) (supplierPage, error) {
@@ -225,7 +249,8 @@ func (s *Service) renewPassword(ctx context.Context, v supplierVisit) (supplierP
 	return redirectBack(v.form), s.signInSupplier(ctx, who, hash)
 }
 
-// readNewPassword returns the form's new password, and refuses a weak or wrongly repeated one. code is the account's credit code.
+// readNewPassword returns the form's new password, and refuses a weak or wrongly repeated one. code is the
+// account's credit code.
 func readNewPassword(form rest.Form, code string) (string, error) {
 	password := form.Get("password")
 	if err := auth.CheckPassword(code, password); err != nil {

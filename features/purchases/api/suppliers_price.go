@@ -44,7 +44,8 @@ type confirmation struct {
 	Fields url.Values
 }
 
-// newConfirmation starts the confirmation of a typed form: it copies all fields but the price, and lists what an ambiguous price may mean.
+// newConfirmation starts the confirmation of a typed form: it copies all fields but the price, and lists what an
+// ambiguous price may mean.
 func newConfirmation(typed url.Values) *confirmation {
 	c := &confirmation{Fields: url.Values{}}
 	for name, values := range typed {

@@ -37,13 +37,18 @@ func TestRepeatedOfferIsStoredOnce(t *testing.T) {
 	_, err = servertest.FeatureOf[*purchaseapi.Service](m.World).Bidding.Clear(t.Context())
 	require.NoError(t, err)
 	require.Len(t, m.Blobs, before+2)
-	require.Equal(t, "方案", m.As("street").Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/offers/1/files/1", nil).Body.String(), "the shared file is kept")
+	require.Equal(t,
+		"方案",
+		m.As("street").Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/offers/1/files/1", nil).Body.String(),
+		"the shared file is kept",
+	)
 }
 
 func TestReceiptCountsTheFiles(t *testing.T) {
 	t.Parallel()
 	b := newMarket(t).Registers(purchasestest.Sunny)
-	page := b.Send(http.MethodGet, b.Offers("5", "服务", "甲.txt:方案", "乙.txt:报价").Header().Get("Location"), "", "").Body.String()
+	page := b.Send(http.MethodGet, b.Offers("5", "服务", "甲.txt:方案", "乙.txt:报价").Header().Get("Location"),
+		"", "").Body.String()
 	require.Contains(t, page, "附有 2 个文件")
 	require.Contains(t, page, "原来的 2 个文件不会保留")
 	page = b.Send(http.MethodGet, b.Offers("4", "服务").Header().Get("Location"), "", "").Body.String()
@@ -83,7 +88,8 @@ func TestOfferQuotas(t *testing.T) {
 
 	m.Exec(fmt.Sprint("UPDATE offers SET size = ", int64(bidding.RoundBytes)))
 	for i := range bidding.ReservedOffers {
-		require.Equal(t, http.StatusSeeOther, other.Offers("7", "服务", fmt.Sprint("a.txt:", i)).Code, "a full round shuts nobody out")
+		require.Equal(t, http.StatusSeeOther, other.Offers("7", "服务", fmt.Sprint("a.txt:", i)).Code,
+			"a full round shuts nobody out")
 	}
 	refuses(t, other.Offers("8", "服务"), 409, "存储空间已满")
 	m.Opens()
@@ -117,7 +123,12 @@ func TestLetterQuotaOfAPurchase(t *testing.T) {
 		if i%bidding.MaxLetters == 0 {
 			require.NoError(t, store.AddSupplier(t.Context(), who, "hash"))
 		}
-		letter := bidding.Letter{ID: fmt.Sprint(i), Case: purchasestest.Bought, Supplier: who, About: purchasing.AboutQuestion}
+		letter := bidding.Letter{
+			ID:       fmt.Sprint(i),
+			Case:     purchasestest.Bought,
+			Supplier: who,
+			About:    purchasing.AboutQuestion,
+		}
 		require.NoError(t, store.AddLetter(t.Context(), letter, func(time.Time) time.Time { return m.Now }))
 	}
 	for i := range bidding.ReservedLetters {

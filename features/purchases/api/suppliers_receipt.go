@@ -41,7 +41,13 @@ type fileView struct {
 }
 
 func (t tenderView) viewOffer(o bidding.Offer) *offerView {
-	v := &offerView{Price: t.viewPrice(o.Price), Left: o.Price == 0, Project: o.Project, Bidder: o.Bidder(), Members: o.Members}
+	v := &offerView{
+		Price:   t.viewPrice(o.Price),
+		Left:    o.Price == 0,
+		Project: o.Project,
+		Bidder:  o.Bidder(),
+		Members: o.Members,
+	}
 	v.Lines = slicex.Map(o.Lines, func(l bidding.Line) lineView { return lineView{l.Name, viewSum(l.Fen).Yuan} })
 	for _, f := range o.Files {
 		file := fileView{Name: f.Name, Size: formatFileSize(int64(f.Size))}
@@ -63,8 +69,8 @@ func formatFileSize(bytes int64) string {
 	return fmt.Sprintf("%.1f MB", float64(bytes)/(1<<20))
 }
 
-// viewReceipt formats a receipt. It hides the content of a still sealed offer if officials have reset the password since the
-// offer arrived, because they may hold the account. reset is the result of lastOfficialReset.
+// viewReceipt formats a receipt. It hides the content of a still sealed offer if officials have reset the password
+// since the offer arrived, because they may hold the account. reset is the result of lastOfficialReset.
 func (t tenderView) viewReceipt(r bidding.Receipt, opened bool, reset time.Time) *receiptView {
 	v := &receiptView{At: preciseTime(r.At), Fingerprint: chunks(r.Fingerprint), Files: r.Files}
 	v.Concealed = !opened && !reset.Before(r.At)
@@ -92,7 +98,8 @@ func (s *Service) receiptPage(ctx context.Context, v supplierVisit) (supplierPag
 		return page, err
 	}
 	if page.Tender.Receipt == nil {
-		return page, procedure.Errorf(procedure.NotFound, bidding.CodeNone, "贵单位这次没有递交，或者已经撤回，所以没有回执。")
+		return page, procedure.Errorf(procedure.NotFound, bidding.CodeNone,
+			"贵单位这次没有递交，或者已经撤回，所以没有回执。")
 	}
 	page.Show, page.Title = "receipt", "递交回执"
 	if _, page.Saved = v.GetQuery("save"); page.Saved {

@@ -20,7 +20,8 @@ import (
 // A reset by an official always needs a second person, whether or not the supplier has a sealed offer: the need for
 // one reveals nothing, and a code cannot be obtained alone in advance of an offer.
 
-// resetDeciderRoles returns the roles that decide a reset: the head of the requesting street, and the district's confirmers.
+// resetDeciderRoles returns the roles that decide a reset: the head of the requesting street, and the
+// district's confirmers.
 func resetDeciderRoles() []procedure.Role {
 	return append([]procedure.Role{procedure.StreetHead}, access.Confirmers...)
 }
@@ -64,13 +65,14 @@ type SupplierResetDecision struct {
 	Why       string `json:"why,omitempty" maxLength:"200" text:"lines" doc:"needed where it is not confirmed"`
 }
 
-// isWithinUnit reports whether the unit with the code `unit` is the unit with the code `above`, or one of its descendants.
+// isWithinUnit reports whether the unit with the code `unit` is the unit with the code `above`, or one
+// of its descendants.
 func isWithinUnit(units map[string]record.Unit, unit, above string) bool {
 	return units[above].Path != "" && strings.HasPrefix(units[unit].Path, units[above].Path)
 }
 
-// requestResetByID requests a password reset for the supplier in.ID, who must have dealings with the user. The user acts in the first
-// buyer's post whose street deals with the supplier, or else in the active post.
+// requestResetByID requests a password reset for the supplier in.ID, who must have dealings with the user. The user
+// acts in the first buyer's post whose street deals with the supplier, or else in the active post.
 func (s *Service) requestResetByID(ctx context.Context, in *rest.IDPath) (*rest.Reply[ResetCode], error) {
 	k, err := s.loadDealtSupplier(ctx, in.ID)
 	if err != nil {
@@ -93,8 +95,11 @@ func (s *Service) requestResetByID(ctx context.Context, in *rest.IDPath) (*rest.
 	return s.requestReset(ctx, by, k.Code)
 }
 
-// requestResetByCode requests a password reset for a credit code. The response does not reveal whether the code has an account.
-func (s *Service) requestResetByCode(ctx context.Context, in *rest.Body[SupplierResetRequest]) (*rest.Reply[ResetCode], error) {
+// requestResetByCode requests a password reset for a credit code. The response does not reveal whether the
+// code has an account.
+func (s *Service) requestResetByCode(
+	ctx context.Context, in *rest.Body[SupplierResetRequest],
+) (*rest.Reply[ResetCode], error) {
 	code, err := bidding.ReadCode(in.Body.Code)
 	if err != nil {
 		return nil, err
@@ -102,15 +107,23 @@ func (s *Service) requestResetByCode(ctx context.Context, in *rest.Body[Supplier
 	return s.requestReset(ctx, access.From(ctx).Actor(), code)
 }
 
-// requestReset stores a request to reset the password of the credit code code, voids the street's pending requests for it, and notifies
-// the supplier and the deciders. It returns the reset code, which works only after a second person has confirmed.
+// requestReset stores a request to reset the password of the credit code code, voids the street's pending requests
+// for it, and notifies the supplier and the deciders. It returns the reset code, which works only after a second
+// person has confirmed.
 func (s *Service) requestReset(ctx context.Context, by procedure.Actor, code string) (*rest.Reply[ResetCode], error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return nil, err
 	}
 	secret := newResetCode()
-	r := bidding.Recovery{ID: rand.Text(), Code: code, Until: s.Clock.Engine().Add(givenCodeLifetime), At: s.Clock.Now(), By: by, UnitName: units[by.Unit].Name}
+	r := bidding.Recovery{
+		ID:       rand.Text(),
+		Code:     code,
+		Until:    s.Clock.Engine().Add(givenCodeLifetime),
+		At:       s.Clock.Now(),
+		By:       by,
+		UnitName: units[by.Unit].Name,
+	}
 	if r.Secret, err = s.Auth.Hash(ctx, secret); err != nil {
 		return nil, err
 	}
@@ -122,7 +135,12 @@ func (s *Service) requestReset(ctx context.Context, by procedure.Actor, code str
 		return nil, err
 	}
 	s.notifyOfReset(ctx, r)
-	return rest.Answer(ResetCode{Code: hyphenateCode(secret), Until: r.At.Add(givenCodeLifetime), ID: r.ID, Pending: true}), s.notifyResetDeciders(ctx, r, units[by.Unit].District, known)
+	return rest.Answer(ResetCode{
+		Code:    hyphenateCode(secret),
+		Until:   r.At.Add(givenCodeLifetime),
+		ID:      r.ID,
+		Pending: true,
+	}), s.notifyResetDeciders(ctx, r, units[by.Unit].District, known)
 }
 
 // findSupplier returns the supplier with a credit code, or the zero value if there is no such account.
@@ -134,7 +152,8 @@ func (s *Service) findSupplier(ctx context.Context, code string) (bidding.Suppli
 	return who, err
 }
 
-// resetSubject returns the supplier whose password r resets (zero without an account), and whether r's street deals with it.
+// resetSubject returns the supplier whose password r resets (zero without an account), and whether r's
+// street deals with it.
 func (s *Service) resetSubject(ctx context.Context, r bidding.Recovery) (who bidding.Supplier, known bool, err error) {
 	if who, err = s.findSupplier(ctx, r.Code); err != nil {
 		return who, false, err
@@ -143,9 +162,11 @@ func (s *Service) resetSubject(ctx context.Context, r bidding.Recovery) (who bid
 	return who, d.dealsWith(who.ID), err
 }
 
-// withResetSeat activates the user's post for the reset request r: a confirmer in its district, else the head of its street, else
-// a buyer there. concerned is false if the user holds none of these.
-func withResetSeat(ctx context.Context, units map[string]record.Unit, r bidding.Recovery) (_ context.Context, concerned bool) {
+// withResetSeat activates the user's post for the reset request r: a confirmer in its district, else the head of its
+// street, else a buyer there. concerned is false if the user holds none of these.
+func withResetSeat(
+	ctx context.Context, units map[string]record.Unit, r bidding.Recovery,
+) (_ context.Context, concerned bool) {
 	for _, roles := range [][]procedure.Role{access.Confirmers, {procedure.StreetHead}, access.Buyers} {
 		match := func(p record.Post) bool {
 			area := p.Unit
@@ -161,24 +182,37 @@ func withResetSeat(ctx context.Context, units map[string]record.Unit, r bidding.
 	return ctx, false
 }
 
-// checkResetDecider returns why the user's active post may not decide r, or nil. known says that r's street deals with the supplier.
+// checkResetDecider returns why the user's active post may not decide r, or nil. known says that r's street deals
+// with the supplier.
 func checkResetDecider(ctx context.Context, r bidding.Recovery, known bool) *procedure.Error {
 	who := access.From(ctx)
 	switch {
 	case slices.Contains(access.Confirmers, who.Active.Role) && who.User.ID != r.By.User:
 		return nil
 	case !known:
-		return procedure.Errorf(procedure.Forbidden, bidding.CodeSecond, "这家单位还没有和本街道往来过，要由区里运行监控或者督查岗位的另一位同事复核。")
+		return procedure.Errorf(procedure.Forbidden, bidding.CodeSecond,
+			"这家单位还没有和本街道往来过，要由区里运行监控或者督查岗位的另一位同事复核。")
 	case who.Active.Role != procedure.StreetHead || who.User.ID == r.By.User:
-		return procedure.Errorf(procedure.Forbidden, bidding.CodeSecond, "要由申请人以外的街道负责人，或者区里运行监控、督查岗位的同事复核。")
+		return procedure.Errorf(procedure.Forbidden, bidding.CodeSecond,
+			"要由申请人以外的街道负责人，或者区里运行监控、督查岗位的同事复核。")
 	}
 	return nil
 }
 
-// viewReset formats a reset request. Only a user who may decide a pending request sees the supplier's contact. The name is shown to that
-// user and to a street that deals with the supplier; once the request is not pending, only to a confirmer who did not request it.
+// viewReset formats a reset request. Only a user who may decide a pending request sees the supplier's contact. The name
+// is shown to that user and to a street that deals with the supplier; once the request is not pending, only to a
+// confirmer who did not request it.
 func (s *Service) viewReset(ctx context.Context, r bidding.Recovery) (SupplierReset, error) {
-	v := SupplierReset{ID: r.ID, Code: r.Code, State: r.State(s.Clock.Engine()), At: r.At, By: r.By.Name, UnitName: r.UnitName, Second: r.Second.Name, Why: r.Why}
+	v := SupplierReset{
+		ID:       r.ID,
+		Code:     r.Code,
+		State:    r.State(s.Clock.Engine()),
+		At:       r.At,
+		By:       r.By.Name,
+		UnitName: r.UnitName,
+		Second:   r.Second.Name,
+		Why:      r.Why,
+	}
 	if v.State != bidding.Requested {
 		if checkResetDecider(ctx, r, false) != nil {
 			return v, nil
@@ -225,8 +259,11 @@ func (s *Service) listResets(ctx context.Context, _ *rest.None) (*rest.Reply[[]S
 	return rest.Answer(list), nil
 }
 
-// decideReset records the second person's decision on a reset. Confirming voids the supplier's password and sessions, and notifies it.
-func (s *Service) decideReset(ctx context.Context, in *rest.IDBody[SupplierResetDecision]) (*rest.Reply[SupplierReset], error) {
+// decideReset records the second person's decision on a reset. Confirming voids the supplier's password and
+// sessions, and notifies it.
+func (s *Service) decideReset(
+	ctx context.Context, in *rest.IDBody[SupplierResetDecision],
+) (*rest.Reply[SupplierReset], error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return nil, err
@@ -256,7 +293,12 @@ func (s *Service) decideReset(ctx context.Context, in *rest.IDBody[SupplierReset
 			return nil, err
 		}
 	}
-	d := bidding.Decision{By: access.From(ctx).Actor(), At: s.Clock.Now(), Confirmed: in.Body.Confirmed, Why: in.Body.Why}
+	d := bidding.Decision{
+		By:        access.From(ctx).Actor(),
+		At:        s.Clock.Now(),
+		Confirmed: in.Body.Confirmed,
+		Why:       in.Body.Why,
+	}
 	if r, err = s.Bidding.Store.DecideRecovery(ctx, r, d, s.Clock.Engine(), unusable); err != nil {
 		return nil, err
 	}
@@ -266,9 +308,12 @@ func (s *Service) decideReset(ctx context.Context, in *rest.IDBody[SupplierReset
 	return rest.ReplyOf(s.viewReset(ctx, r))
 }
 
-// checkResetConfirmation refuses to confirm a reset unless the user has just re-authenticated and is independent of the requester.
-// If the street has no dealings with the supplier (known is false), the reset must also pass checkResetWithoutDealings.
-func (s *Service) checkResetConfirmation(ctx context.Context, units map[string]record.Unit, r bidding.Recovery, who bidding.Supplier, known bool) error {
+// checkResetConfirmation refuses to confirm a reset unless the user has just re-authenticated and is independent of the
+// requester. If the street has no dealings with the supplier (known is false), the reset must also pass
+// checkResetWithoutDealings.
+func (s *Service) checkResetConfirmation(
+	ctx context.Context, units map[string]record.Unit, r bidding.Recovery, who bidding.Supplier, known bool,
+) error {
 	if !known {
 		if err := s.checkResetWithoutDealings(ctx, units, r, who); err != nil {
 			return err
@@ -277,12 +322,15 @@ func (s *Service) checkResetConfirmation(ctx context.Context, units map[string]r
 	if err := s.Auth.RequireProof(ctx); err != nil {
 		return err
 	}
-	return s.Access.RequireTwoPeople(ctx, access.Step{Title: "重设供应商的密码", Unit: r.By.Unit}, record.Act{User: r.By.User, At: r.At})
+	return s.Access.RequireTwoPeople(ctx, access.Step{Title: "重设供应商的密码", Unit: r.By.Unit},
+		record.Act{User: r.By.User, At: r.At})
 }
 
-// checkResetWithoutDealings checks a reset that a street requests for a supplier unknown to it. It refuses if the supplier has no
-// account, has dealings with another street, or has submitted offers only in other districts.
-func (s *Service) checkResetWithoutDealings(ctx context.Context, units map[string]record.Unit, r bidding.Recovery, who bidding.Supplier) error {
+// checkResetWithoutDealings checks a reset that a street requests for a supplier unknown to it. It refuses if the
+// supplier has no account, has dealings with another street, or has submitted offers only in other districts.
+func (s *Service) checkResetWithoutDealings(
+	ctx context.Context, units map[string]record.Unit, r bidding.Recovery, who bidding.Supplier,
+) error {
 	if who.ID == "" {
 		return procedure.Conflictf(bidding.CodeArea, "这个统一社会信用代码没有注册过。请点「不同意」，让对方直接注册。")
 	}
@@ -296,14 +344,18 @@ func (s *Service) checkResetWithoutDealings(ctx context.Context, units map[strin
 	}
 	if len(streets) > 0 {
 		unit := slices.Min(slices.Collect(maps.Keys(streets)))
-		return procedure.Conflictf(bidding.CodeArea, "这家单位和%s往来过，须由往来过的街道申请。请点「不同意」，让对方去那里办理。", units[unit].Name)
+		return procedure.Conflictf(bidding.CodeArea,
+			"这家单位和%s往来过，须由往来过的街道申请。请点「不同意」，让对方去那里办理。", units[unit].Name)
 	}
 	acts, err := s.offerActs(ctx, all, who.ID)
 	if err != nil {
 		return err
 	}
-	if len(acts) > 0 && !slices.ContainsFunc(acts, func(a offerAct) bool { return units[a.tender.unit].District == units[r.By.Unit].District }) {
-		return procedure.Conflictf(bidding.CodeArea, "这家单位不归本区办理。请点「不同意」，让对方联系它参加的采购的采购单位。")
+	if len(acts) > 0 && !slices.ContainsFunc(acts, func(a offerAct) bool {
+		return units[a.tender.unit].District == units[r.By.Unit].District
+	}) {
+		return procedure.Conflictf(bidding.CodeArea,
+			"这家单位不归本区办理。请点「不同意」，让对方联系它参加的采购的采购单位。")
 	}
 	return nil
 }

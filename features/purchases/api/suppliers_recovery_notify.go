@@ -11,8 +11,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// notifyResetDeciders asks the resetDeciders to review a stored request. The deduplication key is the street's first request for
-// the supplier that is neither decided nor expired, so repeating a request sends no second message.
+// notifyResetDeciders asks the resetDeciders to review a stored request. The deduplication key is the street's first
+// request for the supplier that is neither decided nor expired, so repeating a request sends no second message.
 func (s *Service) notifyResetDeciders(ctx context.Context, r bidding.Recovery, district string, known bool) error {
 	all, err := s.Bidding.Store.Recoveries(ctx, r.Code)
 	if err != nil {
@@ -35,14 +35,24 @@ func (s *Service) notifyResetDeciders(ctx context.Context, r bidding.Recovery, d
 	const title = "密码重设申请"
 	var asks []notify.Message
 	for _, to := range deciders {
-		asks = append(asks, notify.Message{Source: "reset." + first.ID, Kind: notify.Mandate, At: r.At, Title: title, TaskTitle: title, To: to})
+		asks = append(asks, notify.Message{
+			Source:    "reset." + first.ID,
+			Kind:      notify.Mandate,
+			At:        r.At,
+			Title:     title,
+			TaskTitle: title,
+			To:        to,
+		})
 	}
 	return s.Outbox.QueueMessages(ctx, asks)
 }
 
-// resetDeciders returns who is asked to decide a reset whose requester is by. That is the street's head if the street deals with the
-// supplier (known), the post is filled and the requester does not hold it. Otherwise it is the district's confirmers in any of its units.
-func (s *Service) resetDeciders(ctx context.Context, by procedure.Actor, district string, known bool) (all []procedure.Holder, err error) {
+// resetDeciders returns who is asked to decide a reset whose requester is by. That is the street's head if the street
+// deals with the supplier (known), the post is filled and the requester does not hold it. Otherwise it is the
+// district's confirmers in any of its units.
+func (s *Service) resetDeciders(
+	ctx context.Context, by procedure.Actor, district string, known bool,
+) (all []procedure.Holder, err error) {
 	head := procedure.Holder{Unit: by.Unit, Role: procedure.StreetHead}
 	manned, err := s.Reader.Manned(ctx, head, s.Clock.Today())
 	if err != nil {
@@ -57,7 +67,11 @@ func (s *Service) resetDeciders(ctx context.Context, by procedure.Actor, distric
 		return []procedure.Holder{head}, nil
 	}
 	for _, role := range access.Confirmers {
-		holders, err := s.Reader.Holders(ctx, record.HolderQuery{Seat: procedure.Seat{Role: role, Where: procedure.AtDistrict}, District: district, Day: s.Clock.Today()})
+		holders, err := s.Reader.Holders(ctx, record.HolderQuery{
+			Seat:     procedure.Seat{Role: role, Where: procedure.AtDistrict},
+			District: district,
+			Day:      s.Clock.Today(),
+		})
 		if err != nil {
 			return nil, err
 		}

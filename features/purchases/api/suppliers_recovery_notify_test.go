@@ -13,20 +13,23 @@ import (
 	"gongzhi/server/servertest"
 )
 
-// TestSecondPersonOfAResetIsTold: the message goes once to a post that somebody holds, and its holder can ring the supplier.
+// TestSecondPersonOfAResetIsTold: the message goes once to a post that somebody holds, and its holder can
+// ring the supplier.
 func TestSecondPersonOfAResetIsTold(t *testing.T) {
 	t.Parallel()
 	m := newMarket(t)
 	appoints(m, "inspector", "XW-02", procedure.Supervision) // not in the district's own unit
 	told := func(login string) int {
-		return m.Number("SELECT count(*) FROM outbox o JOIN posts p ON p.unit = o.unit AND p.role = o.role WHERE o.source LIKE 'reset.%' AND p.user_id = '" + login + "'")
+		return m.Number("SELECT count(*) FROM outbox o JOIN posts p ON p.unit = o.unit AND p.role = o.role WHERE o.source LIKE 'reset.%' AND p.user_id = '" +
+			login + "'")
 	}
 	asks := func() purchaseapi.ResetCode {
 		m.After(time.Second)
 		return asksReset(m, "street", purchasestest.Sunny)
 	}
 	latest := func(login string) purchaseapi.SupplierReset {
-		return servertest.Read[[]purchaseapi.SupplierReset](t, m.As(login).Do(http.MethodGet, "/supplier-resets", nil))[0]
+		return servertest.Read[[]purchaseapi.SupplierReset](t,
+			m.As(login).Do(http.MethodGet, "/supplier-resets", nil))[0]
 	}
 	require.Equal(t, http.StatusSeeOther, m.Registers(purchasestest.Sunny).Writes("question", "几点开标？").Code)
 	asks()

@@ -21,7 +21,11 @@ const newPassword = "Neu-2026-xingwu"
 
 // reopens starts another round of the purchase.
 func reopens(m purchasestest.Market, from time.Time) {
-	m.Tender.Rounds = append(m.Tender.Rounds, purchasing.TenderRound{From: from, Until: from.AddDate(0, 0, 20), Taking: true})
+	m.Tender.Rounds = append(m.Tender.Rounds, purchasing.TenderRound{
+		From:   from,
+		Until:  from.AddDate(0, 0, 20),
+		Taking: true,
+	})
 	m.Touch(purchasestest.Bought)
 }
 
@@ -32,7 +36,8 @@ func suppliers(m purchasestest.Market, login string) []purchaseapi.KnownSupplier
 
 func asksReset(m purchasestest.Market, login, code string) purchaseapi.ResetCode {
 	m.T.Helper()
-	return servertest.Read[purchaseapi.ResetCode](m.T, m.As(login).Do(http.MethodPost, "/supplier-resets", map[string]string{"code": code}))
+	return servertest.Read[purchaseapi.ResetCode](m.T,
+		m.As(login).Do(http.MethodPost, "/supplier-resets", map[string]string{"code": code}))
 }
 
 func confirms(m purchasestest.Market, login string, asked purchaseapi.ResetCode) *httptest.ResponseRecorder {
@@ -65,7 +70,8 @@ func TestResetNeedsASecondPerson(t *testing.T) {
 	m.After(time.Minute)
 	path := "/suppliers/" + suppliers(m, "street")[0].ID + "/reset"
 	servertest.RefusedWith(t, m.As("street2").Do(http.MethodPost, path, nil), 404, bidding.CodeSupplier)
-	servertest.RefusedWith(t, confirms(m, "inspector", asksReset(m, "street2", purchasestest.Sunny)), 409, bidding.CodeArea)
+	servertest.RefusedWith(t, confirms(m, "inspector", asksReset(m, "street2", purchasestest.Sunny)), 409,
+		bidding.CodeArea)
 
 	asked := servertest.Read[purchaseapi.ResetCode](t, m.As("street").Do(http.MethodPost, path, nil))
 	holder := &purchasestest.Browser{M: m}
@@ -78,7 +84,10 @@ func TestResetNeedsASecondPerson(t *testing.T) {
 	servertest.RefusedWith(t, confirms(m, "colleague", asked), 404, bidding.CodeNoRecovery)
 	require.Equal(t, http.StatusOK, confirms(m, "member", asked).Code)
 	refuses(t, firm.Offers("1", "服务"), 401, "还没有登录")
-	refuses(t, firm.Post("/gys/login", url.Values{"code": {purchasestest.Sunny}, "password": {servertest.Password}}), 401, "不正确")
+	refuses(t, firm.Post("/gys/login", url.Values{
+		"code":     {purchasestest.Sunny},
+		"password": {servertest.Password},
+	}), 401, "不正确")
 	require.Equal(t, http.StatusSeeOther, renews().Code)
 	refuses(t, renews(), 401, "不正确")
 
@@ -93,7 +102,8 @@ func TestResetNeedsASecondPerson(t *testing.T) {
 	require.Equal(t, purchasestest.Sunny, opened.Resets[1].Code)
 	require.Len(t, opened.Resets[1].Since, 2, "replaced, then withdrawn")
 	require.Equal(t, []bool{false, true}, []bool{opened.Former[0].AfterReset, opened.Former[1].AfterReset})
-	require.Contains(t, m.As("auditor").Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/archive", nil).Body.String(), "密码重设记录")
+	require.Contains(t,
+		m.As("auditor").Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/archive", nil).Body.String(), "密码重设记录")
 }
 
 func TestNobodyConfirmsTheirOwnReset(t *testing.T) {
@@ -101,7 +111,8 @@ func TestNobodyConfirmsTheirOwnReset(t *testing.T) {
 	for unit, role := range map[string]procedure.Role{"XW-01": procedure.StreetHead, "XW": procedure.Supervision} {
 		m := newMarket(t)
 		post := servertest.Post("street", unit, role)
-		m.Exec("UPDATE posts SET user_id = 'street', unit = '" + post.Unit + "', role = '" + string(post.Role) + "' WHERE id = 'p-member'")
+		m.Exec("UPDATE posts SET user_id = 'street', unit = '" + post.Unit + "', role = '" + string(post.Role) +
+			"' WHERE id = 'p-member'")
 		require.Equal(t, http.StatusSeeOther, m.Registers(purchasestest.Sunny).Writes("question", "几点开标？").Code)
 		asked := asksReset(m, "street", purchasestest.Sunny)
 		servertest.RefusedWith(t, confirms(m, "street", asked), 403, bidding.CodeSecond)
@@ -117,7 +128,8 @@ func TestResetOfANewcomer(t *testing.T) {
 	appoints(m, "stranger", "HC", procedure.StreetOffice)
 	appoints(m, "colleague", "HC", procedure.Supervision)
 	require.Equal(t, http.StatusSeeOther, m.Registers(purchasestest.Sunny).Offers("5", "服务").Code)
-	servertest.RefusedWith(t, confirms(m, "colleague", asksReset(m, "stranger", purchasestest.Sunny)), 409, bidding.CodeArea)
+	servertest.RefusedWith(t, confirms(m, "colleague", asksReset(m, "stranger", purchasestest.Sunny)), 409,
+		bidding.CodeArea)
 
 	superseded := asksReset(m, "street", purchasestest.Sunny)
 	asked := asksReset(m, "street", purchasestest.Sunny)
@@ -134,7 +146,11 @@ func TestResetOfANewcomer(t *testing.T) {
 	servertest.RefusedWith(t, confirms(m, "inspector", nobody), 409, bidding.CodeArea)
 	servertest.RefusedWith(t, confirms(m, "inspector", superseded), 409, bidding.CodeRecovery)
 	require.Equal(t, http.StatusOK, confirms(m, "inspector", asked).Code)
-	require.Equal(t, http.StatusSeeOther, (&purchasestest.Browser{M: m}).Post("/gys/password/new", renewal(purchasestest.Sunny, asked.Code, newPassword)).Code)
+	require.Equal(t,
+		http.StatusSeeOther,
+		(&purchasestest.Browser{M: m}).Post("/gys/password/new",
+			renewal(purchasestest.Sunny, asked.Code, newPassword)).Code,
+	)
 }
 
 // TestBuyerLearnsNoBidder: what the buyer reads is the same before and after suppliers register, show mandates and bid.
@@ -146,19 +162,28 @@ func TestBuyerLearnsNoBidder(t *testing.T) {
 	m.Opens()
 	who := suppliers(m, "street")[0]
 	verdict := "/suppliers/" + who.ID + "/mandates/" + who.Mandate.ID
-	servertest.RefusedWith(t, m.As("street2").Do(http.MethodPost, verdict, `{"confirmed":false,"why":"不符"}`), 404, bidding.CodeSupplier)
+	servertest.RefusedWith(t, m.As("street2").Do(http.MethodPost, verdict, `{"confirmed":false,"why":"不符"}`), 404,
+		bidding.CodeSupplier)
 	servertest.RefusedWith(t, m.As("street2").Do(http.MethodGet, verdict, nil), 404, bidding.CodeSupplier)
 	require.Equal(t, http.StatusOK, m.As("street").Do(http.MethodPost, verdict, `{"confirmed":true}`).Code)
 	reopens(m, m.App.Clock.Now())
 	view := func() (all []any) {
 		offers := "/cases/" + purchasestest.Bought + "/offers"
-		for _, path := range []string{"/suppliers", "/supplier-resets", verdict, offers, offers + "?round=1", "/cases/" + purchasestest.Bought + "/archive"} {
+		for _, path := range []string{
+			"/suppliers",
+			"/supplier-resets",
+			verdict,
+			offers,
+			offers + "?round=1",
+			"/cases/" + purchasestest.Bought + "/archive",
+		} {
 			all = append(all, m.As("street").Do(http.MethodGet, path, nil).Body.String())
 		}
 		return append(all, m.Rows("outbox"))
 	}
 	before := view()
-	require.Equal(t, http.StatusSeeOther, known.Sends("/gys/unit", map[string]string{"cg": purchasestest.Bought}, "授权.txt:新的经办人").Code)
+	require.Equal(t, http.StatusSeeOther,
+		known.Sends("/gys/unit", map[string]string{"cg": purchasestest.Bought}, "授权.txt:新的经办人").Code)
 	for _, b := range []*purchasestest.Browser{known, m.Registers(near)} {
 		require.Equal(t, http.StatusSeeOther, b.Offers("4", "服务").Code)
 	}
@@ -176,7 +201,8 @@ func TestResetNeedsTwoPeopleNotTwoAccounts(t *testing.T) {
 	m := newMarket(t)
 	m.Registers(purchasestest.Sunny)
 	for _, login := range []string{"street", "inspector"} {
-		m.Exec("INSERT INTO account_controls VALUES ('c-" + login + "', '" + login + "', 'admin', 'password', 1, 0, 0, '', '')")
+		m.Exec("INSERT INTO account_controls VALUES ('c-" + login + "', '" + login +
+			"', 'admin', 'password', 1, 0, 0, '', '')")
 	}
 	asked := asksReset(m, "street", purchasestest.Sunny)
 	servertest.RefusedWith(t, confirms(m, "inspector", asked), 409, "account.same_person")

@@ -53,11 +53,23 @@ func (s *Service) offerActs(ctx context.Context, tenders []tenderView, supplier 
 			acts = append(acts, offerAct{tender: of[i], round: r.No, at: f.At, what: what, print: f.Fingerprint})
 			what = "重新递交，代替了原来的一份"
 			if !f.Replaced {
-				acts, what = append(acts, offerAct{tender: of[i], round: r.No, at: f.Ended, what: "撤回", print: f.Fingerprint}), "递交"
+				acts, what = append(acts, offerAct{
+					tender: of[i],
+					round:  r.No,
+					at:     f.Ended,
+					what:   "撤回",
+					print:  f.Fingerprint,
+				}), "递交"
 			}
 		}
 		if receipt, has := receipts[i]; has {
-			acts = append(acts, offerAct{tender: of[i], round: r.No, at: receipt.At, what: what, print: receipt.Fingerprint})
+			acts = append(acts, offerAct{
+				tender: of[i],
+				round:  r.No,
+				at:     receipt.At,
+				what:   what,
+				print:  receipt.Fingerprint,
+			})
 		}
 	}
 	slices.SortStableFunc(acts, func(a, b offerAct) int { return a.at.Compare(b.at) })
@@ -74,7 +86,8 @@ type ownReset struct {
 // resetShownFor is how long every page warns a supplier of a reset.
 const resetShownFor = 30 * 24 * time.Hour
 
-// recentReset formats the time of a supplier's last password reset or request, or returns "" if none is within resetShownFor.
+// recentReset formats the time of a supplier's last password reset or request, or returns "" if none is
+// within resetShownFor.
 func (s *Service) recentReset(ctx context.Context, who *bidding.Supplier) (string, error) {
 	all, err := s.Bidding.Store.Recoveries(ctx, who.Code)
 	if len(all) == 0 || s.Clock.Now().Sub(all[len(all)-1].At) > resetShownFor {
@@ -83,9 +96,11 @@ func (s *Service) recentReset(ctx context.Context, who *bidding.Supplier) (strin
 	return preciseTime(all[len(all)-1].At), err
 }
 
-// ownResets lists a supplier's resets and reset requests, newest first. Each effective reset carries the offer submissions, withdrawals
-// and mandate uploads that followed it, up to the next effective reset.
-func (s *Service) ownResets(ctx context.Context, who *bidding.Supplier, mandates bidding.Mandates) (list []ownReset, err error) {
+// ownResets lists a supplier's resets and reset requests, newest first. Each effective reset carries the offer
+// submissions, withdrawals and mandate uploads that followed it, up to the next effective reset.
+func (s *Service) ownResets(
+	ctx context.Context, who *bidding.Supplier, mandates bidding.Mandates,
+) (list []ownReset, err error) {
 	all, err := s.Bidding.Store.Recoveries(ctx, who.Code)
 	if err != nil || len(all) == 0 {
 		return nil, err
@@ -106,7 +121,10 @@ func (s *Service) ownResets(ctx context.Context, who *bidding.Supplier, mandates
 			if r.State(s.Clock.Engine()) == bidding.Requested {
 				state = "正在等待复核"
 			}
-			list = append(list, ownReset{At: preciseTime(r.At), What: r.UnitName + "的" + r.By.Name + "申请重设密码，" + state})
+			list = append(list, ownReset{
+				At:   preciseTime(r.At),
+				What: r.UnitName + "的" + r.By.Name + "申请重设密码，" + state,
+			})
 			continue
 		}
 		v := ownReset{At: preciseTime(from), What: describeReset(r)}
@@ -135,10 +153,12 @@ type OpenedReset struct {
 	Since    []string  `json:"since" doc:"what the account submitted, replaced or withdrew in this round afterwards"`
 }
 
-// roundResets returns the password resets that took effect before an opened round's deadline: all those of its participants, and those
-// that the buyer (unit) requested and that took effect during the round, which may have kept a supplier out. prints are the
-// fingerprints of the offers submitted or withdrawn after a reset.
-func (s *Service) roundResets(ctx context.Context, unit string, t purchasing.Tender, round bidding.Round) (list []OpenedReset, prints []string, err error) {
+// roundResets returns the password resets that took effect before an opened round's deadline: all those of its
+// participants, and those that the buyer (unit) requested and that took effect during the round, which may have kept a
+// supplier out. prints are the fingerprints of the offers submitted or withdrawn after a reset.
+func (s *Service) roundResets(
+	ctx context.Context, unit string, t purchasing.Tender, round bidding.Round,
+) (list []OpenedReset, prints []string, err error) {
 	all, err := s.Bidding.Store.Recoveries(ctx, "")
 	if err != nil {
 		return nil, nil, err

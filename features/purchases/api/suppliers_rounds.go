@@ -32,7 +32,10 @@ type withdrawnView struct {
 
 // viewWithdrawn formats a replaced or withdrawn offer: its receipt, how it ended, and when its files are deleted.
 func viewWithdrawn(f bidding.Withdrawn, now time.Time) withdrawnView {
-	v := withdrawnView{Receipt: receiptView{At: preciseTime(f.At), Fingerprint: chunks(f.Fingerprint)}, How: preciseTime(f.Ended) + " 撤回"}
+	v := withdrawnView{
+		Receipt: receiptView{At: preciseTime(f.At), Fingerprint: chunks(f.Fingerprint)},
+		How:     preciseTime(f.Ended) + " 撤回",
+	}
 	if f.Replaced {
 		v.How = preciseTime(f.Ended) + " 由新的一份代替"
 	}

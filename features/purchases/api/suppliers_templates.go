@@ -9,7 +9,8 @@ import (
 	"gongzhi/server/htmlpage"
 )
 
-// templates holds the frame of the suppliers' pages, one file for each page, the parts that pages share, and the experts' page.
+// templates holds the frame of the suppliers' pages, one file for each page, the parts that pages share, and
+// the experts' page.
 //
 //go:embed templates
 var templates embed.FS

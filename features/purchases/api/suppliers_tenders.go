@@ -106,7 +106,17 @@ func maskTender(t purchasing.Tender) purchasing.Tender {
 }
 
 func (s *Service) viewTender(c record.Case, t purchasing.Tender) tenderView {
-	v := tenderView{Tender: maskTender(t), Number: c.Number, Buyer: c.UnitName, unit: c.Unit, kind: c.Kind, changed: c.ChangedAt, Path: tenderPath(c.Number), Budget: rules.Yuan(t.Budget), last: *t.Last()}
+	v := tenderView{
+		Tender:  maskTender(t),
+		Number:  c.Number,
+		Buyer:   c.UnitName,
+		unit:    c.Unit,
+		kind:    c.Kind,
+		changed: c.ChangedAt,
+		Path:    tenderPath(c.Number),
+		Budget:  rules.Yuan(t.Budget),
+		last:    *t.Last(),
+	}
 	v.Running, v.Project = c.State.Open(), c.Parent
 	v.Taking = v.last.Taking && v.Running && s.Clock.Now().Before(v.last.Until)
 	if !v.last.Until.IsZero() {
@@ -115,9 +125,11 @@ func (s *Service) viewTender(c record.Case, t purchasing.Tender) tenderView {
 	return v
 }
 
-// loadCasesOfKinds returns all cases of the wanted kinds, regardless of the session's scope. open selects open or closed
-// cases; nil selects both.
-func (s *Service) loadCasesOfKinds(ctx context.Context, wanted func(procedure.Kind) bool, open *bool) (all []record.Case, err error) {
+// loadCasesOfKinds returns all cases of the wanted kinds, regardless of the session's scope. open selects open or
+// closed cases; nil selects both.
+func (s *Service) loadCasesOfKinds(
+	ctx context.Context, wanted func(procedure.Kind) bool, open *bool,
+) (all []record.Case, err error) {
 	f := record.CaseFilter{Open: open, Limit: 200}
 	for kind := range s.Hooks {
 		if wanted(kind) {
@@ -133,8 +145,8 @@ func (s *Service) loadCasesOfKinds(ctx context.Context, wanted func(procedure.Ki
 	})
 }
 
-// listTenders returns the purchases that have invited suppliers, earliest deadline first, regardless of the session's scope.
-// open selects open or closed cases; nil selects both.
+// listTenders returns the purchases that have invited suppliers, earliest deadline first, regardless of the session's
+// scope. open selects open or closed cases; nil selects both.
 func (s *Service) listTenders(ctx context.Context, open *bool) (all []tenderView, err error) {
 	found, err := s.loadCasesOfKinds(ctx, func(kind procedure.Kind) bool { return s.Hooks[kind].Tender != nil }, open)
 	if err != nil {
@@ -155,7 +167,8 @@ func (s *Service) listTenders(ctx context.Context, open *bool) (all []tenderView
 	return all, nil
 }
 
-// supplierHome lists the tenders that take offers and, after a login, those with the supplier's offer and the other running ones.
+// supplierHome lists the tenders that take offers and, after a login, those with the supplier's offer and the
+// other running ones.
 func (s *Service) supplierHome(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page := supplierPage{Show: "home", Title: "政府购买服务、公益创投"}
 	var open *bool
@@ -185,7 +198,8 @@ func (s *Service) supplierHome(ctx context.Context, v supplierVisit) (supplierPa
 	return page, nil
 }
 
-// addReceipts sets each tender's Receipt to that of the supplier's offer in its last round. It does nothing if who is nil.
+// addReceipts sets each tender's Receipt to that of the supplier's offer in its last round. It does
+// nothing if who is nil.
 func (s *Service) addReceipts(ctx context.Context, views []tenderView, who *bidding.Supplier) error {
 	if who == nil {
 		return nil
@@ -202,9 +216,11 @@ func (s *Service) addReceipts(ctx context.Context, views []tenderView, who *bidd
 	return err
 }
 
-// findTender loads a purchase with its public attachments. It returns NotFound unless the purchase has invited suppliers.
+// findTender loads a purchase with its public attachments. It returns NotFound unless the purchase has
+// invited suppliers.
 func (s *Service) findTender(ctx context.Context, number string) (v tenderView, err error) {
-	none := procedure.Errorf(procedure.NotFound, "tender.not_found", "没有这个采购或者征集，也可能还没有发布公告。请核对网址。")
+	none := procedure.Errorf(procedure.NotFound, "tender.not_found",
+		"没有这个采购或者征集，也可能还没有发布公告。请核对网址。")
 	c, err := s.Reader.Case(ctx, access.Everything, number)
 	if procedure.AsError(err) != nil {
 		return v, none
@@ -239,7 +255,8 @@ func (s *Service) withCommunityNames(ctx context.Context, c purchasing.Call) (*p
 	return &c, err
 }
 
-// tenderPage returns the suppliers' page of one purchase, with its documents and the confirmation of what was just done.
+// tenderPage returns the suppliers' page of one purchase, with its documents and the confirmation of
+// what was just done.
 func (s *Service) tenderPage(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, err := s.loadTenderPage(ctx, v)
 	if err != nil {
@@ -261,7 +278,8 @@ func (s *Service) tenderPage(ctx context.Context, v supplierVisit) (supplierPage
 	return page, nil
 }
 
-// loadTenderPage builds a purchase's page with the visitor's mandate and last round's receipts, letters and result, but without documents.
+// loadTenderPage builds a purchase's page with the visitor's mandate and last round's receipts, letters and result, but
+// without documents.
 func (s *Service) loadTenderPage(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	t, err := s.findTender(ctx, v.Param("number"))
 	if err != nil {
@@ -305,7 +323,8 @@ func (s *Service) sendTenderAttachment(ctx context.Context, g *gin.Context) erro
 	}
 	i := slices.IndexFunc(t.Papers, func(a record.Attachment) bool { return a.ID == g.Param("file") })
 	if i < 0 {
-		return procedure.Errorf(procedure.NotFound, "attachment.not_found", "没有这个文件，它可能已经更正。请回到前一页重新下载。")
+		return procedure.Errorf(procedure.NotFound, "attachment.not_found",
+			"没有这个文件，它可能已经更正。请回到前一页重新下载。")
 	}
 	return s.sendAttachment(ctx, g, t.Papers[i])
 }

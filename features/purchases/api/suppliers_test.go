@@ -46,10 +46,12 @@ func refuses(t *testing.T, r *httptest.ResponseRecorder, status int, words strin
 
 func caseOffers(m purchasestest.Market, login string) purchaseapi.CaseOffers {
 	m.T.Helper()
-	return servertest.Read[purchaseapi.CaseOffers](m.T, m.As(login).Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/offers", nil))
+	return servertest.Read[purchaseapi.CaseOffers](m.T,
+		m.As(login).Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/offers", nil))
 }
 
-// TestOfferFromPage: a supplier registers, bids, replaces and takes back until the moment; then, and only then, the buyer reads it.
+// TestOfferFromPage: a supplier registers, bids, replaces and takes back until the moment; then, and only then,
+// the buyer reads it.
 func TestOfferFromPage(t *testing.T) {
 	t.Parallel()
 	m := newMarket(t)
@@ -78,7 +80,11 @@ func TestOfferFromPage(t *testing.T) {
 	sealed := caseOffers(m, "street")
 	require.Equal(t, "sealed", sealed.State)
 	require.Empty(t, sealed.Offers, "nobody is told how many there are")
-	servertest.RefusedWith(t, m.As("street").Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/offers/1/files/1", nil), 409, bidding.CodeSealed)
+	servertest.RefusedWith(t,
+		m.As("street").Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/offers/1/files/1", nil),
+		409,
+		bidding.CodeSealed,
+	)
 	for key, content := range m.Blobs {
 		require.NotContains(t, string(content), "报价明细", key)
 	}
@@ -96,22 +102,32 @@ func TestOfferFromPage(t *testing.T) {
 	require.Equal(t, int64(900_000_50), o.Fen)
 	require.Equal(t, purchasestest.Sunny, o.Code)
 	require.Equal(t, "每日送餐三十份", o.Statement)
-	require.Contains(t, strings.NewReplacer("<span>", "", "</span>", "").Replace(get(b, "/gys/cg/"+purchasestest.Bought)), o.Print, "the receipt of the supplier")
+	require.Contains(t,
+		strings.NewReplacer("<span>", "", "</span>", "").Replace(get(b, "/gys/cg/"+purchasestest.Bought)),
+		o.Print,
+		"the receipt of the supplier",
+	)
 	file := "/cases/" + purchasestest.Bought + "/offers/1/files/"
 	require.Equal(t, "新的报价明细", m.As("street").Do(http.MethodGet, file+"1", nil).Body.String())
 	servertest.RefusedWith(t, m.As("street").Do(http.MethodGet, file+"2", nil), 404, bidding.CodeNone)
 
 	require.Len(t, open.Former, 2, "one was replaced, and one taken back")
 	require.Equal(t, bidding.Waiting, o.Trust)
-	require.Equal(t, purchaseapi.CaseOffers{State: "none", Offers: []purchaseapi.OpenedOffer{}}, caseOffers(m, "clerk"), "he does not open offers")
+	require.Equal(t, purchaseapi.CaseOffers{
+		State:  "none",
+		Offers: []purchaseapi.OpenedOffer{},
+	}, caseOffers(m, "clerk"), "he does not open offers")
 	servertest.RefusedWith(t, m.As("clerk").Do(http.MethodGet, file+"1", nil), 404, bidding.CodeNone)
 	require.Equal(t, open, caseOffers(m, "auditor"), "he reads all that was opened")
-	parts := servertest.Read[[]cases.ArchivePart](t, m.As("auditor").Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/archive", nil))
+	parts := servertest.Read[[]cases.ArchivePart](t,
+		m.As("auditor").Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/archive", nil))
 	i := slices.IndexFunc(parts, func(p cases.ArchivePart) bool { return p.Title == "响应文件" })
 	require.GreaterOrEqual(t, i, 0, "%+v", parts)
-	require.Len(t, parts[i].Papers, 3+len(open.Former), "the offer, its file, their list, and the fingerprints of former offers")
+	require.Len(t, parts[i].Papers, 3+len(open.Former),
+		"the offer, its file, their list, and the fingerprints of former offers")
 	require.Equal(t, "/api/v1"+file+"1?round=1", parts[i].Papers[1].Link)
-	parts = servertest.Read[[]cases.ArchivePart](t, m.As("clerk").Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/archive", nil))
+	parts = servertest.Read[[]cases.ArchivePart](t,
+		m.As("clerk").Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/archive", nil))
 	require.False(t, slices.ContainsFunc(parts, func(p cases.ArchivePart) bool { return p.Title == "响应文件" }))
 	require.Equal(t, 404, m.As("street2").Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/offers", nil).Code)
 }
@@ -121,7 +137,13 @@ func TestOfferRefusals(t *testing.T) {
 	t.Parallel()
 	m := newMarket(t)
 	b := m.Registers(purchasestest.Sunny)
-	for price, words := range map[string]string{"0": "须大于 0", "-5": "请用数字填写", "99999999999999999999": "最多 10 亿元", "2000000000": "最多 10 亿元", "": "请用数字填写"} {
+	for price, words := range map[string]string{
+		"0":                    "须大于 0",
+		"-5":                   "请用数字填写",
+		"99999999999999999999": "最多 10 亿元",
+		"2000000000":           "最多 10 亿元",
+		"":                     "请用数字填写",
+	} {
 		r := b.Offers(price, "已经写好的说明<i>")
 		refuses(t, r, 422, words)
 		require.Contains(t, r.Body.String(), "已经写好的说明&lt;i&gt;")
@@ -143,7 +165,8 @@ func TestOfferRefusals(t *testing.T) {
 	refuses(t, b.Offers("5", "服务"), 404, "没有这个采购")
 }
 
-// TestNoticeBeforeAnAccountIsUsed: whoever registers or signs in reads before what becomes of his data, and which version it was is kept.
+// TestNoticeBeforeAnAccountIsUsed: whoever registers or signs in reads before what becomes of his data, and which
+// version it was is kept.
 func TestNoticeBeforeAnAccountIsUsed(t *testing.T) {
 	t.Parallel()
 	m := newMarket(t)
@@ -163,7 +186,8 @@ func TestNoticeBeforeAnAccountIsUsed(t *testing.T) {
 	}
 }
 
-// TestSupplierSessions: a supplier is no official and an official no supplier, whatever cookie they show, and nobody guesses passwords.
+// TestSupplierSessions: a supplier is no official and an official no supplier, whatever cookie they show, and nobody
+// guesses passwords.
 func TestSupplierSessions(t *testing.T) {
 	t.Parallel()
 	m := newMarket(t)
@@ -173,12 +197,14 @@ func TestSupplierSessions(t *testing.T) {
 	_, officials, _ := strings.Cut(official.Cookie, "=")
 	official.Cookie = auth.PlainCookie + "=" + token
 	servertest.RefusedWith(t, official.Do(http.MethodGet, "/tasks", nil), 401, "auth.signed_out")
-	refuses(t, (&purchasestest.Browser{M: m, Cookie: purchaseapi.PlainSupplier + "=" + officials}).Offers("5", "服务"), 401, "还没有登录")
+	refuses(t, (&purchasestest.Browser{M: m, Cookie: purchaseapi.PlainSupplier + "=" + officials}).Offers("5", "服务"),
+		401, "还没有登录")
 	refuses(t, (&purchasestest.Browser{M: m}).Offers("5", "服务"), 401, "还没有登录")
 	large := strings.Repeat("a", 1<<20) // files are read from those who have signed in alone
 	refuses(t, (&purchasestest.Browser{M: m}).Offers("5", "服务", "a.txt:"+large), 401, "还没有登录")
 	refuses(t, (&purchasestest.Browser{M: m}).Post("/gys/register", url.Values{"name": {large}}), 413, "填写的内容过长")
-	r := b.Send(http.MethodPost, "/gys/cg/"+purchasestest.Bought+"/withdraw", "", "application/x-www-form-urlencoded", "Sec-Fetch-Site", "cross-site")
+	r := b.Send(http.MethodPost, "/gys/cg/"+purchasestest.Bought+"/withdraw", "", "application/x-www-form-urlencoded",
+		"Sec-Fetch-Site", "cross-site")
 	require.Equal(t, 403, r.Code, "another site sends it")
 
 	require.Equal(t, http.StatusSeeOther, b.Post("/gys/logout", nil).Code)
@@ -187,9 +213,18 @@ func TestSupplierSessions(t *testing.T) {
 		return b.Post("/gys/login", url.Values{"code": {code}, "password": {password}})
 	}
 	require.Equal(t, http.StatusSeeOther, login(strings.ToLower(purchasestest.Sunny), servertest.Password).Code)
-	for from, to := range map[string]string{"": "/gys", purchasestest.Bought: "/gys/cg/" + purchasestest.Bought, "//other.example/": "/gys/cg/%2F%2Fother.example%2F"} {
-		require.Contains(t, get((&purchasestest.Browser{M: m}), "/gys/login?cg="+url.QueryEscape(from)), `name="cg" value="`+from+`"`)
-		r := b.Post("/gys/login", url.Values{"code": {purchasestest.Sunny}, "password": {servertest.Password}, "cg": {from}})
+	for from, to := range map[string]string{
+		"":                   "/gys",
+		purchasestest.Bought: "/gys/cg/" + purchasestest.Bought,
+		"//other.example/":   "/gys/cg/%2F%2Fother.example%2F",
+	} {
+		require.Contains(t, get((&purchasestest.Browser{M: m}), "/gys/login?cg="+url.QueryEscape(from)),
+			`name="cg" value="`+from+`"`)
+		r := b.Post("/gys/login", url.Values{
+			"code":     {purchasestest.Sunny},
+			"password": {servertest.Password},
+			"cg":       {from},
+		})
 		require.Equal(t, to, r.Header().Get("Location"), "where he came from, and nowhere else")
 	}
 	refuses(t, login(near, servertest.Password), 401, "不正确")
@@ -209,8 +244,13 @@ func TestRegisterRefusals(t *testing.T) {
 		status       int
 		words        string
 	}{
-		{field: "code", value: purchasestest.Sunny, status: 409, words: "已经注册过"}, {field: "code", value: near[:17] + "3", status: 422, words: "校验码"}, {field: "name", value: " ", status: 422, words: "单位名称"},
-		{field: "password", value: "short", status: 422, words: "至少 12 位"}, {field: "again", value: "another", status: 422, words: "两次输入"}, {field: "phone", value: "没有", status: 422, words: "电话"}, {field: "mail", value: "nobody", status: 422, words: "邮件地址"},
+		{field: "code", value: purchasestest.Sunny, status: 409, words: "已经注册过"},
+		{field: "code", value: near[:17] + "3", status: 422, words: "校验码"},
+		{field: "name", value: " ", status: 422, words: "单位名称"},
+		{field: "password", value: "short", status: 422, words: "至少 12 位"},
+		{field: "again", value: "another", status: 422, words: "两次输入"},
+		{field: "phone", value: "没有", status: 422, words: "电话"},
+		{field: "mail", value: "nobody", status: 422, words: "邮件地址"},
 	} {
 		form := purchasestest.Registration(near)
 		form.Set(c.field, c.value)
@@ -224,10 +264,12 @@ func TestRegisterRefusals(t *testing.T) {
 
 func letters(m purchasestest.Market, login string) []purchaseapi.SupplierLetter {
 	m.T.Helper()
-	return servertest.Read[[]purchaseapi.SupplierLetter](m.T, m.As(login).Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/letters", nil))
+	return servertest.Read[[]purchaseapi.SupplierLetter](m.T,
+		m.As(login).Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/letters", nil))
 }
 
-// TestLetterFromPage: a letter reaches the buyer with the moment it came, and becomes a case at once, in the name of its sender.
+// TestLetterFromPage: a letter reaches the buyer with the moment it came, and becomes a case at once, in the
+// name of its sender.
 func TestLetterFromPage(t *testing.T) {
 	t.Parallel()
 	m := newMarket(t)
@@ -246,22 +288,32 @@ func TestLetterFromPage(t *testing.T) {
 	require.True(t, all[0].May)
 	require.False(t, letters(m, "auditor")[0].May, "he reads, and registers nothing")
 	require.Equal(t, "质疑采购文件", all[0].Title)
-	require.Equal(t, 1, m.Rows("outbox WHERE source LIKE 'letter.%' AND unit = 'XW-01' AND role = 'street.office'"), "the buyer is told once")
+	require.Equal(t, 1, m.Rows("outbox WHERE source LIKE 'letter.%' AND unit = 'XW-01' AND role = 'street.office'"),
+		"the buyer is told once")
 	require.True(t, all[0].At.Equal(m.Now))
 	require.NotEmpty(t, all[0].Case, "nobody has pressed anything")
 
 	m.At(m.Now.AddDate(0, 0, 3))
 	path := "/cases/" + purchasestest.Bought + "/letters/" + all[0].ID
 	servertest.RefusedWith(t, m.As("auditor").Do(http.MethodPost, path, `{}`), 403, "letter.forbidden")
-	servertest.RefusedWith(t, m.As("street").Do(http.MethodPost, "/cases/"+purchasestest.Bought+"/letters/x", `{}`), 404, bidding.CodeNoLetter)
+	servertest.RefusedWith(t, m.As("street").Do(http.MethodPost, "/cases/"+purchasestest.Bought+"/letters/x", `{}`),
+		404, bidding.CodeNoLetter)
 	first := servertest.Read[cases.FilingResult](t, m.As("street").Do(http.MethodPost, path, `{"holds":true}`))
 	again := servertest.Read[cases.FilingResult](t, m.As("street").Do(http.MethodPost, path, `{}`))
 	require.NotEmpty(t, first.Number)
 	require.Equal(t, first.Number, again.Number, "it is one case")
 	var form purchasing.Letter
 	require.NoError(t, json.Unmarshal(m.FormOf(first.Number), &form))
-	require.Equal(t, purchasing.Letter{Case: purchasestest.Bought, By: all[0].Supplier, Code: purchasestest.Sunny, Received: calendar.DateOf(m.Now), About: purchasing.AboutDocuments, Points: "资格条件过高。<b>"}, form)
-	require.Equal(t, purchasing.SupplierActor(purchasestest.Sunny, all[0].Supplier, "XW-01"), m.Commands()["letter."+all[0].ID].Actor)
+	require.Equal(t, purchasing.Letter{
+		Case:     purchasestest.Bought,
+		By:       all[0].Supplier,
+		Code:     purchasestest.Sunny,
+		Received: calendar.DateOf(m.Now),
+		About:    purchasing.AboutDocuments,
+		Points:   "资格条件过高。<b>",
+	}, form)
+	require.Equal(t, purchasing.SupplierActor(purchasestest.Sunny, all[0].Supplier, "XW-01"),
+		m.Commands()["letter."+all[0].ID].Actor)
 	require.Equal(t, first.Number, letters(m, "street")[0].Case)
 
 	for i := range bidding.MaxLetters - 1 {

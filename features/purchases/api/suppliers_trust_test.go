@@ -36,8 +36,8 @@ func renewal(code, reset, password string) url.Values {
 	return url.Values{"code": {code}, "reset": {reset}, "password": {password}, "again": {password}}
 }
 
-// TestForgottenPassword: a code is sent to the address of the account, and only there; whoever asks is answered alike. It is good once, for a
-// quarter of an hour, and signs everybody else out.
+// TestForgottenPassword: a code is sent to the address of the account, and only there; whoever asks is answered alike.
+// It is good once, for a quarter of an hour, and signs everybody else out.
 func TestForgottenPassword(t *testing.T) {
 	t.Parallel()
 	m := newMarket(t)
@@ -70,7 +70,10 @@ func TestForgottenPassword(t *testing.T) {
 	require.Contains(t, get(b, "/gys/unit"), purchasestest.Sunny, "he is signed in")
 	require.NotContains(t, get(old, "/gys"), "我递交的响应文件", "with the old password nobody is")
 	refuses(t, b.Post("/gys/password/new", renewal(purchasestest.Sunny, code, fresh)), 401, "不正确")
-	refuses(t, old.Post("/gys/login", url.Values{"code": {purchasestest.Sunny}, "password": {servertest.Password}}), 401, "不正确")
+	refuses(t, old.Post("/gys/login", url.Values{
+		"code":     {purchasestest.Sunny},
+		"password": {servertest.Password},
+	}), 401, "不正确")
 
 	asks(purchasestest.Sunny)
 	code = regexp.MustCompile(`[A-Z2-7]{4}-[A-Z2-7]{4}-[A-Z2-7]{4}`).FindString((*sent)[1].Text)
@@ -84,7 +87,8 @@ func TestForgottenPassword(t *testing.T) {
 	require.Len(t, *sent, 2+purchaseapi.MaxSent, "nobody floods a mailbox")
 }
 
-// TestMandateFromPage: an offer needs a mandate, which the buyer reviews after the opening. A rejection bars later rounds only.
+// TestMandateFromPage: an offer needs a mandate, which the buyer reviews after the opening. A rejection bars
+// later rounds only.
 func TestMandateFromPage(t *testing.T) {
 	t.Parallel()
 	m := newMarket(t)
@@ -104,7 +108,11 @@ func TestMandateFromPage(t *testing.T) {
 	path := "/suppliers/" + who.ID + "/mandates/" + who.Mandate.ID
 	require.Equal(t, "委托", m.As("street").Do(http.MethodGet, path, nil).Body.String())
 	servertest.RefusedWith(t, m.As("street").Do(http.MethodPost, path, `{"confirmed":false}`), 422, bidding.CodeMandate)
-	require.Equal(t, bidding.Distrust, servertest.Read[purchaseapi.KnownSupplier](t, m.As("street").Do(http.MethodPost, path, `{"confirmed":false,"why":"公章不清楚"}`)).Trust)
+	require.Equal(t,
+		bidding.Distrust,
+		servertest.Read[purchaseapi.KnownSupplier](t,
+			m.As("street").Do(http.MethodPost, path, `{"confirmed":false,"why":"公章不清楚"}`)).Trust,
+	)
 	require.Equal(t, bidding.Distrust, caseOffers(m, "street").Offers[0].Trust)
 	reopens(m, m.App.Clock.Now().Add(-time.Second))
 	require.Equal(t, http.StatusSeeOther, b.Offers("4", "服务").Code, "the round began before the rejection")
@@ -120,7 +128,8 @@ func TestMandateFromPage(t *testing.T) {
 	servertest.RefusedWith(t, m.As("street").Do(http.MethodPost, path, `{"confirmed":true}`), 409, bidding.CodeMandate)
 }
 
-// TestEarlierRounds: what was handed in and written before a purchase began anew stays to be read, by the supplier and by the buyer.
+// TestEarlierRounds: what was handed in and written before a purchase began anew stays to be read, by the supplier
+// and by the buyer.
 func TestEarlierRounds(t *testing.T) {
 	t.Parallel()
 	m := newMarket(t)
@@ -131,7 +140,11 @@ func TestEarlierRounds(t *testing.T) {
 	require.Equal(t, http.StatusSeeOther, b.Writes("question", "第一次的问题").Code)
 	m.Opens()
 	next := m.Tender.Rounds[0].Until.AddDate(0, 0, 7)
-	m.Tender.Rounds = append(m.Tender.Rounds, purchasing.TenderRound{From: next, Until: next.AddDate(0, 0, 20), Taking: true})
+	m.Tender.Rounds = append(m.Tender.Rounds, purchasing.TenderRound{
+		From:   next,
+		Until:  next.AddDate(0, 0, 20),
+		Taking: true,
+	})
 	m.Touch(purchasestest.Bought)
 	m.At(next.Add(time.Hour))
 	require.NotContains(t, get(b, "/gys/cg/"+purchasestest.Bought), "第一次的问题")
@@ -140,9 +153,18 @@ func TestEarlierRounds(t *testing.T) {
 		require.Contains(t, page, words)
 	}
 	require.Equal(t, "sealed", caseOffers(m, "street").State)
-	first := servertest.Read[purchaseapi.CaseOffers](t, m.As("street").Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/offers?round=1", nil))
+	first := servertest.Read[purchaseapi.CaseOffers](t,
+		m.As("street").Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/offers?round=1", nil))
 	require.Equal(t, [3]int{1, 2, 1}, [3]int{first.Round, first.Rounds, len(first.Offers)})
-	require.Equal(t, "明细", m.As("street").Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/offers/1/files/1?round=1", nil).Body.String())
+	require.Equal(t,
+		"明细",
+		m.As("street").Do(http.MethodGet,
+			"/cases/"+purchasestest.Bought+"/offers/1/files/1?round=1", nil).Body.String(),
+	)
 	require.Equal(t, 1, letters(m, "street")[0].Round)
-	require.Equal(t, "none", servertest.Read[purchaseapi.CaseOffers](t, m.As("street").Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/offers?round=3", nil)).State)
+	require.Equal(t,
+		"none",
+		servertest.Read[purchaseapi.CaseOffers](t,
+			m.As("street").Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/offers?round=3", nil)).State,
+	)
 }

@@ -11,7 +11,8 @@ type uploads struct {
 	running sync.Map // supplier id → channel that is closed at the end
 }
 
-// begin waits until the supplier has no upload running, and registers a new one. The caller must call end to release it.
+// begin waits until the supplier has no upload running, and registers a new one. The caller must call
+// end to release it.
 func (u *uploads) begin(ctx context.Context, supplier string) (end func(), err error) {
 	done := make(chan struct{})
 	for {

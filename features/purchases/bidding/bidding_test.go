@@ -24,7 +24,10 @@ func TestReadCode(t *testing.T) {
 	code, err := bidding.ReadCode(" 9135 0100 m000100y43 ")
 	require.NoError(t, err)
 	require.Equal(t, "91350100M000100Y43", code)
-	for _, wrong := range []string{"", "91350100M000100Y4", "91350100M000100Y44", "91350100M000100Y34", "913501O0M000100Y43", "91350100M000100Y4三", "9135A100M000100Y43"} {
+	for _, wrong := range []string{
+		"", "91350100M000100Y4", "91350100M000100Y44", "91350100M000100Y34", "913501O0M000100Y43", "91350100M000100Y4三",
+		"9135A100M000100Y43",
+	} {
 		_, err := bidding.ReadCode(wrong)
 		refused(t, err, bidding.CodeCode)
 	}
@@ -73,12 +76,20 @@ func TestSupplierCheck(t *testing.T) {
 
 func TestReadYuan(t *testing.T) {
 	t.Parallel()
-	for typed, fen := range map[string]int64{"860000": 86_000_000, "860,000.5": 86_000_050, " ¥0.01元": 1, "0": 0, "１２万": 12_000_000} {
+	for typed, fen := range map[string]int64{
+		"860000":    86_000_000,
+		"860,000.5": 86_000_050,
+		" ¥0.01元":   1,
+		"0":         0,
+		"１２万":       12_000_000,
+	} {
 		got, err := bidding.ReadYuan(typed)
 		require.NoError(t, err, typed)
 		require.Equal(t, fen, got, typed)
 	}
-	for _, wrong := range []string{"", "-1", "1.234", "1200,50", ".5", "1e9", "9223372036854775808", "八十万", "1.2.3", "+1"} {
+	for _, wrong := range []string{
+		"", "-1", "1.234", "1200,50", ".5", "1e9", "9223372036854775808", "八十万", "1.2.3", "+1",
+	} {
 		_, err := bidding.ReadYuan(wrong)
 		refused(t, err, bidding.CodePrice)
 	}

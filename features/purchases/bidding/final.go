@@ -27,8 +27,8 @@ func (f Final) Invitation(supplier string) (Offer, bool) {
 	return slicex.Find(f.Invited, func(o Offer) bool { return o.Supplier.ID == supplier })
 }
 
-// Finals returns the state of each round of final prices (calls) that followed round r, with the prices of the closed ones decrypted.
-// Unless calls is empty, it calls Open on r, and so refuses before r's deadline.
+// Finals returns the state of each round of final prices (calls) that followed round r, with the prices of the closed
+// ones decrypted. Unless calls is empty, it calls Open on r, and so refuses before r's deadline.
 func (s Safe) Finals(ctx context.Context, r Round, calls []purchasing.FinalRound) ([]Final, error) {
 	if len(calls) == 0 {
 		return nil, nil
@@ -37,7 +37,9 @@ func (s Safe) Finals(ctx context.Context, r Round, calls []purchasing.FinalRound
 	if err != nil {
 		return nil, err
 	}
-	firms := slicex.Map(offers, func(o Offer) identity.Firm { return identity.Firm{Name: o.Supplier.Name, Code: o.Supplier.Code} })
+	firms := slicex.Map(offers, func(o Offer) identity.Firm {
+		return identity.Firm{Name: o.Supplier.Name, Code: o.Supplier.Code}
+	})
 	all, left := make([]Final, len(calls)), map[string]bool{}
 	for i, call := range calls {
 		f := Final{Round: Round{Case: r.Case, No: r.No, Final: i + 1, Until: call.Until}, Call: call}
@@ -61,8 +63,8 @@ func (s Safe) Finals(ctx context.Context, r Round, calls []purchasing.FinalRound
 	return all, nil
 }
 
-// openFinal decrypts the final prices once the deadline has passed, or earlier if every invited bidder has submitted and no paper
-// price is awaited (paperDue), because a price cannot be replaced. Until then closed is false.
+// openFinal decrypts the final prices once the deadline has passed, or earlier if every invited bidder has submitted
+// and no paper price is awaited (paperDue), because a price cannot be replaced. Until then closed is false.
 func (s Safe) openFinal(ctx context.Context, f Final, paperDue bool) (prices []Offer, closed bool, err error) {
 	prices, err = s.Open(ctx, f.Round)
 	if refusal := procedure.AsError(err); refusal == nil || refusal.Code != CodeSealed {
@@ -89,7 +91,8 @@ func ReadFinal(typed string) (int64, error) {
 	return fen, CheckPrice(fen)
 }
 
-// SubmitFinal seals and stores an invited supplier's final price. A repeat changes nothing; a different or late price is refused.
+// SubmitFinal seals and stores an invited supplier's final price. A repeat changes nothing; a different or late
+// price is refused.
 func (s Safe) SubmitFinal(ctx context.Context, f Final, who Supplier, fen int64) error {
 	if err := CheckPrice(fen); err != nil {
 		return err
@@ -97,16 +100,18 @@ func (s Safe) SubmitFinal(ctx context.Context, f Final, who Supplier, fen int64)
 	return s.putFinal(ctx, f, Offer{Supplier: who, Price: fen})
 }
 
-// Leave records that an invited supplier leaves the negotiation, as a sealed final price of 0. It refuses if late or after a real price.
+// Leave records that an invited supplier leaves the negotiation, as a sealed final price of 0. It refuses if late or
+// after a real price.
 func (s Safe) Leave(ctx context.Context, f Final, who Supplier) error {
 	return s.putFinal(ctx, f, Offer{Supplier: who})
 }
 
-// putFinal seals and stores an invited supplier's final price, where 0 means that it leaves. It accepts a repeat of the same
-// price, and refuses a different or late one.
+// putFinal seals and stores an invited supplier's final price, where 0 means that it leaves. It accepts a repeat of the
+// same price, and refuses a different or late one.
 func (s Safe) putFinal(ctx context.Context, f Final, o Offer) error {
 	if _, invited := f.Invitation(o.Supplier.ID); !invited {
-		return procedure.Errorf(procedure.Forbidden, CodeNone, "只有在网上递交了响应文件、通过资格审查而且没有退出的供应商，才在这里提交最后报价。在系统外递交的，请书面交给采购单位。")
+		return procedure.Errorf(procedure.Forbidden, CodeNone,
+			"只有在网上递交了响应文件、通过资格审查而且没有退出的供应商，才在这里提交最后报价。在系统外递交的，请书面交给采购单位。")
 	}
 	own, err := s.Receipts(ctx, []Round{f.Round}, o.Supplier.ID)
 	if r, has := own[0]; err != nil || (has && r.Offer.Price == o.Price) {
@@ -119,13 +124,19 @@ func (s Safe) putFinal(ctx context.Context, f Final, o Offer) error {
 	if err != nil {
 		return err
 	}
-	h := Handover{Round: key.pseudonym(f.Round, ""), Bidder: key.pseudonym(f.Round, o.Supplier.ID), Until: f.Round.Until, Once: true}
+	h := Handover{
+		Round:  key.pseudonym(f.Round, ""),
+		Bidder: key.pseudonym(f.Round, o.Supplier.ID),
+		Until:  f.Round.Until,
+		Once:   true,
+	}
 	_, err = s.Store.PutOffer(ctx, h, s.Clock, func(at time.Time) ([]byte, error) {
 		o.At = at
 		return key.encryptOffer(f.Round, h.Bidder, o)
 	})
 	if refusal := procedure.AsError(err); refusal != nil && refusal.Code == CodeLate {
-		return procedure.Errorf(procedure.Conflict, CodeLate, "已经过了最后报价的截止时间，这次没有收下。请马上联系采购单位。")
+		return procedure.Errorf(procedure.Conflict, CodeLate,
+			"已经过了最后报价的截止时间，这次没有收下。请马上联系采购单位。")
 	}
 	return err
 }

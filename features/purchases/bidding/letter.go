@@ -23,12 +23,20 @@ type Letter struct {
 	At       time.Time // the time of arrival, by the database's clock
 }
 
-// Key returns the id of the command that files the letter as a case. No API request can use this id, so a letter is filed once.
+// Key returns the id of the command that files the letter as a case. No API request can use this id, so a
+// letter is filed once.
 func (l Letter) Key() string { return "letter." + l.ID }
 
 // Content returns the letter in the form that a procedure reads.
 func (l Letter) Content() purchasing.Letter {
-	return purchasing.Letter{Case: l.Case, By: l.Supplier.Name, Code: l.Supplier.Code, Received: calendar.DateOf(l.At), About: l.About, Points: l.Points}
+	return purchasing.Letter{
+		Case:     l.Case,
+		By:       l.Supplier.Name,
+		Code:     l.Supplier.Code,
+		Received: calendar.DateOf(l.At),
+		About:    l.About,
+		Points:   l.Points,
+	}
 }
 
 // MaxLetters is how many letters a supplier may write about one purchase.
@@ -40,7 +48,8 @@ func (l Letter) Check(enclosed ...File) (Letter, error) {
 		return l, procedure.Errorf(procedure.Invalid, CodeLetter, "请选择是询问，还是质疑什么。")
 	}
 	n := utf8.RuneCountInString(l.Points)
-	if n == 0 || n > maxStatement || !utf8.ValidString(l.Points) || slices.ContainsFunc([]rune(l.Points), isForbiddenControl) {
+	if n == 0 || n > maxStatement || !utf8.ValidString(l.Points) ||
+		slices.ContainsFunc([]rune(l.Points), isForbiddenControl) {
 		return l, procedure.Errorf(procedure.Invalid, CodeLetter, "请写明事项和理由，最多 %d 个字。", maxStatement)
 	}
 	content := fmt.Appendf(nil, "%q %q %q %q", l.Case, l.Supplier.ID, l.About, l.Points)

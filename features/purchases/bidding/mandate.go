@@ -8,7 +8,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// Mandate is a letter of authorisation (授权委托书) with an organisation's stamp. An official compares it with the account.
+// Mandate is a letter of authorisation (授权委托书) with an organisation's stamp. An official compares it
+// with the account.
 type Mandate struct {
 	ID       string    `json:"id"`
 	Supplier string    `json:"supplier"` // id
@@ -67,7 +68,8 @@ func (m Mandate) Last() Verdict {
 func (m Mandate) Judge(v Verdict) (Mandate, error) {
 	v.Why = strings.TrimSpace(v.Why)
 	if (!v.Confirmed && v.Why == "") || utf8.RuneCountInString(v.Why) > 200 {
-		return m, procedure.Errorf(procedure.Invalid, CodeMandate, "不予通过的，请写明理由，最多 200 个字：供应商会看到。")
+		return m, procedure.Errorf(procedure.Invalid, CodeMandate,
+			"不予通过的，请写明理由，最多 200 个字：供应商会看到。")
 	}
 	if last := m.Last(); len(m.Verdicts) > 0 && last.Confirmed == v.Confirmed && last.Why == v.Why {
 		return m, nil
@@ -76,8 +78,8 @@ func (m Mandate) Judge(v Verdict) (Mandate, error) {
 	return m, nil
 }
 
-// TrustFor returns the state that counts for a round that began at from. A rejection bars only later rounds, so that one
-// official cannot keep a supplier out of a running one.
+// TrustFor returns the state that counts for a round that began at from. A rejection bars only later rounds, so that
+// one official cannot keep a supplier out of a running one.
 func (m Mandate) TrustFor(from time.Time) Trust {
 	if m.Trust() == Distrust && !m.Last().At.Before(from) {
 		return Waiting
@@ -85,14 +87,16 @@ func (m Mandate) TrustFor(from time.Time) Trust {
 	return m.Trust()
 }
 
-// MayOffer returns an error if the supplier has no mandate or a rejected one. An unreviewed mandate is enough, so that a supplier does
-// not depend on how quickly an official works. Offers already accepted stay valid whatever the review finds.
+// MayOffer returns an error if the supplier has no mandate or a rejected one. An unreviewed mandate is enough,
+// so that a supplier does not depend on how quickly an official works. Offers already accepted stay valid
+// whatever the review finds.
 func (t Trust) MayOffer() error {
 	switch t {
 	case Unproven:
 		return procedure.Errorf(procedure.Forbidden, CodeMandate, "递交响应文件以前，请先上传加盖公章的授权委托书。")
 	case Distrust:
-		return procedure.Errorf(procedure.Forbidden, CodeMandate, "授权委托书没有通过核实，不能递交或者修改响应文件。已经收到的仍然有效。请重新上传授权委托书。")
+		return procedure.Errorf(procedure.Forbidden, CodeMandate,
+			"授权委托书没有通过核实，不能递交或者修改响应文件。已经收到的仍然有效。请重新上传授权委托书。")
 	}
 	return nil
 }

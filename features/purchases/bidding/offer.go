@@ -82,8 +82,10 @@ func (o Offer) Check() error {
 	}
 	if n := utf8.RuneCountInString(o.Statement); n == 0 && len(o.Files) == 0 {
 		return procedure.Errorf(procedure.Invalid, CodeText, "请写明怎样提供服务，或者上传文件。")
-	} else if n > maxStatement || !utf8.ValidString(o.Statement) || strings.ContainsFunc(o.Statement, isForbiddenControl) {
-		return procedure.Errorf(procedure.Invalid, CodeText, "说明最多 %d 个字，不能有特殊控制字符；更长的内容请放在文件里。", maxStatement)
+	} else if n > maxStatement || !utf8.ValidString(o.Statement) ||
+		strings.ContainsFunc(o.Statement, isForbiddenControl) {
+		return procedure.Errorf(procedure.Invalid, CodeText,
+			"说明最多 %d 个字，不能有特殊控制字符；更长的内容请放在文件里。", maxStatement)
 	}
 	return nil
 }

@@ -33,7 +33,8 @@ func ReadLines(typed string) (all []Line, err error) {
 			return nil, err
 		}
 		if all = append(all, l); len(all) > maxLines {
-			return nil, procedure.Errorf(procedure.Invalid, CodeLines, "预算明细最多 %d 行，更细的请放在文件里。", maxLines)
+			return nil, procedure.Errorf(procedure.Invalid, CodeLines, "预算明细最多 %d 行，更细的请放在文件里。",
+				maxLines)
 		}
 	}
 	return all, nil
@@ -45,7 +46,9 @@ var budgetLine = regexp.MustCompile(`^(.*?) ((?:人民币 ?)?(?:[¥￥] ?)?[^ ]+
 // readLine parses one budget line, a name followed by an amount in yuan. It refuses an ambiguous amount.
 func readLine(text string) (l Line, err error) {
 	var name, amount string
-	m := budgetLine.FindStringSubmatch(strings.Join(strings.Fields(strings.NewReplacer("：", " ", ":", " ").Replace(text)), " "))
+	m := budgetLine.FindStringSubmatch(
+		strings.Join(strings.Fields(strings.NewReplacer("：", " ", ":", " ").Replace(text)), " "),
+	)
 	if m != nil {
 		name, amount = m[1], m[2]
 	}
@@ -56,31 +59,38 @@ func readLine(text string) (l Line, err error) {
 	switch {
 	case err != nil && len(rules.YuanReadings(amount)) > 0:
 		return l, procedure.Errorf(procedure.Invalid, CodeLines, "预算明细里%.60s的金额%s。", name, err)
-	case err != nil || name == "" || utf8.RuneCountInString(name) > maxName || !utf8.ValidString(name) || strings.ContainsFunc(name, isForbiddenControl):
-		return l, procedure.Errorf(procedure.Invalid, CodeLines, "预算明细每行写一项：先写名称，空一格，再写金额，如：志愿者补贴 12000。请检查“%.60s”。", text)
+	case err != nil || name == "" || utf8.RuneCountInString(name) > maxName || !utf8.ValidString(name) ||
+		strings.ContainsFunc(name, isForbiddenControl):
+		return l, procedure.Errorf(procedure.Invalid, CodeLines,
+			"预算明细每行写一项：先写名称，空一格，再写金额，如：志愿者补贴 12000。请检查“%.60s”。", text)
 	case spaced && notGrouped == nil:
-		return l, procedure.Errorf(procedure.Invalid, CodeLines, "预算明细“%.60s”的金额是 %s 元，还是 %s 元？金额里请不要空格，名称末尾的数字请带上单位。",
+		return l, procedure.Errorf(procedure.Invalid, CodeLines,
+			"预算明细“%.60s”的金额是 %s 元，还是 %s 元？金额里请不要空格，名称末尾的数字请带上单位。",
 			text, rules.Yuan(l.Fen), rules.Yuan(grouped))
 	}
 	return l, nil
 }
 
-// CheckProposal validates an offer as a project proposal and returns it normalized. It refuses a firm where the call admits only
-// social organisations, a missing project name, a sum above the call's maximum, and budget lines that do not add up to the sum.
+// CheckProposal validates an offer as a project proposal and returns it normalized. It refuses a firm where the call
+// admits only social organisations, a missing project name, a sum above the call's maximum, and budget lines that do
+// not add up to the sum.
 func (o Offer) CheckProposal(c purchasing.Call) (Offer, error) {
 	if c.Social && !o.Supplier.Social() {
-		return o, procedure.Errorf(procedure.Forbidden, CodeSocial, "这次征集只限民政部门登记的社会组织，您登记的统一社会信用代码不是社会组织的。")
+		return o, procedure.Errorf(procedure.Forbidden, CodeSocial,
+			"这次征集只限民政部门登记的社会组织，您登记的统一社会信用代码不是社会组织的。")
 	}
 	var err error
 	if o.Project, err = readTextField(o.Project, "项目名称", maxName); err != nil {
 		return o, err
 	}
 	if o.Price < 1 || o.Price > c.Most {
-		return o, procedure.Errorf(procedure.Invalid, CodePrice, "申请金额须大于 0，每个项目最多申请 %s 元。", rules.Yuan(c.Most))
+		return o, procedure.Errorf(procedure.Invalid, CodePrice, "申请金额须大于 0，每个项目最多申请 %s 元。",
+			rules.Yuan(c.Most))
 	}
 	sum := slicex.Sum(o.Lines, func(l Line) int64 { return l.Fen })
 	if sum != o.Price {
-		return o, procedure.Errorf(procedure.Invalid, CodeLines, "预算明细合计 %s 元，申请金额是 %s 元：两者须相等。", rules.Yuan(sum), rules.Yuan(o.Price))
+		return o, procedure.Errorf(procedure.Invalid, CodeLines, "预算明细合计 %s 元，申请金额是 %s 元：两者须相等。",
+			rules.Yuan(sum), rules.Yuan(o.Price))
 	}
 	return o, nil
 }

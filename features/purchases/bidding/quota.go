@@ -36,11 +36,16 @@ func (u Usage) Admit(size int64) error {
 	const kept = "这一份没有收下，已经收到的仍然有效。"
 	switch {
 	case u.Own >= MaxOffers:
-		return procedure.Errorf(procedure.Conflict, CodeQuota, "每家单位在一次征集里最多递交 %d 次。%s还要修改的，请在截止以前书面交给采购单位。", MaxOffers, kept)
+		return procedure.Errorf(procedure.Conflict, CodeQuota,
+			"每家单位在一次征集里最多递交 %d 次。%s还要修改的，请在截止以前书面交给采购单位。", MaxOffers, kept)
 	case u.OwnBytes+size > MaxOfferBytes:
-		return procedure.Errorf(procedure.Conflict, CodeQuota, "每家单位在一次征集里上传的文件累计不超过 %d MB。%s请压缩文件；没有改动的文件不重复计算。", MaxOfferBytes>>20, kept)
+		return procedure.Errorf(procedure.Conflict, CodeQuota,
+			"每家单位在一次征集里上传的文件累计不超过 %d MB。%s请压缩文件；没有改动的文件不重复计算。",
+			MaxOfferBytes>>20, kept)
 	case u.Own >= ReservedOffers && (u.All >= RoundOffers || u.AllBytes+size > RoundBytes):
-		return procedure.Errorf(procedure.Conflict, CodeQuota, "这次征集的存储空间已满，每家单位只能递交 %d 次。%s还要修改的，请在截止以前书面交给采购单位。", ReservedOffers, kept)
+		return procedure.Errorf(procedure.Conflict, CodeQuota,
+			"这次征集的存储空间已满，每家单位只能递交 %d 次。%s还要修改的，请在截止以前书面交给采购单位。",
+			ReservedOffers, kept)
 	}
 	return nil
 }
@@ -56,18 +61,21 @@ func (all Mandates) Last() Mandate {
 	return all[len(all)-1]
 }
 
-// Admit checks whether m may be uploaded, and reports whether its file differs from the last mandate's. It refuses the same file
-// if that mandate was rejected, and a new file beyond the quota. Replacing a rejected mandate is exempt from the quota.
+// Admit checks whether m may be uploaded, and reports whether its file differs from the last mandate's. It refuses
+// the same file if that mandate was rejected, and a new file beyond the quota. Replacing a rejected mandate is
+// exempt from the quota.
 func (all Mandates) Admit(m Mandate) (differs bool, err error) {
 	last := all.Last()
 	same, rejected := last.ID != "" && last.SHA256 == m.SHA256, last.Trust() == Distrust
 	switch {
 	case same && rejected:
-		return false, procedure.Errorf(procedure.Conflict, CodeMandate, "这就是没有通过核实的那一份。请按写明的理由改正，或者重新拍照以后上传。")
+		return false, procedure.Errorf(procedure.Conflict, CodeMandate,
+			"这就是没有通过核实的那一份。请按写明的理由改正，或者重新拍照以后上传。")
 	case same:
 		return false, nil
 	case !rejected && len(all) >= MaxMandates && m.At.Sub(all[len(all)-MaxMandates].At) < MandatePeriod:
-		return false, procedure.Errorf(procedure.Conflict, CodeMandates, "30 天内最多上传 %d 份授权委托书。这一份没有收下，上一份仍然有效，可以照常递交。", MaxMandates)
+		return false, procedure.Errorf(procedure.Conflict, CodeMandates,
+			"30 天内最多上传 %d 份授权委托书。这一份没有收下，上一份仍然有效，可以照常递交。", MaxMandates)
 	}
 	return true, nil
 }

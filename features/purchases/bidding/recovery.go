@@ -69,12 +69,14 @@ type Decision struct {
 	Why       string
 }
 
-// Decide returns the request with the decision d. It refuses unless r is pending at now (engine time); declining needs a reason.
+// Decide returns the request with the decision d. It refuses unless r is pending at now (engine time);
+// declining needs a reason.
 func (r Recovery) Decide(d Decision, now time.Time) (Recovery, error) {
 	why := strings.TrimSpace(d.Why)
 	switch {
 	case r.State(now) != Requested:
-		return r, procedure.Errorf(procedure.Conflict, CodeRecovery, "这项申请已经复核过，或者已经失效，请刷新。还要重设的，请街道社区办重新申请。")
+		return r, procedure.Errorf(procedure.Conflict, CodeRecovery,
+			"这项申请已经复核过，或者已经失效，请刷新。还要重设的，请街道社区办重新申请。")
 	case (!d.Confirmed && why == "") || utf8.RuneCountInString(why) > 200:
 		return r, procedure.Errorf(procedure.Invalid, CodeRecovery, "不同意的，请写明理由，最多 200 个字。")
 	}

@@ -21,22 +21,26 @@ type Blobs interface {
 	Delete(ctx context.Context, key string) error
 }
 
-// Safe stores offers encrypted. Before a round closes it decrypts an offer only for its own supplier. The API has no other access.
+// Safe stores offers encrypted. Before a round closes it decrypts an offer only for its own supplier. The API
+// has no other access.
 type Safe struct {
 	Store Store
 	Blobs Blobs // holds the files; without it no file can be read
 	Key   Keys
 	Clock func(time.Time) time.Time // converts the database's time to case time
-	// Filed returns the filing of a case, whose rules say how long withdrawn offers are retained. If nil, the embedded pack applies.
+	// Filed returns the filing of a case, whose rules say how long withdrawn offers are retained. If nil, the
+	// embedded pack applies.
 	Filed func(ctx context.Context, number string) (procedure.Filing, error)
 }
 
-// Put validates, encrypts and stores an offer, replacing the supplier's earlier one. If the store refuses it, its files are deleted.
+// Put validates, encrypts and stores an offer, replacing the supplier's earlier one. If the store refuses it, its
+// files are deleted.
 func (s Safe) Put(ctx context.Context, r Round, o Offer) (Receipt, error) {
 	return s.putReplacing(ctx, r, o, Offer{})
 }
 
-// putReplacing is Put for an offer that replaces current. Files that both share are kept. It refuses if current was replaced meanwhile.
+// putReplacing is Put for an offer that replaces current. Files that both share are kept. It refuses if current was
+// replaced meanwhile.
 func (s Safe) putReplacing(ctx context.Context, r Round, o, current Offer) (Receipt, error) {
 	if err := o.Check(); err != nil {
 		return Receipt{}, err
@@ -77,7 +81,8 @@ func (s Safe) putReplacing(ctx context.Context, r Round, o, current Offer) (Rece
 	return Receipt{At: kept.At, Fingerprint: Fingerprint(kept.Body), Files: len(o.Files)}, nil
 }
 
-// Drop withdraws a supplier's offer, and keeps a record of it (Withdrawn). It refuses after the deadline, or if there is no offer.
+// Drop withdraws a supplier's offer, and keeps a record of it (Withdrawn). It refuses after the deadline, or if
+// there is no offer.
 func (s Safe) Drop(ctx context.Context, r Round, supplier string) error {
 	key, err := s.Key.Of(ctx, r.Case)
 	if err != nil {
@@ -105,7 +110,8 @@ func (s Safe) Receipts(ctx context.Context, rounds []Round, supplier string) (ma
 		if err != nil {
 			return nil, err
 		}
-		o, _ := key.decryptOffer(r, k.Bidder, k.Body) // a damaged offer keeps its receipt, and has no file that can be read
+		// a damaged offer keeps its receipt, and has no file that can be read
+		o, _ := key.decryptOffer(r, k.Bidder, k.Body)
 		all[at[k.Bidder]] = Receipt{At: k.At, Fingerprint: Fingerprint(k.Body), Files: len(o.Files), Offer: o}
 	}
 	return all, err
@@ -122,23 +128,32 @@ func (s Safe) Unopened(ctx context.Context, r Round) (all []Receipt, err error) 
 	return slicex.Map(kept, func(k Sealed) Receipt { return Receipt{At: k.At, Fingerprint: Fingerprint(k.Body)} }), err
 }
 
-// Open closes a round to further offers and decrypts them, in order of arrival. Before the deadline it returns CodeSealed.
-// Of fewer than r.Least offers it withholds the content.
+// Open closes a round to further offers and decrypts them, in order of arrival. Before the deadline it returns
+// CodeSealed. Of fewer than r.Least offers it withholds the content.
 func (s Safe) Open(ctx context.Context, r Round) ([]Offer, error) {
 	key, err := s.Key.Of(ctx, r.Case)
 	if err != nil {
 		return nil, err
 	}
-	offers, err := key.OffersOf(r, func(round string) ([]Sealed, error) { return s.Store.EndRound(ctx, round, r.Until, s.Clock) })
+	offers, err := key.OffersOf(r, func(round string) ([]Sealed, error) {
+		return s.Store.EndRound(ctx, round, r.Until, s.Clock)
+	})
 	if len(offers) < r.Least {
 		for i, o := range offers {
-			offers[i] = Offer{Supplier: o.Supplier, Members: o.Members, At: o.At, Fingerprint: o.Fingerprint, Withheld: true}
+			offers[i] = Offer{
+				Supplier:    o.Supplier,
+				Members:     o.Members,
+				At:          o.At,
+				Fingerprint: o.Fingerprint,
+				Withheld:    true,
+			}
 		}
 	}
 	return offers, err
 }
 
-// PutFile encrypts and stores one file of the MIME type kind, and returns its description. The caller must add that to the offer.
+// PutFile encrypts and stores one file of the MIME type kind, and returns its description. The caller must add
+// that to the offer.
 func (s Safe) PutFile(ctx context.Context, r Round, supplier, name, kind string, content []byte) (File, error) {
 	key, err := s.Key.Of(ctx, r.Case)
 	if err != nil {
@@ -172,7 +187,9 @@ func (s Safe) File(ctx context.Context, r Round, o Offer, f File) ([]byte, error
 }
 
 // bidderPseudonyms returns a supplier's pseudonym in each round, and the index in rounds of each pseudonym.
-func (s Safe) bidderPseudonyms(ctx context.Context, rounds []Round, supplier string) (at map[string]int, bidders []string, _ error) {
+func (s Safe) bidderPseudonyms(
+	ctx context.Context, rounds []Round, supplier string,
+) (at map[string]int, bidders []string, _ error) {
 	at, bidders = map[string]int{}, make([]string, len(rounds))
 	for i, r := range rounds {
 		key, err := s.Key.Of(ctx, r.Case)

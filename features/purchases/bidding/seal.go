@@ -15,8 +15,8 @@ import (
 // Key encrypts offers at rest, so that the database or a copy of it reveals neither what was offered nor by whom.
 type Key seal.Key
 
-// Keys returns the key of a purchase, which stays that of its filing across key rotations. For the empty number it returns the key
-// that all purchases share for the blob keys of files.
+// Keys returns the key of a purchase, which stays that of its filing across key rotations. For the empty number it
+// returns the key that all purchases share for the blob keys of files.
 type Keys interface {
 	Of(ctx context.Context, number string) (Key, error)
 }
@@ -35,14 +35,15 @@ func (k Key) derive(r Round, purpose, who string) seal.Key {
 	return seal.Key(k).For(fmt.Sprintf("%s %q %d %q", purpose, r.Case, r.No, who))
 }
 
-// pseudonym returns the keyed hash that stands for a supplier in the stored data of round r. who is the supplier's id; with "" the hash
-// stands for the round itself. Pseudonyms of two purchases cannot be linked.
+// pseudonym returns the keyed hash that stands for a supplier in the stored data of round r. who is the supplier's id;
+// with "" the hash stands for the round itself. Pseudonyms of two purchases cannot be linked.
 func (k Key) pseudonym(r Round, who string) string {
 	name := k.derive(r, "name", who)
 	return hex.EncodeToString(name[:16])
 }
 
-// MessageAlias returns a supplier's pseudonym in the message about one event. It cannot be joined with an offer or another message.
+// MessageAlias returns a supplier's pseudonym in the message about one event. It cannot be joined with an offer
+// or another message.
 func (k Key) MessageAlias(seq int64, supplier string) string {
 	alias := seal.Key(k).For(fmt.Sprintf("message %d %q", seq, supplier))
 	return hex.EncodeToString(alias[:16])
@@ -50,7 +51,8 @@ func (k Key) MessageAlias(seq int64, supplier string) string {
 
 func (k Key) roundCipher(r Round) seal.Lock { return k.derive(r, "seal", "").Lock() }
 
-// decrypt decrypts data of round r. owner is the label with which the data was sealed; a mismatch or damage gives CodeBroken.
+// decrypt decrypts data of round r. owner is the label with which the data was sealed; a mismatch or damage
+// gives CodeBroken.
 func (k Key) decrypt(r Round, owner string, sealed []byte) ([]byte, error) {
 	content, ok := k.roundCipher(r).Open(owner, sealed)
 	if !ok {
@@ -60,10 +62,12 @@ func (k Key) decrypt(r Round, owner string, sealed []byte) ([]byte, error) {
 }
 
 func undecryptableError() error {
-	return procedure.Errorf(procedure.Conflict, CodeBroken, "有一份响应文件打不开：它在数据库里被改动过，或者系统换了密钥。请联系系统管理员，用备份核对（政府采购法第四十二条：采购文件不得变造）。")
+	return procedure.Errorf(procedure.Conflict, CodeBroken,
+		"有一份响应文件打不开：它在数据库里被改动过，或者系统换了密钥。请联系系统管理员，用备份核对（政府采购法第四十二条：采购文件不得变造）。")
 }
 
-// paddingBlock is the block size to which an offer is padded, so that its length does not reveal an extra digit of the price.
+// paddingBlock is the block size to which an offer is padded, so that its length does not reveal an extra
+// digit of the price.
 const paddingBlock = 1024
 
 func (k Key) encryptOffer(r Round, bidder string, o Offer) ([]byte, error) {
@@ -90,7 +94,8 @@ func (k Key) decryptOffer(r Round, bidder string, sealed []byte) (o Offer, err e
 	return o, nil
 }
 
-// Fingerprint returns the hash of an encrypted offer. It reveals nothing of the content, and changes if the ciphertext does.
+// Fingerprint returns the hash of an encrypted offer. It reveals nothing of the content, and changes if
+// the ciphertext does.
 func Fingerprint(sealed []byte) string {
 	sum := sha256.Sum256(sealed)
 	return hex.EncodeToString(sum[:16])

@@ -25,7 +25,8 @@ type Reader interface {
 	Usage(ctx context.Context, round, bidder string) (Usage, error)
 	// Reset returns the reset code that was sent to a supplier, or the zero value if there is none.
 	Reset(ctx context.Context, supplier string) (Reset, error)
-	// WithdrawnOffers returns the withdrawn offers of the bidders, and WithdrawnOffersOf those of a round, in the order in which they ended.
+	// WithdrawnOffers returns the withdrawn offers of the bidders, and WithdrawnOffersOf those of a round, in the order
+	// in which they ended.
 	WithdrawnOffers(ctx context.Context, bidders []string) ([]Withdrawn, error)
 	WithdrawnOffersOf(ctx context.Context, round string) ([]Withdrawn, error)
 	// SealedOffers returns the encrypted offers of the bidders, given by pseudonym.
@@ -94,13 +95,18 @@ type Store interface {
 	AddMandate(ctx context.Context, m Mandate) error
 	// JudgeMandate adds a verdict to one of a supplier's mandates. It returns CodeMandate if there is no such mandate.
 	JudgeMandate(ctx context.Context, supplier, id string, v Verdict) (Mandate, error)
-	// PutOffer stores an offer, replacing the bidder's earlier one, whose record is kept. seal is called with the time of arrival.
-	PutOffer(ctx context.Context, h Handover, clock func(time.Time) time.Time, seal func(at time.Time) ([]byte, error)) (Sealed, error)
+	// PutOffer stores an offer, replacing the bidder's earlier one, whose record is kept. seal is called with
+	// the time of arrival.
+	PutOffer(
+		ctx context.Context, h Handover, clock func(time.Time) time.Time, seal func(at time.Time) ([]byte, error),
+	) (Sealed, error)
 	// DropOffer withdraws an offer and keeps its record. It returns CodeNone if there is none.
 	DropOffer(ctx context.Context, h Handover, clock func(time.Time) time.Time) error
-	// UnclearedOffers returns a batch of withdrawn offers whose files are due for deletion. ClearOffer records the deletion.
+	// UnclearedOffers returns a batch of withdrawn offers whose files are due for deletion. ClearOffer
+	// records the deletion.
 	UnclearedOffers(ctx context.Context, clock func(time.Time) time.Time) ([]Withdrawn, error)
 	ClearOffer(ctx context.Context, f Withdrawn) error
-	// EndRound closes a round to further offers and returns them in order of arrival. Before the deadline it returns CodeSealed.
+	// EndRound closes a round to further offers and returns them in order of arrival. Before the deadline it
+	// returns CodeSealed.
 	EndRound(ctx context.Context, round string, until time.Time, clock func(time.Time) time.Time) ([]Sealed, error)
 }

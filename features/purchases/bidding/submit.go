@@ -66,8 +66,13 @@ func (s Safe) Submit(ctx context.Context, r Round, o Offer, contents [][]byte) (
 }
 
 func (o Offer) hasSameContent(stored Offer) bool {
-	return stored.Fingerprint != "" && o.Price == stored.Price && o.Project == stored.Project && o.Statement == stored.Statement &&
-		slices.Equal(o.Lines, stored.Lines) && slices.Equal(o.Members, stored.Members) && slices.Equal(o.Files, stored.Files)
+	return stored.Fingerprint != "" &&
+		o.Price == stored.Price &&
+		o.Project == stored.Project &&
+		o.Statement == stored.Statement &&
+		slices.Equal(o.Lines, stored.Lines) &&
+		slices.Equal(o.Members, stored.Members) &&
+		slices.Equal(o.Files, stored.Files)
 }
 
 // filesNotIn returns the files, each blob once, whose blobs are not among others.

@@ -61,9 +61,11 @@ func ReadCode(typed string) (string, error) {
 	code, valid := identity.CreditCode(typed)
 	switch {
 	case len(code) != 18:
-		return "", procedure.Errorf(procedure.Invalid, CodeCode, "统一社会信用代码是 18 位数字和大写字母，请对照营业执照或者登记证书填写。")
+		return "", procedure.Errorf(procedure.Invalid, CodeCode,
+			"统一社会信用代码是 18 位数字和大写字母，请对照营业执照或者登记证书填写。")
 	case !valid:
-		return "", procedure.Errorf(procedure.Invalid, CodeCode, "统一社会信用代码有误：最后一位是校验码，和前面的对不上。请对照营业执照或者登记证书核对。")
+		return "", procedure.Errorf(procedure.Invalid, CodeCode,
+			"统一社会信用代码有误：最后一位是校验码，和前面的对不上。请对照营业执照或者登记证书核对。")
 	}
 	return code, nil
 }
@@ -79,7 +81,11 @@ func (s Supplier) Check() (Supplier, error) {
 		value *string
 		title string
 		most  int
-	}{{value: &s.Name, title: "单位名称", most: 60}, {value: &s.Contact, title: "联系人", most: 30}, {value: &s.Phone, title: "电话", most: 30}} {
+	}{
+		{value: &s.Name, title: "单位名称", most: 60},
+		{value: &s.Contact, title: "联系人", most: 30},
+		{value: &s.Phone, title: "电话", most: 30},
+	} {
 		if *f.value, err = readTextField(*f.value, f.title, f.most); err != nil {
 			return s, err
 		}
@@ -101,7 +107,8 @@ func digitToZero(r rune) rune {
 	return -1
 }
 
-// readTextField collapses a field's white space, and refuses it if empty, invalid or over most characters. title names it in the error.
+// readTextField collapses a field's white space, and refuses it if empty, invalid or over most characters. title
+// names it in the error.
 func readTextField(typed, title string, most int) (string, error) {
 	text := strings.Join(strings.Fields(typed), " ")
 	n := utf8.RuneCountInString(text)

@@ -39,8 +39,8 @@ func (s Safe) retention(ctx context.Context, number string) (time.Duration, erro
 	return FileRetention(filed)
 }
 
-// encryptFileKeys encrypts the blob keys of an offer's files apart from the offer, so that the files can be deleted without opening
-// it. A bidder's pseudonym does not reveal the purchase, so one key serves all rounds.
+// encryptFileKeys encrypts the blob keys of an offer's files apart from the offer, so that the files can be deleted
+// without opening it. A bidder's pseudonym does not reveal the purchase, so one key serves all rounds.
 func (k Key) encryptFileKeys(bidder string, files []File) ([]byte, error) {
 	if len(files) == 0 {
 		return nil, nil
@@ -70,7 +70,8 @@ func (s Safe) Withdrawals(ctx context.Context, rounds []Round, supplier string) 
 	return all, err
 }
 
-// Replaced closes a round to offers, and returns its replaced and withdrawn ones. It refuses before the round's deadline.
+// Replaced closes a round to offers, and returns its replaced and withdrawn ones. It refuses before the
+// round's deadline.
 func (s Safe) Replaced(ctx context.Context, r Round) ([]Withdrawn, error) {
 	key, err := s.Key.Of(ctx, r.Case)
 	if err != nil {
@@ -83,7 +84,8 @@ func (s Safe) Replaced(ctx context.Context, r Round) ([]Withdrawn, error) {
 	return s.Store.WithdrawnOffersOf(ctx, round)
 }
 
-// Clear deletes the files of one batch of replaced or withdrawn offers whose retention is over. n counts the offers, whose records stay.
+// Clear deletes the files of one batch of replaced or withdrawn offers whose retention is over. n counts the offers,
+// whose records stay.
 func (s Safe) Clear(ctx context.Context) (n int, err error) {
 	due, err := s.Store.UnclearedOffers(ctx, s.Clock)
 	if err != nil {
@@ -113,7 +115,8 @@ func (s Safe) Clear(ctx context.Context) (n int, err error) {
 	return n, nil
 }
 
-// deleteBlobs deletes files. A missing file is not an error, because the program may have stopped during an earlier attempt.
+// deleteBlobs deletes files. A missing file is not an error, because the program may have stopped
+// during an earlier attempt.
 func (s Safe) deleteBlobs(ctx context.Context, keys []string) error {
 	for _, key := range keys {
 		if err := s.Blobs.Delete(ctx, key); err != nil {

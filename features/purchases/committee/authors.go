@@ -16,16 +16,19 @@ import (
 )
 
 // defaultAuthors are the preset author names of computers and programs, as foldText returns them.
-var defaultAuthors = []string{"administrator", "admin", "user", "windowsuser", "windows用户", "微软用户", "microsoftofficeuser", "microsoft", "wps", "wpsoffice",
-	"kingsoft", "lenovo", "dell", "hp", "asus", "huawei", "pc", "author", "作者", "unknown", "anonymous", "pythondocx", "openpyxl", "apachepoi", "camscanner", "扫描全能王"}
+var defaultAuthors = []string{
+	"administrator", "admin", "user", "windowsuser", "windows用户", "微软用户", "microsoftofficeuser", "microsoft",
+	"wps", "wpsoffice", "kingsoft", "lenovo", "dell", "hp", "asus", "huawei", "pc", "author", "作者", "unknown",
+	"anonymous", "pythondocx", "openpyxl", "apachepoi", "camscanner", "扫描全能王",
+}
 
 const (
 	maxProperties = 64 << 10
 	maxAuthor     = 40
 )
 
-// Examine returns a file's digest and, for Word, Excel or PDF, its authors without preset names such as "admin". The search for
-// collusion compares them. An empty file has neither.
+// Examine returns a file's digest and, for Word, Excel or PDF, its authors without preset names such as "admin". The
+// search for collusion compares them. An empty file has neither.
 func Examine(name string, content []byte) File {
 	f := File{Name: name}
 	if len(content) == 0 {
@@ -35,8 +38,10 @@ func Examine(name string, content []byte) File {
 	f.SHA256 = hex.EncodeToString(sum[:])
 	for _, author := range append(officeAuthors(content), pdfAuthor(content)) {
 		author = strings.TrimSpace(author)
-		readable := utf8.ValidString(author) && utf8.RuneCountInString(author) <= maxAuthor && !strings.ContainsFunc(author, unicode.IsControl)
-		if readable && foldText(author) != "" && !slices.Contains(defaultAuthors, foldText(author)) && !slices.Contains(f.Authors, author) {
+		readable := utf8.ValidString(author) && utf8.RuneCountInString(author) <= maxAuthor &&
+			!strings.ContainsFunc(author, unicode.IsControl)
+		if readable && foldText(author) != "" && !slices.Contains(defaultAuthors, foldText(author)) &&
+			!slices.Contains(f.Authors, author) {
 			f.Authors = append(f.Authors, author)
 		}
 	}

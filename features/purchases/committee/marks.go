@@ -11,8 +11,9 @@ import (
 // Cell is the place of a mark: indexes into a link's bidders and criteria.
 type Cell struct{ Bidder, Criterion int }
 
-// ReadMarks parses the member's typed marks, and returns one score sheet for each bidder that has any mark. typed returns a cell's text.
-// wrong holds the error of each invalid or missing mark on those sheets. The member is not changed.
+// ReadMarks parses the member's typed marks, and returns one score sheet for each bidder that has any mark.
+// typed returns a cell's text. wrong holds the error of each invalid or missing mark on those sheets. The
+// member is not changed.
 func (m *Member) ReadMarks(typed func(Cell) string) (sheets []purchasing.Sheet, wrong map[Cell]string) {
 	wrong = map[Cell]string{}
 	for b, bidder := range m.Link.Bidders {
@@ -34,7 +35,13 @@ func (m *Member) ReadMarks(typed func(Cell) string) (sheets []purchasing.Sheet, 
 				marks[c], total = purchasing.FormatPoints(n), total+n
 			}
 		}
-		sheets = append(sheets, purchasing.Sheet{Expert: m.Name, Bidder: bidder.Label, Marks: strings.Join(marks, " "), Total: purchasing.FormatPoints(total), Online: true})
+		sheets = append(sheets, purchasing.Sheet{
+			Expert: m.Name,
+			Bidder: bidder.Label,
+			Marks:  strings.Join(marks, " "),
+			Total:  purchasing.FormatPoints(total),
+			Online: true,
+		})
 	}
 	return sheets, wrong
 }

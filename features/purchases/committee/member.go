@@ -1,5 +1,5 @@
-// Package committee keeps what happens in an evaluation before its report is sent: the members' links, their own marks and their
-// replacement. It also finds signs of collusion among the offers.
+// Package committee keeps what happens in an evaluation before its report is sent: the members' links, their own marks
+// and their replacement. It also finds signs of collusion among the offers.
 package committee
 
 import (
@@ -46,25 +46,27 @@ type Meeting struct {
 
 // Member is a member of a committee who was given a link, or was replaced.
 type Member struct {
-	ID       string             `json:"-"`
-	Meeting  Meeting            `json:"-"`
-	Name     string             `json:"name"`
-	Expert   bool               `json:"expert,omitempty"` // drawn as an expert
-	Link     *Link              `json:"link,omitempty"`
-	Sheets   []purchasing.Sheet `json:"sheets,omitempty"`
-	Labels   []string           `json:"labels,omitempty"`   // of all bidders in the order of the opening, as Link and Sheets spell them
-	Asked    string             `json:"asked,omitempty"`    // what the member is asked to look at again
-	Replaced string             `json:"replaced,omitempty"` // why the member was replaced; empty if not
-	Reissued string             `json:"reissued,omitempty"` // why the member last got a new link after scoring
-	History  []Entry            `json:"history"`
+	ID      string             `json:"-"`
+	Meeting Meeting            `json:"-"`
+	Name    string             `json:"name"`
+	Expert  bool               `json:"expert,omitempty"` // drawn as an expert
+	Link    *Link              `json:"link,omitempty"`
+	Sheets  []purchasing.Sheet `json:"sheets,omitempty"`
+	// of all bidders in the order of the opening, as Link and Sheets spell them
+	Labels   []string `json:"labels,omitempty"`
+	Asked    string   `json:"asked,omitempty"`    // what the member is asked to look at again
+	Replaced string   `json:"replaced,omitempty"` // why the member was replaced; empty if not
+	Reissued string   `json:"reissued,omitempty"` // why the member last got a new link after scoring
+	History  []Entry  `json:"history"`
 }
 
 // Link lets one member score. The first browser in which the member declares independence keeps it.
 type Link struct {
-	Digest   string                 `json:"digest"`            // digest of the link's secret
-	Browser  string                 `json:"browser,omitempty"` // digest of that browser's cookie
-	Until    time.Time              `json:"until"`             // engine time
-	Sitting  int                    `json:"sitting"`           // the round of the evaluation's stage: a repeated review needs new links
+	Digest  string    `json:"digest"`            // digest of the link's secret
+	Browser string    `json:"browser,omitempty"` // digest of that browser's cookie
+	Until   time.Time `json:"until"`             // engine time
+	// the round of the evaluation's stage: a repeated review needs new links
+	Sitting  int                    `json:"sitting"`
 	Criteria []purchasing.Criterion `json:"criteria"`
 	Bidders  []Bidder               `json:"bidders"`
 }
@@ -96,8 +98,8 @@ type Store interface {
 	Members(ctx context.Context, m Meeting) ([]Member, error)
 	// Member returns the member with an id, or the zero value if there is none.
 	Member(ctx context.Context, id string) (Member, error)
-	// ChangeMember applies change to the member of that name, or to a new one, under a lock. It stores nothing unless the history has grown,
-	// and refuses while a command of the case is pending.
+	// ChangeMember applies change to the member of that name, or to a new one, under a lock. It stores nothing unless
+	// the history has grown, and refuses while a command of the case is pending.
 	ChangeMember(ctx context.Context, m Meeting, name string, change func(*Member) error) (Member, error)
 }
 
@@ -130,17 +132,19 @@ func (m *Member) addHistory(a Act, what, text string) {
 	m.History = append(m.History, Entry{At: a.At, By: a.By, What: what, Text: text})
 }
 
-// requireReason returns why with its white space collapsed. If why is empty, too long or invalid, it returns an error with the prompt ask.
+// requireReason returns why with its white space collapsed. If why is empty, too long or invalid, it returns an error
+// with the prompt ask.
 func requireReason(why, ask string) (string, error) {
 	why = strings.Join(strings.Fields(why), " ")
-	if why == "" || utf8.RuneCountInString(why) > maxReason || !utf8.ValidString(why) || strings.ContainsFunc(why, unicode.IsControl) {
+	if why == "" || utf8.RuneCountInString(why) > maxReason || !utf8.ValidString(why) ||
+		strings.ContainsFunc(why, unicode.IsControl) {
 		return "", procedure.Errorf(procedure.Invalid, CodeReason, "%s，最多 %d 字。", ask, maxReason)
 	}
 	return why, nil
 }
 
-// Invite gives the member a new scoring link in place of any earlier one, and stores the digest of secret. It refuses a replaced
-// member. A new link allows changing the marks, so why is required if the member has scored.
+// Invite gives the member a new scoring link in place of any earlier one, and stores the digest of secret. It refuses a
+// replaced member. A new link allows changing the marks, so why is required if the member has scored.
 func (m *Member) Invite(a Act, link Link, secret, why string) (err error) {
 	if m.Replaced != "" {
 		return procedure.Errorf(procedure.Conflict, CodeMember, "%s已经更换。更换错了的，请先撤销更换。", m.Name)
@@ -158,8 +162,8 @@ func (m *Member) Invite(a Act, link Link, secret, why string) (err error) {
 	return nil
 }
 
-// RelabelSheets gives the member's sheets the present labels of the bidders, in the order of the opening, if a correction has
-// changed their spelling. It leaves the link as it is.
+// RelabelSheets gives the member's sheets the present labels of the bidders, in the order of the opening, if a
+// correction has changed their spelling. It leaves the link as it is.
 func (m *Member) RelabelSheets(labels []string) {
 	if len(labels) != len(m.Labels) {
 		return
@@ -181,10 +185,12 @@ func (m *Member) Revoke(a Act) {
 	}
 }
 
-// AskToReview records a request that the member review the marks described in what. It refuses if the member has no link or no marks.
+// AskToReview records a request that the member review the marks described in what. It refuses if the member has no
+// link or no marks.
 func (m *Member) AskToReview(a Act, what string) (err error) {
 	if m.Link == nil || len(m.Sheets) == 0 {
-		return procedure.Errorf(procedure.Conflict, CodeMember, "%s还没有在线打分，或者链接已经收回。需要时请重新发出链接。", m.Name)
+		return procedure.Errorf(procedure.Conflict, CodeMember,
+			"%s还没有在线打分，或者链接已经收回。需要时请重新发出链接。", m.Name)
 	}
 	if what, err = requireReason(what, "请写明要复核什么"); err != nil {
 		return err
@@ -216,7 +222,8 @@ func (m *Member) Reinstate(a Act, why string) (err error) {
 	return nil
 }
 
-// Declare records that the member has no tie to a bidder, and binds the link to the browser with that cookie. A repeat changes nothing.
+// Declare records that the member has no tie to a bidder, and binds the link to the browser with that cookie. A
+// repeat changes nothing.
 func (m *Member) Declare(a Act, cookie string) {
 	if !m.Declared() {
 		m.Link.Browser = digest(cookie)
@@ -224,7 +231,8 @@ func (m *Member) Declare(a Act, cookie string) {
 	}
 }
 
-// Recuse removes a member who declares a tie to a bidder, as Replace does. tie describes the relationship, and is required.
+// Recuse removes a member who declares a tie to a bidder, as Replace does. tie describes the
+// relationship, and is required.
 func (m *Member) Recuse(a Act, tie string) (err error) {
 	if tie, err = requireReason(tie, "请写明与哪一家有什么关系"); err != nil {
 		return err
@@ -236,7 +244,8 @@ func (m *Member) Recuse(a Act, tie string) (err error) {
 	return nil
 }
 
-// Score replaces the member's score sheets, clears m.Asked and logs the changes. It refuses once the history has maxSaves entries.
+// Score replaces the member's score sheets, clears m.Asked and logs the changes. It refuses once the history has
+// maxSaves entries.
 func (m *Member) Score(a Act, sheets []purchasing.Sheet) error {
 	if slices.Equal(m.Sheets, sheets) && m.Asked == "" {
 		return nil

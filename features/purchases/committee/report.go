@@ -30,12 +30,13 @@ func (r Report) Judge(name string) (Judge, bool) {
 	return slicex.Find(r.Judges, func(j Judge) bool { return identity.SameName(j.Name, name) })
 }
 
-// Complete returns the report with the online sheets and the replacements taken from members, and with signs, each of which keeps the
-// decision typed for it in r. It drops the sheets of replaced members. found blocks a report that changes online marks, omits a member
-// who scores online, or lists a replaced member.
+// Complete returns the report with the online sheets and the replacements taken from members, and with signs, each of
+// which keeps the decision typed for it in r. It drops the sheets of replaced members. found blocks a report that
+// changes online marks, omits a member who scores online, or lists a replaced member.
 func (r Report) Complete(members []Member, signs []purchasing.Sign) (done Report, found procedure.Findings) {
 	done.Judges = r.Judges
-	done.Sheets = slices.DeleteFunc(slices.Clone(r.Sheets), func(s purchasing.Sheet) bool { return s.Online }) // only the store knows those
+	// only the store knows those
+	done.Sheets = slices.DeleteFunc(slices.Clone(r.Sheets), func(s purchasing.Sheet) bool { return s.Online })
 	for _, m := range members {
 		judge, listed := r.Judge(m.Name)
 		typedFor := func(s purchasing.Sheet) bool { return !s.Online && identity.SameName(s.Expert, m.Name) }
@@ -44,18 +45,22 @@ func (r Report) Complete(members []Member, signs []purchasing.Sign) (done Report
 			done.Replaced = append(done.Replaced, purchasing.Replacement{Name: m.Name, Why: m.Replaced})
 			done.Sheets = slices.DeleteFunc(done.Sheets, typedFor)
 			if listed {
-				found.Block(CodeMember, "judges", "%s已经更换（%s），不能列为评审人员。更换错了的，请撤销更换", m.Name, m.Replaced)
+				found.Block(CodeMember, "judges", "%s已经更换（%s），不能列为评审人员。更换错了的，请撤销更换",
+					m.Name, m.Replaced)
 			}
 		case !listed && len(m.Sheets) > 0:
-			found.Block(CodeOwnMarks, "judges", "%s已经在线打分，须列为评审人员。不能继续评审的，请更换并写明原因", m.Name)
+			found.Block(CodeOwnMarks, "judges", "%s已经在线打分，须列为评审人员。不能继续评审的，请更换并写明原因",
+				m.Name)
 		case !listed && m.Declared():
-			found.Block(CodeMember, "judges", "%s正在通过链接评审，须列为评审人员。不再参加的，请更换并写明原因", m.Name)
+			found.Block(CodeMember, "judges", "%s正在通过链接评审，须列为评审人员。不再参加的，请更换并写明原因",
+				m.Name)
 		default:
 			for _, own := range m.Sheets {
 				done.Sheets = slices.DeleteFunc(done.Sheets, func(s purchasing.Sheet) bool {
 					same := typedFor(s) && identity.SameName(s.Bidder, own.Bidder)
 					if same && !slices.Equal(strings.Fields(s.Marks), strings.Fields(own.Marks)) {
-						found.Block(CodeOwnMarks, "sheets", "%s给%s的分是本人在线打的，不能更改。有疑问的，请本人复核", m.Name, own.Bidder)
+						found.Block(CodeOwnMarks, "sheets", "%s给%s的分是本人在线打的，不能更改。有疑问的，请本人复核",
+							m.Name, own.Bidder)
 					}
 					return same
 				})

@@ -49,37 +49,64 @@ type trait struct {
 }
 
 var traits = []trait{
-	{kind: "contact", says: "%s的联系人都是%s", values: func(b Bid, _ Template) [][2]string { return [][2]string{{identity.FoldName(b.Contact), b.Contact}} }},
-	{kind: "phone", says: "%s留的%s相同", values: func(b Bid, _ Template) [][2]string { return [][2]string{{phoneDigits(b.Phone), "电话"}} }},
-	{kind: "mail", says: "%s留的%s相同", values: func(b Bid, _ Template) [][2]string { return [][2]string{{strings.ToLower(b.Mail), "邮箱"}} }},
-	{kind: "text", says: "%s写的%s相同", values: func(b Bid, t Template) [][2]string {
-		text := foldText(b.Statement)
-		if utf8.RuneCountInString(text) < minStatement || strings.Contains(foldText(t.Text), text) {
-			return nil
-		}
-		return [][2]string{{text, "说明"}}
-	}},
-	{kind: "file", says: "%s递交了内容完全相同的文件：%s", values: func(b Bid, t Template) (all [][2]string) {
-		for _, f := range b.Files {
-			if !slices.ContainsFunc(t.Files, func(own File) bool { return own.SHA256 == f.SHA256 }) {
-				all = append(all, [2]string{f.SHA256, f.Name})
+	{
+		kind:   "contact",
+		says:   "%s的联系人都是%s",
+		values: func(b Bid, _ Template) [][2]string { return [][2]string{{identity.FoldName(b.Contact), b.Contact}} },
+	},
+	{
+		kind:   "phone",
+		says:   "%s留的%s相同",
+		values: func(b Bid, _ Template) [][2]string { return [][2]string{{phoneDigits(b.Phone), "电话"}} },
+	},
+	{
+		kind:   "mail",
+		says:   "%s留的%s相同",
+		values: func(b Bid, _ Template) [][2]string { return [][2]string{{strings.ToLower(b.Mail), "邮箱"}} },
+	},
+	{
+		kind: "text",
+		says: "%s写的%s相同",
+		values: func(b Bid, t Template) [][2]string {
+			text := foldText(b.Statement)
+			if utf8.RuneCountInString(text) < minStatement || strings.Contains(foldText(t.Text), text) {
+				return nil
 			}
-		}
-		return all
-	}},
-	{kind: "author", says: "%s的文件属性里有同一个作者：%s", values: func(b Bid, t Template) (all [][2]string) {
-		for _, f := range b.Files {
-			for _, author := range f.Authors {
-				if !slices.ContainsFunc(t.Files, func(own File) bool { return slices.Contains(own.Authors, author) }) {
-					all = append(all, [2]string{identity.FoldName(author), author})
+			return [][2]string{{text, "说明"}}
+		},
+	},
+	{
+		kind: "file",
+		says: "%s递交了内容完全相同的文件：%s",
+		values: func(b Bid, t Template) (all [][2]string) {
+			for _, f := range b.Files {
+				if !slices.ContainsFunc(t.Files, func(own File) bool { return own.SHA256 == f.SHA256 }) {
+					all = append(all, [2]string{f.SHA256, f.Name})
 				}
 			}
-		}
-		return all
-	}},
+			return all
+		},
+	},
+	{
+		kind: "author",
+		says: "%s的文件属性里有同一个作者：%s",
+		values: func(b Bid, t Template) (all [][2]string) {
+			for _, f := range b.Files {
+				for _, author := range f.Authors {
+					if !slices.ContainsFunc(t.Files, func(own File) bool {
+						return slices.Contains(own.Authors, author)
+					}) {
+						all = append(all, [2]string{identity.FoldName(author), author})
+					}
+				}
+			}
+			return all
+		},
+	},
 }
 
-// Signs returns the signs of collusion among bids (after 财政部令第87号 art. 37): one for each kind and group of bidders. They prove nothing.
+// Signs returns the signs of collusion among bids (after 财政部令第87号 art. 37): one for each kind and group of
+// bidders. They prove nothing.
 func Signs(bids []Bid, template Template) (all []purchasing.Sign) {
 	for _, t := range traits {
 		all = append(all, t.findSharedSigns(bids, template)...)
@@ -89,10 +116,15 @@ func Signs(bids []Bid, template Template) (all []purchasing.Sign) {
 
 // newSign returns a sign of collusion whose key depends only on its kind and its set of bidders.
 func newSign(kind string, bidders []string, text string) purchasing.Sign {
-	return purchasing.Sign{Key: kind + "-" + digest(strings.Join(slices.Sorted(slices.Values(bidders)), "\n"))[:8], Text: text, Bidders: bidders}
+	return purchasing.Sign{
+		Key:     kind + "-" + digest(strings.Join(slices.Sorted(slices.Values(bidders)), "\n"))[:8],
+		Text:    text,
+		Bidders: bidders,
+	}
 }
 
-// findSharedSigns returns a sign of collusion for each group of bidders who share a value of the trait, such as a phone number.
+// findSharedSigns returns a sign of collusion for each group of bidders who share a value of the trait,
+// such as a phone number.
 func (t trait) findSharedSigns(bids []Bid, template Template) (all []purchasing.Sign) {
 	var values [][2]string
 	holders := map[string][]string{}
@@ -109,7 +141,8 @@ func (t trait) findSharedSigns(bids []Bid, template Template) (all []purchasing.
 	}
 	for _, v := range values {
 		group := holders[v[0]]
-		if len(group) < 2 || slices.ContainsFunc(all, func(s purchasing.Sign) bool { return slices.Equal(s.Bidders, group) }) {
+		if len(group) < 2 ||
+			slices.ContainsFunc(all, func(s purchasing.Sign) bool { return slices.Equal(s.Bidders, group) }) {
 			continue
 		}
 		var shown []string
@@ -118,7 +151,8 @@ func (t trait) findSharedSigns(bids []Bid, template Template) (all []purchasing.
 				shown = append(shown, other[1])
 			}
 		}
-		all = append(all, newSign(t.kind, group, fmt.Sprintf(t.says, strings.Join(group, "、"), strings.Join(shown, "、"))))
+		all = append(all,
+			newSign(t.kind, group, fmt.Sprintf(t.says, strings.Join(group, "、"), strings.Join(shown, "、"))))
 	}
 	return all
 }
@@ -145,7 +179,12 @@ func pricePatterns(bids []Bid) (all []purchasing.Sign) {
 				for _, b := range priced[first : last+1] {
 					labels, prices = append(labels, b.Label), append(prices, rules.Yuan(b.Price))
 				}
-				all = append(all, newSign(pattern.kind, labels, fmt.Sprintf("%s递交的报价呈%s：%s 元", strings.Join(labels, "、"), pattern.name, strings.Join(prices, "、"))))
+				all = append(all, newSign(
+					pattern.kind,
+					labels,
+					fmt.Sprintf("%s递交的报价呈%s：%s 元",
+						strings.Join(labels, "、"), pattern.name, strings.Join(prices, "、")),
+				))
 			}
 			first = last
 		}

@@ -26,23 +26,41 @@ func TestSigns(t *testing.T) {
 		bids []Bid
 		want string
 	}{
-		"nothing in common":     {[]Bid{{Contact: "张三", Phone: "13800000001"}, {Contact: "李四", Phone: "13800000002"}, {}}, ""},
-		"one contact":           {[]Bid{{Contact: "张三"}, {Contact: "李四"}, {Contact: "张 三"}}, "甲、丙的联系人都是张三"},
-		"one phone":             {[]Bid{{Phone: "138 0000 0001"}, {Phone: "+86 1380000000１"}}, "甲、乙留的电话相同"},
-		"one mail":              {[]Bid{{Mail: "A@example.cn"}, {Mail: "a@example.cn"}}, "甲、乙留的邮箱相同"},
-		"one text":              {[]Bid{{Statement: long}, {Statement: long + "。"}}, "甲、乙写的说明相同"},
-		"a set phrase":          {[]Bid{{Statement: "详见文件"}, {Statement: "详见文件"}}, ""},
-		"the buyer's text":      {[]Bid{{Statement: template.Text}, {Statement: template.Text}}, ""},
-		"one file":              {[]Bid{files(Examine("一.txt", []byte("方案"))), files(Examine("二.txt", []byte("方案")))}, "甲、乙递交了内容完全相同的文件：一.txt"},
-		"one's own file twice":  {[]Bid{files(pdf, pdf), {}}, ""},
-		"the buyer's file":      {[]Bid{files(template.Files...), files(template.Files...)}, ""},
-		"its form filled in":    {[]Bid{files(wordFile(t, "街道小王", "张三", "一")), files(wordFile(t, "街道小王", "李四", "二"))}, ""},
-		"one author":            {[]Bid{files(wordFile(t, "街道小王", "张三", "一")), files(pdf)}, "甲、乙的文件属性里有同一个作者：张三"},
-		"a computer's own name": {[]Bid{files(wordFile(t, "Administrator", "", "一")), files(wordFile(t, "Administrator", "", "二"))}, ""},
-		"equal steps":           {[]Bid{{Price: 940_00}, {Price: 900_00}, {Price: 920_00}, {Price: 960_00}}, "乙、丙、甲、丁递交的报价呈等差：900.00、920.00、940.00、960.00 元"},
-		"equal ratios":          {[]Bid{{Price: 100_00}, {Price: 110_00}, {Price: 121_00}}, "甲、乙、丙递交的报价呈等比：100.00、110.00、121.00 元"},
-		"other prices":          {[]Bid{{Price: 900_00}, {Price: 920_00}, {Price: 941_00}}, ""},
-		"all at the budget":     {[]Bid{{Price: 900_00}, {Price: 900_00}, {Price: 900_00}}, ""},
+		"nothing in common": {
+			[]Bid{{Contact: "张三", Phone: "13800000001"}, {Contact: "李四", Phone: "13800000002"}, {}},
+			"",
+		},
+		"one contact":      {[]Bid{{Contact: "张三"}, {Contact: "李四"}, {Contact: "张 三"}}, "甲、丙的联系人都是张三"},
+		"one phone":        {[]Bid{{Phone: "138 0000 0001"}, {Phone: "+86 1380000000１"}}, "甲、乙留的电话相同"},
+		"one mail":         {[]Bid{{Mail: "A@example.cn"}, {Mail: "a@example.cn"}}, "甲、乙留的邮箱相同"},
+		"one text":         {[]Bid{{Statement: long}, {Statement: long + "。"}}, "甲、乙写的说明相同"},
+		"a set phrase":     {[]Bid{{Statement: "详见文件"}, {Statement: "详见文件"}}, ""},
+		"the buyer's text": {[]Bid{{Statement: template.Text}, {Statement: template.Text}}, ""},
+		"one file": {
+			[]Bid{files(Examine("一.txt", []byte("方案"))), files(Examine("二.txt", []byte("方案")))},
+			"甲、乙递交了内容完全相同的文件：一.txt",
+		},
+		"one's own file twice": {[]Bid{files(pdf, pdf), {}}, ""},
+		"the buyer's file":     {[]Bid{files(template.Files...), files(template.Files...)}, ""},
+		"its form filled in": {
+			[]Bid{files(wordFile(t, "街道小王", "张三", "一")), files(wordFile(t, "街道小王", "李四", "二"))},
+			"",
+		},
+		"one author": {[]Bid{files(wordFile(t, "街道小王", "张三", "一")), files(pdf)}, "甲、乙的文件属性里有同一个作者：张三"},
+		"a computer's own name": {
+			[]Bid{files(wordFile(t, "Administrator", "", "一")), files(wordFile(t, "Administrator", "", "二"))},
+			"",
+		},
+		"equal steps": {
+			[]Bid{{Price: 940_00}, {Price: 900_00}, {Price: 920_00}, {Price: 960_00}},
+			"乙、丙、甲、丁递交的报价呈等差：900.00、920.00、940.00、960.00 元",
+		},
+		"equal ratios": {
+			[]Bid{{Price: 100_00}, {Price: 110_00}, {Price: 121_00}},
+			"甲、乙、丙递交的报价呈等比：100.00、110.00、121.00 元",
+		},
+		"other prices":      {[]Bid{{Price: 900_00}, {Price: 920_00}, {Price: 941_00}}, ""},
+		"all at the budget": {[]Bid{{Price: 900_00}, {Price: 900_00}, {Price: 900_00}}, ""},
 	} {
 		for i := range c.bids {
 			c.bids[i].Label = string([]rune("甲乙丙丁")[i])

@@ -9,14 +9,16 @@ import (
 	"gongzhi/rules"
 )
 
-// The terms are a payment schedule: the advance and what is paid after each acceptance add up to the price. An acceptance judges the
-// full price of an item, which includes a share of the advance. That share is then set off. What a reduced item cannot bear is set
-// off against the other milestones, and what they cannot bear must come back. A grant has its settlement instead.
+// The terms are a payment schedule: the advance and what is paid after each acceptance add up to the price. An
+// acceptance judges the full price of an item, which includes a share of the advance. That share is then set off. What
+// a reduced item cannot bear is set off against the other milestones, and what they cannot bear must come back. A grant
+// has its settlement instead.
 
 // Price returns the item's full price.
 func (i ItemState) Price() int64 { return i.Fen + i.SetOff }
 
-// worthBy returns the item's full value by a verdict. isGross says whether the verdict's amount includes the share of the advance.
+// worthBy returns the item's full value by a verdict. isGross says whether the verdict's amount includes the
+// share of the advance.
 func (i ItemState) worthBy(j Judged, isGross bool) int64 {
 	switch {
 	case j.Verdict == Passed:
@@ -74,14 +76,17 @@ func (b *Book) shareOutAdvance() {
 		if b.statesShares() {
 			share = s.SetOff
 		}
-		for j, fen := range purchasing.Apportion(share, slicex.Map(s.Items, func(item ItemState) int64 { return item.Fen })) {
+		for j, fen := range purchasing.Apportion(share, slicex.Map(s.Items, func(item ItemState) int64 {
+			return item.Fen
+		})) {
 			s.Items[j].SetOff, s.agreed[j].SetOff = fen, fen
 		}
 	}
 }
 
-// entitlement returns what the provider may have been paid by now: the final sum, or else the value of the accepted work and the
-// share of the advance in the work that is still open. A supplement that is paid in advance counts as accepted.
+// entitlement returns what the provider may have been paid by now: the final sum, or else the value of the
+// accepted work and the share of the advance in the work that is still open. A supplement that is paid in
+// advance counts as accepted.
 func (b *Book) entitlement() (fen int64) {
 	if b.closing != nil {
 		return b.closing.total
@@ -100,8 +105,8 @@ func (b *Book) entitlement() (fen int64) {
 	return fen
 }
 
-// setOffAdvance limits what the milestones are owed to the unpaid part of the entitlement, and posts the difference under the entry
-// number seq. Accepted work is paid before an advance.
+// setOffAdvance limits what the milestones are owed to the unpaid part of the entitlement, and posts the difference
+// under the entry number seq. Accepted work is paid before an advance.
 func (b *Book) setOffAdvance(seq int) {
 	if b.Channel == rules.Grant || b.Void || len(b.Stages) == 0 {
 		return
@@ -136,7 +141,8 @@ func isReducedToNothing(j Judged) bool { return isReduced(j) && j.Fen == 0 }
 
 func isReducedInPart(j Judged) bool { return isReduced(j) && j.Fen > 0 }
 
-// sumReducedShares returns the share of the advance in the items of an acceptance that match. It skips items that do not exist.
+// sumReducedShares returns the share of the advance in the items of an acceptance that match. It skips items
+// that do not exist.
 func (b *Book) sumReducedShares(a Acceptance, match func(Judged) bool) (fen int64) {
 	s, _ := b.stageAt(a.Milestone) // a missing milestone has no items
 	for _, j := range a.Items {
@@ -163,8 +169,9 @@ func (b *Book) inFullValues(a *Acceptance) *Acceptance {
 	return &full
 }
 
-// UnrecoveredAdvance is an acceptance without Entry.Gross that has reduced an item and left the advance untouched. That is right if its
-// author has stated what is owed beside the advance, and wrong if the author has stated what the work is worth.
+// UnrecoveredAdvance is an acceptance without Entry.Gross that has reduced an item and left the advance untouched.
+// That is right if its author has stated what is owed beside the advance, and wrong if the author has stated what
+// the work is worth.
 type UnrecoveredAdvance struct {
 	Seq      int
 	Overpaid bool // the advance for an item that was reduced to nothing has been paid and kept
@@ -172,8 +179,8 @@ type UnrecoveredAdvance struct {
 	Text     string
 }
 
-// FindUnrecoveredAdvances returns the acceptances whose reductions have not reached the advance. It returns none once a termination
-// has fixed the final sum.
+// FindUnrecoveredAdvances returns the acceptances whose reductions have not reached the advance. It returns none once a
+// termination has fixed the final sum.
 func (b *Book) FindUnrecoveredAdvances() (found []UnrecoveredAdvance) {
 	if b.Void || b.closing != nil {
 		return nil

@@ -12,16 +12,25 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// advanced returns a contract of 510,000 yuan in two halves. Its advance of 204,000 is the first milestone, and is paid.
+// advanced returns a contract of 510,000 yuan in two halves. Its advance of 204,000 is the first
+// milestone, and is paid.
 func advanced(t *testing.T) *play {
 	t.Helper()
 	terms := care(t)
 	terms.Price, terms.Bonds = 510_000_00, nil
 	half := func(name, due string) Milestone {
-		return Milestone{Name: name, Due: day(t, due), SetOff: 102_000_00, Items: []Item{{Name: "上门照护", Fen: 153_000_00}}}
+		return Milestone{
+			Name:   name,
+			Due:    day(t, due),
+			SetOff: 102_000_00,
+			Items:  []Item{{Name: "上门照护", Fen: 153_000_00}},
+		}
 	}
-	terms.Milestones = []Milestone{{Name: "预付款", Due: day(t, "2026-12-20"), Advance: true, Items: []Item{{Name: "预付款", Fen: 204_000_00}}},
-		half("上半年", "2027-05-31"), half("下半年", "2027-11-30")}
+	terms.Milestones = []Milestone{
+		{Name: "预付款", Due: day(t, "2026-12-20"), Advance: true, Items: []Item{{Name: "预付款", Fen: 204_000_00}}},
+		half("上半年", "2027-05-31"),
+		half("下半年", "2027-11-30"),
+	}
 	p := &play{t, &Book{}, day(t, "2027-12-01")}
 	p.does(Entry{Agreed: &terms})
 	p.does(paid(t, 1, 204_000_00, "P0"))
@@ -119,7 +128,13 @@ func TestReduction_LowersThePriceOfOpenWork(t *testing.T) {
 	t.Parallel()
 	p := advanced(t)
 	cut := func(milestone int, fen int64) Entry {
-		return Entry{Reduction: &Reduction{Signed: day(t, "2027-03-01"), Why: "一个社区拆迁", Cuts: []Cut{{Milestone: milestone, Item: 1, Fen: fen}}}}
+		return Entry{
+			Reduction: &Reduction{
+				Signed: day(t, "2027-03-01"),
+				Why:    "一个社区拆迁",
+				Cuts:   []Cut{{Milestone: milestone, Item: 1, Fen: fen}},
+			},
+		}
 	}
 	p.refused(CodeMilestone, cut(1, 1))
 	p.refused(CodeAbove, cut(3, 255_000_01))
@@ -197,7 +212,12 @@ func TestAmountWithoutGross_KeepsItsMeaningBesideWorkAcceptedAtNothing(t *testin
 	p := &play{t, &Book{}, day(t, "2027-12-01")}
 	p.does(Entry{Agreed: &terms})
 	p.payAll()
-	e := accepted(t, 2, Judged{Item: 1, Verdict: Reduced, Why: "没做"}, Judged{Item: 2, Verdict: Reduced, Fen: 60_000_00, Why: "少做"})
+	e := accepted(t, 2, Judged{Item: 1, Verdict: Reduced, Why: "没做"}, Judged{
+		Item:    2,
+		Verdict: Reduced,
+		Fen:     60_000_00,
+		Why:     "少做",
+	})
 	e.Key, e.Acceptance.Gross = "mixed", false
 	book, _, err := p.book.Add(e, Limits{}, p.today)
 	require.NoError(t, err)
@@ -244,7 +264,9 @@ func TestPayment_DoubtsPayeeAccountAndInvoice(t *testing.T) {
 		e := paid(t, 2, 1000_00, voucher)
 		e.Payment.Invoice, e.Payment.Payee, e.Payment.Account = invoice, payee, account
 		p.does(e)
-		return slicex.Map(p.book.Entries[len(p.book.Entries)-1].Warnings, func(f procedure.Finding) string { return f.Field })
+		return slicex.Map(p.book.Entries[len(p.book.Entries)-1].Warnings, func(f procedure.Finding) string {
+			return f.Field
+		})
 	}
 	require.Empty(t, pay("P1", "F1", p.book.Provider.Name, "6222 0000 1234"))
 	require.Equal(t, []string{"payee", "account", "invoice"}, pay("P2", "F1", "示例-张三", "6222 0000 9999"))
@@ -262,9 +284,18 @@ func TestAdvance_IsAlwaysSetOffInTheEnd(t *testing.T) {
 		for !p.book.IsAllJudged() {
 			m := 2 + r.IntN(2)
 			fen := r.Int64N(p.book.Stages[m-1].Items[0].Price() + 1)
-			tries := []Entry{reducedTo(t, m, fen), accepted(t, m, Judged{Item: 1, Verdict: Passed}),
-				{Reduction: &Reduction{Signed: day(t, "2027-03-01"), Why: "少做", Cuts: []Cut{{Milestone: m, Item: 1, Fen: fen}}}},
-				{Undo: &Undo{Seq: 2 + r.IntN(len(p.book.Entries)), Why: "写错"}}}
+			tries := []Entry{
+				reducedTo(t, m, fen),
+				accepted(t, m, Judged{Item: 1, Verdict: Passed}),
+				{
+					Reduction: &Reduction{
+						Signed: day(t, "2027-03-01"),
+						Why:    "少做",
+						Cuts:   []Cut{{Milestone: m, Item: 1, Fen: fen}},
+					},
+				},
+				{Undo: &Undo{Seq: 2 + r.IntN(len(p.book.Entries)), Why: "写错"}},
+			}
 			if p.try(tries[r.IntN(len(tries))]) == nil && r.IntN(2) == 0 {
 				p.payAll()
 			}
@@ -280,7 +311,12 @@ func TestAnAdvanceIsSetOffAgainstThePartThatItWasTakenFrom(t *testing.T) {
 	t.Parallel()
 	p := registered(t, func(c *Terms) {
 		c.Milestones[1].Items[0].Fen -= 100
-		c.Milestones = append(c.Milestones, Milestone{Name: "预付", Due: c.Signed, Advance: true, Items: []Item{{Name: "启动", Fen: 100}}})
+		c.Milestones = append(c.Milestones, Milestone{
+			Name:    "预付",
+			Due:     c.Signed,
+			Advance: true,
+			Items:   []Item{{Name: "启动", Fen: 100}},
+		})
 		require.NoError(t, c.matchParts(care(t).Milestones))
 	})
 	require.Equal(t, int64(100), p.book.Stages[1].Items[0].SetOff)
@@ -290,7 +326,8 @@ func TestAnAdvanceIsSetOffAgainstThePartThatItWasTakenFrom(t *testing.T) {
 
 func TestANetReductionIsDoubtfulOnceMoreThanItsFullValueIsPaid(t *testing.T) {
 	t.Parallel()
-	p := advanced(t).after(netOfAdvance(reducedTo(t, 2, 1_00)), passed(t, 3)) // worth at least 255,001 yuan, of which 204,000 are paid
+	// worth at least 255,001 yuan, of which 204,000 are paid
+	p := advanced(t).after(netOfAdvance(reducedTo(t, 2, 1_00)), passed(t, 3))
 	for fen, want := range map[int64]bool{51_001_00: false, 51_001_01: true} {
 		found := p.after(paid(t, 3, fen, "P1")).book.FindUnrecoveredAdvances()
 		require.Len(t, found, 1)

@@ -32,13 +32,15 @@ type Book struct {
 // Stage is the progress of a milestone.
 type Stage struct {
 	Milestone
-	Supplement string        `json:"supplement,omitempty"` // number of the contract that added it
-	Items      []ItemState   `json:"items"`
-	Accepted   int64         `json:"accepted"` // what is owed for accepted items once the advance is set off, paid or not
-	Paid       int64         `json:"paid"`
-	PayBy      calendar.Date `json:"pay_by,omitzero"` // deadline of the unpaid amount; zero if nothing is owed
-	Served     int64         `json:"served"`
-	// Asked, Satisfied and Heard are the recipients' feedback that the communities recorded. An acceptance starts from them.
+	Supplement string      `json:"supplement,omitempty"` // number of the contract that added it
+	Items      []ItemState `json:"items"`
+	// what is owed for accepted items once the advance is set off, paid or not
+	Accepted int64         `json:"accepted"`
+	Paid     int64         `json:"paid"`
+	PayBy    calendar.Date `json:"pay_by,omitzero"` // deadline of the unpaid amount; zero if nothing is owed
+	Served   int64         `json:"served"`
+	// Asked, Satisfied and Heard are the recipients' feedback that the communities recorded. An acceptance
+	// starts from them.
 	Asked     int64   `json:"asked,omitempty"`
 	Satisfied int64   `json:"satisfied,omitempty"`
 	Heard     []Heard `json:"heard,omitempty"`
@@ -59,8 +61,8 @@ type Heard struct {
 	Opinion   string `json:"opinion"`
 }
 
-// ItemState is an item with its last verdict, which is empty until it is assessed. Its Fen is what the schedule pays for it after the
-// acceptance, less any agreed reduction; SetOff is the rest of its price.
+// ItemState is an item with its last verdict, which is empty until it is assessed. Its Fen is what the schedule pays
+// for it after the acceptance, less any agreed reduction; SetOff is the rest of its price.
 type ItemState struct {
 	Item
 	SetOff  int64   `json:"set_off,omitempty" doc:"the share of the advance in its price"`
@@ -88,9 +90,13 @@ func (s Stage) hasStoppedItem() bool {
 
 func (i ItemState) awaitsAcceptance() bool { return i.Verdict == "" || i.Verdict == Rework }
 
-// Fold builds a book from its entries. It does not validate them again, because limits may have changed since they were accepted.
+// Fold builds a book from its entries. It does not validate them again, because limits may have changed since
+// they were accepted.
 func Fold(entries []Entry) (*Book, error) {
-	b := &Book{undone: map[int]bool{}, lateness: lateness{setBy: map[milestoneDay]Entry{}, postponedBy: map[int]postponement{}}}
+	b := &Book{
+		undone:   map[int]bool{},
+		lateness: lateness{setBy: map[milestoneDay]Entry{}, postponedBy: map[int]postponement{}},
+	}
 	for i, e := range entries {
 		if e.Seq != i+1 {
 			return nil, fmt.Errorf("entry %d of a contract has the number %d", i+1, e.Seq)
@@ -104,13 +110,15 @@ func Fold(entries []Entry) (*Book, error) {
 	return b, nil
 }
 
-// Add validates e and returns a new book that ends with it; b is never changed. It numbers e, adds its warnings, and marks added
-// budget and a write-off as pending review. If e.Key is known, it returns b with added false, or refuses e if its content differs.
+// Add validates e and returns a new book that ends with it; b is never changed. It numbers e, adds its warnings, and
+// marks added budget and a write-off as pending review. If e.Key is known, it returns b with added false, or refuses e
+// if its content differs.
 func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bool, err error) {
 	given := e
 	e.Acceptance = b.inFullValues(e.Acceptance)
 	if i := slices.IndexFunc(b.Entries, func(o Entry) bool { return o.Key == e.Key }); i >= 0 {
-		if old := b.Entries[i]; !old.hasSameContent(e) && !old.hasSameContent(given) { // earlier releases stored it as given
+		// earlier releases stored it as given
+		if old := b.Entries[i]; !old.hasSameContent(e) && !old.hasSameContent(given) {
 			return b, false, conflictf(CodeMoved, "这个请求已用于另一项登记，请刷新页面后重试。")
 		}
 		return b, false, nil
@@ -120,7 +128,8 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 		return b, false, err
 	}
 	if e.Acceptance != nil {
-		e.Warnings = slices.Concat(e.Warnings, b.acceptanceDoubts(*given.Acceptance), b.overrulingDoubts(e), b.earlierAcceptanceDoubts(e))
+		e.Warnings = slices.Concat(e.Warnings, b.acceptanceDoubts(*given.Acceptance), b.overrulingDoubts(e),
+			b.earlierAcceptanceDoubts(e))
 	}
 	if e.Payment != nil {
 		e.Warnings = slices.Concat(e.Warnings, b.payeeDoubts(*e.Payment), b.earlierDayDoubts(e))
@@ -136,7 +145,8 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 	return next, err == nil, err
 }
 
-// hasSameContent reports whether two entries are equal apart from their author, time and the fields that the server computes.
+// hasSameContent reports whether two entries are equal apart from their author, time and the fields that
+// the server computes.
 func (e Entry) hasSameContent(o Entry) bool {
 	e.Seq = o.Seq
 	e.By = o.By
@@ -238,7 +248,8 @@ func (s *Stage) addWork(w Work) {
 	}
 }
 
-// setVerdicts stores the verdicts of the acceptance e in the milestone's items, and adds what is owed for them to s.Accepted.
+// setVerdicts stores the verdicts of the acceptance e in the milestone's items, and adds what is owed for
+// them to s.Accepted.
 func (s *Stage) setVerdicts(e Entry) {
 	for _, j := range e.Acceptance.Items {
 		item := &s.Items[j.Item-1]
@@ -272,8 +283,9 @@ func (b *Book) applyPayment(seq int, p Payment) {
 	s.PayBy = b.nextPaymentDeadline(p.Milestone, s.Paid)
 }
 
-// nextPaymentDeadline returns the deadline of a milestone's first acceptance that the sum paid does not cover, or zero if nothing is owed.
-// An advance is due on its own day. Once the final sum is fixed, advances and grants have the deadline of that sum.
+// nextPaymentDeadline returns the deadline of a milestone's first acceptance that the sum paid does not cover, or zero
+// if nothing is owed. An advance is due on its own day. Once the final sum is fixed, advances and grants have the
+// deadline of that sum.
 func (b *Book) nextPaymentDeadline(milestone int, paid int64) calendar.Date {
 	switch s := b.Stages[milestone-1]; {
 	case paid >= s.Accepted:

@@ -32,13 +32,32 @@ func day(t *testing.T, text string) calendar.Date {
 // care is the contract of a street that buys home care for five communities.
 func care(t *testing.T) Terms {
 	return Terms{
-		Number: "HT-2026-08", Title: "社区居家养老服务", Item: "居家养老服务", Unit: "XW-01", Communities: []string{"0101", "0102"}, Channel: rules.Talks,
-		Provider: Provider{Name: "示例-春晖社会工作服务中心", Code: "52510100MJ0000018W"}, Price: 912_000_00, Budget: 960_000_00,
-		Signed: day(t, "2026-11-20"), Term: rules.Term{From: "2026-12-01", Until: "2027-11-30"}, PayWithin: 30,
-		Funds: []Fund{{Year: 2026, Fen: 300_000_00, Basis: "预算〔2026〕1号"}, {Year: 2027, Fen: 660_000_00, Basis: "预算〔2027〕1号"}},
-		Bonds: []Bond{{Kind: BidBond, Fen: 10_000_00, Due: day(t, "2026-11-27")}, {Kind: PerformanceBond, Fen: 45_600_00, Due: day(t, "2027-12-31")}},
+		Number:      "HT-2026-08",
+		Title:       "社区居家养老服务",
+		Item:        "居家养老服务",
+		Unit:        "XW-01",
+		Communities: []string{"0101", "0102"},
+		Channel:     rules.Talks,
+		Provider:    Provider{Name: "示例-春晖社会工作服务中心", Code: "52510100MJ0000018W"},
+		Price:       912_000_00,
+		Budget:      960_000_00,
+		Signed:      day(t, "2026-11-20"),
+		Term:        rules.Term{From: "2026-12-01", Until: "2027-11-30"},
+		PayWithin:   30,
+		Funds: []Fund{
+			{Year: 2026, Fen: 300_000_00, Basis: "预算〔2026〕1号"},
+			{Year: 2027, Fen: 660_000_00, Basis: "预算〔2027〕1号"},
+		},
+		Bonds: []Bond{
+			{Kind: BidBond, Fen: 10_000_00, Due: day(t, "2026-11-27")},
+			{Kind: PerformanceBond, Fen: 45_600_00, Due: day(t, "2027-12-31")},
+		},
 		Milestones: []Milestone{
-			{Name: "上半年", Due: day(t, "2027-05-31"), Items: []Item{{Name: "上门照护", Standard: "每月 400 人次", Fen: 400_000_00}, {Name: "助浴", Fen: 56_000_00}}},
+			{
+				Name:  "上半年",
+				Due:   day(t, "2027-05-31"),
+				Items: []Item{{Name: "上门照护", Standard: "每月 400 人次", Fen: 400_000_00}, {Name: "助浴", Fen: 56_000_00}},
+			},
 			{Name: "下半年", Due: day(t, "2027-11-30"), Items: []Item{{Name: "上门照护", Fen: 456_000_00}}},
 		},
 	}
@@ -86,7 +105,19 @@ func (p *play) refused(code string, e Entry) {
 }
 
 func accepted(t *testing.T, milestone int, items ...Judged) Entry {
-	return Entry{Acceptance: &Acceptance{Milestone: milestone, Day: day(t, "2027-06-03"), Items: items, Gross: true, Asked: 40, Satisfied: 37, Opinion: "助浴预约太难", WhyEarly: "次数已经做完", PayBy: day(t, "2027-07-05")}}
+	return Entry{
+		Acceptance: &Acceptance{
+			Milestone: milestone,
+			Day:       day(t, "2027-06-03"),
+			Items:     items,
+			Gross:     true,
+			Asked:     40,
+			Satisfied: 37,
+			Opinion:   "助浴预约太难",
+			WhyEarly:  "次数已经做完",
+			PayBy:     day(t, "2027-07-05"),
+		},
+	}
 }
 
 func paid(t *testing.T, milestone int, fen int64, voucher string) Entry {
@@ -108,7 +139,9 @@ func TestContract(t *testing.T) {
 	t.Parallel()
 	p := started(t)
 	p.refused(CodeAbove, paid(t, 1, 1, "P1")) // nothing is accepted
-	p.does(Entry{Work: &Work{Milestone: 1, Community: "0101", Day: day(t, "2027-01-10"), People: 36, Text: "上门照护 36 人次"}})
+	p.does(Entry{
+		Work: &Work{Milestone: 1, Community: "0101", Day: day(t, "2027-01-10"), People: 36, Text: "上门照护 36 人次"},
+	})
 	p.does(accepted(t, 1, Judged{Item: 1, Verdict: Passed}, Judged{Item: 2, Verdict: Rework, Why: "只完成六成"}))
 	require.Equal(t, int64(400_000_00), p.book.Balances[Owed])
 	require.Equal(t, "2027-07-05", p.book.Stages[0].PayBy.String())
@@ -127,12 +160,27 @@ func TestContract(t *testing.T) {
 	p.does(paid(t, 1, 40_000_00, "P2"))
 	p.refused(CodeMilestone, accepted(t, 1, Judged{Item: 2, Verdict: Passed}))
 
-	p.does(Entry{Supplement: &Supplement{Number: "HT-2026-08-1", Signed: day(t, "2027-08-01"), Why: "新增两栋楼", Milestone: Milestone{Name: "新增", Due: day(t, "2027-11-30"), Items: []Item{{Name: "上门照护", Fen: 91_200_00}}}}})
-	p.refused("rules.supplement_too_high", Entry{Supplement: &Supplement{Number: "HT-2026-08-2", Signed: day(t, "2027-08-01"), Why: "再加", Milestone: Milestone{Name: "再加", Due: day(t, "2027-11-30"), Items: []Item{{Name: "照护", Fen: 1}}}}})
+	p.does(Entry{
+		Supplement: &Supplement{
+			Number:    "HT-2026-08-1",
+			Signed:    day(t, "2027-08-01"),
+			Why:       "新增两栋楼",
+			Milestone: Milestone{Name: "新增", Due: day(t, "2027-11-30"), Items: []Item{{Name: "上门照护", Fen: 91_200_00}}},
+		},
+	})
+	p.refused("rules.supplement_too_high", Entry{
+		Supplement: &Supplement{
+			Number:    "HT-2026-08-2",
+			Signed:    day(t, "2027-08-01"),
+			Why:       "再加",
+			Milestone: Milestone{Name: "再加", Due: day(t, "2027-11-30"), Items: []Item{{Name: "照护", Fen: 1}}},
+		},
+	})
 	p.does(accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
 	p.does(on(p.today, accepted(t, 3, Judged{Item: 1, Verdict: Passed})))
 	p.does(paid(t, 2, 456_000_00, "P3"))
-	p.refused(CodeBudget, on(p.today, paid(t, 3, 64_000_01, "P4"))) // 960,000 were granted for 2026 and 2027, 896,000 are paid
+	// 960,000 were granted for 2026 and 2027, 896,000 are paid
+	p.refused(CodeBudget, on(p.today, paid(t, 3, 64_000_01, "P4")))
 	p.does(Entry{Fund: &Fund{Year: 2027, Fen: 100_000_00, Basis: "调整〔2027〕9号"}})
 	p.does(review(len(p.book.Entries), true))
 	p.does(on(p.today, paid(t, 3, 91_200_00, "P4")))
@@ -151,28 +199,89 @@ func TestEntriesRefused(t *testing.T) {
 		code string
 		e    Entry
 	}{
-		"agreed again":            {CodeTwice, func() Entry { terms := care(t); return Entry{Agreed: &terms} }()},
-		"nothing":                 {CodeEntry, Entry{}},
-		"no such milestone":       {CodeMilestone, paid(t, 3, 1, "P")},
-		"a negative payment":      {"rules.invalid_money", paid(t, 1, -1, "P")},
-		"an overflowing payment":  {"rules.invalid_money", paid(t, 1, math.MaxInt64, "P")},
-		"an item is left out":     {CodeMilestone, accepted(t, 1, Judged{Item: 1, Verdict: Passed})},
-		"no reason":               {CodeMilestone, accepted(t, 2, Judged{Item: 1, Verdict: Rework})},
-		"reduced to more":         {CodeMilestone, accepted(t, 2, Judged{Item: 1, Verdict: Reduced, Fen: 456_000_00, Why: "少做"})},
-		"reduced below nothing":   {CodeMilestone, accepted(t, 2, Judged{Item: 1, Verdict: Reduced, Fen: -1, Why: "少做"})},
-		"nobody was heard":        {CodeOpinion, Entry{Acceptance: &Acceptance{Milestone: 2, Day: day(t, "2027-06-03"), Items: []Judged{{Item: 1, Verdict: Passed}}, PayBy: day(t, "2027-07-05")}}},
-		"work somewhere else":     {CodeEntry, Entry{Work: &Work{Milestone: 1, Community: "0201", Day: day(t, "2027-01-10"), Text: "照护"}}},
-		"work of tomorrow":        {CodeDay, Entry{Work: &Work{Milestone: 1, Community: "0101", Day: day(t, "2027-12-02"), Text: "照护"}}},
-		"a milestone after all":   {CodeDay, Entry{Change: &Change{Milestone: 1, Due: day(t, "2027-12-01"), Why: "来不及"}}},
+		"agreed again":           {CodeTwice, func() Entry { terms := care(t); return Entry{Agreed: &terms} }()},
+		"nothing":                {CodeEntry, Entry{}},
+		"no such milestone":      {CodeMilestone, paid(t, 3, 1, "P")},
+		"a negative payment":     {"rules.invalid_money", paid(t, 1, -1, "P")},
+		"an overflowing payment": {"rules.invalid_money", paid(t, 1, math.MaxInt64, "P")},
+		"an item is left out":    {CodeMilestone, accepted(t, 1, Judged{Item: 1, Verdict: Passed})},
+		"no reason":              {CodeMilestone, accepted(t, 2, Judged{Item: 1, Verdict: Rework})},
+		"reduced to more": {
+			CodeMilestone,
+			accepted(t, 2, Judged{Item: 1, Verdict: Reduced, Fen: 456_000_00, Why: "少做"}),
+		},
+		"reduced below nothing": {
+			CodeMilestone,
+			accepted(t, 2, Judged{Item: 1, Verdict: Reduced, Fen: -1, Why: "少做"}),
+		},
+		"nobody was heard": {
+			CodeOpinion,
+			Entry{
+				Acceptance: &Acceptance{
+					Milestone: 2,
+					Day:       day(t, "2027-06-03"),
+					Items:     []Judged{{Item: 1, Verdict: Passed}},
+					PayBy:     day(t, "2027-07-05"),
+				},
+			},
+		},
+		"work somewhere else": {
+			CodeEntry,
+			Entry{Work: &Work{Milestone: 1, Community: "0201", Day: day(t, "2027-01-10"), Text: "照护"}},
+		},
+		"work of tomorrow": {
+			CodeDay,
+			Entry{Work: &Work{Milestone: 1, Community: "0101", Day: day(t, "2027-12-02"), Text: "照护"}},
+		},
+		"a milestone after all": {
+			CodeDay,
+			Entry{Change: &Change{Milestone: 1, Due: day(t, "2027-12-01"), Why: "来不及"}},
+		},
 		"a change without reason": {CodeEntry, Entry{Change: &Change{Milestone: 1, Due: day(t, "2027-06-30")}}},
 		"money without a basis":   {CodeBudget, Entry{Fund: &Fund{Year: 2027, Fen: 1}}},
-		"more happy than asked":   {CodeOpinion, Entry{Work: &Work{Milestone: 1, Community: "0101", Day: day(t, "2027-01-10"), Text: "照护", Asked: 3, Satisfied: 4}}},
-		"fewer than none happy":   {CodeOpinion, Entry{Work: &Work{Milestone: 1, Community: "0101", Day: day(t, "2027-01-10"), Text: "照护", Asked: 3, Satisfied: -1}}},
-		"more kept than given":    {CodeBond, Entry{Refund: &Refund{Kind: PerformanceBond, Day: day(t, "2027-12-01"), Kept: 45_600_01, Why: "违约"}}},
-		"less than nothing kept":  {CodeBond, Entry{Refund: &Refund{Kind: PerformanceBond, Day: day(t, "2027-12-01"), Kept: -1, Why: "违约"}}},
-		"kept without a reason":   {CodeBond, Entry{Refund: &Refund{Kind: PerformanceBond, Day: day(t, "2027-12-01"), Kept: 1}}},
-		"the bid bond is kept":    {CodeBond, Entry{Refund: &Refund{Kind: BidBond, Day: day(t, "2026-11-25"), Kept: 1, Why: "违约"}}},
-		"money of another time":   {CodeBudget, Entry{Fund: &Fund{Year: 2025, Fen: 1, Basis: "文"}}},
+		"more happy than asked": {
+			CodeOpinion,
+			Entry{
+				Work: &Work{
+					Milestone: 1,
+					Community: "0101",
+					Day:       day(t, "2027-01-10"),
+					Text:      "照护",
+					Asked:     3,
+					Satisfied: 4,
+				},
+			},
+		},
+		"fewer than none happy": {
+			CodeOpinion,
+			Entry{
+				Work: &Work{
+					Milestone: 1,
+					Community: "0101",
+					Day:       day(t, "2027-01-10"),
+					Text:      "照护",
+					Asked:     3,
+					Satisfied: -1,
+				},
+			},
+		},
+		"more kept than given": {
+			CodeBond,
+			Entry{Refund: &Refund{Kind: PerformanceBond, Day: day(t, "2027-12-01"), Kept: 45_600_01, Why: "违约"}},
+		},
+		"less than nothing kept": {
+			CodeBond,
+			Entry{Refund: &Refund{Kind: PerformanceBond, Day: day(t, "2027-12-01"), Kept: -1, Why: "违约"}},
+		},
+		"kept without a reason": {
+			CodeBond,
+			Entry{Refund: &Refund{Kind: PerformanceBond, Day: day(t, "2027-12-01"), Kept: 1}},
+		},
+		"the bid bond is kept": {
+			CodeBond,
+			Entry{Refund: &Refund{Kind: BidBond, Day: day(t, "2026-11-25"), Kept: 1, Why: "违约"}},
+		},
+		"money of another time": {CodeBudget, Entry{Fund: &Fund{Year: 2025, Fen: 1, Basis: "文"}}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -187,22 +296,41 @@ func TestTermsRefused(t *testing.T) {
 		code  string
 		spoil func(*Terms)
 	}{
-		"37 months": {"rules.term_too_long", func(c *Terms) {
-			c.Term = rules.Term{From: "2026-12-01", Until: "2029-12-31", Fixed: true, Continuous: true, Funded: true, Stable: true}
-		}},
-		"above the budget":      {CodeBudget, func(c *Terms) { c.Budget = c.Price - 1 }},
-		"no money this year":    {CodeBudget, func(c *Terms) { c.Funds = nil }},
-		"negative price":        {"rules.invalid_money", func(c *Terms) { c.Price = -c.Price }},
-		"overflowing milestone": {"rules.invalid_money", func(c *Terms) { c.Milestones[0].Items[0].Fen = math.MaxInt64 }},
+		"37 months": {
+			"rules.term_too_long",
+			func(c *Terms) {
+				c.Term = rules.Term{
+					From:       "2026-12-01",
+					Until:      "2029-12-31",
+					Fixed:      true,
+					Continuous: true,
+					Funded:     true,
+					Stable:     true,
+				}
+			},
+		},
+		"above the budget":   {CodeBudget, func(c *Terms) { c.Budget = c.Price - 1 }},
+		"no money this year": {CodeBudget, func(c *Terms) { c.Funds = nil }},
+		"negative price":     {"rules.invalid_money", func(c *Terms) { c.Price = -c.Price }},
+		"overflowing milestone": {
+			"rules.invalid_money",
+			func(c *Terms) { c.Milestones[0].Items[0].Fen = math.MaxInt64 },
+		},
 		"the sum is another":    {CodeTerms, func(c *Terms) { c.Milestones[0].Items[0].Fen++ }},
 		"a mistyped code":       {CodeTerms, func(c *Terms) { c.Provider.Code = "52510100MJ0000019W" }},
 		"pays too late":         {CodeTerms, func(c *Terms) { c.PayWithin = 61 }},
 		"a high bid bond":       {"rules.bond_too_high", func(c *Terms) { c.Bonds[0].Fen = 19_200_01 }},
 		"a high bond":           {"rules.bond_too_high", func(c *Terms) { c.Bonds[1].Fen = 91_200_01 }},
 		"a bond without an end": {CodeDay, func(c *Terms) { c.Bonds[1].Due = calendar.Date{} }},
-		"late for the contract": {CodeDay, func(c *Terms) { c.Milestones[1].Due = calendar.Date{Year: 2027, Month: 12, Day: 1} }},
-		"signed tomorrow":       {CodeDay, func(c *Terms) { c.Signed = calendar.Date{Year: 2026, Month: 11, Day: 21} }},
-		"all in advance":        {CodeMilestone, func(c *Terms) { c.Milestones[0].Advance, c.Milestones[1].Advance = true, true }},
+		"late for the contract": {
+			CodeDay,
+			func(c *Terms) { c.Milestones[1].Due = calendar.Date{Year: 2027, Month: 12, Day: 1} },
+		},
+		"signed tomorrow": {CodeDay, func(c *Terms) { c.Signed = calendar.Date{Year: 2026, Month: 11, Day: 21} }},
+		"all in advance": {
+			CodeMilestone,
+			func(c *Terms) { c.Milestones[0].Advance, c.Milestones[1].Advance = true, true },
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -221,8 +349,10 @@ func TestDues(t *testing.T) {
 	p.does(Entry{Refund: &Refund{Kind: BidBond, Day: day(t, "2026-11-25")}})
 	dues := p.book.Dues(day(t, "2027-07-05"), limits(t))
 	require.Equal(t, []Due{
-		{Day: "2027-07-05", What: "支付“上半年” 400,000.00 元"}, {Day: "2027-05-31", What: "“上半年”完成并验收", Late: true, Work: true},
-		{Day: "2027-11-30", What: "“下半年”完成并验收", Work: true}, {Day: "2027-12-31", What: "退还履约保证金 45,600.00 元"},
+		{Day: "2027-07-05", What: "支付“上半年” 400,000.00 元"},
+		{Day: "2027-05-31", What: "“上半年”完成并验收", Late: true, Work: true},
+		{Day: "2027-11-30", What: "“下半年”完成并验收", Work: true},
+		{Day: "2027-12-31", What: "退还履约保证金 45,600.00 元"},
 	}, dues)
 	late := p.book.Dues(day(t, "2027-07-07"), limits(t))[0]
 	require.True(t, late.Late)
@@ -234,9 +364,16 @@ func TestDues(t *testing.T) {
 func TestKeptAfterBreach(t *testing.T) {
 	t.Parallel()
 	p := started(t)
-	p.does(Entry{Refund: &Refund{Kind: PerformanceBond, Day: day(t, "2027-12-01"), Kept: 5_600_00, Why: "连续两月少送餐，合同第十一条"}})
-	require.Equal(t, []int64{10_000_00, 5_600_00, -15_600_00}, []int64{p.book.Balances[Held], p.book.Balances[Forfeit], p.book.Balances[Given]})
-	require.Equal(t, "2027年12月1日（周三）退还履约保证金 40,000.00 元。因违约扣留 5,600.00 元：连续两月少送餐，合同第十一条", p.book.DescribeEntry(p.book.Entries[1], nil))
+	p.does(Entry{
+		Refund: &Refund{Kind: PerformanceBond, Day: day(t, "2027-12-01"), Kept: 5_600_00, Why: "连续两月少送餐，合同第十一条"},
+	})
+	require.Equal(t, []int64{10_000_00, 5_600_00, -15_600_00}, []int64{
+		p.book.Balances[Held],
+		p.book.Balances[Forfeit],
+		p.book.Balances[Given],
+	})
+	require.Equal(t, "2027年12月1日（周三）退还履约保证金 40,000.00 元。因违约扣留 5,600.00 元：连续两月少送餐，合同第十一条",
+		p.book.DescribeEntry(p.book.Entries[1], nil))
 	require.Equal(t, int64(5_600_00), p.book.Refund(PerformanceBond).Kept)
 	balanced(t, p.book)
 }
@@ -271,7 +408,10 @@ func TestVoid(t *testing.T) {
 func TestTheSameAgain(t *testing.T) {
 	t.Parallel()
 	p := started(t)
-	work := Entry{Key: "once", Work: &Work{Milestone: 1, Community: "0101", Day: day(t, "2027-01-10"), People: 5, Text: "照护"}}
+	work := Entry{
+		Key:  "once",
+		Work: &Work{Milestone: 1, Community: "0101", Day: day(t, "2027-01-10"), People: 5, Text: "照护"},
+	}
 	p.does(work)
 	p.does(work)
 	require.Len(t, p.book.Entries, 2)
@@ -318,15 +458,25 @@ func balanced(t *testing.T, b *Book) {
 	require.Equal(t, paid, years)
 }
 
-// TestLedgerBalances writes random entries, most of them absurd. Whatever is admitted, the ledger balances, and nobody is paid more than was
-// accepted and granted.
+// TestLedgerBalances writes random entries, most of them absurd. Whatever is admitted, the ledger balances, and nobody
+// is paid more than was accepted and granted.
 func TestLedgerBalances(t *testing.T) {
 	t.Parallel()
 	r := rand.New(rand.NewPCG(14, 4))
 	l, today := limits(t), day(t, "2027-12-01")
 	admitted := map[string]int{}
 	some := func(most int64) int64 {
-		return []int64{most, most + 1, most / 2, 1, 0, -most, r.Int64N(most + 1), math.MaxInt64, math.MinInt64}[r.IntN(9)]
+		return []int64{
+			most,
+			most + 1,
+			most / 2,
+			1,
+			0,
+			-most,
+			r.Int64N(most + 1),
+			math.MaxInt64,
+			math.MinInt64,
+		}[r.IntN(9)]
 	}
 	for range 300 {
 		b, _, err := (&Book{}).Add(Entry{Key: "0", Agreed: new(care(t))}, l, today)
@@ -339,7 +489,12 @@ func TestLedgerBalances(t *testing.T) {
 				a := accepted(t, m)
 				for n := range b.Stages[min(m, len(b.Stages))-1].Items {
 					if b.Stages[min(m, len(b.Stages))-1].Items[n].awaitsAcceptance() || r.IntN(9) == 0 {
-						a.Acceptance.Items = append(a.Acceptance.Items, Judged{Item: n + 1, Verdict: []Verdict{Passed, Rework, Reduced}[r.IntN(3)], Fen: some(50_000_00), Why: "原因"})
+						a.Acceptance.Items = append(a.Acceptance.Items, Judged{
+							Item:    n + 1,
+							Verdict: []Verdict{Passed, Rework, Reduced}[r.IntN(3)],
+							Fen:     some(50_000_00),
+							Why:     "原因",
+						})
 					}
 				}
 				e.Acceptance = a.Acceptance
@@ -352,15 +507,30 @@ func TestLedgerBalances(t *testing.T) {
 			case 4:
 				e.Undo = &Undo{Seq: r.IntN(len(b.Entries) + 2), Why: "写错"}
 			case 5:
-				e.Supplement = &Supplement{Number: strconv.Itoa(i), Signed: day(t, "2027-08-01"), Why: "增加", Milestone: Milestone{Name: strconv.Itoa(i), Advance: r.IntN(2) == 0,
-					Due: day(t, "2027-11-30"), Items: []Item{{Name: "照护", Fen: some(60_000_00)}}}}
+				e.Supplement = &Supplement{
+					Number: strconv.Itoa(i),
+					Signed: day(t, "2027-08-01"),
+					Why:    "增加",
+					Milestone: Milestone{
+						Name:    strconv.Itoa(i),
+						Advance: r.IntN(2) == 0,
+						Due:     day(t, "2027-11-30"),
+						Items:   []Item{{Name: "照护", Fen: some(60_000_00)}},
+					},
+				}
 			case 6:
 				e.Fund = &Fund{Year: 2025 + r.IntN(4), Fen: some(100_000_00), Basis: "文" + e.Key}
 				if last := len(b.Entries); b.AwaitsReview(last) {
 					e.Fund, e.By, e.Review = nil, procedure.Actor{User: "shao"}, review(last, r.IntN(4) > 0).Review
 				}
 			case 8:
-				e.Termination = &Termination{Ground: ByAgreement, Day: today, Why: "协议", Earned: new(some(10_000_00)), PayBy: today.AddDays(30)}
+				e.Termination = &Termination{
+					Ground: ByAgreement,
+					Day:    today,
+					Why:    "协议",
+					Earned: new(some(10_000_00)),
+					PayBy:  today.AddDays(30),
+				}
 			case 7:
 				e.Refund = &Refund{Kind: []BondKind{BidBond, PerformanceBond, "x"}[r.IntN(3)], Day: today}
 				if r.IntN(2) == 0 {

@@ -10,7 +10,8 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// Review is a second person's decision on added budget, a write-off, a later day of payment or a contract without a case (复核).
+// Review is a second person's decision on added budget, a write-off, a later day of payment or a contract
+// without a case (复核).
 type Review struct {
 	Seq      int    `json:"seq" doc:"of the entry that awaits it, or 1 for the contract itself"`
 	Approved bool   `json:"approved"`
@@ -27,7 +28,10 @@ func (b *Book) findReview(seq int) *Entry {
 
 // AwaitsReview reports whether an entry needs a second person, and none has decided.
 func (b *Book) AwaitsReview(seq int) bool {
-	return b.HasEntry(seq) && (b.Entries[seq-1].Pending || b.Postpones(seq)) && !b.Undone(seq) && b.findReview(seq) == nil
+	return b.HasEntry(seq) &&
+		(b.Entries[seq-1].Pending || b.Postpones(seq)) &&
+		!b.Undone(seq) &&
+		b.findReview(seq) == nil
 }
 
 // isRefused reports whether a reviewer has rejected the entry seq.
@@ -36,7 +40,8 @@ func (b *Book) isRefused(seq int) bool {
 	return r != nil && !r.Review.Approved
 }
 
-// grantedFunds returns the budgets in force: the agreed ones, and added ones that are not reversed, rejected or awaiting review.
+// grantedFunds returns the budgets in force: the agreed ones, and added ones that are not reversed,
+// rejected or awaiting review.
 func (b *Book) grantedFunds() []Fund {
 	funds := slices.Clone(b.Entries[0].Agreed.Funds)
 	for _, e := range b.EntriesInForce() {
@@ -53,7 +58,8 @@ func (b *Book) applyFund(seq int, f Fund) {
 	b.post(seq, Granted, Funds, f.Fen)
 }
 
-// checkFund refuses added budget for too late a year, without a document number, entered twice, or beyond the contract's needs.
+// checkFund refuses added budget for too late a year, without a document number, entered twice, or beyond the
+// contract's needs.
 func (b *Book) checkFund(f Fund, today calendar.Date) error {
 	if err := f.check(b.Terms); err != nil {
 		return err
@@ -77,13 +83,15 @@ func (b *Book) checkFund(f Fund, today calendar.Date) error {
 		}
 	}
 	if most := max(b.Budget, b.Total()); have+f.Fen > most {
-		return conflictf(CodeBudget, "%d 年已有预算 %s 元（含待复核的），最多再增加 %s 元：一年的预算不超过采购预算或者合同总额 %s 元。批复里还有其他项目的，只填这份合同的部分。",
+		return conflictf(CodeBudget,
+			"%d 年已有预算 %s 元（含待复核的），最多再增加 %s 元：一年的预算不超过采购预算或者合同总额 %s 元。批复里还有其他项目的，只填这份合同的部分。",
 			f.Year, rules.Yuan(have), rules.Yuan(max(most-have, 0)), rules.Yuan(most))
 	}
 	return nil
 }
 
-// checkReview refuses a review of an entry that awaits none, a review by the entry's author, and a rejection without a reason.
+// checkReview refuses a review of an entry that awaits none, a review by the entry's author, and a rejection
+// without a reason.
 func (b *Book) checkReview(e Entry) error {
 	r := e.Review
 	if !b.AwaitsReview(r.Seq) {
@@ -97,16 +105,19 @@ func (b *Book) checkReview(e Entry) error {
 	case debt != nil && b.Entries[r.Seq-1].By.User == e.By.User:
 		return conflictf(CodeSecond, "%s须由登记人以外的人复核：请街道负责人或者区政府办办理。", debt.title())
 	case debt != nil && r.Approved && debt.Fen > b.Overpayment():
-		return conflictf(CodeAbove, "登记以后又收回了款项，现在只差 %s 元：请选择不同意，由经办人重新登记。", rules.Yuan(b.Overpayment()))
+		return conflictf(CodeAbove, "登记以后又收回了款项，现在只差 %s 元：请选择不同意，由经办人重新登记。",
+			rules.Yuan(b.Overpayment()))
 	case b.Entries[r.Seq-1].By.User == e.By.User:
-		return conflictf(CodeSecond, "增加的预算须由另一个人复核：请街道负责人或者社区办的另一位同事办理。登记错的，可以自己冲销。")
+		return conflictf(CodeSecond,
+			"增加的预算须由另一个人复核：请街道负责人或者社区办的另一位同事办理。登记错的，可以自己冲销。")
 	case !r.Approved && isBlank(r.Why):
 		return invalidf(CodeEntry, "请写明为什么不同意。")
 	}
 	return nil
 }
 
-// isOverdrawn reports whether the payments of some year exceed the sum of its budget and the unspent budget of the year before.
+// isOverdrawn reports whether the payments of some year exceed the sum of its budget and the unspent budget
+// of the year before.
 func (b *Book) isOverdrawn() bool {
 	return slices.ContainsFunc(b.EntriesInForce(), func(e Entry) bool {
 		if e.Payment == nil {
@@ -137,15 +148,18 @@ func (b *Book) FundsOf(year int) (fen int64) {
 	return fen
 }
 
-// DrawnFrom returns what was paid out of a year's budget: in that year, and in the next year beyond that year's own budget (结转, 预算法第四十二条).
+// DrawnFrom returns what was paid out of a year's budget: in that year, and in the next year beyond that year's own
+// budget (结转, 预算法第四十二条).
 func (b *Book) DrawnFrom(year int) int64 {
 	return min(b.PaidIn(year), b.FundsOf(year)) + max(b.PaidIn(year+1)-b.FundsOf(year+1), 0)
 }
 
-// availableFunds returns what can still be paid in a year: the rest of its own budget, and then that of the year before.
+// availableFunds returns what can still be paid in a year: the rest of its own budget, and then
+// that of the year before.
 func (b *Book) availableFunds(year int) int64 {
 	own := b.FundsOf(year) - b.DrawnFrom(year)
-	if b.PaidIn(year+1) > b.FundsOf(year+1) { // the next year has drawn on this one, so this one never went beyond its own
+	// the next year has drawn on this one, so this one never went beyond its own
+	if b.PaidIn(year+1) > b.FundsOf(year+1) {
 		return own
 	}
 	return own + b.FundsOf(year-1) - b.DrawnFrom(year-1)

@@ -36,7 +36,8 @@ func TestWhatIsLeftOfABudgetPaysTheNextYear(t *testing.T) {
 	require.Equal(t, int64(120), p.book.availableFunds(2027))
 	require.Equal(t, int64(23), p.book.availableFunds(2028))
 	require.Equal(t, int64(120), p.after(on(p.today, paid(t, 2, 3, "P1"))).book.availableFunds(2027))
-	require.Equal(t, int64(19), p.after(on(p.today, paid(t, 2, 4, "P1"))).book.availableFunds(2027), "a year spends its own budget first")
+	require.Equal(t, int64(19), p.after(on(p.today, paid(t, 2, 4, "P1"))).book.availableFunds(2027),
+		"a year spends its own budget first")
 	p = p.after(funded(2027, 1), review(3, true))
 	attempts{
 		"unspent budget is reversed": {p.after(paid(t, 2, 120, "P1")), undo(3), ""},

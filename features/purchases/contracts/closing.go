@@ -38,8 +38,8 @@ type Return struct {
 	Voucher string        `json:"voucher" minLength:"1" maxLength:"60" doc:"收款凭证号"`
 }
 
-// Overpayment returns what must still come back: what was paid beyond the final sum, or beyond all that the contract can still be
-// worth. It leaves out what has been written off.
+// Overpayment returns what must still come back: what was paid beyond the final sum, or beyond all that the contract
+// can still be worth. It leaves out what has been written off.
 func (b *Book) Overpayment() int64 { return b.sumExcess() - b.WrittenOff() }
 
 // sumExcess returns the overpayment together with what has been written off.
@@ -50,8 +50,8 @@ func (b *Book) sumExcess() int64 {
 	return max(b.Balances[Paid]-b.entitlement()-b.Balances[Open], 0)
 }
 
-// repaymentDeadline returns the last day for returning an overpayment: that of the final sum, or else the payment period of the last
-// acceptance or reduction.
+// repaymentDeadline returns the last day for returning an overpayment: that of the final sum, or else the payment
+// period of the last acceptance or reduction.
 func (b *Book) repaymentDeadline() (day calendar.Date) {
 	if b.closing != nil {
 		return b.closing.payBy
@@ -75,10 +75,12 @@ func (b *Book) surplusName() string {
 	return "预付款"
 }
 
-// checkReturn validates a repayment by the provider against the overpayment, written off or not, and the days of the payments.
+// checkReturn validates a repayment by the provider against the overpayment, written off or not, and the
+// days of the payments.
 func (b *Book) checkReturn(r Return, today calendar.Date) error {
 	if b.closing == nil && b.sumExcess() == 0 {
-		return conflictf(CodeEntry, "现在没有须退回的款项：没有抵完的预付款从以后的各期里扣，扣不完的，或者结算、解除以后多付的，才退回。支付写错的，可以冲销。")
+		return conflictf(CodeEntry,
+			"现在没有须退回的款项：没有抵完的预付款从以后的各期里扣，扣不完的，或者结算、解除以后多付的，才退回。支付写错的，可以冲销。")
 	}
 	err := cmp.Or(fromRuleError(rules.CheckMoney("退回金额", r.Fen)), b.checkDaySinceSigning(r.Day, today))
 	if err != nil {
@@ -91,10 +93,14 @@ func (b *Book) checkReturn(r Return, today calendar.Date) error {
 		return err
 	}
 	if back := b.sumExcess(); r.Fen > back {
-		return conflictf(CodeAbove, "退回 %s 元超过须退回的%s %s 元。", rules.Yuan(r.Fen), b.surplusName(), rules.Yuan(back))
+		return conflictf(CodeAbove, "退回 %s 元超过须退回的%s %s 元。",
+			rules.Yuan(r.Fen), b.surplusName(), rules.Yuan(back))
 	}
-	if t := b.Termination(); t != nil && r.Day.Before(t.Day) { // the surplus of a grant may come back before it is settled
-		return invalidf(CodeDay, "合同%s才解除，退回的日期不能早于这一天（民法典第五百六十六条）。请核对凭证；款项确实先到的，填写解除日期，在凭证号后写明到账日期。", t.Day.Long())
+	// the surplus of a grant may come back before it is settled
+	if t := b.Termination(); t != nil && r.Day.Before(t.Day) {
+		return invalidf(CodeDay,
+			"合同%s才解除，退回的日期不能早于这一天（民法典第五百六十六条）。请核对凭证；款项确实先到的，填写解除日期，在凭证号后写明到账日期。",
+			t.Day.Long())
 	}
 	var paid int64 // by that day
 	for _, e := range b.EntriesInForce() {
@@ -108,7 +114,8 @@ func (b *Book) checkReturn(r Return, today calendar.Date) error {
 	return nil
 }
 
-// EntryTitle returns an entry's short Chinese name. Unlike Entry.What, it says what a repayment returns and what a review is about.
+// EntryTitle returns an entry's short Chinese name. Unlike Entry.What, it says what a repayment returns and
+// what a review is about.
 func (b *Book) EntryTitle(e Entry) string {
 	switch {
 	case e.Return != nil:

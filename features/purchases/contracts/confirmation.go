@@ -9,8 +9,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Nobody has approved a contract without a case in this system, nor an advance that its case does not state, so a second person reviews such a
-// contract before its first payment.
+// Nobody has approved a contract without a case in this system, nor an advance that its case does not state, so a
+// second person reviews such a contract before its first payment.
 
 // Registration is the number of the entry that holds the terms.
 const Registration = 1
@@ -30,8 +30,9 @@ func (t Terms) advanceTotal() (fen int64) {
 	return fen
 }
 
-// UnagreedAdvance describes in Chinese an advance that needs a review, or returns "". It needs one if it belongs to a small purchase,
-// whose approvers see no advance, or exceeds both the advance in c and half the price. A grant never needs one.
+// UnagreedAdvance describes in Chinese an advance that needs a review, or returns "". It needs one if it
+// belongs to a small purchase, whose approvers see no advance, or exceeds both the advance in c and half the
+// price. A grant never needs one.
 func (t Terms) UnagreedAdvance(kind procedure.Kind, c purchasing.SignedContract) string {
 	fen := t.advanceTotal()
 	text := fmt.Sprintf("合同金额 %s 元里有预付款 %s 元，", rules.Yuan(t.Price), rules.Yuan(fen))
@@ -53,7 +54,8 @@ func (b *Book) checkConfirmed() error {
 	case b.AwaitsReview(Registration):
 		return conflictf(CodeSecond, "这份合同没有办件，复核同意以后才能支付（本平台设定）：%s。", Confirmers)
 	case b.Rejected():
-		return conflictf(CodeSecond, "这份合同复核没有通过，不能支付。请点「作废登记」，改正以后重新登记，或者先办理采购。")
+		return conflictf(CodeSecond,
+			"这份合同复核没有通过，不能支付。请点「作废登记」，改正以后重新登记，或者先办理采购。")
 	}
 	return nil
 }
@@ -63,9 +65,11 @@ func (b *Book) IsAgreement(seq int) bool {
 	return seq == Registration || (seq > Registration && seq <= len(b.Entries) && b.Entries[seq-1].Supplement != nil)
 }
 
-// NeedsHead reports whether the head of the street reviews an entry, and not any colleague: an agreement, a write-off or a postponement.
+// NeedsHead reports whether the head of the street reviews an entry, and not any colleague: an agreement, a write-off
+// or a postponement.
 func (b *Book) NeedsHead(seq int) bool {
-	return b.IsAgreement(seq) || b.Postpones(seq) || (seq > Registration && seq <= len(b.Entries) && b.Entries[seq-1].WriteOff != nil)
+	return b.IsAgreement(seq) || b.Postpones(seq) ||
+		(seq > Registration && seq <= len(b.Entries) && b.Entries[seq-1].WriteOff != nil)
 }
 
 // checkSupplementConfirmed refuses a payment for a milestone whose supplement awaits its review or was rejected in it.
@@ -75,13 +79,14 @@ func (b *Book) checkSupplementConfirmed(s Stage) error {
 	case b.AwaitsReview(s.seq):
 		return conflictf(CodeSecond, "补充合同 %s 复核同意以后才能支付（本平台设定）：%s。", s.Supplement, Confirmers)
 	case b.isRefused(s.seq):
-		return conflictf(CodeSecond, "补充合同 %s 复核没有通过，不能支付。请在「经过」里冲销第 %d 笔。", s.Supplement, s.seq)
+		return conflictf(CodeSecond, "补充合同 %s 复核没有通过，不能支付。请在「经过」里冲销第 %d 笔。",
+			s.Supplement, s.seq)
 	}
 	return nil
 }
 
-// WithSupplement returns the terms with the budget raised to cover s. For a purchase below the purchase limit, it refuses s if the
-// year's total for the item, with the buyer's earlier purchases, would reach that limit.
+// WithSupplement returns the terms with the budget raised to cover s. For a purchase below the purchase limit, it
+// refuses s if the year's total for the item, with the buyer's earlier purchases, would reach that limit.
 func (b *Book) WithSupplement(s Supplement, l Limits, earlier []rules.Bought) (Terms, error) {
 	t := b.Terms
 	t.Budget = max(t.Budget, b.Total()+s.Milestone.Sum())
@@ -90,13 +95,15 @@ func (b *Book) WithSupplement(s Supplement, l Limits, earlier []rules.Bought) (T
 	}
 	choice, err := t.chooseChannel(earlier, l)
 	if err == nil && !slices.Contains(choice.Open, rules.BelowLimit) {
-		return t, invalidf(rules.CodePurchaseSplit, "加上这份补充合同，同一品目全年合计 %s 元，达到采购限额 %s 元，不能再自行采购。追加的部分请办理「政府购买服务」。",
+		return t, invalidf(rules.CodePurchaseSplit,
+			"加上这份补充合同，同一品目全年合计 %s 元，达到采购限额 %s 元，不能再自行采购。追加的部分请办理「政府购买服务」。",
 			rules.Yuan(choice.Total), rules.Yuan(l.Thresholds.Limit*100))
 	}
 	return t, fromRuleError(err)
 }
 
-// YearTotal returns the budget of a contract together with the buyer's other purchases of the same item in the same year.
+// YearTotal returns the budget of a contract together with the buyer's other purchases of the same item
+// in the same year.
 func (t Terms) YearTotal(l Limits, earlier []rules.Bought) (int64, error) {
 	choice, err := t.chooseChannel(earlier, l)
 	return choice.Total, fromRuleError(err)

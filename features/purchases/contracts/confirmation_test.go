@@ -19,9 +19,17 @@ func TestNothingIsPaidBeforeItsReview(t *testing.T) {
 	direct := unreviewed(t).after(passed(t, 2))
 	more := started(t).after(pending(supplement(t)), passed(t, 2), passed(t, 3))
 	attempts{
-		"without a case":           {in: direct, entry: paid(t, 2, 1, "P1"), says: "没有办件"},
-		"with an advance":          {in: unregistered(t).after(pending(Entry{Agreed: &terms})), entry: paid(t, 2, 1, "P1"), says: "预付款没有经过审批"},
-		"approved in its case":     {in: unregistered(t).after(Entry{Agreed: &terms}, passed(t, 2)), entry: paid(t, 2, 1, "P1"), says: ""},
+		"without a case": {in: direct, entry: paid(t, 2, 1, "P1"), says: "没有办件"},
+		"with an advance": {
+			in:    unregistered(t).after(pending(Entry{Agreed: &terms})),
+			entry: paid(t, 2, 1, "P1"),
+			says:  "预付款没有经过审批",
+		},
+		"approved in its case": {
+			in:    unregistered(t).after(Entry{Agreed: &terms}, passed(t, 2)),
+			entry: paid(t, 2, 1, "P1"),
+			says:  "",
+		},
 		"approved":                 {in: direct.after(review(1, true)), entry: paid(t, 2, 1, "P1"), says: ""},
 		"rejected":                 {in: direct.after(review(1, false)), entry: paid(t, 2, 1, "P1"), says: "合同复核没有通过"},
 		"a supplement":             {in: more, entry: paid(t, 3, 1, "P1"), says: "B-1 复核同意以后"},
@@ -60,7 +68,9 @@ func TestTheHeadReviewsAgreementsAndWriteOffs(t *testing.T) {
 	require.True(t, overpaid(t).after(writtenOff(t, 1)).book.NeedsHead(6))
 	for seq, want := range map[int][]int{1: {1, 2}, 2: {3}} {
 		b := unreviewed(t).after(pending(supplement(t)), review(seq, true)).book
-		require.Equal(t, want, slicex.Filter([]int{0, 1, 2, 3, 4}, func(m int) bool { return b.ReviewOfMilestone(m) != nil }))
+		require.Equal(t, want, slicex.Filter([]int{0, 1, 2, 3, 4}, func(m int) bool {
+			return b.ReviewOfMilestone(m) != nil
+		}))
 	}
 }
 
@@ -79,7 +89,11 @@ func TestWhichAdvanceNeedsAReview(t *testing.T) {
 		"as the case has it":       {"purchase", rules.Talks, 51, 51, false},
 		"of a grant":               {"grant", rules.Grant, 51, 0, false},
 	} {
-		terms := Terms{Channel: c.channel, Price: 100, Milestones: []Milestone{{Advance: true, Items: []Item{{Fen: c.advance}}}}}
+		terms := Terms{
+			Channel:    c.channel,
+			Price:      100,
+			Milestones: []Milestone{{Advance: true, Items: []Item{{Fen: c.advance}}}},
+		}
 		known := purchasing.SignedContract{Parts: []purchasing.ContractPart{{Advance: true, Fen: c.agreed}}}
 		assert.Equal(t, c.want, terms.UnagreedAdvance(c.kind, known) != "", name)
 	}

@@ -24,8 +24,8 @@ func (b *Book) checkServiceBegun(day calendar.Date) error {
 	return nil
 }
 
-// checkAcceptanceDay refuses an acceptance before its work can have begun, or before an earlier acceptance of the same milestone.
-// The milestone of a supplement begins when the supplement is signed.
+// checkAcceptanceDay refuses an acceptance before its work can have begun, or before an earlier acceptance of the same
+// milestone. The milestone of a supplement begins when the supplement is signed.
 func (b *Book) checkAcceptanceDay(a Acceptance, today calendar.Date) error {
 	if err := cmp.Or(b.checkDaySinceSigning(a.Day, today), b.checkServiceBegun(a.Day)); err != nil {
 		return err
@@ -42,13 +42,14 @@ func (b *Book) checkAcceptanceDay(a Acceptance, today calendar.Date) error {
 	return nil
 }
 
-// acceptanceDoubts warns if a is dated before an earlier milestone is due, passes work before its due day without a reason, or has a
-// group of one in a purchase above the limit.
+// acceptanceDoubts warns if a is dated before an earlier milestone is due, passes work before its due day without a
+// reason, or has a group of one in a purchase above the limit.
 func (b *Book) acceptanceDoubts(a Acceptance) (found procedure.Findings) {
 	s := b.Stages[a.Milestone-1]
 	for _, o := range b.Stages {
 		if s.Supplement == "" && o.Supplement == "" && !o.Advance && o.Due.Before(s.Due) && a.Day.Before(o.Due) {
-			found.Doubt(CodeDay, "day", "前面的节点“%s”到%s才期满，“%s”已经验收：支付以前请核对是不是选错了节点", o.Name, o.Due.Long(), s.Name)
+			found.Doubt(CodeDay, "day", "前面的节点“%s”到%s才期满，“%s”已经验收：支付以前请核对是不是选错了节点",
+				o.Name, o.Due.Long(), s.Name)
 			break
 		}
 	}
@@ -59,7 +60,9 @@ func (b *Book) acceptanceDoubts(a Acceptance) (found procedure.Findings) {
 		found.Doubt(CodeOpinion, "group", "验收小组只有%s一人：支付以前请核对验收书上的签字", a.Group[0])
 	}
 	if share := b.sumReducedShares(a, isReducedInPart); share > 0 && !a.Gross {
-		found.Doubt(CodeAbove, "items", "减价以后的金额按预付款以外还须支付的登记，预付款里的 %s 元不扣回：支付以前请核对，写的是全部价款的，冲销以后重新登记", rules.Yuan(share))
+		found.Doubt(CodeAbove, "items",
+			"减价以后的金额按预付款以外还须支付的登记，预付款里的 %s 元不扣回：支付以前请核对，写的是全部价款的，冲销以后重新登记",
+			rules.Yuan(share))
 	}
 	return found
 }
@@ -84,7 +87,8 @@ func (b *Book) checkPaymentDay(p Payment) error {
 	}
 	for _, day := range days {
 		if accepted := b.acceptedBy(p.Milestone, day); b.paidBy(p.Milestone, day)+p.Fen > accepted {
-			return invalidf(CodeDay, "到 %s 为止，“%s”只验收了 %s 元：支付日期不能早于验收日期，请核对凭证%s。", day, s.Name, rules.Yuan(accepted), b.cite("政府采购法实施条例第四十五条、第五十一条"))
+			return invalidf(CodeDay, "到 %s 为止，“%s”只验收了 %s 元：支付日期不能早于验收日期，请核对凭证%s。",
+				day, s.Name, rules.Yuan(accepted), b.cite("政府采购法实施条例第四十五条、第五十一条"))
 		}
 	}
 	return nil
@@ -110,7 +114,8 @@ func (b *Book) acceptedBy(milestone int, day calendar.Date) (fen int64) {
 	return fen
 }
 
-// acceptedValue returns what the acceptance e adds to the sum owed, once each item's own share of the advance is set off.
+// acceptedValue returns what the acceptance e adds to the sum owed, once each item's own share of the
+// advance is set off.
 func (b *Book) acceptedValue(e Entry) (fen int64) {
 	for _, j := range e.Acceptance.Items {
 		item := b.Stages[e.Acceptance.Milestone-1].Items[j.Item-1]
@@ -129,16 +134,21 @@ func (b *Book) checkSettlementDay(day calendar.Date) error {
 	return nil
 }
 
-// checkTerminationDay refuses a termination that is dated before accepted work can have begun, or before work that was accepted in full was
-// done. The acceptance itself may come later.
+// checkTerminationDay refuses a termination that is dated before accepted work can have begun, or before work that was
+// accepted in full was done. The acceptance itself may come later.
 func (b *Book) checkTerminationDay(day calendar.Date) error {
 	for i, s := range b.Stages {
 		if s.Advance || !slices.ContainsFunc(s.Items, func(item ItemState) bool { return item.statedValue() > 0 }) {
 			continue
 		}
 		if taken := s.sumTaken(); day.Before(s.Due) && taken == s.Sum() && b.acceptedBy(i+1, day) < taken {
-			return invalidf(CodeDay, "“%s”到 %s 期满，已经全额验收：解除以后不再履行，解除日期不能早于这部分服务完成的日期（民法典第五百六十六条）。"+
-				"请核对解除的文书；文书送达以后又继续服务的，填写服务完成的日期，在事实里写明。", s.Name, s.Due)
+			return invalidf(
+				CodeDay,
+				"“%s”到 %s 期满，已经全额验收：解除以后不再履行，解除日期不能早于这部分服务完成的日期（民法典第五百六十六条）。"+
+					"请核对解除的文书；文书送达以后又继续服务的，填写服务完成的日期，在事实里写明。",
+				s.Name,
+				s.Due,
+			)
 		}
 		start := b.Term.From
 		for _, o := range b.Stages {
@@ -152,7 +162,8 @@ func (b *Book) checkTerminationDay(day calendar.Date) error {
 			}
 		}
 		if day.String() < start {
-			return invalidf(CodeDay, "“%s”已经验收，这部分服务 %s 以后才有：解除日期不能早于这一天，请核对解除的文书。", s.Name, start)
+			return invalidf(CodeDay, "“%s”已经验收，这部分服务 %s 以后才有：解除日期不能早于这一天，请核对解除的文书。",
+				s.Name, start)
 		}
 	}
 	return nil

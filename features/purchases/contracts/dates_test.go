@@ -15,7 +15,8 @@ func TestImpossibleDates(t *testing.T) {
 		return Entry{Work: &Work{Milestone: 1, Community: "0101", Day: day(t, d), Text: "照护"}}
 	}
 	first := func(d string) Entry {
-		return on(day(t, d), accepted(t, 1, Judged{Item: 1, Verdict: Passed}, Judged{Item: 2, Verdict: Rework, Why: "少做"}))
+		return on(day(t, d),
+			accepted(t, 1, Judged{Item: 1, Verdict: Passed}, Judged{Item: 2, Verdict: Rework, Why: "少做"}))
 	}
 	pays := func(d string, fen int64, voucher string) Entry { return on(day(t, d), paid(t, 1, fen, voucher)) }
 	p.refused(CodeDay, work("2026-11-30"))
@@ -33,11 +34,18 @@ func TestImpossibleDates(t *testing.T) {
 
 	second := on(day(t, "2027-05-30"), accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
 	p.does(second)
-	require.Contains(t, p.book.Entries[len(p.book.Entries)-1].Warnings[0].Message, "前面的节点", "the first half year is not over")
-	require.Contains(t, p.book.WarnedPayment("c1", paid(t, 2, 1, "P3")).Reason, "前面的节点", "its payment has the same doubt")
+	require.Contains(t, p.book.Entries[len(p.book.Entries)-1].Warnings[0].Message, "前面的节点",
+		"the first half year is not over")
+	require.Contains(t, p.book.WarnedPayment("c1", paid(t, 2, 1, "P3")).Reason, "前面的节点",
+		"its payment has the same doubt")
 	require.Nil(t, p.book.WarnedPayment("c1", paid(t, 3, 1, "P3")))
 
-	more := Supplement{Number: "B1", Signed: day(t, "2027-08-01"), Why: "增加", Milestone: Milestone{Name: "新增", Due: day(t, "2027-07-31"), Items: []Item{{Name: "照护", Fen: 1}}}}
+	more := Supplement{
+		Number:    "B1",
+		Signed:    day(t, "2027-08-01"),
+		Why:       "增加",
+		Milestone: Milestone{Name: "新增", Due: day(t, "2027-07-31"), Items: []Item{{Name: "照护", Fen: 1}}},
+	}
 	p.refused(CodeDay, Entry{Supplement: &more})
 	more.Milestone.Due = more.Signed
 	p.does(Entry{Supplement: &more})

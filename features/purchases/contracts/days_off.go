@@ -11,8 +11,8 @@ type DayOff struct {
 	Next calendar.Date `json:"next"`
 }
 
-// FindDaysOff returns the days off on which e makes an advance or a repayment due under the terms t. Other entries state their
-// own last day. A grant's first instalment has its period in the case.
+// FindDaysOff returns the days off on which e makes an advance or a repayment due under the terms t. Other entries
+// state their own last day. A grant's first instalment has its period in the case.
 func (e Entry) FindDaysOff(t Terms, cal *calendar.Calendar) (list []DayOff) {
 	note := func(day calendar.Date) {
 		if day.Valid() && !cal.IsWorkday(day) {

@@ -12,7 +12,11 @@ import (
 
 func TestAnAdvanceIsDueOnAWorkingDay(t *testing.T) {
 	t.Parallel()
-	for agreed, last := range map[string]string{"2026-11-20": "2026-11-20", "2026-11-21": "2026-11-23", "2026-10-01": "2026-10-08"} {
+	for agreed, last := range map[string]string{
+		"2026-11-20": "2026-11-20",
+		"2026-11-21": "2026-11-23",
+		"2026-10-01": "2026-10-08",
+	} {
 		terms := care(t)
 		terms.Milestones[0].Advance = true
 		terms.Milestones[0].Due = day(t, agreed)
@@ -52,7 +56,8 @@ func TestOnlyTheAdvancesOfAPurchaseMoveOffADayOff(t *testing.T) {
 	} {
 		terms := Terms{Milestones: []Milestone{c.milestone}}
 		assert.Equal(t, c.want, Entry{Agreed: &terms}.FindDaysOff(terms, calendar.Official()), name)
-		assert.Equal(t, c.want, Entry{Supplement: &Supplement{Milestone: c.milestone}}.FindDaysOff(terms, calendar.Official()), name)
+		assert.Equal(t, c.want,
+			Entry{Supplement: &Supplement{Milestone: c.milestone}}.FindDaysOff(terms, calendar.Official()), name)
 		terms.Channel = rules.Grant
 		assert.Empty(t, Entry{Agreed: &terms}.FindDaysOff(terms, calendar.Official()), name)
 	}

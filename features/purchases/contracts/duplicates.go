@@ -12,7 +12,8 @@ import (
 // anyYear makes paymentsWithVoucher compare the vouchers of all years.
 const anyYear = 0
 
-// asPayment returns the entry's payment, or its repayment (Return) converted to a Payment. It returns nil for any other entry.
+// asPayment returns the entry's payment, or its repayment (Return) converted to a Payment. It returns nil
+// for any other entry.
 func (e Entry) asPayment() *Payment {
 	if r := e.Return; r != nil {
 		return &Payment{Fen: r.Fen, Day: r.Day, Voucher: r.Voucher}
@@ -20,11 +21,13 @@ func (e Entry) asPayment() *Payment {
 	return e.Payment
 }
 
-// paymentsWithVoucher returns the book's payments of a year that have the voucher of e. If e is a return, it searches the returns.
+// paymentsWithVoucher returns the book's payments of a year that have the voucher of e. If e is a return, it
+// searches the returns.
 func (b *Book) paymentsWithVoucher(e Entry, year int) (found []Payment) {
 	for _, o := range b.Entries {
 		old := o.asPayment()
-		if old == nil || (o.Return == nil) != (e.Return == nil) || b.Undone(o.Seq) || (year != anyYear && old.Day.Year != year) {
+		if old == nil || (o.Return == nil) != (e.Return == nil) || b.Undone(o.Seq) ||
+			(year != anyYear && old.Day.Year != year) {
 			continue
 		}
 		if identity.SameReference(old.Voucher, e.asPayment().Voucher) {
@@ -43,17 +46,18 @@ func (b *Book) checkVoucher(e Entry) error {
 }
 
 func (b *Book) duplicateVoucherError(old Payment) error {
-	return conflictf(CodeTwice, "凭证 %s 的 %s 元已于 %s 登记在合同 %s 里，不能重复登记。一张凭证确有几笔的，在凭证号后写明第几笔。",
+	return conflictf(CodeTwice,
+		"凭证 %s 的 %s 元已于 %s 登记在合同 %s 里，不能重复登记。一张凭证确有几笔的，在凭证号后写明第几笔。",
 		old.Voucher, rules.Yuan(old.Fen), old.Day, b.Number)
 }
 
-// HasUniqueNumber reports whether an entry has a contract number or a voucher, which must be unique among the contracts of
-// its buyer.
+// HasUniqueNumber reports whether an entry has a contract number or a voucher, which must be unique among the
+// contracts of its buyer.
 func (e Entry) HasUniqueNumber() bool { return e.Agreed != nil || e.asPayment() != nil }
 
-// CheckUnique checks an entry of another contract of the same buyer against b, unless b is void. It refuses b's contract number, and the
-// same sum on the same voucher. A voucher can pay several contracts, so another sum only raises a doubt. Vouchers are numbered anew yearly.
-// An invoice that b has paid raises a doubt too.
+// CheckUnique checks an entry of another contract of the same buyer against b, unless b is void. It refuses b's
+// contract number, and the same sum on the same voucher. A voucher can pay several contracts, so another sum only
+// raises a doubt. Vouchers are numbered anew yearly. An invoice that b has paid raises a doubt too.
 func (b *Book) CheckUnique(e Entry) (doubts procedure.Findings, err error) {
 	switch {
 	case b.Void || len(b.Entries) == 0:
@@ -64,7 +68,8 @@ func (b *Book) CheckUnique(e Entry) (doubts procedure.Findings, err error) {
 			if old.Fen == e.asPayment().Fen {
 				return nil, b.duplicateVoucherError(old)
 			}
-			doubts.Doubt(CodeTwice, "voucher", "凭证 %s 也登记在合同 %s 里：请核对是不是一张凭证有几笔", old.Voucher, b.Number)
+			doubts.Doubt(CodeTwice, "voucher", "凭证 %s 也登记在合同 %s 里：请核对是不是一张凭证有几笔",
+				old.Voucher, b.Number)
 		}
 		if invoice := e.asPayment().Invoice; b.hasPaidInvoice(invoice) {
 			doubts = append(doubts, purchasing.DoubtInvoice(CodeTwice, invoice, "合同 "+b.Number)...)

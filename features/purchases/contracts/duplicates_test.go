@@ -59,13 +59,17 @@ func TestAProviderKeepsItsNameAndCode(t *testing.T) {
 		earlier               *play
 		name, code, why, says string
 	}{
-		"the same":        {earlier: p, name: firm.Name, code: firm.Code},
-		"another firm":    {earlier: p, name: other, code: otherCode},
-		"another name":    {earlier: p, name: other, code: firm.Code, why: "无", says: differs},
-		"another code":    {earlier: p, name: firm.Name, code: otherCode, says: differs},
-		"with a reason":   {earlier: p, name: other, code: firm.Code, why: "去年更名"},
-		"no code now":     {earlier: p, name: firm.Name},
-		"no code then":    {earlier: registered(t, func(c *Terms) { c.Case, c.Provider.Code = caseNumber, "" }), name: firm.Name, code: firm.Code},
+		"the same":      {earlier: p, name: firm.Name, code: firm.Code},
+		"another firm":  {earlier: p, name: other, code: otherCode},
+		"another name":  {earlier: p, name: other, code: firm.Code, why: "无", says: differs},
+		"another code":  {earlier: p, name: firm.Name, code: otherCode, says: differs},
+		"with a reason": {earlier: p, name: other, code: firm.Code, why: "去年更名"},
+		"no code now":   {earlier: p, name: firm.Name},
+		"no code then": {
+			earlier: registered(t, func(c *Terms) { c.Case, c.Provider.Code = caseNumber, "" }),
+			name:    firm.Name,
+			code:    firm.Code,
+		},
 		"a void contract": {earlier: p.after(voided()), name: other, code: firm.Code},
 		"another buyer's": {earlier: registered(t, func(c *Terms) { c.Unit = "XW-02" }), name: other, code: firm.Code},
 	} {

@@ -34,20 +34,23 @@ type Entry struct {
 	Reduction   *Reduction   `json:"reduction,omitempty"`
 	WriteOff    *WriteOff    `json:"write_off,omitempty"`
 
-	// Gross marks an acceptance whose amounts include the items' shares of the advance. Those of earlier releases leave them
-	// out, and so does one that reduces an item with a share and lacks Acceptance.Gross.
+	// Gross marks an acceptance whose amounts include the items' shares of the advance. Those of earlier releases leave
+	// them out, and so does one that reduces an item with a share and lacks Acceptance.Gross.
 	Gross bool `json:"gross,omitempty"`
-	// Said is what the communities had said about the milestone when it was accepted, in their own words. It is not published.
+	// Said is what the communities had said about the milestone when it was accepted, in their own words.
+	// It is not published.
 	Said []string `json:"said,omitempty"`
-	// FromSigning marks terms that the signing in their case has registered. They follow the case until something else is entered.
+	// FromSigning marks terms that the signing in their case has registered. They follow the case until
+	// something else is entered.
 	FromSigning bool `json:"from_signing,omitempty"`
 	// FromCase marks an acceptance or a settlement that an answer in the case has made: see purchasing.CaseEntry.
 	FromCase bool `json:"from_case,omitempty"`
 
-	// Pending marks an entry that needs a Review: added budget counts only after it, and a contract without a case, or a supplement
-	// to one, is paid only after it. Earlier releases wrote both without a review.
+	// Pending marks an entry that needs a Review: added budget counts only after it, and a contract without a case, or
+	// a supplement to one, is paid only after it. Earlier releases wrote both without a review.
 	Pending bool `json:"pending,omitempty"`
-	// Demands tells the reviewer of a contract without a case what a case would have required. A review has it as of its own day.
+	// Demands tells the reviewer of a contract without a case what a case would have required. A review has it
+	// as of its own day.
 	Demands string `json:"demands,omitempty"`
 	// Restates marks an entry that changes what the contract's case had already taken over. The case must record it.
 	Restates bool `json:"corrects,omitempty"`
@@ -85,7 +88,13 @@ const (
 	Dropped Verdict = "dropped" // its whole price was taken off by agreement; no acceptance gives it
 )
 
-var verdictTitles = map[Verdict]string{Passed: "合格", Rework: "整改", Reduced: "减价接收", Stopped: "不再履行", Dropped: "协议取消"}
+var verdictTitles = map[Verdict]string{
+	Passed:  "合格",
+	Rework:  "整改",
+	Reduced: "减价接收",
+	Stopped: "不再履行",
+	Dropped: "协议取消",
+}
 
 // Title returns the verdict in Chinese.
 func (v Verdict) Title() string { return verdictTitles[v] }
@@ -209,7 +218,8 @@ func (e Entry) milestoneNumber() int {
 
 func (e Entry) isPaymentOrReturn() bool { return e.Payment != nil || e.Return != nil }
 
-// IsAmendment reports whether an entry changes what was agreed, which a purchase publishes: a supplement, a reduction or a new day.
+// IsAmendment reports whether an entry changes what was agreed, which a purchase publishes: a supplement, a
+// reduction or a new day.
 func (e Entry) IsAmendment() bool {
 	return e.Supplement != nil || e.Reduction != nil || e.Change != nil
 }

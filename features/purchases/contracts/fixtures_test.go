@@ -118,7 +118,9 @@ func refunded(t *testing.T, kind BondKind) Entry {
 }
 
 func settledAt(t *testing.T, spent int64) Entry {
-	return Entry{Settlement: &Settlement{Spent: spent, Day: day(t, "2027-06-20"), Text: "已核对", PayBy: day(t, "2027-07-20")}}
+	return Entry{
+		Settlement: &Settlement{Spent: spent, Day: day(t, "2027-06-20"), Text: "已核对", PayBy: day(t, "2027-07-20")},
+	}
 }
 
 func returned(t *testing.T, fen int64, voucher string) Entry {

@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// CaseKey identifies the answer of c and its day. It is "" if there is no answer. The key of the answer's entry adds "#" and the
-// entry's position, because a corrected day can be corrected back.
+// CaseKey identifies the answer of c and its day. It is "" if there is no answer. The key of the answer's entry adds
+// "#" and the entry's position, because a corrected day can be corrected back.
 func CaseKey(c purchasing.CaseEntry) string {
 	if c.Answer == nil {
 		return ""
@@ -19,9 +19,9 @@ func CaseKey(c purchasing.CaseEntry) string {
 	return "case." + purchasing.Digest(c.Answer.Task, c.Milestone, calendar.DateOf(c.Answer.At).String())
 }
 
-// EntryFromCase returns the entry that the answer of c makes, without its payment deadline. It returns false if there is no answer,
-// if the book has the fact already, if an acceptance by hand is in force, or if the fact has been entered or
-// reversed by hand since the answer. A settlement is dated no earlier than the last acceptance or payment.
+// EntryFromCase returns the entry that the answer of c makes, without its payment deadline. It returns false if there
+// is no answer, if the book has the fact already, if an acceptance by hand is in force, or if the fact has been entered
+// or reversed by hand since the answer. A settlement is dated no earlier than the last acceptance or payment.
 func (b *Book) EntryFromCase(c purchasing.CaseEntry) (Entry, bool) {
 	if c.Answer == nil {
 		return Entry{}, false
@@ -53,10 +53,12 @@ func (b *Book) EntryFromCase(c purchasing.CaseEntry) (Entry, bool) {
 	})
 }
 
-// ReplacedBy returns the reversal that must precede e, if e is an acceptance of a milestone that the case has accepted by its answer.
+// ReplacedBy returns the reversal that must precede e, if e is an acceptance of a milestone that the case has
+// accepted by its answer.
 func (b *Book) ReplacedBy(e Entry) (Entry, bool) {
 	for _, o := range b.EntriesInForce() {
-		if o.FromCase && o.Acceptance != nil && e.Acceptance != nil && o.Acceptance.Milestone == e.Acceptance.Milestone {
+		if o.FromCase && o.Acceptance != nil && e.Acceptance != nil &&
+			o.Acceptance.Milestone == e.Acceptance.Milestone {
 			return Entry{Key: e.Key + ".undo", Undo: &Undo{Seq: o.Seq, Why: "改为逐项登记的验收。"}}, true
 		}
 	}

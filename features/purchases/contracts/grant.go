@@ -7,9 +7,11 @@ import (
 	"gongzhi/rules"
 )
 
-// A grant (公益创投) is paid before anybody knows what the work costs. Once it is over its expenses are settled: the rest is paid, or comes back.
+// A grant (公益创投) is paid before anybody knows what the work costs. Once it is over its expenses are settled: the
+// rest is paid, or comes back.
 
-// Settlement fixes the recognised expenses of a grant (结算). From then on only that amount is owed, whatever was agreed and accepted.
+// Settlement fixes the recognised expenses of a grant (结算). From then on only that amount is owed, whatever was
+// agreed and accepted.
 type Settlement struct {
 	Spent int64         `json:"spent" doc:"fen that are recognised"`
 	Day   calendar.Date `json:"day"`
@@ -20,7 +22,8 @@ type Settlement struct {
 // Unsettled reports whether the contract is a grant whose expenses are not settled yet.
 func (b *Book) Unsettled() bool { return b.Channel == rules.Grant && !b.Void && b.closing == nil }
 
-// applySettlement fixes the final sum of a grant. Nothing is left to accept, and the last instalment becomes what is still due.
+// applySettlement fixes the final sum of a grant. Nothing is left to accept, and the last instalment becomes
+// what is still due.
 func (b *Book) applySettlement(seq int, s Settlement) {
 	b.fixFinalSum(seq, s.Day, s.Spent, s.PayBy)
 	for i := range b.Stages {

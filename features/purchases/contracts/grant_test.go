@@ -8,12 +8,14 @@ import (
 	"gongzhi/rules"
 )
 
-// TestGrant: a grant is paid before the work is done; what was not spent comes back once, goes where it came from, and leaves the ledger at zero.
+// TestGrant: a grant is paid before the work is done; what was not spent comes back once, goes where it came from, and
+// leaves the ledger at zero.
 func TestGrant(t *testing.T) {
 	t.Parallel()
 	p := &play{t, &Book{}, day(t, "2027-01-10")}
 	terms := care(t)
-	terms.Channel, terms.Bonds, terms.Price, terms.Budget, terms.Signed = rules.Grant, nil, 50_000_00, 50_000_00, day(t, "2027-01-10")
+	terms.Channel, terms.Bonds, terms.Price, terms.Budget, terms.Signed =
+		rules.Grant, nil, 50_000_00, 50_000_00, day(t, "2027-01-10")
 	terms.Term = rules.Term{From: "2027-01-15", Until: "2028-02-14"} // no law on purchases holds it to a year
 	terms.Funds = []Fund{{Year: 2027, Fen: 50_000_00, Basis: "社区公益创投经费"}}
 	terms.Milestones = []Milestone{
@@ -28,13 +30,17 @@ func TestGrant(t *testing.T) {
 		return Entry{Payment: &Payment{Milestone: milestone, Fen: fen, Day: p.today, Voucher: voucher}}
 	}
 	settles := func(spent int64) Entry {
-		return Entry{Settlement: &Settlement{Spent: spent, Day: p.today, Text: "核减餐费 300 元", PayBy: day(t, "2027-12-31")}}
+		return Entry{
+			Settlement: &Settlement{Spent: spent, Day: p.today, Text: "核减餐费 300 元", PayBy: day(t, "2027-12-31")},
+		}
 	}
 	p.today = day(t, "2027-12-01")
 	p.does(pays(1, 30_000_00, "Z1"))
 	p.refused(CodeEntry, back(1, "T1")) // nobody knows yet what was spent
 	p.refused(CodeAbove, settles(50_000_01))
-	p.refused(CodeAbove, Entry{Supplement: &Supplement{Number: "B1", Signed: p.today, Why: "增加", Milestone: terms.Milestones[1]}})
+	p.refused(CodeAbove, Entry{
+		Supplement: &Supplement{Number: "B1", Signed: p.today, Why: "增加", Milestone: terms.Milestones[1]},
+	})
 	err := p.try(pays(2, 1, "Z2"))
 	require.NotContains(t, err.Error(), "政府采购法", "it is no purchase")
 	before := p.book

@@ -31,7 +31,8 @@ func (b *Book) checkEntry(e Entry, l Limits, today calendar.Date) error {
 	case b.Void:
 		return conflictf(CodeVoid, "合同登记已经作废，不能再登记。")
 	case b.Termination() != nil && (e.Work != nil || e.Acceptance != nil || e.IsAmendment()):
-		return conflictf(CodeMilestone, "合同已经解除，只能再登记支付、退回和退还保证金。还需要这项服务的，请重新采购。")
+		return conflictf(CodeMilestone,
+			"合同已经解除，只能再登记支付、退回和退还保证金。还需要这项服务的，请重新采购。")
 	case e.Void != nil:
 		return b.checkVoid(*e.Void)
 	case e.Work != nil:
@@ -95,7 +96,8 @@ func (b *Book) checkServiceRecord(w Work, today calendar.Date) error {
 	return cmp.Or(b.checkDaySinceSigning(w.Day, today), b.checkServiceBegun(w.Day))
 }
 
-// checkAcceptance validates the acceptance e. What the communities have said stands for an opinion that it leaves blank.
+// checkAcceptance validates the acceptance e. What the communities have said stands for an opinion
+// that it leaves blank.
 func (b *Book) checkAcceptance(e Entry, today calendar.Date) error {
 	a := *e.Acceptance
 	s, err := b.stageAt(a.Milestone)
@@ -118,21 +120,25 @@ func (b *Book) checkAcceptance(e Entry, today calendar.Date) error {
 		case j.Verdict != Passed && isBlank(j.Why):
 			return invalidf(CodeMilestone, "“%s”没有通过验收，请写明原因。", item.Name)
 		case j.Verdict == Reduced && (j.Fen < 0 || j.Fen >= e.StatedPrice(item)):
-			return invalidf(CodeMilestone, "“%s”减价后的金额须低于原来的 %s 元。", item.Name, rules.Yuan(e.StatedPrice(item)))
+			return invalidf(CodeMilestone, "“%s”减价后的金额须低于原来的 %s 元。",
+				item.Name, rules.Yuan(e.StatedPrice(item)))
 		}
 	}
 	for i, item := range s.Items {
 		if item.awaitsAcceptance() && !seen[i+1] {
-			return invalidf(CodeMilestone, "“%s”还没有验收结论：须逐项验收%s。", item.Name, b.cite("政府采购法实施条例第四十五条"))
+			return invalidf(CodeMilestone, "“%s”还没有验收结论：须逐项验收%s。",
+				item.Name, b.cite("政府采购法实施条例第四十五条"))
 		}
 	}
-	// Below the limit a street also buys goods and services for itself, which have no recipients to hear. A midterm review
-	// hears none either: the recipients of a grant are heard at its end.
+	// Below the limit a street also buys goods and services for itself, which have no recipients to hear. A midterm
+	// review hears none either: the recipients of a grant are heard at its end.
 	unheard := (b.Channel == rules.BelowLimit || e.FromCase) && a.Asked == 0 && a.Satisfied == 0
 	countsFit := a.Asked >= 1 && a.Asked <= 1_000_000 && a.Satisfied >= 0 && a.Satisfied <= a.Asked
 	lacksOpinion := isBlank(a.Opinion) && len(e.Said) == 0
 	if !unheard && (!countsFit || lacksOpinion) {
-		return invalidf(CodeOpinion, "验收公共服务须邀请服务对象参加并出具意见：请填写听取了多少人的意见、其中多少人满意，以及意见内容%s。", b.cite("政府采购法实施条例第四十五条"))
+		return invalidf(CodeOpinion,
+			"验收公共服务须邀请服务对象参加并出具意见：请填写听取了多少人的意见、其中多少人满意，以及意见内容%s。",
+			b.cite("政府采购法实施条例第四十五条"))
 	}
 	if a.PayBy.Before(a.Day) {
 		return invalidf(CodeDay, "付款期限早于验收日。")
@@ -145,7 +151,12 @@ func (b *Book) checkPayment(p Payment, today calendar.Date) error {
 	if err != nil {
 		return err
 	}
-	err = cmp.Or(b.checkConfirmed(), b.checkSupplementConfirmed(s), fromRuleError(rules.CheckMoney("支付金额", p.Fen)), b.checkDaySinceSigning(p.Day, today))
+	err = cmp.Or(
+		b.checkConfirmed(),
+		b.checkSupplementConfirmed(s),
+		fromRuleError(rules.CheckMoney("支付金额", p.Fen)),
+		b.checkDaySinceSigning(p.Day, today),
+	)
 	if err != nil {
 		return err
 	}
@@ -163,14 +174,17 @@ func (b *Book) checkPayment(p Payment, today calendar.Date) error {
 		return err
 	}
 	if left := b.availableFunds(p.Day.Year); p.Fen > left {
-		return conflictf(CodeBudget, "支付 %s 元超过 %d 年预算和上年结转剩余的 %s 元%s。这一年另有预算的，先点「增加年度预算」，经另一个人复核后再登记支付。", rules.Yuan(p.Fen), p.Day.Year, rules.Yuan(left), b.cite("政府采购法第六条：严格按照批准的预算执行"))
+		return conflictf(CodeBudget,
+			"支付 %s 元超过 %d 年预算和上年结转剩余的 %s 元%s。这一年另有预算的，先点「增加年度预算」，经另一个人复核后再登记支付。",
+			rules.Yuan(p.Fen), p.Day.Year, rules.Yuan(left), b.cite("政府采购法第六条：严格按照批准的预算执行"))
 	}
 	return nil
 }
 
 // checkVoid refuses to void the contract without a reason, or after a payment, a repayment or the refund of a deposit.
 func (b *Book) checkVoid(v Void) error {
-	if b.Balances[Paid] > 0 || slices.ContainsFunc(b.EntriesInForce(), func(e Entry) bool { return e.Refund != nil || e.Return != nil }) {
+	if b.Balances[Paid] > 0 ||
+		slices.ContainsFunc(b.EntriesInForce(), func(e Entry) bool { return e.Refund != nil || e.Return != nil }) {
 		return conflictf(CodeVoid, "已经付款或者退还保证金的合同不能作废。支付、退还写错的，先冲销。")
 	}
 	if isBlank(v.Why) {
@@ -191,7 +205,8 @@ func (b *Book) checkSupplement(s Supplement, l Limits, today calendar.Date) erro
 		if stage.Reversed {
 			continue
 		}
-		if (stage.Supplement != "" && identity.SameReference(stage.Supplement, s.Number)) || stage.Name == s.Milestone.Name {
+		if (stage.Supplement != "" && identity.SameReference(stage.Supplement, s.Number)) ||
+			stage.Name == s.Milestone.Name {
 			return conflictf(CodeTwice, "补充合同 %s 或者节点“%s”已经登记。", s.Number, s.Milestone.Name)
 		}
 		if stage.Supplement != "" {
@@ -230,7 +245,8 @@ func (b *Book) checkDueDateChange(c Change) error {
 		return invalidf(CodeEntry, "请写明为什么变更。")
 	}
 	if c.Due.String() < b.Term.From || c.Due.String() > b.Term.Until {
-		return invalidf(CodeDay, "完成日期须在合同期限 %s 至 %s 之内：不得擅自变更合同期限%s。", b.Term.From, b.Term.Until, b.cite("政府采购法第五十条"))
+		return invalidf(CodeDay, "完成日期须在合同期限 %s 至 %s 之内：不得擅自变更合同期限%s。",
+			b.Term.From, b.Term.Until, b.cite("政府采购法第五十条"))
 	}
 	return nil
 }

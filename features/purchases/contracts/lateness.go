@@ -10,8 +10,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// An entry is judged by its effect on the days of the milestones. A payment keeps a day that it has had, until the head of the
-// street agrees to a later one.
+// An entry is judged by its effect on the days of the milestones. A payment keeps a day that it has had, until the head
+// of the street agrees to a later one.
 
 // KeptDay is a payment's day that an entry has taken away or postponed, and that still holds.
 type KeptDay struct {
@@ -50,8 +50,8 @@ type lateness struct {
 	postponedBy map[int]postponement
 }
 
-// applyWithLateness applies e, and notes the days that it takes away, postpones or meets late. Stage.PayBy remains the day that the
-// entries in force give, until applyKeptDays.
+// applyWithLateness applies e, and notes the days that it takes away, postpones or meets late. Stage.PayBy remains the
+// day that the entries in force give, until applyKeptDays.
 func (b *Book) applyWithLateness(e Entry) {
 	before := slices.Clone(b.Stages)
 	for i := range before {
@@ -83,8 +83,8 @@ func (b *Book) applyWithLateness(e Entry) {
 	}
 }
 
-// followLateEntries takes back a late payment or acceptance that is reversed on the day of its entry or by a confirmed correction.
-// Any other payment stays late until the head agrees to the timely payment that replaces it.
+// followLateEntries takes back a late payment or acceptance that is reversed on the day of its entry or by a confirmed
+// correction. Any other payment stays late until the head agrees to the timely payment that replaces it.
 func (b *Book) followLateEntries(e Entry) {
 	switch subject := b.Subject(e); {
 	case e.Undo != nil && (subject.Payment != nil || subject.Acceptance != nil):
@@ -103,10 +103,12 @@ func (b *Book) followLateEntries(e Entry) {
 	}
 }
 
-// judgesAcceptances reports whether only the book has a deadline for them. The cases of other purchases and of grants have a task.
+// judgesAcceptances reports whether only the book has a deadline for them. The cases of other purchases and of
+// grants have a task.
 func (b *Book) judgesAcceptances() bool { return b.Case == "" || purchasing.IsSmallNumber(b.Case) }
 
-// isAwaited reports whether a milestone is still to be accepted. One that was entered after its day has never been shown as due.
+// isAwaited reports whether a milestone is still to be accepted. One that was entered after its day has never
+// been shown as due.
 func (b *Book) isAwaited(s Stage) bool {
 	return !s.Due.IsZero() && !s.Settled() && !calendar.DateOf(b.Entries[s.seq-1].At).After(s.Due)
 }
@@ -117,27 +119,36 @@ func (b *Book) judgeWorkDay(e Entry, milestone int, was Stage) {
 		return
 	}
 	isVoided := e.Void != nil && e.By != procedure.SystemEngine
-	isAcceptedLate := b.judgesAcceptances() && e.Acceptance != nil && e.Acceptance.Milestone == milestone && e.Acceptance.Day.After(was.Due)
+	isAcceptedLate := b.judgesAcceptances() &&
+		e.Acceptance != nil &&
+		e.Acceptance.Milestone == milestone &&
+		e.Acceptance.Day.After(was.Due)
 	if b.Stages[milestone-1].Due.After(was.Due) || (b.isAwaited(was) && (isVoided || isAcceptedLate)) {
 		b.missed = append(b.missed, missedDay{milestoneDay: milestoneDay{milestone, was.Due}, seq: e.Seq, isWork: true})
 	}
 }
 
-// earlierAcceptanceDoubts warns of work that the book has shown as overdue, and that is timely only by the day of its acceptance e.
+// earlierAcceptanceDoubts warns of work that the book has shown as overdue, and that is timely only by the day of
+// its acceptance e.
 func (b *Book) earlierAcceptanceDoubts(e Entry) (found procedure.Findings) {
 	a := e.Acceptance
 	s := b.Stages[a.Milestone-1]
 	wasEnteredInTime := func(o Entry) bool {
-		return o.Acceptance != nil && o.Acceptance.Milestone == a.Milestone && b.Undone(o.Seq) && !calendar.DateOf(o.At).After(s.Due)
+		return o.Acceptance != nil &&
+			o.Acceptance.Milestone == a.Milestone &&
+			b.Undone(o.Seq) &&
+			!calendar.DateOf(o.At).After(s.Due)
 	}
 	isDatedBack := calendar.DateOf(e.At).After(s.Due) && !a.Day.After(s.Due)
 	if isDatedBack && b.judgesAcceptances() && b.isAwaited(s) && !slices.ContainsFunc(b.Entries, wasEnteredInTime) {
-		found.Doubt(CodeDay, "day", "完成日期%s过了以后才登记，填的验收日期是%s，请对照验收书核对", s.Due.Long(), a.Day.Long())
+		found.Doubt(CodeDay, "day", "完成日期%s过了以后才登记，填的验收日期是%s，请对照验收书核对",
+			s.Due.Long(), a.Day.Long())
 	}
 	return found
 }
 
-// earlierDayDoubts warns of a payment that the book has shown as overdue, and that is timely only by the day which its entry names.
+// earlierDayDoubts warns of a payment that the book has shown as overdue, and that is timely only by the day
+// which its entry names.
 func (b *Book) earlierDayDoubts(e Entry) []procedure.Finding {
 	p := e.Payment
 	day := b.Stages[p.Milestone-1].PayBy
@@ -145,7 +156,8 @@ func (b *Book) earlierDayDoubts(e Entry) []procedure.Finding {
 	wasEnteredInTime := func(o Entry) bool {
 		return o.Payment != nil && o.Payment.Day == p.Day && !calendar.DateOf(o.At).After(day)
 	}
-	if !wasAwaited || slices.ContainsFunc(b.Entries, wasEnteredInTime) || p.Day.After(day) || !calendar.DateOf(e.At).After(day) {
+	if !wasAwaited || slices.ContainsFunc(b.Entries, wasEnteredInTime) || p.Day.After(day) ||
+		!calendar.DateOf(e.At).After(day) {
 		return nil
 	}
 	text := fmt.Sprintf("付款期限%s过了以后才登记，填的支付日期是%s，请对照付款凭证核对", day.Long(), p.Day.Long())
@@ -177,7 +189,8 @@ func (b *Book) judgePayDay(e Entry, milestone int, was Stage) {
 	if day.Before(today) && !wasRejected {
 		b.missed = append(b.missed, missed)
 	}
-	if day.Before(today) || e.Undo != nil || e.Void != nil { // a final sum has its own period for what is not yet overdue
+	// a final sum has its own period for what is not yet overdue
+	if day.Before(today) || e.Undo != nil || e.Void != nil {
 		b.kept = append(b.kept, KeptDay{Milestone: milestone, Day: day, Fen: was.Accepted})
 	}
 }
@@ -204,8 +217,8 @@ func (b *Book) isMissedKeptDay(m missedDay, seq int) bool {
 	return b.postponedBy[m.milestone].seq == seq && slices.ContainsFunc(b.kept, isSame)
 }
 
-// releaseKeptDays lets the later days of the entry seq take effect, and takes back that the kept days were missed. A payment
-// after the later day stays late.
+// releaseKeptDays lets the later days of the entry seq take effect, and takes back that the kept days were missed. A
+// payment after the later day stays late.
 func (b *Book) releaseKeptDays(seq int) {
 	var staying []missedDay
 	for _, m := range b.missed {
@@ -241,25 +254,31 @@ func (b *Book) DayKeptAgainst(seq int) calendar.Date {
 	return calendar.Date{}
 }
 
-// DescribePostponement says in Chinese which days the entry seq would postpone or meet if the head agreed, or returns "".
+// DescribePostponement says in Chinese which days the entry seq would postpone or meet if the head
+// agreed, or returns "".
 func (b *Book) DescribePostponement(seq int) (text string) {
 	for i, s := range b.Stages {
 		later := b.postponedBy[i+1]
 		if later.seq != seq {
 			continue
 		}
-		missed := slicex.Filter(b.missed, func(m missedDay) bool { return m.milestone == i+1 && b.isMissedKeptDay(m, seq) })
+		missed := slicex.Filter(b.missed, func(m missedDay) bool {
+			return m.milestone == i+1 && b.isMissedKeptDay(m, seq)
+		})
 		isLateAnyway := slices.ContainsFunc(missed, func(m missedDay) bool { return m.paidOn.After(later.day) })
 		switch {
 		case !s.laterDay.IsZero():
-			text += fmt.Sprintf("“%s”的付款期限仍是%s，复核同意以后才改为%s。", s.Name, s.PayBy.Long(), s.laterDay.Long())
+			text += fmt.Sprintf("“%s”的付款期限仍是%s，复核同意以后才改为%s。",
+				s.Name, s.PayBy.Long(), s.laterDay.Long())
 		case s.Paid > 0 && len(missed) > 0 && !isLateAnyway:
-			text += fmt.Sprintf("“%s”按原来的付款期限%s算逾期，复核同意以后改按%s算，不再算逾期。", s.Name, missed[0].day.Long(), later.day.Long())
+			text += fmt.Sprintf("“%s”按原来的付款期限%s算逾期，复核同意以后改按%s算，不再算逾期。",
+				s.Name, missed[0].day.Long(), later.day.Long())
 		}
 	}
 	for _, m := range b.missed {
 		if m.redatedBy == seq && b.HasEntry(seq) {
-			text += fmt.Sprintf("“%s”的支付日期由%s改成了%s，复核同意以后才不算逾期。", b.Stages[m.milestone-1].Name, m.paidOn.Long(), b.Entries[seq-1].Payment.Day.Long())
+			text += fmt.Sprintf("“%s”的支付日期由%s改成了%s，复核同意以后才不算逾期。",
+				b.Stages[m.milestone-1].Name, m.paidOn.Long(), b.Entries[seq-1].Payment.Day.Long())
 		}
 	}
 	return text
@@ -268,7 +287,8 @@ func (b *Book) DescribePostponement(seq int) (text string) {
 // Postpones reports whether the entry seq would gain time for a payment if the head agreed.
 func (b *Book) Postpones(seq int) bool { return b.DescribePostponement(seq) != "" }
 
-// isReviewOfDay reports whether e is the review of a postponement. Any other entry that is reviewed was stored as pending.
+// isReviewOfDay reports whether e is the review of a postponement. Any other entry that is reviewed was
+// stored as pending.
 func (b *Book) isReviewOfDay(e Entry) bool {
 	return e.Review != nil && b.HasEntry(e.Review.Seq) && !b.Entries[e.Review.Seq-1].Pending
 }
@@ -286,13 +306,14 @@ func (b *Book) DescribeMissed() (list []string) {
 		if m.isWork {
 			duty = "完成并验收"
 		}
-		list = append(list, fmt.Sprintf("“%s”应在%s以前%s，第 %d 笔%s时已经逾期。", b.Stages[m.milestone-1].Name, m.day.Long(), duty, m.seq, e.What()))
+		list = append(list, fmt.Sprintf("“%s”应在%s以前%s，第 %d 笔%s时已经逾期。",
+			b.Stages[m.milestone-1].Name, m.day.Long(), duty, m.seq, e.What()))
 	}
 	return list
 }
 
-// KeptDaysFor returns the days of accepted work in a void book, for the terms with which its contract is registered again. A day goes
-// to the milestone of the same name, or else to the first that is no advance.
+// KeptDaysFor returns the days of accepted work in a void book, for the terms with which its contract is registered
+// again. A day goes to the milestone of the same name, or else to the first that is no advance.
 func (b *Book) KeptDaysFor(t Terms) (days []KeptDay) {
 	for _, k := range b.kept {
 		s := b.Stages[k.Milestone-1]

@@ -38,27 +38,122 @@ func TestAPaymentKeepsItsDay(t *testing.T) {
 		due             int // 0: nothing is owed
 		wasLate, awaits bool
 	}{
-		"reversed on the same day":      {entries: []Entry{undo(0, 2), accept(5)}, due: 35, wasLate: false, awaits: false},
-		"reversed before the day":       {entries: []Entry{undo(29, 2), accept(29)}, due: 30, wasLate: false, awaits: true},
-		"reversed after the day":        {entries: []Entry{undo(34, 2), accept(34)}, due: 30, wasLate: true, awaits: true},
-		"reversed twice":                {entries: []Entry{undo(34, 2), accept(34), undo(34, 4), accept(34)}, due: 30, wasLate: true, awaits: true},
-		"reversed behind a payment":     {entries: []Entry{pay(34), undo(34, 3), undo(34, 2), accept(34)}, due: 30, wasLate: true, awaits: true},
-		"entered again with its day":    {entries: []Entry{undo(9, 2), at(9, accept(0))}, due: 30, wasLate: false, awaits: false},
-		"not entered again":             {entries: []Entry{undo(34, 2)}, due: 0, wasLate: true, awaits: false},
-		"the head agrees":               {entries: []Entry{undo(34, 2), accept(34), review(true)}, due: 64, wasLate: false, awaits: false},
-		"the head refuses":              {entries: []Entry{undo(34, 2), accept(34), review(false)}, due: 30, wasLate: true, awaits: false},
-		"corrected in the case":         {entries: []Entry{corrected, accept(34)}, due: 64, wasLate: false, awaits: false},
-		"paid without the review":       {entries: []Entry{undo(29, 2), accept(29), pay(31)}, due: 0, wasLate: true, awaits: true},
-		"the head agrees afterwards":    {entries: []Entry{undo(29, 2), accept(29), pay(31), review(true)}, due: 0, wasLate: false, awaits: false},
-		"paid by the kept day":          {entries: []Entry{undo(29, 2), accept(29), pay(30)}, due: 0, wasLate: false, awaits: false},
-		"paid after both days":          {entries: []Entry{undo(29, 2), accept(29), pay(60)}, due: 0, wasLate: true, awaits: false},
-		"a part paid after both days":   {entries: []Entry{undo(29, 2), accept(29), part, review(true)}, due: 59, wasLate: true, awaits: false},
-		"a late payment is reversed":    {entries: []Entry{pay(31), undo(32, 3)}, due: 30, wasLate: true, awaits: false},
-		"a late payment is dated back":  {entries: []Entry{pay(31), undo(32, 3), at(32, pay(30))}, due: 0, wasLate: true, awaits: true},
-		"the head agrees to its day":    {entries: []Entry{pay(31), undo(32, 3), at(32, pay(30)), agreesToPayment}, due: 0, wasLate: false, awaits: false},
-		"paid on the last day":          {entries: []Entry{pay(30)}, due: 0, wasLate: false, awaits: false},
-		"a payment's day was mistyped":  {entries: []Entry{pay(31), undo(31, 3), at(31, pay(30))}, due: 0, wasLate: false, awaits: false},
-		"overdue work gets a later day": {entries: []Entry{at(1, Entry{Change: &Change{Milestone: 1, Due: start}})}, due: 30, wasLate: true, awaits: false},
+		"reversed on the same day": {
+			entries: []Entry{undo(0, 2), accept(5)},
+			due:     35,
+			wasLate: false,
+			awaits:  false,
+		},
+		"reversed before the day": {
+			entries: []Entry{undo(29, 2), accept(29)},
+			due:     30,
+			wasLate: false,
+			awaits:  true,
+		},
+		"reversed after the day": {
+			entries: []Entry{undo(34, 2), accept(34)},
+			due:     30,
+			wasLate: true,
+			awaits:  true,
+		},
+		"reversed twice": {
+			entries: []Entry{undo(34, 2), accept(34), undo(34, 4), accept(34)},
+			due:     30,
+			wasLate: true,
+			awaits:  true,
+		},
+		"reversed behind a payment": {
+			entries: []Entry{pay(34), undo(34, 3), undo(34, 2), accept(34)},
+			due:     30,
+			wasLate: true,
+			awaits:  true,
+		},
+		"entered again with its day": {
+			entries: []Entry{undo(9, 2), at(9, accept(0))},
+			due:     30,
+			wasLate: false,
+			awaits:  false,
+		},
+		"not entered again": {entries: []Entry{undo(34, 2)}, due: 0, wasLate: true, awaits: false},
+		"the head agrees": {
+			entries: []Entry{undo(34, 2), accept(34), review(true)},
+			due:     64,
+			wasLate: false,
+			awaits:  false,
+		},
+		"the head refuses": {
+			entries: []Entry{undo(34, 2), accept(34), review(false)},
+			due:     30,
+			wasLate: true,
+			awaits:  false,
+		},
+		"corrected in the case": {
+			entries: []Entry{corrected, accept(34)},
+			due:     64,
+			wasLate: false,
+			awaits:  false,
+		},
+		"paid without the review": {
+			entries: []Entry{undo(29, 2), accept(29), pay(31)},
+			due:     0,
+			wasLate: true,
+			awaits:  true,
+		},
+		"the head agrees afterwards": {
+			entries: []Entry{undo(29, 2), accept(29), pay(31), review(true)},
+			due:     0,
+			wasLate: false,
+			awaits:  false,
+		},
+		"paid by the kept day": {
+			entries: []Entry{undo(29, 2), accept(29), pay(30)},
+			due:     0,
+			wasLate: false,
+			awaits:  false,
+		},
+		"paid after both days": {
+			entries: []Entry{undo(29, 2), accept(29), pay(60)},
+			due:     0,
+			wasLate: true,
+			awaits:  false,
+		},
+		"a part paid after both days": {
+			entries: []Entry{undo(29, 2), accept(29), part, review(true)},
+			due:     59,
+			wasLate: true,
+			awaits:  false,
+		},
+		"a late payment is reversed": {
+			entries: []Entry{pay(31), undo(32, 3)},
+			due:     30,
+			wasLate: true,
+			awaits:  false,
+		},
+		"a late payment is dated back": {
+			entries: []Entry{pay(31), undo(32, 3), at(32, pay(30))},
+			due:     0,
+			wasLate: true,
+			awaits:  true,
+		},
+		"the head agrees to its day": {
+			entries: []Entry{pay(31), undo(32, 3), at(32, pay(30)), agreesToPayment},
+			due:     0,
+			wasLate: false,
+			awaits:  false,
+		},
+		"paid on the last day": {entries: []Entry{pay(30)}, due: 0, wasLate: false, awaits: false},
+		"a payment's day was mistyped": {
+			entries: []Entry{pay(31), undo(31, 3), at(31, pay(30))},
+			due:     0,
+			wasLate: false,
+			awaits:  false,
+		},
+		"overdue work gets a later day": {
+			entries: []Entry{at(1, Entry{Change: &Change{Milestone: 1, Due: start}})},
+			due:     30,
+			wasLate: true,
+			awaits:  false,
+		},
 	} {
 		entries := append([]Entry{{Agreed: &terms}, accept(0)}, c.entries...)
 		for i := range entries {
@@ -73,7 +168,9 @@ func TestAPaymentKeepsItsDay(t *testing.T) {
 		assert.Equal(t, []any{c.due, c.wasLate, c.awaits}, []any{due, s.WasLate, s.Review}, name)
 		if c.awaits {
 			awaited := slicex.First(entries, func(e Entry) bool { return b.AwaitsReview(e.Seq) })
-			assert.ErrorContains(t, b.checkReview(Entry{Review: &Review{Seq: awaited.Seq, Approved: true}}), "街道负责人或者区政府办", name)
+			assert.ErrorContains(t, b.checkReview(Entry{
+				Review: &Review{Seq: awaited.Seq, Approved: true},
+			}), "街道负责人或者区政府办", name)
 		}
 	}
 }
@@ -114,7 +211,8 @@ func TestAnEntryThatIsTimelyOnlyByItsOwnDateRaisesADoubt(t *testing.T) {
 	}
 	ofCase := func(number string) *play { return registered(t, func(c *Terms) { c.Case = number }) }
 	since := func(d calendar.Date) *play { return unregistered(t).after(enteredOn(d, Entry{Agreed: new(care(t))})) }
-	rework := on(due, accepted(t, 1, Judged{Item: 1, Verdict: Rework, Why: "少做"}, Judged{Item: 2, Verdict: Rework, Why: "少做"}))
+	rework := on(due,
+		accepted(t, 1, Judged{Item: 1, Verdict: Rework, Why: "少做"}, Judged{Item: 2, Verdict: Rework, Why: "少做"}))
 	owed := p.after(enteredOn(payBy, passed(t, 2)))
 	attempts{
 		"accepted on the day":        {p, accept(0, 0), ""},
@@ -153,16 +251,22 @@ func TestWhichMissedDaysStayOnRecord(t *testing.T) {
 		in   *play
 		want string
 	}{
-		"late work":                             {acceptedLate, work},
-		"reversed that day":                     {acceptedLate.after(enteredOn(late, undo(2))), ""},
-		"other work":                            {p.after(enteredOn(late, passed(t, 2))), ""},
-		"work that its case judges":             {registered(t, func(c *Terms) { c.Case = caseNumber }).after(enteredOn(late, firstHalf(t))), ""},
-		"voided by its case":                    {p.after(byCase(voided())), ""},
-		"voided on the last day":                {owed.after(enteredOn(last, voided())), ""},
-		"two late payments":                     {owed.after(pay("P1"), pay("P2")), payment},
-		"the second is reversed":                {owed.after(pay("P1"), pay("P2"), enteredOn(late, undo(4))), payment},
-		"corrected in the case":                 {owed.after(pay("P1"), byCase(undo(3))), ""},
-		"another milestone is paid":             {owed.after(on(late, passed(t, 2)), on(late, paid(t, 2, 1, "P1"))), ""},
+		"late work":         {acceptedLate, work},
+		"reversed that day": {acceptedLate.after(enteredOn(late, undo(2))), ""},
+		"other work":        {p.after(enteredOn(late, passed(t, 2))), ""},
+		"work that its case judges": {
+			registered(t, func(c *Terms) { c.Case = caseNumber }).after(enteredOn(late, firstHalf(t))),
+			"",
+		},
+		"voided by its case":     {p.after(byCase(voided())), ""},
+		"voided on the last day": {owed.after(enteredOn(last, voided())), ""},
+		"two late payments":      {owed.after(pay("P1"), pay("P2")), payment},
+		"the second is reversed": {owed.after(pay("P1"), pay("P2"), enteredOn(late, undo(4))), payment},
+		"corrected in the case":  {owed.after(pay("P1"), byCase(undo(3))), ""},
+		"another milestone is paid": {
+			owed.after(on(late, passed(t, 2)), on(late, paid(t, 2, 1, "P1"))),
+			"",
+		},
 		"other entries while overdue":           {owed.after(enteredOn(late, served(t, 2))), ""},
 		"a project's end awaits its settlement": {project.after(passed(t, 2), enteredOn(late, settledAt(t, 1))), ""},
 		"reversed while overdue":                {owed.after(enteredOn(late, undo(2))), money + "冲销时已经逾期。"},
@@ -216,7 +320,8 @@ func TestAFinalSumGivesNoMoreTimeForWhatIsOverdue(t *testing.T) {
 	for entered, want := range map[string]string{"2027-07-05": "2027-07-20", "2027-07-06": "2027-07-05"} {
 		settled := p.after(enteredOn(day(t, entered), settledAt(t, 500_000_00)))
 		require.Equal(t, want, settled.book.Stages[1].PayBy.String())
-		require.Equal(t, "2027-07-20", settled.after(paid(t, 2, 456_000_00, "P1")).book.Stages[1].PayBy.String(), "the rest was never overdue")
+		require.Equal(t, "2027-07-20", settled.after(paid(t, 2, 456_000_00, "P1")).book.Stages[1].PayBy.String(),
+			"the rest was never overdue")
 	}
 }
 
@@ -232,7 +337,8 @@ func TestAContractThatIsRegisteredAgainKeepsItsDaysOfPayment(t *testing.T) {
 	require.Empty(t, daysFor(advance))
 	p := unregistered(t)
 	p = p.after(Entry{Agreed: new(care(t)), Kept: kept(2)}, on(p.today, firstHalf(t)), on(p.today, passed(t, 2)))
-	require.Equal(t, []string{"2027-12-31", "2027-07-05"}, slicex.Map(p.book.Stages, func(s Stage) string { return s.PayBy.String() }))
+	require.Equal(t, []string{"2027-12-31", "2027-07-05"},
+		slicex.Map(p.book.Stages, func(s Stage) string { return s.PayBy.String() }))
 }
 
 func TestAPaymentIsNotMissedAfterItsRejection(t *testing.T) {
@@ -244,12 +350,24 @@ func TestAPaymentIsNotMissedAfterItsRejection(t *testing.T) {
 		next    Entry
 		wasLate bool
 	}{
-		"rejected on the last day": {in: contract.after(enteredOn(last, review(1, false))), next: voided(), wasLate: false},
-		"rejected when overdue":    {in: contract.after(enteredOn(late, review(1, false))), next: voided(), wasLate: true},
-		"approved":                 {in: contract.after(review(1, true)), next: voided(), wasLate: true},
-		"its supplement":           {in: more.after(review(2, false)), next: undo(3), wasLate: false},
-		"another supplement":       {in: more.after(passed(t, 2), review(2, false)), next: undo(4), wasLate: true},
-		"a supplement's contract":  {in: unreviewed(t).after(supplement(t), passed(t, 3), review(1, false)), next: undo(3), wasLate: false},
+		"rejected on the last day": {
+			in:      contract.after(enteredOn(last, review(1, false))),
+			next:    voided(),
+			wasLate: false,
+		},
+		"rejected when overdue": {
+			in:      contract.after(enteredOn(late, review(1, false))),
+			next:    voided(),
+			wasLate: true,
+		},
+		"approved":           {in: contract.after(review(1, true)), next: voided(), wasLate: true},
+		"its supplement":     {in: more.after(review(2, false)), next: undo(3), wasLate: false},
+		"another supplement": {in: more.after(passed(t, 2), review(2, false)), next: undo(4), wasLate: true},
+		"a supplement's contract": {
+			in:      unreviewed(t).after(supplement(t), passed(t, 3), review(1, false)),
+			next:    undo(3),
+			wasLate: false,
+		},
 	} {
 		b := c.in.after(enteredOn(late, c.next)).book
 		assert.Equal(t, c.wasLate, b.Summary("").WasLate, name)

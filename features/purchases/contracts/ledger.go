@@ -18,7 +18,15 @@ const (
 )
 
 var accountTitles = map[Account]string{
-	Funds: "可用预算", Granted: "财政安排", Open: "合同未验收", Owed: "已验收待付", Claim: "合同义务", Paid: "已支付", Held: "代管保证金", Given: "承接单位交存", Forfeit: "违约扣留",
+	Funds:   "可用预算",
+	Granted: "财政安排",
+	Open:    "合同未验收",
+	Owed:    "已验收待付",
+	Claim:   "合同义务",
+	Paid:    "已支付",
+	Held:    "代管保证金",
+	Given:   "承接单位交存",
+	Forfeit: "违约扣留",
 }
 
 // Title returns the account in Chinese.

@@ -40,6 +40,15 @@ func LoadLimits(r procedure.Rules) (Limits, error) {
 	if term, set := grants.Local["project_term"]; set {
 		local["project_term"] = term
 	}
-	return Limits{PurchaseRule: rule, PayWithin: int(figures["payment"]), PayMost: int(figures["payment_longest"]), BondReturn: int(figures["bond_winner"]), LateInterest: figures["late_interest"], Remind: int(figures["contract_reminder"]),
-		GrantMonths: int(grants.Figures["project_term"].Value), Thresholds: pack.Limits(), Local: local}, err
+	return Limits{
+		PurchaseRule: rule,
+		PayWithin:    int(figures["payment"]),
+		PayMost:      int(figures["payment_longest"]),
+		BondReturn:   int(figures["bond_winner"]),
+		LateInterest: figures["late_interest"],
+		Remind:       int(figures["contract_reminder"]),
+		GrantMonths:  int(grants.Figures["project_term"].Value),
+		Thresholds:   pack.Limits(),
+		Local:        local,
+	}, err
 }

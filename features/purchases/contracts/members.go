@@ -48,11 +48,14 @@ func (p Provider) checkMembers() error {
 	return nil
 }
 
-// checkGroup refuses a blank, overlong, multi-line or repeated name in an acceptance group (验收小组). Older clients send no names.
+// checkGroup refuses a blank, overlong, multi-line or repeated name in an acceptance group (验收小组). Older
+// clients send no names.
 func checkGroup(names []string) error {
 	for i, name := range names {
-		if isBlank(name) || len([]rune(name)) > 40 || strings.ContainsAny(name, "\r\n") || slices.Contains(names[:i], name) {
-			return invalidf(CodeEntry, "验收小组的第 %d 名成员没有姓名、超过 40 个字或者写了两次。同名的，在姓名后写明单位。", i+1)
+		if isBlank(name) || len([]rune(name)) > 40 || strings.ContainsAny(name, "\r\n") ||
+			slices.Contains(names[:i], name) {
+			return invalidf(CodeEntry,
+				"验收小组的第 %d 名成员没有姓名、超过 40 个字或者写了两次。同名的，在姓名后写明单位。", i+1)
 		}
 	}
 	return nil

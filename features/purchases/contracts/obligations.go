@@ -27,7 +27,8 @@ type Obligation struct {
 	Fen       int64
 	Day       calendar.Date
 	Advance   bool
-	// Cause is the last entry that has made a payment or an acceptance due, such as a reversal. For the others it is the registration.
+	// Cause is the last entry that has made a payment or an acceptance due, such as a reversal. For the others it is
+	// the registration.
 	Cause Entry
 	// Review is the number of the entry whose review a payment waits for, or 0.
 	Review int
@@ -41,27 +42,54 @@ func (b *Book) Obligations() (list []Obligation) {
 	for i, s := range b.Stages {
 		number := strconv.Itoa(i + 1)
 		if owed := s.Accepted - s.Paid; owed > 0 && b.isPayable(i) {
-			list = append(list, Obligation{Kind: ToPay, Of: number, Title: "支付“" + s.Name + "”", Fen: owed, Day: s.PayBy,
-				Advance: s.Advance, Cause: b.findLastCause(i + 1), Review: b.findBlockingReview(s)})
+			list = append(list, Obligation{
+				Kind:    ToPay,
+				Of:      number,
+				Title:   "支付“" + s.Name + "”",
+				Fen:     owed,
+				Day:     s.PayBy,
+				Advance: s.Advance,
+				Cause:   b.findLastCause(i + 1),
+				Review:  b.findBlockingReview(s),
+			})
 		}
 		if !s.Settled() {
-			list = append(list, Obligation{Kind: ToAccept, Of: number, Title: "“" + s.Name + "”完成并验收", Milestone: s.Name,
-				Day: s.Due, Cause: b.findLastCause(i + 1)})
+			list = append(list, Obligation{
+				Kind:      ToAccept,
+				Of:        number,
+				Title:     "“" + s.Name + "”完成并验收",
+				Milestone: s.Name,
+				Day:       s.Due,
+				Cause:     b.findLastCause(i + 1),
+			})
 		}
 	}
 	if back := b.Overpayment(); back > 0 {
-		list = append(list, Obligation{Kind: ToRecover, Title: "收回" + b.surplusName(), Fen: back, Day: b.repaymentDeadline(), Cause: b.Entries[0]})
+		list = append(list, Obligation{
+			Kind:  ToRecover,
+			Title: "收回" + b.surplusName(),
+			Fen:   back,
+			Day:   b.repaymentDeadline(),
+			Cause: b.Entries[0],
+		})
 	}
 	for _, bond := range b.Bonds {
 		if b.Returned(bond.Kind).IsZero() {
-			list = append(list, Obligation{Kind: ToRefund, Of: string(bond.Kind), Title: "退还" + bond.Kind.Title(), Fen: bond.Fen, Day: bond.Due,
-				Cause: b.Entries[0]})
+			list = append(list, Obligation{
+				Kind:  ToRefund,
+				Of:    string(bond.Kind),
+				Title: "退还" + bond.Kind.Title(),
+				Fen:   bond.Fen,
+				Day:   bond.Due,
+				Cause: b.Entries[0],
+			})
 		}
 	}
 	return list
 }
 
-// findLastCause returns the last acceptance of a milestone or reversal of its acceptance or payment, or else the registration.
+// findLastCause returns the last acceptance of a milestone or reversal of its acceptance or payment, or else
+// the registration.
 func (b *Book) findLastCause(milestone int) Entry {
 	last := b.Entries[0]
 	for _, e := range b.Entries {
@@ -74,7 +102,8 @@ func (b *Book) findLastCause(milestone int) Entry {
 	return last
 }
 
-// findBlockingReview returns the entry without whose review a milestone cannot be paid: its agreement, or budget that it needs.
+// findBlockingReview returns the entry without whose review a milestone cannot be paid: its agreement, or
+// budget that it needs.
 func (b *Book) findBlockingReview(s Stage) int {
 	for _, seq := range []int{Registration, s.seq} {
 		if b.AwaitsReview(seq) && b.Entries[seq-1].Pending {
@@ -93,7 +122,8 @@ func (b *Book) findBlockingReview(s Stage) int {
 	return 0
 }
 
-// PayableSince returns from when a payment could be made: its cause, or the later review of its agreement or of added budget.
+// PayableSince returns from when a payment could be made: its cause, or the later review of its agreement
+// or of added budget.
 func (b *Book) PayableSince(o Obligation) time.Time {
 	since := o.Cause.At
 	milestone, _ := strconv.Atoi(o.Of) // that of a payment is a number

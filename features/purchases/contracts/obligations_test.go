@@ -88,24 +88,83 @@ func TestASummaryHasTheFirstDayOfEachKind(t *testing.T) {
 		in              *play
 		pay, work, bond string
 	}{
-		"registered":                  {in: p, pay: "", work: "2027-05-31", bond: "2026-11-27"},
-		"half done":                   {in: p.after(firstHalf(t), refunded(t, BidBond)), pay: "2027-07-05", work: "2027-11-30", bond: "2027-12-31"},
-		"the second half first":       {in: p.after(passed(t, 2), on(p.today, firstHalf(t))), pay: "2027-07-05", work: "", bond: "2026-11-27"},
-		"void":                        {in: p.after(voided()), pay: "", work: "", bond: ""},
-		"a rejected supplement":       {in: p.after(pending(prepaidSupplement(t)), review(2, false)), pay: "", work: "2027-05-31", bond: "2026-11-27"},
-		"a rejected contract":         {in: unreviewed(t).after(prepaidSupplement(t), review(1, false)), pay: "", work: "2027-05-31", bond: "2026-11-27"},
-		"an advance after the end":    {in: quarterly(t, 0).after(passed(t, 2), paid(t, 2, 200_000_00, "P1"), terminated(t, 100_000_00)), pay: "2027-07-12", work: "", bond: ""},
-		"accepted work after the end": {in: p.after(firstHalf(t), termination(t)), pay: "2027-07-05", work: "", bond: "2026-11-27"},
-		"accepted after rework":       {in: p.after(sentBack(t, 2), on(p.today, passed(t, 2))), pay: "2027-12-31", work: "2027-05-31", bond: "2026-11-27"},
-		"a supplement in advance":     {in: p.after(prepaidSupplement(t)), pay: "2027-11-30", work: "2027-05-31", bond: "2026-11-27"},
-		"a project's midterm":         {in: project.after(firstHalf(t)), pay: "2027-07-05", work: "2027-11-30", bond: ""},
-		"its end":                     {in: project.after(passed(t, 2)), pay: "", work: "2027-05-31", bond: ""},
-		"its settlement":              {in: project.after(firstHalf(t), settledAt(t, 1)), pay: "2027-07-20", work: "", bond: ""},
-		"settled at nothing":          {in: project.after(settledAt(t, 0)), pay: "", work: "", bond: ""},
-		"a grant without a case":      {in: granted(t).after(paid(t, 1, 456_000_00, "P1"), passed(t, 2)), pay: "2027-07-05", work: "", bond: ""},
+		"registered": {in: p, pay: "", work: "2027-05-31", bond: "2026-11-27"},
+		"half done": {
+			in:   p.after(firstHalf(t), refunded(t, BidBond)),
+			pay:  "2027-07-05",
+			work: "2027-11-30",
+			bond: "2027-12-31",
+		},
+		"the second half first": {
+			in:   p.after(passed(t, 2), on(p.today, firstHalf(t))),
+			pay:  "2027-07-05",
+			work: "",
+			bond: "2026-11-27",
+		},
+		"void": {in: p.after(voided()), pay: "", work: "", bond: ""},
+		"a rejected supplement": {
+			in:   p.after(pending(prepaidSupplement(t)), review(2, false)),
+			pay:  "",
+			work: "2027-05-31",
+			bond: "2026-11-27",
+		},
+		"a rejected contract": {
+			in:   unreviewed(t).after(prepaidSupplement(t), review(1, false)),
+			pay:  "",
+			work: "2027-05-31",
+			bond: "2026-11-27",
+		},
+		"an advance after the end": {
+			in:   quarterly(t, 0).after(passed(t, 2), paid(t, 2, 200_000_00, "P1"), terminated(t, 100_000_00)),
+			pay:  "2027-07-12",
+			work: "",
+			bond: "",
+		},
+		"accepted work after the end": {
+			in:   p.after(firstHalf(t), termination(t)),
+			pay:  "2027-07-05",
+			work: "",
+			bond: "2026-11-27",
+		},
+		"accepted after rework": {
+			in:   p.after(sentBack(t, 2), on(p.today, passed(t, 2))),
+			pay:  "2027-12-31",
+			work: "2027-05-31",
+			bond: "2026-11-27",
+		},
+		"a supplement in advance": {
+			in:   p.after(prepaidSupplement(t)),
+			pay:  "2027-11-30",
+			work: "2027-05-31",
+			bond: "2026-11-27",
+		},
+		"a project's midterm": {
+			in:   project.after(firstHalf(t)),
+			pay:  "2027-07-05",
+			work: "2027-11-30",
+			bond: "",
+		},
+		"its end": {in: project.after(passed(t, 2)), pay: "", work: "2027-05-31", bond: ""},
+		"its settlement": {
+			in:   project.after(firstHalf(t), settledAt(t, 1)),
+			pay:  "2027-07-20",
+			work: "",
+			bond: "",
+		},
+		"settled at nothing": {in: project.after(settledAt(t, 0)), pay: "", work: "", bond: ""},
+		"a grant without a case": {
+			in:   granted(t).after(paid(t, 1, 456_000_00, "P1"), passed(t, 2)),
+			pay:  "2027-07-05",
+			work: "",
+			bond: "",
+		},
 	} {
 		s := c.in.book.Summary("")
-		assert.Equal(t, []string{c.pay, c.work, c.bond}, []string{s.PayBy.String(), s.WorkBy.String(), s.BondBy.String()}, name)
+		assert.Equal(t, []string{c.pay, c.work, c.bond}, []string{
+			s.PayBy.String(),
+			s.WorkBy.String(),
+			s.BondBy.String(),
+		}, name)
 	}
 	require.Equal(t, int64(1_003_199_99), p.after(supplement(t), cutBy(t, Cut{1, 1, 1})).book.Summary("").Price)
 }

@@ -22,12 +22,13 @@ func findLastAccount(entries []Entry) string {
 	return ""
 }
 
-// payeeDoubts warns if p goes to somebody other than the provider, to another account than the last payment, or repeats the invoice and
-// the sum of an earlier one.
+// payeeDoubts warns if p goes to somebody other than the provider, to another account than the last payment, or repeats
+// the invoice and the sum of an earlier one.
 func (b *Book) payeeDoubts(p Payment) procedure.Findings {
 	firms := slicex.Map(b.Provider.firms(), func(firm purchasing.ConsortiumMember) string { return firm.Name })
 	found := purchasing.DoubtPayee(CodeProvider, p.Payee, p.Account, b.Provider.Label(), firms...)
-	last := cmp.Or(b.LastAccount(), findLastAccount(b.Entries)) // a reversed payment counts if no other names an account
+	// a reversed payment counts if no other names an account
+	last := cmp.Or(b.LastAccount(), findLastAccount(b.Entries))
 	if last != "" && !isBlank(p.Account) && !identity.SameReference(last, p.Account) {
 		found.Doubt(CodeProvider, "account", "收款账号与上一次支付的不同：请向承接单位核实")
 	}
@@ -40,7 +41,8 @@ func (b *Book) payeeDoubts(p Payment) procedure.Findings {
 	return found
 }
 
-// describePayee returns the sentences on a payment's invoice and payee. Of the account it shows the last four characters.
+// describePayee returns the sentences on a payment's invoice and payee. Of the account it shows the
+// last four characters.
 func (p Payment) describePayee() string {
 	text := labelledSentence("发票 ", p.Invoice) + labelledSentence("收款单位：", p.Payee)
 	if account := []rune(identity.FoldReference(p.Account)); len(account) > 0 {

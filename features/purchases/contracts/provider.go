@@ -9,8 +9,9 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// ProviderDoubts warns if the buyer's contracts have a firm's credit code under another name, or its name under another code, and the
-// terms give no reason. A pair of name and code that one of these contracts already has raises no warning.
+// ProviderDoubts warns if the buyer's contracts have a firm's credit code under another name, or its name under
+// another code, and the terms give no reason. A pair of name and code that one of these contracts already has
+// raises no warning.
 func (t Terms) ProviderDoubts(ctx context.Context, r Reader) (found procedure.Findings, err error) {
 	if isReason(t.Renamed) {
 		return nil, nil
@@ -39,7 +40,8 @@ func (t Terms) ProviderDoubts(ctx context.Context, r Reader) (found procedure.Fi
 			continue
 		}
 		if i := slices.IndexFunc(all, func(k known) bool { return k.Code == firm.Code || sameName(k) }); i >= 0 {
-			found.Doubt(CodeProvider, "provider", "合同 %s 登记的是%s（%s），这次是%.120s（%s），没有写明名称或者代码不同的原因：请对照登记证书核对",
+			found.Doubt(CodeProvider, "provider",
+				"合同 %s 登记的是%s（%s），这次是%.120s（%s），没有写明名称或者代码不同的原因：请对照登记证书核对",
 				all[i].contract, all[i].Name, all[i].Code, firm.Name, firm.Code)
 		}
 	}

@@ -14,8 +14,21 @@ import (
 
 // FromPurchase returns the terms that a purchase has established. The user who registers the contract adds the rest.
 func FromPurchase(number string, c purchasing.SignedContract) Terms {
-	t := Terms{Number: c.Number, Title: c.Title, Item: c.Item, Communities: c.Communities, Case: number, Channel: c.Channel, Provider: Provider{Name: c.Provider, Code: c.ProviderCode, Members: c.Members}, Budget: c.Budget,
-		Signed: c.Signed, Term: c.Term, PayWithin: c.PayWithin, Funds: []Fund{}, Milestones: []Milestone{}}
+	t := Terms{
+		Number:      c.Number,
+		Title:       c.Title,
+		Item:        c.Item,
+		Communities: c.Communities,
+		Case:        number,
+		Channel:     c.Channel,
+		Provider:    Provider{Name: c.Provider, Code: c.ProviderCode, Members: c.Members},
+		Budget:      c.Budget,
+		Signed:      c.Signed,
+		Term:        c.Term,
+		PayWithin:   c.PayWithin,
+		Funds:       []Fund{},
+		Milestones:  []Milestone{},
+	}
 	if c.Bond > 0 {
 		t.Bonds = []Bond{{Kind: PerformanceBond, Fen: c.Bond}}
 	}
@@ -25,13 +38,20 @@ func FromPurchase(number string, c purchasing.SignedContract) Terms {
 	for i, p := range c.Parts {
 		t.Price += p.Fen
 		name := cmp.Or(p.Name, fmt.Sprintf("第 %d 期", i+1))
-		t.Milestones = append(t.Milestones, Milestone{Name: name, Due: p.Due, Advance: p.Advance, SetOff: p.SetOff, Items: []Item{{Name: cmp.Or(p.What, c.Item), Standard: p.Standard, Fen: p.Fen}}})
+		t.Milestones = append(t.Milestones, Milestone{
+			Name:    name,
+			Due:     p.Due,
+			Advance: p.Advance,
+			SetOff:  p.SetOff,
+			Items:   []Item{{Name: cmp.Or(p.What, c.Item), Standard: p.Standard, Fen: p.Fen}},
+		})
 	}
 	return t
 }
 
-// FromSigning returns the complete terms of a contract that its signing registers. What the case leaves open has its usual value: the
-// case's number, the legal payment period, and the return of a performance bond within that period after the service.
+// FromSigning returns the complete terms of a contract that its signing registers. What the case leaves open has its
+// usual value: the case's number, the legal payment period, and the return of a performance bond within that period
+// after the service.
 func FromSigning(number, buyer string, c purchasing.SignedContract, l Limits) Terms {
 	t := FromPurchase(number, c)
 	t.Unit, t.Number, t.PayWithin = buyer, cmp.Or(t.Number, number), cmp.Or(t.PayWithin, l.PayWithin)
@@ -43,7 +63,8 @@ func FromSigning(number, buyer string, c purchasing.SignedContract, l Limits) Te
 	return t
 }
 
-// firstYear returns the first year in which a contract needs money: that in which its service begins, or an advance falls due.
+// firstYear returns the first year in which a contract needs money: that in which its service begins, or an
+// advance falls due.
 func firstYear(c purchasing.SignedContract) int {
 	from, _ := calendar.ParseDate(c.Term.From)
 	year := from.Year
@@ -53,14 +74,21 @@ func firstYear(c purchasing.SignedContract) int {
 	return max(year, c.Signed.Year)
 }
 
-// BookedMilestone returns the milestone at a position, from 1, as the contract's case reads it. It is zero if there is no
-// such milestone.
+// BookedMilestone returns the milestone at a position, from 1, as the contract's case reads it. It is zero if there is
+// no such milestone.
 func (b *Book) BookedMilestone(place int) purchasing.BookedMilestone {
 	if place < 1 || place > len(b.Stages) {
 		return purchasing.BookedMilestone{}
 	}
 	s := b.Stages[place-1]
-	m := purchasing.BookedMilestone{Name: s.Name, Due: s.agreedDue, Advance: s.Advance, Stopped: s.hasStoppedItem(), Owed: s.Accepted - s.Paid, PayBy: s.PayBy}
+	m := purchasing.BookedMilestone{
+		Name:    s.Name,
+		Due:     s.agreedDue,
+		Advance: s.Advance,
+		Stopped: s.hasStoppedItem(),
+		Owed:    s.Accepted - s.Paid,
+		PayBy:   s.PayBy,
+	}
 	for _, e := range b.EntriesInForce() { // a part that is paid already keeps its deadline
 		if a := e.Acceptance; a != nil && a.Milestone == place && s.PayBy.IsZero() && s.Accepted > 0 {
 			m.PayBy = a.PayBy
@@ -94,11 +122,18 @@ func (b *Book) BookedMilestone(place int) purchasing.BookedMilestone {
 
 // asAccepted returns a judged item as the contract's case reads it, with the amounts that its acceptance states.
 func (i ItemState) asAccepted() purchasing.AcceptedItem {
-	item := purchasing.AcceptedItem{Name: i.Name, Passed: i.Verdict != Rework, Note: i.Why, Standard: i.Standard,
-		Fen: i.statedPrice(), Taken: i.statedValue()}
+	item := purchasing.AcceptedItem{
+		Name:     i.Name,
+		Passed:   i.Verdict != Rework,
+		Note:     i.Why,
+		Standard: i.Standard,
+		Fen:      i.statedPrice(),
+		Taken:    i.statedValue(),
+	}
 	switch i.Verdict {
 	case Reduced:
-		item.Note = purchasing.ReducedNote + fmt.Sprintf("，%s 元减为 %s 元：%s", rules.Yuan(item.Fen), rules.Yuan(item.Taken), i.Why)
+		item.Note = purchasing.ReducedNote +
+			fmt.Sprintf("，%s 元减为 %s 元：%s", rules.Yuan(item.Fen), rules.Yuan(item.Taken), i.Why)
 	case Dropped:
 		item.Note, item.Dropped = purchasing.DroppedNote, true
 	}
@@ -108,7 +143,8 @@ func (i ItemState) asAccepted() purchasing.AcceptedItem {
 // FollowsCase reports whether the book has nothing but the terms that the signing has registered.
 func (b *Book) FollowsCase() bool { return len(b.Entries) == 1 && b.Entries[0].FromSigning }
 
-// LastAuthor returns the user who has made the last acceptance or, unless ofAcceptance, the last entry that can settle money.
+// LastAuthor returns the user who has made the last acceptance or, unless ofAcceptance, the last entry that
+// can settle money.
 func (b *Book) LastAuthor(ofAcceptance bool) string {
 	for _, e := range slices.Backward(b.EntriesInForce()) {
 		judges := e.Acceptance != nil || e.Reduction != nil
@@ -122,7 +158,12 @@ func (b *Book) LastAuthor(ofAcceptance bool) string {
 
 // ForCase returns the state of the book as the contract's purchase case reads it.
 func (b *Book) ForCase() *purchasing.ContractBook {
-	told := &purchasing.ContractBook{Number: b.Number, Signed: b.Signed, FollowsCase: b.FollowsCase(), Reduced: b.Price - b.entitlement() - b.Balances[Open]}
+	told := &purchasing.ContractBook{
+		Number:      b.Number,
+		Signed:      b.Signed,
+		FollowsCase: b.FollowsCase(),
+		Reduced:     b.Price - b.entitlement() - b.Balances[Open],
+	}
 	for i, s := range b.Stages {
 		if !s.Reversed {
 			told.Milestones = append(told.Milestones, b.BookedMilestone(i+1))
@@ -149,9 +190,14 @@ func (b *Book) ForCase() *purchasing.ContractBook {
 		}
 		if e.Restates {
 			reference := fmt.Sprintf("合同 %s 第 %d 笔：", b.Number, e.Seq)
-			told.Restatements = append(told.Restatements, purchasing.BookRestatement{Key: purchasing.Digest(e.Key, e.Seq),
-				Milestone: b.BookedMilestone(subject.milestoneNumber()).Name, Acceptance: subject.Acceptance != nil,
-				Text: reference + procedure.FullStop(b.DescribeEntry(e, nil)), Reference: reference, At: e.At})
+			told.Restatements = append(told.Restatements, purchasing.BookRestatement{
+				Key:        purchasing.Digest(e.Key, e.Seq),
+				Milestone:  b.BookedMilestone(subject.milestoneNumber()).Name,
+				Acceptance: subject.Acceptance != nil,
+				Text:       reference + procedure.FullStop(b.DescribeEntry(e, nil)),
+				Reference:  reference,
+				At:         e.At,
+			})
 		}
 		if e.Return != nil && !b.Undone(e.Seq) {
 			told.Returns = append(told.Returns, b.DescribeEntry(e, nil))
@@ -187,7 +233,11 @@ func (b *Book) changeOf(e Entry, revokes bool) purchasing.BookChange {
 		o.Key = e.Key
 		return o.hasSameContent(e)
 	})]
-	return purchasing.BookChange{Key: purchasing.Digest(first.Key, first.Seq), Revokes: revokes, Text: b.DescribeEntry(e, nil)}
+	return purchasing.BookChange{
+		Key:     purchasing.Digest(first.Key, first.Seq),
+		Revokes: revokes,
+		Text:    b.DescribeEntry(e, nil),
+	}
 }
 
 // MilestoneOf returns the milestone that an entry, or the entry that it reverses, is about.
@@ -195,12 +245,15 @@ func (b *Book) MilestoneOf(e Entry) purchasing.BookedMilestone {
 	return b.BookedMilestone(b.Subject(e).milestoneNumber())
 }
 
-// Restates reports whether e adds or reverses an acceptance, settlement, payment or repayment after the purchase's case has recorded that step. taken
-// says which steps the case has recorded. It refuses to reverse a termination or a settlement on which the case has acted.
+// Restates reports whether e adds or reverses an acceptance, settlement, payment or repayment after the purchase's case
+// has recorded that step. taken says which steps the case has recorded. It refuses to reverse a termination or a
+// settlement on which the case has acted.
 func (b *Book) Restates(e Entry, taken purchasing.Taken) (bool, error) {
 	switch subject := b.Subject(e); {
 	case e.Undo != nil && (subject.Termination != nil || subject.Settlement != nil) && taken.FinalSum:
-		return false, conflictf(CodeEntry, "办件 %s 已经确认这次%s，并按它继续办理，不能再冲销。其中的事实有误的，请在办件后面的环节里写明，随档案保存。", b.Case, subject.What())
+		return false, conflictf(CodeEntry,
+			"办件 %s 已经确认这次%s，并按它继续办理，不能再冲销。其中的事实有误的，请在办件后面的环节里写明，随档案保存。",
+			b.Case, subject.What())
 	case subject.Settlement != nil:
 		return taken.Settled, nil
 	case subject.Acceptance != nil:

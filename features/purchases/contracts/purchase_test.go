@@ -12,11 +12,23 @@ import (
 	"gongzhi/rules"
 )
 
-// TestForCase: a purchase reads from the book what was judged, what is owed and what is left to do, by the days that were agreed at first.
+// TestForCase: a purchase reads from the book what was judged, what is owed and what is left to do, by the days that
+// were agreed at first.
 func TestForCase(t *testing.T) {
 	t.Parallel()
 	p := started(t)
-	p.does(Entry{Work: &Work{Milestone: 1, Community: "0101", Day: day(t, "2027-01-10"), People: 5, Text: "照护", Asked: 4, Satisfied: 3, Opinion: "准时"}})
+	p.does(Entry{
+		Work: &Work{
+			Milestone: 1,
+			Community: "0101",
+			Day:       day(t, "2027-01-10"),
+			People:    5,
+			Text:      "照护",
+			Asked:     4,
+			Satisfied: 3,
+			Opinion:   "准时",
+		},
+	})
 	require.Equal(t, []Heard{{"0101", "准时"}}, p.book.Stages[0].Heard)
 	require.Equal(t, []int64{4, 3}, []int64{p.book.Stages[0].Asked, p.book.Stages[0].Satisfied})
 	require.True(t, p.book.ForCase().Milestones[0].Unjudged)
@@ -26,17 +38,36 @@ func TestForCase(t *testing.T) {
 	p.does(paid(t, 1, 1, "P2"))
 	p.does(Entry{Undo: &Undo{Seq: 6, Why: "写错"}})
 	told := p.book.ForCase()
-	require.Equal(t, purchasing.BookedMilestone{Name: "上半年", Due: day(t, "2027-05-31"), Owed: 300_000_00, Judged: time.Unix(1, 0), Asked: 40, Satisfied: 37,
-		Day: day(t, "2027-06-03"), Opinion: "助浴预约太难", PayBy: day(t, "2027-07-05"),
-		Items:    []purchasing.AcceptedItem{{Name: "上门照护", Passed: true, Standard: "每月 400 人次", Fen: 400_000_00, Taken: 400_000_00}, {Name: "助浴", Note: "只完成六成", Fen: 56_000_00}},
-		Payments: []string{"2027年6月20日（周日）支付 100,000.00 元（“上半年”），凭证 P1。"}}, told.Milestones[0])
-	require.Equal(t, []string{"支付“上半年” 300,000.00 元", "“上半年”完成并验收", "“下半年”完成并验收", "退还投标保证金 10,000.00 元", "退还履约保证金 45,600.00 元"}, told.Left)
+	require.Equal(t, purchasing.BookedMilestone{
+		Name:      "上半年",
+		Due:       day(t, "2027-05-31"),
+		Owed:      300_000_00,
+		Judged:    time.Unix(1, 0),
+		Asked:     40,
+		Satisfied: 37,
+		Day:       day(t, "2027-06-03"),
+		Opinion:   "助浴预约太难",
+		PayBy:     day(t, "2027-07-05"),
+		Items: []purchasing.AcceptedItem{
+			{Name: "上门照护", Passed: true, Standard: "每月 400 人次", Fen: 400_000_00, Taken: 400_000_00},
+			{Name: "助浴", Note: "只完成六成", Fen: 56_000_00},
+		},
+		Payments: []string{"2027年6月20日（周日）支付 100,000.00 元（“上半年”），凭证 P1。"},
+	}, told.Milestones[0])
+	require.Equal(t, []string{
+		"支付“上半年” 300,000.00 元", "“上半年”完成并验收", "“下半年”完成并验收", "退还投标保证金 10,000.00 元", "退还履约保证金 45,600.00 元",
+	}, told.Left)
 }
 
 func TestProposedBudgetYear(t *testing.T) {
 	t.Parallel()
-	c := purchasing.SignedContract{BudgetLine: "部门预算", Budget: 500_000_00, Signed: day(t, "2026-12-14"), Term: rules.Term{From: "2027-01-01", Until: "2027-12-31"},
-		Parts: []purchasing.ContractPart{{Due: day(t, "2027-12-31"), Fen: 400_000_00}}}
+	c := purchasing.SignedContract{
+		BudgetLine: "部门预算",
+		Budget:     500_000_00,
+		Signed:     day(t, "2026-12-14"),
+		Term:       rules.Term{From: "2027-01-01", Until: "2027-12-31"},
+		Parts:      []purchasing.ContractPart{{Due: day(t, "2027-12-31"), Fen: 400_000_00}},
+	}
 	require.Equal(t, []Fund{{2027, 500_000_00, "部门预算"}}, FromPurchase("", c).Funds)
 	c.Parts = append(c.Parts, purchasing.ContractPart{Due: day(t, "2026-12-28"), Fen: 100_000_00, Advance: true})
 	require.Equal(t, 2026, FromPurchase("", c).Funds[0].Year)
@@ -76,11 +107,14 @@ func TestASigningFillsInWhatItsCaseLeavesOpen(t *testing.T) {
 	t.Parallel()
 	c := purchasing.SignedContract{ProviderCode: strings.ToLower(otherCode), Term: care(t).Term}
 	terms := FromSigning(caseNumber, "XW-01", c, limits(t))
-	require.Equal(t, []any{caseNumber, "XW-01", 30, otherCode}, []any{terms.Number, terms.Unit, terms.PayWithin, terms.Provider.Code})
+	require.Equal(t, []any{caseNumber, "XW-01", 30, otherCode}, []any{
+		terms.Number, terms.Unit, terms.PayWithin, terms.Provider.Code,
+	})
 	require.Empty(t, terms.Bonds)
 	require.Empty(t, terms.Funds)
 	c.Bond, c.PayWithin = 1, 10
-	require.Equal(t, []Bond{{PerformanceBond, 1, day(t, "2027-12-10")}}, FromSigning(caseNumber, "XW-01", c, limits(t)).Bonds)
+	require.Equal(t, []Bond{{PerformanceBond, 1, day(t, "2027-12-10")}},
+		FromSigning(caseNumber, "XW-01", c, limits(t)).Bonds)
 
 	p := unregistered(t).after(Entry{Agreed: new(care(t)), FromSigning: true})
 	require.True(t, p.book.FollowsCase())
@@ -102,18 +136,53 @@ func TestACaseReadsWhatIsLeftToSettle(t *testing.T) {
 		in   *play
 		want sums
 	}{
-		"nothing yet":        {unreviewed(t), sums{}},
-		"the review":         {unreviewed(t).after(passed(t, 2)), sums{owed: 456_000_00, by: "2027-07-05", step: purchasing.StepReview}},
-		"a payment":          {owed.after(paid(t, 2, 2, "P2"), undo(4)), sums{reduced: 455_999_93, paid: 1, owed: 6, by: "2027-07-05"}},
+		"nothing yet": {unreviewed(t), sums{}},
+		"the review": {
+			unreviewed(t).after(passed(t, 2)),
+			sums{owed: 456_000_00, by: "2027-07-05", step: purchasing.StepReview},
+		},
+		"a payment": {
+			owed.after(paid(t, 2, 2, "P2"), undo(4)),
+			sums{reduced: 455_999_93, paid: 1, owed: 6, by: "2027-07-05"},
+		},
 		"paid after the end": {owed.after(termination(t), paid(t, 2, 6, "P2")), sums{reduced: 911_999_93, paid: 1}},
-		"a repayment": {ended.after(returned(t, 1, "T1"), returned(t, 2, "T2"), undo(5)),
-			sums{reduced: 510_000_00, paid: 204_000_00, back: 203_999_99, returns: 1, by: "2027-08-31", step: purchasing.StepRecover}},
-		"a rejected write-off": {overpaid(t).after(writtenOff(t, 1), review(6, false)),
-			sums{reduced: 253_000_00, paid: 357_000_00, back: 100_000_00, by: "2027-07-05", step: purchasing.StepRecover}},
-		"written off": {ended.after(writtenOff(t, 204_000_00), review(4, true)), sums{reduced: 510_000_00, paid: 204_000_00, returns: 1, writtenOff: true}},
+		"a repayment": {
+			ended.after(returned(t, 1, "T1"), returned(t, 2, "T2"), undo(5)),
+			sums{
+				reduced: 510_000_00,
+				paid:    204_000_00,
+				back:    203_999_99,
+				returns: 1,
+				by:      "2027-08-31",
+				step:    purchasing.StepRecover,
+			},
+		},
+		"a rejected write-off": {
+			overpaid(t).after(writtenOff(t, 1), review(6, false)),
+			sums{
+				reduced: 253_000_00,
+				paid:    357_000_00,
+				back:    100_000_00,
+				by:      "2027-07-05",
+				step:    purchasing.StepRecover,
+			},
+		},
+		"written off": {
+			ended.after(writtenOff(t, 204_000_00), review(4, true)),
+			sums{reduced: 510_000_00, paid: 204_000_00, returns: 1, writtenOff: true},
+		},
 	} {
 		b := c.in.book.ForCase()
-		assert.Equal(t, c.want, sums{b.Reduced, b.PaidBefore, b.Owed, b.Back, len(b.Returns), b.WrittenOff, b.SettleBy.String(), b.SettleStep}, name)
+		assert.Equal(t, c.want, sums{
+			b.Reduced,
+			b.PaidBefore,
+			b.Owed,
+			b.Back,
+			len(b.Returns),
+			b.WrittenOff,
+			b.SettleBy.String(),
+			b.SettleStep,
+		}, name)
 	}
 	require.Equal(t, new(int64(7)), owed.after(termination(t)).book.ForCase().Spent)
 }
@@ -124,7 +193,11 @@ func TestACaseReadsEachMilestoneByItself(t *testing.T) {
 	e.Said = []string{"准时"}
 	b := p.after(e, paid(t, 1, 456_000_00, "P1"), on(p.today, reducedTo(t, 2, 0))).book
 	first, second := b.MilestoneOf(e), b.BookedMilestone(2)
-	require.Equal(t, []any{"2027-06-03", "2027-07-05", e.Said}, []any{first.Day.String(), first.PayBy.String(), first.Said})
+	require.Equal(t, []any{"2027-06-03", "2027-07-05", e.Said}, []any{
+		first.Day.String(),
+		first.PayBy.String(),
+		first.Said,
+	})
 	require.Zero(t, second.PayBy)
 	require.Empty(t, second.Payments)
 	require.Contains(t, second.Items[0].Note, "456,000.00 元减为 0.00 元")

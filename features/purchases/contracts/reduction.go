@@ -33,7 +33,8 @@ func (r Reduction) concerns(milestone int) bool {
 	return slices.ContainsFunc(r.Cuts, func(c Cut) bool { return c.Milestone == milestone })
 }
 
-// checkReduction refuses a reduction of a grant, of accepted work, by more than an item's price, or of all that is left.
+// checkReduction refuses a reduction of a grant, of accepted work, by more than an item's price, or of
+// all that is left.
 func (b *Book) checkReduction(r Reduction, today calendar.Date) error {
 	switch {
 	case b.Channel == rules.Grant:
@@ -46,12 +47,15 @@ func (b *Book) checkReduction(r Reduction, today calendar.Date) error {
 		if err != nil {
 			return err
 		}
-		repeated := slices.ContainsFunc(r.Cuts[:i], func(o Cut) bool { return o.Milestone == c.Milestone && o.Item == c.Item })
+		repeated := slices.ContainsFunc(r.Cuts[:i], func(o Cut) bool {
+			return o.Milestone == c.Milestone && o.Item == c.Item
+		})
 		if c.Item < 1 || c.Item > len(s.Items) || repeated || !s.Items[c.Item-1].awaitsAcceptance() {
 			return invalidf(CodeMilestone, "只能核减还没有验收的服务内容，每一项写一次。")
 		}
 		if item := s.Items[c.Item-1]; c.Fen < 1 || c.Fen > item.Price() {
-			return invalidf(CodeAbove, "“%s”核减的金额须大于 0，不超过它的价款 %s 元。", item.Name, rules.Yuan(item.Price()))
+			return invalidf(CodeAbove, "“%s”核减的金额须大于 0，不超过它的价款 %s 元。",
+				item.Name, rules.Yuan(item.Price()))
 		}
 	}
 	if r.Sum() == b.sumOpenPrices() {
@@ -78,7 +82,8 @@ func (b *Book) applyReduction(seq int, r Reduction) {
 	}
 }
 
-// reduceBy takes fen off the item's price, from its share of the advance last. It returns how much less the schedule pays for it.
+// reduceBy takes fen off the item's price, from its share of the advance last. It returns how much less the
+// schedule pays for it.
 func (i *ItemState) reduceBy(fen int64) (scheduled int64) {
 	scheduled = min(fen, i.Fen)
 	i.Fen, i.SetOff = i.Fen-scheduled, i.SetOff-(fen-scheduled)
@@ -95,5 +100,6 @@ func (b *Book) describeReduction(r Reduction) string {
 		s := b.Stages[c.Milestone-1]
 		cuts = append(cuts, fmt.Sprintf("“%s”的%s %s 元", s.Name, s.Items[c.Item-1].Name, rules.Yuan(c.Fen)))
 	}
-	return fmt.Sprintf("%s双方协议核减合同金额 %s 元（%s）：%s", r.Signed.Long(), rules.Yuan(r.Sum()), strings.Join(cuts, "，"), r.Why)
+	return fmt.Sprintf("%s双方协议核减合同金额 %s 元（%s）：%s",
+		r.Signed.Long(), rules.Yuan(r.Sum()), strings.Join(cuts, "，"), r.Why)
 }

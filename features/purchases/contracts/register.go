@@ -13,8 +13,9 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// MatchCase refuses terms that differ in substance from the contract c in their case, or that have a bid bond. It returns them
-// with the case's provider names, item and budget, and with Milestone.SetOff computed. CaseDoubts reports the other differences.
+// MatchCase refuses terms that differ in substance from the contract c in their case, or that have a bid bond. It
+// returns them with the case's provider names, item and budget, and with Milestone.SetOff computed. CaseDoubts reports
+// the other differences.
 func (t Terms) MatchCase(c purchasing.SignedContract) (Terms, error) {
 	known := FromPurchase(t.Case, c)
 	sorted := func(codes []string) []string { return slices.Sorted(slices.Values(codes)) }
@@ -23,26 +24,42 @@ func (t Terms) MatchCase(c purchasing.SignedContract) (Terms, error) {
 		is   string
 	}{
 		{identity.SameName(t.Provider.Name, c.Provider), "承接单位是" + c.Provider},
-		{c.ProviderCode == "" || t.Provider.Code == c.ProviderCode, c.Provider + "的统一社会信用代码是 " + c.ProviderCode},
-		{len(t.Provider.Members) == 0 || slices.Equal(t.Provider.Members, c.Members), "承接单位是" + known.Provider.Label()},
+		{
+			c.ProviderCode == "" || t.Provider.Code == c.ProviderCode,
+			c.Provider + "的统一社会信用代码是 " + c.ProviderCode,
+		},
+		{
+			len(t.Provider.Members) == 0 || slices.Equal(t.Provider.Members, c.Members),
+			"承接单位是" + known.Provider.Label(),
+		},
 		{t.Price == known.Price, "金额是 " + rules.Yuan(known.Price) + " 元"},
-		{c.Bond == 0 || (&Book{Terms: t}).findBond(PerformanceBond).Fen == c.Bond, "履约保证金是 " + rules.Yuan(c.Bond) + " 元"},
+		{
+			c.Bond == 0 || (&Book{Terms: t}).findBond(PerformanceBond).Fen == c.Bond,
+			"履约保证金是 " + rules.Yuan(c.Bond) + " 元",
+		},
 		{t.Channel == c.Channel, "方式是" + c.Channel.Label()},
-		{slices.Equal(sorted(t.Communities), sorted(c.Communities)), fmt.Sprintf("服务的是选定的 %d 个社区", len(c.Communities))},
+		{
+			slices.Equal(sorted(t.Communities), sorted(c.Communities)),
+			fmt.Sprintf("服务的是选定的 %d 个社区", len(c.Communities)),
+		},
 		{isWithinTerm(t.Term, c.Term), "期限是 " + c.Term.From + " 至 " + c.Term.Until},
 	} {
 		if !fact.same {
-			return t, invalidf(CodePurchase, "办件 %s 里%s：登记须与办件一致，请从办件里点「登记合同」带入%s。", t.Case, fact.is, known.cite("政府采购法第四十六条"))
+			return t, invalidf(CodePurchase, "办件 %s 里%s：登记须与办件一致，请从办件里点「登记合同」带入%s。",
+				t.Case, fact.is, known.cite("政府采购法第四十六条"))
 		}
 	}
 	if name, taken := c.Others[t.Provider.Code]; taken && c.ProviderCode == "" {
-		return t, invalidf(CodePurchase, "%s 是%s的统一社会信用代码：请对照%s的登记证书填写。", t.Provider.Code, name, c.Provider)
+		return t, invalidf(CodePurchase, "%s 是%s的统一社会信用代码：请对照%s的登记证书填写。",
+			t.Provider.Code, name, c.Provider)
 	}
 	switch {
 	case c.Earliest == c.Signed && t.Signed != c.Signed:
 		return t, invalidf(CodePurchase, "办件 %s 里的签订日期是%s：登记须与办件一致。", t.Case, c.Signed.Long())
 	case t.Signed.Before(c.Earliest) || t.Signed.After(c.Signed):
-		return t, invalidf(CodePurchase, "办件 %s 从%s起才可以签订，%s已经办理了签订：请填写合同上的日期，须在这两天之间。", t.Case, c.Earliest.Long(), c.Signed.Long())
+		return t, invalidf(CodePurchase,
+			"办件 %s 从%s起才可以签订，%s已经办理了签订：请填写合同上的日期，须在这两天之间。",
+			t.Case, c.Earliest.Long(), c.Signed.Long())
 	case slices.ContainsFunc(t.Bonds, func(b Bond) bool { return b.Kind == BidBond }):
 		return t, invalidf(CodePurchase, "投标保证金在采购办件里退还，这里不再登记。")
 	}
@@ -68,33 +85,37 @@ func isWithinTerm(term, agreed rules.Term) bool {
 	agreedUntil := days[3]
 	const leapDay = 1
 	delay := agreedFrom.DaysUntil(from)
-	return delay >= 0 && from.Before(agreedFrom.AddMonths(12)) && agreedUntil.DaysUntil(until) <= delay+min(delay, leapDay)
+	return delay >= 0 && from.Before(agreedFrom.AddMonths(12)) &&
+		agreedUntil.DaysUntil(until) <= delay+min(delay, leapDay)
 }
 
-// CaseDoubts returns a warning for each permitted difference between the terms and their case, such as the number or the
-// payment period.
+// CaseDoubts returns a warning for each permitted difference between the terms and their case, such as the number or
+// the payment period.
 func (t Terms) CaseDoubts(c purchasing.SignedContract) (found procedure.Findings) {
 	if c.Number != "" && !identity.SameReference(t.Number, c.Number) {
 		found.Doubt(CodePurchase, "number", "办件里的合同编号是 %s，台账登记的是 %s", c.Number, t.Number)
 	}
 	if c.PayWithin != 0 && t.PayWithin != c.PayWithin {
-		found.Doubt(CodePurchase, "pay_within", "办件里约定验收后 %d 日内付款，台账登记的是 %d 日", c.PayWithin, t.PayWithin)
+		found.Doubt(CodePurchase, "pay_within", "办件里约定验收后 %d 日内付款，台账登记的是 %d 日",
+			c.PayWithin, t.PayWithin)
 	}
 	if t.Term.From != c.Term.From || t.Term.Until != c.Term.Until {
-		found.Doubt(CodePurchase, "term", "办件里的期限是 %s 至 %s，台账登记的是 %s 至 %s", c.Term.From, c.Term.Until, t.Term.From, t.Term.Until)
+		found.Doubt(CodePurchase, "term", "办件里的期限是 %s 至 %s，台账登记的是 %s 至 %s",
+			c.Term.From, c.Term.Until, t.Term.From, t.Term.Until)
 	}
 	if !identity.SameItem(t.Item, c.Item) {
 		found.Doubt(CodePurchase, "item", "登记时填的品目是%s，已按办件记为%s", t.Item, c.Item)
 	}
 	if t.Budget != c.Budget {
-		found.Doubt(CodePurchase, "budget", "登记时填的预算是 %s 元，已按办件记为 %s 元", rules.Yuan(t.Budget), rules.Yuan(c.Budget))
+		found.Doubt(CodePurchase, "budget", "登记时填的预算是 %s 元，已按办件记为 %s 元",
+			rules.Yuan(t.Budget), rules.Yuan(c.Budget))
 	}
 	return found
 }
 
-// matchParts refuses milestones of t that do not fit parts, the case's payment schedule; a part may be split into several. A
-// purchase may pay some of a part in advance: matchParts divides that share among the part's milestones in t (SetOff).
-// The advance of a grant is an instalment of its own, and must have the case's sum and day.
+// matchParts refuses milestones of t that do not fit parts, the case's payment schedule; a part may be split into
+// several. A purchase may pay some of a part in advance: matchParts divides that share among the part's milestones in t
+// (SetOff). The advance of a grant is an instalment of its own, and must have the case's sum and day.
 func (t Terms) matchParts(parts []Milestone) error {
 	var advance int64
 	var due calendar.Date // of the advance
@@ -125,7 +146,9 @@ func (t Terms) matchParts(parts []Milestone) error {
 	}
 	for i, p := range parts {
 		if sums[i] <= 0 || sums[i] > p.Sum() {
-			return invalidf(CodePurchase, "办件 %s 里“%s”到%s为止，金额 %s 元：这一期须有验收后支付的节点，合计不超过这个金额。", t.Case, p.Name, p.Due.Long(), rules.Yuan(p.Sum()))
+			return invalidf(CodePurchase,
+				"办件 %s 里“%s”到%s为止，金额 %s 元：这一期须有验收后支付的节点，合计不超过这个金额。",
+				t.Case, p.Name, p.Due.Long(), rules.Yuan(p.Sum()))
 		}
 		amounts := slicex.Map(within[i], (*Milestone).Sum)
 		for j, share := range purchasing.Apportion(p.Sum()+p.SetOff-sums[i], amounts) {
@@ -135,15 +158,18 @@ func (t Terms) matchParts(parts []Milestone) error {
 	return nil
 }
 
-// CheckWithoutCase refuses a contract that has no case if its service begins before the signing, it is a grant that runs too
-// long, or its procurement method is not allowed. earlier are the buyer's other purchases, which count towards the thresholds.
+// CheckWithoutCase refuses a contract that has no case if its service begins before the signing, it is a grant that
+// runs too long, or its procurement method is not allowed. earlier are the buyer's other purchases, which count
+// towards the thresholds.
 func (t Terms) CheckWithoutCase(l Limits, earlier []rules.Bought) error {
 	from, err := calendar.ParseDate(t.Term.From)
 	if err != nil || !t.Signed.Valid() {
 		return invalidf(CodeDay, "请填写签订日期和履行的第一天。")
 	}
 	if from.Before(t.Signed) {
-		return invalidf(CodeDay, "%s才签订，履行不能从%s开始：不得先服务、后补合同。请核对两个日期，履行期限从签订日或者以后算起。", t.Signed.Long(), from.Long())
+		return invalidf(CodeDay,
+			"%s才签订，履行不能从%s开始：不得先服务、后补合同。请核对两个日期，履行期限从签订日或者以后算起。",
+			t.Signed.Long(), from.Long())
 	}
 	if t.Channel == rules.Grant {
 		return t.checkGrantDuration(from, l)
@@ -155,7 +181,9 @@ func (t Terms) CheckWithoutCase(l Limits, earlier []rules.Bought) error {
 func (t Terms) DoubtsWithoutCase(l Limits, earlier []rules.Bought) (found procedure.Findings) {
 	if t.Channel == rules.Grant {
 		if limit := l.Thresholds.Limit * 100; t.Price >= limit {
-			found.Doubt(CodeAbove, "price", "这笔资助达到采购限额 %s 元，又没有征集办件：请核对是不是经过征集和评审，是不是实际在购买服务", rules.Yuan(limit))
+			found.Doubt(CodeAbove, "price",
+				"这笔资助达到采购限额 %s 元，又没有征集办件：请核对是不是经过征集和评审，是不是实际在购买服务",
+				rules.Yuan(limit))
 		}
 		return found
 	}
@@ -169,7 +197,9 @@ func (t Terms) DoubtsWithoutCase(l Limits, earlier []rules.Bought) (found proced
 		}
 	}
 	if isBlank(t.Distinct) && t.checkChannel(similar, l) != nil {
-		found.Doubt(rules.CodePurchaseSplit, "distinct", "本年度有品目相近的采购，合并计算就不能采用%s，登记时没有写「与相近品目的区别」：请核对是不是化整为零", t.Channel.Label())
+		found.Doubt(rules.CodePurchaseSplit, "distinct",
+			"本年度有品目相近的采购，合并计算就不能采用%s，登记时没有写「与相近品目的区别」：请核对是不是化整为零",
+			t.Channel.Label())
 	}
 	return found
 }
@@ -178,27 +208,38 @@ func (t Terms) DoubtsWithoutCase(l Limits, earlier []rules.Bought) (found proced
 func (t Terms) checkGrantDuration(from calendar.Date, l Limits) error {
 	last := from.AddMonths(l.GrantMonths).AddDays(-1)
 	if t.Term.Until > last.String() {
-		return invalidf(CodeDay, "资助的项目最长 %d 个月，最迟%s结束（%s）。", l.GrantMonths, last.Long(), l.Local.Cite("project_term"))
+		return invalidf(CodeDay, "资助的项目最长 %d 个月，最迟%s结束（%s）。",
+			l.GrantMonths, last.Long(), l.Local.Cite("project_term"))
 	}
 	return nil
 }
 
-// chooseChannel returns the procurement methods that are allowed once the buyer's earlier purchases are added to t's budget.
+// chooseChannel returns the procurement methods that are allowed once the buyer's earlier purchases are
+// added to t's budget.
 func (t Terms) chooseChannel(earlier []rules.Bought, l Limits) (rules.ChannelChoice, error) {
-	return rules.ChooseChannel(rules.Purchase{Item: t.Item, Kind: rules.Services, Day: t.Signed.String(), Budget: t.Budget, BudgetYear: t.budgetYear(),
-		Approved: rules.NamesApproval(t.Approval)}, purchasing.CountedWith(t.Channel, earlier), l.Thresholds)
+	return rules.ChooseChannel(rules.Purchase{
+		Item:       t.Item,
+		Kind:       rules.Services,
+		Day:        t.Signed.String(),
+		Budget:     t.Budget,
+		BudgetYear: t.budgetYear(),
+		Approved:   rules.NamesApproval(t.Approval),
+	}, purchasing.CountedWith(t.Channel, earlier), l.Thresholds)
 }
 
-// checkChannel refuses a procurement method that the year's total for the item does not allow. Below the purchase limit any method passes.
+// checkChannel refuses a procurement method that the year's total for the item does not allow. Below the purchase limit
+// any method passes.
 func (t Terms) checkChannel(earlier []rules.Bought, l Limits) error {
 	choice, err := t.chooseChannel(earlier, l)
-	if err != nil || slices.Contains(choice.Open, rules.BelowLimit) { // below the limit the buyer's own rules choose the method
+	// below the limit the buyer's own rules choose the method
+	if err != nil || slices.Contains(choice.Open, rules.BelowLimit) {
 		return err
 	}
 	return l.Local.Annotate(choice.Check(t.Channel), rules.PurchaseLimit, rules.TenderThreshold)
 }
 
-// budgetYear returns the fiscal year towards which a contract counts: the later of its first year of service and its first budget's year.
+// budgetYear returns the fiscal year towards which a contract counts: the later of its first year of service and its
+// first budget's year.
 func (t Terms) budgetYear() int {
 	from, _ := calendar.ParseDate(t.Term.From) // Check refuses a bad one
 	if len(t.Funds) == 0 {
@@ -207,8 +248,9 @@ func (t Terms) budgetYear() int {
 	return max(from.Year, slices.MinFunc(t.Funds, func(a, b Fund) int { return a.Year - b.Year }).Year)
 }
 
-// Purchases returns a unit's purchases for the rule against splitting (化整为零): cases, plus the unit's contracts in force without a case.
-// It leaves out grants and the contract whose id is `except`. A contract that ended early counts with its final sum.
+// Purchases returns a unit's purchases for the rule against splitting (化整为零): cases, plus the unit's contracts in
+// force without a case. It leaves out grants and the contract whose id is `except`. A contract that ended early counts
+// with its final sum.
 func Purchases(ctx context.Context, r Reader, unit, except string, cases []rules.Bought) ([]rules.Bought, error) {
 	books, err := readBooks(ctx, r, func(s Summary) bool {
 		return s.Unit == unit && s.ID != except && !s.Void && !s.Annulled && (s.Case == "" || s.Terminated)
@@ -218,8 +260,16 @@ func Purchases(ctx context.Context, r Reader, unit, except string, cases []rules
 	}
 	all := slices.Clone(cases)
 	for _, b := range books {
-		bought := rules.Bought{Number: b.Number, Item: b.Item, Day: b.Signed.String(), Budget: b.Budget, BudgetYear: b.budgetYear(),
-			Channel: b.Channel, Approved: rules.NamesApproval(b.Approval), Registered: b.Entries[0].At}
+		bought := rules.Bought{
+			Number:     b.Number,
+			Item:       b.Item,
+			Day:        b.Signed.String(),
+			Budget:     b.Budget,
+			BudgetYear: b.budgetYear(),
+			Channel:    b.Channel,
+			Approved:   rules.NamesApproval(b.Approval),
+			Registered: b.Entries[0].At,
+		}
 		if i := slices.IndexFunc(all, func(o rules.Bought) bool { return o.Number == b.Case }); i >= 0 {
 			bought = all[i]
 			all = slices.Delete(all, i, i+1)

@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// Release is open data: a release package of the Open Contracting Data Standard 1.1 (https://standard.open-contracting.org/1.1/en/). It
-// has no names of people, and no text that was typed into a book.
+// Release is open data: a release package of the Open Contracting Data Standard 1.1
+// (https://standard.open-contracting.org/1.1/en/). It has no names of people, and no text that was typed into a book.
 type Release struct {
 	URI           string        `json:"uri"`
 	Version       string        `json:"version"`
@@ -20,7 +20,8 @@ type named struct {
 	Name string `json:"name"`
 }
 
-// ocdsRelease is one release. The tag required describes that of a contract (LatestRelease); earlier ones lack these fields.
+// ocdsRelease is one release. The tag required describes that of a contract (LatestRelease); earlier ones
+// lack these fields.
 type ocdsRelease struct {
 	OCID           string         `json:"ocid"`
 	ID             string         `json:"id"`

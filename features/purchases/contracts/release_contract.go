@@ -23,26 +23,36 @@ func termPeriod(t rules.Term) ocdsPeriod {
 
 // announcedContract returns the OCDS contract of an award that has a contract notice but no book.
 func announcedContract(a award) ocdsContract {
-	c := ocdsContract{AwardID: a.ID, Title: a.contract.Title, Status: "active", Period: termPeriod(a.contract.Term), Value: ocdsValueOfFen(a.Fen), DateSigned: a.contract.Signed.Start()}
+	c := ocdsContract{
+		AwardID:    a.ID,
+		Title:      a.contract.Title,
+		Status:     "active",
+		Period:     termPeriod(a.contract.Term),
+		Value:      ocdsValueOfFen(a.Fen),
+		DateSigned: a.contract.Signed.Start(),
+	}
 	c.Implementation.Transactions, c.Implementation.Milestones = []ocdsTransaction{}, []ocdsMilestone{}
 	return c
 }
 
-// applyContractNotice attaches n's contract to the award that n names, and returns the release's tags. It returns nil if n has no contract
-// or the award is unknown. The contract's number becomes its OCDS id; if the number is unknown or already used, the award's id does.
+// applyContractNotice attaches n's contract to the award that n names, and returns the release's tags. It returns nil
+// if n has no contract or the award is unknown. The contract's number becomes its OCDS id; if the number is unknown or
+// already used, the award's id does.
 func (p *process) applyContractNotice(n purchasing.Notice) (tags []string) {
 	a := p.findAward(n.Award)
 	if a == nil || n.Contract == nil {
 		return nil
 	}
 	a.contract, a.contractID, a.contractNotices = n.Contract, n.Contract.Number, p.noticeDocuments(n, "contractNotice")
-	if a.contractID == "" || slices.ContainsFunc(p.awards, func(o award) bool { return o.ID != a.ID && o.contractID == a.contractID }) {
+	if a.contractID == "" ||
+		slices.ContainsFunc(p.awards, func(o award) bool { return o.ID != a.ID && o.contractID == a.contractID }) {
 		a.contractID = a.ID
 	}
 	return []string{"contract"}
 }
 
-// contractOf returns an award's OCDS contract, built from its book or else from its contract notice. found is false if it has neither.
+// contractOf returns an award's OCDS contract, built from its book or else from its contract notice. found is false
+// if it has neither.
 func (p *process) contractOf(a award) (c ocdsContract, found bool) {
 	switch {
 	case a.book != nil:
@@ -64,16 +74,29 @@ func (p *process) contractOf(a award) (c ocdsContract, found bool) {
 	return c, true
 }
 
-// ocdsTransactions lists payments and returns. A reversed one stays, and a transaction with the negative amount offsets it.
+// ocdsTransactions lists payments and returns. A reversed one stays, and a transaction with the negative
+// amount offsets it.
 func (b *Book) ocdsTransactions(buyer, supplier ocdsRef) []ocdsTransaction {
 	all := []ocdsTransaction{}
 	for _, e := range b.Entries {
 		var t ocdsTransaction
 		switch s := b.Subject(e); {
 		case s.Payment != nil:
-			t = ocdsTransaction{ID: fmt.Sprint(s.Seq), Date: s.Payment.Day.Start(), Value: ocdsValueOfFen(s.Payment.Fen), Payer: buyer, Payee: supplier}
+			t = ocdsTransaction{
+				ID:    fmt.Sprint(s.Seq),
+				Date:  s.Payment.Day.Start(),
+				Value: ocdsValueOfFen(s.Payment.Fen),
+				Payer: buyer,
+				Payee: supplier,
+			}
 		case s.Return != nil:
-			t = ocdsTransaction{ID: fmt.Sprint(s.Seq), Date: s.Return.Day.Start(), Value: ocdsValueOfFen(s.Return.Fen), Payer: supplier, Payee: buyer}
+			t = ocdsTransaction{
+				ID:    fmt.Sprint(s.Seq),
+				Date:  s.Return.Day.Start(),
+				Value: ocdsValueOfFen(s.Return.Fen),
+				Payer: supplier,
+				Payee: buyer,
+			}
 		default:
 			continue
 		}
@@ -85,9 +108,19 @@ func (b *Book) ocdsTransactions(buyer, supplier ocdsRef) []ocdsTransaction {
 	return all
 }
 
-// toOCDSContract returns the book as the OCDS contract of the award with that id. Of reversed entries it shows only transactions.
+// toOCDSContract returns the book as the OCDS contract of the award with that id. Of reversed entries it shows
+// only transactions.
 func (b *Book) toOCDSContract(award string, buyer, supplier ocdsRef) ocdsContract {
-	c := ocdsContract{ID: b.Number, AwardID: award, Title: b.Title, Status: "active", Period: termPeriod(b.Term), Value: ocdsValueOfFen(b.Total()), DateSigned: b.Signed.Start(), number: b.Number}
+	c := ocdsContract{
+		ID:         b.Number,
+		AwardID:    award,
+		Title:      b.Title,
+		Status:     "active",
+		Period:     termPeriod(b.Term),
+		Value:      ocdsValueOfFen(b.Total()),
+		DateSigned: b.Signed.Start(),
+		number:     b.Number,
+	}
 	if b.closing != nil {
 		c.Value = ocdsValueOfFen(b.closing.total)
 	}
@@ -109,15 +142,22 @@ func (b *Book) toOCDSContract(award string, buyer, supplier ocdsRef) ocdsContrac
 	for _, e := range b.EntriesInForce() {
 		id := fmt.Sprint(e.Seq)
 		amend := func(at time.Time, rationale, format string, args ...any) {
-			c.Amendments = append(c.Amendments, ocdsAmendment{ID: id, Date: at, Rationale: rationale, Description: fmt.Sprintf(format, args...)})
+			c.Amendments = append(c.Amendments, ocdsAmendment{
+				ID:          id,
+				Date:        at,
+				Rationale:   rationale,
+				Description: fmt.Sprintf(format, args...),
+			})
 		}
 		switch {
 		case e.Supplement != nil:
-			amend(e.Supplement.Signed.Start(), "追加相同的服务", "签订补充合同 %s，增加 %s 元。", e.Supplement.Number, rules.Yuan(e.Supplement.Milestone.Sum()))
+			amend(e.Supplement.Signed.Start(), "追加相同的服务", "签订补充合同 %s，增加 %s 元。",
+				e.Supplement.Number, rules.Yuan(e.Supplement.Milestone.Sum()))
 		case e.Reduction != nil:
 			amend(e.Reduction.Signed.Start(), "协议核减", "合同金额核减 %s 元。", rules.Yuan(e.Reduction.Sum()))
 		case e.Change != nil:
-			amend(releaseTime(e.At), "变更完成日期", "“%s”改为%s完成。", b.Stages[e.Change.Milestone-1].Name, e.Change.Due.Long())
+			amend(releaseTime(e.At), "变更完成日期", "“%s”改为%s完成。",
+				b.Stages[e.Change.Milestone-1].Name, e.Change.Due.Long())
 		case e.Settlement != nil:
 			amend(e.Settlement.Day.Start(), "资助结算", "认定支出 %s 元。", rules.Yuan(e.Settlement.Spent))
 		case e.Termination != nil:
@@ -127,7 +167,8 @@ func (b *Book) toOCDSContract(award string, buyer, supplier ocdsRef) ocdsContrac
 	return c
 }
 
-// toOCDSMilestone converts a milestone. The status of an advance follows what was paid, and that of work what was accepted.
+// toOCDSMilestone converts a milestone. The status of an advance follows what was paid, and that of work
+// what was accepted.
 func (b *Book) toOCDSMilestone(place int, s Stage) ocdsMilestone {
 	m := ocdsMilestone{ID: fmt.Sprint(place), Title: s.Name, Type: "delivery", DueDate: s.Due.Start()}
 	var done int64
@@ -151,7 +192,8 @@ func (b *Book) toOCDSMilestone(place int, s Stage) ocdsMilestone {
 	switch {
 	case done == s.Sum() && !last.IsZero():
 		m.Status, m.DateMet = "met", &last
-	case done > 0 || (!s.Advance && slices.ContainsFunc(s.Items, func(i ItemState) bool { return i.statedValue() > 0 })):
+	case done > 0 ||
+		(!s.Advance && slices.ContainsFunc(s.Items, func(i ItemState) bool { return i.statedValue() > 0 })):
 		m.Status = "partiallyMet"
 	case reviewed:
 		m.Status = "notMet"

@@ -52,8 +52,8 @@ type change struct {
 // releaseTime returns a time in China's zone, cut to the second. Merge tools order releases by the text of their dates.
 func releaseTime(t time.Time) time.Time { return t.In(calendar.Zone).Truncate(time.Second) }
 
-// Releases returns all public OCDS releases of a purchase or a call, with its lots or projects. sources[0] is the purchase
-// or call itself. The package has no releases while nothing is public.
+// Releases returns all public OCDS releases of a purchase or a call, with its lots or projects. sources[0] is the
+// purchase or call itself. The package has no releases while nothing is public.
 func Releases(pub Publication, sources []Source) (Release, error) {
 	processes, err := buildProcesses(pub, sources, "")
 	return pub.newPackage(slicex.FlatMap(processes, func(p *process) []ocdsRelease { return p.releases })), err
@@ -62,8 +62,8 @@ func Releases(pub Publication, sources []Source) (Release, error) {
 // nameScheme identifies a supplier whose credit code is not known.
 const nameScheme = "CN-GONGZHI-NAME"
 
-// LatestRelease returns the newest OCDS release of the contracting process that contains b, whether or not b is public yet.
-// The release lists b's contract and award first. A contract without notices is a process of its own.
+// LatestRelease returns the newest OCDS release of the contracting process that contains b, whether or not b is public
+// yet. The release lists b's contract and award first. A contract without notices is a process of its own.
 func LatestRelease(pub Publication, sources []Source, b StoredBook) (Release, error) {
 	processes, err := buildProcesses(pub, sources, b.ID)
 	at := slices.IndexFunc(processes, func(p *process) bool {
@@ -81,7 +81,8 @@ func LatestRelease(pub Publication, sources []Source, b StoredBook) (Release, er
 	r := releases[len(releases)-1]
 	if i := slices.IndexFunc(r.Contracts, func(c ocdsContract) bool { return c.number == b.Number }); i >= 0 {
 		j := slices.IndexFunc(r.Awards, func(a ocdsAward) bool { return a.ID == r.Contracts[i].AwardID })
-		r.Contracts[0], r.Contracts[i], r.Awards[0], r.Awards[j] = r.Contracts[i], r.Contracts[0], r.Awards[j], r.Awards[0]
+		r.Contracts[0], r.Contracts[i], r.Awards[0], r.Awards[j] =
+			r.Contracts[i], r.Contracts[0], r.Awards[j], r.Awards[0]
 	}
 	for i, party := range r.Parties { // existing API clients read the identifier of every party
 		if party.Identifier == (ocdsIdentifier{}) {
@@ -104,8 +105,8 @@ func (pub Publication) newPackage(releases []ocdsRelease) Release {
 	return r
 }
 
-// buildProcesses builds the OCDS processes of some cases from their notices and public contract entries, in time order. The
-// book with the id preview is included even if no notice has published it.
+// buildProcesses builds the OCDS processes of some cases from their notices and public contract entries, in time order.
+// The book with the id preview is included even if no notice has published it.
 func buildProcesses(pub Publication, sources []Source, preview string) ([]*process, error) {
 	var changes []change
 	for _, s := range sources {
@@ -114,7 +115,13 @@ func buildProcesses(pub Publication, sources []Source, preview string) ([]*proce
 			if n.Contract != nil {
 				n.Contract, signed = s.contractWithNumber(n, preview), n
 			}
-			changes = append(changes, change{id: n.ID, process: n.Process, at: n.At, retries: n.Retries, apply: func(p *process) ([]string, error) { return p.applyNotice(n), nil }})
+			changes = append(changes, change{
+				id:      n.ID,
+				process: n.Process,
+				at:      n.At,
+				retries: n.Retries,
+				apply:   func(p *process) ([]string, error) { return p.applyNotice(n), nil },
+			})
 		}
 		for _, b := range s.Books {
 			if n, found := s.noticeOf(b.Book, b.ID == preview); found {
@@ -122,20 +129,25 @@ func buildProcesses(pub Publication, sources []Source, preview string) ([]*proce
 			}
 		}
 		for _, n := range s.Renewals {
-			changes = append(changes, change{id: n.ID, process: signed.Process, at: n.At, apply: func(p *process) ([]string, error) {
-				if a := p.findAward(signed.Award); a != nil {
-					a.renewals = append(a.renewals, pub.relation(n.Process, "renewalProcess"))
-				}
-				return []string{"contractUpdate"}, nil
-			}})
+			changes = append(changes, change{
+				id:      n.ID,
+				process: signed.Process,
+				at:      n.At,
+				apply: func(p *process) ([]string, error) {
+					if a := p.findAward(signed.Award); a != nil {
+						a.renewals = append(a.renewals, pub.relation(n.Process, "renewalProcess"))
+					}
+					return []string{"contractUpdate"}, nil
+				},
+			})
 		}
 	}
 	slices.SortStableFunc(changes, func(a, b change) int { return a.at.Compare(b.at) })
 	return applyChanges(pub, changes)
 }
 
-// contractWithNumber returns a copy of n.Contract, with Number set if the contract was registered by n.At or is the book
-// with the id preview. Existing API clients read a previewed contract's number from its OCDS id.
+// contractWithNumber returns a copy of n.Contract, with Number set if the contract was registered by n.At or is the
+// book with the id preview. Existing API clients read a previewed contract's number from its OCDS id.
 func (s Source) contractWithNumber(n purchasing.Notice, preview string) *purchasing.PublicContract {
 	c := *n.Contract
 	for _, b := range s.Books {
@@ -154,8 +166,9 @@ func (s Source) contractWithNumber(n purchasing.Notice, preview string) *purchas
 	return &c
 }
 
-// noticeOf returns the contract notice of the award in force when b was registered, or the first contract notice if s announces no award.
-// Without such a notice, found is true only if preview is set and the award exists; the result then has only Process and Award.
+// noticeOf returns the contract notice of the award in force when b was registered, or the first contract notice if s
+// announces no award. Without such a notice, found is true only if preview is set and the award exists; the result then
+// has only Process and Award.
 func (s Source) noticeOf(b *Book, preview bool) (awarded purchasing.Notice, found bool) {
 	for _, n := range s.Notices {
 		if len(n.Awards) > 0 && (awarded.Award == "" || !n.At.After(b.Entries[0].At)) {
@@ -170,8 +183,8 @@ func (s Source) noticeOf(b *Book, preview bool) (awarded purchasing.Notice, foun
 	return awarded, preview && awarded.Award != ""
 }
 
-// changes returns the changes that a book's entries make to its OCDS process. n is the contract's notice: all entries up to its time make
-// one change at that time. Later entries without a releaseTag make none.
+// changes returns the changes that a book's entries make to its OCDS process. n is the contract's notice: all entries
+// up to its time make one change at that time. Later entries without a releaseTag make none.
 func (b StoredBook) changes(n purchasing.Notice) (all []change) {
 	for i, e := range b.Entries {
 		tag, at := b.releaseTag(e), e.At
@@ -187,17 +200,22 @@ func (b StoredBook) changes(n purchasing.Notice) (all []change) {
 		if tag == "" {
 			continue
 		}
-		all = append(all, change{id: fmt.Sprintf("%s-%d", b.ID, e.Seq), process: n.Process, at: at, apply: func(p *process) ([]string, error) {
-			then, err := Fold(b.Entries[:i+1])
-			switch a := p.findAward(n.Award); {
-			case err != nil || a == nil:
-			case !then.Void:
-				a.book, a.bookID = then, b.ID
-			case a.bookID == b.ID:
-				a.book = nil
-			}
-			return []string{tag}, err
-		}})
+		all = append(all, change{
+			id:      fmt.Sprintf("%s-%d", b.ID, e.Seq),
+			process: n.Process,
+			at:      at,
+			apply: func(p *process) ([]string, error) {
+				then, err := Fold(b.Entries[:i+1])
+				switch a := p.findAward(n.Award); {
+				case err != nil || a == nil:
+				case !then.Void:
+					a.book, a.bookID = then, b.ID
+				case a.bookID == b.ID:
+					a.book = nil
+				}
+				return []string{tag}, err
+			},
+		})
 	}
 	return all
 }
@@ -208,9 +226,18 @@ func (b StoredBook) standaloneChanges() []change {
 	for i, c := range all {
 		all[i].apply = func(p *process) ([]string, error) {
 			if i == 0 {
-				p.tender = ocdsTender{ID: cmp.Or(b.Case, b.ID), Title: b.Item, Status: "complete", Value: ocdsValueOfFen(b.Budget), Category: "services",
-					Method: ocdsMethod(b.Channel, b.Case != "" && b.Channel == rules.Grant), Details: b.Channel.Label()}
-				p.awards = []award{p.newAward(purchasing.PublicAward{ID: b.Number, Firms: b.Provider.firms(), Fen: b.Price})}
+				p.tender = ocdsTender{
+					ID:       cmp.Or(b.Case, b.ID),
+					Title:    b.Item,
+					Status:   "complete",
+					Value:    ocdsValueOfFen(b.Budget),
+					Category: "services",
+					Method:   ocdsMethod(b.Channel, b.Case != "" && b.Channel == rules.Grant),
+					Details:  b.Channel.Label(),
+				}
+				p.awards = []award{
+					p.newAward(purchasing.PublicAward{ID: b.Number, Firms: b.Provider.firms(), Fen: b.Price}),
+				}
 			}
 			tags, err := c.apply(p)
 			if b.Void && i == len(all)-1 {
@@ -222,7 +249,8 @@ func (b StoredBook) standaloneChanges() []change {
 	return all
 }
 
-// applyChanges applies changes in order. Each that alters its process makes a release, at least a second after the one before.
+// applyChanges applies changes in order. Each that alters its process makes a release, at least a second
+// after the one before.
 func applyChanges(pub Publication, changes []change) (all []*process, err error) {
 	for _, c := range changes {
 		i := slices.IndexFunc(all, func(p *process) bool { return p.id == c.process })
@@ -255,7 +283,8 @@ func applyChanges(pub Publication, changes []change) (all []*process, err error)
 	return all, nil
 }
 
-// newProcess starts the OCDS process of a change, linked to the failed process that it retries or the one that it renews.
+// newProcess starts the OCDS process of a change, linked to the failed process that it retries or the
+// one that it renews.
 func (pub Publication) newProcess(c change) *process {
 	p := &process{id: c.process, page: pub.Page, buyer: ocdsRef{pub.Unit, pub.Buyer}, tender: ocdsTender{ID: c.process}}
 	if other := cmp.Or(c.retries, pub.Renews); other != "" {
@@ -267,5 +296,10 @@ func (pub Publication) newProcess(c change) *process {
 
 // relation returns an OCDS link to another process.
 func (pub Publication) relation(process, relationship string) ocdsRelated {
-	return ocdsRelated{ID: process, Relationship: []string{relationship}, Scheme: "ocid", Identifier: pub.Prefix + "-" + process}
+	return ocdsRelated{
+		ID:           process,
+		Relationship: []string{relationship},
+		Scheme:       "ocid",
+		Identifier:   pub.Prefix + "-" + process,
+	}
 }

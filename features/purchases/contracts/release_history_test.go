@@ -32,11 +32,25 @@ func stored(id string, b *Book, from int) StoredBook {
 	return StoredBook{id, b}
 }
 
-// twoLots: lot 1 goes to a consortium, whose contract is registered twice and ends early. Lot 2 fails, and is awarded in a second round.
+// twoLots: lot 1 goes to a consortium, whose contract is registered twice and ends early. Lot 2 fails, and is awarded
+// in a second round.
 func twoLots(t *testing.T) []Source {
-	invite := purchasing.Notice{ID: "P-5", At: hour(2), Step: purchasing.Invited, Process: "P", Title: "养老服务", Channel: rules.Talks, Budget: 1_200_000_00,
-		Term: care(t).Term, Closes: hour(3), Lots: []purchasing.InvitedLot{{Title: "照护", Budget: 960_000_00}, {Title: "助餐", Budget: 240_000_00}}}
-	firms := []purchasing.ConsortiumMember{{Name: "示例-春晖", Code: "52510100MJ0000018W"}, {Name: "示例-邻里", Code: "91350100M000100Y43"}}
+	invite := purchasing.Notice{
+		ID:      "P-5",
+		At:      hour(2),
+		Step:    purchasing.Invited,
+		Process: "P",
+		Title:   "养老服务",
+		Channel: rules.Talks,
+		Budget:  1_200_000_00,
+		Term:    care(t).Term,
+		Closes:  hour(3),
+		Lots:    []purchasing.InvitedLot{{Title: "照护", Budget: 960_000_00}, {Title: "助餐", Budget: 240_000_00}},
+	}
+	firms := []purchasing.ConsortiumMember{
+		{Name: "示例-春晖", Code: "52510100MJ0000018W"},
+		{Name: "示例-邻里", Code: "91350100M000100Y43"},
+	}
 	mistaken, p := started(t), started(t)
 	mistaken.does(supplement(t))
 	mistaken.does(Entry{Void: &Void{Why: "登记错了"}})
@@ -47,15 +61,52 @@ func twoLots(t *testing.T) []Source {
 	p.does(accepted(t, 1, Judged{Item: 1, Verdict: Passed}, Judged{Item: 2, Verdict: Reduced, Why: "示例-周六说没有做"}))
 	p.does(paid(t, 1, 400_000_00, "P1"))
 	p.does(termination(t))
-	again := purchasing.Notice{ID: "L2-20", At: hour(6), Step: purchasing.Invited, Process: "L2-r2", Retries: "P", Title: "助餐", Channel: rules.Talks, Budget: 240_000_00}
+	again := purchasing.Notice{
+		ID:      "L2-20",
+		At:      hour(6),
+		Step:    purchasing.Invited,
+		Process: "L2-r2",
+		Retries: "P",
+		Title:   "助餐",
+		Channel: rules.Talks,
+		Budget:  240_000_00,
+	}
 	return []Source{
-		{Notices: []purchasing.Notice{{ID: "P-2", At: hour(1), Step: purchasing.Planned, Process: "P", Title: "养老服务", Need: "上门照护"}, invite}},
-		{Notices: []purchasing.Notice{
-			{ID: "L1-9", At: hour(4), Step: purchasing.Awarded, Process: "P", Lot: 1, Awards: []purchasing.PublicAward{{ID: "L1-9", Firms: firms, Fen: 912_000_00}}},
-			{ID: "L1-15", At: hour(9), Step: purchasing.Contracted, Process: "P", Lot: 1, Award: "L1-9"}},
-			Books: []StoredBook{stored("b1", mistaken.book, 8), stored("b2", p.book, 12)}},
-		{Notices: []purchasing.Notice{{ID: "L2-9", At: hour(4), Step: purchasing.Failed, Process: "P", Lot: 2}, again,
-			{ID: "L2-30", At: hour(7), Step: purchasing.Awarded, Process: "L2-r2", Awards: []purchasing.PublicAward{{ID: "L2-30", Firms: []purchasing.ConsortiumMember{{Name: "示例-暖阳"}}, Fen: 1}}}}},
+		{
+			Notices: []purchasing.Notice{
+				{ID: "P-2", At: hour(1), Step: purchasing.Planned, Process: "P", Title: "养老服务", Need: "上门照护"},
+				invite,
+			},
+		},
+		{
+			Notices: []purchasing.Notice{
+				{
+					ID:      "L1-9",
+					At:      hour(4),
+					Step:    purchasing.Awarded,
+					Process: "P",
+					Lot:     1,
+					Awards:  []purchasing.PublicAward{{ID: "L1-9", Firms: firms, Fen: 912_000_00}},
+				},
+				{ID: "L1-15", At: hour(9), Step: purchasing.Contracted, Process: "P", Lot: 1, Award: "L1-9"},
+			},
+			Books: []StoredBook{stored("b1", mistaken.book, 8), stored("b2", p.book, 12)},
+		},
+		{
+			Notices: []purchasing.Notice{
+				{ID: "L2-9", At: hour(4), Step: purchasing.Failed, Process: "P", Lot: 2},
+				again,
+				{
+					ID:      "L2-30",
+					At:      hour(7),
+					Step:    purchasing.Awarded,
+					Process: "L2-r2",
+					Awards: []purchasing.PublicAward{
+						{ID: "L2-30", Firms: []purchasing.ConsortiumMember{{Name: "示例-暖阳"}}, Fen: 1},
+					},
+				},
+			},
+		},
 	}
 }
 
@@ -69,13 +120,25 @@ func TestReleasesOfAPurchase(t *testing.T) {
 		tags = append(tags, strings.Join(r.Tag, "+"))
 		require.True(t, i == 0 || r.OCID != all.Releases[i-1].OCID || r.Date.After(all.Releases[i-1].Date), r.ID)
 	}
-	require.Equal(t, "planning tender award tenderUpdate contract contractUpdate contract implementation implementation implementationUpdate implementationUpdate "+
-		"implementation implementation contractTermination tender award", strings.Join(tags, " "))
+	require.Equal(t,
+		"planning tender award tenderUpdate contract contractUpdate contract implementation implementation implementationUpdate implementationUpdate "+
+			"implementation implementation contractTermination tender award",
+		strings.Join(tags, " "),
+	)
 	last, retry := all.Releases[13], all.Releases[15]
-	require.Equal(t, []string{"open", "complete", "complete", "unsuccessful"}, []string{last.Tender.Method, last.Tender.Status, last.Tender.Lots[0].Status, last.Tender.Lots[1].Status})
+	require.Equal(t, []string{"open", "complete", "complete", "unsuccessful"}, []string{
+		last.Tender.Method,
+		last.Tender.Status,
+		last.Tender.Lots[0].Status,
+		last.Tender.Lots[1].Status,
+	})
 	require.Len(t, last.Awards[0].Suppliers, 2)
 	c := last.Contracts[0]
-	require.Equal(t, []string{"terminated", "partiallyMet", "notMet"}, []string{c.Status, c.Implementation.Milestones[0].Status, c.Implementation.Milestones[1].Status})
+	require.Equal(t, []string{"terminated", "partiallyMet", "notMet"}, []string{
+		c.Status,
+		c.Implementation.Milestones[0].Status,
+		c.Implementation.Milestones[1].Status,
+	})
 	require.Equal(t, ocdsValueOfFen(400_000_00), c.Value)
 	require.Equal(t, []ocdsRelated{{"P", []string{"unsuccessfulProcess"}, "ocid", "ocds-213czf-P"}}, retry.Related)
 	require.Equal(t, last.Date, all.PublishedDate)
@@ -87,7 +150,11 @@ func TestReleasesOfAPurchase(t *testing.T) {
 	require.NoError(t, err)
 	require.Contains(t, string(latest), `"id":"3-reversal"`)
 	paid := c.Implementation.Transactions
-	require.Equal(t, []ocdsValue{ocdsValueOfFen(456_000_00), ocdsValueOfFen(-456_000_00), ocdsValueOfFen(400_000_00)}, []ocdsValue{paid[0].Value, paid[1].Value, paid[2].Value})
+	require.Equal(t, []ocdsValue{
+		ocdsValueOfFen(456_000_00),
+		ocdsValueOfFen(-456_000_00),
+		ocdsValueOfFen(400_000_00),
+	}, []ocdsValue{paid[0].Value, paid[1].Value, paid[2].Value})
 	ocdstest.Validate(t, raw)
 	if *sampleFile != "" {
 		require.NoError(t, os.WriteFile(*sampleFile, raw, 0o644))
@@ -103,7 +170,9 @@ func TestReleasesOfAPurchase(t *testing.T) {
 	sources[1].Notices = sources[1].Notices[:1]
 	unannounced, err := Releases(publication, sources)
 	require.NoError(t, err)
-	require.False(t, slices.ContainsFunc(unannounced.Releases, func(r ocdsRelease) bool { return len(r.Contracts) > 0 }))
+	require.False(t, slices.ContainsFunc(unannounced.Releases, func(r ocdsRelease) bool {
+		return len(r.Contracts) > 0
+	}))
 	preview, err := LatestRelease(publication, sources, sources[1].Books[1])
 	require.NoError(t, err)
 	require.Equal(t, c, preview.Releases[0].Contracts[0])
@@ -124,12 +193,22 @@ func TestContractKeepsTheIDOfItsNotice(t *testing.T) {
 	} {
 		sources := twoLots(t)
 		n := &sources[1].Notices[1]
-		n.At, n.Contract = hour(c.notice), &purchasing.PublicContract{Number: c.stated, Title: "照护", Signed: care(t).Signed, Term: care(t).Term}
+		n.At, n.Contract = hour(c.notice), &purchasing.PublicContract{
+			Number: c.stated,
+			Title:  "照护",
+			Signed: care(t).Signed,
+			Term:   care(t).Term,
+		}
 		all, err := Releases(publication, sources)
 		require.NoError(t, err)
 		first := slices.IndexFunc(all.Releases, func(r ocdsRelease) bool { return len(r.Contracts) > 0 })
-		require.Equal(t, []any{n.ID, []string{"contract"}, ocdsValueOfFen(912_000_00)}, []any{all.Releases[first].ID, all.Releases[first].Tag, all.Releases[first].Contracts[0].Value}, c.name)
-		for _, r := range all.Releases[first+1 : len(all.Releases)-2] { // the last two are of the other lot's second round
+		require.Equal(t, []any{n.ID, []string{"contract"}, ocdsValueOfFen(912_000_00)}, []any{
+			all.Releases[first].ID,
+			all.Releases[first].Tag,
+			all.Releases[first].Contracts[0].Value,
+		}, c.name)
+		// the last two are of the other lot's second round
+		for _, r := range all.Releases[first+1 : len(all.Releases)-2] {
 			require.Equal(t, c.id, r.Contracts[0].ID, c.name)
 			require.NotContains(t, r.Tag, "contract", c.name)
 		}
@@ -158,7 +237,11 @@ func TestReleaseOfAGrant(t *testing.T) {
 	p.does(Entry{Settlement: &Settlement{Spent: 400_000_00, Day: p.today, Text: "已核对", PayBy: p.today}})
 	p.does(Entry{Return: &Return{Fen: 56_000_00, Day: p.today, Voucher: "T1"}})
 	back := latest().Contracts[0].Implementation.Transactions[1]
-	require.Equal(t, []any{terms.Provider.Code, "XW-01", ocdsValueOfFen(56_000_00)}, []any{back.Payer.ID, back.Payee.ID, back.Value})
+	require.Equal(t, []any{
+		terms.Provider.Code,
+		"XW-01",
+		ocdsValueOfFen(56_000_00),
+	}, []any{back.Payer.ID, back.Payee.ID, back.Value})
 
 	p = started(t)
 	p.does(Entry{Void: &Void{Why: "登记错了"}})
@@ -175,27 +258,43 @@ func TestEachBookBelongsToTheAwardOfItsTime(t *testing.T) {
 	notices[3].Tenderers = []purchasing.ConsortiumMember{{Name: "示例-邻里"}}
 	first := stored("b1", started(t).after(firstHalf(t)).book, 21)
 	second := stored("b2", registered(t, func(c *Terms) { c.Number = "HT-2" }).after(firstHalf(t)).book, 31)
-	sources := []Source{{Notices: notices, Books: []StoredBook{second, first}, Renewals: []notice{{ID: "r", At: hour(50), Process: "R"}}}}
+	sources := []Source{{
+		Notices:  notices,
+		Books:    []StoredBook{second, first},
+		Renewals: []notice{{ID: "r", At: hour(50), Process: "R"}},
+	}}
 	all, err := Releases(withPages, sources)
 	require.NoError(t, err)
-	require.Equal(t, []string{"n0 tender", "n1 award", "n2 contract", "b1-1 contractUpdate", "b1-2 implementation", "n3 award", "n4 contract",
-		"b2-2 contractUpdate", "r contractUpdate"}, slicex.Map(all.Releases, func(r ocdsRelease) string { return r.ID + " " + r.Tag[0] }))
+	require.Equal(t, []string{
+		"n0 tender", "n1 award", "n2 contract", "b1-1 contractUpdate", "b1-2 implementation", "n3 award", "n4 contract",
+		"b2-2 contractUpdate", "r contractUpdate",
+	}, slicex.Map(all.Releases, func(r ocdsRelease) string { return r.ID + " " + r.Tag[0] }))
 	signed := all.Releases[8].Contracts
-	require.Equal(t, []string{"HT-1", "合同编号：HT-2026-08", "HT-2", ""}, []string{signed[0].ID, signed[0].Description, signed[1].ID, signed[1].Description})
+	require.Equal(t, []string{"HT-1", "合同编号：HT-2026-08", "HT-2", ""}, []string{
+		signed[0].ID,
+		signed[0].Description,
+		signed[1].ID,
+		signed[1].Description,
+	})
 	require.Equal(t, []ocdsRelated{{"R", []string{"renewalProcess"}, "ocid", "ocds-213czf-R"}}, signed[1].Related)
 
 	own, err := LatestRelease(withPages, sources, second)
 	require.NoError(t, err)
 	r := own.Releases[0]
 	require.Equal(t, []string{"HT-2", "B"}, []string{r.Contracts[0].ID, r.Awards[0].ID}, "its own contract comes first")
-	require.Equal(t, []string{"CN-GONGZHI-UNIT", "CN-USCI", "CN-GONGZHI-NAME"}, slicex.Map(r.Parties, func(p ocdsParty) string { return p.Identifier.Scheme }))
+	require.Equal(t, []string{"CN-GONGZHI-UNIT", "CN-USCI", "CN-GONGZHI-NAME"},
+		slicex.Map(r.Parties, func(p ocdsParty) string { return p.Identifier.Scheme }))
 }
 
 func TestALaterNoticeLeavesThePublishedLots(t *testing.T) {
 	t.Parallel()
 	for _, step := range []purchasing.Step{purchasing.Amended, purchasing.Failed} {
-		all, err := Releases(withPages, []Source{{Notices: []notice{invitation(purchasing.InvitedLot{Budget: 100}), {Step: step, Lot: 1, Budget: 1}}}})
+		all, err := Releases(withPages, []Source{
+			{Notices: []notice{invitation(purchasing.InvitedLot{Budget: 100}), {Step: step, Lot: 1, Budget: 1}}},
+		})
 		require.NoError(t, err)
-		require.Equal(t, []ocdsLot{{ID: "1", Status: "active", Value: ocdsValueOfFen(100)}}, all.Releases[0].Tender.Lots)
+		require.Equal(t, []ocdsLot{
+			{ID: "1", Status: "active", Value: ocdsValueOfFen(100)},
+		}, all.Releases[0].Tender.Lots)
 	}
 }

@@ -7,8 +7,8 @@ import (
 	"slices"
 )
 
-// MarshalJSON writes the release, with null for each field that an earlier release had and this one lacks. The standard's
-// merge routine would keep such a field otherwise.
+// MarshalJSON writes the release, with null for each field that an earlier release had and this one lacks. The
+// standard's merge routine would keep such a field otherwise.
 func (r ocdsRelease) MarshalJSON() ([]byte, error) {
 	now, err := r.jsonTree()
 	if err != nil {
@@ -30,7 +30,8 @@ func (r ocdsRelease) jsonTree() (tree any, err error) {
 	return tree, err
 }
 
-// overlay returns a copy of the JSON tree `now`, with missing(v) added for each value v that only `before` has. Array items match by id.
+// overlay returns a copy of the JSON tree `now`, with missing(v) added for each value v that only `before` has. Array
+// items match by id.
 func overlay(before, now any, missing func(any) any) any {
 	switch now := now.(type) {
 	case map[string]any:
@@ -69,8 +70,9 @@ func jsonObjectID(v any) any {
 
 func keepValue(v any) any { return v }
 
-// nullOut returns the JSON that deletes v in an OCDS merge: null for a scalar or a list of scalars. An object, also in a list, keeps its
-// ids and has its other fields nulled, because the schema requires the ids and admits no null for an object or a list of objects.
+// nullOut returns the JSON that deletes v in an OCDS merge: null for a scalar or a list of scalars. An object, also in
+// a list, keeps its ids and has its other fields nulled, because the schema requires the ids and admits no null for an
+// object or a list of objects.
 func nullOut(v any) any {
 	switch v := v.(type) {
 	case map[string]any:

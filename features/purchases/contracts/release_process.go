@@ -11,7 +11,8 @@ import (
 	"gongzhi/rules"
 )
 
-// The schemes of identifiers: org-id's list for the unified social credit code, and a local list for the codes of units.
+// The schemes of identifiers: org-id's list for the unified social credit code, and a local list for
+// the codes of units.
 const (
 	creditScheme = "CN-USCI"
 	unitScheme   = "CN-GONGZHI-UNIT"
@@ -58,7 +59,8 @@ func (p *process) findAward(id string) *award {
 	return nil
 }
 
-// newAward returns an award with a reference to each of its firms. It adds new firms without a credit code to p.codeless.
+// newAward returns an award with a reference to each of its firms. It adds new firms without a credit
+// code to p.codeless.
 func (p *process) newAward(public purchasing.PublicAward) award {
 	a := award{PublicAward: public}
 	for i, firm := range a.Firms {
@@ -67,8 +69,8 @@ func (p *process) newAward(public purchasing.PublicAward) award {
 	return a
 }
 
-// firmRef returns a firm's OCDS reference, whose ID is its credit code. A firm without a code is looked up by name in p.codeless, and
-// is added there with the ID id if it is new.
+// firmRef returns a firm's OCDS reference, whose ID is its credit code. A firm without a code is looked up by name in
+// p.codeless, and is added there with the ID id if it is new.
 func (p *process) firmRef(firm purchasing.ConsortiumMember, id string) ocdsRef {
 	if firm.Code != "" {
 		return ocdsRef{firm.Code, firm.Name}
@@ -85,11 +87,18 @@ func (p *process) noticeDocuments(n purchasing.Notice, kind string) []ocdsDocume
 	if n.Heading == "" || n.Repeats {
 		return nil
 	}
-	return []ocdsDocument{{ID: n.ID, Type: kind, Title: n.Heading, URL: p.page(n.Case), Published: releaseTime(n.At), Format: "text/html"}}
+	return []ocdsDocument{{
+		ID:        n.ID,
+		Type:      kind,
+		Title:     n.Heading,
+		URL:       p.page(n.Case),
+		Published: releaseTime(n.At),
+		Format:    "text/html",
+	}}
 }
 
-// ocdsMethod maps a procurement method to "direct", "limited" or "open". invited says that a public invitation was issued, so that anybody
-// could take part: that makes every method but sole source "open".
+// ocdsMethod maps a procurement method to "direct", "limited" or "open". invited says that a public invitation was
+// issued, so that anybody could take part: that makes every method but sole source "open".
 func ocdsMethod(c rules.Channel, invited bool) string {
 	switch {
 	case c == rules.SoleSource || (c == rules.Grant && !invited):
@@ -160,17 +169,26 @@ func (p *process) applyNotice(n purchasing.Notice) (tags []string) {
 }
 
 // tenderDocuments are the document types of the notices that belong to the tender.
-var tenderDocuments = map[purchasing.Step]string{purchasing.Invited: "tenderNotice", purchasing.Amended: "tenderNotice",
-	purchasing.Failed: "cancellationDetails", purchasing.Cancelled: "cancellationDetails"}
+var tenderDocuments = map[purchasing.Step]string{
+	purchasing.Invited:   "tenderNotice",
+	purchasing.Amended:   "tenderNotice",
+	purchasing.Failed:    "cancellationDetails",
+	purchasing.Cancelled: "cancellationDetails",
+}
 
-var awardCriteria = map[purchasing.AwardBasis]string{purchasing.LowestPrice: "priceOnly", purchasing.HighestScore: "ratedCriteria"}
+var awardCriteria = map[purchasing.AwardBasis]string{
+	purchasing.LowestPrice:  "priceOnly",
+	purchasing.HighestScore: "ratedCriteria",
+}
 
-// applyInvitation updates the tender from a notice that invites offers, amends the invitation or announces a renewal, and
-// returns the tag of its release.
+// applyInvitation updates the tender from a notice that invites offers, amends the invitation or announces a renewal,
+// and returns the tag of its release.
 func (p *process) applyInvitation(n purchasing.Notice) (tag string) {
 	t := &p.tender
-	t.Title, t.Description, t.Value, t.Category, t.Term = n.Title, n.Need, ocdsValueOfFen(cmp.Or(n.Ceiling, n.Budget)), "services", termPeriod(n.Term)
-	t.Criteria, t.CriteriaDetails, p.planning.Budget.Amount = awardCriteria[n.Basis], n.Criteria, ocdsValueOfFen(n.Budget)
+	t.Title, t.Description, t.Value, t.Category, t.Term =
+		n.Title, n.Need, ocdsValueOfFen(cmp.Or(n.Ceiling, n.Budget)), "services", termPeriod(n.Term)
+	t.Criteria, t.CriteriaDetails, p.planning.Budget.Amount =
+		awardCriteria[n.Basis], n.Criteria, ocdsValueOfFen(n.Budget)
 	defer p.sumLots()
 	t.Method, t.Details = ocdsMethod(n.Channel, true), n.Channel.Label()
 	if n.Step == purchasing.Contracted {
@@ -187,17 +205,29 @@ func (p *process) applyInvitation(n purchasing.Notice) (tag string) {
 	}
 	t.Status, t.Lots = "active", nil
 	for i, lot := range n.Lots {
-		t.Lots = append(t.Lots, ocdsLot{ID: fmt.Sprint(i + 1), Title: lot.Title, Description: lot.Need, Status: "active", Value: ocdsValueOfFen(cmp.Or(lot.Ceiling, lot.Budget))})
+		t.Lots = append(t.Lots, ocdsLot{
+			ID:          fmt.Sprint(i + 1),
+			Title:       lot.Title,
+			Description: lot.Need,
+			Status:      "active",
+			Value:       ocdsValueOfFen(cmp.Or(lot.Ceiling, lot.Budget)),
+		})
 	}
 	return "tender"
 }
 
 // addAmendment adds the correction in n to the tender's amendments. scope begins its description, and may name a lot.
 func (p *process) addAmendment(n purchasing.Notice, scope string) {
-	p.tender.Amendments = append(slices.Clone(p.tender.Amendments), ocdsAmendment{ID: n.ID, Date: releaseTime(n.At), Rationale: "澄清、修改采购文件", Description: scope + cmp.Or(n.Change, "更正公告")})
+	p.tender.Amendments = append(slices.Clone(p.tender.Amendments), ocdsAmendment{
+		ID:          n.ID,
+		Date:        releaseTime(n.At),
+		Rationale:   "澄清、修改采购文件",
+		Description: scope + cmp.Or(n.Change, "更正公告"),
+	})
 }
 
-// amendLot updates the value of the lot that n corrects, adds an amendment unless n.Repeats, and returns the release's tag.
+// amendLot updates the value of the lot that n corrects, adds an amendment unless n.Repeats, and returns
+// the release's tag.
 func (p *process) amendLot(n purchasing.Notice) (tag string) {
 	if t := &p.tender; n.Lot <= len(t.Lots) {
 		t.Lots = slices.Clone(t.Lots)
@@ -220,8 +250,8 @@ func (p *process) sumLots() {
 	}
 }
 
-// setFinalStatus sets the status of a lot, or of all active lots if lot is 0. The tender becomes the first of active, complete and
-// unsuccessful that any lot is; if there is no such lot, it gets status.
+// setFinalStatus sets the status of a lot, or of all active lots if lot is 0. The tender becomes the first of active,
+// complete and unsuccessful that any lot is; if there is no such lot, it gets status.
 func (p *process) setFinalStatus(lot int, status string) {
 	t := &p.tender
 	t.Lots = slices.Clone(t.Lots)
@@ -241,10 +271,28 @@ func (p *process) setFinalStatus(lot int, status string) {
 
 // state returns the current state of the process as an OCDS release without id, date and tags.
 func (p *process) state() ocdsRelease {
-	r := ocdsRelease{InitiationType: "tender", Language: "zh", Buyer: p.buyer, Planning: p.planning, Tender: p.tender, Related: p.related,
-		Parties: []ocdsParty{{ocdsRef: p.buyer, Identifier: ocdsIdentifier{Scheme: unitScheme, ID: p.buyer.ID, LegalName: p.buyer.Name}, Roles: []string{"buyer"}}}}
+	r := ocdsRelease{
+		InitiationType: "tender",
+		Language:       "zh",
+		Buyer:          p.buyer,
+		Planning:       p.planning,
+		Tender:         p.tender,
+		Related:        p.related,
+		Parties: []ocdsParty{{
+			ocdsRef:    p.buyer,
+			Identifier: ocdsIdentifier{Scheme: unitScheme, ID: p.buyer.ID, LegalName: p.buyer.Name},
+			Roles:      []string{"buyer"},
+		}},
+	}
 	for _, a := range p.awards {
-		o := ocdsAward{ID: a.ID, Status: "active", Date: a.at, Value: ocdsValueOfFen(a.Fen), Suppliers: a.suppliers, Documents: a.notices}
+		o := ocdsAward{
+			ID:        a.ID,
+			Status:    "active",
+			Date:      a.at,
+			Value:     ocdsValueOfFen(a.Fen),
+			Suppliers: a.suppliers,
+			Documents: a.notices,
+		}
 		if a.lot > 0 {
 			o.Lots = []string{fmt.Sprint(a.lot)}
 		}

@@ -17,7 +17,11 @@ import (
 
 type notice = purchasing.Notice
 
-var withPages = Publication{Prefix: "ocds-213czf", Unit: "XW-01", Page: func(number string) string { return "/" + number }}
+var withPages = Publication{
+	Prefix: "ocds-213czf",
+	Unit:   "XW-01",
+	Page:   func(number string) string { return "/" + number },
+}
 
 // published returns the last release of a process whose notices n1, n2 and so on are an hour apart.
 func published(t *testing.T, notices ...notice) ocdsRelease {
@@ -32,17 +36,33 @@ func published(t *testing.T, notices ...notice) ocdsRelease {
 }
 
 func invitation(lots ...purchasing.InvitedLot) notice {
-	return notice{Step: purchasing.Invited, Heading: "采购公告", Need: "照护", Channel: rules.Talks, Budget: 100, Closes: hour(9), Lots: lots}
+	return notice{
+		Step:    purchasing.Invited,
+		Heading: "采购公告",
+		Need:    "照护",
+		Channel: rules.Talks,
+		Budget:  100,
+		Closes:  hour(9),
+		Lots:    lots,
+	}
 }
 
 func awardOf(id string, lot int) notice {
-	return notice{Step: purchasing.Awarded, Heading: "结果公告", Lot: lot,
-		Awards: []purchasing.PublicAward{{ID: id, Fen: 50, Firms: []purchasing.ConsortiumMember{{Name: "示例-暖阳"}}}}}
+	return notice{
+		Step:    purchasing.Awarded,
+		Heading: "结果公告",
+		Lot:     lot,
+		Awards:  []purchasing.PublicAward{{ID: id, Fen: 50, Firms: []purchasing.ConsortiumMember{{Name: "示例-暖阳"}}}},
+	}
 }
 
 func contractNotice(award string) notice {
-	return notice{Step: purchasing.Contracted, Heading: "合同公告", Award: award,
-		Contract: &purchasing.PublicContract{Number: "HT-1", Signed: calendar.DateOf(hour(1))}}
+	return notice{
+		Step:     purchasing.Contracted,
+		Heading:  "合同公告",
+		Award:    award,
+		Contract: &purchasing.PublicContract{Number: "HT-1", Signed: calendar.DateOf(hour(1))},
+	}
 }
 
 func TestNoticesSetTheStateOfATender(t *testing.T) {
@@ -53,7 +73,15 @@ func TestNoticesSetTheStateOfATender(t *testing.T) {
 	plan := notice{Step: purchasing.Planned, Heading: "采购意向", Budget: 1}
 	cancelled := func(lot int) notice { return notice{Step: purchasing.Cancelled, Lot: lot} }
 	amended := func(lot int, repeats bool) notice {
-		return notice{Step: purchasing.Amended, Heading: "更正公告", Channel: rules.Talks, Budget: 40, Ceiling: 30, Lot: lot, Repeats: repeats}
+		return notice{
+			Step:    purchasing.Amended,
+			Heading: "更正公告",
+			Channel: rules.Talks,
+			Budget:  40,
+			Ceiling: 30,
+			Lot:     lot,
+			Repeats: repeats,
+		}
 	}
 	copied := invitation()
 	copied.Lot, copied.Repeats = 1, true
@@ -65,16 +93,76 @@ func TestNoticesSetTheStateOfATender(t *testing.T) {
 		documents  string
 		amendments int
 	}{
-		"a hearing":             {notices: []notice{hearing}, tag: "planning", status: "planning", documents: "hearingNotice"},
-		"a plan":                {notices: []notice{hearing, plan}, tag: "planningUpdate", status: "planned", documents: "hearingNotice plannedProcurementNotice"},
-		"an invitation":         {notices: []notice{whole}, tag: "tender", status: "active", value: 100, documents: "tenderNotice"},
-		"a correction":          {notices: []notice{whole, amended(0, false)}, tag: "tenderAmendment", status: "active", value: 30, documents: "tenderNotice tenderNotice", amendments: 1},
-		"a lot's correction":    {notices: []notice{lots, amended(2, false)}, tag: "tenderAmendment", status: "active active active", value: 85, documents: "tenderNotice tenderNotice", amendments: 1},
-		"a lot's copy of one":   {notices: []notice{lots, amended(2, true)}, tag: "tenderAmendment", status: "active active active", value: 85, documents: "tenderNotice"},
-		"a cancelled lot":       {notices: []notice{lots, copied, cancelled(1)}, tag: "tenderUpdate", status: "active cancelled active", value: 95, documents: "tenderNotice"},
-		"all is cancelled":      {notices: []notice{lots, cancelled(0)}, tag: "tenderCancellation", status: "cancelled cancelled cancelled", value: 95, documents: "tenderNotice"},
-		"the rest is cancelled": {notices: []notice{lots, awardOf("A", 1), cancelled(0)}, tag: "tenderCancellation", status: "complete complete cancelled", value: 95, documents: "tenderNotice"},
-		"a failure":             {notices: []notice{whole, {Step: purchasing.Failed, Heading: "终止公告"}}, tag: "tenderUpdate", status: "unsuccessful", value: 100, documents: "tenderNotice cancellationDetails"},
+		"a hearing": {
+			notices:   []notice{hearing},
+			tag:       "planning",
+			status:    "planning",
+			documents: "hearingNotice",
+		},
+		"a plan": {
+			notices:   []notice{hearing, plan},
+			tag:       "planningUpdate",
+			status:    "planned",
+			documents: "hearingNotice plannedProcurementNotice",
+		},
+		"an invitation": {
+			notices:   []notice{whole},
+			tag:       "tender",
+			status:    "active",
+			value:     100,
+			documents: "tenderNotice",
+		},
+		"a correction": {
+			notices:    []notice{whole, amended(0, false)},
+			tag:        "tenderAmendment",
+			status:     "active",
+			value:      30,
+			documents:  "tenderNotice tenderNotice",
+			amendments: 1,
+		},
+		"a lot's correction": {
+			notices:    []notice{lots, amended(2, false)},
+			tag:        "tenderAmendment",
+			status:     "active active active",
+			value:      85,
+			documents:  "tenderNotice tenderNotice",
+			amendments: 1,
+		},
+		"a lot's copy of one": {
+			notices:   []notice{lots, amended(2, true)},
+			tag:       "tenderAmendment",
+			status:    "active active active",
+			value:     85,
+			documents: "tenderNotice",
+		},
+		"a cancelled lot": {
+			notices:   []notice{lots, copied, cancelled(1)},
+			tag:       "tenderUpdate",
+			status:    "active cancelled active",
+			value:     95,
+			documents: "tenderNotice",
+		},
+		"all is cancelled": {
+			notices:   []notice{lots, cancelled(0)},
+			tag:       "tenderCancellation",
+			status:    "cancelled cancelled cancelled",
+			value:     95,
+			documents: "tenderNotice",
+		},
+		"the rest is cancelled": {
+			notices:   []notice{lots, awardOf("A", 1), cancelled(0)},
+			tag:       "tenderCancellation",
+			status:    "complete complete cancelled",
+			value:     95,
+			documents: "tenderNotice",
+		},
+		"a failure": {
+			notices:   []notice{whole, {Step: purchasing.Failed, Heading: "终止公告"}},
+			tag:       "tenderUpdate",
+			status:    "unsuccessful",
+			value:     100,
+			documents: "tenderNotice cancellationDetails",
+		},
 	} {
 		r := published(t, c.notices...)
 		status := r.Tender.Status
@@ -82,12 +170,15 @@ func TestNoticesSetTheStateOfATender(t *testing.T) {
 			status += " " + lot.Status
 			assert.Equal(t, fmt.Sprint(i+1), lot.ID, name)
 		}
-		documents := slicex.Map(slices.Concat(r.Planning.Documents, r.Tender.Documents), func(d ocdsDocument) string { return d.Type })
+		documents := slicex.Map(slices.Concat(r.Planning.Documents, r.Tender.Documents), func(d ocdsDocument) string {
+			return d.Type
+		})
 		assert.Equal(t, []any{[]string{c.tag}, c.status, c.value}, []any{r.Tag, status, r.Tender.Value.Amount}, name)
 		assert.Equal(t, c.documents, strings.Join(documents, " "), name)
 		assert.Len(t, r.Tender.Amendments, c.amendments, name)
 	}
-	require.Equal(t, ocdsPeriod{releaseTime(hour(1)), releaseTime(hour(9))}, published(t, whole, amended(0, false)).Tender.Period)
+	require.Equal(t, ocdsPeriod{releaseTime(hour(1)), releaseTime(hour(9))},
+		published(t, whole, amended(0, false)).Tender.Period)
 }
 
 func TestAReleaseNamesEachPartyOnce(t *testing.T) {
@@ -95,9 +186,16 @@ func TestAReleaseNamesEachPartyOnce(t *testing.T) {
 	invited, awarded := invitation(), awardOf("A", 0)
 	invited.Buyer, invited.Agency, invited.Basis = "街道", "甲", purchasing.LowestPrice
 	tender := published(t, invited).Tender
-	require.Equal(t, []string{"甲", "priceOnly", "照护"}, []string{tender.Entity.Name, tender.Criteria, tender.Description})
+	require.Equal(t, []string{"甲", "priceOnly", "照护"}, []string{
+		tender.Entity.Name, tender.Criteria, tender.Description,
+	})
 	awarded.Agency = "乙"
-	awarded.Tenderers = []purchasing.ConsortiumMember{{Name: "示例-暖阳"}, {Name: "示例-春晖"}, {Name: "示例-邻里", Code: otherCode}, {Name: "示例-暖阳"}}
+	awarded.Tenderers = []purchasing.ConsortiumMember{
+		{Name: "示例-暖阳"},
+		{Name: "示例-春晖"},
+		{Name: "示例-邻里", Code: otherCode},
+		{Name: "示例-暖阳"},
+	}
 	r := published(t, invited, awarded)
 	require.Equal(t, 3, r.Tender.TendererCount)
 	require.Equal(t, []ocdsParty{
@@ -111,11 +209,28 @@ func TestAReleaseNamesEachPartyOnce(t *testing.T) {
 
 func TestAVoidResultEndsItsAwardAndContract(t *testing.T) {
 	t.Parallel()
-	r := published(t, invitation(), awardOf("A", 1), contractNotice("A"), awardOf("B", 0), contractNotice("B"), notice{Withdrawn: []string{"A"}})
+	r := published(t, invitation(), awardOf("A", 1), contractNotice("A"), awardOf("B", 0), contractNotice("B"),
+		notice{Withdrawn: []string{"A"}})
 	require.Equal(t, []string{"awardCancellation"}, r.Tag)
-	require.Equal(t, ocdsAward{ID: "A", Status: "cancelled", Date: releaseTime(hour(2)), Value: ocdsValueOfFen(50), Suppliers: []ocdsRef{{"A-1", "示例-暖阳"}},
-		Lots: []string{"1"}, Documents: []ocdsDocument{{ID: "n2", Type: "awardNotice", Title: "结果公告", URL: "/P", Published: releaseTime(hour(2)), Format: "text/html"}}}, r.Awards[0])
-	require.Equal(t, []string{"HT-1 terminated", "B active"}, slicex.Map(r.Contracts, func(c ocdsContract) string { return c.ID + " " + c.Status }))
+	require.Equal(t, ocdsAward{
+		ID:        "A",
+		Status:    "cancelled",
+		Date:      releaseTime(hour(2)),
+		Value:     ocdsValueOfFen(50),
+		Suppliers: []ocdsRef{{"A-1", "示例-暖阳"}},
+		Lots:      []string{"1"},
+		Documents: []ocdsDocument{{
+			ID:        "n2",
+			Type:      "awardNotice",
+			Title:     "结果公告",
+			URL:       "/P",
+			Published: releaseTime(hour(2)),
+			Format:    "text/html",
+		}},
+	}, r.Awards[0])
+	require.Equal(t, []string{"HT-1 terminated", "B active"}, slicex.Map(r.Contracts, func(c ocdsContract) string {
+		return c.ID + " " + c.Status
+	}))
 	require.Empty(t, r.Contracts[0].Description)
 	require.Zero(t, r.Contracts[0].Period)
 }
@@ -123,7 +238,10 @@ func TestAVoidResultEndsItsAwardAndContract(t *testing.T) {
 func TestTheMethodOfAProcess(t *testing.T) {
 	t.Parallel()
 	for channel, want := range map[rules.Channel][]string{ // with and without a public invitation
-		rules.Tender: {"open", "open"}, rules.SoleSource: {"direct", "direct"}, rules.Grant: {"open", "direct"}, rules.BelowLimit: {"open", "limited"},
+		rules.Tender:     {"open", "open"},
+		rules.SoleSource: {"direct", "direct"},
+		rules.Grant:      {"open", "direct"},
+		rules.BelowLimit: {"open", "limited"},
 	} {
 		assert.Equal(t, want, []string{ocdsMethod(channel, true), ocdsMethod(channel, false)}, channel)
 	}

@@ -26,7 +26,14 @@ func TestRelease(t *testing.T) {
 	p.does(paid(t, 1, 1, "P2"))
 	p.does(Entry{Undo: &Undo{Seq: 4, Why: "写错"}})
 	p.does(Entry{Change: &Change{Milestone: 2, Due: day(t, "2027-11-20"), Why: "提前"}})
-	p.does(Entry{Supplement: &Supplement{Number: "HT-2026-08-1", Signed: day(t, "2027-08-01"), Why: "新增两栋楼", Milestone: Milestone{Name: "新增", Due: day(t, "2027-11-30"), Items: []Item{{Name: "上门照护", Fen: 91_200_00}}}}})
+	p.does(Entry{
+		Supplement: &Supplement{
+			Number:    "HT-2026-08-1",
+			Signed:    day(t, "2027-08-01"),
+			Why:       "新增两栋楼",
+			Milestone: Milestone{Name: "新增", Due: day(t, "2027-11-30"), Items: []Item{{Name: "上门照护", Fen: 91_200_00}}},
+		},
+	})
 	release, err := LatestRelease(publication, nil, StoredBook{"c1", p.book})
 	require.NoError(t, err)
 	raw, err := json.MarshalIndent(release, "", "  ")
@@ -55,14 +62,49 @@ func TestTheStateOfAContractInOpenData(t *testing.T) {
 		until      string
 		amendments int
 	}{
-		"ended before it began":  {in: ended("2026-11-30"), status: "terminated notMet notMet", until: "", amendments: 1},
-		"ended on its first day": {in: ended("2026-12-01"), status: "terminated notMet notMet", until: "2026-12-01 23:59:59", amendments: 1},
-		"ended after its term":   {in: ended("2027-12-01"), status: "terminated notMet notMet", until: "2027-11-30 23:59:59", amendments: 1},
-		"a dropped milestone":    {in: p.after(cutBy(t, Cut{2, 1, 456_000_00})), status: "active scheduled notMet", until: "2027-11-30 23:59:59", amendments: 1},
-		"paid by the advance":    {in: advanced(t).after(reducedTo(t, 2, 1)), status: "active met partiallyMet scheduled", until: "2027-11-30 23:59:59", amendments: 0},
-		"part of an advance":     {in: granted(t).after(paid(t, 1, 1, "P1")), status: "active partiallyMet scheduled", until: "2027-11-30 23:59:59", amendments: 0},
-		"an unsettled grant":     {in: spent, status: "active met met", until: "2027-11-30 23:59:59", amendments: 0},
-		"settled at nothing":     {in: granted(t).after(settledAt(t, 0)), status: "terminated notMet notMet", until: "2027-11-30 23:59:59", amendments: 1},
+		"ended before it began": {
+			in:         ended("2026-11-30"),
+			status:     "terminated notMet notMet",
+			until:      "",
+			amendments: 1,
+		},
+		"ended on its first day": {
+			in:         ended("2026-12-01"),
+			status:     "terminated notMet notMet",
+			until:      "2026-12-01 23:59:59",
+			amendments: 1,
+		},
+		"ended after its term": {
+			in:         ended("2027-12-01"),
+			status:     "terminated notMet notMet",
+			until:      "2027-11-30 23:59:59",
+			amendments: 1,
+		},
+		"a dropped milestone": {
+			in:         p.after(cutBy(t, Cut{2, 1, 456_000_00})),
+			status:     "active scheduled notMet",
+			until:      "2027-11-30 23:59:59",
+			amendments: 1,
+		},
+		"paid by the advance": {
+			in:         advanced(t).after(reducedTo(t, 2, 1)),
+			status:     "active met partiallyMet scheduled",
+			until:      "2027-11-30 23:59:59",
+			amendments: 0,
+		},
+		"part of an advance": {
+			in:         granted(t).after(paid(t, 1, 1, "P1")),
+			status:     "active partiallyMet scheduled",
+			until:      "2027-11-30 23:59:59",
+			amendments: 0,
+		},
+		"an unsettled grant": {in: spent, status: "active met met", until: "2027-11-30 23:59:59", amendments: 0},
+		"settled at nothing": {
+			in:         granted(t).after(settledAt(t, 0)),
+			status:     "terminated notMet notMet",
+			until:      "2027-11-30 23:59:59",
+			amendments: 1,
+		},
 	} {
 		contract := c.in.book.toOCDSContract("A", ocdsRef{}, ocdsRef{})
 		status, until := contract.Status, ""

@@ -19,7 +19,8 @@ func (b *Book) HasEntry(seq int) bool { return seq >= 1 && seq <= len(b.Entries)
 // Undone reports whether an entry was reversed.
 func (b *Book) Undone(seq int) bool { return b.undone[seq] }
 
-// EntriesInForce returns the entries that are not reversed, oldest first. It includes reversals, and entries pending or rejected in review.
+// EntriesInForce returns the entries that are not reversed, oldest first. It includes reversals, and entries pending or
+// rejected in review.
 func (b *Book) EntriesInForce() []Entry {
 	return slices.DeleteFunc(slices.Clone(b.Entries), func(e Entry) bool { return b.Undone(e.Seq) })
 }
@@ -32,24 +33,34 @@ func (b *Book) Subject(e Entry) Entry {
 	return e
 }
 
-// Undoable reports whether an entry is of a kind that can be reversed, and still stands. Other entries may have to be reversed first.
+// Undoable reports whether an entry is of a kind that can be reversed, and still stands. Other entries may have to
+// be reversed first.
 func (b *Book) Undoable(seq int) bool {
 	if !b.HasEntry(seq) || b.Undone(seq) || b.Void {
 		return false
 	}
 	e := b.Entries[seq-1]
-	return e.Agreed == nil && e.Undo == nil && e.Review == nil && ((e.Fund == nil && e.WriteOff == nil) || !b.isRefused(seq))
+	return e.Agreed == nil &&
+		e.Undo == nil &&
+		e.Review == nil &&
+		((e.Fund == nil && e.WriteOff == nil) || !b.isRefused(seq))
 }
 
 // isInFinalSum reports whether the final sum was computed from an entry.
 func (b *Book) isInFinalSum(e Entry) bool {
-	return b.closing != nil && e.Seq < b.closing.seq && e.Work == nil && e.Refund == nil && (e.Fund == nil || !b.AwaitsReview(e.Seq))
+	return b.closing != nil &&
+		e.Seq < b.closing.seq &&
+		e.Work == nil &&
+		e.Refund == nil &&
+		(e.Fund == nil || !b.AwaitsReview(e.Seq))
 }
 
-// checkUndo refuses a reversal without a reason, or of an entry on which the final sum, a later entry or a payment depends.
+// checkUndo refuses a reversal without a reason, or of an entry on which the final sum, a later entry
+// or a payment depends.
 func (b *Book) checkUndo(u Undo) error {
 	if !b.Undoable(u.Seq) {
-		return invalidf(CodeEntry, "第 %d 笔不能冲销：没有这一笔，它已经冲销，或者本身是冲销、复核。合同本身登记错的，点「作废登记」。", u.Seq)
+		return invalidf(CodeEntry,
+			"第 %d 笔不能冲销：没有这一笔，它已经冲销，或者本身是冲销、复核。合同本身登记错的，点「作废登记」。", u.Seq)
 	}
 	if isBlank(u.Why) {
 		return invalidf(CodeEntry, "请写明为什么冲销。")
@@ -57,11 +68,14 @@ func (b *Book) checkUndo(u Undo) error {
 	e := b.Entries[u.Seq-1]
 	if b.isInFinalSum(e) {
 		closing := b.Entries[b.closing.seq-1]
-		return conflictf(CodeEntry, "第 %d 笔%s是按这一笔算的，须先冲销它。办件已经确认解除，或者已经按结算结清的，不能再冲销。", closing.Seq, closing.What())
+		return conflictf(CodeEntry,
+			"第 %d 笔%s是按这一笔算的，须先冲销它。办件已经确认解除，或者已经按结算结清的，不能再冲销。",
+			closing.Seq, closing.What())
 	}
 	for _, later := range slices.Backward(b.EntriesInForce()) {
 		if later.Seq > e.Seq && b.dependsOn(later, e) {
-			return conflictf(CodeEntry, "第 %d 笔%s是在这一笔的基础上登记的：请先冲销第 %d 笔，改正以后再重新登记。", later.Seq, later.What(), later.Seq)
+			return conflictf(CodeEntry, "第 %d 笔%s是在这一笔的基础上登记的：请先冲销第 %d 笔，改正以后再重新登记。",
+				later.Seq, later.What(), later.Seq)
 		}
 	}
 	after, err := Fold(append(slices.Clone(b.Entries), Entry{Seq: len(b.Entries) + 1, Undo: &u}))
@@ -112,7 +126,9 @@ func (b *Book) checkPaidWithinAccepted(milestone int) error {
 	for _, e := range slices.Backward(b.EntriesInForce()) {
 		p := e.Payment
 		if p != nil && p.Milestone == milestone && b.paidBy(milestone, p.Day) > b.acceptedBy(milestone, p.Day) {
-			return conflictf(CodeAbove, "这次验收的款项已经支付，冲销以后支付就超过了验收的数额：请先冲销第 %d 笔支付（%s 元），重新验收以后再按凭证登记。", e.Seq, rules.Yuan(p.Fen))
+			return conflictf(CodeAbove,
+				"这次验收的款项已经支付，冲销以后支付就超过了验收的数额：请先冲销第 %d 笔支付（%s 元），重新验收以后再按凭证登记。",
+				e.Seq, rules.Yuan(p.Fen))
 		}
 	}
 	return nil
@@ -185,7 +201,8 @@ func (b *Book) recountWork(milestone int) {
 	}
 }
 
-// recountItems recomputes a milestone's prices, verdicts, accepted sum and payment deadline from the reductions and acceptances in force.
+// recountItems recomputes a milestone's prices, verdicts, accepted sum and payment deadline from the reductions and
+// acceptances in force.
 func (b *Book) recountItems(milestone int) {
 	s := &b.Stages[milestone-1]
 	s.Accepted, s.Items = 0, slices.Clone(s.agreed)

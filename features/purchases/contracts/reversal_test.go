@@ -18,19 +18,43 @@ func review(seq int, approved bool) Entry {
 }
 
 func supplement(t *testing.T) Entry {
-	return Entry{Supplement: &Supplement{Number: "B-1", Signed: day(t, "2027-05-01"), Why: "示例-周六提出新增两栋楼",
-		Milestone: Milestone{Name: "新增", Due: day(t, "2027-11-30"), Items: []Item{{Name: "上门照护", Fen: 91_200_00}}}}}
+	return Entry{
+		Supplement: &Supplement{
+			Number:    "B-1",
+			Signed:    day(t, "2027-05-01"),
+			Why:       "示例-周六提出新增两栋楼",
+			Milestone: Milestone{Name: "新增", Due: day(t, "2027-11-30"), Items: []Item{{Name: "上门照护", Fen: 91_200_00}}},
+		},
+	}
 }
 
 func termination(t *testing.T) Entry {
-	return Entry{Termination: &Termination{Ground: ProviderQuit, Day: day(t, "2027-08-01"), Why: "来函停业", PayBy: day(t, "2027-08-31")}}
+	return Entry{
+		Termination: &Termination{
+			Ground: ProviderQuit,
+			Day:    day(t, "2027-08-01"),
+			Why:    "来函停业",
+			PayBy:  day(t, "2027-08-31"),
+		},
+	}
 }
 
 // Each kind of entry can be reversed once, which restores the book, and can then be made again.
 func TestEveryEntryIsReversed(t *testing.T) {
 	t.Parallel()
 	for name, e := range map[string]Entry{
-		"work":        {Work: &Work{Milestone: 2, Community: "0101", Day: day(t, "2027-07-10"), People: 36, Text: "照护", Asked: 3, Satisfied: 2, Opinion: "好"}},
+		"work": {
+			Work: &Work{
+				Milestone: 2,
+				Community: "0101",
+				Day:       day(t, "2027-07-10"),
+				People:    36,
+				Text:      "照护",
+				Asked:     3,
+				Satisfied: 2,
+				Opinion:   "好",
+			},
+		},
 		"acceptance":  accepted(t, 1, Judged{Item: 2, Verdict: Reduced, Fen: 1, Why: "少做"}),
 		"payment":     paid(t, 1, 100, "P1"),
 		"supplement":  supplement(t),
@@ -141,8 +165,14 @@ func TestMembersAndGroupAreChecked(t *testing.T) {
 	terms, p := care(t), &play{t, &Book{}, day(t, "2027-12-01")}
 	lead := purchasing.ConsortiumMember{Name: terms.Provider.Name, Code: terms.Provider.Code, Share: 60}
 	other := purchasing.ConsortiumMember{Name: "示例-邻里家政", Code: "91350100M000100Y43", Share: 40}
-	for _, members := range [][]purchasing.ConsortiumMember{{lead}, {other, lead}, {lead, {Name: "乙", Code: lead.Code}}, {lead, {Name: "乙", Code: "1"}},
-		{lead, {Name: "乙", Code: other.Code, Share: 41}}, {lead, {Name: "乙", Code: other.Code, Share: -1}}} {
+	for _, members := range [][]purchasing.ConsortiumMember{
+		{lead},
+		{other, lead},
+		{lead, {Name: "乙", Code: lead.Code}},
+		{lead, {Name: "乙", Code: "1"}},
+		{lead, {Name: "乙", Code: other.Code, Share: 41}},
+		{lead, {Name: "乙", Code: other.Code, Share: -1}},
+	} {
 		terms.Provider.Members = members
 		p.refused(CodeTerms, Entry{Agreed: &terms})
 	}
@@ -164,12 +194,14 @@ func TestMembersAndGroupAreChecked(t *testing.T) {
 	require.ErrorContains(t, err, "不能再冲销")
 }
 
-// The answers of earlier releases are matched by these lines. In other words, a published change would be due again, and its reversal never.
+// The answers of earlier releases are matched by these lines. In other words, a published change would be due again,
+// and its reversal never.
 func TestPublishedChangesKeepTheirWords(t *testing.T) {
 	t.Parallel()
 	b := &Book{Stages: []Stage{{Milestone: Milestone{Name: "全年"}}}}
 	require.Equal(t, "2027年5月1日（周六）签订补充合同 B-1，增加 91,200.00 元：示例-周六提出新增两栋楼", b.DescribeEntry(supplement(t), nil))
-	require.Equal(t, "“全年”改为2027年11月20日（周六）完成：提前", b.DescribeEntry(Entry{Change: &Change{Milestone: 1, Due: day(t, "2027-11-20"), Why: "提前"}}, nil))
+	require.Equal(t, "“全年”改为2027年11月20日（周六）完成：提前",
+		b.DescribeEntry(Entry{Change: &Change{Milestone: 1, Due: day(t, "2027-11-20"), Why: "提前"}}, nil))
 }
 
 func TestChangeThatIsEnteredAgainKeepsItsKey(t *testing.T) {
@@ -194,47 +226,103 @@ func TestAnEntryIsReversedAfterThoseThatRestOnIt(t *testing.T) {
 	move := func(milestone int) Entry { return moved(t, milestone, "2027-05-01") }
 	back, off := returned(t, 1, "T1"), writtenOff(t, 1)
 	attempts{
-		"acceptance, repayment":           {in: debt.after(back), entry: undo(5), says: rests},
-		"payment, repayment":              {in: debt.after(back), entry: undo(4), says: rests},
-		"two repayments":                  {in: debt.after(back, returned(t, 1, "T2")), entry: undo(6), says: ""},
-		"acceptance, write-off":           {in: debt.after(off), entry: undo(5), says: rests},
-		"acceptance, rejected write-off":  {in: debt.after(off, review(6, false)), entry: undo(5), says: ""},
-		"a rejected write-off":            {in: debt.after(off, review(6, false)), entry: undo(6), says: "不能冲销"},
-		"reduction, repayment":            {in: advanced(t).after(cutBy(t, Cut{2, 1, 255_000_00}, Cut{3, 1, 100_000_00}), back), entry: undo(3), says: rests},
-		"termination, write-off":          {in: advanced(t).after(termination(t), off), entry: undo(3), says: rests},
-		"settlement, write-off":           {in: granted(t).after(paid(t, 1, 1, "P1"), settledAt(t, 0), off), entry: undo(3), says: rests},
-		"settlement, payment":             {in: granted(t).after(settledAt(t, 1), paid(t, 2, 1, "P1")), entry: undo(2), says: rests},
-		"termination, payment":            {in: p.after(firstHalf(t), termination(t), paid(t, 1, 1, "P1")), entry: undo(3), says: rests},
-		"supplement, its reduction":       {in: p.after(supplement(t), cut(3)), entry: undo(2), says: rests},
-		"supplement, another reduction":   {in: p.after(supplement(t), cut(2)), entry: undo(2), says: ""},
-		"supplement, its work":            {in: p.after(supplement(t), served(t, 3)), entry: undo(2), says: rests},
-		"a rejected supplement":           {in: p.after(pending(supplement(t)), review(2, false)), entry: undo(2), says: ""},
-		"two reductions":                  {in: p.after(cut(2), cut(2)), entry: undo(2), says: rests},
-		"reductions of two milestones":    {in: p.after(cut(1), cut(2)), entry: undo(2), says: ""},
-		"reduction, its acceptance":       {in: p.after(cut(2), passed(t, 2)), entry: undo(2), says: rests},
-		"reduction, other entries":        {in: p.after(cut(1), passed(t, 2), served(t, 1)), entry: undo(2), says: ""},
-		"two acceptances":                 {in: p.after(sentBack(t, 2), passed(t, 2)), entry: undo(2), says: rests},
-		"acceptance, other entries":       {in: p.after(sentBack(t, 2), served(t, 2), cut(1), firstHalf(t)), entry: undo(2), says: ""},
-		"two new days":                    {in: p.after(move(2), move(2)), entry: undo(2), says: rests},
-		"new day, its acceptance":         {in: p.after(move(2), passed(t, 2)), entry: undo(2), says: rests},
-		"new day, other entries":          {in: p.after(move(2), move(1), served(t, 2)), entry: undo(2), says: ""},
-		"no such entry":                   {in: p, entry: undo(2), says: "不能冲销"},
-		"a review":                        {in: unreviewed(t).after(review(1, true)), entry: undo(2), says: "不能冲销"},
-		"rejected budget":                 {in: p.after(funded(2027, 1), review(2, false)), entry: undo(2), says: "不能冲销"},
-		"two payments":                    {in: p.after(passed(t, 2), paid(t, 2, 1, "P1"), paid(t, 2, 1, "P2")), entry: undo(3), says: ""},
-		"work, termination":               {in: p.after(served(t, 1), termination(t)), entry: undo(2), says: ""},
-		"refund, termination":             {in: p.after(refunded(t, BidBond), termination(t)), entry: undo(2), says: ""},
-		"pending budget, termination":     {in: p.after(funded(2027, 1), termination(t)), entry: undo(2), says: ""},
-		"budget, termination":             {in: p.after(funded(2027, 1), review(2, true), termination(t)), entry: undo(2), says: "第 4 笔解除合同"},
-		"pending supplement, termination": {in: p.after(pending(supplement(t)), termination(t)), entry: undo(2), says: "第 3 笔解除合同"},
+		"acceptance, repayment":          {in: debt.after(back), entry: undo(5), says: rests},
+		"payment, repayment":             {in: debt.after(back), entry: undo(4), says: rests},
+		"two repayments":                 {in: debt.after(back, returned(t, 1, "T2")), entry: undo(6), says: ""},
+		"acceptance, write-off":          {in: debt.after(off), entry: undo(5), says: rests},
+		"acceptance, rejected write-off": {in: debt.after(off, review(6, false)), entry: undo(5), says: ""},
+		"a rejected write-off":           {in: debt.after(off, review(6, false)), entry: undo(6), says: "不能冲销"},
+		"reduction, repayment": {
+			in:    advanced(t).after(cutBy(t, Cut{2, 1, 255_000_00}, Cut{3, 1, 100_000_00}), back),
+			entry: undo(3),
+			says:  rests,
+		},
+		"termination, write-off": {in: advanced(t).after(termination(t), off), entry: undo(3), says: rests},
+		"settlement, write-off": {
+			in:    granted(t).after(paid(t, 1, 1, "P1"), settledAt(t, 0), off),
+			entry: undo(3),
+			says:  rests,
+		},
+		"settlement, payment": {
+			in:    granted(t).after(settledAt(t, 1), paid(t, 2, 1, "P1")),
+			entry: undo(2),
+			says:  rests,
+		},
+		"termination, payment": {
+			in:    p.after(firstHalf(t), termination(t), paid(t, 1, 1, "P1")),
+			entry: undo(3),
+			says:  rests,
+		},
+		"supplement, its reduction":     {in: p.after(supplement(t), cut(3)), entry: undo(2), says: rests},
+		"supplement, another reduction": {in: p.after(supplement(t), cut(2)), entry: undo(2), says: ""},
+		"supplement, its work":          {in: p.after(supplement(t), served(t, 3)), entry: undo(2), says: rests},
+		"a rejected supplement": {
+			in:    p.after(pending(supplement(t)), review(2, false)),
+			entry: undo(2),
+			says:  "",
+		},
+		"two reductions":               {in: p.after(cut(2), cut(2)), entry: undo(2), says: rests},
+		"reductions of two milestones": {in: p.after(cut(1), cut(2)), entry: undo(2), says: ""},
+		"reduction, its acceptance":    {in: p.after(cut(2), passed(t, 2)), entry: undo(2), says: rests},
+		"reduction, other entries":     {in: p.after(cut(1), passed(t, 2), served(t, 1)), entry: undo(2), says: ""},
+		"two acceptances":              {in: p.after(sentBack(t, 2), passed(t, 2)), entry: undo(2), says: rests},
+		"acceptance, other entries": {
+			in:    p.after(sentBack(t, 2), served(t, 2), cut(1), firstHalf(t)),
+			entry: undo(2),
+			says:  "",
+		},
+		"two new days":            {in: p.after(move(2), move(2)), entry: undo(2), says: rests},
+		"new day, its acceptance": {in: p.after(move(2), passed(t, 2)), entry: undo(2), says: rests},
+		"new day, other entries":  {in: p.after(move(2), move(1), served(t, 2)), entry: undo(2), says: ""},
+		"no such entry":           {in: p, entry: undo(2), says: "不能冲销"},
+		"a review":                {in: unreviewed(t).after(review(1, true)), entry: undo(2), says: "不能冲销"},
+		"rejected budget": {
+			in:    p.after(funded(2027, 1), review(2, false)),
+			entry: undo(2),
+			says:  "不能冲销",
+		},
+		"two payments": {
+			in:    p.after(passed(t, 2), paid(t, 2, 1, "P1"), paid(t, 2, 1, "P2")),
+			entry: undo(3),
+			says:  "",
+		},
+		"work, termination": {in: p.after(served(t, 1), termination(t)), entry: undo(2), says: ""},
+		"refund, termination": {
+			in:    p.after(refunded(t, BidBond), termination(t)),
+			entry: undo(2),
+			says:  "",
+		},
+		"pending budget, termination": {in: p.after(funded(2027, 1), termination(t)), entry: undo(2), says: ""},
+		"budget, termination": {
+			in:    p.after(funded(2027, 1), review(2, true), termination(t)),
+			entry: undo(2),
+			says:  "第 4 笔解除合同",
+		},
+		"pending supplement, termination": {
+			in:    p.after(pending(supplement(t)), termination(t)),
+			entry: undo(2),
+			says:  "第 3 笔解除合同",
+		},
 	}.check(t)
 	require.False(t, p.after(served(t, 1), voided()).book.Undoable(2))
 }
 
 func TestAReversalKeepsTheOtherEntries(t *testing.T) {
 	t.Parallel()
-	p := started(t).after(served(t, 1), served(t, 2), moved(t, 1, "2027-05-01"), moved(t, 2, "2027-11-01"), cutBy(t, Cut{1, 1, 1}, Cut{2, 1, 2}))
-	for _, e := range []Entry{served(t, 1), moved(t, 1, "2027-05-02"), cutBy(t, Cut{1, 1, 4}), firstHalf(t), termination(t)} {
+	p := started(t).after(
+		served(t, 1),
+		served(t, 2),
+		moved(t, 1, "2027-05-01"),
+		moved(t, 2, "2027-11-01"),
+		cutBy(t, Cut{1, 1, 1}, Cut{2, 1, 2}),
+	)
+	for _, e := range []Entry{
+		served(t, 1),
+		moved(t, 1, "2027-05-02"),
+		cutBy(t, Cut{1, 1, 4}),
+		firstHalf(t),
+		termination(t),
+	} {
 		assert.Equal(t, p.book.Stages, p.after(e, undo(7)).book.Stages, e.What())
 	}
 	require.Zero(t, p.after(termination(t), undo(2), undo(7)).book.Stages[0].Served)

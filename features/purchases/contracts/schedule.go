@@ -24,21 +24,60 @@ const (
 )
 
 var scheduleSpec = table.Spec{
-	Name: "合同节点表", Code: "schedule", Subject: colItem,
-	Limits: table.Limits{File: MaxBytes, Unpacked: 20 << 20, Rows: 500, Columns: 100},
+	Name:    "合同节点表",
+	Code:    "schedule",
+	Subject: colItem,
+	Limits:  table.Limits{File: MaxBytes, Unpacked: 20 << 20, Rows: 500, Columns: 100},
 	Columns: []table.Column{
-		colName: {Head: "节点", Kind: table.Prose, Max: 60, Required: true, PerSheet: true, Also: []string{"里程碑", "阶段", "期次", "分期", "付款节点", "节点名称"},
-			Note: "分期验收、付款的一期，如 上半年；同一期的各项写同一个名称", Example: "上半年"},
-		colDue: {Head: "完成日期", Kind: table.Day, Required: true, Also: []string{"截止日期", "完成时间", "期限", "完成时限", "完成期限"},
-			Note: "这一期最迟哪天完成，如 2027-05-31", Example: "2027-05-31"},
-		colItem: {Head: "服务内容", Kind: table.Prose, Required: true, Also: []string{"内容", "服务项目", "项目", "事项"},
-			Note: "逐项验收，一行写一项", Example: "上门照护"},
-		colStandard: {Head: "验收标准", Kind: table.Prose, Also: []string{"标准", "服务标准", "要求"}, Note: "按什么判断合格", Example: "每月 400 人次"},
-		colFen: {Head: "金额", Kind: table.Money, Required: true, Also: []string{"价格", "合价", "小计", "费用", "总价", "付款金额", "支付金额"},
-			Note: "单位元，最多两位小数", Example: "400000.00"},
-		colAdvance: table.YesNo(table.Column{Head: "预付", Also: []string{"预付款", "是否预付"}, Note: "合同约定不经验收先付的填“是”", Example: table.No,
-			Assume: table.No,
-			Labels: map[string]string{table.Yes: "是预付，不经验收", table.No: "不是预付，验收后付"}}, "预付 预付款", "非预付"),
+		colName: {
+			Head:     "节点",
+			Kind:     table.Prose,
+			Max:      60,
+			Required: true,
+			PerSheet: true,
+			Also:     []string{"里程碑", "阶段", "期次", "分期", "付款节点", "节点名称"},
+			Note:     "分期验收、付款的一期，如 上半年；同一期的各项写同一个名称",
+			Example:  "上半年",
+		},
+		colDue: {
+			Head:     "完成日期",
+			Kind:     table.Day,
+			Required: true,
+			Also:     []string{"截止日期", "完成时间", "期限", "完成时限", "完成期限"},
+			Note:     "这一期最迟哪天完成，如 2027-05-31",
+			Example:  "2027-05-31",
+		},
+		colItem: {
+			Head:     "服务内容",
+			Kind:     table.Prose,
+			Required: true,
+			Also:     []string{"内容", "服务项目", "项目", "事项"},
+			Note:     "逐项验收，一行写一项",
+			Example:  "上门照护",
+		},
+		colStandard: {
+			Head:    "验收标准",
+			Kind:    table.Prose,
+			Also:    []string{"标准", "服务标准", "要求"},
+			Note:    "按什么判断合格",
+			Example: "每月 400 人次",
+		},
+		colFen: {
+			Head:     "金额",
+			Kind:     table.Money,
+			Required: true,
+			Also:     []string{"价格", "合价", "小计", "费用", "总价", "付款金额", "支付金额"},
+			Note:     "单位元，最多两位小数",
+			Example:  "400000.00",
+		},
+		colAdvance: table.YesNo(table.Column{
+			Head:    "预付",
+			Also:    []string{"预付款", "是否预付"},
+			Note:    "合同约定不经验收先付的填“是”",
+			Example: table.No,
+			Assume:  table.No,
+			Labels:  map[string]string{table.Yes: "是预付，不经验收", table.No: "不是预付，验收后付"},
+		}, "预付 预付款", "非预付"),
 	},
 }
 
@@ -52,7 +91,8 @@ type Schedule struct {
 	Sum        int64       `json:"sum"`
 }
 
-// ReadSchedule parses milestones from a spreadsheet file. answers are the user's replies to the questions of an earlier reading.
+// ReadSchedule parses milestones from a spreadsheet file. answers are the user's replies to the questions
+// of an earlier reading.
 func ReadSchedule(ctx context.Context, name string, content []byte, answers map[string]string) (Schedule, error) {
 	t, err := table.Read(ctx, name, content, scheduleSpec, answers)
 	if err != nil {
@@ -69,9 +109,16 @@ func ReadSchedule(ctx context.Context, name string, content []byte, answers map[
 			continue
 		}
 		if !t.Has[colAdvance] && strings.Contains(row.Text(colName)+row.Text(colItem), "预付") {
-			advance, _ := t.Ask(table.Question{Row: row.Number, Column: t.Head(colAdvance), About: "advance\n" + row.Text(colName),
-				Text:    "“" + table.Shorten(row.Text(colName)) + "”里写着预付。它是不经验收先付的吗？",
-				Choices: []table.Choice{{Value: table.Yes, Label: "是预付，不经验收"}, {Value: table.No, Label: "不是，验收后付"}}})
+			advance, _ := t.Ask(table.Question{
+				Row:    row.Number,
+				Column: t.Head(colAdvance),
+				About:  "advance\n" + row.Text(colName),
+				Text:   "“" + table.Shorten(row.Text(colName)) + "”里写着预付。它是不经验收先付的吗？",
+				Choices: []table.Choice{
+					{Value: table.Yes, Label: "是预付，不经验收"},
+					{Value: table.No, Label: "不是，验收后付"},
+				},
+			})
 			row.SetText(colAdvance, advance)
 		}
 		heads = s.addRow(row, heads)
@@ -83,8 +130,12 @@ func ReadSchedule(ctx context.Context, name string, content []byte, answers map[
 	}
 	if total, there := t.Total(colFen); there && !slices.ContainsFunc(t.Rows, (*table.Row).Rejected) {
 		if stated, why := total.Fen(); why == "" && stated != s.Sum {
-			t.Ask(table.Question{Column: t.Head(colFen), Choices: []table.Choice{{Value: "items", Label: "各项是对的，按各项算"}},
-				Text: "表里写的合计是 " + rules.Yuan(stated) + " 元，读到的各项加起来是 " + rules.Yuan(s.Sum) + " 元。金额或者单位写错了的，请改好后重新选择文件。"})
+			t.Ask(table.Question{
+				Column:  t.Head(colFen),
+				Choices: []table.Choice{{Value: "items", Label: "各项是对的，按各项算"}},
+				Text: "表里写的合计是 " + rules.Yuan(stated) + " 元，读到的各项加起来是 " + rules.Yuan(s.Sum) +
+					" 元。金额或者单位写错了的，请改好后重新选择文件。",
+			})
 		}
 	}
 	s.Summary = t.Summary()
@@ -94,19 +145,27 @@ func ReadSchedule(ctx context.Context, name string, content []byte, answers map[
 // subItem begins an item that may be a part of the one above it.
 var subItem = regexp.MustCompile(`^\s*([（(]?其中|[（(][0-9][)）]|[①-⑨])`)
 
-// isSubItem reports whether a row only details the item above it: it begins with 其中, (1) or ①, and the table's first row does not.
-// It adds one question about all such rows to t, and returns false if the user has answered that they are separate items.
+// isSubItem reports whether a row only details the item above it: it begins with 其中, (1) or ①, and the table's
+// first row does not. It adds one question about all such rows to t, and returns false if the user has answered
+// that they are separate items.
 func isSubItem(t *table.Table, row *table.Row) bool {
-	if subItem.MatchString(t.Rows[0].Text(colItem)) || (!subItem.MatchString(row.Text(colItem)) && !strings.HasPrefix(row.Text(colName), "其中")) {
+	if subItem.MatchString(t.Rows[0].Text(colItem)) ||
+		(!subItem.MatchString(row.Text(colItem)) && !strings.HasPrefix(row.Text(colName), "其中")) {
 		return false
 	}
-	answer, _ := t.Ask(table.Question{Row: row.Number, Column: t.Head(colItem), About: "part",
-		Text:    row.At() + "的“" + table.Shorten(row.Text(colItem)) + "”像是上面一项的明细。这样的各行，金额已经算在上面一项里了吗？",
-		Choices: []table.Choice{{Value: "yes", Label: "已经算在里面，不另列"}, {Value: "no", Label: "是另外一项"}}})
+	answer, _ := t.Ask(table.Question{
+		Row:    row.Number,
+		Column: t.Head(colItem),
+		About:  "part",
+		Text: row.At() + "的“" + table.Shorten(row.Text(colItem)) +
+			"”像是上面一项的明细。这样的各行，金额已经算在上面一项里了吗？",
+		Choices: []table.Choice{{Value: "yes", Label: "已经算在里面，不另列"}, {Value: "no", Label: "是另外一项"}},
+	})
 	return answer != "no"
 }
 
-// addRow adds a row's item to its milestone in s, or rejects the row. heads are the milestones seen so far; it returns the updated list.
+// addRow adds a row's item to its milestone in s, or rejects the row. heads are the milestones seen so far; it returns
+// the updated list.
 func (s *Schedule) addRow(row *table.Row, heads []Milestone) []Milestone {
 	line := func(text string) string { return strings.Join(strings.Fields(text), " ") }
 	m := Milestone{Name: line(row.Require(colName)), Advance: row.Text(colAdvance) == table.Yes}
@@ -141,7 +200,8 @@ func (s *Schedule) addRow(row *table.Row, heads []Milestone) []Milestone {
 	return heads
 }
 
-// readItemPrice returns a row's amount in fen and normalizes its cell. It rejects the row if the amount is missing or invalid.
+// readItemPrice returns a row's amount in fen and normalizes its cell. It rejects the row if the amount is
+// missing or invalid.
 func readItemPrice(row *table.Row) int64 {
 	if row.Require(colFen) == "" {
 		return 0

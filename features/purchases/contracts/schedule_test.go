@@ -17,8 +17,17 @@ func TestReadSchedule(t *testing.T) {
 		"下半年,2027-12-30,助洁,,1,\n下半年,,助洁,,十万,\n下半年,,助洁,,-5,\n下半年,,助洁,,0,\n合计,,,,1002000.6,\n"), nil)
 	require.NoError(t, err)
 	require.Len(t, s.Milestones, 3)
-	require.Equal(t, Milestone{Name: "签约", Due: day(t, "2026-12-10"), Advance: true, Items: []Item{{Name: "预付款", Fen: 90_000_50}}}, s.Milestones[0])
-	require.Equal(t, Milestone{Name: "上半年", Due: day(t, "2027-05-31"), Items: []Item{{Name: "上门照护", Standard: "每月 400 人次", Fen: 400_000_00}, {Name: "助浴", Fen: 56_000_10}}}, s.Milestones[1])
+	require.Equal(t, Milestone{
+		Name:    "签约",
+		Due:     day(t, "2026-12-10"),
+		Advance: true,
+		Items:   []Item{{Name: "预付款", Fen: 90_000_50}},
+	}, s.Milestones[0])
+	require.Equal(t, Milestone{
+		Name:  "上半年",
+		Due:   day(t, "2027-05-31"),
+		Items: []Item{{Name: "上门照护", Standard: "每月 400 人次", Fen: 400_000_00}, {Name: "助浴", Fen: 56_000_10}},
+	}, s.Milestones[1])
 	require.Equal(t, int64(1_002_000_60), s.Sum)
 	require.Len(t, s.Bad, 4, "%v", s.Bad)
 
@@ -45,21 +54,45 @@ func TestAScheduleRejectsWrongRowsAndAsksAboutUnclearOnes(t *testing.T) {
 		file, answer string
 		want         result
 	}{
-		"the same day again":       {file: first + "上半年,2027-05-31,助浴,20", answer: "", want: result{yuan: 120}},
-		"no day":                   {file: first + "下半年,,助浴,20", answer: "", want: result{yuan: 100, bad: 1}},
-		"an impossible day":        {file: first + "上半年,2027-02-30,助浴,20", answer: "", want: result{yuan: 100, bad: 1}},
-		"no amount":                {file: first + "上半年,2027-05-31,助浴,", answer: "", want: result{yuan: 100, bad: 1}},
-		"no first name":            {file: head + ",2027-05-31,照护,100\n下半年,2027-11-30,助浴,20", answer: "", want: result{yuan: 20, bad: 1}},
+		"the same day again": {file: first + "上半年,2027-05-31,助浴,20", answer: "", want: result{yuan: 120}},
+		"no day":             {file: first + "下半年,,助浴,20", answer: "", want: result{yuan: 100, bad: 1}},
+		"an impossible day":  {file: first + "上半年,2027-02-30,助浴,20", answer: "", want: result{yuan: 100, bad: 1}},
+		"no amount":          {file: first + "上半年,2027-05-31,助浴,", answer: "", want: result{yuan: 100, bad: 1}},
+		"no first name": {
+			file:   head + ",2027-05-31,照护,100\n下半年,2027-11-30,助浴,20",
+			answer: "",
+			want:   result{yuan: 20, bad: 1},
+		},
 		"the right total":          {file: first + "合计,,,100", answer: "", want: result{yuan: 100}},
 		"another total":            {file: first + "合计,,,101", answer: "items", want: result{yuan: 100, questions: 1}},
 		"a total with a wrong row": {file: first + "下半年,,助浴,20\n合计,,,120", answer: "", want: result{yuan: 100, bad: 1}},
-		"a detail":                 {file: first + ",,①助浴,20", answer: "yes", want: result{yuan: 100, questions: 1, left: 1}},
-		"no detail":                {file: first + ",,①助浴,20", answer: "no", want: result{yuan: 120, questions: 1}},
-		"a detail by its name":     {file: first + "其中,,助浴,20", answer: "yes", want: result{yuan: 100, questions: 1, left: 1}},
-		"numbered items":           {file: head + "上半年,2027-05-31,①照护,100\n,,②助浴,20", answer: "", want: result{yuan: 120}},
-		"an advance by its name":   {file: first + "预付款,2026-12-10,启动,20", answer: table.Yes, want: result{yuan: 120, advance: 20, questions: 1}},
-		"two items in advance":     {file: prepaid + "签约,,器材,20,是", answer: "", want: result{yuan: 120, advance: 120}},
-		"only one of them":         {file: prepaid + "签约,,器材,20,否", answer: "", want: result{yuan: 100, advance: 100, bad: 1}},
+		"a detail": {
+			file:   first + ",,①助浴,20",
+			answer: "yes",
+			want:   result{yuan: 100, questions: 1, left: 1},
+		},
+		"no detail": {file: first + ",,①助浴,20", answer: "no", want: result{yuan: 120, questions: 1}},
+		"a detail by its name": {
+			file:   first + "其中,,助浴,20",
+			answer: "yes",
+			want:   result{yuan: 100, questions: 1, left: 1},
+		},
+		"numbered items": {
+			file:   head + "上半年,2027-05-31,①照护,100\n,,②助浴,20",
+			answer: "",
+			want:   result{yuan: 120},
+		},
+		"an advance by its name": {
+			file:   first + "预付款,2026-12-10,启动,20",
+			answer: table.Yes,
+			want:   result{yuan: 120, advance: 20, questions: 1},
+		},
+		"two items in advance": {file: prepaid + "签约,,器材,20,是", answer: "", want: result{yuan: 120, advance: 120}},
+		"only one of them": {
+			file:   prepaid + "签约,,器材,20,否",
+			answer: "",
+			want:   result{yuan: 100, advance: 100, bad: 1},
+		},
 	} {
 		s, err := ReadSchedule(t.Context(), "节点.csv", []byte(c.file), nil)
 		require.NoError(t, err, name)

@@ -40,8 +40,21 @@ func (s Summary) IsInForceFor(number string) bool { return s.Case == number && !
 
 // Summary returns the contract's row for lists.
 func (b *Book) Summary(id string) Summary {
-	s := Summary{ID: id, Number: b.Number, Title: b.Title, Unit: b.Unit, Communities: b.Communities, Case: b.Case, Provider: b.Provider.Label(), Signed: b.Signed,
-		Until: b.Term.Until, Owed: b.Balances[Owed], Paid: b.Balances[Paid], Finished: b.Finished(), Void: b.Void}
+	s := Summary{
+		ID:          id,
+		Number:      b.Number,
+		Title:       b.Title,
+		Unit:        b.Unit,
+		Communities: b.Communities,
+		Case:        b.Case,
+		Provider:    b.Provider.Label(),
+		Signed:      b.Signed,
+		Until:       b.Term.Until,
+		Owed:        b.Balances[Owed],
+		Paid:        b.Balances[Paid],
+		Finished:    b.Finished(),
+		Void:        b.Void,
+	}
 	s.WasLate = len(b.missed) > 0
 	if t := b.Termination(); t != nil {
 		s.Terminated, s.Annulled = true, t.Ground == Annulled

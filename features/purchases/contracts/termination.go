@@ -42,8 +42,8 @@ var groundTitles = map[Ground]string{
 // Title returns the ground in Chinese with its article, or "" for an unknown ground.
 func (g Ground) Title() string { return groundTitles[g] }
 
-// Termination ends a contract early (解除). Items that were not accepted stop, accepted ones are still paid, and an advance is set off against
-// them or comes back (民法典第五百六十六条).
+// Termination ends a contract early (解除). Items that were not accepted stop, accepted ones are still paid, and an
+// advance is set off against them or comes back (民法典第五百六十六条).
 type Termination struct {
 	Ground Ground        `json:"ground" enum:"agreement,clause,force_majeure,refusal,delay,breach,public_interest,annulled"`
 	Day    calendar.Date `json:"day" doc:"on which the agreement was made or the notice arrived"`
@@ -65,8 +65,8 @@ func (b *Book) Termination() *Termination {
 	return slicex.First(b.EntriesInForce(), func(e Entry) bool { return e.Termination != nil }).Termination
 }
 
-// sumAcceptedAndAdvances returns the sum of the agreed advances, and the value of the accepted items without the shares that
-// Termination.Earned accounts for.
+// sumAcceptedAndAdvances returns the sum of the agreed advances, and the value of the accepted items without the shares
+// that Termination.Earned accounts for.
 func (b *Book) sumAcceptedAndAdvances() (accepted, advances int64) {
 	for _, s := range b.Stages {
 		if s.Advance && !s.Reversed {
@@ -84,13 +84,16 @@ func (b *Book) sumAcceptedAndAdvances() (accepted, advances int64) {
 	return accepted, advances
 }
 
-// EarnedAdvance returns the share of the advance that the provider keeps on termination, beside the values that acceptances state: that
-// of the passed items. isExact is false if the terms state no shares, or an earlier release has reduced an item that has one. Such an
-// item counts if a later milestone has been accepted, because otherwise it may have been cut short.
+// EarnedAdvance returns the share of the advance that the provider keeps on termination, beside the values that
+// acceptances state: that of the passed items. isExact is false if the terms state no shares, or an earlier release has
+// reduced an item that has one. Such an item counts if a later milestone has been accepted, because otherwise it may
+// have been cut short.
 func (b *Book) EarnedAdvance() (fen int64, isExact bool) {
 	isExact = b.statesShares()
 	for _, s := range b.Stages {
-		followed := slices.ContainsFunc(b.Stages, func(o Stage) bool { return !o.Advance && o.sumTaken() > 0 && o.Due.After(s.Due) })
+		followed := slices.ContainsFunc(b.Stages, func(o Stage) bool {
+			return !o.Advance && o.sumTaken() > 0 && o.Due.After(s.Due)
+		})
 		for _, item := range s.Items {
 			isOpenQuestion := item.Verdict == Reduced && item.isNet && item.SetOff > 0
 			isExact = isExact && !isOpenQuestion
@@ -110,7 +113,8 @@ func (b *Book) AcceptedValue() int64 {
 
 // Terminable reports whether the contract can still be ended early. A grant is settled instead.
 func (b *Book) Terminable() bool {
-	return b.Channel != rules.Grant && !b.Void && (!b.IsAllJudged() || (b.closing == nil && b.LastReducedMilestone() > 0))
+	return b.Channel != rules.Grant && !b.Void &&
+		(!b.IsAllJudged() || (b.closing == nil && b.LastReducedMilestone() > 0))
 }
 
 // LastReducedMilestone returns the position of the milestone that is due last, if some of it was accepted at a reduced
@@ -139,20 +143,27 @@ func (b *Book) checkTermination(t Termination, today calendar.Date) error {
 		return conflictf(CodeEntry, "资助协议提前终止的，请登记结算。")
 	case b.Termination() != nil:
 		return conflictf(CodeTwice, "合同已经解除。")
-	case !b.Terminable() && (t.Ground != Annulled || b.Case == ""): // a cancelled contract must make way for the next one
+	case !b.Terminable() && (t.Ground != Annulled || b.Case == ""):
+		// a cancelled contract must make way for the next one
 		return conflictf(CodeEntry, "全部服务已经验收，没有可以解除的部分：请按验收结果支付。")
 	case b.IsAllJudged() && t.Ground != Annulled && t.Day.After(b.Stages[b.LastReducedMilestone()-1].Due):
-		return invalidf(CodeDay, "那一天服务已经期满，也已经验收，没有可以解除的部分。请核对解除的文书；不是提前解除的，按验收结果支付。")
+		return invalidf(CodeDay,
+			"那一天服务已经期满，也已经验收，没有可以解除的部分。请核对解除的文书；不是提前解除的，按验收结果支付。")
 	case t.Ground.Title() == "" || isBlank(t.Why):
 		return invalidf(CodeEntry, "不得擅自终止合同：请选择解除的事由，并写明事实和依据的文书（政府采购法第五十条）。")
 	case t.earnedFen() < 0 || t.earnedFen() > advances:
 		return invalidf(CodeAbove, "抵作价款的预付款须在 0 至约定的预付款 %s 元之间。", rules.Yuan(advances))
 	case t.earnedFen() < earned && b.statesShares():
-		return invalidf(CodeAbove, "已经验收的各期从预付款里扣回了 %s 元，这是它们价款的一部分：抵作价款的预付款不能少于这个数。", rules.Yuan(earned))
+		return invalidf(CodeAbove,
+			"已经验收的各期从预付款里扣回了 %s 元，这是它们价款的一部分：抵作价款的预付款不能少于这个数。",
+			rules.Yuan(earned))
 	case t.earnedFen() > earned && isExact && accepted > 0:
-		return invalidf(CodeAbove, "验收合格的各项价款里只有预付款 %s 元，抵作价款的不能多于这个数。还有做了没有验收的，先逐项验收。", rules.Yuan(earned))
+		return invalidf(CodeAbove,
+			"验收合格的各项价款里只有预付款 %s 元，抵作价款的不能多于这个数。还有做了没有验收的，先逐项验收。",
+			rules.Yuan(earned))
 	case t.earnedFen() > 0 && accepted == 0:
-		return invalidf(CodeAbove, "还没有验收过任何服务，预付款须全部退回。已经做了一部分的，先逐项验收，减价接收（民法典第五百六十六条）。")
+		return invalidf(CodeAbove,
+			"还没有验收过任何服务，预付款须全部退回。已经做了一部分的，先逐项验收，减价接收（民法典第五百六十六条）。")
 	}
 	return cmp.Or(b.checkDaySinceSigning(t.Day, today), b.checkTerminationDay(t.Day))
 }
@@ -166,7 +177,8 @@ func (b *Book) terminationDoubts(t Termination) (found procedure.Findings) {
 	return found
 }
 
-// terminate stops the open items, limits what is owed to the value of the accepted work, and frees the rest of the budget.
+// terminate stops the open items, limits what is owed to the value of the accepted work, and frees the
+// rest of the budget.
 func (b *Book) terminate(seq int, t Termination) {
 	b.fixFinalSum(seq, t.Day, b.AcceptedValue()+t.earnedFen(), t.PayBy)
 	b.setOffAdvance(seq)
@@ -179,7 +191,8 @@ func (b *Book) terminate(seq int, t Termination) {
 
 // describeTermination returns the public text of a termination: day, ground and sum.
 func (b *Book) describeTermination(t Termination) string {
-	text := fmt.Sprintf("与%s的合同 %s 于%s解除，事由：%s。", b.Provider.Label(), b.Number, t.Day.Long(), t.Ground.Title())
+	text := fmt.Sprintf("与%s的合同 %s 于%s解除，事由：%s。",
+		b.Provider.Label(), b.Number, t.Day.Long(), t.Ground.Title())
 	if in := b.Termination(); in == nil || !reflect.DeepEqual(*in, t) { // it was reversed
 		return text
 	}

@@ -13,9 +13,15 @@ func quarterly(t *testing.T, advancePaid int64) *play {
 	t.Helper()
 	terms := care(t)
 	terms.Price, terms.Bonds = 900_000_00, nil
-	terms.Milestones = []Milestone{{Name: "预付款", Due: day(t, "2026-11-30"), Advance: true, Items: []Item{{Name: "启动", Fen: 100_000_00}}}}
+	terms.Milestones = []Milestone{
+		{Name: "预付款", Due: day(t, "2026-11-30"), Advance: true, Items: []Item{{Name: "启动", Fen: 100_000_00}}},
+	}
 	for _, due := range []string{"2027-02-28", "2027-05-31", "2027-08-31", "2027-11-30"} {
-		terms.Milestones = append(terms.Milestones, Milestone{Name: due, Due: day(t, due), Items: []Item{{Name: "照护", Fen: 200_000_00}}})
+		terms.Milestones = append(terms.Milestones, Milestone{
+			Name:  due,
+			Due:   day(t, due),
+			Items: []Item{{Name: "照护", Fen: 200_000_00}},
+		})
 	}
 	p := &play{t, &Book{}, day(t, "2027-06-20")}
 	p.does(Entry{Agreed: &terms})
@@ -26,20 +32,47 @@ func quarterly(t *testing.T, advancePaid int64) *play {
 }
 
 func terminated(t *testing.T, earned int64) Entry {
-	return Entry{Termination: &Termination{Ground: ProviderQuit, Day: day(t, "2027-06-10"), Why: "来函停业", Earned: &earned, PayBy: day(t, "2027-07-12")}}
+	return Entry{
+		Termination: &Termination{
+			Ground: ProviderQuit,
+			Day:    day(t, "2027-06-10"),
+			Why:    "来函停业",
+			Earned: &earned,
+			PayBy:  day(t, "2027-07-12"),
+		},
+	}
 }
 
 func TestTerminationSettles(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct{ advancePaid, accepted, paid, earned, owed, back, freed int64 }{ // in yuan
-		"nothing was done":                  {freed: 960_000},
-		"the whole advance comes back":      {advancePaid: 100_000, back: 100_000, freed: 860_000},
-		"accepted work is paid":             {accepted: 200_000, owed: 200_000, freed: 760_000},
-		"the advance is set off":            {advancePaid: 100_000, accepted: 200_000, owed: 100_000, freed: 760_000},
-		"the advance beyond it comes back":  {advancePaid: 100_000, accepted: 30_000, back: 70_000, freed: 860_000},
-		"both were paid":                    {advancePaid: 100_000, accepted: 200_000, paid: 200_000, back: 100_000, freed: 660_000},
-		"a quarter of the advance is price": {advancePaid: 100_000, accepted: 200_000, paid: 200_000, earned: 25_000, back: 75_000, freed: 660_000},
-		"and was never paid":                {accepted: 200_000, paid: 200_000, earned: 25_000, owed: 25_000, freed: 735_000},
+		"nothing was done":                 {freed: 960_000},
+		"the whole advance comes back":     {advancePaid: 100_000, back: 100_000, freed: 860_000},
+		"accepted work is paid":            {accepted: 200_000, owed: 200_000, freed: 760_000},
+		"the advance is set off":           {advancePaid: 100_000, accepted: 200_000, owed: 100_000, freed: 760_000},
+		"the advance beyond it comes back": {advancePaid: 100_000, accepted: 30_000, back: 70_000, freed: 860_000},
+		"both were paid": {
+			advancePaid: 100_000,
+			accepted:    200_000,
+			paid:        200_000,
+			back:        100_000,
+			freed:       660_000,
+		},
+		"a quarter of the advance is price": {
+			advancePaid: 100_000,
+			accepted:    200_000,
+			paid:        200_000,
+			earned:      25_000,
+			back:        75_000,
+			freed:       660_000,
+		},
+		"and was never paid": {
+			accepted: 200_000,
+			paid:     200_000,
+			earned:   25_000,
+			owed:     25_000,
+			freed:    735_000,
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -55,7 +88,12 @@ func TestTerminationSettles(t *testing.T) {
 			}
 			p.does(terminated(t, c.earned*100))
 			balanced(t, p.book)
-			require.Equal(t, []int64{c.owed * 100, c.back * 100, c.freed * 100, 0}, []int64{p.book.Balances[Owed], p.book.Overpayment(), p.book.Freed, p.book.Balances[Open]})
+			require.Equal(t, []int64{c.owed * 100, c.back * 100, c.freed * 100, 0}, []int64{
+				p.book.Balances[Owed],
+				p.book.Overpayment(),
+				p.book.Freed,
+				p.book.Balances[Open],
+			})
 			require.Equal(t, Stopped, p.book.Stages[4].Items[0].Verdict)
 			require.Equal(t, c.owed+c.back == 0, p.book.Finished())
 
@@ -102,10 +140,19 @@ func TestTerminationRefused(t *testing.T) {
 	p.refused(CodeTwice, terminated(t, 0))
 	p.refused(CodeMilestone, accepted(t, 3, Judged{Item: 1, Verdict: Passed}))
 	p.refused(CodeEntry, Entry{Undo: &Undo{Seq: 2, Why: "写错"}})
-	p.refused(CodeMilestone, Entry{Supplement: &Supplement{Number: "B1", Signed: p.today, Why: "增加",
-		Milestone: Milestone{Name: "新增", Due: day(t, "2027-11-30"), Items: []Item{{Name: "照护", Fen: 1}}}}})
+	p.refused(CodeMilestone, Entry{
+		Supplement: &Supplement{
+			Number:    "B1",
+			Signed:    p.today,
+			Why:       "增加",
+			Milestone: Milestone{Name: "新增", Due: day(t, "2027-11-30"), Items: []Item{{Name: "照护", Fen: 1}}},
+		},
+	})
 	contract := p.book.toOCDSContract("a", ocdsRef{}, ocdsRef{})
-	require.Equal(t, []string{"terminated", "notMet"}, []string{contract.Status, contract.Implementation.Milestones[2].Status})
+	require.Equal(t, []string{"terminated", "notMet"}, []string{
+		contract.Status,
+		contract.Implementation.Milestones[2].Status,
+	})
 
 	done := started(t)
 	done.does(accepted(t, 1, Judged{Item: 1, Verdict: Passed}, Judged{Item: 2, Verdict: Passed}))
@@ -168,8 +215,10 @@ func TestTerminationDuringTheLastPart(t *testing.T) {
 	onePart := func(verdict Judged) *play {
 		terms := care(t)
 		terms.Price, terms.Bonds = 20_000_00, nil
-		terms.Milestones = []Milestone{{Name: "预付款", Due: day(t, "2026-11-30"), Advance: true, Items: []Item{{Name: "启动", Fen: 8_000_00}}},
-			{Name: "全年", Due: day(t, "2027-06-15"), Items: []Item{{Name: "照护", Fen: 12_000_00}}}}
+		terms.Milestones = []Milestone{
+			{Name: "预付款", Due: day(t, "2026-11-30"), Advance: true, Items: []Item{{Name: "启动", Fen: 8_000_00}}},
+			{Name: "全年", Due: day(t, "2027-06-15"), Items: []Item{{Name: "照护", Fen: 12_000_00}}},
+		}
 		p := &play{t, &Book{}, day(t, "2027-06-20")}
 		p.does(Entry{Agreed: &terms})
 		p.does(paid(t, 1, 8_000_00, "Y1"))
@@ -230,12 +279,24 @@ func TestLimitsOfTheAdvanceThatIsKept(t *testing.T) {
 		"a fen above it":               {in: stated, entry: terminated(t, 102_000_01), says: "不能多于"},
 		"all, if no share is stated":   {in: unstated, entry: terminated(t, 100_000_00), says: ""},
 		"more than the advance":        {in: unstated, entry: terminated(t, 100_000_01), says: "须在 0 至"},
-		"a reversed advance":           {in: started(t).after(prepaidSupplement(t), undo(2)), entry: terminated(t, 1), says: "预付款 0.00 元"},
-		"less than nothing":            {in: unstated, entry: terminated(t, -1), says: "须在 0 至"},
-		"nothing was accepted":         {in: advanced(t), entry: terminated(t, 1), says: "须全部退回"},
-		"a full value has its share":   {in: advanced(t).after(reducedTo(t, 2, 1)), entry: terminated(t, 1), says: "不能多于"},
-		"also when another follows":    {in: advanced(t).after(reducedTo(t, 2, 200_000_00), reducedTo(t, 3, 200_000_00)), entry: terminated(t, 1), says: "不能多于"},
-		"a net amount leaves it open":  {in: net, entry: terminated(t, 1), says: ""},
+		"a reversed advance": {
+			in:    started(t).after(prepaidSupplement(t), undo(2)),
+			entry: terminated(t, 1),
+			says:  "预付款 0.00 元",
+		},
+		"less than nothing":    {in: unstated, entry: terminated(t, -1), says: "须在 0 至"},
+		"nothing was accepted": {in: advanced(t), entry: terminated(t, 1), says: "须全部退回"},
+		"a full value has its share": {
+			in:    advanced(t).after(reducedTo(t, 2, 1)),
+			entry: terminated(t, 1),
+			says:  "不能多于",
+		},
+		"also when another follows": {
+			in:    advanced(t).after(reducedTo(t, 2, 200_000_00), reducedTo(t, 3, 200_000_00)),
+			entry: terminated(t, 1),
+			says:  "不能多于",
+		},
+		"a net amount leaves it open": {in: net, entry: terminated(t, 1), says: ""},
 	}.check(t)
 	earned, _ := net.after(passed(t, 3)).book.EarnedAdvance()
 	require.Equal(t, int64(204_000_00), earned, "a half that another has followed was not cut short")
@@ -248,22 +309,58 @@ func TestLimitsOfTheDayOfATermination(t *testing.T) {
 	ofCase := registered(t, func(c *Terms) { c.Case = caseNumber }).after(firstHalf(t), passed(t, 2))
 	short := p.after(firstHalf(t), reducedTo(t, 2, 1))
 	attempts{
-		"all is accepted":                  {in: ofCase, entry: termination(t), says: "全部服务已经验收"},
-		"annulled in its case":             {in: ofCase, entry: annulled(t), says: ""},
-		"annulled without a case":          {in: done, entry: annulled(t), says: "全部服务已经验收"},
-		"only an earlier part is reduced":  {in: advanced(t).after(reducedTo(t, 2, 1), passed(t, 3)), entry: termination(t), says: "全部服务已经验收"},
-		"an earlier supplement is reduced": {in: done.after(supplement(t), moved(t, 3, "2027-09-01"), reducedTo(t, 3, 1)), entry: termination(t), says: "全部服务已经验收"},
-		"on the last day":                  {in: short, entry: terminatedOn(t, "2027-11-30"), says: ""},
-		"after it":                         {in: short, entry: terminatedOn(t, "2027-12-01"), says: "已经期满"},
-		"as the second half begins":        {in: short, entry: terminatedOn(t, "2027-05-31"), says: ""},
-		"before it":                        {in: p.after(reducedTo(t, 2, 1)), entry: terminatedOn(t, "2027-05-30"), says: "2027-05-31 以后才有"},
-		"it was worth nothing":             {in: p.after(reducedTo(t, 2, 0)), entry: terminatedOn(t, "2027-05-30"), says: ""},
-		"before finished work":             {in: p.after(passed(t, 2)), entry: terminatedOn(t, "2027-06-02"), says: "全额验收"},
-		"on its early acceptance":          {in: p.after(passed(t, 2)), entry: terminatedOn(t, "2027-06-03"), says: ""},
-		"before an advance is due":         {in: advanced(t).after(reducedTo(t, 2, 1)), entry: terminatedOn(t, "2026-12-01"), says: ""},
-		"as a supplement is signed":        {in: more.after(reducedTo(t, 3, 1)), entry: terminatedOn(t, "2027-05-01"), says: ""},
-		"before it is signed":              {in: more.after(reducedTo(t, 3, 1)), entry: terminatedOn(t, "2027-04-30"), says: "2027-05-01 以后才有"},
-		"an unused supplement":             {in: more.after(moved(t, 1, "2027-03-01"), moved(t, 3, "2027-07-01"), reducedTo(t, 2, 1)), entry: terminatedOn(t, "2027-03-01"), says: ""},
+		"all is accepted":         {in: ofCase, entry: termination(t), says: "全部服务已经验收"},
+		"annulled in its case":    {in: ofCase, entry: annulled(t), says: ""},
+		"annulled without a case": {in: done, entry: annulled(t), says: "全部服务已经验收"},
+		"only an earlier part is reduced": {
+			in:    advanced(t).after(reducedTo(t, 2, 1), passed(t, 3)),
+			entry: termination(t),
+			says:  "全部服务已经验收",
+		},
+		"an earlier supplement is reduced": {
+			in:    done.after(supplement(t), moved(t, 3, "2027-09-01"), reducedTo(t, 3, 1)),
+			entry: termination(t),
+			says:  "全部服务已经验收",
+		},
+		"on the last day":           {in: short, entry: terminatedOn(t, "2027-11-30"), says: ""},
+		"after it":                  {in: short, entry: terminatedOn(t, "2027-12-01"), says: "已经期满"},
+		"as the second half begins": {in: short, entry: terminatedOn(t, "2027-05-31"), says: ""},
+		"before it": {
+			in:    p.after(reducedTo(t, 2, 1)),
+			entry: terminatedOn(t, "2027-05-30"),
+			says:  "2027-05-31 以后才有",
+		},
+		"it was worth nothing": {
+			in:    p.after(reducedTo(t, 2, 0)),
+			entry: terminatedOn(t, "2027-05-30"),
+			says:  "",
+		},
+		"before finished work": {
+			in:    p.after(passed(t, 2)),
+			entry: terminatedOn(t, "2027-06-02"),
+			says:  "全额验收",
+		},
+		"on its early acceptance": {in: p.after(passed(t, 2)), entry: terminatedOn(t, "2027-06-03"), says: ""},
+		"before an advance is due": {
+			in:    advanced(t).after(reducedTo(t, 2, 1)),
+			entry: terminatedOn(t, "2026-12-01"),
+			says:  "",
+		},
+		"as a supplement is signed": {
+			in:    more.after(reducedTo(t, 3, 1)),
+			entry: terminatedOn(t, "2027-05-01"),
+			says:  "",
+		},
+		"before it is signed": {
+			in:    more.after(reducedTo(t, 3, 1)),
+			entry: terminatedOn(t, "2027-04-30"),
+			says:  "2027-05-01 以后才有",
+		},
+		"an unused supplement": {
+			in:    more.after(moved(t, 1, "2027-03-01"), moved(t, 3, "2027-07-01"), reducedTo(t, 2, 1)),
+			entry: terminatedOn(t, "2027-03-01"),
+			says:  "",
+		},
 	}.check(t)
 	for _, over := range []*play{granted(t), short.after(voided()), short.after(termination(t))} {
 		require.False(t, over.book.Terminable())

@@ -122,7 +122,8 @@ func (m Milestone) Sum() int64 {
 	return slicex.Sum(m.Items, func(i Item) int64 { return i.Fen })
 }
 
-// cite returns article in brackets for an error message. It returns "" for a grant, and for 政府采购法 below the purchase limit.
+// cite returns article in brackets for an error message. It returns "" for a grant, and for 政府采购法 below
+// the purchase limit.
 func (t Terms) cite(article string) string {
 	if t.Channel == rules.Grant || (t.Channel == rules.BelowLimit && strings.HasPrefix(article, "政府采购法")) {
 		return ""
@@ -146,9 +147,15 @@ func conflictf(code, format string, args ...any) error {
 	return procedure.Errorf(procedure.Conflict, code, format, args...)
 }
 
-// Check validates terms against the law and for consistency. maxPayDays is the longest payment period that a contract may allow.
+// Check validates terms against the law and for consistency. maxPayDays is the longest payment period that a
+// contract may allow.
 func (t Terms) Check(r rules.PurchaseRule, maxPayDays int) error {
-	for _, text := range []struct{ is, name string }{{t.Number, "合同编号"}, {t.Title, "合同名称"}, {t.Item, "采购品目"}, {t.Provider.Name, "承接单位"}} {
+	for _, text := range []struct{ is, name string }{
+		{t.Number, "合同编号"},
+		{t.Title, "合同名称"},
+		{t.Item, "采购品目"},
+		{t.Provider.Name, "承接单位"},
+	} {
 		if isBlank(text.is) {
 			return invalidf(CodeTerms, "请填写%s。", text.name)
 		}
@@ -160,7 +167,8 @@ func (t Terms) Check(r rules.PurchaseRule, maxPayDays int) error {
 	if t.Channel.Label() == "" || len(t.Communities) == 0 {
 		return invalidf(CodeTerms, "请选择采购方式，以及为哪些社区服务。")
 	}
-	err := cmp.Or(fromRuleError(rules.CheckMoney("合同金额", t.Price)), fromRuleError(rules.CheckMoney("采购预算", t.Budget)), t.checkTerm(r))
+	err := cmp.Or(fromRuleError(rules.CheckMoney("合同金额", t.Price)),
+		fromRuleError(rules.CheckMoney("采购预算", t.Budget)), t.checkTerm(r))
 	if err != nil {
 		return err
 	}
@@ -168,11 +176,13 @@ func (t Terms) Check(r rules.PurchaseRule, maxPayDays int) error {
 	until, _ := calendar.ParseDate(t.Term.Until)
 	switch {
 	case t.Price > t.Budget:
-		return invalidf(CodeBudget, "合同金额 %s 元超过预算 %s 元%s。", rules.Yuan(t.Price), rules.Yuan(t.Budget), t.cite("政府采购法第六条：严格按照批准的预算执行"))
+		return invalidf(CodeBudget, "合同金额 %s 元超过预算 %s 元%s。",
+			rules.Yuan(t.Price), rules.Yuan(t.Budget), t.cite("政府采购法第六条：严格按照批准的预算执行"))
 	case t.Signed.IsZero() || t.Signed.After(until):
 		return invalidf(CodeDay, "签订日期不能晚于合同止日。")
 	case t.PayWithin < 1 || t.PayWithin > maxPayDays:
-		return invalidf(CodeTerms, "付款期限须在 1 至 %d 日之间%s。", maxPayDays, t.cite("保障中小企业款项支付条例第九条"))
+		return invalidf(CodeTerms, "付款期限须在 1 至 %d 日之间%s。",
+			maxPayDays, t.cite("保障中小企业款项支付条例第九条"))
 	case len(t.Funds) == 0:
 		return invalidf(CodeBudget, "请填写已经批复的年度预算%s。", t.cite("政府采购法第六条：没有预算的项目不得采购"))
 	}
@@ -184,7 +194,9 @@ func (t Terms) Check(r rules.PurchaseRule, maxPayDays int) error {
 			return err
 		}
 		if f.Fen > t.Budget {
-			return invalidf(CodeBudget, "%d 年的预算 %s 元超过采购预算 %s 元：批复里还有其他项目的，只填这份合同的部分。", f.Year, rules.Yuan(f.Fen), rules.Yuan(t.Budget))
+			return invalidf(CodeBudget,
+				"%d 年的预算 %s 元超过采购预算 %s 元：批复里还有其他项目的，只填这份合同的部分。",
+				f.Year, rules.Yuan(f.Fen), rules.Yuan(t.Budget))
 		}
 	}
 	return cmp.Or(t.Provider.checkMembers(), t.checkBonds(r), t.checkMilestones(from, until))
@@ -206,7 +218,8 @@ func (t Terms) checkTerm(r rules.PurchaseRule) error {
 	return nil
 }
 
-// check refuses a fund without a basis or a valid amount, or whose year is not that of the signing or one of the next four.
+// check refuses a fund without a basis or a valid amount, or whose year is not that of the signing or one
+// of the next four.
 func (f Fund) check(t Terms) error {
 	if f.Year < t.Signed.Year || f.Year > t.Signed.Year+4 {
 		return invalidf(CodeBudget, "%d 年不在合同期内。", f.Year)
@@ -256,12 +269,14 @@ func (t Terms) checkMilestones(from, until calendar.Date) error {
 		sum += m.Sum()
 	}
 	if sum != t.Price {
-		return invalidf(CodeTerms, "各节点合计 %s 元，合同金额是 %s 元：两者须相等。", rules.Yuan(sum), rules.Yuan(t.Price))
+		return invalidf(CodeTerms, "各节点合计 %s 元，合同金额是 %s 元：两者须相等。",
+			rules.Yuan(sum), rules.Yuan(t.Price))
 	}
 	return nil
 }
 
-// check refuses a milestone without a name or items, with an invalid or repeated item, or not due between from and until.
+// check refuses a milestone without a name or items, with an invalid or repeated item, or not due
+// between from and until.
 func (m Milestone) check(from, until calendar.Date) error {
 	if isBlank(m.Name) || len(m.Items) == 0 {
 		return invalidf(CodeMilestone, "每个节点须有名称，并写明至少一项服务内容。")

@@ -17,16 +17,21 @@ func (b *Book) DescribeEntry(e Entry, place func(code string) string) string {
 	stage := func(n int) string { return "“" + b.Stages[n-1].Name + "”" }
 	switch {
 	case e.Agreed != nil:
-		return fmt.Sprintf("%s与%s签订合同，金额 %s 元。", on(e.Agreed.Signed), e.Agreed.Provider.Label(), yuan(e.Agreed.Price)) +
-			labelledSentence("与相近品目的区别：", e.Agreed.Distinct) + labelledSentence("承接单位的名称或者代码与以前登记的不同：", e.Agreed.Renamed)
+		return fmt.Sprintf("%s与%s签订合同，金额 %s 元。",
+			on(e.Agreed.Signed), e.Agreed.Provider.Label(), yuan(e.Agreed.Price)) +
+			labelledSentence("与相近品目的区别：", e.Agreed.Distinct) +
+			labelledSentence("承接单位的名称或者代码与以前登记的不同：", e.Agreed.Renamed)
 	case e.Work != nil:
-		return fmt.Sprintf("%s在%s服务 %d 人次（%s）：%s", on(e.Work.Day), place(e.Work.Community), e.Work.People, stage(e.Work.Milestone), e.Work.Text) + e.Work.describeFeedback()
+		return fmt.Sprintf("%s在%s服务 %d 人次（%s）：%s",
+			on(e.Work.Day), place(e.Work.Community), e.Work.People, stage(e.Work.Milestone), e.Work.Text) +
+			e.Work.describeFeedback()
 	case e.Acceptance != nil && e.FromCase:
 		return b.describeAcceptance(*e.Acceptance) + "办件里已经通过中期评估，随之登记。"
 	case e.Acceptance != nil:
 		return b.describeAcceptance(*e.Acceptance) + e.DescribeSaid()
 	case e.Payment != nil:
-		return fmt.Sprintf("%s支付 %s 元（%s），凭证 %s。", on(e.Payment.Day), yuan(e.Payment.Fen), stage(e.Payment.Milestone), e.Payment.Voucher) +
+		return fmt.Sprintf("%s支付 %s 元（%s），凭证 %s。",
+			on(e.Payment.Day), yuan(e.Payment.Fen), stage(e.Payment.Milestone), e.Payment.Voucher) +
 			e.Payment.describePayee()
 	case e.Void != nil:
 		return "登记作废：" + e.Void.Why
@@ -38,8 +43,10 @@ func (b *Book) DescribeEntry(e Entry, place func(code string) string) string {
 	case e.Undo != nil:
 		p := b.Entries[e.Undo.Seq-1].Payment
 		return fmt.Sprintf("冲销第 %d 笔支付 %s 元（凭证 %s）：%s", e.Undo.Seq, yuan(p.Fen), p.Voucher, e.Undo.Why)
-	case e.Supplement != nil: // this line and the next must keep their words: a purchase knows by them what it has published
-		return fmt.Sprintf("%s签订补充合同 %s，增加 %s 元：%s", on(e.Supplement.Signed), e.Supplement.Number, yuan(e.Supplement.Milestone.Sum()), e.Supplement.Why)
+	case e.Supplement != nil:
+		// this line and the next must keep their words: a purchase knows by them what it has published
+		return fmt.Sprintf("%s签订补充合同 %s，增加 %s 元：%s",
+			on(e.Supplement.Signed), e.Supplement.Number, yuan(e.Supplement.Milestone.Sum()), e.Supplement.Why)
 	case e.Change != nil:
 		return fmt.Sprintf("%s改为%s完成：%s", stage(e.Change.Milestone), on(e.Change.Due), e.Change.Why)
 	case e.Reduction != nil:
@@ -59,7 +66,8 @@ func (b *Book) DescribeEntry(e Entry, place func(code string) string) string {
 	case e.Review != nil && e.Review.Seq == Registration:
 		return "复核不同意这份合同：" + e.Review.Why
 	case e.Review != nil && b.IsAgreement(e.Review.Seq) && e.Review.Approved:
-		return fmt.Sprintf("复核同意第 %d 笔补充合同。", e.Review.Seq) + cmp.Or(e.Demands, b.Entries[e.Review.Seq-1].Demands)
+		return fmt.Sprintf("复核同意第 %d 笔补充合同。", e.Review.Seq) +
+			cmp.Or(e.Demands, b.Entries[e.Review.Seq-1].Demands)
 	case e.Review != nil && b.IsAgreement(e.Review.Seq):
 		return fmt.Sprintf("复核不同意第 %d 笔补充合同：%s", e.Review.Seq, e.Review.Why)
 	case e.Review != nil && e.Review.Approved:
@@ -67,21 +75,25 @@ func (b *Book) DescribeEntry(e Entry, place func(code string) string) string {
 	case e.Review != nil:
 		return fmt.Sprintf("复核不同意第 %d 笔增加的预算：%s", e.Review.Seq, e.Review.Why)
 	case e.Fund != nil && e.Pending:
-		return fmt.Sprintf("提出增加 %d 年预算 %s 元（%s），复核同意后生效。", e.Fund.Year, yuan(e.Fund.Fen), e.Fund.Basis)
+		return fmt.Sprintf("提出增加 %d 年预算 %s 元（%s），复核同意后生效。",
+			e.Fund.Year, yuan(e.Fund.Fen), e.Fund.Basis)
 	case e.Fund != nil:
 		return fmt.Sprintf("%d 年预算增加 %s 元（%s）。", e.Fund.Year, yuan(e.Fund.Fen), e.Fund.Basis)
 	case e.Refund != nil:
-		text := fmt.Sprintf("%s退还%s %s 元。", on(e.Refund.Day), e.Refund.Kind.Title(), yuan(b.findBond(e.Refund.Kind).Fen-e.Refund.Kept))
+		text := fmt.Sprintf("%s退还%s %s 元。",
+			on(e.Refund.Day), e.Refund.Kind.Title(), yuan(b.findBond(e.Refund.Kind).Fen-e.Refund.Kept))
 		if e.Refund.Kept > 0 {
 			text += fmt.Sprintf("因违约扣留 %s 元：%s", yuan(e.Refund.Kept), e.Refund.Why)
 		}
 		return text
 	case e.Settlement != nil:
-		return fmt.Sprintf("%s结算，认定支出 %s 元：%s", on(e.Settlement.Day), yuan(e.Settlement.Spent), e.Settlement.Text)
+		return fmt.Sprintf("%s结算，认定支出 %s 元：%s",
+			on(e.Settlement.Day), yuan(e.Settlement.Spent), e.Settlement.Text)
 	case e.Termination != nil:
 		return b.describeTermination(*e.Termination) + "事实和依据：" + procedure.FullStop(e.Termination.Why)
 	case e.Return != nil:
-		return fmt.Sprintf("%s退回%s %s 元，凭证 %s。", on(e.Return.Day), b.surplusName(), yuan(e.Return.Fen), e.Return.Voucher)
+		return fmt.Sprintf("%s退回%s %s 元，凭证 %s。",
+			on(e.Return.Day), b.surplusName(), yuan(e.Return.Fen), e.Return.Voucher)
 	}
 	return ""
 }
@@ -125,11 +137,13 @@ func (b *Book) describeAcceptance(a Acceptance) string {
 	if a.Asked > 0 {
 		heard = fmt.Sprintf("服务对象 %d 人参加，%d 人满意：%s", a.Asked, a.Satisfied, a.Opinion)
 	}
-	return fmt.Sprintf("%s验收“%s”：%s。%s%s%s", a.Day.Long(), s.Name, strings.Join(items, "，"), s.DescribeEarlyAcceptance(a), group, heard)
+	return fmt.Sprintf("%s验收“%s”：%s。%s%s%s",
+		a.Day.Long(), s.Name, strings.Join(items, "，"), s.DescribeEarlyAcceptance(a), group, heard)
 }
 
-// DescribeEarlyAcceptance says in Chinese by how many days the acceptance a preceded the milestone's due day, and why. It returns "" if
-// the acceptance was not early or passed no item. Finishing early is lawful, so it is only shown to those who pay and audit.
+// DescribeEarlyAcceptance says in Chinese by how many days the acceptance a preceded the milestone's due day, and why.
+// It returns "" if the acceptance was not early or passed no item. Finishing early is lawful, so it is only shown to
+// those who pay and audit.
 func (s Stage) DescribeEarlyAcceptance(a Acceptance) string {
 	if !a.Day.Before(s.Due) || !slices.ContainsFunc(a.Items, func(j Judged) bool { return j.Verdict == Passed }) {
 		return ""
@@ -151,12 +165,13 @@ type Due struct {
 	Day  string `json:"day"`
 	What string `json:"what"`
 	Late bool   `json:"late"`
-	Note string `json:"note,omitempty"` // the interest that a late payment incurs, or the time that the case has for an acceptance
-	Work bool   `json:"-"`              // it is the completion and acceptance of a milestone
+	// the interest that a late payment incurs, or the time that the case has for an acceptance
+	Note string `json:"note,omitempty"`
+	Work bool   `json:"-"` // it is the completion and acceptance of a milestone
 }
 
-// isPayable reports whether what is owed for the milestone at an index has a deadline. It has none if a review has rejected it. The last
-// instalment of a grant's project gets its deadline, like its task, from the settlement.
+// isPayable reports whether what is owed for the milestone at an index has a deadline. It has none if a review has
+// rejected it. The last instalment of a grant's project gets its deadline, like its task, from the settlement.
 func (b *Book) isPayable(i int) bool {
 	return !b.Stages[i].Refused && !(b.Unsettled() && b.Case != "" && i == len(b.Stages)-1)
 }
@@ -170,7 +185,10 @@ func (b *Book) Dues(today calendar.Date, l Limits) []Due {
 			due.What += " " + rules.Yuan(o.Fen) + " 元"
 		}
 		if late := o.Day.DaysUntil(today); late > 0 && o.Kind == ToPay && b.Channel != rules.Grant {
-			due.Note = fmt.Sprintf("已逾期 %d 日。合同没有约定逾期利率的，每日万分之%d（保障中小企业款项支付条例第十七条）", late, l.LateInterest)
+			due.Note = fmt.Sprintf(
+				"已逾期 %d 日。合同没有约定逾期利率的，每日万分之%d（保障中小企业款项支付条例第十七条）",
+				late, l.LateInterest,
+			)
 		}
 		list = append(list, due)
 	}

@@ -26,8 +26,16 @@ func (b *Book) WarnedPayment(id string, e Entry) *record.WarnedPayment {
 	if reason == "" {
 		return nil
 	}
-	return &record.WarnedPayment{Source: fmt.Sprintf("contract.%s.%d", id, e.Seq), Case: b.Case, Contract: id, Title: b.Title, Unit: b.Unit,
-		Payer: e.By.Title(), At: e.At, Reason: fmt.Sprintf("合同 %s 支付 %s 元，%s", b.Number, rules.Yuan(e.Payment.Fen), reason)}
+	return &record.WarnedPayment{
+		Source:   fmt.Sprintf("contract.%s.%d", id, e.Seq),
+		Case:     b.Case,
+		Contract: id,
+		Title:    b.Title,
+		Unit:     b.Unit,
+		Payer:    e.By.Title(),
+		At:       e.At,
+		Reason:   fmt.Sprintf("合同 %s 支付 %s 元，%s", b.Number, rules.Yuan(e.Payment.Fen), reason),
+	}
 }
 
 // ReviewOfMilestone returns the review of the contract or supplement that has added a milestone, or nil.
@@ -38,13 +46,15 @@ func (b *Book) ReviewOfMilestone(milestone int) *Entry {
 	return b.findReview(b.Stages[milestone-1].seq)
 }
 
-// overrulingDoubts warns if the acceptance e grants more than a colleague's, which somebody other than that colleague has reversed.
+// overrulingDoubts warns if the acceptance e grants more than a colleague's, which somebody other than that
+// colleague has reversed.
 func (b *Book) overrulingDoubts(e Entry) (found procedure.Findings) {
 	for _, undo := range b.Entries {
 		former := b.Subject(undo)
 		isOverruled := undo.Undo != nil && former.By.User != undo.By.User && former.By.User != e.By.User
 		if isOverruled && former.Acceptance != nil && e.Acceptance.grantsMoreThan(*former.Acceptance) {
-			found.Doubt(CodeAbove, "items", "%s登记的验收（第 %d 笔）被冲销，这次验收的金额更高：支付以前请核对", former.By.Name, former.Seq)
+			found.Doubt(CodeAbove, "items", "%s登记的验收（第 %d 笔）被冲销，这次验收的金额更高：支付以前请核对",
+				former.By.Name, former.Seq)
 		}
 	}
 	return found

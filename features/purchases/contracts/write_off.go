@@ -10,8 +10,8 @@ import (
 	"gongzhi/rules"
 )
 
-// WriteOff ends the wait for an overpayment that the provider does not return: the debt is given up (核销), or passed on to somebody who
-// pursues it (转追偿). It counts after a second person's review. The money stays paid.
+// WriteOff ends the wait for an overpayment that the provider does not return: the debt is given up (核销), or passed
+// on to somebody who pursues it (转追偿). It counts after a second person's review. The money stays paid.
 type WriteOff struct {
 	Fen     int64         `json:"fen"`
 	Day     calendar.Date `json:"day"`
@@ -28,7 +28,9 @@ func (w WriteOff) title() string {
 
 // approvedWriteOffs returns the entries of the write-offs that count.
 func (b *Book) approvedWriteOffs() []Entry {
-	return slices.DeleteFunc(b.EntriesInForce(), func(e Entry) bool { return e.WriteOff == nil || b.AwaitsReview(e.Seq) || b.isRefused(e.Seq) })
+	return slices.DeleteFunc(b.EntriesInForce(), func(e Entry) bool {
+		return e.WriteOff == nil || b.AwaitsReview(e.Seq) || b.isRefused(e.Seq)
+	})
 }
 
 // WrittenOff returns how much of the overpayment has been given up or passed on, and has not come back since.
@@ -55,7 +57,8 @@ func (b *Book) checkWriteOff(w WriteOff, today calendar.Date) error {
 func (b *Book) writeOffDoubts() (found procedure.Findings) {
 	for _, bond := range b.Bonds {
 		if b.Returned(bond.Kind).IsZero() {
-			found.Doubt(CodeAbove, "fen", "还有这家单位的保证金 %s 元没有退还：请先核对能不能按合同扣留", rules.Yuan(bond.Fen))
+			found.Doubt(CodeAbove, "fen", "还有这家单位的保证金 %s 元没有退还：请先核对能不能按合同扣留",
+				rules.Yuan(bond.Fen))
 		}
 	}
 	return found
@@ -66,5 +69,6 @@ func (b *Book) describeWriteOff(w WriteOff) string {
 	if !isBlank(w.Pursuer) {
 		outcome = "转由" + w.Pursuer + "追偿"
 	}
-	return fmt.Sprintf("%s将没有收回的%s %s 元%s：%s", w.Day.Long(), b.surplusName(), rules.Yuan(w.Fen), outcome, procedure.FullStop(w.Why))
+	return fmt.Sprintf("%s将没有收回的%s %s 元%s：%s",
+		w.Day.Long(), b.surplusName(), rules.Yuan(w.Fen), outcome, procedure.FullStop(w.Why))
 }

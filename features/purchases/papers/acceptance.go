@@ -46,15 +46,23 @@ type Item struct {
 // defineAcceptance defines the acceptance certificate (验收书): its template, sample and loader.
 func (s Source) defineAcceptance() document.Kind {
 	return document.Define(document.Spec[Acceptance]{
-		Key: "purchase.acceptance", Title: "验收书", Procedures: []procedure.Kind{purchaseKind, projectKind, purchasing.Small},
-		Template: readTemplates("acceptance"), Sample: sample.acceptances(sampleContractBooks())[0].data, OnePage: true,
+		Key:        "purchase.acceptance",
+		Title:      "验收书",
+		Procedures: []procedure.Kind{purchaseKind, projectKind, purchasing.Small},
+		Template:   readTemplates("acceptance"),
+		Sample:     sample.acceptances(sampleContractBooks())[0].data,
+		OnePage:    true,
 		List: func(ctx context.Context, c document.Case) ([]document.Document[Acceptance], error) {
-			registered := false // a book in force that has no certificate was ended before any acceptance, so none will come
+			// a book in force that has no certificate was ended before any acceptance, so none will come
+			registered := false
 			return newListFunc(s, withBooks(s, func(f caseFile, books []book) []actDocument[Acceptance] {
-				registered = slices.ContainsFunc(books, func(b book) bool { return b.Summary(b.id).IsInForceFor(f.Number) })
+				registered = slices.ContainsFunc(books, func(b book) bool {
+					return b.Summary(b.id).IsInForceFor(f.Number)
+				})
 				return f.acceptances(books)
 			}), func(f caseFile) (string, string) {
-				return "", textIf(!registered && !f.Divided && f.Kind != purchasing.Small, "登记合同以后") // most small purchases have no contract
+				// most small purchases have no contract
+				return "", textIf(!registered && !f.Divided && f.Kind != purchasing.Small, "登记合同以后")
 			})(ctx, c)
 		},
 	})
@@ -66,7 +74,11 @@ func (f caseFile) acceptances(books []book) (all []actDocument[Acceptance]) {
 		times := map[int]int{}
 		for _, e := range b.Entries {
 			if a := e.Acceptance; a != nil {
-				act := purchasing.Act{At: e.At, Void: cmp.Or(textIf(b.Undone(e.Seq), "这次验收的登记已经冲销"), textIf(b.Void, "合同的登记已经作废"))}
+				act := purchasing.Act{
+					At: e.At,
+					Void: cmp.Or(textIf(b.Undone(e.Seq), "这次验收的登记已经冲销"),
+						textIf(b.Void, "合同的登记已经作废")),
+				}
 				p := f.newCertificate(b, act, a.Milestone, times[a.Milestone]+1)
 				p.id = fmt.Sprintf("%s-%d", b.id, e.Seq)
 				p.data.fillVerdicts(b.Stages[a.Milestone-1], e)
@@ -78,7 +90,10 @@ func (f caseFile) acceptances(books []book) (all []actDocument[Acceptance]) {
 		}
 		for n, stage := range b.Stages {
 			if !stage.Settled() && !stage.Reversed && !b.Void && f.State.Open() {
-				p := f.newCertificate(b, purchasing.Act{At: b.Entries[len(b.Entries)-1].At, Draft: true}, n+1, times[n+1]+1)
+				p := f.newCertificate(b, purchasing.Act{
+					At:    b.Entries[len(b.Entries)-1].At,
+					Draft: true,
+				}, n+1, times[n+1]+1)
 				p.id, p.title = fmt.Sprintf("%s-blank-%d", b.id, n+1), "空白"+p.title
 				p.data.leaveBlank(stage)
 				all = append(all, p)
@@ -91,11 +106,22 @@ func (f caseFile) acceptances(books []book) (all []actDocument[Acceptance]) {
 // newCertificate returns the certificate of a milestone's nth acceptance, without its verdicts.
 func (f caseFile) newCertificate(b book, act purchasing.Act, milestone, nth int) actDocument[Acceptance] {
 	part := b.Stages[milestone-1].Name + textIf(nth > 1, fmt.Sprintf("，第 %d 次验收", nth))
-	d := Acceptance{Head: f.commonPlaceholders(act, purchasing.Project{Number: cmp.Or(f.ProjectNumber, f.Number), Title: b.Title, Channel: b.Channel}, "供现场填写、签字，验收结果尚未登记"),
-		ContractNumber: b.Number, Provider: b.Provider.Label(), Term: formatISODay(b.Term.From) + "至" + formatISODay(b.Term.Until), Places: f.communityNames(act, b.Communities), Part: part,
-		Group: slices.Repeat([]string{""}, spareRows)}
+	d := Acceptance{
+		Head: f.commonPlaceholders(act, purchasing.Project{
+			Number:  cmp.Or(f.ProjectNumber, f.Number),
+			Title:   b.Title,
+			Channel: b.Channel,
+		}, "供现场填写、签字，验收结果尚未登记"),
+		ContractNumber: b.Number,
+		Provider:       b.Provider.Label(),
+		Term:           formatISODay(b.Term.From) + "至" + formatISODay(b.Term.Until),
+		Places:         f.communityNames(act, b.Communities),
+		Part:           part,
+		Group:          slices.Repeat([]string{""}, spareRows),
+	}
 	var form struct{ Communities []string }
-	if f.Kind == purchasing.Small && json.Unmarshal(f.Form, &form) == nil && len(form.Communities) == 0 { // as its contract says
+	// as its contract says
+	if f.Kind == purchasing.Small && json.Unmarshal(f.Form, &form) == nil && len(form.Communities) == 0 {
 		d.Places = f.UnitName(b.Unit, act.At)
 	}
 	return actDocument[Acceptance]{Act: act, title: "验收书·" + part, data: d}
@@ -109,8 +135,14 @@ func (d *Acceptance) fillVerdicts(stage contracts.Stage, e contracts.Entry) {
 		item := stage.Items[j.Item-1]
 		price := e.StatedPrice(item)
 		fen := map[contracts.Verdict]int64{contracts.Passed: price, contracts.Reduced: j.Fen}[j.Verdict]
-		d.Items = append(d.Items, Item{Name: item.Name, Standard: item.Standard, Agreed: yuan(price), Verdict: j.Verdict.Title(),
-			Taken: textIf(j.Verdict != contracts.Rework, rules.Yuan(fen)), Why: j.Why})
+		d.Items = append(d.Items, Item{
+			Name:     item.Name,
+			Standard: item.Standard,
+			Agreed:   yuan(price),
+			Verdict:  j.Verdict.Title(),
+			Taken:    textIf(j.Verdict != contracts.Rework, rules.Yuan(fen)),
+			Why:      j.Why,
+		})
 		agreed, taken = agreed+price, taken+fen
 		if j.Verdict != contracts.Rework {
 			advanced += price - item.Fen
@@ -121,10 +153,13 @@ func (d *Acceptance) fillVerdicts(stage contracts.Stage, e contracts.Entry) {
 	for _, v := range []contracts.Verdict{contracts.Passed, contracts.Reduced, contracts.Rework} {
 		d.Verdict += textIf(count[v] > 0, fmt.Sprintf("，%s %d 项", v.Title(), count[v]))
 	}
-	d.Verdict += "。" + stage.DescribeEarlyAcceptance(a) + textIf(count[contracts.Rework] > 0, "须整改的项目，整改以后再次验收。")
-	d.Verdict += textIf(advanced > 0, "付款时从认定的金额里扣回预付款 "+rules.Yuan(advanced)+" 元"+textIf(advanced > taken, "，不够扣的从其他各期里扣回或者退回")+"。")
+	d.Verdict += "。" + stage.DescribeEarlyAcceptance(a) +
+		textIf(count[contracts.Rework] > 0, "须整改的项目，整改以后再次验收。")
+	d.Verdict += textIf(advanced > 0, "付款时从认定的金额里扣回预付款 "+rules.Yuan(advanced)+" 元"+
+		textIf(advanced > taken, "，不够扣的从其他各期里扣回或者退回")+"。")
 	d.Day, d.Agreed, d.Taken = formatDay(a.Day), yuan(agreed), rules.Yuan(taken)
-	d.Asked, d.Satisfied, d.Opinion = textIf(a.Asked > 0, fmt.Sprint(a.Asked)), textIf(a.Asked > 0, fmt.Sprint(a.Satisfied)), a.Opinion
+	d.Asked, d.Satisfied, d.Opinion = textIf(a.Asked > 0, fmt.Sprint(a.Asked)),
+		textIf(a.Asked > 0, fmt.Sprint(a.Satisfied)), a.Opinion
 	d.Opinion = strings.TrimSpace(d.Opinion + e.DescribeSaid())
 	if len(a.Group) > 0 {
 		d.Group = a.Group
@@ -136,7 +171,12 @@ func (d *Acceptance) leaveBlank(stage contracts.Stage) {
 	var agreed int64
 	for _, item := range stage.Items {
 		if item.Verdict == "" || item.Verdict == contracts.Rework {
-			d.Items, agreed = append(d.Items, Item{Name: item.Name, Standard: item.Standard, Agreed: yuan(item.Price()), Verdict: "□合格\n□整改\n□减价接收"}), agreed+item.Price()
+			d.Items, agreed = append(d.Items, Item{
+				Name:     item.Name,
+				Standard: item.Standard,
+				Agreed:   yuan(item.Price()),
+				Verdict:  "□合格\n□整改\n□减价接收",
+			}), agreed+item.Price()
 		}
 	}
 	d.Agreed = yuan(agreed)

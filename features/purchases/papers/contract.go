@@ -36,10 +36,19 @@ type Part struct {
 	Sum  string `doc:"本期金额" help:"元"`
 }
 
-// clauses returns the placeholders of the contract terms of project p as of act a. fen is the price (blank if 0); instalments stay empty.
+// clauses returns the placeholders of the contract terms of project p as of act a. fen is the price (blank if 0);
+// instalments stay empty.
 func (f caseFile) clauses(a purchasing.Act, p purchasing.Project, fen int64) Clauses {
-	return Clauses{Need: nonBlankLines(p.Need), Places: f.communityNames(a, p.Communities), Term: formatServicePeriod(p), Renewal: p.Renewal, Sum: formatSum(fen), Parts: make([]Part, spareRows),
-		PayWithin: strconv.FormatInt(f.Figures["payment"], 10), Reserved: p.SmallOnly || p.Reserved > 0}
+	return Clauses{
+		Need:      nonBlankLines(p.Need),
+		Places:    f.communityNames(a, p.Communities),
+		Term:      formatServicePeriod(p),
+		Renewal:   p.Renewal,
+		Sum:       formatSum(fen),
+		Parts:     make([]Part, spareRows),
+		PayWithin: strconv.FormatInt(f.Figures["payment"], 10),
+		Reserved:  p.SmallOnly || p.Reserved > 0,
+	}
 }
 
 // Contract holds the placeholders of a contract.
@@ -70,14 +79,25 @@ type Signer struct {
 }
 
 func newParties(c purchasing.Contract, book *contracts.Book) Parties {
-	p := Parties{ContractNumber: orBlank(c.ContractNumber), Provider: c.Provider.Name, Consortium: len(c.Provider.Members) > 0,
-		Address: orBlank(c.Contact.Address), Phone: orBlank(c.Contact.Phone)}
+	p := Parties{
+		ContractNumber: orBlank(c.ContractNumber),
+		Provider:       c.Provider.Name,
+		Consortium:     len(c.Provider.Members) > 0,
+		Address:        orBlank(c.Contact.Address),
+		Phone:          orBlank(c.Contact.Phone),
+	}
 	if book != nil && c.ContractNumber == "" {
 		p.ContractNumber = book.Number
 	}
 	for n, m := range c.Provider.Members {
-		p.Signers = append(p.Signers, Signer{Role: cmp.Or(textIf(n == 0, "乙方（联合体牵头方）"), "乙方（联合体成员）"), Name: m.Name, Code: orBlank(m.Code),
-			Share: cmp.Or(textIf(m.Share > 0, fmt.Sprintf("%d%%", m.Share)), "＿＿%"), Address: blank, Phone: blank})
+		p.Signers = append(p.Signers, Signer{
+			Role:    cmp.Or(textIf(n == 0, "乙方（联合体牵头方）"), "乙方（联合体成员）"),
+			Name:    m.Name,
+			Code:    orBlank(m.Code),
+			Share:   cmp.Or(textIf(m.Share > 0, fmt.Sprintf("%d%%", m.Share)), "＿＿%"),
+			Address: blank,
+			Phone:   blank,
+		})
 	}
 	if !p.Consortium {
 		p.Signers = []Signer{{Role: "乙方", Name: c.Provider.Name, Code: orBlank(c.Provider.Code)}}
@@ -108,11 +128,13 @@ func (s Source) loadBooks(ctx context.Context, number string) (all []book, err e
 	return all, err
 }
 
-// bookOf returns the first book that is not void and has c's provider and price, or nil if there is none or c is a draft.
+// bookOf returns the first book that is not void and has c's provider and price, or nil if there is
+// none or c is a draft.
 func bookOf(c purchasing.Contract, books []book) *contracts.Book {
 	provider := identity.Firm{Name: c.Provider.Name, Code: c.Provider.Code}
 	for _, b := range books {
-		if !c.Draft && !b.Void && b.Price == c.Provider.Final && provider.Same(identity.Firm{Name: b.Provider.Name, Code: b.Provider.Code}) {
+		if !c.Draft && !b.Void && b.Price == c.Provider.Final &&
+			provider.Same(identity.Firm{Name: b.Provider.Name, Code: b.Provider.Code}) {
 			return b.Book
 		}
 	}
@@ -120,14 +142,17 @@ func bookOf(c purchasing.Contract, books []book) *contracts.Book {
 }
 
 // withBooks returns a loader for newListFunc that reads the case's contract books and passes them to papers.
-func withBooks[T any](s Source, papers func(caseFile, []book) []actDocument[T]) func(context.Context, caseFile) ([]actDocument[T], error) {
+func withBooks[T any](
+	s Source, papers func(caseFile, []book) []actDocument[T],
+) func(context.Context, caseFile) ([]actDocument[T], error) {
 	return func(ctx context.Context, f caseFile) ([]actDocument[T], error) {
 		books, err := s.loadBooks(ctx, f.Number)
 		return papers(f, books), err
 	}
 }
 
-// signedHead returns the common placeholders of a contract or grant agreement. ended is the status if terminated, with %s for the day.
+// signedHead returns the common placeholders of a contract or grant agreement. ended is the status if terminated,
+// with %s for the day.
 func (f caseFile) signedHead(c purchasing.Contract, ended string) Head {
 	h := f.commonPlaceholders(c.Act, c.Project, "待签文本，双方签字盖章以后生效")
 	h.Day = formatDay(c.SignedOn)
@@ -140,10 +165,14 @@ func (f caseFile) signedHead(c purchasing.Contract, ended string) Head {
 // defineContract defines the contract document (合同): its template, sample and loader.
 func (s Source) defineContract() document.Kind {
 	return document.Define(document.Spec[Contract]{
-		Key: contractKey, Title: "合同", Procedures: []procedure.Kind{purchaseKind},
-		Template: readTemplates("contract", "clauses", "signatures"), Sample: sample.contracts(nil)[0].data,
+		Key:        contractKey,
+		Title:      "合同",
+		Procedures: []procedure.Kind{purchaseKind},
+		Template:   readTemplates("contract", "clauses", "signatures"),
+		Sample:     sample.contracts(nil)[0].data,
 		List: newListFunc(s, withBooks(s, caseFile.contracts), func(f caseFile) (string, string) {
-			return "", textIf(!f.Divided && !f.OwnContract, cmp.Or(textIf(f.Renewal, "续签的预算落实以后"), "公告结果以后"))
+			return "", textIf(!f.Divided && !f.OwnContract,
+				cmp.Or(textIf(f.Renewal, "续签的预算落实以后"), "公告结果以后"))
 		}),
 	})
 }
@@ -152,7 +181,11 @@ func (s Source) defineContract() document.Kind {
 func (f caseFile) contracts(books []book) (all []actDocument[Contract]) {
 	for _, c := range f.Contracts {
 		b := bookOf(c, books)
-		d := Contract{Head: f.signedHead(c, "本合同已于%s解除"), Clauses: f.clauses(c.Act, c.Project, c.Provider.Final), Parties: newParties(c, b)}
+		d := Contract{
+			Head:    f.signedHead(c, "本合同已于%s解除"),
+			Clauses: f.clauses(c.Act, c.Project, c.Provider.Final),
+			Parties: newParties(c, b),
+		}
 		if c.PayWithin > 0 {
 			d.PayWithin = strconv.Itoa(c.PayWithin)
 		}
@@ -167,7 +200,12 @@ func (f caseFile) contracts(books []book) (all []actDocument[Contract]) {
 				d.Parts = append(d.Parts, Part{Name: p.Name, Due: formatDay(p.Due), Sum: yuan(p.Fen)})
 			}
 		}
-		all = append(all, actDocument[Contract]{Act: c.Act, id: awardID(all, c.Round, c.Place), title: "合同" + textIf(len(all) > 0, fmt.Sprintf("·第 %d 份", len(all)+1)), data: d})
+		all = append(all, actDocument[Contract]{
+			Act:   c.Act,
+			id:    awardID(all, c.Round, c.Place),
+			title: "合同" + textIf(len(all) > 0, fmt.Sprintf("·第 %d 份", len(all)+1)),
+			data:  d,
+		})
 	}
 	return all
 }
@@ -189,23 +227,42 @@ type Agreement struct {
 }
 
 // instalments are the conditions on which the parts of a grant are paid.
-var instalments = []Part{{Name: "首期款", Due: "签订本协议以后"}, {Name: "中期款", Due: "通过中期评估以后"}, {Name: "尾款", Due: "验收、结算以后"}}
+var instalments = []Part{
+	{Name: "首期款", Due: "签订本协议以后"},
+	{Name: "中期款", Due: "通过中期评估以后"},
+	{Name: "尾款", Due: "验收、结算以后"},
+}
 
 // defineAgreement defines the grant agreement (资助协议): its template, sample and loader.
 func (s Source) defineAgreement() document.Kind {
 	return document.Define(document.Spec[Agreement]{
-		Key: "grant.agreement", Title: "资助协议", Procedures: []procedure.Kind{projectKind},
-		Template: readTemplates("agreement", "signatures"), Sample: sampleGrant.agreements(nil)[0].data,
-		List: newListFunc(s, withBooks(s, caseFile.agreements), func(caseFile) (string, string) { return "", "" }),
+		Key:        "grant.agreement",
+		Title:      "资助协议",
+		Procedures: []procedure.Kind{projectKind},
+		Template:   readTemplates("agreement", "signatures"),
+		Sample:     sampleGrant.agreements(nil)[0].data,
+		List: newListFunc(s, withBooks(s, caseFile.agreements), func(caseFile) (string, string) {
+			return "", ""
+		}),
 	})
 }
 
 // agreements returns a document for each grant agreement of the case. books supply a number that the case lacks.
 func (f caseFile) agreements(books []book) (all []actDocument[Agreement]) {
 	for _, c := range f.Contracts {
-		d := Agreement{Head: f.signedHead(c, "本项目已于%s终止"), Parties: newParties(c, bookOf(c, books)), Call: c.Call, Source: orBlank(c.Source), Places: f.communityNames(c.Act, c.Communities),
-			Term: formatServicePeriod(c.Project), Midterm: formatDay(c.Midterm), Sum: formatSum(c.Provider.Final), Payment: f.Figures["payment"], Refund: f.Figures["refund"],
-			Asked: textIf(c.Provider.First > c.Provider.Final, yuan(c.Provider.First))}
+		d := Agreement{
+			Head:    f.signedHead(c, "本项目已于%s终止"),
+			Parties: newParties(c, bookOf(c, books)),
+			Call:    c.Call,
+			Source:  orBlank(c.Source),
+			Places:  f.communityNames(c.Act, c.Communities),
+			Term:    formatServicePeriod(c.Project),
+			Midterm: formatDay(c.Midterm),
+			Sum:     formatSum(c.Provider.Final),
+			Payment: f.Figures["payment"],
+			Refund:  f.Figures["refund"],
+			Asked:   textIf(c.Provider.First > c.Provider.Final, yuan(c.Provider.First)),
+		}
 		for _, part := range instalments {
 			for _, p := range c.Parts {
 				if p.Name == part.Name {

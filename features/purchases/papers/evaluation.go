@@ -55,9 +55,16 @@ const spareRows = 3
 // defineOpening defines the record of the bid opening (开标记录): its template, read permission and loader.
 func (s Source) defineOpening() document.Kind {
 	return document.Define(document.Spec[Opening]{
-		Key: "purchase.opening", Title: "开标记录", Procedures: []procedure.Kind{purchaseKind}, MayRead: checkReadsEvaluation,
-		Template: readTemplates("opening"), Sample: sample.openings()[0].data, OnePage: true,
-		List: newListFunc(s, func(_ context.Context, f caseFile) ([]actDocument[Opening], error) { return f.openings(), nil }, func(f caseFile) (string, string) {
+		Key:        "purchase.opening",
+		Title:      "开标记录",
+		Procedures: []procedure.Kind{purchaseKind},
+		MayRead:    checkReadsEvaluation,
+		Template:   readTemplates("opening"),
+		Sample:     sample.openings()[0].data,
+		OnePage:    true,
+		List: newListFunc(s, func(_ context.Context, f caseFile) ([]actDocument[Opening], error) {
+			return f.openings(), nil
+		}, func(f caseFile) (string, string) {
 			return "", textIf(f.takesOffers(), "响应截止以后")
 		}),
 	})
@@ -73,9 +80,16 @@ func textIf(holds bool, text string) string {
 // openings returns the record of each opening of offers. A draft has spare rows.
 func (f caseFile) openings() (all []actDocument[Opening]) {
 	for _, o := range f.Openings {
-		d := Opening{Head: f.commonPlaceholders(o.Act, o.Project, "供现场核对、签字，开标结果尚未登记"), Closes: formatClosingTime(o.Project), Place: orBlank(o.Place),
-			Ceiling: yuan(cmp.Or(o.Ceiling, o.Budget)), Count: strconv.Itoa(len(o.Bids)), Bidders: bidderRows(o.Bids), Negotiated: isNegotiated(o.Channel),
-			Unopened: o.Unopened}
+		d := Opening{
+			Head:       f.commonPlaceholders(o.Act, o.Project, "供现场核对、签字，开标结果尚未登记"),
+			Closes:     formatClosingTime(o.Project),
+			Place:      orBlank(o.Place),
+			Ceiling:    yuan(cmp.Or(o.Ceiling, o.Budget)),
+			Count:      strconv.Itoa(len(o.Bids)),
+			Bidders:    bidderRows(o.Bids),
+			Negotiated: isNegotiated(o.Channel),
+			Unopened:   o.Unopened,
+		}
 		if o.Draft {
 			d.Count, d.Bidders = "＿＿", append(d.Bidders, make([]Bidder, spareRows)...)
 		}
@@ -111,9 +125,15 @@ const biddersInTable = 5
 // defineScoreSheet defines a committee member's score sheet (评分表): its template, read permission and loader.
 func (s Source) defineScoreSheet() document.Kind {
 	return document.Define(document.Spec[ScoreSheet]{
-		Key: "purchase.score_sheet", Title: "评分表", Procedures: []procedure.Kind{purchaseKind, callKind}, MayRead: checkReadsEvaluation,
-		Template: readTemplates("score_sheet"), Sample: sample.scoreSheets()[0].data,
-		List: newListFunc(s, func(_ context.Context, f caseFile) ([]actDocument[ScoreSheet], error) { return f.scoreSheets(), nil }, func(f caseFile) (string, string) {
+		Key:        "purchase.score_sheet",
+		Title:      "评分表",
+		Procedures: []procedure.Kind{purchaseKind, callKind},
+		MayRead:    checkReadsEvaluation,
+		Template:   readTemplates("score_sheet"),
+		Sample:     sample.scoreSheets()[0].data,
+		List: newListFunc(s, func(_ context.Context, f caseFile) ([]actDocument[ScoreSheet], error) {
+			return f.scoreSheets(), nil
+		}, func(f caseFile) (string, string) {
 			return "", textIf(f.takesOffers() && isScored(f.Channel) && len(f.Evaluations) == 0, "开始评审以后")
 		}),
 	})
@@ -123,18 +143,30 @@ func validBids(e purchasing.Evaluation) []purchasing.Bid {
 	return slices.DeleteFunc(slices.Clone(e.Bids), func(b purchasing.Bid) bool { return b.Invalid != "" })
 }
 
-// scoreSheets returns the sheet of each member who gave marks. A draft evaluation has one for every member, or one blank if it has none.
+// scoreSheets returns the sheet of each member who gave marks. A draft evaluation has one for every member, or one
+// blank if it has none.
 func (f caseFile) scoreSheets() (all []actDocument[ScoreSheet]) {
 	for _, e := range f.Evaluations {
 		if !isScored(e.Channel) || len(validBids(e)) == 0 {
 			continue
 		}
 		if e.Draft && len(e.Members) == 0 {
-			all = append(all, actDocument[ScoreSheet]{Act: e.Act, id: fmt.Sprintf("%d-blank", e.Round), title: "空白评分表", data: f.scoreSheetData(e, -1)})
+			all = append(all, actDocument[ScoreSheet]{
+				Act:   e.Act,
+				id:    fmt.Sprintf("%d-blank", e.Round),
+				title: "空白评分表",
+				data:  f.scoreSheetData(e, -1),
+			})
 		}
 		for n := range e.Members {
-			if e.Draft || slices.ContainsFunc(e.Bids, func(b purchasing.Bid) bool { return marksOf(b, n).Total != "" }) {
-				all = append(all, actDocument[ScoreSheet]{Act: e.Act, id: fmt.Sprintf("%d-%d", e.Round, n+1), title: fmt.Sprintf("第 %d 位评审人员的评分表", n+1), data: f.scoreSheetData(e, n)})
+			if e.Draft ||
+				slices.ContainsFunc(e.Bids, func(b purchasing.Bid) bool { return marksOf(b, n).Total != "" }) {
+				all = append(all, actDocument[ScoreSheet]{
+					Act:   e.Act,
+					id:    fmt.Sprintf("%d-%d", e.Round, n+1),
+					title: fmt.Sprintf("第 %d 位评审人员的评分表", n+1),
+					data:  f.scoreSheetData(e, n),
+				})
 			}
 		}
 	}
@@ -190,13 +222,26 @@ type Result struct {
 	Note       string   `doc:"说明" help:"无效、退出的理由，报价的修正"`
 }
 
-// resultRows returns a row for each bidder who was not disqualified, ranked ones first. members is the number of score columns.
+// resultRows returns a row for each bidder who was not disqualified, ranked ones first. members is the number
+// of score columns.
 func resultRows(e purchasing.Evaluation, members int) (all []Result) {
-	bids := slices.DeleteFunc(slices.Clone(e.Bids), func(b purchasing.Bid) bool { return b.Qualified != nil && !*b.Qualified })
-	slices.SortStableFunc(bids, func(a, b purchasing.Bid) int { return cmp.Or(a.Rank, len(bids)+1) - cmp.Or(b.Rank, len(bids)+1) })
+	bids := slices.DeleteFunc(slices.Clone(e.Bids), func(b purchasing.Bid) bool {
+		return b.Qualified != nil && !*b.Qualified
+	})
+	slices.SortStableFunc(bids, func(a, b purchasing.Bid) int {
+		return cmp.Or(a.Rank, len(bids)+1) - cmp.Or(b.Rank, len(bids)+1)
+	})
 	for _, b := range bids {
-		r := Result{Rank: textIf(b.Rank > 0, strconv.Itoa(b.Rank)), Name: b.Name, First: yuan(b.First), Final: yuan(b.Final), Evaluated: b.Evaluated,
-			OtherScore: b.OtherScore, PriceScore: b.PriceScore, Total: b.Total}
+		r := Result{
+			Rank:       textIf(b.Rank > 0, strconv.Itoa(b.Rank)),
+			Name:       b.Name,
+			First:      yuan(b.First),
+			Final:      yuan(b.Final),
+			Evaluated:  b.Evaluated,
+			OtherScore: b.OtherScore,
+			PriceScore: b.PriceScore,
+			Total:      b.Total,
+		}
 		notes := []string{textIf(b.Invalid != "", b.Invalid+"："+orBlank(b.Why)), textIf(b.Small, "小微企业"), b.Note}
 		r.Note = strings.Join(slices.DeleteFunc(notes, func(n string) bool { return n == "" }), "；")
 		for n := range members {
@@ -219,9 +264,16 @@ type Summary struct {
 // defineScoreSummary defines the summary of scores (评分汇总表): its template, read permission and loader.
 func (s Source) defineScoreSummary() document.Kind {
 	return document.Define(document.Spec[Summary]{
-		Key: "purchase.score_summary", Title: "评分汇总表", Procedures: []procedure.Kind{purchaseKind, callKind}, MayRead: checkReadsEvaluation,
-		Template: readTemplates("score_summary"), Sample: sample.summaries()[0].data, OnePage: true,
-		List: newListFunc(s, func(_ context.Context, f caseFile) ([]actDocument[Summary], error) { return f.summaries(), nil }, func(f caseFile) (string, string) {
+		Key:        "purchase.score_summary",
+		Title:      "评分汇总表",
+		Procedures: []procedure.Kind{purchaseKind, callKind},
+		MayRead:    checkReadsEvaluation,
+		Template:   readTemplates("score_summary"),
+		Sample:     sample.summaries()[0].data,
+		OnePage:    true,
+		List: newListFunc(s, func(_ context.Context, f caseFile) ([]actDocument[Summary], error) {
+			return f.summaries(), nil
+		}, func(f caseFile) (string, string) {
 			return "", textIf(f.takesOffers() && isScored(f.Channel) && len(f.Evaluations) == 0, "开始评审以后")
 		}),
 	})
@@ -233,7 +285,12 @@ func (f caseFile) summaries() (all []actDocument[Summary]) {
 		if !isScored(e.Channel) || e.Failed {
 			continue
 		}
-		d := Summary{Head: f.commonPlaceholders(e.Act, e.Project, "供评审人员核对、签字，尚未登记"), Members: make([]string, spareRows), Priced: e.Channel != rules.Grant, Weight: e.Weight}
+		d := Summary{
+			Head:    f.commonPlaceholders(e.Act, e.Project, "供评审人员核对、签字，尚未登记"),
+			Members: make([]string, spareRows),
+			Priced:  e.Channel != rules.Grant,
+			Weight:  e.Weight,
+		}
 		if len(e.Members) > 0 {
 			d.Members = nil
 		}

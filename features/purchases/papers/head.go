@@ -26,7 +26,13 @@ func methodTerms(c rules.Channel) Words {
 	case rules.Negotiation:
 		return Words{Documents: "谈判文件", Response: "响应文件", Group: "谈判小组", Win: "成交", Report: "评审报告"}
 	case rules.SoleSource:
-		return Words{Documents: "单一来源采购文件", Response: "响应文件", Group: "协商小组", Win: "成交", Report: "协商情况记录"}
+		return Words{
+			Documents: "单一来源采购文件",
+			Response:  "响应文件",
+			Group:     "协商小组",
+			Win:       "成交",
+			Report:    "协商情况记录",
+		}
 	case rules.BelowLimit:
 		return Words{Documents: "询价通知", Response: "报价文件", Group: "比选小组", Win: "成交", Report: "比选报告"}
 	case rules.Grant:
@@ -48,11 +54,19 @@ type Head struct {
 	Lawful  bool   `doc:"适用政府采购法" help:"限额以下的采购和公益创投不适用"`
 }
 
-// commonPlaceholders returns the placeholders that all purchase documents share. a gives the document's date and round, and says
-// whether it is a draft or void. draft is the status note that a draft shows.
+// commonPlaceholders returns the placeholders that all purchase documents share. a gives the document's date and round,
+// and says whether it is a draft or void. draft is the status note that a draft shows.
 func (f caseFile) commonPlaceholders(a purchasing.Act, p purchasing.Project, draft string) Head {
-	h := Head{Words: methodTerms(p.Channel), Project: p.Title, Number: p.Number, Method: p.Channel.Label(), Buyer: f.UnitName(f.Units.StreetOf(f.Unit), a.At), Agency: p.Agency.Name,
-		Day: formatDayOf(a.At), Lawful: p.Channel != rules.BelowLimit && p.Channel != rules.Grant}
+	h := Head{
+		Words:   methodTerms(p.Channel),
+		Project: p.Title,
+		Number:  p.Number,
+		Method:  p.Channel.Label(),
+		Buyer:   f.UnitName(f.Units.StreetOf(f.Unit), a.At),
+		Agency:  p.Agency.Name,
+		Day:     formatDayOf(a.At),
+		Lawful:  p.Channel != rules.BelowLimit && p.Channel != rules.Grant,
+	}
 	if a.Round > 1 {
 		h.Project += fmt.Sprintf("（第 %d 次）", a.Round)
 	}
@@ -65,7 +79,8 @@ func (f caseFile) commonPlaceholders(a purchasing.Act, p purchasing.Project, dra
 	return h
 }
 
-// communityNames joins the names that the communities had at a.At, or returns a blank to fill in by hand if there are none.
+// communityNames joins the names that the communities had at a.At, or returns a blank to fill in by
+// hand if there are none.
 func (f caseFile) communityNames(a purchasing.Act, codes []string) string {
 	names := slicex.Map(codes, func(code string) string { return f.UnitName(code, a.At) })
 	return orBlank(strings.Join(names, "、"))
@@ -75,7 +90,8 @@ func formatServicePeriod(p purchasing.Project) string {
 	return formatDay(p.From) + "至" + formatDay(p.Until)
 }
 
-// formatClosingTime formats in Chinese when offers close and are opened, or returns blanks to fill in by hand if no day is set.
+// formatClosingTime formats in Chinese when offers close and are opened, or returns blanks to fill in by hand
+// if no day is set.
 func formatClosingTime(p purchasing.Project) string {
 	switch {
 	case p.Closes.IsZero():
@@ -91,5 +107,6 @@ func isNegotiated(c rules.Channel) bool {
 	return c == rules.Talks || c == rules.Negotiation || c == rules.SoleSource
 }
 
-// isScored reports whether a procurement method ranks offers by score, not by price alone: open tender, 磋商 and grants do.
+// isScored reports whether a procurement method ranks offers by score, not by price alone: open tender,
+// 磋商 and grants do.
 func isScored(c rules.Channel) bool { return c == rules.Tender || c == rules.Talks || c == rules.Grant }

@@ -11,14 +11,15 @@ import (
 type Issued struct {
 	Kind document.Kind
 	document.Document[any]
-	// Public is true if anybody may read it. Otherwise only the supplier with the credit code To may, or for a Reply the
-	// sender of the 质疑.
+	// Public is true if anybody may read it. Otherwise only the supplier with the credit code To may, or for a Reply
+	// the sender of the 质疑.
 	Public bool
 	To     string
 	Reply  bool
 }
 
-// Issued returns the case's documents of the given kinds that suppliers may read, without drafts, the newest of each kind last.
+// Issued returns the case's documents of the given kinds that suppliers may read, without drafts, the
+// newest of each kind last.
 func (s Source) Issued(ctx context.Context, c document.Case, kinds []document.Kind) (all []Issued, err error) {
 	f, err := s.loadCaseFile(ctx, c)
 	if err != nil {
@@ -46,7 +47,10 @@ func (s Source) Issued(ctx context.Context, c document.Case, kinds []document.Ki
 	}
 	books, err := s.loadBooks(ctx, c.Number)
 	for n, p := range f.contracts(books) {
-		add(contractKey, p.Act, p.toUntypedDocument(), Issued{Public: f.Contracts[n].Published, To: f.Contracts[n].Provider.Code})
+		add(contractKey, p.Act, p.toUntypedDocument(), Issued{
+			Public: f.Contracts[n].Published,
+			To:     f.Contracts[n].Provider.Code,
+		})
 	}
 	return all, err
 }

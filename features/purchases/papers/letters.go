@@ -33,16 +33,22 @@ type AwardLetter struct {
 // defineAwardLetter defines the letter to the winner (成交通知书): its template, sample and loader.
 func (s Source) defineAwardLetter() document.Kind {
 	return document.Define(document.Spec[AwardLetter]{
-		Key: awardLetterKey, Title: "成交通知书", Procedures: []procedure.Kind{purchaseKind},
-		Template: readTemplates("award_letter"), Sample: sample.awardLetters()[0].data, OnePage: true,
-		List: newListFunc(s, func(_ context.Context, f caseFile) ([]actDocument[AwardLetter], error) { return f.awardLetters(), nil }, func(f caseFile) (string, string) {
+		Key:        awardLetterKey,
+		Title:      "成交通知书",
+		Procedures: []procedure.Kind{purchaseKind},
+		Template:   readTemplates("award_letter"),
+		Sample:     sample.awardLetters()[0].data,
+		OnePage:    true,
+		List: newListFunc(s, func(_ context.Context, f caseFile) ([]actDocument[AwardLetter], error) {
+			return f.awardLetters(), nil
+		}, func(f caseFile) (string, string) {
 			return methodTerms(f.Channel).Win + "通知书", textIf(f.takesOffers(), "公告结果以后")
 		}),
 	})
 }
 
-// awardID returns the document id of an award letter or contract, from the purchase's round and the supplier's rank. If a rank is
-// awarded again, the earlier documents keep their ids and the new one gets a further number: 1-1, 1-1-2.
+// awardID returns the document id of an award letter or contract, from the purchase's round and the supplier's rank. If
+// a rank is awarded again, the earlier documents keep their ids and the new one gets a further number: 1-1, 1-1-2.
 func awardID[T any](earlier []actDocument[T], round, place int) string {
 	id := fmt.Sprintf("%d-%d", round, place)
 	isTaken := func(d actDocument[T]) bool { return d.id == id }
@@ -58,11 +64,25 @@ func (f caseFile) awardLetters() (all []actDocument[AwardLetter]) {
 		if a.Draft && !canReadEvaluation(f.Case) { // the winner is not public yet
 			continue
 		}
-		d := AwardLetter{Head: f.commonPlaceholders(a.Act, a.Project, "结果尚未公告，不得发出"), Winner: a.Winner.Name, Consortium: len(a.Winner.Members) > 0, Sum: formatSum(a.Winner.Final),
-			Term: formatServicePeriod(a.Project), Places: f.communityNames(a.Act, a.Communities), Signing: f.Figures["signing"], SignBy: formatDay(a.SignBy),
-			Contact: "联系人：" + orBlank(a.Contact.Name) + "；电话：" + orBlank(a.Contact.Phone), Fee: textIf(a.WinnerPays, yuan(a.AgencyFee))}
+		d := AwardLetter{
+			Head:       f.commonPlaceholders(a.Act, a.Project, "结果尚未公告，不得发出"),
+			Winner:     a.Winner.Name,
+			Consortium: len(a.Winner.Members) > 0,
+			Sum:        formatSum(a.Winner.Final),
+			Term:       formatServicePeriod(a.Project),
+			Places:     f.communityNames(a.Act, a.Communities),
+			Signing:    f.Figures["signing"],
+			SignBy:     formatDay(a.SignBy),
+			Contact:    "联系人：" + orBlank(a.Contact.Name) + "；电话：" + orBlank(a.Contact.Phone),
+			Fee:        textIf(a.WinnerPays, yuan(a.AgencyFee)),
+		}
 		title := d.Win + "通知书" + textIf(a.Place > 1, fmt.Sprintf("·第 %d 名", a.Place))
-		all = append(all, actDocument[AwardLetter]{Act: a.Act, id: awardID(all, a.Round, a.Place), title: title, data: d})
+		all = append(all, actDocument[AwardLetter]{
+			Act:   a.Act,
+			id:    awardID(all, a.Round, a.Place),
+			title: title,
+			data:  d,
+		})
 	}
 	return all
 }
@@ -84,9 +104,15 @@ type Reply struct {
 // defineReply defines the reply to a supplier's challenge (质疑答复函): its template, sample and loader.
 func (s Source) defineReply() document.Kind {
 	return document.Define(document.Spec[Reply]{
-		Key: replyKey, Title: "质疑答复函", Procedures: []procedure.Kind{challengeKind},
-		Template: readTemplates("reply"), Sample: sample.replies()[0].data, OnePage: true,
-		List: newListFunc(s, func(_ context.Context, f caseFile) ([]actDocument[Reply], error) { return f.replies(), nil }, func(caseFile) (string, string) { return "", "登记质疑以后" }),
+		Key:        replyKey,
+		Title:      "质疑答复函",
+		Procedures: []procedure.Kind{challengeKind},
+		Template:   readTemplates("reply"),
+		Sample:     sample.replies()[0].data,
+		OnePage:    true,
+		List: newListFunc(s, func(_ context.Context, f caseFile) ([]actDocument[Reply], error) {
+			return f.replies(), nil
+		}, func(caseFile) (string, string) { return "", "登记质疑以后" }),
 	})
 }
 
@@ -96,8 +122,21 @@ func (f caseFile) replies() []actDocument[Reply] {
 		return nil
 	}
 	r, reply := f.Remedy, f.Remedy.Reply
-	d := Reply{Head: f.commonPlaceholders(reply.Act, purchasing.Project{Number: r.Number, Title: r.Project, Channel: f.Channel}, "尚未答复，签发以前不得送出"),
-		By: r.By, Received: formatDay(r.Received), About: r.About, Points: nonBlankLines(r.Points), Reasons: nonBlankLines(orBlank(reply.Reasons)), Ruling: orBlank(reply.Ruling),
-		Authority: cmp.Or(reply.Authority, "本级财政部门"), Complaint: f.Figures["complaint"], ComplainBy: textIf(!reply.ComplainBy.IsZero(), formatDay(reply.ComplainBy))}
+	d := Reply{
+		Head: f.commonPlaceholders(reply.Act, purchasing.Project{
+			Number:  r.Number,
+			Title:   r.Project,
+			Channel: f.Channel,
+		}, "尚未答复，签发以前不得送出"),
+		By:         r.By,
+		Received:   formatDay(r.Received),
+		About:      r.About,
+		Points:     nonBlankLines(r.Points),
+		Reasons:    nonBlankLines(orBlank(reply.Reasons)),
+		Ruling:     orBlank(reply.Ruling),
+		Authority:  cmp.Or(reply.Authority, "本级财政部门"),
+		Complaint:  f.Figures["complaint"],
+		ComplainBy: textIf(!reply.ComplainBy.IsZero(), formatDay(reply.ComplainBy)),
+	}
 	return []actDocument[Reply]{{Act: reply.Act, id: "reply", title: "质疑答复函", data: d}}
 }

@@ -1,4 +1,5 @@
-// Package papers defines the documents (文书) of purchases and grants. They are filled from a purchasing.Dossier and the contract's book.
+// Package papers defines the documents (文书) of purchases and grants. They are filled from a purchasing.Dossier and
+// the contract's book.
 package papers
 
 import (
@@ -38,8 +39,18 @@ type Source struct {
 
 // Kinds returns the kinds of document in the order of a purchase.
 func (s Source) Kinds() []document.Kind {
-	return []document.Kind{s.defineSolicitation(), s.defineOpening(), s.defineScoreSheet(), s.defineScoreSummary(), s.defineReport(), s.defineAwardLetter(), s.defineReply(), s.defineContract(),
-		s.defineAgreement(), s.defineAcceptance()}
+	return []document.Kind{
+		s.defineSolicitation(),
+		s.defineOpening(),
+		s.defineScoreSheet(),
+		s.defineScoreSummary(),
+		s.defineReport(),
+		s.defineAwardLetter(),
+		s.defineReply(),
+		s.defineContract(),
+		s.defineAgreement(),
+		s.defineAcceptance(),
+	}
 }
 
 //go:embed templates
@@ -60,7 +71,8 @@ func readTemplates(names ...string) string {
 
 type unsentKey struct{}
 
-// WithUnsent returns a context under which document lists hold only the drafts of u's stage, filled from its unsubmitted form.
+// WithUnsent returns a context under which document lists hold only the drafts of u's stage, filled from its
+// unsubmitted form.
 func WithUnsent(ctx context.Context, u purchasing.Unsent) context.Context {
 	return context.WithValue(ctx, unsentKey{}, u)
 }
@@ -78,7 +90,8 @@ type caseFile struct {
 	page string // the address of its public page
 }
 
-// loadCaseFile returns c with its dossier and its public page's URL. The dossier includes the unsubmitted form set by WithUnsent.
+// loadCaseFile returns c with its dossier and its public page's URL. The dossier includes the unsubmitted form
+// set by WithUnsent.
 func (s Source) loadCaseFile(ctx context.Context, c document.Case) (f caseFile, err error) {
 	f.Case = c
 	if s.Page != nil {
@@ -98,9 +111,13 @@ type actDocument[T any] struct {
 }
 
 // newListFunc returns the document.Spec.List function of a kind of document. papers returns a case's documents; under
-// WithUnsent only that stage's drafts are listed. While an open case has none, waits returns the title of a placeholder and
-// what it waits for, or "" for no placeholder.
-func newListFunc[T any](s Source, papers func(context.Context, caseFile) ([]actDocument[T], error), waits func(caseFile) (title, what string)) func(context.Context, document.Case) ([]document.Document[T], error) {
+// WithUnsent only that stage's drafts are listed. While an open case has none, waits returns the title of a placeholder
+// and what it waits for, or "" for no placeholder.
+func newListFunc[T any](
+	s Source,
+	papers func(context.Context, caseFile) ([]actDocument[T], error),
+	waits func(caseFile) (title, what string),
+) func(context.Context, document.Case) ([]document.Document[T], error) {
 	return func(ctx context.Context, c document.Case) (all []document.Document[T], err error) {
 		f, err := s.loadCaseFile(ctx, c)
 		if err != nil {
@@ -119,7 +136,8 @@ func newListFunc[T any](s Source, papers func(context.Context, caseFile) ([]actD
 	}
 }
 
-// toDocument returns p's list entry, titled with round and draft or void status. Titles name nobody: a redacted archive keeps them.
+// toDocument returns p's list entry, titled with round and draft or void status. Titles name nobody: a redacted
+// archive keeps them.
 func (p actDocument[T]) toDocument() document.Document[T] {
 	var notes []string
 	if p.Round > 1 {
@@ -134,7 +152,13 @@ func (p actDocument[T]) toDocument() document.Document[T] {
 	if len(notes) > 0 {
 		p.title += "（" + strings.Join(notes, "，") + "）"
 	}
-	return document.Document[T]{ID: p.id, Title: p.title, At: p.At, Draft: p.Draft, Data: func(context.Context) (T, error) { return p.data, nil }}
+	return document.Document[T]{
+		ID:    p.id,
+		Title: p.title,
+		At:    p.At,
+		Draft: p.Draft,
+		Data:  func(context.Context) (T, error) { return p.data, nil },
+	}
 }
 
 // evaluationFields are the private fields of the forms that documents of the evaluation print.
@@ -149,10 +173,12 @@ func checkReadsEvaluation(_ context.Context, c document.Case) error {
 	if canReadEvaluation(c) {
 		return nil
 	}
-	return procedure.Errorf(procedure.Forbidden, "document.private", "开标和评审的文书，只有办理评审、定标的岗位和督查、审计能看。")
+	return procedure.Errorf(procedure.Forbidden, "document.private",
+		"开标和评审的文书，只有办理评审、定标的岗位和督查、审计能看。")
 }
 
-// takesOffers reports whether the case itself takes and evaluates offers: it is neither divided into lots nor a renewal.
+// takesOffers reports whether the case itself takes and evaluates offers: it is neither divided into
+// lots nor a renewal.
 func (f caseFile) takesOffers() bool { return !f.Divided && !f.Renewal }
 
 // Blanks stand for facts that the case lacks, and are filled by hand.

@@ -46,15 +46,20 @@ type Member struct {
 // defineReport defines the committee's report (评审报告): its template, read permission and loader.
 func (s Source) defineReport() document.Kind {
 	return document.Define(document.Spec[Report]{
-		Key: "purchase.report", Title: "评审报告", Procedures: []procedure.Kind{purchaseKind}, MayRead: checkReadsEvaluation,
-		Template: readTemplates("report"), Sample: sample.reports()[0].data,
+		Key:        "purchase.report",
+		Title:      "评审报告",
+		Procedures: []procedure.Kind{purchaseKind},
+		MayRead:    checkReadsEvaluation,
+		Template:   readTemplates("report"),
+		Sample:     sample.reports()[0].data,
 		List: newListFunc(s, s.loadReports, func(f caseFile) (string, string) {
 			return methodTerms(f.Channel).Report, textIf(f.takesOffers(), "开始评审以后")
 		}),
 	})
 }
 
-// loadReports returns a case's evaluation reports, after writing into f.Evaluations where and when each notice was published.
+// loadReports returns a case's evaluation reports, after writing into f.Evaluations where and when each
+// notice was published.
 func (s Source) loadReports(ctx context.Context, f caseFile) ([]actDocument[Report], error) {
 	for n, e := range f.Evaluations {
 		medium, day, err := s.Medium(ctx, f.Case, e.Notice)
@@ -71,9 +76,25 @@ func (s Source) loadReports(ctx context.Context, f caseFile) ([]actDocument[Repo
 // reports returns the committee's report of each evaluation.
 func (f caseFile) reports() (all []actDocument[Report]) {
 	for _, e := range f.Evaluations {
-		d := Report{Head: f.commonPlaceholders(e.Act, e.Project, "供评审人员核对、签字，尚未送交"), Scoring: scoringOf(e.Project), Announced: formatDayOf(e.Announced), Medium: orBlank(e.Medium), Closes: formatClosingTime(e.Project),
-			Place: orBlank(e.Place), Met: formatDay(e.Day), Ceiling: yuan(cmp.Or(e.Ceiling, e.Budget)), Replaced: e.Replaced, Bidders: bidderRows(e.Bids),
-			Negotiated: isNegotiated(e.Channel), Talks: nonBlankLines(e.Talks), Finals: nonBlankLines(e.Finals), Collusion: e.Collusion, Results: resultRows(e, 0), Conclusion: conclusion(e), Dissent: nonBlankLines(e.Dissent)}
+		d := Report{
+			Head:       f.commonPlaceholders(e.Act, e.Project, "供评审人员核对、签字，尚未送交"),
+			Scoring:    scoringOf(e.Project),
+			Announced:  formatDayOf(e.Announced),
+			Medium:     orBlank(e.Medium),
+			Closes:     formatClosingTime(e.Project),
+			Place:      orBlank(e.Place),
+			Met:        formatDay(e.Day),
+			Ceiling:    yuan(cmp.Or(e.Ceiling, e.Budget)),
+			Replaced:   e.Replaced,
+			Bidders:    bidderRows(e.Bids),
+			Negotiated: isNegotiated(e.Channel),
+			Talks:      nonBlankLines(e.Talks),
+			Finals:     nonBlankLines(e.Finals),
+			Collusion:  e.Collusion,
+			Results:    resultRows(e, 0),
+			Conclusion: conclusion(e),
+			Dissent:    nonBlankLines(e.Dissent),
+		}
 		if e.TieRule != "" {
 			d.Deductions = f.smallFirmTerms(e.Project)
 		}
@@ -81,7 +102,10 @@ func (f caseFile) reports() (all []actDocument[Report]) {
 			d.Day = d.Met
 		}
 		for _, m := range e.Members {
-			d.Members = append(d.Members, Member{Name: m.Name, Role: cmp.Or(textIf(m.Expert, "评审专家"), "采购人代表")})
+			d.Members = append(d.Members, Member{
+				Name: m.Name,
+				Role: cmp.Or(textIf(m.Expert, "评审专家"), "采购人代表"),
+			})
 		}
 		if len(d.Members) == 0 {
 			d.Members = make([]Member, spareRows)
@@ -91,13 +115,16 @@ func (f caseFile) reports() (all []actDocument[Report]) {
 	return all
 }
 
-// conclusion returns a report's closing paragraphs: the ranked suppliers, or that too few offers are valid, or a blank to fill in.
+// conclusion returns a report's closing paragraphs: the ranked suppliers, or that too few offers are valid, or a
+// blank to fill in.
 func conclusion(e purchasing.Evaluation) []string {
 	ranked := slices.DeleteFunc(slices.Clone(e.Bids), func(b purchasing.Bid) bool { return b.Rank == 0 })
 	slices.SortStableFunc(ranked, func(a, b purchasing.Bid) int { return a.Rank - b.Rank })
 	switch {
 	case e.Failed:
-		return []string{fmt.Sprintf("有效的响应有 %d 家，数量不足，不推荐候选供应商，本次采购终止。", len(validBids(e)))}
+		return []string{
+			fmt.Sprintf("有效的响应有 %d 家，数量不足，不推荐候选供应商，本次采购终止。", len(validBids(e))),
+		}
 	case len(ranked) == 0:
 		return []string{"推荐的候选供应商、顺序和理由：" + strings.Repeat(blank, 2)}
 	}
@@ -111,7 +138,8 @@ func conclusion(e purchasing.Evaluation) []string {
 	}
 	for _, b := range ranked {
 		rank := textIf(e.Channel != rules.SoleSource, fmt.Sprintf("第 %d 名：", b.Rank))
-		all = append(all, fmt.Sprintf("%s%s，报价 %s 元%s。", rank, b.Name, yuan(b.Final), textIf(b.Total != "", "，总分 "+b.Total)))
+		all = append(all,
+			fmt.Sprintf("%s%s，报价 %s 元%s。", rank, b.Name, yuan(b.Final), textIf(b.Total != "", "，总分 "+b.Total)))
 	}
 	if e.Tie != "" {
 		all = append(all, "并列的供应商怎样排序："+procedure.FullStop(e.Tie))

@@ -75,7 +75,8 @@ type Factor struct {
 	Kind string `doc:"评分方式" help:"评分标准，以及是客观分还是由评审人员独立打分"`
 }
 
-// scoredFactors returns p's scoring factors other than price. If a scored method has none, one factor gets all the non-price points.
+// scoredFactors returns p's scoring factors other than price. If a scored method has none, one factor gets all the
+// non-price points.
 func scoredFactors(p purchasing.Project) (all []Factor) {
 	criteria := p.Criteria
 	if len(criteria) == 0 && isScored(p.Channel) && p.Weight < 100 {
@@ -101,8 +102,11 @@ func scoringOf(p purchasing.Project) Scoring {
 // defineSolicitation defines the procurement documents (采购文件): their template, sample and loader.
 func (s Source) defineSolicitation() document.Kind {
 	return document.Define(document.Spec[Solicitation]{
-		Key: solicitationKey, Title: "采购文件", Procedures: []procedure.Kind{purchaseKind},
-		Template: readTemplates("solicitation", "clauses", "response_forms"), Sample: sample.solicitations()[0].data,
+		Key:        solicitationKey,
+		Title:      "采购文件",
+		Procedures: []procedure.Kind{purchaseKind},
+		Template:   readTemplates("solicitation", "clauses", "response_forms"),
+		Sample:     sample.solicitations()[0].data,
 		List: newListFunc(s, func(_ context.Context, f caseFile) ([]actDocument[Solicitation], error) {
 			return f.solicitations(), nil
 		}, func(caseFile) (string, string) { return "", "" }),
@@ -112,7 +116,12 @@ func (s Source) defineSolicitation() document.Kind {
 // solicitations returns each version of the procurement documents.
 func (f caseFile) solicitations() (all []actDocument[Solicitation]) {
 	for _, s := range f.Solicitations {
-		p := actDocument[Solicitation]{Act: s.Act, id: fmt.Sprintf("%d-%d", s.Round, len(s.Corrections)+1), title: methodTerms(s.Channel).Documents, data: f.solicitationData(s)}
+		p := actDocument[Solicitation]{
+			Act:   s.Act,
+			id:    fmt.Sprintf("%d-%d", s.Round, len(s.Corrections)+1),
+			title: methodTerms(s.Channel).Documents,
+			data:  f.solicitationData(s),
+		}
 		if n := len(s.Corrections); n > 0 {
 			p.title += fmt.Sprintf("·第 %d 次更正后", n)
 		} else if s.Replaced {
@@ -127,11 +136,28 @@ func (f caseFile) solicitations() (all []actDocument[Solicitation]) {
 }
 
 func (f caseFile) solicitationData(s purchasing.Solicitation) Solicitation {
-	d := Solicitation{Head: f.commonPlaceholders(s.Act, s.Project, "供审查使用，尚未发布"), Scoring: scoringOf(s.Project), Clauses: f.clauses(s.Act, s.Project, 0),
-		Budget: yuan(s.Budget), Ceiling: yuan(cmp.Or(s.Ceiling, s.Budget)), Deposit: yuan(s.Deposit), Closes: formatClosingTime(s.Project), Place: orBlank(s.Place), Page: orBlank(f.page),
-		Contact: fmt.Sprintf("联系人：%s；电话：%s；地址：%s", orBlank(s.Contact.Name), orBlank(s.Contact.Phone), orBlank(s.Contact.Address)),
-		Special: nonBlankLines(s.Qualifications), Consortia: s.Consortia, SmallFirms: f.smallFirmTerms(s.Project), Competes: s.TieRule != "", Negotiated: isNegotiated(s.Channel),
-		Challenge: f.Figures["challenge"], Signing: f.Figures["signing"], RefundLosers: f.Figures["bond_losers"], RefundWinner: f.Figures["bond_winner"]}
+	d := Solicitation{
+		Head:    f.commonPlaceholders(s.Act, s.Project, "供审查使用，尚未发布"),
+		Scoring: scoringOf(s.Project),
+		Clauses: f.clauses(s.Act, s.Project, 0),
+		Budget:  yuan(s.Budget),
+		Ceiling: yuan(cmp.Or(s.Ceiling, s.Budget)),
+		Deposit: yuan(s.Deposit),
+		Closes:  formatClosingTime(s.Project),
+		Place:   orBlank(s.Place),
+		Page:    orBlank(f.page),
+		Contact: fmt.Sprintf("联系人：%s；电话：%s；地址：%s",
+			orBlank(s.Contact.Name), orBlank(s.Contact.Phone), orBlank(s.Contact.Address)),
+		Special:      nonBlankLines(s.Qualifications),
+		Consortia:    s.Consortia,
+		SmallFirms:   f.smallFirmTerms(s.Project),
+		Competes:     s.TieRule != "",
+		Negotiated:   isNegotiated(s.Channel),
+		Challenge:    f.Figures["challenge"],
+		Signing:      f.Figures["signing"],
+		RefundLosers: f.Figures["bond_losers"],
+		RefundWinner: f.Figures["bond_winner"],
+	}
 	d.Account, d.Forfeits = strings.TrimSpace(s.DepositAccount), purchasing.ForfeitGrounds
 	d.Advance = textIf(s.AdvanceRate > 0, fmt.Sprintf("为合同金额的 %d%%，签订合同以后支付", s.AdvanceRate))
 	d.Bond = textIf(s.BondRate > 0, fmt.Sprintf("为合同金额的 %d%%", s.BondRate))
@@ -152,15 +178,22 @@ func (f caseFile) solicitationData(s purchasing.Solicitation) Solicitation {
 		if len(l.Communities) == 0 {
 			l.Communities = s.Communities
 		}
-		d.Lots = append(d.Lots, Lot{Title: l.Title, Need: nonBlankLines(l.Need), Places: f.communityNames(s.Act, l.Communities), Budget: yuan(l.Budget),
-			Deposit: yuan(l.Deposit), Ceiling: yuan(cmp.Or(l.Ceiling, l.Budget))})
+		d.Lots = append(d.Lots, Lot{
+			Title:   l.Title,
+			Need:    nonBlankLines(l.Need),
+			Places:  f.communityNames(s.Act, l.Communities),
+			Budget:  yuan(l.Budget),
+			Deposit: yuan(l.Deposit),
+			Ceiling: yuan(cmp.Or(l.Ceiling, l.Budget)),
+		})
 	}
 	if s.Agency.Name != "" {
 		payer := "采购人"
 		if s.WinnerPays {
 			payer = d.Win + "供应商"
 		}
-		d.AgencyTerms = fmt.Sprintf("电话：%s；地址：%s。代理费 %s 元，由%s支付", orBlank(s.Agency.Phone), orBlank(s.Agency.Address), orBlank(yuan(s.AgencyFee)), payer)
+		d.AgencyTerms = fmt.Sprintf("电话：%s；地址：%s。代理费 %s 元，由%s支付",
+			orBlank(s.Agency.Phone), orBlank(s.Agency.Address), orBlank(yuan(s.AgencyFee)), payer)
 	}
 	return d
 }
@@ -171,7 +204,11 @@ func announcedParts(p purchasing.Project) (parts []Part) {
 	_, term := purchasing.PaidOnce.Periods(p.From, p.Until)
 	for i, end := range ends {
 		share := cmp.Or(textIf(len(ends) == 1, "全部"), fmt.Sprintf(" %d/%d", months[i], term[0]))
-		parts = append(parts, Part{Name: fmt.Sprintf("第 %d 期", i+1), Due: formatDay(end), Sum: textIf(p.AdvanceRate > 0, "预付款以外") + "价款的" + share})
+		parts = append(parts, Part{
+			Name: fmt.Sprintf("第 %d 期", i+1),
+			Due:  formatDay(end),
+			Sum:  textIf(p.AdvanceRate > 0, "预付款以外") + "价款的" + share,
+		})
 	}
 	return parts
 }
@@ -190,10 +227,14 @@ func (f caseFile) smallFirmTerms(p purchasing.Project) (terms []string) {
 		terms = append(terms, "预留份额中，"+rules.Yuan(p.ReservedSmall)+" 元留给小型、微型企业。")
 	}
 	if p.Deduction > 0 {
-		terms = append(terms, fmt.Sprintf("小型、微型企业的报价扣除 %d%% 后参加评审，合同金额不扣除。联合体各方都是小微企业的，视同小微企业。", p.Deduction))
+		terms = append(terms, fmt.Sprintf(
+			"小型、微型企业的报价扣除 %d%% 后参加评审，合同金额不扣除。联合体各方都是小微企业的，视同小微企业。",
+			p.Deduction,
+		))
 	}
 	if p.ConsortiumDeduction > 0 {
-		terms = append(terms, fmt.Sprintf("联合体中小微企业的合同份额达到 %d%% 的，报价扣除 %d%% 后参加评审。", f.Figures["consortium_share"], p.ConsortiumDeduction))
+		terms = append(terms, fmt.Sprintf("联合体中小微企业的合同份额达到 %d%% 的，报价扣除 %d%% 后参加评审。",
+			f.Figures["consortium_share"], p.ConsortiumDeduction))
 	}
 	return terms
 }

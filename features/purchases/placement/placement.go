@@ -1,4 +1,5 @@
-// Package placement records where and when a notice appeared in an outside medium, such as the one that finance has designated.
+// Package placement records where and when a notice appeared in an outside medium, such as the one that
+// finance has designated.
 package placement
 
 import (
@@ -30,11 +31,13 @@ type Store interface {
 	// Placements returns the placements of a case, oldest first.
 	Placements(ctx context.Context, number string) ([]Placement, error)
 	PlacementsByCase(ctx context.Context, numbers []string) (map[string][]Placement, error)
-	// AddPlacement appends a placement, and notes it in the audit log under the notice's title. A known id changes nothing.
+	// AddPlacement appends a placement, and notes it in the audit log under the notice's title. A known
+	// id changes nothing.
 	AddPlacement(ctx context.Context, number, title string, p Placement) error
 }
 
-// Current returns the last placement of each notice by the notice's id, without the notices whose last record is a retraction.
+// Current returns the last placement of each notice by the notice's id, without the notices whose last
+// record is a retraction.
 func Current(all []Placement) map[string]Placement {
 	current := map[string]Placement{}
 	for _, p := range all {
@@ -61,7 +64,8 @@ func (p Placement) Check(issued, today calendar.Date) error {
 	case p.Day.After(today):
 		return procedure.Errorf(procedure.Invalid, "placement.day", "发布的日期不能晚于今天：请在发布以后再登记。")
 	case p.Day.Before(issued):
-		return procedure.Errorf(procedure.Invalid, "placement.day", "这份公告%s才形成，发布的日期不能早于那一天。请核对日期，或者是不是选错了公告。", issued.Long())
+		return procedure.Errorf(procedure.Invalid, "placement.day",
+			"这份公告%s才形成，发布的日期不能早于那一天。请核对日期，或者是不是选错了公告。", issued.Long())
 	}
 	return nil
 }
@@ -69,7 +73,8 @@ func (p Placement) Check(issued, today calendar.Date) error {
 // Link returns p.Where if it is an http or https URL without credentials or spaces, and "" otherwise.
 func (p Placement) Link() string {
 	u, err := url.Parse(p.Where)
-	if err != nil || (u.Scheme != "http" && u.Scheme != "https") || u.Hostname() == "" || u.User != nil || strings.ContainsFunc(p.Where, unicode.IsSpace) {
+	if err != nil || (u.Scheme != "http" && u.Scheme != "https") || u.Hostname() == "" || u.User != nil ||
+		strings.ContainsFunc(p.Where, unicode.IsSpace) {
 		return ""
 	}
 	return p.Where

@@ -17,7 +17,11 @@ func Evaluates(w *servertest.World) {
 	Hook(w, w.Kind.Kind, func(h *purchasing.Hooks) {
 		h.EvaluationStage = stage.Name
 		h.Standings = func(context.Context, string, []byte, time.Time) (purchasing.Standings, error) {
-			return purchasing.Standings{Criteria: []purchasing.Criterion{}, Experts: []string{}, Bidders: []purchasing.Standing{}}, nil
+			return purchasing.Standings{
+				Criteria: []purchasing.Criterion{},
+				Experts:  []string{},
+				Bidders:  []purchasing.Standing{},
+			}, nil
 		}
 	})
 }

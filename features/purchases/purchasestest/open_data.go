@@ -8,7 +8,15 @@ import (
 
 // Discloses gives the case Bought a public notice of its need.
 func Discloses(w *servertest.World) {
-	notice := purchasing.Notice{ID: Bought + "-2", At: w.Now, Step: purchasing.Planned, Buyer: "梧桐里街道", Process: Bought, Title: "助餐", Need: "每日送餐"}
+	notice := purchasing.Notice{
+		ID:      Bought + "-2",
+		At:      w.Now,
+		Step:    purchasing.Planned,
+		Buyer:   "梧桐里街道",
+		Process: Bought,
+		Title:   "助餐",
+		Need:    "每日送餐",
+	}
 	Hook(w, w.Kind.Kind, func(h *purchasing.Hooks) {
 		h.Disclose = func([]byte, []procedure.Event) (purchasing.Disclosure, error) {
 			return purchasing.Disclosure{Notices: []purchasing.Notice{notice}}, nil

@@ -50,14 +50,16 @@ func Registered(t *testing.T) (*servertest.World, string) {
 
 func registers(w *servertest.World) string {
 	w.T.Helper()
-	return servertest.Read[purchaseapi.ContractView](w.T, w.As("street").Do(http.MethodPost, "/contracts", ContractBody(w.T, nil))).ID
+	return servertest.Read[purchaseapi.ContractView](w.T,
+		w.As("street").Do(http.MethodPost, "/contracts", ContractBody(w.T, nil))).ID
 }
 
 // Confirm has a new head of the street approve a contract without a case.
 func Confirm(w *servertest.World, id string) {
 	w.T.Helper()
 	w.Hires("chief", "示例-邵街", "XW-01", procedure.StreetHead)
-	servertest.Read[purchaseapi.ContractView](w.T, w.As("chief").Do(http.MethodPost, "/contracts/"+id+"/entries", `{"review":{"seq":1,"approved":true}}`))
+	servertest.Read[purchaseapi.ContractView](w.T,
+		w.As("chief").Do(http.MethodPost, "/contracts/"+id+"/entries", `{"review":{"seq":1,"approved":true}}`))
 }
 
 // AcceptedAll is the request body that accepts the first milestone in full.
@@ -88,11 +90,20 @@ func Invites(w *servertest.World) Market {
 	kase, err := w.Case(w.T.Context(), access.Everything, Bought)
 	require.NoError(w.T, err)
 	require.Equal(w.T, "XW-01", kase.Unit, "the street must have filed the case")
-	tender := &purchasing.Tender{Title: "居家养老<b>服务</b>", Need: "送餐", Channel: "竞争性磋商", Negotiated: true, Budget: 960_000_00,
-		Rounds: []purchasing.TenderRound{{Until: calendar.Date{Year: 2026, Month: 9, Day: 22}.Start(), Taking: true, Papers: []string{"f9"}}}}
+	tender := &purchasing.Tender{
+		Title:      "居家养老<b>服务</b>",
+		Need:       "送餐",
+		Channel:    "竞争性磋商",
+		Negotiated: true,
+		Budget:     960_000_00,
+		Rounds: []purchasing.TenderRound{
+			{Until: calendar.Date{Year: 2026, Month: 9, Day: 22}.Start(), Taking: true, Papers: []string{"f9"}},
+		},
+	}
 	Hook(w, w.Kind.Kind, func(h *purchasing.Hooks) {
 		h.Tender = func([]byte, []procedure.Event) (purchasing.Tender, error) { return *tender, nil }
-		h.Registration = func(l purchasing.Letter) (procedure.Kind, json.RawMessage, error) { // a case of the world's kind
+		// a case of the world's kind
+		h.Registration = func(l purchasing.Letter) (procedure.Kind, json.RawMessage, error) {
 			raw, err := json.Marshal(l)
 			return w.Kind.Kind, raw, err
 		}
@@ -158,7 +169,14 @@ func (b *Browser) Sends(path string, fields map[string]string, files ...string) 
 
 // Registration returns a valid registration form for a credit code.
 func Registration(code string) url.Values {
-	return url.Values{"code": {code}, "name": {"示例-供应商" + code[:2]}, "contact": {"示例-岑联"}, "phone": {"010-5550100"}, "password": {servertest.Password}, "again": {servertest.Password}}
+	return url.Values{
+		"code":     {code},
+		"name":     {"示例-供应商" + code[:2]},
+		"contact":  {"示例-岑联"},
+		"phone":    {"010-5550100"},
+		"password": {servertest.Password},
+		"again":    {servertest.Password},
+	}
 }
 
 // Registers registers a supplier, uploads its mandate and returns its browser.
@@ -166,7 +184,8 @@ func (m Market) Registers(code string) *Browser {
 	m.T.Helper()
 	b := &Browser{M: m}
 	servertest.Expect(m.T, http.StatusSeeOther, b.Post("/gys/register", Registration(code)))
-	require.Equal(m.T, http.StatusSeeOther, b.Sends("/gys/unit", map[string]string{"cg": Bought}, "授权.txt:委托"+code).Code)
+	require.Equal(m.T, http.StatusSeeOther,
+		b.Sends("/gys/unit", map[string]string{"cg": Bought}, "授权.txt:委托"+code).Code)
 	return b
 }
 
@@ -175,18 +194,48 @@ func (b *Browser) Writes(about, points string) *httptest.ResponseRecorder {
 	return b.Post("/gys/cg/"+Bought+"/letter", url.Values{"about": {about}, "points": {points}})
 }
 
-// Proven adds a supplier that has written to the street and has a pending mandate and a pending reset, under fixed ids that a test path can use.
+// Proven adds a supplier that has written to the street and has a pending mandate and a pending reset, under fixed ids
+// that a test path can use.
 func Proven(w *servertest.World) {
-	m := bidding.Mandate{ID: "MANDATE", Supplier: "SUPPLIER", Name: "授权.txt", Type: "text/plain", Size: 6, SHA256: "mandate", At: w.Now}
-	who := bidding.Supplier{ID: "SUPPLIER", Code: "SUPPLIER", Name: "示例-暖阳", Contact: "示例-岑联", Phone: "13800000000", At: w.Now}
+	m := bidding.Mandate{
+		ID:       "MANDATE",
+		Supplier: "SUPPLIER",
+		Name:     "授权.txt",
+		Type:     "text/plain",
+		Size:     6,
+		SHA256:   "mandate",
+		At:       w.Now,
+	}
+	who := bidding.Supplier{
+		ID:      "SUPPLIER",
+		Code:    "SUPPLIER",
+		Name:    "示例-暖阳",
+		Contact: "示例-岑联",
+		Phone:   "13800000000",
+		At:      w.Now,
+	}
 	require.NoError(w.T, Store(w).AddSupplier(w.T.Context(), who, "hash"))
 	require.NoError(w.T, Store(w).AddMandate(w.T.Context(), m))
 	w.Blobs["mandate"] = []byte("委托")
 	Invites(w).Tender.Rounds[0].From = w.Now.Add(time.Second)
-	letter := bidding.Letter{ID: "QUESTION", Case: Bought, Supplier: who, About: purchasing.AboutQuestion, Points: "几点开标？"}
+	letter := bidding.Letter{
+		ID:       "QUESTION",
+		Case:     Bought,
+		Supplier: who,
+		About:    purchasing.AboutQuestion,
+		Points:   "几点开标？",
+	}
 	require.NoError(w.T, Store(w).AddLetter(w.T.Context(), letter, func(time.Time) time.Time { return w.Now }))
 	by := procedure.Actor{User: "street", Name: "示例-周六", Unit: "XW-01", Role: procedure.StreetOffice}
-	reset := bidding.Recovery{ID: "RESET", Code: who.Code, Secret: "hash", At: w.Now, Until: w.Now.Add(time.Hour), By: by, UnitName: "梧桐里街道办事处"}
+	reset := bidding.Recovery{
+		ID:       "RESET",
+		Code:     who.Code,
+		Secret:   "hash",
+		At:       w.Now,
+		Until:    w.Now.Add(time.Hour),
+		By:       by,
+		UnitName: "梧桐里街道办事处",
+	}
 	require.NoError(w.T, Store(w).RequestRecovery(w.T.Context(), reset))
 }
 
@@ -194,10 +243,28 @@ func Proven(w *servertest.World) {
 func With(c *servertest.Config) {
 	c.Features = append(c.Features, func(w *servertest.World) servertest.Feature {
 		a := w.App
-		safe := bidding.Safe{Store: Store(w), Blobs: a.Blobs, Key: bidding.Key{3}, Clock: func(time.Time) time.Time { return a.Clock.Now() }}
-		return purchaseapi.New(purchaseapi.Deps{TableAnswers: w.Store,
-			Access: a.Access, Cases: a.Cases, Auth: a.Auth, Reader: a.Reader, Bidding: safe, Contracts: Store(w), Committees: Store(w), Placements: Store(w), Outbox: w.Store,
-			Hooks: map[procedure.Kind]purchasing.Hooks{}, Proxies: a.Auth.Proxies, Clock: a.Clock, Logger: a.Logger})
+		safe := bidding.Safe{
+			Store: Store(w),
+			Blobs: a.Blobs,
+			Key:   bidding.Key{3},
+			Clock: func(time.Time) time.Time { return a.Clock.Now() },
+		}
+		return purchaseapi.New(purchaseapi.Deps{
+			TableAnswers: w.Store,
+			Access:       a.Access,
+			Cases:        a.Cases,
+			Auth:         a.Auth,
+			Reader:       a.Reader,
+			Bidding:      safe,
+			Contracts:    Store(w),
+			Committees:   Store(w),
+			Placements:   Store(w),
+			Outbox:       w.Store,
+			Hooks:        map[procedure.Kind]purchasing.Hooks{},
+			Proxies:      a.Auth.Proxies,
+			Clock:        a.Clock,
+			Logger:       a.Logger,
+		})
 	})
 }
 
@@ -211,12 +278,23 @@ func New(t *testing.T, change ...func(*servertest.Config)) *servertest.World {
 func AContract(number string) contracts.Terms {
 	end := calendar.Date{Year: 2027, Month: 7, Day: 31}
 	return contracts.Terms{
-		Number: number, Title: "社区助餐服务", Item: "助餐服务", Unit: "XW-01", Communities: []string{"0101"}, Channel: rules.BelowLimit,
-		Provider: contracts.Provider{Name: "示例-春晖社会工作服务中心", Code: "52510100MJ0000018W"}, Price: 10_000_00, Budget: 12_000_00,
-		Signed: calendar.Date{Year: 2026, Month: 8, Day: 1}, Term: rules.Term{From: "2026-08-01", Until: end.String()}, PayWithin: 30,
-		Funds:      []contracts.Fund{{Year: 2026, Fen: 10_000_00, Basis: "预算〔2026〕1号"}},
-		Bonds:      []contracts.Bond{{Kind: contracts.PerformanceBond, Fen: 500_00, Due: end}},
-		Milestones: []contracts.Milestone{{Name: "全年", Due: end, Items: []contracts.Item{{Name: "助餐", Standard: "每日 30 份", Fen: 10_000_00}}}},
+		Number:      number,
+		Title:       "社区助餐服务",
+		Item:        "助餐服务",
+		Unit:        "XW-01",
+		Communities: []string{"0101"},
+		Channel:     rules.BelowLimit,
+		Provider:    contracts.Provider{Name: "示例-春晖社会工作服务中心", Code: "52510100MJ0000018W"},
+		Price:       10_000_00,
+		Budget:      12_000_00,
+		Signed:      calendar.Date{Year: 2026, Month: 8, Day: 1},
+		Term:        rules.Term{From: "2026-08-01", Until: end.String()},
+		PayWithin:   30,
+		Funds:       []contracts.Fund{{Year: 2026, Fen: 10_000_00, Basis: "预算〔2026〕1号"}},
+		Bonds:       []contracts.Bond{{Kind: contracts.PerformanceBond, Fen: 500_00, Due: end}},
+		Milestones: []contracts.Milestone{
+			{Name: "全年", Due: end, Items: []contracts.Item{{Name: "助餐", Standard: "每日 30 份", Fen: 10_000_00}}},
+		},
 	}
 }
 

@@ -37,14 +37,28 @@ type failure struct {
 
 func defineAcceptance() document.Kind {
 	return document.Define(document.Spec[acceptance]{
-		Key: "small.acceptance", Title: "验收单", Procedures: []procedure.Kind{purchasing.Small}, Template: acceptanceTemplate, OnePage: true, List: listAcceptance,
-		Sample: acceptance{Purchase: samplePurchase, Approved: "3,000.00", Passed: true, Day: time.Date(2026, time.October, 18, 0, 0, 0, 0, time.UTC),
-			Final: "2,800.00", Capital: rules.CapitalYuan(2800_00), Opinion: "设备齐全，使用正常。", Clerk: "丁一"},
+		Key:        "small.acceptance",
+		Title:      "验收单",
+		Procedures: []procedure.Kind{purchasing.Small},
+		Template:   acceptanceTemplate,
+		OnePage:    true,
+		List:       listAcceptance,
+		Sample: acceptance{
+			Purchase: samplePurchase,
+			Approved: "3,000.00",
+			Passed:   true,
+			Day:      time.Date(2026, time.October, 18, 0, 0, 0, 0, time.UTC),
+			Final:    "2,800.00",
+			Capital:  rules.CapitalYuan(2800_00),
+			Opinion:  "设备齐全，使用正常。",
+			Clerk:    "丁一",
+		},
 	})
 }
 
-// listAcceptance returns the acceptance note (验收单) of a small purchase: a placeholder before its task opens, then blank,
-// completed once it has passed, and void or failed if the purchase was given up. A purchase with a contract has none.
+// listAcceptance returns the acceptance note (验收单) of a small purchase: a placeholder before its task opens,
+// then blank, completed once it has passed, and void or failed if the purchase was given up. A purchase with a
+// contract has none.
 func listAcceptance(_ context.Context, c document.Case) ([]document.Document[acceptance], error) {
 	f, err := procedure.Decode[purchasing.SmallForm](c.Form)
 	if err != nil || !f.SignedOn.IsZero() {
@@ -64,17 +78,22 @@ func listAcceptance(_ context.Context, c document.Case) ([]document.Document[acc
 			passed = nil
 		}
 	}
-	open := slices.IndexFunc(c.Tasks, func(t record.Task) bool { return t.Stage == purchasing.SmallAcceptance && t.Unfinished() })
+	open := slices.IndexFunc(c.Tasks, func(t record.Task) bool {
+		return t.Stage == purchasing.SmallAcceptance && t.Unfinished()
+	})
 	switch {
 	case open >= 0:
 		doc.Title, doc.At = "验收单（空白）", c.Tasks[open].OpenedAt
 	case passed != nil:
-		doc.At, data.Passed, data.Day, data.Opinion, data.Clerk = *passed.ClosedAt, true, f.AcceptedOn.Start(), passed.Opinion, passed.ActorName
-		data.Final, data.Capital, data.Overrun = rules.Yuan(f.Final), rules.CapitalYuan(f.Final), describeOverrun(c, f, *passed)
+		doc.At, data.Passed, data.Day, data.Opinion, data.Clerk =
+			*passed.ClosedAt, true, f.AcceptedOn.Start(), passed.Opinion, passed.ActorName
+		data.Final, data.Capital, data.Overrun =
+			rules.Yuan(f.Final), rules.CapitalYuan(f.Final), describeOverrun(c, f, *passed)
 	case c.State.Open():
 		return []document.Document[acceptance]{{WaitsFor: "批准购买以后；须签合同的，验收登记在合同里"}}, nil
 	case last != nil && f.Final > 0: // accepted, and given up afterwards
-		doc.Title, doc.At, data.Passed, data.Day, data.Clerk = "验收单（已作废）", *last.ClosedAt, true, f.AcceptedOn.Start(), last.ActorName
+		doc.Title, doc.At, data.Passed, data.Day, data.Clerk =
+			"验收单（已作废）", *last.ClosedAt, true, f.AcceptedOn.Start(), last.ActorName
 		data.Final, data.Capital = rules.Yuan(f.Final), rules.CapitalYuan(f.Final)
 		data.Opinion = "本单已作废，不得据以付款。验收以后不再购买：" + procedure.FullStop(since[len(since)-1].Opinion)
 	case len(data.Failures) > 0:
@@ -95,7 +114,9 @@ func describeOverrun(c document.Case, f purchasing.SmallForm, accepted record.Ta
 		return ""
 	}
 	text := "比批准的多 " + rules.Yuan(f.Final-f.Amount) + " 元。原因：" + procedure.FullStop(f.WhyOver)
-	if slices.ContainsFunc(c.Tasks, func(t record.Task) bool { return t.Stage == purchasing.SmallPayment && t.Seq > accepted.Seq }) {
+	if slices.ContainsFunc(c.Tasks, func(t record.Task) bool {
+		return t.Stage == purchasing.SmallPayment && t.Seq > accepted.Seq
+	}) {
 		return text + "已经重新批准。"
 	}
 	return text + "重新审批办完以前不得支付。"

@@ -35,11 +35,21 @@ type contract struct {
 func defineContract(ledger contracts.Reader) document.Kind {
 	day := time.Date(2026, time.October, 12, 0, 0, 0, 0, time.UTC)
 	return document.Define(document.Spec[contract]{
-		Key: "small.contract", Title: "小额采购合同", Procedures: []procedure.Kind{purchasing.Small}, Template: contractTemplate,
+		Key:        "small.contract",
+		Title:      "小额采购合同",
+		Procedures: []procedure.Kind{purchasing.Small},
+		Template:   contractTemplate,
 		List: func(_ context.Context, c document.Case) ([]document.Document[contract], error) {
 			return listContract(c, ledger)
 		},
-		Sample: contract{Purchase: samplePurchase, Places: "槐荫社区", From: day, Until: day.AddDate(0, 2, 0), Amount: "40,000.00", Capital: rules.CapitalYuan(40_000_00)},
+		Sample: contract{
+			Purchase: samplePurchase,
+			Places:   "槐荫社区",
+			From:     day,
+			Until:    day.AddDate(0, 2, 0),
+			Amount:   "40,000.00",
+			Capital:  rules.CapitalYuan(40_000_00),
+		},
 	})
 }
 
@@ -50,14 +60,21 @@ func listContract(c document.Case, ledger contracts.Reader) ([]document.Document
 	if err != nil {
 		return nil, err
 	}
-	data := contract{From: f.From.Start(), Until: f.LastDay().Start(), Amount: rules.Yuan(f.Amount), Capital: rules.CapitalYuan(f.Amount)}
+	data := contract{
+		From:    f.From.Start(),
+		Until:   f.LastDay().Start(),
+		Amount:  rules.Yuan(f.Amount),
+		Capital: rules.CapitalYuan(f.Amount),
+	}
 	if f.Advance > 0 {
 		data.Advance = rules.Yuan(f.Advance)
 	}
 	var doc document.Document[contract]
 	since, _ := answeredTasks(c)
 	since = slices.DeleteFunc(since, func(t record.Task) bool { return t.Stage != purchasing.SmallSigning })
-	open := slices.IndexFunc(c.Tasks, func(t record.Task) bool { return t.Stage == purchasing.SmallSigning && t.Unfinished() })
+	open := slices.IndexFunc(c.Tasks, func(t record.Task) bool {
+		return t.Stage == purchasing.SmallSigning && t.Unfinished()
+	})
 	switch {
 	case open >= 0:
 		doc.Title, doc.At = "小额采购合同（待签）", c.Tasks[open].OpenedAt
@@ -79,7 +96,8 @@ func listContract(c document.Case, ledger contracts.Reader) ([]document.Document
 	return []document.Document[contract]{doc}, nil
 }
 
-// withRegisteredTerms returns d with the number and payment period of the case's registered contract, if one is in force.
+// withRegisteredTerms returns d with the number and payment period of the case's registered contract,
+// if one is in force.
 func (d contract) withRegisteredTerms(ctx context.Context, ledger contracts.Reader, number string) (contract, error) {
 	all, err := ledger.Contracts(ctx)
 	i := slices.IndexFunc(all, func(s contracts.Summary) bool { return s.IsInForceFor(number) })

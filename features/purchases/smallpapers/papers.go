@@ -1,5 +1,5 @@
-// Package smallpapers defines the documents of a small purchase (小额采购): the comparison of quotes (比价记录), the contract and
-// the acceptance note (验收单).
+// Package smallpapers defines the documents of a small purchase (小额采购): the comparison of quotes (比价记录), the
+// contract and the acceptance note (验收单).
 package smallpapers
 
 import (
@@ -14,7 +14,8 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// Kinds returns the definitions of a small purchase's documents: the comparison of quotes, the contract and the acceptance note.
+// Kinds returns the definitions of a small purchase's documents: the comparison of quotes, the contract and
+// the acceptance note.
 func Kinds(ledger contracts.Reader) []document.Kind {
 	return []document.Kind{defineQuotes(), defineContract(ledger), defineAcceptance()}
 }
@@ -28,14 +29,26 @@ type Purchase struct {
 	Supplier string `doc:"供应商,required" help:"选定的供应商"`
 }
 
-var samplePurchase = Purchase{Street: "梧桐里街道", Title: "重阳节活动的音响租赁", Item: "活动服务", Need: "音响一套，含调试。", Supplier: "东风商行"}
-
-func commonPlaceholders(c document.Case, f purchasing.SmallForm, at time.Time) Purchase {
-	return Purchase{Street: c.UnitName(c.Units.StreetOf(c.Unit), at), Title: f.Title, Item: f.Item, Need: f.Need, Supplier: f.Supplier}
+var samplePurchase = Purchase{
+	Street:   "梧桐里街道",
+	Title:    "重阳节活动的音响租赁",
+	Item:     "活动服务",
+	Need:     "音响一套，含调试。",
+	Supplier: "东风商行",
 }
 
-// answeredTasks returns the answered tasks of the application's current version in order, without those of added signers. revision is
-// the task that submitted that version, or nil for the first version.
+func commonPlaceholders(c document.Case, f purchasing.SmallForm, at time.Time) Purchase {
+	return Purchase{
+		Street:   c.UnitName(c.Units.StreetOf(c.Unit), at),
+		Title:    f.Title,
+		Item:     f.Item,
+		Need:     f.Need,
+		Supplier: f.Supplier,
+	}
+}
+
+// answeredTasks returns the answered tasks of the application's current version in order, without those of added
+// signers. revision is the task that submitted that version, or nil for the first version.
 func answeredTasks(c document.Case) (since []record.Task, revision *record.Task) {
 	done := slices.DeleteFunc(slices.Clone(c.Tasks), func(t record.Task) bool {
 		return t.State != record.TaskDone || t.Added != "" || t.Stage == procedure.ConfirmationStage

@@ -16,7 +16,9 @@ func TestTemplates(t *testing.T) { documenttest.Check(t, Kinds(nil)...) }
 
 func TestAcceptanceNoteFollowsTheCase(t *testing.T) {
 	at := time.Date(2026, time.October, 19, 2, 0, 0, 0, time.UTC)
-	c := document.Case{Form: []byte(`{"title":"音响","supplier":"东风商行","amount":300000,"final":310000,"why_over":"加了话筒","accepted_on":"2026-10-18"}`)}
+	c := document.Case{
+		Form: []byte(`{"title":"音响","supplier":"东风商行","amount":300000,"final":310000,"why_over":"加了话筒","accepted_on":"2026-10-18"}`),
+	}
 	c.State = procedure.Executing
 	// step answers the open task, if there is one, and opens the next.
 	step := func(answer procedure.Answer, next string) string {

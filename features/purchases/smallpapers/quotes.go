@@ -34,14 +34,29 @@ type quote struct {
 
 func defineQuotes() document.Kind {
 	return document.Define(document.Spec[comparison]{
-		Key: "small.quotes", Title: "比价记录", Procedures: []procedure.Kind{purchasing.Small}, Template: quotesTemplate, OnePage: true, List: listQuotes,
-		Sample: comparison{Purchase: samplePurchase, Amount: "5,200.00", WhyChosen: "报价最低的一家当天不能送货。", Assessment: "本次 5,200.00 元，属于第二档。", Clerk: "丁一",
-			Quotes: []quote{{Name: "南山文具", Price: "5,000.00", Note: "最低"}, {Name: "东风商行", Price: "5,200.00", Note: "选定"}, {Name: "西湖广告", Price: "5,800.00", Note: ""}}},
+		Key:        "small.quotes",
+		Title:      "比价记录",
+		Procedures: []procedure.Kind{purchasing.Small},
+		Template:   quotesTemplate,
+		OnePage:    true,
+		List:       listQuotes,
+		Sample: comparison{
+			Purchase:   samplePurchase,
+			Amount:     "5,200.00",
+			WhyChosen:  "报价最低的一家当天不能送货。",
+			Assessment: "本次 5,200.00 元，属于第二档。",
+			Clerk:      "丁一",
+			Quotes: []quote{
+				{Name: "南山文具", Price: "5,000.00", Note: "最低"},
+				{Name: "东风商行", Price: "5,200.00", Note: "选定"},
+				{Name: "西湖广告", Price: "5,800.00", Note: ""},
+			},
+		},
 	})
 }
 
-// listQuotes returns the comparison of quotes (比价记录) for the current application, or nil if it has neither other quotes nor
-// a reason for their lack.
+// listQuotes returns the comparison of quotes (比价记录) for the current application, or nil if it has neither other
+// quotes nor a reason for their lack.
 func listQuotes(_ context.Context, c document.Case) ([]document.Document[comparison], error) {
 	f, err := procedure.Decode[purchasing.SmallForm](c.Form)
 	if err != nil || (len(f.Quotes) == 0 && strings.TrimSpace(f.WhyFew) == "") {
@@ -52,14 +67,24 @@ func listQuotes(_ context.Context, c document.Case) ([]document.Document[compari
 		at, clerk = *revision.ClosedAt, revision.ActorName
 	}
 	tier, _, _ := strings.Cut(f.Assessment, "\n") // the other lines are hints for the approver
-	data := comparison{Purchase: commonPlaceholders(c, f, at), Quotes: rankQuotes(f), Amount: rules.Yuan(f.Amount), WhyFew: f.WhyFew, Assessment: tier, Clerk: clerk}
+	data := comparison{
+		Purchase:   commonPlaceholders(c, f, at),
+		Quotes:     rankQuotes(f),
+		Amount:     rules.Yuan(f.Amount),
+		WhyFew:     f.WhyFew,
+		Assessment: tier,
+		Clerk:      clerk,
+	}
 	if f.PassesOverLowest() {
 		data.WhyChosen = f.WhyChosen
 	}
-	return []document.Document[comparison]{{At: at, Data: func(context.Context) (comparison, error) { return data, nil }}}, nil
+	return []document.Document[comparison]{
+		{At: at, Data: func(context.Context) (comparison, error) { return data, nil }},
+	}, nil
 }
 
-// rankQuotes returns the chosen supplier's quote and the others as table rows, cheapest first, and marks the lowest and the chosen.
+// rankQuotes returns the chosen supplier's quote and the others as table rows, cheapest first, and marks the
+// lowest and the chosen.
 func rankQuotes(f purchasing.SmallForm) (rows []quote) {
 	all := append([]purchasing.Quote{{Name: f.Supplier, Price: f.Amount}}, f.Quotes...)
 	slices.SortStableFunc(all, func(a, b purchasing.Quote) int { return cmp.Compare(a.Price, b.Price) })

@@ -29,7 +29,8 @@ func (supplierRow) TableName() string { return "suppliers" }
 // suppliersRoll names the roll whose key encrypts the suppliers' contact details.
 const suppliersRoll = "suppliers"
 
-// contactColumns returns pointers to r's contact, phone and mail fields, keyed by the label that each one's encryption is bound to.
+// contactColumns returns pointers to r's contact, phone and mail fields, keyed by the label that each one's
+// encryption is bound to.
 func (r *supplierRow) contactColumns() map[string]*string {
 	return map[string]*string{"contact " + r.ID: &r.Contact, "phone " + r.ID: &r.Phone, "mail " + r.ID: &r.Mail}
 }
@@ -44,7 +45,16 @@ func (r supplierRow) decrypt(safe *rolls.Safe) (bidding.Supplier, error) {
 			return bidding.Supplier{}, err
 		}
 	}
-	return bidding.Supplier{ID: r.ID, Code: r.Code, Name: r.Name, Contact: r.Contact, Phone: r.Phone, Mail: r.Mail, At: db.Moment(r.At), Notice: r.Notice}, nil
+	return bidding.Supplier{
+		ID:      r.ID,
+		Code:    r.Code,
+		Name:    r.Name,
+		Contact: r.Contact,
+		Phone:   r.Phone,
+		Mail:    r.Mail,
+		At:      db.Moment(r.At),
+		Notice:  r.Notice,
+	}, nil
 }
 
 func (r *supplierRow) encryptContacts(safe *rolls.Safe) error {
@@ -58,7 +68,8 @@ func (r *supplierRow) encryptContacts(safe *rolls.Safe) error {
 	return nil
 }
 
-// encryptOldSuppliers encrypts all suppliers' contact details, which must still be plaintext. It acts only if roll is suppliersRoll.
+// encryptOldSuppliers encrypts all suppliers' contact details, which must still be plaintext. It acts only if roll
+// is suppliersRoll.
 func (w *Writer) encryptOldSuppliers(tx *gorm.DB, roll string) error {
 	if roll != suppliersRoll {
 		return nil
@@ -97,9 +108,13 @@ func (r offerRow) toSealed() (bidding.Sealed, error) {
 	return bidding.Sealed{Bidder: r.Bidder, At: db.Moment(r.At), Body: r.Body}, nil
 }
 
-// findSupplier returns the decrypted supplier that matches the SQL condition where, and its password hash, or a not-found error.
-func (r *Reader) findSupplier(ctx context.Context, where, value string) (who bidding.Supplier, password string, err error) {
-	row, err := db.One[supplierRow](r.db.Read(ctx).Where(where, value), "a supplier", db.NotFound(bidding.CodeSupplier, "没有这家供应商。"))
+// findSupplier returns the decrypted supplier that matches the SQL condition where, and its password hash,
+// or a not-found error.
+func (r *Reader) findSupplier(
+	ctx context.Context, where, value string,
+) (who bidding.Supplier, password string, err error) {
+	row, err := db.One[supplierRow](r.db.Read(ctx).Where(where, value), "a supplier",
+		db.NotFound(bidding.CodeSupplier, "没有这家供应商。"))
 	if err != nil {
 		return who, "", err
 	}
@@ -135,17 +150,34 @@ func (w *Writer) AddSupplier(ctx context.Context, s bidding.Supplier, passwordHa
 	if err := db.CheckText(s.Code, s.Name, s.Contact, s.Phone, s.Mail); err != nil {
 		return err
 	}
-	row := supplierRow{ID: s.ID, Code: s.Code, Name: s.Name, Contact: s.Contact, Phone: s.Phone, Password: passwordHash, Mail: s.Mail, At: db.Micros(s.At), Notice: s.Notice}
+	row := supplierRow{
+		ID:       s.ID,
+		Code:     s.Code,
+		Name:     s.Name,
+		Contact:  s.Contact,
+		Phone:    s.Phone,
+		Password: passwordHash,
+		Mail:     s.Mail,
+		At:       db.Micros(s.At),
+		Notice:   s.Notice,
+	}
 	if err := row.encryptContacts(w.safe); err != nil {
 		return err
 	}
 	added := db.Once(w.db.Write(ctx), "code").Create(&row)
-	return db.RequireChange(added, "register a supplier", db.Conflict(bidding.CodeRegistered, "这个统一社会信用代码已经注册过。请直接登录；不是您单位注册的，请联系采购单位。"))
+	return db.RequireChange(
+		added,
+		"register a supplier",
+		db.Conflict(bidding.CodeRegistered,
+			"这个统一社会信用代码已经注册过。请直接登录；不是您单位注册的，请联系采购单位。"),
+	)
 }
 
-// withRoundLock runs f in a transaction that locks a round of offers. now is the database's time, converted by clock and read
-// once the lock is held, so a request that waited past the deadline is late.
-func (w *Writer) withRoundLock(ctx context.Context, round string, clock func(time.Time) time.Time, f func(tx *gorm.DB, now time.Time) error) error {
+// withRoundLock runs f in a transaction that locks a round of offers. now is the database's time, converted by clock
+// and read once the lock is held, so a request that waited past the deadline is late.
+func (w *Writer) withRoundLock(
+	ctx context.Context, round string, clock func(time.Time) time.Time, f func(tx *gorm.DB, now time.Time) error,
+) error {
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		row := roundRow{Name: round}
 		if err := db.Once(tx, "name").Create(&row).Error; err != nil {
@@ -163,11 +195,13 @@ func (w *Writer) withRoundLock(ctx context.Context, round string, clock func(tim
 }
 
 func lateError() error {
-	return db.Conflict(bidding.CodeLate, "已经过了截止时间，不能再递交、修改或者撤回；截止以前递交的仍然有效（政府采购货物和服务招标投标管理办法第三十三条、第三十四条）。")
+	return db.Conflict(bidding.CodeLate,
+		"已经过了截止时间，不能再递交、修改或者撤回；截止以前递交的仍然有效（政府采购货物和服务招标投标管理办法第三十三条、第三十四条）。")
 }
 
-// PutOffer stores the encrypted offer that seal returns for the time of receipt, and moves the bidder's earlier offer to the former
-// offers. It refuses from the deadline on, beyond the quota, and if the earlier offer conflicts with h.Once or h.Replaces.
+// PutOffer stores the encrypted offer that seal returns for the time of receipt, and moves the bidder's earlier offer
+// to the former offers. It refuses from the deadline on, beyond the quota, and if the earlier offer conflicts with
+// h.Once or h.Replaces.
 func (w *Writer) PutOffer(
 	ctx context.Context, h bidding.Handover, clock func(time.Time) time.Time, seal func(at time.Time) ([]byte, error),
 ) (kept bidding.Sealed, err error) {
@@ -199,7 +233,8 @@ func (w *Writer) PutOffer(
 	return kept, err
 }
 
-// DropOffer withdraws a bidder's offer by moving it to the withdrawn offers. It refuses from the deadline on, or if there is no offer.
+// DropOffer withdraws a bidder's offer by moving it to the withdrawn offers. It refuses from the deadline on, or if
+// there is no offer.
 func (w *Writer) DropOffer(ctx context.Context, h bidding.Handover, clock func(time.Time) time.Time) error {
 	return w.withRoundLock(ctx, h.Round, clock, func(tx *gorm.DB, now time.Time) error {
 		if !now.Before(h.Until) {
@@ -213,12 +248,15 @@ func (w *Writer) DropOffer(ctx context.Context, h bidding.Handover, clock func(t
 	})
 }
 
-// EndRound returns a round's encrypted offers in order of arrival, after waiting for writes in progress. It changes no offer,
-// and refuses before the deadline until.
-func (w *Writer) EndRound(ctx context.Context, round string, until time.Time, clock func(time.Time) time.Time) (offers []bidding.Sealed, err error) {
+// EndRound returns a round's encrypted offers in order of arrival, after waiting for writes in progress. It changes no
+// offer, and refuses before the deadline until.
+func (w *Writer) EndRound(
+	ctx context.Context, round string, until time.Time, clock func(time.Time) time.Time,
+) (offers []bidding.Sealed, err error) {
 	err = w.withRoundLock(ctx, round, clock, func(tx *gorm.DB, now time.Time) error {
 		if now.Before(until) {
-			return db.Conflict(bidding.CodeSealed, "响应文件到截止时间才能开启，在此以前谁也不能查看（招标投标法第二十二条、第三十六条）。")
+			return db.Conflict(bidding.CodeSealed,
+				"响应文件到截止时间才能开启，在此以前谁也不能查看（招标投标法第二十二条、第三十六条）。")
 		}
 		offers, err = db.List(tx.Where("round = ?", round).Order("at, bidder"), "the offers", offerRow.toSealed)
 		return err

@@ -20,7 +20,14 @@ import (
 // ASupplier is a supplier by its number.
 func ASupplier(n int) bidding.Supplier {
 	codes := []string{"91350100M000100Y43", "52110108MJ01234562"}
-	return bidding.Supplier{ID: fmt.Sprintf("supplier-%d", n), Code: codes[n%len(codes)], Name: fmt.Sprintf("示例-暖阳养老服务%d", n), Contact: "示例-岑联", Phone: "010-5550100", At: storetest.Now.UTC()}
+	return bidding.Supplier{
+		ID:      fmt.Sprintf("supplier-%d", n),
+		Code:    codes[n%len(codes)],
+		Name:    fmt.Sprintf("示例-暖阳养老服务%d", n),
+		Contact: "示例-岑联",
+		Phone:   "010-5550100",
+		At:      storetest.Now.UTC(),
+	}
 }
 
 // files is a place for the files of offers.
@@ -78,7 +85,8 @@ func testSuppliers(t *testing.T, b bundle) {
 	storetest.Refused(t, err, bidding.CodeSupplier)
 }
 
-// testSealedOffers: until offers are opened nothing in the database or among the files says what was offered, by whom, or for what.
+// testSealedOffers: until offers are opened nothing in the database or among the files says what was offered, by
+// whom, or for what.
 func testSealedOffers(t *testing.T, b bundle) {
 	ctx, blobs := t.Context(), &files{all: map[string][]byte{}}
 	safe := bidding.Safe{Store: b.purchaseStore, Blobs: blobs, Key: bidding.Key{7}, Clock: at(until.Add(-time.Hour))}

@@ -31,7 +31,8 @@ func (memberRow) TableName() string { return "committee_members" }
 // memberKey is the purpose of the key that names and encrypts the members of a case's committees.
 const memberKey = "gongzhi committee 1 "
 
-// decryptMember decrypts the committee member in row. For a row without a body it returns a member with only the id and meeting.
+// decryptMember decrypts the committee member in row. For a row without a body it returns a member with only
+// the id and meeting.
 func decryptMember(tx *gorm.DB, safe *rolls.Safe, row memberRow) (m committee.Member, err error) {
 	m.ID, m.Meeting = row.ID, committee.Meeting{Case: row.CaseNumber, Round: row.Round}
 	if row.Body == "" {
@@ -51,7 +52,9 @@ func decryptMember(tx *gorm.DB, safe *rolls.Safe, row memberRow) (m committee.Me
 // Members returns the decrypted members of a meeting, the earliest first.
 func (r *Reader) Members(ctx context.Context, of committee.Meeting) ([]committee.Member, error) {
 	q := r.db.Read(ctx).Where("case_number = ? AND round = ?", of.Case, of.Round).Order("place, id")
-	return db.List(q, "a committee", func(row memberRow) (committee.Member, error) { return decryptMember(r.db.Read(ctx), r.safe, row) })
+	return db.List(q, "a committee", func(row memberRow) (committee.Member, error) {
+		return decryptMember(r.db.Read(ctx), r.safe, row)
+	})
 }
 
 // Member returns the member with an id, or the zero value if there is none.
@@ -66,9 +69,11 @@ func (r *Reader) Member(ctx context.Context, id string) (committee.Member, error
 	return decryptMember(r.db.Read(ctx), r.safe, row)
 }
 
-// ChangeMember applies change to the member of that name, or to a new one, under a lock, and saves it if its history has
-// grown. The audit log, which administrators read, gets neither the member's full name nor the marks.
-func (w *Writer) ChangeMember(ctx context.Context, of committee.Meeting, name string, change func(*committee.Member) error) (m committee.Member, err error) {
+// ChangeMember applies change to the member of that name, or to a new one, under a lock, and saves it if its history
+// has grown. The audit log, which administrators read, gets neither the member's full name nor the marks.
+func (w *Writer) ChangeMember(
+	ctx context.Context, of committee.Meeting, name string, change func(*committee.Member) error,
+) (m committee.Member, err error) {
 	if err := db.CheckText(name); err != nil {
 		return m, err
 	}
@@ -104,20 +109,27 @@ func (w *Writer) ChangeMember(ctx context.Context, of committee.Meeting, name st
 		if err != nil {
 			return fmt.Errorf("save a member of a committee: %w", err)
 		}
-		return core.Audit(tx, record.AuditEntry{Kind: record.AuditSupplier, What: "评审：" + m.History[before].What, Thing: of.Case, Name: identity.MaskName(m.Name)})
+		return core.Audit(tx, record.AuditEntry{
+			Kind:  record.AuditSupplier,
+			What:  "评审：" + m.History[before].What,
+			Thing: of.Case,
+			Name:  identity.MaskName(m.Name),
+		})
 	})
 	return m, err
 }
 
-// lockMember locks a member's row, which it inserts if there is none. It refuses beyond committee.MaxMembers, and while a
-// command of the case is pending, because that command may submit the report with the marks as they were.
+// lockMember locks a member's row, which it inserts if there is none. It refuses beyond committee.MaxMembers, and while
+// a command of the case is pending, because that command may submit the report with the marks as they were.
 func lockMember(tx *gorm.DB, of committee.Meeting, id string) (row memberRow, err error) {
 	row = memberRow{ID: id, CaseNumber: of.Case, Round: of.Round}
-	if err := tx.Model(&memberRow{}).Where("case_number = ? AND round = ? AND id <> ?", of.Case, of.Round, id).Count(&row.Place).Error; err != nil {
+	if err := tx.Model(&memberRow{}).Where("case_number = ? AND round = ? AND id <> ?", of.Case, of.Round, id).
+		Count(&row.Place).Error; err != nil {
 		return row, fmt.Errorf("count a committee: %w", err)
 	}
 	if row.Place >= committee.MaxMembers {
-		return row, db.Conflict(committee.CodeMember, "这次评审已经登记了 %d 人，不能再增加。其他人请用纸质评分表。", committee.MaxMembers)
+		return row, db.Conflict(committee.CodeMember, "这次评审已经登记了 %d 人，不能再增加。其他人请用纸质评分表。",
+			committee.MaxMembers)
 	}
 	if err := db.Once(tx, "id").Create(&row).Error; err != nil {
 		return row, fmt.Errorf("add a member of a committee: %w", err)
@@ -126,11 +138,13 @@ func lockMember(tx *gorm.DB, of committee.Meeting, id string) (row memberRow, er
 		return row, fmt.Errorf("lock a member of a committee: %w", err)
 	}
 	var pending int64
-	if err := tx.Table("commands").Where("state = ? AND case_number = ?", string(record.CommandPending), of.Case).Count(&pending).Error; err != nil {
+	if err := tx.Table("commands").Where("state = ? AND case_number = ?", string(record.CommandPending), of.Case).
+		Count(&pending).Error; err != nil {
 		return row, fmt.Errorf("count pending commands: %w", err)
 	}
 	if pending > 0 {
-		return row, db.Conflict(committee.CodeSending, "这个办件有一项操作正在处理，可能是送交评审报告。刚才的内容没有保存，请稍后再试。")
+		return row, db.Conflict(committee.CodeSending,
+			"这个办件有一项操作正在处理，可能是送交评审报告。刚才的内容没有保存，请稍后再试。")
 	}
 	return row, nil
 }

@@ -35,7 +35,10 @@ func testCommittee(t *testing.T, b bundle) {
 	require.NoError(t, b.Store.ReadDB().Read(ctx).Raw("SELECT body FROM committee_members").Scan(&body).Error)
 	require.NotContains(t, body, "岑评")
 
-	_, _, err = b.Store.SubmitCommand(ctx, record.Command{Request: "digest", Command: procedure.Command{ID: "report", Case: meeting.Case, Action: procedure.ActAnswer, At: until}})
+	_, _, err = b.Store.SubmitCommand(ctx, record.Command{
+		Request: "digest",
+		Command: procedure.Command{ID: "report", Case: meeting.Case, Action: procedure.ActAnswer, At: until},
+	})
 	require.NoError(t, err)
 	_, err = b.ChangeMember(ctx, meeting, "示例-岑评", invite)
 	require.Equal(t, committee.CodeSending, procedure.AsError(err).Code)

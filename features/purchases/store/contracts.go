@@ -40,7 +40,9 @@ func (entryRow) TableName() string { return "contract_entries" }
 // Contracts returns the summaries of all contracts, most recently signed first.
 func (r *Reader) Contracts(ctx context.Context) ([]contracts.Summary, error) {
 	q := r.db.Read(ctx).Order("signed DESC, id")
-	return db.List(q, "the contracts", func(r contractRow) (contracts.Summary, error) { return db.Decode[contracts.Summary](r.Summary) })
+	return db.List(q, "the contracts", func(r contractRow) (contracts.Summary, error) {
+		return db.Decode[contracts.Summary](r.Summary)
+	})
 }
 
 // UnfinishedContracts returns the contracts that are neither finished nor void: those of a case, or with "" all.
@@ -61,10 +63,13 @@ func (r *Reader) UnfinishedContracts(ctx context.Context, number string) ([]cont
 // VoidContracts returns the void contracts of a buyer.
 func (r *Reader) VoidContracts(ctx context.Context, unit string) ([]contracts.Summary, error) {
 	q := r.db.Read(ctx).Where(`unit = ? AND summary LIKE '%"void":true%'`, unit).Order("number")
-	return db.List(q, "the void contracts", func(r contractRow) (contracts.Summary, error) { return db.Decode[contracts.Summary](r.Summary) })
+	return db.List(q, "the void contracts", func(r contractRow) (contracts.Summary, error) {
+		return db.Decode[contracts.Summary](r.Summary)
+	})
 }
 
-// Contract returns a contract's book up to the first entry that was altered in the database. It fails if that is the first entry.
+// Contract returns a contract's book up to the first entry that was altered in the database. It fails if that
+// is the first entry.
 func (r *Reader) Contract(ctx context.Context, id string) (*contracts.Book, error) {
 	row, err := db.One[contractRow](r.db.Read(ctx).Where("id = ?", id), "a contract", noContractError())
 	if err != nil {
@@ -83,7 +88,8 @@ func alteredContractError() error {
 	return db.Conflict(contracts.CodeBroken, "这份合同的记录在数据库里被改动过。请联系系统管理员，用备份核对。")
 }
 
-// loadBook builds a contract's book from its entries. It stops where their hash chain breaks, and sets Book.Broken to that entry.
+// loadBook builds a contract's book from its entries. It stops where their hash chain breaks, and sets
+// Book.Broken to that entry.
 func loadBook(tx *gorm.DB, row contractRow) (*contracts.Book, error) {
 	var rows []entryRow
 	if err := tx.Where("contract = ?", row.ID).Order("seq").Find(&rows).Error; err != nil {
@@ -94,7 +100,9 @@ func loadBook(tx *gorm.DB, row contractRow) (*contracts.Book, error) {
 		head = rows[whole].Chain
 		whole++
 	}
-	entries, err := db.Convert(rows[:whole], func(r entryRow) (contracts.Entry, error) { return db.Decode[contracts.Entry](r.Body) })
+	entries, err := db.Convert(rows[:whole], func(r entryRow) (contracts.Entry, error) {
+		return db.Decode[contracts.Entry](r.Body)
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -114,9 +122,12 @@ func chainHash(before, body string) string {
 	return db.Hash([]byte(before + "\n" + body))
 }
 
-// WriteContract validates e, appends it to contract id (e.Agreed creates it) and returns the book; a repeated entry changes nothing. It
-// refuses an altered book, a number or voucher that the buyer has used, and what store.LockClaims refuses of the claims in ctx.
-func (w *Writer) WriteContract(ctx context.Context, id string, e contracts.Entry, l contracts.Limits, today calendar.Date) (b *contracts.Book, err error) {
+// WriteContract validates e, appends it to contract id (e.Agreed creates it) and returns the book; a repeated entry
+// changes nothing. It refuses an altered book, a number or voucher that the buyer has used, and what store.LockClaims
+// refuses of the claims in ctx.
+func (w *Writer) WriteContract(
+	ctx context.Context, id string, e contracts.Entry, l contracts.Limits, today calendar.Date,
+) (b *contracts.Book, err error) {
 	err = w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if e.Agreed != nil {
 			begun := contractRow{ID: id, Unit: e.Agreed.Unit, Number: e.Agreed.Number}
@@ -188,7 +199,8 @@ func lockOthers(tx *gorm.DB, id string, e contracts.Entry) ([]contractRow, error
 	return slices.DeleteFunc(rows, func(r contractRow) bool { return r.ID == id }), nil
 }
 
-// saveLastEntry stores b's last entry, chained to the previous hash head, and updates row. A void contract's number becomes free.
+// saveLastEntry stores b's last entry, chained to the previous hash head, and updates row. A void contract's
+// number becomes free.
 func saveLastEntry(tx *gorm.DB, row contractRow, b *contracts.Book, head string) error {
 	last := b.Entries[len(b.Entries)-1]
 	body, err := db.Encode(last)

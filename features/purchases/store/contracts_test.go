@@ -16,12 +16,20 @@ import (
 	"gongzhi/store/storetest"
 )
 
-// testContracts: what is written into a contract is there once, whole, and never too much, also when many write at the same moment.
+// testContracts: what is written into a contract is there once, whole, and never too much, also when many write
+// at the same moment.
 func testContracts(t *testing.T, b bundle) {
 	ctx, today := t.Context(), calendar.DateOf(storetest.Now)
 	l, err := contracts.LoadLimits(rules.District{})
 	require.NoError(t, err)
-	by := procedure.Actor{User: "zhou", Name: "示例-周六", Unit: "XW-01", Role: procedure.StreetOffice, For: "wu", ForName: "示例-吴七"}
+	by := procedure.Actor{
+		User:    "zhou",
+		Name:    "示例-周六",
+		Unit:    "XW-01",
+		Role:    procedure.StreetOffice,
+		For:     "wu",
+		ForName: "示例-吴七",
+	}
 	write := func(id, key string, e contracts.Entry) error {
 		e.Key, e.By, e.At = key, by, storetest.Now.UTC()
 		_, err := b.WriteContract(ctx, id, e, l, today)
@@ -41,12 +49,24 @@ func testContracts(t *testing.T, b bundle) {
 	bad := purchasestest.AContract("HT\x00")
 	storetest.Refused(t, write("c4", "k1", contracts.Entry{Agreed: &bad}), db.CodeText)
 
-	accepted := contracts.Entry{Acceptance: &contracts.Acceptance{Milestone: 1, Day: today, WhyEarly: "次数已经做完", Items: []contracts.Judged{{Item: 1, Verdict: contracts.Passed}},
-		Asked: 20, Satisfied: 19, Opinion: "菜可以再软一些", PayBy: today.AddDays(30)}}
+	accepted := contracts.Entry{
+		Acceptance: &contracts.Acceptance{
+			Milestone: 1,
+			Day:       today,
+			WhyEarly:  "次数已经做完",
+			Items:     []contracts.Judged{{Item: 1, Verdict: contracts.Passed}},
+			Asked:     20,
+			Satisfied: 19,
+			Opinion:   "菜可以再软一些",
+			PayBy:     today.AddDays(30),
+		},
+	}
 	require.NoError(t, write("c1", "k3", accepted))
 	refused := storetest.Race(8, func(i int) error {
 		voucher := string(rune('A' + i))
-		return write("c1", "pay"+voucher, contracts.Entry{Payment: &contracts.Payment{Milestone: 1, Fen: 4_000_00, Day: today, Voucher: voucher}})
+		return write("c1", "pay"+voucher, contracts.Entry{
+			Payment: &contracts.Payment{Milestone: 1, Fen: 4_000_00, Day: today, Voucher: voucher},
+		})
 	})
 	require.Len(t, storetest.Winners(t, refused, contracts.CodeAbove), 2, "two of 4,000 fit into 10,000")
 	unfinished, err := b.UnfinishedContracts(ctx, "")
@@ -93,7 +113,9 @@ func testContracts(t *testing.T, b bundle) {
 	refused = storetest.Race(4, func(i int) error { // one voucher, in two books at the same moment
 		id := []string{"c1", "c6"}[i%2]
 		voucher := []string{"P-1", "p-1", "Ｐ－１", "P-1 "}[i]
-		return write(id, "pay"+voucher, contracts.Entry{Payment: &contracts.Payment{Milestone: 1, Fen: 1, Day: today, Voucher: voucher}})
+		return write(id, "pay"+voucher, contracts.Entry{
+			Payment: &contracts.Payment{Milestone: 1, Fen: 1, Day: today, Voucher: voucher},
+		})
 	})
 	twice := slices.DeleteFunc(refused, func(err error) bool { return err == nil })
 	require.Len(t, twice, 3)

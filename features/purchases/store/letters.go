@@ -45,11 +45,19 @@ func (r *Reader) Letters(ctx context.Context, number string) ([]bidding.Letter, 
 	q := r.db.Read(ctx).Where("case_number = ?", number).Order("at, id")
 	return db.List(q, "the letters", func(l letterRow) (bidding.Letter, error) {
 		who, _, err := r.SupplierByID(ctx, l.Supplier)
-		return bidding.Letter{ID: l.ID, Case: l.CaseNumber, Supplier: who, About: purchasing.LetterAbout(l.About), Points: l.Points, At: db.Moment(l.At)}, err
+		return bidding.Letter{
+			ID:       l.ID,
+			Case:     l.CaseNumber,
+			Supplier: who,
+			About:    purchasing.LetterAbout(l.About),
+			Points:   l.Points,
+			At:       db.Moment(l.At),
+		}, err
 	})
 }
 
-// AddLetter stores a supplier's letter, dated by the database's clock, unless its id exists. It refuses beyond the quotas.
+// AddLetter stores a supplier's letter, dated by the database's clock, unless its id exists. It refuses
+// beyond the quotas.
 func (w *Writer) AddLetter(ctx context.Context, l bidding.Letter, clock func(time.Time) time.Time) error {
 	if err := db.CheckText(l.Case, l.Points); err != nil {
 		return err
@@ -67,20 +75,30 @@ func (w *Writer) AddLetter(ctx context.Context, l bidding.Letter, clock func(tim
 			return nil
 		}
 		if len(before) >= bidding.MaxLetters {
-			return db.Conflict(bidding.CodeLetters, "您对这次采购已经发了 %d 封来函。还有问题的，请直接联系采购单位。", len(before))
+			return db.Conflict(bidding.CodeLetters, "您对这次采购已经发了 %d 封来函。还有问题的，请直接联系采购单位。",
+				len(before))
 		}
 		var all int64
 		if err := tx.Model(&letterRow{}).Where("case_number = ?", l.Case).Count(&all).Error; err != nil {
 			return fmt.Errorf("count the letters: %w", err)
 		}
 		if all >= bidding.CaseLetters && len(before) >= bidding.ReservedLetters {
-			return db.Conflict(bidding.CodeLetters, "这次采购的来函已有 %d 封，每家单位只能发 %d 封。还有问题的，请书面交给采购单位。", bidding.CaseLetters, bidding.ReservedLetters)
+			return db.Conflict(bidding.CodeLetters,
+				"这次采购的来函已有 %d 封，每家单位只能发 %d 封。还有问题的，请书面交给采购单位。",
+				bidding.CaseLetters, bidding.ReservedLetters)
 		}
 		now, err := w.db.Clock(tx, clock)
 		if err != nil {
 			return err
 		}
-		row := letterRow{ID: l.ID, CaseNumber: l.Case, Supplier: who.ID, About: string(l.About), Points: l.Points, At: db.Micros(now)}
+		row := letterRow{
+			ID:         l.ID,
+			CaseNumber: l.Case,
+			Supplier:   who.ID,
+			About:      string(l.About),
+			Points:     l.Points,
+			At:         db.Micros(now),
+		}
 		return db.ErrorOf(db.Once(tx, "id").Create(&row), "keep a letter")
 	})
 }

@@ -38,7 +38,11 @@ func (w *Writer) SetOpenDataPrefix(ctx context.Context, district, prefix string)
 		if err := db.Replace(tx, "id").Create(&settingRow{prefixSettingKey(district), prefix}).Error; err != nil {
 			return fmt.Errorf("set the prefix of open data: %w", err)
 		}
-		return core.Audit(tx, record.AuditEntry{Kind: record.AuditUnit, What: "设置开放数据前缀", Thing: district,
-			Changes: []record.AuditChange{{Name: "前缀", Before: old.Value, After: prefix}}})
+		return core.Audit(tx, record.AuditEntry{
+			Kind:    record.AuditUnit,
+			What:    "设置开放数据前缀",
+			Thing:   district,
+			Changes: []record.AuditChange{{Name: "前缀", Before: old.Value, After: prefix}},
+		})
 	})
 }

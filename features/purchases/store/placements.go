@@ -51,7 +51,8 @@ func (r *Reader) PlacementsByCase(ctx context.Context, numbers []string) (map[st
 	return byCase, nil
 }
 
-// AddPlacement stores where a notice of case number was published, and audits that under its title. A known p.ID changes nothing.
+// AddPlacement stores where a notice of case number was published, and audits that under its title. A known
+// p.ID changes nothing.
 func (w *Writer) AddPlacement(ctx context.Context, number, title string, p placement.Placement) error {
 	if err := db.CheckText(p.Medium, p.Where, p.Why); err != nil {
 		return err
@@ -69,7 +70,12 @@ func (w *Writer) AddPlacement(ctx context.Context, number, title string, p place
 		if err := db.ErrorOf(added, "add a placement"); err != nil || added.RowsAffected == 0 {
 			return err
 		}
-		return core.Audit(tx, record.AuditEntry{Kind: record.AuditOperation, What: "登记公告的发布情况", Thing: number, Name: title,
-			Changes: []record.AuditChange{{Name: "发布情况", After: p.Text()}}})
+		return core.Audit(tx, record.AuditEntry{
+			Kind:    record.AuditOperation,
+			What:    "登记公告的发布情况",
+			Thing:   number,
+			Name:    title,
+			Changes: []record.AuditChange{{Name: "发布情况", After: p.Text()}},
+		})
 	})
 }

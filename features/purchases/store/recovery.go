@@ -44,7 +44,13 @@ func saveRecovery(tx *gorm.DB, r bidding.Recovery) error {
 	if err != nil {
 		return err
 	}
-	result := db.Replace(tx, "id").Create(&recoveryRow{ID: r.ID, Code: r.Code, At: db.Micros(r.At), Secret: r.Secret, Body: body})
+	result := db.Replace(tx, "id").Create(&recoveryRow{
+		ID:     r.ID,
+		Code:   r.Code,
+		At:     db.Micros(r.At),
+		Secret: r.Secret,
+		Body:   body,
+	})
 	return db.ErrorOf(result, "save a password reset")
 }
 
@@ -52,7 +58,8 @@ func listRecoveries(query *gorm.DB) ([]bidding.Recovery, error) {
 	return db.List(query.Order("at, id"), "password resets", recoveryRow.toRecovery)
 }
 
-// voidCodes invalidates all of a supplier's password reset codes: the one sent to it, and those that officials have requested.
+// voidCodes invalidates all of a supplier's password reset codes: the one sent to it, and those that
+// officials have requested.
 func voidCodes(tx *gorm.DB, who supplierRow) error {
 	if err := tx.Where("supplier = ?", who.ID).Delete(&resetRow{}).Error; err != nil {
 		return fmt.Errorf("void a sent reset code: %w", err)
@@ -60,7 +67,8 @@ func voidCodes(tx *gorm.DB, who supplierRow) error {
 	return db.ErrorOf(tx.Model(&recoveryRow{}).Where("code = ?", who.Code).Update("secret", ""), "void reset codes")
 }
 
-// setPassword sets a supplier's password hash, voids all its reset codes, and then saves r. The caller must have locked the supplier.
+// setPassword sets a supplier's password hash, voids all its reset codes, and then saves r. The caller must have
+// locked the supplier.
 func setPassword(tx *gorm.DB, who supplierRow, hash string, r bidding.Recovery) error {
 	if err := tx.Model(&supplierRow{}).Where("id = ?", who.ID).Update("password", hash).Error; err != nil {
 		return fmt.Errorf("set the password of a supplier: %w", err)
@@ -71,7 +79,8 @@ func setPassword(tx *gorm.DB, who supplierRow, hash string, r bidding.Recovery) 
 	return saveRecovery(tx, r)
 }
 
-// lockSupplier locks and returns the supplier that matches the SQL condition where. If none does, it returns a zero row and nil.
+// lockSupplier locks and returns the supplier that matches the SQL condition where. If none does, it returns a
+// zero row and nil.
 func lockSupplier(tx *gorm.DB, where, value string) (row supplierRow, err error) {
 	result := db.ForUpdate(tx).Where(where, value).Limit(1).Find(&row)
 	return row, db.ErrorOf(result, "lock a supplier")
@@ -90,7 +99,8 @@ func (r *Reader) RecoveriesSince(ctx context.Context, since time.Time) ([]biddin
 	return listRecoveries(r.db.Read(ctx).Where("at >= ?", db.Micros(since)))
 }
 
-// RequestRecovery stores and audits a request to reset a supplier's password, and voids that street's unconfirmed earlier requests.
+// RequestRecovery stores and audits a request to reset a supplier's password, and voids that street's unconfirmed
+// earlier requests.
 func (w *Writer) RequestRecovery(ctx context.Context, r bidding.Recovery) error {
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if _, err := lockSupplier(tx, "code = ?", r.Code); err != nil {
@@ -111,13 +121,19 @@ func (w *Writer) RequestRecovery(ctx context.Context, r bidding.Recovery) error 
 		if err := saveRecovery(tx, r); err != nil {
 			return err
 		}
-		return core.Audit(tx, record.AuditEntry{Kind: record.AuditSupplier, What: "申请重设供应商的密码", Thing: r.Code})
+		return core.Audit(tx, record.AuditEntry{
+			Kind:  record.AuditSupplier,
+			What:  "申请重设供应商的密码",
+			Thing: r.Code,
+		})
 	})
 }
 
-// DecideRecovery stores and audits the decision on a password reset. A confirmation replaces the password by unusableHash,
-// and voids the supplier's other codes.
-func (w *Writer) DecideRecovery(ctx context.Context, r bidding.Recovery, d bidding.Decision, now time.Time, unusableHash string) (bidding.Recovery, error) {
+// DecideRecovery stores and audits the decision on a password reset. A confirmation replaces the password by
+// unusableHash, and voids the supplier's other codes.
+func (w *Writer) DecideRecovery(
+	ctx context.Context, r bidding.Recovery, d bidding.Decision, now time.Time, unusableHash string,
+) (bidding.Recovery, error) {
 	if err := db.CheckText(d.Why); err != nil {
 		return r, err
 	}
@@ -136,7 +152,12 @@ func (w *Writer) DecideRecovery(ctx context.Context, r bidding.Recovery, d biddi
 		if r, err = r.Decide(d, now); err != nil {
 			return err
 		}
-		entry := record.AuditEntry{Kind: record.AuditSupplier, What: "不同意重设供应商的密码", Thing: r.Code, Changes: []record.AuditChange{{Name: "申请人", After: r.By.Name}}}
+		entry := record.AuditEntry{
+			Kind:    record.AuditSupplier,
+			What:    "不同意重设供应商的密码",
+			Thing:   r.Code,
+			Changes: []record.AuditChange{{Name: "申请人", After: r.By.Name}},
+		}
 		if r.Confirmed {
 			entry.What, entry.Name = "同意重设供应商的密码", who.Name
 			err = setPassword(tx, who, unusableHash, r)
@@ -153,18 +174,23 @@ func (w *Writer) DecideRecovery(ctx context.Context, r bidding.Recovery, d biddi
 
 // Reset returns the reset code that was last sent to a supplier. Its Code is empty if there is none.
 func (r *Reader) Reset(ctx context.Context, supplier string) (bidding.Reset, error) {
-	row, _, err := db.Optional[resetRow](r.db.Read(ctx).Where("supplier = ? AND by_name = ''", supplier), "a code for a new password")
+	row, _, err := db.Optional[resetRow](r.db.Read(ctx).Where("supplier = ? AND by_name = ''", supplier),
+		"a code for a new password")
 	return bidding.Reset{Code: row.Code, Until: db.Moment(row.Until)}, err
 }
 
 // SaveReset stores a supplier's reset code, replacing any earlier one.
 func (w *Writer) SaveReset(ctx context.Context, supplier string, r bidding.Reset) error {
-	result := db.Replace(w.db.Write(ctx), "supplier").Create(&resetRow{Supplier: supplier, Code: r.Code, Until: db.Micros(r.Until)})
+	result := db.Replace(w.db.Write(ctx), "supplier").Create(&resetRow{
+		Supplier: supplier,
+		Code:     r.Code,
+		Until:    db.Micros(r.Until),
+	})
 	return db.ErrorOf(result, "keep a code for a new password")
 }
 
-// ResetPassword sets a supplier's password, records the reset r, and voids all the supplier's codes. It refuses unless r.Secret
-// is still stored; it does not check the code's expiry.
+// ResetPassword sets a supplier's password, records the reset r, and voids all the supplier's codes. It refuses unless
+// r.Secret is still stored; it does not check the code's expiry.
 func (w *Writer) ResetPassword(ctx context.Context, r bidding.Recovery, passwordHash string) error {
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		who, err := lockSupplier(tx, "code = ?", r.Code)

@@ -1,5 +1,5 @@
-// Package store persists purchases: suppliers, their encrypted offers and letters, and contracts with their append-only entries. It has no
-// key for offers.
+// Package store persists purchases: suppliers, their encrypted offers and letters, and contracts with their append-only
+// entries. It has no key for offers.
 package store
 
 import (

@@ -12,8 +12,8 @@ import (
 	"gongzhi/store/storetest"
 )
 
-// testWithdrawnOffers: of an offer that was replaced or taken back the record stays; its files are deleted when their time has come, and those of the
-// offer that stands are not.
+// testWithdrawnOffers: of an offer that was replaced or taken back the record stays; its files are deleted when their
+// time has come, and those of the offer that stands are not.
 func testWithdrawnOffers(t *testing.T, b bundle) {
 	ctx, blobs := t.Context(), &files{all: map[string][]byte{}}
 	came := until.Add(-time.Hour)
@@ -103,7 +103,14 @@ func testSupplierPassword(t *testing.T, b bundle) {
 	require.Equal(t, "new", password())
 	require.Empty(t, storetest.AuditLines(t, b.Bundle, record.AuditFilter{}), "no official took part")
 
-	asked := bidding.Recovery{ID: "r1", Code: who.Code, Secret: "given", At: storetest.Now, Until: until, By: procedure.Actor{User: "u1", Name: "示例-周六", Unit: "XW-01"}}
+	asked := bidding.Recovery{
+		ID:     "r1",
+		Code:   who.Code,
+		Secret: "given",
+		At:     storetest.Now,
+		Until:  until,
+		By:     procedure.Actor{User: "u1", Name: "示例-周六", Unit: "XW-01"},
+	}
 	require.NoError(t, b.RequestRecovery(ctx, asked))
 	for later, want := range map[time.Duration]int{0: 2, time.Second: 0} {
 		recent, err := b.RecoveriesSince(ctx, storetest.Now.Add(later))
@@ -134,12 +141,22 @@ func testMandate(t *testing.T, b bundle) {
 	m := none.Last()
 	require.Equal(t, bidding.Unproven, m.Trust())
 	for i, id := range []string{"m1", "m2"} {
-		require.NoError(t, b.AddMandate(ctx, bidding.Mandate{ID: id, Supplier: who.ID, Name: "授权.pdf", SHA256: id, At: storetest.Now.Add(time.Duration(i) * time.Hour).UTC()}))
+		require.NoError(t, b.AddMandate(ctx, bidding.Mandate{
+			ID:       id,
+			Supplier: who.ID,
+			Name:     "授权.pdf",
+			SHA256:   id,
+			At:       storetest.Now.Add(time.Duration(i) * time.Hour).UTC(),
+		}))
 	}
 	_, err = b.JudgeMandate(ctx, who.ID, "m3", bidding.Verdict{Confirmed: true, By: "示例-周六", At: storetest.Now.UTC()})
 	storetest.Refused(t, err, bidding.CodeMandate)
 	for range 2 {
-		m, err = b.JudgeMandate(ctx, who.ID, "m2", bidding.Verdict{Confirmed: true, By: "示例-周六", At: storetest.Now.UTC()})
+		m, err = b.JudgeMandate(ctx, who.ID, "m2", bidding.Verdict{
+			Confirmed: true,
+			By:        "示例-周六",
+			At:        storetest.Now.UTC(),
+		})
 		require.NoError(t, err)
 		require.Len(t, m.Verdicts, 1)
 	}

@@ -65,11 +65,14 @@ func (r *Reader) Suppliers(ctx context.Context) ([]bidding.Known, error) {
 		m, err := last[s.ID].toMandate()
 		return bidding.Known{Supplier: who, Mandate: m}, err
 	})
-	slices.SortStableFunc(all, func(a, b bidding.Known) int { return cmp.Compare(b.Mandate.At.UnixMicro(), a.Mandate.At.UnixMicro()) })
+	slices.SortStableFunc(all, func(a, b bidding.Known) int {
+		return cmp.Compare(b.Mandate.At.UnixMicro(), a.Mandate.At.UnixMicro())
+	})
 	return all, err
 }
 
-// AddMandate stores a supplier's mandate, and refuses beyond the quota. It does nothing if the mandate in force has the same file.
+// AddMandate stores a supplier's mandate, and refuses beyond the quota. It does nothing if the mandate in force
+// has the same file.
 func (w *Writer) AddMandate(ctx context.Context, m bidding.Mandate) error {
 	if err := db.CheckText(m.Name, m.Type); err != nil {
 		return err
@@ -101,13 +104,17 @@ func (w *Writer) AddMandate(ctx context.Context, m bidding.Mandate) error {
 	})
 }
 
-// JudgeMandate adds a verdict to a supplier's mandate, audits it, and returns the mandate. Repeating the last verdict does nothing.
-func (w *Writer) JudgeMandate(ctx context.Context, supplier, id string, v bidding.Verdict) (m bidding.Mandate, err error) {
+// JudgeMandate adds a verdict to a supplier's mandate, audits it, and returns the mandate. Repeating the last
+// verdict does nothing.
+func (w *Writer) JudgeMandate(
+	ctx context.Context, supplier, id string, v bidding.Verdict,
+) (m bidding.Mandate, err error) {
 	if err := db.CheckText(v.Why, v.By); err != nil {
 		return m, err
 	}
 	err = w.db.Transaction(ctx, func(tx *gorm.DB) error {
-		row, err := db.One[mandateRow](db.ForUpdate(tx).Where("supplier = ? AND id = ?", supplier, id), "a mandate", db.NotFound(bidding.CodeMandate, "没有这份授权委托书。"))
+		row, err := db.One[mandateRow](db.ForUpdate(tx).Where("supplier = ? AND id = ?", supplier, id), "a mandate",
+			db.NotFound(bidding.CodeMandate, "没有这份授权委托书。"))
 		if err != nil {
 			return err
 		}

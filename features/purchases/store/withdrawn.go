@@ -26,11 +26,20 @@ type withdrawnRow struct {
 func (withdrawnRow) TableName() string { return "former_offers" }
 
 func (r withdrawnRow) toWithdrawn() (bidding.Withdrawn, error) {
-	return bidding.Withdrawn{Bidder: r.Bidder, At: db.Moment(r.At), Fingerprint: r.Print, Ended: db.Moment(r.Ended), Replaced: r.Replaced, Clears: db.Moment(r.Clears), Files: r.Files}, nil
+	return bidding.Withdrawn{
+		Bidder:      r.Bidder,
+		At:          db.Moment(r.At),
+		Fingerprint: r.Print,
+		Ended:       db.Moment(r.Ended),
+		Replaced:    r.Replaced,
+		Clears:      db.Moment(r.Clears),
+		Files:       r.Files,
+	}, nil
 }
 
-// retireOffer moves a bidder's offer to the withdrawn offers, as replaced or else withdrawn, and reports whether there was one. Its files
-// are due for deletion after h.Keep. It refuses any existing offer if h.Once is set, and a mismatch with h.Replaces if that is set.
+// retireOffer moves a bidder's offer to the withdrawn offers, as replaced or else withdrawn, and reports whether there
+// was one. Its files are due for deletion after h.Keep. It refuses any existing offer if h.Once is set, and a mismatch
+// with h.Replaces if that is set.
 func retireOffer(tx *gorm.DB, h bidding.Handover, now time.Time, replaced bool) (was bool, err error) {
 	var old []offerRow
 	if err := tx.Where("bidder = ? AND round = ?", h.Bidder, h.Round).Find(&old).Error; err != nil {
@@ -41,15 +50,25 @@ func retireOffer(tx *gorm.DB, h bidding.Handover, now time.Time, replaced bool) 
 	}
 	if h.Replaces != "" {
 		if len(old) == 0 || bidding.Fingerprint(old[0].Body) != h.Replaces {
-			return false, db.Conflict(bidding.CodeChanged, "贵单位刚刚在别处修改或者撤回过，这一份没有收下。请刷新页面，核对以后重新递交。")
+			return false, db.Conflict(bidding.CodeChanged,
+				"贵单位刚刚在别处修改或者撤回过，这一份没有收下。请刷新页面，核对以后重新递交。")
 		}
 		old[0].Files = h.Unshared
 	}
 	if len(old) == 0 {
 		return false, nil
 	}
-	row := withdrawnRow{Print: bidding.Fingerprint(old[0].Body), Bidder: h.Bidder, Round: h.Round, At: old[0].At, Ended: db.Micros(now), Replaced: replaced,
-		Files: old[0].Files, Size: old[0].Size, Clears: db.Micros(now.Add(h.Keep))}
+	row := withdrawnRow{
+		Print:    bidding.Fingerprint(old[0].Body),
+		Bidder:   h.Bidder,
+		Round:    h.Round,
+		At:       old[0].At,
+		Ended:    db.Micros(now),
+		Replaced: replaced,
+		Files:    old[0].Files,
+		Size:     old[0].Size,
+		Clears:   db.Micros(now.Add(h.Keep)),
+	}
 	if err := tx.Create(&row).Error; err != nil {
 		return true, fmt.Errorf("keep that there was an offer: %w", err)
 	}
@@ -71,14 +90,17 @@ func (r *Reader) WithdrawnOffers(ctx context.Context, bidders []string) ([]biddi
 
 // WithdrawnOffersOf returns the replaced and withdrawn offers of a round, in the order in which they ended.
 func (r *Reader) WithdrawnOffersOf(ctx context.Context, round string) ([]bidding.Withdrawn, error) {
-	return db.List(r.db.Read(ctx).Where("round = ?", round).Order("ended, at"), "the withdrawn offers of a round", withdrawnRow.toWithdrawn)
+	return db.List(r.db.Read(ctx).Where("round = ?", round).Order("ended, at"), "the withdrawn offers of a round",
+		withdrawnRow.toWithdrawn)
 }
 
 // maxCleared is how many offers are cleared at a time.
 const maxCleared = 200
 
 // UnclearedOffers returns up to maxCleared withdrawn offers whose files are due for deletion.
-func (w *Writer) UnclearedOffers(ctx context.Context, clock func(time.Time) time.Time) (offers []bidding.Withdrawn, err error) {
+func (w *Writer) UnclearedOffers(
+	ctx context.Context, clock func(time.Time) time.Time,
+) (offers []bidding.Withdrawn, err error) {
 	err = w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		now, err := w.db.Clock(tx, clock)
 		if err != nil {

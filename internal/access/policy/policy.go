@@ -25,12 +25,15 @@ const (
 	PerAction Object = "action"    // procedure.Snapshot.May decides
 	DemoOnly  Object = "demo_only" // exists in a demonstration only, otherwise 404
 
-	Organises    Object = "organises"     // the case is visible, and the post organises its vote: Procedure.Organisers
-	Enters       Object = "enters"        // like Organises, or the post witnesses the vote: Procedure.Witnesses
-	PollPeople   Object = "poll_people"   // the case is visible, and the post organises, enters or audits: voters are personal data
-	Buys         Object = "buys"          // the contract is visible, and the post buys for its unit; a community it serves may say what was done there
-	OpensOffers  Object = "offers"        // the case is visible, and the post opens the offers of its suppliers
-	PersonalCode Object = "personal_code" // the body holds the personal code of a voter, or that of a case which a resident has filed
+	Organises Object = "organises" // the case is visible, and the post organises its vote: Procedure.Organisers
+	Enters    Object = "enters"    // like Organises, or the post witnesses the vote: Procedure.Witnesses
+	// the case is visible, and the post organises, enters or audits: voters are personal data
+	PollPeople Object = "poll_people"
+	// the contract is visible, and the post buys for its unit; a community it serves may say what was done there
+	Buys        Object = "buys"
+	OpensOffers Object = "offers" // the case is visible, and the post opens the offers of its suppliers
+	// the body holds the personal code of a voter, or that of a case which a resident has filed
+	PersonalCode Object = "personal_code"
 )
 
 // Policy is the access rule of one route.

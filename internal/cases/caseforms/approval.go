@@ -1,4 +1,5 @@
-// Package caseforms defines the documents that the cases of every procedure have: the approval form (审批表), and the receipt of a refusal.
+// Package caseforms defines the documents that the cases of every procedure have: the approval form (审批表), and the
+// receipt of a refusal.
 package caseforms
 
 import (
@@ -70,22 +71,29 @@ type deadline struct {
 // Approval returns the document kind of the approval form (审批表). summarize reads a case as the session may see it.
 func Approval(summarize func(context.Context, string) (*cases.Summary, error)) document.Kind {
 	return document.Define(document.Spec[approval]{
-		Key: "approval", Title: "审批表", Template: approvalTemplate, Sample: sampleApproval(),
+		Key:      "approval",
+		Title:    "审批表",
+		Template: approvalTemplate,
+		Sample:   sampleApproval(),
 		List: func(_ context.Context, c document.Case) ([]document.Document[approval], error) {
 			if c.Procedure.Refuses { // nobody approves a refusal
 				return nil, nil
 			}
-			return []document.Document[approval]{{Title: formName(c.Case), At: lastChangeTime(c.Case), Data: func(ctx context.Context) (approval, error) {
-				d, err := summarize(ctx, c.Number)
-				if err != nil {
-					return approval{}, err
-				}
-				a, err := newApproval(d, c)
-				if !a.Resident && staysWithinOneUnit(c.Procedure) {
-					a.Seals = []string{"办理单位"}
-				}
-				return a, err
-			}}}, nil
+			return []document.Document[approval]{{
+				Title: formName(c.Case),
+				At:    lastChangeTime(c.Case),
+				Data: func(ctx context.Context) (approval, error) {
+					d, err := summarize(ctx, c.Number)
+					if err != nil {
+						return approval{}, err
+					}
+					a, err := newApproval(d, c)
+					if !a.Resident && staysWithinOneUnit(c.Procedure) {
+						a.Seals = []string{"办理单位"}
+					}
+					return a, err
+				},
+			}}, nil
 		},
 	})
 }
@@ -116,9 +124,23 @@ func formatMoment(t time.Time) string {
 func newApproval(d *cases.Summary, of document.Case) (approval, error) {
 	const titleLength = 30
 	c, tasks := d.Case, markLapsed(withoutOwnTasks(of.Procedure, d.Tasks), d.HasLapsed)
-	a := approval{Name: formName(c), Title: c.Title, ShortTitle: c.Title, Resident: isFiledByResident(c), Unit: c.UnitName, Clerk: c.InitiatorName,
-		Filed: calendar.DateOf(c.StartedAt).Long(), Closed: c.ClosedAt != nil, Standing: cmp.Or(c.NotedResult(), describeProgress(of.Procedure, &d.CaseDetail)), Tallies: tallyStages(tasks),
-		Opinions: slices.Concat(opinionRows(tasks), financeReportRows(of), endingRows(of)), Seals: []string{"申请单位", "受理单位", "审定单位"}, AsOf: formatMoment(lastChangeTime(c)), Events: d.Head.Seq, Hash: d.Head.Hash}
+	a := approval{
+		Name:       formName(c),
+		Title:      c.Title,
+		ShortTitle: c.Title,
+		Resident:   isFiledByResident(c),
+		Unit:       c.UnitName,
+		Clerk:      c.InitiatorName,
+		Filed:      calendar.DateOf(c.StartedAt).Long(),
+		Closed:     c.ClosedAt != nil,
+		Standing:   cmp.Or(c.NotedResult(), describeProgress(of.Procedure, &d.CaseDetail)),
+		Tallies:    tallyStages(tasks),
+		Opinions:   slices.Concat(opinionRows(tasks), financeReportRows(of), endingRows(of)),
+		Seals:      []string{"申请单位", "受理单位", "审定单位"},
+		AsOf:       formatMoment(lastChangeTime(c)),
+		Events:     d.Head.Seq,
+		Hash:       d.Head.Hash,
+	}
 	if n := len(of.Events); n > 0 && a.Closed { // a correction may follow the end
 		a.AsOf = formatMoment(of.Events[n-1].At)
 	}
@@ -150,10 +172,12 @@ func isReplaced(p procedure.Procedure, filing cases.FilingView, id string) bool 
 	isIn := func(form json.RawMessage) bool {
 		return slices.Contains(record.AppendAttachmentIDs(nil, p.Attachments(form)), id)
 	}
-	return !isIn(filing.Form) && slices.ContainsFunc(filing.Versions, func(v record.FormVersion) bool { return isIn(v.Form) })
+	return !isIn(filing.Form) &&
+		slices.ContainsFunc(filing.Versions, func(v record.FormVersion) bool { return isIn(v.Form) })
 }
 
-// describeProgress returns a case's state and current stages, without the days left, which would not stay true on a printout.
+// describeProgress returns a case's state and current stages, without the days left, which would not stay
+// true on a printout.
 func describeProgress(p procedure.Procedure, d *cases.CaseDetail) string {
 	parts := []string{d.Case.StateName}
 	if d.Case.State == procedure.Executing && !p.AtOnce {
@@ -176,8 +200,14 @@ func describeProgress(p procedure.Procedure, d *cases.CaseDetail) string {
 
 func newDeadlineRow(v cases.DeadlineView) deadline {
 	d := v.Deadline
-	out := deadline{Title: d.Title, From: formatMoment(d.Deadline.Anchor), Length: "至指定日期", Due: cmp.Or(d.Deadline.Day.Long(), "待恢复后计算"),
-		State: v.StateName, Basis: d.Basis.Text}
+	out := deadline{
+		Title:  d.Title,
+		From:   formatMoment(d.Deadline.Anchor),
+		Length: "至指定日期",
+		Due:    cmp.Or(d.Deadline.Day.Long(), "待恢复后计算"),
+		State:  v.StateName,
+		Basis:  d.Basis.Text,
+	}
 	if p := d.Deadline.Rule.Period; p.N > 0 {
 		out.Length = p.String()
 	}
@@ -190,13 +220,45 @@ func newDeadlineRow(v cases.DeadlineView) deadline {
 func sampleApproval() approval {
 	const day = "2026年9月21日（周一）"
 	lines := []line{{"工作名称", "协助核对公共设施台账"}, {"经费", "9,600.00 元"}}
-	return approval{Name: "社区工作准入审批表", Title: "协助核对公共设施台账", ShortTitle: "协助核对公共设施台账", Unit: "区统计局", Clerk: "丁一", Filed: day, Closed: true,
-		Standing: "准入", Result: "会议已经通过", Findings: []string{"到会的人比上一次少。"},
-		Tables:     []resultTable{{Title: "表决", Heads: []resultRow{newResultRow("计得", "须达到", "结论")}, Rows: []resultRow{newResultRow("同意 45/59 人", "30 人", "达到")}}},
-		Objections: []line{{"不同意见", "东湖街道（听取街道意见）：不同意\n人手不够。"}},
-		Lines:      lines, MainLines: lines, Attachments: []string{"依据.pdf"},
-		Corrections: []changeRow{{Version: 2, By: "丁一", At: day + " 11:00", Why: "经费算错了。", Changes: []change{{Title: "经费", Before: "8,000.00 元", After: "9,600.00 元"}}}},
-		Tallies:     []string{"联审：同意 3"}, Opinions: []opinion{{Stage: "审定", Unit: "区准入办", Text: "准入\n同意。", By: "于二", At: day + " 15:00"}},
-		Deadlines: []deadline{{Title: "形式审查", From: day + " 10:00", Length: "3 个工作日", Due: "2026年9月24日（周四）", State: "按期结束", Basis: "本区准入办法"}},
-		Seals:     []string{"申请单位", "受理单位", "审定单位"}, AsOf: day + " 15:00", Events: 12}
+	return approval{
+		Name:       "社区工作准入审批表",
+		Title:      "协助核对公共设施台账",
+		ShortTitle: "协助核对公共设施台账",
+		Unit:       "区统计局",
+		Clerk:      "丁一",
+		Filed:      day,
+		Closed:     true,
+		Standing:   "准入",
+		Result:     "会议已经通过",
+		Findings:   []string{"到会的人比上一次少。"},
+		Tables: []resultTable{{
+			Title: "表决",
+			Heads: []resultRow{newResultRow("计得", "须达到", "结论")},
+			Rows:  []resultRow{newResultRow("同意 45/59 人", "30 人", "达到")},
+		}},
+		Objections:  []line{{"不同意见", "东湖街道（听取街道意见）：不同意\n人手不够。"}},
+		Lines:       lines,
+		MainLines:   lines,
+		Attachments: []string{"依据.pdf"},
+		Corrections: []changeRow{{
+			Version: 2,
+			By:      "丁一",
+			At:      day + " 11:00",
+			Why:     "经费算错了。",
+			Changes: []change{{Title: "经费", Before: "8,000.00 元", After: "9,600.00 元"}},
+		}},
+		Tallies:  []string{"联审：同意 3"},
+		Opinions: []opinion{{Stage: "审定", Unit: "区准入办", Text: "准入\n同意。", By: "于二", At: day + " 15:00"}},
+		Deadlines: []deadline{{
+			Title:  "形式审查",
+			From:   day + " 10:00",
+			Length: "3 个工作日",
+			Due:    "2026年9月24日（周四）",
+			State:  "按期结束",
+			Basis:  "本区准入办法",
+		}},
+		Seals:  []string{"申请单位", "受理单位", "审定单位"},
+		AsOf:   day + " 15:00",
+		Events: 12,
+	}
 }

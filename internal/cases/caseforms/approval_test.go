@@ -31,13 +31,19 @@ func TestTheProgramsOwnTasksAreNotPrinted(t *testing.T) {
 		task    record.Task
 		printed bool
 	}{
-		"second entry":                {record.Task{Stage: procedure.SecondEntryStage, State: record.TaskClosed, DropCause: procedure.DropUnneeded}, false},
-		"second entry without a code": {record.Task{Stage: procedure.SecondEntryStage, State: record.TaskClosed, WhyClosed: "没有票了"}, false},
-		"missing post":                {record.Task{State: record.TaskClosed, DropCause: procedure.DropSeated}, false},
-		"ended when ready":            {record.Task{Stage: "count", State: record.TaskDone}, false},
-		"ended late":                  {record.Task{Stage: "count", State: record.TaskDone, Late: true}, true},
-		"ended by a person":           {record.Task{Stage: "count", State: record.TaskDone, ActorUser: "ding"}, true},
-		"silence":                     {record.Task{State: record.TaskClosed, DropCause: procedure.DropSilent}, true},
+		"second entry": {
+			record.Task{Stage: procedure.SecondEntryStage, State: record.TaskClosed, DropCause: procedure.DropUnneeded},
+			false,
+		},
+		"second entry without a code": {
+			record.Task{Stage: procedure.SecondEntryStage, State: record.TaskClosed, WhyClosed: "没有票了"},
+			false,
+		},
+		"missing post":      {record.Task{State: record.TaskClosed, DropCause: procedure.DropSeated}, false},
+		"ended when ready":  {record.Task{Stage: "count", State: record.TaskDone}, false},
+		"ended late":        {record.Task{Stage: "count", State: record.TaskDone, Late: true}, true},
+		"ended by a person": {record.Task{Stage: "count", State: record.TaskDone, ActorUser: "ding"}, true},
+		"silence":           {record.Task{State: record.TaskClosed, DropCause: procedure.DropSilent}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -60,7 +66,9 @@ func TestDeadlinesArePrintedOnRequestOrByADistrictsTemplate(t *testing.T) {
 	var d cases.Summary
 	d.Deadlines = []cases.DeadlineView{{StateName: "按期结束"}}
 	require.NotContains(t, printApproval(t, approvalTemplate, d, document.Case{}), "期限")
-	require.Contains(t, printApproval(t, approvalTemplate, d, document.Case{Filter: map[string]string{"deadlines": "true"}}), "按期结束")
+	require.Contains(t, printApproval(t, approvalTemplate, d, document.Case{
+		Filter: map[string]string{"deadlines": "true"},
+	}), "按期结束")
 	const own = "{{办理情况}}{{#栏目}}{{内容}}{{/栏目}}{{#意见}}{{内容}}{{/意见}}{{#期限}}{{状态}}{{/期限}}"
 	require.Contains(t, printApproval(t, own, d, document.Case{}), "按期结束")
 }
@@ -71,7 +79,9 @@ func TestAResultTableHasItsOwnColumns(t *testing.T) {
 	narrow.AddRow("丁一", "7")
 	wide := procedure.BriefTable{Columns: make([]procedure.BriefColumn, 5)}
 	wide.AddRow("一", "二", "三", "四", "五")
-	text := printApproval(t, approvalTemplate, cases.Summary{Brief: procedure.Brief{Tables: []procedure.BriefTable{narrow, wide}}}, document.Case{})
+	text := printApproval(t, approvalTemplate, cases.Summary{
+		Brief: procedure.Brief{Tables: []procedure.BriefTable{narrow, wide}},
+	}, document.Case{})
 	require.Contains(t, text, "\n姓名 | 得票（需 ≥ 5 票）\n丁一 | 7\n")
 	require.Contains(t, text, "\n一 | 二 | 三 | 四 | 五\n")
 }

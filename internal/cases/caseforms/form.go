@@ -63,7 +63,8 @@ type formFormatter struct {
 	closed  *time.Time
 }
 
-// newFormFormatter returns a formatter for the filing's schema and layout. Units get their names as of closed, or today's if it is nil.
+// newFormFormatter returns a formatter for the filing's schema and layout. Units get their names as of closed, or
+// today's if it is nil.
 func newFormFormatter(filing cases.FilingView, units record.Tree, closed *time.Time) (formFormatter, error) {
 	var root schema
 	var ui struct {
@@ -83,7 +84,9 @@ func newFormFormatter(filing cases.FilingView, units record.Tree, closed *time.T
 	}
 	place := func(s schema) uint { return uint(slices.Index(order, s.name)) } // a field of no section comes last
 	slices.SortStableFunc(root.Properties, func(a, b schema) int { return cmp.Compare(place(a), place(b)) })
-	root.Properties = slices.DeleteFunc(root.Properties, func(s schema) bool { return ui.Widgets[s.name] == procedure.WidgetHidden })
+	root.Properties = slices.DeleteFunc(root.Properties, func(s schema) bool {
+		return ui.Widgets[s.name] == procedure.WidgetHidden
+	})
 	return formFormatter{fields: root.Properties, widgets: ui.Widgets, units: units, closed: closed}, nil
 }
 
@@ -130,7 +133,9 @@ func (f formFormatter) formatTable(s schema, rows []any) (all []line) {
 // only returns a formatter that leaves out all but the given fields. Without any it returns f.
 func (f formFormatter) only(fields []string) formFormatter {
 	if len(fields) > 0 {
-		f.fields = slices.DeleteFunc(slices.Clone(f.fields), func(s schema) bool { return !slices.Contains(fields, s.name) })
+		f.fields = slices.DeleteFunc(slices.Clone(f.fields), func(s schema) bool {
+			return !slices.Contains(fields, s.name)
+		})
 	}
 	return f
 }
@@ -196,7 +201,8 @@ func (f formFormatter) formatObject(s schema, values map[string]any, path string
 	return strings.Join(parts, "；")
 }
 
-// formatList formats a list: files as a count, more than 12 communities grouped by street, objects as numbered lines, others joined by 、.
+// formatList formats a list: files as a count, more than 12 communities grouped by street, objects as numbered lines,
+// others joined by 、.
 func (f formFormatter) formatList(s schema, values []any, path string) string {
 	if f.widgets[path] == string(procedure.FieldFile) && len(values) > 0 {
 		return fmt.Sprintf("%d 份", len(values))
@@ -224,14 +230,15 @@ func (f formFormatter) unitName(code string) string {
 	return cmp.Or(f.units[code].Name, code)
 }
 
-// formatByStreet returns the number of communities and a line of names for each street. All of a street's communities are written
-// as 全部 N 个社区, but not in a closed case, because the street's number of them may change later.
+// formatByStreet returns the number of communities and a line of names for each street. All of a street's communities
+// are written as 全部 N 个社区, but not in a closed case, because the street's number of them may change later.
 func (f formFormatter) formatByStreet(codes []any) string {
 	lines := []string{fmt.Sprintf("共 %d 个社区", len(codes))}
 	for _, own := range record.GroupBy(codes, func(code any) string { return f.units[fmt.Sprint(code)].Parent }) {
 		street, whole := f.units[fmt.Sprint(own[0])].Parent, len(own) > 1 && f.closed == nil
 		for _, u := range f.units {
-			if u.Parent == street && u.Level == procedure.Community && !u.Disabled && !slices.Contains(own, any(u.Code)) {
+			if u.Parent == street && u.Level == procedure.Community && !u.Disabled &&
+				!slices.Contains(own, any(u.Code)) {
 				whole = false
 			}
 		}

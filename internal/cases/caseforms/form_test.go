@@ -13,9 +13,15 @@ import (
 func TestATableIsPrintedWithItsTotals(t *testing.T) {
 	t.Parallel()
 	d := flow.Template("simple")
-	d.Form = []flow.Field{{Name: "homes", Title: "住户", Type: procedure.FieldRows, Columns: []flow.Field{
-		{Name: "area", Title: "面积", Type: procedure.FieldNumber, Places: 2, Unit: "平方米"}, {Name: "share", Title: "分摊", Type: procedure.FieldMoney},
-	}}}
+	d.Form = []flow.Field{{
+		Name:  "homes",
+		Title: "住户",
+		Type:  procedure.FieldRows,
+		Columns: []flow.Field{
+			{Name: "area", Title: "面积", Type: procedure.FieldNumber, Places: 2, Unit: "平方米"},
+			{Name: "share", Title: "分摊", Type: procedure.FieldMoney},
+		},
+	}}
 	p, err := flow.Publish(d.Text(), "XW", "xw-lift", 1)
 	require.NoError(t, err)
 	f, err := newFormFormatter(cases.FilingView{Schema: p.Procedure.Schema, UI: p.Procedure.UI}, nil, nil)

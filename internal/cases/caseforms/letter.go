@@ -51,8 +51,18 @@ type Filings func(ctx context.Context, number string) (record.Filing, error)
 // Letters returns the document kind of the letters that defined procedures issue.
 func Letters(filings Filings) document.Kind {
 	return document.Define(document.Spec[LetterText]{
-		Key: "letter", Title: "决定书、告知书、批复", Template: letterTemplate, RedHeadText: letterRedHead, OnePage: true,
-		Sample: LetterText{Title: "受理回执", No: "XW-SQ-2026-001-1", To: "丁一：", Paragraphs: []string{"您的申请已经受理。", "特此告知。"}, Signed: "示例街道办事处"},
+		Key:         "letter",
+		Title:       "决定书、告知书、批复",
+		Template:    letterTemplate,
+		RedHeadText: letterRedHead,
+		OnePage:     true,
+		Sample: LetterText{
+			Title:      "受理回执",
+			No:         "XW-SQ-2026-001-1",
+			To:         "丁一：",
+			Paragraphs: []string{"您的申请已经受理。", "特此告知。"},
+			Signed:     "示例街道办事处",
+		},
 		List: func(_ context.Context, c document.Case) (all []document.Document[LetterText], _ error) {
 			letters, err := LettersOf(c)
 			for _, l := range letters {
@@ -63,7 +73,8 @@ func Letters(filings Filings) document.Kind {
 	})
 }
 
-// Letter is a letter that a case has issued, with its event, its number and the letters that it replaces or that replace it.
+// Letter is a letter that a case has issued, with its event, its number and the letters that it
+// replaces or that replace it.
 type Letter struct {
 	procedure.IssuedLetter
 	event                procedure.Event
@@ -99,14 +110,19 @@ var replacingVerbs = map[bool]string{false: "替换", true: "撤销"}
 // Document returns the letter as a printable document. A replaced letter gets 已被替换 or 已被撤销 in its title, and
 // Used, which bars bulk printing.
 func (l *Letter) Document(c document.Case, filings Filings) document.Document[LetterText] {
-	d := document.Document[LetterText]{ID: strconv.FormatInt(l.event.Seq, 10), Title: l.Title, At: l.event.At, Used: l.replacedBy != nil,
+	d := document.Document[LetterText]{
+		ID:    strconv.FormatInt(l.event.Seq, 10),
+		Title: l.Title,
+		At:    l.event.At,
+		Used:  l.replacedBy != nil,
 		Data: func(ctx context.Context) (LetterText, error) {
 			filing, err := filings(ctx, c.Number)
 			if err != nil {
 				return LetterText{}, err
 			}
 			return l.fill(c, filing)
-		}}
+		},
+	}
 	if d.Used {
 		d.Title += "（已被" + replacingVerbs[l.replacedBy.Withdraws] + "）"
 	}
@@ -135,7 +151,13 @@ func (l *Letter) fill(c document.Case, filing record.Filing) (LetterText, error)
 			filled.Values[name] = procedure.WithoutWeekdays(value)
 		}
 	}
-	text := LetterText{Title: l.Title, No: l.no, To: filled.Salutation(), Signed: filled.Fill(l.Signed), Standing: l.validityNote(filing.PrivateErased)}
+	text := LetterText{
+		Title:    l.Title,
+		No:       l.no,
+		To:       filled.Salutation(),
+		Signed:   filled.Fill(l.Signed),
+		Standing: l.validityNote(filing.PrivateErased),
+	}
 	if l.replacedBy == nil && !l.Withdraws {
 		text.Enclosures = l.enclosedFiles(filing)
 	}
@@ -148,8 +170,9 @@ func (l *Letter) fill(c document.Case, filing record.Filing) (LetterText, error)
 	return text, nil
 }
 
-// addFields sets in values the text of each private field and table that the letter quotes, as it was when the letter was issued;
-// the workflow never gets these. The current schema serves, because a migration cannot remove or retype a field that has a value.
+// addFields sets in values the text of each private field and table that the letter quotes, as it was when the letter
+// was issued; the workflow never gets these. The current schema serves, because a migration cannot remove or retype a
+// field that has a value.
 func (l *Letter) addFields(values map[string]string, c document.Case, filing record.Filing) error {
 	f, err := newFormFormatter(cases.FilingView{Schema: c.Procedure.Schema, UI: c.Procedure.UI}, c.Units, &l.event.At)
 	if err != nil {
@@ -175,7 +198,9 @@ func (l *Letter) addFields(values map[string]string, c document.Case, filing rec
 // withPrintedColumns returns the schema of a table without the columns that letters leave out.
 func (s schema) withPrintedColumns() schema {
 	row := *cmp.Or(s.Items, &schema{})
-	row.Properties = slices.DeleteFunc(slices.Clone(row.Properties), func(column schema) bool { return column.Unprinted })
+	row.Properties = slices.DeleteFunc(slices.Clone(row.Properties), func(column schema) bool {
+		return column.Unprinted
+	})
 	s.Items = &row
 	return s
 }
@@ -204,7 +229,8 @@ func (l *Letter) enclosedFiles(filing record.Filing) (ids []string) {
 	return ids
 }
 
-// validityNote returns a note if l was replaced, replaces another letter, or quotes private fields that were erased; otherwise "".
+// validityNote returns a note if l was replaced, replaces another letter, or quotes private fields that were
+// erased; otherwise "".
 func (l *Letter) validityNote(erased bool) (text string) {
 	named := func(l *Letter) string {
 		return procedure.WithoutWeekdays(calendar.DateOf(l.event.At).Long()) + "出具的 " + l.no + " 号文书"
@@ -221,7 +247,8 @@ func (l *Letter) validityNote(erased bool) (text string) {
 	return text
 }
 
-// decisiveAnswers returns the answers that had decided a stage before l was first issued, with the opinions in force at this issue.
+// decisiveAnswers returns the answers that had decided a stage before l was first issued, with the opinions in
+// force at this issue.
 func (l *Letter) decisiveAnswers(c document.Case, stage string) []record.StageAnswer {
 	earlier := slices.DeleteFunc(slices.Clone(c.Events), func(e procedure.Event) bool { return e.Seq > l.event.Seq })
 	isLater := func(e procedure.Event) bool { return e.Seq >= cmp.Or(l.First, l.event.Seq) }
@@ -249,8 +276,8 @@ func joinUnits(c document.Case, answers []record.StageAnswer) string {
 	return strings.Join(units, "、")
 }
 
-// findSigningPost returns the post in whose name an answer was given. If a head is recused after he has done the work of an empty
-// office, the decision remains that of his unit.
+// findSigningPost returns the post in whose name an answer was given. If a head is recused after he has done the work
+// of an empty office, the decision remains that of his unit.
 func findSigningPost(c document.Case, a record.StageAnswer) procedure.Holder {
 	at := slices.IndexFunc(c.Tasks, func(t record.Task) bool { return t.ID == a.Task })
 	if at < 0 || c.Tasks[at].Recused == nil {

@@ -16,17 +16,20 @@ import (
 
 // withoutOwnTasks returns the tasks without those that isOwnTask reports. One that was late or had a card stays.
 func withoutOwnTasks(p procedure.Procedure, tasks []cases.TaskView) []cases.TaskView {
-	return slices.DeleteFunc(slices.Clone(tasks), func(t cases.TaskView) bool { return isOwnTask(p, t) && t.Card == "" && !t.Late })
+	return slices.DeleteFunc(slices.Clone(tasks), func(t cases.TaskView) bool {
+		return isOwnTask(p, t) && t.Card == "" && !t.Late
+	})
 }
 
-// isOwnTask reports whether t is the program's own record, in which nobody has given or owed an opinion. The program ends such a task
-// when the work is done on another page, or when a missing post is filled.
+// isOwnTask reports whether t is the program's own record, in which nobody has given or owed an opinion. The program
+// ends such a task when the work is done on another page, or when a missing post is filled.
 func isOwnTask(p procedure.Procedure, t cases.TaskView) bool {
 	if t.ActorUser != "" {
 		return false
 	}
 	stage, _ := p.Stage(t.Stage)
-	endedWhenReady := stage.EndsWhenReady && !t.Unfinished() && t.Opinion == "" // an opinion quotes an acceptance or a payment
+	// an opinion quotes an acceptance or a payment
+	endedWhenReady := stage.EndsWhenReady && !t.Unfinished() && t.Opinion == ""
 	return endedWhenReady || t.Stage == procedure.SecondEntryStage || t.ClosedFor() == procedure.DropSeated
 }
 
@@ -40,17 +43,24 @@ func markLapsed(tasks []cases.TaskView, hasLapsed func(task string) bool) []case
 	})
 }
 
-// opinionRows returns a row of the approval form for each ended task, except those that wasNotNeeded reports. The rows are grouped
-// by stage and round, in the order in which these began.
+// opinionRows returns a row of the approval form for each ended task, except those that wasNotNeeded reports. The rows
+// are grouped by stage and round, in the order in which these began.
 func opinionRows(tasks []cases.TaskView) (all []opinion) {
 	ended := slices.DeleteFunc(slices.Clone(tasks), func(t cases.TaskView) bool {
 		return t.Unfinished() || t.ClosedAt == nil || wasNotNeeded(t) || isDoneByColleague(t, tasks)
 	})
 	slices.SortStableFunc(ended, func(a, b cases.TaskView) int { return a.OpenedAt.Compare(b.OpenedAt) })
-	for _, group := range record.GroupBy(ended, func(t cases.TaskView) string { return fmt.Sprint(t.Stage, "#", t.Round) }) {
+	for _, group := range record.GroupBy(ended, func(t cases.TaskView) string {
+		return fmt.Sprint(t.Stage, "#", t.Round)
+	}) {
 		for _, t := range group {
-			o := opinion{Stage: group[0].Title, Unit: t.Holder.UnitName, By: cmp.Or(t.ActorName, "系统"), At: formatMoment(*t.ClosedAt),
-				Text: strings.TrimSpace(describeOutcome(t) + "\n" + t.Opinion)}
+			o := opinion{
+				Stage: group[0].Title,
+				Unit:  t.Holder.UnitName,
+				By:    cmp.Or(t.ActorName, "系统"),
+				At:    formatMoment(*t.ClosedAt),
+				Text:  strings.TrimSpace(describeOutcome(t) + "\n" + t.Opinion),
+			}
 			o.Stage += procedure.RoundNote(t.Stage, t.Round)
 			if !t.HappenedOn.IsZero() {
 				o.At = t.HappenedOn.Long() + "\n登记于 " + o.At
@@ -67,8 +77,8 @@ func opinionRows(tasks []cases.TaskView) (all []opinion) {
 	return all
 }
 
-// financeReportRows returns a row for each copy by which the system has made a filing or a report to the finance department.
-// A corrected copy has its right words.
+// financeReportRows returns a row for each copy by which the system has made a filing or a report to the finance
+// department. A corrected copy has its right words.
 func financeReportRows(c document.Case) (rows []opinion) {
 	var ids []string // of the copy in each row
 	for _, e := range c.Events {
@@ -80,7 +90,13 @@ func financeReportRows(c document.Case) (rows []opinion) {
 			rows[i].Text = copied.Why
 		} else if copied.To.Role == procedure.PurchaseOffice {
 			ids = append(ids, copied.Copy)
-			rows = append(rows, opinion{Stage: "报财政部门", Unit: copied.To.UnitName, By: "系统", At: formatMoment(e.At), Text: copied.Why})
+			rows = append(rows, opinion{
+				Stage: "报财政部门",
+				Unit:  copied.To.UnitName,
+				By:    "系统",
+				At:    formatMoment(e.At),
+				Text:  copied.Why,
+			})
 		}
 	}
 	return rows
@@ -93,7 +109,13 @@ func endingRows(c document.Case) []opinion {
 		if e.Type != procedure.CaseClosed || e.Actor.User == "" || json.Unmarshal(e.Data, &closed) != nil {
 			continue
 		}
-		o := opinion{Stage: "撤销", Unit: c.UnitName(e.Actor.Unit, e.At), By: e.Actor.Name, At: formatMoment(e.At), Text: strings.TrimSpace(closed.Outcome.Result + "\n" + e.Note)}
+		o := opinion{
+			Stage: "撤销",
+			Unit:  c.UnitName(e.Actor.Unit, e.At),
+			By:    e.Actor.Name,
+			At:    formatMoment(e.At),
+			Text:  strings.TrimSpace(closed.Outcome.Result + "\n" + e.Note),
+		}
 		if closed.Outcome.State == procedure.Terminated {
 			o.Stage = "终止"
 		}
@@ -102,7 +124,8 @@ func endingRows(c document.Case) []opinion {
 	return nil
 }
 
-// wasNotNeeded reports whether t was dropped because it became moot or its case ended, and was neither late nor had a yellow or red card.
+// wasNotNeeded reports whether t was dropped because it became moot or its case ended, and was neither late nor had a
+// yellow or red card.
 func wasNotNeeded(t cases.TaskView) bool {
 	cause := t.ClosedFor()
 	return (cause == procedure.DropMoot || cause == procedure.DropCaseEnded) && t.Card == "" && !t.Late
@@ -111,14 +134,18 @@ func wasNotNeeded(t cases.TaskView) bool {
 // isDoneByColleague reports whether t was dropped because another post of its unit has answered the same round.
 func isDoneByColleague(t cases.TaskView, tasks []cases.TaskView) bool {
 	return t.ClosedFor() == procedure.DropUnneeded && slices.ContainsFunc(tasks, func(o cases.TaskView) bool {
-		return o.State == record.TaskDone && o.Stage == t.Stage && o.Round == t.Round && o.Holder.Unit == t.Holder.Unit &&
-			o.Holder.Role != t.Holder.Role && o.Added == ""
+		return o.State == record.TaskDone &&
+			o.Stage == t.Stage &&
+			o.Round == t.Round &&
+			o.Holder.Unit == t.Holder.Unit &&
+			o.Holder.Role != t.Holder.Role &&
+			o.Added == ""
 	})
 }
 
-// describeOutcome returns the label of t's answer, or why t closed unanswered. If the label is an instruction (it contains
-// 写明), it returns the answer's recorded wording instead. It has to test the label's text, because a district words the
-// labels of its own procedures. It only chooses between two wordings of one answer.
+// describeOutcome returns the label of t's answer, or why t closed unanswered. If the label is an instruction (it
+// contains 写明), it returns the answer's recorded wording instead. It has to test the label's text, because a district
+// words the labels of its own procedures. It only chooses between two wordings of one answer.
 func describeOutcome(t cases.TaskView) string {
 	for _, o := range t.Options {
 		if o.Label == t.Label && o.Effect == procedure.Forward && strings.Contains(o.Label, "写明") {
@@ -134,8 +161,8 @@ func describeOutcome(t cases.TaskView) string {
 	return cmp.Or(t.Label, t.WhyClosed)
 }
 
-// latestByStage groups tasks by stage. A unit that was asked again counts once, and one that a correction has released from an
-// earlier round not at all.
+// latestByStage groups tasks by stage. A unit that was asked again counts once, and one that a correction has released
+// from an earlier round not at all.
 func latestByStage(tasks []cases.TaskView) (stages [][]cases.TaskView) {
 	for _, stage := range record.GroupBy(tasks, func(t cases.TaskView) string { return t.Stage }) {
 		stages = append(stages, slices.DeleteFunc(slices.Clone(stage), func(t cases.TaskView) bool {
@@ -148,8 +175,8 @@ func latestByStage(tasks []cases.TaskView) (stages [][]cases.TaskView) {
 	return stages
 }
 
-// tallyStages returns one sentence per stage that counts its answers by label. It covers consultations, and stages with three or
-// more tasks.
+// tallyStages returns one sentence per stage that counts its answers by label. It covers consultations, and stages with
+// three or more tasks.
 func tallyStages(tasks []cases.TaskView) (all []string) {
 	for _, stage := range latestByStage(tasks) {
 		var counts []string
@@ -165,7 +192,9 @@ func tallyStages(tasks []cases.TaskView) (all []string) {
 
 // listObjections returns a line for each objection or refusal that its unit has not replaced by a later answer.
 func listObjections(tasks []cases.TaskView) (all []line) {
-	answered := slices.DeleteFunc(slices.Clone(tasks), func(t cases.TaskView) bool { return t.State != record.TaskDone })
+	answered := slices.DeleteFunc(slices.Clone(tasks), func(t cases.TaskView) bool {
+		return t.State != record.TaskDone
+	})
 	for _, t := range slices.Concat(latestByStage(answered)...) {
 		option, _ := procedure.Stage{Options: t.Options}.Option(t.Answer)
 		isAgainst := t.Answer == procedure.Object || (option.Danger && t.Answer != procedure.Abandon)

@@ -22,8 +22,17 @@ func TestAnInstructionOnAButtonIsNotPrinted(t *testing.T) {
 func TestAUnitThatACorrectionHasReleasedIsNotCountedAsSilent(t *testing.T) {
 	t.Parallel()
 	heard := func(unit string, round int, label string) cases.TaskView {
-		return cases.TaskView{Task: record.Task{Stage: "hearing", Title: "听取意见", Round: round, Holder: procedure.Holder{Unit: unit},
-			Sign: procedure.Collect, State: record.TaskDone, Label: label}}
+		return cases.TaskView{
+			Task: record.Task{
+				Stage:  "hearing",
+				Title:  "听取意见",
+				Round:  round,
+				Holder: procedure.Holder{Unit: unit},
+				Sign:   procedure.Collect,
+				State:  record.TaskDone,
+				Label:  label,
+			},
+		}
 	}
 	released := heard("0102", 1, "")
 	released.State, released.DropCause = record.TaskClosed, procedure.DropUnneeded
@@ -34,7 +43,15 @@ func TestAUnitThatACorrectionHasReleasedIsNotCountedAsSilent(t *testing.T) {
 func TestAnObjectionStandsUntilItsUnitAnswersAgain(t *testing.T) {
 	t.Parallel()
 	asked := func(round int, state record.TaskState, answer procedure.Answer) cases.TaskView {
-		return cases.TaskView{Task: record.Task{Stage: "approval", Round: round, Holder: procedure.Holder{Unit: "01"}, State: state, Answer: answer}}
+		return cases.TaskView{
+			Task: record.Task{
+				Stage:  "approval",
+				Round:  round,
+				Holder: procedure.Holder{Unit: "01"},
+				State:  state,
+				Answer: answer,
+			},
+		}
 	}
 	objected := asked(1, record.TaskDone, procedure.Object)
 	require.Len(t, listObjections([]cases.TaskView{objected, asked(2, record.TaskClosed, "")}), 1)
@@ -44,21 +61,33 @@ func TestAnObjectionStandsUntilItsUnitAnswersAgain(t *testing.T) {
 func TestGivingUpOnesOwnMatterIsNoObjection(t *testing.T) {
 	t.Parallel()
 	options := []procedure.Option{{Answer: procedure.Abandon, Danger: true}}
-	require.Empty(t, listObjections([]cases.TaskView{{Task: record.Task{State: record.TaskDone, Answer: procedure.Abandon, Options: options}}}))
+	require.Empty(t, listObjections([]cases.TaskView{
+		{Task: record.Task{State: record.TaskDone, Answer: procedure.Abandon, Options: options}},
+	}))
 }
 
 func TestAnOpinionHasTheDayOnWhichItsStepWasTaken(t *testing.T) {
 	t.Parallel()
 	day := calendar.Date{Year: 2026, Month: 9, Day: 14}
-	rows := opinionRows([]cases.TaskView{{Task: record.Task{State: record.TaskDone, HappenedOn: day, ClosedAt: new(day.AddDays(2).Start())}}})
+	rows := opinionRows([]cases.TaskView{
+		{Task: record.Task{State: record.TaskDone, HappenedOn: day, ClosedAt: new(day.AddDays(2).Start())}},
+	})
 	require.Equal(t, "2026年9月14日（周一）\n登记于 2026年9月16日（周三） 00:00", rows[0].At)
 }
 
 func TestALapsedAnswerIsCountedApart(t *testing.T) {
 	t.Parallel()
 	agreed := func(unit string) cases.TaskView {
-		return cases.TaskView{Task: record.Task{ID: unit, Title: "听取意见", Holder: procedure.Holder{Unit: unit}, Sign: procedure.Collect,
-			State: record.TaskDone, Label: "同意"}}
+		return cases.TaskView{
+			Task: record.Task{
+				ID:     unit,
+				Title:  "听取意见",
+				Holder: procedure.Holder{Unit: unit},
+				Sign:   procedure.Collect,
+				State:  record.TaskDone,
+				Label:  "同意",
+			},
+		}
 	}
 	tasks := markLapsed([]cases.TaskView{agreed("01"), agreed("02")}, func(task string) bool { return task == "02" })
 	require.Equal(t, []string{"听取意见：同意 1，同意（此后有退回或者更正，已不作数） 1"}, tallyStages(tasks))

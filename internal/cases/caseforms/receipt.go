@@ -36,12 +36,26 @@ func (r receipt) IssuerName() string { return r.Community + "居民委员会" }
 // Receipt returns the document kind of the receipt with which a community refuses work (拒绝回执).
 func Receipt() document.Kind {
 	return document.Define(document.Spec[receipt]{
-		Key: "receipt", Title: "拒绝回执", Template: receiptTemplate, RedHeadText: receiptRedHead, OnePage: true, List: listReceipts,
-		Sample: receipt{No: "XW-JJ-2026-001", To: "区统计局", Text: "“商户扫码率”属于负面清单第20项，本社区不予承担。", Remark: "已电话告知。", Community: "示例社区", Clerk: "丁一", Seq: 2},
+		Key:         "receipt",
+		Title:       "拒绝回执",
+		Template:    receiptTemplate,
+		RedHeadText: receiptRedHead,
+		OnePage:     true,
+		List:        listReceipts,
+		Sample: receipt{
+			No:        "XW-JJ-2026-001",
+			To:        "区统计局",
+			Text:      "“商户扫码率”属于负面清单第20项，本社区不予承担。",
+			Remark:    "已电话告知。",
+			Community: "示例社区",
+			Clerk:     "丁一",
+			Seq:       2,
+		},
 	})
 }
 
-// listReceipts returns the receipt in force: one that a correction has issued replaces the earlier ones, and keeps their day.
+// listReceipts returns the receipt in force: one that a correction has issued replaces the earlier ones,
+// and keeps their day.
 func listReceipts(_ context.Context, c document.Case) (all []document.Document[receipt], _ error) {
 	isCorrected := false
 	for _, e := range c.Events {
@@ -52,17 +66,29 @@ func listReceipts(_ context.Context, c document.Case) (all []document.Document[r
 		if isCorrected && len(all) > 0 {
 			e.At = all[0].At
 		}
-		all = append(all[:0], document.Document[receipt]{ID: strconv.FormatInt(e.Seq, 10), At: e.At, Data: func(context.Context) (receipt, error) {
-			var issued procedure.Issued
-			var form struct{ Department, Remark string }
-			err := json.Unmarshal(e.Data, &issued)
-			if err == nil {
-				err = json.Unmarshal(c.Form, &form)
-			}
-			text := strings.ReplaceAll(issued.Text, "） ", "）") // the space after a day helps only on a screen
-			return receipt{No: issued.Receipt, To: c.UnitName(form.Department, e.At), Text: text, Remark: form.Remark,
-				Community: c.UnitName(c.Unit, e.At), Clerk: c.InitiatorName, Seq: e.Seq, Hash: e.Hash}, err
-		}})
+		all = append(all[:0], document.Document[receipt]{
+			ID: strconv.FormatInt(e.Seq, 10),
+			At: e.At,
+			Data: func(context.Context) (receipt, error) {
+				var issued procedure.Issued
+				var form struct{ Department, Remark string }
+				err := json.Unmarshal(e.Data, &issued)
+				if err == nil {
+					err = json.Unmarshal(c.Form, &form)
+				}
+				text := strings.ReplaceAll(issued.Text, "） ", "）") // the space after a day helps only on a screen
+				return receipt{
+					No:        issued.Receipt,
+					To:        c.UnitName(form.Department, e.At),
+					Text:      text,
+					Remark:    form.Remark,
+					Community: c.UnitName(c.Unit, e.At),
+					Clerk:     c.InitiatorName,
+					Seq:       e.Seq,
+					Hash:      e.Hash,
+				}, err
+			},
+		})
 	}
 	return all, nil
 }

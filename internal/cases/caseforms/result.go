@@ -63,7 +63,8 @@ func newResultRow(cells ...string) resultRow {
 	return resultRow{Cells: cells, First: four[0], Second: four[1], Third: four[2], Fourth: four[3]}
 }
 
-// listChangeRows converts the changes of a form, which are newest first, to the rows of the approval form, oldest first.
+// listChangeRows converts the changes of a form, which are newest first, to the rows of the approval
+// form, oldest first.
 func listChangeRows(changes []cases.FormChange) (all []changeRow) {
 	for _, c := range slices.Backward(changes) {
 		values := slicex.Map(c.Values, func(v procedure.ChangedValue) change {

@@ -9,15 +9,33 @@ import (
 // Procedure returns a procedure with the features that actions depend on.
 func Procedure() procedure.Procedure {
 	return procedure.Procedure{
-		Kind: "admission", Version: 1, Name: "社区工作准入", Prefix: "ZR", Initiator: procedure.DepartmentClerk,
-		Pauses: procedure.AdmissionOffice, Bears: &procedure.Bears{Stage: "handover", Answer: procedure.Received},
-		Schema: []byte(`{}`), UI: []byte(`{}`),
-		Stages: []procedure.Stage{{
-			Name: "review", Title: "会审", Does: "填报会审意见", CanTakeBack: true, Seat: procedure.Seat{Role: procedure.AdmissionMember, Where: procedure.AtDistrict},
-			Within: &procedure.Span{Figure: "review", Unit: calendar.Workday}, Options: Options(), EscalateTo: procedure.Seat{Role: procedure.GovernmentOffice},
-		}, {
-			Name: "handover", Title: "接收任务", Does: "接收任务", Seat: procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtTarget},
-		}},
+		Kind:      "admission",
+		Version:   1,
+		Name:      "社区工作准入",
+		Prefix:    "ZR",
+		Initiator: procedure.DepartmentClerk,
+		Pauses:    procedure.AdmissionOffice,
+		Bears:     &procedure.Bears{Stage: "handover", Answer: procedure.Received},
+		Schema:    []byte(`{}`),
+		UI:        []byte(`{}`),
+		Stages: []procedure.Stage{
+			{
+				Name:        "review",
+				Title:       "会审",
+				Does:        "填报会审意见",
+				CanTakeBack: true,
+				Seat:        procedure.Seat{Role: procedure.AdmissionMember, Where: procedure.AtDistrict},
+				Within:      &procedure.Span{Figure: "review", Unit: calendar.Workday},
+				Options:     Options(),
+				EscalateTo:  procedure.Seat{Role: procedure.GovernmentOffice},
+			},
+			{
+				Name:  "handover",
+				Title: "接收任务",
+				Does:  "接收任务",
+				Seat:  procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtTarget},
+			},
+		},
 	}
 }
 

@@ -27,7 +27,8 @@ const (
 	Papers  = "材料/"      // the folder of the attachments; every file outside it is a text
 	People  = "人员.txt"   // names and logins of those who have acted, one a line
 	Private = "保密栏目.txt" // names of the form's private fields, one a line; absent if it has none
-	// Sensitive has the names from a roll and the lines of private opinions, for BlackOut. It is absent if there are none.
+	// Sensitive has the names from a roll and the lines of private opinions, for BlackOut. It is absent
+	// if there are none.
 	Sensitive = "保密内容.txt"
 
 	proofFile = "证明.json"
@@ -86,15 +87,25 @@ func (a *Archive) Key() string { return a.proof.Key }
 
 // RemovedAttachments returns the names of the removed attachments.
 func (a *Archive) RemovedAttachments() []string {
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(a.proof.Files)), func(name string) bool { return !IsAttachment(name) || a.Attachments[name] != nil })
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(a.proof.Files)), func(name string) bool {
+		return !IsAttachment(name) || a.Attachments[name] != nil
+	})
 }
 
 // IsAttachment reports whether a file name is that of an attachment rather than a text.
 func IsAttachment(name string) bool { return strings.HasPrefix(name, Papers) }
 
-// Sign returns a signed archive of the files, or ErrTooLarge. about is one line that names the case; key is signer's public key.
-func Sign(about string, texts map[string][]byte, attachments map[string]Attachment, signer note.Signer, key string) (*Archive, error) {
-	a := &Archive{About: about, Texts: texts, Attachments: attachments, proof: proof{Key: key, Files: map[string]node{}}}
+// Sign returns a signed archive of the files, or ErrTooLarge. about is one line that names the case; key is
+// signer's public key.
+func Sign(
+	about string, texts map[string][]byte, attachments map[string]Attachment, signer note.Signer, key string,
+) (*Archive, error) {
+	a := &Archive{
+		About:       about,
+		Texts:       texts,
+		Attachments: attachments,
+		proof:       proof{Key: key, Files: map[string]node{}},
+	}
 	text, total := Format+"\n"+about+"\n", int64(0)
 	for _, name := range a.names() {
 		seed := make([]byte, sha256.Size)
@@ -115,7 +126,8 @@ func Sign(about string, texts map[string][]byte, attachments map[string]Attachme
 	return a, err
 }
 
-// signedLine returns a file's line in the signed note (hash, number of characters of a text, name), and the file's size in bytes.
+// signedLine returns a file's line in the signed note (hash, number of characters of a text, name), and the
+// file's size in bytes.
 func (a *Archive) signedLine(name string) (_ string, size int64, err error) {
 	n, attachment := a.proof.Files[name], a.Attachments[name]
 	content, there := a.Texts[name]
@@ -162,8 +174,8 @@ func (a *Archive) WriteZip(out io.Writer) error {
 	return z.Close()
 }
 
-// Open reads an archive and verifies it against the public key. An empty key accepts the archive's own, which does not prove who
-// made it. Attachments are read from file on demand, so file must stay open.
+// Open reads an archive and verifies it against the public key. An empty key accepts the archive's own, which does not
+// prove who made it. Attachments are read from file on demand, so file must stay open.
 func Open(file io.ReaderAt, size int64, key string) (*Archive, error) {
 	texts, attachments, err := unzip(file, size)
 	if err != nil {
@@ -172,7 +184,8 @@ func Open(file io.ReaderAt, size int64, key string) (*Archive, error) {
 	return verifyFiles(texts, attachments, key)
 }
 
-// verifyFiles returns the archive if key's signature holds and no file is missing, changed or added. It deletes proofFile from files.
+// verifyFiles returns the archive if key's signature holds and no file is missing, changed or added. It deletes
+// proofFile from files.
 func verifyFiles(files map[string][]byte, attachments map[string]Attachment, key string) (*Archive, error) {
 	a := &Archive{Texts: files, Attachments: attachments}
 	if json.Unmarshal(files[proofFile], &a.proof) != nil {
@@ -209,7 +222,8 @@ func verifyFiles(files map[string][]byte, attachments map[string]Attachment, key
 	return a, nil
 }
 
-// unzip reads the texts of a zip file and returns openers for its attachments. It refuses duplicate names and oversized content.
+// unzip reads the texts of a zip file and returns openers for its attachments. It refuses duplicate names and
+// oversized content.
 func unzip(file io.ReaderAt, size int64) (texts map[string][]byte, attachments map[string]Attachment, err error) {
 	z, err := zip.NewReader(file, size)
 	if err != nil {

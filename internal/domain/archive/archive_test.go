@@ -14,7 +14,12 @@ import (
 )
 
 func made(t require.TestingT, text string) *Archive {
-	return madeOf(t, map[string][]byte{"a": []byte(text), People: []byte("孙一（区统计局）\n孙一鸣\n"), Papers + "1": {255}, Papers + "2": {}})
+	return madeOf(t, map[string][]byte{
+		"a":          []byte(text),
+		People:       []byte("孙一（区统计局）\n孙一鸣\n"),
+		Papers + "1": {255},
+		Papers + "2": {},
+	})
 }
 
 func madeOf(t require.TestingT, files map[string][]byte) *Archive {
@@ -71,7 +76,8 @@ func TestBlackOutReachesTheBlocksOfANotice(t *testing.T) {
 	require.NotRegexp(t, "[甲乙丙]", string(a.Texts["a"]))
 }
 
-// However often it is blacked out it holds, no salt of a black letter is left, and no letter can be changed or written back.
+// However often it is blacked out it holds, no salt of a black letter is left, and no letter can be
+// changed or written back.
 func TestOnlyBlackingOutHolds(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
@@ -95,7 +101,8 @@ func TestOnlyBlackingOutHolds(t *testing.T) {
 		}
 		walk(a.proof.Files["a"], text)
 		at := rapid.IntRange(0, len(text)-1).Draw(t, "at")
-		other := rapid.SliceOfN(rapid.OneOf(letter, rapid.Just(Black)), 0, 2).Filter(func(r []rune) bool { return !slices.Equal(r, text[at:at+1]) }).Draw(t, "other")
+		other := rapid.SliceOfN(rapid.OneOf(letter, rapid.Just(Black)), 0, 2).
+			Filter(func(r []rune) bool { return !slices.Equal(r, text[at:at+1]) }).Draw(t, "other")
 		a.Texts["a"] = []byte(string(slices.Replace(text, at, at+1, other...)))
 		_, err := sent(t, a)
 		require.ErrorContains(t, err, "被改动过")

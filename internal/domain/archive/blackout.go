@@ -13,9 +13,9 @@ import (
 // hashes matches digests, against which names could be tested.
 var hashes = regexp.MustCompile(`[0-9a-f]{64}`)
 
-// BlackOut redacts the names of those who acted, private fields, hashes, identity and telephone numbers, and the given words. Attachments
-// cannot be searched, so all are removed except those in keep. A word that occurs nowhere is an error: it is probably mistyped,
-// and the intended name would remain.
+// BlackOut redacts the names of those who acted, private fields, hashes, identity and telephone numbers, and the given
+// words. Attachments cannot be searched, so all are removed except those in keep. A word that occurs nowhere is an
+// error: it is probably mistyped, and the intended name would remain.
 func (a *Archive) BlackOut(words, keep []string) error {
 	for _, name := range keep {
 		if !slices.Contains(a.names(), name) {
@@ -51,7 +51,8 @@ func (a *Archive) BlackOut(words, keep []string) error {
 	}
 	for name, content := range a.Texts {
 		after := redactText(content, patterns, private)
-		a.Texts[name], a.proof.Files[name] = []byte(string(after)), a.proof.Files[name].redact(bytes.Runes(content), after)
+		a.Texts[name], a.proof.Files[name] =
+			[]byte(string(after)), a.proof.Files[name].redact(bytes.Runes(content), after)
 	}
 	for name, attachment := range a.Attachments {
 		if slices.Contains(keep, name) {
@@ -67,13 +68,16 @@ func (a *Archive) BlackOut(words, keep []string) error {
 	return nil
 }
 
-// blockSeparators lets a pattern match in the JSON of a notice's blocks, where a list has no 、 between its names and a row no ：.
+// blockSeparators lets a pattern match in the JSON of a notice's blocks, where a list has no 、 between its
+// names and a row no ：.
 var blockSeparators = strings.NewReplacer("、", `(?:、|",")`, "：", `(?:：|","text":")`)
 
 // wordPattern returns a pattern that matches a word both as it is and in JSON.
 func wordPattern(word string) (*regexp.Regexp, error) {
 	quoted, _ := json.Marshal(word) // a string cannot fail
-	return regexp.Compile(regexp.QuoteMeta(word) + "|" + blockSeparators.Replace(regexp.QuoteMeta(string(quoted[1:len(quoted)-1]))))
+	return regexp.Compile(
+		regexp.QuoteMeta(word) + "|" + blockSeparators.Replace(regexp.QuoteMeta(string(quoted[1:len(quoted)-1]))),
+	)
 }
 
 func (a *Archive) hasMatch(p *regexp.Regexp) bool {
@@ -85,7 +89,8 @@ func (a *Archive) hasMatch(p *regexp.Regexp) bool {
 	return false
 }
 
-// redactText returns text with identity and telephone numbers, the values of the private fields and all matches blacked out.
+// redactText returns text with identity and telephone numbers, the values of the private fields and all
+// matches blacked out.
 func redactText(text []byte, patterns []*regexp.Regexp, private []string) []rune {
 	after := bytes.Runes(text)
 	for _, at := range findNumbers(after) {

@@ -11,8 +11,11 @@ import (
 var (
 	// unseparatedNumber matches identity and mobile numbers without separators, also inside a longer number.
 	unseparatedNumber = regexp.MustCompile(`^(?:\d{17}[\dX]|1[3-9]\d{9})`)
-	// completeNumber matches the digits of an identity number of 18 or 15 places, or of a mobile number with or without the country code.
-	completeNumber = regexp.MustCompile(`^(?:\d{6}(?:19|20)\d\d[01]\d[0-3]\d{4}[\dX]|[1-9]\d{7}(?:0[1-9]|1[0-2])[0-3]\d{4}|(?:86|0086|0)?1[3-9]\d{9})$`)
+	// completeNumber matches the digits of an identity number of 18 or 15 places, or of a mobile number with or without
+	// the country code.
+	completeNumber = regexp.MustCompile(
+		`^(?:\d{6}(?:19|20)\d\d[01]\d[0-3]\d{4}[\dX]|[1-9]\d{7}(?:0[1-9]|1[0-2])[0-3]\d{4}|(?:86|0086|0)?1[3-9]\d{9})$`,
+	)
 	// landline matches a fixed-line number with its area code.
 	landline = regexp.MustCompile(`^0(?:10|2\d|[3-9]\d\d)[2-9]\d{6,7}$`)
 )
@@ -30,8 +33,8 @@ type digitRun struct {
 	at     []int  // the place of each in the text
 }
 
-// findNumbers returns the identity and telephone numbers of a text as ranges [from, to), which may overlap. Digits may be full-width, and grouped
-// in any way by spaces, hyphens, dots or brackets.
+// findNumbers returns the identity and telephone numbers of a text as ranges [from, to), which may overlap. Digits may
+// be full-width, and grouped in any way by spaces, hyphens, dots or brackets.
 func findNumbers(text []rune) (found [][2]int) {
 	var run digitRun
 	gap := 0
@@ -58,8 +61,8 @@ func isDigitSeparator(r rune) bool {
 	return unicode.In(r, unicode.Zs, unicode.Pd, unicode.Cf) || slices.Contains([]rune("\t\\.·()−_"), r)
 }
 
-// findNumbers returns the ranges of the identity and telephone numbers in the run. A number with separators must begin and end
-// where a group does, or consecutive dates would be taken for one.
+// findNumbers returns the ranges of the identity and telephone numbers in the run. A number with separators must begin
+// and end where a group does, or consecutive dates would be taken for one.
 func (d digitRun) findNumbers() (found [][2]int) {
 	startsGroup := func(i int) bool { return i == 0 || i == len(d.at) || d.at[i] > d.at[i-1]+1 || d.digits[i] == 'X' }
 	for from := 0; from+minDigits <= len(d.digits); from++ {

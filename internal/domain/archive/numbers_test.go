@@ -21,11 +21,15 @@ func visible(t require.TestingT, text string) string {
 func TestNumbersAreFoundHoweverTheyAreWritten(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
-		number := rapid.StringMatching(`[1-9][0-9]{5}(19|20)[0-9]{2}(0[1-9]|1[0-2])[0-3][0-9]{4}[0-9Xx]|1[3-9][0-9]{9}`).Draw(t, "number")
+		number := rapid.StringMatching(
+			`[1-9][0-9]{5}(19|20)[0-9]{2}(0[1-9]|1[0-2])[0-3][0-9]{4}[0-9Xx]|1[3-9][0-9]{9}`,
+		).Draw(t, "number")
 		written := ""
 		for i, r := range number {
 			if i > 0 {
-				written += rapid.SampledFrom([]string{"", "", " ", "　", "-", "－", " - ", "—", "\u00a0", "\u200b", `\t`}).Draw(t, "separator")
+				written += rapid.SampledFrom([]string{
+					"", "", " ", "　", "-", "－", " - ", "—", "\u00a0", "\u200b", `\t`,
+				}).Draw(t, "separator")
 			}
 			written += rapid.SampledFrom([]string{string(r), width.Widen.String(string(r))}).Draw(t, "digit")
 		}
@@ -35,10 +39,18 @@ func TestNumbersAreFoundHoweverTheyAreWritten(t *testing.T) {
 
 func TestWhichNumbersAreBlackedOut(t *testing.T) {
 	t.Parallel()
-	for _, text := range []string{"990101 19900307 7774", "１３８００１３８０００", "86 138-0013-8000", "010-6500 0000", "0571）88880000", "990101 900307 777"} {
+	for _, text := range []string{
+		"990101 19900307 7774", "１３８００１３８０００", "86 138-0013-8000", "010-6500 0000", "0571）88880000",
+		"990101 900307 777",
+	} {
 		require.Empty(t, visible(t, text), text)
 	}
-	for _, text := range []string{"2026-09-07 2026-09-13 09:00", "XW-ZR-2026-021 2026-09-08", "1380000.00 元", "2026-11-13T09:00:00.123456+08:00"} {
+	for _, text := range []string{
+		"2026-09-07 2026-09-13 09:00",
+		"XW-ZR-2026-021 2026-09-08",
+		"1380000.00 元",
+		"2026-11-13T09:00:00.123456+08:00",
+	} {
 		require.Equal(t, text, visible(t, text))
 	}
 }

@@ -7,7 +7,8 @@ import (
 	"slices"
 )
 
-// formStart matches the start of a form in the JSON files: the application, a correction, and what the workflow knew of it.
+// formStart matches the start of a form in the JSON files: the application, a correction, and what the
+// workflow knew of it.
 var formStart = regexp.MustCompile(`"(?:form|fields|facts)":\s*\{`)
 
 // privateValues returns the byte ranges, without quotes, of the named fields' values in each JSON form object in text.
@@ -35,15 +36,18 @@ func privateValues(text []byte, fields []string) (ranges [][]int) {
 	return ranges
 }
 
-// chineseWord matches two Chinese characters in a row. A value without them, such as a code or 无, occurs elsewhere by chance.
+// chineseWord matches two Chinese characters in a row. A value without them, such as a code or 无, occurs
+// elsewhere by chance.
 var chineseWord = regexp.MustCompile(`\p{Han}{2}`)
 
-// privateTexts returns the distinct values of the named form fields. It omits values without two Chinese characters in a row.
+// privateTexts returns the distinct values of the named form fields. It omits values without two Chinese
+// characters in a row.
 func (a *Archive) privateTexts(fields []string) (texts []string) {
 	for _, content := range a.Texts {
 		for _, at := range privateValues(content, fields) {
 			var text string
-			if json.Unmarshal([]byte(`"`+string(content[at[0]:at[1]])+`"`), &text) == nil && chineseWord.MatchString(text) {
+			if json.Unmarshal([]byte(`"`+string(content[at[0]:at[1]])+`"`), &text) == nil &&
+				chineseWord.MatchString(text) {
 				texts = append(texts, text)
 			}
 		}

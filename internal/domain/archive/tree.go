@@ -40,11 +40,13 @@ func taggedHash(of byte, a, b []byte) []byte {
 func (n node) isUnredacted() bool {
 	return len(n.Seed) == sha256.Size && n.Hash == nil && n.Halves == nil
 }
+
 func (n node) isFullyRedacted() bool {
 	return len(n.Hash) == sha256.Size && n.Seed == nil && n.Halves == nil
 }
 
-// halves returns the node's two children, or nil if it is fully redacted. An unredacted node derives them from its seed.
+// halves returns the node's two children, or nil if it is fully redacted. An unredacted node derives
+// them from its seed.
 func (n node) halves() []node {
 	if n.isUnredacted() {
 		return []node{{Seed: taggedHash(ofFirstSeed, n.Seed, nil)}, {Seed: taggedHash(ofSecondSeed, n.Seed, nil)}}
@@ -86,5 +88,10 @@ func (n node) redact(before, after []rune) node {
 		return node{Hash: hash}
 	}
 	halves, middle := n.halves(), len(before)/2
-	return node{Halves: []node{halves[0].redact(before[:middle], after[:middle]), halves[1].redact(before[middle:], after[middle:])}}
+	return node{
+		Halves: []node{
+			halves[0].redact(before[:middle], after[:middle]),
+			halves[1].redact(before[middle:], after[middle:]),
+		},
+	}
 }

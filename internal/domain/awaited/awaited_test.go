@@ -18,7 +18,9 @@ func september(day int) calendar.Date {
 
 func TestExpectedDay(t *testing.T) {
 	t.Parallel()
-	own := rules.District{Settings: []rules.Setting{{Pack: Pack, Key: PeriodFigure, Value: 3, Document: "本区办法", Number: "3号"}}}
+	own := rules.District{
+		Settings: []rules.Setting{{Pack: Pack, Key: PeriodFigure, Value: 3, Document: "本区办法", Number: "3号"}},
+	}
 	funding := func(day int) []record.Task { return []record.Task{{Stage: "funding", Due: new(september(day).End())}} }
 	bounded := procedure.Stage{NoLaterThan: "funding"}
 	for name, c := range map[string]struct {
@@ -64,7 +66,8 @@ func TestOptionalTaskIsAwaitedOnlyWhenNothingElseIs(t *testing.T) {
 	require.True(t, Open{Tasks: []record.Task{extra, main}}.Optional(p, extra))
 	require.False(t, Open{Tasks: []record.Task{extra, main}}.Optional(p, main))
 	require.True(t, Open{Tasks: []record.Task{extra}, Waits: []record.Wait{{}}}.Optional(p, extra))
-	require.False(t, Open{Tasks: []record.Task{extra, done}, Waits: []record.Wait{{Closed: &time.Time{}}}}.Optional(p, extra))
+	require.False(t,
+		Open{Tasks: []record.Task{extra, done}, Waits: []record.Wait{{Closed: &time.Time{}}}}.Optional(p, extra))
 }
 
 func TestSuperiorIsTheFirstHeldPostAbove(t *testing.T) {
@@ -74,17 +77,33 @@ func TestSuperiorIsTheFirstHeldPostAbove(t *testing.T) {
 	}
 	district := unit("D", procedure.District, record.Unit{})
 	street := unit("S", procedure.Street, district)
-	units := []record.Unit{district, street, unit("C", procedure.Community, street), unit("S2", procedure.Street, district),
-		unit("G", procedure.Department, district), unit("A", procedure.District, record.Unit{})}
+	units := []record.Unit{
+		district,
+		street,
+		unit("C", procedure.Community, street),
+		unit("S2", procedure.Street, district),
+		unit("G", procedure.Department, district),
+		unit("A", procedure.District, record.Unit{}),
+	}
 	director := procedure.Holder{Unit: "C", Role: procedure.CommunityDirector}
 	// Each is the superior once those before it are vacant.
-	chain := []procedure.Holder{{Unit: "G", Role: procedure.Organisation}, {Unit: "S", Role: procedure.StreetOffice},
-		{Unit: "S", Role: procedure.StreetHead}, {Unit: "G", Role: procedure.GovernmentOffice}, {Unit: "G", Role: procedure.Supervision}, {}}
-	strangers := []procedure.Holder{{Unit: "S2", Role: procedure.StreetOffice}, {Unit: "A", Role: procedure.GovernmentOffice}}
+	chain := []procedure.Holder{
+		{Unit: "G", Role: procedure.Organisation},
+		{Unit: "S", Role: procedure.StreetOffice},
+		{Unit: "S", Role: procedure.StreetHead},
+		{Unit: "G", Role: procedure.GovernmentOffice},
+		{Unit: "G", Role: procedure.Supervision},
+		{},
+	}
+	strangers := []procedure.Holder{
+		{Unit: "S2", Role: procedure.StreetOffice},
+		{Unit: "A", Role: procedure.GovernmentOffice},
+	}
 	declared := procedure.Seat{Role: procedure.Organisation, Where: procedure.AtDistrict}
 	for i, want := range chain {
 		got := NewPosts(units, append(strangers, chain[i:]...)).Superior(director, declared, "G")
 		require.True(t, want.IsSame(got), "want %v, got %v", want, got)
 	}
-	require.Equal(t, procedure.Supervision, NewPosts(units, chain[:5]).Superior(chain[3], procedure.Seat{}, "G").Role, "nobody is his own superior")
+	require.Equal(t, procedure.Supervision, NewPosts(units, chain[:5]).Superior(chain[3], procedure.Seat{}, "G").Role,
+		"nobody is his own superior")
 }

@@ -12,7 +12,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// Duty is work that somebody owes and that no task asks for. It is never stored: it exists as long as its DutySource derives it.
+// Duty is work that somebody owes and that no task asks for. It is never stored: it exists as long as its
+// DutySource derives it.
 type Duty struct {
 	Key    string // the same for as long as the same work is owed
 	Title  string // in place of a stage's title, such as 复核合同
@@ -27,10 +28,12 @@ type Duty struct {
 	Case     record.Case    // zero if it belongs to none
 	Kind     procedure.Kind // without a case: the procedure whose delegation includes it
 	Contract string         // id
-	// Task is the id of a task that includes this work, without a deadline or with a later one. The desk shows the duty in its place.
+	// Task is the id of a task that includes this work, without a deadline or with a later one. The desk shows the
+	// duty in its place.
 	Task string
 
-	// Holders are the posts or persons of whom any one may do it, at least one. The first is the one who is responsible.
+	// Holders are the posts or persons of whom any one may do it, at least one. The first is the one
+	// who is responsible.
 	Holders []procedure.Holder
 	Except  []string // users who may not do it, and hear nothing of it
 	Author  string   // the user whose own act has caused it
@@ -114,7 +117,8 @@ func (d Duty) IsSuspended() bool { return d.Case.Suspended != nil && d.Contract 
 // rungHour is the time of day of a duty's reminders, as it is of a task's.
 const rungHour = 9 * time.Hour
 
-// Rung returns the highest level of reminder that the duty has reached, or "" if it has reached none or has no deadline.
+// Rung returns the highest level of reminder that the duty has reached, or "" if it has reached
+// none or has no deadline.
 func (d Duty) Rung(cal *calendar.Calendar, now time.Time) procedure.Rung {
 	day := calendar.DateOf(now.Add(-rungHour)) // the last day whose reminders are due
 	switch {

@@ -11,7 +11,8 @@ import (
 	"gongzhi/rules"
 )
 
-// The rule pack with the default periods, and its figures. A case does not pin them: a district's change applies to running cases.
+// The rule pack with the default periods, and its figures. A case does not pin them: a district's change
+// applies to running cases.
 const (
 	Pack         = "general"
 	PeriodFigure = "expected_period"
@@ -30,17 +31,21 @@ func NewPlanner(cal *calendar.Calendar, district rules.District) (Planner, error
 	return Planner{calendar: cal, figures: pack.Figures}, err
 }
 
-// withDefaultPeriod returns item with its expected day and Basis set. key names the rule figure that gives the working days after Since.
+// withDefaultPeriod returns item with its expected day and Basis set. key names the rule figure that gives the working
+// days after Since.
 func (p Planner) withDefaultPeriod(item Item, key string) Item {
 	figure := p.figures[key]
 	day, _ := p.calendar.AddWorkdays(calendar.DateOf(item.Since), int(figure.Value))
-	item.Basis = procedure.Basis{Text: figure.Source.Article + "：" + figure.Source.Text, Tag: string(figure.Source.Tag)}
+	item.Basis = procedure.Basis{
+		Text: figure.Source.Article + "：" + figure.Source.Text,
+		Tag:  string(figure.Source.Tag),
+	}
 	return item.withExpectedDay(day)
 }
 
-// TaskItem returns the item of a task that has no deadline. It is expected one default period after the task was opened or transferred.
-// If the latest task of the stage stage.NoLaterThan has a due day, that day applies, but at least one working day is allowed.
-// others are the tasks of the case, oldest first.
+// TaskItem returns the item of a task that has no deadline. It is expected one default period after the task was opened
+// or transferred. If the latest task of the stage stage.NoLaterThan has a due day, that day applies, but at least one
+// working day is allowed. others are the tasks of the case, oldest first.
 func (p Planner) TaskItem(t record.Task, stage procedure.Stage, others []record.Task) Item {
 	key := PeriodFigure
 	if stage.Lengthy {
@@ -70,8 +75,8 @@ func (p Planner) TaskItem(t record.Task, stage procedure.Stage, others []record.
 	return item
 }
 
-// WaitItem returns the item of a wait for an outside body, without a holder. It is expected at the end of the default period, or
-// at w.Until if that is later.
+// WaitItem returns the item of a wait for an outside body, without a holder. It is expected at the end of the default
+// period, or at w.Until if that is later.
 func (p Planner) WaitItem(c record.Case, w record.Wait) Item {
 	item := newCaseItem(c, Wait, w.Since)
 	item.Cause = "wait/" + c.Number + "/" + w.Wait

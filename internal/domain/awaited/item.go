@@ -1,5 +1,6 @@
-// Package awaited says what open cases wait for, who must act, who stands above that holder, and by which day. Pages, detectors and
-// digests share it. It is pure, and derives everything from projections and from the rules in force, so it applies to every running case.
+// Package awaited says what open cases wait for, who must act, who stands above that holder, and by which day. Pages,
+// detectors and digests share it. It is pure, and derives everything from projections and from the rules in force, so
+// it applies to every running case.
 //
 // A wait for time or for a linked case is no item: its date, or the items of that case, explain it.
 package awaited
@@ -86,9 +87,21 @@ func (i Item) withExpectedDay(day calendar.Date) Item {
 
 func newTaskItem(t record.Task) Item {
 	item := Item{
-		Cause: t.ID, Reason: Task, Case: t.Case, CaseTitle: t.CaseTitle, Kind: t.Kind, Task: t.ID, Stage: t.Stage, Title: t.Title,
-		Does: t.Asks(), Subject: t.Subject, Holder: t.Holder, ReadAt: t.ReadAt, Since: t.OpenedAt, Basis: t.Basis,
-		RedCard: t.Card == procedure.CardRed,
+		Cause:     t.ID,
+		Reason:    Task,
+		Case:      t.Case,
+		CaseTitle: t.CaseTitle,
+		Kind:      t.Kind,
+		Task:      t.ID,
+		Stage:     t.Stage,
+		Title:     t.Title,
+		Does:      t.Asks(),
+		Subject:   t.Subject,
+		Holder:    t.Holder,
+		ReadAt:    t.ReadAt,
+		Since:     t.OpenedAt,
+		Basis:     t.Basis,
+		RedCard:   t.Card == procedure.CardRed,
 	}
 	if t.Suspended != nil {
 		item.Obstacle = Suspended
@@ -117,8 +130,8 @@ func DeadlineItem(t record.Task) Item {
 // MinLapses is how many rounds in a row must end by silence before an incident is raised. It is a product default [D].
 const MinLapses = 2
 
-// LapsesItem returns the item of a task whose holder left its previous rounds unanswered. The item is late from the start, and
-// its Cause is the same in every round.
+// LapsesItem returns the item of a task whose holder left its previous rounds unanswered. The item is late from the
+// start, and its Cause is the same in every round.
 func LapsesItem(t record.Task) Item {
 	item := newTaskItem(t)
 	post := t.Post()
@@ -127,7 +140,10 @@ func LapsesItem(t record.Task) Item {
 	item.Lapsed = t.Lapsed
 	item.Due = t.OpenedAt
 	item.Day = lastDay(t.OpenedAt)
-	item.Basis = procedure.Basis{Text: fmt.Sprintf("本平台设定：连续 %d 次%s的，列入运行监控", MinLapses, procedure.WhySilent), Tag: "D"}
+	item.Basis = procedure.Basis{
+		Text: fmt.Sprintf("本平台设定：连续 %d 次%s的，列入运行监控", MinLapses, procedure.WhySilent),
+		Tag:  "D",
+	}
 	return item
 }
 

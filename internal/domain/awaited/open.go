@@ -13,8 +13,8 @@ type Open struct {
 	Waits []record.Wait
 }
 
-// Optional reports whether a task is an action that its holder may take, and not something that the case waits for. An optional stage
-// is awaited after all when the case has nothing else open, because then nothing else can move the case.
+// Optional reports whether a task is an action that its holder may take, and not something that the case waits for. An
+// optional stage is awaited after all when the case has nothing else open, because then nothing else can move the case.
 func (o Open) Optional(p procedure.Procedure, t record.Task) bool {
 	if !o.isMarkedOptional(p, t) {
 		return false
@@ -23,8 +23,8 @@ func (o Open) Optional(p procedure.Procedure, t record.Task) bool {
 	return o.hasOpenWait() || slices.ContainsFunc(o.Tasks, required)
 }
 
-// isMarkedOptional reports whether the task's stage is optional, either always or during a wait that is now open. An amendment
-// that has been opened with a deadline is not.
+// isMarkedOptional reports whether the task's stage is optional, either always or during a wait that is now open. An
+// amendment that has been opened with a deadline is not.
 func (o Open) isMarkedOptional(p procedure.Procedure, t record.Task) bool {
 	stage, _ := p.Stage(t.Stage)
 	during := func(w record.Wait) bool { return w.Closed == nil && w.What != "" && w.What == stage.OptionalDuring }
@@ -36,13 +36,14 @@ func (o Open) hasOpenWait() bool {
 	return slices.ContainsFunc(o.Waits, func(w record.Wait) bool { return w.Closed == nil })
 }
 
-// ExplainsPause reports whether the paused clock d needs no item of its own, because an open wait or an unpaused task, such as
-// 补正, accounts for the pause. It is always false for a pause that an official has ordered.
+// ExplainsPause reports whether the paused clock d needs no item of its own, because an open wait or an unpaused task,
+// such as 补正, accounts for the pause. It is always false for a pause that an official has ordered.
 func (o Open) ExplainsPause(d record.Deadline) bool {
 	if PausedByHand(d) {
 		return false
 	}
-	return o.hasOpenWait() || slices.ContainsFunc(o.Tasks, func(t record.Task) bool { return t.Unfinished() && !t.Paused })
+	return o.hasOpenWait() ||
+		slices.ContainsFunc(o.Tasks, func(t record.Task) bool { return t.Unfinished() && !t.Paused })
 }
 
 // PausedByHand reports whether an official has paused the clock.

@@ -12,7 +12,12 @@ import (
 
 func TestAnAmendmentWithADeadlineIsAwaited(t *testing.T) {
 	t.Parallel()
-	stage := procedure.Stage{Name: "change", Optional: true, Amends: &procedure.Amendment{}, Within: procedure.Workdays("notice")}
+	stage := procedure.Stage{
+		Name:     "change",
+		Optional: true,
+		Amends:   &procedure.Amendment{},
+		Within:   procedure.Workdays("notice"),
+	}
 	p := procedure.Procedure{Stages: []procedure.Stage{stage}}
 	open := Open{Waits: []record.Wait{{}}}
 	task := record.Task{Stage: stage.Name, State: record.TaskOpen}

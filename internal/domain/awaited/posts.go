@@ -30,9 +30,9 @@ func NewPosts(units []record.Unit, held []procedure.Holder) Posts {
 	return p
 }
 
-// Superior returns the post to which a holder's delay is reported. It is the first filled post, other than the holder's own, among
-// escalateTo, the street of a community, the head of a street, the district's government office, and its supervision. It is zero if
-// all are vacant. filer is the unit that filed the case.
+// Superior returns the post to which a holder's delay is reported. It is the first filled post, other than the holder's
+// own, among escalateTo, the street of a community, the head of a street, the district's government office, and its
+// supervision. It is zero if all are vacant. filer is the unit that filed the case.
 func (p Posts) Superior(holder procedure.Holder, escalateTo procedure.Seat, filer string) procedure.Holder {
 	candidates := p.heldInSeat(escalateTo, holder.Unit, filer)
 	if p.units[holder.Unit].Level == procedure.Community {
@@ -40,17 +40,26 @@ func (p Posts) Superior(holder procedure.Holder, escalateTo procedure.Seat, file
 	}
 	candidates = slices.Concat(candidates, p.heldAtOrAbove(procedure.StreetHead, holder.Unit),
 		p.heldInDistrict(procedure.GovernmentOffice, holder.Unit), p.heldInDistrict(procedure.Supervision, holder.Unit))
-	return slicex.First(candidates, func(c procedure.Holder) bool { return c.Unit != holder.Unit || c.Role != holder.Role })
+	return slicex.First(candidates, func(c procedure.Holder) bool {
+		return c.Unit != holder.Unit || c.Role != holder.Role
+	})
 }
 
-// Follower returns the post responsible for following up an item that is not a task. It is the first filled post among the role duty,
-// the post that filed the case, and the operators (运行监控). If all are vacant it is the post that filed the case.
+// Follower returns the post responsible for following up an item that is not a task. It is the first filled post
+// among the role duty, the post that filed the case, and the operators (运行监控). If all are vacant it is the post
+// that filed the case.
 func (p Posts) Follower(c record.Case, duty procedure.Role) procedure.Holder {
-	return slices.Concat(p.heldAtOrAbove(duty, c.Unit), p.heldInDistrict(duty, c.Unit), p.heldAtOrAbove(c.InitiatorRole, c.Unit),
-		p.heldInDistrict(procedure.Operator, c.Unit), []procedure.Holder{p.newHolder(c.InitiatorRole, c.Unit)})[0]
+	return slices.Concat(
+		p.heldAtOrAbove(duty, c.Unit),
+		p.heldInDistrict(duty, c.Unit),
+		p.heldAtOrAbove(c.InitiatorRole, c.Unit),
+		p.heldInDistrict(procedure.Operator, c.Unit),
+		[]procedure.Holder{p.newHolder(c.InitiatorRole, c.Unit)},
+	)[0]
 }
 
-// heldInSeat returns the filled posts that match a seat. seat.Where selects the search: from the holder's unit, or from the filer's.
+// heldInSeat returns the filled posts that match a seat. seat.Where selects the search: from the holder's unit, or
+// from the filer's.
 func (p Posts) heldInSeat(seat procedure.Seat, unit, filer string) []procedure.Holder {
 	switch seat.Where {
 	case procedure.AtDistrict:
@@ -58,12 +67,15 @@ func (p Posts) heldInSeat(seat procedure.Seat, unit, filer string) []procedure.H
 	case procedure.AtInitiator:
 		return p.heldAtOrAbove(seat.Role, filer)
 	case procedure.AtNamed:
-		return slicex.FlatMap(seat.Units.Codes(), func(code string) []procedure.Holder { return p.heldAtOrAbove(seat.Role, code) })
+		return slicex.FlatMap(seat.Units.Codes(), func(code string) []procedure.Holder {
+			return p.heldAtOrAbove(seat.Role, code)
+		})
 	}
 	return append(p.heldAtOrAbove(seat.Role, unit), p.heldAtOrAbove(seat.Role, filer)...)
 }
 
-// heldAtOrAbove returns the filled posts of a role in a unit and its ancestors, nearest first. A merged unit's successor counts.
+// heldAtOrAbove returns the filled posts of a role in a unit and its ancestors, nearest first. A merged unit's
+// successor counts.
 func (p Posts) heldAtOrAbove(role procedure.Role, unit string) []procedure.Holder {
 	var found []procedure.Holder
 	for _, code := range slices.Backward(strings.Split(p.units[unit].Path, "/")) {

@@ -13,7 +13,12 @@ import (
 )
 
 func stage(name, phase string, answers ...procedure.Answer) procedure.Stage {
-	s := procedure.Stage{Name: name, Title: name, Segment: phase, Options: []procedure.Option{{Answer: procedure.Agree}}}
+	s := procedure.Stage{
+		Name:    name,
+		Title:   name,
+		Segment: phase,
+		Options: []procedure.Option{{Answer: procedure.Agree}},
+	}
 	for _, a := range answers {
 		s.Options = append(s.Options, procedure.Option{Answer: a})
 	}
@@ -34,18 +39,22 @@ var sample = graph.New(
 	graph.End(),
 )
 
-// follow traces a script of words: +stage enters, stage=answer answers and leaves, ~wait opens a wait and ~ closes it, ! corrects,
-// !stage corrects so that the stage's answer lapses, and .state closes the case. An answer that ends in ^ returns the case straight.
-// A stage has one task, whose id is the stage's name and round. Each word takes a day.
+// follow traces a script of words: +stage enters, stage=answer answers and leaves, ~wait opens a wait and ~ closes it,
+// ! corrects, !stage corrects so that the stage's answer lapses, and .state closes the case. An answer that ends in ^
+// returns the case straight. A stage has one task, whose id is the stage's name and round. Each word takes a day.
 func follow(t *testing.T, script string) *Path {
 	var events []procedure.Event
 	rounds := map[string]int{}
-	u := Undoing{Reworks: map[int64]Rework{}, Returns: func(_ string, a procedure.Answer) bool {
-		return a == procedure.Return || a == procedure.Supplement
-	}}
+	u := Undoing{
+		Reworks: map[int64]Rework{},
+		Returns: func(_ string, a procedure.Answer) bool {
+			return a == procedure.Return || a == procedure.Supplement
+		},
+	}
 	for i, word := range strings.Fields(script) {
 		add := func(kind procedure.EventType, payload any) {
-			e := procedure.NewEvent(kind, time.Date(2026, time.March, 1+i, 2, 0, 0, 0, time.UTC), procedure.SystemEngine, "", payload)
+			e := procedure.NewEvent(kind, time.Date(2026, time.March, 1+i, 2, 0, 0, 0, time.UTC),
+				procedure.SystemEngine, "", payload)
 			e.Seq = int64(len(events) + 1)
 			events = append(events, e)
 		}
@@ -54,20 +63,32 @@ func follow(t *testing.T, script string) *Path {
 		case word[0] == '+':
 			add(procedure.StageEntered, procedure.Entered{Stage: word[1:]})
 			rounds[word[1:]]++
-			add(procedure.TaskOpened, procedure.Opened{Task: fmt.Sprint(word[1:], rounds[word[1:]]), Stage: word[1:], Round: rounds[word[1:]]})
+			add(procedure.TaskOpened, procedure.Opened{
+				Task:  fmt.Sprint(word[1:], rounds[word[1:]]),
+				Stage: word[1:],
+				Round: rounds[word[1:]],
+			})
 		case word == "~":
 			add(procedure.WaitClosed, procedure.Waiting{})
 		case word[0] == '~':
-			add(procedure.WaitOpened, procedure.Waiting{What: word[1:], Until: new(time.Date(2026, time.April, 1, 0, 0, 0, 0, time.UTC))})
+			add(procedure.WaitOpened, procedure.Waiting{
+				What:  word[1:],
+				Until: new(time.Date(2026, time.April, 1, 0, 0, 0, 0, time.UTC)),
+			})
 		case word[0] == '!':
 			add(procedure.CaseCorrected, procedure.Corrected{GoesBack: true})
 			u.Reworks[int64(len(events))] = Rework{Stages: []string{word[1:]}}
 		case word[0] == '.':
-			add(procedure.CaseClosed, procedure.Closed{Outcome: procedure.Outcome{State: procedure.CaseState(word[1:])}})
+			add(procedure.CaseClosed, procedure.Closed{
+				Outcome: procedure.Outcome{State: procedure.CaseState(word[1:])},
+			})
 		default:
 			answer, isStraight := strings.CutSuffix(answer, "^")
-			add(procedure.TaskAnswered, procedure.Answered{Stage: name, Answer: procedure.Answer(answer),
-				Mode: map[bool]procedure.ReturnMode{true: procedure.Straight}[isStraight]})
+			add(procedure.TaskAnswered, procedure.Answered{
+				Stage:  name,
+				Answer: procedure.Answer(answer),
+				Mode:   map[bool]procedure.ReturnMode{true: procedure.Straight}[isStraight],
+			})
 			add(procedure.StageLeft, procedure.Left{Stage: name, Answer: procedure.Answer(answer)})
 		}
 	}
@@ -101,7 +122,8 @@ func TestOnlyMovesAlongEdgesAndInterventionsAreOnTheGraph(t *testing.T) {
 	}
 }
 
-// describe returns the phases and steps of a marked graph with their states, and its edges: > where taken, and otherwise -.
+// describe returns the phases and steps of a marked graph with their states, and its edges: > where
+// taken, and otherwise -.
 func describe(g *procedure.Graph) (phases, steps, edges []string) {
 	for _, p := range g.Phases {
 		phases = append(phases, p.Name+":"+p.State)
@@ -121,17 +143,37 @@ func TestACaseShowsItsPathAndWhatCanStillFollow(t *testing.T) {
 		large                int64
 		phases, steps, edges string
 	}{
-		"a step that applies": {script: "+check", large: 1, phases: "one:current two:ahead three:ahead",
-			steps: "check:current refused:ahead mend:ahead counsel:ahead left:ahead right:ahead decide:ahead inquiry:ahead display:ahead 办结:ahead",
-			edges: "check-counsel check-mend check-refused mend-check counsel-left counsel-right left-decide right-decide decide-display decide-check display-办结"},
-		"a skipped step and past branches": {script: toDecision, phases: "one:done two:current three:ahead",
-			steps: "check:done left:done right:done decide:current inquiry:ahead display:ahead 办结:ahead",
-			edges: "check>left check>right left>decide right>decide decide-display decide-check display-办结"},
-		"a return": {script: toDecision + "decide=return +check", phases: "one:current two:ahead three:ahead",
-			steps: "check:current refused:ahead mend:ahead left:ahead right:ahead decide:ahead inquiry:ahead display:ahead 办结:ahead",
-			edges: "check-mend check-refused mend-check check>left check>right left>decide right>decide decide-display decide>check display-办结"},
-		"a refusal":    {script: "+check check=refuse .refused", phases: "one:stopped", steps: "check:done refused:done", edges: "check>refused"},
-		"an early end": {script: "+check .lapsed", phases: "one:stopped", steps: "check:stopped 已失效:done", edges: "check>已失效"},
+		"a step that applies": {
+			script: "+check",
+			large:  1,
+			phases: "one:current two:ahead three:ahead",
+			steps:  "check:current refused:ahead mend:ahead counsel:ahead left:ahead right:ahead decide:ahead inquiry:ahead display:ahead 办结:ahead",
+			edges:  "check-counsel check-mend check-refused mend-check counsel-left counsel-right left-decide right-decide decide-display decide-check display-办结",
+		},
+		"a skipped step and past branches": {
+			script: toDecision,
+			phases: "one:done two:current three:ahead",
+			steps:  "check:done left:done right:done decide:current inquiry:ahead display:ahead 办结:ahead",
+			edges:  "check>left check>right left>decide right>decide decide-display decide-check display-办结",
+		},
+		"a return": {
+			script: toDecision + "decide=return +check",
+			phases: "one:current two:ahead three:ahead",
+			steps:  "check:current refused:ahead mend:ahead left:ahead right:ahead decide:ahead inquiry:ahead display:ahead 办结:ahead",
+			edges:  "check-mend check-refused mend-check check>left check>right left>decide right>decide decide-display decide>check display-办结",
+		},
+		"a refusal": {
+			script: "+check check=refuse .refused",
+			phases: "one:stopped",
+			steps:  "check:done refused:done",
+			edges:  "check>refused",
+		},
+		"an early end": {
+			script: "+check .lapsed",
+			phases: "one:stopped",
+			steps:  "check:stopped 已失效:done",
+			edges:  "check>已失效",
+		},
 	} {
 		filing := procedure.Filing{Figures: map[string]int64{"large": tc.large}}
 		proc := procedure.Procedure{Ends: map[procedure.CaseState]string{procedure.Lapsed: "已失效"}}
@@ -144,12 +186,18 @@ func TestACaseShowsItsPathAndWhatCanStillFollow(t *testing.T) {
 
 func TestAPhaseHasTheDaysOfItsSteps(t *testing.T) {
 	g := follow(t, toDecision).Marked(procedure.Procedure{}, procedure.Filing{})
-	require.Equal(t, []procedure.GraphPhase{{Name: "one", State: "done", From: "2026-03-01", To: "2026-03-02"},
-		{Name: "two", State: "current", From: "2026-03-03"}, {Name: "three", State: "ahead"}}, g.Phases)
+	require.Equal(t, []procedure.GraphPhase{
+		{Name: "one", State: "done", From: "2026-03-01", To: "2026-03-02"},
+		{Name: "two", State: "current", From: "2026-03-03"},
+		{Name: "three", State: "ahead"},
+	}, g.Phases)
 }
 
 func TestAnAnswerIsFollowedByItsStepsAndByWhatComesAfterASkippableOne(t *testing.T) {
-	for answer, want := range map[procedure.Answer]string{procedure.Agree: "counsel left right", procedure.Refuse: "refused"} {
+	for answer, want := range map[procedure.Answer]string{
+		procedure.Agree:  "counsel left right",
+		procedure.Refuse: "refused",
+	} {
 		var titles []string
 		for _, s := range sample.Following("check", answer) {
 			titles = append(titles, s.Title)

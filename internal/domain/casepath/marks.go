@@ -9,8 +9,9 @@ import (
 	"gongzhi/procedure/graph"
 )
 
-// Marked returns the graph of the case, whose procedure is proc and whose filing has its current facts. It has the steps that the case
-// has been at, and those that can still follow without going back, each with its mark; the edges taken; and the states of the phases.
+// Marked returns the graph of the case, whose procedure is proc and whose filing has its current facts. It has the
+// steps that the case has been at, and those that can still follow without going back, each with its mark; the edges
+// taken; and the states of the phases.
 func (p *Path) Marked(proc procedure.Procedure, filing procedure.Filing) *procedure.Graph {
 	g := graph.Clone(p.graph)
 	applies := func(test procedure.CaseTest) bool { return test == nil || test(filing) }
@@ -61,8 +62,11 @@ func bypassUnneeded(g *procedure.Graph) {
 			}
 			g.Edges[i].Taken = false
 			for _, in := range g.Edges {
-				goesRound := func(e procedure.GraphEdge) bool { return s.Line != "" && e.From == in.From && e.To == out.To }
-				if in.To == s.ID && in.Taken && !in.Back && s.Group == "" && (out.Passes || slices.ContainsFunc(g.Edges, goesRound)) {
+				goesRound := func(e procedure.GraphEdge) bool {
+					return s.Line != "" && e.From == in.From && e.To == out.To
+				}
+				if in.To == s.ID && in.Taken && !in.Back && s.Group == "" &&
+					(out.Passes || slices.ContainsFunc(g.Edges, goesRound)) {
 					graph.AddEdge(g, procedure.GraphEdge{From: in.From, To: out.To, Taken: true})
 				}
 			}
@@ -97,7 +101,8 @@ func (p *Path) markStep(s procedure.GraphStep) *procedure.StepMark {
 		if v.waits > 0 && v.until != nil {
 			mark.Day = calendar.DateOf(procedure.LastMoment(*v.until)).String()
 		}
-	case s.Offered && !slices.ContainsFunc(v.answers, func(a procedure.Answer) bool { return a != procedure.Silent }): // nobody has made use of it
+	case s.Offered && !slices.ContainsFunc(v.answers, func(a procedure.Answer) bool { return a != procedure.Silent }):
+		// nobody has made use of it
 		return &procedure.StepMark{State: procedure.MarkAhead}
 	case p.liesAheadAgain(s) || (isReturning && p.closed == nil && v.hasLapsed):
 		mark.State, mark.From = procedure.MarkAhead, ""
@@ -106,7 +111,8 @@ func (p *Path) markStep(s procedure.GraphStep) *procedure.StepMark {
 		hasGoneOn := p.closed == nil || p.closed.step != "" || p.placeOf(p.last) > p.placeOf(s.ID)
 		mark.Unneeded = hasGoneOn && !v.isSilent && !isReturning
 	case s.Kind == procedure.StepWait: // what ends at midnight has not taken the next day
-		mark.State, mark.Day = procedure.MarkDone, max(mark.From, calendar.DateOf(procedure.LastMoment(v.endedAt())).String())
+		mark.State, mark.Day = procedure.MarkDone, max(mark.From,
+			calendar.DateOf(procedure.LastMoment(v.endedAt())).String())
 	case v.happened != nil:
 		mark.State, mark.Day = procedure.MarkDone, v.happened.Day.String()
 		mark.From = min(mark.From, mark.Day)
@@ -127,7 +133,9 @@ func (p *Path) liesAheadAgain(s procedure.GraphStep) bool {
 			furthest = id
 		}
 	}
-	return furthest != "" && p.placeOf(s.ID) > p.placeOf(furthest) && p.visits[s.ID].entered.Seq < p.visits[furthest].entered.Seq &&
+	return furthest != "" &&
+		p.placeOf(s.ID) > p.placeOf(furthest) &&
+		p.visits[s.ID].entered.Seq < p.visits[furthest].entered.Seq &&
 		(s.Group == "" || s.Group != p.graph.Step(furthest).Group)
 }
 
@@ -151,7 +159,8 @@ func (p *Path) markEnd(g *procedure.Graph, proc procedure.Procedure) {
 	end.Mark = &procedure.StepMark{State: procedure.MarkDone, From: day, Day: day, Rounds: 1}
 }
 
-// findStepsAhead returns the steps that an open case can reach without going back. A step off the usual way leads on by going back.
+// findStepsAhead returns the steps that an open case can reach without going back. A step off the usual way leads
+// on by going back.
 func (p *Path) findStepsAhead(g *procedure.Graph) map[string]bool {
 	ahead := map[string]bool{}
 	if p.closed != nil {
@@ -208,7 +217,8 @@ func (p *Path) markPhases(g *procedure.Graph) {
 	}
 }
 
-// stateOfPastPhase returns the state of a phase that the case has left. It is done only if all its steps that were needed are.
+// stateOfPastPhase returns the state of a phase that the case has left. It is done only if all its steps
+// that were needed are.
 func stateOfPastPhase(g *procedure.Graph, phase string) string {
 	state := procedure.MarkUnneeded
 	for _, s := range g.Steps {

@@ -6,9 +6,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// moveTo marks the edges that lead from the exits to a step as taken, and reports whether there are any or the step is repeated. All
-// lanes that have ended join there. An exit that has led elsewhere already, and a way over steps that are done, count only if nothing
-// else leads there.
+// moveTo marks the edges that lead from the exits to a step as taken, and reports whether there are any or the step is
+// repeated. All lanes that have ended join there. An exit that has led elsewhere already, and a way over steps that are
+// done, count only if nothing else leads there.
 func (p *Path) moveTo(step string) bool {
 	found := false
 	for _, x := range p.exits {
@@ -24,8 +24,8 @@ func (p *Path) moveTo(step string) bool {
 	return found
 }
 
-// follow marks the shortest way from an exit to a step as taken, and reports whether there is one. A stage that has ended without an
-// answer has taken no edge, except that by which it is skipped.
+// follow marks the shortest way from an exit to a step as taken, and reports whether there is one. A stage that has
+// ended without an answer has taken no edge, except that by which it is skipped.
 func (p *Path) follow(x *exit, step string, overDone bool) bool {
 	way := p.findWay(x, step, overDone)
 	if x.step == step && (len(way) != 1 || x.isCut) {
@@ -46,7 +46,8 @@ func (p *Path) follow(x *exit, step string, overDone bool) bool {
 	return true
 }
 
-// joinToPath marks the way to a step at which an intervention has put the case, from the nearest step whose answer stands.
+// joinToPath marks the way to a step at which an intervention has put the case, from the nearest step
+// whose answer stands.
 func (p *Path) joinToPath(step string) {
 	for i, e := range p.graph.Edges {
 		if p.intervention == nil || (e.To == step && p.taken[i]) {
@@ -55,14 +56,15 @@ func (p *Path) joinToPath(step string) {
 	}
 	for _, s := range slices.Backward(p.graph.Steps[:p.placeOf(step)]) {
 		v := p.visits[s.ID]
-		if v.stands() && len(v.answers) > 0 && p.follow(&exit{step: s.ID, answer: v.answers[len(v.answers)-1]}, step, false) {
+		if v.stands() && len(v.answers) > 0 &&
+			p.follow(&exit{step: s.ID, answer: v.answers[len(v.answers)-1]}, step, false) {
 			return
 		}
 	}
 }
 
-// findWay returns the indexes of the edges on the shortest way from an exit to a step, or nil. The way may pass over the steps that
-// can be skipped and, with overDone, those that were answered before.
+// findWay returns the indexes of the edges on the shortest way from an exit to a step, or nil. The way may pass over
+// the steps that can be skipped and, with overDone, those that were answered before.
 func (p *Path) findWay(x *exit, step string, overDone bool) []int {
 	ways := map[string][]int{x.step: nil}
 	for queue := []string{x.step}; len(queue) > 0; queue = queue[1:] {
@@ -95,7 +97,8 @@ func (p *Path) mayTake(e procedure.GraphEdge, answer procedure.Answer) bool {
 	return e.AnyAnswer || names(e) || !slices.ContainsFunc(p.graph.Edges, names)
 }
 
-// wasDoneToward reports whether the step from which an edge leads was done before, with an answer that may lead along the edge.
+// wasDoneToward reports whether the step from which an edge leads was done before, with an answer that may
+// lead along the edge.
 func (p *Path) wasDoneToward(e procedure.GraphEdge) bool {
 	v := p.visits[e.From]
 	if v == nil {

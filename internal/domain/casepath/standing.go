@@ -12,7 +12,8 @@ import (
 
 // Undoing tells Trace which answers and corrections make earlier answers lapse. The events alone do not say that.
 type Undoing struct {
-	// Returns reports whether an answer returns or refuses the matter. Other answers that lead back only begin a new period.
+	// Returns reports whether an answer returns or refuses the matter. Other answers that lead back only
+	// begin a new period.
 	Returns func(stage string, answer procedure.Answer) bool
 	Reworks map[int64]Rework // by the event of the correction
 }
@@ -36,7 +37,9 @@ func (p *Path) openTask(_ procedure.Event, t procedure.Opened) {
 	p.units[t.Task] = t.Set.Unit
 	if step := p.graph.StepOfStage(t.Stage); step != nil && p.visits[step.ID] != nil {
 		v := p.visits[step.ID]
-		v.tasks = slices.DeleteFunc(v.tasks, func(o laneTask) bool { return o.unit == t.Set.Unit && o.round != t.Round })
+		v.tasks = slices.DeleteFunc(v.tasks, func(o laneTask) bool {
+			return o.unit == t.Set.Unit && o.round != t.Round
+		})
 		v.tasks = append(v.tasks, laneTask{task: t.Task, unit: t.Set.Unit, round: t.Round})
 		v.hasLapsed = false
 	}
@@ -76,7 +79,8 @@ func (p *Path) noteCorrection(e procedure.Event, c procedure.Corrected) {
 	}
 }
 
-// followReturn lets the answers lapse that lie between a step that the case enters and the one that has just returned the case.
+// followReturn lets the answers lapse that lie between a step that the case enters and the one that has just
+// returned the case.
 func (p *Path) followReturn(step *procedure.GraphStep) {
 	if p.returned == nil {
 		return
@@ -87,13 +91,15 @@ func (p *Path) followReturn(step *procedure.GraphStep) {
 	case p.leadsTo(step.ID, from):
 		units := slices.DeleteFunc([]string{p.units[p.returned.Task]}, func(unit string) bool { return unit == "" })
 		for id, v := range p.visits {
-			isRepeated := id == step.ID || (p.returned.Mode != procedure.Straight && p.leadsTo(step.ID, id) && p.leadsTo(id, from))
+			isRepeated := id == step.ID ||
+				(p.returned.Mode != procedure.Straight && p.leadsTo(step.ID, id) && p.leadsTo(id, from))
 			if isRepeated && id != from {
 				p.setLapsed(v, units, true)
 			}
 		}
 		p.visits[from].hasLapsed, p.returned = true, nil
-	case step.Exception && slices.ContainsFunc(p.graph.Edges, leadsBack): // a step such as 补正 comes before the case goes back
+	case step.Exception && slices.ContainsFunc(p.graph.Edges, leadsBack):
+		// a step such as 补正 comes before the case goes back
 		p.visits[from].hasLapsed = true
 	case p.leadsTo(from, step.ID): // the case goes on after all
 		p.visits[from].hasLapsed, p.returned = false, nil

@@ -90,8 +90,8 @@ func (v *visit) endedAt() time.Time {
 	return v.left.At
 }
 
-// exit is the end of a round, from which the case goes on. One that has led to a step stays until the next answer, because it may
-// lead to several steps side by side.
+// exit is the end of a round, from which the case goes on. One that has led to a step stays until the next answer,
+// because it may lead to several steps side by side.
 type exit struct {
 	step   string // empty: the filing
 	answer procedure.Answer
@@ -99,7 +99,8 @@ type exit struct {
 	isUsed bool // it has led to a step
 }
 
-// intervention lets a case leave the edges. It may take effect later, and then lasts until the case is beyond where it stood.
+// intervention lets a case leave the edges. It may take effect later, and then lasts until the case is
+// beyond where it stood.
 type intervention struct {
 	reach  int  // the place of the step at which the case stood, in reading order
 	isUsed bool // it has explained a move
@@ -137,7 +138,9 @@ func Trace(graph *procedure.Graph, events []procedure.Event, undoing Undoing) (*
 
 // OpenSteps returns the ids of the steps that have an open stage or wait, in reading order.
 func (p *Path) OpenSteps() []string {
-	return slicex.FilterMap(p.graph.Steps, func(s procedure.GraphStep) (string, bool) { return s.ID, p.visits[s.ID].isOpen() })
+	return slicex.FilterMap(p.graph.Steps, func(s procedure.GraphStep) (string, bool) {
+		return s.ID, p.visits[s.ID].isOpen()
+	})
 }
 
 // addEvent moves the path on by one event. It ignores the events that move nothing.
@@ -240,7 +243,8 @@ func (p *Path) openWait(e procedure.Event, waiting procedure.Waiting) {
 		return
 	}
 
-	// Several steps may wait for the same thing. The one that has opened the last linked case is meant, or else the first.
+	// Several steps may wait for the same thing. The one that has opened the last linked case is meant,
+	// or else the first.
 	step := steps[0]
 	opensChild := func(s *procedure.GraphStep) bool { return strings.HasPrefix(p.childKey, s.Line+"-") }
 	if i := slices.IndexFunc(steps, opensChild); i >= 0 {
@@ -426,6 +430,8 @@ func (p *Path) deviate(e procedure.Event, format string, args ...any) {
 
 // describeExits lists the exits for the text of a deviation.
 func (p *Path) describeExits() string {
-	all := slicex.Map(p.exits, func(x *exit) string { return fmt.Sprintf("%s (%s)", cmp.Or(x.step, "the filing"), x.answer) })
+	all := slicex.Map(p.exits, func(x *exit) string {
+		return fmt.Sprintf("%s (%s)", cmp.Or(x.step, "the filing"), x.answer)
+	})
 	return strings.Join(all, ", ")
 }

@@ -1,6 +1,6 @@
-// Package closedcase applies commands to a case that has ended, and so has no workflow. Such a case takes only a correction (更正) and
-// the actions on the tasks that confirm it. These have no deadline, so their whole state is in the projections, and a command's events
-// are a pure function of those. They are the events that a workflow would emit.
+// Package closedcase applies commands to a case that has ended, and so has no workflow. Such a case takes only a
+// correction (更正) and the actions on the tasks that confirm it. These have no deadline, so their whole state is in
+// the projections, and a command's events are a pure function of those. They are the events that a workflow would emit.
 package closedcase
 
 import (
@@ -92,7 +92,9 @@ func (w *writer) applyCommand() {
 	t, _ := w.openTask()
 	switch cmd.Action {
 	case procedure.ActCorrect:
-		w.emit(procedure.CorrectionProposed, cmd.Actor, procedure.Proposal{CorrectedFields: cmd.Correction.CorrectedFields})
+		w.emit(procedure.CorrectionProposed, cmd.Actor, procedure.Proposal{
+			CorrectedFields: cmd.Correction.CorrectedFields,
+		})
 		w.askNewConfirmers()
 	case procedure.ActDropCorrection:
 		w.emit(procedure.CorrectionDropped, cmd.Actor, procedure.Abandoned{Proposal: w.Case.Correction.Seq})
@@ -110,14 +112,21 @@ func (w *writer) applyCommand() {
 	case procedure.ActUrge:
 		w.urge()
 	case procedure.ActEscalate:
-		w.emit(procedure.TaskReminded, cmd.Actor, procedure.Reminded{Task: t.ID, Rung: procedure.RungEscalate, To: cmd.Target})
+		w.emit(procedure.TaskReminded, cmd.Actor, procedure.Reminded{
+			Task: t.ID,
+			Rung: procedure.RungEscalate,
+			To:   cmd.Target,
+		})
 	}
 }
 
-// askNewConfirmers opens a round for each confirmer of the command's assessment who has not been asked, and returns their number.
+// askNewConfirmers opens a round for each confirmer of the command's assessment who has not been asked, and
+// returns their number.
 func (w *writer) askNewConfirmers() (asked int) {
 	stage, _ := procedure.Procedure{}.Stage(procedure.ConfirmationStage)
-	options := slices.DeleteFunc(stage.Options, func(o procedure.Option) bool { return o.Answer == procedure.Reconsider })
+	options := slices.DeleteFunc(stage.Options, func(o procedure.Option) bool {
+		return o.Answer == procedure.Reconsider
+	})
 	round := 0
 	for _, s := range w.Stages {
 		if s.Stage == stage.Name {
@@ -130,12 +139,22 @@ func (w *writer) askNewConfirmers() (asked int) {
 		}
 		asked++
 		w.emit(procedure.StageEntered, procedure.SystemEngine, procedure.Entered{
-			Stage: stage.Name, Title: stage.Title, Segment: w.Case.Segment, Round: round + asked,
+			Stage:   stage.Name,
+			Title:   stage.Title,
+			Segment: w.Case.Segment,
+			Round:   round + asked,
 		})
 		id := fmt.Sprintf("%s.%d", w.cmd.Case, w.nextSeq())
 		w.emit(procedure.TaskOpened, procedure.SystemEngine, procedure.Opened{
-			Task: id, Stage: stage.Name, Title: stage.Title, Does: stage.Does, Round: round + asked, Holder: who.Holder, Options: options,
-			Subject: who.Why, Returns: []string{},
+			Task:    id,
+			Stage:   stage.Name,
+			Title:   stage.Title,
+			Does:    stage.Does,
+			Round:   round + asked,
+			Holder:  who.Holder,
+			Options: options,
+			Subject: who.Why,
+			Returns: []string{},
 		})
 		if who.Holder.IsMissing() {
 			w.emit(procedure.TaskUnmanned, procedure.SystemEngine, procedure.Unmanned(id, who.Holder, nil))
@@ -149,15 +168,26 @@ func (w *writer) answer(t record.Task) {
 	cmd := w.cmd
 	option, _ := procedure.Stage{Options: t.Options}.Option(cmd.Answer)
 	w.emit(procedure.TaskAnswered, cmd.Actor, procedure.Answered{
-		Task: t.ID, Stage: t.Stage, Title: t.Title, Round: t.Round, Holder: t.Holder, Answer: cmd.Answer, Label: option.Label,
+		Task:   t.ID,
+		Stage:  t.Stage,
+		Title:  t.Title,
+		Round:  t.Round,
+		Holder: t.Holder,
+		Answer: cmd.Answer,
+		Label:  option.Label,
 	})
 	w.emit(procedure.StageLeft, procedure.SystemEngine, procedure.Left{
-		Stage: t.Stage, Title: t.Title, Round: t.Round, Answer: cmd.Answer, Text: option.Word(),
+		Stage:  t.Stage,
+		Title:  t.Title,
+		Round:  t.Round,
+		Answer: cmd.Answer,
+		Text:   option.Word(),
 	})
 	proposal := w.Case.Correction.Seq
 	if cmd.Answer == procedure.Object {
 		w.dropOtherTasks()
-		w.emit(procedure.CorrectionDropped, procedure.SystemEngine, procedure.Abandoned{Proposal: proposal, Refused: true})
+		w.emit(procedure.CorrectionDropped, procedure.SystemEngine,
+			procedure.Abandoned{Proposal: proposal, Refused: true})
 		return
 	}
 	if w.askNewConfirmers() == 0 && len(w.otherOpenTasks()) == 0 {
@@ -167,14 +197,24 @@ func (w *writer) answer(t record.Task) {
 
 // otherOpenTasks returns the confirmations that were open before the command, without the one that it names.
 func (w *writer) otherOpenTasks() []record.Task {
-	return slices.DeleteFunc(w.confirmations(), func(t record.Task) bool { return !t.Unfinished() || t.ID == w.cmd.Task })
+	return slices.DeleteFunc(w.confirmations(), func(t record.Task) bool {
+		return !t.Unfinished() || t.ID == w.cmd.Task
+	})
 }
 
 // dropOtherTasks closes the otherOpenTasks and their rounds.
 func (w *writer) dropOtherTasks() {
 	for _, t := range w.otherOpenTasks() {
-		w.emit(procedure.TaskClosed, procedure.SystemEngine, procedure.Dropped{Task: t.ID, Cause: procedure.DropUnneeded, Why: procedure.WhyNotConfirmed})
-		w.emit(procedure.StageLeft, procedure.SystemEngine, procedure.Left{Stage: t.Stage, Title: t.Title, Round: t.Round})
+		w.emit(procedure.TaskClosed, procedure.SystemEngine, procedure.Dropped{
+			Task:  t.ID,
+			Cause: procedure.DropUnneeded,
+			Why:   procedure.WhyNotConfirmed,
+		})
+		w.emit(procedure.StageLeft, procedure.SystemEngine, procedure.Left{
+			Stage: t.Stage,
+			Title: t.Title,
+			Round: t.Round,
+		})
 	}
 }
 
@@ -182,10 +222,19 @@ func (w *writer) dropOtherTasks() {
 func (w *writer) makeCorrection(proposal int64) {
 	a, amended := w.cmd.Correction, w.cmd.Amended
 	w.emit(procedure.CaseCorrected, procedure.SystemEngine, procedure.Corrected{
-		CorrectedFields: a.CorrectedFields, Proposal: proposal, AffectsResult: a.AffectsResult, Erratum: a.Erratum,
-		Amends: procedure.Amends{Version: w.FormVersion + 1, KeptFrom: amended.KeptFrom, Urgency: amended.Urgency},
+		CorrectedFields: a.CorrectedFields,
+		Proposal:        proposal,
+		AffectsResult:   a.AffectsResult,
+		Erratum:         a.Erratum,
+		Amends: procedure.Amends{
+			Version:  w.FormVersion + 1,
+			KeptFrom: amended.KeptFrom,
+			Urgency:  amended.Urgency,
+		},
 	})
-	a.EmitPapers(w.cmd.Case, w.now, w.nextSeq, func(kind procedure.EventType, payload any) { w.emit(kind, procedure.SystemEngine, payload) })
+	a.EmitPapers(w.cmd.Case, w.now, w.nextSeq, func(kind procedure.EventType, payload any) {
+		w.emit(kind, procedure.SystemEngine, payload)
+	})
 }
 
 // newMove returns the payload with which a task of post goes to a holder.

@@ -30,7 +30,8 @@ func unzip(t testing.TB, file []byte) map[string]string {
 	return parts
 }
 
-// shown returns the text of a page without spaces, headers and footers, and asserts that it has only harmless elements and attributes.
+// shown returns the text of a page without spaces, headers and footers, and asserts that it has only harmless
+// elements and attributes.
 func shown(t testing.TB, page string) string {
 	t.Helper()
 	root, err := html.Parse(strings.NewReader(page))
@@ -38,9 +39,13 @@ func shown(t testing.TB, page string) string {
 	var text strings.Builder
 	for n := range root.Descendants() {
 		if n.Type == html.ElementNode {
-			require.Contains(t, strings.Fields("html head meta title body style div section p h1 h2 span br table colgroup col thead tbody tr td th"), n.Data)
+			require.Contains(t,
+				strings.Fields("html head meta title body style div section p h1 h2 span br table colgroup col thead tbody tr td th"),
+				n.Data,
+			)
 			for _, a := range n.Attr {
-				require.Contains(t, strings.Fields("lang charset class rowspan colspan role aria-label aria-hidden"), a.Key)
+				require.Contains(t,
+					strings.Fields("lang charset class rowspan colspan role aria-label aria-hidden"), a.Key)
 			}
 		}
 		hidden := func(a *html.Node) bool {

@@ -25,8 +25,9 @@ type Signed interface {
 	IssuerName() string
 }
 
-// SetIssuer sets h.Issuer and h.Signer for a document with data, from the events of its case up to h.Day. The signer is the last
-// member of the issuing body's staff who filed or answered, if any. That body is the signer's unit, unless data names it.
+// SetIssuer sets h.Issuer and h.Signer for a document with data, from the events of its case up to h.Day. The
+// signer is the last member of the issuing body's staff who filed or answered, if any. That body is the signer's
+// unit, unless data names it.
 func (h *Head) SetIssuer(data any, events []procedure.Event, units record.Tree) {
 	if signed, ok := data.(Signed); ok {
 		h.Issuer = strings.Join(strings.Fields(signed.IssuerName()), "、")
@@ -61,7 +62,8 @@ type Series struct {
 	Year           int
 }
 
-// Format returns the n-th number of the series as GB/T 9704-2012, 7.2.5 writes it. For 0 it leaves a gap, as on a draft.
+// Format returns the n-th number of the series as GB/T 9704-2012, 7.2.5 writes it. For 0 it leaves a
+// gap, as on a draft.
 func (s Series) Format(n int64) string {
 	if n == 0 {
 		return fmt.Sprintf("%s〔%d〕　号", s.Mark, s.Year)
@@ -69,8 +71,8 @@ func (s Series) Format(n int64) string {
 	return fmt.Sprintf("%s〔%d〕%d号", s.Mark, s.Year, n)
 }
 
-// DefaultMark returns the mark of a template that names none: the first issuer's name without its ending, such as 望潮街道. An
-// abbreviation might be the one under which the office numbers its other papers.
+// DefaultMark returns the mark of a template that names none: the first issuer's name without its ending, such as
+// 望潮街道. An abbreviation might be the one under which the office numbers its other papers.
 func DefaultMark(issuer string) string {
 	first, _, _ := strings.Cut(issuer, "、")
 	return strings.TrimSuffix(strings.TrimSuffix(first, "办事处"), "居民委员会")

@@ -22,8 +22,12 @@ type slip struct {
 }
 
 func slipKind() document.Kind {
-	return document.Define(document.Spec[slip]{Key: "slip", OnePage: true, Sample: slip{Community: "潮声社区"},
-		List: func(context.Context, document.Case) ([]document.Document[slip], error) { return nil, nil }})
+	return document.Define(document.Spec[slip]{
+		Key:     "slip",
+		OnePage: true,
+		Sample:  slip{Community: "潮声社区"},
+		List:    func(context.Context, document.Case) ([]document.Document[slip], error) { return nil, nil },
+	})
 }
 
 // accept uploads a file, and returns it with its filled sample.
@@ -68,11 +72,13 @@ func TestLevelsOfAListRestartBelowTheirParent(t *testing.T) {
 	}
 	_, file := accept(t, upload(t, item("0")+item("1")+item("1")+item("0")+item("1"), map[string]string{
 		"word/_rels/document.xml.rels": rels(rel("n", "numbering", "n.xml")),
-		"word/n.xml": `<w:numbering` + namespaces + `><w:abstractNum w:abstractNumId="0"><w:numStyleLink w:val="S"/></w:abstractNum>` +
+		"word/n.xml": `<w:numbering` + namespaces +
+			`><w:abstractNum w:abstractNumId="0"><w:numStyleLink w:val="S"/></w:abstractNum>` +
 			`<w:abstractNum w:abstractNumId="1"><w:styleLink w:val="S"/>` +
 			`<w:lvl w:ilvl="0"><w:start w:val="19"/><w:numFmt w:val="chineseCountingThousand"/><w:lvlText w:val="%1、"/></w:lvl>` +
 			`<w:lvl w:ilvl="1"><w:start w:val="1"/><w:isLgl/><w:lvlText w:val="(%1.%2)"/></w:lvl></w:abstractNum>` +
-			`<w:num w:numId="1"><w:abstractNumId w:val="0"/></w:num></w:numbering>`}))
+			`<w:num w:numId="1"><w:abstractNumId w:val="0"/></w:num></w:numbering>`,
+	}))
 	require.Equal(t, "十九、(19.1)(19.2)二十、(20.1)", shown(t, file.HTML()))
 }
 
@@ -117,11 +123,18 @@ func TestPageNumbersKeepTheirSideAndFormat(t *testing.T) {
 
 func TestLayoutStaysInTheWordFile(t *testing.T) {
 	t.Parallel()
-	kept := []string{`<w:framePr w:w="900"/>`, `<w:w w:val="60"/>`, `<w:docGrid w:type="lines" w:linePitch="579"/>`, `<w:pStyle w:val="T"/>`}
+	kept := []string{
+		`<w:framePr w:w="900"/>`,
+		`<w:w w:val="60"/>`,
+		`<w:docGrid w:type="lines" w:linePitch="579"/>`,
+		`<w:pStyle w:val="T"/>`,
+	}
 	body := `<w:p><w:pPr>` + kept[3] + kept[0] + `</w:pPr><w:r><w:rPr>` + kept[1] + `</w:rPr><w:t>字</w:t></w:r></w:p>` +
 		`<w:p>` + field(`PAGE \* ROMAN \* MERGEFORMAT`, "I") + `</w:p><w:sectPr>` + kept[2] + `</w:sectPr>`
 	parts := editedParts()
-	parts["word/_rels/document.xml.rels"] = rels(rel("s", "styles", "styles.xml") + rel("t", "settings", "settings.xml"))
+	parts["word/_rels/document.xml.rels"] = rels(
+		rel("s", "styles", "styles.xml") + rel("t", "settings", "settings.xml"),
+	)
 	parts["word/settings.xml"] = `<w:settings` + namespaces + `><w:mirrorMargins/><w:attachedTemplate r:id="t"/>` +
 		`<w:mailMerge><w:connectString w:val="example.org"/></w:mailMerge><w:updateFields/><w:compat><w:useFELayout/></w:compat></w:settings>`
 	_, file := accept(t, upload(t, body, parts))
@@ -130,27 +143,35 @@ func TestLayoutStaysInTheWordFile(t *testing.T) {
 		require.Contains(t, word["word/document.xml"], want)
 	}
 	require.Contains(t, word["word/styles.xml"], `w:styleId="T"`)
-	require.Regexp(t, `"><w:mirrorMargins/><w:compat><w:useFELayout/></w:compat></w:settings>$`, word["word/settings.xml"])
+	require.Regexp(t, `"><w:mirrorMargins/><w:compat><w:useFELayout/></w:compat></w:settings>$`,
+		word["word/settings.xml"])
 }
 
 func TestWhatABrowserCannotShowIsNamedAndNotPrinted(t *testing.T) {
 	t.Parallel()
 	footer := func(content, section string) []byte {
-		return upload(t, `<w:sectPr><w:footerReference w:type="default" r:id="f"/>`+section+`</w:sectPr>`, map[string]string{
-			"word/_rels/document.xml.rels": rels(rel("f", "footer", "f.xml")), "word/f.xml": `<w:ftr` + namespaces + `>` + content + `</w:ftr>`})
+		return upload(t,
+			`<w:sectPr><w:footerReference w:type="default" r:id="f"/>`+section+`</w:sectPr>`,
+			map[string]string{
+				"word/_rels/document.xml.rels": rels(rel("f", "footer", "f.xml")),
+				"word/f.xml":                   `<w:ftr` + namespaces + `>` + content + `</w:ftr>`,
+			},
+		)
 	}
 	for want, content := range map[string][]byte{
 		"浮动的图片、文本框或线条":  readSample(t, "shapes_on_page"),
 		"艺术字":           readSample(t, "word_art"),
 		"带圈字符、合并字符或编号域": readSample(t, "enclosed_characters"),
 		"特殊符号":          upload(t, `<w:p><w:r><w:sym w:font="Webdings" w:char="F021"/></w:r></w:p>`, nil),
-		"浮动的表格":         upload(t, `<w:tbl><w:tblPr><w:tblpPr w:tblpY="9"/></w:tblPr><w:tr><w:tc><w:p/></w:tc></w:tr></w:tbl>`, nil),
-		"页眉页脚里的表格":      footer(row("字"), ""),
-		"另行起算的页码":       footer(`<w:p>`+field("PAGE", "5")+`</w:p>`, `<w:pgNumType w:start="5"/>`),
+		"浮动的表格": upload(t,
+			`<w:tbl><w:tblPr><w:tblpPr w:tblpY="9"/></w:tblPr><w:tr><w:tc><w:p/></w:tc></w:tr></w:tbl>`, nil),
+		"页眉页脚里的表格": footer(row("字"), ""),
+		"另行起算的页码":  footer(`<w:p>`+field("PAGE", "5")+`</w:p>`, `<w:pgNumType w:start="5"/>`),
 	} {
 		u, file := accept(t, content)
 		require.Equal(t, []string{want}, u.Limits)
-		require.Contains(t, file.HTML(), `<div class="doc fixed"><div class="limits">请下载 Word 文件打印。网页显示不准模板里的这些内容：`+want)
+		require.Contains(t, file.HTML(),
+			`<div class="doc fixed"><div class="limits">请下载 Word 文件打印。网页显示不准模板里的这些内容：`+want)
 	}
 	_, plain := accept(t, upload(t, para("字"), nil))
 	require.NotContains(t, plain.HTML(), `class="limits"`)
@@ -160,21 +181,38 @@ func TestWhatABrowserCannotShowIsNamedAndNotPrinted(t *testing.T) {
 func TestFieldsAndSymbolsAreKeptOrNamed(t *testing.T) {
 	t.Parallel()
 	body := func(xml string) []byte { return upload(t, `<w:p>`+xml+`</w:p>`, nil) }
-	nested := strings.Replace(field("IF ", "是"), "</w:instrText></w:r>", "</w:instrText></w:r>"+field("MERGEFIELD a", "里"), 1)
+	nested := strings.Replace(field("IF ", "是"), "</w:instrText></w:r>",
+		"</w:instrText></w:r>"+field("MERGEFIELD a", "里"), 1)
 	for name, c := range map[string]struct {
 		file       []byte
 		page, note string
 	}{
-		"a date":       {file: readSample(t, "automatic_date"), page: "落款：2026年11月22日", note: "“2024年3月5日”已换成 {{成文日期}}"},
-		"a year":       {file: body(field(`DATE \@ "yyyy"`, "2024")), page: "2024", note: "“2024”是自动更新的域（DATE），已变成固定的文字"},
-		"a reference":  {file: body(`<w:fldSimple w:instr="REF a">` + run("第三条") + `</w:fldSimple>`), page: "第三条", note: "“第三条”是自动更新的域（REF）"},
-		"nested":       {file: body("" + run("前") + nested), page: "前是", note: "“是”是自动更新的域（IF）"},
-		"no result":    {file: body(field("DDEAUTO a", "")), page: "", note: "（DDEAUTO）已去掉"},
-		"a constant":   {file: body(field(`= 1 \* GB3`, "①")), page: "①", note: ""},
-		"check boxes":  {file: readSample(t, "check_boxes"), page: "☒直接送达□邮寄送达", note: ""},
-		"symbols":      {file: readSample(t, "symbols"), page: "☑勾□空☒框叉☒框叉✗叉★星√根号勾①圈1☑字母勾", note: ""},
-		"WordArt":      {file: readSample(t, "word_art"), page: "潮声社区居民委员会", note: ""},
-		"unknown art":  {file: body(`<w:r><w:pict><v:shape><v:textpath string="{{小区}}"/></v:shape></w:pict></w:r>`), page: "{{小区}}", note: "艺术字里有不能填写的占位符"},
+		"a date": {
+			file: readSample(t, "automatic_date"),
+			page: "落款：2026年11月22日",
+			note: "“2024年3月5日”已换成 {{成文日期}}",
+		},
+		"a year": {
+			file: body(field(`DATE \@ "yyyy"`, "2024")),
+			page: "2024",
+			note: "“2024”是自动更新的域（DATE），已变成固定的文字",
+		},
+		"a reference": {
+			file: body(`<w:fldSimple w:instr="REF a">` + run("第三条") + `</w:fldSimple>`),
+			page: "第三条",
+			note: "“第三条”是自动更新的域（REF）",
+		},
+		"nested":      {file: body("" + run("前") + nested), page: "前是", note: "“是”是自动更新的域（IF）"},
+		"no result":   {file: body(field("DDEAUTO a", "")), page: "", note: "（DDEAUTO）已去掉"},
+		"a constant":  {file: body(field(`= 1 \* GB3`, "①")), page: "①", note: ""},
+		"check boxes": {file: readSample(t, "check_boxes"), page: "☒直接送达□邮寄送达", note: ""},
+		"symbols":     {file: readSample(t, "symbols"), page: "☑勾□空☒框叉☒框叉✗叉★星√根号勾①圈1☑字母勾", note: ""},
+		"WordArt":     {file: readSample(t, "word_art"), page: "潮声社区居民委员会", note: ""},
+		"unknown art": {
+			file: body(`<w:r><w:pict><v:shape><v:textpath string="{{小区}}"/></v:shape></w:pict></w:r>`),
+			page: "{{小区}}",
+			note: "艺术字里有不能填写的占位符",
+		},
 		"fixed number": {file: readSample(t, "shapes_on_page"), page: "示办发", note: "“示办发〔2026〕1号”会印在每一份文书上"},
 		"cited number": {file: body(run("根据示办发〔2026〕1号文件办理。")), page: "示办发", note: ""},
 	} {
@@ -192,7 +230,10 @@ func TestFieldsAndSymbolsAreKeptOrNamed(t *testing.T) {
 func TestAFieldThatHidesAnotherIsNotKept(t *testing.T) {
 	t.Parallel()
 	inner := field("INCLUDETEXT example.org", "")
-	_, file := accept(t, upload(t, `<w:p>`+strings.Replace(field("EQ ", ""), "</w:instrText></w:r>", "</w:instrText></w:r>"+inner, 1)+`</w:p>`, nil))
+	_, file := accept(t, upload(t,
+		`<w:p>`+strings.Replace(field("EQ ", ""), "</w:instrText></w:r>", "</w:instrText></w:r>"+inner, 1)+`</w:p>`,
+		nil,
+	))
 	require.NotRegexp(t, "fldChar|example.org", unzip(t, file.Word())["word/document.xml"])
 }
 
@@ -204,7 +245,11 @@ func TestLinesOfATextBecomeParagraphs(t *testing.T) {
 	body := unzip(t, file.Word())["word/document.xml"]
 	require.NotContains(t, body, "<w:br")
 	count := func(pattern string) int { return len(regexp.MustCompile(pattern).FindAllString(body, -1)) }
-	require.Equal(t, []int{3, 1, 1}, []int{count(`w:firstLineChars="200"`), count(`w:before="120"`), count(`w:after="180"`)})
+	require.Equal(t, []int{3, 1, 1}, []int{
+		count(`w:firstLineChars="200"`),
+		count(`w:before="120"`),
+		count(`w:after="180"`),
+	})
 }
 
 func TestOfficialDocumentsArePrintedTogetherFromWordOnly(t *testing.T) {

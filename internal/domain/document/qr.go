@@ -10,13 +10,14 @@ import (
 	"github.com/boombuler/barcode/qr"
 )
 
-// QRCode draws a text as a square picture, without the white margin that the page must leave around it. The error correction is
-// medium, because paper gets folded.
+// QRCode draws a text as a square picture, without the white margin that the page must leave around it. The error
+// correction is medium, because paper gets folded.
 func QRCode(text string, millimetres int) (Image, error) {
 	const pixels = 8 // the side of a module, which is one byte in a row of the PNG file
 	code, err := qr.Encode(text, qr.M, qr.Auto)
 	if err != nil {
-		return Image{}, fmt.Errorf("draw a QR code of %d bytes: too long", len(text)) // err may quote the text, which can be a secret
+		// err may quote the text, which can be a secret
+		return Image{}, fmt.Errorf("draw a QR code of %d bytes: too long", len(text))
 	}
 	side := code.Bounds().Dx() * pixels
 	picture := image.NewPaletted(image.Rect(0, 0, side, side), color.Palette{color.White, color.Black})

@@ -8,8 +8,8 @@ import (
 	"gongzhi/internal/domain/document/docx"
 )
 
-// signatureWords matches a paragraph of a template, without its spaces, that is signed or sealed. A district's template has nothing
-// but its words to tell that by. The values of a case are never matched.
+// signatureWords matches a paragraph of a template, without its spaces, that is signed or sealed. A district's template
+// has nothing but its words to tell that by. The values of a case are never matched.
 var signatureWords = regexp.MustCompile(strings.Join([]string{
 	// 甲方（盖章）
 	`(盖章|公章|签章|签字|签名)([()（）:：]|$)`,
@@ -41,7 +41,8 @@ func markSignatures(body *docx.Node) {
 	}
 }
 
-// markSignedRows marks the rows that have a signature or stand below a heading for one. A row of exact height is a card with its own text.
+// markSignedRows marks the rows that have a signature or stand below a heading for one. A row of exact height is a card
+// with its own text.
 func markSignedRows(table *docx.Node) {
 	hasSignedColumn := false
 	for _, row := range table.Kids {

@@ -66,12 +66,28 @@ func TestTheLastTextStaysWithTheSignature(t *testing.T) {
 		word     []string
 		html     string
 	}{
-		"a seal and its date":  {template: asParagraphs + "（盖章）\n{{成文日期}}", word: []string{"乙", "（盖章）"}, html: "乙（盖章）2026年11月22日"},
-		"after empty blocks":   {template: asParagraphs + emptyTable + "[line=8]\n" + sealTable, word: []string{"乙", ""}, html: "乙（盖章）"},
-		"after a table":        {template: asRows + sealTable, word: []string{"乙", "行", ""}, html: "乙行（盖章）"},
-		"within a table":       {template: "@table 1\n| 甲 |\n| 乙 |\n| 验收人签字 |\n@end", word: []string{"乙"}, html: "乙验收人签字"},
-		"a column for signing": {template: asParagraphs + "@table 1\n|[header] 签字 |\n| 丙 |\n| 丁 |\n@end", word: []string{"乙", "签字", "丙"}, html: "乙签字丙丁"},
-		"no signature":         {template: asParagraphs + "自签字盖章之日起生效。", word: nil, html: ""},
+		"a seal and its date": {
+			template: asParagraphs + "（盖章）\n{{成文日期}}",
+			word:     []string{"乙", "（盖章）"},
+			html:     "乙（盖章）2026年11月22日",
+		},
+		"after empty blocks": {
+			template: asParagraphs + emptyTable + "[line=8]\n" + sealTable,
+			word:     []string{"乙", ""},
+			html:     "乙（盖章）",
+		},
+		"after a table": {template: asRows + sealTable, word: []string{"乙", "行", ""}, html: "乙行（盖章）"},
+		"within a table": {
+			template: "@table 1\n| 甲 |\n| 乙 |\n| 验收人签字 |\n@end",
+			word:     []string{"乙"},
+			html:     "乙验收人签字",
+		},
+		"a column for signing": {
+			template: asParagraphs + "@table 1\n|[header] 签字 |\n| 丙 |\n| 丁 |\n@end",
+			word:     []string{"乙", "签字", "丙"},
+			html:     "乙签字丙丁",
+		},
+		"no signature": {template: asParagraphs + "自签字盖章之日起生效。", word: nil, html: ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -22,7 +22,8 @@ var redHeadFrame string
 
 // Template is a template that has been checked against its kind.
 type Template struct {
-	// Limits name what a browser cannot show of the template. With any, its documents are printed from their Word files only.
+	// Limits name what a browser cannot show of the template. With any, its documents are printed from
+	// their Word files only.
 	Limits []string
 	// laterLimits are the Limits of a document that follows another in a file.
 	laterLimits []string
@@ -39,7 +40,8 @@ func (t *Template) NamesIssuer() bool {
 	})
 }
 
-// SerialMark reports whether the template prints Head.Serial, and returns the mark for a document of issuer. See Series.
+// SerialMark reports whether the template prints Head.Serial, and returns the mark for a document of
+// issuer. See Series.
 func (t *Template) SerialMark(issuer string) (mark string, ok bool) {
 	mark, ok = t.filler.Mentions("发文字号")
 	return cmp.Or(mark, DefaultMark(issuer)), ok
@@ -57,7 +59,8 @@ func (k Kind) Placeholders() (own, common []*fill.Field, err error) {
 // Builtin returns the built-in template as a Word file.
 func (k Kind) Builtin() ([]byte, error) { return k.compileMarkup(k.Template) }
 
-// RedHead returns the kind's template in the layout of an official document (红头文件), as a Word file. The kind must have RedHeadText.
+// RedHead returns the kind's template in the layout of an official document (红头文件), as a Word file. The kind must
+// have RedHeadText.
 func (k Kind) RedHead() ([]byte, error) {
 	own, _, err := k.Placeholders()
 	if err != nil {
@@ -78,8 +81,8 @@ func (k Kind) compileMarkup(source string) ([]byte, error) {
 	return file.Bytes(), nil
 }
 
-// Open compiles a Word file as a template of the kind; nil content selects the built-in template. An invalid file is refused with a
-// message for the user.
+// Open compiles a Word file as a template of the kind; nil content selects the built-in template. An invalid file is
+// refused with a message for the user.
 func (k Kind) Open(content []byte) (*Template, error) {
 	own, common, err := k.Placeholders()
 	if err != nil {
@@ -98,11 +101,16 @@ func (k Kind) Open(content []byte) (*Template, error) {
 	for _, s := range file.Sections {
 		markSignatures(s.Body)
 	}
-	t := &Template{Limits: dochtml.FindLimits(file, true), laterLimits: dochtml.FindLimits(file, false), hasFoot: dochtml.HasFootTable(file)}
+	t := &Template{
+		Limits:      dochtml.FindLimits(file, true),
+		laterLimits: dochtml.FindLimits(file, false),
+		hasFoot:     dochtml.HasFootTable(file),
+	}
 	if t.filler, err = fill.Compile(file, common, own); err != nil {
 		return nil, err
 	}
-	// Smaller text would move against shapes that stand on the page, and an official document has the sizes of its standard.
+	// Smaller text would move against shapes that stand on the page, and an official document has the
+	// sizes of its standard.
 	_, official := t.SerialMark("")
 	t.onePage = k.OnePage && len(file.Sections) == 1 && len(t.Limits) == 0 && !official
 	return t, nil
@@ -140,7 +148,8 @@ type File struct {
 	hasFoot bool
 }
 
-// Add fills the template t with head and data, and appends the result on a new page. data must be of the type of t's kind.
+// Add fills the template t with head and data, and appends the result on a new page. data must be of the
+// type of t's kind.
 func (f *File) Add(t *Template, head Head, data any) {
 	filled := t.filler.Fill(head, data)
 	if t.onePage {

@@ -21,7 +21,8 @@ const (
 )
 
 func rels(all string) string {
-	return `<Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships">` + all + `</Relationships>`
+	return `<Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships">` + all +
+		`</Relationships>`
 }
 
 func rel(id, kind, target string) string {
@@ -35,8 +36,10 @@ func rel(id, kind, target string) string {
 // upload returns a Word file with a body and further parts.
 func upload(t testing.TB, body string, more map[string]string) []byte {
 	t.Helper()
-	parts := map[string]string{"_rels/.rels": rels(rel("1", "officeDocument", "word/document.xml")),
-		"word/document.xml": `<w:document` + namespaces + `><w:body>` + body + `</w:body></w:document>`}
+	parts := map[string]string{
+		"_rels/.rels":       rels(rel("1", "officeDocument", "word/document.xml")),
+		"word/document.xml": `<w:document` + namespaces + `><w:body>` + body + `</w:body></w:document>`,
+	}
 	maps.Copy(parts, more)
 	return filetest.Zip(t, parts)
 }
@@ -53,8 +56,9 @@ func row(cells ...string) string {
 }
 
 func field(code, result string) string {
-	return `<w:r><w:fldChar w:fldCharType="begin"/></w:r><w:r><w:instrText>` + code + `</w:instrText></w:r><w:r><w:fldChar w:fldCharType="separate"/></w:r>` +
-		run(result) + `<w:r><w:fldChar w:fldCharType="end"/></w:r>`
+	return `<w:r><w:fldChar w:fldCharType="begin"/></w:r><w:r><w:instrText>` + code +
+		`</w:instrText></w:r><w:r><w:fldChar w:fldCharType="separate"/></w:r>` + run(result) +
+		`<w:r><w:fldChar w:fldCharType="end"/></w:r>`
 }
 
 const picture = `<w:p><w:r><w:drawing><a:blip r:embed="i"/></w:drawing></w:r></w:p>`
@@ -79,10 +83,19 @@ func TestUnfitUploadsAreRefusedWithTheirCause(t *testing.T) {
 		{code: "braces", says: "{{社区}", file: body(para("{{社区}"))},
 		{code: "braces", says: "请写成 {{社区}}", file: body(para("{社区}"))},
 		{code: "missing", says: "{{#选民}} 里的 {{姓名}}", file: body(para("{{#选民}}{{得票}}{{/选民}}"))},
-		{code: "missing", says: "{{姓名}}", file: body(`<w:p>` + run("{{#选民}}") + `<w:r><w:rPr><w:vanish/></w:rPr><w:t>{{姓名}}</w:t></w:r>` + run("{{/选民}}") + `</w:p>`)},
+		{
+			code: "missing",
+			says: "{{姓名}}",
+			file: body(`<w:p>` + run("{{#选民}}") + `<w:r><w:rPr><w:vanish/></w:rPr><w:t>{{姓名}}</w:t></w:r>` +
+				run("{{/选民}}") + `</w:p>`),
+		},
 		{code: "list", says: "{{选民}}", file: body(para("{{选民}}"))},
 		{code: "nested", says: "{{#选民}}", file: body(para("{{#选民}}{{#选民}}{{姓名}}{{/选民}}{{/选民}}"))},
-		{code: "overlap", says: "单独占一段", file: body(para("{{#选民}}") + para("{{姓名}}{{/选民}}{{#监票人}}字") + para("{{/监票人}}"))},
+		{
+			code: "overlap",
+			says: "单独占一段",
+			file: body(para("{{#选民}}") + para("{{姓名}}{{/选民}}{{#监票人}}字") + para("{{/监票人}}")),
+		},
 		{code: "layout", says: "同一个单元格", file: body(para("{{#选民 横排}}{{姓名}}{{/选民}}"))},
 		{code: "layout", says: "同一个单元格", file: body(row("{{#选民 分列}}{{姓名}}", "{{/选民}}"))},
 		{code: "layout", says: "表格外面", file: body(row("{{#选民 分页}}{{姓名}}", "{{/选民}}"))},
@@ -91,10 +104,24 @@ func TestUnfitUploadsAreRefusedWithTheirCause(t *testing.T) {
 		{code: "format", says: "PDF", file: []byte("%PDF-1.7")},
 		{code: "format", says: ".doc 或 .wps", file: []byte("\xD0\xCF\x11\xE0")},
 		{code: "format", says: "不是 Word", file: []byte("{\\rtf1")},
-		{code: "format", says: "不是 Word", file: upload(t, "", map[string]string{"_rels/.rels": rels(rel("1", "officeDocument", "xl/workbook.xml"))})},
-		{code: "encrypted", says: "密码", file: []byte("\xD0\xCF\x11\xE0E\x00n\x00c\x00r\x00y\x00p\x00t\x00e\x00d\x00P\x00a\x00c\x00k")},
+		{
+			code: "format",
+			says: "不是 Word",
+			file: upload(t, "", map[string]string{"_rels/.rels": rels(rel("1", "officeDocument", "xl/workbook.xml"))}),
+		},
+		{
+			code: "encrypted",
+			says: "密码",
+			file: []byte("\xD0\xCF\x11\xE0E\x00n\x00c\x00r\x00y\x00p\x00t\x00e\x00d\x00P\x00a\x00c\x00k"),
+		},
 		{code: "macro", says: "宏", file: upload(t, "", map[string]string{"word/vbaProject.bin": ""})},
-		{code: "macro", says: "宏", file: upload(t, "", map[string]string{"[Content_Types].xml": "application/vnd.ms-word.document.macroEnabled.main+xml"})},
+		{
+			code: "macro",
+			says: "宏",
+			file: upload(t, "", map[string]string{
+				"[Content_Types].xml": "application/vnd.ms-word.document.macroEnabled.main+xml",
+			}),
+		},
 		{code: "damaged", says: "损坏", file: good[:len(good)/2]},
 		{code: "damaged", says: "损坏", file: body("<w:p>")},
 		{code: "size", says: "5 MB", file: make([]byte, docx.MaxBytes+1)},
@@ -105,13 +132,39 @@ func TestUnfitUploadsAreRefusedWithTheirCause(t *testing.T) {
 		{code: "complex", says: "20 万字", file: body(para(strings.Repeat("字", 200_001)))},
 		{code: "complex", says: "5000 段", file: body(strings.Repeat("<w:p/>", 60_000))},
 		{code: "complex", says: "展开", file: body(`<w:p><w:r>` + strings.Repeat("<w:tab/>", 20_001) + `</w:r></w:p>`)},
-		{code: "complex", says: "展开", file: body(`<w:p><w:r><w:rPr>` + strings.Repeat("<w:b/>", 101) + `</w:rPr><w:tab/></w:r></w:p>`)},
-		{code: "complex", says: "展开", file: body(`<w:p><w:r><w:rPr>` + longFont + `</w:rPr>` + strings.Repeat("<w:tab/>", 100) + `</w:r></w:p>`)},
-		{code: "complex", says: "展开", file: upload(t, strings.Repeat(para("字"), 100), map[string]string{relsPart: rels(rel("s", "styles", "styles.xml")),
-			"word/styles.xml": `<w:styles` + namespaces + `><w:docDefaults><w:rPrDefault><w:rPr>` + longFont + `</w:rPr></w:rPrDefault></w:docDefaults></w:styles>`})},
+		{
+			code: "complex",
+			says: "展开",
+			file: body(`<w:p><w:r><w:rPr>` + strings.Repeat("<w:b/>", 101) + `</w:rPr><w:tab/></w:r></w:p>`),
+		},
+		{
+			code: "complex",
+			says: "展开",
+			file: body(`<w:p><w:r><w:rPr>` + longFont + `</w:rPr>` + strings.Repeat("<w:tab/>", 100) + `</w:r></w:p>`),
+		},
+		{
+			code: "complex",
+			says: "展开",
+			file: upload(t, strings.Repeat(para("字"), 100), map[string]string{
+				relsPart: rels(rel("s", "styles", "styles.xml")),
+				"word/styles.xml": `<w:styles` + namespaces + `><w:docDefaults><w:rPrDefault><w:rPr>` + longFont +
+					`</w:rPr></w:rPrDefault></w:docDefaults></w:styles>`,
+			}),
+		},
 		{code: "unsupported", says: "嵌入的对象", file: body(`<w:p><w:r><w:object/></w:r></w:p>`)},
-		{code: "linked_image", says: "链接", file: upload(t, picture, map[string]string{relsPart: rels(rel("i", "image", "https://example.org/a.png"))})},
-		{code: "image", says: "PNG", file: upload(t, picture, map[string]string{relsPart: rels(rel("i", "image", "a.svg")), "word/a.svg": "<svg/>"})},
+		{
+			code: "linked_image",
+			says: "链接",
+			file: upload(t, picture, map[string]string{relsPart: rels(rel("i", "image", "https://example.org/a.png"))}),
+		},
+		{
+			code: "image",
+			says: "PNG",
+			file: upload(t, picture, map[string]string{
+				relsPart:     rels(rel("i", "image", "a.svg")),
+				"word/a.svg": "<svg/>",
+			}),
+		},
 	} {
 		_, err := kindOf("").Accept(c.file)
 		require.ErrorContains(t, err, c.says, c.code)
@@ -128,7 +181,8 @@ func TestAStoredTemplateOpensBeyondTheLimitsOfUploads(t *testing.T) {
 	require.NoError(t, err)
 }
 
-// edited is a template as an editor leaves it: with split runs, tracked changes, links, fields, styles, a numbered list and a text box.
+// edited is a template as an editor leaves it: with split runs, tracked changes, links, fields, styles, a numbered
+// list and a text box.
 const edited = `<w:p><w:pPr><w:pStyle w:val="T"/></w:pPr><w:r><w:t>{</w:t></w:r><w:proofErr/><w:ins w:author="某作者"><w:r><w:t>{社</w:t></w:r></w:ins>` +
 	`<w:del><w:r><w:delText>删去</w:delText></w:r></w:del><w:bookmarkStart/><w:r><w:t>区}}</w:t></w:r></w:p>` +
 	`<w:p><w:hyperlink r:id="l"><w:r><w:t>链接</w:t></w:r></w:hyperlink><w:fldSimple w:instr="INCLUDETEXT https://example.org/a"><w:r><w:t>旧值</w:t></w:r></w:fldSimple></w:p>` +
@@ -138,15 +192,19 @@ const edited = `<w:p><w:pPr><w:pStyle w:val="T"/></w:pPr><w:r><w:t>{</w:t></w:r>
 
 func editedParts() map[string]string {
 	return map[string]string{
-		"word/_rels/document.xml.rels": rels(rel("l", "hyperlink", "https://example.org/c") + rel("f", "footer", "f.xml") + rel("s", "styles", "styles.xml") +
-			rel("n", "numbering", "numbering.xml") + rel("i", "image", "a.png")),
+		"word/_rels/document.xml.rels": rels(rel("l", "hyperlink", "https://example.org/c") +
+			rel("f", "footer", "f.xml") + rel("s", "styles", "styles.xml") + rel("n", "numbering", "numbering.xml") +
+			rel("i", "image", "a.png")),
 		"word/a.png":                   "\x89PNG",
 		"word/_rels/settings.xml.rels": rels(rel("t", "attachedTemplate", "https://example.org/d")),
 		"docProps/core.xml":            "<a>某作者</a>",
-		"word/f.xml":                   `<w:ftr` + namespaces + `><w:p>` + run("{{社区}}") + field(" PAGE \\* MERGEFORMAT", "9") + field("DDEAUTO example.org", "") + `</w:p></w:ftr>`,
-		"word/styles.xml": `<w:styles` + namespaces + `><w:style w:type="paragraph" w:styleId="B"><w:basedOn w:val="T"/><w:rPr><w:sz w:val="52"/></w:rPr></w:style>` +
+		"word/f.xml": `<w:ftr` + namespaces + `><w:p>` + run("{{社区}}") +
+			field(" PAGE \\* MERGEFORMAT", "9") + field("DDEAUTO example.org", "") + `</w:p></w:ftr>`,
+		"word/styles.xml": `<w:styles` + namespaces +
+			`><w:style w:type="paragraph" w:styleId="B"><w:basedOn w:val="T"/><w:rPr><w:sz w:val="52"/></w:rPr></w:style>` +
 			`<w:style w:type="paragraph" w:styleId="T"><w:basedOn w:val="B"/><w:pPr><w:jc w:val="center"/></w:pPr><w:rPr><w:rFonts w:eastAsia="&quot;}&lt;/style>"/></w:rPr></w:style></w:styles>`,
-		"word/numbering.xml": `<w:numbering` + namespaces + `><w:abstractNum w:abstractNumId="0"><w:lvl><w:start w:val="1"/><w:numFmt w:val="chineseCounting"/>` +
+		"word/numbering.xml": `<w:numbering` + namespaces +
+			`><w:abstractNum w:abstractNumId="0"><w:lvl><w:start w:val="1"/><w:numFmt w:val="chineseCounting"/>` +
 			`<w:lvlText w:val="（%1）"/><w:suff w:val="nothing"/></w:lvl></w:abstractNum><w:num w:numId="1"><w:abstractNumId w:val="0"/></w:num></w:numbering>`,
 	}
 }
@@ -165,7 +223,11 @@ func TestAnEditedTemplateIsFilledAndReachesNobody(t *testing.T) {
 		require.Contains(t, page, want)
 	}
 	require.Equal(t, 1, strings.Count(page, "</style>"))
-	for _, content := range slices.Concat(slices.Collect(maps.Values(unzip(t, stored.Content))), slices.Collect(maps.Values(unzip(t, file.Word()))), []string{page}) {
+	for _, content := range slices.Concat(
+		slices.Collect(maps.Values(unzip(t, stored.Content))),
+		slices.Collect(maps.Values(unzip(t, file.Word()))),
+		[]string{page},
+	) {
 		for _, gone := range []string{"example.org", "External", "某作者", "删去"} {
 			require.NotContains(t, content, gone)
 		}
@@ -174,10 +236,16 @@ func TestAnEditedTemplateIsFilledAndReachesNobody(t *testing.T) {
 
 // FuzzUpload: a body is refused with a cause, or gives a well-formed Word file and a harmless page.
 func FuzzUpload(f *testing.F) {
-	for _, seed := range []string{edited, `<w:p><w:r><w:rPr><w:b/><w:b/></w:rPr><w:tab/><w:tab/></w:r></w:p>`,
+	for _, seed := range []string{
+		edited,
+		`<w:p><w:r><w:rPr><w:b/><w:b/></w:rPr><w:tab/><w:tab/></w:r></w:p>`,
 		`<w:p>` + field(`EQ \o(a,b)`, "") + field("DATE", "1") + `</w:p>`,
-		`<w:p><w:x><w:t>{{社区}}</w:t></w:x></w:p>`, row("{{#选民 横排}}{{姓名}}{{/选民}}", ""), row("{{#选民 分列}}{{姓名}}{{/选民}}", "{{二维码}}"),
-		row("{{#职务}}{{名称}}", "{{/职务}}") + para("{{^主任}}无{{/主任}}"), `<w:tr><w:tc>` + para("{{#监票人}}字") + `</w:tc><w:tc>` + para("{{/监票人}}") + `</w:tc></w:tr>`} {
+		`<w:p><w:x><w:t>{{社区}}</w:t></w:x></w:p>`,
+		row("{{#选民 横排}}{{姓名}}{{/选民}}", ""),
+		row("{{#选民 分列}}{{姓名}}{{/选民}}", "{{二维码}}"),
+		row("{{#职务}}{{名称}}", "{{/职务}}") + para("{{^主任}}无{{/主任}}"),
+		`<w:tr><w:tc>` + para("{{#监票人}}字") + `</w:tc><w:tc>` + para("{{/监票人}}") + `</w:tc></w:tr>`,
+	} {
 		f.Add(seed)
 	}
 	k, parts := kindOf(""), editedParts()

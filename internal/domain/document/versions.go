@@ -25,7 +25,8 @@ func (t TemplateVersion) Builtin() bool { return t.Name == "" }
 // Versions are versions of a district's templates, oldest first.
 type Versions []TemplateVersion
 
-// InForce returns the version of a kind's template that was in force at a time, or the zero value. The zero time means now.
+// InForce returns the version of a kind's template that was in force at a time, or the zero value. The
+// zero time means now.
 func (all Versions) InForce(kind string, at time.Time) (found TemplateVersion) {
 	for _, t := range all {
 		if t.Kind == kind && (at.IsZero() || t.At.Before(at)) {

@@ -22,8 +22,9 @@ func newSheetError(format string, args ...any) error {
 	return procedure.Errorf(procedure.Invalid, CodeSheet, format, args...)
 }
 
-// Normalize validates a sheet and returns it with texts trimmed, and with the fields that a source does not use cleared.
-// Errors have the code CodeSheet. A procedure missing from the catalogue is allowed, because it may be published later.
+// Normalize validates a sheet and returns it with texts trimmed, and with the fields that a source does not
+// use cleared. Errors have the code CodeSheet. A procedure missing from the catalogue is allowed, because
+// it may be published later.
 func (s Sheet) Normalize(catalog []procedure.Procedure) (Sheet, error) {
 	clean := Sheet{Version: s.Version}
 	systems, titles := map[string]bool{}, map[string]bool{}

@@ -68,23 +68,38 @@ func TestReadPeriod(t *testing.T) {
 	t.Parallel()
 	today := calendar.Date{Year: 2026, Month: 9, Day: 21}
 	for asked, want := range map[[2]string]string{
-		{"", ""}: "2026-01-01 2026-12-31", {"2027-03", "2028-02"}: "2027-03-01 2028-02-29", {"2026-09", "2026-09"}: "2026-09-01 2026-09-30",
+		{"", ""}:               "2026-01-01 2026-12-31",
+		{"2027-03", "2028-02"}: "2027-03-01 2028-02-29",
+		{"2026-09", "2026-09"}: "2026-09-01 2026-09-30",
 	} {
 		p, err := ReadPeriod(asked[0], asked[1], today)
 		require.NoError(t, err)
 		require.Equal(t, want, p.First.String()+" "+p.Last().String())
 	}
-	for _, asked := range [][2]string{{"2026-01", ""}, {"2026-02", "2026-01"}, {"2026-01", "2027-01"}, {"2026-13", "2026-13"}} {
+	for _, asked := range [][2]string{
+		{"2026-01", ""},
+		{"2026-02", "2026-01"},
+		{"2026-01", "2027-01"},
+		{"2026-13", "2026-13"},
+	} {
 		_, err := ReadPeriod(asked[0], asked[1], today)
 		require.Error(t, err, asked)
 	}
 }
 
-var catalog = []procedure.Procedure{{Kind: "xw-report", Name: "报事", Stages: []procedure.Stage{{
-	Name: "callback", Title: "回访", Options: []procedure.Option{
-		{Answer: "satisfied", Label: "满意"}, {Answer: "explained", Label: "已解释"}, {Answer: "unreached", Label: "已核实"},
-	},
-}}}}
+var catalog = []procedure.Procedure{{
+	Kind: "xw-report",
+	Name: "报事",
+	Stages: []procedure.Stage{{
+		Name:  "callback",
+		Title: "回访",
+		Options: []procedure.Option{
+			{Answer: "satisfied", Label: "满意"},
+			{Answer: "explained", Label: "已解释"},
+			{Answer: "unreached", Label: "已核实"},
+		},
+	}},
+}}
 
 func TestChecked(t *testing.T) {
 	t.Parallel()
@@ -100,8 +115,13 @@ func TestChecked(t *testing.T) {
 		"选状态":      from(Source{Way: States, Register: "项目清单"}),
 		"选事项":      from(Source{Way: Cases}),
 		"选环节":      from(Source{Way: Answers, Kind: "xw-report", Stage: "callback"}),
-		"已经没有":     from(Source{Way: Answers, Kind: "xw-report", Stage: "callback", Answers: []procedure.Answer{"gone"}}),
-		"既计入又剔除":   func(s *Sheet) { s.Systems[2].Indicators[1].Source.Except = []procedure.Answer{"satisfied"} },
+		"已经没有": from(Source{
+			Way:     Answers,
+			Kind:    "xw-report",
+			Stage:   "callback",
+			Answers: []procedure.Answer{"gone"},
+		}),
+		"既计入又剔除": func(s *Sheet) { s.Systems[2].Indicators[1].Source.Except = []procedure.Answer{"satisfied"} },
 		"最多 60 项": func(s *Sheet) {
 			for i := range MaxIndicators {
 				one := *first(s)

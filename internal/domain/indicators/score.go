@@ -16,7 +16,8 @@ type Period struct {
 // MonthLayout is the time layout of a month.
 const MonthLayout = "2006-01"
 
-// ReadPeriod parses a period of at most 12 months from its first and last month (2026-01). If both are empty, it returns today's year.
+// ReadPeriod parses a period of at most 12 months from its first and last month (2026-01). If both are empty, it
+// returns today's year.
 func ReadPeriod(from, to string, today calendar.Date) (Period, error) {
 	if from == "" && to == "" {
 		return Period{First: calendar.Date{Year: today.Year, Month: time.January, Day: 1}, Months: 12}, nil
@@ -25,7 +26,8 @@ func ReadPeriod(from, to string, today calendar.Date) (Period, error) {
 	last, other := calendar.ParseDate(to + "-01")
 	months := (last.Year-first.Year)*12 + int(last.Month-first.Month) + 1
 	if err != nil || other != nil || months < 1 || months > 12 {
-		return Period{}, procedure.Errorf(procedure.Invalid, "indicators.period", "期间的起止月份应写作 2026-01，都要写，最长 12 个月。")
+		return Period{}, procedure.Errorf(procedure.Invalid, "indicators.period",
+			"期间的起止月份应写作 2026-01，都要写，最长 12 个月。")
 	}
 	return Period{First: first, Months: months}, nil
 }
@@ -73,8 +75,9 @@ type Score struct {
 	Tenths  int  `json:"tenths" doc:"of points, rounded down"`
 }
 
-// Score awards points in proportion to the target reached, up to the full weight. A yearly target of cases is prorated to p.
-// If i.Each is set, the target is multiplied by communities, which is the number of communities in the unit (at least 1).
+// Score awards points in proportion to the target reached, up to the full weight. A yearly target of cases is
+// prorated to p. If i.Each is set, the target is multiplied by communities, which is the number of communities in
+// the unit (at least 1).
 func (i Indicator) Score(t Tally, p Period, communities int) Score {
 	s := Score{Part: t.Part, Whole: t.Whole, Share: i.Source.Way.Share(), Target: i.Target}
 	if i.Each && !s.Share {

@@ -38,11 +38,15 @@ type Way string
 
 // The ways. Each looks at some things (the whole), of which some count (the part).
 const (
-	Cases   Way = "cases"   // of the cases that ended in the period, the number of those completed
-	Timely  Way = "timely"  // of the tasks with a deadline that ended in the period, or were overdue in it and are still open, the share in time
-	Answers Way = "answers" // of the answers at a stage, in the last round of each case, and the overdue cases that owe one, the share of some
-	Rows    Way = "rows"    // of the rows of a register at the end of the period, the number, or that of those in a state
-	States  Way = "states"  // of the same, the share of those in a state
+	Cases Way = "cases" // of the cases that ended in the period, the number of those completed
+	// of the tasks with a deadline that ended in the period, or were overdue in it and are still open,
+	// the share in time
+	Timely Way = "timely"
+	// of the answers at a stage, in the last round of each case, and the overdue cases that owe one, the share of some
+	Answers Way = "answers"
+	// of the rows of a register at the end of the period, the number, or that of those in a state
+	Rows   Way = "rows"
+	States Way = "states" // of the same, the share of those in a state
 )
 
 // Share reports whether the result is a ratio of part to whole, as opposed to a count.

@@ -52,7 +52,8 @@ func Changes(before, after Sheet, catalog []procedure.Procedure) []record.AuditC
 	is, second := after.describeIndicators(catalog)
 	var list []record.AuditChange
 	for _, title := range slices.Concat(second, first) {
-		if was[title] != is[title] && !slices.ContainsFunc(list, func(c record.AuditChange) bool { return c.Name == title }) {
+		if was[title] != is[title] &&
+			!slices.ContainsFunc(list, func(c record.AuditChange) bool { return c.Name == title }) {
 			list = append(list, record.AuditChange{Name: title, Before: was[title], After: is[title]})
 		}
 	}
@@ -65,7 +66,8 @@ func (s Sheet) describeIndicators(catalog []procedure.Procedure) (map[string]str
 	var titles []string
 	for _, system := range s.Systems {
 		for _, one := range system.Indicators {
-			lines[one.Title] = fmt.Sprintf("%s，%s，目标%s，%d 分", system.Title, one.Source.Text(catalog), one.TargetText(), one.Weight)
+			lines[one.Title] = fmt.Sprintf("%s，%s，目标%s，%d 分",
+				system.Title, one.Source.Text(catalog), one.TargetText(), one.Weight)
 			titles = append(titles, one.Title)
 		}
 	}

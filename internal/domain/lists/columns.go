@@ -25,29 +25,59 @@ type column struct {
 
 // columns are those of the template, in order.
 var columns = func() []column {
-	text := func(head string, limit int, need bool, help string, to func(*procedure.ListItem) *string, alike ...string) column {
-		return column{head: head, otherHeads: alike, required: need, help: help, limit: limit,
-			text: func(i procedure.ListItem) string { return *to(&i) },
-			set:  func(i *procedure.ListItem, text string) string { *to(i) = text; return "" }}
+	text := func(
+		head string, limit int, need bool, help string, to func(*procedure.ListItem) *string, alike ...string,
+	) column {
+		return column{
+			head:       head,
+			otherHeads: alike,
+			required:   need,
+			help:       help,
+			limit:      limit,
+			text:       func(i procedure.ListItem) string { return *to(&i) },
+			set:        func(i *procedure.ListItem, text string) string { *to(i) = text; return "" },
+		}
 	}
 	return []column{
-		text("序号", 10, false, "可以不填，由系统编号；改已有的事项时保留原来的序号", func(i *procedure.ListItem) *string { return &i.No }, "编号", "项号", "序", "No"),
+		text("序号", 10, false, "可以不填，由系统编号；改已有的事项时保留原来的序号",
+			func(i *procedure.ListItem) *string { return &i.No }, "编号", "项号", "序", "No"),
 		text("事项", 200, true, "必填，一行写一项", func(i *procedure.ListItem) *string { return &i.Title },
 			"事项名称", "工作事项", "项目", "项目名称", "名称", "清单事项", "具体事项", "社区工作事项"),
-		{head: "类别", otherHeads: []string{"清单", "清单类别", "清单类型", "种类", "类型", "事项类别", "事项类型"}, required: true, limit: 40,
-			help: "必填：职责、协助、负面三者之一", choices: []string{"职责", "协助", "负面"},
-			text: func(i procedure.ListItem) string { return kindTitles[i.Kind] }, set: setKind},
+		{
+			head:       "类别",
+			otherHeads: []string{"清单", "清单类别", "清单类型", "种类", "类型", "事项类别", "事项类型"},
+			required:   true,
+			limit:      40,
+			help:       "必填：职责、协助、负面三者之一",
+			choices:    []string{"职责", "协助", "负面"},
+			text:       func(i procedure.ListItem) string { return kindTitles[i.Kind] },
+			set:        setKind,
+		},
 		text("牵头部门", 200, false, "", func(i *procedure.ListItem) *string { return &i.Department },
 			"责任部门", "主管部门", "牵头单位", "责任单位", "对应部门", "业务主管部门", "指导部门", "部门"),
 		text("社区做什么", 1000, false, "社区具体做到哪一步", func(i *procedure.ListItem) *string { return &i.Part },
 			"社区职责", "社区工作内容", "工作内容", "协助内容", "具体内容", "主要内容", "内容", "社区任务"),
-		text("频次", 100, false, "如 每月、随时", func(i *procedure.ListItem) *string { return &i.Frequency }, "办理频次", "工作频次", "频率", "时限"),
+		text("频次", 100, false, "如 每月、随时", func(i *procedure.ListItem) *string {
+			return &i.Frequency
+		}, "办理频次", "工作频次", "频率", "时限"),
 		text("依据", 1000, false, "法律、法规或政策", func(i *procedure.ListItem) *string { return &i.Basis },
 			"法律依据", "政策依据", "设定依据", "法规依据", "法律法规依据", "文件依据"),
-		{head: "检索词", otherHeads: []string{"关键词", "关键字"}, limit: 1000, help: "用、隔开；写部门常用的说法。不填就沿用原有的；新事项在导入时再填，或者按名称取词",
-			text: func(i procedure.ListItem) string { return strings.Join(i.Keywords, "、") }, set: setKeywords},
-		{head: "有效期至", otherHeads: []string{"有效期", "截止日期", "到期日"}, limit: 40, help: "如 2026-12-31；长期有效的不填",
-			text: func(i procedure.ListItem) string { return i.ValidUntil }, set: setValidUntil},
+		{
+			head:       "检索词",
+			otherHeads: []string{"关键词", "关键字"},
+			limit:      1000,
+			help:       "用、隔开；写部门常用的说法。不填就沿用原有的；新事项在导入时再填，或者按名称取词",
+			text:       func(i procedure.ListItem) string { return strings.Join(i.Keywords, "、") },
+			set:        setKeywords,
+		},
+		{
+			head:       "有效期至",
+			otherHeads: []string{"有效期", "截止日期", "到期日"},
+			limit:      40,
+			help:       "如 2026-12-31；长期有效的不填",
+			text:       func(i procedure.ListItem) string { return i.ValidUntil },
+			set:        setValidUntil,
+		},
 	}
 }()
 
@@ -55,7 +85,8 @@ var kinds = []string{"duty", "assist", "negative"}
 
 var kindTitles = map[string]string{"duty": "职责", "assist": "协助", "negative": "负面"}
 
-// kindWords are the ways in which offices name the three lists. A text is one of them as a whole or not at all: 不属于社区职责 is no duty.
+// kindWords are the ways in which offices name the three lists. A text is one of them as a whole or not at all:
+// 不属于社区职责 is no duty.
 var kindWords = func() func(string) string {
 	all := map[string]string{}
 	for word, cores := range map[string]string{
@@ -65,7 +96,9 @@ var kindWords = func() func(string) string {
 	} {
 		for core := range strings.FieldsSeq(cores) {
 			for _, prefix := range []string{"", "社区", "社区工作", "依法", "社区依法"} {
-				for _, suffix := range []string{"", "类", "事项", "清单", "事项清单", "工作", "工作事项", "工作清单", "工作事项清单"} {
+				for _, suffix := range []string{
+					"", "类", "事项", "清单", "事项清单", "工作", "工作事项", "工作清单", "工作事项清单",
+				} {
 					all[word] += " " + prefix + core + suffix
 				}
 			}
@@ -80,8 +113,8 @@ var (
 	otherTitle    = regexp.MustCompile(`[不非]|取消|退出`)
 )
 
-// guessKind suggests the kind that the title of a list names, such as 社区协助政府工作事项指导目录, if it names only one. The text of a
-// cell suggests nothing.
+// guessKind suggests the kind that the title of a list names, such as 社区协助政府工作事项指导目录, if it names only
+// one. The text of a cell suggests nothing.
 func guessKind(head, title string) string {
 	duty, assist := dutyTitle.MatchString(title), strings.Contains(title, "协助")
 	switch {
@@ -98,7 +131,8 @@ func guessKind(head, title string) string {
 }
 
 var (
-	// selfGoverning is 自治 in the legal name of a residents' committee or of a place, where it says nothing about duties.
+	// selfGoverning is 自治 in the legal name of a residents' committee or of a place, where it says
+	// nothing about duties.
 	selfGoverning = regexp.MustCompile(`自治(性?组织|[区州县旗])`)
 	// reliefTitle is the title of a list of work that has been taken away from the communities.
 	reliefTitle = regexp.MustCompile(`(减负|禁入|清理|剥离|精简)类?(工作)?(事项)?(指导)?(清单|目录|$)`)
@@ -128,12 +162,14 @@ func setKind(i *procedure.ListItem, text string) string { // the result is why t
 	return "只能填职责、协助或负面"
 }
 
-func setKeywords(i *procedure.ListItem, text string) string { // splits text into words; the result (an error text) is always ""
+func setKeywords(i *procedure.ListItem, text string) string {
+	// splits text into words; the result (an error text) is always ""
 	i.Keywords = strings.FieldsFunc(text, func(r rune) bool { return strings.ContainsRune("、，,；; /|\n\t", r) })
 	return ""
 }
 
-func setValidUntil(i *procedure.ListItem, text string) string { // 长期 clears the date; the result is why text is invalid, or ""
+func setValidUntil(i *procedure.ListItem, text string) string {
+	// 长期 clears the date; the result is why text is invalid, or ""
 	if slices.Contains([]string{"", "长期", "长期有效", "长期性", "永久", "常年"}, text) {
 		i.ValidUntil = ""
 		return ""

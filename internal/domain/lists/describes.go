@@ -8,8 +8,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// Describes reports whether a matched list item describes the work in text: its title and matched words cover more than half of the
-// text. One keyword in a longer text only names the subject (困境儿童), not the work that is asked for (每周填表).
+// Describes reports whether a matched list item describes the work in text: its title and matched words cover
+// more than half of the text. One keyword in a longer text only names the subject (困境儿童), not the work that
+// is asked for (每周填表).
 func Describes(h procedure.ListHit, text string) bool {
 	own := strings.ToLower(h.Item.Title + " " + strings.Join(h.Words, " "))
 	letters := slices.DeleteFunc([]rune(strings.ToLower(text)), func(r rune) bool { return !unicode.IsLetter(r) })

@@ -38,12 +38,22 @@ func Diff(from, to []procedure.ListItem) []ItemChange {
 }
 
 func equalItems(a, b procedure.ListItem) bool {
-	return slices.Equal(a.Keywords, b.Keywords) && a.No == b.No && a.Title == b.Title && a.Kind == b.Kind &&
-		a.Department == b.Department && a.Part == b.Part && a.Frequency == b.Frequency && a.Basis == b.Basis &&
-		a.ValidUntil == b.ValidUntil && a.Case == b.Case && a.Conditions == b.Conditions && slices.Equal(a.Communities, b.Communities)
+	return slices.Equal(a.Keywords, b.Keywords) &&
+		a.No == b.No &&
+		a.Title == b.Title &&
+		a.Kind == b.Kind &&
+		a.Department == b.Department &&
+		a.Part == b.Part &&
+		a.Frequency == b.Frequency &&
+		a.Basis == b.Basis &&
+		a.ValidUntil == b.ValidUntil &&
+		a.Case == b.Case &&
+		a.Conditions == b.Conditions &&
+		slices.Equal(a.Communities, b.Communities)
 }
 
-// MergeAdmitted returns the imported items (brought) plus the current items that admission cases added. The latter win on equal numbers.
+// MergeAdmitted returns the imported items (brought) plus the current items that admission cases added. The latter win
+// on equal numbers.
 func MergeAdmitted(brought, current []procedure.ListItem) []procedure.ListItem {
 	next := slices.Clone(brought)
 	for _, item := range current {
@@ -60,7 +70,8 @@ func WithoutAdmitted(items []procedure.ListItem) []procedure.ListItem {
 	return slices.DeleteFunc(slices.Clone(items), func(i procedure.ListItem) bool { return i.Case != "" })
 }
 
-// VersionReason returns given, or else a default reason for a new list version. base is the previous version, "" for the first.
+// VersionReason returns given, or else a default reason for a new list version. base is the previous version,
+// "" for the first.
 func VersionReason(given, base string) string {
 	switch {
 	case given != "":

@@ -21,7 +21,8 @@ type ListEntry struct {
 	ValidUntil string   `json:"valid_until,omitempty"`
 }
 
-// Edit validates the entries by the rules of an import, and returns them as numbered items. current are the items in force.
+// Edit validates the entries by the rules of an import, and returns them as numbered items. current are
+// the items in force.
 func Edit(entries []ListEntry, current []procedure.ListItem) ([]procedure.ListItem, error) {
 	if len(entries) == 0 {
 		return nil, procedure.Errorf(procedure.Invalid, "list.empty", "清单至少要有一项。")
@@ -45,7 +46,8 @@ func Edit(entries []ListEntry, current []procedure.ListItem) ([]procedure.ListIt
 			why = "同一张清单里已有同名的事项"
 		}
 		if why != "" {
-			return nil, procedure.Errorf(procedure.Invalid, "list.item", "事项「%s」：%s。清单没有改动。", table.Shorten(e.Title), why)
+			return nil, procedure.Errorf(procedure.Invalid, "list.item", "事项「%s」：%s。清单没有改动。",
+				table.Shorten(e.Title), why)
 		}
 		numbers[e.No], titles[[2]string{item.Kind, item.Title}] = true, true
 		r.report.Items = append(r.report.Items, item)
@@ -56,8 +58,17 @@ func Edit(entries []ListEntry, current []procedure.ListItem) ([]procedure.ListIt
 
 // toItem returns the stored item was, updated from e, or why e is invalid. Missing keywords are derived from the title.
 func (e ListEntry) toItem(was procedure.ListItem) (item procedure.ListItem, why string) {
-	given := procedure.ListItem{No: e.No, Title: strings.Join(strings.Fields(e.Title), " "), Kind: e.Kind, Department: e.Department, Part: e.Part,
-		Frequency: e.Frequency, Basis: e.Basis, Keywords: e.Keywords, ValidUntil: e.ValidUntil}
+	given := procedure.ListItem{
+		No:         e.No,
+		Title:      strings.Join(strings.Fields(e.Title), " "),
+		Kind:       e.Kind,
+		Department: e.Department,
+		Part:       e.Part,
+		Frequency:  e.Frequency,
+		Basis:      e.Basis,
+		Keywords:   e.Keywords,
+		ValidUntil: e.ValidUntil,
+	}
 	item = was
 	for _, c := range columns {
 		text := strings.TrimSpace(c.text(given))

@@ -39,13 +39,15 @@ type Report struct {
 func (r Report) OwnItems() []procedure.ListItem {
 	items := slices.Concat(r.Items, r.others)
 	if len(r.others) > 0 {
-		slices.SortStableFunc(items, func(a, b procedure.ListItem) int { return slices.Index(kinds, a.Kind) - slices.Index(kinds, b.Kind) })
+		slices.SortStableFunc(items, func(a, b procedure.ListItem) int {
+			return slices.Index(kinds, a.Kind) - slices.Index(kinds, b.Kind)
+		})
 	}
 	return items
 }
 
-// Wordless is an item for which neither the file nor the list in force has keywords. The import asks for them, and goes on without an
-// answer.
+// Wordless is an item for which neither the file nor the list in force has keywords. The import asks for them, and goes
+// on without an answer.
 type Wordless struct {
 	ID       string   `json:"id" doc:"the key in answers under which to send the keywords, separated by 、"`
 	Title    string   `json:"title"`
@@ -55,19 +57,37 @@ type Wordless struct {
 
 // spec describes the table. The kind may also be given by a row above the items, or by the name of their sheet.
 var spec = func() table.Spec {
-	s := table.Spec{Name: "清单", Code: "list", Subject: titleColumn, Limits: table.Limits{File: MaxBytes, Unpacked: 32 << 20, Rows: 2 * maxItems, Columns: 64}}
+	s := table.Spec{
+		Name:    "清单",
+		Code:    "list",
+		Subject: titleColumn,
+		Limits:  table.Limits{File: MaxBytes, Unpacked: 32 << 20, Rows: 2 * maxItems, Columns: 64},
+	}
 	for _, c := range columns {
-		s.Columns = append(s.Columns, table.Column{Head: c.head, Also: c.otherHeads, Kind: table.Prose, Required: c.required, Max: c.limit, Words: c.choices})
+		s.Columns = append(s.Columns, table.Column{
+			Head:     c.head,
+			Also:     c.otherHeads,
+			Kind:     table.Prose,
+			Required: c.required,
+			Max:      c.limit,
+			Words:    c.choices,
+		})
 	}
 	kind := &s.Columns[kindColumn]
 	kind.Kind = table.Word
 	kind.Means = kindWords
 	kind.PerSheet = true
 	kind.Sparse = true
-	kind.Labels = map[string]string{"职责": "职责：社区依法要做的", "协助": "协助：社区协助政府做的", "负面": "负面：不得要求社区做的"}
+	kind.Labels = map[string]string{
+		"职责": "职责：社区依法要做的",
+		"协助": "协助：社区协助政府做的",
+		"负面": "负面：不得要求社区做的",
+	}
 	kind.Guess = guessKind
 	kind.Titled = kindOfTitle
-	s.Columns[titleColumn].Like = regexp.MustCompile(`^(社区|主要|具体|依法|证明|工作|任务|职责|履职|服务|协助|负面)*(事项)?(名称|事项|事项内容)$|^工作内容$`)
+	s.Columns[titleColumn].Like = regexp.MustCompile(
+		`^(社区|主要|具体|依法|证明|工作|任务|职责|履职|服务|协助|负面)*(事项)?(名称|事项|事项内容)$|^工作内容$`,
+	)
 	s.Columns[untilColumn].Kind = table.Day
 	return s
 }()
@@ -80,20 +100,29 @@ const (
 	untilColumn = 8
 )
 
-// Read parses a task list from the file called name, and stores nothing. The file has one table with a column for the kind, or one
-// table for each kind. current are the items in force; an item without a number keeps the one that it has there. answers are the
-// user's replies to the questions in an earlier Report.
-func Read(ctx context.Context, name string, content []byte, current []procedure.ListItem, answers map[string]string) (Report, error) {
+// Read parses a task list from the file called name, and stores nothing. The file has one table with a column for the
+// kind, or one table for each kind. current are the items in force; an item without a number keeps the one that it has
+// there. answers are the user's replies to the questions in an earlier Report.
+func Read(
+	ctx context.Context, name string, content []byte, current []procedure.ListItem, answers map[string]string,
+) (Report, error) {
 	t, err := table.Read(ctx, name, content, spec, answers)
 	if err != nil {
 		return Report{}, err
 	}
-	r := reader{table: t, seen: map[string]string{}, current: current, answers: answers, report: Report{Items: []procedure.ListItem{}, Wordless: []Wordless{}}}
+	r := reader{
+		table:   t,
+		seen:    map[string]string{},
+		current: current,
+		answers: answers,
+		report:  Report{Items: []procedure.ListItem{}, Wordless: []Wordless{}},
+	}
 	for _, row := range t.Rows {
 		r.readRow(row)
 	}
 	if len(r.report.Items) > maxItems {
-		return r.report, procedure.Errorf(procedure.Invalid, "list.too_large", "清单最多 %d 项，表里有 %d 项。", maxItems, len(r.report.Items))
+		return r.report, procedure.Errorf(procedure.Invalid, "list.too_large", "清单最多 %d 项，表里有 %d 项。",
+			maxItems, len(r.report.Items))
 	}
 	r.askAboutOtherKinds()
 	r.numberItems()
@@ -175,13 +204,15 @@ func (r *reader) readRow(row *table.Row) {
 		}
 	}
 	if item.Kind == "negative" && len(item.Keywords) == 0 {
-		r.table.Note(row.Sheet, row.Number, "「%s」名称太笼统，只有写得几乎一样的申请会被拦下，请填写检索词", item.Title)
+		r.table.Note(row.Sheet, row.Number, "「%s」名称太笼统，只有写得几乎一样的申请会被拦下，请填写检索词",
+			item.Title)
 	}
 	r.report.Items = append(r.report.Items, item)
 }
 
-// findKeywords returns keywords for an item that has none in the file; fault is "" unless they are invalid. It prefers the current
-// list's keywords. Otherwise it takes the user's answer or the words of the title, and adds the item to the report's Wordless.
+// findKeywords returns keywords for an item that has none in the file; fault is "" unless they are invalid. It prefers
+// the current list's keywords. Otherwise it takes the user's answer or the words of the title, and adds the item to the
+// report's Wordless.
 func (r *reader) findKeywords(item procedure.ListItem) (words []string, fault string) {
 	at := slices.IndexFunc(r.current, func(c procedure.ListItem) bool { return sameKindAndTitle(c, item) })
 	if at >= 0 && len(r.current[at].Keywords) > 0 {
@@ -192,7 +223,12 @@ func (r *reader) findKeywords(item procedure.ListItem) (words []string, fault st
 	if len(item.Keywords) == 0 {
 		item.Keywords = keywordsFromTitle(item.Title)
 	}
-	r.report.Wordless = append(r.report.Wordless, Wordless{ID: id, Title: item.Title, Kind: item.Kind, Keywords: append([]string{}, item.Keywords...)})
+	r.report.Wordless = append(r.report.Wordless, Wordless{
+		ID:       id,
+		Title:    item.Title,
+		Kind:     item.Kind,
+		Keywords: append([]string{}, item.Keywords...),
+	})
 	return item.Keywords, checkKeywords(item.Keywords)
 }
 
@@ -216,12 +252,13 @@ func checkKeywords(words []string) string {
 
 func sameKindAndTitle(a, b procedure.ListItem) bool { return a.Kind == b.Kind && a.Title == b.Title }
 
-// byKindAnswer is the key in the answers with which a client, such as the console, says yes to importing the three lists one by one.
+// byKindAnswer is the key in the answers with which a client, such as the console, says yes to importing the three
+// lists one by one.
 const byKindAnswer = "by_kind"
 
-// askAboutOtherKinds decides what becomes of the kinds that the list in force has and the file lacks. Unless the user says otherwise, a
-// file is the whole list, except one that comes with byKindAnswer. If a sheet was not understood, these
-// kinds stay, and so do the items that it names.
+// askAboutOtherKinds decides what becomes of the kinds that the list in force has and the file lacks. Unless the user
+// says otherwise, a file is the whole list, except one that comes with byKindAnswer. If a sheet was not understood,
+// these kinds stay, and so do the items that it names.
 func (r *reader) askAboutOtherKinds() {
 	const keep, remove = "keep", "remove"
 	var brought, lacking []string
@@ -230,7 +267,8 @@ func (r *reader) askAboutOtherKinds() {
 	}
 	unread := r.table.UnreadText
 	others := slices.DeleteFunc(WithoutAdmitted(r.current), func(i procedure.ListItem) bool {
-		isUnread := r.seen[i.Kind+"\n"+i.Title] == "" && strings.Contains(unread, strings.Join(strings.Fields(i.Title), ""))
+		isUnread := r.seen[i.Kind+"\n"+i.Title] == "" &&
+			strings.Contains(unread, strings.Join(strings.Fields(i.Title), ""))
 		return slices.Contains(brought, i.Kind) && !isUnread
 	})
 	if len(brought) == 0 || len(others) == 0 {
@@ -239,23 +277,29 @@ func (r *reader) askAboutOtherKinds() {
 	for _, item := range others {
 		lacking = record.AppendOnce(lacking, kindTitles[item.Kind])
 	}
-	q := table.Question{Column: columns[kindColumn].head, About: "other kinds", Default: remove,
+	q := table.Question{
+		Column:  columns[kindColumn].head,
+		About:   "other kinds",
+		Default: remove,
 		Text:    fmt.Sprintf("表里没有%s事项。现行清单里的这 %d 项怎么办？", strings.Join(lacking, "、"), len(others)),
-		Choices: []table.Choice{{Value: keep, Label: "照旧保留"}, {Value: remove, Label: "都移出"}}}
+		Choices: []table.Choice{{Value: keep, Label: "照旧保留"}, {Value: remove, Label: "都移出"}},
+	}
 	if r.answers[byKindAnswer] == "yes" {
 		q.Default = keep
 	}
 	if unread != "" {
 		q.Default = keep
-		q.Text = fmt.Sprintf("有的工作表没有读。现行清单里有 %d 项%s事项不在读到的表里，怎么办？", len(others), strings.Join(lacking, "、"))
+		q.Text = fmt.Sprintf("有的工作表没有读。现行清单里有 %d 项%s事项不在读到的表里，怎么办？",
+			len(others), strings.Join(lacking, "、"))
 	}
 	if answer, _ := r.table.Ask(q); answer == keep {
 		r.report.others = others
 	}
 }
 
-// whyNumbersUnusable says why the file's numbers cannot be those of the list, or returns "". They cannot if one is repeated (three lists
-// often each begin with 1), or if they only count the file's rows: then they name other items than the list in force does.
+// whyNumbersUnusable says why the file's numbers cannot be those of the list, or returns "". They cannot if one is
+// repeated (three lists often each begin with 1), or if they only count the file's rows: then they name other items
+// than the list in force does.
 func (r *reader) whyNumbersUnusable() string {
 	used := map[string]bool{}
 	same := 0
@@ -274,14 +318,15 @@ func (r *reader) whyNumbersUnusable() string {
 		}
 		used[item.No] = true
 	}
-	if different > max(same, 1) || slices.ContainsFunc(r.report.others, func(c procedure.ListItem) bool { return used[c.No] }) {
+	if different > max(same, 1) ||
+		slices.ContainsFunc(r.report.others, func(c procedure.ListItem) bool { return used[c.No] }) {
 		return "表里的序号和现行清单对不上，已按事项的名称对照"
 	}
 	return ""
 }
 
-// numberItems gives each unnumbered item its number in the current list, or else a free one. It first discards the file's numbers,
-// with a note, if they are unusable.
+// numberItems gives each unnumbered item its number in the current list, or else a free one. It first discards the
+// file's numbers, with a note, if they are unusable.
 func (r *reader) numberItems() {
 	items := r.report.Items
 	if why := r.whyNumbersUnusable(); why != "" {

@@ -32,9 +32,25 @@ func book(t *testing.T, fill func(*excelize.File)) string {
 func TestTheTableComesBack(t *testing.T) {
 	t.Parallel()
 	items := []procedure.ListItem{
-		{No: "1", Title: "居务公开", Kind: "duty", Part: "公开", Frequency: "每月", Basis: "=1+1 不是公式", Keywords: []string{"居务公开"}},
+		{
+			No:        "1",
+			Title:     "居务公开",
+			Kind:      "duty",
+			Part:      "公开",
+			Frequency: "每月",
+			Basis:     "=1+1 不是公式",
+			Keywords:  []string{"居务公开"},
+		},
 		{No: "20", Title: "下载率指标", Kind: "negative", Keywords: []string{"下载率", "关注数"}, ValidUntil: "2026-12-31"},
-		{No: "21", Title: "拆违  执法", Kind: "negative", Department: "无", Part: "拒绝\n报告", Frequency: "—", Keywords: []string{"拆违/执法"}},
+		{
+			No:         "21",
+			Title:      "拆违  执法",
+			Kind:       "negative",
+			Department: "无",
+			Part:       "拒绝\n报告",
+			Frequency:  "—",
+			Keywords:   []string{"拆违/执法"},
+		},
 	}
 	content, err := Write(items)
 	require.NoError(t, err)
@@ -52,8 +68,13 @@ func TestTheTableComesBack(t *testing.T) {
 func TestATableAsAnOfficeKeepsIt(t *testing.T) {
 	t.Parallel()
 	content := book(t, func(f *excelize.File) {
-		for i, row := range [][]any{{"星梧区社区工作清单"}, {"序号", "类别", "事项名称", "责任部门", "备注"},
-			{"1", "自治事项", "居务公开", ""}, {"2", "", "居民协商", ""}, {"3", "负面", "下载率指标", "", "见通知"}} {
+		for i, row := range [][]any{
+			{"星梧区社区工作清单"},
+			{"序号", "类别", "事项名称", "责任部门", "备注"},
+			{"1", "自治事项", "居务公开", ""},
+			{"2", "", "居民协商", ""},
+			{"3", "负面", "下载率指标", "", "见通知"},
+		} {
 			require.NoError(t, f.SetSheetRow("Sheet1", []string{"A1", "A2", "A3", "A4", "A5"}[i], &row))
 		}
 		require.NoError(t, f.MergeCell("Sheet1", "B3", "B4"))
@@ -98,7 +119,12 @@ func TestWhatIsWrongIsSaidByRow(t *testing.T) {
 	for _, b := range r.Bad {
 		why[b.Row] += b.Column + b.Why
 	}
-	require.Equal(t, map[int]string{2: "类别只能填职责、协助、负面", 3: "事项没有填写", 4: "有效期至不是日期，写作 2026-12-31；长期有效的不填", 6: "事项与第 5 行相同"}, why)
+	require.Equal(t, map[int]string{
+		2: "类别只能填职责、协助、负面",
+		3: "事项没有填写",
+		4: "有效期至不是日期，写作 2026-12-31；长期有效的不填",
+		6: "事项与第 5 行相同",
+	}, why)
 	require.Len(t, r.Notes, 1, "a prohibition that nothing finds is pointed out")
 
 	_, err := Read(t.Context(), "a.csv", []byte("姓名\n甲\n"), nil, nil)
@@ -121,8 +147,11 @@ func TestWordsStayWithTheirItems(t *testing.T) {
 
 func TestNumbersStayWithTheirItems(t *testing.T) {
 	t.Parallel()
-	current := []procedure.ListItem{{No: "1", Title: "居务公开", Kind: "duty"}, {No: "2", Title: "居民协商", Kind: "duty"},
-		{No: "2026.3-1", Title: "摸底", Kind: "assist", Case: "XW-ZR-2026-001"}}
+	current := []procedure.ListItem{
+		{No: "1", Title: "居务公开", Kind: "duty"},
+		{No: "2", Title: "居民协商", Kind: "duty"},
+		{No: "2026.3-1", Title: "摸底", Kind: "assist", Case: "XW-ZR-2026-001"},
+	}
 	r := read(t, "a.csv", "事项,类别\n新的一项,职责\n居民协商,职责\n", current...)
 	require.Equal(t, "3", r.Items[0].No, "no number is given twice")
 	require.Equal(t, "2", r.Items[1].No)
@@ -184,7 +213,8 @@ func TestAFileOfOneKindIsMatchedByNameAndLeavesTheOthers(t *testing.T) {
 	}
 	const negatives = "1,亲属关系证明,负面\n2,拆除违建,负面\n"
 	r, ops := changes(negatives, nil)
-	require.Equal(t, []string{"add5", "remove1", "remove2", "remove3"}, ops, "a released client replaces the whole list")
+	require.Equal(t, []string{"add5", "remove1", "remove2", "remove3"}, ops,
+		"a released client replaces the whole list")
 	keep := map[string]string{r.Assumed[0].ID: "keep"}
 	byKind := map[string]string{byKindAnswer: "yes"}
 	for _, answers := range []map[string]string{keep, byKind} {

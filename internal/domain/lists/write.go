@@ -8,14 +8,24 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// Write writes a list as the .xlsx that Read reads. Without items it is the empty template. A second sheet explains the columns.
+// Write writes a list as the .xlsx that Read reads. Without items it is the empty template. A second sheet
+// explains the columns.
 func Write(items []procedure.ListItem) ([]byte, error) {
-	form := table.Form{Name: "清单", MaxRows: maxItems, Width: 16, Wrap: true, Help: [][]any{{"这一栏", "怎么填"}}, HelpWidth: 48}
+	form := table.Form{
+		Name:      "清单",
+		MaxRows:   maxItems,
+		Width:     16,
+		Wrap:      true,
+		Help:      [][]any{{"这一栏", "怎么填"}},
+		HelpWidth: 48,
+	}
 	for _, c := range columns {
 		form.Columns = append(form.Columns, table.Guide{Head: c.head, Choices: c.choices})
 		form.Help = append(form.Help, []any{c.head, c.help})
 	}
-	form.Help = append(form.Help, nil, []any{"导入的是整张清单：表里没有的事项会从清单移出，导入前会列出全部差别。经准入列入的事项随办件进出，不用写在表里。"})
+	form.Help = append(form.Help, nil, []any{
+		"导入的是整张清单：表里没有的事项会从清单移出，导入前会列出全部差别。经准入列入的事项随办件进出，不用写在表里。",
+	})
 	for _, item := range items {
 		row := slicex.Map(columns, func(c column) any { return c.text(item) })
 		form.Rows = append(form.Rows, row)
@@ -23,8 +33,8 @@ func Write(items []procedure.ListItem) ([]byte, error) {
 	return form.XLSX()
 }
 
-// isRowOf reports whether row is what Write makes of one of the office's own items. Such a row changes nothing, although reading
-// drops placeholders such as a dash, and divides keywords at spaces.
+// isRowOf reports whether row is what Write makes of one of the office's own items. Such a row changes nothing,
+// although reading drops placeholders such as a dash, and divides keywords at spaces.
 func isRowOf(item procedure.ListItem, row *table.Row) bool {
 	for i, c := range columns {
 		written := strings.TrimSpace(c.text(item))

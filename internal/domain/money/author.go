@@ -23,8 +23,8 @@ func (a Author) Users() []string {
 	return slices.DeleteFunc([]string{a.By.User, a.By.For, a.By.Preparer}, func(user string) bool { return user == "" })
 }
 
-// IsRecusedFrom reports whether a stage approves the author's value. A stage that he could answer as an applicant is only a first
-// check: he may do it, and his consent counts for nothing.
+// IsRecusedFrom reports whether a stage approves the author's value. A stage that he could answer as an applicant is
+// only a first check: he may do it, and his consent counts for nothing.
 func (a Author) IsRecusedFrom(p procedure.Procedure, s procedure.Stage) bool {
 	isApproval := s.IsApprovalOf(a.Field) && p.ExcludesApplicant(s, a.By.Role)
 	return a.By.IsStaff() && isApproval && !a.decidesAt(s) && !a.entersAfter(p, s)
@@ -36,10 +36,13 @@ func (a Author) decidesAt(s procedure.Stage) bool {
 	return isHolder && slices.Contains(slices.Concat(s.Asks, s.Writes), a.Field)
 }
 
-// entersAfter reports whether the author's post has the stage s before the value is entered. A return or the next period leads back to it.
+// entersAfter reports whether the author's post has the stage s before the value is entered. A return or the next
+// period leads back to it.
 func (a Author) entersAfter(p procedure.Procedure, s procedure.Stage) bool {
 	table, _ := slicex.Find(p.Tables, func(t procedure.Table) bool { return t.Name == a.Field })
-	asking := slices.IndexFunc(p.Stages, func(o procedure.Stage) bool { return o.Name == table.Stage || slices.Contains(o.Asks, a.Field) })
+	asking := slices.IndexFunc(p.Stages, func(o procedure.Stage) bool {
+		return o.Name == table.Stage || slices.Contains(o.Asks, a.Field)
+	})
 	place := slices.IndexFunc(p.Stages, func(o procedure.Stage) bool { return o.Name == s.Name })
 	return a.By.Role == s.Seat.Role && place <= asking
 }
@@ -64,7 +67,9 @@ func (t *Trail) replaceAuthor(a Author) {
 }
 
 func (t *Trail) addAuthor(a Author) {
-	t.Authors = slices.DeleteFunc(t.Authors, func(o Author) bool { return o.Field == a.Field && o.By == a.By && o.Stage == a.Stage })
+	t.Authors = slices.DeleteFunc(t.Authors, func(o Author) bool {
+		return o.Field == a.Field && o.By == a.By && o.Stage == a.Stage
+	})
 	t.Authors = append(t.Authors, a)
 }
 

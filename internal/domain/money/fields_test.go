@@ -11,9 +11,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// playPayment returns the payment at the last of some steps, which semicolons separate. A step is a stage's name and its fields,
-// as title=value. The first is the filing. The stages "first" and "last" approve, those that begin with "pay" pay, and
-// "payyearly" is periodic. A value that begins with ¥ is an amount.
+// playPayment returns the payment at the last of some steps, which semicolons separate. A step is a stage's name and
+// its fields, as title=value. The first is the filing. The stages "first" and "last" approve, those that begin with
+// "pay" pay, and "payyearly" is periodic. A value that begins with ¥ is an amount.
 func playPayment(t *testing.T, steps string) Payment {
 	p := sampleProcedure()
 	p.FieldRules = procedure.FieldRules{PeriodicStages: []string{"payyearly"}}
@@ -41,7 +41,12 @@ func playPayment(t *testing.T, steps string) Payment {
 		e := answer(stage.Name, stage.Name, string(encoded))
 		if strings.HasPrefix(stage.Name, "pay") {
 			p.Stages = append(p.Stages, stage)
-			paid := procedure.Answered{Task: strconv.Itoa(i), Stage: stage.Name, Answer: procedure.Paid, Amends: &procedure.Amends{}}
+			paid := procedure.Answered{
+				Task:   strconv.Itoa(i),
+				Stage:  stage.Name,
+				Answer: procedure.Paid,
+				Amends: &procedure.Amends{},
+			}
 			e = event(procedure.TaskAnswered, "payer", paid, string(encoded))
 		}
 		switch stage.Name {
@@ -53,7 +58,8 @@ func playPayment(t *testing.T, steps string) Payment {
 		events = append(events, e)
 	}
 	last := len(events) - 1
-	return NewPayment(p, procedure.Intake{}, filed(string(events[0].Fields), events[1:last]...), stage, person("payer"), events[last].Fields)
+	return NewPayment(p, procedure.Intake{}, filed(string(events[0].Fields), events[1:last]...), stage, person("payer"),
+		events[last].Fields)
 }
 
 func TestInstalmentsAreAddedUp(t *testing.T) {

@@ -15,8 +15,8 @@ type instalment struct {
 	fen                int64
 }
 
-// instalmentsAt returns what a stage of a definition pays now. That is what the payer enters, or else the next amount that is
-// titled as an instalment, or else the unapproved amount that was entered since the last payment.
+// instalmentsAt returns what a stage of a definition pays now. That is what the payer enters, or else the next amount
+// that is titled as an instalment, or else the unapproved amount that was entered since the last payment.
 func (t *Trail) instalmentsAt(stage procedure.Stage, task string) []instalment {
 	if t.proc.Definition == "" {
 		return nil
@@ -47,8 +47,8 @@ func (t *Trail) instalmentsAt(stage procedure.Stage, task string) []instalment {
 	return t.selectPaid(claimed)
 }
 
-// selectPaid returns which of the amounts of one step are paid: one for each instalment that their titles name, or else the
-// last one whose title speaks of paying, or else the largest.
+// selectPaid returns which of the amounts of one step are paid: one for each instalment that their titles name, or else
+// the last one whose title speaks of paying, or else the largest.
 func (t *Trail) selectPaid(parts []instalment) []instalment {
 	if len(parts) == 0 {
 		return nil
@@ -72,7 +72,8 @@ func (t *Trail) wasPaid(field string) bool {
 	})
 }
 
-// hasPaidTitledInstalment reports whether something like an advance was paid. A later claim without such a title includes it.
+// hasPaidTitledInstalment reports whether something like an advance was paid. A later claim without such a
+// title includes it.
 func (t *Trail) hasPaidTitledInstalment() bool {
 	return slices.ContainsFunc(t.instalments, func(i instalment) bool { return t.titleOf(i.field).Instalment() != "" })
 }
@@ -87,8 +88,8 @@ func (t *Trail) correctInstalment(field string) {
 	}
 }
 
-// limitOf returns the approved amount that limits a field, or "": the field itself, or else the last one before it. Another
-// instalment is the limit only if nothing else is approved.
+// limitOf returns the approved amount that limits a field, or "": the field itself, or else the last one before it.
+// Another instalment is the limit only if nothing else is approved.
 func (t *Trail) limitOf(field string, approved map[string]int64) (limit string) {
 	word := t.titleOf(field).Instalment()
 	for _, earlier := range t.proc.Amounts[:slices.Index(t.proc.Amounts, field)+1] {
@@ -102,7 +103,8 @@ func (t *Trail) limitOf(field string, approved map[string]int64) (limit string) 
 	return limit
 }
 
-// findExcessOfInstalments returns a doubt if this payment is not approved by itself, and exceeds its limit with the earlier ones.
+// findExcessOfInstalments returns a doubt if this payment is not approved by itself, and exceeds its limit with
+// the earlier ones.
 func (p Payment) findExcessOfInstalments(approved map[string]int64) (found procedure.Findings) {
 	if len(p.paying) == 0 {
 		return nil
@@ -116,7 +118,9 @@ func (p Payment) findExcessOfInstalments(approved map[string]int64) (found proce
 	for _, part := range p.paying {
 		sum += part.fen
 	}
-	isHidden := slices.ContainsFunc(slices.Concat(p.instalments, p.paying), func(i instalment) bool { return slices.Contains(p.Hidden, i.field) })
+	isHidden := slices.ContainsFunc(slices.Concat(p.instalments, p.paying), func(i instalment) bool {
+		return slices.Contains(p.Hidden, i.field)
+	})
 	for _, earlier := range p.instalments {
 		if p.sharesLimit(earlier, last, limit) {
 			sum += earlier.fen

@@ -15,13 +15,31 @@ import (
 
 func sampleProcedure() procedure.Procedure {
 	approval := func(name string) procedure.Stage {
-		return procedure.Stage{Name: name, Seat: procedure.Seat{Role: procedure.StreetHead}, Editing: procedure.Editing{Writes: []string{"sum"}},
-			Options: []procedure.Option{{Answer: procedure.Agree, Effect: procedure.Forward}, {Answer: procedure.Object, Effect: procedure.Stop}}}
+		return procedure.Stage{
+			Name:    name,
+			Seat:    procedure.Seat{Role: procedure.StreetHead},
+			Editing: procedure.Editing{Writes: []string{"sum"}},
+			Options: []procedure.Option{
+				{Answer: procedure.Agree, Effect: procedure.Forward},
+				{Answer: procedure.Object, Effect: procedure.Stop},
+			},
+		}
 	}
-	p := procedure.Procedure{Initiator: procedure.CommunityDirector, Schema: json.RawMessage(`{}`),
-		Stages: []procedure.Stage{{Name: "work"}, approval("first"), approval("last"), {Name: "pay", Options: []procedure.Option{{Answer: procedure.Paid}}}},
-		FieldRules: procedure.FieldRules{Amounts: []string{"sum", "total"}, Payees: []string{"account"}, MoneyInputs: []string{"rows"},
-			AmountSources: map[string][]string{"total": {"rows"}}},
+	p := procedure.Procedure{
+		Initiator: procedure.CommunityDirector,
+		Schema:    json.RawMessage(`{}`),
+		Stages: []procedure.Stage{
+			{Name: "work"},
+			approval("first"),
+			approval("last"),
+			{Name: "pay", Options: []procedure.Option{{Answer: procedure.Paid}}},
+		},
+		FieldRules: procedure.FieldRules{
+			Amounts:       []string{"sum", "total"},
+			Payees:        []string{"account"},
+			MoneyInputs:   []string{"rows"},
+			AmountSources: map[string][]string{"total": {"rows"}},
+		},
 	}
 	p.Definition = "sample"
 	return p
@@ -38,7 +56,12 @@ func event(kind procedure.EventType, user string, payload any, form string) proc
 }
 
 func answer(user, stage, form string) procedure.Event {
-	return event(procedure.TaskAnswered, user, procedure.Answered{Task: stage, Stage: stage, Answer: procedure.Agree, Amends: &procedure.Amends{}}, form)
+	return event(procedure.TaskAnswered, user, procedure.Answered{
+		Task:   stage,
+		Stage:  stage,
+		Answer: procedure.Agree,
+		Amends: &procedure.Amends{},
+	}, form)
 }
 
 // filed returns the events of a case that the user "filer" has filed with a form.
@@ -105,38 +128,55 @@ func TestDoubtsAboutAPayment(t *testing.T) {
 		events []procedure.Event
 		want   string
 	}{
-		"approved":                 {filed(five, approved), ""},
-		"by its author":            {filed(five, answer("filer", "first", "")), CodeUnapproved},
-		"and taken back":           {filed(five, approved, event(procedure.TaskReopened, "head", procedure.Tasked{Task: "first"}, "")), CodeUnapproved},
-		"by an added signer":       {filed(five, event(procedure.TaskOpened, "a", procedure.Opened{Task: "first", Added: "before"}, ""), approved), CodeUnapproved},
-		"raised afterwards":        {filed(five, approved, answer("a", "work", nine)), CodeAboveApproval},
-		"approved by the payer":    {filed(five, answer("payer", "first", "")), CodeOwnApproval},
-		"and by another":           {filed(five, approved, answer("payer", "last", "")), ""},
-		"lowered by the payer":     {filed(nine, approved, answer("payer", "last", five)), CodeOwnApproval},
-		"before another approves":  {filed(nine, answer("payer", "first", five), answer("head", "last", "")), ""},
-		"raised by its formula":    {filed(computed, approved, answer("a", "work", `{"rows":[1],"total":900}`)), ""},
-		"raised by its source":     {filed(computed, approved, answer("a", "work", `{"rows":[2],"total":900}`)), CodeAboveApproval},
+		"approved":      {filed(five, approved), ""},
+		"by its author": {filed(five, answer("filer", "first", "")), CodeUnapproved},
+		"and taken back": {
+			filed(five, approved, event(procedure.TaskReopened, "head", procedure.Tasked{Task: "first"}, "")),
+			CodeUnapproved,
+		},
+		"by an added signer": {
+			filed(five,
+				event(procedure.TaskOpened, "a", procedure.Opened{Task: "first", Added: "before"}, ""), approved),
+			CodeUnapproved,
+		},
+		"raised afterwards":       {filed(five, approved, answer("a", "work", nine)), CodeAboveApproval},
+		"approved by the payer":   {filed(five, answer("payer", "first", "")), CodeOwnApproval},
+		"and by another":          {filed(five, approved, answer("payer", "last", "")), ""},
+		"lowered by the payer":    {filed(nine, approved, answer("payer", "last", five)), CodeOwnApproval},
+		"before another approves": {filed(nine, answer("payer", "first", five), answer("head", "last", "")), ""},
+		"raised by its formula":   {filed(computed, approved, answer("a", "work", `{"rows":[1],"total":900}`)), ""},
+		"raised by its source": {
+			filed(computed, approved, answer("a", "work", `{"rows":[2],"total":900}`)),
+			CodeAboveApproval,
+		},
 		"a new account":            {filed(account, approved, redirected), CodeNewPayee},
 		"after an empty one":       {filed(account, approved, answer("a", "work", five), redirected), CodeNewPayee},
 		"that its author approves": {filed(account, approved, redirected, answer("a", "last", "")), CodeNewPayee},
 		"that another approves":    {filed(account, approved, redirected, answer("head", "last", "")), ""},
 
-		"raised by its only approver":    {filed(five, raised), CodeUnapproved},
-		"who is asked again":             {filed(five, raised, answer("a", "last", "")), CodeUnapproved},
-		"raised by the last approver":    {filed(five, approved, raised), CodeAboveApproval},
-		"through its source":             {filed(computed, approved, answer("a", "last", `{"rows":[2],"total":900}`)), CodeAboveApproval},
-		"raised by the first approver":   {filed(five, answer("a", "first", nine), answer("head", "last", "")), ""},
-		"lowered through its source":     {filed(computed, answer("a", "last", `{"rows":[2],"total":100}`)), ""},
-		"first set by the approver":      {filed(`{}`, answer("a", "last", account)), ""},
-		"the last approver's account":    {filed(account, approved, swapped), CodeNewPayee},
-		"the only approver's account":    {filed(account, swapped), CodeNewPayee},
-		"approved by a linked case":      {filed(five, opened, ended), ""},
-		"raised while that runs":         {filed(five, opened, answer("a", "work", nine), ended, answer("a", "work", nine)), CodeAboveApproval},
+		"raised by its only approver": {filed(five, raised), CodeUnapproved},
+		"who is asked again":          {filed(five, raised, answer("a", "last", "")), CodeUnapproved},
+		"raised by the last approver": {filed(five, approved, raised), CodeAboveApproval},
+		"through its source": {
+			filed(computed, approved, answer("a", "last", `{"rows":[2],"total":900}`)),
+			CodeAboveApproval,
+		},
+		"raised by the first approver": {filed(five, answer("a", "first", nine), answer("head", "last", "")), ""},
+		"lowered through its source":   {filed(computed, answer("a", "last", `{"rows":[2],"total":100}`)), ""},
+		"first set by the approver":    {filed(`{}`, answer("a", "last", account)), ""},
+		"the last approver's account":  {filed(account, approved, swapped), CodeNewPayee},
+		"the only approver's account":  {filed(account, swapped), CodeNewPayee},
+		"approved by a linked case":    {filed(five, opened, ended), ""},
+		"raised while that runs": {
+			filed(five, opened, answer("a", "work", nine), ended, answer("a", "work", nine)),
+			CodeAboveApproval,
+		},
 		"a case that somebody has added": {filed(five, joined, left), CodeUnapproved},
 	} {
 		p := sampleProcedure()
 		doubts := NewPayment(p, procedure.Intake{}, c.events, p.Stages[3], person("payer"), nil).Doubts()
-		require.Equal(t, c.want, strings.Join(slicex.Map(doubts, func(f procedure.Finding) string { return f.Code }), " "), name)
+		require.Equal(t, c.want,
+			strings.Join(slicex.Map(doubts, func(f procedure.Finding) string { return f.Code }), " "), name)
 	}
 }
 

@@ -29,7 +29,8 @@ func (t *Trail) payeeIn(field string) payee {
 	return found
 }
 
-// names returns the texts that may be the name. In a field that also holds an account or another number, each word may be.
+// names returns the texts that may be the name. In a field that also holds an account or another number,
+// each word may be.
 func (p payee) names() []string {
 	if !p.title.NamesPayee() {
 		return nil
@@ -87,17 +88,20 @@ func (p payee) findContradicted(known []payee) (payee, bool) {
 	return payee{}, false
 }
 
-// findSecondPayees returns a doubt for each payee or account that no other person has approved, and that differs from those
-// of earlier steps.
+// findSecondPayees returns a doubt for each payee or account that no other person has approved, and that differs from
+// those of earlier steps.
 func (p Payment) findSecondPayees() (found procedure.Findings) {
 	approvals := p.ApprovalsOfOthers()
 	for _, field := range p.proc.Payees {
 		if slices.ContainsFunc(approvals, func(a Approval) bool { return slices.Contains(a.payees, field) }) {
 			continue
 		}
-		earlier := slicex.Filter(p.proc.Payees, func(other string) bool { return p.firstWritten[other] < p.firstWritten[field] })
+		earlier := slicex.Filter(p.proc.Payees, func(other string) bool {
+			return p.firstWritten[other] < p.firstWritten[field]
+		})
 		if other, differs := p.payeeIn(field).findContradicted(slicex.Map(earlier, p.payeeIn)); differs {
-			found.Doubt(CodeNewPayee, "", "「%s」与先前填的「%s」不一致，没有经过别人批准", p.titleOf(field), other.title)
+			found.Doubt(CodeNewPayee, "", "「%s」与先前填的「%s」不一致，没有经过别人批准",
+				p.titleOf(field), other.title)
 		}
 	}
 	return found

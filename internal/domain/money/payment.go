@@ -23,7 +23,9 @@ const (
 
 // IsDoubt reports whether a code is that of a doubt about a payment.
 func IsDoubt(code string) bool {
-	return slices.Contains([]string{CodeUnapproved, CodeAboveApproval, CodeOwnApproval, CodeHigherTier, CodeNewPayee}, code)
+	return slices.Contains([]string{
+		CodeUnapproved, CodeAboveApproval, CodeOwnApproval, CodeHigherTier, CodeNewPayee,
+	}, code)
 }
 
 // Payment is a payment that is about to be recorded.
@@ -36,15 +38,22 @@ type Payment struct {
 	paying []instalment
 }
 
-// NewPayment returns the payment that payer would record at a stage, after the given events. form is nil if he enters nothing.
-func NewPayment(p procedure.Procedure, intake procedure.Intake, events []procedure.Event, stage procedure.Stage, payer procedure.Actor,
+// NewPayment returns the payment that payer would record at a stage, after the given events. form is nil if
+// he enters nothing.
+func NewPayment(
+	p procedure.Procedure,
+	intake procedure.Intake,
+	events []procedure.Event,
+	stage procedure.Stage,
+	payer procedure.Actor,
 	form json.RawMessage,
 ) Payment {
 	payment := Payment{Trail: Read(p, intake.Shows, events), payer: payer}
 	if form != nil {
 		payment.enterAnswer(procedure.Event{Seq: math.MaxInt64, Actor: payer}, stage, form, false)
 	}
-	awaitsAmount := form == nil && slices.ContainsFunc(p.Amounts, func(field string) bool { return slices.Contains(stage.Asks, field) })
+	awaitsAmount := form == nil &&
+		slices.ContainsFunc(p.Amounts, func(field string) bool { return slices.Contains(stage.Asks, field) })
 	if !awaitsAmount {
 		payment.paying = payment.instalmentsAt(stage, "")
 	}
@@ -59,17 +68,22 @@ func (p Payment) ApprovalsOfOthers() []Approval {
 	return slices.DeleteFunc(slices.Clone(p.Approvals), func(a Approval) bool { return IsSamePerson(a.Actor, p.payer) })
 }
 
-// DescribeApprovals says who has approved which amounts. Of joint signers it names the last. It quotes no amount that a formula
-// has replaced since.
+// DescribeApprovals says who has approved which amounts. Of joint signers it names the last. It quotes no amount that a
+// formula has replaced since.
 func (p Payment) DescribeApprovals() (found procedure.Findings) {
 	for i, a := range p.Approvals {
-		isRepeated := slices.ContainsFunc(p.Approvals[i+1:], func(o Approval) bool { return o.Stage == a.Stage && maps.Equal(o.Amounts, a.Amounts) })
+		isRepeated := slices.ContainsFunc(p.Approvals[i+1:], func(o Approval) bool {
+			return o.Stage == a.Stage && maps.Equal(o.Amounts, a.Amounts)
+		})
 		what := p.describe(a.Amounts, p.proc.Amounts...)
-		isLatest := !slices.ContainsFunc(p.Approvals[i+1:], func(o Approval) bool { return maps.Equal(o.Amounts, a.Amounts) })
+		isLatest := !slices.ContainsFunc(p.Approvals[i+1:], func(o Approval) bool {
+			return maps.Equal(o.Amounts, a.Amounts)
+		})
 		switch {
 		case what == "" || isRepeated:
 		case maps.Equal(a.signed, a.Amounts):
-			found.Fine("payment.approved", "", "%s", procedure.DescribeApproval(procedure.Moment{Event: a.Event}, a.Title, what))
+			found.Fine("payment.approved", "", "%s",
+				procedure.DescribeApproval(procedure.Moment{Event: a.Event}, a.Title, what))
 		case isLatest:
 			found.Fine("payment.approved", "", "%s，是%s批准以后按标准重新算出的，不用再审批", what, a.Actor.Title())
 		}
@@ -81,7 +95,8 @@ func (p Payment) DescribeApprovals() (found procedure.Findings) {
 func (p Payment) Doubts() procedure.Findings {
 	found := p.findUncovered(p.Approvals)
 	if len(found) == 0 && p.restsOnPayer() {
-		found.Doubt(CodeOwnApproval, "", "%s，批准的和付款的是同一个人", p.describe(p.currentAmounts(), p.proc.Amounts...))
+		found.Doubt(CodeOwnApproval, "", "%s，批准的和付款的是同一个人",
+			p.describe(p.currentAmounts(), p.proc.Amounts...))
 	}
 	return slices.Concat(found, p.findHigherTiers(), p.findNewPayees(), p.findSecondPayees())
 }
@@ -95,7 +110,8 @@ func (p Payment) findUncovered(approvals []Approval) (found procedure.Findings) 
 	for _, field := range p.proc.Amounts {
 		limit := p.limitOf(field, approved)
 		if limit != "" && toPay[field] > approved[limit] {
-			found.Doubt(CodeAboveApproval, "", "%s，高于批准的%s，多出的部分没有人批准过", p.describe(toPay, field), p.describe(approved, limit))
+			found.Doubt(CodeAboveApproval, "", "%s，高于批准的%s，多出的部分没有人批准过",
+				p.describe(toPay, field), p.describe(approved, limit))
 		}
 	}
 	if len(found) > 0 {
@@ -104,11 +120,14 @@ func (p Payment) findUncovered(approvals []Approval) (found procedure.Findings) 
 	return p.findExcessOfInstalments(approved)
 }
 
-// restsOnPayer reports whether an amount needs the payer's own approval, or he has set it and nobody has approved it since.
+// restsOnPayer reports whether an amount needs the payer's own approval, or he has set it and nobody has
+// approved it since.
 func (p Payment) restsOnPayer() bool {
 	others := p.ApprovalsOfOthers()
 	for field, set := range p.setters {
-		isSeconded := slices.ContainsFunc(others, func(a Approval) bool { return a.Seq > set.Seq && a.Amounts[field] > 0 })
+		isSeconded := slices.ContainsFunc(others, func(a Approval) bool {
+			return a.Seq > set.Seq && a.Amounts[field] > 0
+		})
 		if IsSamePerson(set.Actor, p.payer) && !isSeconded {
 			return true
 		}
@@ -129,13 +148,15 @@ func (p Payment) findHigherTiers() (found procedure.Findings) {
 				stage, _ := p.proc.Stage(tier.Stages[0])
 				needed = "「" + stage.Title + "」"
 			}
-			found.Doubt(CodeHigherTier, "", "%s，这个数目应当经过%s，本件是按较低的一档批准的", p.describe(toPay, field), needed)
+			found.Doubt(CodeHigherTier, "", "%s，这个数目应当经过%s，本件是按较低的一档批准的",
+				p.describe(toPay, field), needed)
 		}
 	}
 	return found
 }
 
-// hasSkipped reports whether the case was approved below a tier, and the tier's post has not approved the paid amount either.
+// hasSkipped reports whether the case was approved below a tier, and the tier's post has not approved the
+// paid amount either.
 func (p Payment) hasSkipped(tier procedure.Tier, paid string) bool {
 	wasBelow := p.form.fen(tier.Reads) < tier.Least
 	for _, a := range p.Approvals {
@@ -148,11 +169,13 @@ func (p Payment) hasSkipped(tier procedure.Tier, paid string) bool {
 	return wasBelow
 }
 
-// findNewPayees returns a doubt for each payee that was replaced in or after an approval, and that only the payer or nobody has approved.
+// findNewPayees returns a doubt for each payee that was replaced in or after an approval, and that only the payer or
+// nobody has approved.
 func (p Payment) findNewPayees() (found procedure.Findings) {
 	for _, field := range p.proc.Payees {
 		if change := p.replaced[field]; change != nil && !HasOtherThan(change.approvers, p.payer) {
-			found.Doubt(CodeNewPayee, "", "「%s」由%s改过，此后没有经过别人批准", TitleOf(p.proc, field), change.by.Title())
+			found.Doubt(CodeNewPayee, "", "「%s」由%s改过，此后没有经过别人批准",
+				TitleOf(p.proc, field), change.by.Title())
 		}
 	}
 	return found

@@ -6,8 +6,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// followStandard takes up a new standard. The administrator is the author of the new amounts, and whoever has confirmed the standard
-// approves them. He has not checked what was typed into the case, so an amount that lacked an approval still lacks it.
+// followStandard takes up a new standard. The administrator is the author of the new amounts, and whoever has
+// confirmed the standard approves them. He has not checked what was typed into the case, so an amount that lacked
+// an approval still lacks it.
 func (t *Trail) followStandard(e procedure.Event) {
 	standard := e.AsStandard()
 	if standard == nil {
@@ -15,8 +16,11 @@ func (t *Trail) followStandard(e procedure.Event) {
 	}
 	t.enter(e.Seq, e.CarriedForm())
 	approved := latestAmounts(t.Approvals)
-	confirmation := Approval{Event: procedure.Event{Seq: e.Seq, Actor: standard.Approver, At: standard.ApprovedAt},
-		Amounts: map[string]int64{}, coversMoney: true}
+	confirmation := Approval{
+		Event:       procedure.Event{Seq: e.Seq, Actor: standard.Approver, At: standard.ApprovedAt},
+		Amounts:     map[string]int64{},
+		coversMoney: true,
+	}
 	confirmation.Title = procedure.StandardStep
 	for _, change := range standard.Changes {
 		t.replaceAuthor(Author{By: e.Actor, Field: change.Field, At: e.At})

@@ -11,7 +11,10 @@ import (
 func TestANewStandardApprovesOnlyWhatItChanges(t *testing.T) {
 	t.Parallel()
 	const form = `{"rows":[1],"total":500}`
-	standard := procedure.Standard{Approver: person("bureau"), Changes: []procedure.AmountChange{{Field: "total", Was: 500, Is: 900}}}
+	standard := procedure.Standard{
+		Approver: person("bureau"),
+		Changes:  []procedure.AmountChange{{Field: "total", Was: 500, Is: 900}},
+	}
 	raise := event(procedure.CaseMigrated, "admin", procedure.Migrated{Standard: &standard}, `{"rows":[1],"total":900}`)
 
 	trail := Read(sampleProcedure(), nil, filed(form, answer("head", "last", form), raise))
@@ -25,7 +28,10 @@ func TestANewStandardApprovesOnlyWhatItChanges(t *testing.T) {
 func TestAPayerIsToldNoAmountThatAFormulaHasReplaced(t *testing.T) {
 	t.Parallel()
 	const form = `{"rows":[1],"total":500}`
-	standard := procedure.Standard{Approver: person("bureau"), Changes: []procedure.AmountChange{{Field: "total", Was: 500, Is: 900}}}
+	standard := procedure.Standard{
+		Approver: person("bureau"),
+		Changes:  []procedure.AmountChange{{Field: "total", Was: 500, Is: 900}},
+	}
 	raise := event(procedure.CaseMigrated, "admin", procedure.Migrated{Standard: &standard}, `{"rows":[1],"total":900}`)
 	payment := Payment{Trail: Read(sampleProcedure(), nil, filed(form, answer("head", "last", form), raise))}
 	require.Len(t, payment.DescribeApprovals(), 1)

@@ -1,5 +1,5 @@
-// Package money reads from a case's events who has written each amount and payee, and who has approved it. It compares the versions
-// of the form, so it does not matter by which action a value has reached the case.
+// Package money reads from a case's events who has written each amount and payee, and who has approved it. It compares
+// the versions of the form, so it does not matter by which action a value has reached the case.
 package money
 
 import (
@@ -66,14 +66,25 @@ func (v values) has(field string) bool {
 
 // EventTypes returns the types of the events that Read needs.
 func EventTypes() []procedure.EventType {
-	return []procedure.EventType{procedure.CaseStarted, procedure.TaskOpened, procedure.TaskAnswered, procedure.TaskReopened,
-		procedure.CorrectionProposed, procedure.CaseCorrected, procedure.ChildOpened, procedure.ChildEnded, procedure.CaseMigrated}
+	return []procedure.EventType{
+		procedure.CaseStarted, procedure.TaskOpened, procedure.TaskAnswered, procedure.TaskReopened,
+		procedure.CorrectionProposed, procedure.CaseCorrected, procedure.ChildOpened, procedure.ChildEnded,
+		procedure.CaseMigrated,
+	}
 }
 
 // Read follows the stored events of a case, as procedure.WithFiledForm returns them. shows is Intake.Shows.
 func Read(p procedure.Procedure, shows map[string][]string, events []procedure.Event) *Trail {
-	t := &Trail{proc: p, shows: shows, written: map[string]int64{}, firstWritten: map[string]int64{}, setters: map[string]Approval{},
-		replaced: map[string]*payeeChange{}, advice: map[string]bool{}, linked: map[string]Approval{}}
+	t := &Trail{
+		proc:         p,
+		shows:        shows,
+		written:      map[string]int64{},
+		firstWritten: map[string]int64{},
+		setters:      map[string]Approval{},
+		replaced:     map[string]*payeeChange{},
+		advice:       map[string]bool{},
+		linked:       map[string]Approval{},
+	}
 	for _, e := range events {
 		t.follow(e)
 	}
@@ -112,13 +123,18 @@ func (t *Trail) follow(e procedure.Event) {
 	}
 }
 
-// followChild takes up a case that a definition opens. Its completion approves the amounts that stood when it was opened.
+// followChild takes up a case that a definition opens. Its completion approves the amounts that stood
+// when it was opened.
 func (t *Trail) followChild(e procedure.Event, child procedure.Child) {
 	isAddedByUser := child.Key == child.Case
 	switch {
 	case t.proc.Definition == "" || isAddedByUser:
 	case e.Type == procedure.ChildOpened:
-		t.linked[child.Key] = Approval{Event: procedure.Event{Seq: e.Seq}, Amounts: t.currentAmounts(), coversMoney: true}
+		t.linked[child.Key] = Approval{
+			Event:       procedure.Event{Seq: e.Seq},
+			Amounts:     t.currentAmounts(),
+			coversMoney: true,
+		}
 	case child.Outcome != nil && child.Outcome.State == procedure.Completed:
 		t.Approvals = append(t.Approvals, t.linked[child.Key])
 		slices.SortStableFunc(t.Approvals, func(a, b Approval) int { return cmp.Compare(a.Seq, b.Seq) })
@@ -216,8 +232,8 @@ func (t *Trail) followPayment(answer Approval, stage procedure.Stage) {
 	clear(t.replaced)
 }
 
-// enterAnswer takes up the form of an answer. An approver who sets or lowers a value does not become its author. One who
-// raises an amount or replaces a payee does.
+// enterAnswer takes up the form of an answer. An approver who sets or lowers a value does not become its author. One
+// who raises an amount or replaces a payee does.
 func (t *Trail) enterAnswer(e procedure.Event, stage procedure.Stage, form json.RawMessage, approves bool) {
 	before, writtenBefore := t.form, maps.Clone(t.written)
 	changed := t.enter(e.Seq, form)
@@ -241,7 +257,8 @@ func (t *Trail) enterAnswer(e procedure.Event, stage procedure.Stage, form json.
 	}
 }
 
-// compareAmounts reports whether an amount that a typed field makes up is higher than in an earlier form, and whether one is lower.
+// compareAmounts reports whether an amount that a typed field makes up is higher than in an earlier form, and
+// whether one is lower.
 func (t *Trail) compareAmounts(field string, before values) (rises, falls bool) {
 	for _, amount := range append([]string{field}, t.proc.Amounts...) {
 		if slices.Contains(t.sourcesOf(amount), field) {
@@ -252,7 +269,8 @@ func (t *Trail) compareAmounts(field string, before values) (rises, falls bool) 
 	return rises, falls
 }
 
-// isSetAt reports whether a stage is there to set a field: it asks for it, or it is the deciding meeting of a built-in procedure.
+// isSetAt reports whether a stage is there to set a field: it asks for it, or it is the deciding meeting of a
+// built-in procedure.
 func (t *Trail) isSetAt(stage procedure.Stage, field string) bool {
 	return slices.Contains(stage.Asks, field) || (stage.Decides && t.proc.Definition == "")
 }
@@ -263,7 +281,8 @@ func (t *Trail) isSinglePayee(field string) bool {
 	return slices.Contains(t.proc.Payees, field) && !isTable
 }
 
-// approve adds a consent. It covers what it sets and what its stage reviews, except the values of which its giver is an author.
+// approve adds a consent. It covers what it sets and what its stage reviews, except the values of which its
+// giver is an author.
 func (t *Trail) approve(a Approval, stage procedure.Stage) {
 	sets := func(field string) bool { return t.isWrittenSince(field, a.Seq) && !IsSamePerson(t.filer, a.Actor) }
 	covers := func(field string) bool {
@@ -273,7 +292,9 @@ func (t *Trail) approve(a Approval, stage procedure.Stage) {
 	a.Amounts = t.currentAmounts()
 	maps.DeleteFunc(a.Amounts, func(field string, _ int64) bool { return !covers(field) })
 	a.signed = maps.Clone(a.Amounts)
-	a.payees = slicex.Filter(t.proc.Payees, func(field string) bool { return t.form.has(field) && covers(field) && !sets(field) })
+	a.payees = slicex.Filter(t.proc.Payees, func(field string) bool {
+		return t.form.has(field) && covers(field) && !sets(field)
+	})
 	entered := slicex.Filter(slices.Concat(t.proc.Amounts, t.proc.MoneyInputs), t.form.has)
 	a.coversMoney = slices.ContainsFunc(entered, covers) || (len(entered) == 0 && !IsSamePerson(t.filer, a.Actor))
 	for field := range a.Amounts {
@@ -286,11 +307,14 @@ func (t *Trail) approve(a Approval, stage procedure.Stage) {
 			change.approvers = append(change.approvers, a.Actor)
 		}
 	}
-	t.Approvals = slices.DeleteFunc(t.Approvals, func(o Approval) bool { return o.Stage == a.Stage && o.Round != a.Round })
+	t.Approvals = slices.DeleteFunc(t.Approvals, func(o Approval) bool {
+		return o.Stage == a.Stage && o.Round != a.Round
+	})
 	t.Approvals = append(t.Approvals, a)
 }
 
-// followCorrection takes up a correction. Its confirmation approves the new values of amounts that were approved before.
+// followCorrection takes up a correction. Its confirmation approves the new values of amounts that
+// were approved before.
 func (t *Trail) followCorrection(e procedure.Event) {
 	made, _ := e.AsCorrected()
 	author := Author{By: e.Actor, At: e.At, HasCorrected: true}
@@ -306,7 +330,9 @@ func (t *Trail) followCorrection(e procedure.Event) {
 	}
 	confirmation, approved := t.confirmed, latestAmounts(t.Approvals)
 	confirmation.Seq, confirmation.Amounts = e.Seq, t.currentAmounts()
-	maps.DeleteFunc(confirmation.Amounts, func(field string, _ int64) bool { return approved[field] == 0 || !t.isWrittenSince(field, e.Seq) })
+	maps.DeleteFunc(confirmation.Amounts, func(field string, _ int64) bool {
+		return approved[field] == 0 || !t.isWrittenSince(field, e.Seq)
+	})
 	if made.Proposal != 0 && len(confirmation.Amounts) > 0 {
 		confirmation.coversMoney = true
 		confirmation.signed = maps.Clone(confirmation.Amounts)

@@ -47,19 +47,41 @@ type Line struct {
 	Text string `doc:"内容,required" help:"冒号后面的字"`
 }
 
-// Kind returns the document kind that prints a case's notices. link returns the public page of a notice, or "" if it has none. Notices
-// are archived as texts, which can be redacted, so their Word files are not archived.
+// Kind returns the document kind that prints a case's notices. link returns the public page of a notice, or "" if it
+// has none. Notices are archived as texts, which can be redacted, so their Word files are not archived.
 func Kind(link func(context.Context, document.Case, record.Notice) string) document.Kind {
-	sample, _ := SheetOf(record.Notice{Series: "示例社区第 7 届居民委员会换届选举公告", No: "9", Title: "正式候选人公告", Signed: "示例社区居民选举委员会",
-		Body: blocks.Join(blocks.Text("经资格审查，现将正式候选人公布如下。"), blocks.Heading("一、委员候选人"),
-			blocks.Names([]string{"丁一", "于二", "王三", "刘四", "陈五"}), blocks.Pair("选举日", "2026年11月22日"), blocks.Pair("投票时间", "8:00 至 18:00"))},
-		nil, "https://example.org/gs") // a short link fits into a code
+	sample, _ := SheetOf(
+		record.Notice{
+			Series: "示例社区第 7 届居民委员会换届选举公告",
+			No:     "9",
+			Title:  "正式候选人公告",
+			Signed: "示例社区居民选举委员会",
+			Body: blocks.Join(
+				blocks.Text("经资格审查，现将正式候选人公布如下。"),
+				blocks.Heading("一、委员候选人"),
+				blocks.Names([]string{"丁一", "于二", "王三", "刘四", "陈五"}),
+				blocks.Pair("选举日", "2026年11月22日"),
+				blocks.Pair("投票时间", "8:00 至 18:00"),
+			),
+		},
+		nil,
+		"https://example.org/gs",
+	) // a short link fits into a code
 	return document.Define(document.Spec[Sheet]{
-		Key: "notice", Title: "公告", Template: template, Sample: sample, OnePage: true, NoArchive: true,
+		Key:       "notice",
+		Title:     "公告",
+		Template:  template,
+		Sample:    sample,
+		OnePage:   true,
+		NoArchive: true,
 		List: func(_ context.Context, c document.Case) (all []document.Document[Sheet], _ error) {
 			for _, n := range c.Notices {
-				all = append(all, document.Document[Sheet]{ID: DocumentID(n), Title: n.Title, At: n.From,
-					Data: func(ctx context.Context) (Sheet, error) { return SheetOf(n, c.Units, link(ctx, c, n)) }})
+				all = append(all, document.Document[Sheet]{
+					ID:    DocumentID(n),
+					Title: n.Title,
+					At:    n.From,
+					Data:  func(ctx context.Context) (Sheet, error) { return SheetOf(n, c.Units, link(ctx, c, n)) },
+				})
 			}
 			return all, nil
 		},
@@ -69,11 +91,16 @@ func Kind(link func(context.Context, document.Case, record.Notice) string) docum
 // DocumentID returns the id of a notice among the documents of its case.
 func DocumentID(n record.Notice) string { return strings.TrimPrefix(n.ID, n.Case+".") }
 
-// SheetOf returns the placeholder values of a notice, with a QR code if link is set. A notice without an issuer is signed with the
-// name that the district had when it was posted.
+// SheetOf returns the placeholder values of a notice, with a QR code if link is set. A notice without an issuer is
+// signed with the name that the district had when it was posted.
 func SheetOf(n record.Notice, units record.Tree, link string) (s Sheet, err error) {
 	const widest = 12 // half characters of a name that stands in a row of four
-	s = Sheet{Series: blocks.RemoveDigitSpaces(n.Series), No: n.No, Title: cmp.Or(n.Subject, n.Title), Signed: cmp.Or(n.Signed, units[n.District].NameAt(n.From))}
+	s = Sheet{
+		Series: blocks.RemoveDigitSpaces(n.Series),
+		No:     n.No,
+		Title:  cmp.Or(n.Subject, n.Title),
+		Signed: cmp.Or(n.Signed, units[n.District].NameAt(n.From)),
+	}
 	for _, b := range blocks.Join(blocks.Text(n.CorrectionNote()), n.Body, displayPeriod(n)).Layout() {
 		var p Part
 		switch {
@@ -99,7 +126,8 @@ func SheetOf(n record.Notice, units record.Tree, link string) (s Sheet, err erro
 	return s, err
 }
 
-// displayPeriod returns the sentence with the last day of a notice's display (公示); nil if it has none, or its text names that day.
+// displayPeriod returns the sentence with the last day of a notice's display (公示); nil if it has none, or its
+// text names that day.
 func displayPeriod(n record.Notice) blocks.Body {
 	until, err := calendar.ParseDate(n.Until)
 	if err != nil || strings.Contains(n.Body.String(), until.Long()) {

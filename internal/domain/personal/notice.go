@@ -17,9 +17,11 @@ type Audience string
 const (
 	Resident Audience = "resident"
 	Reporter Audience = "reporter" // a resident who reports a problem
-	// Applicant is a resident who files any other procedure. Version 1 is the reporter's, which applicants were shown too.
+	// Applicant is a resident who files any other procedure. Version 1 is the reporter's, which
+	// applicants were shown too.
 	Applicant Audience = "applicant"
-	// Complainer is a resident whose case is hidden from the community. Version 1 is the reporter's, which complainers were shown too.
+	// Complainer is a resident whose case is hidden from the community. Version 1 is the reporter's, which
+	// complainers were shown too.
 	Complainer Audience = "complainer"
 	Objector   Audience = "objector" // somebody who objects to a notice on display
 	Supplier   Audience = "supplier"
@@ -35,7 +37,8 @@ type Notice struct {
 //go:embed notices.json
 var noticesJSON []byte
 
-// noticeTexts are all versions of each notice, the oldest first. One that somebody may have read never changes: a new text is added behind it.
+// noticeTexts are all versions of each notice, the oldest first. One that somebody may have read never changes: a new
+// text is added behind it.
 var noticeTexts = sync.OnceValue(func() map[Audience][]string {
 	all := map[Audience][]string{}
 	if err := json.Unmarshal(noticesJSON, &all); err != nil {

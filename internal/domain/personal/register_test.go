@@ -41,7 +41,14 @@ func page(r personaltest.Register) string {
 	var b strings.Builder
 	for _, s := range r.Sets {
 		fmt.Fprintf(&b, "\n### %s\n\n| | |\n| --- | --- |\n", s.Name)
-		for _, line := range [][2]string{{"谁的", s.Whose}, {"什么信息", s.What}, {"用来做什么", s.Purpose}, {"谁能看", s.Readers}, {"保存多久", s.Kept}, {"怎样保护", s.Protected}} {
+		for _, line := range [][2]string{
+			{"谁的", s.Whose},
+			{"什么信息", s.What},
+			{"用来做什么", s.Purpose},
+			{"谁能看", s.Readers},
+			{"保存多久", s.Kept},
+			{"怎样保护", s.Protected},
+		} {
 			fmt.Fprintf(&b, "| %s | %s |\n", line[0], line[1])
 		}
 	}
@@ -49,8 +56,15 @@ func page(r personaltest.Register) string {
 	for _, a := range []struct {
 		of   personal.Audience
 		name string
-	}{{personal.Resident, "居民"}, {personal.Reporter, "报事的居民"}, {personal.Complainer, "投诉的居民"},
-		{personal.Applicant, "申请其他事项的居民"}, {personal.Objector, "对公示提异议的人"}, {personal.Supplier, "供应商"}, {personal.Official, "工作人员"}} {
+	}{
+		{personal.Resident, "居民"},
+		{personal.Reporter, "报事的居民"},
+		{personal.Complainer, "投诉的居民"},
+		{personal.Applicant, "申请其他事项的居民"},
+		{personal.Objector, "对公示提异议的人"},
+		{personal.Supplier, "供应商"},
+		{personal.Official, "工作人员"},
+	} {
 		for version := personal.CurrentNotice(a.of).Version; version > 0; version-- {
 			fmt.Fprintf(&b, "\n**%s，第 %d 版：** %s\n", a.name, version, personal.NoticeVersion(a.of, version).Text)
 		}
@@ -61,7 +75,11 @@ func page(r personaltest.Register) string {
 // TestNoticesStay: what somebody has read stays as it was. Whoever has more to say adds a version.
 func TestNoticesStay(t *testing.T) {
 	t.Parallel()
-	for a, want := range map[personal.Audience][]string{personal.Resident: {"0406e09d2ce70d83"}, personal.Supplier: {"0049898ecf02dee3"}, personal.Official: {"6d220e034fd070a9"}} {
+	for a, want := range map[personal.Audience][]string{
+		personal.Resident: {"0406e09d2ce70d83"},
+		personal.Supplier: {"0049898ecf02dee3"},
+		personal.Official: {"6d220e034fd070a9"},
+	} {
 		require.GreaterOrEqual(t, personal.CurrentNotice(a).Version, len(want))
 		for i, digest := range want {
 			n := personal.NoticeVersion(a, i+1)

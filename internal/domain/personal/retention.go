@@ -86,7 +86,8 @@ type Hold struct {
 	At  time.Time `json:"at"`
 }
 
-// Sentence says in Chinese when e's part was or will be erased, or that it is kept. held means that a legal hold is in place.
+// Sentence says in Chinese when e's part was or will be erased, or that it is kept. held means that a legal
+// hold is in place.
 func (p Periods) Sentence(e Erasure, held bool, now time.Time) string {
 	days := p.Days(e.Part)
 	switch {

@@ -37,8 +37,11 @@ type reader struct {
 	directory directory
 }
 
-// Read parses the file called name into rows to import, and stores nothing. answers reply to the questions of an earlier Report.
-func Read(ctx context.Context, name string, content []byte, answers map[string]string, register Register) (Report, error) {
+// Read parses the file called name into rows to import, and stores nothing. answers reply to the questions of
+// an earlier Report.
+func Read(
+	ctx context.Context, name string, content []byte, answers map[string]string, register Register,
+) (Report, error) {
 	r := &reader{Register: register, layout: register.buildLayout(), directory: indexUnitsByName(register)}
 	var err error
 	if r.table, err = table.Read(ctx, name, content, r.layout.Spec, answers); err != nil {
@@ -63,7 +66,8 @@ func Read(ctx context.Context, name string, content []byte, answers map[string]s
 		}
 		if old, there := stored[l.id]; there {
 			report.Updated++
-			r.table.Note(l.Sheet, l.Row.Number, "台账里已有“%s”，导入后更新它的%s", table.Shorten(cellText(old.Name)), strings.Join(r.changedHeadings(l, old), "、"))
+			r.table.Note(l.Sheet, l.Row.Number, "台账里已有“%s”，导入后更新它的%s",
+				table.Shorten(cellText(old.Name)), strings.Join(r.changedHeadings(l, old), "、"))
 		} else {
 			report.Added++
 			r.fillState(l)
@@ -97,10 +101,14 @@ func (r *reader) noteIgnoredColumns() {
 	}
 }
 
-// readLine parses a row into a line, with parse errors in its problems. It normalizes the row's cells, empties those that are not
-// imported, and rejects the row if its first column is empty.
+// readLine parses a row into a line, with parse errors in its problems. It normalizes the row's cells, empties those
+// that are not imported, and rejects the row if its first column is empty.
 func (r *reader) readLine(row *table.Row) *line {
-	l := &line{Row: row, problems: map[int]string{}, ImportedRow: record.ImportedRow{Unit: r.Unit, Values: map[string]json.RawMessage{}}}
+	l := &line{
+		Row:         row,
+		problems:    map[int]string{},
+		ImportedRow: record.ImportedRow{Unit: r.Unit, Values: map[string]json.RawMessage{}},
+	}
 	for _, i := range r.layout.ignored {
 		l.private += row.Cell(i).Text + "\n"
 		row.SetCell(i, table.Cell{})
@@ -164,7 +172,8 @@ func (r *reader) rowID(row record.ImportedRow) string {
 	return ""
 }
 
-// checkLine rejects the cells of a line that could not be parsed, break the form's rules or name a unit outside the importer's area.
+// checkLine rejects the cells of a line that could not be parsed, break the form's rules or name a unit outside
+// the importer's area.
 func (r *reader) checkLine(l *line) {
 	for i := range r.layout.Spec.Columns {
 		if why := l.problems[i]; why != "" {
@@ -196,7 +205,8 @@ func areaName(own record.Unit) string {
 	return own.Name
 }
 
-// checkConcerned rejects the cell in column if it names a community outside the row's unit. Only a street or community is so limited.
+// checkConcerned rejects the cell in column if it names a community outside the row's unit. Only a street or
+// community is so limited.
 func (r *reader) checkConcerned(l *line, column int) {
 	var code string
 	var codes []string
@@ -212,7 +222,8 @@ func (r *reader) checkConcerned(l *line, column int) {
 	}
 }
 
-// fillState sets the state of a new row that has none: the register's only state, or the one that the user chooses for all such rows.
+// fillState sets the state of a new row that has none: the register's only state, or the one that the user chooses
+// for all such rows.
 func (r *reader) fillState(l *line) {
 	switch {
 	case l.State != "" || len(r.States) == 0:

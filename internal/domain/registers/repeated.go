@@ -18,7 +18,8 @@ func comparisonKey(value json.RawMessage) string {
 	return record.NormalizeName(text)
 }
 
-// changedHeadings returns the headings of the cells in which a line says something else than a stored row. An empty cell changes nothing.
+// changedHeadings returns the headings of the cells in which a line says something else than a stored row. An empty
+// cell changes nothing.
 func (r *reader) changedHeadings(l *line, old record.RegisterRow) (heads []string) {
 	for i, c := range r.Columns[1:] {
 		value, filled := l.Values[c.Field]
@@ -38,7 +39,8 @@ func (r *reader) changedHeadings(l *line, old record.RegisterRow) (heads []strin
 	return heads
 }
 
-// skipUnchangedLines leaves out each line that equals a stored row, asking first if it has no key. It returns all stored rows by ID.
+// skipUnchangedLines leaves out each line that equals a stored row, asking first if it has no key. It returns all
+// stored rows by ID.
 func (r *reader) skipUnchangedLines(lines []*line) map[string]record.RegisterRow {
 	byID, byName := map[string]record.RegisterRow{}, map[string][]record.RegisterRow{}
 	for _, row := range r.Stored {
@@ -60,10 +62,13 @@ func (r *reader) skipUnchangedLines(lines []*line) map[string]record.RegisterRow
 		if len(alike) == 0 {
 			continue
 		}
-		switch i := slices.IndexFunc(alike, func(old record.RegisterRow) bool { return len(r.changedHeadings(l, old)) == 0 }); {
+		switch i := slices.IndexFunc(alike, func(old record.RegisterRow) bool {
+			return len(r.changedHeadings(l, old)) == 0
+		}); {
 		case i < 0:
 			r.table.Note(l.Sheet, l.Row.Number, "台账里已有“%s”，内容不同；这一行另记一条", table.Shorten(l.Text(0)))
-		case r.table.Has[r.layout.source] || r.confirmDuplicate(l, "stored", "台账里已有的一条"): // an export has nothing but stored rows
+		case r.table.Has[r.layout.source] || r.confirmDuplicate(l, "stored", "台账里已有的一条"):
+			// an export has nothing but stored rows
 			l.LeaveOut("台账里已有，内容相同")
 			alike[i] = alike[0]
 			byName[name] = alike[1:]
@@ -72,20 +77,29 @@ func (r *reader) skipUnchangedLines(lines []*line) map[string]record.RegisterRow
 	return byID
 }
 
-// confirmDuplicate asks whether the keyless line l duplicates another row, and returns false only if the user says that they differ.
-// The argument about is the question's key: lines with the same key share one answer. other names the other row in Chinese.
+// confirmDuplicate asks whether the keyless line l duplicates another row, and returns false only if the user says that
+// they differ. The argument about is the question's key: lines with the same key share one answer. other names the
+// other row in Chinese.
 func (r *reader) confirmDuplicate(l *line, about, other string) bool {
-	answer, _ := r.table.Ask(table.Question{Row: l.Row.Number, About: "same\n" + about,
-		Text:    l.At() + "的“" + table.Shorten(l.Text(0)) + "”和" + other + "内容相同。这样的各行怎么办？",
-		Choices: []table.Choice{{Value: "same", Label: "是同一条，不再导入"}, {Value: "other", Label: "是另一条，照样导入"}},
+	answer, _ := r.table.Ask(table.Question{
+		Row:   l.Row.Number,
+		About: "same\n" + about,
+		Text:  l.At() + "的“" + table.Shorten(l.Text(0)) + "”和" + other + "内容相同。这样的各行怎么办？",
+		Choices: []table.Choice{
+			{Value: "same", Label: "是同一条，不再导入"},
+			{Value: "other", Label: "是另一条，照样导入"},
+		},
 	})
 	return answer != "other"
 }
 
-// handleDuplicates leaves out repeated lines, asking first if they have no key. It rejects both lines if one key has two contents.
+// handleDuplicates leaves out repeated lines, asking first if they have no key. It rejects both lines if one key
+// has two contents.
 func (r *reader) handleDuplicates(lines []*line) {
 	first := map[string]*line{}
-	key := slices.IndexFunc(r.layout.Columns[:len(r.fields())], func(c table.Column) bool { return c.Kind == table.Document })
+	key := slices.IndexFunc(r.layout.Columns[:len(r.fields())], func(c table.Column) bool {
+		return c.Kind == table.Document
+	})
 	if r.KeyField == "" {
 		key = 0
 	}

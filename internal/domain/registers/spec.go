@@ -67,15 +67,29 @@ func isImported(c procedure.Column) bool {
 func (r Register) fields() []procedure.Column {
 	f := r.Definition.Field(r.KeyField)
 	if f != nil && !slices.ContainsFunc(r.Columns, func(c procedure.Column) bool { return c.Field == f.Name }) {
-		return append(slices.Clone(r.Columns), procedure.Column{Title: f.Title, Field: f.Name, Type: f.Type, Private: true})
+		return append(slices.Clone(r.Columns), procedure.Column{
+			Title:   f.Title,
+			Field:   f.Name,
+			Type:    f.Type,
+			Private: true,
+		})
 	}
 	return r.Columns
 }
 
-// buildLayout returns the spreadsheet columns of the register: its fields, then unit, state, and the columns that only exports have.
+// buildLayout returns the spreadsheet columns of the register: its fields, then unit, state, and the columns that
+// only exports have.
 func (r Register) buildLayout() layout {
-	l := layout{state: -1, Spec: table.Spec{Name: "台账", Code: "register", Partial: true, Custom: true,
-		Limits: table.Limits{File: MaxBytes, Unpacked: 100 << 20, Rows: MaxRows, Columns: 200}}}
+	l := layout{
+		state: -1,
+		Spec: table.Spec{
+			Name:    "台账",
+			Code:    "register",
+			Partial: true,
+			Custom:  true,
+			Limits:  table.Limits{File: MaxBytes, Unpacked: 100 << 20, Rows: MaxRows, Columns: 200},
+		},
+	}
 	l.Community = record.Tree(r.Units).CommunityName(r.Unit)
 	for i, c := range r.fields() {
 		if isImported(c) || r.isKeyField(c.Field) {
@@ -86,14 +100,23 @@ func (r Register) buildLayout() layout {
 		}
 	}
 	r.configureNameColumn(&l.Columns[0])
-	unit := table.Column{Head: l.unusedHeading("记入单位"), Kind: table.Label, Extra: len(r.importableUnits()) < 2, Words: dropListNames(r.importableUnits()),
-		Note: "这一条属于哪个单位；不填就是" + r.Units[r.Unit].Name}
+	unit := table.Column{
+		Head:  l.unusedHeading("记入单位"),
+		Kind:  table.Label,
+		Extra: len(r.importableUnits()) < 2,
+		Words: dropListNames(r.importableUnits()),
+		Note:  "这一条属于哪个单位；不填就是" + r.Units[r.Unit].Name,
+	}
 	if !unit.Extra && !strings.Contains(l.Columns[0].Head, "单位") {
 		unit.Also = []string{"单位"}
 	}
 	l.unit = l.add(unit)
 	if states := r.states(); len(states) > 0 {
-		l.state = l.add(wordColumn(table.Column{Head: l.unusedHeading("状态"), Required: len(r.States) > 1, Example: states[0]}, states))
+		l.state = l.add(wordColumn(table.Column{
+			Head:     l.unusedHeading("状态"),
+			Required: len(r.States) > 1,
+			Example:  states[0],
+		}, states))
 	}
 	l.add(ignoredColumn(l.unusedHeading("最近记入"), procedure.FieldDate, ""))
 	l.source = l.add(ignoredColumn(l.unusedHeading("来源办件"), procedure.FieldText, ""))
@@ -120,11 +143,14 @@ func (l *layout) unusedHeading(head string) string {
 
 // states returns the states that a row may have: the procedure's own, then those that other procedures have written.
 func (r Register) states() []string {
-	others := slices.DeleteFunc(slices.Clone(r.Shape.States), func(s string) bool { return slices.Contains(r.States, s) })
+	others := slices.DeleteFunc(slices.Clone(r.Shape.States), func(s string) bool {
+		return slices.Contains(r.States, s)
+	})
 	return slices.Concat(r.States, others)
 }
 
-// configureNameColumn makes c, the column that names a row, required, adds its other headings, and lets it accept stored people's names.
+// configureNameColumn makes c, the column that names a row, required, adds its other headings, and lets it accept
+// stored people's names.
 func (r Register) configureNameColumn(c *table.Column) {
 	c.Required, c.Also = true, []string{"名称"}
 	if r.Columns[0].NamesPerson() {
@@ -132,7 +158,9 @@ func (r Register) configureNameColumn(c *table.Column) {
 		for _, row := range r.Stored {
 			known[foldText(cellText(row.Name))] = cellText(row.Name)
 		}
-		c.Kind, c.Also, c.Means = table.Name, []string{"姓名", c.Head + "姓名"}, func(name string) string { return known[name] }
+		c.Kind, c.Also, c.Means = table.Name, []string{"姓名", c.Head + "姓名"}, func(name string) string {
+			return known[name]
+		}
 	}
 	if len(r.Shape.Columns) > 0 {
 		c.Also = append(c.Also, r.Shape.Columns[0].Title)
@@ -154,7 +182,8 @@ func (r Register) tableColumn(of procedure.Column) table.Column {
 	c := table.Column{Head: of.Title, Kind: table.Label, Max: maxCell, Note: f.Help}
 	titles := slicex.Map(f.Choices, func(choice flow.Choice) string { return choice.Title })
 	switch {
-	case r.isKeyField(of.Field) || of.Type == procedure.FieldID || (of.Type == procedure.FieldText && documentTitle.MatchString(of.Title)):
+	case r.isKeyField(of.Field) || of.Type == procedure.FieldID ||
+		(of.Type == procedure.FieldText && documentTitle.MatchString(of.Title)):
 		c.Kind, c.Also = table.Document, documentHeads
 		if of.Private {
 			c.Note = "只用来认出同一条，号码不存入台账"
@@ -202,7 +231,8 @@ func foldText(text string) string {
 	return strings.ToUpper(strings.Join(strings.Fields(norm.NFKC.String(text)), ""))
 }
 
-// dropListNames returns the units' names for a drop-down list, or nil if together they exceed 250 characters (a list holds 255).
+// dropListNames returns the units' names for a drop-down list, or nil if together they exceed 250
+// characters (a list holds 255).
 func dropListNames(units []record.Unit) (names []string) {
 	names = slicex.Map(units, func(u record.Unit) string { return u.Name })
 	if len([]rune(strings.Join(names, ","))) > 250 {

@@ -10,9 +10,11 @@ import (
 	"gongzhi/procedure"
 )
 
-// Covers reports whether a post in the unit own may import rows for other: other is own, or a community of the street own.
+// Covers reports whether a post in the unit own may import rows for other: other is own, or a community
+// of the street own.
 func Covers(own, other record.Unit) bool {
-	return own.Code == other.Code || (own.Level == procedure.Street && other.Level == procedure.Community && other.Parent == own.Code)
+	return own.Code == other.Code ||
+		(own.Level == procedure.Street && other.Level == procedure.Community && other.Parent == own.Code)
 }
 
 // importableUnits returns the units for which the importer may bring rows, in the order of the tree.
@@ -50,12 +52,18 @@ func indexUnitsByName(r Register) directory {
 	return d
 }
 
-// find returns the unit that text names at a level (empty: any), or why there is none or several. A disabled or merged unit is
-// returned together with a reason. Among namesakes, find prefers a unit that is in use, then one in the importer's area.
+// find returns the unit that text names at a level (empty: any), or why there is none or several. A disabled or
+// merged unit is returned together with a reason. Among namesakes, find prefers a unit that is in use, then one in
+// the importer's area.
 func (d directory) find(text string, level procedure.Level) (u record.Unit, why string) {
 	for _, key := range []string{foldText(text), shortNameKey(text)} {
-		found := slices.DeleteFunc(slices.Clone(d.named[key]), func(u record.Unit) bool { return level != "" && u.Level != level })
-		for _, preferred := range []func(record.Unit) bool{isInUse, func(u record.Unit) bool { return Covers(d.own, u) }} {
+		found := slices.DeleteFunc(slices.Clone(d.named[key]), func(u record.Unit) bool {
+			return level != "" && u.Level != level
+		})
+		for _, preferred := range []func(record.Unit) bool{
+			isInUse,
+			func(u record.Unit) bool { return Covers(d.own, u) },
+		} {
 			if slices.ContainsFunc(found, preferred) {
 				found = slices.DeleteFunc(found, func(u record.Unit) bool { return !preferred(u) })
 			}

@@ -30,7 +30,8 @@ func encodeJSONOrNil(value any) json.RawMessage {
 	return raw
 }
 
-// parseValue converts a cell into the value of a field, and returns the text that shows how it was understood. why is the error, in Chinese.
+// parseValue converts a cell into the value of a field, and returns the text that shows how it was understood. why is
+// the error, in Chinese.
 func (r *reader) parseValue(f *flow.Field, cell table.Cell) (value any, shown, why string) {
 	switch f.Type {
 	case procedure.FieldMoney:
@@ -87,20 +88,23 @@ func parseNumber(f *flow.Field, cell table.Cell) (n int64, why string) {
 	case len(fraction) > f.Places:
 		return 0, fmt.Sprintf("最多 %d 位小数", f.Places)
 	}
-	n, err := strconv.ParseInt(strings.ReplaceAll(m[1], ",", "")+fraction+strings.Repeat("0", f.Places-len(fraction)), 10, 64)
+	n, err := strconv.ParseInt(strings.ReplaceAll(m[1], ",", "")+fraction+strings.Repeat("0", f.Places-len(fraction)),
+		10, 64)
 	if err != nil {
 		return 0, "数字太大"
 	}
 	return n, ""
 }
 
-// parseChoices returns the titles of the choices that a cell lists. A title may itself contain a separator, so the longest match wins.
+// parseChoices returns the titles of the choices that a cell lists. A title may itself contain a separator, so the
+// longest match wins.
 func parseChoices(f *flow.Field, text string) (chosen []string, why string) {
 	for rest := splitAtSeparators(text); len(rest) > 0; {
 		title, length := "", 0
 		for _, c := range f.Choices {
 			own := splitAtSeparators(c.Title)
-			if len(own) > length && len(own) <= len(rest) && foldText(strings.Join(own, ",")) == foldText(strings.Join(rest[:len(own)], ",")) {
+			if len(own) > length && len(own) <= len(rest) &&
+				foldText(strings.Join(own, ",")) == foldText(strings.Join(rest[:len(own)], ",")) {
 				title, length = c.Title, len(own)
 			}
 		}
@@ -113,11 +117,14 @@ func parseChoices(f *flow.Field, text string) (chosen []string, why string) {
 	return chosen, ""
 }
 
-// pickPhone returns the cell's first valid telephone number, or "". It notes dropped or bad numbers in the report, and rejects no row.
+// pickPhone returns the cell's first valid telephone number, or "". It notes dropped or bad numbers in the report,
+// and rejects no row.
 func (r *reader) pickPhone(row *table.Row, column int, f *flow.Field) string {
 	whole := row.Text(column)
-	candidates := slices.Concat([]string{whole}, splitAtSeparators(strings.ReplaceAll(whole, "/", ",")), strings.Fields(whole))
-	if len(strings.Fields(whole)) > 1 && len(strings.Fields(whole)[0]) >= 7 { // two numbers, which the form would take for a long one
+	candidates := slices.Concat([]string{whole}, splitAtSeparators(strings.ReplaceAll(whole, "/", ",")),
+		strings.Fields(whole))
+	// two numbers, which the form would take for a long one
+	if len(strings.Fields(whole)) > 1 && len(strings.Fields(whole)[0]) >= 7 {
 		candidates = candidates[1:]
 		candidates = slices.DeleteFunc(candidates, func(c string) bool { return c == whole })
 	}

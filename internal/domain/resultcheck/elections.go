@@ -67,7 +67,8 @@ func (n nameSet) add(all ...string) {
 
 func (n nameSet) has(name string) bool { return n[identity.FoldName(name)] }
 
-// checkElected adds a finding for each newly elected member, once approved, who was neither vetted nor written in, or was declared void.
+// checkElected adds a finding for each newly elected member, once approved, who was neither vetted nor written in, or
+// was declared void.
 func (c *checker) checkElected() {
 	eligible := nameSet{}
 	voided := nameSet{}
@@ -84,7 +85,8 @@ func (c *checker) checkElected() {
 		case e.Type == procedure.BallotCounted:
 			last = ballotResult{}
 			c.decode(e.Event, e.Fields, &last)
-			eligible.add(last.writeInNames(formAt[electionForm](c, e))...) // they can stand in a second ballot by their votes
+			// they can stand in a second ballot by their votes
+			eligible.add(last.writeInNames(formAt[electionForm](c, e))...)
 			for _, o := range last.Result.Offices {
 				eligible.add(o.WriteIns...)
 				for _, name := range o.Elected {
@@ -101,7 +103,8 @@ func (c *checker) checkElected() {
 				case voided.has(s.Name):
 					c.addFinding("election.voided", e, "%s的当选已被宣布无效，却仍作为当选人备案", s.Name)
 				case !eligible.has(s.Name):
-					c.addFinding("election.unvetted", e, "当选人%s没有经过提名和资格审查，也不是另选的他人（城市居民委员会组织法第十八条）", s.Name)
+					c.addFinding("election.unvetted", e,
+						"当选人%s没有经过提名和资格审查，也不是另选的他人（城市居民委员会组织法第十八条）", s.Name)
 				}
 			}
 		}
@@ -120,8 +123,8 @@ type partyForm struct {
 	Deputies           []string
 }
 
-// checkPartyLeaders reports an approved Party secretary or deputy who lacked a majority of the members due to attend, if the street
-// has ruled that this majority is required.
+// checkPartyLeaders reports an approved Party secretary or deputy who lacked a majority of the members due to attend,
+// if the street has ruled that this majority is required.
 func (c *checker) checkPartyLeaders() {
 	strict := false
 	for _, e := range c.entries {
@@ -134,20 +137,23 @@ func (c *checker) checkPartyLeaders() {
 		f := formAt[partyForm](c, e)
 		for _, name := range append([]string{f.Secretary}, f.Deputies...) {
 			if !c.hadMajority(name) {
-				c.addFinding("party.leader", e, "%s得票没有过应到会人数的半数，街道认定没有当选，却被批准为书记或者副书记", name)
+				c.addFinding("party.leader", e,
+					"%s得票没有过应到会人数的半数，街道认定没有当选，却被批准为书记或者副书记", name)
 			}
 		}
 	}
 }
 
-// hadMajority reports whether a person won a majority of the members due to attend. Any meeting counts, because a later one votes only
-// on open seats.
+// hadMajority reports whether a person won a majority of the members due to attend. Any meeting counts, because a later
+// one votes only on open seats.
 func (c *checker) hadMajority(name string) bool {
 	return slices.ContainsFunc(c.entries, func(e entry) bool {
 		if e.Type != procedure.TaskAnswered {
 			return false
 		}
 		f := formAt[partyForm](c, e)
-		return slices.ContainsFunc(slices.Concat(f.Votes, f.Again, f.More), func(v partyVote) bool { return identity.SameName(v.Name, name) && 2*v.For > f.Due })
+		return slices.ContainsFunc(slices.Concat(f.Votes, f.Again, f.More), func(v partyVote) bool {
+			return identity.SameName(v.Name, name) && 2*v.For > f.Due
+		})
 	})
 }

@@ -8,8 +8,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// sameMoment is how soon after the end of a stage a command counts as having overtaken its effects. A case that stands still for longer,
-// on an activity that keeps failing, may be ended.
+// sameMoment is how soon after the end of a stage a command counts as having overtaken its effects. A case that stands
+// still for longer, on an activity that keeps failing, may be ended.
 const sameMoment = time.Minute
 
 // answer is an answer that decides, with what was open when it was given.
@@ -26,8 +26,8 @@ type answer struct {
 	unsealed bool
 }
 
-// checkEnding reports a case that was withdrawn after an irrevocable answer or a payment, or was withdrawn or terminated before its
-// last answer had taken effect.
+// checkEnding reports a case that was withdrawn after an irrevocable answer or a payment, or was withdrawn or
+// terminated before its last answer had taken effect.
 func (c *checker) checkEnding() {
 	closed := c.entries[len(c.entries)-1]
 	if closed.Type != procedure.CaseClosed || closed.Command == "" {
@@ -43,10 +43,14 @@ func (c *checker) checkEnding() {
 		switch {
 		case !withdrawn:
 		case a.option.Pays:
-			c.addFinding("ending.paid", closed, "「%s」已答复「%s」（第 %d 条），款项已经发放，办件却记为撤回。请核对款项，台账里缺这一笔的要补登", a.Title, a.option.Label, a.Seq)
+			c.addFinding("ending.paid", closed,
+				"「%s」已答复「%s」（第 %d 条），款项已经发放，办件却记为撤回。请核对款项，台账里缺这一笔的要补登",
+				a.Title, a.option.Label, a.Seq)
 			return
 		case c.Procedure.IsSealedBy(a.Stage) && !a.unsealed:
-			c.addFinding("ending.sealed", closed, "「%s」已答复「%s」（第 %d 条），此后不能撤回，办件却记为撤回。请按那次答复处理", a.Title, a.option.Label, a.Seq)
+			c.addFinding("ending.sealed", closed,
+				"「%s」已答复「%s」（第 %d 条），此后不能撤回，办件却记为撤回。请按那次答复处理",
+				a.Title, a.option.Label, a.Seq)
 			return
 		}
 	}
@@ -55,12 +59,14 @@ func (c *checker) checkEnding() {
 	}
 	last := answers[len(answers)-1]
 	if stage, _ := c.Procedure.Stage(last.Stage); stage.Amends == nil && last.isOvertaken(closed.At) {
-		c.addFinding("ending.overtaken", closed, "「%s」已答复「%s」（第 %d 条），答复还没有生效，办件就被%s了。请核对应当以哪一个为准", last.Title, last.option.Label, last.Seq, ended)
+		c.addFinding("ending.overtaken", closed,
+			"「%s」已答复「%s」（第 %d 条），答复还没有生效，办件就被%s了。请核对应当以哪一个为准",
+			last.Title, last.option.Label, last.Seq, ended)
 	}
 }
 
-// isOvertaken reports whether closing the case at the time closed prevented this answer from ending the case in its own way.
-// It is false for an answer that leads to another stage, where the order does not matter.
+// isOvertaken reports whether closing the case at the time closed prevented this answer from ending the case in its own
+// way. It is false for an answer that leads to another stage, where the order does not matter.
 func (a answer) isOvertaken(closed time.Time) bool {
 	if a.followed || len(a.option.Then) > 0 || a.option.Effect == procedure.Back {
 		return false
@@ -72,7 +78,8 @@ func (a answer) isOvertaken(closed time.Time) bool {
 	return ends && !a.beside && closed.Sub(a.left) < sameMoment
 }
 
-// listAnswers returns the case's deciding answers in order, without those of added signers or advisers and those taken back.
+// listAnswers returns the case's deciding answers in order, without those of added signers or advisers and
+// those taken back.
 func (c *checker) listAnswers() []answer {
 	var answers []answer
 	tasks := map[string]procedure.Opened{}
@@ -124,14 +131,19 @@ func (c *checker) listAnswers() []answer {
 				continue
 			}
 			given := entry{Event: e, Task: data.Task, Stage: data.Stage, Title: data.Title}
-			answers = append(answers, answer{entry: given, option: task.Options[i], settles: settlesStage(task, tasks, open)})
+			answers = append(answers, answer{
+				entry:   given,
+				option:  task.Options[i],
+				settles: settlesStage(task, tasks, open),
+			})
 		default:
 		}
 	}
 	return answers
 }
 
-// settlesStage reports whether answering a task leaves nobody in its stage to wait for. tasks and the set open are keyed by task id.
+// settlesStage reports whether answering a task leaves nobody in its stage to wait for. tasks and the set open are
+// keyed by task id.
 func settlesStage(answered procedure.Opened, tasks map[string]procedure.Opened, open map[string]bool) bool {
 	for id := range open {
 		other := tasks[id]

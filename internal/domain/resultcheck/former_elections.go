@@ -9,8 +9,8 @@ import (
 
 var formerSeats = regexp.MustCompile(`应选 (\d+) 人，当选 (\d+) 人`)
 
-// formerMandates parses the numbers of seats and of people elected from the outcome sentence that earlier releases wrote. It returns
-// nil if the sentence lacks them.
+// formerMandates parses the numbers of seats and of people elected from the outcome sentence that earlier releases
+// wrote. It returns nil if the sentence lacks them.
 func formerMandates(result string) *procedure.Mandates {
 	m := formerSeats.FindStringSubmatch(result)
 	if m == nil {

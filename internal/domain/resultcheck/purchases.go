@@ -33,7 +33,8 @@ var minValid = map[string]struct {
 	"negotiation": {2, "政府采购非招标采购方式管理办法第二十七条"},
 }
 
-// checkPurchase reports a contract that was signed while a timely challenge was still unregistered, and checks the award in force.
+// checkPurchase reports a contract that was signed while a timely challenge was still unregistered, and checks
+// the award in force.
 func (c *checker) checkPurchase() {
 	var award *entry
 	var round, awardRound int
@@ -56,7 +57,8 @@ func (c *checker) checkPurchase() {
 		case e.isAnswer("signed", procedure.Submit) && award != nil:
 			for _, l := range c.Challenges {
 				if !registered[l.Case] && !l.At.Before(award.At) && l.At.Before(challengeEnds) {
-					c.addFinding("purchase.challenge", e, "%s在质疑期内提出的质疑还没有登记、答复，就签订了合同（政府采购质疑和投诉办法第十三条）", l.By)
+					c.addFinding("purchase.challenge", e,
+						"%s在质疑期内提出的质疑还没有登记、答复，就签订了合同（政府采购质疑和投诉办法第十三条）", l.By)
 				}
 			}
 		}
@@ -66,7 +68,8 @@ func (c *checker) checkPurchase() {
 	}
 }
 
-// checkAward adds findings for a void winner, too few valid offers, and prices that differ from the sealed bids of that bidding round.
+// checkAward adds findings for a void winner, too few valid offers, and prices that differ from the sealed bids of
+// that bidding round.
 func (c *checker) checkAward(notice entry, round int) {
 	f := formAt[purchaseForm](c, notice)
 	valid := slices.DeleteFunc(slices.Clone(f.Offers), func(o bid) bool { return o.Void })
@@ -75,16 +78,19 @@ func (c *checker) checkAward(notice entry, round int) {
 		c.addFinding("purchase.invalid", notice, "%s的响应已被认定无效，却被公告为成交供应商", winners[0].Name)
 	}
 	if least := minValid[f.Channel]; len(valid) < least.n {
-		c.addFinding("purchase.too_few", notice, "有效的响应只有 %d 家，不足 %d 家，本应终止采购（%s）", len(valid), least.n, least.basis)
+		c.addFinding("purchase.too_few", notice, "有效的响应只有 %d 家，不足 %d 家，本应终止采购（%s）",
+			len(valid), least.n, least.basis)
 	}
-	if c.SealedPrices == nil || (f.Channel != "tender" && f.Channel != "below_limit") { // by other channels a last offer may differ
+	// by other channels a last offer may differ
+	if c.SealedPrices == nil || (f.Channel != "tender" && f.Channel != "below_limit") {
 		return
 	}
 	sealed := c.SealedPrices(round)
 	for _, o := range valid {
 		prices := sealed[cmp.Or(o.Code, o.Name)]
 		if len(prices) > 0 && o.Correction == "" && !slices.Contains(prices, o.Price) {
-			c.addFinding("purchase.price", notice, "%s递交的报价是 %s 元，评审用的却是 %s 元", o.Name, rules.Yuan(prices[0]), rules.Yuan(o.Price))
+			c.addFinding("purchase.price", notice, "%s递交的报价是 %s 元，评审用的却是 %s 元",
+				o.Name, rules.Yuan(prices[0]), rules.Yuan(o.Price))
 		}
 	}
 }
@@ -98,6 +104,7 @@ func (c *checker) findWinners(notice entry, offers []bid) []bid {
 			return !formerNoticeNamesOffer(notice, o)
 		}
 		w := recorded.Facts.Winner
-		return o.Price != w.Price || !identity.Firm{Name: o.Name, Code: o.Code}.Same(identity.Firm{Name: w.Name, Code: w.Code})
+		return o.Price != w.Price ||
+			!identity.Firm{Name: o.Name, Code: o.Code}.Same(identity.Firm{Name: w.Name, Code: w.Code})
 	})
 }

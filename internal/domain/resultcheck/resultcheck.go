@@ -1,5 +1,6 @@
-// Package resultcheck finds stored cases whose result breaks a rule that can be read from their record. It changes nothing, and calls none
-// of the code that computed the results. Where the law leaves room, it takes the most lenient reading.
+// Package resultcheck finds stored cases whose result breaks a rule that can be read from their record. It
+// changes nothing, and calls none of the code that computed the results. Where the law leaves room, it takes
+// the most lenient reading.
 package resultcheck
 
 import (
@@ -18,7 +19,8 @@ type Case struct {
 	Procedure procedure.Procedure
 	// Judges reports whether a stage decides on the application.
 	Judges func(stage string) bool
-	// SealedPrices are the prices in fen that suppliers handed in for a round (from 1), by name and by credit code. It may be nil.
+	// SealedPrices are the prices in fen that suppliers handed in for a round (from 1), by name and by credit
+	// code. It may be nil.
 	SealedPrices func(round int) map[string][]int64
 	// Challenges are the letters in which suppliers challenge the result.
 	Challenges []Challenge
@@ -67,7 +69,8 @@ func (c *checker) addFinding(code string, at entry, format string, args ...any) 
 	c.findings = append(c.findings, Finding{Code: code, Seq: at.Seq, Text: fmt.Sprintf(format, args...)})
 }
 
-// decode unmarshals raw, a part of the event e, into the last argument. It skips an empty raw, and keeps the first error in c.err.
+// decode unmarshals raw, a part of the event e, into the last argument. It skips an empty raw, and keeps the
+// first error in c.err.
 func (c *checker) decode(e procedure.Event, raw json.RawMessage, into any) {
 	if len(raw) == 0 {
 		return
@@ -77,7 +80,8 @@ func (c *checker) decode(e procedure.Event, raw json.RawMessage, into any) {
 	}
 }
 
-// formAt decodes the last answer form recorded up to and including upTo, or returns the zero T. An error is kept in c.err.
+// formAt decodes the last answer form recorded up to and including upTo, or returns the zero T. An
+// error is kept in c.err.
 func formAt[T any](c *checker, upTo entry) (f T) {
 	for i := len(c.entries) - 1; i >= 0; i-- {
 		if e := c.entries[i]; e.Seq <= upTo.Seq && e.Type == procedure.TaskAnswered && len(e.Fields) > 0 {
@@ -95,7 +99,8 @@ func Check(kase Case) ([]Finding, error) {
 	for _, e := range kase.Events {
 		x := entry{Event: e}
 		switch e.Type {
-		case procedure.CaseStarted, procedure.TaskAnswered, procedure.NoticePosted, procedure.BallotCounted, procedure.WaitOpened, procedure.ChildOpened, procedure.CaseClosed:
+		case procedure.CaseStarted, procedure.TaskAnswered, procedure.NoticePosted, procedure.BallotCounted,
+			procedure.WaitOpened, procedure.ChildOpened, procedure.CaseClosed:
 			c.decode(e, e.Data, &x)
 			c.entries = append(c.entries, x)
 		default:
@@ -120,8 +125,8 @@ func Check(kase Case) ([]Finding, error) {
 	return append(c.findings[:general], slices.DeleteFunc(c.findings[general:], c.isSuperseded)...), c.err
 }
 
-// isSuperseded reports whether a finding is about an answer after which a correction has sent the case back, and which has been given
-// again since, or still may be.
+// isSuperseded reports whether a finding is about an answer after which a correction has sent the case back, and which
+// has been given again since, or still may be.
 func (c *checker) isSuperseded(f Finding) bool {
 	at := slices.IndexFunc(c.entries, func(e entry) bool { return e.Seq == f.Seq && e.Type == procedure.TaskAnswered })
 	wentBack := slices.ContainsFunc(c.Events, func(e procedure.Event) bool {
@@ -132,7 +137,8 @@ func (c *checker) isSuperseded(f Finding) bool {
 		return false
 	}
 	isRepetition := func(e entry) bool { return e.Type == procedure.TaskAnswered && e.Stage == c.entries[at].Stage }
-	return c.entries[len(c.entries)-1].Type != procedure.CaseClosed || slices.ContainsFunc(c.entries[at+1:], isRepetition)
+	return c.entries[len(c.entries)-1].Type != procedure.CaseClosed ||
+		slices.ContainsFunc(c.entries[at+1:], isRepetition)
 }
 
 // checkSelfApproval reports applicants who decided on their own application, in person or through a deputy.

@@ -9,7 +9,8 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// Purchase is what a buyer buys by its own rules, below the purchase limit: a case, or a contract without one. Money is in fen.
+// Purchase is what a buyer buys by its own rules, below the purchase limit: a case, or a contract without
+// one. Money is in fen.
 type Purchase struct {
 	Number string
 	Item   string
@@ -18,8 +19,8 @@ type Purchase struct {
 	Limit  int64 // under which it was accepted
 }
 
-// CheckSplit detects split purchases of one buyer. It returns a finding, by purchase number, for each of two or more purchases of
-// one item and year whose total reaches the purchase limit. Where their limits differ, the highest counts.
+// CheckSplit detects split purchases of one buyer. It returns a finding, by purchase number, for each of two or more
+// purchases of one item and year whose total reaches the purchase limit. Where their limits differ, the highest counts.
 func CheckSplit(purchases []Purchase) map[string]Finding {
 	found := map[string]Finding{}
 	for _, p := range purchases {
@@ -36,9 +37,13 @@ func CheckSplit(purchases []Purchase) map[string]Finding {
 			continue
 		}
 		slices.Sort(numbers)
-		found[p.Number] = Finding{Code: "purchase.split", Seq: 1, Text: fmt.Sprintf(
-			"%d 年自行采购的“%s”（%s）合计 %s 元，达到采购限额 %s 元。还没有买的请撤销或者作废，改按政府采购办理；已经买了的请报告财政部门",
-			p.Year, p.Item, strings.Join(numbers, "、"), rules.Yuan(total), rules.Yuan(limit))}
+		found[p.Number] = Finding{
+			Code: "purchase.split",
+			Seq:  1,
+			Text: fmt.Sprintf(
+				"%d 年自行采购的“%s”（%s）合计 %s 元，达到采购限额 %s 元。还没有买的请撤销或者作废，改按政府采购办理；已经买了的请报告财政部门",
+				p.Year, p.Item, strings.Join(numbers, "、"), rules.Yuan(total), rules.Yuan(limit)),
+		}
 	}
 	return found
 }

@@ -10,27 +10,92 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// The columns that all rolls have. Each roll sets what is its own: whether it is required, and the note of the template.
+// The columns that all rolls have. Each roll sets what is its own: whether it is required, and the
+// note of the template.
 var (
-	Estate = table.Column{Head: "小区", Max: 30, Extra: true, Sparse: true, Several: true, Like: regexp.MustCompile(`^(所[属在])?(物业)?项目(名称)?$`),
-		Also: []string{"小区名称", "所在小区", "所属小区", "楼盘", "楼盘名称", "院落", "园区"}, More: []string{"期", "期数", "分期", "期别", "组团", "分区"}}
-	Building = table.Column{Head: "楼栋", Max: 30, PerSheet: true, Sparse: true, Instead: []string{Address.Head}, Example: "1",
-		Like: regexp.MustCompile(`^(所[属在])?(楼[栋幢宇座]|[幢栋])(名称|编?号|数)?$`), Guess: TitledBy(`[0-9一二三四五六七八九十A-Z]+(号楼|#楼?|栋|幢|座)`),
-		Also: []string{"幢号", "栋号", "楼号", "座号", "楼栋号", "楼幢", "楼幢号", "楼座", "楼宇", "楼宇号", "楼栋名称", "所在楼栋", "幢", "栋", "楼", "座"}}
-	Stair = table.Column{Head: "单元", Max: 20, Sparse: true, Also: []string{"单元号", "单元名称", "所在单元", "门栋", "门洞", "梯号"}, Example: "1"}
-	Floor = table.Column{Head: "楼层", Max: 10, Signed: true, Also: []string{"层", "楼层号", "所在层", "所在楼层", "层次"}, Note: "地下填负数，如 -1", Example: "1"}
-	Room  = table.Column{Head: "房号", Ambiguous: "户号", Max: 60, Example: "101", Like: regexp.MustCompile(`^(房间|房屋|房号)(名称|号码)$`),
-		Also: []string{"房间号", "室号", "房屋号", "房间", "房间号码", "房间编号", "房号室号", "户室号", "户室", "室", "门牌号", "门牌", "门牌号码"}}
+	Estate = table.Column{
+		Head:    "小区",
+		Max:     30,
+		Extra:   true,
+		Sparse:  true,
+		Several: true,
+		Like:    regexp.MustCompile(`^(所[属在])?(物业)?项目(名称)?$`),
+		Also:    []string{"小区名称", "所在小区", "所属小区", "楼盘", "楼盘名称", "院落", "园区"},
+		More:    []string{"期", "期数", "分期", "期别", "组团", "分区"},
+	}
+	Building = table.Column{
+		Head:     "楼栋",
+		Max:      30,
+		PerSheet: true,
+		Sparse:   true,
+		Instead:  []string{Address.Head},
+		Example:  "1",
+		Like:     regexp.MustCompile(`^(所[属在])?(楼[栋幢宇座]|[幢栋])(名称|编?号|数)?$`),
+		Guess:    TitledBy(`[0-9一二三四五六七八九十A-Z]+(号楼|#楼?|栋|幢|座)`),
+		Also: []string{
+			"幢号", "栋号", "楼号", "座号", "楼栋号", "楼幢", "楼幢号", "楼座", "楼宇", "楼宇号", "楼栋名称",
+			"所在楼栋", "幢", "栋", "楼", "座",
+		},
+	}
+	Stair = table.Column{
+		Head:    "单元",
+		Max:     20,
+		Sparse:  true,
+		Also:    []string{"单元号", "单元名称", "所在单元", "门栋", "门洞", "梯号"},
+		Example: "1",
+	}
+	Floor = table.Column{
+		Head:    "楼层",
+		Max:     10,
+		Signed:  true,
+		Also:    []string{"层", "楼层号", "所在层", "所在楼层", "层次"},
+		Note:    "地下填负数，如 -1",
+		Example: "1",
+	}
+	Room = table.Column{
+		Head:      "房号",
+		Ambiguous: "户号",
+		Max:       60,
+		Example:   "101",
+		Like:      regexp.MustCompile(`^(房间|房屋|房号)(名称|号码)$`),
+		Also: []string{
+			"房间号", "室号", "房屋号", "房间", "房间号码", "房间编号", "房号室号", "户室号", "户室", "室", "门牌号",
+			"门牌", "门牌号码",
+		},
+	}
 	// Address has building, stair and room in one text, as registers and property companies write them.
-	Address = table.Column{Head: "房屋坐落", Max: 120, Extra: true, Fallback: true, Detect: isWholeAddress,
-		Also: []string{"坐落", "地址", "房屋地址", "不动产坐落", "房屋坐落地址", "坐落地址", "房屋坐落位置", "坐落位置", "房屋位置", "房产坐落", "房产地址", "物业地址", "物业坐落",
-			"详细地址", "具体地址", "住址", "家庭住址", "家庭地址", "居住地址", "现住址", "现居住地址", "门牌地址", "楼栋房号", "楼栋门牌号", "楼房号"}}
+	Address = table.Column{
+		Head:     "房屋坐落",
+		Max:      120,
+		Extra:    true,
+		Fallback: true,
+		Detect:   isWholeAddress,
+		Also: []string{
+			"坐落", "地址", "房屋地址", "不动产坐落", "房屋坐落地址", "坐落地址", "房屋坐落位置", "坐落位置",
+			"房屋位置", "房产坐落", "房产地址", "物业地址", "物业坐落", "详细地址", "具体地址", "住址", "家庭住址",
+			"家庭地址", "居住地址", "现住址", "现居住地址", "门牌地址", "楼栋房号", "楼栋门牌号", "楼房号",
+		},
+	}
 
-	Document = table.Column{Head: "证件号码", Kind: table.Document, Max: 60, Example: "990101********0015",
-		Also: []string{"身份证号", "身份证号码", "身份证", "证件号", "证件编号", "公民身份号码", "居民身份证号", "居民身份证号码", "身份证件号码", "身份证件号",
-			"户主身份证号", "户主身份证号码", "业主身份证号", "业主身份证号码", "产权人身份证号", "产权人身份证号码", "产权人证件号码", "业主证件号码", "权利人证件号", "权利人证件号码"}}
-	Born = table.Column{Head: "出生日期", Kind: table.Day, Max: 30, Extra: true, Like: regexp.MustCompile(`^出生.*(日|月|日期)$`),
-		Also: []string{"出生年月日", "生日", "出生年月", "出生时间"}}
+	Document = table.Column{
+		Head:    "证件号码",
+		Kind:    table.Document,
+		Max:     60,
+		Example: "990101********0015",
+		Also: []string{
+			"身份证号", "身份证号码", "身份证", "证件号", "证件编号", "公民身份号码", "居民身份证号", "居民身份证号码",
+			"身份证件号码", "身份证件号", "户主身份证号", "户主身份证号码", "业主身份证号", "业主身份证号码",
+			"产权人身份证号", "产权人身份证号码", "产权人证件号码", "业主证件号码", "权利人证件号", "权利人证件号码",
+		},
+	}
+	Born = table.Column{
+		Head:  "出生日期",
+		Kind:  table.Day,
+		Max:   30,
+		Extra: true,
+		Like:  regexp.MustCompile(`^出生.*(日|月|日期)$`),
+		Also:  []string{"出生年月日", "生日", "出生年月", "出生时间"},
+	}
 	Age = table.Column{Head: "年龄", Kind: table.Amount, Max: 10, Extra: true, Units: []string{"岁", "周岁"}}
 )
 
@@ -55,14 +120,16 @@ func AdulthoodOf(n identity.Number) Adulthood {
 	return Adulthood{day, day}
 }
 
-// ReadAdulthood returns when a row's person turns 18, by the identity number n, else the column born, else the column age (an approximate
-// age on day). It rejects the row if the birth date contradicts n, or is unreadable while n gives none. Zero means unknown.
+// ReadAdulthood returns when a row's person turns 18, by the identity number n, else the column born, else the column
+// age (an approximate age on day). It rejects the row if the birth date contradicts n, or is unreadable while n gives
+// none. Zero means unknown.
 func ReadAdulthood(row *table.Row, n identity.Number, born, age int, day calendar.Date) Adulthood {
 	known := AdulthoodOf(n)
 	cell := row.Cell(born)
 	if row.Text(born) != "" {
 		first, last, why := cell.Span()
-		if first == last && first.Day == 1 && !known.First.IsZero() { // a spreadsheet makes the first of a month of 1950-1
+		// a spreadsheet makes the first of a month of 1950-1
+		if first == last && first.Day == 1 && !known.First.IsZero() {
 			last = first.AddMonths(1).AddDays(-1)
 		}
 		written := Adulthood{first.AddMonths(adultMonths), last.AddMonths(adultMonths)}

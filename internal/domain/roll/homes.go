@@ -33,8 +33,8 @@ type Homes struct {
 	Twice func(first *Home) string
 }
 
-// Compare rejects rows that repeat a home of the roll in any spelling, and asks the user about doubtful pairs. It also unifies the
-// names of buildings.
+// Compare rejects rows that repeat a home of the roll in any spelling, and asks the user about doubtful pairs. It also
+// unifies the names of buildings.
 func (h Homes) Compare() {
 	h.NameBuildings()
 	type floorKey struct {
@@ -63,7 +63,8 @@ func (h Homes) Compare() {
 	h.compareShorter(homes)
 }
 
-// rejectDuplicate rejects d's row as a duplicate of other, or other's row if d is stored. It does nothing if their codes are equal.
+// rejectDuplicate rejects d's row as a duplicate of other, or other's row if d is stored. It does nothing if
+// their codes are equal.
 func (h Homes) rejectDuplicate(d, other *Home) {
 	if d.Row.IsStored() {
 		d, other = other, d
@@ -73,7 +74,8 @@ func (h Homes) rejectDuplicate(d, other *Home) {
 	}
 }
 
-// mayBeSameHome reports whether two rows could be duplicates: their codes differ, no known floors differ, and one is not stored.
+// mayBeSameHome reports whether two rows could be duplicates: their codes differ, no known floors differ, and
+// one is not stored.
 func mayBeSameHome(a, b *Home) bool {
 	x, known := a.Level()
 	y, also := b.Level()
@@ -84,7 +86,8 @@ func mayBeSameHome(a, b *Home) bool {
 	return !a.Row.IsStored() || !b.Row.IsStored()
 }
 
-// NameBuildings rewrites Home.Building so that each building has one spelling: the stored one, or else the shortest in the file.
+// NameBuildings rewrites Home.Building so that each building has one spelling: the stored one, or else the
+// shortest in the file.
 func (h Homes) NameBuildings() {
 	best := map[string]*Home{}
 	keys := map[string]string{} // of each name, most of which come often
@@ -95,7 +98,10 @@ func (h Homes) NameBuildings() {
 		key := identity.Place{Building: d.Building}.Key()
 		keys[d.Building] = key
 		b := best[key]
-		if b == nil || (!b.Row.IsStored() && (len(d.Building) < len(b.Building) || (len(d.Building) == len(b.Building) && d.Building < b.Building))) {
+		if b == nil ||
+			(!b.Row.IsStored() &&
+				(len(d.Building) < len(b.Building) ||
+					(len(d.Building) == len(b.Building) && d.Building < b.Building))) {
 			best[key] = d
 		}
 	}
@@ -106,7 +112,8 @@ func (h Homes) NameBuildings() {
 	}
 }
 
-// rejectJoinedDuplicates rejects the later of two rows that list the same room, one as part of a combined home: 102 and 101/102.
+// rejectJoinedDuplicates rejects the later of two rows that list the same room, one as part of a combined
+// home: 102 and 101/102.
 func (h Homes) rejectJoinedDuplicates() {
 	type part struct {
 		*Home
@@ -120,7 +127,8 @@ func (h Homes) rejectJoinedDuplicates() {
 			if other, there := joined[at]; !there {
 				joined[at] = part{Home: d, index: i, room: p.Room}
 			} else if mayBeSameHome(d, other.Home) {
-				d.Row.Reject(h.Room, "其中的“%s”，%s的“%s”里已经有了", table.Shorten(p.Room), other.Row.At(), table.Shorten(other.Room))
+				d.Row.Reject(h.Room, "其中的“%s”，%s的“%s”里已经有了",
+					table.Shorten(p.Room), other.Row.At(), table.Shorten(other.Room))
 			}
 		}
 	}
@@ -138,8 +146,8 @@ func (h Homes) rejectJoinedDuplicates() {
 	}
 }
 
-// compareStairs asks whether a home without a stair (单元) is the same as one with a stair, such as 1幢 101 and 1幢 1单元 101. If so,
-// it rejects the row without the stair, or the other row if that home is already stored.
+// compareStairs asks whether a home without a stair (单元) is the same as one with a stair, such as 1幢 101 and 1幢
+// 1单元 101. If so, it rejects the row without the stair, or the other row if that home is already stored.
 func (h Homes) compareStairs() {
 	without := func(d *Home) homeKey { return homeKey{d.KeyWithoutStair(), d.Parking} }
 	if !slices.ContainsFunc(h.All, func(d *Home) bool { return d.Stair != "" }) {
@@ -161,7 +169,10 @@ func (h Homes) compareStairs() {
 		others := map[string]*Home{}
 		for _, other := range stairs[without(d)] {
 			if mayBeSameHome(d, other) && other.Code != no {
-				choices = append(choices, table.Choice{Value: other.Code, Label: fmt.Sprintf("就是%s的 %s", other.Row.At(), table.Shorten(other.Code))})
+				choices = append(choices, table.Choice{
+					Value: other.Code,
+					Label: fmt.Sprintf("就是%s的 %s", other.Row.At(), table.Shorten(other.Code)),
+				})
 				about, others[other.Code] = about+"\n"+other.Code, other
 			}
 		}
@@ -169,8 +180,12 @@ func (h Homes) compareStairs() {
 			continue
 		}
 		answer, _ := h.Ask(table.Question{
-			Row: d.Row.Number, Column: h.Head(h.Stair), About: about, Choices: choices,
-			Text: fmt.Sprintf("%s的 %s 没有写单元，同一幢里别的行写了单元，房号也是“%s”。是同一处吗？", d.Row.At(), table.Shorten(d.Code), table.Shorten(d.Room)),
+			Row:     d.Row.Number,
+			Column:  h.Head(h.Stair),
+			About:   about,
+			Choices: choices,
+			Text: fmt.Sprintf("%s的 %s 没有写单元，同一幢里别的行写了单元，房号也是“%s”。是同一处吗？",
+				d.Row.At(), table.Shorten(d.Code), table.Shorten(d.Room)),
 		})
 		if other := others[answer]; other != nil {
 			h.rejectDuplicate(d, other)
@@ -178,8 +193,9 @@ func (h Homes) compareStairs() {
 	}
 }
 
-// compareShorter asks whether two homes that differ only in extra words are the same, such as 示例花园1号楼 101 and 1号楼 101. If so,
-// it rejects the duplicate and renames the building. One answer applies to all homes with the same extra words.
+// compareShorter asks whether two homes that differ only in extra words are the same, such as 示例花园1号楼 101 and
+// 1号楼 101. If so, it rejects the duplicate and renames the building. One answer applies to all homes with the
+// same extra words.
 func (h Homes) compareShorter(homes map[homeKey]*Home) {
 	names := map[string]string{} // of buildings that have two
 	for _, d := range h.All {
@@ -189,9 +205,12 @@ func (h Homes) compareShorter(homes map[homeKey]*Home) {
 				continue
 			}
 			answer, _ := h.Ask(table.Question{
-				Row: d.Row.Number, Column: h.Head(h.Room), About: "shorter\n" + s.Building + "\n" + s.Room,
+				Row:    d.Row.Number,
+				Column: h.Head(h.Room),
+				About:  "shorter\n" + s.Building + "\n" + s.Room,
 				Text: fmt.Sprintf("%s的“%s”和%s的“%s”，只多写了“%s”。是同一处吗？别处这样写的，也照这个回答。",
-					d.Row.At(), table.Shorten(d.String()), other.Row.At(), table.Shorten(other.String()), table.Shorten(s.Building+s.Room)),
+					d.Row.At(), table.Shorten(d.String()), other.Row.At(), table.Shorten(other.String()),
+					table.Shorten(s.Building+s.Room)),
 				Choices: []table.Choice{{Value: yes, Label: "同一处"}, {Value: no, Label: "两处"}},
 			})
 			if answer == yes {

@@ -22,14 +22,15 @@ func (i Import) CheckAccepted(accepted bool) error {
 	return nil
 }
 
-// Reason returns the reason to record for a new version. current is the latest version, 0 for none. Every import after the first is a
-// correction and needs a reason.
+// Reason returns the reason to record for a new version. current is the latest version, 0 for none. Every import after
+// the first is a correction and needs a reason.
 func (i Import) Reason(given string, current int) (string, error) {
 	switch {
 	case given != "":
 		return given, nil
 	case current > 0:
-		return "", procedure.Errorf(procedure.Invalid, i.NoReason, "%s已有第 %d 版。再次导入是更正，请写明更正了什么。", i.Name, current)
+		return "", procedure.Errorf(procedure.Invalid, i.NoReason, "%s已有第 %d 版。再次导入是更正，请写明更正了什么。",
+			i.Name, current)
 	}
 	return "导入", nil
 }
@@ -38,9 +39,11 @@ func (i Import) Reason(given string, current int) (string, error) {
 func (i Import) CheckReport(questions []table.Question, badRows int, skipBad bool) error {
 	switch open := table.CountUnanswered(questions); {
 	case open > 0:
-		return procedure.Errorf(procedure.Invalid, i.Unanswered, "核对报告里还有 %d 个问题没有回答，没有导入。请先回答。", open)
+		return procedure.Errorf(procedure.Invalid, i.Unanswered,
+			"核对报告里还有 %d 个问题没有回答，没有导入。请先回答。", open)
 	case badRows > 0 && !skipBad:
-		return procedure.Errorf(procedure.Invalid, i.BadRows, "有 %d 行不能使用，没有导入。请改好后重新上传，或选择略过这些行。", badRows)
+		return procedure.Errorf(procedure.Invalid, i.BadRows,
+			"有 %d 行不能使用，没有导入。请改好后重新上传，或选择略过这些行。", badRows)
 	}
 	return nil
 }

@@ -18,7 +18,8 @@ type Namesakes struct {
 	Column int // of the names
 }
 
-// AreOneResident reports whether two namesakes are one resident. It asks only if they share a home, and otherwise marks both as doubtful.
+// AreOneResident reports whether two namesakes are one resident. It asks only if they share a home, and otherwise marks
+// both as doubtful.
 func (n Namesakes) AreOneResident(a, b Namesake) bool {
 	if a.Home == b.Home {
 		return n.askPair(a, b)
@@ -28,25 +29,39 @@ func (n Namesakes) AreOneResident(a, b Namesake) bool {
 	return false
 }
 
-// AreOneOwner reports whether the namesakes who own two homes are one person. One question covers all of a file, unless the user
-// wants to decide each pair.
+// AreOneOwner reports whether the namesakes who own two homes are one person. One question covers all of a file, unless
+// the user wants to decide each pair.
 func (n Namesakes) AreOneOwner(a, b Namesake) bool {
 	const byPhone, byPair = "phone", "each"
-	answer, answered := n.Ask(table.Question{Row: b.Row.Number, Column: n.Head(n.Column), About: "namesakes",
+	answer, answered := n.Ask(table.Question{
+		Row:    b.Row.Number,
+		Column: n.Head(n.Column),
+		About:  "namesakes",
 		Text: fmt.Sprintf("%s和%s的业主都叫“%s”，没有能区分的证件号码。同一人名下的几处房屋只算一票人数。这样同名的业主，是同一人吗？",
 			a.Row.At(), b.Row.At(), table.Shorten(a.Name)),
-		Choices: []table.Choice{{Value: no, Label: "都不是同一人"}, {Value: yes, Label: "都是同一人"},
-			{Value: byPhone, Label: "电话也相同的是同一人"}, {Value: byPair, Label: "逐个回答"}}})
+		Choices: []table.Choice{
+			{Value: no, Label: "都不是同一人"},
+			{Value: yes, Label: "都是同一人"},
+			{Value: byPhone, Label: "电话也相同的是同一人"},
+			{Value: byPair, Label: "逐个回答"},
+		},
+	})
 	if !answered {
 		a.Row.Doubt(n.Column, "与%s同名", b.Row.At())
 		b.Row.Doubt(n.Column, "与%s同名", a.Row.At())
 	}
-	return answer == yes || (answer == byPhone && a.Phone != "" && a.Phone == b.Phone) || (answer == byPair && n.askPair(a, b))
+	return answer == yes || (answer == byPhone && a.Phone != "" && a.Phone == b.Phone) ||
+		(answer == byPair && n.askPair(a, b))
 }
 
 func (n Namesakes) askPair(a, b Namesake) bool {
-	answer, _ := n.Ask(table.Question{Row: b.Row.Number, Column: n.Head(n.Column), About: "namesakes\n" + a.Name + "\n" + a.Row.At() + "\n" + b.Row.At(),
-		Text:    fmt.Sprintf("%s（%s）和%s（%s）都有“%s”，没有能区分的证件号码。是同一人吗？", a.Row.At(), a.Home, b.Row.At(), b.Home, table.Shorten(a.Name)),
-		Choices: []table.Choice{{Value: yes, Label: "同一人"}, {Value: no, Label: "不是同一人"}}})
+	answer, _ := n.Ask(table.Question{
+		Row:    b.Row.Number,
+		Column: n.Head(n.Column),
+		About:  "namesakes\n" + a.Name + "\n" + a.Row.At() + "\n" + b.Row.At(),
+		Text: fmt.Sprintf("%s（%s）和%s（%s）都有“%s”，没有能区分的证件号码。是同一人吗？",
+			a.Row.At(), a.Home, b.Row.At(), b.Home, table.Shorten(a.Name)),
+		Choices: []table.Choice{{Value: yes, Label: "同一人"}, {Value: no, Label: "不是同一人"}},
+	})
 	return answer == yes
 }

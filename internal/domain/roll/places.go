@@ -20,18 +20,25 @@ type Places struct {
 
 // Of returns the building, stair, floor and room that a row's cells hold.
 func (p Places) Of(row *table.Row) identity.Place {
-	return identity.Place{Building: row.Text(p.Building), Stair: row.Text(p.Stair), Floor: row.Text(p.Floor), Room: row.Text(p.Room)}
+	return identity.Place{
+		Building: row.Text(p.Building),
+		Stair:    row.Text(p.Stair),
+		Floor:    row.Text(p.Floor),
+		Room:     row.Text(p.Room),
+	}
 }
 
-// isWholeAddress reports whether text, a cell under the heading head, is an address down to the room. Bare numbers, such as
-// 1-1-101, count only in the room column: elsewhere they are codes.
+// isWholeAddress reports whether text, a cell under the heading head, is an address down to the room. Bare numbers,
+// such as 1-1-101, count only in the room column: elsewhere they are codes.
 func isWholeAddress(head, text string) bool {
 	a := identity.ReadAddresses([]string{text})[0]
-	return a.Room != "" && (head == "房号" || strings.ContainsFunc(text, func(r rune) bool { return unicode.Is(unicode.Han, r) }))
+	return a.Room != "" &&
+		(head == "房号" || strings.ContainsFunc(text, func(r rune) bool { return unicode.Is(unicode.Han, r) }))
 }
 
-// Read splits each row's address into its empty building, stair, floor and room cells, unless the row has a building. If the file has
-// several estates, Read prefixes each building with its estate. It clears the cells that it has used, and may ask the user or reject rows.
+// Read splits each row's address into its empty building, stair, floor and room cells, unless the row has a building.
+// If the file has several estates, Read prefixes each building with its estate. It clears the cells that it has used,
+// and may ask the user or reject rows.
 func (p Places) Read(t *table.Table) {
 	texts := make([]string, len(t.Rows))
 	for i, row := range t.Rows {
@@ -57,8 +64,8 @@ func (p Places) Read(t *table.Table) {
 	p.prefixEstates(t)
 }
 
-// splitAddress fills a row's empty building, stair, floor and room cells from the parsed address a, and clears the address cell. An
-// address that cannot be split rejects the row if p.Exact is set, and otherwise becomes the room.
+// splitAddress fills a row's empty building, stair, floor and room cells from the parsed address a, and clears the
+// address cell. An address that cannot be split rejects the row if p.Exact is set, and otherwise becomes the room.
 func (p Places) splitAddress(t *table.Table, row *table.Row, text string, a identity.Address) {
 	from := row.Cell(p.Address)
 	switch {
@@ -70,7 +77,12 @@ func (p Places) splitAddress(t *table.Table, row *table.Row, text string, a iden
 		row.Reject(p.Address, "看不出是哪一栋、哪一室，请写成“1号楼1单元101室”")
 		return
 	default:
-		for column, part := range map[int]string{p.Building: a.Building, p.Stair: a.Stair, p.Floor: a.Floor, p.Room: a.Room} {
+		for column, part := range map[int]string{
+			p.Building: a.Building,
+			p.Stair:    a.Stair,
+			p.Floor:    a.Floor,
+			p.Room:     a.Room,
+		} {
 			if row.Cell(column).Text == "" {
 				row.SetCell(column, table.Cell{Text: part, Joined: from.Joined})
 			}
@@ -79,8 +91,8 @@ func (p Places) splitAddress(t *table.Table, row *table.Row, text string, a iden
 	row.SetCell(p.Address, table.Cell{})
 }
 
-// askNumbers asks what the bare numbers of an address such as 1-2-101 mean. If the middle one is the floor, it moves a.Stair to a.Floor.
-// It returns false only if the user refuses every offered reading.
+// askNumbers asks what the bare numbers of an address such as 1-2-101 mean. If the middle one is the floor, it moves
+// a.Stair to a.Floor. It returns false only if the user refuses every offered reading.
 func (p Places) askNumbers(t *table.Table, row *table.Row, a *identity.Address) bool {
 	const storey = "floor"
 	choices := []table.Choice{{Value: yes, Label: "楼栋、房号"}, {Value: no, Label: "不是，改好再导入"}}
@@ -88,11 +100,20 @@ func (p Places) askNumbers(t *table.Table, row *table.Row, a *identity.Address) 
 	case 0:
 		return true
 	case 3:
-		choices = []table.Choice{{Value: yes, Label: "楼栋、单元、房号"}, {Value: storey, Label: "楼栋、楼层、房号"}, choices[1]}
+		choices = []table.Choice{
+			{Value: yes, Label: "楼栋、单元、房号"},
+			{Value: storey, Label: "楼栋、楼层、房号"},
+			choices[1],
+		}
 	}
 	answer, _ := t.Ask(table.Question{
-		Row: row.Number, Column: t.Head(p.Address), About: fmt.Sprintf("numbers\n%d", a.Bare), Choices: choices, Default: yes,
-		Text: fmt.Sprintf("%s的“%s”里，各个数字依次是什么？文件里这样写的，都照这个回答。", row.At(), table.Shorten(row.Text(p.Address))),
+		Row:     row.Number,
+		Column:  t.Head(p.Address),
+		About:   fmt.Sprintf("numbers\n%d", a.Bare),
+		Choices: choices,
+		Default: yes,
+		Text: fmt.Sprintf("%s的“%s”里，各个数字依次是什么？文件里这样写的，都照这个回答。",
+			row.At(), table.Shorten(row.Text(p.Address))),
 	})
 	if answer == storey {
 		a.Stair, a.Floor = "", a.Stair
@@ -105,7 +126,8 @@ const (
 	no  = "no"
 )
 
-// prefixEstates prefixes building names with the estate if the file has several (甲园1, 乙园1), and clears the estate cells.
+// prefixEstates prefixes building names with the estate if the file has several (甲园1, 乙园1), and clears
+// the estate cells.
 func (p Places) prefixEstates(t *table.Table) {
 	first, several := "", false
 	for _, row := range t.Rows {

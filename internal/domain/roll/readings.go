@@ -33,8 +33,9 @@ func (r Readings) Read(ctx context.Context, c record.Case) error {
 	return r.WriteDailyAudit(ctx, rollAccessAuditEntry(c, "查看名单"))
 }
 
-// Print records in the audit log that the caller prints names from c's roll; what is the document's name, and after the page cursor.
-// A request for the first page (after is empty) is always recorded, one for a later page at most once a day.
+// Print records in the audit log that the caller prints names from c's roll; what is the document's name, and
+// after the page cursor. A request for the first page (after is empty) is always recorded, one for a later page
+// at most once a day.
 func (r Readings) Print(ctx context.Context, c record.Case, what, after string) error {
 	if after == "" {
 		return r.WriteAudit(ctx, rollAccessAuditEntry(c, "打印"+what))
@@ -51,7 +52,11 @@ const shownReadings = 50
 
 // Of returns the latest accesses to the roll of the case with this number, newest first and at most shownReadings.
 func (r Readings) Of(ctx context.Context, number string) ([]Reading, error) {
-	page, err := r.AuditLog.AuditEntries(ctx, record.AuditFilter{Kind: record.AuditRoll, Of: number, Limit: shownReadings})
+	page, err := r.AuditLog.AuditEntries(ctx, record.AuditFilter{
+		Kind:  record.AuditRoll,
+		Of:    number,
+		Limit: shownReadings,
+	})
 	list := make([]Reading, len(page.Items))
 	for i, d := range page.Items {
 		list[i] = Reading{At: d.At, Name: d.By.Name, Post: d.Post, What: d.What}

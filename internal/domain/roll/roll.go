@@ -1,5 +1,6 @@
-// Package roll holds what the rolls of polls (清册) and of elections (选民名单) share: the columns, the comparison of homes, import
-// preconditions, the rule that an objection is answered once, and the audit of readers. Row types and tables belong to each feature.
+// Package roll holds what the rolls of polls (清册) and of elections (选民名单) share: the columns, the comparison of
+// homes, import preconditions, the rule that an objection is answered once, and the audit of readers. Row types and
+// tables belong to each feature.
 package roll
 
 import "gongzhi/procedure"
@@ -10,8 +11,8 @@ type ObjectionAnswer struct {
 	Upheld bool   `json:"upheld"`
 }
 
-// Repeat checks a second answer to an objection that already has the answer a. The same answer is a retry, and returns nil. Any other
-// is refused with code; noun is what the message calls the objection (异议, 申诉).
+// Repeat checks a second answer to an objection that already has the answer a. The same answer is a retry, and returns
+// nil. Any other is refused with code; noun is what the message calls the objection (异议, 申诉).
 func (a ObjectionAnswer) Repeat(again ObjectionAnswer, code, noun string) error {
 	if again != a {
 		return procedure.Errorf(procedure.Conflict, code, "这件%s已经答复，答复不能更改", noun)

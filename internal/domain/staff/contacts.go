@@ -30,8 +30,9 @@ func hasContact(row *table.Row) bool {
 	return row.Text(personPhone)+row.Text(personMail)+row.Text(personWorkplace) != ""
 }
 
-// readContact adds to the report the row's changes to u's phone, mail and workplace account, or only a note if u has a post outside
-// Known.Area. Empty cells change nothing. A bad phone or mail gets a note; a bad workplace account (used to sign in) rejects the row.
+// readContact adds to the report the row's changes to u's phone, mail and workplace account, or only a note if u has a
+// post outside Known.Area. Empty cells change nothing. A bad phone or mail gets a note; a bad workplace account (used
+// to sign in) rejects the row.
 func (r *reader) readContact(row *table.Row, u record.User) {
 	old, change := r.known.Contacts[u.ID], r.Contacts[u.ID]
 	phone := r.checkConsistent(row, u, personPhone, r.readPhone(row))
@@ -41,7 +42,8 @@ func (r *reader) readContact(row *table.Row, u record.User) {
 	if first, seen := r.phones[phone]; !seen {
 		r.phones[phone] = u
 	} else if phone != "" && first.ID != u.ID {
-		r.table.Note(row.Sheet, row.Number, "%s和%s写的是同一个手机号，两人的提醒都会发给它，请核对", u.Name, first.Name)
+		r.table.Note(row.Sheet, row.Number, "%s和%s写的是同一个手机号，两人的提醒都会发给它，请核对",
+			u.Name, first.Name)
 	}
 	if mail := r.checkConsistent(row, u, personMail, r.readMail(row)); mail != old.Mail {
 		change.Mail = cmp.Or(change.Mail, mail)
@@ -55,7 +57,8 @@ func (r *reader) readContact(row *table.Row, u record.User) {
 	}
 	for _, p := range u.Posts {
 		if (p.To == "" || p.To >= r.known.Today) && !strings.HasPrefix(r.known.Units[p.Unit].Path, r.known.Area) {
-			r.table.Note(row.Sheet, row.Number, "%s在%s也有岗位，联系方式要由市级的系统管理员修改；这一行的没有读", u.Name, p.UnitName)
+			r.table.Note(row.Sheet, row.Number, "%s在%s也有岗位，联系方式要由市级的系统管理员修改；这一行的没有读",
+				u.Name, p.UnitName)
 			return
 		}
 	}
@@ -65,7 +68,8 @@ func (r *reader) readContact(row *table.Row, u record.User) {
 	r.Contacts[u.ID] = change
 }
 
-// checkConsistent remembers and returns value, u's entry in a contact column. It rejects the cell if an earlier row gave u another value.
+// checkConsistent remembers and returns value, u's entry in a contact column. It rejects the cell if an earlier row
+// gave u another value.
 func (r *reader) checkConsistent(row *table.Row, u record.User, column int, value string) string {
 	first, seen := r.mentions[personColumn{u.ID, column}]
 	switch {
@@ -113,8 +117,8 @@ func (r *reader) readMail(row *table.Row) string {
 	return ""
 }
 
-// readWorkplace returns the row's 企业微信 or 钉钉 account, and reserves it for u. It rejects an account that is invalid or belongs to
-// another user, and then returns "".
+// readWorkplace returns the row's 企业微信 or 钉钉 account, and reserves it for u. It rejects an account that is
+// invalid or belongs to another user, and then returns "".
 func (r *reader) readWorkplace(row *table.Row, u record.User) string {
 	account, ok := record.ParseWorkplace(row.Text(personWorkplace))
 	other := r.workplaces[strings.ToLower(account)]

@@ -12,7 +12,10 @@ import (
 func readContacts(t *testing.T, heads, rows string) Report {
 	t.Helper()
 	k := known()
-	k.Contacts = map[string]record.Contact{"tao": {Phone: "13900000002", Mail: "tao@example.cn", Workplace: "TaoHuai"}, "far": {Workplace: "Far"}}
+	k.Contacts = map[string]record.Contact{
+		"tao": {Phone: "13900000002", Mail: "tao@example.cn", Workplace: "TaoHuai"},
+		"far": {Workplace: "Far"},
+	}
 	r, err := Read(t.Context(), "人员.csv", []byte("单位,姓名,账号,岗位,"+heads+"\n"+rows), nil, k)
 	require.NoError(t, err)
 	require.Empty(t, r.Questions)
@@ -29,18 +32,27 @@ func TestContactsAsPeopleBringThem(t *testing.T) {
 	} {
 		r := readContacts(t, heads, rows)
 		require.Empty(t, r.Bad, heads)
-		require.Equal(t, map[string]record.Contact{"lin": {Phone: "13800000001", Mail: "lin@example.cn", Workplace: "LinXing"}}, r.Contacts, heads)
+		require.Equal(t, map[string]record.Contact{
+			"lin": {Phone: "13800000001", Mail: "lin@example.cn", Workplace: "LinXing"},
+		}, r.Contacts, heads)
 	}
 	r := readContacts(t, "手机", "槐荫社区,陶槐,tao,,13800000001\n")
 	require.Empty(t, r.Bad, "an account that is there needs no post")
 	require.Equal(t, map[string]record.Contact{"tao": {Phone: "13800000001"}}, r.Contacts)
-	require.Empty(t, readContacts(t, "手机", "槐荫社区,陶槐,tao,,13800000001\n槐荫社区,陶槐,tao,,\n").Bad, "a table of contacts may have gaps")
-	require.Len(t, readContacts(t, "手机", "槐荫社区,林杏,lin,网格员,13800000001\n槐荫社区,陶槐,tao,,\n").Bad, 1, "in a table of posts one may be forgotten")
+	require.Empty(t, readContacts(t, "手机", "槐荫社区,陶槐,tao,,13800000001\n槐荫社区,陶槐,tao,,\n").Bad,
+		"a table of contacts may have gaps")
+	require.Len(t, readContacts(t, "手机", "槐荫社区,林杏,lin,网格员,13800000001\n槐荫社区,陶槐,tao,,\n").Bad, 1,
+		"in a table of posts one may be forgotten")
 }
 
 func TestUnreadableAddressesAreNotedAndChangeNothing(t *testing.T) {
 	t.Parallel()
-	for cells, note := range map[string]string{"1.38E+10,": "科学计数", "0551-62345678,": "不是 11 位的手机号", "1380000000,": "不是 11 位的手机号", ",tao.example.cn": "不是邮件地址"} {
+	for cells, note := range map[string]string{
+		"1.38E+10,":       "科学计数",
+		"0551-62345678,":  "不是 11 位的手机号",
+		"1380000000,":     "不是 11 位的手机号",
+		",tao.example.cn": "不是邮件地址",
+	} {
 		r := readContacts(t, "手机,邮箱", "槐荫社区,陶槐,tao,社区主任,"+cells+"\n")
 		require.Empty(t, r.Bad, cells)
 		require.Empty(t, r.Contacts, cells)

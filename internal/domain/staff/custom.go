@@ -13,35 +13,48 @@ import (
 
 const maxTitle = 20
 
-// findBuiltInRole returns the built-in role that a title names. It also accepts the usual names of administrator, operator and auditor.
+// findBuiltInRole returns the built-in role that a title names. It also accepts the usual names of administrator,
+// operator and auditor.
 func findBuiltInRole(title string) (procedure.Role, bool) {
 	for _, role := range procedure.GrantableRoles() {
 		if identity.SameName(role.Title(), title) {
 			return role, true
 		}
 	}
-	role, found := map[string]procedure.Role{"系统管理员": procedure.Admin, "安全管理员": procedure.Operator, "审计员": procedure.Auditor}[identity.FoldName(title)]
+	role, found := map[string]procedure.Role{
+		"系统管理员": procedure.Admin,
+		"安全管理员": procedure.Operator,
+		"审计员":   procedure.Auditor,
+	}[identity.FoldName(title)]
 	return role, found
 }
 
-// CustomDuties returns the roles that a custom post may carry: all but the separated ones (三员分立), which a second person must approve.
+// CustomDuties returns the roles that a custom post may carry: all but the separated ones (三员分立), which a second
+// person must approve.
 func CustomDuties() []procedure.Role {
-	return slices.DeleteFunc(procedure.GrantableRoles(), func(r procedure.Role) bool { return slices.Contains(procedure.SeparatedRoles(), r) })
+	return slices.DeleteFunc(procedure.GrantableRoles(), func(r procedure.Role) bool {
+		return slices.Contains(procedure.SeparatedRoles(), r)
+	})
 }
 
-// CheckCustomPost returns c with its title and duties normalized. It refuses a bad or built-in title, and a duty not in CustomDuties.
+// CheckCustomPost returns c with its title and duties normalized. It refuses a bad or built-in title, and a duty
+// not in CustomDuties.
 func CheckCustomPost(c record.CustomPost) (record.CustomPost, *procedure.Error) {
 	c.Title = strings.Join(strings.Fields(c.Title), "")
-	if !strings.ContainsFunc(c.Title, unicode.IsLetter) || utf8.RuneCountInString(c.Title) > maxTitle || len(identity.Parts(c.Title)) != 1 {
-		return c, procedure.Errorf(procedure.Invalid, "custom_post.title", "请写一个岗位的名称，至多 %d 个字，不要用顿号、逗号隔开几个。", maxTitle)
+	if !strings.ContainsFunc(c.Title, unicode.IsLetter) || utf8.RuneCountInString(c.Title) > maxTitle ||
+		len(identity.Parts(c.Title)) != 1 {
+		return c, procedure.Errorf(procedure.Invalid, "custom_post.title",
+			"请写一个岗位的名称，至多 %d 个字，不要用顿号、逗号隔开几个。", maxTitle)
 	}
 	if role, taken := findBuiltInRole(c.Title); taken {
-		return c, procedure.Errorf(procedure.Invalid, "custom_post.built_in", "「%s」是内置岗位「%s」的名称，可以直接任职。自设岗位请用别的名称。", c.Title, role.Title())
+		return c, procedure.Errorf(procedure.Invalid, "custom_post.built_in",
+			"「%s」是内置岗位「%s」的名称，可以直接任职。自设岗位请用别的名称。", c.Title, role.Title())
 	}
 	for _, role := range c.Duties {
 		switch {
 		case slices.Contains(procedure.SeparatedRoles(), role):
-			return c, procedure.Errorf(procedure.Invalid, "custom_post.separated", "%s不能作为自设岗位的职责：三员要分开担任，任命要复核。请在账号里单独任命。", role.Title())
+			return c, procedure.Errorf(procedure.Invalid, "custom_post.separated",
+				"%s不能作为自设岗位的职责：三员要分开担任，任命要复核。请在账号里单独任命。", role.Title())
 		case !slices.Contains(procedure.GrantableRoles(), role):
 			return c, procedure.Errorf(procedure.Invalid, "custom_post.duty", "没有「%.40s」这项职责。", role)
 		}

@@ -58,9 +58,16 @@ type comparison struct {
 }
 
 func newComparison() comparison {
-	return comparison{compared: map[string]bool{}, untitled: map[string]bool{}, worksIn: map[personUnit]bool{},
-		firstRow: map[string]string{}, leaders: map[unitPost][]string{},
-		listed: map[appointment]bool{}, holders: map[unitPost][]string{}, leavers: map[string][]string{}}
+	return comparison{
+		compared: map[string]bool{},
+		untitled: map[string]bool{},
+		worksIn:  map[personUnit]bool{},
+		firstRow: map[string]string{},
+		leaders:  map[unitPost][]string{},
+		listed:   map[appointment]bool{},
+		holders:  map[unitPost][]string{},
+		leavers:  map[string][]string{},
+	}
 }
 
 func (c *comparison) noteUnit(row *placedRow) {
@@ -87,7 +94,8 @@ func (r *reader) indexRows(rows []*placedRow) {
 			key := unitPost{row.unit.Code, role}
 			r.leaders[key] = record.AppendOnce(r.leaders[key], row.user)
 			if first := r.leaders[key][0]; first != row.user && row.unit.Level == procedure.Community {
-				row.Doubt(postRoles, "%s的%s已经写了%s，导入以后两人都在任", row.unit.Name, t.text, r.known.Users[first].Name)
+				row.Doubt(postRoles, "%s的%s已经写了%s，导入以后两人都在任",
+					row.unit.Name, t.text, r.known.Users[first].Name)
 			}
 		}
 	}
@@ -106,8 +114,8 @@ func (r *reader) isTakenOver(p record.Post) bool {
 
 func isOfficer(p record.Post) bool { return slices.Contains(procedure.SeparatedRoles(), p.Role) }
 
-// isSideDuty reports whether a role is given by hand beside a job, or to an outsider, so that staff tables do not show it.
-// The duties for the district count as that only for a person who is still listed.
+// isSideDuty reports whether a role is given by hand beside a job, or to an outsider, so that staff tables do not show
+// it. The duties for the district count as that only for a person who is still listed.
 func isSideDuty(role procedure.Role, isListed bool) bool {
 	switch role {
 	case procedure.StreetCounsel, procedure.PurchaseAgent, procedure.PurchaseReview, procedure.ElectionCommittee:
@@ -119,18 +127,25 @@ func isSideDuty(role procedure.Role, isListed bool) bool {
 }
 
 // residentsTitle matches the titles of custom posts that residents hold.
-var residentsTitle = regexp.MustCompile(`业委会|业主委员会|物管会|物业管理委员会|监委|监督委员会|[居村]民代表|楼栋?长|[居村]民小组长`)
+var residentsTitle = regexp.MustCompile(
+	`业委会|业主委员会|物管会|物业管理委员会|监委|监督委员会|[居村]民代表|楼栋?长|[居村]民小组长`,
+)
 
-// isResidentsOffice reports whether an appointment, given as one post for each duty, is one that residents hold and not staff.
+// isResidentsOffice reports whether an appointment, given as one post for each duty, is one that residents
+// hold and not staff.
 func (r *reader) isResidentsOffice(posts []record.Post) bool {
-	duties := slices.DeleteFunc(slices.Clone(posts), func(p record.Post) bool { return p.Role == procedure.Member || p.Role.Own() })
+	duties := slices.DeleteFunc(slices.Clone(posts), func(p record.Post) bool {
+		return p.Role == procedure.Member || p.Role.Own()
+	})
 	isOfStaff := func(p record.Post) bool { return p.Role != procedure.OwnersCommittee && p.Role != procedure.Witness }
-	hasTitle := r.known.Units[posts[0].Unit].Level == procedure.Community && residentsTitle.MatchString(posts[0].Title())
+	hasTitle := r.known.Units[posts[0].Unit].Level == procedure.Community &&
+		residentsTitle.MatchString(posts[0].Title())
 	return hasTitle || (len(duties) > 0 && !slices.ContainsFunc(duties, isOfStaff))
 }
 
-// isBeyondTable reports whether the table says nothing about an appointment, because it is a resident's office. The table speaks of
-// one only if it lists the holder as having left, or if he is its only holder in the unit and the table gives it to another.
+// isBeyondTable reports whether the table says nothing about an appointment, because it is a resident's office. The
+// table speaks of one only if it lists the holder as having left, or if he is its only holder in the unit and the table
+// gives it to another.
 func (r *reader) isBeyondTable(posts []record.Post) bool {
 	a := appointmentOf(posts[0])
 	hasLeft := slices.Contains(r.leavers[a.unit], identity.FoldName(r.known.Users[a.user].Name))
@@ -141,8 +156,8 @@ func (r *reader) isBeyondTable(posts []record.Post) bool {
 	return len(r.holders[a.unitPost]) == 0 || slices.ContainsFunc(r.before.Ranks(), isFellow)
 }
 
-// listDepartures sets r.Departures. A person who is still listed in a unit loses a post there only if the table gives him a
-// new one, or gives his single post to another: the rest the administrator has added by hand.
+// listDepartures sets r.Departures. A person who is still listed in a unit loses a post there only if the table gives
+// him a new one, or gives his single post to another: the rest the administrator has added by hand.
 func (r *reader) listDepartures() {
 	isNew, promoted := map[appointment]bool{}, map[personUnit]bool{}
 	for _, p := range r.Posts {
@@ -162,9 +177,18 @@ func (r *reader) listDepartures() {
 	for _, a := range order {
 		p, here := stored[a][0], personUnit{a.user, a.unit}
 		now, isListed := r.firstRow[p.User]
-		d := Departure{ID: p.ID, User: p.User, Name: r.known.Users[p.User].Name, Unit: p.Unit, UnitName: r.known.Units[p.Unit].Name, Post: p.Title(), Posts: stored[a]}
+		d := Departure{
+			ID:       p.ID,
+			User:     p.User,
+			Name:     r.known.Users[p.User].Name,
+			Unit:     p.Unit,
+			UnitName: r.known.Units[p.Unit].Name,
+			Post:     p.Title(),
+			Posts:    stored[a],
+		}
 		d.Successor, d.Twice = r.findSuccessor(d.Posts, isNew)
-		isKept := r.untitled[p.User] || (p.Custom == "" && isSideDuty(p.Role, isListed)) || (r.rowUnits[here] && !promoted[here])
+		isKept := r.untitled[p.User] || (p.Custom == "" && isSideDuty(p.Role, isListed)) ||
+			(r.rowUnits[here] && !promoted[here])
 		if p.Waits || r.isBeyondTable(d.Posts) || (isKept && !d.Twice) {
 			continue
 		}
@@ -174,8 +198,9 @@ func (r *reader) listDepartures() {
 	slices.SortStableFunc(r.Departures, func(a, b Departure) int { return strings.Compare(a.Unit, b.Unit) })
 }
 
-// findSuccessor returns who follows the holder of an appointment: the new head of his office, or the only newcomer to the
-// post, or else its only listed holder. twice reports that the post is meant for one person and the table gives it to another.
+// findSuccessor returns who follows the holder of an appointment: the new head of his office, or the only newcomer
+// to the post, or else its only listed holder. twice reports that the post is meant for one person and the table
+// gives it to another.
 func (r *reader) findSuccessor(posts []record.Post, isNew map[appointment]bool) (login string, twice bool) {
 	p, post := posts[0], appointmentOf(posts[0]).unitPost
 	if head := r.officeHead(p.Unit, p.Office); p.HeadsOffice && head != "" && head != p.User {
@@ -183,7 +208,9 @@ func (r *reader) findSuccessor(posts []record.Post, isNew map[appointment]bool) 
 	}
 	holders := r.holders[post]
 	twice = len(holders) > 0 && slices.ContainsFunc(posts, func(p record.Post) bool { return record.LeadsUnit(p.Role) })
-	newcomers := slices.DeleteFunc(slices.Clone(holders), func(login string) bool { return !isNew[appointment{login, post}] })
+	newcomers := slices.DeleteFunc(slices.Clone(holders), func(login string) bool {
+		return !isNew[appointment{login, post}]
+	})
 	switch {
 	case len(newcomers) == 1:
 		return newcomers[0], twice

@@ -15,7 +15,8 @@ import (
 func TestAResidentsOfficeEndsOnlyIfTheTableSpeaksOfIt(t *testing.T) {
 	t.Parallel()
 	const head = "单位,姓名,职务,离任时间|新华社区,周三,主任,"
-	k := afterImport(eastLake(), readText(t, eastLake(), head+"|新华社区,吴四,业委会主任,|新华社区,郑五,居务监督委员会主任,|新华社区,王六,楼长,|新华社区,陈八,楼长,"))
+	k := afterImport(eastLake(),
+		readText(t, eastLake(), head+"|新华社区,吴四,业委会主任,|新华社区,郑五,居务监督委员会主任,|新华社区,王六,楼长,|新华社区,陈八,楼长,"))
 	for rows, want := range map[string][]string{
 		"":                nil,
 		"|新华社区,冯七,业委会主任,": {"吴四>冯七"},
@@ -42,7 +43,8 @@ func TestAnotherNameWithTheSamePhoneRaisesOneQuestion(t *testing.T) {
 	require.Len(t, unanswered.Departures, 1)
 
 	q := listNameQuestions(unanswered)[0]
-	r, err := Read(t.Context(), "人员.csv", []byte(strings.ReplaceAll(head+renamed, "|", "\n")), map[string]string{q.ID: q.Choices[1].Value}, k)
+	r, err := Read(t.Context(), "人员.csv", []byte(strings.ReplaceAll(head+renamed, "|", "\n")),
+		map[string]string{q.ID: q.Choices[1].Value}, k)
 	require.NoError(t, err)
 	require.Equal(t, map[string]string{"jiawenbin": "贾文彬"}, r.Names)
 	require.Empty(t, r.Bad)
@@ -86,7 +88,10 @@ func TestTheRosterLacksThePostsThatEnd(t *testing.T) {
 	t.Parallel()
 	k := afterImport(eastLake(), readText(t, eastLake(), "单位,姓名,职务|新华社区,周三,主任"))
 	r := readText(t, k, "单位,姓名,职务|新华社区,吴四,网格员")
-	hearing := procedure.Stage{Title: "听取意见", Seat: procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtCommunities}}
+	hearing := procedure.Stage{
+		Title: "听取意见",
+		Seat:  procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtCommunities},
+	}
 	asking := []procedure.Procedure{{Initiator: procedure.CommunityDirector, Stages: []procedure.Stage{hearing}}}
 	needs := func() any { return r.Rosters(k)[0].Roster.AllNeeds(asking) }
 	before := needs()

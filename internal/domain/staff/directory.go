@@ -24,7 +24,8 @@ type Listed struct {
 	Main, Closed                      bool
 }
 
-// DirectoryTable is a directory as a staff table. It gives existing accounts their contacts and never a post, and closes none.
+// DirectoryTable is a directory as a staff table. It gives existing accounts their contacts and never a
+// post, and closes none.
 type DirectoryTable struct {
 	People  int             `json:"people" doc:"in the directory"`
 	Phones  int             `json:"phones" doc:"of them, those whose mobile number it gives"`
@@ -66,8 +67,8 @@ type directory struct {
 // maxDirectoryRows leaves room for the heading within the limit of a staff table.
 const maxDirectoryRows = 2990
 
-// FromDirectory converts the directory of 企业微信 or 钉钉 into a staff table to import, matching its people with existing units and
-// accounts. People who cannot be matched go into a second table.
+// FromDirectory converts the directory of 企业微信 or 钉钉 into a staff table to import, matching its people with
+// existing units and accounts. People who cannot be matched go into a second table.
 func FromDirectory(ctx context.Context, listed []Listed, known Known) (DirectoryTable, error) {
 	d := indexKnownStaff(known)
 	out := DirectoryTable{Left: []DirectoryNote{}, Check: []DirectoryNote{}}
@@ -88,7 +89,8 @@ func FromDirectory(ctx context.Context, listed []Listed, known Known) (Directory
 	for login, rivals := range claims {
 		for _, e := range rivals {
 			if len(rivals) > 1 {
-				e.login, e.whyLeftOut = "", fmt.Sprintf("通讯录里有 %d 个人都像是账号 %s 的本人，请分清后再填", len(rivals), login)
+				e.login, e.whyLeftOut = "", fmt.Sprintf("通讯录里有 %d 个人都像是账号 %s 的本人，请分清后再填",
+					len(rivals), login)
 			}
 		}
 	}
@@ -99,7 +101,11 @@ func FromDirectory(ctx context.Context, listed []Listed, known Known) (Directory
 	var rest []*entry
 	for _, e := range people {
 		if e.whyLeftOut != "" {
-			rest, out.Left = append(rest, e), append(out.Left, DirectoryNote{Name: e.Name, Account: e.Account, Why: e.whyLeftOut})
+			rest, out.Left = append(rest, e), append(out.Left, DirectoryNote{
+				Name:    e.Name,
+				Account: e.Account,
+				Why:     e.whyLeftOut,
+			})
 		} else if e.assumption != "" {
 			out.Check = append(out.Check, DirectoryNote{Name: e.Name, Account: e.Account, Why: e.assumption})
 		}
@@ -113,11 +119,20 @@ func FromDirectory(ctx context.Context, listed []Listed, known Known) (Directory
 }
 
 func indexKnownStaff(known Known) *directory {
-	d := &directory{known: known, units: map[string][]record.Unit{}, users: map[string][]record.User{}, loginByAccount: map[string]string{}, newLogins: map[string]bool{}}
+	d := &directory{
+		known:          known,
+		units:          map[string][]record.Unit{},
+		users:          map[string][]record.User{},
+		loginByAccount: map[string]string{},
+		newLogins:      map[string]bool{},
+	}
 	d.districts = listDistrictNames(known)
 	for _, u := range known.Units {
 		if !u.Disabled && u.MergedInto == "" && strings.HasPrefix(u.Path, known.Area) {
-			for _, name := range slices.Compact([]string{d.districts.unitKey(u.Name), d.districts.unitKey(u.Plain().Name)}) {
+			for _, name := range slices.Compact([]string{
+				d.districts.unitKey(u.Name),
+				d.districts.unitKey(u.Plain().Name),
+			}) {
 				d.units[name] = append(d.units[name], u)
 			}
 		}
@@ -134,7 +149,8 @@ func indexKnownStaff(known Known) *directory {
 	return d
 }
 
-// mergeByAccount returns one entry for each workplace account, with all of that person's departments, the main one first.
+// mergeByAccount returns one entry for each workplace account, with all of that person's departments,
+// the main one first.
 func mergeByAccount(listed []Listed) (people []*entry) {
 	byAccount := map[string]*entry{}
 	for _, l := range listed {
@@ -152,7 +168,8 @@ func mergeByAccount(listed []Listed) (people []*entry) {
 	return people
 }
 
-// findMissingAccounts lists the enabled users whom the administrator governs and whose workplace account is closed or absent from people.
+// findMissingAccounts lists the enabled users whom the administrator governs and whose workplace account is closed or
+// absent from people.
 func (d *directory) findMissingAccounts(people []*entry) []DirectoryNote {
 	closed := slicex.Index(people, func(e *entry) (string, bool) { return strings.ToLower(e.Account), e.Closed })
 	notes := []DirectoryNote{}
@@ -164,14 +181,18 @@ func (d *directory) findMissingAccounts(people []*entry) []DirectoryNote {
 			if isClosed {
 				why = "通讯录里已停用或者已退出"
 			}
-			notes = append(notes, DirectoryNote{Name: u.Name, Account: d.known.Contacts[u.ID].Workplace, Why: why + "，本系统的账号 " + u.ID + " 还在用"})
+			notes = append(notes, DirectoryNote{
+				Name:    u.Name,
+				Account: d.known.Contacts[u.ID].Workplace,
+				Why:     why + "，本系统的账号 " + u.ID + " 还在用",
+			})
 		}
 	}
 	return notes
 }
 
-// unitOf returns the unit that a department path of the directory names or lies within. Parent departments decide between units of
-// the same name.
+// unitOf returns the unit that a department path of the directory names or lies within. Parent departments decide
+// between units of the same name.
 func (d *directory) unitOf(path []string) (record.Unit, bool) {
 	for i, name := range slices.Backward(path) {
 		found := d.units[d.districts.unitKey(name)]
@@ -188,7 +209,8 @@ func (d *directory) unitOf(path []string) (record.Unit, bool) {
 		}
 		switch {
 		case len(found) == 1: // below a district or a city lie units of their own, not offices
-			return found[0], i == len(path)-1 || (found[0].Level != procedure.District && found[0].Level != procedure.City)
+			return found[0], i == len(path)-1 ||
+				(found[0].Level != procedure.District && found[0].Level != procedure.City)
 		case len(found) > 1 || endsWith(name, "社区", "村", "居委会", "村委会", "委员会", "街道", "办事处", "镇", "乡"):
 			return record.Unit{}, false
 		}
@@ -200,8 +222,9 @@ func endsWith(name string, endings ...string) bool {
 	return slices.ContainsFunc(endings, func(e string) bool { return strings.HasSuffix(name, e) })
 }
 
-// matchAccount sets e.units and e.login (of an existing user or a new one), or e.whyLeftOut. A user matches by workplace account, or else
-// by name together with phone number or unit. A name alone is no match, because the workplace account can then sign in as that user.
+// matchAccount sets e.units and e.login (of an existing user or a new one), or e.whyLeftOut. A user matches by
+// workplace account, or else by name together with phone number or unit. A name alone is no match, because the
+// workplace account can then sign in as that user.
 func (d *directory) matchAccount(e *entry) {
 	for _, path := range e.departments {
 		u, found := d.unitOf(path)
@@ -216,16 +239,21 @@ func (d *directory) matchAccount(e *entry) {
 		d.useExistingAccount(e, d.known.Users[login])
 		return
 	}
-	namesakes := slices.DeleteFunc(slices.Clone(d.users[identity.FoldName(e.Name)]), func(u record.User) bool { return !d.mayBeSamePerson(e, u) })
+	namesakes := slices.DeleteFunc(slices.Clone(d.users[identity.FoldName(e.Name)]), func(u record.User) bool {
+		return !d.mayBeSamePerson(e, u)
+	})
 	how, same := "手机号", slices.DeleteFunc(slices.Clone(namesakes), func(u record.User) bool {
 		return !slices.Contains(record.Mobiles(e.Phone), d.known.Contacts[u.ID].Phone)
 	})
 	if len(same) == 0 {
-		how, same = "单位", slices.DeleteFunc(slices.Clone(namesakes), func(u record.User) bool { return !e.sharesUnitWith(u) })
+		how, same = "单位", slices.DeleteFunc(slices.Clone(namesakes), func(u record.User) bool {
+			return !e.sharesUnitWith(u)
+		})
 	}
 	switch {
 	case len(same) == 1 && d.known.Contacts[same[0].ID].Workplace != "":
-		e.whyLeftOut = fmt.Sprintf("同名的账号 %s 已经填了 %s。是同一个人的，请在账号里改", same[0].ID, d.known.Contacts[same[0].ID].Workplace)
+		e.whyLeftOut = fmt.Sprintf("同名的账号 %s 已经填了 %s。是同一个人的，请在账号里改",
+			same[0].ID, d.known.Contacts[same[0].ID].Workplace)
 	case len(same) == 1:
 		d.useExistingAccount(e, same[0])
 		e.assumption = fmt.Sprintf("按姓名和%s认作已有的账号 %s，导入后可以用它登录", how, same[0].ID)
@@ -236,7 +264,8 @@ func (d *directory) matchAccount(e *entry) {
 	}
 }
 
-// mayBeSamePerson reports whether a namesake may be this person. One in another unit with another workplace account is not.
+// mayBeSamePerson reports whether a namesake may be this person. One in another unit with another
+// workplace account is not.
 func (d *directory) mayBeSamePerson(e *entry, u record.User) bool {
 	return d.known.Contacts[u.ID].Workplace == "" || e.sharesUnitWith(u)
 }
@@ -248,8 +277,8 @@ func (e *entry) sharesUnitWith(u record.User) bool {
 	})
 }
 
-// useExistingAccount sets e's login, name and unit from u, and notes in e.assumption if the name or unit differs. It sets e.whyLeftOut
-// if the administrator does not govern u, or if no unit is known.
+// useExistingAccount sets e's login, name and unit from u, and notes in e.assumption if the name or unit differs. It
+// sets e.whyLeftOut if the administrator does not govern u, or if no unit is known.
 func (d *directory) useExistingAccount(e *entry, u record.User) {
 	if !d.known.Own[u.ID] {
 		e.whyLeftOut = "已经填在一个不归您管的账号上"
@@ -258,7 +287,8 @@ func (d *directory) useExistingAccount(e *entry, u record.User) {
 	if !identity.SameName(e.Name, u.Name) {
 		e.assumption = "通讯录里叫" + e.Name + "，本系统的账号 " + u.ID + " 叫" + u.Name + "。换了人的，请改账号上填的"
 	} else if len(e.units) > 0 && len(u.Posts) > 0 && !e.sharesUnitWith(u) {
-		e.assumption = "通讯录里在" + e.unit.Name + "，本系统的岗位在" + u.Posts[0].UnitName + "。岗位不会改动，调动了的请另外办"
+		e.assumption = "通讯录里在" + e.unit.Name + "，本系统的岗位在" + u.Posts[0].UnitName +
+			"。岗位不会改动，调动了的请另外办"
 	}
 	e.login, e.Name = u.ID, u.Name
 	for _, p := range u.Posts {
@@ -273,11 +303,13 @@ func (d *directory) useExistingAccount(e *entry, u record.User) {
 	}
 }
 
-// planNewAccount marks e as new and reserves an unused login for it. It sets e.whyLeftOut if e has no unit or no job title.
+// planNewAccount marks e as new and reserves an unused login for it. It sets e.whyLeftOut if e has no
+// unit or no job title.
 func (d *directory) planNewAccount(e *entry) {
 	e.isNew, e.login = true, strings.ToLower(e.Account)
 	_, taken := d.known.Users[e.login]
-	if taken || d.newLogins[e.login] || !loginPattern.MatchString(e.login) || strings.Trim(e.login, "0123456789.-") == "" {
+	if taken || d.newLogins[e.login] || !loginPattern.MatchString(e.login) ||
+		strings.Trim(e.login, "0123456789.-") == "" {
 		sum := sha256.Sum256([]byte(e.login))
 		e.login = "u" + hex.EncodeToString(sum[:4])
 	}
@@ -292,7 +324,8 @@ func (d *directory) planNewAccount(e *entry) {
 	}
 }
 
-// importableRows returns the people that pass a trial import, at most maxDirectoryRows, and sets whyLeftOut on the others.
+// importableRows returns the people that pass a trial import, at most maxDirectoryRows, and sets
+// whyLeftOut on the others.
 func (d *directory) importableRows(ctx context.Context, people []*entry) ([]*entry, error) {
 	for {
 		rows := slices.DeleteFunc(slices.Clone(people), func(e *entry) bool { return e.whyLeftOut != "" })
@@ -319,12 +352,17 @@ func (d *directory) importableRows(ctx context.Context, people []*entry) ([]*ent
 	}
 }
 
-// writeWorkbook returns rows as a staff table in .xlsx, or nil if there are none. withReasons adds a column for whyLeftOut.
+// writeWorkbook returns rows as a staff table in .xlsx, or nil if there are none. withReasons adds a
+// column for whyLeftOut.
 func (d *directory) writeWorkbook(rows []*entry, withReasons bool) ([]byte, error) {
 	if len(rows) == 0 {
 		return nil, nil
 	}
-	sheet := table.Sheet{Name: "人员表", Heads: []any{"单位", "单位代码", "姓名", "账号", "岗位", HeadPhone, HeadMail, HeadWorkplace}, Texts: []float64{20, 12, 12, 18, 18, 16, 26, 22}}
+	sheet := table.Sheet{
+		Name:  "人员表",
+		Heads: []any{"单位", "单位代码", "姓名", "账号", "岗位", HeadPhone, HeadMail, HeadWorkplace},
+		Texts: []float64{20, 12, 12, 18, 18, 16, 26, 22},
+	}
 	if withReasons {
 		sheet.Heads, sheet.Texts = append(sheet.Heads, "没有列入的原因"), append(sheet.Texts, 60)
 	}

@@ -58,9 +58,16 @@ func Place(posts []record.Post, placements map[string]record.Placement) {
 	}
 }
 
-// LoadKnown loads all units, users, contacts and custom posts, and marks as Own the users within area, a path in the unit tree.
+// LoadKnown loads all units, users, contacts and custom posts, and marks as Own the users within area, a path
+// in the unit tree.
 func LoadKnown(ctx context.Context, d Directory, area, today string) (Known, error) {
-	k := Known{Units: map[string]record.Unit{}, Users: map[string]record.User{}, Own: map[string]bool{}, Area: area, Today: today}
+	k := Known{
+		Units: map[string]record.Unit{},
+		Users: map[string]record.User{},
+		Own:   map[string]bool{},
+		Area:  area,
+		Today: today,
+	}
 	units, err := d.Units(ctx)
 	if err != nil {
 		return k, err

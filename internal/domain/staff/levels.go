@@ -29,8 +29,12 @@ func fitsLevel(c record.CustomPost, unit procedure.Level) bool {
 }
 
 // withLevel returns c with a level, and with a role that is named after title and that none of the others has in unit.
-func withLevel(c record.CustomPost, level procedure.Level, title string, unit record.Unit, others []record.CustomPost) record.CustomPost {
-	taken := slicex.FilterMap(others, func(o record.CustomPost) (procedure.Role, bool) { return o.Role, o.AppliesTo(unit) })
+func withLevel(
+	c record.CustomPost, level procedure.Level, title string, unit record.Unit, others []record.CustomPost,
+) record.CustomPost {
+	taken := slicex.FilterMap(others, func(o record.CustomPost) (procedure.Role, bool) {
+		return o.Role, o.AppliesTo(unit)
+	})
 	c.Level, c.Role = level, procedure.OwnRole(level, cmp.Or(title, c.Title), taken)
 	return c
 }
@@ -47,7 +51,8 @@ func (k Known) holdersByLevel(c record.CustomPost) map[procedure.Level][]record.
 	return held
 }
 
-// ProposeLevels returns the levels of the units in which a custom post without a level is held, the most frequent first.
+// ProposeLevels returns the levels of the units in which a custom post without a level is held, the
+// most frequent first.
 func (k Known) ProposeLevels(c record.CustomPost) []procedure.Level {
 	if c.Level != "" {
 		return nil
@@ -58,8 +63,8 @@ func (k Known) ProposeLevels(c record.CustomPost) []procedure.Level {
 	})
 }
 
-// AddLevels adds to change what gives a custom post the first of its proposed levels. Its holders at each other level move
-// to a new post of that level with the same duties.
+// AddLevels adds to change what gives a custom post the first of its proposed levels. Its holders at each other level
+// move to a new post of that level with the same duties.
 func (k Known) AddLevels(change *record.Staffing, c record.CustomPost, today calendar.Date) {
 	held := k.holdersByLevel(c)
 	for i, level := range k.ProposeLevels(c) {

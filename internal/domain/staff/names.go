@@ -9,9 +9,9 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// askAboutName marks a row with a new name whose mobile number belongs to somebody in its unit. If the user says that the table
-// corrects that person's name, it adds the correction to the report and returns his login. Otherwise it returns "": the row is
-// about a successor, who has taken over the office's phone.
+// askAboutName marks a row with a new name whose mobile number belongs to somebody in its unit. If the user says that
+// the table corrects that person's name, it adds the correction to the report and returns his login. Otherwise it
+// returns "": the row is about a successor, who has taken over the office's phone.
 func (r *reader) askAboutName(row *placedRow) string {
 	const successor, corrects = "successor", "name:"
 	name, phone := row.Cell(personName).Text, firstMobile(row.Row)
@@ -23,15 +23,23 @@ func (r *reader) askAboutName(row *placedRow) string {
 	for _, login := range r.loginsByPhone[phone] {
 		if u := r.known.Users[login]; r.mayBeMisnamed(u, row) {
 			owners = append(owners, u.Name)
-			choices = append(choices, table.Choice{Value: corrects + login, Label: "是同一个人，把" + u.Name + "改为" + name + "，账号不变"})
+			choices = append(choices, table.Choice{
+				Value: corrects + login,
+				Label: "是同一个人，把" + u.Name + "改为" + name + "，账号不变",
+			})
 		}
 	}
 	if len(owners) == 0 {
 		return ""
 	}
-	q := table.Question{Row: row.Number, Column: r.table.Head(personName), Default: successor, Choices: choices,
-		About: "name\n" + name + "\n" + row.unit.Code,
-		Text:  name + "的手机号和本单位的" + strings.Join(owners, "、") + "相同。是改正了姓名，还是换了人？"}
+	q := table.Question{
+		Row:     row.Number,
+		Column:  r.table.Head(personName),
+		Default: successor,
+		Choices: choices,
+		About:   "name\n" + name + "\n" + row.unit.Code,
+		Text:    name + "的手机号和本单位的" + strings.Join(owners, "、") + "相同。是改正了姓名，还是换了人？",
+	}
 	answer, _ := r.table.AskAbout(row.Row, q.ListedLast())
 	login, isCorrected := strings.CutPrefix(answer, corrects)
 	if !isCorrected {
@@ -41,8 +49,8 @@ func (r *reader) askAboutName(row *placedRow) string {
 	return login
 }
 
-// mayBeMisnamed reports whether a row can be about u: he works in its unit, the administrator may rename him, and the table
-// does not have him under his present name.
+// mayBeMisnamed reports whether a row can be about u: he works in its unit, the administrator may rename him, and the
+// table does not have him under his present name.
 func (r *reader) mayBeMisnamed(u record.User, row *placedRow) bool {
 	posts := slices.DeleteFunc(slices.Clone(u.Posts), func(p record.Post) bool { return p.Ended(r.known.Today) })
 	isInUnit := func(p record.Post) bool { return p.Unit == row.unit.Code }
@@ -51,7 +59,8 @@ func (r *reader) mayBeMisnamed(u record.User, row *placedRow) bool {
 		return false
 	}
 	return !slices.ContainsFunc(r.table.Rows, func(o *table.Row) bool {
-		return identity.SameName(o.Text(personName), u.Name) && (nameSameUnit(o, row.Row) || firstMobile(o) == firstMobile(row.Row))
+		return identity.SameName(o.Text(personName), u.Name) &&
+			(nameSameUnit(o, row.Row) || firstMobile(o) == firstMobile(row.Row))
 	})
 }
 
@@ -59,7 +68,9 @@ func (r *reader) mayBeMisnamed(u record.User, row *placedRow) bool {
 func (r *reader) correctName(login, name string) {
 	u, key := r.known.Users[login], identity.FoldName(name)
 	former := identity.FoldName(u.Name)
-	r.loginsByName[former] = slices.DeleteFunc(r.loginsByName[former], func(other string) bool { return other == login })
+	r.loginsByName[former] = slices.DeleteFunc(r.loginsByName[former], func(other string) bool {
+		return other == login
+	})
 	r.loginsByName[key] = append(r.loginsByName[key], login)
 	u.Name = name
 	r.known.Users[login] = u

@@ -16,7 +16,8 @@ const headTitle = `(主任|科长|股长|所长|站长|队长|处长|部长|(主
 
 var (
 	// officeInTitle splits a folded title that begins with an office: 党政办主任, 预算科长, 城管办工作人员.
-	officeInTitle = whole(`(办公室|.*?[^副](?:办公室|办|科|股|所|室|中心|站|队))((?:常务)?副?(?:` + headTitle + `|长)|工作人员|科员|办事员|干事|专干|会计|出纳)(\(.*\))?`)
+	officeInTitle = whole(`(办公室|.*?[^副](?:办公室|办|科|股|所|室|中心|站|队))((?:常务)?副?(?:` + headTitle +
+		`|长)|工作人员|科员|办事员|干事|专干|会计|出纳)(\(.*\))?`)
 	// headOfItsOffice matches the title of an office's head without the office. A deputy counts while he is in charge.
 	headOfItsOffice = whole(`(科室|部门|办公室|中心)?(` + headTitle + `|长)(\(.*\))?|副.*主持.*`)
 )
@@ -47,7 +48,10 @@ func (r *reader) readOffices(row *placedRow) {
 			own, isNamed = cmp.Or(own, office), true
 			office = own
 		}
-		row.placements = append(row.placements, record.Placement{Office: office, HeadsOffice: heads && cmp.Or(office, row.office) != ""})
+		row.placements = append(row.placements, record.Placement{
+			Office:      office,
+			HeadsOffice: heads && cmp.Or(office, row.office) != "",
+		})
 	}
 	for i := range row.placements {
 		p := &row.placements[i]
@@ -70,8 +74,8 @@ func (r *reader) officeHead(unit, office string) string {
 	return r.officeHeads[unitOfficeKey{unit, record.OfficeKey(office)}]
 }
 
-// keepPosts notes that the table lists these posts of one person, and adds the changes of their placements to the report.
-// What the table leaves blank stays as it is. The first row that lists an appointment decides.
+// keepPosts notes that the table lists these posts of one person, and adds the changes of their placements to the
+// report. What the table leaves blank stays as it is. The first row that lists an appointment decides.
 func (r *reader) keepPosts(posts []record.Post, given record.Placement) {
 	for _, p := range posts {
 		if r.listed[appointmentOf(p)] || isOfficer(p) {

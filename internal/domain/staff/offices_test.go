@@ -18,13 +18,23 @@ import (
 // newDistrict returns a district as it is at its first start, with these streets and their communities.
 func newDistrict(name string, streets ...[]string) Known {
 	district := record.Unit{Code: "QL", Name: name, Level: procedure.District}.PlacedUnder(record.Unit{})
-	k := Known{Units: map[string]record.Unit{"QL": district}, Users: map[string]record.User{}, Own: map[string]bool{}, Area: district.Path,
-		Today: "2026-12-30", Contacts: map[string]record.Contact{}}
+	k := Known{
+		Units:    map[string]record.Unit{"QL": district},
+		Users:    map[string]record.User{},
+		Own:      map[string]bool{},
+		Area:     district.Path,
+		Today:    "2026-12-30",
+		Contacts: map[string]record.Contact{},
+	}
 	for i, names := range streets {
 		street := record.Unit{Code: fmt.Sprint("S", i), Name: names[0], Level: procedure.Street}.PlacedUnder(district)
 		k.Units[street.Code] = street
 		for n, name := range names[1:] {
-			u := record.Unit{Code: fmt.Sprint("C", i, "-", n), Name: name, Level: procedure.Community}.PlacedUnder(street)
+			u := record.Unit{
+				Code:  fmt.Sprint("C", i, "-", n),
+				Name:  name,
+				Level: procedure.Community,
+			}.PlacedUnder(street)
 			k.Units[u.Code] = u
 		}
 	}
@@ -33,7 +43,8 @@ func newDistrict(name string, streets ...[]string) Known {
 
 // afterImport returns what is known once a report has been stored.
 func afterImport(k Known, r Report) Known {
-	k.Units, k.Users, k.Own, k.Contacts = maps.Clone(k.Units), maps.Clone(k.Users), maps.Clone(k.Own), maps.Clone(k.Contacts)
+	k.Units, k.Users, k.Own, k.Contacts =
+		maps.Clone(k.Units), maps.Clone(k.Users), maps.Clone(k.Own), maps.Clone(k.Contacts)
 	for _, u := range r.Units {
 		k.Units[u.Code] = u
 	}
@@ -52,8 +63,9 @@ func afterImport(k Known, r Report) Known {
 	return k
 }
 
-// importTwice imports a table, answering its open questions in order with the choices that begin with these labels. It requires that no
-// row is rejected and that a second import adds nothing, and returns the first report and a line for each post.
+// importTwice imports a table, answering its open questions in order with the choices that begin with these labels.
+// It requires that no row is rejected and that a second import adds nothing, and returns the first report and a
+// line for each post.
 func importTwice(t *testing.T, k Known, name string, content []byte, labels ...string) (Report, []string) {
 	t.Helper()
 	answers := map[string]string{}
@@ -90,7 +102,9 @@ func importTwice(t *testing.T, k Known, name string, content []byte, labels ...s
 // listDuties returns posts without the own role of a custom post. One that has no duties is listed as Member.
 func listDuties(posts []record.Post) (duties []record.Post) {
 	for _, p := range posts {
-		hasDuty := func(o record.Post) bool { return o.Custom == p.Custom && o.Role != procedure.Member && !o.Role.Own() }
+		hasDuty := func(o record.Post) bool {
+			return o.Custom == p.Custom && o.Role != procedure.Member && !o.Role.Own()
+		}
 		if p.Role.Own() {
 			p.Role = procedure.Member
 		}
@@ -126,18 +140,27 @@ func TestADistrictsOwnTableGoesInWithoutAQuestion(t *testing.T) {
 		for _, p := range listDuties(r.Posts) {
 			roles[p.Role.Title()]++
 		}
-		require.Equal(t, map[procedure.Level]int{procedure.Department: 6, procedure.Street: 3, procedure.Community: 30}, units, name)
+		require.Equal(t, map[procedure.Level]int{
+			procedure.Department: 6,
+			procedure.Street:     3,
+			procedure.Community:  30,
+		}, units, name)
 		require.Len(t, r.Users, 144, name)
 		require.Empty(t, r.Misplaced, name)
-		require.Equal(t, map[string]int{"部门负责人": 4, "部门经办人": 3, "准入办": 1, "联审成员": 4, "区政府办": 1, "督查": 1, "工作人员": 1,
-			"本单位查阅": 3, "街道负责人": 3, "街道社区办": 3, "社区党组织书记": 29, "社区主任": 29, "居务监督委员会主任": 30, "业委会主任": 1, "网格员": 29, "代拟": 18,
+		require.Equal(t, map[string]int{
+			"部门负责人": 4, "部门经办人": 3, "准入办": 1, "联审成员": 4, "区政府办": 1, "督查": 1, "工作人员": 1, "本单位查阅": 3, "街道负责人": 3,
+			"街道社区办": 3, "社区党组织书记": 29, "社区主任": 29, "居务监督委员会主任": 30, "业委会主任": 1, "网格员": 29, "代拟": 18,
 		}, roles, name)
 	}
 	r, posts := importFile(t, newDistrict("青岚区"), "staff-as-written.xlsx")
-	require.Subset(t, posts, []string{"zhangwei 区财政局 联审成员", "zhangwei2 区住建局 部门经办人", "yuanlixin 东湖街道 街道社区办",
-		"huxiuying 东湖街道/新华社区 社区主任", "liuxiaodong 西岭街道/新华社区 社区主任", "zengzhiqiang 西岭街道/松林社区 代拟"})
+	require.Subset(t, posts, []string{
+		"zhangwei 区财政局 联审成员", "zhangwei2 区住建局 部门经办人", "yuanlixin 东湖街道 街道社区办", "huxiuying 东湖街道/新华社区 社区主任",
+		"liuxiaodong 西岭街道/新华社区 社区主任", "zengzhiqiang 西岭街道/松林社区 代拟",
+	})
 	require.Equal(t, []table.Excluded{{Sheet: "街道社区", Row: 55, Name: "空缺", Why: "空缺，不建账号"}}, r.Left)
-	require.Equal(t, []string{"QL-B01", "QL-01", "QL-01-01"}, []string{r.Units[0].Code, r.Units[6].Code, r.Units[7].Code})
+	require.Equal(t, []string{"QL-B01", "QL-01", "QL-01-01"}, []string{
+		r.Units[0].Code, r.Units[6].Code, r.Units[7].Code,
+	})
 }
 
 func TestThePreviewShowsEachPostAndOffersToChangeAGuess(t *testing.T) {
@@ -148,8 +171,13 @@ func TestThePreviewShowsEachPostAndOffersToChangeAGuess(t *testing.T) {
 		got = append(got, fmt.Sprint(row.State, row.Result))
 	}
 	require.Len(t, r.Grid.Sheets[1].Rows[52].Questions, 1, "a guessed post can be changed in its row")
-	require.Equal(t, []string{"left[空缺，不建账号]", "good[副主任（代拟） 新账号 zengzhiqiang]", "good[居务监督委员会主任 新账号 xuyuzhen]",
-		"good[网格员 新账号 xutingting]", "good[社区党组织书记 社区主任 新账号 linhaiyan]"}, got)
+	require.Equal(t, []string{
+		"left[空缺，不建账号]",
+		"good[副主任（代拟） 新账号 zengzhiqiang]",
+		"good[居务监督委员会主任 新账号 xuyuzhen]",
+		"good[网格员 新账号 xutingting]",
+		"good[社区党组织书记 社区主任 新账号 linhaiyan]",
+	}, got)
 }
 
 func TestOrdinaryTablesOfAStreet(t *testing.T) {
@@ -160,12 +188,39 @@ func TestOrdinaryTablesOfAStreet(t *testing.T) {
 		count          int
 		posts          []string
 	}{
-		"workers.xlsx": {inNew: nil, inKnown: []string{"就是已有的"}, count: 18, posts: []string{"huchao" + here + "社区党组织书记", "huchao" + here + "社区主任", "zhouchao" + here + "代拟"}},
-		"directory.xlsx": {inNew: nil, inKnown: nil, count: 9, posts: []string{"huchao 望潮街道 本单位查阅", "liuxia 望潮街道 街道社区办", "wuchao 望潮街道 本单位查阅",
-			"yanggang 望潮街道 代拟", "wangchao 望潮街道 本单位查阅"}},
-		"committees.xlsx":    {inNew: []string{"一个新街道"}, inKnown: nil, count: 14, posts: []string{"huchao" + here + "社区党组织书记", "huchao" + here + "社区主任"}},
-		"with-accounts.xlsx": {inNew: []string{"一个新街道"}, inKnown: nil, count: 8, posts: []string{"user0" + here + "社区主任"}},
-		"wecom-export.xlsx":  {inNew: nil, inKnown: nil, count: 8, posts: []string{"shili0" + here + "网格员", "shili4 望潮街道/灯塔社区 社区主任"}},
+		"workers.xlsx": {
+			inNew:   nil,
+			inKnown: []string{"就是已有的"},
+			count:   18,
+			posts:   []string{"huchao" + here + "社区党组织书记", "huchao" + here + "社区主任", "zhouchao" + here + "代拟"},
+		},
+		"directory.xlsx": {
+			inNew:   nil,
+			inKnown: nil,
+			count:   9,
+			posts: []string{
+				"huchao 望潮街道 本单位查阅", "liuxia 望潮街道 街道社区办", "wuchao 望潮街道 本单位查阅", "yanggang 望潮街道 代拟",
+				"wangchao 望潮街道 本单位查阅",
+			},
+		},
+		"committees.xlsx": {
+			inNew:   []string{"一个新街道"},
+			inKnown: nil,
+			count:   14,
+			posts:   []string{"huchao" + here + "社区党组织书记", "huchao" + here + "社区主任"},
+		},
+		"with-accounts.xlsx": {
+			inNew:   []string{"一个新街道"},
+			inKnown: nil,
+			count:   8,
+			posts:   []string{"user0" + here + "社区主任"},
+		},
+		"wecom-export.xlsx": {
+			inNew:   nil,
+			inKnown: nil,
+			count:   8,
+			posts:   []string{"shili0" + here + "网格员", "shili4 望潮街道/灯塔社区 社区主任"},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -181,7 +236,9 @@ func TestOrdinaryTablesOfAStreet(t *testing.T) {
 
 func TestUnitsAsOfficesWriteThem(t *testing.T) {
 	t.Parallel()
-	want := []string{"chenyi 东湖街道 街道负责人", "liner 东湖街道/新华社区 社区主任", "zhousan 东湖街道/新华社区 网格员", "wusi 石门镇 街道负责人", "hewu 石门镇/新华社区 社区主任"}
+	want := []string{
+		"chenyi 东湖街道 街道负责人", "liner 东湖街道/新华社区 社区主任", "zhousan 东湖街道/新华社区 网格员", "wusi 石门镇 街道负责人", "hewu 石门镇/新华社区 社区主任",
+	}
 	for form, text := range map[string]string{
 		"two columns":     "乡镇（街道）,村（社区）,姓名,职务|东湖街道,,陈一,主任|东湖街道,新华社区,林二,主任|东湖街道,新华社区,周三,网格员|石门镇,镇机关,吴四,镇长|石门镇,新华社区,何五,主任",
 		"written once":    "街道,社区,姓名,职务|东湖街道,,陈一,办事处主任|,新华社区,林二,主任|,,周三,网格员|石门镇,,吴四,镇长|,新华社区,何五,主任",
@@ -197,7 +254,8 @@ func TestUnitsAsOfficesWriteThem(t *testing.T) {
 		t.Run(form, func(t *testing.T) {
 			t.Parallel()
 			require.Equal(t, want, importText(t, newDistrict("青岚区"), text))
-			require.Equal(t, want, importText(t, newDistrict("青岚区", []string{"东湖街道", "新华社区"}, []string{"石门镇", "新华社区"}), text))
+			require.Equal(t, want,
+				importText(t, newDistrict("青岚区", []string{"东湖街道", "新华社区"}, []string{"石门镇", "新华社区"}), text))
 		})
 	}
 }
@@ -224,7 +282,8 @@ func TestASheetOrATitleNamesTheStreet(t *testing.T) {
 		require.Equal(t, []string{want}, importText(t, newDistrict("青岚区"), text), text)
 	}
 	for _, title := range []string{"青岚区街道、社区人员名单", "全区各街道人员名单", "青岚区乡镇街道人员名单", "社区和街道人员名单", "填表单位：东湖街道"} {
-		require.Equal(t, []string{"liner 待定街道/新华社区 社区主任"}, importText(t, newDistrict("青岚区"), title+"|社区,姓名,职务|新华社区,林二,主任", "一个新街道"), title)
+		require.Equal(t, []string{"liner 待定街道/新华社区 社区主任"},
+			importText(t, newDistrict("青岚区"), title+"|社区,姓名,职务|新华社区,林二,主任", "一个新街道"), title)
 	}
 }
 
@@ -242,19 +301,27 @@ func TestWhatATableDoesNotSayOfAUnitIsAsked(t *testing.T) {
 		{"海潮区/东湖街道,陈一,主任|东湖街道,林二,主任", "不导入", "liner 东湖街道 街道负责人"},
 		{"海潮区/东湖街道,陈一,主任", "就是青岚区", "chenyi 东湖街道 街道负责人"},
 	} {
-		require.Equal(t, c.want, strings.Join(importText(t, k, "单位,姓名,职务|"+c.rows, strings.Fields(c.answers)...), "|"), c.rows)
+		require.Equal(t, c.want,
+			strings.Join(importText(t, k, "单位,姓名,职务|"+c.rows, strings.Fields(c.answers)...), "|"), c.rows)
 	}
 	require.Equal(t, []string{"chenyi 西岭街道/松林社区 网格员"}, importText(t, k, "社区,姓名,电话|松林社区,陈一,13900000001", "就是内置岗位「网格员」"))
 }
 
 func TestAColumnForEachTitleGivesARowForEachName(t *testing.T) {
 	t.Parallel()
-	book, err := table.Workbook("人员", []table.Sheet{{Name: "东湖街道", Heads: []any{"社区", "书记", "电话", "主任姓名", "主任电话"},
-		Rows: [][]any{{"新华社区", "陈一", 13900000001, "林二", 13900000002}, {"柳岸社区", "", "", "周三", 13900000003}}}})
+	book, err := table.Workbook("人员", []table.Sheet{{
+		Name:  "东湖街道",
+		Heads: []any{"社区", "书记", "电话", "主任姓名", "主任电话"},
+		Rows:  [][]any{{"新华社区", "陈一", 13900000001, "林二", 13900000002}, {"柳岸社区", "", "", "周三", 13900000003}},
+	}})
 	require.NoError(t, err)
 	r, posts := importTwice(t, newDistrict("青岚区"), "人员.xlsx", book)
 	require.Equal(t, []string{"chenyi 东湖街道/新华社区 社区党组织书记", "liner 东湖街道/新华社区 社区主任", "zhousan 东湖街道/柳岸社区 社区主任"}, posts)
-	require.Equal(t, map[string]record.Contact{"chenyi": {Phone: "13900000001"}, "liner": {Phone: "13900000002"}, "zhousan": {Phone: "13900000003"}}, r.Contacts)
+	require.Equal(t, map[string]record.Contact{
+		"chenyi":  {Phone: "13900000001"},
+		"liner":   {Phone: "13900000002"},
+		"zhousan": {Phone: "13900000003"},
+	}, r.Contacts)
 	require.Equal(t, []string{"chenyi 区文旅局 部门负责人", "liner 区文旅局 部门经办人"},
 		importText(t, newDistrict("青岚区"), "单位,负责人,联系电话,联络员,联系电话|区文旅局,陈一,13900000001,林二,13900000002"))
 }

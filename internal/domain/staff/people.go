@@ -31,8 +31,8 @@ func readVacancy(text string) string {
 	return ""
 }
 
-// findOrAddPerson sets row.user to the account of the row's person, which it adds to the report if it is new. It returns false for a row
-// without a person, and for one that it has rejected or left out.
+// findOrAddPerson sets row.user to the account of the row's person, which it adds to the report if it is new. It
+// returns false for a row without a person, and for one that it has rejected or left out.
 func (r *reader) findOrAddPerson(row *placedRow) bool {
 	row.SetText(personName, removePadding(row.Cell(personName).Text))
 	name, written := row.Cell(personName).Text, strings.ToLower(codeText(row.Cell(personLogin)))
@@ -83,8 +83,9 @@ func (r *reader) findOrAddPerson(row *placedRow) bool {
 	return false
 }
 
-// findAccount returns the login of the person in a row without one, or "" if the person is new. It is the namesake with the row's phone,
-// or else one with a post in the row's unit, or else one whose first appointment still awaits approval. A name alone is no match.
+// findAccount returns the login of the person in a row without one, or "" if the person is new. It is the namesake with
+// the row's phone, or else one with a post in the row's unit, or else one whose first appointment still awaits
+// approval. A name alone is no match.
 func (r *reader) findAccount(row *placedRow) string {
 	name, phone := identity.FoldName(row.Text(personName)), firstMobile(row.Row)
 	var inUnit, withoutPost string
@@ -97,20 +98,22 @@ func (r *reader) findAccount(row *placedRow) string {
 			return login
 		case phone != "" && known != "" && slices.Contains(r.phonesByName[name], known):
 			// The table lists this namesake in another row, with the other number.
-		case r.rowUnits[personUnit{login, row.unit.Code}] || slices.ContainsFunc(u.Posts, func(p record.Post) bool { return p.Unit == row.unit.Code }):
+		case r.rowUnits[personUnit{login, row.unit.Code}] ||
+			slices.ContainsFunc(u.Posts, func(p record.Post) bool { return p.Unit == row.unit.Code }):
 			if inUnit == "" || r.known.Users[inUnit].Disabled {
 				inUnit = login
 			}
-		case isOld && len(u.Posts) == 0 && u.PasswordGiven && strings.TrimRight(login, "0123456789") == spellName(u.Name):
+		case isOld && len(u.Posts) == 0 && u.PasswordGiven &&
+			strings.TrimRight(login, "0123456789") == spellName(u.Name):
 			withoutPost = cmp.Or(withoutPost, login)
 		}
 	}
 	return cmp.Or(inUnit, withoutPost)
 }
 
-// askAboutNamesake marks a row whose person has the name of an account, unless their phones differ. It returns that account's login if
-// the user says that they are one person, and otherwise "". An administrator has set up his account before any table, so
-// the only person of his name is taken to be him.
+// askAboutNamesake marks a row whose person has the name of an account, unless their phones differ. It returns that
+// account's login if the user says that they are one person, and otherwise "". An administrator has set up his account
+// before any table, so the only person of his name is taken to be him.
 func (r *reader) askAboutNamesake(row *placedRow) string {
 	name := row.Text(personName)
 	namesakes := r.loginsByName[identity.FoldName(name)]
@@ -122,9 +125,14 @@ func (r *reader) askAboutNamesake(row *placedRow) string {
 	if len(namesakes) == 1 && r.onlyAdministers(login) && r.isOnePerson(row) {
 		assumed = same
 	}
-	answer, _ := r.table.AskAbout(row.Row, table.Question{Row: row.Number, Column: r.table.Head(personName), Default: assumed,
-		About: "namesake\n" + login + "\n" + row.unit.Code, Text: "还有一位" + name + "（" + login + "），是同一个人吗？",
-		Choices: []table.Choice{{Value: other, Label: "不是，另建账号"}, {Value: same, Label: "是，就用账号 " + login}}})
+	answer, _ := r.table.AskAbout(row.Row, table.Question{
+		Row:     row.Number,
+		Column:  r.table.Head(personName),
+		Default: assumed,
+		About:   "namesake\n" + login + "\n" + row.unit.Code,
+		Text:    "还有一位" + name + "（" + login + "），是同一个人吗？",
+		Choices: []table.Choice{{Value: other, Label: "不是，另建账号"}, {Value: same, Label: "是，就用账号 " + login}},
+	})
 	if answer != same {
 		return ""
 	}
@@ -149,7 +157,9 @@ func (r *reader) isOnePerson(row *placedRow) bool {
 }
 
 func nameSameUnit(a, b *table.Row) bool {
-	return !slices.ContainsFunc([]int{unitName, unitStreet, unitCommunity}, func(c int) bool { return a.Text(c) != b.Text(c) })
+	return !slices.ContainsFunc([]int{unitName, unitStreet, unitCommunity}, func(c int) bool {
+		return a.Text(c) != b.Text(c)
+	})
 }
 
 // paddedName is a short Chinese name with spaces that align it with longer ones.
@@ -171,7 +181,8 @@ func (r *reader) phoneOf(login string) string {
 // personUnit says that a row of the table puts an account in a unit.
 type personUnit struct{ login, unit string }
 
-// addAccount adds the account of a row's person to the report, and returns its login: written, or else the first free one that spells the name.
+// addAccount adds the account of a row's person to the report, and returns its login: written, or else the first free
+// one that spells the name.
 func (r *reader) addAccount(row *placedRow, written string) string {
 	name, login := row.Cell(personName).Text, written
 	for n := 1; login == ""; n++ {
@@ -192,12 +203,13 @@ func (r *reader) addAccount(row *placedRow, written string) string {
 
 // surnames are read otherwise than the same characters in other words.
 var surnames = map[string]string{
-	"曾": "zeng", "单": "shan", "解": "xie", "仇": "qiu", "区": "ou", "朴": "piao", "查": "zha", "乐": "yue", "覃": "qin", "翟": "zhai", "盖": "ge",
-	"缪": "miao", "种": "chong", "召": "shao", "折": "she", "秘": "bi", "繁": "po", "员": "yun", "隗": "wei", "沈": "shen", "尉迟": "yuchi", "长孙": "zhangsun",
+	"曾": "zeng", "单": "shan", "解": "xie", "仇": "qiu", "区": "ou", "朴": "piao", "查": "zha", "乐": "yue",
+	"覃": "qin", "翟": "zhai", "盖": "ge", "缪": "miao", "种": "chong", "召": "shao", "折": "she", "秘": "bi",
+	"繁": "po", "员": "yun", "隗": "wei", "沈": "shen", "尉迟": "yuchi", "长孙": "zhangsun",
 }
 
-// spellName returns a name in pinyin without tones, as a login: 曾志强 is zengzhiqiang. A login appears in every record and is never
-// erased, so it is not made from the phone number, which is stored encrypted and shown to few.
+// spellName returns a name in pinyin without tones, as a login: 曾志强 is zengzhiqiang. A login appears in every record
+// and is never erased, so it is not made from the phone number, which is stored encrypted and shown to few.
 func spellName(name string) string {
 	name, spelled := identity.FoldName(name), ""
 	for surname, reading := range surnames {
@@ -205,7 +217,9 @@ func spellName(name string) string {
 			name, spelled = given, reading
 		}
 	}
-	spelled += strings.Join(pinyin.LazyPinyin(name, pinyin.Args{Fallback: func(c rune, _ pinyin.Args) []string { return []string{string(c)} }}), "")
+	spelled += strings.Join(pinyin.LazyPinyin(name, pinyin.Args{
+		Fallback: func(c rune, _ pinyin.Args) []string { return []string{string(c)} },
+	}), "")
 	spelled = strings.Map(func(c rune) rune {
 		if c > unicode.MaxASCII || !unicode.IsLetter(c) {
 			return -1

@@ -31,23 +31,27 @@ func (r *reader) readPlace(row *table.Row, titled place) place {
 	p, stated := place{column: unitName}, levels[row.Text(unitLevel)]
 	for _, column := range placeColumns {
 		names := r.splitPath(row.Cell(column))
-		if column == unitName && len(names) > 1 && row.Text(unitCode) != "" && stated != "" && row.Text(unitParent) != "" {
+		if column == unitName && len(names) > 1 && row.Text(unitCode) != "" && stated != "" &&
+			row.Text(unitParent) != "" {
 			names = []string{row.Text(unitName)} // a unit that is fully described keeps its name as written
 		}
 		if column == unitStreet && p.level == procedure.Street {
 			continue
 		}
 		for i, name := range names {
-			withinUnit := cmp.Or(p.level, titled.level) != "" && p.level != procedure.District && !endsWith(p.name, "政府", "区委", "县委")
+			withinUnit := cmp.Or(p.level, titled.level) != "" && p.level != procedure.District &&
+				!endsWith(p.name, "政府", "区委", "县委")
 			level := r.levelOf(name, withinUnit, column)
 			if column == unitName && len(names) == 1 && stated != "" {
 				level = stated
 			}
-			if level == "" && column == unitName && p.level == procedure.Street && isShortCommunityName(name) && !hasStreetTitle(row) {
+			if level == "" && column == unitName && p.level == procedure.Street && isShortCommunityName(name) &&
+				!hasStreetTitle(row) {
 				level = procedure.Community
 			}
 			// Beside a department or a street's own officer, a community is the one that the person looks after.
-			isSettled := p.column == unitName && (p.level == procedure.Department || (p.level == procedure.Street && hasStreetTitle(row)))
+			isSettled := p.column == unitName &&
+				(p.level == procedure.Department || (p.level == procedure.Street && hasStreetTitle(row)))
 			if isSettled && column != unitName && i == 0 {
 				level = ""
 			}
@@ -61,7 +65,8 @@ func (r *reader) readPlace(row *table.Row, titled place) place {
 func (p *place) descend(name string, level procedure.Level, column int) {
 	switch level {
 	case "":
-		if !groupName.MatchString(identity.FoldName(name)) && strings.ContainsFunc(name, func(c rune) bool { return unicode.Is(unicode.Han, c) }) {
+		if !groupName.MatchString(identity.FoldName(name)) &&
+			strings.ContainsFunc(name, func(c rune) bool { return unicode.Is(unicode.Han, c) }) {
 			p.office = name
 		}
 		return
@@ -90,7 +95,8 @@ func isShortCommunityName(name string) bool {
 	return len([]rune(name)) <= 4 && !officeName.MatchString(name) && !groupName.MatchString(name)
 }
 
-// splitPath returns the names in a cell, from the top down: 星梧区/望潮街道/潮声社区, or 望潮街道潮声社区. The name or code of a unit stays whole.
+// splitPath returns the names in a cell, from the top down: 星梧区/望潮街道/潮声社区, or 望潮街道潮声社区. The name or
+// code of a unit stays whole.
 func (r *reader) splitPath(c table.Cell) []string {
 	if u, isCode := r.known.Units[codeText(c)]; isCode {
 		return []string{u.Code}
@@ -100,7 +106,9 @@ func (r *reader) splitPath(c table.Cell) []string {
 	}
 	parts := pathSeparator.Split(secondPath.ReplaceAllString(c.Text, "$1"), -1)
 	isPath := strings.Contains(c.Text, "/") ||
-		slices.ContainsFunc(parts[:len(parts)-1], func(part string) bool { return r.levelOf(part, false, unitName) != "" })
+		slices.ContainsFunc(parts[:len(parts)-1], func(part string) bool {
+			return r.levelOf(part, false, unitName) != ""
+		})
 	if len(r.unitsNamed(c.Text)) > 0 || !isPath {
 		parts = []string{c.Text}
 	}
@@ -162,7 +170,8 @@ func (r *reader) levelOf(name string, withinUnit bool, column int) procedure.Lev
 	return ""
 }
 
-// readTitledPlace returns the unit that the nearest of a row's titles names, with the street and the district that any of them names.
+// readTitledPlace returns the unit that the nearest of a row's titles names, with the street and the district that
+// any of them names.
 func (r *reader) readTitledPlace(titles []string) (p place) {
 	for _, title := range titles {
 		title = strings.Join(strings.Fields(title), "")
@@ -189,10 +198,12 @@ func (r *reader) readTitledPlace(titles []string) (p place) {
 	return p
 }
 
-// findNameIn returns the longest name of a governed unit of a level that a text contains, or else the name that newName finds, or "".
+// findNameIn returns the longest name of a governed unit of a level that a text contains, or else the name that
+// newName finds, or "".
 func (r *reader) findNameIn(text string, level procedure.Level, newName *regexp.Regexp) (longest string) {
 	for key, units := range r.byKey {
-		if units[0].Level == level && strings.Contains(text, key) && cmp.Or(len(key)-len(longest), strings.Compare(key, longest)) > 0 {
+		if units[0].Level == level && strings.Contains(text, key) &&
+			cmp.Or(len(key)-len(longest), strings.Compare(key, longest)) > 0 {
 			longest = key
 		}
 	}
@@ -241,7 +252,8 @@ func cutUnit(text string) (unit, titles string) {
 	return "", text
 }
 
-// readPlaces returns the rows with their places. What a row leaves out is taken from its titles or from the rows above it.
+// readPlaces returns the rows with their places. What a row leaves out is taken from its titles or from
+// the rows above it.
 func (r *reader) readPlaces(rows []*table.Row) []*placedRow {
 	fillBlankPlaces(rows)
 	placed := make([]*placedRow, len(rows))
@@ -281,13 +293,16 @@ func (r *reader) readPlaces(rows []*table.Row) []*placedRow {
 	return placed
 }
 
-// mayLieIn reports whether a community may be taken to lie in the street above it: it is new, or only that street tells it from a namesake.
+// mayLieIn reports whether a community may be taken to lie in the street above it: it is new, or only that street tells
+// it from a namesake.
 func (r *reader) mayLieIn(community, street string) bool {
-	return len(r.unitsAlike(community)) == 0 || (!r.table.Has[unitCode] && len(r.findUnits(place{name: community, street: street}, "")) == 1)
+	return len(r.unitsAlike(community)) == 0 ||
+		(!r.table.Has[unitCode] && len(r.findUnits(place{name: community, street: street}, "")) == 1)
 }
 
-// fillBlankPlaces copies a street, a community or a department into the blank cells below it, if its column has each value only in the
-// first row of a run. A blank community stays blank under a new street, and beside a street's own officer.
+// fillBlankPlaces copies a street, a community or a department into the blank cells below it, if its column has
+// each value only in the first row of a run. A blank community stays blank under a new street, and beside a
+// street's own officer.
 func fillBlankPlaces(rows []*table.Row) {
 	changed := make([]bool, len(rows))
 	for _, column := range []int{unitStreet, unitName, unitCommunity, unitDivision, unitOffice} {
@@ -298,7 +313,8 @@ func fillBlankPlaces(rows []*table.Row) {
 		}
 		for i := 1; i < len(rows); i++ {
 			row, above := rows[i], rows[i-1]
-			isBlank := row.Cell(column).Text == "" && column != unitName && !(column == unitCommunity && hasStreetTitle(row))
+			isBlank := row.Cell(column).Text == "" && column != unitName &&
+				!(column == unitCommunity && hasStreetTitle(row))
 			if isBlank && !repeats && !changed[i] && slices.Equal(row.Titles, above.Titles) {
 				row.SetCell(column, above.Cell(column))
 			}

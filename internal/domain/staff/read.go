@@ -46,7 +46,8 @@ type reader struct {
 	mentions   map[personColumn]mention
 	phones     map[string]record.User // the first to whom the table gives each
 	workplaces map[string]string      // logins, by workplace account in lower case
-	// onlyContacts means that the table has contacts and no post: a person whose number is not known yet is no mistake in it.
+	// onlyContacts means that the table has contacts and no post: a person whose number is not known yet is
+	// no mistake in it.
 	onlyContacts bool
 
 	officeHeads map[unitOfficeKey]string // the logins that the table gives
@@ -71,8 +72,8 @@ type placedRow struct {
 	placements []record.Placement // of each title
 }
 
-// Read parses a staff table and reports the units, users, posts and contacts that importing it would add. It stores nothing.
-// answers resolve the questions of an earlier Report.
+// Read parses a staff table and reports the units, users, posts and contacts that importing it would add. It stores
+// nothing. answers resolve the questions of an earlier Report.
 func Read(ctx context.Context, name string, content []byte, answers map[string]string, known Known) (Report, error) {
 	t, err := table.Read(ctx, name, content, staffTableSpec(), answers)
 	if err != nil {
@@ -81,7 +82,8 @@ func Read(ctx context.Context, name string, content []byte, answers map[string]s
 	splitUnitsFromTitles(t)
 	r := newReader(t, known)
 	rows := slices.DeleteFunc(slices.Clone(t.Rows), (*table.Row).Rejected)
-	r.onlyContacts = slices.ContainsFunc(rows, hasContact) && !slices.ContainsFunc(rows, func(row *table.Row) bool { return row.Text(postRoles) != "" })
+	r.onlyContacts = slices.ContainsFunc(rows, hasContact) &&
+		!slices.ContainsFunc(rows, func(row *table.Row) bool { return row.Text(postRoles) != "" })
 	people := slices.DeleteFunc(r.placeRows(rows), func(row *placedRow) bool {
 		r.noteUnit(row)
 		if r.hasLeft(row) {
@@ -122,11 +124,25 @@ func Read(ctx context.Context, name string, content []byte, answers map[string]s
 
 // newReader indexes what is known, and the codes, logins and phones of the table.
 func newReader(t *table.Table, known Known) *reader {
-	r := &reader{known: known, before: known, table: t, districts: listDistrictNames(known),
-		byName: map[string][]record.Unit{}, byKey: map[string][]record.Unit{}, written: map[cellValue]bool{},
-		loginsByName: map[string][]string{}, phonesByName: map[string][]string{}, rowPhones: map[string]string{}, rowUnits: map[personUnit]bool{},
-		mentions: map[personColumn]mention{}, phones: map[string]record.User{}, workplaces: map[string]string{},
-		officeHeads: map[unitOfficeKey]string{}, loginsByPhone: map[string][]string{}, comparison: newComparison()}
+	r := &reader{
+		known:         known,
+		before:        known,
+		table:         t,
+		districts:     listDistrictNames(known),
+		byName:        map[string][]record.Unit{},
+		byKey:         map[string][]record.Unit{},
+		written:       map[cellValue]bool{},
+		loginsByName:  map[string][]string{},
+		phonesByName:  map[string][]string{},
+		rowPhones:     map[string]string{},
+		rowUnits:      map[personUnit]bool{},
+		mentions:      map[personColumn]mention{},
+		phones:        map[string]record.User{},
+		workplaces:    map[string]string{},
+		officeHeads:   map[unitOfficeKey]string{},
+		loginsByPhone: map[string][]string{},
+		comparison:    newComparison(),
+	}
 	r.known.Units, r.known.Users, r.known.Own = maps.Clone(known.Units), maps.Clone(known.Users), maps.Clone(known.Own)
 	for _, code := range slices.Sorted(maps.Keys(known.Units)) {
 		r.indexGovernedUnit(known.Units[code])
@@ -162,7 +178,8 @@ func (r *reader) givenAnswer(q table.Question) string {
 	return answer
 }
 
-// askAbout asks q, which concerns rows, and returns its answer or "". With a Default, the rows are doubtful until the user has answered.
+// askAbout asks q, which concerns rows, and returns its answer or "". With a Default, the rows are doubtful until the
+// user has answered.
 func (r *reader) askAbout(rows []*placedRow, q table.Question) (answer string) {
 	for _, row := range rows {
 		answer, _ = r.table.AskAbout(row.Row, q)
@@ -170,8 +187,8 @@ func (r *reader) askAbout(rows []*placedRow, q table.Question) (answer string) {
 	return answer
 }
 
-// readPosts adds the posts that a row's job titles give to the report and to r.known, or counts them in r.Same if the person has them. It
-// lists posts at a wrong level in r.Misplaced, and rejects the row for an invalid term or title.
+// readPosts adds the posts that a row's job titles give to the report and to r.known, or counts them in r.Same if the
+// person has them. It lists posts at a wrong level in r.Misplaced, and rejects the row for an invalid term or title.
 func (r *reader) readPosts(row *placedRow) {
 	splitTerm(row.Row)
 	from, to := cmp.Or(r.readTermDay(row.Row, postFrom), r.known.Today), r.readTermDay(row.Row, postTo)
@@ -182,7 +199,9 @@ func (r *reader) readPosts(row *placedRow) {
 	isHeld := func(p record.Post) bool {
 		return p.Unit == unit.Code && (p.To == "" || p.To >= max(from, r.known.Today))
 	}
-	kept := slices.DeleteFunc(slices.Clone(r.before.Users[u.ID].Posts), func(p record.Post) bool { return !isHeld(p) || r.isTakenOver(p) })
+	kept := slices.DeleteFunc(slices.Clone(r.before.Users[u.ID].Posts), func(p record.Post) bool {
+		return !isHeld(p) || r.isTakenOver(p)
+	})
 	for i, t := range row.titles {
 		placement := row.placements[i]
 		if t.isGuess && len(kept) > 0 {
@@ -191,7 +210,14 @@ func (r *reader) readPosts(row *placedRow) {
 			row.Result = append(row.Result, "已有岗位，不另加"+t.text)
 			continue
 		}
-		rows, why := r.postsForTitle(t, unit, record.Post{User: u.ID, Unit: unit.Code, UnitName: unit.Name, From: from, To: to, Placement: placement})
+		rows, why := r.postsForTitle(t, unit, record.Post{
+			User:      u.ID,
+			Unit:      unit.Code,
+			UnitName:  unit.Name,
+			From:      from,
+			To:        to,
+			Placement: placement,
+		})
 		held := slices.DeleteFunc(slices.Clone(u.Posts), func(p record.Post) bool {
 			return len(rows) == 0 || !isHeld(p) || appointmentOf(p).unitPost != appointmentOf(rows[0]).unitPost
 		})
@@ -224,7 +250,8 @@ func (r *reader) readPosts(row *placedRow) {
 	r.known.Users[u.ID] = u
 }
 
-// DescribePost returns the name of an appointment, given as one post for each role. That of a custom post is followed by its duties.
+// DescribePost returns the name of an appointment, given as one post for each role. That of a custom post is
+// followed by its duties.
 func DescribePost(posts []record.Post) string {
 	if posts[0].Custom == "" {
 		return posts[0].RoleName
@@ -243,8 +270,13 @@ func (r *reader) listMisplaced(row *placedRow, t *title, posts []record.Post) {
 	for _, p := range posts {
 		if why := vacancy.WhyMisplaced(p.Role, row.unit); why != "" {
 			row.Doubt(postRoles, "%s", why)
-			r.Misplaced = append(r.Misplaced,
-				table.BadLine{Sheet: row.Sheet, Row: row.Number, Column: r.table.Head(postRoles), Value: table.Shorten(t.text), Why: why})
+			r.Misplaced = append(r.Misplaced, table.BadLine{
+				Sheet:  row.Sheet,
+				Row:    row.Number,
+				Column: r.table.Head(postRoles),
+				Value:  table.Shorten(t.text),
+				Why:    why,
+			})
 		}
 	}
 }

@@ -7,8 +7,9 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// isOutdated reports whether a row would give somebody the post p in a community again, only because the table is older than its
-// end. Elections change such posts without a table. It asks the user, and notes that the successors are no departures.
+// isOutdated reports whether a row would give somebody the post p in a community again, only because the table is
+// older than its end. Elections change such posts without a table. It asks the user, and notes that the successors
+// are no departures.
 func (r *reader) isOutdated(row *placedRow, p record.Post) bool {
 	const keep, again = "keep", "again"
 	ended := r.findLastDay(p)
@@ -22,10 +23,15 @@ func (r *reader) isOutdated(row *placedRow, p record.Post) bool {
 	if extendsTerm := p.To != "" && len(successors) == 0; extendsTerm {
 		return false
 	}
-	q := table.Question{Row: row.Number, Column: r.table.Head(postRoles), Default: again,
+	q := table.Question{
+		Row:     row.Number,
+		Column:  r.table.Head(postRoles),
+		Default: again,
 		About:   "ended\n" + p.User + "\n" + p.Unit + "\n" + p.RoleName + "\n" + ended,
-		Text:    r.known.Users[p.User].Name + "任" + p.RoleName + "已经到 " + ended + " 为止。是表没有更新，还是重新任职？",
-		Choices: []table.Choice{{Value: keep, Label: "表没有更新，岗位照现在的"}, {Value: again, Label: "重新任职"}}}
+		Text: r.known.Users[p.User].Name + "任" + p.RoleName + "已经到 " + ended +
+			" 为止。是表没有更新，还是重新任职？",
+		Choices: []table.Choice{{Value: keep, Label: "表没有更新，岗位照现在的"}, {Value: again, Label: "重新任职"}},
+	}
 	if r.known.KeepsEnded {
 		q.Default = keep
 	}

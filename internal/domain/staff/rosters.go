@@ -14,7 +14,8 @@ type DistrictRoster struct {
 	Roster   *vacancy.Roster
 }
 
-// Rosters returns the roster of each district in which the report adds or ends something, as it would be after the import.
+// Rosters returns the roster of each district in which the report adds or ends something, as it would be
+// after the import.
 func (r Report) Rosters(known Known) []DistrictRoster {
 	units, districts := maps.Clone(known.Units), map[string]bool{}
 	for _, u := range r.Units {

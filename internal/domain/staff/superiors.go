@@ -13,8 +13,8 @@ import (
 // noSuperior stands in a column of superiors and names nobody.
 var noSuperior = whole(`[-—–/\\]*|无|暂无|本人|空缺|待定`)
 
-// readSuperiors sets the superior of each row, unless he would close a cycle. It runs when all people and offices are known,
-// because a superior may be listed below those whom he leads.
+// readSuperiors sets the superior of each row, unless he would close a cycle. It runs when all people and offices are
+// known, because a superior may be listed below those whom he leads.
 func (r *reader) readSuperiors(rows []*placedRow) {
 	given := map[personUnit]string{}
 	for _, row := range rows {
@@ -33,9 +33,12 @@ func (r *reader) readSuperiors(rows []*placedRow) {
 	}
 }
 
-// findRowInCycle returns the first row whose given superior closes a cycle with the stored ones and the rows above it, or nil.
+// findRowInCycle returns the first row whose given superior closes a cycle with the stored ones and the rows
+// above it, or nil.
 func (r *reader) findRowInCycle(rows []*placedRow, given map[personUnit]string) *placedRow {
-	ranks := slices.DeleteFunc(r.before.Ranks(), func(p record.Post) bool { return p.Superior == "" || given[personUnit{p.User, p.Unit}] != "" })
+	ranks := slices.DeleteFunc(r.before.Ranks(), func(p record.Post) bool {
+		return p.Superior == "" || given[personUnit{p.User, p.Unit}] != ""
+	})
 	for _, row := range rows {
 		superior := given[personUnit{row.user, row.unit.Code}]
 		if superior != "" && ranks.IsAbove(row.user, superior) {
@@ -46,18 +49,20 @@ func (r *reader) findRowInCycle(rows []*placedRow, given map[personUnit]string) 
 	return nil
 }
 
-// readSuperior returns the login of a row's superior, or "". The direct superior holds, unless he heads the row's office
-// and the row names a 分管领导 too: the office already leads to the former.
+// readSuperior returns the login of a row's superior, or "". The direct superior holds, unless he heads the row's
+// office and the row names a 分管领导 too: the office already leads to the former.
 func (r *reader) readSuperior(row *placedRow) string {
 	direct, leader := r.findSuperior(row, postSuperior), r.findSuperior(row, postLeader)
-	if slices.ContainsFunc(row.placements, func(p record.Placement) bool { return r.officeHead(row.unit.Code, p.Office) == direct }) {
+	if slices.ContainsFunc(row.placements, func(p record.Placement) bool {
+		return r.officeHead(row.unit.Code, p.Office) == direct
+	}) {
 		return cmp.Or(leader, direct)
 	}
 	return cmp.Or(direct, leader)
 }
 
-// findSuperior returns the login of the person whom a cell names, or "". It looks in the row's unit, then in the one above.
-// A merged cell often covers the leader's own row, which names nobody.
+// findSuperior returns the login of the person whom a cell names, or "". It looks in the row's unit, then in the one
+// above. A merged cell often covers the leader's own row, which names nobody.
 func (r *reader) findSuperior(row *placedRow, column int) string {
 	text := identity.FoldName(row.Text(column))
 	if noSuperior.MatchString(text) {
@@ -65,18 +70,22 @@ func (r *reader) findSuperior(row *placedRow, column int) string {
 	}
 	named := r.findNamedIn(text)
 	for _, unit := range []string{row.unit.Code, row.unit.Parent} {
-		near := slices.DeleteFunc(slices.Clone(named), func(login string) bool { return !r.worksIn[personUnit{login, unit}] })
+		near := slices.DeleteFunc(slices.Clone(named), func(login string) bool {
+			return !r.worksIn[personUnit{login, unit}]
+		})
 		switch {
 		case slices.Equal(near, []string{row.user}):
 			return ""
 		case len(near) == 1:
 			return near[0]
 		case len(near) > 1:
-			row.Doubt(column, "有不止一位「%s」，这一格没有读。请改写账号：%s", table.Shorten(row.Text(column)), strings.Join(near, "、"))
+			row.Doubt(column, "有不止一位「%s」，这一格没有读。请改写账号：%s",
+				table.Shorten(row.Text(column)), strings.Join(near, "、"))
 			return ""
 		}
 	}
-	row.Doubt(column, "本单位和上级单位都没有「%s」，这一格没有读。请写姓名；没有上级的，由单位负责人审批", table.Shorten(row.Text(column)))
+	row.Doubt(column, "本单位和上级单位都没有「%s」，这一格没有读。请写姓名；没有上级的，由单位负责人审批",
+		table.Shorten(row.Text(column)))
 	return ""
 }
 

@@ -96,8 +96,10 @@ func TestAnImportedPostHasTheLevelOfItsHolders(t *testing.T) {
 	for _, c := range append(first.Custom, later.Custom...) {
 		got = append(got, fmt.Sprint(c.Title, " ", c.Role))
 	}
-	require.Equal(t, []string{"分管领导 own.street.分管领导", "街道会计 own.street.会计", "社区会计 own.community.会计",
-		"副局长 own.department.副局长", "社区分管领导 own.community.分管领导"}, got)
+	require.Equal(t, []string{
+		"分管领导 own.street.分管领导", "街道会计 own.street.会计", "社区会计 own.community.会计", "副局长 own.department.副局长",
+		"社区分管领导 own.community.分管领导",
+	}, got)
 }
 
 func describeDepartures(r Report) (all []string) {
@@ -130,7 +132,9 @@ func TestOnlyWhatATableContradictsIsADeparture(t *testing.T) {
 	t.Parallel()
 	const head = "单位,姓名,职务|"
 	k := afterImport(eastLake(), readText(t, eastLake(), head+"东湖街道,陈一,主任|东湖街道,林二,法律顾问|新华社区,周三,主任|新华社区,吴四,网格员、监票人"))
-	k = afterImport(k, Report{Staffing: record.Staffing{Posts: []record.Post{{User: "chenyi", Unit: "S0", Role: procedure.Auditor}}}})
+	k = afterImport(k, Report{
+		Staffing: record.Staffing{Posts: []record.Post{{User: "chenyi", Unit: "S0", Role: procedure.Auditor}}},
+	})
 	for rows, want := range map[string][]string{
 		"新华社区,周三,主任|新华社区,吴四,网格员":    nil,
 		"新华社区,周三,主任|新华社区,吴四,":       nil,
@@ -151,7 +155,11 @@ func TestWhoHasLeftGetsNoPost(t *testing.T) {
 func TestTheAdministratorGetsNoSecondAccount(t *testing.T) {
 	t.Parallel()
 	k := eastLake()
-	k.Users["admin"] = record.User{ID: "admin", Name: "陈一", Posts: []record.Post{{User: "admin", Unit: "QL", Role: procedure.Admin}}}
+	k.Users["admin"] = record.User{
+		ID:    "admin",
+		Name:  "陈一",
+		Posts: []record.Post{{User: "admin", Unit: "QL", Role: procedure.Admin}},
+	}
 	k.Own["admin"] = true
 	r := readText(t, k, "单位,姓名,职务,手机|东湖街道,陈一,科员,13900000001")
 	require.Empty(t, r.Users)

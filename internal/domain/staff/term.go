@@ -10,8 +10,8 @@ import (
 // termPattern has two days or months in one text: 2026.1-2027.12.
 var termPattern = regexp.MustCompile(`^([0-9]{4}.*?)\s*(?:[-~—–至到]+\s*([0-9]{4}.*)|[-~—–]*至?今)$`)
 
-// splitTerm moves a term of office written in one cell, such as 2026.1-2027.12, into the row's from and to cells. It rejects an
-// unreadable term.
+// splitTerm moves a term of office written in one cell, such as 2026.1-2027.12, into the row's from and to cells. It
+// rejects an unreadable term.
 func splitTerm(row *table.Row) {
 	text := row.Text(postTerm)
 	switch m := termPattern.FindStringSubmatch(text); {
@@ -25,9 +25,9 @@ func splitTerm(row *table.Row) {
 	}
 }
 
-// readTermDay rewrites a term's start or end cell as a date and returns it, or "" if the cell is empty or open-ended. A month means its
-// first day in the start column and its last day in the end column. An unreadable cell gives "", and rejects the row
-// unless it is a start in an earlier year.
+// readTermDay rewrites a term's start or end cell as a date and returns it, or "" if the cell is empty or open-ended. A
+// month means its first day in the start column and its last day in the end column. An unreadable cell gives "", and
+// rejects the row unless it is a start in an earlier year.
 func (r *reader) readTermDay(row *table.Row, column int) string {
 	if text := row.Cell(column).Text; text == "" || (column == postTo && (text == "长期" || text == "至今")) {
 		return ""

@@ -14,14 +14,16 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// The meaning of a job title is one of these prefixes, followed by a role or a title. It is the value of the answer to the title's question.
+// The meaning of a job title is one of these prefixes, followed by a role or a title. It is the value of the answer to
+// the title's question.
 const (
 	asBuiltIn = "is:"   // it is a built-in post
 	asCustom  = "same:" // it is an existing custom post
 	asNew     = "new:"  // it is a new custom post with this duty, or with none
 )
 
-// title is a job title at one level, with the rows that have it. 主任 of a community and 主任 of a street are two titles.
+// title is a job title at one level, with the rows that have it. 主任 of a community and 主任 of a
+// street are two titles.
 type title struct {
 	text    string // with its office where that matters: 财政所主任
 	written string // as in the cell
@@ -33,8 +35,8 @@ type title struct {
 	isGuess bool   // the meaning is neither a usual one nor the administrator's answer
 }
 
-// interpretTitles sets the titles of each row. One that is not the name of a post gets a question that is answered in advance with its
-// usual meaning, or else with a post that cannot decide cases.
+// interpretTitles sets the titles of each row. One that is not the name of a post gets a question that is answered in
+// advance with its usual meaning, or else with a post that cannot decide cases.
 func (r *reader) interpretTitles(rows []*placedRow) {
 	var unknown []*title
 	byKey := map[string]*title{}
@@ -61,8 +63,8 @@ func (r *reader) interpretTitles(rows []*placedRow) {
 	}
 }
 
-// markRivalHeads marks the rows in which several people head one street under the same title. They are more likely the heads of its
-// communities, whose column has not been read.
+// markRivalHeads marks the rows in which several people head one street under the same title. They are more likely the
+// heads of its communities, whose column has not been read.
 func markRivalHeads(t *title) {
 	if t.meaning != asBuiltIn+string(procedure.StreetHead) || strings.Contains(t.text, "副") {
 		return
@@ -73,12 +75,15 @@ func markRivalHeads(t *title) {
 	}
 	for _, row := range t.rows {
 		if n := len(people[row.unit.Code]); n > 1 {
-			row.Doubt(postRoles, "%s有 %d 位%s，都会成为街道负责人。是社区或者村的%[3]s的，请把写着社区的那一列改成“社区”", row.unit.Name, n, t.text)
+			row.Doubt(postRoles,
+				"%s有 %d 位%s，都会成为街道负责人。是社区或者村的%[3]s的，请把写着社区的那一列改成“社区”",
+				row.unit.Name, n, t.text)
 		}
 	}
 }
 
-// splitTitles returns the job titles of a row. In a table without titles, a new person has the empty one, which is asked about.
+// splitTitles returns the job titles of a row. In a table without titles, a new person has the empty one,
+// which is asked about.
 func (r *reader) splitTitles(row *placedRow) (titles []string) {
 	if _, isOld := r.before.Users[row.user]; !r.table.Has[postRoles] && !isOld {
 		return []string{""}
@@ -103,7 +108,8 @@ var headOrDeputy = whole(`副?(主任|书记|(主要|单位)?负责人|科长|�
 // governmentOffice is the unitKey of the department whose head is the post procedure.GovernmentOffice.
 var governmentOffice = regexp.MustCompile(`^县?政府办$`)
 
-// readTitle returns a row's title. Its meaning is set if it is the name of a built-in or custom post, or cannot be the name of any.
+// readTitle returns a row's title. Its meaning is set if it is the name of a built-in or custom post, or cannot
+// be the name of any.
 func (r *reader) readTitle(written string, row *placedRow) *title {
 	t := &title{text: written, written: written, level: row.unit.Level}
 	if short, found := strings.CutPrefix(written, row.unit.Plain().Name); found && short != "" {
@@ -134,14 +140,16 @@ func (r *reader) readTitle(written string, row *placedRow) *title {
 // findCustomPost returns the custom post of a title that applies to a unit. The one defined nearest to the unit wins.
 func (r *reader) findCustomPost(title string, unit record.Unit) (found record.CustomPost, ok bool) {
 	for _, c := range slices.Concat(r.known.Custom, r.Custom) {
-		if c.AppliesTo(unit) && identity.SameName(c.Title, title) && (!ok || len(r.known.Units[c.Owner].Path) > len(r.known.Units[found.Owner].Path)) {
+		if c.AppliesTo(unit) && identity.SameName(c.Title, title) &&
+			(!ok || len(r.known.Units[c.Owner].Path) > len(r.known.Units[found.Owner].Path)) {
 			found, ok = c, true
 		}
 	}
 	return found, ok
 }
 
-// suggestMeaning returns the meaning that a title has unless the administrator chooses another, and whether that is only a guess.
+// suggestMeaning returns the meaning that a title has unless the administrator chooses another, and whether
+// that is only a guess.
 func suggestMeaning(t *title) (meaning string, isGuess bool) {
 	text := identity.FoldName(t.text)
 	if role, found := findBuiltInRole(text); found && !slices.Contains(procedure.SeparatedRoles(), role) {
@@ -156,7 +164,8 @@ func suggestMeaning(t *title) (meaning string, isGuess bool) {
 	return asNew + string(guessDuty(text, t.level)), true
 }
 
-// askTitle asks what a title means, and sets its meaning and name. atSeveralLevels means that the table has it at another level too.
+// askTitle asks what a title means, and sets its meaning and name. atSeveralLevels means that the table has it at
+// another level too.
 func (r *reader) askTitle(t *title, atSeveralLevels bool) {
 	suggested, isGuess := suggestMeaning(t)
 	q := r.titleQuestion(t, suggested)
@@ -174,8 +183,12 @@ func (r *reader) askTitle(t *title, atSeveralLevels bool) {
 	q.Default = suggested
 	t.name = t.text
 	t.isGuess = isGuess && !answered
-	grantsReading := suggested == asBuiltIn+string(procedure.GovernmentOffice) && !r.holdAlready(t.rows, procedure.GovernmentOffice)
-	mayLead := notHeld.MatchString(t.text) || districtLeader.MatchString(t.text) || unitLeader.MatchString(t.text) || strings.Contains(t.text, "负责")
+	grantsReading := suggested == asBuiltIn+string(procedure.GovernmentOffice) &&
+		!r.holdAlready(t.rows, procedure.GovernmentOffice)
+	mayLead := notHeld.MatchString(t.text) ||
+		districtLeader.MatchString(t.text) ||
+		unitLeader.MatchString(t.text) ||
+		strings.Contains(t.text, "负责")
 	switch {
 	case suggested == asNew && mayLead, grantsReading: // a leader with nothing to do, or all cases to read
 		t.meaning = r.askAbout(t.rows, q)
@@ -186,8 +199,11 @@ func (r *reader) askTitle(t *title, atSeveralLevels bool) {
 	default:
 		t.meaning, _ = r.table.Ask(q)
 	}
-	// A custom post is found by its name at every level, so a name that means something else at another level must say its own.
-	isSynonym := slices.ContainsFunc(synonyms, func(s synonym) bool { return s.pattern.MatchString(identity.FoldName(t.text)) })
+	// A custom post is found by its name at every level, so a name that means something else at another level
+	// must say its own.
+	isSynonym := slices.ContainsFunc(synonyms, func(s synonym) bool {
+		return s.pattern.MatchString(identity.FoldName(t.text))
+	})
 	_, isTaken := r.findCustomPost(t.text, t.rows[0].unit)
 	if atSeveralLevels || isTaken || (t.isGuess && isSynonym) {
 		t.name = levelName(t.level) + t.text
@@ -200,7 +216,9 @@ func (r *reader) askTitle(t *title, atSeveralLevels bool) {
 // holdAlready reports whether the people of all rows have a role in their units before the import.
 func (r *reader) holdAlready(rows []*placedRow, role procedure.Role) bool {
 	for _, row := range rows {
-		isHeld := func(p record.Post) bool { return p.Unit == row.unit.Code && p.Role == role && !p.Ended(r.known.Today) }
+		isHeld := func(p record.Post) bool {
+			return p.Unit == row.unit.Code && p.Role == role && !p.Ended(r.known.Today)
+		}
 		if !slices.ContainsFunc(r.before.Users[row.user].Posts, isHeld) {
 			return false
 		}
@@ -208,8 +226,8 @@ func (r *reader) holdAlready(rows []*placedRow, role procedure.Role) bool {
 	return true
 }
 
-// answerForAllLevels returns the answer that came for a title as it is written, without a level or an office, or "". Clients of
-// earlier releases send such answers.
+// answerForAllLevels returns the answer that came for a title as it is written, without a level or an office, or "".
+// Clients of earlier releases send such answers.
 func (r *reader) answerForAllLevels(written string) string {
 	if len(r.table.Answers) == 0 || written == "" {
 		return ""
@@ -217,23 +235,30 @@ func (r *reader) answerForAllLevels(written string) string {
 	return r.givenAnswer(r.titleQuestion(&title{text: written}, ""))
 }
 
-// titleQuestion returns the question whether a job title is a new post or an existing one, with the suggested answer first. For a title
-// without rows it offers the posts of all levels.
+// titleQuestion returns the question whether a job title is a new post or an existing one, with the suggested answer
+// first. For a title without rows it offers the posts of all levels.
 func (r *reader) titleQuestion(t *title, suggested string) table.Question {
 	duties := slices.DeleteFunc(CustomDuties(), func(role procedure.Role) bool {
-		return len(t.rows) > 0 && slices.Contains(procedure.Roles(), role) && !slices.ContainsFunc(t.rows, func(row *placedRow) bool {
-			return row.unit.Level == role.Level() || (role.Level() == procedure.Department && row.unit.IsDistrict())
-		})
+		return len(t.rows) > 0 && slices.Contains(procedure.Roles(), role) &&
+			!slices.ContainsFunc(t.rows, func(row *placedRow) bool {
+				return row.unit.Level == role.Level() || (role.Level() == procedure.Department && row.unit.IsDistrict())
+			})
 	})
 	choices := []table.Choice{{Value: asNew, Label: "新设岗位，不带职责：只办本人发起的和点名交给他的事"}}
 	if len(t.rows) > 0 && r.findFinanceRole(t) != "" {
 		choices[0].Label = "新设为财务岗位：查看本街道的采购和合同，出纳还登记支付"
 	}
 	for _, role := range slices.Backward(duties) { // preparing and reading come first
-		choices = append(choices, table.Choice{Value: asNew + string(role), Label: "新设岗位，" + dutyChoiceLabel(role)})
+		choices = append(choices, table.Choice{
+			Value: asNew + string(role),
+			Label: "新设岗位，" + dutyChoiceLabel(role),
+		})
 	}
 	for _, role := range duties {
-		choices = append(choices, table.Choice{Value: asBuiltIn + string(role), Label: "就是内置岗位「" + role.Title() + "」"})
+		choices = append(choices, table.Choice{
+			Value: asBuiltIn + string(role),
+			Label: "就是内置岗位「" + role.Title() + "」",
+		})
 	}
 	for _, c := range r.known.Custom {
 		if !slices.ContainsFunc(t.rows, func(row *placedRow) bool { return !c.AppliesTo(row.unit) }) {
@@ -242,11 +267,15 @@ func (r *reader) titleQuestion(t *title, suggested string) table.Question {
 	}
 	i := max(0, slices.IndexFunc(choices, func(c table.Choice) bool { return c.Value == suggested }))
 	first := choices[i]
-	q := table.Question{Column: r.table.Head(postRoles), About: identity.FoldName(t.text),
-		Choices: slices.Insert(slices.Delete(choices, i, i+1), 0, first)}
+	q := table.Question{
+		Column:  r.table.Head(postRoles),
+		About:   identity.FoldName(t.text),
+		Choices: slices.Insert(slices.Delete(choices, i, i+1), 0, first),
+	}
 	if len(t.rows) > 0 {
 		q.Row = t.rows[0].Number
-		q.Text = fmt.Sprintf("%s的 %d 位「%s」任什么岗位？", levelName(t.level), len(t.rows), cmp.Or(t.text, "没有写职务的人"))
+		q.Text = fmt.Sprintf("%s的 %d 位「%s」任什么岗位？",
+			levelName(t.level), len(t.rows), cmp.Or(t.text, "没有写职务的人"))
 	}
 	return q
 }
@@ -259,8 +288,8 @@ func dutyChoiceLabel(role procedure.Role) string {
 	}[role], "承担「"+role.Title()+"」的职责")
 }
 
-// postsForTitle returns copies of p with the roles that a title means, or why the title is invalid. If it means a new custom post, it
-// adds that post to the report. Both results are empty while the title's question is open.
+// postsForTitle returns copies of p with the roles that a title means, or why the title is invalid. If it means a new
+// custom post, it adds that post to the report. Both results are empty while the title's question is open.
 func (r *reader) postsForTitle(t *title, unit record.Unit, p record.Post) (rows []record.Post, why string) {
 	if role, ok := strings.CutPrefix(t.meaning, asBuiltIn); ok {
 		p.Role, p.RoleName = procedure.Role(role), procedure.Role(role).Title()
@@ -296,17 +325,19 @@ func (r *reader) postsForTitle(t *title, unit record.Unit, p record.Post) (rows 
 	}
 	c = withLevel(c, postLevel(t.level), plain, unit, slices.Concat(r.known.Custom, r.Custom))
 	c.Role = cmp.Or(r.findFinanceRole(t), c.Role)
-	// The id must be the same in the preview and in the import, and differ from that of a post that has been renamed since.
+	// The id must be the same in the preview and in the import, and differ from that of a post that has
+	// been renamed since.
 	c.ID = fmt.Sprintf("%.12x", sha256.Sum256(fmt.Append(nil, c.Owner, c.Title, r.known.Custom)))
 	r.Custom = append(r.Custom, c)
 	return c.Appoint(p), ""
 }
 
-// financeTitle matches the titles of a street's finance office. Its group is the title of one of procedure.FinanceRoles.
+// financeTitle matches the titles of a street's finance office. Its group is the title of one of
+// procedure.FinanceRoles.
 var financeTitle = regexp.MustCompile(`^(?:街道|财政所|财务科|财务室)?(财务|会计|出纳)(?:人?员)?$`)
 
-// findFinanceRole returns the role of the finance office that a new post of a street gets, or "" if the title names none or another
-// post has that role.
+// findFinanceRole returns the role of the finance office that a new post of a street gets, or "" if the title names
+// none or another post has that role.
 func (r *reader) findFinanceRole(t *title) procedure.Role {
 	match := financeTitle.FindStringSubmatch(identity.FoldName(t.text))
 	if match == nil || t.level != procedure.Street {

@@ -44,7 +44,9 @@ func TestTitlesAreUnderstoodByLevel(t *testing.T) {
 	} {
 		for title, want := range titles {
 			var got []string
-			for _, post := range importText(t, newDistrict("青岚区", []string{"东湖街道", "新华社区"}), "单位,姓名,职务|"+unit+",陈一,"+title) {
+			for _, post := range importText(t, newDistrict("青岚区", []string{
+				"东湖街道", "新华社区",
+			}), "单位,姓名,职务|"+unit+",陈一,"+title) {
 				got = append(got, strings.Fields(post)[2])
 			}
 			assert.Equal(t, want, strings.Join(got, " "), "%s %s", unit, title)
@@ -77,7 +79,10 @@ func TestAnAnswerForAWholeTitleHoldsAtEveryLevel(t *testing.T) {
 		return hex.EncodeToString(sum[:12])
 	}
 	file := []byte(head + "槐荫社区,,,,林杏,lin,主任,,\n梧桐里街道,,,,王二,wang,主任,,\n槐荫社区,,,,周三,zhou,书记兼主任,,\n")
-	r, err := Read(t.Context(), "人员.csv", file, map[string]string{idOf("主任"): "new:unit.reader", idOf("书记兼主任"): "is:grid.worker"}, known())
+	r, err := Read(t.Context(), "人员.csv", file, map[string]string{
+		idOf("主任"):    "new:unit.reader",
+		idOf("书记兼主任"): "is:grid.worker",
+	}, known())
 	require.NoError(t, err)
 	var got []string
 	for _, p := range listDuties(r.Posts) {

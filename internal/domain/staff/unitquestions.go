@@ -13,7 +13,8 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// unnamedStreet holds the communities of a table that names no street. The administrator renames it, or moves them, later.
+// unnamedStreet holds the communities of a table that names no street. The administrator renames it, or
+// moves them, later.
 const unnamedStreet = "待定街道"
 
 // groupRows returns the rows for which key is not empty, grouped by it in the order of the table.
@@ -39,7 +40,8 @@ func (r *reader) askAboutUnit(rows []*placedRow, q table.Question) string {
 	return r.askAbout(rows, q)
 }
 
-// askAboutOtherDistricts asks whether rows that name a district which does not exist are meant for the administrator's only one.
+// askAboutOtherDistricts asks whether rows that name a district which does not exist are meant for the
+// administrator's only one.
 func (r *reader) askAboutOtherDistricts(rows []*placedRow) {
 	own := r.governedUnits(procedure.District)
 	for _, group := range groupRows(rows, func(row *placedRow) string { return row.district }) {
@@ -51,8 +53,14 @@ func (r *reader) askAboutOtherDistricts(rows []*placedRow) {
 		if exists || len(own) != 1 {
 			continue
 		}
-		answer := r.askAboutUnit(group, table.Question{About: "district\n" + name, Text: fmt.Sprintf("有 %d 行写的是%s，不是%s。", len(group), name, own[0].Name),
-			Choices: []table.Choice{{Value: "none", Label: "不导入这些行"}, {Value: "own", Label: "就是" + own[0].Name + "，照样导入"}}})
+		answer := r.askAboutUnit(group, table.Question{
+			About: "district\n" + name,
+			Text:  fmt.Sprintf("有 %d 行写的是%s，不是%s。", len(group), name, own[0].Name),
+			Choices: []table.Choice{
+				{Value: "none", Label: "不导入这些行"},
+				{Value: "own", Label: "就是" + own[0].Name + "，照样导入"},
+			},
+		})
 		for _, row := range group {
 			if answer == "own" {
 				row.district = own[0].Code
@@ -63,10 +71,12 @@ func (r *reader) askAboutOtherDistricts(rows []*placedRow) {
 	}
 }
 
-// askAboutUnknownNames asks what the names are that show no level and stand below no unit, such as 党政办 or 融媒体中心. Among departments
-// they are assumed to be departments.
+// askAboutUnknownNames asks what the names are that show no level and stand below no unit, such as 党政办 or
+// 融媒体中心. Among departments they are assumed to be departments.
 func (r *reader) askAboutUnknownNames(rows []*placedRow) {
-	unknown := slices.DeleteFunc(slices.Clone(rows), func(row *placedRow) bool { return row.name != "" || row.office == "" })
+	unknown := slices.DeleteFunc(slices.Clone(rows), func(row *placedRow) bool {
+		return row.name != "" || row.office == ""
+	})
 	if len(unknown) == 0 {
 		return
 	}
@@ -78,10 +88,17 @@ func (r *reader) askAboutUnknownNames(rows []*placedRow) {
 		choices = append(choices, table.Choice{Value: c.Value, Label: "是" + c.Label + "的科室"})
 	}
 	assumed := ""
-	if slices.ContainsFunc(rows, func(row *placedRow) bool { return row.level == procedure.Department && row.Sheet == unknown[0].Sheet }) {
+	if slices.ContainsFunc(rows, func(row *placedRow) bool {
+		return row.level == procedure.Department && row.Sheet == unknown[0].Sheet
+	}) {
 		assumed = string(procedure.Department)
 	}
-	answer := r.askAboutUnit(unknown, table.Question{About: "level", Text: "「" + listNames(unknown) + "」是什么单位？", Choices: choices, Default: assumed})
+	answer := r.askAboutUnit(unknown, table.Question{
+		About:   "level",
+		Text:    "「" + listNames(unknown) + "」是什么单位？",
+		Choices: choices,
+		Default: assumed,
+	})
 	for _, row := range unknown {
 		if street, isOffice := strings.CutPrefix(answer, inStreet); isOffice {
 			row.name, row.level = street, procedure.Street
@@ -100,12 +117,16 @@ func (r *reader) streetChoices() (choices []table.Choice) {
 		choices = append(choices, table.Choice{Value: inStreet + u.Code, Label: u.Name})
 	}
 	if len(r.unitsNamed(unnamedStreet)) == 0 {
-		choices = append(choices, table.Choice{Value: inStreet + unnamedStreet, Label: "一个新街道（先叫" + unnamedStreet + "，以后改名）"})
+		choices = append(choices, table.Choice{
+			Value: inStreet + unnamedStreet,
+			Label: "一个新街道（先叫" + unnamedStreet + "，以后改名）",
+		})
 	}
 	return choices
 }
 
-// askForStreets asks in which street the new communities lie whose street the table does not name: once for all, or else for each.
+// askForStreets asks in which street the new communities lie whose street the table does not name: once for
+// all, or else for each.
 func (r *reader) askForStreets(rows []*placedRow) {
 	open := slices.DeleteFunc(slices.Clone(rows), func(row *placedRow) bool {
 		return row.level != procedure.Community || row.street != "" || !row.Good() ||
@@ -114,7 +135,8 @@ func (r *reader) askForStreets(rows []*placedRow) {
 	if len(open) == 0 {
 		return
 	}
-	if own := r.governedUnits(procedure.Street); len(own) == 1 && own[0].Path == r.known.Area { // a street without a district
+	// a street without a district
+	if own := r.governedUnits(procedure.Street); len(own) == 1 && own[0].Path == r.known.Area {
 		for _, row := range open {
 			row.street = own[0].Code
 		}
@@ -124,11 +146,18 @@ func (r *reader) askForStreets(rows []*placedRow) {
 	streets := r.streetChoices()
 	communities := groupRows(open, func(row *placedRow) string { return identity.FoldName(row.name) })
 	ask := func(group []*placedRow, about string, choices []table.Choice) string {
-		return r.askAboutUnit(group, table.Question{About: about, Text: listNames(group) + "是新社区，表里没有写街道。属于哪个街道？", Choices: choices})
+		return r.askAboutUnit(group, table.Question{
+			About:   about,
+			Text:    listNames(group) + "是新社区，表里没有写街道。属于哪个街道？",
+			Choices: choices,
+		})
 	}
 	common := each
 	if len(communities) > 1 {
-		common = ask(open, "street", append(slices.Clone(streets), table.Choice{Value: each, Label: "不在一个街道，逐个回答"}))
+		common = ask(open, "street", append(slices.Clone(streets), table.Choice{
+			Value: each,
+			Label: "不在一个街道，逐个回答",
+		}))
 	}
 	for _, group := range communities {
 		answer := common
@@ -141,14 +170,18 @@ func (r *reader) askForStreets(rows []*placedRow) {
 	}
 }
 
-// askAboutCommunitiesElsewhere asks whether the communities that a table puts in one street, and that exist only in others, are those or
-// new namesakes. They are assumed to be new if they are fewer than half of the street's communities.
+// askAboutCommunitiesElsewhere asks whether the communities that a table puts in one street, and that exist
+// only in others, are those or new namesakes. They are assumed to be new if they are fewer than half of the
+// street's communities.
 func (r *reader) askAboutCommunitiesElsewhere(rows []*placedRow) {
 	byName := func(row *placedRow) string { return row.name }
 	for _, group := range groupRows(rows, func(row *placedRow) string { return row.street }) {
 		elsewhere := slices.DeleteFunc(slices.Clone(group), func(row *placedRow) bool {
-			return row.level != procedure.Community || len(r.findUnits(row.place, "")) > 0 || r.explainFormerName(row.street) != "" ||
-				!slices.ContainsFunc(r.findUnits(place{district: row.district, name: row.name}, ""), func(u record.Unit) bool { return !u.Disabled })
+			return row.level != procedure.Community ||
+				len(r.findUnits(row.place, "")) > 0 ||
+				r.explainFormerName(row.street) != "" ||
+				!slices.ContainsFunc(r.findUnits(place{district: row.district, name: row.name}, ""),
+					func(u record.Unit) bool { return !u.Disabled })
 		})
 		if len(elsewhere) == 0 {
 			continue
@@ -159,9 +192,16 @@ func (r *reader) askAboutCommunitiesElsewhere(rows []*placedRow) {
 			assumed = namesake
 		}
 		other := r.known.Units[r.unitsAlike(elsewhere[0].name)[0].Parent]
-		answer := r.askAboutUnit(elsewhere, table.Question{About: "elsewhere\n" + street, Default: assumed,
-			Text:    fmt.Sprintf("表里写的是%s，而%s已经在别的街道（如%s）。", street, listNames(elsewhere), other.Name),
-			Choices: []table.Choice{{Value: existing, Label: "就是已有的社区"}, {Value: namesake, Label: "只是同名，在" + street + "新建"}}})
+		answer := r.askAboutUnit(elsewhere, table.Question{
+			About:   "elsewhere\n" + street,
+			Default: assumed,
+			Text: fmt.Sprintf("表里写的是%s，而%s已经在别的街道（如%s）。",
+				street, listNames(elsewhere), other.Name),
+			Choices: []table.Choice{
+				{Value: existing, Label: "就是已有的社区"},
+				{Value: namesake, Label: "只是同名，在" + street + "新建"},
+			},
+		})
 		for _, row := range elsewhere {
 			if answer != namesake {
 				row.street = ""
@@ -173,25 +213,41 @@ func (r *reader) askAboutCommunitiesElsewhere(rows []*placedRow) {
 // askForDistrict asks to which of several districts the new units belong whose district the table does not name.
 func (r *reader) askForDistrict(districts []record.Unit) record.Unit {
 	q := table.Question{Column: r.table.Head(unitParent), About: "district", Text: "表里的新单位属于哪个区？"}
-	q.Choices = slicex.Map(districts, func(u record.Unit) table.Choice { return table.Choice{Value: u.Code, Label: u.Name} })
+	q.Choices = slicex.Map(districts, func(u record.Unit) table.Choice {
+		return table.Choice{Value: u.Code, Label: u.Name}
+	})
 	code, _ := r.table.Ask(q)
 	return r.known.Units[code]
 }
 
-// askWhichNamesake returns the one of several units of a name that a row means. A row below one of them is assumed to continue it.
+// askWhichNamesake returns the one of several units of a name that a row means. A row below one of them is
+// assumed to continue it.
 func (r *reader) askWhichNamesake(row *placedRow, namesakes []record.Unit, above record.Unit) record.Unit {
 	describe := func(u record.Unit) string { return r.known.Units[u.Parent].Name + "的" + u.Plain().Name }
 	if slices.ContainsFunc(namesakes, func(u record.Unit) bool { return u.Code == above.Code }) {
 		const same, other = "same", "other"
-		text := fmt.Sprintf("有 %d 个单位叫「%s」。从这一行起连着的几行没有写是哪一个，上一行是%s（%s）。", len(namesakes), row.name, describe(above), above.Code)
-		choices := []table.Choice{{Value: same, Label: "都是" + describe(above)}, {Value: other, Label: "不都是，逐行回答"}}
-		if r.askAboutUnit([]*placedRow{row}, table.Question{About: above.Code, Text: text, Choices: choices, Default: same}) == same {
+		text := fmt.Sprintf("有 %d 个单位叫「%s」。从这一行起连着的几行没有写是哪一个，上一行是%s（%s）。",
+			len(namesakes), row.name, describe(above), above.Code)
+		choices := []table.Choice{
+			{Value: same, Label: "都是" + describe(above)},
+			{Value: other, Label: "不都是，逐行回答"},
+		}
+		if r.askAboutUnit([]*placedRow{row}, table.Question{
+			About:   above.Code,
+			Text:    text,
+			Choices: choices,
+			Default: same,
+		}) == same {
 			return above
 		}
 	}
-	q := table.Question{About: "namesake\n" + row.Sheet + "\n" + row.name + "\n" + row.Text(personName),
-		Text: fmt.Sprintf("有 %d 个单位叫「%s」。%s写的是哪一个？", len(namesakes), row.name, row.At())}
-	q.Choices = slicex.Map(namesakes, func(u record.Unit) table.Choice { return table.Choice{Value: u.Code, Label: describe(u)} })
+	q := table.Question{
+		About: "namesake\n" + row.Sheet + "\n" + row.name + "\n" + row.Text(personName),
+		Text:  fmt.Sprintf("有 %d 个单位叫「%s」。%s写的是哪一个？", len(namesakes), row.name, row.At()),
+	}
+	q.Choices = slicex.Map(namesakes, func(u record.Unit) table.Choice {
+		return table.Choice{Value: u.Code, Label: describe(u)}
+	})
 	if chosen := r.askAboutUnit([]*placedRow{row}, q); chosen != "" {
 		return r.known.Units[chosen]
 	}

@@ -21,8 +21,8 @@ var parentLevel = map[procedure.Level]procedure.Level{
 	procedure.Street: procedure.District, procedure.Community: procedure.Street,
 }
 
-// placeRows adds the new units of a table to the report, and returns the rows whose unit is known. The others are rejected, or wait
-// for an answer.
+// placeRows adds the new units of a table to the report, and returns the rows whose unit is known. The others are
+// rejected, or wait for an answer.
 func (r *reader) placeRows(rows []*table.Row) []*placedRow {
 	r.addCodedUnits(rows)
 	placed := r.readPlaces(slices.DeleteFunc(slices.Clone(rows), (*table.Row).Rejected))
@@ -46,9 +46,12 @@ func (r *reader) placeRows(rows []*table.Row) []*placedRow {
 	return slices.DeleteFunc(placed, func(row *placedRow) bool { return row.unit.Code == "" })
 }
 
-// addCodedUnits adds the units to which the table gives a code, parents first, so that other rows may name them in any order.
+// addCodedUnits adds the units to which the table gives a code, parents first, so that other rows may name
+// them in any order.
 func (r *reader) addCodedUnits(rows []*table.Row) {
-	for _, level := range []procedure.Level{procedure.District, procedure.Department, procedure.Street, procedure.Community} {
+	for _, level := range []procedure.Level{
+		procedure.District, procedure.Department, procedure.Street, procedure.Community,
+	} {
 		for _, row := range rows {
 			if row.Text(unitCode) == "" || row.Rejected() {
 				continue
@@ -80,7 +83,8 @@ func (r *reader) unitsNamed(name string) []record.Unit {
 	return slices.Clone(r.byName[identity.FoldName(name)])
 }
 
-// unitsAlike is unitsNamed that also accepts a longer or shorter form of a name: 梧桐里街道办事处 or 梧桐里 for 梧桐里街道.
+// unitsAlike is unitsNamed that also accepts a longer or shorter form of a name: 梧桐里街道办事处 or
+// 梧桐里 for 梧桐里街道.
 func (r *reader) unitsAlike(name string) []record.Unit {
 	if units := r.unitsNamed(name); len(units) > 0 {
 		return units
@@ -106,8 +110,8 @@ func (r *reader) findUnits(p place, code string) []record.Unit {
 	})
 }
 
-// findOrAddUnit returns the unit of a row's place, which it adds to the report if it is new. It returns the zero Unit if it has rejected
-// the row, or if a question is open. above is the unit of the row above.
+// findOrAddUnit returns the unit of a row's place, which it adds to the report if it is new. It returns the zero Unit
+// if it has rejected the row, or if a question is open. above is the unit of the row above.
 func (r *reader) findOrAddUnit(row *placedRow, above record.Unit) record.Unit {
 	if row.name == "" && row.office == "" {
 		row.Reject(unitName, "请写单位")
@@ -134,7 +138,8 @@ func (r *reader) findOrAddUnit(row *placedRow, above record.Unit) record.Unit {
 	return record.Unit{}
 }
 
-// addUnit adds the unit of a row's place to the report, after its street if that is new too. See findOrAddUnit for the result.
+// addUnit adds the unit of a row's place to the report, after its street if that is new too. See
+// findOrAddUnit for the result.
 func (r *reader) addUnit(row *placedRow) record.Unit {
 	if change := r.explainFormerName(row.name); change != "" {
 		row.Reject(row.column, "%s", change)
@@ -162,16 +167,18 @@ func (r *reader) addUnit(row *placedRow) record.Unit {
 	return u
 }
 
-// doubtNewUnit marks the row that adds a community which nothing calls one, or a unit without a code beside existing ones, of which it
-// may be another spelling.
+// doubtNewUnit marks the row that adds a community which nothing calls one, or a unit without a code beside existing
+// ones, of which it may be another spelling.
 func (r *reader) doubtNewUnit(row *placedRow, u record.Unit) {
-	if u.Level == procedure.Community && row.column == unitName && row.Text(unitLevel) == "" && levelByName(row.name, false) == "" {
+	if u.Level == procedure.Community && row.column == unitName && row.Text(unitLevel) == "" &&
+		levelByName(row.name, false) == "" {
 		row.Doubt(row.column, "「%s」按社区新建；不是社区的，请改写", row.name)
 		return
 	}
 	for _, other := range r.before.Units {
 		if other.Parent == u.Parent && other.Level == u.Level && row.Text(unitCode) == "" {
-			row.Doubt(row.column, "%s原来没有%s，将新建；是已有单位的另一种叫法的，请改写", r.known.Units[u.Parent].Name, u.Name)
+			row.Doubt(row.column, "%s原来没有%s，将新建；是已有单位的另一种叫法的，请改写",
+				r.known.Units[u.Parent].Name, u.Name)
 			return
 		}
 	}
@@ -183,15 +190,18 @@ func (r *reader) findOrAddParent(row *placedRow) record.Unit {
 	case row.level == procedure.Community && row.street == "":
 		return record.Unit{} // askForStreets has asked
 	case row.level == procedure.Community:
-		street := &placedRow{Row: &table.Row{Sheet: row.Sheet, Number: row.Number},
-			place: place{district: row.district, name: row.street, level: procedure.Street}}
+		street := &placedRow{
+			Row:   &table.Row{Sheet: row.Sheet, Number: row.Number},
+			place: place{district: row.district, name: row.street, level: procedure.Street},
+		}
 		before := len(r.Units)
 		found := r.findOrAddUnit(street, record.Unit{})
 		if len(r.Units) > before {
 			r.doubtNewUnit(row, found)
 		}
 		if street.Rejected() {
-			row.Reject(unitParent, "%s：%s", row.street, cmp.Or(r.explainFormerName(row.street), "请写一个您管辖的、在用的街道"))
+			row.Reject(unitParent, "%s：%s",
+				row.street, cmp.Or(r.explainFormerName(row.street), "请写一个您管辖的、在用的街道"))
 		}
 		return found
 	}
@@ -218,13 +228,16 @@ func (r *reader) findOrAddParent(row *placedRow) record.Unit {
 
 // governedUnits returns the governed units of a level that are in use, in the order of their paths.
 func (r *reader) governedUnits(level procedure.Level) []record.Unit {
-	units := slices.SortedFunc(maps.Values(r.known.Units), func(a, b record.Unit) int { return cmp.Compare(a.Path, b.Path) })
+	units := slices.SortedFunc(maps.Values(r.known.Units), func(a, b record.Unit) int {
+		return cmp.Compare(a.Path, b.Path)
+	})
 	return slices.DeleteFunc(units, func(u record.Unit) bool {
 		return u.Level != level || u.Disabled || !strings.HasPrefix(u.Path, r.known.Area)
 	})
 }
 
-// whyInvalid returns the column and the reason for which u cannot be added below parent, or "". u.Code is as the table has it.
+// whyInvalid returns the column and the reason for which u cannot be added below parent, or "". u.Code is as
+// the table has it.
 func (r *reader) whyInvalid(u, parent record.Unit) (column int, why string) {
 	other, taken := r.known.Units[u.Code]
 	twins := slices.DeleteFunc(r.unitsNamed(u.Name), func(twin record.Unit) bool { return twin.Parent != parent.Code })
@@ -236,7 +249,8 @@ func (r *reader) whyInvalid(u, parent record.Unit) (column int, why string) {
 	case u.Code == "":
 		return 0, ""
 	case taken:
-		return unitCode, "这个代码是" + r.known.Units[other.Parent].Name + "的" + other.Plain().Name + "：是它的，请照此改写单位和上级单位；是新单位的，请换一个代码"
+		return unitCode, "这个代码是" + r.known.Units[other.Parent].Name + "的" + other.Plain().Name +
+			"：是它的，请照此改写单位和上级单位；是新单位的，请换一个代码"
 	case !codePattern.MatchString(u.Code):
 		return unitCode, "只能是字母、数字和短横，至多 32 个"
 	case len(twins) > 0: // a spreadsheet makes 101 of 0101
@@ -245,7 +259,8 @@ func (r *reader) whyInvalid(u, parent record.Unit) (column int, why string) {
 	return 0, ""
 }
 
-// deriveCode returns the first free code below a parent: QL-01 for a street, QL-01-01 for its community, QL-B01 for a department.
+// deriveCode returns the first free code below a parent: QL-01 for a street, QL-01-01 for its community, QL-B01
+// for a department.
 func (r *reader) deriveCode(level procedure.Level, parent record.Unit) string {
 	prefix := parent.Code[:min(len(parent.Code), 26)] + "-"
 	if level == procedure.Department {
@@ -268,7 +283,8 @@ func completeName(u record.Unit) string {
 	return name
 }
 
-// explainFormerName says what has become of the unit of a name, if it was merged or renamed and no other unit has its name.
+// explainFormerName says what has become of the unit of a name, if it was merged or renamed and no other
+// unit has its name.
 func (r *reader) explainFormerName(name string) string {
 	named := r.unitsNamed(name)
 	switch {
@@ -279,7 +295,9 @@ func (r *reader) explainFormerName(name string) string {
 	}
 	for _, code := range slices.Sorted(maps.Keys(r.before.Units)) {
 		u := r.known.Units[code]
-		hadName := slices.ContainsFunc(u.Former, func(f record.FormerUnit) bool { return identity.SameName(f.Name, name) })
+		hadName := slices.ContainsFunc(u.Former, func(f record.FormerUnit) bool {
+			return identity.SameName(f.Name, name)
+		})
 		if hadName && strings.HasPrefix(u.Path, r.known.Area) {
 			if u.MergedInto != "" {
 				return r.mergedMessage(u)

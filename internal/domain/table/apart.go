@@ -14,7 +14,9 @@ type PlaceColumn struct {
 }
 
 // placeText is a floor, a stair or a wing: 3, 负一层, 2F, 东单元.
-var placeText = regexp.MustCompile(`^(第|负|地下|-)?[0-9A-Za-z一二三四五六七八九十甲乙丙丁东西南北中左右前后顶底首]{1,3}\p{Han}{0,2}$`)
+var placeText = regexp.MustCompile(
+	`^(第|负|地下|-)?[0-9A-Za-z一二三四五六七八九十甲乙丙丁东西南北中左右前后顶底首]{1,3}\p{Han}{0,2}$`,
+)
 
 // maxPlaces is how many floors or stairs a building may have.
 const maxPlaces = 100

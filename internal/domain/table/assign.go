@@ -6,7 +6,8 @@ import (
 	"slices"
 )
 
-// The values of an answer about a column: a heading of the file, one word for all rows, the name of the sheet, the titles of the sections.
+// The values of an answer about a column: a heading of the file, one word for all rows, the name of the sheet, the
+// titles of the sections.
 const (
 	byHeading    = "column:"
 	bySubstitute = "instead:" // a heading of the file, read as the column that replaces the absent one
@@ -18,8 +19,9 @@ const (
 	separate     = "separate"
 )
 
-// askWhichHeading asks which of the sheet's columns listed in cells holds the Spec's column, and returns the chosen one. It returns all
-// of them if the question blocks or the user picks all. It does not ask about a single candidate or a Phone column.
+// askWhichHeading asks which of the sheet's columns listed in cells holds the Spec's column, and returns the chosen
+// one. It returns all of them if the question blocks or the user picks all. It does not ask about a single
+// candidate or a Phone column.
 func (f *finder) askWhichHeading(b *block, column int, cells []int) []int {
 	if len(cells) == 1 {
 		return cells
@@ -57,7 +59,8 @@ func whichQuestion(b *block, c Column) Question {
 	return Question{Column: c.Head, About: "which\n" + b.headingsKey()}
 }
 
-// suggestedBySection returns the word of c that guess finds in a title, if it is numbered like one that names a word. Others may be subheadings.
+// suggestedBySection returns the word of c that guess finds in a title, if it is numbered like one that names a word.
+// Others may be subheadings.
 func (b *block) suggestedBySection(c Column, title string, guess func(string) string) string {
 	level := func(title string) string {
 		return numeral.ReplaceAllString(numbering.FindString(removeSpaces(title)), "")
@@ -69,7 +72,8 @@ func (b *block) suggestedBySection(c Column, title string, guess func(string) st
 	return guess(bareTitle(title))
 }
 
-// sample returns an excerpt of the first value in the sheet's column at, or "". An identity number's birth date is masked.
+// sample returns an excerpt of the first value in the sheet's column at, or "". An identity number's
+// birth date is masked.
 func (b *block) sample(at int) string {
 	for _, l := range b.lines {
 		if c := cellAt(l.cells, at); c.Text != "" && !c.Across && countFilled(l) > 1 {
@@ -79,8 +83,8 @@ func (b *block) sample(at int) string {
 	return ""
 }
 
-// inferFromTitles gives each required Word column a default from the sheet's name or a title (车位, 负面清单), for absent or empty
-// cells, and then removes the column from b.missing. It may ask the user about a section title.
+// inferFromTitles gives each required Word column a default from the sheet's name or a title (车位, 负面清单), for
+// absent or empty cells, and then removes the column from b.missing. It may ask the user about a section title.
 func (f *finder) inferFromTitles(b *block) {
 	for i, c := range f.spec.Columns {
 		if !isRequiredWordColumn(c) {
@@ -103,7 +107,8 @@ func (f *finder) inferFromTitles(b *block) {
 	}
 }
 
-// readSections sets each section's value for a Spec column from its title. It asks if a Word column needs a value that the title lacks.
+// readSections sets each section's value for a Spec column from its title. It asks if a Word column needs a value
+// that the title lacks.
 func (f *finder) readSections(b *block, column int) {
 	c, word := f.spec.Columns[column], b.fixed[column]
 	for _, s := range b.sections {
@@ -120,10 +125,16 @@ func (f *finder) readSections(b *block, column int) {
 			if word != "" {
 				choices = append(choices, Choice{Value: together, Label: "只是小标题，同上一段"})
 			}
-			answer, _ := f.Ask(Question{Row: s.row, Column: c.Head, About: "title\n" + removeSpaces(s.title), Choices: choices,
-				Default: b.suggestedBySection(c, s.title, c.guessFromTitle), rank: listedLast,
+			answer, _ := f.Ask(Question{
+				Row:       s.row,
+				Column:    c.Head,
+				About:     "title\n" + removeSpaces(s.title),
+				Choices:   choices,
+				Default:   b.suggestedBySection(c, s.title, c.guessFromTitle),
+				rank:      listedLast,
 				suggested: b.suggestedBySection(c, s.title, c.readTitle),
-				Text:      fmt.Sprintf("“%s”下面各行的%s是？", Shorten(s.title), c.Head)})
+				Text:      fmt.Sprintf("“%s”下面各行的%s是？", Shorten(s.title), c.Head),
+			})
 			if answer != together && answer != "" {
 				word = answer
 			}
@@ -153,5 +164,6 @@ func (b *block) assignColumn(column int, key string) {
 
 // hasColumn reports whether the block has values for a column of the Spec: from cells, a fixed value or section titles.
 func (b *block) hasColumn(column int) bool {
-	return b.columns[column] != nil || b.fixed[column] != "" || slices.ContainsFunc(b.sections, func(s *section) bool { return s.values[column] != "" })
+	return b.columns[column] != nil || b.fixed[column] != "" ||
+		slices.ContainsFunc(b.sections, func(s *section) bool { return s.values[column] != "" })
 }

@@ -18,13 +18,14 @@ func (r *Row) Says(pattern *regexp.Regexp) bool {
 	return false
 }
 
-// RelationTo returns how the row's person is related to somebody, such as 户主, by an unused column. It returns who itself for that
-// very person. found is false if the table has no such column.
+// RelationTo returns how the row's person is related to somebody, such as 户主, by an unused column. It returns who
+// itself for that very person. found is false if the table has no such column.
 func (r *Row) RelationTo(who string) (relation string, found bool) {
 	selves := [...]string{who, "本人", Yes}
 	for _, at := range r.block.unused {
 		c := r.block.contentsOf(at)
-		isAboutWho := (c.count["本人"] > 0 && strings.Contains(c.key, "关系")) || (c.count[Yes] > 0 && strings.HasSuffix(c.key, who))
+		isAboutWho := (c.count["本人"] > 0 && strings.Contains(c.key, "关系")) ||
+			(c.count[Yes] > 0 && strings.HasSuffix(c.key, who))
 		if c.count[who] == 0 && !isAboutWho {
 			continue
 		}
@@ -37,14 +38,18 @@ func (r *Row) RelationTo(who string) (relation string, found bool) {
 	return "", false
 }
 
-// AssumeLeftOut leaves rows out for the reason why, whatever is wrong with them, and lists that as one assumption with the given text.
-// about identifies it. If the user disagrees, the rows stay as they are.
+// AssumeLeftOut leaves rows out for the reason why, whatever is wrong with them, and lists that as one assumption with
+// the given text. about identifies it. If the user disagrees, the rows stay as they are.
 func (t *Table) AssumeLeftOut(rows []*Row, about, text, why string) {
 	if len(rows) == 0 {
 		return
 	}
-	v := t.decide(Question{About: about, Text: text, Default: leaveOut,
-		Choices: []Choice{{Value: leaveOut, Label: "不列入"}, {Value: keep, Label: "逐行指出来，改好再导入"}}}.ListedLast())
+	v := t.decide(Question{
+		About:   about,
+		Text:    text,
+		Default: leaveOut,
+		Choices: []Choice{{Value: leaveOut, Label: "不列入"}, {Value: keep, Label: "逐行指出来，改好再导入"}},
+	}.ListedLast())
 	for _, row := range rows {
 		t.applyAnswer(row, v.answer, cellError{column: -1, why: why})
 	}

@@ -47,8 +47,11 @@ func readBinaryWorkbook(content []byte, spec Spec) (sheets []sheet, notes []Note
 func (s Spec) explainBinaryError(err error) error {
 	switch {
 	case errors.Is(err, xls.ErrEncrypted):
-		return s.refuse("format", "工作簿受保护或者加密了，无法读取。打开时不要密码的，请在“审阅”里撤销保护，另存为 .xlsx 再导入。"+
-			"要密码的，请先清空密码（Excel：“文件”→“信息”→“保护工作簿”→“用密码进行加密”；WPS：“文件”→“文档加密”）")
+		return s.refuse(
+			"format",
+			"工作簿受保护或者加密了，无法读取。打开时不要密码的，请在“审阅”里撤销保护，另存为 .xlsx 再导入。"+
+				"要密码的，请先清空密码（Excel：“文件”→“信息”→“保护工作簿”→“用密码进行加密”；WPS：“文件”→“文档加密”）",
+		)
 	case errors.Is(err, xls.ErrOlder):
 		return s.errUnsupported("这是 Excel 95 或者更早的格式，不能直接导入")
 	case errors.Is(err, xls.ErrNoWorkbook):
@@ -134,7 +137,8 @@ func (b *binaryWorkbook) convertCell(stored xls.Cell, format style) (c Cell, res
 	return c, format.unstruckText(c.Text)
 }
 
-// formatNumber returns a number as Excel writes it in an .xlsx file: with an exponent if it is very large or very small.
+// formatNumber returns a number as Excel writes it in an .xlsx file: with an exponent if it is very
+// large or very small.
 func formatNumber(number float64) string {
 	if size := math.Abs(number); size >= 1e15 || (size != 0 && size < 1e-9) {
 		return strconv.FormatFloat(number, 'E', -1, 64)
@@ -158,8 +162,11 @@ func (b *binaryWorkbook) convertText(stored *xls.Text) richText {
 				unstruck.WriteString(run.Text)
 			}
 		}
-		text = richText{whole: trimValue(stored.First + all.String()), plain: trimValue(stored.First + unstruck.String()),
-			struck: trimValue(unstruck.String())}
+		text = richText{
+			whole:  trimValue(stored.First + all.String()),
+			plain:  trimValue(stored.First + unstruck.String()),
+			struck: trimValue(unstruck.String()),
+		}
 		b.texts[stored] = text
 	}
 	return text

@@ -16,11 +16,16 @@ func TestAnXLSReadsAsItsXLSX(t *testing.T) {
 	require.NoError(t, err)
 	got, notes, err := readSheets("a.et", filetest.Read(t, "testdata/features.xls"), decodingSpec())
 	require.NoError(t, err)
-	require.Equal(t, "1:示例名册（标黄的不参加）|^示例名册（标黄的不参加）|^示例名册（标黄的不参加）|^示例名册（标黄的不参加） 2:楼栋|房号|姓名|面积 "+
-		"3:1栋|0101|陈一|#89.12 4?:^1栋|#102|林二~|1234.56万元 5:^1栋|#103|周三吴四~吴四|#-0.5 "+
-		"6:2026-03-02|1950-01-01月|990102196006123007|#9.90102196006123E+17 7:#203|陈一等|#DIV/0! 8:是|𠮷 O'Neil\n两行", outline(got[:1]))
+	require.Equal(t,
+		"1:示例名册（标黄的不参加）|^示例名册（标黄的不参加）|^示例名册（标黄的不参加）|^示例名册（标黄的不参加） 2:楼栋|房号|姓名|面积 "+
+			"3:1栋|0101|陈一|#89.12 4?:^1栋|#102|林二~|1234.56万元 5:^1栋|#103|周三吴四~吴四|#-0.5 "+
+			"6:2026-03-02|1950-01-01月|990102196006123007|#9.90102196006123E+17 7:#203|陈一等|#DIV/0! 8:是|𠮷 O'Neil\n两行",
+		outline(got[:1]),
+	)
 	rows := got[0].rows
-	require.Equal(t, []any{"户口已迁出", tint{fill: yellow}, tint{font: red}}, []any{rows[2].comment, rows[2].tints[2], rows[4].tints[3]})
+	require.Equal(t, []any{"户口已迁出", tint{fill: yellow}, tint{font: red}}, []any{
+		rows[2].comment, rows[2].tints[2], rows[4].tints[3],
+	})
 	require.Equal(t, []Note{hiddenSheetNote("旧表")}, notes)
 
 	// LibreOffice spells an exponent with three digits.

@@ -11,7 +11,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// block is one table within a sheet. Most sheets have one; others have several below each other, or two halves side by side.
+// block is one table within a sheet. Most sheets have one; others have several below each other, or two
+// halves side by side.
 type block struct {
 	sheet    string    // name of the sheet
 	label    string    // what messages call the block
@@ -85,7 +86,8 @@ func (b *block) title(at int) string {
 	return columnName(at) + " 列"
 }
 
-// headingsKey joins the block's folded headings into a key, under which answers are reused for other tables with the same headings.
+// headingsKey joins the block's folded headings into a key, under which answers are reused for other tables with
+// the same headings.
 func (b *block) headingsKey() string {
 	if b.heads == nil && len(b.lines) > 0 { // an answer about a sheet without headings holds for no other
 		return b.sheet + "\n" + strconv.Itoa(len(b.lines))
@@ -104,8 +106,8 @@ const maxBlocks = 100
 // figures is a value that no heading is: a number, a telephone.
 var figures = regexp.MustCompile(`^[0-9.]+$|[0-9]{5}`)
 
-// findBlocks finds the tables of a sheet by their heading rows, below or beside each other. It may ask the user, and stops at maxBlocks.
-// With unknown, the widest row at the top is taken for the headings if none is known.
+// findBlocks finds the tables of a sheet by their heading rows, below or beside each other. It may ask the user, and
+// stops at maxBlocks. With unknown, the widest row at the top is taken for the headings if none is known.
 func (f *finder) findBlocks(s *sheet, unknown bool) []*block {
 	best, most := -1, min(len(f.spec.Columns)/3, 1) // one column is enough only in a table of two
 	for i, l := range s.rows[:min(len(s.rows), maxAbove)] {
@@ -119,7 +121,8 @@ func (f *finder) findBlocks(s *sheet, unknown bool) []*block {
 	}
 	if first := s.rows[:min(len(s.rows), maxAbove)]; best < 0 && len(first) > 0 {
 		widest := slices.MaxFunc(first, func(a, b line) int { return countFilled(a) - countFilled(b) })
-		headed := countFilled(widest) > 1 && !slices.ContainsFunc(widest.cells, func(c Cell) bool { return figures.MatchString(c.Text) })
+		headed := countFilled(widest) > 1 &&
+			!slices.ContainsFunc(widest.cells, func(c Cell) bool { return figures.MatchString(c.Text) })
 		if (!widest.tooWide && f.spec.Custom && countFilled(widest) > 2) || (unknown && headed) {
 			best = slices.IndexFunc(first, func(l line) bool { return l.number == widest.number })
 		} else if unknown { // a table of one column
@@ -129,7 +132,14 @@ func (f *finder) findBlocks(s *sheet, unknown bool) []*block {
 	var all []*block
 	for rows := s.rows; best >= 0 && len(all) < maxBlocks; {
 		first, last := f.names.headingRows(rows, best)
-		b := &block{sheet: s.name, label: s.name, stacked: len(all) > 0, above: rows[:first], headRows: rows[first : last+1], lines: rows[last+1:]}
+		b := &block{
+			sheet:    s.name,
+			label:    s.name,
+			stacked:  len(all) > 0,
+			above:    rows[:first],
+			headRows: rows[first : last+1],
+			lines:    rows[last+1:],
+		}
 		cells := slicex.Map(b.headRows, func(l line) []Cell { return l.cells })
 		b.heads = headingsOf(cells...)
 		best = slices.IndexFunc(b.lines, func(l line) bool { return f.beginsTable(b, l) })
@@ -156,7 +166,8 @@ func (f *finder) beginsTable(b *block, l line) bool {
 	return len(found) >= 2 && found[f.spec.Subject] != nil
 }
 
-// splitSideBySide returns one block for each group of columns that b repeats side by side, or else b alone. In doubt it asks the user.
+// splitSideBySide returns one block for each group of columns that b repeats side by side, or else b alone. In
+// doubt it asks the user.
 func (f *finder) splitSideBySide(b *block) []*block {
 	best, _ := f.names.find(b.heads)
 	subjects := best[f.spec.Subject]
@@ -173,12 +184,14 @@ func (f *finder) splitSideBySide(b *block) []*block {
 	if len(subjects) < 2 || repeated < 2 || (f.spec.Columns[f.spec.Subject].Several && !shared) {
 		return []*block{b}
 	}
-	for step := subjects[1] - subjects[0]; begin > 0 && b.head(begin-1) != nil && b.head(begin-1).key() == b.head(begin-1+step).key(); {
+	for step := subjects[1] - subjects[0]; begin > 0 && b.head(begin-1) != nil &&
+		b.head(begin-1).key() == b.head(begin-1+step).key(); {
 		begin-- // 序号
 	}
 	if repeated < len(best) {
 		answer := f.askAboutColumns(Question{
-			Column: f.Head(f.spec.Subject), About: "halves\n" + b.headingsKey(),
+			Column:  f.Head(f.spec.Subject),
+			About:   "halves\n" + b.headingsKey(),
 			Text:    fmt.Sprintf("每一行有 %d 组“%s”。各组都要列入吗？", len(subjects), f.Head(f.spec.Subject)),
 			Choices: []Choice{{Value: "yes", Label: "都列入，一组算一行"}, {Value: "no", Label: "只有一组要列入"}},
 		})
@@ -207,8 +220,8 @@ func (f *finder) splitSideBySide(b *block) []*block {
 	return all
 }
 
-// matchColumns sets b.columns, b.missing, b.unused and b.ticked by matching the sheet's columns to the Spec's, by the user's
-// choice, by heading or by content.
+// matchColumns sets b.columns, b.missing, b.unused and b.ticked by matching the sheet's columns to the Spec's, by the
+// user's choice, by heading or by content.
 // It asks the user if several columns fit, and sets f.Corrected if the headings are those of a file of corrections.
 func (f *finder) matchColumns(b *block) {
 	best, more := f.names.find(b.heads)
@@ -254,8 +267,8 @@ func (f *finder) matchColumns(b *block) {
 
 func isRequiredWordColumn(c Column) bool { return c.Required && c.Kind == Word }
 
-// tickColumns returns, by column of the sheet, the headings that are values of the first required Word column: 职责, 协助 and 负面, of
-// which each row ticks one. It returns nil if there are fewer than two.
+// tickColumns returns, by column of the sheet, the headings that are values of the first required Word column: 职责,
+// 协助 and 负面, of which each row ticks one. It returns nil if there are fewer than two.
 func (f *finder) tickColumns(heads []heading) map[int]string {
 	i, words := slices.IndexFunc(f.spec.Columns, isRequiredWordColumn), map[int]string{}
 	for at, h := range heads {
@@ -300,8 +313,8 @@ func (f *finder) hasSubstitute(column int, headings map[int][]int) bool {
 	return false
 }
 
-// dropUnusedFallbacks deletes from headings the Fallback columns that replace no absent column. A file of corrected rows
-// (f.Corrected) keeps them all, because single rows may need them.
+// dropUnusedFallbacks deletes from headings the Fallback columns that replace no absent column. A file of corrected
+// rows (f.Corrected) keeps them all, because single rows may need them.
 func (f *finder) dropUnusedFallbacks(b *block, headings map[int][]int) {
 	spare := map[int][]int{}
 	for i, cells := range headings {

@@ -44,13 +44,19 @@ const lostText = "有问号或者空框，可能是保存时丢失了生僻字�
 
 var placeholder = pattern.MustCompile(`(?i)^([-/\\‐–—―_]+|无|暂无|没有|n/a|null)$`)
 
-// IsPlaceholder reports whether a text means "no value", such as 无 or a dash. Read as a name, 无 would be the guardian of many people.
+// IsPlaceholder reports whether a text means "no value", such as 无 or a dash. Read as a name, 无 would be the
+// guardian of many people.
 func IsPlaceholder(text string) bool {
-	return text != "" && len(text) < 20 && (text[0] < '0' || text[0] > '9') && placeholder.MatchString(strings.TrimSpace(foldWidth(text)))
+	return text != "" &&
+		len(text) < 20 &&
+		(text[0] < '0' || text[0] > '9') &&
+		placeholder.MatchString(strings.TrimSpace(foldWidth(text)))
 }
 
 // dittos are the ditto marks. Width folding turns a double prime into two primes.
-var dittos = []string{"同上", "同前", "同上行", "同上一行", "同上户", "同上一户", "如上", "上同", "〃", "′′", `"`, "“", "”", "〞", "〝"}
+var dittos = []string{
+	"同上", "同前", "同上行", "同上一行", "同上户", "同上一户", "如上", "上同", "〃", "′′", `"`, "“", "”", "〞", "〝",
+}
 
 // dittoCharacter is a part of each ditto mark.
 var dittoCharacter = pattern.MustCompile(`[上前〃″′"“”〞〝＂]`)

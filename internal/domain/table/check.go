@@ -14,8 +14,8 @@ import (
 	"gongzhi/rules/pattern"
 )
 
-// copyDittos replaces ditto marks with the value above, unless the user answers no when asked: the rows may have been sorted
-// since. A ditto mark with nothing above it stays, and checkCells rejects it.
+// copyDittos replaces ditto marks with the value above, unless the user answers no when asked: the rows may have been
+// sorted since. A ditto mark with nothing above it stays, and checkCells rejects it.
 func (t *Table) copyDittos() {
 	columns := t.filledColumns()
 	for n := 1; n < len(t.Rows); n++ {
@@ -23,7 +23,8 @@ func (t *Table) copyDittos() {
 		var copied []int
 		for _, i := range columns {
 			c := row.Cell(i)
-			if c.Text == "" || !IsDitto(c.Text) || before.Sheet != row.Sheet || before.Cell(i).Text == "" || IsDitto(before.Cell(i).Text) {
+			if c.Text == "" || !IsDitto(c.Text) || before.Sheet != row.Sheet || before.Cell(i).Text == "" ||
+				IsDitto(before.Cell(i).Text) {
 				continue
 			}
 			fallback := ""
@@ -31,8 +32,11 @@ func (t *Table) copyDittos() {
 				fallback = "yes"
 			}
 			v := t.decide(Question{ // without the value: it may be a number
-				Row: row.Number, About: "ditto", fallback: fallback,
-				Text:    fmt.Sprintf("%s的“%s”写着“%s”。文件里这样写的，都照上面一行读吗？", row.At(), t.Head(i), Shorten(c.Text)),
+				Row:      row.Number,
+				About:    "ditto",
+				fallback: fallback,
+				Text: fmt.Sprintf("%s的“%s”写着“%s”。文件里这样写的，都照上面一行读吗？",
+					row.At(), t.Head(i), Shorten(c.Text)),
 				Choices: []Choice{{Value: "yes", Label: "照上面一行读"}, {Value: "no", Label: "不，改好再导入"}},
 			})
 			if v.answer != "" {
@@ -54,7 +58,8 @@ func (t *Table) copyDittos() {
 }
 
 var (
-	// lineBreak is what stands around the end of a line in a cell, with the mark between two entries that may be there too.
+	// lineBreak is what stands around the end of a line in a cell, with the mark between two entries that
+	// may be there too.
 	lineBreak = regexp.MustCompile(`\s*[;；,，、/|\\]?\s*[\r\n]\s*[;；,，、/|\\]?\s*`)
 	// wrappedLine is a line break within one text. Between two numbers it separates them.
 	wrappedLine = regexp.MustCompile(`(\D)\s*[\r\n]\s*|\s*[\r\n]\s*(\D)`)
@@ -82,12 +87,14 @@ func (t *Table) tidyCells() {
 	}
 }
 
-// tidyText removes format characters, and writes a phone's + as 00. Except in Prose, line breaks are removed or become separators.
+// tidyText removes format characters, and writes a phone's + as 00. Except in Prose, line breaks are removed or
+// become separators.
 func (c Column) tidyText(text string) string {
 	if strings.ContainsFunc(text, isFormatCharacter) {
 		text = strings.TrimFunc(text, func(r rune) bool { return isFormatCharacter(r) || isSpaceOrBOM(r) })
 		text = strings.Map(func(r rune) rune {
-			if isFormatCharacter(r) && (c.Kind == Phone || !unicode.Is(unicode.Bidi_Control, r)) { // within a text it changes what one reads
+			// within a text it changes what one reads
+			if isFormatCharacter(r) && (c.Kind == Phone || !unicode.Is(unicode.Bidi_Control, r)) {
 				return -1
 			}
 			return r
@@ -103,7 +110,9 @@ func (c Column) tidyText(text string) string {
 	case c.Kind == Prose || !strings.ContainsFunc(text, isLineEnd):
 		return text
 	case (c.Several && c.Kind != Text) || c.Kind == Name || c.Kind == Document:
-		return lineBreak.ReplaceAllStringFunc(text, func(end string) string { return string([]rune(strings.TrimSpace(end) + entrySeparator)[:1]) })
+		return lineBreak.ReplaceAllStringFunc(text, func(end string) string {
+			return string([]rune(strings.TrimSpace(end) + entrySeparator)[:1])
+		})
 	}
 	return wrappedLine.ReplaceAllString(text, "$1$2")
 }
@@ -112,8 +121,8 @@ func isLineEnd(r rune) bool { return r == '\r' || r == '\n' }
 
 func isFormatCharacter(r rune) bool { return !isPlain(r) && unicode.Is(unicode.Cf, r) }
 
-// fillDown fills the empty cells of each Sparse column that is at least half empty with the value above, unless the user answers no.
-// A value is not copied into another sheet, or past a row in which an earlier Sparse column changes.
+// fillDown fills the empty cells of each Sparse column that is at least half empty with the value above, unless the
+// user answers no. A value is not copied into another sheet, or past a row in which an earlier Sparse column changes.
 func (t *Table) fillDown() {
 	ends := make([]bool, len(t.Rows))
 	for _, i := range t.filledColumns() {
@@ -140,7 +149,10 @@ func (t *Table) fillDown() {
 		}
 		first := t.Rows[empty[0]]
 		answer, _ := t.Ask(Question{
-			Row: first.Number, Column: c.Head, About: "sparse", Default: "yes",
+			Row:     first.Number,
+			Column:  c.Head,
+			About:   "sparse",
+			Default: "yes",
 			Text:    fmt.Sprintf("%s等 %d 行的“%s”空着。是和上面写了的那一行相同吗？", first.At(), len(empty), c.Head),
 			Choices: []Choice{{Value: "yes", Label: "相同，照上面读"}, {Value: "no", Label: "不是，本来就没有写"}},
 		})
@@ -167,8 +179,9 @@ func (c Column) isWording(text string) bool {
 	return len(words) < 2 && !figures.MatchString(text)
 }
 
-// readWords normalizes the cells of Word columns to their allowed values. It asks about any other text, and then replaces it, leaves its
-// row out or rejects the row. While the question is open, the cell holds the column's first allowed value.
+// readWords normalizes the cells of Word columns to their allowed values. It asks about any other text, and
+// then replaces it, leaves its row out or rejects the row. While the question is open, the cell holds the
+// column's first allowed value.
 func (t *Table) readWords() {
 	for _, i := range t.filledColumns() {
 		c := &t.spec.Columns[i]
@@ -202,7 +215,8 @@ func (t *Table) readWords() {
 	}
 }
 
-// askWord asks which value of a Word column an unknown text means. It returns that word, leaveOut, pointOut, or "" if unanswered.
+// askWord asks which value of a Word column an unknown text means. It returns that word, leaveOut, pointOut, or
+// "" if unanswered.
 func (t *Table) askWord(row *Row, column int, text string) string {
 	c := t.spec.Columns[column]
 	q := wordQuestion(c, text)
@@ -214,7 +228,8 @@ func (t *Table) askWord(row *Row, column int, text string) string {
 			q.suggested = c.suggestedBy(row.block.plainKey(cells[0]), text)
 		}
 	}
-	if strings.ContainsAny(text, "/、,;0123456789") { // earlier releases reject these rows, and their clients expect no question
+	// earlier releases reject these rows, and their clients expect no question
+	if strings.ContainsAny(text, "/、,;0123456789") {
 		q.Default, q.rank = cmp.Or(q.Default, pointOut), listedLater
 		row.questions = append(row.questions, q.id())
 	}
@@ -227,15 +242,27 @@ func (t *Table) askWord(row *Row, column int, text string) string {
 
 // wordQuestion returns the question, without its text, about an unknown text in the Word column c.
 func wordQuestion(c Column, text string) Question {
-	return Question{Column: c.Head, About: "word\n" + foldWidth(text), Choices: append(c.wordsAsChoices(),
-		Choice{Value: leaveOut, Label: cmp.Or(c.Labels[""], "这些行不列入")}, Choice{Value: pointOut, Label: "各行不一样，逐行指出来"})}
+	return Question{
+		Column: c.Head,
+		About:  "word\n" + foldWidth(text),
+		Choices: append(c.wordsAsChoices(), Choice{
+			Value: leaveOut,
+			Label: cmp.Or(c.Labels[""], "这些行不列入"),
+		}, Choice{Value: pointOut, Label: "各行不一样，逐行指出来"}),
+	}
 }
 
-// AskBlank asks once which value the empty cells of a Word column mean, and returns it, or the first allowed value until answered.
+// AskBlank asks once which value the empty cells of a Word column mean, and returns it, or the first allowed
+// value until answered.
 func (t *Table) AskBlank(row *Row, column int) string {
 	c := t.spec.Columns[column]
-	answer, _ := t.Ask(Question{Row: row.Number, Column: c.Head, About: "blank", Choices: c.wordsAsChoices(),
-		Text: fmt.Sprintf("%s的“%s”空着，别的行写了。空着的各行，算哪一种？", row.At(), c.Head)})
+	answer, _ := t.Ask(Question{
+		Row:     row.Number,
+		Column:  c.Head,
+		About:   "blank",
+		Choices: c.wordsAsChoices(),
+		Text:    fmt.Sprintf("%s的“%s”空着，别的行写了。空着的各行，算哪一种？", row.At(), c.Head),
+	})
 	return cmp.Or(answer, c.Words[0])
 }
 
@@ -247,7 +274,8 @@ func (c Column) wordsAsChoices() []Choice {
 	return choices
 }
 
-// checkCells rejects unusable cells and misplaced identity numbers, and normalises the rest. An unusable Phone is cleared with a note.
+// checkCells rejects unusable cells and misplaced identity numbers, and normalises the rest. An unusable Phone is
+// cleared with a note.
 func (t *Table) checkCells() {
 	columns := t.filledColumns()
 	for _, row := range t.Rows {
@@ -278,7 +306,8 @@ func (t *Table) checkCells() {
 // negativeInteger is the one text that may start with a minus sign.
 var negativeInteger = regexp.MustCompile(`^-[0-9]{1,3}$`)
 
-// whyUnusable returns in Chinese why a cell is unusable in this column (such as too long, a formula or mangled), or "" if it is usable.
+// whyUnusable returns in Chinese why a cell is unusable in this column (such as too long, a formula or mangled), or
+// "" if it is usable.
 func (c Column) whyUnusable(cell Cell) string {
 	if c.Kind == Prose {
 		cell.Text = strings.Join(strings.Fields(cell.Text), " ")
@@ -304,7 +333,8 @@ func (c Column) whyUnusable(cell Cell) string {
 	return cell.Mangled()
 }
 
-// revealsIdentity reports whether a text has an identity number or a day of birth in a column that is stored as it is written.
+// revealsIdentity reports whether a text has an identity number or a day of birth in a column that is
+// stored as it is written.
 func (c Column) revealsIdentity(text string) bool {
 	switch c.Kind {
 	case Name:

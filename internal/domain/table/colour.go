@@ -80,7 +80,8 @@ func indexedColour(n int) colour {
 
 // readTheme sets b.theme from the theme's colour scheme.
 func (b *workbook) readTheme(name string) error {
-	order := []string{"lt1", "dk1", "lt2", "dk2", "accent1", "accent2", "accent3", "accent4", "accent5", "accent6"} // as cells number them
+	// as cells number them
+	order := []string{"lt1", "dk1", "lt2", "dk2", "accent1", "accent2", "accent3", "accent4", "accent5", "accent6"}
 	return b.parsePart(name, func(open []string, token xml.Token) error {
 		start, ok := token.(xml.StartElement)
 		if !ok || len(open) != 5 || open[2] != "clrScheme" {
@@ -103,7 +104,10 @@ func (b *workbook) elementColour(t xml.StartElement) colour {
 	case attribute(t, "theme") == "" || n < 0 || n >= len(b.theme):
 		return noColour
 	default:
-		if shade, _ := strconv.ParseFloat(attribute(t, "tint"), 64); (n == 0 && shade < -0.03) || (n == 1 && shade > 0.3) { // none is 0
+		// none is 0
+		if shade, _ := strconv.ParseFloat(
+			attribute(t, "tint"), 64,
+		); (n == 0 && shade < -0.03) || (n == 1 && shade > 0.3) {
 			return grey // darkened white, or lightened black
 		}
 		return b.theme[n]
@@ -121,7 +125,8 @@ func isLegend(text string) bool {
 	return legendText.MatchString(text) && !requiredLegend.MatchString(text)
 }
 
-// findLegend returns the first text of a file that speaks of colours, or "". It looks at everything but the headed cells of data rows.
+// findLegend returns the first text of a file that speaks of colours, or "". It looks at everything but the headed
+// cells of data rows.
 func findLegend(sheets []sheet, all []*block) string {
 	for n, s := range sheets {
 		if isLegend(s.name) {
@@ -144,10 +149,13 @@ func findLegend(sheets []sheet, all []*block) string {
 	return ""
 }
 
-// findBlockOfData returns the last block that has l, a line of the nth sheet, as a record of more than two values, or nil.
+// findBlockOfData returns the last block that has l, a line of the nth sheet, as a record of more than
+// two values, or nil.
 func findBlockOfData(all []*block, n int, l line) *block {
 	for _, b := range slices.Backward(all) {
-		_, found := slices.BinarySearchFunc(b.records, l.number, func(r record, number int) int { return r.number - number })
+		_, found := slices.BinarySearchFunc(b.records, l.number, func(r record, number int) int {
+			return r.number - number
+		})
 		if found && b.sheetIndex == n && countFilled(l) > 2 {
 			return b
 		}
@@ -155,8 +163,8 @@ func findBlockOfData(all []*block, n int, l line) *block {
 	return nil
 }
 
-// rowColours returns the colours that set records of a block apart, such as 黄色底, by row number. A colour that all records have in
-// a column does not.
+// rowColours returns the colours that set records of a block apart, such as 黄色底, by row number. A colour that all
+// records have in a column does not.
 func (b *block) rowColours() map[int]string {
 	type cell struct {
 		at int
@@ -179,7 +187,8 @@ func (b *block) rowColours() map[int]string {
 				filled[at] = b.countValues(at)
 			}
 			switch {
-			case count[cell{at, t}] == len(b.records) || (count[cell{at, t}] == filled[at] && 2*filled[at] > len(b.records)):
+			case count[cell{at, t}] == len(b.records) ||
+				(count[cell{at, t}] == filled[at] && 2*filled[at] > len(b.records)):
 			case t.fill != noColour:
 				colours[r.number] = t.fill.String() + "底"
 			default:
@@ -195,8 +204,9 @@ func (b *block) countValues(at int) int {
 	return slicex.Count(b.records, func(r record) bool { return hasOwnValue(cellAt(r.cells, at)) })
 }
 
-// askColours asks about the rows of each colour if the file has a legend. Without one it marks a few coloured rows as doubtful, and
-// takes many for decoration. If a legend has no coloured rows, as when a rule of the spreadsheet colours them, the user must confirm.
+// askColours asks about the rows of each colour if the file has a legend. Without one it marks a few coloured rows as
+// doubtful, and takes many for decoration. If a legend has no coloured rows, as when a rule of the spreadsheet colours
+// them, the user must confirm.
 func (f *finder) askColours(all []*block, legend string) {
 	colours := map[*block]map[int]string{}
 	for _, b := range all {
@@ -206,12 +216,21 @@ func (f *finder) askColours(all []*block, legend string) {
 	m.verb = "是"
 	c := collectContents(all, m.title, m.title, m.text)
 	if legend != "" && len(c.values) == 0 {
-		f.Ask(Question{About: "footnote\n" + removeSpaces(legend), Choices: []Choice{{Value: keep, Label: "已经核对，照样导入"}},
-			Text: fmt.Sprintf("表里写着“%s”，系统没有读到标了颜色的行。有不该列入的，请在下面的表里去掉。", excerpt(legend))})
+		f.Ask(Question{
+			About:   "footnote\n" + removeSpaces(legend),
+			Choices: []Choice{{Value: keep, Label: "已经核对，照样导入"}},
+			Text: fmt.Sprintf("表里写着“%s”，系统没有读到标了颜色的行。有不该列入的，请在下面的表里去掉。",
+				excerpt(legend)),
+		})
 	}
 	for _, v := range c.values {
-		q := Question{Column: m.title, About: "colour\n" + v, Choices: f.rowChoices("照样列入"),
-			Text: fmt.Sprintf("表里写着“%s”，有 %d 行是%s。这些行怎么办？%s", excerpt(legend), c.count[v], v, f.spec.Caution)}
+		q := Question{
+			Column:  m.title,
+			About:   "colour\n" + v,
+			Choices: f.rowChoices("照样列入"),
+			Text: fmt.Sprintf("表里写着“%s”，有 %d 行是%s。这些行怎么办？%s",
+				excerpt(legend), c.count[v], v, f.spec.Caution),
+		}
 		if legend == "" {
 			q.Default, q.Text = keep, fmt.Sprintf("有 %d 行是%s，表里没有说明。这些行怎么办？", c.count[v], v)
 		}

@@ -11,7 +11,9 @@ var (
 	// communityName finds what may be the name of a community in a text. Its group is all that stands before 社区.
 	communityName = regexp.MustCompile(`([\p{Han}0-9]{2,}?)(?:社区|(?:居委会|居民委员会|村委会)$)`)
 	// anyCommunity is how a text ends that stands before 社区 and names none: 非本社区, 星梧区社区.
-	anyCommunity = regexp.MustCompile(`(本|全|各|该|我|个|的|在|到|外|届|年|年度|参加|其[他它]|所属|城市|街道|..[区县镇])$`)
+	anyCommunity = regexp.MustCompile(
+		`(本|全|各|该|我|个|的|在|到|外|届|年|年度|参加|其[他它]|所属|城市|街道|..[区县镇])$`,
+	)
 	// higherUnits stand before a community's own name.
 	higherUnits = regexp.MustCompile(`^.*(街道|..[区县镇])(..)`)
 	// communityHeading is the heading of a column whose names may lack the word 社区.
@@ -37,7 +39,8 @@ func namedCommunities(text string) (names []string) {
 	return names
 }
 
-// communitiesInCell returns the communities that a cell under a communityHeading names. There 其他社区 and 建外社区 are names too.
+// communitiesInCell returns the communities that a cell under a communityHeading names. There 其他社区 and
+// 建外社区 are names too.
 func communitiesInCell(text string) []string {
 	text = removeSpaces(text)
 	if names := namedCommunities(text); names != nil {
@@ -66,14 +69,16 @@ func (f *finder) communityColumns(b *block) (columns []int) {
 		switch {
 		case h == nil || elsewhereHeading.MatchString(h.key()):
 		case read && (f.spec.Custom || slices.Contains(b.columns[f.spec.Subject], at)): // the importer's own data
-		case communityHeading.MatchString(h.key()), isMostly(b.lines, at, func(text string) bool { return namedCommunities(text) != nil }):
+		case communityHeading.MatchString(h.key()),
+			isMostly(b.lines, at, func(text string) bool { return namedCommunities(text) != nil }):
 			columns = append(columns, at)
 		}
 	}
 	return columns
 }
 
-// communitiesOf returns the communities that a record belongs to: by the given columns, else by its section, else by its sheet.
+// communitiesOf returns the communities that a record belongs to: by the given columns, else by its section,
+// else by its sheet.
 func (b *block) communitiesOf(r record, columns []int, ofSheet []string) (names []string) {
 	for _, at := range columns {
 		text := cellAt(r.cells, at).Text
@@ -103,12 +108,14 @@ func (f *finder) ownCommunity() string {
 	return strings.TrimSuffix(f.spec.Community, "社区")
 }
 
-// hasOwnCommunitysName reports whether a block's sheet is named after Spec.Community, so that the sheets divide the table by place.
+// hasOwnCommunitysName reports whether a block's sheet is named after Spec.Community, so that the sheets divide
+// the table by place.
 func (f *finder) hasOwnCommunitysName(b *block) bool {
 	return f.spec.Community != "" && removeSpaces(b.sheet) == f.ownCommunity()
 }
 
-// markFileOfOtherCommunity marks all rows of a file whose name has other communities than Spec.Community, and not that one.
+// markFileOfOtherCommunity marks all rows of a file whose name has other communities than Spec.Community,
+// and not that one.
 func (f *finder) markFileOfOtherCommunity(all []*block) {
 	names := namedCommunities(f.fileName)
 	isOwn := func(name string) bool { return isSameCommunity(name, f.ownCommunity()) }
@@ -145,9 +152,13 @@ func (f *finder) askCommunities(all []*block) {
 	if len(c.values) == 0 {
 		return
 	}
-	v := f.decide(Question{Column: m.title, About: "community\n" + strings.Join(c.values, "\n"),
-		Text:    fmt.Sprintf("这是%s的%s，文件里却写着%s。这些行怎么办？", f.spec.Community, f.spec.Name, c.quote(c.values)),
-		Choices: []Choice{{Value: leaveOut, Label: "是别的社区的，不列入"}, {Value: keep, Label: "照样列入"}}})
+	v := f.decide(Question{
+		Column: m.title,
+		About:  "community\n" + strings.Join(c.values, "\n"),
+		Text: fmt.Sprintf("这是%s的%s，文件里却写着%s。这些行怎么办？",
+			f.spec.Community, f.spec.Name, c.quote(c.values)),
+		Choices: []Choice{{Value: leaveOut, Label: "是别的社区的，不列入"}, {Value: keep, Label: "照样列入"}},
+	})
 	for _, name := range c.values {
 		m.verdicts[name] = v
 	}

@@ -76,7 +76,8 @@ func (c *contents) suitsKind(kind Kind) bool {
 	return c.kind != Document
 }
 
-// columnText returns a function that reads a record's text in the sheet's column at, without spaces; "" if the cell is Across or Struck.
+// columnText returns a function that reads a record's text in the sheet's column at, without spaces; "" if the cell is
+// Across or Struck.
 func columnText(at int) func(*block, record) string {
 	return func(_ *block, r record) string {
 		if c := cellAt(r.cells, at); !c.Across && !c.Struck {
@@ -86,7 +87,8 @@ func columnText(at int) func(*block, record) string {
 	}
 }
 
-// collectContents counts and classifies the values that the function text returns for the records. key is the folded form of title.
+// collectContents counts and classifies the values that the function text returns for the records. key is the
+// folded form of title.
 func collectContents(blocks []*block, key, title string, text func(*block, record) string) *contents {
 	c := &contents{key: key, title: title, count: map[string]int{}}
 	for _, b := range blocks {

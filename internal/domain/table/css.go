@@ -48,19 +48,25 @@ func parseAppearance(declarations string) (a appearance) {
 			if len(value) > maxFormat {
 				continue
 			}
-			a.format = cssEscape.ReplaceAllStringFunc(strings.Trim(strings.TrimSpace(m[2]), `"'`), func(escape string) string {
-				if n, err := strconv.ParseUint(escape[1:], 16, 16); err == nil && len(escape) == 5 {
-					return string(rune(n))
-				}
-				return escape[1:]
-			})
+			a.format = cssEscape.ReplaceAllStringFunc(strings.Trim(strings.TrimSpace(m[2]), `"'`),
+				func(escape string) string {
+					if n, err := strconv.ParseUint(escape[1:], 16, 16); err == nil && len(escape) == 5 {
+						return string(rune(n))
+					}
+					return escape[1:]
+				})
 		}
 	}
 	return a
 }
 
 func (a appearance) overriddenBy(later appearance) appearance {
-	return appearance{decoration: cmp.Or(later.decoration, a.decoration), format: cmp.Or(later.format, a.format), hidden: a.hidden || later.hidden, overflow: a.overflow || later.overflow}
+	return appearance{
+		decoration: cmp.Or(later.decoration, a.decoration),
+		format:     cmp.Or(later.format, a.format),
+		hidden:     a.hidden || later.hidden,
+		overflow:   a.overflow || later.overflow,
+	}
 }
 
 // readClasses adds the class rules of a style sheet to classes.

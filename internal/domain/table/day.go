@@ -12,7 +12,9 @@ import (
 )
 
 // datePattern matches year, month and day in this order, with the usual separators and an optional midnight time.
-var datePattern = regexp.MustCompile(`^([0-9]{4})(?:年|[-/.] ?)([0-9]{1,2})(?:月|[-/.] ?)([0-9]{1,2})[日号]?(?:[T ]00?:00(?::00)?(?:\.0+)?)?$`)
+var datePattern = regexp.MustCompile(
+	`^([0-9]{4})(?:年|[-/.] ?)([0-9]{1,2})(?:月|[-/.] ?)([0-9]{1,2})[日号]?(?:[T ]00?:00(?::00)?(?:\.0+)?)?$`,
+)
 
 var (
 	// deadlineWords is what stands around the day by which, or until which, something holds.
@@ -20,8 +22,8 @@ var (
 	dayWithoutYear = regexp.MustCompile(`^[0-9]{1,2}月[0-9]{1,2}[日号]?$`)
 )
 
-// Day parses a date that begins with the year. It ignores words such as 截止 and 前, and reads 2026年3月底 as that month's last day.
-// why says in Chinese why the date is invalid or ambiguous: 3/4/2026 may be in March or in April.
+// Day parses a date that begins with the year. It ignores words such as 截止 and 前, and reads 2026年3月底 as that
+// month's last day. why says in Chinese why the date is invalid or ambiguous: 3/4/2026 may be in March or in April.
 func (c Cell) Day() (day calendar.Date, why string) {
 	text := strings.TrimSpace(deadlineWords.ReplaceAllString(foldWidth(c.Whole()), ""))
 	if month, ok := strings.CutSuffix(strings.Replace(text, "月末", "月底", 1), "底"); ok {
@@ -50,7 +52,8 @@ func (c Cell) Day() (day calendar.Date, why string) {
 	return day, "看不出是哪一天，请写成 2026-03-02"
 }
 
-// dayOfSerial returns the day that a spreadsheet stores as this number, from 1957 to 2099, or "". A lower one may be a year and a month.
+// dayOfSerial returns the day that a spreadsheet stores as this number, from 1957 to 2099, or "". A lower one may be a
+// year and a month.
 func dayOfSerial(text string) string {
 	if len(text) != len("46085") {
 		return ""
@@ -63,10 +66,13 @@ func dayOfSerial(text string) string {
 }
 
 // periodPattern matches a year, with or without a month. A year of two digits needs the word 年.
-var periodPattern = regexp.MustCompile(`^(?:([0-9]{4})(?:年|(?:年|[-/.] ?)([0-9]{1,2})月?份?|([01][0-9]))?|([0-9]{2})年([0-9]{1,2})月)$`)
+var periodPattern = regexp.MustCompile(
+	`^(?:([0-9]{4})(?:年|(?:年|[-/.] ?)([0-9]{1,2})月?份?|([01][0-9]))?|([0-9]{2})年([0-9]{1,2})月)$`,
+)
 
-// Span parses a day, a month or a year, and returns the first and the last day that it may mean, or in Chinese why it is invalid. An
-// ambiguous text spans all readings: 2020.1 may have been typed as 2020.10, and 20年1月 may lie in either century.
+// Span parses a day, a month or a year, and returns the first and the last day that it may mean, or in Chinese why
+// it is invalid. An ambiguous text spans all readings: 2020.1 may have been typed as 2020.10, and 20年1月 may lie
+// in either century.
 func (c Cell) Span() (first, last calendar.Date, why string) {
 	text := strings.TrimSpace(foldWidth(c.Whole()))
 	if c.Month && len(text) == len(time.DateOnly) {

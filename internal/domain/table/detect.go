@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// dropEmptyColumns deletes from headings, and returns, the Spec columns that are empty in b and allow a substitute (Column.Instead).
-// headings maps each column of the Spec to its columns in the sheet.
+// dropEmptyColumns deletes from headings, and returns, the Spec columns that are empty in b and allow a substitute
+// (Column.Instead). headings maps each column of the Spec to its columns in the sheet.
 func (f *finder) dropEmptyColumns(b *block, headings map[int][]int) map[int][]int {
 	taken := map[int][]int{}
 	for i, cells := range headings {
@@ -15,7 +15,11 @@ func (f *finder) dropEmptyColumns(b *block, headings map[int][]int) map[int][]in
 		filled := func(l line) bool {
 			return slices.ContainsFunc(cells, func(at int) bool {
 				text := removeSpaces(cellAt(l.cells, at).Text)
-				return text != "" && !l.cells[at].Across && !ending.MatchString(text) && !total.MatchString(text) && !signature.MatchString(text)
+				return text != "" &&
+					!l.cells[at].Across &&
+					!ending.MatchString(text) &&
+					!total.MatchString(text) &&
+					!signature.MatchString(text)
 			})
 		}
 		if len(c.Instead) > 0 && !slices.ContainsFunc(b.lines, filled) {
@@ -26,12 +30,13 @@ func (f *finder) dropEmptyColumns(b *block, headings map[int][]int) map[int][]in
 	return taken
 }
 
-// dropRecurringCodes deletes from headings a column whose heading may also mean its substitute (Column.Ambiguous), if its values
-// recur throughout the table: 东户 and 西户 are doors, and no codes.
+// dropRecurringCodes deletes from headings a column whose heading may also mean its substitute (Column.Ambiguous), if
+// its values recur throughout the table: 东户 and 西户 are doors, and no codes.
 func (f *finder) dropRecurringCodes(b *block, headings map[int][]int) {
 	for i, cells := range headings {
 		other := f.ambiguousSubstitute(f.spec.Columns[i])
-		if other < 0 || f.hasSubstitute(i, headings) || b.chosen[cells[0]] || b.columnKey(cells[0]) != f.spec.Columns[other].Ambiguous {
+		if other < 0 || f.hasSubstitute(i, headings) || b.chosen[cells[0]] ||
+			b.columnKey(cells[0]) != f.spec.Columns[other].Ambiguous {
 			continue
 		}
 		runs := 0
@@ -50,15 +55,19 @@ func (f *finder) dropRecurringCodes(b *block, headings map[int][]int) {
 
 // ambiguousSubstitute returns the column that can replace c and has an Ambiguous heading, or -1.
 func (f *finder) ambiguousSubstitute(c Column) int {
-	return slices.IndexFunc(f.spec.Columns, func(other Column) bool { return other.Ambiguous != "" && slices.Contains(c.Instead, other.Head) })
+	return slices.IndexFunc(f.spec.Columns, func(other Column) bool {
+		return other.Ambiguous != "" && slices.Contains(c.Instead, other.Head)
+	})
 }
 
-// detectByContent finds substitutes for missing columns by their values (Column.Detect), reassigns them in headings and adds a note.
+// detectByContent finds substitutes for missing columns by their values (Column.Detect), reassigns them in
+// headings and adds a note.
 func (f *finder) detectByContent(b *block, headings map[int][]int) {
 	for i, c := range f.spec.Columns {
 		wanted := false
 		for other, absent := range f.spec.Columns {
-			wanted = wanted || (headings[other] == nil && slices.Contains(absent.Instead, c.Head) && !f.hasSubstitute(other, headings))
+			wanted = wanted ||
+				(headings[other] == nil && slices.Contains(absent.Instead, c.Head) && !f.hasSubstitute(other, headings))
 		}
 		if _, there := headings[i]; there || c.Detect == nil || !wanted {
 			continue
@@ -71,11 +80,14 @@ func (f *finder) detectByContent(b *block, headings map[int][]int) {
 			} else if headings[i] == nil {
 				called = f.impliedRoomHeading(b, headings, at)
 			}
-			if head == nil || b.chosen[at] || head.key() == reasonHead || !isMostly(b.lines, at, func(text string) bool { return c.Detect(called, text) }) {
+			if head == nil || b.chosen[at] || head.key() == reasonHead ||
+				!isMostly(b.lines, at, func(text string) bool { return c.Detect(called, text) }) {
 				continue
 			}
 			if known {
-				headings[name.column] = slices.DeleteFunc(headings[name.column], func(cell int) bool { return cell == at })
+				headings[name.column] = slices.DeleteFunc(headings[name.column], func(cell int) bool {
+					return cell == at
+				})
 				if len(headings[name.column]) == 0 {
 					delete(headings, name.column)
 				}
@@ -89,8 +101,8 @@ func (f *finder) detectByContent(b *block, headings map[int][]int) {
 // numberedAddress is a building, a stair and a room: 1-1-101.
 var numberedAddress = regexp.MustCompile(`^[0-9A-Z]{1,3}-[0-9]{1,2}-[0-9]{3,4}$`)
 
-// impliedRoomHeading returns the Spec's heading of the room if the heading or the values of the sheet's column at suggest it, and nothing
-// else in b gives the room or the building. Otherwise it returns "".
+// impliedRoomHeading returns the Spec's heading of the room if the heading or the values of the sheet's column at
+// suggest it, and nothing else in b gives the room or the building. Otherwise it returns "".
 func (f *finder) impliedRoomHeading(b *block, headings map[int][]int, at int) string {
 	if len(f.spec.Place) == 0 {
 		return ""
@@ -107,7 +119,8 @@ func (f *finder) impliedRoomHeading(b *block, headings map[int][]int, at int) st
 	return ""
 }
 
-// detectByNames gives an absent column the cells below its heading Column.OverNames, if they name people of the same table.
+// detectByNames gives an absent column the cells below its heading Column.OverNames, if they name
+// people of the same table.
 func (f *finder) detectByNames(b *block, headings map[int][]int) {
 	subjects := headings[f.spec.Subject]
 	namesSubject := func(text string) bool {
@@ -129,7 +142,8 @@ func (f *finder) detectByNames(b *block, headings map[int][]int) {
 	}
 }
 
-// isMostly reports whether the function is returns true for more than half of the first 50 non-empty cells in a column of rows.
+// isMostly reports whether the function is returns true for more than half of the first 50 non-empty cells
+// in a column of rows.
 func isMostly(rows []line, column int, is func(string) bool) bool {
 	var c contents
 	for _, l := range rows {

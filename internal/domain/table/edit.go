@@ -105,8 +105,8 @@ func (t *Table) correctCells(sheets []sheet) {
 	}
 }
 
-// correctCell puts c into the column at of the first of rows, and of the rows that are merged with it there and have no correction.
-// block is the last part of their IDs.
+// correctCell puts c into the column at of the first of rows, and of the rows that are merged with it there and have no
+// correction. block is the last part of their IDs.
 func (t *Table) correctCell(rows []line, at int, block string, c Cell) {
 	first := &rows[0]
 	old := cellAt(first.cells, at)
@@ -136,8 +136,8 @@ func (t *Table) answerOn(b *block, l *line, suffix string) string {
 	return t.Answers[b.rowID(l)+suffix]
 }
 
-// meaningIDs returns the IDs under which the meaning of the sheet's column at is answered and remembered: exact holds for tables with
-// the same headings, loose for this heading in any table of the Spec.
+// meaningIDs returns the IDs under which the meaning of the sheet's column at is answered and remembered: exact holds
+// for tables with the same headings, loose for this heading in any table of the Spec.
 func (t *Table) meaningIDs(b *block, at int) (exact, loose string) {
 	spec := "meaning\n" + t.spec.Code + "\n" + t.Head(t.spec.Subject)
 	return digest(spec, b.headingsKey(), columnName(at)), digest(spec, b.head(at).key())
@@ -148,8 +148,9 @@ func (t *Table) columnByHead(head string) int {
 	return slices.IndexFunc(t.spec.Columns, func(c Column) bool { return c.Head == head })
 }
 
-// applyMeanings changes best and more (see names.find) by the meanings that the user has given to the sheet's columns, and lists
-// those columns in b.chosen. A chosen column replaces the one that the headings suggest, or joins it if that may have Several entries.
+// applyMeanings changes best and more (see names.find) by the meanings that the user has given to the sheet's columns,
+// and lists those columns in b.chosen. A chosen column replaces the one that the headings suggest, or joins it if that
+// may have Several entries.
 func (f *finder) applyMeanings(b *block, best, more map[int][]int) {
 	b.chosen = map[int]bool{}
 	if len(f.Answers) == 0 {

@@ -59,8 +59,13 @@ func TestRowIDsOfAnEarlierRelease(t *testing.T) {
 		sum := sha256.Sum256([]byte(text))
 		return fmt.Sprintf("row:0:%d:%x:0", number, sum[:6])
 	}
-	edits := map[string]string{id(2, "another text"): table.NotImported, id(3, "2180住宅林二"): table.NotImported,
-		id(4, "3180住宅周三") + ":E": "周山", id(9, ""): table.NotImported, "row:7:2:0:0": table.NotImported}
+	edits := map[string]string{
+		id(2, "another text"):    table.NotImported,
+		id(3, "2180住宅林二"):        table.NotImported,
+		id(4, "3180住宅周三") + ":E": "周山",
+		id(9, ""):                table.NotImported,
+		"row:7:2:0:0":            table.NotImported,
+	}
 	require.Equal(t, "陈一 周山", ownersOf(read(t, "a.csv", numbered("陈一 林二 周三"), edits)))
 	require.Len(t, edits, 5, "the caller's answers are not changed")
 }

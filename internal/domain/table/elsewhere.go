@@ -9,8 +9,10 @@ import (
 var (
 	votingText = regexp.MustCompile(`参选|选举|投票|选民登记|^登记地`)
 	// otherPlaceText matches a place that is not this community, and ownPlaceText this one.
-	otherPlaceText = regexp.MustCompile(`户[籍口](所在)?地|原籍|老家|单位|学校|工作地|[外异][地省市县区村]|别处|他处|其[他它]|别的|非本|不在本`)
-	ownPlaceText   = regexp.MustCompile(`本(社区|居委|辖区|选区|村|地)|居住地|常住地`)
+	otherPlaceText = regexp.MustCompile(
+		`户[籍口](所在)?地|原籍|老家|单位|学校|工作地|[外异][地省市县区村]|别处|他处|其[他它]|别的|非本|不在本`,
+	)
+	ownPlaceText = regexp.MustCompile(`本(社区|居委|辖区|选区|村|地)|居住地|常住地`)
 	// votingPlaceHeading is the heading of a column of places.
 	votingPlaceHeading = regexp.MustCompile(`(参选|选举)(地点?|所在地|社区|去向)$|(何[处地]|哪).*(参选|选举)`)
 )
@@ -52,7 +54,8 @@ func (s Spec) votesElsewhere(c *contents, value string) bool {
 
 // lacksTicksForHere reports whether c has a tick for each person who votes in this community, and some rows have none.
 func (s Spec) lacksTicksForHere(c *contents) bool {
-	isAboutHere := votingText.MatchString(c.key) && ownPlaceText.MatchString(c.key) && !otherPlaceText.MatchString(c.key)
+	isAboutHere := votingText.MatchString(c.key) && ownPlaceText.MatchString(c.key) &&
+		!otherPlaceText.MatchString(c.key)
 	return len(s.Place) > 0 && isAboutHere && c.blank > 0 && c.isYesOrNo()
 }
 

@@ -20,8 +20,8 @@ type Sheet struct {
 
 const numberWidth = 9
 
-// Workbook returns the sheets as .xlsx, set up for printing under title. Texts stay text, except in the columns whose headings are
-// among dateHeads: there a day or a time becomes a date cell that shows the same characters.
+// Workbook returns the sheets as .xlsx, set up for printing under title. Texts stay text, except in the columns whose
+// headings are among dateHeads: there a day or a time becomes a date cell that shows the same characters.
 func Workbook(title string, sheets []Sheet, dateHeads ...string) ([]byte, error) {
 	bold := &excelize.Style{NumFmt: textFormat, Font: &excelize.Font{Bold: true}, Alignment: wrapAlignment()}
 	wrapped := &excelize.Style{Alignment: wrapAlignment()} // on paper, the next cell would cut a long text off
@@ -60,7 +60,8 @@ func formatCell(value any, inDateColumn bool) (any, *excelize.Style) {
 	}
 	if inDateColumn {
 		for layout, style := range dateStyles {
-			if at, err := time.Parse(layout, text); err == nil && at.Year() > 1900 { // spreadsheets disagree about earlier days
+			// spreadsheets disagree about earlier days
+			if at, err := time.Parse(layout, text); err == nil && at.Year() > 1900 {
 				return at, style
 			}
 		}

@@ -13,7 +13,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// maxCells limits the cells of a file, empty ones before a filled one too: a row with one cell far to the right costs as much as a full one.
+// maxCells limits the cells of a file, empty ones before a filled one too: a row with one cell far to the right costs
+// as much as a full one.
 const maxCells = 4 << 20
 
 // errSize says that a file holds more than any real table does, errShape that it is not what it claims to be.
@@ -42,7 +43,8 @@ func HowToShrink(name string) string {
 }
 
 func (s Spec) errUnpackedTooLarge() error {
-	return s.refuse("too_large", "文件过大：.xlsx 解开后至多 %d MB。请删去不用的列和工作表；%s", s.Limits.Unpacked>>20, saveAsCSV)
+	return s.refuse("too_large", "文件过大：.xlsx 解开后至多 %d MB。请删去不用的列和工作表；%s",
+		s.Limits.Unpacked>>20, saveAsCSV)
 }
 
 func (s Spec) errTooManyRows() error {
@@ -58,7 +60,8 @@ func (s Spec) errTooWide() error {
 }
 
 func (s Spec) errUnreadable() error {
-	return s.refuse("unreadable", "文件损坏或者不是表格文件，无法读取。如果电子表格还能打开它，请另存为 .xlsx 再导入；否则请重新下载或导出")
+	return s.refuse("unreadable",
+		"文件损坏或者不是表格文件，无法读取。如果电子表格还能打开它，请另存为 .xlsx 再导入；否则请重新下载或导出")
 }
 
 // errUnsupported refuses a format that has to be converted. what says what the file is.
@@ -72,7 +75,8 @@ func (s Spec) explainDecodingError(err error) error {
 	case errors.As(err, new(*procedure.Error)):
 		return err
 	case errors.Is(err, errSize):
-		return s.refuse("too_large", "文件过大：里面的格式、合并单元格或者其他内容过多。请只把要导入的表复制到新的工作簿，再导入")
+		return s.refuse("too_large",
+			"文件过大：里面的格式、合并单元格或者其他内容过多。请只把要导入的表复制到新的工作簿，再导入")
 	default:
 		return s.errUnreadable()
 	}
@@ -109,9 +113,11 @@ var (
 	textExtensions     = []string{".csv", ".txt", ".tsv"}
 	documentExtensions = []string{".xlsx", ".xlsm", ".xls", ".et", ".htm", ".html", ".xml"}
 
-	xmlSpreadsheetStart = regexp.MustCompile(`(?s)^\s*<.*<(\w+:)?workbook\s[^>]*urn:schemas-microsoft-com:office:spreadsheet|^\s*<(\w+:)?workbook\s`)
-	htmlStart           = regexp.MustCompile(`(?s)^\s*<(!doctype|!--|\?xml.*<(html|table)|(html|head|body|meta|link|style|script|title|table|div|form|center|span|font|p|br|b|h\d)[\s/>])|^[^,\t"]*<table[\s>]`)
-	webArchiveStart     = regexp.MustCompile(`(?ms)^mime-version:.*^content-type:\s*multipart/related`)
+	xmlSpreadsheetStart = regexp.MustCompile(
+		`(?s)^\s*<.*<(\w+:)?workbook\s[^>]*urn:schemas-microsoft-com:office:spreadsheet|^\s*<(\w+:)?workbook\s`,
+	)
+	htmlStart       = regexp.MustCompile(`(?s)^\s*<(!doctype|!--|\?xml.*<(html|table)|(html|head|body|meta|link|style|script|title|table|div|form|center|span|font|p|br|b|h\d)[\s/>])|^[^,\t"]*<table[\s>]`)
+	webArchiveStart = regexp.MustCompile(`(?ms)^mime-version:.*^content-type:\s*multipart/related`)
 )
 
 func extension(name string) string { return strings.ToLower(path.Ext(strings.TrimSpace(name))) }
@@ -124,8 +130,9 @@ func CheckName(name string) string {
 	return "只能导入 .xlsx、.xls 或 .csv 这样的表格文件。如果它是别的格式的表格，" + saveAs
 }
 
-// readSheets decodes a file into sheets, and returns notes on hidden sheets. It refuses an oversized file and an unknown extension.
-// The content decides the format, because programs export web pages and text under the name of a workbook.
+// readSheets decodes a file into sheets, and returns notes on hidden sheets. It refuses an oversized file and
+// an unknown extension. The content decides the format, because programs export web pages and text under the
+// name of a workbook.
 func readSheets(name string, content []byte, spec Spec) (sheets []sheet, notes []Note, err error) {
 	if int64(len(content)) > spec.Limits.File {
 		return nil, nil, spec.errFileTooLarge(name)
@@ -160,7 +167,8 @@ func readSheets(name string, content []byte, spec Spec) (sheets []sheet, notes [
 	return sheets, notes, nil
 }
 
-// asciiHead returns the ASCII characters at the beginning of a file in lower case, which are the same in every encoding of text.
+// asciiHead returns the ASCII characters at the beginning of a file in lower case, which are the same in every
+// encoding of text.
 func asciiHead(content []byte) string {
 	head := make([]byte, 0, 4096)
 	for _, b := range content[:min(len(content), cap(head))] {
@@ -174,5 +182,9 @@ func asciiHead(content []byte) string {
 // isDelimited reports whether a file with the name of a workbook is text in lines, rather than a damaged workbook.
 func isDelimited(content []byte) bool {
 	text, ok := Decode(content)
-	return ok && !strings.Contains(text, "\x00") && strings.ContainsAny(text, "\r\n") && !strings.HasPrefix(text, "<?xml") && !strings.HasPrefix(text, "%PDF")
+	return ok &&
+		!strings.Contains(text, "\x00") &&
+		strings.ContainsAny(text, "\r\n") &&
+		!strings.HasPrefix(text, "<?xml") &&
+		!strings.HasPrefix(text, "%PDF")
 }

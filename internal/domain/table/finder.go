@@ -19,8 +19,9 @@ type finder struct {
 	blocked  bool              // a question about the columns is open
 }
 
-// findTable finds the tables of all sheets, matches their columns, and reads their rows into f.all unless a question about the columns is
-// open. It refuses a file without headings, without a required column, without rows or with too many rows.
+// findTable finds the tables of all sheets, matches their columns, and reads their rows into f.all unless a
+// question about the columns is open. It refuses a file without headings, without a required column, without rows
+// or with too many rows.
 func (f *finder) findTable(sheets []sheet) error {
 	all, err := f.findAllBlocks(sheets)
 	if err != nil {
@@ -65,7 +66,8 @@ func (f *finder) findTable(sheets []sheet) error {
 	return nil
 }
 
-// countFilledRecords counts the records that have a value in a column that is read. Each of them makes at least one row.
+// countFilledRecords counts the records that have a value in a column that is read. Each of them makes
+// at least one row.
 func countFilledRecords(all []*block) (count int) {
 	for _, b := range all {
 		var columns []int
@@ -90,8 +92,8 @@ func (f *finder) prepareBlock(b *block) {
 	f.takeHeadedPeople(b)
 }
 
-// findAllBlocks returns the tables of all sheets. If no sheet has known headings, the user names the columns of those that look like
-// tables. It refuses a file without any, and a table with too many columns.
+// findAllBlocks returns the tables of all sheets. If no sheet has known headings, the user names the columns of those
+// that look like tables. It refuses a file without any, and a table with too many columns.
 func (f *finder) findAllBlocks(sheets []sheet) ([]*block, error) {
 	found := make([][]*block, len(sheets))
 	headless := true
@@ -110,7 +112,8 @@ func (f *finder) findAllBlocks(sheets []sheet) ([]*block, error) {
 		switch {
 		case s.name == helpSheet && len(all) > 0: // the instructions of a template are no table
 		case s.isTooWide() && (len(found[i]) > 0 || headless):
-			return nil, f.spec.refuse("too_large", "工作表“%s”的列过多：至多 %d 列", Shorten(s.name), f.spec.Limits.Columns)
+			return nil, f.spec.refuse("too_large", "工作表“%s”的列过多：至多 %d 列",
+				Shorten(s.name), f.spec.Limits.Columns)
 		case len(found[i]) > 0:
 			for _, b := range found[i] {
 				b.sheetIndex = i
@@ -126,7 +129,8 @@ func (f *finder) findAllBlocks(sheets []sheet) ([]*block, error) {
 	return all, nil
 }
 
-// askAboutColumns asks q, and returns the answer or "". No row is read until q is answered; the answer holds for the next such file.
+// askAboutColumns asks q, and returns the answer or "". No row is read until q is answered; the answer holds for
+// the next such file.
 func (f *finder) askAboutColumns(q Question) string {
 	q.remember = true
 	answer, answered := f.Ask(q)
@@ -134,8 +138,8 @@ func (f *finder) askAboutColumns(q Question) string {
 	return answer
 }
 
-// chooseBlocks returns the blocks to read. It asks about each block that lacks more columns than the best one, and drops it unless the
-// user wants it.
+// chooseBlocks returns the blocks to read. It asks about each block that lacks more columns than the best one, and
+// drops it unless the user wants it.
 func (f *finder) chooseBlocks(all []*block) []*block {
 	fewest := len(f.spec.Columns)
 	lacking := func(b *block) []int { // a word can be asked for
@@ -151,9 +155,11 @@ func (f *finder) chooseBlocks(all []*block) []*block {
 			return false
 		}
 		answer := f.askAboutColumns(Question{
-			Default: f.assumeAboutBlock(b, lacking(b)), rank: listedLast,
+			Default: f.assumeAboutBlock(b, lacking(b)),
+			rank:    listedLast,
 			About:   "sheet\n" + b.label + "\n" + b.headingsKey(),
-			Text:    fmt.Sprintf("%s起的表没有“%s”，和别的表不一样。它也是%s吗？", rowPosition(Shorten(b.label), b.headRow()), f.joinHeadings(b.missing), f.spec.Name),
+			Text: fmt.Sprintf("%s起的表没有“%s”，和别的表不一样。它也是%s吗？",
+				rowPosition(Shorten(b.label), b.headRow()), f.joinHeadings(b.missing), f.spec.Name),
 			Choices: []Choice{{Value: "no", Label: "不是，不读这一张"}, {Value: "yes", Label: "是，也读"}},
 		})
 		if answer == "no" {
@@ -163,8 +169,8 @@ func (f *finder) chooseBlocks(all []*block) []*block {
 	})
 }
 
-// assumeAboutBlock returns whether to read a block that lacks some columns: "yes" if it suggests a place for each, "no" if it only has
-// figures about the places, and else "".
+// assumeAboutBlock returns whether to read a block that lacks some columns: "yes" if it suggests a place for each, "no"
+// if it only has figures about the places, and else "".
 func (f *finder) assumeAboutBlock(b *block, lacking []int) string {
 	isOpen := func(i int) bool {
 		c := f.spec.Columns[i]
@@ -186,8 +192,8 @@ func (f *finder) joinHeadings(columns []int) string {
 	return strings.Join(slicex.Map(columns, f.Head), "、")
 }
 
-// dropRepeatedSheets returns all without the blocks of which at least half the rows repeat earlier blocks, such as a full list beside
-// one for each building. It asks about each such block, and keeps it only if the user says so.
+// dropRepeatedSheets returns all without the blocks of which at least half the rows repeat earlier blocks, such as a
+// full list beside one for each building. It asks about each such block, and keeps it only if the user says so.
 func (f *finder) dropRepeatedSheets(all []*block) []*block {
 	if len(all) == 1 {
 		return all
@@ -210,8 +216,9 @@ func (f *finder) dropRepeatedSheets(all []*block) []*block {
 		}
 		if again > 0 && 2*again >= len(own) && b.foreign == nil {
 			answer := f.askAboutColumns(Question{
-				About:   "again\n" + b.sheet + "\n" + b.headingsKey(),
-				Text:    fmt.Sprintf("工作表“%s”的 %d 行里，有 %d 行在前面的工作表里已经有了。要读这一张吗？", Shorten(b.sheet), len(own), again),
+				About: "again\n" + b.sheet + "\n" + b.headingsKey(),
+				Text: fmt.Sprintf("工作表“%s”的 %d 行里，有 %d 行在前面的工作表里已经有了。要读这一张吗？",
+					Shorten(b.sheet), len(own), again),
 				Choices: []Choice{{Value: "no", Label: "不读这一张"}, {Value: "yes", Label: "也读"}},
 			})
 			if answer == "no" {
@@ -235,7 +242,9 @@ func (f *finder) errNoHeadings(sheets []sheet) error {
 		if len(s.rows) == 0 {
 			continue
 		}
-		widest := slices.MaxFunc(s.rows[:min(len(s.rows), maxAbove)], func(a, b line) int { return countFilled(a) - countFilled(b) })
+		widest := slices.MaxFunc(s.rows[:min(len(s.rows), maxAbove)], func(a, b line) int {
+			return countFilled(a) - countFilled(b)
+		})
 		if m := f.names.match(widest.cells); len(m) > len(found) {
 			found = m
 		}
@@ -245,11 +254,13 @@ func (f *finder) errNoHeadings(sheets []sheet) error {
 		return f.spec.refuse("empty", "文件中没有%s内容", f.spec.Name)
 	}
 	return f.spec.refuse("columns", "没有找到表头，缺少必需的列：%s。%s。请下载模板对照",
-		cmp.Or(f.joinHeadings(f.missingColumns(found)), f.joinHeadings(f.missingColumns(nil))), strings.Join(looked[:min(len(looked), 5)], "；"))
+		cmp.Or(f.joinHeadings(f.missingColumns(found)), f.joinHeadings(f.missingColumns(nil))),
+		strings.Join(looked[:min(len(looked), 5)], "；"))
 }
 
 func (f *finder) errMissingColumns(b *block) error {
-	return f.spec.refuse("columns", "缺少必需的列：%s。%s是表头：%s。请下载模板对照", f.joinHeadings(b.missing), rowPosition(b.sheet, b.headRow()), quoteHeadings(b.heads))
+	return f.spec.refuse("columns", "缺少必需的列：%s。%s是表头：%s。请下载模板对照",
+		f.joinHeadings(b.missing), rowPosition(b.sheet, b.headRow()), quoteHeadings(b.heads))
 }
 
 func quoteHeadings(heads []heading) string {

@@ -11,10 +11,14 @@ import (
 var (
 	// formerAlarmingText has the words about which 4fc9676 asks in any place, besides those of isAlarming.
 	formerAlarmingText = regexp.MustCompile(`拆除|未成年`)
-	formerCountingText = regexp.MustCompile(`不[算计列属]|非本[人户]|资格$|原籍|参选|参加选举|走了|无效|退出|[放自]弃|弃权|` +
-		`失踪|移民|出售|售出|重复|外迁|迁至|另行`)
-	formerCountingHeading = regexp.MustCompile(`(是否|有无).*(资格|有效|售|选|表决|列入|计入|在职|在岗|在册|健在|居住)|` +
-		`^(选民|选举|参选|表决|投票)?(资格|权)$`)
+	formerCountingText = regexp.MustCompile(
+		`不[算计列属]|非本[人户]|资格$|原籍|参选|参加选举|走了|无效|退出|[放自]弃|弃权|` +
+			`失踪|移民|出售|售出|重复|外迁|迁至|另行`,
+	)
+	formerCountingHeading = regexp.MustCompile(
+		`(是否|有无).*(资格|有效|售|选|表决|列入|计入|在职|在岗|在册|健在|居住)|` +
+			`^(选民|选举|参选|表决|投票)?(资格|权)$`,
+	)
 	formerInForceText = regexp.MustCompile(`^(正常|有效|在职|在岗|在册|健在|已售)$`)
 
 	// newerHeading matches the headings, and newerWording the values of a Word column, that 4fc9676 does not know.

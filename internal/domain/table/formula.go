@@ -15,7 +15,8 @@ func startsWithFormulaSign(text string) bool {
 	return strings.ContainsRune(formulaSigns, first)
 }
 
-// FormulaRisk returns a Chinese error message if a spreadsheet would evaluate the text as a formula after an export, and otherwise "".
+// FormulaRisk returns a Chinese error message if a spreadsheet would evaluate the text as a formula after an export,
+// and otherwise "".
 func (c Cell) FormulaRisk() string {
 	if c.Number || !startsWithFormulaSign(c.Text) {
 		return ""

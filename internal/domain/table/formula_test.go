@@ -10,7 +10,9 @@ import (
 // TestSafeCell lets no export start a formula, and leaves other texts alone.
 func TestSafeCell(t *testing.T) {
 	t.Parallel()
-	for _, text := range []string{"=1", "+1", "-1", "@a", "\t=1", "\r=1", "\n=1", " =1", "\u00a0=1", "＝1", "＠a", "\u3000+1"} {
+	for _, text := range []string{
+		"=1", "+1", "-1", "@a", "\t=1", "\r=1", "\n=1", " =1", "\u00a0=1", "＝1", "＠a", "\u3000+1",
+	} {
 		assert.Equal(t, "'"+text, SafeCell(text), fmt.Sprintf("%q", text))
 	}
 	for _, text := range []string{"", "张一", "1-1-101", "a=1", "'=1"} {

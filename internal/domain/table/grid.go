@@ -7,7 +7,8 @@ import (
 	"strings"
 )
 
-// maxMergedCells limits how many cells merged ranges may fill: one range in a tiny file could otherwise produce millions.
+// maxMergedCells limits how many cells merged ranges may fill: one range in a tiny file could otherwise
+// produce millions.
 const maxMergedCells = 2 << 20
 
 // usage counts what all sheets of a file hold, against the limits.
@@ -35,8 +36,8 @@ type place struct {
 	hidden bool // the row is hidden
 }
 
-// put stores a cell unless it is empty, and sets its Fault and Struck. rest is its text without the struck-through part.
-// put fails beyond the size limits, and if the place already has a different value.
+// put stores a cell unless it is empty, and sets its Fault and Struck. rest is its text without the struck-through
+// part. put fails beyond the size limits, and if the place already has a different value.
 func (g *grid) put(p place, c Cell, rest string) error {
 	c.Fault = c.Fault || isErrorValue(c.Text)
 	c.Struck = rest != c.Text
@@ -94,7 +95,8 @@ func (g *grid) comment(row int, text string) {
 	}
 }
 
-// setCell stores c in the column, and for a struck-through cell also rest, the part of its text that is not struck through.
+// setCell stores c in the column, and for a struck-through cell also rest, the part of its text that is
+// not struck through.
 func (l *line) setCell(column int, c Cell, rest string) {
 	l.cells[column] = c
 	if c.Struck && rest != "" {
@@ -130,7 +132,8 @@ func (g *grid) widen(l *line, column int) {
 	}
 }
 
-// merge records a merged range, cut off at the last allowed column. It ignores a single cell, and fails beyond maxMergedCells ranges.
+// merge records a merged range, cut off at the last allowed column. It ignores a single cell, and fails beyond
+// maxMergedCells ranges.
 func (g *grid) merge(m mergedRange) error {
 	m.right = min(m.right, g.spec.Limits.Columns-1)
 	if m.left > m.right || (m.left == m.right && m.top == m.bottom) {
@@ -143,7 +146,8 @@ func (g *grid) merge(m mergedRange) error {
 	return nil
 }
 
-// finish copies each merged range's value to its cells in existing rows, and returns the sorted lines. It fails beyond the size limits.
+// finish copies each merged range's value to its cells in existing rows, and returns the sorted lines. It fails
+// beyond the size limits.
 func (g *grid) finish() ([]line, error) {
 	slices.SortFunc(g.lines, func(a, b line) int { return cmp.Compare(a.number, b.number) })
 	slices.SortFunc(g.merged, func(a, b mergedRange) int { return cmp.Compare(a.top, b.top) })

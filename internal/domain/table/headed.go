@@ -9,8 +9,8 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// takeHeadedPeople reads a table that has a column of names for each value of a Column with Heads, such as a row for each community
-// with its 书记 and its 主任. Each name makes a row, with the phone that stands behind it.
+// takeHeadedPeople reads a table that has a column of names for each value of a Column with Heads, such as a row for
+// each community with its 书记 and its 主任. Each name makes a row, with the phone that stands behind it.
 func (f *finder) takeHeadedPeople(b *block) {
 	column := slices.IndexFunc(f.spec.Columns, func(c Column) bool { return c.Heads != nil })
 	subject := f.spec.Subject
@@ -22,7 +22,8 @@ func (f *finder) takeHeadedPeople(b *block) {
 		candidates = b.unused
 	}
 	names := slices.DeleteFunc(slices.Clone(candidates), func(at int) bool {
-		return b.chosen[at] || !f.spec.Columns[column].Heads(b.headingOfNames(at)) || !b.contentsOf(at).isMostly(identity.MayBeName)
+		return b.chosen[at] || !f.spec.Columns[column].Heads(b.headingOfNames(at)) ||
+			!b.contentsOf(at).isMostly(identity.MayBeName)
 	})
 	if len(names) == 0 {
 		return
@@ -59,7 +60,9 @@ func (f *finder) takeHeadedPeople(b *block) {
 	}
 	b.headed, b.further, b.fixed[column] = true, people[1:], b.headingOfNames(names[0])
 	b.unused = slices.DeleteFunc(b.unused, func(at int) bool {
-		return slices.ContainsFunc(people, func(own map[int][]int) bool { return own[subject][0] == at || slices.Contains(own[phone], at) })
+		return slices.ContainsFunc(people, func(own map[int][]int) bool {
+			return own[subject][0] == at || slices.Contains(own[phone], at)
+		})
 	})
 }
 
@@ -73,9 +76,10 @@ func (f *finder) wantsHeadedPeople(b *block, names []int) bool {
 
 	heads := strings.Join(slicex.Map(names, b.title), "”“")
 	q := Question{
-		Column:  subject.Head,
-		About:   "headed\n" + b.headingsKey(),
-		Text:    fmt.Sprintf("表里没有“%s”一列，“%s”下面写着人名，如 %s。要导入这些人吗？", subject.Head, heads, b.sample(names[0])),
+		Column: subject.Head,
+		About:  "headed\n" + b.headingsKey(),
+		Text: fmt.Sprintf("表里没有“%s”一列，“%s”下面写着人名，如 %s。要导入这些人吗？",
+			subject.Head, heads, b.sample(names[0])),
 		Choices: []Choice{{Value: "yes", Label: "导入这些人"}, {Value: "no", Label: "不导入这些人"}},
 		Default: "no",
 		Display: asQuestion,
@@ -90,8 +94,8 @@ func (b *block) headingOfNames(at int) string {
 	return strings.TrimSuffix(removeSpaces(b.head(at).String()), "姓名")
 }
 
-// findPhoneColumn returns the last of the sheet's columns in [from, to) whose heading ends like one of the Spec's column phone, or -1.
-// Offices write the mobile number after the landline.
+// findPhoneColumn returns the last of the sheet's columns in [from, to) whose heading ends like one of the Spec's
+// column phone, or -1. Offices write the mobile number after the landline.
 func (f *finder) findPhoneColumn(b *block, phone, from, to int) int {
 	if phone < 0 {
 		return -1
@@ -107,8 +111,8 @@ func (f *finder) findPhoneColumn(b *block, phone, from, to int) int {
 	return -1
 }
 
-// describesAllPeople reports whether a column of the Spec holds for each person in a row of a headed block: it is required, stands
-// before the first name, or has its value from a title.
+// describesAllPeople reports whether a column of the Spec holds for each person in a row of a headed block: it is
+// required, stands before the first name, or has its value from a title.
 func (f *finder) describesAllPeople(b *block, column int) bool {
 	cells := b.columns[column]
 	return f.spec.Columns[column].Required || len(cells) == 0 || cells[0] < b.columns[f.spec.Subject][0]

@@ -12,7 +12,8 @@ const (
 	maxBesides = 1000
 )
 
-// foldHeading returns only the letters and digits of a heading, in half width and lower case, without a final remark such as 必填.
+// foldHeading returns only the letters and digits of a heading, in half width and lower case, without a final
+// remark such as 必填.
 func foldHeading(heading string) string {
 	heading = strings.Map(func(r rune) rune {
 		if unicode.IsLetter(r) || unicode.IsDigit(r) {
@@ -37,8 +38,8 @@ func (h heading) key() string { return foldHeading(h.String()) }
 // lastKey is the key of the heading's lowest row: 面积 below 投票权数.
 func (h heading) lastKey() string { return h[max(len(h)-1, 0):].key() }
 
-// headingsOf returns one heading for each column of the given heading rows. An upper cell that is merged over several columns, or is
-// followed by empty cells, becomes part of each of those columns' headings that has text below it.
+// headingsOf returns one heading for each column of the given heading rows. An upper cell that is merged over several
+// columns, or is followed by empty cells, becomes part of each of those columns' headings that has text below it.
 func headingsOf(rows ...[]Cell) []heading {
 	width := 0
 	for _, cells := range rows {
@@ -138,8 +139,8 @@ func (c Column) withoutUnit(heading string) string {
 	return heading
 }
 
-// lookup returns the Spec's column that a heading names, by its last two rows together or by the last alone. An upper row alone
-// names no column: 套内面积 below 面积 is not the area.
+// lookup returns the Spec's column that a heading names, by its last two rows together or by the last alone. An upper
+// row alone names no column: 套内面积 below 面积 is not the area.
 func (n names) lookup(h heading) (name, bool) {
 	if len(h) == 0 {
 		return name{}, false
@@ -159,7 +160,8 @@ func (n names) lookup(h heading) (name, bool) {
 	return found, ok
 }
 
-// lookupNumbered returns the column that a folded heading names. For a Several column the heading may have a number: 产权人2.
+// lookupNumbered returns the column that a folded heading names. For a Several column the heading may have
+// a number: 产权人2.
 func (n names) lookupNumbered(key string) (name, bool) {
 	if found, ok := n[key]; ok {
 		return found, true
@@ -174,8 +176,9 @@ func (n names) lookupNumbered(key string) (name, bool) {
 	return found, ok && found.several
 }
 
-// find maps each column of the Spec to indexes in heads. best has the headings that match the column with the highest rank. more has the
-// headings of columns with additional entries, such as 共有人; the first of these moves to best if the column has no other heading.
+// find maps each column of the Spec to indexes in heads. best has the headings that match the column with the highest
+// rank. more has the headings of columns with additional entries, such as 共有人; the first of these moves to best if
+// the column has no other heading.
 func (n names) find(heads []heading) (best, more map[int][]int) {
 	best, more = map[int][]int{}, map[int][]int{}
 	ranks := map[int]rank{}
@@ -210,7 +213,8 @@ func (n names) match(cells []Cell) map[int][]int {
 	return best
 }
 
-// headingRows returns the indexes in rows of the first and last heading row. These are at most three rows, and include rows[best].
+// headingRows returns the indexes in rows of the first and last heading row. These are at most three rows, and
+// include rows[best].
 func (n names) headingRows(rows []line, best int) (first, last int) {
 	const most = 3
 	first, last = best, best

@@ -27,7 +27,8 @@ type element struct {
 	table, group, row int // depths of the elements that take the next row group, row and cell
 }
 
-// htmlReader lays out a web page as a spreadsheet does: tables one below the other, and each paragraph between them in a row.
+// htmlReader lays out a web page as a spreadsheet does: tables one below the other, and each paragraph
+// between them in a row.
 type htmlReader struct {
 	grid     grid
 	classes  map[string]appearance
@@ -44,21 +45,29 @@ type htmlReader struct {
 	frames   bool  // the page has a frame element
 }
 
-// readHTML reads the tables of a web page, which many programs export under the name .xls. It refuses a page without a table.
+// readHTML reads the tables of a web page, which many programs export under the name .xls. It refuses a
+// page without a table.
 func readHTML(content []byte, spec Spec) ([]sheet, error) {
 	text, ok := decodeMarkup(content)
 	if !ok {
 		return nil, spec.errUnknownEncoding()
 	}
 	h := &htmlReader{
-		grid: grid{spec: spec, used: &usage{}}, classes: map[string]appearance{}, inline: map[string]appearance{}, formats: map[string]style{},
-		covered: make([]int, spec.Limits.Columns), open: []element{{}}, from1904: strings.Contains(text, "<x:Date1904"),
+		grid:     grid{spec: spec, used: &usage{}},
+		classes:  map[string]appearance{},
+		inline:   map[string]appearance{},
+		formats:  map[string]style{},
+		covered:  make([]int, spec.Limits.Columns),
+		open:     []element{{}},
+		from1904: strings.Contains(text, "<x:Date1904"),
 	}
 	if err := h.read(text); err != nil {
 		return nil, err
 	}
 	if h.frames && len(h.ends) == 0 {
-		return nil, spec.errUnsupported("这个文件是网页的框架，内容在它旁边的同名文件夹（.files 或 _files）里，要在有这个文件夹的电脑上打开")
+		return nil, spec.errUnsupported(
+			"这个文件是网页的框架，内容在它旁边的同名文件夹（.files 或 _files）里，要在有这个文件夹的电脑上打开",
+		)
 	}
 	if len(h.ends) == 0 {
 		return nil, spec.refuse("format", "这是网页，里面没有表格。可能是导出时登录已经过期，请重新导出")
@@ -107,7 +116,8 @@ func (h *htmlReader) read(text string) error {
 // top returns the innermost open element.
 func (h *htmlReader) top() *element { return &h.open[len(h.open)-1] }
 
-// innermostDepth returns the index in h.open of the innermost element with the tag, or 0. It does not look outside the current table.
+// innermostDepth returns the index in h.open of the innermost element with the tag, or 0. It does not look outside
+// the current table.
 func (h *htmlReader) innermostDepth(tag string) int {
 	for i := len(h.open) - 1; i >= h.top().table; i-- {
 		if h.open[i].tag == tag {
@@ -118,9 +128,15 @@ func (h *htmlReader) innermostDepth(tag string) int {
 }
 
 var (
-	voidTags    = []string{"area", "base", "br", "col", "embed", "frame", "hr", "img", "input", "link", "meta", "param", "source", "wbr"}
-	blockTags   = []string{"br", "p", "div", "li", "caption", "h1", "h2", "h3", "h4", "h5", "h6", "hr", "table", "tr", "td", "th"}
-	ignoredTags = []string{"script", "style", "title", "xml", "noframes", "noscript", "iframe", "template", "select", "button", "rt", "rp"}
+	voidTags = []string{
+		"area", "base", "br", "col", "embed", "frame", "hr", "img", "input", "link", "meta", "param", "source", "wbr",
+	}
+	blockTags = []string{
+		"br", "p", "div", "li", "caption", "h1", "h2", "h3", "h4", "h5", "h6", "hr", "table", "tr", "td", "th",
+	}
+	ignoredTags = []string{
+		"script", "style", "title", "xml", "noframes", "noscript", "iframe", "template", "select", "button", "rt", "rp",
+	}
 )
 
 func (h *htmlReader) startTag(t html.Token) error {
@@ -163,7 +179,8 @@ func (h *htmlReader) startTag(t html.Token) error {
 	return h.lineBreak(t.Data)
 }
 
-// newElement returns the element that a start tag opens, with the state inherited from its parent, and its CSS appearance.
+// newElement returns the element that a start tag opens, with the state inherited from its parent, and
+// its CSS appearance.
 func (h *htmlReader) newElement(t html.Token) (element, appearance) {
 	e := *h.top()
 	e.tag = t.Data
@@ -213,7 +230,8 @@ func (h *htmlReader) closeAbove(depth int) {
 func (h *htmlReader) endTag(tag string) error {
 	depth, table := h.innermostDepth(tag), h.top().table
 	switch {
-	case (tag == "body" || tag == "html") && table > 0: // the file is complete, though the end tag of the table is missing
+	case (tag == "body" || tag == "html") && table > 0:
+		// the file is complete, though the end tag of the table is missing
 		h.open, h.ends = h.open[:1], append(h.ends, h.at.row)
 		return h.endRow()
 	case depth == 0:
@@ -238,17 +256,20 @@ func (h *htmlReader) endTag(tag string) error {
 	return h.lineBreak(tag)
 }
 
-// endRowSpans cuts the rowspans of the table that has just ended at its last row, so that they do not reach into the next table.
+// endRowSpans cuts the rowspans of the table that has just ended at its last row, so that they do not reach
+// into the next table.
 func (h *htmlReader) endRowSpans() {
 	if slices.ContainsFunc(h.covered, func(last int) bool { return last > h.at.row }) {
-		for i := len(h.grid.merged) - 1; i >= 0 && (len(h.ends) < 2 || h.grid.merged[i].top > h.ends[len(h.ends)-2]); i-- {
+		for i := len(h.grid.merged) - 1; i >= 0 &&
+			(len(h.ends) < 2 || h.grid.merged[i].top > h.ends[len(h.ends)-2]); i-- {
 			h.grid.merged[i].bottom = min(h.grid.merged[i].bottom, h.at.row)
 		}
 		clear(h.covered)
 	}
 }
 
-// lineBreak handles a block tag: it adds a line break to the open cell, or else stores the paragraph. It ignores other tags.
+// lineBreak handles a block tag: it adds a line break to the open cell, or else stores the paragraph. It
+// ignores other tags.
 func (h *htmlReader) lineBreak(tag string) error {
 	if !slices.Contains(blockTags, tag) {
 		return nil
@@ -286,7 +307,8 @@ func appendCollapsed(to, text []byte) []byte {
 	return to
 }
 
-// appendSpace appends space, which is ' ' or '\n'. If to already ends in one of them, only one is kept, and '\n' prevails.
+// appendSpace appends space, which is ' ' or '\n'. If to already ends in one of them, only one is kept,
+// and '\n' prevails.
 func appendSpace(to []byte, space byte) []byte {
 	if last := len(to) - 1; last >= 0 && (to[last] == ' ' || to[last] == '\n') {
 		to[last] = min(to[last], space)

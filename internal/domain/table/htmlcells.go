@@ -32,7 +32,8 @@ func (h *htmlReader) endRow() error {
 	return err
 }
 
-// startCell stores the previous cell, opens a td or th in the next free column, and records its spans as a merged range.
+// startCell stores the previous cell, opens a td or th in the next free column, and records its spans
+// as a merged range.
 func (h *htmlReader) startCell(t html.Token, look appearance) error {
 	if err := h.endCell(); err != nil {
 		return err
@@ -108,8 +109,9 @@ func (h *htmlReader) cachedStyle(format string) style {
 	return s
 }
 
-// splitTables splits rows into sheets; ends holds the last row number of each HTML table. A table with its own headings starts a sheet.
-// Any other table continues the one before, because pages often put the title, the headings and the rows into three tables.
+// splitTables splits rows into sheets; ends holds the last row number of each HTML table. A table with its own headings
+// starts a sheet. Any other table continues the one before, because pages often put the title, the headings and the
+// rows into three tables.
 func splitTables(rows []line, ends []int, known names) []sheet {
 	sheets := []sheet{{}}
 	headed := false

@@ -32,12 +32,14 @@ func TestAFileOfSeparatorsIsRefusedInLittleMemory(t *testing.T) {
 		require.ErrorContains(t, err, c.why, name)
 		require.Less(t, after.TotalAlloc-before.TotalAlloc, c.most, name)
 	}
-	padded, err := table.Read(t.Context(), "a.csv", []byte(strings.ReplaceAll(clean, "\n", strings.Repeat(",", 1000)+"\n")), homes, nil)
+	padded, err := table.Read(t.Context(), "a.csv",
+		[]byte(strings.ReplaceAll(clean, "\n", strings.Repeat(",", 1000)+"\n")), homes, nil)
 	require.NoError(t, err, "a spreadsheet writes the empty columns that were once formatted")
 	require.Len(t, padded.Rows, 2)
 }
 
-// homesFile returns a file with so many homes among titles, blank lines, repeated headings, a row with only its number, and a total.
+// homesFile returns a file with so many homes among titles, blank lines, repeated headings, a row with only its
+// number, and a total.
 func homesFile(t *testing.T, name string, count int) []byte {
 	t.Helper()
 	const heads = "序号,楼栋,房号,建筑面积,用途,业主姓名\n"

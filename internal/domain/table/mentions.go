@@ -14,7 +14,9 @@ var (
 	// noteSign is a sign by which a note refers to rows. The # of 2#楼 is none.
 	noteSign = regexp.MustCompile(`[*†①-⑩■-➿` + strings.Trim(footnoteSigns, "#＃") + `]|\B#`)
 	// notePlace is a building and its stair, and then one room or several: 2号楼1单元301、302室.
-	notePlace = regexp.MustCompile(`((?:[0-9A-Z]+(?:号楼|#楼?|单元|[栋幢座号-]))*)的?([0-9]+(?:室?[、和及][0-9]{3,4})*)(室?)`)
+	notePlace = regexp.MustCompile(
+		`((?:[0-9A-Z]+(?:号楼|#楼?|单元|[栋幢座号-]))*)的?([0-9]+(?:室?[、和及][0-9]{3,4})*)(室?)`,
+	)
 	placePart = regexp.MustCompile(`[0-9]+|[A-Z]`)
 	plainForm = strings.NewReplacer("＊", "*", "星号", "*", "＃", "#", "－", "-")
 	numeral   = regexp.MustCompile(`[一二三四五六七八九十]+`)
@@ -32,7 +34,8 @@ func (t *Table) markMentionedRows() {
 	for _, b := range t.blocks {
 		notes = append(append(notes, b.footnotes...), b.titles()...)
 	}
-	notes = append(slices.Compact(slices.Sorted(slices.Values(notes))), t.sheetNotes...) // the tables' own notes go first
+	// the tables' own notes go first
+	notes = append(slices.Compact(slices.Sorted(slices.Values(notes))), t.sheetNotes...)
 	asked := map[string]bool{}
 	for _, note := range slices.Compact(slices.Sorted(slices.Values(notes[:min(len(notes), maxNotes)]))) {
 		if signature.MatchString(note) && !footnote.MatchString(note) {
@@ -51,9 +54,20 @@ func (t *Table) markMentionedRows() {
 				}
 			}
 			if reference != "" && row.left == "" && !t.mentioned[row] {
-				q := Question{Column: "附注", About: "mention\n" + note + "\n" + reference, Default: keep, rank: rank, Choices: t.rowChoices("照样列入"),
-					Text: fmt.Sprintf("文件里另写着“%s”，说到了“%s”。这些行怎么办？%s", excerpt(note), excerpt(reference), t.spec.Caution)}
-				t.applyVerdict(row, t.decideValue(asked, q.About, q), cellError{column: -1, head: q.Column, why: "写着“" + excerpt(note) + "”"})
+				q := Question{
+					Column:  "附注",
+					About:   "mention\n" + note + "\n" + reference,
+					Default: keep,
+					rank:    rank,
+					Choices: t.rowChoices("照样列入"),
+					Text: fmt.Sprintf("文件里另写着“%s”，说到了“%s”。这些行怎么办？%s",
+						excerpt(note), excerpt(reference), t.spec.Caution),
+				}
+				t.applyVerdict(row, t.decideValue(asked, q.About, q), cellError{
+					column: -1,
+					head:   q.Column,
+					why:    "写着“" + excerpt(note) + "”",
+				})
 			}
 		}
 	}
@@ -61,7 +75,9 @@ func (t *Table) markMentionedRows() {
 
 // isUsualSign reports whether more than half of the rows carry a sign.
 func (t *Table) isUsualSign(sign string) bool {
-	return 2*len(slices.DeleteFunc(slices.Clone(t.Rows), func(row *Row) bool { return row.carries(sign) })) < len(t.Rows)
+	return 2*len(slices.DeleteFunc(slices.Clone(t.Rows), func(row *Row) bool {
+		return row.carries(sign)
+	})) < len(t.Rows)
 }
 
 // carries reports whether a cell of the row begins or ends with sign. Within a text, * only hides digits.
@@ -84,7 +100,8 @@ func findPlaces(note string) (places [][]string) {
 	return places
 }
 
-// findReference returns the sign, the name or the address by which a note with these signs and places refers to row, or "".
+// findReference returns the sign, the name or the address by which a note with these signs and places
+// refers to row, or "".
 func (t *Table) findReference(row *Row, note string, signs []string, places [][]string) string {
 	if i := slices.IndexFunc(signs, row.carries); i >= 0 {
 		return signs[i]

@@ -17,8 +17,8 @@ const Absent = "absent"
 // sheetSerial is what distinguishes the names of sheets of one kind: 1号楼 and 2号楼, Sheet1 and Sheet2.
 var sheetSerial = regexp.MustCompile(`[0-9一二三四五六七八九十]+|^[A-Z]\b|\s`)
 
-// findMissing finds where the values of each required column come from in the blocks that lack it, and removes the column from their
-// missing ones. A column that has no possible source stays there.
+// findMissing finds where the values of each required column come from in the blocks that lack it, and removes the
+// column from their missing ones. A column that has no possible source stays there.
 func (f *finder) findMissing(all []*block) {
 	for i, c := range f.spec.Columns {
 		lacking := slices.DeleteFunc(slices.Clone(all), func(b *block) bool { return !slices.Contains(b.missing, i) })
@@ -50,11 +50,17 @@ func (b *block) sheetKind(c Column) string {
 	return sheetSerial.ReplaceAllString(b.sheet, "")
 }
 
-// askSource returns which of choices gives the values of c in b, or "" while that is open. likely has the default for each block.
-// Similar sheets in all share a question.
+// askSource returns which of choices gives the values of c in b, or "" while that is open. likely has the default for
+// each block. Similar sheets in all share a question.
 func (f *finder) askSource(b *block, c Column, choices []Choice, all []*block, likely map[*block]string) string {
-	q := Question{Column: c.Head, About: "missing\n" + b.headingsKey(), Choices: choices, Default: likely[b], accepted: b.columnChoices(b.unused, nil),
-		Text: fmt.Sprintf("文件里没有“%s”一列。各行的%s是？", c.Head, c.Head)}
+	q := Question{
+		Column:   c.Head,
+		About:    "missing\n" + b.headingsKey(),
+		Choices:  choices,
+		Default:  likely[b],
+		accepted: b.columnChoices(b.unused, nil),
+		Text:     fmt.Sprintf("文件里没有“%s”一列。各行的%s是？", c.Head, c.Head),
+	}
 	q.suggested, q.Display = f.reviseSource(b, c, likely[b])
 	if asked, at := f.findFormColumn(b, c); asked != nil {
 		q = q.WithFurtherChoices(b.columnChoices([]int{at}, nil)...)
@@ -85,12 +91,16 @@ func (f *finder) askSource(b *block, c Column, choices []Choice, all []*block, l
 	}
 	others := slices.DeleteFunc(slices.Clone(all), func(o *block) bool { return o.sheet == b.sheet })
 	if len(others) == 0 {
-		if slices.ContainsFunc(all, func(o *block) bool { return o.headRow() != b.headRow() && o.headingsKey() != b.headingsKey() }) {
+		if slices.ContainsFunc(all, func(o *block) bool {
+			return o.headRow() != b.headRow() && o.headingsKey() != b.headingsKey()
+		}) {
 			q.Text = fmt.Sprintf("第 %d 行起的表没有“%s”一列。各行的%s是？", b.headRow(), c.Head, c.Head)
 		}
 		return ask(q)
 	}
-	others = slices.DeleteFunc(others, func(o *block) bool { return o.sheetKind(c) != b.sheetKind(c) || o.headingsKey() != b.headingsKey() })
+	others = slices.DeleteFunc(others, func(o *block) bool {
+		return o.sheetKind(c) != b.sheetKind(c) || o.headingsKey() != b.headingsKey()
+	})
 	if len(others) > 0 {
 		shared := q
 		shared.About += "\nsheets\n" + b.sheetKind(c)
@@ -118,8 +128,8 @@ func (f *finder) askSource(b *block, c Column, choices []Choice, all []*block, l
 	return ask(q)
 }
 
-// reviseSource returns the answer to askSource that Column.Titled or the heading of a form suggests, or "". likely is the
-// result of likelySource. If that is doubtful and yet must hold for scripts, display makes a page ask.
+// reviseSource returns the answer to askSource that Column.Titled or the heading of a form suggests, or "". likely is
+// the result of likelySource. If that is doubtful and yet must hold for scripts, display makes a page ask.
 func (f *finder) reviseSource(b *block, c Column, likely string) (suggested, display string) {
 	isGuess := likely == "" || likely == Absent || strings.HasPrefix(likely, byWord)
 	if !isGuess || b.columnChoices(b.unused, func(of *contents) bool { return of.suggests(c) }) != nil {
@@ -166,7 +176,8 @@ func (f *finder) applySource(b *block, column int, answer string) {
 	}
 }
 
-// likelySource returns the answer to askSource that the file itself suggests for c in b, or else that of Column.Assume, or "".
+// likelySource returns the answer to askSource that the file itself suggests for c in b, or else that of
+// Column.Assume, or "".
 func (f *finder) likelySource(b *block, c Column, all []*block) string {
 	switch found := b.columnChoices(b.unused, func(of *contents) bool { return of.suggests(c) }); {
 	case len(found) == 1:
@@ -217,7 +228,8 @@ func (f *finder) sourceByTitles(b *block, c Column) string {
 
 // assumedSource returns the answer to askSource that Column.Assume gives, or "" if the file makes it doubtful.
 func (f *finder) assumedSource(b *block, c Column, all []*block) string {
-	differs := func(o *block) bool { // a sheet whose columns the user has named continues the table, unless a name says more
+	// a sheet whose columns the user has named continues the table, unless a name says more
+	differs := func(o *block) bool {
 		continues := (b.spare || o.spare) && neutralTitle.MatchString(b.sheet) && neutralTitle.MatchString(o.sheet)
 		return o.sheet != b.sheet && (c.PerSheet || (o.sheetKind(c) != b.sheetKind(c) && !continues))
 	}
@@ -238,8 +250,8 @@ func (f *finder) assumedSource(b *block, c Column, all []*block) string {
 	return byWord + c.Assume
 }
 
-// sourceByShape returns the answer to askSource for the only unused column that looks like c, or "". That is a column of names or codes, a text
-// or an amount whose heading contains one of c, or the numbers behind a building.
+// sourceByShape returns the answer to askSource for the only unused column that looks like c, or "". That is a column
+// of names or codes, a text or an amount whose heading contains one of c, or the numbers behind a building.
 func (f *finder) sourceByShape(b *block, c Column) string {
 	if b.spare || len(b.columns) == 0 || f.spec.Custom {
 		return ""
@@ -248,11 +260,17 @@ func (f *finder) sourceByShape(b *block, c Column) string {
 		hasNames := c.Kind == Name && 2*len(of.values) > of.rows && of.isMostly(identity.IsCommonName)
 		hasCodes := f.ambiguousSubstitute(c) >= 0 && !f.spec.Everyone && of.isMostly(numberedAddress.MatchString)
 		isInKey := func(head string) bool { return strings.Contains(of.key, head) }
-		hasAmounts := c.Kind == Amount && of.kind == Amount && slices.ContainsFunc(c.Also, isInKey) && !otherMeasure.MatchString(of.key)
-		return (hasNames || hasAmounts || hasCodes || (c.Kind == Prose && strings.HasSuffix(of.key, c.Head))) && !isAlarming(of.key)
+		hasAmounts := c.Kind == Amount &&
+			of.kind == Amount &&
+			slices.ContainsFunc(c.Also, isInKey) &&
+			!otherMeasure.MatchString(of.key)
+		return (hasNames || hasAmounts || hasCodes || (c.Kind == Prose && strings.HasSuffix(of.key, c.Head))) &&
+			!isAlarming(of.key)
 	})
 	isRoom := func(of *contents, _ Column) bool {
-		precedes := func(part int) bool { return len(b.columns[part]) > 0 && b.columnKey(b.columns[part][0]+1) == of.key }
+		precedes := func(part int) bool {
+			return len(b.columns[part]) > 0 && b.columnKey(b.columns[part][0]+1) == of.key
+		}
 		return strings.HasSuffix(of.key, "号") && of.mayHold(c) && slices.ContainsFunc(f.spec.Place, precedes)
 	}
 	if found == nil {
@@ -267,7 +285,8 @@ func (f *finder) sourceByShape(b *block, c Column) string {
 // suggests reports whether the heading or the values of an unused column suggest that it is the given one.
 func (c *contents) suggests(column Column) bool {
 	switch {
-	case column.Like != nil && (column.Like.MatchString(c.key) || (column.Required && column.Like.MatchString(c.head.lastKey()))):
+	case column.Like != nil &&
+		(column.Like.MatchString(c.key) || (column.Required && column.Like.MatchString(c.head.lastKey()))):
 		return true
 	case column.Kind == Word && column.Required:
 		return 2*c.blank < c.rows && c.isMostly(func(v string) bool { return column.suggestedBy(c.key, v) != "" })
@@ -275,7 +294,8 @@ func (c *contents) suggests(column Column) bool {
 	return column.Kind == Document && c.kind == Document
 }
 
-// suggestedWord returns the word of c that b's name, a title or the heading of an amount (实测面积) suggests, or "" unless there is one.
+// suggestedWord returns the word of c that b's name, a title or the heading of an amount (实测面积) suggests, or ""
+// unless there is one.
 func (f *finder) suggestedWord(b *block, c Column) string {
 	words := b.readTitles(c.guessFromTitle)
 	for i, cells := range b.columns {
@@ -315,10 +335,16 @@ func (b *block) contradicts(c Column) bool {
 // sourceChoices returns where the values of an absent column may come from.
 func (f *finder) sourceChoices(b *block, c Column) (choices []Choice) {
 	if (c.PerSheet || c.Kind == Word) && len(b.sections) > 0 {
-		choices = append(choices, Choice{Value: bySection, Label: fmt.Sprintf("看各段的小标题，如“%s”", Shorten(b.sections[0].title))})
+		choices = append(choices, Choice{
+			Value: bySection,
+			Label: fmt.Sprintf("看各段的小标题，如“%s”", Shorten(b.sections[0].title)),
+		})
 	}
 	if c.PerSheet && c.Kind != Word && b.sheet != "" {
-		choices = append(choices, Choice{Value: bySheet, Label: fmt.Sprintf("就是工作表的名称，如“%s”", Shorten(b.sheet))})
+		choices = append(choices, Choice{
+			Value: bySheet,
+			Label: fmt.Sprintf("就是工作表的名称，如“%s”", Shorten(b.sheet)),
+		})
 	}
 	if part := b.buildingOrGroupInTitle(); c.PerSheet && c.Kind == Text && part != "" {
 		choices = append(choices, Choice{Value: byTitle, Label: "看表的标题，如“" + part + "”"})
@@ -355,7 +381,9 @@ func (c *contents) mayHold(column Column) bool {
 	case !c.suitsKind(column.Kind), c.key == "序号":
 		return false
 	case column.Kind == Word:
-		return slices.ContainsFunc(c.values[:min(len(c.values), maxWords)], func(v string) bool { return column.suggestedBy(c.key, v) != "" })
+		return slices.ContainsFunc(c.values[:min(len(c.values), maxWords)], func(v string) bool {
+			return column.suggestedBy(c.key, v) != ""
+		})
 	case column.Kind == Name:
 		return c.isMostly(identity.MayBeName)
 	}
@@ -370,16 +398,22 @@ func (f *finder) substituteChoices(b *block, c Column, fits func(*contents, Colu
 	}
 	found := b.columnChoices(b.unused, func(of *contents) bool { return fits(of, f.spec.Columns[other]) })
 	return slicex.Map(found, func(choice Choice) Choice {
-		return Choice{Value: bySubstitute + strings.TrimPrefix(choice.Value, byHeading), Label: "按地址编，" + f.Head(other) + choice.Label}
+		return Choice{
+			Value: bySubstitute + strings.TrimPrefix(choice.Value, byHeading),
+			Label: "按地址编，" + f.Head(other) + choice.Label,
+		}
 	})
 }
 
-// columnChoices returns a choice for each of the sheet's columns that has values and satisfies fits, which may be nil. It omits the columns
-// that the user has said not to import.
+// columnChoices returns a choice for each of the sheet's columns that has values and satisfies fits, which may be nil.
+// It omits the columns that the user has said not to import.
 func (b *block) columnChoices(columns []int, fits func(*contents) bool) (choices []Choice) {
 	for _, at := range columns {
 		if sample := b.sample(at); sample != "" && !b.chosen[at] && (fits == nil || fits(b.contentsOf(at))) {
-			choices = append(choices, Choice{Value: byHeading + b.columnKey(at), Label: "是“" + b.title(at) + "”这一列，如 " + sample})
+			choices = append(choices, Choice{
+				Value: byHeading + b.columnKey(at),
+				Label: "是“" + b.title(at) + "”这一列，如 " + sample,
+			})
 		}
 	}
 	return choices
@@ -388,7 +422,8 @@ func (b *block) columnChoices(columns []int, fits func(*contents) bool) (choices
 // titledPart is a building or a group in a title: 第一居民小组选民登记表.
 var titledPart = regexp.MustCompile(`第?[0-9一二三四五六七八九十]+(号楼|栋|幢|(居民|村民)?小?组|网格)`)
 
-// buildingOrGroupInTitle returns the building or residents' group that a title above the headings names, such as 3号楼, or "".
+// buildingOrGroupInTitle returns the building or residents' group that a title above the headings names,
+// such as 3号楼, or "".
 func (b *block) buildingOrGroupInTitle() string {
 	for _, l := range b.above {
 		if part := titledPart.FindString(lineText(l)); part != "" {
@@ -401,10 +436,10 @@ func (b *block) buildingOrGroupInTitle() string {
 // negatedText may turn the meaning of a word around.
 var negatedText = regexp.MustCompile(`[不非未无]`)
 
-// dropTopicColumns stops reading a Word column that a title may give if the title does, and the column under its heading says
-// something else throughout: 类别 with 民政事务 and 平安建设 in a list of 协助事项. An answer about one of its values keeps the column.
-// The same holds for a column with an assumed value under another heading than the template's: 房屋性质 with 自住 and 出租.
-// Such a column also counts as absent if it is wholly blank.
+// dropTopicColumns stops reading a Word column that a title may give if the title does, and the column under its
+// heading says something else throughout: 类别 with 民政事务 and 平安建设 in a list of 协助事项. An answer about one of
+// its values keeps the column. The same holds for a column with an assumed value under another heading than the
+// template's: 房屋性质 with 自住 and 出租. Such a column also counts as absent if it is wholly blank.
 func (f *finder) dropTopicColumns(b *block) {
 	for i, c := range f.spec.Columns {
 		if !isRequiredWordColumn(c) || len(b.columns[i]) != 1 || b.chosen[b.columns[i][0]] {
@@ -412,9 +447,13 @@ func (f *finder) dropTopicColumns(b *block) {
 		}
 		at := b.columns[i][0]
 		isTitled := c.PerSheet && f.suggestedWord(b, c) != ""
-		isAssumed := slices.Contains(c.Words, c.Assume) && !strings.HasPrefix(b.columnKey(at), c.Head) && len(b.contentsOf(at).values) > 1
+		isAssumed := slices.Contains(c.Words, c.Assume) && !strings.HasPrefix(b.columnKey(at), c.Head) &&
+			len(b.contentsOf(at).values) > 1
 		isFilled := func(r record) bool { return cellAt(r.cells, at) != Cell{} }
-		isBlank := slices.Contains(c.Words, c.Assume) && !f.Corrected && len(b.records) > 0 && !slices.ContainsFunc(b.records, isFilled)
+		isBlank := slices.Contains(c.Words, c.Assume) &&
+			!f.Corrected &&
+			len(b.records) > 0 &&
+			!slices.ContainsFunc(b.records, isFilled)
 		if !isTitled && !isAssumed && !isBlank {
 			continue
 		}
@@ -422,7 +461,10 @@ func (f *finder) dropTopicColumns(b *block) {
 			if isAssumed && (c.suggestedBy(b.columnKey(at), v) != "" || changeText.MatchString(v)) {
 				return true
 			}
-			return c.Meaning(v) != "" || isAlarming(v) || negatedText.MatchString(v) || f.Answers[wordQuestion(c, v).id()] != "" ||
+			return c.Meaning(v) != "" ||
+				isAlarming(v) ||
+				negatedText.MatchString(v) ||
+				f.Answers[wordQuestion(c, v).id()] != "" ||
 				slices.ContainsFunc(c.Words, func(w string) bool { return strings.Contains(v, w) })
 		}
 		if !slices.ContainsFunc(b.contentsOf(at).values, relevant) {

@@ -26,7 +26,8 @@ var (
 	paddedSum = regexp.MustCompile(`(\.\d\d)0+$`)
 )
 
-// findMoneyUnits sets b.units to 万 or 千, with a note, for each Money column whose heading, titles or footnotes give that unit.
+// findMoneyUnits sets b.units to 万 or 千, with a note, for each Money column whose heading, titles or
+// footnotes give that unit.
 func (f *finder) findMoneyUnits(b *block) {
 	b.units = map[int]string{}
 	for i, c := range f.spec.Columns {
@@ -49,7 +50,8 @@ func (f *finder) findMoneyUnits(b *block) {
 	}
 }
 
-// findStatedMoneyUnit returns the unit (元, 千元, 万元) in b's sheet name, titles or footnotes, or "". Among several, the user chooses.
+// findStatedMoneyUnit returns the unit (元, 千元, 万元) in b's sheet name, titles or footnotes, or "". Among several,
+// the user chooses.
 func (f *finder) findStatedMoneyUnit(b *block, c Column) string {
 	data := slicex.Index(b.records, func(r record) (int, bool) { return r.number, true })
 	var units []string
@@ -61,7 +63,9 @@ func (f *finder) findStatedMoneyUnit(b *block, c Column) string {
 			continue
 		}
 		for _, cell := range b.ownCells(l, true) {
-			m := statedUnit.FindStringSubmatch(bareWan.ReplaceAllString(removeSpaces(norm.NFKC.String(cell.Text)), "${1}万元"))
+			m := statedUnit.FindStringSubmatch(
+				bareWan.ReplaceAllString(removeSpaces(norm.NFKC.String(cell.Text)), "${1}万元"),
+			)
 			if m != nil && !slices.Contains(units, m[1]) {
 				units = append(units, m[1])
 			}
@@ -70,12 +74,17 @@ func (f *finder) findStatedMoneyUnit(b *block, c Column) string {
 	if len(units) < 2 {
 		return strings.Join(units, "")
 	}
-	answer, _ := f.Ask(Question{Column: c.Head, About: "unit\n" + b.label, Choices: Column{Words: units}.wordsAsChoices(),
-		Text: fmt.Sprintf("表里写着几种单位。“%s”一列的单位是？", c.Head)})
+	answer, _ := f.Ask(Question{
+		Column:  c.Head,
+		About:   "unit\n" + b.label,
+		Choices: Column{Words: units}.wordsAsChoices(),
+		Text:    fmt.Sprintf("表里写着几种单位。“%s”一列的单位是？", c.Head),
+	})
 	return answer
 }
 
-// moneyUnitOf returns the unit of a record's amount: 万, 千, or "" for yuan. A unit in an unused cell of the record overrides b.units.
+// moneyUnitOf returns the unit of a record's amount: 万, 千, or "" for yuan. A unit in an unused cell of the record
+// overrides b.units.
 func (b *block) moneyUnitOf(r record, column int) string {
 	for _, at := range b.unused {
 		if text := cellAt(r.cells, at).Text; text == "万元" || text == "千元" || text == "元" {
@@ -85,8 +94,8 @@ func (b *block) moneyUnitOf(r record, column int) string {
 	return b.units[column]
 }
 
-// convertToYuan returns c with its amount converted from unit (万 or 千) to yuan. c stays if unit is "" or c is not a bare number.
-// An amount that cannot be converted gets the unit appended, so that it is never read as yuan.
+// convertToYuan returns c with its amount converted from unit (万 or 千) to yuan. c stays if unit is "" or c is not a
+// bare number. An amount that cannot be converted gets the unit appended, so that it is never read as yuan.
 func convertToYuan(c Cell, unit string) Cell {
 	text := norm.NFKC.String(c.Text)
 	if unit == "" || c.Date || !bareAmount.MatchString(text) {
@@ -105,8 +114,8 @@ func convertToYuan(c Cell, unit string) Cell {
 
 func formatYuan(fen int64) string { return fmt.Sprintf("%d.%02d", fen/100, fen%100) }
 
-// Fen parses the cell as an amount in yuan, and returns it in fen. On failure, why gives the reason in Chinese; for an ambiguous
-// text such as 1.200, whose point may group thousands, why names both readings.
+// Fen parses the cell as an amount in yuan, and returns it in fen. On failure, why gives the reason in Chinese; for an
+// ambiguous text such as 1.200, whose point may group thousands, why names both readings.
 func (c Cell) Fen() (fen int64, why string) {
 	text := c.Rounded() // a formula leaves more decimals than the sheet shows
 	if c.Number || len(rules.YuanReadings(text)) < 2 {

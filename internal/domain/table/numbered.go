@@ -71,10 +71,13 @@ func (n numberedRows) has(number int) bool {
 	return number > 0 && slices.ContainsFunc(n.ranges, func(r [2]int) bool { return r[0] <= number && number <= r[1] })
 }
 
-// isNumbered reports whether row is one of n. Its serial is the number in an unused first column, or else its position in the table.
+// isNumbered reports whether row is one of n. Its serial is the number in an unused first column, or else its
+// position in the table.
 func (t *Table) isNumbered(row *Row, n numberedRows) bool {
 	b := row.block
-	index, _ := slices.BinarySearchFunc(b.records, row.Number, func(r record, number int) int { return r.number - number })
+	index, _ := slices.BinarySearchFunc(b.records, row.Number, func(r record, number int) int {
+		return r.number - number
+	})
 	if n.fromEnd {
 		return n.has(len(b.records)-index) && !n.has(len(b.records))
 	}
@@ -89,7 +92,8 @@ func (t *Table) isNumbered(row *Row, n numberedRows) bool {
 		}
 	}
 	serial, err := strconv.Atoi(cellAt(row.line.cells, b.firstColumn).Whole())
-	if err != nil || (!slices.Contains(b.unused, b.firstColumn) && !strings.HasSuffix(b.columnKey(b.firstColumn), "序号")) {
+	if err != nil ||
+		(!slices.Contains(b.unused, b.firstColumn) && !strings.HasSuffix(b.columnKey(b.firstColumn), "序号")) {
 		serial = index + 1
 	}
 	return (n.serials && n.has(serial)) || (n.lines && n.has(row.Number))

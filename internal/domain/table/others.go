@@ -7,8 +7,9 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// withoutOtherPeople returns those of cells, the sheet's candidates for a column of the Spec, that do not belong to somebody other than
-// the row's subject, such as a tenant. names are the sheet's candidates for the subject, which a Spec lists before phones and numbers.
+// withoutOtherPeople returns those of cells, the sheet's candidates for a column of the Spec, that do not belong to
+// somebody other than the row's subject, such as a tenant. names are the sheet's candidates for the subject, which a
+// Spec lists before phones and numbers.
 func (f *finder) withoutOtherPeople(b *block, column int, cells, names []int) []int {
 	c := f.spec.Columns[column]
 	isPersonal := column == f.spec.Subject || c.Kind == Phone || c.Kind == Document
@@ -25,7 +26,8 @@ func (f *finder) withoutOtherPeople(b *block, column int, cells, names []int) []
 		case column == f.spec.Subject:
 			return f.spec.headsTenants(group)
 		case group != "":
-			return !slices.ContainsFunc(subjects, isInGroup) && (slices.ContainsFunc(names, isInGroup) || f.spec.headsTenants(group))
+			return !slices.ContainsFunc(subjects, isInGroup) &&
+				(slices.ContainsFunc(names, isInGroup) || f.spec.headsTenants(group))
 		}
 		return c.Kind == Phone && len(cells) > 1 && b.followsOtherNames(at, subjects)
 	})
@@ -50,5 +52,6 @@ func (b *block) followsOtherNames(at int, subjects []int) bool {
 
 // headsTenants reports whether a folded heading is that of tenants, in a table in which they do not count.
 func (s Spec) headsTenants(key string) bool {
-	return s.Unfit != nil && TenantText.MatchString(key) && !slices.ContainsFunc(s.Standing, func(who string) bool { return strings.Contains(key, who) })
+	return s.Unfit != nil && TenantText.MatchString(key) &&
+		!slices.ContainsFunc(s.Standing, func(who string) bool { return strings.Contains(key, who) })
 }

@@ -9,7 +9,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// Grid is the file as the user sees and edits it before the import. Each change is sent back as an answer, under an ID of the Grid.
+// Grid is the file as the user sees and edits it before the import. Each change is sent back as an answer,
+// under an ID of the Grid.
 type Grid struct {
 	Meanings   []string    `json:"meanings" doc:"what a column can be imported as"`
 	ResultHead string      `json:"result_head" doc:"the heading of the column with each row's result"`
@@ -85,12 +86,23 @@ func (t *Table) grid() Grid {
 
 // gridSheet returns a block for the Grid. rows are those that were made from its records, in their order.
 func (t *Table) gridSheet(b *block, rows []*Row) GridSheet {
-	s := GridSheet{ID: b.sheetID(), Name: Shorten(cmp.Or(b.label, b.sheet)), Title: excerpt(strings.Join(b.titles(), " ")), Total: len(b.records),
-		Columns: []GridColumn{}, Rows: []GridRow{}}
+	s := GridSheet{
+		ID:      b.sheetID(),
+		Name:    Shorten(cmp.Or(b.label, b.sheet)),
+		Title:   excerpt(strings.Join(b.titles(), " ")),
+		Total:   len(b.records),
+		Columns: []GridColumn{},
+		Rows:    []GridRow{},
+	}
 	shown := b.shownColumns()
 	for _, at := range shown {
 		id, _ := t.meaningIDs(b, at)
-		s.Columns = append(s.Columns, GridColumn{ID: id, Key: columnName(at), Head: excerpt(b.title(at)), Meaning: t.meaningOf(b, at)})
+		s.Columns = append(s.Columns, GridColumn{
+			ID:      id,
+			Key:     columnName(at),
+			Head:    excerpt(b.title(at)),
+			Meaning: t.meaningOf(b, at),
+		})
 	}
 	added := t.addedColumns(b, rows)
 	for _, i := range added {
@@ -148,7 +160,9 @@ func (b *block) shownColumns() (shown []int) {
 // meaningOf returns the heading of the Spec's column into which the sheet's column at is read, or NotImported.
 func (t *Table) meaningOf(b *block, at int) string {
 	for i, c := range t.spec.Columns {
-		further := slices.ContainsFunc(b.further, func(columns map[int][]int) bool { return slices.Contains(columns[i], at) })
+		further := slices.ContainsFunc(b.further, func(columns map[int][]int) bool {
+			return slices.Contains(columns[i], at)
+		})
 		if further || slices.Contains(b.columns[i], at) || (b.ticked[at] != "" && isRequiredWordColumn(c)) {
 			return c.Head
 		}
@@ -156,7 +170,8 @@ func (t *Table) meaningOf(b *block, at int) string {
 	return NotImported
 }
 
-// sourceOf returns the sheet's column in which a column of the Spec is corrected, or -1. A part of an address is corrected in the whole.
+// sourceOf returns the sheet's column in which a column of the Spec is corrected, or -1. A part of an address is
+// corrected in the whole.
 func (t *Table) sourceOf(b *block, column int) int {
 	if cells := b.columns[column]; len(cells) > 0 {
 		return cells[0]
@@ -169,7 +184,8 @@ func (t *Table) sourceOf(b *block, column int) int {
 	return -1
 }
 
-// addedColumns returns the Spec's columns that the block lacks, and in which a row has an error or the user has entered a value.
+// addedColumns returns the Spec's columns that the block lacks, and in which a row has an error or the user
+// has entered a value.
 func (t *Table) addedColumns(b *block, rows []*Row) []int {
 	added := map[int]bool{}
 	for _, row := range rows {
@@ -177,7 +193,8 @@ func (t *Table) addedColumns(b *block, rows []*Row) []int {
 			continue
 		}
 		for i, c := range t.spec.Columns {
-			if t.sourceOf(b, i) < 0 && (row.IsCellRejected(i) || t.answerOn(b, row.line, ":"+addedColumn+c.Head) != "") {
+			if t.sourceOf(b, i) < 0 &&
+				(row.IsCellRejected(i) || t.answerOn(b, row.line, ":"+addedColumn+c.Head) != "") {
 				added[i] = true
 			}
 		}
@@ -185,7 +202,8 @@ func (t *Table) addedColumns(b *block, rows []*Row) []int {
 	return slices.Sorted(maps.Keys(added))
 }
 
-// describeRow adds the outcome of row to v. One line of the file may have become several rows; v gets the most urgent state.
+// describeRow adds the outcome of row to v. One line of the file may have become several rows; v gets the
+// most urgent state.
 func (t *Table) describeRow(v *GridRow, row *Row) {
 	state, marks := stateGood, row.doubts
 	switch {
@@ -235,8 +253,9 @@ func (t *Table) gridKey(b *block, f cellError) string {
 	return addedColumn + t.Head(f.column)
 }
 
-// derivedValues returns, each after its heading, the values of a row that do not stand in the file as they are: a building from the
-// sheet's name, an amount in yuan. For a further row of the same line it returns whom and what that adds.
+// derivedValues returns, each after its heading, the values of a row that do not stand in the file as they
+// are: a building from the sheet's name, an amount in yuan. For a further row of the same line it returns
+// whom and what that adds.
 func (t *Table) derivedValues(row *Row, further bool) (texts []string) {
 	for i, c := range t.spec.Columns {
 		cell, written := row.Cell(i), ""

@@ -12,7 +12,8 @@ import (
 // printedWidth is the sum of the column widths that one A4 landscape page takes while its text stays readable.
 const printedWidth = 180
 
-// setUpPrinting fits the sheet to the width of one or more A4 landscape pages. Every page has the headings and the first column.
+// setUpPrinting fits the sheet to the width of one or more A4 landscape pages. Every page has the headings and
+// the first column.
 func (s sheetLayout) setUpPrinting(book *excelize.File) error {
 	const a4 = 9
 	const sideMargin = 0.4 // inches
@@ -24,11 +25,25 @@ func (s sheetLayout) setUpPrinting(book *excelize.File) error {
 	return errors.Join(
 		s.setRowHeights(book),
 		book.SetSheetProps(s.name, &excelize.SheetPropsOptions{FitToPage: new(true)}),
-		book.SetPageLayout(s.name, &excelize.PageLayoutOptions{Size: new(a4), Orientation: new("landscape"), FitToWidth: &across, FitToHeight: new(0),
-			PageOrder: new("overThenDown")}),
-		book.SetPageMargins(s.name, &excelize.PageLayoutMarginsOptions{Left: new(sideMargin), Right: new(sideMargin), Top: new(0.75), Bottom: new(0.75),
-			Header: new(0.3), Footer: new(0.3)}),
-		book.SetHeaderFooter(s.name, &excelize.HeaderFooterOptions{OddHeader: "&C" + strings.ReplaceAll(s.title, "&", "&&") + "　&A", OddFooter: "&C第 &P 页，共 &N 页"}),
+		book.SetPageLayout(s.name, &excelize.PageLayoutOptions{
+			Size:        new(a4),
+			Orientation: new("landscape"),
+			FitToWidth:  &across,
+			FitToHeight: new(0),
+			PageOrder:   new("overThenDown"),
+		}),
+		book.SetPageMargins(s.name, &excelize.PageLayoutMarginsOptions{
+			Left:   new(sideMargin),
+			Right:  new(sideMargin),
+			Top:    new(0.75),
+			Bottom: new(0.75),
+			Header: new(0.3),
+			Footer: new(0.3),
+		}),
+		book.SetHeaderFooter(s.name, &excelize.HeaderFooterOptions{
+			OddHeader: "&C" + strings.ReplaceAll(s.title, "&", "&&") + "　&A",
+			OddFooter: "&C第 &P 页，共 &N 页",
+		}),
 		book.SetDefinedName(&excelize.DefinedName{Name: "_xlnm.Print_Titles", RefersTo: repeated, Scope: s.name}),
 	)
 }

@@ -29,7 +29,8 @@ type Question struct {
 	// About is the subject of the question, as text that stays the same when other rows change. The ID is derived from
 	// it and from Column. Empty: Text is used.
 	About string `json:"-"`
-	// Default is the answer that holds until the user gives another. Such a question is never open, and is listed as an assumption.
+	// Default is the answer that holds until the user gives another. Such a question is never open, and is listed
+	// as an assumption.
 	Default string `json:"-"`
 
 	// fallback is how the release 4fc9676, which lacks this question, reads the file. It holds while the question is
@@ -157,8 +158,8 @@ func (i *Interview) list(q Question, given Choice) {
 	i.Questions = append(i.Questions, q)
 }
 
-// findAnswer returns the choice that i.Answers has for q, or the zero Choice, without asking. Clients of earlier releases and stored
-// answers reply to questions that are not shown, and these answers have their effect.
+// findAnswer returns the choice that i.Answers has for q, or the zero Choice, without asking. Clients of earlier
+// releases and stored answers reply to questions that are not shown, and these answers have their effect.
 func (i *Interview) findAnswer(q Question) Choice {
 	if len(i.Answers) == 0 {
 		return Choice{}

@@ -8,10 +8,17 @@ import (
 	"gongzhi/internal/domain/table"
 )
 
-// TestAsk: a question keeps its ID in the next reading, whatever its row; it is listed once; only what it allows answers it.
+// TestAsk: a question keeps its ID in the next reading, whatever its row; it is listed once; only what it
+// allows answers it.
 func TestAsk(t *testing.T) {
 	t.Parallel()
-	q := table.Question{Row: 3, Column: "业主姓名", About: "甲 乙", Text: "“甲 乙”是几个人？", Choices: []table.Choice{{Value: "1", Label: "一人"}, {Value: "2", Label: "两人"}}}
+	q := table.Question{
+		Row:     3,
+		Column:  "业主姓名",
+		About:   "甲 乙",
+		Text:    "“甲 乙”是几个人？",
+		Choices: []table.Choice{{Value: "1", Label: "一人"}, {Value: "2", Label: "两人"}},
+	}
 	var first table.Interview
 	_, answered := first.Ask(q)
 	require.False(t, answered)

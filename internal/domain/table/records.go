@@ -34,15 +34,21 @@ var (
 	signature = regexp.MustCompile(`^((制表|填表|填报|制单|审核|复核|审批|经办|打印|负责|联系|校对|[甲乙]方|(社区|单位)(负责人?)?)(人|人员|单位|日期|时间|电话|代表)?` +
 		`[(（]?(签字|签名|签章|盖章|公章)?[)）]?[:：]|(制表|填表|填报|制单|审核|复核|审批|经办|打印|负责)(人|人员)$|[(（]?(签字|签名|签章|盖章|公章)[)）]?([:：]|$)|` +
 		`日期[:：]|[附备]?注([:：0-9]|$)|(填表)?说明[:：]|第[0-9一二三四五六七八九十]+页|共[0-9]+页|[0-9]{4}年[0-9]*月([0-9]*日)?$)`)
-	ending = regexp.MustCompile(`^[-—=*(（\[【]*(以下(为|均为)?(空白|无内容|无正文|无)|此页以下空白|完|结束)[-—=*)）\]】。]*$`)
+	ending = regexp.MustCompile(
+		`^[-—=*(（\[【]*(以下(为|均为)?(空白|无内容|无正文|无)|此页以下空白|完|结束)[-—=*)）\]】。]*$`,
+	)
 	// numbering stands before the title of a section: 二、 or （一）.
-	numbering = regexp.MustCompile(`^([一二三四五六七八九十]+[、.．]|[(（][一二三四五六七八九十]+[)）]|第[一二三四五六七八九十]+部分[:：]?)`)
-	ordinal   = regexp.MustCompile(`^[(（]?[一二三四五六七八九十]+[)）、]?$`)
+	numbering = regexp.MustCompile(
+		`^([一二三四五六七八九十]+[、.．]|[(（][一二三四五六七八九十]+[)）]|第[一二三四五六七八九十]+部分[:：]?)`,
+	)
+	ordinal = regexp.MustCompile(`^[(（]?[一二三四五六七八九十]+[)）、]?$`)
 	// tally follows the title of a section: （共 12 项）.
 	tally        = regexp.MustCompile(`[(（]共?计?[0-9]+[项人户套个名条]?[)）]$`)
 	footnote     = regexp.MustCompile(`^([附备]?注|(填表)?说明)`)
 	listTitle    = regexp.MustCompile(`(名单|名册|人员|住户|明细|登记表)[:：]?$`)
-	sectionTitle = regexp.MustCompile(`^以下|^第?[0-9一二三四五六七八九十A-Z]+(号楼|栋|幢|单元|(居民|村民)?小?组|网格)$`)
+	sectionTitle = regexp.MustCompile(
+		`^以下|^第?[0-9一二三四五六七八九十A-Z]+(号楼|栋|幢|单元|(居民|村民)?小?组|网格)$`,
+	)
 )
 
 func removeSpaces(text string) string {
@@ -52,12 +58,14 @@ func removeSpaces(text string) string {
 	return strings.Join(strings.Fields(text), "")
 }
 
-// bareTitle returns the title of a section or sheet without spaces, leading numbering (二、) and trailing count (共 12 项).
+// bareTitle returns the title of a section or sheet without spaces, leading numbering (二、) and trailing
+// count (共 12 项).
 func bareTitle(title string) string {
 	return tally.ReplaceAllString(numbering.ReplaceAllString(removeSpaces(title), ""), "")
 }
 
-// findRecords sorts b.lines into b.records (the data), b.sections, b.totals, b.footnotes and b.skipped. It may ask about section titles.
+// findRecords sorts b.lines into b.records (the data), b.sections, b.totals, b.footnotes and b.skipped. It may ask
+// about section titles.
 func (f *finder) findRecords(b *block) {
 	var current *section
 	b.counted = map[int]*contents{}
@@ -91,7 +99,11 @@ func (f *finder) findRecords(b *block) {
 		case title != "":
 			begin(title, l.number)
 		case why == "":
-			b.records = append(b.records, record{line: l, section: current, removed: f.answerOn(b, l, "") == NotImported})
+			b.records = append(b.records, record{
+				line:    l,
+				section: current,
+				removed: f.answerOn(b, l, "") == NotImported,
+			})
 		case why != skipSilently:
 			b.skipped = append(b.skipped, Note{Row: l.number, Text: why})
 		}
@@ -125,7 +137,8 @@ type placedCell struct {
 	at int
 }
 
-// ownCells returns a line's non-empty cells in the block's columns, or in all columns if whole is set. It omits copies from merged ranges.
+// ownCells returns a line's non-empty cells in the block's columns, or in all columns if whole is set. It omits copies
+// from merged ranges.
 func (b *block) ownCells(l line, whole bool) []placedCell {
 	own := make([]placedCell, 0, len(l.cells))
 	for at, c := range l.cells {
@@ -139,14 +152,16 @@ func (b *block) ownCells(l line, whole bool) []placedCell {
 // skipSilently is the reason for a line that is skipped without a note.
 const skipSilently = "-"
 
-// skipReason returns in Chinese why a line is not data (or skipSilently), or the title of the section that it begins. Both are empty for
-// data. It adds a total line to b.totals, and may ask the user whether a line is a section title. required is from requiredColumns.
+// skipReason returns in Chinese why a line is not data (or skipSilently), or the title of the section that it begins.
+// Both are empty for data. It adds a total line to b.totals, and may ask the user whether a line is a section title.
+// required is from requiredColumns.
 func (f *finder) skipReason(b *block, l *line, required []int) (why, title string) {
 	if hasValues(l, required) && b.isPlainData(l) {
 		return "", ""
 	}
 
-	isMergedAcross := b.foreign != nil && countFilled(*l) == 1 && slices.ContainsFunc(l.cells, func(c Cell) bool { return c.Across })
+	isMergedAcross := b.foreign != nil && countFilled(*l) == 1 &&
+		slices.ContainsFunc(l.cells, func(c Cell) bool { return c.Across })
 	own := b.ownCells(*l, isMergedAcross)
 	if len(own) == 0 {
 		return skipSilently, ""
@@ -207,7 +222,8 @@ func holdOnlyUnits(cells []placedCell) bool {
 // totalOrLabel matches a character by which skipReason may tell a complete line from data.
 var totalOrLabel = pattern.MustCompile(`[计总:：]`)
 
-// isPlainData reports whether a line has more values than the title of a section, and no sign of a total or a signature.
+// isPlainData reports whether a line has more values than the title of a section, and no sign of a
+// total or a signature.
 func (b *block) isPlainData(l *line) bool {
 	values := 0
 	for at := range l.cells {
@@ -263,8 +279,8 @@ func (b *block) spansHeadings(l line, at int) bool {
 	return false
 }
 
-// isSection reports whether c, the only filled cell of l, is a section title. complete means that l would also be valid data; a text
-// that looks like a title then counts as one unless the user answers no when asked.
+// isSection reports whether c, the only filled cell of l, is a section title. complete means that l would also be valid
+// data; a text that looks like a title then counts as one unless the user answers no when asked.
 func (f *finder) isSection(b *block, l *line, c placedCell, complete bool) bool {
 	text := removeSpaces(c.Text)
 	switch {
@@ -273,14 +289,19 @@ func (f *finder) isSection(b *block, l *line, c placedCell, complete bool) bool 
 	case f.isRequiredColumnWord(text), slices.Contains(b.unused, c.at) && f.spec.isPartTitle(bareTitle(text)):
 		return true
 	case !complete:
-		isTextInUnusedFirstColumn := c.at == 0 && slices.Contains(b.unused, 0) && !IsPlaceholder(text) && !isDigits(c.Whole())
+		isTextInUnusedFirstColumn := c.at == 0 &&
+			slices.Contains(b.unused, 0) &&
+			!IsPlaceholder(text) &&
+			!isDigits(c.Whole())
 		return f.looksLikeSectionTitle(text) || listTitle.MatchString(text) || isTextInUnusedFirstColumn
 	case !f.looksLikeSectionTitle(text):
 		return false
 	}
 	answer, _ := f.Ask(Question{
-		Row: l.number, About: "section",
-		Text:    fmt.Sprintf("%s只写着“%s”。这样只写了一格的行，是小标题吗？", rowPosition(b.label, l.number), Shorten(text)),
+		Row:   l.number,
+		About: "section",
+		Text: fmt.Sprintf("%s只写着“%s”。这样只写了一格的行，是小标题吗？",
+			rowPosition(b.label, l.number), Shorten(text)),
 		Choices: []Choice{{Value: "yes", Label: "是小标题"}, {Value: "no", Label: "不是，照样列入"}},
 	})
 	return answer != "no"
@@ -291,9 +312,12 @@ func (f *finder) looksLikeSectionTitle(text string) bool {
 	return numbering.MatchString(text) || sectionTitle.MatchString(bareTitle(text)) || f.isRequiredColumnWord(text)
 }
 
-// isRequiredColumnWord reports whether a title stands for one of the allowed values of a required Word column, such as 负面清单.
+// isRequiredColumnWord reports whether a title stands for one of the allowed values of a required Word column,
+// such as 负面清单.
 func (f *finder) isRequiredColumnWord(title string) bool {
-	return slices.ContainsFunc(f.spec.Columns, func(c Column) bool { return isRequiredWordColumn(c) && c.Meaning(bareTitle(title)) != "" })
+	return slices.ContainsFunc(f.spec.Columns, func(c Column) bool {
+		return isRequiredWordColumn(c) && c.Meaning(bareTitle(title)) != ""
+	})
 }
 
 // repeatsHeadings reports whether a line repeats a row of the headings, as on a later page.

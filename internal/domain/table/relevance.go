@@ -9,9 +9,11 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// Most unused columns only describe their rows. The functions here find the headings and values that speak of whether a row counts.
+// Most unused columns only describe their rows. The functions here find the headings and values that speak of
+// whether a row counts.
 
-// speaksAgainstRow reports whether a text in an unused column suggests that its row does not count in this kind of table.
+// speaksAgainstRow reports whether a text in an unused column suggests that its row does not count in
+// this kind of table.
 func (s Spec) speaksAgainstRow(text string) bool {
 	if s.Columns[s.Subject].Kind == Prose && !s.Custom { // an item of work may be about deaths or minors
 		return withdrawnText.MatchString(text) || (goneText.MatchString(text) && isPlainAlarm(text))
@@ -31,7 +33,8 @@ func (s Spec) hasOpinion(text string) bool {
 
 // isOpinion reports whether a value of c is what a person of the roll thinks.
 func (s Spec) isOpinion(c *contents, value string) bool {
-	isReview := strings.ContainsAny(c.key, "审核") && !strings.Contains(c.key, "审议") // the voters themselves deliberate
+	// the voters themselves deliberate
+	isReview := strings.ContainsAny(c.key, "审核") && !strings.Contains(c.key, "审议")
 	return !isReview && (s.hasOpinion(c.key) || s.hasOpinion(value))
 }
 
@@ -50,13 +53,14 @@ func isPlainAlarm(text string) bool {
 	return slicex.Count([]rune(alarmingText.ReplaceAllString(text, "")), isHan) <= 2
 }
 
-// statesFact reports whether a text has an alarming word that cannot be an opinion, as a refusal or a call to cancel can.
+// statesFact reports whether a text has an alarming word that cannot be an opinion, as a refusal or a
+// call to cancel can.
 func statesFact(text string) bool {
 	return alarmsInAnyTable(strings.ReplaceAll(withdrawnText.ReplaceAllString(text, ""), "不参加", ""))
 }
 
-// isDeathInHousehold reports whether a longer remark on a household tells of a death, and not of its head's: 老伴去世，独居. The
-// household still counts.
+// isDeathInHousehold reports whether a longer remark on a household tells of a death, and not of its head's:
+// 老伴去世，独居. The household still counts.
 func (s Spec) isDeathInHousehold(text string) bool {
 	subject := s.Columns[s.Subject]
 	if !strings.Contains(subject.Head, "代表") {
@@ -67,12 +71,13 @@ func (s Spec) isDeathInHousehold(text string) bool {
 		return false
 	}
 	who, _, _ := strings.Cut(text[:at[0]], "已")
-	namesHead := affirmingText.MatchString(who) || slices.ContainsFunc(subject.Also, func(head string) bool { return strings.Contains(who, head) })
+	namesHead := affirmingText.MatchString(who) ||
+		slices.ContainsFunc(subject.Also, func(head string) bool { return strings.Contains(who, head) })
 	return slicex.Count([]rune(who), isHan) > 1 && !namesHead && !strings.ContainsAny(who, "年月因")
 }
 
-// askAlarmingValues asks about each value of c, a column of b, that plainly says that its row does not count. A longer remark that
-// only has such a word marks its row.
+// askAlarmingValues asks about each value of c, a column of b, that plainly says that its row does not count. A longer
+// remark that only has such a word marks its row.
 func (f *finder) askAlarmingValues(m *remark, b *block, c *contents) {
 	asked, marked := map[string]bool{}, map[string]bool{}
 	for _, v := range c.values {
@@ -89,8 +94,8 @@ func (f *finder) askAlarmingValues(m *remark, b *block, c *contents) {
 		}
 	}
 
-	// The release 4fc9676 asks about each value that wasAlarming, and about the others together. The ID of that question
-	// depends on which they are, so its answer is found only if the same values are left for askAllValues.
+	// The release 4fc9676 asks about each value that wasAlarming, and about the others together. The ID of that
+	// question depends on which they are, so its answer is found only if the same values are left for askAllValues.
 	formerAnswer := f.formerColumnAnswer(c)
 	isLeftToColumn := func(v string) bool {
 		hasOwnAnswer := formerAnswer != eachValue && f.isAnswered(c, "remark\n"+v)
@@ -111,11 +116,13 @@ func (f *finder) askAlarmingValues(m *remark, b *block, c *contents) {
 	f.askEachValue(m, c, func(v string) bool { return marked[v] || wasAnswered(v) }, keep)
 }
 
-// onlyWishesToMove reports whether a remark in c has its alarming words only in wishes, or about things: 楼下杂物请搬走.
+// onlyWishesToMove reports whether a remark in c has its alarming words only in wishes, or about
+// things: 楼下杂物请搬走.
 func (s Spec) onlyWishesToMove(c *contents, text string) bool {
 	isWish := func(clause string) bool {
 		at := movingText.FindStringIndex(clause)
-		if at == nil || strings.ContainsAny(clause, "已了") || s.speaksAgainstRow(movingText.ReplaceAllString(clause, "")) {
+		if at == nil || strings.ContainsAny(clause, "已了") ||
+			s.speaksAgainstRow(movingText.ReplaceAllString(clause, "")) {
 			return false
 		}
 		isInColumnOfWishes := wishHeading.MatchString(c.key) && !isPlainAlarm(clause)
@@ -126,8 +133,8 @@ func (s Spec) onlyWishesToMove(c *contents, text string) bool {
 	return len(clauses) > 0 && slicex.Count(clauses, isWish) == len(clauses)
 }
 
-// askCountingValues asks about each undecided value of c that speaks of a departure, and marks the rows of the others that speak of
-// whether they count.
+// askCountingValues asks about each undecided value of c that speaks of a departure, and marks the rows of the others
+// that speak of whether they count.
 func (f *finder) askCountingValues(m *remark, c *contents) {
 	if c.kind != Text {
 		return
@@ -143,12 +150,14 @@ func (f *finder) askCountingValues(m *remark, c *contents) {
 	f.askEachValue(m, c, func(v string) bool { return found[v] && (!f.spec.isOpinion(c, "") || !abstains(v)) }, keep)
 }
 
-// mayDescribeSubject reports whether c may say what the person of a row is. Beside 业主姓名, a column of 自住 and 租户 describes the home.
+// mayDescribeSubject reports whether c may say what the person of a row is. Beside 业主姓名, a column of 自住 and 租户
+// describes the home.
 func (f *finder) mayDescribeSubject(b *block, c *contents) bool {
 	names := b.columns[f.spec.Subject]
 	isInHeading := func(word string) bool { return len(names) > 0 && strings.Contains(b.columnKey(names[0]), word) }
 	isInColumn := func(word string) bool { return c.count[word] > 0 }
-	return remarkHeading.MatchString(c.head.key()) || slices.ContainsFunc(f.spec.Standing, isInColumn) || !slices.ContainsFunc(f.spec.Standing, isInHeading)
+	return remarkHeading.MatchString(c.head.key()) || slices.ContainsFunc(f.spec.Standing, isInColumn) ||
+		!slices.ContainsFunc(f.spec.Standing, isInHeading)
 }
 
 // isAnswered reports whether an answer was sent to the question on c that has this About.
@@ -156,7 +165,8 @@ func (f *finder) isAnswered(c *contents, about string) bool {
 	return len(f.Answers) > 0 && f.Answers[Question{Column: c.title, About: about}.id()] != ""
 }
 
-// holdsOpinions reports whether c says what the people of a roll think. A reviewer's 不同意 is about them, and is no such opinion.
+// holdsOpinions reports whether c says what the people of a roll think. A reviewer's 不同意 is about them, and
+// is no such opinion.
 func (s Spec) holdsOpinions(c *contents) bool {
 	return slices.ContainsFunc(c.values, func(v string) bool { return s.isOpinion(c, v) })
 }
@@ -167,11 +177,13 @@ func (c *contents) isCheck() bool {
 	return slices.ContainsFunc(c.head, namesCheck) || (c.isYesOrNo() && changeText.MatchString(c.key))
 }
 
-// isSurvey reports whether c has what the people of a poll's roll think or confirm, or the results of something that is no check: 走访结果.
+// isSurvey reports whether c has what the people of a poll's roll think or confirm, or the results of something that is
+// no check: 走访结果.
 func (s Spec) isSurvey(c *contents) bool {
 	of, isResult := strings.CutSuffix(c.key, "结果")
 	isOwnWord := slices.Contains(s.Standing, strings.TrimSuffix(c.key, "确认"))
-	return s.holdsOpinions(c) || isOwnWord || (s.Opinions != nil && isResult && of != "" && !checkHeading.MatchString(of))
+	return s.holdsOpinions(c) || isOwnWord ||
+		(s.Opinions != nil && isResult && of != "" && !checkHeading.MatchString(of))
 }
 
 // isYesOrNo reports whether most values of c are ticks, crosses or their words.

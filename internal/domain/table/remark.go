@@ -27,18 +27,22 @@ const maxAsked = 50
 
 const maxListed = 5
 
-// rowChoices returns the choices of a question about what to do with some rows: keep them, apply one of Spec.Outcomes, leave them out,
-// or reject them for correction. kept is the label of the first.
+// rowChoices returns the choices of a question about what to do with some rows: keep them, apply one of Spec.Outcomes,
+// leave them out, or reject them for correction. kept is the label of the first.
 func (t *Table) rowChoices(kept string) []Choice {
 	choices := []Choice{{Value: keep, Label: kept}}
 	for i, o := range t.spec.Outcomes {
 		choices = append(choices, Choice{Value: asOutcome + strconv.Itoa(i), Label: o.Label})
 	}
-	return append(choices, Choice{Value: leaveOut, Label: "不列入"}, Choice{Value: pointOut, Label: "逐行指出来，改好再导入"})
+	return append(choices, Choice{Value: leaveOut, Label: "不列入"}, Choice{
+		Value: pointOut,
+		Label: "逐行指出来，改好再导入",
+	})
 }
 
-// applyAnswer applies an answer from rowChoices: it leaves the row out and clears its errors, rejects it, or sets an Outcome's cell. f
-// gives the column and the reason to report. The row stays unchanged if the answer is keep or "", or if it is already left out.
+// applyAnswer applies an answer from rowChoices: it leaves the row out and clears its errors, rejects it, or sets an
+// Outcome's cell. f gives the column and the reason to report. The row stays unchanged if the answer is keep or "", or
+// if it is already left out.
 func (t *Table) applyAnswer(row *Row, answer string, f cellError) {
 	switch n, outcome := strings.CutPrefix(answer, asOutcome); {
 	case row.left != "":
@@ -56,7 +60,8 @@ func (t *Table) applyAnswer(row *Row, answer string, f cellError) {
 	}
 }
 
-// applyVerdict applies the answer of v to row as applyAnswer does, and marks the row as doubtful unless the user has given it.
+// applyVerdict applies the answer of v to row as applyAnswer does, and marks the row as doubtful unless the
+// user has given it.
 func (t *Table) applyVerdict(row *Row, v verdict, f cellError) {
 	if row.left == "" {
 		row.attach(v, f)
@@ -64,8 +69,8 @@ func (t *Table) applyVerdict(row *Row, v verdict, f cellError) {
 	t.applyAnswer(row, v.answer, f)
 }
 
-// decideValue asks q about one of the many values of a column, which asked collects. Beyond maxAsked it asks about the rest together,
-// whose rows are rejected unless q has a Default or the user says otherwise.
+// decideValue asks q about one of the many values of a column, which asked collects. Beyond maxAsked it asks about the
+// rest together, whose rows are rejected unless q has a Default or the user says otherwise.
 func (t *Table) decideValue(asked map[string]bool, value string, q Question) verdict {
 	if asked[value] || len(asked) < maxAsked {
 		asked[value] = true
@@ -87,7 +92,8 @@ func (t *Table) decideValue(asked map[string]bool, value string, q Question) ver
 	})
 }
 
-// remark is a text about rows that stands outside the columns of the Spec, with the user's answer for each of its values.
+// remark is a text about rows that stands outside the columns of the Spec, with the user's answer for
+// each of its values.
 type remark struct {
 	title    string
 	text     func(*block, record) string
@@ -108,7 +114,8 @@ func addRemark(blocks []*block, m remark) {
 	}
 }
 
-// apply reads the remark's text from record r, and applies the user's answer for that text to row, which was made from r.
+// apply reads the remark's text from record r, and applies the user's answer for that text to row,
+// which was made from r.
 func (m remark) apply(t *Table, b *block, r record, row *Row) {
 	text, why := m.text(b, r), "是空的"
 	v, decided := m.verdicts[text]
@@ -146,8 +153,8 @@ func (d openDoubt) apply(r record, row *Row) {
 	}
 }
 
-// askEachValue asks, for each wanted and still undecided value in c, what to do with its rows, and stores the answers in m.verdicts.
-// assumed is the Default of these questions.
+// askEachValue asks, for each wanted and still undecided value in c, what to do with its rows, and stores the answers
+// in m.verdicts. assumed is the Default of these questions.
 func (f *finder) askEachValue(m *remark, c *contents, wanted func(string) bool, assumed string) {
 	f.askEachValueAs(m, c, wanted, func(string) Question { return Question{Default: assumed} })
 }
@@ -164,7 +171,8 @@ func (f *finder) askEachValueAs(m *remark, c *contents, wanted func(string) bool
 		q.Column = c.title
 		q.About = "remark\n" + v
 		q.Choices = f.rowChoices("照样列入")
-		q.Text = fmt.Sprintf("有 %d 行的“%s”写着“%s”。这些行怎么办？%s", c.count[v], c.title, excerpt(v), f.spec.Caution)
+		q.Text = fmt.Sprintf("有 %d 行的“%s”写着“%s”。这些行怎么办？%s",
+			c.count[v], c.title, excerpt(v), f.spec.Caution)
 		m.verdicts[v] = f.decideValue(asked, v, q)
 	}
 }
@@ -180,9 +188,9 @@ func columnQuestion(c *contents, values []string) Question {
 	return Question{Column: c.title, About: "remarks\n" + strings.Join(values[:min(len(values), maxAsked)], "\n")}
 }
 
-// askAllValues finds whether the undecided values of an unused column affect which rows are imported, and stores the result in
-// m.verdicts. It asks one question if open is set, and otherwise only follows an answer that was sent. If that says that the column is
-// one of the Spec's, it returns that one, and otherwise -1.
+// askAllValues finds whether the undecided values of an unused column affect which rows are imported, and stores the
+// result in m.verdicts. It asks one question if open is set, and otherwise only follows an answer that was sent. If
+// that says that the column is one of the Spec's, it returns that one, and otherwise -1.
 func (f *finder) askAllValues(m *remark, c *contents, open bool) int {
 	values := slices.DeleteFunc(slices.Clone(c.values), func(v string) bool {
 		_, done := m.verdicts[v]
@@ -200,8 +208,12 @@ func (f *finder) askAllValues(m *remark, c *contents, open bool) int {
 	q.accepted = f.headingChoices()
 	q.Text = fmt.Sprintf("“%s”里写着%s。这些字关系到列不列入吗？", c.title, c.quote(slices.Concat(values, denials)))
 	if c.kind == Document {
-		q.Text = fmt.Sprintf("“%s”这一列里还有证件号码，如 %s，它不导入。这些人也要列入吗？", c.title, excerpt(values[0]))
-		q.Choices = []Choice{{Value: keep, Label: "不用列入"}, {Value: pointOut, Label: "要列入，把这些行指出来，改好再导入"}}
+		q.Text = fmt.Sprintf("“%s”这一列里还有证件号码，如 %s，它不导入。这些人也要列入吗？",
+			c.title, excerpt(values[0]))
+		q.Choices = []Choice{
+			{Value: keep, Label: "不用列入"},
+			{Value: pointOut, Label: "要列入，把这些行指出来，改好再导入"},
+		}
 	}
 	v := verdict{answer: f.findAnswer(q).Value, given: true}
 	if open {
@@ -238,13 +250,16 @@ func (f *finder) askAllValues(m *remark, c *contents, open bool) int {
 	return -1
 }
 
-// choices returns the choices that askAllValues offers for the undecided values: keep all rows, leave some out, or ask for each. The
-// rows with one of denials can always be left out.
+// choices returns the choices that askAllValues offers for the undecided values: keep all rows, leave some out, or ask
+// for each. The rows with one of denials can always be left out.
 func (c *contents) choices(values, denials []string) []Choice {
 	choices := []Choice{{Value: keep, Label: "没有关系，都列入"}}
 	offerToLeaveOut := func(values []string) {
 		for _, v := range values {
-			choices = append(choices, Choice{Value: notValue + strconv.Itoa(slices.Index(c.values, v)), Label: "写着“" + excerpt(v) + "”的不列入"})
+			choices = append(choices, Choice{
+				Value: notValue + strconv.Itoa(slices.Index(c.values, v)),
+				Label: "写着“" + excerpt(v) + "”的不列入",
+			})
 		}
 	}
 	offerToLeaveOut(denials)
@@ -258,7 +273,10 @@ func (c *contents) choices(values, denials []string) []Choice {
 		choices = append(choices, Choice{Value: leaveOut, Label: "写了这些字的都不列入"})
 	}
 	if i := slices.IndexFunc(c.values, affirmingText.MatchString); i >= 0 && len(values) > 1 {
-		choices = append(choices, Choice{Value: onlyValue + strconv.Itoa(i), Label: "只列入写着“" + c.values[i] + "”的"})
+		choices = append(choices, Choice{
+			Value: onlyValue + strconv.Itoa(i),
+			Label: "只列入写着“" + c.values[i] + "”的",
+		})
 	}
 	if len(values) <= maxAsked {
 		return append(choices, Choice{Value: eachValue, Label: "有关系，每种写法分开回答"})
@@ -266,7 +284,8 @@ func (c *contents) choices(values, denials []string) []Choice {
 	return append(choices, Choice{Value: pointOut, Label: "有关系，逐行指出来，改好再导入"})
 }
 
-// valueOf returns the entry of c.values that an answer such as "not:2" selects, or "" (the empty cells) if it has no index.
+// valueOf returns the entry of c.values that an answer such as "not:2" selects, or "" (the empty cells)
+// if it has no index.
 func (c *contents) valueOf(answer string) string {
 	_, index, _ := strings.Cut(answer, ":")
 	if i, err := strconv.Atoi(index); err == nil {
@@ -275,8 +294,9 @@ func (c *contents) valueOf(answer string) string {
 	return ""
 }
 
-// askFootnote calls askMention for each row whose Spec.Subject cell occurs in the footnote text. If there is none and the text speaks
-// against some rows, it asks the user to confirm the import. A request that points at no row and reports no fact is only noted.
+// askFootnote calls askMention for each row whose Spec.Subject cell occurs in the footnote text. If there is none and
+// the text speaks against some rows, it asks the user to confirm the import. A request that points at no row and
+// reports no fact is only noted.
 func (f *finder) askFootnote(text string, rows []*Row) {
 	named := false
 	for _, row := range rows {
@@ -289,16 +309,20 @@ func (f *finder) askFootnote(text string, rows []*Row) {
 	marksRows := findPlaces(text) != nil || findNumberedRows(text) != nil
 	pointsAtRows := namesPart || marksRows || noteSign.MatchString(plainForm.Replace(text))
 	isRequest := strings.Contains(text, "请") && !strings.Contains(text, "已")
-	doubtsPart := f.spec.mayListHomes() && namesPart && !marksRows && (countingText.MatchString(text) || changeText.MatchString(text))
+	doubtsPart := f.spec.mayListHomes() &&
+		namesPart &&
+		!marksRows &&
+		(countingText.MatchString(text) || changeText.MatchString(text))
 	switch {
 	case named || (!isAlarming(text) && !doubtsPart) || isLegend(text):
 	case isRequest && !pointsAtRows:
 		f.Note("", 0, "表里写着“%s”，没有照这句话增减哪一行", excerpt(text))
 	default:
 		v := f.decide(Question{
-			About:    "footnote\n" + text,
-			Choices:  []Choice{{Value: keep, Label: "不用改，照样导入"}},
-			Text:     fmt.Sprintf("表里写着“%s”，系统不会照这句话增减或者改动哪一行。要照它改的，请在下面的表里改。", excerpt(text)),
+			About:   "footnote\n" + text,
+			Choices: []Choice{{Value: keep, Label: "不用改，照样导入"}},
+			Text: fmt.Sprintf("表里写着“%s”，系统不会照这句话增减或者改动哪一行。要照它改的，请在下面的表里改。",
+				excerpt(text)),
 			fallback: keepUnless(wasAlarming(text)),
 		})
 		if v.answer == keep {
@@ -309,17 +333,22 @@ func (f *finder) askFootnote(text string, rows []*Row) {
 	}
 }
 
-// askMention asks what to do with a row whose Spec.Subject cell occurs in text, a footnote or a line of another sheet, and applies the
-// answer. It skips a row that is left out. Rows with the same name are asked about separately.
+// askMention asks what to do with a row whose Spec.Subject cell occurs in text, a footnote or a line of another sheet,
+// and applies the answer. It skips a row that is left out. Rows with the same name are asked about separately.
 func (f *finder) askMention(text string, row *Row) {
 	if row.left != "" {
 		return
 	}
 	f.mentioned[row] = true
 	name := removeSpaces(row.Cell(f.spec.Subject).Text)
-	v := f.decide(Question{Row: row.Number, About: "footnote\n" + text + "\n" + name + "\n" + row.At(), Choices: f.rowChoices("照样列入"),
-		Text:     fmt.Sprintf("文件里另写着“%s”，说到了%s的“%s”。这一行怎么办？%s", excerpt(text), row.At(), excerpt(name), f.spec.Caution),
-		fallback: keepUnless(wasAlarming(text) || !strings.HasPrefix(text, newerFootnote))})
+	v := f.decide(Question{
+		Row:     row.Number,
+		About:   "footnote\n" + text + "\n" + name + "\n" + row.At(),
+		Choices: f.rowChoices("照样列入"),
+		Text: fmt.Sprintf("文件里另写着“%s”，说到了%s的“%s”。这一行怎么办？%s",
+			excerpt(text), row.At(), excerpt(name), f.spec.Caution),
+		fallback: keepUnless(wasAlarming(text) || !strings.HasPrefix(text, newerFootnote)),
+	})
 	if v.answer != "" {
 		f.applyVerdict(row, v, footnoteError(text))
 	}
@@ -330,8 +359,9 @@ func footnoteError(text string) cellError {
 	return cellError{column: -1, head: "附注", value: excerpt(text), why: "写着“" + excerpt(text) + "”"}
 }
 
-// noteMentions stores in f.mentions each line of an unread sheet that matches alarmingText, keyed by the text of each of its cells.
-// readBlock later asks about each imported row whose Spec.Subject cell equals such a key. Sentences also go to f.sheetNotes.
+// noteMentions stores in f.mentions each line of an unread sheet that matches alarmingText, keyed by the text of each
+// of its cells. readBlock later asks about each imported row whose Spec.Subject cell equals such a key. Sentences also
+// go to f.sheetNotes.
 func (f *finder) noteMentions(s *sheet) {
 	most := len(f.sheetNotes) + 20 // one sheet must leave room for the notes of the next
 	for _, l := range s.rows {
@@ -348,30 +378,46 @@ func (f *finder) noteMentions(s *sheet) {
 	delete(f.mentions, "")
 }
 
-// askAnnotations asks about remarks within imported cells, such as 已故 in place of a phone number, and applies the answers to the rows.
+// askAnnotations asks about remarks within imported cells, such as 已故 in place of a phone number, and applies the
+// answers to the rows.
 func (t *Table) askAnnotations() {
 	for _, i := range t.filledColumns() {
 		c := &t.spec.Columns[i]
 		asked := map[string]bool{}
 		for _, row := range t.Rows {
 			note := c.annotation(row.Cell(i).Text)
-			if note == "" || row.left != "" || (c.Kind == Day && slices.ContainsFunc(t.spec.Columns, func(c Column) bool { return c.Kind == Word && c.Meaning(note) != "" })) {
+			if note == "" || row.left != "" ||
+				(c.Kind == Day && slices.ContainsFunc(t.spec.Columns, func(c Column) bool {
+					return c.Kind == Word && c.Meaning(note) != ""
+				})) {
 				continue // 未交付 for a day of handover is the importer's to read
 			}
-			q := Question{Row: row.Number, Column: c.Head, About: "annotation\n" + note, Choices: t.rowChoices("照样列入"), Default: defaultFor(note),
-				Text: fmt.Sprintf("%s的“%s”里写着“%s”。这样写的各行怎么办？%s", row.At(), c.Head, excerpt(note), t.spec.Caution)}
+			q := Question{
+				Row:     row.Number,
+				Column:  c.Head,
+				About:   "annotation\n" + note,
+				Choices: t.rowChoices("照样列入"),
+				Default: defaultFor(note),
+				Text: fmt.Sprintf("%s的“%s”里写着“%s”。这样写的各行怎么办？%s",
+					row.At(), c.Head, excerpt(note), t.spec.Caution),
+			}
 			q.fallback = t.formerAnswerOnCell(row, i)
 			onlyLacksPhone := c.Kind == Phone && q.Default == keep && !changeText.MatchString(note)
 			if onlyLacksPhone && t.Answers[q.id()] == "" {
 				t.Note("", 0, "有的“%s”写着“%s”，照样列入", c.Head, excerpt(note))
 				continue
 			}
-			t.applyVerdict(row, t.decideValue(asked, note, q), cellError{column: i, value: row.Cell(i).Text, why: "里写着“" + excerpt(note) + "”"})
+			t.applyVerdict(row, t.decideValue(asked, note, q), cellError{
+				column: i,
+				value:  row.Cell(i).Text,
+				why:    "里写着“" + excerpt(note) + "”",
+			})
 		}
 	}
 }
 
-// defaultFor returns the Default of a question about the rows with a remark: none if its words speak of whether they count, else keep.
+// defaultFor returns the Default of a question about the rows with a remark: none if its words speak of whether they
+// count, else keep.
 func defaultFor(note string) string {
 	if isAlarming(note) || countingText.MatchString(note) || cancelledText.MatchString(note) {
 		return ""
@@ -385,7 +431,8 @@ func (c Column) annotation(text string) string {
 		return ""
 	}
 	for _, m := range bracketedRemark.FindAllStringSubmatch(text, -1) {
-		if isAlarming(m[1]) || (c.Kind == Text && c.Shared && len([]rune(m[1])) > 1 && !strings.ContainsAny(m[1], "0123456789东西南北")) {
+		if isAlarming(m[1]) ||
+			(c.Kind == Text && c.Shared && len([]rune(m[1])) > 1 && !strings.ContainsAny(m[1], "0123456789东西南北")) {
 			return removeSpaces(m[1])
 		}
 	}
@@ -395,7 +442,9 @@ func (c Column) annotation(text string) string {
 		return cancelledText.FindString(text)
 	case (c.Kind == Label || c.Kind == Ignored) && len([]rune(text)) > short:
 		return ""
-	case isAlarming(text), c.Kind == Phone && !strings.ContainsAny(text, "0123456789") && !IsDitto(text) && !identity.IsPlaceholderName(text):
+	case isAlarming(text),
+		c.Kind == Phone && !strings.ContainsAny(text, "0123456789") && !IsDitto(text) &&
+			!identity.IsPlaceholderName(text):
 		return removeSpaces(strings.TrimFunc(text, func(r rune) bool { return !isHan(r) }))
 	}
 	return ""

@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// richText is a text of an .xlsx file with what is left of it without the struck runs. A run without a font of its own has that of
-// the cell, and cells with different fonts share one text, so both results are kept.
+// richText is a text of an .xlsx file with what is left of it without the struck runs. A run without a font of its own
+// has that of the cell, and cells with different fonts share one text, so both results are kept.
 type richText struct {
 	whole  string
 	plain  string // left in a cell whose font is not struck
@@ -21,7 +21,8 @@ func (t richText) rest(s style) string {
 	return t.plain
 }
 
-// runReader reads the content of a shared text (si) or an inline text (is). Readings of characters (rPh) are no part of it.
+// runReader reads the content of a shared text (si) or an inline text (is). Readings of characters (rPh)
+// are no part of it.
 type runReader struct {
 	whole, plain, struck []byte
 	ownFont, strike      bool // of the current run

@@ -7,8 +7,9 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// rivalsSubject reports whether the unused column at may name the people who count in place of those in Spec.Subject, as 实际居住人
-// does beside 房主. Either its heading says so, or it repeats the subject in many rows and names somebody else in others.
+// rivalsSubject reports whether the unused column at may name the people who count in place of those in
+// Spec.Subject, as 实际居住人 does beside 房主. Either its heading says so, or it repeats the subject in many rows
+// and names somebody else in others.
 func (f *finder) rivalsSubject(blocks []*block, at int, c *contents) bool {
 	first, subject := blocks[0], f.spec.Columns[f.spec.Subject]
 	own := first.columns[f.spec.Subject]
@@ -53,10 +54,13 @@ func (f *finder) askWhichNames(blocks []*block, at int, q Question) (answer stri
 	return answer
 }
 
-// isRivalHeading reports whether a folded heading matches Rival, or ends in one of the column's own headings, as 现业主 does.
+// isRivalHeading reports whether a folded heading matches Rival, or ends in one of the column's own
+// headings, as 现业主 does.
 func (c Column) isRivalHeading(key string) bool {
 	who := strings.TrimSuffix(key, "姓名")
-	endsInOwn := slices.ContainsFunc(slices.Concat(c.Also, c.More), func(head string) bool { return strings.HasSuffix(who, head) })
+	endsInOwn := slices.ContainsFunc(slices.Concat(c.Also, c.More), func(head string) bool {
+		return strings.HasSuffix(who, head)
+	})
 	return endsInOwn || (c.Like != nil && c.Like.MatchString(who)) || (c.Rival != nil && c.Rival.MatchString(who))
 }
 
@@ -70,8 +74,9 @@ func (b *block) countEqualCells(at, other int) (n int) {
 	return n
 }
 
-// releaseSubject prepares b for taking its names from the sheet's column at. The number, age and phone that stand behind the present
-// names are no longer read. If the new column only lists the exceptions, such as tenants, the other rows keep what they have.
+// releaseSubject prepares b for taking its names from the sheet's column at. The number, age and phone that stand
+// behind the present names are no longer read. If the new column only lists the exceptions, such as tenants, the other
+// rows keep what they have.
 func (f *finder) releaseSubject(b *block, at int) {
 	old := b.columns[f.spec.Subject][0]
 	former := map[int]int{f.spec.Subject: old}

@@ -13,7 +13,8 @@ type Row struct {
 	Sheet  string   // empty where only one was read
 	Number int      // as the spreadsheet numbers it; of a .csv the line of the file
 	Titles []string // what it stands under, the nearest first: its section, its sheet, the titles above the headings
-	// Result says in a few words each what the importer makes of the row. Without it the Grid shows the values that were derived.
+	// Result says in a few words each what the importer makes of the row. Without it the Grid shows the values
+	// that were derived.
 	Result []string
 
 	block      *block // with line, where the row comes from; nil if it was typed or stored
@@ -35,8 +36,8 @@ type cellError struct {
 	unusable   bool // nothing can be read from the cell
 }
 
-// NewStoredRow returns a row without cells that stands for an entry in the database, so that the rows of a file can be compared with it.
-// Reject and LeaveOut do nothing on it. label names it in messages.
+// NewStoredRow returns a row without cells that stands for an entry in the database, so that the rows of a file can be
+// compared with it. Reject and LeaveOut do nothing on it. label names it in messages.
 func NewStoredRow(label string) *Row { return &Row{stored: label} }
 
 // IsStored reports whether the row was made by NewStoredRow.
@@ -84,18 +85,28 @@ func (r *Row) IsImplied(column int) bool {
 // Reject records what is wrong with a cell. Only the first reason for each cell is kept.
 func (r *Row) Reject(column int, format string, args ...any) {
 	if !r.IsStored() && !r.IsCellRejected(column) {
-		r.cellErrors = append(r.cellErrors, cellError{column: column, value: r.Cell(column).Text, why: fmt.Sprintf(format, args...)})
+		r.cellErrors = append(r.cellErrors, cellError{
+			column: column,
+			value:  r.Cell(column).Text,
+			why:    fmt.Sprintf(format, args...),
+		})
 	}
 }
 
 // rejectUnusable rejects a cell from which nothing can be read, so that Text returns "" for it.
 func (r *Row) rejectUnusable(column int, why string) {
 	if !r.IsCellRejected(column) {
-		r.cellErrors = append(r.cellErrors, cellError{column: column, value: r.Cell(column).Text, why: why, unusable: true})
+		r.cellErrors = append(r.cellErrors, cellError{
+			column:   column,
+			value:    r.Cell(column).Text,
+			why:      why,
+			unusable: true,
+		})
 	}
 }
 
-// Doubt marks a cell, or with column -1 the whole row, for the user to check. The row is still imported. It keeps its first few doubts.
+// Doubt marks a cell, or with column -1 the whole row, for the user to check. The row is still imported. It keeps its
+// first few doubts.
 func (r *Row) Doubt(column int, format string, args ...any) {
 	if len(r.doubts) < maxListed {
 		r.doubts = append(r.doubts, cellError{column: column, why: fmt.Sprintf(format, args...)})
@@ -105,15 +116,16 @@ func (r *Row) Doubt(column int, format string, args ...any) {
 // isDoubtful reports whether the row is imported and has a doubt.
 func (r *Row) isDoubtful() bool { return len(r.doubts) > 0 && len(r.cellErrors) == 0 && r.left == "" }
 
-// AskAbout is Ask for a question that concerns row. The row is doubtful until the user has answered, and with a Default the Grid
-// offers the choices in the row.
+// AskAbout is Ask for a question that concerns row. The row is doubtful until the user has answered, and with a Default
+// the Grid offers the choices in the row.
 func (t *Table) AskAbout(row *Row, q Question) (answer string, answered bool) {
 	v := t.decide(q)
 	row.attach(v, cellError{column: -1, why: q.Text})
 	return v.answer, v.answer != ""
 }
 
-// AssumeAbout is AskAbout for a Default that is seldom wrong: the Grid offers the choices in the row, and does not mark it.
+// AssumeAbout is AskAbout for a Default that is seldom wrong: the Grid offers the choices in the row, and
+// does not mark it.
 func (t *Table) AssumeAbout(row *Row, q Question) (answer string) {
 	v := t.decide(q)
 	row.questions = append(row.questions, v.question)
@@ -146,7 +158,8 @@ func (r *Row) IsCellRejected(column int) bool {
 // Rejected reports whether anything is wrong with the row.
 func (r *Row) Rejected() bool { return len(r.cellErrors) > 0 }
 
-// LeaveOut leaves the row out for a reason that needs no correction. A row that is rejected afterwards is reported as rejected.
+// LeaveOut leaves the row out for a reason that needs no correction. A row that is rejected afterwards is
+// reported as rejected.
 func (r *Row) LeaveOut(format string, args ...any) {
 	if !r.IsStored() {
 		r.left = fmt.Sprintf(format, args...)
@@ -156,7 +169,8 @@ func (r *Row) LeaveOut(format string, args ...any) {
 // Good reports whether the row is to be imported: it is not rejected, left out or merged into another row.
 func (r *Row) Good() bool { return len(r.cellErrors) == 0 && r.left == "" && r.mergedInto == nil }
 
-// Continues reports whether a row has no value of its own in any Shared column, and so continues the one above; false if none is Shared.
+// Continues reports whether a row has no value of its own in any Shared column, and so continues the one above; false
+// if none is Shared.
 func (t *Table) Continues(row *Row) bool {
 	shared := false
 	for i := range t.spec.Columns {
@@ -171,7 +185,8 @@ func (t *Table) Continues(row *Row) bool {
 	return shared
 }
 
-// Compact removes left-out and merged rows from t.Rows. It first copies a left-out row's Shared cells to the next row if that Continues it.
+// Compact removes left-out and merged rows from t.Rows. It first copies a left-out row's Shared cells to the next row
+// if that Continues it.
 func (t *Table) Compact() {
 	for n, row := range t.Rows {
 		if row.left == "" || n+1 == len(t.Rows) || t.Continues(row) {
@@ -188,8 +203,9 @@ func (t *Table) Compact() {
 	t.Rows = slices.DeleteFunc(t.Rows, func(r *Row) bool { return r.left != "" || r.mergedInto != nil })
 }
 
-// Merge marks row as merged into the earlier row into. It appends row's cells in the columns appended to those of into, and fills into's
-// other empty cells from row. The errors of the copied cells and of the whole row move to into; row's other errors are dropped.
+// Merge marks row as merged into the earlier row into. It appends row's cells in the columns appended to those of into,
+// and fills into's other empty cells from row. The errors of the copied cells and of the whole row move to into; row's
+// other errors are dropped.
 func (t *Table) Merge(into, row *Row, appended ...int) {
 	for i := range t.spec.Columns {
 		switch first, c := into.Cell(i), row.Cell(i); {
@@ -217,8 +233,8 @@ func (t *Table) Merge(into, row *Row, appended ...int) {
 
 const entrySeparator = "；"
 
-// Split calls derive with each row in t.Rows and a copy of it to edit, and inserts the copy after the row if derive returns true.
-// For example, a row that lists a home and a parking space becomes two rows.
+// Split calls derive with each row in t.Rows and a copy of it to edit, and inserts the copy after the row if derive
+// returns true. For example, a row that lists a home and a parking space becomes two rows.
 func (t *Table) Split(derive func(row, second *Row) bool) {
 	all := make([]*Row, 0, len(t.all))
 	for _, row := range t.all {
@@ -226,13 +242,21 @@ func (t *Table) Split(derive func(row, second *Row) bool) {
 		if row.left != "" || row.mergedInto != nil {
 			continue
 		}
-		second := &Row{Sheet: row.Sheet, Number: row.Number, changed: slices.Clone(row.changed), block: row.block, line: row.line,
-			cellErrors: slices.Clone(row.cellErrors)}
+		second := &Row{
+			Sheet:      row.Sheet,
+			Number:     row.Number,
+			changed:    slices.Clone(row.changed),
+			block:      row.block,
+			line:       row.line,
+			cellErrors: slices.Clone(row.cellErrors),
+		}
 		if derive(row, second) {
 			all = append(all, second)
 		}
 	}
-	t.all, t.Rows = all, slices.DeleteFunc(slices.Clone(all), func(r *Row) bool { return r.left != "" || r.mergedInto != nil })
+	t.all, t.Rows = all, slices.DeleteFunc(slices.Clone(all), func(r *Row) bool {
+		return r.left != "" || r.mergedInto != nil
+	})
 }
 
 // joinReasons returns all reasons why a row is rejected as one text, each with its column's heading.

@@ -2,8 +2,8 @@ package table
 
 import "slices"
 
-// A row stores only the cells that differ from its line in the file. A Spec has many more columns than most files, so a cell for each
-// of them would be the largest part of the memory that a large file needs.
+// A row stores only the cells that differ from its line in the file. A Spec has many more columns than most files, so a
+// cell for each of them would be the largest part of the memory that a large file needs.
 
 // Cell returns the row's cell in a column of the Spec.
 func (r *Row) Cell(column int) Cell {
@@ -68,7 +68,8 @@ func (b *block) findSources(columns int) {
 	}
 }
 
-// filledColumns returns the columns of the Spec in which a row may have a cell. A step over all cells need not visit the others.
+// filledColumns returns the columns of the Spec in which a row may have a cell. A step over all cells need not
+// visit the others.
 func (t *Table) filledColumns() (columns []int) {
 	filled := make([]bool, len(t.spec.Columns))
 	var last *block

@@ -26,7 +26,8 @@ func (f *finder) readBlocks(all []*block) {
 	}
 }
 
-// readBlock appends b's non-empty records to f.all as rows, and its totals to f.totals. It asks about struck-through text and remarks.
+// readBlock appends b's non-empty records to f.all as rows, and its totals to f.totals. It asks about struck-through
+// text and remarks.
 func (f *finder) readBlock(b *block) {
 	f.noteLayout(b)
 	b.findSources(len(f.spec.Columns))
@@ -57,7 +58,8 @@ func (f *finder) readBlock(b *block) {
 		further := f.furtherRows(row)
 		f.all = append(f.all, further...)
 		if erase && b.hasStruckText(r) {
-			f.eraseStruckText(row, f.recordCells(b, r, true), n+1 < len(b.records) && f.Continues(new(Row).setCells(f.recordCells(b, b.records[n+1], false))))
+			f.eraseStruckText(row, f.recordCells(b, r, true),
+				n+1 < len(b.records) && f.Continues(new(Row).setCells(f.recordCells(b, b.records[n+1], false))))
 		}
 		f.compareImplied(b, r, row)
 		if text := f.mentions[removeSpaces(row.Cell(f.spec.Subject).Text)]; text != "" {
@@ -92,7 +94,12 @@ func (f *finder) readBlock(b *block) {
 
 // markHidden marks a row that is hidden in the file, and leaves it out if the user says so.
 func (f *finder) markHidden(row *Row) {
-	v := f.decide(Question{About: "hidden\n" + row.Sheet, Default: keep, Choices: f.rowChoices("照样列入"), Text: "在文件里隐藏的行怎么办？"})
+	v := f.decide(Question{
+		About:   "hidden\n" + row.Sheet,
+		Default: keep,
+		Choices: f.rowChoices("照样列入"),
+		Text:    "在文件里隐藏的行怎么办？",
+	})
 	f.applyVerdict(row, v, cellError{column: -1, why: "在文件里是隐藏的"})
 }
 
@@ -108,8 +115,8 @@ func (f *finder) compareHeadcount(b *block, rows int) {
 	}
 }
 
-// furtherRows returns a row for each further person who stands beside the one of row. It has their own name and number, and of the
-// other values those that say where they live or work, and what they are listed as.
+// furtherRows returns a row for each further person who stands beside the one of row. It has their own name and number,
+// and of the other values those that say where they live or work, and what they are listed as.
 func (f *finder) furtherRows(row *Row) (rows []*Row) {
 	for _, own := range row.block.further {
 		name := cellAt(row.line.cells, own[f.spec.Subject][0])
@@ -137,7 +144,8 @@ func (f *finder) furtherRows(row *Row) (rows []*Row) {
 // hasOwnValue reports whether a cell is filled, and not merely by a merged range or a section title.
 func hasOwnValue(c Cell) bool { return c != Cell{} && !c.Joined }
 
-// noteLayout adds notes on the rows and columns of a block that were skipped or reinterpreted, and updates Table.Has and Table.Unused.
+// noteLayout adds notes on the rows and columns of a block that were skipped or reinterpreted, and updates Table.Has
+// and Table.Unused.
 func (f *finder) noteLayout(b *block) {
 	if len(b.above) > 0 {
 		f.Note(b.label, b.headRow(), "是表头，上面 %d 行没有读", len(b.above))
@@ -167,8 +175,8 @@ func (f *finder) noteLayout(b *block) {
 // noFurtherEntry is what a column of further entries says where there is none.
 var noFurtherEntry = regexp.MustCompile(`^(单独所有|否|无共有人)$`)
 
-// recordCells returns a record's cells, one for each column of the Spec. It joins sheet columns that share a Spec column, fills empty
-// cells by impliedValue, and converts money to yuan. With erase it omits struck-through text.
+// recordCells returns a record's cells, one for each column of the Spec. It joins sheet columns that share a Spec
+// column, fills empty cells by impliedValue, and converts money to yuan. With erase it omits struck-through text.
 func (f *finder) recordCells(b *block, r record, erase bool) []Cell {
 	cells := make([]Cell, len(f.spec.Columns))
 	for i := range cells {
@@ -228,7 +236,8 @@ func (b *block) isColumnRead(at int) bool {
 	return b.owns(at) && !slices.Contains(b.unused, at) && b.head(at).key() != reasonHead
 }
 
-// impliedValue returns the value that a record's section title, or else its whole block, implies for a column; "" if none.
+// impliedValue returns the value that a record's section title, or else its whole block, implies for a
+// column; "" if none.
 func (b *block) impliedValue(r record, column int) string {
 	if r.section != nil {
 		return cmp.Or(r.section.values[column], b.fixed[column])
@@ -236,8 +245,8 @@ func (b *block) impliedValue(r record, column int) string {
 	return b.fixed[column]
 }
 
-// compareImplied asks which value is right where a row contradicts its sheet's name or section title, such as 协助 on the sheet
-// 负面清单, and writes the answer into the row.
+// compareImplied asks which value is right where a row contradicts its sheet's name or section title, such as 协助 on
+// the sheet 负面清单, and writes the answer into the row.
 func (f *finder) compareImplied(b *block, r record, row *Row) {
 	for i := range f.spec.Columns {
 		c := &f.spec.Columns[i]
@@ -249,8 +258,11 @@ func (f *finder) compareImplied(b *block, r record, row *Row) {
 			continue
 		}
 		answer, answered := f.Ask(Question{
-			Row: row.Number, Column: c.Head, About: "contradicts\n" + implied + "\n" + row.Cell(i).Text,
-			Text:    fmt.Sprintf("%s列在“%s”下面，%s却写着“%s”。这样的各行算哪一种？", row.At(), implied, c.Head, Shorten(row.Cell(i).Text)),
+			Row:    row.Number,
+			Column: c.Head,
+			About:  "contradicts\n" + implied + "\n" + row.Cell(i).Text,
+			Text: fmt.Sprintf("%s列在“%s”下面，%s却写着“%s”。这样的各行算哪一种？",
+				row.At(), implied, c.Head, Shorten(row.Cell(i).Text)),
 			Choices: []Choice{{Value: implied, Label: implied}, {Value: own, Label: own}},
 		})
 		if answered {
@@ -268,7 +280,8 @@ func (b *block) hasStruckText(r record) bool {
 	return false
 }
 
-// askEraseStruck asks about b's struck-through text, and reports whether to erase it: true unless b has none or the user keeps it.
+// askEraseStruck asks about b's struck-through text, and reports whether to erase it: true unless b has none or
+// the user keeps it.
 func (f *finder) askEraseStruck(b *block) bool {
 	first, count := 0, 0
 	for _, r := range b.records {
@@ -280,15 +293,17 @@ func (f *finder) askEraseStruck(b *block) bool {
 		return false
 	}
 	answer, _ := f.Ask(Question{
-		Row: first, About: "struck\n" + b.label,
+		Row:     first,
+		About:   "struck\n" + b.label,
 		Text:    rowsPosition(b.label, first, count) + "里有划了删除线的字。划掉的还算不算？",
 		Choices: []Choice{{Value: leaveOut, Label: "不算，当作已经删去"}, {Value: keep, Label: "算，照样读"}},
 	})
 	return answer != keep
 }
 
-// eraseStruckText replaces row's cells with erased, the same cells without struck-through text. If that empties the Spec.Subject cell or
-// the row, it leaves the row out instead, unless the row has its own Shared values and the next row does not continue it (continued).
+// eraseStruckText replaces row's cells with erased, the same cells without struck-through text. If that empties the
+// Spec.Subject cell or the row, it leaves the row out instead, unless the row has its own Shared values and the next
+// row does not continue it (continued).
 func (f *finder) eraseStruckText(row *Row, erased []Cell, continued bool) {
 	subject := f.spec.Subject
 	gone := (erased[subject].Text == "" && row.Cell(subject).Text != "") || !slices.ContainsFunc(erased, hasOwnValue)

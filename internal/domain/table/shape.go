@@ -15,8 +15,8 @@ const markRows = "mark"
 // aboutSummary is the Question.About of a column's summary.
 const aboutSummary = "summary"
 
-// markByShape handles the rows that stand out in the unused column c. It marks them if c is a check or their value speaks of a change.
-// One summary names all the other values.
+// markByShape handles the rows that stand out in the unused column c. It marks them if c is a check or their value
+// speaks of a change. One summary names all the other values.
 func (f *finder) markByShape(m *remark, c *contents) {
 	values, usual := c.exceptions()
 	isCheck := c.isCheck() && !f.spec.isSurvey(c)
@@ -33,7 +33,8 @@ func (f *finder) markByShape(m *remark, c *contents) {
 	marked := map[string]bool{}
 	var others []string
 	for _, v := range values {
-		marked[v] = marksAll || (changeText.MatchString(v) && changeText.MatchString(f.spec.relevantClauses(v))) || isAnswered("remark\n"+v)
+		marked[v] = marksAll || (changeText.MatchString(v) && changeText.MatchString(f.spec.relevantClauses(v))) ||
+			isAnswered("remark\n"+v)
 		if _, isDecided := m.verdicts[v]; !isDecided && !marked[v] {
 			others = append(others, v)
 		}
@@ -46,7 +47,8 @@ func (f *finder) markByShape(m *remark, c *contents) {
 	f.askEachValue(m, c, func(v string) bool { return marked[v] || isAnswered("remark\n"+v) }, keep)
 }
 
-// summarizeValues names values of c with their counts in one line, and returns keep or markRows. For opinions it offers no choice.
+// summarizeValues names values of c with their counts in one line, and returns keep or markRows. For opinions it
+// offers no choice.
 func (f *finder) summarizeValues(m *remark, c *contents, values []string) string {
 	most := maxAsked
 	if c.kind != Text || c.isMostly(identity.IsCommonName) {
@@ -61,8 +63,15 @@ func (f *finder) summarizeValues(m *remark, c *contents, values []string) string
 	if f.spec.mayServeReader(c, values) {
 		display = ""
 	}
-	v := f.decide(Question{Column: c.title, About: aboutSummary, Default: keep, rank: listedLater, Text: text + "。", Display: display,
-		Choices: []Choice{{Value: keep, Label: "不用核对"}, {Value: markRows, Label: "把这些行标出来，逐行核对"}}})
+	v := f.decide(Question{
+		Column:  c.title,
+		About:   aboutSummary,
+		Default: keep,
+		rank:    listedLater,
+		Text:    text + "。",
+		Display: display,
+		Choices: []Choice{{Value: keep, Label: "不用核对"}, {Value: markRows, Label: "把这些行标出来，逐行核对"}},
+	})
 	if f.summarized == nil {
 		f.summarized = map[string]func(*Row) bool{}
 	}
@@ -73,14 +82,16 @@ func (f *finder) summarizeValues(m *remark, c *contents, values []string) string
 	return v.answer
 }
 
-// dropIdleSummaries removes the summaries whose rows are all left out. It does not search a table that is too long to be shown whole.
+// dropIdleSummaries removes the summaries whose rows are all left out. It does not search a table that is too long
+// to be shown whole.
 func (t *Table) dropIdleSummaries() {
 	if len(t.all) > gridRows {
 		return
 	}
 	t.Assumed = slices.DeleteFunc(t.Assumed, func(q Question) bool {
 		isAbout := t.summarized[q.ID]
-		return isAbout != nil && !slices.ContainsFunc(t.all, func(row *Row) bool { return row.left == "" && isAbout(row) })
+		return isAbout != nil &&
+			!slices.ContainsFunc(t.all, func(row *Row) bool { return row.left == "" && isAbout(row) })
 	})
 }
 
@@ -90,7 +101,9 @@ var withoutDenial = strings.NewReplacer("不", "", "未", "").Replace
 // exceptions returns the values by which rows stand out, and the usual value from which they differ. In a column of
 // remarks, or one that at most half of the rows fill, each value stands out and the usual one is "".
 func (c *contents) exceptions() (values []string, usual string) {
-	values = slices.DeleteFunc(slices.Clone(c.values), func(v string) bool { return IsPlaceholder(v) || isMark(v, noMarks) })
+	values = slices.DeleteFunc(slices.Clone(c.values), func(v string) bool {
+		return IsPlaceholder(v) || isMark(v, noMarks)
+	})
 	filled := c.countRows(values)
 	isUniform := len(values) == 1 && (filled == c.rows || isMark(values[0], yesMarks))
 	if 2*filled <= c.rows || (remarkHeading.MatchString(c.head.key()) && !isUniform) {

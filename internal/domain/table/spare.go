@@ -38,7 +38,9 @@ func (f *finder) findSpareBlocks(s *sheet, n int) []*block {
 	blocks := f.findBlocks(s, true)
 	if len(blocks) == 0 {
 		first := max(slices.IndexFunc(s.rows, func(l line) bool { return countFilled(l) > 1 }), 0)
-		blocks = []*block{{sheet: s.name, label: s.name, above: s.rows[:first], headRows: []line{{}}, lines: s.rows[first:]}}
+		blocks = []*block{
+			{sheet: s.name, label: s.name, above: s.rows[:first], headRows: []line{{}}, lines: s.rows[first:]},
+		}
 	}
 	for _, b := range blocks {
 		b.sheetIndex, b.spare = n, true
@@ -61,9 +63,16 @@ func (f *finder) wantsSpareBlock(b *block) bool {
 	case f.spec.Columns[f.spec.Subject].Required && !slices.ContainsFunc(b.missing, isOpen):
 		return true
 	}
-	answer, _ := f.Ask(Question{About: "spare\n" + b.sheetID(), Default: "no", rank: listedLater,
-		Text:    fmt.Sprintf("工作表“%s”有 %d 行，没有认出各列是什么。不读，这些行就不导入；整份替换清册、名单时也不保留。它也是%s吗？", Shorten(b.sheet), len(b.records), f.spec.Name),
-		Choices: []Choice{{Value: "no", Label: "不是，不读这一张"}, {Value: "yes", Label: "是，我来选各列的含义"}}})
+	answer, _ := f.Ask(Question{
+		About:   "spare\n" + b.sheetID(),
+		Default: "no",
+		rank:    listedLater,
+		Text: fmt.Sprintf(
+			"工作表“%s”有 %d 行，没有认出各列是什么。不读，这些行就不导入；整份替换清册、名单时也不保留。它也是%s吗？",
+			Shorten(b.sheet), len(b.records), f.spec.Name,
+		),
+		Choices: []Choice{{Value: "no", Label: "不是，不读这一张"}, {Value: "yes", Label: "是，我来选各列的含义"}},
+	})
 	return answer == "yes"
 }
 

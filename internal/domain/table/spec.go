@@ -19,19 +19,25 @@ type Spec struct {
 	Limits  Limits
 	// Partial: the good rows can be stored without the rejected ones, so the file of corrections holds only these.
 	Partial bool
-	// Custom: the columns are a district's own, so their other usual headings are unknown, and any sheet may have the table.
+	// Custom: the columns are a district's own, so their other usual headings are unknown, and any sheet
+	// may have the table.
 	Custom bool
 	// Everyone: each person whom the file names belongs in the table, also one who stands beside another in a row.
 	Everyone bool
-	// Standing are the words by which an unused column says that a row's person is the one who counts: 业主 among 租户 and 子女.
+	// Standing are the words by which an unused column says that a row's person is the one who counts: 业主
+	// among 租户 and 子女.
 	Standing []string
-	// Unfit matches a value of an unused column that speaks against its row in this kind of table only: 租户 among owners. It is optional.
+	// Unfit matches a value of an unused column that speaks against its row in this kind of table only: 租户 among
+	// owners. It is optional.
 	Unfit *regexp.Regexp
-	// Opinions are words that show a column of opinions, if the people of the table are to vote. Nobody is marked for an opinion.
+	// Opinions are words that show a column of opinions, if the people of the table are to vote. Nobody is
+	// marked for an opinion.
 	Opinions []string
-	// Community is the name of the community whose table this is. Rows of another one are asked about. Empty: it may have any.
+	// Community is the name of the community whose table this is. Rows of another one are asked about.
+	// Empty: it may have any.
 	Community string
-	// IsPartTitle reports whether a title only says which part of the table follows, which the importer reads from Row.Titles. It is optional.
+	// IsPartTitle reports whether a title only says which part of the table follows, which the importer reads from
+	// Row.Titles. It is optional.
 	IsPartTitle func(title string) bool
 	// ResultHead is the heading above Row.Result in the Grid. It is optional.
 	ResultHead string
@@ -72,7 +78,8 @@ const (
 type Column struct {
 	Head string   // heading, as the template has it
 	Also []string // other usual headings
-	// Like matches further headings, folded. It counts only where no heading of Head and Also is there, and no second one matches.
+	// Like matches further headings, folded. It counts only where no heading of Head and Also is there, and no
+	// second one matches.
 	Like  *regexp.Regexp
 	Units []string // units that may follow a heading: 平方米
 	Kind  Kind
@@ -81,9 +88,9 @@ type Column struct {
 	Required bool     // without it the table cannot be read; it is asked for
 	Instead  []string // headings of other columns, any of which can replace this one
 	Fallback bool     // the column is read only to replace an absent one
-	// Detect reports whether a value under another heading belongs to this column, such as a whole address under 房号. It
-	// is consulted when this column could replace a missing one. head is the heading in the Spec, or empty for an
-	// unknown one.
+	// Detect reports whether a value under another heading belongs to this column, such as a whole address under
+	// 房号. It is consulted when this column could replace a missing one. head is the heading in the Spec, or empty
+	// for an unknown one.
 	Detect func(head, text string) bool
 	// OverNames is a heading that means this column if most cells below it name the subjects of the table's rows: 上级.
 	OverNames string
@@ -94,11 +101,11 @@ type Column struct {
 
 	Words  []string          // the values of a Word column; of another column, suggestions for the template
 	Labels map[string]string // how a question offers a word, where the word alone is not clear
-	// Means returns the word for another spelling, or "". It gets the whole text, in upper case and without spaces. In a column of
-	// another kind, a text that has a meaning is replaced by it and not checked further.
+	// Means returns the word for another spelling, or "". It gets the whole text, in upper case and without spaces. In
+	// a column of another kind, a text that has a meaning is replaced by it and not checked further.
 	Means func(text string) string
-	// Guess returns the value that a text without a meaning suggests, or "". The user sees it as an assumption. head is the folded
-	// heading above the text, or "" if the text is a title or the name of a sheet.
+	// Guess returns the value that a text without a meaning suggests, or "". The user sees it as an assumption. head is
+	// the folded heading above the text, or "" if the text is a title or the name of a sheet.
 	Guess func(head, text string) string
 	// Titled returns the word that a title suggests, or "". It overrides Guess, which then only decides the position of
 	// the question. It is optional.
@@ -109,14 +116,16 @@ type Column struct {
 	PerSheet bool   // the name of a sheet or the title of a section may give the value: a sheet for each building
 	Sparse   bool   // people often write the value only in the first row of a run
 	Signed   bool   // the value may be a negative integer: a floor
-	// Shared: the column describes what several rows have in common, such as the home of several owners. A row without a value of its
-	// own in any such column continues the row above.
+	// Shared: the column describes what several rows have in common, such as the home of several owners. A row without
+	// a value of its own in any such column continues the row above.
 	Shared bool
-	// Several: a cell may hold several entries. More are the headings of columns with further ones, which are appended: 共有人.
+	// Several: a cell may hold several entries. More are the headings of columns with further ones, which are
+	// appended: 共有人.
 	Several bool
 	More    []string
 
-	// Heads reports whether a heading is a value of this column. Names below such headings each make a row with that value: 书记, 主任.
+	// Heads reports whether a heading is a value of this column. Names below such headings each make a row with that
+	// value: 书记, 主任.
 	Heads func(heading string) bool
 
 	Extra   bool   // read from a file, but not part of the template

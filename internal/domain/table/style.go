@@ -46,7 +46,11 @@ func (b *workbook) readStyles(name string) error {
 		case isWithin(open, "fills", "fill", "patternFill", "fgColor") && patterned:
 			fills[len(fills)-1] = b.elementColour(start)
 		case isWithin(open, "cellXfs", "xf"):
-			formats = append(formats, format{number: intAttribute(start, "numFmtId"), font: intAttribute(start, "fontId"), fill: intAttribute(start, "fillId")})
+			formats = append(formats, format{
+				number: intAttribute(start, "numFmtId"),
+				font:   intAttribute(start, "fontId"),
+				fill:   intAttribute(start, "fillId"),
+			})
 			if len(formats) > maxStyles {
 				return errSize
 			}
@@ -69,7 +73,8 @@ func (b *workbook) readStyles(name string) error {
 	return err
 }
 
-// builtInStyle returns the style of the built-in number format n, as a Chinese spreadsheet shows it (ECMA-376 part 1, §18.8.30).
+// builtInStyle returns the style of the built-in number format n, as a Chinese spreadsheet shows it (ECMA-376
+// part 1, §18.8.30).
 func builtInStyle(n int) style {
 	isCommonDate := (n >= 14 && n <= 22) || (n >= 45 && n <= 47)
 	isChineseDate := (n >= 27 && n <= 36) || (n >= 50 && n <= 58)
@@ -83,16 +88,21 @@ var (
 	// literal is what a format only shows: texts in quotes, single characters, colours and languages.
 	literal   = regexp.MustCompile(`"[^"]*"|\\.|\[[^\]]*\]|_.|\*.`)
 	onlyZeros = regexp.MustCompile(`^0{2,18}$`)
-	// decoration is what a format shows without changing the meaning: colours, padding, quotes, the sign of the currency.
+	// decoration is what a format shows without changing the meaning: colours, padding, quotes, the
+	// sign of the currency.
 	decoration = regexp.MustCompile(`\[[^\]]*\]|_.|\*.|["\\ ¥￥]`)
 	// literalPoint matches a literal point, with which a format shows 30000 as 3.0万.
 	literalPoint = regexp.MustCompile(`[\\!"]\.`)
-	withUnit     = regexp.MustCompile(`^(?i:General|G/通用格式|[#0?,]*[#0?](?:\.[#0?]*)?)[(（]?([千万亿]元?)[)）]?(?:;|$)`)
+	withUnit     = regexp.MustCompile(
+		`^(?i:General|G/通用格式|[#0?,]*[#0?](?:\.[#0?]*)?)[(（]?([千万亿]元?)[)）]?(?:;|$)`,
+	)
 )
 
 // parseNumberFormat returns how a spreadsheet number format, such as yyyy-mm or 0000, changes the displayed value.
 func parseNumberFormat(format string) style {
-	if slices.Contains([]string{"Standard", "Fixed", "Scientific", "Yes/No", "True/False", "Currency", "Euro Currency"}, format) {
+	if slices.Contains([]string{
+		"Standard", "Fixed", "Scientific", "Yes/No", "True/False", "Currency", "Euro Currency",
+	}, format) {
 		return style{} // named formats of HTML and XML Spreadsheet 2003; those of dates have the letters of one
 	}
 	m := withUnit.FindStringSubmatch(decoration.ReplaceAllString(format, ""))
@@ -153,8 +163,8 @@ func (s style) unstruckText(text string) string {
 
 var storedFraction = regexp.MustCompile(`^-?([0-9]{0,30})\.([0-9]{1,60})(?:[Ee]([-+]?[0-9]{1,2}))?$`)
 
-// roundAsDisplayed rounds a fraction to the digits that a spreadsheet shows: it stores 1234.56 as 1234.5599999999999. A number with more digits
-// before the point stays as it is, so that Cell.Mangled recognises it.
+// roundAsDisplayed rounds a fraction to the digits that a spreadsheet shows: it stores 1234.56 as 1234.5599999999999. A
+// number with more digits before the point stays as it is, so that Cell.Mangled recognises it.
 func roundAsDisplayed(stored string) string {
 	if len(stored) <= exactDigits {
 		return stored

@@ -75,10 +75,20 @@ type Excluded struct {
 // At returns the position of the row in Chinese.
 func (e Excluded) At() string { return rowPosition(e.Sheet, e.Row) }
 
-// Summary returns the import report: questions, rejected and omitted rows, notes and a preview. Call it after the importer's own checks.
+// Summary returns the import report: questions, rejected and omitted rows, notes and a preview. Call it after the
+// importer's own checks.
 func (t *Table) Summary() Summary {
-	s := Summary{Questions: limitQuestions(t.Questions), Bad: []BadLine{}, Left: []Excluded{}, Unused: append([]string{}, t.Unused...),
-		Notes: append([]Note{}, t.Notes...), Doubts: []BadLine{}, Grid: t.grid(), table: t, remembered: t.remembered}
+	s := Summary{
+		Questions:  limitQuestions(t.Questions),
+		Bad:        []BadLine{},
+		Left:       []Excluded{},
+		Unused:     append([]string{}, t.Unused...),
+		Notes:      append([]Note{}, t.Notes...),
+		Doubts:     []BadLine{},
+		Grid:       t.grid(),
+		table:      t,
+		remembered: t.remembered,
+	}
 	slices.SortStableFunc(t.Assumed, func(a, b Question) int { return a.rank - b.rank })
 	s.Assumed = append([]Question{}, t.Assumed[:min(len(t.Assumed), MaxReported)]...)
 	var shown []*Row
@@ -94,7 +104,12 @@ func (t *Table) Summary() Summary {
 		case row.left != "":
 			s.LeftRows++
 			if len(s.Left) < MaxReported {
-				s.Left = append(s.Left, Excluded{Sheet: row.Sheet, Row: row.Number, Name: Shorten(row.Cell(t.spec.Subject).Text), Why: row.left})
+				s.Left = append(s.Left, Excluded{
+					Sheet: row.Sheet,
+					Row:   row.Number,
+					Name:  Shorten(row.Cell(t.spec.Subject).Text),
+					Why:   row.left,
+				})
 			}
 		case row.Good() && len(shown) < previewRows:
 			shown = append(shown, row)
@@ -107,7 +122,13 @@ func (t *Table) Summary() Summary {
 // appendLines appends a row's errors or doubts to lines, up to MaxReported.
 func (t *Table) appendLines(lines []BadLine, row *Row, reasons []cellError) []BadLine {
 	for _, f := range reasons[:min(len(reasons), MaxReported-len(lines))] {
-		lines = append(lines, BadLine{Sheet: row.Sheet, Row: row.Number, Column: t.headOf(f), Value: Shorten(f.value), Why: f.why})
+		lines = append(lines, BadLine{
+			Sheet:  row.Sheet,
+			Row:    row.Number,
+			Column: t.headOf(f),
+			Value:  Shorten(f.value),
+			Why:    f.why,
+		})
 	}
 	return lines
 }
@@ -120,14 +141,16 @@ func (s *Summary) WarnOfRemoval(name, unit string, removed, stored int) {
 	case removed == stored:
 		s.Removals = append(s.Removals, fmt.Sprintf("%s现有的 %d %s，导入以后全部移出", name, stored, unit))
 	default:
-		s.Removals = append(s.Removals, fmt.Sprintf("%s现有的 %d %s，导入以后有 %d %[3]s移出", name, stored, unit, removed))
+		s.Removals = append(s.Removals,
+			fmt.Sprintf("%s现有的 %d %s，导入以后有 %d %[3]s移出", name, stored, unit, removed))
 	}
 }
 
 // Remembered returns the answers that also hold for the next file, to be saved in a Memory: what the columns mean.
 func (s Summary) Remembered() map[string]string { return s.remembered }
 
-// limitQuestions returns at most MaxReported questions. It first drops those about rows that need no answer, so that the user can always continue.
+// limitQuestions returns at most MaxReported questions. It first drops those about rows that need no answer, so that
+// the user can always continue.
 func limitQuestions(all []Question) []Question {
 	excess := len(all) - MaxReported
 	all = slices.DeleteFunc(append([]Question{}, all...), func(q Question) bool {
@@ -176,16 +199,19 @@ const reasonHead = "不能导入的原因"
 
 const maxCorrections = 5000
 
-// OfferCorrections sets s.Corrections to an .xlsx file to correct and import, if rows are rejected and no question is open. It has
-// the parsed values of the rejected rows and, unless Spec.Partial, of the good ones, at most maxCorrections, in the template's columns.
-// It may be called only once, because it releases the Table: the rest of a preview needs that memory.
+// OfferCorrections sets s.Corrections to an .xlsx file to correct and import, if rows are rejected and no question is
+// open. It has the parsed values of the rejected rows and, unless Spec.Partial, of the good ones, at most
+// maxCorrections, in the template's columns. It may be called only once, because it releases the Table: the rest of a
+// preview needs that memory.
 func (s *Summary) OfferCorrections() (err error) {
 	t := s.table
 	s.table = nil
 	if s.BadRows == 0 || CountUnanswered(s.Questions) > 0 {
 		return nil
 	}
-	rows := slices.DeleteFunc(slices.Clone(t.all), func(r *Row) bool { return !r.Rejected() && (t.spec.Partial || !r.Good()) })
+	rows := slices.DeleteFunc(slices.Clone(t.all), func(r *Row) bool {
+		return !r.Rejected() && (t.spec.Partial || !r.Good())
+	})
 	help := "这是整张表。第一列写着原因的行要改，改好后导入这个文件；第一列不用删。"
 	if t.spec.Partial {
 		help = "这里只有不能导入的行。先把其余的行导入，再改好这个文件导入，它们就补充进去；不该列入的行删掉，第一列不要删。"
@@ -194,8 +220,16 @@ func (s *Summary) OfferCorrections() (err error) {
 		rows = rows[:maxCorrections]
 		s.Notes = append(s.Notes, Note{Text: "不能使用的行太多，下载的文件里只有前 5000 行，请在原来的文件里改"})
 	}
-	form := Form{Name: t.spec.Name, MaxRows: len(rows), Width: 20, Wrap: true, Help: [][]any{{"怎么改"}, {help}}, HelpWidth: 110,
-		Columns: []Guide{{Head: reasonHead}}, Rows: make([][]any, len(rows))}
+	form := Form{
+		Name:      t.spec.Name,
+		MaxRows:   len(rows),
+		Width:     20,
+		Wrap:      true,
+		Help:      [][]any{{"怎么改"}, {help}},
+		HelpWidth: 110,
+		Columns:   []Guide{{Head: reasonHead}},
+		Rows:      make([][]any, len(rows)),
+	}
 	for n, row := range rows {
 		form.Rows[n] = []any{""}
 		if row.Rejected() {
@@ -203,7 +237,8 @@ func (s *Summary) OfferCorrections() (err error) {
 		}
 	}
 	for i, c := range t.spec.Columns {
-		if !anyFilled(rows, i) && !slices.ContainsFunc(rows, func(r *Row) bool { return r.IsCellRejected(i) }) && (c.Extra || (c.Required && !t.Has[i])) {
+		if !anyFilled(rows, i) && !slices.ContainsFunc(rows, func(r *Row) bool { return r.IsCellRejected(i) }) &&
+			(c.Extra || (c.Required && !t.Has[i])) {
 			continue
 		}
 		form.Columns = append(form.Columns, c.guide())

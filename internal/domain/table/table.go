@@ -1,8 +1,10 @@
-// Package table reads and writes spreadsheets. Every import goes through Read, and supplies only a Spec (its columns) and its own rules.
+// Package table reads and writes spreadsheets. Every import goes through Read, and supplies only a Spec (its columns)
+// and its own rules.
 //
-// Read decodes the file, finds the sheets and their headings, matches the columns, sets aside what is not data, and checks each cell by the
-// Kind of its column. What the file leaves open is assumed or marked as doubtful, for the user to see and change in the Grid. Only what
-// could change who counts or how much becomes an open Question, once for all rows alike.
+// Read decodes the file, finds the sheets and their headings, matches the columns, sets aside what is not data, and
+// checks each cell by the Kind of its column. What the file leaves open is assumed or marked as doubtful, for the
+// user to see and change in the Grid. Only what could change who counts or how much becomes an open Question, once
+// for all rows alike.
 //
 //	t, err := table.Read(ctx, fileName, content, spec, answers) // an error refuses the whole file
 //	for _, row := range t.Rows {
@@ -12,7 +14,8 @@
 //	}
 //	summary := t.Summary() // questions, rejected rows, notes and the Grid
 //
-// While a question needs an answer, the result is provisional and must not be stored: show the questions, and read again with the answers.
+// While a question needs an answer, the result is provisional and must not be stored: show the questions, and read
+// again with the answers.
 //
 // The writer produces reports (Workbook) and tables to fill in (Template, Form).
 package table
@@ -25,14 +28,15 @@ import (
 
 // Table is the result of reading a file.
 type Table struct {
-	// Rows are in the order of the file, with the rejected ones and without those that were left out. There are none while a question
-	// about the columns is open.
+	// Rows are in the order of the file, with the rejected ones and without those that were left out. There are none
+	// while a question about the columns is open.
 	Rows []*Row
 	// Has says for each column of the Spec whether any sheet has it.
 	Has    []bool
 	Unused []string // headings that no column has: nothing of them is read
 	Notes  []Note
-	// UnreadText is the text, without spaces, of the tables that were not understood and that the user has not unticked.
+	// UnreadText is the text, without spaces, of the tables that were not understood and that the user
+	// has not unticked.
 	UnreadText string
 	// Corrected is set for a file that was made from Summary.Corrections.
 	Corrected bool
@@ -66,9 +70,9 @@ func (n Note) String() string {
 	return n.Text
 }
 
-// Read parses a spreadsheet by spec, and returns its checked rows with any questions and notes. An error refuses the whole file. name must
-// have a spreadsheet's extension, but the content decides the format. answers are those to an earlier Read's questions and the changes
-// in its Grid, by ID. Read returns the error of ctx soon after ctx has ended.
+// Read parses a spreadsheet by spec, and returns its checked rows with any questions and notes. An error refuses the
+// whole file. name must have a spreadsheet's extension, but the content decides the format. answers are those to an
+// earlier Read's questions and the changes in its Grid, by ID. Read returns the error of ctx soon after ctx has ended.
 func Read(ctx context.Context, name string, content []byte, spec Spec, answers map[string]string) (*Table, error) {
 	sheets, notes, err := readSheets(name, content, spec)
 	if err != nil {
@@ -77,13 +81,24 @@ func Read(ctx context.Context, name string, content []byte, spec Spec, answers m
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
-	t := &Table{spec: spec, Has: make([]bool, len(spec.Columns)), Notes: notes, mentioned: map[*Row]bool{}, Interview: Interview{Answers: answers}}
+	t := &Table{
+		spec:      spec,
+		Has:       make([]bool, len(spec.Columns)),
+		Notes:     notes,
+		mentioned: map[*Row]bool{},
+		Interview: Interview{Answers: answers},
+	}
 	edited := t.hasRowEdits()
 	if edited {
 		keyLines(sheets)
 		t.correctCells(sheets)
 	}
-	err = (&finder{Table: t, fileName: name, names: spec.knownHeadings(), mentions: map[string]string{}}).findTable(sheets)
+	err = (&finder{
+		Table:    t,
+		fileName: name,
+		names:    spec.knownHeadings(),
+		mentions: map[string]string{},
+	}).findTable(sheets)
 	if err != nil {
 		return nil, err
 	}
@@ -97,8 +112,9 @@ func Read(ctx context.Context, name string, content []byte, spec Spec, answers m
 	return t, nil
 }
 
-// CheckTypedRow checks a row from a form by the rules of an import, and returns a Table of that row with its errors. texts has one
-// entry for each column of the Spec. Nothing is asked: the person who types a row has the document in hand.
+// CheckTypedRow checks a row from a form by the rules of an import, and returns a Table of that row with its
+// errors. texts has one entry for each column of the Spec. Nothing is asked: the person who types a row has the
+// document in hand.
 func CheckTypedRow(spec Spec, texts []string) *Table {
 	row := &Row{Number: 1}
 	for column, text := range texts {
@@ -116,11 +132,14 @@ func CheckTypedRow(spec Spec, texts []string) *Table {
 	return t
 }
 
-// cleanAndCheckRows sets t.Rows and runs the shared steps on them: it expands dittos, tidies cells, asks about remarks, fills values
-// down, and validates names, words and identity numbers.
+// cleanAndCheckRows sets t.Rows and runs the shared steps on them: it expands dittos, tidies cells, asks about remarks,
+// fills values down, and validates names, words and identity numbers.
 func (t *Table) cleanAndCheckRows(ctx context.Context) error {
 	t.Rows = slices.Clone(t.all)
-	for _, step := range []func(){t.copyDittos, t.tidyCells, t.askAnnotations, t.fillDown, t.markMentionedRows, t.Compact, t.readNames, t.readWords, t.Compact, t.checkCells, t.checkIdentityNumbers, t.Compact} {
+	for _, step := range []func(){
+		t.copyDittos, t.tidyCells, t.askAnnotations, t.fillDown, t.markMentionedRows, t.Compact, t.readNames,
+		t.readWords, t.Compact, t.checkCells, t.checkIdentityNumbers, t.Compact,
+	} {
 		if err := ctx.Err(); err != nil {
 			return err
 		}
@@ -131,7 +150,8 @@ func (t *Table) cleanAndCheckRows(ctx context.Context) error {
 
 const maxNotes = 200
 
-// Note adds a note on a row, on a sheet (row is 0) or on the file (sheet is "" too). It drops duplicates and notes beyond maxNotes.
+// Note adds a note on a row, on a sheet (row is 0) or on the file (sheet is "" too). It drops duplicates and
+// notes beyond maxNotes.
 func (t *Table) Note(sheet string, row int, format string, args ...any) {
 	if len(t.Notes) >= maxNotes {
 		return
@@ -151,10 +171,12 @@ func (t *Table) HasIn(row *Row, column int) bool {
 
 // HasThroughout reports whether every sheet has a column of the Spec.
 func (t *Table) HasThroughout(column int) bool {
-	return t.Has[column] && !slices.ContainsFunc(t.blocks, func(b *block) bool { return b.sources != nil && !b.hasColumn(column) })
+	return t.Has[column] &&
+		!slices.ContainsFunc(t.blocks, func(b *block) bool { return b.sources != nil && !b.hasColumn(column) })
 }
 
-// Total returns a column's cell in the file's total row (合计). It returns false if the cell is empty or there is not exactly one such row.
+// Total returns a column's cell in the file's total row (合计). It returns false if the cell is empty or there is not
+// exactly one such row.
 func (t *Table) Total(column int) (Cell, bool) {
 	if len(t.totals) != 1 || t.totals[0][column].Text == "" {
 		return Cell{}, false

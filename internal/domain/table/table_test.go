@@ -17,14 +17,20 @@ import (
 )
 
 // homes is a table such as people bring.
-var homes = table.Spec{Name: "清册", Code: "roll", Subject: 4, Limits: table.Limits{File: 10 << 20, Unpacked: 32 << 20, Rows: 200_000, Columns: 64}, Columns: []table.Column{
-	{Head: "楼栋", Also: []string{"幢号"}, Required: true, PerSheet: true},
-	{Head: "房号", Also: []string{"房间号"}},
-	{Head: "建筑面积（平方米）", Kind: table.Amount, Units: []string{"平方米", "㎡"}, Required: true},
-	{Head: "用途", Kind: table.Word, Required: true, Words: []string{"住宅", "车位"}},
-	{Head: "业主姓名", Kind: table.Name, Also: []string{"姓名", "产权人姓名"}, Required: true},
-	{Head: "建设单位所有", Also: []string{"是否建设单位所有"}},
-}}
+var homes = table.Spec{
+	Name:    "清册",
+	Code:    "roll",
+	Subject: 4,
+	Limits:  table.Limits{File: 10 << 20, Unpacked: 32 << 20, Rows: 200_000, Columns: 64},
+	Columns: []table.Column{
+		{Head: "楼栋", Also: []string{"幢号"}, Required: true, PerSheet: true},
+		{Head: "房号", Also: []string{"房间号"}},
+		{Head: "建筑面积（平方米）", Kind: table.Amount, Units: []string{"平方米", "㎡"}, Required: true},
+		{Head: "用途", Kind: table.Word, Required: true, Words: []string{"住宅", "车位"}},
+		{Head: "业主姓名", Kind: table.Name, Also: []string{"姓名", "产权人姓名"}, Required: true},
+		{Head: "建设单位所有", Also: []string{"是否建设单位所有"}},
+	},
+}
 
 const clean = "楼栋,房号,建筑面积（平方米）,用途,业主姓名\n1,101,80.00,住宅,示例-甲\n1,102,90.00,住宅,示例-乙\n"
 
@@ -85,7 +91,9 @@ func TestTextFiles(t *testing.T) {
 		"a row of units":      []byte(strings.Replace(clean, "1,101", ",,（平方米）,,必填\n1,101", 1)),
 		"unit of the heading": []byte(strings.Replace(clean, "建筑面积（平方米）", "\"建筑面积\n(㎡)\"", 1)),
 		"other names":         []byte(strings.NewReplacer("楼栋", "幢号", "房号", "房间号*", "业主姓名", "产权人姓名").Replace(clean)),
-		"as texts":            []byte(strings.NewReplacer("101", "'101", "102", `="102"`, "示例-甲", "示例-甲\t").Replace(clean)),
+		"as texts": []byte(
+			strings.NewReplacer("101", "'101", "102", `="102"`, "示例-甲", "示例-甲\t").Replace(clean),
+		),
 	} {
 		assert.Equal(t, want, texts(read(t, "a.csv", content, nil)), name)
 	}
@@ -105,7 +113,10 @@ func TestAbsentColumn(t *testing.T) {
 	q := first.Questions[0]
 	assert.Equal(t, "用途", q.Column)
 	require.Len(t, q.Choices, 3)
-	for value, want := range map[string]string{q.Choices[0].Value: "1|102|90|住宅|示例-乙|", q.Choices[2].Value: "1|102|90|车位|示例-乙|"} {
+	for value, want := range map[string]string{
+		q.Choices[0].Value: "1|102|90|住宅|示例-乙|",
+		q.Choices[2].Value: "1|102|90|车位|示例-乙|",
+	} {
 		assert.Equal(t, want, texts(read(t, "a.csv", content, map[string]string{q.ID: value}))[1])
 	}
 	// Another file with the same headings needs the same answer.
@@ -158,8 +169,8 @@ func book(t testing.TB, change func(*excelize.File), sheets ...[][]any) []byte {
 
 var head = []any{"楼栋", "房号", "建筑面积", "用途", "业主姓名", "是否建设单位所有"}
 
-// TestSheets: all sheets that have the table are one table; a cover is passed over, a hidden sheet and what stands twice are not taken
-// without a word.
+// TestSheets: all sheets that have the table are one table; a cover is passed over, a hidden sheet and what stands
+// twice are not taken without a word.
 func TestSheets(t *testing.T) {
 	t.Parallel()
 	one := [][]any{head, {"1", "101", 80, "住宅", "示例-甲"}, {"1", "102", 80, "住宅", "示例-乙"}}
@@ -167,7 +178,10 @@ func TestSheets(t *testing.T) {
 	found := read(t, "a.xlsx", book(t, nil, [][]any{{"示例花园"}, {"业主清册"}}, one, two), nil)
 	require.Len(t, found.Rows, 3)
 	assert.Equal(t, "工作表“三”第 2 行", found.Rows[2].At())
-	assert.Equal(t, []table.Note{{Sheet: "Sheet1", Text: "没有认出表头，没有读"}, {Text: "读了 2 张工作表：“二” 2 行、“三” 1 行"}}, found.Notes)
+	assert.Equal(t, []table.Note{
+		{Sheet: "Sheet1", Text: "没有认出表头，没有读"},
+		{Text: "读了 2 张工作表：“二” 2 行、“三” 1 行"},
+	}, found.Notes)
 
 	hidden := read(t, "a.xlsx", book(t, func(f *excelize.File) {
 		assert.NoError(t, f.SetSheetVisible("二", false))
@@ -186,7 +200,8 @@ func TestSheets(t *testing.T) {
 	perBuilding := [][]any{head[1:], {"101", 80, "住宅", "示例-甲"}}
 	asked = read(t, "a.xlsx", book(t, nil, perBuilding), nil)
 	require.Len(t, asked.Questions, 1)
-	assert.Equal(t, []string{"Sheet1|101|80|住宅|示例-甲|"}, texts(read(t, "a.xlsx", book(t, nil, perBuilding), map[string]string{asked.Questions[0].ID: "sheet"})))
+	assert.Equal(t, []string{"Sheet1|101|80|住宅|示例-甲|"},
+		texts(read(t, "a.xlsx", book(t, nil, perBuilding), map[string]string{asked.Questions[0].ID: "sheet"})))
 }
 
 func slicesOf(rows [][]any) [][]any { return append([][]any(nil), rows...) }
@@ -197,7 +212,12 @@ func TestMerged(t *testing.T) {
 	content := book(t, func(f *excelize.File) {
 		assert.NoError(t, f.MergeCell("Sheet1", "A2", "A4"))
 		assert.NoError(t, f.MergeCell("Sheet1", "F2", "F3"))
-	}, [][]any{head, {"1", "101", 80, "住宅", "示例-甲", "是"}, {nil, "102", 80, "住宅", "示例-乙"}, {nil, "103", 80, "住宅", "示例-丙"}})
+	}, [][]any{
+		head,
+		{"1", "101", 80, "住宅", "示例-甲", "是"},
+		{nil, "102", 80, "住宅", "示例-乙"},
+		{nil, "103", 80, "住宅", "示例-丙"},
+	})
 	found := read(t, "a.xlsx", content, nil)
 	assert.Equal(t, []string{"1|101|80|住宅|示例-甲|是", "1|102|80|住宅|示例-乙|是", "1|103|80|住宅|示例-丙|"}, texts(found))
 	assert.True(t, found.Rows[1].Cell(0).Joined)
@@ -234,8 +254,12 @@ func FuzzRead(f *testing.F) {
 	f.Add("a.csv", []byte(clean))
 	f.Add("a.csv", []byte("sep=;\n\"楼栋\";=\"房号\";建筑面积\n"))
 	f.Add("a.txt", utf16LE(strings.ReplaceAll(clean, ",", "\t")))
-	f.Add("a.xlsx", book(f, func(x *excelize.File) { assert.NoError(f, x.MergeCell("Sheet1", "A2", "B3")) },
-		[][]any{head, {"1", "101", 80, "住宅", "甲"}, {nil, nil, 80, "住宅", "乙"}}, [][]any{head, {"1", "101", 80, "住宅", "甲"}}))
+	f.Add("a.xlsx", book(
+		f,
+		func(x *excelize.File) { assert.NoError(f, x.MergeCell("Sheet1", "A2", "B3")) },
+		[][]any{head, {"1", "101", 80, "住宅", "甲"}, {nil, nil, 80, "住宅", "乙"}},
+		[][]any{head, {"1", "101", 80, "住宅", "甲"}},
+	))
 	spec := homes
 	spec.Limits = table.Limits{File: 1 << 20, Unpacked: 4 << 20, Rows: 1000, Columns: 64}
 	f.Fuzz(func(t *testing.T, name string, content []byte) {

@@ -65,7 +65,14 @@ func templateXLSX(spec Spec, guides []Guide) ([]byte, error) {
 		help = append(help, []any{g.Head, required, g.Example, g.Note})
 	}
 	help = append(help, nil, []any{"列的次序可以变；多出来的列不导入。导入前可以在预览里改每一列的含义。"})
-	return Form{Name: spec.Name, Columns: guides, MaxRows: spec.Limits.Rows, Width: 14, Help: help, HelpWidth: 20}.XLSX()
+	return Form{
+		Name:      spec.Name,
+		Columns:   guides,
+		MaxRows:   spec.Limits.Rows,
+		Width:     14,
+		Help:      help,
+		HelpWidth: 20,
+	}.XLSX()
 }
 
 // Form is a workbook that people fill in and import: one sheet for the data, and a second one with instructions.
@@ -102,15 +109,29 @@ func (f Form) XLSX() ([]byte, error) {
 		if g.Required {
 			fill = requiredFill
 		}
-		data.columns = append(data.columns, columnLayout{head: g.Head, width: f.Width, headStyle: headStyle(fill), cellStyle: text, choices: g.Choices})
+		data.columns = append(data.columns, columnLayout{
+			head:      g.Head,
+			width:     f.Width,
+			headStyle: headStyle(fill),
+			cellStyle: text,
+			choices:   g.Choices,
+		})
 	}
 	help := sheetLayout{name: helpSheet, rows: f.Help[1:]}
 	for _, head := range f.Help[0] {
-		help.columns = append(help.columns, columnLayout{head: head, width: f.HelpWidth, headStyle: headStyle(plainFill)})
+		help.columns = append(help.columns, columnLayout{
+			head:      head,
+			width:     f.HelpWidth,
+			headStyle: headStyle(plainFill),
+		})
 	}
 	return writeXLSX([]sheetLayout{data, help})
 }
 
 func headStyle(fill string) *excelize.Style {
-	return &excelize.Style{NumFmt: textFormat, Font: &excelize.Font{Bold: true}, Fill: excelize.Fill{Type: "pattern", Pattern: 1, Color: []string{fill}}}
+	return &excelize.Style{
+		NumFmt: textFormat,
+		Font:   &excelize.Font{Bold: true},
+		Fill:   excelize.Fill{Type: "pattern", Pattern: 1, Color: []string{fill}},
+	}
 }

@@ -17,7 +17,8 @@ const (
 	maxSample = 256 << 10 // bytes from which the separator is detected
 )
 
-// readText reads delimited text, such as a .csv, as one sheet without its empty lines. The known headings help to detect the separator.
+// readText reads delimited text, such as a .csv, as one sheet without its empty lines. The known headings help to
+// detect the separator.
 func readText(content []byte, spec Spec, known names) ([]sheet, error) {
 	text, ok := Decode(content)
 	if !ok {
@@ -74,8 +75,8 @@ func (s Spec) errUnknownEncoding() error {
 
 var charsetDeclaration = regexp.MustCompile(`(?:charset|encoding)\s*=\s*["']?([\w-]+)`)
 
-// decodeMarkup converts HTML or XML to UTF-8, and reports whether it could. Exports often declare the wrong encoding, so the
-// declaration counts only if Decode fails, or for Big5, which Decode takes for GB18030.
+// decodeMarkup converts HTML or XML to UTF-8, and reports whether it could. Exports often declare the wrong encoding,
+// so the declaration counts only if Decode fails, or for Big5, which Decode takes for GB18030.
 func decodeMarkup(content []byte) (string, bool) {
 	text, ok := Decode(content)
 	m := charsetDeclaration.FindStringSubmatch(asciiHead(content))
@@ -90,8 +91,8 @@ func decodeMarkup(content []byte) (string, bool) {
 	return string(decoded), err == nil // a broken character is blamed where it stands
 }
 
-// Decode converts a text file to UTF-8, and reports whether its encoding was recognised. Content that is neither UTF-8 nor UTF-16 is
-// read as GB18030, in which Chinese spreadsheets save .csv.
+// Decode converts a text file to UTF-8, and reports whether its encoding was recognised. Content that is neither UTF-8
+// nor UTF-16 is read as GB18030, in which Chinese spreadsheets save .csv.
 func Decode(content []byte) (string, bool) {
 	if rest, ok := bytes.CutPrefix(content, []byte("\uFEFF")); ok {
 		return strings.ToValidUTF8(string(rest), "\uFFFD"), true
@@ -109,7 +110,8 @@ func Decode(content []byte) (string, bool) {
 	return string(text), err == nil && !bytes.ContainsRune(text, utf8.RuneError)
 }
 
-// fromUTF16 decodes content that has a UTF-16 byte order mark or zeros in every other byte. It returns false for any other content.
+// fromUTF16 decodes content that has a UTF-16 byte order mark or zeros in every other byte. It returns false for
+// any other content.
 func fromUTF16(content []byte) (string, bool) {
 	low, start := 0, 2 // place of the low byte of a unit
 	switch {
@@ -139,7 +141,8 @@ func fromUTF16(content []byte) (string, bool) {
 	return string(utf16.Decode(units)), true
 }
 
-// isMostlyUTF8 reports whether content is UTF-8 with a few broken bytes. Decoded as GB18030, all of it would be garbled.
+// isMostlyUTF8 reports whether content is UTF-8 with a few broken bytes. Decoded as GB18030, all of it
+// would be garbled.
 func isMostlyUTF8(content []byte) bool {
 	good, broken := 0, 0
 	for len(content) > 0 {
@@ -156,7 +159,8 @@ func isMostlyUTF8(content []byte) bool {
 
 var separators = []rune{',', ';', '\t', '，', '|'}
 
-// cutSeparatorLine returns the separator that a first line such as sep=; declares and the text after that line, or false.
+// cutSeparatorLine returns the separator that a first line such as sep=; declares and the text after
+// that line, or false.
 func cutSeparatorLine(text string) (mark rune, rest string, ok bool) {
 	first, rest, _ := strings.Cut(text, "\n")
 	first = strings.TrimRight(first, "\r")
@@ -167,7 +171,8 @@ func cutSeparatorLine(text string) (mark rune, rest string, ok bool) {
 	return mark, rest, size > 0 && len(first) == 4+size
 }
 
-// detectSeparator returns the field separator with which the first lines show the most known headings; in a tie, the most fields.
+// detectSeparator returns the field separator with which the first lines show the most known headings; in a
+// tie, the most fields.
 func detectSeparator(text string, known names) rune {
 	best, most := ',', 0
 	for _, mark := range separators {
@@ -192,8 +197,9 @@ func detectSeparator(text string, known names) rune {
 	return best
 }
 
-// csvScanner cuts a text into lines of fields (RFC 4180). encoding/csv would refuse the quotes of ="…", which other programs write without
-// quotes around it, or, told to be lazy, take a quote that is never closed for the rest of the file.
+// csvScanner cuts a text into lines of fields (RFC 4180). encoding/csv would refuse the quotes of ="…", which
+// other programs write without quotes around it, or, told to be lazy, take a quote that is never closed for the
+// rest of the file.
 type csvScanner struct {
 	text   string
 	mark   rune

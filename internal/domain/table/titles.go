@@ -21,11 +21,15 @@ func (b *block) titles() (texts []string) {
 // isUnknownTitle reports whether the title of a section or sheet may say more than how the table is divided.
 func (f *finder) isUnknownTitle(title string) bool {
 	title = bareTitle(title)
-	return isAlarming(title) || (!f.spec.isPartTitle(title) && !neutralTitle.MatchString(title) && !identity.LooksLikeEstate(title) && !f.isRequiredColumnWord(title))
+	return isAlarming(title) ||
+		(!f.spec.isPartTitle(title) &&
+			!neutralTitle.MatchString(title) &&
+			!identity.LooksLikeEstate(title) &&
+			!f.isRequiredColumnWord(title))
 }
 
-// askTitles asks what to do with the rows under each unknown or alarming title of a section, and with those of a sheet that its name
-// or title sets apart from the other sheets.
+// askTitles asks what to do with the rows under each unknown or alarming title of a section, and with those of a sheet
+// that its name or title sets apart from the other sheets.
 func (f *finder) askTitles(all []*block) {
 	f.askRemarks(all, "小标题", "", f.isUnknownTitle, func(_ *block, r record) string {
 		if r.section == nil || len(r.section.values) > 0 {
@@ -51,7 +55,8 @@ func (f *finder) askTitles(all []*block) {
 	f.askAboutTitles(all, "标题", nil, func(b *block, _ record) string { return titles[b] })
 }
 
-// askAboutTitles is askRemarks without a Default. A title that only says what its rows are (Column.Titled) needs no answer.
+// askAboutTitles is askRemarks without a Default. A title that only says what its rows are
+// (Column.Titled) needs no answer.
 func (f *finder) askAboutTitles(all []*block, what string, wanted func(string) bool, text func(*block, record) string) {
 	m := newRemark(what, text)
 	f.askEachValueAs(&m, collectContents(all, what, what, text), wanted, func(title string) Question {
@@ -80,11 +85,13 @@ func (f *finder) findOddTitle(b *block, all []*block) string {
 	for _, title := range b.titles() {
 		core := b.titleCore(title)
 		lacks := func(other *block) bool {
-			return !other.spare && !slices.ContainsFunc(other.titles(), func(t string) bool { return other.titleCore(t) == core })
+			return !other.spare &&
+				!slices.ContainsFunc(other.titles(), func(t string) bool { return other.titleCore(t) == core })
 		}
 		gives := func(c Column) bool { return isRequiredWordColumn(c) && c.suggestedBy("", title) != "" }
 		switch {
-		case b.stacked || isLegend(title) || signature.MatchString(title): // the title of a stacked block begins a section
+		case b.stacked || isLegend(title) || signature.MatchString(title):
+			// the title of a stacked block begins a section
 		case isAlarming(title):
 			return title
 		case f.isUnknownTitle(core) && !slices.ContainsFunc(f.spec.Columns, gives) && slices.ContainsFunc(all, lacks):
@@ -94,7 +101,8 @@ func (f *finder) findOddTitle(b *block, all []*block) string {
 	return ""
 }
 
-// titleCore returns a title without what only says which part of the table follows: the sheet's name, a community, a building, numbers.
+// titleCore returns a title without what only says which part of the table follows: the sheet's name, a community, a
+// building, numbers.
 func (b *block) titleCore(title string) string {
 	title = strings.Replace(title, b.sheet, "", 1)
 	if names := namedCommunities(title); names != nil {
@@ -104,10 +112,12 @@ func (b *block) titleCore(title string) string {
 	return sheetSerial.ReplaceAllString(titledPart.ReplaceAllString(bareTitle(title), ""), "")
 }
 
-// askRemarks calls the function text on each record to get a value, such as its section title. It asks what to do with the rows of each
-// value that satisfies wanted (nil: all), and adds the answers to each block's remarks. title is what the questions call such a value, and
-// assumed their Default: with keep, the rows are only marked.
-func (f *finder) askRemarks(all []*block, title, assumed string, wanted func(string) bool, text func(*block, record) string) {
+// askRemarks calls the function text on each record to get a value, such as its section title. It asks what to do with
+// the rows of each value that satisfies wanted (nil: all), and adds the answers to each block's remarks. title is what
+// the questions call such a value, and assumed their Default: with keep, the rows are only marked.
+func (f *finder) askRemarks(
+	all []*block, title, assumed string, wanted func(string) bool, text func(*block, record) string,
+) {
 	m := newRemark(title, text)
 	f.askEachValue(&m, collectContents(all, title, title, text), wanted, assumed)
 	addRemark(all, m)
@@ -115,7 +125,8 @@ func (f *finder) askRemarks(all []*block, title, assumed string, wanted func(str
 
 var yearInName = regexp.MustCompile(`(19|20)[0-9]{2}`)
 
-// markEarlierYears marks, in a community's roll, the rows of each sheet whose name has an earlier year than that of another.
+// markEarlierYears marks, in a community's roll, the rows of each sheet whose name has an earlier year
+// than that of another.
 func (f *finder) markEarlierYears(all []*block) {
 	if f.spec.Community == "" || f.spec.Custom {
 		return

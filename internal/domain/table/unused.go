@@ -15,7 +15,8 @@ const (
 	ownRows = "rows"
 )
 
-// askUnused looks at the columns that no column of the Spec has. It asks only where one could change who counts or how much.
+// askUnused looks at the columns that no column of the Spec has. It asks only where one could change who
+// counts or how much.
 func (f *finder) askUnused(all []*block) {
 	var order []string
 	alike := map[string][]*block{}
@@ -39,8 +40,8 @@ func (f *finder) askUnused(all []*block) {
 	}
 }
 
-// askColumn assigns the unused column at of blocks, which have the same headings, to a column of the Spec, or else adds it to their
-// remarks. all are the blocks of the file.
+// askColumn assigns the unused column at of blocks, which have the same headings, to a column of the Spec, or else adds
+// it to their remarks. all are the blocks of the file.
 func (f *finder) askColumn(blocks, all []*block, at int) {
 	b, c := blocks[0], columnContents(blocks, at)
 	if len(c.values) == 0 {
@@ -71,15 +72,21 @@ func (f *finder) askColumn(blocks, all []*block, at int) {
 	addRemark(blocks, m)
 }
 
-// askMeaning returns what the unused column at, with contents c, is: byHeading and a heading of the Spec, ownRows, pointOut, or
-// anything else if it is not read. It asks if the column names further people, rivals an amount, or contradicts what is assumed.
+// askMeaning returns what the unused column at, with contents c, is: byHeading and a heading of the Spec, ownRows,
+// pointOut, or anything else if it is not read. It asks if the column names further people, rivals an amount, or
+// contradicts what is assumed.
 func (f *finder) askMeaning(blocks []*block, at int, c *contents) (answer string) {
 	b := blocks[0]
 	if b.chosen[at] {
 		return notRead
 	}
-	q := Question{Column: c.title, About: "candidate\n" + b.headingsKey(), remember: true,
-		accepted: append(f.headingChoices(), Choice{Value: pointOut, Label: "把这些行指出来"}, Choice{Value: notRead, Label: "不读这一列"})}
+	q := Question{
+		Column:   c.title,
+		About:    "candidate\n" + b.headingsKey(),
+		remember: true,
+		accepted: append(f.headingChoices(), Choice{Value: pointOut, Label: "把这些行指出来"},
+			Choice{Value: notRead, Label: "不读这一列"}),
+	}
 	says := fmt.Sprintf("“%s”这一列写着“%s”等", c.title, excerpt(c.values[0]))
 	likely := slices.IndexFunc(f.spec.Columns, func(column Column) bool { return f.isLikelyOptional(b, column, at) })
 	subject := f.spec.Columns[f.spec.Subject]
@@ -103,7 +110,10 @@ func (f *finder) askMeaning(blocks []*block, at int, c *contents) (answer string
 	case rival >= 0:
 		other := b.title(b.columns[rival][0])
 		q.Text = fmt.Sprintf("%s，和“%s”一列不一样。按哪一列算？", says, other)
-		q.Choices = []Choice{{Value: byHeading + f.Head(rival), Label: "按“" + c.title + "”"}, {Value: notRead, Label: "按“" + other + "”"}}
+		q.Choices = []Choice{
+			{Value: byHeading + f.Head(rival), Label: "按“" + c.title + "”"},
+			{Value: notRead, Label: "按“" + other + "”"},
+		}
 		if isRival && !f.spec.mayListHomes() && !subject.isRivalHeading(c.key) { // such as 曾用名 among staff
 			q.Default, q.rank = notRead, listedLast
 		}
@@ -112,11 +122,17 @@ func (f *finder) askMeaning(blocks []*block, at int, c *contents) (answer string
 		}
 	case word >= 0:
 		q.Text = fmt.Sprintf("%s，说的是不是“%s”？", says, f.Head(word))
-		q.Choices = []Choice{{Value: byHeading + f.Head(word), Label: "是“" + f.Head(word) + "”"}, {Value: notRead, Label: "不是，不读这一列"}}
+		q.Choices = []Choice{
+			{Value: byHeading + f.Head(word), Label: "是“" + f.Head(word) + "”"},
+			{Value: notRead, Label: "不是，不读这一列"},
+		}
 	case addsPeople && subject.Several:
 		q.Text = fmt.Sprintf("%s。这些人也是“%s”吗？", says, subject.Head)
-		q.Choices = []Choice{{Value: byHeading + subject.Head, Label: "也是，合在一起读"}, {Value: pointOut, Label: "换成了这些人，把这些行指出来"},
-			{Value: notRead, Label: "不是，不读这一列"}}
+		q.Choices = []Choice{
+			{Value: byHeading + subject.Head, Label: "也是，合在一起读"},
+			{Value: pointOut, Label: "换成了这些人，把这些行指出来"},
+			{Value: notRead, Label: "不是，不读这一列"},
+		}
 	case addsPeople:
 		q.Text = says + "。这些人也要列入吗？"
 		q.Choices = []Choice{{Value: ownRows, Label: "也列入，一人算一行"}, {Value: notRead, Label: "不列入"}}
@@ -137,8 +153,8 @@ func (f *finder) headingChoices() (choices []Choice) {
 	return choices
 }
 
-// isLikelyOptional reports whether the unused column at is a column that b lacks, and that is optional or has been replaced by others.
-// Numbers behind other names are theirs.
+// isLikelyOptional reports whether the unused column at is a column that b lacks, and that is optional or has been
+// replaced by others. Numbers behind other names are theirs.
 func (f *finder) isLikelyOptional(b *block, column Column, at int) bool {
 	if f.spec.headsTenants(b.head(at).group()) {
 		return false
@@ -146,11 +162,12 @@ func (f *finder) isLikelyOptional(b *block, column Column, at int) bool {
 	if (column.Required && column.Instead == nil) || column.Fallback || b.hasColumn(f.columnByHead(column.Head)) {
 		return false
 	}
-	return (b.contentsOf(at).suggests(column) && (column.Kind != Document || !b.followsNames(at))) || f.extendsHeading(b, column, at)
+	return (b.contentsOf(at).suggests(column) && (column.Kind != Document || !b.followsNames(at))) ||
+		f.extendsHeading(b, column, at)
 }
 
-// extendsHeading reports whether the unused column at has a longer form of the heading of a text or a phone: 主要依据 for 依据, or 户主电话
-// beside 户主.
+// extendsHeading reports whether the unused column at has a longer form of the heading of a text or a phone: 主要依据
+// for 依据, or 户主电话 beside 户主.
 func (f *finder) extendsHeading(b *block, column Column, at int) bool {
 	key, names := b.columnKey(at), b.columns[f.spec.Subject]
 	if column.Kind == Phone && len(names) > 0 {
@@ -161,14 +178,16 @@ func (f *finder) extendsHeading(b *block, column Column, at int) bool {
 	return column.Kind == Prose && !f.spec.Custom && isLonger && !flagHeading.MatchString(key) && !isAlarming(key)
 }
 
-// isChosenAmongLikely reports whether the unused column at is the one to read as a likely optional column. It asks if that says what
-// people are (Column.Heads), and several headings suggest it.
+// isChosenAmongLikely reports whether the unused column at is the one to read as a likely optional column. It asks if
+// that says what people are (Column.Heads), and several headings suggest it.
 func (f *finder) isChosenAmongLikely(b *block, column, at int) bool {
 	c := f.spec.Columns[column]
 	if c.Heads == nil {
 		return true
 	}
-	likely := slices.DeleteFunc(slices.Clone(b.unused), func(other int) bool { return b.chosen[other] || !f.isLikelyOptional(b, c, other) })
+	likely := slices.DeleteFunc(slices.Clone(b.unused), func(other int) bool {
+		return b.chosen[other] || !f.isLikelyOptional(b, c, other)
+	})
 	return slices.Contains(f.askWhichHeading(b, column, likely), at)
 }
 
@@ -177,15 +196,16 @@ func (b *block) followsNames(at int) bool {
 	return slices.Contains(b.unused, at-1) && b.contentsOf(at-1).isMostly(identity.LooksLikeName)
 }
 
-// rivalledColumn returns the required amount of the Spec for which the unused column at has other figures under a similar heading,
-// such as 实测建筑面积 beside 建筑面积, or -1. A column that the user has chosen has no rival.
+// rivalledColumn returns the required amount of the Spec for which the unused column at has other figures under a
+// similar heading, such as 实测建筑面积 beside 建筑面积, or -1. A column that the user has chosen has no rival.
 func (f *finder) rivalledColumn(blocks []*block, at int, c *contents) int {
 	b := blocks[0]
 	if c.kind != Amount || otherMeasure.MatchString(c.key) {
 		return -1
 	}
 	for i, column := range f.spec.Columns {
-		if !column.Required || (column.Kind != Amount && column.Kind != Money) || b.columns[i] == nil || b.chosen[b.columns[i][0]] {
+		if !column.Required || (column.Kind != Amount && column.Kind != Money) || b.columns[i] == nil ||
+			b.chosen[b.columns[i][0]] {
 			continue
 		}
 		name := []rune(column.withoutUnit(column.Head))
@@ -201,8 +221,8 @@ func (f *finder) rivalledColumn(blocks []*block, at int, c *contents) int {
 	return -1
 }
 
-// contradictedColumn returns an optional column that b lacks although c may hold it, or -1: a Word column of which c has another word
-// than Column.Assume, or a sum of money.
+// contradictedColumn returns an optional column that b lacks although c may hold it, or -1: a Word column of which c
+// has another word than Column.Assume, or a sum of money.
 func (f *finder) contradictedColumn(b *block, c *contents) int {
 	for i, column := range f.spec.Columns {
 		switch {
@@ -216,7 +236,8 @@ func (f *finder) contradictedColumn(b *block, c *contents) int {
 	return -1
 }
 
-// contradicts reports whether c has a word of the column other than its Assume. Marks such as 是 and 1 stand in any column, and do not count.
+// contradicts reports whether c has a word of the column other than its Assume. Marks such as 是 and 1 stand in any
+// column, and do not count.
 func (c *contents) contradicts(column Column) bool {
 	return c.kind == Text && slices.ContainsFunc(c.values[:min(len(c.values), maxWords)], func(v string) bool {
 		word := column.Meaning(v)
@@ -224,17 +245,21 @@ func (c *contents) contradicts(column Column) bool {
 	})
 }
 
-// namesOtherPeople reports whether c holds the names of people who have no row of their own. A few names that recur in many rows are
-// those of staff, such as 管家.
+// namesOtherPeople reports whether c holds the names of people who have no row of their own. A few names that recur in
+// many rows are those of staff, such as 管家.
 func (f *finder) namesOtherPeople(blocks []*block, at int, c *contents) bool {
 	if f.numbersBeside(blocks, at) >= 0 && c.isMostly(identity.LooksLikeName) {
 		return true
 	}
-	if c.kind != Text || flagHeading.MatchString(c.key) || 3*len(c.values) <= 2*(c.rows-c.blank) || !c.isMostly(identity.IsCommonName) {
+	if c.kind != Text || flagHeading.MatchString(c.key) || 3*len(c.values) <= 2*(c.rows-c.blank) ||
+		!c.isMostly(identity.IsCommonName) {
 		return false
 	}
-	subjects := collectContents(blocks, "", "", func(b *block, r record) string { return removeSpaces(f.recordCells(b, r, false)[f.spec.Subject].Text) })
-	return (f.spec.Columns[f.spec.Subject].Several && slices.ContainsFunc(c.values, func(v string) bool { return subjects.count[v] == 0 })) ||
+	subjects := collectContents(blocks, "", "", func(b *block, r record) string {
+		return removeSpaces(f.recordCells(b, r, false)[f.spec.Subject].Text)
+	})
+	return (f.spec.Columns[f.spec.Subject].Several &&
+		slices.ContainsFunc(c.values, func(v string) bool { return subjects.count[v] == 0 })) ||
 		c.isMostly(func(v string) bool { return subjects.count[v] == 0 })
 }
 
@@ -243,7 +268,8 @@ func (f *finder) hasNumbers(b *block) bool {
 	return b.columns[slices.IndexFunc(f.spec.Columns, func(c Column) bool { return c.Kind == Document })] != nil
 }
 
-// numbersBeside returns the Spec's column of identity numbers if the unused column behind at holds such numbers, and else -1.
+// numbersBeside returns the Spec's column of identity numbers if the unused column behind at holds such
+// numbers, and else -1.
 func (f *finder) numbersBeside(blocks []*block, at int) int {
 	b := blocks[0]
 	if !slices.Contains(b.unused, at+1) || b.chosen[at+1] || columnContents(blocks, at+1).kind != Document {
@@ -252,8 +278,8 @@ func (f *finder) numbersBeside(blocks []*block, at int) int {
 	return slices.IndexFunc(f.spec.Columns, func(c Column) bool { return c.Kind == Document })
 }
 
-// takeColumn assigns the sheet's unused column at to a column of the Spec, replacing its earlier source unless it is Several. For
-// Spec.Subject, it also assigns an unused column of identity numbers directly to the right.
+// takeColumn assigns the sheet's unused column at to a column of the Spec, replacing its earlier source unless it is
+// Several. For Spec.Subject, it also assigns an unused column of identity numbers directly to the right.
 func (f *finder) takeColumn(blocks []*block, column, at int) {
 	documents := f.numbersBeside(blocks, at)
 	for _, b := range blocks {
@@ -279,11 +305,14 @@ func (f *finder) takeFurtherPeople(blocks []*block, at int) {
 	}
 	for _, b := range blocks {
 		b.further = append(b.further, own)
-		b.unused = slices.DeleteFunc(b.unused, func(other int) bool { return other == at || (other == at+1 && documents >= 0) })
+		b.unused = slices.DeleteFunc(b.unused, func(other int) bool {
+			return other == at || (other == at+1 && documents >= 0)
+		})
 	}
 }
 
-// mayDecideRows reports whether the values c of the unused column at could decide which rows count, so that the user must be asked.
+// mayDecideRows reports whether the values c of the unused column at could decide which rows count, so that the
+// user must be asked.
 func (f *finder) mayDecideRows(b *block, at int, c *contents) bool {
 	varied := len(c.values) > 1 || c.blank > 0
 	if c.kind == Document { // of further people whose names were not found
@@ -312,16 +341,19 @@ func (b *block) hasHeading(key string) bool {
 	return slices.ContainsFunc(b.heads, func(h heading) bool { return h.key() == key })
 }
 
-// setsSheetApart reports whether all rows of one of blocks say the same in the unused column at, while another sheet says nothing there.
+// setsSheetApart reports whether all rows of one of blocks say the same in the unused column at, while another sheet
+// says nothing there.
 func setsSheetApart(blocks, all []*block, at int) bool {
 	key := blocks[0].columnKey(at)
 	uniform := false
 	silent := false
-	isForeign := func(h heading) bool { return !blocks[0].hasHeading(h.key()) } // a sheet of another layout cannot be compared
+	// a sheet of another layout cannot be compared
+	isForeign := func(h heading) bool { return !blocks[0].hasHeading(h.key()) }
 	for _, b := range all {
 		i := slices.IndexFunc(b.unused, func(at int) bool { return b.columnKey(at) == key })
 		if i < 0 {
-			silent = silent || (!b.hasHeading(key) && (remarkHeading.MatchString(key) || !slices.ContainsFunc(b.heads, isForeign)))
+			silent = silent ||
+				(!b.hasHeading(key) && (remarkHeading.MatchString(key) || !slices.ContainsFunc(b.heads, isForeign)))
 			continue
 		}
 		c := b.contentsOf(b.unused[i])

@@ -15,7 +15,8 @@ import (
 	"gongzhi/rules/pattern"
 )
 
-// escapedRun is a character as spreadsheets write it where XML has none for it: _x000D_ (ECMA-376 part 1, §22.9.2.19, ST_Xstring).
+// escapedRun is a character as spreadsheets write it where XML has none for it: _x000D_ (ECMA-376 part 1,
+// §22.9.2.19, ST_Xstring).
 var escapedRun = regexp.MustCompile(`(?:_x[0-9A-Fa-f]{4}_)+`)
 
 // unescape decodes the _xHHHH_ escapes in the text of a cell.
@@ -74,8 +75,8 @@ func Shorten(text string) string {
 	return procedure.Excerpt(text, most)
 }
 
-// IsInvisible reports whether a rune is a control or format character, such as a direction override. The private-use area is not:
-// population registers keep rare characters of names there.
+// IsInvisible reports whether a rune is a control or format character, such as a direction override. The private-use
+// area is not: population registers keep rare characters of names there.
 func IsInvisible(r rune) bool {
 	if isPlain(r) {
 		return false
@@ -83,7 +84,8 @@ func IsInvisible(r rune) bool {
 	return unicode.In(r, unicode.Cc, unicode.Cf, unicode.Zl, unicode.Zp) || r == unicode.ReplacementChar
 }
 
-// isPlain reports whether r is printable ASCII or a basic Han character, as nearly all are. No normalization changes these.
+// isPlain reports whether r is printable ASCII or a basic Han character, as nearly all are. No
+// normalization changes these.
 func isPlain(r rune) bool { return (r >= ' ' && r <= '~') || isBasicHan(r) }
 
 func isBasicHan(r rune) bool { return r >= 0x4E00 && r <= 0x9FA5 }
@@ -132,7 +134,8 @@ func (c Cell) Mangled() string {
 
 // isDay reports whether a text is a date that begins with the year.
 func isDay(text string) bool {
-	if len(text) < len("2006-1-2") || !strings.Contains("-/.", text[4:5]) { // most cells end here: failing to parse is slow
+	// most cells end here: failing to parse is slow
+	if len(text) < len("2006-1-2") || !strings.Contains("-/.", text[4:5]) {
 		return false
 	}
 	for _, layout := range []string{"2006-1-2", "2006/1/2", "2006.1.2"} {
@@ -151,12 +154,14 @@ func (c Cell) Whole() string {
 	return c.Text
 }
 
-// HasLostCharacters reports whether the text has a question mark or a box, which programs save in place of characters they cannot encode.
+// HasLostCharacters reports whether the text has a question mark or a box, which programs save in place of characters
+// they cannot encode.
 func (c Cell) HasLostCharacters() bool { return lostCharacter.MatchString(c.Text) }
 
 var lostCharacter = pattern.MustCompile(`[?？□■〓\x{FFFD}]`)
 
-// Rounded returns the text of a stored number with at most two decimals, rounded as a spreadsheet shows it. Other texts stay as they are.
+// Rounded returns the text of a stored number with at most two decimals, rounded as a spreadsheet shows it. Other texts
+// stay as they are.
 func (c Cell) Rounded() string {
 	if !c.Number {
 		return c.Text

@@ -19,9 +19,9 @@ const (
 	maxStyles = 1 << 18 // formats of cells; Excel allows 65,490
 )
 
-// workbook reads an .xlsx file as a stream and counts what it unpacks. A library that reads into a tree of cells would not do: its
-// memory is a multiple of the file's, a cell in the last column makes it fill the whole row, and where the XML breaks off it
-// returns the rows before as if they were all.
+// workbook reads an .xlsx file as a stream and counts what it unpacks. A library that reads into a tree of cells would
+// not do: its memory is a multiple of the file's, a cell in the last column makes it fill the whole row, and where the
+// XML breaks off it returns the rows before as if they were all.
 type workbook struct {
 	spec     Spec
 	parts    map[string]*zip.File // by lower-case name
@@ -43,8 +43,9 @@ func readWorkbook(content []byte, spec Spec) ([]sheet, []Note, error) {
 	return b.read()
 }
 
-// openWorkbook opens an .xlsx archive and indexes its parts. It refuses a damaged one, another format, and one whose declared sizes
-// exceed the limits, before anything is unpacked. archive/zip fails on a part that unpacks to more than it declares.
+// openWorkbook opens an .xlsx archive and indexes its parts. It refuses a damaged one, another format, and one
+// whose declared sizes exceed the limits, before anything is unpacked. archive/zip fails on a part that unpacks to
+// more than it declares.
 func openWorkbook(content []byte, spec Spec) (*workbook, error) {
 	archive, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
 	if err != nil {
@@ -144,7 +145,8 @@ type countingReader struct {
 	book *workbook
 }
 
-// Read reads from m.from, adds the bytes to the workbook's unpacked total, and fails with errSize once that exceeds the limit.
+// Read reads from m.from, adds the bytes to the workbook's unpacked total, and fails with errSize once that
+// exceeds the limit.
 func (m *countingReader) Read(p []byte) (int, error) {
 	n, err := m.from.Read(p)
 	m.book.unpacked += int64(n)
@@ -157,7 +159,8 @@ func (m *countingReader) Read(p []byte) (int, error) {
 // entry is a visible sheet with the id of its relationship.
 type entry struct{ name, id string }
 
-// listSheets reads the workbook part name, sets b.from1904, and returns the visible sheets (none is an error) and notes on the others.
+// listSheets reads the workbook part name, sets b.from1904, and returns the visible sheets (none is an error) and
+// notes on the others.
 func (b *workbook) listSheets(name string) (visible []entry, hidden []Note, err error) {
 	err = b.parsePart(name, func(open []string, token xml.Token) error {
 		start, ok := token.(xml.StartElement)
@@ -186,7 +189,8 @@ func (b *workbook) listSheets(name string) (visible []entry, hidden []Note, err 
 // relationship links a part to another.
 type relationship struct{ id, kind, target string }
 
-// relationships returns the entries of the .rels file of the part source (of the archive for ""), or nil if there is no such file.
+// relationships returns the entries of the .rels file of the part source (of the archive for ""), or nil if
+// there is no such file.
 func (b *workbook) relationships(source string) (all []relationship, err error) {
 	folder, file := path.Split(source)
 	name := folder + "_rels/" + file + ".rels"
@@ -195,7 +199,11 @@ func (b *workbook) relationships(source string) (all []relationship, err error) 
 	}
 	err = b.parsePart(name, func(open []string, token xml.Token) error {
 		if start, ok := token.(xml.StartElement); ok && isWithin(open, "Relationship") {
-			all = append(all, relationship{id: attribute(start, "Id"), kind: path.Base(attribute(start, "Type")), target: partName(source, attribute(start, "Target"))})
+			all = append(all, relationship{
+				id:     attribute(start, "Id"),
+				kind:   path.Base(attribute(start, "Type")),
+				target: partName(source, attribute(start, "Target")),
+			})
 		}
 		if len(all) > 2*maxParts {
 			return errSize
@@ -205,7 +213,8 @@ func (b *workbook) relationships(source string) (all []relationship, err error) 
 	return all, err
 }
 
-// findPart returns the name of an existing file in the archive: the target of a relationship of this kind, or else usual, or else "".
+// findPart returns the name of an existing file in the archive: the target of a relationship of this kind, or else
+// usual, or else "".
 func (b *workbook) findPart(related []relationship, kind, usual string) string {
 	for _, r := range related {
 		if r.kind == kind && b.parts[r.target] != nil {
@@ -218,7 +227,8 @@ func (b *workbook) findPart(related []relationship, kind, usual string) string {
 	return ""
 }
 
-// partName returns the key in workbook.parts of the file that reference names. A relative reference starts at the folder of source.
+// partName returns the key in workbook.parts of the file that reference names. A relative reference starts at the
+// folder of source.
 func partName(source, reference string) string {
 	reference = strings.ToLower(strings.NewReplacer(`\`, "/", "%20", " ").Replace(reference))
 	if !strings.HasPrefix(reference, "/") {
@@ -253,7 +263,8 @@ func (b *workbook) sharedText(n int) richText {
 	return richText{whole: b.shared[n], plain: b.shared[n]}
 }
 
-// parseCellName returns the column (from 0) and the row (from 1) of a cell reference such as A1, or false if it is invalid.
+// parseCellName returns the column (from 0) and the row (from 1) of a cell reference such as A1, or false
+// if it is invalid.
 func parseCellName(name string) (column, row int, ok bool) {
 	n := 0
 	name = strings.ToUpper(strings.ReplaceAll(name, "$", ""))

@@ -31,8 +31,12 @@ const (
 )
 
 func parts(change ...string) map[string]string {
-	all := map[string]string{"xl/workbook.xml": bookXML, "xl/_rels/workbook.xml.rels": relsXML, "xl/sharedStrings.xml": textsXML,
-		"xl/worksheets/sheet1.xml": sheetXML}
+	all := map[string]string{
+		"xl/workbook.xml":            bookXML,
+		"xl/_rels/workbook.xml.rels": relsXML,
+		"xl/sharedStrings.xml":       textsXML,
+		"xl/worksheets/sheet1.xml":   sheetXML,
+	}
 	for i := 0; i < len(change); i += 2 {
 		all[change[i]] = change[i+1]
 	}
@@ -72,9 +76,13 @@ func TestWorkbook(t *testing.T) {
 	book, rows, err := readAll(filetest.Zip(t, parts()), roomy())
 	require.NoError(t, err)
 	assert.Equal(t, map[int][]Cell{1: {{Text: "编号"}}, 3: {{}, {}, {Text: "x"}}}, rows)
-	assert.EqualValues(t, len(bookXML+relsXML+textsXML+sheetXML), book.unpacked, "every byte that is unpacked is counted")
+	assert.EqualValues(t, len(bookXML+relsXML+textsXML+sheetXML), book.unpacked,
+		"every byte that is unpacked is counted")
 	prefixed := strings.NewReplacer("</", "</x:", "<", "<x:").Replace
-	_, rows, err = readAll(filetest.Zip(t, parts("xl/worksheets/sheet1.xml", strings.ReplaceAll(prefixed(sheetXML), "<x:/x:", "</x:"))), roomy())
+	_, rows, err = readAll(
+		filetest.Zip(t, parts("xl/worksheets/sheet1.xml", strings.ReplaceAll(prefixed(sheetXML), "<x:/x:", "</x:"))),
+		roomy(),
+	)
 	require.NoError(t, err)
 	assert.Len(t, rows, 2, "elements may have a prefix")
 }
@@ -83,18 +91,24 @@ func TestWorkbook(t *testing.T) {
 func TestBrokenWorkbooks(t *testing.T) {
 	t.Parallel()
 	for name, all := range map[string]map[string]string{
-		"no workbook":            {"a": "b"},
-		"no sheet":               parts("xl/workbook.xml", "<workbook/>"),
-		"hidden sheet":           parts("xl/workbook.xml", strings.Replace(bookXML, "name", `state="veryHidden" name`, 1)),
-		"sheet not there":        parts("xl/_rels/workbook.xml.rels", "<Relationships/>"),
-		"broken off":             parts("xl/worksheets/sheet1.xml", sheetXML[:strings.Index(sheetXML, `<row r="3">`)]),
-		"tags crossed":           parts("xl/worksheets/sheet1.xml", strings.Replace(sheetXML, "</v></c>", "</c></v>", 1)),
-		"entity of its own":      parts("xl/worksheets/sheet1.xml", `<!DOCTYPE a [<!ENTITY b "c">]>`+strings.Replace(sheetXML, "<v>0", "<v>&b;", 1)),
+		"no workbook": {"a": "b"},
+		"no sheet":    parts("xl/workbook.xml", "<workbook/>"),
+		"hidden sheet": parts("xl/workbook.xml",
+			strings.Replace(bookXML, "name", `state="veryHidden" name`, 1)),
+		"sheet not there": parts("xl/_rels/workbook.xml.rels", "<Relationships/>"),
+		"broken off":      parts("xl/worksheets/sheet1.xml", sheetXML[:strings.Index(sheetXML, `<row r="3">`)]),
+		"tags crossed": parts("xl/worksheets/sheet1.xml",
+			strings.Replace(sheetXML, "</v></c>", "</c></v>", 1)),
+		"entity of its own": parts("xl/worksheets/sheet1.xml",
+			`<!DOCTYPE a [<!ENTITY b "c">]>`+strings.Replace(sheetXML, "<v>0", "<v>&b;", 1)),
 		"text that is not there": parts("xl/worksheets/sheet1.xml", strings.Replace(sheetXML, "<v>0", "<v>1", 1)),
-		"two values for a cell":  parts("xl/worksheets/sheet1.xml", strings.NewReplacer(`r="3"`, `r="1"`, "C3", "A1").Replace(sheetXML)),
-		"empty part":             parts("xl/worksheets/sheet1.xml", ""),
-		"cell without name":      parts("xl/worksheets/sheet1.xml", strings.Replace(sheetXML, `c r="C3"`, `c r="?"`, 1)),
-		"nested":                 parts("xl/worksheets/sheet1.xml", strings.Repeat("<a>", maxDepth+1)+strings.Repeat("</a>", maxDepth+1)),
+		"two values for a cell": parts("xl/worksheets/sheet1.xml",
+			strings.NewReplacer(`r="3"`, `r="1"`, "C3", "A1").Replace(sheetXML)),
+		"empty part": parts("xl/worksheets/sheet1.xml", ""),
+		"cell without name": parts("xl/worksheets/sheet1.xml",
+			strings.Replace(sheetXML, `c r="C3"`, `c r="?"`, 1)),
+		"nested": parts("xl/worksheets/sheet1.xml",
+			strings.Repeat("<a>", maxDepth+1)+strings.Repeat("</a>", maxDepth+1)),
 	} {
 		_, _, err := readAll(filetest.Zip(t, all), roomy())
 		refusedAs(t, err, "roll.unreadable", name)
@@ -104,7 +118,8 @@ func TestBrokenWorkbooks(t *testing.T) {
 	refusedAs(t, err, "roll.unreadable", "archive cut off")
 	_, _, err = readAll(raw(t, []byte(sheetXML), uint64(len(sheetXML)), 1), roomy())
 	refusedAs(t, err, "roll.unreadable", "checksum")
-	_, rows, err := readAll(raw(t, []byte(sheetXML), uint64(len(sheetXML)), crc32.ChecksumIEEE([]byte(sheetXML))), roomy())
+	_, rows, err := readAll(raw(t, []byte(sheetXML), uint64(len(sheetXML)), crc32.ChecksumIEEE([]byte(sheetXML))),
+		roomy())
 	require.NoError(t, err, "the same with the right checksum")
 	assert.Len(t, rows, 2)
 }
@@ -134,15 +149,21 @@ func rawPart(t testing.TB, out io.Writer, body []byte, declared uint64, sum uint
 		_, err = io.WriteString(part, text)
 		require.NoError(t, err)
 	}
-	part, err := w.CreateRaw(&zip.FileHeader{Name: "xl/worksheets/sheet1.xml", Method: zip.Deflate, CRC32: sum,
-		CompressedSize64: uint64(len(body)), UncompressedSize64: declared})
+	part, err := w.CreateRaw(&zip.FileHeader{
+		Name:               "xl/worksheets/sheet1.xml",
+		Method:             zip.Deflate,
+		CRC32:              sum,
+		CompressedSize64:   uint64(len(body)),
+		UncompressedSize64: declared,
+	})
 	require.NoError(t, err)
 	_, err = part.Write(body)
 	require.NoError(t, err)
 	require.NoError(t, w.Close())
 }
 
-// gibibyte is a deflate stream of 1 MB that unpacks to 1 GiB of spaces and empty elements, put together from 1024 equal pieces, each complete.
+// gibibyte is a deflate stream of 1 MB that unpacks to 1 GiB of spaces and empty elements, put together from 1024 equal
+// pieces, each complete.
 func gibibyte(t testing.TB) []byte {
 	t.Helper()
 	var piece bytes.Buffer
@@ -155,8 +176,8 @@ func gibibyte(t testing.TB) []byte {
 	return append(stream, 1, 0, 0, 0xff, 0xff) // the last block, empty
 }
 
-// TestBomb refuses 1 MB that unpacks to 1 GiB without unpacking a byte of it, and one that lies about its size after as many bytes as
-// it said. With the guard's limit lifted the same file is unpacked, so it is the guard that stops it.
+// TestBomb refuses 1 MB that unpacks to 1 GiB without unpacking a byte of it, and one that lies about its size after as
+// many bytes as it said. With the guard's limit lifted the same file is unpacked, so it is the guard that stops it.
 func TestBomb(t *testing.T) {
 	t.Parallel()
 	stream := gibibyte(t)
@@ -214,14 +235,19 @@ func TestGreedyWorkbooks(t *testing.T) {
 		"a cell in the last column": sheet(`<row r="1"><c r="XFD1"><v>1</v></c></row>`),
 		"attributes":                sheet(`<row` + strings.Repeat(` a=">"`, maxElement/4) + `/>`),
 		"a text of megabytes":       sheet(`<row><c><v>` + strings.Repeat("1", 2*maxElement) + `</v></c></row>`),
-		"shared texts":              parts("xl/sharedStrings.xml", "<sst>"+strings.Repeat("<si/>", maxShared+1)+"</sst>"),
-		"parts":                     many,
+		"shared texts": parts("xl/sharedStrings.xml",
+			"<sst>"+strings.Repeat("<si/>", maxShared+1)+"</sst>"),
+		"parts": many,
 	} {
 		_, _, err := readSheets("a.xlsx", filetest.Zip(t, all), rolls(limits))
 		refusedAs(t, err, "roll.too_large", name)
 	}
 	// The last column that is allowed, an empty cell beyond it, and just as many attributes as are harmless.
-	_, rows, err := readAll(filetest.Zip(t, sheet(`<row r="1"`+strings.Repeat(` a=">"`, 100)+`><c r="BL1"><v>1</v></c><c r="XFD1" s="1"/></row>`)), limits)
+	_, rows, err := readAll(
+		filetest.Zip(t,
+			sheet(`<row r="1"`+strings.Repeat(` a=">"`, 100)+`><c r="BL1"><v>1</v></c><c r="XFD1" s="1"/></row>`)),
+		limits,
+	)
 	require.NoError(t, err)
 	require.Len(t, rows[1], limits.Columns)
 	assert.True(t, rows[1][63].Number)

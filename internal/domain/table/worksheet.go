@@ -25,8 +25,8 @@ type cellNumbers struct {
 	least, most, last int
 }
 
-// column returns the column of a cell whose reference is the mere number n instead of a name such as B3, and remembers n. before is the
-// previous cell's column, or -1 at the start of a row. A gap in the numbers leaves empty cells.
+// column returns the column of a cell whose reference is the mere number n instead of a name such as B3, and remembers
+// n. before is the previous cell's column, or -1 at the start of a row. A gap in the numbers leaves empty cells.
 func (c *cellNumbers) column(n, before int) int {
 	column := 0
 	switch {
@@ -139,7 +139,12 @@ func (s *sheetReader) startElement(open []string, t xml.StartElement) error {
 		if !ok || !also {
 			return errShape
 		}
-		return s.grid.merge(mergedRange{top: min(top, bottom), left: min(left, right), bottom: max(top, bottom), right: max(left, right)})
+		return s.grid.merge(mergedRange{
+			top:    min(top, bottom),
+			left:   min(left, right),
+			bottom: max(top, bottom),
+			right:  max(left, right),
+		})
 	}
 	return nil
 }

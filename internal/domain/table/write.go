@@ -115,5 +115,10 @@ func (s sheetLayout) writeColumn(book *excelize.File, n int, c columnLayout) err
 	}
 	head := name + "1"
 	style, err := book.NewStyle(c.headStyle)
-	return errors.Join(err, book.SetColWidth(s.name, name, name, c.width), book.SetCellValue(s.name, head, c.head), book.SetCellStyle(s.name, head, head, style))
+	return errors.Join(
+		err,
+		book.SetColWidth(s.name, name, name, c.width),
+		book.SetCellValue(s.name, head, c.head),
+		book.SetCellStyle(s.name, head, head, style),
+	)
 }

@@ -14,8 +14,13 @@ import (
 func TestFormKeepsInputAsText(t *testing.T) {
 	t.Parallel()
 	content, err := table.Form{
-		Name: "清单", Columns: []table.Guide{{Head: "事项"}, {Head: "类别", Choices: []string{"职责", "协助"}}}, Rows: [][]any{{"=1+1", "1/2"}},
-		MaxRows: 9, Width: 16, Help: [][]any{{"这一栏"}, nil, {"说明"}}, HelpWidth: 48,
+		Name:      "清单",
+		Columns:   []table.Guide{{Head: "事项"}, {Head: "类别", Choices: []string{"职责", "协助"}}},
+		Rows:      [][]any{{"=1+1", "1/2"}},
+		MaxRows:   9,
+		Width:     16,
+		Help:      [][]any{{"这一栏"}, nil, {"说明"}},
+		HelpWidth: 48,
 	}.XLSX()
 	require.NoError(t, err)
 	book := filetest.OpenWorkbook(t, content)
@@ -44,7 +49,11 @@ func TestAWideSheetIsPrintedOnSeveralPagesWithItsFirstColumn(t *testing.T) {
 		10: {2, "'表'!$A:$A,'表'!$1:$1"},
 		18: {3, "'表'!$A:$A,'表'!$1:$1"},
 	} {
-		sheet := table.Sheet{Name: "表", Heads: slices.Repeat([]any{"栏目"}, columns), Texts: slices.Repeat([]float64{20}, columns)}
+		sheet := table.Sheet{
+			Name:  "表",
+			Heads: slices.Repeat([]any{"栏目"}, columns),
+			Texts: slices.Repeat([]float64{20}, columns),
+		}
 		content, err := table.Workbook("列表", []table.Sheet{sheet})
 		require.NoError(t, err)
 		book := filetest.OpenWorkbook(t, content)
@@ -56,7 +65,13 @@ func TestAWideSheetIsPrintedOnSeveralPagesWithItsFirstColumn(t *testing.T) {
 
 func TestAnExportHasDatesOnlyInItsDateColumnsAndNoFormula(t *testing.T) {
 	t.Parallel()
-	shown := [][]string{{"标题", "时间"}, {"=1+1", "2026-10-12"}, {"2026-10-12", "2026-10-12 12:00"}, {"-1", "2026-10-12 23:59:59"}, {"007", "待定"}}
+	shown := [][]string{
+		{"标题", "时间"},
+		{"=1+1", "2026-10-12"},
+		{"2026-10-12", "2026-10-12 12:00"},
+		{"-1", "2026-10-12 23:59:59"},
+		{"007", "待定"},
+	}
 	sheet := table.Sheet{Name: "表", Heads: []any{"标题", "时间"}}
 	for _, row := range shown[1:] {
 		sheet.Rows = append(sheet.Rows, []any{row[0], row[1]})

@@ -25,7 +25,8 @@ const (
 // visitor gets each token of an XML document with the names of the open elements.
 type visitor func(open []string, token xml.Token) error
 
-// walkXML calls visit for each start tag, end tag and text. Of AlternateContent (ECMA-376 part 3) it visits only the Fallback's content.
+// walkXML calls visit for each start tag, end tag and text. Of AlternateContent (ECMA-376 part 3) it visits only the
+// Fallback's content.
 func walkXML(decoder *xml.Decoder, visit visitor) error {
 	var open []string
 	var unclosed []xml.Name // also the elements that are skipped
@@ -103,7 +104,8 @@ type failingReader struct{ err error }
 
 func (r failingReader) Read([]byte) (int, error) { return 0, r.err }
 
-// decodeDeclaredCharset converts from the encoding that an XML declaration names. UTF-16 has been converted already, or is declared wrongly.
+// decodeDeclaredCharset converts from the encoding that an XML declaration names. UTF-16 has been converted already, or
+// is declared wrongly.
 func decodeDeclaredCharset(label string, from io.Reader) (io.Reader, error) {
 	encoding, err := htmlindex.Get(label)
 	if err != nil {

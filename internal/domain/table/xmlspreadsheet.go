@@ -80,7 +80,11 @@ func (x *xmlSpreadsheet) startElement(open []string, t xml.StartElement) error {
 			x.columns = append(x.columns, attribute(t, "StyleID"))
 		}
 	case isWithin(open, "Table", "Row"):
-		x.at = place{row: cmp.Or(intAttribute(t, "Index"), x.at.row+x.skip.rows+1), column: -1, hidden: isTrue(attribute(t, "Hidden"))}
+		x.at = place{
+			row:    cmp.Or(intAttribute(t, "Index"), x.at.row+x.skip.rows+1),
+			column: -1,
+			hidden: isTrue(attribute(t, "Hidden")),
+		}
 		x.rowStyle, x.skip.rows, x.skip.columns = attribute(t, "StyleID"), max(intAttribute(t, "Span"), 0), 0
 	case isWithin(open, "Table", "Row", "Cell"):
 		return x.startCell(t)
@@ -125,7 +129,12 @@ func (x *xmlSpreadsheet) startCell(t xml.StartElement) error {
 	}
 	x.cell = storedCell{style: x.styles[id], formula: attribute(t, "Formula") != ""}
 	x.whole, x.rest, x.comment = x.whole[:0], x.rest[:0], x.comment[:0]
-	return x.grid.merge(mergedRange{top: x.at.row, left: x.at.column, bottom: x.at.row + down, right: x.at.column + x.skip.columns})
+	return x.grid.merge(mergedRange{
+		top:    x.at.row,
+		left:   x.at.column,
+		bottom: x.at.row + down,
+		right:  x.at.column + x.skip.columns,
+	})
 }
 
 // addText appends character data to the current cell, or reads from it whether the sheet is hidden.

@@ -33,7 +33,8 @@ func (r *Roster) Holders(unit string, role procedure.Role) (logins []string) {
 	return logins
 }
 
-// Votes returns the most and the fewest votes of seat s in one case of p: one for each unit, or one for each holder if s.Everyone is set.
+// Votes returns the most and the fewest votes of seat s in one case of p: one for each unit, or one for each holder if
+// s.Everyone is set.
 func (r *Roster) Votes(p procedure.Procedure, s procedure.Seat) (most, least int) {
 	in := r.unitsForSeat(p, s)
 	if !s.Everyone {

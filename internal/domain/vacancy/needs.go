@@ -59,7 +59,8 @@ func (list *demands) add(role procedure.Role, reason string, in []record.Unit) {
 	}
 }
 
-// awaitedStages returns the stages of p and of its child procedures, except optional stages, amendments, the filer's own and those without a role.
+// awaitedStages returns the stages of p and of its child procedures, except optional stages, amendments, the filer's
+// own and those without a role.
 func awaitedStages(p procedure.Procedure, catalog []procedure.Procedure) []procedure.Stage {
 	all := slices.Clone(p.Stages)
 	for _, child := range catalog {
@@ -72,8 +73,9 @@ func awaitedStages(p procedure.Procedure, catalog []procedure.Procedure) []proce
 	})
 }
 
-// collectDemands adds to list the posts that p needs in the district: its initiator, the holders of its stages, and the superiors to whom
-// delays are escalated. reason is recorded as what each post is needed for; if it is empty, the stage's title or the duty is recorded.
+// collectDemands adds to list the posts that p needs in the district: its initiator, the holders of its stages, and the
+// superiors to whom delays are escalated. reason is recorded as what each post is needed for; if it is empty, the
+// stage's title or the duty is recorded.
 func (r *Roster) collectDemands(list *demands, p procedure.Procedure, catalog []procedure.Procedure, reason string) {
 	add := func(needed procedure.Seat, stage string, in []record.Unit) {
 		r.addDemand(list, needed, cmp.Or(reason, stage), in)
@@ -99,7 +101,8 @@ func (r *Roster) collectDemands(list *demands, p procedure.Procedure, catalog []
 	}
 }
 
-// Needs returns the posts that p and its child procedures in catalog need, filled or vacant: initiator, stages, then superiors.
+// Needs returns the posts that p and its child procedures in catalog need, filled or vacant: initiator,
+// stages, then superiors.
 func (r *Roster) Needs(p procedure.Procedure, catalog []procedure.Procedure) []PostNeed {
 	var list demands
 	r.collectDemands(&list, p, catalog, "")
@@ -115,9 +118,11 @@ func (r *Roster) AllNeeds(catalog []procedure.Procedure) []PostNeed {
 	return r.describeNeeds(list)
 }
 
-// FilingWarnings returns a warning for each vacant post at which a case of p, filed in unit, would stop; a post that is appointed later
-// gets only a remark. Any string in form that is a unit's code counts as a unit that the case concerns.
-func (r *Roster) FilingWarnings(p procedure.Procedure, catalog []procedure.Procedure, unit string, form json.RawMessage) procedure.Findings {
+// FilingWarnings returns a warning for each vacant post at which a case of p, filed in unit, would stop; a post that is
+// appointed later gets only a remark. Any string in form that is a unit's code counts as a unit that the case concerns.
+func (r *Roster) FilingWarnings(
+	p procedure.Procedure, catalog []procedure.Procedure, unit string, form json.RawMessage,
+) procedure.Findings {
 	named := map[string]bool{}
 	var value any
 	if json.Unmarshal(form, &value) == nil {
@@ -134,10 +139,12 @@ func (r *Roster) FilingWarnings(p procedure.Procedure, catalog []procedure.Proce
 			default:
 				return u.Code == unit
 			}
-			return u.Level == s.Seat.Role.Level() && slices.ContainsFunc(concerned, func(c record.Unit) bool { return strings.HasPrefix(c.Path, u.Path) })
+			return u.Level == s.Seat.Role.Level() &&
+				slices.ContainsFunc(concerned, func(c record.Unit) bool { return strings.HasPrefix(c.Path, u.Path) })
 		})
 		switch {
-		case s.Seat.Where == procedure.AtDistrict || s.Seat.Where == procedure.AtNamed || (s.Seat.Where == procedure.AtTarget && s.Seat.Role.Level() == procedure.Department):
+		case s.Seat.Where == procedure.AtDistrict || s.Seat.Where == procedure.AtNamed ||
+			(s.Seat.Where == procedure.AtTarget && s.Seat.Role.Level() == procedure.Department):
 			r.addDemand(&list, s.Seat, s.Title, r.unitsForSeat(p, s.Seat))
 		case len(in) > 0:
 			r.addDemand(&list, s.Seat, s.Title, in)
@@ -148,7 +155,8 @@ func (r *Roster) FilingWarnings(p procedure.Procedure, catalog []procedure.Proce
 		switch {
 		case n.Filled:
 		case n.Later:
-			found.Fine("seat.later", "", "选举委员会推选产生以后，请系统管理员任命%s，「%s」由他办理", n.RoleName, n.For[0])
+			found.Fine("seat.later", "", "选举委员会推选产生以后，请系统管理员任命%s，「%s」由他办理",
+				n.RoleName, n.For[0])
 		default:
 			found.Warn("seat.vacant", "", "%s。可以提交，但办到「%s」会停下，请系统管理员先任命", n.Text, n.For[0])
 		}
@@ -178,8 +186,14 @@ func (r *Roster) describeNeeds(list demands) []PostNeed {
 	for i, d := range list {
 		in := r.filterUnits(func(u record.Unit) bool { return d.in[u.Code] })
 		vacant := r.vacantUnits(d.role, in)
-		n := PostNeed{Role: d.role, RoleName: r.title(d.role), For: d.reasons, Filled: len(in) > 0 && len(vacant) == 0,
-			Later: d.role == procedure.ElectionCommittee, Vacant: []VacantUnits{}}
+		n := PostNeed{
+			Role:     d.role,
+			RoleName: r.title(d.role),
+			For:      d.reasons,
+			Filled:   len(in) > 0 && len(vacant) == 0,
+			Later:    d.role == procedure.ElectionCommittee,
+			Vacant:   []VacantUnits{},
+		}
 		for j, u := range vacant {
 			if j == 0 || vacant[j-1].Parent != u.Parent {
 				n.Vacant = append(n.Vacant, VacantUnits{Parent: r.all[u.Parent].Name})
@@ -193,7 +207,8 @@ func (r *Roster) describeNeeds(list demands) []PostNeed {
 	return needs
 }
 
-// vacancySentence says in Chinese where a post is vacant (naming at most three units), or that it is filled. in are the units that need it.
+// vacancySentence says in Chinese where a post is vacant (naming at most three units), or that it is filled. in are the
+// units that need it.
 func (r *Roster) vacancySentence(n PostNeed, in, vacant []record.Unit) string {
 	kind := "单位"
 	if level := n.Role.Level(); level != procedure.Department {

@@ -35,16 +35,29 @@ func stage(title string, role procedure.Role, where procedure.Where) procedure.S
 
 func TestRoster(t *testing.T) {
 	t.Parallel()
-	child := procedure.Procedure{Kind: "child", Stages: []procedure.Stage{stage("社区意见", procedure.CommunityDirector, procedure.AtCommunities)}}
+	child := procedure.Procedure{
+		Kind:   "child",
+		Stages: []procedure.Stage{stage("社区意见", procedure.CommunityDirector, procedure.AtCommunities)},
+	}
 	optional := stage("抽查", procedure.Supervision, procedure.AtDistrict)
 	optional.Optional = true
-	p := procedure.Procedure{Initiator: procedure.StreetOffice, Children: []procedure.Kind{"child"}, Stages: []procedure.Stage{
-		stage("审定", procedure.StreetCounsel, procedure.AtInitiator), stage("会审", procedure.AdmissionMember, procedure.AtDistrict), optional,
-	}}
+	p := procedure.Procedure{
+		Initiator: procedure.StreetOffice,
+		Children:  []procedure.Kind{"child"},
+		Stages: []procedure.Stage{
+			stage("审定", procedure.StreetCounsel, procedure.AtInitiator),
+			stage("会审", procedure.AdmissionMember, procedure.AtDistrict),
+			optional,
+		},
+	}
 	catalog := []procedure.Procedure{p, child}
 	held := []record.Post{
-		{Unit: "S1", Role: procedure.StreetOffice}, {Unit: "S2", Role: procedure.StreetOffice}, {Unit: "S1", Role: procedure.StreetCounsel},
-		{Unit: "SF", Role: procedure.StreetCounsel}, {Unit: "CZ", Role: procedure.AdmissionMember}, {Unit: "12", Role: procedure.CommunityDirector},
+		{Unit: "S1", Role: procedure.StreetOffice},
+		{Unit: "S2", Role: procedure.StreetOffice},
+		{Unit: "S1", Role: procedure.StreetCounsel},
+		{Unit: "SF", Role: procedure.StreetCounsel},
+		{Unit: "CZ", Role: procedure.AdmissionMember},
+		{Unit: "12", Role: procedure.CommunityDirector},
 	}
 	r := vacancy.New(units(), "D", held, nil)
 	var texts []string
@@ -52,10 +65,12 @@ func TestRoster(t *testing.T) {
 	for _, n := range needs {
 		texts = append(texts, n.Text)
 	}
-	require.Equal(t, []string{"2 个街道已任命街道社区办", "西关街道还没有法律顾问", "1 个单位已任命联审成员",
-		"新华社区（东关街道）、新华社区（西关街道）还没有社区主任"}, texts)
+	require.Equal(t, []string{
+		"2 个街道已任命街道社区办", "西关街道还没有法律顾问", "1 个单位已任命联审成员", "新华社区（东关街道）、新华社区（西关街道）还没有社区主任",
+	}, texts)
 	require.Equal(t, []vacancy.VacantUnits{
-		{Parent: "东关街道", Units: []vacancy.VacantUnit{{Code: "11", Name: "新华社区"}}}, {Parent: "西关街道", Units: []vacancy.VacantUnit{{Code: "21", Name: "新华社区"}}},
+		{Parent: "东关街道", Units: []vacancy.VacantUnit{{Code: "11", Name: "新华社区"}}},
+		{Parent: "西关街道", Units: []vacancy.VacantUnit{{Code: "21", Name: "新华社区"}}},
 	}, needs[3].Vacant)
 
 	warnings := func(r *vacancy.Roster, unit, form string) (all string) {
@@ -78,7 +93,8 @@ func TestMisplaced(t *testing.T) {
 	all := units()
 	require.NotEmpty(t, vacancy.WhyMisplaced(procedure.StreetCounsel, all["SF"]))
 	require.Empty(t, vacancy.WhyMisplaced(procedure.StreetCounsel, all["S1"]))
-	require.Empty(t, vacancy.WhyMisplaced(procedure.AdmissionOffice, all["S1"]), "a street may hold the duties of a district")
+	require.Empty(t, vacancy.WhyMisplaced(procedure.AdmissionOffice, all["S1"]),
+		"a street may hold the duties of a district")
 }
 
 func TestRoster_ASeatOfTheDistrictMeansEveryStreetOnlyIfItSaysSo(t *testing.T) {

@@ -22,8 +22,8 @@ func (r *Roster) Offices(unit string) []procedure.Role {
 	return slices.Sorted(slices.Values(r.offices[unit]))
 }
 
-// addDemand adds to list that a role is needed in some units. Nobody is appointed to an office, so its units need their head
-// where it is empty. So do those of a seat with OrHead.
+// addDemand adds to list that a role is needed in some units. Nobody is appointed to an office, so its units need their
+// head where it is empty. So do those of a seat with OrHead.
 func (r *Roster) addDemand(list *demands, seat procedure.Seat, reason string, in []record.Unit) {
 	role := seat.Role
 	if !role.IsOffice() && !seat.OrHead {

@@ -1,5 +1,5 @@
-// Package vacancy finds the posts that a district's procedures need and nobody holds. The setup page, the staff import, the check before
-// filing and the check of a definition all ask the same Roster.
+// Package vacancy finds the posts that a district's procedures need and nobody holds. The setup page, the staff import,
+// the check before filing and the check of a definition all ask the same Roster.
 package vacancy
 
 import (
@@ -29,7 +29,8 @@ type seat struct {
 
 // Posts reads appointments.
 type Posts interface {
-	// Officers returns the posts in the given roles that enabled accounts hold on a day; without a day, all that were ever held.
+	// Officers returns the posts in the given roles that enabled accounts hold on a day; without a day, all
+	// that were ever held.
 	Officers(ctx context.Context, day string, roles ...procedure.Role) ([]record.Post, error)
 }
 
@@ -78,12 +79,15 @@ func New(units map[string]record.Unit, district string, held, ever []record.Post
 // Posts returns the posts that are held in the district.
 func (r *Roster) Posts() []record.Post { return r.posts }
 
-// Within returns the roster for a case of p. If p is a street's own procedure, the other streets and their communities are left out.
+// Within returns the roster for a case of p. If p is a street's own procedure, the other streets and their
+// communities are left out.
 func (r *Roster) Within(p procedure.Procedure) *Roster {
 	tree, narrowed := record.Tree(r.all), *r
 	isOutside := func(unit string) bool { return tree.StreetOf(unit) != "" && !tree.IsOfferedAt(p, unit) }
 	narrowed.units = r.filterUnits(func(u record.Unit) bool { return !isOutside(u.Code) })
-	narrowed.posts = slices.DeleteFunc(slices.Clone(r.posts), func(post record.Post) bool { return isOutside(post.Unit) })
+	narrowed.posts = slices.DeleteFunc(slices.Clone(r.posts), func(post record.Post) bool {
+		return isOutside(post.Unit)
+	})
 	return &narrowed
 }
 
@@ -104,7 +108,8 @@ func (r *Roster) filterUnits(match func(record.Unit) bool) []record.Unit {
 	return slices.DeleteFunc(slices.Clone(r.units), func(u record.Unit) bool { return !match(u) })
 }
 
-// canFile reports whether a case of p can start in u: an initiating post there is filled, or p is public and u is a community.
+// canFile reports whether a case of p can start in u: an initiating post there is filled, or p is public
+// and u is a community.
 func (r *Roster) canFile(p procedure.Procedure, u record.Unit) bool {
 	isFilled := func(role procedure.Role) bool {
 		return r.held[seat{u.Code, role}] || role == procedure.StaffAt(u.Level)
@@ -139,18 +144,20 @@ func (r *Roster) vacantUnits(role procedure.Role, in []record.Unit) []record.Uni
 	return slices.DeleteFunc(slices.Clone(in), func(u record.Unit) bool { return r.held[seat{u.Code, role}] })
 }
 
-// Count returns the number of units in which a case of p might need a holder for the seat, and in how many of them the post is vacant.
+// Count returns the number of units in which a case of p might need a holder for the seat, and in how many of them
+// the post is vacant.
 func (r *Roster) Count(p procedure.Procedure, s procedure.Seat) (all, vacant int) {
 	in := r.unitsForSeat(p, s)
 	return len(in), len(r.vacantUnits(s.Role, in))
 }
 
-// WhyMisplaced explains in Chinese that a holder of the role in unit u would never get a task, because u is of the wrong level. It
-// returns "" if the level is right. District-wide roles may be held in any unit.
+// WhyMisplaced explains in Chinese that a holder of the role in unit u would never get a task, because u is of the
+// wrong level. It returns "" if the level is right. District-wide roles may be held in any unit.
 func WhyMisplaced(role procedure.Role, u record.Unit) string {
 	level := role.Level()
 	if level == procedure.Department || level == u.Level {
 		return ""
 	}
-	return "事项只在" + level.Title() + "里找" + role.Title() + "，任在「" + u.Name + "」的收不到待办。请到每个需要的" + level.Title() + "任职"
+	return "事项只在" + level.Title() + "里找" + role.Title() + "，任在「" + u.Name + "」的收不到待办。请到每个需要的" +
+		level.Title() + "任职"
 }

@@ -19,12 +19,14 @@ const (
 	wrongContent = "消息里的链接或者内容没有通过对方的检查"
 )
 
-// permanentRefusals maps the vendors' codes of such refusals to their reasons. Other codes, such as rate limits, are transient.
+// permanentRefusals maps the vendors' codes of such refusals to their reasons. Other codes, such as rate
+// limits, are transient.
 var permanentRefusals = map[notify.Form]map[int64]string{
 	notify.DingTalk: {
 		310000: wrongRules,
 		300001: wrongAddress, 300005: wrongAddress, 400101: wrongAddress, // no such token
-		400013: wrongAddress, 400102: wrongAddress, 400106: wrongAddress, // the group is dissolved; the robot is off, or gone
+		// the group is dissolved; the robot is off, or gone
+		400013: wrongAddress, 400102: wrongAddress, 400106: wrongAddress,
 		430101: wrongContent, 430102: wrongContent, 430103: wrongContent, 430104: wrongContent,
 	},
 	notify.WeCom: {93000: wrongAddress, 93004: wrongAddress, 93008: wrongAddress},
@@ -75,7 +77,8 @@ func checkRobotResponse(form notify.Form, text []byte) error {
 // maxVendorText is how many characters of a vendor's error text are stored.
 const maxVendorText = 120
 
-// cleanVendorText returns a vendor's error text on one short line, without the request id and other varying hints that 企业微信 appends.
+// cleanVendorText returns a vendor's error text on one short line, without the request id and other varying hints that
+// 企业微信 appends.
 func cleanVendorText(words string) string {
 	words, _, _ = strings.Cut(words, ", hint:")
 	words = strings.TrimSpace(strings.Map(func(r rune) rune {

@@ -68,7 +68,8 @@ func (a Allowed) Check(address string) error {
 	return a.check(u)
 }
 
-// check refuses a URL whose host is not on the list, or that does not use https, unless the list allows http for that host.
+// check refuses a URL whose host is not on the list, or that does not use https, unless the list allows
+// http for that host.
 func (a Allowed) check(u *url.URL) error {
 	host := strings.ToLower(u.Host)
 	name := strings.ToLower(u.Hostname())
@@ -89,9 +90,14 @@ var errInternalAddress = errors.New("地址属于内部网络，已拒绝")
 func IsInternalAddress(err error) bool { return errors.Is(err, errInternalAddress) }
 
 // metadataAddresses are the clouds' instance metadata services. The allowlist cannot open them.
-var metadataAddresses = []netip.Addr{netip.MustParseAddr("169.254.169.254"), netip.MustParseAddr("100.100.100.200"), netip.MustParseAddr("fd00:ec2::254")}
+var metadataAddresses = []netip.Addr{
+	netip.MustParseAddr("169.254.169.254"),
+	netip.MustParseAddr("100.100.100.200"),
+	netip.MustParseAddr("fd00:ec2::254"),
+}
 
-// canReach reports whether a connection to ip is allowed: it is public or in an allowed internal network, and is no metadata service.
+// canReach reports whether a connection to ip is allowed: it is public or in an allowed internal network, and is no
+// metadata service.
 func (a Allowed) canReach(ip netip.Addr) bool {
 	ip = ip.Unmap().WithZone("")
 	contains := func(n netip.Prefix) bool { return n.Contains(ip) }
@@ -109,7 +115,8 @@ func (a Allowed) checkAddress(ip netip.Addr) error {
 	return nil
 }
 
-// checkDialAddress is the dialer's Control function. It checks the resolved address, so a DNS answer cannot bypass the allowlist.
+// checkDialAddress is the dialer's Control function. It checks the resolved address, so a DNS answer cannot
+// bypass the allowlist.
 func (a Allowed) checkDialAddress(_, address string, _ syscall.RawConn) error {
 	to, err := netip.ParseAddrPort(address)
 	if err != nil {
@@ -118,17 +125,23 @@ func (a Allowed) checkDialAddress(_, address string, _ syscall.RawConn) error {
 	return a.checkAddress(to.Addr())
 }
 
-// Client returns an HTTP client that connects only where canReach allows. It checks no host names: callers must call Check first.
+// Client returns an HTTP client that connects only where canReach allows. It checks no host names: callers must
+// call Check first.
 func (a Allowed) Client() *http.Client { return a.newClient(nil) }
 
-// newClient returns a client that connects only where canReach allows. It follows no redirect and ignores HTTPS_PROXY, which would
-// bypass the checks. Through the configured proxy, only the addresses that this machine can resolve are checked.
+// newClient returns a client that connects only where canReach allows. It follows no redirect and ignores
+// HTTPS_PROXY, which would bypass the checks. Through the configured proxy, only the addresses that this machine
+// can resolve are checked.
 func (a Allowed) newClient(resolver *net.Resolver) *http.Client {
 	dialer := &net.Dialer{Timeout: requestTimeout, Control: a.checkDialAddress, Resolver: resolver}
 	transport := &http.Transport{
-		DialContext:         dialer.DialContext,
-		TLSHandshakeTimeout: requestTimeout, ResponseHeaderTimeout: requestTimeout, MaxResponseHeaderBytes: 32 << 10,
-		MaxIdleConnsPerHost: 1, IdleConnTimeout: 30 * time.Second, ForceAttemptHTTP2: true,
+		DialContext:            dialer.DialContext,
+		TLSHandshakeTimeout:    requestTimeout,
+		ResponseHeaderTimeout:  requestTimeout,
+		MaxResponseHeaderBytes: 32 << 10,
+		MaxIdleConnsPerHost:    1,
+		IdleConnTimeout:        30 * time.Second,
+		ForceAttemptHTTP2:      true,
 	}
 	a.proxy.Apply(transport, a.checkAddress)
 	return &http.Client{

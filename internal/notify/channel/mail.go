@@ -59,9 +59,18 @@ func NewMail(c MailConfig, now func() time.Time) (*Mail, error) {
 	if err != nil {
 		return nil, fmt.Errorf("发件人「%s」无效", c.From)
 	}
-	m := &Mail{host: host, from: from, domain: from.Address[strings.LastIndexByte(from.Address, '@')+1:], now: now,
-		log: cmp.Or(c.Log, slog.New(slog.DiscardHandler))}
-	m.options = []mail.Option{mail.WithPort(port), mail.WithTimeout(cmp.Or(c.Limit, mailTimeout)), mail.WithHELO(cmp.Or(c.Hello, "gongzhi."+m.domain))}
+	m := &Mail{
+		host:   host,
+		from:   from,
+		domain: from.Address[strings.LastIndexByte(from.Address, '@')+1:],
+		now:    now,
+		log:    cmp.Or(c.Log, slog.New(slog.DiscardHandler)),
+	}
+	m.options = []mail.Option{
+		mail.WithPort(port),
+		mail.WithTimeout(cmp.Or(c.Limit, mailTimeout)),
+		mail.WithHELO(cmp.Or(c.Hello, "gongzhi."+m.domain)),
+	}
 	switch c.TLS {
 	case "", "starttls":
 		m.options = append(m.options, mail.WithTLSPolicy(mail.TLSMandatory))
@@ -77,9 +86,10 @@ func NewMail(c MailConfig, now func() time.Time) (*Mail, error) {
 	}
 	if c.User != "" {
 		login := mail.WithSMTPAuth(mail.SMTPAuthAutoDiscover)
-		if c.TLS == "none" { // the operator's choice: without TLS, discovery leaves out PLAIN and LOGIN, which is all that most servers have
-			login = mail.WithOpportunisticSMTPAuth(mail.SMTPAuthSCRAMSHA256, mail.SMTPAuthSCRAMSHA1, mail.SMTPAuthNTLM, mail.SMTPAuthCramMD5,
-				mail.SMTPAuthPlainNoEnc, mail.SMTPAuthLoginNoEnc)
+		// the operator's choice: without TLS, discovery leaves out PLAIN and LOGIN, which is all that most servers have
+		if c.TLS == "none" {
+			login = mail.WithOpportunisticSMTPAuth(mail.SMTPAuthSCRAMSHA256, mail.SMTPAuthSCRAMSHA1, mail.SMTPAuthNTLM,
+				mail.SMTPAuthCramMD5, mail.SMTPAuthPlainNoEnc, mail.SMTPAuthLoginNoEnc)
 		}
 		m.options = append(m.options, login, mail.WithUsername(c.User), mail.WithPassword(c.Password))
 	}
@@ -89,11 +99,12 @@ func NewMail(c MailConfig, now func() time.Time) (*Mail, error) {
 	return m, nil
 }
 
-// Station implements notify.Sender: all parcels have the same destination key and form one group, as there is one SMTP server.
+// Station implements notify.Sender: all parcels have the same destination key and form one group, as there
+// is one SMTP server.
 func (*Mail) Station(notify.Parcel) string { return "smtp" }
 
-// session is a connection to the server. It is made when a mail needs it, and made anew after the server has ended it, as it may do at
-// any time (RFC 5321, 3.8).
+// session is a connection to the server. It is made when a mail needs it, and made anew after the server has ended it,
+// as it may do at any time (RFC 5321, 3.8).
 type session struct {
 	mail   *Mail
 	client *mail.Client // nil: none
@@ -122,7 +133,8 @@ func (l *session) disconnect() {
 	}
 }
 
-// Send mails the parcels over one connection, and returns one error for each. It postpones the rest once the server fails or ctx ends.
+// Send mails the parcels over one connection, and returns one error for each. It postpones the rest once the server
+// fails or ctx ends.
 func (m *Mail) Send(ctx context.Context, parcels []notify.Parcel) []error {
 	errs := make([]error, len(parcels))
 	l := &session{mail: m}
@@ -192,7 +204,8 @@ func (m *Mail) sendOne(ctx context.Context, l *session, p notify.Parcel) (err er
 	return fmt.Errorf("邮件服务器暂不接收（%d）", code), false
 }
 
-// rateLimitText matches a rate limit that a server reports under a permanent code. Tencent's answer 550 for a limit of minutes.
+// rateLimitText matches a rate limit that a server reports under a permanent code. Tencent's answer 550 for a
+// limit of minutes.
 var rateLimitText = regexp.MustCompile(`(?i)(frequency|rate) limit`)
 
 // codeUnavailable is the SMTP reply of a server that closes the connection.
@@ -205,10 +218,12 @@ func wasConnectionClosed(err error) bool {
 		return false
 	}
 	code := refused.ErrorCode()
-	return refused.Reason == mail.ErrConnCheck || (refused.Reason == mail.ErrSMTPMailFrom && (code == 0 || code == codeUnavailable))
+	return refused.Reason == mail.ErrConnCheck ||
+		(refused.Reason == mail.ErrSMTPMailFrom && (code == 0 || code == codeUnavailable))
 }
 
-// buildMessage returns the mail of a parcel. Its Message-ID is the delivery's id, so that a server can detect a duplicate.
+// buildMessage returns the mail of a parcel. Its Message-ID is the delivery's id, so that a server can
+// detect a duplicate.
 func (m *Mail) buildMessage(p notify.Parcel) (*mail.Msg, error) {
 	msg := mail.NewMsg()
 	if err := msg.FromFormat(m.from.Name, m.from.Address); err != nil {

@@ -15,8 +15,8 @@ import (
 	"gongzhi/internal/notify"
 )
 
-// moody is a mail server that behaves until it has taken a mail. From then on, after says what it answers on that connection; nothing
-// means that it hangs up, and so does 421.
+// moody is a mail server that behaves until it has taken a mail. From then on, after says what it answers on that
+// connection; nothing means that it hangs up, and so does 421.
 type moody struct {
 	after func(verb string) string
 	mu    sync.Mutex
@@ -37,7 +37,11 @@ func (s *moody) serve(c net.Conn) {
 			return
 		}
 		verb := strings.ToUpper(strings.SplitN(line, " ", 2)[0])
-		answer := map[string]string{"EHLO": "250-mail.example.cn\r\n250 8BITMIME", "DATA": "354 go on", "QUIT": "221 bye"}[verb]
+		answer := map[string]string{
+			"EHLO": "250-mail.example.cn\r\n250 8BITMIME",
+			"DATA": "354 go on",
+			"QUIT": "221 bye",
+		}[verb]
 		if answer == "" {
 			answer = "250 ok"
 		}
@@ -83,18 +87,25 @@ func (s *moody) start(t *testing.T) *Mail {
 		}
 	})
 	t.Cleanup(func() { require.NoError(t, l.Close()); serving.Wait() })
-	m, err := NewMail(MailConfig{Address: l.Addr().String(), From: "gongzhi@example.cn", TLS: "none"}, func() time.Time { return stamp })
+	m, err := NewMail(MailConfig{
+		Address: l.Addr().String(),
+		From:    "gongzhi@example.cn",
+		TLS:     "none",
+	}, func() time.Time { return stamp })
 	require.NoError(t, err)
 	return m
 }
 
-// TestMailAfterwards: a mail that the server took is delivered, whatever comes after, and the next one finds a connection.
+// TestMailAfterwards: a mail that the server took is delivered, whatever comes after, and the next one
+// finds a connection.
 func TestMailAfterwards(t *testing.T) {
 	t.Parallel()
 	for name, after := range map[string]func(verb string) string{
 		"hangs up":    func(string) string { return "" },
 		"421 to RSET": func(verb string) string { return map[string]string{"RSET": "421 too long"}[verb] },
-		"502 to RSET": func(verb string) string { return map[string]string{"RSET": "502 what?", "QUIT": "221 bye"}[verb] },
+		"502 to RSET": func(verb string) string {
+			return map[string]string{"RSET": "502 what?", "QUIT": "221 bye"}[verb]
+		},
 		"421 to what is next": func(verb string) string {
 			return map[string]string{"RSET": "250 ok", "NOOP": "421 one mail each", "MAIL": "421 one mail each"}[verb]
 		},
@@ -105,7 +116,11 @@ func TestMailAfterwards(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s := &moody{after: after}
-			errs := s.start(t).Send(t.Context(), []notify.Parcel{mailTo("li@example.cn", "a1"), mailTo("li@example.cn", "a2"), mailTo("li@example.cn", "a3")})
+			errs := s.start(t).Send(t.Context(), []notify.Parcel{
+				mailTo("li@example.cn", "a1"),
+				mailTo("li@example.cn", "a2"),
+				mailTo("li@example.cn", "a3"),
+			})
 			require.Equal(t, []error{nil, nil, nil}, errs)
 			require.Equal(t, []string{"a1", "a2", "a3"}, s.ids, "each once")
 		})

@@ -12,7 +12,8 @@ import (
 	"gongzhi/internal/platform/netfault"
 )
 
-// MailError is a failure of the mail server or of the connection to it. Its text is shown to users; the rest is for the operator.
+// MailError is a failure of the mail server or of the connection to it. Its text is shown to users; the rest is
+// for the operator.
 type MailError struct {
 	Reason string
 	Advice string // the settings to look at
@@ -34,8 +35,8 @@ func (m *Mail) logFailure(ctx context.Context, err error) error {
 	return e
 }
 
-// mailReason returns the reason and advice for an error, by its type and reply code. The library has no types for a missing extension or a
-// failed login, so those are recognised by the beginning of their text.
+// mailReason returns the reason and advice for an error, by its type and reply code. The library has no types for a
+// missing extension or a failed login, so those are recognised by the beginning of their text.
 func mailReason(err error) (reason, advice string) {
 	const address, account = "GONGZHI_SMTP_ADDRESS、GONGZHI_SMTP_TLS", "GONGZHI_SMTP_USER、GONGZHI_SMTP_PASSWORD"
 	var reply *textproto.Error
@@ -55,8 +56,10 @@ func mailReason(err error) (reason, advice string) {
 		return fmt.Sprintf("邮件服务器拒绝连接（%d）", reply.Code), "GONGZHI_SMTP_HELO，以及对方是否允许本机的地址"
 	case strings.HasPrefix(err.Error(), "STARTTLS mode set to"):
 		return "邮件服务器不支持 STARTTLS", address
-	case strings.HasPrefix(err.Error(), "server does not support SMTP AUTH"), errors.Is(err, mail.ErrNoSupportedAuthDiscovered):
-		return "邮件服务器没有提供可用的登录方式", "GONGZHI_SMTP_TLS：有的服务器加密以后才让登录；不用登录的，去掉 GONGZHI_SMTP_USER"
+	case strings.HasPrefix(err.Error(), "server does not support SMTP AUTH"),
+		errors.Is(err, mail.ErrNoSupportedAuthDiscovered):
+		return "邮件服务器没有提供可用的登录方式",
+			"GONGZHI_SMTP_TLS：有的服务器加密以后才让登录；不用登录的，去掉 GONGZHI_SMTP_USER"
 	}
 	return "邮件服务器连接不上", address
 }

@@ -95,8 +95,14 @@ func openPost(t *testing.T) *post {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	require.NoError(t, err)
 	template := &x509.Certificate{
-		SerialNumber: big.NewInt(1), Subject: pkix.Name{CommonName: "mail"}, NotBefore: time.Now().Add(-time.Hour), NotAfter: time.Now().Add(time.Hour),
-		IPAddresses: []net.IP{net.IPv4(127, 0, 0, 1)}, IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageCertSign | x509.KeyUsageDigitalSignature,
+		SerialNumber:          big.NewInt(1),
+		Subject:               pkix.Name{CommonName: "mail"},
+		NotBefore:             time.Now().Add(-time.Hour),
+		NotAfter:              time.Now().Add(time.Hour),
+		IPAddresses:           []net.IP{net.IPv4(127, 0, 0, 1)},
+		IsCA:                  true,
+		BasicConstraintsValid: true,
+		KeyUsage:              x509.KeyUsageCertSign | x509.KeyUsageDigitalSignature,
 	}
 	der, err := x509.CreateCertificate(rand.Reader, template, template, &key.PublicKey, key)
 	require.NoError(t, err)
@@ -104,9 +110,15 @@ func openPost(t *testing.T) *post {
 	require.NoError(t, err)
 	roots := x509.NewCertPool()
 	roots.AddCert(cert)
-	p := &post{refuse: map[string]error{}, trust: &tls.Config{RootCAs: roots, ServerName: "127.0.0.1", MinVersion: tls.VersionTLS12}}
+	p := &post{
+		refuse: map[string]error{},
+		trust:  &tls.Config{RootCAs: roots, ServerName: "127.0.0.1", MinVersion: tls.VersionTLS12},
+	}
 	server := smtp.NewServer(p)
-	server.TLSConfig = &tls.Config{Certificates: []tls.Certificate{{Certificate: [][]byte{der}, PrivateKey: key}}, MinVersion: tls.VersionTLS12}
+	server.TLSConfig = &tls.Config{
+		Certificates: []tls.Certificate{{Certificate: [][]byte{der}, PrivateKey: key}},
+		MinVersion:   tls.VersionTLS12,
+	}
 	server.Domain = "mail.example.cn"
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
@@ -122,7 +134,13 @@ func openPost(t *testing.T) *post {
 
 func (p *post) channel(t *testing.T, change ...func(*MailConfig)) *Mail {
 	t.Helper()
-	c := MailConfig{Address: p.address, User: "gongzhi", Password: "secret", From: "共治 <gongzhi@example.cn>", Trust: p.trust}
+	c := MailConfig{
+		Address:  p.address,
+		User:     "gongzhi",
+		Password: "secret",
+		From:     "共治 <gongzhi@example.cn>",
+		Trust:    p.trust,
+	}
 	for _, f := range change {
 		f(&c)
 	}
@@ -133,18 +151,31 @@ func (p *post) channel(t *testing.T, change ...func(*MailConfig)) *Mail {
 
 func mailTo(address, id string) notify.Parcel {
 	return notify.Parcel{
-		ID: id, Letter: notify.Letter{Subject: "催办：<b>统计表</b> 𠮷", Text: "示例-李四，请办理「<script>alert(1)</script>」。"},
-		Link: "https://gongzhi.example/cases/XW-ZR-2026-014", Choice: notify.Choice{Address: address},
+		ID:     id,
+		Letter: notify.Letter{Subject: "催办：<b>统计表</b> 𠮷", Text: "示例-李四，请办理「<script>alert(1)</script>」。"},
+		Link:   "https://gongzhi.example/cases/XW-ZR-2026-014",
+		Choice: notify.Choice{Address: address},
 	}
 }
 
 func TestMail(t *testing.T) {
 	t.Parallel()
 	p := openPost(t)
-	p.refuse["gone@example.cn"] = &smtp.SMTPError{Code: 550, EnhancedCode: smtp.EnhancedCode{5, 1, 1}, Message: "no such user"}
-	p.refuse["full@example.cn"] = &smtp.SMTPError{Code: 452, EnhancedCode: smtp.EnhancedCode{4, 2, 2}, Message: "mailbox full"}
+	p.refuse["gone@example.cn"] = &smtp.SMTPError{
+		Code:         550,
+		EnhancedCode: smtp.EnhancedCode{5, 1, 1},
+		Message:      "no such user",
+	}
+	p.refuse["full@example.cn"] = &smtp.SMTPError{
+		Code:         452,
+		EnhancedCode: smtp.EnhancedCode{4, 2, 2},
+		Message:      "mailbox full",
+	}
 	errs := p.channel(t).Send(t.Context(), []notify.Parcel{
-		mailTo("li@example.cn", "a1"), mailTo("gone@example.cn", "a2"), mailTo("full@example.cn", "a3"), mailTo("wang@example.cn", "a4"),
+		mailTo("li@example.cn", "a1"),
+		mailTo("gone@example.cn", "a2"),
+		mailTo("full@example.cn", "a3"),
+		mailTo("wang@example.cn", "a4"),
 	})
 	require.NoError(t, errs[0])
 	var permanent *retry.PermanentError
@@ -198,7 +229,10 @@ func TestMailTrouble(t *testing.T) {
 		"hangs up at once":   {func(c *MailConfig) { c.Address = absent.Addr().String() }, "邮件服务器连接不上"},
 		"TLS from the start": {func(c *MailConfig) { c.TLS = "tls" }, "邮件服务器"},
 	} {
-		errs := p.channel(t, c.change).Send(t.Context(), []notify.Parcel{mailTo("li@example.cn", "a1"), mailTo("li@example.cn", "a2")})
+		errs := p.channel(t, c.change).Send(t.Context(), []notify.Parcel{
+			mailTo("li@example.cn", "a1"),
+			mailTo("li@example.cn", "a2"),
+		})
 		require.ErrorContains(t, errs[0], c.want, name)
 		var permanent *retry.PermanentError
 		require.False(t, errors.As(errs[0], &permanent), name)
@@ -206,7 +240,8 @@ func TestMailTrouble(t *testing.T) {
 		require.ErrorAs(t, errs[1], &postponed, name)
 	}
 	require.Empty(t, p.mails)
-	require.NoError(t, errors.Join(p.channel(t).Send(t.Context(), []notify.Parcel{mailTo("li@example.cn", "a1")})...), "the control")
+	require.NoError(t, errors.Join(p.channel(t).Send(t.Context(), []notify.Parcel{mailTo("li@example.cn", "a1")})...),
+		"the control")
 }
 
 // TestMailHangs: a server that takes the connection and says nothing costs no more than its limit.
@@ -215,7 +250,11 @@ func TestMailHangs(t *testing.T) {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	defer func() { require.NoError(t, l.Close()) }()
-	m, err := NewMail(MailConfig{Address: l.Addr().String(), From: "gongzhi@example.cn", Limit: 100 * time.Millisecond}, time.Now)
+	m, err := NewMail(MailConfig{
+		Address: l.Addr().String(),
+		From:    "gongzhi@example.cn",
+		Limit:   100 * time.Millisecond,
+	}, time.Now)
 	require.NoError(t, err)
 	began := time.Now()
 	require.ErrorContains(t, m.Send(t.Context(), []notify.Parcel{mailTo("li@example.cn", "a1")})[0], "邮件服务器没有回答")
@@ -228,8 +267,10 @@ func TestMailConfig(t *testing.T) {
 	_, err := NewMail(good, time.Now)
 	require.NoError(t, err)
 	for _, spoil := range []func(*MailConfig){
-		func(c *MailConfig) { c.Address = "mail.example.cn" }, func(c *MailConfig) { c.Address = "mail.example.cn:smtp" },
-		func(c *MailConfig) { c.From = "nobody" }, func(c *MailConfig) { c.TLS = "yes" },
+		func(c *MailConfig) { c.Address = "mail.example.cn" },
+		func(c *MailConfig) { c.Address = "mail.example.cn:smtp" },
+		func(c *MailConfig) { c.From = "nobody" },
+		func(c *MailConfig) { c.TLS = "yes" },
 	} {
 		bad := good
 		spoil(&bad)
@@ -244,7 +285,11 @@ func TestMailThatComesTooFast(t *testing.T) {
 	p.refuse["gone@example.cn"] = &smtp.SMTPError{Code: 550, Message: "Mailbox not found"}
 	p.refuse["li@example.cn"] = &smtp.SMTPError{Code: 550, Message: "Sender frequency limited"}
 	errs := p.channel(t, func(c *MailConfig) { c.Hello = "out.example.cn" }).
-		Send(t.Context(), []notify.Parcel{mailTo("gone@example.cn", "1"), mailTo("li@example.cn", "2"), mailTo("wang@example.cn", "3")})
+		Send(t.Context(), []notify.Parcel{
+			mailTo("gone@example.cn", "1"),
+			mailTo("li@example.cn", "2"),
+			mailTo("wang@example.cn", "3"),
+		})
 	require.ErrorAs(t, errs[0], new(*retry.PermanentError))
 	require.ErrorContains(t, errs[1], "频率")
 	require.NotErrorAs(t, errs[1], new(*retry.PermanentError))

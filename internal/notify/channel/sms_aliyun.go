@@ -69,14 +69,29 @@ func (a aliyun) newRequest(ctx context.Context, mobile string, p notify.Parcel) 
 	if err != nil {
 		return nil, err
 	}
-	code := map[notify.BriefTemplate]string{notify.ReminderBrief: a.Reminder, notify.ReceivedBrief: a.Received, notify.ResultBrief: a.Result}[brief.Template]
+	code := map[notify.BriefTemplate]string{
+		notify.ReminderBrief: a.Reminder,
+		notify.ReceivedBrief: a.Received,
+		notify.ResultBrief:   a.Result,
+	}[brief.Template]
 	r, err := http.NewRequestWithContext(ctx, http.MethodPost, a.URL, nil)
 	if err != nil {
 		return nil, err
 	}
-	query := url.Values{"PhoneNumbers": {mobile}, "SignName": {a.Sign}, "TemplateCode": {code}, "TemplateParam": {string(variables)}, "OutId": {p.ID}}
+	query := url.Values{
+		"PhoneNumbers":  {mobile},
+		"SignName":      {a.Sign},
+		"TemplateCode":  {code},
+		"TemplateParam": {string(variables)},
+		"OutId":         {p.ID},
+	}
 	r.Header.Set("Accept", "application/json")
-	signACS3(r, query, acsCall{action: "SendSms", version: "2017-05-25", nonce: rand.Text(), at: a.now()}, a.Account, a.Secret)
+	signACS3(r, query, acsCall{
+		action:  "SendSms",
+		version: "2017-05-25",
+		nonce:   rand.Text(),
+		at:      a.now(),
+	}, a.Account, a.Secret)
 	return r, nil
 }
 
@@ -99,8 +114,12 @@ func signACS3(r *http.Request, query url.Values, call acsCall, key, secret strin
 	digest := func(text string) string { d := sha256.Sum256([]byte(text)); return hex.EncodeToString(d[:]) }
 	r.URL.RawQuery = strings.ReplaceAll(query.Encode(), "+", "%20")
 	headers := map[string]string{
-		"host": r.URL.Host, "x-acs-action": call.action, "x-acs-version": call.version, "x-acs-signature-nonce": call.nonce,
-		"x-acs-date": call.at.UTC().Format(time.RFC3339), "x-acs-content-sha256": digest(""),
+		"host":                  r.URL.Host,
+		"x-acs-action":          call.action,
+		"x-acs-version":         call.version,
+		"x-acs-signature-nonce": call.nonce,
+		"x-acs-date":            call.at.UTC().Format(time.RFC3339),
+		"x-acs-content-sha256":  digest(""),
 	}
 	names := slices.Sorted(maps.Keys(headers))
 	var lines strings.Builder
@@ -111,7 +130,14 @@ func signACS3(r *http.Request, query url.Values, call acsCall, key, secret strin
 		}
 	}
 	signed := strings.Join(names, ";")
-	canonical := strings.Join([]string{r.Method, cmp.Or(r.URL.EscapedPath(), "/"), r.URL.RawQuery, lines.String(), signed, digest("")}, "\n")
+	canonical := strings.Join([]string{
+		r.Method,
+		cmp.Or(r.URL.EscapedPath(), "/"),
+		r.URL.RawQuery,
+		lines.String(),
+		signed,
+		digest(""),
+	}, "\n")
 	signature := hex.EncodeToString(hmacSHA256(secret, algorithm+"\n"+digest(canonical)))
 	r.Header.Set("Authorization", algorithm+" Credential="+key+",SignedHeaders="+signed+",Signature="+signature)
 }

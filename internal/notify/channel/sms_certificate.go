@@ -9,10 +9,11 @@ import (
 	"strings"
 )
 
-// 移动云MAS is often reached at a bare IP address, with a certificate that no authority vouches for. The operator can pin it instead.
+// 移动云MAS is often reached at a bare IP address, with a certificate that no authority vouches for. The operator
+// can pin it instead.
 
-// pinCertificate returns TLS settings that trust only the certificate with a SHA-256 fingerprint, written with or without colons. For an
-// empty fingerprint it returns nil, which is the usual verification.
+// pinCertificate returns TLS settings that trust only the certificate with a SHA-256 fingerprint, written with or
+// without colons. For an empty fingerprint it returns nil, which is the usual verification.
 func pinCertificate(fingerprint string) (*tls.Config, error) {
 	if fingerprint == "" {
 		return nil, nil
@@ -23,7 +24,10 @@ func pinCertificate(fingerprint string) (*tls.Config, error) {
 	}
 	verify := func(s tls.ConnectionState) error {
 		if fingerprintOf(s.PeerCertificates[0]) != wanted {
-			return &tls.CertificateVerificationError{UnverifiedCertificates: s.PeerCertificates, Err: errors.New("not the pinned certificate")}
+			return &tls.CertificateVerificationError{
+				UnverifiedCertificates: s.PeerCertificates,
+				Err:                    errors.New("not the pinned certificate"),
+			}
 		}
 		return nil
 	}

@@ -30,7 +30,8 @@ type CloudSMSConfig struct {
 	Company  string // mas: ecName
 	// The codes of the approved templates at 阿里云.
 	Reminder, Received, Result string
-	// Fingerprint is the SHA-256 of the provider's certificate. If it is set, that certificate alone is trusted, whatever its issuer and name.
+	// Fingerprint is the SHA-256 of the provider's certificate. If it is set, that certificate alone is trusted,
+	// whatever its issuer and name.
 	Fingerprint string
 
 	Timeout time.Duration // of one request; 0: smsTimeout
@@ -41,7 +42,8 @@ const smsTimeout = 15 * time.Second
 // provider is the protocol of one SMS provider.
 type provider interface {
 	newRequest(ctx context.Context, mobile string, p notify.Parcel) (*http.Request, error)
-	// parseResponse returns the code in the body of a response: "" if it has none, and accepted if the message was taken.
+	// parseResponse returns the code in the body of a response: "" if it has none, and accepted if the
+	// message was taken.
 	parseResponse(body []byte) (code string, accepted bool)
 }
 
@@ -61,8 +63,8 @@ type refusal struct {
 	why   string
 }
 
-// CloudSMS sends text messages through a provider. No provider recognises a repeated request, so a message is tried again only if it is
-// certain that it was not accepted.
+// CloudSMS sends text messages through a provider. No provider recognises a repeated request, so a message is tried
+// again only if it is certain that it was not accepted.
 type CloudSMS struct {
 	title    string
 	address  string
@@ -71,8 +73,8 @@ type CloudSMS struct {
 	client   *http.Client
 }
 
-// NewCloudSMS validates c and returns its SMS channel. A provider at a private address must have its network listed in allowed
-// (GONGZHI_WEBHOOK_HOSTS); a public one needs no entry. now returns the real time, for signatures.
+// NewCloudSMS validates c and returns its SMS channel. A provider at a private address must have its network listed in
+// allowed (GONGZHI_WEBHOOK_HOSTS); a public one needs no entry. now returns the real time, for signatures.
 func NewCloudSMS(c CloudSMSConfig, allowed Allowed, now func() time.Time) (*CloudSMS, error) {
 	s := &CloudSMS{}
 	required := [][2]string{{"ACCOUNT", c.Account}, {"SECRET", c.Secret}, {"SIGN", c.Sign}}
@@ -82,7 +84,11 @@ func NewCloudSMS(c CloudSMSConfig, allowed Allowed, now func() time.Time) (*Clou
 		s.title = "阿里云"
 		s.provider = aliyun{c, now}
 		s.refusals = aliyunRefusals
-		required = append(required, [][2]string{{"TEMPLATE_REMINDER", c.Reminder}, {"TEMPLATE_RECEIVED", c.Received}, {"TEMPLATE_RESULT", c.Result}}...)
+		required = append(required, [][2]string{
+			{"TEMPLATE_REMINDER", c.Reminder},
+			{"TEMPLATE_RECEIVED", c.Received},
+			{"TEMPLATE_RESULT", c.Result},
+		}...)
 	case "mas":
 		s.title = "移动云MAS"
 		s.provider = mas{c}
@@ -102,7 +108,8 @@ func NewCloudSMS(c CloudSMSConfig, allowed Allowed, now func() time.Time) (*Clou
 	}
 	u, err := url.Parse(c.URL)
 	switch {
-	case err != nil || (u.Scheme != "https" && u.Scheme != "http") || u.Hostname() == "" || u.User != nil || u.RawQuery+u.Fragment != "":
+	case err != nil || (u.Scheme != "https" && u.Scheme != "http") || u.Hostname() == "" || u.User != nil ||
+		u.RawQuery+u.Fragment != "":
 		return nil, errors.New("GONGZHI_SMS_URL 应以 https:// 开头，不带账号和参数")
 	case c.Provider == "mas" && strings.Trim(u.Path, "/") == "":
 		return nil, errors.New("GONGZHI_SMS_URL 要写完整的接口地址，以 /sms/submit 或 /sms/norsubmit 结尾")
@@ -137,17 +144,20 @@ func (s *CloudSMS) Try(ctx context.Context) error {
 	return answer.Body.Close()
 }
 
-// Station implements notify.Sender: all parcels have the same destination key and form one group, as there is one account.
+// Station implements notify.Sender: all parcels have the same destination key and form one group, as
+// there is one account.
 func (*CloudSMS) Station(notify.Parcel) string { return "cloud" }
 
-// Send sends each parcel as an SMS in a request of its own, and returns one error for each. It postpones the remaining parcels if ctx has
-// no time left for a whole request. After a failure of the connection or the account, it postpones or fails them without trying.
+// Send sends each parcel as an SMS in a request of its own, and returns one error for each. It postpones the remaining
+// parcels if ctx has no time left for a whole request. After a failure of the connection or the account, it postpones
+// or fails them without trying.
 func (s *CloudSMS) Send(ctx context.Context, parcels []notify.Parcel) []error {
 	errs := make([]error, len(parcels))
 	var rest error
 	for i, p := range parcels {
 		deadline, limited := ctx.Deadline()
-		if rest == nil && (ctx.Err() != nil || (i > 0 && limited && time.Until(deadline) < s.client.Timeout)) { //gongzhi:wallclock a context's deadline is real time
+		//gongzhi:wallclock a context's deadline is real time
+		if rest == nil && (ctx.Err() != nil || (i > 0 && limited && time.Until(deadline) < s.client.Timeout)) {
 			rest = &retry.Postponed{Reason: "这一批短信太多，稍后接着发"}
 		}
 		errs[i] = rest
@@ -158,17 +168,21 @@ func (s *CloudSMS) Send(ctx context.Context, parcels []notify.Parcel) []error {
 	return errs
 }
 
-// providerCode matches an error code that is safe to show. The response's text is never shown, because 阿里云 repeats the request in it.
+// providerCode matches an error code that is safe to show. The response's text is never shown, because 阿里云 repeats
+// the request in it.
 var providerCode = regexp.MustCompile(`^[A-Za-z0-9_.:-]{1,64}$`)
 
-// sendOne sends one SMS, and returns its error as own. If rest is not nil, the batch's remaining parcels get that error and are not tried.
+// sendOne sends one SMS, and returns its error as own. If rest is not nil, the batch's remaining parcels get that error
+// and are not tried.
 func (s *CloudSMS) sendOne(ctx context.Context, p notify.Parcel) (own, rest error) {
 	mobiles := record.Mobiles(p.Choice.Phone)
 	if len(mobiles) == 0 {
 		return &retry.PermanentError{Reason: "不是中国大陆的手机号，" + s.title + "不能发"}, nil
 	}
 	var connected atomic.Bool
-	r, err := s.provider.newRequest(httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { connected.Store(true) }}), mobiles[0], p)
+	r, err := s.provider.newRequest(httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{
+		GotConn: func(httptrace.GotConnInfo) { connected.Store(true) },
+	}), mobiles[0], p)
 	if err != nil {
 		return &retry.PermanentError{Reason: "短信写不出来"}, nil
 	}
@@ -211,19 +225,27 @@ func (s *CloudSMS) sendOne(ctx context.Context, p notify.Parcel) (own, rest erro
 	return own, nil
 }
 
-// unknownOutcome returns the results of sendOne for a request that may have been accepted: own is permanent, so that the SMS is not
-// repeated, and rest postpones the other parcels. what describes the failure in Chinese, after the provider's name.
+// unknownOutcome returns the results of sendOne for a request that may have been accepted: own is permanent, so
+// that the SMS is not repeated, and rest postpones the other parcels. what describes the failure in Chinese, after
+// the provider's name.
 func (s *CloudSMS) unknownOutcome(what string) (own, rest error) {
-	return &retry.PermanentError{Reason: s.title + what + "，不知道短信发出没有；为免重复，不自动重发", Channel: true}, &retry.Postponed{Reason: s.title + what}
+	return &retry.PermanentError{
+		Reason:  s.title + what + "，不知道短信发出没有；为免重复，不自动重发",
+		Channel: true,
+	}, &retry.Postponed{Reason: s.title + what}
 }
 
 // connectionError returns why no connection was made, without the original error, whose URL contains the recipient.
 func (s *CloudSMS) connectionError(err error) error {
 	if errors.Is(err, errInternalAddress) {
-		return &retry.PermanentError{Reason: s.title + "的地址属于内部网络，请把它的网段写进 GONGZHI_WEBHOOK_HOSTS", Channel: true}
+		return &retry.PermanentError{
+			Reason:  s.title + "的地址属于内部网络，请把它的网段写进 GONGZHI_WEBHOOK_HOSTS",
+			Channel: true,
+		}
 	}
 	if seen := refusedFingerprint(err); seen != "" {
-		return fmt.Errorf("连不上%s：%s。它的 SHA-256 指纹是 %s，向对方核实以后可以写进 GONGZHI_SMS_CERT_SHA256", s.title, netfault.Of(err), seen)
+		return fmt.Errorf("连不上%s：%s。它的 SHA-256 指纹是 %s，向对方核实以后可以写进 GONGZHI_SMS_CERT_SHA256",
+			s.title, netfault.Of(err), seen)
 	}
 	if cause := netfault.Of(err); cause != "" {
 		return fmt.Errorf("连不上%s：%s", s.title, cause)

@@ -25,12 +25,24 @@ import (
 // The worked example of https://help.aliyun.com/document_detail/2593177.html. No request is sent.
 func TestACS3WorkedExample(t *testing.T) {
 	t.Parallel()
-	r := &http.Request{Method: http.MethodPost, URL: &url.URL{Host: "ecs.cn-shanghai.aliyuncs.com"}, Header: http.Header{}}
+	r := &http.Request{
+		Method: http.MethodPost,
+		URL:    &url.URL{Host: "ecs.cn-shanghai.aliyuncs.com"},
+		Header: http.Header{},
+	}
 	query := url.Values{"RegionId": {"cn-shanghai"}, "ImageId": {"win2019_1809_x64_dtc_zh-cn_40G_alibase_20230811.vhd"}}
 	at := time.Date(2023, time.October, 26, 18, 22, 32, 0, time.FixedZone("", 8*60*60))
-	signACS3(r, query, acsCall{"RunInstances", "2014-05-26", "3156853299f313e23d1673dc12e1703d", at}, "YourAccessKeyId", "YourAccessKeySecret")
-	require.Equal(t, "ACS3-HMAC-SHA256 Credential=YourAccessKeyId,SignedHeaders=host;x-acs-action;x-acs-content-sha256;x-acs-date;x-acs-signature-nonce;x-acs-version,"+
-		"Signature=06563a9e1b43f5dfe96b81484da74bceab24a1d853912eee15083a6f0f3283c0", r.Header.Get("Authorization"))
+	signACS3(r, query, acsCall{
+		"RunInstances",
+		"2014-05-26",
+		"3156853299f313e23d1673dc12e1703d",
+		at,
+	}, "YourAccessKeyId", "YourAccessKeySecret")
+	require.Equal(t,
+		"ACS3-HMAC-SHA256 Credential=YourAccessKeyId,SignedHeaders=host;x-acs-action;x-acs-content-sha256;x-acs-date;x-acs-signature-nonce;x-acs-version,"+
+			"Signature=06563a9e1b43f5dfe96b81484da74bceab24a1d853912eee15083a6f0f3283c0",
+		r.Header.Get("Authorization"),
+	)
 }
 
 // The worked example of the HTTP interface of 移动云MAS.
@@ -94,18 +106,33 @@ func readAliyun(t *testing.T, r *http.Request) (mobile, text string, signed bool
 	q := r.URL.Query()
 	again := &http.Request{Method: r.Method, URL: &url.URL{Host: r.Host, Path: r.URL.Path}, Header: http.Header{}}
 	signACS3(again, q, acsCall{"SendSms", "2017-05-25", r.Header.Get("x-acs-signature-nonce"), at}, "id", smsSecret)
-	return q.Get("PhoneNumbers"), q.Get("SignName") + " " + q.Get("TemplateCode") + " " + q.Get("TemplateParam"), again.Header.Get("Authorization") == r.Header.Get("Authorization")
+	return q.Get("PhoneNumbers"), q.Get("SignName") + " " + q.Get("TemplateCode") + " " + q.Get("TemplateParam"),
+		again.Header.Get("Authorization") == r.Header.Get("Authorization")
 }
 
 func readMAS(t *testing.T, r *http.Request) (mobile, text string, signed bool) {
 	var m map[string]string
 	assert.NoError(t, json.NewDecoder(base64.NewDecoder(base64.StdEncoding, r.Body)).Decode(&m))
-	return m["mobiles"], m["content"], m["mac"] == masMAC(CloudSMSConfig{Company: m["ecName"], Account: m["apId"], Secret: smsSecret, Sign: m["sign"]}, m["mobiles"], m["content"])
+	return m["mobiles"], m["content"], m["mac"] == masMAC(CloudSMSConfig{
+		Company: m["ecName"],
+		Account: m["apId"],
+		Secret:  smsSecret,
+		Sign:    m["sign"],
+	}, m["mobiles"], m["content"])
 }
 
 func (s *smsServer) config(provider string) CloudSMSConfig {
-	return CloudSMSConfig{Provider: provider, URL: s.URL + map[string]string{"mas": "/sms/submit"}[provider], Account: "id", Secret: smsSecret, Sign: "星梧 区", Company: "星梧区",
-		Reminder: "SMS_1", Received: "SMS_2", Result: "SMS_3"}
+	return CloudSMSConfig{
+		Provider: provider,
+		URL:      s.URL + map[string]string{"mas": "/sms/submit"}[provider],
+		Account:  "id",
+		Secret:   smsSecret,
+		Sign:     "星梧 区",
+		Company:  "星梧区",
+		Reminder: "SMS_1",
+		Received: "SMS_2",
+		Result:   "SMS_3",
+	}
 }
 
 // sendThree sends one message of each text, and describes the outcomes.
@@ -117,8 +144,15 @@ func sendThree(t *testing.T, c CloudSMSConfig, hosts string) (outcomes []string,
 	require.NoError(t, err)
 	var parcels []notify.Parcel
 	for i, kind := range []notify.Kind{notify.Red, notify.Received, notify.Progress} {
-		parcels = append(parcels, notify.Parcel{ID: "d", Kind: kind, Case: "XW-1", Result: "已办结", Link: "https://gongzhi.example/", Letter: notify.Letter{Subject: "标题", Text: "标题"},
-			Choice: notify.Choice{Phone: fmt.Sprint("+861380000000", i)}})
+		parcels = append(parcels, notify.Parcel{
+			ID:     "d",
+			Kind:   kind,
+			Case:   "XW-1",
+			Result: "已办结",
+			Link:   "https://gongzhi.example/",
+			Letter: notify.Letter{Subject: "标题", Text: "标题"},
+			Choice: notify.Choice{Phone: fmt.Sprint("+861380000000", i)},
+		})
 	}
 	for _, err := range s.Send(t.Context(), parcels) {
 		require.NotRegexp(t, smsSecret+"|1380000000", fmt.Sprint(err))
@@ -141,9 +175,16 @@ const loopback = "127.0.0.0/8"
 func TestCloudSMSHasNoTitleOrLink(t *testing.T) {
 	t.Parallel()
 	for provider, want := range map[string][]string{
-		"aliyun": {`13800000000 星梧 区 SMS_1 {"kind":"红牌提醒","number":"XW-1"}`, `13800000001 星梧 区 SMS_2 {"number":"XW-1"}`, `13800000002 星梧 区 SMS_3 {"number":"XW-1","result":"已办结"}`},
-		"mas": {"13800000000 您有一条工作提醒：红牌提醒，办件编号XW-1，请登录查看。", "13800000001 您的事项已登记，编号XW-1。有了结果会再发短信。",
-			"13800000002 您的事项（编号XW-1）已办结。详情请凭查询码查看，或凭编号向办理单位询问。"},
+		"aliyun": {
+			`13800000000 星梧 区 SMS_1 {"kind":"红牌提醒","number":"XW-1"}`,
+			`13800000001 星梧 区 SMS_2 {"number":"XW-1"}`,
+			`13800000002 星梧 区 SMS_3 {"number":"XW-1","result":"已办结"}`,
+		},
+		"mas": {
+			"13800000000 您有一条工作提醒：红牌提醒，办件编号XW-1，请登录查看。",
+			"13800000001 您的事项已登记，编号XW-1。有了结果会再发短信。",
+			"13800000002 您的事项（编号XW-1）已办结。详情请凭查询码查看，或凭编号向办理单位询问。",
+		},
 	} {
 		server := newSMSServer(t, nil)
 		c := server.config(provider)
@@ -167,15 +208,39 @@ func TestCloudSMSRepeatsOnlyWhatWasNotAccepted(t *testing.T) {
 		outcomes string
 		requests int
 	}{
-		"手机号无效":           {answer: code(200, "isv.MOBILE_NUMBER_ILLEGAL"), outcomes: "[person sent sent]", requests: 3},
-		"频率限制":            {answer: code(200, "isv.BUSINESS_LIMIT_CONTROL"), outcomes: "[person sent sent]", requests: 3},
-		"模板不对":            {answer: code(200, "isv.SMS_TEMPLATE_ILLEGAL"), outcomes: "[channel sent sent]", requests: 3},
-		"isv.NEW":         {answer: code(200, "isv.NEW"), outcomes: "[channel sent sent]", requests: 3},
-		"额度已用完":           {answer: code(200, "isv.DAY_LIMIT_CONTROL"), outcomes: "[channel channel channel]", requests: 1},
-		"请求太快":            {answer: code(400, "Throttling.User"), outcomes: "[retry later later]", requests: 1},
-		"GONGZHI_SMS_URL": {answer: http.RedirectHandler("/elsewhere", http.StatusFound).ServeHTTP, outcomes: "[channel channel channel]", requests: 1},
-		"读不懂，不知道":         {answer: says(504, "<html>"), outcomes: "[channel later later]", requests: 1},
-		"没有回答，不知道":        {answer: func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }, outcomes: "[channel later later]", requests: 1},
+		"手机号无效": {
+			answer:   code(200, "isv.MOBILE_NUMBER_ILLEGAL"),
+			outcomes: "[person sent sent]",
+			requests: 3,
+		},
+		"频率限制": {
+			answer:   code(200, "isv.BUSINESS_LIMIT_CONTROL"),
+			outcomes: "[person sent sent]",
+			requests: 3,
+		},
+		"模板不对": {
+			answer:   code(200, "isv.SMS_TEMPLATE_ILLEGAL"),
+			outcomes: "[channel sent sent]",
+			requests: 3,
+		},
+		"isv.NEW": {answer: code(200, "isv.NEW"), outcomes: "[channel sent sent]", requests: 3},
+		"额度已用完": {
+			answer:   code(200, "isv.DAY_LIMIT_CONTROL"),
+			outcomes: "[channel channel channel]",
+			requests: 1,
+		},
+		"请求太快": {answer: code(400, "Throttling.User"), outcomes: "[retry later later]", requests: 1},
+		"GONGZHI_SMS_URL": {
+			answer:   http.RedirectHandler("/elsewhere", http.StatusFound).ServeHTTP,
+			outcomes: "[channel channel channel]",
+			requests: 1,
+		},
+		"读不懂，不知道": {answer: says(504, "<html>"), outcomes: "[channel later later]", requests: 1},
+		"没有回答，不知道": {
+			answer:   func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() },
+			outcomes: "[channel later later]",
+			requests: 1,
+		},
 	} {
 		server := newSMSServer(t, map[string]http.HandlerFunc{"13800000000": c.answer})
 		config := server.config("aliyun")
@@ -200,10 +265,24 @@ func TestCloudSMSRepeatsOnlyWhatWasNotAccepted(t *testing.T) {
 func TestCloudSMSNamesWhatIsMissing(t *testing.T) {
 	t.Parallel()
 	for want, c := range map[string]CloudSMSConfig{
-		"aliyun 或 mas":                        {Provider: "tencent"},
-		"GONGZHI_SMS_TEMPLATE_RESULT":         {Provider: "aliyun", Account: "a", Secret: "s", Sign: "s", Reminder: "1", Received: "2"},
+		"aliyun 或 mas": {Provider: "tencent"},
+		"GONGZHI_SMS_TEMPLATE_RESULT": {
+			Provider: "aliyun",
+			Account:  "a",
+			Secret:   "s",
+			Sign:     "s",
+			Reminder: "1",
+			Received: "2",
+		},
 		"GONGZHI_SMS_URL、GONGZHI_SMS_COMPANY": {Provider: "mas", Account: "a", Secret: "s", Sign: "s"},
-		"/sms/submit":                         {Provider: "mas", Account: "a", Secret: "s", Sign: "s", Company: "c", URL: "https://mas.example"},
+		"/sms/submit": {
+			Provider: "mas",
+			Account:  "a",
+			Secret:   "s",
+			Sign:     "s",
+			Company:  "c",
+			URL:      "https://mas.example",
+		},
 	} {
 		_, err := NewCloudSMS(c, Allowed{}, time.Now)
 		require.ErrorContains(t, err, want)
@@ -235,7 +314,10 @@ func TestAPinnedCertificateAloneIsTrusted(t *testing.T) {
 func TestACarriersRefusalIsFound(t *testing.T) {
 	t.Parallel()
 	provider := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		assert.Equal(t, []string{"QuerySendDetails", "13800000000"}, []string{r.Header.Get("x-acs-action"), r.FormValue("PhoneNumber")})
+		assert.Equal(t, []string{"QuerySendDetails", "13800000000"}, []string{
+			r.Header.Get("x-acs-action"),
+			r.FormValue("PhoneNumber"),
+		})
 		_, _ = io.WriteString(w, `{"Code":"OK","SmsSendDetailDTOs":{"SmsSendDetailDTO":[
 			{"OutId":"lost","SendStatus":2,"ErrCode":"PORT_NOT_REGISTERED"},{"OutId":"arrived","SendStatus":3,"ErrCode":"DELIVERED"}]}}`)
 	}))
@@ -251,6 +333,7 @@ func TestACarriersRefusalIsFound(t *testing.T) {
 func TestARobotsRefusalOfTheContentIsFinal(t *testing.T) {
 	t.Parallel()
 	for code := 430101; code <= 430104; code++ {
-		require.ErrorAs(t, checkRobotResponse(notify.DingTalk, fmt.Appendf(nil, `{"errcode":%d}`, code)), new(*retry.PermanentError))
+		require.ErrorAs(t, checkRobotResponse(notify.DingTalk, fmt.Appendf(nil, `{"errcode":%d}`, code)),
+			new(*retry.PermanentError))
 	}
 }

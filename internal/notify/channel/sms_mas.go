@@ -23,7 +23,8 @@ var masRefusals = map[string]refusal{
 	"InvalidMessage":  {thisText, "对方读不懂请求，请核对 GONGZHI_SMS_URL 是不是普通短信的接口"},
 }
 
-// masMAC returns the mac field of a 移动云MAS request with an empty addSerial: the MD5, as prescribed, of account data and message.
+// masMAC returns the mac field of a 移动云MAS request with an empty addSerial: the MD5, as prescribed, of account
+// data and message.
 func masMAC(c CloudSMSConfig, mobile, content string) string {
 	d := md5.Sum([]byte(c.Company + c.Account + c.Secret + mobile + content + c.Sign))
 	return hex.EncodeToString(d[:])
@@ -33,12 +34,19 @@ func masMAC(c CloudSMSConfig, mobile, content string) string {
 func (m mas) newRequest(ctx context.Context, mobile string, p notify.Parcel) (*http.Request, error) {
 	content := p.Brief().Text()
 	body, err := json.Marshal(map[string]string{
-		"ecName": m.Company, "apId": m.Account, "mobiles": mobile, "content": content, "sign": m.Sign, "addSerial": "", "mac": masMAC(m.CloudSMSConfig, mobile, content),
+		"ecName":    m.Company,
+		"apId":      m.Account,
+		"mobiles":   mobile,
+		"content":   content,
+		"sign":      m.Sign,
+		"addSerial": "",
+		"mac":       masMAC(m.CloudSMSConfig, mobile, content),
 	})
 	if err != nil {
 		return nil, err
 	}
-	r, err := http.NewRequestWithContext(ctx, http.MethodPost, m.URL, strings.NewReader(base64.StdEncoding.EncodeToString(body)))
+	r, err := http.NewRequestWithContext(ctx, http.MethodPost, m.URL,
+		strings.NewReader(base64.StdEncoding.EncodeToString(body)))
 	if err == nil {
 		r.Header.Set("Content-Type", "application/json; charset=utf-8")
 	}

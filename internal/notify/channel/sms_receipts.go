@@ -14,7 +14,8 @@ import (
 	"gongzhi/internal/record"
 )
 
-// A carrier can drop a message that the provider has accepted, for example while the sender's signature is not yet filed with it.
+// A carrier can drop a message that the provider has accepted, for example while the sender's signature is not
+// yet filed with it.
 
 const (
 	receiptsWithin   = 8 * time.Second
@@ -34,8 +35,9 @@ type aliyunReceipt struct {
 	ErrCode, OutID string
 }
 
-// AwaitFailure waits a few seconds for the carrier's reports on the n messages that were just sent to phone under one parcel id, and
-// returns the code of one that has failed. It returns "" if all have arrived or nothing is known: only 阿里云 can be asked.
+// AwaitFailure waits a few seconds for the carrier's reports on the n messages that were just sent to phone under one
+// parcel id, and returns the code of one that has failed. It returns "" if all have arrived or nothing is known: only
+// 阿里云 can be asked.
 func (s *CloudSMS) AwaitFailure(ctx context.Context, phone, id string, n int) string {
 	provider, canAsk := s.provider.(aliyun)
 	mobiles := record.Mobiles(phone)
@@ -64,8 +66,11 @@ func (s *CloudSMS) AwaitFailure(ctx context.Context, phone, id string, n int) st
 	return ""
 }
 
-// queryReceipts returns today's messages to a mobile number. answered is false after any failure, such as a key that may only send.
-func (a aliyun) queryReceipts(ctx context.Context, client *http.Client, mobile string) (_ []aliyunReceipt, answered bool) {
+// queryReceipts returns today's messages to a mobile number. answered is false after any failure, such as a key
+// that may only send.
+func (a aliyun) queryReceipts(
+	ctx context.Context, client *http.Client, mobile string,
+) (_ []aliyunReceipt, answered bool) {
 	r, err := http.NewRequestWithContext(ctx, http.MethodPost, a.URL, nil)
 	if err != nil {
 		return nil, false
@@ -73,7 +78,12 @@ func (a aliyun) queryReceipts(ctx context.Context, client *http.Client, mobile s
 	today := a.now().In(calendar.Zone).Format("20060102")
 	query := url.Values{"PhoneNumber": {mobile}, "SendDate": {today}, "PageSize": {"50"}, "CurrentPage": {"1"}}
 	r.Header.Set("Accept", "application/json")
-	signACS3(r, query, acsCall{action: "QuerySendDetails", version: "2017-05-25", nonce: rand.Text(), at: a.now()}, a.Account, a.Secret)
+	signACS3(r, query, acsCall{
+		action:  "QuerySendDetails",
+		version: "2017-05-25",
+		nonce:   rand.Text(),
+		at:      a.now(),
+	}, a.Account, a.Secret)
 	answer, err := client.Do(r)
 	if err != nil {
 		return nil, false

@@ -12,8 +12,8 @@ import (
 	"gongzhi/internal/notify"
 )
 
-// SpoolSMS writes each batch of text messages to a file of its own in a folder, for a gateway that runs under another account. The group
-// may read a file, which gets its name only when it is complete.
+// SpoolSMS writes each batch of text messages to a file of its own in a folder, for a gateway that runs under another
+// account. The group may read a file, which gets its name only when it is complete.
 type SpoolSMS struct {
 	dir string
 	now func() time.Time
@@ -22,7 +22,8 @@ type SpoolSMS struct {
 // NewSpoolSMS makes a channel that writes into an existing folder.
 func NewSpoolSMS(dir string, now func() time.Time) *SpoolSMS { return &SpoolSMS{dir, now} }
 
-// Station implements notify.Sender: all parcels have the same destination key and form one group, as there is one folder.
+// Station implements notify.Sender: all parcels have the same destination key and form one group, as
+// there is one folder.
 func (*SpoolSMS) Station(notify.Parcel) string { return "folder" }
 
 // Send writes the parcels to one new file and syncs it. It returns the same error, or nil, for all parcels.

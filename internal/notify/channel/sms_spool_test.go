@@ -16,7 +16,8 @@ func TestSpoolHasFinishedFilesThatTheGroupReads(t *testing.T) {
 	t.Parallel()
 	dir, batch := t.TempDir(), []notify.Parcel{parcel("", ""), parcel("", "")}
 	for range 2 {
-		require.Equal(t, []error{nil, nil}, NewSpoolSMS(dir, func() time.Time { return stamp }).Send(t.Context(), batch))
+		require.Equal(t, []error{nil, nil},
+			NewSpoolSMS(dir, func() time.Time { return stamp }).Send(t.Context(), batch))
 	}
 	files, err := os.ReadDir(dir)
 	require.NoError(t, err)

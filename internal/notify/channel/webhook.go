@@ -45,7 +45,8 @@ type Webhook struct {
 	wait    func(context.Context, time.Duration)
 }
 
-// NewWebhook returns a channel that posts only to URLs that a allows. now must be real time, because chat robots check a signature's age.
+// NewWebhook returns a channel that posts only to URLs that a allows. now must be real time, because chat robots check
+// a signature's age.
 func NewWebhook(a Allowed, now func() time.Time) *Webhook {
 	return &Webhook{allowed: a, client: a.Client(), now: now, wait: wait}
 }
@@ -61,8 +62,9 @@ func wait(ctx context.Context, d time.Duration) {
 // Station implements notify.Sender. It returns the URL of the parcel's robot, so that parcels are grouped by robot.
 func (w *Webhook) Station(p notify.Parcel) string { return p.Choice.URL }
 
-// Send posts each parcel to its chat robot, and returns an error or nil for each. After a transient failure it postpones the rest. For the
-// robot's rate limit it sleeps after each message, even the last, because the next batch may follow at once in any worker.
+// Send posts each parcel to its chat robot, and returns an error or nil for each. After a transient failure it
+// postpones the rest. For the robot's rate limit it sleeps after each message, even the last, because the next batch
+// may follow at once in any worker.
 func (w *Webhook) Send(ctx context.Context, parcels []notify.Parcel) []error {
 	errs := make([]error, len(parcels))
 	var down error
@@ -80,7 +82,8 @@ func (w *Webhook) Send(ctx context.Context, parcels []notify.Parcel) []error {
 	return errs
 }
 
-// post sends one parcel to its robot. It returns a retry.PermanentError if the URL is not allowed or a retry cannot help.
+// post sends one parcel to its robot. It returns a retry.PermanentError if the URL is not allowed or a
+// retry cannot help.
 func (w *Webhook) post(ctx context.Context, p notify.Parcel) error {
 	if p.Choice.Lost {
 		return &retry.PermanentError{Reason: "机器人的地址和密钥已不能读取，请本人在「通知设置」里重新填写"}
@@ -126,9 +129,15 @@ func (w *Webhook) newRequest(ctx context.Context, u *url.URL, p notify.Parcel) (
 	var payload any
 	switch p.Choice.Form {
 	case notify.WeCom:
-		payload = map[string]any{"msgtype": "markdown", "markdown": map[string]any{"content": p.Markdown(p.DirectLink())}}
+		payload = map[string]any{
+			"msgtype":  "markdown",
+			"markdown": map[string]any{"content": p.Markdown(p.DirectLink())},
+		}
 	case notify.DingTalk:
-		payload = map[string]any{"msgtype": "markdown", "markdown": map[string]any{"title": p.Subject, "text": p.Markdown(p.DirectLink())}}
+		payload = map[string]any{
+			"msgtype":  "markdown",
+			"markdown": map[string]any{"title": p.Subject, "text": p.Markdown(p.DirectLink())},
+		}
 		if secret != "" {
 			stamp := strconv.FormatInt(now.UnixMilli(), 10)
 			q := target.Query()
@@ -141,12 +150,20 @@ func (w *Webhook) newRequest(ctx context.Context, u *url.URL, p notify.Parcel) (
 		if secret != "" {
 			stamp := strconv.FormatInt(now.Unix(), 10)
 			body["timestamp"] = stamp
-			body["sign"] = base64.StdEncoding.EncodeToString(hmacSHA256(stamp+"\n"+secret, "")) // its key is what the others sign
+			// its key is what the others sign
+			body["sign"] = base64.StdEncoding.EncodeToString(hmacSHA256(stamp+"\n"+secret, ""))
 		}
 		payload = body
 	default:
 		body := plainBody{
-			ID: p.ID, Kind: webhookKind(p.Kind), Case: p.Case, Subject: p.Subject, Text: p.Text, Link: p.Link, User: p.Person.User, At: p.At.Format(time.RFC3339),
+			ID:      p.ID,
+			Kind:    webhookKind(p.Kind),
+			Case:    p.Case,
+			Subject: p.Subject,
+			Text:    p.Text,
+			Link:    p.Link,
+			User:    p.Person.User,
+			At:      p.At.Format(time.RFC3339),
 		}
 		if p.ForHolder() {
 			body.TaskLink = p.DirectLink()
@@ -200,7 +217,8 @@ func hmacSHA256(key, text string) []byte {
 	return h.Sum(nil)
 }
 
-// explainRequestError replaces err, whose URL may hold a secret, with a Chinese reason. An internal address gives a retry.PermanentError.
+// explainRequestError replaces err, whose URL may hold a secret, with a Chinese reason. An internal address gives a
+// retry.PermanentError.
 func explainRequestError(err error) error {
 	var timeout interface{ Timeout() bool }
 	switch {

@@ -66,8 +66,13 @@ func open(t *testing.T, address string) *Webhook {
 
 func parcel(address string, form notify.Form) notify.Parcel {
 	return notify.Parcel{
-		ID: "d1", Kind: notify.Urged, Case: "XW-ZR-2026-014", At: stamp, Link: "https://gongzhi.example/cases/XW-ZR-2026-014",
-		Person: notify.Person{User: "li"}, Letter: notify.Letter{Subject: `催办：<at user_id="all">所有人</at><b>`, Text: "示例-[李四](https://evil.example)，请办理。"},
+		ID:     "d1",
+		Kind:   notify.Urged,
+		Case:   "XW-ZR-2026-014",
+		At:     stamp,
+		Link:   "https://gongzhi.example/cases/XW-ZR-2026-014",
+		Person: notify.Person{User: "li"},
+		Letter: notify.Letter{Subject: `催办：<at user_id="all">所有人</at><b>`, Text: "示例-[李四](https://evil.example)，请办理。"},
 		Choice: notify.Choice{URL: address + "/send?key=K", Form: form, Secret: "密钥"},
 	}
 }
@@ -84,34 +89,47 @@ func TestWebhookForms(t *testing.T) {
 		answer string
 		check  func(t *testing.T, a asked, body map[string]any)
 	}{
-		notify.Plain: {"anything", func(t *testing.T, a asked, body map[string]any) {
-			require.Equal(t, "d1", body["id"])
-			require.Equal(t, "示例-[李四](https://evil.example)，请办理。", body["text"])
-			require.Equal(t, "1788771600", a.header.Get(headerTimestamp))
-			require.Equal(t, "sha256="+hex.EncodeToString(mac("密钥", "1788771600."+a.body)), a.header.Get(headerSignature))
-		}},
-		notify.WeCom: {`{"errcode":0,"errmsg":"ok"}`, func(t *testing.T, a asked, body map[string]any) {
-			require.Equal(t, "markdown", body["msgtype"])
-			text := body["markdown"].(map[string]any)["content"].(string)
-			require.NotContains(t, text, "](https://evil")
-			require.NotContains(t, text, "<b>")
-			require.Contains(t, text, "[打开办件](https://gongzhi.example/cases/XW-ZR-2026-014)")
-			require.Empty(t, a.header.Get(headerSignature))
-		}},
-		notify.DingTalk: {`{"errcode":0}`, func(t *testing.T, a asked, body map[string]any) {
-			require.Equal(t, "markdown", body["msgtype"])
-			require.Equal(t, "1788771600000", a.query.Get("timestamp"))
-			require.Equal(t, base64.StdEncoding.EncodeToString(mac("密钥", "1788771600000\n密钥")), a.query.Get("sign"))
-		}},
-		notify.Feishu: {`{"code":0,"msg":"success"}`, func(t *testing.T, _ asked, body map[string]any) {
-			require.Equal(t, "text", body["msg_type"])
-			text := body["content"].(map[string]any)["text"].(string)
-			require.NotContains(t, text, "<", "a tag would call people")
-			require.Contains(t, text, "催办：＜at user＿id=\"all\"＞所有人＜/at＞")
-			require.Contains(t, text, "\nhttps://gongzhi.example/cases/XW-ZR-2026-014\n", "the link stays one")
-			require.Equal(t, "1788771600", body["timestamp"])
-			require.Equal(t, base64.StdEncoding.EncodeToString(mac("1788771600\n密钥", "")), body["sign"])
-		}},
+		notify.Plain: {
+			"anything",
+			func(t *testing.T, a asked, body map[string]any) {
+				require.Equal(t, "d1", body["id"])
+				require.Equal(t, "示例-[李四](https://evil.example)，请办理。", body["text"])
+				require.Equal(t, "1788771600", a.header.Get(headerTimestamp))
+				require.Equal(t, "sha256="+hex.EncodeToString(mac("密钥", "1788771600."+a.body)),
+					a.header.Get(headerSignature))
+			},
+		},
+		notify.WeCom: {
+			`{"errcode":0,"errmsg":"ok"}`,
+			func(t *testing.T, a asked, body map[string]any) {
+				require.Equal(t, "markdown", body["msgtype"])
+				text := body["markdown"].(map[string]any)["content"].(string)
+				require.NotContains(t, text, "](https://evil")
+				require.NotContains(t, text, "<b>")
+				require.Contains(t, text, "[打开办件](https://gongzhi.example/cases/XW-ZR-2026-014)")
+				require.Empty(t, a.header.Get(headerSignature))
+			},
+		},
+		notify.DingTalk: {
+			`{"errcode":0}`,
+			func(t *testing.T, a asked, body map[string]any) {
+				require.Equal(t, "markdown", body["msgtype"])
+				require.Equal(t, "1788771600000", a.query.Get("timestamp"))
+				require.Equal(t, base64.StdEncoding.EncodeToString(mac("密钥", "1788771600000\n密钥")), a.query.Get("sign"))
+			},
+		},
+		notify.Feishu: {
+			`{"code":0,"msg":"success"}`,
+			func(t *testing.T, _ asked, body map[string]any) {
+				require.Equal(t, "text", body["msg_type"])
+				text := body["content"].(map[string]any)["text"].(string)
+				require.NotContains(t, text, "<", "a tag would call people")
+				require.Contains(t, text, "催办：＜at user＿id=\"all\"＞所有人＜/at＞")
+				require.Contains(t, text, "\nhttps://gongzhi.example/cases/XW-ZR-2026-014\n", "the link stays one")
+				require.Equal(t, "1788771600", body["timestamp"])
+				require.Equal(t, base64.StdEncoding.EncodeToString(mac("1788771600\n密钥", "")), body["sign"])
+			},
+		},
 	} {
 		t.Run(string(form), func(t *testing.T) {
 			t.Parallel()
@@ -148,7 +166,8 @@ func TestWebhookLinksToTheTaskBesideTheCase(t *testing.T) {
 	require.Contains(t, body, `"task_link":"https://gongzhi.example/cases/XW-ZR-2026-014?act=XW-ZR-2026-014.3"`)
 }
 
-// TestWebhookAnswers: what a robot answers decides whether it is asked again. No reason shows the address, whose query is a secret.
+// TestWebhookAnswers: what a robot answers decides whether it is asked again. No reason shows the address, whose
+// query is a secret.
 func TestWebhookAnswers(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
@@ -158,19 +177,69 @@ func TestWebhookAnswers(t *testing.T) {
 		permanent bool
 		want      string
 	}{
-		"500":                 {status: 500, form: notify.Plain, want: "机器人回答 500"},
-		"429":                 {status: 429, form: notify.Plain, want: "机器人回答 429"},
-		"404":                 {status: 404, form: notify.Plain, permanent: true, want: "机器人回答 404"},
-		"a redirect":          {status: 302, form: notify.Plain, permanent: true, want: "转到别处"},
-		"too many, 企业微信":      {status: 200, answer: `{"errcode":45009,"errmsg":"api freq out of limit, hint: [1653], from ip: 1.2.3.4"}`, form: notify.WeCom, want: "（代码 45009，原话「api freq out of limit」）"},
-		"too many, 钉钉":        {status: 200, answer: `{"errcode":410100,"errmsg":"发送速度太快而限流"}`, form: notify.DingTalk, want: "（代码 410100，原话「发送速度太快而限流」）"},
-		"too many, 飞书":        {status: 200, answer: `{"code":11232,"msg":"frequency limited psm"}`, form: notify.Feishu, want: "代码 11232"},
-		"keyword, 钉钉":         {status: 200, answer: `{"errcode":310000,"errmsg":"keywords not in content"}`, form: notify.DingTalk, permanent: true, want: "关键词、加签或 IP 设置不符（代码 310000，原话「keywords not in content」）"},
-		"unknown token, 钉钉":   {status: 200, answer: `{"errcode":300005,"errmsg":"token is not exist"}`, form: notify.DingTalk, permanent: true, want: "地址无效"},
-		"wrong address, 企业微信": {status: 200, answer: `{"errcode":93000,"errmsg":"invalid webhook url"}`, form: notify.WeCom, permanent: true, want: "地址无效"},
-		"signature, 飞书":       {status: 200, answer: `{"code":19021,"msg":"sign match fail"}`, form: notify.Feishu, permanent: true, want: "关键词、加签或 IP 设置不符（代码 19021，原话「sign match fail」）"},
-		"keyword, 飞书":         {status: 400, answer: `{"code":19024,"msg":"Key Words Not Found"}`, form: notify.Feishu, permanent: true, want: "关键词、加签或 IP 设置不符"},
-		"words on many lines": {status: 200, answer: "{\"code\":7,\"msg\":\"a\\nb\\u0000" + strings.Repeat("长", 500) + "\"}", form: notify.Feishu, want: "原话「a b 长"},
+		"500":        {status: 500, form: notify.Plain, want: "机器人回答 500"},
+		"429":        {status: 429, form: notify.Plain, want: "机器人回答 429"},
+		"404":        {status: 404, form: notify.Plain, permanent: true, want: "机器人回答 404"},
+		"a redirect": {status: 302, form: notify.Plain, permanent: true, want: "转到别处"},
+		"too many, 企业微信": {
+			status: 200,
+			answer: `{"errcode":45009,"errmsg":"api freq out of limit, hint: [1653], from ip: 1.2.3.4"}`,
+			form:   notify.WeCom,
+			want:   "（代码 45009，原话「api freq out of limit」）",
+		},
+		"too many, 钉钉": {
+			status: 200,
+			answer: `{"errcode":410100,"errmsg":"发送速度太快而限流"}`,
+			form:   notify.DingTalk,
+			want:   "（代码 410100，原话「发送速度太快而限流」）",
+		},
+		"too many, 飞书": {
+			status: 200,
+			answer: `{"code":11232,"msg":"frequency limited psm"}`,
+			form:   notify.Feishu,
+			want:   "代码 11232",
+		},
+		"keyword, 钉钉": {
+			status:    200,
+			answer:    `{"errcode":310000,"errmsg":"keywords not in content"}`,
+			form:      notify.DingTalk,
+			permanent: true,
+			want:      "关键词、加签或 IP 设置不符（代码 310000，原话「keywords not in content」）",
+		},
+		"unknown token, 钉钉": {
+			status:    200,
+			answer:    `{"errcode":300005,"errmsg":"token is not exist"}`,
+			form:      notify.DingTalk,
+			permanent: true,
+			want:      "地址无效",
+		},
+		"wrong address, 企业微信": {
+			status:    200,
+			answer:    `{"errcode":93000,"errmsg":"invalid webhook url"}`,
+			form:      notify.WeCom,
+			permanent: true,
+			want:      "地址无效",
+		},
+		"signature, 飞书": {
+			status:    200,
+			answer:    `{"code":19021,"msg":"sign match fail"}`,
+			form:      notify.Feishu,
+			permanent: true,
+			want:      "关键词、加签或 IP 设置不符（代码 19021，原话「sign match fail」）",
+		},
+		"keyword, 飞书": {
+			status:    400,
+			answer:    `{"code":19024,"msg":"Key Words Not Found"}`,
+			form:      notify.Feishu,
+			permanent: true,
+			want:      "关键词、加签或 IP 设置不符",
+		},
+		"words on many lines": {
+			status: 200,
+			answer: "{\"code\":7,\"msg\":\"a\\nb\\u0000" + strings.Repeat("长", 500) + "\"}",
+			form:   notify.Feishu,
+			want:   "原话「a b 长",
+		},
 		"no JSON":             {status: 200, answer: `<html>`, form: notify.DingTalk, want: "读不懂"},
 		"JSON without a code": {status: 200, answer: `{}`, form: notify.DingTalk, want: "读不懂"},
 	} {
@@ -188,7 +257,11 @@ func TestWebhookAnswers(t *testing.T) {
 func TestWebhookDown(t *testing.T) {
 	t.Parallel()
 	address, got := robot(t, 500, "")
-	errs := open(t, address).Send(t.Context(), []notify.Parcel{parcel(address, notify.Plain), parcel(address, notify.Plain), parcel(address, notify.Plain)})
+	errs := open(t, address).Send(t.Context(), []notify.Parcel{
+		parcel(address, notify.Plain),
+		parcel(address, notify.Plain),
+		parcel(address, notify.Plain),
+	})
 	require.Len(t, got(), 1)
 	var postponed *retry.Postponed
 	require.False(t, errors.As(errs[0], &postponed))
@@ -214,12 +287,15 @@ func TestWebhookHangs(t *testing.T) {
 func TestWebhookLongAnswer(t *testing.T) {
 	t.Parallel()
 	address, _ := robot(t, 200, strings.Repeat(" ", maxAnswer)+`{"errcode":0}`)
-	require.ErrorContains(t, open(t, address).Send(t.Context(), []notify.Parcel{parcel(address, notify.WeCom)})[0], "读不懂")
+	require.ErrorContains(t,
+		open(t, address).Send(t.Context(), []notify.Parcel{parcel(address, notify.WeCom)})[0], "读不懂")
 	address, _ = robot(t, 200, strings.Repeat(" ", 100)+`{"errcode":0}`)
-	require.NoError(t, open(t, address).Send(t.Context(), []notify.Parcel{parcel(address, notify.WeCom)})[0], "the control")
+	require.NoError(t, open(t, address).Send(t.Context(), []notify.Parcel{parcel(address, notify.WeCom)})[0],
+		"the control")
 }
 
-// TestWebhookRedirect: a robot that sends us to an inner address is not followed, even where that address could be reached.
+// TestWebhookRedirect: a robot that sends us to an inner address is not followed, even where that address
+// could be reached.
 func TestWebhookRedirect(t *testing.T) {
 	t.Parallel()
 	inner, got := robot(t, 200, "secret")
@@ -230,7 +306,8 @@ func TestWebhookRedirect(t *testing.T) {
 	w := NewWebhook(a, time.Now)
 	require.ErrorContains(t, w.Send(t.Context(), []notify.Parcel{parcel(s.URL, notify.Plain)})[0], "转到别处")
 	require.Empty(t, got())
-	require.NoError(t, w.Send(t.Context(), []notify.Parcel{parcel(inner, notify.Plain)})[0], "the control: it can be reached by itself")
+	require.NoError(t, w.Send(t.Context(), []notify.Parcel{parcel(inner, notify.Plain)})[0],
+		"the control: it can be reached by itself")
 }
 
 // TestWebhookInner: a name that is allowed and leads into the inner network is refused when the connection is made.
@@ -246,7 +323,8 @@ func TestWebhookInner(t *testing.T) {
 		require.Contains(t, permanent.Reason, "内部网络")
 	}
 	require.Empty(t, got())
-	require.NoError(t, open(t, address).Send(t.Context(), []notify.Parcel{parcel(address, notify.Plain)})[0], "the control: where the network is allowed")
+	require.NoError(t, open(t, address).Send(t.Context(), []notify.Parcel{parcel(address, notify.Plain)})[0],
+		"the control: where the network is allowed")
 }
 
 // TestWebhookPrivateDNS: a public name whose server answers with an inner address, as in DNS rebinding.
@@ -268,7 +346,8 @@ func TestWebhookPrivateDNS(t *testing.T) {
 	require.NoError(t, err)
 	w = NewWebhook(allowed, time.Now)
 	w.client = allowed.newClient(nameserver(t))
-	require.NoError(t, w.Send(t.Context(), []notify.Parcel{parcel(host, notify.Plain)})[0], "the control: the name is looked up, and answers")
+	require.NoError(t, w.Send(t.Context(), []notify.Parcel{parcel(host, notify.Plain)})[0],
+		"the control: the name is looked up, and answers")
 	require.Len(t, got(), 1)
 }
 
@@ -301,9 +380,12 @@ func nameserver(t *testing.T) *net.Resolver {
 			}
 		}
 	}()
-	return &net.Resolver{PreferGo: true, Dial: func(ctx context.Context, _, _ string) (net.Conn, error) {
-		return new(net.Dialer).DialContext(ctx, "udp", conn.LocalAddr().String())
-	}}
+	return &net.Resolver{
+		PreferGo: true,
+		Dial: func(ctx context.Context, _, _ string) (net.Conn, error) {
+			return new(net.Dialer).DialContext(ctx, "udp", conn.LocalAddr().String())
+		},
+	}
 }
 
 func TestAllowed(t *testing.T) {
@@ -346,11 +428,31 @@ func TestReach(t *testing.T) {
 	a, err := ParseAllowed("robot.example.cn,10.1.2.0/24,169.254.0.0/16,100.64.0.0/10")
 	require.NoError(t, err)
 	for ip, want := range map[string]bool{
-		"8.8.8.8": true, "2400:3200::1": true, "10.1.2.3": true, "::ffff:10.1.2.3": true, "169.254.1.1": true,
-		"127.0.0.1": false, "::1": false, "10.1.3.1": false, "192.168.0.1": false, "172.16.0.1": false, "0.0.0.0": false, "::": false,
-		"169.254.169.254": false, "100.100.100.200": false, "::ffff:169.254.169.254": false, "fe80::1": false, "fc00::1": false,
-		"::ffff:127.0.0.1": false, "64:ff9b::7f00:1": false, "2002:7f00:1::": false, "224.0.0.1": false, "255.255.255.255": false,
-		"198.18.0.1": false, "fe80::1%eth0": false, "fd00:ec2::254": false,
+		"8.8.8.8":                true,
+		"2400:3200::1":           true,
+		"10.1.2.3":               true,
+		"::ffff:10.1.2.3":        true,
+		"169.254.1.1":            true,
+		"127.0.0.1":              false,
+		"::1":                    false,
+		"10.1.3.1":               false,
+		"192.168.0.1":            false,
+		"172.16.0.1":             false,
+		"0.0.0.0":                false,
+		"::":                     false,
+		"169.254.169.254":        false,
+		"100.100.100.200":        false,
+		"::ffff:169.254.169.254": false,
+		"fe80::1":                false,
+		"fc00::1":                false,
+		"::ffff:127.0.0.1":       false,
+		"64:ff9b::7f00:1":        false,
+		"2002:7f00:1::":          false,
+		"224.0.0.1":              false,
+		"255.255.255.255":        false,
+		"198.18.0.1":             false,
+		"fe80::1%eth0":           false,
+		"fd00:ec2::254":          false,
 	} {
 		require.Equal(t, want, a.canReach(netip.MustParseAddr(ip)), ip)
 	}
@@ -372,7 +474,9 @@ func TestSMS(t *testing.T) {
 	require.NoError(t, err)
 	lines := strings.Split(strings.TrimSpace(string(b)), "\n")
 	require.Len(t, lines, 4)
-	require.JSONEq(t, `{"id":"d1","at":"2026-09-07T09:00:00Z","phone":"13800000000","text":"示例-[李四](https://evil.example)，请办理。"}`, lines[0])
+	require.JSONEq(t,
+		`{"id":"d1","at":"2026-09-07T09:00:00Z","phone":"13800000000","text":"示例-[李四](https://evil.example)，请办理。"}`,
+		lines[0])
 	info, err := os.Stat(path)
 	require.NoError(t, err)
 	require.Equal(t, os.FileMode(0o600), info.Mode().Perm(), "phone numbers are nobody else's")

@@ -32,7 +32,8 @@ func IsReadOnly(err error) bool { return hasCode(err, postgresReadOnly, sqliteRe
 // IsDiskFailure reports whether the operating system has refused a database's access to its files.
 func IsDiskFailure(err error) bool { return hasCode(err, postgresIOError, sqliteIOError) }
 
-// IsUnwritable reports whether a write has failed for one of the reasons above, which do not depend on what was written.
+// IsUnwritable reports whether a write has failed for one of the reasons above, which do not depend on
+// what was written.
 func IsUnwritable(err error) bool { return IsDiskFull(err) || IsReadOnly(err) || IsDiskFailure(err) }
 
 func hasCode(err error, postgresCode string, sqliteCode int) bool {

@@ -1,5 +1,6 @@
-// Package envfile parses the syntax of systemd's EnvironmentFile (systemd.exec(5)), so that a command in a shell and the service read the
-// same values. The dotenv libraries do not: they expand $ and cut a value at #, both of which occur in passwords.
+// Package envfile parses the syntax of systemd's EnvironmentFile (systemd.exec(5)), so that a command in a shell and
+// the service read the same values. The dotenv libraries do not: they expand $ and cut a value at #, both of which
+// occur in passwords.
 package envfile
 
 import (
@@ -24,7 +25,8 @@ const (
 	newlines = "\r\n"
 )
 
-// Parse parses the text of an environment file. It never fails: the result has the values, and the line numbers of what is malformed.
+// Parse parses the text of an environment file. It never fails: the result has the values, and the line numbers of
+// what is malformed.
 func Parse(text string) File {
 	f := File{Values: map[string]string{}}
 	p := parser{rest: text, line: 1}
@@ -61,7 +63,8 @@ type parser struct {
 	line int
 }
 
-// readValue reads any quoted parts, then unquoted text up to the end of the line. closed is false if a quote is never closed.
+// readValue reads any quoted parts, then unquoted text up to the end of the line. closed is false if a
+// quote is never closed.
 func (p *parser) readValue() (value string, closed bool) {
 	var b strings.Builder
 	for p.skip(blanks); p.isAtAny(`'"`); p.skip(blanks) {

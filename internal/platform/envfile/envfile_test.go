@@ -27,7 +27,12 @@ func TestValues(t *testing.T) {
 
 func TestMistakesAreFoundByLine(t *testing.T) {
 	f := Parse("export A=1\nB='x\ny'\nC＝1\nD=\xb9\xb2\n# \xb9\xb2\nE=\"open\nF=1\n")
-	require.Equal(t, File{Values: map[string]string{"B": "x\ny", "E": "open\nF=1\n"}, Ignored: []int{1, 4}, Invalid: 5, Unclosed: 7}, f)
+	require.Equal(t, File{
+		Values:   map[string]string{"B": "x\ny", "E": "open\nF=1\n"},
+		Ignored:  []int{1, 4},
+		Invalid:  5,
+		Unclosed: 7,
+	}, f)
 }
 
 func FuzzParse(f *testing.F) {

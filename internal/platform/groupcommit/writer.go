@@ -67,7 +67,8 @@ func (w *Writer[T]) run() {
 	}
 }
 
-// takeBatch removes from the queue and returns up to w.Most items with distinct keys. If there is none, it clears w.running.
+// takeBatch removes from the queue and returns up to w.Most items with distinct keys. If there is none, it
+// clears w.running.
 func (w *Writer[T]) takeBatch() []entry[T] {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -89,7 +90,8 @@ func (w *Writer[T]) takeBatch() []entry[T] {
 	return batch
 }
 
-// writeOrSplit writes a batch and sends each caller the result. If the batch fails it retries each item alone, so only bad items fail.
+// writeOrSplit writes a batch and sends each caller the result. If the batch fails it retries each item alone, so
+// only bad items fail.
 func (w *Writer[T]) writeOrSplit(batch []entry[T]) {
 	err := w.writeBatch(batch)
 	if err != nil && len(batch) > 1 {
@@ -103,7 +105,8 @@ func (w *Writer[T]) writeOrSplit(batch []entry[T]) {
 	}
 }
 
-// writeBatch calls w.Write with the timeout w.Budget, ignoring the callers' cancellation. It returns a panic as an error.
+// writeBatch calls w.Write with the timeout w.Budget, ignoring the callers' cancellation. It returns a
+// panic as an error.
 func (w *Writer[T]) writeBatch(batch []entry[T]) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
@@ -114,7 +117,8 @@ func (w *Writer[T]) writeBatch(batch []entry[T]) (err error) {
 	for i, e := range batch {
 		items[i] = e.item
 	}
-	ctx, cancel := context.WithTimeoutCause(context.WithoutCancel(batch[0].caller), w.Budget, errors.New("the database took too long"))
+	ctx, cancel := context.WithTimeoutCause(context.WithoutCancel(batch[0].caller), w.Budget,
+		errors.New("the database took too long"))
 	defer cancel()
 	return w.Write(ctx, items)
 }

@@ -37,8 +37,8 @@ func (w *written) write(_ context.Context, items []string) error {
 	return nil
 }
 
-// together writes one item after the other while the first batch is held, then lets it go, and returns what was written at once and
-// how each item ended.
+// together writes one item after the other while the first batch is held, then lets it go, and returns what was written
+// at once and how each item ended.
 func together(t *testing.T, key func(string) string, items ...string) ([][]string, []error) {
 	t.Helper()
 	w := &written{}
@@ -105,10 +105,14 @@ func TestWriter_LeavingDoesNotWait(t *testing.T) {
 func TestWriter_KeepsToItsBudget(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		b := Writer[string]{Most: 3, Budget: time.Second, Write: func(ctx context.Context, _ []string) error {
-			<-ctx.Done()
-			return context.Cause(ctx)
-		}}
+		b := Writer[string]{
+			Most:   3,
+			Budget: time.Second,
+			Write: func(ctx context.Context, _ []string) error {
+				<-ctx.Done()
+				return context.Cause(ctx)
+			},
+		}
 		began := time.Now()
 		require.ErrorContains(t, b.Do(t.Context(), "a"), "took too long")
 		require.Equal(t, time.Second, time.Since(began))
@@ -124,11 +128,15 @@ func TestWriterFollowsItsCaller(t *testing.T) {
 	var seen any
 	var ended error
 	caller, cancel := context.WithCancel(context.WithValue(t.Context(), followed{}, "a trace"))
-	w := &Writer[int]{Most: 1, Budget: time.Second, Write: func(ctx context.Context, _ []int) error {
-		cancel()
-		seen, ended = ctx.Value(followed{}), ctx.Err()
-		return nil
-	}}
+	w := &Writer[int]{
+		Most:   1,
+		Budget: time.Second,
+		Write: func(ctx context.Context, _ []int) error {
+			cancel()
+			seen, ended = ctx.Value(followed{}), ctx.Err()
+			return nil
+		},
+	}
 	_ = w.Do(caller, 1) // its caller has left
 	w.Wait()
 	require.Equal(t, "a trace", seen)

@@ -14,7 +14,8 @@ type Call struct {
 	Digest string // the hash of the request
 }
 
-// ForKey returns the Call for a write by the program itself. It has no user, and the key also serves as the request's digest.
+// ForKey returns the Call for a write by the program itself. It has no user, and the key also serves as the
+// request's digest.
 func ForKey(key string) Call { return Call{Key: key, Digest: key} }
 
 // Part returns c with a key derived for one named part of a request that stores several commands.

@@ -13,7 +13,8 @@ import (
 	"syscall"
 )
 
-// Cause is a kind of failure, as a sentence for the operator. It is empty for an error that is not one of the connection.
+// Cause is a kind of failure, as a sentence for the operator. It is empty for an error that is not one
+// of the connection.
 type Cause string
 
 // The causes.
@@ -74,7 +75,8 @@ func Of(err error) Cause {
 		return Unreachable
 	case errors.Is(err, context.DeadlineExceeded), errors.As(err, &timeout) && timeout.Timeout():
 		return Timeout
-	case errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF), errors.Is(err, syscall.ECONNRESET), errors.Is(err, syscall.EPIPE):
+	case errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF), errors.Is(err, syscall.ECONNRESET),
+		errors.Is(err, syscall.EPIPE):
 		return Closed
 	}
 	return ""

@@ -41,9 +41,12 @@ func TestCauses(t *testing.T) {
 	}
 	require.NoError(t, get(secure.URL, &tls.Config{RootCAs: roots}), "the control")
 	for want, err := range map[Cause]error{
-		Untrusted:   get(secure.URL, &tls.Config{}),
-		WrongName:   get(secure.URL, &tls.Config{RootCAs: roots, ServerName: "other.invalid"}),
-		Expired:     get(secure.URL, &tls.Config{RootCAs: roots, Time: func() time.Time { return time.Date(2200, 1, 1, 0, 0, 0, 0, time.UTC) }}),
+		Untrusted: get(secure.URL, &tls.Config{}),
+		WrongName: get(secure.URL, &tls.Config{RootCAs: roots, ServerName: "other.invalid"}),
+		Expired: get(secure.URL, &tls.Config{
+			RootCAs: roots,
+			Time:    func() time.Time { return time.Date(2200, 1, 1, 0, 0, 0, 0, time.UTC) },
+		}),
 		Handshake:   get(strict.URL, &tls.Config{RootCAs: roots}),
 		NotTLS:      get(strings.Replace(plain.URL, "http", "https", 1), nil),
 		DNS:         &net.OpError{Op: "dial", Err: &net.DNSError{IsTimeout: true}},

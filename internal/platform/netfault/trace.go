@@ -7,8 +7,8 @@ import (
 	"sync/atomic"
 )
 
-// Trace watches the HTTP connections that are made under the returned context. A client that retries until its deadline reports only the
-// deadline; withCause adds to such an error why the last attempt to connect failed.
+// Trace watches the HTTP connections that are made under the returned context. A client that retries until its deadline
+// reports only the deadline; withCause adds to such an error why the last attempt to connect failed.
 func Trace(ctx context.Context) (_ context.Context, withCause func(error) error) {
 	var last atomic.Pointer[error]
 	note := func(err error) {

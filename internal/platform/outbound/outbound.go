@@ -24,8 +24,8 @@ const dialTimeout = 10 * time.Second
 // Proxy holds the settings of the proxy. The zero value is no proxy, and leaves every client as it is.
 type Proxy struct {
 	URL string // GONGZHI_PROXY; it may contain a password
-	// Except (GONGZHI_NO_PROXY) lists the hosts that are reached directly, in the syntax of NO_PROXY. If it is empty, those with an
-	// internal address are. A loopback address never goes through the proxy.
+	// Except (GONGZHI_NO_PROXY) lists the hosts that are reached directly, in the syntax of NO_PROXY. If it is empty,
+	// those with an internal address are. A loopback address never goes through the proxy.
 	Except string
 }
 
@@ -63,14 +63,16 @@ func (p Proxy) parseURL() (*url.URL, error) {
 	port := cmp.Or(u.Port(), usualPort)
 	_, err = strconv.ParseUint(port, 10, 16)
 	isStray := func(r rune) bool { return r > '~' || r == ',' } // such as a full-width colon, or a second proxy
-	if err != nil || !known || u.Hostname() == "" || strings.ContainsFunc(u.Host, isStray) || strings.Trim(u.Path, "/")+u.RawQuery+u.Fragment != "" {
+	if err != nil || !known || u.Hostname() == "" || strings.ContainsFunc(u.Host, isStray) ||
+		strings.Trim(u.Path, "/")+u.RawQuery+u.Fragment != "" {
 		return nil, errMalformed
 	}
 	u.Host = net.JoinHostPort(u.Hostname(), port)
 	return u, nil
 }
 
-// Transport returns a transport with Go's defaults that uses the proxy. Without a proxy it follows HTTPS_PROXY, as those defaults do.
+// Transport returns a transport with Go's defaults that uses the proxy. Without a proxy it follows HTTPS_PROXY, as
+// those defaults do.
 func (p Proxy) Transport() http.RoundTripper {
 	if p.URL == "" {
 		return http.DefaultTransport
@@ -80,9 +82,9 @@ func (p Proxy) Transport() http.RoundTripper {
 	return t
 }
 
-// Apply makes t use the proxy, if there is one; with a malformed URL every request fails. t's own dialer makes only the direct
-// connections, so it cannot check where a proxied request goes. permit, unless it is nil, does that: it is called with each address
-// that this machine finds for the request's host, and its error refuses the request.
+// Apply makes t use the proxy, if there is one; with a malformed URL every request fails. t's own dialer makes only the
+// direct connections, so it cannot check where a proxied request goes. permit, unless it is nil, does that: it is
+// called with each address that this machine finds for the request's host, and its error refuses the request.
 func (p Proxy) Apply(t *http.Transport, permit func(netip.Addr) error) {
 	if p.URL == "" {
 		return

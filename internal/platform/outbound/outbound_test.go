@@ -13,10 +13,18 @@ import (
 func TestAProxyIsWrittenAsOperatorsWriteIt(t *testing.T) {
 	t.Parallel()
 	for text, address := range map[string]string{
-		"http://proxy.example:3128/": "proxy.example:3128", " proxy.example:3128": "proxy.example:3128", "http://proxy.example": "proxy.example:80",
-		"socks5://proxy.example": "proxy.example:1080", "HTTP://user:hunter2%40@proxy.example:8080": "proxy.example:8080",
-		"ftp://proxy.example": "", "http://": "", "proxy.example：3128": "", "http://proxy.example:99999": "", "a.example,b.example": "",
-		"http://proxy.example/proxy.pac": "", "http://user:hunter2#@proxy.example": "",
+		"http://proxy.example:3128/":                "proxy.example:3128",
+		" proxy.example:3128":                       "proxy.example:3128",
+		"http://proxy.example":                      "proxy.example:80",
+		"socks5://proxy.example":                    "proxy.example:1080",
+		"HTTP://user:hunter2%40@proxy.example:8080": "proxy.example:8080",
+		"ftp://proxy.example":                       "",
+		"http://":                                   "",
+		"proxy.example：3128":                        "",
+		"http://proxy.example:99999":                "",
+		"a.example,b.example":                       "",
+		"http://proxy.example/proxy.pac":            "",
+		"http://user:hunter2#@proxy.example":        "",
 	} {
 		p := Proxy{URL: text}
 		require.Equal(t, address, p.Address(), text)
@@ -29,13 +37,15 @@ func TestAProxyIsWrittenAsOperatorsWriteIt(t *testing.T) {
 func TestWhichRequestsGoThroughTheProxy(t *testing.T) {
 	t.Parallel()
 	inner, lookups := netip.MustParseAddr("10.1.2.3"), map[string]int{}
-	book := &addressBook{resolve: func(_ context.Context, _, host string) ([]netip.Addr, error) {
-		lookups[host]++
-		if host == "inner.example" {
-			return []netip.Addr{inner}, nil
-		}
-		return nil, errors.New("no such host")
-	}}
+	book := &addressBook{
+		resolve: func(_ context.Context, _, host string) ([]netip.Addr, error) {
+			lookups[host]++
+			if host == "inner.example" {
+				return []netip.Addr{inner}, nil
+			}
+			return nil, errors.New("no such host")
+		},
+	}
 	refuse := func(netip.Addr) error { return errors.New("not permitted") }
 	for _, c := range []struct {
 		host, except string

@@ -13,7 +13,8 @@ const (
 	upright        = 1
 )
 
-// readOrientation returns the orientation in Exif data, 1 to 8: how a viewer must turn the pixels. The default is 1, upright.
+// readOrientation returns the orientation in Exif data, 1 to 8: how a viewer must turn the pixels. The
+// default is 1, upright.
 func readOrientation(tiff []byte) uint16 {
 	if len(tiff) < 8 {
 		return upright
@@ -27,7 +28,8 @@ func readOrientation(tiff []byte) uint16 {
 		return upright
 	}
 	const entrySize = 12
-	for n, entry := order.Uint16(directory), directory[2:]; n > 0 && len(entry) >= entrySize; n, entry = n-1, entry[entrySize:] {
+	for n, entry := order.Uint16(directory),
+		directory[2:]; n > 0 && len(entry) >= entrySize; n, entry = n-1, entry[entrySize:] {
 		if value := order.Uint16(entry[8:]); order.Uint16(entry) == orientationTag && value >= upright && value <= 8 {
 			return value
 		}
@@ -38,7 +40,26 @@ func readOrientation(tiff []byte) uint16 {
 // encodeOrientation returns Exif data that has only an orientation.
 func encodeOrientation(value uint16) []byte {
 	const header = "MM\x00*\x00\x00\x00\x08"
-	directory := []byte{0, 1, orientationTag >> 8, orientationTag & 0xff, 0, 3, 0, 0, 0, 1, 0, byte(value), 0, 0, 0, 0, 0, 0}
+	directory := []byte{
+		0,
+		1,
+		orientationTag >> 8,
+		orientationTag & 0xff,
+		0,
+		3,
+		0,
+		0,
+		0,
+		1,
+		0,
+		byte(value),
+		0,
+		0,
+		0,
+		0,
+		0,
+		0,
+	}
 	return append([]byte(header), directory...)
 }
 

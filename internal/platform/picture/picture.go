@@ -1,4 +1,5 @@
-// Package picture checks JPEG and PNG pictures from untrusted sources and removes their metadata, without decoding them.
+// Package picture checks JPEG and PNG pictures from untrusted sources and removes their metadata,
+// without decoding them.
 package picture
 
 import (
@@ -19,7 +20,8 @@ type Picture struct {
 	format  string
 }
 
-// Read parses the header of a JPEG or PNG file without decoding its pixels. It returns ErrUnreadable for any other content.
+// Read parses the header of a JPEG or PNG file without decoding its pixels. It returns ErrUnreadable for
+// any other content.
 func Read(content []byte) (Picture, error) {
 	config, format, err := image.DecodeConfig(bytes.NewReader(content))
 	if err != nil || (format != "jpeg" && format != "png") {
@@ -37,8 +39,8 @@ type Clean struct {
 	Extension, MediaType string
 }
 
-// Clean returns the picture without metadata, such as the camera's owner and location. It checks the file's structure, and copies
-// only the pixels and their orientation. Its only error is ErrUnreadable.
+// Clean returns the picture without metadata, such as the camera's owner and location. It checks the file's structure,
+// and copies only the pixels and their orientation. Its only error is ErrUnreadable.
 func (p Picture) Clean() (Clean, error) {
 	if p.format == "png" {
 		content, err := stripPNG(p.content, p.config)

@@ -18,7 +18,8 @@ const secret = "GPS 31.2304N"
 
 func chunk(kind, data string) []byte {
 	body := []byte(kind + data)
-	return binary.BigEndian.AppendUint32(append(binary.BigEndian.AppendUint32(nil, uint32(len(data))), body...), crc32.ChecksumIEEE(body))
+	return binary.BigEndian.AppendUint32(append(binary.BigEndian.AppendUint32(nil, uint32(len(data))), body...),
+		crc32.ChecksumIEEE(body))
 }
 
 // taggedPNG returns a file without metadata, and the same with a text chunk and a trailer.
@@ -39,7 +40,8 @@ func taggedJPEG(t require.TestingT, width, height int) (plain, tagged []byte) {
 	require.NoError(t, jpeg.Encode(&b, m, nil))
 	plain = b.Bytes()
 	end := len(plain) - 2
-	return plain, slices.Concat(plain[:2], segment(0xe1, secret), plain[2:end], segment(0xfe, secret), plain[end:], []byte(secret))
+	return plain, slices.Concat(plain[:2], segment(0xe1, secret), plain[2:end], segment(0xfe, secret), plain[end:],
+		[]byte(secret))
 }
 
 func cleaned(t *testing.T, content []byte) (Clean, error) {
@@ -73,7 +75,8 @@ func TestOnlyWhatAViewerNeedsIsKept(t *testing.T) {
 		// Little-endian, with the camera's make before the orientation.
 		camera = "II*\x00\x08\x00\x00\x00\x02\x00" + "\x0f\x01\x02\x00\x04\x00\x00\x00ACME" +
 			"\x12\x01\x03\x00\x01\x00\x00\x00\x06\x00\x00\x00" + secret
-		turned    = "MM\x00*\x00\x00\x00\x08\x00\x01" + "\x01\x12\x00\x03\x00\x00\x00\x01\x00\x06\x00\x00" + "\x00\x00\x00\x00"
+		turned = "MM\x00*\x00\x00\x00\x08\x00\x01" + "\x01\x12\x00\x03\x00\x00\x00\x01\x00\x06\x00\x00" +
+			"\x00\x00\x00\x00"
 		transform = "Adobe\x00\x64\x00\x00\x00\x00\x01"
 	)
 	plainJPEG, _ := taggedJPEG(t, 40, 30)

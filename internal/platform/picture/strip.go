@@ -87,7 +87,8 @@ func scanLength(data []byte) int {
 	return len(data)
 }
 
-// stripPNG copies the chunks of a PNG file that hold pixels, and its orientation. It verifies their checksums, and that the pixels inflate.
+// stripPNG copies the chunks of a PNG file that hold pixels, and its orientation. It verifies their checksums, and that
+// the pixels inflate.
 func stripPNG(content []byte, size image.Config) ([]byte, error) {
 	const signature, framing = 8, 12 // length, type and checksum frame a chunk
 	out, rest := append(make([]byte, 0, len(content)), content[:signature]...), content[signature:]
@@ -116,7 +117,8 @@ func stripPNG(content []byte, size image.Config) ([]byte, error) {
 	return nil, ErrUnreadable
 }
 
-// isValidPixelStream reports whether data is one whole zlib stream that has between one bit and eight bytes for each pixel.
+// isValidPixelStream reports whether data is one whole zlib stream that has between one bit and eight
+// bytes for each pixel.
 func isValidPixelStream(data []byte, size image.Config) bool {
 	compressed := bytes.NewReader(data)
 	r, err := zlib.NewReader(compressed)

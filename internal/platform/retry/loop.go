@@ -20,9 +20,11 @@ type Loop[T any] struct {
 	// Claim leases the items that are due until a time. An item that is not settled by then is due again.
 	Claim   func(ctx context.Context, now, until time.Time) ([]T, error)
 	History func(T) History
-	// Destination, if set, names the receiver of an item. Destinations are served concurrently, so a slow one delays no other.
+	// Destination, if set, names the receiver of an item. Destinations are served concurrently, so a slow
+	// one delays no other.
 	Destination func(T) string
-	// Send attempts the items of one destination and returns an error or nil for each. It may change the items and their order.
+	// Send attempts the items of one destination and returns an error or nil for each. It may change the
+	// items and their order.
 	Send func(ctx context.Context, items []T) []error
 	// Settle stores the outcomes of the items of one destination.
 	Settle func(ctx context.Context, items []T, outcomes []Outcome) error
@@ -33,7 +35,8 @@ const (
 	settleTimeout   = 20 * time.Second
 )
 
-// Run makes one pass: it leases the due items, sends them and stores the outcomes, which it returns with any error of Claim or Settle.
+// Run makes one pass: it leases the due items, sends them and stores the outcomes, which it returns with any error
+// of Claim or Settle.
 func (l Loop[T]) Run(ctx context.Context) ([]Outcome, error) {
 	now := l.Now()
 	items, err := l.Claim(ctx, now, now.Add(2*l.Timeout))
@@ -88,7 +91,8 @@ func (l Loop[T]) attempt(ctx context.Context, items []T) (outcomes []Outcome) {
 	return outcomes
 }
 
-// SendEach adapts a function that sends one item to Loop.Send. It sends the items in order, and continues after a failure.
+// SendEach adapts a function that sends one item to Loop.Send. It sends the items in order, and
+// continues after a failure.
 func SendEach[T any](send func(context.Context, *T) error) func(context.Context, []T) []error {
 	return func(ctx context.Context, items []T) (errs []error) {
 		for i := range items {
@@ -98,7 +102,8 @@ func SendEach[T any](send func(context.Context, *T) error) func(context.Context,
 	}
 }
 
-// SettleEach adapts a function that stores one outcome to Loop.Settle. It skips interrupted attempts, whose leases run out.
+// SettleEach adapts a function that stores one outcome to Loop.Settle. It skips interrupted attempts,
+// whose leases run out.
 func SettleEach[T any](settle func(context.Context, T, Outcome) error) func(context.Context, []T, []Outcome) error {
 	return func(ctx context.Context, items []T, outcomes []Outcome) (err error) {
 		for i, o := range outcomes {

@@ -1,5 +1,6 @@
-// Package retry delivers to receivers outside the program, and tries again after a failure. A Loop claims what is due, sends it and
-// stores the outcomes; its Policy says when the next attempt is made. Each user keeps its queue in a table of its own.
+// Package retry delivers to receivers outside the program, and tries again after a failure. A Loop claims what is
+// due, sends it and stores the outcomes; its Policy says when the next attempt is made. Each user keeps its queue
+// in a table of its own.
 package retry
 
 import (
@@ -40,7 +41,8 @@ type Outcome struct {
 	Interrupted bool
 }
 
-// Judge returns the outcome of an attempt that ended with err, with any next attempt's time. A Postponed error does not count as a failure.
+// Judge returns the outcome of an attempt that ended with err, with any next attempt's time. A Postponed error does not
+// count as a failure.
 func (p Policy) Judge(h History, err error, now time.Time) Outcome {
 	if err == nil {
 		return Outcome{At: now}
@@ -66,14 +68,16 @@ func (p Policy) Judge(h History, err error, now time.Time) Outcome {
 // PermanentError is a failure that no retry can mend, such as a rejected address or an unconfigured channel.
 type PermanentError struct {
 	Reason string
-	// Channel means that the cause is not the recipient's: a wrong key, an exhausted quota. Failures with the same reason are one incident.
+	// Channel means that the cause is not the recipient's: a wrong key, an exhausted quota. Failures with the same
+	// reason are one incident.
 	Channel bool
 }
 
 // Error returns the reason, in Chinese.
 func (e *PermanentError) Error() string { return e.Reason }
 
-// Postponed means that a delivery was not attempted: its server has just failed for another delivery, or is rate limited.
+// Postponed means that a delivery was not attempted: its server has just failed for another delivery,
+// or is rate limited.
 type Postponed struct {
 	Reason string
 	Until  time.Time // the time of the next attempt; zero: after the policy's wait

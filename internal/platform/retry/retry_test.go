@@ -26,16 +26,46 @@ func TestJudge(t *testing.T) {
 		failures int
 		wait     time.Duration // 0: no further attempt
 	}{
-		"delivered":             {before: retry.History{Failures: 3}, err: nil, failures: 0, wait: 0},
-		"first failure":         {before: retry.History{}, err: errRefused, failures: 1, wait: time.Minute},
-		"third failure":         {before: retry.History{Failures: 2}, err: errRefused, failures: 3, wait: 4 * time.Minute},
-		"the last wait repeats": {before: retry.History{Failures: 6}, err: errRefused, failures: 7, wait: 5 * time.Minute},
-		"last attempt":          {before: retry.History{Failures: 7}, err: errRefused, failures: 8, wait: 0},
-		"just in time":          {before: retry.History{Began: now.Add(-59 * time.Minute)}, err: errRefused, failures: 1, wait: time.Minute},
-		"too late":              {before: retry.History{Began: now.Add(-time.Hour)}, err: errRefused, failures: 1, wait: 0},
-		"permanent":             {before: retry.History{}, err: fmt.Errorf("mail: %w", &retry.PermanentError{}), failures: 1, wait: 0},
-		"postponed":             {before: retry.History{}, err: &retry.Postponed{}, failures: 0, wait: time.Minute},
-		"postponed until":       {before: retry.History{Failures: 2}, err: &retry.Postponed{Until: now.Add(time.Second)}, failures: 2, wait: time.Second},
+		"delivered":     {before: retry.History{Failures: 3}, err: nil, failures: 0, wait: 0},
+		"first failure": {before: retry.History{}, err: errRefused, failures: 1, wait: time.Minute},
+		"third failure": {
+			before:   retry.History{Failures: 2},
+			err:      errRefused,
+			failures: 3,
+			wait:     4 * time.Minute,
+		},
+		"the last wait repeats": {
+			before:   retry.History{Failures: 6},
+			err:      errRefused,
+			failures: 7,
+			wait:     5 * time.Minute,
+		},
+		"last attempt": {before: retry.History{Failures: 7}, err: errRefused, failures: 8, wait: 0},
+		"just in time": {
+			before:   retry.History{Began: now.Add(-59 * time.Minute)},
+			err:      errRefused,
+			failures: 1,
+			wait:     time.Minute,
+		},
+		"too late": {
+			before:   retry.History{Began: now.Add(-time.Hour)},
+			err:      errRefused,
+			failures: 1,
+			wait:     0,
+		},
+		"permanent": {
+			before:   retry.History{},
+			err:      fmt.Errorf("mail: %w", &retry.PermanentError{}),
+			failures: 1,
+			wait:     0,
+		},
+		"postponed": {before: retry.History{}, err: &retry.Postponed{}, failures: 0, wait: time.Minute},
+		"postponed until": {
+			before:   retry.History{Failures: 2},
+			err:      &retry.Postponed{Until: now.Add(time.Second)},
+			failures: 2,
+			wait:     time.Second,
+		},
 	} {
 		want := retry.Outcome{Err: c.err, At: now, Failures: c.failures}
 		if c.wait > 0 {
@@ -58,9 +88,14 @@ func newLoop(send func(context.Context, *string) error, destinations ...string) 
 		q.due[to] = time.Now()
 	}
 	return retry.Loop[string]{
-		Policy: retry.Policy{Waits: []time.Duration{time.Minute, time.Hour}, MaxAttempts: 3}, Now: time.Now, Timeout: 10 * time.Second,
-		Claim: q.claim, History: q.history, Destination: func(to string) string { return to },
-		Send: retry.SendEach(send), Settle: retry.SettleEach(q.settle),
+		Policy:      retry.Policy{Waits: []time.Duration{time.Minute, time.Hour}, MaxAttempts: 3},
+		Now:         time.Now,
+		Timeout:     10 * time.Second,
+		Claim:       q.claim,
+		History:     q.history,
+		Destination: func(to string) string { return to },
+		Send:        retry.SendEach(send),
+		Settle:      retry.SettleEach(q.settle),
 	}, q
 }
 

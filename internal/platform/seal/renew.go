@@ -12,8 +12,8 @@ const (
 	Unreadable            // none of them
 )
 
-// Renew re-encrypts an output of SealText with the current key if a former key encrypted it, and otherwise returns it unchanged.
-// The Age says which key had encrypted it.
+// Renew re-encrypts an output of SealText with the current key if a former key encrypted it, and otherwise returns it
+// unchanged. The Age says which key had encrypted it.
 func (l Lock) Renew(owner, sealed string) (string, Age) {
 	_, current := (Lock{aead: l.aead}).OpenText(owner, sealed)
 	if current || !strings.HasPrefix(sealed, versionPrefix) {

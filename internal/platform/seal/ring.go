@@ -11,7 +11,8 @@ type Ring struct {
 // SingleKeyRing returns a ring whose only key is k, as in an installation that has never rotated its secret.
 func SingleKeyRing(k Key) Ring { return Ring{[]Key{k}, k} }
 
-// ID returns an identifier of k that does not reveal it. The identifier of r.First, the original secret, is "": it predates key ids.
+// ID returns an identifier of k that does not reveal it. The identifier of r.First, the original secret, is "": it
+// predates key ids.
 func (r Ring) ID(k Key) string {
 	if k == r.First {
 		return ""

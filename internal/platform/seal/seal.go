@@ -34,7 +34,8 @@ func (k Key) Digest(text string) []byte {
 	return mac.Sum(nil)
 }
 
-// Lock encrypts and decrypts with AES-256-GCM. Nonces are random, so one key must not encrypt more than a few billion messages.
+// Lock encrypts and decrypts with AES-256-GCM. Nonces are random, so one key must not encrypt more than a few
+// billion messages.
 type Lock struct {
 	aead   cipher.AEAD
 	others []cipher.AEAD // older keys, which only decrypt: see Ring
@@ -101,7 +102,8 @@ func (l Lock) OpenText(owner, sealed string) (string, bool) {
 	return string(text), ok
 }
 
-// OpenColumn is OpenText with a reusable buffer, for bulk reads. The result aliases buf and is valid until its next use.
+// OpenColumn is OpenText with a reusable buffer, for bulk reads. The result aliases buf and is valid
+// until its next use.
 func (l Lock) OpenColumn(buf *[]byte, owner, sealed string) ([]byte, bool) {
 	body, marked := strings.CutPrefix(sealed, versionPrefix)
 	*buf = append(slices.Grow((*buf)[:0], 2*len(body)), body...)

@@ -10,7 +10,8 @@ import (
 	"gongzhi/internal/platform/seal"
 )
 
-// TestLock: what was sealed opens for its owner and with its key, and for nobody else; nobody sees that two contents are the same.
+// TestLock: what was sealed opens for its owner and with its key, and for nobody else; nobody sees that two
+// contents are the same.
 func TestLock(t *testing.T) {
 	t.Parallel()
 	key := seal.Key{1}.For("people 1")
@@ -52,13 +53,15 @@ func TestKept(t *testing.T) {
 	t.Parallel()
 	key := seal.Key{1, 2, 3}.For("gongzhi notify choices 1")
 	require.Equal(t, "07d5e1cd9edaa5eadac938f21d09927ec1fa503fe65a17199e05ad91b9e314bb", hex.EncodeToString(key[:]))
-	require.Equal(t, "a63b8dd3f8aa400b843381ca3beb15db863530058cc22757f79c265028d2cc16", hex.EncodeToString(key.Digest("digest li")))
+	require.Equal(t, "a63b8dd3f8aa400b843381ca3beb15db863530058cc22757f79c265028d2cc16",
+		hex.EncodeToString(key.Digest("digest li")))
 	text, ok := key.Lock().OpenText("li", "v1.sZYa0bp8cTTQUL6+AdV8jh1w1YQQ5t77QWCSlE5auYURPu5vYOk0nSc")
 	require.True(t, ok)
 	require.Equal(t, "示例-李四", text)
 }
 
-// TestRoom: contents of any length open one after the other in the same room, also when the first key that is tried is not theirs.
+// TestRoom: contents of any length open one after the other in the same room, also when the first key that is
+// tried is not theirs.
 func TestRoom(t *testing.T) {
 	t.Parallel()
 	old := seal.SingleKeyRing(seal.Key{1}).Lock("people 1")

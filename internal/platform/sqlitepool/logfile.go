@@ -6,9 +6,10 @@ import (
 	"sync"
 )
 
-// logFile keeps one descriptor for the life of a write-ahead log. Linux reports a failed write to each descriptor that was open at the
-// time, but hides it from a later one once any has been told (lib/errseq.c). SQLite's automatic checkpoint syncs the same file and drops
-// the result, so a descriptor opened after the commit could miss the failure. SQLite holds no lock on this file that closing would release.
+// logFile keeps one descriptor for the life of a write-ahead log. Linux reports a failed write to each descriptor that
+// was open at the time, but hides it from a later one once any has been told (lib/errseq.c). SQLite's automatic
+// checkpoint syncs the same file and drops the result, so a descriptor opened after the commit could miss the failure.
+// SQLite holds no lock on this file that closing would release.
 type logFile struct {
 	mu   sync.Mutex
 	name string // empty: nobody syncs the log
@@ -23,8 +24,9 @@ func (f *logFile) setName(name string) error {
 	return f.reopenIfReplaced()
 }
 
-// reopenIfReplaced opens the log file unless f already has the file at that path open. SQLite replaces the log after its last
-// connection has closed, and only when all of the log is in the database and on disk. Without a path it does nothing.
+// reopenIfReplaced opens the log file unless f already has the file at that path open. SQLite replaces the log
+// after its last connection has closed, and only when all of the log is in the database and on disk. Without a
+// path it does nothing.
 func (f *logFile) reopenIfReplaced() error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -53,8 +55,8 @@ func (f *logFile) reopenIfReplaced() error {
 	return former.Close()
 }
 
-// sync calls fsync on the open log, and reopens the log if it was replaced. It fails if the new file cannot be opened, because a
-// restart would not find the commits. A log that SQLite has removed is no error.
+// sync calls fsync on the open log, and reopens the log if it was replaced. It fails if the new file cannot be opened,
+// because a restart would not find the commits. A log that SQLite has removed is no error.
 func (f *logFile) sync() error {
 	if err := f.syncOpenFile(); err != nil {
 		return err

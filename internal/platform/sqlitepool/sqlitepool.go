@@ -81,8 +81,8 @@ type cachingConn struct {
 // IsValid reports whether the pool may reuse the connection. It may not if fsync could not be turned back on.
 func (k *cachingConn) IsValid() bool { return !k.unsafe && k.connection.IsValid() }
 
-// ExecContext runs a query without arguments, such as a script, directly. For any other it returns driver.ErrSkip, so that
-// database/sql prepares it through the cache.
+// ExecContext runs a query without arguments, such as a script, directly. For any other it returns driver.ErrSkip, so
+// that database/sql prepares it through the cache.
 func (k *cachingConn) ExecContext(ctx context.Context, query string, args []driver.NamedValue) (driver.Result, error) {
 	if len(args) == 0 {
 		return k.connection.ExecContext(ctx, query, args)
@@ -90,7 +90,8 @@ func (k *cachingConn) ExecContext(ctx context.Context, query string, args []driv
 	return nil, driver.ErrSkip
 }
 
-// PrepareContext returns the cached statement of a query if it is idle. Otherwise it prepares one, and caches it if none is cached.
+// PrepareContext returns the cached statement of a query if it is idle. Otherwise it prepares one, and caches
+// it if none is cached.
 func (k *cachingConn) PrepareContext(ctx context.Context, query string) (driver.Stmt, error) {
 	if s := k.cache[query]; s != nil && !s.busy {
 		s.busy = true

@@ -25,7 +25,8 @@ func TestKeeping(t *testing.T) {
 	for outer.Next() {
 		var a, b int
 		require.NoError(t, outer.Scan(&a))
-		require.NoError(t, c.QueryRowContext(t.Context(), query, 2).Scan(&b)) // would reset the outer one, were it the same
+		// would reset the outer one, were it the same
+		require.NoError(t, c.QueryRowContext(t.Context(), query, 2).Scan(&b))
 		seen = append(seen, a, b)
 	}
 	require.NoError(t, outer.Err())
@@ -56,10 +57,15 @@ func TestLimits(t *testing.T) {
 		args  []any
 		want  string
 	}{
-		{limit: "LIMIT ?", args: []any{2}, want: "1,2"}, {limit: "LIMIT ?", args: []any{-1}, want: "1,2,3"}, {limit: "LIMIT ?2", args: []any{3, 1}, want: "1"}, {limit: "LIMIT ? OFFSET ?", args: []any{1, 2}, want: "3"},
+		{limit: "LIMIT ?", args: []any{2}, want: "1,2"},
+		{limit: "LIMIT ?", args: []any{-1}, want: "1,2,3"},
+		{limit: "LIMIT ?2", args: []any{3, 1}, want: "1"},
+		{limit: "LIMIT ? OFFSET ?", args: []any{1, 2}, want: "3"},
 	} {
 		var got string
-		require.NoError(t, db.QueryRow("SELECT group_concat(column1) FROM (SELECT * FROM (VALUES (1), (2), (3)) "+c.limit+")", c.args...).Scan(&got))
+		require.NoError(t, db.QueryRow(
+			"SELECT group_concat(column1) FROM (SELECT * FROM (VALUES (1), (2), (3)) "+c.limit+")", c.args...,
+		).Scan(&got))
 		require.Equal(t, c.want, got, c.limit)
 	}
 }

@@ -63,7 +63,8 @@ func (t unsyncedTx) Rollback() error {
 	return t.Tx.Rollback()
 }
 
-// stopSyncing turns off fsync at commit on this connection. It first opens the log file, so that Log.Sync sees any failed write.
+// stopSyncing turns off fsync at commit on this connection. It first opens the log file, so that Log.Sync sees
+// any failed write.
 func (k *cachingConn) stopSyncing() error {
 	if !k.logOpen {
 		// Reading the schema creates the log, which then lasts as long as this connection.
@@ -96,7 +97,8 @@ type Log struct {
 	broken atomic.Pointer[error]
 }
 
-// newLog returns a Log without an open file. Its concurrent Sync calls share one fsync, and it remembers the first failure.
+// newLog returns a Log without an open file. Its concurrent Sync calls share one fsync, and it remembers
+// the first failure.
 func newLog() *Log {
 	l := &Log{}
 	l.flush = l.file.sync
@@ -106,7 +108,9 @@ func newLog() *Log {
 			return err
 		}
 		if err := l.flush(); err != nil {
-			err = fmt.Errorf("the disk has not taken the log of the database; check it, and start the program again: %w", err)
+			err = fmt.Errorf(
+				"the disk has not taken the log of the database; check it, and start the program again: %w", err,
+			)
 			l.broken.Store(&err)
 		}
 		return l.Err()
@@ -121,7 +125,9 @@ func LogOf(pool *sql.DB) (*Log, error) {
 		return nil, errors.New("the pool is not one of sqlitepool.Open")
 	}
 	var file string // reading the schema opens the log
-	err := pool.QueryRow("SELECT file FROM pragma_database_list, (SELECT count(*) FROM sqlite_master) WHERE name = 'main'").Scan(&file)
+	err := pool.QueryRow(
+		"SELECT file FROM pragma_database_list, (SELECT count(*) FROM sqlite_master) WHERE name = 'main'",
+	).Scan(&file)
 	if err != nil {
 		return nil, fmt.Errorf("find the file of the database: %w", err)
 	}
@@ -131,8 +137,8 @@ func LogOf(pool *sql.DB) (*Log, error) {
 	return ours.log, ours.log.file.setName(file + "-wal")
 }
 
-// Sync blocks until all earlier commits are durable. Callers that arrive during an fsync share the next one.
-// A failure is permanent: the kernel may have dropped the pages it could not write, and would report success the next time.
+// Sync blocks until all earlier commits are durable. Callers that arrive during an fsync share the next one. A failure
+// is permanent: the kernel may have dropped the pages it could not write, and would report success the next time.
 func (l *Log) Sync() error { return l.turns.Do(context.Background(), struct{}{}) }
 
 // Err returns the error with which Sync failed, or nil.

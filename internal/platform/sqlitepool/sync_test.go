@@ -85,7 +85,8 @@ func TestAConnectionThatDoesNotSyncIsDropped(t *testing.T) {
 	require.Equal(t, "1,2", seen(t, db))
 }
 
-// The log is the one beside the file itself, and one for the pool. A file without a log is refused: nothing would be synced.
+// The log is the one beside the file itself, and one for the pool. A file without a log is refused:
+// nothing would be synced.
 func TestLogOf(t *testing.T) {
 	t.Parallel()
 	file, link := filepath.Join(t.TempDir(), "真.db"), filepath.Join(t.TempDir(), "link.db")
@@ -107,7 +108,8 @@ func TestLogOf(t *testing.T) {
 	require.ErrorIs(t, errors.Join(err, plain.Close()), os.ErrNotExist)
 }
 
-// Nobody is let go by a turn of the disk that began before he came; all who came during one share the next; after a failure none is tried.
+// Nobody is let go by a turn of the disk that began before he came; all who came during one share the next; after a
+// failure none is tried.
 func TestSync(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {

@@ -1,4 +1,5 @@
-// Package urlpath has the URL paths that both the server and the links in results use. They are without the site's base path.
+// Package urlpath has the URL paths that both the server and the links in results use. They are without the
+// site's base path.
 package urlpath
 
 import "net/url"

@@ -23,7 +23,8 @@ func NewSecret() string {
 	return "whsec_" + base64.StdEncoding.EncodeToString(key)
 }
 
-// NewRequest returns a POST of a JSON body with id as its webhook-id, signed with each secret. Its error may quote the URL.
+// NewRequest returns a POST of a JSON body with id as its webhook-id, signed with each secret. Its error
+// may quote the URL.
 func NewRequest(ctx context.Context, url, id, body string, now time.Time, secrets ...string) (*http.Request, error) {
 	signatures := make([]string, len(secrets))
 	for i, secret := range secrets {

@@ -18,7 +18,8 @@ func Measures(registry prometheus.Registerer) client.MetricsHandler {
 
 // labels are the labels of every metric. The SDK varies its tags, but Prometheus needs one fixed set.
 var labels = [...]string{
-	"namespace", "task_queue", "workflow_type", "activity_type", "operation", "worker_type", "poller_type", "failure_reason", "status_code",
+	"namespace", "task_queue", "workflow_type", "activity_type", "operation", "worker_type", "poller_type",
+	"failure_reason", "status_code",
 }
 
 // handler is a set of values for the labels. It is copied, not changed.
@@ -36,7 +37,8 @@ type meters struct {
 // latencyBuckets end with a long poll.
 var latencyBuckets = []float64{.005, .01, .025, .05, .1, .25, .5, 1, 2.5, 5, 10, 30, 60}
 
-// WithTags copies the handler with the tags as label values. It drops unknown tags, and names all per-process queues "sticky".
+// WithTags copies the handler with the tags as label values. It drops unknown tags, and names all
+// per-process queues "sticky".
 func (h handler) WithTags(tags map[string]string) client.MetricsHandler {
 	for name, value := range tags {
 		i := slices.Index(labels[:], name)
@@ -53,7 +55,8 @@ func (h handler) WithTags(tags map[string]string) client.MetricsHandler {
 	return h
 }
 
-// loadOrRegister returns the named metric, and registers it on first use. It returns false if that fails or the type differs.
+// loadOrRegister returns the named metric, and registers it on first use. It returns false if that fails or
+// the type differs.
 func loadOrRegister[V prometheus.Collector](m *meters, name string, make func() V) (V, bool) {
 	if known, ok := m.byName.Load(name); ok {
 		v, ok := known.(V)

@@ -15,7 +15,11 @@ import (
 func TestMeasures(t *testing.T) {
 	t.Parallel()
 	r := prometheus.NewRegistry()
-	h := Measures(r).WithTags(map[string]string{"namespace": "gongzhi", "client_name": "temporal_go", "worker_type": "none"})
+	h := Measures(r).WithTags(map[string]string{
+		"namespace":   "gongzhi",
+		"client_name": "temporal_go",
+		"worker_type": "none",
+	})
 	var all sync.WaitGroup
 	for range 8 { // the library asks for the same from many goroutines
 		all.Go(func() {
@@ -25,11 +29,13 @@ func TestMeasures(t *testing.T) {
 	all.Wait()
 	h.Counter("temporal_local_activity_total").Inc(2)
 	h.WithTags(map[string]string{"task_queue": "host:8d7c"}).Gauge("temporal_num_pollers").Update(3)
-	h.WithTags(map[string]string{"activity_type": "Record"}).Timer("temporal_activity_execution_latency").Record(30 * time.Millisecond)
+	h.WithTags(map[string]string{"activity_type": "Record"}).Timer("temporal_activity_execution_latency").
+		Record(30 * time.Millisecond)
 	h.Gauge("temporal_request_total").Update(9) // a name that is taken by another kind is passed over
 
 	w := httptest.NewRecorder()
-	promhttp.HandlerFor(r, promhttp.HandlerOpts{}).ServeHTTP(w, httptest.NewRequestWithContext(t.Context(), http.MethodGet, "/", nil))
+	promhttp.HandlerFor(r, promhttp.HandlerOpts{}).
+		ServeHTTP(w, httptest.NewRequestWithContext(t.Context(), http.MethodGet, "/", nil))
 	for _, want := range []string{
 		`temporal_request_total{activity_type="",failure_reason="",namespace="gongzhi",operation="PollActivityTaskQueue",poller_type="",` +
 			`status_code="",task_queue="",worker_type="",workflow_type=""} 8`,

@@ -36,8 +36,8 @@ type tracing struct {
 	tracer trace.Tracer
 }
 
-// header is where the caller's span travels. It holds two random numbers, so it is not encrypted; a worker that does not know it
-// passes over it.
+// header is where the caller's span travels. It holds two random numbers, so it is not encrypted; a worker that does
+// not know it passes over it.
 const header = "gongzhi-trace"
 
 func injectSpan(h map[string]*commonpb.Payload, from trace.SpanContext) {
@@ -56,7 +56,9 @@ func extractSpan(h map[string]*commonpb.Payload) trace.SpanContext {
 	if p := h[header]; p == nil || converter.GetDefaultDataConverter().FromPayload(p, &text) != nil {
 		return trace.SpanContext{}
 	}
-	return trace.SpanContextFromContext(propagation.TraceContext{}.Extract(context.Background(), propagation.MapCarrier{"traceparent": text}))
+	return trace.SpanContextFromContext(
+		propagation.TraceContext{}.Extract(context.Background(), propagation.MapCarrier{"traceparent": text}),
+	)
 }
 
 // workflowAttribute returns the span attribute that names a workflow: for a case, its number.
@@ -67,7 +69,8 @@ func workflowAttribute(id string) trace.SpanStartEventOption {
 	return trace.WithAttributes(attribute.String("temporal.workflow", id))
 }
 
-// endSpan ends a span and records err's type, but not its text, which may name a person. Any error but a refusal marks the span as failed.
+// endSpan ends a span and records err's type, but not its text, which may name a person. Any error but a refusal marks
+// the span as failed.
 func endSpan(span trace.Span, err error) {
 	defer span.End()
 	if err == nil {
@@ -87,7 +90,10 @@ func endSpan(span trace.Span, err error) {
 
 // InterceptClient returns the interceptor that traces a client's workflow starts and updates.
 func (t *tracing) InterceptClient(next interceptor.ClientOutboundInterceptor) interceptor.ClientOutboundInterceptor {
-	return &clientInterceptor{ClientOutboundInterceptorBase: interceptor.ClientOutboundInterceptorBase{Next: next}, tracing: t}
+	return &clientInterceptor{
+		ClientOutboundInterceptorBase: interceptor.ClientOutboundInterceptorBase{Next: next},
+		tracing:                       t,
+	}
 }
 
 // clientInterceptor traces a client's calls to the engine.
@@ -104,7 +110,9 @@ func (c *clientInterceptor) startSpan(ctx context.Context, name, id string) (con
 }
 
 // UpdateWorkflow sends an update within a client span.
-func (c *clientInterceptor) UpdateWorkflow(ctx context.Context, in *interceptor.ClientUpdateWorkflowInput) (client.WorkflowUpdateHandle, error) {
+func (c *clientInterceptor) UpdateWorkflow(
+	ctx context.Context, in *interceptor.ClientUpdateWorkflowInput,
+) (client.WorkflowUpdateHandle, error) {
 	ctx, span := c.startSpan(ctx, "temporal update "+in.UpdateName, in.WorkflowID)
 	h, err := c.Next.UpdateWorkflow(ctx, in)
 	endSpan(span, err)
@@ -122,7 +130,9 @@ func (c *clientInterceptor) UpdateWithStartWorkflow(
 }
 
 // ExecuteWorkflow starts a workflow within a client span.
-func (c *clientInterceptor) ExecuteWorkflow(ctx context.Context, in *interceptor.ClientExecuteWorkflowInput) (client.WorkflowRun, error) {
+func (c *clientInterceptor) ExecuteWorkflow(
+	ctx context.Context, in *interceptor.ClientExecuteWorkflowInput,
+) (client.WorkflowRun, error) {
 	ctx, span := c.startSpan(ctx, "temporal start "+in.WorkflowType, in.Options.ID)
 	r, err := c.Next.ExecuteWorkflow(ctx, in)
 	endSpan(span, err)
@@ -133,7 +143,10 @@ func (c *clientInterceptor) ExecuteWorkflow(ctx context.Context, in *interceptor
 func (t *tracing) InterceptWorkflow(
 	_ workflow.Context, next interceptor.WorkflowInboundInterceptor,
 ) interceptor.WorkflowInboundInterceptor {
-	return &workflowInterceptor{WorkflowInboundInterceptorBase: interceptor.WorkflowInboundInterceptorBase{Next: next}, tracing: t}
+	return &workflowInterceptor{
+		WorkflowInboundInterceptorBase: interceptor.WorkflowInboundInterceptorBase{Next: next},
+		tracing:                        t,
+	}
 }
 
 // workflowInterceptor traces one run of a workflow. Its coroutines run one at a time.
@@ -146,7 +159,10 @@ type workflowInterceptor struct {
 
 // Init installs the outbound interceptor, which passes the current span to activities.
 func (i *workflowInterceptor) Init(out interceptor.WorkflowOutboundInterceptor) error {
-	return i.Next.Init(&outboundInterceptor{WorkflowOutboundInterceptorBase: interceptor.WorkflowOutboundInterceptorBase{Next: out}, run: i})
+	return i.Next.Init(&outboundInterceptor{
+		WorkflowOutboundInterceptorBase: interceptor.WorkflowOutboundInterceptorBase{Next: out},
+		run:                             i,
+	})
 }
 
 // ExecuteWorkflow runs the workflow. Unless it is replaying, it first notes the span of the caller that started it.
@@ -163,7 +179,8 @@ func (i *workflowInterceptor) ExecuteUpdate(ctx workflow.Context, in *intercepto
 		return i.Next.ExecuteUpdate(ctx, in)
 	}
 	parent := trace.ContextWithRemoteSpanContext(context.Background(), extractSpan(interceptor.WorkflowHeader(ctx)))
-	_, span := i.tracing.tracer.Start(parent, "workflow update "+in.Name, workflowAttribute(workflow.GetInfo(ctx).WorkflowExecution.ID))
+	_, span := i.tracing.tracer.Start(parent, "workflow update "+in.Name,
+		workflowAttribute(workflow.GetInfo(ctx).WorkflowExecution.ID))
 	this := span.SpanContext()
 	i.handling = append(i.handling, this)
 	defer func() { // also when the run is dropped from memory
@@ -204,8 +221,13 @@ func (o *outboundInterceptor) ExecuteLocalActivity(ctx workflow.Context, name st
 }
 
 // InterceptActivity returns the interceptor that traces an activity.
-func (t *tracing) InterceptActivity(_ context.Context, next interceptor.ActivityInboundInterceptor) interceptor.ActivityInboundInterceptor {
-	return &activityInterceptor{ActivityInboundInterceptorBase: interceptor.ActivityInboundInterceptorBase{Next: next}, tracing: t}
+func (t *tracing) InterceptActivity(
+	_ context.Context, next interceptor.ActivityInboundInterceptor,
+) interceptor.ActivityInboundInterceptor {
+	return &activityInterceptor{
+		ActivityInboundInterceptorBase: interceptor.ActivityInboundInterceptorBase{Next: next},
+		tracing:                        t,
+	}
 }
 
 type activityInterceptor struct {

@@ -18,12 +18,14 @@ const (
 // OnUpheldObjection is the precondition that every objection to the result is answered, and at least one is upheld.
 const OnUpheldObjection procedure.Precondition = "upheld-objection"
 
-// Hooks are the functions through which the polls feature previews the notices of a procedure's votes, in the same words as the
-// workflow will publish them. Both are nil for a procedure that offers no preview.
+// Hooks are the functions through which the polls feature previews the notices of a procedure's votes, in the same
+// words as the workflow will publish them. Both are nil for a procedure that offers no preview.
 type Hooks struct {
-	// Paper returns the notice that the next answer to a stage publishes, and that answer. The notice is nil if there is none yet.
-	// disclosure is the text that warns voters of what the published result reveals.
-	Paper func(f procedure.Filing, stage string, on procedure.NoticeInputs, disclosure string) (*procedure.Posted, procedure.Answer, error)
+	// Paper returns the notice that the next answer to a stage publishes, and that answer. The notice is nil if there
+	// is none yet. disclosure is the text that warns voters of what the published result reveals.
+	Paper func(
+		f procedure.Filing, stage string, on procedure.NoticeInputs, disclosure string,
+	) (*procedure.Posted, procedure.Answer, error)
 	// Schedule returns the length of the vote's notice period and of the voting.
 	Schedule func(f procedure.Filing) (procedure.Schedule, error)
 }

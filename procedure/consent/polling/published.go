@@ -12,8 +12,8 @@ const (
 	NoticeMeeting     = "meeting"     // 居民会议决定公告
 )
 
-// Enclosed is what a notice publishes of an answer that is marked as public. It is recorded as the notice's facts, and no other
-// file of a vote is public.
+// Enclosed is what a notice publishes of an answer that is marked as public. It is recorded as the notice's facts, and
+// no other file of a vote is public.
 type Enclosed struct {
 	Text  string   `json:"text,omitempty"`
 	Files []string `json:"files,omitempty"` // ids of attachments

@@ -1,4 +1,5 @@
-// Package byelection describes 居民委员会补选: vacant seats are filled for the rest of the term, as at an election from the nominations on.
+// Package byelection describes 居民委员会补选: vacant seats are filled for the rest of the term, as at an election from
+// the nominations on.
 package byelection
 
 import (
@@ -24,25 +25,39 @@ var schemeFields = append([]string{"mode", "chairs", "vices", "members", "size",
 	election.OfficeFields...)
 
 // Scheme is the first stage: a by-election that opens by itself knows no more than its community.
-var Scheme = procedure.Stage{Name: election.SchemeStage, Title: "补选方案", Segment: "筹备", Does: "定下补选的名额、方式和投票日",
+var Scheme = procedure.Stage{
+	Name:         election.SchemeStage,
+	Title:        "补选方案",
+	Segment:      "筹备",
+	Does:         "定下补选的名额、方式和投票日",
 	NoEarlierDay: true,
 	Editing:      procedure.Editing{EditsForm: true, Asks: schemeFields},
 	Seat:         procedure.Seat{Role: procedure.ElectionCommittee, Where: procedure.AtCommunities},
 	EscalateTo:   procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets},
-	Basis:        procedure.Basis{Text: electing.LawCommittee + "第二十四条：由居民会议或者居民代表会议补选；期限为本平台设定", Tag: "D"},
-	Within:       procedure.Workdays("vacancy_scheme"), RemindDays: 2,
-	Options: []procedure.Option{{Answer: procedure.Submit, Label: "公布补选方案", Said: "已公布", Effect: procedure.Forward}}}
+	Basis: procedure.Basis{
+		Text: electing.LawCommittee + "第二十四条：由居民会议或者居民代表会议补选；期限为本平台设定",
+		Tag:  "D",
+	},
+	Within:     procedure.Workdays("vacancy_scheme"),
+	RemindDays: 2,
+	Options: []procedure.Option{
+		{Answer: procedure.Submit, Label: "公布补选方案", Said: "已公布", Effect: procedure.Forward},
+	},
+}
 
-// stages returns Scheme followed by an election's stages from the roll to the street's review, adapted to keep the scheme's seats.
+// stages returns Scheme followed by an election's stages from the roll to the street's review, adapted to keep
+// the scheme's seats.
 func stages(shared procedure.Procedure) []procedure.Stage {
 	all := []procedure.Stage{Scheme}
-	for _, s := range []procedure.Stage{election.Roll, election.Objections, election.Nomination, election.Vetting,
-		election.LateVetting, election.Nominees, election.Preselection, election.Final,
-		election.StandDown, election.Renomination, election.Revetting, election.Place, election.Proxies, election.Meeting, election.MoveDay,
-		election.AddStation, election.Count, election.SuspendPoll, election.PollRuling, election.VoidBox, election.Repoll, election.RevokeBox,
-		election.Witnessing, election.Arrange, election.MoveNext, election.NewDay,
-		election.EarlyLeave, election.LateLeave, election.Disqualify, election.CorrectRoll, election.AddMobileVoters, election.Merged,
-		election.WriteInVetting, election.Review, election.Bar} {
+	for _, s := range []procedure.Stage{
+		election.Roll, election.Objections, election.Nomination, election.Vetting, election.LateVetting,
+		election.Nominees, election.Preselection, election.Final, election.StandDown, election.Renomination,
+		election.Revetting, election.Place, election.Proxies, election.Meeting, election.MoveDay, election.AddStation,
+		election.Count, election.SuspendPoll, election.PollRuling, election.VoidBox, election.Repoll,
+		election.RevokeBox, election.Witnessing, election.Arrange, election.MoveNext, election.NewDay,
+		election.EarlyLeave, election.LateLeave, election.Disqualify, election.CorrectRoll, election.AddMobileVoters,
+		election.Merged, election.WriteInVetting, election.Review, election.Bar,
+	} {
 		s, _ = shared.Stage(s.Name)
 		if s.Amends != nil { // a by-election never waits for a Party election
 			s.Amends = new(*s.Amends)
@@ -77,20 +92,30 @@ var declaration = declareToday().WithVersions(election.MidtermVersions, declareS
 
 func declareToday() procedure.Procedure {
 	p := procedure.Procedure{
-		Kind: Kind, Version: 1, Name: "居民委员会补选",
-		Summary:  "补选出缺的居民委员会成员，任期到本届届满；选民名单、提名、投票和计票与换届选举相同。",
-		Duration: "约一个半月；成员不足 5 人的，3 个月内补选",
-		Prepare:  []string{"现任成员和缺额", "由居民会议还是居民代表会议补选", "投票日"},
-		Decides:  []string{"居民选举委员会组织", "居民或者居民代表投票", "街道备案并颁发当选证书"},
-		Voting:   election.PaperVoting, Prefix: "BX", Pack: election.PackID, Initiator: procedure.StreetOffice, Also: []procedure.Role{procedure.CommunityDirector},
+		Kind:      Kind,
+		Version:   1,
+		Name:      "居民委员会补选",
+		Summary:   "补选出缺的居民委员会成员，任期到本届届满；选民名单、提名、投票和计票与换届选举相同。",
+		Duration:  "约一个半月；成员不足 5 人的，3 个月内补选",
+		Prepare:   []string{"现任成员和缺额", "由居民会议还是居民代表会议补选", "投票日"},
+		Decides:   []string{"居民选举委员会组织", "居民或者居民代表投票", "街道备案并颁发当选证书"},
+		Voting:    election.PaperVoting,
+		Prefix:    "BX",
+		Pack:      election.PackID,
+		Initiator: procedure.StreetOffice,
+		Also:      []procedure.Role{procedure.CommunityDirector},
 
 		ExOfficio: []procedure.Role{procedure.StreetOffice, procedure.CommunityDirector},
 
-		Pauses: procedure.StreetOffice, Start: "发起补选",
+		Pauses:     procedure.StreetOffice,
+		Start:      "发起补选",
 		FieldRules: procedure.FieldRules{Early: []string{"day"}, Computed: election.ComputedFields()},
 		Ends:       map[procedure.CaseState]string{election.VoidState: "选举无效"},
 		Withdrawal: procedure.Withdrawal{Sealed: election.Count.Name, SealedWhy: "居民已经投票，补选不能撤销。"},
-		WaitTexts:  election.Waits(), Schema: schema, UI: ui, Withheld: election.Withheld(),
+		WaitTexts:  election.Waits(),
+		Schema:     schema,
+		UI:         ui,
+		Withheld:   election.Withheld(),
 	}
 	declareSteps(&p)
 	return p

@@ -19,7 +19,11 @@ func vacant(t *testing.T) (Form, Context) {
 	t.Helper()
 	pack, err := rules.Load(election.PackID)
 	require.NoError(t, err)
-	stay := []election.Member{{Name: "甲", Office: rules.ViceChair, Sex: "male"}, {Name: "乙", Office: rules.Member, Sex: "female"}, {Name: "丙", Office: rules.Member, Sex: "male"}}
+	stay := []election.Member{
+		{Name: "甲", Office: rules.ViceChair, Sex: "male"},
+		{Name: "乙", Office: rules.Member, Sex: "female"},
+		{Name: "丙", Office: rules.Member, Sex: "male"},
+	}
 	f := Form{Since: calendar.Date{Year: 2027, Month: 3, Day: 1}, Size: 5, Stay: stay}
 	f.Community = "0201"
 	f.Mode = rules.AllVoters
@@ -28,8 +32,12 @@ func vacant(t *testing.T) (Form, Context) {
 	f.Members = 1
 	f.Day = calendar.Date{Year: 2027, Month: 5, Day: 30}
 	f.Partial, f.Sitting = true, stay
-	known := committee.Committee{Election: "XW-XJ-2026-001", Mode: rules.AllVoters, Members: stay,
-		Seats: map[rules.Office]int64{rules.Chair: 1, rules.ViceChair: 1, rules.Member: 3}}
+	known := committee.Committee{
+		Election: "XW-XJ-2026-001",
+		Mode:     rules.AllVoters,
+		Members:  stay,
+		Seats:    map[rules.Office]int64{rules.Chair: 1, rules.ViceChair: 1, rules.Member: 3},
+	}
 	return f, Context{Today: calendar.Date{Year: 2027, Month: 4, Day: 12}, Figures: pack.Values(), Committee: known}
 }
 
@@ -40,40 +48,122 @@ func TestExamine(t *testing.T) {
 		change func(*Form, *Context)
 		code   string // of the only thing that is wrong; empty: nothing is
 	}{
-		"two seats are open":         {stage: "", change: func(*Form, *Context) {}, code: ""},
-		"vacant from tomorrow":       {stage: "", change: func(f *Form, c *Context) { f.Since = c.Today.AddDays(1) }, code: "by_election.since"},
-		"no seat is open":            {stage: "", change: func(_ *Form, c *Context) { c.Committee.Seats = map[rules.Office]int64{rules.Member: 3} }, code: "by_election.full"},
-		"both are filled":            {stage: "scheme", change: func(*Form, *Context) {}, code: ""},
-		"more than are open":         {stage: "scheme", change: func(f *Form, _ *Context) { f.Members = 2 }, code: "by_election.seats"},
-		"more, and nobody knows who": {stage: "scheme", change: func(f *Form, c *Context) { f.Members, c.Committee = 2, committee.Committee{} }, code: "by_election.seats"},
-		"a seat that is taken":       {stage: "scheme", change: func(f *Form, _ *Context) { f.Chairs, f.Vices = 0, 1 }, code: "by_election.seats"},
-		"too few afterwards":         {stage: "scheme", change: func(f *Form, _ *Context) { f.Members = 0 }, code: "by_election.seats"},
-		"a member in another office": {stage: "scheme", change: func(f *Form, _ *Context) {
-			f.Stay = append([]election.Member{{Name: "甲 ", Office: rules.Member, Sex: "male"}}, f.Stay[1:]...)
-		}, code: "committee.office"},
-		"a vetted man as a woman": {stage: "scheme", change: func(f *Form, c *Context) {
-			f.Stay = append([]election.Member{{Name: "甲", Office: rules.ViceChair, Sex: "female"}}, f.Stay[1:]...)
-			c.Committee.Vetted = []string{"甲"}
-		}, code: "committee.sex"},
-		"fewer than on the last roll": {stage: "scheme", change: func(_ *Form, c *Context) { c.Rolls = committee.Rolls{rules.AllVoters: {Voters: 2401}} }, code: "election.voters"},
-		"another size":                {stage: "scheme", change: func(f *Form, _ *Context) { f.Size = 7 }, code: "by_election.size"},
-		"somebody is forgotten": {stage: "scheme", change: func(f *Form, _ *Context) {
-			f.Stay = append([]election.Member{{Name: "乙", Office: rules.Member, Sex: "female"}}, f.Stay[2], f.Stay[2])
-		}, code: ""},
-		"the last day of three months": {stage: "scheme", change: func(f *Form, _ *Context) { f.Day = calendar.Date{Year: 2027, Month: 6, Day: 1} }, code: ""},
-		"a day later":                  {stage: "scheme", change: func(f *Form, _ *Context) { f.Day = calendar.Date{Year: 2027, Month: 6, Day: 2} }, code: "by_election.late"},
-		"no day":                       {stage: "scheme", change: func(f *Form, _ *Context) { f.Day = calendar.Date{} }, code: "form.required"},
-		"nobody is counted":            {stage: "scheme", change: func(f *Form, _ *Context) { f.Voters = 0 }, code: "election.voters"},
-		"the roll comes later":         {stage: "scheme", change: func(f *Form, _ *Context) { f.Voters, f.Enrolled = 0, true }, code: ""},
-		"nobody votes":                 {stage: "scheme", change: func(f *Form, _ *Context) { f.Mode = "" }, code: "form.required"},
-		"one candidate for one seat": {stage: "final", change: func(f *Form, _ *Context) {
-			f.Chairs = 0
-			f.People = []election.Person{{Name: "戊", Office: rules.Member}}
-		}, code: rules.CodeElection},
-		"two of them": {stage: "final", change: func(f *Form, _ *Context) {
-			f.Chairs, f.Members = 0, 2
-			f.People = []election.Person{{Name: "戊", Office: rules.Member}, {Name: "己", Office: rules.Member}, {Name: "庚", Office: rules.Member}}
-		}, code: ""},
+		"two seats are open": {stage: "", change: func(*Form, *Context) {}, code: ""},
+		"vacant from tomorrow": {
+			stage:  "",
+			change: func(f *Form, c *Context) { f.Since = c.Today.AddDays(1) },
+			code:   "by_election.since",
+		},
+		"no seat is open": {
+			stage:  "",
+			change: func(_ *Form, c *Context) { c.Committee.Seats = map[rules.Office]int64{rules.Member: 3} },
+			code:   "by_election.full",
+		},
+		"both are filled": {stage: "scheme", change: func(*Form, *Context) {}, code: ""},
+		"more than are open": {
+			stage:  "scheme",
+			change: func(f *Form, _ *Context) { f.Members = 2 },
+			code:   "by_election.seats",
+		},
+		"more, and nobody knows who": {
+			stage:  "scheme",
+			change: func(f *Form, c *Context) { f.Members, c.Committee = 2, committee.Committee{} },
+			code:   "by_election.seats",
+		},
+		"a seat that is taken": {
+			stage:  "scheme",
+			change: func(f *Form, _ *Context) { f.Chairs, f.Vices = 0, 1 },
+			code:   "by_election.seats",
+		},
+		"too few afterwards": {
+			stage:  "scheme",
+			change: func(f *Form, _ *Context) { f.Members = 0 },
+			code:   "by_election.seats",
+		},
+		"a member in another office": {
+			stage: "scheme",
+			change: func(f *Form, _ *Context) {
+				f.Stay = append([]election.Member{{Name: "甲 ", Office: rules.Member, Sex: "male"}}, f.Stay[1:]...)
+			},
+			code: "committee.office",
+		},
+		"a vetted man as a woman": {
+			stage: "scheme",
+			change: func(f *Form, c *Context) {
+				f.Stay = append([]election.Member{{Name: "甲", Office: rules.ViceChair, Sex: "female"}}, f.Stay[1:]...)
+				c.Committee.Vetted = []string{"甲"}
+			},
+			code: "committee.sex",
+		},
+		"fewer than on the last roll": {
+			stage:  "scheme",
+			change: func(_ *Form, c *Context) { c.Rolls = committee.Rolls{rules.AllVoters: {Voters: 2401}} },
+			code:   "election.voters",
+		},
+		"another size": {
+			stage:  "scheme",
+			change: func(f *Form, _ *Context) { f.Size = 7 },
+			code:   "by_election.size",
+		},
+		"somebody is forgotten": {
+			stage: "scheme",
+			change: func(f *Form, _ *Context) {
+				f.Stay = append([]election.Member{
+					{Name: "乙", Office: rules.Member, Sex: "female"},
+				}, f.Stay[2], f.Stay[2])
+			},
+			code: "",
+		},
+		"the last day of three months": {
+			stage:  "scheme",
+			change: func(f *Form, _ *Context) { f.Day = calendar.Date{Year: 2027, Month: 6, Day: 1} },
+			code:   "",
+		},
+		"a day later": {
+			stage:  "scheme",
+			change: func(f *Form, _ *Context) { f.Day = calendar.Date{Year: 2027, Month: 6, Day: 2} },
+			code:   "by_election.late",
+		},
+		"no day": {
+			stage:  "scheme",
+			change: func(f *Form, _ *Context) { f.Day = calendar.Date{} },
+			code:   "form.required",
+		},
+		"nobody is counted": {
+			stage:  "scheme",
+			change: func(f *Form, _ *Context) { f.Voters = 0 },
+			code:   "election.voters",
+		},
+		"the roll comes later": {
+			stage:  "scheme",
+			change: func(f *Form, _ *Context) { f.Voters, f.Enrolled = 0, true },
+			code:   "",
+		},
+		"nobody votes": {
+			stage:  "scheme",
+			change: func(f *Form, _ *Context) { f.Mode = "" },
+			code:   "form.required",
+		},
+		"one candidate for one seat": {
+			stage: "final",
+			change: func(f *Form, _ *Context) {
+				f.Chairs = 0
+				f.People = []election.Person{{Name: "戊", Office: rules.Member}}
+			},
+			code: rules.CodeElection,
+		},
+		"two of them": {
+			stage: "final",
+			change: func(f *Form, _ *Context) {
+				f.Chairs, f.Members = 0, 2
+				f.People = []election.Person{
+					{Name: "戊", Office: rules.Member},
+					{Name: "己", Office: rules.Member},
+					{Name: "庚", Office: rules.Member},
+				}
+			},
+			code: "",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -100,19 +190,29 @@ func codes(found []procedure.Finding) (all []string) {
 	return all
 }
 
-// Those who stay keep their seats: a close relative of theirs gives way, and the woman among them is the one that the law asks for.
+// Those who stay keep their seats: a close relative of theirs gives way, and the woman among them is the one that
+// the law asks for.
 func TestElect(t *testing.T) {
 	t.Parallel()
 	form, against := vacant(t)
-	form.People = []election.Person{{Name: "戊", Office: rules.Member, Sex: "male", Relative: "丙"}, {Name: "己", Office: rules.Member, Sex: "male"},
-		{Name: "庚", Office: rules.Chair, Sex: "male"}, {Name: "辛", Office: rules.Chair, Sex: "male"}}
+	form.People = []election.Person{
+		{Name: "戊", Office: rules.Member, Sex: "male", Relative: "丙"},
+		{Name: "己", Office: rules.Member, Sex: "male"},
+		{Name: "庚", Office: rules.Chair, Sex: "male"},
+		{Name: "辛", Office: rules.Chair, Sex: "male"},
+	}
 	raw, err := json.Marshal(form)
 	require.NoError(t, err)
 	e, _, err := Hooks(nil).Elect(raw, against.Figures)
 	require.NoError(t, err)
-	r, err := e.Count(rules.CountSheet{Issued: 1500, Returned: 1500, Offices: []rules.OfficeCount{
-		{Office: rules.Chair, Votes: []rules.Votes{{Name: "庚", For: 800}, {Name: "辛", For: 600}}},
-		{Office: rules.Member, Votes: []rules.Votes{{Name: "戊", For: 760}, {Name: "己", For: 700}}}}})
+	r, err := e.Count(rules.CountSheet{
+		Issued:   1500,
+		Returned: 1500,
+		Offices: []rules.OfficeCount{
+			{Office: rules.Chair, Votes: []rules.Votes{{Name: "庚", For: 800}, {Name: "辛", For: 600}}},
+			{Office: rules.Member, Votes: []rules.Votes{{Name: "戊", For: 760}, {Name: "己", For: 700}}},
+		},
+	})
 	require.NoError(t, err)
 	require.Equal(t, []string{"戊"}, r.Offices[1].GaveWay)
 	require.Equal(t, rules.NextSecond, r.Next)
@@ -148,23 +248,35 @@ func TestNotices(t *testing.T) {
 	require.Contains(t, facts.Notice("registration").Text, "自2027年4月20日（周二）起，至2027年4月29日")
 }
 
-// A by-election is planned from the registration on, and has the roll published twenty days ahead. One that was filed before it had a roll of
-// its own begins with the nominations, and has none.
+// A by-election is planned from the registration on, and has the roll published twenty days ahead. One that was filed
+// before it had a roll of its own begins with the nominations, and has none.
 func TestItsOwnRoll(t *testing.T) {
 	t.Parallel()
 	form, against := vacant(t)
 	raw, err := json.Marshal(form)
 	require.NoError(t, err)
 	first := func() string {
-		filed := procedure.NewEvent(procedure.CaseStarted, against.Today.Start(), procedure.SystemEngine, "", procedure.Started{Filing: procedure.Filing{Figures: against.Figures}})
-		p, err := Intake(nil).PlanDays(procedure.Planning{Calendar: calendar.Official(), Form: raw, Events: []procedure.Event{filed},
-			Today: against.Today})
+		filed := procedure.NewEvent(procedure.CaseStarted, against.Today.Start(), procedure.SystemEngine, "",
+			procedure.Started{Filing: procedure.Filing{Figures: against.Figures}})
+		p, err := Intake(nil).PlanDays(procedure.Planning{
+			Calendar: calendar.Official(),
+			Form:     raw,
+			Events:   []procedure.Event{filed},
+			Today:    against.Today,
+		})
 		require.NoError(t, err)
 		return p.Steps[0].Key
 	}
 	of, err := Hooks(nil).Franchise(raw, against.Figures)
 	require.NoError(t, err)
-	require.Equal(t, electing.Franchise{Community: "0201", Day: form.Day, Mode: rules.AllVoters, Months: 6, Partial: true, Places: []electing.Place{}}, of)
+	require.Equal(t, electing.Franchise{
+		Community: "0201",
+		Day:       form.Day,
+		Mode:      rules.AllVoters,
+		Months:    6,
+		Partial:   true,
+		Places:    []electing.Place{},
+	}, of)
 	require.Equal(t, "registration_from", first())
 
 	delete(against.Figures, "by_election_roll")
@@ -191,8 +303,15 @@ func TestScheme_ProposesTheOpenSeatsAndTheSittingMembers(t *testing.T) {
 	require.Empty(t, form.proposeScheme(against.Committee, rolls))
 	var empty Form
 	empty.Mode = rules.AllVoters
-	require.Equal(t, map[string]any{"sitting": form.Stay, "size": int64(5), "voters": int64(2400), "chairs": int64(1), "vices": int64(0), "members": int64(1)},
-		empty.proposeScheme(against.Committee, rolls))
+	require.Equal(t, map[string]any{
+		"sitting": form.Stay,
+		"size":    int64(5),
+		"voters":  int64(2400),
+		"chairs":  int64(1),
+		"vices":   int64(0),
+		"members": int64(1),
+	}, empty.proposeScheme(against.Committee, rolls))
 	empty.Enrolled = true
-	require.NotContains(t, empty.proposeScheme(against.Committee, rolls), "voters", "a roll of its own gives the number")
+	require.NotContains(t, empty.proposeScheme(against.Committee, rolls), "voters",
+		"a roll of its own gives the number")
 }

@@ -21,7 +21,8 @@ type Form struct {
 	Stay  []election.Member `json:"sitting,omitempty"`
 }
 
-// Parse decodes a form strictly, marks it as a by-election, normalises its people and appends the added stations to Stations.
+// Parse decodes a form strictly, marks it as a by-election, normalises its people and appends the added
+// stations to Stations.
 func Parse(raw []byte) (Form, error) {
 	f, err := procedure.Decode[Form](raw)
 	f.Partial, f.Sitting = true, f.Stay
@@ -33,11 +34,18 @@ func Parse(raw []byte) (Form, error) {
 // Facts holds what the workflow decides on.
 type Facts = election.Facts
 
-// Facts returns the form's numbers and planned days for the workflow; without a polling day, only the title, community and street.
+// Facts returns the form's numbers and planned days for the workflow; without a polling day, only the title,
+// community and street.
 func (f Form) Facts(r procedure.Rules, cal *calendar.Calendar, community, street string) (Facts, error) {
 	if f.Day.IsZero() {
-		return Facts{Title: community + "居民委员会补选", Community: f.Community, Name: community, Street: street, Partial: true,
-			Version: f.Version}, nil
+		return Facts{
+			Title:     community + "居民委员会补选",
+			Community: f.Community,
+			Name:      community,
+			Street:    street,
+			Partial:   true,
+			Version:   f.Version,
+		}, nil
 	}
 	return f.Form.Facts(r, cal, community, street)
 }
@@ -60,7 +68,8 @@ func Examine(f Form, stage string, c Context) []procedure.Finding {
 			ch.Block("by_election.since", "since", "请填写从哪一天起出缺，不能晚于今天")
 		}
 		if c.Committee.Known() && int64(len(c.Committee.Members)) >= c.Committee.Size() {
-			ch.Block("by_election.full", "community", "居民委员会共 %d 名，现有 %d 名，没有缺额（%s第二十四条）", c.Committee.Size(), len(c.Committee.Members), electing.LawCommittee)
+			ch.Block("by_election.full", "community", "居民委员会共 %d 名，现有 %d 名，没有缺额（%s第二十四条）",
+				c.Committee.Size(), len(c.Committee.Members), electing.LawCommittee)
 		}
 	case Scheme.Name:
 		ch.checkScheme()
@@ -78,7 +87,9 @@ func (ch *checker) checkScheme() {
 	if !ch.Enrolled && (ch.Voters < 1 || ch.Voters > 1_000_000) {
 		ch.Block("election.voters", "voters", "请填写名单上的人数")
 	} else if roll := ch.Rolls[ch.Mode]; !ch.Enrolled && roll.Voters > 0 && ch.Voters != roll.Voters {
-		ch.Doubt("election.voters", "voters", "补选沿用 %s 的选民名单，上面有 %d 人，现在填的是 %d 人。补选是否有效按填写的人数计算，请核对", roll.Case, roll.Voters, ch.Voters)
+		ch.Doubt("election.voters", "voters",
+			"补选沿用 %s 的选民名单，上面有 %d 人，现在填的是 %d 人。补选是否有效按填写的人数计算，请核对",
+			roll.Case, roll.Voters, ch.Voters)
 	}
 	ch.checkSittingMembers()
 	ch.checkSeats()
@@ -97,7 +108,8 @@ func (ch *checker) checkScheme() {
 		if ch.Today.AddDays(int(ch.Figures[first])).After(latest) {
 			report = ch.Warn
 		}
-		report("by_election.late", "day", "居民委员会现有 %d 人，不足 %d 人：应在%s以前补选（%s）", left, ch.Figures["committee_least"], latest.Long(), ch.Sources.Cite("vacancy"))
+		report("by_election.late", "day", "居民委员会现有 %d 人，不足 %d 人：应在%s以前补选（%s）",
+			left, ch.Figures["committee_least"], latest.Long(), ch.Sources.Cite("vacancy"))
 	}
 }
 
@@ -109,7 +121,8 @@ func (ch *checker) checkSittingMembers() {
 		if strings.TrimSpace(m.Name) == "" || electing.HasName(names[:i], m.Name) {
 			ch.Block("election.name", "sitting", "现任成员第 %d 位没有写姓名，或者写了两次", i+1)
 		}
-		if (m.Sex != "female" && m.Sex != "male") || !slices.Contains([]rules.Office{rules.Chair, rules.ViceChair, rules.Member}, m.Office) {
+		if (m.Sex != "female" && m.Sex != "male") ||
+			!slices.Contains([]rules.Office{rules.Chair, rules.ViceChair, rules.Member}, m.Office) {
 			ch.Block("form.required", "sitting", "请选择%s的职务和性别", m.Name)
 		}
 		committee.CheckMember(&ch.Findings, ch.Committee, "sitting", m.Name)
@@ -119,9 +132,13 @@ func (ch *checker) checkSittingMembers() {
 			ch.Block("committee.office", "sitting", "%s的职务是%s", m.Name, known.Office.Label())
 		case known.Sex == m.Sex:
 		case electing.HasName(ch.Committee.Vetted, m.Name):
-			ch.Block("committee.sex", "sitting", "%s的性别与资格审查时登记的不同：它决定补选是否留妇女名额（%s第八条），请照当时的登记填写", m.Name, electing.LawCommittee)
+			ch.Block("committee.sex", "sitting",
+				"%s的性别与资格审查时登记的不同：它决定补选是否留妇女名额（%s第八条），请照当时的登记填写",
+				m.Name, electing.LawCommittee)
 		default:
-			ch.Warn("committee.sex", "sitting", "%s的性别与当选时登记的不同，请核对：它决定补选是否留妇女名额（%s第八条）", m.Name, electing.LawCommittee)
+			ch.Warn("committee.sex", "sitting",
+				"%s的性别与当选时登记的不同，请核对：它决定补选是否留妇女名额（%s第八条）",
+				m.Name, electing.LawCommittee)
 		}
 	}
 	for _, m := range ch.Committee.Members {
@@ -131,8 +148,8 @@ func (ch *checker) checkSittingMembers() {
 	}
 }
 
-// checkSeats checks the committee's size, and that the seats to be filled are vacant and bring it to the legal minimum. Vacancies
-// are counted by office if the committee is on record, and otherwise from the form.
+// checkSeats checks the committee's size, and that the seats to be filled are vacant and bring it to the legal minimum.
+// Vacancies are counted by office if the committee is on record, and otherwise from the form.
 func (ch *checker) checkSeats() {
 	least, most := ch.Figures["committee_least"], ch.Figures["committee_most"]
 	if ch.Size < least || ch.Size > most || (ch.Committee.Known() && ch.Size != ch.Committee.Size()) {
@@ -148,14 +165,21 @@ func (ch *checker) checkSeats() {
 	case ch.Chairs < 0 || ch.Vices < 0 || ch.Members < 0 || wanted < 1:
 		ch.Block("by_election.seats", "members", "请填写补选的名额")
 	case wanted > open:
-		ch.Block("by_election.seats", "members", "居民委员会共 %d 名，现有 %d 名，缺 %d 名：不能补选 %d 名（%s第二十四条）", ch.Size, len(ch.Stay), open, wanted, electing.LawCommittee)
-	case ch.Chairs > 1 || (ch.Chairs == 1 && slices.ContainsFunc(ch.Stay, func(m election.Member) bool { return m.Office == rules.Chair })):
+		ch.Block("by_election.seats", "members",
+			"居民委员会共 %d 名，现有 %d 名，缺 %d 名：不能补选 %d 名（%s第二十四条）",
+			ch.Size, len(ch.Stay), open, wanted, electing.LawCommittee)
+	case ch.Chairs > 1 ||
+		(ch.Chairs == 1 &&
+			slices.ContainsFunc(ch.Stay, func(m election.Member) bool { return m.Office == rules.Chair })):
 		ch.Block("by_election.seats", "chairs", "主任只有 1 名，现在没有缺额（%s第八条）", electing.LawCommittee)
 	case ch.Committee.Known() && ch.Vices > ch.Committee.Open(rules.ViceChair):
-		ch.Block("by_election.seats", "vices", "副主任缺 %d 名（%s第二十四条）", ch.Committee.Open(rules.ViceChair), electing.LawCommittee)
+		ch.Block("by_election.seats", "vices", "副主任缺 %d 名（%s第二十四条）",
+			ch.Committee.Open(rules.ViceChair), electing.LawCommittee)
 	case ch.Committee.Known() && ch.Form.Members > ch.Committee.Open(rules.Member):
-		ch.Block("by_election.seats", "members", "委员缺 %d 名（%s第二十四条）", ch.Committee.Open(rules.Member), electing.LawCommittee)
+		ch.Block("by_election.seats", "members", "委员缺 %d 名（%s第二十四条）",
+			ch.Committee.Open(rules.Member), electing.LawCommittee)
 	case int64(len(ch.Stay))+wanted < least:
-		ch.Block("by_election.seats", "members", "补选后只有 %d 名：至少要有 %d 名（%s第八条）", int64(len(ch.Stay))+wanted, least, electing.LawCommittee)
+		ch.Block("by_election.seats", "members", "补选后只有 %d 名：至少要有 %d 名（%s第八条）",
+			int64(len(ch.Stay))+wanted, least, electing.LawCommittee)
 	}
 }

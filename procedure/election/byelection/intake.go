@@ -32,14 +32,17 @@ func Hooks(r electing.Reads) electing.Hooks {
 }
 
 func newIntake(r electing.Reads) intake {
-	return intake{election.NewPartial(r, func(raw []byte) (election.Form, error) {
-		f, err := Parse(raw)
-		return f.Form, err
-	})}
+	return intake{
+		election.NewPartial(r, func(raw []byte) (election.Form, error) {
+			f, err := Parse(raw)
+			return f.Form, err
+		}),
+	}
 }
 
-// Check validates the form at its stage against the current committee, proposes values for the scheme, and plans the timetable of
-// a new filing. It declares a procedure.Claim on the committee. A repeated election's filing is left to CheckRepeatFiling.
+// Check validates the form at its stage against the current committee, proposes values for the scheme, and plans the
+// timetable of a new filing. It declares a procedure.Claim on the committee. A repeated election's filing is left to
+// CheckRepeatFiling.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	against, err := committee.LoadContext(ctx, i, form.Community, who, now)
 	if err != nil {
@@ -61,7 +64,8 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	}
 	reviewed, err := form.CheckStage(ctx, i, who, now)
 	if who.Stage != Scheme.Name { // Examine has nothing to add
-		reviewed.Findings = append(reviewed.Findings, form.warnOfLateDay(who.Stage, against.Figures, against.Sources)...)
+		reviewed.Findings = append(reviewed.Findings,
+			form.warnOfLateDay(who.Stage, against.Figures, against.Sources)...)
 		return reviewed, err
 	}
 	check.Findings = append(check.Findings, reviewed.Findings...)
@@ -72,16 +76,20 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	return check, err
 }
 
-// warnOfLateDay returns a warning if a stage moves the vote past the deadline for refilling a committee that is below its minimum size.
+// warnOfLateDay returns a warning if a stage moves the vote past the deadline for refilling a committee that is below
+// its minimum size.
 func (f Form) warnOfLateDay(stage string, figures map[string]int64, sources rules.Sources) (found procedure.Findings) {
 	left, latest := int64(len(f.Stay)), f.Since.AddMonths(int(figures["vacancy"]))
-	if (stage == election.MoveDay.Name || stage == election.NewDay.Name) && committee.IsTooSmall(left, figures) && f.Day.After(latest) {
-		found.Warn("by_election.late", "day", "居民委员会现有 %d 人，不足 %d 人：应在%s以前补选（%s）", left, figures["committee_least"], latest.Long(), sources.Cite("vacancy"))
+	if (stage == election.MoveDay.Name || stage == election.NewDay.Name) && committee.IsTooSmall(left, figures) &&
+		f.Day.After(latest) {
+		found.Warn("by_election.late", "day", "居民委员会现有 %d 人，不足 %d 人：应在%s以前补选（%s）",
+			left, figures["committee_least"], latest.Long(), sources.Cite("vacancy"))
 	}
 	return found
 }
 
-// hasOwnRoll reports whether the by-election number was filed with a roll of its own. If number is "" (a new filing), it reads figures.
+// hasOwnRoll reports whether the by-election number was filed with a roll of its own. If number is "" (a new filing),
+// it reads figures.
 func (i intake) hasOwnRoll(ctx context.Context, f Form, number string, figures map[string]int64) (bool, error) {
 	if number == "" {
 		return f.HasOwnRoll(figures), nil
@@ -108,9 +116,12 @@ func (f Form) proposeScheme(c committee.Committee, rolls committee.Rolls) map[st
 	return all
 }
 
-// checkFiling returns check with the findings on a new by-election and its timetable added. Only the community or its street may
-// file, without a voting day, and no other by-election may be under way. It declares a procedure.Claim on the committee.
-func (i intake) checkFiling(ctx context.Context, check procedure.Check, f Form, against Context, who procedure.Filer, now time.Time) (procedure.Check, error) {
+// checkFiling returns check with the findings on a new by-election and its timetable added. Only the community or
+// its street may file, without a voting day, and no other by-election may be under way. It declares a
+// procedure.Claim on the committee.
+func (i intake) checkFiling(
+	ctx context.Context, check procedure.Check, f Form, against Context, who procedure.Filer, now time.Time,
+) (procedure.Check, error) {
 	if err := against.CheckFiler(ctx, i, &check, f.Community, who); err != nil {
 		return check, err
 	}
@@ -142,14 +153,26 @@ func (i intake) checkFiling(ctx context.Context, check procedure.Check, f Form, 
 	if err != nil || f.Community == "" {
 		return check, err
 	}
-	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: against.Figures, Sources: against.Sources, Communities: []string{f.Community}}
+	t := procedure.Timetable{
+		Seats:       i,
+		Calendar:    cal,
+		Who:         who,
+		Figures:     against.Figures,
+		Sources:     against.Sources,
+		Communities: []string{f.Community},
+	}
 	t.Stage(ctx, Scheme, now)
-	check.Plan = append(t.Plan, procedure.PlanStep{Stage: election.Count.Name, Title: "提名、审查和投票", Who: []string{"选举委员会"},
-		Basis: procedure.Basis{Text: electing.LawCommittee + "第十八条、第十九条", Tag: "T"}})
+	check.Plan = append(t.Plan, procedure.PlanStep{
+		Stage: election.Count.Name,
+		Title: "提名、审查和投票",
+		Who:   []string{"选举委员会"},
+		Basis: procedure.Basis{Text: electing.LawCommittee + "第十八条、第十九条", Tag: "T"},
+	})
 	return check, t.Err
 }
 
-// membersLeft counts the current members of the committee of the form's community. It declares a procedure.Claim on the committee.
+// membersLeft counts the current members of the committee of the form's community. It declares a
+// procedure.Claim on the committee.
 func (i intake) membersLeft(ctx context.Context, number string, raw []byte) (electing.Remaining, error) {
 	f, err := Parse(raw)
 	if err != nil {
@@ -158,8 +181,11 @@ func (i intake) membersLeft(ctx context.Context, number string, raw []byte) (ele
 	return committee.CountRemaining(ctx, i, committee.Stated{Community: f.Community, Case: number})
 }
 
-// File returns the filing and the title of a by-election. For a running case, the facts are those that hold after the answer.
-func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
+// File returns the filing and the title of a by-election. For a running case, the facts are those that hold
+// after the answer.
+func (i intake) File(
+	ctx context.Context, form Form, who procedure.Filer, now time.Time,
+) (procedure.Filing, string, error) {
 	h, err := committee.HostsOf(ctx, i, form.Community, who, now)
 	if err != nil {
 		return procedure.Filing{}, "", err

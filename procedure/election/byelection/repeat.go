@@ -12,8 +12,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Inherit returns the form of a by-election that follows a ruling, filled in with the seats that the ruling opened, the sitting
-// members and the void election's arrangements. It returns any other form unchanged.
+// Inherit returns the form of a by-election that follows a ruling, filled in with the seats that the ruling opened, the
+// sitting members and the void election's arrangements. It returns any other form unchanged.
 func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 	f, err := Parse(raw)
 	if err != nil || f.Repeats == "" {

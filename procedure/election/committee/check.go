@@ -2,7 +2,8 @@ package committee
 
 import "gongzhi/procedure"
 
-// CheckMemberCount adds a blocking finding to f unless serving is from 1 to 9 and equals the number of members on record, if any.
+// CheckMemberCount adds a blocking finding to f unless serving is from 1 to 9 and equals the number of members
+// on record, if any.
 func CheckMemberCount(f *procedure.Findings, c Committee, serving int64) {
 	switch {
 	case serving < 1 || serving > 9:

@@ -1,5 +1,5 @@
-// Package committee derives the current members of a residents' committee (居民委员会) from the cases that concern it. Recalls,
-// departures and by-elections share it.
+// Package committee derives the current members of a residents' committee (居民委员会) from the cases that concern it.
+// Recalls, departures and by-elections share it.
 package committee
 
 import (
@@ -91,9 +91,12 @@ type change struct {
 	apply func(*Committee)
 }
 
-// ClaimAndListCases returns a community's cases of the given kinds, oldest first, including those that its street handled alone.
-// It declares a procedure.Claim on the committee, so that the current request is checked again if a concurrent one is stored first.
-func ClaimAndListCases(ctx context.Context, cases procedure.Cases, community string, kinds ...procedure.Kind) ([]procedure.Filed, error) {
+// ClaimAndListCases returns a community's cases of the given kinds, oldest first, including those that its street
+// handled alone. It declares a procedure.Claim on the committee, so that the current request is checked again if a
+// concurrent one is stored first.
+func ClaimAndListCases(
+	ctx context.Context, cases procedure.Cases, community string, kinds ...procedure.Kind,
+) ([]procedure.Filed, error) {
 	if err := election.ClaimCommittee(ctx, community); err != nil {
 		return nil, err
 	}
@@ -104,13 +107,16 @@ func ClaimAndListCases(ctx context.Context, cases procedure.Cases, community str
 	}), err
 }
 
-// Load computes a community's current committee from its elections, recalls, departures and rulings. It declares a procedure.Claim on it.
+// Load computes a community's current committee from its elections, recalls, departures and rulings. It declares a
+// procedure.Claim on it.
 func Load(ctx context.Context, cases procedure.Cases, community string) (Committee, error) {
 	return loadChanges(ctx, cases, community, func(time.Time) bool { return true })
 }
 
 // loadChanges is Load with only the changes whose time is accepted by counts.
-func loadChanges(ctx context.Context, cases procedure.Cases, community string, counts func(time.Time) bool) (Committee, error) {
+func loadChanges(
+	ctx context.Context, cases procedure.Cases, community string, counts func(time.Time) bool,
+) (Committee, error) {
 	filed, err := ClaimAndListCases(ctx, cases, community, election.Kind, Recall, Departure, ByElection)
 	if err != nil {
 		return Committee{}, err
@@ -150,8 +156,11 @@ type form struct {
 	People  []election.Person  `json:"people"`
 }
 
-// changesOf returns the changes that a case and the rulings on it have made to the committee; none before its result is final.
-func changesOf(ctx context.Context, cases procedure.Cases, f procedure.Filed, rulings electing.Rulings) ([]change, error) {
+// changesOf returns the changes that a case and the rulings on it have made to the committee; none before
+// its result is final.
+func changesOf(
+	ctx context.Context, cases procedure.Cases, f procedure.Filed, rulings electing.Rulings,
+) ([]change, error) {
 	var asked form
 	if err := json.Unmarshal(f.Form, &asked); err != nil {
 		return nil, fmt.Errorf("the form of %s: %w", f.Number, err)
@@ -168,7 +177,8 @@ func changesOf(ctx context.Context, cases procedure.Cases, f procedure.Filed, ru
 	var last change
 	switch {
 	case len(s.Valid) > 0:
-		if first := s.Valid[0].VotedOn(); first.Before(asked.Day) { // a later election day was only for the seats left open
+		// a later election day was only for the seats left open
+		if first := s.Valid[0].VotedOn(); first.Before(asked.Day) {
 			asked.Day = first
 		}
 		count := s.Valid[len(s.Valid)-1]
@@ -181,7 +191,8 @@ func changesOf(ctx context.Context, cases procedure.Cases, f procedure.Filed, ru
 	return changesWithRulings(f, last, final, rulings), nil
 }
 
-// applyResult applies case f's tally b, with f's form asked: a recall removes members, an election replaces all, a by-election adds some.
+// applyResult applies case f's tally b, with f's form asked: a recall removes members, an election replaces all, a
+// by-election adds some.
 func (c *Committee) applyResult(f procedure.Filed, asked form, b *electing.Tally) {
 	if f.Kind == Recall {
 		for _, o := range b.Result.Offices {
@@ -191,8 +202,15 @@ func (c *Committee) applyResult(f procedure.Filed, asked form, b *electing.Tally
 		return
 	}
 	if f.Kind == election.Kind {
-		*c = Committee{Election: f.Number, Mode: asked.Mode,
-			Seats: map[rules.Office]int64{rules.Chair: asked.Chairs, rules.ViceChair: asked.Vices, rules.Member: asked.Members}}
+		*c = Committee{
+			Election: f.Number,
+			Mode:     asked.Mode,
+			Seats: map[rules.Office]int64{
+				rules.Chair:     asked.Chairs,
+				rules.ViceChair: asked.Vices,
+				rules.Member:    asked.Members,
+			},
+		}
 	}
 	if c.Elected == nil {
 		c.Elected = map[string]calendar.Date{}
@@ -215,7 +233,9 @@ func (c *Committee) applyResult(f procedure.Filed, asked form, b *electing.Tally
 			c.Vetted = append(c.Vetted, s.Name)
 		}
 	}
-	slices.SortStableFunc(c.Members, func(a, b election.Member) int { return cmp.Compare(officeRank(a.Office), officeRank(b.Office)) })
+	slices.SortStableFunc(c.Members, func(a, b election.Member) int {
+		return cmp.Compare(officeRank(a.Office), officeRank(b.Office))
+	})
 }
 
 // officeRank returns the position of an office in lists of members; the chair comes first.

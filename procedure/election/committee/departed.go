@@ -9,9 +9,11 @@ import (
 	"gongzhi/procedure"
 )
 
-// ListDeparted returns the members of a community's committee whose departure has been published since a time. It also serves a
-// committee that was not elected on this platform.
-func ListDeparted(ctx context.Context, cases procedure.Cases, community string, since time.Time) (names []string, err error) {
+// ListDeparted returns the members of a community's committee whose departure has been published since a time. It also
+// serves a committee that was not elected on this platform.
+func ListDeparted(
+	ctx context.Context, cases procedure.Cases, community string, since time.Time,
+) (names []string, err error) {
 	departures, err := ClaimAndListCases(ctx, cases, community, Departure)
 	if err != nil {
 		return nil, err

@@ -31,8 +31,11 @@ type Context struct {
 	Rolls     Rolls
 }
 
-// LoadContext loads a form's Context and declares a procedure.Claim on the committee. Committee and Rolls are empty if community is "".
-func LoadContext(ctx context.Context, r Reads, community string, who procedure.Filer, now time.Time) (c Context, err error) {
+// LoadContext loads a form's Context and declares a procedure.Claim on the committee. Committee and Rolls are empty
+// if community is "".
+func LoadContext(
+	ctx context.Context, r Reads, community string, who procedure.Filer, now time.Time,
+) (c Context, err error) {
 	pack, err := who.Load(election.PackID)
 	c.Today = calendar.DateOf(now)
 	c.Figures = pack.Values()
@@ -47,8 +50,11 @@ func LoadContext(ctx context.Context, r Reads, community string, who procedure.F
 	return c, err
 }
 
-// CheckFiler adds a blocking finding to check unless a community is chosen and the filer's unit is that community or its street.
-func (c Context) CheckFiler(ctx context.Context, r Reads, check *procedure.Check, community string, who procedure.Filer) error {
+// CheckFiler adds a blocking finding to check unless a community is chosen and the filer's unit is that
+// community or its street.
+func (c Context) CheckFiler(
+	ctx context.Context, r Reads, check *procedure.Check, community string, who procedure.Filer,
+) error {
 	found := procedure.Findings(check.Findings)
 	defer func() { check.Findings = found }()
 	if community == "" {
@@ -65,9 +71,15 @@ func (c Context) CheckFiler(ctx context.Context, r Reads, check *procedure.Check
 	return err
 }
 
-func listStreetOfficeHolders(ctx context.Context, r Reads, community, district string, on calendar.Date) ([]procedure.Holder, error) {
-	return r.Holders(ctx, procedure.HolderQuery{District: district, Communities: []string{community}, Day: on.String(),
-		Seat: procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets}})
+func listStreetOfficeHolders(
+	ctx context.Context, r Reads, community, district string, on calendar.Date,
+) ([]procedure.Holder, error) {
+	return r.Holders(ctx, procedure.HolderQuery{
+		District:    district,
+		Communities: []string{community},
+		Day:         on.String(),
+		Seat:        procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets},
+	})
 }
 
 // Hosts is who signs the notices of a case, and the figures with which it is filed.
@@ -77,7 +89,8 @@ type Hosts struct {
 	Figures   map[string]int64
 }
 
-// HostsOf returns the names of a community and of its street's office, which sign notices, and the figures of the filer's rule pack.
+// HostsOf returns the names of a community and of its street's office, which sign notices, and the figures of the
+// filer's rule pack.
 func HostsOf(ctx context.Context, r Reads, community string, who procedure.Filer, now time.Time) (h Hosts, err error) {
 	names, err := r.UnitNames(ctx, community)
 	if err != nil {

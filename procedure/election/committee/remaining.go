@@ -16,9 +16,11 @@ type Stated struct {
 	Serving   int64  // the number of members at the filing; zero if the form has none
 }
 
-// CountRemaining counts the members other than those leaving. For a committee that was not elected on this platform, it applies the
-// changes made during the case to the stated number. It declares a procedure.Claim on the committee.
-func CountRemaining(ctx context.Context, cases procedure.Cases, stated Stated, leaving ...string) (electing.Remaining, error) {
+// CountRemaining counts the members other than those leaving. For a committee that was not elected on this platform, it
+// applies the changes made during the case to the stated number. It declares a procedure.Claim on the committee.
+func CountRemaining(
+	ctx context.Context, cases procedure.Cases, stated Stated, leaving ...string,
+) (electing.Remaining, error) {
 	c, err := Load(ctx, cases, stated.Community)
 	if err != nil || c.Known() || stated.Case == "" {
 		return electing.Remaining{Known: c.Known(), Members: c.CountWithout(leaving...)}, err
@@ -56,7 +58,8 @@ func loadChangesDuring(ctx context.Context, cases procedure.Cases, stated Stated
 	})
 }
 
-// WarnOfCorrectedCount returns the warning for a correction of Stated.Serving. A later change that is entered there would count twice.
+// WarnOfCorrectedCount returns the warning for a correction of Stated.Serving. A later change that is entered there
+// would count twice.
 func WarnOfCorrectedCount() procedure.Consequence {
 	return procedure.Consequence{
 		Trigger: procedure.Trigger{Fields: []string{"serving"}},

@@ -14,7 +14,8 @@ func TestCountRemaining_FollowsChangesOfACommitteeElectedElsewhere(t *testing.T)
 	t.Parallel()
 	p := past{events: map[string][]procedure.Event{}}
 	depart := func(name string, day int) {
-		p.add(t, Departure, procedure.Completed, `{"name":"`+name+`"}`, day, procedure.NoticePosted, procedure.Posted{What: NoticeChange}, nil)
+		p.add(t, Departure, procedure.Completed, `{"name":"`+name+`"}`, day, procedure.NoticePosted,
+			procedure.Posted{What: NoticeChange}, nil)
 	}
 	expect := func(members int64, why string) {
 		left, err := CountRemaining(t.Context(), p, Stated{Community: "0201", Case: p.filed[0].Number, Serving: 6}, "甲")

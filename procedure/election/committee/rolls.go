@@ -23,8 +23,11 @@ type Roll struct {
 // Rolls are the latest rolls of a community, one for each mode in which it has voted here.
 type Rolls map[rules.ElectionMode]Roll
 
-// RollsOf returns the corrected size of a community's latest published roll per mode. It declares a procedure.Claim on the committee.
-func RollsOf(ctx context.Context, cases procedure.Cases, electorates electing.Electorates, community string) (Rolls, error) {
+// RollsOf returns the corrected size of a community's latest published roll per mode. It declares a procedure.Claim
+// on the committee.
+func RollsOf(
+	ctx context.Context, cases procedure.Cases, electorates electing.Electorates, community string,
+) (Rolls, error) {
 	filed, err := ClaimAndListCases(ctx, cases, community, election.Kind, ByElection)
 	if err != nil {
 		return nil, err
@@ -54,8 +57,8 @@ func RollsOf(ctx context.Context, cases procedure.Cases, electorates electing.El
 	return rolls, nil
 }
 
-// LowerBound returns the roll of a mode or, if there is none, that of the next narrower mode which has one, or zero: there are no
-// fewer voters than households, and no fewer households than representatives.
+// LowerBound returns the roll of a mode or, if there is none, that of the next narrower mode which has one, or zero:
+// there are no fewer voters than households, and no fewer households than representatives.
 func (r Rolls) LowerBound(mode rules.ElectionMode) Roll {
 	widest := []rules.ElectionMode{rules.AllVoters, rules.HouseholdReps, rules.ResidentReps}
 	if from := slices.Index(widest, mode); from >= 0 {
@@ -68,16 +71,21 @@ func (r Rolls) LowerBound(mode rules.ElectionMode) Roll {
 	return Roll{}
 }
 
-// CheckElectorate adds a warning to f if the typed number of voters differs from the mode's latest roll or, without one, is below
-// LowerBound. If note, the filer's reason, is blank, the warning is a Doubt. It never blocks, because people move in and out.
-func CheckElectorate(f *procedure.Findings, rolls Rolls, mode rules.ElectionMode, field string, typed int64, note string) {
+// CheckElectorate adds a warning to f if the typed number of voters differs from the mode's latest roll or, without
+// one, is below LowerBound. If note, the filer's reason, is blank, the warning is a Doubt. It never blocks, because
+// people move in and out.
+func CheckElectorate(
+	f *procedure.Findings, rolls Rolls, mode rules.ElectionMode, field string, typed int64, note string,
+) {
 	_, exact := rolls[mode]
 	switch roll := rolls.LowerBound(mode); {
 	case typed == roll.Voters, !exact && typed > roll.Voters:
 	case strings.TrimSpace(note) == "":
-		f.Doubt("committee.electorate", field, "%s 的选民名单上有 %d 人，现在填的是 %d 人，没有写「人数变动的原因」。法定人数按全体计算（城市居民委员会组织法（2025年修订）第二十条、第二十七条），请核对",
+		f.Doubt("committee.electorate", field,
+			"%s 的选民名单上有 %d 人，现在填的是 %d 人，没有写「人数变动的原因」。法定人数按全体计算（城市居民委员会组织法（2025年修订）第二十条、第二十七条），请核对",
 			roll.Case, roll.Voters, typed)
 	default:
-		f.Warn("committee.electorate", field, "%s 的选民名单上有 %d 人，这里填写的是 %d 人：请街道核实变动的原因", roll.Case, roll.Voters, typed)
+		f.Warn("committee.electorate", field, "%s 的选民名单上有 %d 人，这里填写的是 %d 人：请街道核实变动的原因",
+			roll.Case, roll.Voters, typed)
 	}
 }

@@ -9,8 +9,9 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// changesWithRulings returns result, the change that case f made, followed by the changes of its annulments. It returns nil for a void
-// by-election, and for a result that is not final, unless a partial annulment has confirmed the rest. It overwrites rulings.
+// changesWithRulings returns result, the change that case f made, followed by the changes of its annulments. It returns
+// nil for a void by-election, and for a result that is not final, unless a partial annulment has confirmed the rest. It
+// overwrites rulings.
 func changesWithRulings(f procedure.Filed, result change, final bool, rulings electing.Rulings) []change {
 	rulings = slices.DeleteFunc(rulings, func(r electing.Ruling) bool { return r.Scope == "" })
 	isUnconfirmed := !final && len(rulings) == 0
@@ -19,27 +20,34 @@ func changesWithRulings(f procedure.Filed, result change, final bool, rulings el
 		return nil
 	}
 	var before Committee
-	changes := []change{{result.at, func(c *Committee) {
-		before = c.clone()
-		result.apply(c)
-	}}}
+	changes := []change{{
+		result.at,
+		func(c *Committee) {
+			before = c.clone()
+			result.apply(c)
+		},
+	}}
 	for _, r := range rulings {
 		at := r.At
 		if at.Before(result.at) { // the ballot was counted again since
 			at = result.at
 		}
-		changes = append(changes, change{at, func(c *Committee) {
-			if r.Scope == electing.Whole { // the outgoing committee stays until the repeated election
-				*c = before
-				return
-			}
-			c.removeMembers(r.Unseated...)
-		}})
+		changes = append(changes, change{
+			at,
+			func(c *Committee) {
+				if r.Scope == electing.Whole { // the outgoing committee stays until the repeated election
+					*c = before
+					return
+				}
+				c.removeMembers(r.Unseated...)
+			},
+		})
 	}
 	return changes
 }
 
 func (c Committee) clone() Committee {
-	c.Members, c.Vetted, c.Deceased, c.Elected = slices.Clone(c.Members), slices.Clone(c.Vetted), slices.Clone(c.Deceased), maps.Clone(c.Elected)
+	c.Members, c.Vetted, c.Deceased, c.Elected =
+		slices.Clone(c.Members), slices.Clone(c.Vetted), slices.Clone(c.Deceased), maps.Clone(c.Elected)
 	return c
 }

@@ -13,7 +13,8 @@ import (
 // State is what the events of an election, a by-election, a recall or a departure say about the committee.
 type State struct {
 	electing.State
-	// Reviewed is true if the street's review of the result has ended, and Certified that it has put the result on file.
+	// Reviewed is true if the street's review of the result has ended, and Certified that it has put
+	// the result on file.
 	Reviewed, Certified bool
 	RollPublished       bool
 	// Valid are the standing counts of the valid ballots, with their names.

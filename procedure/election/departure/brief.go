@@ -9,7 +9,12 @@ import (
 // shownFields returns the fields that the task of each stage shows: see procedure.Intake.Shows.
 func shownFields() map[string][]string {
 	grounds := []string{"name", "cause", "day", "proof", "serving", "roll_note"}
-	return map[string][]string{Adopt.Name: grounds, Verify.Name: grounds, "change": grounds, "": append([]string{"community"}, grounds...)}
+	return map[string][]string{
+		Adopt.Name:  grounds,
+		Verify.Name: grounds,
+		"change":    grounds,
+		"":          append([]string{"community"}, grounds...),
+	}
 }
 
 // brief returns the result of the meeting that has considered a resignation.

@@ -14,9 +14,13 @@ func corrections() procedure.CorrectionRules {
 		Consequences: []procedure.Consequence{
 			committee.WarnOfCorrectedCount(),
 			{
-				Trigger: procedure.Trigger{Facts: []string{"cause", "body", "eligible", "present", "yes"}, Once: changesPath},
-				Rework:  &procedure.Rework{},
-				Steps:   "辞职的须「" + Adopt.Title + "」，其他情形由街道「" + Verify.Title + "」；到会人数不足的重新开会，没有通过的继续任职",
+				Trigger: procedure.Trigger{
+					Facts: []string{"cause", "body", "eligible", "present", "yes"},
+					Once:  changesPath,
+				},
+				Rework: &procedure.Rework{},
+				Steps: "辞职的须「" + Adopt.Title + "」，其他情形由街道「" + Verify.Title +
+					"」；到会人数不足的重新开会，没有通过的继续任职",
 			},
 			{
 				Trigger: procedure.Trigger{Facts: []string{"doubt"}, Once: verifying},
@@ -30,7 +34,9 @@ func corrections() procedure.CorrectionRules {
 		},
 		Finals: []procedure.Final{{
 			Trigger: procedure.Trigger{Fields: []string{"community"}},
-			Why:     "办件已经记在这个社区名下", Basis: election.PlatformBasis("一件职务终止只属于一个社区"), Instead: election.WrongCase,
+			Why:     "办件已经记在这个社区名下",
+			Basis:   election.PlatformBasis("一件职务终止只属于一个社区"),
+			Instead: election.WrongCase,
 		}},
 	}
 }

@@ -21,31 +21,107 @@ func TestExamine(t *testing.T) {
 		change func(*Form, *Context)
 		code   string // of the only thing that is wrong; empty: nothing is
 	}{
-		"a letter":                      {stage: "", change: func(*Form, *Context) {}, code: ""},
-		"no cause":                      {stage: "", change: func(f *Form, _ *Context) { f.Cause = "" }, code: "form.required"},
-		"somebody who does not sit":     {stage: "", change: func(f *Form, _ *Context) { f.Name = "丁" }, code: "committee.member"},
-		"it is under way":               {stage: "", change: func(_ *Form, c *Context) { c.Running = map[string]string{"甲": "XW-ZZ-2027-001"} }, code: "departure.running"},
-		"tomorrow":                      {stage: "", change: func(f *Form, _ *Context) { f.Day = today.AddDays(1) }, code: "departure.day"},
-		"no paper":                      {stage: "", change: func(f *Form, _ *Context) { f.Proof = "" }, code: "departure.proof"},
-		"another number of members":     {stage: "", change: func(f *Form, _ *Context) { f.Serving = 5 }, code: "committee.serving"},
-		"accepted":                      {stage: "adopt", change: func(*Form, *Context) {}, code: "departure.adopted"},
-		"a space hides no running case": {stage: "", change: func(f *Form, c *Context) { f.Name, c.Running = "甲 ", map[string]string{"甲": "XW-ZZ-2027-001"} }, code: "departure.running"},
-		"as many as on the roll":        {stage: "adopt", change: func(_ *Form, c *Context) { c.Rolls = committee.Rolls{rules.ResidentReps: {Voters: 60}} }, code: "departure.adopted"},
-		"fewer than on the roll":        {stage: "adopt", change: func(_ *Form, c *Context) { c.Rolls = committee.Rolls{rules.ResidentReps: {Voters: 90}} }, code: "committee.electorate"},
-		"more residents than voters": {stage: "adopt", change: func(f *Form, c *Context) {
-			f.Body, c.Rolls = rules.Residents, committee.Rolls{rules.AllVoters: {Voters: 50}}
-		}, code: "departure.adopted"},
-		"nobody has met":             {stage: "adopt", change: func(f *Form, _ *Context) { f.Body = "" }, code: "form.required"},
-		"they met before the letter": {stage: "adopt", change: func(f *Form, _ *Context) { f.Held = f.Day.AddDays(-1) }, code: "departure.held"},
-		"more came than could":       {stage: "adopt", change: func(f *Form, _ *Context) { f.Present = 61 }, code: "departure.meeting"},
-		"less than two thirds":       {stage: "adopt", change: func(f *Form, _ *Context) { f.Present = 39 }, code: "departure.quorum"},
-		"half of them":               {stage: "adopt", change: func(f *Form, _ *Context) { f.Yes = 20 }, code: "departure.result"},
+		"a letter": {stage: "", change: func(*Form, *Context) {}, code: ""},
+		"no cause": {
+			stage:  "",
+			change: func(f *Form, _ *Context) { f.Cause = "" },
+			code:   "form.required",
+		},
+		"somebody who does not sit": {
+			stage:  "",
+			change: func(f *Form, _ *Context) { f.Name = "丁" },
+			code:   "committee.member",
+		},
+		"it is under way": {
+			stage:  "",
+			change: func(_ *Form, c *Context) { c.Running = map[string]string{"甲": "XW-ZZ-2027-001"} },
+			code:   "departure.running",
+		},
+		"tomorrow": {
+			stage:  "",
+			change: func(f *Form, _ *Context) { f.Day = today.AddDays(1) },
+			code:   "departure.day",
+		},
+		"no paper": {
+			stage:  "",
+			change: func(f *Form, _ *Context) { f.Proof = "" },
+			code:   "departure.proof",
+		},
+		"another number of members": {
+			stage:  "",
+			change: func(f *Form, _ *Context) { f.Serving = 5 },
+			code:   "committee.serving",
+		},
+		"accepted": {stage: "adopt", change: func(*Form, *Context) {}, code: "departure.adopted"},
+		"a space hides no running case": {
+			stage:  "",
+			change: func(f *Form, c *Context) { f.Name, c.Running = "甲 ", map[string]string{"甲": "XW-ZZ-2027-001"} },
+			code:   "departure.running",
+		},
+		"as many as on the roll": {
+			stage:  "adopt",
+			change: func(_ *Form, c *Context) { c.Rolls = committee.Rolls{rules.ResidentReps: {Voters: 60}} },
+			code:   "departure.adopted",
+		},
+		"fewer than on the roll": {
+			stage:  "adopt",
+			change: func(_ *Form, c *Context) { c.Rolls = committee.Rolls{rules.ResidentReps: {Voters: 90}} },
+			code:   "committee.electorate",
+		},
+		"more residents than voters": {
+			stage: "adopt",
+			change: func(f *Form, c *Context) {
+				f.Body, c.Rolls = rules.Residents, committee.Rolls{rules.AllVoters: {Voters: 50}}
+			},
+			code: "departure.adopted",
+		},
+		"nobody has met": {
+			stage:  "adopt",
+			change: func(f *Form, _ *Context) { f.Body = "" },
+			code:   "form.required",
+		},
+		"they met before the letter": {
+			stage:  "adopt",
+			change: func(f *Form, _ *Context) { f.Held = f.Day.AddDays(-1) },
+			code:   "departure.held",
+		},
+		"more came than could": {
+			stage:  "adopt",
+			change: func(f *Form, _ *Context) { f.Present = 61 },
+			code:   "departure.meeting",
+		},
+		"less than two thirds": {
+			stage:  "adopt",
+			change: func(f *Form, _ *Context) { f.Present = 39 },
+			code:   "departure.quorum",
+		},
+		"half of them": {
+			stage:  "adopt",
+			change: func(f *Form, _ *Context) { f.Yes = 20 },
+			code:   "departure.result",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			form := Form{Community: "0201", Name: "甲", Cause: Resignation, Day: today.AddDays(-20), Proof: "书面辞职", Serving: 2, Held: today,
-				Meeting: rules.Meeting{Body: rules.Representatives, Eligible: 60, Present: 40, Yes: 21}}
-			against := Context{Context: committee.Context{Today: today, Committee: committee.Committee{Election: "XW-XJ-2026-001", Members: []election.Member{{Name: "甲"}, {Name: "乙"}}}}}
+			form := Form{
+				Community: "0201",
+				Name:      "甲",
+				Cause:     Resignation,
+				Day:       today.AddDays(-20),
+				Proof:     "书面辞职",
+				Serving:   2,
+				Held:      today,
+				Meeting:   rules.Meeting{Body: rules.Representatives, Eligible: 60, Present: 40, Yes: 21},
+			}
+			against := Context{
+				Context: committee.Context{
+					Today: today,
+					Committee: committee.Committee{
+						Election: "XW-XJ-2026-001",
+						Members:  []election.Member{{Name: "甲"}, {Name: "乙"}},
+					},
+				},
+			}
 			tc.change(&form, &against)
 			found := Examine(form, tc.stage, against)
 			if tc.code == "" {
@@ -79,7 +155,9 @@ func TestAnnounce(t *testing.T) {
 func TestTheStreetVerifiesAnOldLetterAndAMeetingThatNoRollConfirms(t *testing.T) {
 	t.Parallel()
 	written := calendar.Date{Year: 2027, Month: 3, Day: 22}
-	against := Context{Context: committee.Context{Figures: map[string]int64{"resignation": 6}, Today: written.AddMonths(6)}}
+	against := Context{
+		Context: committee.Context{Figures: map[string]int64{"resignation": 6}, Today: written.AddMonths(6)},
+	}
 	form := Form{Cause: Resignation, Day: written}
 	require.Empty(t, form.doubt("", against))
 	against.Today = against.Today.AddDays(1)

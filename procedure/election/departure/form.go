@@ -18,12 +18,13 @@ import (
 type Form struct {
 	Version procedure.StepsVersion `json:"version,omitempty"`
 
-	Community string        `json:"community"`
-	Name      string        `json:"name"`
-	Cause     Cause         `json:"cause"`
-	Day       calendar.Date `json:"day,omitzero"` // the date of the written resignation, or of the event that ended the office
-	Proof     string        `json:"proof"`
-	Serving   int64         `json:"serving"` // members of the committee, this one included
+	Community string `json:"community"`
+	Name      string `json:"name"`
+	Cause     Cause  `json:"cause"`
+	// the date of the written resignation, or of the event that ended the office
+	Day     calendar.Date `json:"day,omitzero"`
+	Proof   string        `json:"proof"`
+	Serving int64         `json:"serving"` // members of the committee, this one included
 	rules.Meeting
 	Held     calendar.Date `json:"held,omitzero"`
 	RollNote string        `json:"roll_note,omitempty"` // why Eligible differs from the last roll
@@ -41,7 +42,13 @@ const (
 	Death       Cause = committee.Death
 )
 
-var causes = map[Cause]string{Resignation: "辞职", Incapacity: "丧失行为能力", Sentence: "被判处刑罚", Appraisal: "连续两次被评议为不称职", Death: "去世"}
+var causes = map[Cause]string{
+	Resignation: "辞职",
+	Incapacity:  "丧失行为能力",
+	Sentence:    "被判处刑罚",
+	Appraisal:   "连续两次被评议为不称职",
+	Death:       "去世",
+}
 
 // Parse decodes a form strictly.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
@@ -64,10 +71,18 @@ type Facts struct {
 	rules.Meeting
 }
 
-// Facts returns the part of the form that the workflow decides on. community and street are the names of the community and street office.
+// Facts returns the part of the form that the workflow decides on. community and street are the names of the community
+// and street office.
 func (f Form) Facts(community, street string, figures map[string]int64) Facts {
-	facts := Facts{Title: community + "居民委员会成员职务终止", Community: f.Community, Street: street, Cause: f.Cause, Serving: f.Serving, Meeting: f.Meeting,
-		Version: f.Version}
+	facts := Facts{
+		Title:     community + "居民委员会成员职务终止",
+		Community: f.Community,
+		Street:    street,
+		Cause:     f.Cause,
+		Serving:   f.Serving,
+		Meeting:   f.Meeting,
+		Version:   f.Version,
+	}
 	if f.Cause == Resignation && !f.Day.IsZero() {
 		facts.Deemed = f.Day.AddMonths(int(figures["resignation"]))
 	}
@@ -80,10 +95,15 @@ func (f Form) Facts(community, street string, figures map[string]int64) Facts {
 	return facts
 }
 
-// Notice returns the notice that a member has left. Its text begins with follows, a VacancyNote; WriteNotice adds the member's name.
+// Notice returns the notice that a member has left. Its text begins with follows, a VacancyNote; WriteNotice adds
+// the member's name.
 func (f Facts) Notice(follows string) procedure.Posted {
-	return procedure.Posted{What: committee.NoticeChange, Title: f.Title + "公告", Signed: f.Street,
-		Text: follows + "下列人员不再担任居民委员会职务（" + causes[f.Cause] + "）："}
+	return procedure.Posted{
+		What:   committee.NoticeChange,
+		Title:  f.Title + "公告",
+		Signed: f.Street,
+		Text:   follows + "下列人员不再担任居民委员会职务（" + causes[f.Cause] + "）：",
+	}
 }
 
 // Context is what the form of a departure is validated against.
@@ -122,7 +142,8 @@ type checker struct {
 	procedure.Findings
 }
 
-// checkFiling adds findings on a new departure's cause, member, day, proof and member count, and blocks a second open case for a member.
+// checkFiling adds findings on a new departure's cause, member, day, proof and member count, and blocks a second open
+// case for a member.
 func (ch *checker) checkFiling() {
 	if causes[ch.Cause] == "" {
 		ch.Block("form.required", "cause", "请选择职务为什么终止")
@@ -139,20 +160,27 @@ func (ch *checker) checkFiling() {
 	}
 	m, sits := ch.Committee.Find(ch.Name)
 	if sits && ch.Cause == Resignation && !ch.Day.IsZero() && ch.Day.Before(ch.Committee.Elected[m.Name]) {
-		ch.Block("departure.day", "day", "%s是%s当选的，辞职不能早于这一天（%s第二十一条）。请照书面辞职核对日期", m.Name, ch.Committee.Elected[m.Name].Long(), electing.LawCommittee)
+		ch.Block("departure.day", "day", "%s是%s当选的，辞职不能早于这一天（%s第二十一条）。请照书面辞职核对日期",
+			m.Name, ch.Committee.Elected[m.Name].Long(), electing.LawCommittee)
 	} else if doubt := ch.deemedDoubt(); doubt != "" {
 		ch.Warn("departure.deemed", "day", "%s", doubt)
 	}
 	if n := utf8.RuneCountInString(ch.Proof); strings.TrimSpace(ch.Proof) == "" || n > 500 {
-		ch.Block("departure.proof", "proof", "请写明书面辞职或者文书的名称和编号，最多 500 字（%s第二十一条、第二十三条）", electing.LawCommittee)
+		ch.Block("departure.proof", "proof",
+			"请写明书面辞职或者文书的名称和编号，最多 500 字（%s第二十一条、第二十三条）", electing.LawCommittee)
 	}
 	committee.CheckMemberCount(&ch.Findings, ch.Committee, ch.Serving)
 }
 
 // modes maps each kind of meeting to the mode of the roll that lists its members.
-var modes = map[rules.Body]rules.ElectionMode{rules.Residents: rules.AllVoters, rules.Households: rules.HouseholdReps, rules.Representatives: rules.ResidentReps}
+var modes = map[rules.Body]rules.ElectionMode{
+	rules.Residents:       rules.AllVoters,
+	rules.Households:      rules.HouseholdReps,
+	rules.Representatives: rules.ResidentReps,
+}
 
-// checkMeeting adds findings on the body, day and numbers of the meeting on a resignation, and one that says whether it was accepted.
+// checkMeeting adds findings on the body, day and numbers of the meeting on a resignation, and one that says
+// whether it was accepted.
 func (ch *checker) checkMeeting() {
 	if !ch.Body.Known() {
 		ch.Block("form.required", "body", "请选择由哪个会议审议（%s第二十一条）", electing.LawCommittee)
@@ -162,7 +190,8 @@ func (ch *checker) checkMeeting() {
 	}
 	// More residents may attend an assembly than have registered to vote.
 	mode := modes[ch.Body]
-	if ch.Body.Known() && ch.Eligible > 0 && (mode != rules.AllVoters || ch.Eligible < ch.Rolls.LowerBound(mode).Voters) {
+	if ch.Body.Known() && ch.Eligible > 0 &&
+		(mode != rules.AllVoters || ch.Eligible < ch.Rolls.LowerBound(mode).Voters) {
 		committee.CheckElectorate(&ch.Findings, ch.Rolls, mode, "eligible", ch.Eligible, ch.RollNote)
 	}
 	if doubt := ch.meetingSizeDoubt(); doubt != "" && len(ch.Findings) == 0 {
@@ -173,20 +202,25 @@ func (ch *checker) checkMeeting() {
 	case ch.Eligible < 1 || ch.Present < 0 || ch.Present > ch.Eligible || ch.Yes < 0 || ch.Yes > ch.Present:
 		ch.Block("departure.meeting", "present", "请核对人数：到会的不能多于应到的，同意的不能多于到会的")
 	case !ch.Valid():
-		ch.Warn("departure.quorum", "present", "到会人数不够，会议无效：至少要有 %d 人。登记后须重新召开", ch.Quorum().Least(ch.Eligible))
+		ch.Warn("departure.quorum", "present", "到会人数不够，会议无效：至少要有 %d 人。登记后须重新召开",
+			ch.Quorum().Least(ch.Eligible))
 	case !ch.Adopted():
-		ch.Warn("departure.result", "yes", "会议有效，没有通过：同意的至少要有 %d 人。本人继续任职", rules.MoreThanHalf.Least(ch.Present))
+		ch.Warn("departure.result", "yes", "会议有效，没有通过：同意的至少要有 %d 人。本人继续任职",
+			rules.MoreThanHalf.Least(ch.Present))
 	case valid:
 		ch.Fine("departure.adopted", "yes", "会议有效，通过：%s。本人的职务终止", ch.Result())
 	}
 }
 
-// deemedDoubt returns what the street must verify if a resignation is so old that it counts as accepted without a meeting, or "".
+// deemedDoubt returns what the street must verify if a resignation is so old that it counts as accepted without
+// a meeting, or "".
 func (ch *checker) deemedDoubt() string {
-	if day := ch.Facts("", "", ch.Figures).Deemed; ch.Figures["resignation"] == 0 || day.IsZero() || !day.Before(ch.Today) {
+	if day := ch.Facts("", "", ch.Figures).Deemed; ch.Figures["resignation"] == 0 || day.IsZero() ||
+		!day.Before(ch.Today) {
 		return ""
 	}
-	return fmt.Sprintf("书面辞职是%s提出的，登记时已满 %d 个月，不经会议即视为辞职：请街道核实书面辞职和日期", ch.Day.Long(), ch.Figures["resignation"])
+	return fmt.Sprintf("书面辞职是%s提出的，登记时已满 %d 个月，不经会议即视为辞职：请街道核实书面辞职和日期",
+		ch.Day.Long(), ch.Figures["resignation"])
 }
 
 // meetingSizeDoubt returns what the street must verify if the community's rolls do not confirm a meeting's size, or "".
@@ -195,9 +229,11 @@ func (ch *checker) meetingSizeDoubt() string {
 	switch roll, widest := ch.Rolls.LowerBound(mode), ch.Rolls.LowerBound(rules.AllVoters); {
 	case !ch.Body.Known() || ch.Eligible < 1 || widest.Voters == 0:
 	case roll.Voters == 0:
-		return fmt.Sprintf("本平台没有%s的名单，无法核对应到 %d 人（%s 的选民名单上有 %d 人）：请街道核实", mode.Label(), ch.Eligible, widest.Case, widest.Voters)
+		return fmt.Sprintf("本平台没有%s的名单，无法核对应到 %d 人（%s 的选民名单上有 %d 人）：请街道核实",
+			mode.Label(), ch.Eligible, widest.Case, widest.Voters)
 	case ch.Eligible < roll.Voters:
-		return fmt.Sprintf("会议应到 %d 人，少于 %s 的选民名单上的 %d 人：请街道核实变动的原因", ch.Eligible, roll.Case, roll.Voters)
+		return fmt.Sprintf("会议应到 %d 人，少于 %s 的选民名单上的 %d 人：请街道核实变动的原因",
+			ch.Eligible, roll.Case, roll.Voters)
 	}
 	return ""
 }
@@ -214,7 +250,8 @@ func (f Form) doubt(stage string, c Context) string {
 	return ""
 }
 
-// openDeparturesByMember maps identity.FoldName of each member with an open departure to its case number. It skips the case self.
+// openDeparturesByMember maps identity.FoldName of each member with an open departure to its case number. It
+// skips the case self.
 func openDeparturesByMember(cases []procedure.Filed, self string) (map[string]string, error) {
 	of := map[string]string{}
 	for _, c := range slices.Backward(cases) {

@@ -6,7 +6,9 @@ import (
 )
 
 var flowchart = graph.New(
-	graph.Step(Adopt).Then(Change.Name).Ends(procedure.Abandon, procedure.Withdrawn, "撤回辞职").EndsIf(procedure.Rejected, "继续任职"),
+	graph.Step(Adopt).Then(Change.Name).
+		Ends(procedure.Abandon, procedure.Withdrawn, "撤回辞职").
+		EndsIf(procedure.Rejected, "继续任职"),
 	graph.Step(Verify).Entry().Ends(procedure.Object, procedure.Rejected, "继续任职"),
 	graph.Step(Change).Ends(procedure.Object, procedure.Rejected, "继续任职"),
 	graph.End(),

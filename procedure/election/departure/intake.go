@@ -17,20 +17,29 @@ type intake struct{ committee.Reads }
 func Intake(r electing.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
-		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), Parties: i.Parties,
-		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.WriteNotice, Suppose: i.Suppose,
-		Corrections: corrections(), DraftNotice: procedure.DraftParsed(Facts.redraftNotice),
-		Matter: describeMatter, Shows: shownFields(), Brief: brief,
+		Check:       procedure.CheckParsed(Parse, i.Check),
+		File:        procedure.FileParsed(Parse, i.File),
+		Parties:     i.Parties,
+		Announce:    procedure.AnnounceParsed(Facts.announce),
+		WriteNotice: i.WriteNotice,
+		Suppose:     i.Suppose,
+		Corrections: corrections(),
+		DraftNotice: procedure.DraftParsed(Facts.redraftNotice),
+		Matter:      describeMatter,
+		Shows:       shownFields(),
+		Brief:       brief,
 	}
 }
 
-// Hooks returns the functions with which the elections feature reads a departure's member, meeting and remaining members.
+// Hooks returns the functions with which the elections feature reads a departure's member, meeting and
+// remaining members.
 func Hooks(r electing.Reads) electing.Hooks {
 	return electing.Hooks{Leaves: findLeaver, Meetings: listMeetings, MembersLeft: intake{r}.membersLeft}
 }
 
-// Check validates the form at its stage against the current committee, on which it declares a procedure.Claim. For a new filing it
-// also checks that the filer is the community or its street, proposes the member count and plans the timetable.
+// Check validates the form at its stage against the current committee, on which it declares a procedure.Claim.
+// For a new filing it also checks that the filer is the community or its street, proposes the member count and
+// plans the timetable.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	var against Context
 	var err error
@@ -61,8 +70,11 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	return check, err
 }
 
-// timetable returns the case's steps with their due days if every stage uses its full period; nil without a community or a cause.
-func (i intake) timetable(ctx context.Context, f Form, who procedure.Filer, c committee.Context, now time.Time) ([]procedure.PlanStep, error) {
+// timetable returns the case's steps with their due days if every stage uses its full period; nil without a
+// community or a cause.
+func (i intake) timetable(
+	ctx context.Context, f Form, who procedure.Filer, c committee.Context, now time.Time,
+) ([]procedure.PlanStep, error) {
 	if f.Community == "" || causes[f.Cause] == "" {
 		return nil, nil
 	}
@@ -70,7 +82,14 @@ func (i intake) timetable(ctx context.Context, f Form, who procedure.Filer, c co
 	if err != nil {
 		return nil, err
 	}
-	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: c.Figures, Sources: c.Sources, Communities: []string{f.Community}}
+	t := procedure.Timetable{
+		Seats:       i,
+		Calendar:    cal,
+		Who:         who,
+		Figures:     c.Figures,
+		Sources:     c.Sources,
+		Communities: []string{f.Community},
+	}
 	first := Verify
 	if f.Cause == Resignation {
 		first = Adopt
@@ -83,8 +102,11 @@ func (i intake) timetable(ctx context.Context, f Form, who procedure.Filer, c co
 	return t.Plan, t.Err
 }
 
-// File returns the filing and the title of a departure, with the current number of members and what the street must verify.
-func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
+// File returns the filing and the title of a departure, with the current number of members and what the
+// street must verify.
+func (i intake) File(
+	ctx context.Context, form Form, who procedure.Filer, now time.Time,
+) (procedure.Filing, string, error) {
 	h, err := committee.HostsOf(ctx, i, form.Community, who, now)
 	if err != nil {
 		return procedure.Filing{}, "", err
@@ -125,19 +147,26 @@ func (intake) WriteNotice(notice procedure.Posted, raw []byte, _ []procedure.Eve
 	return procedure.Content{Body: blocks.Text(f.Name)}, err
 }
 
-// membersLeft counts the committee's members other than the one who leaves. It declares a procedure.Claim on the committee.
+// membersLeft counts the committee's members other than the one who leaves. It declares a procedure.Claim
+// on the committee.
 func (i intake) membersLeft(ctx context.Context, number string, raw []byte) (electing.Remaining, error) {
 	f, err := Parse(raw)
 	if err != nil {
 		return electing.Remaining{}, err
 	}
-	return committee.CountRemaining(ctx, i, committee.Stated{Community: f.Community, Case: number, Serving: f.Serving}, f.Name)
+	return committee.CountRemaining(ctx, i, committee.Stated{
+		Community: f.Community,
+		Case:      number,
+		Serving:   f.Serving,
+	}, f.Name)
 }
 
 // Parties returns the member who leaves as the only party to the case.
 func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) {
 	f, err := Parse(raw)
-	return []procedure.Party{{Kind: committee.Concerned, Name: f.Name, Unit: f.Community, Why: "是辞职或者职务终止的本人"}}, err
+	return []procedure.Party{
+		{Kind: committee.Concerned, Name: f.Name, Unit: f.Community, Why: "是辞职或者职务终止的本人"},
+	}, err
 }
 
 // findLeaver returns the community and the name of the member who leaves.

@@ -10,7 +10,8 @@ import (
 type BallotBoxes interface {
 	// LastPoll returns the latest ballot of a case; zero if none was opened.
 	LastPoll(ctx context.Context, number string) (StationPoll, error)
-	// IfVoided returns how voiding some boxes would affect the latest ballot's result. With takePart, their voters count as turnout.
+	// IfVoided returns how voiding some boxes would affect the latest ballot's result. With takePart, their voters
+	// count as turnout.
 	IfVoided(ctx context.Context, number string, boxes []BallotBox, takePart bool) (VoidEffect, error)
 }
 

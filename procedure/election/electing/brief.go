@@ -12,7 +12,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Brief returns the result of the counts that stand, with the votes that a recount has changed. It is empty before the first count.
+// Brief returns the result of the counts that stand, with the votes that a recount has changed. It is empty
+// before the first count.
 func (s State) Brief(mode rules.ElectionMode) procedure.Brief {
 	standing := slices.DeleteFunc(s.Standing(), func(c Count) bool { return c.Tally == nil })
 	b := BriefOfTallies(slicex.Map(standing, func(c Count) Tally { return *c.Tally }), mode)
@@ -25,10 +26,17 @@ func (s State) Brief(mode rules.ElectionMode) procedure.Brief {
 // listRecountedVotes returns the votes in which a count differs from the first that was announced of its ballot.
 func (s State) listRecountedVotes(now Count) procedure.BriefTable {
 	table := procedure.BriefTable{
-		Title:   fmt.Sprintf("第 %d 次投票公布以后改过的得票", now.Ballot),
-		Columns: []procedure.BriefColumn{{Title: "职务"}, {Title: "姓名", Main: true}, {Title: "原来", Numeric: true}, {Title: "现在", Numeric: true}},
+		Title: fmt.Sprintf("第 %d 次投票公布以后改过的得票", now.Ballot),
+		Columns: []procedure.BriefColumn{
+			{Title: "职务"},
+			{Title: "姓名", Main: true},
+			{Title: "原来", Numeric: true},
+			{Title: "现在", Numeric: true},
+		},
 	}
-	first := s.Counts[slices.IndexFunc(s.Counts, func(c Count) bool { return c.Ballot == now.Ballot && c.Tally != nil })]
+	first := s.Counts[slices.IndexFunc(s.Counts, func(c Count) bool {
+		return c.Ballot == now.Ballot && c.Tally != nil
+	})]
 	for _, is := range listVotes(*now.Tally) {
 		if was := findVotes([]Tally{*first.Tally}, is.name, is.office); was.bar.Value != is.bar.Value {
 			table.AddRow(is.office.Label(), is.name, rules.Thousands(was.bar.Value), rules.Thousands(is.bar.Value))
@@ -37,8 +45,8 @@ func (s State) listRecountedVotes(now Count) procedure.BriefTable {
 	return table
 }
 
-// BriefOfTallies returns the result after the ballots of an election or a recall, which are in their order: who is elected with how
-// many votes, the turnout of the last ballot, and what is doubtful in it.
+// BriefOfTallies returns the result after the ballots of an election or a recall, which are in their order: who is
+// elected with how many votes, the turnout of the last ballot, and what is doubtful in it.
 func BriefOfTallies(tallies []Tally, mode rules.ElectionMode) (b procedure.Brief) {
 	if len(tallies) == 0 {
 		return b
@@ -78,7 +86,11 @@ type personVotes struct {
 func listVotes(t Tally) (all []personVotes) {
 	for _, o := range t.Result.Offices {
 		for _, test := range o.Tests {
-			all = append(all, personVotes{name: test.About, office: o.Office, bar: procedure.BriefBar{Value: test.Part, Need: min(o.Need, test.Whole+1), Total: test.Whole}})
+			all = append(all, personVotes{
+				name:   test.About,
+				office: o.Office,
+				bar:    procedure.BriefBar{Value: test.Part, Need: min(o.Need, test.Whole+1), Total: test.Whole},
+			})
 		}
 	}
 	return all
@@ -96,7 +108,8 @@ func findVotes(tallies []Tally, name string, office rules.Office) personVotes {
 	return personVotes{name: name, office: office}
 }
 
-// listWinners returns those whom the ballots have seated or recalled. While a tie is open, it returns those who are certain.
+// listWinners returns those whom the ballots have seated or recalled. While a tie is open, it returns
+// those who are certain.
 func listWinners(tallies []Tally) (winners []personVotes) {
 	result := tallies[len(tallies)-1].Result
 	seats := slices.Clone(result.Seated)
@@ -117,11 +130,14 @@ func listWinners(tallies []Tally) (winners []personVotes) {
 
 // newVotesTable returns a row with a bar for each person. who is the heading of the names.
 func newVotesTable(who string, people []personVotes) procedure.BriefTable {
-	table := procedure.BriefTable{Columns: []procedure.BriefColumn{{Title: "职务"}, {Title: who, Main: true}, {Title: "得票", Numeric: true}}}
+	table := procedure.BriefTable{
+		Columns: []procedure.BriefColumn{{Title: "职务"}, {Title: who, Main: true}, {Title: "得票", Numeric: true}},
+	}
 	for _, p := range people {
 		table.AddBarRow(p.bar, p.office.Label(), p.name, rules.Thousands(p.bar.Value))
 	}
-	if len(people) > 0 && !slices.ContainsFunc(people, func(p personVotes) bool { return p.bar.Need != people[0].bar.Need }) {
+	if len(people) > 0 &&
+		!slices.ContainsFunc(people, func(p personVotes) bool { return p.bar.Need != people[0].bar.Need }) {
 		table.BarHead = "需 ≥ " + rules.Thousands(people[0].bar.Need) + " 票"
 	}
 	return table
@@ -157,8 +173,8 @@ func describeTurnout(t Tally, mode rules.ElectionMode) string {
 		unit = "户"
 	}
 	if test, tested := t.Result.Turnout(); tested {
-		text += fmt.Sprintf("，%s/%s %s投票（需 ≥ %s %s）",
-			rules.Thousands(test.Part), rules.Thousands(test.Whole), unit, rules.Thousands(test.Least(test.Whole)), unit)
+		text += fmt.Sprintf("，%s/%s %s投票（需 ≥ %s %s）", rules.Thousands(test.Part), rules.Thousands(test.Whole),
+			unit, rules.Thousands(test.Least(test.Whole)), unit)
 	}
 	return text
 }

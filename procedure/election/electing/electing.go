@@ -1,6 +1,6 @@
-// Package electing declares the Hooks through which the elections feature asks a procedure about its cases, and the types
-// that they exchange. It imports no procedure kind, so the feature does not depend on the law of any. Names of people stay in the
-// database: they reach neither the engine nor its histories.
+// Package electing declares the Hooks through which the elections feature asks a procedure about its cases, and the
+// types that they exchange. It imports no procedure kind, so the feature does not depend on the law of any. Names of
+// people stay in the database: they reach neither the engine nor its histories.
 package electing
 
 import (
@@ -13,18 +13,19 @@ import (
 	"gongzhi/rules"
 )
 
-// OnSheets is the precondition for finishing a count: the count sheet (计票单) of every polling station was entered by two people, and
-// their entries agree.
+// OnSheets is the precondition for finishing a count: the count sheet (计票单) of every polling station was entered by
+// two people, and their entries agree.
 const OnSheets procedure.Precondition = "sheets"
 
-// OnElectorate is the precondition for closing the objections to a voters' roll (选民名单): each is answered, and nobody is also on the
-// roll of another community.
+// OnElectorate is the precondition for closing the objections to a voters' roll (选民名单): each is answered, and
+// nobody is also on the roll of another community.
 const OnElectorate procedure.Precondition = "electorate"
 
 // OnDays is the precondition for a publication without a form: its last lawful day has not passed.
 const OnDays procedure.Precondition = "days"
 
-// OnWaivableLimit is the precondition for allowing a late vetting: no law sets the last day for publishing the nominees.
+// OnWaivableLimit is the precondition for allowing a late vetting: no law sets the last day for
+// publishing the nominees.
 const OnWaivableLimit procedure.Precondition = "waivable-limit"
 
 // OnDirector is the precondition for the new committee's work: the director's post has followed the election.
@@ -37,7 +38,8 @@ const (
 	LeadersStage     = "leaders"
 )
 
-// NoticeResult is the code of the notice of a ballot's result, which is published as soon as the witness has confirmed the count.
+// NoticeResult is the code of the notice of a ballot's result, which is published as soon as the witness has
+// confirmed the count.
 const NoticeResult = "result"
 
 // The keys of the milestones of a plan whose state follows from the results.
@@ -84,7 +86,8 @@ type Choice struct {
 	Values map[string]any `json:"values,omitempty" doc:"the person's row in the form, where there is one"`
 }
 
-// CommunityOf returns the community in the form or the facts of an election, a by-election or a recall, or "" if they cannot be read.
+// CommunityOf returns the community in the form or the facts of an election, a by-election or a recall, or "" if
+// they cannot be read.
 func CommunityOf(raw []byte) string {
 	var f struct {
 		Community string `json:"community"`
@@ -95,10 +98,12 @@ func CommunityOf(raw []byte) string {
 	return f.Community
 }
 
-// Recount is the answer that has a ballot counted again: of the authority that decides a complaint, or of the street on its order.
+// Recount is the answer that has a ballot counted again: of the authority that decides a complaint, or of the
+// street on its order.
 const Recount procedure.Answer = "recount"
 
-// The codes of the notices that a ballot is counted again, and that the later ballots are void because its result has changed.
+// The codes of the notices that a ballot is counted again, and that the later ballots are void because its
+// result has changed.
 const (
 	NoticeReopened = "reopened"
 	NoticeSetAside = "set_aside"
@@ -118,6 +123,8 @@ const LawCommittee = "城市居民委员会组织法（2025年修订）"
 
 // FormatSeats lists the seats of the contests by office: 主任 1 人、委员 4 人.
 func FormatSeats(contests []rules.Contest) string {
-	seats := slicex.Map(contests, func(c rules.Contest) string { return fmt.Sprintf("%s %d 人", c.Office.Label(), c.Seats) })
+	seats := slicex.Map(contests, func(c rules.Contest) string {
+		return fmt.Sprintf("%s %d 人", c.Office.Label(), c.Seats)
+	})
 	return strings.Join(seats, "、")
 }

@@ -1,6 +1,7 @@
 package electing
 
-// formerVoidEffects are the sentences by which a Tally without the field Voided says what its void boxes have done. They never change.
+// formerVoidEffects are the sentences by which a Tally without the field Voided says what its void boxes have done.
+// They never change.
 var formerVoidEffects = map[string]VoidEffect{
 	"作废的选票无论投给谁，都不改变结果。":          VoidHarmless,
 	"作废的选票数足以改变结果。":               VoidMayChange,
@@ -9,7 +10,8 @@ var formerVoidEffects = map[string]VoidEffect{
 	"其他票箱还没有计完票，不能排除作废会改变结果。":     VoidUnknown,
 }
 
-// fillLegacyVoidEffect derives an empty Voided from the last sentence of Incidents, where earlier releases stored the effect.
+// fillLegacyVoidEffect derives an empty Voided from the last sentence of Incidents, where earlier releases
+// stored the effect.
 func (t *Tally) fillLegacyVoidEffect() {
 	if n := len(t.Incidents); n > 0 && t.Voided == "" {
 		t.Voided = formerVoidEffects[t.Incidents[n-1]]

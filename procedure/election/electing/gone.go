@@ -14,23 +14,47 @@ const NoticeEnded = "ended"
 // mergedStage is the name of the stage of MergedStage.
 const mergedStage = "merged"
 
-// MergedStage returns the stage in which the street decides whether the vote of a merged community goes on. segment is its part of
-// the stage bar.
+// MergedStage returns the stage in which the street decides whether the vote of a merged community goes on. segment is
+// its part of the stage bar.
 func MergedStage(segment string) procedure.Stage {
-	return procedure.Stage{Name: mergedStage, Title: "社区合并以后", Segment: segment, Does: "决定已经合并的社区是否继续办理",
-		Basis:      procedure.Basis{Text: "本平台设定：社区合并时没有办完的选举和罢免，由街道决定是否继续", Tag: "D"},
-		Seat:       procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets},
-		EscalateTo: procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict},
-		Undated:    "其他环节都在等这个决定", Interrupts: true, Binding: true, NoEarlierDay: true, Reviews: []string{},
-		Options: GoOnOptions("写明理由，以原社区的名义继续办理")}
+	return procedure.Stage{
+		Name:         mergedStage,
+		Title:        "社区合并以后",
+		Segment:      segment,
+		Does:         "决定已经合并的社区是否继续办理",
+		Basis:        procedure.Basis{Text: "本平台设定：社区合并时没有办完的选举和罢免，由街道决定是否继续", Tag: "D"},
+		Seat:         procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets},
+		EscalateTo:   procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict},
+		Undated:      "其他环节都在等这个决定",
+		Interrupts:   true,
+		Binding:      true,
+		NoEarlierDay: true,
+		Reviews:      []string{},
+		Options:      GoOnOptions("写明理由，以原社区的名义继续办理"),
+	}
 }
 
-// GoOnOptions returns the answers of a stage with Interrupts: to go on, on a button that says label, or to end the case.
+// GoOnOptions returns the answers of a stage with Interrupts: to go on, on a button that says
+// label, or to end the case.
 func GoOnOptions(label string) []procedure.Option {
 	return []procedure.Option{
-		{Answer: procedure.Agree, Label: label, Said: "继续办理", Effect: procedure.Forward, Opinion: true, After: "办件照原样继续办理"},
-		{Answer: procedure.Object, Label: "不再办理，结束办件", Said: "不再办理", Effect: procedure.Stop, Opinion: true, Danger: true,
-			After: "办件结束；已经公告的，发布终止公告"},
+		{
+			Answer:  procedure.Agree,
+			Label:   label,
+			Said:    "继续办理",
+			Effect:  procedure.Forward,
+			Opinion: true,
+			After:   "办件照原样继续办理",
+		},
+		{
+			Answer:  procedure.Object,
+			Label:   "不再办理，结束办件",
+			Said:    "不再办理",
+			Effect:  procedure.Stop,
+			Opinion: true,
+			Danger:  true,
+			After:   "办件结束；已经公告的，发布终止公告",
+		},
 	}
 }
 
@@ -41,8 +65,8 @@ type MergeReads interface {
 	procedure.Merges
 }
 
-// FindMerged returns the news that the community of the running case with that number has been merged. It is nil once the street has
-// been asked, or has accepted the result with the answer Agree to the stage accepting.
+// FindMerged returns the news that the community of the running case with that number has been merged. It is nil once
+// the street has been asked, or has accepted the result with the answer Agree to the stage accepting.
 func FindMerged(ctx context.Context, r MergeReads, number, accepting string) (*procedure.Gone, error) {
 	filed, err := r.Filed(ctx, number)
 	if err != nil || filed == nil {
@@ -69,12 +93,17 @@ func ElectingCommunity(form []byte, filer string) string {
 	return cmp.Or(CommunityOf(form), filer)
 }
 
-// EndedNotice returns the notice that the case with this title has ended early with the outcome o. signed is its issuer.
+// EndedNotice returns the notice that the case with this title has ended early with the outcome o.
+// signed is its issuer.
 func EndedNotice(title, signed string, o procedure.Outcome) procedure.Posted {
 	ended := "已经终止（" + o.Result + "）"
 	if o.State == procedure.Withdrawn {
 		ended = "已经撤销"
 	}
-	return procedure.Posted{What: NoticeEnded, Title: title + "：终止公告", Signed: signed,
-		Text: title + ended + "。此前公告的日期和安排不再执行；重新举行的，另行公告。"}
+	return procedure.Posted{
+		What:   NoticeEnded,
+		Title:  title + "：终止公告",
+		Signed: signed,
+		Text:   title + ended + "。此前公告的日期和安排不再执行；重新举行的，另行公告。",
+	}
 }

@@ -9,8 +9,9 @@ import (
 	"gongzhi/rules"
 )
 
-// Hooks are what the elections feature asks of one procedure. A nil function means that the procedure has no such thing. In all of them,
-// form is the application in force, figures are those that the case was filed with, and number is the case's.
+// Hooks are what the elections feature asks of one procedure. A nil function means that the procedure has no such
+// thing. In all of them, form is the application in force, figures are those that the case was filed with, and
+// number is the case's.
 type Hooks struct {
 	// Versions are the earlier versions of the steps: see State.Has.
 	Versions procedure.Versions
@@ -19,15 +20,17 @@ type Hooks struct {
 	Elect func(form []byte, figures map[string]int64) (rules.Election, []Station, error)
 	// MobileBoxes returns the name of each mobile box, with the numbers of its registered and its struck voters.
 	MobileBoxes func(ctx context.Context, number string, form []byte) ([]Station, error)
-	// Hours returns the published polling hours (投票时间) as they were written. No count sheet is accepted before their end.
+	// Hours returns the published polling hours (投票时间) as they were written. No count sheet is accepted
+	// before their end.
 	Hours func(form []byte) (string, error)
 	// Franchise returns who may be on the voters' roll (选民名单). The zero value means that the case has no roll.
 	Franchise func(form []byte, figures map[string]int64) (Franchise, error)
-	// Choices returns the lists of people that the form offers, such as those who were vetted, by the names that its layout uses.
+	// Choices returns the lists of people that the form offers, such as those who were vetted, by the names
+	// that its layout uses.
 	Choices func(ctx context.Context, number string, form []byte) (map[string][]Choice, error)
 
-	// ResolveWriteIns maps each written-in name (另选他人) whose remark points to one line of the roll to the name under which that
-	// person is counted.
+	// ResolveWriteIns maps each written-in name (另选他人) whose remark points to one line of the roll to the name
+	// under which that person is counted.
 	ResolveWriteIns func(ctx context.Context, number string, form []byte, names []string) (map[string]string, error)
 	// Unlisted returns those of the elected whose right to be elected the roll puts in doubt.
 	Unlisted func(ctx context.Context, number string, form []byte, elected []string) ([]string, error)
@@ -40,7 +43,8 @@ type Hooks struct {
 
 	// Series returns the whole set of the case's numbered notices, in the order of posting.
 	Series func(facts []byte) ([]Issue, error)
-	// Record returns what the printed documents state, such as ballot papers and certificates. It needs all events of the case.
+	// Record returns what the printed documents state, such as ballot papers and certificates. It needs all
+	// events of the case.
 	Record func(form []byte, events []procedure.Event) (Record, error)
 	// PartyRecord is Record for the election of a Party organisation.
 	PartyRecord func(form []byte, events []procedure.Event) (PartyRecord, error)
@@ -52,17 +56,19 @@ type Hooks struct {
 
 	// Profiles returns the candidates' attributes for the statistics on committees (统计), by name.
 	Profiles func(form []byte) (map[string]Profile, error)
-	// Reported returns the figures that are reported with the result, always under the same titles. done are the days on which stages
-	// ended. voters is the size of the imported roll; 0: there is none, and the form gives the number.
+	// Reported returns the figures that are reported with the result, always under the same titles. done are the days
+	// on which stages ended. voters is the size of the imported roll; 0: there is none, and the form gives the number.
 	Reported func(form []byte, done map[string]calendar.Date, voters int64) ([]Reported, error)
 	// Meetings returns the meetings of residents or their representatives that the application records.
 	Meetings func(form []byte) ([]Met, error)
 
-	// TermRules returns a district's rules on terms. It is set for the one procedure that elects a committee for a whole term (换届).
+	// TermRules returns a district's rules on terms. It is set for the one procedure that elects a committee for a
+	// whole term (换届).
 	TermRules func(r procedure.Rules) (TermRules, error)
 	// Leaves returns the person whose office ends when the case is completed, and the unit of their committee.
 	Leaves func(form []byte) (unit, name string, err error)
-	// MembersLeft returns how many members the committee has once the case has taken effect, from all cases that concern it.
+	// MembersLeft returns how many members the committee has once the case has taken effect, from all
+	// cases that concern it.
 	MembersLeft func(ctx context.Context, number string, form []byte) (Remaining, error)
 	// Moves returns the amendments of running elections that a postponement still has to make.
 	Moves func(ctx context.Context, number string, form []byte) ([]Move, error)

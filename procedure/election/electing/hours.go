@@ -12,7 +12,8 @@ import (
 const numeral = `\d{1,2}|[零〇一二两三四五六七八九十]{1,3}`
 
 var (
-	timeOfDay = regexp.MustCompile(`(早|晨|上午|中午|下午|晚|夜)?[上间里]?(` + numeral + `)(?:[:.](\d\d)(?::\d\d)?|[点时](半|一刻|三刻|` + numeral + `)?)`)
+	timeOfDay = regexp.MustCompile(`(早|晨|上午|中午|下午|晚|夜)?[上间里]?(` + numeral +
+		`)(?:[:.](\d\d)(?::\d\d)?|[点时](半|一刻|三刻|` + numeral + `)?)`)
 	// bareStart finds the first hour of 8-18点, and bareRange both hours of 8-18.
 	bareStart = regexp.MustCompile(`(^|[^\d:.点时-])(\d{1,2})[-至到]`)
 	bareRange = regexp.MustCompile(`^(\d{1,2})[-至到](\d{1,2})$`)
@@ -21,8 +22,8 @@ var (
 	counting  = regexp.MustCompile(`[^,，;；。]*(开箱|计票|唱票|公布)[^,，;；。]*`)
 )
 
-// ClosingTime returns when the polls close on a day, from hours as people write them: 8:00至18:00, 上午8点到下午6点半. Of several periods
-// the latest end counts. ok is false unless the text has a beginning and a later end.
+// ClosingTime returns when the polls close on a day, from hours as people write them: 8:00至18:00, 上午8点到下午6点半.
+// Of several periods the latest end counts. ok is false unless the text has a beginning and a later end.
 func ClosingTime(hours string, day calendar.Date) (closes time.Time, ok bool) {
 	text := date.ReplaceAllString(strings.Map(toASCII, hours), "日")
 	text = strings.ReplaceAll(text, " ", "")
@@ -35,7 +36,8 @@ func ClosingTime(hours string, day calendar.Date) (closes time.Time, ok bool) {
 	return time.Time{}, false
 }
 
-// lastMinute returns the latest time in a text, in minutes after midnight. ok is false if a time is invalid or none is after the first.
+// lastMinute returns the latest time in a text, in minutes after midnight. ok is false if a time is invalid or none
+// is after the first.
 func lastMinute(text string) (last int, ok bool) {
 	text = bareStart.ReplaceAllString(bareRange.ReplaceAllString(text, "${1}点至${2}点"), "${1}${2}点至")
 	first, afternoon := -1, false
@@ -77,7 +79,8 @@ func toASCII(r rune) rune {
 	return r
 }
 
-// parseNumeral reads an hour or minutes, in digits or in Chinese (半 is 30, 一刻 is 15). It returns 0 for empty or unknown text.
+// parseNumeral reads an hour or minutes, in digits or in Chinese (半 is 30, 一刻 is 15). It returns 0 for
+// empty or unknown text.
 func parseNumeral(text string) (n int) {
 	if n, err := strconv.Atoi(text); err == nil {
 		return n
@@ -89,7 +92,18 @@ func parseNumeral(text string) (n int) {
 		if r == '十' {
 			n = max(n, 1) * 10
 		} else {
-			n += map[rune]int{'一': 1, '二': 2, '两': 2, '三': 3, '四': 4, '五': 5, '六': 6, '七': 7, '八': 8, '九': 9}[r]
+			n += map[rune]int{
+				'一': 1,
+				'二': 2,
+				'两': 2,
+				'三': 3,
+				'四': 4,
+				'五': 5,
+				'六': 6,
+				'七': 7,
+				'八': 8,
+				'九': 9,
+			}[r]
 		}
 	}
 	return n

@@ -29,7 +29,8 @@ type Decision struct {
 	Hours string        `json:"hours,omitempty"`
 	// Open admits to a repeated poll the voters who have collected no ballot paper anywhere.
 	Open bool `json:"open,omitempty"`
-	// Issued is how many ballot papers each void box has issued, as far as it is known. TakePart counts their voters as taking part.
+	// Issued is how many ballot papers each void box has issued, as far as it is known. TakePart counts their
+	// voters as taking part.
 	Issued   map[string]int64 `json:"issued,omitempty"`
 	TakePart bool             `json:"take_part,omitempty"`
 }
@@ -39,11 +40,13 @@ type Incident struct {
 	Decision
 	ID string    `json:"id"` // the id of the command that made the decision
 	At time.Time `json:"at"`
-	// Round is the ballot's counting round before the decision. The sheets of a station that votes again stay in that round.
+	// Round is the ballot's counting round before the decision. The sheets of a station that votes again
+	// stay in that round.
 	Round int `json:"round,omitempty"`
 }
 
-// DescribeVoidVoters returns a Chinese clause on whether a void box's voters count as turnout (takePart). voters is 0 if unknown.
+// DescribeVoidVoters returns a Chinese clause on whether a void box's voters count as turnout (takePart).
+// voters is 0 if unknown.
 func DescribeVoidVoters(voters int64, takePart bool) string {
 	who := "在该票箱投票的人"
 	if voters > 0 {

@@ -45,8 +45,8 @@ func ListServing(places []Place, voter RollLine) []string {
 // HasOwnVoters reports whether groups can be assigned to the place. A mobile box and an added station serve anybody.
 func (p Place) HasOwnVoters() bool { return p.Mobile == 0 && !p.Added }
 
-// StationOf returns the place at which a residents' group votes: the one that names it, or else the one that names no group, or else
-// the first. assigned is false if no place names a group, so that everybody may vote at any.
+// StationOf returns the place at which a residents' group votes: the one that names it, or else the one that names no
+// group, or else the first. assigned is false if no place names a group, so that everybody may vote at any.
 func StationOf(places []Place, group string) (at Place, assigned bool) {
 	own := slices.DeleteFunc(slices.Clone(places), func(p Place) bool { return !p.HasOwnVoters() })
 	if !slices.ContainsFunc(own, func(p Place) bool { return len(p.Groups) > 0 }) {

@@ -27,7 +27,8 @@ func WarnOfProxies(all []Proxy, mode rules.ElectionMode, isStruck StruckTest) (t
 		case isStruck(p.Voter, p.VoterNo):
 			text += fmt.Sprintf("%s对%s的委托随除名失效。", p.Voter, p.Agent)
 		case p.hasLapsed(mode, isStruck):
-			text += fmt.Sprintf("%s对%s的委托随除名失效，请通知%[1]s本人投票，或者在截止以前另行委托。", p.Voter, p.Agent)
+			text += fmt.Sprintf("%s对%s的委托随除名失效，请通知%[1]s本人投票，或者在截止以前另行委托。",
+				p.Voter, p.Agent)
 		case isStruck(p.Agent, p.AgentNo):
 			text += fmt.Sprintf("%s委托了%s投票，请核对%[2]s还是不是本社区的选民；不是的，委托失效。", p.Voter, p.Agent)
 		}

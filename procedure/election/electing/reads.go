@@ -26,7 +26,8 @@ type Electorates interface {
 	VotersOn(ctx context.Context, number string) (int64, error)
 	// GroupsOn returns the names of the residents' groups on that roll, in its order.
 	GroupsOn(ctx context.Context, number string) ([]string, error)
-	// TermEnds returns the last day of the term of a community's committee, with any postponement; zero if nobody knows it.
+	// TermEnds returns the last day of the term of a community's committee, with any postponement; zero
+	// if nobody knows it.
 	TermEnds(ctx context.Context, community string) (calendar.Date, error)
 	// Namesakes returns the lines of that roll with one of the names, ignoring spacing and remarks.
 	Namesakes(ctx context.Context, number string, names []string) ([]RollLine, error)

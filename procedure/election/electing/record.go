@@ -8,8 +8,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Fact is a precondition of a document: the time at which it came on record, or what it still waits for. The zero value means
-// that the case will not have it.
+// Fact is a precondition of a document: the time at which it came on record, or what it still waits for. The zero value
+// means that the case will not have it.
 type Fact struct {
 	At       time.Time
 	WaitsFor string
@@ -18,7 +18,8 @@ type Fact struct {
 // Known reports whether the fact is on record.
 func (f Fact) Known() bool { return !f.At.IsZero() }
 
-// And combines two preconditions of a document: it returns the first one that is not on record or, if both are on record, the later one.
+// And combines two preconditions of a document: it returns the first one that is not on record or, if both are on
+// record, the later one.
 func (f Fact) And(other Fact) Fact {
 	if !f.Known() || (other.Known() && f.At.After(other.At)) {
 		return f
@@ -129,14 +130,16 @@ type PartyRecord struct {
 	Candidates []string
 	Approved   Fact
 	Superior   string // code of the unit that approved them
-	// Runoff is the later vote among those whom the street's ruling has left tied; RunoffDue is known while it is awaited.
+	// Runoff is the later vote among those whom the street's ruling has left tied; RunoffDue is known
+	// while it is awaited.
 	Runoff    rules.Contest
 	RunoffDue Fact
 	// Elected is when the members of the committee were settled.
 	Elected  Fact
 	Meetings []PartyMeeting
 	Members  []string
-	// Ruling says what the street has ruled on those with a majority of the members present only; empty: there were none.
+	// Ruling says what the street has ruled on those with a majority of the members present only;
+	// empty: there were none.
 	Ruling string
 	// Fewer is how many agreed to leave seats open.
 	Fewer int64
@@ -152,7 +155,8 @@ type PartyRecord struct {
 	Day       calendar.Date
 	Requested Fact
 	Reply     PartyReply
-	// Profiles are the candidates with their particulars, as far as the reader may see them. Listed is when they were submitted.
+	// Profiles are the candidates with their particulars, as far as the reader may see them. Listed is when
+	// they were submitted.
 	Profiles []PartyCandidate
 	Listed   Fact
 	// Displayed are the candidates as the street has approved them, before any dropped out, and Approval its opinion.
@@ -170,7 +174,8 @@ type PartyReply struct {
 	Opinion string
 }
 
-// PartyCandidate is a candidate of a Party election as vetting bodies need to know them. All texts are in Chinese, and empty if unknown.
+// PartyCandidate is a candidate of a Party election as vetting bodies need to know them. All texts are in Chinese, and
+// empty if unknown.
 type PartyCandidate struct {
 	Name, Sex, Born string
 	Card            string // 身份证号

@@ -17,7 +17,8 @@ type RollLine struct {
 	Sex string
 }
 
-// RollNumber pads a typed roll number to five digits: 12 becomes 00012. Other text is only normalised by identity.FoldName.
+// RollNumber pads a typed roll number to five digits: 12 becomes 00012. Other text is only normalised by
+// identity.FoldName.
 func RollNumber(typed string) string {
 	folded := identity.FoldName(typed)
 	if n, err := strconv.Atoi(folded); err == nil {
@@ -52,8 +53,9 @@ func IndexRoll(lines []RollLine) RollIndex {
 	return index
 }
 
-// Find returns the roll's lines with a name; if no is given, only the one with that roll number. Otherwise a remark that matches a
-// number, group or home, as in 王芳（3-1-201）, narrows the result. A remark that matches nobody is ignored.
+// Find returns the roll's lines with a name; if no is given, only the one with that roll number. Otherwise a
+// remark that matches a number, group or home, as in 王芳（3-1-201）, narrows the result. A remark that matches
+// nobody is ignored.
 func (index RollIndex) Find(name, no string) []RollLine {
 	lines := index[identity.BareName(name)]
 	if no != "" {
@@ -75,7 +77,8 @@ func (index RollIndex) IsWoman(name string) bool {
 func (index RollIndex) FindByRemark(name string) []RollLine {
 	_, remark := identity.SplitRemark(name)
 	return slices.DeleteFunc(slices.Clone(index[identity.BareName(name)]), func(l RollLine) bool {
-		return remark == "" || !(identity.SameName(l.Name, name) || RollNumber(remark) == l.No || identity.SameName(remark, l.Group) ||
-			identity.SameName(remark, l.Home) || identity.SameName(remark, l.Group+l.Home))
+		return remark == "" ||
+			!(identity.SameName(l.Name, name) || RollNumber(remark) == l.No || identity.SameName(remark, l.Group) ||
+				identity.SameName(remark, l.Home) || identity.SameName(remark, l.Group+l.Home))
 	})
 }

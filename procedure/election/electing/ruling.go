@@ -101,7 +101,14 @@ func ReadRuling(f procedure.Filed, events []procedure.Event) (Ruling, error) {
 	if err := json.Unmarshal(f.Form, &form); err != nil {
 		return Ruling{}, fmt.Errorf("the form of %s: %w", f.Number, err)
 	}
-	r := Ruling{Case: f.Number, Kind: f.Kind, Election: form.Election, Communities: form.Communities, Ballot: form.Ballot, Own: form.Round == "own"}
+	r := Ruling{
+		Case:        f.Number,
+		Kind:        f.Kind,
+		Election:    form.Election,
+		Communities: form.Communities,
+		Ballot:      form.Ballot,
+		Own:         form.Round == "own",
+	}
 	if form.Community != "" {
 		r.Communities = []string{form.Community}
 	}
@@ -117,7 +124,8 @@ func ReadRuling(f procedure.Filed, events []procedure.Event) (Ruling, error) {
 			case NoticePostponed:
 				r.At, r.Until = m.At, form.Until
 			case NoticeReseated:
-				r.At, r.Reseated, r.Voters, r.Erratum = m.At, form.Reseated, form.Voters, strings.TrimSpace(form.Erratum)
+				r.At, r.Reseated, r.Voters, r.Erratum =
+					m.At, form.Reseated, form.Voters, strings.TrimSpace(form.Erratum)
 			case NoticeDecided:
 				r.At = m.At
 			}
@@ -237,7 +245,8 @@ func (rs Rulings) TrueVoters(announced int64) int64 {
 	return announced
 }
 
-// Reseat returns a copy of a result in which every winner is replaced by TrueWinner. The votes stay as they were announced.
+// Reseat returns a copy of a result in which every winner is replaced by TrueWinner. The votes stay as
+// they were announced.
 func (rs Rulings) Reseat(result rules.ElectionResult) rules.ElectionResult {
 	result.Seated, result.Offices = slices.Clone(result.Seated), slices.Clone(result.Offices)
 	for i, s := range result.Seated {

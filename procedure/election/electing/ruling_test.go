@@ -16,7 +16,11 @@ func TestTerm_FollowsAPostponement(t *testing.T) {
 		return d
 	}
 	rules := TermRules{Years: 5, Remind: 6}
-	postponed := Term{Elected: on("2021-11-30"), Told: on("2026-10-01"), Postponed: Ruling{At: on("2026-10-10").Start(), Until: on("2027-06-30")}}
+	postponed := Term{
+		Elected:   on("2021-11-30"),
+		Told:      on("2026-10-01"),
+		Postponed: Ruling{At: on("2026-10-10").Start(), Until: on("2027-06-30")},
+	}
 	term := postponed
 	term.ComputeEnd(rules)
 	require.Equal(t, on("2027-06-30"), term.Ends)

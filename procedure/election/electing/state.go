@@ -46,7 +46,8 @@ func Fold(events []procedure.Event) (s State, err error) {
 	return s, err
 }
 
-// Apply records the start, the counts and the reopening of ballots in the state. It is a callback for procedure.History.Fold.
+// Apply records the start, the counts and the reopening of ballots in the state. It is a callback for
+// procedure.History.Fold.
 func (s *State) Apply(m procedure.Moment, payload any) error {
 	switch p := payload.(type) {
 	case procedure.Started:
@@ -88,8 +89,8 @@ func (s State) LastCount() Count {
 	return s.Counts[len(s.Counts)-1]
 }
 
-// Standing returns the latest count of each ballot, in order. A ballot that is counted again replaces the later ones too, until their
-// results are announced again. A ballot that is being counted again has no count.
+// Standing returns the latest count of each ballot, in order. A ballot that is counted again replaces the later ones
+// too, until their results are announced again. A ballot that is being counted again has no count.
 func (s State) Standing() (counts []Count) {
 	dropFrom := func(ballot int) {
 		counts = slices.DeleteFunc(counts, func(c Count) bool { return c.Ballot >= ballot })
@@ -119,7 +120,9 @@ func (s State) SupersededNotices() (ids []string) {
 // SinceCount returns the state with only those entries and exits of stages that follow the last count.
 func (s State) SinceCount() State {
 	counted := s.LastCount().Index
-	s.Entries = slices.DeleteFunc(slices.Clone(s.Entries), func(e procedure.StageEntry) bool { return e.Index < counted })
+	s.Entries = slices.DeleteFunc(slices.Clone(s.Entries), func(e procedure.StageEntry) bool {
+		return e.Index < counted
+	})
 	s.Exits = slices.DeleteFunc(slices.Clone(s.Exits), func(e procedure.StageExit) bool { return e.Index < counted })
 	return s
 }
@@ -139,7 +142,8 @@ func (s State) LastExit(answer procedure.Answer, stages ...string) procedure.Sta
 	return procedure.StageExit{}
 }
 
-// DecidingUnit returns the unit that answered last in the latest round of stage that ended with answer, or "" if no round did.
+// DecidingUnit returns the unit that answered last in the latest round of stage that ended with answer, or
+// "" if no round did.
 func (s State) DecidingUnit(stage string, answer procedure.Answer) string {
 	exit := s.LastExit(answer, stage)
 	for _, a := range slices.Backward(s.Answers) {
@@ -150,7 +154,8 @@ func (s State) DecidingUnit(stage string, answer procedure.Answer) string {
 	return ""
 }
 
-// Fact returns when a stage ended with the answer. If it has not, or is open again, the Fact holds the text waitsFor instead.
+// Fact returns when a stage ended with the answer. If it has not, or is open again, the Fact holds the text
+// waitsFor instead.
 func (s State) Fact(stage string, answer procedure.Answer, waitsFor string) Fact {
 	if exit := s.LastExit(answer, stage); exit.Stage != "" && !s.IsUnfinished(stage) {
 		return Fact{At: exit.At}
@@ -158,11 +163,16 @@ func (s State) Fact(stage string, answer procedure.Answer, waitsFor string) Fact
 	return Fact{WaitsFor: waitsFor}
 }
 
-// Confirmed returns the confirmed counts for printed documents. listing names the stages that fix what is voted on. A count's Listed
-// is when one of these last ended before that count, other than by Abandon.
+// Confirmed returns the confirmed counts for printed documents. listing names the stages that fix what is voted on. A
+// count's Listed is when one of these last ended before that count, other than by Abandon.
 func (s State) Confirmed(listing ...string) (all []Confirmed) {
 	for _, c := range s.Counts {
-		all = append(all, Confirmed{Counted: c.Counted, At: c.At, Tally: c.Tally, Listed: s.passedBefore(c.Index, listing)})
+		all = append(all, Confirmed{
+			Counted: c.Counted,
+			At:      c.At,
+			Tally:   c.Tally,
+			Listed:  s.passedBefore(c.Index, listing),
+		})
 	}
 	return all
 }
@@ -170,7 +180,8 @@ func (s State) Confirmed(listing ...string) (all []Confirmed) {
 // LastPassed returns when one of the stages last ended with an answer other than giving it up; zero if none has.
 func (s State) LastPassed(stages ...string) time.Time { return s.passedBefore(s.Last.Index+1, stages) }
 
-// passedBefore returns when one of the stages last ended before the event with that index, other than by Abandon; zero if none did.
+// passedBefore returns when one of the stages last ended before the event with that index, other than by Abandon;
+// zero if none did.
 func (s State) passedBefore(index int, stages []string) time.Time {
 	for _, e := range slices.Backward(s.Exits) {
 		if e.Index < index && e.Answer != procedure.Abandon && slices.Contains(stages, e.Stage) {
@@ -183,7 +194,8 @@ func (s State) passedBefore(index int, stages []string) time.Time {
 // IsOnFile reports whether the street has filed the result of an election (备案).
 func (s State) IsOnFile() bool { return s.LastExit(procedure.Agree, ReviewStage).Stage != "" }
 
-// OrderedBallot returns the ballot that a complaint has counted again: the one that it names, or else the last before the order.
+// OrderedBallot returns the ballot that a complaint has counted again: the one that it names, or else the last
+// before the order.
 func (s State) OrderedBallot(r Ruling) int {
 	last := 0
 	for _, c := range s.Counts {

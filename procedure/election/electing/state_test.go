@@ -29,8 +29,9 @@ func TestFold(t *testing.T) {
 	s, err := Fold(events)
 	require.NoError(t, err)
 	require.Equal(t, "选举", s.Title)
-	require.Equal(t, []Confirmed{{Counted: procedure.Counted{Ballot: 1}, At: hour(3), Tally: &Tally{Women: []string{"甲"}}, Listed: hour(2)}},
-		s.Confirmed("final", "arrange"))
+	require.Equal(t, []Confirmed{
+		{Counted: procedure.Counted{Ballot: 1}, At: hour(3), Tally: &Tally{Women: []string{"甲"}}, Listed: hour(2)},
+	}, s.Confirmed("final", "arrange"))
 	require.Equal(t, hour(2), s.LastPassed("final"), "giving a stage up does not pass it")
 	require.Equal(t, hour(6), s.LastPassed("final", "arrange"))
 	require.Equal(t, "0101", s.DecidingUnit("final", procedure.Submit))
@@ -45,7 +46,8 @@ func TestFold(t *testing.T) {
 	add(procedure.CaseClosed, procedure.Closed{})
 	s, err = Fold(events)
 	require.NoError(t, err)
-	require.Equal(t, Fact{WaitsFor: "以后"}, s.Fact("final", procedure.Submit, "以后"), "the end of the case does not finish the stage")
+	require.Equal(t, Fact{WaitsFor: "以后"}, s.Fact("final", procedure.Submit, "以后"),
+		"the end of the case does not finish the stage")
 	require.True(t, s.IsAnyUnfinished("arrange", "final"))
 
 	events[3].Fields = json.RawMessage(`{"women":1}`)
@@ -60,7 +62,8 @@ func TestFoldReadsTheEffectOfVoidBoxes(t *testing.T) {
 		`{"incidents":["一站的票箱作废。","作废的选票数足以改变结果。"]}`:            VoidMayChange, // of an earlier release
 		`{"incidents":["一站已经重新投票。"]}`:                           "",
 	} {
-		e := procedure.NewEvent(procedure.BallotCounted, time.Time{}, procedure.SystemEngine, "", procedure.Counted{Ballot: 1})
+		e := procedure.NewEvent(procedure.BallotCounted, time.Time{}, procedure.SystemEngine, "",
+			procedure.Counted{Ballot: 1})
 		e.Fields = json.RawMessage(fields)
 		s, err := Fold([]procedure.Event{e})
 		require.NoError(t, err)

@@ -12,7 +12,8 @@ import (
 type Tally struct {
 	Sheet rules.CountSheet `json:"sheet"`          // all stations together
 	Void  []string         `json:"void,omitempty"` // mobile boxes with more ballots than voters: they do not count
-	// Excess are stations that returned more ballots than they issued. They count: the law compares the totals only (四川 art. 30).
+	// Excess are stations that returned more ballots than they issued. They count: the law compares the totals
+	// only (四川 art. 30).
 	Excess []string `json:"excess,omitempty"`
 	// Doubts are the stations whose sheets are implausible. The witness is asked for a reason to confirm such a result.
 	Doubts []Questioned         `json:"doubts,omitempty"`
@@ -35,7 +36,8 @@ type Tally struct {
 	Day calendar.Date `json:"day,omitzero"`
 	// LaterDay is the last day on which a station has repeated or resumed the poll; zero unless that is after Day.
 	LaterDay calendar.Date `json:"later_day,omitzero"`
-	// Incidents say in Chinese whether the polls closed too early, which boxes were voided or polled again, and the effect of that.
+	// Incidents say in Chinese whether the polls closed too early, which boxes were voided or polled again, and
+	// the effect of that.
 	Incidents []string `json:"incidents,omitempty"`
 	// Voided is what the void and the over-full boxes have done to the result; empty: there are none.
 	Voided VoidEffect `json:"voided,omitempty"`
@@ -64,7 +66,8 @@ func (t Tally) StationRemarks() (remarks []string) {
 		remarks = append(remarks, strings.Join(t.Void, "、")+"收回的选票多于公布的流动投票人数，没有计入。")
 	}
 	if len(t.Excess) > 0 && t.Result.State != rules.ElectionVoid {
-		remarks = append(remarks, strings.Join(t.Excess, "、")+"收回的选票多于本站发出的；各站合计没有多于发出的，已经计入。")
+		remarks = append(remarks,
+			strings.Join(t.Excess, "、")+"收回的选票多于本站发出的；各站合计没有多于发出的，已经计入。")
 	}
 	for _, doubt := range t.Doubts {
 		remarks = append(remarks, doubt.String())

@@ -22,7 +22,11 @@ func TermRulesOf(pack rules.Pack) (r TermRules, err error) {
 	for _, f := range []struct {
 		key, unit string
 		into      *int
-	}{{key: "term", unit: rules.UnitYear, into: &r.Years}, {key: "term_reminder", unit: rules.UnitMonth, into: &r.Remind}, {key: "term_listed", unit: rules.UnitMonth, into: &r.Listed}} {
+	}{
+		{key: "term", unit: rules.UnitYear, into: &r.Years},
+		{key: "term_reminder", unit: rules.UnitMonth, into: &r.Remind},
+		{key: "term_listed", unit: rules.UnitMonth, into: &r.Listed},
+	} {
 		figure, err := pack.Figure(f.key)
 		if err == nil && figure.Unit != f.unit {
 			err = fmt.Errorf("figure %q counts %s, not %s", f.key, figure.Unit, f.unit)
@@ -58,8 +62,9 @@ type TermEntry struct {
 	By   string        // name
 }
 
-// ComputeEnd sets t.Ends to the end that was most recently approved or entered since the last election, or else to r.Years after
-// that election. It clears t.Entry and t.Postponed if they no longer apply, and t.Told if that reminder predates the postponement.
+// ComputeEnd sets t.Ends to the end that was most recently approved or entered since the last election, or else to
+// r.Years after that election. It clears t.Entry and t.Postponed if they no longer apply, and t.Told if that reminder
+// predates the postponement.
 func (t *Term) ComputeEnd(r TermRules) {
 	if t.Elected.After(t.Entry.On) {
 		t.Entry = TermEntry{}
@@ -69,7 +74,8 @@ func (t *Term) ComputeEnd(r TermRules) {
 		t.Ends = t.Elected.AddMonths(12 * r.Years)
 	}
 	approved := calendar.DateOf(t.Postponed.At)
-	if t.Postponed.Until.IsZero() || t.Elected.After(approved) || (!t.Entry.Ends.IsZero() && t.Entry.On.After(approved)) {
+	if t.Postponed.Until.IsZero() || t.Elected.After(approved) ||
+		(!t.Entry.Ends.IsZero() && t.Entry.On.After(approved)) {
 		t.Postponed = Ruling{}
 		return
 	}
@@ -87,8 +93,9 @@ func (t Term) endsWithin(months int, today calendar.Date) bool {
 // Listed reports whether the term ends within r.Listed months, or has ended, while no election is under way.
 func (t Term) Listed(r TermRules, today calendar.Date) bool { return t.endsWithin(r.Listed, today) }
 
-// NeedsReminder reports whether the term ends within r.Remind months or has ended, no election is under way, and the street has not
-// been reminded. Any reminder since 2·r.Remind months before the end counts, so that correcting the day causes no second reminder.
+// NeedsReminder reports whether the term ends within r.Remind months or has ended, no election is under way, and the
+// street has not been reminded. Any reminder since 2·r.Remind months before the end counts, so that correcting the day
+// causes no second reminder.
 func (t Term) NeedsReminder(r TermRules, today calendar.Date) bool {
 	return t.endsWithin(r.Remind, today) && (t.Told.IsZero() || t.Told.Before(t.Ends.AddMonths(-2*r.Remind)))
 }

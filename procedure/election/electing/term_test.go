@@ -32,7 +32,10 @@ func TestTermEnds(t *testing.T) {
 		"entered, then taken back":  {"2026-11-22", "", "2031-06-01", "2031-11-22"},
 		"entered on the day itself": {"2026-11-22", "2031-12-01", "2026-11-22", "2031-12-01"},
 	} {
-		term := electing.Term{Elected: day(t, c.elected), Entry: electing.TermEntry{Ends: day(t, c.entered), On: day(t, c.on)}}
+		term := electing.Term{
+			Elected: day(t, c.elected),
+			Entry:   electing.TermEntry{Ends: day(t, c.entered), On: day(t, c.on)},
+		}
 		term.ComputeEnd(electing.TermRules{Years: 5})
 		require.Equal(t, day(t, c.ends), term.Ends, name)
 	}

@@ -51,12 +51,19 @@ func (f Form) ElectionForm(community string) election.Form {
 	return election.Form{Version: f.Version, Community: community, Term: f.Term, Day: f.Day, Chooser: f.Chooser}
 }
 
-// PartyForm returns the application for one community's Party election, or nil if the programme renews only the committees.
+// PartyForm returns the application for one community's Party election, or nil if the programme renews
+// only the committees.
 func (f Form) PartyForm(community string) *party.Form {
 	if f.Parts != Both {
 		return nil
 	}
-	return &party.Form{Version: partyVersion(f.Version), Community: community, Term: f.PartyTerm, Day: f.PartyDay, Seats: f.PartySeats}
+	return &party.Form{
+		Version:   partyVersion(f.Version),
+		Community: community,
+		Term:      f.PartyTerm,
+		Day:       f.PartyDay,
+		Seats:     f.PartySeats,
+	}
 }
 
 type intake struct {
@@ -68,26 +75,49 @@ type intake struct {
 func Intake(r electing.Reads) procedure.Intake {
 	i := intake{Units: r, committee: election.Intake(r), party: party.Intake(r)}
 	return procedure.Intake{
-		Check: procedure.CheckParsed(procedure.Decode[Form], i.Check), File: procedure.FileParsed(procedure.Decode[Form], i.File),
-		Corrections: procedure.CorrectionRules{Finals: []procedure.Final{{
-			Trigger: procedure.Trigger{Fields: []string{"parts", "communities", "term", "day", "chooser", "party_term", "party_day", "party_seats"}},
-			Why:     "各社区的选举已经分别立案", Basis: election.PlatformBasis("部署以后，以各社区的办件为准"),
-			Instead: "请到各社区的办件里点「更正」；漏掉的选举另行发起，多部署的在它的办件里撤销",
-		}}},
-		Matter: describeMatter, Shows: shownFields(), Brief: summaries{r}.brief,
+		Check: procedure.CheckParsed(procedure.Decode[Form], i.Check),
+		File:  procedure.FileParsed(procedure.Decode[Form], i.File),
+		Corrections: procedure.CorrectionRules{
+			Finals: []procedure.Final{{
+				Trigger: procedure.Trigger{
+					Fields: []string{
+						"parts", "communities", "term", "day", "chooser", "party_term", "party_day", "party_seats",
+					},
+				},
+				Why:     "各社区的选举已经分别立案",
+				Basis:   election.PlatformBasis("部署以后，以各社区的办件为准"),
+				Instead: "请到各社区的办件里点「更正」；漏掉的选举另行发起，多部署的在它的办件里撤销",
+			}},
+		},
+		Matter: describeMatter,
+		Shows:  shownFields(),
+		Brief:  summaries{r}.brief,
 	}
 }
 
-// Check validates the choice of communities, each one's elections as if filed separately, and that the Party elects first. It
-// merges identical findings, names the community in those about one community, and returns the first community's timetable.
+// Check validates the choice of communities, each one's elections as if filed separately, and that the Party elects
+// first. It merges identical findings, names the community in those about one community, and returns the first
+// community's timetable.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	if n := len(form.Communities); n < 1 || n > maxCommunities {
-		return procedure.Check{Findings: []procedure.Finding{{Level: procedure.Block, Code: "form.required", Field: "communities",
-			Message: fmt.Sprintf("请选择 1 至 %d 个社区", maxCommunities)}}}, nil
+		return procedure.Check{
+			Findings: []procedure.Finding{{
+				Level:   procedure.Block,
+				Code:    "form.required",
+				Field:   "communities",
+				Message: fmt.Sprintf("请选择 1 至 %d 个社区", maxCommunities),
+			}},
+		}, nil
 	}
 	if len(slices.Compact(slices.Sorted(slices.Values(form.Communities)))) < len(form.Communities) {
-		return procedure.Check{Findings: []procedure.Finding{{Level: procedure.Block, Code: "election.community", Field: "communities",
-			Message: "有社区选了两次，请删去重复的"}}}, nil
+		return procedure.Check{
+			Findings: []procedure.Finding{{
+				Level:   procedure.Block,
+				Code:    "election.community",
+				Field:   "communities",
+				Message: "有社区选了两次，请删去重复的",
+			}},
+		}, nil
 	}
 	names, err := i.UnitNames(ctx, form.Communities...)
 	if err != nil {
@@ -123,8 +153,11 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	return all, err
 }
 
-// checkOwnCommunities returns one blocking finding if a new filing has communities outside the filer's street. names are their names.
-func (i intake) checkOwnCommunities(ctx context.Context, form Form, names []string, who procedure.Filer) ([]procedure.Finding, error) {
+// checkOwnCommunities returns one blocking finding if a new filing has communities outside the filer's street.
+// names are their names.
+func (i intake) checkOwnCommunities(
+	ctx context.Context, form Form, names []string, who procedure.Filer,
+) ([]procedure.Finding, error) {
 	own, err := i.CommunitiesOf(ctx, who.Actor.Unit)
 	var others []string
 	for n, community := range form.Communities {
@@ -140,12 +173,18 @@ func (i intake) checkOwnCommunities(ctx context.Context, form Form, names []stri
 	if len(others) > named {
 		which += fmt.Sprintf("等 %d 个社区", len(others))
 	}
-	return []procedure.Finding{{Level: procedure.Block, Code: "election.community", Field: "communities",
-		Message: which + "不归本街道管或者已经停用，请去掉；其他街道的社区由它所在的街道部署"}}, nil
+	return []procedure.Finding{{
+		Level:   procedure.Block,
+		Code:    "election.community",
+		Field:   "communities",
+		Message: which + "不归本街道管或者已经停用，请去掉；其他街道的社区由它所在的街道部署",
+	}}, nil
 }
 
 // checkAsFiled validates one community's application as if a user had filed it.
-func checkAsFiled(ctx context.Context, i procedure.Intake, form any, who procedure.Filer, now time.Time) (procedure.Check, error) {
+func checkAsFiled(
+	ctx context.Context, i procedure.Intake, form any, who procedure.Filer, now time.Time,
+) (procedure.Check, error) {
 	raw, err := json.Marshal(form)
 	if err != nil {
 		return procedure.Check{}, err
@@ -156,8 +195,9 @@ func checkAsFiled(ctx context.Context, i procedure.Intake, form any, who procedu
 // partyFields maps the fields of a Party election's form to the fields of this form that supply them.
 var partyFields = map[string]string{"term": "party_term", "day": "party_day", "seats": "party_seats"}
 
-// mapFindings returns a copy of one community's findings, with their Field renamed by the map fields. A finding on the field
-// "community" moves to "communities", and its message is prefixed with the argument community, which is the community's name.
+// mapFindings returns a copy of one community's findings, with their Field renamed by the map fields. A finding on the
+// field "community" moves to "communities", and its message is prefixed with the argument community, which is the
+// community's name.
 func mapFindings(findings []procedure.Finding, community string, fields map[string]string) []procedure.Finding {
 	out := slices.Clone(findings)
 	for i, f := range out {
@@ -170,7 +210,8 @@ func mapFindings(findings []procedure.Finding, community string, fields map[stri
 	return out
 }
 
-// checkPartyFirst warns if the Party members' meeting is not before the residents' nominations, unless the rule pack allows any order.
+// checkPartyFirst warns if the Party members' meeting is not before the residents' nominations, unless the rule pack
+// allows any order.
 func (f Form) checkPartyFirst(r procedure.Rules, plan []procedure.PlanStep) ([]procedure.Finding, error) {
 	pack, err := r.Load(election.PackID)
 	if err != nil || f.Parts != Both || pack.Values()[election.OrderFigure] == election.AnyOrder {
@@ -180,12 +221,18 @@ func (f Form) checkPartyFirst(r procedure.Rules, plan []procedure.PlanStep) ([]p
 	if i < 0 || f.PartyDay.IsZero() || f.PartyDay.String() < plan[i].DueDay {
 		return nil, nil
 	}
-	return []procedure.Finding{{Level: procedure.Warn, Code: "election.party_first", Field: "party_day",
-		Message: fmt.Sprintf("党员大会宜早于%s（%s）：一般先换党组织，再换居民委员会", plan[i].Title, plan[i].DueDay)}}, nil
+	return []procedure.Finding{{
+		Level:   procedure.Warn,
+		Code:    "election.party_first",
+		Field:   "party_day",
+		Message: fmt.Sprintf("党员大会宜早于%s（%s）：一般先换党组织，再换居民委员会", plan[i].Title, plan[i].DueDay),
+	}}, nil
 }
 
 // File returns the filing and the title of a programme.
-func (i intake) File(ctx context.Context, form Form, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
+func (i intake) File(
+	ctx context.Context, form Form, who procedure.Filer, _ time.Time,
+) (procedure.Filing, string, error) {
 	names, err := i.UnitNames(ctx, who.Actor.Unit)
 	if err != nil {
 		return procedure.Filing{}, "", err

@@ -23,7 +23,11 @@ func (s summaries) listOffices(ctx context.Context, community string) (offices [
 		return nil, err
 	}
 	if approved != nil {
-		offices = append(offices, electing.Office{Role: procedure.PartySecretary, Head: approved.Secretary, Members: approved.Members})
+		offices = append(offices, electing.Office{
+			Role:    procedure.PartySecretary,
+			Head:    approved.Secretary,
+			Members: approved.Members,
+		})
 	}
 	sitting, err := committee.Load(ctx, s, community)
 	if err != nil {
@@ -62,7 +66,9 @@ func (s summaries) listOffices(ctx context.Context, community string) (offices [
 
 // findWitnessOffice returns the post of the supervisors' head after the last election that has published supervisors
 // and is not void, or nil. Their notice does not say who heads them.
-func (s summaries) findWitnessOffice(ctx context.Context, votes []procedure.Filed, rulings electing.Rulings) (*electing.Office, error) {
+func (s summaries) findWitnessOffice(
+	ctx context.Context, votes []procedure.Filed, rulings electing.Rulings,
+) (*electing.Office, error) {
 	for _, vote := range slices.Backward(votes) {
 		if vote.Kind != Committee || rulings.About(vote.Number).Void() {
 			continue
@@ -77,8 +83,12 @@ func (s summaries) findWitnessOffice(ctx context.Context, votes []procedure.File
 		}
 		var form election.Form
 		err = json.Unmarshal(vote.Form, &form)
-		return &electing.Office{Role: procedure.Witness, Members: form.Supervisors, Eligible: form.Supervisors,
-			Settled: calendar.DateOf(published.At)}, err
+		return &electing.Office{
+			Role:     procedure.Witness,
+			Members:  form.Supervisors,
+			Eligible: form.Supervisors,
+			Settled:  calendar.DateOf(published.At),
+		}, err
 	}
 	return nil, nil
 }

@@ -1,5 +1,5 @@
-// Package programme describes 换届工作: a street has the Party organisations of its communities elect, and then their residents' committees, all
-// on one day. It opens all cases in one step, and waits for the outcome of each.
+// Package programme describes 换届工作: a street has the Party organisations of its communities elect, and then their
+// residents' committees, all on one day. It opens all cases in one step, and waits for the outcome of each.
 package programme
 
 import (
@@ -30,19 +30,56 @@ const Elections = "各社区选举"
 
 var (
 	street = procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtInitiator}
-	basis  = procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第十五条：街道办事处指导居民委员会的选举；由本平台一次部署", Tag: "D"}
+	basis  = procedure.Basis{
+		Text: "城市居民委员会组织法（2025年修订）第十五条：街道办事处指导居民委员会的选举；由本平台一次部署",
+		Tag:  "D",
+	}
 )
 
 // The stages. Again is there only when an election could not be opened.
 var (
-	Again = procedure.Stage{Name: "again", Title: "补部署", Segment: Elections, Does: "处理没有部署成功的社区", Basis: basis, Seat: street,
-		Undated: "原因不同，没有统一的期限", Options: []procedure.Option{
-			{Answer: procedure.Submit, Label: "原因已消除，再部署一次", Said: "再部署一次", Effect: procedure.Forward, Then: []string{"conclude"}},
-			{Answer: procedure.Abandon, Label: "这些社区不随本次换届", Said: "不随本次换届", Effect: procedure.Forward, Opinion: true, Then: []string{"conclude"}},
-		}}
-	Conclude = procedure.Stage{Name: "conclude", Title: "总结", Segment: "总结", Does: "总结换届工作，报区民政局", Basis: basis, Seat: street,
-		Undated: "各社区全部办结以后", Options: []procedure.Option{{Answer: procedure.Submit, Label: "已总结上报", Effect: procedure.Forward, Opinion: true,
-			After: "按现在的结果统计；有社区正在重新选举的，等它办结再总结才计入"}}}
+	Again = procedure.Stage{
+		Name:    "again",
+		Title:   "补部署",
+		Segment: Elections,
+		Does:    "处理没有部署成功的社区",
+		Basis:   basis,
+		Seat:    street,
+		Undated: "原因不同，没有统一的期限",
+		Options: []procedure.Option{
+			{
+				Answer: procedure.Submit,
+				Label:  "原因已消除，再部署一次",
+				Said:   "再部署一次",
+				Effect: procedure.Forward,
+				Then:   []string{"conclude"},
+			},
+			{
+				Answer:  procedure.Abandon,
+				Label:   "这些社区不随本次换届",
+				Said:    "不随本次换届",
+				Effect:  procedure.Forward,
+				Opinion: true,
+				Then:    []string{"conclude"},
+			},
+		},
+	}
+	Conclude = procedure.Stage{
+		Name:    "conclude",
+		Title:   "总结",
+		Segment: "总结",
+		Does:    "总结换届工作，报区民政局",
+		Basis:   basis,
+		Seat:    street,
+		Undated: "各社区全部办结以后",
+		Options: []procedure.Option{{
+			Answer:  procedure.Submit,
+			Label:   "已总结上报",
+			Effect:  procedure.Forward,
+			Opinion: true,
+			After:   "按现在的结果统计；有社区正在重新选举的，等它办结再总结才计入",
+		}},
+	}
 )
 
 // Procedure returns the procedure's definition for the catalogue.
@@ -53,13 +90,22 @@ var declaration = declareToday().WithVersions(versions, nil)
 
 func declareToday() procedure.Procedure {
 	return procedure.Procedure{
-		Kind: Kind, Version: 1, Name: "换届工作",
-		Summary:  "一次部署几个社区的党组织和居民委员会换届：先换党组织，再换居民委员会，在一页上看全部进度。",
-		Duration: "选举日前约 60 日部署，选举日后 15 日内办结", Prepare: []string{"哪些社区", "党员大会日期和选举日", "本届各是第几届"},
-		Decides: []string{"各社区分别选举", "街道汇总"},
-		Prefix:  "HJ", Pack: election.PackID, Initiator: procedure.StreetOffice, Pauses: procedure.StreetOffice,
-		Children: []procedure.Kind{party.Kind, election.Kind},
-		Start:    "部署几个社区的选举", Stages: []procedure.Stage{Again, Conclude}, Graph: flowchart,
-		Schema: schema, UI: ui,
+		Kind:      Kind,
+		Version:   1,
+		Name:      "换届工作",
+		Summary:   "一次部署几个社区的党组织和居民委员会换届：先换党组织，再换居民委员会，在一页上看全部进度。",
+		Duration:  "选举日前约 60 日部署，选举日后 15 日内办结",
+		Prepare:   []string{"哪些社区", "党员大会日期和选举日", "本届各是第几届"},
+		Decides:   []string{"各社区分别选举", "街道汇总"},
+		Prefix:    "HJ",
+		Pack:      election.PackID,
+		Initiator: procedure.StreetOffice,
+		Pauses:    procedure.StreetOffice,
+		Children:  []procedure.Kind{party.Kind, election.Kind},
+		Start:     "部署几个社区的选举",
+		Stages:    []procedure.Stage{Again, Conclude},
+		Graph:     flowchart,
+		Schema:    schema,
+		UI:        ui,
 	}
 }

@@ -37,10 +37,13 @@ func (office) Running(_ context.Context, _ string, kind procedure.Kind) ([]proce
 	if kind != Party {
 		return nil, nil
 	}
-	return []procedure.Filed{{Number: "XW-DZ-2026-003", Unit: "0202", Form: []byte(`{"term":5,"day":"2026-10-20","seats":5}`)}}, nil
+	return []procedure.Filed{
+		{Number: "XW-DZ-2026-003", Unit: "0202", Form: []byte(`{"term":5,"day":"2026-10-20","seats":5}`)},
+	}, nil
 }
 
-// TestCheck: the applications of both elections are judged, and what is wrong stands at the field in which it is filled in.
+// TestCheck: the applications of both elections are judged, and what is wrong stands at the field in
+// which it is filled in.
 func TestCheck(t *testing.T) {
 	t.Parallel()
 	who := procedure.Filer{District: "XW", Actor: procedure.Actor{Unit: "XW-02", Role: procedure.StreetOffice}}
@@ -51,11 +54,23 @@ func TestCheck(t *testing.T) {
 		want map[string]string // code by field
 	}{
 		"the committee only": {`{` + committee + `}`, map[string]string{}},
-		"both":               {`{` + committee + `,"parts":"both","party_term":5,"party_day":"2026-10-20","party_seats":5}`, map[string]string{"communities": "party.running"}},
-		"both, in disorder": {`{` + committee + `,"parts":"both","party_term":5,"party_day":"2026-10-29","party_seats":5}`,
-			map[string]string{"communities": "party.running", "party_day": "election.party_first"}},
-		"nothing of the Party": {`{` + committee + `,"parts":"both"}`,
-			map[string]string{"communities": "party.running", "party_term": "form.required", "party_day": "party.day", "party_seats": "party.seats"}},
+		"both": {
+			`{` + committee + `,"parts":"both","party_term":5,"party_day":"2026-10-20","party_seats":5}`,
+			map[string]string{"communities": "party.running"},
+		},
+		"both, in disorder": {
+			`{` + committee + `,"parts":"both","party_term":5,"party_day":"2026-10-29","party_seats":5}`,
+			map[string]string{"communities": "party.running", "party_day": "election.party_first"},
+		},
+		"nothing of the Party": {
+			`{` + committee + `,"parts":"both"}`,
+			map[string]string{
+				"communities": "party.running",
+				"party_term":  "form.required",
+				"party_day":   "party.day",
+				"party_seats": "party.seats",
+			},
+		},
 	} {
 		check, err := Intake(office{}).Check(t.Context(), []byte(c.form), who, now)
 		require.NoError(t, err, name)

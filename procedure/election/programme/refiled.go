@@ -11,7 +11,9 @@ import (
 
 // findLastAttempt returns the election that was filed in place of one that was given up, or else that election itself.
 // It ignores elections filed after the programme, whose events are given, was closed.
-func findLastAttempt(ctx context.Context, cases procedure.Cases, attempt procedure.Filed, programme []procedure.Event) (procedure.Filed, error) {
+func findLastAttempt(
+	ctx context.Context, cases procedure.Cases, attempt procedure.Filed, programme []procedure.Event,
+) (procedure.Filed, error) {
 	if !isGivenUp(attempt) {
 		return attempt, nil
 	}

@@ -17,13 +17,15 @@ import (
 // summaries reads the results of both elections of communities.
 type summaries struct{ electing.Reads }
 
-// Hooks returns the functions with which the elections feature sums up a programme, and finds whom a community's posts should go to.
+// Hooks returns the functions with which the elections feature sums up a programme, and finds whom a community's
+// posts should go to.
 func Hooks(r electing.Reads) electing.Hooks {
 	s := summaries{r}
 	return electing.Hooks{Summary: s.summarize, Offices: s.listOffices}
 }
 
-// summarize returns the present result of each election that the programme with these events has opened, or of its replacement.
+// summarize returns the present result of each election that the programme with these events has opened, or
+// of its replacement.
 func (s summaries) summarize(ctx context.Context, events []procedure.Event) (summary electing.Summary, err error) {
 	state, err := electing.Fold(events)
 	if err != nil {
@@ -138,7 +140,14 @@ func (s summaries) brief(ctx context.Context, in procedure.Briefing) (b procedur
 		return b, nil
 	}
 	summary, err := s.summarize(ctx, in.Events)
-	table := procedure.BriefTable{Columns: []procedure.BriefColumn{{Title: "社区", Main: true}, {Title: "班子"}, {Title: "结果"}, {Title: "当选人"}}}
+	table := procedure.BriefTable{
+		Columns: []procedure.BriefColumn{
+			{Title: "社区", Main: true},
+			{Title: "班子"},
+			{Title: "结果"},
+			{Title: "当选人"},
+		},
+	}
 	for _, row := range summary.Rows {
 		table.AddRow(row.Community, row.Body, row.State, cmp.Or(row.Members, "—"))
 	}

@@ -20,7 +20,8 @@ func shownFields() map[string][]string {
 	}
 }
 
-// brief returns the share of signatures to the street's check of a petition, and the result of the vote to the stages that follow it.
+// brief returns the share of signatures to the street's check of a petition, and the result of the vote to the
+// stages that follow it.
 func (i intake) brief(ctx context.Context, in procedure.Briefing) (procedure.Brief, error) {
 	f, err := Parse(in.Form)
 	if err != nil {
@@ -44,7 +45,8 @@ func (i intake) brief(ctx context.Context, in procedure.Briefing) (procedure.Bri
 	return procedure.Brief{}, nil
 }
 
-// briefOfPetition compares the signatures with the share that the law demands. It is empty if the figures cannot be compared.
+// briefOfPetition compares the signatures with the share that the law demands. It is empty if the figures
+// cannot be compared.
 func (f Form) briefOfPetition() (b procedure.Brief) {
 	test, err := rules.RecallPetition(f.By, f.Signed, f.All)
 	if err != nil {
@@ -52,7 +54,8 @@ func (f Form) briefOfPetition() (b procedure.Brief) {
 	}
 	bar := procedure.BriefBar{Value: test.Part, Need: test.Least(test.Whole), Total: test.Whole}
 	table := procedure.NewTestTable()
-	table.AddTest(bar, fmt.Sprintf("联名 %s/%s", rules.Thousands(bar.Value), rules.Thousands(bar.Total)), rules.Thousands(bar.Need))
+	table.AddTest(bar, fmt.Sprintf("联名 %s/%s", rules.Thousands(bar.Value), rules.Thousands(bar.Total)),
+		rules.Thousands(bar.Need))
 	b.Headline, b.Note = fmt.Sprintf("联名要求罢免 %d 人", len(f.People)), "联名的是："+f.By.Label()
 	b.AddTable(table)
 	return b

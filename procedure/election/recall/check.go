@@ -22,8 +22,9 @@ type Context struct {
 // Earlier is another recall of the same community.
 type Earlier struct {
 	Number string
-	People []string      // the members who were not recalled, or are still to be voted on
-	Again  calendar.Date // the last day on which a new recall on the same facts is barred; zero if this recall is still open
+	People []string // the members who were not recalled, or are still to be voted on
+	// the last day on which a new recall on the same facts is barred; zero if this recall is still open
+	Again calendar.Date
 }
 
 type checker struct {
@@ -32,8 +33,8 @@ type checker struct {
 	procedure.Findings
 }
 
-// rulesByStage has for each stage that brings a form its check, and the values that it proposes for empty fields. The empty stage is the
-// filing. For the incidents at polling stations, see election.Polling.
+// rulesByStage has for each stage that brings a form its check, and the values that it proposes for empty fields. The
+// empty stage is the filing. For the incidents at polling stations, see election.Polling.
 var rulesByStage = map[string]struct {
 	check   func(*checker)
 	propose func(Form, committee.Context) map[string]any
@@ -54,7 +55,8 @@ func Examine(f Form, stage string, c Context) []procedure.Finding {
 	return ch.Findings
 }
 
-// checkDefence adds findings on the stage Defence: the length of the member's statement, and the street's verified number of voters.
+// checkDefence adds findings on the stage Defence: the length of the member's statement, and the street's verified
+// number of voters.
 func (ch *checker) checkDefence() {
 	if utf8.RuneCountInString(ch.Defence) > 2000 {
 		ch.Block("form.required", "defence", "申辩意见最多 2000 字")
@@ -71,16 +73,19 @@ func (ch *checker) checkRepeatedVote() {
 	ch.Findings = append(ch.Findings, election.CheckHours(ch.Hours)...)
 }
 
-// checkFiling adds findings on a new recall's day of receipt, reasons, signatures, named members, member count and number of voters.
+// checkFiling adds findings on a new recall's day of receipt, reasons, signatures, named members, member count and
+// number of voters.
 func (ch *checker) checkFiling() {
 	switch {
 	case ch.Received.IsZero() || ch.Received.After(ch.Today):
 		ch.Block("recall.received", "received", "请填写收到罢免要求的日期，不能晚于今天")
 	case ch.lastVotingDay(ch.Figures).Before(ch.Today):
-		ch.Warn("recall.late", "received", "收到罢免要求已超过 %d 个月，本应在%s以前投票：请尽快办理（%s）", ch.Figures["recall_vote"], ch.lastVotingDay(ch.Figures).Long(), ch.Sources.Cite("recall_vote"))
+		ch.Warn("recall.late", "received", "收到罢免要求已超过 %d 个月，本应在%s以前投票：请尽快办理（%s）",
+			ch.Figures["recall_vote"], ch.lastVotingDay(ch.Figures).Long(), ch.Sources.Cite("recall_vote"))
 	}
 	if n := utf8.RuneCountInString(ch.Reasons); strings.TrimSpace(ch.Reasons) == "" || n > 2000 {
-		ch.Block("recall.reasons", "reasons", "罢免要求须写明事实和理由，最多 2000 字（%s第二十条）", electing.LawCommittee)
+		ch.Block("recall.reasons", "reasons", "罢免要求须写明事实和理由，最多 2000 字（%s第二十条）",
+			electing.LawCommittee)
 	}
 	ch.checkPetition()
 	ch.checkPeople()
@@ -88,7 +93,8 @@ func (ch *checker) checkFiling() {
 	ch.checkVerifiedVoters()
 }
 
-// checkVerifiedVoters blocks a street-verified number of voters that is out of range, and warns if it differs from the last roll.
+// checkVerifiedVoters blocks a street-verified number of voters that is out of range, and warns if it differs
+// from the last roll.
 func (ch *checker) checkVerifiedVoters() {
 	switch {
 	case ch.Verified < 0 || ch.Verified > 1_000_000:
@@ -98,32 +104,41 @@ func (ch *checker) checkVerifiedVoters() {
 	}
 }
 
-// warnIfUnverified adds a Doubt if the petition says that the last roll is out of date, and the street has verified no number of voters.
+// warnIfUnverified adds a Doubt if the petition says that the last roll is out of date, and the street has verified no
+// number of voters.
 func (ch *checker) warnIfUnverified() {
 	roll := ch.Rolls[ch.By]
-	if ch.Verified == 0 && ch.By == ch.Committee.Mode && roll.Voters > 0 && ch.All != roll.Voters && strings.TrimSpace(ch.RollNote) != "" {
-		ch.Doubt("recall.verified", "verified", "联名时填写的全体人数是 %d 人，%s 的选民名单上是 %d 人，街道没有填写核定的人数。过半数按有权投票的人数计算（%s第二十条）",
+	if ch.Verified == 0 && ch.By == ch.Committee.Mode && roll.Voters > 0 && ch.All != roll.Voters &&
+		strings.TrimSpace(ch.RollNote) != "" {
+		ch.Doubt("recall.verified", "verified",
+			"联名时填写的全体人数是 %d 人，%s 的选民名单上是 %d 人，街道没有填写核定的人数。过半数按有权投票的人数计算（%s第二十条）",
 			ch.All, roll.Case, roll.Voters, electing.LawCommittee)
 	}
 }
 
-// checkVoters blocks the form's number of voters if it is out of range or differs from the number that the street has verified.
-// Without a verified number, it warns if the form's number differs from the last roll or, lacking a roll, from the petition.
+// checkVoters blocks the form's number of voters if it is out of range or differs from the number that the street has
+// verified. Without a verified number, it warns if the form's number differs from the last roll or, lacking a roll,
+// from the petition.
 func (ch *checker) checkVoters() {
 	voters, source := ch.knownVoters(ch.Mode, ch.Rolls)
 	switch {
 	case ch.Voters < 1 || ch.Voters > 1_000_000:
 		ch.Block("election.voters", "voters", "请填写有权投票的人数")
 	case voters > 0 && ch.Voters != voters && ch.Verified == 0:
-		ch.Doubt("recall.voters", "voters", "有权投票的人数，%s是 %d 人，现在填的是 %d 人，没有经过街道核定。过半数按它计算（%s第二十条），请核对", source, voters, ch.Voters, electing.LawCommittee)
+		ch.Doubt("recall.voters", "voters",
+			"有权投票的人数，%s是 %d 人，现在填的是 %d 人，没有经过街道核定。过半数按它计算（%s第二十条），请核对",
+			source, voters, ch.Voters, electing.LawCommittee)
 	case voters > 0 && ch.Voters != voters:
-		ch.Block("recall.voters", "voters", "有权投票的人数，%s是 %d 人，这里填写的是 %d 人：过半数按它计算（%s第二十条），请填写 %d", source, voters, ch.Voters, electing.LawCommittee, voters)
+		ch.Block("recall.voters", "voters",
+			"有权投票的人数，%s是 %d 人，这里填写的是 %d 人：过半数按它计算（%s第二十条），请填写 %d",
+			source, voters, ch.Voters, electing.LawCommittee, voters)
 	case voters == 0 && ch.By == ch.Mode && ch.Voters != ch.All:
 		ch.Warn("recall.voters", "voters", "联名时的全体人数是 %d 人，这里填写的是 %d 人：请核对", ch.All, ch.Voters)
 	}
 }
 
-// checkPetition blocks a petition signed by too small a share of its group (art. 20), and warns if no roll confirms the group's size.
+// checkPetition blocks a petition signed by too small a share of its group (art. 20), and warns if no roll confirms
+// the group's size.
 func (ch *checker) checkPetition() {
 	if ch.By.Label() == "" {
 		ch.Block("form.required", "by", "请选择由谁联名")
@@ -137,13 +152,17 @@ func (ch *checker) checkPetition() {
 	case err != nil:
 		ch.Block("recall.petition", "signed", "请填写联名人数和全体人数，联名的不能多于全体")
 	case !t.Pass:
-		ch.Block("recall.petition", "signed", "联名 %d 人，全体 %d 人，须%s：至少要有 %d 人（%s）", ch.Signed, ch.All, t.Ratio, t.Least(ch.All), t.Article)
+		ch.Block("recall.petition", "signed", "联名 %d 人，全体 %d 人，须%s：至少要有 %d 人（%s）",
+			ch.Signed, ch.All, t.Ratio, t.Least(ch.All), t.Article)
 	case roll.Voters > 0 && ch.Rolls.LowerBound(ch.By).Voters == 0:
-		ch.Warn("recall.base", "all", "本平台没有%s的名单，无法核对全体人数 %d 人（%s 的选民名单上有 %d 人）：请街道核实", ch.By.Label(), ch.All, roll.Case, roll.Voters)
+		ch.Warn("recall.base", "all",
+			"本平台没有%s的名单，无法核对全体人数 %d 人（%s 的选民名单上有 %d 人）：请街道核实",
+			ch.By.Label(), ch.All, roll.Case, roll.Voters)
 	}
 }
 
-// checkPeople adds findings unless each person to be recalled is named once, holds the stated office and passes checkEarlierRecalls.
+// checkPeople adds findings unless each person to be recalled is named once, holds the stated office and passes
+// checkEarlierRecalls.
 func (ch *checker) checkPeople() {
 	if len(ch.People) == 0 {
 		ch.Block("form.required", "people", "请填写被提出罢免的成员")
@@ -165,7 +184,8 @@ func (ch *checker) checkPeople() {
 	}
 }
 
-// checkEarlierRecalls blocks if a recall of this member is open or failed recently. After a failure, stated new facts make it a warning.
+// checkEarlierRecalls blocks if a recall of this member is open or failed recently. After a failure, stated new facts
+// make it a warning.
 func (ch *checker) checkEarlierRecalls(name string) {
 	for _, e := range ch.Earlier {
 		if !electing.HasName(e.People, name) {
@@ -176,7 +196,9 @@ func (ch *checker) checkEarlierRecalls(name string) {
 			ch.Block("recall.running", "people", "对%s的罢免 %s 还没有办结", name, e.Number)
 		case ch.Today.After(e.Again):
 		case strings.TrimSpace(ch.Fresh) == "":
-			ch.Block("recall.again", "fresh", "对%s的罢免 %s 没有通过，%s以前（含当日）不能以同一事实再次提出（%s）。有新的事实的，请在这里写明", name, e.Number, e.Again.Long(), ch.Sources.Cite("recall_again"))
+			ch.Block("recall.again", "fresh",
+				"对%s的罢免 %s 没有通过，%s以前（含当日）不能以同一事实再次提出（%s）。有新的事实的，请在这里写明",
+				name, e.Number, e.Again.Long(), ch.Sources.Cite("recall_again"))
 		default:
 			ch.Warn("recall.again", "fresh", "对%s的罢免 %s 没有通过：请核实这次提出的是新的事实", name, e.Number)
 		}
@@ -189,7 +211,8 @@ func (ch *checker) checkCall() {
 	case ch.Mode.Label() == "":
 		ch.Block("form.required", "mode", "请选择投票方式")
 	case known.Known() && known.Mode != ch.Mode:
-		ch.Block("recall.mode", "mode", "本届居民委员会由%s选举，罢免也由%s投票（%s第二十条）", known.Mode.Label(), known.Mode.Label(), electing.LawCommittee)
+		ch.Block("recall.mode", "mode", "本届居民委员会由%s选举，罢免也由%s投票（%s第二十条）",
+			known.Mode.Label(), known.Mode.Label(), electing.LawCommittee)
 	}
 	ch.checkVoters()
 	notice, latest := int(ch.Figures["meeting_notice"]), ch.lastVotingDay(ch.Figures)
@@ -197,11 +220,14 @@ func (ch *checker) checkCall() {
 	case !ch.Day.After(ch.Today):
 		ch.Block("election.day", "day", "请选择投票日，须晚于今天")
 	case ch.Day.After(latest) && ch.Today.AddDays(notice).After(latest):
-		ch.Warn("recall.late", "day", "本应在%s以前投票：请尽快安排（%s）", latest.Long(), ch.Sources.Cite("recall_vote"))
+		ch.Warn("recall.late", "day", "本应在%s以前投票：请尽快安排（%s）",
+			latest.Long(), ch.Sources.Cite("recall_vote"))
 	case ch.Day.After(latest):
-		ch.Block("recall.late", "day", "最迟%s投票：收到罢免要求后 %d 个月内（%s）", latest.Long(), ch.Figures["recall_vote"], ch.Sources.Cite("recall_vote"))
+		ch.Block("recall.late", "day", "最迟%s投票：收到罢免要求后 %d 个月内（%s）",
+			latest.Long(), ch.Figures["recall_vote"], ch.Sources.Cite("recall_vote"))
 	case ch.Today.AddDays(notice).After(ch.Day):
-		ch.Warn("recall.notice", "day", "投票一般提前 %d 日通知，特殊情况除外（%s第二十六条）", notice, electing.LawCommittee)
+		ch.Warn("recall.notice", "day", "投票一般提前 %d 日通知，特殊情况除外（%s第二十六条）",
+			notice, electing.LawCommittee)
 	}
 	place := election.Form{Hours: ch.Hours, Stations: ch.Stations, Voters: ch.Voters, Mode: ch.Mode}
 	ch.Findings = append(ch.Findings, election.Check(place, election.Place.Name, ch.Figures, ch.Today)...)

@@ -10,31 +10,40 @@ import (
 	"gongzhi/procedure/election/electing"
 )
 
-// corrections returns what follows when a value of a recall is corrected. The steps up to the polling day are a section.
+// corrections returns what follows when a value of a recall is corrected. The steps up to the polling
+// day are a section.
 func corrections(hooks electing.Hooks) procedure.CorrectionRules {
 	basis := procedure.Basis{Text: electing.LawCommittee + "第二十条", Tag: "T"}
 	const wrongDay = "当天不应投票的，请办理「中止投票」，由街道另定日期；已经公布结果的，日期以实际投票的为准"
 	own := []procedure.Final{
 		{
 			Trigger: procedure.Trigger{Fields: []string{"community"}},
-			Why:     "办件已经记在这个社区名下", Basis: election.PlatformBasis("一件罢免只属于一个社区"), Instead: election.WrongCase,
+			Why:     "办件已经记在这个社区名下",
+			Basis:   election.PlatformBasis("一件罢免只属于一个社区"),
+			Instead: election.WrongCase,
 		},
 		{
 			Trigger: procedure.Trigger{Fields: []string{"people", "mode"}, Once: procedure.OnceEntered(Count.Name)},
-			Why:     "居民已经按公布的成员和方式投票", Basis: basis,
+			Why:     "居民已经按公布的成员和方式投票",
+			Basis:   basis,
 			Instead: "还没有公布结果的，请运行监控终止这件办件；再按正确的内容登记罢免要求",
 		},
 		{
 			Trigger: procedure.Trigger{Fields: []string{"day"}, Once: procedure.OnceEntered(Count.Name)},
-			Why:     "投票已经在公布的日期开始", Basis: basis, Instead: wrongDay,
+			Why:     "投票已经在公布的日期开始",
+			Basis:   basis,
+			Instead: wrongDay,
 		},
 		{
 			Trigger: procedure.Trigger{Fields: []string{"next"}, Once: isRepeatedVoteOpen},
-			Why:     "投票已经在公布的日期开始", Basis: basis, Instead: wrongDay,
+			Why:     "投票已经在公布的日期开始",
+			Basis:   basis,
+			Instead: wrongDay,
 		},
 		{
 			Trigger: procedure.Trigger{Fields: []string{"day", "next"}, Once: shortensNotice},
-			Why:     "提前到这一天，居民来不及知道", Basis: procedure.Basis{Text: electing.LawCommittee + "第二十六条", Tag: "T"},
+			Why:     "提前到这一天，居民来不及知道",
+			Basis:   procedure.Basis{Text: electing.LawCommittee + "第二十六条", Tag: "T"},
 			Instead: "请在公布的日期投票，或者更正为留足通知期限的一天",
 		},
 	}
@@ -60,7 +69,8 @@ func isRepeatedVoteOpen(p procedure.Progress) bool {
 	return !f.Next.IsZero() && !f.Next.After(p.Today)
 }
 
-// shortensNotice reports whether the correction brings a vote forward to a day that leaves less than the period of notice.
+// shortensNotice reports whether the correction brings a vote forward to a day that leaves less than the
+// period of notice.
 func shortensNotice(p procedure.Progress) bool {
 	was, _ := Parse(p.Form) // it is stored
 	is, err := Parse(p.Corrected)

@@ -18,19 +18,22 @@ import (
 type Form struct {
 	Version procedure.StepsVersion `json:"version,omitempty"`
 
-	Community string             `json:"community"`
-	Received  calendar.Date      `json:"received,omitzero"` // when the committee or the street received the written petition
-	By        rules.ElectionMode `json:"by"`                // the group that signed: voters, households or representatives
-	Signed    int64              `json:"signed"`
-	All       int64              `json:"all"`                 // the size of that group
-	RollNote  string             `json:"roll_note,omitempty"` // why All or Verified differs from the last roll
-	People    []Person           `json:"people"`
-	Reasons   string             `json:"reasons"`
-	Fresh     string             `json:"fresh,omitempty"` // what has come to light since a recall that failed
-	Serving   int64              `json:"serving"`         // members of the committee
+	Community string `json:"community"`
+	// when the committee or the street received the written petition
+	Received calendar.Date `json:"received,omitzero"`
+	// the group that signed: voters, households or representatives
+	By       rules.ElectionMode `json:"by"`
+	Signed   int64              `json:"signed"`
+	All      int64              `json:"all"`                 // the size of that group
+	RollNote string             `json:"roll_note,omitempty"` // why All or Verified differs from the last roll
+	People   []Person           `json:"people"`
+	Reasons  string             `json:"reasons"`
+	Fresh    string             `json:"fresh,omitempty"` // what has come to light since a recall that failed
+	Serving  int64              `json:"serving"`         // members of the committee
 
-	Defence  string `json:"defence,omitempty"`  // empty: the member made no statement
-	Verified int64  `json:"verified,omitempty"` // who may vote, as the street has established it; 0: as on the last roll
+	Defence string `json:"defence,omitempty"` // empty: the member made no statement
+	// who may vote, as the street has established it; 0: as on the last roll
+	Verified int64 `json:"verified,omitempty"`
 
 	Mode     rules.ElectionMode `json:"mode,omitempty"`
 	Voters   int64              `json:"voters,omitempty"`
@@ -68,12 +71,18 @@ func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) 
 	f, err := Parse(raw)
 	var parties []procedure.Party
 	for _, name := range f.memberNames() {
-		parties = append(parties, procedure.Party{Kind: committee.Concerned, Name: name, Unit: f.Community, Why: "是被提出罢免的成员"})
+		parties = append(parties, procedure.Party{
+			Kind: committee.Concerned,
+			Name: name,
+			Unit: f.Community,
+			Why:  "是被提出罢免的成员",
+		})
 	}
 	return parties, err
 }
 
-// knownVoters returns how many may vote in a mode (0: unknown) and the source. The street's figure overrides the last roll.
+// knownVoters returns how many may vote in a mode (0: unknown) and the source. The street's figure
+// overrides the last roll.
 func (f Form) knownVoters(mode rules.ElectionMode, rolls committee.Rolls) (voters int64, source string) {
 	if f.Verified > 0 {
 		return f.Verified, "街道核定"
@@ -93,39 +102,60 @@ func readElection(raw []byte, figures map[string]int64) (rules.Election, []elect
 		return rules.Election{}, nil, err
 	}
 	rule, err := rules.NewElectionRule(figures)
-	return rules.Recall{Mode: f.Mode, Voters: f.Voters, Rule: rule, Members: f.memberNames()}.Ballot(), election.Stations(f.Stations), err
+	return rules.Recall{
+		Mode:    f.Mode,
+		Voters:  f.Voters,
+		Rule:    rule,
+		Members: f.memberNames(),
+	}.Ballot(), election.Stations(f.Stations), err
 }
 
 // Facts holds what the workflow decides on: days and numbers, nobody's name.
 type Facts struct {
 	Version procedure.StepsVersion `json:"version,omitempty"`
 
-	Title     string             `json:"title"`
-	Community string             `json:"community"`
-	Name      string             `json:"name"` // the community's name
-	Street    string             `json:"street"`
-	Chief     bool               `json:"chief,omitempty"` // the chair is among those to be recalled: others call the vote
-	Serving   int64              `json:"serving"`
-	Latest    calendar.Date      `json:"latest"`  // the last day for the vote
-	CallBy    calendar.Date      `json:"call_by"` // the last day for calling the vote with due notice
-	Mode      rules.ElectionMode `json:"mode,omitempty"`
-	Voters    int64              `json:"voters,omitempty"`
-	Day       calendar.Date      `json:"day,omitzero"`
-	Next      calendar.Date      `json:"next,omitzero"`
-	// Unconfirmed is Form.All if the community has rolls, but the signing group's roll is missing or of another size; otherwise 0.
+	Title     string `json:"title"`
+	Community string `json:"community"`
+	Name      string `json:"name"` // the community's name
+	Street    string `json:"street"`
+	// the chair is among those to be recalled: others call the vote
+	Chief   bool               `json:"chief,omitempty"`
+	Serving int64              `json:"serving"`
+	Latest  calendar.Date      `json:"latest"`  // the last day for the vote
+	CallBy  calendar.Date      `json:"call_by"` // the last day for calling the vote with due notice
+	Mode    rules.ElectionMode `json:"mode,omitempty"`
+	Voters  int64              `json:"voters,omitempty"`
+	Day     calendar.Date      `json:"day,omitzero"`
+	Next    calendar.Date      `json:"next,omitzero"`
+	// Unconfirmed is Form.All if the community has rolls, but the signing group's roll is missing or of another
+	// size; otherwise 0.
 	Unconfirmed int64 `json:"unconfirmed,omitempty"`
-	// Reworded marks facts whose result notice says whether the vote is valid. Those of earlier releases keep their words.
+	// Reworded marks facts whose result notice says whether the vote is valid. Those of earlier releases
+	// keep their words.
 	Reworded bool `json:"reworded,omitempty"`
 	// Decided is the decision about polling stations that the answer with these facts makes.
 	Decided *election.Decided `json:"decided,omitempty"`
 }
 
-// Facts returns the part of the form that the workflow decides on. community and street are the names of the community and street office.
+// Facts returns the part of the form that the workflow decides on. community and street are the names of the community
+// and street office.
 func (f Form) Facts(community, street string, figures map[string]int64) Facts {
 	latest := f.lastVotingDay(figures)
-	facts := Facts{Title: community + "居民委员会成员罢免", Community: f.Community, Name: community, Street: street, Serving: f.Serving,
-		Latest: latest, CallBy: latest.AddDays(-int(figures["meeting_notice"])), Mode: f.Mode, Voters: f.Voters, Day: f.Day, Next: f.Next,
-		Version: f.Version, Reworded: true}
+	facts := Facts{
+		Title:     community + "居民委员会成员罢免",
+		Community: f.Community,
+		Name:      community,
+		Street:    street,
+		Serving:   f.Serving,
+		Latest:    latest,
+		CallBy:    latest.AddDays(-int(figures["meeting_notice"])),
+		Mode:      f.Mode,
+		Voters:    f.Voters,
+		Day:       f.Day,
+		Next:      f.Next,
+		Version:   f.Version,
+		Reworded:  true,
+	}
 	for _, p := range f.People {
 		facts.Chief = facts.Chief || p.Office == rules.Chair
 	}
@@ -137,7 +167,8 @@ func (f Facts) ResultText(c procedure.Counted) string {
 	if !f.Reworded {
 		return c.Text() + "。"
 	}
-	text := fmt.Sprintf("罢免%s居民委员会成员的投票结果公布如下。名单上有 %d 人，发出选票 %d 张，收回 %d 张", f.Name, c.Voters, c.Issued, c.Returned)
+	text := fmt.Sprintf("罢免%s居民委员会成员的投票结果公布如下。名单上有 %d 人，发出选票 %d 张，收回 %d 张",
+		f.Name, c.Voters, c.Issued, c.Returned)
 	switch c.State {
 	case rules.ElectionVoid:
 		return text + "，收回多于发出，投票无效。"
@@ -147,7 +178,8 @@ func (f Facts) ResultText(c procedure.Counted) string {
 	return text + fmt.Sprintf("，投票有效。提出罢免 %d 人，通过 %d 人。", c.Seats, c.Filled)
 }
 
-// lastVotingDay returns the last lawful day of the vote, or zero if f.Received is empty. It may be a day off: people can vote then.
+// lastVotingDay returns the last lawful day of the vote, or zero if f.Received is empty. It may be a day off:
+// people can vote then.
 func (f Form) lastVotingDay(figures map[string]int64) calendar.Date {
 	if f.Received.IsZero() {
 		return f.Received
@@ -155,7 +187,8 @@ func (f Form) lastVotingDay(figures map[string]int64) calendar.Date {
 	return f.Received.AddMonths(int(figures["recall_vote"]))
 }
 
-// WaitingPeriodClause returns the Chinese clause on how long a recall that failed on the day on bars another, or "" if it bars none.
+// WaitingPeriodClause returns the Chinese clause on how long a recall that failed on the day on bars another,
+// or "" if it bars none.
 func WaitingPeriodClause(state rules.ElectionState, on calendar.Date, figures map[string]int64) string {
 	if state == rules.ElectionTooFew && figures["recall_again_few"] == 0 {
 		return ""
@@ -169,8 +202,9 @@ const (
 	NoticeAgain = "again"
 )
 
-// Notice returns the notice with the code what; any unknown code gives the notice of a vacancy. result is the ballot's result in
-// numbers, or the sentence on the vacancy. The street signs if street is true, and always for a vacancy. WriteNotice adds the names.
+// Notice returns the notice with the code what; any unknown code gives the notice of a vacancy. result is the ballot's
+// result in numbers, or the sentence on the vacancy. The street signs if street is true, and always for a vacancy.
+// WriteNotice adds the names.
 func (f Facts) Notice(what, result string, street bool) procedure.Posted {
 	p := procedure.Posted{What: what, Signed: f.Name + "居民委员会"}
 	if street {

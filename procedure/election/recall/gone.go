@@ -15,11 +15,24 @@ import (
 // Merged is there only when the community is merged into another while the recall runs.
 var Merged = electing.MergedStage("投票")
 
-// Vacated is there only when some of several members to be recalled have left office. If all have, the recall ends by itself.
-var Vacated = procedure.Stage{Name: "vacated", Title: "成员已经离任", Segment: "投票", Does: "决定对其余成员的罢免是否继续", Seat: street, EscalateTo: district,
-	Basis: procedure.Basis{Text: "本平台设定：已经离任的成员不再罢免", Tag: "D"}, Undated: "其他环节都在等这个决定",
-	Interrupts: true, Binding: true, NoEarlierDay: true, Reviews: []string{}, RecusalRule: concerned,
-	Options: electing.GoOnOptions("对其余成员继续办理")}
+// Vacated is there only when some of several members to be recalled have left office. If all have, the
+// recall ends by itself.
+var Vacated = procedure.Stage{
+	Name:         "vacated",
+	Title:        "成员已经离任",
+	Segment:      "投票",
+	Does:         "决定对其余成员的罢免是否继续",
+	Seat:         street,
+	EscalateTo:   district,
+	Basis:        procedure.Basis{Text: "本平台设定：已经离任的成员不再罢免", Tag: "D"},
+	Undated:      "其他环节都在等这个决定",
+	Interrupts:   true,
+	Binding:      true,
+	NoEarlierDay: true,
+	Reviews:      []string{},
+	RecusalRule:  concerned,
+	Options:      electing.GoOnOptions("对其余成员继续办理"),
+}
 
 // findGone returns the news that members to be recalled have left office, or else that the community has been merged.
 func (i intake) findGone(ctx context.Context, number string) (*procedure.Gone, error) {
@@ -36,14 +49,19 @@ func (i intake) findGone(ctx context.Context, number string) (*procedure.Gone, e
 		case all:
 			return &procedure.Gone{Why: "被提出罢免的成员已经不再任职"}, nil
 		case s.IsUnfinished(Vacated.Name):
-		case !s.HasEntered(Vacated.Name), !s.HasEntered(Count.Name): // before the vote, the street goes on only without leavers
-			return &procedure.Gone{Stage: Vacated.Name, Why: fmt.Sprintf("被提出罢免的成员里有 %d 人已经不再任职", len(leavers))}, nil
+		case !s.HasEntered(Vacated.Name), !s.HasEntered(Count.Name):
+			// before the vote, the street goes on only without leavers
+			return &procedure.Gone{
+				Stage: Vacated.Name,
+				Why:   fmt.Sprintf("被提出罢免的成员里有 %d 人已经不再任职", len(leavers)),
+			}, nil
 		}
 	}
 	return electing.FindMerged(ctx, i, number, Change.Name)
 }
 
-// listLeavers returns the members of a recall whose departure has been published since its filing, and whether these are all.
+// listLeavers returns the members of a recall whose departure has been published since its filing, and
+// whether these are all.
 func (i intake) listLeavers(ctx context.Context, number string) (leavers []string, all bool, err error) {
 	filed, err := i.Filed(ctx, number)
 	if err != nil || filed == nil {
@@ -62,9 +80,11 @@ func (i intake) listLeavers(ctx context.Context, number string) (leavers []strin
 	return leavers, len(leavers) == len(f.People), err
 }
 
-// refuseWithLeavers refuses to go on with a recall, or to call its vote, while it names a member who has left. Once the vote has
-// begun, the ballot paper stays as it is.
-func (i intake) refuseWithLeavers(ctx context.Context, number, stage string, _ time.Time) (map[procedure.Answer]*procedure.Error, error) {
+// refuseWithLeavers refuses to go on with a recall, or to call its vote, while it names a member who has left. Once the
+// vote has begun, the ballot paper stays as it is.
+func (i intake) refuseWithLeavers(
+	ctx context.Context, number, stage string, _ time.Time,
+) (map[procedure.Answer]*procedure.Error, error) {
 	answer, concerns := map[string]procedure.Answer{Vacated.Name: procedure.Agree, Call.Name: procedure.Submit}[stage]
 	if !concerns {
 		return nil, nil
@@ -77,7 +97,8 @@ func (i intake) refuseWithLeavers(ctx context.Context, number, stage string, _ t
 	if err != nil || s.HasEntered(Count.Name) {
 		return nil, err
 	}
-	why := procedure.Conflictf("recall.left", "%s已经不再任职。请登记罢免要求的岗位先点「更正」，把他从被提出罢免的成员里去掉。", strings.Join(leavers, "、"))
+	why := procedure.Conflictf("recall.left",
+		"%s已经不再任职。请登记罢免要求的岗位先点「更正」，把他从被提出罢免的成员里去掉。", strings.Join(leavers, "、"))
 	return map[procedure.Answer]*procedure.Error{answer: why}, nil
 }
 
@@ -85,7 +106,8 @@ func (i intake) refuseWithLeavers(ctx context.Context, number, stage string, _ t
 func (i intake) warnOfLeavers(ctx context.Context, b *procedure.Brief, number string) error {
 	leavers, _, err := i.listLeavers(ctx, number)
 	for _, name := range leavers {
-		b.Findings.Warn("recall.left", "", "%s已经因别的原因不再任职，那次变动已经公告。罢免票照记，他的任职以那次公告为准。", name)
+		b.Findings.Warn("recall.left", "",
+			"%s已经因别的原因不再任职，那次变动已经公告。罢免票照记，他的任职以那次公告为准。", name)
 	}
 	return err
 }

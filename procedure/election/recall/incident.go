@@ -8,8 +8,8 @@ import (
 	"gongzhi/procedure/election/committee"
 )
 
-// incidentStages adapts an election's station incident stages to a recall: it recuses the members to be recalled, and removes
-// the waits that only an election has from the stages during which an incident can be decided.
+// incidentStages adapts an election's station incident stages to a recall: it recuses the members to be recalled, and
+// removes the waits that only an election has from the stages during which an incident can be decided.
 func incidentStages() []procedure.Stage {
 	stages := election.IncidentStages()
 	for i, s := range stages {
@@ -27,5 +27,11 @@ func incidentStages() []procedure.Stage {
 
 // polling returns the part of the form that decisions about polling stations read.
 func (f Form) polling() election.Polling {
-	return election.Polling{Incidents: f.Incidents, Mode: f.Mode, Voters: f.Voters, Hours: f.Hours, Stations: f.Stations}
+	return election.Polling{
+		Incidents: f.Incidents,
+		Mode:      f.Mode,
+		Voters:    f.Voters,
+		Hours:     f.Hours,
+		Stations:  f.Stations,
+	}
 }

@@ -23,17 +23,34 @@ type intake struct{ committee.Reads }
 func Intake(r electing.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
-		StepRules: procedure.StepRules{Fields: []string{"day", "next", "hours"}}, // a day moves, and another ballot has its own
-		Check:     procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), Parties: i.Parties,
-		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.WriteNotice, PlanDays: i.PlanDays, Suppose: i.Suppose,
-		Corrections: corrections(Hooks(r)), DraftNotice: procedure.DraftParsed(Facts.redraftNotice),
-		Matter: describeMatter, Shows: shownFields(), Brief: i.brief, FindGone: i.findGone, RefusedAnswers: i.refuseWithLeavers,
+		// a day moves, and another ballot has its own
+		StepRules:      procedure.StepRules{Fields: []string{"day", "next", "hours"}},
+		Check:          procedure.CheckParsed(Parse, i.Check),
+		File:           procedure.FileParsed(Parse, i.File),
+		Parties:        i.Parties,
+		Announce:       procedure.AnnounceParsed(Facts.announce),
+		WriteNotice:    i.WriteNotice,
+		PlanDays:       i.PlanDays,
+		Suppose:        i.Suppose,
+		Corrections:    corrections(Hooks(r)),
+		DraftNotice:    procedure.DraftParsed(Facts.redraftNotice),
+		Matter:         describeMatter,
+		Shows:          shownFields(),
+		Brief:          i.brief,
+		FindGone:       i.findGone,
+		RefusedAnswers: i.refuseWithLeavers,
 	}
 }
 
-// Hooks returns the functions with which the elections feature reads a recall's ballot, hours, documents and remaining members.
+// Hooks returns the functions with which the elections feature reads a recall's ballot, hours, documents and
+// remaining members.
 func Hooks(r electing.Reads) electing.Hooks {
-	return electing.Hooks{Elect: readElection, Hours: pollingHours, Record: documentRecord, MembersLeft: intake{r}.membersLeft}
+	return electing.Hooks{
+		Elect:       readElection,
+		Hours:       pollingHours,
+		Record:      documentRecord,
+		MembersLeft: intake{r}.membersLeft,
+	}
 }
 
 func pollingHours(raw []byte) (string, error) {
@@ -41,8 +58,9 @@ func pollingHours(raw []byte) (string, error) {
 	return f.Hours, err
 }
 
-// Check validates the form at its stage against the committee and earlier recalls, and proposes values for empty fields. It declares
-// a procedure.Claim on the committee. For a new filing it also requires the community or its street as filer, and plans the timetable.
+// Check validates the form at its stage against the committee and earlier recalls, and proposes values for empty
+// fields. It declares a procedure.Claim on the committee. For a new filing it also requires the community or its street
+// as filer, and plans the timetable.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	if election.IsIncident(who.Stage) {
 		return form.polling().CheckIncident(ctx, i, who, now)
@@ -74,7 +92,8 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	return check, err
 }
 
-// proposeFiling returns suggested values for the filing's empty fields: the member count, and the size of the group that signed.
+// proposeFiling returns suggested values for the filing's empty fields: the member count, and the size of the
+// group that signed.
 func proposeFiling(f Form, c committee.Context) map[string]any {
 	all := map[string]any{}
 	if c.Committee.Known() && f.Serving == 0 {
@@ -86,7 +105,8 @@ func proposeFiling(f Form, c committee.Context) map[string]any {
 	return all
 }
 
-// proposeCall returns suggested values for the empty fields of the stage Call: the last election's mode, and the known number of voters.
+// proposeCall returns suggested values for the empty fields of the stage Call: the last election's mode, and the known
+// number of voters.
 func proposeCall(f Form, c committee.Context) map[string]any {
 	all := map[string]any{}
 	if c.Committee.Known() && f.Mode == "" {
@@ -107,8 +127,11 @@ func (i intake) membersLeft(ctx context.Context, number string, raw []byte) (ele
 	return committee.CountRemaining(ctx, i, committee.Stated{Community: f.Community, Case: number, Serving: f.Serving})
 }
 
-// listEarlierRecalls returns the community's open or failed recalls, except the case self. It declares a procedure.Claim on the committee.
-func (i intake) listEarlierRecalls(ctx context.Context, community, self string, figures map[string]int64) ([]Earlier, error) {
+// listEarlierRecalls returns the community's open or failed recalls, except the case self. It declares a
+// procedure.Claim on the committee.
+func (i intake) listEarlierRecalls(
+	ctx context.Context, community, self string, figures map[string]int64,
+) ([]Earlier, error) {
 	cases, err := committee.ClaimAndListCases(ctx, i, community, Kind)
 	if err != nil {
 		return nil, err
@@ -135,8 +158,8 @@ func (i intake) listEarlierRecalls(ctx context.Context, community, self string, 
 	return out, nil
 }
 
-// narrowToFailed returns an ended recall with only the members who were voted on and not recalled, and with Again set to the last
-// day on which a new recall on the same facts is barred.
+// narrowToFailed returns an ended recall with only the members who were voted on and not recalled, and with Again set
+// to the last day on which a new recall on the same facts is barred.
 func (i intake) narrowToFailed(ctx context.Context, e Earlier, figures map[string]int64) (Earlier, error) {
 	s, err := procedure.ReadState(ctx, i, e.Number, Fold)
 	people := e.People
@@ -145,14 +168,18 @@ func (i intake) narrowToFailed(ctx context.Context, e Earlier, figures map[strin
 		if v.State == rules.ElectionVoid || (v.State == rules.ElectionTooFew && figures["recall_again_few"] == 0) {
 			continue
 		}
-		e.People = slices.DeleteFunc(slices.Clone(people), func(name string) bool { return slices.Contains(v.Recalled, name) })
+		e.People = slices.DeleteFunc(slices.Clone(people), func(name string) bool {
+			return slices.Contains(v.Recalled, name)
+		})
 		e.Again = v.On.AddMonths(int(figures["recall_again"]))
 	}
 	return e, err
 }
 
 // timetable returns the steps of the case with their due days if every stage uses its full period.
-func (i intake) timetable(ctx context.Context, f Form, who procedure.Filer, c committee.Context, now time.Time) ([]procedure.PlanStep, error) {
+func (i intake) timetable(
+	ctx context.Context, f Form, who procedure.Filer, c committee.Context, now time.Time,
+) ([]procedure.PlanStep, error) {
 	if f.Community == "" {
 		return nil, nil
 	}
@@ -160,7 +187,14 @@ func (i intake) timetable(ctx context.Context, f Form, who procedure.Filer, c co
 	if err != nil {
 		return nil, err
 	}
-	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: c.Figures, Sources: c.Sources, Communities: []string{f.Community}}
+	t := procedure.Timetable{
+		Seats:       i,
+		Calendar:    cal,
+		Who:         who,
+		Figures:     c.Figures,
+		Sources:     c.Sources,
+		Communities: []string{f.Community},
+	}
 	at := t.Stage(ctx, Check, now)
 	t.Stage(ctx, Defence, at)
 	by := "居民委员会召集"
@@ -168,14 +202,23 @@ func (i intake) timetable(ctx context.Context, f Form, who procedure.Filer, c co
 		by = "街道召集"
 	}
 	if latest := f.lastVotingDay(c.Figures); !latest.IsZero() {
-		t.Plan = append(t.Plan, procedure.PlanStep{Stage: Count.Name, Title: "投票表决", Who: []string{by}, DueDay: latest.String(), Basis: Call.Basis})
+		t.Plan = append(t.Plan, procedure.PlanStep{
+			Stage:  Count.Name,
+			Title:  "投票表决",
+			Who:    []string{by},
+			DueDay: latest.String(),
+			Basis:  Call.Basis,
+		})
 		t.Stage(ctx, Change, latest.Start().Add(20*time.Hour))
 	}
 	return t.Plan, t.Err
 }
 
-// File returns the filing and the title of a recall, with the current number of members and any decision about polling stations.
-func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
+// File returns the filing and the title of a recall, with the current number of members and any decision about
+// polling stations.
+func (i intake) File(
+	ctx context.Context, form Form, who procedure.Filer, now time.Time,
+) (procedure.Filing, string, error) {
 	h, err := committee.HostsOf(ctx, i, form.Community, who, now)
 	if err != nil {
 		return procedure.Filing{}, "", err
@@ -196,7 +239,11 @@ func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now ti
 	if len(rolls) > 0 && rolls[form.By].Voters != form.All {
 		facts.Unconfirmed = form.All
 	}
-	facts.Decided, err = form.polling().Decide(ctx, i, who, now, election.Heading{Title: facts.Title, Community: h.Community, Street: h.Office})
+	facts.Decided, err = form.polling().Decide(ctx, i, who, now, election.Heading{
+		Title:     facts.Title,
+		Community: h.Community,
+		Street:    h.Office,
+	})
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
@@ -204,7 +251,8 @@ func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now ti
 	return filing, facts.Title, err
 }
 
-// announce returns the notice that an answer publishes: of the vote, a station incident, a repeated vote, the result or the vacancy.
+// announce returns the notice that an answer publishes: of the vote, a station incident, a repeated vote, the
+// result or the vacancy.
 func (f Facts) announce(stage string, answer procedure.Answer, on procedure.NoticeInputs) []procedure.Posted {
 	street := on.Signed != "" && on.Signed == f.Street
 	switch {
@@ -219,12 +267,15 @@ func (f Facts) announce(stage string, answer procedure.Answer, on procedure.Noti
 	case stage == Again.Name && answer == procedure.Submit && !f.Next.IsZero():
 		return []procedure.Posted{f.Notice(NoticeAgain, "", street)}
 	case stage == Change.Name && answer == procedure.Publish:
-		return []procedure.Posted{f.Notice(committee.NoticeChange, committee.VacancyNote(f.Serving-on.Counted.Filled, on.Figures), false)}
+		return []procedure.Posted{
+			f.Notice(committee.NoticeChange, committee.VacancyNote(f.Serving-on.Counted.Filled, on.Figures), false),
+		}
 	}
 	return nil
 }
 
-// WriteNotice returns the part of a notice that the workflow does not know: members, reasons, defence, polling places or votes.
+// WriteNotice returns the part of a notice that the workflow does not know: members, reasons, defence,
+// polling places or votes.
 func (intake) WriteNotice(notice procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
 	if err != nil {
@@ -249,8 +300,13 @@ func (f Form) noticeBody(notice procedure.Posted, s State) blocks.Body {
 		if note := strings.TrimSpace(f.RollNote); note != "" {
 			voters += "（" + note + "）"
 		}
-		return blocks.Join(blocks.Pair("被提出罢免的成员", f.describePeople()), blocks.Pair("事实和理由", f.Reasons), blocks.Pair("本人申辩", said),
-			blocks.Pair("有权投票", voters), election.Places(f.Hours, f.Stations))
+		return blocks.Join(
+			blocks.Pair("被提出罢免的成员", f.describePeople()),
+			blocks.Pair("事实和理由", f.Reasons),
+			blocks.Pair("本人申辩", said),
+			blocks.Pair("有权投票", voters),
+			election.Places(f.Hours, f.Stations),
+		)
 	case NoticeMoved:
 		return blocks.Join(blocks.Pair("理由", s.LastOpinion(MoveDay)), election.Places(f.Hours, f.Stations))
 	case NoticeAgain:
@@ -267,14 +323,22 @@ func (f Form) noticeBody(notice procedure.Posted, s State) blocks.Body {
 	return nil
 }
 
-// PlanDays returns the schedule of a recall, whose only step is the vote. It warns if a first vote is after the legal limit.
+// PlanDays returns the schedule of a recall, whose only step is the vote. It warns if a first vote is
+// after the legal limit.
 func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
 	f, err := Parse(in.Form)
 	if err != nil {
 		return procedure.DayPlan{}, err
 	}
-	vote := procedure.DayStep{Key: election.Vote, Title: "投票表决", Stage: Witnesses.Name, Day: f.Day, Chosen: true, Latest: f.lastVotingDay(in.Filed.Figures),
-		Basis: Call.Under(in.Filed.Sources).Basis}
+	vote := procedure.DayStep{
+		Key:    election.Vote,
+		Title:  "投票表决",
+		Stage:  Witnesses.Name,
+		Day:    f.Day,
+		Chosen: true,
+		Latest: f.lastVotingDay(in.Filed.Figures),
+		Basis:  Call.Under(in.Filed.Sources).Basis,
+	}
 	if f.Day.IsZero() {
 		vote.Day = vote.Latest
 		vote.Chosen = false
@@ -288,7 +352,8 @@ func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
 	}
 	findings := procedure.Findings{}
 	if vote.Day.After(vote.Latest) && f.Next.IsZero() {
-		findings.Warn("recall.late", vote.Key, "应在%s以前投票（%s）。", vote.Latest.Long(), in.Filed.Sources.Cite("recall_vote"))
+		findings.Warn("recall.late", vote.Key, "应在%s以前投票（%s）。",
+			vote.Latest.Long(), in.Filed.Sources.Cite("recall_vote"))
 	}
 	return procedure.DayPlan{Steps: []procedure.DayStep{vote}, Findings: findings}, nil
 }

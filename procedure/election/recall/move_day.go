@@ -10,14 +10,27 @@ import (
 const NoticeMoved = "moved"
 
 // MoveDay is the amendment that moves the announced day of the vote.
-var MoveDay = procedure.Stage{Name: "move_day", Title: "投票改期", Segment: "投票", Does: "写明理由，另定罢免投票的日期", Undated: "需要改期才办理，到投票日的前一天为止",
-	Basis: procedure.Basis{Text: "本平台设定：公布以后的投票日由街道变更并公告", Tag: "D"}, Seat: street,
-	Editing: procedure.Editing{EditsForm: true, Writes: []string{"day"}}, Optional: true, Binding: true, RecusalRule: concerned,
-	Options: procedure.AmendmentOptions("写明理由，公布新的投票日"),
-	Amends: &procedure.Amendment{During: []string{election.WaitPolling},
-		Closed: "投票日公布以后、投票开始以前才能改期。当天不能投票的，请办理「中止投票」"}}
+var MoveDay = procedure.Stage{
+	Name:        "move_day",
+	Title:       "投票改期",
+	Segment:     "投票",
+	Does:        "写明理由，另定罢免投票的日期",
+	Undated:     "需要改期才办理，到投票日的前一天为止",
+	Basis:       procedure.Basis{Text: "本平台设定：公布以后的投票日由街道变更并公告", Tag: "D"},
+	Seat:        street,
+	Editing:     procedure.Editing{EditsForm: true, Writes: []string{"day"}},
+	Optional:    true,
+	Binding:     true,
+	RecusalRule: concerned,
+	Options:     procedure.AmendmentOptions("写明理由，公布新的投票日"),
+	Amends: &procedure.Amendment{
+		During: []string{election.WaitPolling},
+		Closed: "投票日公布以后、投票开始以前才能改期。当天不能投票的，请办理「中止投票」",
+	},
+}
 
-// checkNewDay checks the day to which the first vote is moved. It may be later than the rules allow, because the street gives a reason.
+// checkNewDay checks the day to which the first vote is moved. It may be later than the rules allow, because the
+// street gives a reason.
 func (ch *checker) checkNewDay() {
 	notice, latest := int(ch.Figures["meeting_notice"]), ch.lastVotingDay(ch.Figures)
 	switch {
@@ -28,6 +41,7 @@ func (ch *checker) checkNewDay() {
 	case ch.Day.After(latest):
 		ch.Doubt("recall.late", "day", "本应在%s以前投票（%s）", latest.Long(), ch.Sources.Cite("recall_vote"))
 	case ch.Today.AddDays(notice).After(ch.Day):
-		ch.Warn("recall.notice", "day", "投票一般提前 %d 日通知，特殊情况除外（%s第二十六条）", notice, electing.LawCommittee)
+		ch.Warn("recall.notice", "day", "投票一般提前 %d 日通知，特殊情况除外（%s第二十六条）",
+			notice, electing.LawCommittee)
 	}
 }

@@ -18,15 +18,27 @@ func documentRecord(raw []byte, events []procedure.Event) (r electing.Record, er
 	if err != nil {
 		return r, err
 	}
-	r = electing.Record{Community: f.Community, Subject: "居民委员会成员罢免", Figures: s.Pinned.Figures, Day: f.Day, Hours: f.Hours,
-		Places: election.PlacesOf(f.Stations), Counts: s.Confirmed(Call.Name, Again.Name),
-		Arranged: s.Fact(Call.Name, procedure.Submit, "公布投票的日期以后")}
-	r.People = slicex.Map(f.People, func(p Person) electing.Person { return electing.Person{Name: p.Name, Office: p.Office} })
+	r = electing.Record{
+		Community: f.Community,
+		Subject:   "居民委员会成员罢免",
+		Figures:   s.Pinned.Figures,
+		Day:       f.Day,
+		Hours:     f.Hours,
+		Places:    election.PlacesOf(f.Stations),
+		Counts:    s.Confirmed(Call.Name, Again.Name),
+		Arranged:  s.Fact(Call.Name, procedure.Submit, "公布投票的日期以后"),
+	}
+	r.People = slicex.Map(f.People, func(p Person) electing.Person {
+		return electing.Person{Name: p.Name, Office: p.Office}
+	})
 	switch n := len(r.Counts); {
 	case n == 0:
 		r.Coming = electing.Coming{Fact: r.Arranged, Day: f.Day}
 	case r.Counts[n-1].Next == rules.NextAnew:
-		r.Coming = electing.Coming{Fact: s.SinceCount().Fact(Again.Name, procedure.Submit, "公布重新投票的日期以后"), Day: f.Next}
+		r.Coming = electing.Coming{
+			Fact: s.SinceCount().Fact(Again.Name, procedure.Submit, "公布重新投票的日期以后"),
+			Day:  f.Next,
+		}
 	}
 	r.Election, _, err = readElection(raw, r.Figures)
 	return r, err

@@ -1,5 +1,5 @@
-// Package recall describes 罢免居民委员会成员: residents ask for it together and say why, the member may give a defence, the committee calls a
-// vote, which is held as the election was, and more than half of those who vote decide.
+// Package recall describes 罢免居民委员会成员: residents ask for it together and say why, the member may give a
+// defence, the committee calls a vote, which is held as the election was, and more than half of those who vote decide.
 package recall
 
 import (
@@ -32,33 +32,112 @@ var concerned = procedure.RecusalRule{Excludes: []procedure.PartyKind{committee.
 
 // The stages, in the order in which people go through them.
 var (
-	Check = procedure.Stage{Name: "check", Title: "核实", Segment: "提出", Does: "核实联名的人数和罢免的理由", Seat: street, EscalateTo: district,
-		Basis:  procedure.Basis{Text: electing.LawCommittee + "第二十条：联名达到法定人数，写明理由；期限为本平台设定", Tag: "D"},
-		Within: procedure.Workdays("recall_check"), RemindDays: 2, RecusalRule: concerned,
+	Check = procedure.Stage{
+		Name:       "check",
+		Title:      "核实",
+		Segment:    "提出",
+		Does:       "核实联名的人数和罢免的理由",
+		Seat:       street,
+		EscalateTo: district,
+		Basis: procedure.Basis{
+			Text: electing.LawCommittee + "第二十条：联名达到法定人数，写明理由；期限为本平台设定",
+			Tag:  "D",
+		},
+		Within:      procedure.Workdays("recall_check"),
+		RemindDays:  2,
+		RecusalRule: concerned,
 		Options: []procedure.Option{
-			{Answer: procedure.Accept, Label: "联名属实，请本人申辩", Said: "联名属实", Effect: procedure.Forward, Then: []string{"defence"}},
-			{Answer: procedure.Refuse, Label: "联名不足，或者没有写明理由，不予受理", Effect: procedure.Stop, Opinion: true, Danger: true},
-		}}
-	Defence = procedure.Stage{Name: "defence", Title: "申辩", Segment: "提出", Does: "听取被提出罢免的成员申辩，登记下来", Seat: street, EscalateTo: district,
-		Basis:  procedure.Basis{Text: electing.LawCommittee + "第二十条：被提出罢免的成员有权提出申辩意见；期限为本平台设定", Tag: "D"},
-		Within: procedure.Days("recall_defence"), RemindDays: 2, RecusalRule: concerned,
-		Editing: procedure.Editing{EditsForm: true, Asks: []string{"defence", "verified"}, Writes: []string{"roll_note"}},
-		Options: []procedure.Option{{Answer: procedure.Submit, Label: "登记完毕，召集投票", Said: "已登记", Effect: procedure.Forward, Then: []string{"call"}}}}
-	// Call is the committee's business. When it lets the time pass, or its chair is to be recalled, it becomes the street's: see ByStreet.
-	Call = procedure.Stage{Name: "call", Title: "召集投票", Segment: "投票", Does: "定下并公布投票的日期、时间和地点", Seat: director, EscalateTo: street,
-		Basis:   procedure.Basis{Text: electing.LawCommittee + "第二十条；期限为本平台设定的 3 个月", Tag: "D", Figure: "recall_vote"},
-		Undated: "收到罢免要求后 3 个月内投票，提前 10 日通知", Silence: procedure.Noted,
+			{
+				Answer: procedure.Accept,
+				Label:  "联名属实，请本人申辩",
+				Said:   "联名属实",
+				Effect: procedure.Forward,
+				Then:   []string{"defence"},
+			},
+			{
+				Answer:  procedure.Refuse,
+				Label:   "联名不足，或者没有写明理由，不予受理",
+				Effect:  procedure.Stop,
+				Opinion: true,
+				Danger:  true,
+			},
+		},
+	}
+	Defence = procedure.Stage{
+		Name:       "defence",
+		Title:      "申辩",
+		Segment:    "提出",
+		Does:       "听取被提出罢免的成员申辩，登记下来",
+		Seat:       street,
+		EscalateTo: district,
+		Basis: procedure.Basis{
+			Text: electing.LawCommittee + "第二十条：被提出罢免的成员有权提出申辩意见；期限为本平台设定",
+			Tag:  "D",
+		},
+		Within:      procedure.Days("recall_defence"),
+		RemindDays:  2,
+		RecusalRule: concerned,
+		Editing: procedure.Editing{
+			EditsForm: true,
+			Asks:      []string{"defence", "verified"},
+			Writes:    []string{"roll_note"},
+		},
+		Options: []procedure.Option{{
+			Answer: procedure.Submit,
+			Label:  "登记完毕，召集投票",
+			Said:   "已登记",
+			Effect: procedure.Forward,
+			Then:   []string{"call"},
+		}},
+	}
+	// Call is the committee's business. When it lets the time pass, or its chair is to be recalled, it becomes the
+	// street's: see ByStreet.
+	Call = procedure.Stage{
+		Name:       "call",
+		Title:      "召集投票",
+		Segment:    "投票",
+		Does:       "定下并公布投票的日期、时间和地点",
+		Seat:       director,
+		EscalateTo: street,
+		Basis: procedure.Basis{
+			Text:   electing.LawCommittee + "第二十条；期限为本平台设定的 3 个月",
+			Tag:    "D",
+			Figure: "recall_vote",
+		},
+		Undated:     "收到罢免要求后 3 个月内投票，提前 10 日通知",
+		Silence:     procedure.Noted,
 		Editing:     procedure.Editing{EditsForm: true, Asks: []string{"mode", "voters", "day", "hours", "stations"}},
 		RecusalRule: concerned,
-		Options:     []procedure.Option{{Answer: procedure.Submit, Label: "公布投票的日期", Said: "已公布", Effect: procedure.Forward, Then: []string{"count"}}}}
+		Options: []procedure.Option{{
+			Answer: procedure.Submit,
+			Label:  "公布投票的日期",
+			Said:   "已公布",
+			Effect: procedure.Forward,
+			Then:   []string{"count"},
+		}},
+	}
 	Count     = forRecall(election.Count)
 	Witnesses = forRecall(election.Witnessing)
-	Again     = procedure.Stage{Name: "again", Title: "重新投票", Segment: "投票", Does: "定下并公布重新投票的日期", Seat: organisers, EscalateTo: street,
+	Again     = procedure.Stage{
+		Name:         "again",
+		Title:        "重新投票",
+		Segment:      "投票",
+		Does:         "定下并公布重新投票的日期",
+		Seat:         organisers,
+		EscalateTo:   street,
 		NoEarlierDay: true,
-		Basis:        procedure.DefaultBasis(election.ProvisionVoid, "收回的选票多于发出的，投票无效"), Undated: "法律没有规定期限",
-		Editing:     procedure.Editing{EditsForm: true, Asks: []string{"next"}, Writes: []string{"hours"}},
-		RecusalRule: concerned,
-		Options:     []procedure.Option{{Answer: procedure.Submit, Label: "公布重新投票的日期", Said: "已公布", Effect: procedure.Forward, Then: []string{"count"}}}}
+		Basis:        procedure.DefaultBasis(election.ProvisionVoid, "收回的选票多于发出的，投票无效"),
+		Undated:      "法律没有规定期限",
+		Editing:      procedure.Editing{EditsForm: true, Asks: []string{"next"}, Writes: []string{"hours"}},
+		RecusalRule:  concerned,
+		Options: []procedure.Option{{
+			Answer: procedure.Submit,
+			Label:  "公布重新投票的日期",
+			Said:   "已公布",
+			Effect: procedure.Forward,
+			Then:   []string{"count"},
+		}},
+	}
 	Change = committee.ChangeStage("结果")
 )
 
@@ -74,7 +153,10 @@ func ByStreet(s procedure.Stage) procedure.Stage {
 	s.Seat = street
 	s.EscalateTo = district
 	s.Silence = procedure.Duty
-	s.Basis = procedure.Basis{Text: "本平台设定：居民委员会逾期没有召集，或者被提出罢免的是主任的，由街道办事处召集", Tag: "D"}
+	s.Basis = procedure.Basis{
+		Text: "本平台设定：居民委员会逾期没有召集，或者被提出罢免的是主任的，由街道办事处召集",
+		Tag:  "D",
+	}
 	return s
 }
 
@@ -85,19 +167,30 @@ var declaration = declareToday().WithVersions(election.MidtermVersions, declareS
 
 func declareToday() procedure.Procedure {
 	return procedure.Procedure{
-		Kind: Kind, Version: 1, Name: "罢免居民委员会成员",
-		Summary:  "登记居民联名提出的罢免要求，听取本人申辩，按选举时的方式投票表决。",
-		Duration: "收到罢免要求后 3 个月内投票；通过的，5 日内公布并备案",
-		Prepare:  []string{"联名的罢免要求，写明理由", "联名人数和全体人数", "选举时的方式和名单"},
-		Decides:  []string{"街道核实联名", "居民委员会召集", "居民投票表决"},
-		Voting:   election.PaperVoting, Prefix: "BM", Pack: election.PackID, Initiator: procedure.StreetOffice, Also: []procedure.Role{procedure.CommunityDirector},
+		Kind:      Kind,
+		Version:   1,
+		Name:      "罢免居民委员会成员",
+		Summary:   "登记居民联名提出的罢免要求，听取本人申辩，按选举时的方式投票表决。",
+		Duration:  "收到罢免要求后 3 个月内投票；通过的，5 日内公布并备案",
+		Prepare:   []string{"联名的罢免要求，写明理由", "联名人数和全体人数", "选举时的方式和名单"},
+		Decides:   []string{"街道核实联名", "居民委员会召集", "居民投票表决"},
+		Voting:    election.PaperVoting,
+		Prefix:    "BM",
+		Pack:      election.PackID,
+		Initiator: procedure.StreetOffice,
+		Also:      []procedure.Role{procedure.CommunityDirector},
 
 		ExOfficio: []procedure.Role{procedure.StreetOffice},
 
-		Pauses: procedure.StreetOffice, Start: "登记罢免要求",
+		Pauses:     procedure.StreetOffice,
+		Start:      "登记罢免要求",
 		Withdrawal: procedure.Withdrawal{Sealed: Count.Name, SealedWhy: "居民已经投票，罢免要求不能撤回。"},
-		Stages:     slices.Concat([]procedure.Stage{Check, Defence, Call, MoveDay, Vacated, Merged, Count}, incidentStages(), []procedure.Stage{Witnesses, Again, Change}),
-		Graph:      flowchart, Schema: schema, UI: ui,
+		Stages: slices.Concat([]procedure.Stage{
+			Check, Defence, Call, MoveDay, Vacated, Merged, Count,
+		}, incidentStages(), []procedure.Stage{Witnesses, Again, Change}),
+		Graph:     flowchart,
+		Schema:    schema,
+		UI:        ui,
 		WaitTexts: election.Waits(),
 	}
 }

@@ -10,7 +10,8 @@ import (
 	"gongzhi/rules"
 )
 
-// shownFields returns the fields that the task of each stage of p shows: see procedure.Intake.Shows. All stages rule on the same points.
+// shownFields returns the fields that the task of each stage of p shows: see procedure.Intake.Shows. All stages
+// rule on the same points.
 func shownFields(p procedure.Procedure) map[string][]string {
 	points := []string{"points", "scope", "offices", "winners", "ground", "from", "reason"}
 	if p.Kind == electing.Complaint {

@@ -41,8 +41,9 @@ func governs(ctx context.Context, units procedure.Units, who procedure.Filer, co
 	return slices.Contains(own, community), err
 }
 
-// checkFiling checks that a new case states reasons, that the filer governs the community, and that the election has a result and is
-// not void already. If the case is a complaint (complains), it also checks the receipt and the complainant or appeal, and sets ch.plan.
+// checkFiling checks that a new case states reasons, that the filer governs the community, and that the election has a
+// result and is not void already. If the case is a complaint (complains), it also checks the receipt and the
+// complainant or appeal, and sets ch.plan.
 func (ch *checker) checkFiling(ctx context.Context, complains bool) error {
 	if isBlank(ch.Points) {
 		ch.Block("form.required", "points", "请写明事实和理由")
@@ -60,19 +61,22 @@ func (ch *checker) checkFiling(ctx context.Context, complains bool) error {
 		return err
 	}
 	if rulings.Void() && ch.Round != Appeal {
-		ch.Block("ruling.void", "election", "这次选举已经认定无效，认定不能撤销。对申诉的处理决定不服的，由区政府办登记复核；对重新选举有异议的，请填写重新选举的办件编号")
+		ch.Block("ruling.void", "election",
+			"这次选举已经认定无效，认定不能撤销。对申诉的处理决定不服的，由区政府办登记复核；对重新选举有异议的，请填写重新选举的办件编号")
 	}
 	if !complains {
 		return nil
 	}
 	ch.checkBallot(*held)
 	if ch.Received.IsZero() || ch.Received.After(ch.today) || ch.Received.Before(held.Announced) {
-		ch.Block("ruling.received", "received", "请填写哪天收到或者发现：不早于公布结果的%s，不晚于今天", held.Announced.Long())
+		ch.Block("ruling.received", "received", "请填写哪天收到或者发现：不早于公布结果的%s，不晚于今天",
+			held.Announced.Long())
 		return nil
 	}
 	if ch.Round == Own {
 		if !held.State().IsOnFile() {
-			ch.Block("ruling.not_filed", "round", "选举还没有备案，不必另外发起：票数录错的，在它的计票页点「更正计票单」；别的内容，在它的办件里点「更正」")
+			ch.Block("ruling.not_filed", "round",
+				"选举还没有备案，不必另外发起：票数录错的，在它的计票页点「更正计票单」；别的内容，在它的办件里点「更正」")
 		}
 		return nil
 	}
@@ -96,15 +100,22 @@ func (ch *checker) checkFiling(ctx context.Context, complains bool) error {
 
 // planTimetable sets ch.plan to the deciding stage, with its due day counted from the receipt of the complaint.
 func (ch *checker) planTimetable(ctx context.Context) error {
-	t := procedure.Timetable{Seats: ch.reads, Calendar: ch.cal, Who: ch.who, Figures: ch.pack.Values(), Sources: ch.pack.Local, Communities: []string{ch.Community}}
+	t := procedure.Timetable{
+		Seats:       ch.reads,
+		Calendar:    ch.cal,
+		Who:         ch.who,
+		Figures:     ch.pack.Values(),
+		Sources:     ch.pack.Local,
+		Communities: []string{ch.Community},
+	}
 	level := Facts{District: ch.AgainstStreet || ch.who.Actor.Role == procedure.GovernmentOffice}.Level()
 	t.Stage(ctx, level.Decide, ch.Received.Start())
 	ch.plan = t.Plan
 	return t.Err
 }
 
-// findElection returns the election that the form names, with its rulings. If the form names none with a result, it adds a blocking
-// finding and returns nil; for an empty field it also proposes the latest election.
+// findElection returns the election that the form names, with its rulings. If the form names none with a result, it
+// adds a blocking finding and returns nil; for an empty field it also proposes the latest election.
 func (ch *checker) findElection(ctx context.Context) (*election.Held, electing.Rulings, error) {
 	filed, err := committee.ClaimAndListCases(ctx, ch.reads, ch.Community, election.Kind, committee.ByElection)
 	if err != nil {
@@ -125,17 +136,20 @@ func (ch *checker) findElection(ctx context.Context) (*election.Held, electing.R
 			ch.Block("form.required", "election", "请填写选举的办件编号：最近一次是 %s", f.Number)
 			return nil, nil, nil
 		case held.Announced.IsZero():
-			ch.Block("ruling.no_result", "election", "这次选举还没有公布结果。投票以前的问题，请在选举的办件里纠正；对选民名单的申诉，在「选民名单」里登记")
+			ch.Block("ruling.no_result", "election",
+				"这次选举还没有公布结果。投票以前的问题，请在选举的办件里纠正；对选民名单的申诉，在「选民名单」里登记")
 			return nil, nil, nil
 		}
 		rulings, err := election.RulingsOn(ctx, ch.reads, f.Number)
 		return &held, rulings, err
 	}
-	ch.Block("ruling.election", "election", "这个社区在本平台没有这次选举，或者还没有公布过选举结果。请核对社区和办件编号")
+	ch.Block("ruling.election", "election",
+		"这个社区在本平台没有这次选举，或者还没有公布过选举结果。请核对社区和办件编号")
 	return nil, nil, nil
 }
 
-// checkAppeal blocks a request for review (复核) unless the district files it in time, for a decided complaint that has had no review.
+// checkAppeal blocks a request for review (复核) unless the district files it in time, for a decided complaint that
+// has had no review.
 func (ch *checker) checkAppeal(ctx context.Context, rulings electing.Rulings) error {
 	if ch.who.Actor.Role != procedure.GovernmentOffice {
 		ch.Block("ruling.appeal_level", "round", "复核申请向上一级提出，请交区政府办登记")
@@ -161,7 +175,8 @@ func (ch *checker) checkAppeal(ctx context.Context, rulings electing.Rulings) er
 		if len(decided) == 1 && ch.Appeals == "" {
 			ch.proposed["appeals"] = decided[0]
 		}
-		ch.Block("ruling.appeals", "appeals", "请填写原申诉的办件编号。这次选举已有处理决定的申诉：%s", cmp.Or(strings.Join(decided, "、"), "没有"))
+		ch.Block("ruling.appeals", "appeals", "请填写原申诉的办件编号。这次选举已有处理决定的申诉：%s",
+			cmp.Or(strings.Join(decided, "、"), "没有"))
 		return nil
 	}
 	first := rulings[slices.IndexFunc(rulings, func(r electing.Ruling) bool { return r.Case == ch.Appeals })]
@@ -174,15 +189,19 @@ func (ch *checker) checkAppeal(ctx context.Context, rulings electing.Rulings) er
 	switch {
 	case err != nil:
 	case ch.Received.Before(calendar.DateOf(at)):
-		ch.Block("ruling.received", "received", "处理决定是%s作出的，复核申请不能早于这一天", calendar.DateOf(at).Long())
+		ch.Block("ruling.received", "received", "处理决定是%s作出的，复核申请不能早于这一天",
+			calendar.DateOf(at).Long())
 	case ch.Received.After(last.Day):
-		ch.Block("ruling.appeal_late", "received", "复核最迟须在%s申请：处理决定后 %d 日内（%s）。有新的事实的，请登记为新的申诉", last.Day.Long(), days, ch.pack.Local.Cite(AppealFigure))
+		ch.Block("ruling.appeal_late", "received",
+			"复核最迟须在%s申请：处理决定后 %d 日内（%s）。有新的事实的，请登记为新的申诉",
+			last.Day.Long(), days, ch.pack.Local.Cite(AppealFigure))
 	}
 	return err
 }
 
-// checkAnnulment checks an annulment's scope, ground and reason, and blocks it if the election is void or superseded already. It
-// proposes values for empty fields, and sets ch.derived to the winners who lose their seats and the repeated election's first step.
+// checkAnnulment checks an annulment's scope, ground and reason, and blocks it if the election is void or superseded
+// already. It proposes values for empty fields, and sets ch.derived to the winners who lose their seats and the
+// repeated election's first step.
 func (ch *checker) checkAnnulment(ctx context.Context) error {
 	held, rulings, err := ch.findElection(ctx)
 	if err != nil || held == nil {
@@ -195,7 +214,9 @@ func (ch *checker) checkAnnulment(ctx context.Context) error {
 	if err := ch.checkNotSuperseded(ctx); err != nil {
 		return err
 	}
-	seated := slices.DeleteFunc(slices.Clone(held.Winners), func(m election.Member) bool { return rulings.Unseats(m.Name) })
+	seated := slices.DeleteFunc(slices.Clone(held.Winners), func(m election.Member) bool {
+		return rulings.Unseats(m.Name)
+	})
 	if err := ch.proposeAnnulment(ctx, seated); err != nil {
 		return err
 	}
@@ -220,7 +241,8 @@ func (ch *checker) checkAnnulment(ctx context.Context) error {
 	case from == electing.FromCommittee && ch.Scope != electing.Whole:
 		ch.Block("ruling.scope", "scope", "选举委员会须重新推选的，整个选举无效")
 	case ch.Scope != electing.Whole && !held.Final:
-		ch.Block("ruling.unfinished", "scope", "这次选举还要再次投票，或者正在重新清点。只有部分无效的，请等结果公布以后再认定")
+		ch.Block("ruling.unfinished", "scope",
+			"这次选举还要再次投票，或者正在重新清点。只有部分无效的，请等结果公布以后再认定")
 	}
 	ch.derived = map[string]any{"winners": ch.resolveUnseated(seated), "from": ch.restartStep()}
 	return nil
@@ -232,13 +254,15 @@ func (ch *checker) checkNotSuperseded(ctx context.Context) error {
 	at := slices.IndexFunc(filed, func(f procedure.Filed) bool { return f.Number == ch.Election })
 	for _, f := range filed[at+1:] {
 		if f.Kind == election.Kind && (f.State.Open() || f.State == procedure.Completed) {
-			ch.Block("ruling.superseded", "scope", "这个社区已经再次换届（%s），原来的选举不再认定无效。请点「不认定无效」，写明处理意见", f.Number)
+			ch.Block("ruling.superseded", "scope",
+				"这个社区已经再次换届（%s），原来的选举不再认定无效。请点「不认定无效」，写明处理意见", f.Number)
 		}
 	}
 	return err
 }
 
-// proposeAnnulment proposes for empty fields: as reason, the decider's opinion or else ch.Points; as void winners, the accused in seated.
+// proposeAnnulment proposes for empty fields: as reason, the decider's opinion or else ch.Points; as void winners, the
+// accused in seated.
 func (ch *checker) proposeAnnulment(ctx context.Context, seated []election.Member) error {
 	if ch.Reason == "" {
 		s, err := procedure.ReadState(ctx, ch.reads, ch.who.Case, Fold)
@@ -264,7 +288,8 @@ func namesWhere(members []election.Member, keep func(election.Member) bool) []st
 	return all
 }
 
-// resolveUnseated returns the names of those in seated who lose their seats. It blocks offices or winners that do not match the result.
+// resolveUnseated returns the names of those in seated who lose their seats. It blocks offices or winners that do not
+// match the result.
 func (ch *checker) resolveUnseated(seated []election.Member) []string {
 	everybody := namesWhere(seated, func(election.Member) bool { return true })
 	switch ch.Scope {
@@ -274,7 +299,8 @@ func (ch *checker) resolveUnseated(seated []election.Member) []string {
 		}
 		for _, o := range ch.Offices {
 			if !slices.ContainsFunc(seated, func(m election.Member) bool { return m.Office == o }) {
-				ch.Block("ruling.offices", "offices", "这次选举没有人当选%s，或者已经认定无效", cmp.Or(o.Label(), "这个职务"))
+				ch.Block("ruling.offices", "offices", "这次选举没有人当选%s，或者已经认定无效",
+					cmp.Or(o.Label(), "这个职务"))
 			}
 		}
 		lose := namesWhere(seated, func(m election.Member) bool { return slices.Contains(ch.Offices, m.Office) })
@@ -283,8 +309,10 @@ func (ch *checker) resolveUnseated(seated []election.Member) []string {
 		}
 		return lose
 	case electing.Winners:
-		if len(ch.Winners) == 0 || slices.ContainsFunc(ch.Winners, func(name string) bool { return !electing.HasName(everybody, name) }) {
-			ch.Block("ruling.winners", "winners", "请照选举结果写明谁当选无效。当选的是：%s", strings.Join(everybody, "、"))
+		if len(ch.Winners) == 0 ||
+			slices.ContainsFunc(ch.Winners, func(name string) bool { return !electing.HasName(everybody, name) }) {
+			ch.Block("ruling.winners", "winners", "请照选举结果写明谁当选无效。当选的是：%s",
+				strings.Join(everybody, "、"))
 		}
 		return namesWhere(seated, func(m election.Member) bool { return electing.HasName(ch.Winners, m.Name) })
 	}
@@ -297,7 +325,12 @@ func (ch *checker) checkRepeatDay(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	next := election.Form{Community: ch.Community, Repeats: ch.who.Case, Day: ch.Day, Partial: held.Asked.Partial || ch.Scope != electing.Whole}
+	next := election.Form{
+		Community: ch.Community,
+		Repeats:   ch.who.Case,
+		Day:       ch.Day,
+		Partial:   held.Asked.Partial || ch.Scope != electing.Whole,
+	}
 	if held.Asked.Partial { // its repetition keeps both
 		next.Version, next.Mode = held.Asked.Version, held.Asked.Mode
 	}

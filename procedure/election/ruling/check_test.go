@@ -48,7 +48,8 @@ func TestComplaint_NamesItsDayItsBallotAndItsComplainant(t *testing.T) {
 	}
 	r.expectOf(byStreet, Form{By: "赵一", Received: electionDay, Ballot: 1})
 	r.expectOf(byStreet, Form{By: "赵一", Received: electionDay, Ballot: 2}, "block ruling.ballot 第 2 次投票")
-	r.expectOf(byStreet, Form{Received: electionDay, Accused: []string{" "}}, "block form.required 申诉人", "block election.name 被申诉的人")
+	r.expectOf(byStreet, Form{Received: electionDay, Accused: []string{" "}}, "block form.required 申诉人",
+		"block election.name 被申诉的人")
 	against := Form{By: "赵一", Received: electionDay, AgainstStreet: true}
 	assert.Equal(t, District.Decide.Name, r.expectOf(byStreet, against, "ok ruling.district 区政府办").Plan[0].Stage)
 	r.expectOf(byDistrict, against)
@@ -72,7 +73,8 @@ func TestAppeal_IsFiledOnceByTheDistrictWithinFifteenDays(t *testing.T) {
 	r.expectOf(byDistrict, appeal("SS-1", 16), "block ruling.appeal_late 2026年12月8日")
 	r.expectOf(byDistrict, appeal("SS-2", 0), "block ruling.appeals 已有处理决定的申诉：SS-1")
 	assert.Equal(t, "SS-1", r.expectOf(byDistrict, appeal("", 0), "block ruling.appeals SS-1").Proposed["appeals"])
-	r.rule("SS-3", electing.Complaint, appeal("SS-1", 0), "").expectOf(byDistrict, appeal("SS-1", 0), "block ruling.appealed SS-3")
+	r.rule("SS-3", electing.Complaint, appeal("SS-1", 0), "").
+		expectOf(byDistrict, appeal("SS-1", 0), "block ruling.appealed SS-3")
 	r.rule("SS-4", electing.Complaint, Form{Scope: electing.Whole}, electing.NoticeAnnulled)
 	r.expectOf(byDistrict, appeal("SS-4", 29), "warn ruling.irreversible 不能撤销")
 }
@@ -89,20 +91,38 @@ func TestAnnulment_ItsScopeAndGroundDecideWhoLosesASeatAndWhereTheRepeatBegins(t
 		return map[string]any{"winners": names, "from": from}
 	}
 	chair := []rules.Office{rules.Chair}
-	assert.Equal(t, derived(electing.FromCommittee, "主甲", "委甲", "委乙"), annul(Form{Scope: electing.Whole, Ground: "committee"}))
-	assert.Equal(t, derived(electing.FromVote, "主甲"), annul(Form{Scope: electing.Offices, Offices: chair, Ground: "count", From: electing.FromCandidates}))
-	assert.Equal(t, derived(electing.FromCandidates, "委甲"), annul(Form{Scope: electing.Winners, Winners: []string{"委 甲"}}))
+	assert.Equal(t, derived(electing.FromCommittee, "主甲", "委甲", "委乙"),
+		annul(Form{Scope: electing.Whole, Ground: "committee"}))
+	assert.Equal(t, derived(electing.FromVote, "主甲"), annul(Form{
+		Scope:   electing.Offices,
+		Offices: chair,
+		Ground:  "count",
+		From:    electing.FromCandidates,
+	}))
+	assert.Equal(t, derived(electing.FromCandidates, "委甲"),
+		annul(Form{Scope: electing.Winners, Winners: []string{"委 甲"}}))
 	annul(Form{}, "block form.required 哪些无效")
 	annul(Form{Scope: electing.Whole}, "block form.required 哪种情形")
 	annul(Form{Scope: electing.Whole, Ground: "other"}, "block form.required 从哪一步")
 	annul(Form{Scope: electing.Offices, Ground: "count"}, "block form.required 哪些职务")
 	annul(Form{Scope: electing.Offices, Offices: chair, Ground: "committee"}, "block ruling.scope 选举委员会须重新推选")
-	annul(Form{Scope: electing.Offices, Offices: []rules.Office{rules.ViceChair}, Ground: "count"}, "block ruling.offices 没有人当选副主任")
-	annul(Form{Scope: electing.Offices, Offices: []rules.Office{rules.Chair, rules.Member}, Ground: "count"}, "block ruling.scope 全部职务")
+	annul(Form{
+		Scope:   electing.Offices,
+		Offices: []rules.Office{rules.ViceChair},
+		Ground:  "count",
+	}, "block ruling.offices 没有人当选副主任")
+	annul(Form{
+		Scope:   electing.Offices,
+		Offices: []rules.Office{rules.Chair, rules.Member},
+		Ground:  "count",
+	}, "block ruling.scope 全部职务")
 	annul(Form{Scope: electing.Winners, Winners: []string{"委丙"}}, "block ruling.winners 当选的是：主甲、委甲、委乙")
 	annul(Form{Scope: electing.Whole, Ground: "count", Phone: "139", Reason: "据 139 反映"}, "block ruling.private 电话")
 	annul(Form{Scope: electing.Whole, Ground: "count", By: "赵一", Reason: "据赵一反映"}, "warn ruling.private 是谁申诉的")
-	empty := r.expectOf(who, Form{Scope: electing.Winners, Accused: []string{"委甲", "委丙"}}, "block form.required 理由", "block ruling.winners 谁当选无效")
+	empty := r.expectOf(who, Form{
+		Scope:   electing.Winners,
+		Accused: []string{"委甲", "委丙"},
+	}, "block form.required 理由", "block ruling.winners 谁当选无效")
 	assert.Equal(t, map[string]any{"reason": "唱票没有公开", "winners": []string{"委甲"}}, empty.Proposed)
 	r.file("XJ-2", election.Kind, election.Form{Community: "0101"})
 	annul(Form{Scope: electing.Whole, Ground: "count"}, "block ruling.superseded XJ-2")
@@ -150,19 +170,73 @@ func TestDecision_EachAnswerHasItsNotices(t *testing.T) {
 		answer procedure.Answer
 		want   string // a pattern for the signers, titles and texts
 	}{
-		{form: Form{}, who: byStreet, stage: Street.Decide, answer: procedure.Object, want: "^望潮街道办事处 换届选举：申诉处理结果公告 .*申诉不成立，维持选举结果。\n.*15 日内"},
+		{
+			form:   Form{},
+			who:    byStreet,
+			stage:  Street.Decide,
+			answer: procedure.Object,
+			want:   "^望潮街道办事处 换届选举：申诉处理结果公告 .*申诉不成立，维持选举结果。\n.*15 日内",
+		},
 		{form: Form{}, who: byStreet, stage: Street.Decide, answer: procedure.Keep, want: "反映的问题属实，不影响选举结果"},
 		{form: Form{}, who: byStreet, stage: Street.Decide, answer: election.Recount, want: "^$"},
 		{form: Form{}, who: byStreet, stage: Street.Recount, answer: procedure.Keep, want: "选票已经重新清点"},
 		{form: Form{}, who: byStreet, stage: Street.Annul, answer: procedure.Abandon, want: "^$"},
-		{form: Form{Scope: electing.Whole, Ground: "count"}, who: byStreet, stage: Street.Annul, answer: procedure.Submit, want: "没有公开唱票、计票，现认定整个选举无效。重新.*申诉成立，整个选举无效"},
-		{form: Form{Scope: electing.Offices, Offices: []rules.Office{rules.Chair}}, who: byStreet, stage: Street.Annul, answer: procedure.Submit, want: "主任的选举无效，其他职务的选举有效"},
-		{form: Form{Scope: electing.Winners}, who: byStreet, stage: Street.Annul, answer: procedure.Submit, want: "当选无效公告.*部分人员当选无效"},
-		{form: Form{Reseated: reseated}, who: byStreet, stage: Street.Reseat, answer: procedure.Submit, want: "当选人更正公告 经重新清点.*当选人已经按重新清点的结果更正"},
-		{form: Form{Voters: 1001}, who: byStreet, stage: Street.Reseat, answer: procedure.Submit, want: "选举结果更正公告.*原为 1000 人，现为 1001 人.*申诉成立.*当选人不变"},
-		{form: Form{Round: Own, Reseated: reseated}, who: byStreet, stage: Street.Reseat, answer: procedure.Submit, want: "当选人更正公告 经核实.*其他人的当选有效：$"},
-		{form: Form{Round: Appeal}, who: byDistrict, stage: District.Decide, answer: procedure.Object, want: "^临河区人民政府 换届选举：申诉复核结果公告 .*经复核，复核申请不成立，维持原处理决定。$"},
-		{form: Form{Round: Appeal, Appeals: "SS-1"}, who: byDistrict, stage: District.Decide, answer: procedure.Keep, want: "已经公布的无效认定不撤销"},
+		{
+			form:   Form{Scope: electing.Whole, Ground: "count"},
+			who:    byStreet,
+			stage:  Street.Annul,
+			answer: procedure.Submit,
+			want:   "没有公开唱票、计票，现认定整个选举无效。重新.*申诉成立，整个选举无效",
+		},
+		{
+			form:   Form{Scope: electing.Offices, Offices: []rules.Office{rules.Chair}},
+			who:    byStreet,
+			stage:  Street.Annul,
+			answer: procedure.Submit,
+			want:   "主任的选举无效，其他职务的选举有效",
+		},
+		{
+			form:   Form{Scope: electing.Winners},
+			who:    byStreet,
+			stage:  Street.Annul,
+			answer: procedure.Submit,
+			want:   "当选无效公告.*部分人员当选无效",
+		},
+		{
+			form:   Form{Reseated: reseated},
+			who:    byStreet,
+			stage:  Street.Reseat,
+			answer: procedure.Submit,
+			want:   "当选人更正公告 经重新清点.*当选人已经按重新清点的结果更正",
+		},
+		{
+			form:   Form{Voters: 1001},
+			who:    byStreet,
+			stage:  Street.Reseat,
+			answer: procedure.Submit,
+			want:   "选举结果更正公告.*原为 1000 人，现为 1001 人.*申诉成立.*当选人不变",
+		},
+		{
+			form:   Form{Round: Own, Reseated: reseated},
+			who:    byStreet,
+			stage:  Street.Reseat,
+			answer: procedure.Submit,
+			want:   "当选人更正公告 经核实.*其他人的当选有效：$",
+		},
+		{
+			form:   Form{Round: Appeal},
+			who:    byDistrict,
+			stage:  District.Decide,
+			answer: procedure.Object,
+			want:   "^临河区人民政府 换届选举：申诉复核结果公告 .*经复核，复核申请不成立，维持原处理决定。$",
+		},
+		{
+			form:   Form{Round: Appeal, Appeals: "SS-1"},
+			who:    byDistrict,
+			stage:  District.Decide,
+			answer: procedure.Keep,
+			want:   "已经公布的无效认定不撤销",
+		},
 	} {
 		tc.form.Community, tc.form.Election, tc.form.Received = "0101", "XJ-1", electionDay
 		filing, _, err := ComplaintIntake(r).File(t.Context(), r.marshal(tc.form), tc.who, r.today.Start())

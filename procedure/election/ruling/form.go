@@ -48,7 +48,8 @@ type Form struct {
 // Appeal is the Round of a request to review the decision on a complaint (复核).
 const Appeal = "appeal"
 
-// Own is the Round in which the street or the district corrects a filed result of its own accord. Nobody has complained.
+// Own is the Round in which the street or the district corrects a filed result of its own accord.
+// Nobody has complained.
 const Own = "own"
 
 // Irreversible is the advice to the reviewer of a published annulment, which cannot be lifted.
@@ -76,7 +77,8 @@ var grounds = map[string]ground{
 	"other":      {"有其他违反选举程序的情形", ""},
 }
 
-// restartStep returns the repeated election's first step: nomination if only winners are void, else the ground's step or f.From.
+// restartStep returns the repeated election's first step: nomination if only winners are void, else the
+// ground's step or f.From.
 func (f Form) restartStep() electing.Step {
 	if f.Scope == electing.Winners {
 		return electing.FromCandidates
@@ -97,7 +99,8 @@ type Facts struct {
 	Appeal   bool          `json:"appeal,omitempty"`
 	Received calendar.Date `json:"received,omitzero"`
 	Own      bool          `json:"own,omitempty"`
-	// SameWinners: the correction of the result leaves the winners as they are. It changes the roll's size from Announced to Voters, if set.
+	// SameWinners: the correction of the result leaves the winners as they are. It changes the roll's size from
+	// Announced to Voters, if set.
 	SameWinners bool  `json:"same_winners,omitempty"`
 	Announced   int64 `json:"announced,omitempty"`
 	Voters      int64 `json:"voters,omitempty"`
@@ -140,7 +143,12 @@ func (f Facts) Finding() string {
 
 // AnnulmentNotice returns the notice of an annulment. Its reason and names are added when it is recorded.
 func (f Facts) AnnulmentNotice() procedure.Posted {
-	notice := procedure.Posted{What: electing.NoticeAnnulled, Title: f.Name + "：选举无效公告", Signed: f.Host, Text: "经查，" + f.Name}
+	notice := procedure.Posted{
+		What:   electing.NoticeAnnulled,
+		Title:  f.Name + "：选举无效公告",
+		Signed: f.Host,
+		Text:   "经查，" + f.Name,
+	}
 	if f.Scope == electing.Winners {
 		notice.Title = f.Name + "：当选无效公告"
 		notice.Text += "中有人当选无效，缺额重新选举，其他人的当选有效。"
@@ -169,7 +177,12 @@ func (f Facts) complaintNotice(d decided) procedure.Posted {
 		title = "申诉处理结果公告"
 		decision += fmt.Sprintf("\n申诉人对处理决定不服的，可以在 %d 日内向上一级机关书面申请复核。", d.AppealDays)
 	}
-	notice := procedure.Posted{What: electing.NoticeDecided, Title: f.Name + "：" + title, Signed: f.Host, Text: f.receiptSentence() + decision}
+	notice := procedure.Posted{
+		What:   electing.NoticeDecided,
+		Title:  f.Name + "：" + title,
+		Signed: f.Host,
+		Text:   f.receiptSentence() + decision,
+	}
 	d.Election, d.Decision = f.Name, decision
 	return notice.WithFacts(d)
 }
@@ -234,7 +247,8 @@ func (f Facts) announce(stage string, answer procedure.Answer, on procedure.Noti
 	return f.Notices(stage, answer, on.Figures)
 }
 
-// WriteNotice returns the reason and the unseated winners for the notice of an annulment, or the true winners after a recount.
+// WriteNotice returns the reason and the unseated winners for the notice of an annulment, or the true
+// winners after a recount.
 func (intake) WriteNotice(notice procedure.Posted, raw []byte, _ []procedure.Event) (procedure.Content, error) {
 	f, err := Parse(raw)
 	if notice.What == electing.NoticeReseated {

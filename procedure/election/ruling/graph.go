@@ -17,11 +17,17 @@ var complaintFlowchart = graph.New(
 		Ends(procedure.Keep, procedure.Completed, "答复办结").
 		Ends(procedure.Object, procedure.Rejected, "结果维持").
 		Ends(procedure.Abandon, procedure.Withdrawn, "撤回申诉"),
-	graph.Step(Street.Recount, District.Recount).By(authority).Exception().On(election.Annul, Street.Annul.Name).On(Reseat, Street.Reseat.Name).
+	graph.Step(Street.Recount, District.Recount).
+		By(authority).
+		Exception().On(election.Annul, Street.Annul.Name).
+		On(Reseat, Street.Reseat.Name).
 		Ends(procedure.Keep, procedure.Completed, "答复办结"),
-	graph.Step(Street.Reseat, District.Reseat).By(authority).Exception().Entry().On(procedure.Abandon, Street.Decide.Name).
+	graph.Step(Street.Reseat, District.Reseat).
+		By(authority).
+		Exception().Entry().On(procedure.Abandon, Street.Decide.Name).
 		Ends(procedure.Submit, procedure.Completed, "答复办结").
-		EndsIf(procedure.Withdrawn, "不更正").For(graph.Facts(func(f Facts) bool { return f.Own })),
+		EndsIf(procedure.Withdrawn, "不更正").
+		For(graph.Facts(func(f Facts) bool { return f.Own })),
 	graph.Step(Street.Annul, District.Annul).By(authority).On(procedure.Abandon, Street.Decide.Name),
 	graph.Step(Repeat),
 	graph.End(),

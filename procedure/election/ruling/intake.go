@@ -29,16 +29,31 @@ func AnnulmentIntake(r electing.Reads) procedure.Intake { return intake{r, Annul
 
 func (i intake) asIntake() procedure.Intake {
 	return procedure.Intake{
-		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), Inherit: i.Inherit, Parties: i.Parties,
-		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.WriteNotice, Suppose: i.Suppose,
-		Corrections: corrections(), DraftNotice: procedure.DraftParsed(Facts.redraftNotice),
-		Matter: describeMatter, Shows: shownFields(i.definition()), Brief: i.brief,
+		Check:       procedure.CheckParsed(Parse, i.Check),
+		File:        procedure.FileParsed(Parse, i.File),
+		Inherit:     i.Inherit,
+		Parties:     i.Parties,
+		Announce:    procedure.AnnounceParsed(Facts.announce),
+		WriteNotice: i.WriteNotice,
+		Suppose:     i.Suppose,
+		Corrections: corrections(),
+		DraftNotice: procedure.DraftParsed(Facts.redraftNotice),
+		Matter:      describeMatter,
+		Shows:       shownFields(i.definition()),
+		Brief:       i.brief,
 	}
 }
 
 // Check validates the form at its stage: the filing, what is declared void, or the day of the repeated election.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
-	ch := checker{Form: form, reads: i.Reads, who: who, now: now, today: calendar.DateOf(now), proposed: map[string]any{}}
+	ch := checker{
+		Form:     form,
+		reads:    i.Reads,
+		who:      who,
+		now:      now,
+		today:    calendar.DateOf(now),
+		proposed: map[string]any{},
+	}
 	var err error
 	if ch.pack, ch.cal, err = procedure.LoadLaw(ctx, i, who, election.PackID); err != nil {
 		return procedure.Check{}, err
@@ -56,7 +71,8 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	return procedure.Check{Findings: ch.Findings, Proposed: ch.proposed, Derived: ch.derived, Plan: ch.plan}, err
 }
 
-// Inherit copies into a request for review the complaint's Accused and AgainstStreet, and its complainant unless raw names another.
+// Inherit copies into a request for review the complaint's Accused and AgainstStreet, and its complainant unless
+// raw names another.
 func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 	f, err := Parse(raw)
 	if err != nil || f.Round != Appeal {
@@ -73,7 +89,8 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 	return json.Marshal(f)
 }
 
-// findComplaint returns the form of the complaint with this case number, or the zero Form if there is no such complaint.
+// findComplaint returns the form of the complaint with this case number, or the zero Form if there is
+// no such complaint.
 func findComplaint(ctx context.Context, cases procedure.Cases, number string) (Form, error) {
 	filed, err := cases.Filed(ctx, number)
 	if err != nil || filed == nil || filed.Kind != electing.Complaint {
@@ -83,16 +100,30 @@ func findComplaint(ctx context.Context, cases procedure.Cases, number string) (F
 }
 
 // File returns the filing and the title of a complaint or an annulment, as a child of the election that it is about.
-func (i intake) File(ctx context.Context, f Form, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
+func (i intake) File(
+	ctx context.Context, f Form, who procedure.Filer, now time.Time,
+) (procedure.Filing, string, error) {
 	held, err := election.FindHeld(ctx, i, f.Election)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
 	p := i.definition()
-	facts := Facts{Title: held.Title + "：" + p.Name, Community: f.Community, Election: f.Election, Name: held.Title, Appeal: f.Round == Appeal,
-		District: f.AgainstStreet || who.Actor.Role == procedure.GovernmentOffice, Received: f.Received,
-		Scope: f.Scope, Offices: f.Offices, Ground: f.Ground, Day: f.Day,
-		Partial: held.Asked.Partial || f.Scope != electing.Whole, Term: held.Asked.Term, Chooser: held.Asked.Chooser}
+	facts := Facts{
+		Title:     held.Title + "：" + p.Name,
+		Community: f.Community,
+		Election:  f.Election,
+		Name:      held.Title,
+		Appeal:    f.Round == Appeal,
+		District:  f.AgainstStreet || who.Actor.Role == procedure.GovernmentOffice,
+		Received:  f.Received,
+		Scope:     f.Scope,
+		Offices:   f.Offices,
+		Ground:    f.Ground,
+		Day:       f.Day,
+		Partial:   held.Asked.Partial || f.Scope != electing.Whole,
+		Term:      held.Asked.Term,
+		Chooser:   held.Asked.Chooser,
+	}
 	if f.Round == Own {
 		facts.Own, facts.Title = true, held.Title+"：更正选举结果"
 	}
@@ -114,7 +145,9 @@ func (i intake) File(ctx context.Context, f Form, who procedure.Filer, now time.
 		if err != nil {
 			return procedure.Filing{}, "", err
 		}
-		facts.AfterAnnulment = slices.ContainsFunc(rulings, func(r electing.Ruling) bool { return r.Case == f.Appeals && r.Scope != "" })
+		facts.AfterAnnulment = slices.ContainsFunc(rulings, func(r electing.Ruling) bool {
+			return r.Case == f.Appeals && r.Scope != ""
+		})
 	}
 	if who.Case != "" { // the level was settled at the filing
 		if facts.District, err = i.isDistrictLevel(ctx, who.Case); err != nil {
@@ -145,7 +178,8 @@ func governmentName(ctx context.Context, units procedure.Units, district string)
 	return names[0] + "人民政府", nil
 }
 
-// isDistrictLevel reports whether the district, not the street, is the deciding authority of a case, even if it has not decided yet.
+// isDistrictLevel reports whether the district, not the street, is the deciding authority of a case, even if it
+// has not decided yet.
 func (i intake) isDistrictLevel(ctx context.Context, number string) (bool, error) {
 	s, err := procedure.ReadState(ctx, i, number, Fold)
 	return s.District, err

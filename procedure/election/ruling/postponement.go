@@ -28,28 +28,78 @@ const partyKind procedure.Kind = "party"
 
 // The stages of a postponement. Follow is there only when a running election could not be moved.
 var (
-	Approve = procedure.Stage{Name: "approve", Title: "批复", Segment: "批复", Does: "批复街道延期换届的请示", Seat: district, EscalateTo: district,
-		Basis:  procedure.DefaultBasis("postponement_approval", "延期换届由街道请示，区政府批准"),
-		Within: procedure.Workdays("postponement_reply"), RemindDays: 2,
+	Approve = procedure.Stage{
+		Name:       "approve",
+		Title:      "批复",
+		Segment:    "批复",
+		Does:       "批复街道延期换届的请示",
+		Seat:       district,
+		EscalateTo: district,
+		Basis:      procedure.DefaultBasis("postponement_approval", "延期换届由街道请示，区政府批准"),
+		Within:     procedure.Workdays("postponement_reply"),
+		RemindDays: 2,
 		Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "批准延期，公布", Said: "批准", Effect: procedure.Forward, Opinion: true, After: "任期随即延长，正在办的选举改到新的日期"},
-			{Answer: procedure.Object, Label: "不批准，按期换届", Said: "不批准", Effect: procedure.Stop, Opinion: true, Danger: true},
-		}}
-	Follow = procedure.Stage{Name: "follow", Title: "另定日期", Segment: "批复", Does: "到没有改成日期的选举里另定日期", Undated: "在原定的投票日以前办理",
-		Seat: procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtInitiator}, Basis: election.MoveDay.Basis,
-		Options: []procedure.Option{{Answer: procedure.Submit, Label: "都已处理，写明情况", Said: "已处理", Effect: procedure.Forward, Opinion: true, Last: true}}}
+			{
+				Answer:  procedure.Agree,
+				Label:   "批准延期，公布",
+				Said:    "批准",
+				Effect:  procedure.Forward,
+				Opinion: true,
+				After:   "任期随即延长，正在办的选举改到新的日期",
+			},
+			{
+				Answer:  procedure.Object,
+				Label:   "不批准，按期换届",
+				Said:    "不批准",
+				Effect:  procedure.Stop,
+				Opinion: true,
+				Danger:  true,
+			},
+		},
+	}
+	Follow = procedure.Stage{
+		Name:    "follow",
+		Title:   "另定日期",
+		Segment: "批复",
+		Does:    "到没有改成日期的选举里另定日期",
+		Undated: "在原定的投票日以前办理",
+		Seat:    procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtInitiator},
+		Basis:   election.MoveDay.Basis,
+		Options: []procedure.Option{{
+			Answer:  procedure.Submit,
+			Label:   "都已处理，写明情况",
+			Said:    "已处理",
+			Effect:  procedure.Forward,
+			Opinion: true,
+			Last:    true,
+		}},
+	}
 )
 
 // Postponements returns the procedure 换届延期.
 func Postponements() procedure.Procedure {
-	return procedure.Procedure{Kind: electing.Postponement, Version: 1, Name: "换届延期", Prefix: "YQ", Start: "请示延期", Pack: election.PackID,
-		Summary:  "一个或者几个社区不能在任期届满前换届的，街道请示，区政府批准。任期以内改日子的，在选举的办件里变更选举日。",
-		Duration: "区政府 10 个工作日内批复", Prepare: []string{"哪些社区，为什么", "延期到哪一天", "正在办的选举改到哪一天"}, Decides: []string{"区政府批准"},
-		Initiator: procedure.StreetOffice, Pauses: procedure.GovernmentOffice,
-		Withdrawal: procedure.Withdrawal{Sealed: Approve.Name,
-			SealedWhy: "延期已经批复，不能撤销。可以提前换届的，照常部署或者变更选举日。"},
-		Stages: []procedure.Stage{Approve, Follow}, Graph: postponementFlowchart,
-		Schema: postponementSchema, UI: postponementUI}
+	return procedure.Procedure{
+		Kind:      electing.Postponement,
+		Version:   1,
+		Name:      "换届延期",
+		Prefix:    "YQ",
+		Start:     "请示延期",
+		Pack:      election.PackID,
+		Summary:   "一个或者几个社区不能在任期届满前换届的，街道请示，区政府批准。任期以内改日子的，在选举的办件里变更选举日。",
+		Duration:  "区政府 10 个工作日内批复",
+		Prepare:   []string{"哪些社区，为什么", "延期到哪一天", "正在办的选举改到哪一天"},
+		Decides:   []string{"区政府批准"},
+		Initiator: procedure.StreetOffice,
+		Pauses:    procedure.GovernmentOffice,
+		Withdrawal: procedure.Withdrawal{
+			Sealed:    Approve.Name,
+			SealedWhy: "延期已经批复，不能撤销。可以提前换届的，照常部署或者变更选举日。",
+		},
+		Stages: []procedure.Stage{Approve, Follow},
+		Graph:  postponementFlowchart,
+		Schema: postponementSchema,
+		UI:     postponementUI,
+	}
 }
 
 // Request is the application of a postponement.
@@ -73,8 +123,15 @@ type Postponing struct {
 
 // Notice returns the notice that the postponement is approved.
 func (p Postponing) Notice() procedure.Posted {
-	return procedure.Posted{What: electing.NoticePostponed, Title: p.Title + "公告", Signed: p.Host,
-		Text: fmt.Sprintf("经批准，%s的居民委员会延期换届，最迟于%s举行选举。新一届居民委员会产生以前，现任居民委员会继续履行职责。", strings.Join(p.Names, "、"), p.Until.Long())}
+	return procedure.Posted{
+		What:   electing.NoticePostponed,
+		Title:  p.Title + "公告",
+		Signed: p.Host,
+		Text: fmt.Sprintf(
+			"经批准，%s的居民委员会延期换届，最迟于%s举行选举。新一届居民委员会产生以前，现任居民委员会继续履行职责。",
+			strings.Join(p.Names, "、"), p.Until.Long(),
+		),
+	}
 }
 
 type postponer struct{ committee.Reads }
@@ -83,20 +140,31 @@ type postponer struct{ committee.Reads }
 func PostponementIntake(r electing.Reads) procedure.Intake {
 	i := postponer{r}
 	return procedure.Intake{
-		Check: procedure.CheckParsed(procedure.Decode[Request], i.Check), File: procedure.FileParsed(procedure.Decode[Request], i.File),
-		RefusedAnswers: i.RefusedAnswers, Announce: procedure.AnnounceParsed(Postponing.announce), WriteNotice: i.WriteNotice,
-		Corrections: postponementCorrections(),
-		DraftNotice: procedure.DraftParsed(func(p Postponing, _ procedure.Posted) procedure.Posted { return p.Notice() }),
-		Matter:      describePostponement, Shows: map[string][]string{Approve.Name: {"communities", "until", "reason", "day", "party_day"}, Follow.Name: {"communities", "until"}},
+		Check:          procedure.CheckParsed(procedure.Decode[Request], i.Check),
+		File:           procedure.FileParsed(procedure.Decode[Request], i.File),
+		RefusedAnswers: i.RefusedAnswers,
+		Announce:       procedure.AnnounceParsed(Postponing.announce),
+		WriteNotice:    i.WriteNotice,
+		Corrections:    postponementCorrections(),
+		DraftNotice: procedure.DraftParsed(func(p Postponing, _ procedure.Posted) procedure.Posted {
+			return p.Notice()
+		}),
+		Matter: describePostponement,
+		Shows: map[string][]string{
+			Approve.Name: {"communities", "until", "reason", "day", "party_day"},
+			Follow.Name:  {"communities", "until"},
+		},
 	}
 }
 
-// PostponementHooks returns the function with which the elections feature finds the elections that a postponement moves.
+// PostponementHooks returns the function with which the elections feature finds the elections that a
+// postponement moves.
 func PostponementHooks(r electing.Reads) electing.Hooks {
 	return electing.Hooks{Moves: postponer{r}.listMoves}
 }
 
-// Check validates the reason and dates of a request, and each community's term and running elections. It also plans the timetable.
+// Check validates the reason and dates of a request, and each community's term and running elections. It also
+// plans the timetable.
 func (i postponer) Check(ctx context.Context, f Request, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	var found procedure.Findings
 	today := calendar.DateOf(now)
@@ -142,19 +210,22 @@ func (i postponer) Check(ctx context.Context, f Request, who procedure.Filer, no
 	return procedure.Check{Findings: found, Plan: t.Plan}, t.Err
 }
 
-// checkCommunity adds to found the conflicts of request f with one community's term, pending postponements and running elections.
+// checkCommunity adds to found the conflicts of request f with one community's term, pending postponements and
+// running elections.
 func (i postponer) checkCommunity(ctx context.Context, found *procedure.Findings, f Request, code, name string) error {
 	ends, err := i.TermEnds(ctx, code)
 	if err != nil {
 		return err
 	}
 	if !f.Until.IsZero() && !ends.IsZero() && !f.Until.After(ends) {
-		found.Block("postponement.within_term", "until", "%s的任期到%s才届满，不必延期。任期以内改日子的，请在选举的办件里办理「变更选举日」", name, ends.Long())
+		found.Block("postponement.within_term", "until",
+			"%s的任期到%s才届满，不必延期。任期以内改日子的，请在选举的办件里办理「变更选举日」", name, ends.Long())
 	}
 	rulings, err := election.RulingsIn(ctx, i, code)
 	for _, r := range rulings {
 		if r.Kind == electing.Postponement && r.Pending {
-			found.Block("postponement.pending", "communities", "%s的延期请示 %s 还没有批复：请等批复，或者先撤销它", name, r.Case)
+			found.Block("postponement.pending", "communities", "%s的延期请示 %s 还没有批复：请等批复，或者先撤销它",
+				name, r.Case)
 		}
 	}
 	if err != nil {
@@ -164,7 +235,8 @@ func (i postponer) checkCommunity(ctx context.Context, found *procedure.Findings
 	for _, r := range running {
 		switch {
 		case r.kind == partyKind && f.PartyDay.IsZero():
-			found.Warn("postponement.party_day", "party_day", "%s的党组织换届 %s 正在办理；不填写新的日期，它照原定日期进行", name, r.number)
+			found.Warn("postponement.party_day", "party_day",
+				"%s的党组织换届 %s 正在办理；不填写新的日期，它照原定日期进行", name, r.number)
 		case r.kind == partyKind:
 		case r.whyTooLate() != "":
 			found.Block("postponement.voted", "communities", "%s的%s", name, r.whyTooLate())
@@ -173,7 +245,9 @@ func (i postponer) checkCommunity(ctx context.Context, found *procedure.Findings
 		case !f.Day.After(r.day):
 			found.Warn("postponement.day", "day", "%s的选举日是%s，不早于这里填写的日期，不会改动", name, r.day.Long())
 		case r.repeats:
-			found.Warn("postponement.repeat", "day", "%s的 %s 是选举无效以后的重新选举，本应在认定后的期限内举行：批准以后它也改到新的日期，请在理由里写明为什么不能按期", name, r.number)
+			found.Warn("postponement.repeat", "day",
+				"%s的 %s 是选举无效以后的重新选举，本应在认定后的期限内举行：批准以后它也改到新的日期，请在理由里写明为什么不能按期",
+				name, r.number)
 		}
 	}
 	return err
@@ -195,13 +269,16 @@ func (r runningElection) whyTooLate() string {
 	case r.voted:
 		return "选举 " + r.number + " 已经有人当选，不能再延期"
 	case r.polling:
-		return "选举 " + r.number + " 已经到投票日，不能再延期：当天不能投票的，请在选举的办件里办理「" + election.SuspendPoll.Title + "」，再定重新投票的日期"
+		return "选举 " + r.number + " 已经到投票日，不能再延期：当天不能投票的，请在选举的办件里办理「" +
+			election.SuspendPoll.Title + "」，再定重新投票的日期"
 	}
 	return ""
 }
 
 // RefusedAnswers refuses the approval while an election in one of the communities has a winner or an open ballot.
-func (i postponer) RefusedAnswers(ctx context.Context, number, stage string, _ time.Time) (map[procedure.Answer]*procedure.Error, error) {
+func (i postponer) RefusedAnswers(
+	ctx context.Context, number, stage string, _ time.Time,
+) (map[procedure.Answer]*procedure.Error, error) {
 	filed, err := i.Filed(ctx, number)
 	if err != nil || filed == nil || stage != Approve.Name {
 		return nil, err
@@ -217,16 +294,18 @@ func (i postponer) RefusedAnswers(ctx context.Context, number, stage string, _ t
 		}
 		for _, r := range running {
 			if why := r.whyTooLate(); why != "" {
-				return map[procedure.Answer]*procedure.Error{procedure.Agree: procedure.Errorf(procedure.Conflict, "postponement.voted",
-					"%s。其他社区仍要延期的，请街道撤销这件请示，去掉这个社区再请示。", why)}, nil
+				return map[procedure.Answer]*procedure.Error{
+					procedure.Agree: procedure.Errorf(procedure.Conflict, "postponement.voted",
+						"%s。其他社区仍要延期的，请街道撤销这件请示，去掉这个社区再请示。", why),
+				}, nil
 			}
 		}
 	}
 	return nil, nil
 }
 
-// listRunningElections returns a community's open committee elections, and its open Party elections whose meeting has not been
-// held. It declares a procedure.Claim on the community's committee.
+// listRunningElections returns a community's open committee elections, and its open Party elections whose meeting has
+// not been held. It declares a procedure.Claim on the community's committee.
 func (i postponer) listRunningElections(ctx context.Context, community string) (all []runningElection, err error) {
 	filed, err := i.Concerning(ctx, community, partyKind) // one that the community filed itself does not name it
 	if err != nil {
@@ -265,7 +344,8 @@ func (i postponer) listRunningElections(ctx context.Context, community string) (
 	return all, err
 }
 
-// listMoves returns an amendment for each running election without a winner to which the postponement (number, raw) gives a later day.
+// listMoves returns an amendment for each running election without a winner to which the postponement (number, raw)
+// gives a later day.
 func (i postponer) listMoves(ctx context.Context, number string, raw []byte) (moves []electing.Move, err error) {
 	f, err := procedure.Decode[Request](raw)
 	if err != nil {
@@ -282,7 +362,12 @@ func (i postponer) listMoves(ctx context.Context, number string, raw []byte) (mo
 				day = f.PartyDay
 			}
 			if day.After(r.day) && !r.voted {
-				moves = append(moves, electing.Move{Case: r.number, Stage: election.MoveDay.Name, Day: day, Reason: "换届经批准延期（" + number + "）：" + f.Reason})
+				moves = append(moves, electing.Move{
+					Case:   r.number,
+					Stage:  election.MoveDay.Name,
+					Day:    day,
+					Reason: "换届经批准延期（" + number + "）：" + f.Reason,
+				})
 			}
 		}
 	}
@@ -290,7 +375,9 @@ func (i postponer) listMoves(ctx context.Context, number string, raw []byte) (mo
 }
 
 // File returns the filing and the title of a postponement.
-func (i postponer) File(ctx context.Context, f Request, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
+func (i postponer) File(
+	ctx context.Context, f Request, who procedure.Filer, _ time.Time,
+) (procedure.Filing, string, error) {
 	facts := Postponing{Communities: f.Communities, Until: f.Until}
 	var err error
 	if facts.Names, err = i.UnitNames(ctx, f.Communities...); err != nil {

@@ -19,9 +19,15 @@ func TestPostponement_GoesBeyondTheTermAndGivesRunningElectionsALaterDay(t *test
 	in := PostponementIntake(r)
 	// request counts its days from the election day.
 	request := func(until, day int) Request {
-		return Request{Communities: []string{"0101"}, Reason: "整体搬迁", Until: electionDay.AddDays(until), Day: electionDay.AddDays(day)}
+		return Request{
+			Communities: []string{"0101"},
+			Reason:      "整体搬迁",
+			Until:       electionDay.AddDays(until),
+			Day:         electionDay.AddDays(day),
+		}
 	}
-	r.expect(in, byStreet, Request{Until: r.today}, "block form.required 理由", "block postponement.until 须晚于今天", "block election.community 本街道的社区")
+	r.expect(in, byStreet, Request{Until: r.today}, "block form.required 理由", "block postponement.until 须晚于今天",
+		"block election.community 本街道的社区")
 	for _, communities := range [][]string{{"0201"}, {"0101", "0101"}} {
 		f := request(9, 9)
 		f.Communities = communities
@@ -43,7 +49,9 @@ func TestPostponement_GoesBeyondTheTermAndGivesRunningElectionsALaterDay(t *test
 	f.PartyDay = f.Until
 	moves, err := PostponementHooks(r).Moves(t.Context(), "YQ-1", r.marshal(f))
 	require.NoError(t, err)
-	assert.Equal(t, []string{"DJ-1 2026-12-01", "XJ-1 2026-11-23"}, slicex.Map(moves, func(m electing.Move) string { return m.Case + " " + m.Day.String() }))
+	assert.Equal(t, []string{"DJ-1 2026-12-01", "XJ-1 2026-11-23"}, slicex.Map(moves, func(m electing.Move) string {
+		return m.Case + " " + m.Day.String()
+	}))
 	r.file("YQ-1", electing.Postponement, f)
 	r.expect(in, byStreet, f, "block postponement.pending YQ-1")
 }

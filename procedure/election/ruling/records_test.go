@@ -34,10 +34,21 @@ var electionDay = calendar.Date{Year: 2026, Month: 11, Day: 22}
 // newRecords returns records with the running election XJ-1, on its day. It has no result yet.
 func newRecords(t *testing.T) *records {
 	r := &records{t: t, today: electionDay, events: map[string][]procedure.Event{}}
-	form := election.Form{Community: "0101", Term: 7, Day: electionDay, Mode: rules.AllVoters, Voters: 1000, Chairs: 1, Members: 2}
+	form := election.Form{
+		Community: "0101",
+		Term:      7,
+		Day:       electionDay,
+		Mode:      rules.AllVoters,
+		Voters:    1000,
+		Chairs:    1,
+		Members:   2,
+	}
 	form.People = []election.Person{
-		{Name: "主甲", Office: rules.Chair}, {Name: "主乙", Office: rules.Chair, Relative: "委甲"},
-		{Name: "委甲", Office: rules.Member}, {Name: "委乙", Office: rules.Member, Sex: "female"}, {Name: "委丙", Office: rules.Member},
+		{Name: "主甲", Office: rules.Chair},
+		{Name: "主乙", Office: rules.Chair, Relative: "委甲"},
+		{Name: "委甲", Office: rules.Member},
+		{Name: "委乙", Office: rules.Member, Sex: "female"},
+		{Name: "委丙", Office: rules.Member},
 	}
 	r.file("XJ-1", election.Kind, form)
 	r.add("XJ-1", procedure.CaseStarted, procedure.Started{Title: "换届选举"}, form)
@@ -48,10 +59,17 @@ func newRecords(t *testing.T) *records {
 func (r *records) count(votesOfWoman int64) *records {
 	e, _, err := election.Hooks(r).Elect(r.filed[0].Form, r.figures())
 	require.NoError(r.t, err)
-	sheet := rules.CountSheet{Issued: 850, Returned: 850, Offices: []rules.OfficeCount{
-		{Office: rules.Chair, Votes: []rules.Votes{{Name: "主甲", For: 600}, {Name: "主乙"}}},
-		{Office: rules.Member, Votes: []rules.Votes{{Name: "委甲", For: 700}, {Name: "委乙", For: votesOfWoman}, {Name: "委丙"}}},
-	}}
+	sheet := rules.CountSheet{
+		Issued:   850,
+		Returned: 850,
+		Offices: []rules.OfficeCount{
+			{Office: rules.Chair, Votes: []rules.Votes{{Name: "主甲", For: 600}, {Name: "主乙"}}},
+			{
+				Office: rules.Member,
+				Votes:  []rules.Votes{{Name: "委甲", For: 700}, {Name: "委乙", For: votesOfWoman}, {Name: "委丙"}},
+			},
+		},
+	}
 	result, err := e.Count(sheet)
 	require.NoError(r.t, err)
 	counted := procedure.Counted{Ballot: 1, State: result.State, Voters: 1000, Issued: 850, Returned: 850}
@@ -87,7 +105,12 @@ func (r *records) marshal(v any) json.RawMessage {
 }
 
 func (r *records) file(number string, kind procedure.Kind, form any) {
-	r.filed = append(r.filed, procedure.Filed{Number: number, Kind: kind, State: procedure.Running, Form: r.marshal(form)})
+	r.filed = append(r.filed, procedure.Filed{
+		Number: number,
+		Kind:   kind,
+		State:  procedure.Running,
+		Form:   r.marshal(form),
+	})
 }
 
 func (r *records) add(number string, kind procedure.EventType, payload, fields any) {
@@ -110,7 +133,9 @@ func (r *records) Filed(_ context.Context, number string) (*procedure.Filed, err
 }
 
 func (r *records) Mentioning(_ context.Context, _ string, kinds ...procedure.Kind) ([]procedure.Filed, error) {
-	return slices.DeleteFunc(slices.Clone(r.filed), func(f procedure.Filed) bool { return !slices.Contains(kinds, f.Kind) }), nil
+	return slices.DeleteFunc(slices.Clone(r.filed), func(f procedure.Filed) bool {
+		return !slices.Contains(kinds, f.Kind)
+	}), nil
 }
 
 func (r *records) Concerning(ctx context.Context, unit string, kinds ...procedure.Kind) ([]procedure.Filed, error) {
@@ -130,7 +155,9 @@ func (r *records) UnitsAt(context.Context, string, procedure.Level) ([]string, e
 }
 
 func (r *records) UnitNames(_ context.Context, codes ...string) ([]string, error) {
-	return slicex.Map(codes, func(code string) string { return map[string]string{"0101": "潮声社区", "XW": "临河区"}[code] }), nil
+	return slicex.Map(codes, func(code string) string {
+		return map[string]string{"0101": "潮声社区", "XW": "临河区"}[code]
+	}), nil
 }
 
 func (r *records) Holders(context.Context, procedure.HolderQuery) ([]procedure.Holder, error) {
@@ -146,7 +173,10 @@ func (r *records) LastPoll(context.Context, string) (electing.StationPoll, error
 // byStreet and byDistrict file a case.
 var (
 	byStreet   = procedure.Filer{District: "XW", Actor: procedure.Actor{Unit: "01", Role: procedure.StreetOffice}}
-	byDistrict = procedure.Filer{District: "XW", Actor: procedure.Actor{Unit: "XW-ZFB", Role: procedure.GovernmentOffice}}
+	byDistrict = procedure.Filer{
+		District: "XW",
+		Actor:    procedure.Actor{Unit: "XW-ZFB", Role: procedure.GovernmentOffice},
+	}
 )
 
 // at returns the street as it answers a stage of the case SS-9.

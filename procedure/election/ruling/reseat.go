@@ -20,26 +20,55 @@ import (
 // Reseat is the answer that a recount has shown the result on file to be wrong.
 const Reseat procedure.Answer = "reseat"
 
-// newReseatStage returns the stage in which the authority in seat corrects a filed result. See newLevel for suffix and prefix.
+// newReseatStage returns the stage in which the authority in seat corrects a filed result. See newLevel for
+// suffix and prefix.
 func newReseatStage(seat procedure.Seat, suffix, prefix string) procedure.Stage {
-	return procedure.Stage{Name: "reseat" + suffix, Title: prefix + "更正结果", Segment: "处理", Does: "写明更正的当选人、名单人数或者其他内容，公布",
-		Seat: seat, EscalateTo: district, Undated: "在处理申诉的期限内办完", RecusalRule: interestedRecuse,
-		Basis:   procedure.Basis{Text: "本平台设定：备案以后查明结果有误的，由街道或者区级机关更正", Tag: "D"},
-		Editing: procedure.Editing{EditsForm: true, Asks: []string{"reseated", "voters", "erratum"}, Irrevocable: true},
+	return procedure.Stage{
+		Name:        "reseat" + suffix,
+		Title:       prefix + "更正结果",
+		Segment:     "处理",
+		Does:        "写明更正的当选人、名单人数或者其他内容，公布",
+		Seat:        seat,
+		EscalateTo:  district,
+		Undated:     "在处理申诉的期限内办完",
+		RecusalRule: interestedRecuse,
+		Basis:       procedure.Basis{Text: "本平台设定：备案以后查明结果有误的，由街道或者区级机关更正", Tag: "D"},
+		Editing: procedure.Editing{
+			EditsForm:   true,
+			Asks:        []string{"reseated", "voters", "erratum"},
+			Irrevocable: true,
+		},
 		Options: []procedure.Option{
-			{Answer: procedure.Submit, Label: "附上清点或者核对的记录，公布更正", Said: "更正结果", Effect: procedure.Forward, Attachment: true, Last: true,
-				After: "立即生效；备案表重新打印；当选人有变的，重新打印当选证书，收回原来的"},
-			{Answer: procedure.Abandon, Label: "不更正", Said: "不更正", Effect: procedure.Stop, Opinion: true, After: "结果不变；有申诉的，回到处理申诉"},
-		}}
+			{
+				Answer:     procedure.Submit,
+				Label:      "附上清点或者核对的记录，公布更正",
+				Said:       "更正结果",
+				Effect:     procedure.Forward,
+				Attachment: true,
+				Last:       true,
+				After:      "立即生效；备案表重新打印；当选人有变的，重新打印当选证书，收回原来的",
+			},
+			{
+				Answer:  procedure.Abandon,
+				Label:   "不更正",
+				Said:    "不更正",
+				Effect:  procedure.Stop,
+				Opinion: true,
+				After:   "结果不变；有申诉的，回到处理申诉",
+			},
+		},
+	}
 }
 
-// checkBallot blocks a complaint about a ballot whose result does not stand, and proposes the last ballot if it names none.
+// checkBallot blocks a complaint about a ballot whose result does not stand, and proposes the last ballot
+// if it names none.
 func (ch *checker) checkBallot(held election.Held) {
 	s := held.State()
 	switch {
 	case ch.Ballot == 0:
 		ch.proposed["ballot"] = s.LastCount().Ballot
-	case ch.Ballot != s.Reopened && !slices.ContainsFunc(s.Standing(), func(c electing.Count) bool { return c.Ballot == ch.Ballot }):
+	case ch.Ballot != s.Reopened &&
+		!slices.ContainsFunc(s.Standing(), func(c electing.Count) bool { return c.Ballot == ch.Ballot }):
 		ch.Block("ruling.ballot", "ballot", "第 %d 次投票没有公布过结果，或者已经作废", ch.Ballot)
 	}
 }
@@ -52,13 +81,16 @@ func (ch *checker) checkReseating(ctx context.Context) error {
 	}
 	switch {
 	case !held.State().IsOnFile():
-		ch.Block("ruling.not_filed", "reseated", "选举还没有备案：请点「不更正」，在选举的计票页点「更正计票单」，由系统重新判定当选")
+		ch.Block("ruling.not_filed", "reseated",
+			"选举还没有备案：请点「不更正」，在选举的计票页点「更正计票单」，由系统重新判定当选")
 		return nil
 	case len(ch.Reseated) == 0 && ch.Voters == 0 && isBlank(ch.Erratum):
 		ch.Block("form.required", "reseated", "请写明谁没有当选、谁当选；当选人不变的，填写名单人数或者其他更正")
 	}
 	ch.checkRollSize(*held)
-	seated := slices.DeleteFunc(slices.Clone(held.Winners), func(m election.Member) bool { return rulings.Unseats(m.Name) })
+	seated := slices.DeleteFunc(slices.Clone(held.Winners), func(m election.Member) bool {
+		return rulings.Unseats(m.Name)
+	})
 	everybody := namesWhere(seated, func(election.Member) bool { return true })
 	var named []string
 	for _, row := range ch.Reseated {
@@ -67,7 +99,8 @@ func (ch *checker) checkReseating(ctx context.Context) error {
 		case electing.HasName(named, row.Announced) || electing.HasName(named, row.Winner):
 			ch.Block("ruling.reseated", "reseated", "%.30s或者%.30s写了两次", row.Announced, row.Winner)
 		case at < 0:
-			ch.Block("ruling.reseated", "reseated", "%.30s不是现在的当选人。当选的是：%s", row.Announced, strings.Join(everybody, "、"))
+			ch.Block("ruling.reseated", "reseated", "%.30s不是现在的当选人。当选的是：%s",
+				row.Announced, strings.Join(everybody, "、"))
 		default:
 			ch.checkTrueWinner(*held, row, seated[at].Office, everybody)
 		}
@@ -87,18 +120,20 @@ func (ch *checker) checkRollSize(held election.Held) {
 		case ch.Voters < c.Issued:
 			ch.Block("ruling.voters", "voters", "第 %d 次投票发出了 %d 张选票，名单上的人不会更少", c.Ballot, c.Issued)
 		case tested && !t.OK(t.Part, ch.Voters):
-			ch.Block("ruling.voters", "voters", "名单上有 %d 人的，须有 %d 人投票，而第 %d 次投票只有 %d 人，选举不成立。请点「不更正」，改为「认定选举无效」",
+			ch.Block("ruling.voters", "voters",
+				"名单上有 %d 人的，须有 %d 人投票，而第 %d 次投票只有 %d 人，选举不成立。请点「不更正」，改为「认定选举无效」",
 				ch.Voters, t.Least(ch.Voters), c.Ballot, t.Part)
 		}
 	}
 }
 
-// checkTrueWinner blocks a row unless its winner stood or was written in for the office, can be elected, and has enough votes.
-// everybody are the present winners.
+// checkTrueWinner blocks a row unless its winner stood or was written in for the office, can be elected, and has enough
+// votes. everybody are the present winners.
 func (ch *checker) checkTrueWinner(held election.Held, row electing.Reseat, office rules.Office, everybody []string) {
 	barred := slices.Concat(everybody, held.Asked.Barred, held.Asked.Retired, held.Asked.Died, held.Asked.Disqualified)
 	for _, c := range slices.Backward(held.State().Standing()) {
-		if c.Tally == nil || (ch.Ballot != 0 && c.Ballot != ch.Ballot) || !wasVotedFor(c.Tally.Sheet, office, row.Winner) {
+		if c.Tally == nil || (ch.Ballot != 0 && c.Ballot != ch.Ballot) ||
+			!wasVotedFor(c.Tally.Sheet, office, row.Winner) {
 			continue
 		}
 		need := int64(1)
@@ -110,11 +145,14 @@ func (ch *checker) checkTrueWinner(held election.Held, row electing.Reseat, offi
 		if electing.HasName(barred, row.Winner) {
 			ch.Block("ruling.reseated", "reseated", "%s已经当选，或者不能当选", row.Winner)
 		} else if row.Votes < need || row.Votes > c.Returned {
-			ch.Block("ruling.reseated", "reseated", "%s得 %d 票：当选至少要 %d 票，收回的选票是 %d 张。没有人当选的，请改为认定无效", row.Winner, row.Votes, need, c.Returned)
+			ch.Block("ruling.reseated", "reseated",
+				"%s得 %d 票：当选至少要 %d 票，收回的选票是 %d 张。没有人当选的，请改为认定无效",
+				row.Winner, row.Votes, need, c.Returned)
 		}
 		return
 	}
-	ch.Block("ruling.reseated", "reseated", "计票单上%s一栏没有%.30s，请照选举结果公告填写姓名", office.Label(), row.Winner)
+	ch.Block("ruling.reseated", "reseated", "计票单上%s一栏没有%.30s，请照选举结果公告填写姓名",
+		office.Label(), row.Winner)
 }
 
 func wasVotedFor(sheet rules.CountSheet, office rules.Office, name string) bool {
@@ -124,19 +162,21 @@ func wasVotedFor(sheet rules.CountSheet, office rules.Office, name string) bool 
 	})
 }
 
-// checkReseatedCommittee blocks a correction that seats close relatives together, or unseats the last woman (art. 8). everybody are
-// the present winners.
+// checkReseatedCommittee blocks a correction that seats close relatives together, or unseats the last woman (art. 8).
+// everybody are the present winners.
 func (ch *checker) checkReseatedCommittee(held election.Held, everybody []string) {
 	terms, _ := held.Asked.Election(ch.pack.Values()) // the rule plays no part
 	after := slicex.Map(everybody, electing.Rulings{{Reseated: ch.Reseated}}.TrueWinner)
 	for _, pair := range terms.Relatives {
 		if electing.HasName(after, pair[0]) && electing.HasName(after, pair[1]) {
-			ch.Block("ruling.reseated", "reseated", "%s和%s是近亲属，不能同时任职（居民委员会组织法第八条）。请改为认定无效", pair[0], pair[1])
+			ch.Block("ruling.reseated", "reseated",
+				"%s和%s是近亲属，不能同时任职（居民委员会组织法第八条）。请改为认定无效", pair[0], pair[1])
 		}
 	}
 	isWoman := func(name string) bool { return electing.HasName(terms.Women, name) }
 	if !held.Asked.Partial && slices.ContainsFunc(everybody, isWoman) && !slices.ContainsFunc(after, isWoman) {
-		ch.Warn("ruling.woman", "reseated", "更正以后，当选的候选人里没有妇女（居民委员会组织法第八条）。另选的人里也没有的，请改为认定无效")
+		ch.Warn("ruling.woman", "reseated",
+			"更正以后，当选的候选人里没有妇女（居民委员会组织法第八条）。另选的人里也没有的，请改为认定无效")
 	}
 }
 
@@ -148,7 +188,8 @@ func (f Facts) reseatingNotice() procedure.Posted {
 	}
 	switch {
 	case f.SameWinners:
-		notice.Title, notice.Text = f.Name+"：选举结果更正公告", "经核实，已经公布的结果有误，现予更正，当选人不变。"+notice.Text
+		notice.Title, notice.Text = f.Name+"：选举结果更正公告",
+			"经核实，已经公布的结果有误，现予更正，当选人不变。"+notice.Text
 	case f.Own:
 		notice.Text += "经核实，" + f.Name + "的当选人更正如下，其他人的当选有效："
 	default:
@@ -160,7 +201,8 @@ func (f Facts) reseatingNotice() procedure.Posted {
 // reseatingRows returns the part of that notice which names people.
 func (f Form) reseatingRows() (body blocks.Body) {
 	for _, row := range f.Reseated {
-		body = blocks.Join(body, blocks.Text(fmt.Sprintf("%s得 %d 票，当选；原来公布的%s没有当选。", row.Winner, row.Votes, row.Announced)))
+		body = blocks.Join(body,
+			blocks.Text(fmt.Sprintf("%s得 %d 票，当选；原来公布的%s没有当选。", row.Winner, row.Votes, row.Announced)))
 	}
 	if f.Round == Own { // a complaint's points are the complainant's words, and its decision has a notice of its own
 		body = blocks.Join(body, blocks.Pair("理由", f.Points))

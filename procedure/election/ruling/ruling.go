@@ -1,5 +1,6 @@
-// Package ruling describes what the authorities decide about an election: a complaint against its result (选举结果申诉), its annulment
-// (认定选举无效), and the postponement of a 换届 (换届延期). Each is a case of its own; electing.Ruling is its effect on the election.
+// Package ruling describes what the authorities decide about an election: a complaint against its result
+// (选举结果申诉), its annulment (认定选举无效), and the postponement of a 换届 (换届延期). Each is a case of its own;
+// electing.Ruling is its effect on the election.
 package ruling
 
 import (
@@ -30,7 +31,9 @@ var (
 // Accused is the party kind of a person whom a complaint is against.
 const Accused procedure.PartyKind = "accused"
 
-var interestedRecuse = procedure.RecusalRule{Excludes: []procedure.PartyKind{election.Candidate, procedure.Electing, Accused}}
+var interestedRecuse = procedure.RecusalRule{
+	Excludes: []procedure.PartyKind{election.Candidate, procedure.Electing, Accused},
+}
 
 // The figures of the rule pack.
 const (
@@ -47,55 +50,121 @@ var (
 	District = newLevel(district, "_district", "区级")
 )
 
-// newLevel returns the stages of the authority in seat. suffix is appended to their names, and prefix precedes their titles.
+// newLevel returns the stages of the authority in seat. suffix is appended to their names, and prefix
+// precedes their titles.
 func newLevel(seat procedure.Seat, suffix, prefix string) Level {
 	forward := func(a procedure.Answer, label, said, after string) procedure.Option {
-		return procedure.Option{Answer: a, Label: label, Said: said, After: after, Effect: procedure.Forward, Opinion: true}
+		return procedure.Option{
+			Answer:  a,
+			Label:   label,
+			Said:    said,
+			After:   after,
+			Effect:  procedure.Forward,
+			Opinion: true,
+		}
 	}
 	const answered = "公布处理结果；意见写进给申诉人的书面答复"
-	decide := procedure.Stage{Name: "decide" + suffix, Title: prefix + "处理申诉", Segment: "处理", Does: "调查申诉，作出处理决定", Seat: seat, EscalateTo: district,
-		Basis: procedure.DefaultBasis(DecisionFigure, "收到书面申诉后 30 日内作出处理决定"), RecusalRule: interestedRecuse,
-		Within: procedure.Days(DecisionFigure), RemindDays: 5,
+	decide := procedure.Stage{
+		Name:        "decide" + suffix,
+		Title:       prefix + "处理申诉",
+		Segment:     "处理",
+		Does:        "调查申诉，作出处理决定",
+		Seat:        seat,
+		EscalateTo:  district,
+		Basis:       procedure.DefaultBasis(DecisionFigure, "收到书面申诉后 30 日内作出处理决定"),
+		RecusalRule: interestedRecuse,
+		Within:      procedure.Days(DecisionFigure),
+		RemindDays:  5,
 		Options: []procedure.Option{
 			forward(procedure.Object, "申诉不成立，维持选举结果", "不成立", answered),
 			forward(procedure.Keep, "反映的问题属实，不影响选举结果", "属实，不影响结果", answered),
 			forward(election.Recount, "计票有疑问，重新清点", "重新清点", "清点以后登记结果，再答复申诉人"),
 			forward(election.Annul, "申诉成立，认定选举或者当选无效", "成立", "接着写明哪些无效，公布以后才生效"),
 			{Answer: procedure.Abandon, Label: "申诉人撤回申诉", Said: "已撤回", Effect: procedure.Stop, Opinion: true},
-		}}
+		},
+	}
 	unchanged := forward(procedure.Keep, "已经清点，以现在公布的结果为准", "已重新清点", answered)
 	unchanged.Attachment = true
-	recount := procedure.Stage{Name: electing.RecountStage + suffix, Title: prefix + "重新清点", Segment: "处理", Seat: seat, EscalateTo: district,
-		Does: "组织重新清点封存的选票，登记结果", Undated: "在处理申诉的期限内办完", RecusalRule: interestedRecuse,
-		Basis: procedure.DefaultBasis(DecisionFigure, "申诉涉及计票的，重新清点封存的选票"),
-		Options: []procedure.Option{unchanged,
-			forward(Reseat, "已经备案的结果有误，按清点的结果更正", "更正结果", "接着写明更正的当选人或者数字，公布以后才生效"),
-			forward(election.Annul, "公布的当选人有误，认定无效", "当选人有误", "接着写明哪些无效，公布以后才生效")}}
-	annul := procedure.Stage{Name: "annul" + suffix, Title: prefix + "认定无效", Segment: "处理", Does: "写明哪些无效和理由，公布", Seat: seat, EscalateTo: district,
+	recount := procedure.Stage{
+		Name:        electing.RecountStage + suffix,
+		Title:       prefix + "重新清点",
+		Segment:     "处理",
+		Seat:        seat,
+		EscalateTo:  district,
+		Does:        "组织重新清点封存的选票，登记结果",
+		Undated:     "在处理申诉的期限内办完",
+		RecusalRule: interestedRecuse,
+		Basis:       procedure.DefaultBasis(DecisionFigure, "申诉涉及计票的，重新清点封存的选票"),
+		Options: []procedure.Option{
+			unchanged,
+			forward(Reseat, "已经备案的结果有误，按清点的结果更正", "更正结果",
+				"接着写明更正的当选人或者数字，公布以后才生效"),
+			forward(election.Annul, "公布的当选人有误，认定无效", "当选人有误", "接着写明哪些无效，公布以后才生效"),
+		},
+	}
+	annul := procedure.Stage{
+		Name:         "annul" + suffix,
+		Title:        prefix + "认定无效",
+		Segment:      "处理",
+		Does:         "写明哪些无效和理由，公布",
+		Seat:         seat,
+		EscalateTo:   district,
 		NoEarlierDay: true,
 		Basis:        procedure.Basis{Text: "本平台设定：选举违反程序的，由街道或者区级机关认定无效", Tag: "D"},
-		Undated:      "查清以后及时认定", RecusalRule: interestedRecuse,
-		Editing: procedure.Editing{EditsForm: true, Asks: []string{"scope", "offices", "winners", "ground", "from", "reason"},
-			Irrevocable: true},
+		Undated:      "查清以后及时认定",
+		RecusalRule:  interestedRecuse,
+		Editing: procedure.Editing{
+			EditsForm:   true,
+			Asks:        []string{"scope", "offices", "winners", "ground", "from", "reason"},
+			Irrevocable: true,
+		},
 		Options: []procedure.Option{
-			{Answer: procedure.Submit, Label: "公布无效的认定", Said: "认定无效", Effect: procedure.Forward, After: "立即生效，不能撤回，复核也不能撤销；街道随后定下重新选举的日期"},
-			{Answer: procedure.Abandon, Label: "不认定无效", Said: "不认定无效", Effect: procedure.Stop, Opinion: true, After: "选举结果不变"},
-		}}
+			{
+				Answer: procedure.Submit,
+				Label:  "公布无效的认定",
+				Said:   "认定无效",
+				Effect: procedure.Forward,
+				After:  "立即生效，不能撤回，复核也不能撤销；街道随后定下重新选举的日期",
+			},
+			{
+				Answer:  procedure.Abandon,
+				Label:   "不认定无效",
+				Said:    "不认定无效",
+				Effect:  procedure.Stop,
+				Opinion: true,
+				After:   "选举结果不变",
+			},
+		},
+	}
 	return Level{Decide: decide, Recount: recount, Reseat: newReseatStage(seat, suffix, prefix), Annul: annul}
 }
 
 // Repeat sets the day on which a void election is held again.
-var Repeat = procedure.Stage{Name: "repeat", Title: "重新选举", Segment: "重新选举", Does: "登记居民代表会议定下的日期，发起重新选举", Seat: street, EscalateTo: district,
+var Repeat = procedure.Stage{
+	Name:             "repeat",
+	Title:            "重新选举",
+	Segment:          "重新选举",
+	Does:             "登记居民代表会议定下的日期，发起重新选举",
+	Seat:             street,
+	EscalateTo:       district,
 	AwaitsCorrection: true,
 	NoEarlierDay:     true,
 	Basis:            procedure.DefaultBasis(election.RepeatFigure, "认定无效后 30 日内重新选举"),
-	Within:           procedure.Days("void_scheduling"), RemindDays: 1,
-	Editing:     procedure.Editing{EditsForm: true, Asks: []string{"day"}, Irrevocable: true},
-	RecusalRule: procedure.RecusalRule{Excludes: []procedure.PartyKind{election.Candidate, procedure.Electing}},
+	Within:           procedure.Days("void_scheduling"),
+	RemindDays:       1,
+	Editing:          procedure.Editing{EditsForm: true, Asks: []string{"day"}, Irrevocable: true},
+	RecusalRule:      procedure.RecusalRule{Excludes: []procedure.PartyKind{election.Candidate, procedure.Electing}},
 	Options: []procedure.Option{
-		{Answer: procedure.Submit, Label: "发起重新选举，公布选举日", Said: "已定日期", Effect: procedure.Forward, Last: true},
+		{
+			Answer: procedure.Submit,
+			Label:  "发起重新选举，公布选举日",
+			Said:   "已定日期",
+			Effect: procedure.Forward,
+			Last:   true,
+		},
 		{Answer: procedure.Abandon, Label: "已经另行发起选举", Said: "另行发起", Effect: procedure.Stop, Opinion: true},
-	}}
+	},
+}
 
 // Complaints returns the procedure 选举结果申诉.
 func Complaints() procedure.Procedure {
@@ -109,8 +178,10 @@ func Complaints() procedure.Procedure {
 	p.Prepare = []string{"书面申诉，哪天收到", "申诉人的姓名和电话"}
 	p.Decides = []string{"收到申诉的街道或者区级机关处理", "不服的，上一级复核"}
 	p.Bound, p.SealedWhy = true, "申诉只能由申诉人撤回：在办理时登记。"
-	p.Stages = []procedure.Stage{Street.Decide, District.Decide, Street.Recount, District.Recount, Street.Reseat, District.Reseat,
-		Street.Annul, District.Annul, Repeat}
+	p.Stages = []procedure.Stage{
+		Street.Decide, District.Decide, Street.Recount, District.Recount, Street.Reseat, District.Reseat, Street.Annul,
+		District.Annul, Repeat,
+	}
 	p.Graph = complaintFlowchart
 	p.Schema, p.UI = complaintSchema, complaintUI
 	return p
@@ -136,7 +207,13 @@ func Annulments() procedure.Procedure {
 
 // baseProcedure returns the settings that the procedures for complaints and annulments share.
 func baseProcedure() procedure.Procedure {
-	return procedure.Procedure{Version: 1, Pack: election.PackID, Initiator: procedure.StreetOffice, Also: []procedure.Role{procedure.GovernmentOffice},
-		ExOfficio: []procedure.Role{procedure.StreetOffice, procedure.GovernmentOffice}, Pauses: procedure.GovernmentOffice,
-		Ends: map[procedure.CaseState]string{procedure.Rejected: "结果维持"}}
+	return procedure.Procedure{
+		Version:   1,
+		Pack:      election.PackID,
+		Initiator: procedure.StreetOffice,
+		Also:      []procedure.Role{procedure.GovernmentOffice},
+		ExOfficio: []procedure.Role{procedure.StreetOffice, procedure.GovernmentOffice},
+		Pauses:    procedure.GovernmentOffice,
+		Ends:      map[procedure.CaseState]string{procedure.Rejected: "结果维持"},
+	}
 }

@@ -7,12 +7,14 @@ import (
 	"gongzhi/procedure"
 )
 
-// State is what the events of a complaint or an annulment say. What it has decided about the election is an electing.Ruling.
+// State is what the events of a complaint or an annulment say. What it has decided about the election
+// is an electing.Ruling.
 type State struct {
 	procedure.History
 	// District is true if the district decides, not the street. That is settled at the filing.
 	District bool
-	// Reason is the opinion with which the deciding authority has reported a recount, or else with which it has decided.
+	// Reason is the opinion with which the deciding authority has reported a recount, or else with
+	// which it has decided.
 	Reason string
 }
 

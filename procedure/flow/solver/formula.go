@@ -2,7 +2,8 @@ package solver
 
 import "slices"
 
-// Computed numbers add formulas to a system. Its solutions then form no lattice: propagation only narrows the bounds, and search decides.
+// Computed numbers add formulas to a system. Its solutions then form no lattice: propagation only narrows the bounds,
+// and search decides.
 
 // Operator is what the solver knows of a formula's function, beyond its results.
 type Operator int
@@ -31,7 +32,8 @@ func (f Formula) isDecreasingIn(argument int) bool {
 	return argument == 1 && (f.Op == Difference || f.Op == Quotient || f.Op == Age || f.Op == Days)
 }
 
-// narrow tightens the bounds of s in place, to exclude values that cannot satisfy the formula. ok is false if no value is left.
+// narrow tightens the bounds of s in place, to exclude values that cannot satisfy the formula. ok is false if
+// no value is left.
 func (f Formula) narrow(s System) (changed, ok bool) {
 	for _, highest := range []bool{false, true} {
 		corner := make([]int64, len(f.In)) // the arguments of the lowest or the highest result
@@ -81,8 +83,8 @@ func (f Formula) narrow(s System) (changed, ok bool) {
 	return changed, true
 }
 
-// impliedRules returns inequalities that follow from a sum or a difference within the bounds of s. With them System.diverges finds
-// at once a contradiction that narrowing the bounds would approach one fen at a time.
+// impliedRules returns inequalities that follow from a sum or a difference within the bounds of s. With them
+// System.diverges finds at once a contradiction that narrowing the bounds would approach one fen at a time.
 func (f Formula) impliedRules(s System) (all []Inequality) {
 	exceeds := func(high, low int, by int64) {
 		all = append(all, Inequality{high: high, low: low, num: 1, den: 1, Adds: [2]int64{by, by}})
@@ -120,8 +122,9 @@ func (s System) withImplied() System {
 	return s
 }
 
-// FindSolution returns a value for each variable, found by bisection, or nil if there is no solution or the solver's budget of steps is
-// used up. wanted gives the preferred value of the variable v, from the values already chosen for the earlier variables.
+// FindSolution returns a value for each variable, found by bisection, or nil if there is no solution or the solver's
+// budget of steps is used up. wanted gives the preferred value of the variable v, from the values already chosen for
+// the earlier variables.
 func (s System) FindSolution(wanted func(v int, earlier []int64) int64) []int64 {
 	s, ok := s.Solve()
 	if !ok {

@@ -1,7 +1,8 @@
 // Package solver solves the systems of integer inequalities with which the checker of definitions finds its examples.
 //
-// Tests on numbers and days, and the bounds between fields, are monotone inequalities in two integer variables. The solutions of such
-// a system form a lattice: if there is one, there is a least and a greatest, and bounds propagation finds both.
+// Tests on numbers and days, and the bounds between fields, are monotone inequalities in two integer variables. The
+// solutions of such a system form a lattice: if there is one, there is a least and a greatest, and bounds
+// propagation finds both.
 package solver
 
 import (
@@ -15,28 +16,42 @@ import (
 type Inequality struct {
 	high, low int
 	Up, Down  func(int64) int64
-	// For cycle detection: Up multiplies by num/den, and then adds an amount in this range. For a ratio only its sign counts.
+	// For cycle detection: Up multiplies by num/den, and then adds an amount in this range. For a ratio
+	// only its sign counts.
 	num, den int64
 	Adds     [2]int64
 }
 
 // Negate returns the inequality that holds exactly when q does not.
 func (q Inequality) Negate() Inequality {
-	return Inequality{high: q.low, low: q.high, num: q.den, den: q.num, Adds: [2]int64{1 - q.Adds[1], 1 - q.Adds[0]},
-		Up: func(n int64) int64 { return q.Down(n) + 1 }, Down: func(n int64) int64 { return q.Up(n) - 1 }}
+	return Inequality{
+		high: q.low,
+		low:  q.high,
+		num:  q.den,
+		den:  q.num,
+		Adds: [2]int64{1 - q.Adds[1], 1 - q.Adds[0]},
+		Up:   func(n int64) int64 { return q.Down(n) + 1 },
+		Down: func(n int64) int64 { return q.Up(n) - 1 },
+	}
 }
 
-// AtLeastShare returns the inequality high·den ≥ low·num between two variables, or > if strict. No product overflows: values are
-// at most 1e13, factors at most 1000.
+// AtLeastShare returns the inequality high·den ≥ low·num between two variables, or > if strict. No product overflows:
+// values are at most 1e13, factors at most 1000.
 func AtLeastShare(high, low int, num, den int64, strict bool) Inequality {
 	var margin int64
 	if strict {
 		margin = 1
 	}
 
-	return Inequality{high: high, low: low, num: num, den: den, Adds: [2]int64{margin, margin},
+	return Inequality{
+		high: high,
+		low:  low,
+		num:  num,
+		den:  den,
+		Adds: [2]int64{margin, margin},
 		Up:   func(n int64) int64 { return (n*num + margin + den - 1) / den },
-		Down: func(n int64) int64 { return (n*den-margin+num)/num - 1 }}
+		Down: func(n int64) int64 { return (n*den-margin+num)/num - 1 },
+	}
 }
 
 // Epoch is day number 0.
@@ -54,8 +69,15 @@ type Span struct{ Days, Months int }
 // AtLeastAfter returns the inequality that makes the day high at least a gap after the day low.
 func AtLeastAfter(high, low int, gap Span) Inequality {
 	days := int64(gap.Days)
-	q := Inequality{high: high, low: low, num: 1, den: 1, Adds: [2]int64{days, days},
-		Up: func(n int64) int64 { return n + days }, Down: func(n int64) int64 { return n - days }}
+	q := Inequality{
+		high: high,
+		low:  low,
+		num:  1,
+		den:  1,
+		Adds: [2]int64{days, days},
+		Up:   func(n int64) int64 { return n + days },
+		Down: func(n int64) int64 { return n - days },
+	}
 	months := gap.Months
 	if months == 0 {
 		return q
@@ -106,8 +128,8 @@ func (s System) WithRule(q Inequality) System {
 	return s
 }
 
-// Solve returns a copy of s with its bounds narrowed by the rules and formulas; without formulas, Least and Most are then solutions.
-// It adds its work to s.Steps, and reports false if there is no solution or s.Steps exceeds MaxSteps.
+// Solve returns a copy of s with its bounds narrowed by the rules and formulas; without formulas, Least and Most are
+// then solutions. It adds its work to s.Steps, and reports false if there is no solution or s.Steps exceeds MaxSteps.
 func (s System) Solve() (System, bool) {
 	s.Least, s.Most = slices.Clone(s.Least), slices.Clone(s.Most)
 	*s.Steps += 20 * len(s.Least)
@@ -141,8 +163,9 @@ func (s System) Solve() (System, bool) {
 	return s, true
 }
 
-// diverges reports whether s is unsolvable because a cycle of inequalities makes a variable larger than itself (Bellman–Ford).
-// Solve would need many rounds to see that. Zeros satisfy no such cycle of ratios, since the base of a share is at least 1.
+// diverges reports whether s is unsolvable because a cycle of inequalities makes a variable larger than itself
+// (Bellman–Ford). Solve would need many rounds to see that. Zeros satisfy no such cycle of ratios, since the base of a
+// share is at least 1.
 func (s System) diverges() bool {
 	factor, added := make([]*big.Rat, len(s.Least)), make([]int64, len(s.Least))
 	for v := range factor {
@@ -163,8 +186,9 @@ func (s System) diverges() bool {
 	return true
 }
 
-// NearestSolution returns a value for each variable of s, which Solve must have narrowed. It fixes the variables in order, each as
-// near as possible to the result of wanted. wanted gets the variable's index, and the values already fixed in earlier[:v].
+// NearestSolution returns a value for each variable of s, which Solve must have narrowed. It fixes the variables in
+// order, each as near as possible to the result of wanted. wanted gets the variable's index, and the values already
+// fixed in earlier[:v].
 func (s System) NearestSolution(wanted func(v int, earlier []int64) int64) []int64 {
 	for v := range s.Least {
 		n := min(max(wanted(v, s.Least), s.Least[v]), s.Most[v])

@@ -12,17 +12,29 @@ import (
 
 // shownFields returns the fields that the task of each stage shows: see procedure.Intake.Shows.
 func shownFields() map[string][]string {
-	terms := []string{"needs", "budget", "source", "ceiling", "expected", "social", "conditions", "from", "until", "criteria"}
+	terms := []string{
+		"needs", "budget", "source", "ceiling", "expected", "social", "conditions", "from", "until", "criteria",
+	}
 	return map[string][]string{
-		Approval.Name: terms, Notice.Name: {"conditions", "from", "until"}, Screening.Name: {"conditions", "social", "ceiling"},
-		Completion.Name: {"conditions"}, None.Name: {"conditions", "last"}, Few.Name: {"expected", "last"},
-		Selection.Name: {"budget", "ceiling", "expected"}, Decision.Name: {"answers"}, Opening.Name: {"budget"}, Succession.Name: {"budget"},
-		"": {"title", "needs", "budget", "source", "ceiling", "expected", "conditions", "from", "until", "last", "answers"},
+		Approval.Name:   terms,
+		Notice.Name:     {"conditions", "from", "until"},
+		Screening.Name:  {"conditions", "social", "ceiling"},
+		Completion.Name: {"conditions"},
+		None.Name:       {"conditions", "last"},
+		Few.Name:        {"expected", "last"},
+		Selection.Name:  {"budget", "ceiling", "expected"},
+		Decision.Name:   {"answers"},
+		Opening.Name:    {"budget"},
+		Succession.Name: {"budget"},
+		"": {
+			"title", "needs", "budget", "source", "ceiling", "expected", "conditions", "from", "until", "last",
+			"answers",
+		},
 	}
 }
 
-// brief returns the proposals to the stages that decide whether there are enough, the ranking to the one that selects, and the list of
-// grants to those that follow.
+// brief returns the proposals to the stages that decide whether there are enough, the ranking to the one that selects,
+// and the list of grants to those that follow.
 func brief(_ context.Context, in procedure.Briefing) (procedure.Brief, error) {
 	f, err := Parse(in.Form)
 	if err != nil {
@@ -41,7 +53,14 @@ func brief(_ context.Context, in procedure.Briefing) (procedure.Brief, error) {
 
 // briefOfProposals returns the proposals with the result of their screening.
 func (f Form) briefOfProposals() (b procedure.Brief) {
-	table := procedure.BriefTable{Columns: []procedure.BriefColumn{{Title: "社会组织", Main: true}, {Title: "项目"}, {Title: "申请（元）", Numeric: true}, {Title: "初审"}}}
+	table := procedure.BriefTable{
+		Columns: []procedure.BriefColumn{
+			{Title: "社会组织", Main: true},
+			{Title: "项目"},
+			{Title: "申请（元）", Numeric: true},
+			{Title: "初审"},
+		},
+	}
 	passed := 0
 	for _, p := range f.Proposals {
 		result := "未通过：" + p.Why
@@ -56,14 +75,20 @@ func (f Form) briefOfProposals() (b procedure.Brief) {
 	return b
 }
 
-// briefOfGrants returns the list of grants with its sum, and the doubts of the review. It is empty for a reader who may not read the list.
+// briefOfGrants returns the list of grants with its sum, and the doubts of the review. It is empty for a reader who may
+// not read the list.
 func (f Form) briefOfGrants() (b procedure.Brief) {
 	if len(f.Grants) == 0 {
 		return b
 	}
 	b.Findings = purchase.BriefOfStandings(f.Standings(), f.Signs, "", "").Findings
 	table := procedure.BriefTable{
-		Columns: []procedure.BriefColumn{{Title: "名次"}, {Title: "社会组织", Main: true}, {Title: "得分", Numeric: true}, {Title: "资助（元）", Numeric: true}},
+		Columns: []procedure.BriefColumn{
+			{Title: "名次"},
+			{Title: "社会组织", Main: true},
+			{Title: "得分", Numeric: true},
+			{Title: "资助（元）", Numeric: true},
+		},
 	}
 	var funded, total int64
 	for i, g := range f.Grants {

@@ -55,11 +55,15 @@ type stageCheck struct {
 
 // stageChecks has the stages whose form is checked, by name; the empty stage is the filing.
 var stageChecks = map[string]stageCheck{
-	"":             {propose: (*checker).filingDefaults, check: (*checker).checkFiling},
-	Revision.Name:  {check: (*checker).checkFiling},
-	Notice.Name:    {load: intake.loadServed, propose: (*checker).noticeDefaults, check: (*checker).checkNotice},
-	Change.Name:    {check: (*checker).checkChange},
-	Screening.Name: {load: intake.loadOffered, propose: (*checker).proposeMissingRows, check: (*checker).checkScreening},
+	"":            {propose: (*checker).filingDefaults, check: (*checker).checkFiling},
+	Revision.Name: {check: (*checker).checkFiling},
+	Notice.Name:   {load: intake.loadServed, propose: (*checker).noticeDefaults, check: (*checker).checkNotice},
+	Change.Name:   {check: (*checker).checkChange},
+	Screening.Name: {
+		load:    intake.loadOffered,
+		propose: (*checker).proposeMissingRows,
+		check:   (*checker).checkScreening,
+	},
 	Review.Name:    {load: intake.loadScreened, check: (*checker).checkReview},
 	Selection.Name: {propose: (*checker).selectionDefaults, check: (*checker).checkSelection},
 }
@@ -115,7 +119,8 @@ func (f Form) describeAfterScreening() string {
 	return ""
 }
 
-// filingDefaults returns the rule pack's score table as the suggested value of the field criteria, or nil if the form has criteria.
+// filingDefaults returns the rule pack's score table as the suggested value of the field criteria, or nil if the
+// form has criteria.
 func (ch *checker) filingDefaults() map[string]any {
 	if len(ch.form.Criteria) > 0 {
 		return nil
@@ -137,7 +142,8 @@ func (ch *checker) checkFiling() {
 	ch.blockOnRuleError("budget", rules.CheckMoney("总预算", f.Budget))
 	ch.blockOnRuleError("ceiling", rules.CheckMoney("每个项目的上限", f.Ceiling))
 	if f.Ceiling > f.Budget {
-		ch.Block("grant.ceiling", "ceiling", "每个项目最多 %s 元，超过了总预算 %s 元", rules.Yuan(f.Ceiling), rules.Yuan(f.Budget))
+		ch.Block("grant.ceiling", "ceiling", "每个项目最多 %s 元，超过了总预算 %s 元",
+			rules.Yuan(f.Ceiling), rules.Yuan(f.Budget))
 	}
 	if f.Expected < 1 || f.Expected > 200 {
 		ch.Block("grant.expected", "expected", "预计资助的项目须在 1 至 200 个之间")
@@ -170,14 +176,16 @@ func (ch *checker) checkNeeds() {
 	}
 }
 
-// checkTerm checks the projects' dates, and blocks a start that is not after the earliest closing day of a call published today.
+// checkTerm checks the projects' dates, and blocks a start that is not after the earliest closing day of a
+// call published today.
 func (ch *checker) checkTerm() {
 	if first := ch.earliestClosing(ch.Today); ch.checkProjectDates() && !ch.form.From.After(first) {
 		ch.Block("grant.term", "from", "今天发布公告，申报也要到%s才截止，项目须在这以后开始", first.Long())
 	}
 }
 
-// checkProjectDates blocks dates that are missing, reversed, too far apart or too far ahead, and reports whether they are valid.
+// checkProjectDates blocks dates that are missing, reversed, too far apart or too far ahead, and reports
+// whether they are valid.
 func (ch *checker) checkProjectDates() bool {
 	f := ch.form
 	switch most := int(ch.packFigure("project_term")); {
@@ -186,7 +194,8 @@ func (ch *checker) checkProjectDates() bool {
 	case f.Until.Before(f.From):
 		ch.Block("grant.term", "until", "项目结束的日期早于开始的日期")
 	case !f.Until.Before(f.From.AddMonths(most)):
-		ch.Block("grant.term", "until", "项目最长 %d 个月，最迟%s结束（%s）", most, f.From.AddMonths(most).AddDays(-1).Long(), ch.Pack.Local.Cite("project_term"))
+		ch.Block("grant.term", "until", "项目最长 %d 个月，最迟%s结束（%s）",
+			most, f.From.AddMonths(most).AddDays(-1).Long(), ch.Pack.Local.Cite("project_term"))
 	case f.From.After(ch.Today.AddMonths(2 * most)):
 		ch.Block("grant.term", "from", "项目开始的日期太远，最迟%s", ch.Today.AddMonths(2*most).Long())
 	default:
@@ -195,9 +204,13 @@ func (ch *checker) checkProjectDates() bool {
 	return false
 }
 
-// earliestClosing returns the first day on which a call published on the given day can close. A calendar error blocks the form.
+// earliestClosing returns the first day on which a call published on the given day can close. A calendar
+// error blocks the form.
 func (ch *checker) earliestClosing(published calendar.Date) calendar.Date {
-	d, err := ch.Calendar.Deadline(published.Start(), calendar.Within(calendar.Period{N: int(ch.packFigure("window")), Unit: calendar.Day}), nil)
+	d, err := ch.Calendar.Deadline(published.Start(), calendar.Within(calendar.Period{
+		N:    int(ch.packFigure("window")),
+		Unit: calendar.Day,
+	}), nil)
 	ch.blockOnRuleError("last", err)
 	return d.Day
 }
@@ -208,7 +221,8 @@ func (i intake) loadServed(ctx context.Context, f Form, _ string, c *Context) (e
 	return err
 }
 
-// noticeDefaults returns the earliest closing day as the suggested value of the field last, or nil if that field is filled in.
+// noticeDefaults returns the earliest closing day as the suggested value of the field last, or nil if that
+// field is filled in.
 func (ch *checker) noticeDefaults() map[string]any {
 	if !ch.form.Last.IsZero() {
 		return nil
@@ -216,7 +230,8 @@ func (ch *checker) noticeDefaults() map[string]any {
 	return map[string]any{"last": ch.earliestClosing(ch.Today)}
 }
 
-// checkNotice checks the call's closing day against the minimum period and the projects' start, and sets the form field "served".
+// checkNotice checks the call's closing day against the minimum period and the projects' start, and sets the
+// form field "served".
 func (ch *checker) checkNotice() {
 	ch.derived = map[string]any{"served": ch.Served}
 	first := ch.earliestClosing(ch.Today)
@@ -224,7 +239,8 @@ func (ch *checker) checkNotice() {
 	case last.IsZero():
 		ch.Block("form.required", "last", "请填写申报截止日")
 	case last.Before(first):
-		ch.Block("grant.window", "last", "申报至少 %d 日：最早%s截止（%s）", ch.packFigure("window"), first.Long(), ch.Pack.Local.Cite("window"))
+		ch.Block("grant.window", "last", "申报至少 %d 日：最早%s截止（%s）",
+			ch.packFigure("window"), first.Long(), ch.Pack.Local.Cite("window"))
 	default:
 		ch.checkClosingBeforeProjects(last)
 		return
@@ -232,7 +248,8 @@ func (ch *checker) checkNotice() {
 	ch.Findings[len(ch.Findings)-1].Earliest = first.String()
 }
 
-// checkClosingBeforeProjects blocks a closing day (last) that is not before the projects' start, and checks the projects' dates.
+// checkClosingBeforeProjects blocks a closing day (last) that is not before the projects' start, and checks
+// the projects' dates.
 func (ch *checker) checkClosingBeforeProjects(last calendar.Date) {
 	if !last.Before(ch.form.From) {
 		ch.Block("grant.window", "last", "申报截止日须早于项目开始的%s：请把项目时间顺延", ch.form.From.Long())
@@ -240,11 +257,13 @@ func (ch *checker) checkClosingBeforeProjects(last calendar.Date) {
 	ch.checkProjectDates()
 }
 
-// checkChange requires a correction's text, and a closing day that leaves the pack's working days from today and precedes the projects.
+// checkChange requires a correction's text, and a closing day that leaves the pack's working days from today and
+// precedes the projects.
 func (ch *checker) checkChange() {
 	ch.RequireText("change", "更正的内容", ch.form.Change, 2000)
 	if first, _ := ch.Calendar.AddWorkdays(ch.Today, int(ch.packFigure("change"))); ch.form.Last.Before(first) {
-		ch.Block("grant.late_change", "last", "离截止太近：申报截止日至少顺延到%s（%s）", first.Long(), ch.Pack.Local.Cite("change"))
+		ch.Block("grant.late_change", "last", "离截止太近：申报截止日至少顺延到%s（%s）",
+			first.Long(), ch.Pack.Local.Cite("change"))
 		return
 	}
 	ch.checkClosingBeforeProjects(ch.form.Last)

@@ -19,7 +19,8 @@ func (i intake) loadOffered(ctx context.Context, f Form, number string, c *Conte
 	return err
 }
 
-// checkScreening checks each proposal's name, title, amount and reason for rejection, and that all online ones are registered.
+// checkScreening checks each proposal's name, title, amount and reason for rejection, and that all online
+// ones are registered.
 func (ch *checker) checkScreening() {
 	firms := ch.form.firms()
 	for i, p := range ch.form.Proposals {
@@ -27,7 +28,8 @@ func (ch *checker) checkScreening() {
 		_, valid := identity.CreditCode(p.Code)
 		switch {
 		case name == "" || slices.ContainsFunc(firms[:i], p.firm().Same):
-			ch.Block("grant.name", "proposals", "第 %d 份没有写社会组织的名称，或者写了两次；两家同名的，请都填写统一社会信用代码", i+1)
+			ch.Block("grant.name", "proposals",
+				"第 %d 份没有写社会组织的名称，或者写了两次；两家同名的，请都填写统一社会信用代码", i+1)
 		case p.Code != "" && !valid:
 			ch.Block("grant.name", "proposals", "%s的统一社会信用代码不对，请对照登记证书", name)
 		case strings.TrimSpace(p.Title) == "":
@@ -35,7 +37,8 @@ func (ch *checker) checkScreening() {
 		case rules.CheckMoney("", p.Price) != nil:
 			ch.Block(rules.CodeMoney, "proposals", "第 %d 份没有写申请金额", i+1)
 		case p.Passed && p.Price > ch.form.Ceiling:
-			ch.Block("grant.ceiling", "proposals", "%s申请 %s 元，超过上限 %s 元，不能通过初审", name, rules.Yuan(p.Price), rules.Yuan(ch.form.Ceiling))
+			ch.Block("grant.ceiling", "proposals", "%s申请 %s 元，超过上限 %s 元，不能通过初审",
+				name, rules.Yuan(p.Price), rules.Yuan(ch.form.Ceiling))
 		case !p.Passed && strings.TrimSpace(p.Why) == "":
 			ch.Block("grant.why", "proposals", "%s没有通过初审，请写明原因", name)
 		}
@@ -45,9 +48,12 @@ func (ch *checker) checkScreening() {
 		i := ch.form.rowOf(o)
 		switch {
 		case i < 0 || taken[i]:
-			ch.Block("grant.left_out", "proposals", "%s递交了申报书，须登记，统一社会信用代码是 %s；不合格的，不勾选「通过初审」", o.Name, o.Code)
+			ch.Block("grant.left_out", "proposals",
+				"%s递交了申报书，须登记，统一社会信用代码是 %s；不合格的，不勾选「通过初审」", o.Name, o.Code)
 		case !ch.form.Proposals[i].matchesOffer(o): // it was resubmitted or mistyped
-			ch.Block("grant.differs", "proposals", "%s网上递交的是《%s》，申请 %s 元：请照此登记。资助少于申请的，在拟定资助名单时核减", o.Name, o.Project, rules.Yuan(o.Fen))
+			ch.Block("grant.differs", "proposals",
+				"%s网上递交的是《%s》，申请 %s 元：请照此登记。资助少于申请的，在拟定资助名单时核减",
+				o.Name, o.Project, rules.Yuan(o.Fen))
 		}
 		taken[i] = true
 	}
@@ -63,13 +69,15 @@ func (i intake) loadScreened(ctx context.Context, f Form, number string, c *Cont
 	return i.loadOffered(ctx, f, number, c)
 }
 
-// checkReview repeats the screening's checks, then checks the experts' number and conflicts, signs of collusion and score sheets.
+// checkReview repeats the screening's checks, then checks the experts' number and conflicts, signs of collusion
+// and score sheets.
 func (ch *checker) checkReview() {
 	ch.checkScreening() // an objection may have changed who passes
 	ch.checkUnchangedSinceScreening()
 	f := ch.form
 	if n := int64(len(f.Judges)); n < ch.packFigure("judges") || n%2 == 0 {
-		ch.Block(rules.CodeCommittee, "judges", "评审人员须为 %d 人以上单数，现在 %d 人（%s）", ch.packFigure("judges"), n, ch.Pack.Local.Cite("judges"))
+		ch.Block(rules.CodeCommittee, "judges", "评审人员须为 %d 人以上单数，现在 %d 人（%s）",
+			ch.packFigure("judges"), n, ch.Pack.Local.Cite("judges"))
 	}
 	_, names := f.passedOffers()
 	seen := map[string]bool{}
@@ -90,7 +98,8 @@ func (ch *checker) checkReview() {
 	if slices.ContainsFunc(ch.Findings, func(found procedure.Finding) bool { return found.Level == procedure.Block }) {
 		return
 	}
-	ch.Findings = append(ch.Findings, purchase.CheckSigns(f.Signs, f.Standings(), procedure.Warn, "不勾选「通过初审」")...)
+	ch.Findings = append(ch.Findings,
+		purchase.CheckSigns(f.Signs, f.Standings(), procedure.Warn, "不勾选「通过初审」")...)
 	if len(f.Sheets) == 0 && len(names) > 0 {
 		ch.Block(rules.CodeScoreSheet, "sheets", "请录入每个人给每个项目的评分表")
 		return
@@ -99,7 +108,8 @@ func (ch *checker) checkReview() {
 	ch.blockOnRuleError("sheets", err)
 }
 
-// selectionDefaults suggests the field grants from the ranking. It returns nil if the form has grants or the ranking fails.
+// selectionDefaults suggests the field grants from the ranking. It returns nil if the form has grants or
+// the ranking fails.
 func (ch *checker) selectionDefaults() map[string]any {
 	ranked, err := ch.form.rankProposals()
 	if err != nil || len(ch.form.Grants) > 0 {
@@ -108,7 +118,8 @@ func (ch *checker) selectionDefaults() map[string]any {
 	return map[string]any{"grants": ch.form.allocateBudget(ranked, ch.packFigure("pass_score"))}
 }
 
-// checkSelection checks the grants against the ranking, the amounts asked for, the pass score and the budget. A cut needs a reason.
+// checkSelection checks the grants against the ranking, the amounts asked for, the pass score and the budget. A
+// cut needs a reason.
 func (ch *checker) checkSelection() {
 	form := ch.form
 	ranked, err := form.rankProposals()
@@ -132,7 +143,8 @@ func (ch *checker) checkSelection() {
 
 		switch {
 		case form.label(named) != scored.Bidder || grant.Points != scored.TotalShown:
-			ch.Block("grant.ranking", "grants", "第 %d 名应为%s，%s 分：按得分排列", i+1, scored.Bidder, scored.TotalShown)
+			ch.Block("grant.ranking", "grants", "第 %d 名应为%s，%s 分：按得分排列",
+				i+1, scored.Bidder, scored.TotalShown)
 			return
 		case grant.Fen < 0 || grant.Fen > scored.Fen:
 			ch.Block("grant.sum", "grants", "%s申请 %s 元，资助不能超过申请", grant.Name, rules.Yuan(scored.Fen))
@@ -161,27 +173,34 @@ func (ch *checker) checkFundedProposal(ranked []rules.Scored, i int, followsRese
 
 	switch {
 	case !scored.Reaches(ch.packFigure("pass_score")):
-		ch.Block("grant.score", "grants", "%s得 %s 分，低于 %d 分，不能资助（%s）", grant.Name, grant.Points, ch.packFigure("pass_score"), ch.Pack.Local.Cite("pass_score"))
+		ch.Block("grant.score", "grants", "%s得 %s 分，低于 %d 分，不能资助（%s）",
+			grant.Name, grant.Points, ch.packFigure("pass_score"), ch.Pack.Local.Cite("pass_score"))
 	case followsReserve:
 		ch.Block("grant.order", "grants", "%s不能越过前面的项目。前面的不资助，须写明原因", grant.Name)
 	case grant.Fen < scored.Fen && why == "":
 		ch.Block("grant.why", "grants", "%s的资助少于申请的 %s 元，请写明原因", grant.Name, rules.Yuan(scored.Fen))
 	case why == "" && winsTie && grants[i+1].Why == "":
-		ch.Doubt("grant.tie", "grants", "第 %d 名与下一名得分、申请金额都相同，只资助一家，原因里没有写明先后是怎样定的（抽签，或者评审人员议定）", i+1)
+		ch.Doubt("grant.tie", "grants",
+			"第 %d 名与下一名得分、申请金额都相同，只资助一家，原因里没有写明先后是怎样定的（抽签，或者评审人员议定）",
+			i+1)
 	}
 }
 
-// checkUnfundedProposal checks a proposal that gets nothing. Without a reason it is a reserve, and needs the pass score.
+// checkUnfundedProposal checks a proposal that gets nothing. Without a reason it is a reserve, and
+// needs the pass score.
 func (ch *checker) checkUnfundedProposal(grant Grant, scored rules.Scored) {
 	switch why := strings.TrimSpace(grant.Why); {
 	case why == "" && !scored.Reaches(ch.packFigure("pass_score")):
-		ch.Block("grant.why", "grants", "%s得 %s 分，低于 %d 分，不能候补：请写明原因", grant.Name, grant.Points, ch.packFigure("pass_score"))
+		ch.Block("grant.why", "grants", "%s得 %s 分，低于 %d 分，不能候补：请写明原因",
+			grant.Name, grant.Points, ch.packFigure("pass_score"))
 	case why != "" && scored.Reaches(ch.packFigure("pass_score")):
-		ch.Warn("grant.no_reserve", "grants", "%s写了不资助的原因，就不是候补，有人放弃时不会递补。只是预算不够的，请把原因删去", grant.Name)
+		ch.Warn("grant.no_reserve", "grants",
+			"%s写了不资助的原因，就不是候补，有人放弃时不会递补。只是预算不够的，请把原因删去", grant.Name)
 	}
 }
 
-// rowOf returns the index in f.Proposals of the organisation that submitted o online, or -1 if no row or several rows match it.
+// rowOf returns the index in f.Proposals of the organisation that submitted o online, or -1 if no row or
+// several rows match it.
 func (f Form) rowOf(o purchasing.OpenedOffer) int {
 	if at := (identity.Firm{Name: o.Name, Code: o.Code}).Find(f.firms()); len(at) == 1 {
 		return at[0]
@@ -229,18 +248,22 @@ func (ch *checker) codeOf(p Proposal) string {
 	return code
 }
 
-// checkUnchangedSinceScreening blocks a change in the list of applicants, or in the title or amount of a proposal on paper.
+// checkUnchangedSinceScreening blocks a change in the list of applicants, or in the title or amount of a
+// proposal on paper.
 func (ch *checker) checkUnchangedSinceScreening() {
 	f := ch.form
 	if len(ch.Screened) > 0 && len(ch.Screened) != len(f.Proposals) {
-		ch.Block("grant.screened", "proposals", "初审登记了 %d 份申报书，这里不能增减；不再合格的，不勾选「通过初审」并写明原因", len(ch.Screened))
+		ch.Block("grant.screened", "proposals",
+			"初审登记了 %d 份申报书，这里不能增减；不再合格的，不勾选「通过初审」并写明原因", len(ch.Screened))
 		return
 	}
 	for i, was := range ch.Screened {
 		p := f.Proposals[i]
 		online := slices.ContainsFunc(ch.Offered, func(o purchasing.OpenedOffer) bool { return f.rowOf(o) == i })
 		if !p.firm().Same(was.firm()) || (!online && (p.Price != was.Price || p.Title != was.Title)) {
-			ch.Block("grant.screened", "proposals", "初审登记的第 %d 份是%s的《%s》，申请 %s 元：这里只能更改是否通过初审", i+1, was.Name, was.Title, rules.Yuan(was.Price))
+			ch.Block("grant.screened", "proposals",
+				"初审登记的第 %d 份是%s的《%s》，申请 %s 元：这里只能更改是否通过初审",
+				i+1, was.Name, was.Title, rules.Yuan(was.Price))
 		}
 	}
 }

@@ -28,24 +28,46 @@ func contextOf(t *testing.T, today string) Context {
 	t.Helper()
 	pack, err := rules.Load(PackID)
 	require.NoError(t, err)
-	return Context{Today: day(t, today), Calendar: calendar.Official(), Pack: pack, Communities: []string{"0101", "0102"}}
+	return Context{
+		Today:       day(t, today),
+		Calendar:    calendar.Official(),
+		Pack:        pack,
+		Communities: []string{"0101", "0102"},
+	}
 }
 
 // neighbours is a call that was judged: 甲 80, 乙 90 and 丙 70 points on average, and 丁 who has not passed.
 func neighbours(t *testing.T) Form {
 	t.Helper()
 	f := Form{
-		Title: "社区公益创投", Needs: []Need{{"0101", "为老", "独居老人没人说话"}, {"0102", "助残", "出门难"}}, Budget: 120_000_00, Source: "社区公益金", Ceiling: 60_000_00,
-		Contact:  purchase.Contact{Name: "周六", Phone: "010-5550100", Address: "梧桐路 1 号"},
-		Expected: 2, Conditions: "在本区开展服务。", From: day(t, "2026-10-12"), Until: day(t, "2027-10-11"),
-		Criteria: []purchasing.Criterion{{Name: "需求", Most: 60}, {Name: "方案", Most: 40}}, Last: day(t, "2026-08-20"),
-		Proposals: []Proposal{{Name: "甲", Title: "陪聊", Price: 60_000_00, Passed: true}, {Name: "乙", Title: "助行", Price: 50_000_00, Passed: true},
-			{Name: "丙", Title: "义诊", Price: 40_000_00, Passed: true}, {Name: "丁", Title: "旅游", Price: 10_000_00, Why: "不是公益项目"}},
+		Title:      "社区公益创投",
+		Needs:      []Need{{"0101", "为老", "独居老人没人说话"}, {"0102", "助残", "出门难"}},
+		Budget:     120_000_00,
+		Source:     "社区公益金",
+		Ceiling:    60_000_00,
+		Contact:    purchase.Contact{Name: "周六", Phone: "010-5550100", Address: "梧桐路 1 号"},
+		Expected:   2,
+		Conditions: "在本区开展服务。",
+		From:       day(t, "2026-10-12"),
+		Until:      day(t, "2027-10-11"),
+		Criteria:   []purchasing.Criterion{{Name: "需求", Most: 60}, {Name: "方案", Most: 40}},
+		Last:       day(t, "2026-08-20"),
+		Proposals: []Proposal{
+			{Name: "甲", Title: "陪聊", Price: 60_000_00, Passed: true},
+			{Name: "乙", Title: "助行", Price: 50_000_00, Passed: true},
+			{Name: "丙", Title: "义诊", Price: 40_000_00, Passed: true},
+			{Name: "丁", Title: "旅游", Price: 10_000_00, Why: "不是公益项目"},
+		},
 		Judges: []Judge{{Name: "一"}, {Name: "二", Ties: []string{"丁"}}, {Name: "三"}},
 	}
 	for _, judge := range f.Judges {
 		for bidder, plan := range map[string]int{"甲": 30, "乙": 40, "丙": 20} {
-			f.Sheets = append(f.Sheets, purchasing.Sheet{Expert: judge.Name, Bidder: bidder, Marks: fmt.Sprintf("50 %d", plan), Total: fmt.Sprint(50 + plan)})
+			f.Sheets = append(f.Sheets, purchasing.Sheet{
+				Expert: judge.Name,
+				Bidder: bidder,
+				Marks:  fmt.Sprintf("50 %d", plan),
+				Total:  fmt.Sprint(50 + plan),
+			})
 		}
 	}
 	ranked, err := f.rankProposals()
@@ -85,9 +107,24 @@ func TestCheck(t *testing.T) {
 		{stage: "", today: "2026-08-03", spoil: func(f *Form) { f.Criteria[0].Most = 59 }, says: "须为 100 分"},
 		{stage: "", today: "2026-08-03", spoil: func(f *Form) { f.Until = f.Until.AddDays(1) }, says: "最长 12 个月"},
 		{stage: "", today: "2026-08-03", spoil: func(f *Form) { f.Until = f.From.AddDays(-1) }, says: "早于开始"},
-		{stage: "", today: "2026-08-03", spoil: func(f *Form) { f.From, f.Until = day(t, "2026-08-19"), day(t, "2027-08-18") }, says: ""},
-		{stage: "", today: "2026-08-03", spoil: func(f *Form) { f.From, f.Until = day(t, "2026-08-18"), day(t, "2027-08-17") }, says: "须在这以后开始"},
-		{stage: "", today: "2026-08-03", spoil: func(f *Form) { f.From, f.Until = day(t, "9998-01-01"), day(t, "9998-02-01") }, says: "太远"},
+		{
+			stage: "",
+			today: "2026-08-03",
+			spoil: func(f *Form) { f.From, f.Until = day(t, "2026-08-19"), day(t, "2027-08-18") },
+			says:  "",
+		},
+		{
+			stage: "",
+			today: "2026-08-03",
+			spoil: func(f *Form) { f.From, f.Until = day(t, "2026-08-18"), day(t, "2027-08-17") },
+			says:  "须在这以后开始",
+		},
+		{
+			stage: "",
+			today: "2026-08-03",
+			spoil: func(f *Form) { f.From, f.Until = day(t, "9998-01-01"), day(t, "9998-02-01") },
+			says:  "太远",
+		},
 		{stage: Notice.Name, today: "2026-08-05", spoil: func(*Form) {}, says: ""},
 		{stage: Notice.Name, today: "2026-08-06", spoil: func(*Form) {}, says: "最早2026年8月21日"},
 		{stage: Notice.Name, today: "2026-08-05", spoil: func(f *Form) { f.Last = f.From }, says: "须早于项目开始"},
@@ -96,39 +133,108 @@ func TestCheck(t *testing.T) {
 		{stage: Change.Name, today: "2026-08-18", spoil: func(f *Form) { f.Change = "上限提高" }, says: "顺延到2026年8月21日"},
 		{stage: Change.Name, today: "2026-08-17", spoil: func(*Form) {}, says: "更正的内容"},
 		{stage: Screening.Name, today: "2026-08-21", spoil: func(*Form) {}, says: ""},
-		{stage: Screening.Name, today: "2026-08-21", spoil: func(f *Form) { f.Proposals = f.Proposals[1:] }, says: "甲递交了申报书"},
-		{stage: Screening.Name, today: "2026-08-21", spoil: func(f *Form) { f.Proposals[0].Price = 60_000_01 }, says: "超过上限"},
+		{
+			stage: Screening.Name,
+			today: "2026-08-21",
+			spoil: func(f *Form) { f.Proposals = f.Proposals[1:] },
+			says:  "甲递交了申报书",
+		},
+		{
+			stage: Screening.Name,
+			today: "2026-08-21",
+			spoil: func(f *Form) { f.Proposals[0].Price = 60_000_01 },
+			says:  "超过上限",
+		},
 		{stage: Screening.Name, today: "2026-08-21", spoil: func(f *Form) { f.Proposals[3].Why = "" }, says: "请写明原因"},
 		{stage: Screening.Name, today: "2026-08-21", spoil: func(f *Form) { f.Proposals[1].Name = "甲" }, says: "写了两次"},
-		{stage: Screening.Name, today: "2026-08-21", spoil: func(f *Form) { f.Proposals[2].Name = " 甲·" }, says: "写了两次"},
+		{
+			stage: Screening.Name,
+			today: "2026-08-21",
+			spoil: func(f *Form) { f.Proposals[2].Name = " 甲·" },
+			says:  "写了两次",
+		},
 		{stage: Screening.Name, today: "2026-08-21", spoil: func(f *Form) { f.Proposals[1].Price-- }, says: "请照此登记"},
-		{stage: Screening.Name, today: "2026-08-21", spoil: func(f *Form) { f.Proposals[2].Code = "123" }, says: "代码不对"},
-		{stage: Notice.Name, today: "2026-08-05", spoil: func(f *Form) { f.Until = f.Until.AddDays(1) }, says: "最长 12 个月"},
+		{
+			stage: Screening.Name,
+			today: "2026-08-21",
+			spoil: func(f *Form) { f.Proposals[2].Code = "123" },
+			says:  "代码不对",
+		},
+		{
+			stage: Notice.Name,
+			today: "2026-08-05",
+			spoil: func(f *Form) { f.Until = f.Until.AddDays(1) },
+			says:  "最长 12 个月",
+		},
 		{stage: Review.Name, today: "2026-09-01", spoil: func(*Form) {}, says: ""},
 		{stage: Review.Name, today: "2026-09-01", spoil: func(f *Form) { f.Proposals[2].Price++ }, says: "只能更改是否通过初审"},
 		{stage: Review.Name, today: "2026-09-01", spoil: func(f *Form) { f.Proposals = f.Proposals[:3] }, says: "不能增减"},
-		{stage: Review.Name, today: "2026-09-01", spoil: func(f *Form) { f.Judges[0].Ties = []string{" 乙"} }, says: "须回避"},
-		{stage: Review.Name, today: "2026-09-01", spoil: func(f *Form) { f.Judges[0].Ties = []string{"52510100mj0000018w"} }, says: "须回避"},
+		{
+			stage: Review.Name,
+			today: "2026-09-01",
+			spoil: func(f *Form) { f.Judges[0].Ties = []string{" 乙"} },
+			says:  "须回避",
+		},
+		{
+			stage: Review.Name,
+			today: "2026-09-01",
+			spoil: func(f *Form) { f.Judges[0].Ties = []string{"52510100mj0000018w"} },
+			says:  "须回避",
+		},
 		{stage: Review.Name, today: "2026-09-01", spoil: func(f *Form) { f.Sheets[0].Bidder += " " }, says: ""},
 		{stage: Review.Name, today: "2026-09-01", spoil: func(f *Form) { f.Judges = f.Judges[:2] }, says: "3 人以上单数"},
-		{stage: Review.Name, today: "2026-09-01", spoil: func(f *Form) { f.Judges[0].Ties = []string{"乙"} }, says: "须回避"},
+		{
+			stage: Review.Name,
+			today: "2026-09-01",
+			spoil: func(f *Form) { f.Judges[0].Ties = []string{"乙"} },
+			says:  "须回避",
+		},
 		{stage: Review.Name, today: "2026-09-01", spoil: func(f *Form) { f.Sheets[0].Total = "1" }, says: "各项相加"},
 		{stage: Review.Name, today: "2026-09-01", spoil: func(f *Form) { f.Sheets = f.Sheets[1:] }, says: "缺少"},
 		{stage: Review.Name, today: "2026-09-01", spoil: func(f *Form) { f.Sheets = nil }, says: "请录入"},
-		{stage: Review.Name, today: "2026-09-01", spoil: func(f *Form) { f.Proposals[0].Passed, f.Proposals[0].Why = false, "已经受过同样的资助" }, says: ""}, // his sheets do not count
+		// his sheets do not count
+		{
+			stage: Review.Name,
+			today: "2026-09-01",
+			spoil: func(f *Form) { f.Proposals[0].Passed, f.Proposals[0].Why = false, "已经受过同样的资助" },
+			says:  "",
+		},
 		{stage: Selection.Name, today: "2026-09-02", spoil: func(*Form) {}, says: ""},
-		{stage: Selection.Name, today: "2026-09-02", spoil: func(f *Form) { f.Grants[0], f.Grants[1] = f.Grants[1], f.Grants[0] }, says: "第 1 名应为乙，90.00 分"},
+		{
+			stage: Selection.Name,
+			today: "2026-09-02",
+			spoil: func(f *Form) { f.Grants[0], f.Grants[1] = f.Grants[1], f.Grants[0] },
+			says:  "第 1 名应为乙，90.00 分",
+		},
 		{stage: Selection.Name, today: "2026-09-02", spoil: func(f *Form) { f.Grants = f.Grants[:2] }, says: "全部 3 个"},
-		{stage: Selection.Name, today: "2026-09-02", spoil: func(f *Form) { f.Grants[2].Fen = 40_000_00 }, says: "超过总预算"},
+		{
+			stage: Selection.Name,
+			today: "2026-09-02",
+			spoil: func(f *Form) { f.Grants[2].Fen = 40_000_00 },
+			says:  "超过总预算",
+		},
 		{stage: Selection.Name, today: "2026-09-02", spoil: func(f *Form) { f.Grants[0].Fen++ }, says: "不能超过申请"},
 		{stage: Selection.Name, today: "2026-09-02", spoil: func(f *Form) { f.Grants[0].Fen-- }, says: "请写明原因"},
-		{stage: Selection.Name, today: "2026-09-02", spoil: func(f *Form) { f.Grants[1].Fen, f.Grants[2].Fen = 0, 40_000_00 }, says: "不能越过前面"},
-		{stage: Selection.Name, today: "2026-09-02", spoil: func(f *Form) {
-			f.Grants[1].Fen, f.Grants[1].Why, f.Grants[2].Fen = 0, "与街道已有服务重复", 40_000_00
-		}, says: ""},
+		{
+			stage: Selection.Name,
+			today: "2026-09-02",
+			spoil: func(f *Form) { f.Grants[1].Fen, f.Grants[2].Fen = 0, 40_000_00 },
+			says:  "不能越过前面",
+		},
+		{
+			stage: Selection.Name,
+			today: "2026-09-02",
+			spoil: func(f *Form) {
+				f.Grants[1].Fen, f.Grants[1].Why, f.Grants[2].Fen = 0, "与街道已有服务重复", 40_000_00
+			},
+			says: "",
+		},
 	} {
 		f, context := neighbours(t), contextOf(t, c.today)
-		context.Offered = []purchasing.OpenedOffer{{Name: "甲", Fen: 60_000_00, Project: "陪聊"}, {Name: "乙", Code: "52510100MJ0000018W", Fen: 50_000_00, Project: "助行"}}
+		context.Offered = []purchasing.OpenedOffer{
+			{Name: "甲", Fen: 60_000_00, Project: "陪聊"},
+			{Name: "乙", Code: "52510100MJ0000018W", Fen: 50_000_00, Project: "助行"},
+		}
 		context.Screened = neighbours(t).Proposals
 		c.spoil(&f)
 		said := refusals(f, c.stage, context)
@@ -169,14 +275,19 @@ func TestProposed(t *testing.T) {
 	require.Equal(t, day(t, "2026-08-20"), Check(Form{}, Notice.Name, c).Proposed["last"])
 	c.Offered = []purchasing.OpenedOffer{{Name: "甲", Fen: 60_000_00, Project: "陪聊"}, {Name: "戊", Fen: 2, Project: "助餐"}}
 	require.Len(t, Check(Form{}, Screening.Name, c).Proposed["proposals"], 2)
-	require.Equal(t, map[string]any{"proposals.4": Proposal{Name: "戊", Title: "助餐", Price: 2}}, Check(neighbours(t), Screening.Name, c).Proposed)
+	require.Equal(t, map[string]any{
+		"proposals.4": Proposal{Name: "戊", Title: "助餐", Price: 2},
+	}, Check(neighbours(t), Screening.Name, c).Proposed)
 }
 
 // An organisation that has handed in another proposal since is not taken by its old one unawares.
 func TestCheck_HandedInAgain(t *testing.T) {
 	t.Parallel()
 	f, c := neighbours(t), contextOf(t, "2026-08-21")
-	c.Offered = []purchasing.OpenedOffer{{Name: "甲", Fen: 60_000_00, Project: "陪聊"}, {Name: "乙", Fen: 45_000_00, Project: "助行"}}
+	c.Offered = []purchasing.OpenedOffer{
+		{Name: "甲", Fen: 60_000_00, Project: "陪聊"},
+		{Name: "乙", Fen: 45_000_00, Project: "助行"},
+	}
 	found := Check(f, Screening.Name, c).Findings
 	require.Len(t, found, 1)
 	require.Equal(t, procedure.Block, found[0].Level)
@@ -188,7 +299,10 @@ func TestCheck_HandedInAgain(t *testing.T) {
 func TestCheck_NamesakesAndTies(t *testing.T) {
 	t.Parallel()
 	f, c := neighbours(t), contextOf(t, "2026-09-02")
-	c.Offered = []purchasing.OpenedOffer{{Name: "甲", Code: "52510100MJ0000018W", Fen: 60_000_00, Project: "陪聊"}, {Name: "甲", Code: "91510100MA0000004X", Fen: 60_000_00, Project: "助行"}}
+	c.Offered = []purchasing.OpenedOffer{
+		{Name: "甲", Code: "52510100MJ0000018W", Fen: 60_000_00, Project: "陪聊"},
+		{Name: "甲", Code: "91510100MA0000004X", Fen: 60_000_00, Project: "助行"},
+	}
 	f.Proposals, f.Sheets, f.Budget = f.Proposals[:1], nil, 60_000_00
 	require.Contains(t, refusals(f, Screening.Name, c), "91510100MA0000004X")
 	f.Proposals = nil
@@ -196,11 +310,19 @@ func TestCheck_NamesakesAndTies(t *testing.T) {
 	for i := range f.Proposals {
 		f.Proposals[i].Passed = true
 		for _, judge := range f.Judges {
-			f.Sheets = append(f.Sheets, purchasing.Sheet{Expert: judge.Name, Bidder: f.label(f.Proposals[i]), Marks: "50 30", Total: "80"})
+			f.Sheets = append(f.Sheets, purchasing.Sheet{
+				Expert: judge.Name,
+				Bidder: f.label(f.Proposals[i]),
+				Marks:  "50 30",
+				Total:  "80",
+			})
 		}
 	}
 	require.Empty(t, refusals(f, Review.Name, c))
-	f.Grants = []Grant{{Name: "甲（91510100MA0000004X）", Points: "80.00", Fen: 60_000_00}, {Name: "甲（52510100MJ0000018W）", Points: "80.00"}}
+	f.Grants = []Grant{
+		{Name: "甲（91510100MA0000004X）", Points: "80.00", Fen: 60_000_00},
+		{Name: "甲（52510100MJ0000018W）", Points: "80.00"},
+	}
 	require.Empty(t, refusals(f, Selection.Name, c))
 	doubt := func(f procedure.Finding) bool { return f.Doubt && f.Code == "grant.tie" }
 	require.True(t, slices.ContainsFunc(Check(f, Selection.Name, c).Findings, doubt))
@@ -215,7 +337,9 @@ func TestNext(t *testing.T) {
 	t.Parallel()
 	f := neighbours(t).Facts("街道", nil)
 	require.Equal(t, []Ranked{
-		{Row: 2, Asked: 50_000_00, Fen: 50_000_00}, {Row: 1, Asked: 60_000_00, Fen: 60_000_00}, {Row: 3, Asked: 40_000_00, Reserve: true},
+		{Row: 2, Asked: 50_000_00, Fen: 50_000_00},
+		{Row: 1, Asked: 60_000_00, Fen: 60_000_00},
+		{Row: 3, Asked: 40_000_00, Reserve: true},
 	}, f.Ranking)
 	require.Equal(t, 3, f.NextReserve(40_000_00, map[int]bool{1: true, 2: true}))
 	require.Zero(t, f.NextReserve(39_999_99, map[int]bool{1: true, 2: true}))
@@ -237,7 +361,9 @@ func TestTender(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, int64(60_000_00), tender.Call.Most)
 	require.Len(t, tender.Call.Needs, 2)
-	require.Equal(t, []purchasing.TenderRound{{From: published.At, Until: day(t, "2026-08-21").Start(), Taking: true}}, tender.Rounds)
+	require.Equal(t, []purchasing.TenderRound{
+		{From: published.At, Until: day(t, "2026-08-21").Start(), Taking: true},
+	}, tender.Rounds)
 	tender, err = intake{}.Tender(raw, []procedure.Event{published, opened, opened, published})
 	require.NoError(t, err)
 	require.Len(t, tender.Rounds, 2, "an extension is another round")
@@ -252,7 +378,10 @@ func TestNames(t *testing.T) {
 	f.Answers = "戊对第 2 名提出异议，经核实不成立。"
 	raw, err := json.Marshal(f)
 	require.NoError(t, err)
-	ended := procedure.NewEvent(procedure.ChildEnded, time.Time{}, procedure.SystemEngine, "", procedure.Child{Key: "1", Outcome: &procedure.Outcome{Result: "项目完成"}})
+	ended := procedure.NewEvent(procedure.ChildEnded, time.Time{}, procedure.SystemEngine, "", procedure.Child{
+		Key:     "1",
+		Outcome: &procedure.Outcome{Result: "项目完成"},
+	})
 	for what, want := range map[string]string{
 		NoticeCall: "1. 为老：独居老人没人说话", NoticeList: "1. 乙《助行》，90.00 分，资助 50,000.00 元", NoticeResult: "经核实不成立",
 		NoticeNext + "-3": "第 3 名 丙《义诊》，资助 40,000.00 元", NoticeSummary: "乙《助行》：项目完成",

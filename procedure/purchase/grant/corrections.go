@@ -9,24 +9,35 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// correctionRules returns what follows when a value of a call is corrected. It goes back between the screening and the published list.
+// correctionRules returns what follows when a value of a call is corrected. It goes back between the screening and
+// the published list.
 func (i intake) correctionRules() procedure.CorrectionRules {
 	isScreened := func(p procedure.Progress) bool {
-		return purchasing.LastExit(p.History, Screening.Name) > purchasing.LastEntry(p.History, Notice.Name) && !p.HasPassed(Review.Name)
+		return purchasing.LastExit(p.History, Screening.Name) > purchasing.LastEntry(p.History, Notice.Name) &&
+			!p.HasPassed(Review.Name)
 	}
 	published := procedure.OncePassed(Result.Name)
 	terms := procedure.Trigger{
-		Fields: []string{"needs", "budget", "ceiling", "social", "conditions", "criteria", "last", "change"}, Once: procedure.OncePosted(NoticeCall),
+		Fields: []string{"needs", "budget", "ceiling", "social", "conditions", "criteria", "last", "change"},
+		Once:   procedure.OncePosted(NoticeCall),
 	}
 	const callIsOut = "征集公告已经发布，社会组织按它申报"
 	basis := PlatformBasis("公布的条件对所有申报者一样，不能事后改变")
 	return procedure.CorrectionRules{
 		Clerical: []string{"contact"},
-		Names:    []string{"proposals.name", "sheets.bidder", "signs.bidders", "grants.name", "judges.name", "sheets.expert"},
-		Sections: [][]string{{Screening.Name, Completion.Name, None.Name, Few.Name, Review.Name, Selection.Name, Decision.Name, Objections.Name, Result.Name}},
+		Names: []string{
+			"proposals.name", "sheets.bidder", "signs.bidders", "grants.name", "judges.name", "sheets.expert",
+		},
+		Sections: [][]string{{
+			Screening.Name, Completion.Name, None.Name, Few.Name, Review.Name, Selection.Name, Decision.Name,
+			Objections.Name, Result.Name,
+		}},
 		Consequences: []procedure.Consequence{
-			{Trigger: procedure.Trigger{Facts: []string{"passed", "expected"}, Once: isScreened}, Rework: &procedure.Rework{},
-				Steps: "按更正后合格申报的数量，转入「" + Review.Title + "」，或者决定是否延长征集"},
+			{
+				Trigger: procedure.Trigger{Facts: []string{"passed", "expected"}, Once: isScreened},
+				Rework:  &procedure.Rework{},
+				Steps:   "按更正后合格申报的数量，转入「" + Review.Title + "」，或者决定是否延长征集",
+			},
 			{
 				Trigger: procedure.Trigger{Facts: []string{"ranking"}, Once: procedure.OncePassed(Decision.Name)},
 				Rework:  &procedure.Rework{Stages: []string{Decision.Name}},
@@ -34,27 +45,36 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 		},
 		Finals: []procedure.Final{
 			{
-				Trigger: procedure.Trigger{Fields: terms.Fields, Once: published}, Why: callIsOut, Basis: basis,
+				Trigger: procedure.Trigger{Fields: terms.Fields, Once: published},
+				Why:     callIsOut,
+				Basis:   basis,
 				Instead: "请按公告的条件办理；项目不能继续的，在它的办件里办理「终止项目」",
 			},
 			{
-				Trigger: terms, Why: callIsOut, Basis: basis,
-				Instead: "截止以前，可以在「" + Change.Title + "」里说明，或者改截止日期；其他情况请撤销这次征集，按正确的内容重新发起",
+				Trigger: terms,
+				Why:     callIsOut,
+				Basis:   basis,
+				Instead: "截止以前，可以在「" + Change.Title +
+					"」里说明，或者改截止日期；其他情况请撤销这次征集，按正确的内容重新发起",
 			},
 			{
 				Trigger: procedure.Trigger{Facts: []string{"passed", "scores", "ranking"}, Once: published},
-				Why:     "这样更正会改变得分或者资助，而资助名单已经公布", Basis: PlatformBasis("名单经公示、公布以后，各项目已经立项"),
+				Why:     "这样更正会改变得分或者资助，而资助名单已经公布",
+				Basis:   PlatformBasis("名单经公示、公布以后，各项目已经立项"),
 				Instead: "不应资助的项目，在它的办件里登记放弃资助，或者办理「终止项目」；还没有签订协议就放弃的，由下一名递补",
 			},
 		},
 		FindFinals: i.findProjectFinals,
 		Retracted: func(p procedure.Progress) []procedure.PostedNotice {
-			return slices.DeleteFunc(slices.Clone(p.Notices), func(n procedure.PostedNotice) bool { return n.What != NoticeList })
+			return slices.DeleteFunc(slices.Clone(p.Notices), func(n procedure.PostedNotice) bool {
+				return n.What != NoticeList
+			})
 		},
 	}
 }
 
-// findProjectFinals returns the points of no return for what each project has copied for good: its organisation, title and funds.
+// findProjectFinals returns the points of no return for what each project has copied for good: its
+// organisation, title and funds.
 func (i intake) findProjectFinals(ctx context.Context, number string) (finals []procedure.Final, err error) {
 	history, err := procedure.ReadState(ctx, i, number, purchasing.FoldHistory)
 	if err != nil {
@@ -65,10 +85,17 @@ func (i intake) findProjectFinals(ctx context.Context, number string) (finals []
 		if err != nil || project.Case == "" {
 			continue
 		}
-		renamed := procedure.Trigger{Fields: []string{"proposals"}, Once: func(p procedure.Progress) bool { return renamesProject(p, place) }}
-		if slices.ContainsFunc(history.Outcomes, func(ended procedure.ChildNews) bool { return ended.Case == project.Case }) {
+		renamed := procedure.Trigger{
+			Fields: []string{"proposals"},
+			Once:   func(p procedure.Progress) bool { return renamesProject(p, place) },
+		}
+		if slices.ContainsFunc(history.Outcomes, func(ended procedure.ChildNews) bool {
+			return ended.Case == project.Case
+		}) {
 			finals = append(finals, procedure.Final{
-				Trigger: renamed, Why: "项目 " + project.Case + " 已经按这个名称办结", Basis: PlatformBasis("征集办件须与项目的档案一致"),
+				Trigger: renamed,
+				Why:     "项目 " + project.Case + " 已经按这个名称办结",
+				Basis:   PlatformBasis("征集办件须与项目的档案一致"),
 				Instead: "请写书面说明，与两个办件的档案一同保存",
 			})
 		}

@@ -10,10 +10,12 @@ import (
 	"gongzhi/rules"
 )
 
-// AwardID returns the open-data id of the grant for the proposal at a place, from 1, in the ranking of the call with that number.
+// AwardID returns the open-data id of the grant for the proposal at a place, from 1, in the ranking of the call
+// with that number.
 func AwardID(call string, place int) string { return fmt.Sprintf("%s-p%d", call, place) }
 
-// Disclose returns the open data of the call's notices. The proposed list is not an award, because objections may change it.
+// Disclose returns the open data of the call's notices. The proposed list is not an award, because
+// objections may change it.
 func (intake) Disclose(filed []byte, events []procedure.Event) (d purchasing.Disclosure, err error) {
 	s, err := Fold(events)
 	if err != nil {
@@ -29,11 +31,16 @@ func (intake) Disclose(filed []byte, events []procedure.Event) (d purchasing.Dis
 		award := func(place int, fen int64) {
 			proposal, _ := f.ProposalAt(place)
 			n.Step = purchasing.Awarded
-			n.Awards = append(n.Awards, purchasing.PublicAward{ID: AwardID(n.Process, place), Firms: []purchasing.ConsortiumMember{{Name: proposal.Name, Code: proposal.Code}}, Fen: fen})
+			n.Awards = append(n.Awards, purchasing.PublicAward{
+				ID:    AwardID(n.Process, place),
+				Firms: []purchasing.ConsortiumMember{{Name: proposal.Name, Code: proposal.Code}},
+				Fen:   fen,
+			})
 		}
 		switch what, place, _ := strings.Cut(p.What, "-"); what {
 		case NoticeCall, NoticeChange:
-			n.Step, n.Title, n.Item, n.Channel, n.Budget, n.Closes = purchasing.Invited, f.Title, rules.Grant.Label(), rules.Grant, f.Budget, f.Last.End()
+			n.Step, n.Title, n.Item, n.Channel, n.Budget, n.Closes =
+				purchasing.Invited, f.Title, rules.Grant.Label(), rules.Grant, f.Budget, f.Last.End()
 			n.Term = rules.Term{From: f.From.String(), Until: f.Until.String()}
 			if what == NoticeChange {
 				n.Step, n.Change = purchasing.Amended, f.Change

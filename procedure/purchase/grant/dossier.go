@@ -8,8 +8,11 @@ import (
 	"gongzhi/rules"
 )
 
-// Dossier returns the experts' reviews for the call's documents, each as a round of its own, and a draft while a review is open.
-func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Unsent) (d purchasing.Dossier, err error) {
+// Dossier returns the experts' reviews for the call's documents, each as a round of its own, and a draft while
+// a review is open.
+func (i intake) Dossier(
+	ctx context.Context, number string, unsent purchasing.Unsent,
+) (d purchasing.Dossier, err error) {
 	r, err := purchasing.ReadRecord[Form](ctx, i, number, Fold)
 	if err != nil || r == nil {
 		return d, err
@@ -17,8 +20,17 @@ func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Un
 	d.Channel = rules.Grant
 	add := func(act purchasing.Act, f Form) {
 		act.Round = len(d.Evaluations) + 1
-		e := purchasing.Evaluation{Act: act, Blank: len(f.Sheets) == 0,
-			Project: purchasing.Project{Number: number, Title: f.Title, Channel: rules.Grant, Budget: f.Budget, Criteria: f.Criteria}}
+		e := purchasing.Evaluation{
+			Act:   act,
+			Blank: len(f.Sheets) == 0,
+			Project: purchasing.Project{
+				Number:   number,
+				Title:    f.Title,
+				Channel:  rules.Grant,
+				Budget:   f.Budget,
+				Criteria: f.Criteria,
+			},
+		}
 		for _, name := range f.judgeNames() {
 			e.Members = append(e.Members, rules.Assessor{Name: name, Expert: true})
 		}

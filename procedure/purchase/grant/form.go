@@ -73,8 +73,8 @@ type Grant struct {
 	Name   string `json:"name"`
 	Points string `json:"points"`
 	Fen    int64  `json:"fen"` // 0: nothing
-	// Why explains a grant below the amount asked for, or how a tie was broken. A proposal with no grant and an empty Why is a
-	// reserve (候补): it moves up when another organisation declines.
+	// Why explains a grant below the amount asked for, or how a tie was broken. A proposal with no grant and an empty
+	// Why is a reserve (候补): it moves up when another organisation declines.
 	Why string `json:"why,omitempty"`
 }
 
@@ -114,14 +114,28 @@ func (f Form) Communities() (codes []string) {
 	return codes
 }
 
-// Facts returns the form's values that the workflow decides on. street and places are the names of the street and communities.
+// Facts returns the form's values that the workflow decides on. street and places are the names of the
+// street and communities.
 func (f Form) Facts(street string, places []string) Facts {
-	facts := Facts{Version: f.Version, Title: f.Title, Host: street, Communities: f.Communities(), Places: places, Last: f.Last,
-		Expected: f.Expected, Budget: f.Budget}
+	facts := Facts{
+		Version:     f.Version,
+		Title:       f.Title,
+		Host:        street,
+		Communities: f.Communities(),
+		Places:      places,
+		Last:        f.Last,
+		Expected:    f.Expected,
+		Budget:      f.Budget,
+	}
 	facts.Passed = slicex.Count(f.Proposals, func(p Proposal) bool { return p.Passed })
 	for _, g := range f.Grants {
 		p, _ := f.findProposal(g.Name)
-		place := Ranked{Row: slices.Index(f.Proposals, p) + 1, Asked: p.Price, Fen: g.Fen, Reserve: g.Fen == 0 && g.Why == ""}
+		place := Ranked{
+			Row:     slices.Index(f.Proposals, p) + 1,
+			Asked:   p.Price,
+			Fen:     g.Fen,
+			Reserve: g.Fen == 0 && g.Why == "",
+		}
 		facts.Ranking = append(facts.Ranking, place)
 	}
 	if ranked, err := f.rankProposals(); err == nil && len(ranked) > 0 { // what cannot be ranked was not reviewed
@@ -133,8 +147,9 @@ func (f Form) Facts(street string, places []string) Facts {
 	return facts
 }
 
-// NextReserve returns the rank, from 1, of the best reserve proposal whose rank is not in taken. It returns 0 if there is none,
-// or if that proposal asks for more than left, the remaining budget in fen: a better proposal is never passed over.
+// NextReserve returns the rank, from 1, of the best reserve proposal whose rank is not in taken. It returns 0 if
+// there is none, or if that proposal asks for more than left, the remaining budget in fen: a better proposal is
+// never passed over.
 func (f Facts) NextReserve(left int64, taken map[int]bool) int {
 	for i, r := range f.Ranking {
 		if !r.Reserve || taken[i+1] {
@@ -154,9 +169,12 @@ func (f Form) firms() []identity.Firm {
 	return slicex.Map(f.Proposals, Proposal.firm)
 }
 
-// label returns the name of a proposal's organisation, followed by its credit code if another organisation has the same name.
+// label returns the name of a proposal's organisation, followed by its credit code if another organisation
+// has the same name.
 func (f Form) label(p Proposal) string {
-	if p.Code != "" && slices.ContainsFunc(f.Proposals, func(o Proposal) bool { return o.Code != p.Code && identity.SameName(o.Name, p.Name) }) {
+	if p.Code != "" && slices.ContainsFunc(f.Proposals, func(o Proposal) bool {
+		return o.Code != p.Code && identity.SameName(o.Name, p.Name)
+	}) {
 		return p.Name + "（" + p.Code + "）"
 	}
 	return p.Name
@@ -200,7 +218,8 @@ func (f Form) passedOffers() (offers []rules.Offer, names []string) {
 	return offers, names
 }
 
-// rankProposals ranks the proposals that passed the screening by the judges' average marks. It returns nil if none passed.
+// rankProposals ranks the proposals that passed the screening by the judges' average marks. It returns
+// nil if none passed.
 func (f Form) rankProposals() ([]rules.Scored, error) {
 	offers, names := f.passedOffers()
 	if len(offers) == 0 { // objections have struck them all
@@ -218,7 +237,8 @@ func (f Form) rankProposals() ([]rules.Scored, error) {
 	return s.Rank(offers, points)
 }
 
-// allocateBudget funds proposals in rank order while the budget lasts; the rest are reserves. A score below pass points is rejected.
+// allocateBudget funds proposals in rank order while the budget lasts; the rest are reserves. A score below pass
+// points is rejected.
 func (f Form) allocateBudget(ranked []rules.Scored, pass int64) []Grant {
 	list := make([]Grant, len(ranked))
 	for i, fen := range rules.Spread(ranked, f.Budget, pass) {

@@ -15,8 +15,10 @@ var flowchart = graph.New(
 
 	graph.Step(Screening).On(procedure.Supplement, Completion.Name).If("", None.Name).If("", Few.Name),
 	graph.Step(Completion).Exception().Then(Screening.Name),
-	graph.Step(None).Exception().On(procedure.Submit, Notice.Name).Ends(procedure.Abandon, procedure.Rejected, "不再征集"),
-	graph.Step(Few).Exception().On(procedure.Submit, Notice.Name).Ends(procedure.Abandon, procedure.Rejected, "不再征集"),
+	graph.Step(None).Exception().On(procedure.Submit, Notice.Name).
+		Ends(procedure.Abandon, procedure.Rejected, "不再征集"),
+	graph.Step(Few).Exception().On(procedure.Submit, Notice.Name).
+		Ends(procedure.Abandon, procedure.Rejected, "不再征集"),
 	graph.Step(Review),
 	graph.Step(Selection),
 	graph.Step(Decision).On(procedure.Return, Review.Name).Ends(procedure.Object, procedure.Rejected, "都不资助"),

@@ -2,7 +2,8 @@ package grant
 
 import "gongzhi/procedure/purchase/purchasing"
 
-// Hooks returns the functions with which the purchases feature reads a call's proposals, review, open data and documents.
+// Hooks returns the functions with which the purchases feature reads a call's proposals, review, open
+// data and documents.
 func Hooks(r purchasing.Reads) purchasing.Hooks {
 	i := intake{r}
 	return purchasing.Hooks{

@@ -18,12 +18,21 @@ type intake struct{ purchasing.Reads }
 func Intake(r purchasing.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
-		StepRules: procedure.StepRules{Fields: []string{"proposals"}},
-		Check:     procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), NameSubject: i.NameSubject,
-		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.WriteNotice, Suppose: i.Suppose,
+		StepRules:   procedure.StepRules{Fields: []string{"proposals"}},
+		Check:       procedure.CheckParsed(Parse, i.Check),
+		File:        procedure.FileParsed(Parse, i.File),
+		NameSubject: i.NameSubject,
+		Announce:    procedure.AnnounceParsed(Facts.announce),
+		WriteNotice: i.WriteNotice,
+		Suppose:     i.Suppose,
 		Corrections: i.correctionRules(),
-		DraftNotice: procedure.DraftParsed(func(f Facts, notice procedure.Posted) procedure.Posted { return f.Notice(notice.What) }),
-		Matter:      describeMatter, Shows: shownFields(), Brief: brief, WarnsOnly: purchase.WarnedStages(),
+		DraftNotice: procedure.DraftParsed(func(f Facts, notice procedure.Posted) procedure.Posted {
+			return f.Notice(notice.What)
+		}),
+		Matter:    describeMatter,
+		Shows:     shownFields(),
+		Brief:     brief,
+		WarnsOnly: purchase.WarnedStages(),
 	}
 }
 
@@ -54,8 +63,8 @@ func (i intake) NameSubject(ctx context.Context, number, stage, subject string) 
 	return fmt.Sprintf("%s《%s》，%s 元", f.label(p), p.Title, rules.Yuan(p.Price)), nil
 }
 
-// Check validates a form at the filer's stage. For a new filing it also suggests the unit's last contact person, adds the
-// timetable, and warns if the projects would begin before the grants are published.
+// Check validates a form at the filer's stage. For a new filing it also suggests the unit's last contact person, adds
+// the timetable, and warns if the projects would begin before the grants are published.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	c := Context{Today: calendar.DateOf(now)}
 	var err error
@@ -80,8 +89,12 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	}
 	check.Plan, err = i.buildTimetable(ctx, c, who, now)
 	if n := len(check.Plan); n > 0 && !form.From.IsZero() && form.From.String() < check.Plan[n-1].DueDay {
-		check.Findings = append(check.Findings, procedure.Finding{Level: procedure.Warn, Code: "grant.early", Field: "from",
-			Message: "每一步都用足期限的话，项目开始时还没有公布资助名单"})
+		check.Findings = append(check.Findings, procedure.Finding{
+			Level:   procedure.Warn,
+			Code:    "grant.early",
+			Field:   "from",
+			Message: "每一步都用足期限的话，项目开始时还没有公布资助名单",
+		})
 	}
 	return check, err
 }
@@ -92,7 +105,8 @@ type Records interface {
 	purchasing.Offers
 }
 
-// Read returns the current form of a call, with the credit codes of the proposals that came online; nil if there is no such call.
+// Read returns the current form of a call, with the credit codes of the proposals that came online; nil if
+// there is no such call.
 func Read(ctx context.Context, r Records, number string) (*Form, error) {
 	f, err := purchasing.ReadForm[Form](ctx, r, number, Kind)
 	if err != nil || f == nil {
@@ -107,8 +121,11 @@ func Read(ctx context.Context, r Records, number string) (*Form, error) {
 	return f, err
 }
 
-// listOnlineProposals returns each organisation's latest online proposal from all rounds: an extension keeps the earlier ones.
-func listOnlineProposals(ctx context.Context, i Records, f Form, number string) (all []purchasing.OpenedOffer, err error) {
+// listOnlineProposals returns each organisation's latest online proposal from all rounds: an extension keeps
+// the earlier ones.
+func listOnlineProposals(
+	ctx context.Context, i Records, f Form, number string,
+) (all []purchasing.OpenedOffer, err error) {
 	s, err := procedure.ReadState(ctx, i, number, Fold)
 	if err != nil {
 		return nil, err
@@ -133,14 +150,18 @@ func listOnlineProposals(ctx context.Context, i Records, f Form, number string) 
 	return all, nil
 }
 
-// buildTimetable returns the call's schedule from now until the grants are published, if each stage takes its full period.
-func (i intake) buildTimetable(ctx context.Context, c Context, who procedure.Filer, now time.Time) ([]procedure.PlanStep, error) {
+// buildTimetable returns the call's schedule from now until the grants are published, if each stage
+// takes its full period.
+func (i intake) buildTimetable(
+	ctx context.Context, c Context, who procedure.Filer, now time.Time,
+) ([]procedure.PlanStep, error) {
 	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: c.Pack.Values(), Sources: c.Pack.Local}
 	at := now
 	for _, s := range []procedure.Stage{Approval, Notice, Screening, Review, Selection, Decision, Objections, Result} {
 		switch s.Name { // what passes before it
 		case Screening.Name:
-			at = t.Period("社会组织申报", "社会组织", procedure.Span{Figure: "window", Unit: calendar.Day}, Notice.Basis, at)
+			at = t.Period("社会组织申报", "社会组织", procedure.Span{Figure: "window", Unit: calendar.Day},
+				Notice.Basis, at)
 		case Objections.Name:
 			at = t.Period("拟资助名单公示", "街道", Display, Shown, at)
 		}
@@ -150,7 +171,9 @@ func (i intake) buildTimetable(ctx context.Context, c Context, who procedure.Fil
 }
 
 // File returns the filing and the title of a call.
-func (i intake) File(ctx context.Context, form Form, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
+func (i intake) File(
+	ctx context.Context, form Form, who procedure.Filer, _ time.Time,
+) (procedure.Filing, string, error) {
 	names, err := i.UnitNames(ctx, append([]string{who.Actor.Unit}, form.Communities()...)...)
 	if err != nil {
 		return procedure.Filing{}, "", err

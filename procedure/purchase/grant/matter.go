@@ -9,9 +9,15 @@ import (
 
 // describeMatter says who calls for projects, with how much money, and until when.
 func describeMatter(_ context.Context, in procedure.MatterSource) (procedure.Matter, error) {
-	line := procedure.MatterFact{Text: fmt.Sprintf("%s就社区的 %d 项需求向社会组织征集项目，择优资助。", in.Applicant, in.Number("needs"))}
-	return procedure.NewMatter(line,
-		in.Field("总预算", "budget"), in.Field("每个项目最多", "ceiling"), in.Period("项目时间", "from", "until"), in.Field("申报截止", "last"),
+	line := procedure.MatterFact{
+		Text: fmt.Sprintf("%s就社区的 %d 项需求向社会组织征集项目，择优资助。", in.Applicant, in.Number("needs")),
+	}
+	return procedure.NewMatter(
+		line,
+		in.Field("总预算", "budget"),
+		in.Field("每个项目最多", "ceiling"),
+		in.Period("项目时间", "from", "until"),
+		in.Field("申报截止", "last"),
 		in.Count("预计资助", "expected", "个"),
 	), nil
 }

@@ -23,9 +23,18 @@ func (f Form) callText(filing procedure.Filing) (blocks.Body, error) {
 	if f.Social {
 		conditions = "只限民政部门登记的社会组织。" + conditions
 	}
-	budget := fmt.Sprintf("%s 元，每个项目最多 %s 元，预计资助 %d 个项目", rules.Yuan(f.Budget), rules.Yuan(f.Ceiling), f.Expected)
-	return blocks.Join(blocks.Text("需求："), f.needRows(), purchase.Field("申报条件", conditions), blocks.Pair("总预算", budget),
-		purchase.Field("资金来源", f.Source), f.projectDatesRow(), f.scoringLine(pack.Figures["pass_score"].Value), howToApplyRow(filing.Case)), nil
+	budget := fmt.Sprintf("%s 元，每个项目最多 %s 元，预计资助 %d 个项目",
+		rules.Yuan(f.Budget), rules.Yuan(f.Ceiling), f.Expected)
+	return blocks.Join(
+		blocks.Text("需求："),
+		f.needRows(),
+		purchase.Field("申报条件", conditions),
+		blocks.Pair("总预算", budget),
+		purchase.Field("资金来源", f.Source),
+		f.projectDatesRow(),
+		f.scoringLine(pack.Figures["pass_score"].Value),
+		howToApplyRow(filing.Case),
+	), nil
 }
 
 func (f Form) needRows() (rows blocks.Body) {
@@ -46,7 +55,9 @@ func (f Form) projectDatesRow() blocks.Body {
 
 // scoringLine returns the notice's row that lists the scoring criteria and pass, the lowest score that can be funded.
 func (f Form) scoringLine(pass int64) blocks.Body {
-	criteria := slicex.Map(f.Criteria, func(c purchasing.Criterion) string { return fmt.Sprintf("%s %d 分", c.Name, c.Most) })
+	criteria := slicex.Map(f.Criteria, func(c purchasing.Criterion) string {
+		return fmt.Sprintf("%s %d 分", c.Name, c.Most)
+	})
 	line := strings.Join(criteria, "，") + "。按评审人员的平均分从高到低排序"
 	if pass > 0 {
 		line += fmt.Sprintf("，低于 %d 分的不资助", pass)

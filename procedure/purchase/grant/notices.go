@@ -24,13 +24,15 @@ const (
 	NoticeSummary = "summary" // 全部项目的结果
 )
 
-// Notice returns the title and opening text of the notice whose code is what, such as NoticeCall. WriteNotice adds the body later.
+// Notice returns the title and opening text of the notice whose code is what, such as NoticeCall. WriteNotice
+// adds the body later.
 func (f Facts) Notice(what string) procedure.Posted {
 	title, text := "", ""
 	switch kind, _, _ := strings.Cut(what, "-"); kind {
 	case NoticeCall:
 		title = "征集公告"
-		text = "面向社会组织征集社区公益项目，服务" + strings.Join(f.Places, "、") + "。申报截止：" + f.Last.Long() + " 24 时。"
+		text = "面向社会组织征集社区公益项目，服务" + strings.Join(f.Places, "、") + "。申报截止：" + f.Last.Long() +
+			" 24 时。"
 	case NoticeChange:
 		title, text = "更正公告", "征集公告有更正。申报截止："+f.Last.Long()+" 24 时。"
 	case NoticeList:
@@ -66,8 +68,11 @@ func (f Form) noticeBody(notice procedure.Posted, s State) (blocks.Body, error) 
 		if err != nil || !there {
 			return nil, err
 		}
-		return blocks.Join(f.declinedRows(s), blocks.Pair("递补", fmt.Sprintf("第 %d 名 %s《%s》，资助 %s 元", at, p.Name, p.Title, rules.Yuan(p.Price))),
-			blocks.Text("此前公布的资助名单与本公告不一致的，以本公告为准。")), nil
+		return blocks.Join(
+			f.declinedRows(s),
+			blocks.Pair("递补", fmt.Sprintf("第 %d 名 %s《%s》，资助 %s 元", at, p.Name, p.Title, rules.Yuan(p.Price))),
+			blocks.Text("此前公布的资助名单与本公告不一致的，以本公告为准。"),
+		), nil
 	}
 	switch notice.What {
 	case NoticeCall:
@@ -121,13 +126,16 @@ func (f Form) closedProjectResultRows(s State) (rows blocks.Body) {
 
 // noticeOfAnswer maps a stage and its answer to the code of the notice that they publish.
 var noticeOfAnswer = map[string]map[procedure.Answer]string{
-	Notice.Name: {procedure.Publish: NoticeCall}, Change.Name: {procedure.Publish: NoticeChange}, None.Name: {procedure.Abandon: NoticeNobody},
-	Few.Name: {procedure.Abandon: NoticeNobody}, Decision.Name: {procedure.Agree: NoticeList, procedure.Object: NoticeNobody},
-	Result.Name: {procedure.Publish: NoticeResult},
+	Notice.Name:   {procedure.Publish: NoticeCall},
+	Change.Name:   {procedure.Publish: NoticeChange},
+	None.Name:     {procedure.Abandon: NoticeNobody},
+	Few.Name:      {procedure.Abandon: NoticeNobody},
+	Decision.Name: {procedure.Agree: NoticeList, procedure.Object: NoticeNobody},
+	Result.Name:   {procedure.Publish: NoticeResult},
 }
 
-// announce returns the notice that an answer at a stage will publish, or nil. It also returns nil for NoticeNext and NoticeSummary,
-// because those notices need the event log.
+// announce returns the notice that an answer at a stage will publish, or nil. It also returns nil for NoticeNext and
+// NoticeSummary, because those notices need the event log.
 func (f Facts) announce(stage string, answer procedure.Answer, _ procedure.NoticeInputs) []procedure.Posted {
 	what := noticeOfAnswer[stage][answer]
 	if what == "" {

@@ -14,8 +14,12 @@ import (
 func TestNoticeVoidsTheEarlierList(t *testing.T) {
 	t.Parallel()
 	for _, what := range []string{NoticeList, NoticeNobody} {
-		for answer, want := range map[procedure.Answer]string{purchase.Hold: "因异议成立，此前公示的拟资助名单作废。", procedure.Agree: ""} {
-			left := procedure.NewEvent(procedure.StageLeft, time.Time{}, procedure.SystemEngine, "", procedure.Left{Stage: Objections.Name, Answer: answer})
+		for answer, want := range map[procedure.Answer]string{
+			purchase.Hold:   "因异议成立，此前公示的拟资助名单作废。",
+			procedure.Agree: "",
+		} {
+			left := procedure.NewEvent(procedure.StageLeft, time.Time{}, procedure.SystemEngine, "",
+				procedure.Left{Stage: Objections.Name, Answer: answer})
 			text, err := intake{}.WriteNotice(procedure.Posted{What: what}, []byte(`{}`), []procedure.Event{left})
 			require.NoError(t, err)
 			require.Equal(t, want, text.Body.String())
@@ -47,8 +51,10 @@ func TestCallSaysWhoMayApplyWhereAndHowItIsScored(t *testing.T) {
 	require.Contains(t, noticeText(t, call, f), "申报条件：在本区开展服务。")
 	f.Social = true
 	text := noticeText(t, call, f)
-	for _, words := range []string{"1. 东社区 · 为老：", "2. 西社区 · 助残：", "3. 东社区 · 青少年：", "申报条件：只限民政部门登记的社会组织。在本区", "预计资助 2 个项目",
-		"资金来源：社区公益金", "评分表：需求 60 分，方案 40 分。", "低于 60 分的不资助", " /gys/cg/CT-1 ", "征集编号：CT-1"} {
+	for _, words := range []string{
+		"1. 东社区 · 为老：", "2. 西社区 · 助残：", "3. 东社区 · 青少年：", "申报条件：只限民政部门登记的社会组织。在本区", "预计资助 2 个项目", "资金来源：社区公益金",
+		"评分表：需求 60 分，方案 40 分。", "低于 60 分的不资助", " /gys/cg/CT-1 ", "征集编号：CT-1",
+	} {
 		require.Contains(t, text, words)
 	}
 	f.Served = nil // an earlier release took the answer
@@ -67,9 +73,17 @@ func TestSuccessionNamesWhoDeclined(t *testing.T) {
 	f := neighbours(t)
 	f.Grants = []Grant{{Name: "乙", Fen: 50_000_00}, {Name: "甲", Fen: 60_000_00}, {Name: "丙"}}
 	ended := func(key string, asks procedure.Answer) procedure.Event {
-		return procedure.NewEvent(procedure.ChildEnded, time.Time{}, procedure.SystemEngine, "", procedure.Child{Key: key, Outcome: &procedure.Outcome{Asks: asks}})
+		return procedure.NewEvent(procedure.ChildEnded, time.Time{}, procedure.SystemEngine, "", procedure.Child{
+			Key:     key,
+			Outcome: &procedure.Outcome{Asks: asks},
+		})
 	}
-	text := noticeText(t, procedure.Posted{What: NoticeNext + "-3"}, f, ended("1", procedure.NoAnswer), ended("2", purchase.Next))
+	text := noticeText(t,
+		procedure.Posted{What: NoticeNext + "-3"},
+		f,
+		ended("1", procedure.NoAnswer),
+		ended("2", purchase.Next),
+	)
 	require.Contains(t, text, "放弃资助：第 2 名 甲《陪聊》\n递补：第 3 名 丙《义诊》，资助 40,000.00 元")
 	require.NotContains(t, text, "乙")
 }

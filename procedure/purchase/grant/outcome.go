@@ -6,8 +6,9 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// Outcomes returns a firm's score and rank, or why it was excluded, keyed by the number of the call's last round. It returns nil
-// until NoticeList, NoticeResult or NoticeNobody is published, and for a firm that made no proposal or has a valid but unranked one.
+// Outcomes returns a firm's score and rank, or why it was excluded, keyed by the number of the call's last round. It
+// returns nil until NoticeList, NoticeResult or NoticeNobody is published, and for a firm that made no proposal or has
+// a valid but unranked one.
 func (intake) Outcomes(events []procedure.Event, firm identity.Firm) (map[int]*purchasing.Outcome, error) {
 	s, err := Fold(events)
 	if err != nil || s.Listed == nil {
@@ -26,5 +27,7 @@ func (intake) Outcomes(events []procedure.Event, firm identity.Firm) (map[int]*p
 	case row.Rank == 0:
 		return nil, nil
 	}
-	return map[int]*purchasing.Outcome{s.Calls: {Verdict: "贵单位的评审结果如下，是否资助见公告", Total: row.Total, Rank: row.Rank}}, nil
+	return map[int]*purchasing.Outcome{
+		s.Calls: {Verdict: "贵单位的评审结果如下，是否资助见公告", Total: row.Total, Rank: row.Rank},
+	}, nil
 }

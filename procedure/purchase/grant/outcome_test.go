@@ -16,9 +16,16 @@ func TestOutcomeIsToldWithThePublishedList(t *testing.T) {
 	event := func(kind procedure.EventType, payload any) procedure.Event {
 		return procedure.NewEvent(kind, time.Time{}, procedure.SystemEngine, "", payload)
 	}
-	screened := event(procedure.TaskAnswered, procedure.Answered{Stage: Screening.Name, Amends: &procedure.Amends{Version: 2}})
+	screened := event(procedure.TaskAnswered, procedure.Answered{
+		Stage:  Screening.Name,
+		Amends: &procedure.Amends{Version: 2},
+	})
 	screened.Fields = json.RawMessage(`{"proposals":[{"name":"甲","title":"花园","price":100,"why":"没有年检"}]}`)
-	events := []procedure.Event{event(procedure.NoticePosted, procedure.Posted{What: NoticeCall}), screened, event(procedure.NoticePosted, procedure.Posted{What: NoticeList})}
+	events := []procedure.Event{
+		event(procedure.NoticePosted, procedure.Posted{What: NoticeCall}),
+		screened,
+		event(procedure.NoticePosted, procedure.Posted{What: NoticeList}),
+	}
 	told, err := intake{}.Outcomes(events, identity.Firm{Name: "甲"})
 	require.NoError(t, err)
 	require.Equal(t, "没有年检", told[1].Why)

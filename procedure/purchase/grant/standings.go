@@ -17,13 +17,24 @@ func (intake) Standings(_ context.Context, _ string, raw []byte, _ time.Time) (p
 	return f.Standings(), err
 }
 
-// Standings returns the table of the review that the form holds. An unfinished review gives what can be computed so far.
+// Standings returns the table of the review that the form holds. An unfinished review gives what
+// can be computed so far.
 func (f Form) Standings() purchasing.Standings {
-	s := purchasing.Standings{Scored: true, Criteria: append([]purchasing.Criterion{}, f.Criteria...), Experts: append([]string{}, f.judgeNames()...),
-		Bidders: []purchasing.Standing{}}
+	s := purchasing.Standings{
+		Scored:   true,
+		Criteria: append([]purchasing.Criterion{}, f.Criteria...),
+		Experts:  append([]string{}, f.judgeNames()...),
+		Bidders:  []purchasing.Standing{},
+	}
 	for _, p := range f.Proposals {
-		row := purchasing.Standing{Label: f.label(p), Name: p.Name, Status: purchasing.BidValid, FirstPrice: p.Price, FinalPrice: p.Price,
-			Sheets: []purchasing.MemberMarks{}}
+		row := purchasing.Standing{
+			Label:      f.label(p),
+			Name:       p.Name,
+			Status:     purchasing.BidValid,
+			FirstPrice: p.Price,
+			FinalPrice: p.Price,
+			Sheets:     []purchasing.MemberMarks{},
+		}
 		row.Code, _ = identity.CreditCode(p.Code)
 		if !p.Passed {
 			row.Status, row.Why = purchasing.BidUnqualified, p.Why
@@ -38,7 +49,8 @@ func (f Form) Standings() purchasing.Standings {
 	return s
 }
 
-// countedSheets returns the score sheets with Bidder set to the proposal's label, except those of proposals that have not passed.
+// countedSheets returns the score sheets with Bidder set to the proposal's label, except those of proposals
+// that have not passed.
 func (f Form) countedSheets() (counted []purchasing.Sheet) {
 	for _, s := range f.Sheets {
 		p, known := f.findProposal(s.Bidder)

@@ -14,7 +14,10 @@ func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	case Screening.Name:
 		return procedure.Supposed{Facts: map[string]any{"passed": max(f.Expected, 1)}, Text: "合格的申报够数"}, err
 	case Selection.Name:
-		return procedure.Supposed{Facts: map[string]any{"ranking": []Ranked{{Asked: f.Budget, Fen: f.Budget}}}, Text: "有项目得到资助"}, err
+		return procedure.Supposed{
+			Facts: map[string]any{"ranking": []Ranked{{Asked: f.Budget, Fen: f.Budget}}},
+			Text:  "有项目得到资助",
+		}, err
 	}
 	return procedure.Supposed{Unused: s.Stage == Change.Name, Unknown: s.Stage == Notice.Name}, err
 }

@@ -1,5 +1,5 @@
-// Package planning computes the legal days of a purchase from the day of its notice: see MakePlan. steps.go declares the steps and
-// the periods between them, and channel.go has what each procurement method calls them.
+// Package planning computes the legal days of a purchase from the day of its notice: see MakePlan. steps.go declares
+// the steps and the periods between them, and channel.go has what each procurement method calls them.
 package planning
 
 import (
@@ -22,22 +22,35 @@ type Draft struct {
 	Chosen map[string]calendar.Date
 }
 
-// MakePlan computes a purchase's schedule from d.Start with the pack's figures; a running case passes its own with Pack.WithValues.
-// It refuses an unknown method, an invalid date, a chosen day for a step whose day cannot be chosen, and a pack without the figures.
+// MakePlan computes a purchase's schedule from d.Start with the pack's figures; a running case passes its own with
+// Pack.WithValues. It refuses an unknown method, an invalid date, a chosen day for a step whose day cannot be chosen,
+// and a pack without the figures.
 func MakePlan(cal *calendar.Calendar, d Draft, pack rules.Pack) (procedure.DayPlan, error) {
 	if d.Channel.Label() == "" {
-		return procedure.DayPlan{}, procedure.Errorf(procedure.Invalid, "purchase.channel", "没有这种采购方式：%.40s。", string(d.Channel))
+		return procedure.DayPlan{}, procedure.Errorf(procedure.Invalid, "purchase.channel", "没有这种采购方式：%.40s。",
+			string(d.Channel))
 	}
 	if !IsPlannable(d.Start) {
-		return procedure.DayPlan{}, procedure.Errorf(procedure.Invalid, "purchase.start", "采购开始的日期无效：请选择一个真实存在的日期。")
+		return procedure.DayPlan{}, procedure.Errorf(procedure.Invalid, "purchase.start",
+			"采购开始的日期无效：请选择一个真实存在的日期。")
 	}
-	k := planner{cal: cal, draft: d, pack: pack, days: map[string]calendar.Date{}, earliestBasis: map[string]procedure.Basis{}}
+	k := planner{
+		cal:           cal,
+		draft:         d,
+		pack:          pack,
+		days:          map[string]calendar.Date{},
+		earliestBasis: map[string]procedure.Basis{},
+	}
 	k.rows = slices.DeleteFunc(stepRules(d.Channel), func(r stepRule) bool { return !r.appliesTo(d.Channel) })
 	if err := k.checkChosenDays(); err != nil {
 		return procedure.DayPlan{}, err
 	}
 	k.scheduleSteps()
-	return procedure.DayPlan{Steps: k.steps, Findings: append([]procedure.Finding{}, k.findings...), Calendar: cal.Version()}, k.err
+	return procedure.DayPlan{
+		Steps:    k.steps,
+		Findings: append([]procedure.Finding{}, k.findings...),
+		Calendar: cal.Version(),
+	}, k.err
 }
 
 // IsPlannable reports whether a date is valid and within the years that the calendar can count.
@@ -59,7 +72,8 @@ type planner struct {
 // checkChosenDays refuses a chosen day that is invalid, or whose step has no day to choose.
 func (k *planner) checkChosenDays() error {
 	for key, day := range k.draft.Chosen {
-		free := key != Start && slices.ContainsFunc(k.rows, func(r stepRule) bool { return r.key == key && (r.choosable || r.event) })
+		free := key != Start &&
+			slices.ContainsFunc(k.rows, func(r stepRule) bool { return r.key == key && (r.choosable || r.event) })
 		if !free || !IsPlannable(day) {
 			return procedure.Errorf(procedure.Invalid, "purchase.step", "“%.40s”这一天不能选择，或者日期无效。", key)
 		}
@@ -67,7 +81,8 @@ func (k *planner) checkChosenDays() error {
 	return nil
 }
 
-// scheduleSteps computes and checks the day of every step. Steps that are counted back from another come in a second pass.
+// scheduleSteps computes and checks the day of every step. Steps that are counted back from another
+// come in a second pass.
 func (k *planner) scheduleSteps() {
 	found := map[string]procedure.DayStep{}
 	for _, back := range []bool{false, true} {
@@ -88,7 +103,8 @@ func (k *planner) scheduleSteps() {
 	}
 }
 
-// scheduleStep computes the day of one step. there is false if the step it counts from has no day, or if it is an event yet to happen.
+// scheduleStep computes the day of one step. there is false if the step it counts from has no day, or if it is an
+// event yet to happen.
 func (k *planner) scheduleStep(r stepRule) (s procedure.DayStep, there bool) {
 	s = procedure.DayStep{Key: r.key, Title: r.title, Basis: procedure.Basis{Text: r.basis, Tag: string(rules.Default)}}
 	if r.deadline.figure != "" {
@@ -194,9 +210,11 @@ func (k *planner) checkStep(r stepRule, s procedure.DayStep) {
 			f, err := k.pack.Figure(documentFigures[k.draft.Channel])
 			k.recordFirstError(err)
 			if first, _ := k.cal.AddWorkdays(offered, -1); s.Day.Before(first) {
-				k.findings.Block("purchase.documents", r.key, "%s至少提供到%s（%s）。", titlesByChannel[k.draft.Channel].Documents, said(offered), f.Source.Article)
+				k.findings.Block("purchase.documents", r.key, "%s至少提供到%s（%s）。",
+					titlesByChannel[k.draft.Channel].Documents, said(offered), f.Source.Article)
 			} else {
-				k.findings.Warn("purchase.documents", r.key, "%s提供不足 %d 个工作日：发出当天不计入。有的地方计入当天，稳妥的是%s以后。",
+				k.findings.Warn("purchase.documents", r.key,
+					"%s提供不足 %d 个工作日：发出当天不计入。有的地方计入当天，稳妥的是%s以后。",
 					titlesByChannel[k.draft.Channel].Documents, f.Value, said(offered))
 			}
 		}
@@ -205,7 +223,8 @@ func (k *planner) checkStep(r stepRule, s procedure.DayStep) {
 	case !s.Latest.IsZero() && s.Day.After(s.Latest):
 		k.findings.Block("purchase.late", r.key, "%s最迟%s（%s）。", s.Title, said(s.Latest), s.Basis.Text)
 	case len(r.after) > 0 && s.Day.Before(s.Earliest):
-		k.findings.Block("purchase.early", r.key, "%s最早%s：在此以前的期限还没有满（%s）。", s.Title, said(s.Earliest), k.earliestBasis[r.key].Text)
+		k.findings.Block("purchase.early", r.key, "%s最早%s：在此以前的期限还没有满（%s）。",
+			s.Title, said(s.Earliest), k.earliestBasis[r.key].Text)
 	case r.choosable && s.Chosen && s.Off != "":
 		k.findings.Warn("purchase.day_off", r.key, "%s选在%s，是休息日（%s）。", s.Title, said(s.Day), s.Off)
 	case r.choosable && !s.Chosen && !s.Latest.IsZero() && s.Latest.Before(k.draft.Today):

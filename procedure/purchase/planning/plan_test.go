@@ -53,13 +53,22 @@ func read(t testing.TB, p procedure.DayPlan, key string, w what) string {
 	return [...]calendar.Date{s.Day, s.Earliest, s.Latest}[w].String()
 }
 
-// TestPurchases holds two purchases day by day: a 竞争性磋商 across the National Day break, and a 公开招标 across the Spring Festival.
+// TestPurchases holds two purchases day by day: a 竞争性磋商 across the National Day break, and a 公开招标 across
+// the Spring Festival.
 func TestPurchases(t *testing.T) {
 	t.Parallel()
-	consult := plan(t, Draft{Channel: rules.Talks, Start: day(t, "2026-09-24"), Chosen: days(t, Open, "2026-10-12", Signed, "2026-11-20",
-		Challenged, "2026-11-02", Complained, "2026-11-18", Suspended, "2026-11-19")})
-	tender := plan(t, Draft{Channel: rules.Tender, Start: day(t, "2027-01-18"), Chosen: days(t, Open, "2027-02-15", Signed, "2027-03-24",
-		Challenged, "2027-03-04", Complained, "2027-03-23", Suspended, "2027-03-24")})
+	consult := plan(t, Draft{
+		Channel: rules.Talks,
+		Start:   day(t, "2026-09-24"),
+		Chosen: days(t, Open, "2026-10-12", Signed, "2026-11-20",
+			Challenged, "2026-11-02", Complained, "2026-11-18", Suspended, "2026-11-19"),
+	})
+	tender := plan(t, Draft{
+		Channel: rules.Tender,
+		Start:   day(t, "2027-01-18"),
+		Chosen: days(t, Open, "2027-02-15", Signed, "2027-03-24",
+			Challenged, "2027-03-04", Complained, "2027-03-23", Suspended, "2027-03-24"),
+	})
 	for _, r := range []struct {
 		what
 		key, consult, tender string
@@ -112,22 +121,126 @@ func TestPeriods(t *testing.T) {
 		what
 		want string
 	}{
-		"资格预审申请文件：5 个工作日": {channel: rules.Tender, start: "2026-09-24", key: "prequalification", what: on, want: "2026-10-09"},
-		"质疑采购文件：7 个工作日":   {channel: rules.Talks, start: "2026-09-24", key: "documents_challenge", what: on, want: "2026-10-19"},
-		"首次响应：3 个工作日":     {channel: rules.Negotiation, start: "2026-09-29", key: Open, what: earliest, want: "2026-10-09"},
-		"修改谈判文件：3 个工作日前":  {channel: rules.Negotiation, start: "2026-09-24", chosen: []string{Open, "2026-10-12"}, key: "clarify", what: on, want: "2026-10-08"},
-		"单一来源公示：5 个工作日":   {channel: rules.SoleSource, start: "2026-09-24", key: "notice_objection", what: on, want: "2026-10-09"},
-		"公示以后才能协商":        {channel: rules.SoleSource, start: "2026-09-24", key: Open, what: earliest, want: "2026-10-10"},
-		"补充论证：再 5 个工作日":   {channel: rules.SoleSource, start: "2026-09-24", chosen: []string{Objected, "2026-10-09"}, key: "argument", what: on, want: "2026-10-15"},
-		"补充论证以后才能协商":      {channel: rules.SoleSource, start: "2026-09-24", chosen: []string{Objected, "2026-10-09"}, key: Open, what: earliest, want: "2026-10-16"},
-		"质疑期满以后才能签订":      {channel: rules.Talks, start: "2026-09-24", chosen: []string{Open, "2026-10-12"}, key: Signed, what: earliest, want: "2026-11-05"},
-		"限额以下：询价 3 个工作日":  {channel: rules.BelowLimit, start: "2026-09-24", key: Open, what: earliest, want: "2026-09-30"},
-		"限额以下：公示 3 个工作日":  {channel: rules.BelowLimit, start: "2026-09-24", key: "display", what: on, want: "2026-10-10"},
-		"限额以下：公示以后才能签订":   {channel: rules.BelowLimit, start: "2026-09-24", key: Signed, what: earliest, want: "2026-10-12"},
-		"支付：30 日，遇休息日顺延":  {channel: rules.Talks, start: "2026-09-24", chosen: []string{Accepted, "2027-01-08"}, key: "payment", what: on, want: "2027-02-14"},
-		"合同约定的支付：至多 60 日": {channel: rules.Talks, start: "2026-09-24", chosen: []string{Accepted, "2027-01-08"}, key: "payment_longest", what: on, want: "2027-03-09"},
-		"采购档案：15 年":       {channel: rules.Talks, start: "2026-09-24", chosen: []string{Accepted, "2027-01-08"}, key: "kept", what: on, want: "2042-01-08"},
-		"单一来源的合同也备案":      {channel: rules.SoleSource, start: "2026-09-24", chosen: []string{Signed, "2026-11-20"}, key: "contract_filing", what: on, want: "2026-12-01"},
+		"资格预审申请文件：5 个工作日": {
+			channel: rules.Tender,
+			start:   "2026-09-24",
+			key:     "prequalification",
+			what:    on,
+			want:    "2026-10-09",
+		},
+		"质疑采购文件：7 个工作日": {
+			channel: rules.Talks,
+			start:   "2026-09-24",
+			key:     "documents_challenge",
+			what:    on,
+			want:    "2026-10-19",
+		},
+		"首次响应：3 个工作日": {
+			channel: rules.Negotiation,
+			start:   "2026-09-29",
+			key:     Open,
+			what:    earliest,
+			want:    "2026-10-09",
+		},
+		"修改谈判文件：3 个工作日前": {
+			channel: rules.Negotiation,
+			start:   "2026-09-24",
+			chosen:  []string{Open, "2026-10-12"},
+			key:     "clarify",
+			what:    on,
+			want:    "2026-10-08",
+		},
+		"单一来源公示：5 个工作日": {
+			channel: rules.SoleSource,
+			start:   "2026-09-24",
+			key:     "notice_objection",
+			what:    on,
+			want:    "2026-10-09",
+		},
+		"公示以后才能协商": {
+			channel: rules.SoleSource,
+			start:   "2026-09-24",
+			key:     Open,
+			what:    earliest,
+			want:    "2026-10-10",
+		},
+		"补充论证：再 5 个工作日": {
+			channel: rules.SoleSource,
+			start:   "2026-09-24",
+			chosen:  []string{Objected, "2026-10-09"},
+			key:     "argument",
+			what:    on,
+			want:    "2026-10-15",
+		},
+		"补充论证以后才能协商": {
+			channel: rules.SoleSource,
+			start:   "2026-09-24",
+			chosen:  []string{Objected, "2026-10-09"},
+			key:     Open,
+			what:    earliest,
+			want:    "2026-10-16",
+		},
+		"质疑期满以后才能签订": {
+			channel: rules.Talks,
+			start:   "2026-09-24",
+			chosen:  []string{Open, "2026-10-12"},
+			key:     Signed,
+			what:    earliest,
+			want:    "2026-11-05",
+		},
+		"限额以下：询价 3 个工作日": {
+			channel: rules.BelowLimit,
+			start:   "2026-09-24",
+			key:     Open,
+			what:    earliest,
+			want:    "2026-09-30",
+		},
+		"限额以下：公示 3 个工作日": {
+			channel: rules.BelowLimit,
+			start:   "2026-09-24",
+			key:     "display",
+			what:    on,
+			want:    "2026-10-10",
+		},
+		"限额以下：公示以后才能签订": {
+			channel: rules.BelowLimit,
+			start:   "2026-09-24",
+			key:     Signed,
+			what:    earliest,
+			want:    "2026-10-12",
+		},
+		"支付：30 日，遇休息日顺延": {
+			channel: rules.Talks,
+			start:   "2026-09-24",
+			chosen:  []string{Accepted, "2027-01-08"},
+			key:     "payment",
+			what:    on,
+			want:    "2027-02-14",
+		},
+		"合同约定的支付：至多 60 日": {
+			channel: rules.Talks,
+			start:   "2026-09-24",
+			chosen:  []string{Accepted, "2027-01-08"},
+			key:     "payment_longest",
+			what:    on,
+			want:    "2027-03-09",
+		},
+		"采购档案：15 年": {
+			channel: rules.Talks,
+			start:   "2026-09-24",
+			chosen:  []string{Accepted, "2027-01-08"},
+			key:     "kept",
+			what:    on,
+			want:    "2042-01-08",
+		},
+		"单一来源的合同也备案": {
+			channel: rules.SoleSource,
+			start:   "2026-09-24",
+			chosen:  []string{Signed, "2026-11-20"},
+			key:     "contract_filing",
+			what:    on,
+			want:    "2026-12-01",
+		},
 	} {
 		p := plan(t, Draft{Channel: r.channel, Start: day(t, r.start), Chosen: days(t, r.chosen...)})
 		require.Equal(t, r.want, read(t, p, r.key, r.what), name)
@@ -147,7 +260,11 @@ func TestFindings(t *testing.T) {
 		"on a day off":     {Open, "2026-10-10", "2026-10-11", "warn purchase.day_off", "休息日"},
 	} {
 		found := func(on string) (all []string, text string) {
-			for _, f := range plan(t, Draft{Channel: rules.Talks, Start: day(t, "2026-09-24"), Chosen: days(t, r.key, on)}).Findings {
+			for _, f := range plan(t, Draft{
+				Channel: rules.Talks,
+				Start:   day(t, "2026-09-24"),
+				Chosen:  days(t, r.key, on),
+			}).Findings {
 				all, text = append(all, string(f.Level)+" "+f.Code+" "+f.Field), text+f.Message
 			}
 			return all, text
@@ -173,12 +290,24 @@ func TestRefusals(t *testing.T) {
 		draft Draft
 		code  string
 	}{
-		"no channel":             {Draft{Start: start}, "purchase.channel"},
-		"no day":                 {Draft{Channel: rules.Tender}, "purchase.start"},
-		"an absurd year":         {Draft{Channel: rules.Tender, Start: calendar.Date{Year: 9999, Month: 1, Day: 1}}, "purchase.start"},
-		"the end of a right":     {Draft{Channel: rules.Tender, Start: start, Chosen: days(t, Protest, "2026-11-01")}, "purchase.step"},
-		"a step of another":      {Draft{Channel: rules.BelowLimit, Start: start, Chosen: days(t, Decided, "2026-11-01")}, "purchase.step"},
-		"a step without its day": {Draft{Channel: rules.Tender, Start: start, Chosen: map[string]calendar.Date{Open: {}}}, "purchase.step"},
+		"no channel": {Draft{Start: start}, "purchase.channel"},
+		"no day":     {Draft{Channel: rules.Tender}, "purchase.start"},
+		"an absurd year": {
+			Draft{Channel: rules.Tender, Start: calendar.Date{Year: 9999, Month: 1, Day: 1}},
+			"purchase.start",
+		},
+		"the end of a right": {
+			Draft{Channel: rules.Tender, Start: start, Chosen: days(t, Protest, "2026-11-01")},
+			"purchase.step",
+		},
+		"a step of another": {
+			Draft{Channel: rules.BelowLimit, Start: start, Chosen: days(t, Decided, "2026-11-01")},
+			"purchase.step",
+		},
+		"a step without its day": {
+			Draft{Channel: rules.Tender, Start: start, Chosen: map[string]calendar.Date{Open: {}}},
+			"purchase.step",
+		},
 	} {
 		_, err := MakePlan(calendar.Official(), r.draft, pack)
 		var refusal *procedure.Error

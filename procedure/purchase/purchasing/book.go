@@ -11,7 +11,8 @@ type ContractBook struct {
 	Number     string // as on the signed contract
 	Signed     calendar.Date
 	Milestones []BookedMilestone
-	// FollowsCase: it has only the terms that the signing has registered, and is registered again when they are corrected.
+	// FollowsCase: it has only the terms that the signing has registered, and is registered again when
+	// they are corrected.
 	FollowsCase bool
 	// Reduced is by how much acceptances, agreements and a termination have lowered the price.
 	Reduced int64
@@ -20,11 +21,12 @@ type ContractBook struct {
 	// Termination says in Chinese when and why the contract was ended early; empty: it was not.
 	Termination  string
 	TerminatedOn calendar.Date
-	// Spent is the final sum that a settlement or a termination has fixed; nil: there is none. PaidBefore is what was paid until
-	// then, or so far.
+	// Spent is the final sum that a settlement or a termination has fixed; nil: there is none. PaidBefore is what was
+	// paid until then, or so far.
 	Spent      *int64
 	PaidBefore int64
-	// Owed is what is still to be paid, Back what still has to come back, and Returns what has or was written off, in Chinese.
+	// Owed is what is still to be paid, Back what still has to come back, and Returns what has or was
+	// written off, in Chinese.
 	Owed, Back int64
 	Returns    []string
 	WrittenOff bool // some of it will not come back
@@ -60,7 +62,8 @@ type BookRestatement struct {
 	Milestone  string // its name; empty for money that came back
 	Acceptance bool   // false: it concerns money
 	Text       string // in Chinese
-	// Reference names the contract and the entry, and begins Text. Answers of earlier releases are found by it, so its format must not change.
+	// Reference names the contract and the entry, and begins Text. Answers of earlier releases are found by it, so its
+	// format must not change.
 	Reference string
 	At        time.Time // when the entry was made
 }

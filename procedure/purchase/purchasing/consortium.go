@@ -21,7 +21,8 @@ type ConsortiumMember struct {
 	Unsigned bool `json:"unsigned,omitempty"`
 }
 
-// BidderName returns a bidder's display name: name for a single firm, and 联合体（甲、乙） for a consortium with members.
+// BidderName returns a bidder's display name: name for a single firm, and 联合体（甲、乙） for a
+// consortium with members.
 func BidderName(name string, members []ConsortiumMember) string {
 	if len(members) == 0 {
 		return name
@@ -38,8 +39,9 @@ const MaxMembers = 10
 
 const maxMemberName = 60
 
-// CheckMembers validates a consortium: it needs 2 to MaxMembers distinct firms, the lead included, with names, valid credit codes and
-// shares that add up to 100 percent. It refuses a member that is marked Small but is not an enterprise.
+// CheckMembers validates a consortium: it needs 2 to MaxMembers distinct firms, the lead included, with
+// names, valid credit codes and shares that add up to 100 percent. It refuses a member that is marked Small
+// but is not an enterprise.
 func CheckMembers(members []ConsortiumMember) error {
 	invalid := func(format string, args ...any) error {
 		return procedure.Errorf(procedure.Invalid, CodeConsortium, format, args...)
@@ -51,11 +53,14 @@ func CheckMembers(members []ConsortiumMember) error {
 	for i, m := range members {
 		_, valid := identity.CreditCode(m.Code)
 		switch kind := identity.NonEnterpriseKind(m.Code); {
-		case strings.TrimSpace(m.Name) == "" || utf8.RuneCountInString(m.Name) > maxMemberName || !utf8.ValidString(m.Name) || strings.ContainsFunc(m.Name, unicode.IsControl):
+		case strings.TrimSpace(m.Name) == "" || utf8.RuneCountInString(m.Name) > maxMemberName ||
+			!utf8.ValidString(m.Name) || strings.ContainsFunc(m.Name, unicode.IsControl):
 			return invalid("请填写联合体第 %d 家成员的名称，最多 %d 个字。", i+1, maxMemberName)
 		case !valid:
 			return invalid("联合体成员%s的统一社会信用代码没有填写或者有误，请对照营业执照或者登记证书核对。", m.Name)
-		case slices.ContainsFunc(members[:i], func(o ConsortiumMember) bool { return MemberFirm(o).Same(MemberFirm(m)) }):
+		case slices.ContainsFunc(members[:i], func(o ConsortiumMember) bool {
+			return MemberFirm(o).Same(MemberFirm(m))
+		}):
 			return invalid("联合体成员%s的统一社会信用代码与前面的成员相同，每家只写一次。", m.Name)
 		case m.Share < 1 || m.Share > 99:
 			return invalid("请按联合协议填写%s的合同份额：1 至 99 的整数，单位是 %%。", m.Name)
@@ -83,12 +88,13 @@ func Firms(bidder identity.Firm, members []ConsortiumMember) []identity.Firm {
 	return slicex.Map(members, MemberFirm)
 }
 
-// ReserveExclusion returns why firms cannot take part in a purchase reserved for small and medium enterprises; empty if their
-// credit codes do not exclude them.
+// ReserveExclusion returns why firms cannot take part in a purchase reserved for small and medium enterprises; empty if
+// their credit codes do not exclude them.
 func ReserveExclusion(firms []identity.Firm) string {
 	for _, firm := range firms {
 		if kind := identity.NonEnterpriseKind(firm.Code); kind != "" {
-			return "本次采购专门面向中小企业，" + firm.Name + "是" + kind + "，不是企业，不能参加（政府采购促进中小企业发展管理办法第二条）"
+			return "本次采购专门面向中小企业，" + firm.Name + "是" + kind +
+				"，不是企业，不能参加（政府采购促进中小企业发展管理办法第二条）"
 		}
 	}
 	return ""

@@ -60,8 +60,8 @@ const (
 
 // Settlement is what the contract ledger holds for a stage.
 type Settlement struct {
-	// Lacks says why the stage cannot be answered yet, and is nil if it can. First names what must be done in the contract before, if that
-	// has a name.
+	// Lacks says why the stage cannot be answered yet, and is nil if it can. First names what must be done in the
+	// contract before, if that has a name.
 	Lacks *procedure.Error
 	First string
 	// Says is the text that the case's event log copies from the ledger: 2027年6月2日支付 456,000.00 元，凭证 P-1。
@@ -78,7 +78,8 @@ type Settlement struct {
 
 // CaseEntry is an entry of the ledger that is made by answering a task of the contract's case.
 type CaseEntry struct {
-	Milestone string                // the name of the milestone that the answer accepts; empty: the answer settles a grant
+	// the name of the milestone that the answer accepts; empty: the answer settles a grant
+	Milestone string
 	Spent     int64                 // the expenses that a settlement recognises
 	Answer    *procedure.TaskAnswer // nil: it has not been given, or was taken back
 }
@@ -97,10 +98,12 @@ func ListUnheard(opinions []Opinion, milestones []BookedMilestone) []Opinion {
 	})
 }
 
-// NeedsSecondLook reports whether opinions that were given after the milestones' acceptances leave the task of the acceptance
-// to the buyer. Only an objection does, except with EarlyEntriesByHand.
+// NeedsSecondLook reports whether opinions that were given after the milestones' acceptances leave the task of the
+// acceptance to the buyer. Only an objection does, except with EarlyEntriesByHand.
 func NeedsSecondLook(v Versioned, opinions []Opinion, milestones []BookedMilestone) bool {
-	return slices.ContainsFunc(ListUnheard(opinions, milestones), func(o Opinion) bool { return o.Objects || v.Has(EarlyEntriesByHand) })
+	return slices.ContainsFunc(ListUnheard(opinions, milestones), func(o Opinion) bool {
+		return o.Objects || v.Has(EarlyEntriesByHand)
+	})
 }
 
 // DescribeAcceptances returns when and by whom the milestones were accepted, since the system may record that later.
@@ -117,8 +120,8 @@ func DescribeAcceptances(v Versioned, milestones []BookedMilestone) (text string
 	return text
 }
 
-// CountUsers returns how many users took part in the largest of the milestones' acceptances, and how many of them were satisfied.
-// A sum could count the same people twice.
+// CountUsers returns how many users took part in the largest of the milestones' acceptances, and how many of them were
+// satisfied. A sum could count the same people twice.
 func CountUsers(milestones []BookedMilestone) (asked, satisfied int64) {
 	for _, m := range milestones {
 		if m.Asked > asked {
@@ -164,7 +167,8 @@ func Apportion(sum int64, amounts []int64) []int64 {
 	return shares
 }
 
-// BlockStage returns a Settlement that blocks a stage with a Conflict error. first names what the user must do first, and may be empty.
+// BlockStage returns a Settlement that blocks a stage with a Conflict error. first names what the user must do first,
+// and may be empty.
 func BlockStage(first, code, format string, args ...any) *Settlement {
 	return &Settlement{Lacks: procedure.Errorf(procedure.Conflict, code, format, args...), First: first}
 }
@@ -174,14 +178,16 @@ func IsSameInvoice(a, b string) bool {
 	return strings.ContainsFunc(a, unicode.IsDigit) && identity.SameReference(a, b)
 }
 
-// DoubtPayee returns the doubt about a payment to somebody other than the provider and its firms, or to an account without a name.
+// DoubtPayee returns the doubt about a payment to somebody other than the provider and its firms, or to an
+// account without a name.
 func DoubtPayee(code, payee, account, provider string, firms ...string) (found procedure.Findings) {
 	isPayee := func(firm string) bool { return identity.SameName(firm, payee) }
 	if strings.TrimSpace(payee) == "" && strings.TrimSpace(account) != "" {
 		found.Doubt(code, "payee", "填了收款账号，没有填收款单位：请核对这是不是%s的账号", provider)
 	}
 	if strings.TrimSpace(payee) != "" && !slices.ContainsFunc(firms, isPayee) {
-		found.Doubt(code, "payee", "收款单位是%s，供应商是%s：请核对有没有垫付、委托收款或者更名的凭据", payee, provider)
+		found.Doubt(code, "payee", "收款单位是%s，供应商是%s：请核对有没有垫付、委托收款或者更名的凭据",
+			payee, provider)
 	}
 	return found
 }

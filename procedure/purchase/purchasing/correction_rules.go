@@ -10,17 +10,19 @@ import (
 	"gongzhi/procedure"
 )
 
-// FinalOnceRegistered returns a CorrectionRules.FindFinals for fields that the contract ledger copies. They cannot be corrected while
-// the case has a contract in the ledger, unless that still follows the case.
+// FinalOnceRegistered returns a CorrectionRules.FindFinals for fields that the contract ledger copies. They cannot be
+// corrected while the case has a contract in the ledger, unless that still follows the case.
 func FinalOnceRegistered(books Books, fields ...string) func(context.Context, string) ([]procedure.Final, error) {
 	return func(ctx context.Context, number string) ([]procedure.Final, error) {
 		book, err := books.ContractBook(ctx, number)
-		if procedure.AsError(err) == nil && (err != nil || book == nil || book.FollowsCase) { // a damaged book is registered too
+		// a damaged book is registered too
+		if procedure.AsError(err) == nil && (err != nil || book == nil || book.FollowsCase) {
 			return nil, err
 		}
 		return []procedure.Final{{
 			Trigger: procedure.Trigger{Fields: fields},
-			Why:     "合同已经按这些内容登记在合同台账里", Basis: procedure.Basis{Text: "本平台设定：办件须与合同台账一致", Tag: "D"},
+			Why:     "合同已经按这些内容登记在合同台账里",
+			Basis:   procedure.Basis{Text: "本平台设定：办件须与合同台账一致", Tag: "D"},
 			Instead: "请先在合同里点「作废登记」，更正以后重新登记。已经验收、付款而不能作废的，以台账为准，请写书面说明与档案一同保存",
 		}}, nil
 	}
@@ -30,12 +32,14 @@ func FinalOnceRegistered(books Books, fields ...string) func(context.Context, st
 func FinalAsBooked(fields ...string) procedure.Final {
 	return procedure.Final{
 		Trigger: procedure.Trigger{Fields: fields},
-		Why:     "这些内容取自合同台账", Basis: procedure.Basis{Text: "本平台设定：办件和公告须与合同台账一致", Tag: "D"},
+		Why:     "这些内容取自合同台账",
+		Basis:   procedure.Basis{Text: "本平台设定：办件和公告须与合同台账一致", Tag: "D"},
 		Instead: "请在合同的「经过」里冲销、重新登记，再办理「更正验收和支付」。已经不能冲销的，请写书面说明与档案一同保存",
 	}
 }
 
-// Digest returns a short fingerprint of some values, by which a workflow sees that they have changed without holding them.
+// Digest returns a short fingerprint of some values, by which a workflow sees that they have changed
+// without holding them.
 func Digest(values ...any) string {
 	sum := sha256.Sum256(fmt.Appendln(nil, values...))
 	return hex.EncodeToString(sum[:4])
@@ -61,8 +65,8 @@ func LastEntry(h procedure.History, stage string) int {
 	return 0
 }
 
-// LastNotice returns the position among the events of the last notice with the code what; 0: there is none. A notice that an
-// operator has posted again does not count.
+// LastNotice returns the position among the events of the last notice with the code what; 0: there is none. A notice
+// that an operator has posted again does not count.
 func LastNotice(h procedure.History, what string) int {
 	for _, n := range slices.Backward(h.Notices) {
 		if n.What == what && n.Actor.User == "" {

@@ -103,8 +103,8 @@ type Posting struct {
 	Last   bool                // the case ends with this notice
 }
 
-// Postings returns a case's notices, except repostings, and a last entry for its closing if it is closed. An entry whose event has no
-// form gets filed, the form as it was filed.
+// Postings returns a case's notices, except repostings, and a last entry for its closing if it is closed. An entry
+// whose event has no form gets filed, the form as it was filed.
 func Postings(filed []byte, h procedure.History) (all []Posting) {
 	for _, n := range h.Notices {
 		if n.Actor.User == "" { // an operator only posts one again
@@ -129,12 +129,21 @@ func ListChildren(h procedure.History, kind procedure.Kind) []string {
 	})
 }
 
-// Notice converts the posting to an open-data Notice with only id, time, buyer, case, heading and process (the round's id) set.
+// Notice converts the posting to an open-data Notice with only id, time, buyer, case, heading and process
+// (the round's id) set.
 func (p Posting) Notice(process string) Notice {
-	return Notice{ID: fmt.Sprintf("%s-%d", p.Case, p.Seq), At: p.At, Buyer: p.Signed, Case: p.Case, Heading: p.Title, Process: process}
+	return Notice{
+		ID:      fmt.Sprintf("%s-%d", p.Case, p.Seq),
+		At:      p.At,
+		Buyer:   p.Signed,
+		Case:    p.Case,
+		Heading: p.Title,
+		Process: process,
+	}
 }
 
-// IsAborted reports whether a case's final state is neither Completed nor Revoked (contract terminated). It is false for "".
+// IsAborted reports whether a case's final state is neither Completed nor Revoked (contract
+// terminated). It is false for "".
 func IsAborted(state procedure.CaseState) bool {
 	return state != "" && state != procedure.Completed && state != procedure.Revoked
 }

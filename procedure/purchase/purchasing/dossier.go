@@ -23,7 +23,8 @@ type Dossier struct {
 	Figures map[string]int64
 	// ProjectNumber is that of the purchase, also for its lots; empty: the case's own number.
 	ProjectNumber string
-	// Channel is the current method. Divided: the lots of the purchase are cases of their own. Renewal: the case renews a contract.
+	// Channel is the current method. Divided: the lots of the purchase are cases of their own. Renewal: the case
+	// renews a contract.
 	Channel          rules.Channel
 	Divided, Renewal bool
 	// OwnContract: the text of the signed contract is a file that the buyer had to upload.
@@ -37,7 +38,8 @@ type Dossier struct {
 	Remedy        *Remedy
 }
 
-// Act is the time, stage and round of a step that a printed document records, such as an opening, an award or a signing.
+// Act is the time, stage and round of a step that a printed document records, such as an opening, an
+// award or a signing.
 type Act struct {
 	// At is the time of the act, or of the last event for a draft.
 	At    time.Time
@@ -77,7 +79,8 @@ type Project struct {
 	Qualifications string
 	Industry       string // whose limits decide which bidders are small firms
 	Consortia      bool   // consortia may bid
-	// SmallOnly reserves the whole purchase for small and medium firms, Reserved a part of it. ReservedSmall is for small and micro firms.
+	// SmallOnly reserves the whole purchase for small and medium firms, Reserved a part of it. ReservedSmall is for
+	// small and micro firms.
 	SmallOnly               bool
 	Reserved, ReservedSmall int64
 
@@ -166,7 +169,8 @@ type Evaluation struct {
 	Blank, Failed       bool
 	Talks, Dissent, Tie string
 	Finals              string // how the final prices came, a line for each bidder
-	// Replaced are the members who were replaced, and Collusion the signs of collusion with the committee's decisions, in words.
+	// Replaced are the members who were replaced, and Collusion the signs of collusion with the committee's
+	// decisions, in words.
 	Replaced, Collusion []string
 }
 

@@ -26,7 +26,8 @@ type Sheet struct {
 	Online bool `json:"online,omitempty"`
 }
 
-// Sign is a sign of collusion between bidders, with the committee's decision. The server sets all but Decision and Reason.
+// Sign is a sign of collusion between bidders, with the committee's decision. The server sets all but
+// Decision and Reason.
 type Sign struct {
 	Key      string       `json:"key"`
 	Text     string       `json:"text,omitempty"`

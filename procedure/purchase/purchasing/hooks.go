@@ -1,5 +1,5 @@
-// Package purchasing declares what the purchases feature and its procedures ask of each other (Hooks and Reads), and the types that
-// they exchange. It imports no procedure kind, so the feature does not depend on the law of any.
+// Package purchasing declares what the purchases feature and its procedures ask of each other (Hooks and Reads), and
+// the types that they exchange. It imports no procedure kind, so the feature does not depend on the law of any.
 package purchasing
 
 import (
@@ -13,23 +13,28 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// Hooks are the functions through which the purchases feature asks a procedure about its cases. The catalogue has them for each
-// procedure of the feature. A nil function means that the procedure has no such thing. None of them writes or checks access.
+// Hooks are the functions through which the purchases feature asks a procedure about its cases. The catalogue has
+// them for each procedure of the feature. A nil function means that the procedure has no such thing. None of them
+// writes or checks access.
 type Hooks struct {
 	// Offers of suppliers. The others of this group need Tender.
 
 	// Tender returns what suppliers are told about a case, from the current application and the event log.
 	Tender func(form []byte, events []procedure.Event) (Tender, error)
-	// Lots returns the lots (采购包) of a case in their order, each of which is a case of its own; none if it is not divided.
+	// Lots returns the lots (采购包) of a case in their order, each of which is a case of its own; none if
+	// it is not divided.
 	Lots func(ctx context.Context, number string) ([]Lot, error)
-	// Registration returns the application that registers a supplier's letter as a case. Without it, the case itself answers letters.
+	// Registration returns the application that registers a supplier's letter as a case. Without it, the case
+	// itself answers letters.
 	Registration func(l Letter) (procedure.Kind, json.RawMessage, error)
 	// IsResent reports whether f refuses only values that the case, in the stages reached, has removed from its form.
 	IsResent func(f procedure.Finding, reached []string, stored, sent json.RawMessage) bool
-	// Outcomes returns a firm's own results by round, from 1. A round has none until its result or its end is published.
+	// Outcomes returns a firm's own results by round, from 1. A round has none until its result or its
+	// end is published.
 	Outcomes func(events []procedure.Event, firm identity.Firm) (map[int]*Outcome, error)
-	// Standings returns the table of a committee's evaluation, finished or not, from a form of the case. That form has the fields "judges"
-	// (each with a "name"), "sheets", "signs" and "replaced". EvaluationStage is the stage whose answer is the committee's report.
+	// Standings returns the table of a committee's evaluation, finished or not, from a form of the case. That form has
+	// the fields "judges" (each with a "name"), "sheets", "signs" and "replaced". EvaluationStage is the stage whose
+	// answer is the committee's report.
 	Standings       func(ctx context.Context, number string, form []byte, now time.Time) (Standings, error)
 	EvaluationStage string
 
@@ -37,7 +42,8 @@ type Hooks struct {
 
 	// SignedContract returns the contract of a case, or nil if none is signed. It prefills the contract's registration.
 	SignedContract func(ctx context.Context, number string) (*SignedContract, error)
-	// Settles returns what the ledger holds for a stage that the case has reached, or nil if the stage does not depend on the ledger.
+	// Settles returns what the ledger holds for a stage that the case has reached, or nil if the stage does not
+	// depend on the ledger.
 	Settles func(ctx context.Context, number, stage string) (*Settlement, error)
 	// CaseEntries returns the entries that the answers of a case have made in the ledger, or will make.
 	CaseEntries func(ctx context.Context, number string, book *ContractBook) ([]CaseEntry, error)
@@ -47,8 +53,8 @@ type Hooks struct {
 	SettlingStages []string
 	// PaysAcceptedWorkOnly means that the paying stages ask neither for an advance nor for a recovery.
 	PaysAcceptedWorkOnly bool
-	// TakenOver returns which ledger entries of a milestone and the contract a case has recorded. The case is amended when one of
-	// those entries is reversed or replaced.
+	// TakenOver returns which ledger entries of a milestone and the contract a case has recorded. The case is amended
+	// when one of those entries is reversed or replaced.
 	TakenOver func(ctx context.Context, number string, m BookedMilestone) (Taken, error)
 	// Heard returns the communities' answers about the part of the contract to which a milestone belongs.
 	Heard func(ctx context.Context, number string, m BookedMilestone) ([]Opinion, error)
@@ -59,23 +65,28 @@ type Hooks struct {
 
 	// The rule against splitting a purchase (化整为零), and purchases without a contract.
 
-	// Purchases returns the purchases that the filer's unit and the units merged into it have made in cases. The caller adds those of
-	// the ledger.
+	// Purchases returns the purchases that the filer's unit and the units merged into it have made in cases. The caller
+	// adds those of the ledger.
 	Purchases func(ctx context.Context, who procedure.Filer) ([]rules.Bought, error)
 	// DescribeTier says in Chinese what is required of a small purchase of a sum of fen.
 	DescribeTier func(pack rules.Pack, fen int64) string
-	// CaseWithVoucher returns the number of the case in which the filer's unit has used a voucher in a year; empty: there is none.
+	// CaseWithVoucher returns the number of the case in which the filer's unit has used a voucher in a year;
+	// empty: there is none.
 	CaseWithVoucher func(ctx context.Context, who procedure.Filer, voucher string, year int) (string, error)
 	// CaseWithInvoice does the same for an invoice, in any year.
 	CaseWithInvoice func(ctx context.Context, who procedure.Filer, invoice string) (string, error)
 
 	// Notices and documents.
 
-	// NoticeDuties returns what the law asks of each notice of a case, by the notice's id. placed has the days on which notices appeared
-	// in the medium that finance has designated (指定媒体).
-	NoticeDuties func(cal *calendar.Calendar, form []byte, events []procedure.Event, placed map[string]calendar.Date) (map[string]NoticeDuty, error)
-	// Disclose returns what the notices of a case have made public, for open contracting data. filed is the form as it was filed.
+	// NoticeDuties returns what the law asks of each notice of a case, by the notice's id. placed has the days on which
+	// notices appeared in the medium that finance has designated (指定媒体).
+	NoticeDuties func(
+		cal *calendar.Calendar, form []byte, events []procedure.Event, placed map[string]calendar.Date,
+	) (map[string]NoticeDuty, error)
+	// Disclose returns what the notices of a case have made public, for open contracting data. filed is the
+	// form as it was filed.
 	Disclose func(filed []byte, events []procedure.Event) (Disclosure, error)
-	// Dossier returns the facts that the documents (文书) of a case print, private fields included. The caller decides who reads them.
+	// Dossier returns the facts that the documents (文书) of a case print, private fields included. The caller
+	// decides who reads them.
 	Dossier func(ctx context.Context, number string, unsent Unsent) (Dossier, error)
 }

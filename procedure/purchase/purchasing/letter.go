@@ -11,7 +11,8 @@ const (
 	AboutDocuments LetterAbout = "documents"
 	AboutSteps     LetterAbout = "steps"
 	AboutOutcome   LetterAbout = "outcome"
-	AboutCall      LetterAbout = "call" // a question or an objection about a call for projects: the call itself answers it
+	// a question or an objection about a call for projects: the call itself answers it
+	AboutCall LetterAbout = "call"
 )
 
 // LetterAbouts lists all values of LetterAbout.
@@ -20,7 +21,11 @@ var LetterAbouts = []LetterAbout{AboutQuestion, AboutDocuments, AboutSteps, Abou
 // Title returns the Chinese name of the kind of letter.
 func (a LetterAbout) Title() string {
 	return map[LetterAbout]string{
-		AboutQuestion: "询问", AboutDocuments: "质疑采购文件", AboutSteps: "质疑采购过程", AboutOutcome: "质疑采购结果", AboutCall: "询问、异议",
+		AboutQuestion:  "询问",
+		AboutDocuments: "质疑采购文件",
+		AboutSteps:     "质疑采购过程",
+		AboutOutcome:   "质疑采购结果",
+		AboutCall:      "询问、异议",
 	}[a]
 }
 

@@ -13,11 +13,12 @@ type NoticeDuty struct {
 	Part         string   // the part of the service that it is about, if there are several
 	EndsContract bool     // it announces that the contract was terminated
 	Void         string   // why it no longer stands; empty: it does
-	// Cancels reports that it ends the purchase or its round. Refund is then the last day for returning the deposits, if there are any.
+	// Cancels reports that it ends the purchase or its round. Refund is then the last day for returning the deposits,
+	// if there are any.
 	Cancels bool
 	Refund  calendar.Date
-	// Late explains a period that was counted from the notice's own day although the medium published it later. Short reports that the period
-	// was cut short, or is still running.
+	// Late explains a period that was counted from the notice's own day although the medium published it later. Short
+	// reports that the period was cut short, or is still running.
 	Late  string
 	Short bool
 }

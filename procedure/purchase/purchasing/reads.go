@@ -20,9 +20,11 @@ type Books interface {
 	ContractBook(ctx context.Context, number string) (*ContractBook, error)
 	// WithContracts adds to the purchases that a unit has made in cases those that only its contracts show.
 	WithContracts(ctx context.Context, unit string, cases []rules.Bought) ([]rules.Bought, error)
-	// ContractWithVoucher returns the number of the unit's contract in which a payment of that year has the voucher; empty: none has.
+	// ContractWithVoucher returns the number of the unit's contract in which a payment of that year has the
+	// voucher; empty: none has.
 	ContractWithVoucher(ctx context.Context, unit, voucher string, year int) (string, error)
-	// ContractWithInvoice returns the number of the unit's contract in which an invoice has been paid; empty: there is none.
+	// ContractWithInvoice returns the number of the unit's contract in which an invoice has been paid;
+	// empty: there is none.
 	ContractWithInvoice(ctx context.Context, unit, invoice string) (string, error)
 }
 
@@ -30,9 +32,11 @@ type Books interface {
 type Offers interface {
 	// OpenedOffers returns the offers of a tender's last round in order of arrival; none until they are opened.
 	OpenedOffers(ctx context.Context, number string, t Tender) ([]OpenedOffer, error)
-	// FinalPrices returns what was submitted in the closed rounds of final prices of a tender's last round, and whether one is still sealed.
+	// FinalPrices returns what was submitted in the closed rounds of final prices of a tender's last round, and whether
+	// one is still sealed.
 	FinalPrices(ctx context.Context, number string, t Tender) (prices []FinalPrice, sealed bool, err error)
-	// UnregisteredLetters returns the letters of suppliers about a purchase that have not become cases, the oldest first.
+	// UnregisteredLetters returns the letters of suppliers about a purchase that have not become cases,
+	// the oldest first.
 	UnregisteredLetters(ctx context.Context, number string) ([]Letter, error)
 }
 

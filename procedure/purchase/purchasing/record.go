@@ -11,13 +11,16 @@ import (
 // Record is a stored case whose form is an F and whose state is an S.
 type Record[F, S any] struct {
 	Filed procedure.Filed
-	// Form is the form in force. In an activity that is the form as of its command (procedure.AsOf), which the events may not show yet.
+	// Form is the form in force. In an activity that is the form as of its command (procedure.AsOf), which the events
+	// may not show yet.
 	Form  F
 	State S
 }
 
 // ReadRecord reads a case and folds its events. It returns nil if there is no such case.
-func ReadRecord[F, S any](ctx context.Context, cases procedure.Cases, number string, fold func([]procedure.Event) (S, error)) (*Record[F, S], error) {
+func ReadRecord[F, S any](
+	ctx context.Context, cases procedure.Cases, number string, fold func([]procedure.Event) (S, error),
+) (*Record[F, S], error) {
 	filed, err := cases.Filed(ctx, number)
 	if err != nil || filed == nil {
 		return nil, err
@@ -32,8 +35,11 @@ func ReadRecord[F, S any](ctx context.Context, cases procedure.Cases, number str
 	return r, nil
 }
 
-// RequireRecord reads a case and folds its events like ReadRecord, but returns a NotFound error if there is no such case.
-func RequireRecord[F, S any](ctx context.Context, cases procedure.Cases, number string, fold func([]procedure.Event) (S, error)) (*Record[F, S], error) {
+// RequireRecord reads a case and folds its events like ReadRecord, but returns a NotFound error if
+// there is no such case.
+func RequireRecord[F, S any](
+	ctx context.Context, cases procedure.Cases, number string, fold func([]procedure.Event) (S, error),
+) (*Record[F, S], error) {
 	r, err := ReadRecord[F](ctx, cases, number, fold)
 	if r == nil && err == nil {
 		return nil, procedure.Errorf(procedure.NotFound, "case.not_found", "没有这个办件。")
@@ -52,7 +58,9 @@ func ReadForm[F any](ctx context.Context, cases procedure.Cases, number string, 
 }
 
 // ParseAndFold decodes a form strictly, and folds the events of its case.
-func ParseAndFold[F, S any](raw []byte, events []procedure.Event, fold func([]procedure.Event) (S, error)) (form F, state S, err error) {
+func ParseAndFold[F, S any](
+	raw []byte, events []procedure.Event, fold func([]procedure.Event) (S, error),
+) (form F, state S, err error) {
 	if form, err = procedure.Decode[F](raw); err != nil {
 		return form, state, err
 	}
@@ -60,7 +68,8 @@ func ParseAndFold[F, S any](raw []byte, events []procedure.Event, fold func([]pr
 	return form, state, err
 }
 
-// FoldHistory computes a case's tasks, answers, notices and closing from its events, for readers that do not know its procedure.
+// FoldHistory computes a case's tasks, answers, notices and closing from its events, for readers that do not
+// know its procedure.
 func FoldHistory(events []procedure.Event) (h procedure.History, err error) {
 	err = h.Fold(events, nil)
 	return h, err
@@ -74,8 +83,8 @@ func (r *Record[F, S]) FormAt(m procedure.Moment) (F, error) {
 	return procedure.Decode[F](m.Form)
 }
 
-// DraftForm returns the form for a draft document of a stage: the current form with the user's unsent input, and without the
-// fields that the stage asks for anew.
+// DraftForm returns the form for a draft document of a stage: the current form with the user's unsent input, and
+// without the fields that the stage asks for anew.
 func (r *Record[F, S]) DraftForm(p procedure.Procedure, stage procedure.Stage, unsent Unsent) (draft F, err error) {
 	var form, entered map[string]json.RawMessage
 	if err := json.Unmarshal(r.Filed.Form, &form); err != nil {
@@ -101,7 +110,8 @@ func (r *Record[F, S]) DraftForm(p procedure.Procedure, stage procedure.Stage, u
 	return procedure.Decode[F](raw)
 }
 
-// DraftAct returns the time and stage for a draft document of an unanswered stage. The time is that of the case's last event.
+// DraftAct returns the time and stage for a draft document of an unanswered stage. The time is that of the
+// case's last event.
 func DraftAct(h procedure.History, stage string) Act {
 	return Act{At: h.Last.At, Draft: true, Stage: stage}
 }

@@ -26,7 +26,8 @@ type Taken struct {
 func UnrecordedRestatements(book *ContractBook, h procedure.History) []BookRestatement {
 	return slices.DeleteFunc(slices.Clone(book.Restatements), func(c BookRestatement) bool {
 		return slices.ContainsFunc(h.Answers, func(a procedure.TaskAnswer) bool {
-			return a.Stage == RestatementStage && a.Answer == procedure.Publish && (slices.Contains(a.Covers, c.Key) || c.isQuotedBy(a))
+			return a.Stage == RestatementStage && a.Answer == procedure.Publish &&
+				(slices.Contains(a.Covers, c.Key) || c.isQuotedBy(a))
 		})
 	})
 }

@@ -52,14 +52,16 @@ type SmallForm struct {
 	ContractNo   string        `json:"contract_no,omitempty"`
 	ProviderCode string        `json:"provider_code,omitempty"` // the supplier's unified social credit code
 	Advance      int64         `json:"advance,omitempty"`
-	PayBy        calendar.Date `json:"pay_by,omitzero"`    // computed: ContractBook.SettleBy as the last answer found it
-	PayStep      SettleStep    `json:"pay_step,omitempty"` // computed: likewise ContractBook.SettleStep
+	// computed: ContractBook.SettleBy as the last answer found it
+	PayBy   calendar.Date `json:"pay_by,omitzero"`
+	PayStep SettleStep    `json:"pay_step,omitempty"` // computed: likewise ContractBook.SettleStep
 
 	AcceptedOn calendar.Date `json:"accepted_on,omitzero"`
 	Final      int64         `json:"final,omitempty"`
-	WhyOver    string        `json:"why_over,omitempty"`  // why Final is above Amount
-	WhyUnmet   string        `json:"why_unmet,omitempty"` // why the quotes or the contract that the tier of Final requires are missing
-	Variance   string        `json:"variance,omitempty"`  // computed: how Final compares with Amount
+	WhyOver    string        `json:"why_over,omitempty"` // why Final is above Amount
+	// why the quotes or the contract that the tier of Final requires are missing
+	WhyUnmet string `json:"why_unmet,omitempty"`
+	Variance string `json:"variance,omitempty"` // computed: how Final compares with Amount
 
 	PaidOn  calendar.Date `json:"paid_on,omitzero"`
 	Voucher string        `json:"voucher,omitempty"`
@@ -102,7 +104,8 @@ type CaseReads interface {
 	procedure.Units
 }
 
-// ClaimBuyer calls ClaimPurchases for the unit buyer and for each unit merged into it, and returns the codes of all these units.
+// ClaimBuyer calls ClaimPurchases for the unit buyer and for each unit merged into it, and returns the
+// codes of all these units.
 func ClaimBuyer(ctx context.Context, r procedure.Merges, buyer string) ([]string, error) {
 	merged, err := r.MergedInto(ctx, buyer)
 	if err != nil {
@@ -173,8 +176,8 @@ func ReadSmallCases(ctx context.Context, r CaseReads, who procedure.Filer) (all 
 
 type momentKey struct{}
 
-// WithMoment returns a context in which ReadSmallCases counts the purchases that have been given up or accepted after a moment as
-// under way. An entry is checked again with it, so that it meets the purchases of its time.
+// WithMoment returns a context in which ReadSmallCases counts the purchases that have been given up or accepted after a
+// moment as under way. An entry is checked again with it, so that it meets the purchases of its time.
 func WithMoment(ctx context.Context, at time.Time) context.Context {
 	return context.WithValue(ctx, momentKey{}, at)
 }
@@ -189,14 +192,17 @@ func isUnderWay(ctx context.Context, r CaseReads, c procedure.Filed) (bool, erro
 	return h.Closing != nil && h.Closing.At.After(at), err
 }
 
-// withoutLaterAcceptance returns c as under way and without its final amount, if it was first accepted after the moment of ctx.
+// withoutLaterAcceptance returns c as under way and without its final amount, if it was first accepted after
+// the moment of ctx.
 func withoutLaterAcceptance(ctx context.Context, r CaseReads, c SmallCase) (SmallCase, error) {
 	at, hasMoment := ctx.Value(momentKey{}).(time.Time)
 	if !hasMoment || c.Final == 0 {
 		return c, nil
 	}
 	h, err := procedure.ReadState(ctx, r, c.Number, FoldHistory)
-	first := slices.IndexFunc(h.Answers, func(a procedure.TaskAnswer) bool { return a.Stage == SmallAcceptance && a.Answer == procedure.Submit })
+	first := slices.IndexFunc(h.Answers, func(a procedure.TaskAnswer) bool {
+		return a.Stage == SmallAcceptance && a.Answer == procedure.Submit
+	})
 	if first >= 0 && h.Answers[first].Typed.After(at) {
 		c.Open, c.Final = true, 0
 	}
@@ -228,8 +234,8 @@ func sumReductions(ctx context.Context, r Books, number string) (fen int64, err 
 	return book.Reduced, nil
 }
 
-// Bought converts the cases for the rule against splitting purchases. Each is dated on its first day, and counts with its final
-// amount less reductions or, while it is open, with the larger of the requested and the final amount.
+// Bought converts the cases for the rule against splitting purchases. Each is dated on its first day, and counts with
+// its final amount less reductions or, while it is open, with the larger of the requested and the final amount.
 func (all SmallCases) Bought() []rules.Bought {
 	bought := make([]rules.Bought, len(all))
 	for i, c := range all {
@@ -237,13 +243,19 @@ func (all SmallCases) Bought() []rules.Bought {
 		if c.Open {
 			fen = max(c.Final, c.Amount)
 		}
-		bought[i] = rules.Bought{Number: c.Number, Item: c.Item, Day: c.From.String(), Budget: fen, Channel: rules.BelowLimit}
+		bought[i] = rules.Bought{
+			Number:  c.Number,
+			Item:    c.Item,
+			Day:     c.From.String(),
+			Budget:  fen,
+			Channel: rules.BelowLimit,
+		}
 	}
 	return bought
 }
 
-// SelfBought returns the purchases that were made below the purchase limit. Only they count towards it: the others have gone through
-// a procurement method.
+// SelfBought returns the purchases that were made below the purchase limit. Only they count towards it: the others have
+// gone through a procurement method.
 func SelfBought(all []rules.Bought) []rules.Bought {
 	return slices.DeleteFunc(slices.Clone(all), func(b rules.Bought) bool { return b.Channel != rules.BelowLimit })
 }
@@ -256,7 +268,8 @@ func CountedWith(channel rules.Channel, all []rules.Bought) []rules.Bought {
 	return all
 }
 
-// MergeSimilar returns a copy of all in which each Item name that resembles item is replaced by item. It combines no entries.
+// MergeSimilar returns a copy of all in which each Item name that resembles item is replaced by item. It
+// combines no entries.
 func MergeSimilar(all []rules.Bought, item string) []rules.Bought {
 	all = slices.Clone(all)
 	for i, b := range all {

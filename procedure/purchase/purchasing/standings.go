@@ -32,12 +32,18 @@ const (
 
 // Title returns the status in Chinese.
 func (s BidStatus) Title() string {
-	return map[BidStatus]string{BidValid: "有效", BidUnqualified: "未通过资格审查", BidInvalid: "响应无效", BidLeft: "已退出"}[s]
+	return map[BidStatus]string{
+		BidValid:       "有效",
+		BidUnqualified: "未通过资格审查",
+		BidInvalid:     "响应无效",
+		BidLeft:        "已退出",
+	}[s]
 }
 
 // Standing is one bidder's row. A text is empty, and a number 0, where it is not known or does not apply.
 type Standing struct {
-	Label   string             `json:"label"` // its name in rankings and sheets: with the credit code if it has a namesake
+	// its name in rankings and sheets: with the credit code if it has a namesake
+	Label   string             `json:"label"`
 	Name    string             `json:"name"`
 	Code    string             `json:"code"`
 	Members []ConsortiumMember `json:"members,omitempty"`
@@ -45,14 +51,16 @@ type Standing struct {
 	Why     string             `json:"why"` // why it is not valid
 	Low     string             `json:"low"` // why its price must be explained as abnormally low
 	Small   bool               `json:"small"`
-	Mixed   bool               `json:"mixed,omitempty"` // a consortium whose small firms earn it the deduction for consortia
+	// a consortium whose small firms earn it the deduction for consortia
+	Mixed bool `json:"mixed,omitempty"`
 	// NonEnterprise is what its credit code says that it is, such as 社会组织, if that is no enterprise.
 	NonEnterprise string `json:"non_enterprise,omitempty"`
 
-	FirstPrice int64  `json:"first_price"` // fen
-	FinalPrice int64  `json:"final_price"` // fen
-	OnRecord   int64  `json:"on_record"`   // fen: the final price as the supplier submitted it, while the report is typed
-	Evaluated  string `json:"evaluated"`   // the final price after the deduction, in yuan
+	FirstPrice int64 `json:"first_price"` // fen
+	FinalPrice int64 `json:"final_price"` // fen
+	// fen: the final price as the supplier submitted it, while the report is typed
+	OnRecord  int64  `json:"on_record"`
+	Evaluated string `json:"evaluated"` // the final price after the deduction, in yuan
 
 	PriceScore string        `json:"price_score"`
 	Sheets     []MemberMarks `json:"sheets"`          // in the order of Experts

@@ -78,7 +78,8 @@ type TenderSteps struct {
 	Ends    string // it opens when a round has failed; empty if there is no such stage
 }
 
-// Apply updates rounds, possibly in place, with one event: it opens a round, adds its documents or ends its offers. It returns them.
+// Apply updates rounds, possibly in place, with one event: it opens a round, adds its documents or ends its
+// offers. It returns them.
 func (s TenderSteps) Apply(rounds []TenderRound, m procedure.Moment, payload any) []TenderRound {
 	if p, is := payload.(procedure.Answered); is && p.Stage == s.Invites && p.Answer == procedure.Publish {
 		rounds = append(rounds, TenderRound{From: m.At, Taking: true})
@@ -108,7 +109,8 @@ func (s TenderSteps) Apply(rounds []TenderRound, m procedure.Moment, payload any
 // FinalCallStage is the amendment with which the buyer calls for final prices.
 const FinalCallStage = "final_prices"
 
-// SupplierActor returns the actor under which a supplier with a credit code files a letter at the buying unit. It is never a login.
+// SupplierActor returns the actor under which a supplier with a credit code files a letter at the buying unit. It
+// is never a login.
 func SupplierActor(code, name, unit string) procedure.Actor {
 	return procedure.Actor{User: "@supplier-" + code, Name: name, Unit: unit, Role: procedure.Supplier}
 }
@@ -139,7 +141,8 @@ var rhythms = map[Rhythm]struct {
 // Title returns the rhythm in Chinese, or "".
 func (r Rhythm) Title() string { return rhythms[r].title }
 
-// Periods divides a term of service. It returns the last day of each period, and how many months, whole or begun, it has.
+// Periods divides a term of service. It returns the last day of each period, and how many months, whole
+// or begun, it has.
 func (r Rhythm) Periods(from, until calendar.Date) (ends []calendar.Date, months []int64) {
 	const longestTerm = 120 // months; a draft may have any days
 	var count int64

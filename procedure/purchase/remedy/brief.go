@@ -11,7 +11,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// shownFields returns the fields that the task of each stage of p shows: see procedure.Intake.Shows. All stages deal with one letter.
+// shownFields returns the fields that the task of each stage of p shows: see procedure.Intake.Shows. All stages
+// deal with one letter.
 func shownFields(p procedure.Procedure) map[string][]string {
 	titles, _ := p.Fields()
 	var letter []string
@@ -23,7 +24,8 @@ func shownFields(p procedure.Procedure) map[string][]string {
 	return slicex.Index(p.Stages, func(stage procedure.Stage) (string, []string) { return stage.Name, letter })
 }
 
-// brief shows the tasks of a 投诉 the 质疑 that it follows: what was challenged, the answer, and whether the 投诉 is in time.
+// brief shows the tasks of a 投诉 the 质疑 that it follows: what was challenged, the answer, and whether
+// the 投诉 is in time.
 func (i intake) brief(ctx context.Context, in procedure.Briefing) (b procedure.Brief, err error) {
 	f, err := Parse(in.Form)
 	if err != nil || f.Challenge == "" || in.Stage == "" {

@@ -20,21 +20,35 @@ var replyTexts = map[procedure.Answer]string{
 }
 
 // Dossier returns the facts for printing a remedy: the letter, its answers, and the written reply to a 质疑.
-func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Unsent) (d purchasing.Dossier, err error) {
+func (i intake) Dossier(
+	ctx context.Context, number string, unsent purchasing.Unsent,
+) (d purchasing.Dossier, err error) {
 	r, err := purchasing.ReadRecord[Form](ctx, i, number, Fold)
 	if err != nil || r == nil {
 		return d, err
 	}
 	f := r.Form
 	d.Figures = r.State.Pinned.Figures
-	d.Remedy = &purchasing.Remedy{Purchase: f.Purchase, By: f.By, Code: f.Code, Received: f.Received, About: f.About.Title(), Points: f.Points}
+	d.Remedy = &purchasing.Remedy{
+		Purchase: f.Purchase,
+		By:       f.By,
+		Code:     f.Code,
+		Received: f.Received,
+		About:    f.About.Title(),
+		Points:   f.Points,
+	}
 	of, err := purchasing.ReadForm[purchase.Form](ctx, i, f.Purchase, purchase.Kind)
 	if err != nil || of == nil {
 		return d, err
 	}
 	d.Remedy.Project, d.Remedy.Number, d.Channel = of.Title, of.ProjectNumber(f.Purchase), of.Channel
 	for _, a := range r.State.Answers {
-		d.Remedy.Steps = append(d.Remedy.Steps, purchasing.RemedyStep{At: a.At, Title: a.Title, Label: a.Label, Opinion: a.Note})
+		d.Remedy.Steps = append(d.Remedy.Steps, purchasing.RemedyStep{
+			At:      a.At,
+			Title:   a.Title,
+			Label:   a.Label,
+			Opinion: a.Note,
+		})
 	}
 	reply := r.State.writtenReply(unsent)
 	if reply == nil {
@@ -49,15 +63,20 @@ func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Un
 	if day, provisional := cal.AddWorkdays(answerBy, int(pack.Figures["complaint"].Value)); !provisional {
 		reply.ComplainBy = day
 	}
-	holders, err := i.Holders(ctx, procedure.HolderQuery{District: r.Filed.District, InitiatorUnit: r.Filed.Unit,
-		Seat: procedure.Seat{Role: procedure.PurchaseOffice, Where: procedure.AtDistrict}, Day: calendar.DateOf(reply.At).String()})
+	holders, err := i.Holders(ctx, procedure.HolderQuery{
+		District:      r.Filed.District,
+		InitiatorUnit: r.Filed.Unit,
+		Seat:          procedure.Seat{Role: procedure.PurchaseOffice, Where: procedure.AtDistrict},
+		Day:           calendar.DateOf(reply.At).String(),
+	})
 	if len(holders) == 1 && !holders[0].IsMissing() {
 		reply.Authority = holders[0].UnitName
 	}
 	return d, err
 }
 
-// writtenReply returns the reply to a 质疑, or its draft from unsent. It returns nil without a ruling, or if the reply was uploaded.
+// writtenReply returns the reply to a 质疑, or its draft from unsent. It returns nil without a ruling, or if the
+// reply was uploaded.
 func (s State) writtenReply(unsent purchasing.Unsent) *purchasing.Reply {
 	for _, stage := range []string{Dismissal.Name, Answer.Name} {
 		if !s.IsStageOpen(stage) {
@@ -72,5 +91,9 @@ func (s State) writtenReply(unsent purchasing.Unsent) *purchasing.Reply {
 	if s.Ruling == nil || purchasing.RequiredUpload(s.History, s.Ruling.Stage, s.Ruling.Moment) {
 		return nil
 	}
-	return &purchasing.Reply{Act: purchasing.Act{At: s.Ruling.At, Stage: s.Ruling.Stage}, Ruling: replyTexts[s.Ruling.Answer], Reasons: s.Reasons}
+	return &purchasing.Reply{
+		Act:     purchasing.Act{At: s.Ruling.At, Stage: s.Ruling.Stage},
+		Ruling:  replyTexts[s.Ruling.Answer],
+		Reasons: s.Reasons,
+	}
 }

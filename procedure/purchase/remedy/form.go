@@ -16,7 +16,8 @@ type Form struct {
 	Received  calendar.Date          `json:"received,omitzero"`
 	About     purchasing.LetterAbout `json:"about,omitempty"`
 	Points    string                 `json:"points"`
-	Holds     bool                   `json:"holds,omitempty"` // the letter may change the result, so it suspends the purchase
+	// the letter may change the result, so it suspends the purchase
+	Holds bool `json:"holds,omitempty"`
 }
 
 // Facts holds what the workflow decides on.
@@ -26,7 +27,8 @@ type Facts struct {
 	Host     string        `json:"host"`  // who answers, as notices are signed
 	Received calendar.Date `json:"received"`
 	Holds    bool          `json:"holds,omitempty"`
-	// Online means that the supplier filed it itself. Untimely marks a 质疑 that is too late or too early, and Early the latter.
+	// Online means that the supplier filed it itself. Untimely marks a 质疑 that is too late or too early, and
+	// Early the latter.
 	Online   bool `json:"online,omitempty"`
 	Untimely bool `json:"untimely,omitempty"`
 	Early    bool `json:"early,omitempty"`

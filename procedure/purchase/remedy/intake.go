@@ -30,13 +30,21 @@ func ComplaintIntake(r purchasing.Reads) procedure.Intake { return intake{r, Com
 
 func (i intake) asIntake() procedure.Intake {
 	return procedure.Intake{
-		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), RefusedAnswers: i.RefusedAnswers,
-		NameSubject: i.NameSubject, Announce: procedure.AnnounceParsed(Facts.announce), Corrections: correctionRules(),
-		Matter: describeMatter, Shows: shownFields(i.definition()), Brief: i.brief, WriteNotice: writeNotice,
+		Check:          procedure.CheckParsed(Parse, i.Check),
+		File:           procedure.FileParsed(Parse, i.File),
+		RefusedAnswers: i.RefusedAnswers,
+		NameSubject:    i.NameSubject,
+		Announce:       procedure.AnnounceParsed(Facts.announce),
+		Corrections:    correctionRules(),
+		Matter:         describeMatter,
+		Shows:          shownFields(i.definition()),
+		Brief:          i.brief,
+		WriteNotice:    writeNotice,
 	}
 }
 
-// Check validates a letter against its purchase, and lists the deadlines from its receipt. It may suggest a missing purchase number.
+// Check validates a letter against its purchase, and lists the deadlines from its receipt. It may suggest a
+// missing purchase number.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	ch := checker{form: form, today: calendar.DateOf(now)}
 	ch.checkLetterFields()
@@ -61,7 +69,9 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 		from = received.Start()
 	}
 	for _, s := range i.definition().Stages { // each counts from the day on which the letter came
-		if !slices.Contains([]string{Correction.Name, Refusal.Name, Defence.Name, Receipt.Name, Dismissal.Name}, s.Name) {
+		if !slices.Contains([]string{
+			Correction.Name, Refusal.Name, Defence.Name, Receipt.Name, Dismissal.Name,
+		}, s.Name) {
 			t.Stage(ctx, s, from)
 		}
 	}
@@ -69,28 +79,32 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	return check, t.Err
 }
 
-// proposeOnlyPurchase returns a suggested value for the field purchase if the filer's office handles exactly one open purchase.
+// proposeOnlyPurchase returns a suggested value for the field purchase if the filer's office handles exactly
+// one open purchase.
 func (i intake) proposeOnlyPurchase(ctx context.Context, who procedure.Filer) (map[string]any, error) {
 	merged, err := i.MergedInto(ctx, who.Actor.Unit)
 	if err != nil {
 		return nil, err
 	}
 	running, err := i.Running(ctx, who.District, purchase.Kind)
-	own := slicex.FilterMap(running, func(p procedure.Filed) (string, bool) { return p.Number, i.isResponsible(p, who, merged) })
+	own := slicex.FilterMap(running, func(p procedure.Filed) (string, bool) {
+		return p.Number, i.isResponsible(p, who, merged)
+	})
 	if len(own) != 1 {
 		return nil, err
 	}
 	return map[string]any{"purchase": own[0]}, err
 }
 
-// isResponsible reports whether the filer's office handles letters about a purchase: as the buying street or, for a 投诉, as the
-// district's finance department. merged are the units that the office has taken over.
+// isResponsible reports whether the filer's office handles letters about a purchase: as the buying street or, for a
+// 投诉, as the district's finance department. merged are the units that the office has taken over.
 func (i intake) isResponsible(p procedure.Filed, who procedure.Filer, merged []string) bool {
-	return p.Unit == who.Actor.Unit || slices.Contains(merged, p.Unit) || (i.definition().Kind == purchase.Complaint && p.District == who.District)
+	return p.Unit == who.Actor.Unit || slices.Contains(merged, p.Unit) ||
+		(i.definition().Kind == purchase.Complaint && p.District == who.District)
 }
 
-// checkAgainstPurchase checks that the purchase exists, is open and is the filer's to handle, and that the letter is admissible and
-// in time.
+// checkAgainstPurchase checks that the purchase exists, is open and is the filer's to handle, and that the letter is
+// admissible and in time.
 func (i intake) checkAgainstPurchase(ctx context.Context, ch *checker, who procedure.Filer) error {
 	f := ch.form
 	if f.Purchase == "" {
@@ -132,7 +146,8 @@ func (i intake) checkAgainstPurchase(ctx context.Context, ch *checker, who proce
 	return nil
 }
 
-// warnOfUnfoundedComplaints warns that the supplier belongs on the bad-conduct list if enough of its recent 投诉 were rejected.
+// warnOfUnfoundedComplaints warns that the supplier belongs on the bad-conduct list if enough of its recent
+// 投诉 were rejected.
 func (i intake) warnOfUnfoundedComplaints(ctx context.Context, ch *checker, who procedure.Filer) error {
 	pack, _, err := procedure.LoadLaw(ctx, i, who, purchase.PackID)
 	if err != nil {
@@ -142,18 +157,21 @@ func (i intake) warnOfUnfoundedComplaints(ctx context.Context, ch *checker, who 
 	first, n := ch.today.AddMonths(-int(pack.Figures["unfounded_within"].Value)), int64(0)
 	for _, c := range earlier {
 		old, wrong := Parse(c.Form)
-		if wrong == nil && c.State == procedure.Rejected && old.supplier().Same(ch.form.supplier()) && old.Received.After(first) {
+		if wrong == nil && c.State == procedure.Rejected && old.supplier().Same(ch.form.supplier()) &&
+			old.Received.After(first) {
 			n++
 		}
 	}
 	if n >= pack.Figures["unfounded"].Value {
-		ch.Warn("remedy.abuse", "by", "%s在 %d 个月内已有 %d 次投诉查无实据，应列入不良行为记录名单（%s）", ch.form.By, pack.Figures["unfounded_within"].Value, n, pack.Figures["unfounded"].Source.Article)
+		ch.Warn("remedy.abuse", "by", "%s在 %d 个月内已有 %d 次投诉查无实据，应列入不良行为记录名单（%s）",
+			ch.form.By, pack.Figures["unfounded_within"].Value, n, pack.Figures["unfounded"].Source.Article)
 	}
 	return err
 }
 
-// checkChallengeAdmissible blocks a 质疑 that has no valid subject, or is too early or too late. It warns if the supplier challenges
-// the process or result without having bid, or if the contract was signed on or after the day on which the letter was received.
+// checkChallengeAdmissible blocks a 质疑 that has no valid subject, or is too early or too late. It warns if the
+// supplier challenges the process or result without having bid, or if the contract was signed on or after the day on
+// which the letter was received.
 func (i intake) checkChallengeAdmissible(ctx context.Context, ch *checker, r *purchase.Record) error {
 	f := ch.form
 	if f.About != purchasing.AboutDocuments && f.About != purchasing.AboutSteps && f.About != purchasing.AboutOutcome {
@@ -166,7 +184,9 @@ func (i intake) checkChallengeAdmissible(ctx context.Context, ch *checker, r *pu
 		return err
 	}
 	if len(of.Bidders) > 0 && f.About != purchasing.AboutDocuments && f.By != "" && !of.TookPart(f.supplier()) {
-		ch.Warn("remedy.outsider", "by", "开标时登记的供应商里没有%s。只有参加了本次采购的供应商才能质疑采购过程和结果：请核对名称，确实没有参加的，在答复里说明（%s第十一条）", f.By, lawProtests)
+		ch.Warn("remedy.outsider", "by",
+			"开标时登记的供应商里没有%s。只有参加了本次采购的供应商才能质疑采购过程和结果：请核对名称，确实没有参加的，在答复里说明（%s第十一条）",
+			f.By, lawProtests)
 	}
 	end := of.ChallengeDeadline(f.About, s, cal, pack)
 	surely, _ := cal.AddWorkdays(cmp.Or(s.Amended, s.Documents, f.Received), int(pack.Figures["challenge"].Value))
@@ -177,14 +197,19 @@ func (i intake) checkChallengeAdmissible(ctx context.Context, ch *checker, r *pu
 	case f.Received.After(end):
 		ch.Block("remedy.late", "received", "质疑最迟须在%s提出（%s）", end.Long(), article)
 	case s.Contracted && !signed.Before(f.Received):
-		ch.Warn("remedy.signed_meanwhile", "received", "合同在%s签订，当时这件质疑已经收到、还没有答复，本应暂停签订（%s第五十四条）。仍须登记和答复，并请向负责人和财政部门说明", signed.Long(), lawDetail)
+		ch.Warn("remedy.signed_meanwhile", "received",
+			"合同在%s签订，当时这件质疑已经收到、还没有答复，本应暂停签订（%s第五十四条）。仍须登记和答复，并请向负责人和财政部门说明",
+			signed.Long(), lawDetail)
 	case f.About == purchasing.AboutDocuments && f.Received.After(surely):
-		ch.Fine("remedy.from_receipt", "received", "期限从供应商获取采购文件那天起算，文件到截止都可以下载，所以照常登记。查明它早已获取的，可以在答复里说明（%s第五十三条）", lawDetail)
+		ch.Fine("remedy.from_receipt", "received",
+			"期限从供应商获取采购文件那天起算，文件到截止都可以下载，所以照常登记。查明它早已获取的，可以在答复里说明（%s第五十三条）",
+			lawDetail)
 	}
 	return nil
 }
 
-// checkComplaintFollowsChallenge blocks a 投诉 that is untimely or follows no 质疑, and warns if the 质疑 was another supplier's.
+// checkComplaintFollowsChallenge blocks a 投诉 that is untimely or follows no 质疑, and warns if the 质疑 was
+// another supplier's.
 func (i intake) checkComplaintFollowsChallenge(ctx context.Context, ch *checker, who procedure.Filer) error {
 	f := ch.form
 	first, err := i.Filed(ctx, f.Challenge)
@@ -192,16 +217,20 @@ func (i intake) checkComplaintFollowsChallenge(ctx context.Context, ch *checker,
 		return err
 	}
 	if first == nil || first.Kind != purchase.Challenge {
-		ch.Block("remedy.unchallenged", "challenge", "投诉以前须先提出质疑：请填写质疑的办件编号（%s第五十五条）", lawBuy)
+		ch.Block("remedy.unchallenged", "challenge", "投诉以前须先提出质疑：请填写质疑的办件编号（%s第五十五条）",
+			lawBuy)
 		return nil
 	}
 	old, err := Parse(first.Form)
 	if err != nil || old.Purchase != f.Purchase {
-		ch.Block("remedy.unchallenged", "challenge", "这件质疑不是针对这次采购的%s", i.sameProjectHint(ctx, old.Purchase, f.Purchase))
+		ch.Block("remedy.unchallenged", "challenge", "这件质疑不是针对这次采购的%s",
+			i.sameProjectHint(ctx, old.Purchase, f.Purchase))
 		return nil
 	}
 	if f.By != "" && !old.supplier().Same(f.supplier()) {
-		ch.Warn("remedy.other_supplier", "by", "这件质疑是%s提出的，不是%s。投诉人须自己先依法质疑：请核对名称和编号，确实没有质疑过的，登记后不予受理（%s第十九条）", old.By, f.By, lawProtests)
+		ch.Warn("remedy.other_supplier", "by",
+			"这件质疑是%s提出的，不是%s。投诉人须自己先依法质疑：请核对名称和编号，确实没有质疑过的，登记后不予受理（%s第十九条）",
+			old.By, f.By, lawProtests)
 	}
 	pack, cal, err := procedure.LoadLaw(ctx, i, who, purchase.PackID)
 	if err != nil {
@@ -212,21 +241,27 @@ func (i intake) checkComplaintFollowsChallenge(ctx context.Context, ch *checker,
 	case first.State.Open() && !f.Received.After(answered):
 		ch.Block("remedy.unanswered", "received", "质疑的答复期到%s才满，还没有答复", answered.Long())
 	case f.Received.After(end):
-		ch.Block("remedy.late", "received", "投诉最迟须在%s提起：答复期满后 %d 个工作日内（%s）", end.Long(), pack.Figures["complaint"].Value, pack.Figures["complaint"].Source.Article)
+		ch.Block("remedy.late", "received", "投诉最迟须在%s提起：答复期满后 %d 个工作日内（%s）",
+			end.Long(), pack.Figures["complaint"].Value, pack.Figures["complaint"].Source.Article)
 	}
 	return nil
 }
 
-// complaintPeriod returns the last day for the answer to a 质疑 that was received on a day, and the last day for a 投诉 about it.
-func complaintPeriod(received calendar.Date, pack rules.Pack, cal *calendar.Calendar) (answerBy, complainBy calendar.Date) {
+// complaintPeriod returns the last day for the answer to a 质疑 that was received on a day, and the last day
+// for a 投诉 about it.
+func complaintPeriod(
+	received calendar.Date, pack rules.Pack, cal *calendar.Calendar,
+) (answerBy, complainBy calendar.Date) {
 	answerBy, _ = cal.AddWorkdays(received, int(pack.Figures["challenge_answer"].Value))
 	complainBy, _ = cal.AddWorkdays(answerBy, int(pack.Figures["complaint"].Value))
 	return answerBy, complainBy
 }
 
-// File returns the filing and the title of a remedy, as a child of its purchase. For a 质疑, the facts say whether it is in time and
-// suspends the purchase.
-func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
+// File returns the filing and the title of a remedy, as a child of its purchase. For a 质疑, the facts say whether it
+// is in time and suspends the purchase.
+func (i intake) File(
+	ctx context.Context, form Form, who procedure.Filer, now time.Time,
+) (procedure.Filing, string, error) {
 	r, _, err := i.readPurchase(ctx, form.Purchase)
 	if err != nil {
 		return procedure.Filing{}, "", err
@@ -237,16 +272,28 @@ func (i intake) File(ctx context.Context, form Form, who procedure.Filer, now ti
 	}
 	p := i.definition()
 	title := r.Form.Title + "：" + p.Name
-	facts := Facts{Title: title, Buyer: r.Filed.Unit, Host: names[0], Received: form.Received, Holds: form.Holds, Online: who.Actor.Role == procedure.Supplier}
+	facts := Facts{
+		Title:    title,
+		Buyer:    r.Filed.Unit,
+		Host:     names[0],
+		Received: form.Received,
+		Holds:    form.Holds,
+		Online:   who.Actor.Role == procedure.Supplier,
+	}
 	if p.Kind == purchase.Challenge {
 		facts.BelowLimit = !purchase.UnderProcurementLaw(r.Form.Channel)
 		ch := checker{form: form, today: calendar.DateOf(now)}
 		if err := i.checkChallengeAdmissible(ctx, &ch, r); err != nil {
 			return procedure.Filing{}, "", err
 		}
-		facts.Untimely = slices.ContainsFunc(ch.Findings, func(f procedure.Finding) bool { return f.Level == procedure.Block })
-		facts.Early = slices.ContainsFunc(ch.Findings, func(f procedure.Finding) bool { return f.Code == "remedy.early" })
-		facts.Holds = !facts.Untimely && (form.Holds || !r.State.Serving) // only a running service depends on the form's checkbox
+		facts.Untimely = slices.ContainsFunc(ch.Findings, func(f procedure.Finding) bool {
+			return f.Level == procedure.Block
+		})
+		facts.Early = slices.ContainsFunc(ch.Findings, func(f procedure.Finding) bool {
+			return f.Code == "remedy.early"
+		})
+		// only a running service depends on the form's checkbox
+		facts.Holds = !facts.Untimely && (form.Holds || !r.State.Serving)
 	}
 	if p.Kind == purchase.Complaint {
 		buyer, err := i.UnitNames(ctx, r.Filed.Unit)

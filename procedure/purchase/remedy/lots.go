@@ -11,14 +11,18 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// A divided purchase's documents are challenged in the parent, which passes the remedy on to every lot; later steps in the lot itself.
+// A divided purchase's documents are challenged in the parent, which passes the remedy on to every lot; later steps
+// in the lot itself.
 
 func (ch *checker) hasBlockingFinding(field string) bool {
-	return slices.ContainsFunc(ch.Findings, func(f procedure.Finding) bool { return f.Level == procedure.Block && f.Field == field })
+	return slices.ContainsFunc(ch.Findings, func(f procedure.Finding) bool {
+		return f.Level == procedure.Block && f.Field == field
+	})
 }
 
-// checkChallengedCase blocks a 质疑 against a renewal, or against the process or result of a purchase with lots. The finding names the
-// case to challenge instead. An official who registers a 质疑 of one lot's documents only gets a hint about the parent.
+// checkChallengedCase blocks a 质疑 against a renewal, or against the process or result of a purchase with lots. The
+// finding names the case to challenge instead. An official who registers a 质疑 of one lot's documents only gets a hint
+// about the parent.
 func (i intake) checkChallengedCase(ctx context.Context, ch *checker, r *purchase.Record, who procedure.Filer) error {
 	lots, err := purchase.ReadLots(ctx, i, r)
 	var numbers []string
@@ -29,16 +33,23 @@ func (i intake) checkChallengedCase(ctx context.Context, ch *checker, r *purchas
 	}
 	switch about := ch.form.About; {
 	case r.Form.IsRenewal():
-		ch.Block("remedy.renewal", "purchase", "这是续签的办件，没有采购文件和评审。质疑当初的采购的，请填写 %s；询问续签情况的，请登记为询问", r.Form.Origin.Awarded)
+		ch.Block("remedy.renewal", "purchase",
+			"这是续签的办件，没有采购文件和评审。质疑当初的采购的，请填写 %s；询问续签情况的，请登记为询问",
+			r.Form.Origin.Awarded)
 	case len(numbers) > 0 && (about == purchasing.AboutSteps || about == purchasing.AboutOutcome):
-		ch.Block("remedy.lot", "purchase", "各采购包分别评审和成交，请改填被质疑的那个包的编号：%s。涉及几个包的，每个包登记一件", strings.Join(numbers, "，"))
+		ch.Block("remedy.lot", "purchase",
+			"各采购包分别评审和成交，请改填被质疑的那个包的编号：%s。涉及几个包的，每个包登记一件",
+			strings.Join(numbers, "，"))
 	case r.Form.IsLot() && about == purchasing.AboutDocuments && who.Actor.Role != procedure.Supplier:
-		ch.Fine("remedy.lot", "purchase", "只针对第 %d 包。涉及整个项目的采购文件的，请改填 %s：登记一次，对每个包都有效", r.Form.Origin.Lot, r.Form.Origin.Case)
+		ch.Fine("remedy.lot", "purchase",
+			"只针对第 %d 包。涉及整个项目的采购文件的，请改填 %s：登记一次，对每个包都有效",
+			r.Form.Origin.Lot, r.Form.Origin.Case)
 	}
 	return err
 }
 
-// sameProjectHint returns advice to replace the case number `named` with `challenged` if both belong to one purchase; otherwise "".
+// sameProjectHint returns advice to replace the case number `named` with `challenged` if both belong to one
+// purchase; otherwise "".
 func (i intake) sameProjectHint(ctx context.Context, challenged, named string) string {
 	project := func(number string) string {
 		f, err := purchasing.ReadForm[purchase.Form](ctx, i, number, purchase.Kind)
@@ -53,8 +64,8 @@ func (i intake) sameProjectHint(ctx context.Context, challenged, named string) s
 	return "：它登记在同一项目的 " + challenged + " 下，请改填这个编号"
 }
 
-// lotsInService reports whether some lot's contract is being performed or has ended, and whether that holds for all lots
-// that have not failed.
+// lotsInService reports whether some lot's contract is being performed or has ended, and whether that holds for all
+// lots that have not failed.
 func (i intake) lotsInService(ctx context.Context, parent *purchase.Record) (some, all bool, err error) {
 	lots, err := purchase.ReadLots(ctx, i, parent)
 	all = true

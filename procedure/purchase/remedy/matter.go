@@ -8,7 +8,11 @@ import (
 
 // describeMatter says what a supplier asks or objects to, in which purchase.
 func describeMatter(_ context.Context, in procedure.MatterSource) (procedure.Matter, error) {
-	return procedure.NewMatter(in.Field("", "points"),
-		in.Field("供应商", "by"), in.Field("针对", "about"), in.Field("收到日期", "received"), in.Field("涉及的采购", "purchase"),
+	return procedure.NewMatter(
+		in.Field("", "points"),
+		in.Field("供应商", "by"),
+		in.Field("针对", "about"),
+		in.Field("收到日期", "received"),
+		in.Field("涉及的采购", "purchase"),
 	), nil
 }

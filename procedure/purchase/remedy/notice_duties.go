@@ -6,8 +6,11 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// NoticeDuties marks every notice as required in the designated medium, as the decision on a 投诉 is (财政部令第94号 art. 34).
-func (intake) NoticeDuties(_ *calendar.Calendar, _ []byte, events []procedure.Event, _ map[string]calendar.Date) (map[string]purchasing.NoticeDuty, error) {
+// NoticeDuties marks every notice as required in the designated medium, as the decision on a 投诉 is
+// (财政部令第94号 art. 34).
+func (intake) NoticeDuties(
+	_ *calendar.Calendar, _ []byte, events []procedure.Event, _ map[string]calendar.Date,
+) (map[string]purchasing.NoticeDuty, error) {
 	s, err := Fold(events)
 	duties := map[string]purchasing.NoticeDuty{}
 	for _, n := range s.Notices {

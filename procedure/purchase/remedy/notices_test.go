@@ -21,7 +21,9 @@ func TestTheNoticeOfADecisionNamesThePurchaseAndTheParties(t *testing.T) {
 	text := func(facts string) string {
 		form := `{"purchase":"CG-1","by":"安康养老","received":"2026-11-02","points":"成本明细"}`
 		content, err := write(procedure.Posted{What: NoticeDecision}, []byte(form), []procedure.Event{
-			event(procedure.CaseStarted, procedure.Started{Filing: procedure.Filing{Case: "TS-1", Facts: []byte(facts)}}, ""),
+			event(procedure.CaseStarted, procedure.Started{
+				Filing: procedure.Filing{Case: "TS-1", Facts: []byte(facts)},
+			}, ""),
 			event(procedure.TaskAnswered, procedure.Answered{Stage: Decision.Name, Answer: procedure.Object}, "经查评分无误"),
 		})
 		require.NoError(t, err)

@@ -24,7 +24,8 @@ func day(t testing.TB, s string) calendar.Date {
 	return d
 }
 
-// world is what the judge reads: one purchase, whose result was announced on 2026-10-23, and a 质疑 that came on 2026-11-02.
+// world is what the judge reads: one purchase, whose result was announced on 2026-10-23, and a 质疑 that
+// came on 2026-11-02.
 type world struct {
 	purchasing.Reads
 	t          testing.TB
@@ -71,11 +72,20 @@ func (w world) Filed(_ context.Context, number string) (*procedure.Filed, error)
 	var form any
 	switch number {
 	case "XW-CG-1":
-		f.Kind, form = purchase.Kind, purchase.Form{Title: "居家养老服务", Channel: rules.Talks, Start: day(w.t, "2026-09-24"), Solicitation: purchase.Solicitation{Open: day(w.t, "2026-10-12")},
-			Delivery: purchase.Delivery{TerminatedOn: w.terminated}, Budget: 100, ScoringRules: purchase.ScoringRules{Weight: 20},
-			Bidders: []purchase.Bidder{{Name: "甲", Passed: true}, {Name: "乙", Passed: true}},
-			Report: purchase.Report{Judges: []rules.Assessor{{Name: "一"}},
-				Offers: []purchase.Offer{{Name: "甲", Price: 90, Points: "70"}, {Name: "乙", Price: 90, Points: "60"}}}}
+		f.Kind, form = purchase.Kind, purchase.Form{
+			Title:        "居家养老服务",
+			Channel:      rules.Talks,
+			Start:        day(w.t, "2026-09-24"),
+			Solicitation: purchase.Solicitation{Open: day(w.t, "2026-10-12")},
+			Delivery:     purchase.Delivery{TerminatedOn: w.terminated},
+			Budget:       100,
+			ScoringRules: purchase.ScoringRules{Weight: 20},
+			Bidders:      []purchase.Bidder{{Name: "甲", Passed: true}, {Name: "乙", Passed: true}},
+			Report: purchase.Report{
+				Judges: []rules.Assessor{{Name: "一"}},
+				Offers: []purchase.Offer{{Name: "甲", Price: 90, Points: "70"}, {Name: "乙", Price: 90, Points: "60"}},
+			},
+		}
 		if w.ended {
 			f.State = procedure.Completed
 		}
@@ -96,12 +106,18 @@ func (w world) Filed(_ context.Context, number string) (*procedure.Filed, error)
 
 func (w world) Events(context.Context, string, int64, int) ([]procedure.Event, error) {
 	var events []procedure.Event
-	for _, s := range []struct{ day, stage string }{{"2026-09-24", purchase.Start}, {"2026-10-12", purchase.Open}, {"2026-10-14", purchase.Reported},
-		{"2026-10-21", purchase.Decided}, {"2026-10-23", purchase.Result}} {
+	for _, s := range []struct{ day, stage string }{
+		{"2026-09-24", purchase.Start},
+		{"2026-10-12", purchase.Open},
+		{"2026-10-14", purchase.Reported},
+		{"2026-10-21", purchase.Decided},
+		{"2026-10-23", purchase.Result},
+	} {
 		if w.early && s.stage == purchase.Result {
 			break
 		}
-		events = append(events, procedure.NewEvent(procedure.StageLeft, day(w.t, s.day).Start(), procedure.SystemEngine, "", procedure.Left{Stage: s.stage, Answer: procedure.Submit}))
+		events = append(events, procedure.NewEvent(procedure.StageLeft, day(w.t, s.day).Start(), procedure.SystemEngine,
+			"", procedure.Left{Stage: s.stage, Answer: procedure.Submit}))
 	}
 	return append(events, w.more...), nil
 }
@@ -109,14 +125,25 @@ func (w world) Events(context.Context, string, int64, int) ([]procedure.Event, e
 // TestLetters: on its last day a letter is in time, a day later it is refused with the day and the article.
 func TestLetters(t *testing.T) {
 	t.Parallel()
-	letter := Form{Purchase: "XW-CG-1", By: "乙", Points: "评分有误。", Received: day(t, "2026-11-04"), About: purchasing.AboutOutcome}
+	letter := Form{
+		Purchase: "XW-CG-1",
+		By:       "乙",
+		Points:   "评分有误。",
+		Received: day(t, "2026-11-04"),
+		About:    purchasing.AboutOutcome,
+	}
 	of := func(change func(*Form)) Form {
 		f := letter
 		change(&f)
 		return f
 	}
 	complaint := of(func(f *Form) { f.Challenge, f.About, f.Received = "XW-ZY-1", "", day(t, "2026-12-02") })
-	corrected := world{more: []procedure.Event{procedure.NewEvent(procedure.NoticePosted, day(t, "2026-10-12").Start(), procedure.SystemEngine, "", procedure.Posted{What: purchase.NoticeChange})}}
+	corrected := world{
+		more: []procedure.Event{
+			procedure.NewEvent(procedure.NoticePosted, day(t, "2026-10-12").Start(), procedure.SystemEngine, "",
+				procedure.Posted{What: purchase.NoticeChange}),
+		},
+	}
 	late := func(f Form, received string) Form {
 		f.Received = day(t, received)
 		return f
@@ -129,28 +156,143 @@ func TestLetters(t *testing.T) {
 		code  string // of the block; empty: it is taken
 		says  string
 	}{
-		"the result, on the last day":     {judge: ChallengeIntake, world: world{}, unit: "XW-01", form: letter},
-		"at the street's successor":       {judge: ChallengeIntake, world: world{}, unit: "XW-03", form: letter},
-		"the result, a day later":         {judge: ChallengeIntake, world: world{}, unit: "XW-01", form: late(letter, "2026-11-05"), code: "remedy.late", says: "第十条"},
-		"the result is not known":         {judge: ChallengeIntake, world: world{early: true}, unit: "XW-01", form: letter, code: "remedy.early"},
-		"the documents, on the last day":  {judge: ChallengeIntake, world: world{}, unit: "XW-01", form: late(of(func(f *Form) { f.About = purchasing.AboutDocuments }), "2026-10-21")},
-		"the documents, a day later":      {judge: ChallengeIntake, world: world{}, unit: "XW-01", form: late(of(func(f *Form) { f.About = purchasing.AboutDocuments }), "2026-10-22"), code: "remedy.late", says: "10月21日"},
-		"a correction, on the last day":   {judge: ChallengeIntake, world: corrected, unit: "XW-01", form: late(of(func(f *Form) { f.About = purchasing.AboutDocuments }), "2026-10-21")},
-		"a correction, a day later":       {judge: ChallengeIntake, world: corrected, unit: "XW-01", form: late(of(func(f *Form) { f.About = purchasing.AboutDocuments }), "2026-10-22"), code: "remedy.late", says: "10月21日"},
-		"a step, on the last day":         {judge: ChallengeIntake, world: world{}, unit: "XW-01", form: late(of(func(f *Form) { f.About = purchasing.AboutSteps }), "2026-10-30")},
-		"nobody says against what":        {judge: ChallengeIntake, world: world{}, unit: "XW-01", form: of(func(f *Form) { f.About = "" }), code: "form.required"},
-		"of another street":               {judge: ChallengeIntake, world: world{}, unit: "XW-02", form: letter, code: "remedy.purchase"},
-		"of a purchase that has ended":    {judge: ChallengeIntake, world: world{ended: true}, unit: "XW-01", form: letter, code: "remedy.ended"},
-		"tomorrow":                        {judge: ChallengeIntake, world: world{}, unit: "XW-01", form: late(letter, "2027-01-01"), code: "remedy.received"},
-		"when nobody lived":               {judge: ChallengeIntake, world: world{}, unit: "XW-01", form: late(letter, "0001-01-01"), code: "remedy.received"},
-		"at the end of time":              {judge: InquiryIntake, world: world{}, unit: "XW-01", form: late(letter, "9999-12-31"), code: "remedy.received"},
-		"a question needs no last day":    {judge: InquiryIntake, world: world{}, unit: "XW-01", form: late(letter, "2026-12-01")},
-		"a 投诉 on the last day":            {judge: ComplaintIntake, world: world{}, unit: "XW-CZJ", form: complaint},
-		"a day later":                     {judge: ComplaintIntake, world: world{}, unit: "XW-CZJ", form: late(complaint, "2026-12-03"), code: "remedy.late", says: "12月2日"},
-		"without a 质疑":                    {judge: ComplaintIntake, world: world{}, unit: "XW-CZJ", form: of(func(f *Form) { f.Challenge = "" }), code: "remedy.unchallenged", says: "第五十五条"},
-		"after a 质疑 of another purchase":  {judge: ComplaintIntake, world: world{}, unit: "XW-CZJ", form: of(func(f *Form) { f.Challenge = "XW-ZY-2" }), code: "remedy.unchallenged"},
-		"before the answer":               {judge: ComplaintIntake, world: world{silent: true}, unit: "XW-CZJ", form: late(complaint, "2026-11-11"), code: "remedy.unanswered", says: "11月11日"},
-		"when there is no answer in time": {judge: ComplaintIntake, world: world{silent: true}, unit: "XW-CZJ", form: late(complaint, "2026-11-12")},
+		"the result, on the last day": {judge: ChallengeIntake, world: world{}, unit: "XW-01", form: letter},
+		"at the street's successor":   {judge: ChallengeIntake, world: world{}, unit: "XW-03", form: letter},
+		"the result, a day later": {
+			judge: ChallengeIntake,
+			world: world{},
+			unit:  "XW-01",
+			form:  late(letter, "2026-11-05"),
+			code:  "remedy.late",
+			says:  "第十条",
+		},
+		"the result is not known": {
+			judge: ChallengeIntake,
+			world: world{early: true},
+			unit:  "XW-01",
+			form:  letter,
+			code:  "remedy.early",
+		},
+		"the documents, on the last day": {
+			judge: ChallengeIntake,
+			world: world{},
+			unit:  "XW-01",
+			form:  late(of(func(f *Form) { f.About = purchasing.AboutDocuments }), "2026-10-21"),
+		},
+		"the documents, a day later": {
+			judge: ChallengeIntake,
+			world: world{},
+			unit:  "XW-01",
+			form:  late(of(func(f *Form) { f.About = purchasing.AboutDocuments }), "2026-10-22"),
+			code:  "remedy.late",
+			says:  "10月21日",
+		},
+		"a correction, on the last day": {
+			judge: ChallengeIntake,
+			world: corrected,
+			unit:  "XW-01",
+			form:  late(of(func(f *Form) { f.About = purchasing.AboutDocuments }), "2026-10-21"),
+		},
+		"a correction, a day later": {
+			judge: ChallengeIntake,
+			world: corrected,
+			unit:  "XW-01",
+			form:  late(of(func(f *Form) { f.About = purchasing.AboutDocuments }), "2026-10-22"),
+			code:  "remedy.late",
+			says:  "10月21日",
+		},
+		"a step, on the last day": {
+			judge: ChallengeIntake,
+			world: world{},
+			unit:  "XW-01",
+			form:  late(of(func(f *Form) { f.About = purchasing.AboutSteps }), "2026-10-30"),
+		},
+		"nobody says against what": {
+			judge: ChallengeIntake,
+			world: world{},
+			unit:  "XW-01",
+			form:  of(func(f *Form) { f.About = "" }),
+			code:  "form.required",
+		},
+		"of another street": {
+			judge: ChallengeIntake,
+			world: world{},
+			unit:  "XW-02",
+			form:  letter,
+			code:  "remedy.purchase",
+		},
+		"of a purchase that has ended": {
+			judge: ChallengeIntake,
+			world: world{ended: true},
+			unit:  "XW-01",
+			form:  letter,
+			code:  "remedy.ended",
+		},
+		"tomorrow": {
+			judge: ChallengeIntake,
+			world: world{},
+			unit:  "XW-01",
+			form:  late(letter, "2027-01-01"),
+			code:  "remedy.received",
+		},
+		"when nobody lived": {
+			judge: ChallengeIntake,
+			world: world{},
+			unit:  "XW-01",
+			form:  late(letter, "0001-01-01"),
+			code:  "remedy.received",
+		},
+		"at the end of time": {
+			judge: InquiryIntake,
+			world: world{},
+			unit:  "XW-01",
+			form:  late(letter, "9999-12-31"),
+			code:  "remedy.received",
+		},
+		"a question needs no last day": {
+			judge: InquiryIntake,
+			world: world{},
+			unit:  "XW-01",
+			form:  late(letter, "2026-12-01"),
+		},
+		"a 投诉 on the last day": {judge: ComplaintIntake, world: world{}, unit: "XW-CZJ", form: complaint},
+		"a day later": {
+			judge: ComplaintIntake,
+			world: world{},
+			unit:  "XW-CZJ",
+			form:  late(complaint, "2026-12-03"),
+			code:  "remedy.late",
+			says:  "12月2日",
+		},
+		"without a 质疑": {
+			judge: ComplaintIntake,
+			world: world{},
+			unit:  "XW-CZJ",
+			form:  of(func(f *Form) { f.Challenge = "" }),
+			code:  "remedy.unchallenged",
+			says:  "第五十五条",
+		},
+		"after a 质疑 of another purchase": {
+			judge: ComplaintIntake,
+			world: world{},
+			unit:  "XW-CZJ",
+			form:  of(func(f *Form) { f.Challenge = "XW-ZY-2" }),
+			code:  "remedy.unchallenged",
+		},
+		"before the answer": {
+			judge: ComplaintIntake,
+			world: world{silent: true},
+			unit:  "XW-CZJ",
+			form:  late(complaint, "2026-11-11"),
+			code:  "remedy.unanswered",
+			says:  "11月11日",
+		},
+		"when there is no answer in time": {
+			judge: ComplaintIntake,
+			world: world{silent: true},
+			unit:  "XW-CZJ",
+			form:  late(complaint, "2026-11-12"),
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -176,8 +318,8 @@ func TestLetters(t *testing.T) {
 	}
 }
 
-// TestPeriods has a row for each period of a remedy, counted from 30 September 2026 across the National Day break and a Saturday on which
-// people work.
+// TestPeriods has a row for each period of a remedy, counted from 30 September 2026 across the National Day break and a
+// Saturday on which people work.
 func TestPeriods(t *testing.T) {
 	t.Parallel()
 	pack, err := rules.Load(purchase.PackID)
@@ -186,7 +328,12 @@ func TestPeriods(t *testing.T) {
 		stage procedure.Stage
 		want  string
 	}{
-		{Reply, "2026-10-10"}, {Answer, "2026-10-15"}, {Admission, "2026-10-13"}, {Refusal, "2026-10-10"}, {Copies, "2026-10-16"}, {Defence, "2026-10-13"},
+		{Reply, "2026-10-10"},
+		{Answer, "2026-10-15"},
+		{Admission, "2026-10-13"},
+		{Refusal, "2026-10-10"},
+		{Copies, "2026-10-16"},
+		{Defence, "2026-10-13"},
 		{Decision, "2026-11-17"},
 	} {
 		period, err := r.stage.Within.Period(pack.Values())
@@ -200,11 +347,19 @@ func TestPeriods(t *testing.T) {
 // TestAbuse: the third unfounded complaint within a year is pointed out, and bars nobody.
 func TestAbuse(t *testing.T) {
 	t.Parallel()
-	raw, err := json.Marshal(Form{Purchase: "XW-CG-1", Challenge: "XW-ZY-1", By: "乙", Points: "不服。", Received: day(t, "2026-12-02")})
+	raw, err := json.Marshal(Form{
+		Purchase:  "XW-CG-1",
+		Challenge: "XW-ZY-1",
+		By:        "乙",
+		Points:    "不服。",
+		Received:  day(t, "2026-12-02"),
+	})
 	require.NoError(t, err)
 	for n, want := range map[int]int{2: 0, 3: 1} {
-		check, err := ComplaintIntake(world{t: t, empty: n}).Check(t.Context(), raw, procedure.Filer{District: "XW", Actor: procedure.Actor{Unit: "XW-CZJ"}},
-			time.Date(2026, 12, 2, 9, 0, 0, 0, calendar.Zone))
+		check, err := ComplaintIntake(world{t: t, empty: n}).Check(t.Context(), raw, procedure.Filer{
+			District: "XW",
+			Actor:    procedure.Actor{Unit: "XW-CZJ"},
+		}, time.Date(2026, 12, 2, 9, 0, 0, 0, calendar.Zone))
 		require.NoError(t, err)
 		require.Len(t, check.Findings, want)
 		if want > 0 {
@@ -234,12 +389,51 @@ func TestRegistration(t *testing.T) {
 		kind procedure.Kind
 		form Form
 	}{
-		purchasing.AboutQuestion:  {purchase.Inquiry, Form{Purchase: "XW-CG-1", By: "乙", Points: "何时开标？", Received: day(t, "2026-11-04")}},
-		purchasing.AboutDocuments: {purchase.Challenge, Form{Purchase: "XW-CG-1", By: "乙", Points: "何时开标？", Received: day(t, "2026-11-04"), About: purchasing.AboutDocuments, Holds: true}},
-		purchasing.AboutSteps:     {purchase.Challenge, Form{Purchase: "XW-CG-1", By: "乙", Points: "何时开标？", Received: day(t, "2026-11-04"), About: purchasing.AboutSteps, Holds: true}},
-		purchasing.AboutOutcome:   {purchase.Challenge, Form{Purchase: "XW-CG-1", By: "乙", Points: "何时开标？", Received: day(t, "2026-11-04"), About: purchasing.AboutOutcome, Holds: true}},
+		purchasing.AboutQuestion: {
+			purchase.Inquiry,
+			Form{Purchase: "XW-CG-1", By: "乙", Points: "何时开标？", Received: day(t, "2026-11-04")},
+		},
+		purchasing.AboutDocuments: {
+			purchase.Challenge,
+			Form{
+				Purchase: "XW-CG-1",
+				By:       "乙",
+				Points:   "何时开标？",
+				Received: day(t, "2026-11-04"),
+				About:    purchasing.AboutDocuments,
+				Holds:    true,
+			},
+		},
+		purchasing.AboutSteps: {
+			purchase.Challenge,
+			Form{
+				Purchase: "XW-CG-1",
+				By:       "乙",
+				Points:   "何时开标？",
+				Received: day(t, "2026-11-04"),
+				About:    purchasing.AboutSteps,
+				Holds:    true,
+			},
+		},
+		purchasing.AboutOutcome: {
+			purchase.Challenge,
+			Form{
+				Purchase: "XW-CG-1",
+				By:       "乙",
+				Points:   "何时开标？",
+				Received: day(t, "2026-11-04"),
+				About:    purchasing.AboutOutcome,
+				Holds:    true,
+			},
+		},
 	} {
-		kind, raw, err := in.Registration(purchasing.Letter{Case: "XW-CG-1", By: "乙", Received: day(t, "2026-11-04"), About: about, Points: "何时开标？"})
+		kind, raw, err := in.Registration(purchasing.Letter{
+			Case:     "XW-CG-1",
+			By:       "乙",
+			Received: day(t, "2026-11-04"),
+			About:    about,
+			Points:   "何时开标？",
+		})
 		require.NoError(t, err)
 		require.Equal(t, want.kind, kind)
 		form, err := Parse(raw)
@@ -252,7 +446,10 @@ func findingCodes(t *testing.T, in procedure.Intake, unit string, f Form) (codes
 	t.Helper()
 	raw, err := json.Marshal(f)
 	require.NoError(t, err)
-	check, err := in.Check(t.Context(), raw, procedure.Filer{District: "XW", Actor: procedure.Actor{Unit: unit}}, day(t, "2026-12-02").Start())
+	check, err := in.Check(t.Context(), raw, procedure.Filer{
+		District: "XW",
+		Actor:    procedure.Actor{Unit: unit},
+	}, day(t, "2026-12-02").Start())
 	require.NoError(t, err)
 	for _, found := range check.Findings {
 		codes = append(codes, found.Code)
@@ -260,27 +457,42 @@ func findingCodes(t *testing.T, in procedure.Intake, unit string, f Form) (codes
 	return codes
 }
 
-// Only a bidder challenges the result, and only the challenger complains. The office is told, and still registers the letter to answer it.
+// Only a bidder challenges the result, and only the challenger complains. The office is told, and still registers the
+// letter to answer it.
 func TestStanding(t *testing.T) {
 	t.Parallel()
 	w := world{t: t}
-	letter := Form{Purchase: "XW-CG-1", By: " 乙", Points: "评分有误。", Received: day(t, "2026-10-19"), About: purchasing.AboutOutcome}
+	letter := Form{
+		Purchase: "XW-CG-1",
+		By:       " 乙",
+		Points:   "评分有误。",
+		Received: day(t, "2026-10-19"),
+		About:    purchasing.AboutOutcome,
+	}
 	require.Empty(t, findingCodes(t, ChallengeIntake(w), "XW-01", letter))
 	letter.By = "戊"
 	require.Equal(t, []string{"remedy.outsider"}, findingCodes(t, ChallengeIntake(w), "XW-01", letter))
 	letter.About = purchasing.AboutDocuments
-	require.Empty(t, findingCodes(t, ChallengeIntake(w), "XW-01", letter), "a potential supplier may challenge the documents")
+	require.Empty(t, findingCodes(t, ChallengeIntake(w), "XW-01", letter),
+		"a potential supplier may challenge the documents")
 	letter.Code = "123"
 	require.Equal(t, []string{"remedy.code"}, findingCodes(t, ChallengeIntake(w), "XW-01", letter))
 
-	complaint := Form{Purchase: "XW-CG-1", Challenge: "XW-ZY-1", By: "乙 ", Points: "不服。", Received: day(t, "2026-12-02")}
+	complaint := Form{
+		Purchase:  "XW-CG-1",
+		Challenge: "XW-ZY-1",
+		By:        "乙 ",
+		Points:    "不服。",
+		Received:  day(t, "2026-12-02"),
+	}
 	require.Empty(t, findingCodes(t, ComplaintIntake(w), "XW-CZJ", complaint))
 	complaint.By = "甲"
 	require.Equal(t, []string{"remedy.other_supplier"}, findingCodes(t, ComplaintIntake(w), "XW-CZJ", complaint))
 }
 
 func serving() procedure.Event {
-	return procedure.NewEvent(procedure.CasePhased, time.Time{}, procedure.SystemEngine, "", procedure.Phased{State: procedure.Executing})
+	return procedure.NewEvent(procedure.CasePhased, time.Time{}, procedure.SystemEngine, "",
+		procedure.Phased{State: procedure.Executing})
 }
 
 // A timely 质疑 holds the signing without a tick; a late one holds nothing.
@@ -297,10 +509,17 @@ func TestChallengeFacts(t *testing.T) {
 		"online, a day late": {"2026-11-05", procedure.Supplier, nil, [3]bool{false, true, true}},
 		"during the service": {"2026-11-04", procedure.StreetOffice, []procedure.Event{serving()}, [3]bool{}},
 	} {
-		raw, err := json.Marshal(Form{Purchase: "XW-CG-1", By: "乙", Points: "评分有误。", Received: day(t, c.received), About: purchasing.AboutOutcome})
+		raw, err := json.Marshal(Form{
+			Purchase: "XW-CG-1",
+			By:       "乙",
+			Points:   "评分有误。",
+			Received: day(t, c.received),
+			About:    purchasing.AboutOutcome,
+		})
 		require.NoError(t, err)
 		who := procedure.Filer{District: "XW", Actor: procedure.Actor{Unit: "XW-01", Role: c.role}}
-		filing, _, err := ChallengeIntake(world{t: t, more: c.more}).File(t.Context(), raw, who, day(t, "2026-11-05").Start())
+		filing, _, err := ChallengeIntake(world{t: t, more: c.more}).
+			File(t.Context(), raw, who, day(t, "2026-11-05").Start())
 		require.NoError(t, err)
 		var facts Facts
 		require.NoError(t, json.Unmarshal(filing.Facts, &facts))
@@ -312,36 +531,55 @@ func TestChallengeFacts(t *testing.T) {
 func TestRefusedRulings(t *testing.T) {
 	t.Parallel()
 	candidate := func(place int) procedure.Event {
-		return procedure.NewEvent(procedure.TaskOpened, time.Time{}, procedure.SystemEngine, "", procedure.Opened{Stage: purchase.Decided, Ordinal: place})
+		return procedure.NewEvent(procedure.TaskOpened, time.Time{}, procedure.SystemEngine, "", procedure.Opened{
+			Stage:   purchase.Decided,
+			Ordinal: place,
+		})
 	}
-	void := procedure.NewEvent(procedure.NoticePosted, time.Time{}, procedure.SystemEngine, "", procedure.Posted{What: purchase.NoticeVoid})
+	void := procedure.NewEvent(procedure.NoticePosted, time.Time{}, procedure.SystemEngine, "",
+		procedure.Posted{What: purchase.NoticeVoid})
 	for name, c := range map[string]struct {
 		more []procedure.Event
 		want []procedure.Answer
 	}{
-		"nobody is ranked":   {nil, []procedure.Answer{purchase.Next, Compensate}},
-		"the first of two":   {[]procedure.Event{candidate(1)}, []procedure.Answer{purchase.Next, Compensate}},
-		"the last of two":    {[]procedure.Event{candidate(1), candidate(2)}, []procedure.Answer{purchase.Next, Compensate}},
-		"the round is void":  {[]procedure.Event{candidate(1), void}, []procedure.Answer{purchase.Next, Compensate}},
-		"during the service": {[]procedure.Event{candidate(1), serving()}, []procedure.Answer{purchase.Next, purchase.Anew}},
+		"nobody is ranked": {nil, []procedure.Answer{purchase.Next, Compensate}},
+		"the first of two": {[]procedure.Event{candidate(1)}, []procedure.Answer{purchase.Next, Compensate}},
+		"the last of two": {
+			[]procedure.Event{candidate(1), candidate(2)},
+			[]procedure.Answer{purchase.Next, Compensate},
+		},
+		"the round is void": {[]procedure.Event{candidate(1), void}, []procedure.Answer{purchase.Next, Compensate}},
+		"during the service": {
+			[]procedure.Event{candidate(1), serving()},
+			[]procedure.Answer{purchase.Next, purchase.Anew},
+		},
 	} {
-		refused, err := ChallengeIntake(world{t: t, more: c.more}).RefusedAnswers(t.Context(), "XW-ZY-1", Answer.Name, time.Time{})
+		refused, err := ChallengeIntake(world{t: t, more: c.more}).
+			RefusedAnswers(t.Context(), "XW-ZY-1", Answer.Name, time.Time{})
 		require.NoError(t, err)
 		require.ElementsMatch(t, c.want, slices.Collect(maps.Keys(refused)), name)
 	}
 	early := world{t: t, more: []procedure.Event{candidate(1)}, terminated: day(t, "2026-11-04")}
 	refused, err := ChallengeIntake(early).RefusedAnswers(t.Context(), "XW-ZY-1", Answer.Name, time.Time{})
 	require.NoError(t, err)
-	require.ElementsMatch(t, []procedure.Answer{purchase.Next, purchase.Anew}, slices.Collect(maps.Keys(refused)), "terminated before the service")
+	require.ElementsMatch(t, []procedure.Answer{purchase.Next, purchase.Anew}, slices.Collect(maps.Keys(refused)),
+		"terminated before the service")
 }
 
 func TestChallengeThatLayUnregisteredAtTheSigning(t *testing.T) {
 	t.Parallel()
-	raw, err := json.Marshal(Form{Purchase: "XW-CG-1", By: "乙", Points: "评分有误。", Received: day(t, "2026-11-04"), About: purchasing.AboutOutcome})
+	raw, err := json.Marshal(Form{
+		Purchase: "XW-CG-1",
+		By:       "乙",
+		Points:   "评分有误。",
+		Received: day(t, "2026-11-04"),
+		About:    purchasing.AboutOutcome,
+	})
 	require.NoError(t, err)
 	at := day(t, "2026-11-06").Start()
 	codes := func(more ...procedure.Event) (all []string) {
-		check, err := ChallengeIntake(world{t: t, more: more}).Check(t.Context(), raw, procedure.Filer{District: "XW", Actor: procedure.Actor{Unit: "XW-01"}}, at)
+		check, err := ChallengeIntake(world{t: t, more: more}).
+			Check(t.Context(), raw, procedure.Filer{District: "XW", Actor: procedure.Actor{Unit: "XW-01"}}, at)
 		require.NoError(t, err)
 		for _, f := range check.Findings {
 			all = append(all, f.Code)
@@ -349,7 +587,10 @@ func TestChallengeThatLayUnregisteredAtTheSigning(t *testing.T) {
 		return all
 	}
 	require.Empty(t, codes())
-	signed := procedure.NewEvent(procedure.StageLeft, at, procedure.SystemEngine, "", procedure.Left{Stage: purchase.Signed, Answer: procedure.Submit})
+	signed := procedure.NewEvent(procedure.StageLeft, at, procedure.SystemEngine, "", procedure.Left{
+		Stage:  purchase.Signed,
+		Answer: procedure.Submit,
+	})
 	require.Equal(t, []string{"remedy.signed_meanwhile"}, codes(signed))
 }
 
@@ -366,7 +607,11 @@ func (w outsider) Filed(ctx context.Context, number string) (*procedure.Filed, e
 
 func TestTasksPointOutAnOutsider(t *testing.T) {
 	t.Parallel()
-	for stage, want := range map[string]string{Receipt.Name: "开标时登记的供应商里没有戊", Answer.Name: "开标时登记的供应商里没有戊", Dismissal.Name: ""} {
+	for stage, want := range map[string]string{
+		Receipt.Name:   "开标时登记的供应商里没有戊",
+		Answer.Name:    "开标时登记的供应商里没有戊",
+		Dismissal.Name: "",
+	} {
 		said, err := intake{outsider{world{t: t}}, Challenges}.NameSubject(t.Context(), "XW-ZY-1", stage, "")
 		require.NoError(t, err)
 		require.Equal(t, want, said)
@@ -375,7 +620,12 @@ func TestTasksPointOutAnOutsider(t *testing.T) {
 
 func TestAComplaintShowsItsChallengeWithTheAnswerAndTheLastDay(t *testing.T) {
 	left := procedure.Left{Stage: Answer.Name, Answer: procedure.Object}
-	w := world{t: t, more: []procedure.Event{procedure.NewEvent(procedure.StageLeft, day(t, "2026-11-05").Start(), procedure.SystemEngine, "", left)}}
+	w := world{
+		t: t,
+		more: []procedure.Event{
+			procedure.NewEvent(procedure.StageLeft, day(t, "2026-11-05").Start(), procedure.SystemEngine, "", left),
+		},
+	}
 	for received, want := range map[string]string{"2026-12-02": "remedy.in_time", "2026-12-03": "remedy.late"} {
 		form, err := json.Marshal(Form{Purchase: "XW-CG-1", Challenge: "XW-ZY-1", Received: day(t, received)})
 		require.NoError(t, err)

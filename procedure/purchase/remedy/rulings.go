@@ -11,8 +11,9 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// NameSubject returns the subject of a 质疑's Receipt and Answer tasks: warnings that the supplier did not bid, or that the contract was
-// signed after the letter came. It returns "" if neither applies. No user has seen these warnings if the letter came online.
+// NameSubject returns the subject of a 质疑's Receipt and Answer tasks: warnings that the supplier did not bid, or that
+// the contract was signed after the letter came. It returns "" if neither applies. No user has seen these warnings if
+// the letter came online.
 func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (string, error) {
 	if stage != Receipt.Name && stage != Answer.Name {
 		return "", nil
@@ -29,7 +30,10 @@ func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (strin
 	if err := i.checkChallengeAdmissible(ctx, &ch, r); err != nil {
 		return "", err
 	}
-	hints := map[string]string{"remedy.outsider": "开标时登记的供应商里没有" + form.By, "remedy.signed_meanwhile": "合同是在收到质疑以后签订的"}
+	hints := map[string]string{
+		"remedy.outsider":         "开标时登记的供应商里没有" + form.By,
+		"remedy.signed_meanwhile": "合同是在收到质疑以后签订的",
+	}
 	var said []string
 	for _, f := range ch.Findings {
 		if hint := hints[f.Code]; hint != "" {
@@ -39,8 +43,11 @@ func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (strin
 	return strings.Join(said, "；"), nil
 }
 
-// RefusedAnswers returns an error for each ruling that the purchase's state rules out, such as a new award during performance.
-func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time.Time) (map[procedure.Answer]*procedure.Error, error) {
+// RefusedAnswers returns an error for each ruling that the purchase's state rules out, such as a new award
+// during performance.
+func (i intake) RefusedAnswers(
+	ctx context.Context, number, stage string, _ time.Time,
+) (map[procedure.Answer]*procedure.Error, error) {
 	if stage != Answer.Name && stage != Decision.Name {
 		return nil, nil
 	}
@@ -53,13 +60,17 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time
 		return nil, err
 	}
 	refuse := func(text string) *procedure.Error {
-		return procedure.Errorf(procedure.Conflict, "remedy.ruling", "%s（%s第十六条、第三十二条）。", text, lawProtests)
+		return procedure.Errorf(procedure.Conflict, "remedy.ruling", "%s（%s第十六条、第三十二条）。",
+			text, lawProtests)
 	}
-	if r.State.Serving || !r.Form.TerminatedOn.IsZero() { // a terminated contract is wound up: the purchase does not return to its candidates
+	// a terminated contract is wound up: the purchase does not return to its candidates
+	if r.State.Serving || !r.Form.TerminatedOn.IsZero() {
 		performed := refuse("合同已经履行或者解除，不能再改由下一名成交或者重新采购：请选择「合同已经履行或者解除」一项；没有这一项的，选择「继续采购」，在意见里写明赔偿责任")
 		return map[procedure.Answer]*procedure.Error{purchase.Next: performed, purchase.Anew: performed}, nil
 	}
-	refused := map[procedure.Answer]*procedure.Error{Compensate: refuse("合同还没有开始履行：影响结果的，请选择由下一名成交，或者重新采购")}
+	refused := map[procedure.Answer]*procedure.Error{
+		Compensate: refuse("合同还没有开始履行：影响结果的，请选择由下一名成交，或者重新采购"),
+	}
 	if someServed { // the other lots can still start anew
 		delete(refused, Compensate)
 	}
@@ -72,7 +83,9 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time
 		return nil, err
 	}
 	if about == purchasing.AboutDocuments && isUnamended {
-		refused[procedure.Keep] = refuse("对采购文件的质疑、投诉成立的，须修改采购文件才能继续采购：请社区办先在采购的办件里公布更正公告，再作答复")
+		refused[procedure.Keep] = refuse(
+			"对采购文件的质疑、投诉成立的，须修改采购文件才能继续采购：请社区办先在采购的办件里公布更正公告，再作答复",
+		)
 	}
 	return refused, nil
 }
@@ -89,8 +102,8 @@ func (i intake) findSubject(ctx context.Context, f Form) (purchasing.LetterAbout
 	return challenge.About, err
 }
 
-// readPurchase reads a purchase, and returns a NotFound error if there is none. For a purchase with lots, it sets r.State.Serving and
-// someServed to the results all and some of lotsInService. Without lots, someServed is false.
+// readPurchase reads a purchase, and returns a NotFound error if there is none. For a purchase with lots, it sets
+// r.State.Serving and someServed to the results all and some of lotsInService. Without lots, someServed is false.
 func (i intake) readPurchase(ctx context.Context, number string) (r *purchase.Record, someServed bool, err error) {
 	r, err = purchasing.RequireRecord[purchase.Form](ctx, i, number, purchase.Fold)
 	if err != nil || len(r.Form.Lots) == 0 {

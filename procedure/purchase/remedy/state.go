@@ -27,7 +27,9 @@ func (s *State) applyEvent(m procedure.Moment, payload any) error {
 	}
 	s.Ruling = &procedure.StageExit{Moment: m, Left: left}
 	for _, a := range s.Answers {
-		advice := slices.ContainsFunc(s.Tasks, func(t procedure.OpenedTask) bool { return t.Task == a.Task && t.Added != "" })
+		advice := slices.ContainsFunc(s.Tasks, func(t procedure.OpenedTask) bool {
+			return t.Task == a.Task && t.Added != ""
+		})
 		if a.Answer == left.Answer && !advice {
 			s.Reasons = a.Note
 		}

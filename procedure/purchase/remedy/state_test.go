@@ -18,8 +18,16 @@ func TestFoldTakesNoReasonsFromAnAdviser(t *testing.T) {
 	}
 	s, err := Fold([]procedure.Event{
 		event(procedure.TaskOpened, procedure.Opened{Task: "2", Stage: Answer.Name, Added: "after"}, ""),
-		event(procedure.TaskAnswered, procedure.Answered{Task: "1", Stage: Answer.Name, Answer: procedure.Object}, "没有证据"),
-		event(procedure.TaskAnswered, procedure.Answered{Task: "2", Stage: Answer.Name, Answer: procedure.Object}, "内部意见"),
+		event(procedure.TaskAnswered, procedure.Answered{
+			Task:   "1",
+			Stage:  Answer.Name,
+			Answer: procedure.Object,
+		}, "没有证据"),
+		event(procedure.TaskAnswered, procedure.Answered{
+			Task:   "2",
+			Stage:  Answer.Name,
+			Answer: procedure.Object,
+		}, "内部意见"),
 		event(procedure.StageLeft, procedure.Left{Stage: Answer.Name, Answer: procedure.Object}, ""),
 	})
 	require.NoError(t, err)

@@ -14,10 +14,16 @@ func shownFields() map[string][]string {
 	overrun := []string{"supplier", "amount", "final", "why_over", "why_unmet", "variance"}
 	ordered := []string{"supplier", "amount", "from", "until", "need"}
 	return map[string][]string{
-		Review.Name: request, Approval.Name: request, Meeting.Name: request,
-		Signing.Name: ordered, Acceptance.Name: ordered,
-		"overrun_review": overrun, "overrun_approval": overrun, "overrun_meeting": overrun,
-		Payment.Name: {"supplier", "budget_line", "accepted_on", "final"}, Performance.Name: append(ordered, "budget_line", "pay_by"),
+		Review.Name:        request,
+		Approval.Name:      request,
+		Meeting.Name:       request,
+		Signing.Name:       ordered,
+		Acceptance.Name:    ordered,
+		"overrun_review":   overrun,
+		"overrun_approval": overrun,
+		"overrun_meeting":  overrun,
+		Payment.Name:       {"supplier", "budget_line", "accepted_on", "final"},
+		Performance.Name:   append(ordered, "budget_line", "pay_by"),
 	}
 }
 

@@ -19,8 +19,9 @@ import (
 type Context struct {
 	Today, Filed calendar.Date
 	Pack         rules.Pack
-	Earlier      []rules.Bought        // the street's other purchases, of every kind
-	Later        []rules.Bought        // those recorded after an entry that is checked again: they count for the limit, not for its tier
+	Earlier      []rules.Bought // the street's other purchases, of every kind
+	// those recorded after an entry that is checked again: they count for the limit, not for its tier
+	Later        []rules.Bought
 	Others       purchasing.SmallCases // the small ones among them, with their forms
 	Communities  []string              // of the street
 	Case, Filer  string                // the number of a case under way, and the unit that applies
@@ -83,7 +84,8 @@ func (ch *checker) postponeTerm(result *procedure.Check) {
 	}
 }
 
-// applicationDefaults returns suggested field values: today's date, and the item and budget line of a matching earlier purchase.
+// applicationDefaults returns suggested field values: today's date, and the item and budget line of a matching
+// earlier purchase.
 func (ch *checker) applicationDefaults() map[string]any {
 	f := ch.form
 	proposed := map[string]any{"from": ch.Today}
@@ -101,7 +103,8 @@ func (ch *checker) applicationDefaults() map[string]any {
 	return proposed
 }
 
-// checkApplication validates all fields of an application and its tier's requirements, and derives the assessment for approvers.
+// checkApplication validates all fields of an application and its tier's requirements, and derives the
+// assessment for approvers.
 func (ch *checker) checkApplication() {
 	f := ch.form
 	ch.RequireText("title", "买什么", f.Title, 60)
@@ -113,7 +116,8 @@ func (ch *checker) checkApplication() {
 	ch.checkMaxLength("why_chosen", "不选最低报价的理由", f.WhyChosen, 500)
 	for i, code := range f.Communities {
 		if !slices.Contains(ch.Communities, code) || slices.Contains(f.Communities[:i], code) {
-			ch.Block("purchase.community", "communities", "所选的第 %d 个社区不属于本街道，或者选了两次。请只选本街道的社区", i+1)
+			ch.Block("purchase.community", "communities",
+				"所选的第 %d 个社区不属于本街道，或者选了两次。请只选本街道的社区", i+1)
 			break
 		}
 	}
@@ -159,7 +163,8 @@ func (ch *checker) withWarnings(summary string) string {
 // checkRevision checks the application again, and clears the fields entered under the previous approval.
 func (ch *checker) checkRevision() {
 	ch.checkApplication()
-	ch.derived["signed_on"], ch.derived["accepted_on"], ch.derived["final"], ch.derived["why_over"], ch.derived["why_unmet"] = nil, nil, nil, nil, nil
+	ch.derived["signed_on"], ch.derived["accepted_on"], ch.derived["final"], ch.derived["why_over"], ch.derived["why_unmet"] =
+		nil, nil, nil, nil, nil
 	ch.derived["contract_no"], ch.derived["provider_code"], ch.derived["advance"] = nil, nil, nil
 	if ch.Stored.Variance != "" {
 		ch.derived["variance"] = "申请已经修改，原来的验收不再算数。"
@@ -180,7 +185,8 @@ func (ch *checker) checkSupplierName(field, name string) {
 	}
 }
 
-// checkAmount reports whether fen is a valid amount, and otherwise adds a blocking finding on field, whose label is name.
+// checkAmount reports whether fen is a valid amount, and otherwise adds a blocking finding on field,
+// whose label is name.
 func (ch *checker) checkAmount(field, name string, fen int64) bool {
 	switch {
 	case fen == 0:
@@ -193,8 +199,8 @@ func (ch *checker) checkAmount(field, name string, fen int64) bool {
 	return false
 }
 
-// checkDates blocks a missing start, an end before the start, and a duration above the rule pack's longest term. It also blocks a
-// start that lies more than that term before the filing, or more than that term after today.
+// checkDates blocks a missing start, an end before the start, and a duration above the rule pack's longest term. It
+// also blocks a start that lies more than that term before the filing, or more than that term after today.
 func (ch *checker) checkDates() {
 	f, months := ch.form, int(ch.Pack.Figures["term"].Value)
 	rule := rules.PurchaseRule{Term: int64(months), TermLong: int64(months)}
@@ -206,16 +212,19 @@ func (ch *checker) checkDates() {
 	case f.LastDay().Before(f.From):
 		ch.Block("small.day", "until", "完成的日期不能早于开始的日期")
 	case rule.CheckTerm(deliveryPeriodOf(f)) != nil:
-		ch.Block(rules.CodeTerm, "until", "小额采购的期限不超过 %d 个月。更长的请每年申请一次，或者办理「政府购买服务」", months)
+		ch.Block(rules.CodeTerm, "until",
+			"小额采购的期限不超过 %d 个月。更长的请每年申请一次，或者办理「政府购买服务」", months)
 	}
 }
 
-// checkStartAfterFiling warns of a start before the filing. If t requires a contract, it blocks such a start, and a missing end date.
+// checkStartAfterFiling warns of a start before the filing. If t requires a contract, it blocks such a start, and a
+// missing end date.
 func (ch *checker) checkStartAfterFiling(t Tier) {
 	f := ch.form
 	switch {
 	case t.Contract && f.From.Before(ch.Filed):
-		ch.Block("small.early", "from", "%s须先签订合同再开始：开始的日期不能早于申请的那天。请填写合同签订以后的日期", t.name())
+		ch.Block("small.early", "from", "%s须先签订合同再开始：开始的日期不能早于申请的那天。请填写合同签订以后的日期",
+			t.name())
 	case f.From.Before(ch.Filed):
 		ch.Warn("small.early", "from", "%s已经购买或者开始服务，早于申请的那天，是事后补办审批", f.From.Long())
 	case t.Contract && f.Until.IsZero():
@@ -226,10 +235,25 @@ func (ch *checker) checkStartAfterFiling(t Tier) {
 // referToPurchase blocks a total that reaches the purchase limit, and offers the form of a full purchase instead.
 func (ch *checker) referToPurchase(t total) {
 	f, limit := ch.form, ch.Pack.Figures[rules.PurchaseLimit]
-	finding := procedure.Finding{Level: procedure.Block, Code: "small.limit", Field: "amount",
-		Message: fmt.Sprintf("%s，达到采购限额 %s（%s），不能按小额采购办理。服务请办理「政府购买服务」；货物请按政府采购的规定另行办理", t, limit.Text(), limit.Source.Article)}
-	finding.Instead = purchase.Refer(purchase.Kind, "改办政府购买服务", map[string]any{"title": f.Title, "item": f.Item, "need": f.Need,
-		"communities": f.Communities, "from": f.From, "until": f.Until, "budget": f.Amount, "budget_line": f.BudgetLine})
+	finding := procedure.Finding{
+		Level: procedure.Block,
+		Code:  "small.limit",
+		Field: "amount",
+		Message: fmt.Sprintf(
+			"%s，达到采购限额 %s（%s），不能按小额采购办理。服务请办理「政府购买服务」；货物请按政府采购的规定另行办理",
+			t, limit.Text(), limit.Source.Article,
+		),
+	}
+	finding.Instead = purchase.Refer(purchase.Kind, "改办政府购买服务", map[string]any{
+		"title":       f.Title,
+		"item":        f.Item,
+		"need":        f.Need,
+		"communities": f.Communities,
+		"from":        f.From,
+		"until":       f.Until,
+		"budget":      f.Amount,
+		"budget_line": f.BudgetLine,
+	})
 	ch.Findings = append(ch.Findings, finding)
 }
 
@@ -246,11 +270,12 @@ func (ch *checker) warnOfSimilarItems(own total) {
 		result = "达到采购限额"
 	}
 	similar := slices.DeleteFunc(t.with, func(number string) bool { return slices.Contains(own.with, number) })
-	ch.Warn(rules.CodePurchaseSplit, "item", "同一年度的 %s 品目相近。如果是同一品目，合计 %s 元，%s，品目须写成一样的", purchase.ListNumbers(similar), rules.Yuan(t.fen), result)
+	ch.Warn(rules.CodePurchaseSplit, "item", "同一年度的 %s 品目相近。如果是同一品目，合计 %s 元，%s，品目须写成一样的",
+		purchase.ListNumbers(similar), rules.Yuan(t.fen), result)
 }
 
-// warnOfSameSupplier warns of a likely duplicate, of purchases of one day that together are in a higher tier, and if adding the
-// year's other items from the same supplier would raise the tier or reach the limit.
+// warnOfSameSupplier warns of a likely duplicate, of purchases of one day that together are in a higher tier, and if
+// adding the year's other items from the same supplier would raise the tier or reach the limit.
 func (ch *checker) warnOfSameSupplier(own total) {
 	f := ch.form
 	fen := own.fen
@@ -272,10 +297,13 @@ func (ch *checker) warnOfSameSupplier(own total) {
 		}
 	}
 	if len(twice) > 0 {
-		ch.Warn("small.twice", "supplier", "%s 也是同一天向%s购买，名称或者金额相同，请核对是不是重复申请", purchase.ListNumbers(twice), f.Supplier)
+		ch.Warn("small.twice", "supplier", "%s 也是同一天向%s购买，名称或者金额相同，请核对是不是重复申请",
+			purchase.ListNumbers(twice), f.Supplier)
 	}
-	if !differencesOf(f).Has(TierOfYear) && len(twice) == 0 && len(sameDay) > 0 && TierOf(ch.Pack, dayFen).No > own.tier.No {
-		ch.Warn(rules.CodePurchaseSplit, "supplier", "连同同一天向%s购买的 %s，合计 %s 元，属于%s：请核对是不是把一次采购拆开了",
+	if !differencesOf(f).Has(TierOfYear) && len(twice) == 0 && len(sameDay) > 0 &&
+		TierOf(ch.Pack, dayFen).No > own.tier.No {
+		ch.Warn(rules.CodePurchaseSplit, "supplier",
+			"连同同一天向%s购买的 %s，合计 %s 元，属于%s：请核对是不是把一次采购拆开了",
 			f.Supplier, purchase.ListNumbers(sameDay), rules.Yuan(dayFen), TierOf(ch.Pack, dayFen).name())
 	}
 	if len(others) == 0 {
@@ -288,10 +316,13 @@ func (ch *checker) warnOfSameSupplier(own total) {
 	} else if tier.No == own.tier.No || !differencesOf(f).Has(TierOfYear) {
 		return
 	}
-	ch.Warn("small.same_supplier", "supplier", "同一年度的 %s 也是向%s购买，品目不同。如果是同一类东西，合计 %s 元，%s，品目须写成一样的", purchase.ListNumbers(others), f.Supplier, rules.Yuan(fen), result)
+	ch.Warn("small.same_supplier", "supplier",
+		"同一年度的 %s 也是向%s购买，品目不同。如果是同一类东西，合计 %s 元，%s，品目须写成一样的",
+		purchase.ListNumbers(others), f.Supplier, rules.Yuan(fen), result)
 }
 
-// checkOtherQuotes validates the other suppliers' quotes, 20 at most. If one is lower than the chosen quote, it requires a reason.
+// checkOtherQuotes validates the other suppliers' quotes, 20 at most. If one is lower than the chosen quote, it
+// requires a reason.
 func (ch *checker) checkOtherQuotes() {
 	const most = 20
 	f := ch.form
@@ -311,21 +342,28 @@ func (ch *checker) checkOtherQuotes() {
 		switch {
 		case strings.TrimSpace(q.Name) == "":
 		case same >= 0:
-			ch.Block("small.quote_twice", field+"name", "%s写了两次。一家只算一个报价，选定的一家不用再写在这里", q.Name)
+			ch.Block("small.quote_twice", field+"name", "%s写了两次。一家只算一个报价，选定的一家不用再写在这里",
+				q.Name)
 		case similar >= 0:
 			ch.Warn("small.quote_similar", field+"name", "%s与%s名称相近，请核对是不是同一家", q.Name, names[similar])
 		}
 		names = append(names, q.Name)
 	}
 	if lowest < f.Amount {
-		ch.requireReason("small.not_lowest", "why_chosen", f.WhyChosen, fmt.Sprintf("选定的报价比最低的高 %s 元", rules.Yuan(f.Amount-lowest)), "请写明为什么选这一家")
+		ch.requireReason("small.not_lowest", "why_chosen", f.WhyChosen,
+			fmt.Sprintf("选定的报价比最低的高 %s 元", rules.Yuan(f.Amount-lowest)), "请写明为什么选这一家")
 	}
 }
 
 func (ch *checker) requireQuotesOrReason(t Tier) {
 	if have := int64(len(ch.form.Quotes)) + 1; have < t.Quotes {
-		ch.requireReason("small.few_quotes", "why_few", ch.form.WhyFew, fmt.Sprintf("%s须有 %d 家报价，现在连同选定的只有 %d 家", t.name(), t.Quotes, have),
-			"请添加其他供应商的报价，或者写明理由")
+		ch.requireReason(
+			"small.few_quotes",
+			"why_few",
+			ch.form.WhyFew,
+			fmt.Sprintf("%s须有 %d 家报价，现在连同选定的只有 %d 家", t.name(), t.Quotes, have),
+			"请添加其他供应商的报价，或者写明理由",
+		)
 	}
 }
 
@@ -337,8 +375,8 @@ func isReason(text string) bool {
 	return utf8.RuneCountInString(strings.TrimSpace(text)) >= shortestReason && !identity.IsPlaceholderName(text)
 }
 
-// requireReason blocks a deviation from the tier's rules that has no reason, and otherwise warns of it. departure describes the
-// deviation, and ask is the advice to the user.
+// requireReason blocks a deviation from the tier's rules that has no reason, and otherwise warns of it. departure
+// describes the deviation, and ask is the advice to the user.
 func (ch *checker) requireReason(code, field, reason, departure, ask string) {
 	if !isReason(reason) {
 		ch.Block(code, field, "%s：%s（理由至少 %d 个字），审批的人会看到", departure, ask, shortestReason)
@@ -347,7 +385,8 @@ func (ch *checker) requireReason(code, field, reason, departure, ask string) {
 	ch.Warn(code, field, "%s，已写明理由", departure)
 }
 
-// amountAtStage returns f.Final at the stages Acceptance and Payment if it is entered, and otherwise the amount applied for.
+// amountAtStage returns f.Final at the stages Acceptance and Payment if it is entered, and otherwise the
+// amount applied for.
 func amountAtStage(f Form, stage string) int64 {
 	if stage == Acceptance.Name || stage == Payment.Name {
 		return cmp.Or(f.Final, f.Amount)

@@ -13,7 +13,8 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// checkPastDay reports whether day is set and not after today, and otherwise adds a blocking finding on field, whose label is name.
+// checkPastDay reports whether day is set and not after today, and otherwise adds a blocking finding on field,
+// whose label is name.
 func (ch *checker) checkPastDay(field, name string, day calendar.Date) bool {
 	switch {
 	case day.IsZero():
@@ -40,21 +41,25 @@ func (ch *checker) signingDefaults() map[string]any {
 	return proposed
 }
 
-// checkSigning checks the contract's dates, and blocks moving the start to a year whose total exceeds the approved tier.
+// checkSigning checks the contract's dates, and blocks moving the start to a year whose total exceeds
+// the approved tier.
 func (ch *checker) checkSigning() {
 	f := ch.form
 	ch.checkDates()
 	ch.derivePayDay() // clears that of a signing that was taken back
 	ch.Findings = append(ch.Findings, purchase.CheckProviderCode(f.ProviderCode, "", differencesOf(f))...)
 	if f.Advance < 0 || f.Advance >= f.Amount {
-		ch.Block("purchase.advance", "advance", "预付款须少于合同金额 %s 元，留出验收以后支付的款项", rules.Yuan(f.Amount))
+		ch.Block("purchase.advance", "advance", "预付款须少于合同金额 %s 元，留出验收以后支付的款项",
+			rules.Yuan(f.Amount))
 	}
 	switch {
 	case !ch.checkPastDay("signed_on", "签订日期", f.SignedOn):
 	case f.SignedOn.Before(ch.SignableFrom):
-		ch.Block("small.day", "signed_on", "审批的各个环节%s才办完，合同不能在这以前签订。请核对合同上的日期", ch.SignableFrom.Long())
+		ch.Block("small.day", "signed_on", "审批的各个环节%s才办完，合同不能在这以前签订。请核对合同上的日期",
+			ch.SignableFrom.Long())
 	case !f.From.IsZero() && f.From.Before(f.SignedOn):
-		ch.Block("small.early", "from", "%s才签订，不能从%s开始。请照合同修改开始和完成的日期", f.SignedOn.Long(), f.From.Long())
+		ch.Block("small.early", "from", "%s才签订，不能从%s开始。请照合同修改开始和完成的日期",
+			f.SignedOn.Long(), f.From.Long())
 	}
 	if f.From.Year == ch.Stored.From.Year {
 		return
@@ -62,7 +67,8 @@ func (ch *checker) checkSigning() {
 	moved, err := ch.totalOf(f, f.Amount)
 	approved, _ := ch.totalOf(ch.Stored, f.Amount) // it was valid when it was stored
 	if err == nil && (moved.overLimit || moved.tier.No > approved.tier.No) {
-		ch.Block(rules.CodePurchaseSplit, "from", "改到 %d 年开始，%s，超出了批准的一档。请选择「%s」", f.From.Year, moved, revise.Label)
+		ch.Block(rules.CodePurchaseSplit, "from", "改到 %d 年开始，%s，超出了批准的一档。请选择「%s」",
+			f.From.Year, moved, revise.Label)
 	}
 }
 
@@ -88,7 +94,8 @@ func (ch *checker) acceptanceDefaults() map[string]any {
 // farFactor is how many times larger or smaller than the approved amount a final amount must be to look mistyped.
 const farFactor = 3
 
-// checkAcceptance checks the acceptance's day and final amount, derives the field variance, and clears fields that no longer apply.
+// checkAcceptance checks the acceptance's day and final amount, derives the field variance, and clears fields
+// that no longer apply.
 func (ch *checker) checkAcceptance() {
 	f := ch.form
 	for _, field := range Signing.Asks { // left by a signing that was taken back
@@ -97,7 +104,8 @@ func (ch *checker) checkAcceptance() {
 	switch {
 	case !ch.checkPastDay("accepted_on", "验收日期", f.AcceptedOn):
 	case f.AcceptedOn.Before(f.From):
-		ch.Block("small.day", "accepted_on", "申请的是%s购买或者开始，不能在这以前验收。日期提前了的，请选择「%s」", f.From.Long(), revise.Label)
+		ch.Block("small.day", "accepted_on", "申请的是%s购买或者开始，不能在这以前验收。日期提前了的，请选择「%s」",
+			f.From.Long(), revise.Label)
 	case f.AcceptedOn.Before(f.LastDay()):
 		ch.Warn("small.unfinished", "accepted_on", "申请的是%s完成，验收早于这一天：须已经全部完成", f.LastDay().Long())
 	}
@@ -107,7 +115,8 @@ func (ch *checker) checkAcceptance() {
 	summary := "实际金额与批准的相同"
 	switch {
 	case f.Final < f.Amount:
-		summary = fmt.Sprintf("实际金额比批准的 %s 元少 %s 元，不必重新审批", rules.Yuan(f.Amount), rules.Yuan(f.Amount-f.Final))
+		summary = fmt.Sprintf("实际金额比批准的 %s 元少 %s 元，不必重新审批",
+			rules.Yuan(f.Amount), rules.Yuan(f.Amount-f.Final))
 	case f.Final > f.Amount:
 		summary = ch.checkOverrun()
 	}
@@ -123,19 +132,22 @@ func (ch *checker) checkAcceptance() {
 	}
 }
 
-// checkOverrun checks a final amount above the approved one, and returns a text that names the approvals needed. If the year's
-// total reaches the purchase limit, it blocks the form and returns "".
+// checkOverrun checks a final amount above the approved one, and returns a text that names the approvals needed. If the
+// year's total reaches the purchase limit, it blocks the form and returns "".
 func (ch *checker) checkOverrun() string {
 	f := ch.form
 	t, _ := ch.totalOf(f, f.Final) // item and day were valid when they were stored
 	if t.overLimit {
-		ch.Block("small.limit", "final", "%s，达到采购限额 %s，不能按小额采购支付。请按批准的 %s 元结算，其余的另行办理「政府购买服务」",
+		ch.Block("small.limit", "final",
+			"%s，达到采购限额 %s，不能按小额采购支付。请按批准的 %s 元结算，其余的另行办理「政府购买服务」",
 			t, ch.Pack.Figures[rules.PurchaseLimit].Text(), rules.Yuan(f.Amount))
 		return ""
 	}
 	ch.checkMaxLength("why_over", "超支的原因", f.WhyOver, 500)
 	if !isReason(f.WhyOver) {
-		ch.Block("small.why_over", "why_over", "实际金额比批准的多 %s 元：请写明超支的原因（至少 %d 个字），审批的人会看到", rules.Yuan(f.Final-f.Amount), shortestReason)
+		ch.Block("small.why_over", "why_over",
+			"实际金额比批准的多 %s 元：请写明超支的原因（至少 %d 个字），审批的人会看到",
+			rules.Yuan(f.Final-f.Amount), shortestReason)
 	}
 	ch.checkUnmetTier(t.tier)
 	for _, q := range f.Quotes {
@@ -143,14 +155,15 @@ func (ch *checker) checkOverrun() string {
 			ch.Warn("small.not_lowest", "final", "实际金额高于%s当时的报价 %s 元", q.Name, rules.Yuan(q.Price))
 		}
 	}
-	return fmt.Sprintf("实际金额比批准的 %s 元多 %s 元，须重新审批。%s属于%s：%s", rules.Yuan(f.Amount), rules.Yuan(f.Final-f.Amount),
-		t.beforeTier(), t.tier.name(), t.tier.requirementsText(false))
+	return fmt.Sprintf("实际金额比批准的 %s 元多 %s 元，须重新审批。%s属于%s：%s", rules.Yuan(f.Amount),
+		rules.Yuan(f.Final-f.Amount), t.beforeTier(), t.tier.name(), t.tier.requirementsText(false))
 }
 
 // noContract is said of an overrun that reaches a tier with a written contract.
 const noContract = "须事先签订书面合同，这次没有签订"
 
-// checkUnmetTier requires why_unmet if the purchase lacks the quotes or contract of t, its final amount's tier, and else clears it.
+// checkUnmetTier requires why_unmet if the purchase lacks the quotes or contract of t, its final amount's tier,
+// and else clears it.
 func (ch *checker) checkUnmetTier(t Tier) {
 	f := ch.form
 	var lacks []string
@@ -168,7 +181,8 @@ func (ch *checker) checkUnmetTier(t Tier) {
 	case isReason(f.WhyUnmet):
 		ch.Warn("small.unmet", "why_unmet", "%s。理由：%s", departure, f.WhyUnmet)
 	default:
-		ch.Block("small.unmet", "why_unmet", "%s：请写明为什么没有先重新报批、照这一档办理（至少 %d 个字），审批的人会看到。多出的部分还没有买的，请选择「%s」",
+		ch.Block("small.unmet", "why_unmet",
+			"%s：请写明为什么没有先重新报批、照这一档办理（至少 %d 个字），审批的人会看到。多出的部分还没有买的，请选择「%s」",
 			departure, shortestReason, revise.Label)
 	}
 }
@@ -180,13 +194,15 @@ func (ch *checker) paymentDefaults() map[string]any {
 // checkPayee raises a doubt if somebody other than the supplier is paid, or another purchase has the same invoice.
 func (ch *checker) checkPayee() {
 	f := ch.form
-	ch.Findings = append(ch.Findings, purchasing.DoubtPayee("small.payee", f.Payee, f.Account, f.Supplier, f.Supplier)...)
+	ch.Findings = append(ch.Findings,
+		purchasing.DoubtPayee("small.payee", f.Payee, f.Account, f.Supplier, f.Supplier)...)
 	if ch.InvoiceIn != "" {
 		ch.Findings = append(ch.Findings, purchasing.DoubtInvoice("small.invoice_twice", f.Invoice, ch.InvoiceIn)...)
 	}
 }
 
-// shortenAccount keeps only the last four digits of the payee's account, because everybody who sees the case reads its form.
+// shortenAccount keeps only the last four digits of the payee's account, because everybody who sees the
+// case reads its form.
 func (ch *checker) shortenAccount() {
 	const kept = 4
 	digits := slices.DeleteFunc([]rune(ch.form.Account), func(r rune) bool { return !unicode.IsDigit(r) })
@@ -209,7 +225,8 @@ func (ch *checker) checkPaymentDayAndVoucher() {
 	case strings.TrimSpace(f.Voucher) != "" && !strings.ContainsFunc(f.Voucher, unicode.IsDigit):
 		ch.Block("small.voucher", "voucher", "“%.60s”里没有编号，请照支付凭证填写", f.Voucher)
 	case ch.VoucherIn != "":
-		ch.Block("small.voucher_twice", "voucher", "凭证 %s 已经登记在%s 里，不能重复登记。一张凭证确有几笔的，在凭证号后写明第几笔", f.Voucher, ch.VoucherIn)
+		ch.Block("small.voucher_twice", "voucher",
+			"凭证 %s 已经登记在%s 里，不能重复登记。一张凭证确有几笔的，在凭证号后写明第几笔", f.Voucher, ch.VoucherIn)
 	}
 	ch.checkPayee()
 	ch.shortenAccount()

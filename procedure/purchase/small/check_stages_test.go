@@ -17,7 +17,9 @@ func TestPayment_KeepsFourDigitsOfTheAccount(t *testing.T) {
 
 func TestASigningLiesBetweenTheApprovalAndTheStart(t *testing.T) {
 	t.Parallel()
-	checkRows(t, Signing.Name, func(r *trial) { r.SignedOn, r.c.SignableFrom, r.ProviderCode = r.From, r.From, "91350100M000100Y43" },
+	checkRows(t,
+		Signing.Name,
+		func(r *trial) { r.SignedOn, r.c.SignableFrom, r.ProviderCode = r.From, r.From, "91350100M000100Y43" },
 		when("all on one day", unchanged),
 		when("tomorrow", func(r *trial) { r.SignedOn = october(13) }, "block small.day signed_on: 不能晚于今天"),
 		when("before the approval", func(r *trial) { r.SignedOn = october(11) }, "block small.day signed_on: 才办完"),
@@ -61,8 +63,11 @@ func TestAPaymentHasItsDayAndAnUnusedVoucher(t *testing.T) {
 	checkRows(t, Payment.Name, func(r *trial) { r.AcceptedOn, r.PaidOn, r.Voucher = r.From, r.From, "0012" },
 		when("on the day of the acceptance", unchanged),
 		when("before the application", func(r *trial) { r.PaidOn = october(11) }, "block small.day paid_on"),
-		when("before the acceptance", func(r *trial) { r.PaidOn, r.c.Filed = october(11), october(11) }, "warn small.prepaid paid_on"),
+		when("before the acceptance", func(r *trial) {
+			r.PaidOn, r.c.Filed = october(11), october(11)
+		}, "warn small.prepaid paid_on"),
 		when("no number", func(r *trial) { r.Voucher = "转账" }, "block small.voucher voucher"),
-		when("a used voucher", func(r *trial) { r.c.VoucherIn = "办件 XE-1" }, "block small.voucher_twice voucher: 办件 XE-1"),
+		when("a used voucher", func(r *trial) { r.c.VoucherIn = "办件 XE-1" },
+			"block small.voucher_twice voucher: 办件 XE-1"),
 	)
 }

@@ -29,14 +29,26 @@ func applied(t *testing.T) *trial {
 	t.Helper()
 	pack, err := rules.Load(purchase.PackID)
 	require.NoError(t, err)
-	f := Form{Version: versions.Latest(), Title: "重阳节音响", Item: "活动服务", Supplier: "安康养老", Amount: 3000_00, BudgetLine: "工作经费", From: october(12)}
+	f := Form{
+		Version:    versions.Latest(),
+		Title:      "重阳节音响",
+		Item:       "活动服务",
+		Supplier:   "安康养老",
+		Amount:     3000_00,
+		BudgetLine: "工作经费",
+		From:       october(12),
+	}
 	return &trial{f, Context{Today: f.From, Filed: f.From, Pack: pack, Stored: f, Communities: []string{"0101"}}}
 }
 
 // bought adds an open purchase of the same day.
 func (r *trial) bought(item, supplier string, fen int64) {
 	other := Form{Title: "别的", Item: item, Supplier: supplier, Amount: fen, From: r.From}
-	r.c.Others = append(r.c.Others, purchasing.SmallCase{Number: fmt.Sprint("XE-", len(r.c.Others)+1), Open: true, SmallForm: other})
+	r.c.Others = append(r.c.Others, purchasing.SmallCase{
+		Number:    fmt.Sprint("XE-", len(r.c.Others)+1),
+		Open:      true,
+		SmallForm: other,
+	})
 	r.c.Earlier = r.c.Others.Bought()
 }
 
@@ -61,7 +73,8 @@ func when(name string, change func(*trial), want ...string) checkRow {
 
 func unchanged(*trial) {}
 
-// checkRows checks applied at a stage for each row, after the change that all rows share. It ignores the findings that are fine.
+// checkRows checks applied at a stage for each row, after the change that all rows share. It ignores the
+// findings that are fine.
 func checkRows(t *testing.T, stage string, shared func(*trial), rows ...checkRow) {
 	t.Helper()
 	for _, row := range rows {
@@ -69,7 +82,9 @@ func checkRows(t *testing.T, stage string, shared func(*trial), rows ...checkRow
 			r := applied(t)
 			shared(r)
 			row.change(r)
-			found := slices.DeleteFunc(Check(r.Form, stage, r.c).Findings, func(f procedure.Finding) bool { return f.Level == procedure.Fine })
+			found := slices.DeleteFunc(Check(r.Form, stage, r.c).Findings, func(f procedure.Finding) bool {
+				return f.Level == procedure.Fine
+			})
 			findingtest.Require(t, found, row.want...)
 		})
 	}
@@ -83,8 +98,12 @@ func TestAnApplicationIsCompleteAndTimely(t *testing.T) {
 		when("a negative one", func(r *trial) { r.Amount = -1 }, "block form.range amount"),
 		when("no supplier's name", func(r *trial) { r.Supplier = "甲" }, "block small.supplier supplier"),
 		when("a long need", func(r *trial) { r.Need = strings.Repeat("用", 2001) }, "block form.range need: 2000 字"),
-		when("a community twice", func(r *trial) { r.Form.Communities = []string{"0101", "0101"} }, "block purchase.community communities: 第 2 个"),
-		when("a foreign one", func(r *trial) { r.Form.Communities = []string{"0201"} }, "block purchase.community communities: 第 1 个"),
+		when("a community twice", func(r *trial) {
+			r.Form.Communities = []string{"0101", "0101"}
+		}, "block purchase.community communities: 第 2 个"),
+		when("a foreign one", func(r *trial) {
+			r.Form.Communities = []string{"0201"}
+		}, "block purchase.community communities: 第 1 个"),
 		when("no day", func(r *trial) { r.From = calendar.Date{} }, "block form.required from"),
 		when("yesterday", func(r *trial) { r.From = october(11) }, "warn small.early from: 事后补办"),
 		when("in a year", func(r *trial) { r.From = r.From.AddMonths(12) }),
@@ -93,7 +112,8 @@ func TestAnApplicationIsCompleteAndTimely(t *testing.T) {
 		when("it lasts a year", func(r *trial) { r.Until = october(11).AddMonths(12) }),
 		when("a day longer", func(r *trial) { r.Until = october(12).AddMonths(12) }, "block "+rules.CodeTerm+" until"),
 		when("a job fair", func(r *trial) { r.Title = "招聘会的音响" }),
-		when("hiring", func(r *trial) { r.Item = "劳务 派遣" }, "warn small.prohibited item: “劳务派遣”。招聘人员、劳务派遣、公益性岗位不论金额都不得纳入政府购买服务（政府购买服务管理办法第十条）"),
+		when("hiring", func(r *trial) { r.Item = "劳务 派遣" },
+			"warn small.prohibited item: “劳务派遣”。招聘人员、劳务派遣、公益性岗位不论金额都不得纳入政府购买服务（政府购买服务管理办法第十条）"),
 	)
 }
 
@@ -101,11 +121,14 @@ func TestATierNeedsItsQuotesOrAReason(t *testing.T) {
 	t.Parallel()
 	checkRows(t, "", unchanged,
 		when("a fen below the second tier", func(r *trial) { r.quoted(4999_99) }),
-		when("two quotes in it", func(r *trial) { r.quoted(5000_00, 6000_00) }, "block small.few_quotes why_few: 第二档须有 3 家报价，现在连同选定的只有 2 家"),
-		when("three letters as a reason", func(r *trial) { r.Amount, r.WhyFew = 5000_00, "来不及" }, "block small.few_quotes why_few"),
+		when("two quotes in it", func(r *trial) { r.quoted(5000_00, 6000_00) },
+			"block small.few_quotes why_few: 第二档须有 3 家报价，现在连同选定的只有 2 家"),
+		when("three letters as a reason", func(r *trial) { r.Amount, r.WhyFew = 5000_00, "来不及" },
+			"block small.few_quotes why_few"),
 		when("four", func(r *trial) { r.Amount, r.WhyFew = 5000_00, "只此一家" }, "warn small.few_quotes why_few: 已写明理由"),
 		when("three quotes, one as low", func(r *trial) { r.quoted(5000_00, 5000_00, 6000_00) }),
-		when("one a fen lower", func(r *trial) { r.quoted(5000_00, 4999_99, 6000_00) }, "block small.not_lowest why_chosen: 高 0.01 元"),
+		when("one a fen lower", func(r *trial) { r.quoted(5000_00, 4999_99, 6000_00) },
+			"block small.not_lowest why_chosen: 高 0.01 元"),
 		when("the chosen one twice", func(r *trial) {
 			r.quoted(5000_00, 5500_00, 6000_00)
 			r.Supplier = "东风商行 "
@@ -127,11 +150,15 @@ func TestPurchasesOfOneItemOrSupplierAreAddedUp(t *testing.T) {
 	const split = "warn " + rules.CodePurchaseSplit
 	checkRows(t, "", unchanged,
 		when("a fen below the limit", func(r *trial) { r.bought("活动服务", "东风商行", 296_999_99) }),
-		when("at the limit", func(r *trial) { r.bought("活动 服务", "东风商行", 297_000_00) }, "block small.limit amount: （XE-1）合计 300,000.00 元"),
+		when("at the limit", func(r *trial) {
+			r.bought("活动 服务", "东风商行", 297_000_00)
+		}, "block small.limit amount: （XE-1）合计 300,000.00 元"),
 		when("a similar item", func(r *trial) { r.bought("节日活动", "东风商行", 297_000_00) }, split+" item: XE-1 品目相近"),
 		when("one day, one tier", func(r *trial) { r.bought("辅具", "安康养老", 1999_99) }),
-		when("one day, the next tier", func(r *trial) { r.bought("辅具", "安康养老", 2000_00) }, split+" supplier: 合计 5,000.00 元，属于第二档"),
-		when("the same amount twice", func(r *trial) { r.bought("辅具", "安康养老", 3000_00) }, "warn small.twice supplier: XE-1"),
+		when("one day, the next tier", func(r *trial) { r.bought("辅具", "安康养老", 2000_00) },
+			split+" supplier: 合计 5,000.00 元，属于第二档"),
+		when("the same amount twice", func(r *trial) { r.bought("辅具", "安康养老", 3000_00) },
+			"warn small.twice supplier: XE-1"),
 		when("one supplier reaches the limit", func(r *trial) {
 			r.bought("辅具", "安康养老", 297_000_00)
 			r.From = october(13)

@@ -28,21 +28,38 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 			return nil, err
 		}
 	}
-	c := &purchasing.SignedContract{Number: strings.TrimSpace(f.ContractNo), Title: f.Title, Item: f.Item, Communities: f.Communities,
-		Channel: rules.BelowLimit, Provider: f.Supplier, Budget: f.Amount, BudgetLine: f.BudgetLine, Earliest: f.SignedOn, Signed: f.SignedOn,
-		Term: deliveryPeriodOf(f), Registers: !differencesOf(f).Has(purchasing.LedgerByHand)}
+	c := &purchasing.SignedContract{
+		Number:      strings.TrimSpace(f.ContractNo),
+		Title:       f.Title,
+		Item:        f.Item,
+		Communities: f.Communities,
+		Channel:     rules.BelowLimit,
+		Provider:    f.Supplier,
+		Budget:      f.Amount,
+		BudgetLine:  f.BudgetLine,
+		Earliest:    f.SignedOn,
+		Signed:      f.SignedOn,
+		Term:        deliveryPeriodOf(f),
+		Registers:   !differencesOf(f).Has(purchasing.LedgerByHand),
+	}
 	c.ProviderCode, _ = identity.CreditCode(f.ProviderCode)
 	if f.Advance > 0 {
 		c.Parts = append(c.Parts, purchase.AdvancePart(f.Advance, f.SignedOn, f.LastDay(), 0))
 	}
-	c.Parts = append(c.Parts, purchasing.ContractPart{Name: "全部完成", Due: f.LastDay(), Fen: f.Amount - f.Advance, SetOff: f.Advance,
-		What: f.Title, Standard: purchase.AcceptanceStandard(f.Need)})
+	c.Parts = append(c.Parts, purchasing.ContractPart{
+		Name:     "全部完成",
+		Due:      f.LastDay(),
+		Fen:      f.Amount - f.Advance,
+		SetOff:   f.Advance,
+		What:     f.Title,
+		Standard: purchase.AcceptanceStandard(f.Need),
+	})
 	return c, nil
 }
 
-// Settles blocks the end of the case until nothing is left to do in the contract ledger, and then returns the ledger's summary.
-// Until then it gives the answer Booked whenever the ledger has another day or step for a payment than the case. It returns nil for a
-// stage that does not follow the ledger.
+// Settles blocks the end of the case until nothing is left to do in the contract ledger, and then returns the ledger's
+// summary. Until then it gives the answer Booked whenever the ledger has another day or step for a payment than the
+// case. It returns nil for a stage that does not follow the ledger.
 func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.Settlement, error) {
 	if stage != Performance.Name {
 		return nil, nil
@@ -52,7 +69,8 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	case err != nil:
 		return nil, err
 	case book == nil:
-		return purchasing.BlockStage("", "purchase.unregistered", "合同还没有登记。验收、支付和解除登记在合同里，这里直接读取。"), nil
+		return purchasing.BlockStage("", "purchase.unregistered",
+			"合同还没有登记。验收、支付和解除登记在合同里，这里直接读取。"), nil
 	}
 	f, err := purchasing.ReadForm[Form](ctx, i, number, Kind)
 	if err != nil {
@@ -87,7 +105,9 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 }
 
 // RefusedAnswers returns an error for each answer that contradicts the contract ledger.
-func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time.Time) (map[procedure.Answer]*procedure.Error, error) {
+func (i intake) RefusedAnswers(
+	ctx context.Context, number, stage string, _ time.Time,
+) (map[procedure.Answer]*procedure.Error, error) {
 	if stage != Performance.Name {
 		return nil, nil
 	}
@@ -95,11 +115,16 @@ func (i intake) RefusedAnswers(ctx context.Context, number, stage string, _ time
 	if err != nil || book == nil {
 		return nil, err
 	}
-	refused := map[procedure.Answer]*procedure.Error{Redo: procedure.Conflictf("small.registered", "合同已经登记。登记有误的，请先在合同里作废登记；不再履行的，请在合同里解除。")}
+	refused := map[procedure.Answer]*procedure.Error{
+		Redo: procedure.Conflictf("small.registered",
+			"合同已经登记。登记有误的，请先在合同里作废登记；不再履行的，请在合同里解除。"),
+	}
 	if book.Termination == "" {
-		refused[Ended] = procedure.Conflictf("purchase.unterminated", "合同没有解除。不再履行的，请先在合同里点「解除合同」。")
+		refused[Ended] = procedure.Conflictf("purchase.unterminated",
+			"合同没有解除。不再履行的，请先在合同里点「解除合同」。")
 	} else {
-		refused[procedure.Paid] = procedure.Conflictf("purchase.terminated", "合同已经解除，请在结清以后选择「合同已解除并结清，办结」。")
+		refused[procedure.Paid] = procedure.Conflictf("purchase.terminated",
+			"合同已经解除，请在结清以后选择「合同已解除并结清，办结」。")
 	}
 	return refused, nil
 }

@@ -12,32 +12,40 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// correctionRules returns what follows when a value of a small purchase is corrected. If the tier changes, the approvals that are
-// new are asked for, and the others stand.
+// correctionRules returns what follows when a value of a small purchase is corrected. If the tier changes, the
+// approvals that are new are asked for, and the others stand.
 func (i intake) correctionRules() procedure.CorrectionRules {
 	stages := slicex.FilterMap(Procedure().Stages, func(s procedure.Stage) (string, bool) {
 		return s.Name, s.Name != Revision.Name
 	})
 	isSubmitted := func(p procedure.Progress) bool { return !p.IsStageOpen(Revision.Name) }
-	isPaymentRepeated := func(p procedure.Progress) bool { return p.HasPassed(Payment.Name) && p.IsStageOpen(Payment.Name) }
+	isPaymentRepeated := func(p procedure.Progress) bool {
+		return p.HasPassed(Payment.Name) && p.IsStageOpen(Payment.Name)
+	}
 	return procedure.CorrectionRules{
 		Clerical: []string{"voucher", "invoice", "contract_no"},
 		Sections: [][]string{stages},
 		Consequences: []procedure.Consequence{
-			{Trigger: procedure.Trigger{Facts: []string{"requested", "overrun_tier"}, Once: isSubmitted}, Rework: &procedure.Rework{},
-				Steps: "按更正后的金额所在的一档，补办或者不再办理审批、会议研究和公示"},
-			{Trigger: procedure.Trigger{Fields: []string{"accepted_on"}, Once: isPaymentRepeated},
-				Confirmer: head, Why: "本件重新验收过，更正以后付款期限改从更正后的验收日期算起"},
+			{
+				Trigger: procedure.Trigger{Facts: []string{"requested", "overrun_tier"}, Once: isSubmitted},
+				Rework:  &procedure.Rework{},
+				Steps:   "按更正后的金额所在的一档，补办或者不再办理审批、会议研究和公示",
+			},
+			{
+				Trigger:   procedure.Trigger{Fields: []string{"accepted_on"}, Once: isPaymentRepeated},
+				Confirmer: head,
+				Why:       "本件重新验收过，更正以后付款期限改从更正后的验收日期算起",
+			},
 		},
 		FindConsequences: i.warnOfLaterPurchases,
-		FindFinals: purchasing.FinalOnceRegistered(i,
-			"title", "item", "need", "communities", "supplier", "amount", "budget_line", "signed_on", "contract_no", "provider_code", "advance",
-			"from", "until"),
+		FindFinals: purchasing.FinalOnceRegistered(i, "title", "item", "need", "communities", "supplier", "amount",
+			"budget_line", "signed_on", "contract_no", "provider_code", "advance", "from", "until"),
 		Instead: "请在「" + Revision.Title + "」里填写正确的内容",
 	}
 }
 
-// warnOfLaterPurchases returns a warning for each later small purchase that was assessed with the wrong value. It keeps its assessment.
+// warnOfLaterPurchases returns a warning for each later small purchase that was assessed with the wrong value. It
+// keeps its assessment.
 func (i intake) warnOfLaterPurchases(ctx context.Context, number string) (warnings []procedure.Consequence, err error) {
 	later, err := i.listLaterCases(ctx, number)
 	for _, other := range later {
@@ -47,8 +55,12 @@ func (i intake) warnOfLaterPurchases(ctx context.Context, number string) (warnin
 			return err == nil && relate(other, was) != relate(other, is)
 		}
 		warnings = append(warnings, procedure.Consequence{
-			Trigger: procedure.Trigger{Fields: []string{"title", "item", "supplier", "amount", "final", "from"}, Once: changesAssessment},
-			Warning: "后来的采购 " + other.Number + " 的年度合计和给审批人的提示，是按这件原来的内容算的，不随更正改变。请核对它是否需要重新报批。",
+			Trigger: procedure.Trigger{
+				Fields: []string{"title", "item", "supplier", "amount", "final", "from"},
+				Once:   changesAssessment,
+			},
+			Warning: "后来的采购 " + other.Number +
+				" 的年度合计和给审批人的提示，是按这件原来的内容算的，不随更正改变。请核对它是否需要重新报批。",
 		})
 	}
 	return warnings, err
@@ -91,13 +103,17 @@ func (i intake) listLaterCases(ctx context.Context, number string) (purchasing.S
 		return nil, err
 	}
 	own := slices.IndexFunc(all, func(c procedure.Filed) bool { return c.Number == number })
-	others, err := purchasing.ReadSmallCases(ctx, i, procedure.Filer{Actor: procedure.Actor{Unit: filed.Unit}, Case: number})
+	others, err := purchasing.ReadSmallCases(ctx, i, procedure.Filer{
+		Actor: procedure.Actor{Unit: filed.Unit},
+		Case:  number,
+	})
 	return slices.DeleteFunc(others, func(other purchasing.SmallCase) bool {
 		return !slices.ContainsFunc(all[own+1:], func(c procedure.Filed) bool { return c.Number == other.Number })
 	}), err
 }
 
-// separateLater moves the purchases that were recorded after now to c.Later, if an earlier entry is being checked again.
+// separateLater moves the purchases that were recorded after now to c.Later, if an earlier entry is
+// being checked again.
 func (i intake) separateLater(ctx context.Context, c *Context, now time.Time) error {
 	if !procedure.IsPast(ctx) {
 		return nil

@@ -16,7 +16,8 @@ type Facts struct {
 	Title       string                 `json:"title"`
 	Host        string                 `json:"host"` // the street, as its notices are signed
 	Communities []string               `json:"communities,omitempty"`
-	// Tier is that of Fen when the form was last written: of the amount applied for or, after an acceptance, of the final sum.
+	// Tier is that of Fen when the form was last written: of the amount applied for or, after an
+	// acceptance, of the final sum.
 	Tier       Tier                  `json:"tier"`
 	Fen        int64                 `json:"fen"`
 	LastDay    calendar.Date         `json:"last_day"`
@@ -25,8 +26,8 @@ type Facts struct {
 	PayStep    purchasing.SettleStep `json:"pay_step,omitempty"`
 	Overrun    bool                  `json:"overrun,omitempty"` // the final sum is above the approved one
 
-	// Requested is the tier of the amount applied for, and OverrunTier the number of the tier of an overrun, or 0. A correction that
-	// changes either sends the case back.
+	// Requested is the tier of the amount applied for, and OverrunTier the number of the tier of an overrun, or 0. A
+	// correction that changes either sends the case back.
 	Requested   Tier `json:"requested,omitzero"`
 	OverrunTier int  `json:"overrun_tier,omitempty"`
 }

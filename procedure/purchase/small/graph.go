@@ -39,10 +39,16 @@ var flowchart = graph.New(
 	graph.Step(Revision).Exception().Then(Review.Name).Ends(procedure.Abandon, procedure.Withdrawn, "不再购买"),
 	graph.Wait(NoticeChoice, "公示").When("按金额分档", ofTier(needsDisplay)).Also("", Acceptance.Name),
 
-	graph.Step(Signing).Only(ofTier(needsContract)).On(Revise, Revision.Name).Ends(procedure.Abandon, procedure.Withdrawn, "不再购买"),
+	graph.Step(Signing).
+		Only(ofTier(needsContract)).
+		On(Revise, Revision.Name).
+		Ends(procedure.Abandon, procedure.Withdrawn, "不再购买"),
 	graph.Step(Performance).Then(graph.Finish).On(Booked, Performance.Name).On(Redo, Signing.Name).
 		Ends(Ended, procedure.Revoked, "合同解除"),
-	graph.Step(Acceptance).Only(ofTier(func(t Tier) bool { return !t.Contract })).On(Rework, Acceptance.Name).On(Revise, Revision.Name).
+	graph.Step(Acceptance).
+		Only(ofTier(func(t Tier) bool { return !t.Contract })).
+		On(Rework, Acceptance.Name).
+		On(Revise, Revision.Name).
 		Ends(procedure.Abandon, procedure.Withdrawn, "不再购买"),
 	overrunStep(OverrunReview, needsReview),
 	overrunStep(OverrunApproval, needsHead),

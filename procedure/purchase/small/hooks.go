@@ -2,7 +2,8 @@ package small
 
 import "gongzhi/procedure/purchase/purchasing"
 
-// Hooks returns the functions with which the purchases feature reads a small purchase's contract, tier, voucher and notices.
+// Hooks returns the functions with which the purchases feature reads a small purchase's contract, tier,
+// voucher and notices.
 func Hooks(r purchasing.Reads) purchasing.Hooks {
 	i := intake{r}
 	return purchasing.Hooks{
@@ -10,7 +11,8 @@ func Hooks(r purchasing.Reads) purchasing.Hooks {
 		Settles:         i.Settles,
 		Purchases:       i.Purchases,
 		DescribeTier:    i.DescribeTier,
-		CaseWithVoucher: i.CaseWithVoucher, CaseWithInvoice: i.CaseWithInvoice,
-		NoticeDuties: i.NoticeDuties,
+		CaseWithVoucher: i.CaseWithVoucher,
+		CaseWithInvoice: i.CaseWithInvoice,
+		NoticeDuties:    i.NoticeDuties,
 	}
 }

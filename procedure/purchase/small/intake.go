@@ -21,10 +21,18 @@ type intake struct{ purchasing.Reads }
 func Intake(r purchasing.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
-		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File), RefusedAnswers: i.RefusedAnswers,
-		Recheck: i.Recheck, Announce: i.Announce, WriteNotice: i.WriteNotice, Suppose: i.Suppose,
-		Corrections: i.correctionRules(), DraftNotice: procedure.DraftParsed(Facts.draftNotice),
-		Matter: describeMatter, Shows: shownFields(), Brief: brief,
+		Check:          procedure.CheckParsed(Parse, i.Check),
+		File:           procedure.FileParsed(Parse, i.File),
+		RefusedAnswers: i.RefusedAnswers,
+		Recheck:        i.Recheck,
+		Announce:       i.Announce,
+		WriteNotice:    i.WriteNotice,
+		Suppose:        i.Suppose,
+		Corrections:    i.correctionRules(),
+		DraftNotice:    procedure.DraftParsed(Facts.draftNotice),
+		Matter:         describeMatter,
+		Shows:          shownFields(),
+		Brief:          brief,
 	}
 }
 
@@ -50,7 +58,8 @@ func (i intake) nameBuyer(ctx context.Context, unit string) (string, error) {
 	return names[0], nil
 }
 
-// loadContext reads what a form is validated against at the filer's stage, and takes an optimistic lock on the unit's purchases.
+// loadContext reads what a form is validated against at the filer's stage, and takes an optimistic lock on the
+// unit's purchases.
 func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, now time.Time) (c Context, err error) {
 	if procedure.IsPast(ctx) {
 		ctx = purchasing.WithMoment(ctx, now)
@@ -92,7 +101,8 @@ func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, no
 	return c, err
 }
 
-// Check validates a form at the filer's stage, adds a new filing's timetable, and optimistically locks the unit's purchases.
+// Check validates a form at the filer's stage, adds a new filing's timetable, and optimistically locks the
+// unit's purchases.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	c, err := i.loadContext(ctx, form, who, now)
 	if err != nil {
@@ -105,8 +115,11 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	return check, err
 }
 
-// buildTimetable schedules approvals, display and signing at their full periods. It returns nil for an invalid or over-limit total.
-func (i intake) buildTimetable(ctx context.Context, f Form, c Context, who procedure.Filer, now time.Time) ([]procedure.PlanStep, error) {
+// buildTimetable schedules approvals, display and signing at their full periods. It returns nil for an invalid or
+// over-limit total.
+func (i intake) buildTimetable(
+	ctx context.Context, f Form, c Context, who procedure.Filer, now time.Time,
+) ([]procedure.PlanStep, error) {
 	total, wrong := c.totalOf(f, f.Amount)
 	if wrong != nil || total.overLimit { // the findings say so
 		return nil, nil
@@ -134,7 +147,9 @@ func (i intake) buildTimetable(ctx context.Context, f Form, c Context, who proce
 }
 
 // File returns the filing, with its tier, and the title. It takes an optimistic lock on the unit's purchases.
-func (i intake) File(ctx context.Context, f Form, who procedure.Filer, now time.Time) (procedure.Filing, string, error) {
+func (i intake) File(
+	ctx context.Context, f Form, who procedure.Filer, now time.Time,
+) (procedure.Filing, string, error) {
 	c, err := i.loadContext(ctx, f, who, now)
 	if err != nil {
 		return procedure.Filing{}, "", err
@@ -151,8 +166,20 @@ func (i intake) File(ctx context.Context, f Form, who procedure.Filer, now time.
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	facts := Facts{Version: f.Version, Title: f.Title, Host: street, Communities: f.Communities, Tier: total.tier, Fen: total.own,
-		LastDay: f.LastDay(), AcceptedOn: f.AcceptedOn, PayBy: f.PayBy, PayStep: f.PayStep, Overrun: total.own > f.Amount, Requested: requested.tier}
+	facts := Facts{
+		Version:     f.Version,
+		Title:       f.Title,
+		Host:        street,
+		Communities: f.Communities,
+		Tier:        total.tier,
+		Fen:         total.own,
+		LastDay:     f.LastDay(),
+		AcceptedOn:  f.AcceptedOn,
+		PayBy:       f.PayBy,
+		PayStep:     f.PayStep,
+		Overrun:     total.own > f.Amount,
+		Requested:   requested.tier,
+	}
 	if facts.Overrun {
 		facts.OverrunTier = total.tier.No
 	}
@@ -165,17 +192,21 @@ func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	if s.Stage != Acceptance.Name {
 		return procedure.Supposed{}, nil
 	}
-	return procedure.Supposed{Facts: map[string]any{"accepted_on": s.Day, "overrun": false}, Text: "验收合格，实际金额不超过批准的"}, nil
+	return procedure.Supposed{
+		Facts: map[string]any{"accepted_on": s.Day, "overrun": false},
+		Text:  "验收合格，实际金额不超过批准的",
+	}, nil
 }
 
-// Purchases returns the unit's other small purchases for the rule against splitting, and takes an optimistic lock on them.
+// Purchases returns the unit's other small purchases for the rule against splitting, and takes an
+// optimistic lock on them.
 func (i intake) Purchases(ctx context.Context, who procedure.Filer) ([]rules.Bought, error) {
 	all, err := purchasing.ReadSmallCases(ctx, i, who)
 	return all.Bought(), err
 }
 
-// CaseWithVoucher returns the number of the unit's other small purchase that was paid with voucher in year, or "". Vouchers are
-// numbered anew each year. It takes an optimistic lock on the unit's purchases.
+// CaseWithVoucher returns the number of the unit's other small purchase that was paid with voucher in year, or "".
+// Vouchers are numbered anew each year. It takes an optimistic lock on the unit's purchases.
 func (i intake) CaseWithVoucher(ctx context.Context, who procedure.Filer, voucher string, year int) (string, error) {
 	all, err := purchasing.ReadSmallCases(ctx, i, who)
 	at := slices.IndexFunc(all, func(c purchasing.SmallCase) bool {
@@ -187,7 +218,8 @@ func (i intake) CaseWithVoucher(ctx context.Context, who procedure.Filer, vouche
 	return all[at].Number, err
 }
 
-// findVoucherUse returns "办件 number" or "合同 number" for another use of f's voucher by the unit in the year of payment, or else "".
+// findVoucherUse returns "办件 number" or "合同 number" for another use of f's voucher by the unit in the year of
+// payment, or else "".
 func (i intake) findVoucherUse(ctx context.Context, who procedure.Filer, f Form) (string, error) {
 	if number, err := i.CaseWithVoucher(ctx, who, f.Voucher, f.PaidOn.Year); err != nil || number != "" {
 		return "办件 " + number, err

@@ -23,19 +23,30 @@ const (
 // DisplayTitle names the period of a public display.
 const DisplayTitle = "采购公示"
 
-// DisplayNotice returns the notice of an approved purchase or overrun. what is its code, and until the last day of its display.
-// WriteNotice adds the supplier and sums when it is recorded.
+// DisplayNotice returns the notice of an approved purchase or overrun. what is its code, and until the last day of its
+// display. WriteNotice adds the supplier and sums when it is recorded.
 func (f Facts) DisplayNotice(what, until string) procedure.Posted {
 	text := "下列小额采购已经批准，公示期满后购买。"
 	if what == NoticeOverrun {
 		text = "下列小额采购的实际金额超过原来批准的金额，已经重新批准，公示期满后支付。"
 	}
-	return procedure.Posted{What: what, Title: f.Title + "：小额采购公示", Text: text + "有异议的，请在公示期内向" + f.Host + "提出。", Signed: f.Host, Until: until}
+	return procedure.Posted{
+		What:   what,
+		Title:  f.Title + "：小额采购公示",
+		Text:   text + "有异议的，请在公示期内向" + f.Host + "提出。",
+		Signed: f.Host,
+		Until:  until,
+	}
 }
 
 // TerminationNotice returns the notice that ends a purchase which was on display.
 func (f Facts) TerminationNotice() procedure.Posted {
-	return procedure.Posted{What: purchase.NoticeVoid, Title: f.Title + "：终止公告", Text: "下列小额采购已经终止，此前的公示不再有效。", Signed: f.Host}
+	return procedure.Posted{
+		What:   purchase.NoticeVoid,
+		Title:  f.Title + "：终止公告",
+		Text:   "下列小额采购已经终止，此前的公示不再有效。",
+		Signed: f.Host,
+	}
 }
 
 // WriteNotice returns the body of a notice: the item, the supplier, the amounts and the reasons given.
@@ -78,7 +89,8 @@ func (intake) WriteNotice(notice procedure.Posted, raw []byte, before []procedur
 	return procedure.Content{Body: blocks.Join(body, purchase.DisplayRow(notice))}, nil
 }
 
-// endReason returns in Chinese, for the termination notice, why a purchase ended early. It never quotes an approver's opinion.
+// endReason returns in Chinese, for the termination notice, why a purchase ended early. It never quotes an
+// approver's opinion.
 func endReason(s State) string {
 	if s.Closing != nil && s.Closing.Command != "" {
 		return purchase.AbortReason("采购", *s.Closing)
@@ -94,8 +106,11 @@ func endReason(s State) string {
 	return "不再购买。"
 }
 
-// Announce returns the display notice if the answer is the last approval in a tier that requires a display, and otherwise nil.
-func (intake) Announce(facts []byte, stage string, answer procedure.Answer, on procedure.NoticeInputs) ([]procedure.Posted, error) {
+// Announce returns the display notice if the answer is the last approval in a tier that requires a display,
+// and otherwise nil.
+func (intake) Announce(
+	facts []byte, stage string, answer procedure.Answer, on procedure.NoticeInputs,
+) ([]procedure.Posted, error) {
 	var f Facts
 	if err := json.Unmarshal(facts, &f); err != nil || answer != procedure.Agree || !f.Tier.Display {
 		return nil, err

@@ -1,6 +1,6 @@
-// Package small describes 小额采购: a street buys below the purchase limit. The law on government procurement does not apply there, so the
-// amount tiers of the district's rule pack say who approves, how many quotes are needed, and whether a meeting, a public display or a
-// written contract is required.
+// Package small describes 小额采购: a street buys below the purchase limit. The law on government procurement does not
+// apply there, so the amount tiers of the district's rule pack say who approves, how many quotes are needed, and
+// whether a meeting, a public display or a written contract is required.
 package small
 
 import (
@@ -36,8 +36,15 @@ var (
 )
 
 // requesters are the street's other offices and its communities. They apply and accept; the street signs and pays.
-var requesters = []procedure.Role{procedure.StreetHead, procedure.StreetParty, procedure.OwnRole(procedure.Street, "", nil),
-	procedure.CommunityDirector, procedure.PartySecretary, procedure.OwnRole(procedure.Community, "", nil), procedure.Member}
+var requesters = []procedure.Role{
+	procedure.StreetHead,
+	procedure.StreetParty,
+	procedure.OwnRole(procedure.Street, "", nil),
+	procedure.CommunityDirector,
+	procedure.PartySecretary,
+	procedure.OwnRole(procedure.Community, "", nil),
+	procedure.Member,
+}
 
 const reasonIsPublic = "已经公示的，随即发布终止公告，您写的理由在公告里公开"
 
@@ -45,36 +52,132 @@ const revision = purchasing.SmallRevision
 
 var (
 	approvalOptions = []procedure.Option{
-		{Answer: procedure.Agree, Label: "同意购买", Said: "同意", Effect: procedure.Forward, After: "按「核对结果」里这一档的要求往下办，办齐以后购买"},
-		{Answer: procedure.Supplement, Label: "退回修改", Said: "退回修改", Effect: procedure.Forward, Opinion: true, Then: []string{revision}},
-		{Answer: procedure.Object, Label: "不同意购买", Said: "不同意", Effect: procedure.Stop, Opinion: true, Danger: true},
+		{
+			Answer: procedure.Agree,
+			Label:  "同意购买",
+			Said:   "同意",
+			Effect: procedure.Forward,
+			After:  "按「核对结果」里这一档的要求往下办，办齐以后购买",
+		},
+		{
+			Answer:  procedure.Supplement,
+			Label:   "退回修改",
+			Said:    "退回修改",
+			Effect:  procedure.Forward,
+			Opinion: true,
+			Then:    []string{revision},
+		},
+		{
+			Answer:  procedure.Object,
+			Label:   "不同意购买",
+			Said:    "不同意",
+			Effect:  procedure.Stop,
+			Opinion: true,
+			Danger:  true,
+		},
 	}
 	overrunOptions = []procedure.Option{
-		{Answer: procedure.Agree, Label: "同意按实际金额支付", Said: "同意", Effect: procedure.Forward, After: "按「金额核对」里这一档的要求往下办，办齐以后支付"},
-		{Answer: procedure.Object, Label: "不同意超出的部分", Said: "不同意", Effect: procedure.Forward, Opinion: true, Danger: true,
-			Then: []string{purchasing.SmallAcceptance}},
+		{
+			Answer: procedure.Agree,
+			Label:  "同意按实际金额支付",
+			Said:   "同意",
+			Effect: procedure.Forward,
+			After:  "按「金额核对」里这一档的要求往下办，办齐以后支付",
+		},
+		{
+			Answer:  procedure.Object,
+			Label:   "不同意超出的部分",
+			Said:    "不同意",
+			Effect:  procedure.Forward,
+			Opinion: true,
+			Danger:  true,
+			Then:    []string{purchasing.SmallAcceptance},
+		},
 	}
-	revise  = procedure.Option{Answer: Revise, Label: "情况有变，修改后重新报批", Said: "重新报批", Effect: procedure.Stop, Opinion: true, Then: []string{revision}}
-	abandon = procedure.Option{Answer: procedure.Abandon, Label: "不再购买", Said: "不再购买", Effect: procedure.Stop, Opinion: true, Danger: true,
-		After: "办件结束。" + reasonIsPublic}
+	revise = procedure.Option{
+		Answer:  Revise,
+		Label:   "情况有变，修改后重新报批",
+		Said:    "重新报批",
+		Effect:  procedure.Stop,
+		Opinion: true,
+		Then:    []string{revision},
+	}
+	abandon = procedure.Option{
+		Answer:  procedure.Abandon,
+		Label:   "不再购买",
+		Said:    "不再购买",
+		Effect:  procedure.Stop,
+		Opinion: true,
+		Danger:  true,
+		After:   "办件结束。" + reasonIsPublic,
+	}
 )
 
 // The stages before the purchase. The tier says which of the first three a case has.
 var (
-	Review = procedure.Stage{Name: "review", Title: "同事审核", Segment: "审批", Does: "审核用途、供应商和金额", Seat: buyer, EscalateTo: head,
-		Basis: procedure.DefaultBasis("tier_approval", "3 个工作日内审核"), Within: procedure.Workdays("tier_approval"), RemindDays: 1,
-		RecusalRule: procedure.RecusalRule{Confirms: []string{revision}, Approves: true, Judges: true}, Options: approvalOptions}
-	Approval = procedure.Stage{Name: "approval", Title: "负责人审批", Segment: "审批", Does: "审批这次购买", Seat: head, EscalateTo: district,
-		Basis: procedure.DefaultBasis("tier_approval", "3 个工作日内审批"), Within: procedure.Workdays("tier_approval"), RemindDays: 1,
-		RecusalRule: procedure.RecusalRule{Confirms: []string{revision}, Approves: true, OtherLeader: true}, Options: approvalOptions}
-	Meeting = procedure.Stage{Name: "meeting", Title: "会议研究", Segment: "审批", Does: "提交主任办公会或者党工委会研究，在意见里写明哪天的什么会议、怎样决定", Next: "登记会议的决定",
-		Seat: head, EscalateTo: district, Basis: procedure.DefaultBasis("tier_deliberation", "10 个工作日内集体研究（三重一大）"),
-		Within: procedure.Workdays("tier_deliberation"), RemindDays: 2,
-		RecusalRule: procedure.RecusalRule{Confirms: []string{revision}, Approves: true, OtherLeader: true}, Options: meetingOptions(approvalOptions)}
-	Revision = procedure.Stage{Name: revision, Title: "修改申请", Segment: "审批", Does: "修改申请，重新报批", Seat: buyer, ForRequester: true, EscalateTo: head,
-		Basis: procedure.DefaultBasis("tier_approval", "3 个工作日内修改"), Within: procedure.Workdays("tier_approval"), RemindDays: 1,
-		Editing: procedure.Editing{EditsForm: true, Writes: []string{procedure.Application}},
-		Options: []procedure.Option{{Answer: procedure.Submit, Label: "已修改，重新报批", Said: "已修改", Effect: procedure.Forward, After: "按修改后的金额所在的一档重新审批"}, abandon}}
+	Review = procedure.Stage{
+		Name:        "review",
+		Title:       "同事审核",
+		Segment:     "审批",
+		Does:        "审核用途、供应商和金额",
+		Seat:        buyer,
+		EscalateTo:  head,
+		Basis:       procedure.DefaultBasis("tier_approval", "3 个工作日内审核"),
+		Within:      procedure.Workdays("tier_approval"),
+		RemindDays:  1,
+		RecusalRule: procedure.RecusalRule{Confirms: []string{revision}, Approves: true, Judges: true},
+		Options:     approvalOptions,
+	}
+	Approval = procedure.Stage{
+		Name:        "approval",
+		Title:       "负责人审批",
+		Segment:     "审批",
+		Does:        "审批这次购买",
+		Seat:        head,
+		EscalateTo:  district,
+		Basis:       procedure.DefaultBasis("tier_approval", "3 个工作日内审批"),
+		Within:      procedure.Workdays("tier_approval"),
+		RemindDays:  1,
+		RecusalRule: procedure.RecusalRule{Confirms: []string{revision}, Approves: true, OtherLeader: true},
+		Options:     approvalOptions,
+	}
+	Meeting = procedure.Stage{
+		Name:        "meeting",
+		Title:       "会议研究",
+		Segment:     "审批",
+		Does:        "提交主任办公会或者党工委会研究，在意见里写明哪天的什么会议、怎样决定",
+		Next:        "登记会议的决定",
+		Seat:        head,
+		EscalateTo:  district,
+		Basis:       procedure.DefaultBasis("tier_deliberation", "10 个工作日内集体研究（三重一大）"),
+		Within:      procedure.Workdays("tier_deliberation"),
+		RemindDays:  2,
+		RecusalRule: procedure.RecusalRule{Confirms: []string{revision}, Approves: true, OtherLeader: true},
+		Options:     meetingOptions(approvalOptions),
+	}
+	Revision = procedure.Stage{
+		Name:         revision,
+		Title:        "修改申请",
+		Segment:      "审批",
+		Does:         "修改申请，重新报批",
+		Seat:         buyer,
+		ForRequester: true,
+		EscalateTo:   head,
+		Basis:        procedure.DefaultBasis("tier_approval", "3 个工作日内修改"),
+		Within:       procedure.Workdays("tier_approval"),
+		RemindDays:   1,
+		Editing:      procedure.Editing{EditsForm: true, Writes: []string{procedure.Application}},
+		Options: []procedure.Option{
+			{
+				Answer: procedure.Submit,
+				Label:  "已修改，重新报批",
+				Said:   "已修改",
+				Effect: procedure.Forward,
+				After:  "按修改后的金额所在的一档重新审批",
+			},
+			abandon,
+		},
+	}
 )
 
 // DisplayPeriod and DisplayBasis are those of the public display of an approved purchase.
@@ -83,32 +186,88 @@ var (
 	DisplayBasis  = procedure.DefaultBasis("display", "公示 3 个工作日")
 )
 
-// The stages of a purchase with a written contract. Acceptances and payments are entered in the ledger. Performance is asked
-// again whenever the day of the next payment changes: see Facts.AdaptPayment.
+// The stages of a purchase with a written contract. Acceptances and payments are entered in the ledger. Performance is
+// asked again whenever the day of the next payment changes: see Facts.AdaptPayment.
 var (
-	Signing = procedure.Stage{Name: purchasing.SmallSigning, Title: "签订合同", Segment: "购买和验收", Does: "与供应商签订书面合同", Seat: buyer, EscalateTo: head,
-		Basis: procedure.DefaultBasis("tier_signing", "10 个工作日内签订"), Within: procedure.Workdays("tier_signing"), RemindDays: 2,
-		Editing: procedure.Editing{EditsForm: true, Asks: []string{"signed_on", "contract_no", "provider_code", "advance"}, Anew: true,
-			Writes: []string{"from", "until"}},
+	Signing = procedure.Stage{
+		Name:       purchasing.SmallSigning,
+		Title:      "签订合同",
+		Segment:    "购买和验收",
+		Does:       "与供应商签订书面合同",
+		Seat:       buyer,
+		EscalateTo: head,
+		Basis:      procedure.DefaultBasis("tier_signing", "10 个工作日内签订"),
+		Within:     procedure.Workdays("tier_signing"),
+		RemindDays: 2,
+		Editing: procedure.Editing{
+			EditsForm: true,
+			Asks:      []string{"signed_on", "contract_no", "provider_code", "advance"},
+			Anew:      true,
+			Writes:    []string{"from", "until"},
+		},
 		Binding: true,
-		Options: []procedure.Option{{Answer: procedure.Submit, Label: "合同已签订", Said: "已签订", Effect: procedure.Forward, Then: []string{"performance"}}, revise, abandon}}
-	Performance = procedure.Stage{Name: "performance", Title: "履行合同", Segment: "购买和验收", Does: "在合同台账里验收和支付", Seat: buyer, EscalateTo: head,
-		Basis: procedure.DefaultBasis("tier_contract", "签订书面合同的，验收和支付登记在合同台账里"), Undated: "按合同的期限", Binding: true,
-		Lengthy: true, RemindDays: Payment.RemindDays, DayTag: Payment.Basis.Tag, // for the rounds with a deadline
-		EndsWhenReady:      true, // a superior's review may write off what has to come back
+		Options: []procedure.Option{
+			{
+				Answer: procedure.Submit,
+				Label:  "合同已签订",
+				Said:   "已签订",
+				Effect: procedure.Forward,
+				Then:   []string{"performance"},
+			},
+			revise,
+			abandon,
+		},
+	}
+	Performance = procedure.Stage{
+		Name:               "performance",
+		Title:              "履行合同",
+		Segment:            "购买和验收",
+		Does:               "在合同台账里验收和支付",
+		Seat:               buyer,
+		EscalateTo:         head,
+		Basis:              procedure.DefaultBasis("tier_contract", "签订书面合同的，验收和支付登记在合同台账里"),
+		Undated:            "按合同的期限",
+		Binding:            true,
+		Lengthy:            true,
+		RemindDays:         Payment.RemindDays,
+		DayTag:             Payment.Basis.Tag, // for the rounds with a deadline
+		EndsWhenReady:      true,              // a superior's review may write off what has to come back
 		EndsOnlyIfPrompted: true,
 		// An answer copies the day of the next payment from the ledger. One that ends the case needs no form.
 		Editing: procedure.Editing{EditsForm: true, Recomputes: true, FormOptional: true},
 		Options: []procedure.Option{
-			{Answer: procedure.Paid, Label: "已验收并付清，办结", Said: "已付清", Effect: procedure.Forward, Last: true},
+			{
+				Answer: procedure.Paid,
+				Label:  "已验收并付清，办结",
+				Said:   "已付清",
+				Effect: procedure.Forward,
+				Last:   true,
+			},
 			{Answer: Ended, Label: "合同已解除并结清，办结", Said: "已解除", Effect: procedure.Forward, Last: true},
-			{Answer: Redo, Label: "签订情况有误，重新填写", Said: "重新填写", Effect: procedure.Stop, Opinion: true, Then: []string{"signing"},
-				Replaced: true, Returns: true},
-			{Answer: Booked, Label: "已在合同里登记，继续办理", Said: "已登记", Effect: procedure.Forward, After: "按合同里的登记继续办理", Gained: true},
-		}}
+			{
+				Answer:   Redo,
+				Label:    "签订情况有误，重新填写",
+				Said:     "重新填写",
+				Effect:   procedure.Stop,
+				Opinion:  true,
+				Then:     []string{"signing"},
+				Replaced: true,
+				Returns:  true,
+			},
+			{
+				Answer: Booked,
+				Label:  "已在合同里登记，继续办理",
+				Said:   "已登记",
+				Effect: procedure.Forward,
+				After:  "按合同里的登记继续办理",
+				Gained: true,
+			},
+		},
+	}
 )
 
-// AdaptPayment returns the stage Performance as it is asked while money is due. It keeps its name, by which clients find the task.
+// AdaptPayment returns the stage Performance as it is asked while money is due. It keeps its name, by which
+// clients find the task.
 func (f Facts) AdaptPayment(s procedure.Stage) procedure.Stage {
 	s.Title = Payment.Title
 	s.Does = "按合同付款，在合同里登记"
@@ -127,34 +286,94 @@ func (f Facts) AdaptPayment(s procedure.Stage) procedure.Stage {
 
 // The stages of a purchase without a written contract.
 var (
-	Acceptance = procedure.Stage{Name: purchasing.SmallAcceptance, Title: "验收", Segment: "购买和验收", Does: "购买，办完以后验收", Next: "验收", Seat: buyer,
-		ForRequester: true, NotForPayer: true, EscalateTo: head,
-		Basis: procedure.DefaultBasis("acceptance", "完成后 10 个工作日内验收"), Within: procedure.Workdays("acceptance"), RemindDays: 2,
-		Editing: procedure.Editing{EditsForm: true, Asks: []string{"accepted_on", "final", "why_over", "why_unmet"}, Anew: true},
+	Acceptance = procedure.Stage{
+		Name:         purchasing.SmallAcceptance,
+		Title:        "验收",
+		Segment:      "购买和验收",
+		Does:         "购买，办完以后验收",
+		Next:         "验收",
+		Seat:         buyer,
+		ForRequester: true,
+		NotForPayer:  true,
+		EscalateTo:   head,
+		Basis:        procedure.DefaultBasis("acceptance", "完成后 10 个工作日内验收"),
+		Within:       procedure.Workdays("acceptance"),
+		RemindDays:   2,
+		Editing: procedure.Editing{
+			EditsForm: true,
+			Asks:      []string{"accepted_on", "final", "why_over", "why_unmet"},
+			Anew:      true,
+		},
 		Binding: true,
 		Options: []procedure.Option{
-			{Answer: procedure.Submit, Label: "验收合格", Said: "合格", Effect: procedure.Forward, After: "支付；实际金额超过批准的，先重新审批"},
-			{Answer: Rework, Label: "不合格，要求整改", Said: "不合格", Effect: procedure.Stop, Opinion: true, After: "供应商整改以后再次验收，合格以前不付款"},
+			{
+				Answer: procedure.Submit,
+				Label:  "验收合格",
+				Said:   "合格",
+				Effect: procedure.Forward,
+				After:  "支付；实际金额超过批准的，先重新审批",
+			},
+			{
+				Answer:  Rework,
+				Label:   "不合格，要求整改",
+				Said:    "不合格",
+				Effect:  procedure.Stop,
+				Opinion: true,
+				After:   "供应商整改以后再次验收，合格以前不付款",
+			},
 			revise,
-			{Answer: abandon.Answer, Label: abandon.Label, Said: abandon.Said, Effect: abandon.Effect, Opinion: true, Danger: true,
-				After: "不付款，验收单作废。已经收到东西或者接受了服务的，请在意见里写明怎样退还、了结；留用的不要选这一项，请按批准的金额验收、支付。" + reasonIsPublic},
-		}}
+			{
+				Answer:  abandon.Answer,
+				Label:   abandon.Label,
+				Said:    abandon.Said,
+				Effect:  abandon.Effect,
+				Opinion: true,
+				Danger:  true,
+				After: "不付款，验收单作废。已经收到东西或者接受了服务的，请在意见里写明怎样退还、了结；留用的不要选这一项，请按批准的金额验收、支付。" +
+					reasonIsPublic,
+			},
+		},
+	}
 	OverrunReview   = overrunStage(Review, "超支审核", "审核超出批准金额的部分", overrunOptions)
 	OverrunApproval = overrunStage(Approval, "超支审批", "审批超出批准金额的部分", overrunOptions)
-	OverrunMeeting  = overrunStage(Meeting, "超支研究", "把超支提交会议研究，在意见里写明哪天的什么会议、怎样决定", meetingOptions(overrunOptions))
+	OverrunMeeting  = overrunStage(Meeting, "超支研究", "把超支提交会议研究，在意见里写明哪天的什么会议、怎样决定",
+		meetingOptions(overrunOptions))
 
-	Payment = procedure.Stage{Name: purchasing.SmallPayment, Title: "支付", Segment: "支付", Does: "付款，登记凭证号", Seat: buyer, EscalateTo: head,
-		Basis:  procedure.Basis{Text: "保障中小企业款项支付条例（2025年修订）第九条、第十条：验收后付款的，自验收合格之日起 30 日内；对其他供应商照此办理", Tag: "T"},
-		Within: procedure.Days("payment"), RemindDays: 5,
-		Editing: procedure.Editing{EditsForm: true, Asks: []string{"paid_on", "voucher", "invoice", "payee", "account"}}, Binding: true,
+	Payment = procedure.Stage{
+		Name:       purchasing.SmallPayment,
+		Title:      "支付",
+		Segment:    "支付",
+		Does:       "付款，登记凭证号",
+		Seat:       buyer,
+		EscalateTo: head,
+		Basis: procedure.Basis{
+			Text: "保障中小企业款项支付条例（2025年修订）第九条、第十条：验收后付款的，自验收合格之日起 30 日内；对其他供应商照此办理",
+			Tag:  "T",
+		},
+		Within:     procedure.Days("payment"),
+		RemindDays: 5,
+		Editing: procedure.Editing{
+			EditsForm: true,
+			Asks:      []string{"paid_on", "voucher", "invoice", "payee", "account"},
+		},
+		Binding: true,
 		Options: []procedure.Option{
 			{Answer: procedure.Paid, Label: "已支付，办结", Said: "已支付", Effect: procedure.Forward, Last: true},
-			{Answer: Redo, Label: "验收情况有误，重新验收", Said: "重新验收", Effect: procedure.Stop, Opinion: true, Then: []string{purchasing.SmallAcceptance},
-				Returns: true},
-		}}
+			{
+				Answer:  Redo,
+				Label:   "验收情况有误，重新验收",
+				Said:    "重新验收",
+				Effect:  procedure.Stop,
+				Opinion: true,
+				Then:    []string{purchasing.SmallAcceptance},
+				Returns: true,
+			},
+		},
+	}
 )
 
-// meetingOptions copies all options, prefixes each label with 会议, and makes each require an opinion, in which the meeting is named.
+// meetingOptions copies all options, prefixes each label with 会议, and makes each require an opinion, in which the
+// meeting is named.
 func meetingOptions(options []procedure.Option) (all []procedure.Option) {
 	for _, o := range options {
 		o.Label, o.Opinion = "会议"+o.Label, true
@@ -163,7 +382,8 @@ func meetingOptions(options []procedure.Option) (all []procedure.Option) {
 	return procedure.DecidedAtMeeting(all...)
 }
 
-// overrunStage returns a copy of the approval stage s, named overrun_…, that decides on a final amount above the approved one.
+// overrunStage returns a copy of the approval stage s, named overrun_…, that decides on a final amount above
+// the approved one.
 func overrunStage(s procedure.Stage, title, does string, options []procedure.Option) procedure.Stage {
 	s.Name = "overrun_" + s.Name
 	s.Title = title
@@ -182,23 +402,40 @@ var declaration = declareToday().WithVersions(versions, declareVersion)
 
 func declareToday() procedure.Procedure {
 	return procedure.Procedure{
-		Kind: Kind, Version: 1, Name: "小额采购",
+		Kind:     Kind,
+		Version:  1,
+		Name:     "小额采购",
 		Summary:  "金额低于采购限额的，用这一项：街道各科室和社区都可以申请，街道自己审批。金额最小的一档只有申请、审批、验收、支付四步。",
 		Duration: "金额小的当天可以办完；金额较大的还要比价、会议研究、公示和签订合同",
 		Prepare:  []string{"买什么，向谁买，多少钱", "经费从哪里出", "金额较大的，其他供应商的报价"},
-		Decides:  []string{"按金额所在的一档，由街道负责人或者社区办的另一位同志审批", "金额较大的，再经会议集体研究"},
-		Prefix:   purchasing.SmallPrefix, Pack: purchase.PackID, Initiator: procedure.StreetOffice, Start: "申请小额采购",
-		Requesters: requesters, Readers: procedure.FinanceRoles(),
-		Ends: map[procedure.CaseState]string{procedure.Revoked: "合同解除", procedure.Cancelled: "批准后撤销"},
-		Withdrawal: procedure.Withdrawal{Sealed: Acceptance.Name, SealedToo: Signing.Name,
+		Decides: []string{
+			"按金额所在的一档，由街道负责人或者社区办的另一位同志审批",
+			"金额较大的，再经会议集体研究",
+		},
+		Prefix:     purchasing.SmallPrefix,
+		Pack:       purchase.PackID,
+		Initiator:  procedure.StreetOffice,
+		Start:      "申请小额采购",
+		Requesters: requesters,
+		Readers:    procedure.FinanceRoles(),
+		Ends:       map[procedure.CaseState]string{procedure.Revoked: "合同解除", procedure.Cancelled: "批准后撤销"},
+		Withdrawal: procedure.Withdrawal{
+			Sealed:    Acceptance.Name,
+			SealedToo: Signing.Name,
 			SealedWhy: "已经办过验收或者签订合同，不能撤销。不再购买的，请在待办里选择「不再购买」；合同已经登记的，请在合同里解除。",
-			AbortHint: reasonIsPublic + "。"},
-		Stages: []procedure.Stage{Review, Approval, Meeting, Revision, Signing, Performance,
-			Acceptance, OverrunReview, OverrunApproval, OverrunMeeting, Payment},
+			AbortHint: reasonIsPublic + "。",
+		},
+		Stages: []procedure.Stage{
+			Review, Approval, Meeting, Revision, Signing, Performance, Acceptance, OverrunReview, OverrunApproval,
+			OverrunMeeting, Payment,
+		},
 		Graph: flowchart,
 		FieldRules: procedure.FieldRules{
-			Computed: []string{"assessment", "variance", "pay_by", "pay_step"}, Amounts: []string{"amount", "final"}, Payees: []string{"supplier"},
+			Computed: []string{"assessment", "variance", "pay_by", "pay_step"},
+			Amounts:  []string{"amount", "final"},
+			Payees:   []string{"supplier"},
 		},
-		Schema: schema, UI: ui,
+		Schema: schema,
+		UI:     ui,
 	}
 }

@@ -55,7 +55,8 @@ func (s *State) applyEvent(m procedure.Moment, payload any) error {
 	return nil
 }
 
-// voidDisplays records why as the reason for which each display notice so far is void, unless the notice already has a reason.
+// voidDisplays records why as the reason for which each display notice so far is void, unless the notice
+// already has a reason.
 func (s *State) voidDisplays(why string) {
 	for _, n := range s.Notices {
 		if n.What != purchase.NoticeVoid {

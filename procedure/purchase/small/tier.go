@@ -34,10 +34,18 @@ func TierOf(pack rules.Pack, total int64) Tier {
 			no++
 		}
 	}
-	reached := func(key string) bool { return int64(no) > figure(key) } // the figure is the index of the first tier that requires it
+	// the figure is the index of the first tier that requires it
+	reached := func(key string) bool { return int64(no) > figure(key) }
 	approver := figure(fmt.Sprintf("tier%d_approver", no))
-	return Tier{No: no, Quotes: figure(fmt.Sprintf("tier%d_quotes", no)), Review: approver != headOnly, Head: approver != colleagueOnly,
-		Meeting: reached("tier_meeting"), Display: reached("tier_display"), Contract: reached("tier_contract")}
+	return Tier{
+		No:       no,
+		Quotes:   figure(fmt.Sprintf("tier%d_quotes", no)),
+		Review:   approver != headOnly,
+		Head:     approver != colleagueOnly,
+		Meeting:  reached("tier_meeting"),
+		Display:  reached("tier_display"),
+		Contract: reached("tier_contract"),
+	}
 }
 
 // Approvals returns the stages that approve a purchase, in order.
@@ -79,8 +87,12 @@ func (t Tier) requirementsText(beforePurchase bool) string {
 		required bool
 		text     string
 	}{
-		{beforePurchase, quotes}, {t.Review, "社区办的另一位同志审核"}, {t.Head, "街道负责人审批"}, {t.Meeting, "会议集体研究"},
-		{t.Display, "公示"}, {t.Contract && beforePurchase, "签订书面合同"},
+		{beforePurchase, quotes},
+		{t.Review, "社区办的另一位同志审核"},
+		{t.Head, "街道负责人审批"},
+		{t.Meeting, "会议集体研究"},
+		{t.Display, "公示"},
+		{t.Contract && beforePurchase, "签订书面合同"},
 	} {
 		if step.required {
 			said = append(said, step.text)
@@ -91,19 +103,25 @@ func (t Tier) requirementsText(beforePurchase bool) string {
 
 // Describe says in Chinese which tier it is, what it requires, and on whose authority.
 func (t Tier) Describe(pack rules.Pack) string {
-	return fmt.Sprintf("属于%s（%s）：%s%s", t.name(), t.amountRangeText(pack), t.requirementsText(true), t.citeSources(pack))
+	return fmt.Sprintf("属于%s（%s）：%s%s",
+		t.name(), t.amountRangeText(pack), t.requirementsText(true), t.citeSources(pack))
 }
 
-// citeSources returns a Chinese note in brackets that cites the local documents behind the tier, and says what is a platform default.
+// citeSources returns a Chinese note in brackets that cites the local documents behind the tier, and says what is a
+// platform default.
 func (t Tier) citeSources(pack rules.Pack) string {
 	var keys, local []string
 	for _, figure := range []struct {
 		applies   bool
 		key, name string
 	}{
-		{applies: t.No < 3, key: "tier2_from", name: "第二档的起点"}, {applies: t.No > 1, key: "tier3_from", name: "第三档的起点"},
-		{applies: true, key: fmt.Sprintf("tier%d_quotes", t.No), name: "报价家数"}, {applies: true, key: fmt.Sprintf("tier%d_approver", t.No), name: "审批人"},
-		{applies: true, key: "tier_meeting", name: "是否上会"}, {applies: true, key: "tier_display", name: "是否公示"}, {applies: true, key: "tier_contract", name: "是否签合同"},
+		{applies: t.No < 3, key: "tier2_from", name: "第二档的起点"},
+		{applies: t.No > 1, key: "tier3_from", name: "第三档的起点"},
+		{applies: true, key: fmt.Sprintf("tier%d_quotes", t.No), name: "报价家数"},
+		{applies: true, key: fmt.Sprintf("tier%d_approver", t.No), name: "审批人"},
+		{applies: true, key: "tier_meeting", name: "是否上会"},
+		{applies: true, key: "tier_display", name: "是否公示"},
+		{applies: true, key: "tier_contract", name: "是否签合同"},
 	} {
 		if !figure.applies {
 			continue
@@ -120,7 +138,8 @@ func (t Tier) citeSources(pack rules.Pack) string {
 	case len(keys):
 		return note
 	}
-	return strings.TrimSuffix(note, "）") + "，规定了" + strings.Join(local, "、") + "；其余为" + rules.PlatformDefault + "）"
+	return strings.TrimSuffix(note, "）") + "，规定了" + strings.Join(local, "、") + "；其余为" +
+		rules.PlatformDefault + "）"
 }
 
 // DescribeTier describes in Chinese the tier of a sum in fen.

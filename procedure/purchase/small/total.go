@@ -23,8 +23,8 @@ type total struct {
 	isAlone   bool // the tier is that of own
 }
 
-// totalOf returns fen plus the year's other purchases of f's item, with the tier. Those that went through a procurement method count
-// only for the tier with TierOfYear, never for the limit. It fails if the item, day or amount is invalid.
+// totalOf returns fen plus the year's other purchases of f's item, with the tier. Those that went through a procurement
+// method count only for the tier with TierOfYear, never for the limit. It fails if the item, day or amount is invalid.
 func (c Context) totalOf(f Form, fen int64) (total, error) {
 	own := rules.Purchase{Item: f.Item, Kind: rules.Services, Day: f.From.String(), Budget: fen}
 	choice, err := rules.ChooseChannel(own, purchasing.SelfBought(slices.Concat(c.Earlier, c.Later)), c.Pack.Limits())
@@ -37,8 +37,16 @@ func (c Context) totalOf(f Form, fen int64) (total, error) {
 	default:
 		choice, err = rules.ChooseChannel(own, c.Earlier, c.Pack.Limits())
 	}
-	t := total{item: strings.TrimSpace(f.Item), year: f.From.Year, own: fen, fen: choice.Total, with: choice.With, tier: TierOf(c.Pack, choice.Total),
-		overLimit: overLimit, isAlone: isAlone}
+	t := total{
+		item:      strings.TrimSpace(f.Item),
+		year:      f.From.Year,
+		own:       fen,
+		fen:       choice.Total,
+		with:      choice.With,
+		tier:      TierOf(c.Pack, choice.Total),
+		overLimit: overLimit,
+		isAlone:   isAlone,
+	}
 	if t.isAlone {
 		t.tier = TierOf(c.Pack, fen)
 	}
@@ -50,7 +58,8 @@ func (t total) String() string {
 	if len(t.with) == 0 {
 		return "本次 " + rules.Yuan(t.own) + " 元"
 	}
-	return fmt.Sprintf("本次 %s 元，连同 %d 年已有的“%s”（%s）合计 %s 元", rules.Yuan(t.own), t.year, t.item, purchase.ListNumbers(t.with), rules.Yuan(t.fen))
+	return fmt.Sprintf("本次 %s 元，连同 %d 年已有的“%s”（%s）合计 %s 元",
+		rules.Yuan(t.own), t.year, t.item, purchase.ListNumbers(t.with), rules.Yuan(t.fen))
 }
 
 // beforeTier returns the total, followed by the words that say which sum decides the tier.
@@ -61,7 +70,8 @@ func (t total) beforeTier() string {
 	return t.String() + "，"
 }
 
-// Recheck returns, at the approval stages, a finding with the year's current total for the item: see purchase.RecheckTotal.
+// Recheck returns, at the approval stages, a finding with the year's current total for the item: see
+// purchase.RecheckTotal.
 func (i intake) Recheck(ctx context.Context, number, stage string) (procedure.Findings, error) {
 	approval, overrun := strings.CutPrefix(stage, "overrun_")
 	if !slices.Contains([]string{Review.Name, Approval.Name, Meeting.Name}, approval) {

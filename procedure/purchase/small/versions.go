@@ -7,7 +7,8 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// TierOfYear is a difference of earlier versions: the tier follows the year's total of the item, not the single purchase.
+// TierOfYear is a difference of earlier versions: the tier follows the year's total of the item, not
+// the single purchase.
 const TierOfYear procedure.Difference = "tier of the year"
 
 var versions = procedure.Versions{

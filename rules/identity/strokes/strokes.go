@@ -4,9 +4,10 @@
 //  2. Equal counts are compared stroke by stroke, in the order 横, 竖, 撇, 点, 折.
 //  3. With the same first character, a name of two characters comes first, and then the next character decides.
 //
-// The table has the stroke sequence of about 6,900 simplified characters. The other characters of 通用规范汉字表 follow the character
-// that precedes them in that list. Any other character of the basic block and extension A comes last among those with as many strokes.
-// What is left, such as Latin letters, comes after all of them, by code point. NOTICE names the sources of the table.
+// The table has the stroke sequence of about 6,900 simplified characters. The other characters of 通用规范汉字表 follow
+// the character that precedes them in that list. Any other character of the basic block and extension A comes last
+// among those with as many strokes. What is left, such as Latin letters, comes after all of them, by code point. NOTICE
+// names the sources of the table.
 package strokes
 
 import (
@@ -36,7 +37,8 @@ var ranks = sync.OnceValue(func() map[rune]int {
 	return all
 })
 
-// key returns a name's sort key: the stroke-order ranks of its characters. A 0 after the surname puts two-character names first.
+// key returns a name's sort key: the stroke-order ranks of its characters. A 0 after the surname puts
+// two-character names first.
 func key(name string) []int {
 	var k []int
 	for _, r := range identity.BareName(name) {
@@ -48,7 +50,8 @@ func key(name string) []int {
 	return k
 }
 
-// Compare compares two names in stroke order. Spaces, punctuation and a remark in brackets, as in 王芳（00012）, only break ties.
+// Compare compares two names in stroke order. Spaces, punctuation and a remark in brackets, as in
+// 王芳（00012）, only break ties.
 func Compare(a, b string) int {
 	return cmp.Or(slices.Compare(key(a), key(b)), strings.Compare(a, b))
 }

@@ -29,7 +29,11 @@ func New(t *testing.T, change ...func(*servertest.Config)) *servertest.World {
 	public := func(c *servertest.Config) { c.PublicURL = "https://vote.example" }
 	votes := servertest.WithProcedure(consent.Procedure(), consent.Intake(noFilings{}))
 	w := servertest.NewLive(t, append([]func(*servertest.Config){votes, public}, change...)...)
-	require.Equal(t, servertest.PollNumber, w.FileCase(servertest.Case{Filing: voteFiling(t), Prefix: "BJ", Title: "听雨花园外墙改造"}))
+	require.Equal(t, servertest.PollNumber, w.FileCase(servertest.Case{
+		Filing: voteFiling(t),
+		Prefix: "BJ",
+		Title:  "听雨花园外墙改造",
+	}))
 	w.Uploads("p1", "image/jpeg", "director")
 	w.Uploads("t1", "text/plain", "director")
 	return w
@@ -38,8 +42,17 @@ func New(t *testing.T, change ...func(*servertest.Config)) *servertest.World {
 func voteFiling(t *testing.T) procedure.Filing {
 	t.Helper()
 	by := servertest.Actor("director")
-	form := consent.Form{LegalKind: consent.Owners278, Estate: "听雨花园", Title: "外墙改造", Question: "是否同意？", Rule: "cc278.special",
-		Counting: rules.ByOwner, Silent: rules.SilentAbsent, Proposer: consent.ByResidents, Effect: "预算 60 万元，从维修资金列支。"}
+	form := consent.Form{
+		LegalKind: consent.Owners278,
+		Estate:    "听雨花园",
+		Title:     "外墙改造",
+		Question:  "是否同意？",
+		Rule:      "cc278.special",
+		Counting:  rules.ByOwner,
+		Silent:    rules.SilentAbsent,
+		Proposer:  consent.ByResidents,
+		Effect:    "预算 60 万元，从维修资金列支。",
+	}
 	facts, err := form.Facts(by, 0)
 	require.NoError(t, err)
 	facts.Host = "槐荫社区居民委员会"
@@ -47,8 +60,16 @@ func voteFiling(t *testing.T) procedure.Filing {
 	require.NoError(t, err)
 	pack, err := rules.Load(consent.PackID)
 	require.NoError(t, err)
-	return procedure.Filing{Kind: consent.Kind, Version: 1, District: "XW", Initiator: by, Pack: consent.PackID, Clock: procedure.RealClock(),
-		Figures: pack.Values(), Facts: raw}
+	return procedure.Filing{
+		Kind:      consent.Kind,
+		Version:   1,
+		District:  "XW",
+		Initiator: by,
+		Pack:      consent.PackID,
+		Clock:     procedure.RealClock(),
+		Figures:   pack.Values(),
+		Facts:     raw,
+	}
 }
 
 // PackWith returns a request body with the votes' rule pack, with the given figures overridden.

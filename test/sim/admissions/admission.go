@@ -16,8 +16,14 @@ import (
 
 // admissionModel drives 社区工作准入.
 func admissionModel() sim.Model {
-	return sim.Model{Name: "admission", Kinds: []procedure.Kind{"admission"}, Weight: 2, File: fileAdmission, Drive: admissionPlan{}.drive,
-		Precede: precedeAdmission}
+	return sim.Model{
+		Name:    "admission",
+		Kinds:   []procedure.Kind{"admission"},
+		Weight:  2,
+		File:    fileAdmission,
+		Drive:   admissionPlan{}.drive,
+		Precede: precedeAdmission,
+	}
 }
 
 // precedeAdmission sometimes has an application completed or rejected, to which the next one can refer.
@@ -25,10 +31,18 @@ func precedeAdmission(w *sim.World) {
 	if w.Chance(50) {
 		return
 	}
-	plan := admissionPlan{detours: map[string][]procedure.Answer{"decision": {sim.Pick(w, []procedure.Answer{procedure.Agree, procedure.Object})}}}
+	plan := admissionPlan{
+		detours: map[string][]procedure.Answer{
+			"decision": {sim.Pick(w, []procedure.Answer{procedure.Agree, procedure.Object})},
+		},
+	}
 	start := sim.AddWorkingDays(w.Today(), sim.AdmissionLeadDays+1)
-	form := sampleform.Override(sim.AdmissionApplication(w, start), sim.Object{"end": start.AddDays(1).String(), "communities": w.SomeOf(w.Communities, 1)})
-	_, r := w.FileDriven(w.Actor(sim.DepartmentsWith(procedure.DepartmentClerk)[0], procedure.DepartmentClerk), "admission", form, plan.drive)
+	form := sampleform.Override(sim.AdmissionApplication(w, start), sim.Object{
+		"end":         start.AddDays(1).String(),
+		"communities": w.SomeOf(w.Communities, 1),
+	})
+	_, r := w.FileDriven(w.Actor(sim.DepartmentsWith(procedure.DepartmentClerk)[0], procedure.DepartmentClerk),
+		"admission", form, plan.drive)
 	r.Must()
 	w.PlayOut()
 }
@@ -39,16 +53,25 @@ var admissionDetours = []struct {
 	answer  procedure.Answer
 	percent int
 }{
-	{stage: "formal-review", answer: procedure.Supplement, percent: 35}, {stage: "formal-review", answer: procedure.Refuse, percent: 5}, {stage: "correction", answer: procedure.Abandon, percent: 12},
-	{stage: "street-hearing", answer: procedure.Object, percent: 25}, {stage: "street-hearing", answer: procedure.AgreeIf, percent: 20},
-	{stage: "community-hearing", answer: procedure.Object, percent: 30}, {stage: "community-hearing", answer: procedure.AgreeIf, percent: 20},
-	{stage: "joint-review", answer: procedure.Return, percent: 20}, {stage: "joint-review", answer: procedure.AgreeIf, percent: 20}, {stage: "joint-review", answer: procedure.Object, percent: 25},
-	{stage: "decision", answer: procedure.Return, percent: 30}, {stage: "decision", answer: procedure.Object, percent: 15}, {stage: "decision", answer: procedure.AgreeIf, percent: 35},
-	{stage: "handover", answer: procedure.Missing, percent: 45}, {stage: "inquiry", answer: procedure.Revoke, percent: 30},
+	{stage: "formal-review", answer: procedure.Supplement, percent: 35},
+	{stage: "formal-review", answer: procedure.Refuse, percent: 5},
+	{stage: "correction", answer: procedure.Abandon, percent: 12},
+	{stage: "street-hearing", answer: procedure.Object, percent: 25},
+	{stage: "street-hearing", answer: procedure.AgreeIf, percent: 20},
+	{stage: "community-hearing", answer: procedure.Object, percent: 30},
+	{stage: "community-hearing", answer: procedure.AgreeIf, percent: 20},
+	{stage: "joint-review", answer: procedure.Return, percent: 20},
+	{stage: "joint-review", answer: procedure.AgreeIf, percent: 20},
+	{stage: "joint-review", answer: procedure.Object, percent: 25},
+	{stage: "decision", answer: procedure.Return, percent: 30},
+	{stage: "decision", answer: procedure.Object, percent: 15},
+	{stage: "decision", answer: procedure.AgreeIf, percent: 35},
+	{stage: "handover", answer: procedure.Missing, percent: 45},
+	{stage: "inquiry", answer: procedure.Revoke, percent: 30},
 }
 
-// admissionPlan holds the rare events of one case. They are drawn when it is filed, and happen in a calm world too. A case that a test
-// has filed has none.
+// admissionPlan holds the rare events of one case. They are drawn when it is filed, and happen in a calm world too. A
+// case that a test has filed has none.
 type admissionPlan struct {
 	detours    map[string][]procedure.Answer // by stage
 	delays     sim.DelayPlan
@@ -60,7 +83,11 @@ type admissionPlan struct {
 }
 
 func drawAdmissionPlan(w *sim.World) admissionPlan {
-	plan := admissionPlan{detours: map[string][]procedure.Answer{}, delays: sim.DrawDelayPlan(w), complaints: sim.Pick(w, []int{0, 1, 2})}
+	plan := admissionPlan{
+		detours:    map[string][]procedure.Answer{},
+		delays:     sim.DrawDelayPlan(w),
+		complaints: sim.Pick(w, []int{0, 1, 2}),
+	}
 	for _, d := range admissionDetours {
 		if w.Chance(d.percent) {
 			plan.detours[d.stage] = append(plan.detours[d.stage], d.answer)
@@ -73,7 +100,9 @@ func drawAdmissionPlan(w *sim.World) admissionPlan {
 		plan.mergeAt = sim.Pick(w, []string{"formal-review", "community-hearing", "funding", "handover", "progress"})
 	}
 	if w.Chance(35) {
-		plan.silentAt = sim.Pick(w, []string{"handover", "handover", "handover", "funding", "publication", "correction"})
+		plan.silentAt = sim.Pick(w, []string{
+			"handover", "handover", "handover", "funding", "publication", "correction",
+		})
 	}
 	plan.reports = sim.Pick(w, []string{"", "none", "final", "monthly", "monthly"})
 	return plan
@@ -84,7 +113,8 @@ func fileAdmission(w *sim.World) {
 		w.Advance(w.Now().Add(9 * time.Hour))
 	}
 	by := w.Actor(sim.Pick(w, sim.DepartmentsWith(procedure.DepartmentClerk)), procedure.DepartmentClerk)
-	form := sim.AdmissionApplication(w, sim.AddWorkingDays(w.Today(), sim.AdmissionLeadDays).AddDays(sim.Pick(w, []int{0, w.Between(1, 30)})))
+	form := sim.AdmissionApplication(w,
+		sim.AddWorkingDays(w.Today(), sim.AdmissionLeadDays).AddDays(sim.Pick(w, []int{0, w.Between(1, 30)})))
 	if len(w.Cases) == 0 {
 		probeAdmissionLimits(by, form)
 	}
@@ -105,7 +135,13 @@ func fileAdmission(w *sim.World) {
 	}
 	if w.Tape != nil { // slips need the optional fields too
 		form["not_negative"] = "由我局负责，社区只告知居民"
-		form["demands"] = sim.Object{"plaque": false, "body": false, "ledger": false, "appraisal": false, "system": false}
+		form["demands"] = sim.Object{
+			"plaque":    false,
+			"body":      false,
+			"ledger":    false,
+			"appraisal": false,
+			"system":    false,
+		}
 	}
 	if form["person_days"].(int)%3 != 0 { // the others are filed as by an older client
 		form["version"] = admission.Procedure().Versions().Latest()
@@ -202,7 +238,9 @@ func (r *admissionRun) answer(t *sim.Turn) {
 	case "decision":
 		r.decide(t)
 	case "funding", "handover":
-		isOffered := slices.ContainsFunc(t.Offers, func(o cases.ActionView) bool { return o.Answer == admission.NotBegun })
+		isOffered := slices.ContainsFunc(t.Offers, func(o cases.ActionView) bool {
+			return o.Answer == admission.NotBegun
+		})
 		if isOffered && r.W.Chance(20) {
 			t.Answer = admission.NotBegun
 		}
@@ -220,8 +258,8 @@ func (r *admissionRun) answer(t *sim.Turn) {
 	}
 }
 
-// staysSilent skips a task that is never answered, and reports whether it did. Long-term work that has not begun would wait for good,
-// and so would the payment of an emergency.
+// staysSilent skips a task that is never answered, and reports whether it did. Long-term work that has not begun would
+// wait for good, and so would the payment of an emergency.
 func (r *admissionRun) staysSilent(t *sim.Turn) bool {
 	ends := !admissionFormOf(r.Case).End.IsZero() || (r.Case.Case.State == procedure.Executing && r.mergeAt == "")
 	if r.silent == "" && t.Task.Stage == r.silentAt && ends && !admissionFormOf(r.Case).Urgent {
@@ -231,7 +269,8 @@ func (r *admissionRun) staysSilent(t *sim.Turn) bool {
 	return t.Skip
 }
 
-// decide checks that the joint meeting can admit work as it was applied for until its last day. Afterwards it rejects it, or sets new days.
+// decide checks that the joint meeting can admit work as it was applied for until its last day. Afterwards it rejects
+// it, or sets new days.
 func (r *admissionRun) decide(t *sim.Turn) {
 	offer := func(answer procedure.Answer) cases.ActionView {
 		if i := slices.IndexFunc(t.Offers, func(o cases.ActionView) bool { return o.Answer == answer }); i >= 0 {
@@ -242,7 +281,8 @@ func (r *admissionRun) decide(t *sim.Turn) {
 	plain, conditional := offer(procedure.Agree), offer(procedure.AgreeIf)
 	expired := admissionFormOf(r.Case).expiredOn(r.W.Today()) && !admissionFormOf(r.Case).Urgent
 	if offer(procedure.Object).Allowed && (plain.Allowed == expired || !conditional.Allowed) {
-		r.Failf("admission.expired", "the work has ended: %t; it can be admitted: %t, on conditions: %t", expired, plain.Allowed, conditional.Allowed)
+		r.Failf("admission.expired", "the work has ended: %t; it can be admitted: %t, on conditions: %t",
+			expired, plain.Allowed, conditional.Allowed)
 	}
 	if expired && t.Answer == procedure.Agree {
 		t.Answer = sim.Pick(r.W, []procedure.Answer{procedure.Object, procedure.AgreeIf})
@@ -269,11 +309,18 @@ func (r *admissionRun) setScope(t *sim.Turn) {
 	want.PersonDays = w.Between(1, form.PersonDays)
 	want.Reports, _ = t.Form["reports"].(string)
 	t.Form["person_days"] = want.PersonDays
-	maps.Copy(t.Form, sim.Object{"communities": want.Communities, "term": "temporary", "start": want.Start.String(), "end": want.End.String(), "fen": want.Fen})
+	maps.Copy(t.Form, sim.Object{
+		"communities": want.Communities,
+		"term":        "temporary",
+		"start":       want.Start.String(),
+		"end":         want.End.String(),
+		"fen":         want.Fen,
+	})
 	t.Done = func(answered *sim.Response) {
 		w.Observe()
 		if answered.OK() && !reflect.DeepEqual(admissionFormOf(r.Case), want) {
-			r.Failf("admission.decided", "the meeting has decided %+v, and the case has %+v", want, admissionFormOf(r.Case))
+			r.Failf("admission.decided", "the meeting has decided %+v, and the case has %+v",
+				want, admissionFormOf(r.Case))
 		}
 	}
 }
@@ -296,7 +343,8 @@ func (r *admissionRun) correct(t *sim.Turn) {
 	if !form.Urgent && start.After(w.Today().AddDays(1)) {
 		probeCorrectedStart(r.Case, t, start)
 	}
-	if w.Successor(r.Case.Case.Unit) != r.Case.Case.Unit { // a merged department may no longer refer to its earlier cases
+	// a merged department may no longer refer to its earlier cases
+	if w.Successor(r.Case.Case.Unit) != r.Case.Case.Unit {
 		t.Doubtful = true
 		t.Done = func(answered *sim.Response) { r.abandon = !answered.OK() }
 	}

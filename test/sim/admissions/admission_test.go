@@ -24,9 +24,10 @@ func TestAdmissionSeeds(t *testing.T) {
 		}
 	}
 	for _, key := range []string{
-		"admission/correction/submit", "admission/street-hearing/agree", "admission/community-hearing/object", "admission/joint-review/object",
-		"admission/decision/return", "admission/handover/missing", "admission/progress/report", "admission/inquiry",
-		"reminder/early", "reminder/yellow", "reminder/due", "reminder/red", "reminder/escalate", sim.OwnDeadlineMissed, sim.DeputyReminded,
+		"admission/correction/submit", "admission/street-hearing/agree", "admission/community-hearing/object",
+		"admission/joint-review/object", "admission/decision/return", "admission/handover/missing",
+		"admission/progress/report", "admission/inquiry", "reminder/early", "reminder/yellow", "reminder/due",
+		"reminder/red", "reminder/escalate", sim.OwnDeadlineMissed, sim.DeputyReminded,
 	} {
 		require.Positive(t, reached[key], key)
 	}
@@ -100,13 +101,18 @@ func TestACommunityIsReportedToItsOwnStreet(t *testing.T) {
 	})
 }
 
-// playEventfulAdmission plays a case with a correction, an extension, silence, delays, missing money and a complaint to its end.
+// playEventfulAdmission plays a case with a correction, an extension, silence, delays, missing money and a
+// complaint to its end.
 func playEventfulAdmission(w *sim.World) *sim.Case {
 	c := sim.FileSampleAdmission(w, false)
 	answerStage(c, "formal-review", procedure.Supplement)
 	passWorkingDays(w, 2)
 	answerStage(c, "correction", procedure.Submit)
-	w.Operator.Post("/tasks/"+c.OpenTasks()[0].ID+"/actions", sim.Object{"action": procedure.ActExtend, "days": 2, "opinion": "材料较多。"}).Must()
+	w.Operator.Post("/tasks/"+c.OpenTasks()[0].ID+"/actions", sim.Object{
+		"action":  procedure.ActExtend,
+		"days":    2,
+		"opinion": "材料较多。",
+	}).Must()
 	passWorkingDays(w, 6)
 	answerStage(c, "formal-review", procedure.Accept)
 	answerStage(c, "community-hearing", procedure.Object)
@@ -121,7 +127,10 @@ func playEventfulAdmission(w *sim.World) *sim.Case {
 	answerStage(c, "handover", procedure.Received)
 	answerStage(c, "handover", procedure.Received)
 	w.Advance(sim.AtHour(admissionFormOf(c).Start, 11))
-	c.Act(w.Actor("0101", procedure.CommunityDirector), sim.Object{"action": procedure.ActComplain, "opinion": "要求另报一张表。"}).Must()
+	c.Act(w.Actor("0101", procedure.CommunityDirector), sim.Object{
+		"action":  procedure.ActComplain,
+		"opinion": "要求另报一张表。",
+	}).Must()
 	w.Observe()
 	answerStage(c, "inquiry", procedure.Keep)
 	w.PlayOut()
@@ -139,11 +148,26 @@ func TestAdmissionInvariants(t *testing.T) {
 			{Rule: "admission.unheard", On: `task.opened .*"street-hearing".*"LH-02"`, From: `"LH-02"`, To: `"LH-01"`},
 			{Rule: "admission.unheard", On: `task.opened .*"joint-review"`, From: `"LH-CZJ"`, To: `"LH-MZJ"`},
 			{Rule: "admission.unheard", On: `task.closed .*逾期未反馈`, Drop: true},
-			{Rule: "admission.asked", On: `task.opened .*"stage":"decision"`, From: string(procedure.JointMeeting), To: string(procedure.AdmissionOffice)},
+			{
+				Rule: "admission.asked",
+				On:   `task.opened .*"stage":"decision"`,
+				From: string(procedure.JointMeeting),
+				To:   string(procedure.AdmissionOffice),
+			},
 			{Rule: "admission.answerer", On: `task.opened .*"stage":"publication"`, From: `"LH-SGB"`, To: `"LH-MZJ"`},
 			{Rule: "admission.order", On: `task.answered .*"stage":"decision"`, From: `"agree"`, To: `"object"`},
-			{Rule: "admission.result", On: `stage.left .*"street-hearing"`, From: `"answer":"\w+"`, To: `"answer":"agree"`},
-			{Rule: "admission.outcome", On: `case.closed`, From: string(procedure.Completed), To: string(procedure.Revoked)},
+			{
+				Rule: "admission.result",
+				On:   `stage.left .*"street-hearing"`,
+				From: `"answer":"\w+"`,
+				To:   `"answer":"agree"`,
+			},
+			{
+				Rule: "admission.outcome",
+				On:   `case.closed`,
+				From: string(procedure.Completed),
+				To:   string(procedure.Revoked),
+			},
 			{Rule: "admission.period", On: `clock.started .*听取社区意见`, From: `"n":5`, To: `"n":4`},
 			{Rule: "admission.period", On: `clock.paused`, Drop: true},
 			{Rule: "admission.period", On: `clock.started .*执行进展`, From: `"day":"\d+`, To: `"day":"2025`},
@@ -164,9 +188,19 @@ func TestAdmissionInvariants(t *testing.T) {
 			{Rule: "reminder.missing", On: `task.reminded .*"escalate"`, Drop: true},
 			{Rule: "reminder.extra", On: `task.reminded .*"escalate"`, Shift: -24 * time.Hour},
 			{Rule: "reminder.extra", On: `task.reminded .*"yellow"`, Repeat: true},
-			{Rule: "reminder.closed", On: `stage.left .*"formal-review"`, From: `^.+`, To: `task.reminded {"task":"` + firstTask + `"}`},
+			{
+				Rule: "reminder.closed",
+				On:   `stage.left .*"formal-review"`,
+				From: `^.+`,
+				To:   `task.reminded {"task":"` + firstTask + `"}`,
+			},
 			{Rule: "reminder.silence", On: `task.closed .*逾期未反馈`, Drop: true},
-			{Rule: "reminder.superior", On: `task.reminded .*"escalate"`, From: string(procedure.GovernmentOffice), To: string(procedure.Supervision)},
+			{
+				Rule: "reminder.superior",
+				On:   `task.reminded .*"escalate"`,
+				From: string(procedure.GovernmentOffice),
+				To:   string(procedure.Supervision),
+			},
 		})
 		emergency := sim.FileSampleAdmission(w, true)
 		passWorkingDays(w, admissionRegulariseDays+1)
@@ -184,11 +218,17 @@ func TestListInvariants(t *testing.T) {
 		fileRefusal(w)
 		w.PlayOut()
 		requireNoticed(t, w.Cases[0], []sim.RecordFault{
-			{Rule: "refusal.unheard", On: `task.opened .*"department-knows"`, From: `"unit":"[\w-]+"`, To: `"unit":"LH-CY"`},
+			{
+				Rule: "refusal.unheard",
+				On:   `task.opened .*"department-knows"`,
+				From: `"unit":"[\w-]+"`,
+				To:   `"unit":"LH-CY"`,
+			},
 			{Rule: "refusal.outcome", On: `stage.left .*"supervision-knows"`, Drop: true},
 			{Rule: "refusal.receipt", On: `receipt.issued`, Drop: true},
 		})
-		revision := sim.MustFile(w.Actor(sim.SocialWorkOffice, procedure.AdmissionOffice), "revision", sampleform.Revision())
+		revision := sim.MustFile(w.Actor(sim.SocialWorkOffice, procedure.AdmissionOffice), "revision",
+			sampleform.Revision())
 		w.PlayOut()
 		requireNoticed(t, revision, []sim.RecordFault{
 			{Rule: "revision.unheard", On: `task.opened .*"hearing"`, From: `"LH-02"`, To: `"LH-01"`},
@@ -211,7 +251,8 @@ func TestSpoiledResponsesAreNoticed(t *testing.T) {
 			w.RunPeriodicWork()
 			// Only somebody who has not got the request is warned of so short a period.
 			w.Appoint(sim.DepartmentsWith(procedure.AdmissionOffice)[0], procedure.AdmissionOffice)
-			w.Advance(sim.AtHour(sim.AddWorkingDays(w.Today(), 1), 10)) // a longer jump would make the early reminder outdated
+			// a longer jump would make the early reminder outdated
+			w.Advance(sim.AtHour(sim.AddWorkingDays(w.Today(), 1), 10))
 			w.RunPeriodicWork()
 			passWorkingDays(w, admissionReviewDays)
 			answerStage(c, "formal-review", procedure.Refuse)
@@ -228,12 +269,40 @@ func TestSpoiledResponsesAreNoticed(t *testing.T) {
 			fault  sim.PlantedFault
 			rules  []string
 		}{
-			{script: probe, fault: sim.PlantedFault{On: "/check", From: `"ok":false`, To: `"ok":true`}, rules: []string{"admission.filing"}},
-			{script: probe, fault: sim.PlantedFault{On: "/check", From: `"due_day":"\d+`, To: `"due_day":"2025`}, rules: []string{"admission.timetable"}},
-			{script: missDeadline, fault: sim.PlantedFault{On: "/deliveries", From: `"user":"`, To: `"user":"other-`}, rules: []string{"message.extra", "message.missing"}},
-			{script: missDeadline, fault: sim.PlantedFault{On: "/deliveries", From: `(\{[^{}]*"kind":"early"[^{}]*\})`, To: `$1,$1`}, rules: []string{"message.repeated"}},
-			{script: missDeadline, fault: sim.PlantedFault{On: "GET /cases/", From: `("escalate_to":\{"role":")[\w.]+`, To: `${1}`}, rules: []string{"admission.overdue"}},
-			{script: decide, fault: sim.PlantedFault{On: "GET /tasks/", From: `("answer":"agree_if"[^{}]*"allowed":)true`, To: `${1}false`}, rules: []string{"admission.expired"}},
+			{
+				script: probe,
+				fault:  sim.PlantedFault{On: "/check", From: `"ok":false`, To: `"ok":true`},
+				rules:  []string{"admission.filing"},
+			},
+			{
+				script: probe,
+				fault:  sim.PlantedFault{On: "/check", From: `"due_day":"\d+`, To: `"due_day":"2025`},
+				rules:  []string{"admission.timetable"},
+			},
+			{
+				script: missDeadline,
+				fault:  sim.PlantedFault{On: "/deliveries", From: `"user":"`, To: `"user":"other-`},
+				rules:  []string{"message.extra", "message.missing"},
+			},
+			{
+				script: missDeadline,
+				fault:  sim.PlantedFault{On: "/deliveries", From: `(\{[^{}]*"kind":"early"[^{}]*\})`, To: `$1,$1`},
+				rules:  []string{"message.repeated"},
+			},
+			{
+				script: missDeadline,
+				fault:  sim.PlantedFault{On: "GET /cases/", From: `("escalate_to":\{"role":")[\w.]+`, To: `${1}`},
+				rules:  []string{"admission.overdue"},
+			},
+			{
+				script: decide,
+				fault: sim.PlantedFault{
+					On:   "GET /tasks/",
+					From: `("answer":"agree_if"[^{}]*"allowed":)true`,
+					To:   `${1}false`,
+				},
+				rules: []string{"admission.expired"},
+			},
 		} {
 			require.Subset(t, sim.ViolationsWithFault(&sim.Case{W: w}, tc.fault, tc.script), tc.rules)
 		}

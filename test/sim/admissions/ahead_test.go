@@ -14,7 +14,9 @@ import (
 func stepsAhead(c *sim.Case) []string {
 	var g procedure.Graph
 	c.W.Auditor.Get("/cases/" + c.Number + "/graph").Into(&g)
-	return slicex.FilterMap(g.Steps, func(s procedure.GraphStep) (string, bool) { return s.Title, s.Mark.State == procedure.MarkAhead })
+	return slicex.FilterMap(g.Steps, func(s procedure.GraphStep) (string, bool) {
+		return s.Title, s.Mark.State == procedure.MarkAhead
+	})
 }
 
 func TestAhead_ALapsedEmergencyIsOnlyPaid(t *testing.T) {
@@ -46,7 +48,10 @@ func TestAhead_AdmittedWorkHasOnlyTheReportsThatWereOrdered(t *testing.T) {
 
 func TestAComplaintBeforeTheMoneyNamesItsRemedy(t *testing.T) {
 	emergencyStory(t, 60, func(w *sim.World, c *sim.Case) {
-		refusal := c.Act(w.Actor("0101", procedure.CommunityDirector), sim.Object{"action": procedure.ActComplain, "opinion": "要求排名。"})
+		refusal := c.Act(w.Actor("0101", procedure.CommunityDirector), sim.Object{
+			"action":  procedure.ActComplain,
+			"opinion": "要求排名。",
+		})
 		sim.RequireWords(t, refusal.String(), "确认经费到位以后", "拒绝这项工作并出具回执")
 	})
 }

@@ -40,7 +40,8 @@ func TestAWrongFileOfAnAnswerIsReplaced(t *testing.T) {
 	admissionStory(t, func(w *sim.World, c *sim.Case) {
 		admitUntil(c, "funding")
 		sim.Correct(c, sim.ApplicantOf(c), sim.Object{"fen": 96_000}).Must()
-		require.True(t, sim.SendAnswer(c, "funding", procedure.Paid, sim.Reply{Attach: true}).Says("correction.holds"), "the payment waits")
+		require.True(t, sim.SendAnswer(c, "funding", procedure.Paid, sim.Reply{Attach: true}).Says("correction.holds"),
+			"the payment waits")
 		require.Contains(t, w.ReadPage(c.Number).Sentence.Text, "确认更正")
 		require.NotContains(t, w.ReadPage(c.Number).Sentence.Text, "拨付", "nobody is awaited who cannot act")
 		sim.ConfirmCorrection(c)
@@ -66,7 +67,11 @@ func TestAWrongFileOfAnAnswerIsReplaced(t *testing.T) {
 		w.Observe()
 		sim.ConfirmCorrection(c)
 
-		sim.RequireWords(t, string(by.Get("/cases/"+c.Number+"/events").Must().Body), "（传错了）"+voucher.Files[0].Name, body["files"].([]string)[0])
+		sim.RequireWords(t,
+			string(by.Get("/cases/"+c.Number+"/events").Must().Body),
+			"（传错了）"+voucher.Files[0].Name,
+			body["files"].([]string)[0],
+		)
 		require.False(t, by.Post(path, body).OK(), "it has been corrected")
 	})
 }

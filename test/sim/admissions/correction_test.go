@@ -44,7 +44,11 @@ func admissionStory(t *testing.T, script func(w *sim.World, c *sim.Case)) {
 func TestAnApplicationIsCorrectedFreelyUntilSomebodyHasAnswered(t *testing.T) {
 	admissionStory(t, func(w *sim.World, c *sim.Case) {
 		task := sim.OpenTask(c, "formal-review").ID
-		sim.Correct(c, sim.ApplicantOf(c), sim.Object{"title": "协助网点核对", "fen": 96_000, "communities": []string{"0102"}}).Must()
+		sim.Correct(c, sim.ApplicantOf(c), sim.Object{
+			"title":       "协助网点核对",
+			"fen":         96_000,
+			"communities": []string{"0102"},
+		}).Must()
 		require.Equal(t, "协助网点核对", c.Case.Title)
 		require.Equal(t, []string{"formal-review"}, sim.OpenStageNames(c))
 		require.Equal(t, task, sim.OpenTask(c, "formal-review").ID)
@@ -52,7 +56,10 @@ func TestAnApplicationIsCorrectedFreelyUntilSomebodyHasAnswered(t *testing.T) {
 		require.ElementsMatch(t, []string{w.StreetOf("0102"), "0102"}, openTaskUnits(c))
 
 		admitUntil(c, "decision")
-		sim.SendAnswer(c, "decision", procedure.AgreeIf, sim.Reply{Opinion: "经费须足额。", Form: sim.WholeForm(c, sim.Object{"fen": 100_000})}).Must()
+		sim.SendAnswer(c, "decision", procedure.AgreeIf, sim.Reply{
+			Opinion: "经费须足额。",
+			Form:    sim.WholeForm(c, sim.Object{"fen": 100_000}),
+		}).Must()
 		require.True(t, c.At("publication"), "the meeting chooses among the corrected communities")
 	})
 }
@@ -80,10 +87,18 @@ func TestTheContactIsCorrectedWithoutATaskButAcceptedWorkIsNotMadeHeavier(t *tes
 func TestClericalChangesRepeatNoHearingAfterAStraightReturn(t *testing.T) {
 	admissionStory(t, func(w *sim.World, c *sim.Case) {
 		task := sim.OpenTask(admitUntil(c, "decision"), "decision")
-		sim.Act(w.Actor(task.Holder.Unit, task.Holder.Role), task.ID, sim.Object{"action": procedure.ActAnswer, "answer": procedure.Return,
-			"return_to": "formal-review", "mode": procedure.Straight, "opinion": "联系人不对。"}).Must()
+		sim.Act(w.Actor(task.Holder.Unit, task.Holder.Role), task.ID, sim.Object{
+			"action":    procedure.ActAnswer,
+			"answer":    procedure.Return,
+			"return_to": "formal-review",
+			"mode":      procedure.Straight,
+			"opinion":   "联系人不对。",
+		}).Must()
 		answerStage(c, "formal-review", procedure.Supplement)
-		sim.SendAnswer(c, "correction", procedure.Submit, sim.Reply{Opinion: "已补正。", Form: sim.WholeForm(c, sim.Object{"contact": "孙老师"})}).Must()
+		sim.SendAnswer(c, "correction", procedure.Submit, sim.Reply{
+			Opinion: "已补正。",
+			Form:    sim.WholeForm(c, sim.Object{"contact": "孙老师"}),
+		}).Must()
 		sim.CorrectAndConfirm(c, sim.Object{"title": "协助网点核对"})
 		answerStage(c, "formal-review", procedure.Accept)
 		require.Equal(t, []string{"decision"}, sim.OpenStageNames(c))
@@ -153,7 +168,8 @@ func TestPublishedWorkLeavesTheListUntilANewCommunityIsHeard(t *testing.T) {
 		admitUntil(c, "handover")
 		require.Len(t, w.ListedItems(), 1)
 		require.ElementsMatch(t, []string{"0101", "0102"}, openTaskUnits(c))
-		require.True(t, sim.Correct(c, sim.ApplicantOf(c), sim.Object{"communities": []string{"0101"}}).Says("correction.final"))
+		require.True(t,
+			sim.Correct(c, sim.ApplicantOf(c), sim.Object{"communities": []string{"0101"}}).Says("correction.final"))
 	})
 }
 
@@ -161,7 +177,11 @@ func TestTheMeetingCorrectsWhatItHasDecided(t *testing.T) {
 	admissionStory(t, func(w *sim.World, c *sim.Case) {
 		task := sim.OpenTask(admitUntil(c, "decision"), "decision")
 		meeting := w.Actor(task.Holder.Unit, task.Holder.Role)
-		sim.SendAnswer(c, "decision", procedure.AgreeIf, sim.Reply{By: meeting, Opinion: "每社区 9600 元。", Form: sim.WholeForm(c, sim.Object{"fen": 96_001})}).Must()
+		sim.SendAnswer(c, "decision", procedure.AgreeIf, sim.Reply{
+			By:      meeting,
+			Opinion: "每社区 9600 元。",
+			Form:    sim.WholeForm(c, sim.Object{"fen": 96_001}),
+		}).Must()
 		require.True(t, sim.Correct(c, sim.ApplicantOf(c), sim.Object{"fen": 960_000}).Says("correction.not_yours"))
 		sim.Correct(c, meeting, sim.Object{"fen": 960_000}).Must()
 		require.EqualValues(t, 96_001, c.Form()["fen"], "one person does not change the decided amount")
@@ -240,7 +260,10 @@ func TestUrgencyFollowsACorrection(t *testing.T) {
 func TestACorrectedRefusalGetsANewReceiptAndReachesTheRightDepartment(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		departments := w.UnitsFor(procedure.DepartmentClerk)
-		c := sim.MustFile(w.Actor("0101", procedure.CommunityDirector), "refusal", sim.Object{"matter": "每周上报扫马率", "department": departments[0]})
+		c := sim.MustFile(w.Actor("0101", procedure.CommunityDirector), "refusal", sim.Object{
+			"matter":     "每周上报扫马率",
+			"department": departments[0],
+		})
 		lastReceipt := func() string {
 			receipts := sim.EventsOf[procedure.Issued](c, procedure.ReceiptIssued)
 			return receipts[len(receipts)-1].Value.Text
@@ -253,7 +276,8 @@ func TestACorrectedRefusalGetsANewReceiptAndReachesTheRightDepartment(t *testing
 		for c.Open() {
 			sim.SendAnswer(c, c.OpenTasks()[0].Stage, procedure.Known, sim.Reply{}).Must()
 		}
-		require.True(t, sim.Correct(c, sim.ApplicantOf(c), sim.Object{"department": departments[0]}).Says("correction.final"))
+		require.True(t,
+			sim.Correct(c, sim.ApplicantOf(c), sim.Object{"department": departments[0]}).Says("correction.final"))
 		sim.CorrectAndConfirm(c, sim.Object{"matter": "每月上报扫码率"})
 		require.Contains(t, lastReceipt(), "每月上报扫码率")
 	})

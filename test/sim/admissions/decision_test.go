@@ -36,16 +36,27 @@ func TestAdmissionFollowsTheDecision(t *testing.T) {
 		bringToDecision(c)
 		start, end := w.Today().AddDays(2), w.Today().AddDays(20) // much sooner than an applicant could ask for
 		decide := func(change sim.Object) *sim.Response {
-			return sim.SendAnswer(c, "decision", procedure.AgreeIf, sim.Reply{Opinion: "只在一个街道", Form: sim.WholeForm(c, change)})
+			return sim.SendAnswer(c, "decision", procedure.AgreeIf, sim.Reply{
+				Opinion: "只在一个街道",
+				Form:    sim.WholeForm(c, change),
+			})
 		}
 		require.True(t, decide(sim.Object{"communities": []string{"0102"}}).Says("admission.not_heard"))
 		require.True(t, decide(sim.Object{"content": forbiddenWork}).Says("admission.negative_list"))
 		require.True(t, decide(sim.Object{"title": "另一件事"}).Says("form.fixed"))
-		require.True(t, decide(sim.Object{"start": start.AddDays(-9).String(), "end": start.AddDays(-3).String()}).Says("admission.expired"))
-		require.True(t, sim.SendAnswer(c, "decision", procedure.Agree, sim.Reply{Form: sim.WholeForm(c, sim.Object{"fen": 1})}).Says("form.unexpected"))
+		require.True(t, decide(sim.Object{"start": start.AddDays(-9).String(), "end": start.AddDays(-3).String()}).
+			Says("admission.expired"))
+		require.True(t, sim.SendAnswer(c, "decision", procedure.Agree,
+			sim.Reply{Form: sim.WholeForm(c, sim.Object{"fen": 1})}).Says("form.unexpected"))
 
-		decide(sim.Object{"communities": []string{"0201"}, "start": start.String(), "end": end.String(), "fen": 9_600_000,
-			"content": "只发放告知书", "demands": sim.Object{"ledger": false}}).Must()
+		decide(sim.Object{
+			"communities": []string{"0201"},
+			"start":       start.String(),
+			"end":         end.String(),
+			"fen":         9_600_000,
+			"content":     "只发放告知书",
+			"demands":     sim.Object{"ledger": false},
+		}).Must()
 		answerStage(c, "publication", procedure.Publish)
 
 		require.EqualValues(t, 9_600_000, admissionFormOf(c).Fen)
@@ -60,13 +71,16 @@ func TestAdmissionFollowsTheDecision(t *testing.T) {
 		require.Equal(t, "0101", c.Copies[0].To.Unit)
 		require.NotContains(t, c.Notices[0].Text, c.Copies[0].To.UnitName)
 		var answer struct{ Title, Text string }
-		w.Actor("0101", procedure.CommunityDirector).Get("/lists/" + sim.DistrictCode + "/question?q=" + url.QueryEscape(applied.Title)).Into(&answer)
+		w.Actor("0101", procedure.CommunityDirector).
+			Get("/lists/" + sim.DistrictCode + "/question?q=" + url.QueryEscape(applied.Title)).Into(&answer)
 		require.Equal(t, "没有对本社区准入", answer.Title)
 		answerStage(c, "funding", procedure.Paid)
 		require.Len(t, c.OpenTasks(), 1)
-		sim.Act(w.Operator, sim.OpenTask(c, "handover").ID, sim.Object{"action": procedure.ActUrge}).Must() // a task without a deadline, too
+		// a task without a deadline, too
+		sim.Act(w.Operator, sim.OpenTask(c, "handover").ID, sim.Object{"action": procedure.ActUrge}).Must()
 		w.Advance(sim.AtHour(start, 11))
-		w.Actor("0201", procedure.CommunityDirector).Get("/lists/" + sim.DistrictCode + "/question?q=" + url.QueryEscape(applied.Title)).Into(&answer)
+		w.Actor("0201", procedure.CommunityDirector).
+			Get("/lists/" + sim.DistrictCode + "/question?q=" + url.QueryEscape(applied.Title)).Into(&answer)
 		require.Contains(t, answer.Text, "确认经费到位以后才开始")
 		w.PlayOut()
 	})
@@ -76,7 +90,8 @@ func TestAdmissionKeepsTheWarningsForItsReviewers(t *testing.T) {
 	t.Parallel()
 	sim.InCalmDistrict(t, func(w *sim.World) {
 		clerk := w.Actor(sim.DistrictCode+"-TJJ", procedure.DepartmentClerk)
-		form := sampleform.Override(sim.AdmissionApplication(w, w.Today().AddDays(90)), sim.Object{"demands": sim.Object{"ledger": true}})
+		form := sampleform.Override(sim.AdmissionApplication(w, w.Today().AddDays(90)),
+			sim.Object{"demands": sim.Object{"ledger": true}})
 		c := sim.MustFile(clerk, "admission", form)
 		var page cases.CaseDetail
 		w.Actor(sim.SocialWorkOffice, procedure.AdmissionOffice).Get("/cases/" + c.Number).Into(&page)
@@ -84,9 +99,15 @@ func TestAdmissionKeepsTheWarningsForItsReviewers(t *testing.T) {
 		require.Contains(t, warningCodes(c), "admission.demand")
 
 		answerStage(c, "formal-review", procedure.Supplement)
-		sim.SendAnswer(c, "correction", procedure.Submit, sim.Reply{Opinion: "已改", Form: sim.WholeForm(c, sim.Object{"demands": sim.Object{}, "fen": 0})}).Must()
+		sim.SendAnswer(c, "correction", procedure.Submit, sim.Reply{
+			Opinion: "已改",
+			Form:    sim.WholeForm(c, sim.Object{"demands": sim.Object{}, "fen": 0}),
+		}).Must()
 		bringToDecision(c)
-		sim.SendAnswer(c, "decision", procedure.AgreeIf, sim.Reply{Opinion: "须给经费", Form: sim.WholeForm(c, sim.Object{"fen": 100})}).Must()
+		sim.SendAnswer(c, "decision", procedure.AgreeIf, sim.Reply{
+			Opinion: "须给经费",
+			Form:    sim.WholeForm(c, sim.Object{"fen": 100}),
+		}).Must()
 		w.Observe()
 
 		require.Contains(t, warningCodes(c), "admission.unfunded")
@@ -99,7 +120,8 @@ func TestARejectionCountsUntilTheMatterIsAdmitted(t *testing.T) {
 	t.Parallel()
 	sim.InCalmDistrict(t, func(w *sim.World) {
 		clerk := w.Actor(sim.DistrictCode+"-TJJ", procedure.DepartmentClerk)
-		form := sampleform.Override(sim.AdmissionApplication(w, w.Today().AddDays(240)), sim.Object{"title": "协助燃气安全入户宣传"})
+		form := sampleform.Override(sim.AdmissionApplication(w, w.Today().AddDays(240)),
+			sim.Object{"title": "协助燃气安全入户宣传"})
 		file := func(change sim.Object) (*sim.Case, *sim.Response) {
 			return w.File(clerk, "admission", sampleform.Override(form, change))
 		}

@@ -11,7 +11,8 @@ import (
 	"gongzhi/test/sim"
 )
 
-// The invariants of 紧急事项 in docs/handbook/lists.md: nothing is due after the lapse, and work that has begun is paid.
+// The invariants of 紧急事项 in docs/handbook/lists.md: nothing is due after the lapse, and work that
+// has begun is paid.
 
 // admissionArrears is what an admissionAudit knows of the payment of an emergency.
 type admissionArrears struct {
@@ -51,7 +52,8 @@ func (a *admissionAudit) expectUnadmitted(end procedure.CaseState) {
 // noteScope remembers the communities that an answer has removed from work that has begun.
 func (a *admissionAudit) noteScope() {
 	for _, unit := range a.ordered.Communities {
-		if a.ordered.hasBegunEarly(a.Now) && !slices.Contains(a.form.Communities, unit) && !slices.Contains(a.removed, unit) {
+		if a.ordered.hasBegunEarly(a.Now) && !slices.Contains(a.form.Communities, unit) &&
+			!slices.Contains(a.removed, unit) {
 			a.removed = append(a.removed, unit)
 		}
 	}
@@ -60,7 +62,9 @@ func (a *admissionAudit) noteScope() {
 
 // removedPayees returns the removed communities that must be asked about their money.
 func (a *admissionAudit) removedPayees() []string {
-	return slicex.Filter(a.removed, func(unit string) bool { return a.form.Fen > 0 && !slices.Contains(a.form.Communities, unit) })
+	return slicex.Filter(a.removed, func(unit string) bool {
+		return a.form.Fen > 0 && !slices.Contains(a.form.Communities, unit)
+	})
 }
 
 // owesLastReport reports whether a community that confirms its money now must report on work that is over.

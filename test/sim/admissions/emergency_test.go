@@ -67,7 +67,11 @@ func TestALapsedEmergencyIsStoppedAndPaid(t *testing.T) {
 		task := sim.OpenTask(c, "decision")
 		require.Equal(t, lapse.String(), task.Day)
 		sim.RequireWords(t, briefOf(c, "decision"), "逾期未反馈，不算同意", lapse.Long()+"审定并公布")
-		require.True(t, sim.Act(w.Operator, task.ID, sim.Object{"action": procedure.ActExtend, "days": 1, "opinion": "会议改期。"}).Says("extend.limit"))
+		require.True(t, sim.Act(w.Operator, task.ID, sim.Object{
+			"action":  procedure.ActExtend,
+			"days":    1,
+			"opinion": "会议改期。",
+		}).Says("extend.limit"))
 
 		passWorkingDays(w, 3)
 		require.Equal(t, []string{"funding"}, sim.OpenStageNames(c))
@@ -183,7 +187,11 @@ func TestARevokedEmergencyIsPaid(t *testing.T) {
 func TestARemovedCommunityIsPaidAndOnlyTheOtherReports(t *testing.T) {
 	emergencyStory(t, 9, func(w *sim.World, c *sim.Case) {
 		end := w.Today().AddDays(1)
-		scope := sim.WholeForm(admitUntil(c, "decision"), sim.Object{"communities": []string{"0101"}, "end": end, "reports": "final"})
+		scope := sim.WholeForm(admitUntil(c, "decision"), sim.Object{
+			"communities": []string{"0101"},
+			"end":         end,
+			"reports":     "final",
+		})
 		sim.SendAnswer(c, "decision", procedure.AgreeIf, sim.Reply{Opinion: "缩小范围。", Form: scope}).Must()
 		sim.RequireWords(t, lastOrder(w), "起止日期改了", end.Long())
 		require.Contains(t, sim.CopyReasons(c), "0201事项已经改动，本社区不用再做这项工作；已经做了的，申请单位仍须拨付经费")
@@ -200,7 +208,8 @@ func TestTheDueDayFollowsACorrectedUrgency(t *testing.T) {
 	admissionStory(t, func(w *sim.World, c *sim.Case) {
 		ordinary := sim.OpenTask(admitUntil(c, "decision"), "decision").Day
 		sim.CorrectAndConfirm(c, sim.Object{"urgent": true, "declaration": "临政发7号"})
-		require.Equal(t, sim.AddWorkingDays(w.Today(), admissionRegulariseDays).String(), sim.OpenTask(c, "decision").Day)
+		require.Equal(t, sim.AddWorkingDays(w.Today(), admissionRegulariseDays).String(),
+			sim.OpenTask(c, "decision").Day)
 		sim.CorrectAndConfirm(c, sim.Object{"urgent": false})
 		require.Equal(t, ordinary, sim.OpenTask(c, "decision").Day)
 		w.LoseEngine()

@@ -45,8 +45,8 @@ func (f admissionForm) hasReport(n int) bool {
 	return f.Reports != "none" && (f.Reports != "final" || f.periodEnd(n) == f.End)
 }
 
-// reportDay returns when a report that is asked today is due. One that the meeting has ordered is due on a working day, the
-// last one before the case closes if that can be.
+// reportDay returns when a report that is asked today is due. One that the meeting has ordered is due on a working day,
+// the last one before the case closes if that can be.
 func (f admissionForm) reportDay(n int, today calendar.Date) calendar.Date {
 	day := f.periodEnd(n)
 	if f.Reports == "" {
@@ -58,8 +58,8 @@ func (f admissionForm) reportDay(n int, today calendar.Date) calendar.Date {
 	return sim.AddWorkingDays(day.AddDays(-1), 1)
 }
 
-// followExecutionResult says what must follow a round after the admission. No community gets the work before its money has arrived
-// (城市居民委员会组织法 art. 43), and none waits for another's.
+// followExecutionResult says what must follow a round after the admission. No community gets the work before its money
+// has arrived (城市居民委员会组织法 art. 43), and none waits for another's.
 func (a *admissionAudit) followExecutionResult(r *sim.AuditedRound, answer procedure.Answer) {
 	switch {
 	case r.Stage == "publication":
@@ -70,7 +70,8 @@ func (a *admissionAudit) followExecutionResult(r *sim.AuditedRound, answer proce
 	case r.Stage == "funding" && !a.funded:
 		a.funded = true
 		a.Next = slices.Repeat([]string{"handover"}, len(a.communities())+len(a.removedPayees()))
-	case r.Stage == "funding" && len(a.communities()) < len(a.form.Communities): // the community may be one with another by now
+	case r.Stage == "funding" && len(a.communities()) < len(a.form.Communities):
+		// the community may be one with another by now
 		a.Optional = append(a.Optional, "handover")
 	case r.Stage == "funding":
 		a.Next = append(a.Next, "handover")
@@ -124,7 +125,8 @@ func (a *admissionAudit) communities() (units []string) {
 	return slices.Compact(units)
 }
 
-// paid reports whether a community has confirmed its money: itself or any that was merged into it, and all of them that were asked.
+// paid reports whether a community has confirmed its money: itself or any that was merged into it, and all of
+// them that were asked.
 func (a *admissionAudit) paid(unit string) (some, all bool) {
 	all = true
 	for code, received := range a.received {
@@ -145,7 +147,9 @@ func (a *admissionAudit) expectReport(unit string) {
 	if !a.form.hasReport(a.period) {
 		return
 	}
-	merged := slices.ContainsFunc(a.form.Communities, func(code string) bool { return code != unit && a.C.W.Successor(code) == unit })
+	merged := slices.ContainsFunc(a.form.Communities, func(code string) bool {
+		return code != unit && a.C.W.Successor(code) == unit
+	})
 	switch some, all := a.paid(unit); {
 	case all && (!merged || (a.OpenRound("progress") == nil && a.allPaid())):
 		a.Next = append(a.Next, "progress")
@@ -220,7 +224,8 @@ func (a *admissionAudit) checkResult() {
 		seat := a.C.Seat(t.ID)
 		received, isOwed := a.received[seat.Unit]
 		if isOwed && strings.Contains(a.C.Case.Result, seat.UnitName) == received {
-			a.Failf("outcome", "%s has its money: %t; the result is %s", seat.UnitName, a.received[seat.Unit], a.C.Case.Result)
+			a.Failf("outcome", "%s has its money: %t; the result is %s",
+				seat.UnitName, a.received[seat.Unit], a.C.Case.Result)
 		}
 	}
 }
@@ -264,7 +269,8 @@ func (a *admissionAudit) expectPeriod(now time.Time) {
 		return
 	}
 	first, _ := a.form.periodDays(a.period + 1)
-	for !a.form.hasReport(a.period+1) && !a.form.expiredOn(first) && !now.Before(sim.AtHour(first, 0)) { // it begins without an event
+	// it begins without an event
+	for !a.form.hasReport(a.period+1) && !a.form.expiredOn(first) && !now.Before(sim.AtHour(first, 0)) {
 		a.period++
 		first, _ = a.form.periodDays(a.period + 1)
 	}
@@ -342,7 +348,8 @@ func (a *admissionAudit) listedItem() *procedure.ListItem {
 	return nil
 }
 
-// checkListed checks that work is listed only when it is published, for the days and communities that were decided, and with its conditions.
+// checkListed checks that work is listed only when it is published, for the days and communities that were decided, and
+// with its conditions.
 func (a *admissionAudit) checkListed(e cases.EventView) {
 	var p procedure.Published
 	a.C.Decode(e.Data, &p)
@@ -362,8 +369,13 @@ func (a *admissionAudit) checkListed(e cases.EventView) {
 		until = a.form.End.String()
 	}
 	item := a.listedItem()
-	if item == nil || item.Title != a.form.Title || item.Kind != "assist" || item.Start != a.form.Start.String() || item.ValidUntil != until ||
-		len(item.Communities) < len(a.communities()) || len(item.Communities) > len(a.form.Communities) ||
+	if item == nil ||
+		item.Title != a.form.Title ||
+		item.Kind != "assist" ||
+		item.Start != a.form.Start.String() ||
+		item.ValidUntil != until ||
+		len(item.Communities) < len(a.communities()) ||
+		len(item.Communities) > len(a.form.Communities) ||
 		(item.Conditions != "") != (a.decision == procedure.AgreeIf) {
 		a.Failf("list", "%+v, decided with %q, is listed as %+v", a.form, a.decision, item)
 	}

@@ -11,9 +11,11 @@ import (
 	"gongzhi/test/sim"
 )
 
-// probeFiling has a changed copy of a valid form checked, and reports if the result is not what the rules say. A nil value removes a field.
-// Some invalid forms are filed too: that must be refused as well.
-func probeFiling(by *sim.Actor, kind procedure.Kind, form sim.Object, valid bool, what string, change sim.Object) (check procedure.Check) {
+// probeFiling has a changed copy of a valid form checked, and reports if the result is not what the rules say. A nil
+// value removes a field. Some invalid forms are filed too: that must be refused as well.
+func probeFiling(
+	by *sim.Actor, kind procedure.Kind, form sim.Object, valid bool, what string, change sim.Object,
+) (check procedure.Check) {
 	w := by.W
 	form = maps.Clone(form)
 	maps.Copy(form, change)
@@ -23,7 +25,8 @@ func probeFiling(by *sim.Actor, kind procedure.Kind, form sim.Object, valid bool
 		r.Into(&check)
 	}
 	if check.OK != valid {
-		w.Failf(string(kind)+".filing", "", "%s is valid: %t, and the check says %t: %s %+v", what, valid, check.OK, r, check.Findings)
+		w.Failf(string(kind)+".filing", "", "%s is valid: %t, and the check says %t: %s %+v",
+			what, valid, check.OK, r, check.Findings)
 	}
 	if !valid && w.Chance(15) && by.Post("/cases", sim.Object{"kind": kind, "form": form, "files": []string{}}).OK() {
 		w.Fatalf(string(kind)+".filing", "", "%s is filed", what)
@@ -40,12 +43,15 @@ const (
 // publishSampleList gives a district without a list one duty and one item that no community may be asked to do.
 func publishSampleList(w *sim.World) {
 	office := w.Actor(sim.DepartmentsWith(procedure.AdmissionOffice)[0], procedure.AdmissionOffice)
-	items := []sim.Object{{"title": listedWork, "kind": "duty"}, {"title": forbiddenWork, "kind": "negative", "keywords": []string{forbiddenWork}}}
+	items := []sim.Object{
+		{"title": listedWork, "kind": "duty"},
+		{"title": forbiddenWork, "kind": "negative", "keywords": []string{forbiddenWork}},
+	}
 	office.Post("/lists/"+sim.DistrictCode+"/edits", sim.Object{"base": "", "why": "首次公布", "items": items}).Must()
 }
 
-// probeAdmissionLimits tries an application on each side of the limits that do not depend on the day. The lengths and amounts are those
-// that the form states.
+// probeAdmissionLimits tries an application on each side of the limits that do not depend on the day. The lengths and
+// amounts are those that the form states.
 func probeAdmissionLimits(by *sim.Actor, form sim.Object) {
 	w := by.W
 	probe := func(valid bool, what string, change sim.Object) {
@@ -54,9 +60,19 @@ func probeAdmissionLimits(by *sim.Actor, form sim.Object) {
 	for _, field := range []string{"title", "legal", "need", "content", "payer", "exit", "contact"} {
 		probe(false, "a blank "+field, sim.Object{field: " "})
 	}
-	probe(true, "the lowest values", sim.Object{"fen": 0, "person_days": 1, "training": nil, "systems": nil, "impact": nil})
-	probe(true, "the highest values", sim.Object{"fen": 10_000_000_000, "person_days": 100_000, "title": strings.Repeat("事", 80),
-		"need": strings.Repeat("需", 4000)})
+	probe(true, "the lowest values", sim.Object{
+		"fen":         0,
+		"person_days": 1,
+		"training":    nil,
+		"systems":     nil,
+		"impact":      nil,
+	})
+	probe(true, "the highest values", sim.Object{
+		"fen":         10_000_000_000,
+		"person_days": 100_000,
+		"title":       strings.Repeat("事", 80),
+		"need":        strings.Repeat("需", 4000),
+	})
 	probe(false, "a title of 81 characters", sim.Object{"title": strings.Repeat("事", 81)})
 	probe(false, "a text of 4001 characters", sim.Object{"need": strings.Repeat("需", 4001)})
 	probe(true, "no word on money", sim.Object{"fen": nil})
@@ -74,7 +90,10 @@ func probeAdmissionLimits(by *sim.Actor, form sim.Object) {
 	probe(false, "long-term work with a last day", sim.Object{"term": "long_term"})
 	probe(true, "long-term work", sim.Object{"term": "long_term", "end": nil})
 	probe(false, "the renewal of an unknown case", sim.Object{"renews": "LH-ZR-2020-001"})
-	probe(false, "a new application for an unknown case", sim.Object{"reapplies": "LH-ZR-2020-001", "new_facts": "经费已经落实"})
+	probe(false, "a new application for an unknown case", sim.Object{
+		"reapplies": "LH-ZR-2020-001",
+		"new_facts": "经费已经落实",
+	})
 	if w.Chance(25) { // the district has no list
 		return
 	}
@@ -84,11 +103,17 @@ func probeAdmissionLimits(by *sim.Actor, form sim.Object) {
 	probe(false, "forbidden work", sim.Object{"title": forbiddenWork, "not_negative": reason})
 	probe(false, "a mention of forbidden work", sim.Object{"content": mention})
 	probe(true, "a mention of forbidden work with a reason", sim.Object{"content": mention, "not_negative": reason})
-	probe(false, "an emergency that mentions forbidden work", sim.Object{"content": mention, "not_negative": reason, "urgent": true, "declaration": "临政发7号"})
+	probe(false, "an emergency that mentions forbidden work", sim.Object{
+		"content":      mention,
+		"not_negative": reason,
+		"urgent":       true,
+		"declaration":  "临政发7号",
+	})
 	probe(true, "listed work", sim.Object{"title": listedWork})
 }
 
-// probeAdmissionDates tries an application on each side of the limits on its days, and checks the timetable that the applicant is shown.
+// probeAdmissionDates tries an application on each side of the limits on its days, and checks the timetable that the
+// applicant is shown.
 func probeAdmissionDates(by *sim.Actor, form sim.Object) {
 	w := by.W
 	today := w.Today()
@@ -111,8 +136,15 @@ func probeAdmissionDates(by *sim.Actor, form sim.Object) {
 		probe(false, "an emergency that nobody has declared", today, first, " ")
 	}
 	heard, decided := admissionReviewDays+admissionHearingDays, admissionReviewDays+admissionDecisionDays
-	days := map[string]int{"formal-review": admissionReviewDays, "street-hearing": heard, "community-hearing": heard, "joint-review": decided,
-		"decision": decided, "publication": decided + admissionPublishDays, "funding": sim.AdmissionLeadDays}
+	days := map[string]int{
+		"formal-review":     admissionReviewDays,
+		"street-hearing":    heard,
+		"community-hearing": heard,
+		"joint-review":      decided,
+		"decision":          decided,
+		"publication":       decided + admissionPublishDays,
+		"funding":           sim.AdmissionLeadDays,
+	}
 	want, got := map[string]string{}, map[string]string{}
 	for stage, n := range days {
 		want[stage] = sim.AddWorkingDays(today, n).String()
@@ -158,7 +190,8 @@ func probeUnheardCommunity(c *sim.Case, t *sim.Turn) {
 	}
 }
 
-// admissionUnheard returns the communities that no version of an application names, not even by a community merged into them.
+// admissionUnheard returns the communities that no version of an application names, not even by a community
+// merged into them.
 func admissionUnheard(c *sim.Case) (codes []string) {
 	named := admissionFormOf(c).Communities
 	for _, v := range c.Filing.Versions {
@@ -167,15 +200,17 @@ func admissionUnheard(c *sim.Case) (codes []string) {
 		named = append(named, form.Communities...)
 	}
 	for _, u := range c.W.Communities {
-		if !slices.ContainsFunc(named, func(code string) bool { return code == u.Code || c.W.Successor(code) == u.Code }) {
+		if !slices.ContainsFunc(named, func(code string) bool {
+			return code == u.Code || c.W.Successor(code) == u.Code
+		}) {
 			codes = append(codes, u.Code)
 		}
 	}
 	return codes
 }
 
-// probeReferences checks who may refer to a case: its own department renews work that has been carried out, and applies once more for
-// rejected work if it has new facts. It returns the fields of a valid reference; nil: there is none.
+// probeReferences checks who may refer to a case: its own department renews work that has been carried out, and applies
+// once more for rejected work if it has new facts. It returns the fields of a valid reference; nil: there is none.
 func probeReferences(earlier *sim.Case, form sim.Object) (reference sim.Object) {
 	w, state := earlier.W, earlier.Case.State
 	departments := w.InUse(sim.DepartmentsWith(procedure.DepartmentClerk))
@@ -195,7 +230,8 @@ func probeReferences(earlier *sim.Case, form sim.Object) (reference sim.Object) 
 	case repeatable:
 		reference = again
 		probeUnnamedRepetition(earlier, by)
-		probeFiling(by, "admission", form, false, "a new application without new facts", sim.Object{"reapplies": earlier.Number})
+		probeFiling(by, "admission", form, false, "a new application without new facts",
+			sim.Object{"reapplies": earlier.Number})
 	default:
 		return nil
 	}
@@ -206,7 +242,8 @@ func probeReferences(earlier *sim.Case, form sim.Object) (reference sim.Object) 
 	return reference
 }
 
-// probeUnnamedRepetition checks that a rejected application is recognised by its title, and needs new facts although it is not named.
+// probeUnnamedRepetition checks that a rejected application is recognised by its title, and needs new facts
+// although it is not named.
 func probeUnnamedRepetition(rejected *sim.Case, by *sim.Actor) {
 	w, was := rejected.W, admissionFormOf(rejected)
 	start := sim.AddWorkingDays(w.Today(), sim.AdmissionLeadDays+1)
@@ -214,7 +251,10 @@ func probeUnnamedRepetition(rejected *sim.Case, by *sim.Actor) {
 	if len(communities) == 0 || start.After(sim.AddCivilMonths(was.Start, 5)) {
 		return
 	}
-	same := sampleform.Override(sim.AdmissionApplication(w, start), sim.Object{"title": was.Title, "communities": communities})
+	same := sampleform.Override(sim.AdmissionApplication(w, start), sim.Object{
+		"title":       was.Title,
+		"communities": communities,
+	})
 	probeFiling(by, "admission", same, false, "a rejected application, unchanged", nil)
 	probeFiling(by, "admission", same, true, "a rejected application with new facts", sim.Object{"new_facts": "经费已经落实"})
 }

@@ -11,7 +11,8 @@ import (
 	"gongzhi/test/sim"
 )
 
-// The periods of an admission in working days, as the product is shipped (社区工作准入怎么走 in docs/handbook/lists.md).
+// The periods of an admission in working days, as the product is shipped (社区工作准入怎么走 in
+// docs/handbook/lists.md).
 const (
 	admissionReviewDays     = 3
 	admissionHearingDays    = 5
@@ -21,8 +22,8 @@ const (
 	admissionRegulariseDays = 10
 )
 
-// In calendar days: how long an applicant has after the warning that a supplement lapses, and the longest remainder that joins
-// the reporting period before it.
+// In calendar days: how long an applicant has after the warning that a supplement lapses, and the longest remainder
+// that joins the reporting period before it.
 const (
 	admissionWarningDays   = 7
 	admissionRemainderDays = 14
@@ -43,25 +44,62 @@ func admissionRules() map[string]sim.StageRule {
 	}
 	office, government := sim.UnitsHolding(procedure.AdmissionOffice), procedure.GovernmentOffice
 	return map[string]sim.StageRule{
-		"formal-review":  {Role: procedure.AdmissionOffice, Units: office, Workdays: admissionReviewDays, Superior: government},
-		"correction":     {Role: procedure.DepartmentClerk, Units: applicant, Superior: procedure.DepartmentHead},
-		"street-hearing": {Role: procedure.StreetOffice, Units: streets, Workdays: admissionHearingDays, Superior: government, Hearing: true},
-		"community-hearing": {Role: procedure.CommunityDirector, Units: communities, Workdays: admissionHearingDays,
-			Superior: procedure.StreetOffice, Hearing: true},
-		"joint-review": {Role: procedure.AdmissionMember, Units: sim.UnitsHolding(procedure.AdmissionMember), Workdays: admissionDecisionDays,
-			Superior: government, Vetoes: true},
-		"decision": {Role: procedure.JointMeeting, Units: sim.UnitsHolding(procedure.JointMeeting), Workdays: admissionDecisionDays,
-			Superior: government, Vetoes: true},
-		"publication": {Role: procedure.AdmissionOffice, Units: office, Workdays: admissionPublishDays, Superior: government},
-		"funding":     {Role: procedure.DepartmentClerk, Units: applicant, Superior: procedure.DepartmentHead},
-		"handover":    {Role: procedure.CommunityDirector},
-		"progress":    {Role: procedure.CommunityDirector, Superior: procedure.StreetOffice, Hearing: true},
-		"inquiry":     {Role: procedure.AdmissionOffice, Units: office, Superior: procedure.Supervision},
+		"formal-review": {
+			Role:     procedure.AdmissionOffice,
+			Units:    office,
+			Workdays: admissionReviewDays,
+			Superior: government,
+		},
+		"correction": {Role: procedure.DepartmentClerk, Units: applicant, Superior: procedure.DepartmentHead},
+		"street-hearing": {
+			Role:     procedure.StreetOffice,
+			Units:    streets,
+			Workdays: admissionHearingDays,
+			Superior: government,
+			Hearing:  true,
+		},
+		"community-hearing": {
+			Role:     procedure.CommunityDirector,
+			Units:    communities,
+			Workdays: admissionHearingDays,
+			Superior: procedure.StreetOffice,
+			Hearing:  true,
+		},
+		"joint-review": {
+			Role:     procedure.AdmissionMember,
+			Units:    sim.UnitsHolding(procedure.AdmissionMember),
+			Workdays: admissionDecisionDays,
+			Superior: government,
+			Vetoes:   true,
+		},
+		"decision": {
+			Role:     procedure.JointMeeting,
+			Units:    sim.UnitsHolding(procedure.JointMeeting),
+			Workdays: admissionDecisionDays,
+			Superior: government,
+			Vetoes:   true,
+		},
+		"publication": {
+			Role:     procedure.AdmissionOffice,
+			Units:    office,
+			Workdays: admissionPublishDays,
+			Superior: government,
+		},
+		"funding":  {Role: procedure.DepartmentClerk, Units: applicant, Superior: procedure.DepartmentHead},
+		"handover": {Role: procedure.CommunityDirector},
+		"progress": {Role: procedure.CommunityDirector, Superior: procedure.StreetOffice, Hearing: true},
+		"inquiry":  {Role: procedure.AdmissionOffice, Units: office, Superior: procedure.Supervision},
 	}
 }
 
 // approvalSteps are the stages of the approval, step by step.
-var approvalSteps = [][]string{{"formal-review"}, {"street-hearing", "community-hearing"}, {"joint-review"}, {"decision"}, {"publication"}}
+var approvalSteps = [][]string{
+	{"formal-review"},
+	{"street-hearing", "community-hearing"},
+	{"joint-review"},
+	{"decision"},
+	{"publication"},
+}
 
 // approvalStep returns the step of a stage. A correction belongs to the formal review.
 func approvalStep(stage string) int {
@@ -125,7 +163,11 @@ type admissionAudit struct {
 
 func newAdmissionAudit(c *sim.Case) *admissionAudit {
 	rules := admissionRules()
-	a := &admissionAudit{RoundAudit: sim.NewRoundAudit(c, rules, "formal-review"), rules: rules, pausedBy: map[string]procedure.Actor{}}
+	a := &admissionAudit{
+		RoundAudit: sim.NewRoundAudit(c, rules, "formal-review"),
+		rules:      rules,
+		pausedBy:   map[string]procedure.Actor{},
+	}
 	a.OnEvent = a.followEvent
 	a.OnOpen = a.checkOpening
 	a.OnLeave = a.followResult
@@ -174,7 +216,8 @@ func (a *admissionAudit) followEvent(e cases.EventView) {
 	}
 }
 
-// takeBack follows an answer that is taken back after its stage has ended. The period of the decision has not begun without an acceptance.
+// takeBack follows an answer that is taken back after its stage has ended. The period of the decision has not begun
+// without an acceptance.
 func (a *admissionAudit) takeBack(step int) {
 	if step == a.step {
 		return
@@ -189,11 +232,13 @@ func (a *admissionAudit) takeBack(step int) {
 	}
 }
 
-// followEmergency checks the urgent path: the communities are told at once, and the matter lapses unless it is published in time.
+// followEmergency checks the urgent path: the communities are told at once, and the matter lapses unless it is
+// published in time.
 func (a *admissionAudit) followEmergency(e cases.EventView) {
 	if !a.lapsesAt.IsZero() && e.At.After(a.lapsesAt.Add(-sim.SameMoment)) {
 		if !sim.Simultaneous(e.At, a.lapsesAt) {
-			a.Failf("emergency", "the emergency goes on after %s without being regularised", sim.FormatMoment(a.lapsesAt))
+			a.Failf("emergency", "the emergency goes on after %s without being regularised",
+				sim.FormatMoment(a.lapsesAt))
 		}
 		a.expectEmergencyLapse()
 	}
@@ -233,14 +278,16 @@ func (a *admissionAudit) followSupplement(e cases.EventView) {
 	}
 	a.End = procedure.Lapsed
 	if !sim.Simultaneous(e.At, due) || !a.isWarned {
-		a.Failf("abandoned", "it must lapse at %s, and goes on until %s; warned: %t", sim.FormatMoment(due), sim.FormatMoment(e.At), a.isWarned)
+		a.Failf("abandoned", "it must lapse at %s, and goes on until %s; warned: %t",
+			sim.FormatMoment(due), sim.FormatMoment(e.At), a.isWarned)
 	}
 }
 
 func (a *admissionAudit) checkEmergencyEntry() {
 	a.ordered = a.form
 	for _, community := range a.form.Communities {
-		told := slices.ContainsFunc(a.copies, procedure.Holder{Unit: community, Role: procedure.CommunityDirector}.IsSame)
+		told := slices.ContainsFunc(a.copies,
+			procedure.Holder{Unit: community, Role: procedure.CommunityDirector}.IsSame)
 		if told != a.form.Urgent {
 			a.Failf("emergency", "urgent: %t; %s is told before the review: %t", a.form.Urgent, community, told)
 		}
@@ -254,8 +301,8 @@ func (a *admissionAudit) checkEmergencyEntry() {
 	}
 }
 
-// checkOpening checks the deadline of a round. The formal review has one period over all corrections, which do not count, and the joint
-// review and the decision share one from the acceptance.
+// checkOpening checks the deadline of a round. The formal review has one period over all corrections, which do not
+// count, and the joint review and the decision share one from the acceptance.
 func (a *admissionAudit) checkOpening(r *sim.AuditedRound, p procedure.Opened) {
 	switch r.Stage {
 	case "formal-review":
@@ -271,7 +318,9 @@ func (a *admissionAudit) checkOpening(r *sim.AuditedRound, p procedure.Opened) {
 		a.checkPeriod(p, r.Entered)
 		a.supplementLapsesAt, a.isWarned = time.Time{}, false
 		if !a.form.End.IsZero() && !a.form.Urgent {
-			a.supplementLapsesAt = sim.AtHour(sim.LaterDay(a.form.End, calendar.DateOf(r.Entered).AddDays(1+admissionWarningDays)), 24)
+			a.supplementLapsesAt = sim.AtHour(
+				sim.LaterDay(a.form.End, calendar.DateOf(r.Entered).AddDays(1+admissionWarningDays)), 24,
+			)
 		}
 		if _, paused := a.pausedBy[a.reviewClock]; !paused {
 			a.Failf("period", "the period of the formal review runs during the correction")
@@ -292,7 +341,8 @@ func (a *admissionAudit) checkOpening(r *sim.AuditedRound, p procedure.Opened) {
 	}
 }
 
-// checkReviewDay checks that the joint review leaves the meeting its days, unless the members would have no time themselves.
+// checkReviewDay checks that the joint review leaves the meeting its days, unless the members would
+// have no time themselves.
 func (a *admissionAudit) checkReviewDay(r *sim.AuditedRound, p procedure.Opened) {
 	if !a.form.notesSilence() {
 		a.checkPeriod(p, a.acceptedAt)
@@ -303,12 +353,13 @@ func (a *admissionAudit) checkReviewDay(r *sim.AuditedRound, p procedure.Opened)
 		after = after.AddDays(-1)
 	}
 	if _, isPaused := a.pausedBy["decision"]; !isPaused {
-		a.checkDueDay(p, sim.LaterDay(sim.AddWorkingDays(a.decisionDay, -admissionMeetingDays), sim.AddWorkingDays(after, 1)))
+		a.checkDueDay(p,
+			sim.LaterDay(sim.AddWorkingDays(a.decisionDay, -admissionMeetingDays), sim.AddWorkingDays(after, 1)))
 	}
 }
 
-// followResult says what must follow a round. Opinions, silence and the objection of a department lead on: only the office and the joint
-// meeting end an application.
+// followResult says what must follow a round. Opinions, silence and the objection of a department lead on: only the
+// office and the joint meeting end an application.
 func (a *admissionAudit) followResult(r *sim.AuditedRound, result procedure.Answered) {
 	answer := result.Answer
 	switch {
@@ -337,7 +388,8 @@ func (a *admissionAudit) followResult(r *sim.AuditedRound, result procedure.Answ
 	}
 }
 
-// completeStep goes on to the next step, or straight to the one that has returned the case. A corrected application passes every step again.
+// completeStep goes on to the next step, or straight to the one that has returned the case. A corrected application
+// passes every step again.
 func (a *admissionAudit) completeStep(stage string, answer procedure.Answer) {
 	switch stage {
 	case "formal-review":

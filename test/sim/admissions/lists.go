@@ -13,7 +13,13 @@ import (
 
 // refusalModel drives 拒绝未准入的工作.
 func refusalModel() sim.Model {
-	return sim.Model{Name: "refusal", Kinds: []procedure.Kind{"refusal"}, Weight: 1, File: fileRefusal, Drive: driveRefusal}
+	return sim.Model{
+		Name:   "refusal",
+		Kinds:  []procedure.Kind{"refusal"},
+		Weight: 1,
+		File:   fileRefusal,
+		Drive:  driveRefusal,
+	}
 }
 
 func fileRefusal(w *sim.World) {
@@ -21,8 +27,12 @@ func fileRefusal(w *sim.World) {
 		w.Advance(w.Now().Add(9 * time.Hour))
 	}
 	by := w.Actor(sim.Pick(w, w.Communities).Code, procedure.CommunityDirector)
-	form := sim.Object{"matter": sim.Pick(w, []string{"每周上报商户扫码率", "派人到会场凑人数"}), "department": sim.Pick(w, w.UnitsFor(procedure.DepartmentClerk)),
-		"demanded": w.Today().AddDays(-w.Between(0, 20)).String(), "reason": sim.Pick(w, []string{"off_list", "unfunded", "ranking"})}
+	form := sim.Object{
+		"matter":     sim.Pick(w, []string{"每周上报商户扫码率", "派人到会场凑人数"}),
+		"department": sim.Pick(w, w.UnitsFor(procedure.DepartmentClerk)),
+		"demanded":   w.Today().AddDays(-w.Between(0, 20)).String(),
+		"reason":     sim.Pick(w, []string{"off_list", "unfunded", "ranking"}),
+	}
 	if len(w.Cases) == 0 {
 		probeRefusalLimits(by, form)
 	}
@@ -33,7 +43,8 @@ func fileRefusal(w *sim.World) {
 	r.Must()
 }
 
-// probeRefusalLimits checks that a community refuses only what has been demanded, and for a reason that the list does not contradict.
+// probeRefusalLimits checks that a community refuses only what has been demanded, and for a reason that the list
+// does not contradict.
 func probeRefusalLimits(by *sim.Actor, form sim.Object) {
 	w := by.W
 	probe := func(valid bool, what string, change sim.Object) {
@@ -52,14 +63,18 @@ func probeRefusalLimits(by *sim.Actor, form sim.Object) {
 	probe(true, "listed work without money", sim.Object{"matter": listedWork, "reason": "unfunded"})
 }
 
-// driveRefusal checks that the receipt is valid at once, and that the case is complete when the office, 督查 and the department have read it.
+// driveRefusal checks that the receipt is valid at once, and that the case is complete when the office, 督查 and the
+// department have read it.
 func driveRefusal(c *sim.Case) sim.Driver {
 	var form struct{ Department, Matter string }
 	c.Decode(c.Filing.Form, &form)
 	rules := map[string]sim.StageRule{
 		"office-knows":      {Role: procedure.AdmissionOffice, Units: sim.UnitsHolding(procedure.AdmissionOffice)},
 		"supervision-knows": {Role: procedure.Supervision, Units: sim.UnitsHolding(procedure.Supervision)},
-		"department-knows":  {Role: procedure.DepartmentClerk, Units: func(*sim.Case) []string { return []string{form.Department} }},
+		"department-knows": {
+			Role:  procedure.DepartmentClerk,
+			Units: func(*sim.Case) []string { return []string{form.Department} },
+		},
 	}
 	audit := sim.NewRoundAudit(c, rules, slices.Sorted(maps.Keys(rules))...)
 	unread := len(rules)
@@ -74,7 +89,8 @@ func driveRefusal(c *sim.Case) sim.Driver {
 		Check: func() {
 			audit.Check()
 			receipts := sim.EventsOf[procedure.Issued](c, procedure.ReceiptIssued)
-			if len(receipts) != 1 || !sim.Simultaneous(receipts[0].At, c.Events[0].At) || !strings.Contains(receipts[0].Value.Text, form.Matter) {
+			if len(receipts) != 1 || !sim.Simultaneous(receipts[0].At, c.Events[0].At) ||
+				!strings.Contains(receipts[0].Value.Text, form.Matter) {
 				c.Failf("refusal.receipt", "there is not exactly one receipt that is issued at once and names the work")
 			}
 		},
@@ -83,8 +99,15 @@ func driveRefusal(c *sim.Case) sim.Driver {
 
 // revisionModel drives 年度清单调整.
 func revisionModel() sim.Model {
-	return sim.Model{Name: "revision", Kinds: []procedure.Kind{"revision"}, Weight: 1, Rounds: 4, File: fileRevisions, Precede: publishSampleList,
-		Drive: func(c *sim.Case) sim.Driver { return driveRevision(sim.DelayPlan{}, c) }}
+	return sim.Model{
+		Name:    "revision",
+		Kinds:   []procedure.Kind{"revision"},
+		Weight:  1,
+		Rounds:  4,
+		File:    fileRevisions,
+		Precede: publishSampleList,
+		Drive:   func(c *sim.Case) sim.Driver { return driveRevision(sim.DelayPlan{}, c) },
+	}
 }
 
 // fileRevisions files one revision, or two that may concern the same items.
@@ -92,7 +115,10 @@ func fileRevisions(w *sim.World) {
 	by := w.Actor(sim.DepartmentsWith(procedure.AdmissionOffice)[0], procedure.AdmissionOffice)
 	for n := range w.Between(1, 2) {
 		item := func(i int) sim.Object {
-			return sim.Object{"title": fmt.Sprintf("第 %d 批第 %d 项工作", len(w.Cases)+1, i), "kind": sim.Pick(w, []string{"duty", "assist", "negative"})}
+			return sim.Object{
+				"title": fmt.Sprintf("第 %d 批第 %d 项工作", len(w.Cases)+1, i),
+				"kind":  sim.Pick(w, []string{"duty", "assist", "negative"}),
+			}
 		}
 		changes := []sim.Object{{"op": "add", "item": item(0)}, {"op": "add", "item": item(1)}}
 		for i, old := range w.ListedItems() {
@@ -133,7 +159,8 @@ func probeRevisionLimits(by *sim.Actor, form sim.Object) {
 	probe(false, "two changes of one item", remove(items[0].No), remove(items[0].No))
 }
 
-// newRevisionAudit checks that every street is heard, the joint meeting decides and the office publishes, each in the period of an admission.
+// newRevisionAudit checks that every street is heard, the joint meeting decides and the office publishes, each in the
+// period of an admission.
 func newRevisionAudit(c *sim.Case) *sim.RoundAudit {
 	streets := func(c *sim.Case) (units []string) {
 		for _, u := range c.W.Streets {
@@ -144,7 +171,11 @@ func newRevisionAudit(c *sim.Case) *sim.RoundAudit {
 	admission := admissionRules()
 	hearing := admission["street-hearing"]
 	hearing.Units = streets
-	rules := map[string]sim.StageRule{"hearing": hearing, "decision": admission["decision"], "publication": admission["publication"]}
+	rules := map[string]sim.StageRule{
+		"hearing":     hearing,
+		"decision":    admission["decision"],
+		"publication": admission["publication"],
+	}
 	audit := sim.NewRoundAudit(c, rules, "hearing")
 	audit.OnLeave = func(r *sim.AuditedRound, result procedure.Answered) {
 		switch {
@@ -163,7 +194,8 @@ func newRevisionAudit(c *sim.Case) *sim.RoundAudit {
 	return audit
 }
 
-// driveRevision: a list is published only after the joint meeting has agreed, says what was decided, and loses nothing else.
+// driveRevision: a list is published only after the joint meeting has agreed, says what was decided, and
+// loses nothing else.
 func driveRevision(plan sim.DelayPlan, c *sim.Case) sim.Driver {
 	var before []procedure.ListItem
 	delays, audit := sim.NewDelayer(c, plan), newRevisionAudit(c)
@@ -179,8 +211,10 @@ func driveRevision(plan sim.DelayPlan, c *sim.Case) sim.Driver {
 			delays.Check()
 			published := len(sim.EventsOf[procedure.Published](c, procedure.ListPublished)) > 0
 			last := sim.LastStageAnswers(c)
-			if published != (c.Case.State == procedure.Completed) || (published && last["decision"] != procedure.Agree) {
-				c.Failf("revision.unapproved", "published: %t, in the state %s after the answers %v", published, c.Case.State, last)
+			if published != (c.Case.State == procedure.Completed) ||
+				(published && last["decision"] != procedure.Agree) {
+				c.Failf("revision.unapproved", "published: %t, in the state %s after the answers %v",
+					published, c.Case.State, last)
 			}
 			if published {
 				checkRevisedList(c, before)
@@ -194,7 +228,9 @@ func checkRevisedList(c *sim.Case, before []procedure.ListItem) {
 	c.Decode(c.Filing.Form, &form)
 	now := c.W.ListedItems()
 	has := func(list []procedure.ListItem, no, title string) bool {
-		return slices.ContainsFunc(list, func(i procedure.ListItem) bool { return (no == "" || i.No == no) && (title == "" || i.Title == title) })
+		return slices.ContainsFunc(list, func(i procedure.ListItem) bool {
+			return (no == "" || i.No == no) && (title == "" || i.Title == title)
+		})
 	}
 	for _, change := range form.Changes {
 		gone := change.Op == "remove" || (change.Op == "change" && !has(before, change.Item.No, ""))
@@ -203,7 +239,9 @@ func checkRevisedList(c *sim.Case, before []procedure.ListItem) {
 		}
 	}
 	for _, old := range before {
-		touched := slices.ContainsFunc(form.Changes, func(change procedure.ListChange) bool { return change.Item.No == old.No })
+		touched := slices.ContainsFunc(form.Changes, func(change procedure.ListChange) bool {
+			return change.Item.No == old.No
+		})
 		if !touched && !has(now, old.No, old.Title) {
 			c.Failf("revision.lost", "item %s has changed, which nobody has decided", old.No)
 		}

@@ -71,10 +71,14 @@ func TestAdmissionWorkloadIsLoweredAndNotRaised(t *testing.T) {
 		holder := sim.OpenTask(admitUntil(c, "decision"), "decision").Holder
 		meeting := w.Actor(holder.Unit, holder.Role)
 		decide := func(change sim.Object) *sim.Response {
-			return sim.SendAnswer(c, "decision", procedure.AgreeIf, sim.Reply{Opinion: "减少工作量", Form: sim.WholeForm(c, change)})
+			return sim.SendAnswer(c, "decision", procedure.AgreeIf, sim.Reply{
+				Opinion: "减少工作量",
+				Form:    sim.WholeForm(c, change),
+			})
 		}
 		require.True(t, decide(sim.Object{"person_days": 31}).Says("admission.more_work"))
-		require.True(t, decide(sim.Object{"reports": "final", "term": "long_term", "end": nil}).Says("admission.no_end"))
+		require.True(t,
+			decide(sim.Object{"reports": "final", "term": "long_term", "end": nil}).Says("admission.no_end"))
 		decide(sim.Object{"person_days": 5}).Must()
 		w.Observe()
 		answerStage(c, "publication", procedure.Publish)

@@ -18,8 +18,13 @@ func TestACorrectedApplicationIsHeardAgainAfterAStraightReturn(t *testing.T) {
 		review := func(a procedure.Answer) { sim.Say(office, c.OpenTasks()[0].ID, a).Must() }
 		sendBack := func() {
 			task := c.OpenTasks()[0]
-			sim.Act(sim.AppointOnly(w, task.Holder.Unit, task.Holder.Role), task.ID, sim.Object{"action": procedure.ActAnswer, "answer": procedure.Return,
-				"return_to": "formal-review", "mode": procedure.Straight, "opinion": "请再核对。"}).Must()
+			sim.Act(sim.AppointOnly(w, task.Holder.Unit, task.Holder.Role), task.ID, sim.Object{
+				"action":    procedure.ActAnswer,
+				"answer":    procedure.Return,
+				"return_to": "formal-review",
+				"mode":      procedure.Straight,
+				"opinion":   "请再核对。",
+			}).Must()
 		}
 		sendBack()
 		review(procedure.Accept)
@@ -45,7 +50,10 @@ func TestWorkWhoseLastDayHasPassedDoesNotBegin(t *testing.T) {
 		for _, refused := range []*sim.Response{
 			sim.Say(w.Actor(task.Holder.Unit, task.Holder.Role), task.ID, procedure.Agree),
 			sim.SendAnswer(undecided, "decision", procedure.AgreeIf, sim.Reply{Opinion: "须给经费"}),
-			sim.SendAnswer(undecided, "decision", procedure.AgreeIf, sim.Reply{Opinion: "须给经费", Form: sim.WholeForm(undecided, sim.Object{"fen": 100})}),
+			sim.SendAnswer(undecided, "decision", procedure.AgreeIf, sim.Reply{
+				Opinion: "须给经费",
+				Form:    sim.WholeForm(undecided, sim.Object{"fen": 100}),
+			}),
 		} {
 			require.Equal(t, http.StatusConflict, refused.Status, "%s", refused)
 			require.True(t, refused.Says("admission.expired"), "%s", refused)

@@ -21,8 +21,14 @@ func TestThoseWhoGrantedAnAllowanceHearThatItHasStopped(t *testing.T) {
 				director := sim.AppointOnly(w, community, procedure.CommunityDirector)
 				office := sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
 				card := identity.NewCard("990101", w.Today().AddMonths(-82*12), 1)
-				c := sim.MustFile(director, kind, sim.Object{"elder": "丁一", "community": community, "card": card, "phone": "13900000000",
-					"account": "示例银行 1", "papers": []string{director.Attach()}})
+				c := sim.MustFile(director, kind, sim.Object{
+					"elder":     "丁一",
+					"community": community,
+					"card":      card,
+					"phone":     "13900000000",
+					"account":   "示例银行 1",
+					"papers":    []string{director.Attach()},
+				})
 				sim.SendAnswer(c, "verify", procedure.Submit, sim.Reply{}).Must()
 				passDisplay(w)
 				sim.AgreeAt(c, "examine", "grant")
@@ -64,7 +70,8 @@ func TestTheHolderHearsThatAMigrationHasTakenHisTask(t *testing.T) {
 func TestADeathIsRecordedWhileAnObjectionIsOpen(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		c, director := displaySubsistence(w, publishBound(w, "subsistence"), 1)
-		w.Stranger("neighbour").Post("/public/notices/"+c.Notices[0].ID+"/objections", sim.Object{"text": "他家有车"}).Must()
+		w.Stranger("neighbour").Post("/public/notices/"+c.Notices[0].ID+"/objections", sim.Object{"text": "他家有车"}).
+			Must()
 		beginChange(c, director, "died").Must()
 		sim.SendAnswer(c, "died", procedure.Abandon, sim.Reply{By: director}).Must()
 		passDisplay(w)

@@ -9,12 +9,14 @@ import (
 	"gongzhi/test/sim"
 )
 
-// A case of a template aims at a stage that its world has not covered: random answers seldom reach the late stages of a long template.
+// A case of a template aims at a stage that its world has not covered: random answers seldom reach the late stages
+// of a long template.
 
 // unreachable is the distance to a stage that no path leads to.
 const unreachable = 1 << 20
 
-// lineGraph is the order of a definition without its conditions. It only steers the choice of answers, so it may be approximate.
+// lineGraph is the order of a definition without its conditions. It only steers the choice of answers, so it
+// may be approximate.
 type lineGraph struct {
 	def      *flow.Definition
 	next     map[string]string   // the line that follows; empty at the end
@@ -122,14 +124,15 @@ func (d *definitionCase) count(key string) int { return d.W.Coverage[string(d.Ca
 // maxAimedRounds ends an aim that leads in a circle.
 const maxAimedRounds = 3
 
-// takeAim keeps the aim of the case, or chooses another: a stage that the world has not entered, or else one with an answer that it has
-// not given. No stage is aimed at twice, so that the case ends.
+// takeAim keeps the aim of the case, or chooses another: a stage that the world has not entered, or else one with an
+// answer that it has not given. No stage is aimed at twice, so that the case ends.
 func (d *definitionCase) takeAim(task cases.TaskView) {
 	if d.def.Template == "" || task.Round > maxAimedRounds {
 		d.aim = ""
 		return
 	}
-	if d.aim != "" && (d.aim == task.Stage || d.entered(d.aim) == d.enteredBefore) && d.graph.distance(task.Stage, d.aim) < unreachable {
+	if d.aim != "" && (d.aim == task.Stage || d.entered(d.aim) == d.enteredBefore) &&
+		d.graph.distance(task.Stage, d.aim) < unreachable {
 		return
 	}
 	var unseen, unanswered []string
@@ -138,7 +141,9 @@ func (d *definitionCase) takeAim(task cases.TaskView) {
 		case l.Ask == nil || d.aimed[l.Name] || d.graph.distance(task.Stage, l.Name) == unreachable:
 		case d.count(l.Name) == 0:
 			unseen = append(unseen, l.Name)
-		case slices.ContainsFunc(l.Ask.Answers, func(a flow.Answer) bool { return d.count(l.Name+"/"+string(a.Answer)) == 0 }):
+		case slices.ContainsFunc(l.Ask.Answers, func(a flow.Answer) bool {
+			return d.count(l.Name+"/"+string(a.Answer)) == 0
+		}):
 			unanswered = append(unanswered, l.Name)
 		}
 	}
@@ -158,7 +163,9 @@ func (d *definitionCase) entered(stage string) int {
 }
 
 // aimedAnswer is the answer that leads closest to the aim; at the aim, one that the world has not given.
-func (d *definitionCase) aimedAnswer(s *flow.Stage, stage string, offers []cases.ActionView) (best cases.ActionView, found bool) {
+func (d *definitionCase) aimedAnswer(
+	s *flow.Stage, stage string, offers []cases.ActionView,
+) (best cases.ActionView, found bool) {
 	least := unreachable
 	for _, o := range offers {
 		n := unreachable

@@ -11,14 +11,22 @@ import (
 	"gongzhi/test/sim"
 )
 
-func correctAsResident(resident *sim.Client, code string, ask residents.FollowedAsk, form sim.Object, opinion string, papers ...sim.File) *sim.Response {
+func correctAsResident(
+	resident *sim.Client, code string, ask residents.FollowedAsk, form sim.Object, opinion string, papers ...sim.File,
+) *sim.Response {
 	raw, _ := json.Marshal(form) // it has nothing but texts, numbers and lists
 	defer resident.W.Observe()
-	return resident.Upload("/public/cases/correction",
-		map[string]string{"code": code, "task": ask.Task, "answer": string(ask.Answer), "form": string(raw), "opinion": opinion}, papers...)
+	return resident.Upload("/public/cases/correction", map[string]string{
+		"code":    code,
+		"task":    ask.Task,
+		"answer":  string(ask.Answer),
+		"form":    string(raw),
+		"opinion": opinion,
+	}, papers...)
 }
 
-// actAsApplicant sends a correction that is asked for, and now and then withdraws. He must never be shown a field of the staff.
+// actAsApplicant sends a correction that is asked for, and now and then withdraws. He must never be shown a
+// field of the staff.
 func (d *definitionCase) actAsApplicant(resident *sim.Client, code string, seen residents.Followed) {
 	w := d.W
 	if ask := seen.Withdrawal; ask != nil && d.def.Template == "report" {
@@ -39,7 +47,8 @@ func (d *definitionCase) actAsApplicant(resident *sim.Client, code string, seen 
 	}
 	form := maps.Clone(d.Form())
 	texts := slices.DeleteFunc(slices.Clone(c.Fields), func(f flow.Field) bool {
-		return form[f.Name] == nil || (f.Type != procedure.FieldText && f.Type != procedure.FieldLong && f.Type != procedure.FieldPhone)
+		return form[f.Name] == nil ||
+			(f.Type != procedure.FieldText && f.Type != procedure.FieldLong && f.Type != procedure.FieldPhone)
 	})
 	if len(texts) > 0 {
 		f := sim.Pick(w, texts)

@@ -69,11 +69,20 @@ func TestAnApplicantCorrectsAndWithdraws(t *testing.T) {
 		with := func(changes sim.Object) sim.Object { return sampleform.Override(form, changes) }
 		follow := func(code string) residents.Followed { return FollowCode(resident, code) }
 		askFor := func(c *sim.Case, what string) {
-			sim.Act(office, c.OpenTasks()[0].ID, sim.Object{"action": "answer", "answer": "supplement", "opinion": what, "form": c.Form()}).Must()
+			sim.Act(office, c.OpenTasks()[0].ID, sim.Object{
+				"action":  "answer",
+				"answer":  "supplement",
+				"opinion": what,
+				"form":    c.Form(),
+			}).Must()
 		}
 		withdraw := func(c *sim.Case, code string) *sim.Response {
 			defer w.Observe()
-			return resident.Post("/public/cases/answer", sim.Object{"code": code, "task": c.Number, "answer": "withdraw"})
+			return resident.Post("/public/cases/answer", sim.Object{
+				"code":   code,
+				"task":   c.Number,
+				"answer": "withdraw",
+			})
 		}
 		file := func() (*sim.Case, string) {
 			c := FileOnline(w, v.Kind, form)
@@ -97,11 +106,22 @@ func TestAnApplicantCorrectsAndWithdraws(t *testing.T) {
 		require.Contains(t, asked.Form, "card")
 		require.NotContains(t, asked.Form, "earlier")
 		ask, pdf := asked.Answers[0], sim.File{Field: "papers", Name: "x.pdf", Content: []byte(sampleform.PDF)}
-		require.True(t, resident.Post("/public/cases/answer", sim.Object{"code": code, "task": ask.Task, "answer": ask.Answer}).Says("resident.not_asked"))
+		require.True(t, resident.Post("/public/cases/answer", sim.Object{
+			"code":   code,
+			"task":   ask.Task,
+			"answer": ask.Answer,
+		}).Says("resident.not_asked"))
 		require.True(t, correctAsResident(resident, code, ask, form, "").Says("correction.unchanged"))
-		require.True(t, correctAsResident(resident, code, ask, with(sim.Object{"born": "2000-01-01"}), "").Says("case.blocked"))
-		require.True(t, correctAsResident(resident, code, ask, with(sim.Object{"book": []string{director.Attach()}}), "").Says("paper.unmatched"))
-		correctAsResident(resident, code, ask, with(sim.Object{"book": []string{"upload:0"}, "card": "440524188001010014", "community": "别处", "note": "猜"}), "", pdf).Must()
+		require.True(t,
+			correctAsResident(resident, code, ask, with(sim.Object{"born": "2000-01-01"}), "").Says("case.blocked"))
+		require.True(t, correctAsResident(resident, code, ask,
+			with(sim.Object{"book": []string{director.Attach()}}), "").Says("paper.unmatched"))
+		correctAsResident(resident, code, ask, with(sim.Object{
+			"book":      []string{"upload:0"},
+			"card":      "440524188001010014",
+			"community": "别处",
+			"note":      "猜",
+		}), "", pdf).Must()
 		require.True(t, online.At("review"))
 		now := online.Form()
 		require.Equal(t, []any{"440524188001010014", community, nil}, []any{now["card"], now["community"], now["note"]})
@@ -111,9 +131,14 @@ func TestAnApplicantCorrectsAndWithdraws(t *testing.T) {
 		askFor(online, "姓名不对")
 		asked = follow(code).Supplement
 		require.Equal(t, []string{"姓名不对"}, asked.Missing)
-		correctAsResident(resident, code, asked.Answers[0], with(sim.Object{"who": "王方", "book": now["book"]}), "").Must()
+		correctAsResident(resident, code, asked.Answers[0], with(sim.Object{"who": "王方", "book": now["book"]}), "").
+			Must()
 		require.Equal(t, now["book"], online.Form()["book"])
-		sim.Act(office, online.OpenTasks()[0].ID, sim.Object{"action": "answer", "answer": "agree", "form": online.Form()}).Must()
+		sim.Act(office, online.OpenTasks()[0].ID, sim.Object{
+			"action": "answer",
+			"answer": "agree",
+			"form":   online.Form(),
+		}).Must()
 		require.True(t, withdraw(online, code).Says("resident.not_asked"), "it is approved")
 
 		counter, _ := w.File(director, v.Kind, form)
@@ -121,7 +146,8 @@ func TestAnApplicantCorrectsAndWithdraws(t *testing.T) {
 		lost, slip := w.IssueSlip(director, counter.Number), w.IssueSlip(director, counter.Number)
 		require.True(t, resident.Post("/public/cases/follow", sim.Object{"code": lost}).Says("resident.code"))
 		askFor(counter, "缺户口簿")
-		correctAsResident(resident, slip, follow(slip).Supplement.Answers[0], with(sim.Object{"book": []string{"upload:0"}}), "", pdf).Must()
+		correctAsResident(resident, slip, follow(slip).Supplement.Answers[0],
+			with(sim.Object{"book": []string{"upload:0"}}), "", pdf).Must()
 		require.Contains(t, follow(slip).Steps[2].Text, "您答复")
 		withdraw(counter, slip).Must()
 		require.Equal(t, procedure.Withdrawn, counter.Case.State)
@@ -134,7 +160,11 @@ func TestAnApplicantCorrectsAndWithdraws(t *testing.T) {
 
 		generated, code := file()
 		askFor(generated, "请核对")
-		driver := &definitionCase{Case: generated, def: &v.Definition, filler: newFormFiller(w, &v.Definition, generated.Filing.Schema)}
+		driver := &definitionCase{
+			Case:   generated,
+			def:    &v.Definition,
+			filler: newFormFiller(w, &v.Definition, generated.Filing.Schema),
+		}
 		driver.actAsApplicant(resident, code, follow(code))
 		require.False(t, generated.At("fix"))
 	})

@@ -24,8 +24,14 @@ func TestAnAllowanceFollowsTheAgeAndEndsWithADeath(t *testing.T) {
 		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
 		office := sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
 		card := identity.NewCard("990101", w.Today().AddMonths(-84*12-3), 1)
-		c := sim.MustFile(director, kind, sim.Object{"elder": "丁一", "community": community, "card": card, "phone": "13900000000", "account": "示例银行 1",
-			"papers": []string{director.Attach()}})
+		c := sim.MustFile(director, kind, sim.Object{
+			"elder":     "丁一",
+			"community": community,
+			"card":      card,
+			"phone":     "13900000000",
+			"account":   "示例银行 1",
+			"papers":    []string{director.Attach()},
+		})
 		require.Equal(t, []string{"登记去世或迁出"}, offeredChanges(director, c))
 		sim.SendAnswer(c, "verify", procedure.Submit, sim.Reply{}).Must()
 		passDisplay(w)
@@ -48,9 +54,16 @@ func TestAnAllowanceFollowsTheAgeAndEndsWithADeath(t *testing.T) {
 		sim.RequireWords(t, readRegister(director, "高龄津贴对象"), "200.00 元", "发放中")
 
 		beginChange(c, director, "moved").Must()
-		sim.SendAnswer(c, "moved", "reported", sim.Reply{By: director, Opinion: "换了银行卡", Form: sim.Object{"moved_to": "示例银行 2"}}).Must()
-		require.Equal(t, procedure.StreetOffice, sim.OpenTask(c, "rebank").Holder.Role, "the filer does not change the account himself")
-		sim.SendAnswer(c, "rebank", "changed", sim.Reply{Form: sim.Object{"phone": "13900000002", "account": "示例银行 2"}}).Must()
+		sim.SendAnswer(c, "moved", "reported", sim.Reply{
+			By:      director,
+			Opinion: "换了银行卡",
+			Form:    sim.Object{"moved_to": "示例银行 2"},
+		}).Must()
+		require.Equal(t, procedure.StreetOffice, sim.OpenTask(c, "rebank").Holder.Role,
+			"the filer does not change the account himself")
+		sim.SendAnswer(c, "rebank", "changed", sim.Reply{
+			Form: sim.Object{"phone": "13900000002", "account": "示例银行 2"},
+		}).Must()
 		require.Empty(t, c.OpenTasks())
 
 		require.Empty(t, sim.PaymentWarnings(c))
@@ -61,7 +74,11 @@ func TestAnAllowanceFollowsTheAgeAndEndsWithADeath(t *testing.T) {
 
 		w.Advance(w.Now().AddDate(0, 2, 0))
 		beginChange(c, bureau, "gone").Must()
-		sim.SendAnswer(c, "gone", "gone", sim.Reply{By: bureau, Opinion: "已去世", Form: sim.Object{"gone_on": w.Today().AddDays(-3).String()}}).Must()
+		sim.SendAnswer(c, "gone", "gone", sim.Reply{
+			By:      bureau,
+			Opinion: "已去世",
+			Form:    sim.Object{"gone_on": w.Today().AddDays(-3).String()},
+		}).Must()
 		require.Equal(t, procedure.Completed, c.Case.State)
 		sim.RequireWords(t, readRegister(director, "高龄津贴对象"), "已停发")
 	})
@@ -77,10 +94,21 @@ func displaySubsistence(w *sim.World, kind procedure.Kind, first int) (*sim.Case
 		card := identity.NewCard("990101", w.Today().AddMonths(-600), n+first)
 		members = append(members, sim.Object{"name": "丁" + relation, "relation": relation, "card": card, "income": 0})
 	}
-	c := sim.MustFile(director, kind, sim.Object{"applicant": "丁本人", "community": community, "card": members[0]["card"], "phone": "13900000000",
-		"household": members, "hardship": "生病", "hukou": []string{director.Attach()}, "mandate": []string{director.Attach()}})
+	c := sim.MustFile(director, kind, sim.Object{
+		"applicant": "丁本人",
+		"community": community,
+		"card":      members[0]["card"],
+		"phone":     "13900000000",
+		"household": members,
+		"hardship":  "生病",
+		"hukou":     []string{director.Attach()},
+		"mandate":   []string{director.Attach()},
+	})
 	sim.SendAnswer(c, "intake", "accept", sim.Reply{}).Must()
-	sim.SendAnswer(c, "means", procedure.Submit, sim.Reply{Form: sim.Object{"standard": 800_00, "verified": 0}, Attach: true}).Must()
+	sim.SendAnswer(c, "means", procedure.Submit, sim.Reply{
+		Form:   sim.Object{"standard": 800_00, "verified": 0},
+		Attach: true,
+	}).Must()
 	return c, director
 }
 
@@ -116,7 +144,8 @@ func TestADeathChangesTheHeadOfAHouseholdOrEndsTheCase(t *testing.T) {
 		form := pickUpdated(c)
 		widow := form["household"].([]any)[1].(map[string]any)
 		form["household"] = []any{widow}
-		require.True(t, sim.SendAnswer(c, "readjust", "adjust", sim.Reply{Opinion: "户主去世", Form: form}).Says(flow.CodeUnlisted))
+		require.True(t,
+			sim.SendAnswer(c, "readjust", "adjust", sim.Reply{Opinion: "户主去世", Form: form}).Says(flow.CodeUnlisted))
 		form["applicant"], form["card"] = widow["name"], widow["card"]
 		sim.SendAnswer(c, "readjust", "adjust", sim.Reply{Opinion: "户主去世", Form: form}).Must()
 		require.Equal(t, "低保申请：丁配偶", c.Case.Title)
@@ -126,13 +155,16 @@ func TestADeathChangesTheHeadOfAHouseholdOrEndsTheCase(t *testing.T) {
 
 		c, director = displaySubsistence(w, kind, 3)
 		beginChange(c, director, "died").Must()
-		require.False(t, sim.SendAnswer(c, "died", "died", sim.Reply{By: director, Opinion: "已去世"}).OK(), "nothing has been granted")
+		require.False(t, sim.SendAnswer(c, "died", "died", sim.Reply{By: director, Opinion: "已去世"}).OK(),
+			"nothing has been granted")
 		sim.SendAnswer(c, "died", "lapsed", sim.Reply{By: director, Opinion: "已去世"}).Must()
 		require.Equal(t, procedure.Withdrawn, c.Case.State)
 		var detail cases.CaseDetail
 		director.Get("/cases/" + c.Number).Into(&detail)
 		require.False(t, detail.Notices[0].Open || detail.Notices[0].MayObject, "the display has ended with the case")
-		require.False(t, slices.ContainsFunc(c.Events, func(e cases.EventView) bool { return e.Type == procedure.LetterIssued }))
+		require.False(t, slices.ContainsFunc(c.Events, func(e cases.EventView) bool {
+			return e.Type == procedure.LetterIssued
+		}))
 	})
 }
 
@@ -177,7 +209,12 @@ func TestABenefitMovesToANewHandlerOnceItsReadersAreConfirmed(t *testing.T) {
 		sim.RequireWords(t, preview.Items[0].Readers[0], "街道党建办", "身份证号码")
 		for _, confirmed := range []bool{false, true} {
 			var order definitions.MigrationView
-			w.Admin.Post(path, sim.Object{"version": 2, "cases": []string{c.Number}, "reason": "换了办理人", "new_readers": confirmed}).Into(&order)
+			w.Admin.Post(path, sim.Object{
+				"version":     2,
+				"cases":       []string{c.Number},
+				"reason":      "换了办理人",
+				"new_readers": confirmed,
+			}).Into(&order)
 			w.Operator.Post(path+"/review", sim.Object{"id": order.ID, "agree": true}).Must()
 			w.Admin.Post(path+"/progress", sim.Object{}).Into(&order)
 			require.Equal(t, confirmed, order.Cases[0].Moved, order.Cases[0].Refusal)
@@ -189,8 +226,12 @@ func TestACaseAtARemovedStageGoesOnAtTheNext(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		c, _ := fileGrantToPay(t, w)
 		kind := c.Case.Kind
-		waiting := sim.MustFile(sim.AppointOnly(w, c.Case.Unit, procedure.CommunityDirector), kind, sim.Object{"matter": "修路", "phone": "13900000001", "name": "王二",
-			"amount": 7000_00})
+		waiting := sim.MustFile(sim.AppointOnly(w, c.Case.Unit, procedure.CommunityDirector), kind, sim.Object{
+			"matter": "修路",
+			"phone":  "13900000001",
+			"name":   "王二",
+			"amount": 7000_00,
+		})
 		sim.AgreeAt(waiting, "check")
 		d := *w.Library().Newest(kind)
 		d.Order = withoutLine(d.Order, "large")
@@ -220,13 +261,22 @@ func TestOnlyTheReadersOfAHouseholdLearnThatItLacksTheApplicant(t *testing.T) {
 		community := w.Communities[0]
 		director := sim.AppointOnly(w, community.Code, procedure.CommunityDirector)
 		card := func(n int) string { return identity.NewCard("990101", w.Today().AddMonths(-600), n) }
-		c := sim.MustFile(director, publishBound(w, "subsistence"), sim.Object{"applicant": "丁本人", "community": community.Code, "card": card(1),
+		c := sim.MustFile(director, publishBound(w, "subsistence"), sim.Object{
+			"applicant": "丁本人",
+			"community": community.Code,
+			"card":      card(1),
 			"household": []sim.Object{{"name": "丁配偶", "relation": "配偶", "card": card(2), "income": 0}},
-			"phone":     "13900000000", "hardship": "生病", "hukou": []string{director.Attach()}, "mandate": []string{director.Attach()}})
+			"phone":     "13900000000",
+			"hardship":  "生病",
+			"hukou":     []string{director.Attach()},
+			"mandate":   []string{director.Attach()},
+		})
 		isWarned := func(reader *sim.Actor) bool {
 			var detail cases.CaseDetail
 			reader.Get("/cases/" + c.Number).Into(&detail)
-			return slices.ContainsFunc(detail.Filing.Warnings, func(f procedure.Finding) bool { return f.Code == flow.CodeUnlisted })
+			return slices.ContainsFunc(detail.Filing.Warnings, func(f procedure.Finding) bool {
+				return f.Code == flow.CodeUnlisted
+			})
 		}
 		require.True(t, isWarned(sim.AppointOnly(w, community.Parent, procedure.StreetOffice)))
 		require.False(t, isWarned(w.Appoint(community.Parent, procedure.StreetParty)))

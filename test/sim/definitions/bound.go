@@ -63,8 +63,16 @@ func boundTemplatesModel() sim.Model {
 			w.Observe()
 		}
 	}
-	return sim.Model{Name: "bound-templates", Kinds: kinds, Weight: 5, Rounds: 2, MaxCalmSteps: 600, Drive: driveDefinition, File: file,
-		KindOfSlips: func(seed uint64) procedure.Kind { return sim.TemplateKind(templateOfSlips(seed, true)) }}
+	return sim.Model{
+		Name:         "bound-templates",
+		Kinds:        kinds,
+		Weight:       5,
+		Rounds:       2,
+		MaxCalmSteps: 600,
+		Drive:        driveDefinition,
+		File:         file,
+		KindOfSlips:  func(seed uint64) procedure.Kind { return sim.TemplateKind(templateOfSlips(seed, true)) },
+	}
 }
 
 // publishBound copies a template, appoints people wherever the checker asks for them, and publishes it.
@@ -78,8 +86,12 @@ func publishBoundIn(w *sim.World, format int, template string) procedure.Kind {
 		word, _, _ := strings.Cut(u.Code[1:], "|")
 		if !slices.ContainsFunc(w.Departments, func(o record.Unit) bool { return strings.Contains(o.Name, word) }) {
 			var added record.Unit
-			w.Admin.Post("/units", sim.Object{"code": sim.DistrictCode + "-B" + string(rune('A'+i)), "name": "区" + word + "局", "level": procedure.Department,
-				"parent": sim.DistrictCode}).Into(&added)
+			w.Admin.Post("/units", sim.Object{
+				"code":   sim.DistrictCode + "-B" + string(rune('A'+i)),
+				"name":   "区" + word + "局",
+				"level":  procedure.Department,
+				"parent": sim.DistrictCode,
+			}).Into(&added)
 			w.Departments = append(w.Departments, added)
 		}
 	}

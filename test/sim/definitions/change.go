@@ -9,7 +9,8 @@ import (
 	"gongzhi/test/sim"
 )
 
-// startChange sometimes has somebody who has had a task start a change that the page offers: more often one that the world has not seen.
+// startChange sometimes has somebody who has had a task start a change that the page offers: more often one that the
+// world has not seen.
 func (d *definitionCase) startChange() {
 	w := d.W
 	for _, l := range d.def.Order {
@@ -23,12 +24,16 @@ func (d *definitionCase) startChange() {
 		if !(isExecuting && d.count(l.Name) == 0 && w.Chance(30)) && !w.Upset(5) {
 			continue
 		}
-		for _, by := range append(w.WhoMayAnswer(sim.Pick(w, d.Tasks).Holder), w.Holders(d.Case.Case.Unit, d.Case.Case.InitiatorRole)...) {
+		for _, by := range append(
+			w.WhoMayAnswer(sim.Pick(w, d.Tasks).Holder), w.Holders(d.Case.Case.Unit, d.Case.Case.InitiatorRole)...,
+		) {
 			var page cases.CaseDetail
 			if r := by.Get("/cases/" + d.Number); r.OK() {
 				r.Into(&page)
 			}
-			isOffered := func(o cases.ActionView) bool { return o.Action == procedure.ActAmend && o.Stage == l.Name && o.Allowed }
+			isOffered := func(o cases.ActionView) bool {
+				return o.Action == procedure.ActAmend && o.Stage == l.Name && o.Allowed
+			}
 			if !slices.ContainsFunc(page.Actions, isOffered) {
 				continue
 			}
@@ -83,5 +88,6 @@ func isUpdated(d *flow.Definition, f flow.Field) bool {
 	if slices.ContainsFunc(d.Lines(), names) {
 		return true
 	}
-	return f.Computed != nil && slices.ContainsFunc(sourcesOf(f), func(name string) bool { return isUpdated(d, *d.Field(name)) })
+	return f.Computed != nil &&
+		slices.ContainsFunc(sourcesOf(f), func(name string) bool { return isUpdated(d, *d.Field(name)) })
 }

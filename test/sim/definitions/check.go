@@ -15,7 +15,8 @@ import (
 	"gongzhi/test/sim"
 )
 
-// The invariants of definitions. They read the format as docs/definitions.md describes it, and use nothing of the interpreter.
+// The invariants of definitions. They read the format as docs/definitions.md describes it, and use nothing
+// of the interpreter.
 
 // holds evaluates conditions on a form and on the last answers of stages.
 func holds(d *flow.Definition, tests []flow.Test, form sim.Object, answers map[string]string) bool {
@@ -42,10 +43,12 @@ func holds(d *flow.Definition, tests []flow.Test, form sim.Object, answers map[s
 		default:
 			met = slices.ContainsFunc(f.Choices, func(c flow.Choice) bool {
 				several, _ := form[t.Of].([]any)
-				return (c.Title == form[t.Of] || slices.Contains(several, any(c.Title))) && (slices.Contains(t.Is, c.Title) || slices.Contains(t.Is, c.Group))
+				return (c.Title == form[t.Of] || slices.Contains(several, any(c.Title))) &&
+					(slices.Contains(t.Is, c.Title) || slices.Contains(t.Is, c.Group))
 			})
 		}
-		if met == t.Not && !slices.ContainsFunc(t.Or, func(o flow.Test) bool { return holds(d, []flow.Test{o}, form, answers) }) {
+		if met == t.Not &&
+			!slices.ContainsFunc(t.Or, func(o flow.Test) bool { return holds(d, []flow.Test{o}, form, answers) }) {
 			return false
 		}
 	}
@@ -63,7 +66,11 @@ func gapHasPassed(earlier, later any, gap flow.Gap) bool {
 	if to.Day() < from.Day() && to.AddDate(0, 0, 1).Day() != 1 {
 		months--
 	}
-	full := map[calendar.Unit]int{calendar.Day: int(to.Sub(from).Hours() / 24), calendar.Month: months, calendar.Year: months / 12}
+	full := map[calendar.Unit]int{
+		calendar.Day:   int(to.Sub(from).Hours() / 24),
+		calendar.Month: months,
+		calendar.Year:  months / 12,
+	}
 	return err == nil && other == nil && full[gap.Unit] >= gap.N
 }
 
@@ -90,7 +97,8 @@ func (d *definitionCase) check() {
 	if form := d.Form(); len(d.def.Discreet) > 0 && holds(d.def, d.def.Discreet, form, nil) {
 		for _, e := range sim.EventsOf[procedure.Answered](d.Case, procedure.TaskAnswered) {
 			if e.Seq > d.lastRevision() && e.Actor.Role != procedure.Resident && e.Actor.Unit == form[d.def.Concerned] {
-				d.Failf("definition.accused", "%s answers %s of a complaint about his own community", e.Actor.Title(), e.Value.Title)
+				d.Failf("definition.accused", "%s answers %s of a complaint about his own community",
+					e.Actor.Title(), e.Value.Title)
 			}
 		}
 	}
@@ -107,7 +115,8 @@ func (d *definitionCase) check() {
 	}
 	a := d.audit()
 	for _, line := range slices.Sorted(maps.Keys(a.failed)) {
-		d.Failf("definition.child", "it has ended as %s although the linked case of %s came to no decision", state, line)
+		d.Failf("definition.child", "it has ended as %s although the linked case of %s came to no decision",
+			state, line)
 	}
 	if state == procedure.Completed {
 		if fault := a.walk([]position{{list: d.def.Order}}, progress{}); fault != nil {
@@ -135,8 +144,14 @@ type audit struct {
 }
 
 func (d *definitionCase) audit() *audit {
-	a := &audit{definitionCase: d, forms: map[int64]sim.Object{0: d.Form()}, changed: map[string]int64{}, posted: map[string]int64{},
-		failed: map[string]bool{}, figures: map[int64]sim.Object{}}
+	a := &audit{
+		definitionCase: d,
+		forms:          map[int64]sim.Object{0: d.Form()},
+		changed:        map[string]int64{},
+		posted:         map[string]int64{},
+		failed:         map[string]bool{},
+		figures:        map[int64]sim.Object{},
+	}
 	if versions := d.Filing.Versions; len(versions) > 0 {
 		var filed sim.Object
 		d.Decode(versions[0].Form, &filed)
@@ -164,7 +179,8 @@ func (d *definitionCase) audit() *audit {
 			isUpdate := d.def.Stage(p.Stage) != nil && len(d.def.Stage(p.Stage).Updates) > 0
 			for _, f := range d.def.Form {
 				was, is := form[f.Name], next[f.Name]
-				if !isUpdate && !reflect.DeepEqual(was, is) && (f.Type != procedure.FieldYes || was == true || is == true) {
+				if !isUpdate && !reflect.DeepEqual(was, is) &&
+					(f.Type != procedure.FieldYes || was == true || is == true) {
 					a.changed[f.Name] = e.Seq
 				}
 			}
@@ -223,7 +239,9 @@ func (a *audit) holdsAt(tests []flow.Test, seq int64) bool {
 			maps.Copy(form, a.figures[e.seq])
 		}
 	}
-	then := a.forms[slices.Max(slices.DeleteFunc(slices.Collect(maps.Keys(a.forms)), func(at int64) bool { return at > seq }))]
+	then := a.forms[slices.Max(
+		slices.DeleteFunc(slices.Collect(maps.Keys(a.forms)), func(at int64) bool { return at > seq }),
+	)]
 	for _, f := range a.def.Form {
 		form[f.Name] = valueOrTotal(then, f)
 		if f.At == "" && !revisable(a.def, f.Name) && !isUpdated(a.def, f) {
@@ -233,7 +251,8 @@ func (a *audit) holdsAt(tests []flow.Test, seq int64) bool {
 	return holds(a.def, tests, form, answers)
 }
 
-// testedPostOfFiler returns the filer's post that conditions see: a second one that some condition names, or else that of the filing.
+// testedPostOfFiler returns the filer's post that conditions see: a second one that some condition names, or else
+// that of the filing.
 func (a *audit) testedPostOfFiler() string {
 	var facts flow.Facts
 	a.Decode(sim.EventsOf[procedure.Started](a.Case, procedure.CaseStarted)[0].Value.Filing.Facts, &facts)
@@ -264,8 +283,8 @@ type fault struct{ rule, text string }
 // maxAuditSteps ends a walk that goes in a circle.
 const maxAuditSteps = 5000
 
-// walk follows the order from a position, leaving each stage by its last answer. That is the way the case went, without its loops, so it
-// must come to a completion, and every stage on it must have been answered.
+// walk follows the order from a position, leaving each stage by its last answer. That is the way the case went, without
+// its loops, so it must come to a completion, and every stage on it must have been answered.
 func (a *audit) walk(stack []position, p progress) *fault {
 	stack = slices.Clone(stack)
 	top := &stack[len(stack)-1]
@@ -310,8 +329,12 @@ func (a *audit) walk(stack []position, p progress) *fault {
 		return a.repeated(stack, l, l.Every.Do, p)
 	case l.Show != nil:
 		for _, f := range a.def.Form {
-			if f.At == "" && strings.Contains(l.Show.Title+l.Show.Text, "{"+f.Name+"}") && a.changed[f.Name] > a.posted[l.Name] {
-				return &fault{"definition.notice", fmt.Sprintf("%s was corrected after the last notice of %s", f.Name, l.Name)}
+			if f.At == "" && strings.Contains(l.Show.Title+l.Show.Text, "{"+f.Name+"}") &&
+				a.changed[f.Name] > a.posted[l.Name] {
+				return &fault{
+					"definition.notice",
+					fmt.Sprintf("%s was corrected after the last notice of %s", f.Name, l.Name),
+				}
 			}
 		}
 		if l.Show.Objections != "" {
@@ -351,7 +374,10 @@ func (a *audit) leave(stack []position, l flow.Line, p progress) *fault {
 	}
 	for _, t := range withAlternatives(l.When) {
 		if f := a.def.Field(t.Of); f != nil && f.At == "" && a.changed[t.Of] > e.seq {
-			return &fault{"definition.stale", fmt.Sprintf("%s was corrected after %s, which depends on it", t.Of, l.Name)}
+			return &fault{
+				"definition.stale",
+				fmt.Sprintf("%s was corrected after %s, which depends on it", t.Of, l.Name),
+			}
 		}
 	}
 	p.seq = max(p.seq, e.seq)
@@ -359,13 +385,17 @@ func (a *audit) leave(stack []position, l flow.Line, p progress) *fault {
 		return a.walk(jump(stack, ""), p)
 	}
 	if p.silent != "" && p.consent == l.Name {
-		return &fault{"definition.silence", fmt.Sprintf("the silence of %s led to %s, as its consent would", p.silent, l.Name)}
+		return &fault{
+			"definition.silence",
+			fmt.Sprintf("the silence of %s led to %s, as its consent would", p.silent, l.Name),
+		}
 	}
 	agree, answer, to := l.Ask.Answer(procedure.Agree), l.Ask.Answer(procedure.Answer(e.answer)), e.target
 	switch {
 	case e.answer == string(procedure.Silent):
 		to = l.Ask.Silence
-		if agree != nil && l.Ask.Sign != procedure.Collect && !l.Ask.Coauthor && to != l.Ask.Answers[len(l.Ask.Answers)-1].Then {
+		if agree != nil && l.Ask.Sign != procedure.Collect && !l.Ask.Coauthor &&
+			to != l.Ask.Answers[len(l.Ask.Answers)-1].Then {
 			p.silent, p.consent = l.Name, a.nextStage(jump(stack, agree.Then), p.seq)
 		}
 		return a.walk(jump(stack, to), p)
@@ -373,10 +403,15 @@ func (a *audit) leave(stack []position, l flow.Line, p progress) *fault {
 	case answer == nil: // of an added signer
 		to = l.Ask.Answers[0].Then
 	default:
-		filed := slices.DeleteFunc(slices.Clone(answer.When), func(t flow.Test) bool { return a.def.Field(t.Of) == nil || a.def.Field(t.Of).At != "" })
+		filed := slices.DeleteFunc(slices.Clone(answer.When), func(t flow.Test) bool {
+			return a.def.Field(t.Of) == nil || a.def.Field(t.Of).At != ""
+		})
 		to = answer.Then
 		if len(answer.Revises) == 0 && !a.holdsAt(filed, p.seq) {
-			return &fault{"definition.stale", fmt.Sprintf("%s of %s is no answer for the final data", answer.Label, l.Name)}
+			return &fault{
+				"definition.stale",
+				fmt.Sprintf("%s of %s is no answer for the final data", answer.Label, l.Name),
+			}
 		}
 	}
 	if len(l.Ask.Answers) > 1 {
@@ -396,7 +431,8 @@ func (a *audit) nextStage(stack []position, seq int64) string {
 	return ""
 }
 
-// repeated goes on after a list that is done for each unit or period: behind it, or at a line for which one of its last answers left it.
+// repeated goes on after a list that is done for each unit or period: behind it, or at a line for which one of its
+// last answers left it.
 func (a *audit) repeated(stack []position, l flow.Line, body []flow.Line, p progress) *fault {
 	inner := flow.Definition{Order: body}
 	var left []string
@@ -418,9 +454,14 @@ func (a *audit) repeated(stack []position, l flow.Line, body []flow.Line, p prog
 	}
 	if first := body[0]; l.Each != nil && first.Ask != nil && len(first.When) == 0 {
 		units, _ := a.Form()[l.Each.Of].([]any)
-		asked := slices.DeleteFunc(slices.Clone(a.exits), func(e exit) bool { return e.line != first.Name || e.seq < a.changed[l.Each.Of] })
+		asked := slices.DeleteFunc(slices.Clone(a.exits), func(e exit) bool {
+			return e.line != first.Name || e.seq < a.changed[l.Each.Of]
+		})
 		if len(asked) < len(units) {
-			return &fault{"definition.skipped", fmt.Sprintf("%s was answered for %d of the units %v", first.Name, len(asked), units)}
+			return &fault{
+				"definition.skipped",
+				fmt.Sprintf("%s was answered for %d of the units %v", first.Name, len(asked), units),
+			}
 		}
 	}
 	return a.walk(jump(stack, ""), p)

@@ -16,10 +16,12 @@ import (
 	"gongzhi/test/sim"
 )
 
-// Computed fields: an evaluator that shares no code with the intake, and generators that put their sources on both sides of each limit.
+// Computed fields: an evaluator that shares no code with the intake, and generators that put their sources on both
+// sides of each limit.
 
-// computedValue returns the value of a computed field as JSON has it; nil: it has none. possible is false if it has none although its
-// sources are filled in. The form has dayOfFiling. A count of cases is taken as it stands in the form.
+// computedValue returns the value of a computed field as JSON has it; nil: it has none. possible is false
+// if it has none although its sources are filled in. The form has dayOfFiling. A count of cases is taken as
+// it stands in the form.
 func computedValue(d *flow.Definition, f flow.Field, form sim.Object) (value any, possible bool) {
 	c := f.Computed
 	if c.Op == flow.OpBands {
@@ -118,7 +120,8 @@ func (f formFiller) dated(form sim.Object) sim.Object {
 	return form
 }
 
-// compute puts a computed field into a form, and reports whether the intake takes it. The server ignores it, but steering reads it.
+// compute puts a computed field into a form, and reports whether the intake takes it. The server ignores it, but
+// steering reads it.
 func (f formFiller) compute(field flow.Field, form sim.Object) (lawful bool) {
 	delete(form, field.Name)
 	if !holds(f.def, field.When, form, nil) {
@@ -131,7 +134,8 @@ func (f formFiller) compute(field flow.Field, form sim.Object) (lawful bool) {
 	form[field.Name] = value
 	n, numeric := value.(float64)
 	bound, bounded := form[field.Within].(float64)
-	return !numeric || (n >= float64(field.Least) && n <= float64(f.schema.Properties[field.Name].Maximum) && (!bounded || n <= bound))
+	return !numeric ||
+		(n >= float64(field.Least) && n <= float64(f.schema.Properties[field.Name].Maximum) && (!bounded || n <= bound))
 }
 
 // maxFillings is how often a form is filled in anew because a computed field is out of its bounds.
@@ -164,10 +168,13 @@ func (f formFiller) tests() (all []flow.Test) {
 
 // computedFrom lists the fields that are computed from one.
 func (f formFiller) computedFrom(name string) []flow.Field {
-	return slices.DeleteFunc(slices.Clone(f.def.Form), func(o flow.Field) bool { return o.Computed == nil || !slices.Contains(o.Computed.Of, name) })
+	return slices.DeleteFunc(slices.Clone(f.def.Form), func(o flow.Field) bool {
+		return o.Computed == nil || !slices.Contains(o.Computed.Of, name)
+	})
 }
 
-// scattered is a number of any order of magnitude up to a few times the usual one, so that what is computed from it varies as widely.
+// scattered is a number of any order of magnitude up to a few times the usual one, so that what is computed from it
+// varies as widely.
 func (f formFiller) scattered(field flow.Field, usual int) int {
 	n := f.w.Between(0, max(3, 10*usual/sim.Pick(f.w, []int{1, 3, 10, 10, 30, 100, 1000})))
 	return int(max(field.Least, min(int64(n), cmp.Or(field.Most, math.MaxInt64))))
@@ -196,7 +203,8 @@ func (f formFiller) rows(field flow.Field, most int) any {
 	return rows
 }
 
-// criticalDays are the values of a date, or of the day of birth in an identity number, at which a condition or an age's bound changes.
+// criticalDays are the values of a date, or of the day of birth in an identity number, at which a condition or an
+// age's bound changes.
 func (f formFiller) criticalDays(field flow.Field, form sim.Object) (days []calendar.Date) {
 	form = f.dated(form)
 	add := func(from string, n int, unit calendar.Unit) {
@@ -244,10 +252,13 @@ func (f formFiller) criticalDay(field flow.Field, form sim.Object) (day calendar
 	return sim.Pick(f.w, days).AddDays(sim.Pick(f.w, []int{-20, -1, 0, 0, 1, 20})), true
 }
 
-// card is an identity number. Where the person's cases are counted without a bound, it is often that of an earlier applicant.
+// card is an identity number. Where the person's cases are counted without a bound, it is often that of an
+// earlier applicant.
 func (f formFiller) card(field flow.Field, form sim.Object) any {
 	l, key := f.w.Library(), f.def.Name+"/"+field.Name
-	counted := slices.ContainsFunc(f.computedFrom(field.Name), func(o flow.Field) bool { return o.ForStaff() && o.Most == 0 })
+	counted := slices.ContainsFunc(f.computedFrom(field.Name), func(o flow.Field) bool {
+		return o.ForStaff() && o.Most == 0
+	})
 	if counted && l.Cards[key] != nil && f.w.Chance(40) {
 		return l.Cards[key]
 	}
@@ -260,7 +271,8 @@ func (f formFiller) card(field flow.Field, form sim.Object) any {
 	return l.Cards[key]
 }
 
-// checkComputed compares the stored values of computed fields with the evaluator's, where the form shows what they are computed from.
+// checkComputed compares the stored values of computed fields with the evaluator's, where the form shows what they
+// are computed from.
 func (d *definitionCase) checkComputed() {
 	form := d.Form()
 	form[dayOfFiling] = calendar.DateOf(d.Case.Case.StartedAt).String()
@@ -298,12 +310,29 @@ func figuresOf(line string, r *procedure.VoteResult) sim.Object {
 	if r == nil {
 		return nil
 	}
-	return sim.Object{line + ".all": float64(r.All), line + ".cast": float64(r.Cast), line + ".agreed": float64(r.Agreed), line + ".seated": float64(r.Seated)}
+	return sim.Object{
+		line + ".all":    float64(r.All),
+		line + ".cast":   float64(r.Cast),
+		line + ".agreed": float64(r.Agreed),
+		line + ".seated": float64(r.Seated),
+	}
 }
 
 // addComputed gives a random definition the part of its amount that the items do not account for.
 func (a *author) addComputed() {
-	a.def.Form = append(a.def.Form,
-		flow.Field{Name: "itemised", Title: "明细合计", Type: procedure.FieldMoney, Computed: &flow.Computed{Op: flow.OpSum, Of: []string{"items"}, Column: "price"}},
-		flow.Field{Name: "rest", Title: "未列明的金额", Type: procedure.FieldMoney, Computed: &flow.Computed{Op: flow.OpDifference, Of: []string{"amount", "itemised"}}})
+	a.def.Form = append(
+		a.def.Form,
+		flow.Field{
+			Name:     "itemised",
+			Title:    "明细合计",
+			Type:     procedure.FieldMoney,
+			Computed: &flow.Computed{Op: flow.OpSum, Of: []string{"items"}, Column: "price"},
+		},
+		flow.Field{
+			Name:     "rest",
+			Title:    "未列明的金额",
+			Type:     procedure.FieldMoney,
+			Computed: &flow.Computed{Op: flow.OpDifference, Of: []string{"amount", "itemised"}},
+		},
+	)
 }

@@ -73,7 +73,14 @@ func TestASecondApplicationOfOnePersonIsCountedUntilTheFirstIsWithdrawn(t *testi
 			card = identity.NewCard("990101", calendar.Date{Year: 1940, Month: 3, Day: 2}, serial)
 		}
 		form := func(card, cause string, pay int) sim.Object {
-			return sim.Object{"matter": "生病", "card": card, "cause": cause, "members": []sim.Object{{"pay": pay}, {"pay": 0}}, "earlier": 0, "share": 1}
+			return sim.Object{
+				"matter":  "生病",
+				"card":    card,
+				"cause":   cause,
+				"members": []sim.Object{{"pay": pay}, {"pay": 0}},
+				"earlier": 0,
+				"share":   1,
+			}
 		}
 		file := func(card, cause string, earlier int) *sim.Case {
 			c := sim.MustFile(director, v.Kind, form(card, cause, 50_000))
@@ -88,7 +95,8 @@ func TestASecondApplicationOfOnePersonIsCountedUntilTheFirstIsWithdrawn(t *testi
 		require.Equal(t, []procedure.AlikeCase{{Number: first.Number, State: procedure.Running, Visible: true}}, alike)
 		var layout struct{ UI struct{ Later []string } }
 		director.Get("/procedures/" + string(v.Kind)).Into(&layout)
-		require.ElementsMatch(t, []string{"months", "grant"}, layout.UI.Later, "the filing form shows what is computed at the filing")
+		require.ElementsMatch(t, []string{"months", "grant"}, layout.UI.Later,
+			"the filing form shows what is computed at the filing")
 
 		// A correction changes the cause and the income: both checks that the case had passed by are now due.
 		office := sim.AppointOnly(w, other.OpenTasks()[0].Holder.Unit, procedure.StreetOffice)
@@ -99,7 +107,10 @@ func TestASecondApplicationOfOnePersonIsCountedUntilTheFirstIsWithdrawn(t *testi
 		answer(office, "review", procedure.Agree, sim.Object{"months": 3, "grant": 1})
 		require.EqualValues(t, 60_000, other.Form()["grant"])
 		answer(office, "decide", procedure.Supplement, nil)
-		director.Post("/cases/"+first.Number+"/actions", sim.Object{"action": procedure.ActWithdraw, "opinion": "不办了。"}).Must()
+		director.Post("/cases/"+first.Number+"/actions", sim.Object{
+			"action":  procedure.ActWithdraw,
+			"opinion": "不办了。",
+		}).Must()
 		answer(director, "mend", procedure.Submit, form(card, "重病", 300_000))
 		require.EqualValues(t, []any{1.0, 150_000.0}, []any{other.Form()["earlier"], other.Form()["share"]})
 		answer(office, "review", procedure.Agree, sim.Object{"months": 3}) // it had agreed to another income

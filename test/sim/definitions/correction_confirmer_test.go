@@ -17,15 +17,23 @@ func TestAnApplicantIsCorrectedInTheHouseholdAndInTheLastDisplay(t *testing.T) {
 		community := w.Communities[0].Code
 		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
 		c := sim.MustFile(director, publishBound(w, "subsistence"), sim.Object{
-			"applicant": "王桂兰", "community": community, "card": card, "phone": "13900000001", "hardship": "患病。",
-			"hukou": []string{director.Attach()}, "mandate": []string{director.Attach()},
+			"applicant": "王桂兰",
+			"community": community,
+			"card":      card,
+			"phone":     "13900000001",
+			"hardship":  "患病。",
+			"hukou":     []string{director.Attach()},
+			"mandate":   []string{director.Attach()},
 			"household": []sim.Object{
 				{"name": "王桂兰", "relation": "本人", "card": card, "income": 100_00},
 				{"name": "丁一", "relation": "配偶", "card": otherCard, "income": 100_00},
 			},
 		})
 		sim.SendAnswer(c, "intake", "accept", sim.Reply{}).Must()
-		sim.SendAnswer(c, "means", procedure.Submit, sim.Reply{Form: sim.Object{"standard": 800_00, "verified": 300_00}, Attach: true}).Must()
+		sim.SendAnswer(c, "means", procedure.Submit, sim.Reply{
+			Form:   sim.Object{"standard": 800_00, "verified": 300_00},
+			Attach: true,
+		}).Must()
 		sim.CorrectAndConfirm(c, sim.Object{"applicant": "王桂蓝", "card": rightCard})
 		household := sim.RequireWords(t, fmt.Sprint(c.Form()["household"]), "王桂蓝", rightCard, "丁一", otherCard)
 		require.NotContains(t, household, "王桂兰")

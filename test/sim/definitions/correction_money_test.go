@@ -11,7 +11,8 @@ import (
 	"gongzhi/test/sim"
 )
 
-// claimFile approves an estimate, and pays what the filer claims afterwards. Like many before format 6, it does not declare its payment.
+// claimFile approves an estimate, and pays what the filer claims afterwards. Like many before format 6, it does not
+// declare its payment.
 var claimFile = sim.ExpandStages(`format: 2
 name: 先批后报
 summary: 示例事项
@@ -37,14 +38,16 @@ func fileClaim(t *testing.T, w *sim.World, yuan int) (*sim.Case, *sim.Actor) {
 	director := sim.AppointOnly(w, w.Communities[0].Code, procedure.CommunityDirector)
 	c := sim.MustFile(director, sim.PublishFile(t, w, claimFile).Kind, sim.Object{"matter": "修屋顶", "estimate": 500_00})
 	sim.AgreeAt(c, "approve")
-	sim.SendAnswer(c, "claim", procedure.Submit, sim.Reply{Form: sim.Object{"spent": yuan * 100, "account": "示例银行 1"}}).Must()
+	sim.SendAnswer(c, "claim", procedure.Submit, sim.Reply{Form: sim.Object{"spent": yuan * 100, "account": "示例银行 1"}}).
+		Must()
 	return c, director
 }
 
 func TestThePayerIsWarnedOfAnAmountThatNobodyHasApproved(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		c, _ := fileClaim(t, w, 50_000)
-		sim.RequireWords(t, sim.PayersFindings(c, "pay"), "payment.approved", "payment.above_approval 实际金额 50,000.00 元，高于批准的预计金额 500.00 元")
+		sim.RequireWords(t, sim.PayersFindings(c, "pay"), "payment.approved",
+			"payment.above_approval 实际金额 50,000.00 元，高于批准的预计金额 500.00 元")
 	})
 }
 
@@ -52,7 +55,8 @@ func TestAnAccountThatWasEnteredAfterTheApprovalIsCorrectedWithASecondPerson(t *
 	sim.Story(t, func(w *sim.World) {
 		c, director := fileClaim(t, w, 400)
 		require.NotContains(t, sim.PayersFindings(c, "pay"), "payment.above_approval")
-		require.Empty(t, sim.PreviewCorrection(c, director, sim.Object{"spent": 300_00}).Confirmers, "paying less needs nobody")
+		require.Empty(t, sim.PreviewCorrection(c, director, sim.Object{"spent": 300_00}).Confirmers,
+			"paying less needs nobody")
 		sim.Correct(c, director, sim.Object{"account": "示例银行 2"}).Must()
 		require.True(t, c.At(procedure.ConfirmationStage))
 		require.True(t, sim.SendAnswer(c, "pay", procedure.Paid, sim.Reply{}).Says("correction.holds"))
@@ -61,13 +65,31 @@ func TestAnAccountThatWasEnteredAfterTheApprovalIsCorrectedWithASecondPerson(t *
 
 func TestThePayerIsWarnedOfAnAccountThatOnePersonHasReplaced(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		file := strings.NewReplacer("type: text, at: claim}", "type: text}", "format: 2", "format: 6",
-			"label: 同意", "label: 同意, means: consent", "label: 已报账", "label: 已报账, means: done", "label: 已付款", "label: 已付款, means: done",
-			"does: 报账,", "does: 报账, updates: [account],", "  - {name: claim,", "  - {name: begun, phase: 已批准}\n  - {name: claim,").Replace(claimFile)
+		file := strings.NewReplacer(
+			"type: text, at: claim}",
+			"type: text}",
+			"format: 2",
+			"format: 6",
+			"label: 同意",
+			"label: 同意, means: consent",
+			"label: 已报账",
+			"label: 已报账, means: done",
+			"label: 已付款",
+			"label: 已付款, means: done",
+			"does: 报账,",
+			"does: 报账, updates: [account],",
+			"  - {name: claim,",
+			"  - {name: begun, phase: 已批准}\n  - {name: claim,",
+		).Replace(claimFile)
 		director := sim.AppointOnly(w, w.Communities[0].Code, procedure.CommunityDirector)
-		c := sim.MustFile(director, sim.PublishFile(t, w, file).Kind, sim.Object{"matter": "修屋顶", "estimate": 500_00, "account": "示例银行 1"})
+		c := sim.MustFile(director, sim.PublishFile(t, w, file).Kind, sim.Object{
+			"matter":   "修屋顶",
+			"estimate": 500_00,
+			"account":  "示例银行 1",
+		})
 		sim.AgreeAt(c, "approve")
-		sim.SendAnswer(c, "claim", procedure.Submit, sim.Reply{Form: sim.Object{"spent": 400_00, "account": "示例银行 2"}}).Must()
+		sim.SendAnswer(c, "claim", procedure.Submit, sim.Reply{Form: sim.Object{"spent": 400_00, "account": "示例银行 2"}}).
+			Must()
 		sim.RequireWords(t, sim.PayersFindings(c, "pay"), "payment.new_payee 「收款账号」", director.Name)
 	})
 }
@@ -76,13 +98,19 @@ func TestTheLastApproverAndTheCheckerConfirmAPayeeAndTheOthersGetACopy(t *testin
 	sim.Story(t, func(w *sim.World) {
 		kind, community := publishBound(w, "expenses"), w.Communities[0].Code
 		filer := w.Appoint(community, procedure.GridWorker)
-		c := sim.MustFile(filer, kind, sim.Object{"purpose": "办公用品", "heading": "办公经费", "payee": "示例银行 1", "vouchers": []string{filer.Attach()},
-			"receipts": []sim.Object{{"day": w.Today().String(), "item": "纸", "amount": 300_00}}})
+		c := sim.MustFile(filer, kind, sim.Object{
+			"purpose":  "办公用品",
+			"heading":  "办公经费",
+			"payee":    "示例银行 1",
+			"vouchers": []string{filer.Attach()},
+			"receipts": []sim.Object{{"day": w.Today().String(), "item": "纸", "amount": 300_00}},
+		})
 		for !c.At("pay") {
 			sim.AgreeAt(c, c.OpenTasks()[0].Stage)
 		}
 		right := sim.Object{"payee": "示例银行 2"}
-		require.Equal(t, "[street.head own.street.财务]", fmt.Sprint(sim.ConfirmingRoles(sim.PreviewCorrection(c, filer, right))))
+		require.Equal(t, "[street.head own.street.财务]",
+			fmt.Sprint(sim.ConfirmingRoles(sim.PreviewCorrection(c, filer, right))))
 		sim.Correct(c, filer, right).Must()
 		sim.ConfirmCorrection(c)
 		require.Len(t, sim.CopyReasons(c), 3, "secretary, director and office")

@@ -45,7 +45,8 @@ order:
 		party := sim.AppointOnly(w, office.Unit, procedure.StreetParty)
 		w.Engine.RunLength = 1
 		sim.AgreeAt(c, "call")
-		sim.SendAnswer(c, "meeting", procedure.Agree, sim.Reply{Form: sim.WholeForm(c, sim.Object{"present": 3})}).Must()
+		sim.SendAnswer(c, "meeting", procedure.Agree, sim.Reply{Form: sim.WholeForm(c, sim.Object{"present": 3})}).
+			Must()
 		require.False(t, sim.PreviewCorrection(c, party, sim.Object{"present": 4}).GoesBack, "still too few")
 		sim.Correct(c, party, sim.Object{"present": 30}).Must()
 		sim.ConfirmCorrection(c)
@@ -56,7 +57,8 @@ order:
 		sim.ConfirmCorrection(c)
 		require.Len(t, sim.NoticeTexts(c, "failed"), 2)
 		sim.AgreeAt(c, "call")
-		require.False(t, sim.PreviewCorrection(c, party, sim.Object{"present": 30}).GoesBack, "the meeting has been called again")
+		require.False(t, sim.PreviewCorrection(c, party, sim.Object{"present": 30}).GoesBack,
+			"the meeting has been called again")
 	})
 }
 
@@ -80,7 +82,9 @@ order:
 		for _, homes := range []int{7311, 7322} {
 			sim.SendAnswer(c, "report", procedure.Agree, sim.Reply{Form: sim.Object{"homes": homes}}).Must()
 		}
-		sim.Correct(c, sim.AppointOnly(w, b.Code, procedure.CommunityDirector), sim.Object{"Sets_report": []sim.Object{{"unit": b.Code, "homes": 7333}}}).Must()
+		sim.Correct(c, sim.AppointOnly(w, b.Code, procedure.CommunityDirector), sim.Object{
+			"Sets_report": []sim.Object{{"unit": b.Code, "homes": 7333}},
+		}).Must()
 		sim.ConfirmCorrection(c)
 		sim.RequireWords(t, sim.NoticeTexts(c, procedure.NoticeOfCorrection)[0], b.Name, "7322", "7333")
 		sim.RequireWords(t, relief{World: w}.letters(office)[b.Name+"回执"], "7333")
@@ -125,7 +129,11 @@ order:
 func TestAUnitCorrectsItsOwnRowOfAPrivateTable(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		office, a, b := officeOfFirstStreet(w), w.Communities[0].Code, w.Communities[1].Code
-		c := sim.MustFile(office, sim.PublishFile(t, w, lanesFile).Kind, sim.Object{"matter": "3 号楼", "price": 100, "places": []string{a, b}})
+		c := sim.MustFile(office, sim.PublishFile(t, w, lanesFile).Kind, sim.Object{
+			"matter": "3 号楼",
+			"price":  100,
+			"places": []string{a, b},
+		})
 		sim.SendAnswer(c, "plan", "done", sim.Reply{Form: sim.Object{"gap": 5}}).Must()
 		sim.SendAnswer(c, "fire", "done", sim.Reply{Form: sim.Object{"way": "东侧通道"}}).Must()
 		for _, phone := range []string{"13900000001", "13900000002"} {
@@ -142,7 +150,10 @@ func TestAUnitCorrectsItsOwnRowOfAPrivateTable(t *testing.T) {
 			sim.RequireWords(t, page, "Sets_phone", "13900000003")
 			require.NotContains(t, page, "13900000002")
 		}
-		require.NotContains(t, string(sim.AppointOnly(w, b, procedure.CommunityDirector).Get("/cases/"+c.Number+"/events").Must().Body), "13900000003")
+		require.NotContains(t,
+			string(sim.AppointOnly(w, b, procedure.CommunityDirector).Get("/cases/"+c.Number+"/events").Must().Body),
+			"13900000003",
+		)
 		sim.RequireWords(t, string(sim.Encode(c.Form())), "13900000002", "13900000003")
 	})
 }
@@ -175,7 +186,12 @@ func TestStandingAnswersOutlastACheckpointAndAMigration(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		director := sim.AppointOnly(w, w.Communities[0].Code, procedure.CommunityDirector)
 		v := sim.PublishFile(t, w, grantFile)
-		c := sim.MustFile(director, v.Kind, sim.Object{"matter": "修屋顶", "phone": "13900000001", "name": "丁一", "amount": 700_00})
+		c := sim.MustFile(director, v.Kind, sim.Object{
+			"matter": "修屋顶",
+			"phone":  "13900000001",
+			"name":   "丁一",
+			"amount": 700_00,
+		})
 		sim.AgreeAt(c, "check", "vet")
 		w.Engine.RunLength = 1
 		sim.Correct(c, director, sim.Object{"urgent": true, "amount": 7000_00}).Must()
@@ -215,7 +231,8 @@ order:
 		require.Equal(t, 1, countRows())
 		require.NotContains(t, readRegister(office, "名册"), "二巷")
 		for _, e := range c.Events {
-			require.False(t, e.Type == procedure.RegisterEntered && strings.Contains(string(e.Fields), "三巷"), "a private value stays in its case")
+			require.False(t, e.Type == procedure.RegisterEntered && strings.Contains(string(e.Fields), "三巷"),
+				"a private value stays in its case")
 		}
 	})
 }
@@ -259,7 +276,11 @@ order:
   - end: {state: completed, text: 已办结}
 `)).Kind, sim.Object{"matter": "路灯", "community": a})
 		sim.AgreeAt(c, "local")
-		sim.SendAnswer(c, "dispatch", "revise", sim.Reply{By: hotline, Opinion: "不在这个社区。", Form: sim.WholeForm(c, sim.Object{"community": b})}).Must()
+		sim.SendAnswer(c, "dispatch", "revise", sim.Reply{
+			By:      hotline,
+			Opinion: "不在这个社区。",
+			Form:    sim.WholeForm(c, sim.Object{"community": b}),
+		}).Must()
 
 		sim.Correct(c, hotline, sim.Object{"community": right}).Must()
 		sim.ConfirmCorrection(c)

@@ -14,7 +14,8 @@ func TestNothingIsPaidWhileACorrectionWaits(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		c, director := fileGrantToPay(t, w)
 		roles := sim.ConfirmingRoles(sim.PreviewCorrection(c, director, sim.Object{"amount": 800_00, "name": "丁壹"}))
-		require.Equal(t, []procedure.Role{procedure.StreetHead}, roles, "the head replaces the counsel, who may not read the name")
+		require.Equal(t, []procedure.Role{procedure.StreetHead}, roles,
+			"the head replaces the counsel, who may not read the name")
 		require.False(t, sim.PreviewCorrection(c, director, sim.Object{"amount": 600_00}).GoesBack)
 		sim.Correct(c, director, sim.Object{"amount": 600_00}).Must()
 		require.True(t, sim.SendAnswer(c, "pay", "paid", sim.Reply{}).Says("correction.holds"))
@@ -27,16 +28,27 @@ func TestAConfirmationTakesEffectOnTheCaseAsItStandsThen(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		director := sim.AppointOnly(w, w.Communities[0].Code, procedure.CommunityDirector)
 		file := strings.Replace(grantFile, "  - {name: told,", "  - {name: begun, phase: 已批准}\n  - {name: told,", 1)
-		c := sim.MustFile(director, sim.PublishFile(t, w, file).Kind, sim.Object{"matter": "修屋顶", "phone": "13900000001", "name": "丁一", "amount": 700_00})
+		c := sim.MustFile(director, sim.PublishFile(t, w, file).Kind, sim.Object{
+			"matter": "修屋顶",
+			"phone":  "13900000001",
+			"name":   "丁一",
+			"amount": 700_00,
+		})
 		sim.AgreeAt(c, "check")
 		sim.Correct(c, director, sim.Object{"amount": 800_00}).Must()
 
 		task := sim.OpenTask(c, procedure.ConfirmationStage)
-		later := sim.Object{"action": procedure.ActAddAfter, "target": sim.Object{"unit": task.Holder.Unit, "role": procedure.StreetHead}, "opinion": "请再看看"}
-		require.True(t, sim.Act(w.Actor(task.Holder.Unit, task.Holder.Role), task.ID, later).Says("correction.add_after"))
+		later := sim.Object{
+			"action":  procedure.ActAddAfter,
+			"target":  sim.Object{"unit": task.Holder.Unit, "role": procedure.StreetHead},
+			"opinion": "请再看看",
+		}
+		require.True(t,
+			sim.Act(w.Actor(task.Holder.Unit, task.Holder.Role), task.ID, later).Says("correction.add_after"))
 
 		sim.AgreeAt(c, "vet")
-		require.True(t, sim.SendAnswer(c, procedure.ConfirmationStage, procedure.Reconsider, sim.Reply{}).Says("correction.passed"))
+		require.True(t,
+			sim.SendAnswer(c, procedure.ConfirmationStage, procedure.Reconsider, sim.Reply{}).Says("correction.passed"))
 		sim.ConfirmCorrection(c)
 		require.Equal(t, []string{"pay"}, sim.OpenStageNames(c))
 	})
@@ -61,7 +73,10 @@ order:
 func TestACorrectedDayNeverShortensThePeriodOfThoseWhoAreHeard(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		director := sim.AppointOnly(w, w.Communities[0].Code, procedure.CommunityDirector)
-		c := sim.MustFile(director, sim.PublishFile(t, w, hearingFile).Kind, sim.Object{"matter": "修屋顶", "last": w.Today().AddDays(14)})
+		c := sim.MustFile(director, sim.PublishFile(t, w, hearingFile).Kind, sim.Object{
+			"matter": "修屋顶",
+			"last":   w.Today().AddDays(14),
+		})
 		announced := *sim.OpenTask(c, "hear").Due
 		sim.Correct(c, director, sim.Object{"last": w.Today().AddDays(1)}).Must()
 		require.Equal(t, announced, *sim.OpenTask(c, "hear").Due)

@@ -18,8 +18,14 @@ func TestACorrectedApplicationDoesNotCountItselfAsAnEarlierOne(t *testing.T) {
 		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
 		cardOf := func(serial int) string { return identity.NewCard("990101", w.Today().AddMonths(-84*12), serial) }
 		file := func(card string) *sim.Case {
-			return sim.MustFile(director, kind, sim.Object{"elder": "丁一", "community": community, "card": card, "phone": "13900000000",
-				"account": "示例银行 1", "papers": []string{director.Attach()}})
+			return sim.MustFile(director, kind, sim.Object{
+				"elder":     "丁一",
+				"community": community,
+				"card":      card,
+				"phone":     "13900000000",
+				"account":   "示例银行 1",
+				"papers":    []string{director.Attach()},
+			})
 		}
 		first := file(cardOf(1))
 		sim.Correct(first, director, sim.Object{"elder": "丁壹"}).Must()
@@ -57,8 +63,11 @@ func TestEveryPostThatHasLeftAFieldEmptyMayFillItIn(t *testing.T) {
 		community := w.Communities[0].Code
 		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
 		office := sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
-		c := sim.MustFile(director, sim.PublishFile(t, w, formCompletedByOffice).Kind, sim.Object{"matter": "修屋顶", "place": "东区"})
-		sim.SendAnswer(c, "complete", procedure.Agree, sim.Reply{Form: sim.Object{"matter": "修屋顶", "place": "东区 3 号楼"}}).Must()
+		c := sim.MustFile(director, sim.PublishFile(t, w, formCompletedByOffice).Kind,
+			sim.Object{"matter": "修屋顶", "place": "东区"})
+		sim.SendAnswer(c, "complete", procedure.Agree, sim.Reply{
+			Form: sim.Object{"matter": "修屋顶", "place": "东区 3 号楼"},
+		}).Must()
 		sim.AgreeAt(c, "vet")
 		var view cases.CorrectionsView
 		office.Get("/cases/" + c.Number + "/corrections").Into(&view)
@@ -97,7 +106,8 @@ func TestTheNoticeOfEachUnitIsCorrected(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		places := []string{w.Communities[0].Code, w.Communities[1].Code}
 		office := sim.AppointOnly(w, w.StreetOf(places[0]), procedure.StreetOffice)
-		c := sim.MustFile(office, sim.PublishFile(t, w, noticeInEachCommunity).Kind, sim.Object{"matter": "停水", "places": places})
+		c := sim.MustFile(office, sim.PublishFile(t, w, noticeInEachCommunity).Kind,
+			sim.Object{"matter": "停水", "places": places})
 		sim.Correct(c, office, sim.Object{"matter": "停电"}).Must()
 		sim.ConfirmCorrection(c)
 		require.Len(t, sim.NoticeTexts(c, procedure.NoticeOfCorrection), 2)
@@ -124,7 +134,8 @@ order:
 func TestACopyThatQuotesAWrongValueIsSentAgain(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		office := sim.AppointOnly(w, w.Streets[0].Code, procedure.StreetOffice)
-		c := sim.MustFile(office, sim.PublishFile(t, w, meetingWithInvitation).Kind, sim.Object{"matter": "例会", "room": "201 室"})
+		c := sim.MustFile(office, sim.PublishFile(t, w, meetingWithInvitation).Kind,
+			sim.Object{"matter": "例会", "room": "201 室"})
 		copies := func() []sim.Payload[procedure.Copied] {
 			w.Observe()
 			return sim.EventsOf[procedure.Copied](c, procedure.CaseCopied)
@@ -146,7 +157,9 @@ func TestACopyThatQuotesAWrongValueIsSentAgain(t *testing.T) {
 
 		require.Len(t, copies(), 4, "a closed case corrects it too")
 		require.Equal(t, copies()[1].Value.Copy, copies()[3].Value.Corrects)
-		form := sim.WordText(sim.DownloadPapers(w.Auditor, cases.DocumentView{Case: c.Number, Kind: "approval"}).Must().Body)
+		form := sim.WordText(
+			sim.DownloadPapers(w.Auditor, cases.DocumentView{Case: c.Number, Kind: "approval"}).Must().Body,
+		)
 		require.Equal(t, 1, strings.Count(form, "室开会"))
 		require.Regexp(t, "请到203 ?室开会", form)
 	})
@@ -215,7 +228,10 @@ func TestAnotherOrderOfTheSameCommunitiesAsksNobodyAgain(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		one, other := w.Communities[0].Code, w.Communities[1].Code
 		office := sim.AppointOnly(w, w.StreetOf(one), procedure.StreetOffice)
-		c := sim.MustFile(office, sim.PublishFile(t, w, opinionOfEachCommunity).Kind, sim.Object{"matter": "停水", "places": []string{other, one}})
+		c := sim.MustFile(office, sim.PublishFile(t, w, opinionOfEachCommunity).Kind, sim.Object{
+			"matter": "停水",
+			"places": []string{other, one},
+		})
 		sim.StepTo(c, "file")
 
 		preview := sim.PreviewCorrection(c, office, sim.Object{"places": []string{one, other}})

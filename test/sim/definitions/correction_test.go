@@ -43,7 +43,12 @@ order:
 // fileGrantToPay takes a grant of 700 yuan to its payment.
 func fileGrantToPay(t *testing.T, w *sim.World) (*sim.Case, *sim.Actor) {
 	director := sim.AppointOnly(w, w.Communities[0].Code, procedure.CommunityDirector)
-	c := sim.MustFile(director, sim.PublishFile(t, w, grantFile).Kind, sim.Object{"matter": "修屋顶", "phone": "13900000001", "name": "丁一", "amount": 700_00})
+	c := sim.MustFile(director, sim.PublishFile(t, w, grantFile).Kind, sim.Object{
+		"matter": "修屋顶",
+		"phone":  "13900000001",
+		"name":   "丁一",
+		"amount": 700_00,
+	})
 	sim.AgreeAt(c, "check", "vet")
 	return c, director
 }
@@ -52,7 +57,8 @@ func TestACorrectedAmountAsksOnlyTheApprovalThatItAdds(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		c, director := fileGrantToPay(t, w)
 		require.Empty(t, sim.PreviewCorrection(c, director, sim.Object{"phone": "13900000002"}).Confirmers)
-		require.False(t, sim.PreviewCorrection(c, director, sim.Object{"amount": 800_00}).GoesBack, "no condition changes")
+		require.False(t, sim.PreviewCorrection(c, director, sim.Object{"amount": 800_00}).GoesBack,
+			"no condition changes")
 
 		right := sim.Object{"amount": 7000_00}
 		preview := sim.PreviewCorrection(c, director, right)
@@ -68,12 +74,15 @@ func TestACorrectedAmountAsksOnlyTheApprovalThatItAdds(t *testing.T) {
 		sim.AgreeAt(c, "large")
 		require.Equal(t, []string{"pay"}, sim.OpenStageNames(c))
 		require.Len(t, sim.NoticeTexts(c, "told"), 1)
-		sim.RequireWords(t, sim.NoticeTexts(c, procedure.NoticeOfCorrection)[0], "原为：修屋顶补助 700.00 元", "现为：修屋顶补助 7,000.00 元")
+		sim.RequireWords(t, sim.NoticeTexts(c, procedure.NoticeOfCorrection)[0], "原为：修屋顶补助 700.00 元",
+			"现为：修屋顶补助 7,000.00 元")
 		sim.RequireWords(t, relief{World: w}.letters(director)["受理告知书"], "7,000.00 元", "本文书替换")
 
 		sim.SendAnswer(c, "pay", "paid", sim.Reply{}).Must()
-		require.True(t, sim.Correct(c, director, sim.Object{"amount": 7001_00}).Says("correction.final"), "it has been paid")
-		require.True(t, sim.Correct(c, director, sim.Object{"urgent": true}).Says("correction.final"), "an approval before the payment")
+		require.True(t, sim.Correct(c, director, sim.Object{"amount": 7001_00}).Says("correction.final"),
+			"it has been paid")
+		require.True(t, sim.Correct(c, director, sim.Object{"urgent": true}).Says("correction.final"),
+			"an approval before the payment")
 		sim.AgreeAt(c, "file")
 		require.Equal(t, "已发放 7,000.00 元", c.Case.Result)
 	})
@@ -141,10 +150,16 @@ func TestAUnitCorrectsItsOwnRowAndTheTotalFollows(t *testing.T) {
 		task := sim.OpenTask(c, "review").ID
 
 		rows := func(homes int) sim.Object {
-			return sim.Object{"Sets_report": []sim.Object{{"unit": a, "homes": homes, "cost": 300}, {"unit": b, "homes": 6, "cost": 600}}}
+			return sim.Object{
+				"Sets_report": []sim.Object{
+					{"unit": a, "homes": homes, "cost": 300},
+					{"unit": b, "homes": 6, "cost": 600},
+				},
+			}
 		}
 		require.True(t, sim.Correct(c, second, rows(4)).Says("correction.not_yours"))
-		require.False(t, sim.Correct(c, second, sim.Object{"Sets_report": []sim.Object{{"unit": b, "homes": 6, "cost": 600}}}).OK())
+		require.False(t,
+			sim.Correct(c, second, sim.Object{"Sets_report": []sim.Object{{"unit": b, "homes": 6, "cost": 600}}}).OK())
 		sim.Correct(c, first, rows(4)).Must()
 		sim.ConfirmCorrection(c)
 		sim.Correct(c, sim.AppointOnly(w, w.StreetOf(a), procedure.StreetCounsel), sim.Object{"gap": 6}).Must()
@@ -171,7 +186,8 @@ order:
 		wrong, right := w.Communities[0].Code, w.Communities[1].Code
 		c := FileOnline(w, sim.PublishFile(t, w, file).Kind, sim.Object{"matter": "路灯", "community": wrong})
 		sim.AgreeAt(c, "review")
-		sim.Correct(c, sim.AppointOnly(w, w.StreetOf(wrong), procedure.StreetOffice), sim.Object{"community": right}).Must()
+		sim.Correct(c, sim.AppointOnly(w, w.StreetOf(wrong), procedure.StreetOffice), sim.Object{"community": right}).
+			Must()
 		sim.ConfirmCorrection(c)
 		require.Equal(t, []string{"visit"}, sim.OpenStageNames(c))
 		require.Equal(t, []string{right, right}, []string{c.Case.Unit, sim.OpenTask(c, "visit").Holder.Unit})
@@ -228,21 +244,34 @@ func TestAHouseholdIsCorrectedAfterItsAcceptance(t *testing.T) {
 		kind, community := publishBound(w, "subsistence"), w.Communities[0].Code
 		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
 		form := func(members []sim.Object) sim.Object {
-			return sim.Object{"applicant": "丁一", "community": community, "card": cards[0], "phone": "13900000001", "household": members,
-				"hardship": "患病。", "hukou": []string{director.Attach()}, "mandate": []string{director.Attach()}}
+			return sim.Object{
+				"applicant": "丁一",
+				"community": community,
+				"card":      cards[0],
+				"phone":     "13900000001",
+				"household": members,
+				"hardship":  "患病。",
+				"hukou":     []string{director.Attach()},
+				"mandate":   []string{director.Attach()},
+			}
 		}
 		warns := func(members []sim.Object) bool {
-			return director.Post("/procedures/"+string(kind)+"/check", sim.Object{"form": form(members)}).Must().Mentions("form.unlisted")
+			return director.Post("/procedures/"+string(kind)+"/check", sim.Object{"form": form(members)}).
+				Must().Mentions("form.unlisted")
 		}
 		require.Equal(t, []bool{true, false}, []bool{warns(household(2)[1:]), warns(household(2))})
 		investigate := func(c *sim.Case) {
-			sim.SendAnswer(c, "means", procedure.Submit, sim.Reply{Form: sim.Object{"standard": 800_00, "verified": 300_00}, Attach: true}).Must()
+			sim.SendAnswer(c, "means", procedure.Submit, sim.Reply{
+				Form:   sim.Object{"standard": 800_00, "verified": 300_00},
+				Attach: true,
+			}).Must()
 		}
 
 		c := sim.MustFile(director, kind, form(household(3)))
 		sim.SendAnswer(c, "intake", "accept", sim.Reply{}).Must()
 		investigate(c)
-		require.Equal(t, []string{"重新公示《最低生活保障审核公示》"}, sim.PreviewCorrection(c, director, sim.Object{"household": household(4)}).Reissued)
+		require.Equal(t, []string{"重新公示《最低生活保障审核公示》"},
+			sim.PreviewCorrection(c, director, sim.Object{"household": household(4)}).Reissued)
 		sim.Correct(c, director, sim.Object{"household": household(4)}).Must()
 		sim.ConfirmCorrection(c)
 		sim.RequireWords(t, sim.NoticeTexts(c, "posted")[1], "共 4 人", "2,900.00 元")

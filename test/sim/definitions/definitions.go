@@ -22,13 +22,28 @@ func templatesModel() sim.Model {
 	for _, name := range templateNames(false) {
 		kinds = append(kinds, sim.TemplateKind(name))
 	}
-	return sim.Model{Name: "templates", Kinds: kinds, Weight: 4, Rounds: 4, MaxCalmSteps: 600, File: fileTemplate, Drive: driveDefinition,
-		KindOfSlips: func(seed uint64) procedure.Kind { return sim.TemplateKind(templateOfSlips(seed, false)) }}
+	return sim.Model{
+		Name:         "templates",
+		Kinds:        kinds,
+		Weight:       4,
+		Rounds:       4,
+		MaxCalmSteps: 600,
+		File:         fileTemplate,
+		Drive:        driveDefinition,
+		KindOfSlips:  func(seed uint64) procedure.Kind { return sim.TemplateKind(templateOfSlips(seed, false)) },
+	}
 }
 
 // definitionsModel publishes random definitions, which open each other, and drives their cases.
 func definitionsModel() sim.Model {
-	return sim.Model{Name: "definitions", Weight: 2, Rounds: 4, MaxCalmSteps: 400, File: fileRandomDefinition, Drive: driveDefinition}
+	return sim.Model{
+		Name:         "definitions",
+		Weight:       2,
+		Rounds:       4,
+		MaxCalmSteps: 400,
+		File:         fileRandomDefinition,
+		Drive:        driveDefinition,
+	}
 }
 
 // setRetired retires a definition, or restores it.
@@ -36,7 +51,8 @@ func setRetired(w *sim.World, kind procedure.Kind, retired bool) {
 	var v definitions.DefinitionView
 	w.Admin.Get("/definitions/" + string(kind)).Into(&v)
 	if v.Retired != retired {
-		w.Admin.Do(http.MethodPut, "/definitions/"+string(kind)+"/retirement", sim.Object{"revision": v.Revision, "retired": retired}).Must()
+		w.Admin.Do(http.MethodPut, "/definitions/"+string(kind)+"/retirement",
+			sim.Object{"revision": v.Revision, "retired": retired}).Must()
 	}
 }
 
@@ -50,7 +66,8 @@ func fileTemplate(w *sim.World) {
 	}
 }
 
-// casesAtOnce returns how many cases a round files: the usual number, but one in a run whose every slip replays them all.
+// casesAtOnce returns how many cases a round files: the usual number, but one in a run whose every slip
+// replays them all.
 func casesAtOnce(w *sim.World, usual int) int {
 	if w.Tape != nil {
 		return 1
@@ -63,7 +80,8 @@ func fileDefinition(w *sim.World, kind procedure.Kind) {
 	d := w.Library().Newest(kind)
 	role := sim.Pick(w, d.Starts)
 	if role.IsAllStaff() {
-		role = sim.Pick(w, slices.DeleteFunc(slices.Concat(procedure.Roles(), d.OwnPosts()), func(r procedure.Role) bool { return !role.Includes(r) }))
+		role = sim.Pick(w, slices.DeleteFunc(slices.Concat(procedure.Roles(), d.OwnPosts()),
+			func(r procedure.Role) bool { return !role.Includes(r) }))
 	}
 	by := w.Actor(sim.Pick(w, w.UnitsFor(role)), role)
 	var described procedure.Procedure
@@ -109,7 +127,10 @@ func fileDefinition(w *sim.World, kind procedure.Kind) {
 func fileAsResident(w *sim.World, kind procedure.Kind, form sim.Object) *sim.Response {
 	form, papers := residentPapers(w.Library().Newest(kind), form)
 	raw, _ := json.Marshal(form) // it has nothing but texts, numbers and lists
-	r := w.Stranger("resident").Upload("/public/cases", map[string]string{"kind": string(kind), "form": string(raw)}, papers...)
+	r := w.Stranger("resident").Upload("/public/cases", map[string]string{
+		"kind": string(kind),
+		"form": string(raw),
+	}, papers...)
 	if r.OK() {
 		var receipt residents.PublicReceipt
 		r.Into(&receipt)
@@ -138,8 +159,15 @@ func driveDefinition(c *sim.Case) sim.Driver {
 		return sim.Driver{}
 	}
 	def := versions[max(c.Case.Version, 1)-1]
-	d := &definitionCase{Case: c, def: def, filler: newFormFiller(c.W, def, c.Filing.Schema), given: map[string]int{},
-		graph: newLineGraph(def), aimed: map[string]bool{}, withdrawals: drawWithdrawals(c.W, def)}
+	d := &definitionCase{
+		Case:        c,
+		def:         def,
+		filler:      newFormFiller(c.W, def, c.Filing.Schema),
+		given:       map[string]int{},
+		graph:       newLineGraph(def),
+		aimed:       map[string]bool{},
+		withdrawals: drawWithdrawals(c.W, def),
+	}
 	driver := sim.Driver{Step: d.step, Answer: d.answer, Check: d.check, Judges: d.judges}
 	if def.Template == "" {
 		driver.Coverage = sim.NoCoverage
@@ -147,7 +175,8 @@ func driveDefinition(c *sim.Case) sim.Driver {
 	return driver
 }
 
-// judges: an approval is no work of the applicant when its post is another, nor when a street's only applying post can end the case with it.
+// judges: an approval is no work of the applicant when its post is another, nor when a street's only applying post can
+// end the case with it.
 func (d *definitionCase) judges(stage string) bool {
 	s := d.def.Stage(stage)
 	if s == nil || s.Answer(procedure.Object) == nil || s.Who.Role == "" || s.Anytime {
@@ -158,7 +187,8 @@ func (d *definitionCase) judges(stage string) bool {
 	return !slices.Contains(d.def.Starts, s.Who.Role) || (sole && to != nil && to.End != nil)
 }
 
-// step lets the resident answer his call back, and the administrator retire or restore a procedure that the case will open.
+// step lets the resident answer his call back, and the administrator retire or restore a procedure that
+// the case will open.
 func (d *definitionCase) step() {
 	w := d.W
 	d.answerAsSystem()
@@ -174,7 +204,12 @@ func (d *definitionCase) step() {
 		resident.Post("/public/cases/follow", sim.Object{"code": code}).Into(&seen)
 		if len(seen.Asks) > 0 {
 			ask := sim.Pick(w, seen.Asks)
-			resident.Post("/public/cases/answer", sim.Object{"code": code, "task": ask.Task, "answer": ask.Answer, "opinion": "我看过了。"})
+			resident.Post("/public/cases/answer", sim.Object{
+				"code":    code,
+				"task":    ask.Task,
+				"answer":  ask.Answer,
+				"opinion": "我看过了。",
+			})
 		}
 		d.object(resident, code, seen)
 		d.actAsApplicant(resident, code, seen)
@@ -255,8 +290,9 @@ func (d *definitionCase) answer(t *sim.Turn) {
 	}
 }
 
-// choose is mostly the first answer, and often one that the world has not seen: also in a calm world, or the late stages of a long template
-// would never be left by another. Cooperating people do not repeat an answer that has led in a circle: they try the others in turn.
+// choose is mostly the first answer, and often one that the world has not seen: also in a calm world, or the late
+// stages of a long template would never be left by another. Cooperating people do not repeat an answer that has led in
+// a circle: they try the others in turn.
 func (d *definitionCase) choose(s *flow.Stage, stage string, offers []cases.ActionView) cases.ActionView {
 	w := d.W
 	for _, o := range sim.Shuffled(w, offers[1:]) {
@@ -288,5 +324,7 @@ func (d *definitionCase) choose(s *flow.Stage, stage string, offers []cases.Acti
 
 // roundTasks are the tasks of a stage's first round: as many as answer it each time.
 func (d *definitionCase) roundTasks(stage string) []cases.TaskView {
-	return slices.DeleteFunc(slices.Clone(d.Tasks), func(t cases.TaskView) bool { return t.Stage != stage || t.Round > 1 })
+	return slices.DeleteFunc(slices.Clone(d.Tasks), func(t cases.TaskView) bool {
+		return t.Stage != stage || t.Round > 1
+	})
 }

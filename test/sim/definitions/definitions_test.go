@@ -17,7 +17,8 @@ func TestASkippedApprovalIsReported(t *testing.T) {
 	r := sim.PlayRound(t, templatesModel(), func(w *sim.World) {
 		v := w.PublishTemplate("simple")
 		d := w.Library().Newest(v.Kind)
-		d.Order = slices.Insert(d.Order, 1, newAuthor(w, procedure.CommunityDirector).stage("head", flow.Who{}, verdicts("")...))
+		d.Order = slices.Insert(d.Order, 1,
+			newAuthor(w, procedure.CommunityDirector).stage("head", flow.Who{}, verdicts("")...))
 		for range 2 { // at most one of them is turned down
 			fileDefinition(w, v.Kind)
 			w.PlayOut()
@@ -27,7 +28,8 @@ func TestASkippedApprovalIsReported(t *testing.T) {
 	require.Equal(t, "definition.skipped", r.Violations[0].Rule)
 }
 
-// Each template that needs binding is copied, published and filed, and its case comes to an end. TestLibrary plays all their ways.
+// Each template that needs binding is copied, published and filed, and its case comes to an end. TestLibrary
+// plays all their ways.
 func TestBoundTemplatesArePublishedAndRun(t *testing.T) {
 	t.Parallel()
 	for _, name := range templateNames(true) {

@@ -9,7 +9,8 @@ import (
 	"gongzhi/test/sim"
 )
 
-// The clock reports to the post that the stage names, vacant or not. The case is rebuilt from a record that has both reports.
+// The clock reports to the post that the stage names, vacant or not. The case is rebuilt from a record that
+// has both reports.
 func TestAnOperatorsReportPassesOverAVacantSuperior(t *testing.T) {
 	t.Parallel()
 	sim.InCalmDistrict(t, func(w *sim.World) {
@@ -57,7 +58,10 @@ func TestARebuiltCaseReportsEachCommunityToItsOwnStreet(t *testing.T) {
 	t.Parallel()
 	sim.InCalmDistrict(t, func(w *sim.World) {
 		v := sim.PublishFile(t, w, signedByCommunities)
-		c := sim.MustFile(w.Actor(sim.DistrictCode+"-TJJ", procedure.DepartmentClerk), v.Kind, sim.Object{"matter": "示例", "places": []string{"0101", "0201"}})
+		c := sim.MustFile(w.Actor(sim.DistrictCode+"-TJJ", procedure.DepartmentClerk), v.Kind, sim.Object{
+			"matter": "示例",
+			"places": []string{"0101", "0201"},
+		})
 		w.LoseEngine()
 		w.Advance(w.Now().AddDate(0, 0, 21))
 		w.LoseEngine()

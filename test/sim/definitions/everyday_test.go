@@ -33,7 +33,12 @@ func TestACommunitysLeaveEndsWithoutATask(t *testing.T) {
 		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
 		secretary := sim.AppointOnly(w, community, procedure.PartySecretary)
 		worker := w.Appoint(community, procedure.GridWorker)
-		for _, pair := range [][2]*sim.Actor{{worker, director}, {appointMember(w, community), director}, {director, secretary}, {secretary, director}} {
+		for _, pair := range [][2]*sim.Actor{
+			{worker, director},
+			{appointMember(w, community), director},
+			{director, secretary},
+			{secretary, director},
+		} {
 			c := sim.MustFile(pair[0], kind, plainLeave(w, -3, 1))
 			requireApprovers(t, c, pair[1])
 			require.Equal(t, procedure.Completed, c.Case.State, "it was filed afterwards")
@@ -70,8 +75,12 @@ func TestAllStaffClaimExpensesAndNobodySignsHisOwn(t *testing.T) {
 		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
 		secretary := sim.AppointOnly(w, community, procedure.PartySecretary)
 		claim := func(kind procedure.Kind, filer *sim.Actor, approvers ...*sim.Actor) *sim.Case {
-			form := sim.Object{"purpose": "办公用品", "payee": "示例银行 1", "vouchers": []string{filer.Attach()},
-				"receipts": []sim.Object{{"day": w.Today().String(), "item": "纸", "amount": 300_00}}}
+			form := sim.Object{
+				"purpose":  "办公用品",
+				"payee":    "示例银行 1",
+				"vouchers": []string{filer.Attach()},
+				"receipts": []sim.Object{{"day": w.Today().String(), "item": "纸", "amount": 300_00}},
+			}
 			if kind == ofCommunity {
 				form["heading"] = "办公经费"
 			}
@@ -127,7 +136,13 @@ func TestAStreetTakesReportsWithoutTheHotline(t *testing.T) {
 		office := sim.AppointOnly(w, street, procedure.StreetOffice)
 		worker := sim.AppointOnly(w, community, procedure.GridWorker)
 		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
-		form := sim.Object{"topic": "其他", "what": "长椅坏了", "community": community, "place": "3 号楼", "phone": "13800000000"}
+		form := sim.Object{
+			"topic":     "其他",
+			"what":      "长椅坏了",
+			"community": community,
+			"place":     "3 号楼",
+			"phone":     "13800000000",
+		}
 		c := sim.MustFile(office, v.Kind, form)
 		say := func(by *sim.Actor, answer procedure.Answer) { sim.Say(by, c.OpenTasks()[0].ID, answer).Must() }
 		say(worker, "solved")
@@ -219,8 +234,16 @@ func TestAllStaffOfACommunityRegisterAReport(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		kind, community := w.PublishTemplate("report").Kind, w.Communities[0].Code
 		worker := sim.AppointOnly(w, community, procedure.GridWorker)
-		for _, filer := range []*sim.Actor{appointMember(w, community), w.Appoint(community, procedure.PartySecretary)} {
-			c := sim.MustFile(filer, kind, sim.Object{"topic": "其他", "what": "长椅坏了", "community": community, "place": "3 号楼"})
+		for _, filer := range []*sim.Actor{
+			appointMember(w, community),
+			w.Appoint(community, procedure.PartySecretary),
+		} {
+			c := sim.MustFile(filer, kind, sim.Object{
+				"topic":     "其他",
+				"what":      "长椅坏了",
+				"community": community,
+				"place":     "3 号楼",
+			})
 			sim.Say(worker, c.OpenTasks()[0].ID, "unreported").Must()
 		}
 	})

@@ -15,12 +15,14 @@ import (
 	"gongzhi/test/sim"
 )
 
-// formFiller generates forms from a JSON Schema. The definition adds what the schema cannot say: who fills a field in, and what bounds it.
+// formFiller generates forms from a JSON Schema. The definition adds what the schema cannot say: who fills a field in,
+// and what bounds it.
 type formFiller struct {
 	w      *sim.World
 	def    *flow.Definition
 	schema struct{ Properties map[string]fieldSchema }
-	// borderline: numbers at the limits of conditions come also in a calm world. Later rounds of a stage do without, so that cases end.
+	// borderline: numbers at the limits of conditions come also in a calm world. Later rounds of a stage do
+	// without, so that cases end.
 	borderline bool
 	// usual: no number lies at a limit, also in an upset world.
 	usual bool
@@ -49,10 +51,12 @@ func (f formFiller) position(stage string) int {
 }
 
 func (f formFiller) writes(field flow.Field, stage string) bool {
-	return field.At == stage || (field.At == "" && f.def.Stage(stage).Corrects) || (stage != "" && slices.Contains(f.def.Stage(stage).Updates, field.Name))
+	return field.At == stage || (field.At == "" && f.def.Stage(stage).Corrects) ||
+		(stage != "" && slices.Contains(f.def.Stage(stage).Updates, field.Name))
 }
 
-// fillOnce is one attempt of fill, which a computed field may fail. An applicant who corrects often changes what conditions read.
+// fillOnce is one attempt of fill, which a computed field may fail. An applicant who corrects often changes
+// what conditions read.
 func (f formFiller) fillOnce(form sim.Object, stage string) (lawful bool) {
 	lawful = true
 	for _, field := range f.def.Form {
@@ -64,8 +68,8 @@ func (f formFiller) fillOnce(form sim.Object, stage string) (lawful bool) {
 		case !f.writes(field, stage):
 		case !holds(f.def, field.When, form, nil), field.Optional && f.w.Chance(30):
 			delete(form, field.Name)
-		case field.At == stage, field.At != "", form[field.Name] == nil && field.Type != procedure.FieldYes, field.Type != procedure.FieldDate && f.w.Upset(40),
-			field.Level != "" && f.namesMerged(form[field.Name]):
+		case field.At == stage, field.At != "", form[field.Name] == nil && field.Type != procedure.FieldYes,
+			field.Type != procedure.FieldDate && f.w.Upset(40), field.Level != "" && f.namesMerged(form[field.Name]):
 			form[field.Name] = f.value(field, form)
 		}
 	}
@@ -98,7 +102,9 @@ func (f formFiller) value(field flow.Field, form sim.Object) any {
 		return slices.Repeat([]any{newPaper}, w.Between(1, min(2, s.MaxItems)))
 	case field.Type == procedure.FieldChoices:
 		var titles []any
-		for _, c := range sim.Shuffled(w, slices.Clone(field.Choices))[:w.Between(max(1, int(field.Least)), min(len(field.Choices), s.MaxItems))] {
+		for _, c := range sim.Shuffled(w, slices.Clone(field.Choices))[:w.Between(
+			max(1, int(field.Least)), min(len(field.Choices), s.MaxItems),
+		)] {
 			titles = append(titles, c.Title)
 		}
 		return titles
@@ -119,7 +125,8 @@ func (f formFiller) value(field flow.Field, form sim.Object) any {
 	case s.Format == "date":
 		day := w.Today().AddDays(w.Between(1, 5))
 		if ahead := field.Ahead; ahead != nil {
-			day = day.AddDays(ahead.N + map[calendar.Unit]int{calendar.Workday: 14}[ahead.Unit]) // the longest holiday, with its weekends
+			// the longest holiday, with its weekends
+			day = day.AddDays(ahead.N + map[calendar.Unit]int{calendar.Workday: 14}[ahead.Unit])
 		}
 		earliest, _ := form[field.Within].(string)
 		if critical, found := f.criticalDay(field, form); found && (field.Ahead == nil || critical.After(day)) {
@@ -171,7 +178,8 @@ func (f formFiller) number(field flow.Field, s fieldSchema, form sim.Object) int
 	return max(int(field.Least), min(usual, most))
 }
 
-// spoil gives a lawful form one entry that must be refused: a mistake, or a change of what another stage has established.
+// spoil gives a lawful form one entry that must be refused: a mistake, or a change of what another
+// stage has established.
 func (f formFiller) spoil(lawful sim.Object, stage string) (form sim.Object, mistake string) {
 	w, form := f.w, maps.Clone(lawful)
 	field := sim.Pick(w, slices.DeleteFunc(slices.Clone(f.def.Form), func(field flow.Field) bool {

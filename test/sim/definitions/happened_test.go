@@ -56,7 +56,11 @@ func TestAPaidCaseStaysAndAFailedMeetingSaysWhy(t *testing.T) {
 		require.True(t, c.Act(director, withdrawal).Says("case.sealed"))
 
 		meet := func(days, came int) *sim.Response {
-			return sim.Act(office, c.OpenTasks()[0].ID, sim.Object{"action": "answer", "answer": "submit", "form": sim.Object{"day": opened.AddDays(days), "all": 10, "came": came}})
+			return sim.Act(office, c.OpenTasks()[0].ID, sim.Object{
+				"action": "answer",
+				"answer": "submit",
+				"form":   sim.Object{"day": opened.AddDays(days), "all": 10, "came": came},
+			})
 		}
 		require.Contains(t, string(meet(-1, 6).Body), "不能早于")
 		require.Contains(t, string(meet(1, 6).Body), "还没有到")
@@ -67,7 +71,8 @@ func TestAPaidCaseStaysAndAFailedMeetingSaysWhy(t *testing.T) {
 		require.Contains(t, string(director.Get("/cases/"+c.Number+"/events").Must().Body), "进入「评议」（第 2 轮），因为"+why)
 		meet(0, 6).Must() // the count was mistyped: the day stands
 		require.Equal(t, "办理", c.OpenTasks()[0].Does)
-		sim.Act(office, c.OpenTasks()[0].ID, sim.Object{"action": "answer", "answer": "object", "opinion": "不符合。"}).Must()
+		sim.Act(office, c.OpenTasks()[0].ID, sim.Object{"action": "answer", "answer": "object", "opinion": "不符合。"}).
+			Must()
 		require.Equal(t, procedure.Rejected, c.Case.State)
 		// A refusal is given without the fields of its stage, and no later stage asks for them.
 		c = file(1, "ordinary")

@@ -15,8 +15,15 @@ func connectHotline(w *sim.World, kind procedure.Kind) *sim.Client {
 	l := w.Library()
 	if l.Hotline == nil {
 		owner := w.Actor(sim.Pick(w, w.UnitsFor(procedure.Hotline)), procedure.Hotline)
-		w.Admin.Post("/service-accounts", sim.Object{"code": "hotline", "name": "热线", "unit": owner.Unit, "responsible": owner.User,
-			"scopes": []string{"cases:start"}, "kinds": []procedure.Kind{kind}, "per_minute": 6000}).Must()
+		w.Admin.Post("/service-accounts", sim.Object{
+			"code":        "hotline",
+			"name":        "热线",
+			"unit":        owner.Unit,
+			"responsible": owner.User,
+			"scopes":      []string{"cases:start"},
+			"kinds":       []procedure.Kind{kind},
+			"per_minute":  6000,
+		}).Must()
 		var issued struct{ Token string }
 		owner.Post("/service-accounts/hotline/tokens", sim.Object{"days": 365}).Into(&issued)
 		l.Hotline = w.Stranger("hotline")
@@ -32,12 +39,14 @@ func fileAsHotline(w *sim.World, kind procedure.Kind, form sim.Object) {
 			delete(form, name)
 		}
 	}
-	if r := connectHotline(w, kind).Post("/cases", sim.Object{"kind": kind, "form": form}); r.Status != 401 { // its token may have expired
+	// its token may have expired
+	if r := connectHotline(w, kind).Post("/cases", sim.Object{"kind": kind, "form": form}); r.Status != 401 {
 		r.Must()
 	}
 }
 
-// followUpAsHotline sometimes lets the hotline urge the case or add to it. It may do so only in its own cases, and reaches a holder.
+// followUpAsHotline sometimes lets the hotline urge the case or add to it. It may do so only in its own cases, and
+// reaches a holder.
 func (d *definitionCase) followUpAsHotline() {
 	w := d.W
 	hotline := w.Library().Hotline

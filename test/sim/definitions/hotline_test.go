@@ -30,7 +30,11 @@ func TestAHotlineLeavesTopicAndCommunityToTheDispatcher(t *testing.T) {
 		worker := sim.AppointOnly(w, community, procedure.GridWorker)
 		dispatcher := sim.AppointOnly(w, w.UnitsFor(procedure.Hotline)[0], procedure.Hotline)
 		sort := func(c *sim.Case, form sim.Object) *sim.Response {
-			return sim.Act(dispatcher, c.OpenTasks()[0].ID, sim.Object{"action": "answer", "answer": "sort", "form": form})
+			return sim.Act(dispatcher, c.OpenTasks()[0].ID, sim.Object{
+				"action": "answer",
+				"answer": "sort",
+				"form":   form,
+			})
 		}
 		c := fileOrder(w, kind, nil)
 		require.Equal(t, "待分派：3 号楼", c.Case.Title)
@@ -44,14 +48,20 @@ func TestAHotlineLeavesTopicAndCommunityToTheDispatcher(t *testing.T) {
 			sort(complaint, sim.Object{"topic": "投诉单位或工作人员", "community": community}).Must()
 			require.Equal(t, "dispatch", complaint.OpenTasks()[0].Stage)
 			require.Equal(t, 404, worker.Get("/cases/"+complaint.Number).Status)
-			require.True(t, sim.Hand(dispatcher, complaint.OpenTasks()[0].ID, procedure.ActTransfer, worker).Says("target.recused"))
+			require.True(t,
+				sim.Hand(dispatcher, complaint.OpenTasks()[0].ID, procedure.ActTransfer, worker).Says("target.recused"))
 		}
 
 		complete := fileOrder(w, kind, sim.Object{"topic": "其他", "community": community, "unsorted": true})
 		require.Equal(t, "grid", complete.OpenTasks()[0].Stage)
 		require.False(t, fileAsResident(w, kind, sim.Object{"topic": "其他", "what": "请处理", "place": "3 号楼"}).OK())
-		require.False(t, fileAsResident(w, kind, sim.Object{"topic": "其他", "what": "请处理", "place": "3 号楼", "community": community,
-			"due": w.Today().String()}).OK())
+		require.False(t, fileAsResident(w, kind, sim.Object{
+			"topic":     "其他",
+			"what":      "请处理",
+			"place":     "3 号楼",
+			"community": community,
+			"due":       w.Today().String(),
+		}).OK())
 	})
 }
 
@@ -74,14 +84,17 @@ func TestAHotlineUrgesAndAddsToItsOwnOrders(t *testing.T) {
 
 		require.True(t, send(sim.Object{"action": "copy"}).Says("opinion.required"))
 		elsewhere := sim.Object{"unit": w.Communities[1].Code, "role": procedure.GridWorker}
-		require.True(t, send(sim.Object{"action": "copy", "opinion": "5 号楼也是", "target": elsewhere}).Says("target.unexpected"))
+		require.True(t,
+			send(sim.Object{"action": "copy", "opinion": "5 号楼也是", "target": elsewhere}).Says("target.unexpected"))
 		send(sim.Object{"action": "copy", "opinion": "5 号楼也是"}).Must()
 		require.Equal(t, community, sim.EventsOf[procedure.Copied](c, procedure.CaseCopied)[0].Value.To.Unit)
 		require.Contains(t, string(worker.Get("/cases/"+c.Number+"/events").Body), "5 号楼也是")
 		require.Contains(t, string(worker.Get("/cases/"+c.Number).Body), `{"title":"补充","text":"5 号楼也是"}`)
 
-		sim.Act(worker, c.OpenTasks()[0].ID, sim.Object{"action": "answer", "answer": "solved", "opinion": "已修好"}).Must()
-		sim.Act(sim.AppointOnly(w, w.UnitsFor(procedure.Hotline)[0], procedure.Hotline), c.OpenTasks()[0].ID, sim.Object{"action": "answer", "answer": "satisfied"}).Must()
+		sim.Act(worker, c.OpenTasks()[0].ID, sim.Object{"action": "answer", "answer": "solved", "opinion": "已修好"}).
+			Must()
+		sim.Act(sim.AppointOnly(w, w.UnitsFor(procedure.Hotline)[0], procedure.Hotline), c.OpenTasks()[0].ID,
+			sim.Object{"action": "answer", "answer": "satisfied"}).Must()
 		require.True(t, send(sim.Object{"action": "urge"}).Says("case.closed"))
 	})
 }
@@ -107,10 +120,15 @@ func TestAHotlinesDeadlineCountsIfItIsEarlier(t *testing.T) {
 
 		c, dispatcher := file(today.AddDays(2)), sim.AppointOnly(w, w.UnitsFor(procedure.Hotline)[0], procedure.Hotline)
 		urgent := sim.Object{"topic": "井盖缺失等安全隐患", "community": community}
-		sim.Act(dispatcher, c.OpenTasks()[0].ID, sim.Object{"action": "answer", "answer": "sort", "form": urgent}).Must()
+		sim.Act(dispatcher, c.OpenTasks()[0].ID, sim.Object{"action": "answer", "answer": "sort", "form": urgent}).
+			Must()
 		require.Equal(t, today.AddDays(1), lastDay(c))
-		sim.Act(sim.AppointOnly(w, community, procedure.GridWorker), c.OpenTasks()[0].ID,
-			sim.Object{"action": "answer", "answer": "revise", "opinion": "不急", "form": sim.Object{"topic": "其他", "community": community}}).Must()
+		sim.Act(sim.AppointOnly(w, community, procedure.GridWorker), c.OpenTasks()[0].ID, sim.Object{
+			"action":  "answer",
+			"answer":  "revise",
+			"opinion": "不急",
+			"form":    sim.Object{"topic": "其他", "community": community},
+		}).Must()
 		require.Equal(t, today.AddDays(2), lastDay(c))
 	})
 }

@@ -100,7 +100,13 @@ func TestLanesUnitsAndPeriodsFillInTheirOwnFields(t *testing.T) {
 
 		fill(first, "report", a, sim.Object{"homes": 3, "phone": "13900000001"}).Must()
 		fill(second, "report", b, sim.Object{"homes": 6, "phone": "13900000002", "Sets_report": []any{}}).Must()
-		sim.Act(counsel, task("review", a), sim.Object{"action": "answer", "answer": procedure.Return, "return_to": "report", "mode": procedure.Rerun, "opinion": "少报了一户。"}).Must()
+		sim.Act(counsel, task("review", a), sim.Object{
+			"action":    "answer",
+			"answer":    procedure.Return,
+			"return_to": "report",
+			"mode":      procedure.Rerun,
+			"opinion":   "少报了一户。",
+		}).Must()
 		require.Contains(t, read(first, "/tasks/"+task("report", a)), "13900000001")
 		require.Contains(t, read(counsel, "/tasks/"+task("review", b)), "13900000002")
 		for _, path := range []string{page, page + "/events", "/tasks/" + task("review", b)} {
@@ -108,7 +114,10 @@ func TestLanesUnitsAndPeriodsFillInTheirOwnFields(t *testing.T) {
 		}
 		require.Contains(t, read(office, page), "13900000002")
 		fill(first, "report", a, sim.Object{"homes": 4, "phone": "13900000001"}).Must()
-		require.Equal(t, []any{map[string]any{"unit": a, "homes": 4.0, "cost": 800.0}, map[string]any{"unit": b, "homes": 6.0, "cost": 1200.0}}, c.Form()["Sets_report"])
+		require.Equal(t, []any{
+			map[string]any{"unit": a, "homes": 4.0, "cost": 800.0},
+			map[string]any{"unit": b, "homes": 6.0, "cost": 1200.0},
+		}, c.Form()["Sets_report"])
 
 		v.Definition.Field("homes").Most = 500
 		require.Contains(t, migrate(), "各自填写的栏目")

@@ -13,17 +13,31 @@ import (
 
 // fileLinked prepares the answer with which a post files a child: it fills in what the parent leaves open.
 func (d *definitionCase) fileLinked(t *sim.Turn) {
-	i := slices.IndexFunc(t.Offers, func(o cases.ActionView) bool { return o.Answer == t.Answer && o.Needs.Opens != "" })
+	i := slices.IndexFunc(t.Offers, func(o cases.ActionView) bool {
+		return o.Answer == t.Answer && o.Needs.Opens != ""
+	})
 	if i < 0 {
 		return
 	}
 	w, kind, form := d.W, t.Offers[i].Needs.Opens, sim.Object{}
 	switch kind {
 	case "consent":
-		form = sim.Object{"animal": "OWNER_278", "estate": "望江花园", "title": fmt.Sprintf("第 %d 项议题", len(w.Cases)), "question": "是否同意？",
-			"proposer": "residents_committee", "rule": "cc278.ordinary", "counting": "owner"}
+		form = sim.Object{
+			"animal":   "OWNER_278",
+			"estate":   "望江花园",
+			"title":    fmt.Sprintf("第 %d 项议题", len(w.Cases)),
+			"question": "是否同意？",
+			"proposer": "residents_committee",
+			"rule":     "cc278.ordinary",
+			"counting": "owner",
+		}
 	case "election":
-		form = sim.Object{"community": w.CommunitiesOf(t.By.Unit)[0].Code, "term": 5, "day": w.Today().AddDays(75), "chooser": "assembly"}
+		form = sim.Object{
+			"community": w.CommunitiesOf(t.By.Unit)[0].Code,
+			"term":      5,
+			"day":       w.Today().AddDays(75),
+			"chooser":   "assembly",
+		}
 	}
 	var check procedure.Check
 	if r := t.By.Post("/tasks/"+t.Task.ID+"/check", sim.Object{"form": sim.Object{}}); r.OK() {
@@ -36,7 +50,8 @@ func (d *definitionCase) fileLinked(t *sim.Turn) {
 	t.Body["form"], t.Doubtful = form, !w.Calm
 }
 
-// drawWithdrawals draws the lines of a template whose child ends without a decision. Random definitions have children that fail anyway.
+// drawWithdrawals draws the lines of a template whose child ends without a decision. Random definitions have children
+// that fail anyway.
 func drawWithdrawals(w *sim.World, def *flow.Definition) sim.Scenario {
 	lines := sim.Scenario{}
 	for _, l := range def.Lines() {

@@ -59,10 +59,14 @@ func TestALetterLeavesOutAnUnprintedColumn(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		const table = "{name: parties, title: 当事人, type: rows, only: [review], columns: " +
 			"[{name: who, title: 称呼, type: text}, {name: phone, title: 电话, type: phone, unprinted: true}]}"
-		file := strings.NewReplacer("\norder:", "\n  - "+table+"\norder:", `letter: {to: "{name}"}`, `letter: {text: "{parties}"}`).Replace(grantByShorthands)
+		file := strings.NewReplacer("\norder:", "\n  - "+table+"\norder:", `letter: {to: "{name}"}`,
+			`letter: {text: "{parties}"}`).Replace(grantByShorthands)
 		w.Appoint(w.UnitsFor(procedure.Organisation)[0], procedure.Organisation)
-		c := FileOnline(w, sim.PublishFile(t, w, file).Kind, sim.Object{"community": w.Communities[0].Code, "name": "丁一",
-			"parties": []sim.Object{{"who": "于二", "phone": "13900000002"}}})
+		c := FileOnline(w, sim.PublishFile(t, w, file).Kind, sim.Object{
+			"community": w.Communities[0].Code,
+			"name":      "丁一",
+			"parties":   []sim.Object{{"who": "于二", "phone": "13900000002"}},
+		})
 		sim.SendAnswer(c, "review", procedure.Object, sim.Reply{Opinion: "不符合条件。"}).Must()
 		require.Equal(t, []string{"1. 称呼：于二"}, readOnlyLetter(t, c).Paragraphs)
 	})
@@ -78,9 +82,12 @@ func TestTheBodyThatHasDecidedSignsAndGivesTheReason(t *testing.T) {
 
 		refused := file(true)
 		sim.SendAnswer(refused, "review", flow.AskSupplement, sim.Reply{Opinion: "请写全名。"}).Must()
-		sim.SendAnswer(refused, "review_supply", procedure.Submit, sim.Reply{Form: sim.WholeForm(refused, sim.Object{"name": "丁一一"})}).Must()
+		sim.SendAnswer(refused, "review_supply", procedure.Submit, sim.Reply{
+			Form: sim.WholeForm(refused, sim.Object{"name": "丁一一"}),
+		}).Must()
 		sim.SendAnswer(refused, "review", procedure.Agree, sim.Reply{Opinion: "材料齐全，同意上报。"}).Must()
-		district := sim.OpenTask(refused, "grant").Holder.UnitName // a minor is not displayed, and nobody is asked about objections
+		// a minor is not displayed, and nobody is asked about objections
+		district := sim.OpenTask(refused, "grant").Holder.UnitName
 		sim.SendAnswer(refused, "grant", procedure.Object, sim.Reply{Opinion: "收入超过标准。"}).Must()
 		letter := readOnlyLetter(t, refused)
 		require.Equal(t, district, letter.Signed)
@@ -97,7 +104,8 @@ func TestTheBodyThatHasDecidedSignsAndGivesTheReason(t *testing.T) {
 		granted := file(false)
 		sim.SendAnswer(granted, "review", procedure.Agree, sim.Reply{}).Must()
 		var detail cases.CaseDetail
-		sim.AppointOnly(w, w.Communities[0].Parent, procedure.StreetOffice).Get("/cases/" + granted.Number).Into(&detail)
+		sim.AppointOnly(w, w.Communities[0].Parent, procedure.StreetOffice).Get("/cases/" + granted.Number).
+			Into(&detail)
 		require.Equal(t, street, detail.Notices[0].Signed)
 		w.Advance(w.Today().AddDays(12).Start())
 		sim.SendAnswer(granted, "grant", procedure.Agree, sim.Reply{}).Must()

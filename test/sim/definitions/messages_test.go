@@ -17,10 +17,15 @@ func TestAWithdrawalAfterAConsentReachesWhoHasConsented(t *testing.T) {
 		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
 		office := sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
 		counsel := sim.AppointOnly(w, office.Unit, procedure.StreetCounsel)
-		confined := strings.NewReplacer("format: 2", "format: 6\nconfined: true", "label: 同意}", "label: 同意, means: consent}",
-			"label: 已发放", "label: 已发放, means: done").Replace(grantFile)
+		confined := strings.NewReplacer("format: 2", "format: 6\nconfined: true", "label: 同意}",
+			"label: 同意, means: consent}", "label: 已发放", "label: 已发放, means: done").Replace(grantFile)
 		kind := sim.PublishFile(t, w, confined).Kind
-		c := sim.MustFile(director, kind, sim.Object{"matter": "修屋顶", "phone": "13900000001", "name": "丁一", "amount": 700_00})
+		c := sim.MustFile(director, kind, sim.Object{
+			"matter": "修屋顶",
+			"phone":  "13900000001",
+			"name":   "丁一",
+			"amount": 700_00,
+		})
 		sim.AgreeAt(c, "check")
 		c.Act(director, sim.Object{"action": procedure.ActWithdraw, "opinion": "不修了。"}).Must()
 		w.Observe()
@@ -29,6 +34,7 @@ func TestAWithdrawalAfterAConsentReachesWhoHasConsented(t *testing.T) {
 		sim.RequireWords(t, strings.Join(sim.MessagesOf(office, notify.Ended), ""), "「补助 · ", "已结束", c.Case.Result)
 		sim.RequireWords(t, strings.Join(sim.MessagesOf(counsel, notify.Ended), ""), "待办不用再办")
 		require.Empty(t, sim.MessagesOf(director, notify.Closed), "he has withdrawn it himself")
-		require.NotContains(t, strings.Join(sim.MessagesOf(office, notify.Opened), ""), "修屋顶", "the title of a confined case")
+		require.NotContains(t, strings.Join(sim.MessagesOf(office, notify.Opened), ""), "修屋顶",
+			"the title of a confined case")
 	})
 }

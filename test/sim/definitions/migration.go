@@ -35,7 +35,8 @@ func Migrate(w *sim.World, kind procedure.Kind) (rows []definitions.MigrationRow
 		numbers, before[row.Case] = append(numbers, row.Case), w.Case(row.Case).OpenTasks()
 	}
 	var order definitions.MigrationView
-	w.Admin.Post(path, sim.Object{"version": version, "cases": numbers, "reason": "新的办法已经施行", "new_readers": true}).Into(&order)
+	w.Admin.Post(path, sim.Object{"version": version, "cases": numbers, "reason": "新的办法已经施行", "new_readers": true}).
+		Into(&order)
 	w.Operator.Post(path+"/review", sim.Object{"id": order.ID, "agree": true}).Must()
 	for range len(rows)/20 + 1 {
 		w.Admin.Post(path+"/progress", sim.Object{}).Into(&order)
@@ -44,7 +45,8 @@ func Migrate(w *sim.World, kind procedure.Kind) (rows []definitions.MigrationRow
 	for i, row := range rows {
 		c, result := w.Case(row.Case), order.Cases[i]
 		if result.Moved != (row.Refusal == "") || result.Moved != (c.Case.Version == version) {
-			c.Failf("migration.preview", "the dry run said «%s»; the result is %+v, and its version %d", row.Refusal, result, c.Case.Version)
+			c.Failf("migration.preview", "the dry run said «%s»; the result is %+v, and its version %d",
+				row.Refusal, result, c.Case.Version)
 		} else if result.Moved {
 			checkMigrated(c, row, before[row.Case])
 		}
@@ -52,7 +54,8 @@ func Migrate(w *sim.World, kind procedure.Kind) (rows []definitions.MigrationRow
 	return rows
 }
 
-// checkMigrated checks that no task is due earlier than before, and that each stage which the dry run named is asked, by its day.
+// checkMigrated checks that no task is due earlier than before, and that each stage which the dry run named is
+// asked, by its day.
 func checkMigrated(c *sim.Case, row definitions.MigrationRow, before []cases.TaskView) {
 	open := c.OpenTasks()
 	for _, t := range open {

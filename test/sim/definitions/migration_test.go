@@ -22,9 +22,19 @@ func TestManyCasesMigrateToANewPrivateField(t *testing.T) {
 		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
 		office := sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
 		for range 21 {
-			director.Post("/cases", sim.Object{"kind": v.Kind, "form": sim.Object{"matter": "修灯", "community": community}, "files": []string{}}).Must()
+			director.Post("/cases", sim.Object{
+				"kind":  v.Kind,
+				"form":  sim.Object{"matter": "修灯", "community": community},
+				"files": []string{},
+			}).Must()
 		}
-		v.Definition.Form = append(v.Definition.Form, flow.Field{Name: "phone", Title: "电话", Type: procedure.FieldPhone, At: "review", Only: []string{"review"}})
+		v.Definition.Form = append(v.Definition.Form, flow.Field{
+			Name:  "phone",
+			Title: "电话",
+			Type:  procedure.FieldPhone,
+			At:    "review",
+			Only:  []string{"review"},
+		})
 		require.True(t, w.Publish(DraftDefinition(w, v.Kind, &v.Definition)))
 		require.Len(t, Migrate(w, v.Kind), 21)
 		c := w.Cases[20]
@@ -34,7 +44,8 @@ func TestManyCasesMigrateToANewPrivateField(t *testing.T) {
 		sim.Act(office, c.OpenTasks()[0].ID, sim.Object{"action": "answer", "answer": "done", "form": form}).Must()
 		require.Equal(t, []any{procedure.Completed, "13900000731"}, []any{c.Case.State, c.Form()["phone"]})
 		var page json.RawMessage
-		sim.AppointOnly(w, w.StreetOf(community), procedure.StreetHead).Get("/cases/" + c.Number + "/events").Into(&page)
+		sim.AppointOnly(w, w.StreetOf(community), procedure.StreetHead).Get("/cases/" + c.Number + "/events").
+			Into(&page)
 		require.Contains(t, string(page), "改按第 2 版办理")
 		require.NotContains(t, string(page), "13900000731")
 	})
@@ -57,12 +68,21 @@ func TestRunningCasesMigrate(t *testing.T) {
 		change        func(*flow.Definition)
 		refusal, note string
 	}{
-		"a later stage and a longer period": {note: "延长", change: func(d *flow.Definition) {
-			d.Order = slices.Insert(d.Order, at(d)+1, head(d))
-			d.Stage("review").Within[0].N += 5
-		}},
-		"another approver now": {note: "重新交给", change: func(d *flow.Definition) { d.Stage("review").Who.Role = procedure.StreetHead }},
-		"an earlier stage":     {refusal: "须先经过「主任审批」", change: func(d *flow.Definition) { d.Order = slices.Insert(d.Order, at(d), head(d)) }},
+		"a later stage and a longer period": {
+			note: "延长",
+			change: func(d *flow.Definition) {
+				d.Order = slices.Insert(d.Order, at(d)+1, head(d))
+				d.Stage("review").Within[0].N += 5
+			},
+		},
+		"another approver now": {
+			note:   "重新交给",
+			change: func(d *flow.Definition) { d.Stage("review").Who.Role = procedure.StreetHead },
+		},
+		"an earlier stage": {
+			refusal: "须先经过「主任审批」",
+			change:  func(d *flow.Definition) { d.Order = slices.Insert(d.Order, at(d), head(d)) },
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -73,7 +93,10 @@ func TestRunningCasesMigrate(t *testing.T) {
 				var draft, saved definitions.DefinitionView
 				w.Admin.Get(path).Into(&draft)
 				c.change(&draft.Definition)
-				w.Admin.Do(http.MethodPut, path, sim.Object{"revision": draft.Revision, "definition": draft.Definition}).Into(&saved)
+				w.Admin.Do(http.MethodPut, path, sim.Object{
+					"revision":   draft.Revision,
+					"definition": draft.Definition,
+				}).Into(&saved)
 				require.True(t, w.Publish(saved))
 
 				var preview definitions.MigrationPreview
@@ -88,10 +111,15 @@ func TestRunningCasesMigrate(t *testing.T) {
 				}
 
 				var order, waiting, done definitions.MigrationView
-				w.Admin.Post(path+"/migration", sim.Object{"version": 2, "cases": []string{row.Case}, "reason": "新的办法已经施行"}).Into(&order)
+				w.Admin.Post(path+"/migration", sim.Object{
+					"version": 2,
+					"cases":   []string{row.Case},
+					"reason":  "新的办法已经施行",
+				}).Into(&order)
 				w.Admin.Post(path+"/migration/progress", sim.Object{}).Into(&waiting)
 				require.True(t, waiting.Cases[0].Pending(), "nothing moves before the second person agrees")
-				require.True(t, w.Admin.Post(path+"/migration/review", sim.Object{"id": order.ID, "agree": true}).Says("definition.same_person"))
+				require.True(t, w.Admin.Post(path+"/migration/review", sim.Object{"id": order.ID, "agree": true}).
+					Says("definition.same_person"))
 				w.Operator.Post(path+"/migration/review", sim.Object{"id": order.ID, "agree": true}).Must()
 				w.Admin.Post(path+"/migration/progress", sim.Object{}).Into(&done)
 				require.Equal(t, c.refusal == "", done.Cases[0].Moved, done.Cases[0].Refusal)

@@ -18,10 +18,20 @@ type reliefCase struct {
 
 func fileSmallRelief(w *sim.World, isPressing bool) reliefCase {
 	kind, community := publishBound(w, "relief"), w.Communities[0]
-	r := reliefCase{clerk: sim.AppointOnly(w, community.Parent, procedure.StreetOffice), head: sim.AppointOnly(w, community.Parent, procedure.StreetHead)}
-	r.Case = sim.MustFile(sim.AppointOnly(w, community.Code, procedure.CommunityDirector), kind, sim.Object{"applicant": "示例-王五",
-		"community": community.Code, "card": "11010519491231002X", "phone": "13800000000", "cause": "重大疾病", "story": "住院",
-		"asked": 500_00, "pressing": isPressing})
+	r := reliefCase{
+		clerk: sim.AppointOnly(w, community.Parent, procedure.StreetOffice),
+		head:  sim.AppointOnly(w, community.Parent, procedure.StreetHead),
+	}
+	r.Case = sim.MustFile(sim.AppointOnly(w, community.Code, procedure.CommunityDirector), kind, sim.Object{
+		"applicant": "示例-王五",
+		"community": community.Code,
+		"card":      "11010519491231002X",
+		"phone":     "13800000000",
+		"cause":     "重大疾病",
+		"story":     "住院",
+		"asked":     500_00,
+		"pressing":  isPressing,
+	})
 	return r
 }
 
@@ -70,7 +80,10 @@ func TestTheOtherLeaderApprovesWhatTheHeadHasWritten(t *testing.T) {
 func TestAnAdvanceThatEndsWithoutApprovalIsListed(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		r := fileSmallRelief(w, true)
-		sim.SendAnswer(r.Case, "advance", procedure.Paid, sim.Reply{Attach: true, Form: sim.Object{"advanced": 2000_00}}).Must()
+		sim.SendAnswer(r.Case, "advance", procedure.Paid, sim.Reply{
+			Attach: true,
+			Form:   sim.Object{"advanced": 2000_00},
+		}).Must()
 		r.Act(r.clerk, sim.Object{"action": procedure.ActAmend, "stage": "died"}).Must()
 		w.Observe()
 		sim.SendAnswer(r.Case, "died", "lapsed", sim.Reply{Opinion: "家属来电告知。"}).Must()
@@ -84,7 +97,10 @@ func TestAnAdvanceThatEndsWithoutApprovalIsListed(t *testing.T) {
 func TestTheRestOfAnApprovedReliefIsPaidWithoutAWarning(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		r := fileSmallRelief(w, true)
-		sim.SendAnswer(r.Case, "advance", procedure.Paid, sim.Reply{Attach: true, Form: sim.Object{"advanced": 300_00}}).Must()
+		sim.SendAnswer(r.Case, "advance", procedure.Paid, sim.Reply{
+			Attach: true,
+			Form:   sim.Object{"advanced": 300_00},
+		}).Must()
 		ofAdvance := sim.PaymentWarnings(r.Case)
 		r.propose(t, r.clerk)
 		sim.AgreeAt(r.Case, "small")
@@ -95,14 +111,19 @@ func TestTheRestOfAnApprovedReliefIsPaidWithoutAWarning(t *testing.T) {
 
 func TestAnInvoiceOfAHigherTierIsListed(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		check := sim.ExpandStages("  - {name: check, ask: {title: 财务审核, who: {role: street.office, at: streets}, USUAL]}}\n")
+		check := sim.ExpandStages(
+			"  - {name: check, ask: {title: 财务审核, who: {role: street.office, at: streets}, USUAL]}}\n",
+		)
 		file := strings.NewReplacer("{name: approve,", "{name: approve, when: [{of: estimate, more_than: 30000}],",
 			"  - {name: pay,", check+"  - {name: pay,").Replace(claimFile)
 		kind, community := sim.PublishFile(t, w, file).Kind, w.Communities[0]
 		head := sim.AppointOnly(w, community.Parent, procedure.StreetHead)
 		pay := func(fen int) string {
-			c := sim.MustFile(w.Actor(community.Code, procedure.CommunityDirector), kind, sim.Object{"matter": "接待", "estimate": 280_00})
-			sim.SendAnswer(c, "claim", procedure.Submit, sim.Reply{Form: sim.Object{"spent": fen, "account": "示例银行 1"}}).Must()
+			c := sim.MustFile(w.Actor(community.Code, procedure.CommunityDirector), kind,
+				sim.Object{"matter": "接待", "estimate": 280_00})
+			sim.SendAnswer(c, "claim", procedure.Submit, sim.Reply{
+				Form: sim.Object{"spent": fen, "account": "示例银行 1"},
+			}).Must()
 			sim.AgreeAt(c, "check")
 			require.Equal(t, fen > 300_00, strings.Contains(sim.PayersFindings(c, "pay"), "payment.higher_tier"))
 			sim.SendAnswer(c, "pay", procedure.Paid, sim.Reply{}).Must()
@@ -117,7 +138,10 @@ func TestAnInvoiceOfAHigherTierIsListed(t *testing.T) {
 func TestAPaidAdvanceIsNotCorrectedAlone(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		r := fileSmallRelief(w, true)
-		sim.SendAnswer(r.Case, "advance", procedure.Paid, sim.Reply{Attach: true, Form: sim.Object{"advanced": 100_00}}).Must()
+		sim.SendAnswer(r.Case, "advance", procedure.Paid, sim.Reply{
+			Attach: true,
+			Form:   sim.Object{"advanced": 100_00},
+		}).Must()
 		preview := sim.PreviewCorrection(r.Case, r.clerk, sim.Object{"advanced": 2000_00})
 		require.Equal(t, []procedure.Role{procedure.StreetHead}, sim.ConfirmingRoles(preview))
 	})

@@ -32,10 +32,13 @@ func (d *definitionCase) oppose() {
 	w := d.W
 	shown := slices.DeleteFunc(slices.Clone(d.Notices), func(n cases.NoticeView) bool { return n.Objections == "" })
 	percent := 50
-	if d.aim != "" && !d.investigates(d.aim) { // objections lead back, and the stages after a display would seldom be reached
+	// objections lead back, and the stages after a display would seldom be reached
+	if d.aim != "" && !d.investigates(d.aim) {
 		percent = 10
 	}
-	if len(shown) == 0 || len(sim.EventsOf[procedure.Objected](d.Case, procedure.ObjectionRaised)) >= maxSimObjections || !w.Chance(percent) {
+	if len(shown) == 0 ||
+		len(sim.EventsOf[procedure.Objected](d.Case, procedure.ObjectionRaised)) >= maxSimObjections ||
+		!w.Chance(percent) {
 		return
 	}
 	n, neighbour := shown[len(shown)-1], w.Stranger("neighbour")
@@ -64,7 +67,9 @@ func (d *definitionCase) oppose() {
 
 // investigates tells whether the objections to a display lead to a stage.
 func (d *definitionCase) investigates(stage string) bool {
-	return slices.ContainsFunc(d.def.Lines(), func(l *flow.Line) bool { return l.Show != nil && l.Show.Objections == stage })
+	return slices.ContainsFunc(d.def.Lines(), func(l *flow.Line) bool {
+		return l.Show != nil && l.Show.Objections == stage
+	})
 }
 
 // replyToObjections answers those that are open, which frees the answers of the turn.
@@ -76,7 +81,11 @@ func (d *definitionCase) replyToObjections(t *sim.Turn) {
 	t.By.Get("/cases/" + d.Number + "/objections").Into(&all)
 	for _, o := range all.Items {
 		if o.Answered == nil && all.MayReply {
-			t.By.Post("/cases/"+d.Number+"/objections/replies", sim.Object{"nos": []int{o.No}, "upheld": d.W.Chance(30), "answer": "已入户核查。"}).Must()
+			t.By.Post("/cases/"+d.Number+"/objections/replies", sim.Object{
+				"nos":    []int{o.No},
+				"upheld": d.W.Chance(30),
+				"answer": "已入户核查。",
+			}).Must()
 		}
 	}
 	d.W.Observe()

@@ -37,7 +37,11 @@ func TestObjectionsToADisplayAreAnsweredBeforeTheCaseGoesOn(t *testing.T) {
 		sim.Say(office, c.OpenTasks()[0].ID, "done").Must()
 		first, path := c.Notices[0].ID, "/cases/"+c.Number+"/objections"
 		object := func(notice, text string) *sim.Response {
-			return neighbour.Post("/public/notices/"+notice+"/objections", sim.Object{"text": text, "who": "李邻居", "phone": "13900000731"})
+			return neighbour.Post("/public/notices/"+notice+"/objections", sim.Object{
+				"text":  text,
+				"who":   "李邻居",
+				"phone": "13900000731",
+			})
 		}
 		follow := func(code string) residents.Followed { return FollowCode(neighbour, code) }
 		list := func(by *sim.Actor) (all cases.CaseObjections) {
@@ -69,8 +73,13 @@ func TestObjectionsToADisplayAreAnsweredBeforeTheCaseGoesOn(t *testing.T) {
 		raised := sim.EventsOf[procedure.Objected](c, procedure.ObjectionRaised)
 		require.Len(t, raised, 2)
 		require.Equal(t, []any{procedure.Resident, clerk.User}, []any{raised[0].Actor.Role, raised[1].Actor.User})
-		require.NotEqual(t, counter.Code, residents.CodeOf(raised[1].Command), "who reads the record cannot make the code")
-		require.True(t, neighbour.Post("/public/cases/answer", sim.Object{"code": online.Code, "task": c.Number, "answer": "reopen"}).Says("resident.objector"))
+		require.NotEqual(t, counter.Code, residents.CodeOf(raised[1].Command),
+			"who reads the record cannot make the code")
+		require.True(t, neighbour.Post("/public/cases/answer", sim.Object{
+			"code":   online.Code,
+			"task":   c.Number,
+			"answer": "reopen",
+		}).Says("resident.objector"))
 		require.Contains(t, follow(online.Code).Sentence, "公示期满后")
 		require.True(t, reply(head, 1).Says("objection.not_investigator"))
 
@@ -91,8 +100,13 @@ func TestObjectionsToADisplayAreAnsweredBeforeTheCaseGoesOn(t *testing.T) {
 		require.True(t, sim.Say(head, task, "again").Says("objection.unanswered"))
 		require.Equal(t, "车辆属实", follow(online.Code).Steps[1].Note)
 		require.Len(t, follow(counter.Code).Steps, 1)
-		for _, r := range []*sim.Response{office.Get(path), clerk.Get(path), head.Get("/cases/" + c.Number + "/events"), clerk.Get("/cases/" + c.Number),
-			neighbour.Post("/public/cases/follow", sim.Object{"code": w.Library().Codes[c.Number]})} {
+		for _, r := range []*sim.Response{
+			office.Get(path),
+			clerk.Get(path),
+			head.Get("/cases/" + c.Number + "/events"),
+			clerk.Get("/cases/" + c.Number),
+			neighbour.Post("/public/cases/follow", sim.Object{"code": w.Library().Codes[c.Number]}),
+		} {
 			require.NotRegexp(t, "李邻居|13900000731|他家有车|车辆属实", string(r.Must().Body), r.Request)
 		}
 		reply(head, 2).Must()

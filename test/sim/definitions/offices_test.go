@@ -25,8 +25,14 @@ func TestATaskFollowsTheMembersOfItsOffice(t *testing.T) {
 		w.Place(clerk, civil).Must()
 		require.Contains(t, string(w.Admin.Get("/definitions").Body), string(civilOffice), "the editor offers it")
 		giveToOffice(w, kind)
-		c := sim.MustFile(director, kind, sim.Object{"elder": "丁一", "community": community, "phone": "13900000000", "account": "示例银行 1",
-			"card": identity.NewCard("990101", w.Today().AddMonths(-84*12), 1), "papers": []string{director.Attach()}})
+		c := sim.MustFile(director, kind, sim.Object{
+			"elder":     "丁一",
+			"community": community,
+			"phone":     "13900000000",
+			"account":   "示例银行 1",
+			"card":      identity.NewCard("990101", w.Today().AddMonths(-84*12), 1),
+			"papers":    []string{director.Attach()},
+		})
 		sim.SendAnswer(c, "verify", procedure.Submit, sim.Reply{}).Must()
 		passDisplay(w)
 		task := sim.OpenTask(c, "examine").ID
@@ -36,7 +42,8 @@ func TestATaskFollowsTheMembersOfItsOffice(t *testing.T) {
 			require.NotEmpty(t, sim.MessagesOf(holder, notify.Opened))
 			for _, a := range []*sim.Actor{clerk, colleague, head} {
 				require.Equal(t, a == holder, len(sim.DeskTasksOf(a, c.Number)) == 1, a.Role)
-				require.Equal(t, a == holder, strings.Contains(string(a.Get("/cases/"+c.Number).Body), "示例银行 1"), a.Role)
+				require.Equal(t, a == holder,
+					strings.Contains(string(a.Get("/cases/"+c.Number).Body), "示例银行 1"), a.Role)
 				require.True(t, a == holder || !sim.Say(a, task, procedure.Agree).OK(), a.Role)
 			}
 		}
@@ -79,7 +86,8 @@ func TestAHeadWhoStandsInForAnOfficeDoesNotApproveHisOwnAmount(t *testing.T) {
 		require.False(t, sim.Say(head, sim.OpenTask(c, "confirm").ID, procedure.Agree).OK())
 		w.Housekeep()
 		sim.AgreeAt(c, "confirm")
-		w.Admin.Post("/units/"+head.Unit+"/reorganisation", sim.Object{"action": "merge", "to": w.Streets[1].Code}).Must()
+		w.Admin.Post("/units/"+head.Unit+"/reorganisation", sim.Object{"action": "merge", "to": w.Streets[1].Code}).
+			Must()
 		head = w.Actor(w.Streets[1].Code, procedure.StreetHead)
 		beginChange(c, head, "died").Must()
 		w.LoseEngine()

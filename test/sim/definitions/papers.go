@@ -33,7 +33,11 @@ func withPapers(d *flow.Definition, form sim.Object, upload func() string) sim.O
 // residentPapers returns a form as a resident sends it, with the parts of the request that hold its new papers.
 func residentPapers(d *flow.Definition, form sim.Object) (sent sim.Object, parts []sim.File) {
 	sent = withPapers(d, form, func() string {
-		parts = append(parts, sim.File{Field: "papers", Name: "材料.pdf", Content: fmt.Appendf(nil, "%%PDF-1.4\n%% %d\n%%%%EOF\n", len(parts))})
+		parts = append(parts, sim.File{
+			Field:   "papers",
+			Name:    "材料.pdf",
+			Content: fmt.Appendf(nil, "%%PDF-1.4\n%% %d\n%%%%EOF\n", len(parts)),
+		})
 		return fmt.Sprint("upload:", len(parts)-1)
 	})
 	return sent, parts

@@ -62,13 +62,23 @@ type relief struct {
 func newRelief(t *testing.T, w *sim.World) relief {
 	t.Helper()
 	home := w.Communities[0]
-	return relief{World: w, kind: sim.PublishFile(t, w, reliefWithPapers).Kind, director: sim.AppointOnly(w, home.Code, procedure.CommunityDirector),
-		office: sim.AppointOnly(w, home.Parent, procedure.StreetOffice), head: sim.AppointOnly(w, home.Parent, procedure.StreetHead)}
+	return relief{
+		World:    w,
+		kind:     sim.PublishFile(t, w, reliefWithPapers).Kind,
+		director: sim.AppointOnly(w, home.Code, procedure.CommunityDirector),
+		office:   sim.AppointOnly(w, home.Parent, procedure.StreetOffice),
+		head:     sim.AppointOnly(w, home.Parent, procedure.StreetHead),
+	}
 }
 
 func (r relief) form(hukou ...any) sim.Object {
-	return sim.Object{"community": r.director.Unit, "name": "丁一", "hukou": hukou, "area": 8650,
-		"costs": []any{sim.Object{"what": "住院", "sum": 120_050}, sim.Object{"what": "药费", "sum": 30_000}}}
+	return sim.Object{
+		"community": r.director.Unit,
+		"name":      "丁一",
+		"hukou":     hukou,
+		"area":      8650,
+		"costs":     []any{sim.Object{"what": "住院", "sum": 120_050}, sim.Object{"what": "药费", "sum": 30_000}},
+	}
 }
 
 func (r relief) answer(by *sim.Actor, answer procedure.Answer, form sim.Object) *sim.Response {
@@ -122,7 +132,8 @@ func TestPapersBelongToTheirSenderAndTheirField(t *testing.T) {
 			require.Equal(t, c.sees, c.by.Get("/attachments/"+c.file).OK())
 			require.Equal(t, c.sees, c.by.Get("/attachments/"+c.file+"/about").OK())
 			for _, part := range []string{"", "/events", "/archive"} {
-				require.Equal(t, c.sees, c.by.Get(path+part).Must().Mentions(c.file), "%s reads %s", c.by.Role, path+part)
+				require.Equal(t, c.sees, c.by.Get(path+part).Must().Mentions(c.file), "%s reads %s",
+					c.by.Role, path+part)
 			}
 		}
 		var detail cases.CaseDetail
@@ -138,7 +149,8 @@ func TestAnIssuedDocumentStaysAsItWasAndReachesOnlyItsReaders(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		r := newRelief(t, w)
 		c := FileOnline(w, r.kind, r.form(newPaper))
-		sim.RequireWords(t, r.letters(r.office)["受理告知书"], "丁一：", c.Number, "86.50 平方米", "1,500.50 元", "1 份", "1. 项目：住院；金额：1,200.50 元")
+		sim.RequireWords(t, r.letters(r.office)["受理告知书"], "丁一：", c.Number, "86.50 平方米", "1,500.50 元", "1 份",
+			"1. 项目：住院；金额：1,200.50 元")
 
 		r.answer(r.office, procedure.Supplement, nil).Must()
 		var detail cases.CaseDetail
@@ -151,7 +163,10 @@ func TestAnIssuedDocumentStaysAsItWasAndReachesOnlyItsReaders(t *testing.T) {
 		sim.RequireWords(t, letters["受理告知书"], "丁二：", "90.00", "本文书替换")
 
 		r.answer(r.office, procedure.Agree, form).Must()
-		require.True(t, sim.Act(r.head, c.OpenTasks()[0].ID, sim.Object{"action": procedure.ActAnswer, "answer": procedure.Object}).Says("opinion.required"))
+		require.True(t, sim.Act(r.head, c.OpenTasks()[0].ID, sim.Object{
+			"action": procedure.ActAnswer,
+			"answer": procedure.Object,
+		}).Says("opinion.required"))
 		r.answer(r.head, procedure.Object, nil).Must()
 		require.Len(t, r.letters(r.office), 4)
 		require.Len(t, r.letters(r.head), 2, "without those that have the private name")

@@ -48,7 +48,8 @@ func TestWhatASecondFieldChangesIsListed(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			sim.Story(t, func(w *sim.World) {
 				const field = "{name: %s, title: %s, type: %s, at: %q}"
-				file := fmt.Sprintf(instalmentsFile, fmt.Sprintf(field, "one", c.titleA, c.kind, c.atA), fmt.Sprintf(field, "two", c.titleB, c.kind, c.atB))
+				file := fmt.Sprintf(instalmentsFile, fmt.Sprintf(field, "one", c.titleA, c.kind, c.atA),
+					fmt.Sprintf(field, "two", c.titleB, c.kind, c.atB))
 				kind := sim.PublishFile(t, w, file).Kind
 				pay := func(b any) string {
 					forms := map[string]sim.Object{"": {"matter": "修屋顶", "estimate": 1000_00}}

@@ -49,7 +49,13 @@ func sees(a *sim.Actor, c *sim.Case) bool { return a.Get("/cases/" + c.Number).O
 
 func leaveForm(w *sim.World, days int, half bool) sim.Object {
 	first := w.Today().AddDays(7)
-	return sim.Object{"sort": "事假", "first": first.String(), "last": first.AddDays(days - 1).String(), "half": half, "reason": "家里有事"}
+	return sim.Object{
+		"sort":   "事假",
+		"first":  first.String(),
+		"last":   first.AddDays(days - 1).String(),
+		"half":   half,
+		"reason": "家里有事",
+	}
 }
 
 func TestALeaveBelongsToItsApplicant(t *testing.T) {
@@ -61,7 +67,13 @@ func TestALeaveBelongsToItsApplicant(t *testing.T) {
 		require.Equal(t, filer.Name+"请事假", c.Case.Title)
 		require.EqualValues(t, 3, c.Form()["days"])
 
-		outsiders := []*sim.Actor{colleague, head, w.Admin, w.Actor("", procedure.AdmissionOffice), sim.AppointOnly(w, street, procedure.StreetCounsel)}
+		outsiders := []*sim.Actor{
+			colleague,
+			head,
+			w.Admin,
+			w.Actor("", procedure.AdmissionOffice),
+			sim.AppointOnly(w, street, procedure.StreetCounsel),
+		}
 		for _, a := range outsiders {
 			require.False(t, sees(a, c) || sim.Lists(a, "/cases", c), a.Role)
 		}
@@ -72,7 +84,11 @@ func TestALeaveBelongsToItsApplicant(t *testing.T) {
 		sim.SendAnswer(c, "deputy", flow.AskSupplement, sim.Reply{Opinion: "请写明去向"}).Must()
 		correction := c.OpenTasks()[0]
 		require.Equal(t, filer.User, correction.Holder.User)
-		sim.Act(filer, correction.ID, sim.Object{"action": "answer", "answer": procedure.Submit, "form": leaveForm(w, 2, true)}).Must()
+		sim.Act(filer, correction.ID, sim.Object{
+			"action": "answer",
+			"answer": procedure.Submit,
+			"form":   leaveForm(w, 2, true),
+		}).Must()
 		require.Equal(t, filer.Name+"请事假", c.Case.Title)
 		w.LoseEngine()
 		sim.AgreeAt(c, "deputy", "head") // «half a day» does not spare two days the head
@@ -108,7 +124,12 @@ func TestNobodyApprovesHisOwnLeaveInAnyOfHisPosts(t *testing.T) {
 		require.Equal(t, []string{"head"}, sim.OpenStageNames(c))
 
 		filer := w.Appoint(street, procedure.StreetParty)
-		w.RequestPost(sim.Object{"user": filer.User, "unit": street, "from": w.Today().String(), "custom": w.OwnPost(deputyHead).ID})
+		w.RequestPost(sim.Object{
+			"user":   filer.User,
+			"unit":   street,
+			"from":   w.Today().String(),
+			"custom": w.OwnPost(deputyHead).ID,
+		})
 		c = sim.MustFile(filer, kind, leaveForm(w, 1, true))
 		require.Equal(t, procedure.StreetParty, c.Case.InitiatorRole)
 		require.Equal(t, []string{"head"}, sim.OpenStageNames(c))
@@ -123,15 +144,26 @@ func TestNobodyApprovesHisOwnLeaveInAnyOfHisPosts(t *testing.T) {
 
 func TestAWaitAndADeadlineFollowAnUpdatedDay(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		file := strings.NewReplacer("updates: [terms]", "updates: [perform_by]", "within: [{n: 5, unit: workday}]", "due: perform_by")
+		file := strings.NewReplacer("updates: [terms]", "updates: [perform_by]", "within: [{n: 5, unit: workday}]",
+			"due: perform_by")
 		v, community := sim.PublishFile(t, w, file.Replace(sampleDefinition(t, "mediation"))), w.Communities[0].Code
 		director, first := sim.AppointOnly(w, community, procedure.CommunityDirector), w.Today()
 		parties := []sim.Object{{"name": "丁一"}, {"name": "王二"}}
-		c := FileOnline(w, v.Kind, sim.Object{"sort": "邻里", "community": community, "phone": "13900000000", "parties": parties})
-		sim.SendAnswer(c, "mediate", "settled", sim.Reply{Form: sim.Object{"terms": "修好水管", "perform_by": first.AddDays(5).String()}}).Must()
+		c := FileOnline(w, v.Kind, sim.Object{
+			"sort":      "邻里",
+			"community": community,
+			"phone":     "13900000000",
+			"parties":   parties,
+		})
+		sim.SendAnswer(c, "mediate", "settled", sim.Reply{
+			Form: sim.Object{"terms": "修好水管", "perform_by": first.AddDays(5).String()},
+		}).Must()
 		moveTo := func(days int) {
 			beginChange(c, director, "postponed").Must()
-			sim.SendAnswer(c, "postponed", "noted", sim.Reply{By: director, Form: sim.Object{"perform_by": first.AddDays(days).String()}}).Must()
+			sim.SendAnswer(c, "postponed", "noted", sim.Reply{
+				By:   director,
+				Form: sim.Object{"perform_by": first.AddDays(days).String()},
+			}).Must()
 		}
 
 		moveTo(30)
@@ -149,12 +181,17 @@ func TestAWaitAndADeadlineFollowAnUpdatedDay(t *testing.T) {
 func TestAllStaffOfALevelFile(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		kind, street, community := publishBoundIn(w, 6, "leave"), w.Streets[0].Code, w.Communities[0].Code
-		for _, other := range []*sim.Actor{appointMember(w, community), sim.AppointOnly(w, community, procedure.CommunityDirector), w.Admin} {
+		for _, other := range []*sim.Actor{
+			appointMember(w, community),
+			sim.AppointOnly(w, community, procedure.CommunityDirector),
+			w.Admin,
+		} {
 			_, r := w.File(other, kind, leaveForm(w, 1, true))
 			require.True(t, r.Says("case.not_initiator"), other.Role)
 		}
 		drafter := sim.AppointToNewPost(w, street, "科员", procedure.Assistant)
-		require.Equal(t, []string{"deputy"}, sim.OpenStageNames(sim.MustFile(drafter, kind, leaveForm(w, 1, true))), "who only drafts is staff too")
+		require.Equal(t, []string{"deputy"}, sim.OpenStageNames(sim.MustFile(drafter, kind, leaveForm(w, 1, true))),
+			"who only drafts is staff too")
 
 		member := appointMember(w, street)
 		c := sim.MustFile(member, kind, leaveForm(w, 1, true))
@@ -173,7 +210,9 @@ func TestAStageGoesToTheFilersOwnLeader(t *testing.T) {
 		kind, street := publishBoundIn(w, 6, "leave"), w.Streets[0].Code
 		other, own := w.Actor(street, deputyHead), w.Appoint(street, deputyHead)
 		d := *w.Library().Newest(kind)
-		d.Stage("deputy").Who.Leaders = []flow.Leader{{Person: flow.NamedPerson{Login: own.User, Name: own.Name}, Posts: []procedure.Role{procedure.StreetParty}}}
+		d.Stage("deputy").Who.Leaders = []flow.Leader{
+			{Person: flow.NamedPerson{Login: own.User, Name: own.Name}, Posts: []procedure.Role{procedure.StreetParty}},
+		}
 		require.True(t, w.Publish(DraftDefinition(w, kind, &d)))
 
 		c := sim.MustFile(sim.AppointOnly(w, street, procedure.StreetParty), kind, leaveForm(w, 1, true))
@@ -193,7 +232,8 @@ func TestAStreetsAdministratorDesignsForThatStreet(t *testing.T) {
 		}
 		here, there := w.Streets[0].Code, w.Streets[1].Code
 		district := w.PublishTemplate("simple")
-		elsewhere := sim.MustFile(sim.AppointOnly(w, w.CommunitiesOf(there)[0].Code, procedure.CommunityDirector), district.Kind, sim.Object{"matter": "修灯", "reason": "不亮"})
+		elsewhere := sim.MustFile(sim.AppointOnly(w, w.CommunitiesOf(there)[0].Code, procedure.CommunityDirector),
+			district.Kind, sim.Object{"matter": "修灯", "reason": "不亮"})
 		admin := w.Appoint(here, procedure.Admin)
 		require.Equal(t, []bool{false, true}, []bool{sees(admin, elsewhere), sees(w.Admin, elsewhere)})
 		require.True(t, admin.Get("/definitions/"+string(district.Kind)).Says("definition.not_found"))
@@ -201,7 +241,10 @@ func TestAStreetsAdministratorDesignsForThatStreet(t *testing.T) {
 		var v definitions.DefinitionView
 		admin.Post("/definitions", sim.Object{"file": sampleDefinition(t, "petition")}).Into(&v)
 		v.Definition.Street = nil
-		admin.Do(http.MethodPut, "/definitions/"+string(v.Kind), sim.Object{"revision": v.Revision, "definition": v.Definition}).Into(&v)
+		admin.Do(http.MethodPut, "/definitions/"+string(v.Kind), sim.Object{
+			"revision":   v.Revision,
+			"definition": v.Definition,
+		}).Into(&v)
 		require.Equal(t, here, v.Definition.StreetCode(), "he cannot make it the district's")
 		require.True(t, w.Publish(v))
 
@@ -250,7 +293,10 @@ func TestAnApplicantWritesToAStreetAndGetsTheFile(t *testing.T) {
 		sim.SendAnswer(c, "intake", "joint", sim.Reply{Form: sim.Object{"received": w.Today().String()}}).Must()
 		w.Advance(sim.OpenTask(c, "consult").Due.Add(time.Hour))
 		file, other := office.Attach(), office.Attach()
-		sim.SendAnswer(c, "draft", procedure.Submit, sim.Reply{By: office, Form: sim.Object{"material": []string{file}}}).Must()
+		sim.SendAnswer(c, "draft", procedure.Submit, sim.Reply{
+			By:   office,
+			Form: sim.Object{"material": []string{file}},
+		}).Must()
 		sim.AgreeAt(c, "sign")
 
 		code := w.Library().Codes[c.Number]
@@ -268,14 +314,21 @@ func TestAnAgreementIsUpdatedDuringItsPerformance(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		v, community := sim.PublishFile(t, w, sampleDefinition(t, "mediation")), w.Communities[0].Code
 		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
-		form := sim.Object{"sort": "邻里", "community": community, "phone": "13900000000", "parties": []sim.Object{{"name": "丁一"}, {"name": "丁一"}}}
+		form := sim.Object{
+			"sort":      "邻里",
+			"community": community,
+			"phone":     "13900000000",
+			"parties":   []sim.Object{{"name": "丁一"}, {"name": "丁一"}},
+		}
 		require.True(t, fileAsResident(w, v.Kind, form).Says("form.twice"))
 		form["parties"] = []sim.Object{{"name": "丁一"}, {"name": "王二"}}
 		c := FileOnline(w, v.Kind, form)
 		require.True(t, beginChange(c, director, "postponed").Says("amend.closed"))
 
 		last := w.Today().AddDays(10)
-		sim.SendAnswer(c, "mediate", "settled", sim.Reply{Form: sim.Object{"terms": "修好水管", "perform_by": last.String()}}).Must()
+		sim.SendAnswer(c, "mediate", "settled", sim.Reply{
+			Form: sim.Object{"terms": "修好水管", "perform_by": last.String()},
+		}).Must()
 		beginChange(c, director, "postponed").Must()
 		sim.SendAnswer(c, "postponed", procedure.Abandon, sim.Reply{Opinion: "点错了"}).Must()
 		beginChange(c, director, "postponed").Must()

@@ -23,13 +23,20 @@ func TestALeaveReachesTheFilersOwnLeader(t *testing.T) {
 		w.Place(clerk, record.Placement{Office: "党建办"}).Must()
 		w.Place(chief, record.Placement{Office: "党建办", HeadsOffice: true, Superior: deputy.User}).Must()
 
-		for _, pair := range [][2]*sim.Actor{{clerk, chief}, {chief, deputy}, {deputy, head}, {secretary, head}, {head, secretary}} {
+		for _, pair := range [][2]*sim.Actor{
+			{clerk, chief},
+			{chief, deputy},
+			{deputy, head},
+			{secretary, head},
+			{head, secretary},
+		} {
 			filer, leader := pair[0], pair[1]
 			form := plainLeave(w, 7, 1)
 			form["reason"] = "家里有事"
 			c := sim.MustFile(filer, kind, form)
 			task := c.OpenTasks()[0]
-			require.Contains(t, string(leader.Get("/cases/"+c.Number).Must().Body), "家里有事", "he reads the private reason")
+			require.Contains(t, string(leader.Get("/cases/"+c.Number).Must().Body), "家里有事",
+				"he reads the private reason")
 			for _, other := range []*sim.Actor{clerk, chief, deputy, head, secretary} {
 				require.Equal(t, other == filer || other == leader, sees(other, c))
 				require.True(t, other == leader || !sim.Say(other, task.ID, procedure.Agree).OK())

@@ -12,7 +12,8 @@ import (
 	"gongzhi/test/sim"
 )
 
-// fileRandomDefinition publishes a definition that may open the earlier ones, sometimes tries to close a cycle, and files two cases.
+// fileRandomDefinition publishes a definition that may open the earlier ones, sometimes tries to close a cycle,
+// and files two cases.
 func fileRandomDefinition(w *sim.World) {
 	l := w.Library()
 	applicant := sim.Pick(w, []procedure.Role{procedure.CommunityDirector, procedure.StreetOffice})
@@ -32,7 +33,10 @@ func fileRandomDefinition(w *sim.World) {
 	}
 	if earlier := l.Kinds[0]; earlier != v.Kind && w.Chance(40) {
 		d := *l.Newest(earlier)
-		d.Order = slices.Insert(slices.Clone(d.Order), 0, flow.Line{Name: fmt.Sprint("again", len(l.Kinds)), Open: opening(v.Kind)})
+		d.Order = slices.Insert(slices.Clone(d.Order), 0, flow.Line{
+			Name: fmt.Sprint("again", len(l.Kinds)),
+			Open: opening(v.Kind),
+		})
 		w.Publish(DraftDefinition(w, earlier, &d))
 	}
 	for range 2 {
@@ -44,15 +48,21 @@ func fileRandomDefinition(w *sim.World) {
 func DraftDefinition(w *sim.World, kind procedure.Kind, d *flow.Definition) (saved definitions.DefinitionView) {
 	var v definitions.DefinitionView
 	w.Admin.Get("/definitions/" + string(kind)).Into(&v)
-	w.Admin.Do(http.MethodPut, "/definitions/"+string(kind), sim.Object{"revision": v.Revision, "definition": d}).Into(&saved)
+	w.Admin.Do(http.MethodPut, "/definitions/"+string(kind), sim.Object{"revision": v.Revision, "definition": d}).
+		Into(&saved)
 	return saved
 }
 
 func opening(kind procedure.Kind) *flow.Open {
-	return &flow.Open{Kind: kind, Take: map[string]string{"matter": "matter", "amount": "amount", "places": "places"}, Set: sim.Object{"sort": "设备"}}
+	return &flow.Open{
+		Kind: kind,
+		Take: map[string]string{"matter": "matter", "amount": "amount", "places": "places"},
+		Set:  sim.Object{"sort": "设备"},
+	}
 }
 
-// author writes a random definition. Its names exist; whether silence is consent, and whether every line is reached, is left to chance.
+// author writes a random definition. Its names exist; whether silence is consent, and whether every line is
+// reached, is left to chance.
 type author struct {
 	*sim.World
 	def     *flow.Definition
@@ -65,18 +75,50 @@ var ownBasis = procedure.Basis{Text: "本区设定", Tag: "D"}
 
 func newAuthor(w *sim.World, applicant procedure.Role) *author {
 	n := len(w.Library().Kinds)
-	return &author{World: w, def: &flow.Definition{Format: flow.Format, Name: fmt.Sprint("支出审批", n), Summary: "随机生成", Title: "{matter}",
-		Prefix: "SJ" + string(rune('A'+n)), Starts: []procedure.Role{applicant}, Above: flow.Who{Role: procedure.GovernmentOffice, At: "district"},
-		Form: []flow.Field{
-			{Name: "matter", Title: "事项", Type: procedure.FieldText}, {Name: "amount", Title: "金额", Type: procedure.FieldMoney},
-			{Name: "sort", Title: "类别", Type: procedure.FieldChoice, Choices: []flow.Choice{{Title: "活动"}, {Title: "设备"}, {Title: "工程"}}},
-			{Name: "urgent", Title: "紧急", Type: procedure.FieldYes}, {Name: "day", Title: "使用日期", Type: procedure.FieldDate, Optional: true},
-			{Name: "places", Title: "社区", Type: procedure.FieldUnits, Level: procedure.Community, Most: 3},
-			{Name: "quote", Title: "报价单", Type: procedure.FieldFile, Optional: true},
-			{Name: "uses", Title: "用途", Type: procedure.FieldChoices, Optional: true, Most: 2, Choices: []flow.Choice{{Title: "养老"}, {Title: "托幼"}, {Title: "文体"}}},
-			{Name: "items", Title: "明细", Type: procedure.FieldRows, Optional: true, Columns: []flow.Field{
-				{Name: "area", Title: "面积", Type: procedure.FieldNumber, Places: 2, Unit: "平方米", Least: 1}, {Name: "price", Title: "价格", Type: procedure.FieldMoney}}},
-		}}}
+	return &author{
+		World: w,
+		def: &flow.Definition{
+			Format:  flow.Format,
+			Name:    fmt.Sprint("支出审批", n),
+			Summary: "随机生成",
+			Title:   "{matter}",
+			Prefix:  "SJ" + string(rune('A'+n)),
+			Starts:  []procedure.Role{applicant},
+			Above:   flow.Who{Role: procedure.GovernmentOffice, At: "district"},
+			Form: []flow.Field{
+				{Name: "matter", Title: "事项", Type: procedure.FieldText},
+				{Name: "amount", Title: "金额", Type: procedure.FieldMoney},
+				{
+					Name:    "sort",
+					Title:   "类别",
+					Type:    procedure.FieldChoice,
+					Choices: []flow.Choice{{Title: "活动"}, {Title: "设备"}, {Title: "工程"}},
+				},
+				{Name: "urgent", Title: "紧急", Type: procedure.FieldYes},
+				{Name: "day", Title: "使用日期", Type: procedure.FieldDate, Optional: true},
+				{Name: "places", Title: "社区", Type: procedure.FieldUnits, Level: procedure.Community, Most: 3},
+				{Name: "quote", Title: "报价单", Type: procedure.FieldFile, Optional: true},
+				{
+					Name:     "uses",
+					Title:    "用途",
+					Type:     procedure.FieldChoices,
+					Optional: true,
+					Most:     2,
+					Choices:  []flow.Choice{{Title: "养老"}, {Title: "托幼"}, {Title: "文体"}},
+				},
+				{
+					Name:     "items",
+					Title:    "明细",
+					Type:     procedure.FieldRows,
+					Optional: true,
+					Columns: []flow.Field{
+						{Name: "area", Title: "面积", Type: procedure.FieldNumber, Places: 2, Unit: "平方米", Least: 1},
+						{Name: "price", Title: "价格", Type: procedure.FieldMoney},
+					},
+				},
+			},
+		},
+	}
 }
 
 func (a *author) name(kind string) string {
@@ -97,8 +139,10 @@ func (a *author) write() *flow.Definition {
 	for range a.Between(1, 4) {
 		d.Order = append(d.Order, a.lines()...)
 	}
-	d.Order = slices.Concat(d.Order, []flow.Line{{Name: "done", End: &flow.End{State: procedure.Completed, Text: "已批准 {amount}"}},
-		{Name: "rejected", End: &flow.End{State: procedure.Rejected, Text: "没有批准"}}}, a.detours)
+	d.Order = slices.Concat(d.Order, []flow.Line{
+		{Name: "done", End: &flow.End{State: procedure.Completed, Text: "已批准 {amount}"}},
+		{Name: "rejected", End: &flow.End{State: procedure.Rejected, Text: "没有批准"}},
+	}, a.detours)
 	return d
 }
 
@@ -138,7 +182,13 @@ func (a *author) lines() []flow.Line {
 		assessment, field := a.approval(true), a.name("assessed")
 		assessment.When, assessment.Ask.Sign, assessment.Ask.Answers = nil, procedure.Single, assessment.Ask.Answers[:2]
 		assessment.Ask.Who = flow.Who{Role: procedure.StreetCounsel, At: "streets"}
-		a.def.Form = append(a.def.Form, flow.Field{Name: field, Title: field, Type: procedure.FieldMoney, At: assessment.Name, Within: sim.Pick(a.World, []string{"", "amount"})})
+		a.def.Form = append(a.def.Form, flow.Field{
+			Name:   field,
+			Title:  field,
+			Type:   procedure.FieldMoney,
+			At:     assessment.Name,
+			Within: sim.Pick(a.World, []string{"", "amount"}),
+		})
 		if a.Chance(50) {
 			refusal := verdicts("")[1]
 			refusal.Then, refusal.SkipsForm = "", true
@@ -152,7 +202,10 @@ func (a *author) lines() []flow.Line {
 		return a.systemLines(l)
 	case n <= 10 && len(kinds) > 0:
 		l.Open = opening(sim.Pick(a.World, kinds))
-		return []flow.Line{l, {Name: a.name("line"), When: []flow.Test{{Of: l.Name, Is: []string{"rejected"}}}, Go: "rejected"}}
+		return []flow.Line{
+			l,
+			{Name: a.name("line"), When: []flow.Test{{Of: l.Name, Is: []string{"rejected"}}}, Go: "rejected"},
+		}
 	default:
 		l = a.approval(true)
 	}
@@ -176,9 +229,16 @@ func (a *author) test() flow.Test {
 		amount.Of = "rest"
 		return amount
 	}
-	return sim.Pick(a.World, []flow.Test{amount, amount, amount, {Of: "amount", MoreThan: amount.AtLeast, Not: amount.Not},
-		{Of: "sort", Is: []string{"工程"}}, {Of: "uses", Is: []string{"养老"}, Not: amount.Not}, {Of: "urgent", Is: []string{flow.Yes}, Not: a.Chance(50)},
-		{Of: "day", After: &flow.Gap{N: 3, Unit: calendar.Day}, Not: amount.Not}})
+	return sim.Pick(a.World, []flow.Test{
+		amount,
+		amount,
+		amount,
+		{Of: "amount", MoreThan: amount.AtLeast, Not: amount.Not},
+		{Of: "sort", Is: []string{"工程"}},
+		{Of: "uses", Is: []string{"养老"}, Not: amount.Not},
+		{Of: "urgent", Is: []string{flow.Yes}, Not: a.Chance(50)},
+		{Of: "day", After: &flow.Gap{N: 3, Unit: calendar.Day}, Not: amount.Not},
+	})
 }
 
 func (a *author) period() flow.Period {
@@ -187,27 +247,49 @@ func (a *author) period() flow.Period {
 
 func (a *author) stage(kind string, who flow.Who, answers ...flow.Answer) flow.Line {
 	name := a.name(kind)
-	return flow.Line{Name: name, Ask: &flow.Stage{Title: name, Does: "办理", Who: who, Basis: ownBasis, Within: []flow.Period{a.period()}, Answers: answers}}
+	return flow.Line{
+		Name: name,
+		Ask: &flow.Stage{
+			Title:   name,
+			Does:    "办理",
+			Who:     who,
+			Basis:   ownBasis,
+			Within:  []flow.Period{a.period()},
+			Answers: answers,
+		},
+	}
 }
 
 // correction is a stage at which the applicant corrects his application (补正).
 func (a *author) correction(then string) flow.Line {
-	l := a.stage("correct", flow.Who{Role: a.def.Starts[0], At: "initiator"}, flow.Answer{Answer: procedure.Submit, Label: "提交", Then: then})
+	l := a.stage("correct", flow.Who{Role: a.def.Starts[0], At: "initiator"}, flow.Answer{
+		Answer: procedure.Submit,
+		Label:  "提交",
+		Then:   then,
+	})
 	l.Ask.Corrects = true
 	return l
 }
 
 func verdicts(then string) []flow.Answer {
-	return []flow.Answer{{Answer: procedure.Agree, Label: "同意", Then: then}, {Answer: procedure.Object, Label: "不同意", Opinion: true, Danger: true, Then: "rejected"}}
+	return []flow.Answer{
+		{Answer: procedure.Agree, Label: "同意", Then: then},
+		{Answer: procedure.Object, Label: "不同意", Opinion: true, Danger: true, Then: "rejected"},
+	}
 }
 
 // approval is a stage that agrees or refuses. In the top list it may also return the matter, or ask for a correction.
 func (a *author) approval(top bool) flow.Line {
-	l := a.stage("approve", flow.Who{Role: sim.Pick(a.World, []procedure.Role{procedure.StreetOffice, procedure.StreetHead, procedure.StreetParty}), At: "streets"}, verdicts("")...)
+	l := a.stage("approve", flow.Who{
+		Role: sim.Pick(a.World, []procedure.Role{procedure.StreetOffice, procedure.StreetHead, procedure.StreetParty}),
+		At:   "streets",
+	}, verdicts("")...)
 	s := l.Ask
 	l.When = a.condition(45)
 	if a.Chance(15) {
-		s.Who, s.Sign = flow.Who{Role: procedure.DepartmentHead, At: "district"}, sim.Pick(a.World, []procedure.Sign{procedure.Any, procedure.All, procedure.InTurn})
+		s.Who, s.Sign = flow.Who{Role: procedure.DepartmentHead, At: "district"}, sim.Pick(a.World, []procedure.Sign{
+			procedure.Any, procedure.All, procedure.InTurn,
+		})
 		a.narrow(s)
 	}
 	if !top {
@@ -222,7 +304,12 @@ func (a *author) approval(top bool) flow.Line {
 	}
 	if a.Chance(35) {
 		detour := a.correction(l.Name)
-		a.detours, s.Answers = append(a.detours, detour), append(s.Answers, flow.Answer{Answer: procedure.Supplement, Label: "要求补正", Opinion: true, Then: detour.Name})
+		a.detours, s.Answers = append(a.detours, detour), append(s.Answers, flow.Answer{
+			Answer:  procedure.Supplement,
+			Label:   "要求补正",
+			Opinion: true,
+			Then:    detour.Name,
+		})
 	}
 	switch n := a.Between(0, 15); n {
 	case 0, 1, 2:

@@ -36,7 +36,12 @@ func (d *definitionCase) revise(t *sim.Turn, a *flow.Answer) {
 // object lets the resident have a joined case separated.
 func (d *definitionCase) object(resident *sim.Client, code string, seen residents.Followed) {
 	if o := seen.Objection; o != nil {
-		resident.Post("/public/cases/answer", sim.Object{"code": code, "task": o.Task, "answer": o.Answer, "opinion": "还没有解决。"})
+		resident.Post("/public/cases/answer", sim.Object{
+			"code":    code,
+			"task":    o.Task,
+			"answer":  o.Answer,
+			"opinion": "还没有解决。",
+		})
 	}
 }
 
@@ -56,7 +61,9 @@ func (d *definitionCase) checkJoined() {
 
 // revisable reports whether some answer revises a field.
 func revisable(d *flow.Definition, field string) bool {
-	return slices.ContainsFunc(d.Lines(), func(l *flow.Line) bool { return slices.Contains(l.Ask.RevisedFields(), field) })
+	return slices.ContainsFunc(d.Lines(), func(l *flow.Line) bool {
+		return slices.Contains(l.Ask.RevisedFields(), field)
+	})
 }
 
 // lastRevision is the event that brought the form in force of a case whose answers revise it; 0: as filed.

@@ -18,8 +18,14 @@ func TestReportsAreRevisedJoinedAndReopened(t *testing.T) {
 		worker := sim.AppointOnly(w, community, procedure.GridWorker)
 		hotline := sim.AppointOnly(w, w.UnitsFor(procedure.Hotline)[0], procedure.Hotline)
 		report := func(topic string) *sim.Case {
-			return FileOnline(w, v.Kind, sim.Object{"topic": topic, "what": "请处理", "community": community, "place": "3 号楼",
-				"phone": "13900000731", "share": true})
+			return FileOnline(w, v.Kind, sim.Object{
+				"topic":     topic,
+				"what":      "请处理",
+				"community": community,
+				"place":     "3 号楼",
+				"phone":     "13900000731",
+				"share":     true,
+			})
 		}
 		answer := func(by *sim.Actor, c *sim.Case, body sim.Object) *sim.Response {
 			body["action"], body["opinion"] = "answer", "已经处理"
@@ -27,12 +33,20 @@ func TestReportsAreRevisedJoinedAndReopened(t *testing.T) {
 		}
 		follow := func(c *sim.Case) residents.Followed { return FollowCode(resident, w.Library().Codes[c.Number]) }
 		object := func(c *sim.Case, answer string) *sim.Response {
-			r := resident.Post("/public/cases/answer", sim.Object{"code": w.Library().Codes[c.Number], "task": c.Number, "answer": answer, "opinion": "还是老样子"})
+			r := resident.Post("/public/cases/answer", sim.Object{
+				"code":    w.Library().Codes[c.Number],
+				"task":    c.Number,
+				"answer":  answer,
+				"opinion": "还是老样子",
+			})
 			w.Observe()
 			return r
 		}
 		revise := func(c *sim.Case, topic string) *sim.Response {
-			return answer(worker, c, sim.Object{"answer": "revise", "form": sim.Object{"topic": topic, "community": community}})
+			return answer(worker, c, sim.Object{
+				"answer": "revise",
+				"form":   sim.Object{"topic": topic, "community": community},
+			})
 		}
 		lead, second, other := report("垃圾、卫生"), report("垃圾、卫生"), report("其他")
 
@@ -47,9 +61,16 @@ func TestReportsAreRevisedJoinedAndReopened(t *testing.T) {
 		revise(other, "投诉单位或工作人员").Must()
 		require.Equal(t, 404, worker.Get("/cases/"+other.Number).Status)
 		require.Nil(t, other.Form()["share"])
-		require.True(t, sim.Hand(hotline, other.OpenTasks()[0].ID, procedure.ActTransfer, worker).Says("target.recused"))
-		require.True(t, answer(hotline, other, sim.Object{"answer": "assign", "target": sim.Object{"unit": hotline.Unit}}).Says("target.vacant"))
-		answer(hotline, other, sim.Object{"answer": "assign_street", "target": sim.Object{"unit": w.Actor(w.StreetOf(community), procedure.StreetOffice).Unit}}).Must()
+		require.True(t,
+			sim.Hand(hotline, other.OpenTasks()[0].ID, procedure.ActTransfer, worker).Says("target.recused"))
+		require.True(t, answer(hotline, other, sim.Object{
+			"answer": "assign",
+			"target": sim.Object{"unit": hotline.Unit},
+		}).Says("target.vacant"))
+		answer(hotline, other, sim.Object{
+			"answer": "assign_street",
+			"target": sim.Object{"unit": w.Actor(w.StreetOf(community), procedure.StreetOffice).Unit},
+		}).Must()
 
 		var found []cases.DuplicateCase
 		worker.Get("/tasks/" + second.OpenTasks()[0].ID + "/duplicates").Into(&found)
@@ -95,7 +116,10 @@ func TestReportsAreRevisedJoinedAndReopened(t *testing.T) {
 		misplaced, right := report("其他"), w.Communities[1].Code
 		director := w.Actor(right, procedure.CommunityDirector)
 		require.Equal(t, 404, director.Get("/cases/"+misplaced.Number).Status)
-		answer(worker, misplaced, sim.Object{"answer": "revise", "form": sim.Object{"topic": "其他", "community": right}}).Must()
+		answer(worker, misplaced, sim.Object{
+			"answer": "revise",
+			"form":   sim.Object{"topic": "其他", "community": right},
+		}).Must()
 		require.Equal(t, right, misplaced.Case.Unit)
 		require.True(t, director.Get("/cases/"+misplaced.Number).OK())
 	})

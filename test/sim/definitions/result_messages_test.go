@@ -57,8 +57,12 @@ func TestTheFilerOfALeaveIsToldOnce(t *testing.T) {
 func TestTheFilerOfAClaimOrAReportIsToldOnce(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		kind, filer := publishBound(w, "claim"), appointMember(w, w.Streets[0].Code)
-		c := sim.MustFile(filer, kind, sim.Object{"purpose": "办公用品", "payee": "示例银行 1", "vouchers": []string{filer.Attach()},
-			"receipts": []sim.Object{{"day": w.Today().String(), "item": "纸", "amount": 300_00}}})
+		c := sim.MustFile(filer, kind, sim.Object{
+			"purpose":  "办公用品",
+			"payee":    "示例银行 1",
+			"vouchers": []string{filer.Attach()},
+			"receipts": []sim.Object{{"day": w.Today().String(), "item": "纸", "amount": 300_00}},
+		})
 		for !c.At("pay") {
 			sim.AgreeAt(c, c.OpenTasks()[0].Stage)
 		}
@@ -68,7 +72,12 @@ func TestTheFilerOfAClaimOrAReportIsToldOnce(t *testing.T) {
 		kind, community := w.PublishTemplate("report").Kind, w.Communities[0].Code
 		worker := sim.AppointOnly(w, community, procedure.GridWorker)
 		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
-		c = sim.MustFile(director, kind, sim.Object{"topic": "其他", "what": "长椅坏了", "community": community, "place": "3 号楼"})
+		c = sim.MustFile(director, kind, sim.Object{
+			"topic":     "其他",
+			"what":      "长椅坏了",
+			"community": community,
+			"place":     "3 号楼",
+		})
 		sim.Say(worker, c.OpenTasks()[0].ID, "unreported").Must()
 		requireOneMessage(t, director, "已办结")
 	})

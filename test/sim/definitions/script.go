@@ -12,7 +12,13 @@ func FileReport(w *sim.World, fields sim.Object) (*sim.Case, *sim.Actor) {
 	w.Actor(community, procedure.GridWorker)
 	w.Actor(sim.DepartmentsWith(procedure.GovernmentOffice)[0], procedure.GovernmentOffice)
 	hotline := w.Actor(sim.DepartmentsWith(procedure.Hotline)[0], procedure.Hotline)
-	form := sim.Object{"topic": "其他", "what": "井盖不见了。", "community": community, "place": "3 号楼前", "phone": "13900000001"}
+	form := sim.Object{
+		"topic":     "其他",
+		"what":      "井盖不见了。",
+		"community": community,
+		"place":     "3 号楼前",
+		"phone":     "13900000001",
+	}
 	for field, value := range fields {
 		form[field] = value
 	}

@@ -19,7 +19,13 @@ func TestTheDirectorTakesAReportWithoutAGridWorker(t *testing.T) {
 		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
 		sim.DismissAll(w, community, procedure.GridWorker)
 		sim.DismissAll(w, street, procedure.StreetOffice)
-		form := sim.Object{"topic": "其他", "what": "长椅坏了", "community": community, "place": "3 号楼", "phone": "13800000000"}
+		form := sim.Object{
+			"topic":     "其他",
+			"what":      "长椅坏了",
+			"community": community,
+			"place":     "3 号楼",
+			"phone":     "13800000000",
+		}
 		c := FileOnline(w, kind, form)
 		say := func(by *sim.Actor, answer procedure.Answer) { sim.Say(by, c.OpenTasks()[0].ID, answer).Must() }
 		w.LoseEngine()

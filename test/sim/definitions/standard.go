@@ -19,7 +19,12 @@ import (
 func orderStandard(w *sim.World, kind procedure.Kind, from calendar.Date) (order definitions.MigrationView) {
 	path := "/definitions/" + string(kind) + "/migration"
 	numbers := slicex.FilterMap(w.Cases, func(c *sim.Case) (string, bool) { return c.Number, c.Case.Kind == kind })
-	w.Admin.Post(path, sim.Object{"version": len(w.Library().Versions[kind]), "cases": numbers, "reason": "区政府调整了标准", "from": from}).Into(&order)
+	w.Admin.Post(path, sim.Object{
+		"version": len(w.Library().Versions[kind]),
+		"cases":   numbers,
+		"reason":  "区政府调整了标准",
+		"from":    from,
+	}).Into(&order)
 	return order
 }
 
@@ -42,7 +47,11 @@ func readStandard(by *sim.Actor, kind procedure.Kind) (view definitions.Standard
 }
 
 func answerStandard(by *sim.Actor, kind procedure.Kind, order string, agrees bool) *sim.Response {
-	return by.Post("/standards/"+string(kind)+"/confirmation", sim.Object{"id": order, "agree": agrees, "reason": "和文件不一致"})
+	return by.Post("/standards/"+string(kind)+"/confirmation", sim.Object{
+		"id":     order,
+		"agree":  agrees,
+		"reason": "和文件不一致",
+	})
 }
 
 func settleArrears(by *sim.Actor, kind procedure.Kind, rows []definitions.ArrearRow) *sim.Response {
@@ -50,7 +59,8 @@ func settleArrears(by *sim.Actor, kind procedure.Kind, rows []definitions.Arrear
 	return by.Post("/standards/"+string(kind)+"/settlement", sim.Object{"arrears": ids, "note": "已经补发，凭证 12 号"})
 }
 
-// followsDueStandard reports whether a field has its value by a confirmed standard to which the case has not been able to move yet.
+// followsDueStandard reports whether a field has its value by a confirmed standard to which the case has not been
+// able to move yet.
 func (d *definitionCase) followsDueStandard(field string, form sim.Object) bool {
 	kind := d.Case.Case.Kind
 	order, err := d.W.Program.Store.Migration(context.Background(), kind)
@@ -63,7 +73,8 @@ func (d *definitionCase) followsDueStandard(field string, form sim.Object) bool 
 	return want == form[field]
 }
 
-// changeStandard sometimes gives an allowance other amounts from a past day. The bureau confirms or refuses them, and settles the arrears.
+// changeStandard sometimes gives an allowance other amounts from a past day. The bureau confirms or refuses them, and
+// settles the arrears.
 func (d *definitionCase) changeStandard() {
 	w, kind := d.W, d.Case.Case.Kind
 	if d.def.Template != "allowance" || len(w.Library().Versions[kind]) >= maxVersions || !w.Upset(10) {
@@ -82,7 +93,11 @@ func (d *definitionCase) changeStandard() {
 	order := orderStandard(w, kind, w.Today().AddDays(-w.Between(0, 400)))
 	bureau := w.Actor(next.Stage("grant").Who.Units[0].Code, procedure.DepartmentClerk)
 	if bureau == nil || readStandard(bureau, kind).Order == nil {
-		w.Admin.Post("/definitions/"+string(kind)+"/migration/review", sim.Object{"id": order.ID, "agree": false, "reason": "没有人确认"})
+		w.Admin.Post("/definitions/"+string(kind)+"/migration/review", sim.Object{
+			"id":     order.ID,
+			"agree":  false,
+			"reason": "没有人确认",
+		})
 		return
 	}
 	w.CheckDutyShown("/standards/"+string(kind), bureau)

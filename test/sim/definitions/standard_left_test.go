@@ -23,7 +23,8 @@ func TestStandard_ABusyCaseFollowsByItself(t *testing.T) {
 		require.False(t, hasDuty(w.Admin, applyDuty))
 		a.publish(150_00)
 		require.True(t, hasDuty(w.Admin, applyDuty))
-		sim.RequireWords(t, string(w.Admin.Get("/definitions/"+string(a.kind)+"/migration/preview").Must().Body), `"later":true`)
+		sim.RequireWords(t, string(w.Admin.Get("/definitions/"+string(a.kind)+"/migration/preview").Must().Body),
+			`"later":true`)
 		order := orderStandard(w, a.kind, w.Today())
 		require.EqualValues(t, 50_00, readStandard(a.bureau, a.kind).Order.Arrears[0].Fen)
 		answerStandard(a.bureau, a.kind, order.ID, true).Must()
@@ -65,7 +66,10 @@ func TestStandard_AFamilyThatNowQualifiesIsNotRejectedUnnoticed(t *testing.T) {
 		c, director := displaySubsistence(w, kind, 5)
 		grantSubsistence(w, kind)
 		sim.SendAnswer(c, "confirm", "again", sim.Reply{Opinion: "收入有出入"}).Must()
-		sim.SendAnswer(c, "means", procedure.Submit, sim.Reply{Form: sim.Object{"standard": 700_00, "verified": 1500_00}, Attach: true}).Must()
+		sim.SendAnswer(c, "means", procedure.Submit, sim.Reply{
+			Form:   sim.Object{"standard": 700_00, "verified": 1500_00},
+			Attach: true,
+		}).Must()
 		publishChange(t, w, kind, func(d *flow.Definition) {
 			d.Field("standard").Computed = &flow.Computed{Op: flow.OpBands, Bands: []flow.Band{{Value: 850_00}}}
 		})
@@ -78,7 +82,8 @@ func TestStandard_AFamilyThatNowQualifiesIsNotRejectedUnnoticed(t *testing.T) {
 		require.True(t, hasDuty(w.Admin, applyDuty))
 		sim.RequireWords(t, string(clerk.Get("/cases/"+c.Number).Must().Body), "统一为 850.00 元", "请选「核定有误，重新登记」")
 		refusal := sim.Object{"action": "answer", "answer": "object", "opinion": "收入超过标准"}
-		require.True(t, clerk.Post("/tasks/"+sim.OpenTask(c, "excess").ID+"/actions", refusal).Says("standard.replaced"))
+		require.True(t,
+			clerk.Post("/tasks/"+sim.OpenTask(c, "excess").ID+"/actions", refusal).Says("standard.replaced"))
 		sim.SendAnswer(c, "excess", "again", sim.Reply{Opinion: "标准调整了"}).Must()
 		applyStandards(w)
 		require.EqualValues(t, 200_00, c.Form()["grant"])
@@ -108,7 +113,12 @@ func TestStandard_EachStreetsOfficeConfirmsAndPays(t *testing.T) {
 		order := orderStandard(w, a.kind, w.Today())
 		require.False(t, hasDuty(head, "确认新标准"))
 		deputy := w.Appoint(street, procedure.StreetParty)
-		clerk.Post("/delegations", sim.Object{"to": deputy.User, "begin": w.Today(), "end": w.Today(), "kinds": []procedure.Kind{a.kind}}).Must()
+		clerk.Post("/delegations", sim.Object{
+			"to":    deputy.User,
+			"begin": w.Today(),
+			"end":   w.Today(),
+			"kinds": []procedure.Kind{a.kind},
+		}).Must()
 		require.True(t, hasDuty(deputy, "确认新标准"))
 		answerStandard(deputy, a.kind, order.ID, true).Must()
 		applyStandards(w)

@@ -14,7 +14,9 @@ import (
 )
 
 // raiseSubsistence applies a standard per head, and returns the open arrears.
-func raiseSubsistence(t *testing.T, w *sim.World, head *sim.Actor, kind procedure.Kind, fen int64, from calendar.Date) []int64 {
+func raiseSubsistence(
+	t *testing.T, w *sim.World, head *sim.Actor, kind procedure.Kind, fen int64, from calendar.Date,
+) []int64 {
 	publishChange(t, w, kind, func(d *flow.Definition) {
 		d.Field("standard").Computed = &flow.Computed{Op: flow.OpBands, Bands: []flow.Band{{Value: fen}}}
 	})
@@ -33,7 +35,8 @@ func TestStandard_APendingChangeIsComputedOnTheNewOne(t *testing.T) {
 		c, director := grantSubsistence(w, kind)
 		head := sim.AppointOnly(w, w.StreetOf(director.Unit), procedure.StreetHead)
 		w.Advance(w.Now().AddDate(0, 3, 0))
-		for i, standard := range []int64{900_00, 1000_00} { // the first replaces a typed standard, the second a fixed one
+		// the first replaces a typed standard, the second a fixed one
+		for i, standard := range []int64{900_00, 1000_00} {
 			beginChange(c, director, "reported").Must()
 			sim.SendAnswer(c, "reported", "changed", sim.Reply{Opinion: "收入增加"}).Must()
 			raiseSubsistence(t, w, head, kind, standard, w.Today().AddMonths(-1))

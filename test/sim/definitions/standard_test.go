@@ -27,13 +27,25 @@ type allowances struct {
 
 func newAllowances(t *testing.T, w *sim.World) allowances {
 	kind := publishBound(w, "allowance")
-	return allowances{World: w, t: t, kind: kind, bureau: sim.AppointOnly(w, w.Library().Newest(kind).Stage("grant").Who.Units[0].Code, procedure.DepartmentClerk)}
+	return allowances{
+		World: w,
+		t:     t,
+		kind:  kind,
+		bureau: sim.AppointOnly(w, w.Library().Newest(kind).Stage("grant").Who.Units[0].Code,
+			procedure.DepartmentClerk),
+	}
 }
 
 func (a allowances) file(director *sim.Actor) *sim.Case {
 	card := identity.NewCard("990101", a.Today().AddMonths(-81*12), len(a.Cases)+1)
-	return sim.MustFile(director, a.kind, sim.Object{"elder": "丁一", "community": director.Unit, "card": card, "phone": "13900000000",
-		"account": "示例银行 1", "papers": []string{director.Attach()}})
+	return sim.MustFile(director, a.kind, sim.Object{
+		"elder":     "丁一",
+		"community": director.Unit,
+		"card":      card,
+		"phone":     "13900000000",
+		"account":   "示例银行 1",
+		"papers":    []string{director.Attach()},
+	})
 }
 
 // grant returns a case whose first payment is open, and its filer.
@@ -92,7 +104,8 @@ func TestStandard_ReachesFiftyCasesAtAnyStage(t *testing.T) {
 		require.Empty(t, a.arrears())
 		require.NotContains(t, readRegister(director, "高龄津贴对象"), `"每年的津贴":"100.00 元"`)
 		sim.RequireWords(t, readRegister(director, "高龄津贴对象"), "150.00 元", "发放中")
-		record := string(sim.AppointOnly(w, w.StreetOf(director.Unit), procedure.StreetHead).Get("/cases/" + paid.Number + "/events").Must().Body)
+		record := string(sim.AppointOnly(w, w.StreetOf(director.Unit), procedure.StreetHead).
+			Get("/cases/" + paid.Number + "/events").Must().Body)
 		sim.RequireWords(t, record, "由 100.00 元调整为 150.00 元", "区政府调整了标准", "高龄津贴标准调整告知书")
 		require.NotContains(t, record, "13900000000")
 
@@ -112,10 +125,12 @@ func TestStandard_APastDayLeavesArrears(t *testing.T) {
 		mistyped := readStandard(a.bureau, a.kind).Arrears
 		a.apply(150_00, from)
 		require.Equal(t, []int64{50_00}, a.arrears())
-		sim.RequireWords(t, printLetters(a.bureau, c), "自"+procedure.WithoutWeekdays(w.Today().Long())+"起", "应补发 50.00 元")
+		sim.RequireWords(t, printLetters(a.bureau, c), "自"+procedure.WithoutWeekdays(w.Today().Long())+"起",
+			"应补发 50.00 元")
 		require.True(t, hasDuty(a.bureau, "结清新标准的差额"))
 		require.True(t, settleArrears(a.bureau, a.kind, mistyped).Says("standard.arrears"))
-		require.True(t, settleArrears(director, a.kind, readStandard(a.bureau, a.kind).Arrears).Says("standard.arrears"))
+		require.True(t,
+			settleArrears(director, a.kind, readStandard(a.bureau, a.kind).Arrears).Says("standard.arrears"))
 		settleArrears(a.bureau, a.kind, readStandard(a.bureau, a.kind).Arrears).Must()
 		require.False(t, hasDuty(a.bureau, "结清新标准的差额"))
 		a.apply(120_00, from)
@@ -170,7 +185,9 @@ func TestStandard_WaitsForItsApproverAndItsDay(t *testing.T) {
 			d.Field("amount").Computed.Bands[2].Value = 160_00
 		})
 		require.EqualValues(t, "proposed", orderStandard(w, a.kind, w.Today()).State, "other changes keep their review")
-		publishChange(t, w, a.kind, func(d *flow.Definition) { d.Field("amount").Computed.Bands = d.Field("amount").Computed.Bands[1:] })
+		publishChange(t, w, a.kind, func(d *flow.Definition) {
+			d.Field("amount").Computed.Bands = d.Field("amount").Computed.Bands[1:]
+		})
 		sim.RequireWords(t, string(w.Admin.Get(path+"/preview").Must().Body), "各档的条件")
 	})
 }

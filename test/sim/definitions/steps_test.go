@@ -19,11 +19,17 @@ import (
 func TestAnAssistantPreparesTheFilingOfAChild(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		// The assistant may not read the phone number, which must not get into the form of the child.
-		file := strings.NewReplacer("public: true\n", "", "form: [", "form: [{name: phone, title: 电话, type: phone, only: [review]}, ").Replace(LiftByVote)
+		file := strings.NewReplacer("public: true\n", "", "form: [",
+			"form: [{name: phone, title: 电话, type: phone, only: [review]}, ").Replace(LiftByVote)
 		v, community := sim.PublishFile(t, w, file), w.Communities[0].Code
 		director, clerk := sim.AppointOnly(w, community, procedure.CommunityDirector), w.Assistant(community)
-		parent, _ := w.File(director, v.Kind, sim.Object{"matter": "3 号楼", "community": community, "phone": "13900000000"})
-		sim.Say(sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice), parent.OpenTasks()[0].ID, "done").Must()
+		parent, _ := w.File(director, v.Kind, sim.Object{
+			"matter":    "3 号楼",
+			"community": community,
+			"phone":     "13900000000",
+		})
+		sim.Say(sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice), parent.OpenTasks()[0].ID, "done").
+			Must()
 		task, form := parent.OpenTasks()[0].ID, sim.Object{"effect": "费用由业主分摊"}
 		body := sim.Object{"action": "answer", "answer": flow.FileChild, "form": form}
 
@@ -46,7 +52,8 @@ func TestADefinitionOpensARealElection(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		v := sim.PublishFile(t, w, ByElection)
 		community := w.Communities[0].Code
-		c, _ := w.File(w.Actor(community, procedure.CommunityDirector), v.Kind, sim.Object{"matter": "换届", "community": community})
+		c, _ := w.File(w.Actor(community, procedure.CommunityDirector), v.Kind,
+			sim.Object{"matter": "换届", "community": community})
 		w.PlayOut()
 		require.Regexp(t, `^当选 [1-9] 人：.+（(主任|副主任|委员)）`, c.Case.Result)
 	})
@@ -63,11 +70,15 @@ func TestAScheduleFilesOneCaseForEachUnitAndPeriod(t *testing.T) {
 			require.Len(t, w.Cases, periods*len(w.Communities))
 		}
 		reach(0, 25, 0)
-		v := sim.PublishFile(t, w, stepsHead+"schedule: {every: month, day: 10, period_field: matter, unit_field: community}\n"+stepsReview+
-			"  - end: {state: completed, text: 已办结}\n")
+		v := sim.PublishFile(t,
+			w,
+			stepsHead+"schedule: {every: month, day: 10, period_field: matter, unit_field: community}\n"+stepsReview+
+				"  - end: {state: completed, text: 已办结}\n",
+		)
 		reach(0, 26, 0) // nothing for the time before it was published
 		reach(1, 9, 0)
-		sim.DismissAll(w, w.Communities[0].Code, procedure.CommunityDirector) // a unit with a vacant post gets its case too
+		// a unit with a vacant post gets its case too
+		sim.DismissAll(w, w.Communities[0].Code, procedure.CommunityDirector)
 		raced := false
 		w.Race("Plan", func() { // a second server begins while the first is at its first unit
 			for _, a := range w.Program.Activities {
@@ -80,7 +91,8 @@ func TestAScheduleFilesOneCaseForEachUnitAndPeriod(t *testing.T) {
 		c := w.Cases[0]
 		require.Equal(t, procedure.SystemSchedule.Name, c.Events[0].Actor.Name)
 		require.Contains(t, c.Case.Title, fmt.Sprintf("年%d月", month.AddMonths(1).Month))
-		require.True(t, c.Act(w.Actor(c.Case.Unit, procedure.CommunityDirector), sim.Object{"action": "withdraw", "opinion": "不想办"}).Says("case.not_initiator"))
+		require.True(t, c.Act(w.Actor(c.Case.Unit, procedure.CommunityDirector),
+			sim.Object{"action": "withdraw", "opinion": "不想办"}).Says("case.not_initiator"))
 
 		v.Definition.Schedule.Day = 26
 		require.True(t, w.Publish(DraftDefinition(w, v.Kind, &v.Definition)))

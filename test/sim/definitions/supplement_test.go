@@ -45,7 +45,10 @@ order:
 `
 
 func fileWithinAPeriod(t *testing.T, w *sim.World) *sim.Case {
-	return FileOnline(w, sim.PublishFile(t, w, answerWithinAPeriod).Kind, sim.Object{"community": w.Communities[0].Code, "matter": "查档"})
+	return FileOnline(w, sim.PublishFile(t, w, answerWithinAPeriod).Kind, sim.Object{
+		"community": w.Communities[0].Code,
+		"matter":    "查档",
+	})
 }
 
 func TestAPeriodPausesForASupplementAndAResidentSeesNoInternalStage(t *testing.T) {
@@ -55,7 +58,9 @@ func TestAPeriodPausesForASupplementAndAResidentSeesNoInternalStage(t *testing.T
 		supplement := func(stage, matter string) {
 			sim.SendAnswer(c, stage, flow.AskSupplement, sim.Reply{Opinion: "请写清楚。"}).Must()
 			pass(7)
-			sim.SendAnswer(c, stage+"_supply", procedure.Submit, sim.Reply{Form: sim.WholeForm(c, sim.Object{"matter": matter})}).Must()
+			sim.SendAnswer(c, stage+"_supply", procedure.Submit, sim.Reply{
+				Form: sim.WholeForm(c, sim.Object{"matter": matter}),
+			}).Must()
 		}
 		dueAt := func(stage string) calendar.Date { return calendar.DateOf(sim.OpenTask(c, stage).Due.Add(-1)) }
 

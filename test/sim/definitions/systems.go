@@ -21,13 +21,23 @@ func connectPlatform(w *sim.World) {
 		return
 	}
 	owner := w.Actor(sim.Pick(w, w.UnitsFor(procedure.GovernmentOffice)), procedure.GovernmentOffice)
-	w.Admin.Post("/service-accounts", sim.Object{"code": "platform", "name": platformName, "unit": owner.Unit, "responsible": owner.User, "scopes": []string{"tasks:answer"}}).Must()
+	w.Admin.Post("/service-accounts", sim.Object{
+		"code":        "platform",
+		"name":        platformName,
+		"unit":        owner.Unit,
+		"responsible": owner.User,
+		"scopes":      []string{"tasks:answer"},
+	}).Must()
 	var issued struct{ Token string }
 	owner.Post("/service-accounts/platform/tokens", sim.Object{}).Into(&issued)
 	p.Account = w.Stranger("platform")
 	p.Account.Token = issued.Token
 	var saved connections.SavedConnection
-	w.Admin.Post("/connections", sim.Object{"name": platformName, "url": p.Server.URL + "/orders", "account": "platform"}).Into(&saved)
+	w.Admin.Post("/connections", sim.Object{
+		"name":    platformName,
+		"url":     p.Server.URL + "/orders",
+		"account": "platform",
+	}).Into(&saved)
 	p.Locked(func() { p.Connection = saved })
 }
 
@@ -35,11 +45,17 @@ func connectPlatform(w *sim.World) {
 func (a *author) systemLines(l flow.Line) []flow.Line {
 	connectPlatform(a.World)
 	office := flow.Who{Role: procedure.StreetOffice, At: "streets"}
-	l.Call = &flow.Call{Title: "派单", Connection: platformName, Who: office, Fields: sim.Shuffled(a.World, []string{"matter", "amount", "places", "items"})[:a.Between(0, 3)]}
+	l.Call = &flow.Call{
+		Title:      "派单",
+		Connection: platformName,
+		Who:        office,
+		Fields:     sim.Shuffled(a.World, []string{"matter", "amount", "places", "items"})[:a.Between(0, 3)],
+	}
 	if a.Chance(30) {
 		return []flow.Line{l}
 	}
-	result := a.stage("result", office, flow.Answer{Answer: "done", Label: "已办好"}, flow.Answer{Answer: "partly", Label: "办了一部分"})
+	result := a.stage("result", office, flow.Answer{Answer: "done", Label: "已办好"},
+		flow.Answer{Answer: "partly", Label: "办了一部分"})
 	result.Ask.System = platformName
 	return []flow.Line{l, result}
 }
@@ -51,7 +67,10 @@ func (d *definitionCase) answerAsSystem() {
 			continue
 		}
 		answer := func() *sim.Response {
-			return d.W.Platform.Account.Post("/tasks/"+t.ID+"/actions", sim.Object{"action": procedure.ActAnswer, "answer": sim.Pick(d.W, t.Options).Answer})
+			return d.W.Platform.Account.Post("/tasks/"+t.ID+"/actions", sim.Object{
+				"action": procedure.ActAnswer,
+				"answer": sim.Pick(d.W, t.Options).Answer,
+			})
 		}
 		first := answer()
 		if own := t.Holder.Role == procedure.Service; first.OK() != own && !first.Says("service.disabled") {
@@ -89,8 +108,8 @@ func (d *definitionCase) callID(c procedure.Called) string {
 	return fmt.Sprintf("call_%s_%s_%d", d.Number, c.Line, c.Round)
 }
 
-// checkSystems: a call is on record as arrived only if the receiver has accepted it, signed and with just the listed fields. A service
-// account answers only the stages that wait for it.
+// checkSystems: a call is on record as arrived only if the receiver has accepted it, signed and with just the listed
+// fields. A service account answers only the stages that wait for it.
 func (d *definitionCase) checkSystems() {
 	p := d.W.Platform
 	p.Mu.Lock()

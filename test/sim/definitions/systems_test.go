@@ -49,8 +49,12 @@ func TestAWorkOrderGoesToAnotherSystemAndBack(t *testing.T) {
 			return by.Post("/tasks/"+task+"/actions", sim.Object{"action": "answer", "answer": "done", "form": form})
 		}
 		setDisabled := func(disabled bool) {
-			w.Admin.Do(http.MethodPut, "/connections/"+p.Connection.ID,
-				sim.Object{"revision": p.Connection.Revision, "url": p.Server.URL, "account": "platform", "disabled": disabled}).Must()
+			w.Admin.Do(http.MethodPut, "/connections/"+p.Connection.ID, sim.Object{
+				"revision": p.Connection.Revision,
+				"url":      p.Server.URL,
+				"account":  "platform",
+				"disabled": disabled,
+			}).Must()
 			p.Connection.Revision++
 		}
 
@@ -67,8 +71,14 @@ func TestAWorkOrderGoesToAnotherSystemAndBack(t *testing.T) {
 		w.Admin.Get("/service-accounts").Into(&accounts)
 		account := accounts.Items[0].ServiceAccount
 		entrust := func(login string) {
-			w.Admin.Do(http.MethodPut, "/service-accounts/platform", sim.Object{"revision": account.Revision, "disabled": false, "name": account.Name,
-				"unit": account.Unit, "responsible": login, "scopes": account.Scopes}).Must()
+			w.Admin.Do(http.MethodPut, "/service-accounts/platform", sim.Object{
+				"revision":    account.Revision,
+				"disabled":    false,
+				"name":        account.Name,
+				"unit":        account.Unit,
+				"responsible": login,
+				"scopes":      account.Scopes,
+			}).Must()
 			account.Revision++
 		}
 		entrust(director.User)
@@ -84,7 +94,11 @@ func TestAWorkOrderGoesToAnotherSystemAndBack(t *testing.T) {
 		w.Advance(w.Now().AddDate(0, 0, 2))
 		director.Post("/cases/"+healed.Number+"/forecast", sim.Object{}).Must()
 		withdrawn.Act(director, sim.Object{"action": "withdraw", "opinion": "自己修好了"}).Must()
-		office.Post("/tasks/"+skipped.OpenTasks()[0].ID+"/actions", sim.Object{"action": "answer", "answer": "skip", "opinion": "已电话告知"}).Must()
+		office.Post("/tasks/"+skipped.OpenTasks()[0].ID+"/actions", sim.Object{
+			"action":  "answer",
+			"answer":  "skip",
+			"opinion": "已电话告知",
+		}).Must()
 		w.Observe()
 		w.LoseEngine()
 		v.Definition.Summary += "，改过"
@@ -106,7 +120,8 @@ func TestAWorkOrderGoesToAnotherSystemAndBack(t *testing.T) {
 
 		require.True(t, w.Admin.Do(http.MethodDelete, "/connections/"+p.Connection.ID, nil).Says("connection.used"))
 		setDisabled(true)
-		require.True(t, answer(p.Account, healed.OpenTasks()[0].ID, sim.Object{"order_no": "B1"}).Says("connection.disabled"))
+		require.True(t,
+			answer(p.Account, healed.OpenTasks()[0].ID, sim.Object{"order_no": "B1"}).Says("connection.disabled"))
 		answer(office.Client, healed.OpenTasks()[1].ID, sim.Object{"order_no": "B1"}).Must()
 		require.Equal(t, procedure.Completed, healed.Case.State)
 		require.Contains(t, file(false).OpenTasks()[0].Subject, "已停用")

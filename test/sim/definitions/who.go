@@ -18,6 +18,10 @@ func (a *author) narrow(s *flow.Stage) {
 	}
 	if a.Chance(60) {
 		s.Sign, s.Who.Everyone = procedure.ByQuorum, a.Chance(40)
-		s.Quorum = sim.Pick(a.World, []*procedure.Quorum{{Count: 1}, {Share: &rules.MoreThanHalf}, {Share: &rules.AtLeast2of3}})
+		s.Quorum = sim.Pick(a.World, []*procedure.Quorum{
+			{Count: 1},
+			{Share: &rules.MoreThanHalf},
+			{Share: &rules.AtLeast2of3},
+		})
 	}
 }

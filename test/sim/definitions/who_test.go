@@ -14,7 +14,8 @@ import (
 	"gongzhi/test/sim"
 )
 
-// A case is filed in a post of the district's own, goes to a named person, to the mentors whom he chooses, and to a vote of all members.
+// A case is filed in a post of the district's own, goes to a named person, to the mentors whom he chooses, and to a
+// vote of all members.
 func TestWhoActs_FromAnOwnPostToAVote(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		here, there := w.Communities[0].Code, w.Communities[1].Code
@@ -40,14 +41,19 @@ func TestWhoActs_FromAnOwnPostToAVote(t *testing.T) {
 		d.Starts = []procedure.Role{clerks.Role}
 		review := d.Stage("review")
 		opinion, vote := *review, *review
-		review.Who = flow.Who{Role: procedure.DepartmentClerk, At: "district", Units: []flow.NamedUnit{{Code: bureau.Code, Name: bureau.Name}},
-			Person: &flow.NamedPerson{Login: named.User, Name: named.Name}}
+		review.Who = flow.Who{
+			Role:   procedure.DepartmentClerk,
+			At:     "district",
+			Units:  []flow.NamedUnit{{Code: bureau.Code, Name: bureau.Name}},
+			Person: &flow.NamedPerson{Login: named.User, Name: named.Name},
+		}
 		review.Answers = slices.Clone(review.Answers)
 		review.Answers[0].Names = &flow.Naming{As: "mentors", Role: members.Role, People: 2, Least: 2, Title: "培养联系人"}
 		opinion.Title, opinion.Who, opinion.Sign = "联系人意见", flow.Who{At: "mentors"}, procedure.All
 		vote.Title, vote.Who = "表决", flow.Who{Role: members.Role, At: "initiator", Everyone: true}
 		vote.Sign, vote.Quorum = procedure.ByQuorum, &procedure.Quorum{Count: 3}
-		d.Order = slices.Insert(d.Order, 1, flow.Line{Name: "opinion", Ask: &opinion}, flow.Line{Name: "vote", Ask: &vote})
+		d.Order = slices.Insert(d.Order, 1, flow.Line{Name: "opinion", Ask: &opinion},
+			flow.Line{Name: "vote", Ask: &vote})
 		var v definitions.DefinitionView
 		w.Admin.Post("/definitions", sim.Object{"file": string(d.Text())}).Into(&v)
 		var proof definitions.DefinitionProof
@@ -74,7 +80,12 @@ func TestWhoActs_FromAnOwnPostToAVote(t *testing.T) {
 			for _, a := range people {
 				targets = append(targets, sim.Object{"unit": a.Unit, "user": a.User})
 			}
-			return named.Post("/tasks/"+taskOf(named)+"/actions", sim.Object{"action": "answer", "answer": "agree", "target": targets[0], "also_to": targets[1:]})
+			return named.Post("/tasks/"+taskOf(named)+"/actions", sim.Object{
+				"action":  "answer",
+				"answer":  "agree",
+				"target":  targets[0],
+				"also_to": targets[1:],
+			})
 		}
 		require.Equal(t, []bool{true, false}, []bool{sees(filer), sees(first)})
 		require.False(t, sim.Say(colleague, taskOf(named), procedure.Object).OK())
@@ -83,7 +94,8 @@ func TestWhoActs_FromAnOwnPostToAVote(t *testing.T) {
 		chooses(first, second).Must()
 		require.Equal(t, []bool{true, false}, []bool{sees(first), sees(stranger)})
 
-		w.Admin.Do(http.MethodPut, "/post-types/"+members.ID, sim.Object{"title": "支委", "version": members.Version}).Into(&members)
+		w.Admin.Do(http.MethodPut, "/post-types/"+members.ID, sim.Object{"title": "支委", "version": members.Version}).
+			Into(&members)
 		setRetired(w, v.Kind, true)
 		require.Contains(t, w.Admin.Do(http.MethodDelete, "/post-types/"+clerks.ID, nil).Problem.Detail, c.Number)
 		setRetired(w, v.Kind, false)
@@ -98,6 +110,10 @@ func TestWhoActs_FromAnOwnPostToAVote(t *testing.T) {
 
 		w.Dismiss(named)
 		c = sim.MustFile(filer, v.Kind, form)
-		colleague.Post("/tasks/"+c.OpenTasks()[0].ID+"/actions", sim.Object{"action": "answer", "answer": "object", "opinion": "材料不全"}).Must()
+		colleague.Post("/tasks/"+c.OpenTasks()[0].ID+"/actions", sim.Object{
+			"action":  "answer",
+			"answer":  "object",
+			"opinion": "材料不全",
+		}).Must()
 	})
 }

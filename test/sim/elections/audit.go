@@ -10,8 +10,9 @@ import (
 	"gongzhi/test/sim"
 )
 
-// electionAudit follows the record of an election or a by-election and holds its invariants. What it compares with is what the model's people
-// did, and the law: 城市居民委员会组织法 (2025), and where that is silent the rules of 四川 that the pack adopts.
+// electionAudit follows the record of an election or a by-election and holds its invariants. What it compares with is
+// what the model's people did, and the law: 城市居民委员会组织法 (2025), and where that is silent the rules of 四川
+// that the pack adopts.
 type electionAudit struct {
 	run     *electionRun
 	seen    int
@@ -47,11 +48,21 @@ type electionAudit struct {
 func newElectionAudit(e *electionRun) electionAudit {
 	e.poll.ineligible = func(name string) bool {
 		a := &e.audit
-		return hasPerson(a.voided, name) || hasPerson(a.form.left(), name) || seatOf(a.seated, name) != nil || (a.hasRelative(name) && e.W.Calm)
+		return hasPerson(a.voided, name) ||
+			hasPerson(a.form.left(), name) ||
+			seatOf(a.seated, name) != nil ||
+			(a.hasRelative(name) && e.W.Calm)
 	}
 	e.poll.recused = func(by *sim.Actor) bool { return e.audit.isCandidate(by.User) }
-	return electionAudit{run: e, partial: e.Case.Case.Kind != "election", periods: electionPeriods{c: e.Case}, form: e.form(),
-		valid: map[int]bool{}, passed: map[string]bool{}, named: map[string]bool{}}
+	return electionAudit{
+		run:     e,
+		partial: e.Case.Case.Kind != "election",
+		periods: electionPeriods{c: e.Case},
+		form:    e.form(),
+		valid:   map[int]bool{},
+		passed:  map[string]bool{},
+		named:   map[string]bool{},
+	}
 }
 
 func (a *electionAudit) failf(rule, format string, args ...any) {
@@ -72,7 +83,8 @@ func (a *electionAudit) isCandidate(user string) bool {
 
 func (a *electionAudit) related(x, y string) bool {
 	return slices.ContainsFunc(a.form.standing(), func(p electionNominee) bool {
-		return (samePerson(p.Name, x) && samePerson(p.Relative, y)) || (samePerson(p.Name, y) && samePerson(p.Relative, x))
+		return (samePerson(p.Name, x) && samePerson(p.Relative, y)) ||
+			(samePerson(p.Name, y) && samePerson(p.Relative, x))
 	})
 }
 
@@ -119,12 +131,15 @@ func (a *electionAudit) check() {
 }
 
 // organisersStages are those from which a candidate is barred (art. 15; 四川 art. 26).
-var organisersStages = []string{"nominees", "preselection", "final", "stand_down", "place", "proxies", "count", "witness", "arrange", "move_next"}
+var organisersStages = []string{
+	"nominees", "preselection", "final", "stand_down", "place", "proxies", "count", "witness", "arrange", "move_next",
+}
 
 func (a *electionAudit) answered(e procedure.Event) {
 	var answer procedure.Answered
 	a.run.Decode(e.Data, &answer)
-	if slices.Contains(organisersStages, answer.Stage) && a.run.TaskByID(answer.Task).Added == "" && (a.isCandidate(e.Actor.User) || a.isCandidate(e.Actor.For)) {
+	if slices.Contains(organisersStages, answer.Stage) && a.run.TaskByID(answer.Task).Added == "" &&
+		(a.isCandidate(e.Actor.User) || a.isCandidate(e.Actor.For)) {
 		a.failf("recusal", "the candidate %s answers %s", e.Actor.Title(), answer.Title)
 	}
 	if answer.Amends == nil {
@@ -188,7 +203,8 @@ func (a *electionAudit) filed() {
 	if len(a.seated) < minCommittee {
 		a.failf("committee.size", "a committee of %d is put on file", len(a.seated))
 	}
-	if !a.partial && !a.womanLeft && !slices.ContainsFunc(a.seated, func(s committeeSeat) bool { return a.woman(s.Name) }) {
+	if !a.partial && !a.womanLeft &&
+		!slices.ContainsFunc(a.seated, func(s committeeSeat) bool { return a.woman(s.Name) }) {
 		a.failf("committee.woman", "a committee without a woman is put on file: %v", a.seated)
 	}
 	m := a.run.community
@@ -232,7 +248,9 @@ func (a *electionAudit) posted(e procedure.Event) {
 		names = a.gone
 	case "renominated":
 		a.listed += text
-		names = slices.DeleteFunc(slices.Clone(a.run.added), func(name string) bool { return !hasPerson(nomineeNames(a.form.People), name) })
+		names = slices.DeleteFunc(slices.Clone(a.run.added), func(name string) bool {
+			return !hasPerson(nomineeNames(a.form.People), name)
+		})
 	case "new_day":
 		a.listed += text
 	case "barred":
@@ -269,7 +287,8 @@ func (a *electionAudit) counted(e procedure.Event) {
 			state = "valid"
 		}
 		if state != result.State {
-			a.failf("turnout", "%d of %d voters returned %d ballots: that is %s, and recorded as %s", tally.issued, a.electorate(), tally.returned, state, result.State)
+			a.failf("turnout", "%d of %d voters returned %d ballots: that is %s, and recorded as %s",
+				tally.issued, a.electorate(), tally.returned, state, result.State)
 		}
 		if state == "valid" && !poll.tied {
 			a.takeVotes(b, tally)
@@ -291,7 +310,8 @@ func (a *electionAudit) counted(e procedure.Event) {
 	a.seated, a.pending = result.Seated, nil
 }
 
-// checkBallot: only open seats are voted on, among people who were vetted for them or had votes before, and more of them than seats (art. 18).
+// checkBallot: only open seats are voted on, among people who were vetted for them or had votes before, and more of
+// them than seats (art. 18).
 func (a *electionAudit) checkBallot(b pollBallot) {
 	if a.run.poll.tied {
 		return
@@ -317,12 +337,14 @@ func (a *electionAudit) checkBallot(b pollBallot) {
 	}
 	for _, office := range committeeOffices {
 		if open := a.seats[office] - seatsTaken(a.elected(), office); asked[office] > open {
-			a.failf("ballot.seats", "ballot %d is for %d seats of %s, and %d are open: %v sit", b.N, asked[office], office, open, a.elected())
+			a.failf("ballot.seats", "ballot %d is for %d seats of %s, and %d are open: %v sit",
+				b.N, asked[office], office, open, a.elected())
 		}
 	}
 }
 
-// takeVotes notes who has reached the threshold: more than half of the ballots, and in a later ballot a third (art. 19).
+// takeVotes notes who has reached the threshold: more than half of the ballots, and in a later
+// ballot a third (art. 19).
 func (a *electionAudit) takeVotes(b pollBallot, tally pollTally) {
 	second := len(a.valid) > 0
 	a.valid[b.N] = true
@@ -344,10 +366,14 @@ func (a *electionAudit) takeVotes(b pollBallot, tally pollTally) {
 	}
 }
 
-// checkWinners: whoever passed, and was outvoted by fewer people than there are seats, sits. One member's seat may be a woman's.
-func (a *electionAudit) checkWinners(c pollContest, votes map[string]int, passed, voidedBefore []string, seated []committeeSeat) {
+// checkWinners: whoever passed, and was outvoted by fewer people than there are seats, sits. One member's seat
+// may be a woman's.
+func (a *electionAudit) checkWinners(
+	c pollContest, votes map[string]int, passed, voidedBefore []string, seated []committeeSeat,
+) {
 	for _, name := range passed {
-		if seatOf(seated, name) != nil || a.hasRelative(name) || hasPerson(a.voided, name) || a.form.seatless(name) || (c.Office == officeWoman && !a.woman(name)) {
+		if seatOf(seated, name) != nil || a.hasRelative(name) || hasPerson(a.voided, name) || a.form.seatless(name) ||
+			(c.Office == officeWoman && !a.woman(name)) {
 			continue
 		}
 		ahead, womanAhead := 0, false
@@ -357,13 +383,15 @@ func (a *electionAudit) checkWinners(c pollContest, votes map[string]int, passed
 			}
 		}
 		for _, s := range seated {
-			womanAhead = womanAhead || (a.woman(s.Name) && (s.Office != c.Office || s.Sitting || votes[plainName(s.Name)] >= votes[name]))
+			womanAhead = womanAhead ||
+				(a.woman(s.Name) && (s.Office != c.Office || s.Sitting || votes[plainName(s.Name)] >= votes[name]))
 		}
 		if c.Office == officeMember && !womanAhead {
 			ahead++
 		}
 		if ahead < c.Seats {
-			a.failf("winner.unseated", "%s has won a seat of %s with %d votes and does not sit: %v", name, c.Office, votes[name], votes)
+			a.failf("winner.unseated", "%s has won a seat of %s with %d votes and does not sit: %v",
+				name, c.Office, votes[name], votes)
 		}
 	}
 }
@@ -384,7 +412,8 @@ func (a *electionAudit) checkSeats(seated []committeeSeat) {
 		case hasPerson(a.voided, s.Name):
 			a.failf("void.seated", "%s sits, whose election is void", s.Name)
 		case !a.passed[plainOffice(s.Office)+" "+plainName(s.Name)]:
-			a.failf("threshold", "%s sits as %s without having reached the threshold in a valid ballot", s.Name, s.Office)
+			a.failf("threshold", "%s sits as %s without having reached the threshold in a valid ballot",
+				s.Name, s.Office)
 		case slices.ContainsFunc(seated, func(o committeeSeat) bool { return a.related(s.Name, o.Name) }):
 			a.failf("relatives", "%s sits with a close relative", s.Name)
 		}
@@ -397,7 +426,8 @@ func (a *electionAudit) checkSeats(seated []committeeSeat) {
 			a.womanLeft = a.womanLeft || (a.woman(s.Name) && !hasPerson(a.voided, s.Name))
 		}
 		displaced := slices.ContainsFunc(seated, func(o committeeSeat) bool { return a.related(s.Name, o.Name) })
-		if seatOf(seated, s.Name) == nil && !hasPerson(a.voided, s.Name) && !a.form.seatless(s.Name) && !displaced && !(womanVoided && s.Office == officeMember) {
+		if seatOf(seated, s.Name) == nil && !hasPerson(a.voided, s.Name) && !a.form.seatless(s.Name) && !displaced &&
+			!(womanVoided && s.Office == officeMember) {
 			a.failf("seat.lost", "%s had a seat as %s, and has lost it without a ruling", s.Name, s.Office)
 		}
 	}

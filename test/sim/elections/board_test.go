@@ -54,15 +54,30 @@ func (e *scriptedElection) cells(sheet string, heads ...string) (all [][]string)
 func TestElection_TheBoardShowsABallotThatFailedByOneVoter(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilPoll("一站")
-		require.Equal(t, electionapi.QuorumView{Voters: 1000, Basis: "收回的选票", Share: "0.00%", Rule: "超过 1/2", Need: 501, Missing: 501}, *e.row().Quorum)
+		require.Equal(t, electionapi.QuorumView{
+			Voters:  1000,
+			Basis:   "收回的选票",
+			Share:   "0.00%",
+			Rule:    "超过 1/2",
+			Need:    501,
+			Missing: 501,
+		}, *e.row().Quorum)
 		e.vote(500, map[string]int{"主甲": 400})
 		row := e.row()
 		require.Equal(t, electionapi.BallotOutcome{State: "failed", Label: "选举不成立"}, *row.Outcome)
 		require.Equal(t, "failed", row.Parts[3].State)
 		require.Equal(t, []string{"failed", "held", "held"}, e.states("vote", "second_ballot", "handover"))
-		require.Equal(t, []string{"500", "50.00%", "501", "1", "选举不成立"}, e.lastCells("投票率", "参加投票", "投票率", "至少须参加", "还差（人）", "本场结果"))
+		require.Equal(t, []string{"500", "50.00%", "501", "1", "选举不成立"},
+			e.lastCells("投票率", "参加投票", "投票率", "至少须参加", "还差（人）", "本场结果"))
 		require.Equal(t, []string{"2026-11-22 没有成立", "选举不成立"}, e.lastCells("进度", "投票、计票，当场公布结果", "投票结果"))
-		require.Equal(t, electionapi.StreetTotal{Street: "合计", Elections: 1, Failed: 1, Voters: 1000, Took: 500, Share: "50.00%"}, e.totals().Total)
+		require.Equal(t, electionapi.StreetTotal{
+			Street:    "合计",
+			Elections: 1,
+			Failed:    1,
+			Voters:    1000,
+			Took:      500,
+			Share:     "50.00%",
+		}, e.totals().Total)
 
 		e.do(e.street, "new_day", "submit", sim.Object{"day": "2026-12-06"})
 		require.Equal(t, []string{"coming"}, e.states("vote"), "the new day's vote is still to be held")
@@ -110,7 +125,14 @@ func TestElection_ASecondBallotIsDoneOnlyOnceItIsHeld(t *testing.T) {
 		e.to("2026-12-04")
 		e.vote(550, map[string]int{"委乙": 300})
 		require.Equal(t, []string{"done"}, e.states("second_ballot"))
-		require.Equal(t, electionapi.StreetTotal{Street: "合计", Elections: 1, Decided: 1, Voters: 1000, Took: 600, Share: "60.00%"}, e.totals().Total)
+		require.Equal(t, electionapi.StreetTotal{
+			Street:    "合计",
+			Elections: 1,
+			Decided:   1,
+			Voters:    1000,
+			Took:      600,
+			Share:     "60.00%",
+		}, e.totals().Total)
 	})
 }
 

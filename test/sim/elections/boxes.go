@@ -95,22 +95,27 @@ func (p *paperPoll) stepBoxes() {
 	}
 }
 
-// tryAsCommittee has a member of the election committee try an amendment that is the street's. As the deputy of somebody in the street he
-// can open it, and is recused from deciding it.
+// tryAsCommittee has a member of the election committee try an amendment that is the street's. As the deputy of
+// somebody in the street he can open it, and is recused from deciding it.
 func (p *paperPoll) tryAsCommittee(member *sim.Actor, stage string) {
 	w := p.W
 	if slices.Contains(w.TwoLevels, member.User) || !p.Act(member, sim.Object{"action": "amend", "stage": stage}).OK() {
 		return
 	}
 	forStreet := func(d sim.Delegation) bool {
-		return d.Deputy.User == member.User && (d.Of.Role.Level() != procedure.Community || slices.Contains(w.TwoLevels, d.Of.User))
+		return d.Deputy.User == member.User &&
+			(d.Of.Role.Level() != procedure.Community || slices.Contains(w.TwoLevels, d.Of.User))
 	}
 	if !slices.ContainsFunc(w.Deputies, forStreet) {
 		p.Failf("box.decider", "the election committee opens %s", stage)
 	}
 	w.Observe()
 	for _, t := range p.OpenTasks() {
-		if t.Stage == stage && member.Post("/tasks/"+t.ID+"/actions", sim.Object{"action": procedure.ActAnswer, "answer": procedure.Abandon}).OK() {
+		if t.Stage == stage &&
+			member.Post("/tasks/"+t.ID+"/actions", sim.Object{
+				"action": procedure.ActAnswer,
+				"answer": procedure.Abandon,
+			}).OK() {
 			p.Failf("box.decider", "the election committee answers %s as a deputy", stage)
 		}
 	}
@@ -136,7 +141,9 @@ func (p *paperPoll) fillDecision(t *sim.Turn) {
 	p.checkBoxes()
 	if stage == stageAddStation {
 		added, _ := t.Form["added"].([]any)
-		t.Form = sim.Object{"added": append(added, sim.Object{"name": fmt.Sprintf("增设第 %d 站", len(added)+1), "place": "小区门口"})}
+		t.Form = sim.Object{
+			"added": append(added, sim.Object{"name": fmt.Sprintf("增设第 %d 站", len(added)+1), "place": "小区门口"}),
+		}
 		t.Doubtful = true // representatives vote in one meeting, and the count may have begun
 		p.orGiveUp(t)
 		return
@@ -191,18 +198,23 @@ var optionalDecisionFields = map[string]sim.Object{
 func (p *paperPoll) orGiveUp(t *sim.Turn) {
 	t.Done = func(r *sim.Response) {
 		if !r.OK() {
-			t.By.Post("/tasks/"+t.Task.ID+"/actions", sim.Object{"action": procedure.ActAnswer, "answer": procedure.Abandon})
+			t.By.Post("/tasks/"+t.Task.ID+"/actions", sim.Object{
+				"action": procedure.ActAnswer,
+				"answer": procedure.Abandon,
+			})
 		}
 	}
 }
 
-// awaitStation lets the poll of a station that votes on a later day close. It reports whether the station has a sheet to enter; the
-// sheet of a void box must be refused.
+// awaitStation lets the poll of a station that votes on a later day close. It reports whether the station has a sheet
+// to enter; the sheet of a void box must be refused.
 func (p *paperPoll) awaitStation(b pollBallot, station string, sheet pollSheet) bool {
 	w := p.W
 	if p.isVoid(b.N, station) {
 		by := p.streetClerk()
-		if by != nil && by.Post(p.sheetsPath(b.N), sim.Object{"station": station, "count": sheet, "explanation": sheetExplanation}).OK() {
+		if by != nil &&
+			by.Post(p.sheetsPath(b.N), sim.Object{"station": station, "count": sheet, "explanation": sheetExplanation}).
+				OK() {
 			p.Failf("box.void_sheet", "a sheet is accepted for the void box of %s", station)
 		}
 		return false
@@ -214,8 +226,8 @@ func (p *paperPoll) awaitStation(b pollBallot, station string, sheet pollSheet) 
 	return true
 }
 
-// checkBoxes holds the invariants of decisions about stations: the community decides about no box, each decision is published with its
-// reason, no result is announced while a poll is suspended, and the result names every void box.
+// checkBoxes holds the invariants of decisions about stations: the community decides about no box, each decision is
+// published with its reason, no result is announced while a poll is suspended, and the result names every void box.
 func (p *paperPoll) checkBoxes() {
 	for l := &p.log; l.seen < len(p.Events); l.seen++ {
 		switch e := p.Events[l.seen].Event; e.Type {

@@ -75,16 +75,24 @@ func TestElection_AVoidBoxNeedsNoSheetAndIsInUseAtTheSecondBallot(t *testing.T) 
 		}
 		require.Contains(t, e.told(sim.Object{"boxes": []string{"三站"}, "box_voters": 20}), "都不改变结果")
 		require.Contains(t, e.told(sim.Object{"boxes": []string{"三站"}, "box_voters": 300}), "足以改变结果")
-		e.refused(e.decide(e.street, stageVoidBox, sim.Object{"boxes": []string{"三站"}, "box_voters": 401}), "election.box", "至多 400 人")
+		e.refused(e.decide(e.street, stageVoidBox, sim.Object{"boxes": []string{"三站"}, "box_voters": 401}),
+			"election.box", "至多 400 人")
 		void := sim.Object{"boxes": []string{"三站"}, "box_voters": 300}
-		preview := e.street.Post("/tasks/"+e.open(stageVoidBox).ID+"/notices", sim.Object{"answer": "submit", "opinion": "票箱被人抢走", "form": void}).Must()
+		preview := e.street.Post("/tasks/"+e.open(stageVoidBox).ID+"/notices", sim.Object{
+			"answer":  "submit",
+			"opinion": "票箱被人抢走",
+			"form":    void,
+		}).Must()
 		e.decided(e.street, stageVoidBox, void)
 		require.NotContains(t, e.paper("count_sheet", "", "二站"), "三站")
 		for _, word := range []string{"三站的票箱作废", "300 人不计入", "已经有计票单录入", "足以改变结果", "理由：票箱被人抢走"} {
 			require.Contains(t, e.lastNotice("票箱作废公告"), word)
 			require.Contains(t, string(preview.Body), strings.ReplaceAll(word, " ", ""))
 		}
-		require.Equal(t, []int{2, 2}, []int{e.row().Turnout.Counted, e.row().Turnout.Stations}, "nobody checks a void box")
+		require.Equal(t, []int{2, 2}, []int{
+			e.row().Turnout.Counted,
+			e.row().Turnout.Stations,
+		}, "nobody checks a void box")
 		e.submit("count", nil)
 		require.Contains(t, e.open("witness").Subject, "足以改变结果")
 		e.do(e.witness, "witness", "agree", nil)
@@ -141,7 +149,9 @@ func TestElection_VoidingACountedBoxIsSeenAndCanBeRevoked(t *testing.T) {
 		e.refused(e.decide(e.street, stageRevokeBox, boxes("一站")), "election.box", "没有可以撤销")
 		e.decided(e.street, stageRevokeBox, boxes("三站"))
 		require.Contains(t, e.lastNotice("撤销票箱决定"), "三站票箱作废的决定")
-		e.refused(e.decide(e.organiser, stageAddStation, sim.Object{"added": []sim.Object{{"name": "四站", "place": "学校"}}}), "election.box", "不能再增设")
+		e.refused(e.decide(e.organiser, stageAddStation, sim.Object{
+			"added": []sim.Object{{"name": "四站", "place": "学校"}},
+		}), "election.box", "不能再增设")
 		e.confirm()
 		require.Contains(t, e.lastNotice("选举结果"), "收回 900 张")
 		require.NotContains(t, e.seated(), "主甲")
@@ -150,7 +160,12 @@ func TestElection_VoidingACountedBoxIsSeenAndCanBeRevoked(t *testing.T) {
 
 func TestElection_ADistrictDecidesOnBoxesAndCountsTheirVoters(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		adoptRules(e.W, sim.Object{"settings": []sim.Object{localSetting("local.xw.election", "void_turnout", 1), localSetting("local.xw.election", "box_decider", 1)}})
+		adoptRules(e.W, sim.Object{
+			"settings": []sim.Object{
+				localSetting("local.xw.election", "void_turnout", 1),
+				localSetting("local.xw.election", "box_decider", 1),
+			},
+		})
 		office := e.W.Appoint(sim.DistrictCode+"-ZFB", procedure.GovernmentOffice)
 		e.untilPoll("一站", "二站")
 		e.refused(e.Act(e.street, sim.Object{"action": "amend", "stage": stageVoidBox}), "amend.not_decider", "区政府办")
@@ -183,7 +198,8 @@ func TestElection_OnlyItsOwnVotersPollAgainAtAStation(t *testing.T) {
 		e.decided(e.organiser, stageAddStation, added("二站"))
 		require.Contains(t, e.lastNotice("投票站变动"), "撤销原来增设的错站。增设二站。")
 		collect := func(no int, station string) *sim.Response {
-			return e.organiser.Do("PUT", fmt.Sprintf("/elections/%s/ballots/1/voters/%05d", e.Number, no), sim.Object{"station": station})
+			return e.organiser.Do("PUT", fmt.Sprintf("/elections/%s/ballots/1/voters/%05d", e.Number, no),
+				sim.Object{"station": station})
 		}
 		e.refused(collect(1, "错站"), "count.station", "错站")
 		for no, station := range []string{"一站", "一站", "一站", "一站", "一站", "二站", "二站"} {
@@ -202,7 +218,12 @@ func TestElection_OnlyItsOwnVotersPollAgainAtAStation(t *testing.T) {
 		e.refused(collect(9, "二站"), "count.suspended", "中止")
 
 		repoll := func(day string) sim.Object {
-			return sim.Object{"boxes": []string{"二站"}, "outcome": stageRepoll, "poll_day": day, "poll_hours": "8:00 至 12:00"}
+			return sim.Object{
+				"boxes":      []string{"二站"},
+				"outcome":    stageRepoll,
+				"poll_day":   day,
+				"poll_hours": "8:00 至 12:00",
+			}
 		}
 		came := func() int { return e.board().Ballots[0].Came.Came }
 		e.refused(e.decide(e.street, stageRuling, repoll("2026-12-03")), "election.box_day", "12月2日")
@@ -223,8 +244,10 @@ func TestElection_OnlyItsOwnVotersPollAgainAtAStation(t *testing.T) {
 		collect(6, "二站").Must()
 		e.refused(e.decide(e.street, stageRevokeBox, boxes("二站")), "election.box", "已经开始")
 		require.Contains(t, e.board().Ballots[0].Sheets[1].NoSheet, "投票结束以后")
-		e.refused(e.organiser.Post("/elections/"+e.Number+"/ballots/1/sheets", sim.Object{"station": "二站", "count": sim.Object{"issued": 1, "returned": 1, "offices": []sim.Object{}}}),
-			"count.repoll", "投票结束以后")
+		e.refused(e.organiser.Post("/elections/"+e.Number+"/ballots/1/sheets", sim.Object{
+			"station": "二站",
+			"count":   sim.Object{"issued": 1, "returned": 1, "offices": []sim.Object{}},
+		}), "count.repoll", "投票结束以后")
 		require.Empty(t, e.notices("选举结果"))
 		e.W.Advance(e.W.Now().Add(3 * time.Hour))
 		e.sheet("二站", 1, 1, evenVotes(1, "主甲"))
@@ -237,13 +260,26 @@ func TestElection_OnlyItsOwnVotersPollAgainAtAStation(t *testing.T) {
 func TestRecall_AStationPollsAgainAndABoxIsVoided(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilFiled()
-		e.file("recall", sim.Object{"community": scriptedCommunity, "received": "2026-11-22", "by": "all_voters", "signed": 100, "all": 1000, "serving": 5,
-			"people": []sim.Object{{"name": "委甲", "office": "member"}}, "reasons": "账目没有公开。"})
+		e.file("recall", sim.Object{
+			"community": scriptedCommunity,
+			"received":  "2026-11-22",
+			"by":        "all_voters",
+			"signed":    100,
+			"all":       1000,
+			"serving":   5,
+			"people":    []sim.Object{{"name": "委甲", "office": "member"}},
+			"reasons":   "账目没有公开。",
+		})
 		e.do(e.street, "check", "accept", nil)
 		e.do(e.street, "defence", "submit", sim.Object{})
 		e.paperWaits("recall_ballot", "公布投票的日期")
-		e.do(e.director, "call", "submit", sim.Object{"mode": "all_voters", "voters": 1000, "day": "2026-12-06", "hours": "8:00 至 17:00",
-			"stations": []sim.Object{{"name": "一站", "place": "居委会"}}})
+		e.do(e.director, "call", "submit", sim.Object{
+			"mode":     "all_voters",
+			"voters":   1000,
+			"day":      "2026-12-06",
+			"hours":    "8:00 至 17:00",
+			"stations": []sim.Object{{"name": "一站", "place": "居委会"}},
+		})
 		e.paper("recall_ballot", "", "委甲 | 委员", "同意罢免", "2026年12月6日")
 		require.NotContains(t, e.paper("count_sheet", "", "同意罢免的记赞成"), "另选")
 		e.paperAs(e.director, "register", "").Must() // it names nobody
@@ -253,7 +289,11 @@ func TestRecall_AStationPollsAgainAndABoxIsVoided(t *testing.T) {
 		e.sheet("二站", 100, 100, evenVotes(90, "委甲"))
 		require.Contains(t, e.told(boxes("二站")), "结果不同")
 		e.do(e.street, stageVoidBox, "abandon", nil)
-		e.decided(e.street, stageRepoll, sim.Object{"boxes": []string{"一站"}, "poll_day": "2026-12-07", "poll_hours": "8:00 至 9:00"})
+		e.decided(e.street, stageRepoll, sim.Object{
+			"boxes":      []string{"一站"},
+			"poll_day":   "2026-12-07",
+			"poll_hours": "8:00 至 9:00",
+		})
 		sheets := e.board().Ballots[0].Sheets
 		require.Equal(t, []bool{false, true}, []bool{sheets[0].Agreed, sheets[1].Agreed})
 		e.to("2026-12-07")

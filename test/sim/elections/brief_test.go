@@ -49,11 +49,15 @@ func TestTypistsWitnessAndStreetAreEachShownTheirPartOfACount(t *testing.T) {
 		b = sim.TaskAs(e.Case, e.street, "review").Brief
 		require.Equal(t, "选举有效，5 个名额已选满", b.Headline)
 		require.Equal(t, "2026年11月22日（周日）计票，850/1,000 人投票（需 ≥ 501 人）", b.Note)
-		require.ElementsMatch(t, []string{"主任 主甲 600", "副主任 副甲 600", "委员 委甲 700", "委员 委乙 650", "委员 委戊 600"}, briefRows(b.Tables[0]))
+		require.ElementsMatch(t, []string{
+			"主任 主甲 600", "副主任 副甲 600", "委员 委甲 700", "委员 委乙 650", "委员 委戊 600",
+		}, briefRows(b.Tables[0]))
 		require.Equal(t, &procedure.BriefBar{Value: 600, Need: 426, Total: 850}, b.Tables[0].Rows[0].Bar)
 		require.Contains(t, b.Tables[1].Title, "最高 200 票")
 		require.True(t, b.Tables[1].Folded)
-		require.Subset(t, findingTexts(b.Findings), []string{"warn 候选人见面会没有登记。请向选举委员会核实是否举行。", "ok 有妇女成员", "ok 没有对选举结果的申诉"})
+		require.Subset(t, findingTexts(b.Findings), []string{
+			"warn 候选人见面会没有登记。请向选举委员会核实是否举行。", "ok 有妇女成员", "ok 没有对选举结果的申诉",
+		})
 		require.NotContains(t, b.Fields, "proxies")
 		require.Nil(t, sim.TaskAs(e.Case, e.W.Auditor, "review").Brief, "only its holder gets it")
 
@@ -75,9 +79,19 @@ func TestTheApprovalOfAPartyElectionShowsVotesOfficesAndCorrections(t *testing.T
 		p.nominate()
 		sim.SendAnswer(p.Case, "approve", procedure.Agree, sim.Reply{}).Must()
 		sim.StepTo(p.Case, "meeting")
-		meeting := sim.Object{"held": w.Today(), "due": 50, "present": 50, "issued": 50, "returned": 50, "votes": partyVotes(45, 40, 10, 38)}
+		meeting := sim.Object{
+			"held":     w.Today(),
+			"due":      50,
+			"present":  50,
+			"issued":   50,
+			"returned": 50,
+			"votes":    partyVotes(45, 40, 10, 38),
+		}
 		sim.SendAnswer(p.Case, "meeting", procedure.Submit, sim.Reply{Form: meeting, Attach: true}).Must()
-		sim.SendAnswer(p.Case, "session", procedure.Submit, sim.Reply{Form: sim.Object{"secretary": "于二"}, Attach: true}).Must()
+		sim.SendAnswer(p.Case, "session", procedure.Submit, sim.Reply{
+			Form:   sim.Object{"secretary": "于二"},
+			Attach: true,
+		}).Must()
 		require.Empty(t, sim.TaskAs(p.Case, p.street, "approval").Changes, "what the steps have filled in is no change")
 		sim.Correct(p.Case, p.secretary, sim.Object{"votes": partyVotes(45, 40, 10, 36)}).Must()
 		sim.ConfirmCorrection(p.Case)
@@ -87,7 +101,9 @@ func TestTheApprovalOfAPartyElectionShowsVotesOfficesAndCorrections(t *testing.T
 		require.Equal(t, []string{"委员 丁一 45", "书记 于二 40", "委员 李四 36", "未当选 王三 10"}, briefRows(task.Brief.Tables[0]))
 		require.Len(t, task.Changes, 1)
 		change := task.Changes[0]
-		require.Equal(t, []procedure.ChangedValue{{Field: "votes", Title: "得票 · 李四 · 赞成票", Was: "38", Now: "36"}}, change.Values)
+		require.Equal(t, []procedure.ChangedValue{
+			{Field: "votes", Title: "得票 · 李四 · 赞成票", Was: "38", Now: "36"},
+		}, change.Values)
 		require.Contains(t, change.By, p.secretary.Name)
 		require.NotEmpty(t, change.Why)
 		sim.RequireWords(t, sim.ApprovalText(p.Case, p.street), "书记于二40", "得票 · 李四 · 赞成票3836", "原因："+change.Why)

@@ -9,7 +9,14 @@ import (
 
 // byElectionModel drives 补选. From its scheme on it is an election: see electionRun.
 func byElectionModel() sim.Model {
-	return sim.Model{Name: "by-election", Kinds: []procedure.Kind{"by-election"}, Weight: 1, MaxCalmSteps: maxElectionSteps, File: fileByElection, Drive: driveElection}
+	return sim.Model{
+		Name:         "by-election",
+		Kinds:        []procedure.Kind{"by-election"},
+		Weight:       1,
+		MaxCalmSteps: maxElectionSteps,
+		File:         fileByElection,
+		Drive:        driveElection,
+	}
 }
 
 // fileByElection fills a vacancy. Where there is none, a member leaves first.
@@ -35,7 +42,8 @@ func fileByElection(w *sim.World) {
 // sittingCommittee is a community with a committee: elected in this world, or before the product was used there.
 func sittingCommittee(w *sim.World) *electionCommunity {
 	const key = "election sitting"
-	if m, ok := w.Memory[key].(*electionCommunity); ok && len(m.members) >= minCommittee && w.Successor(m.code) == m.code {
+	if m, ok := w.Memory[key].(*electionCommunity); ok && len(m.members) >= minCommittee &&
+		w.Successor(m.code) == m.code {
 		return m
 	}
 	m := electionCommunityOf(w, sim.Pick(w, w.Communities).Code)
@@ -45,11 +53,16 @@ func sittingCommittee(w *sim.World) *electionCommunity {
 		w.PlayOut()
 		return m
 	}
-	m.mode, m.seats = sim.Pick(w, electionModes), map[string]int{officeChair: 1, officeVice: 1, officeMember: sim.Pick(w, []int{3, 3, 4, 5})}
+	m.mode, m.seats = sim.Pick(w, electionModes), map[string]int{
+		officeChair:  1,
+		officeVice:   1,
+		officeMember: sim.Pick(w, []int{3, 3, 4, 5}),
+	}
 	for _, p := range sim.Shuffled(w, m.residents) {
 		i := slices.IndexFunc(committeeOffices, func(office string) bool { return m.vacant(office) > 0 })
 		if i >= 0 && !m.sits(p.name) && (p.woman || len(m.members) > 0) {
-			m.members, m.women[p.name] = append(m.members, committeeSeat{Name: p.name, Office: committeeOffices[i]}), p.woman
+			m.members, m.women[p.name] =
+				append(m.members, committeeSeat{Name: p.name, Office: committeeOffices[i]}), p.woman
 		}
 	}
 	return m
@@ -72,7 +85,11 @@ func (e *electionRun) scheme(t *sim.Turn) {
 	w, m := e.W, e.community
 	var sitting []sim.Object
 	for _, s := range m.members {
-		sitting = append(sitting, sim.Object{"name": s.Name, "office": s.Office, "sex": (&elector{woman: m.women[plainName(s.Name)]}).sex()})
+		sitting = append(sitting, sim.Object{
+			"name":   s.Name,
+			"office": s.Office,
+			"sex":    (&elector{woman: m.women[plainName(s.Name)]}).sex(),
+		})
 	}
 	for _, office := range committeeOffices {
 		t.Form[seatFields[office]] = m.vacant(office)
@@ -89,7 +106,8 @@ func (e *electionRun) scheme(t *sim.Turn) {
 	case w.Upset(6):
 		sitting[0]["name"], t.Doubtful = mistypedName(w, m.members[0].Name), true
 	}
-	t.Form["mode"], t.Form["size"], t.Form["sitting"], t.Form["day"] = sim.Pick(w, electionModes), len(m.members)+m.vacancies(), sitting, day
+	t.Form["mode"], t.Form["size"], t.Form["sitting"], t.Form["day"] =
+		sim.Pick(w, electionModes), len(m.members)+m.vacancies(), sitting, day
 	if e.isShort() && t.Form["mode"] == modeDelegates { // they have no roll that would give their number
 		t.Form["voters"] = len(m.eligible(modeDelegates))
 	}
@@ -99,7 +117,8 @@ func (e *electionRun) scheme(t *sim.Turn) {
 		}
 		for _, office := range committeeOffices {
 			if asked, _ := t.Form[seatFields[office]].(int); asked > m.vacant(office) {
-				e.Failf("by-election.seats", "%d seats of %s are to be filled, and %d are vacant", asked, office, m.vacant(office))
+				e.Failf("by-election.seats", "%d seats of %s are to be filled, and %d are vacant",
+					asked, office, m.vacant(office))
 			}
 		}
 	}
@@ -112,5 +131,8 @@ func (e *electionRun) onlyWomen() bool {
 		Sitting                []electionNominee
 	}
 	e.Decode(e.Filing.Form, &f)
-	return e.audit.partial && f.Chairs+f.Vices == 0 && f.Members == 1 && !slices.ContainsFunc(f.Sitting, func(p electionNominee) bool { return p.Sex == "female" })
+	return e.audit.partial &&
+		f.Chairs+f.Vices == 0 &&
+		f.Members == 1 &&
+		!slices.ContainsFunc(f.Sitting, func(p electionNominee) bool { return p.Sex == "female" })
 }

@@ -29,7 +29,9 @@ func candidateMargin(office string) int {
 
 // standing are those on the list who have not withdrawn.
 func (f electionForm) standing() []electionNominee {
-	return slices.DeleteFunc(slices.Clone(f.People), func(p electionNominee) bool { return hasPerson(f.left(), p.Name) })
+	return slices.DeleteFunc(slices.Clone(f.People), func(p electionNominee) bool {
+		return hasPerson(f.left(), p.Name)
+	})
 }
 
 func (f electionForm) seats() map[string]int {
@@ -67,7 +69,10 @@ func (e *electionRun) newNominee(office string, womanOnly bool) electionNominee 
 	womanOnly = womanOnly || e.onlyWomen()
 	sitting := e.form().Sitting
 	free := slices.DeleteFunc(e.others(e.voters(), len(e.voters())), func(p *elector) bool {
-		return e.poll.writtenIn[p.name] || e.onDuty[p.name] || hasPerson(e.community.deceased, p.name) || seatOf(sitting, p.name) != nil
+		return e.poll.writtenIn[p.name] ||
+			e.onDuty[p.name] ||
+			hasPerson(e.community.deceased, p.name) ||
+			seatOf(sitting, p.name) != nil
 	})
 	i := slices.IndexFunc(free, func(p *elector) bool { return p.woman || !womanOnly })
 	if i < 0 { // a small roll of representatives: any resident can stand
@@ -102,7 +107,8 @@ func (e *electionRun) nominate(t *sim.Turn) {
 	case e.replace:
 		i := w.Rand.IntN(len(people))
 		gone := people[i]
-		if hasPerson(nomineeNames(e.audit.vetted), gone.Name) || e.audit.foundFit[plainName(gone.Name)] { // who has passed a vetting stays
+		// who has passed a vetting stays
+		if hasPerson(nomineeNames(e.audit.vetted), gone.Name) || e.audit.foundFit[plainName(gone.Name)] {
 			people = append(people, e.newNominee(gone.Office, false))
 			break
 		}
@@ -231,7 +237,8 @@ func (f electionForm) isShortOfDisqualified() bool {
 	})
 }
 
-// offerRenomination asks for a further nomination where the stage offers one: now and then, and if the final list needs it.
+// offerRenomination asks for a further nomination where the stage offers one: now and then, and if the
+// final list needs it.
 func (e *electionRun) offerRenomination(t *sim.Turn, percent int) {
 	offered := slices.ContainsFunc(t.Offers, func(o cases.ActionView) bool { return o.Answer == "nominate" })
 	if offered && (e.W.Upset(percent) || (t.Task.Stage == "final" && e.form().isShortOfDisqualified())) {

@@ -12,7 +12,13 @@ import (
 
 // untilChairIsElected plays an election of version 3 until the witness has confirmed its result.
 func (e *scriptedElection) untilChairIsElected() {
-	e.file("election", sim.Object{"version": 3, "community": scriptedCommunity, "term": 7, "day": "2026-11-22", "chooser": "representatives"})
+	e.file("election", sim.Object{
+		"version":   3,
+		"community": scriptedCommunity,
+		"term":      7,
+		"day":       "2026-11-22",
+		"chooser":   "representatives",
+	})
 	e.untilMethod()
 	e.method()
 	e.untilShortReview()
@@ -55,7 +61,8 @@ func TestNewChair_TheStreetCanLeaveTheWorkToThePresentDirector(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilChairIsElected()
 		e.do(e.street, "appointment", "stand_in", nil)
-		sim.RequireWords(t, strings.Join(findingTexts(sim.TaskAs(e.Case, e.director, "handover").Brief.Findings), ""), "主甲已经当选")
+		sim.RequireWords(t,
+			strings.Join(findingTexts(sim.TaskAs(e.Case, e.director, "handover").Brief.Findings), ""), "主甲已经当选")
 		e.takeOffice()
 		require.False(t, e.Open())
 	})

@@ -21,7 +21,8 @@ func (e *scriptedElection) printedResultNotice() string {
 			id = n.Value.Notice
 		}
 	}
-	return documenttest.TextOf(e.t, e.street.Get("/documents/notice/docx?case="+e.Number+"&id="+id[len(e.Number)+1:]).Must().Body)
+	return documenttest.TextOf(e.t,
+		e.street.Get("/documents/notice/docx?case="+e.Number+"&id="+id[len(e.Number)+1:]).Must().Body)
 }
 
 func TestPapers_StateOneResultAfterARecountThatFollowsTheFiling(t *testing.T) {
@@ -35,7 +36,8 @@ func TestPapers_StateOneResultAfterARecountThatFollowsTheFiling(t *testing.T) {
 		complaint.do(e.street, "decide", "recount", nil)
 		complaint.do(e.street, "recount", "reseat", nil)
 		form := sim.Object{"reseated": []sim.Object{{"announced": "委乙", "winner": "委丙", "votes": 590}}}
-		sim.SendAnswer(complaint.Case, "reseat", procedure.Submit, sim.Reply{By: e.street, Form: form, Attach: true}).Must()
+		sim.SendAnswer(complaint.Case, "reseat", procedure.Submit, sim.Reply{By: e.street, Form: form, Attach: true}).
+			Must()
 
 		report := e.paper("report", "", "结果后来有变动", "委员委丙", "委丙 | 60 | — | — | 重新清点得 590 票，更正以后当选", "票数有误，更正以后没有当选")
 		require.NotRegexp(t, "(结果：|至此当选：).*委乙", report)
@@ -73,7 +75,8 @@ func TestPapers_TheFilingFormShowsEveryRemoval(t *testing.T) {
 			e.untilNominationOnRoll("李明", "王芳", "张强")
 			e.W.Advance(e.W.Now().Add(time.Hour))
 			strike := func(numbers ...string) string {
-				e.organiser.Post("/elections/"+e.Number+"/roll/corrections", sim.Object{"strike": numbers, "why": "迁出"}).Must()
+				e.organiser.Post("/elections/"+e.Number+"/roll/corrections",
+					sim.Object{"strike": numbers, "why": "迁出"}).Must()
 				e.W.Advance(e.W.Now().Add(time.Hour))
 				return strings.Join(sim.MessagesOf(e.street, notify.Copied), "")
 			}

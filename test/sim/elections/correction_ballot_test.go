@@ -47,7 +47,10 @@ func TestCountSheetsAreEnteredAgainWithoutAComplaint(t *testing.T) {
 		require.True(t, e.board().Ballots[0].MayCorrect)
 
 		e.proposeRecount(e.street, 1).Must()
-		require.False(t, sim.SendAnswer(e.Case, procedure.ConfirmationStage, procedure.Agree, sim.Reply{By: e.street}).OK(), "a second person confirms")
+		require.False(t,
+			sim.SendAnswer(e.Case, procedure.ConfirmationStage, procedure.Agree, sim.Reply{By: e.street}).OK(),
+			"a second person confirms",
+		)
 		e.refused(e.try(e.street, "review", "agree", nil), "correction.holds", "计票单")
 		sim.ConfirmCorrection(e.Case)
 		require.Equal(t, []string{"count"}, e.openStages())
@@ -137,7 +140,8 @@ func TestAnOrderedRecountReopensItsBallot(t *testing.T) {
 func TestNoLaterCountPassesForAnOrderedRecount(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilSecondBallot()
-		sim.Correct(e.Case, e.street, sim.Object{"term": 8}).Must() // while it is pending, the order cannot reopen the ballot
+		// while it is pending, the order cannot reopen the ballot
+		sim.Correct(e.Case, e.street, sim.Object{"term": 8}).Must()
 		e.complain(sim.Object{"ballot": 1}).do(e.street, "decide", "recount", nil)
 		sim.ConfirmCorrection(e.Case)
 		e.vote(700, map[string]int{"委丙": 400, "委乙": 300})
@@ -160,7 +164,8 @@ func TestAfterTheFilingAComplaintSeatsTheTrueWinner(t *testing.T) {
 		complaint.do(e.street, "recount", "reseat", nil)
 		reseat := func(winner string, votes int) *sim.Response {
 			form := sim.Object{"reseated": []sim.Object{{"announced": "主甲", "winner": winner, "votes": votes}}}
-			return sim.SendAnswer(complaint.Case, "reseat", procedure.Submit, sim.Reply{By: e.street, Form: form, Attach: true})
+			return sim.SendAnswer(complaint.Case, "reseat", procedure.Submit,
+				sim.Reply{By: e.street, Form: form, Attach: true})
 		}
 		e.refused(reseat("副乙", 600), "ruling.reseated", "主任一栏没有副乙")
 		e.refused(reseat("主乙", 300), "ruling.reseated", "至少要 426 票")

@@ -67,7 +67,9 @@ func TestAClosedCaseGetsCorrectedValuesAndNoticesButKeepsItsResult(t *testing.T)
 		w.Auditor.Get("/cases/" + p.Number + "/verify").Into(&verified)
 		require.True(t, verified.OK)
 		w.Auditor.Post("/cases/"+p.Number+"/archive.zip", sim.Object{}).Must()
-		corrected := p.Notices[slices.IndexFunc(p.Notices, func(n cases.NoticeView) bool { return len(n.CorrectedBy) > 0 })]
+		corrected := p.Notices[slices.IndexFunc(p.Notices, func(n cases.NoticeView) bool {
+			return len(n.CorrectedBy) > 0
+		})]
 		require.Contains(t, string(p.street.Get("/notices/"+corrected.ID+"/html").Must().Body), "本公告已经更正")
 	})
 }
@@ -83,7 +85,8 @@ func TestTheConfirmationOfAClosedCaseIsHandledLikeATask(t *testing.T) {
 		require.True(t, sim.Act(p.secretary, task, sim.Object{"action": procedure.ActUrge}).Says("urge.interval"))
 		sim.Act(w.Operator, task, sim.Object{"action": procedure.ActEscalate, "opinion": "请过问。"}).Must()
 		require.True(t, sim.Hand(p.street, task, procedure.ActDelegate, colleague).Says(procedure.CaseOver().Code))
-		require.False(t, sim.Hand(p.street, task, procedure.ActTransfer, p.secretary).OK(), "the proposer cannot confirm")
+		require.False(t, sim.Hand(p.street, task, procedure.ActTransfer, p.secretary).OK(),
+			"the proposer cannot confirm")
 		sim.Hand(p.street, task, procedure.ActTransfer, colleague).Must()
 		sim.Say(colleague, task, procedure.Object).Must()
 		require.EqualValues(t, 4, p.Form()["term"])
@@ -127,12 +130,15 @@ func TestThoseWhoWorkOnACaseLearnOfItsCorrection(t *testing.T) {
 		require.Empty(t, sim.MessagesOf(p.secretary, notify.Corrected), "nobody is told of their own act")
 		require.Contains(t, sim.MessagesOf(p.street, notify.Corrected)[0], "「第几届」已经更正")
 
-		sim.SendAnswer(p.Case, "reply", procedure.Agree, sim.Reply{Form: sim.Object{"departments": p.departments[:1]}}).Must()
+		sim.SendAnswer(p.Case, "reply", procedure.Agree, sim.Reply{Form: sim.Object{"departments": p.departments[:1]}}).
+			Must()
 		news := slices.Concat(sim.MessagesOf(p.secretary, notify.Update), sim.MessagesOf(p.secretary, notify.Decided))
 		sim.Correct(p.Case, p.secretary, sim.Object{"seats": 5}).Must()
 		sim.ConfirmCorrection(p.Case)
-		require.Len(t, sim.MessagesOf(p.secretary, notify.Corrected), 1, "one message for proposer, applicant and holder")
-		require.Equal(t, news, slices.Concat(sim.MessagesOf(p.secretary, notify.Update), sim.MessagesOf(p.secretary, notify.Decided)))
+		require.Len(t, sim.MessagesOf(p.secretary, notify.Corrected), 1,
+			"one message for proposer, applicant and holder")
+		require.Equal(t, news,
+			slices.Concat(sim.MessagesOf(p.secretary, notify.Update), sim.MessagesOf(p.secretary, notify.Decided)))
 	})
 }
 

@@ -15,7 +15,11 @@ var pollingPlaces = sim.Object{"hours": "8:00 至 18:00", "stations": []sim.Obje
 
 // tryOn has the election committee answer a stage whose step happened on a day.
 func (e *scriptedElection) tryOn(day, stage string, answer procedure.Answer, fields sim.Object) *sim.Response {
-	return sim.SendAnswer(e.Case, stage, answer, sim.Reply{By: e.organiser, Form: sim.WholeForm(e.Case, fields), Happened: day})
+	return sim.SendAnswer(e.Case, stage, answer, sim.Reply{
+		By:       e.organiser,
+		Form:     sim.WholeForm(e.Case, fields),
+		Happened: day,
+	})
 }
 
 func TestANoticePostedInTimeAndTypedLateKeepsTheElectionDay(t *testing.T) {
@@ -46,7 +50,8 @@ func TestANoticePostedInTimeAndTypedLateKeepsTheElectionDay(t *testing.T) {
 		require.Equal(t, "2026-11-22", e.Form()["day"])
 		require.Equal(t, []string{"2026-11-16"}, e.days("place"))
 		require.Contains(t, string(e.street.Get("/cases/"+e.Number+"/events").Must().Body), "事后登记（当天已经办了，经办人外出）")
-		require.Equal(t, "2026-11-16", e.open("proxies").Reached.String(), "the next step may have happened from that day on")
+		require.Equal(t, "2026-11-16", e.open("proxies").Reached.String(),
+			"the next step may have happened from that day on")
 	})
 }
 
@@ -97,11 +102,16 @@ func TestAnEarlierDayDoesNotShortenThePeriodForObjections(t *testing.T) {
 func TestTheNextPeriodRunsFromTheDayOfTheAct(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		p := fileScriptedParty(w)
-		sim.SendAnswer(p.Case, "reply", procedure.Agree, sim.Reply{Form: sim.Object{"departments": p.departments[:1]}}).Must()
+		sim.SendAnswer(p.Case, "reply", procedure.Agree, sim.Reply{Form: sim.Object{"departments": p.departments[:1]}}).
+			Must()
 		happened := w.Today()
 		w.Advance(happened.AddDays(1).End().Add(-time.Hour))
-		sim.SendAnswer(p.Case, "recommend", procedure.Submit, sim.Reply{Form: sim.Object{"people": partyCandidates}, Happened: happened.String()}).Must()
-		require.Equal(t, []string{"vetting"}, sim.OpenStageNames(p.Case), "it was timely on either day, so nobody confirms")
+		sim.SendAnswer(p.Case, "recommend", procedure.Submit, sim.Reply{
+			Form:     sim.Object{"people": partyCandidates},
+			Happened: happened.String(),
+		}).Must()
+		require.Equal(t, []string{"vetting"}, sim.OpenStageNames(p.Case),
+			"it was timely on either day, so nobody confirms")
 		w.LoseEngine()
 		last := p.Deadlines[len(p.Deadlines)-1]
 		require.True(t, procedure.Happened{Day: happened}.Time().Equal(last.Deadline.Deadline.Anchor), "%+v", last)

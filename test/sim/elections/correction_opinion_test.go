@@ -13,7 +13,12 @@ import (
 
 func TestAPublishedOpinionIsCorrectedByItsPostAlone(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.file("election", sim.Object{"community": scriptedCommunity, "term": 7, "day": "2026-11-22", "chooser": "representatives"})
+		e.file("election", sim.Object{
+			"community": scriptedCommunity,
+			"term":      7,
+			"day":       "2026-11-22",
+			"chooser":   "representatives",
+		})
 		e.refused(sim.CorrectOpinion(e.Case, e.street, "audit", "结余 53 万元。"), "correction.not_entered", "已经办完")
 		sim.SendAnswer(e.Case, "audit", procedure.Publish, sim.Reply{Opinion: "结余 35 万元。"}).Must()
 		e.refused(sim.CorrectOpinion(e.Case, e.director, "audit", "结余 53 万元。"), "correction.not_yours", "离任审计的意见")
@@ -24,7 +29,12 @@ func TestAPublishedOpinionIsCorrectedByItsPostAlone(t *testing.T) {
 		sim.CorrectOpinion(e.Case, e.street, "audit", "结余 53 万元。").Must()
 		var view cases.CorrectionsView
 		e.street.Get("/cases/" + e.Number + "/corrections").Into(&view)
-		change := procedure.ChangedValue{Field: sim.LastTaskOf(e.Case, "audit").ID, Title: "离任审计的意见", Was: "结余 35 万元。", Now: "结余 53 万元。"}
+		change := procedure.ChangedValue{
+			Field: sim.LastTaskOf(e.Case, "audit").ID,
+			Title: "离任审计的意见",
+			Was:   "结余 35 万元。",
+			Now:   "结余 53 万元。",
+		}
 		require.Equal(t, []procedure.ChangedValue{change}, view.Pending.Changes)
 		require.Equal(t, change.Was, view.Opinions[0].Text)
 

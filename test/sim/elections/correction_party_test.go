@@ -21,9 +21,16 @@ var partyCandidates = []string{"丁一", "于二", "王三", "李四"}
 
 func fileScriptedParty(w *sim.World) scriptedParty {
 	community := w.Communities[0].Code
-	p := scriptedParty{secretary: w.Actor(community, procedure.PartySecretary), street: w.Actor(w.StreetOf(community), procedure.StreetOffice)}
+	p := scriptedParty{
+		secretary: w.Actor(community, procedure.PartySecretary),
+		street:    w.Actor(w.StreetOf(community), procedure.StreetOffice),
+	}
 	p.departments = sim.DepartmentsWith(procedure.AdmissionMember)
-	c, r := w.FileDriven(p.secretary, "party", sim.Object{"term": 4, "day": w.Today().AddDays(30), "seats": 3}, func(*sim.Case) sim.Driver { return sim.Driver{} })
+	c, r := w.FileDriven(p.secretary, "party", sim.Object{
+		"term":  4,
+		"day":   w.Today().AddDays(30),
+		"seats": 3,
+	}, func(*sim.Case) sim.Driver { return sim.Driver{} })
 	r.Must()
 	p.Case = c
 	return p
@@ -31,7 +38,8 @@ func fileScriptedParty(w *sim.World) scriptedParty {
 
 // nominate takes the election to the approval of its candidates.
 func (p scriptedParty) nominate() {
-	sim.SendAnswer(p.Case, "reply", procedure.Agree, sim.Reply{Form: sim.Object{"departments": p.departments[:1]}}).Must()
+	sim.SendAnswer(p.Case, "reply", procedure.Agree, sim.Reply{Form: sim.Object{"departments": p.departments[:1]}}).
+		Must()
 	sim.SendAnswer(p.Case, "recommend", procedure.Submit, sim.Reply{Form: sim.Object{"people": partyCandidates}}).Must()
 	sim.SendAnswer(p.Case, "vetting", procedure.Agree, sim.Reply{}).Must()
 }
@@ -48,9 +56,17 @@ func (p scriptedParty) elect(votes ...int) {
 	p.nominate()
 	sim.SendAnswer(p.Case, "approve", procedure.Agree, sim.Reply{}).Must()
 	sim.StepTo(p.Case, "meeting")
-	meeting := sim.Object{"held": p.W.Today(), "due": 50, "present": 50, "issued": 50, "returned": 50, "votes": partyVotes(votes...)}
+	meeting := sim.Object{
+		"held":     p.W.Today(),
+		"due":      50,
+		"present":  50,
+		"issued":   50,
+		"returned": 50,
+		"votes":    partyVotes(votes...),
+	}
 	sim.SendAnswer(p.Case, "meeting", procedure.Submit, sim.Reply{Form: meeting, Attach: true}).Must()
-	sim.SendAnswer(p.Case, "session", procedure.Submit, sim.Reply{Form: sim.Object{"secretary": "丁一"}, Attach: true}).Must()
+	sim.SendAnswer(p.Case, "session", procedure.Submit, sim.Reply{Form: sim.Object{"secretary": "丁一"}, Attach: true}).
+		Must()
 	sim.SendAnswer(p.Case, "approval", procedure.Agree, sim.Reply{}).Must()
 }
 
@@ -66,7 +82,9 @@ func TestASlipThatNobodyHasReliedOnIsCorrectedAtOnce(t *testing.T) {
 		sim.Correct(p.Case, p.secretary, sim.Object{"term": 5}).Must()
 		require.Contains(t, p.Case.Case.Title, "第 5 届")
 		require.Equal(t, task, sim.OpenTask(p.Case, "reply").ID)
-		require.Equal(t, []procedure.ChangedValue{{Field: "term", Title: "第几届", Was: "4", Now: "5"}}, p.Events[len(p.Events)-1].Changes)
+		require.Equal(t, []procedure.ChangedValue{
+			{Field: "term", Title: "第几届", Was: "4", Now: "5"},
+		}, p.Events[len(p.Events)-1].Changes)
 		require.Contains(t, string(w.Auditor.Get("/events?after=0&type=case.corrected").Must().Body), p.Number)
 	})
 }
@@ -82,10 +100,12 @@ func TestTheReviewerConfirmsSwappedVotesAndTheNoticeIsCorrected(t *testing.T) {
 		require.False(t, preview.GoesBack)
 
 		sim.Correct(p.Case, p.secretary, right).Must()
-		require.Empty(t, sim.NoticeTexts(p.Case, procedure.NoticeOfCorrection), "nothing changes before the confirmation")
+		require.Empty(t, sim.NoticeTexts(p.Case, procedure.NoticeOfCorrection),
+			"nothing changes before the confirmation")
 		second := sim.Correct(p.Case, p.secretary, sim.Object{"term": 5})
 		require.True(t, second.Says("correction.pending"))
-		require.Contains(t, string(second.Body), sim.OpenTask(p.Case, procedure.ConfirmationStage).Holder.Post(), "it names who is awaited")
+		require.Contains(t, string(second.Body), sim.OpenTask(p.Case, procedure.ConfirmationStage).Holder.Post(),
+			"it names who is awaited")
 		sim.SendAnswer(p.Case, "handover", procedure.Submit, sim.Reply{}).Must()
 		require.True(t, p.Open(), "the case waits for its correction")
 
@@ -107,7 +127,10 @@ func TestACaseGoesBackOnlyToTheEntryThatNoLongerHolds(t *testing.T) {
 		sim.ConfirmCorrection(p.Case)
 		require.Equal(t, []string{"session"}, sim.OpenStageNames(p.Case), "the secretary is no member any more")
 		w.LoseEngine()
-		sim.SendAnswer(p.Case, "session", procedure.Submit, sim.Reply{Form: sim.Object{"secretary": "李四"}, Attach: true}).Must()
+		sim.SendAnswer(p.Case, "session", procedure.Submit, sim.Reply{
+			Form:   sim.Object{"secretary": "李四"},
+			Attach: true,
+		}).Must()
 		sim.SendAnswer(p.Case, "approval", procedure.Agree, sim.Reply{}).Must()
 		require.Len(t, sim.NoticeTexts(p.Case, "candidates"), 1)
 		sim.RequireWords(t, sim.NoticeTexts(p.Case, "result")[1], "委员：李四、于二、王三；书记：李四")
@@ -143,9 +166,11 @@ func TestACorrectedNameIsCorrectedInEveryField(t *testing.T) {
 func TestACorrectionCanBeRefusedWithdrawnOrReconsidered(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		p := fileScriptedParty(w)
-		sim.SendAnswer(p.Case, "reply", procedure.Agree, sim.Reply{Form: sim.Object{"departments": p.departments[:1]}}).Must()
+		sim.SendAnswer(p.Case, "reply", procedure.Agree, sim.Reply{Form: sim.Object{"departments": p.departments[:1]}}).
+			Must()
 		sim.Correct(p.Case, p.secretary, sim.Object{"seats": 5}).Must()
-		require.False(t, sim.SendAnswer(p.Case, procedure.ConfirmationStage, procedure.Agree, sim.Reply{By: p.secretary}).OK())
+		require.False(t,
+			sim.SendAnswer(p.Case, procedure.ConfirmationStage, procedure.Agree, sim.Reply{By: p.secretary}).OK())
 		sim.SendAnswer(p.Case, procedure.ConfirmationStage, procedure.Object, sim.Reply{Opinion: "请示上写的是 3 人。"}).Must()
 		require.EqualValues(t, 3, p.Form()["seats"])
 
@@ -161,23 +186,36 @@ func TestACorrectionCanBeRefusedWithdrawnOrReconsidered(t *testing.T) {
 		var view cases.CorrectionsView
 		p.street.Get("/cases/" + p.Number + "/corrections").Into(&view)
 		require.Len(t, view.Made, 1)
-		require.Equal(t, []procedure.ChangedValue{{Field: "seats", Title: "委员名额", Was: "3", Now: "5"}}, view.Made[0].Changes)
+		require.Equal(t, []procedure.ChangedValue{
+			{Field: "seats", Title: "委员名额", Was: "3", Now: "5"},
+		}, view.Made[0].Changes)
 	})
 }
 
 func TestAListThatReplacedAnotherStandsWhenTheCaseGoesBack(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		p := fileScriptedParty(w)
-		sim.SendAnswer(p.Case, "reply", procedure.Agree, sim.Reply{Form: sim.Object{"departments": p.departments[:2]}}).Must()
-		sim.SendAnswer(p.Case, "recommend", procedure.Submit, sim.Reply{Form: sim.Object{"people": []string{"丁一", "于二", "王三", "赵五"}}}).Must()
+		sim.SendAnswer(p.Case, "reply", procedure.Agree, sim.Reply{Form: sim.Object{"departments": p.departments[:2]}}).
+			Must()
+		sim.SendAnswer(p.Case, "recommend", procedure.Submit, sim.Reply{
+			Form: sim.Object{"people": []string{"丁一", "于二", "王三", "赵五"}},
+		}).Must()
 		sim.SendAnswer(p.Case, "vetting", procedure.Object, sim.Reply{Opinion: "赵五不宜。"}).Must()
-		sim.SendAnswer(p.Case, "recommend", procedure.Submit, sim.Reply{Form: sim.Object{"people": partyCandidates}}).Must()
+		sim.SendAnswer(p.Case, "recommend", procedure.Submit, sim.Reply{Form: sim.Object{"people": partyCandidates}}).
+			Must()
 		for p.At("vetting") {
 			sim.SendAnswer(p.Case, "vetting", procedure.Agree, sim.Reply{}).Must()
 		}
 		sim.SendAnswer(p.Case, "approve", procedure.Agree, sim.Reply{}).Must()
 		sim.StepTo(p.Case, "meeting")
-		meeting := sim.Object{"held": w.Today(), "due": 500, "present": 50, "issued": 50, "returned": 50, "votes": partyVotes(45, 40, 38, 10)}
+		meeting := sim.Object{
+			"held":     w.Today(),
+			"due":      500,
+			"present":  50,
+			"issued":   50,
+			"returned": 50,
+			"votes":    partyVotes(45, 40, 38, 10),
+		}
 		sim.SendAnswer(p.Case, "meeting", procedure.Submit, sim.Reply{Form: meeting, Attach: true}).Must()
 		sim.CorrectAndConfirm(p.Case, sim.Object{"due": 50})
 		require.Equal(t, []string{"session"}, sim.OpenStageNames(p.Case))

@@ -76,7 +76,12 @@ func TestAnEarlierDayConfirmedLaterDoesNotShortenTheRegistration(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilMethod()
 		e.to("2026-10-19")
-		e.tryOn("2026-10-14", "method", "submit", sim.Object{"mode": "all_voters", "chairs": 1, "vices": 1, "members": 3}).Must()
+		e.tryOn("2026-10-14", "method", "submit", sim.Object{
+			"mode":    "all_voters",
+			"chairs":  1,
+			"vices":   1,
+			"members": 3,
+		}).Must()
 		e.to("2026-10-22")
 
 		sim.ConfirmCorrection(e.Case)
@@ -98,7 +103,9 @@ func TestABackdatedRollIsPublishedAsPreviewedAndShortensNoNomination(t *testing.
 		e.to("2026-10-31")
 		var previews []cases.NoticePreview
 		e.organiser.Post("/tasks/"+e.open("roll").ID+"/notices", sim.Object{
-			"answer": "submit", "form": sim.WholeForm(e.Case, sim.Object{"voters": 1000}), "happened": sim.Object{"day": "2026-10-28"},
+			"answer":   "submit",
+			"form":     sim.WholeForm(e.Case, sim.Object{"voters": 1000}),
+			"happened": sim.Object{"day": "2026-10-28"},
 		}).Into(&previews)
 
 		e.tryOn("2026-10-28", "roll", "submit", sim.Object{"voters": 1000}).Must()

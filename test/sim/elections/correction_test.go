@@ -39,7 +39,12 @@ func renamed(was, is string) []sim.Object {
 
 func TestElectionDayIsCorrectedUntilAPeriodIsAnnounced(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.file("election", sim.Object{"community": scriptedCommunity, "term": 7, "day": "2026-12-22", "chooser": "assembly"})
+		e.file("election", sim.Object{
+			"community": scriptedCommunity,
+			"term":      7,
+			"day":       "2026-12-22",
+			"chooser":   "assembly",
+		})
 		due := e.open("audit").Due
 
 		e.corrects(e.street, sim.Object{"day": "2026-11-22", "chooser": "representatives"})
@@ -58,7 +63,8 @@ func TestOrganiserAndMethodAreCorrectedWithTheirNotices(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilPlace()
 		organisers := sim.Object{"organisers": []string{e.organiser.Name, "选一", "选丙"}}
-		require.Equal(t, []procedure.Role{procedure.StreetOffice}, sim.ConfirmingRoles(sim.PreviewCorrection(e.Case, e.director, organisers)))
+		require.Equal(t, []procedure.Role{procedure.StreetOffice},
+			sim.ConfirmingRoles(sim.PreviewCorrection(e.Case, e.director, organisers)))
 
 		e.corrects(e.director, organisers)
 		sim.RequireWords(t, e.lastCorrectionNotice(), "选乙", "选一")
@@ -132,7 +138,11 @@ func TestPreselectionVotesAreCorrectedAfterAVoterWasStruckOff(t *testing.T) {
 		e.submit("nomination", sim.Object{"people": scriptedPeople(append(slices.Clone(scriptedNames), "主丙", "主丁")...)})
 		e.to("2026-11-03")
 		e.do(e.street, "vetting", "agree", nil)
-		e.submit("preselection", sim.Object{"pre_issued": shortVoters, "pre_returned": shortVoters, "pre_votes": rows(90, 80)})
+		e.submit("preselection", sim.Object{
+			"pre_issued":   shortVoters,
+			"pre_returned": shortVoters,
+			"pre_votes":    rows(90, 80),
+		})
 		e.strikeFirst()
 
 		e.corrects(e.organiser, sim.Object{"pre_votes": rows(80, 90)})
@@ -145,7 +155,10 @@ func TestSwappedPreselectionVotesPutTheRightPersonOnTheBallot(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		votes := func(second, third int) []sim.Object {
 			return []sim.Object{
-				{"name": "主甲", "votes": 400}, {"name": "主乙", "votes": second}, {"name": "主丙", "votes": third}, {"name": "主丁", "votes": 10},
+				{"name": "主甲", "votes": 400},
+				{"name": "主乙", "votes": second},
+				{"name": "主丙", "votes": third},
+				{"name": "主丁", "votes": 10},
 			}
 		}
 		retyped := func(second, third int) sim.Object {
@@ -220,7 +233,14 @@ func TestTheWrongNameInAVoidElectionIsCorrectedAndTheResultRevised(t *testing.T)
 func TestTheWrongMemberOfADepartureIsCorrected(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilFiled()
-		e.file("departure", sim.Object{"community": scriptedCommunity, "name": "委甲", "cause": "resignation", "day": "2026-11-22", "proof": "证明", "serving": 5})
+		e.file("departure", sim.Object{
+			"community": scriptedCommunity,
+			"name":      "委甲",
+			"cause":     "resignation",
+			"day":       "2026-11-22",
+			"proof":     "证明",
+			"serving":   5,
+		})
 		e.corrects(e.street, sim.Object{"cause": "death"})
 		e.do(e.street, "verify", "agree", nil)
 		e.do(e.street, "change", "publish", nil)
@@ -234,7 +254,14 @@ func TestTheWrongMemberOfADepartureIsCorrected(t *testing.T) {
 
 func TestACorrectedNumberOfMembersCorrectsTheNoticeOfADeparture(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.file("departure", sim.Object{"community": scriptedCommunity, "name": "委甲", "cause": "death", "day": e.W.Today(), "proof": "证明", "serving": 8})
+		e.file("departure", sim.Object{
+			"community": scriptedCommunity,
+			"name":      "委甲",
+			"cause":     "death",
+			"day":       e.W.Today(),
+			"proof":     "证明",
+			"serving":   8,
+		})
 		e.do(e.street, "verify", "agree", nil)
 		e.do(e.street, "change", "publish", nil)
 		e.corrects(e.street, sim.Object{"serving": 7})
@@ -254,7 +281,10 @@ func TestTheSubstituteOfARecusedPostCorrectsItsValuesButNotItsOpinion(t *testing
 		e.refused(sim.Correct(e.Case, candidate, sim.Object{"people": people}), "task.recused", "候选人")
 		substitute := e.street // no task has moved to it yet
 		signed := e.Tasks[slices.IndexFunc(e.Tasks, func(t cases.TaskView) bool { return t.Stage == "nomination" })]
-		rewritten := sim.Object{"opinions": []cases.RightOpinion{{Task: signed.ID, Text: "另写的意见。"}}, "reason": "录入时写错了。"}
+		rewritten := sim.Object{
+			"opinions": []cases.RightOpinion{{Task: signed.ID, Text: "另写的意见。"}},
+			"reason":   "录入时写错了。",
+		}
 		e.refused(substitute.Post("/cases/"+e.Number+"/corrections", rewritten), "correction.not_yours", "意见")
 		e.corrects(substitute, sim.Object{"people": people})
 		require.Contains(t, fmt.Sprint(e.Form()["people"]), "本科")
@@ -264,7 +294,11 @@ func TestTheSubstituteOfARecusedPostCorrectsItsValuesButNotItsOpinion(t *testing
 
 func TestPlacesAndProxiesStayOpenUntilTheirLastDay(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		proxies := []sim.Object{{"voter": "张一", "agent": "张二"}, {"voter": "李一", "agent": "李二"}, {"voter": "王一", "agent": "王二"}}
+		proxies := []sim.Object{
+			{"voter": "张一", "agent": "张二"},
+			{"voter": "李一", "agent": "李二"},
+			{"voter": "王一", "agent": "王二"},
+		}
 		e.untilPlace()
 		e.place("一站")
 		e.submit("proxies", sim.Object{"proxies": proxies[:1]})
@@ -289,7 +323,10 @@ func TestACorrectedModeAsksForProxiesAndNotForThePlacesAgain(t *testing.T) {
 			scriptElection(t, func(e *scriptedElection) {
 				e.untilPlace()
 				e.corrects(e.organiser, sim.Object{"mode": "resident_reps"})
-				e.submit("place", sim.Object{"hours": "8:00 至 18:00", "stations": []sim.Object{{"name": "一站", "place": "服务中心"}}})
+				e.submit("place", sim.Object{
+					"hours":    "8:00 至 18:00",
+					"stations": []sim.Object{{"name": "一站", "place": "服务中心"}},
+				})
 				e.to(day)
 				require.NotContains(t, e.openStages(), "proxies")
 
@@ -306,11 +343,15 @@ func TestAddressAndHoursAreCorrectedOnTheBoardAndTheBallot(t *testing.T) {
 		e.untilPoll("一站")
 		e.isFinal(e.organiser, sim.Object{"hours": "8:00 至 12:00"}, "登记投票结束")
 
-		e.corrects(e.organiser, sim.Object{"hours": "8:00 至 20:00", "stations": []sim.Object{{"name": "一站", "place": "第二小学"}}})
+		e.corrects(e.organiser, sim.Object{
+			"hours":    "8:00 至 20:00",
+			"stations": []sim.Object{{"name": "一站", "place": "第二小学"}},
+		})
 
 		require.Equal(t, 20, e.board().Ballots[0].Closes.In(e.W.Today().Start().Location()).Hour())
 		page := string(e.W.Stranger("居民").Get("/" + urlpath.Public + e.Number).Body)
-		require.Less(t, strings.Index(page, "第二小学"), strings.Index(page, "更正公告"), "the table on top has the right address")
+		require.Less(t, strings.Index(page, "第二小学"), strings.Index(page, "更正公告"),
+			"the table on top has the right address")
 	})
 }
 
@@ -333,12 +374,25 @@ func TestTheNumberOfVotersIsCorrectedWhileTheBallotIsCounted(t *testing.T) {
 
 // callRecall files the recall of 委甲, and has its vote called for a day.
 func (e *scriptedElection) callRecall(day string) {
-	e.file("recall", sim.Object{"community": scriptedCommunity, "received": "2026-11-22", "people": []sim.Object{{"name": "委甲", "office": "member"}},
-		"serving": 5, "reasons": "不履行职责", "by": "all_voters", "signed": 300, "all": 1000})
+	e.file("recall", sim.Object{
+		"community": scriptedCommunity,
+		"received":  "2026-11-22",
+		"people":    []sim.Object{{"name": "委甲", "office": "member"}},
+		"serving":   5,
+		"reasons":   "不履行职责",
+		"by":        "all_voters",
+		"signed":    300,
+		"all":       1000,
+	})
 	e.do(e.street, "check", "accept", nil)
 	e.do(e.street, "defence", "submit", sim.Object{})
-	e.do(e.director, "call", "submit", sim.Object{"mode": "all_voters", "voters": 1000, "day": day, "hours": "8:00 至 18:00",
-		"stations": []sim.Object{{"name": "一站", "place": "服务中心"}}})
+	e.do(e.director, "call", "submit", sim.Object{
+		"mode":     "all_voters",
+		"voters":   1000,
+		"day":      day,
+		"hours":    "8:00 至 18:00",
+		"stations": []sim.Object{{"name": "一站", "place": "服务中心"}},
+	})
 }
 
 func TestTheDayAndTheMemberOfARecallAreCorrected(t *testing.T) {
@@ -381,7 +435,12 @@ func TestAVoidOfficeIsCorrectedToAVoidWinner(t *testing.T) {
 		e.untilFiled()
 		void := e.complain(nil)
 		void.do(e.street, "decide", "annul", nil)
-		void.do(e.street, "annul", "submit", sim.Object{"scope": "offices", "offices": []string{"chair"}, "ground": "count", "reason": "贿选"})
+		void.do(e.street, "annul", "submit", sim.Object{
+			"scope":   "offices",
+			"offices": []string{"chair"},
+			"ground":  "count",
+			"reason":  "贿选",
+		})
 
 		void.corrects(e.street, sim.Object{"scope": "winners", "winners": []string{"委甲"}})
 
@@ -421,7 +480,8 @@ func TestACorrectedOfficeEndsTheTaskThatAsksForMoreNominees(t *testing.T) {
 			e.submit("nomination", sim.Object{"people": misplacedNominees("主丙")})
 			e.to("2026-11-03")
 			e.submit("decision", nil)
-			e.send(e.street, "vetting", "agree", decisions(append([]string{"主丙"}, scriptedNames...), "主丙", "convicted", unfitReason)).Must()
+			e.send(e.street, "vetting", "agree",
+				decisions(append([]string{"主丙"}, scriptedNames...), "主丙", "convicted", unfitReason)).Must()
 			require.Equal(t, []string{"nomination"}, e.openStages())
 
 			e.corrects(e.organiser, sim.Object{"people": scriptedPeople(scriptedNames...)})
@@ -440,7 +500,10 @@ func TestSwappedNamesAreCorrectedOnlyFromTheEntryThatSwappedThem(t *testing.T) {
 			return people
 		}
 		e.amend(e.organiser, "stand_down")
-		e.send(e.organiser, "stand_down", "submit", sim.Object{"withdrawn": []string{"主甲"}, "people": listed("主丙", "主乙")}).Must()
+		e.send(e.organiser, "stand_down", "submit", sim.Object{
+			"withdrawn": []string{"主甲"},
+			"people":    listed("主丙", "主乙"),
+		}).Must()
 
 		e.corrects(e.organiser, sim.Object{"people": listed("主乙", "主丙")})
 

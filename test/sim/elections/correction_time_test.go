@@ -13,19 +13,27 @@ import (
 func TestAMistypedEarlierDayIsCorrectedUnderTheSameRule(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		p := fileScriptedParty(w)
-		sim.SendAnswer(p.Case, "reply", procedure.Agree, sim.Reply{Form: sim.Object{"departments": p.departments[:1]}}).Must()
+		sim.SendAnswer(p.Case, "reply", procedure.Agree, sim.Reply{Form: sim.Object{"departments": p.departments[:1]}}).
+			Must()
 		task, first := sim.OpenTask(p.Case, "recommend"), w.Today()
 		by := w.Actor(task.Holder.Unit, task.Holder.Role)
 		w.Advance(task.Due.AddDate(0, 0, 3))
 		wrong := w.Today().AddDays(-1)
-		sim.SendAnswer(p.Case, "recommend", procedure.Submit, sim.Reply{By: by, Form: sim.Object{"people": partyCandidates}, Happened: wrong.String()}).Must()
+		sim.SendAnswer(p.Case, "recommend", procedure.Submit, sim.Reply{
+			By:       by,
+			Form:     sim.Object{"people": partyCandidates},
+			Happened: wrong.String(),
+		}).Must()
 		require.True(t, sim.FindAnswered(t, p.Case, "recommend").Late)
 		nextDue := *sim.OpenTask(p.Case, "vetting").Due
 
 		path := "/cases/" + p.Number + "/corrections"
 		send := func(day string) *sim.Response {
 			defer w.Observe()
-			return by.Post(path, sim.Object{"opinions": []sim.Object{{"task": task.ID, "text": "", "day": day}}, "reason": "日期写错了。"})
+			return by.Post(path, sim.Object{
+				"opinions": []sim.Object{{"task": task.ID, "text": "", "day": day}},
+				"reason":   "日期写错了。",
+			})
 		}
 		require.True(t, send(first.AddDays(-1).String()).Says("happened.day"))
 		require.True(t, send(w.Today().AddDays(1).String()).Says("happened.day"))

@@ -16,7 +16,8 @@ func TestElection_PeriodsRunFromALateRoll(t *testing.T) {
 		e.submit("roll", sim.Object{"voters": 1000})
 		require.Contains(t, e.lastNotice("选民名单公告"), "请在2026年11月9日（周一）以前")
 		require.Contains(t, e.lastNotice("提名候选人公告"), "自2026年11月2日（周一）起，至2026年11月5日（周四）止")
-		require.Equal(t, []string{"2026-11-09", "2026-11-12", "2026-11-05"}, e.days("objection", "decision", "nomination_to"))
+		require.Equal(t, []string{"2026-11-09", "2026-11-12", "2026-11-05"},
+			e.days("objection", "decision", "nomination_to"))
 		e.submit("nomination", sim.Object{"people": scriptedPeople(scriptedNames...)})
 		e.to("2026-11-06")
 		e.vetAndPublish()
@@ -50,7 +51,15 @@ func TestElection_NominationsStayOpenUntilTheirLastDay(t *testing.T) {
 		e.to("2026-11-01")
 		require.Equal(t, []string{"nomination"}, e.openStages())
 		require.NotContains(t, e.Sentence.Text, "登记", "the case does not wait for further nominations")
-		e.submit("nomination", sim.Object{"people": append(scriptedPeople(scriptedNames...), sim.Object{"name": "委己", "office": "member", "sex": "male", "by": "voters", "signed": 10})})
+		e.submit("nomination", sim.Object{
+			"people": append(scriptedPeople(scriptedNames...), sim.Object{
+				"name":   "委己",
+				"office": "member",
+				"sex":    "male",
+				"by":     "voters",
+				"signed": 10,
+			}),
+		})
 		e.to("2026-11-02")
 		require.Equal(t, []string{"vetting"}, e.openStages())
 		e.do(e.street, "vetting", "agree", nil)
@@ -67,14 +76,17 @@ func TestElection_OnlyTheAmendmentMovesTheDay(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilNomination()
 		people := scriptedPeople(scriptedNames...)
-		e.refused(e.try(e.organiser, "nomination", "submit", sim.Object{"people": people, "day": "2026-11-29"}), "form.fixed", "变更选举日")
+		e.refused(e.try(e.organiser, "nomination", "submit", sim.Object{"people": people, "day": "2026-11-29"}),
+			"form.fixed", "变更选举日")
 		e.refused(e.Act(e.organiser, sim.Object{"action": "amend", "stage": "move_day"}), "amend.not_decider", "街道")
 		e.refused(e.move("2026-11-15"), "election.late", "选举日可以定在2026年11月17日")
 		e.do(e.street, "move_day", "abandon", nil)
 		require.Empty(t, e.notices("变更公告"))
 
 		e.untilFinal(people)
-		past := []string{"registration_from", "registration_to", "roll", "objection", "nomination_from", "nomination_to", "nominees"}
+		past := []string{
+			"registration_from", "registration_to", "roll", "objection", "nomination_from", "nomination_to", "nominees",
+		}
 		before := e.days(past...)
 		e.move("2026-12-22").Must() // thirty days: the roll holds
 		require.Contains(t, e.lastNotice("选举日变更公告"), "改为2026年12月22日（周二）。\n理由：台风")
@@ -90,14 +102,16 @@ func TestElection_ALongPostponementRenewsTheRoll(t *testing.T) {
 		e.submit("nomination", sim.Object{"people": scriptedPeople(scriptedNames...)})
 		e.move("2026-12-23").Must() // while people can still object to the first roll
 		require.Equal(t, "2026-11-27", e.open("roll").Day)
-		require.Equal(t, []string{"done", "coming", "coming", "coming"}, e.states("roll", "roll_again", "objection", "decision"))
+		require.Equal(t, []string{"done", "coming", "coming", "coming"},
+			e.states("roll", "roll_again", "objection", "decision"))
 		e.to("2026-11-27")
 		require.ElementsMatch(t, []string{"roll", "vetting"}, e.openStages())
 		e.vetAndPublish()
 		e.submit("roll", sim.Object{"voters": 1010})
 		require.Contains(t, e.lastNotice("选民名单公告"), "共 1010 人，按居民小组张贴，证件号码已隐去。对名单有异议的，请在2026年12月2日")
 		require.Len(t, e.notices("提名候选人公告"), 1)
-		require.Equal(t, []string{"done", "done", "coming", "coming"}, e.states("roll", "roll_again", "objection", "decision"))
+		require.Equal(t, []string{"done", "done", "coming", "coming"},
+			e.states("roll", "roll_again", "objection", "decision"))
 		require.Equal(t, []string{"2026-10-28", "2026-11-27"}, e.days("roll", "roll_again"))
 		e.refused(e.move("2026-12-16"), "election.late", "重新核实并公布选民名单是2026年11月27日")
 		e.do(e.street, "move_day", "abandon", nil)
@@ -137,7 +151,13 @@ func TestByElection_SharesTheDaysAndTheAmendment(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.file("by-election", sim.Object{"community": scriptedCommunity, "since": "2026-09-20"})
 		sitting := sittingMembers("主甲", "副甲", "委甲", "委戊")
-		e.submit("scheme", sim.Object{"mode": "all_voters", "size": 5, "members": 1, "sitting": sitting, "day": "2026-11-22"})
+		e.submit("scheme", sim.Object{
+			"mode":    "all_voters",
+			"size":    5,
+			"members": 1,
+			"sitting": sitting,
+			"day":     "2026-11-22",
+		})
 		e.to("2026-11-02")
 		e.submit("roll", sim.Object{"voters": 1000})
 		require.Contains(t, e.lastNotice("选民名单公告"), "2026年11月9日")
@@ -147,7 +167,8 @@ func TestByElection_SharesTheDaysAndTheAmendment(t *testing.T) {
 		e.to("2026-11-10")
 		e.submit("decision", nil)
 		e.vetAndPublish()
-		e.refused(e.try(e.organiser, "final", "submit", sim.Object{"people": scriptedPeople("委乙", "委丁")}), "election.unvetted", "委丁")
+		e.refused(e.try(e.organiser, "final", "submit", sim.Object{"people": scriptedPeople("委乙", "委丁")}),
+			"election.unvetted", "委丁")
 		e.submit("final", sim.Object{})
 		e.place("一站")
 		e.to("2026-11-29")
@@ -163,7 +184,10 @@ func TestByElection_SharesTheDaysAndTheAmendment(t *testing.T) {
 func TestElection_PollIsHeldWhenNobodyHasAProxy(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilPlace()
-		e.submit("place", sim.Object{"hours": "8:00 至 18:00", "stations": []sim.Object{{"name": "一站", "place": "服务中心"}}})
+		e.submit("place", sim.Object{
+			"hours":    "8:00 至 18:00",
+			"stations": []sim.Object{{"name": "一站", "place": "服务中心"}},
+		})
 		e.submit("candidates_meeting", nil)
 		e.to("2026-11-21")
 		require.True(e.t, e.At("proxies"))
@@ -180,7 +204,8 @@ func TestElection_NoticeNamesASeatVoidedAfterASecondBallot(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilPoll("一站")
 		e.vote(900, map[string]int{"主甲": 800, "副甲": 800, "委甲": 800, "委戊": 800, "委乙": 300, "委丙": 200})
-		e.refused(e.try(e.organiser, "arrange", "submit", sim.Object{"next": "2026-12-23"}), "election.next", "不能晚于12月22日")
+		e.refused(e.try(e.organiser, "arrange", "submit", sim.Object{"next": "2026-12-23"}), "election.next",
+			"不能晚于12月22日")
 		e.submit("arrange", sim.Object{"next": "2026-11-24"})
 		e.to("2026-11-24")
 		e.vote(900, map[string]int{"委乙": 800})
@@ -205,7 +230,10 @@ func TestElection_NoticeNamesASeatVoidedAfterASecondBallot(t *testing.T) {
 func TestElection_ProxiesOfAnotherDayHoldThePoll(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilPlace()
-		e.submit("place", sim.Object{"hours": "8:00 至 18:00", "stations": []sim.Object{{"name": "一站", "place": "服务中心"}}})
+		e.submit("place", sim.Object{
+			"hours":    "8:00 至 18:00",
+			"stations": []sim.Object{{"name": "一站", "place": "服务中心"}},
+		})
 		e.submit("proxies", sim.Object{"proxies": []sim.Object{{"voter": "赵一", "agent": "李明"}}})
 		e.move("2026-11-29").Must()
 		e.submit("place", sim.Object{})
@@ -221,10 +249,12 @@ func TestElection_NomineesAreCheckedAndRegisteredAsTheyComeIn(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilNomination()
 		men := append(slices.Clone(scriptedNames[:7]), "委丁")
-		require.Contains(t, e.checked(e.organiser, "nomination", sim.Object{"people": scriptedPeople(men...)}), "election.no_woman")
+		require.Contains(t, e.checked(e.organiser, "nomination", sim.Object{"people": scriptedPeople(men...)}),
+			"election.no_woman")
 		people := scriptedPeople(scriptedNames...)
 		people[0]["born"] = "2008-11"
-		require.NotRegexp(t, "election.no_woman|election.born", e.checked(e.organiser, "nomination", sim.Object{"people": people}))
+		require.NotRegexp(t, "election.no_woman|election.born",
+			e.checked(e.organiser, "nomination", sim.Object{"people": people}))
 		people[0]["born"] = "2008-12"
 		require.Contains(t, e.checked(e.organiser, "nomination", sim.Object{"people": people}), "不满 18 周岁")
 		require.False(t, e.try(e.organiser, "nomination", "submit", sim.Object{}).OK(), "an empty list")

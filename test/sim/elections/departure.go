@@ -12,7 +12,14 @@ import (
 
 // departureModel drives 居民委员会成员职务终止.
 func departureModel() sim.Model {
-	return sim.Model{Name: "departure", Kinds: []procedure.Kind{"departure"}, Weight: 1, Rounds: 4, File: fileDeparture, Drive: driveDeparture}
+	return sim.Model{
+		Name:   "departure",
+		Kinds:  []procedure.Kind{"departure"},
+		Weight: 1,
+		Rounds: 4,
+		File:   fileDeparture,
+		Drive:  driveDeparture,
+	}
 }
 
 // fileDeparture lets a member go, and sometimes a second one at the same time.
@@ -23,12 +30,21 @@ func fileDeparture(w *sim.World) {
 		n = 2
 	}
 	for _, s := range sim.Shuffled(w, m.members)[:n] {
-		fileDepartureOf(w, m, s.Name, sim.Pick(w, []string{"resignation", "resignation", "resignation", "incapacity", "sentence", "appraisal", "death"}))
+		fileDepartureOf(w, m, s.Name, sim.Pick(w, []string{
+			"resignation", "resignation", "resignation", "incapacity", "sentence", "appraisal", "death",
+		}))
 	}
 }
 
 func fileDepartureOf(w *sim.World, m *electionCommunity, name, cause string) {
-	form := sim.Object{"community": m.code, "name": name, "cause": cause, "day": w.Today().AddDays(-sim.Pick(w, []int{0, 3, 20, 178, 200})), "proof": "书面材料", "serving": len(m.members)}
+	form := sim.Object{
+		"community": m.code,
+		"name":      name,
+		"cause":     cause,
+		"day":       w.Today().AddDays(-sim.Pick(w, []int{0, 3, 20, 178, 200})),
+		"proof":     "书面材料",
+		"serving":   len(m.members),
+	}
 	chooseElectionVersion(w, form)
 	if w.Upset(10) {
 		form["name"] = mistypedName(w, name)
@@ -50,7 +66,8 @@ type departureForm struct {
 	RollNote                     string `json:"roll_note"`
 }
 
-// adopted: more than half of the residents or two thirds of their representatives came, and more than half of them agreed (arts. 27, 29).
+// adopted: more than half of the residents or two thirds of their representatives came, and more than half of them
+// agreed (arts. 27, 29).
 func (f departureForm) adopted() bool {
 	quorum := 2*f.Present > f.Eligible
 	if f.Body == "representatives" {
@@ -60,13 +77,18 @@ func (f departureForm) adopted() bool {
 }
 
 // meetingModes are the rolls on which the members of each body stand.
-var meetingModes = map[string]string{"residents": modeVoters, "households": modeHouseholds, "representatives": modeDelegates}
+var meetingModes = map[string]string{
+	"residents":       modeVoters,
+	"households":      modeHouseholds,
+	"representatives": modeDelegates,
+}
 
 func driveDeparture(c *sim.Case) sim.Driver {
 	w := c.W
 	form := func() (f departureForm) { c.Decode(c.Filing.Form, &f); return f }
 	m, seen, verified := electionCommunityOf(w, form().Community), 0, false
-	rare := sim.DrawScenario(w, 12, "adopt/abandon", "verify/object") // the member changes his mind, or the papers prove nothing
+	// the member changes his mind, or the papers prove nothing
+	rare := sim.DrawScenario(w, 12, "adopt/abandon", "verify/object")
 	rare.Draw(w, 30, "change/object")
 	answer := func(t *sim.Turn) {
 		rare.Steer(t)
@@ -89,7 +111,8 @@ func driveDeparture(c *sim.Case) sim.Driver {
 		}
 		t.Done = func(r *sim.Response) {
 			if roll := m.rolls[meetingModes[body]]; r.OK() && t.Answer == procedure.Submit && eligible < roll {
-				c.Failf("departure.electorate", "the meeting is measured against %d people, and the last roll has %d", eligible, roll)
+				c.Failf("departure.electorate", "the meeting is measured against %d people, and the last roll has %d",
+					eligible, roll)
 			}
 		}
 	}
@@ -120,7 +143,8 @@ func driveDeparture(c *sim.Case) sim.Driver {
 	return sim.Driver{Answer: answer, Check: check, Reviews: map[string]string{"verify": ""}}
 }
 
-// electorate is how many vote in a mode: by the last roll, and without one no fewer than on the roll of a narrower mode.
+// electorate is how many vote in a mode: by the last roll, and without one no fewer than on the
+// roll of a narrower mode.
 func (m *electionCommunity) electorate(mode string) int {
 	if n := m.rolls[mode]; n > 0 {
 		return n
@@ -135,14 +159,17 @@ func (m *electionCommunity) checkRecusal(c *sim.Case, e procedure.Event, members
 	}
 	var a procedure.Answered
 	c.Decode(e.Data, &a)
-	if c.TaskByID(a.Task).Added == "" && (m.isOneOf(c.W, e.Actor.User, members) || m.isOneOf(c.W, e.Actor.For, members)) {
+	if c.TaskByID(a.Task).Added == "" &&
+		(m.isOneOf(c.W, e.Actor.User, members) || m.isOneOf(c.W, e.Actor.For, members)) {
 		c.Failf(string(c.Case.Kind)+".recusal", "%s answers %s in his own case", e.Actor.Title(), a.Title)
 	}
 }
 
 // isOneOf tells whether an official of the community is one of some members.
 func (m *electionCommunity) isOneOf(w *sim.World, user string, members []string) bool {
-	return slices.ContainsFunc(w.Holders(m.code, ""), func(a *sim.Actor) bool { return a.User == user && hasPerson(members, a.Name) })
+	return slices.ContainsFunc(w.Holders(m.code, ""), func(a *sim.Actor) bool {
+		return a.User == user && hasPerson(members, a.Name)
+	})
 }
 
 // checkVacancy: the notice of a change names who has left, and says how many are left.
@@ -156,7 +183,8 @@ func (m *electionCommunity) checkVacancy(c *sim.Case, e procedure.Event, gone []
 	}
 }
 
-// checkByElection: a case that leaves fewer than five members opens a by-election, or tells the street to (四川 art. 43).
+// checkByElection: a case that leaves fewer than five members opens a by-election, or tells the street
+// to (四川 art. 43).
 func (m *electionCommunity) checkByElection(c *sim.Case) {
 	follows := strings.Contains(c.Case.Result, "发起") && !strings.Contains(c.Case.Result, "没有缺额")
 	if c.Case.State == procedure.Completed && len(m.members) < minCommittee && !follows {

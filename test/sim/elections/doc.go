@@ -1,5 +1,5 @@
-// Package elections holds the models and stories of elections, by-elections, recalls, departures, rulings, Party elections
-// and programmes of renewal.
+// Package elections holds the models and stories of elections, by-elections, recalls, departures, rulings, Party
+// elections and programmes of renewal.
 //
 // The people of elections fill in optional fields, and meet rare events far more often, in runs with slips and in
 // the mixed seeds (isThorough).

@@ -15,12 +15,23 @@ const maxElectionSteps = 120
 
 // electionModel drives 居民委员会换届选举.
 func electionModel() sim.Model {
-	return sim.Model{Name: "election", Kinds: []procedure.Kind{"election"}, Weight: 4, MaxCalmSteps: maxElectionSteps, Drive: driveElection,
-		File: func(w *sim.World) { fileElection(w, sim.Pick(w, w.Communities).Code) }}
+	return sim.Model{
+		Name:         "election",
+		Kinds:        []procedure.Kind{"election"},
+		Weight:       4,
+		MaxCalmSteps: maxElectionSteps,
+		Drive:        driveElection,
+		File:         func(w *sim.World) { fileElection(w, sim.Pick(w, w.Communities).Code) },
+	}
 }
 
 func fileElection(w *sim.World, community string) {
-	form := sim.Object{"community": community, "term": w.Between(2, 12), "day": w.Today().AddDays(w.Between(55, 75)), "chooser": sim.Pick(w, []string{"assembly", "representatives"})}
+	form := sim.Object{
+		"community": community,
+		"term":      w.Between(2, 12),
+		"day":       w.Today().AddDays(w.Between(55, 75)),
+		"chooser":   sim.Pick(w, []string{"assembly", "representatives"}),
+	}
 	chooseElectionVersion(w, form)
 	if w.Seed%3 == 1 {
 		form["version"] = 3
@@ -92,26 +103,39 @@ type electionRun struct {
 // driveElection plays an election, but ends a repeated one at once: scripts play those.
 func driveElection(c *sim.Case) sim.Driver {
 	if c.Form()["repeats"] != nil {
-		return sim.Driver{Step: func() {
-			c.Act(c.W.Operator, sim.Object{"action": procedure.ActTerminate, "opinion": "另行组织。"}).Must()
-		}}
+		return sim.Driver{
+			Step: func() {
+				c.Act(c.W.Operator, sim.Object{"action": procedure.ActTerminate, "opinion": "另行组织。"}).Must()
+			},
+		}
 	}
-	e := &electionRun{Case: c, nominees: map[string]*elector{}, onDuty: map[string]bool{}, leaveTried: map[string]bool{}}
+	e := &electionRun{
+		Case:       c,
+		nominees:   map[string]*elector{},
+		onDuty:     map[string]bool{},
+		leaveTried: map[string]bool{},
+	}
 	e.community = electionCommunityOf(c.W, e.form().Community)
 	e.poll = newPaperPoll(c, e.community)
 	e.audit = newElectionAudit(e)
-	e.scenario = sim.DrawScenario(c.W, 12, "vetting/replace", "final/nominate", "decision/publish", "crowded", "first nominee", "no proxies", "withdrawal")
+	e.scenario = sim.DrawScenario(c.W, 12, "vetting/replace", "final/nominate", "decision/publish", "crowded",
+		"first nominee", "no proxies", "withdrawal")
 	e.scenario.Draw(c.W, 30, "review/object", "move_day")
 	e.scenario.Draw(c.W, 40, "bar/abandon", "revetting/replace", "arrange/nominate", "move_next")
-	e.scenario.Draw(c.W, 30, "unfit", "declines", "early_leave", "early_leave, abandoned", "late_leave", "late_leave, abandoned")
+	e.scenario.Draw(c.W, 30, "unfit", "declines", "early_leave", "early_leave, abandoned", "late_leave",
+		"late_leave, abandoned")
 	e.scenario.Draw(c.W, 35, "disqualify", "correct_roll", "change_organisers", "restore voter", "dropped nominee")
-	drawThorough(e.scenario, c, "correct_roll", "crowded", "withdrawal", "reinstatement", "unfit", "review/object", "declines", "late_leave", "place again",
-		"proxies again", "reopened sheets")
+	drawThorough(e.scenario, c, "correct_roll", "crowded", "withdrawal", "reinstatement", "unfit", "review/object",
+		"declines", "late_leave", "place again", "proxies again", "reopened sheets")
 	if c.W.Tape != nil {
 		delete(e.scenario, "bar/abandon") // the property needs the fields of a further ballot
 	}
-	return sim.Driver{Step: e.step, Answer: e.answer, Check: e.audit.check,
-		Reviews: map[string]string{"vetting": "nomination", "revetting": "renomination", "review": "count"}}
+	return sim.Driver{
+		Step:    e.step,
+		Answer:  e.answer,
+		Check:   e.audit.check,
+		Reviews: map[string]string{"vetting": "nomination", "revetting": "renomination", "review": "count"},
+	}
 }
 
 func (e *electionRun) form() (f electionForm) {
@@ -124,7 +148,9 @@ func (e *electionRun) hasStage(name string) bool { return e.Stage(name).Name != 
 // street is a clerk of the street who has no stake in the election.
 func (e *electionRun) street() *sim.Actor {
 	w, street := e.W, e.W.StreetOf(e.community.code)
-	clerks := slices.DeleteFunc(w.Holders(street, procedure.StreetOffice), func(a *sim.Actor) bool { return slices.Contains(w.TwoLevels, a.User) })
+	clerks := slices.DeleteFunc(w.Holders(street, procedure.StreetOffice), func(a *sim.Actor) bool {
+		return slices.Contains(w.TwoLevels, a.User)
+	})
 	if len(clerks) == 0 {
 		return w.Appoint(street, procedure.StreetOffice)
 	}
@@ -146,27 +172,54 @@ func (e *electionRun) step() {
 		e.objectToRoll()
 	}
 	drawn := e.At("vetting") && e.scenario.Take("move_day")
-	if e.hasStage("move_day") && !e.At("move_day") && e.movedFrom.IsZero() && (e.late || drawn || (e.audit.ballots == 0 && e.W.Upset(1))) {
+	if e.hasStage("move_day") && !e.At("move_day") && e.movedFrom.IsZero() &&
+		(e.late || drawn || (e.audit.ballots == 0 && e.W.Upset(1))) {
 		e.Act(e.street(), sim.Object{"action": "amend", "stage": "move_day"})
 	}
-	if !e.movedFrom.IsZero() && !e.At("move_day") && !e.Act(e.street(), sim.Object{"action": "amend", "stage": "move_day"}).OK() {
+	if !e.movedFrom.IsZero() && !e.At("move_day") &&
+		!e.Act(e.street(), sim.Object{"action": "amend", "stage": "move_day"}).OK() {
 		e.movedFrom = calendar.Date{}
 	}
 	if e.Waiting("next_ballot") != nil && !e.At("move_next") && (e.scenario.Take("move_next") || e.W.Upset(5)) {
-		e.Act(e.W.Actor(e.community.code, procedure.ElectionCommittee), sim.Object{"action": "amend", "stage": "move_next"})
+		e.Act(e.W.Actor(e.community.code, procedure.ElectionCommittee),
+			sim.Object{"action": "amend", "stage": "move_next"})
 	}
 }
 
 func (e *electionRun) answer(t *sim.Turn) {
 	w := e.W
 	fill := map[string]func(*sim.Turn){
-		"scheme": e.scheme, "committee": e.committee, "method": e.method, "roll": e.publishRoll, "decision": e.answerObjections,
-		"nomination": e.nominate, "renomination": e.renominate, "vetting": e.vet, "revetting": e.vet, "preselection": e.preselect, "final": e.shortlist,
-		"stand_down": e.standDown, "place": e.place, "proxies": e.proxies, "count": e.poll.enterSheets, "witness": e.poll.witness,
-		"arrange": e.arrange, "move_next": e.arrange, "new_day": e.newDay, "move_day": e.newDay, "review": e.review, "bar": e.bar, "leaders": e.leaders,
-		"appointment": e.appointChair, "write_in_vetting": e.decideOnEach, "early_leave": e.leave, "late_leave": e.leave,
-		"disqualify": e.disqualify, "correct_roll": e.correctPaperRoll, "change_organisers": e.changeOrganisers,
-		stageAddMobile: e.addMobileVoter,
+		"scheme":            e.scheme,
+		"committee":         e.committee,
+		"method":            e.method,
+		"roll":              e.publishRoll,
+		"decision":          e.answerObjections,
+		"nomination":        e.nominate,
+		"renomination":      e.renominate,
+		"vetting":           e.vet,
+		"revetting":         e.vet,
+		"preselection":      e.preselect,
+		"final":             e.shortlist,
+		"stand_down":        e.standDown,
+		"place":             e.place,
+		"proxies":           e.proxies,
+		"count":             e.poll.enterSheets,
+		"witness":           e.poll.witness,
+		"arrange":           e.arrange,
+		"move_next":         e.arrange,
+		"new_day":           e.newDay,
+		"move_day":          e.newDay,
+		"review":            e.review,
+		"bar":               e.bar,
+		"leaders":           e.leaders,
+		"appointment":       e.appointChair,
+		"write_in_vetting":  e.decideOnEach,
+		"early_leave":       e.leave,
+		"late_leave":        e.leave,
+		"disqualify":        e.disqualify,
+		"correct_roll":      e.correctPaperRoll,
+		"change_organisers": e.changeOrganisers,
+		stageAddMobile:      e.addMobileVoter,
 	}[t.Task.Stage]
 	if !strings.HasSuffix(t.Task.Stage, "_leave") && (e.At("early_leave") || e.At("late_leave")) {
 		t.Skip = true
@@ -228,7 +281,8 @@ func (e *electionRun) overtype(t *sim.Turn) {
 func (e *electionRun) others(from []*elector, n int) (out []*elector) {
 	var names []string
 	for _, p := range sim.Shuffled(e.W, from) {
-		if len(out) < n && e.nominees[p.name] == nil && !slices.Contains(names, p.name) && !(e.audit.partial && e.community.sits(p.name)) {
+		if len(out) < n && e.nominees[p.name] == nil && !slices.Contains(names, p.name) &&
+			!(e.audit.partial && e.community.sits(p.name)) {
 			out, names = append(out, p), append(names, p.name)
 		}
 	}
@@ -257,7 +311,8 @@ func (e *electionRun) method(t *sim.Turn) {
 	if w.Upset(5) {
 		size, t.Doubtful = sim.Pick(w, []int{4, 10}), true
 	}
-	t.Form["mode"], t.Form["chairs"], t.Form["vices"], t.Form["members"] = sim.Pick(w, electionModes), 1, vices, size-1-vices
+	t.Form["mode"], t.Form["chairs"], t.Form["vices"], t.Form["members"] =
+		sim.Pick(w, electionModes), 1, vices, size-1-vices
 }
 
 func (e *electionRun) arrange(t *sim.Turn) {
@@ -266,14 +321,16 @@ func (e *electionRun) arrange(t *sim.Turn) {
 	if w.Upset(5) {
 		t.Form["next"], t.Doubtful = w.Today().AddDays(-w.Between(1, 30)), true
 	}
-	t.Doubtful = t.Doubtful || (t.Task.Stage == "move_next" && fmt.Sprint(t.Form["next"]) == e.Form()["next"]) // an amendment must change something
+	// an amendment must change something
+	t.Doubtful = t.Doubtful || (t.Task.Stage == "move_next" && fmt.Sprint(t.Form["next"]) == e.Form()["next"])
 	if t.Task.Stage == "arrange" {
 		e.decline(t)
 	}
 	e.offerRenomination(t, 60)
 }
 
-// newDay chooses another election day. Whether it leaves enough time is for the product to say; after a refusal a later one is tried.
+// newDay chooses another election day. Whether it leaves enough time is for the product to say; after a refusal a
+// later one is tried.
 func (e *electionRun) newDay(t *sim.Turn) {
 	if t.Task.Stage == "move_day" && !e.movedFrom.IsZero() {
 		e.moveDayBack(t)
@@ -339,7 +396,8 @@ func (e *electionRun) bar(t *sim.Turn) {
 
 func (e *electionRun) leaders(t *sim.Turn) {
 	free := slices.DeleteFunc(electorNames(e.others(e.community.residents, 12)), e.community.sits)
-	free = slices.DeleteFunc(free, func(name string) bool { return seatOf(e.audit.elected(), name) != nil }) // before the review
+	// before the review
+	free = slices.DeleteFunc(free, func(name string) bool { return seatOf(e.audit.elected(), name) != nil })
 	if elected := e.audit.elected(); len(elected) > 0 && e.W.Upset(20) {
 		free[0], t.Doubtful = sim.Pick(e.W, elected).Name, true
 	}

@@ -45,7 +45,8 @@ func TestRoll_AnObjectionToAReusedNumberRestoresNobody(t *testing.T) {
 		e.fileShort("representatives")
 		e.untilNominationOnRoll("李明", "王芳")
 		e.W.Advance(e.W.Now().Add(time.Hour))
-		e.uploadRoll(map[string]string{"accept": "true", "why": "重新核对"}, append([]string{"张强", "王芳"}, scriptedNames...)...)
+		e.uploadRoll(map[string]string{"accept": "true", "why": "重新核对"},
+			append([]string{"张强", "王芳"}, scriptedNames...)...)
 		e.upholds(sim.Object{"who": "王芳", "voter": "1", "text": "张强已经迁出"})
 		require.Len(t, e.readRollView().Struck, 1)
 		e.upholds(sim.Object{"who": "李明", "voter": "1", "text": "我没有迁出"})
@@ -62,7 +63,8 @@ func TestRoll_TheStreetIsWarnedOfAnUpheldObjectionWithoutEffect(t *testing.T) {
 		e.submit("final", sim.Object{})
 		e.place("一站")
 		e.to("2026-11-22")
-		late := e.organiser.Post("/elections/"+e.Number+"/roll/corrections", sim.Object{"strike": []string{"00002"}, "why": "去世"})
+		late := e.organiser.Post("/elections/"+e.Number+"/roll/corrections",
+			sim.Object{"strike": []string{"00002"}, "why": "去世"})
 		e.refused(late, "electorate.settled", "投票日以前")
 		e.electOnRoll()
 		require.Contains(t, e.reviewBrief(), "1 件对选民名单的申诉已经采纳，名单没有随之更正")
@@ -73,7 +75,12 @@ func TestPosts_AppointingAHolderAgainAddsAPostOfItsOwn(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		holder := w.Appoint(w.Communities[0].Code, procedure.ElectionCommittee)
 		appoint := func() (post struct{ ID string }) {
-			w.Admin.Post("/posts", sim.Object{"user": holder.User, "unit": holder.Unit, "role": holder.Role, "from": w.Today()}).Must().Into(&post)
+			w.Admin.Post("/posts", sim.Object{
+				"user": holder.User,
+				"unit": holder.Unit,
+				"role": holder.Role,
+				"from": w.Today(),
+			}).Must().Into(&post)
 			return post
 		}
 		first := appoint()

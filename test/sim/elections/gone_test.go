@@ -22,7 +22,8 @@ func TestGone_TheStreetEndsTheElectionOfAMergedCommunity(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilNomination()
 		mergeCommunity(e.W, scriptedCommunity)
-		e.refused(e.try(e.organiser, "nomination", "submit", sim.Object{"people": scriptedPeople(scriptedNames...)}), "case.interrupted", "已经并入")
+		e.refused(e.try(e.organiser, "nomination", "submit", sim.Object{"people": scriptedPeople(scriptedNames...)}),
+			"case.interrupted", "已经并入")
 		e.W.LoseEngine()
 		e.do(e.street, "merged", "object", nil)
 		require.Equal(t, procedure.Terminated, e.Case.Case.State)
@@ -54,8 +55,14 @@ func TestGone_AWithdrawnElectionSaysSoInPublic(t *testing.T) {
 
 // depart publishes the death of a member of the scripted committee, on which so many serve until then.
 func (e *scriptedElection) depart(name string, serving int) {
-	d := e.another(e.street, "departure", sim.Object{"community": scriptedCommunity, "name": name, "cause": "death", "day": e.W.Today(),
-		"proof": "死亡证明", "serving": serving})
+	d := e.another(e.street, "departure", sim.Object{
+		"community": scriptedCommunity,
+		"name":      name,
+		"cause":     "death",
+		"day":       e.W.Today(),
+		"proof":     "死亡证明",
+		"serving":   serving,
+	})
 	d.do(e.street, "verify", "agree", nil)
 	d.do(e.street, "change", "publish", nil)
 }
@@ -73,9 +80,21 @@ func TestGone_TheRecallOfAMemberWhoHasLeftEnds(t *testing.T) {
 func TestGone_ARecallOfSeveralGoesOnWithoutEachWhoLeaves(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilFiled()
-		people := []sim.Object{{"name": "委甲", "office": "member"}, {"name": "委乙", "office": "member"}, {"name": "委戊", "office": "member"}}
-		e.file("recall", sim.Object{"community": scriptedCommunity, "received": "2026-11-22", "people": people, "serving": 5, "reasons": "不履行职责",
-			"by": "all_voters", "signed": 300, "all": 1000})
+		people := []sim.Object{
+			{"name": "委甲", "office": "member"},
+			{"name": "委乙", "office": "member"},
+			{"name": "委戊", "office": "member"},
+		}
+		e.file("recall", sim.Object{
+			"community": scriptedCommunity,
+			"received":  "2026-11-22",
+			"people":    people,
+			"serving":   5,
+			"reasons":   "不履行职责",
+			"by":        "all_voters",
+			"signed":    300,
+			"all":       1000,
+		})
 		e.do(e.street, "check", "accept", nil)
 		e.depart("委甲", 5)
 		e.refused(e.try(e.street, "vacated", "agree", nil), "recall.left", "委甲已经不再任职")
@@ -91,17 +110,31 @@ func TestGone_TheStreetIsWarnedOfARecalledMemberWhoLeftDuringTheVote(t *testing.
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilFiled()
 		people := []sim.Object{{"name": "委甲", "office": "member"}, {"name": "委乙", "office": "member"}}
-		e.file("recall", sim.Object{"community": scriptedCommunity, "received": "2026-11-22", "people": people, "serving": 5, "reasons": "不履行职责",
-			"by": "all_voters", "signed": 300, "all": 1000})
+		e.file("recall", sim.Object{
+			"community": scriptedCommunity,
+			"received":  "2026-11-22",
+			"people":    people,
+			"serving":   5,
+			"reasons":   "不履行职责",
+			"by":        "all_voters",
+			"signed":    300,
+			"all":       1000,
+		})
 		e.do(e.street, "check", "accept", nil)
 		e.do(e.street, "defence", "submit", sim.Object{})
-		e.do(e.director, "call", "submit", sim.Object{"mode": "all_voters", "voters": 1000, "day": "2026-12-06", "hours": "8:00 至 18:00",
-			"stations": []sim.Object{{"name": "一站", "place": "服务中心"}}})
+		e.do(e.director, "call", "submit", sim.Object{
+			"mode":     "all_voters",
+			"voters":   1000,
+			"day":      "2026-12-06",
+			"hours":    "8:00 至 18:00",
+			"stations": []sim.Object{{"name": "一站", "place": "服务中心"}},
+		})
 		e.to("2026-12-06")
 		e.depart("委甲", 5)
 		e.do(e.street, "vacated", "agree", nil)
 		e.vote(850, map[string]int{"委甲": 600, "委乙": 600})
-		require.Contains(t, fmt.Sprint(findingTexts(sim.TaskAs(e.Case, e.street, "change").Brief.Findings)), "委甲已经因别的原因不再任职")
+		require.Contains(t, fmt.Sprint(findingTexts(sim.TaskAs(e.Case, e.street, "change").Brief.Findings)),
+			"委甲已经因别的原因不再任职")
 	})
 }
 
@@ -137,7 +170,9 @@ func TestPosts_AreListedUntilTheyFollowTheResult(t *testing.T) {
 		w.RunPeriodicWork()
 		require.Equal(t, 1, strings.Count(string(w.Admin.Get("/me/messages").Must().Body), "换届以后调整岗位"))
 		e.handOver()
-		require.Equal(t, []procedure.Role{procedure.CommunityDirector, procedure.Witness, procedure.ElectionCommittee}, due())
+		require.Equal(t, []procedure.Role{
+			procedure.CommunityDirector, procedure.Witness, procedure.ElectionCommittee,
+		}, due())
 		require.Len(t, sim.DutiesOf(w.Admin), 1)
 		require.Contains(t, sim.DutiesOf(w.Admin)[0].Matter, procedure.Witness.Title())
 

@@ -24,7 +24,8 @@ func TestDisqualify_BeforeASecondBallotBringsAFurtherNomination(t *testing.T) {
 			e.untilTwoStandForTheChair()
 			arrange(e)
 			e.amend(e.street, "disqualify")
-			require.Contains(t, e.checked(e.street, "disqualify", decisions([]string{"主乙"}, "主乙", "convicted", unfitReason)), "须补充提名")
+			require.Contains(t,
+				e.checked(e.street, "disqualify", decisions([]string{"主乙"}, "主乙", "convicted", unfitReason)), "须补充提名")
 			e.disqualifies("主乙")
 			e.renominate("主丙")
 			e.to("2026-11-24")
@@ -65,7 +66,8 @@ func TestDisqualify_TheOnlyWomanWhileTheWitnessConfirmsReservesASeat(t *testing.
 // strikeFirst strikes the first voter off the published roll, and returns the key that restores him.
 func (e *scriptedElection) strikeFirst() string {
 	e.W.Advance(e.W.Now().Add(time.Hour))
-	e.organiser.Post("/elections/"+e.Number+"/roll/corrections", sim.Object{"strike": []string{"00001"}, "why": "重复登记"}).Must()
+	e.organiser.Post("/elections/"+e.Number+"/roll/corrections",
+		sim.Object{"strike": []string{"00001"}, "why": "重复登记"}).Must()
 	var roll electionapi.ElectorateView
 	e.organiser.Get("/elections/" + e.Number + "/roll").Into(&roll)
 	return roll.Struck[0].Key
@@ -83,7 +85,12 @@ func TestRestoring_PutsNobodyOnTwoRolls(t *testing.T) {
 		next := *e
 		next.director = w.Actor(other.Code, procedure.CommunityDirector)
 		next.organiser = w.Appoint(other.Code, procedure.ElectionCommittee)
-		next.file("election", sim.Object{"community": other.Code, "term": 7, "day": "2026-11-22", "chooser": "representatives"})
+		next.file("election", sim.Object{
+			"community": other.Code,
+			"term":      7,
+			"day":       "2026-11-22",
+			"chooser":   "representatives",
+		})
 		next.untilMethod()
 		next.method()
 		e.untilNominationOnRoll("李明")

@@ -16,7 +16,8 @@ import (
 // lastDayOf returns the day with which a task's period ends.
 func lastDayOf(task cases.TaskView) string { return calendar.DateOf(*task.Due).AddDays(-1).String() }
 
-// requireHandoverDue requires the tasks of the handover and the supervisors, and the election's page, to name these last days.
+// requireHandoverDue requires the tasks of the handover and the supervisors, and the election's page, to
+// name these last days.
 func (e *scriptedElection) requireHandoverDue(days ...string) {
 	e.t.Helper()
 	stages := []string{"handover", "leaders"}
@@ -123,7 +124,8 @@ func TestShortElection_EachTaskIsDueOnTheDayOfThePlan(t *testing.T) {
 		for _, step := range e.board().Line {
 			planned[step.Key] = e.days(step.Key)[0]
 		}
-		planned["nomination"], planned["count"], planned["witness"] = planned["nomination_to"], planned["vote"], planned["vote"]
+		planned["nomination"], planned["count"], planned["witness"] =
+			planned["nomination_to"], planned["vote"], planned["vote"]
 		e.untilMethod()
 		e.method()
 		e.untilShortReview()

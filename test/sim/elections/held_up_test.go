@@ -52,7 +52,13 @@ func TestHeldUp_TheStreetAndTheResidentsAreTold(t *testing.T) {
 
 func TestHeldUp_TheStreetOwesANewDayIfThePreparationsStopEarly(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.file("election", sim.Object{"version": 3, "community": scriptedCommunity, "term": 7, "day": "2026-11-22", "chooser": "representatives"})
+		e.file("election", sim.Object{
+			"version":   3,
+			"community": scriptedCommunity,
+			"term":      7,
+			"day":       "2026-11-22",
+			"chooser":   "representatives",
+		})
 		e.to("2026-11-21")
 		require.Empty(t, sim.DutiesOf(e.street))
 		e.to("2026-11-22")

@@ -17,9 +17,14 @@ func TestProxy_LapsesWhenEitherVoterIsStruckOff(t *testing.T) {
 				e.untilShortFinal()
 				path := "/elections/" + e.Number
 				e.submit("final", mobileArrangements(shortVoterName(9)))
-				e.submit("proxies", sim.Object{"proxies": []sim.Object{
-					{"voter": shortVoterName(0), "agent": shortVoterName(1)}, {"voter": shortVoterName(2), "agent": shortVoterName(3)}}})
-				reply := e.organiser.Post(path+"/roll/corrections", sim.Object{"strike": []string{struck}, "why": "去世"}).Must()
+				e.submit("proxies", sim.Object{
+					"proxies": []sim.Object{
+						{"voter": shortVoterName(0), "agent": shortVoterName(1)},
+						{"voter": shortVoterName(2), "agent": shortVoterName(3)},
+					},
+				})
+				reply := e.organiser.Post(path+"/roll/corrections",
+					sim.Object{"strike": []string{struck}, "why": "去世"}).Must()
 				require.Contains(t, string(reply.Body), "委托随除名失效")
 				require.NotContains(t, e.paper("proxy_cards", "", "00004"), "00002")
 				require.NotContains(t, e.paper("register", "&id=1-1", "委托投票 1 人"), "（00002）")
@@ -41,8 +46,12 @@ func TestProxy_LapsesOnAPaperRoll(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilPlace()
 		e.submit("place", mobileArrangements("周五"))
-		e.submit("proxies", sim.Object{"proxies": []sim.Object{{"voter": "赵一", "agent": "钱二"}, {"voter": "孙三", "agent": "李四"}}})
-		e.decided(e.organiser, "correct_roll", sim.Object{"struck_voters": []sim.Object{{"name": "钱二", "ground": "died"}}})
+		e.submit("proxies", sim.Object{
+			"proxies": []sim.Object{{"voter": "赵一", "agent": "钱二"}, {"voter": "孙三", "agent": "李四"}},
+		})
+		e.decided(e.organiser, "correct_roll", sim.Object{
+			"struck_voters": []sim.Object{{"name": "钱二", "ground": "died"}},
+		})
 		require.NotContains(t, e.paper("proxy_cards", "", "李四"), "钱二")
 	})
 }
@@ -50,12 +59,25 @@ func TestProxy_LapsesOnAPaperRoll(t *testing.T) {
 func TestPosts_ADirectorElectedElsewhereIsRecalled(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.to("2026-11-22")
-		e.file("recall", sim.Object{"community": scriptedCommunity, "received": "2026-11-22", "serving": 7, "reasons": "不履行职责",
-			"people": []sim.Object{{"name": e.director.Name, "office": "chair"}}, "by": "all_voters", "signed": 300, "all": 1000})
+		e.file("recall", sim.Object{
+			"community": scriptedCommunity,
+			"received":  "2026-11-22",
+			"serving":   7,
+			"reasons":   "不履行职责",
+			"people":    []sim.Object{{"name": e.director.Name, "office": "chair"}},
+			"by":        "all_voters",
+			"signed":    300,
+			"all":       1000,
+		})
 		e.do(e.street, "check", "accept", nil)
 		e.do(e.street, "defence", "submit", sim.Object{})
-		e.do(e.street, e.openStages()[0], "submit", sim.Object{"mode": "all_voters", "voters": 1000, "day": "2026-12-06",
-			"hours": "8:00 至 18:00", "stations": []sim.Object{{"name": "一站", "place": "服务中心"}}})
+		e.do(e.street, e.openStages()[0], "submit", sim.Object{
+			"mode":     "all_voters",
+			"voters":   1000,
+			"day":      "2026-12-06",
+			"hours":    "8:00 至 18:00",
+			"stations": []sim.Object{{"name": "一站", "place": "服务中心"}},
+		})
 		e.to("2026-12-06")
 		votes := []sim.Object{{"name": e.director.Name, "for": 600, "against": 250}}
 		offices := []sim.Object{{"office": rules.Recalled, "votes": votes}}
@@ -69,8 +91,14 @@ func TestPosts_ADirectorElectedElsewhereLeaves(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		for _, name := range []string{"委甲", e.director.Name} {
 			require.NotContains(t, e.duePosts(), "社区主任")
-			e.file("departure", sim.Object{"community": scriptedCommunity, "name": name, "cause": "death",
-				"day": e.W.Today(), "proof": "死亡证明", "serving": 9})
+			e.file("departure", sim.Object{
+				"community": scriptedCommunity,
+				"name":      name,
+				"cause":     "death",
+				"day":       e.W.Today(),
+				"proof":     "死亡证明",
+				"serving":   9,
+			})
 			e.do(e.street, "verify", "agree", nil)
 			e.do(e.street, "change", "publish", nil)
 		}

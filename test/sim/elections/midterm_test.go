@@ -17,12 +17,25 @@ func (e *scriptedElection) untilFiled() {
 
 // vacate has a member of that committee die, and returns the scheme of the by-election that opens.
 func (e *scriptedElection) vacate(name, seats string, stay ...string) (scheme sim.Object) {
-	e.file("departure", sim.Object{"community": scriptedCommunity, "name": name, "cause": "death", "day": "2026-11-22", "proof": "死亡证明", "serving": 5})
+	e.file("departure", sim.Object{
+		"community": scriptedCommunity,
+		"name":      name,
+		"cause":     "death",
+		"day":       "2026-11-22",
+		"proof":     "死亡证明",
+		"serving":   5,
+	})
 	e.do(e.street, "verify", "agree", nil)
 	e.do(e.street, "change", "publish", nil)
 	require.Contains(e.t, e.Case.Case.Result, "已发起补选")
 	e.Case = e.W.Case(sim.EventsOf[procedure.Child](e.Case, procedure.ChildOpened)[0].Value.Case)
-	return sim.Object{"mode": "all_voters", "size": 5, seats: 1, "sitting": sittingMembers(stay...), "day": "2027-01-17"}
+	return sim.Object{
+		"mode":    "all_voters",
+		"size":    5,
+		seats:     1,
+		"sitting": sittingMembers(stay...),
+		"day":     "2027-01-17",
+	}
 }
 
 func sittingMembers(names ...string) []sim.Object {
@@ -77,7 +90,9 @@ func TestByElection_OnlyThoseWhoCanTakeTheSeatAreNominated(t *testing.T) {
 		people[1]["sex"] = "female"
 		with := func(more sim.Object) *sim.Response {
 			more["sex"], more["by"] = "female", "party"
-			return e.try(e.organiser, "nomination", "submit", sim.Object{"people": []sim.Object{people[0], people[1], more}})
+			return e.try(e.organiser, "nomination", "submit", sim.Object{
+				"people": []sim.Object{people[0], people[1], more},
+			})
 		}
 		e.refused(with(sim.Object{"name": "委 戊", "office": "member"}), "election.deceased", "去世")
 		e.refused(with(sim.Object{"name": "主甲", "office": "member"}), "election.sitting", "现任主任")
@@ -92,14 +107,27 @@ func TestDeparture_TheStreetVerifiesWhatTheRecordDoesNotConfirm(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilFiled()
 		letter := func(name, day string) sim.Object {
-			return sim.Object{"community": scriptedCommunity, "name": name, "cause": "resignation", "day": day, "proof": "辞职书", "serving": 5}
+			return sim.Object{
+				"community": scriptedCommunity,
+				"name":      name,
+				"cause":     "resignation",
+				"day":       day,
+				"proof":     "辞职书",
+				"serving":   5,
+			}
 		}
 		_, r := e.W.File(e.street, "departure", letter("主甲", "2026-11-21"))
 		e.refused(r, "departure.day", "辞职不能早于这一天")
 
 		meet := func(body string, eligible int) {
 			e.file("departure", letter("主甲", "2026-11-22"))
-			meeting := sim.Object{"body": body, "held": e.W.Today(), "eligible": eligible, "present": eligible, "yes": eligible}
+			meeting := sim.Object{
+				"body":     body,
+				"held":     e.W.Today(),
+				"eligible": eligible,
+				"present":  eligible,
+				"yes":      eligible,
+			}
 			sim.SendAnswer(e.Case, "adopt", "submit", sim.Reply{By: e.director, Form: meeting, Attach: true}).Must()
 		}
 		meet("households", 3)
@@ -127,10 +155,18 @@ func TestShortByElection_OfRepresentativesTakesSevenTasksAndNoRegistration(t *te
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilFiled()
 		e.openShortByElection()
-		e.submit("scheme", sim.Object{"mode": "resident_reps", "voters": 60, "size": 5, "members": 1, "day": "2026-12-27",
-			"sitting": sittingMembers("主甲", "副甲", "委乙", "委戊"), "office_phone": "0123-4567890"})
+		e.submit("scheme", sim.Object{
+			"mode":         "resident_reps",
+			"voters":       60,
+			"size":         5,
+			"members":      1,
+			"day":          "2026-12-27",
+			"sitting":      sittingMembers("主甲", "副甲", "委乙", "委戊"),
+			"office_phone": "0123-4567890",
+		})
 		require.Contains(t, e.lastNotice("补选：公告"), "联系电话：0123-4567890")
-		require.False(t, sim.Correct(e.Case, e.organiser, sim.Object{"mode": "all_voters"}).OK(), "those voters would have to register")
+		require.False(t, sim.Correct(e.Case, e.organiser, sim.Object{"mode": "all_voters"}).OK(),
+			"those voters would have to register")
 		e.submit("nomination", sim.Object{"people": scriptedPeople("委丙", "委丁")})
 		e.to("2026-12-09")
 		e.do(e.street, "vetting", "agree", nil)
@@ -146,8 +182,14 @@ func TestShortByElection_OfAllVotersTakesEightTasks(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilFiled()
 		e.openShortByElection()
-		e.submit("scheme", sim.Object{"mode": "all_voters", "size": 5, "members": 1, "day": "2027-01-17",
-			"sitting": sittingMembers("主甲", "副甲", "委乙", "委戊"), "office_address": "服务中心一楼"})
+		e.submit("scheme", sim.Object{
+			"mode":           "all_voters",
+			"size":           5,
+			"members":        1,
+			"day":            "2027-01-17",
+			"sitting":        sittingMembers("主甲", "副甲", "委乙", "委戊"),
+			"office_address": "服务中心一楼",
+		})
 		e.to("2026-12-23")
 		e.importGroupedRoll()
 		e.submit("roll", sim.Object{"voters": shortVoters})
@@ -165,8 +207,15 @@ func TestShortByElection_OfAllVotersTakesEightTasks(t *testing.T) {
 
 // openShortByElection has 委甲 die, and follows the by-election of version 2 that opens.
 func (e *scriptedElection) openShortByElection() {
-	e.file("departure", sim.Object{"version": 2, "community": scriptedCommunity, "name": "委甲", "cause": "death", "day": "2026-11-22",
-		"proof": "死亡证明", "serving": 5})
+	e.file("departure", sim.Object{
+		"version":   2,
+		"community": scriptedCommunity,
+		"name":      "委甲",
+		"cause":     "death",
+		"day":       "2026-11-22",
+		"proof":     "死亡证明",
+		"serving":   5,
+	})
 	e.do(e.street, "verify", "agree", nil)
 	e.do(e.street, "change", "publish", nil)
 	e.Case = e.W.Case(sim.EventsOf[procedure.Child](e.Case, procedure.ChildOpened)[0].Value.Case)
@@ -189,12 +238,26 @@ func (e *scriptedElection) finishShortByElection(day string, came int) {
 func TestShortRecall_TheLastSheetGoesToTheWitness(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilFiled()
-		e.file("recall", sim.Object{"version": 2, "community": scriptedCommunity, "received": "2026-11-22", "by": "all_voters", "signed": 100,
-			"all": 1000, "serving": 5, "people": []sim.Object{{"name": "委甲", "office": "member"}}, "reasons": "账目没有公开。"})
+		e.file("recall", sim.Object{
+			"version":   2,
+			"community": scriptedCommunity,
+			"received":  "2026-11-22",
+			"by":        "all_voters",
+			"signed":    100,
+			"all":       1000,
+			"serving":   5,
+			"people":    []sim.Object{{"name": "委甲", "office": "member"}},
+			"reasons":   "账目没有公开。",
+		})
 		e.do(e.street, "check", "accept", nil)
 		e.do(e.street, "defence", "submit", sim.Object{})
-		e.do(e.director, "call", "submit", sim.Object{"mode": "all_voters", "voters": 1000, "day": "2026-12-06", "hours": "8:00 至 17:00",
-			"stations": []sim.Object{{"name": "一站", "place": "居委会"}}})
+		e.do(e.director, "call", "submit", sim.Object{
+			"mode":     "all_voters",
+			"voters":   1000,
+			"day":      "2026-12-06",
+			"hours":    "8:00 至 17:00",
+			"stations": []sim.Object{{"name": "一站", "place": "居委会"}},
+		})
 		e.to("2026-12-06")
 		e.sheet("一站", 600, 600, evenVotes(500, "委甲"))
 		e.W.Observe()

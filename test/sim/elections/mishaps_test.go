@@ -13,7 +13,12 @@ func TestElection_WhatIsTooLateOnThePollingDay(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilPlace()
 		e.place("一站", "二站")
-		request := sim.Object{"communities": []string{scriptedCommunity}, "until": "2027-03-31", "day": "2027-03-21", "reason": "整体搬迁"}
+		request := sim.Object{
+			"communities": []string{scriptedCommunity},
+			"until":       "2027-03-31",
+			"day":         "2027-03-21",
+			"reason":      "整体搬迁",
+		}
 		postponement := e.another(e.street, "election-postponement", request)
 		e.to("2026-11-22")
 		e.refused(postponement.try(e.government(), "approve", "agree", nil), "postponement.voted", "中止投票")
@@ -69,7 +74,11 @@ func TestElection_AgreedFiguresAreNotForgotten(t *testing.T) {
 		e.untilPoll("一站", "二站")
 		e.sheet("一站", 600, 600, evenVotes(460, fiveWinners...))
 		e.sheet("二站", 300, 300, evenVotes(100, fiveWinners...))
-		e.decided(e.street, stageRepoll, sim.Object{"boxes": []string{"二站"}, "poll_day": "2026-11-24", "poll_hours": "8:00 至 12:00"})
+		e.decided(e.street, stageRepoll, sim.Object{
+			"boxes":      []string{"二站"},
+			"poll_day":   "2026-11-24",
+			"poll_hours": "8:00 至 12:00",
+		})
 		e.decided(e.street, stageRevokeBox, boxes("二站"))
 		e.confirm()
 		require.Contains(t, e.lastNotice("选举结果"), "收回 900 张")
@@ -126,15 +135,23 @@ func TestElection_AnOpenedBoxTakesNoMoreBallots(t *testing.T) {
 		e.sheet("二站", 300, 300, evenVotes(100, fiveWinners...))
 		e.decided(e.organiser, stageSuspend, sim.Object{"boxes": []string{"二站"}, "seal": "监票人在场封存"})
 		resume := sim.Object{"boxes": []string{"二站"}, "outcome": "resume"}
-		e.refused(e.decide(e.street, stageRuling, sim.Object{"boxes": []string{"二站"}, "outcome": "resume", "poll_day": "2026-11-24", "poll_hours": "8:00 至 12:00"}),
-			"election.box", "已经开箱")
+		e.refused(e.decide(e.street, stageRuling, sim.Object{
+			"boxes":      []string{"二站"},
+			"outcome":    "resume",
+			"poll_day":   "2026-11-24",
+			"poll_hours": "8:00 至 12:00",
+		}), "election.box", "已经开箱")
 		e.decided(e.street, stageRuling, sim.Object{"boxes": []string{"二站"}, "outcome": stageVoidBox})
 		e.confirm()
 
 		e.complain(nil).do(e.street, "decide", "recount", nil)
 		e.do(e.street, "review", "recount", nil)
 		void := e.another(e.street, "election-void", e.about(nil))
-		e.refused(void.try(e.street, "annul", "submit", sim.Object{"scope": "winners", "winners": []string{"主甲"}, "reason": "贿选"}), "ruling.unfinished", "正在重新清点")
+		e.refused(void.try(e.street, "annul", "submit", sim.Object{
+			"scope":   "winners",
+			"winners": []string{"主甲"},
+			"reason":  "贿选",
+		}), "ruling.unfinished", "正在重新清点")
 		e.decided(e.street, stageRevokeBox, boxes("二站"))
 		e.decided(e.street, stageRuling, resume) // the suspension is in force again
 	})
@@ -145,10 +162,17 @@ func TestElection_TheBallotsOfAnOverfullMobileBoxMayChangeTheResult(t *testing.T
 		t.Run(want, func(t *testing.T) {
 			scriptElection(t, func(e *scriptedElection) {
 				e.untilPlace()
-				e.submit("place", sim.Object{"hours": "8:00 至 18:00", "stations": []sim.Object{{"name": "一站", "place": "学校"}, {"name": "流动箱", "place": "上门", "mobile": 2}}})
+				e.submit("place", sim.Object{
+					"hours": "8:00 至 18:00",
+					"stations": []sim.Object{
+						{"name": "一站", "place": "学校"},
+						{"name": "流动箱", "place": "上门", "mobile": 2},
+					},
+				})
 				e.submit("proxies", sim.Object{})
 				e.to("2026-11-22")
-				e.sheet("一站", 600, 600, evenVotes(307, fiveWinners...)) // the last has 303: more than half of 603, not of 606
+				// the last has 303: more than half of 603, not of 606
+				e.sheet("一站", 600, 600, evenVotes(307, fiveWinners...))
 				e.decided(e.street, stageVoidBox, sim.Object{"boxes": []string{"流动箱"}, "box_voters": voters})
 				require.Contains(t, e.lastNotice("票箱作废公告"), want)
 				e.confirm()
@@ -166,8 +190,15 @@ func TestSelection_AnotherCandidateDiesWhileOthersAreNominated(t *testing.T) {
 		e.place("一站")
 		e.leaves("stand_down", "withdrawn", "主乙").Must()
 		people := scriptedPeople(append([]string{"主丙", "副丙"}, scriptedNames...)...)
-		e.refused(e.send(e.organiser, "renomination", "submit", sim.Object{"people": people, "deceased": []string{"路人"}}), "election.withdrawn", "路人")
-		e.send(e.organiser, "renomination", "submit", sim.Object{"people": people, "withdrawn": []string{}, "deceased": []string{"副乙"}}).Must()
+		e.refused(e.send(e.organiser, "renomination", "submit", sim.Object{
+			"people":   people,
+			"deceased": []string{"路人"},
+		}), "election.withdrawn", "路人")
+		e.send(e.organiser, "renomination", "submit", sim.Object{
+			"people":    people,
+			"withdrawn": []string{},
+			"deceased":  []string{"副乙"},
+		}).Must()
 		e.do(e.street, "revetting", "agree", nil)
 		require.Contains(t, e.lastNotice("补充提名"), "去世：副乙")
 		require.NotContains(t, e.lastNotice("补充提名"), "主乙")

@@ -23,7 +23,8 @@ func (e *electionRun) openMobileAddition() {
 		return
 	}
 	e.mobileAdditions++
-	e.Act(e.W.Actor(e.community.code, procedure.ElectionCommittee), sim.Object{"action": "amend", "stage": stageAddMobile})
+	e.Act(e.W.Actor(e.community.code, procedure.ElectionCommittee),
+		sim.Object{"action": "amend", "stage": stageAddMobile})
 }
 
 // addMobileVoter raises the number of a mobile box by one. A supplementary notice must give the new number.
@@ -46,8 +47,10 @@ func (e *electionRun) addMobileVoter(t *sim.Turn) {
 		e.W.Observe()
 		notices := sim.EventsOf[procedure.Posted](e.Case, procedure.NoticePosted)
 		last := notices[len(notices)-1].Value
-		if r.OK() && !e.At(stageAddMobile) && !strings.Contains(last.Text, fmt.Sprintf("%s现有选民 %d 人", box.Name, box.Mobile+1)) {
-			e.Failf("election.mobile.added", "a voter is added to %s, and the last notice says: %s", box.Name, last.Text)
+		if r.OK() && !e.At(stageAddMobile) &&
+			!strings.Contains(last.Text, fmt.Sprintf("%s现有选民 %d 人", box.Name, box.Mobile+1)) {
+			e.Failf("election.mobile.added", "a voter is added to %s, and the last notice says: %s",
+				box.Name, last.Text)
 		}
 	}
 }

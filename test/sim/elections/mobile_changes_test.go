@@ -16,7 +16,8 @@ func TestMobileChange_AStruckVoterDoesNotCount(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilShortFinal()
 		e.submit("final", mobileArrangements(shortVoterName(0), shortVoterName(1)))
-		e.organiser.Post("/elections/"+e.Number+"/roll/corrections", sim.Object{"strike": []string{"00001"}, "why": "去世"}).Must()
+		e.organiser.Post("/elections/"+e.Number+"/roll/corrections",
+			sim.Object{"strike": []string{"00001"}, "why": "去世"}).Must()
 		e.paper("register", "&id=1-2", "至多发票 1 张")
 		e.to("2026-11-22")
 		e.sheet("东箱", 2, 2, map[string]int{"主乙": 2})
@@ -29,7 +30,9 @@ func TestMobileChange_ABoxLosesItsOnlyVoterFromAPaperRoll(t *testing.T) {
 		e.untilPlace()
 		e.submit("place", mobileArrangements("赵一"))
 		e.submit("proxies", sim.Object{})
-		e.decided(e.organiser, "correct_roll", sim.Object{"struck_voters": []sim.Object{{"name": "赵一", "ground": "died"}}})
+		e.decided(e.organiser, "correct_roll", sim.Object{
+			"struck_voters": []sim.Object{{"name": "赵一", "ground": "died"}},
+		})
 		e.to("2026-11-22")
 		require.NotContains(t, e.paper("register", "&id=1-2", "至多发票 0 张"), "赵一")
 		e.sheet("东箱", 1, 1, map[string]int{"主乙": 1})
@@ -44,7 +47,8 @@ func TestMobileChange_VotersAreAddedUntilTheEve(t *testing.T) {
 		e.untilShortFinal()
 		e.submit("final", mobileArrangements(dead, first))
 		e.submit("proxies", sim.Object{"proxies": []sim.Object{{"voter": absent, "agent": shortVoterName(4)}}})
-		e.organiser.Post("/elections/"+e.Number+"/roll/corrections", sim.Object{"strike": []string{"00001"}, "why": "去世"}).Must()
+		e.organiser.Post("/elections/"+e.Number+"/roll/corrections",
+			sim.Object{"strike": []string{"00001"}, "why": "去世"}).Must()
 		e.to("2026-11-21")
 		refuses := func(says string, form sim.Object) {
 			e.refused(e.decide(e.organiser, stage, form), "election.mobile_voter", says)
@@ -93,7 +97,10 @@ func TestMobileChange_NeedsABox(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilPlace()
 		e.place("一站")
-		e.refused(e.Act(e.organiser, sim.Object{"action": "amend", "stage": "add_mobile_voters"}), "election.mobile_voter", "增设投票站")
+		e.refused(e.Act(e.organiser, sim.Object{
+			"action": "amend",
+			"stage":  "add_mobile_voters",
+		}), "election.mobile_voter", "增设投票站")
 	})
 }
 

@@ -14,9 +14,14 @@ import (
 
 // mobileArrangements has one station, a mobile box for the named voters, and one for two voters who are not named.
 func mobileArrangements(named ...string) sim.Object {
-	return sim.Object{"hours": "8:00 至 18:00", "stations": []sim.Object{
-		{"name": "一站", "place": "服务中心"}, {"name": "东箱", "place": "幸福路", "voters": named}, {"name": "西箱", "place": "潮声路", "mobile": 2},
-	}}
+	return sim.Object{
+		"hours": "8:00 至 18:00",
+		"stations": []sim.Object{
+			{"name": "一站", "place": "服务中心"},
+			{"name": "东箱", "place": "幸福路", "voters": named},
+			{"name": "西箱", "place": "潮声路", "mobile": 2},
+		},
+	}
 }
 
 func (e *scriptedElection) untilMobilePoll() {
@@ -30,7 +35,8 @@ func TestMobileBox_HasNamedVotersAndIsNoPlace(t *testing.T) {
 		first, other := shortVoterName(0), shortVoterName(2)
 		e.untilShortFinal()
 		e.refused(e.try(e.organiser, "final", "submit", mobileArrangements("路人")), "election.mobile_voter", "没有路人")
-		e.refused(e.try(e.organiser, "final", "submit", mobileArrangements(first, first+"（00001）")), "election.mobile_voter", "选了两次")
+		e.refused(e.try(e.organiser, "final", "submit", mobileArrangements(first, first+"（00001）")),
+			"election.mobile_voter", "选了两次")
 		e.submit("final", mobileArrangements(first, shortVoterName(1)))
 		require.NotContains(t, e.lastNotice("投票时间和地点"), "幸福路")
 		require.Contains(t, e.lastNotice("流动票箱和工作人员"), "东箱：幸福路；2 人")
@@ -43,8 +49,10 @@ func TestMobileBox_HasNamedVotersAndIsNoPlace(t *testing.T) {
 		var found []electionapi.TableVoter
 		e.organiser.Get(table + "?text=00001").Into(&found)
 		require.Equal(t, []string{"东箱"}, found[0].Served)
-		e.refused(e.organiser.Do(http.MethodPut, table+"/00001", sim.Object{"station": "一站"}), "handout.station", "登记在东箱")
-		e.refused(e.organiser.Do(http.MethodPut, table+"/00003", sim.Object{"station": "东箱"}), "handout.station", "不在东箱的名单上")
+		e.refused(e.organiser.Do(http.MethodPut, table+"/00001", sim.Object{"station": "一站"}),
+			"handout.station", "登记在东箱")
+		e.refused(e.organiser.Do(http.MethodPut, table+"/00003", sim.Object{"station": "东箱"}),
+			"handout.station", "不在东箱的名单上")
 		e.organiser.Do(http.MethodPut, table+"/00001", sim.Object{"station": "东箱"}).Must()
 		e.organiser.Do(http.MethodPut, table+"/00003", sim.Object{"station": "西箱"}).Must()
 		e.organiser.Do(http.MethodPut, table+"/00002", sim.Object{"station": "一站", "elsewhere": true}).Must()
@@ -77,7 +85,11 @@ func TestMobileBox_ADroppedOneThatMayDecideGoesToTheStreet(t *testing.T) {
 func TestMobileBox_TheStreetHasADroppedOnePolledAgain(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilDroppedBox()
-		e.decided(e.street, stageRepoll, sim.Object{"boxes": []string{"东箱"}, "poll_day": "2026-11-23", "poll_hours": "8:00 至 9:00"})
+		e.decided(e.street, stageRepoll, sim.Object{
+			"boxes":      []string{"东箱"},
+			"poll_day":   "2026-11-23",
+			"poll_hours": "8:00 至 9:00",
+		})
 		require.False(t, e.At("witness"))
 		require.Empty(t, e.notices("选举结果"))
 		e.to("2026-11-23")
@@ -90,10 +102,16 @@ func TestMobileBox_TheStreetHasADroppedOnePolledAgain(t *testing.T) {
 func TestWriteIns_AreComparedWithTheRollAndTheCommittee(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilShortFinal()
-		e.submit("final", sim.Object{"hours": "8:00 至 18:00", "stations": []sim.Object{{"name": "一站", "place": "服务中心"}}})
+		e.submit("final", sim.Object{
+			"hours":    "8:00 至 18:00",
+			"stations": []sim.Object{{"name": "一站", "place": "服务中心"}},
+		})
 		e.to("2026-11-22")
 		sheet := e.sheetOf("一站", 200, 200, evenVotes(150, fiveWinners...))
-		sheet["count"].(sim.Object)["offices"].([]sim.Object)[0]["votes"] = []sim.Object{{"name": e.organiser.Name, "for": 150}, {"name": "路人", "for": 50}}
+		sheet["count"].(sim.Object)["offices"].([]sim.Object)[0]["votes"] = []sim.Object{
+			{"name": e.organiser.Name, "for": 150},
+			{"name": "路人", "for": 50},
+		}
 		e.agreeOn(sheet)
 		e.W.Observe()
 		sim.RequireWords(t, e.open("witness").Subject, "1 位是选举委员会成员", "1 位得票的另选他人不在选民名单上")

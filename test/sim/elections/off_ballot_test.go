@@ -37,17 +37,28 @@ func TestOffBallot_ADeathBarsFromTheRepeatedElectionUntilItIsTakenBack(t *testin
 		e.leaves("late_leave", "deceased", "副乙").Must()
 		complaint := e.complain(nil)
 		complaint.do(e.street, "decide", "annul", nil)
-		complaint.do(e.street, "annul", "submit", sim.Object{"scope": "winners", "winners": []string{"副甲"}, "reason": "贿选"})
+		complaint.do(e.street, "annul", "submit", sim.Object{
+			"scope":   "winners",
+			"winners": []string{"副甲"},
+			"reason":  "贿选",
+		})
 		appeal := sim.Object{"round": "appeal", "appeals": complaint.Number, "received": e.W.Today(), "by": "副甲"}
 		review := e.another(e.government(), "election-complaint", e.about(appeal))
-		require.Equal(t, []any{"副甲", nil}, []any{review.Form()["by"], review.Form()["phone"]}, "another person may ask for the review")
+		require.Equal(t, []any{"副甲", nil}, []any{review.Form()["by"], review.Form()["phone"]},
+			"another person may ask for the review")
 
 		again, people := complaint.repeatOn("2026-12-20"), scriptedPeople("副甲", "副乙")
-		e.refused(again.send(e.organiser, "nomination", "submit", sim.Object{"people": people}), "election.deceased", "登记错了，撤销")
-		require.Contains(t, again.send(e.organiser, "nomination", "submit", sim.Object{"people": people}).String(), "去世")
+		e.refused(again.send(e.organiser, "nomination", "submit", sim.Object{"people": people}),
+			"election.deceased", "登记错了，撤销")
+		require.Contains(t,
+			again.send(e.organiser, "nomination", "submit", sim.Object{"people": people}).String(), "去世")
 		again.send(e.organiser, "nomination", "submit", sim.Object{"people": scriptedPeople("副甲", "副丙")}).Must()
-		e.refused(again.send(e.organiser, "nomination", "submit", sim.Object{"people": people, "reinstated": []string{"副甲"}}), "election.reinstated", "不用撤销")
-		again.send(e.organiser, "nomination", "submit", sim.Object{"people": people, "reinstated": []string{"副乙"}}).Must()
+		e.refused(again.send(e.organiser, "nomination", "submit", sim.Object{
+			"people":     people,
+			"reinstated": []string{"副甲"},
+		}), "election.reinstated", "不用撤销")
+		again.send(e.organiser, "nomination", "submit", sim.Object{"people": people, "reinstated": []string{"副乙"}}).
+			Must()
 		again.send(e.organiser, "nomination", "submit", sim.Object{"people": people}).Must()
 		again.to("2026-12-04")
 		require.Contains(t, again.checked(e.street, "vetting", sim.Object{}), "副甲上一次的当选被认定无效")
@@ -57,7 +68,8 @@ func TestOffBallot_ADeathBarsFromTheRepeatedElectionUntilItIsTakenBack(t *testin
 func TestSelection_AnUntouchedWithdrawalChangesNothing(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilPlaceWithReserves()
-		preview := string(e.organiser.Post("/tasks/"+e.open("stand_down").ID+"/notices", sim.Object{"answer": "submit", "form": sim.Object{}}).Must().Body)
+		preview := string(e.organiser.Post("/tasks/"+e.open("stand_down").ID+"/notices",
+			sim.Object{"answer": "submit", "form": sim.Object{}}).Must().Body)
 		require.Contains(t, preview, "主乙")
 		require.NotContains(t, preview, "没有候选人")
 		e.leaves("stand_down", "withdrawn", "主乙").Must()
@@ -67,8 +79,16 @@ func TestSelection_AnUntouchedWithdrawalChangesNothing(t *testing.T) {
 
 // preselect puts 主甲 and 主乙 before 主丙 and 主丁, and publishes the candidates and one station.
 func (e *scriptedElection) preselect() {
-	e.send(e.organiser, "preselection", "submit", sim.Object{"pre_issued": 700, "pre_returned": 700, "pre_votes": []sim.Object{
-		{"name": "主甲", "votes": 400}, {"name": "主乙", "votes": 300}, {"name": "主丙", "votes": 150}, {"name": "主丁", "votes": 10}}}).Must()
+	e.send(e.organiser, "preselection", "submit", sim.Object{
+		"pre_issued":   700,
+		"pre_returned": 700,
+		"pre_votes": []sim.Object{
+			{"name": "主甲", "votes": 400},
+			{"name": "主乙", "votes": 300},
+			{"name": "主丙", "votes": 150},
+			{"name": "主丁", "votes": 10},
+		},
+	}).Must()
 	e.submit("final", sim.Object{})
 	e.place("一站")
 }

@@ -91,7 +91,8 @@ func TestPapers_FollowTheRecord(t *testing.T) {
 		e.to("2026-11-30")
 		e.do(e.street, "review", "agree", nil)
 		e.to("2026-12-02")
-		certificates := e.paper("certificates", "", "主甲：\n您于2026年11月22日当选为", "第 7 届居民委员会主任，任期五年", "委丙：\n您于2026年11月28日", e.Number+"-05")
+		certificates := e.paper("certificates", "", "主甲：\n您于2026年11月22日当选为", "第 7 届居民委员会主任，任期五年", "委丙：\n您于2026年11月28日",
+			e.Number+"-05")
 		require.Equal(t, 5, strings.Count(certificates, "办事处（盖章）\n2026年11月30日"))
 		e.paper("filing", "", "予以备案")
 		for _, kind := range []string{"count_sheet", "register", "voter_cards"} {
@@ -125,13 +126,17 @@ func TestPapers_ThatNameVotersAreGuardedLikeTheRoll(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilPlaceOnRoll("王芳", "王芳", "李明")
 		e.paperWaits("voter_cards", "投票时间和地点")
-		e.submit("place", sim.Object{"hours": "8:00 至 18:00", "stations": []sim.Object{{"name": "一站", "place": "服务中心"}, {"name": "流动", "place": "上门", "mobile": 2}}})
+		e.submit("place", sim.Object{
+			"hours":    "8:00 至 18:00",
+			"stations": []sim.Object{{"name": "一站", "place": "服务中心"}, {"name": "流动", "place": "上门", "mobile": 2}},
+		})
 		e.paperWaits("register", "委托投票名单")
 		e.submit("proxies", sim.Object{"proxies": []sim.Object{{"voter": "王芳", "voter_no": "2", "agent": "李明"}}})
 
 		require.Equal(t, 11, strings.Count(e.paper("voter_cards", "", "姓名：李明　编号：00003"), "选民证"))
 		e.paper("proxy_cards", "", "选民王芳（00002）书面委托李明（00003）")
-		e.paper("register", "&id=1-1", "00001 | 王芳 | 1组 | 1-101 |  | ", "00002 | 王芳 | 1组 | 2-101 | 李明（00003）", "名单共 11 人，其中委托投票 1 人")
+		e.paper("register", "&id=1-1", "00001 | 王芳 | 1组 | 1-101 |  | ", "00002 | 王芳 | 1组 | 2-101 | 李明（00003）",
+			"名单共 11 人，其中委托投票 1 人")
 		require.NotContains(t, e.paper("register", "&id=1-2", "本票箱 2 人"), "王芳")
 		for _, kind := range []string{"voter_cards", "proxy_cards", "register", "nominations"} {
 			require.Equal(t, http.StatusForbidden, e.paperAs(e.director, kind, "").Status, kind)
@@ -158,8 +163,15 @@ func TestPapers_OfAByElectionWithAPreselection(t *testing.T) {
 		e.vetAndPublish()
 		e.paper("preselection_ballot", "", "主任正式候选人（应选 2 人）", "姓名 | 主乙 | 主丁 | 主丙\n")
 		e.paper("count_sheet", "", "预选", "主丁")
-		e.submit("preselection", sim.Object{"pre_issued": 600, "pre_returned": 600,
-			"pre_votes": []sim.Object{{"name": "主丙", "votes": 500}, {"name": "主乙", "votes": 400}, {"name": "主丁", "votes": 100}}})
+		e.submit("preselection", sim.Object{
+			"pre_issued":   600,
+			"pre_returned": 600,
+			"pre_votes": []sim.Object{
+				{"name": "主丙", "votes": 500},
+				{"name": "主乙", "votes": 400},
+				{"name": "主丁", "votes": 100},
+			},
+		})
 		e.submit("final", sim.Object{})
 		require.Contains(t, e.lastNotice("正式候选人公告"), "主丙、主乙\n按预选得票多少排列。")
 		e.paper("ballot", "", "按预选得票多少排列", "姓名 | 主丙 | 主乙 | \n")
@@ -196,8 +208,14 @@ func TestPapers_OfAPartyElection(t *testing.T) {
 
 		e.to("2026-10-25")
 		e.refused(ask("report", ""), "document.not_yet", "选出委员")
-		register("meeting", sim.Object{"held": "2026-10-25", "due": 40, "present": 36, "issued": 36, "returned": 36,
-			"votes": []partyVote{{"丁明", 34}, {"于明", 30}, {"葛明", 25}, {"潘明", 15}}})
+		register("meeting", sim.Object{
+			"held":     "2026-10-25",
+			"due":      40,
+			"present":  36,
+			"issued":   36,
+			"returned": 36,
+			"votes":    []partyVote{{"丁明", 34}, {"于明", 30}, {"葛明", 25}, {"潘明", 15}},
+		})
 		require.Contains(t, text("report", ""), "选举＿＿＿＿＿＿为书记", "the report is signed before it is registered")
 		register("session", sim.Object{"secretary": "于明"})
 		sim.RequireWords(t, text("report", ""), "实到 36 人", "潘明 15 票", "当选委员 3 人：丁明、于明、葛明。", "选举于明为书记。")
@@ -244,7 +262,11 @@ func TestPapers_OfAStationThatVotesAgainAfterARecount(t *testing.T) {
 		e.complain(nil).do(e.street, "decide", "recount", nil)
 		e.to("2026-11-24")
 		e.do(e.street, "review", "recount", nil)
-		e.decided(e.street, stageRepoll, sim.Object{"boxes": []string{"二站"}, "poll_day": "2026-11-26", "poll_hours": "8:00 至 9:00"})
+		e.decided(e.street, stageRepoll, sim.Object{
+			"boxes":      []string{"二站"},
+			"poll_day":   "2026-11-26",
+			"poll_hours": "8:00 至 9:00",
+		})
 		e.paper("ballot", "&id=1", "票样", "2026年11月22日")
 		require.NotContains(t, e.paper("ballot", "&id=1-2", "（二站重新投票）", "2026年11月26日"), "票样")
 		e.paper("register", "&id=1-2", "二站", "2026年11月26日")
@@ -269,7 +291,10 @@ func TestPapers_NameTheRepresentativesAndOfferThemNoProxy(t *testing.T) {
 		e.submit("roll", sim.Object{"voters": 40, "representatives": []string{"代甲", "代乙"}})
 		e.untilFinal(scriptedPeople(scriptedNames...))
 		e.submit("final", sim.Object{})
-		e.submit("place", sim.Object{"hours": "8:00 至 18:00", "stations": []sim.Object{{"name": "会场", "place": "服务中心"}}})
+		e.submit("place", sim.Object{
+			"hours":    "8:00 至 18:00",
+			"stations": []sim.Object{{"name": "会场", "place": "服务中心"}},
+		})
 		require.Equal(t, 38, strings.Count(e.paper("voter_cards", "", "姓名：代甲", "姓名：代乙"), "姓名：＿＿＿"))
 		require.NotContains(t, e.paper("register", "", "| 代甲 |", "不能委托"), "受托人")
 	})

@@ -12,7 +12,14 @@ import (
 
 // partyModel drives 社区党组织换届选举.
 func partyModel() sim.Model {
-	return sim.Model{Name: "party", Kinds: []procedure.Kind{"party"}, Weight: 2, Rounds: 4, File: fileParty, Drive: driveParty}
+	return sim.Model{
+		Name:   "party",
+		Kinds:  []procedure.Kind{"party"},
+		Weight: 2,
+		Rounds: 4,
+		File:   fileParty,
+		Drive:  driveParty,
+	}
 }
 
 // fileParty has a secretary file an election. Sometimes the street deploys one, which it can only do in a programme.
@@ -25,7 +32,11 @@ func fileParty(w *sim.World) {
 }
 
 func filePartyIn(w *sim.World, community string) *sim.Case {
-	form := sim.Object{"term": w.Between(2, 9), "day": w.Today().AddDays(w.Between(20, 60)), "seats": sim.Pick(w, []int{3, 5, 5, 7})}
+	form := sim.Object{
+		"term":  w.Between(2, 9),
+		"day":   w.Today().AddDays(w.Between(20, 60)),
+		"seats": sim.Pick(w, []int{3, 5, 5, 7}),
+	}
 	if w.Tape != nil { // slips need the optional fields too
 		form["community"] = community
 	}
@@ -80,12 +91,24 @@ type partyRun struct {
 
 func driveParty(c *sim.Case) sim.Driver {
 	p := &partyRun{Case: c, officials: map[string]string{}}
-	p.audit.run, p.scenario = p, sim.DrawScenario(c.W, 6, "reply/object", "vetting/object", "approve/object", "approval/object", "recheck/object")
+	p.audit.run, p.scenario = p, sim.DrawScenario(c.W, 6, "reply/object", "vetting/object", "approve/object",
+		"approval/object", "recheck/object")
 	if p.spoilsLeavers() {
 		p.scenario.Draw(c.W, 50, "disqualify", "unseat")
 	}
-	return sim.Driver{Step: p.step, Answer: p.answer, Check: p.audit.check,
-		Reviews: map[string]string{"reply": "request", "vetting": "recommend", "approve": "recommend", "recheck": "meeting", "base": "meeting", "approval": "session"}}
+	return sim.Driver{
+		Step:   p.step,
+		Answer: p.answer,
+		Check:  p.audit.check,
+		Reviews: map[string]string{
+			"reply":    "request",
+			"vetting":  "recommend",
+			"approve":  "recommend",
+			"recheck":  "meeting",
+			"base":     "meeting",
+			"approval": "session",
+		},
+	}
 }
 
 func (p *partyRun) form() (f partyForm) {
@@ -96,9 +119,14 @@ func (p *partyRun) form() (f partyForm) {
 // step lets the street move the day of the meeting, and take candidates or elected members off their lists.
 func (p *partyRun) step() {
 	w := p.W
-	for _, a := range []struct{ during, stage string }{{"recommend", "move_day"}, {"meeting", "disqualify"}, {"approval", "unseat"}} {
+	for _, a := range []struct{ during, stage string }{
+		{"recommend", "move_day"},
+		{"meeting", "disqualify"},
+		{"approval", "unseat"},
+	} {
 		if p.At(a.during) && !p.At(a.stage) && (p.scenario.Take(a.stage) || w.Upset(15)) {
-			p.Act(w.Actor(w.StreetOf(p.Community()), procedure.StreetOffice), sim.Object{"action": "amend", "stage": a.stage})
+			p.Act(w.Actor(w.StreetOf(p.Community()), procedure.StreetOffice),
+				sim.Object{"action": "amend", "stage": a.stage})
 		}
 	}
 }
@@ -136,7 +164,8 @@ func (p *partyRun) answer(t *sim.Turn) {
 	case "runoff":
 		f := p.form()
 		t.Form["again"] = p.runoff(f.count(true).tied, f.count(true).free, f.Present)
-		t.Form["runoff_held"], t.Form["runoff_present"], t.Form["runoff_issued"], t.Form["runoff_returned"] = w.Today(), f.Present, f.Present, f.Present
+		t.Form["runoff_held"], t.Form["runoff_present"], t.Form["runoff_issued"], t.Form["runoff_returned"] =
+			w.Today(), f.Present, f.Present, f.Present
 	case "refill":
 		p.refill(t)
 	case "session":
@@ -220,9 +249,11 @@ func (p *partyRun) meet(t *sim.Turn) {
 			f.Again, f.More, f.Fewer = nil, nil, 0
 		}
 	}
-	t.Form["held"], t.Form["due"], t.Form["present"], t.Form["issued"], t.Form["returned"] = f.Held, f.Due, f.Present, f.Issued, f.Returned
+	t.Form["held"], t.Form["due"], t.Form["present"], t.Form["issued"], t.Form["returned"] =
+		f.Held, f.Due, f.Present, f.Issued, f.Returned
 	t.Form["explanation"] = sheetExplanation
-	t.Form["votes"], t.Form["again"], t.Form["more"], t.Form["fewer"] = f.Votes, append([]partyVote{}, f.Again...), append([]partyVote{}, f.More...), f.Fewer
+	t.Form["votes"], t.Form["again"], t.Form["more"], t.Form["fewer"] =
+		f.Votes, append([]partyVote{}, f.Again...), append([]partyVote{}, f.More...), f.Fewer
 	if f.Version == 2 {
 		delete(t.Form, "secretary")
 		delete(t.Form, "deputies")
@@ -254,10 +285,14 @@ func (p *partyRun) vote(f partyForm, names []string, seats int) []partyVote {
 	return votes
 }
 
-// contestLastSeats gives 28 votes to one candidate for each seat that is not contested. For the others, one more candidate than there are
-// seats gets an equal number.
+// contestLastSeats gives 28 votes to one candidate for each seat that is not contested. For the others, one more
+// candidate than there are seats gets an equal number.
 func contestLastSeats(names []string, seats, contested, equal int) (votes []partyVote) {
-	counts := slices.Concat(slices.Repeat([]int{28}, seats-contested), slices.Repeat([]int{equal}, contested+1), make([]int, len(names)))
+	counts := slices.Concat(
+		slices.Repeat([]int{28}, seats-contested),
+		slices.Repeat([]int{equal}, contested+1),
+		make([]int, len(names)),
+	)
 	for i, name := range names {
 		votes = append(votes, partyVote{name, counts[i]})
 	}

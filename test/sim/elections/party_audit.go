@@ -21,7 +21,8 @@ type partyCount struct {
 // valid: four fifths have come, and no more ballots came back than were issued (基层组织选举工作条例).
 func (m partyMeeting) valid() bool { return 5*m.Present >= 4*m.Due && m.Returned <= m.Issued }
 
-// count counts a meeting. A seat takes more than half of those who should attend or, by the street's ruling, of those present.
+// count counts a meeting. A seat takes more than half of those who should attend or, by the street's
+// ruling, of those present.
 func (f partyForm) count(byPresent bool) partyCount {
 	c := partyCount{free: f.Seats}
 	if !f.valid() {
@@ -32,8 +33,12 @@ func (f partyForm) count(byPresent bool) partyCount {
 		base = f.Present
 	}
 	for i, votes := range [][]partyVote{f.Votes, f.More} {
-		if i == 1 && !byPresent && len(c.tied) == 0 { // the second vote was only for the seats that neither reading fills
-			c.free = partyForm{Seats: f.Seats, partyMeeting: partyMeeting{Due: f.Due, Present: f.Present, Votes: f.Votes, Again: f.Again}}.count(true).free
+		// the second vote was only for the seats that neither reading fills
+		if i == 1 && !byPresent && len(c.tied) == 0 {
+			c.free = partyForm{
+				Seats:        f.Seats,
+				partyMeeting: partyMeeting{Due: f.Due, Present: f.Present, Votes: f.Votes, Again: f.Again},
+			}.count(true).free
 		}
 		c.seat(slices.DeleteFunc(slices.Clone(votes), func(v partyVote) bool { return 2*v.For <= base }))
 		if len(c.tied) > 0 && len(f.Again) == len(c.tied) {
@@ -107,7 +112,8 @@ func (a *partyAudit) answered(e procedure.Event) {
 	var answer procedure.Answered
 	c.Decode(e.Data, &answer)
 	stands := func(name string) bool { return a.run.officials[name] != "" && a.run.officials[name] == e.Actor.User }
-	if slices.Contains([]string{"vetting", "approve", "recheck", "base", "approval"}, answer.Stage) && c.TaskByID(answer.Task).Added == "" && slices.ContainsFunc(a.form.People, stands) {
+	if slices.Contains([]string{"vetting", "approve", "recheck", "base", "approval"}, answer.Stage) &&
+		c.TaskByID(answer.Task).Added == "" && slices.ContainsFunc(a.form.People, stands) {
 		c.Failf("party.recusal", "the candidate %s answers %s", e.Actor.Title(), answer.Title)
 	}
 	if answer.Amends == nil {
@@ -139,12 +145,14 @@ func (a *partyAudit) answered(e procedure.Event) {
 	}
 }
 
-// met: the meeting follows the display, and has voted on everybody who was approved, or the record has a doubt about it.
+// met: the meeting follows the display, and has voted on everybody who was approved, or the record has
+// a doubt about it.
 func (a *partyAudit) met(f partyForm) {
 	c := a.run.Case
 	a.byPresent = false
 	if !f.Held.After(a.displayEnd) {
-		c.Failf("party.display", "the members met on %s, and the candidates were on display until %s", f.Held, a.displayEnd)
+		c.Failf("party.display", "the members met on %s, and the candidates were on display until %s",
+			f.Held, a.displayEnd)
 	}
 	a.rechecked = false
 	if 5*(len(f.standing())-f.Seats) < f.Seats {
@@ -155,7 +163,8 @@ func (a *partyAudit) met(f partyForm) {
 			continue
 		}
 		rows := slices.DeleteFunc(slices.Clone(f.Votes), func(v partyVote) bool { return !samePerson(v.Name, name) })
-		doubted := len(rows) == 0 && slices.ContainsFunc(c.Warnings, func(d cases.AnswerDoubt) bool { return d.Code == "party.candidate" })
+		doubted := len(rows) == 0 &&
+			slices.ContainsFunc(c.Warnings, func(d cases.AnswerDoubt) bool { return d.Code == "party.candidate" })
 		if f.valid() && len(f.count(true).members) > 0 && len(rows) != 1 && !doubted {
 			c.Failf("party.sheet", "the candidate %s has %d rows on the sheet", name, len(rows))
 		}
@@ -189,8 +198,10 @@ func (a *partyAudit) posted(e procedure.Event) {
 	switch notice.What {
 	case "candidates":
 		a.displayEnd, _ = calendar.ParseDate(notice.Until) // none: the next line reports it
-		if (calendar.DateOf(e.At).DaysUntil(a.displayEnd) < displayDays && e.Actor.IsSystem()) || !strings.Contains(notice.Text+e.Note, strings.Join(strokes.Sorted(a.form.standing()), "、")) {
-			c.Failf("party.notice.candidates", "%s are displayed until %q; the candidates are %v", notice.Text+e.Note, notice.Until, a.form.People)
+		if (calendar.DateOf(e.At).DaysUntil(a.displayEnd) < displayDays && e.Actor.IsSystem()) ||
+			!strings.Contains(notice.Text+e.Note, strings.Join(strokes.Sorted(a.form.standing()), "、")) {
+			c.Failf("party.notice.candidates", "%s are displayed until %q; the candidates are %v",
+				notice.Text+e.Note, notice.Until, a.form.People)
 		}
 	case "result":
 		list, _, _ := strings.Cut(strings.TrimPrefix(plainName(e.Note), "委员："), "；")
@@ -201,12 +212,14 @@ func (a *partyAudit) posted(e procedure.Event) {
 		if f := a.form; f.Version == 2 && len(members)+len(f.Unseated) < f.Seats && f.Fewer == 0 && f.RefillFewer == 0 {
 			c.Failf("party.open-seat", "%v fill %d seats, and nobody has agreed to fewer", members, f.Seats)
 		}
-		if !hasPerson(members, a.form.Secretary) || slices.ContainsFunc(members, func(name string) bool { return hasPerson(a.form.leavers(), name) }) {
+		if !hasPerson(members, a.form.Secretary) ||
+			slices.ContainsFunc(members, func(name string) bool { return hasPerson(a.form.leavers(), name) }) {
 			c.Failf("party.leaver", "%s leads %v; %v had dropped out", a.form.Secretary, members, a.form.leavers())
 		}
 		slices.Sort(published)
 		slices.Sort(members)
-		if !slices.Equal(published, members) || !strings.Contains(plainName(e.Note), "书记："+plainName(a.form.Secretary)) {
+		if !slices.Equal(published, members) ||
+			!strings.Contains(plainName(e.Note), "书记："+plainName(a.form.Secretary)) {
 			c.Failf("party.notice.result", "%v are elected, and the notice says: %s", members, e.Note)
 		}
 	}

@@ -30,8 +30,8 @@ func (f partyForm) members(byPresent bool) []string {
 	return slices.DeleteFunc(members, func(name string) bool { return hasPerson(f.Unseated, name) })
 }
 
-// refill holds the meeting after a ruling that has left seats open. It may elect one person, and agrees to leave the rest open.
-// For slips it has a tie where the ballot papers allow one.
+// refill holds the meeting after a ruling that has left seats open. It may elect one person, and agrees to leave the
+// rest open. For slips it has a tie where the ballot papers allow one.
 func (p *partyRun) refill(t *sim.Turn) {
 	f := p.form()
 	elected := f.count(false).members

@@ -17,20 +17,42 @@ type secondParty struct {
 	secretary, street *sim.Actor
 }
 
-// deployParty has a street deploy both elections of a community, and returns the Party's. The street has a Party office.
+// deployParty has a street deploy both elections of a community, and returns the Party's. The street
+// has a Party office.
 func deployParty(w *sim.World) secondParty {
 	community := w.Communities[0]
-	p := secondParty{secretary: sim.AppointOnly(w, community.Code, procedure.PartySecretary), street: sim.AppointOnly(w, community.Parent, procedure.StreetParty)}
-	programme := sim.MustFile(sim.AppointOnly(w, community.Parent, procedure.StreetOffice), "election-programme", sim.Object{"version": 2, "parts": "both",
-		"communities": []string{community.Code}, "term": 7, "day": w.Today().AddDays(75), "chooser": "representatives",
-		"party_term": 4, "party_day": w.Today().AddDays(30), "party_seats": 3})
+	p := secondParty{
+		secretary: sim.AppointOnly(w, community.Code, procedure.PartySecretary),
+		street:    sim.AppointOnly(w, community.Parent, procedure.StreetParty),
+	}
+	programme := sim.MustFile(
+		sim.AppointOnly(w, community.Parent, procedure.StreetOffice),
+		"election-programme",
+		sim.Object{
+			"version":     2,
+			"parts":       "both",
+			"communities": []string{community.Code},
+			"term":        7,
+			"day":         w.Today().AddDays(75),
+			"chooser":     "representatives",
+			"party_term":  4,
+			"party_day":   w.Today().AddDays(30),
+			"party_seats": 3,
+		},
+	)
 	p.Case = w.Case(sim.EventsOf[procedure.Child](programme, procedure.ChildOpened)[0].Value.Case)
 	return p
 }
 
 // request has the secretary ask to elect, and name the candidates.
 func (p secondParty) request(people ...string) {
-	form := sim.Object{"term": 4, "day": p.W.Today().AddDays(30), "seats": 3, "people": people, "particulars": (&partyRun{}).particulars(people)}
+	form := sim.Object{
+		"term":        4,
+		"day":         p.W.Today().AddDays(30),
+		"seats":       3,
+		"people":      people,
+		"particulars": (&partyRun{}).particulars(people),
+	}
 	sim.SendAnswer(p.Case, "request", procedure.Submit, sim.Reply{Form: form}).Must()
 }
 
@@ -44,7 +66,15 @@ func (p secondParty) display(people ...string) {
 // meet registers a meeting of all 50 members, at which the committee has made 丁一 its secretary.
 func (p secondParty) meet(votes []partyVote) *sim.Response {
 	sim.StepTo(p.Case, "meeting")
-	form := sim.Object{"held": p.W.Today(), "due": 50, "present": 50, "issued": 50, "returned": 50, "votes": votes, "secretary": "丁一"}
+	form := sim.Object{
+		"held":      p.W.Today(),
+		"due":       50,
+		"present":   50,
+		"issued":    50,
+		"returned":  50,
+		"votes":     votes,
+		"secretary": "丁一",
+	}
 	return sim.SendAnswer(p.Case, "meeting", procedure.Submit, sim.Reply{Form: form, Attach: true})
 }
 
@@ -72,21 +102,25 @@ func TestParty_ThePartyOfficeDecidesInSixTasksAndEveryLetterIsPrinted(t *testing
 		p := deployParty(w)
 		p.request(partyCandidates...)
 		sim.SendAnswer(p.Case, "reply", procedure.Agree, sim.Reply{Form: sim.Object{}}).Must()
-		require.False(t, sim.SendAnswer(p.Case, "approve", procedure.Agree, sim.Reply{}).OK(), "vetting on paper needs the signed form")
+		require.False(t, sim.SendAnswer(p.Case, "approve", procedure.Agree, sim.Reply{}).OK(),
+			"vetting on paper needs the signed form")
 		sim.SendAnswer(p.Case, "approve", procedure.Agree, sim.Reply{Attach: true}).Must()
 		p.count(45, 40, 38, 10)
 		sim.SendAnswer(p.Case, "approval", procedure.Agree, sim.Reply{}).Must()
 
 		require.Equal(t, procedure.Completed, p.Case.Case.State)
 		steps := slicex.Map(p.Tasks, func(t cases.TaskView) string { return t.Stage + " " + string(t.Holder.Role) })
-		require.ElementsMatch(t, []string{"request party.secretary", "reply street.party", "approve street.party", "meeting party.secretary",
-			"recheck street.party", "approval street.party"}, steps)
+		require.ElementsMatch(t, []string{
+			"request party.secretary", "reply street.party", "approve street.party", "meeting party.secretary",
+			"recheck street.party", "approval street.party",
+		}, steps)
 		require.NotContains(t, p.Form(), "second")
 		sim.ReadPaper(t, p.secretary, p.Case, "party.request", "关于召开党员大会进行换届选举的请示", "设委员 3 名", "丁一、于二、王三、李四")
 		sim.ReadPaper(t, p.street, p.Case, "party.reply", "同意于", "同意丁一、于二、王三、李四", "同意丁一任书记", "10 日内")
 		sim.ReadPaper(t, p.street, p.Case, "party.report", "选举丁一为书记")
 		sim.ReadPaper(t, p.street, p.Case, "notice", "公示至")
-		sim.ReadPaper(t, p.street, w.Case(p.Case.Case.Parent), "programme.summary", "1 个社区换届党组织，1 个已经选出", "丁一（书记）、于二（委员）", "50/50", "还在办理")
+		sim.ReadPaper(t, p.street, w.Case(p.Case.Case.Parent), "programme.summary", "1 个社区换届党组织，1 个已经选出",
+			"丁一（书记）、于二（委员）", "50/50", "还在办理")
 	})
 }
 
@@ -98,8 +132,12 @@ func TestParty_TheSummaryReportsAnElectionFiledAnew(t *testing.T) {
 		sim.SendAnswer(p.Case, "reply", procedure.Object, sim.Reply{Opinion: "条件还不成熟。"}).Must()
 		sim.ReadPaper(t, p.street, programme, "programme.summary", "暂不换届")
 
-		p.Case = sim.MustFile(p.secretary, p.Case.Case.Kind, sim.Object{"version": 2, "term": 5,
-			"day": w.Today().AddDays(30), "seats": 3})
+		p.Case = sim.MustFile(p.secretary, p.Case.Case.Kind, sim.Object{
+			"version": 2,
+			"term":    5,
+			"day":     w.Today().AddDays(30),
+			"seats":   3,
+		})
 		sim.SendAnswer(p.Case, "reply", procedure.Agree, sim.Reply{Form: sim.Object{}}).Must()
 		people := sim.Object{"people": partyCandidates, "particulars": (&partyRun{}).particulars(partyCandidates)}
 		sim.SendAnswer(p.Case, "recommend", procedure.Submit, sim.Reply{Form: people}).Must()
@@ -123,7 +161,8 @@ func TestParty_TheCommunityOfficeDecidesInAStreetWithoutAPartyOffice(t *testing.
 
 		w.Appoint(p.street.Unit, procedure.StreetParty)
 		sim.CorrectAndConfirm(p.Case, sim.Object{"departments": sim.DepartmentsWith(procedure.AdmissionMember)[:1]})
-		require.Equal(t, []string{"vetting"}, sim.OpenStageNames(p.Case), "the reply stands, although the Party office has somebody now")
+		require.Equal(t, []string{"vetting"}, sim.OpenStageNames(p.Case),
+			"the reply stands, although the Party office has somebody now")
 	})
 }
 
@@ -131,13 +170,21 @@ func TestParty_OnlyThoseWhoVetReadTheParticulars(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		const card = "99999919600308"
 		p := deployParty(w)
-		mistyped := sim.Object{"term": 4, "day": w.Today().AddDays(30), "seats": 3, "people": partyCandidates,
-			"particulars": []sim.Object{{"name": "丁一", "card": card + "1001"}}}
-		require.Contains(t, string(sim.SendAnswer(p.Case, "request", procedure.Submit, sim.Reply{Form: mistyped}).Body), "丁一的身份证号校验不通过")
+		mistyped := sim.Object{
+			"term":        4,
+			"day":         w.Today().AddDays(30),
+			"seats":       3,
+			"people":      partyCandidates,
+			"particulars": []sim.Object{{"name": "丁一", "card": card + "1001"}},
+		}
+		require.Contains(t, string(sim.SendAnswer(p.Case, "request", procedure.Submit, sim.Reply{Form: mistyped}).Body),
+			"丁一的身份证号校验不通过")
 		p.request(partyCandidates...)
 		department := sim.DepartmentsWith(procedure.AdmissionMember)[0]
 		vetter := sim.AppointOnly(w, department, procedure.AdmissionMember)
-		sim.SendAnswer(p.Case, "reply", procedure.Agree, sim.Reply{Form: sim.Object{"departments": []string{department}}}).Must()
+		sim.SendAnswer(p.Case, "reply", procedure.Agree, sim.Reply{
+			Form: sim.Object{"departments": []string{department}},
+		}).Must()
 
 		sim.RequireWords(t, string(vetter.Get("/cases/"+p.Number).Must().Body), card, "2001年7月", "女")
 		reader := w.Appoint(p.secretary.Unit, procedure.GridWorker)
@@ -208,9 +255,12 @@ func TestParty_ADisqualifiedCandidateIsReplacedAndTheListDisplayedAgain(t *testi
 		p.amend("disqualify", sim.Object{"unfit": []string{"赵五"}}).Must()
 		sim.RequireWords(t, sim.NoticeTexts(p.Case, "leavers")[0], "不再作为候选人：赵五", "另行公示")
 		require.Equal(t, []string{"recommend"}, sim.OpenStageNames(p.Case))
-		require.False(t, sim.SendAnswer(p.Case, "recommend", procedure.Submit, sim.Reply{Form: sim.Object{"people": p.Form()["people"]}}).OK())
+		require.False(t, sim.SendAnswer(p.Case, "recommend", procedure.Submit, sim.Reply{
+			Form: sim.Object{"people": p.Form()["people"]},
+		}).OK())
 
-		sim.SendAnswer(p.Case, "recommend", procedure.Submit, sim.Reply{Form: sim.Object{"people": partyCandidates}}).Must()
+		sim.SendAnswer(p.Case, "recommend", procedure.Submit, sim.Reply{Form: sim.Object{"people": partyCandidates}}).
+			Must()
 		sim.SendAnswer(p.Case, "approve", procedure.Agree, sim.Reply{Attach: true}).Must()
 		sim.RequireWords(t, sim.NoticeTexts(p.Case, "candidates")[1], "李四")
 		require.Empty(t, sim.OpenStageNames(p.Case), "the new list has its own display")
@@ -240,8 +290,14 @@ func TestParty_AnUnseatedSecretaryIsElectedAnewAndTheSeatStaysOpen(t *testing.T)
 		require.Contains(t, string(p.amend("unseat", sim.Object{"unseated": []string{"李四"}}).Body), "李四没有当选")
 		p.amend("unseat", sim.Object{"unseated": []string{"丁一"}}).Must()
 		require.Equal(t, []string{"session"}, sim.OpenStageNames(p.Case))
-		require.False(t, sim.SendAnswer(p.Case, "session", procedure.Submit, sim.Reply{Form: sim.Object{"secretary": "丁一"}, Attach: true}).OK())
-		sim.SendAnswer(p.Case, "session", procedure.Submit, sim.Reply{Form: sim.Object{"secretary": "于二"}, Attach: true}).Must()
+		require.False(t, sim.SendAnswer(p.Case, "session", procedure.Submit, sim.Reply{
+			Form:   sim.Object{"secretary": "丁一"},
+			Attach: true,
+		}).OK())
+		sim.SendAnswer(p.Case, "session", procedure.Submit, sim.Reply{
+			Form:   sim.Object{"secretary": "于二"},
+			Attach: true,
+		}).Must()
 		sim.SendAnswer(p.Case, "approval", procedure.Agree, sim.Reply{}).Must()
 		sim.RequireWords(t, sim.NoticeTexts(p.Case, "result")[0], "委员：于二、王三；书记：于二", "名额空缺：丁一（经纪委核实）")
 		sim.ReadPaper(t, p.street, p.Case, "party.reply", "丁一（经纪委核实）当选以后不列入委员会")
@@ -258,7 +314,10 @@ func TestParty_AForgottenDeputyIsAddedWhereTheSecretaryWasEntered(t *testing.T) 
 		meeting := sim.Object{"held": w.Today(), "due": 50, "present": 50, "issued": 50, "returned": 50, "votes": votes}
 		sim.SendAnswer(p.Case, "meeting", procedure.Submit, sim.Reply{Form: meeting, Attach: true}).Must()
 		p.recheck(votes).Must()
-		sim.SendAnswer(p.Case, "session", procedure.Submit, sim.Reply{Form: sim.Object{"secretary": "于二"}, Attach: true}).Must()
+		sim.SendAnswer(p.Case, "session", procedure.Submit, sim.Reply{
+			Form:   sim.Object{"secretary": "于二"},
+			Attach: true,
+		}).Must()
 
 		sim.Correct(p.Case, p.secretary, sim.Object{"deputies": []string{"王三"}}).Must()
 		sim.ConfirmCorrection(p.Case)
@@ -276,7 +335,10 @@ func TestParty_ASecretaryWhoWasEnteredByMistakeNeedsNoSuccessor(t *testing.T) {
 		meeting := sim.Object{"held": w.Today(), "due": 50, "present": 50, "issued": 50, "returned": 50, "votes": votes}
 		sim.SendAnswer(p.Case, "meeting", procedure.Submit, sim.Reply{Form: meeting, Attach: true}).Must()
 		p.recheck(votes).Must()
-		sim.SendAnswer(p.Case, "session", procedure.Submit, sim.Reply{Form: sim.Object{"secretary": "于二"}, Attach: true}).Must()
+		sim.SendAnswer(p.Case, "session", procedure.Submit, sim.Reply{
+			Form:   sim.Object{"secretary": "于二"},
+			Attach: true,
+		}).Must()
 		p.amend("unseat", sim.Object{"unseated": []string{"于二"}}).Must()
 		require.Equal(t, []string{"session"}, sim.OpenStageNames(p.Case))
 
@@ -293,9 +355,21 @@ func TestParty_NoCandidateDropsOutOnceTheCountIsEntered(t *testing.T) {
 		first.nominate()
 		sim.SendAnswer(first.Case, "approve", procedure.Agree, sim.Reply{}).Must()
 		sim.StepTo(first.Case, "meeting")
-		sim.Hand(first.secretary, sim.OpenTask(first.Case, "meeting").ID, procedure.ActAddAfter, w.Appoint(first.secretary.Unit, procedure.Witness)).Must()
-		meeting := sim.Object{"held": w.Today(), "due": 50, "present": 50, "issued": 50, "returned": 50, "votes": partyVotes(45, 40, 38, 10)}
-		sim.SendAnswer(first.Case, "meeting", procedure.Submit, sim.Reply{By: first.secretary, Form: meeting, Attach: true}).Must()
+		sim.Hand(first.secretary, sim.OpenTask(first.Case, "meeting").ID, procedure.ActAddAfter,
+			w.Appoint(first.secretary.Unit, procedure.Witness)).Must()
+		meeting := sim.Object{
+			"held":     w.Today(),
+			"due":      50,
+			"present":  50,
+			"issued":   50,
+			"returned": 50,
+			"votes":    partyVotes(45, 40, 38, 10),
+		}
+		sim.SendAnswer(first.Case, "meeting", procedure.Submit, sim.Reply{
+			By:     first.secretary,
+			Form:   meeting,
+			Attach: true,
+		}).Must()
 		p := secondParty{Case: first.Case, street: first.street}
 		require.Contains(t, string(p.amend("disqualify", sim.Object{"unfit": []string{"丁一"}}).Body), "结果已经登记")
 	})
@@ -317,9 +391,17 @@ func TestParty_ARulingThatLeavesASeatOpenBringsAFurtherMeeting(t *testing.T) {
 		p.display(partyCandidates...)
 		sim.StepTo(p.Case, "meeting")
 		first := partyMeeting{Due: 50, Present: 46, Issued: 46, Returned: 46, Votes: partyVotes(45, 40, 25, 12)}
-		form := sim.Object{"held": w.Today(), "due": 50, "present": 46, "issued": 46, "returned": 46, "votes": first.Votes}
+		form := sim.Object{
+			"held":     w.Today(),
+			"due":      50,
+			"present":  46,
+			"issued":   46,
+			"returned": 46,
+			"votes":    first.Votes,
+		}
 		sim.SendAnswer(p.Case, "meeting", procedure.Submit, sim.Reply{Form: form, Attach: true}).Must()
-		sim.SendAnswer(p.Case, "recheck", procedure.Agree, sim.Reply{Form: sim.Object{"second": first.secondEntry()}}).Must()
+		sim.SendAnswer(p.Case, "recheck", procedure.Agree, sim.Reply{Form: sim.Object{"second": first.secondEntry()}}).
+			Must()
 		sim.SendAnswer(p.Case, "base", procedure.Object, sim.Reply{Opinion: "以应到会计算。"}).Must()
 		require.Equal(t, []string{"refill"}, sim.OpenStageNames(p.Case))
 		return p, func(form sim.Object) *sim.Response {
@@ -328,7 +410,10 @@ func TestParty_ARulingThatLeavesASeatOpenBringsAFurtherMeeting(t *testing.T) {
 		}
 	}
 	approve := func(p secondParty) {
-		sim.SendAnswer(p.Case, "session", procedure.Submit, sim.Reply{Form: sim.Object{"secretary": "丁一"}, Attach: true}).Must()
+		sim.SendAnswer(p.Case, "session", procedure.Submit, sim.Reply{
+			Form:   sim.Object{"secretary": "丁一"},
+			Attach: true,
+		}).Must()
 		sim.SendAnswer(p.Case, "approval", procedure.Agree, sim.Reply{}).Must()
 	}
 	t.Run("it elects", func(t *testing.T) {
@@ -339,9 +424,17 @@ func TestParty_ARulingThatLeavesASeatOpenBringsAFurtherMeeting(t *testing.T) {
 			}
 			require.Contains(t, string(vote(partyVote{"王三", 25}, partyVote{"李四", 20}).Body), "还有 1 个名额没有选出")
 			require.Contains(t, string(vote(partyVote{"丁一", 30}).Body), "丁一已经当选")
-			later := partyMeeting{Due: 50, Present: 46, Issued: 46, Returned: 46, Votes: []partyVote{{"王三", 16}, {"李四", 30}}}
+			later := partyMeeting{
+				Due:      50,
+				Present:  46,
+				Issued:   46,
+				Returned: 46,
+				Votes:    []partyVote{{"王三", 16}, {"李四", 30}},
+			}
 			vote(later.Votes...).Must()
-			sim.SendAnswer(p.Case, "runoff_recheck", procedure.Agree, sim.Reply{Form: sim.Object{"second": later.secondEntry()}}).Must()
+			sim.SendAnswer(p.Case, "runoff_recheck", procedure.Agree, sim.Reply{
+				Form: sim.Object{"second": later.secondEntry()},
+			}).Must()
 			approve(p)
 			sim.RequireWords(t, sim.NoticeTexts(p.Case, "result")[0], "委员：丁一、于二、李四")
 			sim.RequireWords(t, p.Case.Case.Result, "应选 3 人，当选 3 人")
@@ -364,9 +457,17 @@ func TestParty_AFailedMeetingIsExplainedAndTheResultNamesTheVotes(t *testing.T) 
 		p := deployParty(w)
 		p.display(partyCandidates...)
 		sim.StepTo(p.Case, "meeting")
-		few := sim.Object{"held": w.Today(), "due": 50, "present": 39, "issued": 39, "returned": 39, "votes": partyVotes(30, 30, 30, 5)}
+		few := sim.Object{
+			"held":     w.Today(),
+			"due":      50,
+			"present":  39,
+			"issued":   39,
+			"returned": 39,
+			"votes":    partyVotes(30, 30, 30, 5),
+		}
 		sim.SendAnswer(p.Case, "meeting", procedure.Submit, sim.Reply{Form: few, Attach: true}).Must()
-		sim.RequireWords(t, findingTexts(sim.TaskAs(p.Case, p.secretary, "meeting").Brief.Findings)[0], "应到 50 人，实到 39 人：到会人数不到")
+		sim.RequireWords(t, findingTexts(sim.TaskAs(p.Case, p.secretary, "meeting").Brief.Findings)[0],
+			"应到 50 人，实到 39 人：到会人数不到")
 
 		p.count(40, 45, 38, 10)
 		sim.SendAnswer(p.Case, "approval", procedure.Agree, sim.Reply{}).Must()

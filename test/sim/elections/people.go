@@ -96,11 +96,17 @@ func (m *electionCommunity) add(w *sim.World, name string) *elector {
 	if !woman {
 		serial++
 	}
-	id, sum := fmt.Sprintf("990101%d%s%03d", 1950+n%50, m.code, serial), 0 // the community's code serves as month and day
+	// the community's code serves as month and day
+	id, sum := fmt.Sprintf("990101%d%s%03d", 1950+n%50, m.code, serial), 0
 	for i, r := range id {
 		sum += int(r-'0') * (1 << (len(id) - i) % 11)
 	}
-	p := &elector{name: name, id: id + string("10X98765432"[sum%11]), home: fmt.Sprintf("%d-1-%d", 1+n/10, 101+n%10), woman: woman}
+	p := &elector{
+		name:  name,
+		id:    id + string("10X98765432"[sum%11]),
+		home:  fmt.Sprintf("%d-1-%d", 1+n/10, 101+n%10),
+		woman: woman,
+	}
 	m.residents = append(m.residents, p)
 	return p
 }

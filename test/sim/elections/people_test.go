@@ -31,7 +31,9 @@ func TestElection_AVoidElectionLeavesTheSeatOpen(t *testing.T) {
 		// Only 主乙 is left to stand.
 		e.do(e.organiser, "arrange", "nominate", nil)
 		nominate := func(name string) *sim.Response {
-			return e.try(e.organiser, "renomination", "submit", sim.Object{"people": scriptedPeople(append(slices.Clone(scriptedNames), name)...)})
+			return e.try(e.organiser, "renomination", "submit", sim.Object{
+				"people": scriptedPeople(append(slices.Clone(scriptedNames), name)...),
+			})
 		}
 		e.refused(nominate("委己"), "election.renomination", "只为候选人不够的缺额提名")
 		nominate("主丙").Must()
@@ -136,7 +138,8 @@ func TestElection_ACandidateDiesOnTheEve(t *testing.T) {
 		e.to("2026-11-21")
 		e.submit("stand_down", sim.Object{"withdrawn": []string{"主 乙"}})
 		e.to("2026-11-22")
-		require.Equal(t, []string{"candidates_meeting", "renomination"}, e.openStages(), "nobody votes without a choice")
+		require.Equal(t, []string{"candidates_meeting", "renomination"}, e.openStages(),
+			"nobody votes without a choice")
 		e.refused(e.try(e.organiser, "renomination", "submit", sim.Object{}), "rules.invalid_election", "须多于应选名额")
 		e.renominate("主丙")
 		require.Contains(t, e.lastNotice("补充提名公告"), "主任（应选 1 人）：主丙、主甲")
@@ -167,7 +170,13 @@ func TestElection_PeopleAreLinesOfTheRoll(t *testing.T) {
 		wang := func(numbers ...string) []sim.Object {
 			people := scriptedPeople(scriptedNames...)
 			for _, no := range numbers {
-				people = append(people, sim.Object{"name": "王芳", "no": no, "office": "member", "sex": "female", "by": "party"})
+				people = append(people, sim.Object{
+					"name":   "王芳",
+					"no":     no,
+					"office": "member",
+					"sex":    "female",
+					"by":     "party",
+				})
 			}
 			return people
 		}
@@ -182,7 +191,11 @@ func TestElection_PeopleAreLinesOfTheRoll(t *testing.T) {
 		require.Contains(t, e.lastNotice("正式候选人公告"), "王芳（00001）、王芳（00002）")
 
 		place := func(staff sim.Object) *sim.Response {
-			return e.try(e.organiser, "place", "submit", sim.Object{"hours": "8:00 至 18:00", "stations": []sim.Object{{"name": "一站", "place": "会场"}}, "staff": []sim.Object{staff}})
+			return e.try(e.organiser, "place", "submit", sim.Object{
+				"hours":    "8:00 至 18:00",
+				"stations": []sim.Object{{"name": "一站", "place": "会场"}},
+				"staff":    []sim.Object{staff},
+			})
 		}
 		e.refused(place(sim.Object{"name": "主 甲", "duty": "scrutineer"}), "election.staff", "是候选人")
 		e.refused(place(sim.Object{"name": "王芳", "no": "2", "duty": "writer"}), "election.staff", "是候选人")
@@ -193,7 +206,8 @@ func TestElection_PeopleAreLinesOfTheRoll(t *testing.T) {
 			return e.try(e.organiser, "proxies", "submit", sim.Object{"proxies": list})
 		}
 		to := func(voter, agent string) sim.Object { return sim.Object{"voter": voter, "agent": agent} }
-		e.refused(proxies(to("赵一", "李明"), to("赵二", "李明"), to("赵三", "李明"), to("赵四", "李　明")), "election.proxy", "每人最多 3 人")
+		e.refused(proxies(to("赵一", "李明"), to("赵二", "李明"), to("赵三", "李明"), to("赵四", "李　明")),
+			"election.proxy", "每人最多 3 人")
 		e.refused(proxies(to("赵一", "主 甲")), "election.proxy", "是候选人")
 		e.refused(proxies(to("赵一", "主甲（1组）")), "election.proxy", "是候选人")
 		e.refused(proxies(to("王芳", "李明")), "election.namesake", "有 4 位王芳")
@@ -220,8 +234,10 @@ func TestElection_ACorrectedRollIsAnnouncedAndReported(t *testing.T) {
 				want := "8"
 				if corrected {
 					want = "9"
-					e.organiser.Post("/elections/"+e.Number+"/roll/corrections", sim.Object{"why": "漏登",
-						"add": []sim.Object{{"name": "陈一", "id": "990101196103020011", "group": "1组", "kind": "local"}}}).Must()
+					e.organiser.Post("/elections/"+e.Number+"/roll/corrections", sim.Object{
+						"why": "漏登",
+						"add": []sim.Object{{"name": "陈一", "id": "990101196103020011", "group": "1组", "kind": "local"}},
+					}).Must()
 				}
 				e.to("2026-11-03")
 				e.submit("decision", nil)
@@ -246,7 +262,8 @@ func TestElection_ACandidateRunsNoPartOfIt(t *testing.T) {
 		e.organiser = e.W.Appoint(scriptedCommunity, procedure.ElectionCommittee) // the successor
 		recused := func(r *sim.Response) { e.refused(r, "task.recused", "是本次选举的候选人") }
 		recused(e.try(candidate, "nomination", "submit", sim.Object{}))
-		recused(candidate.Post("/elections/"+e.Number+"/roll/corrections", sim.Object{"why": "迁出", "strike": []string{"00001"}}))
+		recused(candidate.Post("/elections/"+e.Number+"/roll/corrections",
+			sim.Object{"why": "迁出", "strike": []string{"00001"}}))
 		e.to("2026-11-03")
 		e.submit("decision", nil)
 		e.do(e.street, "vetting", "agree", nil)
@@ -260,7 +277,10 @@ func TestElection_ACandidateRunsNoPartOfIt(t *testing.T) {
 		ballot := "/elections/" + e.Number + "/ballots/1"
 		recused(candidate.Do(http.MethodPut, ballot+"/voters/00001", sim.Object{"station": "一站"}))
 		e.organiser.Do(http.MethodPut, ballot+"/voters/00001", sim.Object{"station": "一站"}).Must()
-		recused(candidate.Post(ballot+"/sheets", sim.Object{"station": "一站", "count": sim.Object{"issued": 9, "returned": 9, "offices": []sim.Object{}}}))
+		recused(candidate.Post(ballot+"/sheets", sim.Object{
+			"station": "一站",
+			"count":   sim.Object{"issued": 9, "returned": 9, "offices": []sim.Object{}},
+		}))
 		var seen electionapi.ElectionBoard
 		candidate.Get("/elections/" + e.Number).Into(&seen)
 		require.False(t, seen.May.Enter)

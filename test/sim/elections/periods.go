@@ -47,7 +47,8 @@ func (p *electionPeriods) read(e procedure.Event) {
 		p.c.Decode(e.Data, &a)
 		p.vetsLate = p.vetsLate || (a.Stage == "late_vetting" && a.Answer == procedure.Submit)
 		if last := p.windows[a.Stage]; !today.After(last) {
-			p.c.Failf("election.window.cut."+a.Stage, "%s is answered on %s, and people were given until %s", a.Title, today, last)
+			p.c.Failf("election.window.cut."+a.Stage, "%s is answered on %s, and people were given until %s",
+				a.Title, today, last)
 		}
 	}
 }
@@ -72,12 +73,14 @@ func (p *electionPeriods) posted(notice procedure.Posted, today calendar.Date) {
 	case "registration", "nomination":
 		p.windows[map[string]string{"registration": "roll", "nomination": "vetting"}[notice.What]] = dates[1]
 		if dates[0].Before(today) {
-			p.c.Failf("election.window.past."+notice.What, "%s announces on %s a window from %s to %s", notice.Title, today, dates[0], dates[1])
+			p.c.Failf("election.window.past."+notice.What, "%s announces on %s a window from %s to %s",
+				notice.Title, today, dates[0], dates[1])
 		}
 	case "roll":
 		p.rollFor, p.windows["decision"] = p.day, dates[0]
 		if today.DaysUntil(dates[0]) < rollObjectionDays {
-			p.c.Failf("election.objections.short", "the roll is published on %s, with objections until %s", today, dates[0])
+			p.c.Failf("election.objections.short", "the roll is published on %s, with objections until %s",
+				today, dates[0])
 		}
 	}
 }
@@ -85,20 +88,23 @@ func (p *electionPeriods) posted(notice procedure.Posted, today calendar.Date) {
 // ballot is called when a ballot is first counted.
 func (p *electionPeriods) ballot(b pollBallot, counted procedure.Event) {
 	if b.Day != p.day || calendar.DateOf(counted.At).Before(p.day) {
-		p.c.Failf("election.day.unannounced", "ballot %d is held on %s and counted on %s; announced was %s", b.N, b.Day, calendar.DateOf(counted.At), p.day)
+		p.c.Failf("election.day.unannounced", "ballot %d is held on %s and counted on %s; announced was %s",
+			b.N, b.Day, calendar.DateOf(counted.At), p.day)
 	}
 	if p.repeated {
 		return
 	}
 	if p.placeFor != b.Day {
-		p.c.Failf("election.notice.place", "people vote on %s, and the notice of the stations says %s", b.Day, p.placeFor)
+		p.c.Failf("election.notice.place", "people vote on %s, and the notice of the stations says %s",
+			b.Day, p.placeFor)
 	}
 	for _, lead := range noticeLeadDays {
 		if lead.what == "nominees" && p.vetsLate {
 			continue
 		}
 		if on, ok := p.published[lead.what]; ok && on.DaysUntil(b.Day) < lead.days {
-			p.c.Failf("election.period."+lead.what, "the notice %s of %s is not %d days before the poll of %s", lead.what, on, lead.days, b.Day)
+			p.c.Failf("election.period."+lead.what, "the notice %s of %s is not %d days before the poll of %s",
+				lead.what, on, lead.days, b.Day)
 		}
 	}
 	if !p.rollFor.IsZero() && p.rollFor.DaysUntil(b.Day) > rollValidDays {

@@ -41,8 +41,17 @@ func TestElection_TheRollIsSearchedForSeveralPeopleAtOnce(t *testing.T) {
 			}
 			got = append(got, text)
 		}
-		require.Equal(t, []string{"12/3", "4/", "3/", "2/13", "/123", "/1234", "/1", "/", "/", "/"}, got, "exact/similar")
-		require.Equal(t, electorate.Pick{No: "00002", Name: "王芳", Group: "1组", Home: "2-101", Kind: electorate.Local, Namesake: true}, found[3].Exact[0])
+		require.Equal(t, []string{
+			"12/3", "4/", "3/", "2/13", "/123", "/1234", "/1", "/", "/", "/",
+		}, got, "exact/similar")
+		require.Equal(t, electorate.Pick{
+			No:       "00002",
+			Name:     "王芳",
+			Group:    "1组",
+			Home:     "2-101",
+			Kind:     electorate.Local,
+			Namesake: true,
+		}, found[3].Exact[0])
 		require.False(t, found[1].Exact[0].Namesake)
 		e.refused(e.director.Post("/elections/"+e.Number+"/roll/search", terms), "electorate.persons", "个人信息")
 	})

@@ -85,9 +85,18 @@ func newPaperPoll(c *sim.Case, community *electionCommunity) *paperPoll {
 	if rare[stageRevokeBox] { // it needs a decision to revoke
 		rare[stageRepoll] = true
 	}
-	return &paperPoll{Case: c, community: community, scenario: rare, log: boxLog{inForce: map[int]map[string][]string{}},
-		apathy: sim.Pick(c.W, []int{5, 10, 10, 50}), boxes: map[int][]pollSheet{},
-		entered: map[int]map[string]pollSheet{}, begun: map[int]bool{}, allVoted: map[int]bool{}, writtenIn: map[string]bool{}}
+	return &paperPoll{
+		Case:      c,
+		community: community,
+		scenario:  rare,
+		log:       boxLog{inForce: map[int]map[string][]string{}},
+		apathy:    sim.Pick(c.W, []int{5, 10, 10, 50}),
+		boxes:     map[int][]pollSheet{},
+		entered:   map[int]map[string]pollSheet{},
+		begun:     map[int]bool{},
+		allVoted:  map[int]bool{},
+		writtenIn: map[string]bool{},
+	}
 }
 
 func (p *paperPoll) ballots() []pollBallot {
@@ -122,13 +131,15 @@ func (p *paperPoll) enterSheets(*sim.Turn) {
 	}
 }
 
-// enter has a paper typed in by two people, the first of whom may have to correct a slip. It returns the refusal, if there is one.
+// enter has a paper typed in by two people, the first of whom may have to correct a slip. It returns the
+// refusal, if there is one.
 func (p *paperPoll) enter(n int, station string, paper pollSheet) *sim.Response {
 	w := p.W
 	var women []string
 	for _, o := range paper.Offices {
 		for _, v := range o.Votes {
-			if p.writtenIn[plainName(v.Name)] && p.community.women[plainName(v.Name)] && !p.tied && !slices.Contains(women, v.Name) {
+			if p.writtenIn[plainName(v.Name)] && p.community.women[plainName(v.Name)] && !p.tied &&
+				!slices.Contains(women, v.Name) {
 				women = append(women, v.Name)
 			}
 		}
@@ -142,7 +153,11 @@ func (p *paperPoll) enter(n int, station string, paper pollSheet) *sim.Response 
 		return p.post(by, n, station, sheet, women)
 	}
 	street := w.StreetOf(p.community.code)
-	people := slices.Concat(w.Holders(p.community.code, procedure.ElectionCommittee), w.Holders(p.community.code, procedure.Witness), w.Holders(street, procedure.StreetOffice))
+	people := slices.Concat(
+		w.Holders(p.community.code, procedure.ElectionCommittee),
+		w.Holders(p.community.code, procedure.Witness),
+		w.Holders(street, procedure.StreetOffice),
+	)
 	var typists []*sim.Actor
 	for i := 0; len(typists) < 2; i++ {
 		if i == len(people) {
@@ -251,7 +266,8 @@ func (p *paperPoll) cast(b pollBallot) []pollSheet {
 	return sheets
 }
 
-// popularity says whom voters think of for an office, and how well. A calm community agrees on as many as there are seats.
+// popularity says whom voters think of for an office, and how well. A calm community agrees on as many
+// as there are seats.
 func (p *paperPoll) popularity(c pollContest, favourites *[]string) (names []string, weights []int) {
 	w := p.W
 	if c.Office == officeRecalled {
@@ -268,7 +284,8 @@ func (p *paperPoll) popularity(c pollContest, favourites *[]string) (names []str
 			break
 		}
 		woman, named := p.community.women[r.name]
-		if (named && woman != r.woman) || hasPerson(names, r.name) || !electable(r.name) || (c.Office == officeWoman && !r.woman) {
+		if (named && woman != r.woman) || hasPerson(names, r.name) || !electable(r.name) ||
+			(c.Office == officeWoman && !r.woman) {
 			continue
 		}
 		p.writtenIn[r.name], p.community.women[r.name] = true, r.woman
@@ -364,7 +381,8 @@ type pollTally struct {
 	votes            map[string]map[string]int
 }
 
-// tally adds up what was entered. A mobile box with more ballots than announced voters does not count, nor does a void box.
+// tally adds up what was entered. A mobile box with more ballots than announced voters does not count,
+// nor does a void box.
 func (p *paperPoll) tally(b pollBallot) pollTally {
 	t := pollTally{votes: map[string]map[string]int{}}
 	for _, station := range b.Sheets {
@@ -385,8 +403,8 @@ func (p *paperPoll) tally(b pollBallot) pollTally {
 	return t
 }
 
-// state says whether a ballot counts: no more ballots came back than were issued, and more than half took part, or more than two thirds of
-// the representatives (城市居民委员会组织法 arts. 19, 20).
+// state says whether a ballot counts: no more ballots came back than were issued, and more than half took part, or more
+// than two thirds of the representatives (城市居民委员会组织法 arts. 19, 20).
 func (t pollTally) state(mode string, voters int) string {
 	switch {
 	case t.returned > t.issued:

@@ -39,7 +39,11 @@ func TestElection_TheHandoverCountsFromARepeatedPoll(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilShortPoll()
 		e.sheet("一站", 90, 90, evenVotes(80, fiveWinners...))
-		e.decided(e.street, stageRepoll, sim.Object{"boxes": []string{"二站"}, "poll_day": "2026-11-24", "poll_hours": "7:00 至 8:00"})
+		e.decided(e.street, stageRepoll, sim.Object{
+			"boxes":      []string{"二站"},
+			"poll_day":   "2026-11-24",
+			"poll_hours": "7:00 至 8:00",
+		})
 		e.to("2026-11-24")
 		e.sheet("二站", 150, 150, evenVotes(120, fiveWinners...))
 		e.W.Observe()
@@ -68,7 +72,10 @@ func TestWriteIns_TheRollSaysWhoIsAWoman(t *testing.T) {
 		e.to("2026-11-03")
 		e.do(e.street, "vetting", "agree", nil)
 		e.to("2026-11-16")
-		e.submit("final", sim.Object{"hours": "8:00 至 18:00", "stations": []sim.Object{{"name": "一站", "place": "服务中心"}}})
+		e.submit("final", sim.Object{
+			"hours":    "8:00 至 18:00",
+			"stations": []sim.Object{{"name": "一站", "place": "服务中心"}},
+		})
 		e.to("2026-11-22")
 
 		sheet := e.sheetOf("一站", 9, 9, evenVotes(9, "主甲", "副甲", "委甲", "委乙"))

@@ -30,7 +30,13 @@ func TestPosts_TheOrganiserStaysForARepeatedElection(t *testing.T) {
 
 func TestPosts_WithoutAChairTheViceChairTakesOver(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.file("election", sim.Object{"version": 3, "community": scriptedCommunity, "term": 7, "day": "2026-11-22", "chooser": "representatives"})
+		e.file("election", sim.Object{
+			"version":   3,
+			"community": scriptedCommunity,
+			"term":      7,
+			"day":       "2026-11-22",
+			"chooser":   "representatives",
+		})
 		e.untilMethod()
 		e.submit("method", sim.Object{"mode": "all_voters", "chairs": 1, "vices": 1, "members": 5})
 		e.to("2026-10-28")
@@ -40,7 +46,10 @@ func TestPosts_WithoutAChairTheViceChairTakesOver(t *testing.T) {
 		e.to("2026-11-03")
 		e.do(e.street, "vetting", "agree", nil)
 		e.to("2026-11-16")
-		e.submit("final", sim.Object{"hours": "8:00 至 18:00", "stations": []sim.Object{{"name": "一站", "place": "服务中心"}}})
+		e.submit("final", sim.Object{
+			"hours":    "8:00 至 18:00",
+			"stations": []sim.Object{{"name": "一站", "place": "服务中心"}},
+		})
 		votes := evenVotes(150, "副甲", "委甲", "委乙", "委丙", "委戊", "委己")
 		votes["主甲"], votes["主乙"] = 30, 20
 		voteOn := func(day string) {

@@ -12,7 +12,13 @@ import (
 
 func TestCount_WaitsOnTheDeskIfItsSheetsCameBeforeItsTask(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.file("election", sim.Object{"version": 3, "community": scriptedCommunity, "term": 7, "day": "2026-11-22", "chooser": "representatives"})
+		e.file("election", sim.Object{
+			"version":   3,
+			"community": scriptedCommunity,
+			"term":      7,
+			"day":       "2026-11-22",
+			"chooser":   "representatives",
+		})
 		e.untilMethod()
 		e.method()
 		e.untilShortPoll()

@@ -11,7 +11,15 @@ import (
 
 // recallModel drives 罢免居民委员会成员.
 func recallModel() sim.Model {
-	return sim.Model{Name: "recall", Kinds: []procedure.Kind{"recall"}, Weight: 1, Rounds: 4, MaxCalmSteps: maxElectionSteps, File: fileRecall, Drive: driveRecall}
+	return sim.Model{
+		Name:         "recall",
+		Kinds:        []procedure.Kind{"recall"},
+		Weight:       1,
+		Rounds:       4,
+		MaxCalmSteps: maxElectionSteps,
+		File:         fileRecall,
+		Drive:        driveRecall,
+	}
 }
 
 // minSignatures is a tenth of the voters or households, or a third of the representatives (art. 20).
@@ -30,15 +38,23 @@ func fileRecall(w *sim.World) {
 	}
 	by := sim.Pick(w, []string{m.mode, m.mode, sim.Pick(w, electionModes)})
 	all := m.electorate(by)
-	form := sim.Object{"community": m.code, "received": w.Today().AddDays(-sim.Pick(w, []int{0, 2, 10, 75})), "by": by, "people": people, "serving": len(m.members),
-		"reasons": "分管的账目没有公开。", "fresh": "此后又有新的事实。"}
+	form := sim.Object{
+		"community": m.code,
+		"received":  w.Today().AddDays(-sim.Pick(w, []int{0, 2, 10, 75})),
+		"by":        by,
+		"people":    people,
+		"serving":   len(m.members),
+		"reasons":   "分管的账目没有公开。",
+		"fresh":     "此后又有新的事实。",
+	}
 	chooseElectionVersion(w, form)
 	if w.Upset(25) { // too few have signed, or the whole is understated
 		typed := sim.Pick(w, []int{all, max(all/w.Between(2, 6), 1)})
 		form["all"], form["signed"] = typed, minSignatures(by, typed)-w.Between(0, 1)
 		if c, _ := w.File(m.filer(w), "recall", form); c != nil {
 			if signed, _ := form["signed"].(int); signed < minSignatures(by, max(typed, m.rolls[by])) {
-				c.Failf("recall.petition", "%d signatures are enough; the form says %d in all, the last roll %d", signed, typed, m.rolls[by])
+				c.Failf("recall.petition", "%d signatures are enough; the form says %d in all, the last roll %d",
+					signed, typed, m.rolls[by])
 			}
 			return
 		}
@@ -66,9 +82,10 @@ type recallRun struct {
 	poll      *paperPoll
 	accused   []string
 
-	seen      int
-	voters    int           // by the last roll when the vote was called, or else doubted
-	doubted   int           // another number of voters, which was accepted with a warning because the street has verified none
+	seen   int
+	voters int // by the last roll when the vote was called, or else doubted
+	// another number of voters, which was accepted with a warning because the street has verified none
+	doubted   int
 	announced calendar.Date // of the next vote
 	recalled  []string
 }
@@ -109,7 +126,8 @@ func (r *recallRun) answer(t *sim.Turn) {
 		if last := r.form().Received.AddMonths(3); day.After(last) && w.Today().DaysUntil(last) >= 10 {
 			day = last
 		}
-		t.Form["mode"], t.Form["day"], t.Form["hours"], t.Form["stations"] = m.mode, day, "8:00 至 17:00", pollingStations(w, m.mode, voters)
+		t.Form["mode"], t.Form["day"], t.Form["hours"], t.Form["stations"] =
+			m.mode, day, "8:00 至 17:00", pollingStations(w, m.mode, voters)
 		t.Form["voters"] = voters
 		switch {
 		case w.Upset(15):
@@ -130,7 +148,9 @@ func (r *recallRun) answer(t *sim.Turn) {
 
 // noteDoubt remembers the turn's number of voters if the page warns of it, and the answer is accepted.
 func (r *recallRun) noteDoubt(t *sim.Turn) {
-	isWarned := slices.ContainsFunc(t.Precheck().Findings, func(f procedure.Finding) bool { return f.Code == "recall.voters" })
+	isWarned := slices.ContainsFunc(t.Precheck().Findings, func(f procedure.Finding) bool {
+		return f.Code == "recall.voters"
+	})
 	t.Done = func(response *sim.Response) {
 		if response.OK() && isWarned && r.form().Verified == 0 {
 			r.doubted = t.Form["voters"].(int)
@@ -151,7 +171,8 @@ func (r *recallRun) check() {
 			r.counted(e)
 		case procedure.CaseClosed:
 			state := r.Case.Case.State
-			if (state == procedure.Completed && len(r.recalled) == 0) || (state == procedure.Rejected && len(r.recalled) > 0) {
+			if (state == procedure.Completed && len(r.recalled) == 0) ||
+				(state == procedure.Rejected && len(r.recalled) > 0) {
 				r.Failf("recall.result", "%v are recalled, and the case says: %s", r.recalled, r.Case.Case.Result)
 			}
 			m.checkByElection(r.Case)
@@ -167,7 +188,9 @@ func (r *recallRun) posted(e procedure.Event) {
 	case "vote":
 		r.voters = cmp.Or(r.doubted, m.rolls[m.mode], f.Voters)
 		if f.Mode != m.mode || f.Voters != r.voters {
-			r.Failf("recall.electorate", "%d of %s are called to vote; the committee was elected by %s, and the last roll has %d", f.Voters, f.Mode, m.mode, r.voters)
+			r.Failf("recall.electorate",
+				"%d of %s are called to vote; the committee was elected by %s, and the last roll has %d",
+				f.Voters, f.Mode, m.mode, r.voters)
 		}
 		r.announced = sim.DatesInNotice(notice.Text)[0]
 	case "again":
@@ -182,7 +205,8 @@ func (r *recallRun) counted(e procedure.Event) {
 	b, result := r.poll.counted(e)
 	tally := r.poll.tally(b)
 	if b.Day != r.announced || calendar.DateOf(e.At).Before(b.Day) {
-		r.Failf("recall.day", "the vote is held on %s and counted on %s; announced was %s", b.Day, calendar.DateOf(e.At), r.announced)
+		r.Failf("recall.day", "the vote is held on %s and counted on %s; announced was %s",
+			b.Day, calendar.DateOf(e.At), r.announced)
 	}
 	valid := tally.state(r.community.mode, r.voters) == "valid"
 	want := slices.DeleteFunc(slices.Clone(r.accused), func(name string) bool {
@@ -192,8 +216,10 @@ func (r *recallRun) counted(e procedure.Event) {
 	for _, o := range result.Offices {
 		r.recalled = append(r.recalled, o.Elected...)
 	}
-	if len(want) != len(r.recalled) || slices.ContainsFunc(want, func(name string) bool { return !hasPerson(r.recalled, name) }) {
-		r.Failf("recall.count", "%v are recalled, and should be %v: %+v of %d voters", r.recalled, want, tally, r.voters)
+	if len(want) != len(r.recalled) ||
+		slices.ContainsFunc(want, func(name string) bool { return !hasPerson(r.recalled, name) }) {
+		r.Failf("recall.count", "%v are recalled, and should be %v: %+v of %d voters",
+			r.recalled, want, tally, r.voters)
 	}
 	for _, name := range r.recalled {
 		r.community.leave(name)

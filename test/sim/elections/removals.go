@@ -14,7 +14,8 @@ import (
 
 // openRemoval has the street disqualify somebody, or the election committee correct the roll or record a successor.
 func (e *electionRun) openRemoval() {
-	isListed := len(e.audit.vetted) > 0 && (e.At("final") || e.At("place") || e.At("count") || e.At("arrange") || e.At("review"))
+	isListed := len(e.audit.vetted) > 0 &&
+		(e.At("final") || e.At("place") || e.At("count") || e.At("arrange") || e.At("review"))
 	by, stage := e.W.Actor(e.community.code, procedure.ElectionCommittee), ""
 	switch {
 	case e.At("disqualify") || e.At("correct_roll") || e.At("change_organisers"):
@@ -34,7 +35,8 @@ func (e *electionRun) openRemoval() {
 	}
 }
 
-// submitsOnce prepares the answer to an amendment, and reports whether it is made. A task whose form was refused is abandoned.
+// submitsOnce prepares the answer to an amendment, and reports whether it is made. A task whose form was
+// refused is abandoned.
 func (e *electionRun) submitsOnce(t *sim.Turn) bool {
 	t.Skip, t.Answer = false, procedure.Submit
 	if e.leaveTried[t.Task.ID] {
@@ -75,7 +77,9 @@ func (e *electionRun) disqualify(t *sim.Turn) {
 	}
 	e.scenario.Draw(e.W, 60, "revoke disqualification")
 	e.furtherNominationFollows(t.Task.Stage)
-	t.Form["checks"] = []sim.Object{{"name": sim.Pick(e.W, standing).Name, "result": "unfit", "ground": "convicted", "reason": unfitReason}}
+	t.Form["checks"] = []sim.Object{
+		{"name": sim.Pick(e.W, standing).Name, "result": "unfit", "ground": "convicted", "reason": unfitReason},
+	}
 }
 
 // correctPaperRoll strikes one voter off a roll that is kept on paper, and adds two. An imported roll is left as it is.
@@ -133,7 +137,9 @@ func (e *electionRun) restoreVoter() {
 	by.Post(e.rollPath()+"/objections/"+objection.ID+"/answer", sim.Object{"answer": "属实。", "upheld": true}).Must()
 	var left struct{ Struck []struckVoter }
 	by.Get(e.rollPath()).Into(&left)
-	namesakes := slices.DeleteFunc(slices.Clone(e.struck), func(s struckVoter) bool { return s.Name != e.struck[0].Name })
+	namesakes := slices.DeleteFunc(slices.Clone(e.struck), func(s struckVoter) bool {
+		return s.Name != e.struck[0].Name
+	})
 	if slices.Contains(left.Struck, e.struck[0]) {
 		if e.form().Version >= 2 && len(namesakes) == 1 {
 			e.Failf("election.roll.upheld", "the objection of %s is upheld, and he stays struck off", e.struck[0].Name)
@@ -142,20 +148,23 @@ func (e *electionRun) restoreVoter() {
 	}
 	e.readRoll()
 	if len(e.roll) != before+1 {
-		e.Failf("election.roll.restored", "%s is restored, and the roll has %d voters instead of %d", e.struck[0].Name, len(e.roll), before+1)
+		e.Failf("election.roll.restored", "%s is restored, and the roll has %d voters instead of %d",
+			e.struck[0].Name, len(e.roll), before+1)
 	}
 	e.community.rolls[e.form().Mode], e.struck = len(e.roll), nil
 }
 
-// findGroundless returns the vetted people whom an answer to stage takes off the list, although they have not withdrawn, died or been
-// disqualified, and no vetting, pre-selection or return of the person whom they replaced removes them.
+// findGroundless returns the vetted people whom an answer to stage takes off the list, although they have not
+// withdrawn, died or been disqualified, and no vetting, pre-selection or return of the person whom they
+// replaced removes them.
 func findGroundless(stage string, before, after electionForm, vetted []electionNominee) (names []string) {
 	if slices.Contains([]string{"vetting", "revetting", "preselection"}, stage) ||
 		slices.ContainsFunc(before.left(), func(name string) bool { return !hasPerson(after.left(), name) }) {
 		return nil
 	}
 	for _, p := range before.standing() {
-		if hasPerson(nomineeNames(vetted), p.Name) && !hasPerson(slices.Concat(nomineeNames(after.People), after.left()), p.Name) {
+		if hasPerson(nomineeNames(vetted), p.Name) &&
+			!hasPerson(slices.Concat(nomineeNames(after.People), after.left()), p.Name) {
 			names = append(names, p.Name)
 		}
 	}
@@ -164,10 +173,13 @@ func findGroundless(stage string, before, after electionForm, vetted []electionN
 
 // findUnnamed returns those of names that text lacks, each followed by suffix.
 func findUnnamed(text string, names []string, suffix string) []string {
-	return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return strings.Contains(plainName(text), plainName(name)+suffix) })
+	return slices.DeleteFunc(slices.Clone(names), func(name string) bool {
+		return strings.Contains(plainName(text), plainName(name)+suffix)
+	})
 }
 
-// checkRemovals follows an answer that has replaced the form before: whoever leaves the list or a roll on paper has a ground.
+// checkRemovals follows an answer that has replaced the form before: whoever leaves the list or a roll on
+// paper has a ground.
 func (a *electionAudit) checkRemovals(stage string, before electionForm) {
 	if gone := findGroundless(stage, before, a.form, a.vetted); len(gone) > 0 && !a.sentBack {
 		a.failf("removal.ground", "%v leave the list at %s without a ground", gone, stage)
@@ -179,7 +191,8 @@ func (a *electionAudit) checkRemovals(stage string, before electionForm) {
 		}
 	}
 	if stage == "correct_roll" && a.run.roll == nil {
-		want := before.Voters + len(a.form.AddedVoters) - len(before.AddedVoters) - len(a.form.StruckVoters) + len(before.StruckVoters)
+		want := before.Voters + len(a.form.AddedVoters) - len(before.AddedVoters) - len(a.form.StruckVoters) +
+			len(before.StruckVoters)
 		if a.form.Voters != want {
 			a.failf("roll.unnamed", "the roll has %d voters, and the named changes leave %d", a.form.Voters, want)
 		}

@@ -36,14 +36,20 @@ func (e *scriptedElection) disqualifies(name string) {
 
 func (e *scriptedElection) requalifies(name string) {
 	e.t.Helper()
-	e.decided(e.street, "disqualify", sim.Object{"checks": []sim.Object{{"name": name, "result": "fit", "reason": "查到的是同名的人"}}})
+	e.decided(e.street, "disqualify", sim.Object{
+		"checks": []sim.Object{{"name": name, "result": "fit", "reason": "查到的是同名的人"}},
+	})
 }
 
 func TestRemovals_ARollOnPaperChangesByNamedPeople(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilPlace()
 		e.refused(e.decide(e.organiser, "correct_roll", sim.Object{}), "amend.unchanged", "请写明除名或者补登的人")
-		struck := []sim.Object{{"name": "赵迁", "ground": "moved"}, {"name": "钱重", "ground": "twice"}, {"name": "孙故", "ground": "died"}}
+		struck := []sim.Object{
+			{"name": "赵迁", "ground": "moved"},
+			{"name": "钱重", "ground": "twice"},
+			{"name": "孙故", "ground": "died"},
+		}
 		e.decided(e.organiser, "correct_roll", sim.Object{"struck_voters": struck, "added_voters": []string{"李新"}})
 		sim.RequireWords(t, e.lastNotice("更正公告"), "更正后共 998 人", "因迁出除名：\n赵迁", "补登：\n李新", "名单公布时是 1000 人", "可以向选举委员会申诉")
 		e.decided(e.organiser, "correct_roll", sim.Object{"struck_voters": struck[1:], "added_voters": []string{"李新"}})
@@ -91,7 +97,11 @@ func TestRemovals_AStruckVoterIsNamedAndCanObjectUntilThePoll(t *testing.T) {
 		sim.RequireWords(t, e.lastNotice("更正公告"), "更正后共 9 人", "名单公布时是 11 人")
 		roll := read(e.organiser)
 		require.True(t, roll.Settled && roll.May.Restore)
-		require.Equal(t, []string{"李明", "迁出", "王芳"}, []string{roll.Struck[0].Name, roll.Struck[0].Why, roll.Struck[1].Name})
+		require.Equal(t, []string{"李明", "迁出", "王芳"}, []string{
+			roll.Struck[0].Name,
+			roll.Struck[0].Why,
+			roll.Struck[1].Name,
+		})
 		require.Empty(t, read(e.director).Struck)
 
 		object().Must()
@@ -118,7 +128,10 @@ func TestRemovals_TheElectionCommitteeIsRefilled(t *testing.T) {
 		sim.RequireWords(t, e.lastNotice("成员变动公告"), "不再担任：选乙、选丙", "递补：选丁", "缺额 1 人另行推选")
 		sim.RequireWords(t, e.checked(e.organiser, "final", sim.Object{}), `"doubt":true`, "选举委员会成员变动")
 		change := func(names ...string) *sim.Response {
-			return e.decide(e.organiser, "change_organisers", sim.Object{"organisers": append(names, "选乙", "选丙"), "reserves": []string{"选丁"}})
+			return e.decide(e.organiser, "change_organisers", sim.Object{
+				"organisers": append(names, "选乙", "选丙"),
+				"reserves":   []string{"选丁"},
+			})
 		}
 		e.refused(change(e.organiser.Name, "主乙"), "election.organiser", "主乙是本次选举的被提名人")
 		e.refused(change("选戊"), "election.count", "有 2 人")
@@ -136,7 +149,11 @@ func TestRemovals_ANominatedChairOfTheElectionCommitteeIsSucceeded(t *testing.T)
 		e.renominate(e.organiser.Name)
 		sim.RequireWords(t, e.lastNotice("成员变动公告"), "不再担任："+e.organiser.Name, "递补：选丁")
 		e.amend(e.organiser, "change_organisers")
-		e.refused(e.send(e.organiser, "change_organisers", "submit", sim.Object{"organisers": []string{"选乙", "选丙", "选戊"}}), "task.recused", "候选人")
+		e.refused(
+			e.send(e.organiser, "change_organisers", "submit", sim.Object{"organisers": []string{"选乙", "选丙", "选戊"}}),
+			"task.recused",
+			"候选人",
+		)
 	})
 }
 

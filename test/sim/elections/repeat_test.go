@@ -19,7 +19,8 @@ func (e *scriptedElection) annul(ground string) *scriptedElection {
 	return void
 }
 
-// votedAfterPreselection plays to a result. 主戊 has failed the vetting; the pre-selection has put 主甲 before 主乙, and 主丙 before 主丁.
+// votedAfterPreselection plays to a result. 主戊 has failed the vetting; the pre-selection has put 主甲 before 主乙,
+// and 主丙 before 主丁.
 func (e *scriptedElection) votedAfterPreselection() {
 	names := append([]string{"主丙", "主丁", "主戊"}, scriptedNames...)
 	e.untilVetting(names...)
@@ -38,7 +39,9 @@ func TestRepeat_ThePreselectionStandsWhenOnlyTheVoteIsRepeated(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.votedAfterPreselection()
 		again := e.annul("count").repeatOn("2026-12-06")
-		e.refused(again.try(e.organiser, "final", "submit", sim.Object{"people": scriptedPeople(append([]string{"主丁"}, scriptedNames[1:]...)...)}), "election.vote_order", "主甲")
+		e.refused(again.try(e.organiser, "final", "submit", sim.Object{
+			"people": scriptedPeople(append([]string{"主丁"}, scriptedNames[1:]...)...),
+		}), "election.vote_order", "主甲")
 		require.Len(t, again.Form()["stations"], 2, "with the one that was added")
 		again.submit("final", sim.Object{})
 		require.Contains(t, again.lastNotice("正式候选人公告"), "主任（应选 1 人）：主甲、主乙")
@@ -76,8 +79,13 @@ func TestRepeat_TheProgrammeCountsWhatStands(t *testing.T) {
 	} {
 		t.Run(want, func(t *testing.T) {
 			scriptElection(t, func(e *scriptedElection) {
-				programme := e.another(e.street, "election-programme",
-					sim.Object{"communities": []string{scriptedCommunity}, "parts": "committee", "term": 7, "day": "2026-11-22", "chooser": "representatives"})
+				programme := e.another(e.street, "election-programme", sim.Object{
+					"communities": []string{scriptedCommunity},
+					"parts":       "committee",
+					"term":        7,
+					"day":         "2026-11-22",
+					"chooser":     "representatives",
+				})
 				e.W.Observe()
 				e.Case = e.W.Case(sim.EventsOf[procedure.Child](programme.Case, procedure.ChildOpened)[0].Value.Case)
 				e.untilClosed()
@@ -99,7 +107,11 @@ func TestRuling_AReviewSaysThatAnAnnulmentStands(t *testing.T) {
 		complaint, government := e.complain(nil), e.government()
 		complaint.do(e.street, "decide", "annul", nil)
 		complaint.do(e.street, "annul", "submit", sim.Object{"scope": "whole", "ground": "count", "reason": "经查属实"})
-		review := e.another(government, "election-complaint", e.about(sim.Object{"round": "appeal", "appeals": complaint.Number, "received": e.W.Today()}))
+		review := e.another(government, "election-complaint", e.about(sim.Object{
+			"round":    "appeal",
+			"appeals":  complaint.Number,
+			"received": e.W.Today(),
+		}))
 		require.Contains(t, review.open("decide_district").Subject, "重新选举照常举行")
 		review.do(government, "decide_district", "keep", nil)
 		require.Contains(t, review.lastNotice("申诉复核结果"), "无效认定不撤销")
@@ -118,7 +130,14 @@ func TestRuling_TheBoardTheTotalsAndTheWorkbookApplyRulingsAndVoidBoxes(t *testi
 			rows := e.cells("计票", "姓名", "赞成票", "当选")
 			return rows[slices.IndexFunc(rows, func(r []string) bool { return r[0] == "主甲" })][1:]
 		}
-		total := electionapi.StreetTotal{Street: "合计", Elections: 1, Decided: 1, Voters: 1000, Took: 600, Share: "60.00%"}
+		total := electionapi.StreetTotal{
+			Street:    "合计",
+			Elections: 1,
+			Decided:   1,
+			Voters:    1000,
+			Took:      600,
+			Share:     "60.00%",
+		}
 		require.Equal(t, total, e.totals().Total)
 		require.Equal(t, []string{"400", "当选"}, chair())
 		stations := e.cells("投票率", "投票站", "收回选票", "本场结果")

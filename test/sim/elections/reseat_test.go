@@ -49,7 +49,8 @@ func TestACallBackNeedsATelephoneAndSomebodyWhoDidNotHandleTheReport(t *testing.
 		worker := sim.AppointOnly(w, community, procedure.GridWorker)
 		hotline := sim.AppointOnly(w, desk, procedure.Hotline)
 		solve := func(form sim.Object) *sim.Case {
-			c := definitions.FileOnline(w, v.Kind, sampleform.Override(sim.Object{"topic": "垃圾、卫生", "what": "垃圾没有清运", "community": community}, form))
+			c := definitions.FileOnline(w, v.Kind,
+				sampleform.Override(sim.Object{"topic": "垃圾、卫生", "what": "垃圾没有清运", "community": community}, form))
 			sim.Say(worker, c.OpenTasks()[0].ID, "solved").Must()
 			return c
 		}
@@ -91,6 +92,7 @@ func TestARevisionDoesNotRestoreAnItemThatHasLeftTheList(t *testing.T) {
 		now := w.ListedItems()
 		require.Len(t, now, len(items)-1)
 		require.Equal(t, "丁事项", now[len(now)-1].Title)
-		require.Contains(t, sim.EventsOf[procedure.Posted](late, procedure.NoticePosted)[0].Value.Text, "第 "+first+" 项已经退出清单，不再修改")
+		require.Contains(t, sim.EventsOf[procedure.Posted](late, procedure.NoticePosted)[0].Value.Text,
+			"第 "+first+" 项已经退出清单，不再修改")
 	})
 }

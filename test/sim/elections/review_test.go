@@ -31,7 +31,8 @@ func TestElection_StruckCandidateIsCertifiedWithAReasonOrADoubt(t *testing.T) {
 		e.untilPlaceOnRoll("李明", "王芳") // 主甲 is line 3
 		e.move("2026-12-27").Must()
 		e.to("2026-12-01")
-		e.organiser.Post("/elections/"+e.Number+"/roll/corrections", sim.Object{"strike": []string{"00003"}, "why": "迁出"}).Must()
+		e.organiser.Post("/elections/"+e.Number+"/roll/corrections",
+			sim.Object{"strike": []string{"00003"}, "why": "迁出"}).Must()
 		e.submit("roll", sim.Object{"voters": 9})
 		e.to("2026-12-09")
 		e.submit("decision", nil)
@@ -58,9 +59,15 @@ func TestElection_WriteInWhoIsNoVoterIsCertifiedWithAReasonOrADoubt(t *testing.T
 				offices := []sim.Object{
 					{"office": "chair", "votes": []sim.Object{line("主甲", 0), line("主乙", 0), line(name, 8)}},
 					{"office": "vice_chair", "votes": []sim.Object{line("副甲", 8), line("副乙", 0)}},
-					{"office": "member", "votes": []sim.Object{line("委甲", 8), line("委乙", 8), line("委丙", 0), line("委戊", 8)}},
+					{
+						"office": "member",
+						"votes":  []sim.Object{line("委甲", 8), line("委乙", 8), line("委丙", 0), line("委戊", 8)},
+					},
 				}
-				e.agreeOn(sim.Object{"station": "一站", "count": sim.Object{"issued": 8, "returned": 8, "offices": offices}})
+				e.agreeOn(sim.Object{
+					"station": "一站",
+					"count":   sim.Object{"issued": 8, "returned": 8, "offices": offices},
+				})
 				e.confirm()
 				e.do(e.street, "write_in_vetting", "agree", nil)
 				e.withoutOpinion("review", "agree").Must()
@@ -78,8 +85,16 @@ func TestRecall_BaseThatNoRollConfirmsIsAcceptedWithAReasonOrADoubt(t *testing.T
 		e.electOnRoll()
 		e.withoutOpinion("review", "agree").Must()
 		petition := func(name, by string, all int) {
-			e.file("recall", sim.Object{"community": scriptedCommunity, "received": "2026-11-22", "by": by, "signed": 1, "all": all, "serving": 5,
-				"people": []sim.Object{{"name": name, "office": "member"}}, "reasons": "账目没有公开。"})
+			e.file("recall", sim.Object{
+				"community": scriptedCommunity,
+				"received":  "2026-11-22",
+				"by":        by,
+				"signed":    1,
+				"all":       all,
+				"serving":   5,
+				"people":    []sim.Object{{"name": name, "office": "member"}},
+				"reasons":   "账目没有公开。",
+			})
 		}
 		petition("委甲", "all_voters", 10)
 		e.withoutOpinion("check", "accept").Must()
@@ -94,7 +109,8 @@ func TestRecall_BaseThatNoRollConfirmsIsAcceptedWithAReasonOrADoubt(t *testing.T
 func TestElection_FurtherNomineesAreComparedWithTheRoll(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilNominationOnRoll("主丙")
-		e.organiser.Post("/elections/"+e.Number+"/roll/corrections", sim.Object{"strike": []string{"00001"}, "why": "迁出"}).Must()
+		e.organiser.Post("/elections/"+e.Number+"/roll/corrections",
+			sim.Object{"strike": []string{"00001"}, "why": "迁出"}).Must()
 		e.untilFinal(scriptedPeople(scriptedNames...))
 		e.submit("final", sim.Object{})
 		e.submit("stand_down", sim.Object{"withdrawn": []string{"主乙"}})

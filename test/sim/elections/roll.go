@@ -28,13 +28,15 @@ func (e *electionRun) publishRoll(t *sim.Turn) {
 		var table strings.Builder
 		table.WriteString("姓名,身份证号,居民小组,楼栋,单元,房号,类别\n")
 		for i, p := range eligible {
-			fmt.Fprintf(&table, "%s,%s,%d组,%s,本地户籍\n", p.name, p.id, 1+i%residentGroups, strings.ReplaceAll(p.home, "-", ","))
+			fmt.Fprintf(&table, "%s,%s,%d组,%s,本地户籍\n",
+				p.name, p.id, 1+i%residentGroups, strings.ReplaceAll(p.home, "-", ","))
 		}
 		e.street().Upload(e.rollPath(), map[string]string{"accept": "true"},
 			sim.File{Field: "file", Name: "选民名单.csv", Content: []byte(table.String())}).Must()
 		e.readRoll()
 		if len(e.roll) != len(eligible) {
-			e.Failf("election.roll.size", "%d eligible residents were imported, and the roll has %d", len(eligible), len(e.roll))
+			e.Failf("election.roll.size", "%d eligible residents were imported, and the roll has %d",
+				len(eligible), len(e.roll))
 		}
 	}
 	t.Form["voters"] = len(e.voters())
@@ -59,7 +61,8 @@ func (e *electionRun) readRoll() {
 	for _, line := range page.Items {
 		i := slices.IndexFunc(e.community.residents, func(p *elector) bool { return p.home == line.Home })
 		if i < 0 {
-			e.W.Fatalf("election.roll.stranger", e.Number, "nobody lives at %s, the home of voter %s", line.Home, line.No)
+			e.W.Fatalf("election.roll.stranger", e.Number, "nobody lives at %s, the home of voter %s",
+				line.Home, line.No)
 		}
 		e.roll, e.numbers[e.community.residents[i]] = append(e.roll, e.community.residents[i]), line.No
 	}
@@ -86,7 +89,8 @@ func (e *electionRun) correctRoll() {
 
 func (e *electionRun) objectToRoll() {
 	var objection struct{ ID string }
-	e.street().Post(e.rollPath()+"/objections", sim.Object{"who": sim.Pick(e.W, e.roll).name, "text": "名单有误，请核实。"}).Into(&objection)
+	e.street().Post(e.rollPath()+"/objections", sim.Object{"who": sim.Pick(e.W, e.roll).name, "text": "名单有误，请核实。"}).
+		Into(&objection)
 	e.objections = append(e.objections, objection.ID)
 }
 
@@ -99,7 +103,8 @@ func (e *electionRun) answerObjections(t *sim.Turn) {
 	}
 	for _, id := range e.objections {
 		upheld := w.Chance(60)
-		e.street().Post(e.rollPath()+"/objections/"+id+"/answer", sim.Object{"answer": "已经核实。", "upheld": upheld}).Must()
+		e.street().Post(e.rollPath()+"/objections/"+id+"/answer", sim.Object{"answer": "已经核实。", "upheld": upheld}).
+			Must()
 		if upheld {
 			e.correctRoll()
 			t.Answer = sim.Pick(w, []procedure.Answer{procedure.Publish, procedure.Publish, procedure.Submit})
@@ -108,8 +113,8 @@ func (e *electionRun) answerObjections(t *sim.Turn) {
 	e.objections = nil
 }
 
-// named adds a person to a row of a form: by name and, where the form takes one, by his number on the roll. A clerk may leave the number out
-// when nobody else has the name.
+// named adds a person to a row of a form: by name and, where the form takes one, by his number on the roll. A clerk may
+// leave the number out when nobody else has the name.
 func (e *electionRun) named(row sim.Object, nameField, numberField string, p *elector) sim.Object {
 	row[nameField] = p.name
 	namesake := slices.ContainsFunc(e.roll, func(o *elector) bool { return o != p && o.name == p.name })
@@ -135,7 +140,9 @@ func (e *electionRun) place(t *sim.Turn) {
 	staff := []sim.Object{}
 	for _, p := range people {
 		e.onDuty[p.name] = true
-		staff = append(staff, e.named(sim.Object{"duty": sim.Pick(w, []string{"scrutineer", "issuer", "caller", "counter", "writer"})}, "name", "no", p))
+		staff = append(staff, e.named(sim.Object{
+			"duty": sim.Pick(w, []string{"scrutineer", "issuer", "caller", "counter", "writer"}),
+		}, "name", "no", p))
 	}
 	t.Form["staff"] = staff
 	t.Done = func(r *sim.Response) {
@@ -150,7 +157,8 @@ func (e *electionRun) place(t *sim.Turn) {
 func (e *electionRun) proxies(t *sim.Turn) {
 	const maxProxies = 3
 	w := e.W
-	if (t.Task.Subject != "" && !e.isPublishedAgain(t)) || e.scenario["no proxies"] { // the list is published, or nobody looks at the task
+	// the list is published, or nobody looks at the task
+	if (t.Task.Subject != "" && !e.isPublishedAgain(t)) || e.scenario["no proxies"] {
 		t.Skip = true
 		return
 	}

@@ -47,7 +47,8 @@ func TestElection_NomineeWhoIsStruckOffIsNoCandidate(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilNominationOnRoll("李明", "委丁")
 		strike := func(no string) (v electionapi.CorrectionView) {
-			e.organiser.Post("/elections/"+e.Number+"/roll/corrections", sim.Object{"strike": []string{no}, "why": "迁出"}).Into(&v)
+			e.organiser.Post("/elections/"+e.Number+"/roll/corrections",
+				sim.Object{"strike": []string{no}, "why": "迁出"}).Into(&v)
 			return v
 		}
 		people := scriptedPeople(append([]string{"委丁"}, scriptedNames...)...)
@@ -57,7 +58,8 @@ func TestElection_NomineeWhoIsStruckOffIsNoCandidate(t *testing.T) {
 		e.untilFinal(people)
 
 		e.refused(e.try(e.organiser, "final", "submit", nil), "election.struck", "委丁已经从选民名单上除名")
-		e.refused(e.try(e.organiser, "final", "submit", sim.Object{"people": people[1:], "voters": 3}), "election.voters", "选民名单上有 8 人")
+		e.refused(e.try(e.organiser, "final", "submit", sim.Object{"people": people[1:], "voters": 3}),
+			"election.voters", "选民名单上有 8 人")
 		e.submit("final", sim.Object{"people": people[1:]})
 		require.Contains(t, e.lastNotice("正式候选人公告"), "已经从选民名单上除名：委丁")
 		require.Len(t, e.notices("更正公告"), 1)
@@ -67,7 +69,13 @@ func TestElection_NomineeWhoIsStruckOffIsNoCandidate(t *testing.T) {
 func TestElection_WriteInsAreLinesOfTheRoll(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilNominationOnRoll("王芳", "王芳", "王芳", "李明") // 委甲 is line 9
-		e.untilFinal(append(scriptedPeople(scriptedNames...), sim.Object{"name": "王芳", "no": "2", "office": "member", "sex": "female", "by": "party"}))
+		e.untilFinal(append(scriptedPeople(scriptedNames...), sim.Object{
+			"name":   "王芳",
+			"no":     "2",
+			"office": "member",
+			"sex":    "female",
+			"by":     "party",
+		}))
 		e.submit("final", sim.Object{})
 		e.place("一站")
 		e.to("2026-11-22")
@@ -81,8 +89,11 @@ func TestElection_WriteInsAreLinesOfTheRoll(t *testing.T) {
 		offices := []sim.Object{
 			{"office": "chair", "votes": lines("主甲", 12, "主乙", 0)},
 			{"office": "vice_chair", "votes": lines("副甲", 12, "副乙", 0)},
-			{"office": "member", "votes": lines("委甲", 5, "委乙", 8, "委丙", 0, "委戊", 0, "王芳", 4, "委甲（00009）", 1, "委甲（9-101）", 1, "王芳(2)", 3,
-				"王芳（3）", 1, "王芳（00003）", 1, "李明", 1, "李明（4）", 2)},
+			{
+				"office": "member",
+				"votes": lines("委甲", 5, "委乙", 8, "委丙", 0, "委戊", 0, "王芳", 4, "委甲（00009）", 1, "委甲（9-101）", 1, "王芳(2)", 3,
+					"王芳（3）", 1, "王芳（00003）", 1, "李明", 1, "李明（4）", 2),
+			},
 		}
 		e.agreeOn(sim.Object{"station": "一站", "count": sim.Object{"issued": 12, "returned": 12, "offices": offices}})
 		e.confirm()
@@ -95,8 +106,10 @@ func TestElection_WithdrawalTakesNoSignerAfterIt(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilPlace()
 		add := func(stage, action string) *sim.Response {
-			return e.organiser.Post("/tasks/"+e.open(stage).ID+"/actions",
-				sim.Object{"action": action, "target": sim.Object{"unit": e.W.StreetOf(scriptedCommunity), "user": e.street.User}})
+			return e.organiser.Post("/tasks/"+e.open(stage).ID+"/actions", sim.Object{
+				"action": action,
+				"target": sim.Object{"unit": e.W.StreetOf(scriptedCommunity), "user": e.street.User},
+			})
 		}
 		e.refused(add("stand_down", "add_after"), "amend.add_after", "前加签")
 		add("stand_down", "add_before").Must()
@@ -113,8 +126,11 @@ func TestElection_WhoSubmitsTheCountDoesNotConfirmIt(t *testing.T) {
 		}
 		e.untilPoll("一站")
 		e.sheet("一站", 900, 900, map[string]int{"主甲": 800, "副甲": 800, "委甲": 800, "委乙": 800, "委戊": 800})
-		e.organiser.Post("/tasks/"+e.open("count").ID+"/actions",
-			sim.Object{"action": "transfer", "opinion": "请代办", "target": sim.Object{"unit": scriptedCommunity, "user": e.witness.User}}).Must()
+		e.organiser.Post("/tasks/"+e.open("count").ID+"/actions", sim.Object{
+			"action":  "transfer",
+			"opinion": "请代办",
+			"target":  sim.Object{"unit": scriptedCommunity, "user": e.witness.User},
+		}).Must()
 		e.W.Observe()
 		e.do(e.witness, "count", "submit", nil)
 		e.refused(e.try(e.witness, "witness", "agree", nil), "task.recused", "办理了「投票计票」")

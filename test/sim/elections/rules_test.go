@@ -22,8 +22,8 @@ func localSetting(pack, key string, value int) sim.Object {
 	return sim.Object{"pack": pack, "key": key, "value": value, "document": "临河区实施办法", "number": "临政办〔2026〕3号"}
 }
 
-// The same election and the same purchase are filed under the embedded packs and under a district's own. Then the district returns to the
-// embedded packs, and the running cases keep their figures and sources.
+// The same election and the same purchase are filed under the embedded packs and under a district's own. Then the
+// district returns to the embedded packs, and the running cases keep their figures and sources.
 func TestSameCasesUnderTwoPacks(t *testing.T) {
 	const document = "临河区实施办法（临政办〔2026〕3号）"
 	for name, c := range map[string]struct {
@@ -33,18 +33,41 @@ func TestSameCasesUnderTwoPacks(t *testing.T) {
 		channel, other  string
 		refusal, hearer string
 	}{
-		"embedded": {local: false, days: []string{"2026-11-16", "2026-12-02"}, residence: "经常在本社区居住的居民", channel: "talks", other: "below_limit", refusal: "达到采购限额 300,000.00 元", hearer: "本平台设定的 7 日"},
-		"local":    {local: true, days: []string{"2026-11-12", "2026-11-27"}, residence: "在本社区居住 6 个月以上的居民", channel: "below_limit", other: "sole_source", refusal: document, hearer: document},
+		"embedded": {
+			local:     false,
+			days:      []string{"2026-11-16", "2026-12-02"},
+			residence: "经常在本社区居住的居民",
+			channel:   "talks",
+			other:     "below_limit",
+			refusal:   "达到采购限额 300,000.00 元",
+			hearer:    "本平台设定的 7 日",
+		},
+		"local": {
+			local:     true,
+			days:      []string{"2026-11-12", "2026-11-27"},
+			residence: "在本社区居住 6 个月以上的居民",
+			channel:   "below_limit",
+			other:     "sole_source",
+			refusal:   document,
+			hearer:    document,
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			scriptElection(t, func(e *scriptedElection) {
 				w := e.W
 				if c.local {
 					const pack = "local.xw.election"
-					adoptRules(w, sim.Object{"province": "甘肃", "settings": []sim.Object{
-						localSetting(pack, "final_notice", 10), localSetting(pack, "plan_final", 10), localSetting(pack, "plan_preselection", 12),
-						localSetting(pack, "second_ballot", 5), localSetting("purchase", "purchase_limit", 600_000), localSetting("purchase", "opinions", 10),
-					}})
+					adoptRules(w, sim.Object{
+						"province": "甘肃",
+						"settings": []sim.Object{
+							localSetting(pack, "final_notice", 10),
+							localSetting(pack, "plan_final", 10),
+							localSetting(pack, "plan_preselection", 12),
+							localSetting(pack, "second_ballot", 5),
+							localSetting("purchase", "purchase_limit", 600_000),
+							localSetting("purchase", "opinions", 10),
+						},
+					})
 				}
 				e.untilMethod()
 
@@ -73,7 +96,11 @@ func TestSameCasesUnderTwoPacks(t *testing.T) {
 				e.to("2026-10-28")
 				roll := "姓名,身份证号,出生日期,居民小组,房号,类别,到社区居住日期\n示例-甲,990101********0001,1970-01-01,1组,1-101,非户籍,2026-05-22\n" +
 					"示例-乙,990101********0002,1970-01-01,1组,1-102,非户籍,2026-05-23\n"
-				report := string(e.organiser.Upload("/elections/"+e.Number+"/roll/check", map[string]string{}, sim.File{Field: "file", Name: "选民.csv", Content: []byte(roll)}).Must().Body)
+				report := string(e.organiser.Upload("/elections/"+e.Number+"/roll/check", map[string]string{}, sim.File{
+					Field:   "file",
+					Name:    "选民.csv",
+					Content: []byte(roll),
+				}).Must().Body)
 				if !c.local {
 					require.NotContains(t, report, "不满 6 个月")
 					return

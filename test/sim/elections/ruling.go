@@ -12,10 +12,17 @@ import (
 
 const complainant = "申诉人某"
 
-// rulingModel drives complaints, annulments and postponements after an election. Only a thorough run opens repeated elections.
+// rulingModel drives complaints, annulments and postponements after an election. Only a thorough run opens
+// repeated elections.
 func rulingModel() sim.Model {
-	return sim.Model{Name: "ruling", Kinds: []procedure.Kind{"election-complaint", "election-void", "election-postponement"}, Weight: 1, Rounds: 1,
-		File: fileRulings, Drive: driveRuling}
+	return sim.Model{
+		Name:   "ruling",
+		Kinds:  []procedure.Kind{"election-complaint", "election-void", "election-postponement"},
+		Weight: 1,
+		Rounds: 1,
+		File:   fileRulings,
+		Drive:  driveRuling,
+	}
 }
 
 func fileRulings(w *sim.World) {
@@ -26,7 +33,8 @@ func fileRulings(w *sim.World) {
 	streetOfficeOf(w, community).Get("/cases?kind=election").Into(&elections)
 	for _, e := range elections.Items {
 		fileComplaints(w, community, e.Number)
-		if w.Chance(50) || w.Tape != nil { // otherwise an annulment mostly comes first, and leaves the complaints nothing to annul
+		// otherwise an annulment mostly comes first, and leaves the complaints nothing to annul
+		if w.Chance(50) || w.Tape != nil {
 			w.PlayOut()
 		}
 		if isThorough(w) {
@@ -48,8 +56,14 @@ func streetOfficeOf(w *sim.World, community string) *sim.Actor {
 // fileComplaints files a complaint that the street decides, and one against the street, which the district decides.
 func fileComplaints(w *sim.World, community, election string) {
 	for _, againstStreet := range []bool{false, true} {
-		form := sim.Object{"community": w.Successor(community), "election": election, "points": "唱票没有公开", "by": complainant,
-			"received": w.Today(), "against_street": againstStreet}
+		form := sim.Object{
+			"community":      w.Successor(community),
+			"election":       election,
+			"points":         "唱票没有公开",
+			"by":             complainant,
+			"received":       w.Today(),
+			"against_street": againstStreet,
+		}
 		if isThorough(w) {
 			form["phone"], form["accused"] = "13800000000", []string{"某甲"}
 			form["ballot"] = lastBallot(w, rulingForm{Election: election}).N
@@ -61,14 +75,26 @@ func fileComplaints(w *sim.World, community, election string) {
 // fileAppeal has the district review the first complaint, if that has been decided.
 func fileAppeal(w *sim.World, community, election string) {
 	if i := slices.IndexFunc(w.Cases, func(c *sim.Case) bool { return c.Case.Kind == "election-complaint" }); i >= 0 {
-		w.File(w.Actor(sim.DistrictCode+"-ZFB", procedure.GovernmentOffice), "election-complaint", sim.Object{"community": w.Successor(community),
-			"election": election, "points": "对处理决定不服", "received": w.Today(), "round": "appeal", "appeals": w.Cases[i].Number})
+		w.File(w.Actor(sim.DistrictCode+"-ZFB", procedure.GovernmentOffice), "election-complaint", sim.Object{
+			"community": w.Successor(community),
+			"election":  election,
+			"points":    "对处理决定不服",
+			"received":  w.Today(),
+			"round":     "appeal",
+			"appeals":   w.Cases[i].Number,
+		})
 	}
 }
 
 // fileOwnCorrection has the street correct a filed result although nobody has complained.
 func fileOwnCorrection(w *sim.World, community, election string) {
-	form := sim.Object{"community": w.Successor(community), "election": election, "points": "名单漏数一人", "received": w.Today(), "round": "own"}
+	form := sim.Object{
+		"community": w.Successor(community),
+		"election":  election,
+		"points":    "名单漏数一人",
+		"received":  w.Today(),
+		"round":     "own",
+	}
 	if c, _ := w.File(streetOfficeOf(w, community), "election-complaint", form); c != nil && w.Tape != nil {
 		w.PlayOut()
 	}
@@ -76,8 +102,15 @@ func fileOwnCorrection(w *sim.World, community, election string) {
 
 // fileAnnulments has the street and the district each take up the election of their own accord.
 func fileAnnulments(w *sim.World, community, election string) {
-	for _, by := range []*sim.Actor{streetOfficeOf(w, community), w.Actor(sim.DistrictCode+"-ZFB", procedure.GovernmentOffice)} {
-		c, _ := w.File(by, "election-void", sim.Object{"community": w.Successor(community), "election": election, "points": "唱票没有公开"})
+	for _, by := range []*sim.Actor{
+		streetOfficeOf(w, community),
+		w.Actor(sim.DistrictCode+"-ZFB", procedure.GovernmentOffice),
+	} {
+		c, _ := w.File(by, "election-void", sim.Object{
+			"community": w.Successor(community),
+			"election":  election,
+			"points":    "唱票没有公开",
+		})
 		if c != nil && w.Tape != nil {
 			w.PlayOut()
 			refileRepeat(w, c)
@@ -91,8 +124,12 @@ func filePostponement(w *sim.World, community string) {
 	if w.Chance(70) {
 		party.Act(w.Operator, sim.Object{"action": procedure.ActSuspend, "opinion": "等候延期的批复。"}).Must()
 	}
-	form := sim.Object{"communities": []string{w.Successor(community)}, "until": w.Today().AddMonths(72), "party_day": w.Today().AddDays(90),
-		"reason": "整体搬迁"}
+	form := sim.Object{
+		"communities": []string{w.Successor(community)},
+		"until":       w.Today().AddMonths(72),
+		"party_day":   w.Today().AddDays(90),
+		"reason":      "整体搬迁",
+	}
 	if isThorough(w) {
 		form["day"] = w.Today().AddDays(120)
 	}
@@ -110,10 +147,15 @@ func driveRuling(c *sim.Case) sim.Driver {
 	w, seen := c.W, 0
 	form := func() (f rulingForm) { c.Decode(c.Filing.Form, &f); return f }
 	refused, reseated := false, false
-	rare := sim.DrawScenario(w, 60, "decide/recount", "decide_district/recount", "recount/annul", "recount_district/annul")
+	rare := sim.DrawScenario(w, 60, "decide/recount", "decide_district/recount", "recount/annul",
+		"recount_district/annul")
 	rare.Draw(w, 50, "decide/annul", "decide_district/annul")
 	if isThorough(w) {
-		rare = sim.Scenario{"decide/recount": true, "recount/reseat": true, "decide_district/annul": c.Form()["round"] != "appeal"}
+		rare = sim.Scenario{
+			"decide/recount":        true,
+			"recount/reseat":        true,
+			"decide_district/annul": c.Form()["round"] != "appeal",
+		}
 	}
 	answer := func(t *sim.Turn) {
 		rare.Steer(t)
@@ -126,10 +168,12 @@ func driveRuling(c *sim.Case) sim.Driver {
 		case strings.HasPrefix(t.Task.Stage, "reseat") && isThorough(w) && !reseated:
 			reseatRunnerUp(c, t, form())
 			reseated = true
-		case t.Task.Stage == "repeat", strings.HasPrefix(t.Task.Stage, "reseat"), strings.HasPrefix(t.Task.Stage, "annul") && refused:
+		case t.Task.Stage == "repeat", strings.HasPrefix(t.Task.Stage, "reseat"),
+			strings.HasPrefix(t.Task.Stage, "annul") && refused:
 			t.Answer = procedure.Abandon
 		case strings.HasPrefix(t.Task.Stage, "annul"):
-			t.Form["scope"], t.Form["offices"], t.Form["reason"] = sim.Pick(w, []string{"whole", "offices"}), []string{"chair"}, "经查属实"
+			t.Form["scope"], t.Form["offices"], t.Form["reason"] =
+				sim.Pick(w, []string{"whole", "offices"}), []string{"chair"}, "经查属实"
 			t.Form["ground"], t.Doubtful = sim.Pick(w, []string{"committee", "candidates", "count"}), true
 			t.Done = func(r *sim.Response) { refused = !r.OK() }
 			if isThorough(w) {
@@ -166,7 +210,8 @@ func lastBallot(w *sim.World, f rulingForm) electionapi.ElectionBallot {
 	return board.Ballots[len(board.Ballots)-1]
 }
 
-// annulInTurn voids one winner's election, so that further rulings are possible. Only the district's own annulment voids all of it.
+// annulInTurn voids one winner's election, so that further rulings are possible. Only the district's own
+// annulment voids all of it.
 func annulInTurn(c *sim.Case, t *sim.Turn, f rulingForm) {
 	t.Form["scope"], t.Form["ground"], t.Form["from"] = "whole", "other", "vote"
 	isLast := c.Case.Kind == "election-void" && t.Task.Stage == "annul_district"
@@ -175,9 +220,11 @@ func annulInTurn(c *sim.Case, t *sim.Turn, f rulingForm) {
 	}
 }
 
-// repeatElection opens the repeated election for a day that the check accepts or proposes. It gives up if that is refused.
+// repeatElection opens the repeated election for a day that the check accepts or proposes. It gives up
+// if that is refused.
 func repeatElection(c *sim.Case, t *sim.Turn) {
-	t.Answer, t.Form["day"], t.Doubtful = procedure.Submit, c.W.Today().AddDays(28), true // another election may be open
+	// another election may be open
+	t.Answer, t.Form["day"], t.Doubtful = procedure.Submit, c.W.Today().AddDays(28), true
 	for _, f := range t.Precheck().Findings {
 		if days := sim.DatesInNotice(f.Message); f.Code == "election.late" && len(days) > 0 {
 			t.Form["day"] = days[len(days)-1]
@@ -185,16 +232,27 @@ func repeatElection(c *sim.Case, t *sim.Turn) {
 	}
 	t.Done = func(r *sim.Response) {
 		if !r.OK() {
-			t.By.Post("/tasks/"+t.Task.ID+"/actions", sim.Object{"action": procedure.ActAnswer, "answer": procedure.Abandon, "opinion": "另行发起。"})
+			t.By.Post("/tasks/"+t.Task.ID+"/actions", sim.Object{
+				"action":  procedure.ActAnswer,
+				"answer":  procedure.Abandon,
+				"opinion": "另行发起。",
+			})
 		}
 	}
 }
 
-// refileRepeat has the street itself file the election that repeats an annulled one, after the first attempt has been ended.
+// refileRepeat has the street itself file the election that repeats an annulled one, after the first
+// attempt has been ended.
 func refileRepeat(w *sim.World, annulment *sim.Case) {
 	f := annulment.Form()
 	kind := procedure.Kind("election")
-	form := sim.Object{"community": f["community"], "repeats": annulment.Number, "day": f["day"], "term": 7, "chooser": "representatives"}
+	form := sim.Object{
+		"community": f["community"],
+		"repeats":   annulment.Number,
+		"day":       f["day"],
+		"term":      7,
+		"chooser":   "representatives",
+	}
 	if f["scope"] != "whole" {
 		kind = "by-election"
 		form = sim.Object{"community": f["community"], "repeats": annulment.Number, "day": f["day"], "since": w.Today()}
@@ -205,7 +263,8 @@ func refileRepeat(w *sim.World, annulment *sim.Case) {
 	}
 }
 
-// reseatRunnerUp gives a winner's seat to somebody who has lost against him. If that is accepted, the election must show it.
+// reseatRunnerUp gives a winner's seat to somebody who has lost against him. If that is accepted, the
+// election must show it.
 func reseatRunnerUp(c *sim.Case, t *sim.Turn, f rulingForm) {
 	t.Answer = procedure.Abandon
 	b := lastBallot(c.W, f)
@@ -213,7 +272,8 @@ func reseatRunnerUp(c *sim.Case, t *sim.Turn, f rulingForm) {
 		return
 	}
 	isSeated := func(b electionapi.ElectionBallot, name string) bool {
-		return b.Result != nil && slices.ContainsFunc(b.Result.Seated, func(s electionapi.SeatView) bool { return s.Name == name })
+		return b.Result != nil &&
+			slices.ContainsFunc(b.Result.Seated, func(s electionapi.SeatView) bool { return s.Name == name })
 	}
 	for _, contest := range b.Contests {
 		won := slices.IndexFunc(contest.Candidates, func(name string) bool { return isSeated(b, name) })
@@ -233,7 +293,8 @@ func reseatRunnerUp(c *sim.Case, t *sim.Turn, f rulingForm) {
 	}
 }
 
-// correctRollSize adds a voter to a filed result. If that is accepted, the election must show it, and seat the same people.
+// correctRollSize adds a voter to a filed result. If that is accepted, the election must show it, and
+// seat the same people.
 func correctRollSize(c *sim.Case, t *sim.Turn, f rulingForm) {
 	before := lastBallot(c.W, f)
 	voters := before.Quorum.Voters + 1
@@ -245,7 +306,8 @@ func correctRollSize(c *sim.Case, t *sim.Turn, f rulingForm) {
 		}
 		now := lastBallot(c.W, f)
 		if now.Quorum.Voters != voters || !slices.Equal(now.Result.Seated, before.Result.Seated) {
-			c.Failf("ruling.voters", "the roll is corrected to %d, and the election has %d and seats %v", voters, now.Quorum.Voters, now.Result.Seated)
+			c.Failf("ruling.voters", "the roll is corrected to %d, and the election has %d and seats %v",
+				voters, now.Quorum.Voters, now.Result.Seated)
 		}
 	}
 }
@@ -256,7 +318,9 @@ func checkUnseated(c *sim.Case, f rulingForm) {
 	var board electionapi.ElectionBoard
 	streetOfficeOf(w, f.Community).Get("/elections/" + f.Election).Into(&board)
 	for _, b := range board.Ballots {
-		if b.Result != nil && slices.ContainsFunc(b.Result.Seated, func(s electionapi.SeatView) bool { return f.Scope == "whole" || slices.Contains(f.Winners, s.Name) }) {
+		if b.Result != nil && slices.ContainsFunc(b.Result.Seated, func(s electionapi.SeatView) bool {
+			return f.Scope == "whole" || slices.Contains(f.Winners, s.Name)
+		}) {
 			c.Failf("ruling.seated", "%s still seats %v", f.Election, b.Result.Seated)
 		}
 	}

@@ -32,7 +32,11 @@ func (e *scriptedElection) government() *sim.Actor {
 
 // about returns a form about the election, with further fields.
 func (e *scriptedElection) about(more sim.Object) sim.Object {
-	return sampleform.Override(sim.Object{"community": scriptedCommunity, "election": e.Number, "points": "唱票没有公开"}, more)
+	return sampleform.Override(sim.Object{
+		"community": scriptedCommunity,
+		"election":  e.Number,
+		"points":    "唱票没有公开",
+	}, more)
 }
 
 // another files a case and returns a script for it.
@@ -67,7 +71,9 @@ func (e *scriptedElection) repeatOn(day string) *scriptedElection {
 func (e *scriptedElection) term() electionapi.TermView {
 	var terms electionapi.TermList
 	e.street.Get("/terms").Into(&terms)
-	return terms.Items[slices.IndexFunc(terms.Items, func(t electionapi.TermView) bool { return t.Community == scriptedCommunity })]
+	return terms.Items[slices.IndexFunc(terms.Items, func(t electionapi.TermView) bool {
+		return t.Community == scriptedCommunity
+	})]
 }
 
 // sitting is how many members the statistics count.
@@ -79,7 +85,14 @@ func (e *scriptedElection) sitting() int {
 
 // sits reports whether the record has somebody on the committee. It asks by a departure that is refused either way.
 func (e *scriptedElection) sits(name string) bool {
-	_, r := e.W.File(e.street, "departure", sim.Object{"community": scriptedCommunity, "name": name, "cause": "death", "day": "2030-01-01", "proof": "证明", "serving": 9})
+	_, r := e.W.File(e.street, "departure", sim.Object{
+		"community": scriptedCommunity,
+		"name":      name,
+		"cause":     "death",
+		"day":       "2030-01-01",
+		"proof":     "证明",
+		"serving":   9,
+	})
 	return r.Says("committee.serving") && !r.Says("committee.member")
 }
 
@@ -102,7 +115,11 @@ func TestRuling_AClosedElectionIsVoidAndHeldAgain(t *testing.T) {
 		e.to("2026-11-24")
 		void := e.another(e.government(), "election-void", e.about(nil))
 		require.Len(t, e.seated(), 5, "nothing is void before the ruling")
-		void.do(e.government(), "annul_district", "submit", sim.Object{"scope": "whole", "ground": "count", "reason": "闭门计票"})
+		void.do(e.government(), "annul_district", "submit", sim.Object{
+			"scope":  "whole",
+			"ground": "count",
+			"reason": "闭门计票",
+		})
 		require.Contains(t, void.lastNotice("选举无效公告"), "没有公开唱票、计票，现认定整个选举无效")
 		require.Contains(t, void.lastNotice("选举无效公告"), "闭门计票")
 		require.Empty(t, e.seated())
@@ -115,16 +132,31 @@ func TestRuling_AClosedElectionIsVoidAndHeldAgain(t *testing.T) {
 		_, r := e.W.File(e.street, "election-void", e.about(nil))
 		e.refused(r, "ruling.void", "已经认定无效")
 
-		e.refused(void.try(e.street, "repeat", "submit", sim.Object{"day": "2026-11-26"}), "election.late", "选举日可以定在2026年11月29日")
-		e.refused(void.try(e.street, "repeat", "submit", sim.Object{"day": "2026-12-25"}), "election.new_election", "最迟2026年12月24日")
+		e.refused(void.try(e.street, "repeat", "submit", sim.Object{"day": "2026-11-26"}), "election.late",
+			"选举日可以定在2026年11月29日")
+		e.refused(void.try(e.street, "repeat", "submit", sim.Object{"day": "2026-12-25"}), "election.new_election",
+			"最迟2026年12月24日")
 		again := void.repeatOn("2026-12-06")
 		again.paperWaits("ballot", "正式候选人")
 		require.Equal(t, []string{"final"}, again.openStages())
 		require.Contains(t, again.lastNotice("选举日公告"), "原来公布的选民名单继续有效")
-		require.Empty(t, slices.DeleteFunc(again.board().Findings, func(f procedure.Finding) bool { return f.Level != procedure.Block }))
-		_, r = e.W.File(e.street, "election", sim.Object{"community": scriptedCommunity, "repeats": void.Number, "term": 7, "day": "2026-12-13", "chooser": "assembly"})
+		require.Empty(t, slices.DeleteFunc(again.board().Findings, func(f procedure.Finding) bool {
+			return f.Level != procedure.Block
+		}))
+		_, r = e.W.File(e.street, "election", sim.Object{
+			"community": scriptedCommunity,
+			"repeats":   void.Number,
+			"term":      7,
+			"day":       "2026-12-13",
+			"chooser":   "assembly",
+		})
 		e.refused(r, "election.repeated", again.Number)
-		require.False(t, again.try(e.organiser, "final", "submit", sim.Object{"people": scriptedPeople(append([]string{"委新"}, scriptedNames...)...)}).OK(), "nobody has vetted him")
+		require.False(t,
+			again.try(e.organiser, "final", "submit", sim.Object{
+				"people": scriptedPeople(append([]string{"委新"}, scriptedNames...)...),
+			}).OK(),
+			"nobody has vetted him",
+		)
 		again.voteAgain("2026-12-06", 850, scriptedWinners)
 		again.paper("ballot", "", "重新选举")
 		again.paper("certificates", "", "您于2026年12月6日当选", "任期五年")
@@ -148,7 +180,9 @@ func TestRuling_ARunningElectionEndsAndIsRepeatedFromTheFaultyStep(t *testing.T)
 		},
 		"committee": func(void *scriptedElection) {
 			again := void.repeatOn("2026-12-23")
-			again.do(again.director, "committee", "submit", sim.Object{"organisers": []string{again.organiser.Name, "新乙", "新丙"}})
+			again.do(again.director, "committee", "submit", sim.Object{
+				"organisers": []string{again.organiser.Name, "新乙", "新丙"},
+			})
 			again.method()
 			again.to("2026-12-03")
 			again.submit("roll", sim.Object{"voters": 1000})
@@ -184,7 +218,12 @@ func TestRuling_OnlyTheVoidOfficeIsElectedAgain(t *testing.T) {
 		e.vote(40, map[string]int{"主甲": 30, "副甲": 30, "委甲": 30, "委乙": 29, "委戊": 28})
 		void := e.another(e.street, "election-void", e.about(nil))
 		annul := func(ground string, offices ...string) *sim.Response {
-			return void.try(e.street, "annul", "submit", sim.Object{"scope": "offices", "offices": offices, "ground": ground, "reason": "经查属实"})
+			return void.try(e.street, "annul", "submit", sim.Object{
+				"scope":   "offices",
+				"offices": offices,
+				"ground":  ground,
+				"reason":  "经查属实",
+			})
 		}
 		e.refused(annul("committee", "chair"), "ruling.scope", "整个选举无效")
 		e.refused(annul("count", "chair", "vice_chair", "member"), "ruling.scope", "整个选举无效")
@@ -222,7 +261,11 @@ func TestRuling_AComplaintIsReviewedAndUnseatsAWinner(t *testing.T) {
 		require.False(t, accused.Get(answer).OK())
 
 		appeal := func(by *sim.Actor, received string) (*sim.Case, *sim.Response) {
-			return e.W.File(by, "election-complaint", e.about(sim.Object{"round": "appeal", "appeals": complaint.Number, "received": received}))
+			return e.W.File(by, "election-complaint", e.about(sim.Object{
+				"round":    "appeal",
+				"appeals":  complaint.Number,
+				"received": received,
+			}))
 		}
 		e.to("2026-12-09")
 		_, r := appeal(e.street, "2026-12-08")
@@ -237,7 +280,11 @@ func TestRuling_AComplaintIsReviewedAndUnseatsAWinner(t *testing.T) {
 		require.Contains(t, string(government.Get("/cases/"+c.Number).Body), complainant)
 		review.do(government, "decide_district", "annul", nil)
 		annul := func(name, reason string) *sim.Response {
-			return review.try(government, "annul_district", "submit", sim.Object{"scope": "winners", "winners": []string{name}, "reason": reason})
+			return review.try(government, "annul_district", "submit", sim.Object{
+				"scope":   "winners",
+				"winners": []string{name},
+				"reason":  reason,
+			})
 		}
 		e.refused(annul("委丙", "贿选"), "ruling.winners", "当选的是")
 		e.refused(annul("委甲", "据 13900001111 反映"), "ruling.private", "电话")
@@ -252,9 +299,12 @@ func TestRuling_AComplaintIsReviewedAndUnseatsAWinner(t *testing.T) {
 
 func TestRuling_APostponementMovesTheTermAndTheRunningElections(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
-		e.street.Do("PUT", "/terms", sim.Object{"items": []sim.Object{{"community": scriptedCommunity, "ends": "2026-11-30"}}}).Must()
+		e.street.Do("PUT", "/terms", sim.Object{
+			"items": []sim.Object{{"community": scriptedCommunity, "ends": "2026-11-30"}},
+		}).Must()
 		e.untilMethod()
-		party := e.another(e.W.Appoint(scriptedCommunity, procedure.PartySecretary), "party", sim.Object{"term": 5, "day": "2026-11-10", "seats": 5})
+		party := e.another(e.W.Appoint(scriptedCommunity, procedure.PartySecretary), "party",
+			sim.Object{"term": 5, "day": "2026-11-10", "seats": 5})
 		request := func(more sim.Object) (*sim.Case, *sim.Response) {
 			form := sim.Object{"communities": []string{scriptedCommunity}, "until": "2027-03-31", "reason": "整体搬迁"}
 			return e.W.File(e.street, "election-postponement", sampleform.Override(form, more))
@@ -276,7 +326,11 @@ func TestRuling_APostponementMovesTheTermAndTheRunningElections(t *testing.T) {
 		e.to("2026-09-24")
 		require.Empty(t, postponement.OpenTasks())
 		require.Contains(t, postponement.lastNotice("延期"), "整体搬迁")
-		require.Equal(t, []string{"2027-03-31", c.Number, "2027-03-21"}, []string{e.term().Ends, e.term().Postponed, e.board().Day})
+		require.Equal(t, []string{"2027-03-31", c.Number, "2027-03-21"}, []string{
+			e.term().Ends,
+			e.term().Postponed,
+			e.board().Day,
+		})
 		require.Contains(t, e.lastNotice("选举日变更"), c.Number)
 		require.Contains(t, party.lastNotice("改期"), "2027年2月20日")
 	})

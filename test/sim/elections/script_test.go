@@ -17,8 +17,8 @@ import (
 	"gongzhi/test/sim"
 )
 
-// scriptedElection plays one election by hand through the API: election day 2026-11-22, 1,000 voters, a chair, a vice-chair and three
-// members.
+// scriptedElection plays one election by hand through the API: election day 2026-11-22, 1,000 voters, a chair, a
+// vice-chair and three members.
 type scriptedElection struct {
 	*sim.Case
 	t                                    *testing.T
@@ -34,13 +34,18 @@ func scriptElection(t *testing.T, script func(e *scriptedElection)) {
 	sim.PlayScript(t, sim.ScriptSeed, electionScriptModel, func(w *sim.World) { script(newScriptedElection(t, w)) })
 }
 
-var electionScriptModel = sim.Model{Name: "scripted", Kinds: []procedure.Kind{"election", "by-election", "recall", "departure"}}
+var electionScriptModel = sim.Model{
+	Name:  "scripted",
+	Kinds: []procedure.Kind{"election", "by-election", "recall", "departure"},
+}
 
 func newScriptedElection(t *testing.T, w *sim.World) *scriptedElection {
 	e := &scriptedElection{t: t, Case: &sim.Case{W: w}}
 	e.to("2026-09-23")
-	e.street, e.director = w.Appoint(w.StreetOf(scriptedCommunity), procedure.StreetOffice), w.Appoint(scriptedCommunity, procedure.CommunityDirector)
-	e.organiser, e.witness = w.Appoint(scriptedCommunity, procedure.ElectionCommittee), w.Appoint(scriptedCommunity, procedure.Witness)
+	e.street, e.director = w.Appoint(w.StreetOf(scriptedCommunity), procedure.StreetOffice),
+		w.Appoint(scriptedCommunity, procedure.CommunityDirector)
+	e.organiser, e.witness = w.Appoint(scriptedCommunity, procedure.ElectionCommittee),
+		w.Appoint(scriptedCommunity, procedure.Witness)
 	return e
 }
 
@@ -168,10 +173,18 @@ func (e *scriptedElection) untilNominationOnRoll(others ...string) {
 
 func (e *scriptedElection) untilMethod() {
 	if e.Number == "" { // otherwise a programme has opened it
-		e.file("election", sim.Object{"community": scriptedCommunity, "term": 7, "day": "2026-11-22", "chooser": "representatives"})
+		e.file("election", sim.Object{
+			"community": scriptedCommunity,
+			"term":      7,
+			"day":       "2026-11-22",
+			"chooser":   "representatives",
+		})
 	}
 	e.do(e.street, "audit", "publish", nil)
-	e.do(e.director, "committee", "submit", sim.Object{"organisers": []string{e.organiser.Name, "选乙", "选丙"}, "reserves": []string{"选丁"}})
+	e.do(e.director, "committee", "submit", sim.Object{
+		"organisers": []string{e.organiser.Name, "选乙", "选丙"},
+		"reserves":   []string{"选丁"},
+	})
 }
 
 func (e *scriptedElection) method() {
@@ -188,7 +201,11 @@ func (e *scriptedElection) uploadRoll(fields map[string]string, names ...string)
 	for i, name := range names {
 		table += fmt.Sprintf("%s,990101********%04d,1970-01-01,1组,%d-101,本地户籍\n", name, i, i+1)
 	}
-	e.organiser.Upload("/elections/"+e.Number+"/roll", fields, sim.File{Field: "file", Name: "选民.csv", Content: []byte(table)}).Must()
+	e.organiser.Upload("/elections/"+e.Number+"/roll", fields, sim.File{
+		Field:   "file",
+		Name:    "选民.csv",
+		Content: []byte(table),
+	}).Must()
 }
 
 // untilFinal plays from the publication of the roll to the morning on which the candidates are due.

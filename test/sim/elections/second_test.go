@@ -18,7 +18,8 @@ func TestElection_SecondBallotTakesAWithdrawalAndAnotherDay(t *testing.T) {
 		e.untilOneSeatIsOpen()
 		e.refused(amend(), "amend.closed", "公布以后")
 		e.submit("arrange", sim.Object{"next": "2026-11-28"})
-		e.refused(e.try(e.organiser, "stand_down", "submit", sim.Object{"withdrawn": []string{"委甲"}}), "election.withdrawn", "已经当选")
+		e.refused(e.try(e.organiser, "stand_down", "submit", sim.Object{"withdrawn": []string{"委甲"}}),
+			"election.withdrawn", "已经当选")
 		e.submit("stand_down", sim.Object{"withdrawn": []string{"委乙"}})
 		e.submit("renomination", sim.Object{}) // nobody else is willing
 		e.do(e.street, "revetting", "agree", nil)
@@ -60,7 +61,9 @@ func TestElection_SomebodyVoidedGetsNoSeatAsAWriteInAndNoCertificate(t *testing.
 		e.paper("report", "&id=1", "主甲的当选后来公告无效")
 		e.paper("report", "&id=1-2", "不能任职", "缺额：主任 1 人")
 		e.submit("arrange", sim.Object{"next": "2026-11-22"})
-		offices := []sim.Object{{"office": "chair", "votes": []sim.Object{{"name": "主乙", "for": 250}, {"name": "主 甲", "for": 350}}}}
+		offices := []sim.Object{
+			{"office": "chair", "votes": []sim.Object{{"name": "主乙", "for": 250}, {"name": "主 甲", "for": 350}}},
+		}
 		e.agreeOn(sim.Object{"station": "一站", "count": sim.Object{"issued": 600, "returned": 600, "offices": offices}})
 		e.confirm()
 		require.Equal(t, "主乙", e.seated()[0])

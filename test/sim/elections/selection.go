@@ -95,9 +95,11 @@ func (e *electionRun) openLeave() {
 	stage := ""
 	switch ballots := e.audit.ballots; {
 	case e.At("early_leave") || e.At("late_leave"):
-	case e.At("count") && !e.poll.begun[ballots+1] && (e.scenario.Take("early_leave") || e.scenario.Take("early_leave, abandoned")):
+	case e.At("count") && !e.poll.begun[ballots+1] &&
+		(e.scenario.Take("early_leave") || e.scenario.Take("early_leave, abandoned")):
 		stage = "early_leave"
-	case (e.At("review") || e.At("arrange") || e.At("witness")) && (e.scenario.Take("late_leave") || e.scenario.Take("late_leave, abandoned")),
+	case (e.At("review") || e.At("arrange") || e.At("witness")) &&
+		(e.scenario.Take("late_leave") || e.scenario.Take("late_leave, abandoned")),
 		e.At("count") && e.W.Upset(2):
 		stage = "late_leave"
 	}
@@ -124,7 +126,8 @@ func (e *electionRun) leave(t *sim.Turn) {
 	}
 }
 
-// furtherNominationFollows notes the stage after which people may be nominated. Once a ballot was valid, that is for open seats only.
+// furtherNominationFollows notes the stage after which people may be nominated. Once a ballot was valid, that is
+// for open seats only.
 func (e *electionRun) furtherNominationFollows(stage string) {
 	e.nominating, e.added = stage, nil
 	if len(e.audit.valid) > 0 {
@@ -147,7 +150,9 @@ func (a *electionAudit) checkPublic(title, text string) {
 	}
 	for line := range strings.Lines(text) {
 		names, ok := strings.CutPrefix(strings.TrimSpace(line), "退出：")
-		if ok && slices.ContainsFunc(strings.Split(names, "、"), func(name string) bool { return hasPerson(a.form.Deceased, name) }) {
+		if ok && slices.ContainsFunc(strings.Split(names, "、"), func(name string) bool {
+			return hasPerson(a.form.Deceased, name)
+		}) {
 			a.failf("notice.death", "%s says that somebody who has died has withdrawn: %s", title, text)
 		}
 	}

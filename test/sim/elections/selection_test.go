@@ -81,7 +81,11 @@ func (e *scriptedElection) writeIn(name string) {
 		}
 		offices = append(offices, sim.Object{"office": c.Office, "votes": lines})
 	}
-	e.agreeOn(sim.Object{"station": "一站", "explanation": sheetExplanation, "count": sim.Object{"issued": 850, "returned": 850, "offices": offices}})
+	e.agreeOn(sim.Object{
+		"station":     "一站",
+		"explanation": sheetExplanation,
+		"count":       sim.Object{"issued": 850, "returned": 850, "offices": offices},
+	})
 	e.confirm()
 }
 
@@ -97,7 +101,8 @@ func TestSelection_VettingDecidesOnEachAndKeepsItsReasons(t *testing.T) {
 		e.untilVetting(scriptedNames...)
 		vet := func(fields sim.Object) *sim.Response { return e.send(e.street, "vetting", "agree", fields) }
 		require.Contains(t, e.checked(e.street, "vetting", sim.Object{}), `{"name":"主乙","office":"chair"}`)
-		require.Contains(t, string(e.organiser.Get("/cases/"+e.Number).Body), `"form_hash":"`+e.Filing.FormHash, "nothing is hidden yet")
+		require.Contains(t, string(e.organiser.Get("/cases/"+e.Number).Body), `"form_hash":"`+e.Filing.FormHash,
+			"nothing is hidden yet")
 		require.Contains(t, exported(e.organiser), "末条摘要", "nothing is hidden yet")
 		e.refused(vet(decisions(scriptedNames[1:], "", "", "")), "election.check", "主甲是否合格")
 		e.refused(vet(decisions(append([]string{"外人"}, scriptedNames...), "外人", "gang", "函")), "election.check", "外人不在")
@@ -114,7 +119,9 @@ func TestSelection_VettingDecidesOnEachAndKeepsItsReasons(t *testing.T) {
 			require.NotContains(t, seen, `"ground":"convicted"`)
 		}
 		whole, part := exported(e.street), exported(e.organiser)
-		for _, private := range []string{unfitReason, "convicted", `"hash":"[0-9a-f]`, `"form_hash": "[0-9a-f]`, "末条摘要"} {
+		for _, private := range []string{
+			unfitReason, "convicted", `"hash":"[0-9a-f]`, `"form_hash": "[0-9a-f]`, "末条摘要",
+		} {
 			require.Regexp(t, private, whole)
 			require.NotRegexp(t, private, part)
 		}
@@ -170,8 +177,16 @@ func TestSelection_PreselectionOrdersTheBallotAndNamesTheSuccessor(t *testing.T)
 		e.untilNomination()
 		e.untilFinal(scriptedPeople(append([]string{"主丙", "主丁"}, scriptedNames...)...))
 		enter := func(returned, second, again int) *sim.Response {
-			return e.send(e.organiser, "preselection", "submit", sim.Object{"pre_issued": 700, "pre_returned": returned, "pre_votes": []sim.Object{
-				{"name": "主甲", "votes": 400}, {"name": "主乙", "votes": second, "again": 2 * again}, {"name": "主丙", "votes": 150, "again": again}, {"name": "主丁", "votes": 0}}})
+			return e.send(e.organiser, "preselection", "submit", sim.Object{
+				"pre_issued":   700,
+				"pre_returned": returned,
+				"pre_votes": []sim.Object{
+					{"name": "主甲", "votes": 400},
+					{"name": "主乙", "votes": second, "again": 2 * again},
+					{"name": "主丙", "votes": 150, "again": again},
+					{"name": "主丁", "votes": 0},
+				},
+			})
 		}
 		require.Contains(t, e.checked(e.organiser, "preselection", sim.Object{}), `{"name":"主丁","office":"chair"}`)
 		e.refused(e.send(e.organiser, "preselection", "submit", sim.Object{}), "rules.invalid_election", "请填写每个人的得票")
@@ -184,7 +199,9 @@ func TestSelection_PreselectionOrdersTheBallotAndNamesTheSuccessor(t *testing.T)
 		enter(501, 150, 100).Must()
 		require.Contains(t, e.lastNotice("预选结果"), "应参加 1000 人，发出选票 700 张，收回 501 张")
 		require.Contains(t, e.lastNotice("预选结果"), "主任得票：主甲 400 票、主乙 150 票（再次投票 200 票）、主丙 150 票（再次投票 100 票）、主丁 0 票")
-		e.refused(e.try(e.organiser, "final", "submit", sim.Object{"people": scriptedPeople(append([]string{"主丁"}, scriptedNames[1:]...)...)}), "election.vote_order", "主甲")
+		e.refused(e.try(e.organiser, "final", "submit", sim.Object{
+			"people": scriptedPeople(append([]string{"主丁"}, scriptedNames[1:]...)...),
+		}), "election.vote_order", "主甲")
 		e.submit("final", sim.Object{})
 		require.Contains(t, e.lastNotice("正式候选人公告"), "主任（应选 1 人）：主甲、主乙")
 		require.Contains(t, e.lastNotice("正式候选人公告"), "副主任（应选 1 人）：副乙、副甲", "by strokes")
@@ -244,7 +261,8 @@ func TestSelection_AfterHandoutsTheBallotStays(t *testing.T) {
 		e.untilPlaceOnRoll("路人", "路客")
 		e.place("一站")
 		e.to("2026-11-22")
-		e.organiser.Do(http.MethodPut, "/elections/"+e.Number+"/ballots/1/voters/00001", sim.Object{"station": "一站"}).Must()
+		e.organiser.Do(http.MethodPut, "/elections/"+e.Number+"/ballots/1/voters/00001", sim.Object{"station": "一站"}).
+			Must()
 		e.refused(e.leaves("early_leave", "withdrawn", "委甲"), "election.issued", "发票后退出或者去世")
 		e.do(e.organiser, "early_leave", "abandon", nil)
 		e.refused(e.leaves("late_leave", "withdrawn", "路人"), "election.withdrawn", "不是候选人")
@@ -297,9 +315,14 @@ func TestSelection_DecliningTheSecondBallotLeadsToAFurtherNomination(t *testing.
 		votes := maps.Clone(scriptedWinners)
 		votes["委乙"], votes["委丙"] = 400, 300
 		e.vote(850, votes)
-		require.Contains(t, e.checked(e.organiser, "arrange", sim.Object{}), `{"name":"委丙","office":"member","votes":300}`)
+		require.Contains(t, e.checked(e.organiser, "arrange", sim.Object{}),
+			`{"name":"委丙","office":"member","votes":300}`)
 		declines := func(name string) *sim.Response {
-			return e.send(e.organiser, "arrange", "submit", sim.Object{"next": "2026-11-28", "hours": "8:00 至 18:00", "runners": []sim.Object{{"name": name, "declines": true}}})
+			return e.send(e.organiser, "arrange", "submit", sim.Object{
+				"next":    "2026-11-28",
+				"hours":   "8:00 至 18:00",
+				"runners": []sim.Object{{"name": name, "declines": true}},
+			})
 		}
 		e.refused(declines("委甲"), "election.runner", "委甲")
 		declines("委乙").Must()

@@ -32,7 +32,8 @@ func (p *paperPoll) awaitClose(b pollBallot) {
 	if b.Closes.Before(b.Day.Start().Add(17 * time.Hour)) { // the earliest close that the models publish
 		p.Failf("count.closes", "the polls of %s close at %s", b.Day, b.Closes.In(calendar.Zone))
 	}
-	if !w.Now().Before(b.Closes) || p.allVoted[b.N] || (p.boxes[b.N] == nil && p.scenario.Take("early close") && p.closeEarly(b)) {
+	if !w.Now().Before(b.Closes) || p.allVoted[b.N] ||
+		(p.boxes[b.N] == nil && p.scenario.Take("early close") && p.closeEarly(b)) {
 		return
 	}
 	if by := p.streetClerk(); by != nil {
@@ -40,15 +41,19 @@ func (p *paperPoll) awaitClose(b pollBallot) {
 		for _, c := range b.Contests {
 			early.Offices = append(early.Offices, p.mark(c, c.Candidates, nil, 0))
 		}
-		if by.Post(p.sheetsPath(b.N), sim.Object{"station": b.Sheets[0].Station, "count": early, "explanation": sheetExplanation}).OK() {
+		if by.Post(p.sheetsPath(b.N), sim.Object{
+			"station":     b.Sheets[0].Station,
+			"count":       early,
+			"explanation": sheetExplanation,
+		}).OK() {
 			p.Failf("count.early", "a sheet is accepted at %s, before the polls close", w.Now())
 		}
 	}
 	w.Advance(b.Closes)
 }
 
-// post enters a sheet, and explains it when asked to. A sheet with more or fewer ballots than it accounts for must be questioned if its
-// sender asks for that, and only then.
+// post enters a sheet, and explains it when asked to. A sheet with more or fewer ballots than it accounts for must be
+// questioned if its sender asks for that, and only then.
 func (p *paperPoll) post(by *sim.Actor, n int, station string, sheet pollSheet, women []string) *sim.Response {
 	ask := sheet.Returned%2 == 0 // both kinds of client, without drawing from the seed
 	body := sim.Object{"station": station, "count": sheet, "women": women, "ask": ask}
@@ -77,7 +82,8 @@ func (s pollSheet) unbalanced() bool {
 	})
 }
 
-// judgeSheets checks that the witness is told of every unbalanced sheet. One who objects may choose a station; the others must stay agreed.
+// judgeSheets checks that the witness is told of every unbalanced sheet. One who objects may choose a station; the
+// others must stay agreed.
 func (p *paperPoll) judgeSheets(t *sim.Turn) {
 	ballots := p.ballots()
 	b := ballots[len(ballots)-1]
@@ -90,7 +96,9 @@ func (p *paperPoll) judgeSheets(t *sim.Turn) {
 		reasoned = reasoned || (o.Answer == procedure.Agree && o.Needs.Opinion)
 	}
 	for _, s := range b.Sheets {
-		told := slices.ContainsFunc(b.Result.Doubts, func(d struct{ Station string }) bool { return d.Station == s.Station })
+		told := slices.ContainsFunc(b.Result.Doubts, func(d struct{ Station string }) bool {
+			return d.Station == s.Station
+		})
 		if sheet, entered := p.entered[b.N][s.Station]; entered && sheet.unbalanced() && (!told || !reasoned) {
 			p.Failf("count.untold", "the witness is not asked about the sheet of %s: %+v", s.Station, sheet)
 		}
@@ -99,7 +107,9 @@ func (p *paperPoll) judgeSheets(t *sim.Turn) {
 		return
 	}
 	chosen := sim.Pick(p.W, b.Sheets).Station
-	if !t.By.Do("PUT", fmt.Sprintf("/elections/%s/ballots/%d/recount", p.Number, b.N), sim.Object{"stations": []string{chosen}}).OK() {
+	if !t.By.Do("PUT", fmt.Sprintf("/elections/%s/ballots/%d/recount", p.Number, b.N), sim.Object{
+		"stations": []string{chosen},
+	}).OK() {
 		return // the task was handed to somebody who is no witness
 	}
 	done := t.Done

@@ -20,8 +20,18 @@ func balancedSheet(station string, issued, returned int) sim.Object {
 		}
 		return sim.Object{"office": office, "votes": lines}
 	}
-	return sim.Object{"station": station, "count": sim.Object{"issued": issued, "returned": returned,
-		"offices": []sim.Object{office("chair", "主甲"), office("vice_chair", "副甲"), office("member", "委甲", "委乙", "委戊")}}}
+	return sim.Object{
+		"station": station,
+		"count": sim.Object{
+			"issued":   issued,
+			"returned": returned,
+			"offices": []sim.Object{
+				office("chair", "主甲"),
+				office("vice_chair", "副甲"),
+				office("member", "委甲", "委乙", "委戊"),
+			},
+		},
+	}
 }
 
 func (e *scriptedElection) postSheet(by *sim.Actor, n int, body sim.Object) *sim.Response {
@@ -53,8 +63,14 @@ func TestElection_NothingIsCountedBeforeThePollsClose(t *testing.T) {
 
 		e.submit("arrange", sim.Object{"next": "2026-11-22", "hours": "晚上7点到9点"})
 		require.Contains(t, e.lastNotice("再次投票"), "投票时间：晚上7点到9点")
-		second := sim.Object{"station": "一站", "count": sim.Object{"issued": 600, "returned": 600,
-			"offices": []sim.Object{{"office": "member", "votes": []sim.Object{{"name": "委乙", "for": 600}}}}}}
+		second := sim.Object{
+			"station": "一站",
+			"count": sim.Object{
+				"issued":   600,
+				"returned": 600,
+				"offices":  []sim.Object{{"office": "member", "votes": []sim.Object{{"name": "委乙", "for": 600}}}},
+			},
+		}
 		e.refused(e.postSheet(e.organiser, 2, second), "count.polling", "21:00")
 		e.closePolls()
 		e.postSheet(e.organiser, 2, second).Must()
@@ -66,7 +82,8 @@ func TestElection_ADoubtfulStationIsExplainedAndCountedAgainAlone(t *testing.T) 
 		e.untilPoll("一站", "二站", "三站")
 		e.closePolls()
 		choose := func(by *sim.Actor, stations ...string) *sim.Response {
-			return by.Do(http.MethodPut, "/elections/"+e.Number+"/ballots/1/recount", sim.Object{"stations": append([]string{}, stations...)})
+			return by.Do(http.MethodPut, "/elections/"+e.Number+"/ballots/1/recount",
+				sim.Object{"stations": append([]string{}, stations...)})
 		}
 		agreed := func() (all []bool) {
 			for _, s := range e.board().Ballots[0].Sheets {
@@ -118,7 +135,10 @@ func TestElection_SheetsWithoutDoubtsAreConfirmedWithoutAReason(t *testing.T) {
 func TestElection_AVoidMobileBoxIsInNoTotal(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilPlace()
-		e.submit("place", sim.Object{"hours": "8:00 至 18:00", "stations": []sim.Object{{"name": "一站", "place": "会场"}, {"name": "流动票箱", "place": "上门", "mobile": 20}}})
+		e.submit("place", sim.Object{
+			"hours":    "8:00 至 18:00",
+			"stations": []sim.Object{{"name": "一站", "place": "会场"}, {"name": "流动票箱", "place": "上门", "mobile": 20}},
+		})
 		e.to("2026-11-22")
 		box := balancedSheet("流动票箱", 21, 21)
 		box["explanation"] = "多去了一户"

@@ -13,12 +13,17 @@ func (e *electionRun) isShort() bool { return e.form().Version >= 2 }
 
 // openStandDown opens the amendment that records a withdrawal before the polling day.
 func (e *electionRun) openStandDown() {
-	isPossible := e.At("candidates_meeting") || e.At("place") || e.Waiting("polling") != nil || e.Waiting("next_ballot") != nil
+	isPossible := e.At("candidates_meeting") ||
+		e.At("place") ||
+		e.Waiting("polling") != nil ||
+		e.Waiting("next_ballot") != nil
 	if !isPossible || !e.isShort() || e.At("stand_down") {
 		return
 	}
-	if e.scenario["withdrawal"] || (e.scenario["reinstatement"] && len(e.form().Withdrawn) > 0 && e.audit.ballots == 0) || e.W.Upset(8) {
-		e.Act(e.W.Actor(e.community.code, procedure.ElectionCommittee), sim.Object{"action": "amend", "stage": "stand_down"})
+	if e.scenario["withdrawal"] ||
+		(e.scenario["reinstatement"] && len(e.form().Withdrawn) > 0 && e.audit.ballots == 0) || e.W.Upset(8) {
+		e.Act(e.W.Actor(e.community.code, procedure.ElectionCommittee),
+			sim.Object{"action": "amend", "stage": "stand_down"})
 	}
 }
 
@@ -30,10 +35,12 @@ func (e *electionRun) waiveVettingLimit() {
 	}
 	e.leaveTried[stage] = true
 	e.scenario[stage+"/abandon"] = e.W.Seed%8 == 7
-	e.Act(e.W.Actor(e.W.StreetOf(e.community.code), procedure.StreetHead), sim.Object{"action": "amend", "stage": stage})
+	e.Act(e.W.Actor(e.W.StreetOf(e.community.code), procedure.StreetHead),
+		sim.Object{"action": "amend", "stage": stage})
 }
 
-// completeShortAnswer adds to a turn what its stage has only in version 2, and holds that no task of the first version is asked.
+// completeShortAnswer adds to a turn what its stage has only in version 2, and holds that no task of the first
+// version is asked.
 func (e *electionRun) completeShortAnswer(t *sim.Turn) {
 	switch t.Task.Stage {
 	case "nominees":

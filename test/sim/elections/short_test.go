@@ -24,7 +24,8 @@ func shortVoterName(i int) string {
 	return string([]rune{[]rune("陈林周吴郑王冯褚卫蒋沈韩杨朱秦")[i/20], []rune("安平原桦兰宁成亮和文明芳强丽军敏伟静磊燕")[i%20], '华'})
 }
 
-// importGroupedRoll brings a roll of three equal groups, in which only 主甲 is a Party member. It has the scriptedNames and others.
+// importGroupedRoll brings a roll of three equal groups, in which only 主甲 is a Party member. It has the
+// scriptedNames and others.
 func (e *scriptedElection) importGroupedRoll(others ...string) {
 	named := slices.Concat(others, scriptedNames)
 	table := "姓名,身份证号,出生日期,居民小组,房号,类别,政治面貌\n"
@@ -43,7 +44,13 @@ func (e *scriptedElection) importGroupedRoll(others ...string) {
 }
 
 func (e *scriptedElection) fileShort(chooser string) {
-	e.file("election", sim.Object{"version": 2, "community": scriptedCommunity, "term": 7, "day": "2026-11-22", "chooser": chooser})
+	e.file("election", sim.Object{
+		"version":   2,
+		"community": scriptedCommunity,
+		"term":      7,
+		"day":       "2026-11-22",
+		"chooser":   chooser,
+	})
 }
 
 // untilShortVetting plays an election of version 2 until its nominees are entered.
@@ -68,9 +75,13 @@ func (e *scriptedElection) untilShortFinal() {
 
 // shortArrangements has 1组 vote at one station, and the other groups at a second.
 func shortArrangements() sim.Object {
-	return sim.Object{"hours": "8:00 至 18:00", "stations": []sim.Object{
-		{"name": "一站", "place": "服务中心", "groups": []string{"1组"}}, {"name": "二站", "place": "小学"},
-	}, "proxies": []sim.Object{{"voter": shortVoterName(150), "agent": shortVoterName(0)}}}
+	return sim.Object{
+		"hours": "8:00 至 18:00",
+		"stations": []sim.Object{
+			{"name": "一站", "place": "服务中心", "groups": []string{"1组"}}, {"name": "二站", "place": "小学"},
+		},
+		"proxies": []sim.Object{{"voter": shortVoterName(150), "agent": shortVoterName(0)}},
+	}
 }
 
 func (e *scriptedElection) untilShortPoll() {
@@ -98,7 +109,8 @@ func (e *scriptedElection) takeOffice() {
 	e.W.Observe()
 }
 
-// countSteps returns how many tasks people have answered in some cases, and how often the account changed, the first sign-in included.
+// countSteps returns how many tasks people have answered in some cases, and how often the account changed, the first
+// sign-in included.
 func countSteps(all ...*sim.Case) (tasks, signIns int) {
 	var acts []cases.EventView
 	for _, c := range all {
@@ -133,7 +145,12 @@ func TestShortElection_TakesTwelveTasksAndPublishesEveryNotice(t *testing.T) {
 		for _, n := range sim.EventsOf[procedure.Posted](e.Case, procedure.NoticePosted) {
 			published = append(published, n.Value.What)
 		}
-		require.Equal(t, strings.Fields("day audit committee registration roll nomination nominees final place void proxies result leaders"), published)
+		require.Equal(t,
+			strings.Fields(
+				"day audit committee registration roll nomination nominees final place void proxies result leaders",
+			),
+			published,
+		)
 		for _, step := range e.board().Line {
 			require.Contains(t, []string{"done", "skipped"}, step.State, step.Key)
 		}
@@ -143,8 +160,9 @@ func TestShortElection_TakesTwelveTasksAndPublishesEveryNotice(t *testing.T) {
 	})
 }
 
-// The count includes the administrator, who appoints the chair of the election committee. The witness is the second typist, and the
-// candidates come with the Party's request. The task of the count is not among the 19, because nobody answers it.
+// The count includes the administrator, who appoints the chair of the election committee. The witness is the second
+// typist, and the candidates come with the Party's request. The task of the count is not among the 19, because
+// nobody answers it.
 func TestBothElections_TakeNineteenTasksAndThirteenSignIns(t *testing.T) {
 	t.Parallel()
 	tasks, signIns := playBothElections(t, false)
@@ -167,16 +185,20 @@ func playBothElections(t *testing.T, isSecretaryDirector bool) (tasks, signIns i
 		programme := w.Case(p.Case.Case.Parent)
 		e.Case = w.Case(sim.EventsOf[procedure.Child](programme, procedure.ChildOpened)[1].Value.Case)
 		community := p.secretary.Unit
-		e.street, e.witness = w.Actor(w.StreetOf(community), procedure.StreetOffice), w.Appoint(community, procedure.Witness)
+		e.street, e.witness = w.Actor(w.StreetOf(community), procedure.StreetOffice),
+			w.Appoint(community, procedure.Witness)
 		if isSecretaryDirector {
-			e.director = w.GivePost(w.NewActor(p.secretary.User, p.secretary.Name, community, procedure.CommunityDirector))
+			e.director = w.GivePost(
+				w.NewActor(p.secretary.User, p.secretary.Name, community, procedure.CommunityDirector),
+			)
 		} else {
 			e.director = w.Appoint(community, procedure.CommunityDirector)
 		}
 		e.organiser = w.Appoint(community, procedure.ElectionCommittee)
 		administration := &sim.Case{}
 		countAppointment := func() {
-			visit := procedure.Event{Type: procedure.CaseStarted, At: w.Now(), Actor: procedure.Actor{User: "admin"}} // a sign-in without a task
+			// a sign-in without a task
+			visit := procedure.Event{Type: procedure.CaseStarted, At: w.Now(), Actor: procedure.Actor{User: "admin"}}
 			administration.Events = append(administration.Events, cases.EventView{Event: visit})
 		}
 
@@ -185,7 +207,10 @@ func playBothElections(t *testing.T, isSecretaryDirector bool) (tasks, signIns i
 			func() { p.display(partyCandidates...) },
 			func() { p.count(45, 40, 38, 10) },
 			func() { sim.SendAnswer(p.Case, "approval", procedure.Agree, sim.Reply{}).Must() },
-			countAppointment, e.method, e.untilShortReview, e.takeOffice,
+			countAppointment,
+			e.method,
+			e.untilShortReview,
+			e.takeOffice,
 			func() {
 				sim.SendAnswer(programme, "conclude", procedure.Submit, sim.Reply{Opinion: "已经办结。"}).Must()
 			},
@@ -217,7 +242,8 @@ func TestShortElection_ACorrectedOrPaperRollGetsItsTask(t *testing.T) {
 	rolls := map[string]func(*scriptedElection){
 		"corrected": func(e *scriptedElection) {
 			e.untilShortVetting()
-			e.organiser.Post("/elections/"+e.Number+"/roll/corrections", sim.Object{"strike": []string{"00002"}, "why": "已迁出"}).Must()
+			e.organiser.Post("/elections/"+e.Number+"/roll/corrections",
+				sim.Object{"strike": []string{"00002"}, "why": "已迁出"}).Must()
 		},
 		"on paper": func(e *scriptedElection) {
 			e.fileShort("representatives")
@@ -301,7 +327,9 @@ func TestShortElection_HasNoAddedSignersAndChangesItsFinalListByAnAmendment(t *t
 
 		e.decided(e.organiser, "stand_down", sim.Object{"withdrawn": []string{"委丙"}, "people": e.Form()["people"]})
 		require.Contains(t, e.lastNotice("正式候选人变动"), "委丙")
-		e.submit("renomination", sim.Object{"people": scriptedPeople(append(slices.Clone(scriptedNames), shortVoterName(5))...)})
+		e.submit("renomination", sim.Object{
+			"people": scriptedPeople(append(slices.Clone(scriptedNames), shortVoterName(5))...),
+		})
 		e.do(e.street, "revetting", "agree", nil)
 		e.to("2026-11-22")
 		require.Contains(t, e.board().Ballots[0].Contests[2].Candidates, shortVoterName(5))
@@ -348,7 +376,8 @@ func TestShortElection_ACorrectionThatAddsAProxyPublishesTheList(t *testing.T) {
 		e.submit("final", arranged)
 		stations := shortArrangements()["stations"].([]sim.Object)
 		stations[0]["groups"] = []string{"2组"}
-		sim.Correct(e.Case, e.organiser, sim.Object{"stations": stations, "proxies": shortArrangements()["proxies"]}).Must()
+		sim.Correct(e.Case, e.organiser, sim.Object{"stations": stations, "proxies": shortArrangements()["proxies"]}).
+			Must()
 		sim.ConfirmCorrection(e.Case)
 		require.Contains(t, e.lastNotice("委托投票"), shortVoterName(150))
 		e.paper("register", "&id=1-1", "本站：2组")
@@ -367,14 +396,16 @@ func TestStations_PapersAndTheTableFollowTheGroups(t *testing.T) {
 		require.NotContains(t, e.paper("register", "&id=1-2", "本站：2组、3组，共 200 人", second), "00002")
 		e.paper("proxy_cards", "", "请到二站领票")
 		sheets := e.paper("count_sheet", "", "唱票记录：一站", "唱票记录：二站")
-		require.Equal(t, len(scriptedNames), strings.Count(sheets, "\n200 |"), "only the second station needs a second row of 正")
+		require.Equal(t, len(scriptedNames), strings.Count(sheets, "\n200 |"),
+			"only the second station needs a second row of 正")
 
 		table := "/elections/" + e.Number + "/ballots/1/voters"
 		var found []electionapi.TableVoter
 		e.organiser.Get(table + "?text=101").Into(&found)
 		require.Equal(t, "二站", found[0].Station)
 		require.Equal(t, []string{"二站"}, found[0].Served)
-		e.refused(e.organiser.Do(http.MethodPut, table+"/00101", sim.Object{"station": "一站"}), "handout.station", "2组的选民在二站投票")
+		e.refused(e.organiser.Do(http.MethodPut, table+"/00101", sim.Object{"station": "一站"}), "handout.station",
+			"2组的选民在二站投票")
 		e.organiser.Do(http.MethodPut, table+"/00101", sim.Object{"station": "二站"}).Must()
 		e.organiser.Do(http.MethodPut, table+"/00102", sim.Object{"station": "一站", "elsewhere": true}).Must()
 	})
@@ -388,7 +419,10 @@ func TestStations_MoreBallotsThanOwnVotersAreQuestioned(t *testing.T) {
 		e.W.Observe()
 		require.Contains(t, string(e.witness.Get("/elections/"+e.Number).Must().Body), "发出选票 120 张，在本站投票的小组只有 100 名选民")
 
-		stations := []sim.Object{{"name": "一站", "place": "服务中心"}, {"name": "二站", "place": "小学", "groups": []string{"1组"}}}
+		stations := []sim.Object{
+			{"name": "一站", "place": "服务中心"},
+			{"name": "二站", "place": "小学", "groups": []string{"1组"}},
+		}
 		sim.Correct(e.Case, e.organiser, sim.Object{"stations": stations}).Must()
 		sim.ConfirmCorrection(e.Case)
 		e.do(e.witness, "witness", "agree", nil)
@@ -402,7 +436,8 @@ func TestShortElection_ItsResultNoticeIsCorrectedAndAnOrderReopensItsCount(t *te
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilShortReview()
 		sim.CorrectAndConfirm(e.Case, sim.Object{"term": 8})
-		require.Contains(t, strings.Join(sim.NoticeTexts(e.Case, procedure.NoticeOfCorrection), ""), "第 8 届居民委员会选举的结果公布如下")
+		require.Contains(t, strings.Join(sim.NoticeTexts(e.Case, procedure.NoticeOfCorrection), ""),
+			"第 8 届居民委员会选举的结果公布如下")
 
 		e.complain(nil).do(e.street, "decide", "recount", nil)
 		e.W.Observe()

@@ -9,12 +9,12 @@ import (
 	"gongzhi/test/sim"
 )
 
-// isThorough reports whether the people of an election fill in optional fields and use optional actions. They do in the runs of the
-// property of slips and in mixed ones, so that no other seed changes its draws.
+// isThorough reports whether the people of an election fill in optional fields and use optional actions. They do in the
+// runs of the property of slips and in mixed ones, so that no other seed changes its draws.
 func isThorough(w *sim.World) bool { return w.Tape != nil || w.Model.Mixed }
 
-// drawThorough draws events of a case again in a thorough run, and far more often. An election that only precedes another model's
-// cases stays short.
+// drawThorough draws events of a case again in a thorough run, and far more often. An election that only precedes
+// another model's cases stays short.
 func drawThorough(s sim.Scenario, c *sim.Case, events ...string) {
 	w := c.W
 	if isThorough(w) && (c.Case.Kind != "election" || w.Model.Name == "election") {
@@ -22,7 +22,8 @@ func drawThorough(s sim.Scenario, c *sim.Case, events ...string) {
 	}
 }
 
-// paperRollShare returns how many of 100 rolls are kept on paper. Slips need more, because only such a roll is corrected in the form.
+// paperRollShare returns how many of 100 rolls are kept on paper. Slips need more, because only such a roll is
+// corrected in the form.
 func (e *electionRun) paperRollShare() int {
 	if e.W.Tape != nil && slices.Contains(e.W.Model.Kinds, e.Case.Case.Kind) {
 		return 60
@@ -37,14 +38,21 @@ func (e *electionRun) fillOptional(t *sim.Turn) {
 	case "committee", "method":
 		meetings, _ := t.Form["meetings"].([]any)
 		present := w.Between(35, 45)
-		t.Form["meetings"] = append(meetings, sim.Object{"about": t.Task.Stage, "body": "representatives", "held": w.Today(), "eligible": 48,
-			"present": present, "yes": present - w.Between(0, 5)})
+		t.Form["meetings"] = append(meetings, sim.Object{
+			"about":    t.Task.Stage,
+			"body":     "representatives",
+			"held":     w.Today(),
+			"eligible": 48,
+			"present":  present,
+			"yes":      present - w.Between(0, 5),
+		})
 		if t.Task.Stage == "method" {
 			t.Form["delegates"] = chosenDelegates
 		}
 	case "roll":
 		if !e.audit.partial {
-			t.Form["representatives"], t.Form["women"] = electorNames(e.others(e.community.residents, chosenDelegates)), chosenDelegates/2
+			t.Form["representatives"], t.Form["women"] =
+				electorNames(e.others(e.community.residents, chosenDelegates)), chosenDelegates/2
 		}
 	case "final":
 		if !e.isShort() {
@@ -66,8 +74,13 @@ type electionParticulars struct {
 }
 
 func drawParticulars(w *sim.World) electionParticulars {
-	return electionParticulars{Party: sim.Pick(w, []string{"member", "none"}), Hukou: sim.Pick(w, []string{"here", "elsewhere"}),
-		Born: fmt.Sprintf("19%d-05", w.Between(60, 95)), Education: sim.Pick(w, []string{"大专", "本科"}), Reason: "热心社区事务。"}
+	return electionParticulars{
+		Party:     sim.Pick(w, []string{"member", "none"}),
+		Hukou:     sim.Pick(w, []string{"here", "elsewhere"}),
+		Born:      fmt.Sprintf("19%d-05", w.Between(60, 95)),
+		Education: sim.Pick(w, []string{"大专", "本科"}),
+		Reason:    "热心社区事务。",
+	}
 }
 
 // reinstate takes back the last withdrawal, and reports whether it does.
@@ -108,18 +121,20 @@ func (e *electionRun) checkPublishedAgain(t *sim.Turn, r *sim.Response) {
 	}
 }
 
-// closeEarly reports a turnout before the closing time. The polls must close exactly if everybody has voted, and it returns whether
-// they have.
+// closeEarly reports a turnout before the closing time. The polls must close exactly if everybody has voted, and it
+// returns whether they have.
 func (p *paperPoll) closeEarly(b pollBallot) bool {
 	by := p.streetClerk()
-	if by == nil || len(p.log.inForce[b.N]) > 0 || slices.ContainsFunc(b.Sheets, func(s pollStation) bool { return s.Mobile > 0 }) {
+	if by == nil || len(p.log.inForce[b.N]) > 0 ||
+		slices.ContainsFunc(b.Sheets, func(s pollStation) bool { return s.Mobile > 0 }) {
 		return false
 	}
 	issued := b.Voters - p.W.Between(0, 1)
 	if issued < b.Voters && p.Form()["mode"] == modeDelegates { // their meeting may close once it has its quorum
 		issued = b.Voters * 2 / 3
 	}
-	r := by.Do(http.MethodPut, fmt.Sprintf("/elections/%s/ballots/%d/close", p.Number, b.N), sim.Object{"issued": issued})
+	r := by.Do(http.MethodPut, fmt.Sprintf("/elections/%s/ballots/%d/close", p.Number, b.N),
+		sim.Object{"issued": issued})
 	if r.OK() != (issued == b.Voters) {
 		p.Failf("count.early_close", "%d of %d have voted, and closing the polls → %s", issued, b.Voters, r)
 	}
@@ -127,8 +142,8 @@ func (p *paperPoll) closeEarly(b pollBallot) bool {
 	return r.OK()
 }
 
-// reopenSheets has the sheets of the last ballot entered again by a correction. That takes a second person, and leaves no sheet
-// agreed.
+// reopenSheets has the sheets of the last ballot entered again by a correction. That takes a second person, and
+// leaves no sheet agreed.
 func (p *paperPoll) reopenSheets() {
 	ballots, by := p.ballots(), p.streetClerk()
 	b := ballots[len(ballots)-1]
@@ -138,7 +153,8 @@ func (p *paperPoll) reopenSheets() {
 	p.W.Observe()
 	isReopened := func() bool {
 		now := p.ballots()[b.N-1]
-		return now.Result == nil && !slices.ContainsFunc(now.Sheets, func(s pollStation) bool { return s.Agreed && !p.isVoid(b.N, s.Station) })
+		return now.Result == nil &&
+			!slices.ContainsFunc(now.Sheets, func(s pollStation) bool { return s.Agreed && !p.isVoid(b.N, s.Station) })
 	}
 	if p.SettleCorrection(by, isReopened) == sim.CorrectionAtOnce {
 		p.Failf("count.reopened_alone", "one person reopens the sheets of ballot %d", b.N)

@@ -17,14 +17,17 @@ func TestAmendmentsFollowUnits(t *testing.T) {
 	offered := func(e *scriptedElection, by *sim.Actor) bool {
 		var page cases.CaseDetail
 		by.Get("/cases/" + e.Number).Into(&page)
-		return slices.ContainsFunc(page.Actions, func(o cases.ActionView) bool { return o.Stage == "move_day" && o.Allowed })
+		return slices.ContainsFunc(page.Actions, func(o cases.ActionView) bool {
+			return o.Stage == "move_day" && o.Allowed
+		})
 	}
 	t.Run("the community is moved", func(t *testing.T) {
 		scriptElection(t, func(e *scriptedElection) {
 			e.untilPlace()
 			e.W.ApplyUnitChange(sim.UnitChange{Action: "move", Unit: scriptedCommunity, To: second})
 			require.False(t, offered(e, e.street))
-			e.Act(e.W.Appoint(second, procedure.StreetOffice), sim.Object{"action": "amend", "stage": "move_day"}).Must()
+			e.Act(e.W.Appoint(second, procedure.StreetOffice), sim.Object{"action": "amend", "stage": "move_day"}).
+				Must()
 		})
 	})
 	t.Run("the street is merged", func(t *testing.T) {

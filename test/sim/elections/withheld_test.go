@@ -38,8 +38,16 @@ func exportedText(t *testing.T, c *sim.Case, by *sim.Actor, options sim.Object) 
 // routesShowing returns the ways on which a person who sees a case learns that it holds a text.
 func routesShowing(t *testing.T, c *sim.Case, by *sim.Actor, text string) (routes []string) {
 	page := "/cases/" + c.Number
-	paths := []string{"/tasks?box=overdue", "/drafts", "/me/messages", "/elections/" + c.Number, "/elections/" + c.Number + "/choices"}
-	for _, part := range []string{"", "/events?limit=500", "/corrections", "/archive", "/graph", "/deliveries", "/verify"} {
+	paths := []string{
+		"/tasks?box=overdue",
+		"/drafts",
+		"/me/messages",
+		"/elections/" + c.Number,
+		"/elections/" + c.Number + "/choices",
+	}
+	for _, part := range []string{
+		"", "/events?limit=500", "/corrections", "/archive", "/graph", "/deliveries", "/verify",
+	} {
 		paths = append(paths, page+part)
 	}
 	for _, task := range c.Tasks {
@@ -79,14 +87,16 @@ func TestWithheld_OnlyReadersOfTheRollReadAMobileBoxsVoters(t *testing.T) {
 			require.Contains(t, string(reader.Get(page).Body), ill, reader.Role)
 			require.Contains(t, string(reader.Get(page+"/corrections").Body), right, reader.Role)
 		}
-		require.Subset(t, routesShowing(t, e.Case, w.Auditor, right), []string{page + "/events?limit=500", "archive.zip"})
+		require.Subset(t, routesShowing(t, e.Case, w.Auditor, right),
+			[]string{page + "/events?limit=500", "archive.zip"})
 		supervisor := w.Appoint(w.Auditor.Unit, procedure.Supervision)
 		for _, other := range []*sim.Actor{w.Appoint(scriptedCommunity, procedure.GridWorker), w.Operator, supervisor} {
 			require.Equal(t, http.StatusForbidden, other.Get("/elections/"+e.Number+"/roll/voters").Status)
 			require.Empty(t, routesShowing(t, e.Case, other, right), other.Role)
 			require.Contains(t, string(other.Get(page).Body), `{"mobile":2,"name":"东箱"`)
 		}
-		require.Empty(t, routesShowing(t, e.Case, supervisor, e.Events[len(e.Events)-1].Hash), "a hash would confirm a guess")
+		require.Empty(t, routesShowing(t, e.Case, supervisor, e.Events[len(e.Events)-1].Hash),
+			"a hash would confirm a guess")
 		require.Contains(t, exportedText(t, e.Case, w.Auditor, sim.Object{}), wrong)
 		require.NotContains(t, exportedText(t, e.Case, w.Auditor, sim.Object{"black_out": true}), wrong)
 	})
@@ -120,7 +130,8 @@ func TestWithheld_PapersCountAStruckVoterForEveryReader(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilShortFinal()
 		e.submit("final", mobileArrangements(shortVoterName(0), shortVoterName(1)))
-		e.organiser.Post("/elections/"+e.Number+"/roll/corrections", sim.Object{"strike": []string{"00001"}, "why": "去世"}).Must()
+		e.organiser.Post("/elections/"+e.Number+"/roll/corrections",
+			sim.Object{"strike": []string{"00001"}, "why": "去世"}).Must()
 		for _, reader := range []*sim.Actor{e.organiser, e.W.Appoint(scriptedCommunity, procedure.GridWorker)} {
 			require.Contains(t, routesShowing(t, e.Case, reader, "流动投票 1 人"), "election.count_sheet", reader.Role)
 			require.True(t, reader.Get("/cases/"+e.Number).Must().Mentions("现有 1 人（登记 2 人，除名 1 人）"), reader.Role)
@@ -153,7 +164,11 @@ func TestWithheld_NamesOutlastAnAnswerOfSomebodyWhoCannotReadThem(t *testing.T) 
 		e.W.Observe()
 		sim.SendAnswer(e.Case, "place", procedure.Submit, sim.Reply{By: worker, Form: form}).Must()
 		e.organiser.Get("/cases/" + e.Number).Into(&seen)
-		require.Equal(t, map[string]any{"name": "东箱", "place": "幸福路", "voters": []any{ill}}, seen.Filing.Form["stations"].([]any)[1])
+		require.Equal(t, map[string]any{
+			"name":   "东箱",
+			"place":  "幸福路",
+			"voters": []any{ill},
+		}, seen.Filing.Form["stations"].([]any)[1])
 	})
 }
 
@@ -163,16 +178,30 @@ func TestWithheld_WhyAPartyCandidateIsUnfit(t *testing.T) {
 		p := deployParty(w)
 		member := w.Appoint(w.Auditor.Unit, procedure.AdmissionMember)
 		p.request(partyCandidates...)
-		sim.SendAnswer(p.Case, "reply", procedure.Agree, sim.Reply{Form: sim.Object{"departments": []string{member.Unit}}}).Must()
+		sim.SendAnswer(p.Case, "reply", procedure.Agree, sim.Reply{
+			Form: sim.Object{"departments": []string{member.Unit}},
+		}).Must()
 		require.Contains(t, string(member.Get("/cases/"+p.Number).Body), `"private":true`)
 		task, helper := "/tasks/"+sim.OpenTask(p.Case, "vetting").ID, w.Appoint(member.Unit, procedure.DepartmentClerk)
-		member.Post(task+"/actions", sim.Object{"action": "delegate", "opinion": "请查", "target": sim.Object{"unit": helper.Unit, "user": helper.User}}).Must()
+		member.Post(task+"/actions", sim.Object{
+			"action":  "delegate",
+			"opinion": "请查",
+			"target":  sim.Object{"unit": helper.Unit, "user": helper.User},
+		}).Must()
 		var asked cases.TaskDetail
 		helper.Get(task).Into(&asked)
-		helper.Post(task+"/actions", sim.Object{"action": "answer", "answer": asked.Actions[0].Answer, "opinion": "查到" + matter}).Must()
+		helper.Post(task+"/actions", sim.Object{
+			"action":  "answer",
+			"answer":  asked.Actions[0].Answer,
+			"opinion": "查到" + matter,
+		}).Must()
 		w.Observe()
 		require.Empty(t, routesShowing(t, p.Case, w.Operator, matter))
-		sim.SendAnswer(p.Case, "vetting", procedure.Object, sim.Reply{By: member, Opinion: "丁一因赌博" + matter, Attach: true}).Must()
+		sim.SendAnswer(p.Case, "vetting", procedure.Object, sim.Reply{
+			By:      member,
+			Opinion: "丁一因赌博" + matter,
+			Attach:  true,
+		}).Must()
 		sim.CorrectOpinion(p.Case, member, "vetting", "丁一因酒驾"+matter).Must()
 		sim.ConfirmCorrection(p.Case)
 		answer, _ := slicex.Find(p.Events, func(e cases.EventView) bool { return len(e.Files) > 0 })
@@ -182,7 +211,11 @@ func TestWithheld_WhyAPartyCandidateIsUnfit(t *testing.T) {
 			require.Contains(t, string(reader.Get("/cases/"+p.Number).Body), matter, reader.Role)
 			reader.Get(file).Must()
 		}
-		for _, other := range []*sim.Actor{w.Appoint(p.secretary.Unit, procedure.Witness), w.Assistant(p.street.Unit), w.Operator} {
+		for _, other := range []*sim.Actor{
+			w.Appoint(p.secretary.Unit, procedure.Witness),
+			w.Assistant(p.street.Unit),
+			w.Operator,
+		} {
 			require.Empty(t, routesShowing(t, p.Case, other, matter), other.Role)
 			require.Equal(t, http.StatusNotFound, other.Get(file).Status, other.Role)
 		}
@@ -194,7 +227,14 @@ func TestWithheld_ThePapersOfADeparture(t *testing.T) {
 	scriptElection(t, func(e *scriptedElection) {
 		e.untilFiled()
 		judgment := e.street.Attach()
-		form := sim.Object{"community": scriptedCommunity, "name": "主甲", "cause": "sentence", "day": e.W.Today(), "proof": "判决书", "serving": 5}
+		form := sim.Object{
+			"community": scriptedCommunity,
+			"name":      "主甲",
+			"cause":     "sentence",
+			"day":       e.W.Today(),
+			"proof":     "判决书",
+			"serving":   5,
+		}
 		var filed struct{ Number string }
 		e.street.Post("/cases", sim.Object{"kind": "departure", "form": form, "files": []string{judgment}}).Into(&filed)
 		e.W.Auditor.Get("/attachments/" + judgment).Must()

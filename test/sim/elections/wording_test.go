@@ -8,7 +8,9 @@ import (
 
 func TestNoResultDependsOnTheWordingOfANotice(t *testing.T) {
 	t.Parallel()
-	t.Run("an election with a complaint", func(t *testing.T) { sim.PlayReworded(t, electionScriptModel, complainAboutAnElection) })
+	t.Run("an election with a complaint", func(t *testing.T) {
+		sim.PlayReworded(t, electionScriptModel, complainAboutAnElection)
+	})
 	t.Run("a Party election", func(t *testing.T) { sim.PlayReworded(t, partyModel(), nil) })
 }
 
@@ -20,5 +22,9 @@ func complainAboutAnElection(t *testing.T, w *sim.World) {
 	e.do(e.street, "review", "agree", nil)
 	e.handOver()
 	complaint.do(e.street, "decide", "annul", nil)
-	complaint.try(e.street, "annul", "submit", sim.Object{"scope": "winners", "winners": []string{"委甲"}, "reason": "贿选"}).Must()
+	complaint.try(e.street, "annul", "submit", sim.Object{
+		"scope":   "winners",
+		"winners": []string{"委甲"},
+		"reason":  "贿选",
+	}).Must()
 }

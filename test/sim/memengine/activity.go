@@ -24,7 +24,9 @@ type outbound struct {
 	run *run
 }
 
-func (o *outbound) InterceptWorkflow(_ workflow.Context, next interceptor.WorkflowInboundInterceptor) interceptor.WorkflowInboundInterceptor {
+func (o *outbound) InterceptWorkflow(
+	_ workflow.Context, next interceptor.WorkflowInboundInterceptor,
+) interceptor.WorkflowInboundInterceptor {
 	return &inbound{WorkflowInboundInterceptorBase: interceptor.WorkflowInboundInterceptorBase{Next: next}, run: o.run}
 }
 
@@ -56,7 +58,8 @@ func (c *calls) SignalExternalWorkflow(ctx workflow.Context, id, _, name string,
 	return future
 }
 
-// AwaitWithOptions cancels its timer when the wait ends early. The SDK lets it fire for nothing, and NextTimer would name it.
+// AwaitWithOptions cancels its timer when the wait ends early. The SDK lets it fire for nothing, and
+// NextTimer would name it.
 func (c *calls) AwaitWithOptions(ctx workflow.Context, o workflow.AwaitOptions, condition func() bool) (bool, error) {
 	ctx, cancel := workflow.WithCancel(ctx)
 	defer cancel()
@@ -78,7 +81,8 @@ func (c *calls) ExecuteActivity(ctx workflow.Context, name string, args ...any) 
 	return c.execute(ctx, name, args, policy == nil || policy.MaximumAttempts == 0)
 }
 
-// execute runs an activity in a coroutine of its own, so that the others go on first, as they do while a real one is under way.
+// execute runs an activity in a coroutine of its own, so that the others go on first, as they do while a real
+// one is under way.
 func (c *calls) execute(ctx workflow.Context, name string, args []any, forever bool) workflow.Future {
 	future, result := workflow.NewFuture(ctx)
 	if c.run.ended { // it is being stopped

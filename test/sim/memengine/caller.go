@@ -7,8 +7,8 @@ import (
 
 type callerKey struct{}
 
-// AsOneCaller returns a context whose queries and updates reach the engine one at a time, also from several goroutines. A lock of the
-// whole engine would not do, because activities and hooks call it while an update is running.
+// AsOneCaller returns a context whose queries and updates reach the engine one at a time, also from several goroutines.
+// A lock of the whole engine would not do, because activities and hooks call it while an update is running.
 func AsOneCaller(ctx context.Context) context.Context {
 	return context.WithValue(ctx, callerKey{}, &sync.Mutex{})
 }

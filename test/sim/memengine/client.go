@@ -22,7 +22,9 @@ var (
 )
 
 // UpdateWorkflow implements client.Client.
-func (e *Engine) UpdateWorkflow(ctx context.Context, o client.UpdateWorkflowOptions) (client.WorkflowUpdateHandle, error) {
+func (e *Engine) UpdateWorkflow(
+	ctx context.Context, o client.UpdateWorkflowOptions,
+) (client.WorkflowUpdateHandle, error) {
 	defer takeTurn(ctx)()
 	r := e.runs[o.WorkflowID]
 	switch {
@@ -79,7 +81,9 @@ type startOperation struct {
 }
 
 // NewWithStartWorkflowOperation implements client.Client.
-func (e *Engine) NewWithStartWorkflowOperation(o client.StartWorkflowOptions, workflow any, args ...any) client.WithStartWorkflowOperation {
+func (e *Engine) NewWithStartWorkflowOperation(
+	o client.StartWorkflowOptions, workflow any, args ...any,
+) client.WithStartWorkflowOperation {
 	return startOperation{id: o.ID, workflow: fmt.Sprint(workflow), args: onRealClock(args)}
 }
 
@@ -95,7 +99,9 @@ func onRealClock(args []any) []any {
 }
 
 // ExecuteWorkflow implements client.Client. It terminates a workflow with the same id, and returns no handle.
-func (e *Engine) ExecuteWorkflow(_ context.Context, o client.StartWorkflowOptions, workflow any, args ...any) (client.WorkflowRun, error) {
+func (e *Engine) ExecuteWorkflow(
+	_ context.Context, o client.StartWorkflowOptions, workflow any, args ...any,
+) (client.WorkflowRun, error) {
 	fn := e.workflows[fmt.Sprint(workflow)]
 	if fn == nil {
 		return nil, fmt.Errorf("no workflow %q is registered", workflow)
@@ -107,9 +113,11 @@ func (e *Engine) ExecuteWorkflow(_ context.Context, o client.StartWorkflowOption
 	return nil, nil
 }
 
-// UpdateWithStartWorkflow implements client.Client. The workflow takes its first step before the update arrives; if that ends it, the
-// update has an empty result.
-func (e *Engine) UpdateWithStartWorkflow(ctx context.Context, o client.UpdateWithStartWorkflowOptions) (client.WorkflowUpdateHandle, error) {
+// UpdateWithStartWorkflow implements client.Client. The workflow takes its first step before the update arrives; if
+// that ends it, the update has an empty result.
+func (e *Engine) UpdateWithStartWorkflow(
+	ctx context.Context, o client.UpdateWithStartWorkflowOptions,
+) (client.WorkflowUpdateHandle, error) {
 	if e.OnStart != nil {
 		if err := e.OnStart(); err != nil {
 			return nil, err
@@ -131,7 +139,9 @@ func (e *Engine) SignalWorkflow(_ context.Context, id, _, name string, payload a
 }
 
 // DescribeWorkflowExecution implements client.Client.
-func (e *Engine) DescribeWorkflowExecution(_ context.Context, id, _ string) (*workflowservice.DescribeWorkflowExecutionResponse, error) {
+func (e *Engine) DescribeWorkflowExecution(
+	_ context.Context, id, _ string,
+) (*workflowservice.DescribeWorkflowExecutionResponse, error) {
 	r := e.runs[id]
 	if r == nil {
 		return nil, errGone
@@ -140,7 +150,9 @@ func (e *Engine) DescribeWorkflowExecution(_ context.Context, id, _ string) (*wo
 	if r.ended {
 		status = enumspb.WORKFLOW_EXECUTION_STATUS_COMPLETED
 	}
-	return &workflowservice.DescribeWorkflowExecutionResponse{WorkflowExecutionInfo: &workflowpb.WorkflowExecutionInfo{Status: status}}, nil
+	return &workflowservice.DescribeWorkflowExecutionResponse{
+		WorkflowExecutionInfo: &workflowpb.WorkflowExecutionInfo{Status: status},
+	}, nil
 }
 
 // CheckHealth implements client.Client.

@@ -1,5 +1,6 @@
-// Package memengine runs workflows in memory with skipped time, in the place of a Temporal server. Each workflow lives in a test environment
-// of Temporal's SDK and runs only while the caller waits, so the same calls give the same results. Concurrent calls need AsOneCaller.
+// Package memengine runs workflows in memory with skipped time, in the place of a Temporal server. Each workflow lives
+// in a test environment of Temporal's SDK and runs only while the caller waits, so the same calls give the same
+// results. Concurrent calls need AsOneCaller.
 package memengine
 
 import (
@@ -51,8 +52,15 @@ type signal struct {
 
 // New makes an engine for workflow functions by type name.
 func New(now time.Time, workflows map[string]any) *Engine {
-	return &Engine{now: now, workflows: workflows, activities: map[string]reflect.Value{}, runs: map[string]*run{}, changed: map[string]bool{},
-		before: map[string]func(){}, updates: map[string]int{}}
+	return &Engine{
+		now:        now,
+		workflows:  workflows,
+		activities: map[string]reflect.Value{},
+		runs:       map[string]*run{},
+		changed:    map[string]bool{},
+		before:     map[string]func(){},
+		updates:    map[string]int{},
+	}
 }
 
 // Register makes the exported methods of values activities.

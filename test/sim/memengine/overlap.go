@@ -11,8 +11,9 @@ type overlap struct {
 	second   func()
 }
 
-// Overlap has second called when the next update of a workflow has been validated, and before its handler runs. If second sends an update
-// too, both handlers run in one workflow task, the later one first. A nil function takes that back.
+// Overlap has second called when the next update of a workflow has been validated, and before its handler
+// runs. If second sends an update too, both handlers run in one workflow task, the later one first. A nil
+// function takes that back.
 func (e *Engine) Overlap(workflow string, second func()) {
 	e.overlap = nil
 	if second != nil {

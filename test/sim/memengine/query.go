@@ -8,7 +8,9 @@ import (
 )
 
 // QueryWorkflow implements client.Client.
-func (e *Engine) QueryWorkflow(ctx context.Context, id, _, name string, args ...any) (answer converter.EncodedValue, err error) {
+func (e *Engine) QueryWorkflow(
+	ctx context.Context, id, _, name string, args ...any,
+) (answer converter.EncodedValue, err error) {
 	defer takeTurn(ctx)()
 	r := e.runs[id]
 	switch {

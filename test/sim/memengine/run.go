@@ -18,8 +18,8 @@ import (
 // runTimeout is the lifetime of a run in skipped time.
 const runTimeout = 100 * 365 * 24 * time.Hour
 
-// run is one workflow run. The SDK's environment skips to its next timer whenever it is idle; a timer of ours, whose callback blocks,
-// holds it between calls.
+// run is one workflow run. The SDK's environment skips to its next timer whenever it is idle; a timer of ours, whose
+// callback blocks, holds it between calls.
 type run struct {
 	engine  *Engine
 	id      string
@@ -43,13 +43,22 @@ type step struct {
 func (e *Engine) start(id string, fn any, args ...any) *run {
 	var suite testsuite.WorkflowTestSuite
 	suite.SetLogger(sdklog.NewStructuredLogger(slog.New(slog.DiscardHandler)))
-	r := &run{engine: e, id: id, env: suite.NewTestWorkflowEnvironment(), timers: map[string]time.Time{},
-		steps: make(chan step), idle: make(chan struct{})}
+	r := &run{
+		engine: e,
+		id:     id,
+		env:    suite.NewTestWorkflowEnvironment(),
+		timers: map[string]time.Time{},
+		steps:  make(chan step),
+		idle:   make(chan struct{}),
+	}
 	r.env.SetStartTime(e.now)
 	r.env.SetStartWorkflowOptions(client.StartWorkflowOptions{ID: id})
 	r.env.SetWorkflowRunTimeout(runTimeout)
 	// Activities run on the workflow's own goroutine, and may take as long as they like.
-	r.env.SetWorkerOptions(worker.Options{DeadlockDetectionTimeout: time.Hour, Interceptors: []interceptor.WorkerInterceptor{&outbound{run: r}}})
+	r.env.SetWorkerOptions(worker.Options{
+		DeadlockDetectionTimeout: time.Hour,
+		Interceptors:             []interceptor.WorkerInterceptor{&outbound{run: r}},
+	})
 	r.env.SetOnTimerScheduledListener(func(id string, d time.Duration) { r.timers[id] = r.env.Now().Add(d) })
 	r.env.SetOnTimerFiredListener(func(id string) { delete(r.timers, id) })
 	r.env.SetOnTimerCanceledListener(func(id string) { delete(r.timers, id) })
@@ -83,7 +92,8 @@ func (r *run) hold() {
 	r.env.RegisterDelayedCallback(r.hold, s.delay)
 }
 
-// do brings the run to the engine's time, calls f inside the environment, and waits until the workflow is blocked again.
+// do brings the run to the engine's time, calls f inside the environment, and waits until the workflow
+// is blocked again.
 func (r *run) do(f func()) {
 	if behind := r.engine.now.Sub(r.env.Now()); behind > 0 {
 		r.step(step{delay: behind})

@@ -14,5 +14,6 @@ import (
 
 // All returns the models of all procedures. Their order decides which one a seed picks.
 func All() []sim.Model {
-	return slices.Concat(admissions.Models(), polls.Models(), elections.Models(), purchases.Models(), definitions.Models())
+	return slices.Concat(admissions.Models(), polls.Models(), elections.Models(), purchases.Models(),
+		definitions.Models())
 }

@@ -28,15 +28,25 @@ func TestAResidentsCaseWaitsForARealVote(t *testing.T) {
 		}
 		move() // at the task that files the vote
 		file := func(answer procedure.Answer, form sim.Object) *sim.Response {
-			return sim.Act(director, c.OpenTasks()[0].ID, sim.Object{"action": "answer", "answer": answer, "form": form})
+			return sim.Act(director, c.OpenTasks()[0].ID, sim.Object{
+				"action": "answer",
+				"answer": answer,
+				"form":   form,
+			})
 		}
 		require.True(t, file(flow.FileChild, sim.Object{"rule": "lift.two_thirds_heads"}).Says("form.given"))
 		file(flow.FileChild, sim.Object{"effect": "费用由业主分摊"}).Must()
 		unfit := w.Cases[1]
-		require.Equal(t, []any{"是否同意3 号楼加装电梯？", "费用由业主分摊", director.User}, []any{unfit.Form()["question"], unfit.Form()["effect"], unfit.Case.Initiator})
-		require.Contains(t, definitions.FollowCode(w.Stranger("resident"), w.Library().Codes[c.Number]).Sentence, unfit.Number)
+		require.Equal(t, []any{"是否同意3 号楼加装电梯？", "费用由业主分摊", director.User}, []any{
+			unfit.Form()["question"],
+			unfit.Form()["effect"],
+			unfit.Case.Initiator,
+		})
+		require.Contains(t, definitions.FollowCode(w.Stranger("resident"), w.Library().Codes[c.Number]).Sentence,
+			unfit.Number)
 
-		sim.Say(sim.AppointOnly(w, community, procedure.PartySecretary), unfit.OpenTasks()[0].ID, procedure.Object).Must()
+		sim.Say(sim.AppointOnly(w, community, procedure.PartySecretary), unfit.OpenTasks()[0].ID, procedure.Object).
+			Must()
 		require.True(t, c.At("vote"+procedure.ChildFailedSuffix), "a vote that was never held is no rejection")
 		file(flow.Retry, sim.Object{}).Must()
 		move() // during the vote
@@ -46,7 +56,11 @@ func TestAResidentsCaseWaitsForARealVote(t *testing.T) {
 		vote.Driver = sim.Driver{Step: poll.vote, Answer: poll.answer}
 		w.PlayOut()
 		require.Equal(t, procedure.Completed, c.Case.State, c.Case.Result)
-		require.Equal(t, fmt.Sprintf("通过：%d/%d/%d", poll.weight().Heads, poll.weight("yes", "no", "abstain").Heads, poll.weight("yes").Heads), c.Case.Result)
+		require.Equal(t,
+			fmt.Sprintf("通过：%d/%d/%d",
+				poll.weight().Heads, poll.weight("yes", "no", "abstain").Heads, poll.weight("yes").Heads),
+			c.Case.Result,
+		)
 	})
 }
 
@@ -57,11 +71,20 @@ func TestTheApplicantReadsWhyThereIsNoVote(t *testing.T) {
 		secretary := sim.SecondPost(w, director, community, procedure.PartySecretary, w.Today().String())
 		c := definitions.FileOnline(w, v.Kind, sim.Object{"matter": "3 号楼", "community": community})
 		sim.Say(sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice), c.OpenTasks()[0].ID, "done").Must()
-		sim.Act(director, c.OpenTasks()[0].ID, sim.Object{"action": "answer", "answer": flow.FileChild, "form": sim.Object{}}).Must()
+		sim.Act(director, c.OpenTasks()[0].ID, sim.Object{
+			"action": "answer",
+			"answer": flow.FileChild,
+			"form":   sim.Object{},
+		}).Must()
 		vote := w.Cases[1]
-		require.NotContains(t, strings.Join(sim.MessagesOf(director, notify.Opened), ""), vote.Number, "he has just filed it")
+		require.NotContains(t, strings.Join(sim.MessagesOf(director, notify.Opened), ""), vote.Number,
+			"he has just filed it")
 
-		sim.Act(secretary, vote.OpenTasks()[0].ID, sim.Object{"action": "answer", "answer": procedure.Object, "opinion": "占用消防通道"}).Must()
+		sim.Act(secretary, vote.OpenTasks()[0].ID, sim.Object{
+			"action":  "answer",
+			"answer":  procedure.Object,
+			"opinion": "占用消防通道",
+		}).Must()
 		sim.Act(director, c.OpenTasks()[0].ID, sim.Object{"action": "answer", "answer": flow.GiveUp}).Must()
 		seen := definitions.FollowCode(w.Stranger("resident"), w.Library().Codes[c.Number])
 		require.Contains(t, fmt.Sprint(seen.Steps), "占用消防通道")
@@ -75,9 +98,16 @@ func TestAVoteIsLostOrEndsWithItsParent(t *testing.T) {
 		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
 		office := sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
 		untilVote := func() (parent, vote *sim.Case) {
-			parent, _ = w.File(director, v.Kind, sim.Object{"matter": fmt.Sprint(len(w.Cases), " 号楼"), "community": community})
+			parent, _ = w.File(director, v.Kind, sim.Object{
+				"matter":    fmt.Sprint(len(w.Cases), " 号楼"),
+				"community": community,
+			})
 			sim.Say(office, parent.OpenTasks()[0].ID, "done").Must()
-			sim.Act(director, parent.OpenTasks()[0].ID, sim.Object{"action": "answer", "answer": flow.FileChild, "form": sim.Object{}}).Must()
+			sim.Act(director, parent.OpenTasks()[0].ID, sim.Object{
+				"action": "answer",
+				"answer": flow.FileChild,
+				"form":   sim.Object{},
+			}).Must()
 			return parent, w.Cases[len(w.Cases)-1]
 		}
 		parent, vote := untilVote()
@@ -88,12 +118,17 @@ func TestAVoteIsLostOrEndsWithItsParent(t *testing.T) {
 		parent, vote = untilVote()
 		poll := &consentPoll{Case: vote, choices: map[string]string{}}
 		vote.Decode(vote.Filing.Form, &poll.form)
-		vote.Driver = sim.Driver{Answer: func(turn *sim.Turn) { // nobody votes
-			if turn.Task.Stage == "roll" {
-				poll.answer(turn)
-			}
-		}}
+		vote.Driver = sim.Driver{
+			Answer: func(turn *sim.Turn) { // nobody votes
+				if turn.Task.Stage == "roll" {
+					poll.answer(turn)
+				}
+			},
+		}
 		w.PlayOut()
-		require.Equal(t, []any{procedure.Rejected, fmt.Sprintf("没有通过：%d/0/0", len(poll.areas))}, []any{parent.Case.State, parent.Case.Result})
+		require.Equal(t, []any{
+			procedure.Rejected,
+			fmt.Sprintf("没有通过：%d/0/0", len(poll.areas)),
+		}, []any{parent.Case.State, parent.Case.Result})
 	})
 }

@@ -10,7 +10,13 @@ import (
 
 // consentModel drives 改造事项表决.
 func consentModel() sim.Model {
-	return sim.Model{Name: "consent", Kinds: []procedure.Kind{"consent"}, Weight: 2, File: fileConsent, Drive: driveConsent}
+	return sim.Model{
+		Name:   "consent",
+		Kinds:  []procedure.Kind{"consent"},
+		Weight: 2,
+		File:   fileConsent,
+		Drive:  driveConsent,
+	}
 }
 
 // The keys of World.Memory.
@@ -34,13 +40,20 @@ const (
 
 // expectVotes lists what the votes of a run should reach.
 func expectVotes(cov sim.Coverage) {
-	for _, key := range []string{voteExtended, votePetition, voteCoolOff, rollCorrected, daysChosen, countHeld, sheetSetAside, voteHeldAgain} {
+	for _, key := range []string{
+		voteExtended, votePetition, voteCoolOff, rollCorrected, daysChosen, countHeld, sheetSetAside, voteHeldAgain,
+	} {
 		cov[key] += 0
 	}
 	for _, aim := range voteAims() {
 		cov[aim.key()] += 0
 	}
-	for group, names := range map[string][]string{"holding": rollHoldings, "ballot": ballotWays, "counting": voteCountings, "silent": silentModes} {
+	for group, names := range map[string][]string{
+		"holding":  rollHoldings,
+		"ballot":   ballotWays,
+		"counting": voteCountings,
+		"silent":   silentModes,
+	} {
 		for _, name := range names {
 			cov["consent/"+group+"/"+name] += 0
 		}
@@ -91,8 +104,13 @@ func driveConsent(c *sim.Case) sim.Driver {
 	p := &consentPoll{Case: c, choices: map[string]string{}, popular: c.W.Chance(50)}
 	c.Decode(c.Filing.Form, &p.form)
 	c.W.Memory[votePollKey+c.Number] = p
-	return sim.Driver{Judges: func(stage string) bool { return stage == "witness" || stage == "ruling" }, Step: p.step, Answer: p.answer, Check: p.check,
-		Reviews: map[string]string{"conditions": ""}}
+	return sim.Driver{
+		Judges:  func(stage string) bool { return stage == "witness" || stage == "ruling" },
+		Step:    p.step,
+		Answer:  p.answer,
+		Check:   p.check,
+		Reviews: map[string]string{"conditions": ""},
+	}
 }
 
 func (p *consentPoll) rule() voteRule { return voteRules[p.form.Rule] }
@@ -112,7 +130,8 @@ func (p *consentPoll) correctRoll() {
 	}
 }
 
-// answerAfterCorrection has a roll that was corrected after its display shown again. Sometimes the organiser tries to freeze it at once.
+// answerAfterCorrection has a roll that was corrected after its display shown again. Sometimes the organiser tries to
+// freeze it at once.
 func (p *consentPoll) answerAfterCorrection(t *sim.Turn) {
 	if !p.imported.Before(t.Task.OpenedAt) {
 		t.Answer = "renew"
@@ -180,7 +199,8 @@ func (p *consentPoll) answer(t *sim.Turn) {
 	case procedure.SecondEntryStage: // it is left to answer only where web ballots have overtaken the paper ones
 		t.Skip = p.paper.waiting()
 	case "count":
-		t.Skip = p.form.Platform == "" && !p.triedLate // another case has moved the clock past the close: the box is emptied first
+		// another case has moved the clock past the close: the box is emptied first
+		t.Skip = p.form.Platform == "" && !p.triedLate
 	case "witness":
 		if t.Task.Round == 1 && w.Chance(15) && t.Allows("recount") {
 			t.Answer = "recount"

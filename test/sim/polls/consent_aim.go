@@ -27,8 +27,8 @@ func voteAims() (aims []voteAim) {
 	return aims
 }
 
-// nextAim walks through a list of aims, so that consecutive seeds play all of them before one is repeated. The stride makes the cases
-// of one seed differ in their rules.
+// nextAim walks through a list of aims, so that consecutive seeds play all of them before one is repeated. The stride
+// makes the cases of one seed differ in their rules.
 func nextAim[T any](w *sim.World, aims []T) T {
 	const rounds = 3
 	stride := uint64(11)
@@ -55,7 +55,9 @@ const (
 func (p *consentPoll) drawVoters() []drawnVoter {
 	w, aim := p.W, p.aim
 	if aim.rule == "" {
-		aim = sim.Pick(w, slices.DeleteFunc(voteAims(), func(a voteAim) bool { return a.rule != p.form.Rule || (p.popular && a.side != justMet) }))
+		aim = sim.Pick(w, slices.DeleteFunc(voteAims(), func(a voteAim) bool {
+			return a.rule != p.form.Rule || (p.popular && a.side != justMet)
+		}))
 	}
 	measure := func(voters []drawnVoter) voteTests {
 		var totals voteTotals
@@ -76,7 +78,8 @@ func (p *consentPoll) drawVoters() []drawnVoter {
 			voters[len(voters)-1].choice = sim.Pick(w, counted)
 		}
 		if aim.threshold == quorumArea || aim.threshold == consentArea {
-			// The margin is linear in the area of one voter, so a step of 0.01 m² tells which area puts the vote on the threshold.
+			// The margin is linear in the area of one voter, so a step of 0.01 m² tells which area puts the
+			// vote on the threshold.
 			before := margin(voters)
 			voters[0].area++
 			if slope := margin(voters) - before; slope != 0 {

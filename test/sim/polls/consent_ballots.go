@@ -34,12 +34,16 @@ const (
 	castPaperLate   = "received-late" // received after the close
 )
 
-var ballotWays = []string{castOnline, castRevised, castUnrevisable, castOnPaper, castMisread, castAtDoor, castUnlisted, castListed,
-	castByProxy, castNoProxy, castEarly, castFirstSecond, castLastSecond, castLate, castCanvassed, castUnnamed, castHalfEntered,
-	castAfterClose, castOvertaking, castPaperLate, castTyped}
+var ballotWays = []string{
+	castOnline, castRevised, castUnrevisable, castOnPaper, castMisread, castAtDoor, castUnlisted, castListed,
+	castByProxy, castNoProxy, castEarly, castFirstSecond, castLastSecond, castLate, castCanvassed, castUnnamed,
+	castHalfEntered, castAfterClose, castOvertaking, castPaperLate, castTyped,
+}
 
 // refusedBallots are the ways in which a ballot must not count.
-var refusedBallots = []string{castUnrevisable, castMisread, castUnlisted, castNoProxy, castEarly, castLate, castUnnamed, castPaperLate}
+var refusedBallots = []string{
+	castUnrevisable, castMisread, castUnlisted, castNoProxy, castEarly, castLate, castUnnamed, castPaperLate,
+}
 
 // mandatesPerAgent is for how many voters one person may vote.
 const mandatesPerAgent = 3
@@ -97,7 +101,9 @@ func (p *consentPoll) printLetters() {
 // anyHome is a voter without a ballot, whose ballot only the time can bar. If all have voted, it is any voter.
 func (p *consentPoll) anyHome() string {
 	homes := sim.Shuffled(p.W, slices.Sorted(maps.Keys(p.areas)))
-	silent := slices.IndexFunc(homes, func(home string) bool { return p.choices[home] == staysAway || p.choices[home] == onlySigned })
+	silent := slices.IndexFunc(homes, func(home string) bool {
+		return p.choices[home] == staysAway || p.choices[home] == onlySigned
+	})
 	return homes[max(silent, 0)]
 }
 
@@ -111,8 +117,8 @@ func (p *consentPoll) maySkipToLastSecond(moment time.Time) bool {
 	return true
 }
 
-// castPending lets all vote who have not. One ballot may come in the first or the last second, or wait for the extension that its absence
-// causes.
+// castPending lets all vote who have not. One ballot may come in the first or the last second, or wait for the
+// extension that its absence causes.
 func (p *consentPoll) castPending(window voteWindow) {
 	w, voters := p.W, p.pending
 	p.pending = nil
@@ -170,9 +176,12 @@ func (p *consentPoll) act(v drawnVoter) {
 	}
 }
 
-// actInSteps has a voter sign first, vote twice, or vote through the staff. other is a choice that must not be counted in the end.
+// actInSteps has a voter sign first, vote twice, or vote through the staff. other is a choice that must not be
+// counted in the end.
 func (p *consentPoll) actInSteps(v drawnVoter, other string) {
-	switch way := sim.Pick(p.W, []string{onlySigned, castRevised, castRevised, castOnPaper, castAtDoor, castCanvassed, castUnlisted, castListed}); {
+	switch way := sim.Pick(p.W, []string{
+		onlySigned, castRevised, castRevised, castOnPaper, castAtDoor, castCanvassed, castUnlisted, castListed,
+	}); {
 	case way == onlySigned:
 		p.sign(v.home)
 		p.castOnline(castOnline, v.home, v.choice)
@@ -249,7 +258,11 @@ func (p *consentPoll) castOnPaper(way, home, choice string) {
 
 func uploadPhoto(by *sim.Actor, home string) string {
 	var photo struct{ ID string }
-	by.Upload("/attachments", nil, sim.File{Field: "file", Name: "表决票.png", Content: []byte("\x89PNG\r\n\x1a\n" + home)}).Into(&photo)
+	by.Upload("/attachments", nil, sim.File{
+		Field:   "file",
+		Name:    "表决票.png",
+		Content: []byte("\x89PNG\r\n\x1a\n" + home),
+	}).Into(&photo)
 	return photo.ID
 }
 

@@ -22,7 +22,12 @@ func TestVotersOpenThePlanOnlyIfItIsMarkedAsPublic(t *testing.T) {
 			frozen := p.W.Today()
 			organiser := p.organiser()
 			plan := organiser.Attach()
-			body := sim.Object{"action": procedure.ActAnswer, "answer": procedure.Submit, "files": []string{plan}, "public": isPublic}
+			body := sim.Object{
+				"action": procedure.ActAnswer,
+				"answer": procedure.Submit,
+				"files":  []string{plan},
+				"public": isPublic,
+			}
 			sim.Act(organiser, sim.OpenTask(p.Case, "scheme").ID, body).Must()
 
 			var page pollapi.PublicPoll
@@ -47,19 +52,34 @@ func TestAFileThatIsCorrectedAsWrongIsNoLongerPublic(t *testing.T) {
 	t.Parallel()
 	sim.PlayScript(t, sim.ScriptSeed, consentModel(), func(w *sim.World) {
 		aim := voteAim{rule: "seed75.of_all", threshold: consentHeads, side: justMet}
-		p := fileVote(w, aim, sim.Object{"counting": "household", "affects_all": false, "vote_only": false, "extension": 0})
+		p := fileVote(w, aim, sim.Object{
+			"counting":    "household",
+			"affects_all": false,
+			"vote_only":   false,
+			"extension":   0,
+		})
 		withoutDetours(p.Case, "roll")
 		sim.StepTo(p.Case, "works")
 		organiser, task := p.organiser(), sim.OpenTask(p.Case, "works").ID
 		file := organiser.Attach()
-		sim.Act(organiser, task, sim.Object{"action": procedure.ActAnswer, "answer": consent.Disclose, "opinion": "已支付40万元", "files": []string{file},
-			"public": true}).Must()
-		download := func() int { return w.Stranger("neighbour").Get("/public/polls/" + p.Number + "/files/" + file).Status }
+		sim.Act(organiser, task, sim.Object{
+			"action":  procedure.ActAnswer,
+			"answer":  consent.Disclose,
+			"opinion": "已支付40万元",
+			"files":   []string{file},
+			"public":  true,
+		}).Must()
+		download := func() int {
+			return w.Stranger("neighbour").Get("/public/polls/" + p.Number + "/files/" + file).Status
+		}
 		require.Equal(t, http.StatusOK, download())
 		require.Contains(t, string(w.Stranger("neighbour").Get("//gs/"+p.Number).Body), "已支付40万元")
 
 		right := sim.Object{"task": task, "text": "已支付40万元", "wrong_files": []string{file}}
-		organiser.Post("/cases/"+p.Number+"/corrections", sim.Object{"opinions": []sim.Object{right}, "reason": "传错了。"}).Must()
+		organiser.Post("/cases/"+p.Number+"/corrections", sim.Object{
+			"opinions": []sim.Object{right},
+			"reason":   "传错了。",
+		}).Must()
 		w.Observe()
 		sim.ConfirmCorrection(p.Case)
 		require.Equal(t, http.StatusNotFound, download())

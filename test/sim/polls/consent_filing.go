@@ -35,12 +35,26 @@ func fileConsentWith(w *sim.World, fixed sim.Object) {
 // fileVote files a vote that is going to land on an aim. The fields that are not fixed are random.
 func fileVote(w *sim.World, aim voteAim, fixed sim.Object) *consentPoll {
 	kind := voteRules[aim.rule].kind
-	form := sim.Object{"animal": kind, "rule": aim.rule, "estate": "望江花园", "title": fmt.Sprintf("第 %d 期改造", len(w.Cases)+1),
-		"question": "是否同意改造方案？", "effect": "工期 30 日，预算 60 万元。", "proposer": "residents_committee", "counting": "owner",
-		"buyer_key": sim.Pick(w, []string{"exactSet", "anySharedOwner"}), "exclude_parking": w.Chance(50), "silent": sim.Pick(w, silentModes),
-		"revisable": w.Chance(50), "proxy": w.Chance(20), "extension": sim.Pick(w, []int{0, 10}), "vote_only": w.Chance(10),
-		"late_entry": w.Chance(60)}
-	if isQuorum(aim.threshold) && form["silent"] == silentFollows { // consent needs a majority, and with one everybody takes part
+	form := sim.Object{
+		"animal":          kind,
+		"rule":            aim.rule,
+		"estate":          "望江花园",
+		"title":           fmt.Sprintf("第 %d 期改造", len(w.Cases)+1),
+		"question":        "是否同意改造方案？",
+		"effect":          "工期 30 日，预算 60 万元。",
+		"proposer":        "residents_committee",
+		"counting":        "owner",
+		"buyer_key":       sim.Pick(w, []string{"exactSet", "anySharedOwner"}),
+		"exclude_parking": w.Chance(50),
+		"silent":          sim.Pick(w, silentModes),
+		"revisable":       w.Chance(50),
+		"proxy":           w.Chance(20),
+		"extension":       sim.Pick(w, []int{0, 10}),
+		"vote_only":       w.Chance(10),
+		"late_entry":      w.Chance(60),
+	}
+	// consent needs a majority, and with one everybody takes part
+	if isQuorum(aim.threshold) && form["silent"] == silentFollows {
 		form["silent"] = silentAbsent
 	}
 	role := sim.Pick(w, []procedure.Role{procedure.CommunityDirector, procedure.OwnersCommittee})
@@ -69,8 +83,8 @@ func fileVote(w *sim.World, aim voteAim, fixed sim.Object) *consentPoll {
 	return p
 }
 
-// proposeByPetition has exactly a fifth of the owners, by heads and by area, propose the vote (业主大会和业主委员会指导规则). One head or
-// 0.01 m² less must be refused.
+// proposeByPetition has exactly a fifth of the owners, by heads and by area, propose the vote
+// (业主大会和业主委员会指导规则). One head or 0.01 m² less must be refused.
 func proposeByPetition(w *sim.World, by *sim.Actor, form sim.Object) {
 	heads, area := int64(w.Between(2, 40)), int64(w.Between(200_00, 4000_00))
 	form["proposer"] = "owners_petition"
@@ -92,7 +106,8 @@ type lostVote struct {
 	counted time.Time
 }
 
-// tryLostScheme files the scheme of a lost vote again within the cool-off, sometimes on its last day. That must be refused.
+// tryLostScheme files the scheme of a lost vote again within the cool-off, sometimes on its last day.
+// That must be refused.
 func tryLostScheme(w *sim.World) {
 	lost, ok := w.Memory[lostVoteKey].(lostVote)
 	if !ok {
@@ -108,6 +123,7 @@ func tryLostScheme(w *sim.World) {
 	}
 	w.Coverage.Reach(voteCoolOff)
 	if _, r := w.File(w.Actor(unit, lost.Case.Case.InitiatorRole), "consent", lost.Form()); r.OK() {
-		w.Fatalf("consent.cool-off", lost.Number, "the scheme that was lost at %s is filed again on %s", lost.counted, w.Today())
+		w.Fatalf("consent.cool-off", lost.Number, "the scheme that was lost at %s is filed again on %s",
+			lost.counted, w.Today())
 	}
 }

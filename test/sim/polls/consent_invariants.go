@@ -68,17 +68,20 @@ func (p *consentPoll) checkResult() {
 	}
 	slices.SortFunc(result.Verdict.Tests, func(a, b voteTest) int { return cmp.Compare(a.Key, b.Key) })
 	if !slices.Equal(result.Verdict.Tests, tests) {
-		p.Failf("consent.threshold", "%s is applied as %+v; the law gives %+v", p.form.Rule, result.Verdict.Tests, tests)
+		p.Failf("consent.threshold", "%s is applied as %+v; the law gives %+v",
+			p.form.Rule, result.Verdict.Tests, tests)
 	}
 	if result.Verdict.Outcome != tests.outcome() {
 		p.Failf("consent.result", "%s under %s; the law gives %+v", result.Verdict.Outcome, p.form.Rule, tests)
 	}
 	if !strings.Contains(p.form.Rule, "cc278") && result.Verdict.Art278.Satisfied != p.satisfiesArticle278() {
-		p.Failf("consent.art278", "art. 278 is said to be satisfied by %+v: %t", totals, result.Verdict.Art278.Satisfied)
+		p.Failf("consent.art278", "art. 278 is said to be satisfied by %+v: %t",
+			totals, result.Verdict.Art278.Satisfied)
 	}
 }
 
-// satisfiesArticle278 tells whether the ballots also carry a special matter of 民法典 art. 278, for which silence is no consent.
+// satisfiesArticle278 tells whether the ballots also carry a special matter of 民法典 art. 278, for which
+// silence is no consent.
 func (p *consentPoll) satisfiesArticle278() bool {
 	silent := p.form.Silent
 	if silent == silentFollows {
@@ -105,11 +108,13 @@ func (p *consentPoll) coverResult() {
 // checkGate holds that a case goes on exactly if its vote has passed, and that the works wait for all who must agree.
 func (p *consentPoll) checkGate() {
 	last, state := sim.LastStageAnswers(p.Case), p.Case.Case.State
-	settled := last["witness"] == procedure.Agree && (last["settle"] == procedure.Submit || last["ruling"] == procedure.Keep)
+	settled := last["witness"] == procedure.Agree &&
+		(last["settle"] == procedure.Submit || last["ruling"] == procedure.Keep)
 	passed := settled && p.recount().outcome() == votePassed
 	confirmed := !p.rule().conditions || last["conditions"] == procedure.Agree
 	adopted := !p.form.AffectsAll || last["meeting"] == procedure.Agree
-	reviewed := last["advice"] == procedure.Agree && (p.rule().kind != residentsVote || last["deliberation"] == procedure.Submit)
+	reviewed := last["advice"] == procedure.Agree &&
+		(p.rule().kind != residentsVote || last["deliberation"] == procedure.Submit)
 	switch {
 	case last["roll"] != "" && !reviewed:
 		p.Failf("consent.unreviewed", "the roll is made after the answers %v", last)
@@ -117,13 +122,16 @@ func (p *consentPoll) checkGate() {
 		(p.At("permit") || state == procedure.Completed) && (!passed || !confirmed || !adopted),
 		p.At("permit") && p.form.VoteOnly:
 		p.Failf("consent.unapproved", "the case goes on after the answers %v and the vote %+v", last, p.recount())
-	case state == procedure.Rejected && passed && last["conditions"] != procedure.Object && last["meeting"] != procedure.Object,
+	case state == procedure.Rejected && passed && last["conditions"] != procedure.Object &&
+		last["meeting"] != procedure.Object,
 		state == procedure.Completed && !p.form.VoteOnly && last["accounts"] != procedure.Submit:
-		p.Failf("consent.stopped", "the case ends as %s after the answers %v and the vote %+v", state, last, p.recount())
+		p.Failf("consent.stopped", "the case ends as %s after the answers %v and the vote %+v",
+			state, last, p.recount())
 	}
 }
 
-// checkEnd holds that the poll has ended with its case, that its final result is that of the ballots, and that withheld areas are not public.
+// checkEnd holds that the poll has ended with its case, that its final result is that of the ballots, and that withheld
+// areas are not public.
 func (p *consentPoll) checkEnd() {
 	var public struct{ Result struct{ Totals voteTotals } }
 	if r := p.W.Stranger("neighbour").Get("/public/polls/" + p.Number); r.OK() {

@@ -5,7 +5,8 @@ import (
 	"slices"
 )
 
-// voteShare is a share that a part of a whole must reach. Strict is "more than" (过半数), otherwise "at least" (以上): 民法典 art. 1259.
+// voteShare is a share that a part of a whole must reach. Strict is "more than" (过半数), otherwise "at least" (以上):
+// 民法典 art. 1259.
 type voteShare struct {
 	Num, Den int64
 	Strict   bool
@@ -33,8 +34,8 @@ func (s voteShare) reached(part, whole int64) bool {
 	return whole > 0 && (s.margin(part, whole) > 0 || (s.margin(part, whole) == 0 && !s.Strict))
 }
 
-// side tells on which side of the share a figure lies; empty: it is not next to it. The side that includes equality counts only when the
-// figure is exactly on the share, because only that tells "at least" from "more than".
+// side tells on which side of the share a figure lies; empty: it is not next to it. The side that includes equality
+// counts only when the figure is exactly on the share, because only that tells "at least" from "more than".
 func (s voteShare) side(part, whole int64) string {
 	exact := s.margin(part, whole) == 0
 	switch {
@@ -139,9 +140,15 @@ const (
 	liftVote      = "UNIT_LIFT"
 )
 
-// article278 returns the thresholds of 民法典 art. 278: two thirds take part, and a share of them agrees, by heads and by area.
+// article278 returns the thresholds of 民法典 art. 278: two thirds take part, and a share of them agrees, by
+// heads and by area.
 func article278(consent voteShare) map[string]voteShare {
-	return map[string]voteShare{quorumHeads: atLeastTwoThirds, quorumArea: atLeastTwoThirds, consentHeads: consent, consentArea: consent}
+	return map[string]voteShare{
+		quorumHeads:  atLeastTwoThirds,
+		quorumArea:   atLeastTwoThirds,
+		consentHeads: consent,
+		consentArea:  consent,
+	}
 }
 
 // voteRules are the rules that the form offers.
@@ -149,12 +156,26 @@ var voteRules = map[string]voteRule{
 	"cc278.special":  {kind: ownersVote, thresholds: article278(atLeastThreeQuarters)},
 	"cc278.ordinary": {kind: ownersVote, thresholds: article278(moreThanHalf)},
 	"lift.cc278":     {kind: liftVote, thresholds: article278(atLeastThreeQuarters)},
-	"lift.jinan2019": {kind: liftVote, ofAll: true, conditions: true,
-		thresholds: map[string]voteShare{consentHeads: atLeastTwoThirds, consentArea: atLeastTwoThirds}},
-	"lift.two_thirds_heads": {kind: liftVote, ofAll: true, thresholds: map[string]voteShare{consentHeads: atLeastTwoThirds}},
-	"seed75.of_all":         {kind: residentsVote, ofAll: true, thresholds: map[string]voteShare{consentHeads: atLeastThreeQuarters}},
-	"seed75.of_participating": {kind: residentsVote,
-		thresholds: map[string]voteShare{quorumHeads: moreThanHalf, consentHeads: atLeastThreeQuarters}},
+	"lift.jinan2019": {
+		kind:       liftVote,
+		ofAll:      true,
+		conditions: true,
+		thresholds: map[string]voteShare{consentHeads: atLeastTwoThirds, consentArea: atLeastTwoThirds},
+	},
+	"lift.two_thirds_heads": {
+		kind:       liftVote,
+		ofAll:      true,
+		thresholds: map[string]voteShare{consentHeads: atLeastTwoThirds},
+	},
+	"seed75.of_all": {
+		kind:       residentsVote,
+		ofAll:      true,
+		thresholds: map[string]voteShare{consentHeads: atLeastThreeQuarters},
+	},
+	"seed75.of_participating": {
+		kind:       residentsVote,
+		thresholds: map[string]voteShare{quorumHeads: moreThanHalf, consentHeads: atLeastThreeQuarters},
+	},
 }
 
 // voteTest is one threshold with its figures, as the API reports it.
@@ -210,7 +231,8 @@ func (tests voteTests) find(key string) voteTest {
 	return tests[slices.IndexFunc(tests, func(t voteTest) bool { return t.Key == key })]
 }
 
-// decidingSide is the side of a threshold on which the vote lies, if all other thresholds are met; otherwise it is empty.
+// decidingSide is the side of a threshold on which the vote lies, if all other thresholds are met;
+// otherwise it is empty.
 func (tests voteTests) decidingSide(key string) string {
 	if slices.ContainsFunc(tests, func(t voteTest) bool { return t.Key != key && !t.Met }) {
 		return ""

@@ -32,7 +32,8 @@ func stageEntered(c *sim.Case, e cases.EventView) string {
 	return entered.Stage
 }
 
-// voteWindow is when the voters were told to vote. It is zero before the notice, and for a vote on an official platform.
+// voteWindow is when the voters were told to vote. It is zero before the notice, and for a vote on an
+// official platform.
 type voteWindow struct {
 	opens, closes time.Time
 	firstCloses   time.Time // before an extension
@@ -82,7 +83,12 @@ func (p *consentPoll) chooseDays() {
 
 // checkPeriods holds that no display of a vote is cut short.
 func (p *consentPoll) checkPeriods() {
-	least := map[string]int{"roll": rollDisplayDays, "vote": ownersNoticeDays, "provisional": resultOpinionDays, "result": ownersResultDays}
+	least := map[string]int{
+		"roll":        rollDisplayDays,
+		"vote":        ownersNoticeDays,
+		"provisional": resultOpinionDays,
+		"result":      ownersResultDays,
+	}
 	residents := p.rule().kind == residentsVote
 	if residents {
 		least["vote"] = residentsNoticeDays
@@ -95,20 +101,23 @@ func (p *consentPoll) checkPeriods() {
 		case stage == "roll-objections":
 			displays.RequireOver("roll", e)
 		case what == "frozen" && !calendar.DateOf(e.At).After(calendar.DateOf(p.imported).AddDays(rollDisplayDays)):
-			p.Failf("consent.cut.correction", "the roll of %s is frozen on %s", calendar.DateOf(p.imported), calendar.DateOf(e.At))
+			p.Failf("consent.cut.correction", "the roll of %s is frozen on %s",
+				calendar.DateOf(p.imported), calendar.DateOf(e.At))
 		case stage == "certify":
 			displays.RequireOver("vote", e)
 		case stage == "count" && p.form.Platform == "":
 			p.checkWindow(displays.Until["vote"], e.At)
 		case stage == "settle", what == "result":
 			displays.RequireOver("provisional", e)
-		case residents && (stage == "permit" || (e.Type == procedure.CaseClosed && p.Case.Case.State == procedure.Completed)):
+		case residents &&
+			(stage == "permit" || (e.Type == procedure.CaseClosed && p.Case.Case.State == procedure.Completed)):
 			displays.RequireOver("result", e)
 		}
 	}
 }
 
-// checkWindow holds that the vote was open for its whole period after the notice, and was extended exactly if too few took part.
+// checkWindow holds that the vote was open for its whole period after the notice, and was extended exactly if
+// too few took part.
 func (p *consentPoll) checkWindow(noticeUntil calendar.Date, counted time.Time) {
 	window := p.window()
 	if window.opens.Before(noticeUntil.End()) {
@@ -126,7 +135,8 @@ func (p *consentPoll) checkWindow(noticeUntil calendar.Date, counted time.Time) 
 	}
 	due := p.heldBack || p.extensionDue()
 	if window.extended != due || (due && window.closes.Before(window.firstCloses.AddDate(0, 0, p.form.Extension))) {
-		p.Failf("consent.extension", "the window is %+v; an extension of %d days is due: %t", window, p.form.Extension, due)
+		p.Failf("consent.extension", "the window is %+v; an extension of %d days is due: %t",
+			window, p.form.Extension, due)
 	}
 }
 

@@ -24,7 +24,11 @@ func (p *consentPoll) importRoll() {
 	}
 	p.imported = p.W.Now()
 	fields := map[string]string{"accept": "true", "why": "按登记簿核定"}
-	p.organiser().Upload("/polls/"+p.Number+"/roll", fields, sim.File{Field: "file", Name: "清册.csv", Content: []byte(file.text.String())}).Must()
+	p.organiser().Upload("/polls/"+p.Number+"/roll", fields, sim.File{
+		Field:   "file",
+		Name:    "清册.csv",
+		Content: []byte(file.text.String()),
+	}).Must()
 }
 
 // rollFile writes a roll as CSV.
@@ -45,7 +49,11 @@ func (f *rollFile) newPerson() rollPerson {
 	for _, digit := range id { // GB 11643
 		sum = (sum + int(digit-'0')) * 2 % 11
 	}
-	name := []rune{sim.Surnames[f.people%len(sim.Surnames)], sim.GivenNames[f.people%len(sim.GivenNames)], sim.GivenNames[f.version%len(sim.GivenNames)]}
+	name := []rune{
+		sim.Surnames[f.people%len(sim.Surnames)],
+		sim.GivenNames[f.people%len(sim.GivenNames)],
+		sim.GivenNames[f.version%len(sim.GivenNames)],
+	}
 	return rollPerson{name: string(name), id: id + string("10X98765432"[sum])}
 }
 
@@ -97,7 +105,9 @@ const (
 	holdsApart     = "other-co-owner"   // otherwise, A alone and A with B are two
 )
 
-var rollHoldings = []string{holdsOne, holdsSeveral, holdsJointly, holdsUnsold, holdsParking, holdsUncounted, holdsLinked, holdsApart}
+var rollHoldings = []string{
+	holdsOne, holdsSeveral, holdsJointly, holdsUnsold, holdsParking, holdsUncounted, holdsLinked, holdsApart,
+}
 
 // addOwners writes the units of each owner.
 func (f *rollFile) addOwners(w *sim.World, voters []drawnVoter) {

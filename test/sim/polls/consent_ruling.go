@@ -14,7 +14,8 @@ const upheldObjectionText = "我家的票录反了"
 // upholdObjection has the organiser register an objection to the result, and uphold it.
 func (p *consentPoll) upholdObjection() {
 	var o struct{ ID string }
-	p.post("/objections", sim.Object{"about": "result", "who": p.W.PersonName(), "text": upheldObjectionText}).Must().Into(&o)
+	p.post("/objections", sim.Object{"about": "result", "who": p.W.PersonName(), "text": upheldObjectionText}).
+		Must().Into(&o)
 	p.post("/objections/"+o.ID+"/answer", sim.Object{"answer": "经核对属实。", "upheld": true}).Must()
 	p.upheld = true
 }

@@ -25,7 +25,8 @@ func TestTheStreetVoidsAVoteWhichIsThenHeldAgain(t *testing.T) {
 	for _, side := range thresholdSides {
 		sim.PlayScript(t, sim.ScriptSeed, consentModel(), func(w *sim.World) {
 			p := contestedVote(w, side)
-			require.Contains(t, string(sim.SendAnswer(p.Case, "settle", procedure.Submit, sim.Reply{}).Body), "poll.upheld")
+			require.Contains(t, string(sim.SendAnswer(p.Case, "settle", procedure.Submit, sim.Reply{}).Body),
+				"poll.upheld")
 			sim.SendAnswer(p.Case, "settle", consent.Refer, sim.Reply{}).Must()
 			w.Observe()
 			w.LoseEngine()
@@ -105,9 +106,18 @@ func TestACopyThatIsFiledBeforeAVoteFailsWaitsForTheCoolOff(t *testing.T) {
 		aim := voteAim{rule: "seed75.of_all", threshold: consentHeads, side: justShort}
 		form := sim.Object{"counting": "household", "title": "同一方案", "extension": 0}
 		first := fileVote(w, aim, form)
-		copied := sim.Object{"animal": ownersVote, "rule": "cc278.ordinary", "estate": "望江花园", "title": "同一方案", "question": "是否同意？",
-			"proposer": "residents_committee", "counting": "owner"}
-		second, r := w.FileDriven(first.organiser(), "consent", copied, func(*sim.Case) sim.Driver { return sim.Driver{} })
+		copied := sim.Object{
+			"animal":   ownersVote,
+			"rule":     "cc278.ordinary",
+			"estate":   "望江花园",
+			"title":    "同一方案",
+			"question": "是否同意？",
+			"proposer": "residents_committee",
+			"counting": "owner",
+		}
+		second, r := w.FileDriven(first.organiser(), "consent", copied, func(*sim.Case) sim.Driver {
+			return sim.Driver{}
+		})
 		r.Must()
 		withoutDetours(first.Case, "roll")
 		sim.StepTo(first.Case, "settle")
@@ -119,6 +129,7 @@ func TestACopyThatIsFiledBeforeAVoteFailsWaitsForTheCoolOff(t *testing.T) {
 		sim.SendAnswer(second, "roll", procedure.Publish, sim.Reply{}).Must()
 		passWait(second, "roll")
 		sim.SendAnswer(second, "roll-objections", procedure.Submit, sim.Reply{}).Must()
-		require.True(t, sim.SendAnswer(second, "scheme", procedure.Submit, sim.Reply{Attach: true}).Says("consent.cool_off"))
+		require.True(t,
+			sim.SendAnswer(second, "scheme", procedure.Submit, sim.Reply{Attach: true}).Says("consent.cool_off"))
 	})
 }

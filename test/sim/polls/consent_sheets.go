@@ -30,8 +30,8 @@ type halfEntered struct {
 
 func (b paperBallots) waiting() bool { return len(b.half)+len(b.misread) > 0 }
 
-// handIn has a voter hand in a paper ballot, which stays in the box or is entered only once. Some then vote online, and that
-// ballot stands.
+// handIn has a voter hand in a paper ballot, which stays in the box or is entered only once. Some then vote online, and
+// that ballot stands.
 func (p *consentPoll) handIn(v drawnVoter) {
 	if p.form.LateEntry && p.W.Chance(50) {
 		p.paper.boxed = append(p.paper.boxed, v)
@@ -47,12 +47,18 @@ func (p *consentPoll) handIn(v drawnVoter) {
 	p.paper.half = append(p.paper.half, halfEntered{v, by})
 }
 
-// canvassers returns two grid workers whom the organiser has named. Before that they may enter nothing, and afterwards read no roll.
+// canvassers returns two grid workers whom the organiser has named. Before that they may enter nothing, and
+// afterwards read no roll.
 func (p *consentPoll) canvassers(home string) (first, second *sim.Actor) {
 	w, unit := p.W, p.Case.Case.Unit
 	if p.paper.canvassers == nil {
 		first, second = w.Appoint(unit, procedure.GridWorker), w.Appoint(unit, procedure.GridWorker)
-		entry := sim.Object{"voter": p.letters[home].No, "choice": "no", "files": []string{uploadPhoto(first, home)}, "witness_user": p.organiser().User}
+		entry := sim.Object{
+			"voter":        p.letters[home].No,
+			"choice":       "no",
+			"files":        []string{uploadPhoto(first, home)},
+			"witness_user": p.organiser().User,
+		}
 		p.recordBallot(castUnnamed, home, "no", first.Post("/polls/"+p.Number+"/door", entry).OK())
 		p.post("/canvassers", sim.Object{"users": []string{first.User, second.User}}).Must()
 		if first.Get("/polls/" + p.Number + "/voters").OK() {
@@ -80,8 +86,8 @@ func (p *consentPoll) enterers(home string) (first, second *sim.Actor) {
 	return p.paper.enterers[0], p.paper.enterers[1]
 }
 
-// leaveOrFinishSheets holds that somebody is asked for the waiting ballots. They are then finished, or left until after the close if no
-// other case needs that time.
+// leaveOrFinishSheets holds that somebody is asked for the waiting ballots. They are then finished, or left until after
+// the close if no other case needs that time.
 func (p *consentPoll) leaveOrFinishSheets(window voteWindow) {
 	w := p.W
 	if !p.paper.waiting() {
@@ -102,7 +108,8 @@ func (p *consentPoll) leaveOrFinishSheets(window voteWindow) {
 	p.finishSheets()
 }
 
-// finishSheets has the half-entered ballots entered again, and the misread ones set aside. Then nobody may be asked for them any more.
+// finishSheets has the half-entered ballots entered again, and the misread ones set aside. Then nobody may be asked
+// for them any more.
 func (p *consentPoll) finishSheets() {
 	w := p.W
 	if !p.Open() || !p.paper.waiting() {
@@ -135,7 +142,8 @@ func (p *consentPoll) setAside(home string) {
 	p.W.Coverage.Reach(sheetSetAside)
 }
 
-// enterAfterClose empties the box and finishes the waiting ballots. Until then nobody may read a total or a choice, or have them counted.
+// enterAfterClose empties the box and finishes the waiting ballots. Until then nobody may read a total or a choice, or
+// have them counted.
 func (p *consentPoll) enterAfterClose(window voteWindow) {
 	if !p.form.LateEntry && !p.paper.waiting() {
 		return
@@ -144,7 +152,8 @@ func (p *consentPoll) enterAfterClose(window voteWindow) {
 	if p.paper.waiting() {
 		p.W.Coverage.Reach(countHeld)
 		for _, t := range p.OpenTasks() {
-			if t.Stage == "count" && p.organiser().Post("/tasks/"+t.ID+"/actions", sim.Object{"action": "answer", "answer": "submit"}).OK() {
+			if t.Stage == "count" &&
+				p.organiser().Post("/tasks/"+t.ID+"/actions", sim.Object{"action": "answer", "answer": "submit"}).OK() {
 				p.Failf("consent.held", "the count is confirmed while ballots wait")
 			}
 		}
@@ -152,7 +161,8 @@ func (p *consentPoll) enterAfterClose(window voteWindow) {
 	p.castOnPaper(castPaperLate, p.anyHome(), "no")
 	until := p.poll().EntryUntil
 	if until == nil || (p.form.LateEntry && until.Before(window.closes.AddDate(0, 0, entryDays))) {
-		p.W.Fatalf("consent.cut.entry", p.Number, "the vote closed at %s, and ballots are entered until %v", window.closes, until)
+		p.W.Fatalf("consent.cut.entry", p.Number, "the vote closed at %s, and ballots are entered until %v",
+			window.closes, until)
 		return
 	}
 	for _, v := range p.paper.boxed {
@@ -171,9 +181,18 @@ func (p *consentPoll) enterAfterClose(window voteWindow) {
 // checkSealed holds that no page shows a result, a total or a choice, even to the auditor.
 func (p *consentPoll) checkSealed() {
 	poll := "/polls/" + p.Number
-	for _, path := range []string{poll, poll + "/voters", poll + "/sheets", poll + "/export", "/public" + poll, "/public" + poll + "/export"} {
+	for _, path := range []string{
+		poll,
+		poll + "/voters",
+		poll + "/sheets",
+		poll + "/export",
+		"/public" + poll,
+		"/public" + poll + "/export",
+	} {
 		body := string(p.W.Auditor.Get(path).Body)
-		for _, leak := range []string{`"totals":`, `"verdict":`, `"forecast":`, `"choice":"yes"`, `"choice":"no"`, `"choice":"abstain"`} {
+		for _, leak := range []string{
+			`"totals":`, `"verdict":`, `"forecast":`, `"choice":"yes"`, `"choice":"no"`, `"choice":"abstain"`,
+		} {
 			if strings.Contains(body, leak) {
 				p.Failf("consent.sealed", "%s has %s while ballots are entered", path, leak)
 			}
@@ -181,8 +200,8 @@ func (p *consentPoll) checkSealed() {
 	}
 }
 
-// checkSheets holds that every paper ballot received in time is counted or set aside with a reason, and that the result marks them.
-// checkResult compares the counted ones.
+// checkSheets holds that every paper ballot received in time is counted or set aside with a reason, and that the result
+// marks them. checkResult compares the counted ones.
 func (p *consentPoll) checkSheets() {
 	if p.form.Platform != "" {
 		return
@@ -198,6 +217,7 @@ func (p *consentPoll) checkSheets() {
 		p.Failf("consent.lost", "the vote is counted before %d ballots could be entered", len(p.paper.boxed))
 	}
 	if r := p.poll().Result; r.Late != p.paper.late || r.SetAside != int64(len(p.paper.aside)) {
-		p.Failf("consent.marks", "the result marks %d as late and %d as set aside; they are %d and %v", r.Late, r.SetAside, p.paper.late, p.paper.aside)
+		p.Failf("consent.marks", "the result marks %d as late and %d as set aside; they are %d and %v",
+			r.Late, r.SetAside, p.paper.late, p.paper.aside)
 	}
 }

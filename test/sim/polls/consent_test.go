@@ -26,7 +26,12 @@ func withoutDetours(c *sim.Case, stages ...string) {
 
 // noticeUntil moves the last day of each notice of a kind to the first day of a year.
 func noticeUntil(rule, what, year string) sim.RecordFault {
-	return sim.RecordFault{Rule: rule, On: `"what":"` + what + `"`, From: `"until":"[\d-]+"`, To: `"until":"` + year + `-01-01"`}
+	return sim.RecordFault{
+		Rule: rule,
+		On:   `"what":"` + what + `"`,
+		From: `"until":"[\d-]+"`,
+		To:   `"until":"` + year + `-01-01"`,
+	}
 }
 
 func TestEachThresholdDecidesAVote(t *testing.T) {
@@ -80,7 +85,12 @@ func TestVoteInvariantsNoticeFaults(t *testing.T) {
 	t.Parallel()
 	sim.PlayScript(t, sim.ScriptSeed, consentModel(), func(w *sim.World) {
 		aim := voteAim{rule: "seed75.of_participating", threshold: consentHeads, side: justMet}
-		p := fileVote(w, aim, sim.Object{"counting": "household", "affects_all": true, "vote_only": false, "extension": 0})
+		p := fileVote(w, aim, sim.Object{
+			"counting":    "household",
+			"affects_all": true,
+			"vote_only":   false,
+			"extension":   0,
+		})
 		withoutDetours(p.Case, "roll", "works")
 		w.PlayOut()
 		require.Equal(t, procedure.Completed, p.Case.Case.State)
@@ -153,8 +163,14 @@ func TestBallotAndFilingInvariantsNoticeFaults(t *testing.T) {
 			notices("consent.ballot."+way, f, func() { p.castOnline(way, p.anyHome(), "yes") })
 		}
 
-		notices("consent.cool-off", sim.PlantedFault{On: "POST /cases", RequestEdit: [2]string{"期改造", "期新方案"}}, func() { tryLostScheme(w) })
-		allSign := [2]string{`"petition_all_heads":(\d+)(.*)"petition_heads":\d+`, `"petition_all_heads":$1$2"petition_heads":$1`}
+		notices("consent.cool-off", sim.PlantedFault{
+			On:          "POST /cases",
+			RequestEdit: [2]string{"期改造", "期新方案"},
+		}, func() { tryLostScheme(w) })
+		allSign := [2]string{
+			`"petition_all_heads":(\d+)(.*)"petition_heads":\d+`,
+			`"petition_all_heads":$1$2"petition_heads":$1`,
+		}
 		notices("consent.petition", sim.PlantedFault{On: "POST /cases", RequestEdit: allSign}, func() {
 			form := p.Form()
 			form["animal"], form["rule"], form["title"] = ownersVote, "cc278.special", "另一个方案"

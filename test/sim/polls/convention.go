@@ -8,7 +8,13 @@ import (
 
 // conventionModel drives 居民公约修订.
 func conventionModel() sim.Model {
-	return sim.Model{Name: "convention", Kinds: []procedure.Kind{"convention"}, Weight: 1, File: fileConvention, Drive: driveConvention}
+	return sim.Model{
+		Name:   "convention",
+		Kinds:  []procedure.Kind{"convention"},
+		Weight: 1,
+		File:   fileConvention,
+		Drive:  driveConvention,
+	}
 }
 
 var conventionBodies = []string{"residents", "households", "representatives"}
@@ -20,16 +26,28 @@ type assembly struct {
 	Eligible, Present, Yes int64
 }
 
-// tests applies the thresholds of 城市居民委员会组织法 arts. 27 and 29: more than half of the residents or households attend, or at least
-// two thirds of the representatives, and more than half of those present agree.
+// tests applies the thresholds of 城市居民委员会组织法 arts. 27 and 29: more than half of the residents or households
+// attend, or at least two thirds of the representatives, and more than half of those present agree.
 func (a assembly) tests() voteTests {
 	quorum := moreThanHalf
 	if a.Body == "representatives" {
 		quorum = atLeastTwoThirds
 	}
 	return voteTests{
-		{Key: consentHeads, Ratio: moreThanHalf, Left: a.Yes, Right: a.Present, Met: moreThanHalf.reached(a.Yes, a.Present)},
-		{Key: quorumHeads, Ratio: quorum, Left: a.Present, Right: a.Eligible, Met: quorum.reached(a.Present, a.Eligible)},
+		{
+			Key:   consentHeads,
+			Ratio: moreThanHalf,
+			Left:  a.Yes,
+			Right: a.Present,
+			Met:   moreThanHalf.reached(a.Yes, a.Present),
+		},
+		{
+			Key:   quorumHeads,
+			Ratio: quorum,
+			Left:  a.Present,
+			Right: a.Eligible,
+			Met:   quorum.reached(a.Present, a.Eligible),
+		},
 	}
 }
 
@@ -57,7 +75,12 @@ func drawAssembly(w *sim.World, aim assemblyAim) assembly {
 	for {
 		eligible := w.Between(20, 120)
 		present := w.Between(1, eligible)
-		a := assembly{Body: aim.body, Eligible: int64(eligible), Present: int64(present), Yes: int64(w.Between(0, present))}
+		a := assembly{
+			Body:     aim.body,
+			Eligible: int64(eligible),
+			Present:  int64(present),
+			Yes:      int64(w.Between(0, present)),
+		}
 		if a.tests().decidingSide(aim.threshold) == aim.side {
 			return a
 		}
@@ -87,10 +110,15 @@ func (aim assemblyAim) drive(c *sim.Case) sim.Driver {
 	hold := func(t *sim.Turn) {
 		aim.body, _ = t.Form["body"].(string)
 		a := drawAssembly(w, aim)
-		t.Form["held"], t.Form["eligible"], t.Form["present"], t.Form["yes"] = w.Today().String(), a.Eligible, a.Present, a.Yes
+		t.Form["held"], t.Form["eligible"], t.Form["present"], t.Form["yes"] =
+			w.Today().String(), a.Eligible, a.Present, a.Yes
 		t.Doubtful = w.Upset(30)
 		if t.Doubtful {
-			mistakes := sim.Object{"held": w.Today().AddDays(sim.Pick(w, []int{-400, -31, 1})).String(), "yes": a.Present + 1, "text": "一、罚款五百元。"}
+			mistakes := sim.Object{
+				"held": w.Today().AddDays(sim.Pick(w, []int{-400, -31, 1})).String(),
+				"yes":  a.Present + 1,
+				"text": "一、罚款五百元。",
+			}
 			field := sim.Pick(w, []string{"held", "yes", "text"})
 			t.Form[field] = mistakes[field]
 		}

@@ -17,9 +17,14 @@ func checkConvention(c *sim.Case) {
 	checkAssemblies(c)
 }
 
-// checkConventionPeriods holds that the draft, the notice of each meeting and the adopted text are displayed for their whole periods.
+// checkConventionPeriods holds that the draft, the notice of each meeting and the adopted text are displayed for
+// their whole periods.
 func checkConventionPeriods(c *sim.Case) {
-	displays := sim.NewNoticeDisplays(c, map[string]int{"opinions": draftOpinionDays, "notice": meetingNoticeDays, "display": disclosureDays})
+	displays := sim.NewNoticeDisplays(c, map[string]int{
+		"opinions": draftOpinionDays,
+		"notice":   meetingNoticeDays,
+		"display":  disclosureDays,
+	})
 	for _, e := range c.Events {
 		displays.Read(e)
 		switch stage := stageEntered(c, e); {
@@ -34,8 +39,9 @@ func checkConventionPeriods(c *sim.Case) {
 	}
 }
 
-// checkAssemblies holds that a meeting without a quorum is called again, that one which rejects the draft ends the case, and that what is
-// published was adopted in the wording of the last draft and filed with the street (城市居民委员会组织法 arts. 27, 29, 31).
+// checkAssemblies holds that a meeting without a quorum is called again, that one which rejects the draft ends the
+// case, and that what is published was adopted in the wording of the last draft and filed with the street
+// (城市居民委员会组织法 arts. 27, 29, 31).
 func checkAssemblies(c *sim.Case) {
 	var draft, met assembly
 	var called calendar.Date
@@ -70,7 +76,8 @@ func checkAssemblies(c *sim.Case) {
 			filed = p.Answer == "accept"
 		case e.Type == procedure.NoticePosted && p.What == "display":
 			if met.tests().outcome() != votePassed || met.Yes > met.Present || met.Text != draft.Text || !filed {
-				c.Failf("convention.unadopted", "published after the meeting %+v on the draft %q; filed: %t", met, draft.Text, filed)
+				c.Failf("convention.unadopted", "published after the meeting %+v on the draft %q; filed: %t",
+					met, draft.Text, filed)
 			}
 		}
 	}

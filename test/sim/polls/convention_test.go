@@ -24,7 +24,10 @@ func TestEachThresholdDecidesAnAssembly(t *testing.T) {
 				require.Equal(t, procedure.Rejected, c.Case.State, aim.key())
 				continue
 			}
-			c.Act(w.Actor(c.Case.Unit, procedure.CommunityDirector), sim.Object{"action": procedure.ActWithdraw, "opinion": "不再修订。"}).Must()
+			c.Act(w.Actor(c.Case.Unit, procedure.CommunityDirector), sim.Object{
+				"action":  procedure.ActWithdraw,
+				"opinion": "不再修订。",
+			}).Must()
 			w.Observe()
 		}
 	})
@@ -34,7 +37,11 @@ func TestEachThresholdDecidesAnAssembly(t *testing.T) {
 func TestConventionInvariantsNoticeFaults(t *testing.T) {
 	t.Parallel()
 	sim.PlayScript(t, sim.ScriptSeed, conventionModel(), func(w *sim.World) {
-		c := fileConventionFor(w, w.Communities[0].Code, assemblyAim{body: "representatives", threshold: quorumHeads, side: justMet})
+		c := fileConventionFor(w, w.Communities[0].Code, assemblyAim{
+			body:      "representatives",
+			threshold: quorumHeads,
+			side:      justMet,
+		})
 		withoutDetours(c, "draft", "assembly")
 		w.PlayOut()
 		require.Equal(t, procedure.Completed, c.Case.State)

@@ -20,9 +20,19 @@ func voteStory(t *testing.T, script func(p *consentPoll)) {
 }
 
 func fileMisnamedVote(w *sim.World) *consentPoll {
-	form := sim.Object{"animal": ownersVote, "rule": "cc278.ordinary", "estate": "望江花园", "title": "屋面改照", "question": "是否同意改造方案？",
-		"effect": "预算 6 万元。", "proposer": "residents_committee", "counting": "owner"}
-	c, r := w.FileDriven(w.Actor("0101", procedure.CommunityDirector), "consent", form, func(*sim.Case) sim.Driver { return sim.Driver{} })
+	form := sim.Object{
+		"animal":   ownersVote,
+		"rule":     "cc278.ordinary",
+		"estate":   "望江花园",
+		"title":    "屋面改照",
+		"question": "是否同意改造方案？",
+		"effect":   "预算 6 万元。",
+		"proposer": "residents_committee",
+		"counting": "owner",
+	}
+	c, r := w.FileDriven(w.Actor("0101", procedure.CommunityDirector), "consent", form, func(*sim.Case) sim.Driver {
+		return sim.Driver{}
+	})
 	r.Must()
 	return &consentPoll{Case: c}
 }
@@ -31,7 +41,11 @@ func importTwoHomes(p *consentPoll) {
 	file := &rollFile{form: consentForm{Counting: "owner"}, version: 1}
 	file.addOwners(p.W, []drawnVoter{{area: 80_00}, {area: 90_00}})
 	fields := map[string]string{"accept": "true", "why": "按登记簿核定"}
-	p.organiser().Upload("/polls/"+p.Number+"/roll", fields, sim.File{Field: "file", Name: "清册.csv", Content: []byte(file.text.String())}).Must()
+	p.organiser().Upload("/polls/"+p.Number+"/roll", fields, sim.File{
+		Field:   "file",
+		Name:    "清册.csv",
+		Content: []byte(file.text.String()),
+	}).Must()
 	p.W.Observe()
 }
 
@@ -50,12 +64,14 @@ func reachScheme(p *consentPoll) {
 func TestTheBudgetOfAVoteIsCorrectedUntilItsNotice(t *testing.T) {
 	voteStory(t, func(p *consentPoll) {
 		reachScheme(p)
-		require.True(t, sim.Correct(p.Case, p.organiser(), sim.Object{"exclude_parking": true}).Says("correction.final"))
+		require.True(t,
+			sim.Correct(p.Case, p.organiser(), sim.Object{"exclude_parking": true}).Says("correction.final"))
 		sim.Correct(p.Case, p.organiser(), sim.Object{"proxy": true}).Must()
 		require.Positive(t, p.poll().Proxies, "nobody confirms a setting")
 
 		sim.Correct(p.Case, p.organiser(), sim.Object{"effect": "预算 60 万元。"}).Must()
-		require.True(t, sim.SendAnswer(p.Case, "scheme", procedure.Submit, sim.Reply{Attach: true}).Says("correction.holds"))
+		require.True(t,
+			sim.SendAnswer(p.Case, "scheme", procedure.Submit, sim.Reply{Attach: true}).Says("correction.holds"))
 		sim.ConfirmCorrection(p.Case)
 		require.Equal(t, "预算 60 万元。", p.poll().Effect)
 		var board struct{ Paper struct{ Text string } }
@@ -73,7 +89,11 @@ func TestTheBudgetOfAVoteIsCorrectedUntilItsNotice(t *testing.T) {
 		p.organiser().Get(path).Into(&view)
 		plan := view.Opinions[len(view.Opinions)-1]
 		wrong := cases.RightOpinion{Task: plan.Task, WrongFiles: []string{plan.Files[0].ID}}
-		body := sim.Object{"opinions": []cases.RightOpinion{wrong}, "reason": "传错了。", "files": []string{p.organiser().Attach()}}
+		body := sim.Object{
+			"opinions": []cases.RightOpinion{wrong},
+			"reason":   "传错了。",
+			"files":    []string{p.organiser().Attach()},
+		}
 		require.True(t, p.organiser().Post(path, body).Says("correction.final"), "people vote on the plan")
 	})
 }
@@ -87,7 +107,8 @@ func TestTheNameOfAnOpenVoteIsCorrectedByNotices(t *testing.T) {
 		require.Equal(t, "望江花园：屋面改造", p.poll().Title)
 		require.Len(t, sim.NoticeTexts(p.Case, procedure.NoticeOfCorrection), 3)
 		page := httptest.NewRecorder()
-		p.W.Program.Handler.ServeHTTP(page, httptest.NewRequestWithContext(t.Context(), http.MethodGet, urlpath.PublicPage(p.Number), nil))
+		p.W.Program.Handler.ServeHTTP(page,
+			httptest.NewRequestWithContext(t.Context(), http.MethodGet, urlpath.PublicPage(p.Number), nil))
 		sim.RequireWords(t, page.Body.String(), "现为：望江花园：屋面改造：表决公告")
 	})
 }
@@ -106,7 +127,11 @@ func TestARollIsImportedAgainAfterItsCountingIsCorrected(t *testing.T) {
 func TestAVoteOfResidentsGetsItsDeliberationAfterACorrection(t *testing.T) {
 	voteStory(t, func(p *consentPoll) {
 		sim.SendAnswer(p.Case, "advice", procedure.Agree, sim.Reply{}).Must()
-		sim.CorrectAndConfirm(p.Case, sim.Object{"animal": residentsVote, "rule": "seed75.of_all", "counting": "household"})
+		sim.CorrectAndConfirm(p.Case, sim.Object{
+			"animal":   residentsVote,
+			"rule":     "seed75.of_all",
+			"counting": "household",
+		})
 		require.Equal(t, []string{"deliberation"}, sim.OpenStageNames(p.Case))
 		require.Equal(t, "seed75.of_all", p.poll().Rule.ID)
 	})
@@ -117,11 +142,15 @@ func conventionStory(t *testing.T, script func(c *sim.Case)) {
 	t.Helper()
 	sim.Story(t, func(w *sim.World) {
 		form := sim.Object{"title": "居民公约", "why": "补上养犬的约定。", "text": "一、遛狗牵绳。"}
-		c, r := w.FileDriven(w.Actor("0101", procedure.CommunityDirector), "convention", form, func(*sim.Case) sim.Driver { return sim.Driver{} })
+		c, r := w.FileDriven(w.Actor("0101", procedure.CommunityDirector), "convention", form,
+			func(*sim.Case) sim.Driver { return sim.Driver{} })
 		r.Must()
 		sim.SendAnswer(c, "study", procedure.Agree, sim.Reply{}).Must()
 		passWait(c, "opinions")
-		sim.SendAnswer(c, "draft", procedure.Submit, sim.Reply{Opinion: "没有意见。", Form: sim.WholeForm(c, sim.Object{"body": "residents"})}).Must()
+		sim.SendAnswer(c, "draft", procedure.Submit, sim.Reply{
+			Opinion: "没有意见。",
+			Form:    sim.WholeForm(c, sim.Object{"body": "residents"}),
+		}).Must()
 		script(c)
 	})
 }
@@ -167,7 +196,10 @@ func TestAMeetingThatLackedAQuorumOnlyAsAnotherBodyIsNotCalledAgain(t *testing.T
 func TestTheStreetConfirmsThePublishedNumbersOfAConvention(t *testing.T) {
 	conventionStory(t, func(c *sim.Case) {
 		enterMeeting(c, 80, 60)
-		require.Contains(t, sim.ConfirmingRoles(sim.PreviewCorrection(c, sim.ApplicantOf(c), sim.Object{"text": "一、遛狗须牵绳。"})), procedure.StreetOffice)
+		require.Contains(t,
+			sim.ConfirmingRoles(sim.PreviewCorrection(c, sim.ApplicantOf(c), sim.Object{"text": "一、遛狗须牵绳。"})),
+			procedure.StreetOffice,
+		)
 		sim.SendAnswer(c, "report", procedure.Submit, sim.Reply{Attach: true}).Must()
 		sim.SendAnswer(c, "filing", procedure.Accept, sim.Reply{}).Must()
 		sim.SendAnswer(c, "publication", procedure.Publish, sim.Reply{}).Must()

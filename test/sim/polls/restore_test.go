@@ -18,7 +18,8 @@ import (
 	"gongzhi/test/sim"
 )
 
-// restoreStory restores one backup again and again, and remembers what people and other systems have been given in between.
+// restoreStory restores one backup again and again, and remembers what people and other systems have been
+// given in between.
 type restoreStory struct {
 	t *testing.T
 	w *sim.World
@@ -168,7 +169,8 @@ func (s *restoreStory) checkFeed(since time.Time) {
 	}
 }
 
-// play has a vote without a roll in the backup. After the backup and after each restore that vote gets another roll, and more are filed.
+// play has a vote without a roll in the backup. After the backup and after each restore that vote gets another roll,
+// and more are filed.
 func (s *restoreStory) play(restores int) {
 	w := s.w
 	s.numbers = map[string]bool{}
@@ -234,5 +236,7 @@ func TestRestore_CodesAndEventIDsAreNewEvenIfItIsNotNoticed(t *testing.T) {
 func TestRestore_InvariantsNoticeFaults(t *testing.T) {
 	t.Parallel()
 	broken := playUnnoticedRestore(t, true)
-	require.Subset(t, broken, []string{"restore.code", "restore.event-id", "restore.letter", "restore.missed", "restore.number", "restore.untold"})
+	require.Subset(t, broken, []string{
+		"restore.code", "restore.event-id", "restore.letter", "restore.missed", "restore.number", "restore.untold",
+	})
 }

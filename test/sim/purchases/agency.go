@@ -8,13 +8,23 @@ import (
 )
 
 // entrustedStages are those that an agency does for the buyer (docs/handbook/purchases.md).
-var entrustedStages = []string{"start", "change", "open", "count", "final_prices", "report", "result", "bond_losers", "bond_winner"}
+var entrustedStages = []string{
+	"start", "change", "open", "count", "final_prices", "report", "result", "bond_losers", "bond_winner",
+}
 
 // drawMandate has a street entrust a purchase to an agency.
 func drawMandate(w *sim.World, form sim.Object, street string) *sim.Actor {
 	agent := w.Actor(street, procedure.PurchaseAgent)
-	form["agency"] = sim.Object{"name": "示例-正信招标代理", "address": "江宁路 8 号", "phone": "010-5550188", "mandate": "发布公告，组织开标和评审",
-		"until": w.Today().AddDays(2000).String(), "fee": 6000_00, "winner_pays": w.Chance(50), "agent": agent.Name}
+	form["agency"] = sim.Object{
+		"name":        "示例-正信招标代理",
+		"address":     "江宁路 8 号",
+		"phone":       "010-5550188",
+		"mandate":     "发布公告，组织开标和评审",
+		"until":       w.Today().AddDays(2000).String(),
+		"fee":         6000_00,
+		"winner_pays": w.Chance(50),
+		"agent":       agent.Name,
+	}
 	return agent
 }
 
@@ -31,7 +41,8 @@ func dropAgent(t *sim.Turn) {
 func (p *purchaseRun) checkAgency() {
 	for _, t := range p.OpenTasks() {
 		if t.Added == "" && p.Seat(t.ID).Role == procedure.PurchaseAgent && !slices.Contains(entrustedStages, t.Stage) {
-			p.W.Failf("purchase.agent-task", p.Number, "%s was given %s, which nobody has entrusted to him", t.Holder.Title(), t.Stage)
+			p.W.Failf("purchase.agent-task", p.Number, "%s was given %s, which nobody has entrusted to him",
+				t.Holder.Title(), t.Stage)
 		}
 	}
 }

@@ -41,7 +41,8 @@ func TestAgencyActsForTheBuyer(t *testing.T) {
 		require.Contains(t, string(agent.Get("/tasks").Must().Body), report.ID)
 		for _, by := range []*sim.Actor{agent, s.clerk()} {
 			require.Contains(t, string(by.Get("/cases/"+s.c.Number+"/offers").Must().Body), scriptedFirms[0].code)
-			require.Contains(t, string(by.Get("/cases/"+s.c.Number).Must().Body), "示例-邻里家政", "the bidders are private to the evaluation")
+			require.Contains(t, string(by.Get("/cases/"+s.c.Number).Must().Body), "示例-邻里家政",
+				"the bidders are private to the evaluation")
 		}
 		require.Equal(t, http.StatusNotFound, rival.Get("/cases/"+s.c.Number).Status)
 		require.Equal(t, http.StatusNotFound, rival.Get("/cases/"+s.c.Number+"/offers").Status)
@@ -53,15 +54,30 @@ func TestAgencyActsForTheBuyer(t *testing.T) {
 		s.answers = func(string) *sim.Actor { return s.clerk() } // the buyer can always step in
 		s.answer(s.c, "result", "publish", nil).Must()
 		published := s.openData(s.c).last(s.c.Number)
-		sim.RequireWords(t, published.Tender.String(), `"procuringEntity":{"id":"agency-`+mandate["agency"].(sim.Object)["name"].(string))
-		sim.RequireWords(t, published.Parties.String(), `"roles":["procuringEntity"]`, `"roles":["supplier","tenderer"]`)
+		sim.RequireWords(t, published.Tender.String(),
+			`"procuringEntity":{"id":"agency-`+mandate["agency"].(sim.Object)["name"].(string))
+		sim.RequireWords(t, published.Parties.String(), `"roles":["procuringEntity"]`,
+			`"roles":["supplier","tenderer"]`)
 		require.NotContains(t, published.Parties.String(), mandate["agency"].(sim.Object)["agent"])
 		signing := s.task(s.c, "signed")
-		require.Equal(t, procedure.Holder{Unit: s.street, UnitName: signing.Holder.UnitName, Role: procedure.StreetOffice, RoleName: "街道社区办"}, signing.Holder)
-		require.Equal(t, http.StatusForbidden, agent.Post("/tasks/"+signing.ID+"/actions", sim.Object{"action": "answer", "answer": "declined", "opinion": "不签。"}).Status)
+		require.Equal(t, procedure.Holder{
+			Unit:     s.street,
+			UnitName: signing.Holder.UnitName,
+			Role:     procedure.StreetOffice,
+			RoleName: "街道社区办",
+		}, signing.Holder)
+		require.Equal(t,
+			http.StatusForbidden,
+			agent.Post("/tasks/"+signing.ID+"/actions", sim.Object{
+				"action":  "answer",
+				"answer":  "declined",
+				"opinion": "不签。",
+			}).Status,
+		)
 
 		s.w.Advance(until.End())
-		require.NotContains(t, string(agent.Get("/cases/"+s.c.Number+"/offers").Must().Body), scriptedFirms[0].code, "the mandate has ended")
+		require.NotContains(t, string(agent.Get("/cases/"+s.c.Number+"/offers").Must().Body), scriptedFirms[0].code,
+			"the mandate has ended")
 	})
 }
 
@@ -74,18 +90,29 @@ func TestAgencyEndsWithThePostInThatStreet(t *testing.T) {
 		_, lots := s.lots()
 		s.c = lots[0]
 		firm := signIn(s.w, &sim.Supplier{Name: sim.SupplierNames[0], Code: sim.CreditCode(0)})
-		mustPage(firm.PostForm("//gys/cg/"+s.c.Number+"/letter", url.Values{"about": {"documents"}, "points": {"资格条件过高。"}}))
+		mustPage(firm.PostForm("//gys/cg/"+s.c.Number+"/letter", url.Values{
+			"about":  {"documents"},
+			"points": {"资格条件过高。"},
+		}))
 		s.w.Observe()
-		bidders := []sim.Object{{"name": "示例-甲", "passed": true}, {"name": "示例-乙", "passed": true}, {"name": "示例-丙", "passed": true}}
+		bidders := []sim.Object{
+			{"name": "示例-甲", "passed": true},
+			{"name": "示例-乙", "passed": true},
+			{"name": "示例-丙", "passed": true},
+		}
 		s.answer(s.c, "open", "submit", sim.Object{"bidders": bidders}).Must()
 		path := "/cases/" + s.c.Number
 		require.Contains(t, string(agent.Get(path+"/letters").Must().Body), "资格条件过高")
 
 		s.exec("UPDATE posts SET unit = ? WHERE id = ?", s.w.Streets[1].Code, agent.PostID)
 		s.w.Appoint(s.street, procedure.PurchaseAgent) // his successor; this also drops the server's cached posts
-		s.clerk().Post(path+"/actions", sim.Object{"action": "copy", "target": sim.Object{"unit": s.w.Streets[1].Code, "user": agent.User}}).Must()
+		s.clerk().Post(path+"/actions", sim.Object{
+			"action": "copy",
+			"target": sim.Object{"unit": s.w.Streets[1].Code, "user": agent.User},
+		}).Must()
 		require.NotContains(t, string(agent.Get(path+"/letters").Must().Body), "资格条件过高")
-		s.refused(agent.Post(path+"/actions", sim.Object{"action": "amend", "stage": "final_prices"}), "amend.not_decider")
+		s.refused(agent.Post(path+"/actions", sim.Object{"action": "amend", "stage": "final_prices"}),
+			"amend.not_decider")
 	})
 }
 
@@ -98,13 +125,21 @@ func TestAgencyConductsTheTalksOfALot(t *testing.T) {
 		notice := s.placements().Notices[2]
 		s.w.Advance(s.w.Today().End().Add(9 * time.Hour)) // it appears there a day later
 		placed := s.w.Today()
-		agent.Post("/cases/"+s.c.Number+"/placements", sim.Object{"notice": notice.ID, "medium": "政府采购网", "where": "第 7 号", "day": placed.String()}).Must()
+		agent.Post("/cases/"+s.c.Number+"/placements", sim.Object{
+			"notice": notice.ID,
+			"medium": "政府采购网",
+			"where":  "第 7 号",
+			"day":    placed.String(),
+		}).Must()
 		_, lots := s.lots()
 		s.c = lots[0]
 		path, call := "/cases/"+s.c.Number, sim.Object{"action": "amend", "stage": "final_prices"}
 
 		firm := signIn(s.w, &sim.Supplier{Name: sim.SupplierNames[0], Code: sim.CreditCode(0)})
-		mustPage(firm.PostForm("//gys/cg/"+s.c.Number+"/letter", url.Values{"about": {"documents"}, "points": {"资格条件过高。"}}))
+		mustPage(firm.PostForm("//gys/cg/"+s.c.Number+"/letter", url.Values{
+			"about":  {"documents"},
+			"points": {"资格条件过高。"},
+		}))
 		s.w.Observe()
 		var letters []purchaseapi.SupplierLetter
 		agent.Get(path + "/letters").Into(&letters)
@@ -112,15 +147,29 @@ func TestAgencyConductsTheTalksOfALot(t *testing.T) {
 		s.refused(agent.Post(path+"/letters/"+letters[0].ID, sim.Object{}), "letter.forbidden")
 
 		s.refused(s.c.Act(agent, call), "amend.not_decider") // he does not hold the report yet
-		s.answer(s.c, "open", "submit", sim.Object{"bidders": []sim.Object{{"name": "示例-甲", "passed": true}, {"name": "示例-乙", "passed": true}, {"name": "示例-丙", "passed": true}}}).Must()
+		s.answer(s.c, "open", "submit", sim.Object{
+			"bidders": []sim.Object{
+				{"name": "示例-甲", "passed": true},
+				{"name": "示例-乙", "passed": true},
+				{"name": "示例-丙", "passed": true},
+			},
+		}).Must()
 		s.c.Act(agent, call).Must()
 		require.Equal(t, agent.User, s.task(s.c, "final_prices").Holder.User)
 		until := s.w.Now().Add(time.Hour).In(calendar.Zone)
-		s.answer(s.c, "final_prices", "submit", sim.Object{"final_day": calendar.DateOf(until).String(), "final_at": until.Format("15:04")}).Must()
+		s.answer(s.c, "final_prices", "submit", sim.Object{
+			"final_day": calendar.DateOf(until).String(),
+			"final_at":  until.Format("15:04"),
+		}).Must()
 		s.c.Act(s.clerk(), call).Must() // the buyer can always step in
 
 		agent.Post(path+"/evaluation/links", sim.Object{"name": "评一", "form": sim.Object{"judges": threeJudges}}).Must()
-		agent.Post(path+"/document-drafts", sim.Object{"kind": "purchase.report", "stage": "report", "form": sim.Object{"judges": threeJudges}}).Must()
-		s.paper(s.c, "report", "", fmt.Sprintf("于%d年%d月%d日发布公告邀请供应商，公告的媒体：政府采购网（第 7 号）。", placed.Year, placed.Month, placed.Day))
+		agent.Post(path+"/document-drafts", sim.Object{
+			"kind":  "purchase.report",
+			"stage": "report",
+			"form":  sim.Object{"judges": threeJudges},
+		}).Must()
+		s.paper(s.c, "report", "",
+			fmt.Sprintf("于%d年%d月%d日发布公告邀请供应商，公告的媒体：政府采购网（第 7 号）。", placed.Year, placed.Month, placed.Day))
 	})
 }

@@ -12,14 +12,24 @@ import (
 	"gongzhi/test/sim"
 )
 
-// While offers come in, the page and the list name the suppliers. The buyer's task to correct the documents is optional.
+// While offers come in, the page and the list name the suppliers. The buyer's task to correct the
+// documents is optional.
 func TestAPurchaseWaitsForItsSuppliers(t *testing.T) {
 	playTender(t, func(s *scriptedTender) {
 		sim.FillPurchasePosts(s.w, s.street)
 		today := s.w.Today()
-		s.prepare(s.purchaseForm(sim.Object{"from": today.AddDays(150).String(), "until": today.AddDays(350).String(), "budget": 260_000_000,
-			"channel": "tender", "need": "送餐、助浴。"}))
-		s.answer(s.c, "start", "publish", sim.Object{"weight": 15, "deduction": 10, "open": s.w.Today().AddDays(30).String()}).Must()
+		s.prepare(s.purchaseForm(sim.Object{
+			"from":    today.AddDays(150).String(),
+			"until":   today.AddDays(350).String(),
+			"budget":  260_000_000,
+			"channel": "tender",
+			"need":    "送餐、助浴。",
+		}))
+		s.answer(s.c, "start", "publish", sim.Object{
+			"weight":    15,
+			"deduction": 10,
+			"open":      s.w.Today().AddDays(30).String(),
+		}).Must()
 		change := s.task(s.c, "change")
 		require.True(t, change.Optional)
 		require.Equal(t, s.w.Today().AddDays(30).String(), change.Day)

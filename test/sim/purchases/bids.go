@@ -102,7 +102,8 @@ func (p *purchaseRun) handIn() {
 // row names a bidder as the form can. One that claims to be small needs its credit code.
 func (p *purchaseRun) row(b *bid) sim.Object {
 	row := sim.Object{"name": b.Name}
-	if hasField(p.Case, "code") && (b.online || p.namesake(b) || b.Small || p.form.Reserve == "whole" || b.submitted%200 == 0) {
+	if hasField(p.Case, "code") &&
+		(b.online || p.namesake(b) || b.Small || p.form.Reserve == "whole" || b.submitted%200 == 0) {
 		row["code"] = b.Code
 	}
 	return row
@@ -210,7 +211,8 @@ func (p *purchaseRun) evaluate(t *sim.Turn) {
 			continue
 		}
 		doubted := 5
-		if !slices.ContainsFunc(p.bids, func(o *bid) bool { return o.submitted < b.submitted }) { // committees look hardest at the cheapest
+		// committees look hardest at the cheapest
+		if !slices.ContainsFunc(p.bids, func(o *bid) bool { return o.submitted < b.submitted }) {
 			doubted = 30
 		}
 		b.valid = b.price <= p.form.limit() && !w.Chance(doubted)
@@ -249,7 +251,9 @@ func (p *purchaseRun) committee(t *sim.Turn) (names []string) {
 		return names
 	}
 	tied := sim.Pick(w, sim.Pick(w, p.bids).firms())
-	judges[1]["ties"], t.Doubtful = []string{sim.Pick(w, []string{tied.Name, " " + tied.Name, strings.TrimSuffix(tied.Name, "服务中心")})}, true
+	judges[1]["ties"], t.Doubtful = []string{
+		sim.Pick(w, []string{tied.Name, " " + tied.Name, strings.TrimSuffix(tied.Name, "服务中心")}),
+	}, true
 	t.Done = func(r *sim.Response) {
 		if r.OK() {
 			p.Failf("purchase.conflict", "a member with ties to %s has judged", tied.Name)
@@ -284,7 +288,12 @@ func (p *purchaseRun) sheets(judges []string, b *bid) (all []sim.Object) {
 		bidder = b.Code
 	}
 	for _, judge := range judges {
-		all = append(all, sim.Object{"expert": judge, "bidder": bidder, "marks": fmt.Sprint(b.points-28, " ", 28), "total": fmt.Sprint(b.points)})
+		all = append(all, sim.Object{
+			"expert": judge,
+			"bidder": bidder,
+			"marks":  fmt.Sprint(b.points-28, " ", 28),
+			"total":  fmt.Sprint(b.points),
+		})
 	}
 	return all
 }
@@ -298,7 +307,8 @@ func (p *purchaseRun) breakTie(t *sim.Turn, rows map[*bid]sim.Object) {
 	for i, b := range p.bids {
 		equal := func(o *bid) bool { return o != b && o.valid && o.typed == b.typed }
 		if b.valid && slices.ContainsFunc(p.bids, equal) {
-			rows[b]["tie"] = len(slices.DeleteFunc(slices.Clone(p.bids[:i]), func(o *bid) bool { return !equal(o) })) + 1
+			rows[b]["tie"] = len(slices.DeleteFunc(slices.Clone(p.bids[:i]), func(o *bid) bool { return !equal(o) })) +
+				1
 		}
 	}
 }

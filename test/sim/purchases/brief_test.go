@@ -15,7 +15,11 @@ func TestTheAwardShowsTheRankingToThoseWhoMayReadIt(t *testing.T) {
 		s.task(s.c, "open")
 		require.Contains(t, sim.TaskAs(s.c, s.clerk(), "open").Brief.Basis, "竞争性磋商")
 		s.answer(s.c, "open", "submit", sim.Object{"bidders": qualified(3)}).Must()
-		s.answer(s.c, "report", "submit", sim.Object{"offers": paperOffers(), "judges": threeJudges, "sheets": markSheets(70)}).Must()
+		s.answer(s.c, "report", "submit", sim.Object{
+			"offers": paperOffers(),
+			"judges": threeJudges,
+			"sheets": markSheets(70),
+		}).Must()
 
 		head := s.w.Actor(s.street, procedure.StreetHead)
 		b := sim.TaskAs(s.c, head, "decide").Brief

@@ -16,7 +16,8 @@ func TestReviewedTermsChangeOnlyWithTheReviewGroup(t *testing.T) {
 	playTender(t, func(s *scriptedTender) {
 		s.prepare(s.talksForm(second(sim.Object{"need": "为独居老人上门探访，陪同就医。"})))
 		s.publishInvitation(nil).Must()
-		s.refused(s.answer(s.c, "change", "publish", sim.Object{"change_was": "陪同就医", "change": "代为取药"}), "purchase.change_reviewed")
+		s.refused(s.answer(s.c, "change", "publish", sim.Object{"change_was": "陪同就医", "change": "代为取药"}),
+			"purchase.change_reviewed")
 		s.answer(s.c, "change", "publish", sim.Object{"change_was": "响应文件一式两份", "change": "响应文件一式三份"}).Must()
 		sim.RequireWords(t, sim.NoticeTexts(s.c, "change")[0], "不因本公告改变")
 		require.Contains(t, sim.Correct(s.c, s.clerk(), sim.Object{"change": "响应文件一式四份"}).String(), "请再办理一次「澄清和修改」")
@@ -25,7 +26,8 @@ func TestReviewedTermsChangeOnlyWithTheReviewGroup(t *testing.T) {
 
 		terms := sim.Object{"need": "为独居老人上门探访，代为取药。", "qualifications": "有护理员证书"}
 		s.correctAndConfirm(s.c, terms, procedure.StreetCounsel, procedure.PurchaseReview)
-		sim.RequireWords(t, strings.Join(sim.NoticeTexts(s.c, procedure.NoticeOfCorrection), ""), "竞争性磋商公告", "代为取药", "有护理员证书")
+		sim.RequireWords(t, strings.Join(sim.NoticeTexts(s.c, procedure.NoticeOfCorrection), ""), "竞争性磋商公告",
+			"代为取药", "有护理员证书")
 		require.NotContains(t, s.paper(s.c, "solicitation", "", "代为取药", "有护理员证书"), "陪同就医")
 	})
 }
@@ -34,7 +36,8 @@ func TestALotsNeedIsCorrectedWithTheReviewGroup(t *testing.T) {
 	playTender(t, func(s *scriptedTender) {
 		s.prepare(s.talksForm(second(sim.Object{"lots": twoLots()})))
 		s.publishInvitation(nil).Must()
-		s.refused(s.answer(s.c, "change", "publish", sim.Object{"change_was": "每日送餐", "change": "两餐"}), "purchase.change_reviewed")
+		s.refused(s.answer(s.c, "change", "publish", sim.Object{"change_was": "每日送餐", "change": "两餐"}),
+			"purchase.change_reviewed")
 		s.answer(s.c, "change", "publish", sim.Object{"change": "响应文件一式三份。"}).Must()
 		_, lots := s.lots()
 		require.Equal(t, "响应文件一式三份。", lots[0].Form()["change"])
@@ -61,7 +64,8 @@ func TestTheDepositOfAWinnerThatDoesNotSignIsDecidedOn(t *testing.T) {
 		s.award(s.c)
 		s.answer(s.c, "bond_losers", "submit", nil).Must()
 		s.answer(s.c, "signed", "declined", nil).Must()
-		sim.RequireWords(t, string(s.clerk().Get("/tasks/"+s.task(s.c, "bond_declined").ID).Must().Body), paperBidders[0]+"，报价")
+		sim.RequireWords(t, string(s.clerk().Get("/tasks/"+s.task(s.c, "bond_declined").ID).Must().Body),
+			paperBidders[0]+"，报价")
 		s.answer(s.c, "bond_declined", procedure.Keep, nil).Must()
 		require.Equal(t, []string{"decide"}, sim.OpenStageNames(s.c))
 	})
@@ -72,8 +76,17 @@ func TestAComplaintAboutTheDocumentsIsUpheldOnlyWithACorrection(t *testing.T) {
 		s.announce(second(nil))
 		challenge := s.challengeOnPaper("documents")
 		s.answer(challenge, "answer", "object", nil).Must()
-		complaint := sim.MustFile(s.w.Actor(sim.DistrictCode+"-CZJ", procedure.PurchaseOffice), "purchase-complaint",
-			sim.Object{"purchase": s.c.Number, "challenge": challenge.Number, "by": "示例-乙", "received": s.w.Today().String(), "points": "对答复不满意。"})
+		complaint := sim.MustFile(
+			s.w.Actor(sim.DistrictCode+"-CZJ", procedure.PurchaseOffice),
+			"purchase-complaint",
+			sim.Object{
+				"purchase":  s.c.Number,
+				"challenge": challenge.Number,
+				"by":        "示例-乙",
+				"received":  s.w.Today().String(),
+				"points":    "对答复不满意。",
+			},
+		)
 		for !complaint.At("decision") {
 			task := complaint.OpenTasks()[0]
 			s.answer(complaint, task.Stage, task.Options[0].Answer, nil).Must()
@@ -87,7 +100,11 @@ func TestAComplaintAboutTheDocumentsIsUpheldOnlyWithACorrection(t *testing.T) {
 // cancelLastHalf plays a contract whose second half is cancelled, until it is to be archived.
 func (s *scriptedTender) cancelLastHalf() {
 	first, last := s.signHalves()
-	cut := sim.Object{"signed": s.w.Today().String(), "why": "后一半不再需要", "cuts": []sim.Object{{"milestone": 3, "item": 1, "fen": 450_000_00}}}
+	cut := sim.Object{
+		"signed": s.w.Today().String(),
+		"why":    "后一半不再需要",
+		"cuts":   []sim.Object{{"milestone": 3, "item": 1, "fen": 450_000_00}},
+	}
 	s.clerk().Post("/contracts/"+s.contractOf(s.c).ID+"/entries", sim.Object{"reduction": cut}).Must()
 	s.answer(s.c, "contract_change", "publish", sim.Object{}).Must()
 	s.enter(s.clerk(), s.c, "payment", sim.Object{"milestone": 1, "fen": 180_000_00, "voucher": "P-1"}).Must()
@@ -122,7 +139,11 @@ func TestContract_ACancelledPartIsNeitherRatedNorAccepted(t *testing.T) {
 func TestContract_ThePartAfterACancelledOneKeepsItsNumber(t *testing.T) {
 	playTender(t, func(s *scriptedTender) {
 		_, last := s.signHalves()
-		cut := sim.Object{"signed": s.w.Today().String(), "why": "前一半不再需要", "cuts": []sim.Object{{"milestone": 2, "item": 1, "fen": 450_000_00}}}
+		cut := sim.Object{
+			"signed": s.w.Today().String(),
+			"why":    "前一半不再需要",
+			"cuts":   []sim.Object{{"milestone": 2, "item": 1, "fen": 450_000_00}},
+		}
 		s.clerk().Post("/contracts/"+s.contractOf(s.c).ID+"/entries", sim.Object{"reduction": cut}).Must()
 		s.answer(s.c, "contract_change", "publish", sim.Object{}).Must()
 		s.hear(last, procedure.Satisfied, "")

@@ -31,14 +31,17 @@ type claimScript struct{ scriptedSmall }
 func playClaims(t *testing.T, url string, script func(claimScript)) {
 	t.Helper()
 	finished := false
-	m := sim.Model{Name: "script", File: func(w *sim.World) {
-		w.Calm = true
-		s := claimScript{scriptedSmall{&scriptedTender{T: t, w: w, street: w.Streets[0].Code}}}
-		w.Actor(s.street, procedure.StreetHead)
-		script(s)
-		finished = true
-		panic(sim.Abort{})
-	}}
+	m := sim.Model{
+		Name: "script",
+		File: func(w *sim.World) {
+			w.Calm = true
+			s := claimScript{scriptedSmall{&scriptedTender{T: t, w: w, street: w.Streets[0].Code}}}
+			w.Actor(s.street, procedure.StreetHead)
+			script(s)
+			finished = true
+			panic(sim.Abort{})
+		},
+	}
 	var r sim.Result
 	var err error
 	if url == "" {
@@ -55,8 +58,11 @@ func (s claimScript) stopWorker() {
 	s.w.Engine.OnStart = func() error { return errors.New("no worker") }
 }
 
-// postAtOnce sends requests at once, each with a key of its own, and returns those that are accepted. The others must be refused with a code.
-func (s claimScript) postAtOnce(by *sim.Client, code string, request func(i int) (path string, body sim.Object)) (accepted []apiclient.Response) {
+// postAtOnce sends requests at once, each with a key of its own, and returns those that are accepted. The others must
+// be refused with a code.
+func (s claimScript) postAtOnce(
+	by *sim.Client, code string, request func(i int) (path string, body sim.Object),
+) (accepted []apiclient.Response) {
 	s.Helper()
 	by.Get("/procedures").Must() // it signs in
 	s.w.Requests++
@@ -64,7 +70,12 @@ func (s claimScript) postAtOnce(by *sim.Client, code string, request func(i int)
 	storetest.RunConcurrently(s.T, racers, func(i int) (err error) {
 		path, body := request(i)
 		key := fmt.Sprintf("at-once-%012d-%d", s.w.Requests, i)
-		responses[i], err = by.API.Send(s.Context(), apiclient.Request{Method: http.MethodPost, Path: path, Key: key, Body: body})
+		responses[i], err = by.API.Send(s.Context(), apiclient.Request{
+			Method: http.MethodPost,
+			Path:   path,
+			Key:    key,
+			Body:   body,
+		})
 		return err
 	})
 	for _, r := range responses {
@@ -85,7 +96,12 @@ func (s claimScript) fileAtOnce(by *sim.Actor, code string, body sim.Object) []a
 // largeForm is a small purchase with all that the highest tier requires.
 func (s claimScript) largeForm(item string, yuan int64) sim.Object {
 	from := s.w.Today().AddDays(30)
-	return s.form(yuan, sim.Object{"item": item, "quotes": otherQuotes(yuan+100, yuan+200), "from": from.String(), "until": from.AddDays(1).String()})
+	return s.form(yuan, sim.Object{
+		"item":   item,
+		"quotes": otherQuotes(yuan+100, yuan+200),
+		"from":   from.String(),
+		"until":  from.AddDays(1).String(),
+	})
 }
 
 // contractTerms are those of a contract of 200,000 yuan without a case.
@@ -93,12 +109,28 @@ func (s claimScript) contractTerms(number, item string) sim.Object {
 	const fen = 200_000_00
 	from := s.w.Today().AddDays(30)
 	until := from.AddDays(1).String()
-	return sim.Object{"number": number, "title": "小额服务", "item": item, "channel": "below_limit", "price": fen, "budget": fen, "pay_within": 30,
-		"communities": []string{s.w.CommunitiesOf(s.street)[0].Code}, "signed": s.w.Today().String(),
-		"provider":   sim.Object{"name": s.w.Suppliers()[0].Name, "code": s.w.Suppliers()[0].Code},
-		"term":       sim.Object{"from": from.String(), "until": until, "fixed": false, "continuous": false, "funded": false, "stable": false},
+	return sim.Object{
+		"number":      number,
+		"title":       "小额服务",
+		"item":        item,
+		"channel":     "below_limit",
+		"price":       fen,
+		"budget":      fen,
+		"pay_within":  30,
+		"communities": []string{s.w.CommunitiesOf(s.street)[0].Code},
+		"signed":      s.w.Today().String(),
+		"provider":    sim.Object{"name": s.w.Suppliers()[0].Name, "code": s.w.Suppliers()[0].Code},
+		"term": sim.Object{
+			"from":       from.String(),
+			"until":      until,
+			"fixed":      false,
+			"continuous": false,
+			"funded":     false,
+			"stable":     false,
+		},
 		"funds":      []sim.Object{{"year": from.Year, "fen": fen, "basis": "部门预算"}},
-		"milestones": []sim.Object{{"name": "完成", "due": until, "items": []sim.Object{{"name": "服务", "fen": fen}}}}}
+		"milestones": []sim.Object{{"name": "完成", "due": until, "items": []sim.Object{{"name": "服务", "fen": fen}}}},
+	}
 }
 
 func (s claimScript) exec(statement string, args ...any) {
@@ -126,10 +158,14 @@ func sendRequestsAtOnce(s claimScript) {
 	w.Suppliers() // they register with the first call
 	s.stopWorker()
 
-	convention := sim.Object{"kind": "convention", "form": sim.Object{"title": "居民公约", "why": "补上养犬的约定。", "text": "一、遛狗牵绳。", "body": "residents"}}
+	convention := sim.Object{
+		"kind": "convention",
+		"form": sim.Object{"title": "居民公约", "why": "补上养犬的约定。", "text": "一、遛狗牵绳。", "body": "residents"},
+	}
 	require.Len(s, s.fileAtOnce(director, "convention.running", convention), 1)
 	s.exec("UPDATE commands SET state = 'refused' WHERE state = 'pending'")
-	require.Len(s, s.fileAtOnce(director, "convention.running", convention), 1, "a refused filing stands in nobody's way")
+	require.Len(s, s.fileAtOnce(director, "convention.running", convention), 1,
+		"a refused filing stands in nobody's way")
 
 	party := sim.Object{"kind": "party", "form": sim.Object{"term": 3, "day": w.Today().AddDays(40), "seats": 5}}
 	require.Len(s, s.fileAtOnce(secretary, "party.running", party), 1)
@@ -152,9 +188,19 @@ func sendRequestsAtOnce(s claimScript) {
 		require.JSONEq(s, string(sent[0].Body), string(r.Body), "one draft makes one case")
 	}
 
-	setting := sim.Object{"pack": "purchase", "key": "tier1_approver", "value": 0, "document": "临河区小额采购办法", "number": "临政办〔2026〕5号"}
+	setting := sim.Object{
+		"pack":     "purchase",
+		"key":      "tier1_approver",
+		"value":    0,
+		"document": "临河区小额采购办法",
+		"number":   "临政办〔2026〕5号",
+	}
 	proposal := func(int) (string, sim.Object) {
-		return "/rules/proposal", sim.Object{"base": 0, "choices": sim.Object{"settings": []sim.Object{setting}}, "reason": "区里发了新文件"}
+		return "/rules/proposal", sim.Object{
+			"base":    0,
+			"choices": sim.Object{"settings": []sim.Object{setting}},
+			"reason":  "区里发了新文件",
+		}
 	}
 	require.Len(s, s.postAtOnce(w.Admin.Client, "rules.pending", proposal), 1)
 }
@@ -164,7 +210,8 @@ func TestClaims_ADraftMakesOneCase(t *testing.T) {
 	playClaims(t, "", func(s claimScript) {
 		file := func(draft string, yuan int64) string {
 			var filed struct{ Number string }
-			s.clerk().Post("/cases", sim.Object{"kind": "small-purchase", "form": s.form(yuan, nil), "draft": draft}).Into(&filed)
+			s.clerk().Post("/cases", sim.Object{"kind": "small-purchase", "form": s.form(yuan, nil), "draft": draft}).
+				Into(&filed)
 			return filed.Number
 		}
 		first := file("d1", 100)
@@ -211,7 +258,8 @@ func TestClaims_StoredPurchasesOverTheLimitAreNamedAndOneIsRefused(t *testing.T)
 
 		out, err := s.verifyAll()
 		require.Equal(t, integrity.WrongResults(2), err)
-		sim.RequireWords(t, out, "  "+first.Number+" 第 1 条", "  "+second.Number+" 第 1 条", "合计 400,000.00 元", "purchase.split")
+		sim.RequireWords(t, out, "  "+first.Number+" 第 1 条", "  "+second.Number+" 第 1 条", "合计 400,000.00 元",
+			"purchase.split")
 		sim.RequireWords(t, s.warnings(first), "合计 400,000.00 元")
 		s.refused(s.answer(second, "approval", "agree", nil), "rules.purchase_split")
 		s.answer(first, "approval", "agree", nil).Must()

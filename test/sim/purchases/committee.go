@@ -61,8 +61,8 @@ type committeeTurn struct {
 	checks []func() // hold once the report is accepted
 }
 
-// sitCommittee has the committee decide on the signs of collusion, and some members score through links, with the marks of their paper
-// sheets. online are the suppliers whose offers came online.
+// sitCommittee has the committee decide on the signs of collusion, and some members score through links, with the marks
+// of their paper sheets. online are the suppliers whose offers came online.
 func sitCommittee(c *sim.Case, t *sim.Turn, online []*sim.Supplier) {
 	delete(t.Form, "signs")
 	delete(t.Form, "replaced")
@@ -74,7 +74,9 @@ func sitCommittee(c *sim.Case, t *sim.Turn, online []*sim.Supplier) {
 	r.Into(&m.view)
 	m.decideSigns(online)
 	for _, judge := range m.view.Standings.Experts {
-		scored := slices.ContainsFunc(m.view.Members, func(o purchaseapi.CommitteeMember) bool { return o.Name == judge })
+		scored := slices.ContainsFunc(m.view.Members, func(o purchaseapi.CommitteeMember) bool {
+			return o.Name == judge
+		})
 		if scored || (t.Form["sheets"] != nil && c.W.Chance(15)) { // who has scored before brings his marks up to date
 			m.scoreOnline(judge)
 		}
@@ -102,8 +104,12 @@ func (m *committeeTurn) mustBeRefused(code, why string) {
 }
 
 func (m *committeeTurn) decideSigns(online []*sim.Supplier) {
-	sharing := slices.DeleteFunc(slices.Clone(online), func(s *sim.Supplier) bool { return phoneOf(m.W, s) != sharedPhone })
-	shown := slices.ContainsFunc(m.view.Signs, func(s purchasing.Sign) bool { return strings.HasPrefix(s.Key, "phone") })
+	sharing := slices.DeleteFunc(slices.Clone(online), func(s *sim.Supplier) bool {
+		return phoneOf(m.W, s) != sharedPhone
+	})
+	shown := slices.ContainsFunc(m.view.Signs, func(s purchasing.Sign) bool {
+		return strings.HasPrefix(s.Key, "phone")
+	})
 	if want := len(sharing) > 1 && !m.view.Standings.Informal; shown != want {
 		m.Failf("committee.sign", "%d bidders have one phone, and the signs are %v", len(sharing), m.view.Signs)
 	}
@@ -168,7 +174,8 @@ func (m *committeeTurn) scoreOnline(judge string) {
 	}
 	e := m.invite(judge, m.Turn.Form)
 	if r := e.score(marks...); !r.OK() {
-		if !m.Doubtful && m.Task.Suspended == nil { // otherwise the marks may follow other rules than the published ones
+		// otherwise the marks may follow other rules than the published ones
+		if !m.Doubtful && m.Task.Suspended == nil {
 			mustPage(r)
 		}
 		return
@@ -187,7 +194,13 @@ func (m *committeeTurn) scoreOnline(judge string) {
 		}
 		stored := m.stored().Sheets
 		for _, s := range own {
-			want := purchasing.Sheet{Expert: judge, Bidder: fmt.Sprint(s["bidder"]), Marks: fmt.Sprint(s["marks"]), Total: fmt.Sprint(s["total"]), Online: true}
+			want := purchasing.Sheet{
+				Expert: judge,
+				Bidder: fmt.Sprint(s["bidder"]),
+				Marks:  fmt.Sprint(s["marks"]),
+				Total:  fmt.Sprint(s["total"]),
+				Online: true,
+			}
 			if !slices.Contains(stored, want) {
 				m.Failf("committee.marks-lost", "the report lacks %v", want)
 			}
@@ -223,7 +236,8 @@ func (m *committeeTurn) replaceMember() {
 const sharedPhone = "02800000000"
 
 func phoneOf(w *sim.World, s *sim.Supplier) string {
-	if at := slices.Index(w.Suppliers(), s); at == 2 || at == 3 || (at < 2 && w.Tape != nil) { // the property needs the signs of collusion
+	// the property needs the signs of collusion
+	if at := slices.Index(w.Suppliers(), s); at == 2 || at == 3 || (at < 2 && w.Tape != nil) {
 		return sharedPhone
 	}
 	return "028" + s.Code[9:17]

@@ -19,7 +19,11 @@ import (
 func TestExpertsScoreThroughLinks(t *testing.T) {
 	playTender(t, func(s *scriptedTender) {
 		s.oneContact, s.returnsDocuments = true, true
-		s.open(sim.Object{"weight": 20, "deduction": 10, "criteria": []sim.Object{{"name": "服务方案", "most": 50}, {"name": "同类业绩", "most": 30}}})
+		s.open(sim.Object{
+			"weight":    20,
+			"deduction": 10,
+			"criteria":  []sim.Object{{"name": "服务方案", "most": 50}, {"name": "同类业绩", "most": 30}},
+		})
 		s.task(s.c, "report")
 		path, head := "/cases/"+s.c.Number+"/evaluation", s.w.Actor(s.street, procedure.StreetHead)
 		report := scriptedReport(func(_ sim.Object, offers []sim.Object) {
@@ -45,7 +49,8 @@ func TestExpertsScoreThroughLinks(t *testing.T) {
 		send := func() *sim.Response { return s.answer(s.c, "report", "submit", report) }
 		typed := compute()
 		require.Equal(t, "20.00", typed.Standings.Bidders[1].PriceScore, "before anybody has scored")
-		require.Equal(t, http.StatusForbidden, head.Post(path+"/links", sim.Object{"name": "评一", "form": report}).Status)
+		require.Equal(t, http.StatusForbidden,
+			head.Post(path+"/links", sim.Object{"name": "评一", "form": report}).Status)
 		require.Equal(t, http.StatusForbidden, head.Post(path, sim.Object{"form": report}).Status)
 		s.refused(s.clerk().Post(path+"/links", sim.Object{"name": "路人", "form": report}), committee.CodeMember)
 
@@ -55,9 +60,14 @@ func TestExpertsScoreThroughLinks(t *testing.T) {
 		require.False(t, (&expertBrowser{first.Client, first.id, "GUESSED"}).enter().OK())
 		mustPage(first.declare("none", ""))
 		other := &expertBrowser{s.w.Stranger("经办人的电脑"), first.id, first.secret}
-		require.Equal(t, []int{403, 403, 403}, []int{other.declare("some", "冒名").Status, other.page().Status, other.score("1 1").Status})
+		require.Equal(t, []int{403, 403, 403}, []int{
+			other.declare("some", "冒名").Status,
+			other.page().Status,
+			other.score("1 1").Status,
+		})
 		wrong := first.score("51 30", "41.25", "")
-		require.Contains(t, string(wrong.Body), `value="51" inputmode="decimal" maxlength="9" autocomplete="off" aria-invalid="true"`)
+		require.Contains(t, string(wrong.Body),
+			`value="51" inputmode="decimal" maxlength="9" autocomplete="off" aria-invalid="true"`)
 		require.Empty(t, compute().Members[0].Sheets)
 		mustPage(first.score("４７．７７ 30", "41 30", "42 30"))
 		require.Contains(t, string(first.page().Must().Body), "联系人都是示例-岑联")
@@ -90,7 +100,9 @@ func TestExpertsScoreThroughLinks(t *testing.T) {
 				sheets = append(sheets, sim.Object{"expert": judge, "bidder": b.Label, "marks": "40 30", "total": "70"})
 			}
 		}
-		report["sheets"] = append([]sim.Object{{"expert": "评一", "bidder": "示例-邻里家政", "marks": "50 30", "total": "80"}}, sheets...)
+		report["sheets"] = append([]sim.Object{
+			{"expert": "评一", "bidder": "示例-邻里家政", "marks": "50 30", "total": "80"},
+		}, sheets...)
 		s.refused(send(), committee.CodeOwnMarks)
 		report["sheets"], report["judges"].([]sim.Object)[0]["name"] = sheets, "评七"
 		s.refused(send(), committee.CodeOwnMarks)
@@ -113,7 +125,11 @@ func TestExpertsScoreThroughLinks(t *testing.T) {
 		sign["decision"], sign["reason"], sign["text"] = "cleared", "同名的两个人", "改写"
 		require.NotContains(t, string(head.Get(path).Must().Body), "评一")
 		draft := func(kind string) string {
-			return string(s.clerk().Post("/cases/"+s.c.Number+"/document-drafts", sim.Object{"kind": "purchase." + kind, "stage": "report", "form": report}).Must().Body)
+			return string(s.clerk().Post("/cases/"+s.c.Number+"/document-drafts", sim.Object{
+				"kind":  "purchase." + kind,
+				"stage": "report",
+				"form":  report,
+			}).Must().Body)
 		}
 		require.Contains(t, draft("score_sheet"), "本人在网上录入")
 		sim.RequireWords(t, draft("report"), "90.27", "不构成串通：同名的两个人", "女儿在邻里家政任职")
@@ -123,9 +139,16 @@ func TestExpertsScoreThroughLinks(t *testing.T) {
 		var decided purchaseapi.Evaluation
 		head.Get(path).Into(&decided)
 		b := decided.Standings.Bidders[0]
-		require.Equal(t, purchasing.MemberMarks{Expert: "评一", Marks: []string{"45", "30"}, Total: "75", Online: true}, b.Sheets[0])
-		require.Equal(t, "false 19.27 71.00 90.27 1", fmt.Sprint(b.Sheets[1].Online, " ", b.PriceScore, " ", b.OtherScore, " ", b.Total, " ", b.Rank))
-		require.Equal(t, []any{typed.Signs[0].Text, purchasing.Cleared}, []any{decided.Signs[0].Text, decided.Signs[0].Decision})
+		require.Equal(t, purchasing.MemberMarks{
+			Expert: "评一",
+			Marks:  []string{"45", "30"},
+			Total:  "75",
+			Online: true,
+		}, b.Sheets[0])
+		require.Equal(t, "false 19.27 71.00 90.27 1",
+			fmt.Sprint(b.Sheets[1].Online, " ", b.PriceScore, " ", b.OtherScore, " ", b.Total, " ", b.Rank))
+		require.Equal(t, []any{typed.Signs[0].Text, purchasing.Cleared},
+			[]any{decided.Signs[0].Text, decided.Signs[0].Decision})
 		require.Equal(t, "链接过期", decided.Members[0].Reissued)
 		history := decided.Members[0].History
 		require.Equal(t, []string{"评一", "打分"}, []string{history[len(history)-1].By, history[len(history)-1].What})

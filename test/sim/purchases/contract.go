@@ -94,19 +94,47 @@ func (l *ledger) clerk() *sim.Actor { return l.w.Actor(l.unit, procedure.StreetO
 // contractWithoutCase registers a contract that was made outside the system, and plays it to its end.
 func contractWithoutCase(w *sim.World, street string) {
 	today := w.Today()
-	l := &ledger{w: w, unit: street, provider: sim.Pick(w, w.Suppliers()), channel: "below_limit", budget: int64(w.Between(3, 290)) * 1000_00,
-		communities: w.SomeCommunities(street), signed: today.AddDays(-60), from: today.AddDays(-55), until: today.AddDays(-1)}
+	l := &ledger{
+		w:           w,
+		unit:        street,
+		provider:    sim.Pick(w, w.Suppliers()),
+		channel:     "below_limit",
+		budget:      int64(w.Between(3, 290)) * 1000_00,
+		communities: w.SomeCommunities(street),
+		signed:      today.AddDays(-60),
+		from:        today.AddDays(-55),
+		until:       today.AddDays(-1),
+	}
 	if w.Upset(15) {
 		l.budget *= 20
 	}
 	l.price = l.budget
 	half := func(name string, due calendar.Date) any {
-		return sim.Object{"name": name, "due": due.String(), "items": []any{sim.Object{"name": "服务", "fen": float64(l.price / 2)}}}
+		return sim.Object{
+			"name":  name,
+			"due":   due.String(),
+			"items": []any{sim.Object{"name": "服务", "fen": float64(l.price / 2)}},
+		}
 	}
 	purchase := bought{street, usualItem(w), l.channel, l.from.Year, l.budget}
-	terms := sim.Object{"title": "小额服务", "item": purchase.item, "communities": l.communities, "channel": l.channel, "price": l.price, "budget": l.budget, "signed": l.signed.String(),
-		"term":       sim.Object{"from": l.from.String(), "until": l.until.String(), "fixed": false, "continuous": false, "funded": false, "stable": false},
-		"milestones": []any{half("前期", today.AddDays(-30)), half("后期", l.until)}}
+	terms := sim.Object{
+		"title":       "小额服务",
+		"item":        purchase.item,
+		"communities": l.communities,
+		"channel":     l.channel,
+		"price":       l.price,
+		"budget":      l.budget,
+		"signed":      l.signed.String(),
+		"term": sim.Object{
+			"from":       l.from.String(),
+			"until":      l.until.String(),
+			"fixed":      false,
+			"continuous": false,
+			"funded":     false,
+			"stable":     false,
+		},
+		"milestones": []any{half("前期", today.AddDays(-30)), half("后期", l.until)},
+	}
 	by := l.clerk()
 	r := by.Post("/contracts", l.complete(terms))
 	if !r.OK() {
@@ -145,7 +173,9 @@ func (l *ledger) complete(terms sim.Object) sim.Object {
 		terms["number"] = fmt.Sprintf("HT-%d", w.Requests)
 	}
 	terms["provider"] = sim.Object{"name": l.provider.Name, "code": l.provider.Code}
-	if slices.ContainsFunc(w.Suppliers(), func(s *sim.Supplier) bool { return s.Name == l.provider.Name && s.Code != l.provider.Code }) {
+	if slices.ContainsFunc(w.Suppliers(), func(s *sim.Supplier) bool {
+		return s.Name == l.provider.Name && s.Code != l.provider.Code
+	}) {
 		terms["renamed"] = "两家单位同名"
 	}
 	var funds []sim.Object
@@ -159,7 +189,14 @@ func (l *ledger) complete(terms sim.Object) sim.Object {
 	fen := int64(last["items"].([]any)[0].(sim.Object)["fen"].(float64))
 	if milestones[0].(sim.Object)["advance"] != true && l.channel != "grant" && w.Chance(40) {
 		advance := fen / 2
-		terms["milestones"] = append([]any{sim.Object{"name": "预付款", "due": l.from.String(), "advance": true, "items": []sim.Object{{"name": "启动", "fen": advance}}}}, milestones...)
+		terms["milestones"] = append([]any{
+			sim.Object{
+				"name":    "预付款",
+				"due":     l.from.String(),
+				"advance": true,
+				"items":   []sim.Object{{"name": "启动", "fen": advance}},
+			},
+		}, milestones...)
 		fen -= advance
 	}
 	last["items"] = []sim.Object{{"name": "上门", "fen": fen / 2}, {"name": "回访", "fen": fen - fen/2}}
@@ -289,8 +326,16 @@ func (l *ledger) accept(due calendar.Date) {
 		}
 		asked := w.Between(10, 40)
 		for _, day := range l.days() {
-			if l.write("acceptance", sim.Object{"milestone": i + 1, "day": day.String(), "items": verdicts, "gross": true, "asked": asked, "satisfied": asked - 2, "opinion": "总体满意",
-				"why_early": whyEarly(day, s.Due)}, day != w.Today()) {
+			if l.write("acceptance", sim.Object{
+				"milestone": i + 1,
+				"day":       day.String(),
+				"items":     verdicts,
+				"gross":     true,
+				"asked":     asked,
+				"satisfied": asked - 2,
+				"opinion":   "总体满意",
+				"why_early": whyEarly(day, s.Due),
+			}, day != w.Today()) {
 				l.lastVerdicts, l.heard = verdicts, asked
 				l.noteAcceptance(i+1, day)
 				break
@@ -359,9 +404,22 @@ func (l *ledger) settle() {
 		case w.Upset(8):
 			l.pay(i+1, owed()+1, w.Today(), fresh(), true)
 		case len(used) > 0 && w.Upset(10):
-			l.pay(i+1, owed(), w.Today(), sim.Pick(w, []func(string) string{strings.ToLower, func(s string) string { return s + " " }})(sim.Pick(w, used).number), true)
+			l.pay(
+				i+1,
+				owed(),
+				w.Today(),
+				sim.Pick(w, []func(string) string{strings.ToLower, func(s string) string { return s + " " }})(
+					sim.Pick(w, used).number,
+				),
+				true,
+			)
 		case w.Upset(15): // entered, and taken back
-			l.write("payment", sim.Object{"milestone": i + 1, "fen": owed(), "day": w.Today().String(), "voucher": fresh()}, false)
+			l.write("payment", sim.Object{
+				"milestone": i + 1,
+				"fen":       owed(),
+				"day":       w.Today().String(),
+				"voucher":   fresh(),
+			}, false)
 			l.write("undo", sim.Object{"seq": l.view.Lines[0].Seq, "why": "凭证号写错"}, false)
 		}
 		for _, day := range l.days() {
@@ -374,7 +432,12 @@ func (l *ledger) settle() {
 }
 
 func (l *ledger) pay(milestone int, fen int64, day calendar.Date, number string, doubtful bool) {
-	if l.write("payment", sim.Object{"milestone": milestone, "fen": fen, "day": day.String(), "voucher": number}, doubtful) {
+	if l.write("payment", sim.Object{
+		"milestone": milestone,
+		"fen":       fen,
+		"day":       day.String(),
+		"voucher":   number,
+	}, doubtful) {
 		paid := movement{milestone: milestone, day: day, fen: fen, seq: l.view.Lines[0].Seq, voucher: number}
 		if !l.sharesVoucher(paid) {
 			l.checkVoucher(paid.plainVoucher())
@@ -408,8 +471,17 @@ func (l *ledger) step() {
 		l.reduce()
 	case running && l.channel != "grant" && l.added == 0 && (l.rare.Take("supplement") || w.Upset(8)):
 		fen := l.price * int64(w.Between(5, 13)) / 100
-		milestone := sim.Object{"name": "追加", "due": l.until.String(), "items": []sim.Object{{"name": "追加的服务", "fen": fen}}}
-		if l.write("supplement", sim.Object{"number": "B-1", "signed": today.String(), "why": "服务对象增加", "milestone": milestone}, fen > l.price/10 || l.heldToLimit()) {
+		milestone := sim.Object{
+			"name":  "追加",
+			"due":   l.until.String(),
+			"items": []sim.Object{{"name": "追加的服务", "fen": fen}},
+		}
+		if l.write("supplement", sim.Object{
+			"number":    "B-1",
+			"signed":    today.String(),
+			"why":       "服务对象增加",
+			"milestone": milestone,
+		}, fen > l.price/10 || l.heldToLimit()) {
 			l.added = fen
 			if l.number == "" {
 				l.review(l.view.Lines[0].Seq)

@@ -49,15 +49,26 @@ func (s *scriptedTender) appointWithoutDuties(unit string) *sim.Actor {
 	a := s.w.NewPerson(unit, procedure.Member)
 	var post struct{ ID string }
 	s.w.Admin.Post("/post-types", sim.Object{"title": "科员" + a.User}).Into(&post)
-	a.PostID = s.w.RequestPost(sim.Object{"custom": post.ID, "from": s.w.Today().String(), "unit": unit, "user": a.User})
+	a.PostID = s.w.RequestPost(sim.Object{
+		"custom": post.ID,
+		"from":   s.w.Today().String(),
+		"unit":   unit,
+		"user":   a.User,
+	})
 	s.w.Actors = append(s.w.Actors, a)
 	return a
 }
 
 func acceptanceOf(milestone int, verdict sim.Object) sim.Object {
 	verdict["item"] = 1
-	return sim.Object{"milestone": milestone, "items": []sim.Object{verdict}, "asked": 20, "satisfied": 18, "opinion": "按时上门",
-		"group": []string{"示例-甲", "示例-乙"}}
+	return sim.Object{
+		"milestone": milestone,
+		"items":     []sim.Object{verdict},
+		"asked":     20,
+		"satisfied": 18,
+		"opinion":   "按时上门",
+		"group":     []string{"示例-甲", "示例-乙"},
+	}
 }
 
 // signHalves signs 900,000 yuan in two halves with an advance of 360,000, and returns the last days of the halves.
@@ -68,9 +79,18 @@ func (s *scriptedTender) signHalves() (first, last calendar.Date) {
 	s.task(s.c, "signed")
 	today := s.w.Today()
 	first, last = today.AddDays(5), today.AddDays(10)
-	s.answer(s.c, "signed", "submit", sim.Object{"signed_on": today.String(), "from": today.String(), "until": last.String(), "contract_no": "HT-1",
-		"provider_code": scriptedFirms[0].code, "advance": 360_000_00,
-		"parts": []sim.Object{{"day": first.String(), "price": 450_000_00}, {"day": last.String(), "price": 450_000_00}}}).Must()
+	s.answer(s.c, "signed", "submit", sim.Object{
+		"signed_on":     today.String(),
+		"from":          today.String(),
+		"until":         last.String(),
+		"contract_no":   "HT-1",
+		"provider_code": scriptedFirms[0].code,
+		"advance":       360_000_00,
+		"parts": []sim.Object{
+			{"day": first.String(), "price": 450_000_00},
+			{"day": last.String(), "price": 450_000_00},
+		},
+	}).Must()
 	s.answer(s.c, "contract_notice", "publish", nil).Must()
 	return first, last
 }
@@ -89,14 +109,20 @@ func TestContract_EachFactIsEnteredOnce(t *testing.T) {
 		require.Equal(t, "HT-1", s.contractOf(s.c).Terms.Number)
 		require.False(t, s.c.At("contract_filing"))
 		pay := func(milestone int, fen int64, voucher string) *sim.Response {
-			return s.enter(cashier, s.c, "payment", sim.Object{"milestone": milestone, "fen": fen, "voucher": voucher, "invoice": "F" + voucher})
+			return s.enter(cashier, s.c, "payment", sim.Object{
+				"milestone": milestone,
+				"fen":       fen,
+				"voucher":   voucher,
+				"invoice":   "F" + voucher,
+			})
 		}
 		pay(1, 360_000_00, "P-1").Must()
 
 		s.hear(first, procedure.Dissatisfied, "半年没有人上门")
 		nothing := acceptanceOf(2, sim.Object{"verdict": "reduced", "fen": 0, "why": "没有提供服务"})
 		require.Equal(t, 403, s.enter(cashier, s.c, "acceptance", nothing).Status)
-		require.False(t, slices.ContainsFunc(s.contractOf(s.c).Dues, func(d contracts.Due) bool { return d.Late }), "验收 has time")
+		require.False(t, slices.ContainsFunc(s.contractOf(s.c).Dues, func(d contracts.Due) bool { return d.Late }),
+			"验收 has time")
 		s.enter(s.clerk(), s.c, "acceptance", nothing).Must()
 		require.False(t, s.c.At("accepted") || s.c.At("payment"), "nothing is left to confirm or to pay")
 		sim.RequireWords(t, s.public("/cg/"+s.c.Number), "450,000.00 元减为 0.00 元", "不满意，半年没有人上门")
@@ -115,10 +141,13 @@ func TestContract_EachFactIsEnteredOnce(t *testing.T) {
 		require.Equal(t, procedure.Completed, s.c.Case.State)
 		stages := slicex.Map(sim.EventsOf[procedure.Entered](s.c, procedure.StageEntered),
 			func(e sim.Payload[procedure.Entered]) string { return e.Value.Stage })
-		require.Equal(t, []string{"signed", "contract_notice", "opinion", "accepted", "payment", "opinion", "accepted", "payment", "archive", "correction"},
-			stages[slices.Index(stages, "signed"):])
+		require.Equal(t, []string{
+			"signed", "contract_notice", "opinion", "accepted", "payment", "opinion", "accepted", "payment", "archive",
+			"correction",
+		}, stages[slices.Index(stages, "signed"):])
 		s.appointToFinance(s.street, "会计").Get("/cases/" + s.c.Number).Must()
-		require.Equal(t, 404, s.w.Appoint(s.w.Streets[1].Code, procedure.StreetCashier).Get("/contracts/"+s.contractOf(s.c).ID).Status)
+		require.Equal(t, 404,
+			s.w.Appoint(s.w.Streets[1].Code, procedure.StreetCashier).Get("/contracts/"+s.contractOf(s.c).ID).Status)
 	})
 }
 
@@ -131,7 +160,11 @@ func TestContract_IsArchivedOnceItsDebtIsWrittenOff(t *testing.T) {
 		require.Contains(t, s.contractOf(s.c).Lines[0].Warnings[0].Message, "常常晚到")
 		s.enter(s.clerk(), s.c, "payment", sim.Object{"milestone": 2, "fen": 270_000_00, "voucher": "P-2"}).Must()
 		s.hear(last, procedure.Dissatisfied, "已经停业")
-		s.enter(s.clerk(), s.c, "acceptance", acceptanceOf(3, sim.Object{"verdict": "reduced", "fen": 0, "why": "已经停业"})).Must()
+		s.enter(s.clerk(), s.c, "acceptance", acceptanceOf(3, sim.Object{
+			"verdict": "reduced",
+			"fen":     0,
+			"why":     "已经停业",
+		})).Must()
 		s.refused(s.answer(s.c, "archive", "submit", nil), "purchase.unsettled")
 
 		s.enter(s.clerk(), s.c, "write_off", sim.Object{"fen": 180_000_00, "why": "两次催收，对方已经注销"}).Must()
@@ -149,17 +182,32 @@ func TestSmallPurchase_IsFiledByWhoeverNeedsIt(t *testing.T) {
 		cashier := s.appointToFinance(s.street, "出纳")
 		require.False(t, s.appointWithoutDuties(sim.DistrictCode+"-CZJ").Post("/cases",
 			sim.Object{"kind": "small-purchase", "form": s.form(800, sim.Object{"version": 2})}).OK())
-		filers := []*sim.Actor{s.w.Actor(community, procedure.CommunityDirector), s.w.Actor(s.street, procedure.StreetParty),
-			s.appointWithoutDuties(s.street), s.appointWithoutDuties(community)}
+		filers := []*sim.Actor{
+			s.w.Actor(community, procedure.CommunityDirector),
+			s.w.Actor(s.street, procedure.StreetParty),
+			s.appointWithoutDuties(s.street),
+			s.appointWithoutDuties(community),
+		}
 		for i, by := range filers {
 			c := sim.MustFile(by, "small-purchase", s.form(800, sim.Object{"version": 2}))
 			s.answer(c, "approval", "agree", nil).Must()
 			require.Equal(t, by.Role, s.task(c, "acceptance").Holder.Role)
 			s.accept(c, 800).Must()
-			paid := sim.Object{"paid_on": s.w.Today().String(), "voucher": []string{"0012", "0013", "0014", "0015"}[i], "invoice": "F-1", "payee": "示例-安康养老"}
+			paid := sim.Object{
+				"paid_on": s.w.Today().String(),
+				"voucher": []string{"0012", "0013", "0014", "0015"}[i],
+				"invoice": "F-1",
+				"payee":   "示例-安康养老",
+			}
 			tasks := c.OpenTasks()
-			own := tasks[slices.IndexFunc(tasks, func(t cases.TaskView) bool { return t.Holder.Role == procedure.StreetCashier })]
-			cashier.Post("/tasks/"+own.ID+"/actions", sim.Object{"action": "answer", "answer": "paid", "form": sim.WholeForm(c, paid)}).Must()
+			own := tasks[slices.IndexFunc(tasks, func(t cases.TaskView) bool {
+				return t.Holder.Role == procedure.StreetCashier
+			})]
+			cashier.Post("/tasks/"+own.ID+"/actions", sim.Object{
+				"action": "answer",
+				"answer": "paid",
+				"form":   sim.WholeForm(c, paid),
+			}).Must()
 			s.w.Observe()
 			require.Equal(t, procedure.Completed, c.Case.State)
 		}
@@ -173,7 +221,12 @@ func TestSmallPurchase_IsFiledByWhoeverNeedsIt(t *testing.T) {
 func TestSmallPurchase_SigningRegistersAndFollowsACorrection(t *testing.T) {
 	playSmall(t, func(s scriptedSmall) {
 		from := s.w.Today().AddDays(20)
-		c := s.file(40_000, sim.Object{"version": 2, "quotes": otherQuotes(41_000, 42_000), "from": from.String(), "until": from.String()})
+		c := s.file(40_000, sim.Object{
+			"version": 2,
+			"quotes":  otherQuotes(41_000, 42_000),
+			"from":    from.String(),
+			"until":   from.String(),
+		})
 		s.answer(c, "approval", "agree", nil).Must()
 		s.answer(c, "meeting", "agree", nil).Must()
 		s.task(c, "signing")
@@ -197,7 +250,11 @@ func TestSmallPurchase_SigningRegistersAndFollowsACorrection(t *testing.T) {
 		undo := sim.Object{"seq": 5, "why": "凭证号写错"}
 		s.refused(s.enter(s.clerk(), c, "undo", undo), contracts.CodeSecond)
 		require.False(t, s.contractOf(c).Lines[0].Reverse)
-		s.refused(s.enter(s.clerk(), c, "termination", sim.Object{"ground": "agreement", "why": "不再需要", "earned": 0}), contracts.CodeClosed)
+		s.refused(s.enter(s.clerk(), c, "termination", sim.Object{
+			"ground": "agreement",
+			"why":    "不再需要",
+			"earned": 0,
+		}), contracts.CodeClosed)
 		s.enter(s.w.Actor(s.street, procedure.StreetHead), c, "undo", undo).Must()
 		s.enter(s.clerk(), c, "payment", sim.Object{"milestone": 1, "fen": 40_000_00, "voucher": "P-7"}).Must()
 	})
@@ -206,12 +263,21 @@ func TestSmallPurchase_SigningRegistersAndFollowsACorrection(t *testing.T) {
 func TestSmallPurchase_AdvanceAndLatePaymentHaveTheDaysOfTheBook(t *testing.T) {
 	playSmall(t, func(s scriptedSmall) {
 		from := s.w.Today().AddDays(20)
-		c := s.file(40_000, sim.Object{"version": 2, "quotes": otherQuotes(41_000, 42_000), "from": from.String(), "until": from.String()})
+		c := s.file(40_000, sim.Object{
+			"version": 2,
+			"quotes":  otherQuotes(41_000, 42_000),
+			"from":    from.String(),
+			"until":   from.String(),
+		})
 		s.answer(c, "approval", "agree", nil).Must()
 		s.answer(c, "meeting", "agree", nil).Must()
 		s.task(c, "signing")
 		cashier, head := s.appointToFinance(s.street, "出纳"), s.w.Actor(s.street, procedure.StreetHead)
-		s.answer(c, "signing", "submit", sim.Object{"signed_on": s.w.Today().String(), "contract_no": "HT-7", "advance": 10_000_00}).Must()
+		s.answer(c, "signing", "submit", sim.Object{
+			"signed_on":   s.w.Today().String(),
+			"contract_no": "HT-7",
+			"advance":     10_000_00,
+		}).Must()
 		requireTask := func(title string, milestone int, beside procedure.Role) {
 			t.Helper()
 			roles := slicex.Map(c.OpenTasks(), func(task cases.TaskView) procedure.Role {
@@ -225,8 +291,11 @@ func TestSmallPurchase_AdvanceAndLatePaymentHaveTheDaysOfTheBook(t *testing.T) {
 		signed := s.contractOf(c)
 		s.refused(s.registerContract(sim.Object{"pay_within": 30}), contracts.CodeTerms)
 		signed.Terms.Milestones[0].Due = from.AddDays(-2)
-		s.registerContract(sim.Object{"pay_within": 30, "milestones": signed.Terms.Milestones,
-			"provider": sim.Object{"name": signed.Terms.Provider.Name, "code": scriptedFirms[0].code}}).Must()
+		s.registerContract(sim.Object{
+			"pay_within": 30,
+			"milestones": signed.Terms.Milestones,
+			"provider":   sim.Object{"name": signed.Terms.Provider.Name, "code": scriptedFirms[0].code},
+		}).Must()
 		s.w.Observe()
 		require.NotEqual(t, signed.Stages[0].PayBy, s.contractOf(c).Stages[0].PayBy)
 		requireTask("复核预付款", 0, procedure.StreetHead)
@@ -257,20 +326,34 @@ func TestSmallPurchase_EndsWithItsWriteOff(t *testing.T) {
 		t.Run(fmt.Sprint("ends_task=", endsTask), func(t *testing.T) {
 			playSmall(t, func(s scriptedSmall) {
 				from := s.w.Today().AddDays(20)
-				c := s.file(40_000, sim.Object{"version": 2, "quotes": otherQuotes(41_000, 42_000), "from": from.String(), "until": from.String()})
+				c := s.file(40_000, sim.Object{
+					"version": 2,
+					"quotes":  otherQuotes(41_000, 42_000),
+					"from":    from.String(),
+					"until":   from.String(),
+				})
 				s.answer(c, "approval", "agree", nil).Must()
 				s.answer(c, "meeting", "agree", nil).Must()
 				s.task(c, "signing")
-				s.answer(c, "signing", "submit", sim.Object{"signed_on": s.w.Today().String(), "contract_no": "HT-8", "advance": 10_000_00}).Must()
+				s.answer(c, "signing", "submit", sim.Object{
+					"signed_on":   s.w.Today().String(),
+					"contract_no": "HT-8",
+					"advance":     10_000_00,
+				}).Must()
 				review := func(seq any) {
 					entry := sim.Object{"review": sim.Object{"seq": seq, "approved": true}, "ends_task": endsTask}
-					s.w.Actor(s.street, procedure.StreetHead).Post("/contracts/"+s.contractOf(c).ID+"/entries", entry).Must()
+					s.w.Actor(s.street, procedure.StreetHead).Post("/contracts/"+s.contractOf(c).ID+"/entries", entry).
+						Must()
 					s.w.Observe()
 				}
 				review(1)
 				s.enter(s.clerk(), c, "payment", sim.Object{"milestone": 1, "fen": 10_000_00, "voucher": "P-1"}).Must()
 				s.w.Advance(from.AddDays(1).Start().Add(9 * time.Hour))
-				s.enter(s.clerk(), c, "acceptance", acceptanceOf(2, sim.Object{"verdict": "reduced", "fen": 4_000_00, "why": "只做了一成"})).Must()
+				s.enter(s.clerk(), c, "acceptance", acceptanceOf(2, sim.Object{
+					"verdict": "reduced",
+					"fen":     4_000_00,
+					"why":     "只做了一成",
+				})).Must()
 				require.Equal(t, "收回款项", s.task(c, "performance").Title)
 
 				s.enter(s.clerk(), c, "write_off", sim.Object{"fen": s.contractOf(c).Back, "why": "两次催收，对方已经注销"}).Must()
@@ -285,34 +368,60 @@ func TestSmallPurchase_EndsWithItsWriteOff(t *testing.T) {
 	}
 }
 
-// signGrant returns a project of 50,000 yuan whose first instalment of 25,000 is paid and whose midterm review is open, and its last day.
-// Its agreement is registered without a credit code, unless the client registers it itself.
+// signGrant returns a project of 50,000 yuan whose first instalment of 25,000 is paid and whose midterm review is open,
+// and its last day. Its agreement is registered without a credit code, unless the client registers it itself.
 func (s *scriptedTender) signGrant(registers bool) (*sim.Case, calendar.Date) {
 	s.w.HasCorrections = true // turns off the invariants of the model, which knows only its own proposals
 	s.w.Actor(s.street, procedure.StreetHead)
 	from, community := s.w.Today().AddDays(60), s.w.CommunitiesOf(s.street)[0].Code
 	mid, until := from.AddDays(20), from.AddDays(60)
 	c := sim.MustFile(s.clerk(), "grant", sampleform.Override(sim.Object{
-		"version": 2, "title": "公益创投", "needs": []sim.Object{{"community": community, "field": "为老", "text": "独居老人没有人说话"}},
-		"budget": 60_000_00, "source": "社区公益金", "ceiling": 50_000_00, "expected": 2, "conditions": "依法登记。",
-		"from": from.String(), "until": until.String(), "criteria": []sim.Object{{"name": "切合需求", "most": 100}},
+		"version":    2,
+		"title":      "公益创投",
+		"needs":      []sim.Object{{"community": community, "field": "为老", "text": "独居老人没有人说话"}},
+		"budget":     60_000_00,
+		"source":     "社区公益金",
+		"ceiling":    50_000_00,
+		"expected":   2,
+		"conditions": "依法登记。",
+		"from":       from.String(),
+		"until":      until.String(),
+		"criteria":   []sim.Object{{"name": "切合需求", "most": 100}},
 	}, s.filing))
 	s.answer(c, "approval", "agree", nil).Must()
 	s.answer(c, "notice", "publish", sim.Object{"last": s.w.Today().AddDays(20).String()}).Must()
 	s.answer(c, "screening", "submit", sim.Object{"proposals": proposalRows(2)}).Must()
-	s.answer(c, "review", "submit", sim.Object{"judges": []sim.Object{{"name": "评一"}, {"name": "评二"}, {"name": "评三"}}, "sheets": proposalSheets("90")}).Must()
-	s.answer(c, "selection", "submit", sim.Object{"grants": []sim.Object{
-		{"name": "示例-甲", "points": "90.00", "fen": 50_000_00}, {"name": "示例-乙", "points": "80.00", "fen": 0}}}).Must()
+	s.answer(c, "review", "submit", sim.Object{
+		"judges": []sim.Object{{"name": "评一"}, {"name": "评二"}, {"name": "评三"}},
+		"sheets": proposalSheets("90"),
+	}).Must()
+	s.answer(c, "selection", "submit", sim.Object{
+		"grants": []sim.Object{
+			{"name": "示例-甲", "points": "90.00", "fen": 50_000_00},
+			{"name": "示例-乙", "points": "80.00", "fen": 0},
+		},
+	}).Must()
 	s.answer(c, "decision", "agree", nil).Must()
 	s.answer(c, "objections", "agree", sim.Object{"answers": "没有异议。"}).Must()
 	s.task(c, "result")
 	sim.SendAnswer(c, "result", "publish", sim.Reply{Opinion: "公布。", Attach: true}).Must()
 
 	project := s.w.Case(sim.EventsOf[procedure.Child](c, procedure.ChildOpened)[0].Value.Case)
-	s.answer(project, "agreement", "submit", sim.Object{"communities": []string{community}, "from": from.String(), "until": until.String(),
-		"mid": mid.String(), "first": 25_000_00, "second": 15_000_00, "rest": 10_000_00}).Must()
+	s.answer(project, "agreement", "submit", sim.Object{
+		"communities": []string{community},
+		"from":        from.String(),
+		"until":       until.String(),
+		"mid":         mid.String(),
+		"first":       25_000_00,
+		"second":      15_000_00,
+		"rest":        10_000_00,
+	}).Must()
 	if registers {
-		s.registerContract(sim.Object{"number": "XY-1", "pay_within": 30, "provider": sim.Object{"name": "示例-甲", "code": scriptedFirms[0].code}}).Must()
+		s.registerContract(sim.Object{
+			"number":     "XY-1",
+			"pay_within": 30,
+			"provider":   sim.Object{"name": "示例-甲", "code": scriptedFirms[0].code},
+		}).Must()
 		require.Equal(s, scriptedFirms[0].code, s.contractOf(project).Terms.Provider.Code)
 	}
 	s.enter(s.clerk(), project, "payment", sim.Object{"milestone": 1, "fen": 25_000_00, "voucher": "P-1"}).Must()
@@ -334,13 +443,20 @@ func TestGrant_EachFactIsEnteredOnce(t *testing.T) {
 				if once {
 					held, midterm := s.w.Today(), s.task(c, "midterm").ID
 					s.w.Advance(s.w.Today().AddDays(2).Start().Add(9 * time.Hour))
-					s.clerk().Post("/tasks/"+midterm+"/actions", sim.Object{"action": "answer", "answer": "agree", "opinion": "进度正常。",
-						"happened": sim.Object{"day": held.String(), "reason": "评估以后出差"}}).Must()
+					s.clerk().Post("/tasks/"+midterm+"/actions", sim.Object{
+						"action":   "answer",
+						"answer":   "agree",
+						"opinion":  "进度正常。",
+						"happened": sim.Object{"day": held.String(), "reason": "评估以后出差"},
+					}).Must()
 					s.w.Observe()
 					require.Contains(t, s.contractOf(c).Lines[0].Text, held.Long())
 					for _, day := range []calendar.Date{held.AddDays(1), held} {
-						s.clerk().Post("/cases/"+c.Number+"/corrections", sim.Object{"opinions": []sim.Object{{"task": midterm, "day": day.String(), "text": "进度正常。"}},
-							"reason": "日期写错了。", "files": []string{s.clerk().Attach()}}).Must()
+						s.clerk().Post("/cases/"+c.Number+"/corrections", sim.Object{
+							"opinions": []sim.Object{{"task": midterm, "day": day.String(), "text": "进度正常。"}},
+							"reason":   "日期写错了。",
+							"files":    []string{s.clerk().Attach()},
+						}).Must()
 						s.w.Observe()
 						sim.ConfirmCorrection(c)
 						require.Contains(t, s.contractOf(c).Lines[0].Text, day.Long())
@@ -350,14 +466,17 @@ func TestGrant_EachFactIsEnteredOnce(t *testing.T) {
 					s.answer(c, "midterm", "agree", nil).Must()
 				}
 				if client == "case first" {
-					require.False(t, s.enter(s.clerk(), c, "acceptance", acceptanceOf(2, sim.Object{"verdict": "rework"})).OK())
-					require.EqualValues(t, 15_000_00, s.contractOf(c).Stages[1].Accepted, "a refused entry replaces nothing")
+					require.False(t,
+						s.enter(s.clerk(), c, "acceptance", acceptanceOf(2, sim.Object{"verdict": "rework"})).OK())
+					require.EqualValues(t, 15_000_00, s.contractOf(c).Stages[1].Accepted,
+						"a refused entry replaces nothing")
 					s.enter(s.clerk(), c, "acceptance", reduced).Must()
 				}
 				second := s.contractOf(c).Stages[1]
 				require.Equal(t, once, second.Accepted == 15_000_00)
 				require.Equal(t, second.PayBy.String(), s.task(c, "second").Day)
-				s.enter(s.clerk(), c, "payment", sim.Object{"milestone": 2, "fen": second.Accepted, "voucher": "P-2"}).Must()
+				s.enter(s.clerk(), c, "payment", sim.Object{"milestone": 2, "fen": second.Accepted, "voucher": "P-2"}).
+					Must()
 
 				s.w.Advance(until.End().Add(9 * time.Hour))
 				s.answer(c, "opinion", procedure.Satisfied, nil).Must()
@@ -378,7 +497,10 @@ func TestGrant_EachFactIsEnteredOnce(t *testing.T) {
 				require.Equal(t, back.Dues[0].Day, s.task(c, "refund").Day)
 
 				s.enter(s.clerk(), c, "write_off", sim.Object{"fen": back.Back, "why": "两次催收，对方已经注销"}).Must()
-				review := sim.Object{"review": sim.Object{"seq": s.contractOf(c).Lines[0].Seq, "approved": true}, "ends_task": once}
+				review := sim.Object{
+					"review":    sim.Object{"seq": s.contractOf(c).Lines[0].Seq, "approved": true},
+					"ends_task": once,
+				}
 				s.w.Actor(s.street, procedure.StreetHead).Post("/contracts/"+back.ID+"/entries", review).Must()
 				s.w.Observe()
 				require.Equal(t, once, c.At("closing"))

@@ -19,8 +19,12 @@ func (s scriptedSmall) signWithAdvance() *sim.Case {
 	s.answer(c, "approval", "agree", nil).Must()
 	s.answer(c, "meeting", "agree", nil).Must()
 	s.task(c, "signing")
-	s.answer(c, "signing", "submit", sim.Object{"signed_on": s.w.Today().String(), "contract_no": "HT-7",
-		"provider_code": scriptedFirms[0].code, "advance": 10_000_00}).Must()
+	s.answer(c, "signing", "submit", sim.Object{
+		"signed_on":     s.w.Today().String(),
+		"contract_no":   "HT-7",
+		"provider_code": scriptedFirms[0].code,
+		"advance":       10_000_00,
+	}).Must()
 	return c
 }
 
@@ -62,10 +66,19 @@ func TestContract_ThatHasMissedACorrectionTakesNoEntry(t *testing.T) {
 		terms := s.contractOf(c).Terms
 		terms.Number = "HT-0"
 		s.voidAsSystem(c)
-		clerk := procedure.Actor{User: s.clerk().User, Name: s.clerk().Name, Unit: s.street, Role: procedure.StreetOffice}
+		clerk := procedure.Actor{
+			User: s.clerk().User,
+			Name: s.clerk().Name,
+			Unit: s.street,
+			Role: procedure.StreetOffice,
+		}
 		s.storeEntry("outdated", contracts.Entry{Key: "outdated", By: clerk, Agreed: &terms, FromSigning: true})
 
-		s.refused(s.enter(s.clerk(), c, "payment", sim.Object{"milestone": 1, "fen": 10_000_00, "voucher": "P-1"}), contracts.CodePurchase)
+		s.refused(s.enter(s.clerk(), c, "payment", sim.Object{
+			"milestone": 1,
+			"fen":       10_000_00,
+			"voucher":   "P-1",
+		}), contracts.CodePurchase)
 		require.Equal(t, "HT-7", s.contractOf(c).Terms.Number)
 	})
 }
@@ -92,8 +105,14 @@ func TestContract_AnotherUsersEntryClosesNoTask(t *testing.T) {
 
 		s.enter(colleague, s.c, "payment", sim.Object{"milestone": 2, "fen": 270_000_00, "voucher": "P-2"}).Must()
 		other := s.w.Appoint(s.street, procedure.StreetOffice)
-		form := sim.WholeForm(s.c, sim.Object{"checked": []sim.Object{{"item": s.contractOf(s.c).Stages[1].Items[0].Name, "passed": true}}})
-		other.Post("/tasks/"+s.task(s.c, "accepted").ID+"/actions", sim.Object{"action": "answer", "answer": "submit", "form": form}).Must()
+		form := sim.WholeForm(s.c, sim.Object{
+			"checked": []sim.Object{{"item": s.contractOf(s.c).Stages[1].Items[0].Name, "passed": true}},
+		})
+		other.Post("/tasks/"+s.task(s.c, "accepted").ID+"/actions", sim.Object{
+			"action": "answer",
+			"answer": "submit",
+			"form":   form,
+		}).Must()
 		s.w.Observe()
 		require.True(t, s.c.At("payment"), "the colleague has entered the payment")
 	})

@@ -17,7 +17,9 @@ func sum(all []movement) (fen int64) {
 
 // sumBy is the money of a milestone up to a day.
 func sumBy(all []movement, milestone int, day calendar.Date) int64 {
-	return sum(slices.DeleteFunc(slices.Clone(all), func(m movement) bool { return m.milestone != milestone || m.day.After(day) }))
+	return sum(slices.DeleteFunc(slices.Clone(all), func(m movement) bool {
+		return m.milestone != milestone || m.day.After(day)
+	}))
 }
 
 // advances is what the contract pays without an acceptance.
@@ -30,8 +32,8 @@ func (l *ledger) advances() (fen int64) {
 	return fen
 }
 
-// worth is what the provider may keep: the recognised expenses of a grant, or the accepted work with the advance that belongs to it
-// (民法典 art. 566).
+// worth is what the provider may keep: the recognised expenses of a grant, or the accepted work with the advance that
+// belongs to it (民法典 art. 566).
 func (l *ledger) worth() int64 {
 	switch {
 	case l.spent != nil:
@@ -49,8 +51,15 @@ func (l *ledger) checkTerms() {
 	t := l.view.Terms
 	sorted := func(codes []string) []string { return slices.Sorted(slices.Values(codes)) }
 	hasCode := t.Provider.Code == l.provider.Code || (t.Provider.Code == "" && l.fromSigning && !l.codeKnown)
-	if t.Provider.Name != l.provider.Name || !hasCode || t.Channel != l.channel || t.Price != l.price || t.Budget != l.budget ||
-		t.Term.From != l.from || t.Term.Until != l.until || t.Signed.After(l.signed) || !slices.Equal(sorted(t.Communities), sorted(l.communities)) {
+	if t.Provider.Name != l.provider.Name ||
+		!hasCode ||
+		t.Channel != l.channel ||
+		t.Price != l.price ||
+		t.Budget != l.budget ||
+		t.Term.From != l.from ||
+		t.Term.Until != l.until ||
+		t.Signed.After(l.signed) ||
+		!slices.Equal(sorted(t.Communities), sorted(l.communities)) {
 		l.w.Failf("contract.differs", l.number, "registered %+v", t)
 	}
 	if l.channel != "grant" && l.sumShares() != l.advances() {
@@ -59,13 +68,14 @@ func (l *ledger) checkTerms() {
 	l.signed = t.Signed
 }
 
-// check: paid ≤ accepted ≤ contract ≤ budget, on every day. An advance is paid unaccepted, and supplements add up to a tenth
-// (政府采购法 art. 6, 49; 实施条例 art. 45, 51).
+// check: paid ≤ accepted ≤ contract ≤ budget, on every day. An advance is paid unaccepted, and supplements add up to a
+// tenth (政府采购法 art. 6, 49; 实施条例 art. 45, 51).
 func (l *ledger) check() {
 	l.noteMidtermReviews()
 	fail := func(rule, format string, args ...any) { l.w.Failf(rule, l.number, format, args...) }
 	accepted, paid := sum(l.acceptances)+l.advances(), sum(l.payments)
-	if accepted > l.price+l.added || l.acceptedGross() > l.price+l.added-l.cut || l.price > l.budget || l.added > l.price/10 {
+	if accepted > l.price+l.added || l.acceptedGross() > l.price+l.added-l.cut || l.price > l.budget ||
+		l.added > l.price/10 {
 		fail("contract.above", "accepted %d, price %d, added %d, budget %d", accepted, l.price, l.added, l.budget)
 	}
 	if paid > max(accepted, l.worth()) {
@@ -77,7 +87,8 @@ func (l *ledger) check() {
 		}
 	}
 	for _, p := range l.payments {
-		if l.spent == nil && !l.view.Stages[p.milestone-1].Advance && sumBy(l.payments, p.milestone, p.day) > sumBy(l.acceptances, p.milestone, p.day) {
+		if l.spent == nil && !l.view.Stages[p.milestone-1].Advance &&
+			sumBy(l.payments, p.milestone, p.day) > sumBy(l.acceptances, p.milestone, p.day) {
 			fail("contract.paid-early", "milestone %d is paid on %s before it is accepted", p.milestone, p.day)
 		}
 	}
@@ -103,8 +114,8 @@ func (m movement) plainVoucher() voucher {
 	return voucher{strings.ToUpper(strings.TrimSpace(m.voucher)), m.day.Year}
 }
 
-// sharesVoucher reports whether the voucher of a new payment has so far paid only other sums under other contracts, which is lawful.
-// It notes l among the street's books with payments.
+// sharesVoucher reports whether the voucher of a new payment has so far paid only other sums under other contracts,
+// which is lawful. It notes l among the street's books with payments.
 func (l *ledger) sharesVoucher(paid movement) (shared bool) {
 	books, _ := l.w.Memory["paying books "+l.unit].([]*ledger)
 	l.w.Memory["paying books "+l.unit] = record.AppendOnce(books, l)
@@ -141,14 +152,17 @@ func (l *ledger) owes(due calendar.Date) bool {
 	return false
 }
 
-// checkClosed: in the end the provider has exactly what its work is worth and what was written off, and nothing is left to do.
+// checkClosed: in the end the provider has exactly what its work is worth and what was written off, and
+// nothing is left to do.
 func (l *ledger) checkClosed() {
 	if kept := sum(l.payments) - l.returned; kept != l.worth()+l.writtenOff || !l.view.Finished {
-		l.w.Failf("contract.unsettled", l.number, "the provider keeps %d for work worth %d; finished: %t", kept, l.worth(), l.view.Finished)
+		l.w.Failf("contract.unsettled", l.number, "the provider keeps %d for work worth %d; finished: %t",
+			kept, l.worth(), l.view.Finished)
 	}
 }
 
-// verdictWords are what the notice of an acceptance must say of the items that were judged last, when these belong to the part it is about.
+// verdictWords are what the notice of an acceptance must say of the items that were judged last, when these belong to
+// the part it is about.
 func (l *ledger) verdictWords(part calendar.Date) (words []string) {
 	if n := len(l.acceptances); n == 0 || l.view.Stages[l.acceptances[n-1].milestone-1].Due != part {
 		return nil

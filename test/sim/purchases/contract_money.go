@@ -9,7 +9,8 @@ import (
 	"gongzhi/test/sim"
 )
 
-// followSigning takes over the book that the signing has registered, if there is one. The clerk may void it, to register more detail.
+// followSigning takes over the book that the signing has registered, if there is one. The clerk may void it, to
+// register more detail.
 func (l *ledger) followSigning() {
 	if l.number == "" || (l.view.ID != "" && !l.view.FollowsCase) {
 		return
@@ -76,13 +77,22 @@ func (l *ledger) recoverOverpayment() {
 		return
 	}
 	if w.Chance(70) {
-		l.write("return", sim.Object{"fen": back, "day": w.Today().String(), "voucher": fmt.Sprintf("T-%d", w.Requests)}, false)
+		l.write("return", sim.Object{
+			"fen":     back,
+			"day":     w.Today().String(),
+			"voucher": fmt.Sprintf("T-%d", w.Requests),
+		}, false)
 		l.returned += back
 		l.check()
 		return
 	}
 	by, path := l.clerk(), "/contracts/"+l.view.ID+"/entries"
-	debt := sim.Object{"fen": back, "day": w.Today().String(), "why": "两次催收，对方已经注销", "pursuer": sim.Pick(w, []string{"", "区司法局"})}
+	debt := sim.Object{
+		"fen":     back,
+		"day":     w.Today().String(),
+		"why":     "两次催收，对方已经注销",
+		"pursuer": sim.Pick(w, []string{"", "区司法局"}),
+	}
 	by.Post(path, sim.Object{"write_off": debt}).Must()
 	l.refresh()
 	seq := l.view.Lines[0].Seq
@@ -114,10 +124,12 @@ func (l *ledger) sumShares(verdicts ...string) (fen int64) {
 	return fen
 }
 
-// checkPayment: no payment leaves the provider with more than the accepted gross value and the advance that is not set off yet.
+// checkPayment: no payment leaves the provider with more than the accepted gross value and the advance that
+// is not set off yet.
 func (l *ledger) checkPayment() {
 	kept, open := sum(l.payments)-l.returned, l.sumShares("", "rework")
 	if kept > l.worth()+open {
-		l.w.Failf("contract.overpaid", l.number, "the provider has %d for work worth %d; %d of the advance is open", kept, l.worth(), open)
+		l.w.Failf("contract.overpaid", l.number, "the provider has %d for work worth %d; %d of the advance is open",
+			kept, l.worth(), open)
 	}
 }

@@ -22,9 +22,15 @@ func (l *ledger) undo(seq int, doubtful bool) bool {
 	return l.write("undo", sim.Object{"seq": seq, "why": "登记有误"}, doubtful)
 }
 
-// mayCorrect tells whether the contract runs, with no reversed acceptance that is still to be made again, and no repayment.
+// mayCorrect tells whether the contract runs, with no reversed acceptance that is still to be made again,
+// and no repayment.
 func (l *ledger) mayCorrect() bool {
-	return l.view.ID != "" && !l.terminated && l.spent == nil && l.reopened == 0 && l.returned+l.writtenOff == 0 && !l.w.Today().Before(l.from)
+	return l.view.ID != "" &&
+		!l.terminated &&
+		l.spent == nil &&
+		l.reopened == 0 &&
+		l.returned+l.writtenOff == 0 &&
+		!l.w.Today().Before(l.from)
 }
 
 // correct makes or finds a mistake, and reverses it.
@@ -41,7 +47,13 @@ func (l *ledger) correct() {
 		}
 	case 1:
 		if place > 0 {
-			l.mistake("work", sim.Object{"milestone": place, "community": l.communities[0], "day": today.String(), "people": 12, "text": "上门"})
+			l.mistake("work", sim.Object{
+				"milestone": place,
+				"community": l.communities[0],
+				"day":       today.String(),
+				"people":    12,
+				"text":      "上门",
+			})
 		}
 	case 2:
 		if place > 0 {
@@ -49,8 +61,17 @@ func (l *ledger) correct() {
 		}
 	case 3:
 		if l.channel != "grant" && !l.heldToLimit() && l.added == 0 && !today.After(l.until) {
-			milestone := sim.Object{"name": "误登", "due": l.until.String(), "items": []sim.Object{{"name": "追加的服务", "fen": l.price / 20}}}
-			l.mistake("supplement", sim.Object{"number": "B-1", "signed": today.String(), "why": "服务对象增加", "milestone": milestone})
+			milestone := sim.Object{
+				"name":  "误登",
+				"due":   l.until.String(),
+				"items": []sim.Object{{"name": "追加的服务", "fen": l.price / 20}},
+			}
+			l.mistake("supplement", sim.Object{
+				"number":    "B-1",
+				"signed":    today.String(),
+				"why":       "服务对象增加",
+				"milestone": milestone,
+			})
 		}
 	default:
 		l.reverseAcceptance()
@@ -63,11 +84,13 @@ func (l *ledger) mistake(kind string, entry sim.Object) {
 	l.write(kind, entry, false)
 	l.undo(l.view.Lines[0].Seq, false)
 	if !slices.Equal(before.Accounts, l.view.Accounts) || len(l.view.Lines) != len(before.Lines)+2 {
-		l.w.Failf("contract.reversal", l.number, "a reversed %s leaves %v of %v", kind, l.view.Accounts, before.Accounts)
+		l.w.Failf("contract.reversal", l.number, "a reversed %s leaves %v of %v",
+			kind, l.view.Accounts, before.Accounts)
 	}
 }
 
-// reverseAcceptance reverses the last acceptance, after the payments of its milestone. It is made again at once, or later.
+// reverseAcceptance reverses the last acceptance, after the payments of its milestone. It is made again
+// at once, or later.
 func (l *ledger) reverseAcceptance() {
 	n := len(l.acceptances)
 	if n == 0 {
@@ -103,12 +126,22 @@ func (l *ledger) reaccept() {
 	}
 	a := movement{milestone: l.reopened, day: l.w.Today()}
 	l.reopened, l.heard = 0, l.heard+1
-	l.write("acceptance", sim.Object{"milestone": a.milestone, "day": a.day.String(), "items": l.lastVerdicts, "asked": l.heard, "satisfied": l.heard - 2,
-		"gross": true, "opinion": "总体满意", "why_early": whyEarly(a.day, l.view.Stages[a.milestone-1].Due), "group": []string{"示例-甲", "示例-乙"}}, false)
+	l.write("acceptance", sim.Object{
+		"milestone": a.milestone,
+		"day":       a.day.String(),
+		"items":     l.lastVerdicts,
+		"asked":     l.heard,
+		"satisfied": l.heard - 2,
+		"gross":     true,
+		"opinion":   "总体满意",
+		"why_early": whyEarly(a.day, l.view.Stages[a.milestone-1].Due),
+		"group":     []string{"示例-甲", "示例-乙"},
+	}, false)
 	l.noteAcceptance(a.milestone, a.day)
 }
 
-// addBudget adds to the first year's budget, which began at the price. It stays within a bound, and counts only after a second person's review.
+// addBudget adds to the first year's budget, which began at the price. It stays within a bound, and counts only after a
+// second person's review.
 func (l *ledger) addBudget(fen int64) {
 	if fen <= 0 {
 		return
@@ -119,7 +152,13 @@ func (l *ledger) addBudget(fen int64) {
 		beyond = l.budget+fen > l.price+l.added-l.cut
 	}
 	by, path := l.clerk(), "/contracts/"+l.view.ID+"/entries" // one clerk throughout: a colleague may review
-	r := by.Post(path, sim.Object{"fund": sim.Object{"year": l.signed.Year, "fen": fen, "basis": fmt.Sprintf("财预〔%d〕%d号", l.signed.Year, w.Requests)}})
+	r := by.Post(path, sim.Object{
+		"fund": sim.Object{
+			"year":  l.signed.Year,
+			"fen":   fen,
+			"basis": fmt.Sprintf("财预〔%d〕%d号", l.signed.Year, w.Requests),
+		},
+	})
 	if beyond && !r.OK() {
 		return
 	}
@@ -129,7 +168,8 @@ func (l *ledger) addBudget(fen int64) {
 	if beyond || !slices.Equal(before, l.view.Accounts) || by.Post(path, sim.Object{"review": review}).OK() {
 		w.Fatalf("contract.budget-alone", l.number, "the clerk alone adds %d; beyond the bound: %t", fen, beyond)
 	}
-	if !w.Actor(l.unit, procedure.StreetHead).Post(path, sim.Object{"review": review}).OK() { // the head may be the clerk
+	// the head may be the clerk
+	if !w.Actor(l.unit, procedure.StreetHead).Post(path, sim.Object{"review": review}).OK() {
 		l.undo(l.view.Lines[0].Seq, false)
 		return
 	}
@@ -168,7 +208,8 @@ func (l *ledger) answerCorrection(t *sim.Turn) {
 	}
 	if l.channel == "grant" || l.w.Chance(50) {
 		l.reaccept()
-		for _, field := range []string{"booked", "pay_by", "served"} { // the entry may have answered a task, and changed them
+		// the entry may have answered a task, and changed them
+		for _, field := range []string{"booked", "pay_by", "served"} {
 			delete(t.Form, field)
 		}
 	}
@@ -178,8 +219,8 @@ func (l *ledger) answerCorrection(t *sim.Turn) {
 	}
 }
 
-// checkArchived: the record of the case says so of each reversed payment that it names, the book is closed, and open data has the money
-// that the provider has kept.
+// checkArchived: the record of the case says so of each reversed payment that it names, the book is closed, and open
+// data has the money that the provider has kept.
 func (l *ledger) checkArchived(c *sim.Case) {
 	var notes strings.Builder
 	for _, e := range c.Events {
@@ -233,7 +274,8 @@ func (l *ledger) checkOpenData(c *sim.Case) {
 			kept += fen
 		}
 		if kept != l.worth()+l.writtenOff || r.Contracts[i].Status != "terminated" {
-			c.Failf("ocds.untrue", "the provider keeps %d, and open data says %d, %s", l.worth(), kept, r.Contracts[i].Status)
+			c.Failf("ocds.untrue", "the provider keeps %d, and open data says %d, %s",
+				l.worth(), kept, r.Contracts[i].Status)
 		}
 		return
 	}

@@ -11,7 +11,9 @@ func (l *ledger) confirm(registrar *sim.Actor) {
 	w, path := l.w, "/contracts/"+l.view.ID+"/entries"
 	review := sim.Object{"review": sim.Object{"seq": 1, "approved": true}}
 	if w.Upset(50) {
-		r := registrar.Post(path, sim.Object{"payment": sim.Object{"milestone": 1, "fen": 1, "day": w.Today().String(), "voucher": "P-0"}})
+		r := registrar.Post(path, sim.Object{
+			"payment": sim.Object{"milestone": 1, "fen": 1, "day": w.Today().String(), "voucher": "P-0"},
+		})
 		if r.OK() || registrar.Post(path, review).OK() {
 			w.Fatalf("contract.paid-alone", "", "the registrar alone pays or reviews a contract without a case")
 		}

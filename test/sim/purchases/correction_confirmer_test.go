@@ -26,13 +26,15 @@ func TestFinanceReadsTheMarksThatItConfirmsAndNoOthers(t *testing.T) {
 		pending := sim.PendingCorrection(s.c, finance)
 		require.Len(t, pending.Changes, 2)
 		mark := pending.Changes[0]
-		require.Equal(t, fmt.Sprintf("评分表 · %s · 示例-甲 · 各项的分：7→70", threeJudges[0]["name"]), mark.Title+"："+mark.Was+"→"+mark.Now)
+		require.Equal(t, fmt.Sprintf("评分表 · %s · 示例-甲 · 各项的分：7→70", threeJudges[0]["name"]),
+			mark.Title+"："+mark.Was+"→"+mark.Now)
 		sim.RequireWords(t, fmt.Sprint(pending.Follows.Changes), "1. 示例-乙", "1. 示例-甲")
 		require.Equal(t, "确定供应商", pending.Follows.Again[0].Title)
 		require.Len(t, pending.Follows.Notices, 1)
 		require.Len(t, pending.Attachments, 1)
 		require.True(t, finance.Get("/attachments/"+sheet).OK())
-		require.NotContains(t, string(finance.Get("/cases/"+s.c.Number).Must().Body), `"marks":"`, "the sheets stay hidden")
+		require.NotContains(t, string(finance.Get("/cases/"+s.c.Number).Must().Body), `"marks":"`,
+			"the sheets stay hidden")
 
 		counsel := s.w.Actor(s.street, procedure.StreetCounsel)
 		other := sim.PendingCorrection(s.c, counsel)

@@ -40,6 +40,7 @@ func TestMovingTheServiceIntoAnotherYearIsCheckedForSplitting(t *testing.T) {
 		}
 		earlier := contract(fmt.Sprintf("%d-12-01", year), fmt.Sprintf("%d-09-30", year+1))
 		s.refused(s.answer(s.c, "signed", "submit", earlier), "rules.purchase_split")
-		s.answer(s.c, "signed", "submit", contract(fmt.Sprintf("%d-11-01", year+1), fmt.Sprintf("%d-08-31", year+2))).Must()
+		s.answer(s.c, "signed", "submit", contract(fmt.Sprintf("%d-11-01", year+1), fmt.Sprintf("%d-08-31", year+2))).
+			Must()
 	})
 }

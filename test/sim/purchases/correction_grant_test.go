@@ -17,11 +17,17 @@ func proposalRows(n int) (rows []sim.Object) {
 	return rows
 }
 
-// proposalSheets returns the sheets of three judges, who give the proposals 90 and 80 points. The very first mark is typed as first.
+// proposalSheets returns the sheets of three judges, who give the proposals 90 and 80 points. The very first mark
+// is typed as first.
 func proposalSheets(first string) (sheets []sim.Object) {
 	for _, judge := range threeJudges {
 		for i, marks := range []string{"90", "80"} {
-			sheets = append(sheets, sim.Object{"expert": judge["name"], "bidder": paperBidders[i], "marks": marks, "total": marks})
+			sheets = append(sheets, sim.Object{
+				"expert": judge["name"],
+				"bidder": paperBidders[i],
+				"marks":  marks,
+				"total":  marks,
+			})
 		}
 	}
 	sheets[0]["marks"], sheets[0]["total"] = first, first
@@ -33,9 +39,18 @@ func TestACallGoesBackUntilItsListIsPublished(t *testing.T) {
 		s.w.Actor(s.street, procedure.StreetHead)
 		from := s.w.Today().AddDays(60)
 		c := sim.MustFile(s.clerk(), "grant", sim.Object{
-			"title": "公益创投", "needs": []sim.Object{{"community": s.w.CommunitiesOf(s.street)[0].Code, "field": "为老", "text": "独居老人没有人说话"}},
-			"budget": 60_000_00, "source": "社区公益金", "ceiling": 50_000_00, "expected": 2, "conditions": "依法登记。",
-			"from": from.String(), "until": from.AddDays(200).String(), "criteria": []sim.Object{{"name": "切合需求", "most": 100}},
+			"title": "公益创投",
+			"needs": []sim.Object{
+				{"community": s.w.CommunitiesOf(s.street)[0].Code, "field": "为老", "text": "独居老人没有人说话"},
+			},
+			"budget":     60_000_00,
+			"source":     "社区公益金",
+			"ceiling":    50_000_00,
+			"expected":   2,
+			"conditions": "依法登记。",
+			"from":       from.String(),
+			"until":      from.AddDays(200).String(),
+			"criteria":   []sim.Object{{"name": "切合需求", "most": 100}},
 		})
 		s.answer(c, "approval", "agree", nil).Must()
 		s.answer(c, "notice", "publish", sim.Object{"last": s.w.Today().AddDays(20).String()}).Must()
@@ -51,12 +66,20 @@ func TestACallGoesBackUntilItsListIsPublished(t *testing.T) {
 		}
 		judges := []sim.Object{{"name": "评一"}, {"name": "评二"}, {"name": "评三"}}
 		s.answer(c, "review", "submit", sim.Object{"judges": judges, "sheets": proposalSheets("9")}).Must()
-		decide(sim.Object{"name": "示例-乙", "points": "80.00", "fen": 50_000_00}, sim.Object{"name": "示例-甲", "points": "63.00", "fen": 0})
+		decide(sim.Object{
+			"name":   "示例-乙",
+			"points": "80.00",
+			"fen":    50_000_00,
+		}, sim.Object{"name": "示例-甲", "points": "63.00", "fen": 0})
 		s.answer(c, "objections", "agree", sim.Object{"answers": "没有异议。"}).Must()
 		s.correctAndConfirm(c, sim.Object{"sheets": proposalSheets("90")}, procedure.StreetHead)
 		require.Equal(t, []string{"selection"}, sim.OpenStageNames(c))
 		sim.RequireWords(t, sim.NoticeTexts(c, procedure.NoticeOfCorrection)[0], "拟资助名单", "公告作废")
-		decide(sim.Object{"name": "示例-甲", "points": "90.00", "fen": 50_000_00}, sim.Object{"name": "示例-乙", "points": "80.00", "fen": 0})
+		decide(sim.Object{
+			"name":   "示例-甲",
+			"points": "90.00",
+			"fen":    50_000_00,
+		}, sim.Object{"name": "示例-乙", "points": "80.00", "fen": 0})
 		sim.RequireWords(t, sim.NoticeTexts(c, "list")[1], "1. 示例-甲")
 		require.Empty(t, sim.OpenStageNames(c), "the new list is on display")
 		s.answer(c, "objections", "agree", sim.Object{"answers": "没有异议。"}).Must()
@@ -65,13 +88,24 @@ func TestACallGoesBackUntilItsListIsPublished(t *testing.T) {
 
 		project := s.w.Case(sim.EventsOf[procedure.Child](c, procedure.ChildOpened)[0].Value.Case)
 		mid := from.AddDays(100)
-		s.answer(project, "agreement", "submit", sim.Object{"communities": []string{s.w.CommunitiesOf(s.street)[0].Code}, "from": from.String(),
-			"until": from.AddDays(200).String(), "mid": mid.String(), "first": 0, "second": 30_000_00, "rest": 20_000_00}).Must()
+		s.answer(project, "agreement", "submit", sim.Object{
+			"communities": []string{s.w.CommunitiesOf(s.street)[0].Code},
+			"from":        from.String(),
+			"until":       from.AddDays(200).String(),
+			"mid":         mid.String(),
+			"first":       0,
+			"second":      30_000_00,
+			"rest":        20_000_00,
+		}).Must()
 		require.Empty(t, sim.OpenStageNames(project))
 		s.correctAndConfirm(project, sim.Object{"first": 20_000_00, "second": 10_000_00}, procedure.StreetHead)
 		require.Equal(t, []string{"first"}, sim.OpenStageNames(project))
 
-		s.registerContract(sim.Object{"number": "XY-1", "pay_within": 30, "provider": sim.Object{"name": "示例-甲", "code": scriptedFirms[0].code}}).Must()
+		s.registerContract(sim.Object{
+			"number":     "XY-1",
+			"pay_within": 30,
+			"provider":   sim.Object{"name": "示例-甲", "code": scriptedFirms[0].code},
+		}).Must()
 		renamed := proposalRows(2)
 		renamed[0]["title"] = "家访"
 		s.requireFinal(c, sim.Object{"proposals": renamed}, "作废登记")

@@ -51,7 +51,9 @@ func TestTheSuperiorAndNotThePayerConfirmsInAClosedCase(t *testing.T) {
 		s.accept(c, 4000).Must()
 		paid := sim.WholeForm(c, sim.Object{"paid_on": s.w.Today().String(), "voucher": "0012"})
 		tasks := c.OpenTasks()
-		own := tasks[slices.IndexFunc(tasks, func(t cases.TaskView) bool { return t.Holder.Role == procedure.StreetCashier })]
+		own := tasks[slices.IndexFunc(tasks, func(t cases.TaskView) bool {
+			return t.Holder.Role == procedure.StreetCashier
+		})]
 		sim.Act(cashier, own.ID, sim.Object{"action": "answer", "answer": "paid", "form": paid}).Must()
 		s.correctAndConfirm(c, sim.Object{"final": 4400_00}, procedure.StreetHead)
 	})

@@ -41,7 +41,11 @@ func TestACorrectionEndsOnlyTheReviewsThatItMakesNeedless(t *testing.T) {
 	playTender(t, func(s *scriptedTender) {
 		s.failFirstTender()
 		before := s.c.Form()
-		s.answer(s.c, "again", "submit", sim.Object{"start": s.w.Today().String(), "budget_line": "别的经费", "need": "每周上门三次。"}).Must()
+		s.answer(s.c, "again", "submit", sim.Object{
+			"start":       s.w.Today().String(),
+			"budget_line": "别的经费",
+			"need":        "每周上门三次。",
+		}).Must()
 		require.Equal(t, []string{"funding"}, sim.OpenStageNames(s.c))
 		s.correctAsClerk(sim.Object{"budget_line": before["budget_line"]})
 		require.Equal(t, []string{"counsel"}, sim.OpenStageNames(s.c), "the need is still a new one")
@@ -54,7 +58,13 @@ func TestAMistypedContactIsCorrectedInTheNoticeOfAnEndedRound(t *testing.T) {
 	playTender(t, func(s *scriptedTender) {
 		s.failFirstTender()
 		s.answer(s.c, "again", procedure.Abandon, nil).Must()
-		s.correctAsClerk(sim.Object{"contact": sim.Object{"name": "示例-岑戊", "phone": sampleContact["phone"], "address": sampleContact["address"]}})
+		s.correctAsClerk(sim.Object{
+			"contact": sim.Object{
+				"name":    "示例-岑戊",
+				"phone":   sampleContact["phone"],
+				"address": sampleContact["address"],
+			},
+		})
 		var corrected []string
 		for _, n := range s.c.Notices {
 			if len(sim.CorrectionsOf(sim.CaseEnding{Notices: s.c.Notices}, n.ID)) > 0 {
@@ -72,7 +82,8 @@ func TestACorrectedMemberRenamesItsConsortiumOnEverySheet(t *testing.T) {
 				bidders := func(member string) []sim.Object {
 					rows := qualified(3)
 					rows[0]["members"] = []sim.Object{
-						{"name": paperBidders[0], "code": scriptedFirms[0].code, "share": 60}, {"name": member, "code": scriptedFirms[1].code, "share": 40},
+						{"name": paperBidders[0], "code": scriptedFirms[0].code, "share": 60},
+						{"name": member, "code": scriptedFirms[1].code, "share": 40},
 					}
 					return rows
 				}
@@ -87,7 +98,8 @@ func TestACorrectedMemberRenamesItsConsortiumOnEverySheet(t *testing.T) {
 				s.answer(s.c, "open", "submit", sim.Object{"bidders": bidders("示例-了")}).Must()
 				s.task(s.c, "report")
 				var link purchaseapi.ScoringLink
-				s.clerk().Post("/cases/"+s.c.Number+"/evaluation/links", sim.Object{"name": "评一", "form": report("示例-了")}).Must().Into(&link)
+				s.clerk().Post("/cases/"+s.c.Number+"/evaluation/links",
+					sim.Object{"name": "评一", "form": report("示例-了")}).Must().Into(&link)
 				judge := expertAt(s.w, "评一", link.URL)
 				judge.enter().Must()
 				mustPage(judge.declare("none", ""))

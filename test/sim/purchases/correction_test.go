@@ -15,10 +15,12 @@ import (
 
 var paperBidders = []string{"示例-甲", "示例-乙", "示例-丙"}
 
-// paperRows returns a row for each of paperBidders, with the prices 900,000, 901,000 and 904,000 yuan and the fields of its index.
+// paperRows returns a row for each of paperBidders, with the prices 900,000, 901,000 and 904,000 yuan and the
+// fields of its index.
 func paperRows(fields func(i int) sim.Object) (rows []sim.Object) {
 	for i, name := range paperBidders {
-		rows = append(rows, sampleform.Override(sim.Object{"name": name, "price": 900_000_00 + i*i*1_000_00}, fields(i)))
+		rows = append(rows,
+			sampleform.Override(sim.Object{"name": name, "price": 900_000_00 + i*i*1_000_00}, fields(i)))
 	}
 	return rows
 }
@@ -33,11 +35,17 @@ func qualified(n int) []sim.Object {
 	})
 }
 
-// markSheets returns the sheets of threeJudges, who give the bidders 70, 65 and 60 points. The very first mark is typed as first.
+// markSheets returns the sheets of threeJudges, who give the bidders 70, 65 and 60 points. The very first mark
+// is typed as first.
 func markSheets(first int) (sheets []sim.Object) {
 	for _, judge := range threeJudges {
 		for i, name := range paperBidders {
-			sheets = append(sheets, sim.Object{"expert": judge["name"], "bidder": name, "marks": fmt.Sprint(70 - 5*i), "total": fmt.Sprint(70 - 5*i)})
+			sheets = append(sheets, sim.Object{
+				"expert": judge["name"],
+				"bidder": name,
+				"marks":  fmt.Sprint(70 - 5*i),
+				"total":  fmt.Sprint(70 - 5*i),
+			})
 		}
 	}
 	sheets[0]["marks"], sheets[0]["total"] = fmt.Sprint(first), fmt.Sprint(first)
@@ -50,7 +58,11 @@ func paperOffers() []sim.Object { return paperRows(func(int) sim.Object { return
 func (s *scriptedTender) reportWith(first int) {
 	s.announce(nil)
 	s.answer(s.c, "open", "submit", sim.Object{"bidders": qualified(3)}).Must()
-	s.answer(s.c, "report", "submit", sim.Object{"offers": paperOffers(), "judges": threeJudges, "sheets": markSheets(first)}).Must()
+	s.answer(s.c, "report", "submit", sim.Object{
+		"offers": paperOffers(),
+		"judges": threeJudges,
+		"sheets": markSheets(first),
+	}).Must()
 }
 
 // CorrectAndConfirm has the clerk correct values, and expects these posts to confirm.
@@ -85,7 +97,10 @@ func (s *scriptedTender) passReviews() {
 
 func (s *scriptedTender) sign(fen int64, fields sim.Object) {
 	s.task(s.c, "signed")
-	terms := sim.Object{"signed_on": s.w.Today().String(), "parts": []sim.Object{{"day": s.c.Form()["until"], "price": fen}}}
+	terms := sim.Object{
+		"signed_on": s.w.Today().String(),
+		"parts":     []sim.Object{{"day": s.c.Form()["until"], "price": fen}},
+	}
 	s.answer(s.c, "signed", "submit", sampleform.Override(terms, fields)).Must()
 }
 
@@ -130,7 +145,8 @@ func TestAChangedResultIsConfirmedByFinanceAndPublishedAgain(t *testing.T) {
 		s.award(s.c)
 		published := s.w.Today()
 		sim.RequireWords(t, sim.NoticeTexts(s.c, "result-1")[1], "供应商名称：示例-甲", "开标或者评审的记录经更正")
-		sim.RequireWords(t, string(s.clerk().Get("/tasks/"+s.task(s.c, "bond_losers").ID).Must().Body), "原成交供应商示例-乙以外各家的")
+		sim.RequireWords(t, string(s.clerk().Get("/tasks/"+s.task(s.c, "bond_losers").ID).Must().Body),
+			"原成交供应商示例-乙以外各家的")
 		sim.RequireWords(t, s.public("/cg/"+s.c.Number), "已作废", "更正公告")
 		s.task(s.c, "signed")
 		require.True(t, s.w.Today().After(sim.AddWorkingDays(published, 8)), "the result can be challenged again")
@@ -138,7 +154,8 @@ func TestAChangedResultIsConfirmedByFinanceAndPublishedAgain(t *testing.T) {
 		require.Regexp(t, `(?s)cancelled.*示例-乙.*示例-甲`, awards)
 
 		s.correctAndConfirm(s.c, sim.Object{"title": "居家养老服务"}, procedure.PurchaseReview)
-		require.Regexp(t, `(?s)cancelled.*示例-乙.*示例-甲`, s.openData(s.c).last(s.c.Number).Awards.String(), "the void result keeps its winner")
+		require.Regexp(t, `(?s)cancelled.*示例-乙.*示例-甲`,
+			s.openData(s.c).last(s.c.Number).Awards.String(), "the void result keeps its winner")
 		s.sign(900_000_00, nil)
 		s.requireFinal(s.c, sim.Object{"sheets": markSheets(7)}, "解除合同")
 		s.correctAndConfirm(s.c, sim.Object{"sheets": markSheets(69)}, procedure.StreetHead)
@@ -151,7 +168,11 @@ func TestACorrectedPriceIsPublishedAndSigned(t *testing.T) {
 		s.answer(s.c, "open", "submit", sim.Object{"bidders": qualified(3)}).Must()
 		offers := paperOffers()
 		offers[0]["price"] = 809_000_00
-		s.answer(s.c, "report", "submit", sim.Object{"offers": offers, "judges": threeJudges, "sheets": markSheets(70)}).Must()
+		s.answer(s.c, "report", "submit", sim.Object{
+			"offers": offers,
+			"judges": threeJudges,
+			"sheets": markSheets(70),
+		}).Must()
 		s.award(s.c)
 		s.correctAndConfirm(s.c, sim.Object{"offers": paperOffers()}, procedure.PurchaseOffice)
 		s.award(s.c)
@@ -180,7 +201,11 @@ func TestATenderThatFailedByASlipIsResumed(t *testing.T) {
 		require.Equal(t, []string{"report"}, sim.OpenStageNames(s.c))
 		sim.RequireWords(t, sim.NoticeTexts(s.c, procedure.NoticeOfCorrection)[0], "终止公告", "公告作废")
 
-		s.answer(s.c, "report", "submit", sim.Object{"offers": paperOffers(), "judges": threeJudges, "sheets": markSheets(70)}).Must()
+		s.answer(s.c, "report", "submit", sim.Object{
+			"offers": paperOffers(),
+			"judges": threeJudges,
+			"sheets": markSheets(70),
+		}).Must()
 		s.award(s.c)
 		require.Equal(t, []string{"bond_losers"}, sim.OpenStageNames(s.c))
 		require.Contains(t, s.openData(s.c).last(s.c.Number).Awards.String(), "示例-甲", "it is still the first tender")
@@ -225,8 +250,13 @@ func TestAContractIsCorrectedUntilItIsRegistered(t *testing.T) {
 		s.reportWith(70)
 		s.award(s.c)
 		from, until := s.w.Today().AddDays(20), s.w.Today().AddDays(300)
-		s.sign(0, sim.Object{"contract_no": "HT-7", "pay_within": 3, "from": from.AddDays(10).String(), "until": until.String(),
-			"parts": []sim.Object{{"day": until.String(), "price": 900_000_00}}})
+		s.sign(0, sim.Object{
+			"contract_no": "HT-7",
+			"pay_within":  3,
+			"from":        from.AddDays(10).String(),
+			"until":       until.String(),
+			"parts":       []sim.Object{{"day": until.String(), "price": 900_000_00}},
+		})
 		bidders := qualified(3)
 		bidders[0]["code"] = scriptedFirms[0].code
 		s.correctAndConfirm(s.c, sim.Object{"bidders": bidders}, procedure.StreetHead)
@@ -242,7 +272,13 @@ func TestTheBudgetIsOpenUntilTheInvitation(t *testing.T) {
 		s.c = sim.MustFile(s.clerk(), "purchase", s.talksForm(nil))
 		s.answer(s.c, "voices", "agree", nil).Must()
 		s.correctAndConfirm(s.c, sim.Object{"budget": 950_000_00})
-		survey := sim.Object{"survey": s.w.Today().String(), "asked": []string{"甲", "乙", "丙"}, "heard": "已采纳。", "title": "助餐", "budget": 300_000_00}
+		survey := sim.Object{
+			"survey": s.w.Today().String(),
+			"asked":  []string{"甲", "乙", "丙"},
+			"heard":  "已采纳。",
+			"title":  "助餐",
+			"budget": 300_000_00,
+		}
 		s.refused(s.answer(s.c, "need", "submit", survey), "rules.bond_too_high")
 		survey["budget"] = 940_000_00
 		s.answer(s.c, "need", "submit", survey).Must()
@@ -253,13 +289,21 @@ func TestTheBudgetIsOpenUntilTheInvitation(t *testing.T) {
 		s.answer(s.c, "general", "agree", nil).Must()
 		s.answer(s.c, "focused", "agree", nil).Must()
 
-		s.correctAndConfirm(s.c, sim.Object{"budget": 930_000_00}, procedure.PurchaseOffice, procedure.StreetCounsel, procedure.PurchaseReview)
+		s.correctAndConfirm(s.c, sim.Object{"budget": 930_000_00}, procedure.PurchaseOffice, procedure.StreetCounsel,
+			procedure.PurchaseReview)
 		sim.RequireWords(t, sim.NoticeTexts(s.c, procedure.NoticeOfCorrection)[0], "采购意向", "现为")
 		require.Len(t, sim.NoticeTexts(s.c, "need"), 1)
-		s.correctAndConfirm(s.c, sim.Object{"urgent": true, "start": s.w.Today().String()}, procedure.PurchaseOffice, procedure.PurchaseReview)
+		s.correctAndConfirm(s.c, sim.Object{
+			"urgent": true,
+			"start":  s.w.Today().String(),
+		}, procedure.PurchaseOffice, procedure.PurchaseReview)
 		require.Equal(t, []string{"start"}, sim.OpenStageNames(s.c), "an urgent purchase does not wait")
 
-		s.answer(s.c, "start", "publish", sim.Object{"open": sim.AddWorkingDays(s.w.Today(), 14).String(), "weight": 20, "deduction": 10}).Must()
+		s.answer(s.c, "start", "publish", sim.Object{
+			"open":      sim.AddWorkingDays(s.w.Today(), 14).String(),
+			"weight":    20,
+			"deduction": 10,
+		}).Must()
 		sim.RequireWords(t, sim.NoticeTexts(s.c, "start")[0], "930,000.00 元")
 		s.requireFinal(s.c, sim.Object{"steady": true}, "澄清和修改")
 	})
@@ -272,8 +316,18 @@ func TestReviewsLapseWhenANewTenderRewritesTheNeed(t *testing.T) {
 		s.answer(s.c, "again", "submit", sim.Object{"start": s.w.Today().String(), "qualifications": "只许本街道的单位"}).Must()
 		s.requireFinal(s.c, sim.Object{"bidders": qualified(3)}, "重新采购")
 		require.Equal(t, []string{"counsel"}, sim.OpenStageNames(s.c))
-		sim.Act(s.w.Actor(s.street, procedure.StreetCounsel), sim.OpenTask(s.c, "counsel").ID,
-			sim.Object{"action": "answer", "answer": "return", "return_to": "need", "mode": "rerun", "opinion": "不得限定地域。"}).Must()
+		sim.Act(
+			s.w.Actor(s.street, procedure.StreetCounsel),
+			sim.OpenTask(s.c, "counsel").ID,
+			sim.Object{
+				"action":    "answer",
+				"answer":    "return",
+				"return_to": "need",
+				"mode":      "rerun",
+				"opinion":   "不得限定地域。",
+			},
+		).
+			Must()
 		s.answer(s.c, "need", "submit", sim.Object{"qualifications": ""}).Must()
 		s.answer(s.c, "funding", "accept", nil).Must()
 		s.passReviews()
@@ -284,7 +338,12 @@ func TestReviewsLapseWhenANewTenderRewritesTheNeed(t *testing.T) {
 func TestLotsAddedToTheInvitationAreReviewedFirst(t *testing.T) {
 	playTender(t, func(s *scriptedTender) {
 		s.prepare(s.talksForm(nil))
-		notice := sim.Object{"open": sim.AddWorkingDays(s.w.Today(), 14).String(), "weight": 20, "deduction": 10, "lots": twoLots()}
+		notice := sim.Object{
+			"open":      sim.AddWorkingDays(s.w.Today(), 14).String(),
+			"weight":    20,
+			"deduction": 10,
+			"lots":      twoLots(),
+		}
 		s.answer(s.c, "start", "publish", notice).Must()
 		require.Empty(t, sim.NoticeTexts(s.c, "start"))
 		s.passReviews()
@@ -313,8 +372,12 @@ func TestACorrectedAmountGetsTheApprovalsOfItsTier(t *testing.T) {
 	playSmall(t, func(s scriptedSmall) {
 		c := s.file(800, nil)
 		s.answer(c, "approval", "agree", nil).Must()
-		s.correctAndConfirm(c, sim.Object{"amount": 80_000_00, "quotes": otherQuotes(81_000, 82_000),
-			"from": s.w.Today().AddDays(20).String(), "until": s.w.Today().AddDays(30).String()}, procedure.StreetHead)
+		s.correctAndConfirm(c, sim.Object{
+			"amount": 80_000_00,
+			"quotes": otherQuotes(81_000, 82_000),
+			"from":   s.w.Today().AddDays(20).String(),
+			"until":  s.w.Today().AddDays(30).String(),
+		}, procedure.StreetHead)
 		require.Equal(t, []string{"meeting"}, sim.OpenStageNames(c))
 		s.answer(c, "meeting", "agree", nil).Must()
 		s.task(c, "signing")
@@ -357,7 +420,11 @@ func TestAClosedSmallPurchaseCountsWithItsCorrectedAmount(t *testing.T) {
 func TestTheIntentionFollowsACorrectedUrgency(t *testing.T) {
 	playTender(t, func(s *scriptedTender) {
 		s.c = sim.MustFile(s.clerk(), "purchase", s.talksForm(nil))
-		s.answer(s.c, "need", "submit", sim.Object{"survey": s.w.Today().String(), "asked": []string{"甲", "乙", "丙"}, "heard": "已采纳。"}).Must()
+		s.answer(s.c, "need", "submit", sim.Object{
+			"survey": s.w.Today().String(),
+			"asked":  []string{"甲", "乙", "丙"},
+			"heard":  "已采纳。",
+		}).Must()
 		s.answer(s.c, "funding", "accept", nil).Must()
 		s.correctAndConfirm(s.c, sim.Object{"urgent": true}, procedure.PurchaseOffice)
 		s.answer(s.c, "counsel", "agree", nil).Must()
@@ -378,7 +445,9 @@ func TestACorrectedCommunityIsAskedAndTheReviewsStand(t *testing.T) {
 		s.prepare(s.talksForm(nil))
 		communities := s.w.CommunitiesOf(s.street)
 		s.w.Actor(communities[1].Code, procedure.CommunityDirector)
-		s.correctAndConfirm(s.c, sim.Object{"communities": []string{communities[0].Code, communities[1].Code}}, procedure.PurchaseReview)
+		s.correctAndConfirm(s.c, sim.Object{
+			"communities": []string{communities[0].Code, communities[1].Code},
+		}, procedure.PurchaseReview)
 		require.Equal(t, []string{"voices"}, sim.OpenStageNames(s.c))
 		require.Equal(t, communities[1].Code, sim.OpenTask(s.c, "voices").Holder.Unit)
 		s.answer(s.c, "voices", "agree", nil).Must()
@@ -413,7 +482,8 @@ func TestACorrectedSmallPurchaseKeepsItsPlaceInTheYearsTotal(t *testing.T) {
 		second := s.file(4000, sim.Object{"quotes": otherQuotes(4100, 4200)})
 		s.correctAndConfirm(first, sim.Object{"quotes": otherQuotes(2900), "why_chosen": sim.GoodReason})
 		require.Contains(t, first.Form()["assessment"], assessment, "the later purchase does not count")
-		preview := sim.PreviewCorrection(first, s.w.Actor(first.Case.Unit, procedure.StreetOffice), sim.Object{"amount": 2800_00})
+		preview := sim.PreviewCorrection(first, s.w.Actor(first.Case.Unit, procedure.StreetOffice),
+			sim.Object{"amount": 2800_00})
 		require.True(t, preview.OK)
 		sim.RequireWords(t, preview.Findings[len(preview.Findings)-1].Message, second.Number, "不随更正改变")
 		s.correctAndConfirm(second, sim.Object{"amount": 3900_00})
@@ -469,7 +539,8 @@ func TestARenewalKeepsWhatItHasCopiedAndIsCorrectedItself(t *testing.T) {
 		heard := sim.Object{"heard": "采纳了两条意见"}
 		require.Empty(t, sim.PreviewCorrection(s.c, s.clerk(), heard).Findings)
 		second := s.renewal(s.c)
-		sim.RequireWords(t, fmt.Sprint(sim.PreviewCorrection(s.c, s.clerk(), heard).Findings), procedure.CodeNotUndone, second.Number)
+		sim.RequireWords(t, fmt.Sprint(sim.PreviewCorrection(s.c, s.clerk(), heard).Findings), procedure.CodeNotUndone,
+			second.Number)
 
 		sim.Correct(second, s.clerk(), heard).Must()
 		sim.ConfirmCorrection(second)

@@ -20,7 +20,9 @@ func TestADayOfTheRecordIsNotCorrectedToOneAfterItsEntry(t *testing.T) {
 		s.w.Advance(s.w.Now().AddDate(0, 0, 45))
 		due := *sim.OpenTask(c, "payment").Due
 
-		s.refused(sim.Correct(c, s.clerk(), sim.Object{"accepted_on": accepted.AddDays(40).String()}), "correction.after_entry")
+		s.refused(sim.Correct(c, s.clerk(), sim.Object{
+			"accepted_on": accepted.AddDays(40).String(),
+		}), "correction.after_entry")
 		s.correctAndConfirm(c, sim.Object{"accepted_on": accepted.AddDays(-1).String()})
 		require.False(t, sim.OpenTask(c, "payment").Due.After(due), "it is late by either day")
 
@@ -36,7 +38,11 @@ func TestADayOfTheRecordIsNotCorrectedToOneAfterItsEntry(t *testing.T) {
 func TestWorkThatWasDoneAndAMeetingTakeTheirDay(t *testing.T) {
 	playSmall(t, func(s scriptedSmall) {
 		w := s.w
-		start := sim.Object{"from": w.Today().AddDays(60).String(), "until": w.Today().AddDays(70).String(), "quotes": otherQuotes(81_000, 82_000)}
+		start := sim.Object{
+			"from":   w.Today().AddDays(60).String(),
+			"until":  w.Today().AddDays(70).String(),
+			"quotes": otherQuotes(81_000, 82_000),
+		}
 		purchase := s.file(80_000, start)
 		s.answer(purchase, "approval", "agree", nil).Must()
 		report, _ := definitions.FileReport(w, nil)

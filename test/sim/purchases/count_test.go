@@ -9,12 +9,19 @@ import (
 	"gongzhi/test/sim"
 )
 
-// closeWithTwoOnline plays a tender of 2,400,000 元 until its offers close. Two have come online, with the prices in fen.
+// closeWithTwoOnline plays a tender of 2,400,000 元 until its offers close. Two have come online, with
+// the prices in fen.
 func (s *scriptedTender) closeWithTwoOnline() (bidders []sim.Object) {
 	today := s.w.Today()
 	sim.FillPurchasePosts(s.w, s.street)
-	s.c = sim.MustFile(s.clerk(), "purchase", s.purchaseForm(second(sim.Object{"channel": "tender", "budget": 240_000_000, "urgent": true,
-		"start": today.AddDays(9).String(), "from": today.AddDays(150).String(), "until": today.AddDays(150).AddMonths(12).AddDays(-1).String()})))
+	s.c = sim.MustFile(s.clerk(), "purchase", s.purchaseForm(second(sim.Object{
+		"channel": "tender",
+		"budget":  240_000_000,
+		"urgent":  true,
+		"start":   today.AddDays(9).String(),
+		"from":    today.AddDays(150).String(),
+		"until":   today.AddDays(150).AddMonths(12).AddDays(-1).String(),
+	})))
 	s.answer(s.c, "need", "submit", s.needFields(sim.Object{"industry": "餐饮业", "rhythm": "half_yearly"})).Must()
 	s.answer(s.c, "funding", "accept", nil).Must()
 	s.passReviews()
@@ -22,7 +29,11 @@ func (s *scriptedTender) closeWithTwoOnline() (bidders []sim.Object) {
 	s.publishInvitation(sim.Object{"open": s.w.Today().AddDays(30).String()}).Must()
 	for i, price := range []string{"2345678", "2287654"} {
 		s.bidOnline(i, price)
-		bidders = append(bidders, sim.Object{"name": scriptedFirms[i].name, "code": scriptedFirms[i].code, "passed": true})
+		bidders = append(bidders, sim.Object{
+			"name":   scriptedFirms[i].name,
+			"code":   scriptedFirms[i].code,
+			"passed": true,
+		})
 	}
 	s.task(s.c, "open")
 	return bidders
@@ -31,11 +42,20 @@ func (s *scriptedTender) closeWithTwoOnline() (bidders []sim.Object) {
 // requireSealed fails if one of the answers has a price or the statement of the offers.
 func (s *scriptedTender) requireSealed(answers ...*sim.Response) {
 	s.Helper()
-	for _, path := range []string{"", "/offers?round=1", "/offers/1/files/1?round=1", "/archive", "/evaluation", "/events"} {
+	for _, path := range []string{
+		"", "/offers?round=1", "/offers/1/files/1?round=1", "/archive", "/evaluation", "/events",
+	} {
 		answers = append(answers, s.clerk().Get("/cases/"+s.c.Number+path), s.w.Auditor.Get("/cases/"+s.c.Number+path))
 	}
 	for _, r := range answers {
-		for _, secret := range []string{"2345678", "2,345,678", "2287654", "2,287,654", "每日送餐。", "方案" + scriptedFirms[0].code} {
+		for _, secret := range []string{
+			"2345678",
+			"2,345,678",
+			"2287654",
+			"2,287,654",
+			"每日送餐。",
+			"方案" + scriptedFirms[0].code,
+		} {
 			require.NotContains(s, string(r.Body), secret)
 		}
 	}
@@ -45,10 +65,20 @@ func TestATenderWithTwoOffersStaysSealedAndGoesOnAsANegotiation(t *testing.T) {
 	playTender(t, func(s *scriptedTender) {
 		bidders := s.closeWithTwoOnline()
 		sim.ReadPaper(t, s.clerk(), s.c, "purchase.solicitation", "所属行业：餐饮业", "属于餐饮业，", "每半年验收、支付一次", "价款的 6/12")
-		for _, rows := range [][]sim.Object{nil, bidders, {{"name": bidders[0]["name"], "code": bidders[0]["code"], "price": 1}, bidders[1], {"name": "示例-丙"}}} {
+		for _, rows := range [][]sim.Object{
+			nil,
+			bidders,
+			{{"name": bidders[0]["name"], "code": bidders[0]["code"], "price": 1}, bidders[1], {"name": "示例-丙"}},
+		} {
 			form := sim.WholeForm(s.c, sim.Object{"bidders": append([]sim.Object{}, rows...)})
-			s.requireSealed(s.clerk().Post("/tasks/"+s.task(s.c, "open").ID+"/check", sim.Object{"form": form}).Must(),
-				s.clerk().Post("/cases/"+s.c.Number+"/document-drafts", sim.Object{"kind": "purchase.opening", "stage": "open", "form": form}).Must())
+			s.requireSealed(
+				s.clerk().Post("/tasks/"+s.task(s.c, "open").ID+"/check", sim.Object{"form": form}).Must(),
+				s.clerk().Post("/cases/"+s.c.Number+"/document-drafts", sim.Object{
+					"kind":  "purchase.opening",
+					"stage": "open",
+					"form":  form,
+				}).Must(),
+			)
 		}
 		sim.RequireWords(t, string(s.clerk().Get("/cases/"+s.c.Number).Must().Body), "先清点，后拆封")
 		s.answer(s.c, "open", "submit", sim.Object{"bidders": bidders}).Must()
@@ -58,17 +88,24 @@ func TestATenderWithTwoOffersStaysSealedAndGoesOnAsANegotiation(t *testing.T) {
 		sim.RequireWords(t, sim.NoticeTexts(s.c, "void")[0], "投标人只有 2 家，不足 3 家，没有开标")
 		sim.RequireWords(t, s.page(0), "贵单位的文件没有开启")
 
-		s.answer(s.c, "again", "submit", sim.Object{"channel": "negotiation", "approval": "云财采〔2026〕8号",
-			"start": s.w.Today().String(), "bidders": bidders}).Must() // from a program's own copy
+		s.answer(s.c, "again", "submit", sim.Object{
+			"channel":  "negotiation",
+			"approval": "云财采〔2026〕8号",
+			"start":    s.w.Today().String(),
+			"bidders":  bidders,
+		}).Must() // from a program's own copy
 		s.passReviews()
 		s.publishInvitation(nil).Must()
 		require.NotContains(t, s.c.Form(), "bidders")
 		s.answer(s.c, "change", "publish", sim.Object{"change": "响应文件一式三份。", "bidders": bidders}).Must()
 		require.NotContains(t, s.c.Form(), "bidders")
 		s.answer(s.c, "open", "submit", sim.Object{"bidders": bidders}).Must()
-		offers := []sim.Object{{"name": bidders[0]["name"], "code": bidders[0]["code"], "price": 220_000_000},
-			{"name": bidders[1]["name"], "code": bidders[1]["code"], "price": 221_000_000}}
-		s.answer(s.c, "report", "submit", scriptedReport(func(r sim.Object, _ []sim.Object) { r["offers"] = offers })).Must()
+		offers := []sim.Object{
+			{"name": bidders[0]["name"], "code": bidders[0]["code"], "price": 220_000_000},
+			{"name": bidders[1]["name"], "code": bidders[1]["code"], "price": 221_000_000},
+		}
+		s.answer(s.c, "report", "submit", scriptedReport(func(r sim.Object, _ []sim.Object) { r["offers"] = offers })).
+			Must()
 		s.award(s.c)
 		s.requireSealed()
 		s.task(s.c, "signed")
@@ -92,13 +129,20 @@ func TestACountedPaperOfferOpensTheTender(t *testing.T) {
 			}
 			for _, judge := range r["judges"].([]sim.Object) {
 				for _, bidder := range []string{"示例-邻里家政", scriptedFirms[0].code, scriptedFirms[1].code} {
-					sheets = append(sheets, sim.Object{"expert": judge["name"], "bidder": bidder, "marks": "70", "total": "70"})
+					sheets = append(sheets, sim.Object{
+						"expert": judge["name"],
+						"bidder": bidder,
+						"marks":  "70",
+						"total":  "70",
+					})
 				}
 			}
 			r["sheets"] = sheets
 		})).Must()
 		s.award(s.c)
-		s.answer(s.c, "signed", "submit", sim.Object{"parts": []sim.Object{{"day": s.c.Form()["until"], "price": 228_765_400}}}).Must()
+		s.answer(s.c, "signed", "submit", sim.Object{
+			"parts": []sim.Object{{"day": s.c.Form()["until"], "price": 228_765_400}},
+		}).Must()
 		s.answer(s.c, "contract_notice", procedure.Publish, nil).Must()
 	})
 }

@@ -25,7 +25,10 @@ func TestAReservedPurchaseNeedsOnlyTheWinnersDeclaration(t *testing.T) {
 		s.answer(s.c, "decide", "agree", nil).Must()
 		s.refused(s.answer(s.c, "result", "publish", nil), "purchase.declaration")
 		offers[1]["declared"] = "从业人员 34 人"
-		s.clerk().Post("/cases/"+s.c.Number+"/corrections", sim.Object{"values": sim.Object{"offers": offers}, "reason": "补填声明函。"}).Must()
+		s.clerk().Post("/cases/"+s.c.Number+"/corrections", sim.Object{
+			"values": sim.Object{"offers": offers},
+			"reason": "补填声明函。",
+		}).Must()
 		s.w.Observe()
 		if s.c.At(procedure.ConfirmationStage) {
 			sim.SendAnswer(s.c, procedure.ConfirmationStage, procedure.Agree, sim.Reply{}).Must()

@@ -53,19 +53,28 @@ func TestDeposits_AreOwedAfterATerminationAsFarAsTheyAreHeld(t *testing.T) {
 		"no deposit":  {"", func(s *scriptedTender) { s.announce(sim.Object{"deposit": 0}) }},
 		"published":   {"各家", func(s *scriptedTender) { s.announce(nil) }},
 		"awarded":     {"各家", award},
-		"losers refunded": {"原成交", func(s *scriptedTender) {
-			award(s)
-			s.answer(s.c, "bond_losers", "submit", nil).Must()
-		}},
-		"winner declined": {"未成交", func(s *scriptedTender) {
-			award(s)
-			s.answer(s.c, "signed", "declined", nil).Must()
-		}},
-		"failed and refunded": {"", func(s *scriptedTender) {
-			s.announce(nil)
-			s.answer(s.c, "open", "submit", sim.Object{"bidders": qualified(1)}).Must()
-			s.answer(s.c, "bond_losers", "submit", nil).Must()
-		}},
+		"losers refunded": {
+			"原成交",
+			func(s *scriptedTender) {
+				award(s)
+				s.answer(s.c, "bond_losers", "submit", nil).Must()
+			},
+		},
+		"winner declined": {
+			"未成交",
+			func(s *scriptedTender) {
+				award(s)
+				s.answer(s.c, "signed", "declined", nil).Must()
+			},
+		},
+		"failed and refunded": {
+			"",
+			func(s *scriptedTender) {
+				s.announce(nil)
+				s.answer(s.c, "open", "submit", sim.Object{"bidders": qualified(1)}).Must()
+				s.answer(s.c, "bond_losers", "submit", nil).Must()
+			},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			playTender(t, func(s *scriptedTender) {

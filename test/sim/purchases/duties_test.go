@@ -37,12 +37,15 @@ func TestDuties_AnAdvanceIsListedRemindedAndEscalatedUntilItIsPaid(t *testing.T)
 		require.Empty(t, sim.ViolationsOf(w, w.CheckDesks))
 		hidden := sim.PlantedFault{On: "GET /duties", From: `(?s).+`, To: "[]"}
 		require.Contains(t, sim.ViolationsWithFault(s.c, hidden, w.CheckDesks), "desk.payment")
-		require.Contains(t, sim.ViolationsWithFault(s.c, hidden, func() { w.CheckDutyShown(advance.Page, cashier) }), "desk.duty")
+		require.Contains(t,
+			sim.ViolationsWithFault(s.c, hidden, func() { w.CheckDutyShown(advance.Page, cashier) }), "desk.duty")
 
 		s.hear(first, procedure.Satisfied, "按时上门")
 		s.enter(s.clerk(), s.c, "acceptance", acceptanceOf(2, sim.Object{"verdict": "passed"})).Must()
-		require.Equal(t, &awaited.Payment{Fen: 270_000_00, Payee: payee}, sim.DeskTasksOf(cashier, s.c.Number)[0].Payment)
-		require.Equal(t, []string{advance.Title}, dutyTitles(cashier), "the task asks for the period, and not for the advance")
+		require.Equal(t, &awaited.Payment{Fen: 270_000_00, Payee: payee},
+			sim.DeskTasksOf(cashier, s.c.Number)[0].Payment)
+		require.Equal(t, []string{advance.Title}, dutyTitles(cashier),
+			"the task asks for the period, and not for the advance")
 		noTasks := sim.PlantedFault{On: "GET /tasks ", From: `(?s).+`, To: "{}"}
 		require.Contains(t, sim.ViolationsWithFault(s.c, noTasks, w.CheckDesks), "desk.task")
 
@@ -57,12 +60,15 @@ func TestDuties_AnAdvanceIsListedRemindedAndEscalatedUntilItIsPaid(t *testing.T)
 		require.Equal(t, []int{1, 3}, []int{told(cashier, notify.Red), told(cashier, notify.Daily)})
 		require.Equal(t, 1, told(head, notify.Escalated))
 		for _, digest := range sim.MessagesOf(head, notify.Weekly) {
-			require.Greater(t, strings.Count(digest, "· "), strings.Count(digest, advance.Title), "the advance alone causes no digest: %s", digest)
+			require.Greater(t, strings.Count(digest, "· "), strings.Count(digest, advance.Title),
+				"the advance alone causes no digest: %s", digest)
 		}
 		require.True(t, head.Get("/duties?box=overdue").Mentions(advance.Title))
 		require.False(t, w.Auditor.Get("/duties?box=overdue").Mentions(advance.Title))
 		require.True(t, w.Operator.Get("/incidents?kind=overdue").Mentions(advance.Title))
-		onPage := slicex.First(w.ReadPage(s.c.Number).Duties, func(d cases.DutyView) bool { return d.Title == advance.Title })
+		onPage := slicex.First(w.ReadPage(s.c.Number).Duties, func(d cases.DutyView) bool {
+			return d.Title == advance.Title
+		})
 		require.Equal(t, []string{advance.ID, procedure.CardRed}, []string{onPage.ID, onPage.Card})
 		require.Nil(t, onPage.Payment, "the reader does not hold it")
 
@@ -88,7 +94,10 @@ func TestDuties_ALateAcceptanceAndAPaymentThatCameBackAreListed(t *testing.T) {
 
 		w.Advance(w.Now().AddDate(0, 0, 50))
 		acceptance := sim.DutiesOf(s.clerk())[0]
-		require.Equal(t, []string{procedure.CardRed, s.task(c, "performance").ID}, []string{acceptance.Card, acceptance.Task})
+		require.Equal(t, []string{
+			procedure.CardRed,
+			s.task(c, "performance").ID,
+		}, []string{acceptance.Card, acceptance.Task})
 		require.Zero(t, countsOf(s.clerk()).Duties, "it is counted as its task")
 
 		s.enter(s.clerk(), c, "acceptance", acceptanceOf(2, sim.Object{"verdict": "passed"})).Must()
@@ -129,10 +138,15 @@ func TestDuties_AFinalAccountHidesNoEarlierPayment(t *testing.T) {
 		s.enter(s.clerk(), s.c, "acceptance", acceptanceOf(2, sim.Object{"verdict": "passed"})).Must()
 		due := s.contractOf(s.c).Stages[1].PayBy
 		s.w.Advance(sim.AtHour(due.AddDays(3), 10))
-		s.enter(s.clerk(), s.c, "termination", sim.Object{"ground": "agreement", "why": "对方已经停业", "earned": 180_000_00}).Must()
+		s.enter(s.clerk(), s.c, "termination", sim.Object{
+			"ground": "agreement",
+			"why":    "对方已经停业",
+			"earned": 180_000_00,
+		}).Must()
 		s.answer(s.c, "termination", "publish", sim.Object{}).Must()
 		require.Greater(t, s.task(s.c, "final_account").Day, due.String())
-		require.Equal(t, []string{due.String()}, slicex.Map(sim.DutiesOf(cashier), func(d cases.DutyView) string { return d.Day }))
+		require.Equal(t, []string{due.String()},
+			slicex.Map(sim.DutiesOf(cashier), func(d cases.DutyView) string { return d.Day }))
 	})
 }
 
@@ -144,7 +158,9 @@ func TestDuties_ATaskWhoseDayHasMovedKeepsItsSum(t *testing.T) {
 		task := sim.DeskTasksOf(s.clerk(), c.Number)[0].Task
 		s.enter(s.clerk(), c, "undo", sim.Object{"seq": firstPayment, "why": "银行退回，账号有误"}).Must()
 		sim.Act(s.w.Operator, task.ID, sim.Object{"action": procedure.ActExtend, "days": 2, "opinion": "等待拨款。"}).Must()
-		row := slicex.First(sim.DeskTasksOf(s.clerk(), c.Number), func(r cases.TaskRow) bool { return r.Task.ID == task.ID })
+		row := slicex.First(sim.DeskTasksOf(s.clerk(), c.Number), func(r cases.TaskRow) bool {
+			return r.Task.ID == task.ID
+		})
 		require.EqualValues(t, 15_000_00, row.Payment.Fen)
 		require.Contains(t, dutyTitles(s.clerk()), "支付“"+s.contractOf(c).Stages[0].Name+"”")
 	})

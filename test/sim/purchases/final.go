@@ -38,7 +38,10 @@ func (f finalRun) sealed(now time.Time) bool {
 func (p *purchaseRun) awaitsFinals(t *sim.Turn) bool {
 	w, f := p.W, &p.finals
 	if f.sealed(w.Now()) {
-		if !slices.ContainsFunc(t.Precheck().Findings, func(f procedure.Finding) bool { return f.Code == "purchase.final_sealed" }) && w.Now().Before(f.until) {
+		if !slices.ContainsFunc(t.Precheck().Findings, func(f procedure.Finding) bool {
+			return f.Code == "purchase.final_sealed"
+		}) &&
+			w.Now().Before(f.until) {
 			p.Failf("purchase.final-unsealed", "the report can be sent before %s", f.until)
 		}
 		if w.Upset(10) { // the time was wrong
@@ -46,7 +49,8 @@ func (p *purchaseRun) awaitsFinals(t *sim.Turn) bool {
 		}
 		return true
 	}
-	if hasField(p.Case, "final_at") && (p.form.Channel == "talks" || p.form.Channel == "negotiation") && (f.wanted || w.Upset(4)) {
+	if hasField(p.Case, "final_at") && (p.form.Channel == "talks" || p.form.Channel == "negotiation") &&
+		(f.wanted || w.Upset(4)) {
 		f.wanted = false
 		amend(p.Case, "final_prices")
 		return true
@@ -172,7 +176,8 @@ func (p *purchaseRun) checkOwnResults() {
 		if !b.online {
 			continue
 		}
-		_, own, told := strings.Cut(string(signIn(p.W, b.Supplier).Get("//gys/cg/"+p.Number).Body), `aria-label="贵单位的结果"`)
+		_, own, told := strings.Cut(string(signIn(p.W, b.Supplier).Get("//gys/cg/"+p.Number).Body),
+			`aria-label="贵单位的结果"`)
 		if own, _, _ = strings.Cut(own, "</section>"); !told || (b != p.winner && strings.Contains(own, "贵单位成交")) {
 			p.Failf("purchase.own-result", "%s wins, and %s reads: %s", p.winner.Name, b.Name, own)
 		}

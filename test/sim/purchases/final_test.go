@@ -17,22 +17,33 @@ import (
 	"gongzhi/test/sim"
 )
 
-// talksUntilTheReport plays a 磋商 that closes at an hour: four suppliers bid online, of whom the last is unqualified, and a fifth on paper.
+// talksUntilTheReport plays a 磋商 that closes at an hour: four suppliers bid online, of whom the last is unqualified,
+// and a fifth on paper.
 func (s *scriptedTender) talksUntilTheReport() {
 	sim.FillPurchasePosts(s.w, s.street)
 	s.prepare(s.purchaseForm(sim.Object{"start": s.w.Today().AddDays(10).String(), "urgent": true}))
 	w, c := s.w, s.c
 	day := sim.AddWorkingDays(w.Today().AddDays(21), 1)
-	s.refused(s.answer(c, "start", "publish", sim.Object{"open": day.String(), "open_at": "25:00", "weight": 20, "deduction": 10}), "purchase.hour")
-	s.answer(c, "start", "publish", sim.Object{"open": day.String(), "open_at": "９点30", "weight": 20, "deduction": 10}).Must()
-	s.refused(s.answer(c, "change", "publish", sim.Object{"change": "提前。", "open_at": "09:00"}), "purchase.closing_earlier")
+	s.refused(s.answer(c, "start", "publish", sim.Object{
+		"open":      day.String(),
+		"open_at":   "25:00",
+		"weight":    20,
+		"deduction": 10,
+	}), "purchase.hour")
+	s.answer(c, "start", "publish", sim.Object{"open": day.String(), "open_at": "９点30", "weight": 20, "deduction": 10}).
+		Must()
+	s.refused(s.answer(c, "change", "publish", sim.Object{"change": "提前。", "open_at": "09:00"}),
+		"purchase.closing_earlier")
 	s.answer(c, "change", "publish", sim.Object{"change": "推迟。", "open_at": "14:00"}).Must()
 	w.Advance(day.Start().Add(13*time.Hour + 59*time.Minute))
 	bidders := []sim.Object{{"name": "纸质家政", "price": 930_000_00, "passed": true}}
 	for i := range 4 {
 		firm := &sim.Supplier{Name: sim.SupplierNames[i], Code: sim.CreditCode(i)}
 		s.firms = append(s.firms, signIn(w, firm))
-		mustPage(s.firms[i].Upload("//gys/cg/"+c.Number+"/offer", map[string]string{"price": "90万", "statement": "每日送餐。"}))
+		mustPage(s.firms[i].Upload("//gys/cg/"+c.Number+"/offer", map[string]string{
+			"price":     "90万",
+			"statement": "每日送餐。",
+		}))
 		bidders = append(bidders, sim.Object{"name": firm.Name, "code": firm.Code, "passed": i < 3})
 	}
 	bidders[4]["why"] = "没有食品经营许可"
@@ -47,8 +58,11 @@ func (s *scriptedTender) callFinals(until time.Time, paper ...sim.Object) *sim.R
 	if !s.c.At("final_prices") {
 		s.c.Act(s.clerk(), sim.Object{"action": "amend", "stage": "final_prices"}).Must()
 	}
-	return s.answer(s.c, "final_prices", "submit", sim.Object{"final_day": calendar.DateOf(until).String(), "final_at": until.In(calendar.Zone).Format("15:04"),
-		"final_paper": append([]sim.Object{}, paper...)})
+	return s.answer(s.c, "final_prices", "submit", sim.Object{
+		"final_day":   calendar.DateOf(until).String(),
+		"final_at":    until.In(calendar.Zone).Format("15:04"),
+		"final_paper": append([]sim.Object{}, paper...),
+	})
 }
 
 func TestTalksWithFinalPricesAndAChallenge(t *testing.T) {
@@ -59,17 +73,26 @@ func TestTalksWithFinalPricesAndAChallenge(t *testing.T) {
 			return s.firms[firm].PostForm(path+"/final", url.Values{"price": {price}})
 		}
 		row := func(firm int, fen int64) sim.Object {
-			return sim.Object{"name": sim.SupplierNames[firm], "code": sim.CreditCode(firm), "price": fen, "points": fmt.Sprint(210 - 30*firm)}
+			return sim.Object{
+				"name":   sim.SupplierNames[firm],
+				"code":   sim.CreditCode(firm),
+				"price":  fen,
+				"points": fmt.Sprint(210 - 30*firm),
+			}
 		}
 		report := func(offers ...sim.Object) *sim.Response {
-			return s.answer(s.c, "report", "submit", sim.Object{"offers": offers, "judges": []sim.Object{{"name": "评一", "expert": true}, {"name": "评二", "expert": true}, {"name": "评三"}}})
+			return s.answer(s.c, "report", "submit", sim.Object{
+				"offers": offers,
+				"judges": []sim.Object{{"name": "评一", "expert": true}, {"name": "评二", "expert": true}, {"name": "评三"}},
+			})
 		}
 		first := row(0, 880_000_00)
 		second := row(1, 910_000_00)
 		paper := sim.Object{"name": "纸质家政", "price": 920_000_00, "points": "150"}
 
 		s.refused(s.callFinals(w.Now().Add(-time.Hour)), "purchase.final_time")
-		s.refused(s.callFinals(w.Now().Add(time.Hour), sim.Object{"name": sim.SupplierNames[0], "price": 1}), "purchase.final_online")
+		s.refused(s.callFinals(w.Now().Add(time.Hour), sim.Object{"name": sim.SupplierNames[0], "price": 1}),
+			"purchase.final_online")
 		s.callFinals(w.Now().Add(10 * time.Minute)).Must()
 		w.Advance(w.Now().Add(11 * time.Minute)) // nobody has submitted
 		require.Equal(t, http.StatusConflict, final(0, "88万").Status)
@@ -91,7 +114,8 @@ func TestTalksWithFinalPricesAndAChallenge(t *testing.T) {
 		s.refused(report(second, paper), "purchase.offer_left_out")
 		s.refused(report(first, second, paper, row(2, 900_000_00)), "purchase.final_price")
 		report(first, second, paper).Must()
-		sim.RequireWords(t, s.c.Form()["final_record"].(string), "第 2 轮在网上提交 880,000.00 元", "第 2 轮在网上退出", "920,000.00 元，经办人在看到网上的最后报价以后录入")
+		sim.RequireWords(t, s.c.Form()["final_record"].(string), "第 2 轮在网上提交 880,000.00 元", "第 2 轮在网上退出",
+			"920,000.00 元，经办人在看到网上的最后报价以后录入")
 
 		s.answer(s.c, "decide", "agree", nil).Must()
 		require.NotContains(t, s.page(1), "贵单位的结果", "nothing is published yet")
@@ -134,11 +158,19 @@ func TestASecondRoundIgnoresTheFormOfTheFirst(t *testing.T) {
 		offers := []sim.Object{{"name": "纸质家政", "price": 920_000_00, "points": "150"}}
 		for i, fen := range []int{880_000_00, 911_000_00, 897_000_00} {
 			mustPage(s.firms[i].PostForm("//gys/cg/"+s.c.Number+"/final", url.Values{"price": {fmt.Sprint(fen / 100)}}))
-			offers = append(offers, sim.Object{"name": sim.SupplierNames[i], "code": sim.CreditCode(i), "price": fen, "void": true, "proof": "没有盖章"})
+			offers = append(offers, sim.Object{
+				"name":  sim.SupplierNames[i],
+				"code":  sim.CreditCode(i),
+				"price": fen,
+				"void":  true,
+				"proof": "没有盖章",
+			})
 		}
 		w.Advance(w.Now().Add(2 * time.Hour))
-		s.answer(s.c, "report", "submit", sim.Object{"offers": offers,
-			"judges": []sim.Object{{"name": "评一", "expert": true}, {"name": "评二", "expert": true}, {"name": "评三"}}}).Must()
+		s.answer(s.c, "report", "submit", sim.Object{
+			"offers": offers,
+			"judges": []sim.Object{{"name": "评一", "expert": true}, {"name": "评二", "expert": true}, {"name": "评三"}},
+		}).Must()
 		first := s.c.Form()
 		send := func(stage string, answer procedure.Answer, fields sim.Object) {
 			s.answer(s.c, stage, answer, sampleform.Override(sampleform.Override(first, s.c.Form()), fields)).Must()
@@ -146,7 +178,13 @@ func TestASecondRoundIgnoresTheFormOfTheFirst(t *testing.T) {
 		send("again", "submit", sim.Object{"start": w.Today().String()})
 		send("start", "publish", sim.Object{"open": sim.AddWorkingDays(w.Today().AddDays(21), 1).String()})
 		send("change", "publish", sim.Object{"change": "响应文件一式三份。"})
-		send("open", "submit", sim.Object{"bidders": []sim.Object{{"name": "甲", "passed": true}, {"name": "乙", "passed": true}, {"name": "丙", "passed": true}}})
+		send("open", "submit", sim.Object{
+			"bidders": []sim.Object{
+				{"name": "甲", "passed": true},
+				{"name": "乙", "passed": true},
+				{"name": "丙", "passed": true},
+			},
+		})
 		require.NotContains(t, s.c.Form(), "final_day")
 		s.c.Act(s.clerk(), sim.Object{"action": "amend", "stage": "final_prices"}).Must()
 		send("final_prices", "submit", sim.Object{"final_day": w.Today().AddDays(1).String(), "final_at": "10:00"})

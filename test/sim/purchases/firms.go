@@ -84,7 +84,8 @@ func (p *purchaseRun) chooseTerms(t *sim.Turn) {
 	}
 }
 
-// interested are the suppliers in the order in which they would bid. Social organisations mostly respect a reservation for small firms.
+// interested are the suppliers in the order in which they would bid. Social organisations mostly respect a
+// reservation for small firms.
 func (p *purchaseRun) interested() []*sim.Supplier {
 	all := sim.Shuffled(p.W, p.W.Suppliers())
 	if p.form.smallOnly() && !p.W.Upset(60) {
@@ -93,7 +94,8 @@ func (p *purchaseRun) interested() []*sim.Supplier {
 	return all
 }
 
-// formConsortia gives some bidders partners. Sometimes a partner also bids elsewhere, or the notice admits no consortia.
+// formConsortia gives some bidders partners. Sometimes a partner also bids elsewhere, or the notice
+// admits no consortia.
 func (p *purchaseRun) formConsortia() {
 	w, all := p.W, slices.Concat(p.expected, p.bids)
 	hasNamesake := func(s *sim.Supplier) bool {
@@ -105,7 +107,8 @@ func (p *purchaseRun) formConsortia() {
 		}
 		careless := w.Upset(25)
 		free := slices.DeleteFunc(p.interested(), func(s *sim.Supplier) bool {
-			return s == b.Supplier || hasNamesake(s) || (!careless && slices.ContainsFunc(all, func(o *bid) bool { return slices.Contains(o.firms(), s) }))
+			return s == b.Supplier || hasNamesake(s) ||
+				(!careless && slices.ContainsFunc(all, func(o *bid) bool { return slices.Contains(o.firms(), s) }))
 		})
 		if len(free) == 0 {
 			continue

@@ -56,13 +56,15 @@ func (f purchaseForm) noticeTerms() (words []string) {
 
 // barred tells whether the notice alone excludes a bid (财政部令第87号 art. 19, 财库〔2020〕46号 art. 2).
 func (p *purchaseRun) barred(b *bid) bool {
-	return (len(b.members) > 0 && p.form.NoConsortia) || (p.form.smallOnly() && slices.ContainsFunc(b.firms(), (*sim.Supplier).Social))
+	return (len(b.members) > 0 && p.form.NoConsortia) ||
+		(p.form.smallOnly() && slices.ContainsFunc(b.firms(), (*sim.Supplier).Social))
 }
 
 // excluded tells whether a bid may not qualify: it is barred, or shares a firm with another (实施条例 art. 22).
 func (p *purchaseRun) excluded(b *bid) bool {
 	return p.barred(b) || slices.ContainsFunc(p.bids, func(o *bid) bool {
-		return o != b && slices.ContainsFunc(o.firms(), func(s *sim.Supplier) bool { return slices.Contains(b.firms(), s) })
+		return o != b &&
+			slices.ContainsFunc(o.firms(), func(s *sim.Supplier) bool { return slices.Contains(b.firms(), s) })
 	})
 }
 
@@ -102,7 +104,8 @@ func (p *purchaseRun) checkFirms(stage string) {
 			p.Failf("purchase.ceiling", "the ceiling %s is above the budget", yuan(f.Ceiling))
 		}
 		if f.deducts() && !f.NoConsortia && (f.ConsortiumDeduction < 4 || f.ConsortiumDeduction > 6) {
-			p.Failf("purchase.consortium-rate", "the notice admits consortia with a deduction of %d%%", f.ConsortiumDeduction)
+			p.Failf("purchase.consortium-rate", "the notice admits consortia with a deduction of %d%%",
+				f.ConsortiumDeduction)
 		}
 	case "open":
 		p.checkBidders()
@@ -121,14 +124,17 @@ func (p *purchaseRun) checkBidders() {
 		if p.isUnopened() {
 			offers := p.W.Auditor.Get("/cases/" + p.Number + "/offers")
 			if row.Passed || strings.Contains(string(offers.Body), `"fen"`) {
-				p.Failf("purchase.opened-too-few", "%d have bid, and %s is examined or the offers are open", len(p.bids), b.label())
+				p.Failf("purchase.opened-too-few", "%d have bid, and %s is examined or the offers are open",
+					len(p.bids), b.label())
 			}
 			continue
 		}
 		if row.Passed && p.excluded(b) {
 			p.Failf("purchase.excluded-bidder", "%s has qualified", b.label())
 		}
-		if !slices.EqualFunc(row.Members, b.members, func(r recordedMember, m member) bool { return r == recordedMember{m.Code, m.share, m.Small} }) {
+		if !slices.EqualFunc(row.Members, b.members, func(r recordedMember, m member) bool {
+			return r == recordedMember{m.Code, m.share, m.Small}
+		}) {
 			p.Failf("purchase.members", "%s is recorded with %v", b.label(), row.Members)
 		}
 	}
@@ -148,7 +154,8 @@ func (p *purchaseRun) checkOffers() {
 	}
 }
 
-// checkResultNotice: the result names every member of a consortium, and its score or compared price has the deductions of the law.
+// checkResultNotice: the result names every member of a consortium, and its score or compared price has the
+// deductions of the law.
 func (p *purchaseRun) checkResultNotice(won *bid, valid []*bid, notice string) {
 	for _, name := range won.names() {
 		if !strings.Contains(notice, name) {

@@ -15,7 +15,14 @@ import (
 
 // grantModel drives 公益创投. Its projects are cases of their own.
 func grantModel() sim.Model {
-	return sim.Model{Name: "grant", Kinds: []procedure.Kind{"grant"}, Weight: 2, Rounds: 2, File: fileGrant, Drive: driveGrant}
+	return sim.Model{
+		Name:   "grant",
+		Kinds:  []procedure.Kind{"grant"},
+		Weight: 2,
+		Rounds: 2,
+		File:   fileGrant,
+		Drive:  driveGrant,
+	}
 }
 
 func fileGrant(w *sim.World) {
@@ -26,9 +33,16 @@ func fileGrant(w *sim.World) {
 	}
 	from, ceiling := w.Today().AddDays(w.Between(30, 90)), w.Between(3, 8)*10_000_00
 	form := sim.Object{
-		"title": fmt.Sprintf("第 %d 批公益创投", len(w.Cases)+1), "needs": needs, "budget": ceiling * w.Between(10, 22) / 10, "source": "社区公益金", "ceiling": ceiling,
-		"expected": w.Between(1, 3), "conditions": "依法登记。", "from": from.String(), "until": from.AddDays(w.Between(90, 360)).String(),
-		"criteria": []sim.Object{{"name": "切合需求", "most": 60}, {"name": "方案可行", "most": 40}},
+		"title":      fmt.Sprintf("第 %d 批公益创投", len(w.Cases)+1),
+		"needs":      needs,
+		"budget":     ceiling * w.Between(10, 22) / 10,
+		"source":     "社区公益金",
+		"ceiling":    ceiling,
+		"expected":   w.Between(1, 3),
+		"conditions": "依法登记。",
+		"from":       from.String(),
+		"until":      from.AddDays(w.Between(90, 360)).String(),
+		"criteria":   []sim.Object{{"name": "切合需求", "most": 60}, {"name": "方案可行", "most": 40}},
 	}
 	if w.Chance(70) {
 		form["version"] = 2 + w.Today().Day%2
@@ -78,10 +92,16 @@ func driveGrant(c *sim.Case) sim.Driver {
 		g.handIn()
 		c.SamplePapers()
 	}
-	return sim.Driver{Judges: func(stage string) bool { return stage == "approval" || stage == "decision" }, Step: step, Answer: g.answer, Check: g.check}
+	return sim.Driver{
+		Judges: func(stage string) bool { return stage == "approval" || stage == "decision" },
+		Step:   step,
+		Answer: g.answer,
+		Check:  g.check,
+	}
 }
 
-// expectProposals decides who answers a notice. Proposals of an earlier round stay, and their authors may hand in another.
+// expectProposals decides who answers a notice. Proposals of an earlier round stay, and their authors
+// may hand in another.
 func (g *grantRun) expectProposals() {
 	w, n := g.W, g.W.Between(2, 5)
 	switch {
@@ -92,7 +112,12 @@ func (g *grantRun) expectProposals() {
 	}
 	g.expected = nil
 	for _, s := range sim.Shuffled(w, w.Suppliers())[:n] {
-		p := &proposal{Supplier: s, title: fmt.Sprintf("项目%d-%d", g.rounds, len(g.expected)+len(g.proposals)), asked: g.form.Ceiling / 100 * int64(w.Between(40, 100)), online: w.Chance(65)}
+		p := &proposal{
+			Supplier: s,
+			title:    fmt.Sprintf("项目%d-%d", g.rounds, len(g.expected)+len(g.proposals)),
+			asked:    g.form.Ceiling / 100 * int64(w.Between(40, 100)),
+			online:   w.Chance(65),
+		}
 		if g.crowded {
 			p.asked = g.form.Ceiling
 		}
@@ -114,11 +139,21 @@ func (g *grantRun) handIn() {
 		if w.Upset(25) {
 			return false
 		}
-		fields := map[string]string{"price": yuan(p.asked), "project": p.title, "lines": fmt.Sprint("活动 ", p.asked/100), "statement": "每周探访。"}
+		fields := map[string]string{
+			"price":     yuan(p.asked),
+			"project":   p.title,
+			"lines":     fmt.Sprint("活动 ", p.asked/100),
+			"statement": "每周探访。",
+		}
 		mustPage(signIn(w, p.Supplier).Upload("//gys/cg/"+g.Number+"/offer", fields))
-		g.proposals = append(slices.DeleteFunc(g.proposals, func(o *proposal) bool { return o.Supplier == p.Supplier }), p)
+		g.proposals = append(slices.DeleteFunc(g.proposals, func(o *proposal) bool {
+			return o.Supplier == p.Supplier
+		}), p)
 		if w.Upset(5) {
-			mustPage(signIn(w, p.Supplier).PostForm("//gys/cg/"+g.Number+"/letter", url.Values{"about": {"call"}, "points": {"预算可以列志愿者补贴吗？"}}))
+			mustPage(signIn(w, p.Supplier).PostForm("//gys/cg/"+g.Number+"/letter", url.Values{
+				"about":  {"call"},
+				"points": {"预算可以列志愿者补贴吗？"},
+			}))
 		}
 		return true
 	})
@@ -140,7 +175,8 @@ func (g *grantRun) answer(t *sim.Turn) {
 		}
 	case "change":
 		t.Skip = !w.Upset(8) && (t.Form["change"] != nil || !w.ChanceOnTape(20))
-		t.Form["change"], t.Form["last"] = "申报书可以不装订。", sim.LaterDay(dayIn(t, "last"), sim.AddWorkingDays(w.Today(), 4)).String()
+		t.Form["change"], t.Form["last"] =
+			"申报书可以不装订。", sim.LaterDay(dayIn(t, "last"), sim.AddWorkingDays(w.Today(), 4)).String()
 		postponeTerm(g.Case, t, dayIn(t, "last").AddDays(1))
 	case "screening":
 		for _, p := range g.proposals {
@@ -244,12 +280,19 @@ func (g *grantRun) review(t *sim.Turn) {
 			continue
 		}
 		for _, j := range judges {
-			sheets = append(sheets, sim.Object{"expert": j["name"], "bidder": g.label(p), "marks": fmt.Sprint(p.points-35, " ", 35), "total": fmt.Sprint(p.points)})
+			sheets = append(sheets, sim.Object{
+				"expert": j["name"],
+				"bidder": g.label(p),
+				"marks":  fmt.Sprint(p.points-35, " ", 35),
+				"total":  fmt.Sprint(p.points),
+			})
 		}
 	}
 	t.Form["judges"], t.Form["sheets"] = judges, sheets
 	if tied := sim.Pick(w, g.proposals); tied.passed && w.Upset(8) {
-		judges[0]["ties"], t.Doubtful = []string{sim.Pick(w, []string{tied.Name, tied.Name + " ", strings.TrimSuffix(tied.Name, "服务中心")})}, true
+		judges[0]["ties"], t.Doubtful = []string{
+			sim.Pick(w, []string{tied.Name, tied.Name + " ", strings.TrimSuffix(tied.Name, "服务中心")}),
+		}, true
 		t.Done = func(r *sim.Response) {
 			if r.OK() && t.Answer == procedure.Submit {
 				g.Failf("grant.conflict", "a judge with ties to %s has scored", tied.Name)
@@ -268,7 +311,8 @@ func (g *grantRun) check() {
 			Stage, What string
 			Answer      procedure.Answer
 		}
-		if e.Type != procedure.StageLeft && (e.Type != procedure.NoticePosted || e.Actor.User != "") { // an operator may post a notice again
+		// an operator may post a notice again
+		if e.Type != procedure.StageLeft && (e.Type != procedure.NoticePosted || e.Actor.User != "") {
 			continue
 		}
 		g.Decode(e.Data, &data)
@@ -308,8 +352,8 @@ func (g *grantRun) at(place int) *proposal {
 	return g.proposals[i]
 }
 
-// checkList: money goes to proposals that have passed and reached 60 points, the best first, no more than each has asked for and the budget
-// holds. The notice says so.
+// checkList: money goes to proposals that have passed and reached 60 points, the best first, no more than each has
+// asked for and the budget holds. The notice says so.
 func (g *grantRun) checkList(notice string) {
 	var total int64
 	for i, row := range g.form.Grants {
@@ -322,7 +366,8 @@ func (g *grantRun) checkList(notice string) {
 			continue
 		}
 		if !p.passed || p.points < 60 || row.Fen > p.asked {
-			g.Failf("grant.undue", "%s gets %d; it asked for %d, has %d points, passed: %t", p.Name, row.Fen, p.asked, p.points, p.passed)
+			g.Failf("grant.undue", "%s gets %d; it asked for %d, has %d points, passed: %t",
+				p.Name, row.Fen, p.asked, p.points, p.passed)
 		}
 		if !strings.Contains(notice, p.title) || !strings.Contains(notice, yuan(row.Fen)) {
 			g.Failf("grant.notice.list", "%s gets %s: %s", p.title, yuan(row.Fen), notice)

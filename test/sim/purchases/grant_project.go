@@ -104,7 +104,12 @@ func (p *projectRun) answer(t *sim.Turn) {
 		p.book.register()
 		if p.book.spent == nil {
 			p.book.reaccept()
-			spent := p.form.Fen / 100 * int64(sim.Pick(w, []int{100, w.Between(0, 30), w.Between(0, 100), w.Between(60, 100)}))
+			spent := p.form.Fen / 100 * int64(sim.Pick(w, []int{
+				100,
+				w.Between(0, 30),
+				w.Between(0, 100),
+				w.Between(60, 100),
+			}))
 			p.book.write("settlement", sim.Object{"spent": spent, "day": w.Today().String(), "text": "票据已核对"}, false)
 			p.book.spent = &spent
 		}
@@ -119,7 +124,8 @@ func (p *projectRun) answer(t *sim.Turn) {
 // settleEarly tries to settle a project that waits for half time or for its last day.
 func (p *projectRun) settleEarly() {
 	w := p.W
-	if (p.Waiting("midterm") == nil && p.Waiting("project") == nil) || p.book.view.ID == "" || !w.Today().Before(p.form.Until) || !w.Chance(50) {
+	if (p.Waiting("midterm") == nil && p.Waiting("project") == nil) || p.book.view.ID == "" ||
+		!w.Today().Before(p.form.Until) || !w.Chance(50) {
 		return
 	}
 	if p.book.write("settlement", sim.Object{"spent": 0, "day": w.Today().String(), "text": "票据已核对"}, true) {
@@ -135,7 +141,8 @@ func (p *projectRun) acceptSecond(due string) {
 	p.book.accept(p.form.Mid)
 	for i, s := range p.book.view.Stages {
 		if before[i].Accepted == 0 && s.Accepted > 0 && due >= p.W.Today().String() && s.PayBy != due {
-			p.Failf("project.two-days", "the second instalment is due on %s in the case and on %s in the book", due, s.PayBy)
+			p.Failf("project.two-days", "the second instalment is due on %s in the case and on %s in the book",
+				due, s.PayBy)
 		}
 	}
 }
@@ -148,7 +155,8 @@ func (p *projectRun) agree(t *sim.Turn) {
 	takeProposed(t, "communities", "from", "until", "mid", "first", "second", "rest")
 	w.FillOptional(t.Form, sim.Object{"signed_on": w.Today().String()})
 	if dayIn(t, "until").Before(w.Today().AddDays(30)) {
-		t.Form["from"], t.Form["mid"], t.Form["until"] = w.Today().String(), w.Today().AddDays(45).String(), w.Today().AddDays(90).String()
+		t.Form["from"], t.Form["mid"], t.Form["until"] =
+			w.Today().String(), w.Today().AddDays(45).String(), w.Today().AddDays(90).String()
 	}
 	if w.Chance(20) {
 		t.Form["first"], t.Form["second"], t.Form["rest"] = p.form.Fen/2, 0, p.form.Fen-p.form.Fen/2
@@ -187,7 +195,8 @@ func (p *projectRun) check() {
 			if p.heard > 0 {
 				must = append(must, fmt.Sprintf("听取 %d 名", p.heard))
 			}
-			if e.Actor.User == "" && slices.ContainsFunc(must, func(words string) bool { return !strings.Contains(e.Note, words) }) {
+			if e.Actor.User == "" &&
+				slices.ContainsFunc(must, func(words string) bool { return !strings.Contains(e.Note, words) }) {
 				p.Failf("project.notice", "the notice does not say %q: %s", must, e.Note)
 			}
 		case procedure.CaseClosed:
@@ -204,8 +213,21 @@ func (p *projectRun) passed(stage string) {
 		if f.From.Before(signed) {
 			p.Failf("project.served-before-signing", "signed on %s for a project from %s", signed, f.From)
 		}
-		p.book = &ledger{w: p.W, unit: p.CaseDetail.Case.Unit, number: p.Number, provider: proposal.Supplier, codeKnown: proposal.online, channel: "grant",
-			price: f.Fen, budget: f.Fen, communities: f.Communities, signed: signed, from: f.From, until: f.Until, rare: drawContractScenario(p.W)}
+		p.book = &ledger{
+			w:           p.W,
+			unit:        p.CaseDetail.Case.Unit,
+			number:      p.Number,
+			provider:    proposal.Supplier,
+			codeKnown:   proposal.online,
+			channel:     "grant",
+			price:       f.Fen,
+			budget:      f.Fen,
+			communities: f.Communities,
+			signed:      signed,
+			from:        f.From,
+			until:       f.Until,
+			rare:        drawContractScenario(p.W),
+		}
 	case "acceptance":
 		p.heard = p.book.heard
 	case "correction":
@@ -221,7 +243,8 @@ func (p *projectRun) passed(stage string) {
 func (p *projectRun) checkGrant() {
 	p.call.check() // the list may have been published in the same step
 	if proposal := p.call.at(p.form.Place); p.form.Fen > proposal.asked || !proposal.passed || proposal.points < 60 {
-		p.Failf("grant.undue", "%s gets %d; it asked for %d and has %d points", proposal.Name, p.form.Fen, proposal.asked, proposal.points)
+		p.Failf("grant.undue", "%s gets %d; it asked for %d and has %d points",
+			proposal.Name, p.form.Fen, proposal.asked, proposal.points)
 	}
 	var total int64
 	for _, o := range p.call.projects {

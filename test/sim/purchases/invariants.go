@@ -78,7 +78,9 @@ func (p *purchaseRun) entered(stage string) {
 
 // left tells whether a stage was passed.
 func (p *purchaseRun) left(stage string, answer procedure.Answer) bool {
-	if !slices.Contains([]procedure.Answer{procedure.Submit, procedure.Agree, procedure.Accept, procedure.Publish, procedure.Paid}, answer) {
+	if !slices.Contains([]procedure.Answer{
+		procedure.Submit, procedure.Agree, procedure.Accept, procedure.Publish, procedure.Paid,
+	}, answer) {
 		return false
 	}
 	p.checkFirms(stage)
@@ -102,7 +104,8 @@ func (p *purchaseRun) left(stage string, answer procedure.Answer) bool {
 	return true
 }
 
-// checkPreparation: budget, contract and need are reviewed before the notice, and the intention is public for 30 days (财库〔2020〕10号).
+// checkPreparation: budget, contract and need are reviewed before the notice, and the intention is public for 30 days
+// (财库〔2020〕10号).
 func (p *purchaseRun) checkPreparation() {
 	stages := []string{"need", "funding", "counsel", "general", "focused"}
 	if p.form.Version >= 2 {
@@ -167,11 +170,12 @@ func (p *purchaseRun) posted(what string, e cases.EventView) {
 	}
 }
 
-// checkAward: the winner's bid is valid, its price is the one submitted, enough valid bids competed, and it is the best by rules that were
-// fixed before the opening (政府采购法 art. 36, 实施条例 art. 34, 财政部令第87号 art. 57, 59, 63).
+// checkAward: the winner's bid is valid, its price is the one submitted, enough valid bids competed, and it is the best
+// by rules that were fixed before the opening (政府采购法 art. 36, 实施条例 art. 34, 财政部令第87号 art. 57, 59, 63).
 func (p *purchaseRun) checkAward(place int, notice string) {
 	named := slices.DeleteFunc(slices.Clone(p.bids), func(b *bid) bool {
-		return !strings.Contains(strings.Replace(notice, "供应商名称：联合体（", "供应商名称：", 1), "供应商名称："+b.Name) || (p.namesake(b) && !strings.Contains(notice, b.Code))
+		return !strings.Contains(strings.Replace(notice, "供应商名称：联合体（", "供应商名称：", 1), "供应商名称："+b.Name) ||
+			(p.namesake(b) && !strings.Contains(notice, b.Code))
 	})
 	if len(named) == 0 {
 		p.W.Fatalf("purchase.notice.result", p.Number, "the notice names no bidder: %s", notice)
@@ -194,10 +198,13 @@ func (p *purchaseRun) checkAward(place int, notice string) {
 		p.Failf("purchase.too-few-bids", "%s is awarded with %d valid bids", p.form.Channel, len(valid))
 	}
 	if p.form.scoringRules() != p.scoring {
-		p.Failf("purchase.scoring-late", "the rules were %s at the opening, and are %s", p.scoring, p.form.scoringRules())
+		p.Failf("purchase.scoring-late", "the rules were %s at the opening, and are %s",
+			p.scoring, p.form.scoringRules())
 	}
 	p.checkResultNotice(won, valid, notice)
-	better := slices.DeleteFunc(slices.Clone(valid), func(b *bid) bool { return p.score(b, valid) <= p.score(won, valid)+rounding })
+	better := slices.DeleteFunc(slices.Clone(valid), func(b *bid) bool {
+		return p.score(b, valid) <= p.score(won, valid)+rounding
+	})
 	if len(better) >= place {
 		p.Failf("purchase.wrong-winner", "%s wins at place %d, and %d bids are better", won.Name, place, len(better))
 	}
@@ -219,20 +226,22 @@ func (p *purchaseRun) score(b *bid, valid []*bid) int64 {
 	return lowest*p.form.Weight*10_000/compared(b) + b.points*10_000
 }
 
-// checkSigning: nothing is signed while a timely challenge is unanswered, within the time for one, with a winner whom a remedy has struck, or
-// after the service has begun (实施条例 art. 54, 政府采购法 art. 46).
+// checkSigning: nothing is signed while a timely challenge is unanswered, within the time for one, with a winner whom a
+// remedy has struck, or after the service has begun (实施条例 art. 54, 政府采购法 art. 46).
 func (p *purchaseRun) checkSigning() {
 	day := p.W.Today()
 	for _, l := range p.letters {
 		if c := p.W.Case(l.number); l.timely && (c == nil || c.Open()) {
-			p.Failf("purchase.signed-under-challenge", "the challenge of %s (case %q) is not answered", l.by.Name, l.number)
+			p.Failf("purchase.signed-under-challenge", "the challenge of %s (case %q) is not answered",
+				l.by.Name, l.number)
 		}
 	}
 	if !p.form.SignedOn.IsZero() {
 		day = p.form.SignedOn
 	}
 	if p.form.Channel != "below_limit" && !day.After(p.challengeEnd()) {
-		p.Failf("purchase.signed-early", "signed on %s, and the result can be challenged until %s", day, p.challengeEnd())
+		p.Failf("purchase.signed-early", "signed on %s, and the result can be challenged until %s",
+			day, p.challengeEnd())
 	}
 	if p.awardVoided {
 		p.Failf("purchase.signed-after-ruling", "a remedy has struck the award to %s", p.winner.Name)
@@ -240,18 +249,33 @@ func (p *purchaseRun) checkSigning() {
 	if p.form.From.Before(day) {
 		p.Failf("purchase.served-before-signing", "signed on %s for a service from %s", day, p.form.From)
 	}
-	p.book = &ledger{w: p.W, unit: p.CaseDetail.Case.Unit, number: p.Number, provider: p.winner.Supplier, codeKnown: p.row(p.winner)["code"] != nil || p.winner.online,
-		channel: p.form.Channel, price: p.winner.typed, budget: p.form.Budget, communities: p.form.Communities, signed: day, from: p.form.From, until: p.form.Until,
-		faulty: p.W.Chance(20), rare: drawContractScenario(p.W)}
+	p.book = &ledger{
+		w:           p.W,
+		unit:        p.CaseDetail.Case.Unit,
+		number:      p.Number,
+		provider:    p.winner.Supplier,
+		codeKnown:   p.row(p.winner)["code"] != nil || p.winner.online,
+		channel:     p.form.Channel,
+		price:       p.winner.typed,
+		budget:      p.form.Budget,
+		communities: p.form.Communities,
+		signed:      day,
+		from:        p.form.From,
+		until:       p.form.Until,
+		faulty:      p.W.Chance(20),
+		rare:        drawContractScenario(p.W),
+	}
 }
 
-// challengeEnd is the last day to challenge the result: the notice hangs for one working day, and seven follow (实施条例 art. 53).
+// challengeEnd is the last day to challenge the result: the notice hangs for one working day, and seven follow
+// (实施条例 art. 53).
 func (p *purchaseRun) challengeEnd() calendar.Date { return sim.AddWorkingDays(p.awarded, 8) }
 
 // checkSuspension: the purchase stands still for the 30 days that finance has ordered (政府采购法 art. 57).
 func (p *purchaseRun) checkSuspension(stage string) {
 	for complaint, since := range p.suspended {
-		if since.DaysUntil(p.W.Today()) < 30 && p.W.Case(complaint).Open() && slices.Contains([]string{"start", "open", "report", "decide", "result", "signed"}, stage) {
+		if since.DaysUntil(p.W.Today()) < 30 && p.W.Case(complaint).Open() &&
+			slices.Contains([]string{"start", "open", "report", "decide", "result", "signed"}, stage) {
 			p.Failf("purchase.suspension-ignored", "%s is answered while the purchase is suspended", stage)
 		}
 	}
@@ -271,7 +295,8 @@ func (p *purchaseRun) checkEnd() {
 		p.Failf("purchase.no-contract", "the case has ended as %s without a contract", state)
 		return
 	}
-	if p.book.terminated != strings.Contains(p.CaseDetail.Case.Result, "解除") || p.book.terminated != (state == procedure.Revoked) {
+	if p.book.terminated != strings.Contains(p.CaseDetail.Case.Result, "解除") ||
+		p.book.terminated != (state == procedure.Revoked) {
 		p.Failf("purchase.result-untrue", "terminated: %t; result: %s", p.book.terminated, p.CaseDetail.Case.Result)
 	}
 	p.book.checkArchived(p.Case)
@@ -293,12 +318,14 @@ func noteBought(w *sim.World, b bought) {
 	w.Memory["bought"] = append(all, b)
 }
 
-// checkSplit: what a street buys of one item in a year without any method stays below the purchase limit (实施条例 art. 28).
+// checkSplit: what a street buys of one item in a year without any method stays below the purchase limit
+// (实施条例 art. 28).
 func checkSplit(w *sim.World, number string, b bought) {
 	all, _ := w.Memory["bought"].([]bought)
 	sum := b.budget
 	for _, o := range all {
-		if o.street == b.street && o.year == b.year && o.channel == "below_limit" && strings.ReplaceAll(o.item, " ", "") == strings.ReplaceAll(b.item, " ", "") {
+		if o.street == b.street && o.year == b.year && o.channel == "below_limit" &&
+			strings.ReplaceAll(o.item, " ", "") == strings.ReplaceAll(b.item, " ", "") {
 			sum += o.budget
 		}
 	}

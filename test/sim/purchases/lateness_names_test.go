@@ -16,5 +16,8 @@ import (
 func TestLateness_ExceptionsHaveTheNamesOfTheirProcedures(t *testing.T) {
 	t.Parallel()
 	require.True(t, record.Deadline{Clock: remedy.SuspensionClock}.OnlyRunsOut(purchase.Complaint))
-	require.True(t, record.MovesElectionDay(election.Kind, procedure.Answered{Stage: election.MoveDay.Name, Answer: procedure.Submit}))
+	require.True(t, record.MovesElectionDay(election.Kind, procedure.Answered{
+		Stage:  election.MoveDay.Name,
+		Answer: procedure.Submit,
+	}))
 }

@@ -18,7 +18,12 @@ import (
 func (s scriptedSmall) signForOneDay() (*sim.Case, calendar.Date) {
 	s.w.Model.Mixed = true // so that the rules on time are checked
 	from := s.w.Today().AddDays(20)
-	c := s.file(40_000, sim.Object{"version": 2, "quotes": otherQuotes(41_000, 42_000), "from": from.String(), "until": from.String()})
+	c := s.file(40_000, sim.Object{
+		"version": 2,
+		"quotes":  otherQuotes(41_000, 42_000),
+		"from":    from.String(),
+		"until":   from.String(),
+	})
 	s.answer(c, "approval", "agree", nil).Must()
 	s.answer(c, "meeting", "agree", nil).Must()
 	s.task(c, "signing")
@@ -102,7 +107,8 @@ func TestLateness_SurvivesAnotherTopicAndTakingBack(t *testing.T) {
 		}
 		handler := w.Actor(sim.StatisticsBureau, procedure.DepartmentClerk)
 		target := sim.Object{"unit": handler.Unit, "role": handler.Role}
-		sim.Act(hotline, c.OpenTasks()[0].ID, sim.Object{"action": "answer", "answer": "assign", "target": target}).Must()
+		sim.Act(hotline, c.OpenTasks()[0].ID, sim.Object{"action": "answer", "answer": "assign", "target": target}).
+			Must()
 		receipt := c.OpenTasks()[0]
 		sim.Say(handler, receipt.ID, "sign").Must()
 		work := c.OpenTasks()[0]

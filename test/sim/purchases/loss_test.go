@@ -24,8 +24,17 @@ func TestASuspensionOfLotsSurvivesTheLossOfTheEngine(t *testing.T) {
 		}
 		challenge := s.challengeOnPaper("documents")
 		s.answer(challenge, "answer", "object", nil).Must()
-		complaint := sim.MustFile(s.w.Actor(sim.DistrictCode+"-CZJ", procedure.PurchaseOffice), "purchase-complaint",
-			sim.Object{"purchase": s.c.Number, "challenge": challenge.Number, "by": "示例-乙", "received": s.w.Today().String(), "points": "对答复不满意。"})
+		complaint := sim.MustFile(
+			s.w.Actor(sim.DistrictCode+"-CZJ", procedure.PurchaseOffice),
+			"purchase-complaint",
+			sim.Object{
+				"purchase":  s.c.Number,
+				"challenge": challenge.Number,
+				"by":        "示例-乙",
+				"received":  s.w.Today().String(),
+				"points":    "对答复不满意。",
+			},
+		)
 		heldAfterALoss(false)
 		s.answer(complaint, "admission", "suspend", nil).Must()
 		heldAfterALoss(true)

@@ -116,7 +116,8 @@ func (p *purchaseRun) answerContinued(t *sim.Turn) {
 		if t.Doubtful = w.Upset(15); t.Doubtful {
 			price = p.winner.price + 100_00
 		}
-		t.Form["signed_on"], t.Form["parts"] = w.Today().String(), []sim.Object{{"day": t.Form["until"], "price": price}}
+		t.Form["signed_on"], t.Form["parts"] =
+			w.Today().String(), []sim.Object{{"day": t.Form["until"], "price": price}}
 	}
 }
 
@@ -129,8 +130,8 @@ func (p *purchaseRun) keepTerm(t *sim.Turn, giveUp procedure.Answer) {
 	}
 }
 
-// checkRenewal: a renewal was announced, has its budget, follows a contract that stands, costs no more than was awarded, and all years
-// together are three at most (政府购买服务管理办法 art. 24).
+// checkRenewal: a renewal was announced, has its budget, follows a contract that stands, costs no more than was
+// awarded, and all years together are three at most (政府购买服务管理办法 art. 24).
 func (p *purchaseRun) checkRenewal() {
 	f, before := p.form, p.origin()
 	if f.Origin.Year == 0 {
@@ -149,12 +150,16 @@ func (p *purchaseRun) checkRenewal() {
 		name   string
 		broken bool
 	}{
-		{"unannounced", f.Origin.Year-1 > first.form.Renewals}, {"unfunded", !funded || price > f.Budget}, {"dearer", price > first.winner.price},
-		{"after-termination", before.book == nil || before.book.terminated}, {"overlap", !f.From.After(before.form.Until)},
+		{"unannounced", f.Origin.Year-1 > first.form.Renewals},
+		{"unfunded", !funded || price > f.Budget},
+		{"dearer", price > first.winner.price},
+		{"after-termination", before.book == nil || before.book.terminated},
+		{"overlap", !f.From.After(before.form.Until)},
 		{"too-long", !f.Until.Before(first.form.From.AddMonths(36)) || !f.Until.Before(f.From.AddMonths(12))},
 	} {
 		if rule.broken {
-			p.Failf("renewal."+rule.name, "year %d is signed for %s, from %s until %s", f.Origin.Year, yuan(price), f.From, f.Until)
+			p.Failf("renewal."+rule.name, "year %d is signed for %s, from %s until %s",
+				f.Origin.Year, yuan(price), f.From, f.Until)
 		}
 	}
 }
@@ -162,9 +167,10 @@ func (p *purchaseRun) checkRenewal() {
 // checkAsked: the question of a renewal has been put by the end of the first year.
 func (p *purchaseRun) checkAsked() {
 	f := p.form
-	asked := slices.ContainsFunc(sim.EventsOf[procedure.Entered](p.Case, procedure.StageEntered), func(e sim.Payload[procedure.Entered]) bool {
-		return e.Value.Stage == "renewal_appraisal"
-	})
+	asked := slices.ContainsFunc(sim.EventsOf[procedure.Entered](p.Case, procedure.StageEntered),
+		func(e sim.Payload[procedure.Entered]) bool {
+			return e.Value.Stage == "renewal_appraisal"
+		})
 	if f.Renewals > 0 && f.Origin.Year == 0 && p.W.Today().After(f.Until) && !asked {
 		p.Failf("renewal.unasked", "the service until %s is over, and nobody was asked about the next year", f.Until)
 	}
@@ -173,7 +179,8 @@ func (p *purchaseRun) checkAsked() {
 // checkLots: a parent is awarded nothing itself, its lots add up, and its closing has reached those that take offers.
 func (p *purchaseRun) checkLots() {
 	for _, e := range sim.EventsOf[procedure.Entered](p.Case, procedure.StageEntered) {
-		if p.divided() && p.rounds > 0 && e.At.After(p.invited.Start()) && slices.Contains([]string{"open", "report", "signed"}, e.Value.Stage) {
+		if p.divided() && p.rounds > 0 && e.At.After(p.invited.Start()) &&
+			slices.Contains([]string{"open", "report", "signed"}, e.Value.Stage) {
 			p.Failf("lots.parent-awarded", "the parent has entered %s", e.Value.Stage)
 		}
 	}
@@ -192,7 +199,8 @@ func (p *purchaseRun) checkLots() {
 		}
 		var own struct{ Open calendar.Date }
 		lot.Decode(lot.Filing.Form, &own)
-		restarted := slices.ContainsFunc(sim.EventsOf[procedure.Posted](lot, procedure.NoticePosted), func(e sim.Payload[procedure.Posted]) bool { return e.Value.What == "void" })
+		restarted := slices.ContainsFunc(sim.EventsOf[procedure.Posted](lot, procedure.NoticePosted),
+			func(e sim.Payload[procedure.Posted]) bool { return e.Value.What == "void" })
 		if lot.At("change") && !restarted && own.Open.Before(p.form.Open) && !correctedItself(lot) {
 			p.Failf("lots.correction-lost", "the project closes on %s, and lot %d on %s", p.form.Open, row.No, own.Open)
 		}
@@ -204,19 +212,22 @@ func (p *purchaseRun) checkLots() {
 
 // correctedItself reports whether a lot has published a correction of its own.
 func correctedItself(lot *sim.Case) bool {
-	return slices.ContainsFunc(sim.EventsOf[procedure.Answered](lot, procedure.TaskAnswered), func(e sim.Payload[procedure.Answered]) bool {
-		return e.Value.Stage == "change" && !strings.HasPrefix(e.Command, lot.Case.Parent)
-	})
+	return slices.ContainsFunc(sim.EventsOf[procedure.Answered](lot, procedure.TaskAnswered),
+		func(e sim.Payload[procedure.Answered]) bool {
+			return e.Value.Stage == "change" && !strings.HasPrefix(e.Command, lot.Case.Parent)
+		})
 }
 
 // gaveUpLots reports whether the clerk has chosen to leave a lot out.
 func (p *purchaseRun) gaveUpLots() bool {
-	return slices.ContainsFunc(sim.EventsOf[procedure.Left](p.Case, procedure.StageLeft), func(e sim.Payload[procedure.Left]) bool {
-		return e.Value.Stage == "lots_retry" && e.Value.Answer == procedure.Abandon
-	})
+	return slices.ContainsFunc(sim.EventsOf[procedure.Left](p.Case, procedure.StageLeft),
+		func(e sim.Payload[procedure.Left]) bool {
+			return e.Value.Stage == "lots_retry" && e.Value.Answer == procedure.Abandon
+		})
 }
 
-// checkLotsEnd: a parent ends after its lots, and is completed only if one of them is. When it is withdrawn, no lot goes on.
+// checkLotsEnd: a parent ends after its lots, and is completed only if one of them is. When it is
+// withdrawn, no lot goes on.
 func (p *purchaseRun) checkLotsEnd() {
 	state, completed := p.CaseDetail.Case.State, false
 	for _, lot := range p.children() {
@@ -226,7 +237,9 @@ func (p *purchaseRun) checkLotsEnd() {
 		}
 	}
 	result := p.CaseDetail.Case.Result
-	if state != procedure.Terminated && (completed != (state == procedure.Completed) || completed != strings.Contains(result, "服务已完成")) {
-		p.Failf("lots.result-untrue", "a lot is completed: %t; the parent has ended as %s: %s", completed, state, result)
+	if state != procedure.Terminated &&
+		(completed != (state == procedure.Completed) || completed != strings.Contains(result, "服务已完成")) {
+		p.Failf("lots.result-untrue", "a lot is completed: %t; the parent has ended as %s: %s",
+			completed, state, result)
 	}
 }

@@ -20,21 +20,33 @@ import (
 )
 
 func twoLots() []sim.Object {
-	return []sim.Object{{"title": "助餐", "need": "每日送餐", "budget": 700_000_00, "ceiling": 680_000_00}, {"title": "助浴", "need": "每周助浴", "budget": 260_000_00}}
+	return []sim.Object{
+		{"title": "助餐", "need": "每日送餐", "budget": 700_000_00, "ceiling": 680_000_00},
+		{"title": "助浴", "need": "每周助浴", "budget": 260_000_00},
+	}
 }
 
 // talksForm is the application for a 磋商 of one year.
 func (s *scriptedTender) talksForm(fields sim.Object) sim.Object {
 	sim.FillPurchasePosts(s.w, s.street)
 	from := s.w.Today().AddDays(100)
-	form := s.purchaseForm(sim.Object{"title": "居家养老", "from": from.String(), "until": from.AddMonths(12).AddDays(-1).String(), "deposit": 9_600_00})
+	form := s.purchaseForm(sim.Object{
+		"title":   "居家养老",
+		"from":    from.String(),
+		"until":   from.AddMonths(12).AddDays(-1).String(),
+		"deposit": 9_600_00,
+	})
 	return sampleform.Override(form, fields)
 }
 
 // announce files a 磋商 and publishes its notice.
 func (s *scriptedTender) announce(fields sim.Object) {
 	s.prepare(s.talksForm(fields))
-	s.answer(s.c, "start", "publish", sim.Object{"open": sim.AddWorkingDays(s.w.Today(), 14).String(), "weight": 20, "deduction": 10}).Must()
+	s.answer(s.c, "start", "publish", sim.Object{
+		"open":      sim.AddWorkingDays(s.w.Today(), 14).String(),
+		"weight":    20,
+		"deduction": 10,
+	}).Must()
 }
 
 func (s *scriptedTender) lots() (rows []purchaseapi.PurchaseLot, own []*sim.Case) {
@@ -71,7 +83,13 @@ func (s *scriptedTender) withdraw(c *sim.Case) *sim.Response {
 }
 
 func paperChallenge(c *sim.Case, about string) sim.Object {
-	return sim.Object{"purchase": c.Number, "by": "示例-乙", "received": c.W.Today().String(), "about": about, "points": "有误。"}
+	return sim.Object{
+		"purchase": c.Number,
+		"by":       "示例-乙",
+		"received": c.W.Today().String(),
+		"about":    about,
+		"points":   "有误。",
+	}
 }
 
 func (s *scriptedTender) challengeOnPaper(about string) *sim.Case {
@@ -98,15 +116,30 @@ func TestLotsGoOnByThemselves(t *testing.T) {
 		// A correction of the project reaches both lots, and leaves what one has corrected for itself.
 		later := sim.AddWorkingDays(s.w.Today(), 18).String()
 		s.answer(baths, "change", "publish", sim.Object{"change": "本包的价格分改为 25 分。", "weight": 25, "open": later}).Must()
-		s.answer(s.c, "change", "publish", sim.Object{"change": "回访每月两次。", "open": sim.AddWorkingDays(s.w.Today(), 16).String()}).Must()
+		s.answer(s.c, "change", "publish", sim.Object{
+			"change": "回访每月两次。",
+			"open":   sim.AddWorkingDays(s.w.Today(), 16).String(),
+		}).Must()
 		require.False(t, s.c.At("lots_retry"))
 		require.Equal(t, s.c.Form()["open"], meals.Form()["open"])
-		require.Equal(t, []any{later, 25.0, "回访每月两次。"}, []any{baths.Form()["open"], baths.Form()["weight"], baths.Form()["change"]})
+		require.Equal(t, []any{later, 25.0, "回访每月两次。"}, []any{
+			baths.Form()["open"],
+			baths.Form()["weight"],
+			baths.Form()["change"],
+		})
 
 		// A challenge of the documents holds the signing of each lot.
 		challenge := s.challengeOnPaper("documents")
-		sim.RequireWords(t, s.openData(s.c).last(s.c.Number).Tender.String(), `"amount":940000.00`, "回访每月两次。", "截止和开启时间现为", "第 2 包\\n更正内容：本包的价格分改为 25 分。",
-			`"awardCriteria":"ratedCriteria"`, "/gys/cg/"+s.c.Number, "/gys/cg/"+baths.Number)
+		sim.RequireWords(t,
+			s.openData(s.c).last(s.c.Number).Tender.String(),
+			`"amount":940000.00`,
+			"回访每月两次。",
+			"截止和开启时间现为",
+			"第 2 包\\n更正内容：本包的价格分改为 25 分。",
+			`"awardCriteria":"ratedCriteria"`,
+			"/gys/cg/"+s.c.Number,
+			"/gys/cg/"+baths.Number,
+		)
 		require.NotContains(t, s.openData(s.c).last(s.c.Number).Tender.String(), "enderers")
 		s.awardTo(meals, 650_000_00)
 		s.refused(s.withdraw(s.c), "case.sealed")
@@ -125,16 +158,27 @@ func TestLotsGoOnByThemselves(t *testing.T) {
 		again["channel"] = "talks"
 		s.answer(baths, "again", "submit", again).Must()
 		s.task(baths, "start")
-		s.answer(baths, "start", "publish", sim.Object{"open": sim.AddWorkingDays(s.w.Today(), 10).String(), "weight": 20, "deduction": 10}).Must()
+		s.answer(baths, "start", "publish", sim.Object{
+			"open":      sim.AddWorkingDays(s.w.Today(), 10).String(),
+			"weight":    20,
+			"deduction": 10,
+		}).Must()
 		require.Contains(t, page(""), "第 2 包：助浴）")
-		s.answer(baths, "open", "submit", sim.Object{"bidders": []sim.Object{{"name": "示例-甲", "passed": true}, {"name": "示例-乙", "passed": true}, {"name": "示例-丙", "passed": true}}}).Must()
+		s.answer(baths, "open", "submit", sim.Object{
+			"bidders": []sim.Object{
+				{"name": "示例-甲", "passed": true},
+				{"name": "示例-乙", "passed": true},
+				{"name": "示例-丙", "passed": true},
+			},
+		}).Must()
 		proposed := (&sim.Turn{Task: s.task(baths, "report"), By: s.clerk(), Form: baths.Form()}).Precheck().Proposed
 		require.Len(t, proposed["judges"], len(threeJudges))
 		s.withdraw(baths).Must()
 
 		data := s.openData(meals)
 		whole, retry := data.last(s.c.Number), data.last(baths.Number+"-r2")
-		require.Equal(t, "planningUpdate tender tenderAmendment tenderAmendment award tenderUpdate", strings.Join(data.tags(s.c.Number)[1:], " "))
+		require.Equal(t, "planningUpdate tender tenderAmendment tenderAmendment award tenderUpdate",
+			strings.Join(data.tags(s.c.Number)[1:], " "))
 		sim.RequireWords(t, whole.Tender.String(), `"numberOfTenderers":3`, "示例-丙",
 			`"status":"complete","title":"助餐","value":{"amount":680000.00`, `"status":"unsuccessful","title":"助浴"`)
 		sim.RequireWords(t, whole.Awards.String(), `"relatedLots":["1"]`, `"amount":650000.00`, "/gys/cg/"+meals.Number)
@@ -142,7 +186,9 @@ func TestLotsGoOnByThemselves(t *testing.T) {
 		sim.RequireWords(t, retry.RelatedProcesses.String(), "unsuccessfulProcess", whole.OCID)
 
 		rows, _ := s.lots()
-		require.Equal(t, []any{"已经成交", "示例-甲", int64(650_000_00), ""}, []any{rows[0].Status, rows[0].Winner, rows[0].Price, rows[1].Winner})
+		require.Equal(t, []any{"已经成交", "示例-甲", int64(650_000_00), ""}, []any{
+			rows[0].Status, rows[0].Winner, rows[0].Price, rows[1].Winner,
+		})
 		s.paper(s.c, "solicitation", "&id=1-1", "磋商文件", "第 2 包")
 		s.paper(meals, "award_letter", "", "（第 1 包：", "项目编号 "+s.c.Number)
 		require.Contains(t, string(s.clerk().Get("/cases/"+meals.Number+"/archive").Must().Body), s.c.Number+" 居家养老")
@@ -173,17 +219,25 @@ func TestLotsEndWithTheirProject(t *testing.T) {
 
 // signYear signs a contract of one part, registers it, and returns the path of its entries.
 func (s *scriptedTender) signYear(c *sim.Case, price int64, number string) (entries string) {
-	s.answer(c, "signed", "submit", sim.Object{"parts": []sim.Object{{"day": c.Form()["until"], "price": price}}}).Must()
+	s.answer(c, "signed", "submit", sim.Object{"parts": []sim.Object{{"day": c.Form()["until"], "price": price}}}).
+		Must()
 	s.answer(c, "contract_notice", "publish", nil).Must()
 	s.answer(c, "contract_filing", "submit", nil).Must()
 	announced := s.openData(c).last(c.Number)
 	require.Contains(s, announced.Tag, "contract")
-	sim.RequireWords(s.T, announced.Contracts.String(), fmt.Sprintf(`"amount":%d.00`, price/100), `"status":"active"`, "contractNotice",
-		`"dateSigned":"`+s.w.Today().String())
+	sim.RequireWords(
+		s.T,
+		announced.Contracts.String(),
+		fmt.Sprintf(`"amount":%d.00`, price/100),
+		`"status":"active"`,
+		"contractNotice",
+		`"dateSigned":"`+s.w.Today().String(),
+	)
 	entries = entriesOf(s.registerContract(sim.Object{"number": number, "pay_within": 30}))
 	var before, after []struct{ ID string }
 	continued := s.openData(c).last(c.Number)
-	require.NoError(s, errors.Join(json.Unmarshal(announced.Contracts, &before), json.Unmarshal(continued.Contracts, &after)))
+	require.NoError(s,
+		errors.Join(json.Unmarshal(announced.Contracts, &before), json.Unmarshal(continued.Contracts, &after)))
 	require.Equal(s, before, after, "the register continues the contract of the notice")
 	sim.RequireWords(s.T, continued.Contracts.String(), number, `"status":"scheduled"`)
 	return entries
@@ -199,7 +253,8 @@ func (s *scriptedTender) renewal(c *sim.Case) *sim.Case {
 	next := s.w.Cases[len(s.w.Cases)-1]
 	require.Equal(s, until.AddDays(1).String(), next.Form()["from"])
 	s.refused(s.answer(next, "renewal_terms", "submit", sim.Object{"from": until.String()}), "purchase.renewal_term")
-	s.refused(s.answer(next, "renewal_terms", "submit", sim.Object{"until": until.AddDays(400).String()}), "purchase.renewal_term")
+	s.refused(s.answer(next, "renewal_terms", "submit", sim.Object{"until": until.AddDays(400).String()}),
+		"purchase.renewal_term")
 	s.answer(next, "renewal_terms", "submit", sim.Object{"budget_line": "下一年度的居家养老"}).Must()
 	s.answer(next, "renewal_funding", "accept", nil).Must()
 	return next
@@ -212,9 +267,15 @@ func TestRenewalYearByYear(t *testing.T) {
 		s.signYear(s.c, 900_000_00, "HT-1")
 		second := s.renewal(s.c)
 		s.clerk().Post("/cases/"+second.Number+"/forecast", sim.Object{}).Must()
-		s.refused(s.answer(second, "signed", "submit", sim.Object{"parts": []sim.Object{{"day": second.Form()["until"], "price": 900_000_01}}}), "purchase.renewal_price")
-		s.refused(s.answer(second, "signed", "submit", sim.Object{"contract_no": "ht-1", "parts": []sim.Object{{"day": second.Form()["until"], "price": 880_000_00}}}), "purchase.contract_no")
-		require.NotContains(t, s.openData(s.c).last(s.c.Number).Contracts.String(), "renewalProcess", "the renewal is not public yet")
+		s.refused(s.answer(second, "signed", "submit", sim.Object{
+			"parts": []sim.Object{{"day": second.Form()["until"], "price": 900_000_01}},
+		}), "purchase.renewal_price")
+		s.refused(s.answer(second, "signed", "submit", sim.Object{
+			"contract_no": "ht-1",
+			"parts":       []sim.Object{{"day": second.Form()["until"], "price": 880_000_00}},
+		}), "purchase.contract_no")
+		require.NotContains(t, s.openData(s.c).last(s.c.Number).Contracts.String(), "renewalProcess",
+			"the renewal is not public yet")
 		entries := s.signYear(second, 880_000_00, "HT-2")
 		first, renewed := s.openData(s.c).last(s.c.Number), s.openData(second).last(second.Number)
 		sim.RequireWords(t, first.Tender.String(), "最多续签 2 次")
@@ -229,8 +290,12 @@ func TestRenewalYearByYear(t *testing.T) {
 		// The third year is not signed when the second ends early.
 		third := s.renewal(second)
 		require.True(t, strings.HasSuffix(third.Case.Title, "居家养老（第 3 年续签）"))
-		s.clerk().Post(entries, sim.Object{"termination": sim.Object{"ground": "refusal", "day": s.w.Today().String(), "why": "来函停业"}}).Must()
-		s.refused(s.answer(third, "signed", "submit", sim.Object{"parts": []sim.Object{{"day": third.Form()["until"], "price": 900_000_00}}}), "purchase.renewal")
+		s.clerk().Post(entries, sim.Object{
+			"termination": sim.Object{"ground": "refusal", "day": s.w.Today().String(), "why": "来函停业"},
+		}).Must()
+		s.refused(s.answer(third, "signed", "submit", sim.Object{
+			"parts": []sim.Object{{"day": third.Form()["until"], "price": 900_000_00}},
+		}), "purchase.renewal")
 		s.answer(second, "termination", "submit", sim.Object{}).Must()
 		require.Contains(t, third.Case.Result, "已经提前解除，不再续签")
 	})

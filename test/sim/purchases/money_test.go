@@ -29,7 +29,8 @@ func TestAnAmountKeepsItsAuthorThroughALaterRevision(t *testing.T) {
 	})
 }
 
-// requireListed requires that the head is told of a payment, and that only the auditor's list and both exports have its reason.
+// requireListed requires that the head is told of a payment, and that only the auditor's list and both
+// exports have its reason.
 func (s scriptedSmall) requireListed(t *testing.T, c *sim.Case, head *sim.Actor, reason string) {
 	t.Helper()
 	told := strings.Join(sim.MessagesOf(head, "payment"), "")
@@ -48,7 +49,11 @@ func TestAPaymentToAnotherPayeeIsListed(t *testing.T) {
 		c := s.file(4000, nil)
 		s.answer(c, "approval", "agree", nil).Must()
 		s.accept(c, 4000).Must()
-		s.answer(c, "payment", "paid", sim.Object{"paid_on": s.w.Today().String(), "voucher": "0012", "payee": "示例-周六"}).Must()
+		s.answer(c, "payment", "paid", sim.Object{
+			"paid_on": s.w.Today().String(),
+			"voucher": "0012",
+			"payee":   "示例-周六",
+		}).Must()
 		s.requireListed(t, c, head, "收款单位是示例-周六")
 	})
 }
@@ -58,7 +63,12 @@ func TestAWarnedPaymentInTheContractBookIsListed(t *testing.T) {
 		head := sim.AppointOnly(s.w, s.street, procedure.StreetHead)
 		c := s.signWithAdvance()
 		s.enter(head, c, "review", sim.Object{"seq": 1, "approved": true}).Must()
-		s.enter(s.clerk(), c, "payment", sim.Object{"milestone": 1, "fen": 100_00, "voucher": "0012", "payee": "示例-别家"}).Must()
+		s.enter(s.clerk(), c, "payment", sim.Object{
+			"milestone": 1,
+			"fen":       100_00,
+			"voucher":   "0012",
+			"payee":     "示例-别家",
+		}).Must()
 		s.requireListed(t, c, head, "支付 100.00 元，收款单位是示例-别家")
 	})
 }

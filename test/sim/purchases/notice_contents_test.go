@@ -41,7 +41,10 @@ func TestNoticesOfALotFromInvitationToTermination(t *testing.T) {
 		s.answer(s.c, "bond_losers", "submit", nil).Must()
 		s.task(s.c, "signed")
 		today := s.w.Today().String()
-		s.answer(s.c, "signed", "submit", sim.Object{"signed_on": today, "parts": []sim.Object{{"day": s.c.Form()["until"], "price": 650_000_00}}}).Must()
+		s.answer(s.c, "signed", "submit", sim.Object{
+			"signed_on": today,
+			"parts":     []sim.Object{{"day": s.c.Form()["until"], "price": 650_000_00}},
+		}).Must()
 		s.answer(s.c, "contract_notice", "publish", nil).Must()
 		page := sim.RequireWords(t, s.public("/cg/"+s.c.Number), "评一、评二、评三（采购人代表）", "示例-甲，650,000.00 元")
 		require.Regexp(t, "(?s)履约"+ownPlace+".*服务时间：[^\n]*\n服务"+ownPlace, page)
@@ -49,7 +52,9 @@ func TestNoticesOfALotFromInvitationToTermination(t *testing.T) {
 
 		entries := entriesOf(s.registerContract(sim.Object{"number": "HT-1", "pay_within": 30}))
 		s.paper(s.c, "acceptance", "", project.Number)
-		s.clerk().Post(entries, sim.Object{"termination": sim.Object{"ground": "refusal", "day": today, "why": "来函停业"}}).Must()
+		s.clerk().Post(entries, sim.Object{
+			"termination": sim.Object{"ground": "refusal", "day": today, "why": "来函停业"},
+		}).Must()
 		s.answer(s.c, "termination", "submit", sim.Object{}).Must()
 		sim.RequireWords(t, s.public("/cg/"+s.c.Number), "合同解除 · ")
 		s.answer(s.c, "bond_winner", "submit", nil).Must()
@@ -69,19 +74,26 @@ func TestCancellationTellsOfOffersAndDeposits(t *testing.T) {
 		const ended, refund = "这个项目已经终止", "应当退还的保证金"
 		withdraw := func(reminded int) { // so many posts are told to return the deposits
 			s.withdraw(s.c).Must()
-			told := slices.DeleteFunc(slices.Clone(s.c.Copies), func(c record.Copy) bool { return !strings.Contains(c.Why, "保证金请在") })
+			told := slices.DeleteFunc(slices.Clone(s.c.Copies), func(c record.Copy) bool {
+				return !strings.Contains(c.Why, "保证金请在")
+			})
 			require.Len(t, told, reminded)
 			var days caseapi.CaseDays
 			s.clerk().Get("/cases/" + s.c.Number + "/days").Into(&days)
 			end := days.Line[len(days.Line)-1]
-			require.Equal(t, []any{s.w.Today(), s.c.Case.Result, reminded > 0}, []any{end.Day, end.Title, strings.Contains(end.Risk, "保证金")})
+			require.Equal(t, []any{s.w.Today(), s.c.Case.Result, reminded > 0}, []any{
+				end.Day,
+				end.Title,
+				strings.Contains(end.Risk, "保证金"),
+			})
 			require.False(t, slices.ContainsFunc(days.Line, func(m cases.DayMark) bool { return m.Stage == "signed" }))
 			sim.RequireWords(t, s.public(""), "终止公告")
 		}
 		s.announce(nil)
 		s.bidOnline(0, "900000")
 		require.NotContains(t, sim.RequireWords(t, s.page(0), "开启以后，对方")+s.public("/cg/"+s.c.Number), ended)
-		require.NotContains(t, sim.RequireWords(t, s.public("/cg/"+s.c.Number), "收款账户", "通知书发出之日起 5 个工作日内退还"), "本次采购已经终止")
+		require.NotContains(t,
+			sim.RequireWords(t, s.public("/cg/"+s.c.Number), "收款账户", "通知书发出之日起 5 个工作日内退还"), "本次采购已经终止")
 		withdraw(2)
 		last := sim.AddWorkingDays(s.w.Today(), 5)
 		sim.RequireWords(t, s.public("/cg/"+s.c.Number), ended, refund, "本次采购已经终止", "保证金最迟 "+last.Long())
@@ -102,11 +114,17 @@ func TestWinnersDeclarationIsPublic(t *testing.T) {
 		s.evaluate(s.c, 900_000_00, sim.Object{"small": true, "declared": "小型企业"})
 		s.answer(s.c, "decide", "agree", nil).Must()
 		task := "/tasks/" + s.task(s.c, "result").ID
-		sim.RequireWords(t, string(s.clerk().Post(task+"/check", sim.Object{"form": s.c.Form()}).Must().Body), "purchase.declaration_file")
+		sim.RequireWords(t, string(s.clerk().Post(task+"/check", sim.Object{"form": s.c.Form()}).Must().Body),
+			"purchase.declaration_file")
 		var declaration struct{ ID string }
-		s.clerk().Upload("/attachments", nil, sim.File{Field: "file", Name: "中小企业声明函.txt", Content: []byte("属于小型企业")}).Into(&declaration)
+		s.clerk().Upload("/attachments", nil, sim.File{Field: "file", Name: "中小企业声明函.txt", Content: []byte("属于小型企业")}).
+			Into(&declaration)
 		other := s.clerk().Attach()
-		s.clerk().Post(task+"/actions", sim.Object{"action": "answer", "answer": "publish", "files": []string{declaration.ID, other}}).Must()
+		s.clerk().Post(task+"/actions", sim.Object{
+			"action": "answer",
+			"answer": "publish",
+			"files":  []string{declaration.ID, other},
+		}).Must()
 		path := "/cg/" + s.c.Number + "/notices/"
 		require.NotContains(t, sim.RequireWords(t, s.public("/cg/"+s.c.Number), path+declaration.ID), other)
 		require.Equal(t, "属于小型企业", s.public(path+declaration.ID))
@@ -121,7 +139,9 @@ func TestReplacedResultIsMarked(t *testing.T) {
 		const void, returned = "已作废：质疑或者投诉成立", "登记退还"
 		s.announce(nil)
 		s.awardTo(s.c, 900_000_00)
-		task := func(stage string) string { return string(s.clerk().Get("/tasks/" + s.task(s.c, stage).ID).Must().Body) }
+		task := func(stage string) string {
+			return string(s.clerk().Get("/tasks/" + s.task(s.c, stage).ID).Must().Body)
+		}
 		require.NotContains(t, task("bond_losers"), returned)
 		s.answer(s.c, "bond_losers", "submit", nil).Must()
 		require.NotContains(t, s.public("/cg/"+s.c.Number), "已作废")
@@ -141,7 +161,10 @@ func TestReplacedResultIsMarked(t *testing.T) {
 		sim.RequireWords(t, task("bond_losers"), "原成交供应商示例-甲以外", returned)
 		s.answer(s.c, "bond_losers", "submit", nil).Must()
 		s.task(s.c, "signed")
-		s.answer(s.c, "signed", "submit", sim.Object{"signed_on": s.w.Today().String(), "parts": []sim.Object{{"day": s.c.Form()["until"], "price": 900_100_00}}}).Must()
+		s.answer(s.c, "signed", "submit", sim.Object{
+			"signed_on": s.w.Today().String(),
+			"parts":     []sim.Object{{"day": s.c.Form()["until"], "price": 900_100_00}},
+		}).Must()
 		sim.RequireWords(t, task("bond_winner"), "不要重复退还")
 	})
 }

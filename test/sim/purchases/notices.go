@@ -12,8 +12,8 @@ import (
 	"gongzhi/test/sim"
 )
 
-// placeNotice records, corrects or retracts where some notice appeared, also in a calm world. A mistaken entry is refused with its cause
-// and changes nothing; any other is shown, and added to the notice's history.
+// placeNotice records, corrects or retracts where some notice appeared, also in a calm world. A mistaken entry is
+// refused with its cause and changes nothing; any other is shown, and added to the notice's history.
 func (p *purchaseRun) placeNotice() {
 	w, path := p.W, "/cases/"+p.Number+"/placements"
 	if len(p.Notices) == 0 || (!w.Upset(4) && !w.Chance(2)) {
@@ -31,7 +31,14 @@ func (p *purchaseRun) placeNotice() {
 	where := fmt.Sprintf("https://ccgp.example/%d", len(n.History))
 	retract := n.Current != nil && w.Chance(30)
 	refusal := ""
-	entry := sim.Object{"notice": n.ID, "medium": "政府采购网", "where": where, "day": w.Today().String(), "why": "网址写错", "retract": retract}
+	entry := sim.Object{
+		"notice":  n.ID,
+		"medium":  "政府采购网",
+		"where":   where,
+		"day":     w.Today().String(),
+		"why":     "网址写错",
+		"retract": retract,
+	}
 	switch {
 	case n.Current != nil && w.Chance(20):
 		entry["why"], refusal = " ", "placement.why"
@@ -57,7 +64,8 @@ func (p *purchaseRun) placeNotice() {
 		return
 	}
 	w.Coverage.Reach(sim.PlacementRecorded)
-	if !r.OK() || retract != (now.Current == nil) || (!retract && now.Current.Link != where) || len(now.History) != len(n.History)+1 {
+	if !r.OK() || retract != (now.Current == nil) || (!retract && now.Current.Link != where) ||
+		len(now.History) != len(n.History)+1 {
 		p.Failf("purchase.placement", "%v → %s, and the case shows %+v", entry, r, now.History)
 	}
 }
@@ -65,7 +73,8 @@ func (p *purchaseRun) placeNotice() {
 // announceChange publishes a supplement or a reduction, once.
 func (p *purchaseRun) announceChange(t *sim.Turn) {
 	t.Skip, t.Answer = false, procedure.Abandon
-	if slices.ContainsFunc(p.Notices, func(n cases.NoticeView) bool { return n.What == "contract_change" }) || p.book == nil || p.book.added+p.book.cut == 0 {
+	if slices.ContainsFunc(p.Notices, func(n cases.NoticeView) bool { return n.What == "contract_change" }) ||
+		p.book == nil || p.book.added+p.book.cut == 0 {
 		return
 	}
 	t.Answer = procedure.Publish

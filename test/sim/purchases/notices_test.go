@@ -42,7 +42,13 @@ func TestNoticesArePublicPlacedAndCancelled(t *testing.T) {
 		require.Equal(t, []bool{false, true, true}, []bool{notices[0].Required, notices[1].Required, start.Required})
 		require.Regexp(t, "(?s)一、项目基本情况\n项目编号："+s.c.Number+".* ＿+/gys/cg/"+s.c.Number+".*地点：301 室", start.Copy)
 		entry := func(where, why string, days int) sim.Object {
-			return sim.Object{"notice": start.ID, "medium": "政府采购网", "where": where, "day": today.AddDays(days).String(), "why": why}
+			return sim.Object{
+				"notice": start.ID,
+				"medium": "政府采购网",
+				"where":  where,
+				"day":    today.AddDays(days).String(),
+				"why":    why,
+			}
 		}
 		require.Equal(t, http.StatusForbidden, s.w.Auditor.Post(path, entry("第 1 号", "", 0)).Status)
 		s.refused(s.clerk().Post(path, entry("第 1 号", "", 1)), "placement.day")
@@ -98,8 +104,12 @@ func TestContractAndItsChangeArePublished(t *testing.T) {
 		require.Contains(t, s.public("/cg/"+s.c.Number), "供应商地址：春晖路 8 号")
 		s.task(s.c, "signed")
 		today, until := s.w.Today(), s.c.Form()["until"]
-		s.answer(s.c, "signed", "submit", sim.Object{"signed_on": today.String(), "contract_no": "HT-9", "from": today.AddDays(20).String(),
-			"parts": []sim.Object{{"day": until, "price": 239_000_000}}}).Must()
+		s.answer(s.c, "signed", "submit", sim.Object{
+			"signed_on":   today.String(),
+			"contract_no": "HT-9",
+			"from":        today.AddDays(20).String(),
+			"parts":       []sim.Object{{"day": until, "price": 239_000_000}},
+		}).Must()
 		s.answer(s.c, "contract_notice", "publish", nil).Must()
 		public := 0
 		for _, e := range s.c.Events {
@@ -115,11 +125,22 @@ func TestContractAndItsChangeArePublished(t *testing.T) {
 		var book contractView
 		s.registerContract(sim.Object{"pay_within": 30}).Into(&book)
 		require.Equal(t, "HT-9", book.Terms.Number)
-		s.clerk().Post("/contracts/"+book.ID+"/entries", sim.Object{"supplement": sim.Object{"number": "B-1", "signed": today.String(), "why": "服务对象增加",
-			"milestone": sim.Object{"name": "追加", "due": until, "items": []sim.Object{{"name": "助浴", "fen": 1_000_000}}}}}).Must()
+		s.clerk().Post("/contracts/"+book.ID+"/entries", sim.Object{
+			"supplement": sim.Object{
+				"number": "B-1",
+				"signed": today.String(),
+				"why":    "服务对象增加",
+				"milestone": sim.Object{
+					"name":  "追加",
+					"due":   until,
+					"items": []sim.Object{{"name": "助浴", "fen": 1_000_000}},
+				},
+			},
+		}).Must()
 		s.answer(s.c, "contract_change", "publish", nil).Must()
 		require.Contains(t, s.public("/cg/"+s.c.Number), "签订补充合同 B-1，增加 10,000.00 元")
-		s.clerk().Post("/cases/"+s.c.Number+"/actions", sim.Object{"action": "amend", "stage": "contract_change"}).Must()
+		s.clerk().Post("/cases/"+s.c.Number+"/actions", sim.Object{"action": "amend", "stage": "contract_change"}).
+			Must()
 		s.refused(s.answer(s.c, "contract_change", "publish", nil), "purchase.unchanged")
 	})
 }

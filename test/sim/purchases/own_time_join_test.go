@@ -25,7 +25,12 @@ func TestLateness_ListsWhoGetsAJoinedReportBack(t *testing.T) {
 				community := s.w.Communities[0].Code
 				lead, hotline := fileAndPassUp(s.w, "其他", "dispatch")
 				s.w.Advance(s.w.Now().Add(time.Minute))
-				c := sim.MustFile(hotline, lead.Case.Kind, sim.Object{"topic": "其他", "what": "没有人管。", "community": community, "place": "服务站"})
+				c := sim.MustFile(hotline, lead.Case.Kind, sim.Object{
+					"topic":     "其他",
+					"what":      "没有人管。",
+					"community": community,
+					"place":     "服务站",
+				})
 				for !c.At("dispatch") {
 					answerAsHolder(c, sim.Object{"answer": "up"})
 				}

@@ -38,7 +38,10 @@ func TestLateness_ListsWhoGivesHimselfTime(t *testing.T) {
 		c.Act(hotline, sim.Object{"action": procedure.ActPause, "ground": "review", "opinion": "请专家评审。"}).Must()
 	}
 	revises := func(c *sim.Case, _ *sim.Actor) {
-		sim.SendAnswer(c, "street", "revise", sim.Reply{Opinion: "类别选错了。", Form: sim.WholeForm(c, sim.Object{"topic": "其他"})}).Must()
+		sim.SendAnswer(c, "street", "revise", sim.Reply{
+			Opinion: "类别选错了。",
+			Form:    sim.WholeForm(c, sim.Object{"topic": "其他"}),
+		}).Must()
 	}
 	resumesAfter := func(days int) func(*sim.Case, *sim.Actor) {
 		return func(c *sim.Case, hotline *sim.Actor) {
@@ -49,12 +52,18 @@ func TestLateness_ListsWhoGivesHimselfTime(t *testing.T) {
 	}
 	revisesAtOnce := func(c *sim.Case, _ *sim.Actor) {
 		c.W.Advance(c.W.Now().Add(time.Minute))
-		sim.SendAnswer(c, "grid", "revise", sim.Reply{Opinion: "类别选错了。", Form: sim.WholeForm(c, sim.Object{"topic": "其他"})}).Must()
+		sim.SendAnswer(c, "grid", "revise", sim.Reply{
+			Opinion: "类别选错了。",
+			Form:    sim.WholeForm(c, sim.Object{"topic": "其他"}),
+		}).Must()
 	}
 	takesBackAfter := func(days int) func(*sim.Case, *sim.Actor) {
 		return func(c *sim.Case, _ *sim.Actor) {
 			handler := c.W.Actor(sim.StatisticsBureau, procedure.DepartmentClerk)
-			answerAsHolder(c, sim.Object{"answer": "assign", "target": sim.Object{"unit": handler.Unit, "role": handler.Role}})
+			answerAsHolder(c, sim.Object{
+				"answer": "assign",
+				"target": sim.Object{"unit": handler.Unit, "role": handler.Role},
+			})
 			task := c.OpenTasks()[0]
 			holder := answerAsHolder(c, sim.Object{"answer": "sign"})
 			c.W.Advance(c.W.Now().AddDate(0, 0, days))
@@ -71,7 +80,8 @@ func TestLateness_ListsWhoGivesHimselfTime(t *testing.T) {
 				granter.Post("/delegations", sim.Object{"to": clerk.User, "begin": today, "end": today}).Must()
 				granter = clerk
 			}
-			sim.Act(granter, c.OpenTasks()[0].ID, sim.Object{"action": "answer", "answer": "agree", "opinion": "同意。"}).Must()
+			sim.Act(granter, c.OpenTasks()[0].ID, sim.Object{"action": "answer", "answer": "agree", "opinion": "同意。"}).
+				Must()
 		}
 	}
 	for name, route := range map[string]struct {
@@ -106,7 +116,12 @@ func TestLateness_ListsWhoJoinsAndSeparates(t *testing.T) {
 	playSmall(t, func(s scriptedSmall) {
 		lead, hotline := fileAndPassUp(s.w, "其他", "local")
 		s.w.Advance(s.w.Now().Add(time.Minute))
-		c := sim.MustFile(hotline, lead.Case.Kind, sim.Object{"topic": "其他", "what": "没有人管。", "community": s.w.Communities[0].Code, "place": "服务站"})
+		c := sim.MustFile(hotline, lead.Case.Kind, sim.Object{
+			"topic":     "其他",
+			"what":      "没有人管。",
+			"community": s.w.Communities[0].Code,
+			"place":     "服务站",
+		})
 		answerAsHolder(c, sim.Object{"answer": "up"})
 		director := answerAsHolder(c, sim.Object{"answer": "join", "join": lead.Number})
 		s.w.Advance(s.w.Now().AddDate(0, 0, 7))
@@ -163,7 +178,12 @@ func TestLateness_ALateAcceptanceOfASmallContractStays(t *testing.T) {
 					acceptance["day"] = due.String()
 				}
 				s.clerk().Post("/contracts/"+s.contractOf(c).ID+"/entries", sim.Object{"acceptance": acceptance}).Must()
-				s.enter(s.clerk(), c, "payment", sim.Object{"milestone": 1, "fen": 40_000_00, "voucher": "P-1", "invoice": "F-1"}).Must()
+				s.enter(s.clerk(), c, "payment", sim.Object{
+					"milestone": 1,
+					"fen":       40_000_00,
+					"voucher":   "P-1",
+					"invoice":   "F-1",
+				}).Must()
 				require.Equal(t, isDatedBack, len(s.contractOf(c).Missed) == 0)
 				require.Equal(t, isDatedBack, s.w.Auditor.Get("/cases?altered=warned_payment").Mentions("填的验收日期"))
 			})
@@ -211,7 +231,12 @@ func TestTheWithdrawalOfAComplaintIsAuditedAndTold(t *testing.T) {
 		director := s.w.Actor(community, procedure.CommunityDirector)
 		supervisor := sim.AppointOnly(s.w, sim.GovernmentOffice, procedure.Supervision)
 		for topic, isReported := range map[string]bool{"投诉单位或工作人员": true, "垃圾、卫生": false} {
-			c := sim.MustFile(director, first.Case.Kind, sim.Object{"topic": topic, "what": "没有人管。", "community": community, "place": "服务站"})
+			c := sim.MustFile(director, first.Case.Kind, sim.Object{
+				"topic":     topic,
+				"what":      "没有人管。",
+				"community": community,
+				"place":     "服务站",
+			})
 			c.Act(director, sim.Object{"action": procedure.ActWithdraw, "opinion": "不办了。"}).Must()
 			s.w.RunPeriodicWork()
 			require.Equal(t, isReported, s.w.Auditor.Get("/deeds?kind=intervention").Must().Mentions(c.Number), topic)

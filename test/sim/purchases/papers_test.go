@@ -17,7 +17,8 @@ import (
 	"gongzhi/test/sim"
 )
 
-// TestPaperInvariantsNoticeFaults reads the documents of a new purchase without a fault, and then with one for each rule.
+// TestPaperInvariantsNoticeFaults reads the documents of a new purchase without a fault, and then with
+// one for each rule.
 func TestPaperInvariantsNoticeFaults(t *testing.T) {
 	playTender(t, func(s *scriptedTender) {
 		w := s.w
@@ -35,7 +36,8 @@ func TestPaperInvariantsNoticeFaults(t *testing.T) {
 		} {
 			require.Contains(t, sim.ViolationsWithFault(c, f, check), rule)
 		}
-		sim.PlantedFault{On: "/documents ", Additionally: func(*sim.Case) { w.Program.Handler = sound }}.Plant(c) // only the first list is emptied
+		// only the first list is emptied
+		sim.PlantedFault{On: "/documents ", Additionally: func(*sim.Case) { w.Program.Handler = sound }}.Plant(c)
 		sim.PlantedFault{On: "/documents ", From: `(?s).+`, To: `{}`}.Plant(c)
 		require.Contains(t, sim.ViolationsOf(w, check), "paper.unlisted")
 	})
@@ -44,7 +46,11 @@ func TestPaperInvariantsNoticeFaults(t *testing.T) {
 // paper returns the text of a document as the clerk reads it. query may add an id.
 func (s *scriptedTender) paper(c *sim.Case, kind, query string, words ...string) string {
 	s.Helper()
-	return sim.RequireWords(s.T, documenttest.TextOf(s, s.clerk().Get("/documents/purchase."+kind+"/docx?case="+c.Number+query).Must().Body), words...)
+	return sim.RequireWords(
+		s.T,
+		documenttest.TextOf(s, s.clerk().Get("/documents/purchase."+kind+"/docx?case="+c.Number+query).Must().Body),
+		words...,
+	)
 }
 
 // draft returns the text of a document that is filled with unsent fields.
@@ -52,7 +58,11 @@ func (s *scriptedTender) draft(kind, stage string, form sim.Object, words ...str
 	s.Helper()
 	s.task(s.c, stage)
 	var made purchaseapi.DraftedDocument
-	s.clerk().Post("/cases/"+s.c.Number+"/document-drafts", sim.Object{"kind": "purchase." + kind, "stage": stage, "form": form}).Into(&made)
+	s.clerk().Post("/cases/"+s.c.Number+"/document-drafts", sim.Object{
+		"kind":  "purchase." + kind,
+		"stage": stage,
+		"form":  form,
+	}).Into(&made)
 	return sim.RequireWords(s.T, documenttest.TextOf(s, made.Word), append(words, "草稿")...)
 }
 
@@ -99,10 +109,19 @@ func TestPurchasePapers_FollowTheRecord(t *testing.T) {
 		s.paper(s.c, "award_letter", "", "草稿")
 		counsel := s.w.Actor(s.street, procedure.StreetCounsel)
 		counsel.Get("/documents/purchase.solicitation/docx?case=" + s.c.Number).Must()
-		for kind, code := range map[string]string{"opening": "private", "score_sheet": "private", "score_summary": "private", "report": "private", "award_letter": "not_yet"} {
+		for kind, code := range map[string]string{
+			"opening":       "private",
+			"score_sheet":   "private",
+			"score_summary": "private",
+			"report":        "private",
+			"award_letter":  "not_yet",
+		} {
 			s.refused(counsel.Get("/documents/purchase."+kind+"/docx?case="+s.c.Number), "document."+code)
 		}
-		s.refused(counsel.Post("/cases/"+s.c.Number+"/document-drafts", sim.Object{"kind": "purchase.award_letter", "stage": "result"}), "document.not_yet")
+		s.refused(counsel.Post("/cases/"+s.c.Number+"/document-drafts", sim.Object{
+			"kind":  "purchase.award_letter",
+			"stage": "result",
+		}), "document.not_yet")
 		require.Equal(t, http.StatusNotFound, s.firms[1].Get(issued+"award_letter/1-1").Status)
 
 		s.answer(s.c, "result", "publish", nil).Must()
@@ -125,7 +144,12 @@ func TestPurchasePapers_FollowTheRecord(t *testing.T) {
 
 		s.task(s.c, "signed")
 		from := s.w.Today().AddDays(1)
-		signing := sim.Object{"signed_on": s.w.Today().String(), "from": from.String(), "contract_no": "HT-7", "parts": []sim.Object{{"day": s.c.Form()["until"], "price": 248_000_000}}}
+		signing := sim.Object{
+			"signed_on":   s.w.Today().String(),
+			"from":        from.String(),
+			"contract_no": "HT-7",
+			"parts":       []sim.Object{{"day": s.c.Form()["until"], "price": 248_000_000}},
+		}
 		s.draft("contract", "signed", signing, "HT-7", "91350100M000100Y43", "第 1 期", "贰佰肆拾捌万元整")
 		s.answer(s.c, "signed", "submit", signing).Must()
 		require.NotContains(t, s.paper(s.c, "contract", "", "HT-7"), "草稿")
@@ -139,13 +163,23 @@ func TestPurchasePapers_FollowTheRecord(t *testing.T) {
 		s.registerContract(sim.Object{"number": "HT-7", "pay_within": 30}).Into(&book)
 		s.paper(s.c, "acceptance", "", "草稿", "□合格")
 		s.w.Advance(from.AddDays(1).Start().Add(9 * time.Hour))
-		s.clerk().Post("/contracts/"+book.ID+"/entries", sim.Object{"acceptance": sim.Object{"milestone": 1, "day": s.w.Today().String(), "asked": 20, "satisfied": 18, "opinion": "送餐常常晚到",
-			"items": []sim.Object{{"item": 1, "verdict": "reduced", "fen": 200_000_000, "why": "少了助浴"}}}}).Must()
+		s.clerk().Post("/contracts/"+book.ID+"/entries", sim.Object{
+			"acceptance": sim.Object{
+				"milestone": 1,
+				"day":       s.w.Today().String(),
+				"asked":     20,
+				"satisfied": 18,
+				"opinion":   "送餐常常晚到",
+				"items":     []sim.Object{{"item": 1, "verdict": "reduced", "fen": 200_000_000, "why": "少了助浴"}},
+			},
+		}).Must()
 		s.paper(s.c, "acceptance", "", "减价接收 | 2,000,000.00 | 少了助浴", "送餐常常晚到")
 		s.clerk().Post("/contracts/"+book.ID+"/entries", sim.Object{"undo": sim.Object{"seq": 2, "why": "登记错了"}}).Must()
 		s.paper(s.c, "acceptance", "&id="+book.ID+"-2", "已作废")
 
-		secrets := []string{"密封的报价：2,390,000.00 元", "业绩分算错了。", "每日送餐。", "第 1 次采购第 1 份：示例-", "采购预算：2,600,000.00 元", "年度资金："}
+		secrets := []string{
+			"密封的报价：2,390,000.00 元", "业绩分算错了。", "每日送餐。", "第 1 次采购第 1 份：示例-", "采购预算：2,600,000.00 元", "年度资金：",
+		}
 		index, texts := s.exported(false)
 		sim.RequireWords(t, index, "合同 HT-7 的台账", "质疑答复函.docx", "评标报告.docx", "招标文件.docx")
 		sim.RequireWords(t, texts, secrets...)
@@ -160,7 +194,9 @@ func TestPurchasePapers_FollowTheRecord(t *testing.T) {
 func TestPurchasePapers_OfAFailedRoundStay(t *testing.T) {
 	playTender(t, func(s *scriptedTender) {
 		s.open(sim.Object{"weight": 15, "deduction": 10})
-		s.answer(s.c, "report", "submit", scriptedReport(func(_ sim.Object, o []sim.Object) { o[0]["void"], o[0]["proof"] = true, "没有盖章" })).Must()
+		s.answer(s.c, "report", "submit", scriptedReport(func(_ sim.Object, o []sim.Object) {
+			o[0]["void"], o[0]["proof"] = true, "没有盖章"
+		})).Must()
 		require.True(t, s.c.At("again"))
 		sim.RequireWords(t, s.page(0), "终止公告", "有效的投标不足，有 2 家")
 		failed := s.paper(s.c, "report", "&id=1", "有效的响应有 2 家，数量不足", "响应无效：没有盖章")
@@ -169,7 +205,11 @@ func TestPurchasePapers_OfAFailedRoundStay(t *testing.T) {
 		s.passReviews()
 		s.task(s.c, "start")
 		s.paper(s.c, "solicitation", "&id=draft", "草稿", "只送餐。")
-		s.answer(s.c, "start", "publish", sim.Object{"open": s.w.Today().AddDays(30).String(), "weight": 20, "deduction": 10}).Must()
+		s.answer(s.c, "start", "publish", sim.Object{
+			"open":      s.w.Today().AddDays(30).String(),
+			"weight":    20,
+			"deduction": 10,
+		}).Must()
 		s.answer(s.c, "change", "publish", sim.Object{"change": "价格分改为 25 分。", "weight": 25}).Must()
 
 		s.paper(s.c, "solicitation", "&id=1-1", "已作废", "送餐、助浴。", "价格 | 15")
@@ -177,7 +217,10 @@ func TestPurchasePapers_OfAFailedRoundStay(t *testing.T) {
 		s.paper(s.c, "solicitation", "&id=2-2", "（第 2 次）", "价格分改为 25 分。", "价格 | 25")
 		require.Equal(t, failed, s.paper(s.c, "report", ""))
 
-		s.firms[0].Upload("//gys/cg/"+s.c.Number+"/offer", map[string]string{"price": "2111111", "statement": "第二次的方案"}).Must()
+		s.firms[0].Upload("//gys/cg/"+s.c.Number+"/offer", map[string]string{
+			"price":     "2111111",
+			"statement": "第二次的方案",
+		}).Must()
 		_, texts := s.exported(false)
 		require.Contains(t, texts, "密封的报价：2,480,000.00 元")
 		require.NotContains(t, texts, "2,111,111", "the second round is still sealed")

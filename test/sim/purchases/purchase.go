@@ -13,7 +13,15 @@ import (
 
 // purchaseModel drives 政府购买服务 by all methods, and contracts that are registered without a case.
 func purchaseModel() sim.Model {
-	return sim.Model{Name: "purchase", Kinds: []procedure.Kind{"purchase"}, Weight: 4, Rounds: 2, MaxCalmSteps: 300, File: filePurchase, Drive: drivePurchase}
+	return sim.Model{
+		Name:         "purchase",
+		Kinds:        []procedure.Kind{"purchase"},
+		Weight:       4,
+		Rounds:       2,
+		MaxCalmSteps: 300,
+		File:         filePurchase,
+		Drive:        drivePurchase,
+	}
 }
 
 // tenderThreshold is the tender threshold of a county, in fen.
@@ -53,7 +61,9 @@ func filePurchase(w *sim.World) {
 	for range sim.Pick(w, []int{0, 0, 1, 2}) {
 		contractWithoutCase(w, street)
 	}
-	channel := sim.Pick(w, []string{"tender", "tender", "talks", "talks", "negotiation", "sole_source", "below_limit", "below_limit"})
+	channel := sim.Pick(w, []string{
+		"tender", "tender", "talks", "talks", "negotiation", "sole_source", "below_limit", "below_limit",
+	})
 	if w.ChanceOnTape(12) {
 		channel = "sole_source"
 	}
@@ -61,8 +71,15 @@ func filePurchase(w *sim.World) {
 	start := sim.AddWorkingDays(w.Today().AddDays(w.Between(40, 50)), 1)
 	from := start.AddDays(w.Between(45, 90))
 	form := sim.Object{
-		"title": fmt.Sprintf("第 %d 项社区服务", len(w.Cases)+1), "nature": "service", "communities": w.SomeCommunities(street), "need": "每周上门两次，按月回访",
-		"from": from.String(), "until": from.AddDays(w.Between(60, 360)).String(), "budget_line": "社区服务经费", "channel": channel, "start": start.String(),
+		"title":       fmt.Sprintf("第 %d 项社区服务", len(w.Cases)+1),
+		"nature":      "service",
+		"communities": w.SomeCommunities(street),
+		"need":        "每周上门两次，按月回访",
+		"from":        from.String(),
+		"until":       from.AddDays(w.Between(60, 360)).String(),
+		"budget_line": "社区服务经费",
+		"channel":     channel,
+		"start":       start.String(),
 	}
 	switch {
 	case channel == "below_limit":
@@ -165,7 +182,8 @@ type purchaseRun struct {
 
 func drivePurchase(c *sim.Case) sim.Driver {
 	p := &purchaseRun{Case: c, passed: map[string]calendar.Date{}, suspended: map[string]calendar.Date{}}
-	p.detours, p.plannedLetter, p.quits = drawDetours(c.W, purchaseDetours), drawLetterPlan(c.W), c.W.Chance(12) || c.W.ChanceOnTape(20)
+	p.detours, p.plannedLetter, p.quits =
+		drawDetours(c.W, purchaseDetours), drawLetterPlan(c.W), c.W.Chance(12) || c.W.ChanceOnTape(20)
 	c.W.Memory[c.Number] = p
 	p.inherit()
 	for _, action := range sim.PurchaseActions {
@@ -173,7 +191,9 @@ func drivePurchase(c *sim.Case) sim.Driver {
 	}
 	return sim.Driver{
 		Judges: func(stage string) bool {
-			return slices.Contains([]string{"funding", "counsel", "review", "general", "focused", "decide", "renewal_funding"}, stage)
+			return slices.Contains([]string{
+				"funding", "counsel", "review", "general", "focused", "decide", "renewal_funding",
+			}, stage)
 		},
 		Step: func() {
 			p.handIn()
@@ -300,7 +320,8 @@ func (p *purchaseRun) fillOptional(t *sim.Turn) {
 	}
 }
 
-// tenderIfSplit changes to a tender where a postponed service has come into a year in which the street has bought the same item.
+// tenderIfSplit changes to a tender where a postponed service has come into a year in which the street has
+// bought the same item.
 func tenderIfSplit(t *sim.Turn) {
 	split := func(f procedure.Finding) bool { return f.Level == procedure.Block && f.Code == rules.CodePurchaseSplit }
 	if !slices.ContainsFunc(t.Precheck().Findings, split) {
@@ -350,7 +371,8 @@ func (p *purchaseRun) chooseScoring(t *sim.Turn) {
 		t.Form["weight"] = weight
 		if w.Chance(40) || f.Version >= 2 {
 			t.Form["criteria"] = []sim.Object{
-				{"name": "服务方案", "most": 40, "standard": "每缺一个方面扣 10 分"}, {"name": "人员", "most": 60 - weight, "standard": "每有一人持证得 5 分"},
+				{"name": "服务方案", "most": 40, "standard": "每缺一个方面扣 10 分"},
+				{"name": "人员", "most": 60 - weight, "standard": "每有一人持证得 5 分"},
 			}
 		}
 	}
@@ -430,7 +452,9 @@ func (p *purchaseRun) perform() {
 	p.book.step()
 	p.book.remind(p.Case)
 	if _, ended := p.passed["termination"]; !ended && !p.book.terminated && ((p.quits && w.Chance(20)) || w.Upset(2)) {
-		p.book.terminate(sim.Pick(w, []string{"refusal", "refusal", "agreement", "breach", "force_majeure", "public_interest"}))
+		p.book.terminate(sim.Pick(w, []string{
+			"refusal", "refusal", "agreement", "breach", "force_majeure", "public_interest",
+		}))
 		w.Observe()
 	}
 	if _, ended := p.passed["termination"]; !ended && p.book.terminated && !p.At("termination") && !w.Upset(70) {

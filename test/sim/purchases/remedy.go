@@ -14,7 +14,11 @@ import (
 
 // remedyModel drives the questions, challenges and complaints that suppliers raise in purchases.
 func remedyModel() sim.Model {
-	return sim.Model{Name: "remedy", Kinds: []procedure.Kind{"purchase-inquiry", "purchase-challenge", "purchase-complaint"}, Drive: driveRemedy}
+	return sim.Model{
+		Name:  "remedy",
+		Kinds: []procedure.Kind{"purchase-inquiry", "purchase-challenge", "purchase-complaint"},
+		Drive: driveRemedy,
+	}
 }
 
 // letter is a question or a challenge of a supplier.
@@ -46,7 +50,9 @@ func drawLetterPlan(w *sim.World) letterPlan {
 	if w.Chance(50) && !w.ChanceOnTape(40) {
 		return noLetter
 	}
-	return sim.Pick(w, []letterPlan{plannedQuestion, timelyChallenge, timelyChallenge, untimelyChallenge, delayedChallenge})
+	return sim.Pick(w, []letterPlan{
+		plannedQuestion, timelyChallenge, timelyChallenge, untimelyChallenge, delayedChallenge,
+	})
 }
 
 // sendPlanned sends the planned letter when its time has come.
@@ -94,7 +100,13 @@ func (p *purchaseRun) correspond() {
 				if sent := sim.AddWorkingDays(l.received, 15); sent.Before(received) { // it has lain in the office
 					received = sent
 				}
-				form := sim.Object{"purchase": p.Number, "challenge": l.number, "by": l.by.Name, "received": received.String(), "points": "对答复不满意。"}
+				form := sim.Object{
+					"purchase":  p.Number,
+					"challenge": l.number,
+					"by":        l.by.Name,
+					"received":  received.String(),
+					"points":    "对答复不满意。",
+				}
 				w.FillOptional(form, sim.Object{"code": l.by.Code})
 				w.File(w.Actor(sim.DistrictCode+"-CZJ", procedure.PurchaseOffice), "purchase-complaint", form)
 			}
@@ -119,13 +131,22 @@ func (p *purchaseRun) send(about string, received calendar.Date, paper bool) {
 	if p.divided() && about != "question" { // the rest is challenged in the lots
 		about = "documents"
 	}
-	l := &letter{by: sim.Pick(w, w.Suppliers()), about: about, received: received, points: fmt.Sprintf("第 %d 封来函：评分有误，请求复核。", len(p.letters)+1)}
+	l := &letter{
+		by:       sim.Pick(w, w.Suppliers()),
+		about:    about,
+		received: received,
+		points:   fmt.Sprintf("第 %d 封来函：评分有误，请求复核。", len(p.letters)+1),
+	}
 	if len(p.bids) > 0 {
 		l.by = sim.Pick(w, p.bids).Supplier
 	}
-	l.timely = about == "outcome" && p.winner != nil && p.form.Channel != "below_limit" && !received.After(p.challengeEnd())
+	l.timely = about == "outcome" &&
+		p.winner != nil &&
+		p.form.Channel != "below_limit" &&
+		!received.After(p.challengeEnd())
 	if !paper {
-		mustPage(signIn(w, l.by).PostForm("//gys/cg/"+p.Number+"/letter", url.Values{"about": {about}, "points": {l.points}}))
+		mustPage(signIn(w, l.by).PostForm("//gys/cg/"+p.Number+"/letter",
+			url.Values{"about": {about}, "points": {l.points}}))
 		p.letters = append(p.letters, l)
 		p.findLetter(l)
 		return
@@ -164,7 +185,8 @@ func (p *purchaseRun) register(l *letter) {
 		return
 	}
 	l.tried = true
-	r := clerkOf(p.Case).Post("/cases/"+p.Number+"/letters/"+p.findLetter(l), sim.Object{"holds": l.about != "question"})
+	r := clerkOf(p.Case).Post("/cases/"+p.Number+"/letters/"+p.findLetter(l),
+		sim.Object{"holds": l.about != "question"})
 	p.findLetter(l)
 	if l.number == "" {
 		p.Failf("remedy.letter-stuck", "a letter can be neither registered nor dismissed: %s", r)
@@ -197,7 +219,8 @@ func driveRemedy(c *sim.Case) sim.Driver {
 	}
 }
 
-// ruled takes up an answer in a remedy. An award is undone only before the contract is performed (财政部令第94号 art. 16, 32).
+// ruled takes up an answer in a remedy. An award is undone only before the contract is performed
+// (财政部令第94号 art. 16, 32).
 func (p *purchaseRun) ruled(remedy *sim.Case, answer procedure.Answer) {
 	if p.divided() {
 		for _, lot := range p.children() {
@@ -223,7 +246,8 @@ func (p *purchaseRun) ruled(remedy *sim.Case, answer procedure.Answer) {
 
 // checkRuling: the decision on a complaint is published, and says whether it is upheld (财政部令第94号 art. 34).
 func checkRuling(c *sim.Case) {
-	if c.Case.Kind != "purchase-complaint" || (c.Case.State != procedure.Completed && c.Case.State != procedure.Rejected) {
+	if c.Case.Kind != "purchase-complaint" ||
+		(c.Case.State != procedure.Completed && c.Case.State != procedure.Rejected) {
 		return
 	}
 	notices := sim.EventsOf[procedure.Posted](c, procedure.NoticePosted)

@@ -23,14 +23,16 @@ func (p *purchaseRun) reviewedAgain() bool {
 	return reviews > 1 || p.form.Origin.Lot > 0
 }
 
-// checkAsReviewed: a notice publishes the scoring rules that were reviewed, with the standard of each factor (财库〔2021〕22号 art. 31, 34).
+// checkAsReviewed: a notice publishes the scoring rules that were reviewed, with the standard of each factor
+// (财库〔2021〕22号 art. 31, 34).
 func (p *purchaseRun) checkAsReviewed(notice string) {
 	f := p.form
 	if f.Version < 2 {
 		return
 	}
 	if f.reviewedRules() != p.reviewed {
-		p.Failf("purchase.published-unreviewed", "the review has passed %s, and %s is published", p.reviewed, f.reviewedRules())
+		p.Failf("purchase.published-unreviewed", "the review has passed %s, and %s is published",
+			p.reviewed, f.reviewedRules())
 	}
 	if f.scored() && len(f.Criteria) == 0 {
 		p.Failf("purchase.no-standard", "offers are scored, and the notice has no factor")
@@ -51,13 +53,15 @@ func (f purchaseForm) leastBids() int {
 func (p *purchaseRun) checkEnoughLeft() {
 	valid := slices.DeleteFunc(slices.Clone(p.bids), func(b *bid) bool { return !b.valid })
 	if len(valid)-1 < p.form.leastBids() {
-		p.Failf("purchase.too-few-left", "one of %d valid bids is struck, and the next one is to win the %s", len(valid), p.form.Channel)
+		p.Failf("purchase.too-few-left", "one of %d valid bids is struck, and the next one is to win the %s",
+			len(valid), p.form.Channel)
 	}
 }
 
 // noteDropout remembers a winner that refuses to sign, if its method bars it from the next round.
 func (p *purchaseRun) noteDropout(stage string, answer procedure.Answer) {
-	if stage == "signed" && answer == "declined" && p.winner != nil && p.form.Channel != "tender" && p.form.Channel != "below_limit" {
+	if stage == "signed" && answer == "declined" && p.winner != nil && p.form.Channel != "tender" &&
+		p.form.Channel != "below_limit" {
 		p.refusers = append(p.refusers, p.winner.firms()...)
 	}
 }
@@ -66,7 +70,8 @@ func (p *purchaseRun) hasRefused(b *bid) bool {
 	return slices.ContainsFunc(b.firms(), func(s *sim.Supplier) bool { return slices.Contains(p.refusers, s) })
 }
 
-// excludeRefuser does not qualify a bidder with the name of one that has refused to sign. Sometimes the clerk has forgotten the refusal.
+// excludeRefuser does not qualify a bidder with the name of one that has refused to sign. Sometimes the clerk has
+// forgotten the refusal.
 func (p *purchaseRun) excludeRefuser(t *sim.Turn, b *bid, row sim.Object) {
 	hasRefusersName := func(s *sim.Supplier) bool {
 		return slices.ContainsFunc(p.refusers, func(o *sim.Supplier) bool { return o.Name == s.Name })

@@ -24,7 +24,11 @@ func second(fields sim.Object) sim.Object {
 // evaluateOnPaper opens three offers on paper, and scores them.
 func (s *scriptedTender) evaluateOnPaper() {
 	s.answer(s.c, "open", "submit", sim.Object{"bidders": qualified(3)}).Must()
-	s.answer(s.c, "report", "submit", sim.Object{"offers": paperOffers(), "judges": threeJudges, "sheets": markSheets(70)}).Must()
+	s.answer(s.c, "report", "submit", sim.Object{
+		"offers": paperOffers(),
+		"judges": threeJudges,
+		"sheets": markSheets(70),
+	}).Must()
 }
 
 // taskPage returns the case as the holder of a stage gets it, with the brief of the task.
@@ -35,7 +39,8 @@ func (s *scriptedTender) taskPage(stage string) string {
 
 func (s *scriptedTender) publishInvitation(fields sim.Object) *sim.Response {
 	s.task(s.c, "start")
-	return s.answer(s.c, "start", "publish", sampleform.Override(sim.Object{"open": sim.AddWorkingDays(s.w.Today(), 20).String()}, fields))
+	return s.answer(s.c, "start", "publish",
+		sampleform.Override(sim.Object{"open": sim.AddWorkingDays(s.w.Today(), 20).String()}, fields))
 }
 
 // withProposals returns typed with the values that the page proposes for the other fields.
@@ -110,16 +115,22 @@ func TestAPlainConsultationTakesTenTasksToItsResult(t *testing.T) {
 		const filledByTheGrid = 4 // the offer's name, and a sheet's member, bidder and total
 		require.Equal(t, 23, fields-filledByTheGrid)
 		require.Len(t, sim.EventsOf[procedure.Answered](s.c, procedure.TaskAnswered), 10)
-		require.Equal(t, []string{"need", "intent", "start", "result-1"}, slicex.Map(s.c.Notices, func(n cases.NoticeView) string { return n.What }))
+		require.Equal(t, []string{"need", "intent", "start", "result-1"},
+			slicex.Map(s.c.Notices, func(n cases.NoticeView) string { return n.What }))
 	})
 }
 
 func TestScoringRulesAreReviewedBeforeTheyArePublished(t *testing.T) {
 	playTender(t, func(s *scriptedTender) {
 		s.c = sim.MustFile(s.clerk(), "purchase", s.talksForm(sim.Object{"version": 2}))
-		s.refused(s.answer(s.c, "need", "submit", s.needFields(sim.Object{"criteria": oneFactor("")})), "purchase.standard")
+		s.refused(s.answer(s.c, "need", "submit", s.needFields(sim.Object{"criteria": oneFactor("")})),
+			"purchase.standard")
 		s.refused(s.answer(s.c, "need", "submit", s.needFields(sim.Object{"bond_rate": 11})), "rules.bond_too_high")
-		biased := s.needFields(sim.Object{"criteria": oneFactor("在本街道注册满五年的得 50 分"), "advance_rate": 30, "bond_rate": 5})
+		biased := s.needFields(sim.Object{
+			"criteria":     oneFactor("在本街道注册满五年的得 50 分"),
+			"advance_rate": 30,
+			"bond_rate":    5,
+		})
 		s.draft("solicitation", "need", sim.WholeForm(s.c, biased), "在本街道注册满五年")
 		s.answer(s.c, "need", "submit", biased).Must()
 		s.answer(s.c, "funding", "accept", nil).Must()
@@ -134,10 +145,15 @@ func TestScoringRulesAreReviewedBeforeTheyArePublished(t *testing.T) {
 		s.passReviews()
 		s.publishInvitation(sim.Object{"deposit_account": "示例-街道 6200 0001"}).Must()
 		require.Len(t, sim.NoticeTexts(s.c, "intent"), 1)
-		sim.RequireWords(t, sim.NoticeTexts(s.c, "start")[0], fair, "预付款：合同金额的 30%", "履约保证金：合同金额的 5%", "收款账户：示例-街道 6200 0001")
-		s.paper(s.c, "solicitation", "", fair, "预付款 为合同金额的 30%", "履约保证金 为合同金额的 5%", "示例-街道 6200 0001", "除因不可抗力或者采购文件认可的情形以外")
+		sim.RequireWords(t, sim.NoticeTexts(s.c, "start")[0], fair, "预付款：合同金额的 30%",
+			"履约保证金：合同金额的 5%", "收款账户：示例-街道 6200 0001")
+		s.paper(s.c, "solicitation", "", fair, "预付款 为合同金额的 30%",
+			"履约保证金 为合同金额的 5%", "示例-街道 6200 0001", "除因不可抗力或者采购文件认可的情形以外")
 
-		s.refused(s.answer(s.c, "change", "publish", sim.Object{"change": "改评分。", "criteria": oneFactor("凭印象")}), "purchase.scoring_reviewed")
+		s.refused(s.answer(s.c, "change", "publish", sim.Object{
+			"change":   "改评分。",
+			"criteria": oneFactor("凭印象"),
+		}), "purchase.scoring_reviewed")
 		s.correctAndConfirm(s.c, sim.Object{"criteria": oneFactor("每缺一个方面扣 5 分")}, procedure.PurchaseReview)
 		sim.RequireWords(t, sim.NoticeTexts(s.c, procedure.NoticeOfCorrection)[0], "现为：服务方案的评分标准：每缺一个方面扣 5 分")
 		s.evaluateOnPaper()
@@ -164,17 +180,25 @@ func TestAMistypedBudgetIsCorrectedWhileSuppliersHaveTime(t *testing.T) {
 	playTender(t, func(s *scriptedTender) {
 		s.prepare(s.talksForm(second(nil)))
 		s.publishInvitation(nil).Must()
-		sim.RequireWords(t, fmt.Sprint(sim.PreviewCorrection(s.c, s.clerk(), sim.Object{"budget": 690_000_00}).Findings), "响应截止时间不变")
-		sim.RequireWords(t, fmt.Sprint(sim.PreviewCorrection(s.c, s.clerk(), sim.Object{"title": "助餐"}).Findings), "才来得及看到")
-		s.correctAndConfirm(s.c, sim.Object{"budget": 690_000_00}, procedure.PurchaseOffice, procedure.StreetCounsel, procedure.PurchaseReview)
-		sim.RequireWords(t, strings.Join(sim.NoticeTexts(s.c, procedure.NoticeOfCorrection), ""), "竞争性磋商公告", "现为：预算金额：690,000.00 元")
+		sim.RequireWords(t,
+			fmt.Sprint(sim.PreviewCorrection(s.c, s.clerk(), sim.Object{"budget": 690_000_00}).Findings), "响应截止时间不变")
+		sim.RequireWords(t,
+			fmt.Sprint(sim.PreviewCorrection(s.c, s.clerk(), sim.Object{"title": "助餐"}).Findings), "才来得及看到")
+		s.correctAndConfirm(s.c, sim.Object{"budget": 690_000_00}, procedure.PurchaseOffice, procedure.StreetCounsel,
+			procedure.PurchaseReview)
+		sim.RequireWords(t, strings.Join(sim.NoticeTexts(s.c, procedure.NoticeOfCorrection), ""), "竞争性磋商公告",
+			"现为：预算金额：690,000.00 元")
 		require.NotContains(t, s.paper(s.c, "solicitation", "", "690,000.00"), "960,000.00")
 
 		s.w.Advance(s.c.Waiting("offers").Until.AddDate(0, 0, -1))
 		s.w.Observe()
 		s.refused(sim.Correct(s.c, s.clerk(), sim.Object{"budget": 950_000_00}), "purchase.late_change")
-		s.answer(s.c, "change", "publish", sim.Object{"change": "顺延截止时间。", "open": sim.AddWorkingDays(s.w.Today(), 10).String()}).Must()
-		s.correctAndConfirm(s.c, sim.Object{"budget": 950_000_00}, procedure.PurchaseOffice, procedure.StreetCounsel, procedure.PurchaseReview)
+		s.answer(s.c, "change", "publish", sim.Object{
+			"change": "顺延截止时间。",
+			"open":   sim.AddWorkingDays(s.w.Today(), 10).String(),
+		}).Must()
+		s.correctAndConfirm(s.c, sim.Object{"budget": 950_000_00}, procedure.PurchaseOffice, procedure.StreetCounsel,
+			procedure.PurchaseReview)
 		s.task(s.c, "open")
 		s.requireFinal(s.c, sim.Object{"budget": 940_000_00}, "响应已经截止")
 	})
@@ -222,7 +246,9 @@ func TestAWinnerThatRefusesToSignIsOutOfTheNextRound(t *testing.T) {
 		s.publishInvitation(nil).Must()
 		sim.RequireWords(t, sim.NoticeTexts(s.c, "start")[1], "拒绝签订合同的供应商不得参加")
 		s.refused(s.answer(s.c, "open", "submit", sim.Object{"bidders": qualified(3)}), "purchase.excluded")
-		s.answer(s.c, "open", "submit", sim.Object{"bidders": paperRows(func(i int) sim.Object { return sim.Object{"passed": i > 0} })}).Must()
+		s.answer(s.c, "open", "submit", sim.Object{
+			"bidders": paperRows(func(i int) sim.Object { return sim.Object{"passed": i > 0} }),
+		}).Must()
 		sim.RequireWords(t, fmt.Sprint(s.c.Form()["bidders"]), "第二十二条")
 	})
 }
@@ -250,7 +276,8 @@ func TestTheStreetsOwnStaffAreNoDrawnExperts(t *testing.T) {
 		}
 		const expert, representative = 0, 4
 		s.refused(s.answer(s.c, "report", "submit", with(procedure.StreetHead, expert)), "purchase.own_expert")
-		s.refused(s.answer(s.c, "report", "submit", with(s.appointToFinance(s.street, "分管领导").Role, expert)), "purchase.own_expert")
+		s.refused(s.answer(s.c, "report", "submit", with(s.appointToFinance(s.street, "分管领导").Role, expert)),
+			"purchase.own_expert")
 		report := with(procedure.StreetHead, representative)
 		report["judges"].([]sim.Object)[expert]["name"] = s.w.Actor(s.street, procedure.StreetCounsel).Name
 		s.answer(s.c, "report", "submit", report).Must()

@@ -42,7 +42,9 @@ func playTender(t *testing.T, script func(s *scriptedTender)) {
 	t.Helper()
 	t.Parallel()
 	model := sim.Model{Name: "script", Kinds: []procedure.Kind{"purchase", "purchase-challenge", "purchase-complaint"}}
-	r := sim.PlayScript(t, sim.ScriptSeed, model, func(w *sim.World) { script(&scriptedTender{T: t, w: w, street: w.Streets[0].Code}) })
+	r := sim.PlayScript(t, sim.ScriptSeed, model, func(w *sim.World) {
+		script(&scriptedTender{T: t, w: w, street: w.Streets[0].Code})
+	})
 	require.NotEmpty(t, r.Cases, "no case was filed")
 }
 
@@ -88,7 +90,13 @@ func (s *scriptedTender) purchaseForm(fields sim.Object) sim.Object {
 
 // belowLimitForm returns a purchase below the limit of government procurement.
 func (s *scriptedTender) belowLimitForm() sim.Object {
-	return s.purchaseForm(sim.Object{"title": "助浴服务", "item": "助浴", "need": "每周一次。", "budget": 5_000_000, "channel": "below_limit"})
+	return s.purchaseForm(sim.Object{
+		"title":   "助浴服务",
+		"item":    "助浴",
+		"need":    "每周一次。",
+		"budget":  5_000_000,
+		"channel": "below_limit",
+	})
 }
 
 // prepare files a purchase, and plays it until its notice is due. An urgent one announces no intention.
@@ -101,7 +109,11 @@ func (s *scriptedTender) prepare(form sim.Object) {
 		s.task(s.c, "start")
 		return
 	}
-	s.answer(s.c, "need", "submit", sim.Object{"survey": s.w.Today().String(), "asked": []string{"甲", "乙", "丙"}, "heard": "已采纳。"}).Must()
+	s.answer(s.c, "need", "submit", sim.Object{
+		"survey": s.w.Today().String(),
+		"asked":  []string{"甲", "乙", "丙"},
+		"heard":  "已采纳。",
+	}).Must()
 	s.answer(s.c, "funding", "accept", nil).Must()
 	s.answer(s.c, "counsel", "agree", nil).Must()
 	if form["urgent"] != true {
@@ -116,8 +128,14 @@ func (s *scriptedTender) isSecondVersion() bool { return s.c.Form()["version"] !
 
 // needFields returns the answer to the need of version 2, with one factor of 80 points, and some fields replaced.
 func (s *scriptedTender) needFields(fields sim.Object) sim.Object {
-	return sampleform.Override(sim.Object{"survey": s.w.Today().String(), "asked": []string{"甲", "乙", "丙"}, "heard": "已采纳。",
-		"weight": 20, "deduction": 10, "criteria": oneFactor("每缺一个方面扣 10 分")}, fields)
+	return sampleform.Override(sim.Object{
+		"survey":    s.w.Today().String(),
+		"asked":     []string{"甲", "乙", "丙"},
+		"heard":     "已采纳。",
+		"weight":    20,
+		"deduction": 10,
+		"criteria":  oneFactor("每缺一个方面扣 10 分"),
+	}, fields)
 }
 
 func oneFactor(standard string) []sim.Object {
@@ -131,10 +149,24 @@ func (s *scriptedTender) bidOnline(i int, price string) {
 	if s.oneContact {
 		contact = "示例-岑联"
 	}
-	firm.PostForm("//gys/register", url.Values{"code": {f.code}, "name": {f.name}, "contact": {contact}, "phone": {"010-555" + f.price},
-		"password": {"Nuanyang-2026-x"}, "again": {"Nuanyang-2026-x"}}).Must()
-	firm.Upload("//gys/unit", map[string]string{"cg": s.c.Number}, sim.File{Field: "files", Name: "授权.txt", Content: []byte(f.code)}).Must()
-	firm.Upload("//gys/cg/"+s.c.Number+"/offer", map[string]string{"price": price, "statement": "每日送餐。"}, s.offerFiles(firm, f.code)...).Must()
+	firm.PostForm("//gys/register", url.Values{
+		"code":     {f.code},
+		"name":     {f.name},
+		"contact":  {contact},
+		"phone":    {"010-555" + f.price},
+		"password": {"Nuanyang-2026-x"},
+		"again":    {"Nuanyang-2026-x"},
+	}).Must()
+	firm.Upload("//gys/unit", map[string]string{"cg": s.c.Number}, sim.File{
+		Field:   "files",
+		Name:    "授权.txt",
+		Content: []byte(f.code),
+	}).Must()
+	firm.Upload(
+		"//gys/cg/"+s.c.Number+"/offer",
+		map[string]string{"price": price, "statement": "每日送餐。"},
+		s.offerFiles(firm, f.code)...,
+	).Must()
 	s.firms = append(s.firms, firm)
 }
 
@@ -162,8 +194,13 @@ func entriesOf(registered *sim.Response) string {
 func (s *scriptedTender) open(scoring sim.Object) {
 	w, today := s.w, s.w.Today()
 	sim.FillPurchasePosts(s.w, s.street)
-	form := s.purchaseForm(sim.Object{"from": today.AddDays(-200).String(), "until": today.AddDays(100).String(), "budget": 260_000_000,
-		"channel": "tender", "need": "送餐、助浴。"})
+	form := s.purchaseForm(sim.Object{
+		"from":    today.AddDays(-200).String(),
+		"until":   today.AddDays(100).String(),
+		"budget":  260_000_000,
+		"channel": "tender",
+		"need":    "送餐、助浴。",
+	})
 	maps.Copy(form, s.filing)
 	_, r := w.File(s.clerk(), "purchase", form)
 	s.refused(r, "purchase.term_early")
@@ -175,9 +212,16 @@ func (s *scriptedTender) open(scoring sim.Object) {
 		s.bidOnline(i, f.price)
 	}
 	paper := sim.Object{"name": "示例-邻里家政", "price": 256_000_000, "passed": true}
-	s.refused(s.answer(s.c, "open", "submit", sim.Object{"bidders": []sim.Object{{"name": "示例-安康养老", "passed": true}, paper}}), "purchase.ambiguous")
-	s.answer(s.c, "open", "submit", sim.Object{"bidders": []sim.Object{
-		{"name": "示例-安康养老", "code": scriptedFirms[0].code, "passed": true}, {"name": "示例-安康养老", "code": scriptedFirms[1].code, "passed": true}, paper}}).Must()
+	s.refused(s.answer(s.c, "open", "submit", sim.Object{
+		"bidders": []sim.Object{{"name": "示例-安康养老", "passed": true}, paper},
+	}), "purchase.ambiguous")
+	s.answer(s.c, "open", "submit", sim.Object{
+		"bidders": []sim.Object{
+			{"name": "示例-安康养老", "code": scriptedFirms[0].code, "passed": true},
+			{"name": "示例-安康养老", "code": scriptedFirms[1].code, "passed": true},
+			paper,
+		},
+	}).Must()
 }
 
 // offerFiles are a supplier's own plan and, where a script asks for it, what the buyer has published.
@@ -195,7 +239,16 @@ func scriptedReport(change func(report sim.Object, offers []sim.Object)) sim.Obj
 	for _, f := range scriptedFirms {
 		offers = append(offers, sim.Object{"name": f.name, "code": f.code, "price": f.fen, "points": "380"})
 	}
-	report := sim.Object{"offers": offers, "judges": []sim.Object{{"name": "评一", "expert": true}, {"name": "评二", "expert": true}, {"name": "评三", "expert": true}, {"name": "评四", "expert": true}, {"name": "评五"}}}
+	report := sim.Object{
+		"offers": offers,
+		"judges": []sim.Object{
+			{"name": "评一", "expert": true},
+			{"name": "评二", "expert": true},
+			{"name": "评三", "expert": true},
+			{"name": "评四", "expert": true},
+			{"name": "评五"},
+		},
+	}
 	change(report, offers)
 	return report
 }
@@ -225,7 +278,12 @@ func (s *scriptedTender) page(firm int) string {
 
 // challenge sends a 质疑 of the result, and returns its case.
 func (s *scriptedTender) challenge(points string) (purchaseapi.SupplierLetter, *sim.Case) {
-	require.Equal(s, http.StatusSeeOther, s.firms[0].PostForm("//gys/cg/"+s.c.Number+"/letter", url.Values{"about": {"outcome"}, "points": {points}}).Status)
+	require.Equal(
+		s,
+		http.StatusSeeOther,
+		s.firms[0].PostForm("//gys/cg/"+s.c.Number+"/letter",
+			url.Values{"about": {"outcome"}, "points": {points}}).Status,
+	)
 	s.w.Observe()
 	var letters []purchaseapi.SupplierLetter
 	s.clerk().Get("/cases/" + s.c.Number + "/letters").Into(&letters)
@@ -239,13 +297,19 @@ func TestTenderFromTheNoticeToTheContract(t *testing.T) {
 		s.open(sim.Object{"weight": 15, "deduction": 10})
 		require.Contains(t, s.page(0), "价格 15 分")
 		require.Subset(t, s.settledAt("report"), []string{"weight", "deduction", "criteria"})
-		s.refused(s.answer(s.c, "report", "submit", scriptedReport(func(_ sim.Object, o []sim.Object) { o[1]["price"] = 230_000_000 })), "purchase.price")
-		s.refused(s.answer(s.c, "report", "submit", scriptedReport(func(r sim.Object, _ []sim.Object) { r["weight"] = 20 })), "purchase.scoring_fixed")
+		s.refused(s.answer(s.c, "report", "submit", scriptedReport(func(_ sim.Object, o []sim.Object) {
+			o[1]["price"] = 230_000_000
+		})), "purchase.price")
+		s.refused(s.answer(s.c, "report", "submit", scriptedReport(func(r sim.Object, _ []sim.Object) {
+			r["weight"] = 20
+		})), "purchase.scoring_fixed")
 		s.answer(s.c, "report", "submit", scriptedReport(func(sim.Object, []sim.Object) {})).Must()
-		require.Contains(t, s.c.Form()["ranking"], "1. 示例-安康养老（52110108MJ01234562） 2,390,000.00 元", "the report was sent without it")
+		require.Contains(t, s.c.Form()["ranking"], "1. 示例-安康养老（52110108MJ01234562） 2,390,000.00 元",
+			"the report was sent without it")
 		head := s.w.Actor(s.street, procedure.StreetHead)
 		for _, path := range []string{"/tasks", "/tasks/" + s.task(s.c, "decide").ID, "/cases/" + s.c.Number} {
-			require.Contains(t, string(head.Get(path).Must().Body), "第 1 名候选供应商：示例-安康养老（52110108MJ01234562），报价 2,390,000.00 元", path)
+			require.Contains(t, string(head.Get(path).Must().Body),
+				"第 1 名候选供应商：示例-安康养老（52110108MJ01234562），报价 2,390,000.00 元", path)
 		}
 		require.NotContains(t, string(s.w.Auditor.Get("/cases/"+s.c.Number).Must().Body), "第 1 名候选供应商：")
 		s.answer(s.c, "decide", "agree", nil).Must()
@@ -273,8 +337,12 @@ func TestTenderFromTheNoticeToTheContract(t *testing.T) {
 		require.NotEqual(t, timely.Number, late.Number, "the same words after the answer are a new letter")
 		require.Len(t, letter.Notes, 1)
 		s.refused(s.clerk().Post("/cases/"+s.c.Number+"/letters/"+letter.ID, sim.Object{}), "remedy.late")
-		require.Contains(t, string(s.clerk().Get("/tasks/"+s.task(s.c, "signed").ID).Must().Body), "（52110108MJ01234562），报价 2,390,000.00 元")
-		signing := sim.Object{"signed_on": answered.String(), "parts": []sim.Object{{"day": s.c.Form()["until"], "price": 239_000_000}}}
+		require.Contains(t, string(s.clerk().Get("/tasks/"+s.task(s.c, "signed").ID).Must().Body),
+			"（52110108MJ01234562），报价 2,390,000.00 元")
+		signing := sim.Object{
+			"signed_on": answered.String(),
+			"parts":     []sim.Object{{"day": s.c.Form()["until"], "price": 239_000_000}},
+		}
 		s.refused(s.answer(s.c, "signed", "submit", signing), "purchase.term_early")
 		signing["from"] = answered.AddDays(20).String()
 		s.answer(s.c, "signed", "submit", signing).Must() // a late letter holds nothing
@@ -283,23 +351,28 @@ func TestTenderFromTheNoticeToTheContract(t *testing.T) {
 		require.NotContains(t, s.page(1), "意见见附件。")
 
 		s.answer(s.c, "contract_notice", "publish", nil).Must()
-		sim.RequireWords(t, s.page(1), "供应商（乙方）：示例-安康养老\n统一社会信用代码：52110108MJ01234562", "合同金额：2,390,000.00 元", "合同签订日期："+answered.Long())
+		sim.RequireWords(t, s.page(1), "供应商（乙方）：示例-安康养老\n统一社会信用代码：52110108MJ01234562", "合同金额：2,390,000.00 元",
+			"合同签订日期："+answered.Long())
 
 		var papers any
 		s.clerk().Get("/cases/" + s.c.Number + "/documents").Into(&papers)
 		require.Contains(t, fmt.Sprint(papers), "登记合同以后")
 		entries := entriesOf(s.registerContract(sim.Object{"number": "HT-1", "pay_within": 30}))
-		s.clerk().Post(entries, sim.Object{"termination": sim.Object{"ground": "refusal", "day": answered.String(), "why": "来函停业"}}).Must()
+		s.clerk().Post(entries, sim.Object{
+			"termination": sim.Object{"ground": "refusal", "day": answered.String(), "why": "来函停业"},
+		}).Must()
 		s.w.Observe()
 		require.True(t, s.c.At("termination"), "the entry in the book opens it")
 		s.clerk().Get("/cases/" + s.c.Number + "/documents").Into(&papers)
 		require.NotContains(t, fmt.Sprint(papers), "登记合同以后", "no certificate is awaited")
-		s.refused(s.answer(s.c, "termination", "submit", sim.Object{"terminated_on": s.w.Today().String()}), "purchase.terminated_on")
+		s.refused(s.answer(s.c, "termination", "submit", sim.Object{"terminated_on": s.w.Today().String()}),
+			"purchase.terminated_on")
 		s.answer(s.c, "termination", "submit", sim.Object{}).Must()
 		require.Equal(t, answered.String(), s.c.Form()["terminated_on"])
 		s.answer(s.c, "contract_filing", "submit", nil).Must()
 		s.answer(s.c, "termination_notice", "publish", nil).Must()
-		require.Contains(t, s.page(1), "的合同 HT-1 于"+answered.Long()+"解除", "the clerk's opinion does not replace the facts")
+		require.Contains(t, s.page(1), "的合同 HT-1 于"+answered.Long()+"解除",
+			"the clerk's opinion does not replace the facts")
 		require.NotContains(t, sim.RequireWords(t, s.page(1), "与贵单位的合同已经解除"), "贵单位成交")
 	})
 }

@@ -15,7 +15,14 @@ import (
 
 // smallPurchaseModel drives 小额采购. Several purchases of few items run side by side, so that their sums meet.
 func smallPurchaseModel() sim.Model {
-	return sim.Model{Name: "small", Kinds: []procedure.Kind{"small-purchase"}, Weight: 2, Rounds: 3, File: fileSmallPurchases, Drive: driveSmallPurchase}
+	return sim.Model{
+		Name:   "small",
+		Kinds:  []procedure.Kind{"small-purchase"},
+		Weight: 2,
+		Rounds: 3,
+		File:   fileSmallPurchases,
+		Drive:  driveSmallPurchase,
+	}
 }
 
 // smallForm is what the model reads of the form.
@@ -45,7 +52,12 @@ func fileSmallPurchases(w *sim.World) {
 		if w.Chance(15) {
 			contractWithoutCase(w, street)
 		}
-		form := sim.Object{"title": "社区活动", "item": usualItem(w), "budget_line": "社区工作经费", "communities": w.SomeCommunities(street)}
+		form := sim.Object{
+			"title":       "社区活动",
+			"item":        usualItem(w),
+			"budget_line": "社区工作经费",
+			"communities": w.SomeCommunities(street),
+		}
 		if w.Chance(40) { // the sums of the usual items soon need a contract
 			form["item"] = sim.Pick(w, purchaseItems)
 		}
@@ -68,7 +80,13 @@ func adoptColleagueReview(w *sim.World) {
 		Proposal struct{ ID string }
 	}
 	setting := func(key string, value int) sim.Object {
-		return sim.Object{"pack": "purchase", "key": key, "value": value, "document": "临河区小额采购办法", "number": "临政办〔2026〕5号"}
+		return sim.Object{
+			"pack":     "purchase",
+			"key":      key,
+			"value":    value,
+			"document": "临河区小额采购办法",
+			"number":   "临政办〔2026〕5号",
+		}
 	}
 	w.Admin.Get("/rules").Into(&v)
 	choices := sim.Object{"settings": []sim.Object{setting("tier1_approver", 0), setting("tier3_approver", 2)}}
@@ -77,14 +95,22 @@ func adoptColleagueReview(w *sim.World) {
 	w.Memory[colleagueReview] = true
 }
 
-// planSmallPurchase fills in sum, quotes and days. It reports whether the clerk has left out something that the tier may require.
+// planSmallPurchase fills in sum, quotes and days. It reports whether the clerk has left out something that the
+// tier may require.
 func planSmallPurchase(w *sim.World, form sim.Object) (doubtful bool) {
-	amount := sim.Pick(w, []int64{800_00, 3000_00, 3000_00, secondTier - 1, secondTier, 12_000_00, thirdTier - 1, thirdTier, 140_000_00, sim.PurchaseLimit})
+	amount := sim.Pick(w, []int64{
+		800_00, 3000_00, 3000_00, secondTier - 1, secondTier, 12_000_00, thirdTier - 1, thirdTier, 140_000_00,
+		sim.PurchaseLimit,
+	})
 	from := w.Today().AddDays(w.Between(0, 20))
-	form["supplier"], form["amount"], form["from"], form["until"] = sim.Pick(w, w.Suppliers()).Name, amount, from.String(), from.AddDays(w.Between(0, 40)).String()
+	form["supplier"], form["amount"], form["from"], form["until"] =
+		sim.Pick(w, w.Suppliers()).Name, amount, from.String(), from.AddDays(w.Between(0, 40)).String()
 	var quotes []sim.Object
 	for i := range w.Between(0, 3) {
-		quotes = append(quotes, sim.Object{"name": []string{"示例-东风商行", "示例-南山文具", "示例-西湖广告"}[i], "price": amount + int64(w.Between(-2, 5))*100_00})
+		quotes = append(quotes, sim.Object{
+			"name":  []string{"示例-东风商行", "示例-南山文具", "示例-西湖广告"}[i],
+			"price": amount + int64(w.Between(-2, 5))*100_00,
+		})
 	}
 	form["quotes"], form["why_few"], form["why_chosen"] = quotes, sim.GoodReason, sim.GoodReason
 	if !w.Upset(30) {
@@ -106,9 +132,14 @@ type smallRun struct {
 func driveSmallPurchase(c *sim.Case) sim.Driver {
 	p := &smallRun{Case: c, rare: sim.DrawScenario(c.W, 60, "overrun")}
 	p.colleague = c.W.Memory[colleagueReview] != nil
-	return sim.Driver{Step: c.SamplePapers, Answer: p.answer, Check: p.check, Judges: func(stage string) bool {
-		return slices.Contains([]string{"review", "approval", "meeting"}, strings.TrimPrefix(stage, "overrun_"))
-	}}
+	return sim.Driver{
+		Step:   c.SamplePapers,
+		Answer: p.answer,
+		Check:  p.check,
+		Judges: func(stage string) bool {
+			return slices.Contains([]string{"review", "approval", "meeting"}, strings.TrimPrefix(stage, "overrun_"))
+		},
+	}
 }
 
 func (p *smallRun) current() (f smallForm) {
@@ -135,7 +166,11 @@ func (p *smallRun) answer(t *sim.Turn) {
 		vary(t, w, 50)
 	case "payment":
 		t.Form["paid_on"], t.Form["voucher"] = w.Today().String(), fmt.Sprintf("P-%d", w.Requests)
-		w.FillOptional(t.Form, sim.Object{"invoice": fmt.Sprintf("F-%d", w.Requests), "payee": p.current().Supplier, "account": "0012"})
+		w.FillOptional(t.Form, sim.Object{
+			"invoice": fmt.Sprintf("F-%d", w.Requests),
+			"payee":   p.current().Supplier,
+			"account": "0012",
+		})
 		if used, _ := w.Memory["vouchers "+p.Case.Case.Unit].([]voucher); len(used) > 0 && w.Upset(30) {
 			t.Form["voucher"], t.Doubtful = strings.ToLower(sim.Pick(w, used).number), true
 		}
@@ -144,7 +179,9 @@ func (p *smallRun) answer(t *sim.Turn) {
 
 // giveUpOn changes to another answer if the page shows a finding that no input mends.
 func giveUpOn(t *sim.Turn, code string, answer procedure.Answer) {
-	if slices.ContainsFunc(t.Precheck().Findings, func(f procedure.Finding) bool { return f.Code == code && f.Level == procedure.Block }) {
+	if slices.ContainsFunc(t.Precheck().Findings, func(f procedure.Finding) bool {
+		return f.Code == code && f.Level == procedure.Block
+	}) {
 		t.Answer = answer
 	}
 }
@@ -165,7 +202,8 @@ func (p *smallRun) sign(t *sim.Turn) {
 	case w.Upset(20):
 		t.Form["signed_on"], t.Doubtful = w.Today().AddDays(sim.Pick(w, []int{-30, -1, 1})).String(), true
 	case f.From.Before(w.Today()): // the approval took longer than planned
-		t.Form["from"], t.Form["until"] = w.Today().String(), w.Today().AddDays(f.From.DaysUntil(cmp.Or(f.Until, f.From))).String()
+		t.Form["from"], t.Form["until"] =
+			w.Today().String(), w.Today().AddDays(f.From.DaysUntil(cmp.Or(f.Until, f.From))).String()
 		giveUpOn(t, rules.CodePurchaseSplit, "revise")
 	}
 }
@@ -181,12 +219,15 @@ func (p *smallRun) accept(t *sim.Turn) {
 	case !t.Doubtful && p.rare.Take("overrun"):
 		t.Form["final"] = sim.Pick(w, []int64{f.Amount + 1, thirdTier})
 	case w.Upset(55):
-		t.Form["final"] = sim.Pick(w, []int64{f.Amount / 2, f.Amount - 1, f.Amount + 1, secondTier, thirdTier, sim.PurchaseLimit})
+		t.Form["final"] = sim.Pick(w, []int64{
+			f.Amount / 2, f.Amount - 1, f.Amount + 1, secondTier, thirdTier, sim.PurchaseLimit,
+		})
 	default:
 		return
 	}
 	t.Form["why_over"], t.Form["why_unmet"] = "现场增加了数量", "当天来不及重新报批"
-	t.Doubtful = t.Doubtful || slices.ContainsFunc(t.Precheck().Findings, func(f procedure.Finding) bool { return f.Code == "small.limit" })
+	t.Doubtful = t.Doubtful ||
+		slices.ContainsFunc(t.Precheck().Findings, func(f procedure.Finding) bool { return f.Code == "small.limit" })
 }
 
 func (p *smallRun) findSupplier() *sim.Supplier {
@@ -201,15 +242,36 @@ func (p *smallRun) perform(t *sim.Turn) {
 		return
 	}
 	if p.book == nil {
-		p.book = &ledger{w: w, unit: p.Case.Case.Unit, number: p.Number, channel: "below_limit", provider: p.findSupplier(), price: f.Amount, budget: f.Amount,
-			communities: f.Communities, signed: f.SignedOn, from: f.From, until: cmp.Or(f.Until, f.From)}
+		p.book = &ledger{
+			w:           w,
+			unit:        p.Case.Case.Unit,
+			number:      p.Number,
+			channel:     "below_limit",
+			provider:    p.findSupplier(),
+			price:       f.Amount,
+			budget:      f.Amount,
+			communities: f.Communities,
+			signed:      f.SignedOn,
+			from:        f.From,
+			until:       cmp.Or(f.Until, f.From),
+		}
 	}
 	l := p.book
 	w.Memory["small book "+p.Number] = l
 	l.register()
-	milestone := sim.Object{"name": "追加", "due": l.until.String(), "items": []sim.Object{{"name": "追加的服务", "fen": l.price / 20}}}
+	milestone := sim.Object{
+		"name":  "追加",
+		"due":   l.until.String(),
+		"items": []sim.Object{{"name": "追加的服务", "fen": l.price / 20}},
+	}
 	switch {
-	case w.Upset(10) && l.write("supplement", sim.Object{"number": "B-1", "signed": w.Today().String(), "why": "人数增加", "milestone": milestone}, true):
+	case w.Upset(10) &&
+		l.write("supplement", sim.Object{
+			"number":    "B-1",
+			"signed":    w.Today().String(),
+			"why":       "人数增加",
+			"milestone": milestone,
+		}, true):
 		p.Failf("small.unapproved", "the ledger takes a supplement that nobody has approved")
 	case w.Upset(15):
 		l.terminate("refusal")

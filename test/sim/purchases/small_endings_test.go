@@ -12,7 +12,12 @@ import (
 
 // displayed returns a purchase of the third tier that is on display.
 func (s scriptedSmall) displayed(item string) *sim.Case {
-	c := s.file(60_000, sim.Object{"item": item, "supplier": s.w.Suppliers()[0].Name, "quotes": otherQuotes(61_000, 62_000), "until": s.w.Today().AddDays(30).String()})
+	c := s.file(60_000, sim.Object{
+		"item":     item,
+		"supplier": s.w.Suppliers()[0].Name,
+		"quotes":   otherQuotes(61_000, 62_000),
+		"until":    s.w.Today().AddDays(30).String(),
+	})
 	s.answer(c, "approval", "agree", nil).Must()
 	s.answer(c, "meeting", "agree", nil).Must()
 	return c
@@ -24,10 +29,19 @@ func TestSmallPurchase_EndsAfterItsDisplayWithANotice(t *testing.T) {
 		last := sim.AddWorkingDays(s.w.Today(), 3)
 		until := "到 " + last.Long() + "为止"
 		sim.RequireWords(t, s.public(""), until)
-		require.NotContains(t, sim.RequireWords(t, s.public("/cg/"+withdrawn.Number), "项目编号："+withdrawn.Number, "公示期："+s.w.Today().Long()+"至 "), "已作废")
-		s.clerk().Post("/cases/"+withdrawn.Number+"/actions", sim.Object{"action": "withdraw", "opinion": "有异议，不买了"}).Must()
+		require.NotContains(t,
+			sim.RequireWords(t,
+				s.public("/cg/"+withdrawn.Number),
+				"项目编号："+withdrawn.Number,
+				"公示期："+s.w.Today().Long()+"至 ",
+			),
+			"已作废",
+		)
+		s.clerk().Post("/cases/"+withdrawn.Number+"/actions", sim.Object{"action": "withdraw", "opinion": "有异议，不买了"}).
+			Must()
 		require.NotContains(t, sim.RequireWords(t, s.public(""), "小额采购公示（已作废）"), until)
-		require.NotContains(t, sim.RequireWords(t, s.public("/cg/"+withdrawn.Number), "已作废：本次采购已于", "终止的理由：有异议，不买了。", "本次采购已经终止"), "保证金")
+		require.NotContains(t,
+			sim.RequireWords(t, s.public("/cg/"+withdrawn.Number), "已作废：本次采购已于", "终止的理由：有异议，不买了。", "本次采购已经终止"), "保证金")
 		require.Regexp(t, "(?s)有异议，不买了.*"+s.clerk().Name+".*采购公示.*中途停止", s.paper(withdrawn, "approval"))
 		given := s.displayed("印刷")
 		s.task(given, "signing")
@@ -70,7 +84,11 @@ func TestSmallPurchase_KeepsTheNoteOfAnAbandonedAcceptance(t *testing.T) {
 
 // register begins the book of a signed purchase, with other milestones if any are given.
 func (s scriptedSmall) register(l *ledger, milestones []sim.Object) {
-	terms := sim.Object{"number": "HT-1", "pay_within": 30, "provider": sim.Object{"name": l.provider.Name, "code": l.provider.Code}}
+	terms := sim.Object{
+		"number":     "HT-1",
+		"pay_within": 30,
+		"provider":   sim.Object{"name": l.provider.Name, "code": l.provider.Code},
+	}
 	if milestones != nil {
 		terms["milestones"] = milestones
 	}
@@ -84,8 +102,10 @@ func TestSmallPurchase_AdvanceIsReviewed(t *testing.T) {
 		today := s.w.Today().String()
 		s.answer(c, "signing", "submit", sim.Object{"signed_on": today, "from": today, "until": today}).Must()
 		l := &ledger{w: s.w, unit: s.street, number: c.Number, provider: s.w.Suppliers()[0]}
-		s.register(l, []sim.Object{{"name": "预付款", "due": today, "advance": true, "items": []sim.Object{{"name": "启动", "fen": 59_999_99}}},
-			{"name": "全部完成", "due": today, "items": []sim.Object{{"name": "演出", "fen": 1}}}})
+		s.register(l, []sim.Object{
+			{"name": "预付款", "due": today, "advance": true, "items": []sim.Object{{"name": "启动", "fen": 59_999_99}}},
+			{"name": "全部完成", "due": today, "items": []sim.Object{{"name": "演出", "fen": 1}}},
+		})
 		payment := sim.Object{"milestone": 1, "fen": 59_999_99, "day": today, "voucher": "P-1"}
 		require.False(t, l.write("payment", payment, true))
 		l.review(1)
@@ -100,17 +120,44 @@ func TestSmallPurchase_CountsWithWhatWasAccepted(t *testing.T) {
 				c := s.displayed("演出")
 				s.task(c, "signing")
 				today := s.w.Today()
-				s.answer(c, "signing", "submit", sim.Object{"signed_on": today.String(), "from": today.String(), "until": today.String()}).Must()
-				l := &ledger{w: s.w, unit: s.street, number: c.Number, channel: "below_limit", provider: s.w.Suppliers()[0], price: 60_000_00, budget: 60_000_00,
-					signed: today, from: today, until: today}
+				s.answer(c, "signing", "submit", sim.Object{
+					"signed_on": today.String(),
+					"from":      today.String(),
+					"until":     today.String(),
+				}).Must()
+				l := &ledger{
+					w:        s.w,
+					unit:     s.street,
+					number:   c.Number,
+					channel:  "below_limit",
+					provider: s.w.Suppliers()[0],
+					price:    60_000_00,
+					budget:   60_000_00,
+					signed:   today,
+					from:     today,
+					until:    today,
+				}
 				s.register(l, nil)
-				l.write("acceptance", sim.Object{"milestone": 1, "day": today.String(), "group": []string{"示例-甲", "示例-乙"}, "asked": 0, "satisfied": 0, "opinion": "",
-					"items": []sim.Object{{"item": 1, "verdict": "reduced", "fen": 3000_00, "why": "只做了一场就退出"}}}, false)
-				l.acceptances, s.w.Memory["small book "+c.Number] = []movement{{milestone: 1, fen: 3000_00}}, l // for the invariants
+				l.write("acceptance", sim.Object{
+					"milestone": 1,
+					"day":       today.String(),
+					"group":     []string{"示例-甲", "示例-乙"},
+					"asked":     0,
+					"satisfied": 0,
+					"opinion":   "",
+					"items":     []sim.Object{{"item": 1, "verdict": "reduced", "fen": 3000_00, "why": "只做了一场就退出"}},
+				}, false)
+				// for the invariants
+				l.acceptances, s.w.Memory["small book "+c.Number] = []movement{{milestone: 1, fen: 3000_00}}, l
 				if end == "ended" {
 					l.write("termination", sim.Object{"ground": "refusal", "day": today.String(), "why": "来函退出"}, false)
 				}
-				l.write("payment", sim.Object{"milestone": 1, "fen": 3000_00, "day": today.String(), "voucher": "P-1"}, false)
+				l.write("payment", sim.Object{
+					"milestone": 1,
+					"fen":       3000_00,
+					"day":       today.String(),
+					"voucher":   "P-1",
+				}, false)
 				s.answer(c, "performance", end, nil).Must()
 				require.Contains(t, s.file(1000, sim.Object{"item": "演出"}).Form()["assessment"], "合计 4,000.00 元，属于第一档")
 			})

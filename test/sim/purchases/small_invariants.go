@@ -43,8 +43,8 @@ func (a smallAudit) required() []string {
 	return []string{"approval", "meeting", "display"}
 }
 
-// check: nothing is bought or paid without what its tier requires, the year's total stays below the purchase limit, and a
-// voucher is used once.
+// check: nothing is bought or paid without what its tier requires, the year's total stays below the purchase limit, and
+// a voucher is used once.
 func (p *smallRun) check() {
 	for ; p.seen < len(p.Events); p.seen++ {
 		e := p.Events[p.seen]
@@ -75,7 +75,8 @@ func (p *smallRun) check() {
 func (p *smallRun) yearTotal(fen int64) int64 {
 	w := p.W
 	counts := func(street, item string, year int) bool {
-		return w.Successor(street) == w.Successor(p.Case.Case.Unit) && year == p.form.From.Year && strings.ReplaceAll(item, " ", "") == strings.ReplaceAll(p.form.Item, " ", "")
+		return w.Successor(street) == w.Successor(p.Case.Case.Unit) && year == p.form.From.Year &&
+			strings.ReplaceAll(item, " ", "") == strings.ReplaceAll(p.form.Item, " ", "")
 	}
 	contracts, _ := w.Memory["bought"].([]bought)
 	for _, b := range contracts {
@@ -101,8 +102,8 @@ func (p *smallRun) yearTotal(fen int64) int64 {
 	return fen
 }
 
-// checkLimit holds a sum, with the year's other purchases, below the limit. It returns what the tier follows: that total in version 1,
-// and the sum itself in version 2.
+// checkLimit holds a sum, with the year's other purchases, below the limit. It returns what the tier follows: that
+// total in version 1, and the sum itself in version 2.
 func (p *smallRun) checkLimit(fen int64) int64 {
 	total := p.yearTotal(fen)
 	if total >= sim.PurchaseLimit {
@@ -122,7 +123,8 @@ func (p *smallRun) checkApplication() {
 	case p.yearTotal(f.Amount) >= sim.PurchaseLimit: // it has no tier
 	case p.total >= secondTier && len(f.Quotes) < 2 && !explained(f.WhyFew):
 		p.Failf("small.quotes", "%s is applied for with %d other quotes and no reason", yuan(p.total), len(f.Quotes))
-	case slices.ContainsFunc(f.Quotes, func(q struct{ Price int64 }) bool { return q.Price < f.Amount }) && !explained(f.WhyChosen):
+	case slices.ContainsFunc(f.Quotes, func(q struct{ Price int64 }) bool { return q.Price < f.Amount }) &&
+		!explained(f.WhyChosen):
 		p.Failf("small.quotes", "a lower quote is passed over without a reason")
 	}
 }
@@ -141,7 +143,11 @@ func (p *smallRun) checkLeft(stage, answer string) {
 			p.total, p.done = p.checkLimit(f.Final), nil
 		}
 	case stage == "payment" && answer == "paid":
-		(&ledger{w: p.W, unit: p.Case.Case.Unit, number: p.Number}).checkVoucher(voucher{strings.ToUpper(f.Voucher), f.PaidOn.Year})
+		(&ledger{
+			w:      p.W,
+			unit:   p.Case.Case.Unit,
+			number: p.Number,
+		}).checkVoucher(voucher{strings.ToUpper(f.Voucher), f.PaidOn.Year})
 	case stage != "performance" || (answer != "paid" && answer != "ended"):
 	case p.Contract == nil || p.Contract.ID == "" || (p.book != nil && p.book.terminated != (answer == "ended")):
 		p.Failf("small.unsettled", "the case ends with %s, unlike the book of its contract", answer)
@@ -167,6 +173,7 @@ func (p *smallRun) checkEntered(stage string, day calendar.Date) {
 		}
 	}
 	if stage == "payment" && (!p.accepted || f.AcceptedOn.Before(f.From) || f.AcceptedOn.After(day)) {
-		p.Failf("small.unaccepted", "payment is asked for on %s; accepted: %t, on %s, of a purchase from %s", day, p.accepted, f.AcceptedOn, f.From)
+		p.Failf("small.unaccepted", "payment is asked for on %s; accepted: %t, on %s, of a purchase from %s",
+			day, p.accepted, f.AcceptedOn, f.From)
 	}
 }

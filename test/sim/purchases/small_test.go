@@ -25,7 +25,14 @@ func playSmall(t *testing.T, script func(s scriptedSmall)) {
 }
 
 func (s scriptedSmall) form(yuan int64, fields sim.Object) sim.Object {
-	form := sim.Object{"title": "重阳节音响", "item": "活动服务", "supplier": "示例-安康养老", "amount": yuan * 100, "budget_line": "社区工作经费", "from": s.w.Today().String()}
+	form := sim.Object{
+		"title":       "重阳节音响",
+		"item":        "活动服务",
+		"supplier":    "示例-安康养老",
+		"amount":      yuan * 100,
+		"budget_line": "社区工作经费",
+		"from":        s.w.Today().String(),
+	}
 	maps.Copy(form, fields)
 	return form
 }
@@ -41,8 +48,12 @@ func (s scriptedSmall) refuses(code string, yuan int64, fields sim.Object) {
 }
 
 func (s scriptedSmall) accept(c *sim.Case, yuan int64) *sim.Response {
-	return s.answer(c, "acceptance", "submit", sim.Object{"accepted_on": s.w.Today().String(), "final": yuan * 100, "why_over": "临时加了话筒",
-		"why_unmet": "当天来不及重新报批"})
+	return s.answer(c, "acceptance", "submit", sim.Object{
+		"accepted_on": s.w.Today().String(),
+		"final":       yuan * 100,
+		"why_over":    "临时加了话筒",
+		"why_unmet":   "当天来不及重新报批",
+	})
 }
 
 func (s scriptedSmall) pay(c *sim.Case, voucher string) *sim.Response {
@@ -103,7 +114,8 @@ func TestSmallPurchase_QuotesAndReasons(t *testing.T) {
 		require.NotContains(t, s.paper(c, "small.quotes"), "请注意")
 
 		s.answer(c, "approval", "supplement", nil).Must()
-		s.answer(c, "revision", "submit", sim.Object{"amount": 30_000_00, "until": s.w.Today().AddDays(30).String()}).Must()
+		s.answer(c, "revision", "submit", sim.Object{"amount": 30_000_00, "until": s.w.Today().AddDays(30).String()}).
+			Must()
 		s.answer(c, "approval", "agree", nil).Must()
 		s.answer(c, "meeting", "object", nil).Must()
 		require.Equal(t, procedure.Rejected, c.Case.State)
@@ -117,12 +129,20 @@ func TestSmallPurchase_OverrunIsApprovedAgain(t *testing.T) {
 		s.answer(c, "approval", "agree", nil).Must()
 		s.answer(c, "acceptance", "rework", nil).Must()
 		s.refused(s.accept(c, 300_000), "small.limit")
-		s.refused(s.answer(c, "acceptance", "submit", sim.Object{"accepted_on": s.w.Today().String(), "final": 3001_00, "why_over": "无"}), "small.why_over")
+		s.refused(s.answer(c, "acceptance", "submit", sim.Object{
+			"accepted_on": s.w.Today().String(),
+			"final":       3001_00,
+			"why_over":    "无",
+		}), "small.why_over")
 		s.accept(c, 3001).Must()
 		require.Contains(t, s.paper(c, "small.acceptance"), "原因：临时加了话筒。")
 		s.answer(c, "overrun_approval", "object", nil).Must()
 		require.False(t, c.At("payment"))
-		s.refused(s.answer(c, "acceptance", "submit", sim.Object{"accepted_on": s.w.Today().String(), "final": 30_000_00, "why_over": "临时加了话筒"}), "small.unmet")
+		s.refused(s.answer(c, "acceptance", "submit", sim.Object{
+			"accepted_on": s.w.Today().String(),
+			"final":       30_000_00,
+			"why_over":    "临时加了话筒",
+		}), "small.unmet")
 		s.accept(c, 30_000).Must()
 		require.Contains(t, c.Form()["variance"], "请注意：第三档须有 3 家报价，这次只有 1 家；须事先签订书面合同，这次没有签订。理由：当天来不及重新报批。")
 		s.answer(c, "overrun_approval", "agree", nil).Must()
@@ -169,8 +189,13 @@ func TestSmallPurchase_ContractAndVouchers(t *testing.T) {
 		s.pay(petty("办公用品"), "P-1").Must()
 
 		provider, community := w.Suppliers()[0], w.CommunitiesOf(s.street)[0].Code
-		large := sim.Object{"supplier": provider.Name, "quotes": otherQuotes(41_000, 42_000), "communities": []string{community},
-			"from": w.Today().AddDays(-1).String(), "until": w.Today().AddDays(30).String()}
+		large := sim.Object{
+			"supplier":    provider.Name,
+			"quotes":      otherQuotes(41_000, 42_000),
+			"communities": []string{community},
+			"from":        w.Today().AddDays(-1).String(),
+			"until":       w.Today().AddDays(30).String(),
+		}
 		s.refuses("small.early", 40_000, large)
 		large["from"] = w.Today().String()
 		c := s.file(40_000, large)
@@ -181,18 +206,43 @@ func TestSmallPurchase_ContractAndVouchers(t *testing.T) {
 		today := w.Today()
 		s.refused(s.answer(c, "signing", "submit", sim.Object{"signed_on": today.AddDays(-1).String()}), "small.day")
 		s.refused(s.answer(c, "signing", "submit", sim.Object{"signed_on": today.String()}), "small.early")
-		s.answer(c, "signing", "submit", sim.Object{"signed_on": today.String(), "from": today.String(), "until": today.String()}).Must()
+		s.answer(c, "signing", "submit", sim.Object{
+			"signed_on": today.String(),
+			"from":      today.String(),
+			"until":     today.String(),
+		}).Must()
 		s.refused(s.answer(c, "performance", "paid", nil), "purchase.unregistered")
 
-		l := &ledger{w: w, unit: s.street, number: c.Number, channel: "below_limit", provider: provider, price: 40_000_00, budget: 40_000_00,
-			communities: []string{community}, signed: today, from: today, until: today}
+		l := &ledger{
+			w:           w,
+			unit:        s.street,
+			number:      c.Number,
+			channel:     "below_limit",
+			provider:    provider,
+			price:       40_000_00,
+			budget:      40_000_00,
+			communities: []string{community},
+			signed:      today,
+			from:        today,
+			until:       today,
+		}
 		l.accept(today)
 		entry := func(kind string, e sim.Object) *sim.Response {
 			return s.clerk().Post("/contracts/"+l.view.ID+"/entries", sim.Object{kind: e})
 		}
 		more := sim.Object{"name": "追加", "due": today.String(), "items": []sim.Object{{"name": "追加", "fen": 100_00}}}
-		s.refused(entry("supplement", sim.Object{"number": "B-1", "signed": today.String(), "why": "人数增加", "milestone": more}), "contract.purchase")
-		s.refused(entry("payment", sim.Object{"milestone": 1, "fen": 100, "day": today.String(), "voucher": "p-1"}), "contract.twice")
+		s.refused(entry("supplement", sim.Object{
+			"number":    "B-1",
+			"signed":    today.String(),
+			"why":       "人数增加",
+			"milestone": more,
+		}), "contract.purchase")
+		s.refused(entry("payment", sim.Object{
+			"milestone": 1,
+			"fen":       100,
+			"day":       today.String(),
+			"voucher":   "p-1",
+		}), "contract.twice")
 		l.pay(1, 100, today, "P-2", false)
 		s.refused(s.answer(c, "performance", "paid", nil), "purchase.unsettled")
 		l.close()
@@ -201,7 +251,8 @@ func TestSmallPurchase_ContractAndVouchers(t *testing.T) {
 		s.answer(c, "performance", "paid", nil).Must()
 		require.Equal(t, procedure.Completed, c.Case.State)
 
-		require.Contains(t, s.paper(c, "small.contract"), fmt.Sprintf("签订日期：%d年%d月%d日", today.Year, today.Month, today.Day))
+		require.Contains(t, s.paper(c, "small.contract"),
+			fmt.Sprintf("签订日期：%d年%d月%d日", today.Year, today.Month, today.Day))
 		require.Regexp(t, "合同编号："+l.view.Terms.Number+`.*验收合格以后 \d+ 日内`, s.paper(c, "small.contract"))
 		require.Regexp(t, "验收书.*"+provider.Name+".*合格", s.paper(c, "purchase.acceptance"))
 
@@ -217,20 +268,59 @@ func TestSmallPurchase_CountsWithPurchasesAndContracts(t *testing.T) {
 		w, today := s.w, s.w.Today()
 		communities := []string{w.CommunitiesOf(s.street)[0].Code}
 		purchase := func(item string, yuan int64) sim.Object {
-			return sampleform.Override(sampleform.Purchase(today, communities...), sim.Object{"item": item, "budget": yuan * 100, "channel": "below_limit",
-				"from": today.AddDays(40).String(), "until": today.AddDays(50).String(), "start": today.String()})
+			return sampleform.Override(sampleform.Purchase(today, communities...), sim.Object{
+				"item":    item,
+				"budget":  yuan * 100,
+				"channel": "below_limit",
+				"from":    today.AddDays(40).String(),
+				"until":   today.AddDays(50).String(),
+				"start":   today.String(),
+			})
 		}
 		register := func(item string, yuan int64) *sim.Response {
-			l := &ledger{w: w, provider: w.Suppliers()[0], channel: "below_limit", price: yuan * 100, budget: yuan * 100, signed: today, from: today, until: today}
-			return s.clerk().Post("/contracts", l.complete(sim.Object{"title": "服务", "item": item, "communities": communities, "channel": l.channel, "price": l.price,
-				"budget": l.budget, "signed": today.String(),
-				"term":       sim.Object{"from": today.String(), "until": today.String(), "fixed": false, "continuous": false, "funded": false, "stable": false},
-				"milestones": []any{sim.Object{"name": "全部", "due": today.String(), "items": []any{sim.Object{"name": "服务", "fen": float64(l.price)}}}}}))
+			l := &ledger{
+				w:        w,
+				provider: w.Suppliers()[0],
+				channel:  "below_limit",
+				price:    yuan * 100,
+				budget:   yuan * 100,
+				signed:   today,
+				from:     today,
+				until:    today,
+			}
+			return s.clerk().Post("/contracts", l.complete(sim.Object{
+				"title":       "服务",
+				"item":        item,
+				"communities": communities,
+				"channel":     l.channel,
+				"price":       l.price,
+				"budget":      l.budget,
+				"signed":      today.String(),
+				"term": sim.Object{
+					"from":       today.String(),
+					"until":      today.String(),
+					"fixed":      false,
+					"continuous": false,
+					"funded":     false,
+					"stable":     false,
+				},
+				"milestones": []any{
+					sim.Object{
+						"name":  "全部",
+						"due":   today.String(),
+						"items": []any{sim.Object{"name": "服务", "fen": float64(l.price)}},
+					},
+				},
+			}))
 		}
 
 		advice := s.referral("purchase", sim.Object{"budget": 3000_00})
 		require.Equal(t, procedure.Warn, advice.Level)
-		require.Equal(t, procedure.Alternative{Kind: "small-purchase", Label: "改办小额采购", Form: sim.Object{"amount": float64(3000_00)}}, *advice.Instead)
+		require.Equal(t, procedure.Alternative{
+			Kind:  "small-purchase",
+			Label: "改办小额采购",
+			Form:  sim.Object{"amount": float64(3000_00)},
+		}, *advice.Instead)
 		require.Nil(t, s.referral("purchase", sim.Object{"budget": 300_000_00}).Instead)
 		require.Equal(t, procedure.Kind("purchase"), s.referral("small-purchase", s.form(300_000, nil)).Instead.Kind)
 
@@ -244,11 +334,15 @@ func TestSmallPurchase_CountsWithPurchasesAndContracts(t *testing.T) {
 		_, r = w.File(s.clerk(), "purchase", purchase("养老服务", 299_000))
 		r.Must()
 		s.refuses("small.limit", 1000, sim.Object{"item": "养老服务"})
-		require.Contains(t, s.file(999, sim.Object{"item": "养老服务", "until": today.String(), "why_few": "金额很小。"}).Form()["assessment"], "属于第三档")
+		require.Contains(t,
+			s.file(999, sim.Object{"item": "养老服务", "until": today.String(), "why_few": "金额很小。"}).Form()["assessment"],
+			"属于第三档",
+		)
 	})
 }
 
-// TestSmallPurchase_InvariantsReportFaults plays a lawful purchase against invariants that are told of a contract which the product lacks.
+// TestSmallPurchase_InvariantsReportFaults plays a lawful purchase against invariants that are told of a contract which
+// the product lacks.
 func TestSmallPurchase_InvariantsReportFaults(t *testing.T) {
 	t.Parallel()
 	r, _ := sim.RunScript(t, sim.ScriptSeed, smallPurchaseModel(), func(w *sim.World) {
@@ -263,7 +357,9 @@ func TestSmallPurchase_InvariantsReportFaults(t *testing.T) {
 		noteBought(w, bought{s.street, "印刷", "below_limit", w.Today().Year, sim.PurchaseLimit})
 		s.file(100, sim.Object{"item": "印刷"})
 	})
-	require.Equal(t, []string{"small.quotes", "small.unapproved", "small.no-contract", "contract.voucher-twice", "small.limit"}, sim.RulesOf(r.Violations))
+	require.Equal(t, []string{
+		"small.quotes", "small.unapproved", "small.no-contract", "contract.voucher-twice", "small.limit",
+	}, sim.RulesOf(r.Violations))
 }
 
 func TestSmall_ARequestOfAMemberOfStaffIsHisOwn(t *testing.T) {

@@ -25,7 +25,15 @@ func signIn(w *sim.World, s *sim.Supplier) *sim.Client {
 	}
 	hash, err := sim.PasswordHash() // registering on the page would cost a real password hash
 	if err == nil {
-		account := bidding.Supplier{ID: s.Code, Code: s.Code, Name: s.Name, Contact: "联系人" + s.Code, Phone: phoneOf(w, s), At: w.Now(), Notice: 1}
+		account := bidding.Supplier{
+			ID:      s.Code,
+			Code:    s.Code,
+			Name:    s.Name,
+			Contact: "联系人" + s.Code,
+			Phone:   phoneOf(w, s),
+			At:      w.Now(),
+			Notice:  1,
+		}
 		err = w.Change(func(w *sim.World) error {
 			return purchasestore.New(w.Program.Store.Core).AddSupplier(context.Background(), account, hash)
 		})

@@ -17,7 +17,9 @@ func TestNoResultDependsOnTheWordingOfANotice(t *testing.T) {
 		"a corrected acceptance":           correctAnAcceptance,
 	} {
 		t.Run(name, func(t *testing.T) {
-			sim.PlayReworded(t, m, func(t *testing.T, w *sim.World) { script(&scriptedTender{T: t, w: w, street: w.Streets[0].Code}) })
+			sim.PlayReworded(t, m, func(t *testing.T, w *sim.World) {
+				script(&scriptedTender{T: t, w: w, street: w.Streets[0].Code})
+			})
 		})
 	}
 	t.Run("grants", func(t *testing.T) { sim.PlayReworded(t, grantModel(), nil) })
@@ -63,13 +65,23 @@ func correctAnAcceptance(s *scriptedTender) {
 	s.task(s.c, "signed")
 	last := s.w.Today().AddDays(2)
 	parts := []sim.Object{{"day": last.String(), "price": 239_000_000}}
-	s.answer(s.c, "signed", "submit", sim.Object{"from": s.w.Today().String(), "until": last.String(), "parts": parts}).Must()
+	s.answer(s.c, "signed", "submit", sim.Object{"from": s.w.Today().String(), "until": last.String(), "parts": parts}).
+		Must()
 	entries := entriesOf(s.registerContract(sim.Object{"number": "HT-1", "pay_within": 10}))
 	s.answer(s.c, "contract_notice", "publish", nil).Must()
 	s.answer(s.c, "contract_filing", "submit", nil).Must()
 	accept := func(verdict sim.Object) {
-		s.clerk().Post(entries, sim.Object{"acceptance": sim.Object{"milestone": 1, "day": s.w.Today().String(), "items": []sim.Object{verdict},
-			"asked": 20, "satisfied": 18, "opinion": "满意", "group": []string{"示例-甲"}}}).Must()
+		s.clerk().Post(entries, sim.Object{
+			"acceptance": sim.Object{
+				"milestone": 1,
+				"day":       s.w.Today().String(),
+				"items":     []sim.Object{verdict},
+				"asked":     20,
+				"satisfied": 18,
+				"opinion":   "满意",
+				"group":     []string{"示例-甲"},
+			},
+		}).Must()
 	}
 	s.w.Advance(last.End().Add(9 * time.Hour))
 	s.task(s.c, "accepted")

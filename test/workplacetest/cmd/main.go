@@ -44,8 +44,14 @@ export GONGZHI_WORKPLACE_CORP_ID=%s GONGZHI_WORKPLACE_AGENT_ID=%d GONGZHI_WORKPL
 // members returns some people of the demonstration, some whom it does not have, and n made-up ones.
 func members(n int) (list []workplacetest.Member) {
 	add := func(account, name, departments, title string) {
-		list = append(list, workplacetest.Member{Account: account, Name: "示例-" + name, Title: title, Departments: strings.Split(departments, ";"),
-			Phone: fmt.Sprintf("1380000%04d", len(list)+1), Closed: account == "LiKai"})
+		list = append(list, workplacetest.Member{
+			Account:     account,
+			Name:        "示例-" + name,
+			Title:       title,
+			Departments: strings.Split(departments, ";"),
+			Phone:       fmt.Sprintf("1380000%04d", len(list)+1),
+			Closed:      account == "LiKai",
+		})
 	}
 	add("SunYi", "孙一", "区统计局", "科员")
 	add("LiJu", "李局", "区统计局", "局长")
@@ -59,7 +65,12 @@ func members(n int) (list []workplacetest.Member) {
 	add("LiKai", "离开", "区统计局", "科员")
 	communities := []string{"梧桐里街道/槐荫社区", "梧桐里街道/石榴巷社区", "梧桐里街道/听雨社区", "望潮街道/潮声社区", "望潮街道/灯塔社区"}
 	for i := range n {
-		add(fmt.Sprintf("m%04d", i), fmt.Sprintf("网格%c%c", '木'+rune(i/50), '木'+rune(i%50)), fmt.Sprintf("%s/第%d网格", communities[i%5], i/75+1), "网格员")
+		add(
+			fmt.Sprintf("m%04d", i),
+			fmt.Sprintf("网格%c%c", '木'+rune(i/50), '木'+rune(i%50)),
+			fmt.Sprintf("%s/第%d网格", communities[i%5], i/75+1),
+			"网格员",
+		)
 	}
 	return list
 }

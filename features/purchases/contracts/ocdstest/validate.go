@@ -1,4 +1,5 @@
-// Package ocdstest checks release packages against the part of the Open Contracting Data Standard 1.1 that Gongzhi uses.
+// Package ocdstest checks release packages against the part of the Open Contracting Data Standard 1.1
+// that Gongzhi uses.
 package ocdstest
 
 import (
@@ -11,7 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// Validate fails the test if a release package has an unknown field, a wrong type or code, or an id that is used twice in a list.
+// Validate fails the test if a release package has an unknown field, a wrong type or code, or an id that is
+// used twice in a list.
 func Validate(t *testing.T, raw []byte) {
 	t.Helper()
 	decoder := json.NewDecoder(bytes.NewReader(raw))
@@ -21,38 +23,123 @@ func Validate(t *testing.T, raw []byte) {
 	fits(t, "package", "package", tree)
 }
 
-// object is what the reference of the standard (https://standard.open-contracting.org/1.1/en/schema/reference/) says of an object: its fields
-// with their types, those that must be there marked with !, and the closed lists of codes.
+// object is what the reference of the standard (https://standard.open-contracting.org/1.1/en/schema/reference/) says of
+// an object: its fields with their types, those that must be there marked with !, and the closed lists of codes.
 type object map[string]string
 
 var standard = map[string]object{
-	"package":   {"uri!": "uri", "version!": "string", "publishedDate!": "date", "publisher!": "Publisher", "extensions": "[]uri", "releases!": "[]Release"},
+	"package": {
+		"uri!":           "uri",
+		"version!":       "string",
+		"publishedDate!": "date",
+		"publisher!":     "Publisher",
+		"extensions":     "[]uri",
+		"releases!":      "[]Release",
+	},
 	"Publisher": {"name!": "string"},
-	"Release": {"ocid!": "string", "id!": "string", "date!": "date", "tag!": "[]string", "initiationType!": "string:tender", "language": "string", "parties": "[]Organization", "buyer": "Reference", "tender": "Tender", "awards": "[]Award", "contracts": "[]Contract",
-		"planning": "Planning", "relatedProcesses": "[]Related"},
+	"Release": {
+		"ocid!":            "string",
+		"id!":              "string",
+		"date!":            "date",
+		"tag!":             "[]string",
+		"initiationType!":  "string:tender",
+		"language":         "string",
+		"parties":          "[]Organization",
+		"buyer":            "Reference",
+		"tender":           "Tender",
+		"awards":           "[]Award",
+		"contracts":        "[]Contract",
+		"planning":         "Planning",
+		"relatedProcesses": "[]Related",
+	},
 	"Planning": {"rationale": "string", "budget": "Budget", "documents": "[]Document"},
 	"Budget":   {"amount": "Value"},
-	"Related":  {"id!": "string", "relationship": "[]string:prior|unsuccessfulProcess|renewalProcess", "scheme": "string:ocid", "identifier": "string"},
-	"Lot":      {"id!": "string", "title": "string", "description": "string", "status": "string:active|cancelled|unsuccessful|complete", "value": "Value"},
-	"Document": {"id!": "string", "title": "string", "url": "uri", "datePublished": "date", "format": "string",
-		"documentType": "string:hearingNotice|plannedProcurementNotice|tenderNotice|cancellationDetails|awardNotice|contractNotice"},
-	"Organization": {"id!": "string", "name": "string", "identifier": "Identifier", "roles": "[]string:buyer|payer|supplier|payee|tenderer|procuringEntity"},
-	"Identifier":   {"scheme!": "string", "id": "string", "legalName": "string"},
-	"Reference":    {"id!": "string", "name": "string"},
-	"Tender": {"id!": "string", "title": "string", "status": "string:planning|planned|active|cancelled|unsuccessful|complete|withdrawn", "value": "Value", "procurementMethod": "string:open|selective|limited|direct", "procurementMethodDetails": "string", "mainProcurementCategory": "string:goods|works|services",
-		"description": "string", "tenderPeriod": "Period", "contractPeriod": "Period", "lots": "[]Lot", "amendments": "[]Amendment", "documents": "[]Document",
-		"procurementMethodRationale": "string", "procuringEntity": "Reference", "tenderers": "[]Reference", "numberOfTenderers": "number",
-		"awardCriteria": "string:priceOnly|ratedCriteria", "awardCriteriaDetails": "string"},
-	"Award": {"id!": "string", "status": "string:pending|active|cancelled|unsuccessful", "value": "Value", "suppliers": "[]Reference",
-		"date": "date", "relatedLots": "[]string", "documents": "[]Document"},
-	"Contract": {"id!": "string", "awardID!": "string", "title": "string", "status": "string:pending|active|cancelled|terminated", "period": "Period", "value": "Value", "dateSigned": "date", "amendments": "[]Amendment", "implementation": "Implementation",
-		"description": "string", "documents": "[]Document", "relatedProcesses": "[]Related"},
+	"Related": {
+		"id!":          "string",
+		"relationship": "[]string:prior|unsuccessfulProcess|renewalProcess",
+		"scheme":       "string:ocid",
+		"identifier":   "string",
+	},
+	"Lot": {
+		"id!":         "string",
+		"title":       "string",
+		"description": "string",
+		"status":      "string:active|cancelled|unsuccessful|complete",
+		"value":       "Value",
+	},
+	"Document": {
+		"id!":           "string",
+		"title":         "string",
+		"url":           "uri",
+		"datePublished": "date",
+		"format":        "string",
+		"documentType":  "string:hearingNotice|plannedProcurementNotice|tenderNotice|cancellationDetails|awardNotice|contractNotice",
+	},
+	"Organization": {
+		"id!":        "string",
+		"name":       "string",
+		"identifier": "Identifier",
+		"roles":      "[]string:buyer|payer|supplier|payee|tenderer|procuringEntity",
+	},
+	"Identifier": {"scheme!": "string", "id": "string", "legalName": "string"},
+	"Reference":  {"id!": "string", "name": "string"},
+	"Tender": {
+		"id!":                        "string",
+		"title":                      "string",
+		"status":                     "string:planning|planned|active|cancelled|unsuccessful|complete|withdrawn",
+		"value":                      "Value",
+		"procurementMethod":          "string:open|selective|limited|direct",
+		"procurementMethodDetails":   "string",
+		"mainProcurementCategory":    "string:goods|works|services",
+		"description":                "string",
+		"tenderPeriod":               "Period",
+		"contractPeriod":             "Period",
+		"lots":                       "[]Lot",
+		"amendments":                 "[]Amendment",
+		"documents":                  "[]Document",
+		"procurementMethodRationale": "string",
+		"procuringEntity":            "Reference",
+		"tenderers":                  "[]Reference",
+		"numberOfTenderers":          "number",
+		"awardCriteria":              "string:priceOnly|ratedCriteria",
+		"awardCriteriaDetails":       "string",
+	},
+	"Award": {
+		"id!":         "string",
+		"status":      "string:pending|active|cancelled|unsuccessful",
+		"value":       "Value",
+		"suppliers":   "[]Reference",
+		"date":        "date",
+		"relatedLots": "[]string",
+		"documents":   "[]Document",
+	},
+	"Contract": {
+		"id!":              "string",
+		"awardID!":         "string",
+		"title":            "string",
+		"status":           "string:pending|active|cancelled|terminated",
+		"period":           "Period",
+		"value":            "Value",
+		"dateSigned":       "date",
+		"amendments":       "[]Amendment",
+		"implementation":   "Implementation",
+		"description":      "string",
+		"documents":        "[]Document",
+		"relatedProcesses": "[]Related",
+	},
 	"Period":         {"startDate": "date", "endDate": "date"},
 	"Amendment":      {"id": "string", "date": "date", "rationale": "string", "description": "string"},
 	"Implementation": {"transactions": "[]Transaction", "milestones": "[]Milestone"},
 	"Transaction":    {"id!": "string", "date": "date", "value": "Value", "payer": "Reference", "payee": "Reference"},
-	"Milestone":      {"id!": "string", "title": "string", "type": "string:delivery|payment", "dueDate": "date", "dateMet": "date", "status": "string:scheduled|met|notMet|partiallyMet"},
-	"Value":          {"amount": "number", "currency": "string:CNY"},
+	"Milestone": {
+		"id!":     "string",
+		"title":   "string",
+		"type":    "string:delivery|payment",
+		"dueDate": "date",
+		"dateMet": "date",
+		"status":  "string:scheduled|met|notMet|partiallyMet",
+	},
+	"Value": {"amount": "number", "currency": "string:CNY"},
 }
 
 // fits holds a value against its type in the standard.

@@ -30,7 +30,9 @@ func graphicSize(g *docx.Node) (width, height int) {
 		return size.Int("cx") / emuPerTwip, size.Int("cy") / emuPerTwip
 	}
 	sizes := map[string]int{}
-	for _, m := range vmlLength.FindAllStringSubmatch(g.Find("v:shape", "v:rect", "v:oval", "v:roundrect").Attr("style"), -1) {
+	for _, m := range vmlLength.FindAllStringSubmatch(
+		g.Find("v:shape", "v:rect", "v:oval", "v:roundrect").Attr("style"), -1,
+	) {
 		n, _ := strconv.ParseFloat(m[2], 64) // a malformed length is 0
 		sizes[m[1]] = int(n * map[string]float64{"pt": 20, "in": 1440, "cm": 567, "mm": 56.7}[m[3]])
 	}
@@ -40,18 +42,22 @@ func graphicSize(g *docx.Node) (width, height int) {
 // writeGraphic writes a picture, a line, or a box with its text.
 func (w *writer) writeGraphic(g *docx.Node) {
 	width, height := graphicSize(g)
-	css := fmt.Sprintf("display:inline-block;vertical-align:bottom;text-indent:0;width:%s;min-height:%s", pt(width), pt(height)) + w.positionStyle(g.Find("wp:anchor"), width)
+	css := fmt.Sprintf("display:inline-block;vertical-align:bottom;text-indent:0;width:%s;min-height:%s",
+		pt(width), pt(height)) +
+		w.positionStyle(g.Find("wp:anchor"), width)
 	box := g.Find("w:txbxContent")
 	if picture := g.Find("a:blip", "v:imagedata"); picture != nil && picture.Image != nil && box == nil {
 		if w.images[picture.Image] == "" { // a picture that every card has is sent once
 			w.images[picture.Image] = w.addStyle("background:" + cssDataURL(picture.Image) + " 0 0/100% 100% no-repeat")
 		}
-		w.write(`<span role="img" aria-label="`, docx.Escape(cmp.Or(g.Find("wp:docPr").Attr("descr"), "图片")), `" class="`, w.addStyle(css), " ", w.images[picture.Image], `"></span>`)
+		w.write(`<span role="img" aria-label="`, docx.Escape(cmp.Or(g.Find("wp:docPr").Attr("descr"), "图片")),
+			`" class="`, w.addStyle(css), " ", w.images[picture.Image], `"></span>`)
 		return
 	}
 	shape := g.Find("wps:spPr")
 	if line := shape.Child("a:ln"); shape != nil && line.Child("a:noFill") == nil {
-		stroke := pt(max(10, line.Int("w")/emuPerTwip)) + " solid " + cssColour(line.Find("a:srgbClr").Attr("val"), "#000")
+		stroke := pt(max(10, line.Int("w")/emuPerTwip)) + " solid " +
+			cssColour(line.Find("a:srgbClr").Attr("val"), "#000")
 		switch shape.Child("a:prstGeom").Attr("prst") {
 		case "line", "straightConnector1":
 			css += map[bool]string{true: ";border-top:", false: ";border-left:"}[width >= height] + stroke
@@ -107,8 +113,8 @@ func graphicAlignment(g *docx.Node) string {
 	return ""
 }
 
-// positionStyle returns the CSS that places a floating graphic on the screen's sheet, whose top is that of the section's first page.
-// It is never printed: see FindLimits.
+// positionStyle returns the CSS that places a floating graphic on the screen's sheet, whose top is that of the
+// section's first page. It is never printed: see FindLimits.
 func (w *writer) positionStyle(anchor *docx.Node, width int) string {
 	if anchor == nil {
 		return ""

@@ -1,5 +1,5 @@
-// Package dochtml shows a Word file with direct formatting as HTML, for previews and for print. Texts are escaped, and styles are built
-// from numbers and fixed words, so nothing in a file becomes markup.
+// Package dochtml shows a Word file with direct formatting as HTML, for previews and for print. Texts are escaped, and
+// styles are built from numbers and fixed words, so nothing in a file becomes markup.
 package dochtml
 
 import (
@@ -15,8 +15,9 @@ import (
 	"gongzhi/internal/domain/document/docx"
 )
 
-// baseCSS is scoped to .doc, because the console shows the body within its own pages. A narrow screen reflows the text,
-// unless shapes may stand at fixed places. Firefox loses collapsed borders where a table breaks, so it prints separate ones.
+// baseCSS is scoped to .doc, because the console shows the body within its own pages. A narrow screen reflows
+// the text, unless shapes may stand at fixed places. Firefox loses collapsed borders where a table breaks, so
+// it prints separate ones.
 const baseCSS = `@font-face{font-family:"Doc Title";src:local("FZXiaoBiaoSong-B05S"),local("方正小标宋_GBK"),local("华文中宋"),local("STZhongsong"),` +
 	`local("Source Han Serif SC SemiBold"),local("Noto Serif CJK SC Bold"),local("NotoSerifCJKsc-Bold"),local("SimSun")}
 .doc{color:#000;font:10pt serif;overflow-wrap:anywhere;text-spacing-trim:space-all;print-color-adjust:exact;-webkit-print-color-adjust:exact}
@@ -42,20 +43,28 @@ const baseCSS = `@font-face{font-family:"Doc Title";src:local("FZXiaoBiaoSong-B0
 @media print{@supports (-moz-appearance:none){.doc table{border-collapse:separate;border-spacing:0}}}
 `
 
-// Write streams a Word file to out as a complete HTML page. It stops at the first write error. limits are what FindLimits has named
-// for the file's templates. With any, the page begins with a note of the class "limits", and prints nothing else.
-// hasFoot is what HasFootTable says of the templates. With it or with limits, the class "fixed" keeps the sheets at their width.
+// Write streams a Word file to out as a complete HTML page. It stops at the first write error. limits are what
+// FindLimits has named for the file's templates. With any, the page begins with a note of the class "limits", and
+// prints nothing else. hasFoot is what HasFootTable says of the templates. With it or with limits, the class "fixed"
+// keeps the sheets at their width.
 func Write(out io.Writer, title string, file *docx.File, limits []string, hasFoot bool) error {
-	w := &writer{out: bufio.NewWriterSize(out, 32<<10), rules: map[string]bool{}, classes: map[classKey]string{}, images: map[*docx.Image]string{},
+	w := &writer{
+		out:      bufio.NewWriterSize(out, 32<<10),
+		rules:    map[string]bool{},
+		classes:  map[classKey]string{},
+		images:   map[*docx.Image]string{},
 		counter:  listCounter{lists: file.Lists(), counts: map[[2]int]int{}, begun: map[[2]int]bool{}},
-		mirrored: file.Settings.On("w:mirrorMargins")}
+		mirrored: file.Settings.On("w:mirrorMargins"),
+	}
 	class := "doc"
 	if hasFoot || len(limits) > 0 {
 		class += " fixed"
 	}
-	w.write(`<!doctype html><html lang="zh-CN"><head><meta charset="utf-8"><title>`, docx.Escape(title), `</title></head><body><div class="`, class, `">`)
+	w.write(`<!doctype html><html lang="zh-CN"><head><meta charset="utf-8"><title>`, docx.Escape(title),
+		`</title></head><body><div class="`, class, `">`)
 	if len(limits) > 0 {
-		w.write(`<div class="limits">请下载 Word 文件打印。网页显示不准模板里的这些内容：`, docx.Escape(strings.Join(limits, "；")), "。</div>")
+		w.write(`<div class="limits">请下载 Word 文件打印。网页显示不准模板里的这些内容：`,
+			docx.Escape(strings.Join(limits, "；")), "。</div>")
 	}
 	for i, s := range file.Sections {
 		w.writeSection(s, i == 0)
@@ -92,12 +101,13 @@ func (w *writer) write(texts ...string) {
 	}
 }
 
-// addRule adds css to the page once, with a generated name in place of every &, and returns that name. The name is a hash of
-// css, so that several documents can share a page of the console.
+// addRule adds css to the page once, with a generated name in place of every &, and returns that name. The name is a
+// hash of css, so that several documents can share a page of the console.
 func (w *writer) addRule(css string) (name string) {
 	h := fnv.New64a()
-	_, _ = io.WriteString(h, css)                  // a hash does not fail
-	name = "d" + strconv.FormatUint(h.Sum64(), 36) // all 64 bits: a collision would print one letter's QR code on another
+	_, _ = io.WriteString(h, css) // a hash does not fail
+	// all 64 bits: a collision would print one letter's QR code on another
+	name = "d" + strconv.FormatUint(h.Sum64(), 36)
 	if !w.rules[name] {
 		w.rules[name] = true
 		w.css.WriteString(strings.ReplaceAll(css, "&", name) + "\n")
@@ -127,8 +137,12 @@ func (w *writer) writeSection(s docx.Section, first bool) {
 	if !first && s.Props.Val("w:type") != "continuous" {
 		printed += ";break-before:page"
 	}
-	w.write(`<section class="`, w.addRule(fmt.Sprintf("@media print{.doc .&{%s}}@media screen{.doc .&{width:%s;min-height:%s;padding:%s %s %s %s}}.doc .&{columns:%s}",
-		printed, pt(p.Width), pt(p.Height), pt(p.Top), pt(p.Right), pt(p.Bottom), pt(p.Left), columnCount(s))), `">`)
+	w.write(
+		`<section class="`,
+		w.addRule(fmt.Sprintf("@media print{.doc .&{%s}}@media screen{.doc .&{width:%s;min-height:%s;padding:%s %s %s %s}}.doc .&{columns:%s}",
+			printed, pt(p.Width), pt(p.Height), pt(p.Top), pt(p.Right), pt(p.Bottom), pt(p.Left), columnCount(s))),
+		`">`,
+	)
 	w.writeScreenMargins(s)
 	w.writeBody(s.Body)
 	w.write("</section>")
@@ -172,7 +186,16 @@ func (w *writer) writeParagraph(p *docx.Node) {
 	if props.On("w:pageBreakBefore") {
 		w.write(`<div class="page-start `, w.addStyle("break-before:page"), `"></div>`)
 	}
-	w.write("<", element, ` class="`, w.cachedClass(classKey{props: props, variant: docx.FontSize(p)}, func() string { return paragraphStyle(p, w.page.LinePitch) }), extra, `">`)
+	w.write(
+		"<",
+		element,
+		` class="`,
+		w.cachedClass(classKey{props: props, variant: docx.FontSize(p)}, func() string {
+			return paragraphStyle(p, w.page.LinePitch)
+		}),
+		extra,
+		`">`,
+	)
 	w.writeListNumber(props)
 	empty := true
 	for _, r := range p.Kids {

@@ -7,8 +7,8 @@ import (
 	"gongzhi/internal/domain/document/docx"
 )
 
-// writeBody writes the blocks of a section. Those that are kept with the next share an element that does not break, because Firefox
-// and older Chromium ignore break-after:avoid.
+// writeBody writes the blocks of a section. Those that are kept with the next share an element that does not break,
+// because Firefox and older Chromium ignore break-after:avoid.
 func (w *writer) writeBody(body *docx.Node) {
 	var group []*docx.Node
 	endGroup := func() {
@@ -46,7 +46,8 @@ func (w *writer) writeBody(body *docx.Node) {
 	endGroup()
 }
 
-// writeTogether writes blocks so that they stay on one page, if they fit. A page may still break within a long paragraph.
+// writeTogether writes blocks so that they stay on one page, if they fit. A page may still break within
+// a long paragraph.
 func (w *writer) writeTogether(blocks []*docx.Node) {
 	group := &docx.Node{Kids: blocks}
 	hasParts := len(blocks) > 1 || group.Child("w:tbl") != nil
@@ -68,8 +69,8 @@ func (w *writer) writeTogether(blocks []*docx.Node) {
 	w.writeBlocks(group, w.page.TextWidth())
 }
 
-// writeWithRoomBelow writes a paragraph whose last line moves to the next page unless so many twips are free below it. The line is
-// made higher by that much, and a negative margin gives the room to the following blocks.
+// writeWithRoomBelow writes a paragraph whose last line moves to the next page unless so many twips are free below it.
+// The line is made higher by that much, and a negative margin gives the room to the following blocks.
 func (w *writer) writeWithRoomBelow(p *docx.Node, room int) {
 	room = min(room*11/10, w.page.TextHeight()/2) // it is an estimate
 	height := room + docx.LineHeight(p, w.page.LinePitch)

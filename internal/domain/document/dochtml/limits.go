@@ -7,8 +7,8 @@ import (
 	"gongzhi/internal/domain/document/docx"
 )
 
-// FindLimits names, in a user's words, what the HTML cannot show of a flattened file. A file with any of it must be printed from Word.
-// first says whether the file is printed at the start, or after other documents.
+// FindLimits names, in a user's words, what the HTML cannot show of a flattened file. A file with any of it must be
+// printed from Word. first says whether the file is printed at the start, or after other documents.
 func FindLimits(file *docx.File, first bool) []string {
 	l := &limits{lists: file.Lists(), bandedStyles: map[string]bool{}}
 	for style := range file.Styles.Children {
@@ -40,13 +40,15 @@ func (l *limits) addIf(found bool, name string) {
 	}
 }
 
-// checkPages checks a section's page layout. A browser knows one first page, and counts the pages of a whole file from 1.
+// checkPages checks a section's page layout. A browser knows one first page, and counts the pages of a
+// whole file from 1.
 func (l *limits) checkPages(s docx.Section, first bool) {
 	l.addIf(s.Props.Child("w:pgBorders").Find("w:top", "w:left", "w:bottom", "w:right") != nil, "页面边框")
 	l.addIf(s.Props.Child("w:lnNumType") != nil, "行号")
 	l.addIf(strings.HasPrefix(s.Props.Val("w:textDirection"), "tb"), "竖排的页面")
 	l.addIf(s.Props.Child("w:vAlign") != nil && s.Props.Val("w:vAlign") != "top", "页面的垂直对齐")
-	l.addIf(!first && marginBoxes(s, docx.FirstPage) != marginBoxes(s, docx.OtherPages), "后面各节或者各份文书首页的页眉页脚")
+	l.addIf(!first && marginBoxes(s, docx.FirstPage) != marginBoxes(s, docx.OtherPages),
+		"后面各节或者各份文书首页的页眉页脚")
 	numbering := s.Props.Child("w:pgNumType")
 	restarts := numbering.Attr("w:start") != "" && (!first || numbering.Int("w:start") != 1)
 	for _, m := range s.Margins {
@@ -60,7 +62,8 @@ func (l *limits) checkPages(s docx.Section, first bool) {
 	}
 }
 
-// checkMargin checks a header or footer. A browser prints a few lines of small text there, at the left, in the middle or at the right.
+// checkMargin checks a header or footer. A browser prints a few lines of small text there, at the left, in the
+// middle or at the right.
 func (l *limits) checkMargin(root *docx.Node) {
 	const maxLines, maxSize = 2, 32
 	lines := 0
@@ -74,7 +77,8 @@ func (l *limits) checkMargin(root *docx.Node) {
 		case n.Name == "w:pBdr":
 			l.addIf(slices.ContainsFunc(n.Kids, isColouredLine), "页眉页脚里的彩色线条")
 		case n.Name == "w:r" && g != nil:
-			l.addIf(g.Find("w:fldSimple") == nil, "页眉页脚里的图片、图形或水印") // WPS puts page numbers into a text box
+			// WPS puts page numbers into a text box
+			l.addIf(g.Find("w:fldSimple") == nil, "页眉页脚里的图片、图形或水印")
 		case n.Name == "w:r":
 			l.checkRun(n)
 		}
@@ -116,7 +120,8 @@ func (l *limits) checkBody(body *docx.Node) {
 			l.addIf(n.Attr("w:val") == "btLr", "旋转的文字")
 		case "w:pict":
 			l.addIf(n.Find("v:imagedata", "v:textpath") == nil, "图形或文本框")
-			l.addIf(strings.Contains(n.Find("v:shape").Attr("style"), "position:absolute"), unshownElements["wp:anchor"])
+			l.addIf(strings.Contains(n.Find("v:shape").Attr("style"), "position:absolute"),
+				unshownElements["wp:anchor"])
 		case "wp:inline":
 			l.addIf(n.Find("wps:wsp", "wpg:wgp") != nil, "图形或文本框")
 		case "pic:pic":
@@ -153,7 +158,8 @@ func (l *limits) checkRun(r *docx.Node) {
 			if strings.TrimSpace(text) != "" {
 				l.addIf(widthPercent(props) != 100 || props.Child("w:fitText") != nil, "压扁、拉宽的文字")
 				l.addIf(props.Child("w:eastAsianLayout") != nil, "双行合一或纵横混排")
-				l.addIf(props.On("w:outline") || props.On("w:shadow") || props.On("w:emboss") || props.On("w:imprint"), "空心或带阴影的文字")
+				l.addIf(props.On("w:outline") || props.On("w:shadow") || props.On("w:emboss") || props.On("w:imprint"),
+					"空心或带阴影的文字")
 			}
 		}
 	}

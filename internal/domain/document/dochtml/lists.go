@@ -18,7 +18,8 @@ type listCounter struct {
 	begun map[[2]int]bool
 }
 
-// countParagraph counts one more paragraph at a level of the list id, and returns its number, such as （二）, or its bullet.
+// countParagraph counts one more paragraph at a level of the list id, and returns its number, such as
+// （二）, or its bullet.
 func (c *listCounter) countParagraph(id, level int) string {
 	list := c.lists[id]
 	key := func(level int) [2]int { return [2]int{list.Definition, level} }
@@ -81,7 +82,8 @@ var numeralSeries = map[string]string{
 	"decimalEnclosedFullstop":      "⒈⒉⒊⒋⒌⒍⒎⒏⒐⒑⒒⒓⒔⒕⒖⒗⒘⒙⒚⒛",
 }
 
-// formatNumeral writes n in a Word numbering format (w:numFmt). For a format that it does not know, it returns digits and false.
+// formatNumeral writes n in a Word numbering format (w:numFmt). For a format that it does not know, it returns
+// digits and false.
 func formatNumeral(n int, format string) (text string, known bool) {
 	digits := strconv.Itoa(n)
 	if n < 1 || n > 999 {
@@ -102,7 +104,8 @@ func formatNumeral(n int, format string) (text string, known bool) {
 		return matchCase(formatRoman(n), format), true
 	case "chineseLegalSimplified":
 		return formatChinese(n, "零壹贰叁肆伍陆柒捌玖", "拾", "佰"), true
-	case "chineseCounting", "chineseCountingThousand", "japaneseCounting", "taiwaneseCounting", "taiwaneseCountingThousand":
+	case "chineseCounting", "chineseCountingThousand", "japaneseCounting", "taiwaneseCounting",
+		"taiwaneseCountingThousand":
 		if n >= 100 && (format == "chineseCounting" || format == "taiwaneseCounting") {
 			return replaceDigits(digits, "〇一二三四五六七八九"), true
 		}

@@ -11,12 +11,13 @@ import (
 
 var boxAlignments = []string{"left", "center", "right"}
 
-// addPageRule adds a section's CSS @page rule, with headers and footers as margin boxes, and returns its name. first marks the
-// file's first section; only that one gets a separate title page, because browsers know just one first page.
+// addPageRule adds a section's CSS @page rule, with headers and footers as margin boxes, and returns its name. first
+// marks the file's first section; only that one gets a separate title page, because browsers know just one first page.
 func (w *writer) addPageRule(s docx.Section, first bool) string {
 	p := s.Page()
 	odd, even := marginBoxes(s, docx.OtherPages), marginBoxes(s, docx.EvenPages)
-	css := fmt.Sprintf("@page &{size:%s %s;margin:%s %s %s %s;%s}", pt(p.Width), pt(p.Height), pt(p.Top), pt(p.Right), pt(p.Bottom), pt(p.Left), odd)
+	css := fmt.Sprintf("@page &{size:%s %s;margin:%s %s %s %s;%s}",
+		pt(p.Width), pt(p.Height), pt(p.Top), pt(p.Right), pt(p.Bottom), pt(p.Left), odd)
 	if w.mirrored {
 		css += fmt.Sprintf("@page &:left{margin-left:%s;margin-right:%s}", pt(p.Right), pt(p.Left))
 	}
@@ -29,16 +30,21 @@ func (w *writer) addPageRule(s docx.Section, first bool) string {
 	return w.addRule(css)
 }
 
-// marginBoxes returns the header and footer of some of a section's pages as six CSS margin boxes. It includes empty boxes, which
-// stop the browser from printing its own title and address.
+// marginBoxes returns the header and footer of some of a section's pages as six CSS margin boxes. It includes empty
+// boxes, which stop the browser from printing its own title and address.
 func marginBoxes(s docx.Section, pages docx.Pages) (css string) {
-	for _, edge := range []struct{ root, side, distance string }{{root: "w:hdr", side: "top", distance: "w:header"}, {root: "w:ftr", side: "bottom", distance: "w:footer"}} {
+	for _, edge := range []struct{ root, side, distance string }{
+		{root: "w:hdr", side: "top", distance: "w:header"},
+		{root: "w:ftr", side: "bottom", distance: "w:footer"},
+	} {
 		m := &margin{section: s, even: pages == docx.EvenPages}
 		m.addParagraphs(s.Margin(edge.root, pages), "")
 		distance := cmp.Or(s.Props.Child("w:pgMar").Int(edge.distance), 720)
 		for i, b := range m.boxes {
-			css += fmt.Sprintf(`@%s-%s{content:""%s;%s;white-space:pre;vertical-align:%[1]s;padding:0;padding-%[1]s:%[5]s%s}`,
-				edge.side, boxAlignments[i], b.content, runStyle(b.props), pt(distance), b.layout)
+			css += fmt.Sprintf(
+				`@%s-%s{content:""%s;%s;white-space:pre;vertical-align:%[1]s;padding:0;padding-%[1]s:%[5]s%s}`,
+				edge.side, boxAlignments[i], b.content, runStyle(b.props), pt(distance), b.layout,
+			)
 		}
 	}
 	return css
@@ -109,11 +115,21 @@ func boxLayout(p *docx.Node, side string) string {
 	return css
 }
 
-// counterStyles are the CSS counter styles for Word's formats of page numbers, as a section or a field's code names them.
+// counterStyles are the CSS counter styles for Word's formats of page numbers, as a section or a
+// field's code names them.
 var counterStyles = map[string]string{
-	"": "", "decimal": "", "Arabic": "", "numberInDash": "", "ArabicDash": "",
-	"lowerRoman": ",lower-roman", "roman": ",lower-roman", "upperRoman": ",upper-roman", "ROMAN": ",upper-roman",
-	"chineseCounting": ",simp-chinese-informal", "chineseCountingThousand": ",simp-chinese-informal", "CHINESENUM3": ",simp-chinese-informal",
+	"":                        "",
+	"decimal":                 "",
+	"Arabic":                  "",
+	"numberInDash":            "",
+	"ArabicDash":              "",
+	"lowerRoman":              ",lower-roman",
+	"roman":                   ",lower-roman",
+	"upperRoman":              ",upper-roman",
+	"ROMAN":                   ",upper-roman",
+	"chineseCounting":         ",simp-chinese-informal",
+	"chineseCountingThousand": ",simp-chinese-informal",
+	"CHINESENUM3":             ",simp-chinese-informal",
 }
 
 // pageCounter returns the CSS content for a page field of section s. For an unknown format it returns digits and false.
@@ -131,7 +147,8 @@ func pageCounter(field *docx.Node, s docx.Section) (content string, known bool) 
 	return content, known && name != "SECTIONPAGES"
 }
 
-// writeScreenMargins writes the header and footer of a section's first page for the screen, which has no pages to repeat them on.
+// writeScreenMargins writes the header and footer of a section's first page for the screen, which has no pages
+// to repeat them on.
 func (w *writer) writeScreenMargins(s docx.Section) {
 	for _, edge := range []struct{ root, side string }{{"w:hdr", "top"}, {"w:ftr", "bottom"}} {
 		root := s.Margin(edge.root, docx.FirstPage)

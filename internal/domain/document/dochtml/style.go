@@ -39,8 +39,8 @@ func cssString(text string) string {
 	return `"` + b.String() + `"`
 }
 
-// fontFamily returns the CSS font list for a w:rFonts element. It adds similar fallback fonts, because few computers have the fonts of
-// official documents.
+// fontFamily returns the CSS font list for a w:rFonts element. It adds similar fallback fonts, because few computers
+// have the fonts of official documents.
 func fontFamily(fonts *docx.Node) string {
 	var names []string
 	asian := fonts.Attr("w:eastAsia")
@@ -70,10 +70,16 @@ func runStyle(props *docx.Node) string {
 	// The paragraph sets the height of its lines: fonts with different baselines would add to it.
 	css := "line-height:0;font-family:" + fontFamily(props.Child("w:rFonts")) + ";font-size:" + pt(size) +
 		";color:" + cssColour(props.Val("w:color"), "#000")
-	for _, on := range []docx.Attr{{Name: "w:b", Value: "font-weight:700"}, {Name: "w:i", Value: "font-style:italic"},
-		{Name: "w:caps", Value: "text-transform:uppercase"}, {Name: "w:smallCaps", Value: "font-variant:small-caps"},
-		{Name: "w:em", Value: "text-emphasis:dot;text-emphasis-position:under"}, {Name: "w:dstrike", Value: "text-decoration:line-through double"},
-		{Name: "w:strike", Value: "text-decoration:line-through"}, {Name: "w:u", Value: "text-decoration:underline;text-underline-offset:.2em"}} {
+	for _, on := range []docx.Attr{
+		{Name: "w:b", Value: "font-weight:700"},
+		{Name: "w:i", Value: "font-style:italic"},
+		{Name: "w:caps", Value: "text-transform:uppercase"},
+		{Name: "w:smallCaps", Value: "font-variant:small-caps"},
+		{Name: "w:em", Value: "text-emphasis:dot;text-emphasis-position:under"},
+		{Name: "w:dstrike", Value: "text-decoration:line-through double"},
+		{Name: "w:strike", Value: "text-decoration:line-through"},
+		{Name: "w:u", Value: "text-decoration:underline;text-underline-offset:.2em"},
+	} {
 		if props.On(on.Name) {
 			css += ";" + on.Value
 		}
@@ -108,7 +114,16 @@ func shadingStyle(props *docx.Node) string {
 
 // alignment returns the CSS text-align value for a paragraph's or table's properties.
 func alignment(props *docx.Node) string {
-	return cmp.Or(map[string]string{"center": "center", "right": "right", "end": "right", "both": "justify", "distribute": "justify"}[props.Val("w:jc")], "left")
+	return cmp.Or(
+		map[string]string{
+			"center":     "center",
+			"right":      "right",
+			"end":        "right",
+			"both":       "justify",
+			"distribute": "justify",
+		}[props.Val("w:jc")],
+		"left",
+	)
 }
 
 // paragraphStyle returns the CSS for a paragraph on a page whose grid has the line pitch pitch.
@@ -116,9 +131,17 @@ func paragraphStyle(p *docx.Node, pitch int) string {
 	props, size := p.Child("w:pPr"), docx.FontSize(p)*10
 	spacing, ind := props.Child("w:spacing"), props.Child("w:ind")
 	indent := func(name string) int { return cmp.Or(ind.Int(name+"Chars")*size/100, ind.Int(name)) }
-	css := fmt.Sprintf("font-size:%s;line-height:%s;text-align:%s;text-indent:%s;margin:%s %s %s %s", pt(size), pt(docx.LineHeight(p, pitch)), alignment(props),
-		pt(cmp.Or(-indent("w:hanging"), indent("w:firstLine"))), pt(spacing.Int("w:before")), pt(cmp.Or(indent("w:right"), indent("w:end"))),
-		pt(spacing.Int("w:after")), pt(cmp.Or(ind.Int("w:left"), ind.Int("w:start"), indent("w:left"))))
+	css := fmt.Sprintf(
+		"font-size:%s;line-height:%s;text-align:%s;text-indent:%s;margin:%s %s %s %s",
+		pt(size),
+		pt(docx.LineHeight(p, pitch)),
+		alignment(props),
+		pt(cmp.Or(-indent("w:hanging"), indent("w:firstLine"))),
+		pt(spacing.Int("w:before")),
+		pt(cmp.Or(indent("w:right"), indent("w:end"))),
+		pt(spacing.Int("w:after")),
+		pt(cmp.Or(ind.Int("w:left"), ind.Int("w:start"), indent("w:left"))),
+	)
 	if props.Val("w:jc") == "distribute" {
 		css += ";text-align-last:justify"
 	}
@@ -135,7 +158,8 @@ func paragraphStyle(p *docx.Node, pitch int) string {
 
 var sides = []string{"top", "right", "bottom", "left"}
 
-// findSide returns one side of a set of borders or margins. Word also calls the left side "start" and the right one "end".
+// findSide returns one side of a set of borders or margins. Word also calls the left side "start" and
+// the right one "end".
 func findSide(set *docx.Node, name string) *docx.Node {
 	return cmp.Or(set.Child("w:"+name), set.Child("w:"+map[string]string{"left": "start", "right": "end"}[name]))
 }

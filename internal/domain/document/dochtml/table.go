@@ -24,7 +24,13 @@ func (w *writer) writeTable(t *docx.Node, room int) {
 		width += c
 	}
 	css := "width:" + cssPercentage(cmp.Or(width, room), room) + ";margin-left:" +
-		cmp.Or(map[string]string{"center": cssPercentage(room-width, 2*room), "right": cssPercentage(room-width, room)}[alignment(props)], pt(props.Child("w:tblInd").Int("w:w")))
+		cmp.Or(
+			map[string]string{
+				"center": cssPercentage(room-width, 2*room),
+				"right":  cssPercentage(room-width, room),
+			}[alignment(props)],
+			pt(props.Child("w:tblInd").Int("w:w")),
+		)
 	w.write(`<table class="`, w.addStyle(css))
 	if len(grid) >= wideTable && borderStyle(props.Child("w:tblBorders", "w:insideV")) != "none" {
 		w.write(" wide")
@@ -38,7 +44,8 @@ func (w *writer) writeTable(t *docx.Node, room int) {
 	var held []*docx.Node
 	first := true
 	for row := range docx.Rows(t) {
-		if len(held) > 0 && !slices.ContainsFunc(row.Kids, docx.IsMergedWithAbove) && !(first && docx.IsHeaderRow(held[0]) && docx.IsHeaderRow(row)) {
+		if len(held) > 0 && !slices.ContainsFunc(row.Kids, docx.IsMergedWithAbove) &&
+			!(first && docx.IsHeaderRow(held[0]) && docx.IsHeaderRow(row)) {
 			w.writeRows(props, grid, held, first, false)
 			if w.err != nil {
 				return
@@ -51,25 +58,36 @@ func (w *writer) writeTable(t *docx.Node, room int) {
 	w.write("</table>")
 }
 
-// HasFootTable reports whether a template has a table at the bottom of a page. A filled file is streamed, so it cannot be asked in advance.
+// HasFootTable reports whether a template has a table at the bottom of a page. A filled file is streamed, so it cannot
+// be asked in advance.
 func HasFootTable(template *docx.File) bool {
-	return slices.ContainsFunc(template.Sections, func(s docx.Section) bool { return slices.ContainsFunc(s.Body.Kids, isFootTable) })
+	return slices.ContainsFunc(template.Sections, func(s docx.Section) bool {
+		return slices.ContainsFunc(s.Body.Kids, isFootTable)
+	})
 }
 
-// isFootTable reports whether n is a table that stands at the bottom of a page's text area, as the 版记 of an official document does.
+// isFootTable reports whether n is a table that stands at the bottom of a page's text area, as the 版记 of an
+// official document does.
 func isFootTable(n *docx.Node) bool {
 	place := n.Child("w:tblPr", "w:tblpPr")
 	return place.Attr("w:tblpYSpec") == "bottom" && cmp.Or(place.Attr("w:vertAnchor"), "margin") == "margin"
 }
 
-// writeFootTable writes such a table at the end of its section, and extends the section to the end of its last page. A browser
-// without calc-size prints the table directly after the text.
+// writeFootTable writes such a table at the end of its section, and extends the section to the end of its last page. A
+// browser without calc-size prints the table directly after the text.
 func (w *writer) writeFootTable(t *docx.Node) {
 	p := w.page
 	height := w.estimateHeight(t.Clone())
-	place := w.addRule(fmt.Sprintf(".doc .&{position:absolute;left:0;right:0;bottom:0}@media screen{.doc .&{left:%s;right:%s;bottom:%s}}"+
-		"@media print{.doc section:has(>.&){display:flow-root;height:calc-size(auto,round(up,size,%s) - 2pt)}}", pt(p.Left), pt(p.Right), pt(p.Bottom), pt(p.TextHeight())))
-	w.write(`<div class="`, w.addStyle("break-inside:avoid;height:"+pt(height)), `"></div><div class="foot `, place, `">`)
+	place := w.addRule(fmt.Sprintf(
+		".doc .&{position:absolute;left:0;right:0;bottom:0}@media screen{.doc .&{left:%s;right:%s;bottom:%s}}"+
+			"@media print{.doc section:has(>.&){display:flow-root;height:calc-size(auto,round(up,size,%s) - 2pt)}}",
+		pt(p.Left),
+		pt(p.Right),
+		pt(p.Bottom),
+		pt(p.TextHeight()),
+	))
+	w.write(`<div class="`, w.addStyle("break-inside:avoid;height:"+pt(height)), `"></div><div class="foot `,
+		place, `">`)
 	w.writeTable(t, p.TextWidth())
 	w.write("</div>")
 }
@@ -91,7 +109,8 @@ func cellsOf(row *docx.Node) (columns []int, cells []*docx.Node) {
 	return columns, cells
 }
 
-// writeRows writes a group of adjacent rows. table is the w:tblPr; first and last say whether the rows begin and end the table.
+// writeRows writes a group of adjacent rows. table is the w:tblPr; first and last say whether the rows begin
+// and end the table.
 func (w *writer) writeRows(table *docx.Node, grid []int, rows []*docx.Node, first, last bool) {
 	element := "td"
 	if first && docx.IsHeaderRow(rows[0]) {
@@ -101,7 +120,11 @@ func (w *writer) writeRows(table *docx.Node, grid []int, rows []*docx.Node, firs
 	}
 	for i, row := range rows {
 		props := row.Child("w:trPr")
-		w.write(`<tr class="`, w.cachedClass(classKey{props: props, table: table, variant: -1}, func() string { return rowStyle(props) }), `">`)
+		w.write(
+			`<tr class="`,
+			w.cachedClass(classKey{props: props, table: table, variant: -1}, func() string { return rowStyle(props) }),
+			`">`,
+		)
 		columns, cells := cellsOf(row)
 		if len(columns) > 0 && columns[0] > 0 {
 			w.write(`<td colspan="`, strconv.Itoa(columns[0]), `"></td>`)
@@ -124,11 +147,14 @@ func (w *writer) writeRows(table *docx.Node, grid []int, rows []*docx.Node, firs
 	}
 }
 
-// writeCell writes the content of a cell. width is in twips, and rows is the number of rows that the cell spans. If height
-// (w:trHeight) is exact, a one-row cell is clipped as in Word, so that printed cards keep their places on the page.
+// writeCell writes the content of a cell. width is in twips, and rows is the number of rows that the cell
+// spans. If height (w:trHeight) is exact, a one-row cell is clipped as in Word, so that printed cards keep
+// their places on the page.
 func (w *writer) writeCell(cell, height *docx.Node, width, rows int) {
 	if height.Attr("w:hRule") == "exact" && rows == 1 {
-		w.write(`<div class="`, w.cachedClass(classKey{props: height}, func() string { return "overflow:hidden;overflow:clip;max-height:" + pt(height.Int("w:val")-20) }), `">`)
+		w.write(`<div class="`, w.cachedClass(classKey{props: height}, func() string {
+			return "overflow:hidden;overflow:clip;max-height:" + pt(height.Int("w:val")-20)
+		}), `">`)
 		defer w.write("</div>")
 	}
 	w.writeBlocks(cell, width)
@@ -153,7 +179,8 @@ func rowStyle(props *docx.Node) string {
 	return css
 }
 
-// cellClass returns the CSS class for a table's and a cell's properties. edges marks the outer sides: top, right, bottom, left.
+// cellClass returns the CSS class for a table's and a cell's properties. edges marks the outer sides: top,
+// right, bottom, left.
 func (w *writer) cellClass(table, cell *docx.Node, edges [4]bool) string {
 	key := classKey{props: cell, table: table}
 	for i, outer := range edges {
@@ -162,14 +189,16 @@ func (w *writer) cellClass(table, cell *docx.Node, edges [4]bool) string {
 		}
 	}
 	return w.cachedClass(key, func() string {
-		css := "vertical-align:" + cmp.Or(map[string]string{"center": "middle", "bottom": "bottom"}[cell.Val("w:vAlign")], "top")
+		css := "vertical-align:" +
+			cmp.Or(map[string]string{"center": "middle", "bottom": "bottom"}[cell.Val("w:vAlign")], "top")
 		for i, name := range sides {
 			line := table.Child("w:tblBorders", []string{"w:insideH", "w:insideV"}[i%2])
 			if edges[i] {
 				line = findSide(table.Child("w:tblBorders"), name)
 			}
 			padding := cmp.Or(findSide(cell.Child("w:tcMar"), name), findSide(table.Child("w:tblCellMar"), name))
-			css += fmt.Sprintf(";border-%s:%s;padding-%s:%s", name, borderStyle(cmp.Or(findSide(cell.Child("w:tcBorders"), name), line)), name, pt(padding.Int("w:w")))
+			css += fmt.Sprintf(";border-%s:%s;padding-%s:%s", name,
+				borderStyle(cmp.Or(findSide(cell.Child("w:tcBorders"), name), line)), name, pt(padding.Int("w:w")))
 		}
 		if direction := cell.Val("w:textDirection"); direction == "tbRl" || direction == "tbRlV" {
 			css += ";writing-mode:vertical-rl"

@@ -15,8 +15,8 @@ import (
 	"gongzhi/internal/domain/document/fill"
 )
 
-// Check asserts that every placeholder of some kinds is explained, and that their built-in templates can be printed by a browser
-// and give the same document after a download and an upload.
+// Check asserts that every placeholder of some kinds is explained, and that their built-in templates can be printed by
+// a browser and give the same document after a download and an upload.
 func Check(t testing.TB, kinds ...document.Kind) {
 	t.Helper()
 	for _, k := range kinds {
@@ -71,8 +71,8 @@ func Text(t testing.TB, k document.Kind, data any) string {
 	return TextOf(t, Word(t, k, data))
 }
 
-// TextOf returns the text of a Word file without headers and footers: a line for each paragraph, and one for each row with its cells
-// joined by " | ". It has the size limits of an upload.
+// TextOf returns the text of a Word file without headers and footers: a line for each paragraph, and one for each row
+// with its cells joined by " | ". It has the size limits of an upload.
 func TextOf(t testing.TB, word []byte) string {
 	t.Helper()
 	file, err := docx.Open(word)

@@ -30,8 +30,8 @@ func (f *field) name() string {
 	return strings.ToUpper(word)
 }
 
-// readFieldMark handles a child of a run that begins, divides or ends a field or holds its code. It returns the runs that stand for
-// a field that ends here.
+// readFieldMark handles a child of a run that begins, divides or ends a field or holds its code. It returns the runs
+// that stand for a field that ends here.
 func (s *sanitiser) readFieldMark(mark, props *Node) []*Node {
 	kind := mark.Attr("w:fldCharType")
 	if kind == "begin" {
@@ -71,7 +71,8 @@ func (f *field) endCode() {
 	}
 }
 
-// endField closes the innermost field, and returns the runs that replace it. It notes a field that will no longer change.
+// endField closes the innermost field, and returns the runs that replace it. It notes a field that will
+// no longer change.
 func (s *sanitiser) endField() []*Node {
 	f := s.fields[len(s.fields)-1]
 	s.fields = s.fields[:len(s.fields)-1]
@@ -88,12 +89,14 @@ func (s *sanitiser) endField() []*Node {
 	case f.shown == "":
 		s.note("没有显示内容的域（%.20s）已去掉。", f.name())
 	default:
-		s.note("“%s”是自动更新的域（%.20s），已变成固定的文字，每份文书都一样。要随办件变的，请写成占位符。", f.shown, f.name())
+		s.note("“%s”是自动更新的域（%.20s），已变成固定的文字，每份文书都一样。要随办件变的，请写成占位符。",
+			f.shown, f.name())
 	}
 	return runs
 }
 
-// isVisible reports whether the content at this point is kept: it is neither a field's code nor a result that is replaced.
+// isVisible reports whether the content at this point is kept: it is neither a field's code nor a result
+// that is replaced.
 func (s *sanitiser) isVisible() bool {
 	if len(s.fields) == 0 {
 		return true
@@ -144,8 +147,8 @@ func (f *field) isDate() bool {
 	return strings.ContainsAny(picture[1], "yYE") && strings.ContainsAny(picture[1], "dD日")
 }
 
-// replacement returns the runs that are written in place of the field's result, or nil if that result stays as text. Only fields
-// that read nothing outside the document remain fields.
+// replacement returns the runs that are written in place of the field's result, or nil if that result stays as text.
+// Only fields that read nothing outside the document remain fields.
 func (f *field) replacement() []*Node {
 	if f.nested {
 		return nil
@@ -157,7 +160,8 @@ func (f *field) replacement() []*Node {
 	case "PAGE", "NUMPAGES", "SECTIONPAGES":
 		code := f.name()
 		for _, format := range numberFormat.FindAllStringSubmatch(f.code, -1) {
-			if !strings.HasSuffix(strings.ToUpper(format[1]), "FORMAT") { // MERGEFORMAT and CHARFORMAT are no formats of numbers
+			// MERGEFORMAT and CHARFORMAT are no formats of numbers
+			if !strings.HasSuffix(strings.ToUpper(format[1]), "FORMAT") {
 				code += ` \* ` + format[1]
 			}
 		}
@@ -180,7 +184,8 @@ func (f *field) replacement() []*Node {
 	return nil
 }
 
-// checkBoxText returns the character that looks like a form's check box. The control itself is not kept, since it can start a macro.
+// checkBoxText returns the character that looks like a form's check box. The control itself is not kept, since it
+// can start a macro.
 func checkBoxText(box *Node) string {
 	if box.On("w:checked") || (box.Child("w:checked") == nil && box.On("w:default")) {
 		return "☒"

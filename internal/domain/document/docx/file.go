@@ -64,8 +64,9 @@ func (f *File) contentRoots() (roots []*Node) {
 	return roots
 }
 
-// Append adds a flattened document, which starts a page and numbers its lists anew. A file has the settings of its first document.
-// It has styles only while all documents share them: the direct formatting of each document says the same.
+// Append adds a flattened document, which starts a page and numbers its lists anew. A file has the settings
+// of its first document. It has styles only while all documents share them: the direct formatting of each
+// document says the same.
 func (f *File) Append(doc *File) {
 	offset := 0
 	if len(f.Sections) == 0 {

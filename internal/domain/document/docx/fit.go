@@ -6,8 +6,9 @@ import (
 	"strings"
 )
 
-// Fit returns the section with its text scaled down, to three quarters at most, so that it fits on one page. A section that has a
-// page break or would still be too long keeps its size. The height is an estimate, because only the program that prints knows the fonts.
+// Fit returns the section with its text scaled down, to three quarters at most, so that it fits on one page. A section
+// that has a page break or would still be too long keeps its size. The height is an estimate, because only the program
+// that prints knows the fonts.
 func (s Section) Fit() Section {
 	for n := range s.Body.All {
 		if n.Name == "w:br" && n.Attr("w:type") == "page" {
@@ -35,7 +36,8 @@ func scaleText(root *Node, sixteenths int) {
 			lengths = []string{"w:val"}
 		case "w:spacing":
 			lengths = []string{"w:before", "w:after"}
-			if rule := n.Attr("w:lineRule"); rule == "exact" || rule == "atLeast" { // lines close up faster than the type shrinks
+			// lines close up faster than the type shrinks
+			if rule := n.Attr("w:lineRule"); rule == "exact" || rule == "atLeast" {
 				n.Set("w:line", strconv.Itoa(n.Int("w:line")*sixteenths*(sixteenths+16)/(16*32)))
 			}
 		case "w:docGrid":
@@ -51,8 +53,8 @@ func scaleText(root *Node, sixteenths int) {
 	}
 }
 
-// EstimateHeight returns the height of the paragraphs and tables in n when they are laid out in the given width, on a grid with the
-// line pitch pitch. All are in twips.
+// EstimateHeight returns the height of the paragraphs and tables in n when they are laid out in the given width, on a
+// grid with the line pitch pitch. All are in twips.
 func EstimateHeight(n *Node, width, pitch int) (total int) {
 	const cellMargins, border = 216, 15
 	for _, block := range n.Kids {
@@ -83,7 +85,8 @@ func estimateParagraphTwips(p *Node, width, pitch int) int {
 	for line := range strings.SplitSeq(Text(p), "\n") {
 		lines, halves = lines+max(1, (halves+HalfWidths(line)+perLine-1)/perLine), 0
 	}
-	return spacing.Int("w:before") + spacing.Int("w:after") + max(lines*LineHeight(p, pitch), p.Find("wp:inline").Child("wp:extent").Int("cy")/emuPerTwip)
+	return spacing.Int("w:before") + spacing.Int("w:after") +
+		max(lines*LineHeight(p, pitch), p.Find("wp:inline").Child("wp:extent").Int("cy")/emuPerTwip)
 }
 
 // HalfWidths returns the width of a text in half characters: letters and digits take one, Chinese characters two.

@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// Flatten gives every table, paragraph and run the formatting of its styles as its own, and removes unused lists. Word and a browser
-// then start from the same properties, and documents of different templates can share a file.
+// Flatten gives every table, paragraph and run the formatting of its styles as its own, and removes unused lists. Word
+// and a browser then start from the same properties, and documents of different templates can share a file.
 func (f *File) Flatten() {
 	f.pruneLists()
 	c := &cascade{File: f, styles: map[string]*Node{}, lists: f.Lists()}
@@ -30,17 +30,21 @@ type cascade struct {
 	lists  map[int]List
 }
 
-// styleChain returns the style with the given id, after its base styles. An empty or unknown id selects the default style of kind.
+// styleChain returns the style with the given id, after its base styles. An empty or unknown id selects the
+// default style of kind.
 func (c *cascade) styleChain(kind, id string) (styles []*Node) {
 	const maxChain = 12
-	for s := cmp.Or(c.styles[id], c.styles["default "+kind]); s.Attr("w:type") == kind && len(styles) < maxChain; s = c.styles[s.Val("w:basedOn")] {
+	for s := cmp.Or(
+		c.styles[id], c.styles["default "+kind],
+	); s.Attr("w:type") == kind && len(styles) < maxChain; s = c.styles[s.Val("w:basedOn")] {
 		styles = append(styles, s)
 	}
 	slices.Reverse(styles)
 	return styles
 }
 
-// mergeStyleProps merges the property sets of one name, such as w:pPr, of the styles. Later styles override earlier ones.
+// mergeStyleProps merges the property sets of one name, such as w:pPr, of the styles. Later styles
+// override earlier ones.
 func mergeStyleProps(name string, styles []*Node) *Node {
 	layers := []*Node{New(name)}
 	for _, s := range styles {
@@ -64,7 +68,10 @@ func (c *cascade) applyStyles(n *Node, styles []*Node) {
 		styles = c.styleChain("table", n.Child("w:tblPr").Val("w:tblStyle"))
 		setProps(n, Merge(mergeStyleProps("w:tblPr", styles), n.Child("w:tblPr")))
 	case "w:p":
-		styles = slices.Concat([]*Node{defaults.Child("w:pPrDefault"), defaults.Child("w:rPrDefault")}, styles, c.styleChain("paragraph", n.Child("w:pPr").Val("w:pStyle")))
+		styles = slices.Concat([]*Node{
+			defaults.Child("w:pPrDefault"),
+			defaults.Child("w:rPrDefault"),
+		}, styles, c.styleChain("paragraph", n.Child("w:pPr").Val("w:pStyle")))
 		c.formatParagraph(n, styles)
 	case "w:r":
 		setProps(n, c.runProps(n.Child("w:rPr"), styles))
@@ -74,8 +81,8 @@ func (c *cascade) applyStyles(n *Node, styles []*Node) {
 	}
 }
 
-// formatParagraph replaces p's properties by their merge with those of its styles and its list. The list's indent overrides what
-// precedes the layer that names the list.
+// formatParagraph replaces p's properties by their merge with those of its styles and its list. The list's indent
+// overrides what precedes the layer that names the list.
 func (c *cascade) formatParagraph(p *Node, styles []*Node) {
 	own := p.Child("w:pPr")
 	id, level := ListPlace(Merge(mergeStyleProps("w:pPr", styles), own))

@@ -6,28 +6,35 @@ import (
 	"strings"
 )
 
-// maxSignedRows is the most rows of signatures that are kept on one page. A table with more is a list, which may break anywhere.
+// maxSignedRows is the most rows of signatures that are kept on one page. A table with more is a list, which
+// may break anywhere.
 const maxSignedRows = 15
 
-// KeepTextWithSignatures returns the section with each signature kept on the page of the paragraph or row before it, so that no
-// seal stands on a page without text (GB/T 9704-2012, 7.3.5.5). The body is still read lazily.
+// KeepTextWithSignatures returns the section with each signature kept on the page of the paragraph or row before it, so
+// that no seal stands on a page without text (GB/T 9704-2012, 7.3.5.5). The body is still read lazily.
 func (s Section) KeepTextWithSignatures() Section {
 	body := s.Body
-	s.Body = &Node{Name: body.Name, More: func(yield func(*Node) bool) {
-		k := keeper{page: s.Page(), props: map[*Node]*Node{}}
-		k.yieldKept(body.Children, false, yield)
-	}}
+	s.Body = &Node{
+		Name: body.Name,
+		More: func(yield func(*Node) bool) {
+			k := keeper{page: s.Page(), props: map[*Node]*Node{}}
+			k.yieldKept(body.Children, false, yield)
+		},
+	}
 	return s
 }
 
-// keeper adds Word's "keep with next". It copies what it changes, because filled documents share nodes with their template.
+// keeper adds Word's "keep with next". It copies what it changes, because filled documents share nodes
+// with their template.
 type keeper struct {
 	page Page
-	// props has the changed properties by their originals, so that all repetitions of a paragraph or row still share them.
+	// props has the changed properties by their originals, so that all repetitions of a paragraph or row
+	// still share them.
 	props map[*Node]*Node
 }
 
-// yieldKept yields the blocks of a body or the rows of a table. signatureFollows says whether a signature comes after the last.
+// yieldKept yields the blocks of a body or the rows of a table. signatureFollows says whether a signature
+// comes after the last.
 func (k keeper) yieldKept(nodes iter.Seq[*Node], signatureFollows bool, yield func(*Node) bool) {
 	var held []*Node // the last node with content, and the spacers after it
 	release := func(withNext bool) bool {
@@ -54,7 +61,8 @@ func (k keeper) yieldKept(nodes iter.Seq[*Node], signatureFollows bool, yield fu
 	release(signatureFollows)
 }
 
-// keep returns n, kept with the next node if withNext is set. In a table it also keeps the signed rows with the rows before them.
+// keep returns n, kept with the next node if withNext is set. In a table it also keeps the signed rows with the
+// rows before them.
 func (k keeper) keep(n *Node, withNext bool) *Node {
 	switch {
 	case n.Name == "w:tbl":
@@ -85,9 +93,9 @@ func (k keeper) keepRows(table *Node, withNext bool) *Node {
 	return WithRows(table, func(yield func(*Node) bool) { k.yieldKept(Rows(table), withNext, yield) })
 }
 
-// adaptToLibreOffice returns a table that is kept with the next block in a form in which LibreOffice does keep it. That program
-// (7.4) does not if the table began on an earlier page, so the ending of a long table becomes a table of its own. Neither does it if
-// the table has only one row that must not break, so such a row may break.
+// adaptToLibreOffice returns a table that is kept with the next block in a form in which LibreOffice does keep it. That
+// program (7.4) does not if the table began on an earlier page, so the ending of a long table becomes a table of its
+// own. Neither does it if the table has only one row that must not break, so such a row may break.
 func (k keeper) adaptToLibreOffice(table *Node) (parts []*Node) {
 	start, ending := SplitOffEnding(table)
 	if start != nil {
@@ -166,7 +174,8 @@ func beginsWithSignature(n *Node) bool {
 	return n.Signature
 }
 
-// countLeadingSignedRows counts the signed rows that follow a table's header, and stops once there are more than maxSignedRows.
+// countLeadingSignedRows counts the signed rows that follow a table's header, and stops once there are more
+// than maxSignedRows.
 func countLeadingSignedRows(table *Node) (signed int) {
 	for row := range Rows(table) {
 		if IsHeaderRow(row) {
@@ -180,5 +189,6 @@ func countLeadingSignedRows(table *Node) (signed int) {
 	return signed
 }
 
-// IsKeptWithNext reports whether a paragraph or row stays on the page of what follows it. A row's first paragraph decides for it.
+// IsKeptWithNext reports whether a paragraph or row stays on the page of what follows it. A row's first
+// paragraph decides for it.
 func IsKeptWithNext(n *Node) bool { return n.Find("w:p").Child("w:pPr").On("w:keepNext") }

@@ -13,7 +13,8 @@ const ListLevels = 9
 type List struct {
 	// Definition identifies the list's w:abstractNum. Lists with one definition continue each other's numbers.
 	Definition int
-	// Levels are w:lvl elements, and Restarts the w:startOverride elements with which the list begins anew. Each may be nil.
+	// Levels are w:lvl elements, and Restarts the w:startOverride elements with which the list begins
+	// anew. Each may be nil.
 	Levels, Restarts [ListLevels]*Node
 }
 
@@ -55,7 +56,8 @@ func ListPlace(props *Node) (id, level int) {
 	return place.Child("w:numId").Int("w:val"), clampLevel(place.Child("w:ilvl").Int("w:val"))
 }
 
-// pruneLists removes the lists that nothing uses, and points those that are defined through a style at the definition itself.
+// pruneLists removes the lists that nothing uses, and points those that are defined through a style at the
+// definition itself.
 func (f *File) pruneLists() {
 	if f.Numbering == nil {
 		return
@@ -86,8 +88,8 @@ func (f *File) pruneLists() {
 	})
 }
 
-// addLists adds copies of another document's lists under new ids, so that they count on their own. It returns what it has added to
-// each id.
+// addLists adds copies of another document's lists under new ids, so that they count on their own. It returns what it
+// has added to each id.
 func (f *File) addLists(numbering *Node) (offset int) {
 	if numbering == nil {
 		return 0

@@ -1,5 +1,5 @@
-// Package docx reads and writes Word files (ECMA-376) as trees of XML elements. Reading keeps only what is known to be harmless, so
-// that a written file runs nothing and fetches nothing.
+// Package docx reads and writes Word files (ECMA-376) as trees of XML elements. Reading keeps only what is known to be
+// harmless, so that a written file runs nothing and fetches nothing.
 package docx
 
 import (
@@ -122,7 +122,8 @@ func (n *Node) Attr(name string) string {
 	return ""
 }
 
-// Int returns an attribute as an integer. It is 0 if missing, malformed or beyond ±2^26, so that arithmetic cannot overflow.
+// Int returns an attribute as an integer. It is 0 if missing, malformed or beyond ±2^26, so that
+// arithmetic cannot overflow.
 func (n *Node) Int(name string) int {
 	const limit = 1 << 26
 	v, err := strconv.ParseFloat(n.Attr(name), 64)
@@ -152,7 +153,8 @@ func (n *Node) Unset(names ...string) {
 	n.Attrs = slices.DeleteFunc(slices.Clone(n.Attrs), func(a Attr) bool { return slices.Contains(names, a.Name) })
 }
 
-// Clone copies the subtree, and stores the children that More generates in Kids. The copy shares Attrs and Image with n.
+// Clone copies the subtree, and stores the children that More generates in Kids. The copy shares Attrs
+// and Image with n.
 func (n *Node) Clone() *Node {
 	if n == nil {
 		return nil
@@ -169,7 +171,8 @@ func Run(props *Node, text string) *Node {
 	return New("w:r").Add(props, &Node{Name: "w:t", Text: text})
 }
 
-// Hairline returns an empty paragraph that is one point high. props are further paragraph properties (children of w:pPr).
+// Hairline returns an empty paragraph that is one point high. props are further paragraph properties
+// (children of w:pPr).
 func Hairline(props ...*Node) *Node {
 	return emptyParagraph("20", props...)
 }
@@ -179,7 +182,8 @@ func BlankLine() *Node { return emptyParagraph("260") }
 
 // emptyParagraph returns a paragraph of a height in twips, whatever the styles of the file say.
 func emptyParagraph(height string, props ...*Node) *Node {
-	spacing := New("w:spacing", "w:before", "0", "w:beforeLines", "0", "w:after", "0", "w:afterLines", "0", "w:line", height, "w:lineRule", "exact")
+	spacing := New("w:spacing", "w:before", "0", "w:beforeLines", "0", "w:after", "0", "w:afterLines", "0", "w:line",
+		height, "w:lineRule", "exact")
 	return New("w:p").Add(Merge(New("w:pPr").Add(spacing), New("w:pPr").Add(props...)))
 }
 

@@ -29,8 +29,9 @@ func templateError(code, format string, args ...any) error {
 var (
 	errDamaged  = templateError("damaged", "文件已损坏，读不出来。"+saveAsHint)
 	errComplex  = templateError("complex", "文件的内容太多或者嵌套太深，不像一份模板。请删去用不着的内容。")
-	errUnpacked = templateError("unpacked", "文件解压以后超过 %d MB。请删去用不着的内容，或者压缩图片。", maxUnpacked>>20)
-	errMacro    = templateError("macro", "文件带有宏。"+saveAsHint)
+	errUnpacked = templateError("unpacked", "文件解压以后超过 %d MB。请删去用不着的内容，或者压缩图片。",
+		maxUnpacked>>20)
+	errMacro = templateError("macro", "文件带有宏。"+saveAsHint)
 )
 
 // Open parses a .docx file and drops whatever could run or fetch something. Every error has a message for the user.
@@ -73,7 +74,8 @@ func (r *reader) readFile() (*File, error) {
 	return f, err
 }
 
-// readSettings returns those of a file's settings that affect the layout, or nil. The others can name a template or a data source.
+// readSettings returns those of a file's settings that affect the layout, or nil. The others can name a
+// template or a data source.
 func (r *reader) readSettings(name string) (*Node, error) {
 	root, err := r.readXML(name)
 	if err != nil || root == nil || root.Name != "w:settings" {
@@ -93,7 +95,12 @@ type sharedPart struct {
 
 // sharedParts returns pointers to the file's styles, numbering, font table and theme, each with its relationship type.
 func (f *File) sharedParts() []sharedPart {
-	return []sharedPart{{"styles", &f.Styles}, {"numbering", &f.Numbering}, {"fontTable", &f.Fonts}, {"theme", &f.Theme}}
+	return []sharedPart{
+		{"styles", &f.Styles},
+		{"numbering", &f.Numbering},
+		{"fontTable", &f.Fonts},
+		{"theme", &f.Theme},
+	}
 }
 
 type reader struct {
@@ -113,8 +120,8 @@ func (r *reader) note(format string, args ...any) {
 	}
 }
 
-// newReader opens a .docx archive, of which it will parse maxXML bytes at most. It refuses an empty or oversized file, other formats,
-// encryption and macros.
+// newReader opens a .docx archive, of which it will parse maxXML bytes at most. It refuses an empty or oversized file,
+// other formats, encryption and macros.
 func newReader(content []byte, maxXML int) (*reader, error) {
 	switch {
 	case len(content) == 0:
@@ -137,7 +144,8 @@ func newReader(content []byte, maxXML int) (*reader, error) {
 	}
 	r := &reader{files: map[string]*zip.File{}, images: map[string]*Image{}, unpackLeft: maxUnpacked, xmlLeft: maxXML}
 	for _, f := range z.File {
-		if name := strings.ToLower(path.Base(f.Name)); name == "vbaproject.bin" || name == "jdedata.bin" { // the second is of WPS
+		// the second is of WPS
+		if name := strings.ToLower(path.Base(f.Name)); name == "vbaproject.bin" || name == "jdedata.bin" {
 			return nil, errMacro
 		}
 		r.files[f.Name] = f
@@ -149,7 +157,8 @@ func newReader(content []byte, maxXML int) (*reader, error) {
 	return r, err
 }
 
-// readBytes returns the zip entry name, or nil if it is missing. It deducts the size from r.unpackLeft, and fails beyond that limit.
+// readBytes returns the zip entry name, or nil if it is missing. It deducts the size from r.unpackLeft, and fails
+// beyond that limit.
 func (r *reader) readBytes(name string) ([]byte, error) {
 	f := r.files[name]
 	if f == nil {
@@ -171,7 +180,8 @@ func (r *reader) readBytes(name string) ([]byte, error) {
 	return content, nil
 }
 
-// readXML parses the zip entry name, or returns nil if it is missing. It deducts the size from r.xmlLeft, and fails beyond that limit.
+// readXML parses the zip entry name, or returns nil if it is missing. It deducts the size from r.xmlLeft, and fails
+// beyond that limit.
 func (r *reader) readXML(name string) (*Node, error) {
 	content, err := r.readBytes(name)
 	if err != nil {
@@ -184,7 +194,8 @@ func (r *reader) readXML(name string) (*Node, error) {
 	return parseXML(content)
 }
 
-// readPart returns the sanitised XML of the zip entry name and its relationships. The node is nil if the entry is missing.
+// readPart returns the sanitised XML of the zip entry name and its relationships. The node is nil if the
+// entry is missing.
 func (r *reader) readPart(name string) (*Node, targets, error) {
 	root, err := r.readXML(name)
 	if err != nil || root == nil {
@@ -230,8 +241,8 @@ func (all targets) entryNameByID(id string) string {
 	return all.findEntryName(func(t target) bool { return t.id == id })
 }
 
-// splitSections splits a body at its section breaks. A section without a header or footer of its own has that of the one before.
-// even says whether even pages have their own.
+// splitSections splits a body at its section breaks. A section without a header or footer of its own has that of the
+// one before. even says whether even pages have their own.
 func (r *reader) splitSections(body *Node, rels targets, even bool) (all []Section, err error) {
 	if body.Child("w:sectPr") == nil {
 		body.Add(New("w:sectPr"))
@@ -265,7 +276,9 @@ func (r *reader) splitSections(body *Node, rels targets, even bool) (all []Secti
 	}
 	for _, s := range all {
 		for n := range s.Body.All {
-			n.Kids = slices.DeleteFunc(n.Kids, func(k *Node) bool { return k.Name == "w:sectPr" || isHeaderOrFooterReference(k) })
+			n.Kids = slices.DeleteFunc(n.Kids, func(k *Node) bool {
+				return k.Name == "w:sectPr" || isHeaderOrFooterReference(k)
+			})
 		}
 	}
 	return all, nil
@@ -275,8 +288,8 @@ func isHeaderOrFooterReference(n *Node) bool {
 	return n.Name == "w:headerReference" || n.Name == "w:footerReference"
 }
 
-// readMargins reads a section's headers and footers: with first that of its first page, and with even that of even pages. parts maps
-// {reference, type} to a zip entry.
+// readMargins reads a section's headers and footers: with first that of its first page, and with even that of even
+// pages. parts maps {reference, type} to a zip entry.
 func (r *reader) readMargins(parts map[[2]string]string, first, even bool) (all []Margin, err error) {
 	for _, place := range marginPlaces {
 		for _, pages := range []Pages{OtherPages, FirstPage, EvenPages} {

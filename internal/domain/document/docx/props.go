@@ -29,8 +29,8 @@ var propertyOrder = map[string]string{
 	"w:tblCellMar": sides,
 }
 
-// Merge combines property sets, such as w:pPr, so that later layers override earlier ones. It drops the properties that are not
-// in propertyOrder, changes no layer, and returns nil if all are nil.
+// Merge combines property sets, such as w:pPr, so that later layers override earlier ones. It drops the properties that
+// are not in propertyOrder, changes no layer, and returns nil if all are nil.
 func Merge(layers ...*Node) (merged *Node) {
 	for _, layer := range layers {
 		if layer == nil {
@@ -51,7 +51,9 @@ func Merge(layers ...*Node) (merged *Node) {
 		}
 	}
 	if merged != nil {
-		slices.SortFunc(merged.Kids, func(a, b *Node) int { return cmp.Compare(propertyRank(merged.Name, a), propertyRank(merged.Name, b)) })
+		slices.SortFunc(merged.Kids, func(a, b *Node) int {
+			return cmp.Compare(propertyRank(merged.Name, a), propertyRank(merged.Name, b))
+		})
 	}
 	return merged
 }
@@ -96,8 +98,14 @@ func (s Section) Page() Page {
 		margin = New("", "w:top", "1440", "w:right", "1440", "w:bottom", "1440", "w:left", "1440")
 	}
 	side := func(name string) int { return max(margin.Int(name), -margin.Int(name)) }
-	p := Page{Width: cmp.Or(size.Int("w:w"), 11906), Height: cmp.Or(size.Int("w:h"), 16838),
-		Top: side("w:top"), Right: side("w:right"), Bottom: side("w:bottom"), Left: side("w:left") + side("w:gutter")}
+	p := Page{
+		Width:  cmp.Or(size.Int("w:w"), 11906),
+		Height: cmp.Or(size.Int("w:h"), 16838),
+		Top:    side("w:top"),
+		Right:  side("w:right"),
+		Bottom: side("w:bottom"),
+		Left:   side("w:left") + side("w:gutter"),
+	}
 	if grid := s.Props.Child("w:docGrid"); grid.Attr("w:type") != "" && grid.Attr("w:type") != "default" {
 		p.LinePitch = max(0, grid.Int("w:linePitch"))
 	}
@@ -110,7 +118,8 @@ func (p Page) TextHeight() int { return max(1, p.Height-p.Top-p.Bottom) }
 // TextWidth is the width between the margins.
 func (p Page) TextWidth() int { return max(1, p.Width-p.Left-p.Right) }
 
-// FontSize returns a paragraph's largest font size in half points. It falls back on that of the paragraph mark, and then on 20.
+// FontSize returns a paragraph's largest font size in half points. It falls back on that of the paragraph
+// mark, and then on 20.
 func FontSize(p *Node) (size int) {
 	for _, r := range p.Kids {
 		if r.Name == "w:r" {
@@ -120,8 +129,8 @@ func FontSize(p *Node) (size int) {
 	return cmp.Or(size, max(0, p.Child("w:pPr", "w:rPr", "w:sz").Int("w:val")), 20)
 }
 
-// LineHeight returns the height of a paragraph's lines in twips. Single spacing is taken as 1.3 times the size, as in Chinese fonts.
-// On a grid with the line pitch pitch, a line takes a whole number of the grid's lines.
+// LineHeight returns the height of a paragraph's lines in twips. Single spacing is taken as 1.3 times the size, as in
+// Chinese fonts. On a grid with the line pitch pitch, a line takes a whole number of the grid's lines.
 func LineHeight(p *Node, pitch int) int {
 	props := p.Child("w:pPr")
 	spacing, single := props.Child("w:spacing"), FontSize(p)*13

@@ -18,7 +18,12 @@ func Rows(table *Node) iter.Seq[*Node] {
 
 // WithRows returns a table with the properties and columns of another, and with the given rows.
 func WithRows(table *Node, rows iter.Seq[*Node]) *Node {
-	return &Node{Name: table.Name, Attrs: table.Attrs, Kids: slices.DeleteFunc(slices.Clone(table.Kids), isRow), More: rows}
+	return &Node{
+		Name:  table.Name,
+		Attrs: table.Attrs,
+		Kids:  slices.DeleteFunc(slices.Clone(table.Kids), isRow),
+		More:  rows,
+	}
 }
 
 func isRow(n *Node) bool { return n.Name == "w:tr" }
@@ -35,8 +40,8 @@ func IsMergedWithAbove(cell *Node) bool {
 	return merge != nil && merge.Attr("w:val") != "restart"
 }
 
-// SplitOffEnding returns the last rows of a table if they are kept with each other or with the next block, and a table of the rows
-// before them. That table is nil if no page may break within the whole.
+// SplitOffEnding returns the last rows of a table if they are kept with each other or with the next block, and a table
+// of the rows before them. That table is nil if no page may break within the whole.
 func SplitOffEnding(table *Node) (start *Node, ending []*Node) {
 	before := 0
 	joined := true

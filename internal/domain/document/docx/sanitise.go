@@ -8,7 +8,9 @@ import (
 )
 
 // unwrappedElements are replaced by their content: links, content controls and tracked insertions.
-var unwrappedElements = strings.Fields("w:hyperlink w:sdt w:sdtContent w:smartTag w:customXml w:ins w:moveTo w:bdo w:dir")
+var unwrappedElements = strings.Fields(
+	"w:hyperlink w:sdt w:sdtContent w:smartTag w:customXml w:ins w:moveTo w:bdo w:dir",
+)
 
 // droppedElements are removed with their content: tracked deletions, comments, and what only an editor needs.
 var droppedElements = strings.Fields(`w:del w:moveFrom w:moveFromRangeStart w:moveFromRangeEnd w:moveToRangeStart w:moveToRangeEnd w:sdtPr w:sdtEndPr
@@ -29,7 +31,8 @@ var removalNotes = map[string]string{
 	"w:lvlPicBulletId":   "用图片做的项目符号已换成普通的符号。",
 }
 
-// unsupportedContent returns a Chinese name for n if it is content that a preview cannot show, such as a formula, and else "".
+// unsupportedContent returns a Chinese name for n if it is content that a preview cannot show, such as a
+// formula, and else "".
 func unsupportedContent(n *Node) string {
 	switch n.Name {
 	case "w:object", "w:altChunk", "w:subDoc", "w:control":
@@ -54,7 +57,8 @@ type sanitiser struct {
 	fields []*field
 }
 
-// cleanChildren sanitises the children of n. A paragraph whose mark is deleted as a tracked change joins the next one, as in Word.
+// cleanChildren sanitises the children of n. A paragraph whose mark is deleted as a tracked change joins the
+// next one, as in Word.
 func (s *sanitiser) cleanChildren(n *Node) error {
 	kids := n.Kids
 	n.Kids = nil
@@ -80,7 +84,8 @@ func (s *sanitiser) cleanChildren(n *Node) error {
 	return nil
 }
 
-// joinParagraph moves the content of paragraph p to the start of next. If next is no paragraph, it appends p to blocks, unless p is empty.
+// joinParagraph moves the content of paragraph p to the start of next. If next is no paragraph, it appends p to blocks,
+// unless p is empty.
 func joinParagraph(blocks []*Node, p, next *Node) []*Node {
 	content := slices.DeleteFunc(slices.Clone(p.Kids), func(k *Node) bool { return k.Name == "w:pPr" })
 	if next.Name != "w:p" && len(content) > 0 {
@@ -91,7 +96,8 @@ func joinParagraph(blocks []*Node, p, next *Node) []*Node {
 	return blocks
 }
 
-// cleanElement sanitises n in place and returns the nodes, possibly none, that replace it. It refuses unsupported content.
+// cleanElement sanitises n in place and returns the nodes, possibly none, that replace it. It refuses
+// unsupported content.
 func (s *sanitiser) cleanElement(n *Node) ([]*Node, error) {
 	if what := unsupportedContent(n); what != "" {
 		return nil, templateError("unsupported", "模板里有%s，不能用。请删去，或者改成普通的文字、表格、图片。", what)
@@ -101,9 +107,11 @@ func (s *sanitiser) cleanElement(n *Node) ([]*Node, error) {
 	}
 	unwrap := slices.Contains(unwrappedElements, n.Name)
 	switch {
-	case slices.Contains(droppedElements, n.Name), strings.HasSuffix(n.Name, "Change") && strings.HasPrefix(n.Name, "w:"),
-		n.Name == "w:tr" && n.Child("w:trPr", "w:del") != nil, n.Name == "w:tc" && n.Child("w:tcPr", "w:cellDel") != nil,
-		n.Name == "w:instrText", n.Name == "w:fldChar", n.Name == "w:delInstrText":
+	case slices.Contains(droppedElements, n.Name),
+		strings.HasSuffix(n.Name, "Change") && strings.HasPrefix(n.Name, "w:"),
+		n.Name == "w:tr" && n.Child("w:trPr", "w:del") != nil,
+		n.Name == "w:tc" && n.Child("w:tcPr", "w:cellDel") != nil, n.Name == "w:instrText", n.Name == "w:fldChar",
+		n.Name == "w:delInstrText":
 		return nil, nil
 	case n.Name == "w:r":
 		return s.splitRun(n)
@@ -119,7 +127,8 @@ func (s *sanitiser) cleanElement(n *Node) ([]*Node, error) {
 		if keep, err := s.loadPicture(n); !keep {
 			return nil, err
 		}
-	case !unwrap && !isHeaderOrFooterReference(n) && slices.ContainsFunc(n.Attrs, func(a Attr) bool { return strings.HasPrefix(a.Name, "r:") }):
+	case !unwrap && !isHeaderOrFooterReference(n) &&
+		slices.ContainsFunc(n.Attrs, func(a Attr) bool { return strings.HasPrefix(a.Name, "r:") }):
 		if n.Name == "v:fill" || n.Name == "w:contentPart" {
 			s.note("图形里的图案填充和手写的墨迹已去掉。")
 		}
@@ -160,8 +169,8 @@ func (s *sanitiser) splitRun(n *Node) (runs []*Node, err error) {
 	return runs, nil
 }
 
-// loadPicture sets n.Image to the embedded picture that n refers to, and reports whether there is one. It refuses a linked picture and
-// formats other than PNG, JPEG and GIF.
+// loadPicture sets n.Image to the embedded picture that n refers to, and reports whether there is one. It refuses a
+// linked picture and formats other than PNG, JPEG and GIF.
 func (s *sanitiser) loadPicture(n *Node) (bool, error) {
 	id := cmp.Or(n.Attr("r:embed"), n.Attr("r:id"), n.Attr("r:link"), n.Attr("r:href"), n.Attr("src"))
 	if id == "" {

@@ -14,8 +14,8 @@ const (
 
 var errExpands = templateError("complex", "文件展开以后内容太多，不像一份模板。请删去用不着的内容和格式。")
 
-// Clean checks an uploaded template against the size limits, and returns it sanitised for storage. notes and errors are for the
-// user: the notes say what was removed or changed.
+// Clean checks an uploaded template against the size limits, and returns it sanitised for storage. notes and errors are
+// for the user: the notes say what was removed or changed.
 func Clean(upload []byte) (clean []byte, notes []string, err error) {
 	r, err := newReader(upload, maxUploadXML)
 	if err != nil {
@@ -33,7 +33,8 @@ func Clean(upload []byte) (clean []byte, notes []string, err error) {
 	return clean, r.notes, file.checkSize()
 }
 
-// checkSize returns an error if the file exceeds an upload limit, such as maxParagraphs. A shared node counts at each use.
+// checkSize returns an error if the file exceeds an upload limit, such as maxParagraphs. A shared node
+// counts at each use.
 func (f *File) checkSize() error {
 	roots := append(f.contentRoots(), f.Styles, f.Numbering, f.Fonts, f.Theme, f.Settings)
 	for _, s := range f.Sections {
@@ -54,7 +55,8 @@ func (f *File) checkSize() error {
 		}
 		switch {
 		case paragraphs > maxParagraphs:
-			return templateError("complex", "模板至多 %d 段，表格的每一格算一段。重复的内容请写成列表占位符，只写一遍。", maxParagraphs)
+			return templateError("complex",
+				"模板至多 %d 段，表格的每一格算一段。重复的内容请写成列表占位符，只写一遍。", maxParagraphs)
 		case characters > maxCharacters:
 			return templateError("complex", "模板至多 %d 万字。请删去用不着的内容。", maxCharacters/10_000)
 		case size > maxExpanded, runs > maxRuns, propertyOrder[n.Name] != "" && len(n.Kids) > maxProperties:

@@ -21,7 +21,9 @@ const (
 // Write streams the file. It stops at the first error of out.
 func (f *File) Write(out io.Writer) error {
 	z := zip.NewWriter(out)
-	z.RegisterCompressor(zip.Deflate, func(w io.Writer) (io.WriteCloser, error) { return flate.NewWriter(w, flate.BestSpeed) })
+	z.RegisterCompressor(zip.Deflate, func(w io.Writer) (io.WriteCloser, error) {
+		return flate.NewWriter(w, flate.BestSpeed)
+	})
 	p := &packer{margins: map[string]string{}, images: map[*Image]string{}, even: f.hasEvenMargins()}
 	body := &Node{Name: "w:body", More: func(yield func(*Node) bool) { p.yieldBody(f.Sections, yield) }}
 	w, err := z.Create("word/document.xml")
@@ -39,8 +41,15 @@ func (f *File) Write(out io.Writer) error {
 		}
 	}
 	p.addPart("settings", "settings.xml", f.settings())
-	p.files = append(p.files, packedFile{"word/_rels/document.xml.rels", encodeRelationships(append(rels, p.parts...))},
-		packedFile{"_rels/.rels", encodeRelationships(targets{{id: "main", kind: "officeDocument", name: "word/document.xml"}})}, packedFile{"[Content_Types].xml", p.contentTypes()})
+	p.files = append(
+		p.files,
+		packedFile{"word/_rels/document.xml.rels", encodeRelationships(append(rels, p.parts...))},
+		packedFile{
+			"_rels/.rels",
+			encodeRelationships(targets{{id: "main", kind: "officeDocument", name: "word/document.xml"}}),
+		},
+		packedFile{"[Content_Types].xml", p.contentTypes()},
+	)
 	for _, file := range p.files {
 		w, err := z.Create(file.name)
 		if err != nil {
@@ -58,7 +67,9 @@ func (f *File) settings() *Node {
 	settings := f.Settings
 	if settings == nil {
 		settings = New("w:settings").Add(New("w:compat").Add(
-			New("w:compatSetting", "w:name", "compatibilityMode", "w:uri", "http://schemas.microsoft.com/office/word", "w:val", "15")))
+			New("w:compatSetting", "w:name", "compatibilityMode", "w:uri", "http://schemas.microsoft.com/office/word",
+				"w:val", "15"),
+		))
 	}
 	if f.hasEvenMargins() {
 		return Merge(settings, New("w:settings").Add(New("w:evenAndOddHeaders")))
@@ -91,7 +102,8 @@ type packedFile struct {
 	content []byte
 }
 
-// yieldBody yields the paragraphs and tables of each section, then its w:sectPr. It adds the headers and footers to the package.
+// yieldBody yields the paragraphs and tables of each section, then its w:sectPr. It adds the headers and
+// footers to the package.
 func (p *packer) yieldBody(sections []Section, yield func(*Node) bool) {
 	for i, s := range sections {
 		p.listOffset = s.ListOffset
@@ -116,8 +128,8 @@ func (p *packer) yieldBody(sections []Section, yield func(*Node) bool) {
 	}
 }
 
-// addHeadersAndFooters adds a section's headers and footers as parts, and returns the references to them. A missing one is
-// written empty, or Word would repeat that of the section before.
+// addHeadersAndFooters adds a section's headers and footers as parts, and returns the references to them. A missing one
+// is written empty, or Word would repeat that of the section before.
 func (p *packer) addHeadersAndFooters(s Section) (all []*Node) {
 	for _, place := range marginPlaces {
 		for _, pages := range []Pages{OtherPages, FirstPage, EvenPages} {
@@ -175,7 +187,8 @@ func (p *packer) contentTypes() []byte {
 	return append(b, "</Types>"...)
 }
 
-// encode writes root to out as an XML part, adds its images to the package, and returns the part's relationships to them.
+// encode writes root to out as an XML part, adds its images to the package, and returns the part's
+// relationships to them.
 func (p *packer) encode(out io.Writer, root *Node) (targets, error) {
 	e := &encoder{packer: p, w: bufio.NewWriterSize(out, 32<<10)}
 	declared := &Node{Name: root.Name, Kids: root.Kids}
@@ -202,7 +215,8 @@ func (e *encoder) write(texts ...string) {
 	}
 }
 
-// writeNode writes n as XML and adds its images to the package. It drops a table without rows, and separates adjacent tables.
+// writeNode writes n as XML and adds its images to the package. It drops a table without rows, and
+// separates adjacent tables.
 func (e *encoder) writeNode(n *Node) {
 	if n.Name == "w:tbl" {
 		if n.Find("w:tr") == nil { // Word refuses a table without rows

@@ -18,7 +18,8 @@ type Template struct {
 	Notes []string
 }
 
-// Mentions reports whether the template has a placeholder or block. word is what follows the name, as in {{name：word}}.
+// Mentions reports whether the template has a placeholder or block. word is what follows the name, as
+// in {{name：word}}.
 func (t *Template) Mentions(name string) (word string, ok bool) {
 	word, ok = t.words[name]
 	return word, ok
@@ -49,8 +50,9 @@ var (
 	itemField     = &Field{Name: itemName, Type: Text}
 )
 
-// Compile resolves the placeholders of a flattened Word file against the fields in scopes, outermost first, and returns the template.
-// It modifies and retains file. Errors are for the user: they name an unknown, missing or malformed placeholder.
+// Compile resolves the placeholders of a flattened Word file against the fields in scopes, outermost first, and
+// returns the template. It modifies and retains file. Errors are for the user: they name an unknown, missing or
+// malformed placeholder.
 func Compile(file *docx.File, scopes ...[]*Field) (*Template, error) {
 	c := &compiler{tags: tags{}, scopes: scopes, used: map[*Field]bool{}, words: map[string]string{}}
 	t := &Template{file: file, words: c.words}
@@ -70,7 +72,8 @@ func Compile(file *docx.File, scopes ...[]*Field) (*Template, error) {
 		t.sections = append(t.sections, compiled)
 	}
 	if len(c.unknown) > 0 {
-		return nil, templateError("unknown", "不认识的占位符：%s。请对照「可用的占位符」改正。", strings.Join(c.unknown[:min(len(c.unknown), 20)], "、"))
+		return nil, templateError("unknown", "不认识的占位符：%s。请对照「可用的占位符」改正。",
+			strings.Join(c.unknown[:min(len(c.unknown), 20)], "、"))
 	}
 	if missing := c.missingFields(slices.Concat(scopes...), ""); len(missing) > 0 {
 		return nil, templateError("missing", "这种文书不能没有：%s。请补上。", strings.Join(missing, "、"))
@@ -113,7 +116,8 @@ func (c *compiler) compilePart(root *docx.Node) (*step, error) {
 	return c.compileElement(root)
 }
 
-// compileElement compiles an XML element and its children, and marks it as fixed if nothing in it depends on the values.
+// compileElement compiles an XML element and its children, and marks it as fixed if nothing in it
+// depends on the values.
 func (c *compiler) compileElement(n *docx.Node) (s *step, err error) {
 	switch {
 	case n.Name == "w:p":
@@ -132,18 +136,23 @@ func (c *compiler) compileElement(n *docx.Node) (s *step, err error) {
 	if s.kids, err = c.compileNodes(n.Kids); err != nil {
 		return nil, err
 	}
-	s.fixed = !slices.ContainsFunc(s.kids, func(k *step) bool { return !k.fixed }) && (!needsFinalParagraph(n) || endsInParagraph(n))
+	s.fixed = !slices.ContainsFunc(s.kids, func(k *step) bool { return !k.fixed }) &&
+		(!needsFinalParagraph(n) || endsInParagraph(n))
 	s.divides = hasSplitCell(s.kids)
 	return s, nil
 }
 
-// fixedSerial matches a paragraph that is a typed document number, such as 望办发〔2026〕1号, alone or before the signer.
-var fixedSerial = regexp.MustCompile(`^[\s　]*([^\s　，。：]{0,16}[〔\[［【(（][\dXx× ]{2,4}[〕\]］】)）] ?第? ?[\dXx×□]* ?号)[\s　]*(?:签发人|$)`)
+// fixedSerial matches a paragraph that is a typed document number, such as 望办发〔2026〕1号, alone or
+// before the signer.
+var fixedSerial = regexp.MustCompile(
+	`^[\s　]*([^\s　，。：]{0,16}[〔\[［【(（][\dXx× ]{2,4}[〕\]］】)）] ?第? ?[\dXx×□]* ?号)[\s　]*(?:签发人|$)`,
+)
 
 // wordArt is the element whose attribute "string" holds the text of WordArt (艺术字).
 const wordArt = "v:textpath"
 
-// compileWordArt compiles the placeholders of text in a piece of WordArt. It leaves any other tag as it is written, with a note.
+// compileWordArt compiles the placeholders of text in a piece of WordArt. It leaves any other tag as it is
+// written, with a note.
 func (c *compiler) compileWordArt(n *docx.Node) *step {
 	s := &step{node: n}
 	text := n.Attr("string")
@@ -162,9 +171,12 @@ func (c *compiler) compileWordArt(n *docx.Node) *step {
 	return s
 }
 
-// hasSplitCell reports whether steps contain a block with the layout 分列 (one cell for each list item), not counting nested tables.
+// hasSplitCell reports whether steps contain a block with the layout 分列 (one cell for each list item), not
+// counting nested tables.
 func hasSplitCell(steps []*step) bool {
-	return slices.ContainsFunc(steps, func(k *step) bool { return k.divides && (k.node == nil || k.node.Name != "w:tbl") })
+	return slices.ContainsFunc(steps, func(k *step) bool {
+		return k.divides && (k.node == nil || k.node.Name != "w:tbl")
+	})
 }
 
 func (c *compiler) compileNodes(nodes []*docx.Node) (steps []*step, err error) {
@@ -178,7 +190,8 @@ func (c *compiler) compileNodes(nodes []*docx.Node) (steps []*step, err error) {
 		default:
 			end := slices.Index(nodes[i:], t.partner)
 			if end < 0 {
-				return nil, templateError("overlap", "%s 同别的开始、结束标记挤在一段或者一行里，分不清各管到哪里。请让它单独占一段或者一行。", t)
+				return nil, templateError("overlap",
+					"%s 同别的开始、结束标记挤在一段或者一行里，分不清各管到哪里。请让它单独占一段或者一行。", t)
 			}
 			s, err = c.compileBlock(t, nodes[i+1:i+end])
 			i += end
@@ -233,11 +246,13 @@ func findEnclosingField(fields []*Field, name string) *Field {
 	return nil
 }
 
-// compilePlaceholder resolves a {{name}} tag, and marks its field as used unless the text is hidden. It refuses a list or a group.
+// compilePlaceholder resolves a {{name}} tag, and marks its field as used unless the text is hidden. It refuses
+// a list or a group.
 func (c *compiler) compilePlaceholder(t *tag) (*step, error) {
 	s := c.resolve(t)
 	if s.field != nil && (s.field.Type == List || s.field.Type == Group) {
-		return nil, templateError("list", "%s 有多项内容，不能直接写。请写成 {{#%s}}…{{/%s}}，中间写其中的占位符。", t, t.name, t.name)
+		return nil, templateError("list", "%s 有多项内容，不能直接写。请写成 {{#%s}}…{{/%s}}，中间写其中的占位符。",
+			t, t.name, t.name)
 	}
 	if !t.props.On("w:vanish") {
 		c.used[s.field] = true
@@ -246,8 +261,8 @@ func (c *compiler) compilePlaceholder(t *tag) (*step, error) {
 	return s, nil
 }
 
-// compileBlock compiles the nodes between a block's start tag t and its end tag, in the scope of the block's list or group. It refuses
-// an unsuitable layout, and a list inside itself.
+// compileBlock compiles the nodes between a block's start tag t and its end tag, in the scope of the block's list or
+// group. It refuses an unsuitable layout, and a list inside itself.
 func (c *compiler) compileBlock(t *tag, nodes []*docx.Node) (s *step, err error) {
 	if s = c.resolve(t); s.field == nil {
 		return s, nil
@@ -276,15 +291,17 @@ func (c *compiler) compileBlock(t *tag, nodes []*docx.Node) (s *step, err error)
 	}
 	s.kids, err = c.compileNodes(nodes)
 	c.scopes, c.open = scopes, open
-	if t.sign == "#" && (f.Type == Flag || f.Type == List || ((f.Type == Group || f.Type == Texts) && c.printed > printed)) {
+	if t.sign == "#" &&
+		(f.Type == Flag || f.Type == List || ((f.Type == Group || f.Type == Texts) && c.printed > printed)) {
 		c.used[f] = true
 	}
 	s.divides = t.layout == layoutSplit || hasSplitCell(s.kids)
 	return s, err
 }
 
-// missingFields names the required placeholders that the template lacks, and the Either fields if it uses none of them. within is
-// a prefix for each name. The fields inside a list or group are checked only if the template uses that list or group.
+// missingFields names the required placeholders that the template lacks, and the Either fields if it uses none of
+// them. within is a prefix for each name. The fields inside a list or group are checked only if the template uses
+// that list or group.
 func (c *compiler) missingFields(fields []*Field, within string) (names []string) {
 	var choices []string
 	for _, f := range fields {
@@ -303,7 +320,8 @@ func (c *compiler) missingFields(fields []*Field, within string) (names []string
 	return names
 }
 
-// checkSingleBraces refuses a paragraph that has the name of a placeholder in single braces, which would be printed as it stands.
+// checkSingleBraces refuses a paragraph that has the name of a placeholder in single braces, which would be
+// printed as it stands.
 func (c *compiler) checkSingleBraces(p *docx.Node) error {
 	fields := slices.Concat(c.scopes...)
 	for _, m := range singlePattern.FindAllStringSubmatch(runText(p), -1) {

@@ -58,8 +58,14 @@ func FieldsOf(t reflect.Type) (fields []*Field, err error) {
 		if name == "" {
 			continue
 		}
-		field := &Field{Name: name, Help: f.Tag.Get("help"), Required: option == "required", Either: option == "either", index: f.Index,
-			takesWord: option == "word"}
+		field := &Field{
+			Name:      name,
+			Help:      f.Tag.Get("help"),
+			Required:  option == "required",
+			Either:    option == "either",
+			index:     f.Index,
+			takesWord: option == "word",
+		}
 		if err := field.setType(f.Type); err != nil {
 			return nil, fmt.Errorf("%s.%s: %w", t, f.Name, err)
 		}

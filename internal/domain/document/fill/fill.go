@@ -8,7 +8,8 @@ import (
 	"gongzhi/internal/domain/document/docx"
 )
 
-// Fill returns the filled document. values has one struct for each scope of Compile, and is read lazily: it must not change afterwards.
+// Fill returns the filled document. values has one struct for each scope of Compile, and is read lazily: it must not
+// change afterwards.
 func (t *Template) Fill(values ...any) *docx.File {
 	var sc *scope
 	for _, v := range values {
@@ -18,11 +19,20 @@ func (t *Template) Fill(values ...any) *docx.File {
 	file.Sections = nil
 	for i, s := range t.sections {
 		from := t.file.Sections[i]
-		filled := docx.Section{Props: from.Props, Body: &docx.Node{Name: "w:body", More: func(yield func(*docx.Node) bool) {
-			(&filler{}).yieldSteps(s.body.kids, sc, yield)
-		}}}
+		filled := docx.Section{
+			Props: from.Props,
+			Body: &docx.Node{
+				Name: "w:body",
+				More: func(yield func(*docx.Node) bool) {
+					(&filler{}).yieldSteps(s.body.kids, sc, yield)
+				},
+			},
+		}
 		for j, m := range s.margins {
-			filled.Margins = append(filled.Margins, docx.Margin{Pages: from.Margins[j].Pages, Root: (&filler{}).fillElement(m, sc)})
+			filled.Margins = append(filled.Margins, docx.Margin{
+				Pages: from.Margins[j].Pages,
+				Root:  (&filler{}).fillElement(m, sc),
+			})
 		}
 		file.Sections = append(file.Sections, filled)
 	}
@@ -97,7 +107,8 @@ func (f *filler) collectSteps(steps []*step, sc *scope) []*docx.Node {
 	return nodes
 }
 
-// fillElement returns s's element with the values filled in, or nil for a paragraph or row that its template blocks left empty.
+// fillElement returns s's element with the values filled in, or nil for a paragraph or row that its template
+// blocks left empty.
 func (f *filler) fillElement(s *step, sc *scope) *docx.Node {
 	if s.fixed {
 		return s.node
@@ -125,20 +136,25 @@ func (f *filler) fillElement(s *step, sc *scope) *docx.Node {
 	return n
 }
 
-// finishParagraph makes the line of the filled paragraph p high enough for a picture. It returns nil if p's blocks left it empty.
+// finishParagraph makes the line of the filled paragraph p high enough for a picture. It returns nil if p's
+// blocks left it empty.
 func finishParagraph(s *step, p *docx.Node) *docx.Node {
 	props := p.Child("w:pPr")
-	if props == nil || (len(p.Kids) == 1 && slices.ContainsFunc(s.kids, func(k *step) bool { return k.tag != nil && k.tag.sign != "" })) {
+	if props == nil ||
+		(len(p.Kids) == 1 &&
+			slices.ContainsFunc(s.kids, func(k *step) bool { return k.tag != nil && k.tag.sign != "" })) {
 		return nil
 	}
-	if props.Child("w:spacing").Attr("w:lineRule") == "exact" && slices.ContainsFunc(p.Kids, func(r *docx.Node) bool { return r.Child("w:drawing", "wp:inline") != nil }) {
-		p.Kids[0] = docx.Merge(props, docx.New("w:pPr").Add(docx.New("w:spacing", "w:lineRule", "atLeast"))) // an exact line would cut the picture
+	if props.Child("w:spacing").Attr("w:lineRule") == "exact" &&
+		slices.ContainsFunc(p.Kids, func(r *docx.Node) bool { return r.Child("w:drawing", "wp:inline") != nil }) {
+		// an exact line would cut the picture
+		p.Kids[0] = docx.Merge(props, docx.New("w:pPr").Add(docx.New("w:spacing", "w:lineRule", "atLeast")))
 	}
 	return p
 }
 
-// yieldValue yields the runs of a placeholder, with lineEnd between the lines of a text. The text is never read for placeholders
-// again. False means stop.
+// yieldValue yields the runs of a placeholder, with lineEnd between the lines of a text. The text is never read for
+// placeholders again. False means stop.
 func yieldValue(s *step, v reflect.Value, yield func(*docx.Node) bool) bool {
 	if s.field.Type == Picture {
 		if !hasValue(v) {
@@ -156,8 +172,8 @@ func yieldValue(s *step, v reflect.Value, yield func(*docx.Node) bool) bool {
 	return true
 }
 
-// yieldBlock yields the content of a block: not at all, once, or once for each list item, depending on its value. It reports whether
-// the consumer wants more.
+// yieldBlock yields the content of a block: not at all, once, or once for each list item, depending on its value. It
+// reports whether the consumer wants more.
 func (f *filler) yieldBlock(s *step, sc *scope, yield func(*docx.Node) bool) bool {
 	v := sc.lookup(s)
 	switch {
@@ -173,7 +189,8 @@ func (f *filler) yieldBlock(s *step, sc *scope, yield func(*docx.Node) bool) boo
 		return f.flowIntoRows(s, sc, reflect.Indirect(v), yield)
 	}
 	for i := range reflect.Indirect(v).Len() {
-		if (i > 0 && s.tag.layout == layoutNewPage && !yield(docx.PageBreak())) || !f.yieldSteps(s.kids, sc.itemScope(reflect.Indirect(v), i), yield) {
+		if (i > 0 && s.tag.layout == layoutNewPage && !yield(docx.PageBreak())) ||
+			!f.yieldSteps(s.kids, sc.itemScope(reflect.Indirect(v), i), yield) {
 			return false
 		}
 	}

@@ -15,8 +15,8 @@ func emptyCell(like *docx.Node) *docx.Node {
 	return docx.New("w:tc").Add(like.Child("w:tcPr"), docx.Hairline())
 }
 
-// flowIntoRows yields table rows with one list item in each cell, until the list ends. The row's first cell is the pattern of all
-// cells. It reports whether the consumer wants more.
+// flowIntoRows yields table rows with one list item in each cell, until the list ends. The row's first cell is the
+// pattern of all cells. It reports whether the consumer wants more.
 func (f *filler) flowIntoRows(s *step, sc *scope, list reflect.Value, yield func(*docx.Node) bool) bool {
 	pattern := s.kids[0]
 	first := slices.IndexFunc(pattern.kids, isCell)
@@ -48,7 +48,8 @@ func (f *filler) flowIntoRows(s *step, sc *scope, list reflect.Value, yield func
 	return true
 }
 
-// splitCell yields one cell for each list item, or one empty cell. f.shares records how they divide the width. False means stop.
+// splitCell yields one cell for each list item, or one empty cell. f.shares records how they divide the width.
+// False means stop.
 func (f *filler) splitCell(s *step, sc *scope, list reflect.Value, yield func(*docx.Node) bool) bool {
 	if !hasValue(list) {
 		i := slices.IndexFunc(s.kids, isCell)
@@ -71,7 +72,8 @@ func (f *filler) splitCell(s *step, sc *scope, list reflect.Value, yield func(*d
 	return true
 }
 
-// rebuildGrid returns a copy of a table whose cells splitCell has divided. The copy's column grid has a boundary at every cell edge.
+// rebuildGrid returns a copy of a table whose cells splitCell has divided. The copy's column grid has a
+// boundary at every cell edge.
 func (f *filler) rebuildGrid(table *docx.Node) *docx.Node {
 	grid, lines := docx.Columns(table), []int{0}
 	edges := map[*docx.Node][]int{}
@@ -97,8 +99,12 @@ func (f *filler) rebuildGrid(table *docx.Node) *docx.Node {
 			if cell.Name == "w:tc" {
 				span := slices.Index(lines, at[1]) - slices.Index(lines, at[0])
 				props := docx.Merge(cell.Child("w:tcPr"), docx.New("w:tcPr").Add(
-					docx.New("w:tcW", "w:w", strconv.Itoa(at[1]-at[0]), "w:type", "dxa"), docx.Val("w:gridSpan", strconv.Itoa(span))))
-				content := slices.DeleteFunc(slices.Clone(cell.Kids), func(k *docx.Node) bool { return k.Name == "w:tcPr" })
+					docx.New("w:tcW", "w:w", strconv.Itoa(at[1]-at[0]), "w:type", "dxa"),
+					docx.Val("w:gridSpan", strconv.Itoa(span)),
+				))
+				content := slices.DeleteFunc(slices.Clone(cell.Kids), func(k *docx.Node) bool {
+					return k.Name == "w:tcPr"
+				})
 				cell, at = docx.New("w:tc").Add(props).Add(content...), at[1:]
 			}
 			placed.Add(cell)

@@ -67,7 +67,8 @@ func parseTag(text string) *tag {
 // tags are the tags of a template by their nodes.
 type tags map[*docx.Node]*tag
 
-// extractTags replaces each {{…}} in n, even across runs, by a node that it adds to all. It refuses unpaired braces and too many tags.
+// extractTags replaces each {{…}} in n, even across runs, by a node that it adds to all. It refuses unpaired braces
+// and too many tags.
 func (all tags) extractTags(n *docx.Node) error {
 	for _, k := range n.Kids {
 		if err := all.extractTags(k); err != nil {
@@ -123,7 +124,8 @@ func runText(p *docx.Node) string {
 	return text.String()
 }
 
-// pairBlocks links the start and end tags of every block, and returns the starts in document order. It refuses an unmatched tag.
+// pairBlocks links the start and end tags of every block, and returns the starts in document order. It refuses
+// an unmatched tag.
 func (all tags) pairBlocks(root *docx.Node) (starts []*docx.Node, err error) {
 	var open []*docx.Node
 	for n := range root.All {
@@ -147,10 +149,12 @@ func (all tags) pairBlocks(root *docx.Node) (starts []*docx.Node, err error) {
 }
 
 func unclosedError(t *tag) error {
-	return templateError("unclosed", "%s 没有结束：请在它管到的内容后面写 {{/%s}}，中间不能有分节符。", t, excerpt(t.name))
+	return templateError("unclosed", "%s 没有结束：请在它管到的内容后面写 {{/%s}}，中间不能有分节符。",
+		t, excerpt(t.name))
 }
 
-// unwrapBlockTags finds the paragraphs and rows under n that hold only start and end tags of blocks, and replaces each by its tags.
+// unwrapBlockTags finds the paragraphs and rows under n that hold only start and end tags of blocks, and replaces
+// each by its tags.
 func (all tags) unwrapBlockTags(n *docx.Node) {
 	var kids []*docx.Node
 	for _, k := range n.Kids {
@@ -180,7 +184,8 @@ func (all tags) soleBlockTags(n *docx.Node) (only []*docx.Node) {
 	return only
 }
 
-// hoistBlockTags moves each block's start and end tags up the tree until they are siblings. It refuses a misplaced layout block.
+// hoistBlockTags moves each block's start and end tags up the tree until they are siblings. It refuses a
+// misplaced layout block.
 func (all tags) hoistBlockTags(root *docx.Node, starts []*docx.Node) error {
 	parents := map[*docx.Node]*docx.Node{}
 	for n := range root.All {

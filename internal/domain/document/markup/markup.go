@@ -59,7 +59,15 @@ func (c *compiler) compileLine(line string) {
 	case word == "@table":
 		c.startTable(rest)
 	case word == "#":
-		c.body.Add(c.compileParagraph(rest, options{"center": "", "font": "小标宋", "size": "22", "line": "32", "after": "10", "keep": "", "outline": "0"}))
+		c.body.Add(c.compileParagraph(rest, options{
+			"center":  "",
+			"font":    "小标宋",
+			"size":    "22",
+			"line":    "32",
+			"after":   "10",
+			"keep":    "",
+			"outline": "0",
+		}))
 	case word == "##":
 		c.body.Add(c.compileParagraph(rest, options{"font": "黑体", "before": "6", "keep": "", "outline": "1"}))
 	case strings.HasPrefix(word, "@"):
@@ -93,7 +101,8 @@ const (
 	millimetre = 1440 / 25.4
 )
 
-// parseNumber returns the decimal value times unit, rounded, or 0 if value is empty. Any other text fails the compilation.
+// parseNumber returns the decimal value times unit, rounded, or 0 if value is empty. Any other text
+// fails the compilation.
 func (c *compiler) parseNumber(value string, unit float64) int {
 	n, err := strconv.ParseFloat(cmp.Or(value, "0"), 64)
 	if err != nil {
@@ -102,7 +111,8 @@ func (c *compiler) parseNumber(value string, unit float64) int {
 	return int(n*unit + 0.5)
 }
 
-// pageLayout returns the page size and margins. Option official follows GB/T 9704-2012: 156 by 225 mm, 22 lines of 28 characters.
+// pageLayout returns the page size and margins. Option official follows GB/T 9704-2012: 156 by 225 mm, 22 lines
+// of 28 characters.
 func (c *compiler) pageLayout() docx.Page {
 	margin := c.parseNumber(cmp.Or(c.page["margin"], "25"), millimetre)
 	p := docx.Page{Width: 11906, Height: 16838, Top: margin, Right: margin, Bottom: margin, Left: margin}
@@ -118,15 +128,34 @@ func (c *compiler) pageLayout() docx.Page {
 	return p
 }
 
-// buildSection returns the document's section: its body, page layout, header and footer. The default footer is the page number.
+// buildSection returns the document's section: its body, page layout, header and footer. The default footer
+// is the page number.
 func (c *compiler) buildSection() docx.Section {
 	p, n := c.pageLayout(), strconv.Itoa
 	size := docx.New("w:pgSz", "w:w", n(p.Width), "w:h", n(p.Height))
 	if c.page.has("landscape") {
 		size.Set("w:orient", "landscape")
 	}
-	s := docx.Section{Body: c.body, Props: docx.New("w:sectPr").Add(size, docx.New("w:pgMar", "w:top", n(p.Top), "w:right", n(p.Right),
-		"w:bottom", n(p.Bottom), "w:left", n(p.Left), "w:header", n(max(0, p.Top/2-160)), "w:footer", n(max(0, p.Bottom/2-160)), "w:gutter", "0"))}
+	s := docx.Section{
+		Body: c.body,
+		Props: docx.New("w:sectPr").Add(size, docx.New(
+			"w:pgMar",
+			"w:top",
+			n(p.Top),
+			"w:right",
+			n(p.Right),
+			"w:bottom",
+			n(p.Bottom),
+			"w:left",
+			n(p.Left),
+			"w:header",
+			n(max(0, p.Top/2-160)),
+			"w:footer",
+			n(max(0, p.Bottom/2-160)),
+			"w:gutter",
+			"0",
+		)),
+	}
 	if c.page["numbers"] == "official" {
 		c.addOfficialPageNumbers(&s)
 	} else if c.footer == nil && c.page["numbers"] != "off" {
@@ -140,8 +169,8 @@ func (c *compiler) buildSection() docx.Section {
 	return s
 }
 
-// addOfficialPageNumbers adds the footers of GB/T 9704-2012, 7.5: a number of 14 points between two dashes that are 7 mm below the
-// text area, one character from the right on odd pages and from the left on even ones.
+// addOfficialPageNumbers adds the footers of GB/T 9704-2012, 7.5: a number of 14 points between two dashes that are 7
+// mm below the text area, one character from the right on odd pages and from the left on even ones.
 func (c *compiler) addOfficialPageNumbers(s *docx.Section) {
 	const line = 21 * point
 	add := func(pages docx.Pages, place string) {
@@ -159,22 +188,37 @@ func (c *compiler) buildStyles() *docx.Node {
 	if c.page.has("official") {
 		o["size"], o["line"] = cmp.Or(c.page["size"], "16"), cmp.Or(o["line"], "28.95")
 	}
-	text := docx.Merge(c.runProps(o), docx.New("w:rPr").Add(docx.New("w:lang", "w:val", "en-US", "w:eastAsia", "zh-CN")))
+	text := docx.Merge(c.runProps(o),
+		docx.New("w:rPr").Add(docx.New("w:lang", "w:val", "en-US", "w:eastAsia", "zh-CN")))
 	if c.page.has("official") { // what a character gives up so that 28 stand in a line
 		text = docx.Merge(text, docx.New("w:rPr").Add(docx.Val("w:spacing", "-5")))
 	}
-	closeUp := docx.New("w:pPr").Add(docx.Val("w:autoSpaceDE", "0"), docx.Val("w:autoSpaceDN", "0"), docx.Val("w:jc", "both"))
-	return docx.New("w:styles").Add(docx.New("w:docDefaults").Add(docx.New("w:rPrDefault").Add(text)),
-		docx.New("w:style", "w:type", "paragraph", "w:default", "1", "w:styleId", "Normal").Add(docx.Val("w:name", "Normal"), docx.Merge(closeUp, c.paragraphProps(o))))
+	closeUp := docx.New("w:pPr").Add(
+		docx.Val("w:autoSpaceDE", "0"),
+		docx.Val("w:autoSpaceDN", "0"),
+		docx.Val("w:jc", "both"),
+	)
+	return docx.New("w:styles").Add(
+		docx.New("w:docDefaults").Add(docx.New("w:rPrDefault").Add(text)),
+		docx.New("w:style", "w:type", "paragraph", "w:default", "1", "w:styleId", "Normal").
+			Add(docx.Val("w:name", "Normal"), docx.Merge(closeUp, c.paragraphProps(o))),
+	)
 }
 
 // fonts are the names of the fonts that the option font takes.
-var fonts = map[string]string{"小标宋": "方正小标宋简体", "仿宋": "仿宋_GB2312", "黑体": "黑体", "楷体": "楷体", "宋体": "宋体"}
+var fonts = map[string]string{
+	"小标宋": "方正小标宋简体",
+	"仿宋":  "仿宋_GB2312",
+	"黑体":  "黑体",
+	"楷体":  "楷体",
+	"宋体":  "宋体",
+}
 
 // fontTable returns the Word font table, which names substitutes for the two fonts that a computer may lack.
 func fontTable() *docx.Node {
 	font := func(name, other string) *docx.Node {
-		return docx.New("w:font", "w:name", fonts[name]).Add(docx.Val("w:altName", other), docx.Val("w:charset", "86"), docx.Val("w:family", "roman"))
+		return docx.New("w:font", "w:name", fonts[name]).
+			Add(docx.Val("w:altName", other), docx.Val("w:charset", "86"), docx.Val("w:family", "roman"))
 	}
 	return docx.New("w:fonts").Add(font("小标宋", "宋体"), font("仿宋", "仿宋"))
 }

@@ -11,7 +11,8 @@ import (
 
 const paragraphOptions = " left center right indent bold red size font before after line keep rule inset outset "
 
-// cutOptions splits a line into its leading [options] and its text. An option that known does not list fails the compilation.
+// cutOptions splits a line into its leading [options] and its text. An option that known does not list
+// fails the compilation.
 func (c *compiler) cutOptions(line, known string) (options, string) {
 	words, text, closed := strings.Cut(line, "]")
 	if !strings.HasPrefix(line, "[") || !closed {
@@ -20,7 +21,8 @@ func (c *compiler) cutOptions(line, known string) (options, string) {
 	return c.parseOptions(words[1:], known), strings.TrimLeft(text, " ")
 }
 
-// withDefaults merges o over defaults. An alignment or indent in o drops the default alignment; a size drops the default line height.
+// withDefaults merges o over defaults. An alignment or indent in o drops the default alignment; a size drops the
+// default line height.
 func (o options) withDefaults(defaults options) options {
 	all := options{}
 	maps.Copy(all, defaults)
@@ -43,7 +45,8 @@ func (c *compiler) compileParagraph(line string, defaults options) *docx.Node {
 
 var inlineMarks = regexp.MustCompile(`\*\*|__|~~|%PAGE%|%NUMPAGES%`)
 
-// formatParagraph builds a Word paragraph from a text with inline marks: ** for bold, __ for underline, ~~ for 楷体, and page numbers.
+// formatParagraph builds a Word paragraph from a text with inline marks: ** for bold, __ for underline, ~~ for 楷体,
+// and page numbers.
 func (c *compiler) formatParagraph(text string, o options) *docx.Node {
 	p := docx.New("w:p").Add(docx.Merge(c.paragraphProps(o), docx.New("w:pPr").Add(c.runProps(o))))
 	o = maps.Clone(o)
@@ -96,8 +99,8 @@ func (c *compiler) runProps(o options) *docx.Node {
 	return props
 }
 
-// paragraphProps returns the Word paragraph properties (w:pPr) for the options. Lines get an exact height, by default 1.5 times the
-// font size, so that pages break alike whatever fonts a computer has.
+// paragraphProps returns the Word paragraph properties (w:pPr) for the options. Lines get an exact height, by default
+// 1.5 times the font size, so that pages break alike whatever fonts a computer has.
 func (c *compiler) paragraphProps(o options) *docx.Node {
 	props := docx.New("w:pPr")
 	spacing := docx.New("w:spacing")
@@ -117,7 +120,8 @@ func (c *compiler) paragraphProps(o options) *docx.Node {
 	set(indent, "w:left", "inset", millimetre)
 	set(indent, "w:right", "outset", millimetre)
 	if o.has("indent") {
-		indent.Set("w:firstLineChars", "200").Set("w:firstLine", strconv.Itoa(c.parseNumber(c.effectiveFontPoints(o), 2*point)))
+		indent.Set("w:firstLineChars", "200").Set("w:firstLine",
+			strconv.Itoa(c.parseNumber(c.effectiveFontPoints(o), 2*point)))
 	}
 	for _, n := range []*docx.Node{spacing, indent} {
 		if len(n.Attrs) > 0 {

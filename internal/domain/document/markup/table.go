@@ -38,28 +38,39 @@ func (c *compiler) startTable(words string) {
 	}
 	borders := docx.New("w:tblBorders")
 	for _, side := range []string{"w:top", "w:left", "w:bottom", "w:right", "w:insideH", "w:insideV"} {
-		borders.Add(docx.New(side, "w:val", cmp.Or(t.options["borders"], "single"), "w:sz", "4", "w:space", "0", "w:color", "000000"))
+		borders.Add(docx.New(side, "w:val", cmp.Or(t.options["borders"], "single"), "w:sz", "4", "w:space", "0",
+			"w:color", "000000"))
 	}
 	padding := []string{"w:w", "108", "w:type", "dxa"}
-	t.node = docx.New("w:tbl").Add(docx.New("w:tblPr").Add(docx.New("w:tblW", "w:w", strconv.Itoa(width), "w:type", "dxa"), docx.Val("w:jc", "center"),
-		borders, docx.New("w:tblLayout", "w:type", "fixed"), docx.New("w:tblCellMar").Add(docx.New("w:left", padding...), docx.New("w:right", padding...))), grid)
+	t.node = docx.New("w:tbl").Add(
+		docx.New("w:tblPr").Add(
+			docx.New("w:tblW", "w:w", strconv.Itoa(width), "w:type", "dxa"),
+			docx.Val("w:jc", "center"),
+			borders,
+			docx.New("w:tblLayout", "w:type", "fixed"),
+			docx.New("w:tblCellMar").Add(docx.New("w:left", padding...), docx.New("w:right", padding...)),
+		),
+		grid,
+	)
 	if t.options.has("imprint") {
 		t.node.Kids[0] = docx.Merge(t.node.Kids[0], imprintProps(c.pageLayout()))
 	}
 	c.table = t
 }
 
-// imprintProps returns the properties of the table that ends an official document (版记, GB/T 9704-2012, 7.4.1). It stands at the
-// bottom of the last page's text area, between two lines of 0.35 mm. LibreOffice floats so wide a table only if it is anchored
-// to the page.
+// imprintProps returns the properties of the table that ends an official document (版记, GB/T 9704-2012, 7.4.1). It
+// stands at the bottom of the last page's text area, between two lines of 0.35 mm. LibreOffice floats so wide a table
+// only if it is anchored to the page.
 func imprintProps(page docx.Page) *docx.Node {
 	line := []string{"w:val", "single", "w:sz", "8", "w:space", "0", "w:color", "000000"}
 	none := []string{"w:w", "0", "w:type", "dxa"}
 	return docx.New("w:tblPr").Add(
-		docx.New("w:tblpPr", "w:vertAnchor", "margin", "w:horzAnchor", "page", "w:tblpX", strconv.Itoa(page.Left), "w:tblpYSpec", "bottom"),
+		docx.New("w:tblpPr", "w:vertAnchor", "margin", "w:horzAnchor", "page", "w:tblpX", strconv.Itoa(page.Left),
+			"w:tblpYSpec", "bottom"),
 		docx.Val("w:tblOverlap", "never"),
 		docx.New("w:tblCellMar").Add(docx.New("w:left", none...), docx.New("w:right", none...)),
-		docx.New("w:tblBorders").Add(docx.New("w:top", line...), docx.New("w:bottom", line...)))
+		docx.New("w:tblBorders").Add(docx.New("w:top", line...), docx.New("w:bottom", line...)),
+	)
 }
 
 func (c *compiler) endTable() {
@@ -134,7 +145,9 @@ func (c *compiler) rowProps(o options) *docx.Node {
 		if o.has("exact") {
 			rule = "exact"
 		}
-		props.Add(docx.New("w:trHeight", "w:val", strconv.Itoa(c.parseNumber(o["height"], millimetre)), "w:hRule", rule))
+		props.Add(
+			docx.New("w:trHeight", "w:val", strconv.Itoa(c.parseNumber(o["height"], millimetre)), "w:hRule", rule),
+		)
 	}
 	if o.has("header") {
 		props.Add(docx.New("w:tblHeader"))
@@ -142,8 +155,8 @@ func (c *compiler) rowProps(o options) *docx.Node {
 	return props
 }
 
-// compileCell returns a cell of span columns with a paragraph for each line; the text ^ merges it with the cell above. own are
-// the first line's options, of which later lines inherit only the alignment.
+// compileCell returns a cell of span columns with a paragraph for each line; the text ^ merges it with the cell above.
+// own are the first line's options, of which later lines inherit only the alignment.
 func (c *compiler) compileCell(lines []string, own, defaults options, column, span int) *docx.Node {
 	t, width := c.table, 0
 	for _, w := range t.columns[column : column+span] {
@@ -155,7 +168,11 @@ func (c *compiler) compileCell(lines []string, own, defaults options, column, sp
 			align = side
 		}
 	}
-	props := docx.New("w:tcPr").Add(docx.New("w:tcW", "w:w", strconv.Itoa(width), "w:type", "dxa"), docx.Val("w:gridSpan", strconv.Itoa(span)), docx.Val("w:vAlign", align))
+	props := docx.New("w:tcPr").Add(
+		docx.New("w:tcW", "w:w", strconv.Itoa(width), "w:type", "dxa"),
+		docx.Val("w:gridSpan", strconv.Itoa(span)),
+		docx.Val("w:vAlign", align),
+	)
 	if above := t.above[column]; lines[0] == "^" && above != nil {
 		*above = *docx.Merge(above, docx.New("w:tcPr").Add(docx.Val("w:vMerge", "restart")))
 		return docx.New("w:tc").Add(docx.Merge(props, docx.New("w:tcPr").Add(docx.New("w:vMerge"))), docx.New("w:p"))

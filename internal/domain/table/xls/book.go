@@ -1,7 +1,9 @@
-// Package xls reads workbooks of Excel 97 to 2003, which WPS also saves as .et. The format is BIFF8, as [MS-XLS] specifies it.
+// Package xls reads workbooks of Excel 97 to 2003, which WPS also saves as .et. The format is BIFF8, as
+// [MS-XLS] specifies it.
 //
-// It returns what is stored, and leaves it to the caller to show a number by its format. Formulas are not calculated: a cell has the result
-// that was saved with it. Time and memory grow in proportion to the file, and a file that breaks off is an error, never a shorter table.
+// It returns what is stored, and leaves it to the caller to show a number by its format. Formulas are not calculated: a
+// cell has the result that was saved with it. Time and memory grow in proportion to the file, and a file that breaks
+// off is an error, never a shorter table.
 package xls
 
 import (
@@ -128,7 +130,8 @@ func (b *Book) readSheetEntry(r *record) {
 	}
 }
 
-// readSharedTexts reads an SST record ([MS-XLS] 2.4.265), which may be absent. Some programs state too many texts, so it stops at the end.
+// readSharedTexts reads an SST record ([MS-XLS] 2.4.265), which may be absent. Some programs state too many texts, so
+// it stops at the end.
 func (b *Book) readSharedTexts(r *record) error {
 	if !r.hasMore() {
 		return nil
@@ -146,7 +149,8 @@ func (b *Book) readSharedTexts(r *record) error {
 	return nil
 }
 
-// locateSheets gives each sheet its part of the stream. The parts do not overlap, so that no record is read for several sheets.
+// locateSheets gives each sheet its part of the stream. The parts do not overlap, so that no record is read
+// for several sheets.
 func (b *Book) locateSheets(stream []byte) error {
 	sheets := make([]*Sheet, len(b.Sheets))
 	for i := range sheets {

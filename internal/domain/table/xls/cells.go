@@ -24,9 +24,18 @@ type Cell struct {
 }
 
 // errorTexts are the error values by their codes ([MS-XLS] 2.5.10, Bes).
-var errorTexts = map[int]string{0x00: "#NULL!", 0x07: "#DIV/0!", 0x0F: "#VALUE!", 0x17: "#REF!", 0x1D: "#NAME?", 0x24: "#NUM!", 0x2A: "#N/A"}
+var errorTexts = map[int]string{
+	0x00: "#NULL!",
+	0x07: "#DIV/0!",
+	0x0F: "#VALUE!",
+	0x17: "#REF!",
+	0x1D: "#NAME?",
+	0x24: "#NUM!",
+	0x2A: "#N/A",
+}
 
-// ReadCells calls visit for each cell that has a value, in the order of the file. It stops at the first error of visit and returns it.
+// ReadCells calls visit for each cell that has a value, in the order of the file. It stops at the first error of
+// visit and returns it.
 func (b *Book) ReadCells(s Sheet, visit func(Cell) error) error {
 	var cells []Cell
 	var awaitsText *Cell // a formula whose result follows in a String record
@@ -69,7 +78,8 @@ func (b *Book) ReadCells(s Sheet, visit func(Cell) error) error {
 	return nil
 }
 
-// readCell reads a record of one cell. A String has no Text if it names a shared text that does not exist, or is the result of a formula.
+// readCell reads a record of one cell. A String has no Text if it names a shared text that does not exist, or is the
+// result of a formula.
 func (b *Book) readCell(r *record) Cell {
 	c := Cell{Row: r.readUint16(), Column: r.readUint16(), Format: r.readUint16()}
 	switch r.kind {

@@ -12,8 +12,12 @@ import (
 
 const compoundSignature = "\xd0\xcf\x11\xe0"
 
-// bareStarts are the first bytes of a workbook without a container, as export scripts write it: a BOF record of BIFF2 to BIFF8.
-var bareStarts = []string{"\x09\x08\x08\x00", "\x09\x08\x10\x00", "\x09\x08\x06\x00", "\x09\x04\x06\x00", "\x09\x02\x06\x00", "\x09\x00\x04\x00"}
+// bareStarts are the first bytes of a workbook without a container, as export scripts write it: a BOF
+// record of BIFF2 to BIFF8.
+var bareStarts = []string{
+	"\x09\x08\x08\x00", "\x09\x08\x10\x00", "\x09\x08\x06\x00", "\x09\x04\x06\x00", "\x09\x02\x06\x00",
+	"\x09\x00\x04\x00",
+}
 
 // Detect reports whether a file is for Open: a compound file ([MS-CFB]), or BIFF records without one.
 func Detect(content []byte) bool {
@@ -21,8 +25,8 @@ func Detect(content []byte) bool {
 	return start == compoundSignature || slices.Contains(bareStarts, start)
 }
 
-// maxDirectoryBytes limits what mscfb may read to open a file, which allows about 2,000 streams. Its memory grows with the square of
-// their number if they are nested.
+// maxDirectoryBytes limits what mscfb may read to open a file, which allows about 2,000 streams. Its memory grows with
+// the square of their number if they are nested.
 const maxDirectoryBytes = 256 << 10
 
 // limitedReader fails once it has returned more than left bytes.

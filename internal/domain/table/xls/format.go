@@ -17,7 +17,8 @@ type Font struct {
 	Colour Colour
 }
 
-// Colour is an RGB value, or an entry of the default palette, which .xlsx has too. The zero Colour is none or the automatic one.
+// Colour is an RGB value, or an entry of the default palette, which .xlsx has too. The zero Colour is none or
+// the automatic one.
 type Colour struct {
 	Kind  ColourKind
 	Value uint32
@@ -83,8 +84,8 @@ func readFormat(r *record) Format {
 	return f
 }
 
-// readExactColours reads an XFExt record ([MS-XLS] 2.4.355), in which Excel 2007 and later keep the colours that the palette lacks. For a
-// colour of the theme, the nearest one of the palette stays.
+// readExactColours reads an XFExt record ([MS-XLS] 2.4.355), in which Excel 2007 and later keep the colours that the
+// palette lacks. For a colour of the theme, the nearest one of the palette stays.
 func (b *Book) readExactColours(r *record) {
 	const fillProperty, textProperty, asRGB = 0x04, 0x0D, 2
 	r.skip(14)

@@ -1,7 +1,7 @@
 package xls
 
-// Layout is what a sheet has besides its cells. Rows and columns count from 0. Hidden columns are not marked: their cells are read as
-// any others.
+// Layout is what a sheet has besides its cells. Rows and columns count from 0. Hidden columns are not marked: their
+// cells are read as any others.
 type Layout struct {
 	HiddenRows map[int]bool
 	Merged     []Range
@@ -35,7 +35,12 @@ func (s Sheet) ReadLayout() (Layout, error) {
 			}
 		case recordMergeCells: // 2.4.168
 			for count := r.readUint16(); count > 0 && !r.isShort; count-- {
-				l.Merged = append(l.Merged, Range{Top: r.readUint16(), Bottom: r.readUint16(), Left: r.readUint16(), Right: r.readUint16()})
+				l.Merged = append(l.Merged, Range{
+					Top:    r.readUint16(),
+					Bottom: r.readUint16(),
+					Left:   r.readUint16(),
+					Right:  r.readUint16(),
+				})
 			}
 		case recordObj: // 2.4.181
 			r.skip(6)

@@ -35,8 +35,8 @@ const (
 	recordXFExt      = 0x087D
 )
 
-// record reads the fields of one record in order, across its Continue records. A read beyond the end returns zeros and sets isShort, so
-// a caller checks once, after all fields.
+// record reads the fields of one record in order, across its Continue records. A read beyond the end returns zeros and
+// sets isShort, so a caller checks once, after all fields.
 type record struct {
 	kind      uint16
 	part      []byte // what is unread of the current part
@@ -56,8 +56,9 @@ func cutRecord(data []byte) (kind uint16, body, rest []byte, ok bool) {
 	return binary.LittleEndian.Uint16(data), data[4:end], data[end:], true
 }
 
-// substream yields the records from the BOF at the start of data to its EOF, without those of embedded charts. A record is valid until
-// the next one. It yields ErrDamaged if data ends earlier, or if a record was too short for the fields that were read.
+// substream yields the records from the BOF at the start of data to its EOF, without those of embedded charts. A
+// record is valid until the next one. It yields ErrDamaged if data ends earlier, or if a record was too short for
+// the fields that were read.
 func substream(data []byte) iter.Seq2[*record, error] {
 	return func(yield func(*record, error) bool) {
 		var r record

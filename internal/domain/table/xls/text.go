@@ -2,8 +2,8 @@ package xls
 
 import "unicode/utf16"
 
-// Text is the text of a cell. Cells with different fonts share one Text, so what is struck through depends on the cell's Format: the
-// cell's font holds up to the first run.
+// Text is the text of a cell. Cells with different fonts share one Text, so what is struck through depends on the
+// cell's Format: the cell's font holds up to the first run.
 type Text struct {
 	First string // the characters before the first run
 	Runs  []Run
@@ -22,8 +22,8 @@ const (
 	hasRuns           = 0x08
 )
 
-// readCharacters reads count UTF-16 units, which are stored in one byte each unless flags say otherwise. Where they go on in a Continue
-// record, that begins with new flags.
+// readCharacters reads count UTF-16 units, which are stored in one byte each unless flags say otherwise. Where they go
+// on in a Continue record, that begins with new flags.
 func (r *record) readCharacters(count, flags int) []uint16 {
 	units := make([]uint16, 0, min(count, len(r.part)))
 	for len(units) < count && !r.isShort {

@@ -42,7 +42,8 @@ func bof(kind int) []byte { return rec(recordBOF, 0x0600, kind, make([]byte, 12)
 // workbook returns the stream of a workbook with one sheet.
 func workbook(globals []byte, sheet ...[]byte) []byte {
 	head := func(offset int) []byte {
-		return slices.Concat(bof(0x05), globals, rec(recordBoundSheet, uint32(offset), 0, byte(1), wide, "表"), rec(recordEOF))
+		return slices.Concat(bof(0x05), globals, rec(recordBoundSheet, uint32(offset), 0, byte(1), wide, "表"),
+			rec(recordEOF))
 	}
 	return slices.Concat(head(len(head(0))), bof(0x10), slices.Concat(sheet...), rec(recordEOF))
 }
@@ -104,23 +105,36 @@ func TestSharedTextsGoOnInContinueRecords(t *testing.T) {
 
 func everyValue() []byte {
 	result := func(kind, value byte) []byte { return []byte{kind, 0, value, 0, 0, 0, 0xFF, 0xFF} }
-	return workbook(nil,
+	return workbook(
+		nil,
 		rec(recordNumber, 0, 0, 0, 89.125),
 		rec(recordMulRk, 0, 1, 0, int32(-7<<2|2), 0, uint32(8912<<2|3), 0, uint32(math.Float64bits(1.5)>>32), 3),
 		rec(recordNumber, 0, 4, 0, math.NaN()),
-		rec(recordBoolErr, 1, 0, 0, byte(1), byte(0)), rec(recordBoolErr, 1, 1, 0, byte(0x17), byte(1)),
-		rec(recordLabel, 1, 2, 0, 1, wide, "甲"), rec(recordRString, 1, 3, 0, 2, wide, "乙丙", 1, 1, 0),
-		bof(0x20), rec(recordNumber, 9, 9, 0, 1.0), rec(recordEOF), // a chart has cells of its own
-		rec(recordFormula, 2, 0, 0, 2.5), rec(recordFormula, 2, 1, 0, result(2, 0x2A)), rec(recordFormula, 2, 2, 0, result(3, 0)),
-		rec(recordFormula, 2, 3, 0, result(0, 0)), rec(0x04BC), rec(recordString, 2, wide, "丁"), rec(recordContinue, wide, "戊"))
+		rec(recordBoolErr, 1, 0, 0, byte(1), byte(0)),
+		rec(recordBoolErr, 1, 1, 0, byte(0x17), byte(1)),
+		rec(recordLabel, 1, 2, 0, 1, wide, "甲"),
+		rec(recordRString, 1, 3, 0, 2, wide, "乙丙", 1, 1, 0),
+		bof(0x20),
+		rec(recordNumber, 9, 9, 0, 1.0),
+		rec(recordEOF), // a chart has cells of its own
+		rec(recordFormula, 2, 0, 0, 2.5),
+		rec(recordFormula, 2, 1, 0, result(2, 0x2A)),
+		rec(recordFormula, 2, 2, 0, result(3, 0)),
+		rec(recordFormula, 2, 3, 0, result(0, 0)),
+		rec(0x04BC),
+		rec(recordString, 2, wide, "丁"),
+		rec(recordContinue, wide, "戊"),
+	)
 }
 
 func TestEveryKindOfValue(t *testing.T) {
 	t.Parallel()
 	lines, err := readAll(everyValue())
 	require.NoError(t, err)
-	require.Equal(t, []string{"0,0 89.125", "0,1 -7", "0,2 89.12", "0,3 1.5", "0,4 #NUM!", "1,0 1", "1,1 #REF!", "1,2 甲", "1,3 乙丙",
-		"2,0 2.5", "2,1 #N/A", "2,2 ", "2,3 丁戊"}, lines)
+	require.Equal(t, []string{
+		"0,0 89.125", "0,1 -7", "0,2 89.12", "0,3 1.5", "0,4 #NUM!", "1,0 1", "1,1 #REF!", "1,2 甲", "1,3 乙丙", "2,0 2.5",
+		"2,1 #N/A", "2,2 ", "2,3 丁戊",
+	}, lines)
 }
 
 func TestColoursComeFromThePaletteOrAnExtension(t *testing.T) {
@@ -165,7 +179,10 @@ func TestAFileThatCannotBeReadSaysWhy(t *testing.T) {
 		"two missing results":  {workbook(nil, textResult, textResult, rec(recordString, 0)), ErrDamaged},
 		"a short number":       {workbook(nil, rec(recordNumber, 0, 0, 0, 1)), ErrDamaged},
 		"a sheet past the end": {workbook(rec(recordBoundSheet, uint32(9999), 0, 0)), ErrDamaged},
-		"too many sheets":      {workbook(bytes.Repeat(rec(recordBoundSheet, uint32(1), 0, 0), maxSheets)), ErrTooLarge},
+		"too many sheets": {
+			workbook(bytes.Repeat(rec(recordBoundSheet, uint32(1), 0, 0), maxSheets)),
+			ErrTooLarge,
+		},
 	} {
 		require.True(t, Detect(c.content), what)
 		_, err := readAll(c.content)
@@ -186,7 +203,8 @@ func TestAFileThatBreaksOffIsNeverAShorterTable(t *testing.T) {
 	}
 }
 
-// FuzzOpen changes the container and, in the files without one, the records: any input is read or refused with an error of the package.
+// FuzzOpen changes the container and, in the files without one, the records: any input is read or refused with an
+// error of the package.
 func FuzzOpen(f *testing.F) {
 	f.Add(savedFile(f))
 	f.Add(continuedTexts())

@@ -12,10 +12,11 @@ import (
 	"gongzhi/rules"
 )
 
-// Payments, acceptances and the settlement are kept in the contract ledger, and the case reads them there. The answers to the
-// midterm review and to the settlement make their entries themselves, unless the ledger has them already.
+// Payments, acceptances and the settlement are kept in the contract ledger, and the case reads them there. The answers
+// to the midterm review and to the settlement make their entries themselves, unless the ledger has them already.
 
-// milestonesOfStage returns the ledger's milestones paid at the stage First or Second; for any other stage, those paid at Rest.
+// milestonesOfStage returns the ledger's milestones paid at the stage First or Second; for any other stage,
+// those paid at Rest.
 func (f Form) milestonesOfStage(b *purchasing.ContractBook, stage string) []purchasing.BookedMilestone {
 	return slices.DeleteFunc(slices.Clone(b.Milestones), func(m purchasing.BookedMilestone) bool {
 		if stage == First.Name || stage == Second.Name {
@@ -36,10 +37,13 @@ func (f Form) payingStage(m purchasing.BookedMilestone) string {
 	return Rest.Name
 }
 
-// Settles returns the text that a stage copies from the contract ledger, or why the ledger blocks the stage. It returns nil for a
-// stage that does not depend on the ledger.
+// Settles returns the text that a stage copies from the contract ledger, or why the ledger blocks the stage. It returns
+// nil for a stage that does not depend on the ledger.
 func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.Settlement, error) {
-	if !slices.Contains([]string{First.Name, Second.Name, Acceptance.Name, Rework.Name, Settlement.Name, Rest.Name, Refund.Name, Restatement.Name, Closing.Name}, stage) {
+	if !slices.Contains([]string{
+		First.Name, Second.Name, Acceptance.Name, Rework.Name, Settlement.Name, Rest.Name, Refund.Name,
+		Restatement.Name, Closing.Name,
+	}, stage) {
 		return nil, nil
 	}
 
@@ -51,7 +55,8 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 		return nil, nil
 	}
 	if book == nil {
-		return purchasing.BlockStage("", "project.unregistered", "资助协议还没有登记。拨款、验收和结算登记在合同里，这里直接读取。"), nil
+		return purchasing.BlockStage("", "project.unregistered",
+			"资助协议还没有登记。拨款、验收和结算登记在合同里，这里直接读取。"), nil
 	}
 	r, err := i.readRecord(ctx, number)
 	if err != nil || r == nil {
@@ -72,7 +77,8 @@ func (f Form) blockBySettlement(state State, book *purchasing.ContractBook, stag
 	}
 	hasMilestones := stage == First.Name || stage == Second.Name || stage == Acceptance.Name
 	if hasMilestones && slices.ContainsFunc(f.milestonesOfStage(book, stage), isDropped) {
-		return purchasing.BlockStage("", "project.settled", "协议已经在合同里结算，这一期不再履行：请在本办件里办理「%s」。", Termination.Title)
+		return purchasing.BlockStage("", "project.settled",
+			"协议已经在合同里结算，这一期不再履行：请在本办件里办理「%s」。", Termination.Title)
 	}
 
 	followsSettlement := stage == Rest.Name || stage == Refund.Name || stage == Closing.Name
@@ -103,7 +109,8 @@ func (f Form) settleFromBook(state State, book *purchasing.ContractBook, stage s
 	case Settlement.Name: // its answer makes the entry
 	case Refund.Name:
 		if book.Back > 0 {
-			return purchasing.BlockStage("", "project.unreturned", "还有结余 %s 元没有退回：收到后在合同里登记。%s", rules.Yuan(book.Back), book.AdviceOnDebt())
+			return purchasing.BlockStage("", "project.unreturned", "还有结余 %s 元没有退回：收到后在合同里登记。%s",
+				rules.Yuan(book.Back), book.AdviceOnDebt())
 		}
 		s := &purchasing.Settlement{Says: strings.Join(book.Returns, ""), Answer: procedure.Received, Closes: closes}
 		if book.WrittenOff {
@@ -112,7 +119,8 @@ func (f Form) settleFromBook(state State, book *purchasing.ContractBook, stage s
 		return s
 	case Closing.Name:
 		if len(book.Left) > 0 {
-			return purchasing.BlockStage("", "project.left", "合同还有没办完的事，不能归档：%s。", strings.Join(book.Left, "；"))
+			return purchasing.BlockStage("", "project.left", "合同还有没办完的事，不能归档：%s。",
+				strings.Join(book.Left, "；"))
 		}
 	default:
 		return instalmentSettlement(f.milestonesOfStage(book, stage), closes)
@@ -120,7 +128,8 @@ func (f Form) settleFromBook(state State, book *purchasing.ContractBook, stage s
 	return &purchasing.Settlement{}
 }
 
-// settleAcceptance blocks the stage Acceptance until the ledger has an acceptance that the case has not recorded as failed.
+// settleAcceptance blocks the stage Acceptance until the ledger has an acceptance that the case has not
+// recorded as failed.
 func (f Form) settleAcceptance(state State, book *purchasing.ContractBook) *purchasing.Settlement {
 	milestones := f.milestonesOfStage(book, Acceptance.Name)
 	for _, m := range milestones {
@@ -130,10 +139,16 @@ func (f Form) settleAcceptance(state State, book *purchasing.ContractBook) *purc
 		}
 	}
 	closes := !f.Has(purchasing.LedgerByHand) && !purchasing.NeedsSecondLook(f, state.opinions(), milestones)
-	return &purchasing.Settlement{Answer: procedure.Submit, Says: purchasing.DescribeAcceptances(f, milestones), Closes: closes, Accepts: true}
+	return &purchasing.Settlement{
+		Answer:  procedure.Submit,
+		Says:    purchasing.DescribeAcceptances(f, milestones),
+		Closes:  closes,
+		Accepts: true,
+	}
 }
 
-// settleRework returns a Settlement that closes the stage Rework once the ledger has a new acceptance, and otherwise nil.
+// settleRework returns a Settlement that closes the stage Rework once the ledger has a new acceptance,
+// and otherwise nil.
 func (f Form) settleRework(state State, book *purchasing.ContractBook) *purchasing.Settlement {
 	s := f.settleAcceptance(state, book)
 	isSettled := book.Spent != nil // a settlement may have deducted the failed items instead
@@ -149,7 +164,9 @@ func blockUnsettled() *purchasing.Settlement {
 }
 
 // CaseEntries returns the acceptance of the second instalment, which a passed midterm review makes, and the settlement.
-func (i intake) CaseEntries(ctx context.Context, number string, book *purchasing.ContractBook) ([]purchasing.CaseEntry, error) {
+func (i intake) CaseEntries(
+	ctx context.Context, number string, book *purchasing.ContractBook,
+) ([]purchasing.CaseEntry, error) {
 	r, err := i.readRecord(ctx, number)
 	if err != nil || r == nil {
 		return nil, err
@@ -177,16 +194,20 @@ func (i intake) Heard(ctx context.Context, number string, m purchasing.BookedMil
 	return r.State.opinions(), nil
 }
 
-// CheckSettlement refuses to settle an open project's expenses, unless its last day has passed or its stage Settlement has begun.
+// CheckSettlement refuses to settle an open project's expenses, unless its last day has passed or its stage
+// Settlement has begun.
 func (i intake) CheckSettlement(ctx context.Context, number string, today calendar.Date) error {
 	r, err := i.readRecord(ctx, number)
 	if err != nil || r == nil || !r.Filed.State.Open() || today.After(r.Form.Until) || r.State.Settling {
 		return err
 	}
-	return procedure.Errorf(procedure.Conflict, "project.running", "项目到%s才期满，还不能结算。提前结束的，先在办件 %s 里办理「%s」。", r.Form.Until.Long(), number, Termination.Title)
+	return procedure.Errorf(procedure.Conflict, "project.running",
+		"项目到%s才期满，还不能结算。提前结束的，先在办件 %s 里办理「%s」。",
+		r.Form.Until.Long(), number, Termination.Title)
 }
 
-// instalmentSettlement returns the text of the milestones' payments, or a blocking error if one of them is unassessed or unpaid.
+// instalmentSettlement returns the text of the milestones' payments, or a blocking error if one of them is
+// unassessed or unpaid.
 func instalmentSettlement(milestones []purchasing.BookedMilestone, closes bool) *purchasing.Settlement {
 	s := &purchasing.Settlement{Answer: procedure.Paid, Closes: closes}
 	for _, m := range milestones {
@@ -194,14 +215,20 @@ func instalmentSettlement(milestones []purchasing.BookedMilestone, closes bool) 
 		case m.Unjudged:
 			return purchasing.BlockStage("", "project.unjudged", "请先在合同里逐项验收“%s”，验收后才能拨付。", m.Name)
 		case m.Owed > 0:
-			return purchasing.BlockStage("", "project.unpaid", "“%s”的 %s 元还没有拨付：请先在合同里登记支付。", m.Name, rules.Yuan(m.Owed))
+			return purchasing.BlockStage("", "project.unpaid", "“%s”的 %s 元还没有拨付：请先在合同里登记支付。",
+				m.Name, rules.Yuan(m.Owed))
 		}
 		s.Says += strings.Join(m.Payments, "")
 	}
 	return s
 }
 
-// PaymentStage returns the stage that records p: Second after an acceptance, Rest after the settlement, Refund for a returned surplus.
+// PaymentStage returns the stage that records p: Second after an acceptance, Rest after the settlement, Refund for a
+// returned surplus.
 func (intake) PaymentStage(p purchasing.Payment) procedure.Stage {
-	return [...]procedure.Stage{purchasing.AfterAcceptance: Second, purchasing.AfterSettlement: Rest, purchasing.SurplusBack: Refund}[p]
+	return [...]procedure.Stage{
+		purchasing.AfterAcceptance: Second,
+		purchasing.AfterSettlement: Rest,
+		purchasing.SurplusBack:     Refund,
+	}[p]
 }

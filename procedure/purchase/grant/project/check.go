@@ -21,12 +21,13 @@ type Context struct {
 	Granted calendar.Date // the day on which the project was opened
 	Paid    int64         // the sum paid before the settlement, from the contract ledger
 	Spent   *int64        // the expenses that the ledger recognises; nil before the settlement
-	// Accepted are the ledger's verdicts on the last instalment. Heard users took part in that acceptance, and Satisfied of them
-	// were satisfied.
+	// Accepted are the ledger's verdicts on the last instalment. Heard users took part in that acceptance, and
+	// Satisfied of them were satisfied.
 	Accepted         []purchase.Checked
 	Heard, Satisfied int64
 	Assessed         bool // the case has recorded an acceptance
-	// HeardInAll and SatisfiedInAll are the sums over several acceptances. The clerk may enter them if the people were different.
+	// HeardInAll and SatisfiedInAll are the sums over several acceptances. The clerk may enter them if the
+	// people were different.
 	HeardInAll, SatisfiedInAll int64
 }
 
@@ -68,7 +69,8 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 	return result
 }
 
-// checkFiling blocks a project whose call or rank does not exist, or whose grant is not positive or exceeds the amount asked for.
+// checkFiling blocks a project whose call or rank does not exist, or whose grant is not positive or exceeds the
+// amount asked for.
 func (ch *checker) checkFiling() {
 	if ch.Call == nil {
 		ch.Block("project.call", "call", "没有找到这个编号的公益创投")
@@ -79,7 +81,8 @@ func (ch *checker) checkFiling() {
 	}
 }
 
-// agreementDefaults returns suggested communities, dates and instalments by form field, or nil once a start date is entered.
+// agreementDefaults returns suggested communities, dates and instalments by form field, or nil once a
+// start date is entered.
 func (ch *checker) agreementDefaults() map[string]any {
 	if ch.Call == nil || !ch.form.From.IsZero() {
 		return nil
@@ -89,14 +92,25 @@ func (ch *checker) agreementDefaults() map[string]any {
 	if !until.After(from.AddDays(1)) { // the announced term has passed: its length stays
 		until = from.AddDays(ch.Call.From.DaysUntil(until))
 	}
-	return map[string]any{"communities": ch.Call.Communities(), "from": from, "until": until, "mid": from.AddDays(from.DaysUntil(until) / 2),
-		"first": first, "second": second, "rest": rest}
+	return map[string]any{
+		"communities": ch.Call.Communities(),
+		"from":        from,
+		"until":       until,
+		"mid":         from.AddDays(from.DaysUntil(until) / 2),
+		"first":       first,
+		"second":      second,
+		"rest":        rest,
+	}
 }
 
-// checkAgreement checks the agreement's communities and dates, that the instalments add up to the grant, and that the last is not 0.
+// checkAgreement checks the agreement's communities and dates, that the instalments add up to the grant, and that
+// the last is not 0.
 func (ch *checker) checkAgreement() {
 	f := ch.form
-	if len(f.Communities) == 0 || (ch.Call != nil && slices.ContainsFunc(f.Communities, func(c string) bool { return !slices.Contains(ch.Call.Communities(), c) })) {
+	if len(f.Communities) == 0 ||
+		(ch.Call != nil && slices.ContainsFunc(f.Communities, func(c string) bool {
+			return !slices.Contains(ch.Call.Communities(), c)
+		})) {
 		ch.Block("project.communities", "communities", "请选择项目服务哪些社区：须是征集公告里的社区")
 	}
 	signed := cmp.Or(f.SignedOn, ch.Today)
@@ -109,15 +123,18 @@ func (ch *checker) checkAgreement() {
 	case f.Until.Before(f.From) || f.Until.Before(ch.Today):
 		ch.Block("grant.term", "until", "项目结束的日期不能早于开始的日期，也不能早于今天")
 	case f.From.Before(signed):
-		ch.Block("grant.term", "from", "项目不能在签订协议的%s以前开始：请把开始日期改到这一天或者以后（本平台设定）", signed.Long())
+		ch.Block("grant.term", "from", "项目不能在签订协议的%s以前开始：请把开始日期改到这一天或者以后（本平台设定）",
+			signed.Long())
 	case !f.Until.Before(f.From.AddMonths(most)):
-		ch.Block("grant.term", "until", "项目最长 %d 个月，最迟%s结束（%s）", most, f.From.AddMonths(most).AddDays(-1).Long(), ch.Pack.Local.Cite("project_term"))
+		ch.Block("grant.term", "until", "项目最长 %d 个月，最迟%s结束（%s）",
+			most, f.From.AddMonths(most).AddDays(-1).Long(), ch.Pack.Local.Cite("project_term"))
 	case f.From.After(ch.Today.AddMonths(most)):
 		ch.Block("grant.term", "from", "项目开始的日期太远，最迟%s", ch.Today.AddMonths(most).Long())
 	case !f.Mid.After(f.From) || !f.Mid.Before(f.Until):
 		ch.Block("project.mid", "mid", "中期评估须在项目开始以后、结束以前")
 	case ch.Call != nil && f.Until.After(ch.Call.Until):
-		ch.Warn("project.term_later", "until", "征集公告里项目到%s结束，现在填的晚于这一天：请核对协议，并确认经费届时还能使用", ch.Call.Until.Long())
+		ch.Warn("project.term_later", "until",
+			"征集公告里项目到%s结束，现在填的晚于这一天：请核对协议，并确认经费届时还能使用", ch.Call.Until.Long())
 	}
 	switch sum := f.First + f.Second + f.Rest; {
 	case min(f.First, f.Second, f.Rest) < 0 || max(f.First, f.Second, f.Rest) > f.Fen || sum != f.Fen:
@@ -127,7 +144,8 @@ func (ch *checker) checkAgreement() {
 	}
 }
 
-// acceptanceDefaults returns the contract ledger's verdicts and participant counts by form field, or nil if the form has verdicts.
+// acceptanceDefaults returns the contract ledger's verdicts and participant counts by form field, or nil if the
+// form has verdicts.
 func (ch *checker) acceptanceDefaults() map[string]any {
 	if len(ch.form.Checked) > 0 || len(ch.Accepted) == 0 {
 		return nil
@@ -153,21 +171,25 @@ func (ch *checker) checkAcceptance() {
 		seen[name] = true
 	}
 	if f.Heard < 1 || f.Heard > 1_000_000 || f.Satisfied < 0 || f.Satisfied > f.Heard {
-		ch.Block("project.heard", "heard", "验收须有服务对象参加：请填写听取了多少人的意见、其中多少人满意（本平台设定）")
+		ch.Block("project.heard", "heard",
+			"验收须有服务对象参加：请填写听取了多少人的意见、其中多少人满意（本平台设定）")
 	}
 	if len(ch.Accepted) > 0 && !slices.Equal(f.Checked, ch.Accepted) {
-		ch.Block("project.booked", "checked", "验收结果以合同里登记的为准，这里不能另外填写：%s", strings.Join(purchase.Verdicts(ch.Accepted), "；"))
+		ch.Block("project.booked", "checked", "验收结果以合同里登记的为准，这里不能另外填写：%s",
+			strings.Join(purchase.Verdicts(ch.Accepted), "；"))
 	}
 	isSum := f.Heard == ch.HeardInAll && f.Satisfied == ch.SatisfiedInAll
 	if ch.Heard > 0 && !isSum && (f.Heard != ch.Heard || f.Satisfied != ch.Satisfied) {
-		ch.Block("project.booked", "heard", "合同里登记的验收有 %d 名服务对象参加、%d 人满意：以合同里的为准，这里不能另外填写", ch.Heard, ch.Satisfied)
+		ch.Block("project.booked", "heard",
+			"合同里登记的验收有 %d 名服务对象参加、%d 人满意：以合同里的为准，这里不能另外填写", ch.Heard, ch.Satisfied)
 	}
 	if refused := purchase.CountRefused(f.Checked); refused > 0 {
 		ch.Warn("project.refused", "checked", "%d 项不合格：整改后再次验收，或者结算时核减", refused)
 	}
 }
 
-// settlementDefaults returns the ledger's recognised expenses as the suggested value of the field spent, or nil if it is filled in.
+// settlementDefaults returns the ledger's recognised expenses as the suggested value of the field spent, or nil
+// if it is filled in.
 func (ch *checker) settlementDefaults() map[string]any {
 	if ch.form.Spent != nil || ch.Spent == nil {
 		return nil
@@ -186,9 +208,11 @@ func (ch *checker) checkSettlement() {
 	case ch.Spent != nil && *ch.Spent != *f.Spent:
 		ch.Block("project.spent", "spent", "合同里登记的结算认定支出 %s 元，两处须相同", rules.Yuan(*ch.Spent))
 	case *f.Spent > ch.Paid:
-		ch.Fine("project.rest", "spent", "已拨付 %s 元，还须拨付尾款 %s 元", rules.Yuan(ch.Paid), rules.Yuan(*f.Spent-ch.Paid))
+		ch.Fine("project.rest", "spent", "已拨付 %s 元，还须拨付尾款 %s 元",
+			rules.Yuan(ch.Paid), rules.Yuan(*f.Spent-ch.Paid))
 	case *f.Spent < ch.Paid:
-		ch.Warn("project.refund", "spent", "已拨付 %s 元，社会组织须退回结余 %s 元", rules.Yuan(ch.Paid), rules.Yuan(ch.Paid-*f.Spent))
+		ch.Warn("project.refund", "spent", "已拨付 %s 元，社会组织须退回结余 %s 元",
+			rules.Yuan(ch.Paid), rules.Yuan(ch.Paid-*f.Spent))
 	default:
 		ch.Fine("project.even", "spent", "已拨付的正好等于支出，不用再付，也不用退回")
 	}

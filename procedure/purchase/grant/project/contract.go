@@ -11,10 +11,13 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// contractParts returns the grant's nonzero instalments for the contract ledger. The first is an advance that is due on firstDue.
+// contractParts returns the grant's nonzero instalments for the contract ledger. The first is an advance that
+// is due on firstDue.
 func (f Form) contractParts(firstDue calendar.Date) (all []purchasing.ContractPart) {
 	for _, p := range []purchasing.ContractPart{
-		{Name: "首期款", Due: firstDue, Fen: f.First, Advance: true}, {Name: "中期款", Due: f.Mid, Fen: f.Second}, {Name: "尾款", Due: f.Until, Fen: f.Rest},
+		{Name: "首期款", Due: firstDue, Fen: f.First, Advance: true},
+		{Name: "中期款", Due: f.Mid, Fen: f.Second},
+		{Name: "尾款", Due: f.Until, Fen: f.Rest},
 	} {
 		if p.Fen > 0 {
 			all = append(all, p)
@@ -42,10 +45,21 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 		due = f.Until
 	}
 	p, _ := call.ProposalAt(f.Place)
-	c := &purchasing.SignedContract{Title: projectTitle(p), Item: rules.Grant.Label(), Communities: f.Communities, Channel: rules.Grant, Provider: p.Name,
-		Others: map[string]string{}, Budget: f.Fen, BudgetLine: call.Source, Earliest: cmp.Or(f.SignedOn, s.Opened),
-		Signed: cmp.Or(f.SignedOn, calendar.DateOf(s.Signing.At)), Term: rules.Term{From: f.From.String(), Until: f.Until.String()}, Parts: f.contractParts(due),
-		Registers: !f.Has(purchasing.LedgerByHand)}
+	c := &purchasing.SignedContract{
+		Title:       projectTitle(p),
+		Item:        rules.Grant.Label(),
+		Communities: f.Communities,
+		Channel:     rules.Grant,
+		Provider:    p.Name,
+		Others:      map[string]string{},
+		Budget:      f.Fen,
+		BudgetLine:  call.Source,
+		Earliest:    cmp.Or(f.SignedOn, s.Opened),
+		Signed:      cmp.Or(f.SignedOn, calendar.DateOf(s.Signing.At)),
+		Term:        rules.Term{From: f.From.String(), Until: f.Until.String()},
+		Parts:       f.contractParts(due),
+		Registers:   !f.Has(purchasing.LedgerByHand),
+	}
 	c.ProviderCode, _ = identity.CreditCode(p.Code)
 	for _, other := range call.Proposals {
 		if other.Code != "" && other.Code != p.Code {

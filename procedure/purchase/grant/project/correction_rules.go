@@ -6,20 +6,28 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// correctionRules returns what follows when a value of a project is corrected. Other instalments or days send the case back to its
-// first payment.
+// correctionRules returns what follows when a value of a project is corrected. Other instalments or days send the case
+// back to its first payment.
 func (i intake) correctionRules() procedure.CorrectionRules {
 	return procedure.CorrectionRules{
-		Sections: [][]string{{Agreement.Name, First.Name, Midterm.Name, Mending.Name, Second.Name, Opinion.Name, Acceptance.Name, Rework.Name}},
+		Sections: [][]string{{
+			Agreement.Name, First.Name, Midterm.Name, Mending.Name, Second.Name, Opinion.Name, Acceptance.Name,
+			Rework.Name,
+		}},
 		Consequences: []procedure.Consequence{
-			{Trigger: procedure.Trigger{Facts: []string{"first", "second", "mid", "until"}}, Rework: &procedure.Rework{},
-				Steps: "拨款、中期评估和验收按更正后的金额和日期安排，已经办过的不重办"},
+			{
+				Trigger: procedure.Trigger{Facts: []string{"first", "second", "mid", "until"}},
+				Rework:  &procedure.Rework{},
+				Steps:   "拨款、中期评估和验收按更正后的金额和日期安排，已经办过的不重办",
+			},
 		},
 		Finals: []procedure.Final{
 			{
 				Trigger: procedure.Trigger{Fields: []string{"call", "place", "fen"}},
-				Why:     "这些内容取自已经公布的资助名单", Basis: grant.PlatformBasis("项目按资助名单立项"),
-				Instead: "不应资助的，在「" + Agreement.Title + "」里登记放弃；已经签订的，办理「" + Termination.Title + "」",
+				Why:     "这些内容取自已经公布的资助名单",
+				Basis:   grant.PlatformBasis("项目按资助名单立项"),
+				Instead: "不应资助的，在「" + Agreement.Title + "」里登记放弃；已经签订的，办理「" + Termination.Title +
+					"」",
 			},
 			purchasing.FinalAsBooked("checked", "heard", "satisfied", "spent"),
 		},

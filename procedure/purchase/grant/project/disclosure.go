@@ -6,8 +6,8 @@ import (
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// Disclose returns the project's open data: its agreement, or that the grant was declined. An agreement has no notice of its own, so
-// it becomes public with the project's result.
+// Disclose returns the project's open data: its agreement, or that the grant was declined. An agreement has no notice
+// of its own, so it becomes public with the project's result.
 func (intake) Disclose(filed []byte, events []procedure.Event) (d purchasing.Disclosure, err error) {
 	f, s, err := purchasing.ParseAndFold[Form](filed, events, Fold)
 	d.Parent = f.Call

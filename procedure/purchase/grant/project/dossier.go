@@ -10,8 +10,11 @@ import (
 	"gongzhi/rules"
 )
 
-// Dossier returns the facts for printing the signed grant agreement, or a draft while its stage is open. An uploaded one is omitted.
-func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Unsent) (d purchasing.Dossier, err error) {
+// Dossier returns the facts for printing the signed grant agreement, or a draft while its stage is open. An
+// uploaded one is omitted.
+func (i intake) Dossier(
+	ctx context.Context, number string, unsent purchasing.Unsent,
+) (d purchasing.Dossier, err error) {
 	r, err := i.readRecord(ctx, number)
 	if err != nil || r == nil {
 		return d, err
@@ -47,8 +50,19 @@ func (i intake) Dossier(ctx context.Context, number string, unsent purchasing.Un
 	c.Source = call.Source
 	c.Midterm = f.Mid
 	c.SignedOn = f.SignedOn
-	c.Project = purchasing.Project{Number: number, Title: p.Title, Communities: f.Communities, Channel: rules.Grant, From: f.From, Until: f.Until,
-		Contact: purchasing.Party{Name: call.Contact.Name, Phone: call.Contact.Phone, Address: call.Contact.Address}}
+	c.Project = purchasing.Project{
+		Number:      number,
+		Title:       p.Title,
+		Communities: f.Communities,
+		Channel:     rules.Grant,
+		From:        f.From,
+		Until:       f.Until,
+		Contact: purchasing.Party{
+			Name:    call.Contact.Name,
+			Phone:   call.Contact.Phone,
+			Address: call.Contact.Address,
+		},
+	}
 	c.Provider = purchasing.Bid{Name: p.Name, Code: p.Code, First: p.Price, Final: f.Fen}
 	c.Parts = f.contractParts(calendar.Date{})
 	if !c.Draft {

@@ -46,9 +46,11 @@ type Facts struct {
 	First       int64                  `json:"first,omitempty"`
 	Second      int64                  `json:"second,omitempty"`
 	Spent       int64                  `json:"spent,omitempty"`
-	Paid        *int64                 `json:"paid,omitempty"`    // paid before the settlement; nil if unsettled or settled by an earlier release
-	PayBy       calendar.Date          `json:"pay_by,omitzero"`   // the day of the ledger for the balance of a restated settlement
-	Refused     int                    `json:"refused,omitempty"` // how many items failed the last acceptance
+	// paid before the settlement; nil if unsettled or settled by an earlier release
+	Paid *int64 `json:"paid,omitempty"`
+	// the day of the ledger for the balance of a restated settlement
+	PayBy   calendar.Date `json:"pay_by,omitzero"`
+	Refused int           `json:"refused,omitempty"` // how many items failed the last acceptance
 }
 
 // Parse decodes a form strictly.
@@ -56,8 +58,17 @@ func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
 // Facts returns the form's values that the workflow decides on, with the project's title and the street's name.
 func (f Form) Facts(title, street string) Facts {
-	facts := Facts{Version: f.Version, Title: title, Host: street, Communities: f.Communities,
-		Mid: f.Mid, Until: f.Until, First: f.First, Second: f.Second, Quoted: f.Has(grant.UnquotedOpinions)}
+	facts := Facts{
+		Version:     f.Version,
+		Title:       title,
+		Host:        street,
+		Communities: f.Communities,
+		Mid:         f.Mid,
+		Until:       f.Until,
+		First:       f.First,
+		Second:      f.Second,
+		Quoted:      f.Has(grant.UnquotedOpinions),
+	}
 	if f.Spent != nil {
 		facts.Spent = *f.Spent
 	}

@@ -2,7 +2,8 @@ package project
 
 import "gongzhi/procedure/purchase/purchasing"
 
-// Hooks returns the functions with which the purchases feature reads a funded project's agreement, payments and documents.
+// Hooks returns the functions with which the purchases feature reads a funded project's agreement,
+// payments and documents.
 func Hooks(r purchasing.Reads) purchasing.Hooks {
 	i := intake{r}
 	return purchasing.Hooks{

@@ -17,10 +17,15 @@ type intake struct{ purchasing.Reads }
 func Intake(r purchasing.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
-		Check: procedure.CheckParsed(Parse, i.Check), File: procedure.FileParsed(Parse, i.File),
-		Announce: procedure.AnnounceParsed(Facts.announce), WriteNotice: i.WriteNotice, Suppose: i.Suppose,
+		Check:       procedure.CheckParsed(Parse, i.Check),
+		File:        procedure.FileParsed(Parse, i.File),
+		Announce:    procedure.AnnounceParsed(Facts.announce),
+		WriteNotice: i.WriteNotice,
+		Suppose:     i.Suppose,
 		Corrections: i.correctionRules(),
-		Matter:      describeMatter, Shows: shownFields(), Brief: i.brief,
+		Matter:      describeMatter,
+		Shows:       shownFields(),
+		Brief:       i.brief,
 	}
 }
 
@@ -45,7 +50,8 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	return Check(form, who.Stage, c), nil
 }
 
-// loadLedgerInto fills c with the contract ledger's verdicts, participants and amounts, and whether the case passed Acceptance.
+// loadLedgerInto fills c with the contract ledger's verdicts, participants and amounts, and whether the case
+// passed Acceptance.
 func (i intake) loadLedgerInto(ctx context.Context, f Form, who procedure.Filer, c *Context) error {
 	book, err := i.ContractBook(ctx, who.Case)
 	if err != nil || book == nil {
@@ -66,13 +72,16 @@ func (i intake) loadLedgerInto(ctx context.Context, f Form, who procedure.Filer,
 }
 
 // File returns the filing and the title of a project. Once expenses are entered, the facts include the sum paid so far.
-func (i intake) File(ctx context.Context, form Form, who procedure.Filer, _ time.Time) (procedure.Filing, string, error) {
+func (i intake) File(
+	ctx context.Context, form Form, who procedure.Filer, _ time.Time,
+) (procedure.Filing, string, error) {
 	call, err := purchasing.ReadForm[grant.Form](ctx, i, form.Call, grant.Kind)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
 	if call == nil {
-		return procedure.Filing{}, "", procedure.Errorf(procedure.Invalid, "project.call", "没有找到这个编号的公益创投。")
+		return procedure.Filing{}, "", procedure.Errorf(procedure.Invalid, "project.call",
+			"没有找到这个编号的公益创投。")
 	}
 	names, err := i.UnitNames(ctx, who.Actor.Unit)
 	if err != nil {

@@ -15,7 +15,12 @@ const NoticeResult = "result"
 
 // Notice returns the notice of the project's result. Figures are added when it is recorded: see WriteNotice.
 func (f Facts) Notice() procedure.Posted {
-	return procedure.Posted{What: NoticeResult, Title: f.Title + "：项目结果公告", Text: "资助的项目已经结清，结果如下。", Signed: f.Host}
+	return procedure.Posted{
+		What:   NoticeResult,
+		Title:  f.Title + "：项目结果公告",
+		Text:   "资助的项目已经结清，结果如下。",
+		Signed: f.Host,
+	}
 }
 
 // WriteNotice returns the body of the result notice: an early end, the verdicts, the opinions and the amounts.
@@ -26,7 +31,10 @@ func (intake) WriteNotice(_ procedure.Posted, raw []byte, before []procedure.Eve
 	}
 	ended := ""
 	if s.Stopped != nil {
-		ended = map[string]string{Termination.Name: "项目提前终止", Midterm.Name: "项目没有通过中期评估，提前终止"}[s.Stopped.Stage]
+		ended = map[string]string{
+			Termination.Name: "项目提前终止",
+			Midterm.Name:     "项目没有通过中期评估，提前终止",
+		}[s.Stopped.Stage]
 	}
 	var lines []string
 	if f.Heard > 0 {
@@ -50,7 +58,9 @@ func (intake) WriteNotice(_ procedure.Posted, raw []byte, before []procedure.Eve
 		}
 	}
 	numbers := blocks.Join(purchase.Field("项目编号", s.Pinned.Case), purchase.Field("征集编号", f.Call))
-	return procedure.Content{Body: blocks.Join(blocks.Text(ended), purchase.VerdictRows(f.Checked), blocks.Text(lines...), numbers)}, nil
+	return procedure.Content{
+		Body: blocks.Join(blocks.Text(ended), purchase.VerdictRows(f.Checked), blocks.Text(lines...), numbers),
+	}, nil
 }
 
 // announce returns the result notice if the answer publishes it at the stage Closing, and otherwise nil.

@@ -28,16 +28,33 @@ func contextOf(t *testing.T) Context {
 	t.Helper()
 	pack, err := rules.Load(grant.PackID)
 	require.NoError(t, err)
-	return Context{Today: day(t, "2026-09-25"), Pack: pack, Paid: 40_000_00, Call: &grant.Form{
-		From: day(t, "2026-10-12"), Until: day(t, "2027-10-11"), Needs: []grant.Need{{Community: "0101"}, {Community: "0102"}},
-		Proposals: []grant.Proposal{{Name: "暖阳", Title: "楼道互助", Price: 50_000_00, Passed: true}}, Grants: []grant.Grant{{Name: "暖阳", Points: "90.00", Fen: 50_000_00}}}}
+	return Context{
+		Today: day(t, "2026-09-25"),
+		Pack:  pack,
+		Paid:  40_000_00,
+		Call: &grant.Form{
+			From:      day(t, "2026-10-12"),
+			Until:     day(t, "2027-10-11"),
+			Needs:     []grant.Need{{Community: "0101"}, {Community: "0102"}},
+			Proposals: []grant.Proposal{{Name: "暖阳", Title: "楼道互助", Price: 50_000_00, Passed: true}},
+			Grants:    []grant.Grant{{Name: "暖阳", Points: "90.00", Fen: 50_000_00}},
+		},
+	}
 }
 
 // helping is a project whose agreement is as it is proposed.
 func helping(t *testing.T) Form {
 	t.Helper()
 	spent := int64(38_800_00)
-	f := Form{Call: "XW-CT-2026-001", Place: 1, Fen: 50_000_00, Heard: 20, Satisfied: 18, Spent: &spent, Checked: []purchase.Checked{{Item: "互助活动", Passed: true}}}
+	f := Form{
+		Call:      "XW-CT-2026-001",
+		Place:     1,
+		Fen:       50_000_00,
+		Heard:     20,
+		Satisfied: 18,
+		Spent:     &spent,
+		Checked:   []purchase.Checked{{Item: "互助活动", Passed: true}},
+	}
 	p := Check(f, Agreement.Name, contextOf(t)).Proposed
 	f.Communities = p["communities"].([]string)
 	f.From, f.Until, f.Mid = p["from"].(calendar.Date), p["until"].(calendar.Date), p["mid"].(calendar.Date)
@@ -63,29 +80,65 @@ func TestCheck(t *testing.T) {
 		{stage: Agreement.Name, spoil: func(f *Form, _ *Context) { f.Communities = nil }, says: "服务哪些社区"},
 		{stage: Agreement.Name, spoil: func(f *Form, _ *Context) { f.Communities = []string{"0201"} }, says: "服务哪些社区"},
 		{stage: Agreement.Name, spoil: func(f *Form, _ *Context) { f.Rest-- }, says: "合计须等于"},
-		{stage: Agreement.Name, spoil: func(f *Form, _ *Context) { f.First, f.Rest = f.First+f.Rest, 0 }, says: "须留出尾款"},
-		{stage: Agreement.Name, spoil: func(f *Form, _ *Context) { f.Second, f.Rest = -1, f.Rest+f.Second+1 }, says: "合计须等于"},
+		{
+			stage: Agreement.Name,
+			spoil: func(f *Form, _ *Context) { f.First, f.Rest = f.First+f.Rest, 0 },
+			says:  "须留出尾款",
+		},
+		{
+			stage: Agreement.Name,
+			spoil: func(f *Form, _ *Context) { f.Second, f.Rest = -1, f.Rest+f.Second+1 },
+			says:  "合计须等于",
+		},
 		{stage: Agreement.Name, spoil: func(f *Form, _ *Context) { f.Mid = f.Until }, says: "中期评估须在"},
 		{stage: Agreement.Name, spoil: func(f *Form, _ *Context) { f.Until = f.Until.AddDays(1) }, says: "最长 12 个月"},
-		{stage: Agreement.Name, spoil: func(f *Form, _ *Context) { f.From, f.Until = day(t, "2027-09-26"), day(t, "2028-01-01") }, says: "太远"},
+		{
+			stage: Agreement.Name,
+			spoil: func(f *Form, _ *Context) { f.From, f.Until = day(t, "2027-09-26"), day(t, "2028-01-01") },
+			says:  "太远",
+		},
 		{stage: Acceptance.Name, spoil: func(*Form, *Context) {}, says: ""},
 		{stage: Acceptance.Name, spoil: func(f *Form, _ *Context) { f.Heard = 0 }, says: "须有服务对象参加"},
 		{stage: Acceptance.Name, spoil: func(f *Form, _ *Context) { f.Satisfied = 21 }, says: "须有服务对象参加"},
 		{stage: Acceptance.Name, spoil: func(f *Form, _ *Context) { f.Checked = nil }, says: "逐项填写"},
 		{stage: Acceptance.Name, spoil: func(f *Form, _ *Context) { f.Checked[0].Passed = false }, says: "请写明原因"},
-		{stage: Acceptance.Name, spoil: func(f *Form, _ *Context) { f.Checked[0] = purchase.Checked{Item: "互助活动", Note: "少 2 场"} }, says: ""},
+		{
+			stage: Acceptance.Name,
+			spoil: func(f *Form, _ *Context) { f.Checked[0] = purchase.Checked{Item: "互助活动", Note: "少 2 场"} },
+			says:  "",
+		},
 		{stage: Agreement.Name, spoil: func(f *Form, c *Context) { c.Today = f.From.AddDays(1) }, says: "不能在签订协议"},
-		{stage: Agreement.Name, spoil: func(f *Form, c *Context) { c.Today, f.SignedOn = f.From.AddDays(1), f.From }, says: ""},
+		{
+			stage: Agreement.Name,
+			spoil: func(f *Form, c *Context) { c.Today, f.SignedOn = f.From.AddDays(1), f.From },
+			says:  "",
+		},
 		{stage: Agreement.Name, spoil: func(f *Form, c *Context) { f.SignedOn = c.Today.AddDays(1) }, says: "签订日期须在"},
-		{stage: Agreement.Name, spoil: func(f *Form, c *Context) { c.Granted, f.SignedOn = c.Today, c.Today.AddDays(-1) }, says: "签订日期须在"},
+		{
+			stage: Agreement.Name,
+			spoil: func(f *Form, c *Context) { c.Granted, f.SignedOn = c.Today, c.Today.AddDays(-1) },
+			says:  "签订日期须在",
+		},
 		{stage: Acceptance.Name, spoil: func(_ *Form, c *Context) { c.Heard, c.Satisfied = 20, 18 }, says: ""},
-		{stage: Acceptance.Name, spoil: func(f *Form, c *Context) { f.Heard, f.Satisfied, c.Heard, c.Satisfied = 200, 200, 20, 18 }, says: "20 名服务对象参加、18 人满意"},
+		{
+			stage: Acceptance.Name,
+			spoil: func(f *Form, c *Context) { f.Heard, f.Satisfied, c.Heard, c.Satisfied = 200, 200, 20, 18 },
+			says:  "20 名服务对象参加、18 人满意",
+		},
 		{stage: Acceptance.Name, spoil: func(f *Form, c *Context) { c.Accepted = f.Checked }, says: ""},
-		{stage: Acceptance.Name, spoil: func(_ *Form, c *Context) { c.Accepted = []purchase.Checked{{Item: "互助活动", Note: "少 2 场"}} }, says: "以合同里登记的为准"},
+		{
+			stage: Acceptance.Name,
+			spoil: func(_ *Form, c *Context) { c.Accepted = []purchase.Checked{{Item: "互助活动", Note: "少 2 场"}} },
+			says:  "以合同里登记的为准",
+		},
 		{stage: Settlement.Name, spoil: func(*Form, *Context) {}, says: ""},
 		{stage: Settlement.Name, spoil: func(f *Form, _ *Context) { f.Spent = nil }, says: "没有支出的填 0"},
 		{stage: Settlement.Name, spoil: func(f *Form, _ *Context) { *f.Spent = 50_000_01 }, says: "须在 0 至"},
-		{stage: Settlement.Name, spoil: func(f *Form, c *Context) { other := *f.Spent - 1; c.Spent = &other }, says: "两处须相同"},
+		{
+			stage: Settlement.Name,
+			spoil: func(f *Form, c *Context) { other := *f.Spent - 1; c.Spent = &other },
+			says:  "两处须相同",
+		},
 	} {
 		f, context, said := helping(t), contextOf(t), []string{}
 		c.spoil(&f, &context)
@@ -105,7 +158,12 @@ func TestCheck(t *testing.T) {
 // TestSettlement says to the fen what is paid, or comes back.
 func TestSettlement(t *testing.T) {
 	t.Parallel()
-	for spent, says := range map[int64]string{38_800_00: "退回结余 1,200.00 元", 50_000_00: "尾款 10,000.00 元", 40_000_00: "不用再付", 0: "退回结余 40,000.00 元"} {
+	for spent, says := range map[int64]string{
+		38_800_00: "退回结余 1,200.00 元",
+		50_000_00: "尾款 10,000.00 元",
+		40_000_00: "不用再付",
+		0:         "退回结余 40,000.00 元",
+	} {
 		f := helping(t)
 		f.Spent = &spent
 		found := Check(f, Settlement.Name, contextOf(t)).Findings
@@ -119,7 +177,10 @@ func TestParts(t *testing.T) {
 	t.Parallel()
 	f := helping(t)
 	f.Second, f.Rest = 0, f.Second+f.Rest
-	require.Equal(t, []purchasing.ContractPart{{Name: "首期款", Due: day(t, "2026-10-15"), Fen: 25_000_00, Advance: true}, {Name: "尾款", Due: f.Until, Fen: 25_000_00}}, f.contractParts(day(t, "2026-10-15")))
+	require.Equal(t, []purchasing.ContractPart{
+		{Name: "首期款", Due: day(t, "2026-10-15"), Fen: 25_000_00, Advance: true},
+		{Name: "尾款", Due: f.Until, Fen: 25_000_00},
+	}, f.contractParts(day(t, "2026-10-15")))
 }
 
 // shelf has one project and the contract ledger.
@@ -159,27 +220,95 @@ func TestSettles(t *testing.T) {
 		lacks  string // its code; empty: the step can be taken
 		says   string
 	}{
-		"the first instalment is owed":    {stage: First.Name, change: func(b *purchasing.ContractBook) { b.Milestones[0].Owed = 25_000_00 }, lacks: "project.unpaid", says: ""},
-		"and paid":                        {stage: First.Name, change: func(*purchasing.ContractBook) {}, lacks: "", says: "首期已付。"},
-		"the second waits for its check":  {stage: Second.Name, change: func(*purchasing.ContractBook) {}, lacks: "project.unjudged", says: ""},
-		"nobody has judged the project":   {stage: Acceptance.Name, change: func(*purchasing.ContractBook) {}, lacks: "project.unjudged", says: ""},
-		"an item is refused once more":    {stage: Acceptance.Name, change: judged(1, false), lacks: "project.unjudged", says: ""},
-		"which was judged again":          {stage: Acceptance.Name, change: judged(3, false), lacks: "", says: ""},
-		"what is good stays good":         {stage: Acceptance.Name, change: judged(1, true), lacks: "", says: ""},
-		"it was settled before its end":   {stage: Acceptance.Name, change: func(b *purchasing.ContractBook) { b.Milestones[2].Stopped = true }, lacks: "project.settled", says: ""},
-		"nobody has settled it":           {stage: Settlement.Name, change: func(*purchasing.ContractBook) {}, lacks: "project.unsettled", says: ""},
-		"money has to come back":          {stage: Refund.Name, change: func(b *purchasing.ContractBook) { b.Back = 1 }, lacks: "project.unreturned", says: ""},
-		"it has":                          {stage: Refund.Name, change: func(b *purchasing.ContractBook) { b.Returns = []string{"已退回。"} }, lacks: "", says: "已退回。"},
-		"something is left":               {stage: Closing.Name, change: func(b *purchasing.ContractBook) { b.Left = []string{"支付尾款"} }, lacks: "project.left", says: ""},
-		"nothing is":                      {stage: Closing.Name, change: func(*purchasing.ContractBook) {}, lacks: "", says: ""},
+		"the first instalment is owed": {
+			stage:  First.Name,
+			change: func(b *purchasing.ContractBook) { b.Milestones[0].Owed = 25_000_00 },
+			lacks:  "project.unpaid",
+			says:   "",
+		},
+		"and paid": {
+			stage:  First.Name,
+			change: func(*purchasing.ContractBook) {},
+			lacks:  "",
+			says:   "首期已付。",
+		},
+		"the second waits for its check": {
+			stage:  Second.Name,
+			change: func(*purchasing.ContractBook) {},
+			lacks:  "project.unjudged",
+			says:   "",
+		},
+		"nobody has judged the project": {
+			stage:  Acceptance.Name,
+			change: func(*purchasing.ContractBook) {},
+			lacks:  "project.unjudged",
+			says:   "",
+		},
+		"an item is refused once more": {
+			stage:  Acceptance.Name,
+			change: judged(1, false),
+			lacks:  "project.unjudged",
+			says:   "",
+		},
+		"which was judged again":  {stage: Acceptance.Name, change: judged(3, false), lacks: "", says: ""},
+		"what is good stays good": {stage: Acceptance.Name, change: judged(1, true), lacks: "", says: ""},
+		"it was settled before its end": {
+			stage:  Acceptance.Name,
+			change: func(b *purchasing.ContractBook) { b.Milestones[2].Stopped = true },
+			lacks:  "project.settled",
+			says:   "",
+		},
+		"nobody has settled it": {
+			stage:  Settlement.Name,
+			change: func(*purchasing.ContractBook) {},
+			lacks:  "project.unsettled",
+			says:   "",
+		},
+		"money has to come back": {
+			stage:  Refund.Name,
+			change: func(b *purchasing.ContractBook) { b.Back = 1 },
+			lacks:  "project.unreturned",
+			says:   "",
+		},
+		"it has": {
+			stage:  Refund.Name,
+			change: func(b *purchasing.ContractBook) { b.Returns = []string{"已退回。"} },
+			lacks:  "",
+			says:   "已退回。",
+		},
+		"something is left": {
+			stage:  Closing.Name,
+			change: func(b *purchasing.ContractBook) { b.Left = []string{"支付尾款"} },
+			lacks:  "project.left",
+			says:   "",
+		},
+		"nothing is": {
+			stage:  Closing.Name,
+			change: func(*purchasing.ContractBook) {},
+			lacks:  "",
+			says:   "",
+		},
 		"a check at half time is no work": {stage: Midterm.Name, change: nil, lacks: "", says: ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			s := shelf{form: f, events: []procedure.Event{procedure.NewEvent(procedure.StageLeft, time.Unix(2, 0), procedure.SystemEngine, "", procedure.Left{Stage: Acceptance.Name, Answer: procedure.Submit})}}
+			s := shelf{
+				form: f,
+				events: []procedure.Event{
+					procedure.NewEvent(procedure.StageLeft, time.Unix(2, 0), procedure.SystemEngine, "", procedure.Left{
+						Stage:  Acceptance.Name,
+						Answer: procedure.Submit,
+					}),
+				},
+			}
 			if c.change != nil {
-				s.book = &purchasing.ContractBook{Milestones: []purchasing.BookedMilestone{
-					{Name: "首期款", Due: f.From, Advance: true, Payments: []string{"首期已付。"}}, {Name: "中期款", Due: f.Mid, Unjudged: true}, {Name: "尾款", Due: f.Until, Unjudged: true}}}
+				s.book = &purchasing.ContractBook{
+					Milestones: []purchasing.BookedMilestone{
+						{Name: "首期款", Due: f.From, Advance: true, Payments: []string{"首期已付。"}},
+						{Name: "中期款", Due: f.Mid, Unjudged: true},
+						{Name: "尾款", Due: f.Until, Unjudged: true},
+					},
+				}
 				c.change(s.book)
 			}
 			found, err := Hooks(s).Settles(t.Context(), "XW-XM-2026-001", c.stage)

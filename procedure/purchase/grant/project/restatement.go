@@ -10,12 +10,29 @@ import (
 )
 
 // Restatement is the amendment that follows a reversal in the contract ledger.
-var Restatement = purchase.NewRestatementStage("实施", []string{"checked", "heard", "satisfied"}, "改动记入经过，项目结果按更正以后的公布",
-	Midterm.Name, Mending.Name, Second.Name, WaitEnd, Opinion.Name, Acceptance.Name, Rework.Name, Settlement.Name, Rest.Name, Refund.Name, Closing.Name)
+var Restatement = purchase.NewRestatementStage(
+	"实施",
+	[]string{"checked", "heard", "satisfied"},
+	"改动记入经过，项目结果按更正以后的公布",
+	Midterm.Name,
+	Mending.Name,
+	Second.Name,
+	WaitEnd,
+	Opinion.Name,
+	Acceptance.Name,
+	Rework.Name,
+	Settlement.Name,
+	Rest.Name,
+	Refund.Name,
+	Closing.Name,
+)
 
-// TakenOver returns a flag for each ledger entry that the case has already recorded: milestone m's acceptance and payments, and the
-// grant's settlement and refund. Only the milestones of the last instalment can count as assessed or accepted.
-func (i intake) TakenOver(ctx context.Context, number string, m purchasing.BookedMilestone) (t purchasing.Taken, err error) {
+// TakenOver returns a flag for each ledger entry that the case has already recorded: milestone m's acceptance
+// and payments, and the grant's settlement and refund. Only the milestones of the last instalment can count as
+// assessed or accepted.
+func (i intake) TakenOver(
+	ctx context.Context, number string, m purchasing.BookedMilestone,
+) (t purchasing.Taken, err error) {
 	r, err := i.readRecord(ctx, number)
 	if err != nil || r == nil {
 		return t, err
@@ -28,7 +45,8 @@ func (i intake) TakenOver(ctx context.Context, number string, m purchasing.Booke
 	return t, nil
 }
 
-// restatementDefaults returns the ledger's current verdicts and participant counts by form field, or nil before an acceptance.
+// restatementDefaults returns the ledger's current verdicts and participant counts by form field, or nil
+// before an acceptance.
 func (ch *checker) restatementDefaults() map[string]any {
 	if !ch.Assessed || len(ch.Accepted) == 0 {
 		return nil
@@ -45,15 +63,18 @@ func (ch *checker) deriveRestatement() {
 	}
 }
 
-// settleRestatement returns the ledger's restatements that the stage Restatement is to record, or a blocking error while a
-// reversed final acceptance or settlement has not been repeated.
+// settleRestatement returns the ledger's restatements that the stage Restatement is to record, or a blocking error
+// while a reversed final acceptance or settlement has not been repeated.
 func (f Form) settleRestatement(s State, book *purchasing.ContractBook) *purchasing.Settlement {
 	if book.Spent == nil && s.HasPassed(Settlement.Name) {
 		return blockUnsettled()
 	}
 	for _, m := range f.milestonesOfStage(book, Acceptance.Name) {
-		if m.Unjudged && slices.ContainsFunc(book.Restatements, func(c purchasing.BookRestatement) bool { return c.Acceptance && c.Milestone == m.Name }) {
-			return purchasing.BlockStage("", "project.unjudged", "“%s”的验收已经冲销：请先在合同里重新逐项验收，结论自动带到这里。", m.Name)
+		if m.Unjudged && slices.ContainsFunc(book.Restatements, func(c purchasing.BookRestatement) bool {
+			return c.Acceptance && c.Milestone == m.Name
+		}) {
+			return purchasing.BlockStage("", "project.unjudged",
+				"“%s”的验收已经冲销：请先在合同里重新逐项验收，结论自动带到这里。", m.Name)
 		}
 	}
 	return purchase.SettleRestatements(s.History, Restatement.Name, book)

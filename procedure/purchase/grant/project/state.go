@@ -56,7 +56,8 @@ func (s *State) applyEvent(m procedure.Moment, payload any) (err error) {
 			s.Signing = &m
 		case p.Stage == Acceptance.Name:
 			s.Accepted = m.At
-		case p.Stage == Termination.Name && p.Answer == procedure.Submit, p.Stage == Midterm.Name && p.Answer == procedure.Revoke:
+		case p.Stage == Termination.Name && p.Answer == procedure.Submit,
+			p.Stage == Midterm.Name && p.Answer == procedure.Revoke:
 			s.Stopped = &procedure.StageExit{Moment: m, Left: p}
 		case p.Stage == Refund.Name:
 			s.Refunded, s.WrittenOff = p.Answer == procedure.Received, p.Answer == WrittenOff
@@ -65,7 +66,8 @@ func (s *State) applyEvent(m procedure.Moment, payload any) (err error) {
 	return err
 }
 
-// standingAnswer returns the last answer to a stage, or nil unless the stage has ended with answer and has not been asked again.
+// standingAnswer returns the last answer to a stage, or nil unless the stage has ended with answer and has not
+// been asked again.
 func (s State) standingAnswer(stage procedure.Stage, answer procedure.Answer) *procedure.TaskAnswer {
 	if s.ended[stage.Name] != answer {
 		return nil

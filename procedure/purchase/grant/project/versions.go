@@ -22,8 +22,9 @@ func (f Form) Has(d procedure.Difference) bool { return grant.Versions.Of(f.Vers
 // Has reports whether the case's version differs from today's steps by d.
 func (f Facts) Has(d procedure.Difference) bool { return grant.Versions.Of(f.Version).Has(d) }
 
-// quotesOpinions reports whether the result prints the communities' notes. A project of version 1 that an earlier release
-// has filed may have asked for them in private, and the writer of a notice does not get the tasks that would tell.
+// quotesOpinions reports whether the result prints the communities' notes. A project of version 1 that an
+// earlier release has filed may have asked for them in private, and the writer of a notice does not get the
+// tasks that would tell.
 func (s State) quotesOpinions() bool {
 	var filed Facts
 	_ = json.Unmarshal(s.Pinned.Facts, &filed) // facts that cannot be read quote nothing

@@ -1,10 +1,11 @@
-// Command engine runs a standalone Temporal server, as an installation has one, so that a test can kill it separately from its clients.
+// Command engine runs a standalone Temporal server, as an installation has one, so that a test can kill it separately
+// from its clients.
 //
 //	engine FOLDER 127.0.0.1:PORT NAMESPACE…
 //
 // On a folder it admits the clients that have ENGINE_CREDENTIAL.
-// With postgres://… in place of the folder it is the server of a cluster, and takes the settings of Temporal's image from the environment:
-// DYNAMIC_CONFIG_FILE_PATH, NUM_HISTORY_SHARDS.
+// With postgres://… in place of the folder it is the server of a cluster, and takes the settings of Temporal's image
+// from the environment: DYNAMIC_CONFIG_FILE_PATH, NUM_HISTORY_SHARDS.
 package main
 
 import (
@@ -36,7 +37,12 @@ func run(ctx context.Context, dir, listen string, beside []string) error {
 	for _, name := range beside {
 		namespaces[name] = 24 * time.Hour
 	}
-	s, err := embedded.Start(ctx, embedded.Options{Dir: dir, HostPort: listen, Beside: namespaces, Credential: os.Getenv("ENGINE_CREDENTIAL")})
+	s, err := embedded.Start(ctx, embedded.Options{
+		Dir:        dir,
+		HostPort:   listen,
+		Beside:     namespaces,
+		Credential: os.Getenv("ENGINE_CREDENTIAL"),
+	})
 	if err != nil {
 		return err
 	}

@@ -39,9 +39,16 @@ func onPostgres(ctx context.Context, dsn, listen string, names []string) error {
 	if err != nil {
 		return err
 	}
-	s, err := temporal.NewServer(temporal.ForServices(temporal.DefaultServices), temporal.WithConfig(c), temporal.WithStaticHosts(hosts),
-		temporal.WithLogger(log.NewZapLogger(log.BuildZapLogger(log.Config{Level: "fatal"}))), temporal.WithAuthorizer(authorization.NewNoopAuthorizer()),
-		temporal.WithClaimMapper(func(*config.Config) authorization.ClaimMapper { return authorization.NewNoopClaimMapper() }))
+	s, err := temporal.NewServer(
+		temporal.ForServices(temporal.DefaultServices),
+		temporal.WithConfig(c),
+		temporal.WithStaticHosts(hosts),
+		temporal.WithLogger(log.NewZapLogger(log.BuildZapLogger(log.Config{Level: "fatal"}))),
+		temporal.WithAuthorizer(authorization.NewNoopAuthorizer()),
+		temporal.WithClaimMapper(func(*config.Config) authorization.ClaimMapper {
+			return authorization.NewNoopClaimMapper()
+		}),
+	)
 	if err == nil {
 		err = s.Start()
 	}
@@ -60,8 +67,15 @@ func settings(dsn string) (*config.Config, error) {
 		return nil, err
 	}
 	password, _ := u.User.Password()
-	for name, value := range map[string]string{"DB": "postgres12", "POSTGRES_SEEDS": u.Hostname(), "DB_PORT": u.Port(),
-		"POSTGRES_USER": u.User.Username(), "POSTGRES_PWD": password, "DBNAME": u.Path[1:], "VISIBILITY_DBNAME": u.Path[1:]} {
+	for name, value := range map[string]string{
+		"DB":                "postgres12",
+		"POSTGRES_SEEDS":    u.Hostname(),
+		"DB_PORT":           u.Port(),
+		"POSTGRES_USER":     u.User.Username(),
+		"POSTGRES_PWD":      password,
+		"DBNAME":            u.Path[1:],
+		"VISIBILITY_DBNAME": u.Path[1:],
+	} {
 		if err := os.Setenv(name, value); err != nil {
 			return nil, err
 		}
@@ -81,7 +95,9 @@ func place(c *config.Config, listen string) (map[primitives.ServiceName]static.H
 			return nil, err
 		}
 		defer l.Close() // all are held at once, so that they differ
-		c.Services[service] = config.Service{RPC: config.RPC{BindOnIP: "127.0.0.1", GRPCPort: l.Addr().(*net.TCPAddr).Port}}
+		c.Services[service] = config.Service{
+			RPC: config.RPC{BindOnIP: "127.0.0.1", GRPCPort: l.Addr().(*net.TCPAddr).Port},
+		}
 		hosts[primitives.ServiceName(service)], listen = static.SingleLocalHost(l.Addr().String()), "127.0.0.1:0"
 	}
 	return hosts, nil

@@ -39,8 +39,11 @@ func main() {
 
 func run(ctx context.Context, dir string, dying bool) error {
 	log := slog.New(slog.NewTextHandler(os.Stderr, nil))
-	eng, err := embedded.Start(ctx, embedded.Options{Dir: dir, Logger: log,
-		Beside: map[string]time.Duration{config.SweepsNamespace(embedded.DefaultNamespace): 24 * time.Hour}})
+	eng, err := embedded.Start(ctx, embedded.Options{
+		Dir:    dir,
+		Logger: log,
+		Beside: map[string]time.Duration{config.SweepsNamespace(embedded.DefaultNamespace): 24 * time.Hour},
+	})
 	if err != nil {
 		return err
 	}
@@ -55,10 +58,22 @@ func run(ctx context.Context, dir string, dying bool) error {
 	if err := store.Migrate(ctx, cfg.DatabaseURL); err != nil {
 		return err
 	}
-	a, err := app.New(ctx, cfg, app.Parts{Server: true, Worker: true, Logger: log,
-		Procedures: []app.Procedure{{Procedure: definition(), Carry: campaign(dying), Intake: procedure.Intake{Check: acceptForm, File: fileForm}}},
-		Demo: &app.Demo{Now: time.Date(2026, 9, 7, 1, 0, 0, 0, time.UTC), Speed: 1, Password: demo.Password,
-			Seed: func(ctx context.Context, s *stores.Store) error { return demo.Seed(ctx, s, auth.HashPublished) }}})
+	a, err := app.New(ctx, cfg, app.Parts{
+		Server: true,
+		Worker: true,
+		Logger: log,
+		Procedures: []app.Procedure{{
+			Procedure: definition(),
+			Carry:     campaign(dying),
+			Intake:    procedure.Intake{Check: acceptForm, File: fileForm},
+		}},
+		Demo: &app.Demo{
+			Now:      time.Date(2026, 9, 7, 1, 0, 0, 0, time.UTC),
+			Speed:    1,
+			Password: demo.Password,
+			Seed:     func(ctx context.Context, s *stores.Store) error { return demo.Seed(ctx, s, auth.HashPublished) },
+		},
+	})
 	if err != nil {
 		return err
 	}
@@ -70,18 +85,33 @@ func run(ctx context.Context, dir string, dying bool) error {
 }
 
 func stage(name, title string) procedure.Stage {
-	return procedure.Stage{Name: name, Title: title, Segment: "办理", Does: title, Undated: "试用", Basis: procedure.Basis{Text: "试用", Tag: "D"},
+	return procedure.Stage{
+		Name:    name,
+		Title:   title,
+		Segment: "办理",
+		Does:    title,
+		Undated: "试用",
+		Basis:   procedure.Basis{Text: "试用", Tag: "D"},
 		Seat:    procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtInitiator},
-		Options: []procedure.Option{{Answer: procedure.Agree, Label: "同意", Effect: procedure.Forward}}}
+		Options: []procedure.Option{{Answer: procedure.Agree, Label: "同意", Effect: procedure.Forward}},
+	}
 }
 
 var begin, conclude = stage("begin", "发起两件拒绝"), stage("conclude", "归档")
 
 func definition() procedure.Procedure {
-	return procedure.Procedure{Kind: "campaign", Version: 1, Name: "集中拒绝", Prefix: "JZ", Pack: "local.xw.admission",
-		Summary: "一次拒绝两件没有准入的工作。", Initiator: procedure.CommunityDirector,
-		Stages: []procedure.Stage{begin, conclude},
-		Schema: []byte(`{"type":"object","properties":{"matter":{"type":"string","title":"什么工作"}}}`), UI: []byte(`{}`)}
+	return procedure.Procedure{
+		Kind:      "campaign",
+		Version:   1,
+		Name:      "集中拒绝",
+		Prefix:    "JZ",
+		Pack:      "local.xw.admission",
+		Summary:   "一次拒绝两件没有准入的工作。",
+		Initiator: procedure.CommunityDirector,
+		Stages:    []procedure.Stage{begin, conclude},
+		Schema:    []byte(`{"type":"object","properties":{"matter":{"type":"string","title":"什么工作"}}}`),
+		UI:        []byte(`{}`),
+	}
 }
 
 // acceptForm takes every application as it is.
@@ -99,8 +129,18 @@ func campaign(dying bool) caserun.Func {
 		var who procedure.Actor
 		c.Decide(begin, caserun.AnsweredBy(&who))
 		refuse := func(key string, ends bool) *procedure.Child {
-			return c.Links().Launch(caserun.Subcase{Key: key, Kind: refusal.Kind, By: who, Take: map[string]string{"matter": "matter"}, Ends: ends,
-				Form: map[string]string{"department": "XW-SWJ", "demanded": "2026-09-04", "reason": string(refusal.Negative)}})
+			return c.Links().Launch(caserun.Subcase{
+				Key:  key,
+				Kind: refusal.Kind,
+				By:   who,
+				Take: map[string]string{"matter": "matter"},
+				Ends: ends,
+				Form: map[string]string{
+					"department": "XW-SWJ",
+					"demanded":   "2026-09-04",
+					"reason":     string(refusal.Negative),
+				},
+			})
 		}
 		first := refuse("first", true)
 		refuse("second", false)
